@@ -69,7 +69,7 @@ func TestMoves(t *testing.T) {
 		want(t, "whether a guess does harm", tb.exists(".stage .harm"), false)
 		tb.click("[data-node=om2] #move")
 		tb.wait("[data-node=om2] .harm")
-		says(t, tb, "#outcome", "Wrong.", "You said: OK")
+		says(t, tb, "#outcome", "No.", "You said: OK")
 
 		tb.click("#turn-next")
 		tb.click("[data-node=om2] [role=switch][aria-checked=false]")

@@ -192,8 +192,8 @@ func TestClass(t *testing.T) {
 		follower.press("m") // only the teacher makes the move
 		presenter.click("#ask li:nth-child(1) .choice")
 		judged := func() {
-			follower.awaits("the wrong vote", func() bool { return strings.HasPrefix(follower.text("#outcome"), "✕ Wrong.") })
-			phone.awaits("the right vote", func() bool { return strings.HasPrefix(phone.text("#outcome"), "✓ Right.") })
+			follower.awaits("the wrong vote", func() bool { return strings.HasPrefix(follower.text("#outcome"), "No.") })
+			phone.awaits("the right vote", func() bool { return strings.HasPrefix(phone.text("#outcome"), "Right.") })
 			presenter.awaits("the votes", func() bool { return strings.Join(presenter.texts(".votes"), ", ") == "1 of 2, 0 of 2, 1 of 2" })
 		}
 		judged()

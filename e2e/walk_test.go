@@ -189,6 +189,6 @@ func takeTurn(t *testing.T, tb *tab, c walk.Chapter) {
 		says(t, tb, "#outcome", "leads to the harm")
 	}
 	if c.Ask != nil {
-		says(t, tb, "#outcome", map[bool]string{true: "Right.", false: "Wrong."}[isRight])
+		says(t, tb, "#outcome", map[bool]string{true: "Right.", false: "No."}[isRight])
 	}
 }

@@ -47,21 +47,23 @@ export function mark(vote) {
 // answer is.
 export function judge(vote) {
   judgeOrder(orderOf(vote));
-  const mine = answers()[answerOf(vote) - 1], result = view().querySelector("#outcome:not(.o,.x)");
+  const mine = answers()[answerOf(vote) - 1], result = view().querySelector("#outcome:not(.o,.wrong)");
   if (!mine || !result) return;
   const right = mine.classList.contains("right");
-  result.classList.add(right ? "o" : "x");
-  result.querySelector("b").textContent = right ? "✓ Right. The answer is:" : "✕ Wrong. The answer is:";
+  result.classList.add(right ? "o" : "wrong");
+  result.querySelector("b").textContent = right ? "Right. The answer is:" : "No. The answer is:";
   if (!right) result.append(line("You said: ", ...said(mine)), line(...mine.querySelector("small").cloneNode(true).childNodes));
-  view().dataset.say = result.textContent.replace(/[✓✕]/g, "").replace(/\s+/g, " ").trim();
+  view().dataset.say = result.textContent.replace(/\s+/g, " ").trim();
 }
 
 // judgeOrder says whether the order that has played is the one that a follower took for harmful.
 function judgeOrder(order) {
   const result = view().querySelector("#outcome[data-order]:not(:has(.why))");
   if (!order || !result) return;
-  const isRight = (order === +result.dataset.order) === result.classList.contains("x");
-  result.firstElementChild.after(line(isRight ? "Your vote was right." : "Your vote was wrong."));
+  const isRight = (order === +result.dataset.order) === ("harms" in result.dataset);
+  const verdict = line(isRight ? "Your vote was right." : "Your vote was wrong.");
+  result.classList.add(isRight ? "o" : "wrong");
+  result.prepend(verdict);
 }
 
 function line(...parts) {

@@ -41,7 +41,7 @@ func TestWalkAnswers(t *testing.T) {
 		{w + "/decides?guess=5653", 200, "Now find out:"},
 		{w + "/decides?guess=0000", 302, w + "/decides"},
 		{w + "/decides?answer=4b5a", 200, "Right. The answer is:"},
-		{w + "/decides?answer=5653", 200, "Wrong. The answer is:"},
+		{w + "/decides?answer=5653", 200, "No. The answer is:"},
 		{w + "/decides?answer=shown", 200, "The answer is:"},
 		{w + "/decides?answer=0000", 302, w + "/decides"},
 		{w + "/decides?k=11", 200, "om2 still has the delete marker"},

@@ -22,6 +22,11 @@ func eventCommand(c engine.Choice) string {
 	return asCommand(c.Words.Brief)
 }
 
+// StepCommand returns the text on the button that leads to a step of a run.
+func StepCommand(t engine.Trace, step int) string {
+	return eventCommand(engine.Choice{Event: t.Event(step), Words: t.Words(step)})
+}
+
 // plainCommand returns a command for e that holds in every state: the one that its action declares,
 // or else the action's name and the event's arguments, such as "Open reader s1".
 func plainCommand(e engine.EventInfo) string {

@@ -56,11 +56,8 @@ func (v View) Chapter(whole *walk.Walk, at address.Chapter, link func(string) st
 	return p
 }
 
-// What a chapter says while the reader's choice plays, and after the order that does harm.
-const (
-	watchPrompt    = "Watch what happens."
-	harmfulVerdict = "This order leads to the harm."
-)
+// watchPrompt is what a chapter says while the reader's choice plays.
+const watchPrompt = "Watch what happens."
 
 // plainNarration returns the text above the stage without markup.
 func (l lesson) plainNarration() string {
@@ -72,13 +69,14 @@ func (l lesson) announcement() string {
 	switch {
 	case l.isWatching():
 		return watchPrompt
+	case l.hasPlayedOrder():
+		v := l.orderVerdict()
+		return strings.TrimSpace(v.says + " " + v.more)
 	case l.detour() != nil:
 		_, says, _ := l.detourVerdict()
 		return strings.TrimSpace(says + " " + l.detourReport())
 	case l.isDone() && l.Ask != nil:
 		return l.answerAnnouncement()
-	case l.isDone() && l.Move.Rival() != nil:
-		return harmfulVerdict
 	case l.isDone():
 		return l.plainNarration()
 	case l.at.Guess != "" && l.Move.Rival() != nil:
@@ -123,11 +121,11 @@ func (l lesson) stepURL(step int) string {
 func (l lesson) verdict() string {
 	switch l.at.Answer {
 	case l.Ask.Answer().Key:
-		return "✓ Right. The answer is:"
+		return "Right. The answer is:"
 	case address.Revealed:
 		return "The answer is:"
 	}
-	return "✕ Wrong. The answer is:"
+	return "No. The answer is:"
 }
 
 // mistake returns the wrong answer that somebody has given. ok is false for a right one, or none.
@@ -138,7 +136,7 @@ func (l lesson) mistake() (said walk.Choice, ok bool) {
 
 // answerAnnouncement returns the result of a question for a screen reader.
 func (l lesson) answerAnnouncement() string {
-	says := []string{strings.TrimLeft(l.verdict(), "✓✕ ") + " " + stripTags(l.renderInline(l.Ask.Answer().Text, l.Shown))}
+	says := []string{l.verdict() + " " + stripTags(l.renderInline(l.Ask.Answer().Text, l.Shown))}
 	if said, ok := l.mistake(); ok {
 		says = append(says, "You said: "+stripTags(l.renderInline(said.Text, l.Before)), stripTags(l.renderInline(said.Why, l.Shown)))
 	}

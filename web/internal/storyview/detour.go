@@ -11,6 +11,10 @@ import (
 	"interleave/engine/walk"
 )
 
+// ownOrder is the guess of an address whose order the reader has chosen as the harmful one. Without
+// it an order is only shown, and nobody is right or wrong.
+const ownOrder = "own"
+
 // detour returns what the reader has done in place of the chapter's move, or nil.
 func (l lesson) detour() *walk.Detour { return l.Move.Detour(l.at.Answer) }
 
@@ -36,6 +40,43 @@ func (l lesson) onDetour(d *walk.Detour) address.Chapter {
 func (l lesson) takenBack() address.Chapter {
 	at := l.end()
 	at.Answer = ""
+	if at.Guess == ownOrder {
+		at.Guess = ""
+	}
+	return at
+}
+
+// asksOnlyOrder reports whether the chapter's one question is which order does harm.
+func (l lesson) asksOnlyOrder() bool { return l.Ask == nil && l.Move.Rival() != nil }
+
+// hasPlayedOrder reports whether the page tells how one of two orders ends, and answers no other question.
+func (l lesson) hasPlayedOrder() bool { return l.isOnRival() || l.asksOnlyOrder() && l.isDone() }
+
+// orderVerdict is what the page says after an order: a bold part, the rest, and the class of its tone.
+type orderVerdict struct{ says, more, tone string }
+
+// orderVerdict says first whether the reader was right, and then what the order does.
+func (l lesson) orderVerdict() orderVerdict {
+	v := orderVerdict{says: "This order leads to the harm."}
+	if l.isOnRival() {
+		v = orderVerdict{says: "This order does no harm.", more: "The other one does."}
+		if l.detour().Ending.Outcome == analysis.Dormant {
+			v.more = "The defect is there, but only the other order exposes it."
+		}
+	}
+	switch {
+	case l.at.Guess != ownOrder:
+		return v
+	case l.isOnRival():
+		return orderVerdict{"No.", v.says + " " + v.more, "wrong"}
+	}
+	return orderVerdict{"Right.", v.says, "o"}
+}
+
+// otherOrder returns the address of the rival after the move. The reader only looks at it.
+func (l lesson) otherOrder() address.Chapter {
+	at := l.takenBack()
+	at.Answer = walk.RivalKey
 	return at
 }
 
@@ -48,7 +89,11 @@ type order struct {
 // orders returns the move and its rival, as the story offers them. Nothing tells which is harmless.
 func (l lesson) orders() []order {
 	rival := l.Move.Rival()
-	all := []order{{"move", l.Move.Text, l.turnAttrs(l.moved())}, {"rival", rival.Label, l.turnAttrs(l.onDetour(rival))}}
+	move, other := l.moved(), l.onDetour(rival)
+	if l.asksOnlyOrder() {
+		move.Guess, other.Guess = ownOrder, ownOrder
+	}
+	all := []order{{"move", l.Move.Text, l.turnAttrs(move)}, {"rival", rival.Label, l.turnAttrs(other)}}
 	if rival.Leads {
 		slices.Reverse(all)
 	}
@@ -94,30 +139,21 @@ func (l lesson) toggled(component string) address.Chapter {
 	return l.moved()
 }
 
-// detourVerdict returns the model's word on a detour with its sign, and the class of its tone.
+// detourVerdict returns the model's word on some of the switches, with its sign, and the class of its tone.
 func (l lesson) detourVerdict() (sign analysis.Sign, says, tone string) {
 	end := l.detour().Ending
 	switch {
 	case !end.IsHarmless():
 		return analysis.Bad, "That is not enough.", "x"
-	case l.isOnRival():
-		return analysis.Good, "This order does no harm.", "o"
 	case end.Outcome == analysis.Dormant:
 		return end.Sign, end.Says + ".", "dormant"
 	}
 	return end.Sign, "That is enough for this run.", "o"
 }
 
-// detourReport says which switches the reader has flipped, and how that ends. For a rival it
-// points to the other order.
+// detourReport says which switches the reader has flipped, and how that ends.
 func (l lesson) detourReport() string {
 	d := l.detour()
-	switch {
-	case l.isOnRival() && d.Ending.Outcome == analysis.Dormant:
-		return "The defect is there, but only the other order exposes it."
-	case l.isOnRival():
-		return "The other one does."
-	}
 	says := l.flipReport(d.Components)
 	if !d.Ending.IsHarmless() {
 		says += " " + d.Ending.Says + "."

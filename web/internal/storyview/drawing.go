@@ -51,9 +51,10 @@ func (l lesson) newStage() *stage.Stage {
 }
 
 // isOpening reports whether the chapter shows the harm with which a lesson begins.
-func (l lesson) isOpening() bool {
-	return l.i == 0 && l.version.Chapters[max(0, l.version.Main()-1)].Summary
-}
+func (l lesson) isOpening() bool { return l.i == 0 && l.hasOpening() }
+
+// hasOpening reports whether the walkthrough begins with its harm, as those with a summary do.
+func (l lesson) hasOpening() bool { return l.version.Chapters[max(0, l.version.Main()-1)].Summary }
 
 // withoutBlanks closes the gaps that a scene keeps for what later chapters introduce.
 func (l lesson) withoutBlanks(drawing scene.Scene) scene.Scene {

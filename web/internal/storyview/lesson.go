@@ -47,14 +47,15 @@ func Resolve(at address.Chapter, whole *walk.Walk) (to address.Chapter, note str
 	}
 	at.N, at.Name, at.Short = 0, version.Chapters[i].Name, at.Short && version != whole
 	l := lesson{Chapter: version.Chapters[i], version: version, i: i, at: at}
-	if l.isDone() {
-		l.at.Guess = "" // the form of the turn sends it along
-	}
-	if l.Ask == nil && l.Move.Rival() != nil { // an older link may answer a question that stood beside the orders
-		l.at.Guess = ""
+	if l.asksOnlyOrder() { // an older link may answer a question that stood beside the orders
+		if l.at.Guess != ownOrder || l.at.Answer == "" {
+			l.at.Guess = ""
+		}
 		if l.at.Answer != "" && !walk.IsDetourKey(l.at.Answer) {
 			l.at.Answer = address.Revealed
 		}
+	} else if l.isDone() {
+		l.at.Guess = "" // the form of the turn sends it along
 	}
 	if !l.exists() {
 		l.at = l.end()
@@ -73,6 +74,8 @@ func (l lesson) exists() bool {
 	switch at, w := l.at, l.way(); {
 	case at.Way && (at.Step < w.from || at.Step >= w.to):
 		return false
+	case at.Guess == ownOrder:
+		return l.asksOnlyOrder() && l.hasPlayedOrder()
 	case at.Guess != "":
 		return l.Move != nil && (at.Answer == "" && !at.Way || l.detour() != nil) && isOffered(at.Guess)
 	case l.detour() != nil:

@@ -11,6 +11,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/scene"
+	"interleave/web/internal/stepview"
 )
 
 // patchedLabel is the label of the patch, and the name of its setup.
@@ -47,34 +48,37 @@ func hasVersion(setup engine.Setup, version string) bool {
 	return slices.ContainsFunc(setup.Scenario().Switches, func(sw engine.Switch) bool { return sw.Version && setup.Is(sw.Key, version) })
 }
 
-// nodeHead returns the patch switch of a node, or else the name of its code.
+// nodeHead returns the patch switch of a node, or else the name of its code and the event that the
+// reader is to press. The head has room for it, so the button covers nothing and moves nothing.
 func (l lesson) nodeHead(n scene.Node) templ.Component {
 	if !l.isPrinted && l.Move != nil && l.Move.IsFlip() && slices.Contains(l.Move.Components(), n.Key) {
 		return l.patchSwitch(n.Key)
 	}
+	var all []templ.Component
 	if label := versionLabel(l.part().At.Setup, n.Key); label != "" {
-		return versionTag(label)
+		all = append(all, versionTag(label))
 	}
-	return nil
+	if n.Size != scene.Outside && l.pressesOn(n) {
+		all = append(all, l.eventButton())
+	}
+	return templ.Join(all...)
 }
 
-// nodeFoot returns the event that the reader is to press on a node.
+// nodeFoot returns the event that the reader is to press at the end of a strip.
 func (l lesson) nodeFoot(n scene.Node) templ.Component {
-	if l.isPrinted || !l.pressesOnNode() || l.Move.Event.Component != n.Key {
+	if n.Size != scene.Outside || !l.pressesOn(n) {
 		return nil
 	}
 	return l.eventButton()
 }
 
-// pressesOnNode reports whether the move is a button on its node. Two orders stand beside the text,
-// and so does a button that would cover the arrow of a message.
-func (l lesson) pressesOnNode() bool {
-	if l.Move == nil || l.Move.IsFlip() || l.Move.Rival() != nil {
-		return false
-	}
-	w := l.way()
-	return w.from == w.to || len(l.Before.Trace().Steps[l.Before.At.Step].Effects.Messages) == 0
+// pressesOn reports whether the move is a button on a node. Two orders stand beside the text.
+func (l lesson) pressesOn(n scene.Node) bool {
+	return !l.isPrinted && l.Move != nil && !l.Move.IsFlip() && l.Move.Rival() == nil && l.Move.Event.Component == n.Key
 }
+
+// command returns the text on the button of the move.
+func (l lesson) command() string { return stepview.StepCommand(l.Shown.Trace(), l.Move.At.Step) }
 
 // strayControls returns the controls of the move that stand on no node of the stage.
 func (l lesson) strayControls(drawing scene.Scene) []templ.Component {
@@ -86,7 +90,7 @@ func (l lesson) strayControls(drawing scene.Scene) []templ.Component {
 		switch isDrawn := key != "" && drawing.Node(key).Key == key; {
 		case l.Move.IsFlip() && !isDrawn:
 			all = append(all, l.patchSwitch(key))
-		case !l.Move.IsFlip() && !(isDrawn && l.pressesOnNode()):
+		case !l.Move.IsFlip() && !isDrawn:
 			all = append(all, l.eventButton())
 		}
 	}
@@ -107,7 +111,7 @@ func (l lesson) switchState(component string) (label string, isOn, isDue bool) {
 // moved returns the address after the move, with the reader's guess as the answer.
 func (l lesson) moved() address.Chapter {
 	at := l.at.Plain()
-	at.Answer = cmp.Or(l.at.Guess, address.Revealed)
+	at.Answer = cmp.Or(l.takenBack().Guess, address.Revealed)
 	return at
 }
 

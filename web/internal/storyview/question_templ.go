@@ -181,7 +181,7 @@ func (l lesson) outcome() templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			var templ_7745c5c3_Var7 = []any{"outcome", templ.KV("o", l.at.Answer == l.Ask.Answer().Key), templ.KV("x", isWrong)}
+			var templ_7745c5c3_Var7 = []any{"outcome", templ.KV("o", l.at.Answer == l.Ask.Answer().Key), templ.KV("wrong", isWrong)}
 			templ_7745c5c3_Err = templ.RenderCSSItems(ctx, templ_7745c5c3_ElementWriter, templ_7745c5c3_Var7...)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

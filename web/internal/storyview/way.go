@@ -16,7 +16,8 @@ type way struct {
 }
 
 // way returns the steps that lead to the part that the page shows: from the reader's turn, or from
-// the chapter before. A summary of another run offers all of that run.
+// the chapter before. The chapter after the opening plays from the start, and a summary of another
+// run offers all of that run.
 func (l lesson) way() way {
 	if l.isShared() {
 		return l.sharedWay()
@@ -46,6 +47,9 @@ func (l lesson) way() way {
 	}
 	if step, fresh, back := part.Since(previous); !fresh && !back {
 		return way{from: step, to: end}
+	}
+	if l.i == 1 && l.hasOpening() && !l.isDone() { // back from the harm to the start
+		return way{to: end, showsStart: true}
 	}
 	return none
 }
@@ -92,7 +96,7 @@ func (l lesson) onWay(step int) address.Chapter {
 	at := l.end()
 	if step < l.way().to {
 		at.Way, at.Step = true, step
-		if l.detour() == nil {
+		if l.detour() == nil && at.Guess != ownOrder {
 			at.Guess = ""
 		}
 	}

@@ -27,28 +27,53 @@ func TestNewcomer(t *testing.T) {
 	tb.click("#task")
 	tb.wait(".posed")
 	settled(tb, scriptOn)
-	says(t, tb, ".verdict", s.Challenges[0].Goal, "0 events so far")
+	task, _ := s.Challenge("lesson")
+	says(t, tb, ".verdict", task.Goal, "0 events so far")
 	tb.click("#hint")
 	tb.wait(".hints li")
-	for code := range strings.SplitSeq(s.Challenges[0].Solution, ".") {
+	for code := range strings.SplitSeq(task.Solution, ".") {
 		length := tb.attr("#view", "data-length")
 		tb.press(tb.attr(`.ev[data-event="`+code+`"]`, "data-number"))
 		tb.awaits("the event "+code, func() bool { return tb.attr("#view", "data-length") != length })
 	}
-	const solved = "Solved in 10 events and 1 hint. No run is shorter. All were checked. With 2 for hints and wrong answers this counts as 12."
+	const solved = "Solved in 8 events and 1 hint. No order is shorter. With 2 for hints and wrong answers this counts as 10."
 	says(t, tb, ".verdict", solved)
 	axe(t, tb)
 	tb.dark(true)
 	axe(t, tb, "color-contrast")
 	tb.press(kb.ArrowLeft) // and whoever goes back has solved it all the same
-	tb.wait(`#view[data-step="9"]`)
+	tb.wait(`#view[data-step="17"]`)
 	link := tb.attr("#share .copy[value]", "value")
 	other := newTab(t, scriptOff)
 	other.open(link)
 	says(t, other, ".verdict", solved)
 	tb.open(base + "/s/hdds-16810/challenge")
-	tb.awaits("the result", func() bool { return tb.text(`[data-kept="hdds-16810/empty-claim"]`) == "✓ solved, your best is 12" })
+	tb.awaits("the result", func() bool { return tb.text(`[data-kept="hdds-16810/lesson"]`) == "✓ solved, your best is 10" })
 	axe(t, tb)
+}
+
+// TestTasksInSight solves the task of each lesson by mouse in a small window. The whole stage with its
+// buttons must stay in sight, also with the longest hint.
+func TestTasksInSight(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOn)
+	tb.size(1280, 720)
+	const hidden = `Math.round(document.querySelector("#board .stage").getBoundingClientRect().bottom + document.getElementById("board").scrollTop -
+		document.getElementById("board").getBoundingClientRect().bottom)`
+	for _, s := range scenarios.All() {
+		task, ok := s.Challenge("lesson")
+		if !ok {
+			continue
+		}
+		openLive(tb, base+"/s/"+s.ID+"/challenge/lesson?h=1")
+		for code := range strings.SplitSeq(task.Solution, ".") {
+			if over := eval[int](tb, hidden); over > 0 {
+				t.Errorf("%s, before %s: %d pixels of the stage are out of sight", s.ID, code, over)
+			}
+			tb.click("#on-" + code)
+		}
+		tb.wait("#try-patch")
+	}
 }
 
 // TestPresent shows reports to a class: with the keys of a remote control, large, nothing out

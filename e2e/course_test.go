@@ -16,12 +16,13 @@ func TestOrders(t *testing.T) {
 		tb.open(base + "/s/hdds-17458/walk/om2-asked")
 		settled(tb, s)
 		tb.click("#rival")
-		tb.wait("#outcome.o #undo-turn")
+		tb.wait("#outcome.wrong #undo-turn")
+		says(t, tb, "#outcome", "No. This order does no harm.")
 		want(t, "whether the rival does harm", tb.exists(".stage .harm"), false)
 		tb.click("#undo-turn")
 		tb.click("#move")
 		tb.wait("[data-node=om2] .harm")
-		says(t, tb, "#outcome", "This order leads to the harm.")
+		says(t, tb, "#outcome", "Right. This order leads to the harm.")
 
 		tb.open(base + "/s/hdds-16810/walk/patch")
 		settled(tb, s)
@@ -64,7 +65,7 @@ func TestClassStaysTogether(t *testing.T) {
 		awaitText(teacher, "#present-now", "2 of 2 have voted")
 		want(t, "whether a count is shown before the move", teacher.exists(".votes"), false)
 		teacher.click("#rival")
-		everybody("#outcome.o")
+		everybody("#outcome[data-order]:not([data-harms])")
 		votes("#tally", "2 of 2, 0 of 2")
 		teacher.click("#undo-turn")
 		everybody("#orders")
@@ -78,9 +79,9 @@ func TestClassStaysTogether(t *testing.T) {
 		goTo("summary")
 		teacher.click("#onward")
 		everybody(".posed")
-		for i, event := range strings.Fields("a1 a1 a1 a1 a2 a2 a2 a2") {
+		for i, event := range strings.Fields("a1 a2 a2 a2 a2") {
 			follower.press(follower.attr(`.ev[data-event="`+event+`"]`, "data-number"))
-			follower.shows(string(rune('1' + i)))
+			follower.shows(string(rune('4' + i)))
 		}
 		follower.click("#way-back")
 		follower.shows("7")

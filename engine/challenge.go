@@ -1,7 +1,11 @@
 package engine
 
 import (
+	"cmp"
 	"fmt"
+	"path"
+	"slices"
+	"strings"
 )
 
 // Challenge is a task for the reader: to find a schedule that breaks a property, to see that none
@@ -21,6 +25,29 @@ type Challenge struct {
 	// changing the version of as few components as possible. Solution is then text for
 	// [Scenario.Setup], and Completes is the property that must be met at the end.
 	Events, Completes string
+
+	// Buttons, if set, makes the challenge a task with which the lesson ends. It lists the only events
+	// that the reader may choose, as patterns of their codes, and each word is one button. Events that
+	// are never possible together may share one: "a1 s1/f1 rp3-*".
+	Buttons string
+	// Start is the part of the lesson's run that a task has behind it. Solution goes on from there.
+	Start string
+	// While lists what cells must hold when Property is broken, as in "c/last=9 client/write/6=pending".
+	While string
+}
+
+// IsTask reports whether the challenge is one of the two with which a lesson ends: to cause its bug,
+// and to try the same with the patch.
+func (c Challenge) IsTask() bool { return c.Buttons != "" }
+
+// Button returns the position in c.Buttons of the button of the event with the given code, or -1.
+func (c Challenge) Button(code string) int {
+	return slices.IndexFunc(strings.Fields(c.Buttons), func(button string) bool {
+		return slices.ContainsFunc(strings.Split(button, "/"), func(pattern string) bool {
+			matches, _ := path.Match(pattern, code) // a malformed pattern matches nothing
+			return matches
+		})
+	})
 }
 
 // Mends reports whether the challenge is to make a given schedule harmless by changing the versions
@@ -31,7 +58,7 @@ func (c Challenge) Mends() bool { return c.Events != "" }
 type Posed struct {
 	Challenge
 	Setup  Setup
-	Events Schedule // the schedule to make harmless, if [Challenge.Mends]
+	Events Schedule // the schedule to make harmless, if [Challenge.Mends], or else that of Start
 	Number int      // from 1, in the scenario's order
 }
 
@@ -47,7 +74,7 @@ func (s *Scenario) parseChallenges() (map[string]Posed, error) {
 	all := map[string]Posed{}
 	var kept []Challenge
 	for _, c := range s.Challenges {
-		switch parsed, err := s.parseRun(c.Setup, c.Events); {
+		switch parsed, err := s.parseRun(c.Setup, cmp.Or(c.Events, c.Start)); {
 		case err == nil:
 			kept = append(kept, c)
 			all[c.Name] = Posed{c, parsed.setup, parsed.schedule, len(kept)}

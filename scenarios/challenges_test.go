@@ -26,6 +26,7 @@ func TestChallenges(t *testing.T) {
 				t.Errorf("%s, %s: it lacks a hint, or a sentence", s.ID, c.Name)
 			}
 			switch {
+			case c.IsTask(): // see TestTasks
 			case c.Mends():
 				kinds["mends"]++
 				mends(t, p)

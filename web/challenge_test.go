@@ -86,6 +86,7 @@ func TestChallengeJudges(t *testing.T) {
 		{answers + "?v=om1.wait", 400, "you choose events, not versions"},
 		{"/s/hdds-17458/challenge/fewest?e=a1", 400, "you choose versions, not events"},
 		{answers + "?p=report", 400, "A challenge begins at its own start. Leave out p"},
+		{"/s/hdds-16832/challenge/lesson?e=cx2", 400, "has no button for the event cx2"},
 		{answers + "?h=9", 400, "h is the number of hints"},
 	} {
 		w := get(h, c.target)

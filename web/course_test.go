@@ -1,6 +1,7 @@
 package web_test
 
 import (
+	"html"
 	"net/http"
 	"path"
 	"regexp"
@@ -35,6 +36,59 @@ func TestDetourPages(t *testing.T) {
 	} {
 		if got := get(h, target).Header.Get("Location"); got != want {
 			t.Errorf("%s leads to %q, want %s", target, got, want)
+		}
+	}
+}
+
+// TestVerdictIsAboutTheAnswer checks that a reader who chooses an order is told whether that was
+// right, without the signs for harm, and that one who only looks at it is not judged.
+func TestVerdictIsAboutTheAnswer(t *testing.T) {
+	verdict := regexp.MustCompile(`id="outcome" class="outcome ?([a-z]*)"[^>]*><p><b>([^<]*)`)
+	for query, want := range map[string][2]string{
+		"answer=shown&guess=own": {"o", "Right."},
+		"answer=rival&guess=own": {"wrong", "No."},
+		"answer=shown":           {"", "This order leads to the harm."},
+		"answer=rival":           {"", "This order does no harm."},
+	} {
+		page := read(t, "/s/hdds-17458/walk/om2-asked?"+query)
+		if got := verdict.FindStringSubmatch(page); got == nil || [2]string(got[1:]) != want {
+			t.Errorf("%s says %q, want %q", query, got, want)
+		}
+		if links := captures(page, `id="(?:other-order|undo-turn|turn-next)"[^>]* href="([^"]*guess[^"]*)"`); links != nil {
+			t.Errorf("%s passes the choice on to %q", query, links)
+		}
+	}
+}
+
+// TestTasksNeedNoMenu solves the task of each lesson with the buttons on the nodes. Then it presses
+// the same ones with the patch, where possible, and expects to be told that the patch has acted.
+func TestTasksNeedNoMenu(t *testing.T) {
+	for _, l := range walk.Course(listed()) {
+		s := l.First.Scenario
+		if l.Place == 0 {
+			continue
+		}
+		task, _ := s.Challenge("lesson")
+		play := func(name string) (page string, missing []string) {
+			page = read(t, "/s/"+s.ID+"/challenge/"+name)
+			for code := range strings.SplitSeq(task.Solution, ".") {
+				if strings.Contains(page, `-button" class="more"`) {
+					t.Errorf("%s, %s has a menu of events before %s", s.ID, name, code)
+				}
+				button := regexp.MustCompile(`<a [^>]*id="on-` + code + `"[^>]*>`).FindString(page)
+				if href := captures(button, `href="([^"]*)"`); href != nil {
+					page = read(t, html.UnescapeString(href[0]))
+				} else {
+					missing = append(missing, code)
+				}
+			}
+			return page, missing
+		}
+		if page, missing := play("lesson"); missing != nil || !strings.Contains(page, `id="try-patch"`) {
+			t.Errorf("%s is not solved, and lacks buttons for %q", s.ID, missing)
+		}
+		if page, _ := play("lesson-patched"); !strings.Contains(page, `id="patch-acts"`) {
+			t.Errorf("%s does not say that the patch has acted", s.ID)
 		}
 	}
 }
@@ -102,7 +156,7 @@ func solveTasks(t *testing.T, s *engine.Scenario, page string) string {
 	at, bug := follow(onwardLink)
 	page = body(t, get(reading(), at+"?e="+bug.Solution))
 	at, patch := follow(patchLink)
-	if patch.Setup.Name() != "patched" {
+	if !bug.IsTask() || !patch.IsTask() || patch.Setup == bug.Setup {
 		t.Errorf("%s tries the patch in %s", s.ID, patch.Setup.Words())
 	}
 	return body(t, get(reading(), at+"?h=n"))
@@ -137,6 +191,8 @@ func TestChallengeDeadEnd(t *testing.T) {
 		"two-answers?e=a1.a1.a1.a1.a2.a2.a2.a2": "7",
 		"two-answers?e=a1.a1.a1.a1.a2.a2.a2":    "",
 		"two-waits?e=a1.a1":                     "",
+		"lesson?e=a1.a2.a2.a2.a2":               "7",
+		"lesson?e=a1.a2.a2.a2":                  "",
 	} {
 		r, got := get(reading(), at+target), ""
 		if m := wayBack.FindStringSubmatch(body(t, r)); m != nil {

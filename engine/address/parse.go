@@ -98,7 +98,7 @@ func (a *Address) readEvents(e string) error {
 	} else if n > MaxEvents {
 		return tooMany(n, a.Scenario)
 	}
-	return nil
+	return a.checkButtons(after)
 }
 
 func tooMany(events int, s *engine.Scenario) *Fault {

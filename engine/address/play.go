@@ -66,6 +66,17 @@ func (a *Address) pose(values map[string]string) error {
 	return nil
 }
 
+// checkButtons refuses an event that the task of a lesson does not offer.
+func (a *Address) checkButtons(events engine.Schedule) error {
+	c, _ := a.Plays()
+	for i := range events {
+		if code := a.Scenario.Codes(events[i : i+1]); c.IsTask() && c.Button(code) < 0 {
+			return malformed(a.Scenario, "This task has no button for the event %s. Leave it out of e.", code)
+		}
+	}
+	return nil
+}
+
 // readUsed reads h: how many hints, and n where it was said that no schedule does it.
 func (a *Address) readUsed(h string) error {
 	if a.Play.Name == "" {

@@ -3,6 +3,7 @@
 package challenge
 
 import (
+	"slices"
 	"strings"
 
 	"interleave/engine"
@@ -56,10 +57,26 @@ func Judge(c engine.Posed, setup engine.Setup, t engine.Trace, taken Taken) Scor
 	if taken.None {
 		s.Cost += Price
 	}
-	if n := compare.Breaks(t, c.Property); n >= 0 {
-		s.Solved, s.Used = true, n
+	for n := len(c.Events); n <= t.Len() && !s.Solved; n++ {
+		if isGoal(c, t.Machine, t.Steps[n].State, t.Steps[n].Verdicts) {
+			s.Solved, s.Used = true, n-len(c.Events)
+		}
 	}
 	return s
+}
+
+// isGoal reports whether a state with its verdicts is one that the challenge asks for.
+func isGoal(c engine.Posed, m engine.Machine, state engine.State, verdicts []engine.Verdict) bool {
+	if !slices.ContainsFunc(verdicts, func(v engine.Verdict) bool { return v.Defect() && v.Property == c.Property }) {
+		return false
+	}
+	for condition := range strings.FieldsSeq(c.While) {
+		key, value, _ := strings.Cut(condition, "=")
+		if cell, _ := m.View(state, nil).Cell(key); cell.Value != value {
+			return false
+		}
+	}
+	return true
 }
 
 // Best is how many events, or components, the solution has.

@@ -19,12 +19,47 @@ func DeadEnd(c engine.Posed, t engine.Trace, step int) (since int, ok bool) {
 		return 0, false
 	}
 	isDead := func(n int) bool {
+		if c.IsTask() {
+			presses, isKnown := FewestPresses(c, t.Steps[n].State)
+			return isKnown && presses < 0
+		}
 		r := explore.Search(context.Background(), t.Machine, explore.Options{From: t.Steps[n].State, MaxStates: reachStates, Threads: 1})
 		a, found := r.Answer(c.Property)
 		return r.Complete && found && a.Verdict == engine.Holds
 	}
-	if step == 0 || !isDead(step) {
+	start := len(c.Events)
+	if step <= start || !isDead(step) {
 		return 0, false
 	}
-	return sort.Search(step, isDead), true // what follows a dead end is one, too
+	// What follows a dead end is one, too.
+	return start + sort.Search(step-start, func(n int) bool { return isDead(start + n) }), true
+}
+
+// FewestPresses returns how many presses on the buttons of a task lead from a state to its goal, or
+// -1 if no order of them does. isKnown is false if there are too many states to tell.
+func FewestPresses(c engine.Posed, from engine.State) (presses int, isKnown bool) {
+	m := c.Setup.Machine()
+	var buttons []int
+	for i, e := range m.Events() {
+		if e.Absent == "" && c.Button(e.Code) >= 0 {
+			buttons = append(buttons, i)
+		}
+	}
+	distance := map[engine.State]int{from: 0}
+	for queue := []engine.State{from}; len(queue) > 0; queue = queue[1:] {
+		state := queue[0]
+		if isGoal(c, m, state, m.Check(state)) {
+			return distance[state], true
+		}
+		if len(distance) > reachStates {
+			return -1, false
+		}
+		for _, event := range buttons {
+			next, _, reason := m.Step(state, event)
+			if _, isSeen := distance[next]; reason == "" && !isSeen {
+				distance[next], queue = distance[state]+1, append(queue, next)
+			}
+		}
+	}
+	return -1, true
 }

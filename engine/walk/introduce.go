@@ -29,6 +29,38 @@ func (p Part) Omits(place scene.Place) bool {
 // OmitsNode reports whether the stage leaves a node out, with its room.
 func (p Part) OmitsNode(n scene.Node) bool { return slices.Contains(p.omitted, n.Key) }
 
+// WithoutOmitted returns a function that takes off a scene what the main part of a scenario's
+// walkthrough does without. It plays nothing.
+func WithoutOmitted(s *engine.Scenario) func(scene.Scene) scene.Scene {
+	var names []string
+	if r, _, err := parse(s, walkFile); err == nil && len(r.blocks) > 0 {
+		for line := range strings.Lines(r.blocks[0].Text) {
+			if list, ok := strings.CutPrefix(strings.TrimSpace(line), omitMark); ok {
+				names = append(names, splitNames(list)...)
+			}
+		}
+	}
+	isOmitted := func(p scene.Place) bool {
+		return slices.Contains(names, p.Title) || slices.ContainsFunc(names, p.IsNamed)
+	}
+	return func(drawing scene.Scene) scene.Scene {
+		drawing.Nodes = slices.DeleteFunc(slices.Clone(drawing.Nodes), func(n scene.Node) bool { return slices.Contains(names, n.Key) })
+		for i, n := range drawing.Nodes {
+			drawing.Nodes[i].Places = slices.DeleteFunc(slices.Clone(n.Places), isOmitted)
+		}
+		return drawing
+	}
+}
+
+// splitNames returns the names in the rest of a mark, such as "Raft log, scm}}".
+func splitNames(list string) []string {
+	names := strings.Split(strings.TrimSuffix(list, "}}"), ",")
+	for i, name := range names {
+		names[i] = strings.TrimSpace(name)
+	}
+	return names
+}
+
 // IsBlank reports whether a place of a node has not been introduced yet.
 func (p Part) IsBlank(n scene.Node, place scene.Place) bool {
 	return slices.Contains(p.blank, n.Key) || slices.Contains(p.blank, placePrefix+place.ID())
@@ -54,8 +86,8 @@ func (r reader) introduce(p *Part, from, to int) error {
 			if !ok {
 				continue
 			}
-			for name := range strings.SplitSeq(strings.TrimSuffix(list, "}}"), ",") {
-				key, err := p.drawnKey(strings.TrimSpace(name))
+			for _, name := range splitNames(list) {
+				key, err := p.drawnKey(name)
 				if err != nil {
 					return r.fault(i, i+1, line, err)
 				}

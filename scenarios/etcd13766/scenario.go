@@ -8,6 +8,7 @@ package etcd13766
 import (
 	"embed"
 	"fmt"
+	"slices"
 
 	"interleave/engine"
 	"interleave/engine/sentences"
@@ -51,7 +52,7 @@ func Scenario() *engine.Scenario {
 			kit.Number("members", "members", 2, 1, 3), kit.Number("entries", "entries in the WAL", 2, 1, 3), kit.Number("crashes", "crashes", 1, 0, 2),
 			kit.OnOff("defrag", "defragmentation", "an administrator may defragment a member"),
 		},
-		Setups: setups, Presets: presets, Questions: questions, Challenges: challenges,
+		Setups: setups, Presets: presets, Questions: questions, Challenges: slices.Concat(challenges, tasks()),
 		Build: buildMachine, Ending: newEnding,
 		EventKinds: eventKinds,
 		Bounds: func(setup engine.Setup) string {

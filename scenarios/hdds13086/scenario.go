@@ -42,7 +42,7 @@ func Scenario() *engine.Scenario {
 		Switches:   switches(),
 		Setups:     setups(),
 		Presets:    presets(),
-		Challenges: challenges(),
+		Challenges: append(challenges(), tasks()...),
 		Questions:  questions(),
 		Severity:   severity,
 		Releases:   releases,

@@ -55,7 +55,7 @@ func Scenario() *engine.Scenario {
 		Settings:   settings(),
 		Setups:     setups(),
 		Presets:    presets(),
-		Challenges: challenges(),
+		Challenges: append(challenges(), tasks()...),
 		Questions:  questions(),
 		Severity:   severity,
 		Releases:   releases,

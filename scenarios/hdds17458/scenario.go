@@ -53,7 +53,7 @@ func Scenario() *engine.Scenario {
 		Settings:   scenarioSettings(),
 		Setups:     setups(),
 		Presets:    presets(),
-		Challenges: challenges(),
+		Challenges: append(challenges(), tasks()...),
 		Questions:  questions(),
 		Severity:   severity,
 		Releases:   releases,

@@ -7,23 +7,28 @@ import (
 	"interleave/engine/walk"
 )
 
-// BugChallenge returns the challenge with which a lesson ends: the first in which an order of
-// events breaks a rule.
+// BugChallenge returns the challenge with which a lesson ends: its task, or else the first in which
+// an order of events breaks a rule.
 func BugChallenge(s *engine.Scenario) (engine.Posed, bool) {
-	i := slices.IndexFunc(s.Challenges, func(c engine.Challenge) bool { return !c.Mends() && c.Solution != "" })
-	if i < 0 {
-		return engine.Posed{}, false
+	if task, ok := firstChallenge(s, func(c engine.Posed) bool { return c.IsTask() && c.Solution != "" }); ok {
+		return task, true
 	}
-	return s.Challenge(s.Challenges[i].Name)
+	return firstChallenge(s, func(c engine.Posed) bool { return !c.Mends() && c.Solution != "" })
 }
 
 // PatchChallenge returns the challenge that follows it: to try the same with the patch.
 func PatchChallenge(s *engine.Scenario) (engine.Posed, bool) {
-	if patched, ok := s.Named("patched"); ok {
-		for _, c := range s.Challenges {
-			if posed, _ := s.Challenge(c.Name); !c.Mends() && posed.Setup == patched {
-				return posed, true
-			}
+	if task, ok := firstChallenge(s, func(c engine.Posed) bool { return c.IsTask() && c.Solution == "" }); ok {
+		return task, true
+	}
+	patched, _ := s.Named("patched")
+	return firstChallenge(s, func(c engine.Posed) bool { return !c.Mends() && c.Setup == patched })
+}
+
+func firstChallenge(s *engine.Scenario, matches func(engine.Posed) bool) (engine.Posed, bool) {
+	for _, c := range s.Challenges {
+		if posed, _ := s.Challenge(c.Name); matches(posed) {
+			return posed, true
 		}
 	}
 	return engine.Posed{}, false

@@ -18,8 +18,9 @@ func courseMenu(env *httpx.Env) []page.CourseEntry {
 		if !l.IsPrimer {
 			entry.Lesson.Label = fmt.Sprintf("%d. %s", l.Number, sc.Title)
 			for _, c := range sc.Challenges {
-				posed, _ := sc.Challenge(c.Name)
-				entry.Challenges = append(entry.Challenges, page.NavLink{Label: c.Goal, Href: env.Href(address.Playing(sc, posed))})
+				if posed, _ := sc.Challenge(c.Name); !c.IsTask() { // the lesson leads to its tasks
+					entry.Challenges = append(entry.Challenges, page.NavLink{Label: c.Goal, Href: env.Href(address.Playing(sc, posed))})
+				}
 			}
 		}
 		all = append(all, entry)

@@ -24,7 +24,7 @@ const maxReasons = 30
 func addEventButtons(r *Run, next []Event, drawn *stage.Stage, o *stage.Options) {
 	byNode := map[string][]engine.EventInfo{}
 	for _, e := range r.machine.Events() {
-		if e.Absent == "" {
+		if e.Absent == "" && r.offers(e) {
 			if r.addr.Scenario.FromFile() {
 				e = namedByLabel(e)
 			}
@@ -47,7 +47,12 @@ func addEventButtons(r *Run, next []Event, drawn *stage.Stage, o *stage.Options)
 		own.isFromFile = r.addr.Scenario.FromFile()
 		own.isFirst = !r.isSecond && n.Key == drawn.Scene.Nodes[first].Key
 		own.blocked = func() []blockedEvents { return blockedEventsAtNode(r, n.Key) }
-		own.fillSlots(planSlots(r.addr.Scenario.EventKinds, byNode[n.Key]))
+		posed, plays := r.addr.Plays()
+		if own.showsAll = plays; posed.IsTask() {
+			own.fillSlots(planTaskSlots(posed, r.addr.Scenario.EventKinds, byNode[n.Key]))
+		} else {
+			own.fillSlots(planSlots(r.addr.Scenario.EventKinds, byNode[n.Key]))
+		}
 		return nodeEventsView(own)
 	}
 }
@@ -84,7 +89,7 @@ type blockedEvents struct {
 // that can never happen in this setup come last.
 func blockedEventsAtNode(r *Run, node string) (all []blockedEvents) {
 	_, cannot := r.trace.Next(r.addr.Step)
-	cannot = slices.DeleteFunc(cannot, func(c engine.Choice) bool { return nodeForEvent(r, c.Event) != node })
+	cannot = slices.DeleteFunc(cannot, func(c engine.Choice) bool { return nodeForEvent(r, c.Event) != node || !r.offers(c.Event) })
 	cannot = moveToEnd(cannot, func(c engine.Choice) bool { return c.Event.Absent != "" })
 	groups := groupBy(cannot, func(c engine.Choice) string { return c.Reason })
 	for _, group := range groups[:min(len(groups), maxReasons)] {
@@ -103,6 +108,7 @@ type nodeEvents struct {
 	title      string
 	isFirst    bool // the link "To the next events" leads here
 	isFromFile bool
+	showsAll   bool // each enabled event gets a button, since no label tells which one matters
 	enabled    []Event
 	blocked    func() []blockedEvents // lazy, since a step leaves closed menus out
 
@@ -160,7 +166,7 @@ func (n *nodeEvents) spareEvents() (spare []*Event) {
 	}
 	var others []Event
 	for _, e := range n.overflow {
-		if shown[e.Event.Action] || e.isFault() {
+		if !n.showsAll && (shown[e.Event.Action] || e.isFault()) {
 			others = append(others, e)
 		} else {
 			shown[e.Event.Action], spare = true, append(spare, &e)

@@ -2,6 +2,7 @@ package stepview
 
 import (
 	"fmt"
+	"slices"
 
 	"interleave/engine"
 	"interleave/engine/address"
@@ -17,10 +18,13 @@ type Challenge struct {
 	engine.Posed
 	challenge.Score
 	taken  address.Play // the hints and wrong answers
-	events int          // the length of the player's run
+	events int          // the length of the player's run, without the start of a task
+
+	happened  string // the step shown, in words
+	patchActs string // in the task with the patch: what it has done so far
 
 	issue, resultKey string // the browser stores the result under resultKey
-	count            int    // how many challenges the report has
+	title            string // "Challenge 1 of 4"
 	urls             challengeURLs
 }
 
@@ -30,6 +34,7 @@ type challengeURLs struct {
 	stepPage         string
 	solution         string // a state to which a best answer leads
 	wayBack          string // the last step before a dead end
+	start            string // of a task, if the step shown lies before it
 	hint, nobody     string
 	outlook          string // the step page with its outlook, offered after the last hint
 
@@ -40,10 +45,15 @@ type challengeURLs struct {
 func newChallenge(r *Run, posed engine.Posed) *Challenge {
 	s, taken, href := r.addr.Scenario, r.addr.Play, r.places.Href
 	c := &Challenge{Posed: posed, Score: challenge.Judge(posed, r.setup, r.trace, challenge.Taken{Hints: taken.Hints, None: taken.None}),
-		taken: taken, events: r.trace.Len(), issue: s.Issue, resultKey: s.ID + "/" + posed.Name, count: len(s.Challenges)}
+		taken: taken, events: r.trace.Len() - len(posed.Events), issue: s.Issue, resultKey: s.ID + "/" + posed.Name}
 	c.urls = challengeURLs{all: r.places.Challenges(s), again: challengeStartURL(r.places, s, posed.Challenge), stepPage: href(r.addr.State())}
-	if c.Number < c.count {
-		c.urls.next = challengeStartURL(r.places, s, s.Challenges[c.Number])
+	listed := listedChallenges(s)
+	number := slices.Index(listed, posed.Challenge) + 1 // 0 for a task, which the first one follows
+	if number < len(listed) && !(c.IsTask() && c.Solution != "") {
+		c.urls.next = challengeStartURL(r.places, s, listed[number])
+	}
+	if c.title = fmt.Sprintf("Challenge %d of %d", number, len(listed)); c.IsTask() {
+		c.describeTask(r)
 	}
 	if c.Solved {
 		c.urls.solution = c.solutionURL(r)
@@ -58,10 +68,15 @@ func newChallenge(r *Run, posed engine.Posed) *Challenge {
 	} else if !c.Mends() {
 		c.urls.outlook = c.urls.stepPage
 	}
-	if !c.Mends() && !taken.None {
+	if !c.Mends() && !taken.None && !(c.IsTask() && c.Solution != "") {
 		c.urls.nobody = href(r.addr.Having(taken.Hints, true))
 	}
 	return c
+}
+
+// listedChallenges returns the challenges of a scenario without the tasks of its lesson.
+func listedChallenges(s *engine.Scenario) []engine.Challenge {
+	return slices.DeleteFunc(slices.Clone(s.Challenges), engine.Challenge.IsTask)
 }
 
 // addFollowUpLinks sets in c.urls where a player goes after solving c. After the challenge to cause
@@ -88,17 +103,20 @@ func (p *Page) buildChallenge(posed engine.Posed) {
 	r.loadAccount()
 	c := newChallenge(r, posed)
 	p.Challenge, p.position = c, newPosition(r)
-	p.Title, p.Heading = fmt.Sprintf("%s, challenge %d · Interleave", r.addr.Scenario.Issue, c.Number), r.addr.Scenario.Title
+	p.Title, p.Heading = fmt.Sprintf("%s, %s · Interleave", r.addr.Scenario.Issue, sentences.Uncapitalize(c.title)), r.addr.Scenario.Title
 	v := newVerdict(fix.Question, c.Goal)
 	if v.More = c.progressMessage(); c.Solved {
 		v = newVerdict(fix.Good, c.solvedMessage())
 		v.More = c.bestScoreMessage()
 	}
-	p.Headline.Verdict, p.Announcement = v, page.Announcement(v.Key, v.More)
+	p.Headline.Verdict, p.Announcement = v, page.Announcement(v.Key, joinNonEmpty(" ", c.happened, c.patchActs, v.More))
 
+	if c.IsTask() {
+		prepareTaskStage(r, posed)
+	}
 	drawn, o := stageCopyAndOptions(r)
 	if !c.Mends() {
-		o.Head, p.Next = nil, newNextEvents(r, fillUndoWarning)
+		o.Head, p.Next = nil, newEvents(r, offeredChoices(r, posed), fillUndoWarning)
 		addEventButtons(r, p.Next, &drawn, &o)
 	}
 	p.Tabs.add(p.rulesTab(), p.valuesTab(), p.stepsTab(func(s *Steps) { s.effects = newEffects(r) }), p.logTab())
@@ -130,6 +148,8 @@ func (c *Challenge) progressMessage() string {
 		return fmt.Sprintf("As it begins%s: %s.", hints, c.Why)
 	case c.Mends():
 		return fmt.Sprintf("%s changed%s: %s.", sentences.Count(c.Used, "component is", "components are"), hints, c.Why)
+	case c.urls.start != "":
+		return "This step comes before the task."
 	case c.urls.wayBack != "":
 		return "The goal is out of reach: no order of events leads to it from here."
 	case c.taken.None && !c.Solved:
@@ -152,7 +172,7 @@ func (c *Challenge) solutionURL(r *Run) string {
 	if c.Solution == "" || unknown != nil {
 		return ""
 	}
-	return r.places.Href(address.Of(s, c.Setup, events))
+	return r.places.Href(address.Of(s, c.Setup, slices.Concat(c.Events, events)))
 }
 
 // solvedMessage returns the message for a solved challenge, such as "Solved in 7 events and 1 hint."
@@ -177,6 +197,10 @@ func (c *Challenge) bestScoreMessage() string {
 		extra = fmt.Sprintf(" With %d for hints and wrong answers this counts as %d.", c.Cost, c.Total())
 	}
 	switch {
+	case c.IsTask() && c.Solution == "":
+		return "Every order of these events was checked, and none does it."
+	case c.IsTask() && c.Used == c.Best:
+		return "No order is shorter." + extra
 	case c.Solution == "":
 		return "All runs were checked, and none does it."
 	case c.Mends() && c.Used == c.Best:

@@ -45,7 +45,8 @@ func (p position) link(n int) page.Link {
 
 // linkIfReachable returns the link to step n. It is unset if n is the step shown or does not exist.
 func (p position) linkIfReachable(n int) page.Link {
-	if n < 0 || n > p.last || n == p.step {
+	task, _ := p.run.addr.Plays()
+	if n < 0 || n > p.last || n == p.step || task.IsTask() && n < min(p.step, len(task.Events)) {
 		return page.Link{}
 	}
 	return p.link(n)

@@ -1,0 +1,29 @@
+package hdds16810
+
+import (
+	"interleave/engine"
+	"interleave/scenarios/kit"
+)
+
+// tasks are the challenges with which the lesson ends.
+func tasks() []engine.Challenge {
+	bug := engine.Challenge{
+		Goal:     "Make SCM close a replica as complete, although it lacks chunk 2.",
+		Allows:   "d2 has reconciled, and has a gap. d3 is next, and one more call may fail.",
+		Setup:    "shipped-b failures=2 scm=on spare=on",
+		Start:    d2Failed + "f2-3.rp2-3-0.ra2.wt2.sc2",
+		Buttons:  "fc0 cl1 rt2 st3-1-2/f3-[12]/rp3-[12]-*/ra3/wt3 fr3-1-i rt3 cl3",
+		Property: "closed-complete",
+		Solution: "st3-1-2.fr3-1-i.f3-2.rp3-2-1.ra3.rt3.fc0.cl3",
+		Hints: [3]string{
+			"d3 must not reach d1, which has chunk 2: fail that call. Once d3 has raised its BCSID, let it report, and let SCM close it.",
+			"d3 pulls block 1 from d2, and takes its BCSID, 4.",
+			"After the report SCM sends a force close. Let d3 close.",
+		},
+	}
+	return kit.Tasks(bug, "cap-b failures=2 scm=on spare=on", [3]string{
+		"Take the same order as before. How far does d3 raise its BCSID?",
+		"No raise goes above the container BCSID of the peer, and that of d2 is 1.",
+		"SCM closes only the replicas with the highest BCSID.",
+	})
+}

@@ -1,0 +1,30 @@
+package hdds16832
+
+import (
+	"interleave/engine"
+	"interleave/scenarios/kit"
+)
+
+// tasks are the challenges with which the lesson ends.
+func tasks() []engine.Challenge {
+	bug := engine.Challenge{
+		Goal:     "Make a write hang: om1 fails to catch up, and om3 is down.",
+		Allows:   "om1 is partitioned and has missed five writes. Its snapshot provider lacks the leader, om2.",
+		Setup:    "cut=on crash=on",
+		Start:    ring + leadB + "ct1." + write5 + "l3.a3.a3.a3.a3.a3",
+		Buttons:  "w2 hl1 in1/if1/rl1 sn2 n2-1 r2-1 r2-3 c2 a2 cx3",
+		Property: "no-unhandled-error",
+		While:    "c/state=DOWN c/last=9 client/write/6=pending",
+		Solution: "sn2.hl1.n2-1.in1.cx3.w2",
+		Hints: [3]string{
+			"om1 needs a checkpoint only if om2 takes a snapshot, which purges its log. Then let om1 try the download, crash om3, and write.",
+			"After the snapshot, reconnect om1. om2 must notify it before it downloads.",
+			"Leave the failed install as it is. Crash om3, and send a write that om3 never gets.",
+		},
+	}
+	return kit.Tasks(bug, "patched cut=on crash=on", [3]string{
+		"Take the same order as before, and watch the download.",
+		"The snapshot provider of om1 has om2 now.",
+		"So om1 installs the checkpoint, and can append the next write.",
+	})
+}

@@ -1,0 +1,29 @@
+package hdds17579
+
+import (
+	"interleave/engine"
+	"interleave/scenarios/kit"
+)
+
+// tasks are the challenges with which the lesson ends.
+func tasks() []engine.Challenge {
+	bug := engine.Challenge{
+		Goal:     "Make a read return KEY_NOT_FOUND for an acknowledged write.",
+		Allows:   "w1 is acknowledged, and om2 has only queued it. All logs have w2, which om1 has yet to commit.",
+		Setup:    "after=0 stall=on",
+		Start:    "st2-2.w1.r1-2.r1-3.c1.h1.a1.l2.h2.w1.r1-2.r1-3",
+		Buttons:  "rd1-d rd2-d c1 h1 a1 el2 r2-1 c2 h2/cf2 a2 s2/f2 rl2-2",
+		Property: "fresh-default",
+		Solution: "el2.r2-1.c2.h2.cf2.rl2-2.rd2-d",
+		Hints: [3]string{
+			"Let om1 commit, queue and apply w2. Then elect om2, and get it to its startup entry before it applies anything.",
+			"om2 must send its startup entry to om1 and commit it. Then Ratis queues w2, and reaches that entry.",
+			"As soon as om2 is LEADER_AND_READY, read from it.",
+		},
+	}
+	return kit.Tasks(bug, "patched after=0 stall=on", [3]string{
+		"Take the same order as before, and watch the leader status of om2.",
+		"om2 is ready only when its last applied index is in term 2.",
+		"That takes a flush of both writes, and then a read finds them.",
+	})
+}

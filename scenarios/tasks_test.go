@@ -1,0 +1,106 @@
+package scenarios_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/challenge"
+	"interleave/engine/walk"
+)
+
+// mostPresses is the longest way that the task of a lesson may have.
+const mostPresses = 12
+
+// TestTasks checks that each lesson ends with its own bug, and that the patch prevents it.
+func TestTasks(t *testing.T) {
+	eachLesson(t, func(s *engine.Scenario, main []walk.Chapter) {
+		t.Run(s.ID, func(t *testing.T) {
+			bug, hasBug := s.Challenge("lesson")
+			patched, hasPatched := s.Challenge("lesson-patched")
+			if !hasBug || !hasPatched {
+				t.Fatal("the lesson has no tasks: see kit.Tasks")
+			}
+			checkBugTask(t, bug, main[len(main)-1].Shown)
+			if presses, isKnown := challenge.FewestPresses(patched, startOf(t, patched)); presses >= 0 || !isKnown {
+				t.Errorf("with the patch the goal takes %d presses; the search has ended: %v", presses, isKnown)
+			}
+			for _, a := range patched.Setup.Against(bug.Setup) {
+				if !slices.ContainsFunc(s.Switches, func(sw engine.Switch) bool { return sw.Key == a.Key && sw.Version }) {
+					t.Errorf("the task with the patch also changes the setting %s", a.Key)
+				}
+			}
+			checkSharedButtons(t, bug)
+			checkSharedButtons(t, patched)
+		})
+	})
+}
+
+// checkBugTask compares a task with the run that the summary of its lesson shows.
+func checkBugTask(t *testing.T, task engine.Posed, summary walk.Part) {
+	t.Helper()
+	s, run := task.Setup.Scenario(), summary.At.Schedule[:summary.At.Step]
+	if task.Setup != summary.At.Setup || !slices.Equal(task.Events, run[:min(len(run), len(task.Events))]) {
+		t.Errorf("the task does not begin inside the lesson's run: %s", summary.At)
+	}
+	if !challenge.Judge(task, task.Setup, summary.Trace(), challenge.Taken{}).Solved {
+		t.Error("the lesson's run does not reach the goal of the task")
+	}
+	solution, _ := s.Schedule(task.Solution)
+	whole := slices.Concat(task.Events, solution)
+	score := challenge.Judge(task, task.Setup, engine.Replay(task.Setup.Machine(), whole), challenge.Taken{})
+	presses, _ := challenge.FewestPresses(task, startOf(t, task))
+	if want := (challenge.Score{Solved: true, Used: presses, Best: presses}); score != want || presses > mostPresses {
+		t.Errorf("the solution comes to %+v, and the shortest has %d presses", score, presses)
+	}
+	if f := analysis.NewAccount(nil, address.Of(s, task.Setup, whole)).Forecast; f.Marks.Harm <= len(task.Events) || f.Marks.Harm > len(whole) {
+		t.Errorf("the harm is at step %d, and the task has the steps %d to %d", f.Marks.Harm, len(task.Events)+1, len(whole))
+	}
+	for code := range strings.SplitSeq(task.Solution, ".") {
+		if task.Button(code) < 0 {
+			t.Errorf("the event %s of the solution has no button", code)
+		}
+	}
+}
+
+// startOf returns the state in which a task begins. All events before it must happen.
+func startOf(t *testing.T, task engine.Posed) engine.State {
+	t.Helper()
+	steps := engine.Replay(task.Setup.Machine(), task.Events).Steps
+	for n, step := range steps {
+		if !step.Happened() {
+			t.Errorf("%s skips step %d: %s", task.Name, n, step.Reason)
+		}
+	}
+	return steps[len(steps)-1].State
+}
+
+// checkSharedButtons checks that no state of a task needs one button for two events.
+func checkSharedButtons(t *testing.T, task engine.Posed) {
+	t.Helper()
+	m, start := task.Setup.Machine(), startOf(t, task)
+	seen := map[engine.State]bool{start: true}
+	for queue := []engine.State{start}; len(queue) > 0; queue = queue[1:] {
+		taken := map[int]string{}
+		for i, e := range m.Events() {
+			button := task.Button(e.Code)
+			if button < 0 {
+				continue
+			}
+			next, _, reason := m.Step(queue[0], i)
+			if reason != "" {
+				continue
+			}
+			if other, ok := taken[button]; ok {
+				t.Fatalf("%s: %s and %s share a button, and can be possible together", task.Name, other, e.Code)
+			}
+			if taken[button] = e.Code; !seen[next] {
+				seen[next], queue = true, append(queue, next)
+			}
+		}
+	}
+	t.Logf("%s has %d states", task.Name, len(seen))
+}

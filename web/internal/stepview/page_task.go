@@ -1,0 +1,83 @@
+package stepview
+
+import (
+	"slices"
+	"strconv"
+
+	"interleave/engine"
+	"interleave/engine/compare"
+	"interleave/engine/stage"
+	"interleave/engine/walk"
+	"interleave/web/internal/places"
+	"interleave/web/internal/setupwords"
+)
+
+// describeTask fills in what only the task of a lesson says: what has just happened, and what the
+// patch has done.
+func (c *Challenge) describeTask(r *Run) {
+	start, step := len(c.Events), r.addr.Step
+	c.title = "Cause the bug"
+	if c.Solution == "" {
+		c.title, c.patchActs = "Try it with the patch", describePatch(r, c.Posed)
+	}
+	switch {
+	case step < start:
+		c.urls.start = r.places.Href(r.addr.At(start))
+	case step == start:
+		c.happened = "Press the buttons on the stage. Back undoes a step."
+	case r.trace.Steps[step].Happened():
+		c.happened = setupwords.Spell(r.addr.Scenario, r.trace.Words(step).Sentence) + "."
+	}
+}
+
+// describePatch says what the patch has done, once it has acted on the player's events or has kept
+// them from doing the harm. Until then it returns "".
+func describePatch(r *Run, task engine.Posed) string {
+	acts, step := r.forecast.Marks.Acts, r.addr.Step
+	bug, hasBug := places.BugChallenge(r.addr.Scenario)
+	hasPrevented := hasBug && compare.Breaks(engine.Replay(bug.Setup.Machine(), r.addr.Schedule[:step]), task.Property) >= 0
+	if acts < 0 || acts > step || acts <= len(task.Events) && !hasPrevented {
+		return ""
+	}
+	return "The patch has acted: " + setupwords.Spell(r.addr.Scenario, r.forecast.ActsLine()) + "."
+}
+
+// prepareTaskStage leaves out of r's stage what the lesson has left out, and marks the values that
+// the patch has changed.
+func prepareTaskStage(r *Run, task engine.Posed) {
+	if task.Solution == "" {
+		r.tryModelCall(func() { stage.NewAnnotator(r.account).Annotate(r.Stage(), r.addr.Step) })
+	}
+	r.cachedStage = r.Stage().Cut(walk.WithoutOmitted(r.addr.Scenario))
+}
+
+// offeredChoices returns the events from which the player of a challenge chooses at the step shown.
+func offeredChoices(r *Run, c engine.Posed) []engine.Choice {
+	if r.addr.Step < len(c.Events) {
+		return nil
+	}
+	can, _ := r.trace.Next(r.addr.Step)
+	return slices.DeleteFunc(can, func(choice engine.Choice) bool { return !r.offers(choice.Event) })
+}
+
+// offers reports whether the page has a place for an event. A task has only its buttons.
+func (r *Run) offers(e engine.EventInfo) bool {
+	c, _ := r.addr.Plays()
+	return !c.IsTask() || c.Button(e.Code) >= 0
+}
+
+// planTaskSlots gives a node one slot for each button of a task that its events are on.
+func planTaskSlots(task engine.Posed, kinds []engine.EventKind, events []engine.EventInfo) (plan slotPlan) {
+	slices.SortStableFunc(events, func(a, b engine.EventInfo) int { return task.Button(a.Code) - task.Button(b.Code) })
+	for _, own := range groupBy(events, func(e engine.EventInfo) string { return strconv.Itoa(task.Button(e.Code)) }) {
+		var kind engine.EventKind
+		if i := slices.IndexFunc(kinds, func(k engine.EventKind) bool { return slices.Contains(k.Actions, own[0].Action) }); i >= 0 {
+			kind = kinds[i]
+		}
+		if kind.OneAtATime = true; len(own) == 1 && own[0].Brief != "" {
+			kind.Idle = own[0].Brief
+		}
+		plan.slots = append(plan.slots, newPlannedSlot(kind, own))
+	}
+	return plan
+}

@@ -47,7 +47,7 @@ func TestLegendOfAStep(t *testing.T) {
 		{"/s/hdds-17458?k=15&p=report", "its cause", true},
 		{"/s/hdds-17458?k=15&p=report", "deleted", true},
 		{"/s/hdds-17458?k=15&p=report", "harm is done", true},
-		{"/s/hdds-17458?k=15&p=report", "a defect", true},
+		{"/s/hdds-17579?k=0&p=report", "a defect", true},
 		{"/s/hdds-17458?p=patched", "a defect", false},
 		{"/s/hdds-17458?k=0&p=report", "damaged", false},
 		{"/s/hdds-16810?k=0&p=report", "damaged", true},

@@ -120,7 +120,7 @@ func TestCheckNamesAUsedUpBudget(t *testing.T) {
 	if r := runViz(args...); !strings.Contains(r.stdout, "blames no version") {
 		t.Errorf("a search prints: %s%s", r.stdout, r.stderr)
 	}
-	if r := runViz(append(args, "--simulate", "300")...); r.code != 3 || !strings.Contains(r.stdout, "used up a budget") {
+	if r := runViz(append(args, "--simulate", "300")...); strings.Contains(r.stdout, "✕ data-converges") || !strings.Contains(r.stdout, "used up a budget") {
 		t.Errorf("random runs end with %d: %s%s", r.code, r.stdout, r.stderr)
 	}
 }

@@ -68,7 +68,7 @@ func TestBrokenRulesDisagree(t *testing.T) {
 	broken := map[string][]engine.Mutation{
 		"hdds-17458":         {{Kind: engine.Dropped, Action: "evict", What: "oms[].Snapshot.Cache[].Row"}, {Kind: engine.Unguarded, Action: "swap", What: "the flush thread of om{0} is paused"}},
 		"hdds-17458-patched": {{Kind: engine.Dropped, Action: "flush", What: "oms[].ToGo"}, {Kind: engine.Unguarded, Action: "idle", What: "om{0} has entries to flush"}},
-		"hdds-17579":         {{Kind: engine.Dropped, Action: "read", What: "client.read.locked"}, {Kind: engine.Dropped, Action: "flush", What: "oms[].Pipeline.Applied"}},
+		"hdds-17579":         {{Kind: engine.Dropped, Action: "read", What: "client.read.lockedBuckets"}, {Kind: engine.Dropped, Action: "flush", What: "oms[].Pipeline.Applied"}},
 		"hdds-16832":         {{Kind: engine.Dropped, Action: "restart", What: "oms[].members.Provider"}},
 		"hdds-16804":         {{Kind: engine.Doubled, Action: "failover"}},
 		"hdds-16810":         {{Kind: engine.Dropped, Action: "repair", What: "nodes[].replica.BCSID"}},

@@ -2,7 +2,7 @@ package hdds16810
 
 import "interleave/engine"
 
-// challenges are tasks for the reader.
+// challenges returns the tasks for the reader.
 func challenges() []engine.Challenge {
 	const free = "Each datanode may reconcile once. No call fails."
 	return []engine.Challenge{

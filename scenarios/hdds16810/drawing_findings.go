@@ -8,12 +8,12 @@ import (
 // The cells that a broken rule highlights. Each constant ends the text of a finding, and uses its
 // numbers.
 const (
-	chunkCell          = " @ d{0}/chunk/b{2}c{3}"
-	bcsidAndChunkCells = " @ d{0}/container/bcsid d{0}/chunk/b{2}c{3}"
-	readAndChunkCells  = " @ client/read/d{0}/b{2} d{0}/chunk/b{2}c{3}"
-	bcsidCell          = " @ d{0}/container/bcsid"
-	bcsidCellsOfSet    = " @ {0:bcsids}"
-	forceCloseCell     = " @ scm/force-close"
+	highlightChunk         = " @ d{0}/chunk/b{2}c{3}"
+	highlightBCSIDAndChunk = " @ d{0}/container/bcsid d{0}/chunk/b{2}c{3}"
+	highlightReadAndChunk  = " @ client/read/d{0}/b{2} d{0}/chunk/b{2}c{3}"
+	highlightBCSID         = " @ d{0}/container/bcsid"
+	highlightBCSIDs        = " @ {0:bcsids}"
+	highlightForceClose    = " @ scm/force-close"
 )
 
 // chunkFinding returns a finding whose text may name the datanode {0}, the state of the chunk {1},

@@ -9,7 +9,10 @@ import (
 
 // Each rule is a function that is named after its promise. It returns a finding if the promise is
 // broken in a state, and the zero Reason otherwise. The constant at the end of a finding, from
-// drawing.go, only says what to highlight.
+// drawing_findings.go, only says what to highlight.
+//
+// In the finding about a chunk, {0} is the datanode, {4} the chunk, {1} its state, {2} its block,
+// and {5} the container BCSID.
 
 // allChunks is the title of [model.dataConverges]. The rules that also demand it begin with it.
 const allChunks = "Every replica gets all chunks that a peer can supply"
@@ -46,7 +49,7 @@ func (m *model) bcsidCoversOnlyHeldChunks(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-const falseClaim = "d{0} reports container BCSID {5}, but its chunk {4} is {1:chunk}" + bcsidAndChunkCells
+const falseClaim = "d{0} reports container BCSID {5}, but its chunk {4} is {1:chunk}" + highlightBCSIDAndChunk
 
 // bcsidCoversOnlyIntactChunks also counts damaged chunks. It exempts a replica that is marked
 // UNHEALTHY, which nobody takes for complete.
@@ -76,9 +79,9 @@ func (m *model) closedReplicasAreComplete(s *state) engine.Reason {
 		switch chunk := m.claimedButNotIntact(r); {
 		case chunk == noChunk:
 		case r.State == datanode.Closed:
-			return chunkFinding("d{0} is CLOSED at BCSID {5}, but its chunk {4} is {1:chunk}"+bcsidAndChunkCells, i, r, chunk)
+			return chunkFinding("d{0} is CLOSED at BCSID {5}, but its chunk {4} is {1:chunk}"+highlightBCSIDAndChunk, i, r, chunk)
 		case wouldClose[i]:
-			return chunkFinding("SCM would force close d{0} at BCSID {5}, but its chunk {4} is {1:chunk}"+bcsidAndChunkCells, i, r, chunk)
+			return chunkFinding("SCM would force close d{0} at BCSID {5}, but its chunk {4} is {1:chunk}"+highlightBCSIDAndChunk, i, r, chunk)
 		}
 	}
 	return engine.Reason{}
@@ -95,7 +98,7 @@ func (m *model) copySourcesAreComplete(s *state) engine.Reason {
 			continue
 		}
 		if chunk := m.claimedButNotIntact(r); chunk != noChunk {
-			return chunkFinding("SCM can copy new replicas from d{0}, whose chunk {4} is {1:chunk}"+bcsidAndChunkCells, i, r, chunk)
+			return chunkFinding("SCM can copy new replicas from d{0}, whose chunk {4} is {1:chunk}"+highlightBCSIDAndChunk, i, r, chunk)
 		}
 	}
 	return engine.Reason{}
@@ -114,7 +117,7 @@ func (m *model) servedBlocksHaveNoHole(s *state) engine.Reason {
 				continue
 			}
 			if chunk := unlistedChunk(r, block); chunk != noChunk {
-				return chunkFinding("d{0} serves a read of block {2} without chunk {4}"+readAndChunkCells, i, r, chunk)
+				return chunkFinding("d{0} serves a read of block {2} without chunk {4}"+highlightReadAndChunk, i, r, chunk)
 			}
 		}
 	}
@@ -135,7 +138,7 @@ func (m *model) dataConverges(s *state) engine.Reason {
 		}
 		for i := range m.nodeCount {
 			if n := &s.nodes[i]; n.hasReplica() && n.replica.Chunks[chunk] != datanode.ChunkGood {
-				return chunkFinding("d{0} lacks chunk {4}, which another replica has ~ d{0} never gets chunk {4}, which another replica has"+chunkCell, i, &n.replica, chunk)
+				return chunkFinding("d{0} lacks chunk {4}, which another replica has ~ d{0} never gets chunk {4}, which another replica has"+highlightChunk, i, &n.replica, chunk)
 			}
 		}
 	}
@@ -157,9 +160,9 @@ func (m *model) bcsidConverges(s *state) engine.Reason {
 	case 0:
 		return m.dataConverges(s)
 	case 1:
-		return engine.Because("d{0} has every chunk, but reports only BCSID {1} ~ d{0} has every chunk, but its container BCSID never rises above {1}"+bcsidCell, last+1, highestBCSID)
+		return engine.Because("d{0} has every chunk, but reports only BCSID {1} ~ d{0} has every chunk, but its container BCSID never rises above {1}"+highlightBCSID, last+1, highestBCSID)
 	}
-	return engine.Because("{0:nodes} have every chunk, but report at most BCSID {1} ~ {0:nodes} have every chunk, but their container BCSIDs never rise above {1}"+bcsidCellsOfSet, int(stranded), highestBCSID)
+	return engine.Because("{0:nodes} have every chunk, but report at most BCSID {1} ~ {0:nodes} have every chunk, but their container BCSIDs never rise above {1}"+highlightBCSIDs, int(stranded), highestBCSID)
 }
 
 // isStranded reports whether a replica is behind, and not merely waiting for the repair of a damaged chunk.
@@ -195,7 +198,7 @@ func (m *model) containerCanClose(s *state) engine.Reason {
 		}
 	}
 	if hasComplete && highestHealthy < highestUnhealthy {
-		return engine.Because("SCM cannot close the container, although a replica is complete ~ SCM never closes the container: only an UNHEALTHY replica has the highest BCSID" + forceCloseCell)
+		return engine.Because("SCM cannot close the container, although a replica is complete ~ SCM never closes the container: only an UNHEALTHY replica has the highest BCSID" + highlightForceClose)
 	}
 	return engine.Reason{}
 }

@@ -17,7 +17,7 @@ import (
 //go:embed *.txt stories
 var files embed.FS
 
-// Scenario is the report as data.
+// Scenario returns the report as data.
 func Scenario() *engine.Scenario {
 	return kit.Report(files, engine.Scenario{
 		ID: "hdds-16810", Issue: "HDDS-16810", Revision: 3,

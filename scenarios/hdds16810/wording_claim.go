@@ -150,7 +150,8 @@ func (n narrator) claimHeadline(at engine.Moment) string {
 	return fmt.Sprintf("%s claims BCSID %d without chunk %d", nodeName(i), r.BCSID, datanode.ChunkNumber(c))
 }
 
-// claimThreat names the replica only if it reconciles with that peer already. Otherwise it may be another one.
+// claimThreat names the replica only if it reconciles with that peer already. Otherwise it may be
+// another one.
 func (n narrator) claimThreat(at engine.Moment) string {
 	c := n.claimOf(at)
 	if c.peer < 0 || stateAt(at, at.Step).nodes[c.node].task.Peer()-1 != c.peer {

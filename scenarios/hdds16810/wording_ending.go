@@ -92,7 +92,8 @@ func (n narrator) reconcileAll(s state) *state {
 	return &s
 }
 
-// missingCommands blames the number of commands if more of them would help, and no complete replica is stuck.
+// missingCommands blames the number of commands if more of them would help, and no complete replica
+// is stuck.
 func (n narrator) missingCommands(at engine.State) string {
 	s := ownState(at)
 	if n.grain == grainRound {
@@ -227,7 +228,8 @@ func (n narrator) knownLimit(at engine.Moment) string {
 	return ""
 }
 
-// isOtherProblem reports a disk fault, a read that the layout lets pass, and a stall that no cap has caused.
+// isOtherProblem reports a disk fault, a read that the layout lets pass, and a stall that no cap has
+// caused.
 func (n narrator) isOtherProblem(at engine.Moment) bool {
 	if at.Rule == "bcsid-converges" {
 		neverRaises := func(i int8) bool { return n.neverRaises(at, i) }

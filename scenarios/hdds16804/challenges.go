@@ -2,7 +2,7 @@ package hdds16804
 
 import "interleave/engine"
 
-// challenges are tasks for the reader.
+// challenges returns the tasks for the reader.
 func challenges() []engine.Challenge {
 	const free = "SCM may get a new leader once. Nothing else fails."
 	return []engine.Challenge{

@@ -18,8 +18,8 @@ func searchChanged(t *testing.T, words string, change func([]action) []action) e
 	}
 	m := newModel(setup)
 	return explore.Search(t.Context(), engine.Compile(engine.Model[state]{
-		Init: m.start(), Actions: change(m.actions()), Properties: m.properties(), Panels: m.panels(),
-		Names: engine.Names{"kind": datanode.Said(), "work": datanode.Kindred()},
+		Init: m.initialState(), Actions: change(m.actions()), Properties: m.properties(), Panels: m.panels(),
+		Names: reasonNames(),
 	}), explore.Options{})
 }
 

@@ -7,11 +7,11 @@ import (
 	"interleave/engine"
 )
 
-// full is the size of the report's run: more containers than threads.
-const full = "threads=10 containers=11 sends=22"
+// reportSize is the size of the report's run: more containers than threads.
+const reportSize = "threads=10 containers=11 sends=22"
 
-// each repeats an event for the containers 1 to n: %d is the container.
-func each(n int, event string) string {
+// forEachContainer repeats an event for the containers 1 to n, which replace its %d.
+func forEachContainer(n int, event string) string {
 	var b strings.Builder
 	for c := 1; c <= n; c++ {
 		b.WriteString(strings.ReplaceAll(event, "%d", fmt.Sprint(c)) + ".")
@@ -19,29 +19,29 @@ func each(n int, event string) string {
 	return b.String()
 }
 
-// rounds are the report's two rounds of eleven commands of a kind, up to the
+// twoRounds returns the report's two rounds of eleven commands of a kind, up to the
 // state in which ten tasks of the first round have run and the eleventh waits.
 // between comes before the second round.
-func rounds(kind, between string) string {
-	return each(11, "s1-%d-"+kind) + each(11, "dp1") + each(10, "p1") +
-		between + each(11, "s1-%d-"+kind) + each(11, "dp1") + each(10, "f1-%d-"+kind+"-1")
+func twoRounds(kind, between string) string {
+	return forEachContainer(11, "s1-%d-"+kind) + forEachContainer(11, "dp1") + forEachContainer(10, "p1") +
+		between + forEachContainer(11, "s1-%d-"+kind) + forEachContainer(11, "dp1") + forEachContainer(10, "f1-%d-"+kind+"-1")
 }
 
-// presets are runs to look at. All their events happen.
+// presets returns the runs to look at. All their events happen.
 func presets() []engine.Preset {
-	report := rounds("r", "fo2.") + "p1.cl1-11-r-1"
+	report := twoRounds("r", "fo2.") + "p1.cl1-11-r-1"
 	return []engine.Preset{
-		{Name: "report", Headline: "no-lost-command", Setup: full, Events: report,
+		{Name: "report", Headline: "no-lost-command", Setup: reportSize, Events: report,
 			Title: "two SCM leaders ask for eleven reconciliations, and d1 loses the last one"},
-		{Name: "report-ec", Headline: "no-lost-command", Setup: full + " kinds=ec", Events: rounds("e", "fo2.") + "p1.cl1-11-e-1",
+		{Name: "report-ec", Headline: "no-lost-command", Setup: reportSize + " kinds=ec", Events: twoRounds("e", "fo2.") + "p1.cl1-11-e-1",
 			Title: "d1 loses a command for EC reconstruction"},
-		{Name: "report-replication", Headline: "no-lost-command", Setup: full + " kinds=replication", Events: rounds("p2", "fo2.") + "p1.cl1-11-p2-1",
+		{Name: "report-replication", Headline: "no-lost-command", Setup: reportSize + " kinds=replication", Events: twoRounds("p2", "fo2.") + "p1.cl1-11-p2-1",
 			Title: "d1 loses a command for replication"},
 		{Name: "shortest", Headline: "no-lost-command", Setup: "containers=1 sends=2", Events: "s1-1-r.fo2.dp1.s1-1-r.dp1.p1.cl1-1-r-1",
 			Title: "the shortest run, in which two leaders send one command each, and d1 runs neither"},
 		{Name: "drop-window", Headline: "no-lost-command", Setup: "containers=1 sends=2", Events: "s1-1-r.dp1.fo2.s1-1-r.p1.dp1.cl1-1-r-1",
 			Title: "the new command comes while d1 drops the old task, and is lost as well"},
-		{Name: "control", Headline: "no-lost-command", Setup: full, Events: rounds("r", "") + "p1.f1-11-r-1",
+		{Name: "control", Headline: "no-lost-command", Setup: reportSize, Events: twoRounds("r", "") + "p1.f1-11-r-1",
 			Title: "without a new leader d1 reconciles each container once"},
 		{Name: "control-late", Headline: "no-lost-command", Setup: "containers=1 sends=2", Events: "s1-1-r.dp1.fo2.s1-1-r.p1.cl1-1-r-1.dp1.p1.f1-1-r-2",
 			Title: "the new command comes after the old task is gone, and d1 runs it"},
@@ -55,7 +55,7 @@ func presets() []engine.Preset {
 			Title: "a replication to another target is another task, so d1 runs both"},
 		{Name: "asked-again", Headline: "no-lost-command", Setup: "threads=10 containers=11 sends=23", Events: report + ".s1-11-r.dp1.p1.f1-11-r-2",
 			Title: "a third request gets the container reconciled"},
-		{Name: "patched", Headline: "no-lost-command", Setup: full + " d1=requeue", Events: report + ".p1.f1-11-r-2",
+		{Name: "patched", Headline: "no-lost-command", Setup: reportSize + " d1=requeue", Events: report + ".p1.f1-11-r-2",
 			Title: "with the patch d1 keeps the new leader's command, and reconciles each container once"},
 		{Name: "patched-running", Headline: "one-at-a-time", Setup: "containers=1 sends=2 d1=requeue", Events: "s1-1-r.dp1.p1.fo2.s1-1-r.dp1.f1-1-r-1",
 			Title: "with the patch, too, a running task gets no second run"},

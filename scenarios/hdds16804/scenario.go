@@ -16,7 +16,7 @@ import (
 //go:embed *.txt stories
 var files embed.FS
 
-// Scenario is the report as data.
+// Scenario returns the report as data.
 func Scenario() *engine.Scenario {
 	return kit.Report(files, engine.Scenario{
 		ID: "hdds-16804", Issue: "HDDS-16804", Revision: 1,
@@ -73,7 +73,7 @@ func Scenario() *engine.Scenario {
 	})
 }
 
-var numbers = []string{"no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven"}
+var numberWords = []string{"no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven"}
 
 // bounds returns the size of a setup in words.
 func bounds(u engine.Setup) string {
@@ -84,8 +84,8 @@ func bounds(u engine.Setup) string {
 			panic(err) // the choices of these settings are numbers
 		case n == 1:
 			return "one " + one
-		case n < len(numbers):
-			return numbers[n] + " " + one + "s"
+		case n < len(numberWords):
+			return numberWords[n] + " " + one + "s"
 		}
 		return fmt.Sprint(n, " ", one, "s")
 	}
@@ -114,7 +114,7 @@ func scope(u engine.Setup) string {
 	return commands + ", " + threads + kit.Only(u.Is("time", "off"), ", no deadlines")
 }
 
-// questions are offered on the page about the report.
+// questions returns the questions that the page about the report offers.
 func questions() []engine.Question {
 	return []engine.Question{
 		{Words: "Can d1 lose a command of the new leader?", Ask: "d1/lost≠empty"},
@@ -135,4 +135,17 @@ var eventKinds = []engine.EventKind{
 	{Actions: []string{"cleanup"}, Idle: "remove", Widest: "remove c10"},
 	{Actions: []string{"tick"}, Idle: "wait", Widest: "go to 15 min"},
 	{Actions: []string{"finish"}, Idle: "finish", Widest: "finish c10"},
+}
+
+// machine returns the state machine of a setup.
+func machine(u engine.Setup) engine.Machine {
+	m := newModel(u)
+	return engine.Compile(engine.Model[state]{
+		Init:       m.initialState(),
+		Actions:    m.actions(),
+		Properties: m.properties(),
+		Panels:     m.panels(),
+		Scene:      m.scene,
+		Names:      reasonNames(),
+	})
 }

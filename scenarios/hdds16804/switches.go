@@ -29,13 +29,13 @@ func switches() []engine.Switch {
 	return all
 }
 
-// count is a setting whose choices are numbers, the default first.
-func count(key, title, note string, choices ...int) engine.Switch {
+// numberSetting returns a setting whose choices are numbers, the default first.
+func numberSetting(key, title, note string, choices ...int) engine.Switch {
 	s := engine.Switch{Key: key, Title: title}
 	for _, n := range choices {
 		o := engine.Option{Key: strconv.Itoa(n), Title: strconv.Itoa(n), Note: note}
-		if n < len(numbers) {
-			o.Title = numbers[n]
+		if n < len(numberWords) {
+			o.Title = numberWords[n]
 		}
 		s.Choices = append(s.Choices, o)
 	}
@@ -44,11 +44,11 @@ func count(key, title, note string, choices ...int) engine.Switch {
 
 func settings() []engine.Switch {
 	return []engine.Switch{
-		count("datanodes", "datanodes", "the datanodes that get commands from SCM", 1, 2),
-		count("containers", "containers", "the containers that a command can be about", 2, 1, 3, 11),
-		count("threads", "threads", "the tasks that a datanode can run at once. Others wait in its queue", 1, 2, 3, 4, 5, 6, 7, 8, 9, 10),
-		count("terms", "terms", "each further term has a new SCM leader", 2, 3),
-		count("sends", "commands in all", "the most commands that SCM sends in a run", 4, 1, 2, 3, 5, 22, 23),
+		numberSetting("datanodes", "datanodes", "the datanodes that get commands from SCM", 1, 2),
+		numberSetting("containers", "containers", "the containers that a command can be about", 2, 1, 3, 11),
+		numberSetting("threads", "threads", "the tasks that a datanode can run at once. Others wait in its queue", 1, 2, 3, 4, 5, 6, 7, 8, 9, 10),
+		numberSetting("terms", "terms", "each further term has a new SCM leader", 2, 3),
+		numberSetting("sends", "commands in all", "the most commands that SCM sends in a run", 4, 1, 2, 3, 5, 22, 23),
 		{Key: "kinds", Title: "commands", Choices: []engine.Option{
 			{Key: "reconcile", Title: "reconcile", Note: "an administrator asks for each"},
 			{Key: "ec", Title: "reconstruct", Note: "d1 coordinates an EC reconstruction"},

@@ -8,15 +8,15 @@ import (
 	"interleave/engine/scene"
 )
 
-// duplicates shows the commands that equalled a task in flight. Those that were dropped stay in sight.
-func (w *nodeDrawing) duplicates() scene.Place {
+// duplicatesPlace shows the commands that equalled a task in flight. Those that were dropped stay in sight.
+func (w *nodeDrawing) duplicatesPlace() scene.Place {
 	place := scene.Place{Title: "Dropped as a duplicate", Term: "Duplicate", Shape: scene.Queue, Span: scene.Columns / 2,
 		Essential: true, Main: true, Recalls: true, Cells: []string{w.name + "/lost"}}
 	var dropped []droppedCommand
 	keeps := w.rules[w.node].Version.KeepsEqual
 	if keeps {
 		place.Title, place.Hint = "Duplicates", "the patch keeps one of a newer term"
-		for container := int8(1); int(container) <= w.containers; container++ {
+		for container := int8(1); int(container) <= w.containerCount; container++ {
 			place.Cells = append(place.Cells, w.name+"/last-equal/"+containerName(container))
 			for _, c := range w.s.nodes[w.node].KeptCommands(container) {
 				c.Deadline = 0
@@ -71,12 +71,12 @@ func (w *nodeDrawing) droppedItems(areStale bool, known []droppedCommand) []scen
 	return items
 }
 
-// droppedTasks shows the tasks that got a thread and did not run, and the commands that came too late.
-func (w *nodeDrawing) droppedTasks() scene.Place {
+// droppedTasksPlace shows the tasks that got a thread and did not run, and the commands that came too late.
+func (w *nodeDrawing) droppedTasksPlace() scene.Place {
 	place := scene.Place{Title: "Dropped for its old term", Term: "Term", Shape: scene.Queue, Span: scene.Columns / 2, Essential: true, Recalls: true,
 		Cells: []string{w.name + "/dropping"}}
 	dropping := w.commands.Items(datanode.Dropping)
-	if w.managed() {
+	if w.hasReplicationManager() {
 		place.Title = "Dropped for its old term or deadline"
 	} else if len(dropping) > 0 {
 		place.Hint = "still holds its thread"
@@ -93,7 +93,7 @@ func (w *nodeDrawing) droppedTasks() scene.Place {
 			task.why = "expired"
 		case lost:
 			task.Term = w.staleTermBefore(c)
-			if w.isSmall() && place.Hint == "" && !w.managed() {
+			if w.isSmall() && place.Hint == "" && !w.hasReplicationManager() {
 				place.Hint = "so neither runs"
 			}
 		}

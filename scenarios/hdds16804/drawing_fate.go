@@ -35,10 +35,10 @@ type fate struct {
 	ahead  bool             // the command has not been compared with that task yet
 }
 
-// newest returns the entry of the newest command for a work, or nil.
-func (s *state) newest(node int, container int8, work datanode.Kind) *entry {
+// newestRequest returns the request of the highest term for a work, or nil.
+func (s *state) newestRequest(node int, container int8, work datanode.Kind) *request {
 	for term := int8(maxTerms); term > 0; term-- {
-		if e := s.sent.find(int8(node+1), container, work, term); e != nil {
+		if e := s.requests.find(int8(node+1), container, work, term); e != nil {
 			return e
 		}
 	}
@@ -62,7 +62,7 @@ func isTaskFor(c *datanode.Command, container int8, work datanode.Kind) bool {
 
 // fateOf returns the fate of the newest command for a work on a container.
 func (s *state) fateOf(node int, container int8, work datanode.Kind) fate {
-	d, e := &s.nodes[node], s.newest(node, container, work)
+	d, e := &s.nodes[node], s.newestRequest(node, container, work)
 	if e == nil {
 		return fate{}
 	}
@@ -81,7 +81,7 @@ func (s *state) fateOf(node int, container int8, work datanode.Kind) fate {
 	switch {
 	case f.stage != notSent:
 		ahead := d.Ahead(container, work, e.term)
-		f.merged = e.term > f.task.Term && ahead < int(e.sent) || f.task.Has(datanode.Joined)
+		f.merged = e.term > f.task.Term && ahead < int(e.sendCount) || f.task.Has(datanode.Joined)
 		f.ahead = !f.merged && ahead > 0
 	case d.Has(datanode.OnTheWay, container, work, e.term):
 		f.stage = onItsWay
@@ -94,17 +94,17 @@ func (s *state) fateOf(node int, container int8, work datanode.Kind) fate {
 }
 
 // lastStage returns how a command has ended that is in no queue any more.
-func (s *state) lastStage(e *entry) stage {
+func (s *state) lastStage(e *request) stage {
 	switch {
 	case e.has(served):
 		return done
-	case e.has(lostInTime):
+	case e.has(duplicateOfExpired):
 		return lostWithExpired
 	case e.has(expired):
 		return expiredAlone
-	case s.current(e):
+	case s.hasCurrentTerm(e):
 		return lost
-	case s.sent.done(e):
+	case s.requests.isWorkDone(e):
 		return done
 	}
 	return outdated
@@ -179,7 +179,7 @@ func (m *model) lostCommands(s *state, n int, container int8) []datanode.Command
 // lostCell lists all lost commands of a datanode.
 func (m *model) lostCell(s *state, n int) engine.Cell {
 	var values, said []string
-	for container := int8(1); int(container) <= m.containers; container++ {
+	for container := int8(1); int(container) <= m.containerCount; container++ {
 		for _, c := range m.lostCommands(s, n, container) {
 			values, said = append(values, c.String()), append(said, c.Said())
 		}

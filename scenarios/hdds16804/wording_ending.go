@@ -15,7 +15,7 @@ func ending(u engine.Setup) engine.Ending {
 	n := narrator{newModel(u)}
 	lost := func(name, risk string) engine.RuleEnding {
 		return engine.RuleEnding{Name: name, Label: "command lost", Risk: risk,
-			Cause: n.whyLost, Broken: n.loses, Threat: n.willLose, Held: n.heldAtLoss, Effect: n.lossEffect, Patch: n.patch}
+			Cause: n.lossCause, Broken: n.lossHeadline, Threat: n.lossThreat, Held: n.heldAtLoss, Effect: n.lossEffect, Patch: n.lossPatch}
 	}
 	return engine.Ending{
 		Rules: []engine.RuleEnding{
@@ -30,7 +30,7 @@ func ending(u engine.Setup) engine.Ending {
 				Cause:  kit.TextIf(n.lacksTermCheck, "This version does not compare a task's term with the leader's when the task gets a thread."),
 				Patch:  kit.TextIf(n.lacksTermCheck, "The patch keeps that check.")},
 		},
-		IsRestored: n.isRestored, Spent: n.spent, Well: n.well, Healed: n.healed, Acts: n.acts, Instead: n.instead,
+		IsRestored: n.isRestored, Spent: n.spentBudgets, Well: n.goodEnding, Healed: n.healedSentence, Acts: n.patchEffect, Instead: n.skippedEventHeadline,
 	}
 }
 
@@ -46,19 +46,19 @@ func (n narrator) lacksTermCheck(at engine.Moment) bool {
 
 func stateAt(at engine.Moment, step int) *state { return engine.StateAt[state](at.Trace, max(step, 0)) }
 
-// lostEntry returns the command that the harm is about, or nil if none is lost.
-func lostEntry(at engine.Moment) *entry {
+// lostRequest returns the request that the harm is about, or nil if none is lost.
+func lostRequest(at engine.Moment) *request {
 	s := stateAt(at, at.Harm)
-	for i := range s.sent {
-		e := &s.sent[i]
-		if !s.current(e) {
+	for i := range s.requests {
+		e := &s.requests[i]
+		if !s.hasCurrentTerm(e) {
 			continue
 		}
-		isDropped, isExpired := e.marks == 0 && s.nodes[e.node-1].Idle(), e.has(lostInTime) && !e.has(served)
+		isDropped, isExpired := e.outcomes == 0 && s.nodes[e.node-1].Idle(), e.has(duplicateOfExpired) && !e.has(served)
 		if map[string]bool{
 			"no-lost-command": isDropped, "no-expired-loss": isExpired,
 			"processed-in-the-end": isDropped && e.work == datanode.Reconcile,
-			"repaired-in-the-end":  (isDropped || isExpired) && e.work.FromManager() && !s.sent.done(e),
+			"repaired-in-the-end":  (isDropped || isExpired) && e.work.FromManager() && !s.requests.isWorkDone(e),
 		}[at.Rule] {
 			return e
 		}
@@ -66,12 +66,12 @@ func lostEntry(at engine.Moment) *entry {
 	return nil
 }
 
-// equalTask returns the task as whose duplicate the lost command was dropped, if it was.
-func (n narrator) equalTask(at engine.Moment) (task datanode.Command, ok bool) {
-	e := lostEntry(at)
+// equalTaskOfLost returns the task as whose duplicate the lost command was dropped, if it was.
+func (n narrator) equalTaskOfLost(at engine.Moment) (task datanode.Command, ok bool) {
+	e := lostRequest(at)
 	for step := at.Harm; e != nil && step > 0; step-- {
 		if rules := n.rulesOf(at.Trace, step); kit.Happens(at.Trace, step, "dispatch") && rules.Number == e.node {
-			c, fate, task := n.dispatched(at.Trace, step, rules)
+			c, fate, task := n.dispatchedAt(at.Trace, step, rules)
 			if c.Container == e.container && c.Kind.Work() == e.work && c.Term == e.term && isDuplicate(fate) {
 				return task, true
 			}
@@ -83,17 +83,17 @@ func (n narrator) equalTask(at engine.Moment) (task datanode.Command, ok bool) {
 func isDuplicate(fate datanode.Fate) bool { return fate == datanode.Merged || fate == datanode.TooSoon }
 
 // isMadeGood reports whether a command of the same or a later term has run in place of a lost one.
-func isMadeGood(s *state, lost *entry) bool {
-	for i := range s.sent {
-		if e := &s.sent[i]; e.same(lost) && e.term >= lost.term && e.has(served) {
+func isMadeGood(s *state, lost *request) bool {
+	for i := range s.requests {
+		if e := &s.requests[i]; e.isSameWork(lost) && e.term >= lost.term && e.has(served) {
 			return true
 		}
 	}
 	return false
 }
 
-// verb returns what a datanode does for a command.
-func verb(work datanode.Kind) string {
+// workVerb returns what a datanode does for a command.
+func workVerb(work datanode.Kind) string {
 	switch work {
 	case datanode.Reconcile:
 		return "reconcile"
@@ -103,72 +103,69 @@ func verb(work datanode.Kind) string {
 	return "replicate"
 }
 
-func participle(work datanode.Kind) string {
+func workParticiple(work datanode.Kind) string {
 	if work == datanode.EC {
 		return "reconstructed"
 	}
-	return verb(work) + "d"
+	return workVerb(work) + "d"
 }
 
 // isRestored is never true for two tasks at once or an old task: the model does not know what they did.
 func (n narrator) isRestored(at engine.Moment) bool {
 	harmed, s := stateAt(at, at.Harm), stateAt(at, at.Step)
-	if lostEntry(at) == nil {
+	if lostRequest(at) == nil {
 		return false
 	}
-	for i := range harmed.sent {
-		if e := &harmed.sent[i]; harmed.current(e) && !e.has(served) && e.marks != expired && !isMadeGood(s, e) {
+	for i := range harmed.requests {
+		if e := &harmed.requests[i]; harmed.hasCurrentTerm(e) && !e.has(served) && e.outcomes != expired && !isMadeGood(s, e) {
 			return false
 		}
 	}
-	return s.nodes[lostEntry(at).node-1].Idle() && n.lostCommand(s).Well() && n.expiredLoss(s).Well()
+	return s.nodes[lostRequest(at).node-1].Idle() && noCommandIsLost(s).Well() && noCommandIsLostWithExpiredTask(s).Well()
 }
 
-func (n narrator) healed(at engine.Moment) string {
-	e := lostEntry(at)
-	return fmt.Sprintf("d%d lost a command for c%d. SCM has sent another one, and c%[2]d is %s now.", e.node, e.container, participle(e.work))
+// healedSentence says that a later command has done the work of a lost one.
+func (n narrator) healedSentence(at engine.Moment) string {
+	e := lostRequest(at)
+	return fmt.Sprintf("d%d lost a command for c%d. SCM has sent another one, and c%[2]d is %s now.", e.node, e.container, workParticiple(e.work))
 }
 
-func (n narrator) loses(at engine.Moment) string {
-	e, end := lostEntry(at), stateAt(at, at.Trace.Len())
+// lossHeadline names the command that is lost.
+func (n narrator) lossHeadline(at engine.Moment) string {
+	e, end := lostRequest(at), stateAt(at, at.Trace.Len())
 	if e == nil {
 		return ""
 	}
-	times := 0
-	for i := range end.sent {
-		if end.sent[i].same(e) {
-			times += int(end.sent[i].sent)
-		}
-	}
 	switch {
-	case e.has(lostInTime):
+	case e.has(duplicateOfExpired):
 		return fmt.Sprintf("d%d loses a command for c%d with an expired task", e.node, e.container)
-	case end.sent.done(e) || times != 2 || e.work != datanode.Reconcile:
-		return fmt.Sprintf("d%d loses the command to %s c%d", e.node, verb(e.work), e.container)
+	case end.requests.isWorkDone(e) || end.requests.timesRequested(e) != 2 || e.work != datanode.Reconcile:
+		return fmt.Sprintf("d%d loses the command to %s c%d", e.node, workVerb(e.work), e.container)
 	}
 	return fmt.Sprintf("c%d is requested twice, and never reconciled", e.container)
 }
 
-// willLose names the command only if SCM has sent it already. Otherwise it may be another one.
-func (n narrator) willLose(at engine.Moment) string {
-	switch e := lostEntry(at); {
+// lossThreat names the command only if SCM has sent it already. Otherwise it may be another one.
+func (n narrator) lossThreat(at engine.Moment) string {
+	switch e := lostRequest(at); {
 	case e == nil:
 		return ""
-	case stateAt(at, at.Step).sent.find(e.node, e.container, e.work, e.term) != nil:
+	case stateAt(at, at.Step).requests.find(e.node, e.container, e.work, e.term) != nil:
 		return fmt.Sprintf("d%d will lose the command for c%d", e.node, e.container)
 	}
 	return "a command will be lost"
 }
 
-func (n narrator) whyLost(at engine.Moment) string {
-	task, ok := n.equalTask(at)
+// lossCause explains which two drops have lost a command.
+func (n narrator) lossCause(at engine.Moment) string {
+	task, ok := n.equalTaskOfLost(at)
 	if !ok {
 		return ""
 	}
-	e := lostEntry(at)
+	e := lostRequest(at)
 	drops := nodeArgs[e.node-1].Name + " drops a command if an equal task is queued, and it drops a queued task "
 	switch v := n.rules[e.node-1].Version; {
-	case task.Term == e.term && e.has(lostInTime), task.Term < e.term && !v.ChecksTerm:
+	case task.Term == e.term && e.has(duplicateOfExpired), task.Term < e.term && !v.ChecksTerm:
 		return drops + "whose deadline has passed. Equality ignores the deadline, so both go."
 	case task.Term < e.term && !v.KeepsEqual:
 		return drops + "of an old term. Equality ignores the term, so both go."
@@ -176,12 +173,13 @@ func (n narrator) whyLost(at engine.Moment) string {
 	return ""
 }
 
+// heldAtLoss names the moment at which the equal task was still in flight.
 func (n narrator) heldAtLoss(at engine.Moment) string {
-	task, ok := n.equalTask(at)
+	task, ok := n.equalTaskOfLost(at)
 	if !ok {
 		return ""
 	}
-	e := lostEntry(at)
+	e := lostRequest(at)
 	switch d := &stateAt(at, at.Step).nodes[e.node-1]; {
 	case hasTask(d, datanode.Dropping, &task):
 		return fmt.Sprintf("while d%d was dropping the old task for c%d", e.node, e.container)
@@ -202,8 +200,9 @@ func hasTask(d *datanode.Datanode, place datanode.Place, task *datanode.Command)
 	return false
 }
 
+// lossEffect says whether SCM repeats a lost command.
 func (n narrator) lossEffect(at engine.Moment) string {
-	switch e := lostEntry(at); {
+	switch e := lostRequest(at); {
 	case e == nil:
 		return ""
 	case e.work.FromManager():
@@ -212,18 +211,19 @@ func (n narrator) lossEffect(at engine.Moment) string {
 	return "The reconcile command is lost, and SCM does not repeat it by itself."
 }
 
-func (n narrator) patch(at engine.Moment) string {
-	switch task, ok := n.equalTask(at); {
+// lossPatch says what the patch does about a lost command.
+func (n narrator) lossPatch(at engine.Moment) string {
+	switch task, ok := n.equalTaskOfLost(at); {
 	case !ok:
 		return ""
-	case task.Term == lostEntry(at).term:
+	case task.Term == lostRequest(at).term:
 		return "The patch queues a duplicate only if its term is newer. It does not cover one of the same term."
 	}
-	return kit.Only(!n.rules[lostEntry(at).node-1].Version.KeepsEqual, "The datanode remembers the duplicate, and queues it when it drops the old task.")
+	return kit.Only(!n.rules[lostRequest(at).node-1].Version.KeepsEqual, "The datanode remembers the duplicate, and queues it when it drops the old task.")
 }
 
-// dispatched returns the command that a step takes from a command queue, and what becomes of it.
-func (n narrator) dispatched(t engine.Trace, step int, rules *datanode.Rules) (c datanode.Command, fate datanode.Fate, task datanode.Command) {
+// dispatchedAt returns the command that a step takes from a command queue, and what becomes of it.
+func (n narrator) dispatchedAt(t engine.Trace, step int, rules *datanode.Rules) (c datanode.Command, fate datanode.Fate, task datanode.Command) {
 	return engine.StateAt[state](t, step-1).nodes[rules.Number-1].Next(rules)
 }
 
@@ -235,7 +235,8 @@ func (n narrator) rulesOf(t engine.Trace, step int) *datanode.Rules {
 	return &n.rules[0]
 }
 
-func (n narrator) acts(at engine.Moment, shipped engine.Trace) string {
+// patchEffect says what a step has done otherwise than without the patch.
+func (n narrator) patchEffect(at engine.Moment, shipped engine.Trace) string {
 	action := at.Trace.Event(at.Step).Action
 	if !at.Trace.Steps[at.Step].Happened() || !shipped.Steps[at.Step].Happened() || at.Trace.Steps[at.Step].State == shipped.Steps[at.Step].State {
 		return ""
@@ -248,8 +249,8 @@ func (n narrator) acts(at engine.Moment, shipped engine.Trace) string {
 	}
 	asShipped := *rules
 	asShipped.Version = versions["shipped"]
-	c, fate, task := n.dispatched(at.Trace, at.Step, rules)
-	switch _, shippedFate, _ := n.dispatched(shipped, at.Step, &asShipped); {
+	c, fate, task := n.dispatchedAt(at.Trace, at.Step, rules)
+	switch _, shippedFate, _ := n.dispatchedAt(shipped, at.Step, &asShipped); {
 	case fate == datanode.Queued && isDuplicate(shippedFate):
 		return fmt.Sprintf("%s queues a second task for c%d, where it would have dropped the command", rules.Name(), c.Container)
 	case rules.Version.KeepsEqual && isDuplicate(fate) && isDuplicate(shippedFate) && c.Term > task.Term:
@@ -258,27 +259,29 @@ func (n narrator) acts(at engine.Moment, shipped engine.Trace) string {
 	return ""
 }
 
-func (n narrator) well(at engine.Moment) string {
+// goodEnding says what has gone right in a run without harm.
+func (n narrator) goodEnding(at engine.Moment) string {
 	switch at.Rule {
 	case "one-at-a-time":
 		return "no two equal tasks run at once"
 	case "no-stale-start":
 		return "no task starts whose term is known to be old"
 	}
-	noLoss := kit.Only(!n.time, "no command of the current leader is lost") // or else one may have expired
+	noLoss := kit.Only(!n.timePasses, "no command of the current leader is lost") // or else one may have expired
 	if at.Acts < 0 || at.Trace.Event(at.Acts).Action != "dispatch" {
 		return noLoss
 	}
 	rules := n.rulesOf(at.Trace, at.Acts)
-	c, _, _ := n.dispatched(at.Trace, at.Acts, rules)
-	kept := entry{node: rules.Number, container: c.Container, work: c.Kind.Work(), term: c.Term}
+	c, _, _ := n.dispatchedAt(at.Trace, at.Acts, rules)
+	kept := request{node: rules.Number, container: c.Container, work: c.Kind.Work(), term: c.Term}
 	if !isMadeGood(stateAt(at, at.Step), &kept) {
 		return noLoss
 	}
-	return fmt.Sprintf("%s keeps the command, and %ss c%d", rules.Name(), verb(kept.work), c.Container)
+	return fmt.Sprintf("%s keeps the command, and %ss c%d", rules.Name(), workVerb(kept.work), c.Container)
 }
 
-func (n narrator) instead(at engine.Moment) string {
+// skippedEventHeadline says why a step about a task does not happen in this version.
+func (n narrator) skippedEventHeadline(at engine.Moment) string {
 	event := at.Trace.Event(at.Step)
 	if event.Absent != "" {
 		return ""
@@ -288,4 +291,26 @@ func (n narrator) instead(at engine.Moment) string {
 		"finish":  event.Component + " never started this task, or has finished it",
 		"cleanup": event.Component + " has no such task to drop",
 	}[event.Action]
+}
+
+// spentBudgets names the commands if SCM could send another one, and the terms if it is in the last one.
+func (m *model) spentBudgets(at engine.State) string {
+	s := at.(state)
+	return kit.Budgets(kit.Only(s.commandsLeft == 0 && m.wouldSend(s), "commands"), kit.Only(int(s.term) == m.termCount, "terms"))
+}
+
+// wouldSend reports whether a leader of SCM could send a command if it had one left.
+func (m *model) wouldSend(s state) bool {
+	s.commandsLeft = 1
+	for container := int8(1); int(container) <= m.containerCount; container++ {
+		for _, kind := range m.kinds {
+			for node := range int8(m.nodeCount) {
+				at := engine.At{node, container, int8(kind)}
+				if m.absent(upToKind, "")(at) == "" && m.blocksSend(&s, at).Well() {
+					return true
+				}
+			}
+		}
+	}
+	return s.term > 1 && m.setup.Is("stale-leader", "on")
 }

@@ -9,19 +9,20 @@ import (
 	"interleave/engine/ozone/datanode"
 )
 
-// panels are what SCM has asked for and, by container, what the datanodes make of it.
+// panels returns the cells of what SCM has asked for and, by container, of what the datanodes make of
+// it.
 func (m *model) panels() []engine.PanelView[state] {
 	all := []engine.PanelView[state]{{Build: m.scmPanel}}
-	if m.time {
+	if m.timePasses {
 		all = append(all, engine.PanelView[state]{Build: clockPanel, Reads: func(part, s *state) { part.now = s.now }})
 	}
-	for i := range m.nodes {
+	for i := range m.nodeCount {
 		all = append(all, engine.PanelView[state]{
 			Build: func(s *state, t engine.Tallies) engine.Panel { return m.nodePanel(s, i, t) },
-			Reads: func(part, s *state) { part.nodes[i], part.sent, part.now = s.nodes[i], s.sent, s.now },
+			Reads: func(part, s *state) { part.nodes[i], part.requests, part.now = s.nodes[i], s.requests, s.now },
 		})
 	}
-	if m.queued {
+	if m.delaysDelivery {
 		all = append(all, engine.PanelView[state]{Build: m.netPanel, Reads: func(part, s *state) { part.nodes, part.now = s.nodes, s.now }})
 	}
 	return all
@@ -35,15 +36,15 @@ func clockPanel(s *state, _ engine.Tallies) engine.Panel {
 
 func (m *model) netPanel(s *state, _ engine.Tallies) engine.Panel {
 	p := engine.Panel{Key: "net", Kind: "net", Title: "on the way", Tables: []engine.Table{{}}}
-	for i := range m.nodes {
-		p.Tables[0].Cells = append(p.Tables[0].Cells, s.nodes[i].OnTheWayCell(&m.rules[i], m.minute(s)))
+	for i := range m.nodeCount {
+		p.Tables[0].Cells = append(p.Tables[0].Cells, s.nodes[i].OnTheWayCell(&m.rules[i], m.shownMinute(s)))
 	}
 	return p
 }
 
-// minute is the clock, or -1 where no time passes.
-func (m *model) minute(s *state) int16 {
-	if m.time {
+// shownMinute returns the minute of the clock, or -1 if no time passes.
+func (m *model) shownMinute(s *state) int16 {
+	if m.timePasses {
 		return s.now
 	}
 	return -1
@@ -51,10 +52,10 @@ func (m *model) minute(s *state) int16 {
 
 func containerName(c int8) string { return "c" + strconv.Itoa(int(c)) }
 
-// strip is a table with a cell for each container.
-func (m *model) strip(key, title string, cell func(container int8) engine.Cell) engine.Table {
-	t := engine.Table{Key: key, Title: title, Shape: engine.Strip, Cells: make([]engine.Cell, 0, m.containers)}
-	for c := int8(1); int(c) <= m.containers; c++ {
+// containerStrip returns a table with a cell for each container.
+func (m *model) containerStrip(key, title string, cell func(container int8) engine.Cell) engine.Table {
+	t := engine.Table{Key: key, Title: title, Shape: engine.Strip, Cells: make([]engine.Cell, 0, m.containerCount)}
+	for c := int8(1); int(c) <= m.containerCount; c++ {
 		made := cell(c)
 		made.Key = containerName(c)
 		made.Label = title + ", " + made.Key
@@ -65,7 +66,7 @@ func (m *model) strip(key, title string, cell func(container int8) engine.Cell) 
 
 func (m *model) scmPanel(s *state, t engine.Tallies) engine.Panel {
 	p := engine.Panel{Key: "scm", Kind: "scm", Title: "SCM", Tables: []engine.Table{
-		m.strip("accepted", "commands sent", func(c int8) engine.Cell {
+		m.containerStrip("accepted", "commands sent", func(c int8) engine.Cell {
 			n := t["scm/accepted/"+containerName(c)]
 			cell := engine.Cell{Value: strconv.Itoa(n), Tally: true}
 			if n > 0 {
@@ -75,27 +76,27 @@ func (m *model) scmPanel(s *state, t engine.Tallies) engine.Panel {
 		}),
 	}}
 	rows := []engine.Cell{{Key: "term", Label: "term of the leader", Value: strconv.Itoa(int(s.term)), Pinned: true},
-		{Key: "left", Label: "commands that it may still send", Value: strconv.Itoa(int(s.left))}}
-	if m.managed() {
-		p.Tables = append(p.Tables, m.strip("pending", "pending operation", func(c int8) engine.Cell { return m.pendingCell(s, c) }))
-		rows = append(rows, engine.Cell{Key: "manager", Label: "ReplicationManager runs from minute", Value: strconv.Itoa(int(s.begins()))})
+		{Key: "left", Label: "commands that it may still send", Value: strconv.Itoa(int(s.commandsLeft))}}
+	if m.hasReplicationManager() {
+		p.Tables = append(p.Tables, m.containerStrip("pending", "pending operation", func(c int8) engine.Cell { return m.pendingCell(s, c) }))
+		rows = append(rows, engine.Cell{Key: "manager", Label: "ReplicationManager runs from minute", Value: strconv.Itoa(int(s.managerStart()))})
 	}
 	p.Tables = append(p.Tables, engine.Table{Cells: rows})
 	return p
 }
 
-// pendingCell says until when the leader takes an operation for pending.
+// pendingCell shows until when the leader's operations for a container are pending.
 func (m *model) pendingCell(s *state, c int8) engine.Cell {
 	var words, said []string
 	cell := engine.Cell{Value: "-"}
-	for i := range s.sent {
-		e := &s.sent[i]
-		if e.container != c || e.pending <= s.now || s.repaired(e) {
+	for i := range s.requests {
+		e := &s.requests[i]
+		if e.container != c || e.pendingUntil <= s.now || s.isRepaired(e) {
 			continue
 		}
-		word := fmt.Sprintf("until %d min", e.pending)
+		word := fmt.Sprintf("until %d min", e.pendingUntil)
 		says := word
-		if len(m.works()) > 1 || m.nodes > 1 {
+		if len(m.works()) > 1 || m.nodeCount > 1 {
 			word, says = fmt.Sprintf("d%d %s %s", e.node, e.work, word), fmt.Sprintf("%s on d%d %s", taskTitles[e.work], e.node, word)
 		}
 		words, said = append(words, word), append(said, says)
@@ -107,7 +108,7 @@ func (m *model) pendingCell(s *state, c int8) engine.Cell {
 	return cell
 }
 
-// taskTitles are the strips of the works.
+// taskTitles has the title of each work's row of containers.
 var taskTitles = map[datanode.Kind]string{
 	datanode.Reconcile: "reconcile", datanode.EC: "reconstruct", datanode.ReplicationD2: "replicate to d2", datanode.ReplicationD3: "replicate to d3",
 }
@@ -116,9 +117,9 @@ func (m *model) nodePanel(s *state, n int, t engine.Tallies) engine.Panel {
 	d, r := &s.nodes[n], &m.rules[n]
 	p := engine.Panel{Key: r.Name(), Kind: "dn", Title: r.Name()}
 	for _, w := range m.works() {
-		p.Tables = append(p.Tables, m.strip("task/"+w.String(), taskTitles[w], func(c int8) engine.Cell { return m.taskCell(s, n, c, w) }))
+		p.Tables = append(p.Tables, m.containerStrip("task/"+w.String(), taskTitles[w], func(c int8) engine.Cell { return m.taskCell(s, n, c, w) }))
 	}
-	p.Tables = append(p.Tables, m.strip("processed", "times started", func(c int8) engine.Cell {
+	p.Tables = append(p.Tables, m.containerStrip("processed", "times started", func(c int8) engine.Cell {
 		times := t[r.Name()+"/processed/"+containerName(c)]
 		cell := engine.Cell{Value: strconv.Itoa(times), Tally: true}
 		switch {
@@ -129,22 +130,22 @@ func (m *model) nodePanel(s *state, n int, t engine.Tallies) engine.Panel {
 		}
 		return cell
 	}))
-	p.Tables = append(p.Tables, m.strip("last-equal", "kept duplicate", func(c int8) engine.Cell {
+	p.Tables = append(p.Tables, m.containerStrip("last-equal", "kept duplicate", func(c int8) engine.Cell {
 		cell := engine.Cell{Value: d.Remembers(c)}
 		if cell.Value != "-" {
-			cell.Slot, cell.Says = engine.SlotPart, m.keptSays(cell.Value)
+			cell.Slot, cell.Says = engine.SlotPart, m.describeKept(cell.Value)
 		}
 		return cell
 	}))
 	p.Tables = append(p.Tables, datanode.Counters(r, t), datanode.Silent(r, t),
-		engine.Table{Title: "commands and tasks", Cells: append([]engine.Cell{m.lostCell(s, n)}, d.PlaceCells(m.minute(s))...)},
+		engine.Table{Title: "commands and tasks", Cells: append([]engine.Cell{m.lostCell(s, n)}, d.PlaceCells(m.shownMinute(s))...)},
 		engine.Table{Key: "equal", Title: "equality of tasks", Cells: m.keyCells(r)})
 	return p
 }
 
-// keptSays is what a datanode remembers in words: "term 1", or "reconcile, term 1" where
+// describeKept rewords the kept duplicates of a cell for readers: "term 1", or "reconcile, term 1" if
 // there are several kinds of command.
-func (m *model) keptSays(remembered string) string {
+func (m *model) describeKept(remembered string) string {
 	for _, k := range m.kinds {
 		title := taskTitles[k.Work()] + ", "
 		if len(m.kinds) == 1 {
@@ -155,9 +156,10 @@ func (m *model) keptSays(remembered string) string {
 	return remembered
 }
 
-// plurals are the kinds of command, by the first word of their names.
-var plurals = map[string]string{"reconcile": "reconciliations", "ec": "reconstructions", "replication": "replications"}
+// kindPlurals has the plural of each kind of command, by the first word of its name.
+var kindPlurals = map[string]string{"reconcile": "reconciliations", "ec": "reconstructions", "replication": "replications"}
 
+// keyCells shows what two tasks of each kind must share to be equal.
 func (m *model) keyCells(r *datanode.Rules) []engine.Cell {
 	var cells []engine.Cell
 	for _, w := range m.works() {
@@ -165,7 +167,7 @@ func (m *model) keyCells(r *datanode.Rules) []engine.Cell {
 		if len(cells) > 0 && cells[len(cells)-1].Key == name {
 			continue
 		}
-		cells = append(cells, engine.Cell{Key: name, Label: "two " + plurals[name] + " are equal if they share", Value: r.Version.Key(w), Says: r.Version.KeySays(w), Derived: true})
+		cells = append(cells, engine.Cell{Key: name, Label: "two " + kindPlurals[name] + " are equal if they share", Value: r.Version.Key(w), Says: r.Version.KeySays(w), Derived: true})
 	}
 	return cells
 }

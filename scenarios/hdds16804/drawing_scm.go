@@ -11,22 +11,22 @@ import (
 // scmNode shows the leader of each term, with its commands and what has become of them.
 func (m *model) scmNode(s *state, sent []sentCommand) scene.Node {
 	node := scene.Node{Key: "scm", Size: scene.Narrow}
-	for term := int8(1); int(term) <= m.terms; term++ {
+	for term := int8(1); int(term) <= m.termCount; term++ {
 		leader, commands := leaderPlace(s, term), m.commandsPlace(sent, term)
-		if m.nodes > 1 { // too narrow for one row
+		if m.nodeCount > 1 { // too narrow for one row
 			leader.Shape, leader.Span, leader.Flows, leader.Items[0].Sub, commands.Span = scene.Value, 0, false, "", 0
 		}
-		if m.nodes == 1 && m.terms == 2 && m.sends > 2 {
+		if m.nodeCount == 1 && m.termCount == 2 && m.commandCount > 2 {
 			commands.Rows = 2
-		} else if m.isSmall() && m.terms == 2 {
+		} else if m.isSmall() && m.termCount == 2 {
 			leader.Large, commands.Large = true, true
 		}
 		node.Places = append(node.Places, leader, commands)
 	}
-	count := scene.Item{Text: fmt.Sprintf("%d of %d", m.sends-int(s.left), m.sends), Cells: []string{"scm/left"}}
+	count := scene.Item{Text: fmt.Sprintf("%d of %d", m.commandCount-int(s.commandsLeft), m.commandCount), Cells: []string{"scm/left"}}
 	node.Places = append(node.Places, scene.ValuePlace("Commands sent", count))
-	if m.managed() {
-		manager := scene.ValuePlace("Sends from", scene.Item{Text: fmt.Sprintf("min %d", s.begins()), Cells: []string{"scm/manager"}})
+	if m.hasReplicationManager() {
+		manager := scene.ValuePlace("Sends from", scene.Item{Text: fmt.Sprintf("min %d", s.managerStart()), Cells: []string{"scm/manager"}})
 		manager.Term = "Replication manager"
 		node.Places = append(node.Places, manager)
 	}
@@ -81,19 +81,19 @@ func (m *model) sentCommands(s *state, c scene.Context) []sentCommand {
 	var all []sentCommand
 	for step := 0; step < c.Step && c.StateAt != nil; step++ {
 		earlier := c.StateAt(step).(state)
-		all = m.follow(all, &earlier)
+		all = m.updateFates(all, &earlier)
 	}
-	return m.follow(all, s)
+	return m.updateFates(all, s)
 }
 
-// follow updates the fates of commands to a later state, and adds those that are new there.
-func (m *model) follow(all []sentCommand, s *state) []sentCommand {
+// updateFates updates the fates of commands to a later state, and adds those that are new there.
+func (m *model) updateFates(all []sentCommand, s *state) []sentCommand {
 	for i := range all {
 		if all[i].fate, all[i].look = fateDropped, scene.Deleted; all[i].hasRun {
 			all[i].fate, all[i].look = "done", scene.Disk
 		}
 	}
-	for n := range m.nodes {
+	for n := range m.nodeCount {
 		for _, f := range commandFates {
 			for _, c := range s.nodes[n].In(f.place) {
 				bare := datanode.Command{Container: c.Container, Kind: c.Kind, Term: c.Term}
@@ -122,7 +122,7 @@ func (m *model) commandsPlace(sent []sentCommand, term int8) scene.Place {
 			continue
 		}
 		item := scene.Item{Sub: c.fate, Look: c.look, Sender: term}
-		if item.Text, _ = m.commandLabel(c.command); m.nodes > 1 {
+		if item.Text, _ = m.commandLabel(c.command); m.nodeCount > 1 {
 			item.Sub = m.rules[c.node].Name() + ": " + item.Sub
 		}
 		place.Items = append(place.Items, item)

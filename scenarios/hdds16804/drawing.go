@@ -20,14 +20,14 @@ const fewContainers = 3
 func (m *model) scene(s *state, c scene.Context) scene.Scene {
 	sent := m.sentCommands(s, c)
 	nodes := []scene.Node{m.scmNode(s, sent)}
-	if m.time {
+	if m.timePasses {
 		now := scene.Item{Text: strconv.Itoa(int(s.now)), Cells: []string{"clock/now"}}
 		nodes = append(nodes, scene.Node{Key: "clock", Size: scene.Outside, Places: []scene.Place{scene.ValuePlace("Minute", now)}})
 	}
-	for n := range m.nodes {
+	for n := range m.nodeCount {
 		nodes = append(nodes, m.datanodeNode(s, n, c, sent))
 	}
-	return scene.Scene{Nodes: nodes, Outlook: m.outlook(s)}
+	return scene.Scene{Nodes: nodes, Outlook: m.outlookSentence(s)}
 }
 
 // nodeDrawing draws one datanode in one state.
@@ -46,7 +46,7 @@ func (m *model) datanodeNode(s *state, n int, c scene.Context, sent []sentComman
 	w := &nodeDrawing{model: m, s: s, node: n, name: rules.Name(), context: c, sent: sent}
 	w.commands = d.DrawByTerm(rules, m.commandLabel, w.taskFlag)
 	var places []scene.Place
-	if m.queued {
+	if m.delaysDelivery {
 		places = append(places, scene.Place{Title: "On the way", Hint: "in heartbeat responses", Term: "Heartbeat", Shape: scene.Queue,
 			Descends: true, Items: w.commands.Items(datanode.OnTheWay), Cells: []string{"net/" + w.name}})
 	}
@@ -63,7 +63,7 @@ func (m *model) datanodeNode(s *state, n int, c scene.Context, sent []sentComman
 	if len(d.In(datanode.Dropping)) > 0 { // that task has a thread, but is drawn elsewhere
 		running.Hint = ""
 	}
-	places = append(places, arrived, w.duplicates(), waiting, w.droppedTasks(), running)
+	places = append(places, arrived, w.duplicatesPlace(), waiting, w.droppedTasksPlace(), running)
 	for _, work := range m.works() {
 		places = append(places, w.containerRow(work))
 	}
@@ -83,15 +83,17 @@ func (w *nodeDrawing) hasQueuedKept() bool {
 }
 
 // hasShortRow reports whether the containers fit beside the running tasks.
-func (m *model) hasShortRow() bool { return m.containers < fewContainers && len(m.works()) == 1 }
+func (m *model) hasShortRow() bool { return m.containerCount < fewContainers && len(m.works()) == 1 }
 
 // isSmall reports whether the setup has so few things that each can be drawn large.
-func (m *model) isSmall() bool { return m.hasShortRow() && m.nodes == 1 && !m.queued && !m.time }
+func (m *model) isSmall() bool {
+	return m.hasShortRow() && m.nodeCount == 1 && !m.delaysDelivery && !m.timePasses
+}
 
 // commandLabel names a command by its container, its term and its deadline.
 func (m *model) commandLabel(c datanode.Command) (text, sub string) {
 	text, sub = containerName(c.Container), fmt.Sprintf("term %d", c.Term)
-	if m.containers <= fewContainers || len(m.kinds) > 1 {
+	if m.containerCount <= fewContainers || len(m.kinds) > 1 {
 		text = c.Task()
 	}
 	if work, peer, hasPeer := strings.Cut(text, " with "); hasPeer {
@@ -131,7 +133,7 @@ func (w *nodeDrawing) isHarmed(f fate) bool {
 // eachFate calls visit with the newest command for each work on each container, and with the key
 // of the cell that shows its fate.
 func (w *nodeDrawing) eachFate(visit func(c datanode.Command, f fate, cell string)) {
-	for container := int8(1); int(container) <= w.containers; container++ {
+	for container := int8(1); int(container) <= w.containerCount; container++ {
 		for _, work := range w.works() {
 			f := w.s.fateOf(w.node, container, work)
 			visit(datanode.Command{Container: container, Kind: work, Term: f.term}, f, w.taskKey(container, work))
@@ -150,7 +152,7 @@ var workResults = map[datanode.Kind]string{
 
 // containerRow shows for each container how far the newest command for a work has come.
 func (w *nodeDrawing) containerRow(work datanode.Kind) scene.Place {
-	place := scene.Place{Title: "Containers", Term: "Container", Essential: w.containers <= fewContainers && w.nodes == 1,
+	place := scene.Place{Title: "Containers", Term: "Container", Essential: w.containerCount <= fewContainers && w.nodeCount == 1,
 		Cells: []string{w.name + "/counter/success", w.name + "/counter/failed"}}
 	if len(w.works()) > 1 {
 		place.Title = "To " + taskTitles[work]
@@ -161,14 +163,14 @@ func (w *nodeDrawing) containerRow(work datanode.Kind) scene.Place {
 		}
 		place.Hint = fmt.Sprintf(format, w.context.Tallies[counter+"success"], w.context.Tallies[counter+"failed"])
 	}
-	if w.hasShortRow() || len(w.works()) > 1 && w.containers <= fewContainers {
+	if w.hasShortRow() || len(w.works()) > 1 && w.containerCount <= fewContainers {
 		place.Span = scene.Columns / 2
 	}
 	result := workResults[work]
-	if work == datanode.EC && w.containers > fewContainers { // no room for the word
+	if work == datanode.EC && w.containerCount > fewContainers { // no room for the word
 		result = "done"
 	}
-	for container := int8(1); int(container) <= w.containers; container++ {
+	for container := int8(1); int(container) <= w.containerCount; container++ {
 		f := w.s.fateOf(w.node, container, work)
 		item := scene.Item{Text: containerName(container), Look: scene.Absent, Flag: scene.Harm.If(w.isHarmed(f)),
 			Cells: []string{w.taskKey(container, work), w.name + "/processed/" + containerName(container)}}
@@ -189,12 +191,12 @@ func (w *nodeDrawing) containerRow(work datanode.Kind) scene.Place {
 	return place
 }
 
-// outlook says that a command of the new leader depends on an old task, or that all work is done.
-func (m *model) outlook(s *state) string {
-	allDone := s.sent[0].node != 0
-	for i := range s.sent {
-		e := &s.sent[i]
-		if e.node == 0 {
+// outlookSentence says that a command of the new leader depends on an old task, or that all work is done.
+func (m *model) outlookSentence(s *state) string {
+	allDone := s.requests[0].isUsed()
+	for i := range s.requests {
+		e := &s.requests[i]
+		if !e.isUsed() {
 			break
 		}
 		node := int(e.node - 1)

@@ -3,153 +3,128 @@ package hdds13086
 import (
 	"interleave/engine"
 	"interleave/engine/ozone/datanode"
+	"interleave/scenarios/kit"
 )
 
-// d1 is the argument of what happens there.
-var d1 = engine.Each([]engine.Arg{{Name: "d1", Short: "1"}})
+// A guard blocksX returns why X cannot happen now; its effect follows it. The bug and the fix are in
+// dispatch.
 
-// scm are the events outside of the datanode. Nobody owes them, so none is fair.
-func scm() []engine.Action[state] {
-	return []engine.Action[state]{
-		{Name: "request", Key: "rq", Group: engine.GroupSCM, Component: "scm", Each: d1, Ozone: "ReconcileContainerEventHandler.onMessage",
-			Label: "SCM tells {0} to reconcile c1",
-			Unless: func(s *state, _ engine.At) engine.Reason {
-				if s.left == 0 {
-					return engine.Because("this run has no more commands")
-				}
-				return engine.Reason{}
-			},
-			Do:   request,
-			Says: says("request", func(s *state) string { return "SCM tells d1 to reconcile c1 with " + with(s.next()) })},
-		{Name: "move", Key: "mv", Group: engine.GroupSCM, Component: "scm", Each: engine.Each([]engine.Arg{{Name: "d4", Short: "4"}}),
-			Label: "SCM moves the replica of c1 from d3 to {0}", Brief: "move replica",
-			Unless: func(s *state, _ engine.At) engine.Reason {
-				if s.moved {
-					return engine.Because("the replica has moved already")
-				}
-				return engine.Reason{}
-			},
-			Do: move},
-	}
+type action = engine.Action[state]
+
+// The arguments of events. A task is named by its last peer, and its number is its kind.
+var (
+	d1Arg     = engine.Arg{Name: "d1", Short: "1"}
+	d4Arg     = engine.Arg{Name: "d4", Short: "4"}
+	withD3Arg = engine.Arg{Name: "d3", Short: "3", N: int8(datanode.Reconcile)}
+	withD4Arg = engine.Arg{Name: "d4", Short: "4", N: int8(datanode.ReconcileD4)}
+)
+
+// kindOf returns the kind of the task that an event is about.
+func kindOf(at engine.At) datanode.Kind { return datanode.Kind(at[0]) }
+
+// actions returns all actions, in the order of the list of events. SCM need never act, so its
+// events are not fair.
+func (m *model) actions() []action {
+	onD1 := [][]engine.Arg{{d1Arg}}
+	return m.withWords([]action{
+		{Name: "request", Key: "rq", Group: engine.GroupSCM, Component: "scm", Each: onD1,
+			Ozone: "ReconcileContainerEventHandler.onMessage", Unless: blocksRequest, Do: request},
+		{Name: "move", Key: "mv", Group: engine.GroupSCM, Component: "scm", Each: [][]engine.Arg{{d4Arg}},
+			Unless: blocksMove, Do: move},
+		{Name: "dispatch", Key: "dp", Group: engine.GroupTask, Fair: true, Each: onD1,
+			Ozone: "ReplicationSupervisor.addTask", Unless: blocksDispatch, Do: m.dispatch},
+		{Name: "pick", Key: "p", Group: engine.GroupTask, Fair: true, Each: onD1,
+			Ozone: "ReplicationSupervisor.TaskRunner.run", Unless: m.blocksPick, Do: m.pick},
+		{Name: "finish", Key: "f", Group: engine.GroupTask, Fair: true, Component: "d1", Each: [][]engine.Arg{{withD3Arg}, {withD4Arg}},
+			Ozone: "KeyValueHandler.reconcileContainerInternal", Unless: blocksFinish, Do: m.finish},
+		{Name: "give-up", Key: "x", Group: engine.GroupTask, Component: "d1", Each: [][]engine.Arg{{withD3Arg}},
+			Ozone: "KeyValueHandler.reconcileContainerInternal", Unless: blocksGiveUp, Do: m.giveUp,
+			Absent: kit.AbsentIf(kit.Only(!m.version.givesUp, "this version goes on with the next peer"))},
+	})
 }
 
+// blocksRequest lets an administrator ask for a reconciliation at any time
+// (ReconcileContainerEventHandler.onMessage).
+func blocksRequest(s *state, _ engine.At) engine.Reason {
+	if s.commandsLeft == 0 {
+		return engine.Because("this run has no more commands")
+	}
+	return engine.Reason{}
+}
+
+// request sends d1 a command that lists the other replicas of this moment as its peers.
 func request(s *state, _ engine.At, r *engine.Recorder) {
-	c := datanode.Command{Container: 1, Kind: s.next(), Term: 1}
-	s.left--
+	c := datanode.Command{Container: c1, Kind: s.nextKind(), Term: term}
+	s.commandsLeft--
 	s.d1.AddCommand(c)
-	mark(&s.named, c.Kind)
-	r.Message("scm", "d1", "reconcile c1")
-	r.Log("scm", engine.Info, "ReconcileContainerEventHandler", "Reconcile container event triggered for container #1 with peers …")
+	s.listedPeers.addPeersOf(c.Kind)
+	logRequest(r)
+}
+
+// blocksMove lets the replica of d3 move to d4, once and at any time.
+func blocksMove(s *state, _ engine.At) engine.Reason {
+	if s.hasMoved {
+		return engine.Because("the replica has moved already")
+	}
+	return engine.Reason{}
 }
 
 func move(s *state, _ engine.At, r *engine.Recorder) {
-	s.moved = true
-	r.Message("d3", "d4", "replica of c1")
+	s.hasMoved = true
+	logMove(r)
 }
 
-// tasks are the events of d1, whose rules engine/ozone/datanode has.
-func (m *model) tasks() []engine.Action[state] {
-	return []engine.Action[state]{
-		{Name: "dispatch", Key: "dp", Group: engine.GroupTask, Fair: true, Each: d1, Ozone: "ReplicationSupervisor.addTask",
-			Label:  "{0} dispatches its next command",
-			Unless: func(s *state, _ engine.At) engine.Reason { return s.d1.BlocksDispatch() },
-			Do:     func(s *state, _ engine.At, r *engine.Recorder) { s.d1.Dispatch(&m.rules, r) },
-			Says:   says("dispatch", m.dispatched)},
-		{Name: "pick", Key: "p", Group: engine.GroupTask, Fair: true, Each: d1, Ozone: "ReplicationSupervisor.TaskRunner.run",
-			Label:  "{0} takes a task from its queue",
-			Unless: m.blocksPick,
-			Do:     func(s *state, _ engine.At, r *engine.Recorder) { s.d1.Pick(&m.rules, datanode.Global, 0, r) },
-			Says: says("take task", func(s *state) string {
-				c, _ := s.d1.Picked(&m.rules, datanode.Global, 0)
-				return "d1 starts to reconcile c1 with " + with(c.Kind)
-			})},
-		{Name: "finish", Key: "f", Group: engine.GroupTask, Fair: true, Component: "d1", Ozone: "KeyValueHandler.reconcileContainerInternal",
-			Each:   engine.Each([]engine.Arg{{Name: "d3", Short: "3", N: int8(datanode.Reconcile)}, {Name: "d4", Short: "4", N: int8(datanode.ReconcileD4)}}),
-			Label:  "d1 finishes reconciling c1 with d2 and {0}",
-			Unless: func(s *state, at engine.At) engine.Reason { return s.d1.BlocksFinish(1, datanode.Kind(at[0]), 1) },
-			Do:     m.finish,
-			Says: func(s *state, at engine.At) engine.Words {
-				return says("finish with "+lastPeer(datanode.Kind(at[0])), func(s *state) string { return finished(s, datanode.Kind(at[0])) })(s, at)
-			}},
-		{Name: "give-up", Key: "x", Group: engine.GroupTask, Component: "d1", Ozone: "KeyValueHandler.reconcileContainerInternal",
-			Each:   engine.Each([]engine.Arg{{Name: "d3", Short: "3", N: int8(datanode.Reconcile)}}),
-			Label:  "d1 asks {0} first, finds no replica there, and gives up",
-			Absent: m.goesOn, Unless: blocksGiveUp, Do: m.giveUp},
-	}
-}
+// blocksDispatch lets d1 hand its next command to the supervisor (ReplicationSupervisor.addTask).
+func blocksDispatch(s *state, _ engine.At) engine.Reason { return s.d1.BlocksDispatch() }
 
-// blocksPick: where tasks take turns, the one that runs goes first.
+// dispatch queues a task, unless an equal one is in flight. As shipped, two tasks are equal only if
+// they list the same peers ([datanode.Version.PeersInKey]). The fix compares only the container.
+func (m *model) dispatch(s *state, _ engine.At, r *engine.Recorder) { s.d1.Dispatch(&m.rules, r) }
+
+// blocksPick lets a free thread take the oldest waiting task (ReplicationSupervisor.TaskRunner.run).
+// Only the version turns makes it wait for a task that is running.
 func (m *model) blocksPick(s *state, _ engine.At) engine.Reason {
-	why := s.d1.BlocksPick(&m.rules, datanode.Global)
-	if why.Well() && m.code.takesTurns && len(s.d1.In(datanode.Running)) > 0 {
-		return engine.Because("the next task waits until c1 is reconciled")
-	}
-	return why
-}
-
-// finish ends a task, in which each peer that still has a replica has answered.
-func (m *model) finish(s *state, at engine.At, r *engine.Recorder) {
-	kind := datanode.Kind(at[0])
-	s.d1.Finish(&m.rules, 1, kind, 1, r)
-	mark(&s.asked, kind)
-	r.Message("d2", "d1", "Merkle tree")
-	switch {
-	case kind == datanode.ReconcileD4:
-		r.Message("d4", "d1", "Merkle tree")
-	case !s.moved:
-		r.Message("d3", "d1", "Merkle tree")
-	}
-}
-
-func finished(s *state, k datanode.Kind) string {
-	if s.moved && k == datanode.Reconcile {
-		return "d1 finishes reconciling c1 with d2, and finds no replica on d3"
-	}
-	return "d1 finishes reconciling c1 with " + with(k)
-}
-
-// goesOn is why a version never gives up: it asks the next peer.
-func (m *model) goesOn(engine.At) string {
-	if m.code.givesUp {
-		return ""
-	}
-	return "this version goes on with the next peer"
-}
-
-func blocksGiveUp(s *state, at engine.At) engine.Reason {
-	if why := s.d1.BlocksFinish(1, datanode.Kind(at[0]), 1); !why.Well() {
+	if why := s.d1.BlocksPick(&m.rules, datanode.Global); !why.Well() {
 		return why
 	}
-	if !s.moved {
+	if m.version.takesTurns && len(s.d1.In(datanode.Running)) > 0 {
+		return engine.Because("the next task waits until c1 is reconciled")
+	}
+	return engine.Reason{}
+}
+
+// pick starts the task. No time passes here, and the term never changes, so none is dropped.
+func (m *model) pick(s *state, _ engine.At, r *engine.Recorder) {
+	s.d1.Pick(&m.rules, datanode.Global, 0, r)
+}
+
+// blocksFinish lets a running task end (KeyValueHandler.reconcileContainerInternal).
+func blocksFinish(s *state, at engine.At) engine.Reason {
+	return s.d1.BlocksFinish(c1, kindOf(at), term)
+}
+
+// finish ends a task that has asked each of its peers, whether or not that still has a replica.
+func (m *model) finish(s *state, at engine.At, r *engine.Recorder) {
+	s.d1.Finish(&m.rules, c1, kindOf(at), term, r)
+	s.askedPeers.addPeersOf(kindOf(at))
+	logAnswers(s, kindOf(at), r)
+}
+
+// blocksGiveUp lets a running task fail at d3 once the replica has left it, as before HDDS-13519
+// (KeyValueHandler.reconcileContainerInternal). The peers have no order, so d3 may come first.
+func blocksGiveUp(s *state, at engine.At) engine.Reason {
+	if why := blocksFinish(s, at); !why.Well() {
+		return why
+	}
+	if !s.hasMoved {
 		return engine.Because("d3 still has its replica")
 	}
 	return engine.Reason{}
 }
 
-// giveUp ends a task at d3. The peers have no order, so d3 may come first.
+// giveUp ends the task without asking d2.
 func (m *model) giveUp(s *state, at engine.At, r *engine.Recorder) {
-	s.d1.Finish(&m.rules, 1, datanode.Kind(at[0]), 1, nil)
-	s.asked[1] = true
-	r.Log("d1", engine.Warn, "ReplicationSupervisor", "Failed FAILED reconcileContainerCommand: containerId=1, peerNodes=[d2, d3], queued at …")
-}
-
-func (m *model) dispatched(s *state) string {
-	c, fate, _ := s.d1.Next(&m.rules)
-	if fate == datanode.Queued {
-		return "d1 queues a task to reconcile c1 with " + with(c.Kind)
-	}
-	return "d1 drops the command with " + with(c.Kind) + " as a duplicate"
-}
-
-// lastPeer returns the peer that tells the two kinds of task apart.
-func lastPeer(kind datanode.Kind) string {
-	if kind == datanode.ReconcileD4 {
-		return "d4"
-	}
-	return "d3"
-}
-
-// says makes the words of an event: a command, and a sentence.
-func says(brief string, sentence func(*state) string) func(*state, engine.At) engine.Words {
-	return func(s *state, _ engine.At) engine.Words { return engine.Words{Sentence: sentence(s), Brief: brief} }
+	s.d1.Finish(&m.rules, c1, kindOf(at), term, nil) // nil, so that no success is logged
+	s.askedPeers[d3] = true
+	logFailedTask(r)
 }

@@ -2,7 +2,7 @@ package hdds13086
 
 import "interleave/engine"
 
-// challenges are tasks for the reader.
+// challenges returns the tasks for the reader.
 func challenges() []engine.Challenge {
 	const free = "One replica may move once. Nothing fails."
 	return []engine.Challenge{

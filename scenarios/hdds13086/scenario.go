@@ -14,7 +14,7 @@ import (
 //go:embed *.txt stories
 var files embed.FS
 
-// Scenario is the report as data.
+// Scenario returns the report as data.
 func Scenario() *engine.Scenario {
 	return kit.Report(files, engine.Scenario{
 		ID: "hdds-13086", Issue: "HDDS-13086", Revision: 1,
@@ -68,7 +68,7 @@ const (
 	releases = "None. It was fixed on master before reconciliation was released, and 2.1.0 has the fix."
 )
 
-// questions are offered on the page about the report.
+// questions returns the questions that the page about the report offers.
 func questions() []engine.Question {
 	return []engine.Question{
 		{Words: "Can d1 reconcile the same container twice at once?", Ask: `d1/running="d2+d3 d2+d4"`},
@@ -85,4 +85,17 @@ var eventKinds = []engine.EventKind{
 	{Actions: []string{"pick"}, Idle: "take", Widest: "take task"},
 	{Actions: []string{"finish"}, Idle: "finish", Widest: "finish with d3"},
 	{Actions: []string{"give-up"}, Idle: "give up"},
+}
+
+// machine returns the state machine of a setup.
+func machine(u engine.Setup) engine.Machine {
+	m := newModel(u)
+	return engine.Compile(engine.Model[state]{
+		Init:       initialState(),
+		Actions:    m.actions(),
+		Properties: properties(),
+		Panels:     m.panels(),
+		Scene:      m.scene,
+		Names:      engine.Names{"peer": peerNames},
+	})
 }

@@ -114,6 +114,13 @@ func (c *Command) sortsBefore(o *Command) bool {
 // tasksEqual reports whether the equals method of a version takes two tasks for equal. As shipped it
 // ignores the term.
 func (v Version) tasksEqual(a, b *Command) bool {
-	same := a.Kind == b.Kind || !v.PeersInKey && a.Kind.Work() == b.Kind.Work()
-	return same && a.Container == b.Container && (a.Term == b.Term || !v.TermInKey)
+	switch {
+	case a.Container != b.Container:
+		return false
+	case v.TermInKey && a.Term != b.Term: // an idea that HDDS-16804 rejects
+		return false
+	case v.PeersInKey: // before the fix of HDDS-13086
+		return a.Kind == b.Kind
+	}
+	return a.Kind.Work() == b.Kind.Work()
 }

@@ -1,8 +1,6 @@
 package hdds13086
 
 import (
-	"fmt"
-
 	"interleave/engine"
 	"interleave/engine/ozone/datanode"
 	"interleave/scenarios/kit"
@@ -33,13 +31,13 @@ func ending(u engine.Setup) engine.Ending {
 		},
 		// The model does not know what two threads do to a replica, so that never heals.
 		IsRestored: func(at engine.Moment) bool {
-			return at.Rule == lostPeer.Name && unasked(engine.StateAt[state](at.Trace, at.Step)).Well()
+			return at.Rule == lostPeer.Name && everyListedPeerIsAsked(engine.StateAt[state](at.Trace, at.Step)).Well()
 		},
 		Healed: func(at engine.Moment) string {
 			return "d1 missed " + missedPeer(at) + ", and has asked it for a later command."
 		},
 		Well: kit.Text("d1 runs one task at a time, and asks every peer"),
-		Acts: acts, Spent: spent,
+		Acts: patchEffect, Spent: spentBudgets,
 	}
 }
 
@@ -47,15 +45,16 @@ func ending(u engine.Setup) engine.Ending {
 func missedPeer(at engine.Moment) string {
 	s := engine.StateAt[state](at.Trace, at.Harm)
 	i := 0
-	for i < len(s.named)-1 && (!s.named[i] || s.asked[i]) {
+	for i < len(s.listedPeers)-1 && (!s.listedPeers[i] || s.askedPeers[i]) {
 		i++
 	}
-	return fmt.Sprint("d", i+2)
+	return peerNames[i]
 }
 
+// missEffect says what follows from a missed peer, unless that has no replica any more.
 func missEffect(at engine.Moment) string {
 	peer := missedPeer(at)
-	return kit.Only(peer != "d3" || !engine.StateAt[state](at.Trace, at.Harm).moved,
+	return kit.Only(peer != "d3" || !engine.StateAt[state](at.Trace, at.Harm).hasMoved,
 		peer+" may have chunks that d1 lacks, until somebody sends another command.")
 }
 
@@ -64,7 +63,8 @@ func hasGivenUp(at engine.Moment) bool {
 	return kit.Onset(at.Harm, func(step int) bool { return kit.Happens(at.Trace, step, "give-up") }) >= 0
 }
 
-func acts(at engine.Moment, shipped engine.Trace) string {
+// patchEffect says what a step has done otherwise than as shipped.
+func patchEffect(at engine.Moment, shipped engine.Trace) string {
 	here, there := &engine.StateAt[state](at.Trace, at.Step).d1, &engine.StateAt[state](shipped, at.Step).d1
 	switch action := at.Trace.Event(at.Step).Action; {
 	case action == "dispatch" && len(here.In(datanode.Waiting)) < len(there.In(datanode.Waiting)):
@@ -76,3 +76,6 @@ func acts(at engine.Moment, shipped engine.Trace) string {
 	}
 	return ""
 }
+
+// spentBudgets names the commands once SCM has sent them all.
+func spentBudgets(at engine.State) string { return kit.Only(at.(state).commandsLeft == 0, "commands") }

@@ -134,10 +134,12 @@ func TestShorten(t *testing.T) {
 	base, off := startSearching(t), newTab(t, scriptOff)
 	off.open(base + "/s/hdds-17458?k=15&p=report")
 	off.unfold("why")
+	off.unfold("rules")
 	off.click("#why a[href*=shorten]")
 	says(t, off, "main", "No shorter run breaks this rule")
 	off.open(base + "/s/hdds-17458?e=a1.a1.a2.s2.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2")
 	off.unfold("why")
+	off.unfold("rules")
 	off.click("#why a[href*=shorten]")
 	want(t, "the shortened schedule", off.attr("#view", "data-length"), "15")
 }

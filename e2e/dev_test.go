@@ -29,14 +29,14 @@ func TestSavedStory(t *testing.T) {
 	serve.Dir = clone
 	base, tb := startServer(t, serve), newTab(t, scriptOn)
 	tb.allowConsole("WebSocket")
-	openLive(tb, base+"/s/hdds-17458/walk/not-saved")
+	openLive(tb, base+"/s/hdds-17458/walk/same-list")
 	file := filepath.Join(clone, "scenarios/hdds17458/stories/walk.txt")
 	story, err := os.ReadFile(file)
 	if err == nil {
-		err = os.WriteFile(file, bytes.Replace(story, []byte("## om1 applies entries in memory"), []byte("## om1 applies in its cache"), 1), 0o644)
+		err = os.WriteFile(file, bytes.Replace(story, []byte("## Two servers, one log"), []byte("## Two replicas, one log"), 1), 0o644)
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	awaitText(tb, "#chapter", "om1 applies in its cache")
+	awaitText(tb, "#chapter", "Two replicas, one log")
 }

@@ -143,7 +143,8 @@ func (d *Datanode) dropDuplicate(r *Rules, c Command) {
 		task.Marks |= Joined // only for the invariants
 	}
 	if r.Version.KeepsEqual { // the patch of HDDS-16804
-		d.keepDuplicate(r, c, p != Running && c.Term > task.Term)
+		mayReplaceTask := p != Running && c.Term > task.Term // only a newer term outlives the task
+		d.keepDuplicate(r, c, mayReplaceTask)
 	}
 }
 

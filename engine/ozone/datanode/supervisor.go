@@ -101,7 +101,8 @@ func (d *Datanode) Cleanup(r *Rules, container int8, kind Kind, term int8, rec *
 }
 
 // queueKeptDuplicate makes a task of the duplicate that may replace a dropped task, and reports
-// whether there was one. Only keepDuplicate leaves one, so without the patch there is none.
+// whether there was one. It has its position in the queue already, so only its mark goes.
+// Only keepDuplicate leaves one, so without the patch there is none.
 func (d *Datanode) queueKeptDuplicate(r *Rules, dropped *Command) (found bool) {
 	waiting := d.In(Waiting)
 	for i := range waiting {

@@ -15,11 +15,11 @@ import (
 // machine's own, which moves when entries are flushed.
 type Pipeline struct {
 	Handed   int8 // StateMachineUpdater.appliedIndex: last entry handed out
-	Executed int8 // last transaction that the apply executor has run: in the caches
+	Executed int8 // last transaction that the apply executor has run: in the caches. The stage says "OM applied".
 	Swapped  int8 // last transaction that has left the current buffer
 	Flushed  int8 // last transaction in RocksDB (transactionInfoTable)
 
-	Applied  int8 // BaseStateMachine.lastAppliedTermIndex
+	Applied  int8 // BaseStateMachine.lastAppliedTermIndex, which waits for the flush: the stage's "Last applied index"
 	Notified int8 // last CONF entry that the state machine was told of
 	Skipped  int8 // last index before Notified that it was not told of
 

@@ -12,16 +12,16 @@ import (
 
 // addTraces adds the traces of a file. Two files must have the same run, and then the one that
 // names the violation counts.
-func (c *collection) addTraces(ctx context.Context, name string, traces []*Trace) error {
+func (c *fileCollection) addTraces(ctx context.Context, name string, traces []*Trace) error {
 	if c.traces == nil {
 		c.traces, c.name = traces, name
 		return nil
 	}
 	first, second := cmp.Or(c.name, "the first file"), cmp.Or(name, "the next file")
-	shape := c.traces[0].compareShape(traces[0])
+	shape := c.traces[0].describeShapeDifference(traces[0])
 	difference := shape
 	if shape == "" {
-		difference = c.traces[0].compareValues(ctx, traces[0])
+		difference = c.traces[0].describeValueDifference(ctx, traces[0])
 	}
 	if err := ctx.Err(); err != nil {
 		return err
@@ -38,8 +38,9 @@ func (c *collection) addTraces(ctx context.Context, name string, traces []*Trace
 	return nil
 }
 
-// compareShape says how two traces differ in their length, their end or their variables, or returns "".
-func (t *Trace) compareShape(other *Trace) string {
+// describeShapeDifference returns a clause on how two traces differ in their length, their end or
+// their variables, or "" if they do not.
+func (t *Trace) describeShapeDifference(other *Trace) string {
 	isCommon := func(v Var) bool {
 		return slices.ContainsFunc(other.States[0].Vars, func(o Var) bool { return o.Name == v.Name })
 	}
@@ -54,8 +55,9 @@ func (t *Trace) compareShape(other *Trace) string {
 	return ""
 }
 
-// compareValues names the first common variable in which two traces of one shape differ, or returns "".
-func (t *Trace) compareValues(ctx context.Context, other *Trace) string {
+// describeValueDifference returns a clause on the first place at which two traces of the same shape
+// differ, or "" if there is none.
+func (t *Trace) describeValueDifference(ctx context.Context, other *Trace) string {
 	if t.Loop != other.Loop {
 		return "they loop back to different states"
 	}
@@ -64,7 +66,7 @@ func (t *Trace) compareValues(ctx context.Context, other *Trace) string {
 		position[v.Name] = i
 	}
 	for n := 0; n < len(t.States) && ctx.Err() == nil; n++ {
-		ours, theirs := t.changedIn(n), other.changedIn(n)
+		ours, theirs := t.varsChangedByLine(n), other.varsChangedByLine(n)
 		if t.Log && other.Log && !slices.EqualFunc(ours, theirs, func(a, b Var) bool { return a.Name == b.Name && a.Value.Equal(b.Value) }) {
 			return fmt.Sprintf("they differ in line %d", t.States[n].Number)
 		}
@@ -72,7 +74,7 @@ func (t *Trace) compareValues(ctx context.Context, other *Trace) string {
 			return "only one is a log"
 		}
 		for _, v := range t.States[n].Vars {
-			if i, ok := position[v.Name]; ok && !t.Log && !areSame(v.Value, other.States[n].Vars[i].Value) {
+			if i, ok := position[v.Name]; ok && !t.Log && !mayBeSameValue(v.Value, other.States[n].Vars[i].Value) {
 				return fmt.Sprintf("they differ in %s in state %d", v.Name, t.States[n].Number)
 			}
 		}
@@ -80,17 +82,17 @@ func (t *Trace) compareValues(ctx context.Context, other *Trace) string {
 	return ""
 }
 
-// changedIn returns what line n of a log changes.
-func (t *Trace) changedIn(n int) (vars []Var) {
+// varsChangedByLine returns the variables that line n of a log changes, with their new values.
+func (t *Trace) varsChangedByLine(n int) (vars []Var) {
 	if t.Log && n > 0 {
-		for _, c := range t.changes(n-1, n) {
+		for _, c := range t.changesBetween(n-1, n) {
 			vars = append(vars, Var{c.name, c.after})
 		}
 	}
 	return vars
 }
 
-// areSame reports whether two files can mean one value. A missing one agrees with any.
-func areSame(a, b value.Value) bool {
-	return a.Kind == value.None || b.Kind == value.None || a.Equal(b) || alike(a, b)
+// mayBeSameValue reports whether two files can mean one value. A missing one agrees with any.
+func mayBeSameValue(a, b value.Value) bool {
+	return a.Kind == value.None || b.Kind == value.None || a.Equal(b) || equalAsJSON(a, b)
 }

@@ -11,13 +11,14 @@ import (
 // maxShift is the number of members that a step is seen to take from the front of a sequence.
 const maxShift = 8
 
-// member is a member of a value before and after a step. One side has no value if it came or went.
-type member struct {
+// memberPair is a member of a value before and after a step. One side has no value if it came or
+// went.
+type memberPair struct {
 	key           value.Value // its field, key or position; no value in a set
 	before, after value.Value
 }
 
-func (m member) change() scene.Change {
+func (m memberPair) changeKind() scene.Change {
 	switch {
 	case m.before.Equal(m.after):
 		return scene.Unchanged
@@ -31,17 +32,18 @@ func (m member) change() scene.Change {
 	return scene.Replaced
 }
 
-// shown returns the value that is drawn: the old one only if it has gone.
-func (m member) shown() value.Value {
+// shownValue returns the value that is drawn: the old one only if it has gone.
+func (m memberPair) shownValue() value.Value {
 	if m.after.Kind == value.None {
 		return m.before
 	}
 	return m.after
 }
 
-// texts returns the value before and after the step in short. They differ if the values do.
-func (m member) texts(limit int) (before, after string) {
-	before, after = summarize(m.before, limit), summarize(m.after, limit)
+// summarizeBothSides returns summaries of the value before and after the step. They differ if the
+// values do.
+func (m memberPair) summarizeBothSides(limit int) (before, after string) {
+	before, after = summarizeValue(m.before, limit), summarizeValue(m.after, limit)
 	if before == after && !m.before.HasMembers() && m.before.Kind != m.after.Kind { // 1 and "1"
 		return m.before.String(), m.after.String()
 	}
@@ -54,23 +56,23 @@ func areComparable(a, b value.Value) bool {
 	return a.HasMembers() && b.HasMembers() && (a.Kind == value.Set) == (b.Kind == value.Set)
 }
 
-// align pairs the members of two comparable values.
-func align(before, after value.Value) []member {
+// pairMembers pairs the members of two comparable values.
+func pairMembers(before, after value.Value) []memberPair {
 	if before.Kind == value.Sequence && after.Kind == value.Sequence {
-		return alignPositions(before.Items, after.Items)
+		return pairSequenceMembers(before.Items, after.Items)
 	}
-	was, is := keysOf(before), keysOf(after)
+	was, is := memberKeys(before), memberKeys(after)
 	index, isKept := value.NewIndex(was), make([]bool, len(was))
-	all := make([]member, len(is))
+	all := make([]memberPair, len(is))
 	for i, k := range is {
-		all[i] = member{key: k, after: after.Items[i]}
+		all[i] = memberPair{key: k, after: after.Items[i]}
 		if at := index.Find(k, i); at >= 0 {
 			all[i].before, isKept[at] = before.Items[at], true
 		}
 	}
 	for i, k := range was {
 		if !isKept[i] {
-			all = append(all, member{key: k, before: before.Items[i]})
+			all = append(all, memberPair{key: k, before: before.Items[i]})
 		}
 	}
 	if after.Kind == value.Set {
@@ -81,8 +83,8 @@ func align(before, after value.Value) []member {
 	return all
 }
 
-// keysOf returns what identifies each member of a value.
-func keysOf(v value.Value) []value.Value {
+// memberKeys returns what identifies each member of a value.
+func memberKeys(v value.Value) []value.Value {
 	switch v.Kind {
 	case value.Set:
 		return v.Items
@@ -98,17 +100,18 @@ func keysOf(v value.Value) []value.Value {
 
 func positionKey(i int) value.Value { return value.Of(value.Number, strconv.Itoa(i+1)) }
 
-// alignPositions pairs members by position, unless the sequence is a queue that has lost its head.
-func alignPositions(before, after []value.Value) []member {
+// pairSequenceMembers pairs members by position, unless the sequence is a queue that has lost its
+// head.
+func pairSequenceMembers(before, after []value.Value) []memberPair {
 	startsWith := func(long, short []value.Value) bool {
 		return len(short) <= len(long) && slices.EqualFunc(long[:len(short)], short, value.Value.Equal)
 	}
-	all := make([]member, 0, max(len(before), len(after)))
+	all := make([]memberPair, 0, max(len(before), len(after)))
 	if len(before) != len(after) && !startsWith(after, before) && !startsWith(before, after) {
 		for shift := 1; shift < len(before) && shift <= maxShift; shift++ {
 			if startsWith(after, before[shift:]) {
 				for i, head := range before[:shift] {
-					all = append(all, member{key: positionKey(i), before: head})
+					all = append(all, memberPair{key: positionKey(i), before: head})
 				}
 				before = before[shift:]
 				break
@@ -116,7 +119,7 @@ func alignPositions(before, after []value.Value) []member {
 		}
 	}
 	for i := range max(len(before), len(after)) {
-		m := member{key: positionKey(i)}
+		m := memberPair{key: positionKey(i)}
 		if i < len(before) {
 			m.before = before[i]
 		}
@@ -128,35 +131,36 @@ func alignPositions(before, after []value.Value) []member {
 	return all
 }
 
-// selector returns what a path appends for a member of a value: ".term", "[s2]", or nothing in a set.
-func (c *cast) selector(parent value.Value, m member) string {
+// pathSelector returns what a path appends for a member of a value: ".term", "[s2]", or nothing in
+// a set.
+func (c *cast) pathSelector(parent value.Value, m memberPair) string {
 	switch {
 	case m.key.Kind == value.None:
 		return ""
-	case parent.Kind == value.Record && !c.isFunction(parent):
+	case parent.Kind == value.Record && !c.isKeyedByProcesses(parent):
 		return "." + m.key.Text
 	}
 	return "[" + summarizeMembers(m.key, maxSummary) + "]"
 }
 
 // appendEdits appends the smallest changes inside a value, each with its path.
-func (c *cast) appendEdits(edits []scene.Edit, at scene.Edit, m member) []scene.Edit {
-	switch at.Change = m.change(); at.Change {
+func (c *cast) appendEdits(edits []scene.Edit, at scene.Edit, m memberPair) []scene.Edit {
+	switch at.Change = m.changeKind(); at.Change {
 	case scene.Unchanged:
 		return edits
 	case scene.ChangedInside:
-		for _, inner := range align(m.before, m.after) {
+		for _, inner := range pairMembers(m.before, m.after) {
 			if !inner.before.Equal(inner.after) {
-				edits = c.appendEdits(edits, scene.Edit{Variable: at.Variable, Path: at.Path + c.selector(m.after, inner)}, inner)
+				edits = c.appendEdits(edits, scene.Edit{Variable: at.Variable, Path: at.Path + c.pathSelector(m.after, inner)}, inner)
 			}
 		}
 		return edits
 	case scene.Added:
-		at.After = summarize(m.after, maxEditText)
+		at.After = summarizeValue(m.after, maxEditText)
 	case scene.Removed:
-		at.Before = summarize(m.before, maxEditText)
+		at.Before = summarizeValue(m.before, maxEditText)
 	default:
-		at.Before, at.After = m.texts(maxEditText)
+		at.Before, at.After = m.summarizeBothSides(maxEditText)
 	}
 	return append(edits, at)
 }

@@ -21,14 +21,14 @@ const (
 // cast is the best guess at the processes of a file and at the variables that carry their
 // messages. It decides the cells, the drawing and the messages of every output.
 type cast struct {
-	lanes
+	processSet
 	*naming
 	trace    *Trace // with wrappers unpacked
 	wrappers wrappers
-	ends     endNames
-	former   lanes                   // the processes of the cells in revisions 1 and 2
-	frame    func() string           // see measureFrame
-	parts    map[spot]bool           // the variables that each process has; empty for a log with processes
+	ends     endFieldNames
+	former   processSet              // the processes of the cells in revisions 1 and 2
+	frame    func() string           // see measureSVGFrame
+	parts    map[trackedValue]bool   // the variables that each process has; empty for a log with processes
 	owners   map[string]bool         // the processes that have any
 	indexes  map[string]bool         // the variables whose keys are slots or rounds
 	promoted map[string]bool         // the processes of a second kind, which up to revision 3 were keys of shared cells
@@ -39,59 +39,61 @@ type cast struct {
 // newCast finds the processes of a trace. chosen is the variable whose keys a reader has made the
 // processes, "none", or empty.
 func newCast(t *Trace, chosen string) *cast {
-	c := &cast{wrappers: findWrappers(t, chosen), ends: t.endNames(), channels: map[string]*channel{}}
+	c := &cast{wrappers: findWrappers(t, chosen), ends: t.endFields(), channels: map[string]*channel{}}
 	c.trace = c.wrappers.unpackTrace(t)
 	switch {
 	case chosen == "none" || t.namesProcesses():
-		if c.lanes = lanesOf(t, chosen); t.namesProcesses() && chosen != "none" {
-			c.addSilent(t.journal.silent)
+		if c.processSet = stableProcessSet(t, chosen); t.namesProcesses() && chosen != "none" {
+			c.addSilentProcesses(t.journal.silent)
 		}
 	case chosen != "":
-		c.lanes = c.trace.placeVariables(lanesOf(c.trace, chosen).names, chosen)
+		c.processSet = c.trace.assignVariablesToProcesses(stableProcessSet(c.trace, chosen).names, chosen)
 	default:
 		c.indexes, c.promoted = map[string]bool{}, map[string]bool{}
-		c.lanes = c.trace.placeVariables(c.trace.guessProcesses(c.indexes, c.promoted))
+		c.processSet = c.trace.assignVariablesToProcesses(c.trace.guessProcesses(c.indexes, c.promoted))
 	}
 	if len(c.names) > 0 && !t.namesProcesses() {
-		if c.findParts(); !c.ends.isNamed {
-			c.guessEnds()
+		if c.findProcessVariables(); !c.ends.isNamed {
+			c.guessEndFields()
 		}
 		c.findChannels()
 	}
-	c.former = c.formerLanes(t, chosen)
-	c.forms, c.frame = sync.OnceValue(c.measureForms), sync.OnceValue(c.trace.measureFrame)
+	c.former = c.formerProcessSet(t, chosen)
+	c.forms, c.frame = sync.OnceValue(c.measureForms), sync.OnceValue(c.trace.measureSVGFrame)
 	return c
 }
 
-// addSilent adds processes of a log that have no line of their own.
-func (c *cast) addSilent(names []string) {
+// addSilentProcesses adds processes of a log that have no line of their own.
+func (c *cast) addSilentProcesses(names []string) {
 	for _, name := range names {
 		c.at[name], c.names = len(c.names), append(slices.Clip(c.names), name)
 	}
 }
 
-// isSilent reports whether a process has no values, and only occurs in messages.
-func (c *cast) isSilent(name string) bool {
+// isSilentProcess reports whether a process has no values, and only occurs in messages.
+func (c *cast) isSilentProcess(name string) bool {
 	if c.trace.namesProcesses() {
 		return c.at[name] >= len(c.trace.journal.processes)
 	}
 	return !c.owners[name]
 }
 
-func (c *cast) findParts() {
-	c.parts, c.owners = map[spot]bool{}, map[string]bool{}
+// findProcessVariables records which variables each process has a part of.
+func (c *cast) findProcessVariables() {
+	c.parts, c.owners = map[trackedValue]bool{}, map[string]bool{}
 	for i, v := range c.trace.States[0].Vars {
 		if !c.of[v.Name] {
 			continue
 		}
 		for _, process := range c.trace.keys[i] {
-			c.parts[spot{variable: v.Name, process: process}], c.owners[process] = true, true
+			c.parts[trackedValue{variable: v.Name, process: process}], c.owners[process] = true, true
 		}
 	}
 }
 
-// castsOf returns a function that finds the cast for a choice of the reader. It remembers the guess.
-func castsOf(t *Trace) func(chosen string) *cast {
+// newCastFinder returns a function that finds the cast for a choice of the reader. It remembers the
+// guess.
+func newCastFinder(t *Trace) func(chosen string) *cast {
 	guess := newCast(t, "")
 	guess.naming = newNaming(t, guess)
 	return func(chosen string) *cast {
@@ -104,16 +106,16 @@ func castsOf(t *Trace) func(chosen string) *cast {
 	}
 }
 
-// candidate is a set of keys that may be processes.
-type candidate struct {
+// processCandidate is a set of keys that may be processes.
+type processCandidate struct {
 	names     []string
 	variables []Var // that have these keys, in the first state
 	score     int   // 0: they are no processes
 	standsOut bool  // they are processes even beside others
 }
 
-// evidence is what a trace says about names, apart from the variables that have them as keys.
-type evidence struct {
+// nameEvidence holds the names that a trace uses as arguments of actions and as ends of messages.
+type nameEvidence struct {
 	arguments, firstArguments map[string]bool
 	ends                      map[string]bool // senders and receivers of messages
 }
@@ -122,17 +124,17 @@ type evidence struct {
 // It adds to indexes the variables whose keys only seem to be processes, and to promoted the
 // processes of a further kind that have one record each.
 func (t *Trace) guessProcesses(indexes, promoted map[string]bool) (names []string, pick string) {
-	e := evidence{arguments: t.arguments(), firstArguments: map[string]bool{}, ends: t.messageEnds()}
+	e := nameEvidence{arguments: t.actionArguments(), firstArguments: map[string]bool{}, ends: t.senderAndReceiverNames()}
 	for _, s := range t.States {
-		if args := s.Action.named(); len(args) > 0 {
+		if args := s.Action.argumentsAndPicks(); len(args) > 0 {
 			e.firstArguments[args[0]] = true
 		}
 	}
-	known, candidates := map[string]bool{}, t.candidates(e)
-	var first *candidate
-	var others []*candidate
+	known, candidates := map[string]bool{}, t.processCandidates(e)
+	var first *processCandidate
+	var others []*processCandidate
 	for _, c := range candidates[:min(len(candidates), maxCandidates)] {
-		if c.isIndex(candidates, e) {
+		if c.isNumericIndex(candidates, e) {
 			for _, v := range c.variables {
 				indexes[v.Name] = true
 			}
@@ -151,8 +153,8 @@ func (t *Trace) guessProcesses(indexes, promoted map[string]bool) (names []strin
 		}
 	}
 	for _, c := range others {
-		isKind := c.hasRecords() && (c.isAmong(e.arguments) || len(e.arguments) == 0 && len(first.variables) == 1 && first.hasRecords())
-		if isKind && !isNumber(c.names[0]) && len(c.names) <= maxGuessedProcesses && !c.isAmong(known) {
+		isKind := c.hasRecords() && (c.hasNameIn(e.arguments) || len(e.arguments) == 0 && len(first.variables) == 1 && first.hasRecords())
+		if isKind && !isNumber(c.names[0]) && len(c.names) <= maxGuessedProcesses && !c.hasNameIn(known) {
 			for _, name := range c.names {
 				known[name], promoted[name], names = true, true, append(names, name)
 			}
@@ -166,24 +168,24 @@ func (t *Trace) guessProcesses(indexes, promoted map[string]bool) (names []strin
 }
 
 // hasRecords reports whether a variable has for each key a record of several fields, which is as good as several variables.
-func (c *candidate) hasRecords() bool {
+func (c *processCandidate) hasRecords() bool {
 	return !slices.ContainsFunc(c.variables[0].Value.Items, func(v value.Value) bool {
 		return v.Kind != value.Record || v.Notation == value.Variant || len(v.Items) < 2
 	})
 }
 
-// candidates returns the sets of keys that look like processes, the likeliest first.
-func (t *Trace) candidates(e evidence) []*candidate {
-	var all []*candidate
+// processCandidates returns the sets of keys that look like processes, the likeliest first.
+func (t *Trace) processCandidates(e nameEvidence) []*processCandidate {
+	var all []*processCandidate
 	sets, _ := t.keySets()
-	bySet := map[string]*candidate{}
+	bySet := map[string]*processCandidate{}
 	for i, v := range t.States[0].Vars {
 		if len(t.keys[i]) == 0 || slices.ContainsFunc(v.Value.Keys, value.Value.HasMembers) {
 			continue
 		}
 		c := bySet[sets[i]]
 		if c == nil {
-			c = &candidate{names: t.keys[i]}
+			c = &processCandidate{names: t.keys[i]}
 			bySet[sets[i]], all = c, append(all, c)
 		}
 		if c.variables = append(c.variables, v); v.Name == "pc" {
@@ -191,19 +193,19 @@ func (t *Trace) candidates(e evidence) []*candidate {
 		}
 	}
 	for _, c := range all {
-		c.weigh(e)
+		c.computeScore(e)
 	}
-	all = slices.DeleteFunc(all, func(c *candidate) bool { return c.score == 0 })
-	slices.SortStableFunc(all, func(a, b *candidate) int { return b.score - a.score })
+	all = slices.DeleteFunc(all, func(c *processCandidate) bool { return c.score == 0 })
+	slices.SortStableFunc(all, func(a, b *processCandidate) int { return b.score - a.score })
 	return all
 }
 
-// weigh sets the score. TLC prints a function on strings like a record, and one on 1..n like a
-// sequence, so these need more evidence than a map.
-func (c *candidate) weigh(e evidence) {
-	first, sharing, isAmong := c.variables[0], len(c.variables), c.isAmong
+// computeScore sets the score. TLC prints a function on strings like a record, and one on 1..n like
+// a sequence, so these need more evidence than a map.
+func (c *processCandidate) computeScore(e nameEvidence) {
+	first, sharing, isAmong := c.variables[0], len(c.variables), c.hasNameIn
 	isPlausible := len(c.names) > 1 && len(c.names) <= maxGuessedProcesses && !isNumber(c.names[0])
-	isMixed := slices.ContainsFunc(c.variables, func(v Var) bool { return v.Value.Kind != value.Map && !isUniform(v.Value) })
+	isMixed := slices.ContainsFunc(c.variables, func(v Var) bool { return v.Value.Kind != value.Map && !hasMembersOfOneType(v.Value) })
 	switch {
 	case first.Name == "pc":
 		c.score = sharing + 1000
@@ -211,15 +213,15 @@ func (c *candidate) weigh(e evidence) {
 		c.score = sharing + 20
 	case isAmong(e.arguments):
 		c.score = sharing + 10
-	case sharing > 1 && (!isMixed || areNumbered(c.names)), isPlausible && (first.Value.Kind == value.Map || areNumbered(c.names)):
+	case sharing > 1 && (!isMixed || differOnlyInNumber(c.names)), isPlausible && (first.Value.Kind == value.Map || differOnlyInNumber(c.names)):
 		c.score = sharing
 	}
 	c.standsOut = sharing > 1 || isAmong(e.ends) || isAmong(e.firstArguments)
 }
 
-// placeVariables returns the processes with the variables whose keys are all processes.
-func (t *Trace) placeVariables(names []string, pick string) lanes {
-	l := newLanes(names, pick)
+// assignVariablesToProcesses returns the processes with the variables whose keys are all processes.
+func (t *Trace) assignVariablesToProcesses(names []string, pick string) processSet {
+	l := newProcessSet(names, pick)
 	numbers := 0
 	for _, name := range names {
 		if isNumber(name) {
@@ -230,15 +232,16 @@ func (t *Trace) placeVariables(names []string, pick string) lanes {
 	for i, v := range t.States[0].Vars {
 		fits := len(t.keys[i]) > 0 && !slices.ContainsFunc(t.keys[i], func(name string) bool { return !l.has(name) })
 		if fits && v.Value.Kind == value.Sequence && len(t.keys[i]) < numbers { // it may as well be a tuple
-			fits = pc >= 0 && t.changesWith(i, pc)
+			fits = pc >= 0 && t.changesOnlyWithPC(i, pc)
 		}
 		l.of[v.Name] = fits
 	}
 	return l
 }
 
-// changesWith reports whether a variable changes, and only at keys at which pc changes in that step.
-func (t *Trace) changesWith(variable, pc int) bool {
+// changesOnlyWithPC reports whether a variable changes, and only at keys at which pc changes in
+// that step.
+func (t *Trace) changesOnlyWithPC(variable, pc int) bool {
 	if t.journal != nil {
 		return false
 	}
@@ -258,8 +261,9 @@ func (t *Trace) changesWith(variable, pc int) bool {
 	return changes
 }
 
-// isUniform reports whether all members of a value are of one type, as those of a function are.
-func isUniform(v value.Value) bool {
+// hasMembersOfOneType reports whether all members of a value are of one type, as those of a
+// function are.
+func hasMembersOfOneType(v value.Value) bool {
 	kindOf := func(v value.Value) string {
 		switch {
 		case v.Kind == value.Word && (v.Text == "TRUE" || v.Text == "FALSE"):
@@ -274,8 +278,8 @@ func isUniform(v value.Value) bool {
 	return !slices.ContainsFunc(v.Items, func(item value.Value) bool { return kindOf(item) != kindOf(v.Items[0]) })
 }
 
-// areNumbered reports whether names differ only in a number at their end, as n1 and n2 do.
-func areNumbered(names []string) bool {
+// differOnlyInNumber reports whether names differ only in a number at their end, as n1 and n2 do.
+func differOnlyInNumber(names []string) bool {
 	stem := func(name string) string { return strings.TrimRightFunc(name, unicode.IsDigit) }
 	return stem(names[0]) != "" && !slices.ContainsFunc(names, func(name string) bool { return stem(name) != stem(names[0]) })
 }

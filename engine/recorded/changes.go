@@ -9,22 +9,22 @@ type change struct {
 	before, after value.Value
 }
 
-// vars returns the variables of a state.
-func (t *Trace) vars(state int) []Var {
+// varsAt returns the variables of a state.
+func (t *Trace) varsAt(state int) []Var {
 	if t.journal != nil {
-		return t.journal.vars(state)
+		return t.journal.varsAt(state)
 	}
 	return t.States[state].Vars
 }
 
-// changes returns the variables that differ between a state and the one after it. For a log, their
-// values have only the process that acts.
-func (t *Trace) changes(from, to int) []change {
+// changesBetween returns the variables that differ between a state and the one after it. For a log,
+// their values have only the process that acts.
+func (t *Trace) changesBetween(from, to int) []change {
 	switch {
 	case from == to:
 		return nil
 	case t.journal != nil:
-		return t.journal.changes(to)
+		return t.journal.changesOfLine(to)
 	}
 	return changedVars(t.States[from].Vars, t.States[to].Vars)
 }

@@ -28,7 +28,7 @@ type channel struct {
 	keys     int  // the processes that lead to such a collection: none, the receiver, or sender and receiver
 	reversed bool // the one key is the sender, or the first of two is the receiver
 
-	role    role
+	role    channelRole
 	isStore bool // its role follows from where its messages come from, and not from its name
 
 	holders     map[string]bool // of its messages in the whole run; "" for a message without one
@@ -52,25 +52,26 @@ const (
 	spentMark = "no copy left"
 )
 
-// unmarked deletes the entries that stand for no message.
-func unmarked(entries []letter) []letter {
+// removeMarkedLetters deletes the entries that stand for no message.
+func removeMarkedLetters(entries []letter) []letter {
 	return slices.DeleteFunc(entries, func(l letter) bool { return l.mark != "" })
 }
 
-// id is the same for equal messages, in any channel.
+// id returns a text that is the same for equal messages, in any channel.
 func (l letter) id() string { return l.from + "\n" + l.to + "\n" + l.body.String() }
 
-// fieldOf returns the first field of a message that has one of the names, where a usual name of an
-// end beats a guessed one. It also looks into the content of a variant and into a header.
-func fieldOf(message value.Value, names []string) (value.Value, bool) {
+// findMessageField returns the first field of a message that has one of the names, where a usual
+// name of an end beats a guessed one. It also looks into the content of a variant and into a
+// header.
+func findMessageField(message value.Value, names []string) (value.Value, bool) {
 	if message.Kind != value.Record {
 		return value.Value{}, false
 	}
 	first := -1
 	for i, field := range message.Keys {
 		switch {
-		case !hasName(names, field.Text):
-		case hasName(senderFields, field.Text) || hasName(receiverFields, field.Text):
+		case !containsFold(names, field.Text):
+		case containsFold(senderFields, field.Text) || containsFold(receiverFields, field.Text):
 			return message.Items[i], true
 		case first < 0:
 			first = i
@@ -81,24 +82,24 @@ func fieldOf(message value.Value, names []string) (value.Value, bool) {
 	}
 	for i, field := range message.Keys {
 		if len(message.Keys) == 1 || field.Text == "header" {
-			return fieldOf(message.Items[i], names)
+			return findMessageField(message.Items[i], names)
 		}
 	}
 	return value.Value{}, false
 }
 
-// messageEnds returns the names that occur as the sender or the receiver of a message.
-func (t *Trace) messageEnds() map[string]bool {
-	ends, names := map[string]bool{}, t.endNames()
+// senderAndReceiverNames returns the names that occur as the sender or the receiver of a message.
+func (t *Trace) senderAndReceiverNames() map[string]bool {
+	ends, names := map[string]bool{}, t.endFields()
 	for i, v := range t.States[0].Vars {
 		isNamed := networkName.MatchString(v.Name) || queueName.MatchString(v.Name)
 		t.eachValue(i, func(now value.Value) {
 			if now.Equal(v.Value) && !isNamed { // a constant, such as the edges of a graph
 				return
 			}
-			eachMember(now, 3, func(member value.Value) {
-				from, hasSender := fieldOf(member, names.senders)
-				to, hasReceiver := fieldOf(member, names.receivers)
+			visitRecords(now, 3, func(member value.Value) {
+				from, hasSender := findMessageField(member, names.senders)
+				to, hasReceiver := findMessageField(member, names.receivers)
 				for _, end := range []value.Value{from, to} {
 					if (isNamed || hasSender && hasReceiver) && end.Kind != value.None && !end.HasMembers() {
 						ends[end.Text] = true
@@ -110,8 +111,8 @@ func (t *Trace) messageEnds() map[string]bool {
 	return ends
 }
 
-// eachMember visits the records in sets, sequences and bags, down to a depth.
-func eachMember(v value.Value, depth int, visit func(value.Value)) {
+// visitRecords calls visit for the records in sets, sequences and bags, down to the given depth.
+func visitRecords(v value.Value, depth int, visit func(value.Value)) {
 	for i, item := range v.Items {
 		switch {
 		case v.Kind == value.Map && v.Keys[i].Kind == value.Record:
@@ -119,7 +120,7 @@ func eachMember(v value.Value, depth int, visit func(value.Value)) {
 		case item.Kind == value.Record && (v.Kind == value.Set || v.Kind == value.Sequence):
 			visit(item)
 		case depth > 1:
-			eachMember(item, depth-1, visit)
+			visitRecords(item, depth-1, visit)
 		}
 	}
 }
@@ -131,55 +132,56 @@ func (c *cast) findChannels() {
 			ch := &channel{keys: keys, holders: map[string]bool{}}
 			ch.reversed = keys == 1 && outboxName.MatchString(v.Name) || keys == 2 && strings.Contains(strings.ToLower(v.Name), "inbox")
 			hasPairs := keys == 2 && len(v.Value.Keys) > 0 && v.Value.Keys[0].Kind == value.Sequence
-			if (keys > 0) == (c.of[v.Name] || hasPairs) && c.survey(ch, i) {
+			if (keys > 0) == (c.of[v.Name] || hasPairs) && c.surveyChannel(ch, i) {
 				c.channels[v.Name] = ch
 				break
 			}
 		}
 	}
 	if !c.trace.sampled {
-		c.orientPairs()
+		c.orientTwoKeyChannels()
 	}
-	c.findRoles()
+	c.assignChannelRoles()
 }
 
-// survey reports whether a variable has the shape of a channel in every state, and holds messages.
-func (c *cast) survey(ch *channel, variable int) bool {
+// surveyChannel reports whether a variable has the shape of a channel in every state, and holds
+// messages. It records in ch who holds them and whether any is ever taken.
+func (c *cast) surveyChannel(ch *channel, variable int) bool {
 	first := c.trace.States[0].Vars[variable]
 	isNamed := networkName.MatchString(first.Name) || ch.keys > 0 && queueName.MatchString(first.Name)
 	fits, holdsMessages, changes := true, false, false
 	var last []letter
-	ch.keepsAll, ch.hasSets = true, ch.keys == 0 && (first.Value.Kind == value.Set || isIndexed(first.Value))
+	ch.keepsAll, ch.hasSets = true, ch.keys == 0 && (first.Value.Kind == value.Set || hasRecordSetPerKey(first.Value))
 	c.trace.eachValue(variable, func(v value.Value) {
 		var letters []letter
 		if fits {
-			letters, fits = c.entries(ch, v)
+			letters, fits = c.lettersAndMarksIn(ch, v)
 		}
 		for _, l := range letters {
-			_, hasType := fieldOf(l.body, typeFields)
-			hasEnd := len(c.endsOf(l.body, c.ends.receivers)) > 0 || ch.keys > 0 && len(c.endsOf(l.body, c.ends.senders)) > 0
+			_, hasType := findMessageField(l.body, typeFields)
+			hasEnd := len(c.processesInFields(l.body, c.ends.receivers)) > 0 || ch.keys > 0 && len(c.processesInFields(l.body, c.ends.senders)) > 0
 			holdsMessages = holdsMessages || isNamed || hasEnd || hasType && ch.keys == 2
-			ch.holders[ch.holder(l)], ch.marksLosses = true, ch.marksLosses || l.mark == lostMark
+			ch.holders[ch.holdingProcess(l)], ch.marksLosses = true, ch.marksLosses || l.mark == lostMark
 		}
-		letters = unmarked(letters)
+		letters = removeMarkedLetters(letters)
 		ch.keepsAll = ch.keepsAll && (c.trace.sampled || len(subtractLetters(last, letters)) == 0)
 		changes, last = changes || !v.Equal(first.Value), letters
 	})
 	return fits && holdsMessages && (changes || isNamed)
 }
 
-// orientPairs reverses the channels with two keys that are filled by the second one.
-func (c *cast) orientPairs() {
+// orientTwoKeyChannels reverses the channels with two keys that are filled by the second one.
+func (c *cast) orientTwoKeyChannels() {
 	votes := map[*channel]int{}
 	for i := 1; i < len(c.trace.States) && len(c.channels) > 0; i++ {
-		changes := c.trace.changes(i-1, i)
-		actor := c.acting(c.withoutChannels(changes), c.trace.States[i].Action)
+		changes := c.trace.changesBetween(i-1, i)
+		actor := c.actingProcess(c.withoutChannels(changes), c.trace.States[i].Action)
 		for _, change := range changes {
 			ch := c.channels[change.name]
 			if ch == nil || ch.keys != 2 {
 				continue
 			}
-			came, _ := c.exchanged(ch, change)
+			came, _ := c.addedAndRemovedLetters(ch, change)
 			for _, l := range came {
 				if l.to == actor && l.from != actor {
 					votes[ch]++
@@ -192,7 +194,7 @@ func (c *cast) orientPairs() {
 	for i, v := range c.trace.States[0].Vars {
 		if ch := c.channels[v.Name]; votes[ch] > 0 {
 			ch.reversed, ch.holders = !ch.reversed, map[string]bool{}
-			c.survey(ch, i)
+			c.surveyChannel(ch, i)
 		}
 	}
 }
@@ -201,33 +203,37 @@ func (c *cast) withoutChannels(changes []change) []change {
 	return slices.DeleteFunc(slices.Clone(changes), func(change change) bool { return c.channels[change.name] != nil })
 }
 
-// letters lists the messages in a value of a channel. It returns false if the value has another shape.
-func (c *cast) letters(ch *channel, v value.Value) ([]letter, bool) {
-	all, ok := c.entries(ch, v)
-	return unmarked(all), ok
+// lettersIn lists the messages in a value of a channel. It returns false if the value has another
+// shape.
+func (c *cast) lettersIn(ch *channel, v value.Value) ([]letter, bool) {
+	all, ok := c.lettersAndMarksIn(ch, v)
+	return removeMarkedLetters(all), ok
 }
 
-// entries is like letters, with the entries of a bag whose count is not positive.
-func (c *cast) entries(ch *channel, v value.Value) ([]letter, bool) {
+// lettersAndMarksIn is like lettersIn, but includes the entries of a bag whose count is not
+// positive.
+func (c *cast) lettersAndMarksIn(ch *channel, v value.Value) ([]letter, bool) {
 	var all []letter
-	ok := c.collect(ch, v, nil, &all)
+	ok := c.collectLetters(ch, v, nil, &all)
 	return all, ok
 }
 
-// isIndexed reports whether a value has a set of records for each of some keys, such as rounds.
-func isIndexed(v value.Value) bool {
+// hasRecordSetPerKey reports whether a value has a set of records for each of some keys, such as
+// rounds.
+func hasRecordSetPerKey(v value.Value) bool {
 	return v.Kind != value.Set && len(v.Items) > 0 && !slices.ContainsFunc(v.Items, func(item value.Value) bool {
-		return !isIndexed(item) && (item.Kind != value.Set || len(item.Items) > 0 && item.Items[0].Kind != value.Record)
+		return !hasRecordSetPerKey(item) && (item.Kind != value.Set || len(item.Items) > 0 && item.Items[0].Kind != value.Record)
 	})
 }
 
-// collect appends the messages below the keys that have been passed so far.
-func (c *cast) collect(ch *channel, v value.Value, keys []string, all *[]letter) bool {
+// collectLetters appends to all the messages in v, which is reached through keys. It returns false
+// if v does not have the shape of the channel.
+func (c *cast) collectLetters(ch *channel, v value.Value, keys []string, all *[]letter) bool {
 	switch {
 	case v.Kind == value.None:
 		return true
 	case len(keys) >= ch.keys:
-		return len(keys) == ch.keys && c.collectMembers(ch, v, ch.route(keys), all)
+		return len(keys) == ch.keys && c.collectLettersOfRoute(ch, v, ch.routeFromKeys(keys), all)
 	case !v.HasMembers() || v.Kind == value.Set || len(keys) > 0 && v.Kind == value.Sequence && len(v.Items) < 2:
 		return false
 	}
@@ -236,19 +242,19 @@ func (c *cast) collect(ch *channel, v value.Value, keys []string, all *[]letter)
 		if v.Kind == value.Map && len(v.Keys[i].Items) == 2 {
 			more = []string{v.Keys[i].Items[0].Name(), v.Keys[i].Items[1].Name()}
 		}
-		if !c.has(more[0]) || !c.has(more[len(more)-1]) || !c.collect(ch, item, slices.Concat(keys, more), all) {
+		if !c.has(more[0]) || !c.has(more[len(more)-1]) || !c.collectLetters(ch, item, slices.Concat(keys, more), all) {
 			return false
 		}
 	}
 	return true
 }
 
-func (c *cast) collectMembers(ch *channel, v value.Value, route letter, all *[]letter) bool {
-	if isIndexed(v) && !c.isFunction(v) && (v.Kind != value.Map || isNumber(v.PartName(0)) || !c.has(v.PartName(0))) {
+func (c *cast) collectLettersOfRoute(ch *channel, v value.Value, route letter, all *[]letter) bool {
+	if hasRecordSetPerKey(v) && !c.isKeyedByProcesses(v) && (v.Kind != value.Map || isNumber(v.PartName(0)) || !c.has(v.PartName(0))) {
 		for i, item := range v.Items {
 			inner := route
 			inner.selector += v.Selector(i)
-			c.collectMembers(ch, item, inner, all)
+			c.collectLettersOfRoute(ch, item, inner, all)
 		}
 		return true
 	}
@@ -270,10 +276,10 @@ func (c *cast) collectMembers(ch *channel, v value.Value, route letter, all *[]l
 				l.mark, l.copies = spentMark, 1
 			}
 		}
-		if from := c.endsOf(l.body, c.ends.senders); len(from) == 1 {
+		if from := c.processesInFields(l.body, c.ends.senders); len(from) == 1 {
 			l.from = from[0]
 		}
-		receivers := c.endsOf(l.body, c.ends.receivers)
+		receivers := c.processesInFields(l.body, c.ends.receivers)
 		if len(receivers) == 0 || len(receivers) > 1 && l.to != "" {
 			receivers = []string{l.to}
 		}
@@ -284,8 +290,8 @@ func (c *cast) collectMembers(ch *channel, v value.Value, route letter, all *[]l
 	return true
 }
 
-// route returns a letter with the ends that the keys of its collection give it.
-func (ch *channel) route(keys []string) letter {
+// routeFromKeys returns a letter with the ends that the keys of its collection give it.
+func (ch *channel) routeFromKeys(keys []string) letter {
 	var l letter
 	for _, name := range keys {
 		l.from, l.to, l.selector = l.to, name, l.selector+"["+name+"]"
@@ -296,9 +302,9 @@ func (ch *channel) route(keys []string) letter {
 	return l
 }
 
-// endsOf returns the processes that a message names in one of the fields.
-func (c *cast) endsOf(message value.Value, fields []string) []string {
-	field, ok := fieldOf(message, fields)
+// processesInFields returns the processes that a message names in one of the fields.
+func (c *cast) processesInFields(message value.Value, fields []string) []string {
+	field, ok := findMessageField(message, fields)
 	members := field.Items
 	if ok && field.Kind != value.Set {
 		members = []value.Value{field}

@@ -18,27 +18,27 @@ const (
 	maxComparedText = 36 // letters of a value
 )
 
-// isCrowded reports whether the nodes may be higher than a window in some step.
-func (c *cast) isCrowded() bool {
+// mayOverflowWindow reports whether the nodes may be higher than a window in some step.
+func (c *cast) mayOverflowWindow() bool {
 	own, shared := 0, 0
 	for name, f := range c.forms() {
 		switch {
 		case c.channels[name] != nil: // a message may take two lines
 			own += 2 + 2*min(f.longest, maxOpenLines)
 		case c.of[name]:
-			own += f.lines()
+			own += f.estimateLines()
 		default:
-			shared += f.lines()
+			shared += f.estimateLines()
 		}
 	}
 	const frame, sharedColumns = 3, 3
-	nodes := len(slices.DeleteFunc(slices.Clone(c.names), c.isSilent))
+	nodes := len(slices.DeleteFunc(slices.Clone(c.names), c.isSilentProcess))
 	rows := (nodes + nodesInRow - 1) / nodesInRow
 	return rows*(own+frame)+shared/sharedColumns >= roomyLines
 }
 
-// lines estimates the height of a place that shows values of this form.
-func (f *form) lines() int {
+// estimateLines estimates the height of a place that shows values of this form.
+func (f *form) estimateLines() int {
 	switch {
 	case f.depth == 0:
 		return 1
@@ -50,10 +50,10 @@ func (f *form) lines() int {
 	return 1 + min(f.longest, maxOpenLines)
 }
 
-// compare returns the values that the step changes, each for all processes. It is nil if the nodes
-// themselves show that at a glance.
-func (d *drawing) compare(changes []change) *scene.Comparison {
-	if len(d.names) == 0 || !d.isCrowded() {
+// comparisonTable returns the values that the step changes, each for all processes. It returns nil
+// if the nodes themselves show that at a glance.
+func (d *drawing) comparisonTable(changes []change) *scene.Comparison {
+	if len(d.names) == 0 || !d.mayOverflowWindow() {
 		return nil
 	}
 	columns := d.comparedProcesses(changes)
@@ -62,20 +62,20 @@ func (d *drawing) compare(changes []change) *scene.Comparison {
 		table.Processes = append(table.Processes, d.names[at])
 	}
 	var shared []scene.ComparedRow
-	for _, i := range d.order() {
+	for _, i := range d.variableOrder() {
 		name, before, after := d.after[i].Name, d.before[i].Value, d.after[i].Value
-		if before.Equal(after) || !d.isCompared(name) {
+		if before.Equal(after) || !d.belongsInComparison(name) {
 			continue
 		}
-		parts := []member{{before: before, after: after}}
+		parts := []memberPair{{before: before, after: after}}
 		if d.of[name] {
-			was, is := d.split(before), d.split(after)
+			was, is := d.splitByProcess(before), d.splitByProcess(after)
 			parts = nil
 			for _, at := range columns {
-				parts = append(parts, member{before: was[at], after: is[at]})
+				parts = append(parts, memberPair{before: was[at], after: is[at]})
 			}
 		}
-		rows := d.compareParts(nil, name, parts)
+		rows := d.appendComparedRows(nil, name, parts)
 		table.More += max(0, len(rows)-maxVariableRows)
 		for _, row := range rows[:min(len(rows), maxVariableRows)] {
 			if row.Shared = !d.of[name]; row.Shared {
@@ -91,10 +91,10 @@ func (d *drawing) compare(changes []change) *scene.Comparison {
 	return table
 }
 
-// isCompared reports whether a variable is state. Messages, the name of the step and the time of a
-// line are not.
-func (d *drawing) isCompared(variable string) bool {
-	if name := lastName(variable); d.trace.Log && (hasName(stampFields, name) || hasName(payloadFields, name)) {
+// belongsInComparison reports whether a variable is state. Messages, the name of the step and the
+// time of a line are not.
+func (d *drawing) belongsInComparison(variable string) bool {
+	if name := lastPathElement(variable); d.trace.Log && (containsFold(stampFields, name) || containsFold(payloadFields, name)) {
 		return false
 	}
 	return d.channels[variable] == nil && variable != d.namesSteps
@@ -104,8 +104,8 @@ func (d *drawing) isCompared(variable string) bool {
 // values, or of many those that change, and then the first ones.
 func (d *drawing) comparedProcesses(changes []change) []int {
 	var columns []int
-	for _, name := range slices.Concat(d.changed(d.withoutChannels(changes)), d.names) {
-		if len(columns) < maxCompared && !d.isSilent(name) && !slices.Contains(columns, d.at[name]) {
+	for _, name := range slices.Concat(d.changedProcesses(d.withoutChannels(changes)), d.names) {
+		if len(columns) < maxCompared && !d.isSilentProcess(name) && !slices.Contains(columns, d.at[name]) {
 			columns = append(columns, d.at[name])
 		}
 	}
@@ -113,55 +113,55 @@ func (d *drawing) comparedProcesses(changes []change) []int {
 	return columns
 }
 
-// compareParts appends a row for each path inside the parts at which one of them changes.
-func (d *drawing) compareParts(rows []scene.ComparedRow, path string, parts []member) []scene.ComparedRow {
-	var keys []member // that change, of the first part in which they do
+// appendComparedRows appends a row for each path inside the parts at which one of them changes.
+func (d *drawing) appendComparedRows(rows []scene.ComparedRow, path string, parts []memberPair) []scene.ComparedRow {
+	var keys []memberPair // that change, of the first part in which they do
 	var parent value.Value
 	for _, m := range parts {
-		switch change := m.change(); {
+		switch change := m.changeKind(); {
 		case change == scene.Unchanged, change == scene.Removed && d.trace.Log: // a line only lacks it
-		case change != scene.ChangedInside || !isOpenedUp(m):
+		case change != scene.ChangedInside || !isComparedByMember(m):
 			return append(rows, comparedRow(path, parts))
 		default:
 			parent = m.after
-			for _, inner := range align(m.before, m.after) {
-				isKnown := func(k member) bool { return k.key.Equal(inner.key) }
-				if len(keys) <= maxComparedRows && inner.change() != scene.Unchanged && !slices.ContainsFunc(keys, isKnown) {
+			for _, inner := range pairMembers(m.before, m.after) {
+				isKnown := func(k memberPair) bool { return k.key.Equal(inner.key) }
+				if len(keys) <= maxComparedRows && inner.changeKind() != scene.Unchanged && !slices.ContainsFunc(keys, isKnown) {
 					keys = append(keys, inner)
 				}
 			}
 		}
 	}
 	for _, k := range keys {
-		inner := make([]member, len(parts))
+		inner := make([]memberPair, len(parts))
 		for i, m := range parts {
 			inner[i].before, _ = m.before.Part(k.key.Name())
 			inner[i].after, _ = m.after.Part(k.key.Name())
 		}
 		if len(rows) <= maxComparedRows {
-			rows = d.compareParts(rows, path+d.selector(parent, k), inner)
+			rows = d.appendComparedRows(rows, path+d.pathSelector(parent, k), inner)
 		}
 	}
 	return rows
 }
 
-// isOpenedUp reports whether the members of a value are compared one by one.
-func isOpenedUp(m member) bool {
+// isComparedByMember reports whether the members of a value are compared one by one.
+func isComparedByMember(m memberPair) bool {
 	const short = maxComparedText / 2
 	if m.after.Kind == value.Set || m.after.Notation == value.Variant && !m.after.HasKeysOf(m.before) {
 		return false
 	}
-	return m.after.Kind != value.Sequence || len(summarize(m.before, short)) > short || len(summarize(m.after, short)) > short
+	return m.after.Kind != value.Sequence || len(summarizeValue(m.before, short)) > short || len(summarizeValue(m.after, short)) > short
 }
 
-func comparedRow(path string, parts []member) scene.ComparedRow {
+func comparedRow(path string, parts []memberPair) scene.ComparedRow {
 	row := scene.ComparedRow{Path: path}
 	for _, m := range parts {
-		v := scene.ComparedValue{Changed: m.change() != scene.Unchanged}
-		was, is := m.texts(maxComparedText)
+		v := scene.ComparedValue{Changed: m.changeKind() != scene.Unchanged}
+		was, is := m.summarizeBothSides(maxComparedText)
 		switch v.Text = is; {
-		case m.change() == scene.ChangedInside && m.after.Kind == value.Set && strings.Contains(was+is, "…"):
-			v.Text = setDifference(m)
+		case m.changeKind() == scene.ChangedInside && m.after.Kind == value.Set && strings.Contains(was+is, "…"):
+			v.Text = describeSetDifference(m)
 		case v.Changed && m.before.Kind != value.None:
 			v.Was = was
 		}
@@ -170,8 +170,8 @@ func comparedRow(path string, parts []member) scene.ComparedRow {
 	return row
 }
 
-// setDifference returns the members that a set has gained and lost.
-func setDifference(m member) string {
+// describeSetDifference returns the members that a set has gained and lost.
+func describeSetDifference(m memberPair) string {
 	var parts []string
 	if came := value.Subtract(m.after.Items, m.before.Items); len(came) > 0 {
 		parts = append(parts, "+ "+summarizeMembers(value.List(value.Set, came...), maxComparedText))

@@ -32,15 +32,15 @@ type drawing struct {
 	rest  scene.Node // what belongs to no process
 }
 
-// scene draws a node for each process, and a wide one for what they share.
-func (d *drawing) scene() scene.Scene {
+// drawScene draws a node for each process, and a wide one for what they share.
+func (d *drawing) drawScene() scene.Scene {
 	changes := changedVars(d.before, d.after)
 	d.rest = scene.Node{Key: shared, Title: d.sharedTitle(), Size: scene.Wide}
 	if len(d.names) == 0 {
 		d.rest.Title = "variables"
 	}
 	if len(d.names) > maxNodes {
-		if changed := d.changed(changes); len(changed) > 0 {
+		if changed := d.changedProcesses(changes); len(changed) > 0 {
 			d.first = d.at[changed[0]] / maxNodes * maxNodes
 		}
 		d.rest.Role = fmt.Sprintf("processes %d to %d of %d are drawn", d.first+1, min(d.first+maxNodes, len(d.names)), len(d.names))
@@ -48,27 +48,27 @@ func (d *drawing) scene() scene.Scene {
 	for _, name := range d.names[d.first:min(d.first+maxNodes, len(d.names))] {
 		d.nodes = append(d.nodes, scene.Node{Key: d.processKey(name), Title: name})
 	}
-	for _, i := range d.order() {
+	for _, i := range d.variableOrder() {
 		d.addVariable(d.before[i], d.after[i])
 	}
 	for i, node := range d.nodes {
-		if len(node.Places) == 0 && d.isSilent(node.Title) {
+		if len(node.Places) == 0 && d.isSilentProcess(node.Title) {
 			d.nodes[i].Size = scene.Outside
 		}
 	}
 	if len(d.rest.Places) > 0 || len(d.nodes) == 0 || d.rest.Role != "" {
 		d.nodes = append(d.nodes, d.rest)
 	}
-	return scene.Scene{Nodes: d.nodes, Edits: d.edits(changes), Comparison: d.compare(changes)}
+	return scene.Scene{Nodes: d.nodes, Edits: d.listEdits(changes), Comparison: d.comparisonTable(changes)}
 }
 
 func (d *drawing) isDrawn(v Var) bool {
-	return !d.hidden[d.wrappers.variableOf(v.Name)] && !isPicture(v.Value)
+	return !d.hidden[d.wrappers.originalVariable(v.Name)] && !isPicture(v.Value)
 }
 
-// order returns the positions of the variables that are drawn: what a process is doing, plain
-// values, sequences, messages, other collections, and last what never changes.
-func (d *drawing) order() []int {
+// variableOrder returns the positions of the variables that are drawn: what a process is doing,
+// plain values, sequences, messages, other collections, and last what never changes.
+func (d *drawing) variableOrder() []int {
 	var positions []int
 	ranks := make([]int, len(d.after))
 	for i, v := range d.after {
@@ -79,7 +79,7 @@ func (d *drawing) order() []int {
 			ranks[i] = 3
 		case f.isConstant:
 			ranks[i] = 5
-		case f.depth == 0 && (v.Name == "pc" || isRole(v.Name)):
+		case f.depth == 0 && (v.Name == "pc" || isRoleVariable(v.Name)):
 		case f.depth == 0:
 			ranks[i] = 1
 		case f.kinds[value.Sequence] && !f.kinds[value.Map] || strings.EqualFold(v.Name, "log"):
@@ -95,16 +95,16 @@ func (d *drawing) order() []int {
 	return positions
 }
 
-func isRole(variable string) bool { return variable == "role" || variable == "state" }
+func isRoleVariable(variable string) bool { return variable == "role" || variable == "state" }
 
 // addVariable adds the places of a variable to the nodes.
 func (d *drawing) addVariable(before, after Var) {
 	name, f := after.Name, d.forms()[after.Name]
 	if ch := d.channels[name]; ch != nil {
-		was, wasChannel := d.letters(ch, before.Value)
-		is, isChannel := d.letters(ch, after.Value)
+		was, wasChannel := d.lettersIn(ch, before.Value)
+		is, isChannel := d.lettersIn(ch, after.Value)
 		if wasChannel && isChannel {
-			lost := d.newlyLost(ch, change{before: before.Value, after: after.Value})
+			lost := d.newlyLostLetters(ch, change{before: before.Value, after: after.Value})
 			was = subtractLetters(was, lost)
 			for _, l := range lost {
 				l.mark = lostMark
@@ -115,32 +115,32 @@ func (d *drawing) addVariable(before, after Var) {
 		}
 	}
 	if !d.of[name] {
-		d.addPlace(&d.rest, spot{variable: name}, (&treeBuilder{cast: d.cast}).build(member{before: before.Value, after: after.Value}, f, 0))
+		d.addPlace(&d.rest, trackedValue{variable: name}, (&treeBuilder{cast: d.cast}).buildTree(memberPair{before: before.Value, after: after.Value}, f, 0))
 		return
 	}
-	was, is := d.split(before.Value), d.split(after.Value)
+	was, is := d.splitByProcess(before.Value), d.splitByProcess(after.Value)
 	for i := range d.nodes {
 		node, at := &d.nodes[i], d.first+i
-		s, m := spot{variable: name, process: node.Title}, member{before: was[at], after: is[at]}
-		if !d.hasPart(name, node.Title) {
+		s, m := trackedValue{variable: name, process: node.Title}, memberPair{before: was[at], after: is[at]}
+		if !d.hasValueForProcess(name, node.Title) {
 			continue
 		}
-		tree := (&treeBuilder{cast: d.cast}).build(m, f, 0)
+		tree := (&treeBuilder{cast: d.cast}).buildTree(m, f, 0)
 		tree.Stale = d.trace.namesProcesses() && m.after.Kind != value.None && d.trace.journal.isStale(name, at, d.state)
 		d.addPlace(node, s, tree)
-		if role := m.after; isRole(name) && (role.Kind == value.Word || role.Kind == value.Text) {
-			node.Role = summarize(role, maxSummary)
+		if role := m.after; isRoleVariable(name) && (role.Kind == value.Word || role.Kind == value.Text) {
+			node.Role = summarizeValue(role, maxSummary)
 			node.Leads = strings.HasSuffix(strings.ToLower(role.Text), "leader")
 		}
 	}
 }
 
-// hasPart reports whether a variable has a value for a process at some time.
-func (d *drawing) hasPart(variable, process string) bool {
+// hasValueForProcess reports whether a variable has a value for a process at some time.
+func (d *drawing) hasValueForProcess(variable, process string) bool {
 	if j := d.trace.journal; d.trace.namesProcesses() {
 		return len(j.history[journalSlot{j.fieldAt[variable], d.at[process]}]) > 0
 	}
-	return d.parts[spot{variable: variable, process: process}]
+	return d.parts[trackedValue{variable: variable, process: process}]
 }
 
 // addChannel shows each message at its receiver, or in the buffer of its sender, and those
@@ -149,16 +149,16 @@ func (d *drawing) addChannel(name string, before, after map[string][]letter) {
 	ch := d.channels[name]
 	add := func(node *scene.Node, receiver, hint string) {
 		tree := (&treeBuilder{cast: d.cast}).buildMail(before[receiver], after[receiver], d.forms()[name])
-		d.addPlace(node, spot{variable: name, process: receiver}, tree)
+		d.addPlace(node, trackedValue{variable: name, process: receiver}, tree)
 		place := &node.Places[len(node.Places)-1]
 		if place.Hint = hint; ch.keys == 2 || ch.reversed && ch.role != inBuffer { // cells have the messages by their sender
-			place.Cells = d.cellsOf(name, "")
+			place.Cells = d.cellKeys(name, "")
 		}
 	}
-	hint, isAddressed := ch.hint(), len(ch.holders) > 1 || !ch.holders[""]
+	hint, isAddressed := ch.describeRole(), len(ch.holders) > 1 || !ch.holders[""]
 	for i := range d.nodes {
 		node := &d.nodes[i]
-		isPeer := isAddressed && len(node.Places) > 0 && (ch.keys == 0 || d.hasPart(name, node.Title))
+		isPeer := isAddressed && len(node.Places) > 0 && (ch.keys == 0 || d.hasValueForProcess(name, node.Title))
 		if isPeer || ch.holders[node.Title] || len(after[node.Title]) > 0 {
 			add(node, node.Title, hint)
 		}
@@ -168,8 +168,8 @@ func (d *drawing) addChannel(name string, before, after map[string][]letter) {
 	}
 }
 
-func (d *drawing) addPlace(node *scene.Node, s spot, tree scene.Tree) {
-	variable := d.wrappers.variableOf(s.variable)
+func (d *drawing) addPlace(node *scene.Node, s trackedValue, tree scene.Tree) {
+	variable := d.wrappers.originalVariable(s.variable)
 	tree.Key, tree.Since = variable, d.log.lastChange(s, d.step)
 	if tree.Layout == scene.Fields {
 		for i := range tree.Members {
@@ -178,7 +178,7 @@ func (d *drawing) addPlace(node *scene.Node, s spot, tree scene.Tree) {
 		}
 	}
 	node.Places = append(node.Places, scene.Place{
-		Title: s.variable, Tree: &tree, Cells: d.cellsOf(s.variable, s.process),
+		Title: s.variable, Tree: &tree, Cells: d.cellKeys(s.variable, s.process),
 		Essential: tree.Change != scene.Unchanged || isEssential(node.Places, tree.Layout),
 	})
 }
@@ -193,8 +193,8 @@ func isEssential(before []scene.Place, layout scene.Layout) bool {
 	return (layout == scene.Sequence || layout == scene.Mail) && !slices.ContainsFunc(before, hasLayout)
 }
 
-// cellsOf returns the keys of the cells that have the part of a variable at one node.
-func (d *drawing) cellsOf(variable, process string) []string {
+// cellKeys returns the keys of the cells that have the part of a variable at one node.
+func (d *drawing) cellKeys(variable, process string) []string {
 	owners := []string{noProcess}
 	switch {
 	case d.of[variable] && d.has(process) && d.hasCell(variable, process):
@@ -209,20 +209,20 @@ func (d *drawing) cellsOf(variable, process string) []string {
 	return keys
 }
 
-// edits lists the changes of the step by their paths, and the messages last.
-func (d *drawing) edits(changes []change) []scene.Edit {
+// listEdits lists the changes of the step by their paths, and the messages last.
+func (d *drawing) listEdits(changes []change) []scene.Edit {
 	var edits, mail []scene.Edit
 	for _, c := range changes {
 		if !d.isDrawn(Var{c.name, c.after}) {
 			continue
 		}
-		at := scene.Edit{Variable: d.wrappers.variableOf(c.name), Path: c.name}
+		at := scene.Edit{Variable: d.wrappers.originalVariable(c.name), Path: c.name}
 		var came, went []letter
 		if ch := d.channels[c.name]; ch != nil {
-			came, went = listedEntries(d.exchangedEntries(ch, c))
+			came, went = withoutRepeatedEntries(d.addedAndRemovedEntries(ch, c))
 		}
 		if len(came)+len(went) == 0 {
-			edits = d.appendEdits(edits, at, member{before: c.before, after: c.after})
+			edits = d.appendEdits(edits, at, memberPair{before: c.before, after: c.after})
 		}
 		for _, l := range went {
 			mail = append(mail, scene.Edit{Variable: at.Variable, Path: at.Path + l.selector, Change: scene.Removed, Before: l.describe()})
@@ -234,8 +234,9 @@ func (d *drawing) edits(changes []change) []scene.Edit {
 	return append(edits, mail...)
 }
 
-// listedEntries leaves out the entries of a bag that only repeat another change of their message.
-func listedEntries(came, went []letter) (added, removed []letter) {
+// withoutRepeatedEntries leaves out the entries of a bag that only repeat another change of their
+// message.
+func withoutRepeatedEntries(came, went []letter) (added, removed []letter) {
 	withoutRepeats := func(entries, others []letter, mark string) []letter {
 		var kept, marked []letter
 		for _, l := range entries {

@@ -21,24 +21,25 @@ type Fields struct {
 	Receiver string `json:"receiver,omitempty"`
 }
 
-// areOfLog reports whether a field is given that only a log has.
-func (f Fields) areOfLog() bool { return f.Process != "" || f.Event != "" || f.Time != "" }
+// hasLogOnlyField reports whether a field is given that only a log has.
+func (f Fields) hasLogOnlyField() bool { return f.Process != "" || f.Event != "" || f.Time != "" }
 
-// fieldsName is the file beside a log that has them: so links and kept files do, too.
-const fieldsName = "fields.interleave.json"
+// fieldsFileName is the name of the file that stores [Fields] beside a log, so that links and
+// stored files keep them.
+const fieldsFileName = "fields.interleave.json"
 
-// File is the fields as a file beside the log.
+// File returns the fields as a file to be opened beside the log.
 func (f Fields) File() File {
 	content, err := json.Marshal(f)
 	if err != nil {
 		panic(err) // texts are always JSON
 	}
-	return File{Name: fieldsName, Content: content}
+	return File{Name: fieldsFileName, Content: content}
 }
 
-// fieldsOf reads that file; ok is false for any other.
-func fieldsOf(f File) (fields Fields, ok bool) {
-	return fields, f.Name == fieldsName && json.Unmarshal(f.Content, &fields) == nil
+// parseFieldsFile parses a file that [Fields.File] has made. It returns false for any other file.
+func parseFieldsFile(f File) (fields Fields, ok bool) {
+	return fields, f.Name == fieldsFileName && json.Unmarshal(f.Content, &fields) == nil
 }
 
 // FieldError is the error about a field that no line of a log has.
@@ -57,12 +58,13 @@ func (e *FieldError) Error() string {
 	return fmt.Sprintf("no line of this log has the field %s for --%s. Its fields are %s", e.Wrong, e.Flag, strings.Join(known, ", "))
 }
 
-// among returns the layout of a log, and that of its first reading. Fields that are not given are guessed.
-func (f Fields) among(lines []logLine) (best, first logLayout, err error) {
+// findLayouts returns the best layout of a log, and the one that the first edition chooses. It
+// guesses the fields that are not given, and fails if a given one is in no line.
+func (f Fields) findLayouts(lines []logLine) (best, first logLayout, err error) {
 	var known []string
 	count := map[string]int{}
 	for _, l := range lines {
-		for _, path := range paths(l.object, "", deepField) {
+		for _, path := range leafPaths(l.object, "", maxFieldDepth) {
 			if count[path]++; count[path] == 1 {
 				known = append(known, path)
 			}
@@ -74,24 +76,24 @@ func (f Fields) among(lines []logLine) (best, first logLayout, err error) {
 		}
 	}
 	for _, given := range []struct{ flag, name string }{{"sender", f.Sender}, {"receiver", f.Receiver}} {
-		if given.name != "" && !slices.ContainsFunc(lines, func(l logLine) bool { return hasField(l.object, lastName(given.name), deepField) }) {
+		if given.name != "" && !slices.ContainsFunc(lines, func(l logLine) bool { return hasField(l.object, lastPathElement(given.name), maxFieldDepth) }) {
 			return best, first, &FieldError{given.flag, given.name, known}
 		}
 	}
-	hasTime := func(l logLine) bool { _, ok := found(l.object, f.Time); return ok }
+	hasTime := func(l logLine) bool { _, ok := lookupPath(l.object, f.Time); return ok }
 	if f.Time != "" && f.Time != noTime && !slices.ContainsFunc(lines, hasTime) {
 		return best, first, &FieldError{"time", f.Time, known}
 	}
-	return f.layout(lines, known, count), logLayout{Fields: f.guess(lines, known, count)}, nil
+	return f.guessLayout(lines, known, count), logLayout{Fields: f.guessAsFirstEdition(lines, known, count)}, nil
 }
 
-// paths are the names of all fields that have no fields of their own.
-func paths(object value.Value, before string, deep int) []string {
+// leafPaths returns the dotted paths of all plain fields of an object, down to the given depth.
+func leafPaths(object value.Value, before string, deep int) []string {
 	var all []string
 	for i, key := range object.Keys {
 		switch item := object.Items[i]; {
 		case item.Kind == value.Record && len(item.Keys) > 0 && deep > 1:
-			all = append(all, paths(item, before+key.Text+".", deep-1)...)
+			all = append(all, leafPaths(item, before+key.Text+".", deep-1)...)
 		case item.Kind == value.Text || item.Kind == value.Number || item.Kind == value.Word:
 			all = append(all, before+key.Text)
 		}
@@ -99,15 +101,15 @@ func paths(object value.Value, before string, deep int) []string {
 	return all
 }
 
-// found is the value of a field by its path.
-func found(object value.Value, path string) (value.Value, bool) {
+// lookupPath returns the value of the field at a dotted path, and whether there is one.
+func lookupPath(object value.Value, path string) (value.Value, bool) {
 	if path == "" {
 		return value.Value{}, false
 	}
-	if v := at(object, path); v.Kind != value.None { // a name with a dot in it
+	if v := nestedField(object, path); v.Kind != value.None { // a name with a dot in it
 		return v, true
 	}
-	v := at(object, strings.Split(path, ".")...)
+	v := nestedField(object, strings.Split(path, ".")...)
 	return v, v.Kind != value.None
 }
 
@@ -117,24 +119,24 @@ type field struct {
 	path string
 }
 
-// rest are the other fields. The objects around the process and the event are opened.
-// Without any, the event is what is known of its process.
-func (f Fields) rest(object value.Value) []field {
-	all := f.inside(object, "")
-	if event, ok := found(object, f.Event); ok && len(all) == 0 {
+// otherFields returns the fields of a line other than its process and event, and flattens the
+// objects around those two. If there are none, it returns the event as the only field.
+func (f Fields) otherFields(object value.Value) []field {
+	all := f.flattenOtherFields(object, "")
+	if event, ok := lookupPath(object, f.Event); ok && len(all) == 0 {
 		return []field{{Var{f.Event[strings.LastIndexByte(f.Event, '.')+1:], event}, f.Event}}
 	}
 	return all
 }
 
-func (f Fields) inside(object value.Value, before string) []field {
+func (f Fields) flattenOtherFields(object value.Value, before string) []field {
 	var all []field
 	for i, key := range object.Keys {
 		path := before + key.Text
 		switch {
 		case path == f.Process || path == f.Event:
 		case strings.HasPrefix(f.Process, path+".") || strings.HasPrefix(f.Event, path+"."):
-			all = append(all, f.inside(object.Items[i], path+".")...)
+			all = append(all, f.flattenOtherFields(object.Items[i], path+".")...)
 		default:
 			all = append(all, field{Var{key.Text, object.Items[i]}, path})
 		}

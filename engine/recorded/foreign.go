@@ -9,25 +9,25 @@ import (
 
 // The traces of these tools have JSON in their lines, and would be misread as logs.
 var (
-	fizzBee = refusedFormat(isFizzBee, "this is a trace of FizzBee, which Interleave does not read: it opens traces of TLC, Apalache and Quint")
-	shiViz  = refusedFormat(isShiViz, "this is a log with vector clocks for ShiViz, which Interleave does not read: open it in ShiViz, or write one JSON object a line")
+	fizzBee = newRefusedFormat(isFizzBee, "this is a trace of FizzBee, which Interleave does not read: it opens traces of TLC, Apalache and Quint")
+	shiViz  = newRefusedFormat(isShiViz, "this is a log with vector clocks for ShiViz, which Interleave does not read: open it in ShiViz, or write one JSON object a line")
 )
 
-func refusedFormat(is func(string) bool, reason string) *format {
+func newRefusedFormat(is func(string) bool, reason string) *format {
 	return &format{is: is, read: func(context.Context, source) ([]*Trace, error) { return nil, errors.New(reason) }}
 }
 
 var (
-	fizzBeeVerdict = newMarker("FAILED: ", `FAILED: (?:Model checker failed|Liveness check failed)`)
-	fizzBeeState   = newMarker("state: {", `state: \{`)
-	fizzBeeRule    = newMarker("------", `------$`)
+	fizzBeeVerdict = newLineMarker("FAILED: ", `FAILED: (?:Model checker failed|Liveness check failed)`)
+	fizzBeeState   = newLineMarker("state: {", `state: \{`)
+	fizzBeeRule    = newLineMarker("------", `------$`)
 
 	// clockLine matches a host and a vector clock, wherever the line has them.
 	clockLine = regexp.MustCompile(`(?:^|\s)"?([^\s"]+)"?\s+(\{(?:\s*"[^"]+"\s*:\s*\d+\s*,?)+\})`)
 )
 
 func isFizzBee(text string) bool {
-	return fizzBeeVerdict.in(text) || fizzBeeState.in(text) && fizzBeeRule.in(text)
+	return fizzBeeVerdict.occursIn(text) || fizzBeeState.occursIn(text) && fizzBeeRule.occursIn(text)
 }
 
 // isShiViz reports whether a log names its parser, or begins with hosts that are in their clocks.

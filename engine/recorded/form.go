@@ -16,8 +16,8 @@ const (
 	maxInline   = 16  // of a tuple or a set that is shown as one text, and of the value of a pair
 )
 
-// form is what all values at one path have in common over a whole run. The layout depends on it
-// alone, so it is the same in every step.
+// form describes what all values at one path have in common over a whole run. The layout depends on
+// it alone, so it is the same in every step.
 type form struct {
 	kinds   [value.Opaque + 1]bool
 	longest int // the number of members
@@ -44,37 +44,37 @@ func (c *cast) measureForms() map[string]*form {
 			f.isConstant = values == 1
 			switch {
 			case ch != nil:
-				letters, _ := c.letters(ch, now)
+				letters, _ := c.lettersIn(ch, now)
 				for _, own := range ch.groupByHolder(letters) {
 					bodies := value.Value{Kind: value.Set}
 					for _, l := range own {
 						bodies.Items = append(bodies.Items, l.body)
 					}
-					c.measure(f, bodies)
+					c.widenForm(f, bodies)
 				}
 			case c.of[v.Name]:
 				for _, part := range now.Items {
-					c.measure(f, part)
+					c.widenForm(f, part)
 				}
 			default:
-				c.measure(f, now)
+				c.widenForm(f, now)
 			}
 		})
 	}
 	return forms
 }
 
-// measure widens a form so that it covers a value, and returns the measures of that value.
-func (c *cast) measure(f *form, v value.Value) (depth, leaves, width int) {
+// widenForm widens a form so that it covers a value, and returns the measures of that value.
+func (c *cast) widenForm(f *form, v value.Value) (depth, leaves, width int) {
 	kind := v.Kind
-	if c.isFunction(v) {
+	if c.isKeyedByProcesses(v) {
 		kind = value.Map
 	}
 	if leaves, width = 1, utf8.RuneCountInString(v.Text); v.HasMembers() {
 		depth, leaves, width = 1, 0, 2
 	}
 	for i, item := range v.Items {
-		d, l, w := c.measure(f.grow(kind, v, i), item)
+		d, l, w := c.widenForm(f.ensureMemberForm(kind, v, i), item)
 		depth, leaves, width = max(depth, d+1), leaves+l, width+w+2
 		if v.Kind == value.Record || v.Kind == value.Map {
 			width += len(v.Keys[i].Text) + 2
@@ -85,8 +85,9 @@ func (c *cast) measure(f *form, v value.Value) (depth, leaves, width int) {
 	return depth, leaves, width
 }
 
-// grow returns the form of item i of a value, and creates it if it is the first of its kind.
-func (f *form) grow(kind value.Kind, v value.Value, i int) *form {
+// ensureMemberForm returns the form of item i of a value, and creates it if it is the first of its
+// kind.
+func (f *form) ensureMemberForm(kind value.Kind, v value.Value, i int) *form {
 	if kind != value.Record {
 		if f.members == nil {
 			f.members = &form{}
@@ -103,9 +104,9 @@ func (f *form) grow(kind value.Kind, v value.Value, i int) *form {
 	return f.fields[name]
 }
 
-// member returns the form of the member with a key. It is empty for a member that was not measured,
-// which a state graph may have.
-func (f *form) member(name string) *form {
+// memberForm returns the form of the member with a key. It is empty for a member that was not
+// measured, which a state graph may have.
+func (f *form) memberForm(name string) *form {
 	if field := f.fields[name]; field != nil {
 		return field
 	}
@@ -115,8 +116,9 @@ func (f *form) member(name string) *form {
 	return &form{}
 }
 
-// isFunction reports whether a record has a field for each of some processes.
-func (c *cast) isFunction(v value.Value) bool {
+// isKeyedByProcesses reports whether a value is a record whose fields are all named after
+// processes.
+func (c *cast) isKeyedByProcesses(v value.Value) bool {
 	if v.Kind != value.Record || len(v.Keys) == 0 {
 		return false
 	}
@@ -128,8 +130,8 @@ func (c *cast) isFunction(v value.Value) bool {
 	return true
 }
 
-// layout returns how a value of this form arranges its members.
-func (f *form) layout(v value.Value) scene.Layout {
+// chooseLayout returns how a value of this form arranges its members.
+func (f *form) chooseLayout(v value.Value) scene.Layout {
 	switch {
 	case !v.HasMembers():
 		return scene.Leaf
@@ -148,8 +150,8 @@ func (f *form) isShort() bool {
 	return f.depth <= 1 && f.width <= maxInline && !f.kinds[value.Record] && !f.kinds[value.Map]
 }
 
-// folds reports whether a value of this form is folded, as a member at a level of an open value.
-func (f *form) folds(parent scene.Layout, level int) bool {
+// isFolded reports whether a value of this form is folded, as a member at a level of an open value.
+func (f *form) isFolded(parent scene.Layout, level int) bool {
 	const maxCardRows, maxOpenRows = 3, 4
 	switch {
 	case f.depth == 0:
@@ -162,8 +164,8 @@ func (f *form) folds(parent scene.Layout, level int) bool {
 	return level > 2
 }
 
-// card returns the width and the lines of the box that shows a value of this form as a member.
-func (f *form) card(folds bool) (width, lines int) {
+// boxSize returns the width and the lines of the box that shows a value of this form as a member.
+func (f *form) boxSize(folds bool) (width, lines int) {
 	switch {
 	case folds:
 		return min(f.width, maxInline), 1
@@ -176,9 +178,9 @@ func (f *form) card(folds bool) (width, lines int) {
 	return width, f.longest
 }
 
-// summarize returns a value on one line, cut at about a number of letters. A string has no quotes
-// unless it is empty.
-func summarize(v value.Value, limit int) string {
+// summarizeValue returns a value on one line, cut at about a number of letters. A string has no
+// quotes unless it is empty.
+func summarizeValue(v value.Value, limit int) string {
 	switch v.Kind {
 	case value.None:
 		return "–"
@@ -204,10 +206,10 @@ func summarize(v value.Value, limit int) string {
 	return v.Text
 }
 
-// summarizeMembers is [summarize] without the outer brackets.
+// summarizeMembers is like [summarizeValue], but leaves out the outer brackets.
 func summarizeMembers(v value.Value, limit int) string {
 	if !v.HasMembers() {
-		return summarize(v, limit)
+		return summarizeValue(v, limit)
 	}
 	var parts []string
 	for i, item := range v.Items {
@@ -217,26 +219,26 @@ func summarizeMembers(v value.Value, limit int) string {
 		}
 		text := ""
 		if v.Kind == value.Record || v.Kind == value.Map {
-			text = summarize(v.Keys[i], limit) + ": "
+			text = summarizeValue(v.Keys[i], limit) + ": "
 		}
-		text += summarize(item, limit-len(text))
+		text += summarizeValue(item, limit-len(text))
 		parts, limit = append(parts, text), limit-len(text)-2
 	}
 	return strings.Join(parts, ", ")
 }
 
-// glimpse returns the first plain members of a record without their names, for a narrow slot.
-func glimpse(v value.Value) string {
+// previewRecord returns the first plain members of a record without their names, for a narrow slot.
+func previewRecord(v value.Value) string {
 	var parts []string
 	length := 0
 	for _, item := range v.Items {
 		if v.Kind == value.Record && v.Notation != value.Variant && !item.HasMembers() && length < maxInline {
-			text := summarize(item, maxInline)
+			text := summarizeValue(item, maxInline)
 			parts, length = append(parts, text), length+len(text)+3
 		}
 	}
 	if len(parts) == 0 {
-		return summarize(v, maxInline)
+		return summarizeValue(v, maxInline)
 	}
 	return strings.Join(parts, " · ")
 }

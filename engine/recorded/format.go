@@ -23,8 +23,8 @@ var formats = []*format{tlcText, quintConsole, tlaModule, toolboxCopy, traceSpec
 // ErrOther is the error about a file of no known kind.
 var ErrOther = errors.New("this is no trace of TLC, Apalache or Quint, and no log with one JSON object a line")
 
-// formatOf returns the format of a cleaned text, or nil.
-func formatOf(text string) *format {
+// detectFormat returns the format of a cleaned text, or nil.
+func detectFormat(text string) *format {
 	for _, f := range formats {
 		if f.is(text) {
 			return f
@@ -39,20 +39,20 @@ func Read(content []byte) (*Trace, error) { return ReadContext(context.Backgroun
 
 // ReadContext is like [Read], but stops with the error of ctx when ctx is done.
 func ReadContext(ctx context.Context, content []byte) (*Trace, error) {
-	d, err := clean(ctx, content)
+	d, err := cleanContent(ctx, content)
 	if err != nil {
 		return nil, err
 	}
 	in := source{d, readOptions{checkMemory: memoryCheckOf(ctx)}}
-	traces, err := in.read(ctx, formatOf(d.text))
+	traces, err := in.readTraces(ctx, detectFormat(d.text))
 	if err != nil {
 		return nil, err
 	}
-	return traces[0].expand(in.readOptions)
+	return traces[0].expandLogStates(in.readOptions)
 }
 
-// read returns the traces of a source in a format, which may be nil.
-func (in source) read(ctx context.Context, f *format) ([]*Trace, error) {
+// readTraces returns the traces of a source in a format, which may be nil.
+func (in source) readTraces(ctx context.Context, f *format) ([]*Trace, error) {
 	switch {
 	case strings.TrimSpace(in.text) == "":
 		return nil, errors.New("this file is empty: save the output of the checker into it, and open it again")
@@ -68,25 +68,25 @@ func (in source) read(ctx context.Context, f *format) ([]*Trace, error) {
 	}
 	o := in.readOptions
 	var kept []*Trace
-	var leftOut tally
+	var leftOut faultList
 	for i, t := range traces {
 		if t.journal == nil { // a log shares the values of its states
-			if err := o.askToFill(t.missingValues(o)); err != nil {
+			if err := o.reserveMemoryForValues(t.countMissingValues(o)); err != nil {
 				return nil, err
 			}
 		}
-		if t, err = t.whole(o); err == nil {
+		if t, err = t.fillMissingVariables(o); err == nil {
 			kept = append(kept, t)
 		} else if i == 0 {
 			return nil, err
 		} else {
-			leftOut.add(i + 1)
+			leftOut.addNumber(i + 1)
 		}
 	}
 	for i, t := range kept {
 		t.More = len(kept) - 1 - i
 		t.warn(in.warnings...)
-		t.warn(leftOut.warning("Trace %s of the file is left out: it has no variables, or too many.", "Traces %s of the file are left out: they have no variables, or too many.")...)
+		t.warn(leftOut.formatWarning("Trace %s of the file is left out: it has no variables, or too many.", "Traces %s of the file are left out: they have no variables, or too many.")...)
 	}
 	return kept, nil
 }
@@ -98,11 +98,12 @@ func Known(content []byte) bool {
 		return true
 	}
 	d := cleanHead(content, MaxText)
-	return formatOf(d.text) != nil || isSpec(d.decoded)
+	return detectFormat(d.text) != nil || isSpec(d.decoded)
 }
 
-// whole is the trace with the same variables in each state.
-func (t *Trace) whole(o readOptions) (*Trace, error) {
+// fillMissingVariables gives every state the same variables in the same order, and returns the
+// trace. It fails for a trace that is empty or too large.
+func (t *Trace) fillMissingVariables(o readOptions) (*Trace, error) {
 	if len(t.States) == 0 {
 		return nil, fmt.Errorf("this file of %s has no states: let the checker print the whole trace", t.Tool)
 	}
@@ -127,7 +128,7 @@ func (t *Trace) whole(o readOptions) (*Trace, error) {
 	}
 	for i := range t.States {
 		s := &t.States[i]
-		if len(s.Vars) == len(names) && ordered(s.Vars, names) {
+		if len(s.Vars) == len(names) && hasVariableOrder(s.Vars, names) {
 			continue
 		}
 		vars := make([]Var, len(names))
@@ -139,11 +140,11 @@ func (t *Trace) whole(o readOptions) (*Trace, error) {
 		}
 		s.Vars = vars
 	}
-	t.lasting()
+	t.findStableKeys()
 	return t, nil
 }
 
-func ordered(vars []Var, names []string) bool {
+func hasVariableOrder(vars []Var, names []string) bool {
 	for i, v := range vars {
 		if v.Name != names[i] {
 			return false

@@ -12,22 +12,22 @@ import (
 	"interleave/engine/value"
 )
 
-// atlas is a specification with its state graphs: each is a version.
-type atlas struct {
+// graphSet holds the state graphs of one specification. Each graph is a version.
+type graphSet struct {
 	title    string
 	versions []version
-	sample   *Trace // some states of all versions: they show which processes there are
-	lanes    lanes  // by which events are told apart
+	sample   *Trace     // some states of all versions: they show which processes there are
+	lanes    processSet // by which events are told apart
 	casts    func(chosen string) *cast
-	events   []happening
+	events   []graphEvent
 	before   bool // the first event chooses the first state
-	texts    spec
+	texts    specSources
 	finding  *finding // what the checker found, in the trace beside the graphs
 	fleeting bool     // a graph is too large to be kept
 	warnings []string
 }
 
-// version is one state graph of an atlas.
+// version is one state graph of a graphSet.
 type version struct {
 	GraphFile
 	key, title string
@@ -38,8 +38,8 @@ type version struct {
 	coverage   engine.Coverage
 }
 
-// happening is an event of a state graph.
-type happening struct {
+// graphEvent is an event of a state graph.
+type graphEvent struct {
 	class  uint32 // of the edges that it stands for
 	n      int    // place among the edges of its class; 0 in most graphs
 	action Action
@@ -48,19 +48,19 @@ type happening struct {
 	first  string // what is special about the first state that it chooses; empty: it chooses none
 }
 
-// newAtlas makes a version of each state graph. run is the first trace that will be shown in them,
-// or nil. searches are those of TLC's outputs without a trace.
-func newAtlas(ctx context.Context, graphs []GraphFile, run *Trace, searches []*tlcSearch, fields Fields) (*atlas, error) {
-	name, all := titles(graphs)
-	a := &atlas{title: name}
+// newGraphSet makes a version of each state graph. run is the first trace that will be shown in
+// them, or nil. searches are those of TLC's outputs without a trace.
+func newGraphSet(ctx context.Context, graphs []GraphFile, run *Trace, searches []*tlcSearch, fields Fields) (*graphSet, error) {
+	name, all := graphTitles(graphs)
+	a := &graphSet{title: name}
 	for i, title := range all {
 		a.versions = append(a.versions, version{GraphFile: graphs[i], key: fmt.Sprintf("v%d", i+1), title: title})
 		a.before = a.before || len(graphs[i].Graph.First) > 1
 	}
-	if err := a.look(fields); err != nil {
+	if err := a.sampleStates(fields); err != nil {
 		return nil, err
 	}
-	a.assess(run, searches)
+	a.assessCoverage(run, searches)
 	if run != nil {
 		if err := a.addLastState(run); err != nil {
 			return nil, err
@@ -69,12 +69,12 @@ func newAtlas(ctx context.Context, graphs []GraphFile, run *Trace, searches []*t
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	return a, a.name()
+	return a, a.buildEvents()
 }
 
-// titles are the names of files in two parts: what all of them have, and what is left. Of
-// "commit-shipped.dot" and "commit-patched.dot" that is "commit", and "shipped" and "patched".
-func titles(graphs []GraphFile) (common string, all []string) {
+// graphTitles splits the names of the files into their common beginning and the rest of each. For
+// "commit-shipped.dot" and "commit-patched.dot" it returns "commit", and "shipped" and "patched".
+func graphTitles(graphs []GraphFile) (common string, all []string) {
 	for i, g := range graphs {
 		name := strings.TrimSuffix(strings.TrimSuffix(path.Base(strings.ReplaceAll(g.Name, `\`, "/")), ".gz"), ".dot")
 		if g.Name == "" || name == "" {
@@ -82,11 +82,12 @@ func titles(graphs []GraphFile) (common string, all []string) {
 		}
 		all = append(all, name)
 	}
-	return splitCommon(all)
+	return cutCommonPrefix(all)
 }
 
-// splitCommon cuts off the words with which all names begin, and numbers names that are then equal.
-func splitCommon(all []string) (common string, rests []string) {
+// cutCommonPrefix cuts off the words with which all names begin, and numbers names that are then
+// equal.
+func cutCommonPrefix(all []string) (common string, rests []string) {
 	common = all[0]
 	if len(all) == 1 {
 		return common, all
@@ -108,39 +109,40 @@ func splitCommon(all []string) (common string, rests []string) {
 	return cmp.Or(strings.TrimRight(common, "-_. "), all[0]), all
 }
 
-// mostSampled is how many states of a graph show which processes there are.
-const mostSampled = 200
+// maxSampledStates is the number of states of a graph from which its processes are guessed.
+const maxSampledStates = 200
 
-// look finds the variables and the processes.
-func (a *atlas) look(fields Fields) error {
+// sampleStates reads some states of each version, and finds the variables and the processes in
+// them.
+func (a *graphSet) sampleStates(fields Fields) error {
 	t := &Trace{Tool: "TLC", Loop: -1}
 	for _, v := range a.versions {
 		var args []string
 		for _, label := range v.Graph.Labels[:min(len(v.Graph.Labels), 1000)] {
-			args = append(args, called(label).Args...)
+			args = append(args, parseActionCall(label).Args...)
 		}
-		step := max(1, v.Graph.Bound()/mostSampled)
+		step := max(1, v.Graph.Bound()/maxSampledStates)
 		for n := 0; n < v.Graph.Bound(); n += step {
 			if !v.Graph.Has(n) {
 				continue
 			}
 			s := State{Number: n, Action: Action{Args: args}}
 			for i, name := range v.Graph.Vars {
-				s.Vars = append(s.Vars, Var{name, parsed(v.Graph.Value(n, i))})
+				s.Vars = append(s.Vars, Var{name, parseOrOpaque(v.Graph.Value(n, i))})
 			}
 			t.States = append(t.States, s)
 			args = nil
 		}
 	}
-	t, err := t.whole(readOptions{}) // a sample is within all limits
+	t, err := t.fillMissingVariables(readOptions{}) // a sample is within all limits
 	if err == nil {
-		err = t.nameEnds(fields)
+		err = t.setEndFields(fields)
 	}
 	if err != nil {
 		return err
 	}
 	t.sampled = true
-	a.sample, a.lanes, a.casts = t, lanesOf(t, ""), castsOf(t)
+	a.sample, a.lanes, a.casts = t, stableProcessSet(t, ""), newCastFinder(t)
 	for i := range a.versions {
 		v := &a.versions[i]
 		for _, is := range t.States[0].Vars {
@@ -150,8 +152,8 @@ func (a *atlas) look(fields Fields) error {
 	return nil
 }
 
-// parsed is a value of a graph. What cannot be read is shown as it is.
-func parsed(text string) value.Value {
+// parseOrOpaque parses a value. It returns a text that cannot be parsed as an opaque value.
+func parseOrOpaque(text string) value.Value {
 	v, err := value.Parse(text)
 	if err != nil {
 		return value.Of(value.Opaque, strings.Join(strings.Fields(text), " "))
@@ -159,13 +161,14 @@ func parsed(text string) value.Value {
 	return v
 }
 
-// state are the values of a state, in the order of the sample. That before the first ones has none.
-func (a *atlas) state(v *version, n int) State {
+// stateOf returns state n of a version, with its variables in the order of the sample. They have no
+// values if n is negative.
+func (a *graphSet) stateOf(v *version, n int) State {
 	s := State{Vars: make([]Var, len(v.at))}
 	for i, at := range v.at {
 		s.Vars[i].Name = a.sample.States[0].Vars[i].Name
 		if n >= 0 && at >= 0 {
-			s.Vars[i].Value = parsed(v.Graph.Value(n, at))
+			s.Vars[i].Value = parseOrOpaque(v.Graph.Value(n, at))
 		}
 	}
 	return s

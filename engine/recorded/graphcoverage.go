@@ -13,9 +13,9 @@ import (
 
 func (v *version) fileName() string { return cmp.Or(v.Name, "the state graph") }
 
-// assess finds out how complete each graph is, and warns of what is known to be missing. An output
-// of TLC speaks for the graph with as many states as it has counted.
-func (a *atlas) assess(run *Trace, searches []*tlcSearch) {
+// assessCoverage finds out how complete each graph is, and warns of what is known to be missing. An
+// output of TLC speaks for the graph with as many states as it has counted.
+func (a *graphSet) assessCoverage(run *Trace, searches []*tlcSearch) {
 	for _, search := range searches {
 		if search == nil || !slices.ContainsFunc(a.versions, func(v version) bool { return v.Graph.Len() == search.states }) {
 			a.warnings = append(a.warnings, "An output of TLC is left out: it has no trace, and does not count as many states as the graph has.")
@@ -27,12 +27,12 @@ func (a *atlas) assess(run *Trace, searches []*tlcSearch) {
 	}
 	for i := range a.versions {
 		v := &a.versions[i]
-		a.warnings = slices.Concat(a.warnings, v.assess(searches, len(a.versions) == 1), v.readingWarnings(), a.symmetryWarning(v))
+		a.warnings = slices.Concat(a.warnings, v.assessCoverage(searches, len(a.versions) == 1), v.readingWarnings(), a.symmetryWarning(v))
 	}
 }
 
-// assess sets the coverage, and returns a warning if the graph is partial.
-func (v *version) assess(searches []*tlcSearch, isOnly bool) []string {
+// assessCoverage sets the coverage, and returns a warning if the graph is partial.
+func (v *version) assessCoverage(searches []*tlcSearch, isOnly bool) []string {
 	partial := func(format string, args ...any) []string {
 		v.coverage = engine.CoveragePartial
 		return []string{fmt.Sprintf("The graph in %s is partial: ", v.fileName()) + fmt.Sprintf(format, args...)}
@@ -44,13 +44,13 @@ func (v *version) assess(searches []*tlcSearch, isOnly bool) []string {
 		switch {
 		case search == nil:
 		case search.states > v.Graph.Len() && isOnly:
-			return partial("it has %s, and TLC's output counts %s.", states(v.Graph.Len()), sentences.Number(search.states))
+			return partial("it has %s, and TLC's output counts %s.", formatStateCount(v.Graph.Len()), sentences.Number(search.states))
 		case search.states != v.Graph.Len():
 		case search.completed && search.queued == 0:
 			v.coverage = engine.CoverageFinished
 			return nil
 		default:
-			return partial("TLC stopped early, with %s left on its queue. Run it with -continue to get all states.", states(search.queued))
+			return partial("TLC stopped early, with %s left on its queue. Run it with -continue to get all states.", formatStateCount(search.queued))
 		}
 	}
 	return nil
@@ -58,14 +58,14 @@ func (v *version) assess(searches []*tlcSearch, isOnly bool) []string {
 
 func (v *version) readingWarnings() []string {
 	g := v.Graph
-	skipped := tally{count: g.Skipped}
+	skipped := faultList{count: g.Skipped}
 	for _, line := range g.SkippedLines[:min(len(g.SkippedLines), maxListed)] {
 		skipped.first = append(skipped.first, strconv.Itoa(line))
 	}
-	warnings := skipped.leftOut("neither a state nor a step of " + v.fileName())
+	warnings := skipped.leftOutWarning("neither a state nor a step of " + v.fileName())
 	if lost := g.Bound() - g.Len(); lost > 0 && !g.Cut {
 		v.coverage = engine.CoveragePartial
-		warnings = append(warnings, fmt.Sprintf("The graph in %s is partial: it has steps to or from %s whose values are missing. Those steps are left out.", v.fileName(), states(lost)))
+		warnings = append(warnings, fmt.Sprintf("The graph in %s is partial: it has steps to or from %s whose values are missing. Those steps are left out.", v.fileName(), formatStateCount(lost)))
 	}
 	if g.Unlabelled {
 		warnings = append(warnings, fmt.Sprintf("There are no names of actions in %s, so each event is named by what it changes. TLC writes the names with -dump dot,actionlabels.", v.fileName()))
@@ -75,9 +75,9 @@ func (v *version) readingWarnings() []string {
 
 // symmetryWarning looks for the trace that SYMMETRY leaves in a graph: one action of two processes
 // leads to the same state, in which only one of the two has changed.
-func (a *atlas) symmetryWarning(v *version) []string {
+func (a *graphSet) symmetryWarning(v *version) []string {
 	const maxStates, maxEdges = 1000, 100
-	owner := a.owner(v)
+	owner := a.newEdgeOwnerFinder(v)
 	type outcome struct {
 		action string
 		to     uint32
@@ -87,7 +87,7 @@ func (a *atlas) symmetryWarning(v *version) []string {
 		edges = v.Graph.Edges(from, edges[:0])
 		actors := map[outcome]string{}
 		for _, e := range edges[:min(len(edges), maxEdges)] {
-			action := called(v.Graph.Labels[e.Label])
+			action := parseActionCall(v.Graph.Labels[e.Label])
 			if len(action.Args) != 1 || !a.lanes.has(action.Args[0]) || v.Graph.Labels[e.Label] != action.String() {
 				continue // model values have no quotes
 			}

@@ -12,29 +12,30 @@ import (
 
 // Limits of the events of a state graph.
 const (
-	mostNamed = 4000   // with arguments: above it, one event stands for all arguments of an action
-	mostKinds = 32_000 // in all
+	maxEventsWithArguments = 4000   // with arguments: above it, one event stands for all arguments of an action
+	maxGraphEvents         = 32_000 // in all
 )
 
-// class is a kind of edge, the same in all versions: the name of an action, and the process whose
-// values change where the name alone does not tell its targets apart.
-type class struct{ name, lane string }
+// edgeClass is a kind of edge, the same in all versions: the name of an action, and the process
+// whose values change where the name alone does not tell its targets apart.
+type edgeClass struct{ name, lane string }
 
-// name gives each edge its class, and finds out which events there are.
-func (a *atlas) name() error {
-	short := a.labels() > mostNamed
-	several := a.several(short)
-	numbers := map[class]uint32{}
-	var classes []class
+// buildEvents gives each edge its class, and makes the events of all classes. It fails if there are
+// too many.
+func (a *graphSet) buildEvents() error {
+	short := a.countLabels() > maxEventsWithArguments
+	several := a.namesWithSeveralTargets(short)
+	numbers := map[edgeClass]uint32{}
+	var classes []edgeClass
 	for i := range a.versions {
 		v := &a.versions[i]
-		owner := a.owner(v)
+		owner := a.newEdgeOwnerFinder(v)
 		names := make([]string, len(v.Graph.Labels))
 		for n, label := range v.Graph.Labels {
-			names[n] = kind(label, short)
+			names[n] = edgeName(label, short)
 		}
 		v.ends = v.Graph.Sort(func(from, to int, label uint32) uint32 {
-			c := class{name: names[label]}
+			c := edgeClass{name: names[label]}
 			if several[c.name] {
 				c.lane = owner(from, to)
 			}
@@ -46,30 +47,30 @@ func (a *atlas) name() error {
 			return n
 		})
 	}
-	a.begin()
+	a.addStartEvents()
 	for n, c := range classes {
 		most := 0
 		for i := range a.versions {
 			most = max(most, a.versions[i].ends[uint32(n)])
 		}
 		for i := range most {
-			a.events = append(a.events, a.happening(uint32(n), c, i))
+			a.events = append(a.events, a.newEvent(uint32(n), c, i))
 		}
 	}
 	a.makeNamesUnique()
-	if len(a.events) > mostKinds {
-		return fmt.Errorf("this state graph has %d different events, and at most %d can be shown: make the constants of the model smaller, and run TLC again", len(a.events), mostKinds)
+	if len(a.events) > maxGraphEvents {
+		return fmt.Errorf("this state graph has %d different events, and at most %d can be shown: make the constants of the model smaller, and run TLC again", len(a.events), maxGraphEvents)
 	}
 	return nil
 }
 
 // makeNamesUnique numbers the events that would have the same long name, such as two outcomes of
 // one action that belong to different processes.
-func (a *atlas) makeNamesUnique() {
+func (a *graphSet) makeNamesUnique() {
 	taken, clashes := map[string]bool{}, map[string]int{}
 	for i := range a.events {
 		h := &a.events[i]
-		longName := func() string { return h.brief() + ":" + h.arguments() }
+		longName := func() string { return h.actionName() + ":" + h.argumentText() }
 		for name, first := h.name, longName(); taken[longName()]; {
 			clashes[first]++
 			h.name = fmt.Sprintf("%s (%d)", name, clashes[first]+1)
@@ -78,8 +79,8 @@ func (a *atlas) makeNamesUnique() {
 	}
 }
 
-// labels returns how many names edges have in all versions.
-func (a *atlas) labels() int {
+// countLabels returns the number of distinct edge labels in all versions.
+func (a *graphSet) countLabels() int {
 	all := map[string]bool{}
 	for _, v := range a.versions {
 		for _, l := range v.Graph.Labels {
@@ -89,27 +90,28 @@ func (a *atlas) labels() int {
 	return len(all)
 }
 
-// kind is the name of an edge, without its arguments if it has to be short.
-func kind(label string, short bool) string {
+// edgeName returns the label of an edge, without its arguments if short is set.
+func edgeName(label string, short bool) string {
 	if name, _, ok := strings.Cut(label, "("); ok && short {
 		return name
 	}
 	return label
 }
 
-// several finds the names that lead from one state to several ones.
-func (a *atlas) several(short bool) map[string]bool {
+// namesWithSeveralTargets finds the names that lead from one state to several ones.
+func (a *graphSet) namesWithSeveralTargets(short bool) map[string]bool {
 	all := map[string]bool{}
 	for _, v := range a.versions {
-		for name := range v.Graph.Several(func(label string) string { return kind(label, short) }) {
+		for name := range v.Graph.Several(func(label string) string { return edgeName(label, short) }) {
 			all[name] = true
 		}
 	}
 	return all
 }
 
-// owner finds the process whose values an edge changes. It is empty where that is not one.
-func (a *atlas) owner(v *version) func(from, to int) string {
+// newEdgeOwnerFinder returns a function that finds the only process whose values an edge changes.
+// That function returns "" if there is none, or several.
+func (a *graphSet) newEdgeOwnerFinder(v *version) func(from, to int) string {
 	seed := maphash.MakeSeed()
 	type known struct {
 		variable int
@@ -119,7 +121,7 @@ func (a *atlas) owner(v *version) func(from, to int) string {
 	parts := func(variable int, id uint32) []uint64 {
 		k := known{variable, id}
 		if sums[k] == nil {
-			for _, part := range a.lanes.split(parsed(v.Graph.Text(variable, id))) {
+			for _, part := range a.lanes.splitByProcess(parseOrOpaque(v.Graph.Text(variable, id))) {
 				sums[k] = append(sums[k], maphash.String(seed, part.String()))
 			}
 		}
@@ -152,10 +154,10 @@ func (a *atlas) owner(v *version) func(from, to int) string {
 	}
 }
 
-// happening is event n of a class.
-func (a *atlas) happening(number uint32, c class, n int) happening {
+// newEvent returns the event for the nth edge of a class.
+func (a *graphSet) newEvent(number uint32, c edgeClass, n int) graphEvent {
 	name := cmp.Or(c.name, "unnamed action")
-	h := happening{class: number, n: n, action: called(name), name: name, lane: c.lane}
+	h := graphEvent{class: number, n: n, action: parseActionCall(name), name: name, lane: c.lane}
 	if c.lane != "" && !slices.Contains(h.action.Args, c.lane) {
 		h.name += " at " + c.lane
 	}
@@ -173,34 +175,36 @@ func (a *atlas) happening(number uint32, c class, n int) happening {
 	return h
 }
 
-// brief is the action alone.
-func (h *happening) brief() string {
+// actionName returns the name of the action without its arguments, or "start" for an event that
+// chooses a first state.
+func (h *graphEvent) actionName() string {
 	if h.first != "" {
 		return "start"
 	}
 	return h.action.Name
 }
 
-// arguments are what tells events of one action apart.
-func (h *happening) arguments() string {
+// argumentText returns the text that tells this event from the others of its action.
+func (h *graphEvent) argumentText() string {
 	if text := strings.TrimSpace(strings.TrimPrefix(h.name, h.action.Name)); text != "" {
 		return text
 	}
 	return "1"
 }
 
-// equal reports whether two states agree in the values that both have. One may be from JSON.
-func (s State) equal(other State) bool {
+// agreesWith reports whether two states agree in the values that both have. One may be from JSON.
+func (s State) agreesWith(other State) bool {
 	for i, v := range s.Vars {
-		if w := other.Vars[i].Value; v.Value.Kind != value.None && w.Kind != value.None && !alike(v.Value, w) {
+		if w := other.Vars[i].Value; v.Value.Kind != value.None && w.Kind != value.None && !equalAsJSON(v.Value, w) {
 			return false
 		}
 	}
 	return true
 }
 
-// alike reports whether two values are the same in JSON. It has arrays for sets, and texts for names.
-func alike(a, b value.Value) bool {
+// equalAsJSON reports whether two values are the same in JSON. It has arrays for sets, and texts
+// for names.
+func equalAsJSON(a, b value.Value) bool {
 	if len(a.Items) != len(b.Items) || a.Text != b.Text {
 		return false
 	}
@@ -209,11 +213,11 @@ func alike(a, b value.Value) bool {
 		switch {
 		case len(a.Keys) > 0:
 			other, ok := b.Part(a.Keys[i].Name())
-			same = ok && alike(item, other)
+			same = ok && equalAsJSON(item, other)
 		case a.Kind == value.Set || b.Kind == value.Set:
-			same = slices.ContainsFunc(b.Items, func(other value.Value) bool { return alike(item, other) })
+			same = slices.ContainsFunc(b.Items, func(other value.Value) bool { return equalAsJSON(item, other) })
 		default:
-			same = alike(item, b.Items[i])
+			same = equalAsJSON(item, b.Items[i])
 		}
 		if !same {
 			return false

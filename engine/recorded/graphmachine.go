@@ -14,55 +14,56 @@ const (
 	noState    = "Choose the first state before."
 )
 
-// stroll is a state graph as a machine. Its states are those of the graph, by number, and -1 for
-// the place before the first one.
-type stroll struct {
-	*atlas
+// graphMachine presents a state graph as a machine. Its states are those of the graph, by number,
+// and -1 for the place before the first one.
+type graphMachine struct {
+	*graphSet
 	in     *version
 	cast   *cast
 	hidden map[string]bool
 	source *nameSource // of the names of steps, or nil
 }
 
-// machine makes the machine of a version.
-func (a *atlas) machine(in *version, chosen string, hidden map[string]bool, source *nameSource) engine.Machine {
-	s := &stroll{atlas: a, in: in, cast: a.casts(chosen), hidden: hidden, source: source}
+// newMachine makes the machine of a version.
+func (a *graphSet) newMachine(in *version, chosen string, hidden map[string]bool, source *nameSource) engine.Machine {
+	s := &graphMachine{graphSet: a, in: in, cast: a.casts(chosen), hidden: hidden, source: source}
 	start := position{-1}
 	if !a.before {
 		start.At = int32(in.Graph.First[0])
 	}
 	return engine.Compile(engine.Model[position]{
-		Init: start, Before: a.before, Actions: s.actions(), Properties: s.properties(), View: s.view, Scene: s.scene,
-		InFlight: func(p *position) []engine.Transit { return s.cast.inFlight(s.unpacked(int(p.At))) },
+		Init: start, Before: a.before, Actions: s.actions(), Properties: s.properties(), View: s.view, Scene: s.drawScene,
+		InFlight: func(p *position) []engine.Transit { return s.cast.messagesInFlight(s.unpackedVars(int(p.At))) },
 	})
 }
 
-func (s *stroll) actions() []engine.Action[position] {
+func (s *graphMachine) actions() []engine.Action[position] {
 	all, texts := make([]engine.Action[position], len(s.events)), map[string]string{}
 	for i := range s.events {
 		h := &s.events[i]
 		if _, known := texts[h.action.Name]; !known {
-			texts[h.action.Name] = s.texts.named(h.action.Name)
+			texts[h.action.Name] = s.texts.definitionOf(h.action.Name)
 		}
 		all[i] = engine.Action[position]{
-			Name: h.brief(), Key: "s", Group: engine.GroupLog, Label: "{0}", Component: s.cast.processKey(s.nodeOf(h)),
-			Each: [][]engine.Arg{{{Name: h.arguments(), Title: h.name, Short: fmt.Sprint(i + 1)}}}, Source: texts[h.action.Name],
-			Absent: func(engine.At) string { return s.absent(h) },
+			Name: h.actionName(), Key: "s", Group: engine.GroupLog, Label: "{0}", Component: s.cast.processKey(s.processOfEvent(h)),
+			Each: [][]engine.Arg{{{Name: h.argumentText(), Title: h.name, Short: fmt.Sprint(i + 1)}}}, Source: texts[h.action.Name],
+			Absent: func(engine.At) string { return s.absenceReason(h) },
 			Unless: func(p *position, _ engine.At) engine.Reason {
-				if _, ok := s.after(p, h); ok {
+				if _, ok := s.successor(p, h); ok {
 					return engine.Reason{}
 				}
-				return engine.Because(s.why(p, h))
+				return engine.Because(s.blockedReason(p, h))
 			},
-			Do:   func(p *position, _ engine.At, r *engine.Recorder) { s.step(p, h, r) },
-			Says: func(p *position, _ engine.At) engine.Words { return s.says(p, h) },
+			Do:   func(p *position, _ engine.At, r *engine.Recorder) { s.applyEvent(p, h, r) },
+			Says: func(p *position, _ engine.At) engine.Words { return s.describeEvent(p, h) },
 		}
 	}
 	return all
 }
 
-// absent says that a version has an event in no state at all.
-func (s *stroll) absent(h *happening) string {
+// absenceReason returns a sentence if the version has the event in no state at all, and otherwise
+// "".
+func (s *graphMachine) absenceReason(h *graphEvent) string {
 	_, starts := s.in.firsts[h.first]
 	if h.first != "" && starts || h.first == "" && s.in.ends[h.class] > h.n {
 		return ""
@@ -70,8 +71,8 @@ func (s *stroll) absent(h *happening) string {
 	return fmt.Sprintf("It is not in %s.", s.in.title)
 }
 
-// after is the state behind an event; ok is false where it cannot happen.
-func (s *stroll) after(p *position, h *happening) (to int, ok bool) {
+// successor returns the state to which an event leads, or false if it cannot happen.
+func (s *graphMachine) successor(p *position, h *graphEvent) (to int, ok bool) {
 	switch {
 	case p.At < 0 && h.first != "":
 		return s.in.firsts[h.first] - 1, true
@@ -82,45 +83,46 @@ func (s *stroll) after(p *position, h *happening) (to int, ok bool) {
 	return int(e.To), ok
 }
 
-func (s *stroll) why(p *position, h *happening) string {
+func (s *graphMachine) blockedReason(p *position, h *graphEvent) string {
 	switch {
 	case p.At < 0:
 		return noState
 	case h.first != "":
 		return atStart
-	case s.open(p):
+	case s.mayLackSuccessors(p):
 		return notWritten
 	}
 	return notHere
 }
 
-// open reports whether the file may lack what follows a state: it is partial, and has nothing.
-func (s *stroll) open(p *position) bool {
+// mayLackSuccessors reports whether the graph is partial and has no edge from a state.
+func (s *graphMachine) mayLackSuccessors(p *position) bool {
 	return s.in.coverage == engine.CoveragePartial && p.At >= 0 && !s.in.Graph.Leads(int(p.At))
 }
 
-func (s *stroll) step(p *position, h *happening, record *engine.Recorder) {
+func (s *graphMachine) applyEvent(p *position, h *graphEvent, record *engine.Recorder) {
 	from := int(p.At)
-	to, _ := s.after(p, h)
+	to, _ := s.successor(p, h)
 	p.At = int32(to)
 	if record != nil && from >= 0 {
-		action, _ := s.named(h, to)
-		actor, transits := s.cast.interpret(move{action, s.changes(from, to), func() []Var { return s.unpacked(from) }})
+		action, _ := s.namedAction(h, to)
+		actor, transits := s.cast.interpretStep(stateStep{action, s.changesBetween(from, to), func() []Var { return s.unpackedVars(from) }})
 		s.cast.recordStep(actor, transits, record)
 	}
 }
 
-// says is an event as the graph names it there, with its arguments.
-func (s *stroll) says(p *position, h *happening) engine.Words {
-	w := engine.Words{Sentence: h.name, Brief: h.brief()}
+// describeEvent returns the words for an event in a state, with the arguments that its edge has
+// there.
+func (s *graphMachine) describeEvent(p *position, h *graphEvent) engine.Words {
+	w := engine.Words{Sentence: h.name, Brief: h.actionName()}
 	if title := s.in.starts[h.first]; title != "" {
 		w.Sentence = title
 	}
 	if p.At >= 0 && h.first == "" {
 		e, ok := s.in.Graph.Edge(int(p.At), h.class, h.n)
 		if ok {
-			if a, isNamed := s.named(h, int(e.To)); isNamed {
-				return engine.Words{Sentence: a.sentence(), Brief: a.Name}
+			if a, isNamed := s.namedAction(h, int(e.To)); isNamed {
+				return engine.Words{Sentence: a.describeWithPicks(), Brief: a.Name}
 			}
 		}
 		if label := s.in.Graph.Labels[e.Label]; label != "" && label != h.action.String() && label != h.action.Name {
@@ -130,14 +132,15 @@ func (s *stroll) says(p *position, h *happening) engine.Words {
 	return w
 }
 
-func (s *stroll) view(p *position, _ engine.Tallies) engine.View {
-	return s.cast.view(s.state(s.in, int(p.At)).Vars, s.hidden)
+func (s *graphMachine) view(p *position, _ engine.Tallies) engine.View {
+	return s.cast.buildView(s.stateOf(s.in, int(p.At)).Vars, s.hidden)
 }
 
-// properties are states that a search looks for. That one is found or not says nothing of rules.
-func (s *stroll) properties() []engine.Property[position] {
+// properties returns the states that a search can look for: a dead end, and the state of the
+// finding. Reaching one says nothing about rules.
+func (s *graphMachine) properties() []engine.Property[position] {
 	end := engine.Reachable("dead-end", "No successor in this file", func(p *position) engine.Reason {
-		if p.At >= 0 && !s.in.Graph.Leads(int(p.At)) && !s.open(p) {
+		if p.At >= 0 && !s.in.Graph.Leads(int(p.At)) && !s.mayLackSuccessors(p) {
 			return engine.Reason{}
 		}
 		return engine.Because("The state has a successor, or TLC did not compute its successors.")

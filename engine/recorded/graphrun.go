@@ -16,17 +16,18 @@ type finding struct {
 	at    map[string]int // the state in each version; -1: it is not there
 }
 
-// stride is a step of a trace in a graph. The first one has no label.
-type stride struct {
+// graphStep is a step of a trace in a graph. The first one has no label.
+type graphStep struct {
 	to    int
 	label string
 }
 
-// run finds a trace in a version, which becomes the first one.
-func (a *atlas) run(t *Trace) (engine.Schedule, error) {
+// locateTrace returns the events of a trace in the first version that has it, and moves that
+// version to the front. It fails if no version has the trace.
+func (a *graphSet) locateTrace(t *Trace) (engine.Schedule, error) {
 	var first error
 	for i := range a.versions {
-		way, err := a.follow(&a.versions[i], t)
+		way, err := a.followTrace(&a.versions[i], t)
 		if err != nil {
 			if first == nil {
 				first = err
@@ -34,21 +35,21 @@ func (a *atlas) run(t *Trace) (engine.Schedule, error) {
 			continue
 		}
 		a.versions[0], a.versions[i] = a.versions[i], a.versions[0]
-		a.find(t, way[len(t.States)-1].to)
-		return a.schedule(&a.versions[0], way), nil
+		a.recordFinding(t, way[len(t.States)-1].to)
+		return a.scheduleOfSteps(&a.versions[0], way), nil
 	}
 	return nil, fmt.Errorf("these files are not of one model: %w. Open them one by one, or let TLC write both in one run", first)
 }
 
 // addLastState adds the last state of a trace to the graph of the same search, if only that state
 // is missing. TLC checks invariants in a state outside a CONSTRAINT, but does not dump it.
-func (a *atlas) addLastState(t *Trace) error {
-	if t.search == nil || t.Finding.Kind != Invariant || a.contains(t) {
+func (a *graphSet) addLastState(t *Trace) error {
+	if t.search == nil || t.Finding.Kind != Invariant || a.containsTrace(t) {
 		return nil
 	}
 	for i := range a.versions {
 		v, last := &a.versions[i], t.States[len(t.States)-1]
-		way, _ := a.follow(v, t)
+		way, _ := a.followTrace(v, t)
 		if v.Graph.Len() != t.search.states || len(way) == 0 || len(way) != len(t.States)-1 {
 			continue
 		}
@@ -66,30 +67,30 @@ func (a *atlas) addLastState(t *Trace) error {
 	return nil
 }
 
-// contains reports whether some version has all steps of a trace.
-func (a *atlas) contains(t *Trace) bool {
+// containsTrace reports whether some version has all steps of a trace.
+func (a *graphSet) containsTrace(t *Trace) bool {
 	return slices.ContainsFunc(a.versions, func(v version) bool {
-		_, err := a.follow(&v, t)
+		_, err := a.followTrace(&v, t)
 		return err == nil
 	})
 }
 
-// steps returns the number of steps that a trace has, with that back to where it repeats.
-func (t *Trace) steps() int {
+// stepCount returns the number of steps of a trace, including the step back of a loop.
+func (t *Trace) stepCount() int {
 	if t.Ends == Looping {
 		return len(t.States)
 	}
 	return len(t.States) - 1
 }
 
-// follow finds the states of a trace in a version. The error says where they differ, and
-// comes with the steps before that.
-func (a *atlas) follow(v *version, t *Trace) ([]stride, error) {
-	var way []stride
-	start := a.ordered(t.States[0])
+// followTrace finds the states of a trace in a version. The error says where they differ, and comes
+// with the steps before that.
+func (a *graphSet) followTrace(v *version, t *Trace) ([]graphStep, error) {
+	var way []graphStep
+	start := a.withGraphVariables(t.States[0])
 	for _, n := range v.Graph.First {
-		if a.state(v, n).equal(start) {
-			way = append(way, stride{to: n})
+		if a.stateOf(v, n).agreesWith(start) {
+			way = append(way, graphStep{to: n})
 			break
 		}
 	}
@@ -97,15 +98,15 @@ func (a *atlas) follow(v *version, t *Trace) ([]stride, error) {
 		return nil, fmt.Errorf("%s does not begin with state %d of the trace", v.title, t.States[0].Number)
 	}
 	for i := range t.States {
-		to, action, more := t.after(i)
+		to, action, more := t.successor(i)
 		if !more {
 			break
 		}
-		want, next := a.ordered(State{Vars: t.vars(to)}), stride{to: -1}
+		want, next := a.withGraphVariables(State{Vars: t.varsAt(to)}), graphStep{to: -1}
 		for _, e := range v.Graph.Edges(way[i].to, nil) {
 			label := v.Graph.Labels[e.Label]
-			if (next.to < 0 || called(label).String() == action.String()) && a.state(v, int(e.To)).equal(want) {
-				next = stride{int(e.To), label}
+			if (next.to < 0 || parseActionCall(label).String() == action.String()) && a.stateOf(v, int(e.To)).agreesWith(want) {
+				next = graphStep{int(e.To), label}
 			}
 		}
 		if next.to < 0 {
@@ -116,8 +117,9 @@ func (a *atlas) follow(v *version, t *Trace) ([]stride, error) {
 	return way, nil
 }
 
-// ordered is a state of a trace with the variables of the graphs.
-func (a *atlas) ordered(s State) State {
+// withGraphVariables returns a state of a trace with exactly the variables of the graphs, in their
+// order.
+func (a *graphSet) withGraphVariables(s State) State {
 	vars := make([]Var, len(a.sample.States[0].Vars))
 	for i, is := range a.sample.States[0].Vars {
 		vars[i].Name = is.Name
@@ -130,8 +132,8 @@ func (a *atlas) ordered(s State) State {
 	return State{Vars: vars}
 }
 
-// find remembers the state in which the checker found something wrong, in all versions.
-func (a *atlas) find(t *Trace, last int) {
+// recordFinding remembers the state in which the checker found something wrong, in all versions.
+func (a *graphSet) recordFinding(t *Trace, last int) {
 	f := &finding{at: map[string]int{}}
 	switch kind := t.Finding.Kind; {
 	case t.cut:
@@ -165,10 +167,10 @@ func (a *atlas) find(t *Trace, last int) {
 	a.finding = f
 }
 
-// schedule are the events of a way.
-func (a *atlas) schedule(v *version, way []stride) engine.Schedule {
-	s := &stroll{atlas: a, in: v}
-	events := a.machine(v, "", nil, nil).Events()
+// scheduleOfSteps returns the events that take the given steps in a version.
+func (a *graphSet) scheduleOfSteps(v *version, way []graphStep) engine.Schedule {
+	s := &graphMachine{graphSet: a, in: v}
+	events := a.newMachine(v, "", nil, nil).Events()
 	at := position{-1}
 	if !a.before {
 		at.At, way = int32(way[0].to), way[1:]
@@ -178,8 +180,8 @@ func (a *atlas) schedule(v *version, way []stride) engine.Schedule {
 		best := -1
 		for n := range a.events {
 			h := &a.events[n]
-			to, ok := s.after(&at, h)
-			if ok && to == next.to && (best < 0 || s.says(&at, h).Sentence == next.label) {
+			to, ok := s.successor(&at, h)
+			if ok && to == next.to && (best < 0 || s.describeEvent(&at, h).Sentence == next.label) {
 				best = n
 			}
 		}

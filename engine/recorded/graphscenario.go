@@ -10,48 +10,48 @@ import (
 	"interleave/engine/value"
 )
 
-// scenario returns the atlas as the pages know it, with a trace in it unless run is nil. It does
-// not change the atlas, which the traces of a file share.
-func (a *atlas) scenario(id string, run *Trace) (*engine.Scenario, error) {
+// buildScenario returns the scenario of the graphs, with run as its run unless that is nil. It does
+// not change the graphSet, which the traces of a file share.
+func (a *graphSet) buildScenario(id string, run *Trace) (*engine.Scenario, error) {
 	own := *a
 	a, own.versions = &own, slices.Clone(a.versions)
-	s := engine.Scenario{ID: Prefix + id, Revision: a.casts("").revision(a.sample), Issue: a.title, Area: "TLC", Origin: engine.OriginGraph, Graph: "TLC", Fleeting: a.fleeting, Warnings: slices.Clone(a.warnings)}
+	s := engine.Scenario{ID: Prefix + id, Revision: a.casts("").cellRevision(a.sample), Issue: a.title, Area: "TLC", Origin: engine.OriginGraph, Graph: "TLC", Fleeting: a.fleeting, Warnings: slices.Clone(a.warnings)}
 	if run != nil {
 		if err := a.addRun(&s, *run); err != nil {
 			return nil, err
 		}
 	}
 	first := a.versions[0]
-	s.Impact = fmt.Sprintf("The file has %s of a search by TLC, and the steps between them.", states(first.Graph.Len()))
+	s.Impact = fmt.Sprintf("The file has %s of a search by TLC, and the steps between them.", formatStateCount(first.Graph.Len()))
 	s.Truncated = slices.ContainsFunc(a.versions, func(v version) bool { return v.Graph.Cut })
-	s.Coverage = func(u engine.Setup) engine.Coverage { return a.version(u).coverage }
+	s.Coverage = func(u engine.Setup) engine.Coverage { return a.chosenVersion(u).coverage }
 	s.Variables = func(u engine.Setup, state engine.State) value.Value {
-		return recordOf(a.state(a.version(u), int(state.(position).At)).Vars)
+		return recordOf(a.stateOf(a.chosenVersion(u), int(state.(position).At)).Vars)
 	}
 	if s.Title == "" {
-		s.Title = "State graph with " + states(first.Graph.Len())
+		s.Title = "State graph with " + formatStateCount(first.Graph.Len())
 	}
 	if len(a.versions) > 1 {
 		version := engine.Switch{Key: "version", Title: "version", Version: true}
 		for _, v := range a.versions {
-			version.Choices = append(version.Choices, engine.Option{Key: v.key, Title: v.title, Note: states(v.Graph.Len())})
+			version.Choices = append(version.Choices, engine.Option{Key: v.key, Title: v.title, Note: formatStateCount(v.Graph.Len())})
 		}
 		s.Switches = []engine.Switch{version}
 	}
-	sources := a.nameSources()
-	s.Settings, s.Mechanic = append(a.sample.settings(a.casts("")), sources.settings()...), sources.note()
+	sources := a.findNameSources()
+	s.Settings, s.Mechanic = append(a.sample.displaySettings(a.casts("")), sources.settings()...), sources.describeGuess()
 	s.Components = a.casts("").components
-	s.Build = a.builder(sources)
-	s.Bounds = func(u engine.Setup) string { return states(a.version(u).Graph.Len()) + " in the file" }
+	s.Build = a.machineBuilder(sources)
+	s.Bounds = func(u engine.Setup) string { return formatStateCount(a.chosenVersion(u).Graph.Len()) + " in the file" }
 	return s.Ready()
 }
 
 // addRun makes a trace the run of a scenario.
-func (a *atlas) addRun(s *engine.Scenario, run Trace) (err error) {
-	if s.Run, err = a.run(&run); err != nil {
+func (a *graphSet) addRun(s *engine.Scenario, run Trace) (err error) {
+	if s.Run, err = a.locateTrace(&run); err != nil {
 		return err
 	}
-	run.ahead = len(s.Run) - run.steps()
+	run.ahead = len(s.Run) - run.stepCount()
 	s.Title, s.Warnings = run.Sentence(), append(s.Warnings, run.Warnings...)
 	if run.hasViolation() {
 		s.Finding = &engine.Finding{Rule: run.Rule(), Reason: strings.TrimSuffix(s.Title, ".")}
@@ -62,10 +62,10 @@ func (a *atlas) addRun(s *engine.Scenario, run Trace) (err error) {
 	return nil
 }
 
-func states(n int) string { return explore.States(n) }
+func formatStateCount(n int) string { return explore.States(n) }
 
-// version is the one that a setup chooses.
-func (a *atlas) version(u engine.Setup) *version {
+// chosenVersion returns the version that a setup chooses.
+func (a *graphSet) chosenVersion(u engine.Setup) *version {
 	for i := range a.versions {
 		if len(a.versions) > 1 && u.Is("version", a.versions[i].key) {
 			return &a.versions[i]
@@ -74,10 +74,10 @@ func (a *atlas) version(u engine.Setup) *version {
 	return &a.versions[0]
 }
 
-// builder returns the function that makes the machine of a setup.
-func (a *atlas) builder(sources nameSources) func(engine.Setup) engine.Machine {
+// machineBuilder returns the function that makes the machine of a setup.
+func (a *graphSet) machineBuilder(sources nameSources) func(engine.Setup) engine.Machine {
 	return cacheMachines(func(u engine.Setup) engine.Machine {
-		chosen, hidden := a.sample.chosen(u)
-		return a.machine(a.version(u), chosen, hidden, sources.chosen(u))
+		chosen, hidden := a.sample.displayChoices(u)
+		return a.newMachine(a.chosenVersion(u), chosen, hidden, sources.chosenSource(u))
 	})
 }

@@ -5,18 +5,21 @@ import (
 	"interleave/engine/value"
 )
 
-// unpacked returns the variables of a state as they are drawn.
-func (s *stroll) unpacked(n int) []Var { return s.cast.wrappers.unpack(s.state(s.in, n).Vars) }
+// unpackedVars returns the variables of a state as they are drawn.
+func (s *graphMachine) unpackedVars(n int) []Var {
+	return s.cast.wrappers.unpack(s.stateOf(s.in, n).Vars)
+}
 
-// changes returns the unpacked variables that differ between two states. It parses no others.
-func (s *stroll) changes(from, to int) []change {
+// changesBetween returns the unpacked variables that differ between two states. It parses no
+// others.
+func (s *graphMachine) changesBetween(from, to int) []change {
 	if from < 0 || from == to {
 		return nil
 	}
 	var before, after []Var
 	for i, at := range s.in.at {
 		if at >= 0 && s.in.Graph.ID(from, at) != s.in.Graph.ID(to, at) {
-			read := func(n int) value.Value { return parsed(s.in.Graph.Value(n, at)) }
+			read := func(n int) value.Value { return parseOrOpaque(s.in.Graph.Value(n, at)) }
 			name := s.sample.States[0].Vars[i].Name
 			before, after = append(before, Var{name, read(from)}), append(after, Var{name, read(to)})
 		}
@@ -24,19 +27,19 @@ func (s *stroll) changes(from, to int) []change {
 	return changedVars(s.cast.wrappers.unpack(before), s.cast.wrappers.unpack(after))
 }
 
-// nodeOf returns the process at which an event is offered.
-func (s *stroll) nodeOf(h *happening) string {
+// processOfEvent returns the process at which an event is offered.
+func (s *graphMachine) processOfEvent(h *graphEvent) string {
 	if s.cast.has(h.lane) {
 		return h.lane
 	}
-	return s.cast.acting(nil, h.action)
+	return s.cast.actingProcess(nil, h.action)
 }
 
-func (s *stroll) scene(p *position, c scene.Context) scene.Scene {
-	d := drawing{cast: s.cast, hidden: s.hidden, after: s.unpacked(int(p.At)), step: c.Step, log: logChanges(s.cast, c, s.changes)}
+func (s *graphMachine) drawScene(p *position, c scene.Context) scene.Scene {
+	d := drawing{cast: s.cast, hidden: s.hidden, after: s.unpackedVars(int(p.At)), step: c.Step, log: recentChangeLog(s.cast, c, s.changesBetween)}
 	d.before = d.after
-	if from := stateBefore(p, c); from >= 0 && from != int(p.At) {
-		d.before = s.unpacked(from)
+	if from := previousStateIndex(p, c); from >= 0 && from != int(p.At) {
+		d.before = s.unpackedVars(from)
 	}
-	return d.scene()
+	return d.drawScene()
 }

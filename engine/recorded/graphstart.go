@@ -8,8 +8,8 @@ import (
 	"interleave/engine/value"
 )
 
-// begin makes the events that choose a first state, where there are several.
-func (a *atlas) begin() {
+// addStartEvents makes the events that choose a first state, where there are several.
+func (a *graphSet) addStartEvents() {
 	if !a.before {
 		return
 	}
@@ -17,10 +17,10 @@ func (a *atlas) begin() {
 	for i := range a.versions {
 		v := &a.versions[i]
 		v.firsts, v.starts = map[string]int{}, map[string]string{}
-		special, seen := v.special(), map[string]int{}
-		differences := v.differences(special)
+		special, seen := v.varsDifferingAtStart(), map[string]int{}
+		differences := v.firstStateDifferences(special)
 		for k, n := range v.Graph.First {
-			what := v.describe(n, special)
+			what := v.describeFirstState(n, special)
 			for text := what; v.firsts[what] > 0; {
 				seen[text]++
 				what = fmt.Sprintf("%s (%d)", text, seen[text]+1)
@@ -31,14 +31,14 @@ func (a *atlas) begin() {
 			}
 			if !known[what] {
 				known[what] = true
-				a.events = append(a.events, happening{name: v.starts[what], first: what, lane: noProcess})
+				a.events = append(a.events, graphEvent{name: v.starts[what], first: what, lane: noProcess})
 			}
 		}
 	}
 }
 
-// special are the variables in which first states differ.
-func (v *version) special() []int {
+// varsDifferingAtStart returns the positions of the variables in which the first states differ.
+func (v *version) varsDifferingAtStart() []int {
 	var all []int
 	for i := range v.Graph.Vars {
 		first := v.Graph.ID(v.Graph.First[0], i)
@@ -49,12 +49,13 @@ func (v *version) special() []int {
 	return all
 }
 
-// describe says what is special about a first state. The text identifies the state across versions.
-func (v *version) describe(n int, special []int) string {
+// describeFirstState returns the values of the given variables in a first state as one text, which
+// identifies the state across versions.
+func (v *version) describeFirstState(n int, special []int) string {
 	const longest = 80 // letters
 	var all []string
 	for _, i := range special {
-		all = append(all, v.Graph.Vars[i]+" = "+parsed(v.Graph.Value(n, i)).String())
+		all = append(all, v.Graph.Vars[i]+" = "+parseOrOpaque(v.Graph.Value(n, i)).String())
 	}
 	text := strings.Join(all, ", ")
 	if r := []rune(text); len(r) > longest {
@@ -66,14 +67,14 @@ func (v *version) describe(n int, special []int) string {
 	return text
 }
 
-// differences returns for each first state the innermost parts in which first states differ, as
-// "pc[n2] = 1". They tell apart states whose whole values are too long to read.
-func (v *version) differences(special []int) [][]string {
+// firstStateDifferences returns for each first state the innermost parts in which first states
+// differ, as "pc[n2] = 1". They tell apart states whose whole values are too long to read.
+func (v *version) firstStateDifferences(special []int) [][]string {
 	found := make([][]string, len(v.Graph.First))
 	for _, variable := range special {
 		values := make([]value.Value, len(found))
 		for k, n := range v.Graph.First {
-			values[k] = parsed(v.Graph.Value(n, variable))
+			values[k] = parseOrOpaque(v.Graph.Value(n, variable))
 		}
 		addDifferences(found, v.Graph.Vars[variable], values)
 	}

@@ -14,37 +14,37 @@ var (
 	rareEventNames = []string{"function", "call", "method", "cmd", "command"}
 )
 
-// guess fills in the fields that are not given, as the first reading does. Stored links depend on it,
-// so it must not change. known are all fields in the order of the file, and count says how many
-// lines have each.
-func (f Fields) guess(lines []logLine, known []string, count map[string]int) Fields {
+// guessAsFirstEdition fills in the fields that are not given, as the first reading does. Stored
+// links depend on it, so it must not change. known are all fields in the order of the file, and
+// count says how many lines have each.
+func (f Fields) guessAsFirstEdition(lines []logLine, known []string, count map[string]int) Fields {
 	if f.Process == "" {
-		f.Process = guessProcess(lines, candidates(processNames, known, count, f.Event), count)
+		f.Process = guessProcessField(lines, candidateFields(processNames, known, count, f.Event), count)
 	}
 	if f.Event != "" {
 		return f
 	}
-	events := candidates(eventNames, known, count, f.Process)
+	events := candidateFields(eventNames, known, count, f.Process)
 	if len(events) > 0 {
-		events = append(events, candidates(rareEventNames, known, count, f.Process)...)
+		events = append(events, candidateFields(rareEventNames, known, count, f.Process)...)
 	}
-	lines, _ = logLayout{Fields: f}.filter(lines)
+	lines, _ = logLayout{Fields: f}.keepEventLines(lines)
 	most := 0
 	for _, path := range events {
-		if n := countLines(lines, path); n > most && !isAside(most, n) {
+		if n := countLinesWithField(lines, path); n > most && !isNearlyAsFrequent(most, n) {
 			f.Event, most = path, n
 		}
 	}
 	return f
 }
 
-// isAside reports whether a field of most lines is as good as one of n lines. The few other lines
-// are then headers or notes, and not events.
-func isAside(most, n int) bool { return most > 0 && 20*(n-most) < n }
+// isNearlyAsFrequent reports whether a field of most lines is as good as one of n lines. The few
+// other lines are then headers or notes, and not events.
+func isNearlyAsFrequent(most, n int) bool { return most > 0 && 20*(n-most) < n }
 
-// candidates returns the fields that have one of the names, the likeliest first. Of several with
-// one name, that of more lines is likelier.
-func candidates(names, known []string, count map[string]int, except string) []string {
+// candidateFields returns the fields that have one of the names, the likeliest first. Of several
+// with one name, that of more lines is likelier.
+func candidateFields(names, known []string, count map[string]int, except string) []string {
 	const maxPerName = 3
 	var all []string
 	for _, name := range names {
@@ -60,23 +60,24 @@ func candidates(names, known []string, count map[string]int, except string) []st
 	return all
 }
 
-// guessProcess returns the likeliest field that names processes, unless another one keeps more
+// guessProcessField returns the likeliest field that names processes, unless another one keeps more
 // than twice as many lines.
-func guessProcess(lines []logLine, paths []string, count map[string]int) string {
+func guessProcessField(lines []logLine, paths []string, count map[string]int) string {
 	best := ""
 	for _, path := range paths {
-		if count[path] > 2*count[best] && !isIdentifier(lines, path) {
+		if count[path] > 2*count[best] && !looksLikeRequestID(lines, path) {
 			best = path
 		}
 	}
 	return best
 }
 
-// isIdentifier reports whether a field has too many values for processes, like the ID of a request.
-func isIdentifier(lines []logLine, path string) bool {
+// looksLikeRequestID reports whether a field has too many values for processes, like the ID of a
+// request.
+func looksLikeRequestID(lines []logLine, path string) bool {
 	seen, n := map[string]bool{}, 0
 	for _, l := range lines {
-		if v, ok := found(l.object, path); ok {
+		if v, ok := lookupPath(l.object, path); ok {
 			n++
 			if seen[v.Name()] = true; len(seen) > maxLogProcesses {
 				return true
@@ -91,10 +92,10 @@ func isIdentifier(lines []logLine, path string) bool {
 	return len(seen) == n && n >= enough
 }
 
-func countLines(lines []logLine, path string) int {
+func countLinesWithField(lines []logLine, path string) int {
 	n := 0
 	for _, l := range lines {
-		if _, ok := found(l.object, path); ok {
+		if _, ok := lookupPath(l.object, path); ok {
 			n++
 		}
 	}

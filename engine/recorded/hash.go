@@ -30,8 +30,8 @@ func Hash(files []File) string {
 	return hex.EncodeToString(all.Sum(nil)[:10])
 }
 
-// hashLarge is like Hash, with graphs whose files were too large to be kept.
-func hashLarge(large []GraphFile, files []File) string {
+// hashWithLargeGraphs is like Hash, with graphs whose files were too large to be kept.
+func hashWithLargeGraphs(large []GraphFile, files []File) string {
 	if len(large) == 0 {
 		return Hash(files)
 	}

@@ -9,7 +9,7 @@ import (
 // Sentence returns the finding as a headline. Steps count from 0, the first state.
 func (t *Trace) Sentence() string {
 	step := len(t.States) - 1 + t.ahead
-	steps := sentences.Count(t.steps()+t.ahead, "step", "steps")
+	steps := sentences.Count(t.stepCount()+t.ahead, "step", "steps")
 	switch f := t.Finding; {
 	case t.Log && step == 1:
 		return "This log has 1 event."
@@ -20,7 +20,7 @@ func (t *Trace) Sentence() string {
 	case f.Kind == Unjudged:
 		return fmt.Sprintf("This run has %s. The file has no verdict.", steps)
 	case t.cut:
-		return fmt.Sprintf("The file is cut after step %d. %s", step, t.laterFinding())
+		return fmt.Sprintf("The file is cut after step %d. %s", step, t.cutFindingSentence())
 	case f.Kind == Invariant:
 		return t.invariantSentence(step)
 	case f.Kind == Property:
@@ -51,8 +51,8 @@ func (t *Trace) invariantName() string {
 	return "Invariant " + t.Finding.Rule
 }
 
-// laterFinding returns the finding of a cut trace, without blaming its last step.
-func (t *Trace) laterFinding() string {
+// cutFindingSentence returns the finding of a cut trace, without blaming its last step.
+func (t *Trace) cutFindingSentence() string {
 	switch t.Finding.Kind {
 	case Invariant:
 		return t.invariantName() + " is violated there or later."

@@ -11,7 +11,7 @@ import (
 )
 
 // itf is the Informal Trace Format of Apalache and Quint. It names no rule.
-var itf = jsonFormat("trace in ITF", func(fields map[string]string) bool {
+var itf = newJSONFormat("trace in ITF", func(fields map[string]string) bool {
 	states := fields["states"]
 	isList := strings.HasPrefix(states, "[{") || strings.HasPrefix(states, "[]") || states == "["
 	return strings.Contains(fields["#meta"], `"ITF"`) || isList && (strings.HasPrefix(fields["vars"], "[") || fields["#meta"] != "")
@@ -29,13 +29,13 @@ var itfFindings = map[string]Finding{
 }
 
 func readITF(document value.Value) (*Trace, error) {
-	meta := at(document, "#meta")
-	t := &Trace{Tool: "Apalache", Loop: -1, Module: sourceOf(at(meta, "source").Text), Finding: itfFindings[at(meta, "status").Text]}
-	if strings.Contains(at(meta, "description").Text, "Quint") {
+	meta := nestedField(document, "#meta")
+	t := &Trace{Tool: "Apalache", Loop: -1, Module: moduleNameOfPath(nestedField(meta, "source").Text), Finding: itfFindings[nestedField(meta, "status").Text]}
+	if strings.Contains(nestedField(meta, "description").Text, "Quint") {
 		t.Tool = "Quint"
 	}
-	t.lacksStatus = t.Tool == "Apalache" && at(meta, "status").Kind == value.None
-	states := at(document, "states").Items
+	t.lacksStatus = t.Tool == "Apalache" && nestedField(meta, "status").Kind == value.None
+	states := nestedField(document, "states").Items
 	if len(states) == 0 {
 		return nil, errors.New("it has no states")
 	}
@@ -44,13 +44,13 @@ func readITF(document value.Value) (*Trace, error) {
 			return nil, fmt.Errorf("state %d is no object", i)
 		}
 		for j, item := range s.Items {
-			s.Items[j] = itfValue(item)
+			s.Items[j] = decodeITFValue(item)
 		}
 	}
-	t.addRecordedStates(states, at(document, "params").Items)
-	t.checkIndexes(states)
-	t.checkVariables()
-	if loop := at(document, "loop"); loop.Kind == value.Number {
+	t.addRecordedStates(states, nestedField(document, "params").Items)
+	t.warnOfMissingIndexes(states)
+	t.warnOfMissingVariables()
+	if loop := nestedField(document, "loop"); loop.Kind == value.Number {
 		n, err := strconv.Atoi(loop.Text)
 		last := len(t.States) - 1
 		switch {
@@ -68,29 +68,29 @@ func readITF(document value.Value) (*Trace, error) {
 	return t, nil
 }
 
-// checkIndexes warns if the states' own indexes show that some are missing.
-func (t *Trace) checkIndexes(states []value.Value) {
+// warnOfMissingIndexes warns if the states' own indexes show that some are missing.
+func (t *Trace) warnOfMissingIndexes(states []value.Value) {
 	indexed := Trace{States: make([]State, len(states))}
 	for i, s := range states {
-		n, err := strconv.Atoi(at(s, "#meta", "index").Text)
+		n, err := strconv.Atoi(nestedField(s, "#meta", "index").Text)
 		if err != nil {
 			return
 		}
 		indexed.States[i].Number = n
 	}
-	indexed.checkNumbers(1) // some tools count from 1
+	indexed.warnOfMissingStates(1) // some tools count from 1
 	t.warn(indexed.Warnings...)
 }
 
-func sourceOf(path string) string {
+func moduleNameOfPath(path string) string {
 	path = path[strings.LastIndexAny(path, `/\`)+1:]
 	name, _, _ := strings.Cut(path, ".")
 	return name
 }
 
-// shortened are the names of variables without the modules that all of them have in
-// front: "two::commit::state" is "state".
-func shortened(states []value.Value) map[string]string {
+// shortVariableNames maps the name of each variable to that name without its modules, so
+// "two::commit::state" becomes "state". Names that would then be equal stay whole.
+func shortVariableNames(states []value.Value) map[string]string {
 	names, last := map[string]string{}, map[string]int{}
 	for _, s := range states {
 		for _, key := range s.Keys {
@@ -121,7 +121,7 @@ const (
 // addRecordedStates adds a state for each record of Quint or Apalache. params name the constants,
 // which only the first record needs to have.
 func (t *Trace) addRecordedStates(records, params []value.Value) {
-	names, isParam := shortened(records), map[string]bool{}
+	names, isParam := shortVariableNames(records), map[string]bool{}
 	for _, p := range params {
 		isParam[names[p.Text]] = true
 	}
@@ -149,8 +149,8 @@ func (t *Trace) recordedState(n int, record value.Value, names map[string]string
 		v := Var{names[key.Text], record.Items[i]}
 		switch key.Text {
 		case "#meta":
-			if label := at(v.Value, "actionLabel").Text; label != "" { // of our own export
-				s.Action = called(label)
+			if label := nestedField(v.Value, "actionLabel").Text; label != "" { // of our own export
+				s.Action = parseActionCall(label)
 			}
 		case takenField, oldTakenField:
 			if v.Value.Kind != value.Text {
@@ -161,9 +161,9 @@ func (t *Trace) recordedState(n int, record value.Value, names map[string]string
 				s.Action.Name = v.Value.Text
 			}
 		case picksField:
-			s.Action.Picks, t.toolVars[n] = picksOf(v.Value), append(t.toolVars[n], v)
+			s.Action.Picks, t.toolVars[n] = formatPicks(v.Value), append(t.toolVars[n], v)
 		case oldPicksField:
-			s.Action.Picks, s.Vars = picksOf(v.Value), append(s.Vars, v)
+			s.Action.Picks, s.Vars = formatPicks(v.Value), append(s.Vars, v)
 			t.addHelper(v.Name)
 		default:
 			s.Vars = append(s.Vars, v)
@@ -179,30 +179,31 @@ func (t *Trace) recordedState(n int, record value.Value, names map[string]string
 // originalVars returns the variables of a state as the file has them.
 func (t *Trace) originalVars(state int) []Var {
 	if t.fullNames == nil {
-		return t.vars(state)
+		return t.varsAt(state)
 	}
-	vars := slices.Concat(t.vars(state), t.toolVars[state])
+	vars := slices.Concat(t.varsAt(state), t.toolVars[state])
 	for i, v := range vars {
 		vars[i].Name = t.fullNames[v.Name]
 	}
 	return vars
 }
 
-// picksOf returns the fields of a record that are Some(value), as "name = value".
-func picksOf(record value.Value) []string {
+// formatPicks returns the fields of a record that are Some(value), as "name = value".
+func formatPicks(record value.Value) []string {
 	var all []string
 	for i, key := range record.Keys {
-		if chosen := at(record.Items[i], "Some"); chosen.Kind != value.None {
+		if chosen := nestedField(record.Items[i], "Some"); chosen.Kind != value.None {
 			all = append(all, key.Text+" = "+chosen.Name())
 		}
 	}
 	return all
 }
 
-// itfValue reads the forms that ITF has for what JSON lacks.
-func itfValue(v value.Value) value.Value {
+// decodeITFValue converts the JSON of ITF to a value, including its encodings of sets, tuples,
+// maps, big integers and variants.
+func decodeITFValue(v value.Value) value.Value {
 	if v.Kind == value.Sequence {
-		return each(value.Sequence, v)
+		return decodeITFItems(value.Sequence, v)
 	}
 	if v.Kind == value.Number {
 		v.Notation = value.PlainNumber
@@ -217,30 +218,31 @@ func itfValue(v value.Value) value.Value {
 		case "#unserializable":
 			return value.Of(value.Opaque, inner.Text)
 		case "#set":
-			return each(value.Set, inner)
+			return decodeITFItems(value.Set, inner)
 		case "#tup":
-			tuple := each(value.Sequence, inner)
+			tuple := decodeITFItems(value.Sequence, inner)
 			tuple.Notation = value.Tuple
 			return tuple
 		case "#map":
 			if !slices.ContainsFunc(inner.Items, func(pair value.Value) bool { return len(pair.Items) != 2 }) {
-				return pairs(inner)
+				return decodeITFMap(inner)
 			}
 		}
 	}
-	if tag, inner := at(v, "tag"), at(v, "value"); len(v.Keys) == 2 && tag.Kind == value.Text && inner.Kind != value.None {
-		return variant(tag.Text, inner)
+	if tag, inner := nestedField(v, "tag"), nestedField(v, "value"); len(v.Keys) == 2 && tag.Kind == value.Text && inner.Kind != value.None {
+		return decodeITFVariant(tag.Text, inner)
 	}
 	r := value.Value{Kind: value.Record, Keys: v.Keys}
 	for _, item := range v.Items {
-		r.Items = append(r.Items, itfValue(item))
+		r.Items = append(r.Items, decodeITFValue(item))
 	}
 	return r
 }
 
-// variant is a name alone, or a name with its content.
-func variant(tag string, content value.Value) value.Value {
-	inner := itfValue(content)
+// decodeITFVariant returns a variant as a bare tag if its content is empty, and otherwise as a
+// tagged value.
+func decodeITFVariant(tag string, content value.Value) value.Value {
+	inner := decodeITFValue(content)
 	switch {
 	case inner.Notation == value.Tuple && len(inner.Items) == 0:
 		return bareTag(tag, value.Variant)
@@ -260,18 +262,18 @@ func taggedValue(tag string, content value.Value) value.Value {
 	return value.Value{Kind: value.Record, Notation: value.Variant, Keys: []value.Value{value.Of(value.Text, tag)}, Items: []value.Value{content}}
 }
 
-func each(kind value.Kind, v value.Value) value.Value {
+func decodeITFItems(kind value.Kind, v value.Value) value.Value {
 	all := value.Value{Kind: kind}
 	for _, item := range v.Items {
-		all.Items = append(all.Items, itfValue(item))
+		all.Items = append(all.Items, decodeITFValue(item))
 	}
 	return all
 }
 
-func pairs(v value.Value) value.Value {
+func decodeITFMap(v value.Value) value.Value {
 	all := value.Value{Kind: value.Map}
 	for _, pair := range v.Items {
-		all.Keys, all.Items = append(all.Keys, itfValue(pair.Items[0])), append(all.Items, itfValue(pair.Items[1]))
+		all.Keys, all.Items = append(all.Keys, decodeITFValue(pair.Items[0])), append(all.Items, decodeITFValue(pair.Items[1]))
 	}
 	return all
 }

@@ -45,8 +45,8 @@ func (j *journal) addLine(process int, messages []loggedMessage) {
 	j.statesOf[process], j.lines = append(j.statesOf[process], len(j.lines)), append(j.lines, journalLine{process: process, messages: messages})
 }
 
-// write sets a field of the process of the last line.
-func (j *journal) write(name string, v value.Value) {
+// writeField sets a field of the process of the last line.
+func (j *journal) writeField(name string, v value.Value) {
 	field, known := j.fieldAt[name]
 	if !known {
 		field = len(j.fields)
@@ -70,7 +70,7 @@ func (j *journal) clearUnwritten(name string) bool {
 	if j.writtenIn[j.fieldAt[name]] == len(j.lines)-1 {
 		return false
 	}
-	j.write(name, value.Value{})
+	j.writeField(name, value.Value{})
 	return true
 }
 
@@ -81,8 +81,8 @@ func (j *journal) isStale(name string, process, state int) bool {
 	return n > 0 && !slices.Contains(j.lines[own[n-1]].written, int32(j.fieldAt[name]))
 }
 
-// read returns the value of a field of a process in a state.
-func (j *journal) read(slot journalSlot, state int) value.Value {
+// readField returns the value of a field of a process in a state.
+func (j *journal) readField(slot journalSlot, state int) value.Value {
 	writes := j.history[slot]
 	if n := sort.Search(len(writes), func(i int) bool { return writes[i].state > state }); n > 0 {
 		return writes[n-1].value
@@ -95,33 +95,34 @@ func (j *journal) read(slot journalSlot, state int) value.Value {
 	return value.Value{}
 }
 
-// variable returns a field in a state, with the values of all processes.
-func (j *journal) variable(field, state int) value.Value {
+// variableAt returns a field in a state, with the values of all processes.
+func (j *journal) variableAt(field, state int) value.Value {
 	if len(j.processes) == 0 {
-		return j.read(journalSlot{field: field}, state)
+		return j.readField(journalSlot{field: field}, state)
 	}
 	all := value.Value{Kind: value.Record, Keys: j.processes, Items: make([]value.Value, len(j.processes))}
 	for process := range all.Items {
-		all.Items[process] = j.read(journalSlot{field, process}, state)
+		all.Items[process] = j.readField(journalSlot{field, process}, state)
 	}
 	return all
 }
 
-func (j *journal) vars(state int) []Var {
+func (j *journal) varsAt(state int) []Var {
 	vars := make([]Var, len(j.fields))
 	for field, name := range j.fields {
-		vars[field] = Var{name, j.variable(field, state)}
+		vars[field] = Var{name, j.variableAt(field, state)}
 	}
 	return vars
 }
 
-// changes returns what the line of a state changes. The records have only the process of that line.
-func (j *journal) changes(state int) []change {
+// changesOfLine returns what the line of a state changes. The records have only the process of that
+// line.
+func (j *journal) changesOfLine(state int) []change {
 	line := j.lines[state]
 	all := make([]change, len(line.fields))
 	for i, field := range line.fields {
 		slot := journalSlot{field, line.process}
-		c := change{name: j.fields[field], position: field, before: j.read(slot, state-1), after: j.read(slot, state)}
+		c := change{name: j.fields[field], position: field, before: j.readField(slot, state-1), after: j.readField(slot, state)}
 		if len(j.processes) > 0 {
 			keys := j.processes[line.process : line.process+1]
 			c.before = value.Value{Kind: value.Record, Keys: keys, Items: []value.Value{c.before}}
@@ -143,13 +144,13 @@ func (t *Trace) finishLog(o readOptions) (*Trace, error) {
 		return nil, fmt.Errorf("this log has %d fields for each of %d processes, and at most %d values can be shown at once: leave out fields, or choose another field with --process",
 			len(j.fields), len(j.processes), maxLogCells)
 	}
-	t.States[0].Vars = j.vars(0)
-	t.lasting()
+	t.States[0].Vars = j.varsAt(0)
+	t.findStableKeys()
 	return t, nil
 }
 
-// expand gives every state of a log its variables, as callers outside this package expect.
-func (t *Trace) expand(o readOptions) (*Trace, error) {
+// expandLogStates gives every state of a log its variables, as callers outside this package expect.
+func (t *Trace) expandLogStates(o readOptions) (*Trace, error) {
 	j := t.journal
 	if j == nil {
 		return t, nil
@@ -160,7 +161,7 @@ func (t *Trace) expand(o readOptions) (*Trace, error) {
 	for i := 1; i < len(t.States); i++ {
 		vars := append([]Var(nil), t.States[i-1].Vars...)
 		for _, field := range j.lines[i].fields {
-			vars[field].Value = j.variable(field, i)
+			vars[field].Value = j.variableAt(field, i)
 		}
 		t.States[i].Vars = vars
 	}

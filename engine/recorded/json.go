@@ -27,7 +27,7 @@ func newDecoder(ctx context.Context, text string) *json.Decoder {
 // becomes a record with its keys in their order, and an array a sequence.
 func cutJSON(ctx context.Context, text string) (v value.Value, rest string, err error) {
 	d := newDecoder(ctx, text)
-	v, err = element(d, 0)
+	v, err = decodeJSONValue(d, 0)
 	if errors.Is(err, io.ErrUnexpectedEOF) || errors.Is(err, io.EOF) {
 		err = errors.New("it is cut")
 	}
@@ -35,7 +35,7 @@ func cutJSON(ctx context.Context, text string) (v value.Value, rest string, err 
 }
 
 // objectLine finds the line with which a JSON document begins, if other text stands around it.
-var objectLine = newMarker("{", `\{\s*(?:"|$)`)
+var objectLine = newLineMarker("{", `\{\s*(?:"|$)`)
 
 // topLevelFields returns the beginning of each field's value in the first JSON object of a text,
 // as far as the object can be read.
@@ -55,18 +55,18 @@ func topLevelFields(text string) map[string]string {
 	return fields
 }
 
-// jsonFormat returns a format whose traces are JSON objects. A file may have several.
-func jsonFormat(name string, is func(fields map[string]string) bool, read func(value.Value) (*Trace, error)) *format {
+// newJSONFormat returns a format whose traces are JSON objects. A file may have several.
+func newJSONFormat(name string, is func(fields map[string]string) bool, read func(value.Value) (*Trace, error)) *format {
 	isFormat := func(text string) bool { return is(topLevelFields(text)) }
 	return &format{is: isFormat, read: func(ctx context.Context, in source) ([]*Trace, error) {
 		text := in.text
 		var traces []*Trace
-		for rest := text; objectLine.in(rest); {
+		for rest := text; objectLine.occursIn(rest); {
 			rest = rest[objectLine.index(rest):]
 			document, after, err := cutJSON(ctx, rest)
 			var t *Trace
 			if err == nil { // each state of ITF gets the constants
-				err = in.askToFill(min(len(at(document, "params").Items)*len(at(document, "states").Items), maxTraceValues))
+				err = in.reserveMemoryForValues(min(len(nestedField(document, "params").Items)*len(nestedField(document, "states").Items), maxTraceValues))
 			}
 			if err == nil {
 				t, err = read(document)
@@ -75,7 +75,7 @@ func jsonFormat(name string, is func(fields map[string]string) bool, read func(v
 				return nil, fmt.Errorf("this %s cannot be read: %w", name, err)
 			}
 			if err != nil {
-				traces[0].warn(fmt.Sprintf("The text from line %d on is left out, because it is no further trace: %v.", lineAt(text, len(text)-len(rest)), err))
+				traces[0].warn(fmt.Sprintf("The text from line %d on is left out, because it is no further trace: %v.", lineNumberAt(text, len(text)-len(rest)), err))
 				break
 			}
 			traces, rest = append(traces, t), after
@@ -84,7 +84,7 @@ func jsonFormat(name string, is func(fields map[string]string) bool, read func(v
 	}}
 }
 
-func element(d *json.Decoder, depth int) (value.Value, error) {
+func decodeJSONValue(d *json.Decoder, depth int) (value.Value, error) {
 	if depth > maxDepth {
 		return value.Value{}, errTooDeep
 	}
@@ -100,12 +100,12 @@ func element(d *json.Decoder, depth int) (value.Value, error) {
 	case bool:
 		return value.Of(value.Word, strings.ToUpper(fmt.Sprint(t))), nil
 	case json.Delim:
-		return members(d, t, depth)
+		return decodeJSONMembers(d, t, depth)
 	}
 	return value.Of(value.Word, "null"), nil
 }
 
-func members(d *json.Decoder, open json.Delim, depth int) (value.Value, error) {
+func decodeJSONMembers(d *json.Decoder, open json.Delim, depth int) (value.Value, error) {
 	v := value.Value{Kind: value.Sequence}
 	if open == '{' {
 		v.Kind = value.Record
@@ -119,7 +119,7 @@ func members(d *json.Decoder, open json.Delim, depth int) (value.Value, error) {
 			name, _ := key.(string) // the decoder has checked that
 			v.Keys = append(v.Keys, value.Of(value.Text, name))
 		}
-		item, err := element(d, depth+1)
+		item, err := decodeJSONValue(d, depth+1)
 		if err != nil {
 			return v, err
 		}
@@ -129,8 +129,9 @@ func members(d *json.Decoder, open json.Delim, depth int) (value.Value, error) {
 	return v, err
 }
 
-// at follows names into records; without one it is the zero value.
-func at(v value.Value, names ...string) value.Value {
+// nestedField returns the value reached by following field names through nested records, or the
+// zero value if one is missing.
+func nestedField(v value.Value, names ...string) value.Value {
 	for _, name := range names {
 		if v.Kind != value.Record {
 			return value.Value{}

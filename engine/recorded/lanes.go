@@ -10,35 +10,35 @@ import (
 // shared is the key of the panel for all that belongs to no process.
 const shared = "shared"
 
-// lanes are the processes of a run, and the variables that have a value for each of them.
-type lanes struct {
+// processSet holds the processes of a run, and the variables that have a value for each of them.
+type processSet struct {
 	names []string        // of the processes; none: the specification has none that can be told
 	at    map[string]int  // the position of each name
 	of    map[string]bool // variables with a value for each process
 	pick  string          // the variable whose keys they are
 }
 
-func newLanes(names []string, pick string) lanes {
-	l := lanes{names: names, at: make(map[string]int, len(names)), of: map[string]bool{}, pick: pick}
+func newProcessSet(names []string, pick string) processSet {
+	l := processSet{names: names, at: make(map[string]int, len(names)), of: map[string]bool{}, pick: pick}
 	for i, name := range slices.Backward(names) {
 		l.at[name] = i
 	}
 	return l
 }
 
-func (l lanes) has(name string) bool {
+func (l processSet) has(name string) bool {
 	_, ok := l.at[name]
 	return ok
 }
 
-// lanesOf finds the keys by which events are told apart: those of the variable that a reader has
-// chosen, or of PlusCal's pc, or those that most variables have. The codes in links depend on its
-// result, so it must not change.
-func lanesOf(t *Trace, chosen string) lanes {
+// stableProcessSet returns the processes by which events are told apart: the keys of the variable
+// that a reader has chosen, or of PlusCal's pc, or those that most variables have. The codes in
+// links depend on its result, so it must not change.
+func stableProcessSet(t *Trace, chosen string) processSet {
 	if chosen == "none" {
-		return newLanes(nil, "")
+		return newProcessSet(nil, "")
 	}
-	args, vars := t.arguments(), t.States[0].Vars
+	args, vars := t.actionArguments(), t.States[0].Vars
 	sets, sharing := t.keySets()
 	best, most := -1, 0
 	for i, v := range vars {
@@ -60,20 +60,20 @@ func lanesOf(t *Trace, chosen string) lanes {
 		}
 	}
 	if best < 0 {
-		return newLanes(nil, "")
+		return newProcessSet(nil, "")
 	}
-	l := newLanes(t.keys[best], vars[best].Name)
+	l := newProcessSet(t.keys[best], vars[best].Name)
 	for i, v := range vars {
 		l.of[v.Name] = sets[i] == sets[best]
 	}
 	return l
 }
 
-// arguments returns the values that actions were given or have chosen.
-func (t *Trace) arguments() map[string]bool {
+// actionArguments returns the values that actions were given or have chosen.
+func (t *Trace) actionArguments() map[string]bool {
 	args := map[string]bool{}
 	for _, s := range t.States {
-		for _, arg := range s.Action.named() {
+		for _, arg := range s.Action.argumentsAndPicks() {
 			args[arg] = true
 		}
 	}
@@ -95,8 +95,9 @@ func (t *Trace) keySets() (sets []string, sharing map[string]int) {
 	return sets, sharing
 }
 
-// lasting finds the keys that each variable has in all states.
-func (t *Trace) lasting() {
+// findStableKeys sets t.keys to the keys of each variable, or to nil for a variable whose keys
+// change during the run.
+func (t *Trace) findStableKeys() {
 	t.keys = make([][]string, len(t.States[0].Vars))
 	for i, first := range t.States[0].Vars {
 		if t.keys[i] = first.Value.Parts(); t.namesProcesses() {
@@ -110,22 +111,22 @@ func (t *Trace) lasting() {
 	}
 }
 
-// acting returns the process that an action belongs to: its first argument that is a process, or
-// else the only one whose values change, or else noProcess.
-func (l lanes) acting(changes []change, a Action) string {
-	for _, arg := range a.named() {
+// actingProcess returns the process that an action belongs to: its first argument that is a
+// process, or else the only one whose values change, or else noProcess.
+func (l processSet) actingProcess(changes []change, a Action) string {
+	for _, arg := range a.argumentsAndPicks() {
 		if l.has(arg) {
 			return arg
 		}
 	}
-	if changed := l.changed(changes); len(changed) == 1 {
+	if changed := l.changedProcesses(changes); len(changed) == 1 {
 		return changed[0]
 	}
 	return noProcess
 }
 
-// changed returns the processes whose own values change.
-func (l lanes) changed(changes []change) []string {
+// changedProcesses returns the processes whose own values change.
+func (l processSet) changedProcesses(changes []change) []string {
 	var names []string
 	for _, c := range changes {
 		if !l.of[c.name] {
@@ -141,8 +142,8 @@ func (l lanes) changed(changes []change) []string {
 	return slices.Compact(names)
 }
 
-// split returns the part of a value for each process.
-func (l lanes) split(v value.Value) []value.Value {
+// splitByProcess returns the part of a value for each process.
+func (l processSet) splitByProcess(v value.Value) []value.Value {
 	parts := make([]value.Value, len(l.names))
 	for i, name := range slices.Backward(v.Parts()) {
 		if at, ok := l.at[name]; ok {

@@ -30,6 +30,6 @@ func (o readOptions) checkSize(states, variables int) error {
 	return nil
 }
 
-func tooManyProcesses(field string, n int) error {
+func tooManyProcessesError(field string, n int) error {
 	return fmt.Errorf("the field %s of this log names %d processes, and at most %d can be shown: choose another field with --process", field, n, maxLogProcesses)
 }

@@ -13,8 +13,8 @@ import (
 
 // Limits of a log.
 const (
-	mostLines = 200_000
-	deepField = 4 // objects in objects, in which names of fields are looked for
+	maxLogLines   = 200_000
+	maxFieldDepth = 4 // objects in objects, in which names of fields are looked for
 )
 
 // readLogs reads logs as one run. It guesses the fields that are not given.
@@ -29,10 +29,10 @@ func readLogs(ctx context.Context, files []logFile, o readOptions) (*Trace, erro
 	}
 	finder := findMessages(lines, r.layout)
 	if n := len(finder.processes); n > maxLogProcesses && !o.isLenient {
-		return nil, tooManyProcesses(r.layout.Process, n)
+		return nil, tooManyProcessesError(r.layout.Process, n)
 	}
-	r.trace.Note = r.layout.sentence(o.fields.Process == "" || o.fields.Event == "") + finder.note
-	if lines, err = r.order(ctx, lines); err != nil {
+	r.trace.Note = r.layout.describe(o.fields.Process == "" || o.fields.Event == "") + finder.note
+	if lines, err = r.orderLines(ctx, lines); err != nil {
 		return nil, err
 	}
 	r.trace.warn(pairMessages(lines)...)
@@ -44,7 +44,7 @@ func readLogs(ctx context.Context, files []logFile, o readOptions) (*Trace, erro
 		if err := ctx.Err(); err != nil {
 			return nil, err
 		}
-		r.line(l)
+		r.addLineState(l)
 	}
 	return r.trace, nil
 }
@@ -64,16 +64,16 @@ type logReader struct {
 
 // readEvents returns the lines of the files that are events, each with its process.
 func (r *logReader) readEvents(ctx context.Context, files []logFile) ([]logLine, error) {
-	all, err := r.scan(ctx, files)
+	all, err := r.scanFiles(ctx, files)
 	if err != nil {
 		return nil, err
 	}
-	best, first, err := r.fields.among(all)
+	best, first, err := r.fields.findLayouts(all)
 	if len(files) > 1 && (err == nil && best.Process == "" || err != nil && r.fields.Process == fileField) {
 		r.trace.reading = nameProcessesByFile(all)
 		fields := r.fields
 		fields.Process = fileField
-		best, first, err = fields.among(all)
+		best, first, err = fields.findLayouts(all)
 	}
 	if err != nil {
 		return nil, err
@@ -84,24 +84,24 @@ func (r *logReader) readEvents(ctx context.Context, files []logFile) ([]logLine,
 	}
 	r.trace.warn(warnings...)
 	for i, l := range lines {
-		process, _ := found(l.object, r.layout.fieldsOf(l).Process)
+		process, _ := lookupPath(l.object, r.layout.fieldsOf(l).Process)
 		lines[i].process = process.Name()
 	}
 	return lines, nil
 }
 
-// scan returns the objects of all files. Their order does not depend on that of the files, which
-// is no part of the ID.
-func (r *logReader) scan(ctx context.Context, files []logFile) (all []logLine, err error) {
+// scanFiles returns the objects of all files. Their order does not depend on that of the files,
+// which is no part of the ID.
+func (r *logReader) scanFiles(ctx context.Context, files []logFile) (all []logLine, err error) {
 	files = slices.SortedFunc(slices.Values(files), func(a, b logFile) int { return strings.Compare(a.decoded, b.decoded) })
 	for i, f := range files {
-		scan := scanLog(ctx, f.text, mostLines+1-len(all))
+		scan := scanLog(ctx, f.text, maxLogLines+1-len(all))
 		warnings := scan.warnings()
 		switch {
 		case ctx.Err() != nil:
 			return nil, ctx.Err()
-		case len(all)+len(scan.lines) > mostLines:
-			return nil, fmt.Errorf("this log has more than %d events: open a part of it", mostLines)
+		case len(all)+len(scan.lines) > maxLogLines:
+			return nil, fmt.Errorf("this log has more than %d events: open a part of it", maxLogLines)
 		case scan.tooDeep:
 			err = fmt.Errorf("this JSON cannot be read: %w", errTooDeep)
 		case len(scan.lines) == 0:
@@ -144,7 +144,7 @@ func nameProcessesByFile(lines []logLine) string {
 			files, stems = append(files, l.file), append(stems, stem)
 		}
 	}
-	_, names := splitCommon(stems)
+	_, names := cutCommonPrefix(stems)
 	for i, l := range lines {
 		name := value.Of(value.Text, names[slices.Index(files, l.file)])
 		lines[i].object.Keys = slices.Concat([]value.Value{value.Of(value.Text, fileField)}, l.object.Keys)
@@ -157,11 +157,11 @@ func nameProcessesByFile(lines []logLine) string {
 // returns the lines that are events, and warnings about the others.
 func (r *logReader) chooseLayout(all []logLine, best, first logLayout) (lines []logLine, warnings []string) {
 	r.layout = best
-	lines, warnings = best.filter(all)
+	lines, warnings = best.keepEventLines(all)
 	if best.Fields == first.Fields {
 		return lines, warnings
 	}
-	firstLines, firstWarnings := first.filter(all)
+	firstLines, firstWarnings := first.keepEventLines(all)
 	switch {
 	case slices.EqualFunc(lines, firstLines, func(a, b logLine) bool { return &a.object.Items[0] == &b.object.Items[0] }):
 		r.trace.isRevised = true
@@ -182,7 +182,7 @@ func (r *logReader) learnNames(l logLine) {
 		r.at[l.process] = len(r.names)
 		r.names = append(r.names, value.Of(value.Text, l.process))
 	}
-	for _, f := range r.layout.fieldsOf(l).rest(l.object) {
+	for _, f := range r.layout.fieldsOf(l).otherFields(l.object) {
 		if path, known := r.paths[f.Name]; !known {
 			r.paths[f.Name] = f.path
 		} else if path != f.path {
@@ -191,10 +191,10 @@ func (r *logReader) learnNames(l logLine) {
 	}
 }
 
-// line adds the state behind an event.
-func (r *logReader) line(l logLine) {
+// addLineState appends the state after a line to the trace.
+func (r *logReader) addLineState(l logLine) {
 	fields, j := r.layout.fieldsOf(l), r.trace.journal
-	event, ok := found(l.object, fields.Event)
+	event, ok := lookupPath(l.object, fields.Event)
 	action := Action{Name: event.Name()}
 	if !ok {
 		action.Name = "line"
@@ -211,24 +211,24 @@ func (r *logReader) line(l logLine) {
 		}
 	}
 	r.trace.States = append(r.trace.States, State{Number: l.number, Action: action})
-	r.write(r.at[l.process], fields.rest(l.object), r.layout.isMessage(l))
+	r.writeLineFields(r.at[l.process], fields.otherFields(l.object), r.layout.isMessage(l))
 }
 
 // outcomeField matches the fields that say how one event has ended, and are no state of its process.
 var outcomeField = regexp.MustCompile(`(?i)^(?:err|error|exception|failure|reason|cause|result|warning|stack|stacktrace)(?:_?(?:msg|message|code|text))?$`)
 
-// write sets the fields of a line. Most keep their value while later lines lack them, but not those
-// that are about one event: its outcome, or its message.
-func (r *logReader) write(process int, rest []field, isMessage bool) {
-	j, ends := r.trace.journal, r.fields.ends()
+// writeLineFields sets the fields of a line. Most keep their value while later lines lack them, but
+// not those that are about one event: its outcome, or its message.
+func (r *logReader) writeLineFields(process int, rest []field, isMessage bool) {
+	j, ends := r.trace.journal, r.fields.endFields()
 	var passing []string
 	for _, f := range rest {
-		isPassing := isMessage || ends.has(f) || outcomeField.MatchString(f.Name)
+		isPassing := isMessage || ends.isEndField(f) || outcomeField.MatchString(f.Name)
 		if r.paths[f.Name] == "" {
 			f.Name = f.path
 		}
-		name := r.fieldNames.get(f.Name)
-		if j.write(name, f.Value); isPassing && (len(r.names) > 0 || !f.Value.HasMembers()) {
+		name := r.fieldNames.uniqueName(f.Name)
+		if j.writeField(name, f.Value); isPassing && (len(r.names) > 0 || !f.Value.HasMembers()) {
 			passing = append(passing, name)
 		}
 	}

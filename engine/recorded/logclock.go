@@ -51,8 +51,8 @@ type logClock struct {
 	isExact bool
 }
 
-// title names the clock in a sentence.
-func (c *logClock) title() string {
+// describe names the clock in a sentence.
+func (c *logClock) describe() string {
 	if c.name == "" {
 		return "the time before each object"
 	}
@@ -62,7 +62,7 @@ func (c *logClock) title() string {
 // findClocks returns the clocks that a log has, the likeliest first, or only the one that is given.
 func findClocks(lines []logLine, streams [][]int, layout logLayout) (clocks []*logClock) {
 	for _, path := range clockFields(lines, layout) {
-		if c := readClock(path, lines, streams, func(l logLine) value.Value { v, _ := found(l.object, path); return v }); c != nil {
+		if c := readClock(path, lines, streams, func(l logLine) value.Value { v, _ := lookupPath(l.object, path); return v }); c != nil {
 			clocks = append(clocks, c)
 		}
 	}
@@ -70,12 +70,12 @@ func findClocks(lines []logLine, streams [][]int, layout logLayout) (clocks []*l
 		return clocks
 	}
 	if !slices.ContainsFunc(clocks, func(c *logClock) bool { return c.kind == wallTime }) {
-		if c := readClock("", lines, streams, newPrefixReader()); c != nil {
+		if c := readClock("", lines, streams, newTimePrefixReader()); c != nil {
 			clocks = append(clocks, c)
 		}
 	}
 	clocks = slices.DeleteFunc(clocks, func(c *logClock) bool { // a duration, or the stamp of a message
-		n := len(c.backSteps(streams))
+		n := len(c.backStepsInStreams(streams))
 		return c.kind != wallTime && !c.isExact && (n > 2 && 4*n > len(lines) || n > 0 && c.kind == vectorClock && strings.Contains(c.name, "."))
 	})
 	slices.SortStableFunc(clocks, func(a, b *logClock) int { return int(a.kind - b.kind) })
@@ -94,10 +94,10 @@ func clockFields(lines []logLine, layout logLayout) []string {
 		}
 	}
 	for _, l := range lines {
-		for _, f := range layout.fieldsOf(l).rest(l.object) {
+		for _, f := range layout.fieldsOf(l).otherFields(l.object) {
 			rankOf(f.path, f.Name)
 			for i, key := range f.Value.Keys {
-				if f.Value.Items[i].HasMembers() && hasName(vectorNames, key.Text) {
+				if f.Value.Items[i].HasMembers() && containsFold(vectorNames, key.Text) {
 					rankOf(f.path+"."+key.Text, key.Text)
 				}
 			}
@@ -143,7 +143,7 @@ func readClock(name string, lines []logLine, streams [][]int, read func(logLine)
 	if 2*stamped <= len(lines) {
 		return nil
 	}
-	if c.kind == smallTime && hasName(clockNames, lastName(name)) {
+	if c.kind == smallTime && containsFold(clockNames, lastPathElement(name)) {
 		c.kind = logicalTime
 	}
 	c.isExact = c.kind == vectorClock && stamped == len(lines) && countsOwnLines(lines, streams, read)
@@ -166,8 +166,9 @@ func countsOwnLines(lines []logLine, streams [][]int, read func(logLine) value.V
 	return true
 }
 
-// newPrefixReader returns a function that reads the text in front of the object of a line.
-func newPrefixReader() func(logLine) value.Value {
+// newTimePrefixReader returns a function that finds the time in the text before the object of a
+// line.
+func newTimePrefixReader() func(logLine) value.Value {
 	texts := map[*logFile][]string{}
 	return func(l logLine) value.Value {
 		if texts[l.file] == nil {
@@ -204,11 +205,12 @@ func parseStamp(v value.Value) (s stamp, kind clockKind, ok bool) {
 		}
 		return stamp{t.Unix(), float64(t.Nanosecond()) / 1e9}, wallTime, err == nil
 	}
-	return parseNumber(v.Text)
+	return parseNumericStamp(v.Text)
 }
 
-// parseNumber keeps all digits of a time in nanoseconds, which a float64 would round.
-func parseNumber(text string) (s stamp, kind clockKind, ok bool) {
+// parseNumericStamp parses a number as a stamp. It keeps all digits of a time in nanoseconds, which
+// a float64 would round.
+func parseNumericStamp(text string) (s stamp, kind clockKind, ok bool) {
 	const year2001 = 1e9 // in seconds
 	whole, fraction, _ := strings.Cut(text, ".")
 	var err, fractionErr error
@@ -227,8 +229,9 @@ func parseNumber(text string) (s stamp, kind clockKind, ok bool) {
 	return s, wallTime, true
 }
 
-// backSteps returns the lines whose stamp is less than that of the line before them in their stream.
-func (c *logClock) backSteps(streams [][]int) (back []int) {
+// backStepsInStreams returns the lines whose stamp is less than that of the line before them in
+// their stream.
+func (c *logClock) backStepsInStreams(streams [][]int) (back []int) {
 	for _, stream := range streams {
 		for i := 1; i < len(stream); i++ {
 			if c.stamps[stream[i]].compare(c.stamps[stream[i-1]]) < 0 {
@@ -240,14 +243,15 @@ func (c *logClock) backSteps(streams [][]int) (back []int) {
 	return back
 }
 
-// goesBack returns the lines that, in an order, come after one which the clock puts after them.
-func (c *logClock) goesBack(lines []logLine, order []int) (back []int) {
+// linesOutOfOrder returns the lines that, in an order, come after one which the clock puts after
+// them.
+func (c *logClock) linesOutOfOrder(lines []logLine, order []int) (back []int) {
 	if c.kind != vectorClock {
-		return c.backSteps([][]int{order})
+		return c.backStepsInStreams([][]int{order})
 	}
 	known, seen := map[string]int64{}, map[string]bool{}
 	for _, n := range order {
-		v, _ := found(lines[n].object, c.name)
+		v, _ := lookupPath(lines[n].object, c.name)
 		isNews := len(v.Items) == 0 || seen[v.String()] || c.stamps[n] == stamp{}
 		for i, entry := range v.Items {
 			if count, _ := strconv.ParseInt(entry.Text, 10, 64); count > known[v.PartName(i)] {

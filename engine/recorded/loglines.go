@@ -27,16 +27,16 @@ func isLog(text string) bool {
 	if len(s.lines) == 0 || len(s.lines) == 1 && !isEvent(s.lines[0].object) {
 		return s.tooDeep
 	}
-	has := func(field string) bool { return at(s.lines[0].object, field).Kind != value.None }
+	has := func(field string) bool { return nestedField(s.lines[0].object, field).Kind != value.None }
 	return !has("scenario") || !has("setup") || !has("digest")
 }
 
 // isEvent reports whether an object names an event, and its process or its time.
 func isEvent(object value.Value) bool {
 	has := func(names []string) bool {
-		return slices.ContainsFunc(paths(object, "", 2), func(path string) bool { return hasName(names, lastName(path)) })
+		return slices.ContainsFunc(leafPaths(object, "", 2), func(path string) bool { return containsFold(names, lastPathElement(path)) })
 	}
-	return at(object, "scenario").Kind == value.None && has(eventNames) && (has(processNames[:len(processNames)-1]) || has(timeNames))
+	return nestedField(object, "scenario").Kind == value.None && has(eventNames) && (has(processNames[:len(processNames)-1]) || has(timeNames))
 }
 
 // logFile is the log of some or all processes of a run.
@@ -55,29 +55,29 @@ type logLine struct {
 	messages []loggedMessage
 }
 
-// place returns the number of a line, with its file if there are several.
-func (l logLine) place() string {
+// lineLocation returns the number of a line, with its file if there are several.
+func (l logLine) lineLocation() string {
 	if l.file.name == "" {
 		return strconv.Itoa(l.number)
 	}
 	return fmt.Sprintf("%d of %s", l.number, l.file.name)
 }
 
-// logScan is the objects of a log, and what else the file has.
+// logScan holds the objects of a log, and counts the lines that could not be read as they are.
 type logScan struct {
 	lines    []logLine
-	other    tally // lines without an object
-	broken   tally // lines that begin an object which cannot be read
-	repaired tally
+	other    faultList // lines without an object
+	broken   faultList // lines that begin an object which cannot be read
+	repaired faultList
 	tooDeep  bool
 	ending   string // a warning about an array that cannot be read to its end
 }
 
 func (s *logScan) warnings() []string {
 	all := slices.Concat(
-		s.broken.leftOut("cut, or not valid JSON"),
-		s.other.leftOut("no JSON object with fields"),
-		s.repaired.warning("Line %s has NaN, Infinity or a trailing comma, which JSON does not allow. It is read all the same.",
+		s.broken.leftOutWarning("cut, or not valid JSON"),
+		s.other.leftOutWarning("no JSON object with fields"),
+		s.repaired.formatWarning("Line %s has NaN, Infinity or a trailing comma, which JSON does not allow. It is read all the same.",
 			"Lines %s have NaN, Infinity or a trailing comma, which JSON does not allow. They are read all the same."),
 	)
 	if s.ending != "" {
@@ -123,7 +123,7 @@ func scanLog(ctx context.Context, text string, limit int) *logScan {
 func (s *logScan) readLine(ctx context.Context, line string, number int) {
 	start := strings.IndexByte(line, '{')
 	if start < 0 || !strings.HasPrefix(strings.TrimLeft(line[start+1:], " \t"), `"`) {
-		s.other.add(number)
+		s.other.addNumber(number)
 		return
 	}
 	object, rest, err := cutJSON(ctx, line[start:])
@@ -136,10 +136,10 @@ func (s *logScan) readLine(ctx context.Context, line string, number int) {
 	case errors.Is(err, errTooDeep) && len(s.lines) == 0:
 		s.tooDeep = true
 	case err != nil || rest != "" && rest != ",":
-		s.broken.add(number)
+		s.broken.addNumber(number)
 	default:
 		if s.lines = append(s.lines, logLine{number: number, object: object}); repaired {
-			s.repaired.add(number)
+			s.repaired.addNumber(number)
 		}
 	}
 }
@@ -149,7 +149,7 @@ func repairJSON(text string) string {
 	var b strings.Builder
 	var quotes brackets
 	for i := 0; i < len(text); {
-		next, word := min(quotes.next(text, i), len(text)), ""
+		next, word := min(quotes.skipToken(text, i), len(text)), ""
 		if !quotes.inString && strings.IndexByte("+-NI", text[i]) >= 0 {
 			word = notANumber.FindString(text[i:min(i+len("-Infinity"), len(text))])
 		}
@@ -176,7 +176,7 @@ func (s *logScan) readStream(ctx context.Context, text string, number, limit int
 	if _, ok := errors.AsType[*json.SyntaxError](err); ok {
 		repaired := before
 		if later, laterErr := repaired.decodeStream(ctx, repairJSON(text), number, limit); len(repaired.lines) > len(s.lines) || laterErr == nil {
-			repaired.repaired.add(line)
+			repaired.repaired.addNumber(line)
 			*s, line, err = repaired, later, laterErr
 		}
 	}
@@ -209,10 +209,10 @@ func (s *logScan) decodeStream(ctx context.Context, text string, number, limit i
 			inArray = !inArray
 		default:
 			var v value.Value
-			if v, err = element(d, 0); err == nil && len(v.Keys) > 0 {
+			if v, err = decodeJSONValue(d, 0); err == nil && len(v.Keys) > 0 {
 				s.lines = append(s.lines, logLine{number: number, object: v})
 			} else if err == nil {
-				s.other.add(number)
+				s.other.addNumber(number)
 			}
 		}
 		if err != nil {

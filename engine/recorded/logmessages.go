@@ -10,11 +10,11 @@ import (
 	"interleave/engine/value"
 )
 
-// logged is what a line of a log says of a message.
-type logged int8
+// messageRole is the fate of a message that a line of a log reports.
+type messageRole int8
 
 const (
-	logsSending logged = iota
+	logsSending messageRole = iota
 	logsReceipt
 	logsLoss
 	logsDelivery // the line is the message, and the log has no receipts
@@ -23,7 +23,7 @@ const (
 // loggedMessage is a message in a line of a log.
 type loggedMessage struct {
 	letter
-	logs    logged
+	logs    messageRole
 	label   string
 	isLoose bool           // its body is made of the line's own fields, which need not be the message's
 	sending *loggedMessage // of a receipt or a loss, if an earlier line fits
@@ -31,7 +31,7 @@ type loggedMessage struct {
 }
 
 func (m *loggedMessage) text() string {
-	switch _, hasType := typeOf(m.body); {
+	switch _, hasType := findTypeField(m.body); {
 	case len(m.body.Items) == 0:
 		return m.label
 	case m.isLoose && !hasType:
@@ -40,7 +40,7 @@ func (m *loggedMessage) text() string {
 	return m.body.String()
 }
 
-// pairID is the same for the sending and the receipt of a message.
+// pairID returns a text that is the same for the sending and the receipt of a message.
 func (m *loggedMessage) pairID() string {
 	m = cmp.Or(m.sending, m)
 	return m.from + "\n" + m.to + "\n" + m.text()
@@ -59,14 +59,14 @@ var (
 	droppingEvent = regexp.MustCompile(`(?i:drop|lost|loss)|\blose|_lose|Lose`)
 )
 
-func hasName(names []string, field string) bool {
+func containsFold(names []string, field string) bool {
 	return slices.ContainsFunc(names, func(name string) bool { return strings.EqualFold(name, field) })
 }
 
 // messageFinder finds what the lines of a log say of messages. Their order does not matter to it.
 type messageFinder struct {
 	layout    logLayout
-	ends      endNames
+	ends      endFieldNames
 	processes map[string]bool
 	silent    []string        // processes that have no line
 	isState   map[string]bool // the paths of the fields of lines that name no sender or receiver
@@ -76,20 +76,20 @@ type messageFinder struct {
 // findMessages gives each line its messages. If the usual names of ends give none, it looks for
 // fields whose values are processes.
 func findMessages(lines []logLine, layout logLayout) *messageFinder {
-	r := &messageFinder{layout: layout, ends: layout.ends(), processes: map[string]bool{}}
+	r := &messageFinder{layout: layout, ends: layout.endFields(), processes: map[string]bool{}}
 	if layout.Process == "" {
 		return r
 	}
 	for _, l := range lines {
 		r.processes[l.process] = true
 	}
-	if r.fill(lines) || layout.Sender != "" || layout.Receiver != "" {
+	if r.fillMessages(lines) || layout.Sender != "" || layout.Receiver != "" {
 		return r
 	}
-	switch pair, isDirected := r.guessEnds(lines); {
+	switch pair, isDirected := r.guessEndFields(lines); {
 	case isDirected:
-		r.ends = Fields{Sender: pair.first, Receiver: pair.second}.ends()
-		r.fill(lines)
+		r.ends = Fields{Sender: pair.first, Receiver: pair.second}.endFields()
+		r.fillMessages(lines)
 		r.note = fmt.Sprintf(" Messages seem to go from %s to %s: choose other fields with --sender and --receiver.", pair.first, pair.second)
 	case pair.first != "":
 		r.note = fmt.Sprintf(" If %s and %s are the ends of messages, say which is which with --sender and --receiver.", pair.first, pair.second)
@@ -97,11 +97,11 @@ func findMessages(lines []logLine, layout logLayout) *messageFinder {
 	return r
 }
 
-// fill sets the messages of all lines, and reports whether there are any.
-func (r *messageFinder) fill(lines []logLine) (hasMessages bool) {
+// fillMessages sets the messages of all lines, and reports whether there are any.
+func (r *messageFinder) fillMessages(lines []logLine) (hasMessages bool) {
 	r.isState = map[string]bool{}
 	for _, l := range lines {
-		if rest := r.layout.fieldsOf(l).rest(l.object); !slices.ContainsFunc(rest, r.ends.has) {
+		if rest := r.layout.fieldsOf(l).otherFields(l.object); !slices.ContainsFunc(rest, r.ends.isEndField) {
 			for _, f := range rest {
 				r.isState[f.path] = true
 			}
@@ -109,17 +109,18 @@ func (r *messageFinder) fill(lines []logLine) (hasMessages bool) {
 	}
 	for i, l := range lines {
 		fields := r.layout.fieldsOf(l)
-		event, _ := found(l.object, fields.Event)
-		lines[i].messages = r.messages(l, l.process, event.Name(), fields.rest(l.object))
+		event, _ := lookupPath(l.object, fields.Event)
+		lines[i].messages = r.messagesOfLine(l, l.process, event.Name(), fields.otherFields(l.object))
 		hasMessages = hasMessages || len(lines[i].messages) > 0
 	}
 	return hasMessages
 }
 
-// messages returns the messages of a line: its records that have both ends, and else the line itself.
-func (r *messageFinder) messages(l logLine, process, event string, rest []field) []loggedMessage {
+// messagesOfLine returns the messages of a line: its records that have both ends, and else the line
+// itself.
+func (r *messageFinder) messagesOfLine(l logLine, process, event string, rest []field) []loggedMessage {
 	var all []loggedMessage
-	own, hasOwn := r.ownMessage(l, process, event, rest)
+	own, hasOwn := r.messageInOwnFields(l, process, event, rest)
 	for _, f := range rest {
 		records := []value.Value{f.Value}
 		if f.Value.Kind == value.Sequence {
@@ -129,9 +130,9 @@ func (r *messageFinder) messages(l logLine, process, event string, rest []field)
 			if body.Kind != value.Record {
 				continue
 			}
-			m := loggedMessage{letter: letter{from: endIn(body, r.ends.senders), to: endIn(body, r.ends.receivers), body: body}}
-			if r.classify(&m, process, event) {
-				m.label = labelOf(r.ends.without(body))
+			m := loggedMessage{letter: letter{from: senderOrReceiverIn(body, r.ends.senders), to: senderOrReceiverIn(body, r.ends.receivers), body: body}}
+			if r.classifyMessage(&m, process, event) {
+				m.label = messageLabel(r.ends.removeEndFields(body))
 				all = append(all, m)
 			}
 		}
@@ -142,31 +143,31 @@ func (r *messageFinder) messages(l logLine, process, event string, rest []field)
 	return all
 }
 
-// ownMessage returns the message whose ends stand among the fields of a line. One end is enough if
-// it is another process.
-func (r *messageFinder) ownMessage(l logLine, process, event string, rest []field) (m loggedMessage, ok bool) {
-	if m.from, m.to = r.ownEnds(l, event, rest); m.from == "" && m.to == "" {
+// messageInOwnFields returns the message whose ends stand among the fields of a line. One end is
+// enough if it is another process.
+func (r *messageFinder) messageInOwnFields(l logLine, process, event string, rest []field) (m loggedMessage, ok bool) {
+	if m.from, m.to = r.senderAndReceiverOfLine(l, event, rest); m.from == "" && m.to == "" {
 		return m, false
 	}
 	m.body, m.isLoose = value.Value{Kind: value.Record}, true
 	for _, f := range rest {
-		if f.Value.Kind == value.Record && hasName(payloadFields, f.Name) {
+		if f.Value.Kind == value.Record && containsFold(payloadFields, f.Name) {
 			m.body, m.isLoose = f.Value, false
 			break
 		}
-		if !r.ends.has(f) && !hasName(stampFields, f.Name) && !r.isState[f.path] {
+		if !r.ends.isEndField(f) && !containsFold(stampFields, f.Name) && !r.isState[f.path] {
 			m.body.Keys, m.body.Items = append(m.body.Keys, value.Of(value.Text, f.Name)), append(m.body.Items, f.Value)
 		}
 	}
-	if m.label = cmp.Or(directionWord.ReplaceAllString(event, ""), labelOf(m.body)); r.layout.isMessage(l) && !r.layout.hasReceipts {
+	if m.label = cmp.Or(directionWord.ReplaceAllString(event, ""), messageLabel(m.body)); r.layout.isMessage(l) && !r.layout.hasReceipts {
 		m.label = event
 	}
-	if kind, ok := typeOf(m.body); ok {
-		m.label = summarize(m.body.Items[kind], maxSummary)
+	if kind, ok := findTypeField(m.body); ok {
+		m.label = summarizeValue(m.body.Items[kind], maxSummary)
 	}
 	if r.layout.isMessage(l) && !r.layout.hasReceipts && !droppingEvent.MatchString(event) {
 		m.logs = logsDelivery
-		return m, r.meet(m.to)
+		return m, r.admitProcess(m.to)
 	}
 	if m.from == "" || m.to == "" {
 		isPeer := r.processes[m.from+m.to]
@@ -178,18 +179,19 @@ func (r *messageFinder) ownMessage(l logLine, process, event string, rest []fiel
 	if r.layout.isMessage(l) && receivingEvent.MatchString(event) {
 		process = m.to
 	}
-	return m, r.classify(&m, process, event)
+	return m, r.classifyMessage(&m, process, event)
 }
 
-// ownEnds returns the sender and the receiver that a line names in its own fields, or "".
-func (r *messageFinder) ownEnds(l logLine, event string, rest []field) (from, to string) {
+// senderAndReceiverOfLine returns the sender and the receiver that a line names in its own fields,
+// or "".
+func (r *messageFinder) senderAndReceiverOfLine(l logLine, event string, rest []field) (from, to string) {
 	if r.layout.isMessage(l) {
-		return plainAt(l, r.layout.Process), plainAt(l, r.layout.receiver)
+		return fieldText(l, r.layout.Process), fieldText(l, r.layout.receiver)
 	}
 	for _, f := range rest {
 		switch {
-		case !r.ends.has(f):
-		case namesEnd(f.Name, r.ends.senders) && (!namesEnd(f.Name, r.ends.receivers) || receivingEvent.MatchString(event)):
+		case !r.ends.isEndField(f):
+		case matchesEndName(f.Name, r.ends.senders) && (!matchesEndName(f.Name, r.ends.receivers) || receivingEvent.MatchString(event)):
 			from = cmp.Or(from, f.Value.Text)
 		default:
 			to = cmp.Or(to, f.Value.Text)
@@ -198,8 +200,9 @@ func (r *messageFinder) ownEnds(l logLine, event string, rest []field) (from, to
 	return from, to
 }
 
-// classify sets what the line of a process says of a message. It reports whether that is anything.
-func (r *messageFinder) classify(m *loggedMessage, process, event string) bool {
+// classifyMessage marks a message in the line of a process as sent, received or lost. It returns
+// false if it is none of these, or if an end is no process.
+func (r *messageFinder) classifyMessage(m *loggedMessage, process, event string) bool {
 	switch {
 	case m.from == m.to:
 		return false
@@ -212,11 +215,12 @@ func (r *messageFinder) classify(m *loggedMessage, process, event string) bool {
 	default:
 		return false
 	}
-	return r.meet(m.from) && r.meet(m.to)
+	return r.admitProcess(m.from) && r.admitProcess(m.to)
 }
 
-// meet reports whether a name is that of a process. It adds one that has no line, such as a client.
-func (r *messageFinder) meet(name string) bool {
+// admitProcess reports whether a name is that of a process. Up to a limit it admits a new one that
+// has no line, such as a client.
+func (r *messageFinder) admitProcess(name string) bool {
 	if r.processes[name] || slices.Contains(r.silent, name) {
 		return true
 	}

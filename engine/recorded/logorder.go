@@ -48,8 +48,9 @@ func newLogOrder(lines []logLine, layout logLayout) *logOrder {
 	return o
 }
 
-// order returns the lines of all files in the order of the run, and says what it has done.
-func (r *logReader) order(ctx context.Context, lines []logLine) ([]logLine, error) {
+// orderLines returns the lines of all files in the order of the run. The notes and warnings of the
+// trace say how they were ordered.
+func (r *logReader) orderLines(ctx context.Context, lines []logLine) ([]logLine, error) {
 	o := newLogOrder(lines, r.layout)
 	if o.clock == nil && r.fields.Time != "" && r.fields.Time != noTime {
 		return nil, fmt.Errorf("the field %s is no time or clock in most lines of each process: choose another one with --time", r.fields.Time)
@@ -70,7 +71,7 @@ func (r *logReader) order(ctx context.Context, lines []logLine) ([]logLine, erro
 
 // mergeFiles returns the order of the lines of several files.
 func (r *logReader) mergeFiles(ctx context.Context, o *logOrder) ([]int, error) {
-	order, warnings, err := o.sort(ctx, r.fields.Time != "")
+	order, warnings, err := o.sortLines(ctx, r.fields.Time != "")
 	if err == nil {
 		err = o.checkOneRun()
 	}
@@ -81,7 +82,7 @@ func (r *logReader) mergeFiles(ctx context.Context, o *logOrder) ([]int, error) 
 	if r.trace.warn(warnings...); o.clock == nil {
 		r.trace.warn("The logs are merged without a time or a clock. Only their messages order the lines of different processes: name a field with --time.")
 	} else {
-		r.trace.Note += " The files are merged by " + o.clock.title() + "." + o.describeTies(order)
+		r.trace.Note += " The files are merged by " + o.clock.describe() + "." + o.describeTies(order)
 	}
 	return order, nil
 }
@@ -92,22 +93,22 @@ func (r *logReader) orderFile(ctx context.Context, o *logOrder) ([]int, error) {
 		return o.given, nil
 	}
 	hasEarlyReceipt := pairMessages(o.lines) != nil
-	if o.vector != nil && len(o.clock.goesBack(o.lines, o.given)) == 0 && len(o.vector.goesBack(o.lines, o.given)) > 0 {
+	if o.vector != nil && len(o.clock.linesOutOfOrder(o.lines, o.given)) == 0 && len(o.vector.linesOutOfOrder(o.lines, o.given)) > 0 {
 		o.clock, o.vector = o.vector, nil
 	}
-	back := o.clock.goesBack(o.lines, o.given)
+	back := o.clock.linesOutOfOrder(o.lines, o.given)
 	if len(back) == 0 && !hasEarlyReceipt {
 		return o.given, nil
 	}
-	fault := "A message is received before it is sent, as far as " + o.clock.title() + " tells."
+	fault := "A message is received before it is sent, as far as " + o.clock.describe() + " tells."
 	if len(back) > 0 {
 		fault = o.describeBackSteps(back)
 	}
 	isForced := r.fields.Time != ""
-	isJoined := o.isJoined()
-	order, warnings, err := o.sort(ctx, isForced)
+	isJoined := o.looksConcatenated()
+	order, warnings, err := o.sortLines(ctx, isForced)
 	isClear := warnings == nil && o.clock.kind <= vectorClock
-	isSorted := isForced || isClear || isJoined || hasEarlyReceipt && len(o.clock.backSteps(o.streams)) == 0
+	isSorted := isForced || isClear || isJoined || hasEarlyReceipt && len(o.clock.backStepsInStreams(o.streams)) == 0
 	switch {
 	case err != nil:
 		return nil, err
@@ -126,19 +127,20 @@ func (r *logReader) orderFile(ctx context.Context, o *logOrder) ([]int, error) {
 	return o.given, nil
 }
 
-// isJoined reports whether the lines of each process stand together, as in files that were concatenated.
-func (o *logOrder) isJoined() bool {
+// looksConcatenated reports whether the lines of each process stand together, as in files that were
+// concatenated.
+func (o *logOrder) looksConcatenated() bool {
 	return len(o.streams) > 1 && !slices.ContainsFunc(o.streams, func(stream []int) bool { return stream[len(stream)-1]-stream[0] >= len(stream) })
 }
 
-// sort merges the streams. Each keeps its own order, unless it is reversed, the clock is exact or
-// isForced is set.
-func (o *logOrder) sort(ctx context.Context, isForced bool) (order []int, warnings []string, err error) {
+// sortLines merges the streams. Each keeps its own order, unless it is reversed, the clock is exact
+// or isForced is set.
+func (o *logOrder) sortLines(ctx context.Context, isForced bool) (order []int, warnings []string, err error) {
 	if c := o.clock; c != nil {
 		byStamp := func(a, b int) int { return c.stamps[a].compare(c.stamps[b]) }
 		isReversed := c.kind == wallTime && len(o.lines) > 2 && !slices.ContainsFunc(o.streams, func(stream []int) bool {
 			return !slices.IsSortedFunc(stream, func(a, b int) int { return byStamp(b, a) })
-		}) && len(c.backSteps(o.streams)) > 0
+		}) && len(c.backStepsInStreams(o.streams)) > 0
 		for _, stream := range o.streams {
 			if isReversed {
 				slices.Reverse(stream)
@@ -146,29 +148,29 @@ func (o *logOrder) sort(ctx context.Context, isForced bool) (order []int, warnin
 				slices.SortStableFunc(stream, byStamp)
 			}
 		}
-		if back := c.backSteps(o.streams); len(back) > 0 {
+		if back := c.backStepsInStreams(o.streams); len(back) > 0 {
 			warnings = []string{o.describeBackSteps(back) + " The lines of one process keep their order." + o.describeSorting()}
 		}
 	}
-	order, held, err := o.merge(ctx)
-	if err == nil && o.vector != nil && len(o.vector.goesBack(o.lines, order)) > 0 {
+	order, held, err := o.mergeStreams(ctx)
+	if err == nil && o.vector != nil && len(o.vector.linesOutOfOrder(o.lines, order)) > 0 {
 		o.clock, o.vector = o.vector, nil
-		return o.sort(ctx, false)
+		return o.sortLines(ctx, false)
 	}
 	const effect = " The clocks of the processes seem to differ, and each receipt is put after its sending."
-	return order, append(warnings, held.warning("Line %s has an earlier time than the sending of its message."+effect, "Lines %s have earlier times than the sendings of their messages."+effect)...), err
+	return order, append(warnings, held.formatWarning("Line %s has an earlier time than the sending of its message."+effect, "Lines %s have earlier times than the sendings of their messages."+effect)...), err
 }
 
-// merge takes the earliest next line of any stream that need not wait for a sending, again and
-// again. It also returns the lines that have waited although their stamp is earlier.
-func (o *logOrder) merge(ctx context.Context) (order []int, held tally, err error) {
+// mergeStreams takes the earliest next line of any stream that need not wait for a sending, again
+// and again. It also returns the lines that have waited although their stamp is earlier.
+func (o *logOrder) mergeStreams(ctx context.Context) (order []int, held faultList, err error) {
 	compare := func(a, b int) int {
 		if o.clock == nil {
 			return 0
 		}
 		return o.clock.stamps[a].compare(o.clock.stamps[b])
 	}
-	causes, isDone := o.causes(compare), make([]bool, len(o.lines))
+	causes, isDone := o.causesOfLines(compare), make([]bool, len(o.lines))
 	waits := func(n int) bool {
 		return slices.ContainsFunc(causes[n], func(c cause) bool { return !isDone[c.line] && (c.isUnique || compare(c.line, n) <= 0) })
 	}
@@ -183,7 +185,7 @@ func (o *logOrder) merge(ctx context.Context) (order []int, held tally, err erro
 		}
 		n := rest[best][0]
 		if slices.ContainsFunc(causes[n], func(c cause) bool { return isDone[c.line] && c.isUnique && compare(c.line, n) > 0 }) {
-			held.addName(o.lines[n].place())
+			held.addName(o.lines[n].lineLocation())
 		}
 		order, isDone[n] = append(order, n), true
 		if rest[best] = rest[best][1:]; len(rest[best]) == 0 {
@@ -193,8 +195,9 @@ func (o *logOrder) merge(ctx context.Context) (order []int, held tally, err erro
 	return order, held, ctx.Err()
 }
 
-// causes returns the causes of each line. Equal messages are paired in the order of their stamps.
-func (o *logOrder) causes(compare func(a, b int) int) [][]cause {
+// causesOfLines returns the causes of each line. Equal messages are paired in the order of their
+// stamps.
+func (o *logOrder) causesOfLines(compare func(a, b int) int) [][]cause {
 	order := slices.Concat(o.streams...)
 	slices.SortStableFunc(order, compare)
 	sorted := make([]logLine, len(order))
@@ -231,12 +234,12 @@ func (o *logOrder) checkOneRun() error {
 }
 
 func (o *logOrder) describeBackSteps(back []int) string {
-	var places tally
+	var places faultList
 	for _, n := range back {
-		places.addName(o.lines[n].place())
+		places.addName(o.lines[n].lineLocation())
 	}
-	subject := "T" + strings.ReplaceAll(o.clock.title()[1:], "%", "%%")
-	return places.warning(subject+" goes back in line %s.", subject+" goes back in lines %s.")[0]
+	subject := "T" + strings.ReplaceAll(o.clock.describe()[1:], "%", "%%")
+	return places.formatWarning(subject+" goes back in line %s.", subject+" goes back in lines %s.")[0]
 }
 
 // describeSorting says how to sort by the clock all the same.

@@ -23,23 +23,23 @@ func eachMessage(lines []logLine) iter.Seq[*loggedMessage] {
 // pairMessages pairs each receipt or loss with an earlier sending. It returns a warning about those
 // whose sending only comes later.
 func pairMessages(lines []logLine) []string {
-	p := newPostOffice()
+	p := newMessagePairer()
 	for m := range eachMessage(lines) {
 		m.sending = nil
-		p.post(m)
+		p.addMessage(m)
 	}
-	var early tally
+	var early faultList
 	for m := range eachMessage(lines) {
 		if m.sending != nil || m.logs == logsSending {
 			continue
 		}
 		trial := *m
-		if p.post(&trial); trial.sending != nil && trial.sending.line > m.line {
-			early.addName(lines[m.line].place())
+		if p.addMessage(&trial); trial.sending != nil && trial.sending.line > m.line {
+			early.addName(lines[m.line].lineLocation())
 		}
 	}
 	const effect = ", so the lines may be out of order. Such a sending is shown as still in flight."
-	return early.warning("Line %s receives a message that only a later line sends"+effect, "Lines %s receive messages that only later lines send"+effect)
+	return early.formatWarning("Line %s receives a message that only a later line sends"+effect, "Lines %s receive messages that only later lines send"+effect)
 }
 
 // cause is the line that sends what another one receives.
@@ -48,12 +48,12 @@ type cause struct {
 	isUnique bool // no other line sends an equal message
 }
 
-// findCauses returns the causes of each line, wherever they stand.
+// findCauses returns for each line the lines that send what it receives, wherever they stand.
 func findCauses(lines []logLine) [][]cause {
-	p, copies := newPostOffice(), map[string]int{}
+	p, copies := newMessagePairer(), map[string]int{}
 	for m := range eachMessage(lines) {
 		if m.sending = nil; m.logs == logsSending {
-			p.post(m)
+			p.addMessage(m)
 			copies[m.pairID()]++
 		}
 	}
@@ -62,21 +62,21 @@ func findCauses(lines []logLine) [][]cause {
 		if m.logs == logsSending {
 			continue
 		}
-		if p.post(m); m.sending != nil && m.sending.line != m.line {
+		if p.addMessage(m); m.sending != nil && m.sending.line != m.line {
 			causes[m.line] = append(causes[m.line], cause{m.sending.line, copies[m.pairID()] == 1})
 		}
 	}
 	return causes
 }
 
-// postOffice pairs the receipts of a log with earlier sendings.
-type postOffice struct {
+// messagePairer pairs the receipts of a log with earlier sendings.
+type messagePairer struct {
 	waiting map[[2]string][]*loggedMessage // by their ends, the oldest first
 	labels  map[string]bool                // of all sendings so far
 }
 
-func newPostOffice() *postOffice {
-	return &postOffice{waiting: map[[2]string][]*loggedMessage{}, labels: map[string]bool{}}
+func newMessagePairer() *messagePairer {
+	return &messagePairer{waiting: map[[2]string][]*loggedMessage{}, labels: map[string]bool{}}
 }
 
 // A receipt is compared with so many of the oldest and of the newest sendings that wait. Beyond
@@ -86,8 +86,8 @@ const (
 	newestCompared = 128
 )
 
-// post notes a sending, or finds the sending of a message that is received or lost.
-func (p *postOffice) post(m *loggedMessage) {
+// addMessage notes a sending, or finds the sending of a message that is received or lost.
+func (p *messagePairer) addMessage(m *loggedMessage) {
 	ends := [2]string{m.from, m.to}
 	queue := p.waiting[ends]
 	if m.logs == logsSending {
@@ -101,7 +101,7 @@ func (p *postOffice) post(m *loggedMessage) {
 		if i == oldestCompared {
 			i = max(i, len(queue)-newestCompared)
 		}
-		if n, ok := p.differences(queue[i], m); ok && (best < 0 || n < fewest) {
+		if n, ok := p.countDifferences(queue[i], m); ok && (best < 0 || n < fewest) {
 			best, fewest = i, n
 		}
 	}
@@ -117,18 +117,18 @@ func (p *postOffice) post(m *loggedMessage) {
 	}
 }
 
-// differences counts the common fields in which two lines disagree, and reports whether they can
-// still be about one message.
-func (p *postOffice) differences(sent, got *loggedMessage) (n int, ok bool) {
+// countDifferences counts the common fields in which two lines disagree, and reports whether they
+// can still be about one message.
+func (p *messagePairer) countDifferences(sent, got *loggedMessage) (n int, ok bool) {
 	if !sent.isLoose && !got.isLoose {
-		return 0, agree(sent.body, got.body)
+		return 0, agreeInCommonFields(sent.body, got.body)
 	}
 	if sent.label != got.label && p.labels[got.label] {
 		return 0, false
 	}
 	for i, key := range got.body.Keys {
-		if other, has := sent.body.Part(key.Text); has && !agree(other, got.body.Items[i]) {
-			if n++; hasName(identityFields, key.Text) || hasName(typeFields, key.Text) {
+		if other, has := sent.body.Part(key.Text); has && !agreeInCommonFields(other, got.body.Items[i]) {
+			if n++; containsFold(identityFields, key.Text) || containsFold(typeFields, key.Text) {
 				return 0, false
 			}
 		}
@@ -136,8 +136,9 @@ func (p *postOffice) differences(sent, got *loggedMessage) (n int, ok bool) {
 	return n, true
 }
 
-// agree reports whether two values are equal in all fields that both have, except for time stamps.
-func agree(a, b value.Value) bool {
+// agreeInCommonFields reports whether two values are equal in all fields that both have, except for
+// time stamps.
+func agreeInCommonFields(a, b value.Value) bool {
 	if a.Kind != value.Record || b.Kind != value.Record {
 		return !a.HasMembers() && !b.HasMembers() && a.Text == b.Text || a.Equal(b)
 	}
@@ -147,7 +148,7 @@ func agree(a, b value.Value) bool {
 		if i >= len(b.Keys) || b.Keys[i].Text != key.Text { // most lines have their fields in one order
 			at = keys.Find(*key, i)
 		}
-		if at >= 0 && !agree(a.Items[i], b.Items[at]) && !hasName(stampFields, key.Text) {
+		if at >= 0 && !agreeInCommonFields(a.Items[i], b.Items[at]) && !containsFold(stampFields, key.Text) {
 			return false
 		}
 	}

@@ -12,17 +12,17 @@ import (
 // position is a state of the machine: a place in the run.
 type position struct{ At int32 }
 
-// script has the events of a trace, which are the same in every setup.
-type script struct {
+// traceEvents holds the events of a trace, which are the same in every setup.
+type traceEvents struct {
 	next    []int // the event that leads on from each state; -1: none does
 	actions []Action
 	names   []string
 	sources []string // the actions as the specification has them
 }
 
-// newScript makes an event of each action with its arguments and its process. If that would give
-// more events than a machine can have, the later steps share one event.
-func newScript(t *Trace, texts spec) *script {
+// newTraceEvents makes an event of each action with its arguments and its process. If that would
+// give more events than a machine can have, the later steps share one event.
+func newTraceEvents(t *Trace, texts specSources) *traceEvents {
 	s := t.numberEvents(len(t.States))
 	if len(s.actions) > maxEvents {
 		s = t.numberEvents(maxEvents - 1)
@@ -31,7 +31,7 @@ func newScript(t *Trace, texts spec) *script {
 	for _, a := range s.actions {
 		id := fmt.Sprint(a.Name, a.Place)
 		if _, ok := known[id]; !ok {
-			known[id] = texts.text(a)
+			known[id] = texts.actionSource(a)
 		}
 		s.sources = append(s.sources, known[id])
 	}
@@ -39,16 +39,16 @@ func newScript(t *Trace, texts spec) *script {
 }
 
 // numberEvents numbers the events in the order of their first step. Those beyond the limit become one.
-func (t *Trace) numberEvents(limit int) *script {
-	s, processes := &script{next: make([]int, len(t.States))}, lanesOf(t, "")
+func (t *Trace) numberEvents(limit int) *traceEvents {
+	s, processes := &traceEvents{next: make([]int, len(t.States))}, stableProcessSet(t, "")
 	numbers, taken := map[string]int{}, map[string]bool{}
 	for i := range t.States {
-		to, action, more := t.after(i)
+		to, action, more := t.successor(i)
 		if !more {
 			s.next[i] = -1
 			continue
 		}
-		name, process := action.String(), processes.acting(t.changes(i, to), action)
+		name, process := action.String(), processes.actingProcess(t.changesBetween(i, to), action)
 		if process == noProcess {
 			process = shared
 		}
@@ -71,7 +71,7 @@ func (t *Trace) numberEvents(limit int) *script {
 }
 
 // schedule returns the recorded run as events of a machine.
-func (s *script) schedule(m engine.Machine) engine.Schedule {
+func (s *traceEvents) schedule(m engine.Machine) engine.Schedule {
 	var all engine.Schedule
 	for _, n := range s.next {
 		if n >= 0 {
@@ -81,9 +81,9 @@ func (s *script) schedule(m engine.Machine) engine.Schedule {
 	return all
 }
 
-// run is a trace as a machine: it has one order of events, the recorded one.
-type run struct {
-	*script
+// traceMachine presents a trace as a machine. It has one order of events, the recorded one.
+type traceMachine struct {
+	*traceEvents
 	trace  *Trace
 	hidden map[string]bool
 	cast   *cast
@@ -91,27 +91,28 @@ type run struct {
 	log    func() changeLog // of the recorded run; computed when the first state is drawn
 }
 
-// machine makes the machine of a setup.
-func (r *run) machine() engine.Machine {
+// compile returns the engine's machine for the trace in this setup.
+func (r *traceMachine) compile() engine.Machine {
 	t, c := r.trace, r.cast
 	r.log = sync.OnceValue(func() changeLog {
 		log := changeLog{}
-		for from := range t.steps() {
-			to, _, _ := t.after(from)
-			log.add(c, from+1, c.trace.changes(from, to))
+		for from := range t.stepCount() {
+			to, _, _ := t.successor(from)
+			log.addStep(c, from+1, c.trace.changesBetween(from, to))
 		}
 		return log
 	})
-	initial := sync.OnceValue(func() []engine.Transit { return c.inFlight(c.trace.States[0].Vars) })
+	initial := sync.OnceValue(func() []engine.Transit { return c.messagesInFlight(c.trace.States[0].Vars) })
 	return engine.Compile(engine.Model[position]{
-		Actions: r.events(), Properties: t.properties(), View: r.view, Changed: r.changedViews, Scene: r.scene,
+		Actions: r.actionsOfEvents(), Properties: t.properties(), View: r.view, Changed: r.changedViews, Scene: r.drawScene,
 		InFlight: func(*position) []engine.Transit { return initial() },
 		Names:    engine.Names{"finding": {strings.TrimSuffix(t.Sentence(), "."), t.Sentence()}},
 	})
 }
 
-// after is the state behind another one, and what leads there.
-func (t *Trace) after(i int) (to int, a Action, more bool) {
+// successor returns the state that follows state i and the action that leads there, or false at the
+// end of the run.
+func (t *Trace) successor(i int) (to int, a Action, more bool) {
 	switch {
 	case i+1 < len(t.States):
 		return i + 1, t.States[i+1].Action, true
@@ -121,11 +122,11 @@ func (t *Trace) after(i int) (to int, a Action, more bool) {
 	return 0, Action{}, false
 }
 
-func (r *run) events() []engine.Action[position] {
+func (r *traceMachine) actionsOfEvents() []engine.Action[position] {
 	at := make([]string, len(r.actions))
 	for i, n := range r.next {
 		if n >= 0 && at[n] == "" {
-			at[n], _ = r.interpret(i)
+			at[n], _ = r.interpretStep(i)
 		}
 	}
 	all := make([]engine.Action[position], len(r.actions))
@@ -139,50 +140,52 @@ func (r *run) events() []engine.Action[position] {
 				}
 				return engine.Because("The file has one order of events.")
 			},
-			Do: r.step,
+			Do: r.applyEvent,
 			Says: func(s *position, _ engine.At) engine.Words {
-				now := r.named(int(s.At))
-				return engine.Words{Sentence: now.sentence(), Brief: now.Name}
+				now := r.namedAction(int(s.At))
+				return engine.Words{Sentence: now.describeWithPicks(), Brief: now.Name}
 			},
 		}
 	}
 	return all
 }
 
-func (r *run) step(s *position, _ engine.At, record *engine.Recorder) {
+func (r *traceMachine) applyEvent(s *position, _ engine.At, record *engine.Recorder) {
 	from := s.At
-	to, _, _ := r.trace.after(int(from))
+	to, _, _ := r.trace.successor(int(from))
 	s.At = int32(to)
 	if record != nil {
-		actor, transits := r.interpret(int(from))
+		actor, transits := r.interpretStep(int(from))
 		r.cast.recordStep(actor, transits, record)
 	}
 }
 
-// interpret returns who takes the step that leads on from a state, and what happens to messages in it.
-func (r *run) interpret(from int) (actor string, transits []engine.Transit) {
+// interpretStep returns who takes the step that leads on from a state, and what happens to messages
+// in it.
+func (r *traceMachine) interpretStep(from int) (actor string, transits []engine.Transit) {
 	t := r.cast.trace
-	to, action, _ := t.after(from)
+	to, action, _ := t.successor(from)
 	if t.namesProcesses() {
-		return r.cast.acting(nil, action), r.cast.loggedTransits(t.journal.lines[to].messages)
+		return r.cast.actingProcess(nil, action), r.cast.loggedTransits(t.journal.lines[to].messages)
 	}
-	return r.cast.interpret(move{r.named(from), t.changes(from, to), func() []Var { return t.vars(from) }})
+	return r.cast.interpretStep(stateStep{r.namedAction(from), t.changesBetween(from, to), func() []Var { return t.varsAt(from) }})
 }
 
-func (r *run) scene(s *position, c scene.Context) scene.Scene {
-	t, from := r.cast.trace, stateBefore(s, c)
-	d := drawing{cast: r.cast, hidden: r.hidden, before: t.vars(from), after: t.vars(int(s.At)), step: c.Step, log: r.log()}
+func (r *traceMachine) drawScene(s *position, c scene.Context) scene.Scene {
+	t, from := r.cast.trace, previousStateIndex(s, c)
+	d := drawing{cast: r.cast, hidden: r.hidden, before: t.varsAt(from), after: t.varsAt(int(s.At)), step: c.Step, log: r.log()}
 	d.state, d.isLast = int(s.At), int(s.At) == len(t.States)-1
 	if r.source != nil {
-		d.namesSteps = r.source.name()
+		d.namesSteps = r.source.variableName()
 	}
 	if isRecorded := c.Step == 0 || from == c.Step-1 && from != int(s.At); !isRecorded { // a link has other events
-		d.log = logChanges(r.cast, c, t.changes)
+		d.log = recentChangeLog(r.cast, c, t.changesBetween)
 	}
-	return d.scene()
+	return d.drawScene()
 }
 
-// properties is the rule that the checker found broken. It is broken where the run ends.
+// properties returns the rule that the checker found broken, as a property that fails where the run
+// ends. It returns nil for a run without a violation.
 func (t *Trace) properties() []engine.Property[position] {
 	if !t.hasViolation() {
 		return nil
@@ -202,7 +205,7 @@ func (t *Trace) properties() []engine.Property[position] {
 	})}
 }
 
-// Rule names what is broken.
+// Rule returns the name of the broken rule, or a description if the file names none.
 func (t *Trace) Rule() string {
 	switch {
 	case t.Finding.Rule != "":
@@ -215,26 +218,26 @@ func (t *Trace) Rule() string {
 	return "The rule that was checked"
 }
 
-func (r *run) view(s *position, _ engine.Tallies) engine.View {
-	return r.cast.view(r.trace.vars(int(s.At)), r.hidden)
+func (r *traceMachine) view(s *position, _ engine.Tallies) engine.View {
+	return r.cast.buildView(r.trace.varsAt(int(s.At)), r.hidden)
 }
 
-func (r *run) changedViews(before, after *position) (was, is engine.View) {
+func (r *traceMachine) changedViews(before, after *position) (was, is engine.View) {
 	from, to := int(before.At), int(after.At)
-	changes := r.cast.trace.changes(from, to)
+	changes := r.cast.trace.changesBetween(from, to)
 	for i, c := range changes {
 		if j := r.trace.journal; j != nil && !r.cast.of[c.name] { // one cell shows the values of all processes
-			changes[i].before, changes[i].after = j.variable(j.fieldAt[c.name], from), j.variable(j.fieldAt[c.name], to)
+			changes[i].before, changes[i].after = j.variableAt(j.fieldAt[c.name], from), j.variableAt(j.fieldAt[c.name], to)
 		}
 	}
 	was, is = r.cast.changedViews(changes, r.hidden)
 	if len(r.cast.wrappers) > 0 {
-		changes = r.trace.changes(from, to)
+		changes = r.trace.changesBetween(from, to)
 	}
 	var old, now []Var
 	for _, c := range changes {
 		old, now = append(old, Var{c.name, c.before}), append(now, Var{c.name, c.after})
 	}
-	was.Aliases, is.Aliases = r.cast.aliases(old, r.hidden), r.cast.aliases(now, r.hidden)
+	was.Aliases, is.Aliases = r.cast.aliasPanels(old, r.hidden), r.cast.aliasPanels(now, r.hidden)
 	return was, is
 }

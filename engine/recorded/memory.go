@@ -43,7 +43,7 @@ func EstimateMemory(ctx context.Context, files []File, limit int64) (m Memory, e
 		if m.Reading > limit {
 			break
 		}
-		var text census
+		var text textCounts
 		if r, err := input.Open(ctx, bytes.NewReader(f.Content), MaxText); err == nil {
 			_, _ = io.Copy(&text, r) // the reader will stop at the same error, and explain it
 		}
@@ -53,7 +53,7 @@ func EstimateMemory(ctx context.Context, files []File, limit int64) (m Memory, e
 		case isGraph(f.Content): // only a sample of its states is parsed
 			m.add(perGraphByte, size)
 			m.add(perGraphLine, min(lines, maxCostlyGraphLines))
-			m.add(perTextValue, min(text.values, 2*mostSampled*text.widest))
+			m.add(perTextValue, min(text.values, 2*maxSampledStates*text.widest))
 		case text.isJSON:
 			m.add(perByte, size)
 			m.add(perJSONValue, text.values)
@@ -67,8 +67,8 @@ func EstimateMemory(ctx context.Context, files []File, limit int64) (m Memory, e
 	return m, ctx.Err()
 }
 
-// census counts the bytes of a text that is written to it.
-type census struct {
+// textCounts counts the bytes of a text that is written to it.
+type textCounts struct {
 	counts   [256]int
 	size     int
 	values   int  // marks that stand before a value or a key
@@ -78,7 +78,7 @@ type census struct {
 	previous byte // the last one that is no white space
 }
 
-func (c *census) Write(text []byte) (int, error) {
+func (c *textCounts) Write(text []byte) (int, error) {
 	for _, b := range text {
 		c.counts[b]++
 		switch b {
@@ -113,8 +113,9 @@ func memoryCheckOf(ctx context.Context) func(Memory) error {
 	return check
 }
 
-// askToFill asks for the memory of some values.
-func (o readOptions) askToFill(values int) error {
+// reserveMemoryForValues asks the memory check, if there is one, for room for a number of values,
+// and returns its error.
+func (o readOptions) reserveMemoryForValues(values int) error {
 	if o.checkMemory == nil || values <= 0 {
 		return nil
 	}
@@ -123,9 +124,9 @@ func (o readOptions) askToFill(values int) error {
 	return o.checkMemory(more)
 }
 
-// missingValues counts the variables that the states lack of all that any state has. It is 0 for
-// a trace that checkSize refuses anyway.
-func (t *Trace) missingValues(o readOptions) int {
+// countMissingValues returns how many values must be filled in to give every state every variable.
+// It returns 0 for a trace that checkSize refuses anyway.
+func (t *Trace) countMissingValues(o readOptions) int {
 	names, given := map[string]bool{}, 0
 	for _, s := range t.States {
 		given += len(s.Vars)

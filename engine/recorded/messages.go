@@ -9,8 +9,8 @@ import (
 	"interleave/engine/value"
 )
 
-// move is a step from one state to the next, with unpacked variables.
-type move struct {
+// stateStep is a step from one state to the next, with unpacked variables.
+type stateStep struct {
 	action  Action
 	changes []change
 	before  func() []Var
@@ -29,42 +29,42 @@ func (n *naming) recordStep(actor string, transits []engine.Transit, r *engine.R
 }
 
 func newTransit(l letter, phase engine.Phase) engine.Transit {
-	return engine.Transit{Message: engine.Message{From: l.from, To: l.to, Text: l.body.String()}, Phase: phase, Label: labelOf(l.body)}
+	return engine.Transit{Message: engine.Message{From: l.from, To: l.to, Text: l.body.String()}, Phase: phase, Label: messageLabel(l.body)}
 }
 
-// actorOf returns the process that takes a step. The best evidence is PlusCal's pc, then an argument
-// whose own variables change, then the messages.
-func (c *cast) actorOf(m move, came, went []letter) string {
-	if atLabel := c.processAtLabel(m); atLabel != "" {
+// findActor returns the process that takes a step. The best evidence is PlusCal's pc, then an
+// argument whose own variables change, then the messages.
+func (c *cast) findActor(m stateStep, came, went []letter) string {
+	if atLabel := c.findActorByPC(m); atLabel != "" {
 		return atLabel
 	}
 	own := c.withoutChannels(m.changes)
-	changed := c.changed(own)
-	for _, arg := range m.action.named() {
+	changed := c.changedProcesses(own)
+	for _, arg := range m.action.argumentsAndPicks() {
 		if slices.Contains(changed, arg) {
 			return arg
 		}
 	}
-	sender, receiver := soleEnd(came, func(l letter) string { return l.from }), soleEnd(went, func(l letter) string { return l.to })
+	sender, receiver := commonEnd(came, func(l letter) string { return l.from }), commonEnd(went, func(l letter) string { return l.to })
 	switch {
 	case receiver != "" && receivingName.MatchString(m.action.Name) && !losingName.MatchString(m.action.Name):
 		return receiver
 	case sender != "" && !faultName.MatchString(m.action.Name):
 		return sender
 	}
-	return c.acting(own, m.action)
+	return c.actingProcess(own, m.action)
 }
 
-// processAtLabel returns the only process whose pc moves, or else the only one whose pc has the
-// name of the action. It is empty if there is none.
-func (c *cast) processAtLabel(m move) string {
+// findActorByPC returns the only process whose pc moves, or else the only one whose pc has the name
+// of the action. It is empty if there is none.
+func (c *cast) findActorByPC(m stateStep) string {
 	if c.pick != "pc" {
 		return ""
 	}
-	found := c.changed(slices.DeleteFunc(slices.Clone(m.changes), func(c change) bool { return c.name != "pc" }))
+	found := c.changedProcesses(slices.DeleteFunc(slices.Clone(m.changes), func(c change) bool { return c.name != "pc" }))
 	if len(found) == 0 {
 		vars := m.before()
-		for i, label := range c.split(vars[slices.IndexFunc(vars, func(v Var) bool { return v.Name == "pc" })].Value) {
+		for i, label := range c.splitByProcess(vars[slices.IndexFunc(vars, func(v Var) bool { return v.Name == "pc" })].Value) {
 			if label.Text == m.action.Name {
 				found = append(found, c.names[i])
 			}
@@ -76,28 +76,29 @@ func (c *cast) processAtLabel(m move) string {
 	return found[0]
 }
 
-// soleEnd returns the end that all letters have in common, or "".
-func soleEnd(letters []letter, end func(letter) string) string {
+// commonEnd returns the end that all letters have in common, or "".
+func commonEnd(letters []letter, end func(letter) string) string {
 	if len(letters) == 0 || slices.ContainsFunc(letters, func(l letter) bool { return end(l) != end(letters[0]) }) {
 		return ""
 	}
 	return end(letters[0])
 }
 
-// lettersRead returns the messages that stay in their channel, and that the action has as an argument.
-func (c *cast) lettersRead(m move, actor string, moved []letter) []letter {
+// lettersReadInPlace returns the messages that stay in their channel, and that the action has as an
+// argument.
+func (c *cast) lettersReadInPlace(m stateStep, actor string, moved []letter) []letter {
 	var read []letter
-	for _, arg := range m.action.named() {
+	for _, arg := range m.action.argumentsAndPicks() {
 		if actor == noProcess || len(c.channels) == 0 || !strings.HasPrefix(arg, "[") {
 			continue
 		}
-		body := parsed(arg)
+		body := parseOrOpaque(arg)
 		if slices.ContainsFunc(moved, func(l letter) bool { return l.body.Equal(body) }) {
 			continue
 		}
 		for _, v := range m.before() {
 			if ch := c.channels[v.Name]; ch != nil && ch.role == inNetwork {
-				letters, _ := c.letters(ch, v.Value)
+				letters, _ := c.lettersIn(ch, v.Value)
 				if i := slices.IndexFunc(letters, func(l letter) bool { return l.body.Equal(body) && cmp.Or(l.to, actor) == actor }); i >= 0 {
 					letters[i].copies = 1
 					read = append(read, letters[i])
@@ -108,16 +109,18 @@ func (c *cast) lettersRead(m move, actor string, moved []letter) []letter {
 	return read
 }
 
-// exchanged returns the messages that a step adds to a channel, and those that it takes out.
-func (c *cast) exchanged(ch *channel, change change) (came, went []letter) {
-	came, went = c.exchangedEntries(ch, change)
-	return unmarked(came), unmarked(went)
+// addedAndRemovedLetters returns the messages that a step adds to a channel, and those that it
+// takes out.
+func (c *cast) addedAndRemovedLetters(ch *channel, change change) (came, went []letter) {
+	came, went = c.addedAndRemovedEntries(ch, change)
+	return removeMarkedLetters(came), removeMarkedLetters(went)
 }
 
-// exchangedEntries is like exchanged, with the entries of a bag that stand for no message in it.
-func (c *cast) exchangedEntries(ch *channel, change change) (came, went []letter) {
-	before, wasChannel := c.entries(ch, change.before)
-	after, isChannel := c.entries(ch, change.after)
+// addedAndRemovedEntries is like addedAndRemovedLetters, but includes the entries of a bag that
+// stand for no message in it.
+func (c *cast) addedAndRemovedEntries(ch *channel, change change) (came, went []letter) {
+	before, wasChannel := c.lettersAndMarksIn(ch, change.before)
+	after, isChannel := c.lettersAndMarksIn(ch, change.after)
 	if !wasChannel || !isChannel {
 		return nil, nil
 	}
@@ -131,7 +134,7 @@ func subtractLetters(letters, others []letter) []letter {
 	}
 	ids := make([]value.Value, len(others))
 	for i, l := range others {
-		ids[i] = l.identity()
+		ids[i] = l.identityValue()
 	}
 	index, copies := value.NewIndex(ids), make([]int, len(others))
 	for i, l := range others {
@@ -139,7 +142,7 @@ func subtractLetters(letters, others []letter) []letter {
 	}
 	var rest []letter
 	for _, l := range letters {
-		if at := index.Find(l.identity(), -1); at >= 0 {
+		if at := index.Find(l.identityValue(), -1); at >= 0 {
 			common := min(l.copies, copies[at])
 			l.copies, copies[at] = l.copies-common, copies[at]-common
 		}
@@ -150,7 +153,8 @@ func subtractLetters(letters, others []letter) []letter {
 	return rest
 }
 
-// identity is the message with its ends as one value, which is equal whatever the order of its fields.
-func (l letter) identity() value.Value {
+// identityValue returns the message and its ends as one value, which is equal whatever the order of
+// its fields.
+func (l letter) identityValue() value.Value {
 	return value.List(value.Sequence, value.Of(value.Text, l.from+l.mark), value.Of(value.Text, l.to), l.body)
 }

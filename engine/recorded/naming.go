@@ -16,58 +16,59 @@ const noProcess = "\x00"
 // naming gives each process and each variable of a file a key of its own, the same in all setups.
 type naming struct {
 	components           []engine.Component // all that is a process in some setup, the likeliest first
-	processes, variables map[string]string  // keys by name, where they are not what [key] returns
+	processes, variables map[string]string  // keys by name, where they are not what [sanitizeKey] returns
 }
 
 func newNaming(t *Trace, guess *cast) *naming {
 	n := &naming{processes: map[string]string{noProcess: shared}, variables: map[string]string{}}
 	processes, variables := distinctNames{uses: map[string]int{shared: 1}}, distinctNames{}
-	cells, listed := lanesOf(t, ""), map[string]bool{}
+	cells, listed := stableProcessSet(t, ""), map[string]bool{}
 	for _, name := range slices.Concat(cells.names, guess.names) { // of equal keys, links mean the first cell
-		processes.get(name)
+		processes.uniqueName(name)
 	}
 	for _, names := range append([][]string{guess.names, cells.names}, t.keys...) {
 		for _, name := range names {
 			if listed[name] {
 				continue
 			}
-			if shown := processes.get(name); shown != name {
-				n.processes[name] = key(shown)
+			if shown := processes.uniqueName(name); shown != name {
+				n.processes[name] = sanitizeKey(shown)
 			}
 			listed[name], n.components = true, append(n.components, engine.Component{Key: n.processKey(name), Title: name})
 		}
 	}
 	n.components = append(n.components, engine.Component{Key: shared, Title: guess.sharedTitle()})
 	for _, v := range slices.Concat(t.States[0].Vars, guess.trace.States[0].Vars) {
-		if shown := variables.get(v.Name); shown != v.Name {
-			n.variables[v.Name] = key(shown)
+		if shown := variables.uniqueName(v.Name); shown != v.Name {
+			n.variables[v.Name] = sanitizeKey(shown)
 		}
 	}
 	return n
 }
 
 // processKey returns the key of a process, or [shared] for noProcess.
-func (n *naming) processKey(name string) string { return keyIn(n.processes, name) }
+func (n *naming) processKey(name string) string { return lookupKey(n.processes, name) }
 
-func (n *naming) variableKey(name string) string { return keyIn(n.variables, name) }
+func (n *naming) variableKey(name string) string { return lookupKey(n.variables, name) }
 
-func keyIn(keys map[string]string, name string) string {
+func lookupKey(keys map[string]string, name string) string {
 	if known, ok := keys[name]; ok {
 		return known
 	}
-	return key(name)
+	return sanitizeKey(name)
 }
 
 // sharedTitle names what belongs to no process.
-func (l lanes) sharedTitle() string {
+func (l processSet) sharedTitle() string {
 	if l.has(shared) {
 		return "global variables"
 	}
 	return shared
 }
 
-// key returns a name without the characters that separate keys. Different names may give the same.
-func key(name string) string {
+// sanitizeKey replaces slashes and white space in a name by hyphens. Different names may give the
+// same key.
+func sanitizeKey(name string) string {
 	return strings.Map(func(r rune) rune {
 		if r == '/' || unicode.IsSpace(r) {
 			return '-'
@@ -82,7 +83,7 @@ type distinctNames struct {
 	uses  map[string]int // by key
 }
 
-func (d *distinctNames) get(name string) string {
+func (d *distinctNames) uniqueName(name string) string {
 	if d.shown == nil {
 		d.shown = map[string]string{}
 	}
@@ -93,10 +94,10 @@ func (d *distinctNames) get(name string) string {
 	if known {
 		return shown
 	}
-	for shown = name; d.uses[key(shown)] > 0; {
-		d.uses[key(name)]++
-		shown = fmt.Sprintf("%s (%d)", name, d.uses[key(name)])
+	for shown = name; d.uses[sanitizeKey(shown)] > 0; {
+		d.uses[sanitizeKey(name)]++
+		shown = fmt.Sprintf("%s (%d)", name, d.uses[sanitizeKey(name)])
 	}
-	d.shown[name], d.uses[key(shown)] = shown, 1
+	d.shown[name], d.uses[sanitizeKey(shown)] = shown, 1
 	return shown
 }

@@ -13,13 +13,13 @@ import (
 	"interleave/engine/value"
 )
 
-// File is a file as somebody gives it.
+// File is the name and the content of a file to be opened.
 type File struct {
 	Name    string
 	Content []byte
 }
 
-// MaxSpec is how much of a file is looked at for a specification.
+// MaxSpec is the number of bytes of a file in which a specification is looked for.
 const MaxSpec = 1 << 20
 
 // Prefix begins the id of each scenario that is made of files. A hash of the files follows,
@@ -31,7 +31,8 @@ var errSpecAlone = errors.New("this is a specification without a run: open the o
 // Open makes a scenario of a trace, of logs or of state graphs, and of the specification beside them.
 func Open(files []File) (*engine.Scenario, error) { return OpenLarge(nil, files) }
 
-// OpenLarge is Open with state graphs that were read from files too large to be kept.
+// OpenLarge is like [Open], and also takes state graphs that were read from files too large to be
+// kept.
 func OpenLarge(large []GraphFile, files []File) (*engine.Scenario, error) {
 	return OpenWith(context.Background(), files, Options{Large: large})
 }
@@ -46,24 +47,24 @@ func OpenWith(ctx context.Context, files []File, o Options) (*engine.Scenario, e
 	if o.StoredAs != "" {
 		return openStored(ctx, files, o)
 	}
-	c, err := collect(ctx, files, o.Large, readOptions{checkMemory: o.CheckMemory})
+	c, err := readCollection(ctx, files, o.Large, readOptions{checkMemory: o.CheckMemory})
 	if err != nil {
 		return nil, err
 	}
 	c.noteEarlierHashes(files, o.NoteEarlierHash)
-	return c.open(ctx)
+	return c.openFirstScenario(ctx)
 }
 
-// collection is files that are opened together.
-type collection struct {
+// fileCollection holds files that are opened together.
+type fileCollection struct {
 	readOptions
 	hash     string
 	several  bool
 	fleeting bool // a graph is too large to be kept
 
-	texts    spec
+	texts    specSources
 	graphs   []GraphFile
-	atlas    *atlas
+	atlas    *graphSet
 	logs     []logFile    // that wait to be read as one
 	traces   []*Trace     // of one file, or the one of all logs
 	name     string       // of that file
@@ -75,30 +76,30 @@ type collection struct {
 	fallback func() error
 }
 
-// collect reads files, and works out their ID.
-func collect(ctx context.Context, files []File, large []GraphFile, o readOptions) (*collection, error) {
-	c := &collection{readOptions: o, graphs: slices.Clone(large), several: len(files) > 1, fleeting: len(large) > 0}
-	if err := c.read(ctx, files); err != nil {
+// readCollection reads files, and works out their ID.
+func readCollection(ctx context.Context, files []File, large []GraphFile, o readOptions) (*fileCollection, error) {
+	c := &fileCollection{readOptions: o, graphs: slices.Clone(large), several: len(files) > 1, fleeting: len(large) > 0}
+	if err := c.readFiles(ctx, files); err != nil {
 		return nil, err
 	}
 	if o.edition != firstEdition {
-		c.judgeByName()
+		c.takeVerdictFromFileName()
 	}
-	c.hash = hashLarge(large, c.identity(files))
+	c.hash = hashWithLargeGraphs(large, c.filesToHash(files))
 	return c, nil
 }
 
-func (c *collection) read(ctx context.Context, files []File) error {
+func (c *fileCollection) readFiles(ctx context.Context, files []File) error {
 	for _, f := range files {
-		if fields, ok := fieldsOf(f); ok {
+		if fields, ok := parseFieldsFile(f); ok {
 			c.fields = fields
 		}
 	}
 	for _, f := range files {
-		if f.Name == fieldsName {
+		if f.Name == fieldsFileName {
 			continue
 		}
-		if err := c.add(ctx, f); err != nil {
+		if err := c.addAnyFile(ctx, f); err != nil {
 			return err
 		}
 	}
@@ -117,25 +118,25 @@ func (c *collection) read(ctx context.Context, files []File) error {
 	return nil
 }
 
-// add reads one file, whatever its kind.
-func (c *collection) add(ctx context.Context, f File) error {
-	d, err := clean(ctx, f.Content)
+// addAnyFile reads one file, whatever its kind.
+func (c *fileCollection) addAnyFile(ctx context.Context, f File) error {
+	d, err := cleanContent(ctx, f.Content)
 	if err != nil {
-		return c.nameError(f.Name, err)
+		return c.prefixWithFileName(f.Name, err)
 	}
-	kind := formatOf(d.text)
+	kind := detectFormat(d.text)
 	switch {
-	case isSpec(d.decoded) && !isTLCOutput(d.text) && !initialState.in(d.text) && graphStart(d.decoded) != 0:
-		c.texts.add(d.decoded)
+	case isSpec(d.decoded) && !isTLCOutput(d.text) && !initialState.occursIn(d.text) && graphStart(d.decoded) != 0:
+		c.texts.addModule(d.decoded)
 		if c.fallback == nil && slices.Contains([]*format{tlcText, quintConsole, tlaModule, traceSpec, toolboxCopy, itf}, kind) {
-			c.fallback = func() error { return c.addFile(ctx, f.Name, d, kind) }
+			c.fallback = func() error { return c.addTraceFile(ctx, f.Name, d, kind) }
 		}
 		return nil
 	case kind == stateGraph:
 		g, err := readGraph(ctx, d.text)
 		c.graphs, c.warnings = append(c.graphs, GraphFile{f.Name, g}), append(c.warnings, d.warnings...)
-		return c.nameError(f.Name, err)
-	case c.fields.areOfLog():
+		return c.prefixWithFileName(f.Name, err)
+	case c.fields.hasLogOnlyField():
 		kind = programLog
 	}
 	if kind == programLog && c.edition == currentEdition {
@@ -144,7 +145,7 @@ func (c *collection) add(ctx context.Context, f File) error {
 		}
 		return nil
 	}
-	err = c.addFile(ctx, f.Name, d, kind)
+	err = c.addTraceFile(ctx, f.Name, d, kind)
 	if empty, ok := errors.AsType[*noTraceError](err); ok {
 		c.searches, c.fallback = append(c.searches, empty.search), func() error { return err }
 		return nil
@@ -152,61 +153,62 @@ func (c *collection) add(ctx context.Context, f File) error {
 	return err
 }
 
-// addFile reads the traces of a file.
-func (c *collection) addFile(ctx context.Context, name string, d document, kind *format) error {
+// addTraceFile reads the traces of a file.
+func (c *fileCollection) addTraceFile(ctx context.Context, name string, d document, kind *format) error {
 	in := source{d, c.readOptions}
-	traces, err := in.read(ctx, kind)
+	traces, err := in.readTraces(ctx, kind)
 	if err != nil && c.isLenient {
-		traces, err = in.readAsAny(ctx, err)
+		traces, err = in.readInAnyFormat(ctx, err)
 	}
 	if err != nil {
-		return c.nameError(name, err)
+		return c.prefixWithFileName(name, err)
 	}
 	return c.addTraces(ctx, name, traces)
 }
 
 // addLogs reads all logs as one run.
-func (c *collection) addLogs(ctx context.Context) error {
+func (c *fileCollection) addLogs(ctx context.Context) error {
 	switch len(c.logs) {
 	case 0:
 		return nil
 	case 1:
-		return c.addFile(ctx, c.logs[0].name, c.logs[0].document, programLog)
+		return c.addTraceFile(ctx, c.logs[0].name, c.logs[0].document, programLog)
 	}
-	var names tally
+	var names faultList
 	for _, f := range slices.SortedFunc(slices.Values(c.logs), func(a, b logFile) int { return strings.Compare(a.name, b.name) }) {
 		names.addName(cmp.Or(f.name, "a log"))
 	}
 	t, err := readLogs(ctx, c.logs, c.readOptions)
 	if err == nil {
-		t, err = t.whole(c.readOptions)
+		t, err = t.fillMissingVariables(c.readOptions)
 	}
 	if err != nil {
 		return err
 	}
 	c.logs = nil
-	return c.addTraces(ctx, names.list(), []*Trace{t})
+	return c.addTraces(ctx, names.formatList(), []*Trace{t})
 }
 
-// nameError says which file an error is about, if there are several.
-func (c *collection) nameError(name string, err error) error {
+// prefixWithFileName puts the name of a file before an error, if there are several files.
+func (c *fileCollection) prefixWithFileName(name string, err error) error {
 	if err != nil && c.several && name != "" {
 		return fmt.Errorf("%s: %w", name, err)
 	}
 	return err
 }
 
-// open returns the scenario of the first trace. Those of the others are built on demand.
-func (c *collection) open(ctx context.Context) (s *engine.Scenario, err error) {
+// openFirstScenario returns the scenario of the first trace. Those of the others are built on
+// demand.
+func (c *fileCollection) openFirstScenario(ctx context.Context) (s *engine.Scenario, err error) {
 	var first *Trace
 	for _, t := range slices.Backward(c.traces) {
-		first, err = t, t.nameEnds(c.fields)
+		first, err = t, t.setEndFields(c.fields)
 	}
 	if err != nil { // of the first trace: a later one may have no messages
 		return nil, err
 	}
 	if c.logs = nil; len(c.graphs) > 0 {
-		if c.atlas, err = newAtlas(ctx, c.graphs, first, c.searches, c.fields); err != nil {
+		if c.atlas, err = newGraphSet(ctx, c.graphs, first, c.searches, c.fields); err != nil {
 			return nil, err
 		}
 		c.atlas.texts, c.atlas.fleeting = c.texts, c.fleeting
@@ -215,7 +217,7 @@ func (c *collection) open(ctx context.Context) (s *engine.Scenario, err error) {
 		return nil, err
 	}
 	if len(c.traces) < 2 {
-		return c.scenario(c.hash, 0, nil)
+		return c.buildScenario(c.hash, 0, nil)
 	}
 	all := make([]engine.FileTrace, len(c.traces))
 	for i, t := range c.traces {
@@ -226,14 +228,14 @@ func (c *collection) open(ctx context.Context) (s *engine.Scenario, err error) {
 		if c.atlas != nil && c.atlas.before {
 			titled.ahead = 1
 		}
-		open := sync.OnceValues(func() (*engine.Scenario, error) { return c.scenario(id, i, all) })
+		open := sync.OnceValues(func() (*engine.Scenario, error) { return c.buildScenario(id, i, all) })
 		all[i] = engine.FileTrace{ID: Prefix + id, Title: titled.Sentence(), Open: open}
 	}
 	return all[0].Open()
 }
 
-// scenario builds the scenario of trace i, or of the graphs alone if there is no trace.
-func (c *collection) scenario(id string, i int, all []engine.FileTrace) (s *engine.Scenario, err error) {
+// buildScenario builds the scenario of trace i, or of the graphs alone if there is no trace.
+func (c *fileCollection) buildScenario(id string, i int, all []engine.FileTrace) (s *engine.Scenario, err error) {
 	var t *Trace
 	if i < len(c.traces) {
 		t = c.traces[i]
@@ -241,13 +243,13 @@ func (c *collection) scenario(id string, i int, all []engine.FileTrace) (s *engi
 	switch {
 	case c.atlas == nil:
 		s, err = c.traceScenario(id, t)
-	case t != nil && !c.atlas.contains(t) && (i > 0 || c.isOneSearch(t)):
+	case t != nil && !c.atlas.containsTrace(t) && (i > 0 || c.isFromSameSearch(t)):
 		if s, err = c.traceScenario(id, t); err == nil {
 			s.Fleeting = c.atlas.fleeting
 			s.Warnings = append(s.Warnings, "The state graph is left out, because it lacks steps of this trace. SYMMETRY, VIEW and CONSTRAINT have that effect.")
 		}
 	default:
-		s, err = c.atlas.scenario(id, t)
+		s, err = c.atlas.buildScenario(id, t)
 	}
 	if err != nil {
 		return nil, err
@@ -259,15 +261,15 @@ func (c *collection) scenario(id string, i int, all []engine.FileTrace) (s *engi
 	return s, nil
 }
 
-// isOneSearch reports whether the search that found a trace has also written the only graph.
-func (c *collection) isOneSearch(t *Trace) bool {
+// isFromSameSearch reports whether the search that found a trace has also written the only graph.
+func (c *fileCollection) isFromSameSearch(t *Trace) bool {
 	g := c.graphs[0].Graph
 	isForeign := func(v Var) bool { return !slices.Contains(g.Vars, v.Name) }
 	return len(c.graphs) == 1 && t.search != nil && t.search.states == g.Len() && !slices.ContainsFunc(t.States[0].Vars, isForeign)
 }
 
-func (c *collection) traceScenario(id string, t *Trace) (*engine.Scenario, error) {
-	s, err := t.scenario(id, strings.TrimSuffix(c.name, ".gz"), c.texts)
+func (c *fileCollection) traceScenario(id string, t *Trace) (*engine.Scenario, error) {
+	s, err := t.buildScenario(id, strings.TrimSuffix(c.name, ".gz"), c.texts)
 	if err != nil {
 		return nil, err
 	}

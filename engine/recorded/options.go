@@ -2,7 +2,7 @@ package recorded
 
 import "interleave/engine/stategraph"
 
-// Options are what [OpenWith] needs beside the files. The zero value opens them as new ones.
+// Options holds what [OpenWith] needs beside the files. The zero value opens them as new ones.
 type Options struct {
 	// Large are state graphs that were read from files too large to be kept.
 	Large []GraphFile
@@ -31,7 +31,7 @@ type readOptions struct {
 	checkMemory func(more Memory) error
 }
 
-// source is what a reader gets.
+// source is the input of a reader: a cleaned file, and the options for reading it.
 type source struct {
 	document
 	readOptions

@@ -11,12 +11,13 @@ import (
 // maxPick is the length from which a value that an action has chosen is shortened.
 const maxPick = 80
 
-// sentence is the action with what was chosen on the way, the short choices first.
-func (a Action) sentence() string {
+// describeWithPicks returns the action followed by the values that it has chosen, the short ones
+// first.
+func (a Action) describeWithPicks() string {
 	var short, long []string
 	for _, pick := range a.Picks {
 		if name, chosen, _ := strings.Cut(pick, " = "); len(chosen) > maxPick {
-			long = append(long, name+" = "+gist(parsed(chosen)))
+			long = append(long, name+" = "+abbreviateByTags(parseOrOpaque(chosen)))
 		} else {
 			short = append(short, pick)
 		}
@@ -27,8 +28,9 @@ func (a Action) sentence() string {
 	return a.String() + " with " + strings.Join(append(short, long...), ", ")
 }
 
-// gist returns what tells a long value from others of its type: its first variants, if it has any.
-func gist(v value.Value) string {
+// abbreviateByTags returns what tells a long value from others of its type: its first variants, if
+// it has any.
+func abbreviateByTags(v value.Value) string {
 	const maxTags = 3
 	var tags []string
 	var visit func(value.Value)
@@ -45,7 +47,7 @@ func gist(v value.Value) string {
 		}
 	}
 	if visit(v); len(tags) == 0 {
-		return summarize(v, maxPick/2)
+		return summarizeValue(v, maxPick/2)
 	}
 	return strings.Join(tags, " ") + " …"
 }

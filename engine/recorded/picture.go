@@ -10,8 +10,9 @@ import (
 	"interleave/engine/value"
 )
 
-// namespace is what an SVG needs to be an image of its own. TLC's module does not write it.
-const namespace = ` xmlns="http://www.w3.org/2000/svg"`
+// svgNamespace is the attribute that an SVG needs to be an image of its own. TLC's module does not
+// write it.
+const svgNamespace = ` xmlns="http://www.w3.org/2000/svg"`
 
 var (
 	fragmentStart = regexp.MustCompile(`^<(?:g|circle|ellipse|rect|line|polyline|polygon|path|text|defs|image)[\s>]`)
@@ -22,40 +23,40 @@ var (
 
 // isPicture reports whether a value is a drawing, as the community's SVG module makes it.
 func isPicture(v value.Value) bool {
-	return v.Kind == value.Text && strings.HasPrefix(strings.TrimSpace(v.Text), "<svg") || isFragment(v)
+	return v.Kind == value.Text && strings.HasPrefix(strings.TrimSpace(v.Text), "<svg") || isSVGFragment(v)
 }
 
-// isFragment reports whether a value has elements of SVG without the document around them.
-func isFragment(v value.Value) bool {
+// isSVGFragment reports whether a value has elements of SVG without the document around them.
+func isSVGFragment(v value.Value) bool {
 	text := strings.TrimSpace(v.Text)
 	return v.Kind == value.Text && strings.HasSuffix(text, ">") && strings.Contains(text, "=") && fragmentStart.MatchString(lineHead(text))
 }
 
-// picture returns the drawing of a state, or "".
-func (c *cast) picture(vars []Var) string {
+// svgPicture returns the drawing of a state, or "".
+func (c *cast) svgPicture(vars []Var) string {
 	i := slices.IndexFunc(vars, func(v Var) bool { return isPicture(v.Value) })
 	if i < 0 {
 		return ""
 	}
 	text := strings.TrimSpace(vars[i].Value.Text)
-	if isFragment(vars[i].Value) {
-		return "<svg" + namespace + c.frame() + ">" + text + "</svg>"
+	if isSVGFragment(vars[i].Value) {
+		return "<svg" + svgNamespace + c.frame() + ">" + text + "</svg>"
 	}
 	if head, _, _ := strings.Cut(text, ">"); !strings.Contains(head, "xmlns") {
-		text = "<svg" + namespace + text[len("<svg"):]
+		text = "<svg" + svgNamespace + text[len("<svg"):]
 	}
 	return text
 }
 
-// measureFrame returns the attributes of a document that has room for the fragments of all states,
-// so that the picture stands still.
-func (t *Trace) measureFrame() string {
+// measureSVGFrame returns the attributes of a document that has room for the fragments of all
+// states, so that the picture stands still.
+func (t *Trace) measureSVGFrame() string {
 	const margin, maxMeasured = 20, 4 << 20 // pixels, and bytes
 	var b bounds
 	measured := 0
 	for i := range t.States[0].Vars {
 		t.eachValue(i, func(v value.Value) {
-			if measured < maxMeasured && isFragment(v) {
+			if measured < maxMeasured && isSVGFragment(v) {
 				b.addFragment(v.Text)
 				measured += len(v.Text)
 			}
@@ -92,10 +93,10 @@ func (b *bounds) addFragment(text string) {
 		}
 		n, o := map[string]float64{}, origins[len(origins)-1]
 		for _, attribute := range svgAttribute.FindAllStringSubmatch(tag[2], -1) {
-			n[attribute[1]] = pixels(attribute[2])
+			n[attribute[1]] = parsePixels(attribute[2])
 		}
 		if m := translation.FindStringSubmatch(tag[2]); m != nil {
-			o = [2]float64{o[0] + pixels(m[1]), o[1] + pixels(m[2])}
+			o = [2]float64{o[0] + parsePixels(m[1]), o[1] + parsePixels(m[2])}
 		}
 		x, y, radius := o[0]+n["x"]+n["cx"]+n["x1"], o[1]+n["y"]+n["cy"]+n["y1"], max(n["r"], n["rx"], n["ry"])
 		width := n["width"] + letterWidth*float64(len(strings.TrimSpace(tag[3])))
@@ -112,8 +113,8 @@ func (b *bounds) addFragment(text string) {
 	}
 }
 
-// pixels returns a coordinate, or 0 for any other text.
-func pixels(text string) float64 {
+// parsePixels returns a coordinate, or 0 for any other text.
+func parsePixels(text string) float64 {
 	const limit = 1e5
 	if n, err := strconv.ParseFloat(strings.TrimSuffix(text, "px"), 64); err == nil && n > -limit && n < limit {
 		return n

@@ -6,7 +6,7 @@ import (
 
 // anchors find lines whose beginning a tool is known to write. The first group of each pattern is
 // what another program has put in front: a time stamp, the name of a container, a quote mark.
-var anchors = []marker{
+var anchors = []lineMarker{
 	newAnchor(": <", `(?:State |STATE )?\d+: <(?:Initial predicate|.*\bline \d+|[^<]*>\s*$)`),
 	newAnchor("by the initial state", `(?:Error: )?(?:Invariant|Property) \S+ is violated by the initial state:?\s*$`),
 	newAnchor("State ", `\[State \d+\]|State \d+:\s*$`),
@@ -18,27 +18,27 @@ var anchors = []marker{
 	newAnchor(`"counterexample"`, `\{?\s*"counterexample"\s*:`),
 	newAnchor(`"vars"`, `\{?\s*"vars"\s*:\s*\[`),
 	// A bracket could stand in any sentence, so only quote marks and time stamps count before it.
-	newMarker("[", commonPrefix+`\[\s*(?:$|\{")`),
-	newMarker("{", commonPrefix+`\{\s*(?:$|")`),
+	newLineMarker("[", commonPrefix+`\[\s*(?:$|\{")`),
+	newLineMarker("{", commonPrefix+`\{\s*(?:$|")`),
 }
 
 const commonPrefix = `(>[> ]*|\[?\d{4}-\d\d-\d\d[T ][\d:.,]+Z?\]? )\s*`
 
 // newAnchor returns a marker with a prefix that cannot be the beginning of JSON or of a string.
-func newAnchor(needle, pattern string) marker {
-	return newMarker(needle, `([^{"]*?)(?:`+pattern+`)`)
+func newAnchor(needle, pattern string) lineMarker {
+	return newLineMarker(needle, `([^{"]*?)(?:`+pattern+`)`)
 }
 
-// removePrefix removes the prefix of the first anchor from each line that has one of its shape.
-func removePrefix(text string) string {
-	prefix := findPrefix(text)
+// removeLinePrefix removes the prefix of the first anchor from each line that has one of its shape.
+func removeLinePrefix(text string) string {
+	prefix := findLinePrefix(text)
 	if strings.TrimSpace(prefix) == "" {
 		return text // every parser ignores indentation
 	}
 	shape := strings.TrimSpace(prefix)
 	padding := len(prefix) - len(strings.TrimRight(prefix, " \t"))
 	return mapLines(text, func(line string) string {
-		rest, ok := cutShape(strings.TrimLeft(line, " \t"), shape)
+		rest, ok := cutSimilarPrefix(strings.TrimLeft(line, " \t"), shape)
 		if !ok {
 			return line
 		}
@@ -47,7 +47,7 @@ func removePrefix(text string) string {
 	})
 }
 
-func findPrefix(text string) string {
+func findLinePrefix(text string) string {
 	for _, a := range anchors {
 		for _, line := range linesWith(text, a.needle) {
 			if m := a.pattern.FindStringSubmatch(lineHead(line)); m != nil {
@@ -58,9 +58,9 @@ func findPrefix(text string) string {
 	return ""
 }
 
-// cutShape cuts off the beginning of a line if it equals shape, apart from the values of numbers
-// and the amount of white space.
-func cutShape(line, shape string) (rest string, ok bool) {
+// cutSimilarPrefix cuts off the beginning of a line if it equals shape, apart from the values of
+// numbers and the amount of white space.
+func cutSimilarPrefix(line, shape string) (rest string, ok bool) {
 	const digits, spaces = "0123456789", " \t"
 	for shape != "" {
 		switch {

@@ -11,21 +11,21 @@ import (
 )
 
 // quintConsole is what quint run and quint verify print.
-var quintConsole = &format{is: quintState.in, read: readQuintConsole}
+var quintConsole = &format{is: quintState.occursIn, read: readQuintConsole}
 
-var quintState = newMarker("[State ", `\[State \d{1,9}\]\s*(?:$|\{)`)
+var quintState = newLineMarker("[State ", `\[State \d{1,9}\]\s*(?:$|\{)`)
 
 func readQuintConsole(ctx context.Context, in source) ([]*Trace, error) {
 	text := in.text
 	var traces []*Trace
-	for rest := text; quintState.in(rest) && ctx.Err() == nil; {
+	for rest := text; quintState.occursIn(rest) && ctx.Err() == nil; {
 		rest = rest[quintState.index(rest):]
 		t, after, err := cutQuintTrace(ctx, rest)
 		if err != nil && traces == nil {
 			return nil, fmt.Errorf("the first state of this output of Quint is cut or cannot be read: %w", err)
 		}
 		if err != nil {
-			traces[0].warn(fmt.Sprintf("The text from line %d on is left out: %v.", lineAt(text, len(text)-len(rest)), err))
+			traces[0].warn(fmt.Sprintf("The text from line %d on is left out: %v.", lineNumberAt(text, len(text)-len(rest)), err))
 			break
 		}
 		traces, rest = append(traces, t), after
@@ -38,7 +38,7 @@ func readQuintConsole(ctx context.Context, in source) ([]*Trace, error) {
 func cutQuintTrace(ctx context.Context, text string) (t *Trace, rest string, err error) {
 	var records []value.Value
 	var numbers []int
-	var headless tally
+	var headless faultList
 	number, text := cutQuintHeading(text)
 	for ctx.Err() == nil {
 		var record value.Value
@@ -48,7 +48,7 @@ func cutQuintTrace(ctx context.Context, text string) (t *Trace, rest string, err
 		records, numbers = append(records, record), append(numbers, number)
 		if strings.HasPrefix(strings.TrimLeft(text, " \t\n"), "{") {
 			number++
-			headless.add(number)
+			headless.addNumber(number)
 			continue
 		}
 		next := quintState.index(text)
@@ -68,8 +68,8 @@ func cutQuintTrace(ctx context.Context, text string) (t *Trace, rest string, err
 	if next := quintState.index(text); next >= 0 {
 		closing, rest = text[:next], text[next:]
 	}
-	t = quintTrace(records, numbers)
-	t.warn(headless.warning("State %s has no heading.", "States %s have no heading.")...)
+	t = newQuintTrace(records, numbers)
+	t.warn(headless.formatWarning("State %s has no heading.", "States %s have no heading.")...)
 	if err != nil {
 		t.markCut(fmt.Sprintf("state %d cannot be read (%v)", number, err))
 	}
@@ -88,23 +88,23 @@ func cutQuintHeading(text string) (number int, rest string) {
 // cutQuintRecord reads the record with which text begins. After an error rest is text.
 func cutQuintRecord(text string) (record value.Value, rest string, err error) {
 	p := quintParser{rest: text}
-	if !p.take("{") {
-		return record, text, p.expected("a record")
+	if !p.consume("{") {
+		return record, text, p.expectedError("a record")
 	}
-	if record, err = p.members(value.Record, "}", 0); err != nil {
+	if record, err = p.parseMembers(value.Record, "}", 0); err != nil {
 		return record, text, err
 	}
 	return record, p.rest, nil
 }
 
-func quintTrace(records []value.Value, numbers []int) *Trace {
+func newQuintTrace(records []value.Value, numbers []int) *Trace {
 	t := &Trace{Tool: "Quint", Loop: -1}
 	t.addRecordedStates(records, nil)
 	for i, number := range numbers {
 		t.States[i].Number = number
 	}
-	t.checkNumbers(0)
-	t.checkVariables()
+	t.warnOfMissingStates(0)
+	t.warnOfMissingVariables()
 	return t
 }
 

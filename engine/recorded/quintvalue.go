@@ -14,52 +14,52 @@ type quintParser struct{ rest string }
 
 var quintWord = regexp.MustCompile(`^(?:-?\d+|[\pL_][\pL\pN_]*(?:::[\pL_][\pL\pN_]*)*)`)
 
-func (p *quintParser) take(token string) (ok bool) {
+func (p *quintParser) consume(token string) (ok bool) {
 	p.rest, ok = strings.CutPrefix(strings.TrimLeft(p.rest, " \t\n"), token)
 	return ok
 }
 
-func (p *quintParser) expected(what string) error {
+func (p *quintParser) expectedError(what string) error {
 	if p.rest == "" {
 		return errors.New("the text ends inside it")
 	}
 	return fmt.Errorf("%q stands where %s belongs", abbreviate(p.rest, 20), what)
 }
 
-func (p *quintParser) word() (string, error) {
-	p.take("")
+func (p *quintParser) parseWord() (string, error) {
+	p.consume("")
 	word := quintWord.FindString(p.rest[:min(len(p.rest), 1000)])
 	if word == "" {
-		return "", p.expected("a value")
+		return "", p.expectedError("a value")
 	}
 	p.rest = p.rest[len(word):]
 	return word, nil
 }
 
-func (p *quintParser) value(depth int) (value.Value, error) {
+func (p *quintParser) parseValue(depth int) (value.Value, error) {
 	switch {
 	case depth > maxDepth:
 		return value.Value{}, errTooDeep
-	case p.take(`"`):
+	case p.consume(`"`):
 		text, rest, ok := strings.Cut(p.rest, `"`) // strings of Quint have no escapes
 		if p.rest = rest; !ok {
-			return value.Value{}, p.expected("a quote")
+			return value.Value{}, p.expectedError("a quote")
 		}
 		return value.Of(value.Text, text), nil
-	case p.take("{"):
-		return p.members(value.Record, "}", depth)
-	case p.take("["):
-		return p.members(value.Sequence, "]", depth)
-	case p.take("("):
-		return p.tuple(depth)
-	case p.take("Set("):
-		return p.members(value.Set, ")", depth)
-	case p.take("Map("):
-		return p.members(value.Map, ")", depth)
-	case p.take("List("):
-		return p.members(value.Sequence, ")", depth)
+	case p.consume("{"):
+		return p.parseMembers(value.Record, "}", depth)
+	case p.consume("["):
+		return p.parseMembers(value.Sequence, "]", depth)
+	case p.consume("("):
+		return p.parseTuple(depth)
+	case p.consume("Set("):
+		return p.parseMembers(value.Set, ")", depth)
+	case p.consume("Map("):
+		return p.parseMembers(value.Map, ")", depth)
+	case p.consume("List("):
+		return p.parseMembers(value.Sequence, ")", depth)
 	}
-	word, err := p.word()
+	word, err := p.parseWord()
 	switch {
 	case err != nil:
 		return value.Value{}, err
@@ -67,37 +67,37 @@ func (p *quintParser) value(depth int) (value.Value, error) {
 		return value.Of(value.Word, strings.ToUpper(word)), nil
 	case word[0] == '-' || word[0] >= '0' && word[0] <= '9':
 		return value.Of(value.Number, word), nil
-	case !p.take("("):
+	case !p.consume("("):
 		return bareTag(word, value.Variant), nil
 	}
-	content, err := p.tuple(depth)
+	content, err := p.parseTuple(depth)
 	if len(content.Items) == 1 {
 		content = content.Items[0]
 	}
 	return taggedValue(word, content), err
 }
 
-func (p *quintParser) tuple(depth int) (value.Value, error) {
-	v, err := p.members(value.Sequence, ")", depth)
+func (p *quintParser) parseTuple(depth int) (value.Value, error) {
+	v, err := p.parseMembers(value.Sequence, ")", depth)
 	v.Notation = value.Tuple
 	return v, err
 }
 
-// members parses what follows an opening bracket.
-func (p *quintParser) members(kind value.Kind, end string, depth int) (value.Value, error) {
+// parseMembers parses what follows an opening bracket.
+func (p *quintParser) parseMembers(kind value.Kind, end string, depth int) (value.Value, error) {
 	v := value.Value{Kind: kind}
-	for !p.take(end) {
-		if len(v.Items) > 0 && !p.take(",") {
-			return v, p.expected("a comma or " + end)
+	for !p.consume(end) {
+		if len(v.Items) > 0 && !p.consume(",") {
+			return v, p.expectedError("a comma or " + end)
 		}
 		if kind == value.Record || kind == value.Map {
-			key, err := p.key(kind, depth)
+			key, err := p.parseKey(kind, depth)
 			if err != nil {
 				return v, err
 			}
 			v.Keys = append(v.Keys, key)
 		}
-		item, err := p.value(depth + 1)
+		item, err := p.parseValue(depth + 1)
 		if err != nil {
 			return v, err
 		}
@@ -106,17 +106,17 @@ func (p *quintParser) members(kind value.Kind, end string, depth int) (value.Val
 	return v, nil
 }
 
-// key parses "name:" in a record, or "value ->" in a map.
-func (p *quintParser) key(kind value.Kind, depth int) (key value.Value, err error) {
+// parseKey parses "name:" in a record, or "value ->" in a map.
+func (p *quintParser) parseKey(kind value.Kind, depth int) (key value.Value, err error) {
 	separator := "->"
 	if kind == value.Record {
 		key.Kind, separator = value.Text, ":"
-		key.Text, err = p.word()
+		key.Text, err = p.parseWord()
 	} else {
-		key, err = p.value(depth + 1)
+		key, err = p.parseValue(depth + 1)
 	}
-	if err == nil && !p.take(separator) {
-		err = p.expected(separator)
+	if err == nil && !p.consume(separator) {
+		err = p.expectedError(separator)
 	}
 	return key, err
 }

@@ -19,15 +19,16 @@ const (
 	firstEdition                   // only the bytes of the files count
 )
 
-// identity returns the files whose hash is the ID: those given, and what else has decided their reading.
-func (c *collection) identity(files []File) []File {
+// filesToHash returns the files whose hash is the ID: those given, and one that names what else has
+// decided their reading.
+func (c *fileCollection) filesToHash(files []File) []File {
 	if len(c.traces) == 0 {
 		return files
 	}
-	return withReading(files, c.traces[0].reading)
+	return appendReadingMarker(files, c.traces[0].reading)
 }
 
-func withReading(files []File, reading string) []File {
+func appendReadingMarker(files []File, reading string) []File {
 	if reading == "" {
 		return files
 	}
@@ -36,13 +37,13 @@ func withReading(files []File, reading string) []File {
 
 // noteEarlierHashes calls note, unless it is nil, with each other hash that the files have in an
 // earlier edition.
-func (c *collection) noteEarlierHashes(files []File, note func(hash string)) {
+func (c *fileCollection) noteEarlierHashes(files []File, note func(hash string)) {
 	if note == nil || len(c.traces) == 0 {
 		return
 	}
 	for _, reading := range slices.Compact([]string{c.traces[0].unsortedReading, ""}) {
 		if reading != c.traces[0].reading {
-			note(Hash(withReading(files, reading)))
+			note(Hash(appendReadingMarker(files, reading)))
 		}
 	}
 }
@@ -51,8 +52,8 @@ func (c *collection) noteEarlierHashes(files []File, note func(hash string)) {
 // what people and browsers add: "example1.itf.json", "bank-example3 (1).itf.json".
 var exampleName = regexp.MustCompile(`^(?:example\d*|.*[^a-z]example\d+)(?: ?\(\d+\))?\.`)
 
-// judgeByName takes the verdict from the name of the file, where its content has none.
-func (c *collection) judgeByName() {
+// takeVerdictFromFileName takes the verdict from the name of the file, where its content has none.
+func (c *fileCollection) takeVerdictFromFileName() {
 	name := strings.ToLower(c.name)
 	if !exampleName.MatchString(name) || strings.Contains(name, "counter-ex") || strings.Contains(name, "counter_ex") || strings.Contains(name, "violation") {
 		return

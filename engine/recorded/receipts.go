@@ -10,9 +10,9 @@ import (
 // exchangingName matches the names of actions in which several processes get their messages.
 var exchangingName = regexp.MustCompile(`(?i)rec(ei)?v|rcv|deliver|exchange|hear|collect`)
 
-// receipts is the evidence of who has taken the messages that leave the network in one step. Rounds
-// of synchronous protocols deliver to many processes at once.
-type receipts struct {
+// receiptEvidence holds the evidence of who has taken the messages that leave the network in one
+// step. Rounds of synchronous protocols deliver to many processes at once.
+type receiptEvidence struct {
 	actor     string
 	changed   []string                   // the processes whose own values change
 	gained    map[string]map[string]bool // the plain values that are new in each
@@ -20,13 +20,13 @@ type receipts struct {
 	endFields []string
 }
 
-func (c *cast) newReceipts(m move, actor string) receipts {
-	r := receipts{actor: actor, gained: map[string]map[string]bool{}, endFields: slices.Concat(c.ends.senders, c.ends.receivers)}
+func (c *cast) newReceiptEvidence(m stateStep, actor string) receiptEvidence {
+	r := receiptEvidence{actor: actor, gained: map[string]map[string]bool{}, endFields: slices.Concat(c.ends.senders, c.ends.receivers)}
 	if faultName.MatchString(m.action.Name) || discardingName.MatchString(m.action.Name) {
 		return r
 	}
 	own := c.withoutChannels(m.changes)
-	r.changed, r.isForAll = c.changed(own), exchangingName.MatchString(m.action.Name)
+	r.changed, r.isForAll = c.changedProcesses(own), exchangingName.MatchString(m.action.Name)
 	r.changed = r.changed[:min(len(r.changed), maxGuessedProcesses)]
 	for _, change := range own {
 		if !c.of[change.name] {
@@ -36,38 +36,38 @@ func (c *cast) newReceipts(m move, actor string) receipts {
 			if r.gained[part.name] == nil {
 				r.gained[part.name] = map[string]bool{}
 			}
-			addGains(r.gained[part.name], member{before: part.before, after: part.after})
+			collectGainedValues(r.gained[part.name], memberPair{before: part.before, after: part.after})
 		}
 	}
 	return r
 }
 
-// addGains adds the plain values that a member has gained.
-func addGains(gains map[string]bool, m member) {
+// collectGainedValues adds the plain values that a member has gained.
+func collectGainedValues(gains map[string]bool, m memberPair) {
 	switch {
 	case m.before.Equal(m.after):
 	case areComparable(m.before, m.after):
-		for _, inner := range align(m.before, m.after) {
-			addGains(gains, inner)
+		for _, inner := range pairMembers(m.before, m.after) {
+			collectGainedValues(gains, inner)
 		}
 	case m.after.HasMembers():
 		for _, item := range m.after.Items {
-			addGains(gains, member{after: item})
+			collectGainedValues(gains, memberPair{after: item})
 		}
 	case m.after.Kind != value.None:
 		gains[m.after.Text] = true
 	}
 }
 
-// takers returns the processes that have received a message: the actor if byActor is set, a receiver
-// that changes, or for a broadcast all that take in some of its content.
-func (r receipts) takers(l letter, byActor bool) []string {
+// receiversOf returns the processes that have received a message: the actor if byActor is set, a
+// receiver that changes, or for a broadcast all that take in some of its content.
+func (r receiptEvidence) receiversOf(l letter, byActor bool) []string {
 	var all []string
 	if byActor {
 		all = append(all, r.actor)
 	}
 	for _, name := range r.changed {
-		isBroadcast := l.to == "" && (r.isForAll || r.hasAny(l.body, r.gained[name]) || r.gained[name][l.from])
+		isBroadcast := l.to == "" && (r.isForAll || r.containsAnyValue(l.body, r.gained[name]) || r.gained[name][l.from])
 		if name != r.actor && (l.to == name || isBroadcast) {
 			all = append(all, name)
 		}
@@ -75,10 +75,10 @@ func (r receipts) takers(l letter, byActor bool) []string {
 	return all
 }
 
-// hasAny reports whether a message has one of some plain values, other than as an end.
-func (r receipts) hasAny(v value.Value, values map[string]bool) bool {
+// containsAnyValue reports whether a message has one of some plain values, other than as an end.
+func (r receiptEvidence) containsAnyValue(v value.Value, values map[string]bool) bool {
 	for i, item := range v.Items {
-		if (v.Kind != value.Record || !hasName(r.endFields, v.Keys[i].Text)) && r.hasAny(item, values) {
+		if (v.Kind != value.Record || !containsFold(r.endFields, v.Keys[i].Text)) && r.containsAnyValue(item, values) {
 			return true
 		}
 	}

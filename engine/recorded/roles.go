@@ -6,12 +6,12 @@ import (
 	"strings"
 )
 
-// role is what it means that a message is in a channel.
-type role int8
+// channelRole says what it means that a message is in a channel.
+type channelRole int8
 
 const (
-	inNetwork role = iota // it is on its way
-	inBuffer              // its sender has not sent it yet
+	inNetwork channelRole = iota // it is on its way
+	inBuffer                     // its sender has not sent it yet
 	wasLost
 	wasRead
 	wasKept // its receiver had it in another variable before
@@ -25,8 +25,8 @@ var (
 	unreadName = regexp.MustCompile(`(?i)(un|not_?|to_?be_?)(rec|rcv|deliv|proc|hand|cons)`)
 )
 
-// holder returns the process whose node shows a message of the channel.
-func (ch *channel) holder(l letter) string {
+// holdingProcess returns the process whose node shows a message of the channel.
+func (ch *channel) holdingProcess(l letter) string {
 	if ch.role == inBuffer {
 		return l.from
 	}
@@ -36,23 +36,23 @@ func (ch *channel) holder(l letter) string {
 func (ch *channel) groupByHolder(letters []letter) map[string][]letter {
 	groups := map[string][]letter{}
 	for _, l := range letters {
-		groups[ch.holder(l)] = append(groups[ch.holder(l)], l)
+		groups[ch.holdingProcess(l)] = append(groups[ch.holdingProcess(l)], l)
 	}
 	return groups
 }
 
-// hint says in a few words what the channel holds.
-func (ch *channel) hint() string {
+// describeRole says in a few words what the channel holds.
+func (ch *channel) describeRole() string {
 	if ch.role == inNetwork && ch.keepsAll && ch.hasSets {
 		return "sent"
 	}
 	return [...]string{inNetwork: "in flight", inBuffer: "not sent yet", wasLost: "lost", wasRead: "received", wasKept: "received"}[ch.role]
 }
 
-// findRoles finds the channels that are no network: a sender's buffer, whose messages move on to
-// another channel, and the records of what was lost or received.
-func (c *cast) findRoles() {
-	forwards, takes := c.observeChannels()
+// assignChannelRoles finds the channels that are no network: a sender's buffer, whose messages move
+// on to another channel, and the records of what was lost or received.
+func (c *cast) assignChannelRoles() {
+	forwards, takes := c.findForwardedAndTaken()
 	vars := c.trace.States[0].Vars
 	for _, v := range vars {
 		switch ch := c.channels[v.Name]; {
@@ -71,10 +71,10 @@ func (c *cast) findRoles() {
 		ch := c.channels[v.Name]
 		if ch != nil && ch.role == inNetwork && !takes[ch] && (forwards[ch] || hasNetwork && bufferName.MatchString(v.Name)) {
 			ch.role, ch.holders = inBuffer, map[string]bool{}
-			c.survey(ch, i)
+			c.surveyChannel(ch, i)
 		}
 	}
-	c.findStores()
+	c.markReceiverStores()
 }
 
 // arrivals says where the messages that enter a channel come from.
@@ -83,14 +83,15 @@ type arrivals struct {
 	isFresh bool              // one was in no other channel, or is not at its receiver
 }
 
-// findStores finds the variables in which processes keep what they have taken from the network,
-// whatever their names. Every message that another process has sent comes from the network then.
-func (c *cast) findStores() {
+// markReceiverStores finds the variables in which processes keep what they have taken from the
+// network, whatever their names. Every message that another process has sent comes from the network
+// then.
+func (c *cast) markReceiverStores() {
 	all := c.observeArrivals()
 	isStore := func(ch *channel) bool {
 		return ch.role == wasRead || ch.role == inNetwork && all[ch] != nil && !all[ch].isFresh && len(all[ch].from) > 0
 	}
-	roles := map[*channel]role{}
+	roles := map[*channel]channelRole{}
 	for ch, a := range all {
 		if !isStore(ch) {
 			continue
@@ -113,7 +114,7 @@ func (c *cast) findStores() {
 func (c *cast) observeArrivals() map[*channel]*arrivals {
 	all := map[*channel]*arrivals{}
 	for i := 1; i < len(c.trace.States) && len(c.channels) > 1 && !c.trace.sampled; i++ {
-		for _, change := range c.trace.changes(i-1, i) {
+		for _, change := range c.trace.changesBetween(i-1, i) {
 			ch := c.channels[change.name]
 			if ch == nil || ch.role == inBuffer || ch.role == wasLost || all[ch] != nil && all[ch].isFresh && ch.role == inNetwork {
 				continue
@@ -121,26 +122,26 @@ func (c *cast) observeArrivals() map[*channel]*arrivals {
 			if all[ch] == nil {
 				all[ch] = &arrivals{from: map[*channel]bool{}}
 			}
-			came, _ := c.exchanged(ch, change)
+			came, _ := c.addedAndRemovedLetters(ch, change)
 			came = slices.DeleteFunc(came, func(l letter) bool { return l.from == l.to && l.to != "" }) // a vote for itself
 			isRecord := readName.MatchString(change.name) && !unreadName.MatchString(change.name)
 			for _, l := range came {
 				all[ch].isFresh = all[ch].isFresh || !isRecord && !strings.HasPrefix(l.selector, "["+l.to+"]")
 			}
 			if len(came) > 0 && (!all[ch].isFresh || ch.role == wasRead) {
-				c.traceArrivals(ch, all[ch], came, c.trace.vars(i-1))
+				c.noteSourceChannels(ch, all[ch], came, c.trace.varsAt(i-1))
 			}
 		}
 	}
 	return all
 }
 
-// traceArrivals notes the other channels that had some messages in the state before they came.
-func (c *cast) traceArrivals(ch *channel, a *arrivals, came []letter, before []Var) {
+// noteSourceChannels notes the other channels that had some messages in the state before they came.
+func (c *cast) noteSourceChannels(ch *channel, a *arrivals, came []letter, before []Var) {
 	isFound := make([]bool, len(came))
 	for _, v := range before {
 		if other := c.channels[v.Name]; other != nil && other != ch && other.role == inNetwork {
-			find := c.findInNetwork([]Var{v})
+			find := c.newNetworkLookup([]Var{v})
 			for i, l := range came {
 				if _, ok := find(l); ok {
 					isFound[i], a.from[other] = true, true
@@ -151,18 +152,18 @@ func (c *cast) traceArrivals(ch *channel, a *arrivals, came []letter, before []V
 	a.isFresh = a.isFresh || slices.Contains(isFound, false)
 }
 
-// observeChannels returns the channels from which a sender moves its messages to another one, and
-// those from which a receiver takes them.
-func (c *cast) observeChannels() (forwards, takes map[*channel]bool) {
+// findForwardedAndTaken returns the channels from which a sender moves its messages to another one,
+// and those from which a receiver takes them.
+func (c *cast) findForwardedAndTaken() (forwards, takes map[*channel]bool) {
 	forwards, takes = map[*channel]bool{}, map[*channel]bool{}
 	for i := 1; i < len(c.trace.States) && len(c.channels) > 1 && !c.trace.sampled; i++ {
-		changes := c.trace.changes(i-1, i)
-		actor := c.acting(c.withoutChannels(changes), c.trace.States[i].Action)
+		changes := c.trace.changesBetween(i-1, i)
+		actor := c.actingProcess(c.withoutChannels(changes), c.trace.States[i].Action)
 		var came []letter
 		went := map[*channel][]letter{}
 		for _, change := range changes {
 			if ch := c.channels[change.name]; ch != nil {
-				in, out := c.exchanged(ch, change)
+				in, out := c.addedAndRemovedLetters(ch, change)
 				came, went[ch] = append(came, in...), out
 			}
 		}

@@ -11,30 +11,30 @@ import (
 	"interleave/engine"
 )
 
-// scenario is the run as the pages know it.
-func (t *Trace) scenario(hash, file string, texts spec) (*engine.Scenario, error) {
-	last, events := t.States[len(t.States)-1], newScript(t, texts)
-	casts := castsOf(t)
+// buildScenario returns a scenario whose run is the trace.
+func (t *Trace) buildScenario(hash, file string, texts specSources) (*engine.Scenario, error) {
+	last, events := t.States[len(t.States)-1], newTraceEvents(t, texts)
+	casts := newCastFinder(t)
 	sources := casts("").findNameSources()
 	build := cacheMachines(func(u engine.Setup) engine.Machine {
-		chosen, hidden := t.chosen(u)
-		r := &run{script: events, trace: t, hidden: hidden, cast: casts(chosen), source: sources.chosen(u)}
-		return r.machine()
+		chosen, hidden := t.displayChoices(u)
+		r := &traceMachine{traceEvents: events, trace: t, hidden: hidden, cast: casts(chosen), source: sources.chosenSource(u)}
+		return r.compile()
 	})
 	title := cmp.Or(t.Module, strings.TrimSuffix(file, ".out"), "A recorded run")
 	s := engine.Scenario{
-		ID: Prefix + hash, Issue: title, Revision: casts("").revision(t), Title: t.Sentence(), Area: t.Tool, Recorded: t.Tool, Ends: t.Ends == Deadlocked,
+		ID: Prefix + hash, Issue: title, Revision: casts("").cellRevision(t), Title: t.Sentence(), Area: t.Tool, Recorded: t.Tool, Ends: t.Ends == Deadlocked,
 		Impact:   fmt.Sprintf("%s has recorded this run. Other orders of events are not in the file.", t.Tool),
 		Origin:   engine.OriginTrace,
-		Mechanic: strings.TrimSpace(t.Note + " " + sources.note()),
-		Settings: append(t.settings(casts("")), sources.settings()...),
+		Mechanic: strings.TrimSpace(t.Note + " " + sources.describeGuess()),
+		Settings: append(t.displaySettings(casts("")), sources.settings()...),
 		Build:    build,
 		Bounds:   func(engine.Setup) string { return fmt.Sprintf("state %d of %s", last.Number, cmp.Or(file, "the file")) },
 	}
 	if t.Log {
 		s.Origin = engine.OriginLog
 	}
-	for i := range t.steps() + 1 {
+	for i := range t.stepCount() + 1 {
 		if i == len(t.States) { // back in the state that repeats
 			i = t.Loop
 		}
@@ -75,19 +75,19 @@ func cacheMachines(build func(engine.Setup) engine.Machine) func(engine.Setup) e
 	}
 }
 
-// chosen are the settings of a setup: the variable whose keys are the columns, and those that
-// are hidden.
-func (t *Trace) chosen(u engine.Setup) (columns string, hidden map[string]bool) {
+// displayChoices returns what a setup chooses: the variable whose keys are the processes, and the
+// variables that are hidden.
+func (t *Trace) displayChoices(u engine.Setup) (columns string, hidden map[string]bool) {
 	hidden = map[string]bool{}
 	choices := map[string]string{}
 	for _, a := range u.All() {
 		choices[a.Key] = a.Choice
 	}
 	for i, v := range t.States[0].Vars {
-		if choices[hideKey(i, v.Name)] == "on" {
+		if choices[hideSettingKey(i, v.Name)] == "on" {
 			hidden[v.Name] = true
 		}
-		if choices["lanes"] == laneKey(i, v.Name) {
+		if choices["lanes"] == processChoiceKey(i, v.Name) {
 			columns = v.Name
 		}
 	}
@@ -97,8 +97,9 @@ func (t *Trace) chosen(u engine.Setup) (columns string, hidden map[string]bool) 
 	return columns, hidden
 }
 
-// settings are what a reader can choose: what the columns are, and what is hidden.
-func (t *Trace) settings(auto *cast) []engine.Switch {
+// displaySettings returns the settings with which a reader chooses the processes and hides
+// variables.
+func (t *Trace) displaySettings(auto *cast) []engine.Switch {
 	note := "the file names no process"
 	if auto.pick != "" {
 		note = "the keys of " + auto.pick
@@ -111,13 +112,13 @@ func (t *Trace) settings(auto *cast) []engine.Switch {
 	var all []engine.Switch
 	for i, v := range t.States[0].Vars {
 		if len(t.keys[i]) > 1 && len(columns.Choices) < maxChoices {
-			columns.Choices = append(columns.Choices, engine.Option{Key: laneKey(i, v.Name), Title: "the keys of " + v.Name})
+			columns.Choices = append(columns.Choices, engine.Option{Key: processChoiceKey(i, v.Name), Title: "the keys of " + v.Name})
 		}
 		choices := []engine.Option{{Key: "off", Title: "off"}, {Key: "on", Title: "on"}}
 		if t.helpers[v.Name] {
 			slices.Reverse(choices) // the first choice is the default
 		}
-		all = append(all, engine.Switch{Key: hideKey(i, v.Name), Title: "hide " + v.Name, Hides: v.Name, Choices: choices})
+		all = append(all, engine.Switch{Key: hideSettingKey(i, v.Name), Title: "hide " + v.Name, Hides: v.Name, Choices: choices})
 	}
 	return append([]engine.Switch{columns}, all...)
 }
@@ -139,11 +140,12 @@ func Variables(s *engine.Scenario) []Variable {
 	return all
 }
 
-func laneKey(i int, name string) string { return fmt.Sprintf("by%d%s", i+1, slug(name)) }
-func hideKey(i int, name string) string { return fmt.Sprintf("hide%d%s", i+1, slug(name)) }
+func processChoiceKey(i int, name string) string { return fmt.Sprintf("by%d%s", i+1, keySuffix(name)) }
+func hideSettingKey(i int, name string) string   { return fmt.Sprintf("hide%d%s", i+1, keySuffix(name)) }
 
-// slug is what of a name can stand in an address, behind its number.
-func slug(name string) string {
+// keySuffix returns a hyphen and the first 20 ASCII letters and digits of a name in lower case, or
+// "" if it has none.
+func keySuffix(name string) string {
 	var b strings.Builder
 	for _, r := range name {
 		if r < unicode.MaxASCII && (unicode.IsLetter(r) || unicode.IsDigit(r)) && b.Len() < 20 {

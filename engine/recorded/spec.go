@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// spec has the specifications that were opened with a run.
-type spec struct {
+// specSources holds the texts of the specifications that were opened with a run.
+type specSources struct {
 	modules     map[string][]string // lines, by the name of the module
 	definitions map[string]Place    // the first one of each name
 }
@@ -34,8 +34,9 @@ func isSpec(text string) bool {
 	return (strings.Contains(text, "MODULE") || strings.Contains(text, "module")) && moduleName(text) != ""
 }
 
-// add takes the text of a specification.
-func (s *spec) add(text string) {
+// addModule stores the lines of a module and the places of its definitions. It ignores a module
+// that is known.
+func (s *specSources) addModule(text string) {
 	if s.modules == nil {
 		s.modules, s.definitions = map[string][]string{}, map[string]Place{}
 	}
@@ -51,11 +52,11 @@ func (s *spec) add(text string) {
 	}
 }
 
-// text is an action as the specification has it. ITF does not say where an action stands, so
-// its name is looked for.
-func (s spec) text(a Action) string {
+// actionSource returns the lines of the specification that define an action, or "". It looks an
+// action without a place up by name, since ITF has no places.
+func (s specSources) actionSource(a Action) string {
 	if a.Place.Module == "" {
-		return s.named(a.Name)
+		return s.definitionOf(a.Name)
 	}
 	lines := s.modules[a.Place.Module]
 	first, last := a.Place.First-1, a.Place.Last
@@ -68,18 +69,18 @@ func (s spec) text(a Action) string {
 	return strings.Join(lines[first:last], "\n")
 }
 
-// named returns the definition of an action: its first line, and the lines after it that are
+// definitionOf returns the definition of an action: its first line, and the lines after it that are
 // indented further or only close a bracket.
-func (s spec) named(name string) string {
+func (s specSources) definitionOf(name string) string {
 	d, ok := s.definitions[name]
 	if !ok {
 		return ""
 	}
 	lines, last := s.modules[d.Module], d.First
-	for last < len(lines) && (indent(lines[last]) > indent(lines[d.First-1]) || strings.Trim(lines[last], " \t\r)}],") == "" && strings.TrimSpace(lines[last]) != "") {
+	for last < len(lines) && (indentWidth(lines[last]) > indentWidth(lines[d.First-1]) || strings.Trim(lines[last], " \t\r)}],") == "" && strings.TrimSpace(lines[last]) != "") {
 		last++
 	}
 	return strings.Join(lines[d.First-1:last], "\n")
 }
 
-func indent(line string) int { return len(line) - len(strings.TrimLeft(line, " \t")) }
+func indentWidth(line string) int { return len(line) - len(strings.TrimLeft(line, " \t")) }

@@ -23,7 +23,7 @@ var stateGraph = &format{
 // headSize is the number of bytes in which a file shows what it is.
 const headSize = 4000
 
-var graphHead = newMarker("digraph DiskGraph", `(?:strict )?digraph DiskGraph`)
+var graphHead = newLineMarker("digraph DiskGraph", `(?:strict )?digraph DiskGraph`)
 
 // graphStart returns the offset at which a state graph begins, or -1.
 func graphStart(text string) int {
@@ -36,13 +36,13 @@ func graphStart(text string) int {
 // isGraph reports whether a file begins with a state graph, after at most a few other lines.
 func isGraph(content []byte) bool {
 	d := cleanHead(content, headSize)
-	return stategraph.Is(strings.TrimSpace(d.decoded)) || formatOf(d.text) == stateGraph && !isSpec(d.decoded)
+	return stategraph.Is(strings.TrimSpace(d.decoded)) || detectFormat(d.text) == stateGraph && !isSpec(d.decoded)
 }
 
 // readGraph reads the state graph in a cleaned text.
 func readGraph(ctx context.Context, text string) (*stategraph.Graph, error) {
 	start := graphStart(text)
-	before := strings.Repeat("\n", lineAt(text, start)-1) // keeps the numbers of the lines
+	before := strings.Repeat("\n", lineNumberAt(text, start)-1) // keeps the numbers of the lines
 	// A graph of TLC takes a fraction of its file, so only a crafted one meets this limit.
 	limits := stategraph.Limits{Bytes: 64<<20 + 4*int64(len(text))}
 	return stategraph.ReadContext(ctx, io.MultiReader(strings.NewReader(before), strings.NewReader(text[start:])), limits)

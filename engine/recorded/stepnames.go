@@ -33,13 +33,15 @@ type nameSource struct {
 	isLikely  bool
 }
 
-func (s *nameSource) name() string { return s.trace.States[0].Vars[s.variable].Name }
+func (s *nameSource) variableName() string { return s.trace.States[0].Vars[s.variable].Name }
 
-func (s *nameSource) key() string { return fmt.Sprintf("from%d%s", s.variable+1, slug(s.name())) }
+func (s *nameSource) choiceKey() string {
+	return fmt.Sprintf("from%d%s", s.variable+1, keySuffix(s.variableName()))
+}
 
-// action returns the action that leads on from a state, as the variable has it.
-func (s *nameSource) action(from int) (Action, bool) {
-	to, _, more := s.trace.after(from)
+// actionAfter returns the action that leads on from a state, as the variable has it.
+func (s *nameSource) actionAfter(from int) (Action, bool) {
+	to, _, more := s.trace.successor(from)
 	if !more {
 		return Action{}, false
 	}
@@ -47,7 +49,7 @@ func (s *nameSource) action(from int) (Action, bool) {
 	if s.isHistory {
 		v = newestMember(s.trace.States[from].Vars[s.variable].Value, v)
 	}
-	return actionIn(v, 3)
+	return actionFromValue(v, 3)
 }
 
 // newestMember returns the one member that a sequence or a map has gained at its end, or no value.
@@ -67,24 +69,25 @@ func newestMember(before, after value.Value) value.Value {
 	return after.Items[n]
 }
 
-// actionIn reads a name, a tuple that begins with one, a variant, or a record with a field for it.
-func actionIn(v value.Value, depth int) (Action, bool) {
+// actionFromValue reads a name, a tuple that begins with one, a variant, or a record with a field
+// for it.
+func actionFromValue(v value.Value, depth int) (Action, bool) {
 	const maxName = 60
 	switch {
 	case v.Kind == value.Text || v.Kind == value.Word:
 		return Action{Name: v.Text}, v.Text != "" && v.Text != "TRUE" && v.Text != "FALSE" && len(v.Text) <= maxName
 	case depth == 0 || len(v.Items) == 0:
 	case v.Kind == value.Sequence && !v.Items[0].HasMembers():
-		a, ok := actionIn(v.Items[0], 0)
-		a.Args = argumentsOf(v.Items[1:])
+		a, ok := actionFromValue(v.Items[0], 0)
+		a.Args = summarizeArguments(v.Items[1:])
 		return a, ok
 	case v.Notation == value.Variant && v.Items[0].Kind != value.Set && v.Items[0].HasMembers():
-		return Action{Name: v.Keys[0].Text, Args: argumentsOf(v.Items[0].Items)}, true
+		return Action{Name: v.Keys[0].Text, Args: summarizeArguments(v.Items[0].Items)}, true
 	case v.Notation == value.Variant:
-		return Action{Name: v.Keys[0].Text, Args: argumentsOf(v.Items)}, true
+		return Action{Name: v.Keys[0].Text, Args: summarizeArguments(v.Items)}, true
 	case v.Kind == value.Record:
 		for _, field := range nameFields {
-			if a, ok := actionIn(at(v, field), depth-1); ok {
+			if a, ok := actionFromValue(nestedField(v, field), depth-1); ok {
 				return a, true
 			}
 		}
@@ -92,19 +95,20 @@ func actionIn(v value.Value, depth int) (Action, bool) {
 	return Action{}, false
 }
 
-func argumentsOf(values []value.Value) []string {
+func summarizeArguments(values []value.Value) []string {
 	const maxArguments = 6
 	var args []string
 	for _, v := range values[:min(len(values), maxArguments)] {
-		args = append(args, summarize(v, maxSummary))
+		args = append(args, summarizeValue(v, maxSummary))
 	}
 	return args
 }
 
-// nameSources are the variables that name most steps of a trace, the likeliest first.
+// findNameSources are the variables that name most steps of a trace, the likeliest first.
 type nameSources []*nameSource
 
-// findNameSources returns none for a trace whose steps have names of their own.
+// findNameSources returns the variables that could name the steps, the likeliest first. It returns
+// nil for a trace whose steps have names of their own.
 func (c *cast) findNameSources() nameSources {
 	t := c.trace
 	if t.Log || slices.ContainsFunc(t.States[1:], func(s State) bool { return !genericAction.MatchString(s.Action.Name) }) {
@@ -120,7 +124,7 @@ func (c *cast) findNameSources() nameSources {
 			if isHistory && t.sampled || !s.namesMostSteps() { // the states of a sample do not follow each other
 				continue
 			}
-			hasField := at(v.Value, "action").Kind != value.None || at(v.Value, "lastAction").Kind != value.None
+			hasField := nestedField(v.Value, "action").Kind != value.None || nestedField(v.Value, "lastAction").Kind != value.None
 			if s.isLikely = actionVariable.MatchString(v.Name) || isHistory && historyVariable.MatchString(v.Name) || hasField; s.isLikely {
 				likely = append(likely, s)
 			} else {
@@ -134,31 +138,31 @@ func (c *cast) findNameSources() nameSources {
 
 // namesMostSteps reports whether the variable changes, and has a name for more than half of the steps.
 func (s *nameSource) namesMostSteps() bool {
-	steps, unnamed, changes := s.trace.steps(), 0, false
+	steps, unnamed, changes := s.trace.stepCount(), 0, false
 	for from := 0; from < steps && 2*unnamed < steps; from++ {
-		if _, ok := s.action(from); !ok {
+		if _, ok := s.actionAfter(from); !ok {
 			unnamed++
 		}
-		to, _, _ := s.trace.after(from)
+		to, _, _ := s.trace.successor(from)
 		changes = changes || !s.trace.States[to].Vars[s.variable].Value.Equal(s.trace.States[from].Vars[s.variable].Value)
 	}
 	return changes && 2*unnamed < steps
 }
 
-// guess returns the source that names the steps unless a reader chooses another, or nil.
-func (all nameSources) guess() *nameSource {
+// defaultSource returns the source that names the steps unless a reader chooses another, or nil.
+func (all nameSources) defaultSource() *nameSource {
 	if len(all) > 0 && all[0].isLikely {
 		return all[0]
 	}
 	return nil
 }
 
-// chosen returns the source of a setup, or nil.
-func (all nameSources) chosen(u engine.Setup) *nameSource {
+// chosenSource returns the source of a setup, or nil.
+func (all nameSources) chosenSource(u engine.Setup) *nameSource {
 	if len(all) == 0 || u.Is(NamesSetting, "auto") {
-		return all.guess()
+		return all.defaultSource()
 	}
-	if i := slices.IndexFunc(all, func(s *nameSource) bool { return u.Is(NamesSetting, s.key()) }); i >= 0 {
+	if i := slices.IndexFunc(all, func(s *nameSource) bool { return u.Is(NamesSetting, s.choiceKey()) }); i >= 0 {
 		return all[i]
 	}
 	return nil
@@ -170,55 +174,57 @@ func (all nameSources) settings() []engine.Switch {
 		return nil
 	}
 	auto := engine.Option{Key: "auto", Title: "found in the file"}
-	if s := all.guess(); s != nil {
-		auto.Note = "the variable " + s.name()
+	if s := all.defaultSource(); s != nil {
+		auto.Note = "the variable " + s.variableName()
 	}
 	choices := []engine.Option{auto, {Key: "none", Title: "no variable"}}
 	for _, s := range all {
-		choices = append(choices, engine.Option{Key: s.key(), Title: "the variable " + s.name()})
+		choices = append(choices, engine.Option{Key: s.choiceKey(), Title: "the variable " + s.variableName()})
 	}
 	return []engine.Switch{{Key: NamesSetting, Title: "names of steps", Choices: choices}}
 }
 
-// note says what was guessed, or is empty.
-func (all nameSources) note() string {
-	if s := all.guess(); s != nil {
-		return fmt.Sprintf("By default the variable %s names the steps. That is a guess: the setting %s takes another variable, or none.", s.name(), NamesSetting)
+// describeGuess returns a note on which variable names the steps by default, or "" if none does.
+func (all nameSources) describeGuess() string {
+	if s := all.defaultSource(); s != nil {
+		return fmt.Sprintf("By default the variable %s names the steps. That is a guess: the setting %s takes another variable, or none.", s.variableName(), NamesSetting)
 	}
 	return ""
 }
 
-// named returns the action that leads on from a state, with the name that the setup gives it.
-func (r *run) named(from int) Action {
-	_, a, _ := r.trace.after(from)
+// namedAction returns the action that leads on from a state, with the name that the setup gives it.
+func (r *traceMachine) namedAction(from int) Action {
+	_, a, _ := r.trace.successor(from)
 	if r.source != nil {
-		if better, ok := r.source.action(from); ok {
+		if better, ok := r.source.actionAfter(from); ok {
 			a.Name, a.Args = better.Name, better.Args
 		}
 	}
 	return a
 }
 
-// nameSources returns none for graphs whose edges have names of their own.
-func (a *atlas) nameSources() nameSources {
+// findNameSources returns the variables that could name the steps, or nil if the edges have names
+// of their own.
+func (a *graphSet) findNameSources() nameSources {
 	for _, v := range a.versions {
-		if slices.ContainsFunc(v.Graph.Labels, func(label string) bool { return !genericAction.MatchString(called(label).Name) }) {
+		if slices.ContainsFunc(v.Graph.Labels, func(label string) bool { return !genericAction.MatchString(parseActionCall(label).Name) }) {
 			return nil
 		}
 	}
 	return a.casts("").findNameSources()
 }
 
-// named returns the action of an event that leads to a state, with the name that the setup gives it.
-func (s *stroll) named(h *happening, to int) (_ Action, isNamed bool) {
+// namedAction returns the action of an event that leads to a state, with the name that the setup
+// gives it.
+func (s *graphMachine) namedAction(h *graphEvent, to int) (_ Action, isNamed bool) {
 	if s.source == nil {
 		return h.action, false
 	}
-	for _, v := range s.unpacked(to) {
-		if v.Name != s.source.name() {
+	for _, v := range s.unpackedVars(to) {
+		if v.Name != s.source.variableName() {
 			continue
 		}
-		if a, ok := actionIn(v.Value, 3); ok {
+		if a, ok := actionFromValue(v.Value, 3); ok {
 			return a, true
 		}
 	}

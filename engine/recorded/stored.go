@@ -28,8 +28,8 @@ func openStored(ctx context.Context, files []File, o Options) (*engine.Scenario,
 	var err error
 	for _, e := range editions {
 		for _, isLenient := range []bool{false, true} {
-			var c *collection
-			if c, err = collect(ctx, files, o.Large, readOptions{edition: e, isLenient: isLenient, checkMemory: o.CheckMemory}); ctx.Err() != nil {
+			var c *fileCollection
+			if c, err = readCollection(ctx, files, o.Large, readOptions{edition: e, isLenient: isLenient, checkMemory: o.CheckMemory}); ctx.Err() != nil {
 				return nil, ctx.Err()
 			}
 			if err == nil && c.hash != o.StoredAs {
@@ -38,20 +38,20 @@ func openStored(ctx context.Context, files []File, o Options) (*engine.Scenario,
 			}
 			if err == nil {
 				c.noteEarlierHashes(files, o.NoteEarlierHash)
-				return c.open(ctx)
+				return c.openFirstScenario(ctx)
 			}
 		}
 	}
 	return nil, err
 }
 
-// readAsAny returns the traces of the first format that can read a source, or else refusal.
-func (in source) readAsAny(ctx context.Context, refusal error) ([]*Trace, error) {
+// readInAnyFormat returns the traces of the first format that can read a source, or else refusal.
+func (in source) readInAnyFormat(ctx context.Context, refusal error) ([]*Trace, error) {
 	for _, f := range []*format{itf, tlcJSON, tlcText, programLog} {
 		if !f.is(in.text) {
 			continue
 		}
-		if traces, err := in.read(ctx, f); err == nil {
+		if traces, err := in.readTraces(ctx, f); err == nil {
 			traces[0].warn("This file opens because it was stored earlier. A new one would be refused: " + refusal.Error() + ".")
 			return traces, nil
 		}

@@ -14,7 +14,7 @@ import (
 	"interleave/engine/internal/input"
 )
 
-// MaxText is how much text one file may have, also after it is unpacked.
+// MaxText is the number of bytes of text that one file may have, also after it is unpacked.
 const MaxText = 64 << 20
 
 var errTooLarge = fmt.Errorf("this file has more than %d MiB: leave out states", MaxText>>20)
@@ -26,8 +26,9 @@ type document struct {
 	warnings []string
 }
 
-// clean undoes what shells, CI systems, mail programs and web pages do to the output of a tool.
-func clean(ctx context.Context, content []byte) (document, error) {
+// cleanContent undoes what shells, CI systems, mail programs and web pages do to the output of a
+// tool.
+func cleanContent(ctx context.Context, content []byte) (document, error) {
 	if len(content) > MaxText {
 		return document{}, errTooLarge
 	}
@@ -50,7 +51,7 @@ func clean(ctx context.Context, content []byte) (document, error) {
 	return cleanText(b.String()), nil
 }
 
-// cleanHead is like clean, but reads only the first bytes of the text, and never fails.
+// cleanHead is like cleanContent, but reads only the first bytes of the text, and never fails.
 func cleanHead(content []byte, size int64) document {
 	r, err := input.Open(context.Background(), bytes.NewReader(content), MaxText)
 	if err != nil {
@@ -79,7 +80,7 @@ func cleanText(text string) document {
 	if !strings.HasPrefix(strings.TrimSpace(text), "{") { // in JSON a no-break space is meant
 		text = strings.ReplaceAll(text, "\u00a0", " ")
 	}
-	d.decoded, d.text = text, removeFences(removePrefix(text))
+	d.decoded, d.text = text, removeFences(removeLinePrefix(text))
 	return d
 }
 
@@ -153,19 +154,19 @@ func linesWith(text, needle string) iter.Seq2[int, string] {
 	}
 }
 
-// marker describes a line by which a format is recognized.
-type marker struct {
+// lineMarker describes a line by which a format is recognized.
+type lineMarker struct {
 	needle  string         // which the line contains
 	pattern *regexp.Regexp // which its beginning matches, without indentation
 }
 
-func newMarker(needle, pattern string) marker {
-	return marker{needle, regexp.MustCompile(`^(?:` + pattern + `)`)}
+func newLineMarker(needle, pattern string) lineMarker {
+	return lineMarker{needle, regexp.MustCompile(`^(?:` + pattern + `)`)}
 }
 
 // index returns the offset of the first line that the marker describes, or -1. It does not read to
 // the end of that line, which may hold many traces.
-func (m marker) index(text string) int {
+func (m lineMarker) index(text string) int {
 	for from := 0; ; {
 		i := strings.Index(text[from:], m.needle)
 		if i < 0 {
@@ -184,13 +185,13 @@ func (m marker) index(text string) int {
 	}
 }
 
-func (m marker) in(text string) bool { return m.index(text) >= 0 }
+func (m lineMarker) occursIn(text string) bool { return m.index(text) >= 0 }
 
 // lineHead returns as much of a line as a regular expression needs to recognize it.
 func lineHead(line string) string { return line[:min(len(line), 300)] }
 
-// lineAt returns the number of the line that has the byte at offset.
-func lineAt(text string, offset int) int { return strings.Count(text[:offset], "\n") + 1 }
+// lineNumberAt returns the number of the line that has the byte at offset.
+func lineNumberAt(text string, offset int) int { return strings.Count(text[:offset], "\n") + 1 }
 
 // abbreviate joins the lines of a text, and cuts it to at most limit characters.
 func abbreviate(text string, limit int) string {

@@ -16,9 +16,9 @@ import (
 var tlaModule = &format{is: isTraceModule, read: readTraceModule}
 
 var (
-	traceDefinition     = newMarker("==", `(?:State[01]|STATE_1|CounterExample)\s*==`)
-	variableDeclaration = newMarker("VARIABLE", `VARIABLES?\b`)
-	moduleEnd           = newMarker("====", `====`)
+	traceDefinition     = newLineMarker("==", `(?:State[01]|STATE_1|CounterExample)\s*==`)
+	variableDeclaration = newLineMarker("VARIABLE", `VARIABLES?\b`)
+	moduleEnd           = newLineMarker("====", `====`)
 
 	definitionHead = regexp.MustCompile(`^([\pL_][\pL\pN_]*)\s*==(?:\s|$)`)
 	stateName      = regexp.MustCompile(`^(State|STATE_)(\d{1,9})$`)
@@ -34,7 +34,7 @@ func isTraceModule(text string) bool {
 		return false
 	}
 	header := max(0, strings.LastIndex(text[:first], "MODULE"))
-	return !variableDeclaration.in(text[header:first])
+	return !variableDeclaration.occursIn(text[header:first])
 }
 
 // definition is an operator of a module, without comments.
@@ -53,10 +53,10 @@ type definitionScanner struct {
 	commentDepth int
 	comment      string
 	afterBlank   bool
-	strays       tally // lines with values outside of any definition
+	strays       faultList // lines with values outside of any definition
 }
 
-func (s *definitionScanner) read(number int, line string) {
+func (s *definitionScanner) readLine(number int, line string) {
 	indented := strings.HasPrefix(line, " ") || strings.HasPrefix(line, "\t")
 	line = strings.TrimSpace(s.removeComments(line))
 	if line == "" {
@@ -74,9 +74,9 @@ func (s *definitionScanner) read(number int, line string) {
 	}
 	if s.afterBlank = false; s.open && line != "" {
 		s.body.WriteString(line + " ")
-		s.brackets.read(line)
+		s.brackets.scanText(line)
 	} else if _, _, _, ok := cutAssignment(line); ok {
-		s.strays.add(number)
+		s.strays.addNumber(number)
 	}
 }
 
@@ -114,7 +114,7 @@ func (s *definitionScanner) removeComments(line string) string {
 		case !quotes.inString && strings.HasPrefix(rest, `\*`):
 			return code.String()
 		default:
-			next := min(quotes.next(line, i), len(line))
+			next := min(quotes.skipToken(line, i), len(line))
 			code.WriteString(line[i:next])
 			i = next
 		}
@@ -128,7 +128,7 @@ func readTraceModule(ctx context.Context, in source) ([]*Trace, error) {
 	number := 0
 	for line := range strings.SplitSeq(text, "\n") {
 		number++
-		s.read(number, line)
+		s.readLine(number, line)
 	}
 	s.endDefinition()
 	var traces []*Trace
@@ -149,13 +149,13 @@ func readTraceModule(ctx context.Context, in source) ([]*Trace, error) {
 		return nil, errSpecAlone
 	}
 	for _, t := range traces {
-		t.checkNumbers(first)
-		t.checkVariables()
-		t.warn(s.strays.leftOut("values outside of any state")...)
+		t.warnOfMissingStates(first)
+		t.warnOfMissingVariables()
+		t.warn(s.strays.leftOutWarning("values outside of any state")...)
 		t.findApalacheLoop()
-		t.Module = t.module()
+		t.Module = t.mostCommonModule()
 	}
-	if moduleHead.MatchString(text[:min(len(text), headSize)]) && !moduleEnd.in(text) {
+	if moduleHead.MatchString(text[:min(len(text), headSize)]) && !moduleEnd.occursIn(text) {
 		traces[len(traces)-1].markCut("the module has no closing line")
 	}
 	return traces, nil
@@ -181,13 +181,13 @@ func addDefinition(traces []*Trace, d definition) ([]*Trace, error) {
 	case name == nil || d.body == "TRUE": // older versions of Apalache have a state for the constants
 		return traces, nil
 	}
-	s := State{Action: commentedAction(d.comment)}
+	s := State{Action: actionFromComment(d.comment)}
 	s.Number, _ = strconv.Atoi(name[2])
 	var err error
 	if s.Vars, err = parseConjunction(d.body); err != nil {
 		return nil, fmt.Errorf("%s in line %d is cut or cannot be read: %w", d.name, d.line, err)
 	}
-	if len(traces) == 0 || s.Number <= traces[len(traces)-1].lastNumber() {
+	if len(traces) == 0 || s.Number <= traces[len(traces)-1].lastStateNumber() {
 		t := &Trace{Tool: "Apalache", Loop: -1}
 		if name[1] == "STATE_" {
 			t.Tool, t.Finding.Kind = "TLC", Unjudged
@@ -214,10 +214,10 @@ func (t *Trace) addConjunction(s State) {
 	t.States = append(t.States, State{s.Number, s.Action, vars[start:]})
 }
 
-// commentedAction returns the action that the comment before a state names.
-func commentedAction(comment string) Action {
-	if located.MatchString(comment) {
-		return actionOf(comment)
+// actionFromComment returns the action that the comment before a state names.
+func actionFromComment(comment string) Action {
+	if locatedAction.MatchString(comment) {
+		return parseHeadingAction(comment)
 	}
 	m := transitionComment.FindStringSubmatch(comment)
 	switch {
@@ -235,7 +235,7 @@ func parseConjunction(text string) ([]Var, error) {
 	var b brackets
 	for from, i := 0, 0; from <= len(text); {
 		if i < len(text) && (b.isOpen() || !strings.HasPrefix(text[i:], `/\`)) {
-			i = min(b.next(text, i), len(text))
+			i = min(b.skipToken(text, i), len(text))
 			continue
 		}
 		conjunct := strings.TrimSpace(text[from:i])

@@ -6,20 +6,22 @@ import (
 	"strings"
 )
 
-// located is an action with its place: <Vote(n1) line 15, col 3 to line 18, col 31 of module Commit>.
-var located = regexp.MustCompile(`^<(.*?) ?line (\d+), col \d+ to line (\d+), col \d+ of module ([\pL\pN_]+)>$`)
+// locatedAction matches an action with its place, such as <Vote(n1) line 15, col 3 to line 18, col
+// 31 of module Commit>.
+var locatedAction = regexp.MustCompile(`^<(.*?) ?line (\d+), col \d+ to line (\d+), col \d+ of module ([\pL\pN_]+)>$`)
 
-// actionOf reads what stands between the angle brackets of a state.
-func actionOf(text string) Action {
-	m := located.FindStringSubmatch(text)
+// parseHeadingAction parses the action in the heading of a state, with its angle brackets and its
+// place if it has them.
+func parseHeadingAction(text string) Action {
+	m := locatedAction.FindStringSubmatch(text)
 	if m == nil {
 		name := strings.TrimSuffix(strings.TrimPrefix(text, "<"), ">")
 		if name == "Initial predicate" {
 			return Action{}
 		}
-		return called(name)
+		return parseActionCall(name)
 	}
-	a := called(m[1])
+	a := parseActionCall(m[1])
 	if a.Name == "" || a.Name == "Action" { // TLC does not know the name
 		a.Name = "Next"
 	}
@@ -29,8 +31,9 @@ func actionOf(text string) Action {
 	return a
 }
 
-// called reads "Vote(n1)". Arguments may have brackets and commas of their own.
-func called(text string) Action {
+// parseActionCall parses an action with its arguments, such as "Vote(n1)". Arguments may have
+// brackets and commas of their own.
+func parseActionCall(text string) Action {
 	name, rest, ok := strings.Cut(text, "(")
 	if !ok || !strings.HasSuffix(rest, ")") {
 		return Action{Name: text}
@@ -41,7 +44,7 @@ func called(text string) Action {
 	for i := 0; i <= len(rest); i++ {
 		switch {
 		case i == len(rest) || rest[i] == ',' && depth == 0 && !quoted:
-			a.Args = append(a.Args, unquoted(strings.TrimSpace(rest[from:i])))
+			a.Args = append(a.Args, trimQuotes(strings.TrimSpace(rest[from:i])))
 			from = i + 1
 		case rest[i] == '"':
 			quoted = !quoted
@@ -54,15 +57,15 @@ func called(text string) Action {
 	return a
 }
 
-func unquoted(text string) string {
+func trimQuotes(text string) string {
 	if len(text) > 1 && text[0] == '"' && text[len(text)-1] == '"' {
 		return text[1 : len(text)-1]
 	}
 	return text
 }
 
-// module is the one that most actions stand in.
-func (t *Trace) module() string {
+// mostCommonModule returns the module that defines the actions of most steps, or "".
+func (t *Trace) mostCommonModule() string {
 	count, most := map[string]int{}, ""
 	for _, s := range t.States {
 		if m := s.Action.Place.Module; m != "" {

@@ -12,10 +12,10 @@ import (
 
 // tlcJSON is what TLC writes with -dumpTrace json. It names no rule, and has no sets. Older
 // versions have no object around the counterexample.
-var tlcJSON = jsonFormat("JSON of TLC", func(fields map[string]string) bool {
+var tlcJSON = newJSONFormat("JSON of TLC", func(fields map[string]string) bool {
 	return strings.HasPrefix(fields["counterexample"], "{") || strings.HasPrefix(fields["state"], "[[") && strings.HasPrefix(fields["action"], "[")
 }, func(document value.Value) (*Trace, error) {
-	if inner := at(document, "counterexample"); inner.Kind != value.None {
+	if inner := nestedField(document, "counterexample"); inner.Kind != value.None {
 		document = inner
 	}
 	return readCounterexample(document)
@@ -25,8 +25,8 @@ var tlcJSON = jsonFormat("JSON of TLC", func(fields map[string]string) bool {
 // of actions between them.
 func readCounterexample(record value.Value) (*Trace, error) {
 	t := &Trace{Tool: "TLC", Loop: -1}
-	for _, pair := range at(record, "state").Items {
-		n, vars, ok := numbered(pair)
+	for _, pair := range nestedField(record, "state").Items {
+		n, vars, ok := parseNumberedState(pair)
 		if !ok {
 			return nil, errors.New("it has a state without a number")
 		}
@@ -40,12 +40,12 @@ func readCounterexample(record value.Value) (*Trace, error) {
 		return nil, errors.New("it has no states")
 	}
 	slices.SortStableFunc(t.States, func(a, b State) int { return cmp.Compare(a.Number, b.Number) })
-	if err := t.addActions(at(record, "action").Items); err != nil {
+	if err := t.addActions(nestedField(record, "action").Items); err != nil {
 		return nil, err
 	}
-	t.checkNumbers(1)
-	t.checkVariables()
-	t.Module = t.module()
+	t.warnOfMissingStates(1)
+	t.warnOfMissingVariables()
+	t.Module = t.mostCommonModule()
 	return t, nil
 }
 
@@ -62,26 +62,27 @@ func (t *Trace) addActions(triples []value.Value) error {
 		if len(triple.Items) != 3 {
 			return errors.New("it has an action without its two states")
 		}
-		fromNumber, _, _ := numbered(triple.Items[0])
-		toNumber, _, _ := numbered(triple.Items[2])
+		fromNumber, _, _ := parseNumberedState(triple.Items[0])
+		toNumber, _, _ := parseNumberedState(triple.Items[2])
 		from, hasFrom := position[fromNumber]
 		to, hasTo := position[toNumber]
 		switch {
 		case !hasFrom || !hasTo:
 			t.warn("An action leads from or to a state that the file does not list, and is left out.")
 		case to > from:
-			t.States[to].Action = jsonAction(triple.Items[1])
+			t.States[to].Action = actionFromJSON(triple.Items[1])
 		case to == from:
 			t.Ends = Stuttering
 		default:
-			t.Ends, t.Loop, t.Back = Looping, to, jsonAction(triple.Items[1])
+			t.Ends, t.Loop, t.Back = Looping, to, actionFromJSON(triple.Items[1])
 		}
 	}
 	return nil
 }
 
-// numbered reads [7, {…}].
-func numbered(pair value.Value) (int, value.Value, bool) {
+// parseNumberedState splits a pair such as [7, {…}] into the number of a state and its variables.
+// It returns false for any other value.
+func parseNumberedState(pair value.Value) (int, value.Value, bool) {
 	if len(pair.Items) != 2 {
 		return 0, value.Value{}, false
 	}
@@ -89,14 +90,14 @@ func numbered(pair value.Value) (int, value.Value, bool) {
 	return n, pair.Items[1], err == nil
 }
 
-func jsonAction(v value.Value) Action {
-	a := Action{Name: at(v, "name").Text}
-	for _, p := range at(v, "parameters").Items {
-		a.Args = append(a.Args, at(v, "context", p.Text).Name())
+func actionFromJSON(v value.Value) Action {
+	a := Action{Name: nestedField(v, "name").Text}
+	for _, p := range nestedField(v, "parameters").Items {
+		a.Args = append(a.Args, nestedField(v, "context", p.Text).Name())
 	}
-	place := at(v, "location")
-	a.Place.Module = at(place, "module").Text
-	a.Place.First, _ = strconv.Atoi(at(place, "beginLine").Text)
-	a.Place.Last, _ = strconv.Atoi(at(place, "endLine").Text)
+	place := nestedField(v, "location")
+	a.Place.Module = nestedField(place, "module").Text
+	a.Place.First, _ = strconv.Atoi(nestedField(place, "beginLine").Text)
+	a.Place.Last, _ = strconv.Atoi(nestedField(place, "endLine").Text)
 	return a
 }

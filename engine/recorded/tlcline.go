@@ -44,15 +44,15 @@ func parseHeading(line string, inEnvelope bool) (h heading, ok bool) {
 	return h, ok
 }
 
-// isCertain reports whether only TLC would write the heading. "State 2: the lock is free" may be
-// somebody's comment, unless values follow it.
-func (h *heading) isCertain() bool { return strings.HasPrefix(h.action[0], "<") }
+// isCertainlyTLC reports whether only TLC would write the heading. "State 2: the lock is free" may
+// be somebody's comment, unless values follow it.
+func (h *heading) isCertainlyTLC() bool { return strings.HasPrefix(h.action[0], "<") }
 
 // continueWith takes a line if it can be the rest of a wrapped heading.
 func (h *heading) continueWith(line string) bool {
 	const maxLines = 30
 	last := h.action[len(h.action)-1]
-	open := h.isCertain() && (!strings.HasSuffix(last, ">") || strings.HasSuffix(last, ">>"))
+	open := h.isCertainlyTLC() && (!strings.HasSuffix(last, ">") || strings.HasSuffix(last, ">>"))
 	switch {
 	case last == "" && strings.HasPrefix(line, "<"):
 		h.action[0] = line
@@ -67,10 +67,10 @@ func (h *heading) continueWith(line string) bool {
 // parseAction returns the action. A mail program wraps at a space, and a terminal anywhere.
 func (h *heading) parseAction() Action {
 	text := strings.Join(h.action, " ")
-	if glued := strings.Join(h.action, ""); !located.MatchString(text) && located.MatchString(glued) {
+	if glued := strings.Join(h.action, ""); !locatedAction.MatchString(text) && locatedAction.MatchString(glued) {
 		text = glued
 	}
-	return actionOf(text)
+	return parseHeadingAction(text)
 }
 
 // cutAssignment parses a trimmed line like "/\ name = value". A specification with a single
@@ -98,8 +98,8 @@ type brackets struct {
 	inString bool
 }
 
-// next reads the token at text[i], and returns the offset after it.
-func (b *brackets) next(text string, i int) int {
+// skipToken reads the token at text[i], and returns the offset after it.
+func (b *brackets) skipToken(text string, i int) int {
 	switch c := text[i]; {
 	case b.inString && c == '\\':
 		return i + 2
@@ -120,9 +120,9 @@ func (b *brackets) next(text string, i int) int {
 	return i + 1
 }
 
-func (b *brackets) read(text string) {
+func (b *brackets) scanText(text string) {
 	for i := 0; i < len(text); {
-		i = b.next(text, i)
+		i = b.skipToken(text, i)
 	}
 }
 
@@ -133,7 +133,7 @@ func (b *brackets) isOpen() bool { return b.depth > 0 || b.inString }
 func bracketedLength(text string) int {
 	var b brackets
 	for i := 0; i < len(text); {
-		if i = b.next(text, i); !b.isOpen() {
+		if i = b.skipToken(text, i); !b.isOpen() {
 			return i
 		}
 	}

@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-// tlcSearch is what TLC's closing lines say about its search.
+// tlcSearch holds what TLC's closing lines say about its search.
 type tlcSearch struct {
 	states    int  // distinct states found
 	queued    int  // states whose successors TLC did not compute
@@ -70,9 +70,9 @@ type tlcMessages struct {
 	position string  // of the innermost expression of the last error
 }
 
-// read takes a line outside of a state. It reports whether TLC prints such a line only before or
-// after a whole trace.
-func (m *tlcMessages) read(line string) (isBoundary bool) {
+// readLine takes a line outside of a state. It reports whether TLC prints such a line only before
+// or after a whole trace.
+func (m *tlcMessages) readLine(line string) (isBoundary bool) {
 	line = line[:min(len(line), 2000)]
 	switch {
 	case strings.Contains(line, "behavior up to this point") || strings.Contains(line, "behavior constitutes a counter"):
@@ -91,7 +91,7 @@ func (m *tlcMessages) read(line string) (isBoundary bool) {
 	case strings.HasPrefix(line, "Created by Apalache"):
 		m.byApalache = true
 	default:
-		m.classify(line) // the Toolbox shows a finding without "Error:"
+		m.noteViolation(line) // the Toolbox shows a finding without "Error:"
 		return false
 	}
 	return true
@@ -149,7 +149,7 @@ func (m *tlcMessages) addToError(line string) {
 		m.lines = append(m.lines, line)
 	}
 	// A violation is one sentence, which a mail program may have wrapped.
-	if len(m.lines) <= 3 && m.classify(strings.Join(m.lines, " ")) {
+	if len(m.lines) <= 3 && m.noteViolation(strings.Join(m.lines, " ")) {
 		m.inError, m.lines = false, m.lines[:0]
 	}
 }
@@ -165,8 +165,8 @@ func (m *tlcMessages) endError() {
 	m.inError, m.lines = false, m.lines[:0]
 }
 
-// classify reports whether text announces a violation, and keeps the first one before a trace.
-func (m *tlcMessages) classify(text string) bool {
+// noteViolation reports whether text announces a violation, and keeps the first one before a trace.
+func (m *tlcMessages) noteViolation(text string) bool {
 	if !strings.Contains(text, "violated") && !strings.Contains(text, "Deadlock reached") {
 		return false
 	}
@@ -188,16 +188,16 @@ func (m *tlcMessages) classify(text string) bool {
 	return true
 }
 
-// take returns the finding of the trace that begins now, and forgets it.
-func (m *tlcMessages) take() (finding Finding, temporal bool) {
+// takeFinding returns the finding of the trace that begins now, and forgets it.
+func (m *tlcMessages) takeFinding() (finding Finding, temporal bool) {
 	m.endError()
 	finding, temporal = m.next, m.temporal
 	m.next, m.temporal, m.initial, m.position = Finding{}, false, false, ""
 	return finding, temporal
 }
 
-// noTrace returns the error for an output that has no state.
-func (m *tlcMessages) noTrace() error {
+// explainMissingTrace returns the error for an output that has no state.
+func (m *tlcMessages) explainMissingTrace() error {
 	m.endError()
 	err := errors.New("this output of TLC has no trace: it may be cut, or TLC stopped before it found an error")
 	switch {

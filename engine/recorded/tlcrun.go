@@ -9,61 +9,61 @@ import (
 type tlcRun struct {
 	Trace
 	err      error
-	temporal bool   // it must end in a loop or in stuttering
-	closed   bool   // a line follows that TLC prints only after a whole trace
-	dangling bool   // a heading without values follows the last state
-	repeats  bool   // a value is printed although it has not changed, which -difftrace rarely does
-	headless tally  // states whose heading is lost
-	torn     tally  // states with a blank line inside
-	position string // of the expression that TLC could not evaluate
+	temporal bool      // it must end in a loop or in stuttering
+	closed   bool      // a line follows that TLC prints only after a whole trace
+	dangling bool      // a heading without values follows the last state
+	repeats  bool      // a value is printed although it has not changed, which -difftrace rarely does
+	headless faultList // states whose heading is lost
+	torn     faultList // states with a blank line inside
+	position string    // of the expression that TLC could not evaluate
 
 	printed map[string]string // the text of each variable's latest value
 }
 
-func (r *tlcReader) run() *tlcRun {
+func (r *tlcReader) currentRun() *tlcRun {
 	if len(r.runs) == 0 {
 		return nil
 	}
 	return r.runs[len(r.runs)-1]
 }
 
-func (t *Trace) lastNumber() int { return t.States[len(t.States)-1].Number }
+func (t *Trace) lastStateNumber() int { return t.States[len(t.States)-1].Number }
 
 // addState adds a block with a heading to the current run, or begins the next run with it.
-func (r *tlcReader) addState(b *block) {
-	run, number := r.run(), b.heading.number
-	if run == nil || run.Ends != Stopped || number <= run.lastNumber() {
+func (r *tlcReader) addState(b *assignmentBlock) {
+	run, number := r.currentRun(), b.heading.number
+	if run == nil || run.Ends != Stopped || number <= run.lastStateNumber() {
 		r.beginRun(b)
 	} else {
-		r.adoptOrphans(min(len(r.orphans), number-run.lastNumber()-1))
+		r.adoptHeadlessBlocks(min(len(r.orphans), number-run.lastStateNumber()-1))
 	}
 	r.appendState(b, number, b.heading.parseAction())
 }
 
 // beginRun begins a run whose first heading is that of b.
-func (r *tlcReader) beginRun(b *block) {
-	var first *block
+func (r *tlcReader) beginRun(b *assignmentBlock) {
+	var first *assignmentBlock
 	if n := len(r.orphans); n > 0 && b.heading.number == 2 && slices.Contains(r.orphans[n-1].names, b.names[0]) {
 		first, r.orphans = r.orphans[n-1], r.orphans[:n-1]
 	}
-	r.adoptTrailingOrphans()
+	r.adoptTrailingBlocks()
 	run := &tlcRun{Trace: Trace{Tool: "TLC", Loop: -1}, printed: map[string]string{}}
-	run.Finding, run.temporal = r.messages.take()
+	run.Finding, run.temporal = r.messages.takeFinding()
 	r.runs = append(r.runs, run)
 	if first == nil {
 		return
 	}
-	if _, err := r.parse(first, 1); err != nil {
-		r.discard(first)
+	if _, err := r.parseBlock(first, 1); err != nil {
+		r.discardBlock(first)
 		return
 	}
-	run.headless.add(1)
+	run.headless.addNumber(1)
 	r.appendState(first, 1, Action{})
 }
 
-func (r *tlcReader) appendState(b *block, number int, action Action) {
-	run := r.run()
-	vars, err := r.parse(b, number)
+func (r *tlcReader) appendState(b *assignmentBlock, number int, action Action) {
+	run := r.currentRun()
+	vars, err := r.parseBlock(b, number)
 	if run.err == nil {
 		run.err = err
 	}
@@ -75,66 +75,66 @@ func (r *tlcReader) appendState(b *block, number int, action Action) {
 		run.printed[name] = b.texts[i]
 	}
 	if b.torn {
-		run.torn.add(number)
+		run.torn.addNumber(number)
 	}
 	run.States = append(run.States, State{Number: number, Action: action, Vars: vars})
 	run.closed, run.dangling = false, false
 }
 
-// adoptOrphans makes states of at most limit blocks without a heading, if they have only variables
-// of the current run. It discards all others.
-func (r *tlcReader) adoptOrphans(limit int) {
-	run := r.run()
+// adoptHeadlessBlocks makes states of at most limit blocks without a heading, if they have only
+// variables of the current run. It discards all others.
+func (r *tlcReader) adoptHeadlessBlocks(limit int) {
+	run := r.currentRun()
 	for _, b := range r.orphans {
 		isForeign := func(name string) bool { return run.printed[name] == "" }
 		if limit <= 0 || slices.ContainsFunc(b.names, isForeign) {
-			r.discard(b)
+			r.discardBlock(b)
 			continue
 		}
-		number := run.lastNumber() + 1
-		if _, err := r.parse(b, number); err != nil {
-			r.discard(b)
+		number := run.lastStateNumber() + 1
+		if _, err := r.parseBlock(b, number); err != nil {
+			r.discardBlock(b)
 			continue
 		}
 		limit--
-		run.headless.add(number)
+		run.headless.addNumber(number)
 		r.appendState(b, number, Action{})
 	}
 	r.orphans = nil
 }
 
-// adoptTrailingOrphans adopts the blocks that directly follow the last state of a run. What
-// follows other text may be a quoted specification.
-func (r *tlcReader) adoptTrailingOrphans() {
+// adoptTrailingBlocks adopts the blocks that directly follow the last state of a run. What follows
+// other text may be a quoted specification.
+func (r *tlcReader) adoptTrailingBlocks() {
 	n := 0
-	if run := r.run(); run != nil && !run.closed {
+	if run := r.currentRun(); run != nil && !run.closed {
 		for n < len(r.orphans) && r.orphans[n].adjacent {
 			n++
 		}
 	}
-	r.adoptOrphans(n)
+	r.adoptHeadlessBlocks(n)
 }
 
-func (r *tlcReader) discard(b *block) {
+func (r *tlcReader) discardBlock(b *assignmentBlock) {
 	for _, line := range b.lines {
-		r.strays.add(line)
+		r.strays.addNumber(line)
 	}
 }
 
 // endHeading deals with a heading that no assignment follows.
 func (r *tlcReader) endHeading() {
-	h, run := r.heading, r.run()
+	h, run := r.heading, r.currentRun()
 	if r.heading = nil; h == nil || run == nil || run.Ends != Stopped {
 		return
 	}
 	if h.ends == Stopped {
-		run.dangling = run.dangling || h.isCertain() && h.number > run.lastNumber()
+		run.dangling = run.dangling || h.isCertainlyTLC() && h.number > run.lastStateNumber()
 		return
 	}
-	r.adoptTrailingOrphans()
+	r.adoptTrailingBlocks()
 	run.Ends, run.closed = h.ends, true
 	if h.ends == Stuttering {
-		if last := run.lastNumber(); h.number > last+1 {
+		if last := run.lastStateNumber(); h.number > last+1 {
 			run.warn(fmt.Sprintf("The states between state %d and the stuttering in state %d are missing.", last, h.number))
 		}
 		return
@@ -151,28 +151,28 @@ func (r *tlcReader) endHeading() {
 // closeRun records a line that TLC prints only outside of a trace.
 func (r *tlcReader) closeRun() {
 	r.endHeading()
-	r.adoptTrailingOrphans()
-	if run := r.run(); run != nil {
+	r.adoptTrailingBlocks()
+	if run := r.currentRun(); run != nil {
 		run.closed, run.position = true, r.messages.position
 	}
 }
 
-// finish returns the traces. A later trace that cannot be read is left out with a warning.
-func (r *tlcReader) finish(o readOptions) ([]*Trace, error) {
+// finishTraces returns the traces. A later trace that cannot be read is left out with a warning.
+func (r *tlcReader) finishTraces(o readOptions) ([]*Trace, error) {
 	r.endBlock()
 	r.endHeading()
-	r.adoptTrailingOrphans()
+	r.adoptTrailingBlocks()
 	if len(r.runs) == 0 {
-		return nil, r.messages.noTrace()
+		return nil, r.messages.explainMissingTrace()
 	}
 	var traces []*Trace
-	var unread tally
+	var unread faultList
 	for i, run := range r.runs {
 		if run.err == nil {
-			if err := o.askToFill(run.missingValues(o)); err != nil {
+			if err := o.reserveMemoryForValues(run.countMissingValues(o)); err != nil {
 				return nil, err
 			}
-			run.err = run.finish(o, r.messages.opened)
+			run.err = run.checkAndComplete(o, r.messages.opened)
 		}
 		switch {
 		case run.err == nil:
@@ -180,18 +180,18 @@ func (r *tlcReader) finish(o readOptions) ([]*Trace, error) {
 		case i == 0:
 			return nil, run.err
 		default:
-			unread.add(i + 1)
+			unread.addNumber(i + 1)
 		}
 	}
 	warnings := slices.Concat(
-		r.strays.leftOut("values outside of any state"),
-		r.skipped.leftOut("text inside a state that is no value"),
-		unread.warning("Trace %s of the file is left out: it is cut or cannot be read.", "Traces %s of the file are left out: they are cut or cannot be read."),
+		r.strays.leftOutWarning("values outside of any state"),
+		r.skipped.leftOutWarning("text inside a state that is no value"),
+		unread.formatWarning("Trace %s of the file is left out: it is cut or cannot be read.", "Traces %s of the file are left out: they are cut or cannot be read."),
 	)
 	if k := r.messages.next.Kind; r.messages.opened && r.messages.search == nil && (len(r.runs) > 1 || k != Unsaid && k != Error) {
 		warnings = append(warnings, "The output ends before TLC's closing lines, so further traces may be missing.")
 	}
-	if last, search := r.run(), r.messages.search; search != nil && search.queued == 0 && last.Ends != Stopped {
+	if last, search := r.currentRun(), r.messages.search; search != nil && search.queued == 0 && last.Ends != Stopped {
 		search.completed = true // TLC finds a deadlock or a loop only in states that it has expanded
 	}
 	for _, t := range traces {
@@ -203,9 +203,9 @@ func (r *tlcReader) finish(o readOptions) ([]*Trace, error) {
 	return traces, nil
 }
 
-// finish checks the run for signs of missing parts, and gives each state all variables. opened
-// says that the output has TLC's opening lines, and so should have its closing lines.
-func (run *tlcRun) finish(o readOptions, opened bool) error {
+// checkAndComplete checks the run for signs of missing parts, and gives each state all variables.
+// opened says that the output has TLC's opening lines, and so should have its closing lines.
+func (run *tlcRun) checkAndComplete(o readOptions, opened bool) error {
 	states, variables := run.States, len(run.printed)
 	if err := o.checkSize(len(states), variables); err != nil {
 		return err
@@ -215,13 +215,13 @@ func (run *tlcRun) finish(o readOptions, opened bool) error {
 	// -difftrace may repeat a value, but then most states are partial.
 	mostlyPartial := last > 2 && 2*len(slices.DeleteFunc(slices.Clone(states), isPartial)) < len(states)
 	isDiff := (!run.repeats || mostlyPartial) && firstPartial > 0 && (firstPartial < last || run.closed)
-	run.checkNumbers(1)
-	run.warn(run.headless.warning("State %s has no heading, so its action is unknown.", "States %s have no heading, so their actions are unknown.")...)
+	run.warnOfMissingStates(1)
+	run.warn(run.headless.formatWarning("State %s has no heading, so its action is unknown.", "States %s have no heading, so their actions are unknown.")...)
 	if isDiff || !run.repeats {
-		run.warn(run.torn.warning("State %s has a blank line inside. It may be two states, of which one has lost its heading.", "States %s have a blank line inside. Headings may be lost there.")...)
+		run.warn(run.torn.formatWarning("State %s has a blank line inside. It may be two states, of which one has lost its heading.", "States %s have a blank line inside. Headings may be lost there.")...)
 	}
 	if !isDiff {
-		run.checkVariables()
+		run.warnOfMissingVariables()
 	}
 	switch {
 	case run.Ends != Stopped:
@@ -243,7 +243,7 @@ func (run *tlcRun) finish(o readOptions, opened bool) error {
 	if firstPartial >= 0 {
 		inheritValues(states)
 	}
-	run.Module = run.module()
+	run.Module = run.mostCommonModule()
 	return nil
 }
 

@@ -16,18 +16,18 @@ var tlcText = &format{is: hasTLCTrace, read: readTLCText}
 var tlcNoTrace = &format{is: isTLCOutput, read: readTLCText}
 
 var (
-	actionHeading = newMarker(": <", `(?:State |STATE )?\d+: <[^<]`)
-	initialState  = newMarker("by the initial state", `(?:Error: )?(?:Invariant|Property) \S+ is violated by the initial state`)
-	tlcMarkers    = []marker{
-		newMarker("TLC2 Version", `TLC2 Version`), newMarker("Running ", `Running (?:breadth-first|depth-first|Random)`),
-		newMarker("@!@!@", `@!@!@STARTMSG`), newMarker("Computing initial", `Computing initial states`),
-		newMarker("Model checking completed", `Model checking completed`), newMarker("***Parse", `\*\*\*Parse Error`),
+	actionHeading = newLineMarker(": <", `(?:State |STATE )?\d+: <[^<]`)
+	initialState  = newLineMarker("by the initial state", `(?:Error: )?(?:Invariant|Property) \S+ is violated by the initial state`)
+	tlcMarkers    = []lineMarker{
+		newLineMarker("TLC2 Version", `TLC2 Version`), newLineMarker("Running ", `Running (?:breadth-first|depth-first|Random)`),
+		newLineMarker("@!@!@", `@!@!@STARTMSG`), newLineMarker("Computing initial", `Computing initial states`),
+		newLineMarker("Model checking completed", `Model checking completed`), newLineMarker("***Parse", `\*\*\*Parse Error`),
 	}
 )
 
 // hasTLCTrace reports whether text has the heading of a state with a value below it.
 func hasTLCTrace(text string) bool {
-	if initialState.in(text) {
+	if initialState.occursIn(text) {
 		return true
 	}
 	for offset, line := range linesWith(text, ":") {
@@ -37,7 +37,7 @@ func hasTLCTrace(text string) bool {
 		}
 		below := text[offset+len(line):]
 		next, _, _ := strings.Cut(strings.TrimSpace(below[:min(len(below), 1000)]), "\n")
-		if _, _, _, ok := cutAssignment(strings.TrimSpace(next)); ok || h.isCertain() && strings.Contains(line, " line ") {
+		if _, _, _, ok := cutAssignment(strings.TrimSpace(next)); ok || h.isCertainlyTLC() && strings.Contains(line, " line ") {
 			return true
 		}
 	}
@@ -45,7 +45,7 @@ func hasTLCTrace(text string) bool {
 }
 
 func isTLCOutput(text string) bool {
-	return actionHeading.in(text) || slices.ContainsFunc(tlcMarkers, func(m marker) bool { return m.in(text) })
+	return actionHeading.occursIn(text) || slices.ContainsFunc(tlcMarkers, func(m lineMarker) bool { return m.occursIn(text) })
 }
 
 func readTLCText(ctx context.Context, in source) ([]*Trace, error) {
@@ -54,13 +54,13 @@ func readTLCText(ctx context.Context, in source) ([]*Trace, error) {
 		if r.line++; r.line%1024 == 0 && ctx.Err() != nil {
 			return nil, ctx.Err()
 		}
-		r.read(strings.TrimSpace(line))
+		r.readLine(strings.TrimSpace(line))
 	}
-	return r.finish(in.readOptions)
+	return r.finishTraces(in.readOptions)
 }
 
-// block is the assignments of one state, as the file has them.
-type block struct {
+// assignmentBlock holds the assignments of one state, as the file has them.
+type assignmentBlock struct {
 	heading  *heading // nil if it is lost, or if the block is no state
 	names    []string
 	texts    []string
@@ -82,19 +82,19 @@ type tlcReader struct {
 	afterBlank bool
 	prose      []int // lines of other text since the last assignment
 
-	block    *block
+	block    *assignmentBlock
 	blocks   int            // counts them
 	blockOf  map[string]int // for each variable, the last block that has it
 	value    strings.Builder
 	brackets brackets
 
 	runs    []*tlcRun
-	orphans []*block // blocks without a heading since the last state
-	strays  tally    // lines with values that belong to no state
-	skipped tally    // lines of other text inside a state
+	orphans []*assignmentBlock // blocks without a heading since the last state
+	strays  faultList          // lines with values that belong to no state
+	skipped faultList          // lines of other text inside a state
 }
 
-func (r *tlcReader) read(line string) {
+func (r *tlcReader) readLine(line string) {
 	if line == "" {
 		r.afterBlank = true
 		return
@@ -116,10 +116,10 @@ func (r *tlcReader) read(line string) {
 		r.heading = &h
 	case !marked && r.continuesValue(line):
 		r.addToValue(line)
-	case isAssignment && !r.messages.inError && (marked || r.expectsBare(name)):
-		r.assign(name, text)
+	case isAssignment && !r.messages.inError && (marked || r.expectsBareAssignment(name)):
+		r.beginAssignment(name, text)
 	case r.heading != nil && r.heading.continueWith(line):
-	case r.messages.read(line):
+	case r.messages.readLine(line):
 		r.endBlock()
 		r.closeRun()
 	default:
@@ -143,17 +143,19 @@ func (r *tlcReader) addToValue(text string) {
 		r.value.WriteByte(' ')
 	}
 	r.value.WriteString(text)
-	r.brackets.read(text)
+	r.brackets.scanText(text)
 }
 
-// expectsBare reports whether "name = value" without a conjunction sign is a variable here.
-func (r *tlcReader) expectsBare(name string) bool {
+// expectsBareAssignment reports whether "name = value" without a conjunction sign is a variable
+// here.
+func (r *tlcReader) expectsBareAssignment(name string) bool {
 	_, known := r.blockOf[name]
 	return r.heading != nil || r.messages.initial && r.block == nil || known || r.block != nil && !r.afterBlank && len(r.prose) == 0
 }
 
-// assign begins a variable. It also begins a block if the current one cannot have the variable.
-func (r *tlcReader) assign(name, text string) {
+// beginAssignment begins a variable. It also begins a block if the current one cannot have the
+// variable.
+func (r *tlcReader) beginAssignment(name, text string) {
 	last, known := r.blockOf[name]
 	if r.block == nil || last == r.blocks || len(r.prose) > 0 && (!known || r.block.heading == nil) {
 		adjacent := r.block != nil && len(r.prose) == 0
@@ -164,13 +166,13 @@ func (r *tlcReader) assign(name, text string) {
 		if r.heading == nil && r.messages.initial {
 			r.heading = &heading{number: 1, action: []string{"<Initial predicate>"}}
 		}
-		r.block, r.heading = &block{heading: r.heading, adjacent: adjacent, spaced: r.afterBlank}, nil
+		r.block, r.heading = &assignmentBlock{heading: r.heading, adjacent: adjacent, spaced: r.afterBlank}, nil
 		r.blocks++
 	} else {
 		r.endValue()
 		r.block.torn = r.block.torn || r.afterBlank && !r.block.spaced
 		for _, line := range r.prose {
-			r.skipped.add(line)
+			r.skipped.addNumber(line)
 		}
 	}
 	r.prose = r.prose[:0]
@@ -198,8 +200,8 @@ func (r *tlcReader) endBlock() {
 	}
 }
 
-// parse returns the variables of a block.
-func (r *tlcReader) parse(b *block, number int) ([]Var, error) {
+// parseBlock returns the variables of a block.
+func (r *tlcReader) parseBlock(b *assignmentBlock, number int) ([]Var, error) {
 	vars := make([]Var, len(b.names))
 	for i, text := range b.texts {
 		v, known := r.values[text]

@@ -17,7 +17,7 @@ var toolboxCopy = &format{is: func(text string) bool { return toolboxStart(text)
 const actionField = "_TEAction"
 
 var (
-	actionFieldLine = newMarker(actionField, `(?:<<\s*)?\[?\s*_TEAction \|->`)
+	actionFieldLine = newLineMarker(actionField, `(?:<<\s*)?\[?\s*_TEAction \|->`)
 	recordSequence  = regexp.MustCompile(`^\s*<<\s*\[\s*\w+ \|->`)
 )
 
@@ -38,7 +38,7 @@ func readToolboxCopy(ctx context.Context, in source) ([]*Trace, error) {
 	for start := toolboxStart(text); start >= 0; start = toolboxStart(text) {
 		var messages tlcMessages
 		for line := range strings.Lines(text[:start]) {
-			messages.classify(lineHead(line))
+			messages.noteViolation(lineHead(line))
 		}
 		t := &Trace{Tool: "TLC", Loop: -1, Finding: messages.next}
 		var err error
@@ -56,7 +56,7 @@ func readToolboxCopy(ctx context.Context, in source) ([]*Trace, error) {
 
 // readRecords reads the records with which text begins, and returns the text after them.
 func (t *Trace) readRecords(ctx context.Context, text string) (rest string, err error) {
-	var comments tally
+	var comments faultList
 	for strings.HasPrefix(text, "[") && ctx.Err() == nil {
 		if text, err = t.cutRecord(text); err != nil {
 			return "", err
@@ -65,7 +65,7 @@ func (t *Trace) readRecords(ctx context.Context, text string) (rest string, err 
 		// Somebody may have written between two records.
 		if !hasAnyPrefix(text, []string{"[", ">>"}) {
 			if next := toolboxStart(text); next > 0 && !strings.Contains(text[:next], "<<") {
-				comments.add(t.lastNumber())
+				comments.addNumber(t.lastStateNumber())
 				text = text[next:]
 			}
 		}
@@ -73,16 +73,16 @@ func (t *Trace) readRecords(ctx context.Context, text string) (rest string, err 
 	if err := ctx.Err(); err != nil {
 		return "", err
 	}
-	t.warn(comments.warning("The text after state %s is no record, and is left out.", "The texts after states %s are no records, and are left out.")...)
-	t.checkNumbers(1)
-	t.checkVariables()
+	t.warn(comments.formatWarning("The text after state %s is no record, and is left out.", "The texts after states %s are no records, and are left out.")...)
+	t.warnOfMissingStates(1)
+	t.warnOfMissingVariables()
 	if !strings.HasPrefix(text, ">>") {
 		t.markCut("the closing >> is missing")
 	}
 	if t.Finding.Kind == Deadlock && !t.cut {
 		t.Ends = Deadlocked
 	}
-	t.Module = t.module()
+	t.Module = t.mostCommonModule()
 	return text, nil
 }
 
@@ -103,7 +103,7 @@ func (t *Trace) cutRecord(text string) (rest string, err error) {
 func (t *Trace) addRecord(record value.Value) {
 	s := State{Number: 1, Action: Action{Name: "Next"}}
 	if len(t.States) > 0 {
-		s.Number = t.lastNumber() + 1
+		s.Number = t.lastStateNumber() + 1
 	}
 	for i, key := range record.Keys {
 		field := record.Items[i]
@@ -111,14 +111,14 @@ func (t *Trace) addRecord(record value.Value) {
 			s.Vars = append(s.Vars, Var{key.Text, field})
 			continue
 		}
-		if n, err := strconv.Atoi(at(field, "position").Text); err == nil {
+		if n, err := strconv.Atoi(nestedField(field, "position").Text); err == nil {
 			s.Number = n
 		}
-		name := at(field, "name").Text
-		if heading := "<" + name + " " + at(field, "location").Text + ">"; located.MatchString(heading) {
-			s.Action = actionOf(heading)
+		name := nestedField(field, "name").Text
+		if heading := "<" + name + " " + nestedField(field, "location").Text + ">"; locatedAction.MatchString(heading) {
+			s.Action = parseHeadingAction(heading)
 		} else if name != "" {
-			s.Action = called(name)
+			s.Action = parseActionCall(name)
 		}
 	}
 	t.States = append(t.States, s)

@@ -38,10 +38,10 @@ type Trace struct {
 	cut     bool            // states may be missing at the end
 	search  *tlcSearch      // what TLC says of the search that found the run, or nil
 
-	lacksStatus bool     // it is ITF of Apalache, which says only in the name of the file whether a rule is broken
-	reading     string   // what goes into the ID beside the bytes; see edition
-	isRevised   bool     // its cells or events are not those of revision 1
-	ends        endNames // of its messages, as the user has named them
+	lacksStatus bool          // it is ITF of Apalache, which says only in the name of the file whether a rule is broken
+	reading     string        // what goes into the ID beside the bytes; see edition
+	isRevised   bool          // its cells or events are not those of revision 1
+	ends        endFieldNames // of its messages, as the user has named them
 
 	unsortedReading string // the reading of a log in unsortedEdition
 
@@ -67,7 +67,7 @@ type Var struct {
 	Value value.Value
 }
 
-// Action is what led to a state. The first state has none.
+// Action is the step that led to a state. The first state has none.
 type Action struct {
 	Name  string
 	Args  []string
@@ -75,8 +75,8 @@ type Action struct {
 	Place Place
 }
 
-// named are the values that the action was given or has chosen.
-func (a Action) named() []string {
+// argumentsAndPicks returns the values that the action was given or has chosen.
+func (a Action) argumentsAndPicks() []string {
 	all := slices.Clone(a.Args)
 	for _, pick := range a.Picks {
 		_, chosen, _ := strings.Cut(pick, " = ")
@@ -85,7 +85,7 @@ func (a Action) named() []string {
 	return all
 }
 
-// String is the action as its file has it: "Vote(n1)".
+// String returns the action as its file has it, such as "Vote(n1)".
 func (a Action) String() string {
 	if len(a.Args) == 0 {
 		return a.Name
@@ -93,7 +93,7 @@ func (a Action) String() string {
 	return a.Name + "(" + strings.Join(a.Args, ", ") + ")"
 }
 
-// Place is where an action stands in the specification, by line.
+// Place locates an action in the specification, by module and lines.
 type Place struct {
 	Module      string
 	First, Last int // 0: not said
@@ -110,7 +110,7 @@ const (
 	Looping               // it goes on at Loop
 )
 
-// Finding is what the checker said of the run.
+// Finding holds the checker's verdict on a run.
 type Finding struct {
 	Kind Kind
 	Rule string // name of the rule; empty: the file does not say

@@ -10,14 +10,14 @@ import (
 
 // traceSpec is the module NAME_TTrace_TIME.tla that TLC writes beside a counterexample. An inner
 // module has the states, without their actions.
-var traceSpec = &format{is: func(text string) bool { return strings.Contains(text, "_TETrace") && traceModule.in(text) }, read: readTraceSpec}
+var traceSpec = &format{is: func(text string) bool { return strings.Contains(text, "_TETrace") && traceModule.occursIn(text) }, read: readTraceSpec}
 
 var (
-	traceModule = newMarker("_TETrace", `(?:\\\*\s*)?-{4,}\s*MODULE\s+\S+_TETrace\b`)
+	traceModule = newLineMarker("_TETrace", `(?:\\\*\s*)?-{4,}\s*MODULE\s+\S+_TETrace\b`)
 
 	traceSequence = regexp.MustCompile(`(?m)^\s*-{4,}\s*MODULE\s+(\S+)_TETrace\b[^=]*\btrace\s*==\s*<<\s*`)
 	lassoStart    = regexp.MustCompile(`(?m)^\s*_TTraceLassoStart\s*=\s*(\d+)`)
-	temporalRule  = newMarker("_prop", `_prop\s*==`)
+	temporalRule  = newLineMarker("_prop", `_prop\s*==`)
 )
 
 func readTraceSpec(ctx context.Context, in source) ([]*Trace, error) {
@@ -37,7 +37,7 @@ func readTraceSpec(ctx context.Context, in source) ([]*Trace, error) {
 	if len(t.States) == 0 {
 		return nil, errors.New("the first state of this module of TLC is cut or cannot be read: copy the file again")
 	}
-	t.checkVariables()
+	t.warnOfMissingVariables()
 	start := 0
 	if m := lassoStart.FindStringSubmatch(rest); m != nil {
 		start, _ = strconv.Atoi(m[1])
@@ -49,7 +49,7 @@ func readTraceSpec(ctx context.Context, in source) ([]*Trace, error) {
 		t.Ends, t.Loop, t.Back, t.Finding.Kind = Looping, start-1, Action{Name: "Next"}, Property
 	case strings.Contains(in.text, "_TTraceLassoStart"):
 		t.markCut("it does not say where its loop begins")
-	case temporalRule.in(in.text):
+	case temporalRule.occursIn(in.text):
 		t.Ends, t.Finding.Kind = Stuttering, Property
 	}
 	return []*Trace{t}, nil

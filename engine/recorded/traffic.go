@@ -24,30 +24,30 @@ var (
 // maxCopies is the number of equal messages that one step is shown to send or take.
 const maxCopies = 8
 
-// traffic is what a step does to the channels.
-type traffic struct {
+// channelTraffic holds the messages that one step adds to the channels and removes from them.
+type channelTraffic struct {
 	came, went []letter // to and from the network
 	lost, read []letter // that a variable records as such
 	queued     []letter // that wait in their sender's buffer
 }
 
-func (c *cast) trafficOf(changes []change, before func() []Var) traffic {
-	var t traffic
+func (c *cast) collectChannelTraffic(changes []change, before func() []Var) channelTraffic {
+	var t channelTraffic
 	for _, change := range changes {
 		ch := c.channels[change.name]
 		if ch == nil {
 			continue
 		}
-		switch in, out := c.exchanged(ch, change); ch.role {
+		switch in, out := c.addedAndRemovedLetters(ch, change); ch.role {
 		case inNetwork:
-			t.came, t.went, t.lost = append(t.came, in...), append(t.went, out...), append(t.lost, c.newlyLost(ch, change)...)
+			t.came, t.went, t.lost = append(t.came, in...), append(t.went, out...), append(t.lost, c.newlyLostLetters(ch, change)...)
 		case inBuffer:
 			t.queued = append(t.queued, in...)
 		case wasLost:
 			t.lost = append(t.lost, in...)
 		case wasRead:
 			if ch.isStore { // a vote for itself may never have been sent
-				wasSent := c.findInNetwork(before())
+				wasSent := c.newNetworkLookup(before())
 				in = slices.DeleteFunc(in, func(l letter) bool { _, ok := wasSent(l); return !ok })
 			}
 			t.read = append(t.read, in...)
@@ -57,9 +57,9 @@ func (c *cast) trafficOf(changes []change, before func() []Var) traffic {
 	return t
 }
 
-// countedFault returns "Drop" or "Duplicate" if a step changes a counter of that fault, or else "".
-// Specifications bound their faults so, and often have one action for all of them.
-func (c *cast) countedFault(changes []change) string {
+// faultFromCounter returns "Drop" or "Duplicate" if a step changes a counter of that fault, or else
+// "". Specifications bound their faults so, and often have one action for all of them.
+func (c *cast) faultFromCounter(changes []change) string {
 	for _, outer := range changes {
 		parts := []change{outer}
 		if outer.after.Kind == value.Record && !c.of[outer.name] {
@@ -78,12 +78,12 @@ func (c *cast) countedFault(changes []change) string {
 	return ""
 }
 
-// newlyLost returns the messages that a step marks as lost in a bag.
-func (c *cast) newlyLost(ch *channel, change change) []letter {
+// newlyLostLetters returns the messages that a step marks as lost in a bag.
+func (c *cast) newlyLostLetters(ch *channel, change change) []letter {
 	if !ch.marksLosses {
 		return nil
 	}
-	came, _ := c.exchangedEntries(ch, change)
+	came, _ := c.addedAndRemovedEntries(ch, change)
 	var lost []letter
 	for _, l := range came {
 		if l.mark == lostMark {
@@ -94,29 +94,30 @@ func (c *cast) newlyLost(ch *channel, change change) []letter {
 	return lost
 }
 
-// interpret returns the process that takes a step, or noProcess, and what happens to messages in it.
-func (c *cast) interpret(m move) (actor string, transits []engine.Transit) {
-	t := c.trafficOf(m.changes, m.before)
-	m.action.Name = cmp.Or(c.countedFault(m.changes), m.action.Name)
+// interpretStep returns the process that takes a step, or noProcess, and what happens to messages
+// in it.
+func (c *cast) interpretStep(m stateStep) (actor string, transits []engine.Transit) {
+	t := c.collectChannelTraffic(m.changes, m.before)
+	m.action.Name = cmp.Or(c.faultFromCounter(m.changes), m.action.Name)
 	wasSent := func(letter) (letter, bool) { return letter{}, false }
 	if len(t.lost)+len(t.read) > 0 || duplicatingName.MatchString(m.action.Name) {
-		wasSent = c.findInNetwork(m.before())
+		wasSent = c.newNetworkLookup(m.before())
 	}
 	for _, l := range subtractLetters(t.lost, t.came) {
 		if _, ok := wasSent(l); !ok { // it is lost as it is sent
 			t.came = append(t.came, l)
 		}
 	}
-	actor = c.actorOf(m, slices.Concat(t.came, t.queued), slices.Concat(t.went, t.read))
+	actor = c.findActor(m, slices.Concat(t.came, t.queued), slices.Concat(t.went, t.read))
 	add := func(l letter, phase engine.Phase, id string) {
 		transit := newTransit(l, phase)
 		transit.ID = id
 		transits = append(transits, slices.Repeat([]engine.Transit{transit}, min(l.copies, maxCopies))...)
 	}
-	noted, receipts := slices.Concat(t.lost, t.read), sync.OnceValue(func() receipts { return c.newReceipts(m, actor) })
-	for _, l := range slices.Concat(subtractLetters(t.went, asSent(noted, wasSent)), c.lettersRead(m, actor, slices.Concat(t.came, t.went, t.queued, noted))) {
-		id, phase := l.id(), endOf(l, actor, m.action.Name)
-		takers := receipts().takers(l, phase == engine.Received)
+	noted, receipts := slices.Concat(t.lost, t.read), sync.OnceValue(func() receiptEvidence { return c.newReceiptEvidence(m, actor) })
+	for _, l := range slices.Concat(subtractLetters(t.went, withNetworkReceivers(noted, wasSent)), c.lettersReadInPlace(m, actor, slices.Concat(t.came, t.went, t.queued, noted))) {
+		id, phase := l.id(), phaseOfRemovedLetter(l, actor, m.action.Name)
+		takers := receipts().receiversOf(l, phase == engine.Received)
 		if len(takers) == 0 {
 			add(l, phase, id)
 		}
@@ -146,8 +147,9 @@ func (c *cast) interpret(m move) (actor string, transits []engine.Transit) {
 	return actor, transits
 }
 
-// asSent returns messages with the receiver that they have in the network, which for a broadcast is none.
-func asSent(letters []letter, wasSent func(letter) (letter, bool)) []letter {
+// withNetworkReceivers returns messages with the receiver that they have in the network, which for
+// a broadcast is none.
+func withNetworkReceivers(letters []letter, wasSent func(letter) (letter, bool)) []letter {
 	letters = slices.Clone(letters)
 	for i, l := range letters {
 		if sent, ok := wasSent(l); ok {
@@ -157,8 +159,8 @@ func asSent(letters []letter, wasSent func(letter) (letter, bool)) []letter {
 	return letters
 }
 
-// endOf returns what has become of a message that an action takes from the network.
-func endOf(l letter, actor, action string) engine.Phase {
+// phaseOfRemovedLetter returns what has become of a message that an action takes from the network.
+func phaseOfRemovedLetter(l letter, actor, action string) engine.Phase {
 	isFault := losingName.MatchString(action) || faultName.MatchString(action) && !receivingName.MatchString(action)
 	switch {
 	case isFault && !discardingName.MatchString(action):
@@ -169,11 +171,11 @@ func endOf(l letter, actor, action string) engine.Phase {
 	return engine.Discarded
 }
 
-// inFlight returns the messages in the network of a state.
-func (c *cast) inFlight(vars []Var) (all []engine.Transit) {
+// messagesInFlight returns the messages in the network of a state.
+func (c *cast) messagesInFlight(vars []Var) (all []engine.Transit) {
 	for _, v := range vars {
 		if ch := c.channels[v.Name]; ch != nil && ch.role == inNetwork {
-			letters, _ := c.letters(ch, v.Value)
+			letters, _ := c.lettersIn(ch, v.Value)
 			for _, l := range letters {
 				t := newTransit(l, engine.Sent)
 				t.From, t.To, t.ID = c.processKey(t.From), c.processKey(t.To), l.id()
@@ -184,22 +186,23 @@ func (c *cast) inFlight(vars []Var) (all []engine.Transit) {
 	return all
 }
 
-// findInNetwork returns a function that finds a message in the network of a state, also as a broadcast.
-func (c *cast) findInNetwork(vars []Var) func(letter) (letter, bool) {
+// newNetworkLookup returns a function that finds a message in the network of a state, also as a
+// broadcast.
+func (c *cast) newNetworkLookup(vars []Var) func(letter) (letter, bool) {
 	var all []letter
 	var ids []value.Value
 	for _, v := range vars {
 		if ch := c.channels[v.Name]; ch != nil && ch.role == inNetwork {
-			letters, _ := c.letters(ch, v.Value)
+			letters, _ := c.lettersIn(ch, v.Value)
 			for _, l := range letters {
-				all, ids = append(all, l), append(ids, l.identity())
+				all, ids = append(all, l), append(ids, l.identityValue())
 			}
 		}
 	}
 	index := value.NewIndex(ids)
 	return func(l letter) (letter, bool) {
 		for _, l.to = range []string{l.to, ""} {
-			if at := index.Find(l.identity(), -1); at >= 0 {
+			if at := index.Find(l.identityValue(), -1); at >= 0 {
 				return all[at], true
 			}
 		}

@@ -21,40 +21,40 @@ type treeBuilder struct {
 	nodes int
 }
 
-// build lays out a member. level counts the open values around it.
-func (b *treeBuilder) build(m member, f *form, level int) scene.Tree {
+// buildTree lays out a member. level counts the open values around it.
+func (b *treeBuilder) buildTree(m memberPair, f *form, level int) scene.Tree {
 	b.nodes++
-	v := m.shown()
-	t := scene.Tree{Layout: f.layout(v), Change: m.change()}
+	v := m.shownValue()
+	t := scene.Tree{Layout: f.chooseLayout(v), Change: m.changeKind()}
 	if t.Change == scene.Replaced {
-		t.Was, _ = m.texts(maxSummary)
+		t.Was, _ = m.summarizeBothSides(maxSummary)
 	}
 	if t.Layout == scene.Leaf || b.nodes > maxTreeNodes && t.Change != scene.ChangedInside {
 		t.Layout = scene.Leaf
-		_, t.Text = member{before: m.before, after: v}.texts(leafLimit(v))
+		_, t.Text = memberPair{before: m.before, after: v}.summarizeBothSides(leafTextLimit(v))
 		return t
 	}
 	if t.Change != scene.ChangedInside {
 		m.before, m.after = v, v
 	}
-	members := align(m.before, m.after)
-	from, to := window(len(members), t.Layout == scene.Sequence, func(i int) bool { return members[i].change() != scene.Unchanged })
+	members := pairMembers(m.before, m.after)
+	from, to := visibleMemberRange(len(members), t.Layout == scene.Sequence, func(i int) bool { return members[i].changeKind() != scene.Unchanged })
 	for _, inner := range members[from:to] {
-		t.Members = append(t.Members, b.buildMember(inner, f.member(inner.key.Text), t.Layout, level+1))
+		t.Members = append(t.Members, b.buildMember(inner, f.memberForm(inner.key.Text), t.Layout, level+1))
 	}
 	if t.More = len(members) - to; from > 0 {
 		t.Members[0].Skipped = from
 	}
 	if t.Layout == scene.Sequence {
-		slot := f.member("")
-		t.Width, t.Lines = slot.card(!slot.isShort() && slot.folds(t.Layout, level+1))
-		t.Free = max(0, min(f.longest, maxFreeSlots, room(t, f))-len(members))
+		slot := f.memberForm("")
+		t.Width, t.Lines = slot.boxSize(!slot.isShort() && slot.isFolded(t.Layout, level+1))
+		t.Free = max(0, min(f.longest, maxFreeSlots, unfoldedMemberLimit(t, f))-len(members))
 	}
-	tuck(&t, room(t, f))
+	foldUnchangedMembers(&t, unfoldedMemberLimit(t, f))
 	return t
 }
 
-func leafLimit(v value.Value) int {
+func leafTextLimit(v value.Value) int {
 	if v.HasMembers() {
 		return maxSummary
 	}
@@ -62,23 +62,23 @@ func leafLimit(v value.Value) int {
 }
 
 // buildMember lays out a member of a value with a layout: as one text, folded or open.
-func (b *treeBuilder) buildMember(m member, f *form, parent scene.Layout, level int) scene.Tree {
+func (b *treeBuilder) buildMember(m memberPair, f *form, parent scene.Layout, level int) scene.Tree {
 	var t scene.Tree
-	switch v := m.shown(); {
+	switch v := m.shownValue(); {
 	case v.HasMembers() && f.depth > 0 && parent != scene.Fields && f.isShort():
-		t = scene.Tree{Change: m.change(), Text: summarize(v, maxSummary)}
+		t = scene.Tree{Change: m.changeKind(), Text: summarizeValue(v, maxSummary)}
 		if t.Change == scene.ChangedInside || t.Change == scene.Replaced {
-			t.Change, t.Was = scene.Replaced, summarize(m.before, maxSummary)
+			t.Change, t.Was = scene.Replaced, summarizeValue(m.before, maxSummary)
 		}
-	case len(v.Items) > 0 && f.folds(parent, level):
-		if t = b.build(m, f, 0); t.Layout != scene.Leaf {
+	case len(v.Items) > 0 && f.isFolded(parent, level):
+		if t = b.buildTree(m, f, 0); t.Layout != scene.Leaf {
 			t.Folds, t.Open = true, t.Change != scene.Unchanged && t.Change != scene.Removed
-			if t.Text = summarize(v, maxSummary); parent == scene.Sequence {
-				t.Text = glimpse(v)
+			if t.Text = summarizeValue(v, maxSummary); parent == scene.Sequence {
+				t.Text = previewRecord(v)
 			}
 		}
 	default:
-		t = b.build(m, f, level)
+		t = b.buildTree(m, f, level)
 	}
 	if m.key.Kind != value.None {
 		t.Key = summarizeMembers(m.key, maxEditText)
@@ -86,9 +86,9 @@ func (b *treeBuilder) buildMember(m member, f *form, parent scene.Layout, level 
 	return t
 }
 
-// window returns which of n members are shown: those around the first that has changed, or else
-// the first ones, or the last ones of a sequence.
-func window(n int, prefersEnd bool, hasChanged func(i int) bool) (from, to int) {
+// visibleMemberRange returns which of n members are shown: those around the first that has changed,
+// or else the first ones, or the last ones of a sequence.
+func visibleMemberRange(n int, prefersEnd bool, hasChanged func(i int) bool) (from, to int) {
 	if n <= maxMembers {
 		return 0, n
 	}
@@ -131,9 +131,9 @@ func (b *treeBuilder) buildMail(before, after []letter, f *form) scene.Tree {
 	if len(all) > maxMembers { // no change may be left out for the sake of the others
 		slices.SortStableFunc(all, func(a, b marked) int { return int(min(a.change, scene.Added) - min(b.change, scene.Added)) })
 	}
-	from, to := window(len(all), true, func(i int) bool { return all[i].change != scene.Unchanged })
+	from, to := visibleMemberRange(len(all), true, func(i int) bool { return all[i].change != scene.Unchanged })
 	for _, l := range all[from:to] {
-		item := b.build(member{before: l.body, after: l.body}, f.member(""), 0)
+		item := b.buildTree(memberPair{before: l.body, after: l.body}, f.memberForm(""), 0)
 		item.Folds = item.Layout != scene.Leaf
 		item.Change, item.Text, item.Route, item.Copies, item.From = l.change, l.caption(maxSummary), l.routeText(), l.copies, b.processKey(l.from)
 		t.Members = append(t.Members, item)
@@ -141,7 +141,7 @@ func (b *treeBuilder) buildMail(before, after []letter, f *form) scene.Tree {
 	if t.More = len(all) - to; from > 0 {
 		t.Members[0].Skipped = from
 	}
-	tuck(&t, maxReserved)
+	foldUnchangedMembers(&t, maxReserved)
 	return t
 }
 
@@ -151,9 +151,10 @@ func slotsInLine(width int) int {
 	return [...]int{6, 4, 3, 2, 1}[size]
 }
 
-// room returns how many unchanged members of a value are shown before the others fold.
-func room(t scene.Tree, f *form) int {
-	switch member := f.member(""); t.Layout {
+// unfoldedMemberLimit returns how many unchanged members of a value are shown before the others
+// fold.
+func unfoldedMemberLimit(t scene.Tree, f *form) int {
+	switch member := f.memberForm(""); t.Layout {
 	case scene.Sequence:
 		return max(2, maxOpenLines/max(1, t.Lines)) * slotsInLine(t.Width)
 	case scene.Group, scene.Pairs:
@@ -168,8 +169,9 @@ func room(t scene.Tree, f *form) int {
 	return 2 * maxOpenLines
 }
 
-// tuck folds the unchanged members beyond some. A sequence and mail keep their last ones.
-func tuck(t *scene.Tree, room int) {
+// foldUnchangedMembers folds the unchanged members beyond some. A sequence and mail keep their last
+// ones.
+func foldUnchangedMembers(t *scene.Tree, room int) {
 	if len(t.Members) <= room+1 { // the fold takes a line, too
 		return
 	}

@@ -9,11 +9,11 @@ import (
 	"interleave/engine/value"
 )
 
-// view returns a panel for each process that has values, and one for what they share. vars are
+// buildView returns a panel for each process that has values, and one for what they share. vars are
 // the variables as the file has them.
-func (c *cast) view(vars []Var, hidden map[string]bool) engine.View {
-	unpacked := slices.DeleteFunc(slices.Clone(c.wrappers.unpack(vars)), func(v Var) bool { return hidden[c.wrappers.variableOf(v.Name)] })
-	view := engine.View{Picture: c.picture(unpacked), Aliases: c.aliases(vars, hidden)}
+func (c *cast) buildView(vars []Var, hidden map[string]bool) engine.View {
+	unpacked := slices.DeleteFunc(slices.Clone(c.wrappers.unpack(vars)), func(v Var) bool { return hidden[c.wrappers.originalVariable(v.Name)] })
+	view := engine.View{Picture: c.svgPicture(unpacked), Aliases: c.aliasPanels(vars, hidden)}
 	for _, name := range c.names {
 		view.Panels = append(view.Panels, c.newPanel(name))
 	}
@@ -21,7 +21,7 @@ func (c *cast) view(vars []Var, hidden map[string]bool) engine.View {
 	for _, v := range unpacked {
 		switch {
 		case c.of[v.Name]:
-			for i, part := range c.split(v.Value) {
+			for i, part := range c.splitByProcess(v.Value) {
 				if c.hasCell(v.Name, c.names[i]) {
 					c.addCell(view.Panels[i], v.Name, part)
 				}
@@ -30,9 +30,9 @@ func (c *cast) view(vars []Var, hidden map[string]bool) engine.View {
 			c.addCell(rest, v.Name, v.Value)
 		}
 	}
-	view.Panels = slices.DeleteFunc(view.Panels, func(p engine.Panel) bool { return c.isSilent(p.Title) })
+	view.Panels = slices.DeleteFunc(view.Panels, func(p engine.Panel) bool { return c.isSilentProcess(p.Title) })
 	if !c.trace.namesProcesses() {
-		assignKinds(view.Panels)
+		assignPanelKinds(view.Panels)
 	}
 	if len(rest.Tables[0].Cells) > 0 || len(view.Panels) == 0 {
 		view.Panels = append(view.Panels, rest)
@@ -43,13 +43,13 @@ func (c *cast) view(vars []Var, hidden map[string]bool) engine.View {
 // hasCell reports whether a process has a part of a variable. In a log all have the same cells.
 func (c *cast) hasCell(variable, process string) bool {
 	if c.trace.namesProcesses() {
-		return !c.isSilent(process)
+		return !c.isSilentProcess(process)
 	}
-	return c.parts[spot{variable: variable, process: process}]
+	return c.parts[trackedValue{variable: variable, process: process}]
 }
 
-// assignKinds gives processes with other variables another kind, since each kind is one table.
-func assignKinds(panels []engine.Panel) {
+// assignPanelKinds gives processes with other variables another kind, since each kind is one table.
+func assignPanelKinds(panels []engine.Panel) {
 	var kinds [][]engine.Cell
 	for i, p := range panels {
 		n := slices.IndexFunc(kinds, func(cells []engine.Cell) bool {
@@ -64,8 +64,9 @@ func assignKinds(panels []engine.Panel) {
 	}
 }
 
-// aliases returns the variables that have one, each as a whole.
-func (c *cast) aliases(vars []Var, hidden map[string]bool) []engine.Panel {
+// aliasPanels returns a panel with one cell for each variable that was a shared cell in an earlier
+// revision, or nil if there is none.
+func (c *cast) aliasPanels(vars []Var, hidden map[string]bool) []engine.Panel {
 	p := c.newPanel(noProcess)
 	for _, v := range vars {
 		if !hidden[v.Name] && c.hasAlias(v) {
@@ -75,7 +76,7 @@ func (c *cast) aliases(vars []Var, hidden map[string]bool) []engine.Panel {
 			continue
 		}
 		for _, field := range c.wrappers.unpack([]Var{v}) {
-			if c.isPromoted(field) {
+			if c.wasSharedInRevision3(field) {
 				c.addCell(p, field.Name, field.Value)
 			}
 		}
@@ -97,7 +98,7 @@ func (c *cast) changedViews(changes []change, hidden map[string]bool) (before, a
 	}
 	for _, change := range changes {
 		switch {
-		case hidden[c.wrappers.variableOf(change.name)]:
+		case hidden[c.wrappers.originalVariable(change.name)]:
 		case c.of[change.name]:
 			for _, part := range changedParts(change.before, change.after) {
 				p := pair(c.at[part.name], part.name)

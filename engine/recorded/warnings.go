@@ -12,22 +12,22 @@ import (
 // maxListed is how many lines, states or variables a warning names.
 const maxListed = 5
 
-// tally counts lines or states that have the same fault, and remembers the first ones.
-type tally struct {
+// faultList counts lines or states that have the same fault, and remembers the first ones.
+type faultList struct {
 	count int
 	first []string
 }
 
-func (t *tally) add(number int) { t.addName(strconv.Itoa(number)) }
+func (t *faultList) addNumber(number int) { t.addName(strconv.Itoa(number)) }
 
-func (t *tally) addName(name string) {
+func (t *faultList) addName(name string) {
 	if t.count++; t.count <= maxListed {
 		t.first = append(t.first, name)
 	}
 }
 
-// list returns "3", "3 and 7" or "1, 2, 3, 4, 5 and 20 more".
-func (t *tally) list() string {
+// formatList returns "3", "3 and 7" or "1, 2, 3, 4, 5 and 20 more".
+func (t *faultList) formatList() string {
 	items := t.first
 	if more := t.count - len(items); more > 0 {
 		items = append(slices.Clip(items), sentences.Number(more)+" more")
@@ -38,21 +38,22 @@ func (t *tally) list() string {
 	return strings.Join(items[:len(items)-1], ", ") + " and " + items[len(items)-1]
 }
 
-// warning formats the list with the singular or the plural. An empty tally has no warning.
-func (t *tally) warning(singular, plural string) []string {
+// formatWarning returns a warning that has the list in the singular or the plural format, or nil
+// for an empty list.
+func (t *faultList) formatWarning(singular, plural string) []string {
 	switch t.count {
 	case 0:
 		return nil
 	case 1:
-		return []string{fmt.Sprintf(singular, t.list())}
+		return []string{fmt.Sprintf(singular, t.formatList())}
 	}
-	return []string{fmt.Sprintf(plural, t.list())}
+	return []string{fmt.Sprintf(plural, t.formatList())}
 }
 
-// leftOut returns the warning about lines that were skipped for a reason.
-func (t *tally) leftOut(reason string) []string {
+// leftOutWarning returns the warning about lines that were skipped for a reason.
+func (t *faultList) leftOutWarning(reason string) []string {
 	reason = strings.ReplaceAll(reason, "%", "%%")
-	return t.warning("1 line is left out (line %s): "+reason+".", sentences.Number(t.count)+" lines are left out (lines %s): "+reason+".")
+	return t.formatWarning("1 line is left out (line %s): "+reason+".", sentences.Number(t.count)+" lines are left out (lines %s): "+reason+".")
 }
 
 // warn adds warnings that the trace does not have yet.
@@ -72,16 +73,17 @@ func (t *Trace) markCut(evidence string) {
 	}
 }
 
-// checkNumbers warns of missing states. first is the number that the tool gives an initial state.
-func (t *Trace) checkNumbers(first int) {
+// warnOfMissingStates warns of missing states. first is the number that the tool gives an initial
+// state.
+func (t *Trace) warnOfMissingStates(first int) {
 	if n := t.States[0].Number; n > first {
 		t.warn(fmt.Sprintf("The trace begins with state %d. The states before it are missing, and steps are counted from there.", n))
 	}
-	var gaps tally
+	var gaps faultList
 	for i, s := range t.States[1:] {
 		switch from := t.States[i].Number + 1; {
 		case s.Number == from+1:
-			gaps.add(from)
+			gaps.addNumber(from)
 		case s.Number > from:
 			gaps.addName(fmt.Sprintf("%d to %d", from, s.Number-1))
 		}
@@ -91,11 +93,11 @@ func (t *Trace) checkNumbers(first int) {
 		singular = plural
 	}
 	const effect = " The step across a gap shows the changes of several actions."
-	t.warn(gaps.warning(singular+effect, plural+effect)...)
+	t.warn(gaps.formatWarning(singular+effect, plural+effect)...)
 }
 
-// checkVariables warns of states that lack a variable which another state has.
-func (t *Trace) checkVariables() {
+// warnOfMissingVariables warns of states that lack a variable which another state has.
+func (t *Trace) warnOfMissingVariables() {
 	known := map[string]bool{}
 	var names []string
 	for _, s := range t.States {
@@ -105,12 +107,12 @@ func (t *Trace) checkVariables() {
 			}
 		}
 	}
-	var states, missing tally
+	var states, missing faultList
 	for _, s := range t.States {
 		if len(s.Vars) >= len(names) {
 			continue
 		}
-		if states.add(s.Number); states.count > 1 {
+		if states.addNumber(s.Number); states.count > 1 {
 			continue
 		}
 		for _, v := range s.Vars {
@@ -122,6 +124,6 @@ func (t *Trace) checkVariables() {
 			}
 		}
 	}
-	list := strings.ReplaceAll(missing.list(), "%", "%%")
-	t.warn(states.warning("State %s has no value for "+list+".", "States %s lack variables, such as "+list+".")...)
+	list := strings.ReplaceAll(missing.formatList(), "%", "%%")
+	t.warn(states.formatWarning("State %s has no value for "+list+".", "States %s lack variables, such as "+list+".")...)
 }

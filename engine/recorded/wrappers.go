@@ -16,14 +16,14 @@ func findWrappers(t *Trace, chosen string) wrappers {
 	if t.journal != nil {
 		return w
 	}
-	args := t.arguments()
+	args := t.actionArguments()
 	isMap := func(v value.Value) bool { return v.Kind == value.Map && len(v.Items) > 1 }
 	for i, v := range t.States[0].Vars {
 		fields := t.keys[i]
 		if v.Value.Kind != value.Record || len(fields) == 0 || v.Name == chosen || !slices.ContainsFunc(v.Value.Items, isMap) {
 			continue
 		}
-		if isFunction := len(fields) > 1 && areNumbered(fields) || slices.ContainsFunc(fields, func(f string) bool { return args[f] }); !isFunction {
+		if isFunction := len(fields) > 1 && differOnlyInNumber(fields) || slices.ContainsFunc(fields, func(f string) bool { return args[f] }); !isFunction {
 			w[v.Name] = fields
 		}
 	}
@@ -42,7 +42,7 @@ func (w wrappers) unpack(vars []Var) []Var {
 			all = append(all, v)
 			continue
 		}
-		for i, part := range newLanes(fields, "").split(v.Value) {
+		for i, part := range newProcessSet(fields, "").splitByProcess(v.Value) {
 			all = append(all, Var{v.Name + "." + fields[i], part})
 		}
 	}
@@ -59,12 +59,12 @@ func (w wrappers) unpackTrace(t *Trace) *Trace {
 	for i, s := range t.States {
 		unpacked.States[i].Vars = w.unpack(s.Vars)
 	}
-	unpacked.lasting()
+	unpacked.findStableKeys()
 	return &unpacked
 }
 
-// variableOf returns the variable of the file that an unpacked one is, or is a field of.
-func (w wrappers) variableOf(name string) string {
+// originalVariable returns the variable of the file that an unpacked one is, or is a field of.
+func (w wrappers) originalVariable(name string) string {
 	if wrapper, _, ok := strings.Cut(name, "."); ok && w[wrapper] != nil {
 		return wrapper
 	}

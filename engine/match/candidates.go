@@ -6,18 +6,19 @@ import (
 	"interleave/engine"
 )
 
-// candidates are the places and events on the best schedules, whatever their length.
-type candidates struct {
+// bestSchedules is the graph of the places and events on all schedules of the least cost, whatever
+// their length.
+type bestSchedules struct {
 	*search
 	next [][]int32 // of a place, those that follow on such a schedule
 	on   []bool
 	last []bool // whether such a schedule ends there
 }
 
-// candidates follows the edges back from the ends.
-func (s *search) candidates() *candidates {
+// collectBestSchedules builds that graph by following the cheapest edges back from the best ends.
+func (s *search) collectBestSchedules() *bestSchedules {
 	n := len(s.all)
-	c := &candidates{s, make([][]int32, n), make([]bool, n), make([]bool, n)}
+	c := &bestSchedules{s, make([][]int32, n), make([]bool, n), make([]bool, n)}
 	before := make([][]int32, n)
 	for _, e := range s.edges {
 		if e.cost == s.all[e.to].cost {
@@ -40,8 +41,8 @@ func (s *search) candidates() *candidates {
 	return c
 }
 
-// only reports whether there is one schedule.
-func (c *candidates) only() bool {
+// hasOneSchedule reports whether there is one schedule.
+func (c *bestSchedules) hasOneSchedule() bool {
 	n := int32(0)
 	for len(c.next[n]) == 1 && !c.last[n] {
 		n = c.next[n][0]
@@ -49,9 +50,9 @@ func (c *candidates) only() bool {
 	return len(c.next[n]) == 0
 }
 
-// judge says of each always-property whether the schedules break it. way is the
-// first of them.
-func (c *candidates) judge(way []int32) []Judged {
+// judgeProperties returns for each always-property whether none, some or all of the schedules break
+// it. way is the schedule that is shown.
+func (c *bestSchedules) judgeProperties(way []int32) []Judged {
 	machine := c.states.machine
 	broken := map[int32][]bool{} // by state
 	for n, on := range c.on {
@@ -70,19 +71,19 @@ func (c *candidates) judge(way []int32) []Judged {
 		}
 		breaks := func(n int32) bool { return broken[c.all[n].state][i] }
 		j := Judged{Name: v.Property, Title: v.Title, Broken: None}
-		with, without := c.through(breaks), c.around(breaks)
+		with, without := c.pathThrough(breaks), c.pathAvoiding(breaks)
 		switch {
 		case with == nil:
 		case without == nil:
 			j.Broken = All
 		default:
-			shown := c.events(way)
+			shown := c.scheduleOfPath(way)
 			if j.Broken = Some; slices.ContainsFunc(way, breaks) {
-				j.Other = c.events(without)
-				j.Tell = tells(machine, j.Name, shown, j.Other)
+				j.Other = c.scheduleOfPath(without)
+				j.Tell = findTellingLine(machine, j.Name, shown, j.Other)
 			} else {
-				j.Other = c.events(with)
-				j.Tell = tells(machine, j.Name, j.Other, shown)
+				j.Other = c.scheduleOfPath(with)
+				j.Tell = findTellingLine(machine, j.Name, j.Other, shown)
 			}
 		}
 		all = append(all, j)
@@ -90,47 +91,48 @@ func (c *candidates) judge(way []int32) []Judged {
 	return all
 }
 
-// around is a shortest way to an end on which no place breaks something; nil:
-// there is none.
-func (c *candidates) around(breaks func(int32) bool) []int32 {
+// pathAvoiding returns a shortest path to an end through no place for which breaks is true, or nil
+// if there is none.
+func (c *bestSchedules) pathAvoiding(breaks func(int32) bool) []int32 {
 	if breaks(0) {
 		return nil
 	}
-	return c.shortest(0, func(n int32) bool { return !breaks(n) }, c.ended)
+	return c.shortestPath(0, func(n int32) bool { return !breaks(n) }, c.isEnd)
 }
 
-// through is a short way to an end on which a place breaks something.
-func (c *candidates) through(breaks func(int32) bool) []int32 {
+// pathThrough returns a short path to an end through a place for which breaks is true, or nil if
+// there is none.
+func (c *bestSchedules) pathThrough(breaks func(int32) bool) []int32 {
 	all := func(int32) bool { return true }
-	first := c.shortest(0, all, breaks)
+	first := c.shortestPath(0, all, breaks)
 	if first == nil {
 		return nil
 	}
-	rest := c.shortest(first[len(first)-1], all, c.ended)
+	rest := c.shortestPath(first[len(first)-1], all, c.isEnd)
 	return append(first, rest[1:]...)
 }
 
-// endings are the states in which the schedules end, those of the shortest first.
-func (c *candidates) endings() []end {
-	var all []end
+// endStates returns the states in which the schedules end, those of the shortest first.
+func (c *bestSchedules) endStates() []scheduleEnd {
+	var all []scheduleEnd
 	seen := map[int32]bool{}
-	c.breadth(0, func(int32) bool { return true }, func(n int32, way func() []int32) bool {
-		if state := c.all[n].state; c.ended(n) && !seen[state] {
+	c.visitBreadthFirst(0, func(int32) bool { return true }, func(n int32, way func() []int32) bool {
+		if state := c.all[n].state; c.isEnd(n) && !seen[state] {
 			seen[state] = true
-			all = append(all, c.endOf(way()))
+			all = append(all, c.endOfPath(way()))
 		}
 		return true
 	})
 	return all
 }
 
-func (c *candidates) ended(n int32) bool { return c.last[n] }
+func (c *bestSchedules) isEnd(n int32) bool { return c.last[n] }
 
-// shortest is a way from a place, through those that may be passed, to one that is
-// looked for.
-func (c *candidates) shortest(from int32, may, wanted func(int32) bool) []int32 {
+// shortestPath returns a shortest path from a place to a wanted one, through places that may be
+// passed. It returns nil if there is none.
+func (c *bestSchedules) shortestPath(from int32, may, wanted func(int32) bool) []int32 {
 	var found []int32
-	c.breadth(from, may, func(n int32, way func() []int32) bool {
+	c.visitBreadthFirst(from, may, func(n int32, way func() []int32) bool {
 		if wanted(n) {
 			found = way()
 		}
@@ -139,9 +141,9 @@ func (c *candidates) shortest(from int32, may, wanted func(int32) bool) []int32 
 	return found
 }
 
-// breadth goes from a place through those that may be passed, the nearest first, as long
-// as goOn says so.
-func (c *candidates) breadth(from int32, may func(int32) bool, goOn func(n int32, way func() []int32) bool) {
+// visitBreadthFirst calls goOn for each place that can be reached through those that may be passed,
+// the nearest first, until it returns false.
+func (c *bestSchedules) visitBreadthFirst(from int32, may func(int32) bool, goOn func(n int32, way func() []int32) bool) {
 	parent := map[int32]int32{from: -1}
 	queue := []int32{from}
 	for i := 0; i < len(queue); i++ {

@@ -9,12 +9,13 @@ import (
 	"interleave/engine/symptom"
 )
 
-// cast returns the component of the model that each node plays. Of more nodes than the model has, it
-// takes those that the answer rests on, and then those with the most lines about the subject.
-func (l *Lines) cast() map[string]string {
+// mapNodesToComponents returns the component of the model that each node plays. Of more nodes than
+// the model has, it takes those that the answer rests on, and then those with the most lines about
+// the subject.
+func (l *Lines) mapNodesToComponents() map[string]string {
 	plays, isCast := map[string]string{}, map[string]bool{}
 	var further []component // chosen nodes that the model does not have
-	for _, node := range l.chosen() {
+	for _, node := range l.mostRelevantNodes() {
 		if slices.Contains(l.model, node) || node.role == "" {
 			plays[node.key], isCast[node.key] = node.key, true
 		} else {
@@ -39,8 +40,8 @@ func (l *Lines) cast() map[string]string {
 	return plays
 }
 
-// chosen returns the nodes that matter most, of each role as many as the model has.
-func (l *Lines) chosen() []component {
+// mostRelevantNodes returns the nodes that matter most, of each role as many as the model has.
+func (l *Lines) mostRelevantNodes() []component {
 	weight := map[string]int{}
 	for _, r := range l.records {
 		weight[r.component]++
@@ -56,11 +57,11 @@ func (l *Lines) chosen() []component {
 	var all []component
 	taken := map[string]int{}
 	for _, w := range ranked {
-		node, ok := l.model.find(w.Component)
+		node, ok := l.model.findByName(w.Component)
 		switch {
 		case !ok || node.key != w.Component:
 			all = append(all, component{key: w.Component})
-		case taken[node.role] < len(l.model.of(node.role)) && (weight[node.key] > 0 || slices.Contains(l.model, node)):
+		case taken[node.role] < len(l.model.withRole(node.role)) && (weight[node.key] > 0 || slices.Contains(l.model, node)):
 			all = append(all, node)
 			taken[node.role]++
 		}
@@ -68,8 +69,8 @@ func (l *Lines) chosen() []component {
 	return all
 }
 
-// lacking returns the components of a setup that write a log, and that no node plays.
-func (l *Lines) lacking(u engine.Setup) components {
+// componentsWithoutLog returns the components of a setup that write a log, and that no node plays.
+func (l *Lines) componentsWithoutLog(u engine.Setup) components {
 	m := u.Machine()
 	panels := m.View(m.Start(), nil).Panels
 	return slices.DeleteFunc(slices.Clone(l.model), func(c component) bool {
@@ -78,8 +79,8 @@ func (l *Lines) lacking(u engine.Setup) components {
 	})
 }
 
-// invented counts the nodes of a setup that have no log, and that no line names.
-func (l *Lines) invented(u engine.Setup) (n int) {
+// countInventedNodes counts the nodes of a setup that have no log, and that no line names.
+func (l *Lines) countInventedNodes(u engine.Setup) (n int) {
 	named := map[Value]bool{}
 	spare := map[string]int{} // by role: the nodes that lines name, less those that have a log
 	for _, r := range l.records {
@@ -91,11 +92,11 @@ func (l *Lines) invented(u engine.Setup) (n int) {
 		}
 	}
 	for _, w := range l.written {
-		if c, ok := l.model.find(l.plays[w.Component]); ok {
+		if c, ok := l.model.findByName(l.plays[w.Component]); ok {
 			spare[c.role]--
 		}
 	}
-	for _, c := range l.lacking(u) {
+	for _, c := range l.componentsWithoutLog(u) {
 		if spare[c.role]--; spare[c.role] < 0 {
 			n++
 		}
@@ -103,11 +104,11 @@ func (l *Lines) invented(u engine.Setup) (n int) {
 	return n
 }
 
-// unlogged returns the titles of the nodes of a run that have no log. Every cluster has an SCM, so
-// that counts only if it takes a step.
-func (l *Lines) unlogged(u engine.Setup, f *Fit) (titles []string) {
+// unloggedNodeTitles returns the titles of the nodes of a run that have no log. Every cluster has
+// an SCM, so that counts only if it takes a step.
+func (l *Lines) unloggedNodeTitles(u engine.Setup, f *Fit) (titles []string) {
 	run := engine.Replay(u.Machine(), f.Schedule)
-	for _, c := range l.lacking(u) {
+	for _, c := range l.componentsWithoutLog(u) {
 		takesPart := !c.isOnly
 		for n := 1; n <= run.Len(); n++ {
 			takesPart = takesPart || run.Event(n).Component == c.key
@@ -122,8 +123,8 @@ func (l *Lines) unlogged(u engine.Setup, f *Fit) (titles []string) {
 // roleOfLines returns the role of the first component that writes a line with one of their loggers.
 func (c *Collection) roleOfLines(entries []logs.Entry) string {
 	role := ""
-	eachLine(c.scenario, func(line engine.LogLine) {
-		if one, ok := c.model.find(line.Component); ok && role == "" && line.Class == entries[0].Class {
+	forEachPresetLine(c.scenario, func(line engine.LogLine) {
+		if one, ok := c.model.findByName(line.Component); ok && role == "" && line.Class == entries[0].Class {
 			role = one.role
 		}
 	})

@@ -10,7 +10,8 @@ import (
 	"interleave/engine"
 )
 
-// Choice is made where logs name several buckets or containers, or somebody has named a subject.
+// Choice lists the subjects of one kind, and marks those that the run is about. There is one for
+// each kind of which the logs name several and some are left out.
 type Choice struct {
 	Kind   string
 	Values []Subject
@@ -24,28 +25,28 @@ type Subject struct {
 	Chosen bool
 }
 
-// subjects are the kinds of values that a day's log has more of than a model. A run is about one
-// value of the first two kinds, unless somebody names more.
-var subjects = []string{"bucket", "container", "snapshot", "key"}
+// subjectKinds are the kinds of values that a day's log has more of than a model. A run is about
+// one value of the first two kinds, unless somebody names more.
+var subjectKinds = []string{"bucket", "container", "snapshot", "key"}
 
-// choose makes the diagnosis, and leaves out the lines about other subjects than the named ones or
-// the most suspicious one.
-func (l *Lines) choose(about []string) error {
+// diagnoseAndChooseSubject makes the diagnosis, and leaves out the lines about other subjects than
+// the named ones or the most suspicious one.
+func (l *Lines) diagnoseAndChooseSubject(about []string) error {
 	for _, name := range about {
-		if !l.has(name) {
-			return fmt.Errorf("no line that %s knows is about %s: %s", l.scenario.ID, engine.Quote(name), l.examples())
+		if !l.mentionsSubject(name) {
+			return fmt.Errorf("no line that %s knows is about %s: %s", l.scenario.ID, engine.Quote(name), l.describeSomeSubjects())
 		}
 	}
 	asked := map[string]bool{}
-	for _, kind := range subjects {
-		asked[kind] = l.narrow(kind, func(subject string) bool {
-			return slices.ContainsFunc(about, func(name string) bool { return is(subject, name) })
+	for _, kind := range subjectKinds {
+		asked[kind] = l.narrowToSubjects(kind, func(subject string) bool {
+			return slices.ContainsFunc(about, func(name string) bool { return subjectMatchesName(subject, name) })
 		})
 	}
 	var suspect string
 	suspect, l.diagnosis = l.diagnose()
-	for _, kind := range subjects[:2] {
-		all := l.subjects(kind)
+	for _, kind := range subjectKinds[:2] {
+		all := l.rankedSubjects(kind)
 		if asked[kind] || len(all) < 2 {
 			continue
 		}
@@ -53,28 +54,29 @@ func (l *Lines) choose(about []string) error {
 		if kind == l.scenario.Symptoms.Subject && suspect != "" {
 			chosen = suspect
 		}
-		l.narrow(kind, func(subject string) bool { return subject == chosen })
+		l.narrowToSubjects(kind, func(subject string) bool { return subject == chosen })
 	}
 	return nil
 }
 
-// is reports whether somebody who says name means a subject: b, v/b or /v/b.
-func is(subject, name string) bool {
+// subjectMatchesName reports whether a name that a user has typed, such as b, v/b or /v/b, means a
+// subject.
+func subjectMatchesName(subject, name string) bool {
 	subject, name = strings.ToLower(subject), strings.ToLower(strings.Trim(name, "/#"))
 	return subject == name || strings.HasSuffix(subject, "/"+name)
 }
 
-// has reports whether lines are about a name.
-func (l *Lines) has(name string) bool {
-	return slices.ContainsFunc(subjects, func(kind string) bool {
-		return slices.ContainsFunc(l.subjects(kind), func(s Subject) bool { return is(s.Name, name) })
+// mentionsSubject reports whether lines are about a name.
+func (l *Lines) mentionsSubject(name string) bool {
+	return slices.ContainsFunc(subjectKinds, func(kind string) bool {
+		return slices.ContainsFunc(l.rankedSubjects(kind), func(s Subject) bool { return subjectMatchesName(s.Name, name) })
 	})
 }
 
 // Several lists the buckets or containers of the lines if there are two or more. A run may be about one of them only.
 func (l *Lines) Several() []string {
-	for _, kind := range subjects[:2] {
-		if all := l.subjects(kind); len(all) > 1 {
+	for _, kind := range subjectKinds[:2] {
+		if all := l.rankedSubjects(kind); len(all) > 1 {
 			var names []string
 			for _, s := range all {
 				names = append(names, s.Name)
@@ -85,11 +87,12 @@ func (l *Lines) Several() []string {
 	return nil
 }
 
-// examples names what the lines are about.
-func (l *Lines) examples() string {
+// describeSomeSubjects returns a clause that names up to five subjects of the lines, for an error
+// message.
+func (l *Lines) describeSomeSubjects() string {
 	var names []string
-	for _, kind := range subjects {
-		for _, s := range l.subjects(kind) {
+	for _, kind := range subjectKinds {
+		for _, s := range l.rankedSubjects(kind) {
 			if len(names) < 5 {
 				names = append(names, s.Name)
 			}
@@ -101,16 +104,17 @@ func (l *Lines) examples() string {
 	return "they are about " + strings.Join(names, ", ")
 }
 
-// subjects lists what the lines are about: first those with errors, then those with the most lines.
-func (l *Lines) subjects(kind string) []Subject {
+// rankedSubjects returns the subjects of a kind that the lines are about: first those with errors,
+// then those with the most lines.
+func (l *Lines) rankedSubjects(kind string) []Subject {
 	found := map[string]*Subject{}
 	for _, r := range l.records {
-		for _, name := range r.about(kind) {
+		for _, name := range r.subjectsOfKind(kind) {
 			if found[name] == nil {
 				found[name] = &Subject{Name: name}
 			}
 			found[name].Lines++
-			if severity(r.entry.Level) == "ERROR" {
+			if normalizeLevel(r.entry.Level) == "ERROR" {
 				found[name].Errors++
 			}
 		}
@@ -125,28 +129,28 @@ func (l *Lines) subjects(kind string) []Subject {
 	return all
 }
 
-// about returns the values of a kind that a line has. A bucket has its volume in front.
-func (r record) about(kind string) []string {
+// subjectsOfKind returns the values of a kind that a line has. A bucket has its volume in front.
+func (r record) subjectsOfKind(kind string) []string {
 	var all []string
 	for _, v := range r.named {
 		if v.Kind == kind && !slices.Contains(all, v.Log) {
 			all = append(all, v.Log)
 		}
 	}
-	if volume := r.value("volume"); kind == "bucket" && len(all) == 1 && volume != "" {
+	if volume := r.firstValueOfKind("volume"); kind == "bucket" && len(all) == 1 && volume != "" {
 		all[0] = volume + "/" + all[0]
 	}
 	return all
 }
 
-// linked are the kinds of values that belong to one subject.
-var linked = []string{"snapshot", "snapshot-id", "key", "bucket"}
+// linkedKinds are the kinds of values that belong to one subject.
+var linkedKinds = []string{"snapshot", "snapshot-id", "key", "bucket"}
 
-// narrow keeps the lines about the chosen subjects of a kind, and those that can be about them. A
-// line without a subject belongs to the one whose values it has. It reports whether any is chosen,
-// and otherwise keeps all lines.
-func (l *Lines) narrow(kind string, chosen func(subject string) bool) bool {
-	all, found := l.subjects(kind), false
+// narrowToSubjects keeps the lines about the chosen subjects of a kind, and those that can be about
+// them. A line without a subject belongs to the one whose values it has. It reports whether any is
+// chosen, and otherwise keeps all lines.
+func (l *Lines) narrowToSubjects(kind string, chosen func(subject string) bool) bool {
+	all, found := l.rankedSubjects(kind), false
 	for i := range all {
 		all[i].Chosen = chosen(all[i].Name)
 		found = found || all[i].Chosen
@@ -157,15 +161,15 @@ func (l *Lines) narrow(kind string, chosen func(subject string) bool) bool {
 	l.choices = append(l.choices, Choice{kind, all})
 	belongs := map[Value]bool{} // whether a value belongs to a chosen subject
 	for _, r := range l.records {
-		names := r.about(kind)
+		names := r.subjectsOfKind(kind)
 		for _, v := range r.named {
-			if names != nil && v.Kind != kind && slices.Contains(linked, v.Kind) {
+			if names != nil && v.Kind != kind && slices.Contains(linkedKinds, v.Kind) {
 				belongs[v] = belongs[v] || slices.ContainsFunc(names, chosen)
 			}
 		}
 	}
 	l.records = slices.DeleteFunc(l.records, func(r record) bool {
-		if names := r.about(kind); names != nil {
+		if names := r.subjectsOfKind(kind); names != nil {
 			return !slices.ContainsFunc(names, chosen)
 		}
 		return slices.ContainsFunc(r.named, func(v Value) bool {
@@ -176,14 +180,14 @@ func (l *Lines) narrow(kind string, chosen func(subject string) bool) bool {
 	return true
 }
 
-// completeBuckets adds the volume to lines that name a bucket without it. Such a line takes the
+// addMissingVolumes adds the volume to lines that name a bucket without it. Such a line takes the
 // volume of the next line of its log about that bucket, or else of the last one.
-func (l *Lines) completeBuckets() {
+func (l *Lines) addMissingVolumes() {
 	type bucket struct{ component, name string }
 	volumes := map[bucket]string{}
 	complete := func(i int, r record) {
-		b := bucket{r.component, r.value("bucket")}
-		if volume := r.value("volume"); volume != "" {
+		b := bucket{r.component, r.firstValueOfKind("bucket")}
+		if volume := r.firstValueOfKind("volume"); volume != "" {
 			volumes[b] = volume
 		} else if b.name != "" && volumes[b] != "" {
 			l.records[i].named = append(r.named, Value{Kind: "volume", Log: volumes[b]})

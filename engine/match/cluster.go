@@ -12,7 +12,7 @@ import (
 	"interleave/engine/logs"
 )
 
-// cluster is the nodes that some files show.
+// cluster holds the nodes that some files show, with their logs.
 type cluster struct {
 	written []Written
 	nodes   []Node // of each log, if they are from a collection
@@ -59,14 +59,14 @@ func (e *AdviceError) Error() string {
 	return text
 }
 
-// cluster finds the nodes of the collection. With an error, it has those that are known.
-func (c *Collection) cluster() (cluster, error) {
+// findCluster finds the nodes of the collection. With an error, it has those that are known.
+func (c *Collection) findCluster() (cluster, error) {
 	found := cluster{leftOut: slices.Clone(c.leftOut), notes: slices.Clone(c.notes)}
-	sources, err := c.assigned()
-	nodes, ambiguous := c.model.identify(slices.DeleteFunc(slices.Clone(sources), func(s source) bool { return !c.model.has(s.role) }))
+	sources, err := c.sourcesWithOwners()
+	nodes, ambiguous := c.model.groupIntoNodes(slices.DeleteFunc(slices.Clone(sources), func(s source) bool { return !c.model.hasRole(s.role) }))
 	unowned, used, known := maps.Clone(c.unowned), map[string]bool{}, 0
 	for _, n := range nodes {
-		log, one := n.log(), Node{Component: n.name.key, Role: n.role, Name: n.knownAs()}
+		log, one := n.joinedLog(), Node{Component: n.name.key, Role: n.role, Name: n.namesInLogs()}
 		for _, s := range n.sources {
 			log.Odd.Unowned += unowned[s.file]
 			delete(unowned, s.file)
@@ -74,11 +74,11 @@ func (c *Collection) cluster() (cluster, error) {
 				one.Files = append(one.Files, s.title())
 			}
 		}
-		found.written, found.nodes, known = append(found.written, Written{n.name.key, log}), append(found.nodes, one), known+n.known()
+		found.written, found.nodes, known = append(found.written, Written{n.name.key, log}), append(found.nodes, one), known+n.countKnownLines()
 	}
 	for _, s := range sources {
 		if reason := noKnownLine; !used[s.file] {
-			if used[s.file] = true; s.role != "" && !c.model.has(s.role) {
+			if used[s.file] = true; s.role != "" && !c.model.hasRole(s.role) {
 				reason = "the report needs no " + roleTitle(s.role) + " log"
 			}
 			found.leftOut = append(found.leftOut, LeftOut{source{file: s.file}.title(), reason})
@@ -95,9 +95,9 @@ func (c *Collection) cluster() (cluster, error) {
 	return found, cmp.Or(err, ambiguous)
 }
 
-// assigned returns the sources with the owners of [Collection.Assign]. It is an error if one with
-// known lines has no role then.
-func (c *Collection) assigned() ([]source, error) {
+// sourcesWithOwners returns the sources with the owners of [Collection.Assign]. It is an error if
+// one with known lines has no role then.
+func (c *Collection) sourcesWithOwners() ([]source, error) {
 	sources, unused := slices.Clone(c.sources), maps.Clone(c.owners)
 	var advice AdviceError
 	var titles []string
@@ -105,12 +105,12 @@ func (c *Collection) assigned() ([]source, error) {
 	for i := range sources {
 		s := &sources[i]
 		if owner, ok := c.owners[s.path()]; ok && (s.role == owner.role || s.role == "") {
-			s.own(owner)
+			s.setOwner(owner)
 			delete(unused, s.path())
 		}
 		isOtherServer := s.clues[byID] != "" // such as the Raft server of an SCM
 		if s.role == "" && len(s.log.Entries) > 0 && !isOtherServer {
-			advised, titles = append(advised, c.free(c.roleOfLines(s.log.Entries), advised)), append(titles, s.title())
+			advised, titles = append(advised, c.firstUnclaimedNode(c.roleOfLines(s.log.Entries), advised)), append(titles, s.title())
 			advice.As = append(advice.As, advised[len(advised)-1].title+"="+s.path())
 		}
 	}
@@ -120,12 +120,13 @@ func (c *Collection) assigned() ([]source, error) {
 	if advice.As == nil {
 		return sources, nil
 	}
-	advice.Problem = "no name or logger says which component wrote " + listSome(titles)
+	advice.Problem = "no name or logger says which component wrote " + joinFirstNames(titles)
 	return sources, &advice
 }
 
-// log joins the sources of a node. A line that two files have, such as a log and its packed copy, counts once.
-func (n *node) log() logs.Log {
+// joinedLog joins the sources of a node. A line that two files have, such as a log and its packed
+// copy, counts once.
+func (n *node) joinedLog() logs.Log {
 	type line struct {
 		at                 int64
 		level, class, text string
@@ -170,22 +171,22 @@ func (l *Lines) LeftOut() []LeftOut { return l.leftOut }
 func (n Node) Sentence() string {
 	var files []string
 	for _, file := range n.Files {
-		files = append(files, shorten(file))
+		files = append(files, shortenPath(file))
 	}
 	if n.Name == "" {
-		return "from " + listSome(files)
+		return "from " + joinFirstNames(files)
 	}
-	return "known as " + n.Name + ", from " + listSome(files)
+	return "known as " + n.Name + ", from " + joinFirstNames(files)
 }
 
-// shorten leaves of a path the file and the folder that tells most.
-func shorten(file string) string {
+// shortenPath cuts off the folders before the last one that has a distinctive name.
+func shortenPath(file string) string {
 	parts := strings.Split(file, "/")
 	if len(parts) < 3 || strings.Contains(file, " in ") {
 		return file
 	}
 	for i, folder := range slices.Backward(parts[:len(parts)-1]) {
-		if components(nil).distinctive(words(folder)) != "" {
+		if components(nil).joinDistinctiveWords(lowerCaseWords(folder)) != "" {
 			return strings.Join(parts[i:], "/")
 		}
 	}
@@ -200,20 +201,20 @@ func leftOutSentences(all []LeftOut) (sentences []string) {
 		if files[l.Reason] == nil {
 			reasons = append(reasons, l.Reason)
 		}
-		files[l.Reason] = append(files[l.Reason], shorten(l.File))
+		files[l.Reason] = append(files[l.Reason], shortenPath(l.File))
 	}
 	for _, reason := range reasons {
 		if some := files[reason]; len(some) == 1 {
 			sentences = append(sentences, fmt.Sprintf("%s is left out: %s.", some[0], reason))
 		} else {
-			sentences = append(sentences, fmt.Sprintf("%s are left out, each because %s.", listSome(some), reason))
+			sentences = append(sentences, fmt.Sprintf("%s are left out, each because %s.", joinFirstNames(some), reason))
 		}
 	}
 	return sentences
 }
 
-// listSome joins the first few names, and counts the others.
-func listSome(names []string) string {
+// joinFirstNames joins the first few names, and counts the others.
+func joinFirstNames(names []string) string {
 	const most = 4
 	if len(names) > most {
 		names = append(slices.Clone(names[:most-1]), fmt.Sprintf("%d more", len(names)-most+1))

@@ -31,8 +31,8 @@ type Collection struct {
 	hasOther bool  // a file is the log of something else
 }
 
-// mostKnown bounds the memory of a collection.
-const mostKnown = 2_400_000
+// maxKnownLines bounds the memory of a collection.
+const maxKnownLines = 2_400_000
 
 // Collect begins a collection for a scenario. most limits the bytes of text in a file or an archive; 0: no limit.
 func Collect(s *engine.Scenario, most int64) (*Collection, error) {
@@ -40,10 +40,10 @@ func Collect(s *engine.Scenario, most int64) (*Collection, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Collection{scenario: s, words: words, model: componentsOf(s), most: most}, nil
+	return &Collection{scenario: s, words: words, model: loggingComponents(s), most: most}, nil
 }
 
-// Components are those that write a log.
+// Components returns the keys of the components that write a log.
 func (c *Collection) Components() []string {
 	var all []string
 	for _, one := range c.model {
@@ -55,7 +55,7 @@ func (c *Collection) Components() []string {
 // CheckOwner returns an error unless a name can be the owner of a log: the key or the title of a
 // component, or a further node of its role, such as d5.
 func (c *Collection) CheckOwner(name string) error {
-	if _, ok := c.model.find(name); ok {
+	if _, ok := c.model.findByName(name); ok {
 		return nil
 	}
 	var titles []string
@@ -74,13 +74,13 @@ func (c *Collection) Add(name, owner string, text io.Reader) error {
 
 // AddContext is like [Collection.Add], but stops with the error of ctx when ctx is done.
 func (c *Collection) AddContext(ctx context.Context, name, owner string, text io.Reader) error {
-	return c.add(ctx, name, owner, text, true)
+	return c.addFileOrArchive(ctx, name, owner, text, true)
 }
 
 // Offer is like [Collection.AddContext] for any file of a folder. It leaves out one that is no log, and
 // owner counts only for a log of its role.
 func (c *Collection) Offer(ctx context.Context, name, owner string, text io.Reader) error {
-	return c.add(ctx, name, owner, text, false)
+	return c.addFileOrArchive(ctx, name, owner, text, false)
 }
 
 // Assign says who wrote a member of an archive or a part of a joined file, by the path that an
@@ -89,17 +89,17 @@ func (c *Collection) Assign(path, owner string) {
 	if c.owners == nil {
 		c.owners = map[string]component{}
 	}
-	c.owners[filepath.ToSlash(path)], _ = c.model.find(owner)
+	c.owners[filepath.ToSlash(path)], _ = c.model.findByName(owner)
 }
 
-func (c *Collection) add(ctx context.Context, name, owner string, text io.Reader, mustBeLog bool) error {
+func (c *Collection) addFileOrArchive(ctx context.Context, name, owner string, text io.Reader, mustBeLog bool) error {
 	name = filepath.ToSlash(name)
-	said, _ := c.model.find(owner)
+	said, _ := c.model.findByName(owner)
 	return input.EachFile(ctx, name, text, c.most, func(f input.File) error {
 		var found []*stream
 		err, isExact := f.Err, mustBeLog && f.Path == name
 		if err == nil {
-			found, err = c.read(ctx, f.Content)
+			found, err = c.readStreams(ctx, f.Content)
 		} else if errors.Is(err, input.ErrTooLarge) {
 			err = fmt.Errorf("it has more than %d MiB of text: %w", c.most>>20, logs.ErrTooLong)
 		}
@@ -108,7 +108,7 @@ func (c *Collection) add(ctx context.Context, name, owner string, text io.Reader
 		case ctx.Err() != nil:
 			return ctx.Err()
 		case err == nil:
-			return c.place(given{f.Path, said, isExact && said.key != ""}, found)
+			return c.addSources(givenFile{f.Path, said, isExact && said.key != ""}, found)
 		case errors.Is(err, logs.ErrEmpty):
 			return nil
 		}
@@ -125,15 +125,15 @@ func (c *Collection) add(ctx context.Context, name, owner string, text io.Reader
 	})
 }
 
-// read returns the streams of a file.
-func (c *Collection) read(ctx context.Context, text io.Reader) ([]*stream, error) {
-	all := &streams{byName: map[string]*stream{}, roles: map[string]string{}, ids: map[string]string{}}
-	reader := logs.Reader{Name: c.model.front, Part: all.part, Most: c.most}
-	reader.Writer = func(word string) string { return remember(all.ids, word, idIn) }
+// readStreams returns the streams of a file.
+func (c *Collection) readStreams(ctx context.Context, text io.Reader) ([]*stream, error) {
+	all := &streamSplitter{byName: map[string]*stream{}, roles: map[string]string{}, ids: map[string]string{}}
+	reader := logs.Reader{Name: c.model.originOfPrefix, Part: all.assignToStream, Most: c.most}
+	reader.Writer = func(word string) string { return memoize(all.ids, word, nodeIDIn) }
 	reader.Keep = func(e logs.Entry) bool {
-		isKnown := c.words.wants(e)
+		isKnown := c.words.isKnownLine(e)
 		if isKnown {
-			all.keep(e)
+			all.noteKnownLine(e)
 		}
 		return isKnown
 	}
@@ -144,21 +144,21 @@ func (c *Collection) read(ctx context.Context, text io.Reader) ([]*stream, error
 	for name, log := range parts {
 		all.byName[name].log, c.known = log, c.known+len(log.Entries)
 	}
-	if c.known > mostKnown {
-		return nil, fmt.Errorf("with it, the logs have more than %d lines that the model knows: %w", mostKnown, logs.ErrTooLong)
+	if c.known > maxKnownLines {
+		return nil, fmt.Errorf("with it, the logs have more than %d lines that the model knows: %w", maxKnownLines, logs.ErrTooLong)
 	}
 	return all.order, nil
 }
 
-// place adds the sources of a file.
-func (c *Collection) place(file given, streams []*stream) error {
-	found, unowned := c.model.sourcesOf(file, streams)
+// addSources adds the sources of a file.
+func (c *Collection) addSources(file givenFile, streams []*stream) error {
+	found, unowned := c.model.sourcesOfFile(file, streams)
 	title := source{file: file.path}.title()
 	if file.isExact && !slices.ContainsFunc(found, func(s source) bool { return s.clues[byOwner] != "" }) {
-		if len(found) == 1 && found[0].role != file.owner.role && c.model.has(found[0].role) {
+		if len(found) == 1 && found[0].role != file.owner.role && c.model.hasRole(found[0].role) {
 			return &AdviceError{
 				Problem: fmt.Sprintf("%s is no log of %s, because it has %s loggers", title, file.owner.title, roleTitle(found[0].role)),
-				As:      []string{c.free(found[0].role, nil).title + "=" + file.path},
+				As:      []string{c.firstUnclaimedNode(found[0].role, nil).title + "=" + file.path},
 			}
 		}
 		if len(streams) == 1 && len(found) > 1 {
@@ -177,13 +177,14 @@ func (c *Collection) place(file given, streams []*stream) error {
 	return nil
 }
 
-// free returns the first node of a role that no source names, and that is not one of the others.
-func (c *Collection) free(role string, others []component) component {
+// firstUnclaimedNode returns the first node of a role that no source names, and that is not one of
+// the others.
+func (c *Collection) firstUnclaimedNode(role string, others []component) component {
 	for n := 1; ; n++ {
-		one, _ := c.model.find(numbered{role, n}.String())
+		one, _ := c.model.findByName(numberedName{role, n}.String())
 		isTaken := func(s source) bool {
-			ofID, _ := numberOfID(s.clues[byID])
-			return s.clues[byNumber] == one.numbered.String() || ofID == one.numbered
+			ofID, _ := numberedNameOfID(s.clues[byID])
+			return s.clues[byNumber] == one.numberedName.String() || ofID == one.numberedName
 		}
 		if one.isOnly || !slices.ContainsFunc(c.sources, isTaken) && !slices.Contains(others, one) {
 			return one
@@ -193,14 +194,14 @@ func (c *Collection) free(role string, others []component) component {
 
 // Logs returns the log of each node, first those of the scenario's components in their order.
 func (c *Collection) Logs() []Written {
-	found, _ := c.cluster() // Lines reports it
+	found, _ := c.findCluster() // Lines reports it
 	return found.written
 }
 
 // Lines is like [Of] for the logs of the collection. It also knows the files of each node, and those
 // that are left out. Its error is an [AdviceError] if the user must say who wrote a file.
 func (c *Collection) Lines(skew int64, about ...string) (*Lines, error) {
-	found, err := c.cluster()
+	found, err := c.findCluster()
 	switch {
 	case err != nil:
 		return nil, err
@@ -210,7 +211,7 @@ func (c *Collection) Lines(skew int64, about ...string) (*Lines, error) {
 		return nil, errNoLog
 	}
 	l := &Lines{scenario: c.scenario, model: c.model, cluster: found, skew: skew}
-	if err := l.read(c.words, about); err != nil {
+	if err := l.prepareForSearch(c.words, about); err != nil {
 		return nil, err
 	}
 	return l, nil

@@ -32,12 +32,12 @@ func (l *Lines) diagnose() (subject string, worst symptom.Diagnosis) {
 			continue
 		}
 		name := ""
-		if names := r.about(guide.Subject); names != nil {
+		if names := r.subjectsOfKind(guide.Subject); names != nil {
 			name = names[0]
 		}
-		seen[name] = append(seen[name], l.seen(r))
+		seen[name] = append(seen[name], l.symptomSighting(r))
 	}
-	for i, s := range append(l.subjects(guide.Subject), Subject{}) {
+	for i, s := range append(l.rankedSubjects(guide.Subject), Subject{}) {
 		d := guide.Diagnose(symptom.Evidence{Subject: s.Name, Lines: seen[s.Name], Logs: given})
 		if i == 0 || compareGravity(d, worst) > 0 {
 			subject, worst = s.Name, d
@@ -61,8 +61,8 @@ func compareGravity(a, b symptom.Diagnosis) int {
 	return cmp.Or(cmp.Compare(slices.Index(answers, a.Answer), slices.Index(answers, b.Answer)), cmp.Compare(grounds(a), grounds(b)))
 }
 
-// seen returns a line as a report's guide gets it.
-func (l *Lines) seen(r record) symptom.Seen {
+// symptomSighting converts a known line to the form in which a report's guide gets it.
+func (l *Lines) symptomSighting(r record) symptom.Seen {
 	values := map[string]string{}
 	for _, v := range slices.Backward(r.named) { // the first of a kind counts
 		values[v.Kind] = v.Log

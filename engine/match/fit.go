@@ -8,7 +8,7 @@ import (
 	"interleave/engine/logs"
 )
 
-// Fit is a schedule that fits, and what holds in all that fit as well.
+// Fit is a schedule that fits the logs, with what holds in all schedules that fit as well.
 type Fit struct {
 	Schedule engine.Schedule
 	Lines    []Placed
@@ -24,7 +24,7 @@ type Fit struct {
 	Properties []Judged
 
 	search *search
-	ends   []end // of all that were found, or of this one
+	ends   []scheduleEnd // of all that were found, or of this one
 }
 
 // Placed is a line that an event of the schedule writes, or one that is set aside.
@@ -39,7 +39,7 @@ type Placed struct {
 	cost  int32  // of setting it aside
 }
 
-// Judged is an always-property on the schedules that fit.
+// Judged says whether the schedules that fit break an always-property.
 type Judged struct {
 	Name   string
 	Title  string
@@ -50,7 +50,7 @@ type Judged struct {
 	Tell  *Tell // what would tell the two apart; nil: no line does
 }
 
-// Share is how many of the schedules that fit break a property.
+// Share says how many of the schedules that fit break a property.
 type Share string
 
 // The shares.
@@ -77,19 +77,19 @@ type Next struct {
 	title string // of the component
 }
 
-// fit returns the best schedule, with what is said of all if the search is complete.
-func (s *search) fit() *Fit {
-	way := s.way(slices.MinFunc(s.ends, func(a, b int32) int { return cmp.Compare(s.all[a].events, s.all[b].events) }))
+// bestFit returns the best schedule, with what is said of all if the search is complete.
+func (s *search) bestFit() *Fit {
+	way := s.pathTo(slices.MinFunc(s.ends, func(a, b int32) int { return cmp.Compare(s.all[a].events, s.all[b].events) }))
 	f := &Fit{Every: s.isComplete(), Fewest: s.cut >= s.cost, search: s}
 	if f.Every {
-		c := s.candidates()
-		way = c.around(func(int32) bool { return false })
-		f.Only, f.Properties, f.ends = c.only(), c.judge(way), c.endings()
+		c := s.collectBestSchedules()
+		way = c.pathAvoiding(func(int32) bool { return false })
+		f.Only, f.Properties, f.ends = c.hasOneSchedule(), c.judgeProperties(way), c.endStates()
 	} else {
-		f.ends = []end{s.endOf(way)}
+		f.ends = []scheduleEnd{s.endOfPath(way)}
 	}
-	f.Schedule, f.Values = s.events(way), s.maps.all[s.all[way[len(way)-1]].values]
-	f.Lines, f.SetAside = s.placed(way)
+	f.Schedule, f.Values = s.scheduleOfPath(way), s.maps.all[s.all[way[len(way)-1]].values]
+	f.Lines, f.SetAside = s.placeLines(way)
 	for _, l := range f.Lines {
 		if l.Entry == nil {
 			f.Missing++
@@ -98,8 +98,9 @@ func (s *search) fit() *Fit {
 	return f
 }
 
-// stopsOf returns the lines of the failure that a schedule sets aside, with a reason.
-func (s *search) stopsOf(f *Fit, why string) []Stop {
+// unexplainedFailureLines returns the lines of the failure that a schedule sets aside, with a
+// reason.
+func (s *search) unexplainedFailureLines(f *Fit, why string) []Stop {
 	stop := Stop{Schedule: f.Schedule, Missing: f.Missing, Read: len(f.Lines) - f.Missing}
 	for _, l := range f.SetAside {
 		if l.cost == failureCost {
@@ -112,8 +113,8 @@ func (s *search) stopsOf(f *Fit, why string) []Stop {
 	return []Stop{stop}
 }
 
-// way returns the best way to a place, from the first one.
-func (s *search) way(n int32) []int32 {
+// pathTo returns the places on the best path from the first place to place n.
+func (s *search) pathTo(n int32) []int32 {
 	var way []int32
 	for ; n >= 0; n = s.all[n].parent {
 		way = append(way, n)
@@ -122,25 +123,26 @@ func (s *search) way(n int32) []int32 {
 	return way
 }
 
-func (s *search) endOf(way []int32) end {
-	return end{s.states.all[s.all[way[len(way)-1]].state], way}
+func (s *search) endOfPath(way []int32) scheduleEnd {
+	return scheduleEnd{s.states.all[s.all[way[len(way)-1]].state], way}
 }
 
-// events returns those that lead from place to place.
-func (s *search) events(way []int32) engine.Schedule {
+// scheduleOfPath returns the events that lead from each place of a path to the next.
+func (s *search) scheduleOfPath(way []int32) engine.Schedule {
 	schedule := engine.Schedule{}
 	for i := 1; i < len(way); i++ {
-		event, _ := s.between(way[i-1], way[i])
+		event, _ := s.cheapestStepBetween(way[i-1], way[i])
 		schedule = append(schedule, s.states.machine.Events()[event.event].Event)
 	}
 	return schedule
 }
 
-// between returns the event of the cheapest move from one place to the next, and the positions of its lines.
-func (s *search) between(from, to int32) (event step, read []int) {
+// cheapestStepBetween returns the event of the cheapest move from one place to the next, and the
+// positions of its lines.
+func (s *search) cheapestStepBetween(from, to int32) (event step, read []int) {
 	least := int32(never)
-	for _, one := range s.states.from(s.all[from].state) {
-		s.write(move{place: s.all[from].place}, one, func(m move) {
+	for _, one := range s.states.stepsFrom(s.all[from].state) {
+		s.matchEventLines(partialMatch{place: s.all[from].place}, one, func(m partialMatch) {
 			if m.place == s.all[to].place && m.cost < least {
 				event, read, least = one, slices.Clone(m.read), m.cost
 			}
@@ -149,16 +151,16 @@ func (s *search) between(from, to int32) (event step, read []int) {
 	return event, read
 }
 
-// placed returns the lines that the events of a way write, and those that it sets aside.
-func (s *search) placed(way []int32) (written, aside []Placed) {
+// placeLines returns the lines that the events of a way write, and those that it sets aside.
+func (s *search) placeLines(way []int32) (written, aside []Placed) {
 	explained := map[[2]int]bool{} // by track and position
 	for i := 1; i < len(way); i++ {
-		event, read := s.between(way[i-1], way[i])
+		event, read := s.cheapestStepBetween(way[i-1], way[i])
 		for j, l := range event.lines {
 			t := s.tracks[l.track]
 			one := Placed{Component: t.component, Times: 1, title: s.scenario.TitleOf(t.component)}
-			if read[j] != lacking {
-				one, explained[[2]int{l.track, read[j]}] = s.place(t, t.lines[read[j]]), true
+			if read[j] != missingLine {
+				one, explained[[2]int{l.track, read[j]}] = s.unplacedLine(t, t.lines[read[j]]), true
 			}
 			one.Step, one.Words = i, l.text
 			written = append(written, one)
@@ -167,7 +169,7 @@ func (s *search) placed(way []int32) (written, aside []Placed) {
 	for i, t := range s.tracks {
 		for j, o := range t.lines {
 			if !explained[[2]int{i, j}] {
-				aside = append(aside, s.place(t, o))
+				aside = append(aside, s.unplacedLine(t, o))
 			}
 		}
 	}
@@ -178,7 +180,7 @@ func (s *search) placed(way []int32) (written, aside []Placed) {
 	return written, aside
 }
 
-// place returns a line of a track that has no step yet.
-func (l *Lines) place(t track, o observed) Placed {
+// unplacedLine returns a line of a track as a [Placed] without a step.
+func (l *Lines) unplacedLine(t track, o observedLine) Placed {
 	return Placed{Component: t.component, Entry: &o.entry, Times: o.times, title: l.scenario.TitleOf(t.component), cost: o.cost}
 }

@@ -17,7 +17,7 @@ type Danger struct {
 	Schedule engine.Schedule // a shortest one, with what led there
 }
 
-// Ahead is what can follow the schedules that fit.
+// Ahead holds what can follow the schedules that fit.
 type Ahead struct {
 	Dangers []Danger
 	Every   bool // it follows any schedule that fits; else the one that was found
@@ -25,20 +25,20 @@ type Ahead struct {
 	Left    int  // states in which such a schedule ends, and after which nothing was looked at
 }
 
-// end is a state in which a schedule that fits ends, with a shortest way there.
-type end struct {
+// scheduleEnd is a state in which a schedule that fits ends, with a shortest way there.
+type scheduleEnd struct {
 	state engine.State
 	way   []int32
 }
 
 const (
-	mostFollowing = 100_000 // states that are looked at behind an end
-	mostAfter     = 400_000 // and behind all of them
-	mostAhead     = 1 << 30 // bytes of these states
-	chunk         = 256     // states that are expanded together
+	maxStatesPerEnd    = 100_000 // states that are looked at behind an end
+	maxStatesOfAllEnds = 400_000 // and behind all of them
+	maxFutureBytes     = 1 << 30 // bytes of these states
+	chunk              = 256     // states that are expanded together
 )
 
-// future is what can follow an end.
+// future holds the states that were explored after the end of a schedule.
 type future struct {
 	engine.Space
 	events   []engine.EventInfo
@@ -50,9 +50,9 @@ type future struct {
 // Follow searches what can come after the schedules that fit. It ends soon after ctx.
 func (f *Fit) Follow(ctx context.Context) Ahead {
 	m := f.search.states.machine
-	kept, found := f.kept(m), map[int]Danger{}
+	kept, found := f.unbrokenProperties(m), map[int]Danger{}
 	a := Ahead{Every: f.Every, Within: -1}
-	covered, left := make([]bool, len(f.ends)), mostAfter
+	covered, left := make([]bool, len(f.ends)), maxStatesOfAllEnds
 	for i, e := range f.ends {
 		switch {
 		case covered[i]:
@@ -61,18 +61,18 @@ func (f *Fit) Follow(ctx context.Context) Ahead {
 			a.Left++
 			continue
 		}
-		after := futureOf(ctx, m, e.state, min(left, mostFollowing))
+		after := exploreFuture(ctx, m, e.state, min(left, maxStatesPerEnd))
 		left -= after.Len()
-		for p, events := range after.breaks(kept) {
+		for p, events := range after.shortestViolations(kept) {
 			if d, known := found[p]; !known || len(events) < d.Events {
-				found[p] = Danger{Name: kept[p].Property, Title: kept[p].Title, Events: len(events), Schedule: append(f.search.events(e.way), events...)}
+				found[p] = Danger{Name: kept[p].Property, Title: kept[p].Title, Events: len(events), Schedule: append(f.search.scheduleOfPath(e.way), events...)}
 			}
 		}
-		a.within(after.within, after.complete)
+		a.lowerHorizon(after.within, after.complete)
 		for j := i + 1; j < len(f.ends); j++ { // what can follow another end follows this one, too
 			if n, reached := after.Find(f.ends[j].state); reached && (after.complete || 2*after.depth[n] <= after.within) {
 				covered[j] = true
-				a.within(after.within-after.depth[n], after.complete)
+				a.lowerHorizon(after.within-after.depth[n], after.complete)
 			}
 		}
 	}
@@ -84,15 +84,16 @@ func (f *Fit) Follow(ctx context.Context) Ahead {
 	return a
 }
 
-func (a *Ahead) within(events int, complete bool) {
+// lowerHorizon lowers a.Within to the depth of a search, unless that search was complete.
+func (a *Ahead) lowerHorizon(events int, complete bool) {
 	if !complete && (a.Within < 0 || events < a.Within) {
 		a.Within = events
 	}
 }
 
-// kept are the always-properties that no schedule breaks which fits, as far as that is
-// known: the others have no name.
-func (f *Fit) kept(m engine.Machine) []engine.Verdict {
+// unbrokenProperties returns a verdict for each property of the machine. It is zero unless it is of
+// an always-property that no fitting schedule is known to break.
+func (f *Fit) unbrokenProperties(m engine.Machine) []engine.Verdict {
 	broken := map[string]bool{}
 	for _, p := range f.Properties {
 		broken[p.Name] = p.Broken != None
@@ -111,8 +112,8 @@ func (f *Fit) kept(m engine.Machine) []engine.Verdict {
 	return all
 }
 
-func futureOf(ctx context.Context, m engine.Machine, from engine.State, most int) future {
-	f := future{Space: m.Space(from, engine.Limits{States: most, Bytes: mostAhead}), events: m.Events(), depth: []int{0}}
+func exploreFuture(ctx context.Context, m engine.Machine, from engine.State, most int) future {
+	f := future{Space: m.Space(from, engine.Limits{States: most, Bytes: maxFutureBytes}), events: m.Events(), depth: []int{0}}
 	worker := f.Worker()
 	for first := 0; first < f.Len() && f.Full() == engine.NotFull && !yield.Stopped(ctx); first = f.Expanded() {
 		worker.Expand(first, min(first+chunk, f.Len()))
@@ -128,19 +129,20 @@ func futureOf(ctx context.Context, m engine.Machine, from engine.State, most int
 	return f
 }
 
-// breaks gives a shortest schedule to a state that breaks each of the properties.
-func (f future) breaks(kept []engine.Verdict) map[int]engine.Schedule {
+// shortestViolations returns, by the position of each kept property that can break, a shortest
+// schedule that breaks it.
+func (f future) shortestViolations(kept []engine.Verdict) map[int]engine.Schedule {
 	all := map[int]engine.Schedule{}
 	for i, count := range f.Worker().Judge(0, f.Len()).Properties {
 		if kept[i].Property != "" && count.States > 0 {
-			all[i] = f.schedule(count.First)
+			all[i] = f.scheduleTo(count.First)
 		}
 	}
 	return all
 }
 
-// schedule is a shortest one to a state.
-func (f future) schedule(n int) engine.Schedule {
+// scheduleTo returns a shortest schedule to state n.
+func (f future) scheduleTo(n int) engine.Schedule {
 	schedule := make(engine.Schedule, f.depth[n])
 	for i := len(schedule) - 1; i >= 0; i-- {
 		var event int
@@ -164,5 +166,5 @@ func (a Ahead) Sentence() string {
 
 // Sentence says when the property can break.
 func (d Danger) Sentence() string {
-	return fmt.Sprintf("“%s” can break %s later", d.Title, count(d.Events, "event"))
+	return fmt.Sprintf("“%s” can break %s later", d.Title, countWithNoun(d.Events, "event"))
 }

@@ -9,11 +9,11 @@ import (
 	"interleave/engine/logs"
 )
 
-// form is what one kind of log line looks like, with the values that tell something.
-type form struct {
+// lineForm describes one kind of log line, and the values in it that matter.
+type lineForm struct {
 	loggers  []string
 	level    string
-	kinds    []kind // of the values
+	kinds    []valueKind // of the values
 	wordings []wording
 	written  releases // that write such lines
 	constant int      // characters that are no value: the more, the more it says
@@ -27,65 +27,67 @@ type wording struct {
 	in      releases
 }
 
-// kind is what a value means. Those of one kind are mapped together.
-type kind struct {
+// valueKind says what a value in a line means. Values of one kind are mapped together.
+type valueKind struct {
 	name    string
 	ordered bool // as the terms and indexes of a log are
 }
 
-// known are the forms of the lines that a scenario knows.
-type known []form
+// knownForms lists the forms of the lines that a scenario knows.
+type knownForms []lineForm
 
-// formsOf reads them off a scenario's anchors.
-func formsOf(texts []string) (known, error) {
+// formsFromAnchors returns the forms of the log lines that a scenario's anchors describe.
+func formsFromAnchors(texts []string) (knownForms, error) {
 	anchors, err := anchor.Of(texts)
 	if err != nil {
 		return nil, err
 	}
-	var all known
+	var all knownForms
 	for _, a := range anchors {
 		for _, u := range a.Uses {
 			if u.Kind != anchor.Log {
 				continue
 			}
 			for _, wordings := range u.Wordings() {
-				all = append(all, formOf(append([]string{u.Name}, strings.Fields(u.By)...), u.Level, wordings))
+				all = append(all, compileForm(append([]string{u.Name}, strings.Fields(u.By)...), u.Level, wordings))
 			}
 		}
 	}
 	return all, nil
 }
 
-// formOf compiles the wordings of a line. The first one is that of the newest release.
-func formOf(loggers []string, level string, wordings []anchor.Wording) form {
-	f := form{loggers: loggers, level: severity(level), written: allReleases}
+// compileForm compiles the wordings of a line. The first one is that of the newest release.
+func compileForm(loggers []string, level string, wordings []anchor.Wording) lineForm {
+	f := lineForm{loggers: loggers, level: normalizeLevel(level), written: allReleases}
 	for i, w := range wordings {
 		in := allReleases
 		if i > 0 {
-			in = releasesOf(w.Releases)
+			in = parseReleases(w.Releases)
 			f.wordings[0].in &^= in
 		}
 		if w.Text == "" {
 			f.written &^= in
 			continue
 		}
-		pattern, kinds, constant := compile(w.Text)
+		pattern, kinds, constant := compileWording(w.Text)
 		if i == 0 {
 			f.kinds, f.constant = kinds, constant
 		}
-		f.wordings = append(f.wordings, wording{pattern, needleOf(w.Text), places(kinds, f.kinds), in})
+		f.wordings = append(f.wordings, wording{pattern, longestFixedPart(w.Text), positionsOfKinds(kinds, f.kinds), in})
 	}
 	return f
 }
 
-// needleOf returns the longest part of a text between its values, without spaces at its ends.
-func needleOf(text string) string {
-	longest := slices.MaxFunc(hole.Split(text, -1), func(a, b string) int { return len(a) - len(b) })
-	return strings.ToLower(strings.TrimSpace(quotes.Replace(longest)))
+// longestFixedPart returns the longest part of a text between its values, without spaces at its
+// ends.
+func longestFixedPart(text string) string {
+	longest := slices.MaxFunc(placeholder.Split(text, -1), func(a, b string) int { return len(a) - len(b) })
+	return strings.ToLower(strings.TrimSpace(quoteRemover.Replace(longest)))
 }
 
-// places finds for each kind the next one of its name among others.
-func places(kinds, among []kind) []int {
+// positionsOfKinds returns for each kind the position of the next unused one of its name in among,
+// or -1.
+func positionsOfKinds(kinds, among []valueKind) []int {
 	var all []int
 	for _, k := range kinds {
 		at := -1
@@ -100,30 +102,30 @@ func places(kinds, among []kind) []int {
 	return all
 }
 
-// hole is a value in a form: {}, {om}, {index<}, or a term with its index. What follows an = in
-// {container=c} is ignored.
-var hole = regexp.MustCompile(`\(t:\{term<\}, i:\{index<\}\)|\{([a-z-]*)(?:(<)|=[a-z]+)?\}|…`)
+// placeholder is a value in a form: {}, {om}, {index<}, or a term with its index. What follows an =
+// in {container=c} is ignored.
+var placeholder = regexp.MustCompile(`\(t:\{term<\}, i:\{index<\}\)|\{([a-z-]*)(?:(<)|=[a-z]+)?\}|…`)
 
-// quotes are left out of lines and forms: programs that copy a text replace them.
-var quotes = strings.NewReplacer("'", "", `"`, "", "`", "")
+// quoteRemover removes quotes from lines and forms, because programs that copy a text replace them.
+var quoteRemover = strings.NewReplacer("'", "", `"`, "", "`", "")
 
-// compile returns the pattern of a text, in any case of letters, and what its groups mean.
-func compile(text string) (pattern *regexp.Regexp, kinds []kind, constant int) {
+// compileWording returns the pattern of a text, in any case of letters, and what its groups mean.
+func compileWording(text string) (pattern *regexp.Regexp, kinds []valueKind, constant int) {
 	all, at := "(?i)^", 0
 	text, open := strings.CutSuffix(text, " {}") // what is left out at the end may be empty
 	fixed := func(part string) {
-		all += regexp.QuoteMeta(quotes.Replace(part))
+		all += regexp.QuoteMeta(quoteRemover.Replace(part))
 		constant += len(part)
 	}
-	for _, h := range hole.FindAllStringSubmatchIndex(text, -1) {
+	for _, h := range placeholder.FindAllStringSubmatchIndex(text, -1) {
 		fixed(text[at:h[0]])
 		at = h[1]
 		if text[h[0]] == '(' { // Ratis writes <INITIAL_VALUE> and (t:0, i:~) where there is none
 			all += `(?:\(t:(\d{1,18}|…), i:(?:(\d{1,18}|…)|~|-1)\)|<[A-Z_]+>)`
-			kinds = append(kinds, kind{name: "term", ordered: true}, kind{name: "index", ordered: true})
+			kinds = append(kinds, valueKind{name: "term", ordered: true}, valueKind{name: "index", ordered: true})
 			continue
 		}
-		k := kind{text[max(h[2], 0):max(h[3], 0)], h[4] < h[5]}
+		k := valueKind{text[max(h[2], 0):max(h[3], 0)], h[4] < h[5]}
 		switch {
 		case k.name == "":
 			all += ".*?"
@@ -142,26 +144,27 @@ func compile(text string) (pattern *regexp.Regexp, kinds []kind, constant int) {
 	return regexp.MustCompile(all + "$"), kinds, constant
 }
 
-// severity is a level as logs have it: SLF4J has no FATAL.
-func severity(level string) string { return logs.Levels[logs.Rank(level)] }
+// normalizeLevel returns a level as logs write it. FATAL becomes ERROR, since SLF4J has no FATAL.
+func normalizeLevel(level string) string { return logs.Levels[logs.Rank(level)] }
 
-// said is a line as far as it is known: its form, and its values, "" for those
-// that it does not tell.
-type said struct {
+// parsedLine is a line as far as it is known: its form, and its values, with "" for those that it
+// does not tell.
+type parsedLine struct {
 	form   int
 	values []string
 	in     releases // that write the line so
 }
 
-// read finds the form of a line that a cluster wrote: the one that says most.
-func (k known) read(class, level, text string) (said, bool) {
-	best, bare, lower := said{form: noForm}, "", ""
+// parseLogLine matches a line that a cluster wrote with the form that has the most fixed text. It
+// returns false if no form fits.
+func (k knownForms) parseLogLine(class, level, text string) (parsedLine, bool) {
+	best, bare, lower := parsedLine{form: noForm}, "", ""
 	for i, f := range k {
-		if !f.by(class) || f.level != severity(level) || best.form >= 0 && f.constant <= k[best.form].constant {
+		if !f.hasLogger(class) || f.level != normalizeLevel(level) || best.form >= 0 && f.constant <= k[best.form].constant {
 			continue
 		}
 		if bare == "" {
-			bare = quotes.Replace(text)
+			bare = quoteRemover.Replace(text)
 			lower = strings.ToLower(bare)
 		}
 		for _, w := range f.wordings {
@@ -169,7 +172,7 @@ func (k known) read(class, level, text string) (said, bool) {
 				continue
 			}
 			if m := w.pattern.FindStringSubmatch(bare); m != nil {
-				best = said{i, f.values(w, m[1:]), w.in}
+				best = parsedLine{i, f.orderValues(w, m[1:]), w.in}
 				break
 			}
 		}
@@ -177,7 +180,7 @@ func (k known) read(class, level, text string) (said, bool) {
 	return best, best.form >= 0
 }
 
-func (f form) by(class string) bool {
+func (f lineForm) hasLogger(class string) bool {
 	for _, l := range f.loggers {
 		if len(l) == len(class) && strings.EqualFold(l, class) {
 			return true
@@ -186,8 +189,8 @@ func (f form) by(class string) bool {
 	return false
 }
 
-// values puts what a wording has in the order of the form's kinds.
-func (f form) values(w wording, groups []string) []string {
+// orderValues puts the groups that a wording has matched in the order of the form's kinds.
+func (f lineForm) orderValues(w wording, groups []string) []string {
 	all := make([]string, len(f.kinds))
 	for i, at := range w.values {
 		if at >= 0 {
@@ -197,10 +200,10 @@ func (f form) values(w wording, groups []string) []string {
 	return all
 }
 
-// model finds the form of a line that the model writes. It has … for what the
-// model does not have.
-func (k known) model(class, level, text string) (said, bool) {
-	s, ok := k.read(class, level, text)
+// parseModelLine is like parseLogLine for a line that the model writes. A value with … in it is
+// one that the model does not have, and becomes "".
+func (k knownForms) parseModelLine(class, level, text string) (parsedLine, bool) {
+	s, ok := k.parseLogLine(class, level, text)
 	for i, v := range s.values {
 		if strings.Contains(v, "…") {
 			s.values[i] = ""

@@ -19,10 +19,10 @@ import (
 	"interleave/engine/symptom"
 )
 
-// Lines are those of some logs that a scenario knows.
+// Lines holds the lines of some logs that a scenario knows.
 type Lines struct {
 	scenario *engine.Scenario
-	forms    known
+	forms    knownForms
 	model    components
 	cluster
 	plays     map[string]string // the component of the model that each node plays, if any
@@ -62,8 +62,8 @@ func Of(s *engine.Scenario, written []Written, skew int64, about ...string) (*Li
 	if len(written) == 0 {
 		return nil, errNoLog
 	}
-	l := &Lines{scenario: s, model: componentsOf(s), cluster: cluster{written: written}, skew: skew}
-	if err := l.read(words, about); err != nil {
+	l := &Lines{scenario: s, model: loggingComponents(s), cluster: cluster{written: written}, skew: skew}
+	if err := l.prepareForSearch(words, about); err != nil {
 		return nil, err
 	}
 	return l, nil
@@ -71,30 +71,30 @@ func Of(s *engine.Scenario, written []Written, skew int64, about ...string) (*Li
 
 var errNoLog = errors.New("every log is empty")
 
-// read finds the known lines of the logs, judges them, and prepares them for a search.
-func (l *Lines) read(words *vocabulary, about []string) error {
+// prepareForSearch finds the known lines of the logs, judges them, and prepares them for a search.
+func (l *Lines) prepareForSearch(words *vocabulary, about []string) error {
 	l.forms, l.numbers = words.forms, map[string]int32{}
 	for _, w := range l.written {
 		for i, e := range w.Log.Entries {
-			for _, r := range words.read(e) {
+			for _, r := range words.parseRecords(e) {
 				r.component, r.ordinal = w.Component, i
 				l.records = append(l.records, r)
 			}
 		}
 	}
-	l.completeBuckets()
-	if err := l.choose(about); err != nil {
+	l.addMissingVolumes()
+	if err := l.diagnoseAndChooseSubject(about); err != nil {
 		return err
 	}
-	l.plays = l.cast()
-	if l.layTracks(words); len(l.tracks) > MostLogs {
+	l.plays = l.mapNodesToComponents()
+	if l.buildTracks(words); len(l.tracks) > MostLogs {
 		return fmt.Errorf("these are %d logs: give at most %d", len(l.tracks), MostLogs)
 	}
 	return nil
 }
 
-// number gives equal lines equal numbers.
-func (l *Lines) number(s said) int32 {
+// lineID returns a number that is the same for lines with the same form and values.
+func (l *Lines) lineID(s parsedLine) int32 {
 	key := fmt.Sprintf("%d %q", s.form, s.values)
 	id, known := l.numbers[key]
 	if !known {
@@ -114,7 +114,7 @@ type Counts struct {
 	title string `json:"-"`
 }
 
-// Counts are those of each log.
+// Counts returns the numbers of known and other lines in each log.
 func (l *Lines) Counts() []Counts {
 	known := map[string]int{}
 	for i, r := range l.records {
@@ -150,7 +150,7 @@ const (
 	BoundPlaces Bound = "places"
 )
 
-// Result is what a search of one setup has found.
+// Result holds what a search of one setup has found.
 type Result struct {
 	Setup  engine.Setup
 	States int   // of the model that were looked at

@@ -2,19 +2,20 @@ package match
 
 import "slices"
 
-// move is one way to read the lines of an event.
-type move struct {
+// partialMatch is one way to match the lines of an event with the logs, as far as it has got.
+type partialMatch struct {
 	place
 	cost int32 // of the whole way
 	read []int // of each line so far, its position in its track, or lacking
 }
 
-// lacking is the position of a line that the log does not have.
-const lacking = -1
+// missingLine is the position of a line that the log does not have.
+const missingLine = -1
 
-// write calls found with each move of an event that stays below the ceiling. Each of its lines is
-// missing, or it explains a line of a log. found must not keep the positions of a move.
-func (s *search) write(m move, event step, found func(move)) {
+// matchEventLines calls found with each way to match the lines of an event that stays below the
+// ceiling. Each line is missing, or it explains a line of a log. found must not keep the positions
+// of a match.
+func (s *search) matchEventLines(m partialMatch, event step, found func(partialMatch)) {
 	if m.cost > s.ceiling {
 		return
 	}
@@ -28,23 +29,23 @@ func (s *search) write(m move, event step, found func(move)) {
 	for i := range ahead {
 		o := &ahead[i]
 		// Of equal lines the first will do: the later one can be set aside in its place.
-		if o.form != l.form || slices.ContainsFunc(ahead[:i], func(p observed) bool { return p.id == o.id && p.cost >= o.cost }) {
+		if o.form != l.form || slices.ContainsFunc(ahead[:i], func(p observedLine) bool { return p.id == o.id && p.cost >= o.cost }) {
 			continue
 		}
-		next := s.explain(m, l.track, int(m.at[l.track])+i)
+		next := s.explainLine(m, l.track, int(m.at[l.track])+i)
 		if next.cost > s.ceiling {
 			continue
 		}
-		if next.values = s.maps.join(pairing{m.values, l.id, o.id}, l.said, o.said); next.values != clash {
-			s.write(next, event, found)
+		if next.values = s.maps.joinedMapID(pairing{m.values, l.id, o.id}, l.parsedLine, o.parsedLine); next.values != clash {
+			s.matchEventLines(next, event, found)
 		}
 	}
-	s.write(move{m.place, m.cost + s.missing, append(m.read, lacking)}, event, found)
+	s.matchEventLines(partialMatch{m.place, m.cost + s.missing, append(m.read, missingLine)}, event, found)
 }
 
-// explain returns a move that also explains a line. It sets aside the lines before that one in its
-// log, and those of other logs that the clocks put before it.
-func (s *search) explain(m move, track, position int) move {
+// explainLine returns a match that also explains a line. It sets aside the lines before that one in
+// its log, and those of other logs that the clocks put before it.
+func (s *search) explainLine(m partialMatch, track, position int) partialMatch {
 	own := &s.tracks[track]
 	for i := range s.tracks {
 		t, to := &s.tracks[i], int(m.at[i])

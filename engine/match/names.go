@@ -28,24 +28,24 @@ const (
 // clues are the names of one node, "" for those that are not known.
 type clues [clueKinds]string
 
-// or fills in the names that c lacks.
-func (c clues) or(other clues) clues {
+// filledFrom returns c with the names that it lacks taken from other.
+func (c clues) filledFrom(other clues) clues {
 	for i := range c {
 		c[i] = cmp.Or(c[i], other[i])
 	}
 	return c
 }
 
-// differs reports whether both have a name of one of the kinds, and not the same.
-func (c clues) differs(other clues, kinds ...clue) bool {
+// differsInAny reports whether both have a name of one of the kinds, and not the same.
+func (c clues) differsInAny(other clues, kinds ...clue) bool {
 	return slices.ContainsFunc(kinds, func(k clue) bool { return c[k] != "" && other[k] != "" && c[k] != other[k] })
 }
 
 // namesNode reports whether there is a name that is more than a guess.
 func (c clues) namesNode() bool { return cmp.Or(c[byOwner], c[byNumber], c[byPod], c[byHost]) != "" }
 
-// words are the names and numbers of a text in small letters.
-func words(text string) []string {
+// lowerCaseWords splits a text into its runs of letters and digits, in lower case.
+func lowerCaseWords(text string) []string {
 	return strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
 }
 
@@ -63,49 +63,52 @@ var (
 	ownName = regexp.MustCompile(`^(?:(?:ozone|hadoop)-(?:.*?-)??(?:om|scm|datanode|recon|s3g|httpfs|csi)|[a-z0-9]+-(?:sys-)?audit|dn-container)-(.+)$`)
 )
 
-// stemOf returns the name of a file or folder in small letters, without its ending.
-func stemOf(name string) string { return fileEnding.ReplaceAllString(strings.ToLower(name), "") }
+// fileStem returns the name of a file or folder in small letters, without its ending.
+func fileStem(name string) string { return fileEnding.ReplaceAllString(strings.ToLower(name), "") }
 
-// rolesIn returns the roles that a path names, first those of the file's own name.
-func (all components) rolesIn(file string) (roles []string) {
+// rolesInPath returns the roles that a path names, first those of the file's own name.
+func (all components) rolesInPath(file string) (roles []string) {
 	parts := strings.Split(file, "/")
 	for i, part := range slices.Backward(parts) {
-		some := words(stemOf(part))
+		some := lowerCaseWords(fileStem(part))
 		for _, w := range some {
 			role := all.roleOfWord(w)
-			if c, ok := all.find(w); ok {
+			if c, ok := all.findByName(w); ok {
 				role = c.role
-			} else if n, ok := numberedOf(w); ok {
+			} else if n, ok := parseNumberedName(w); ok {
 				role = all.roleOfWord(n.role)
 			}
-			if role != "" && w != "d" && !isHex(w) {
+			if role != "" && w != "d" && !looksLikeUUIDPart(w) {
 				roles = append(roles, role)
 			}
 		}
-		if i < len(parts)-1 && all.distinctive(some) != "" { // further folders hold several nodes
+		if i < len(parts)-1 && all.joinDistinctiveWords(some) != "" { // further folders hold several nodes
 			break
 		}
 	}
 	return roles
 }
 
-// isHex reports whether a word like d123 is rather a part of a UUID than a datanode.
-func isHex(word string) bool { return len(word) > 3 && word[0] == 'd' && isDigits(word[1:]) }
+// looksLikeUUIDPart reports whether a word like d123 is rather a part of a UUID than a datanode.
+func looksLikeUUIDPart(word string) bool {
+	return len(word) > 3 && word[0] == 'd' && isDigits(word[1:])
+}
 
-// distinctive joins the words that not every node has.
-func (all components) distinctive(some []string) string {
+// joinDistinctiveWords joins the words that not every node has.
+func (all components) joinDistinctiveWords(some []string) string {
 	return strings.Join(slices.DeleteFunc(slices.Clone(some), func(w string) bool {
 		return slices.Contains(commonWords, w) || len(w) > 1 && all.roleOfWord(w) != ""
 	}), "-")
 }
 
-// numberIn finds the name of a node of a role in some words, as in om2 or om-0, and returns the other words.
-func (all components) numberIn(some []string, role string) (found clues, rest []string) {
+// findNumberedName finds the name of a node of a role in some words, as in om2 or om-0, and returns
+// the other words.
+func (all components) findNumberedName(some []string, role string) (found clues, rest []string) {
 	some = slices.DeleteFunc(slices.Clone(some), func(w string) bool { return w == "audit" || w == "sys" })
 	for i, w := range some {
-		n, ok := numberedOf(w)
+		n, ok := parseNumberedName(w)
 		switch {
-		case ok && n.role == role && !isHex(w):
+		case ok && n.role == role && !looksLikeUUIDPart(w):
 			if found[byNumber] != "" && found[byNumber] != n.String() {
 				return clues{}, some
 			}
@@ -114,16 +117,16 @@ func (all components) numberIn(some []string, role string) (found clues, rest []
 			n, _ := strconv.Atoi(some[i+1])
 			found, rest = clues{byPod: role + "-" + strconv.Itoa(n)}, slices.Delete(slices.Clone(some), i, i+2)
 			if w == "omnode" { // a mini cluster counts from 1
-				found = clues{byNumber: numbered{role, n}.String()}
+				found = clues{byNumber: numberedName{role, n}.String()}
 			}
 		}
 	}
 	if found != (clues{}) {
 		return found, rest
 	}
-	for _, c := range all.of(role) {
+	for _, c := range all.withRole(role) {
 		if !c.isOnly && slices.Contains(some, strings.ToLower(c.key)) {
-			return clues{byNumber: c.numbered.String()}, some
+			return clues{byNumber: c.numberedName.String()}, some
 		}
 	}
 	return clues{}, some
@@ -134,28 +137,28 @@ func isSetNumber(some []string) bool {
 	return isDigits(some[0]) && len(some[0]) <= 3 && (len(some) < 4 || !isDigits(some[1]+some[2]+some[3]))
 }
 
-// cluesIn returns what the path of a file says about a node of a role.
-func (all components) cluesIn(file, role string) clues {
-	stem := stemOf(path.Base(file))
-	found, rest := all.numberIn(words(stem), role)
+// cluesInPath returns what the path of a file says about a node of a role.
+func (all components) cluesInPath(file, role string) clues {
+	stem := fileStem(path.Base(file))
+	found, rest := all.findNumberedName(lowerCaseWords(stem), role)
 	if m := ownName.FindStringSubmatch(stem); m != nil {
 		host := all.hostClues(m[1], role)
-		found, _ = all.numberIn(words(strings.TrimSuffix(stem, "."+host[byDomain])), role)
+		found, _ = all.findNumberedName(lowerCaseWords(strings.TrimSuffix(stem, "."+host[byDomain])), role)
 		if found[byPod] == "" || !isDigits(host[byHost]) {
-			found = found.or(host)
+			found = found.filledFrom(host)
 		}
 	} else if found == (clues{}) {
-		found[byStem] = all.distinctive(rest)
+		found[byStem] = all.joinDistinctiveWords(rest)
 	}
 	var folders []string
 	for folder := range strings.SplitSeq(path.Dir(file), "/") {
-		if some := words(stemOf(folder)); all.distinctive(some) != "" {
+		if some := lowerCaseWords(fileStem(folder)); all.joinDistinctiveWords(some) != "" {
 			folders = append(folders, strings.Join(slices.DeleteFunc(some, func(w string) bool { return slices.Contains(commonWords, w) }), "-"))
 		}
 	}
 	// Kubernetes numbers the files of a container: 0.log
 	if found[byFolder] = strings.Join(folders, "/"); folders != nil && cmp.Or(found[byNumber], found[byPod]) == "" && isDigits(found[byStem]) {
-		if inFolder, _ := all.numberIn(words(folders[len(folders)-1]), role); inFolder != (clues{}) {
+		if inFolder, _ := all.findNumberedName(lowerCaseWords(folders[len(folders)-1]), role); inFolder != (clues{}) {
 			found[byNumber], found[byPod], found[byStem] = inFolder[byNumber], inFolder[byPod], ""
 		}
 	}
@@ -166,11 +169,11 @@ func (all components) cluesIn(file, role string) clues {
 // after its node, such as om2, is no further clue.
 func (all components) hostClues(name, role string) clues {
 	host, domain := splitHost(strings.ToLower(name))
-	found, rest := all.numberIn(words(host), role)
+	found, rest := all.findNumberedName(lowerCaseWords(host), role)
 	if found == (clues{}) {
-		return clues{byHost: strings.Join(words(host), "-"), byDomain: domain}
+		return clues{byHost: strings.Join(lowerCaseWords(host), "-"), byDomain: domain}
 	}
-	found[byHost], found[byDomain] = all.distinctive(rest), domain
+	found[byHost], found[byDomain] = all.joinDistinctiveWords(rest), domain
 	return found
 }
 
@@ -191,37 +194,38 @@ var (
 	noName = regexp.MustCompile(`\borg\.\S+|\b[a-z]+\.[A-Z]\w+|\[\d+\]`)
 )
 
-// hostMark begins a name in front of a line that is that of a host.
+// hostMark is put before a name in front of a line to mark it as the name of a host.
 const hostMark = "@"
 
 // program is the process that syslog and journalctl name behind the host.
 var program = regexp.MustCompile(`\d\d:\d\d:\d\d\S* \S+ (\S+): $`)
 
-// front returns the name in front of a line, or "". Behind a tab it has the process, since a host runs several.
-func (all components) front(text string) string {
-	name := all.nameIn(text)
+// originOfPrefix returns the name in front of a line, or "". If the process is named too, it
+// follows after a tab, since a host runs several.
+func (all components) originOfPrefix(text string) string {
+	name := all.nameInPrefix(text)
 	if m := program.FindStringSubmatch(text); m != nil && name != "" {
 		return name + "\t" + m[1]
 	}
 	return name
 }
 
-// nameIn returns the file, the node or the host that is named in front of a line, or "".
-func (all components) nameIn(text string) string {
+// nameInPrefix returns the file, the node or the host that is named in front of a line, or "".
+func (all components) nameInPrefix(text string) string {
 	if m := grepFront.FindStringSubmatch(text); m != nil {
 		return m[1]
 	}
-	some := words(noName.ReplaceAllString(text, " "))
+	some := lowerCaseWords(noName.ReplaceAllString(text, " "))
 	host := ""
 	if m := hostFront.FindStringSubmatch(text); m != nil {
 		host = hostMark + m[1] + m[2] + m[3] + m[4]
 	}
 	pod, only := "", ""
 	for i, w := range some {
-		n, isNumbered := numberedOf(w)
-		c, isOwn := all.find(w)
+		n, isNumbered := parseNumberedName(w)
+		c, isOwn := all.findByName(w)
 		switch role := all.roleOfWord(w); {
-		case len(w) == 1 || isHex(w):
+		case len(w) == 1 || looksLikeUUIDPart(w):
 		case isOwn && !c.isOnly, isNumbered && all.roleOfWord(n.role) != "":
 			return w
 		case role != "" && i+1 < len(some) && isSetNumber(some[i+1:]):
@@ -238,8 +242,8 @@ func (all components) nameIn(text string) string {
 var nodeID = regexp.MustCompile(`(?i)^(?:((?:om|scm)(?:node-)?\d+)(?:$|[-@:])|([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})[-@]|` +
 	`([\w.-]+?)(?:@group-|-OMStateMachineApply|-OMDoubleBuffer))`)
 
-// idIn returns the ID of the node that a thread or the first word of a line names, or "".
-func idIn(word string) string {
+// nodeIDIn returns the ID of the node that a thread or the first word of a line names, or "".
+func nodeIDIn(word string) string {
 	if !strings.ContainsAny(word, "-@0123456789") {
 		return ""
 	}
@@ -250,8 +254,8 @@ func idIn(word string) string {
 	return m[1] + m[2] + m[3]
 }
 
-// numberOfID returns the name of an OM or an SCM whose ID has a number.
-func numberOfID(id string) (numbered, bool) {
-	n, ok := numberedOf(strings.ToLower(id))
+// numberedNameOfID returns the name of an OM or an SCM whose ID has a number.
+func numberedNameOfID(id string) (numberedName, bool) {
+	n, ok := parseNumberedName(strings.ToLower(id))
 	return n, ok && (n.role == roleOM || n.role == roleSCM)
 }

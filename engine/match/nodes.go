@@ -15,42 +15,44 @@ type node struct {
 	name    component // once it has one
 }
 
-// identify decides which sources are of one node, and gives each node the name of a component, or a
-// further one of its role. Sources are of one node if they share a name, and no stronger name differs.
-// An audit log has no thread, so it may also go by its folder alone.
-func (all components) identify(sources []source) ([]*node, error) {
+// groupIntoNodes decides which sources are of one node, and gives each node the name of a
+// component, or a further one of its role. Sources are of one node if they share a name, and no
+// stronger name differs. An audit log has no thread, so it may also go by its folder alone.
+func (all components) groupIntoNodes(sources []source) ([]*node, error) {
 	var nodes []*node
 	for _, s := range sources {
 		nodes = append(nodes, &node{role: s.role, clues: s.clues, sources: []source{s}})
 	}
-	nodes = unite(nodes, func(n *node) string { return all.onlyOf(n.role) }, nil)
-	nodes = unite(nodes, func(n *node) string { return n.clues[byOwner] }, nil)
+	nodes = mergeNodesByKey(nodes, func(n *node) string { return all.soleComponentOfRole(n.role) }, nil)
+	nodes = mergeNodesByKey(nodes, func(n *node) string { return n.clues[byOwner] }, nil)
 	for _, kind := range []clue{byNumber, byPod, byHost} {
-		nodes = unite(nodes, func(n *node) string { return n.inFolder(kind) }, areOthers)
-		nodes = unite(nodes, func(n *node) string { return n.clues[kind] }, areOthers)
+		nodes = mergeNodesByKey(nodes, func(n *node) string { return n.nameWithFolder(kind) }, haveConflictingNames)
+		nodes = mergeNodesByKey(nodes, func(n *node) string { return n.clues[kind] }, haveConflictingNames)
 	}
-	nodes = unite(nodes, (*node).plainName, areOthers)
-	nodes = unite(nodes, func(n *node) string { return n.clues[byID] }, areOthersWithOneID)
+	nodes = mergeNodesByKey(nodes, (*node).folderAndStem, haveConflictingNames)
+	nodes = mergeNodesByKey(nodes, func(n *node) string { return n.clues[byID] }, conflictDespiteSameID)
 	numberNodes(nodes)
-	nodes = unite(nodes, func(n *node) string { return n.clues[byNumber] }, areOthers)
-	nodes = pairAudits(nodes, sharePlace)
-	nodes = pairAudits(nodes, func(a, b *node) bool { return a.clues[byFolder] == b.clues[byFolder] })
-	nodes = slices.DeleteFunc(nodes, func(n *node) bool { return n.isAudit() && n.known() == 0 && n.clues[byNumber] == "" })
-	nodes = pairAudits(nodes, nearestIn(nodes))
-	all.name(nodes)
-	return nodes, ambiguousAudits(nodes)
+	nodes = mergeNodesByKey(nodes, func(n *node) string { return n.clues[byNumber] }, haveConflictingNames)
+	nodes = attachAuditLogs(nodes, shareHost)
+	nodes = attachAuditLogs(nodes, func(a, b *node) bool { return a.clues[byFolder] == b.clues[byFolder] })
+	nodes = slices.DeleteFunc(nodes, func(n *node) bool { return n.hasOnlyAuditLogs() && n.countKnownLines() == 0 && n.clues[byNumber] == "" })
+	nodes = attachAuditLogs(nodes, newNearestFolderTest(nodes))
+	all.nameNodes(nodes)
+	return nodes, checkAuditOwners(nodes)
 }
 
-// onlyOf returns the component that stands for all nodes of a role, or "". A model's SCM is whichever leads.
-func (all components) onlyOf(role string) string {
-	if some := all.of(role); len(some) == 1 && some[0].isOnly {
+// soleComponentOfRole returns the component that stands for all nodes of a role, or "". A model's
+// SCM is whichever leads.
+func (all components) soleComponentOfRole(role string) string {
+	if some := all.withRole(role); len(some) == 1 && some[0].isOnly {
 		return some[0].key
 	}
 	return ""
 }
 
-// unite makes one node of those with one role and one key, unless two of them are others. No node has the key "".
-func unite(nodes []*node, key func(*node) string, areOthers func(a, b *node) bool) []*node {
+// mergeNodesByKey merges the nodes with the same role and key, unless areOthers says that two of
+// them differ. It never merges nodes whose key is "".
+func mergeNodesByKey(nodes []*node, key func(*node) string, areOthers func(a, b *node) bool) []*node {
 	groups := map[[2]string][]*node{}
 	for _, n := range nodes {
 		if k := key(n); k != "" {
@@ -62,7 +64,7 @@ func unite(nodes []*node, key func(*node) string, areOthers func(a, b *node) boo
 		one.sources = slices.Clone(one.sources)
 		for _, n := range group[1:] {
 			fits = fits && (areOthers == nil || !areOthers(&one, n))
-			one.add(n)
+			one.absorbNode(n)
 		}
 		for i := 0; fits && i < len(group); i++ {
 			*group[i], one = one, node{}
@@ -71,33 +73,33 @@ func unite(nodes []*node, key func(*node) string, areOthers func(a, b *node) boo
 	return slices.DeleteFunc(nodes, func(n *node) bool { return n.sources == nil })
 }
 
-func (n *node) add(other *node) {
-	n.clues, n.sources = n.clues.or(other.clues), append(n.sources, other.sources...)
+func (n *node) absorbNode(other *node) {
+	n.clues, n.sources = n.clues.filledFrom(other.clues), append(n.sources, other.sources...)
 }
 
-// areOthers reports whether names show that two nodes are not the same.
-func areOthers(a, b *node) bool {
-	return a.clues.differs(b.clues, byOwner, byNumber, byPod, byHost, byDomain, byID)
+// haveConflictingNames reports whether their names show that two nodes are not the same.
+func haveConflictingNames(a, b *node) bool {
+	return a.clues.differsInAny(b.clues, byOwner, byNumber, byPod, byHost, byDomain, byID)
 }
 
-// areOthersWithOneID is like areOthers, but lets a node move to another host.
-func areOthersWithOneID(a, b *node) bool {
+// conflictDespiteSameID is like haveConflictingNames, but lets a node move to another host.
+func conflictDespiteSameID(a, b *node) bool {
 	overlap := func(s source) bool {
 		return slices.ContainsFunc(b.sources, func(t source) bool { return s.log.First <= t.log.Last && t.log.First <= s.log.Last })
 	}
-	return a.clues.differs(b.clues, byOwner, byNumber, byPod) || a.clues.differs(b.clues, byHost) && slices.ContainsFunc(a.sources, overlap)
+	return a.clues.differsInAny(b.clues, byOwner, byNumber, byPod) || a.clues.differsInAny(b.clues, byHost) && slices.ContainsFunc(a.sources, overlap)
 }
 
-// inFolder returns a name of the node with its folder, or "".
-func (n *node) inFolder(kind clue) string {
+// nameWithFolder returns a name of the node with its folder, or "".
+func (n *node) nameWithFolder(kind clue) string {
 	if n.clues[kind] == "" {
 		return ""
 	}
 	return n.clues[byFolder] + "/" + n.clues[kind]
 }
 
-// plainName returns the folder and the stem of a node that has no better name, or "".
-func (n *node) plainName() string {
+// folderAndStem returns the folder and the stem of a node that has no better name, or "".
+func (n *node) folderAndStem() string {
 	if n.clues.namesNode() {
 		return ""
 	}
@@ -112,12 +114,12 @@ func numberNodes(nodes []*node) {
 		fromZero[n.role] = fromZero[n.role] || strings.HasSuffix(n.clues[byPod], "-0")
 	}
 	for _, n := range nodes {
-		inSet, isInSet := numberedOf(n.clues[byPod])
-		ofID, hasNumber := numberOfID(n.clues[byID])
+		inSet, isInSet := parseNumberedName(n.clues[byPod])
+		ofID, hasNumber := numberedNameOfID(n.clues[byID])
 		switch {
 		case n.clues[byNumber] != "":
 		case isInSet && fromZero[n.role]:
-			n.clues[byNumber] = numbered{n.role, inSet.number + 1}.String()
+			n.clues[byNumber] = numberedName{n.role, inSet.number + 1}.String()
 		case hasNumber && ofID.role == n.role:
 			n.clues[byNumber] = ofID.String()
 		case isInSet:
@@ -126,7 +128,7 @@ func numberNodes(nodes []*node) {
 	}
 }
 
-func (n *node) isAudit() bool {
+func (n *node) hasOnlyAuditLogs() bool {
 	return !slices.ContainsFunc(n.sources, func(s source) bool { return !s.log.AuditOnly() })
 }
 
@@ -134,27 +136,29 @@ func (n *node) hasAudit() bool {
 	return slices.ContainsFunc(n.sources, func(s source) bool { return s.log.Audit > 0 })
 }
 
-// known counts the lines that the report knows.
-func (n *node) known() (sum int) {
+// countKnownLines counts the lines that the report knows.
+func (n *node) countKnownLines() (sum int) {
 	for _, s := range n.sources {
 		sum += len(s.log.Entries)
 	}
 	return sum
 }
 
-// place returns the host of a node, or what else may be its host: the stem of its file, or its folder.
-func (n *node) place() string {
+// likelyHost returns the host of a node, or what else may be its host: the stem of its file, or its
+// folder.
+func (n *node) likelyHost() string {
 	host, _ := splitHost(path.Base("/" + n.clues[byFolder]))
-	return components(nil).distinctive(words(cmp.Or(n.clues[byHost], n.clues[byStem], host)))
+	return components(nil).joinDistinctiveWords(lowerCaseWords(cmp.Or(n.clues[byHost], n.clues[byStem], host)))
 }
 
-func sharePlace(a, b *node) bool {
-	return a.place() != "" && a.place() == b.place() || a.clues[byHost] != "" && strings.HasPrefix(b.place(), a.place()+"-")
+func shareHost(a, b *node) bool {
+	return a.likelyHost() != "" && a.likelyHost() == b.likelyHost() || a.clues[byHost] != "" && strings.HasPrefix(b.likelyHost(), a.likelyHost()+"-")
 }
 
-// nearestIn returns a function that reports whether, of several nodes, one has its files nearest to an audit log.
-func nearestIn(nodes []*node) func(audit, owner *node) bool {
-	nodes = slices.DeleteFunc(slices.Clone(nodes), (*node).isAudit)
+// newNearestFolderTest returns a function that reports whether, of several nodes, one has its files
+// nearest to an audit log.
+func newNearestFolderTest(nodes []*node) func(audit, owner *node) bool {
+	nodes = slices.DeleteFunc(slices.Clone(nodes), (*node).hasOnlyAuditLogs)
 	depth := func(a, b *node) (n int) {
 		x, y := strings.Split(a.clues[byFolder], "/"), strings.Split(b.clues[byFolder], "/")
 		for n < min(len(x), len(y)) && x[n] == y[n] {
@@ -168,17 +172,19 @@ func nearestIn(nodes []*node) func(audit, owner *node) bool {
 	}
 }
 
-// mayOwn reports whether a node without an audit log can have written one that has no node yet.
-func (n *node) mayOwn(audit *node) bool {
-	return audit.isAudit() && !n.hasAudit() && n.role == audit.role && !areOthers(n, audit) && !n.clues.differs(audit.clues, byStem)
+// mayOwnAuditLog reports whether a node without an audit log can have written one that has no node
+// yet.
+func (n *node) mayOwnAuditLog(audit *node) bool {
+	return audit.hasOnlyAuditLogs() && !n.hasAudit() && n.role == audit.role && !haveConflictingNames(n, audit) && !n.clues.differsInAny(audit.clues, byStem)
 }
 
-// pairAudits gives each audit log to its node, if they fit each other and neither fits another.
-func pairAudits(nodes []*node, fit func(audit, owner *node) bool) []*node {
+// attachAuditLogs gives each audit log to its node, if they fit each other and neither fits
+// another.
+func attachAuditLogs(nodes []*node, fit func(audit, owner *node) bool) []*node {
 	owners, claims := map[*node][]*node{}, map[*node]int{}
-	for _, audit := range slices.DeleteFunc(slices.Clone(nodes), func(n *node) bool { return !n.isAudit() }) {
+	for _, audit := range slices.DeleteFunc(slices.Clone(nodes), func(n *node) bool { return !n.hasOnlyAuditLogs() }) {
 		for _, n := range nodes {
-			if n.mayOwn(audit) && fit(audit, n) {
+			if n.mayOwnAuditLog(audit) && fit(audit, n) {
 				owners[audit] = append(owners[audit], n)
 				claims[n]++
 			}
@@ -189,21 +195,21 @@ func pairAudits(nodes []*node, fit func(audit, owner *node) bool) []*node {
 		if len(some) != 1 || claims[some[0]] != 1 {
 			return false
 		}
-		some[0].add(audit)
+		some[0].absorbNode(audit)
 		return true
 	})
 }
 
-// name gives each node the name that it has itself, or else the first free one of its role.
-func (all components) name(nodes []*node) {
+// nameNodes gives each node the name that it has itself, or else the first free one of its role.
+func (all components) nameNodes(nodes []*node) {
 	taken := map[string]bool{}
 	take := func(n *node, name string) {
-		if c, ok := all.find(name); ok && n.name.key == "" && !taken[c.key] {
+		if c, ok := all.findByName(name); ok && n.name.key == "" && !taken[c.key] {
 			n.name, taken[c.key] = c, true
 		}
 	}
 	for _, n := range nodes {
-		take(n, cmp.Or(all.onlyOf(n.role), n.clues[byOwner]))
+		take(n, cmp.Or(all.soleComponentOfRole(n.role), n.clues[byOwner]))
 	}
 	for _, n := range nodes {
 		take(n, n.clues[byNumber])
@@ -211,9 +217,9 @@ func (all components) name(nodes []*node) {
 	next := map[string]int{}
 	for _, isIdle := range []bool{false, true} {
 		for _, n := range nodes {
-			for n.name.key == "" && (n.known() == 0) == isIdle {
+			for n.name.key == "" && (n.countKnownLines() == 0) == isIdle {
 				next[n.role]++
-				take(n, numbered{n.role, next[n.role]}.String())
+				take(n, numberedName{n.role, next[n.role]}.String())
 			}
 		}
 	}
@@ -228,15 +234,17 @@ func (all components) name(nodes []*node) {
 	})
 }
 
-// ambiguousAudits returns an error if an audit log with known lines may be that of a node whose other
-// log is there too. As two nodes, they would seem to agree or to differ.
-func ambiguousAudits(nodes []*node) error {
+// checkAuditOwners returns an error if an audit log with known lines may be that of a node whose
+// other log is there too. As two nodes, they would seem to agree or to differ.
+func checkAuditOwners(nodes []*node) error {
 	var advice AdviceError
 	var titles []string
 	used := map[*node]bool{}
 	for _, audit := range nodes {
-		mayOwn := func(n *node) bool { return n.mayOwn(audit) && !areSiblings(n.clues[byFolder], audit.clues[byFolder]) }
-		if !audit.isAudit() || audit.known() == 0 || !slices.ContainsFunc(nodes, mayOwn) {
+		mayOwn := func(n *node) bool {
+			return n.mayOwnAuditLog(audit) && !areSiblingFolders(n.clues[byFolder], audit.clues[byFolder])
+		}
+		if !audit.hasOnlyAuditLogs() || audit.countKnownLines() == 0 || !slices.ContainsFunc(nodes, mayOwn) {
 			continue
 		}
 		titles = append(titles, audit.sources[0].title())
@@ -251,7 +259,7 @@ func ambiguousAudits(nodes []*node) error {
 				advice.As = append(advice.As, name.title+"="+n.sources[0].path())
 			}
 		}
-		advice.Problem = "no name or folder says which " + roleTitle(audit.role) + " wrote " + listSome(titles)
+		advice.Problem = "no name or folder says which " + roleTitle(audit.role) + " wrote " + joinFirstNames(titles)
 	}
 	if advice.As == nil {
 		return nil
@@ -259,11 +267,15 @@ func ambiguousAudits(nodes []*node) error {
 	return &advice
 }
 
-// areSiblings reports whether two folders are others in one folder, such as those of two hosts.
-func areSiblings(a, b string) bool { return a != b && a != "" && b != "" && path.Dir(a) == path.Dir(b) }
+// areSiblingFolders reports whether two different folders have the same parent, as those of two
+// hosts do.
+func areSiblingFolders(a, b string) bool {
+	return a != b && a != "" && b != "" && path.Dir(a) == path.Dir(b)
+}
 
-// knownAs returns the names by which the logs know a node, unless they are only that of its component.
-func (n *node) knownAs() string {
+// namesInLogs returns the names by which the logs know a node, unless they are only that of its
+// component.
+func (n *node) namesInLogs() string {
 	all := []clues{n.clues}
 	if n.name.isOnly { // it stands for several
 		for _, s := range n.sources {
@@ -273,7 +285,7 @@ func (n *node) knownAs() string {
 	var names []string
 	for _, c := range all {
 		for _, name := range []string{c[byHost], c[byPod], c[byNumber], c[byID]} {
-			if own, _ := numberedOf(strings.ToLower(name)); name != "" && own != n.name.numbered {
+			if own, _ := parseNumberedName(strings.ToLower(name)); name != "" && own != n.name.numberedName {
 				names = append(names, name)
 				break
 			}

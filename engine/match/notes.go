@@ -10,10 +10,10 @@ import (
 	"interleave/engine/logs"
 )
 
-// Choices are made where the logs name several subjects.
+// Choices returns the choices that were made between several subjects of the logs.
 func (l *Lines) Choices() []Choice { return l.choices }
 
-// Notes are sentences about what is unusual in the logs. They are known before a search.
+// Notes returns sentences about what is unusual in the logs. They are known before a search.
 func (l *Lines) Notes() []string {
 	all, title := slices.Concat(l.notes, leftOutSentences(l.leftOut)), l.scenario.TitleOf
 	var playing []Written
@@ -24,7 +24,7 @@ func (l *Lines) Notes() []string {
 			continue
 		}
 		for _, other := range playing {
-			if l.areApart(track{first: w.Log.First, last: w.Log.Last}, track{first: other.Log.First, last: other.Log.Last}) {
+			if l.areApartInTime(track{first: w.Log.First, last: w.Log.Last}, track{first: other.Log.First, last: other.Log.Last}) {
 				all = append(all, fmt.Sprintf("%s and %s have no minute in common. Is one clock in another time zone? What came first is not used.", title(other.Component), title(w.Component)))
 			}
 		}
@@ -54,15 +54,15 @@ func (c Choice) Sentence() string {
 	if len(others) > most {
 		others, rest = others[:most], fmt.Sprintf(" and %d more", len(others)-most)
 	}
-	text := fmt.Sprintf("These logs name %s. The run is about %s %s.", count(len(c.Values), c.Kind), c.Kind, strings.Join(read, " and "))
+	text := fmt.Sprintf("These logs name %s. The run is about %s %s.", countWithNoun(len(c.Values), c.Kind), c.Kind, strings.Join(read, " and "))
 	if others != nil {
 		text += " The others are " + strings.Join(others, ", ") + rest + "."
 	}
 	return text
 }
 
-// Quiet are the loggers, with their packages, of lines that the model writes at a level that no log has. A cluster
-// writes them only when it is told to.
+// Quiet returns the loggers, with their packages, of lines that the model writes at a level that no
+// log has. A cluster writes them only when it is told to.
 func (l *Lines) Quiet() []string {
 	least := logs.Rank("INFO")
 	for _, w := range l.written {
@@ -73,7 +73,7 @@ func (l *Lines) Quiet() []string {
 		return nil // its lines were read before
 	}
 	var all []string
-	eachLine(l.scenario, func(line engine.LogLine) {
+	forEachPresetLine(l.scenario, func(line engine.LogLine) {
 		if line.Level == engine.Note || logs.Rank(string(line.Level)) >= least {
 			return
 		}
@@ -89,8 +89,8 @@ func (l *Lines) Quiet() []string {
 	return all
 }
 
-// eachLine calls f with each line that a preset writes.
-func eachLine(s *engine.Scenario, f func(engine.LogLine)) {
+// forEachPresetLine calls f with each line that a preset writes.
+func forEachPresetLine(s *engine.Scenario, f func(engine.LogLine)) {
 	for _, p := range s.Presets {
 		setup, schedule, err := s.Preset(p.Name)
 		if err != nil {
@@ -106,9 +106,9 @@ func eachLine(s *engine.Scenario, f func(engine.LogLine)) {
 
 // Sentence says how many lines are about the subject.
 func (s Subject) Sentence() string {
-	text := s.Name + ": " + count(s.Lines, "line")
+	text := s.Name + ": " + countWithNoun(s.Lines, "line")
 	if s.Errors > 0 {
-		text += ", " + count(s.Errors, "error")
+		text += ", " + countWithNoun(s.Errors, "error")
 	}
 	return text
 }

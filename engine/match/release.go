@@ -13,8 +13,8 @@ var versions = []string{"2.0", "2.1", "2.2", "master"}
 
 var allReleases = releases(1<<len(versions) - 1)
 
-// releasesOf reads 2.0,2.1.
-func releasesOf(text string) releases {
+// parseReleases parses a list such as "2.0,2.1". It ignores unknown releases.
+func parseReleases(text string) releases {
 	var all releases
 	for _, v := range strings.Split(text, ",") {
 		if i := slices.Index(versions, v); i >= 0 {

@@ -57,90 +57,91 @@ func roleOfLogger(class string) string {
 	return ""
 }
 
-// numbered is the name of one of several nodes, such as om2.
-type numbered struct {
+// numberedName is the name of one of several nodes, such as om2.
+type numberedName struct {
 	role   string
 	number int
 }
 
-// numberedOf reads a name in small letters that ends with its number.
-func numberedOf(name string) (numbered, bool) {
+// parseNumberedName splits a lower-case name such as om2 into its role and its number. It returns
+// false if it lacks either.
+func parseNumberedName(name string) (numberedName, bool) {
 	stem := strings.TrimRight(name, "0123456789")
 	n, err := strconv.Atoi(name[len(stem):])
 	stem = strings.TrimRight(stem, "-_")
-	return numbered{cmp.Or(roleWords[stem], stem), n}, err == nil && stem != ""
+	return numberedName{cmp.Or(roleWords[stem], stem), n}, err == nil && stem != ""
 }
 
 // String returns the name that a model would give the node.
-func (n numbered) String() string {
+func (n numberedName) String() string {
 	if n.role == roleDatanode {
 		return "d" + strconv.Itoa(n.number)
 	}
 	return n.role + strconv.Itoa(n.number)
 }
 
-// component is one of a scenario that writes a log.
+// component is a component of a scenario that writes a log.
 type component struct {
 	key, title string
-	numbered
+	numberedName
 	isOnly bool // it has no number, and stands for all nodes of its role
 }
 
-// components are those of a scenario that write a log.
+// components lists the components of a scenario that write a log.
 type components []component
 
-func componentsOf(s *engine.Scenario) components {
+func loggingComponents(s *engine.Scenario) components {
 	writers := Writers(s)
 	var all components
 	for _, c := range s.Components {
 		if !slices.Contains(writers, c.Key) {
 			continue
 		}
-		n, ok := numberedOf(strings.ToLower(c.Key))
+		n, ok := parseNumberedName(strings.ToLower(c.Key))
 		if !ok {
-			n, ok = numberedOf(strings.ToLower(c.Title))
+			n, ok = parseNumberedName(strings.ToLower(c.Title))
 		}
 		if !ok {
-			n = numbered{role: cmp.Or(roleWords[strings.ToLower(c.Key)], strings.ToLower(c.Key))}
+			n = numberedName{role: cmp.Or(roleWords[strings.ToLower(c.Key)], strings.ToLower(c.Key))}
 		}
 		all = append(all, component{c.Key, cmp.Or(c.Title, c.Key), n, !ok})
 	}
 	return all
 }
 
-// of returns the components of a role.
-func (all components) of(role string) components {
+// withRole returns the components of a role.
+func (all components) withRole(role string) components {
 	return slices.DeleteFunc(slices.Clone(all), func(c component) bool { return c.role != role })
 }
 
-// has reports whether a component has the role.
-func (all components) has(role string) bool {
+// hasRole reports whether a component has the role.
+func (all components) hasRole(role string) bool {
 	return slices.ContainsFunc(all, func(c component) bool { return c.role == role })
 }
 
-// find returns the node that has a name: the key or the title of a component, or a role of the
-// model with any number, such as datanode5.
-func (all components) find(name string) (component, bool) {
+// findByName returns the node that has a name: the key or the title of a component, or a role of
+// the model with any number, such as datanode5.
+func (all components) findByName(name string) (component, bool) {
 	for _, c := range all {
 		if strings.EqualFold(c.key, name) || strings.EqualFold(c.title, name) {
 			return c, true
 		}
 	}
-	n, ok := numberedOf(strings.ToLower(name))
-	if !ok || !all.has(n.role) {
+	n, ok := parseNumberedName(strings.ToLower(name))
+	if !ok || !all.hasRole(n.role) {
 		return component{}, false
 	}
-	for _, c := range all.of(n.role) {
-		if c.isOnly || c.numbered == n {
+	for _, c := range all.withRole(n.role) {
+		if c.isOnly || c.numberedName == n {
 			return c, true
 		}
 	}
-	return component{key: n.String(), title: n.String(), numbered: n}, true
+	return component{key: n.String(), title: n.String(), numberedName: n}, true
 }
 
 // roleOfWord returns the role that a word names, or "".
 func (all components) roleOfWord(word string) string {
-	if all.has(word) {
+	if all.hasRole(word) {
 		return word
 	}
 	return roleWords[word]

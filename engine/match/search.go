@@ -12,14 +12,14 @@ import (
 // positions say how many lines of each track are explained or set aside.
 type positions [MostLogs]uint8
 
-// place is a state of the model together with how far each log is read and which
-// values have been mapped: what a search goes through.
+// place is a node of the search: a state of the model, how far each log is read, and which values
+// have been mapped.
 type place struct {
 	state, values int32
 	at            positions
 }
 
-// visit is what is known of a place: the best way to it.
+// visit holds the best known way to a place.
 type visit struct {
 	place
 	cost, events int32
@@ -40,14 +40,14 @@ const never = math.MaxInt32
 type search struct {
 	*Lines
 	setup   engine.Setup
-	states  *states
+	states  *stateTable
 	maps    *valueMaps
 	missing int32 // what a missing line costs; 0: any run that explains all lines will do
 	ceiling int32 // ways that cost more are not followed
 
 	all      []visit
 	ids      map[place]int32
-	layers   []queue
+	layers   []placeQueue
 	edges    []edge
 	expanded int
 
@@ -59,55 +59,56 @@ type search struct {
 
 func (l *Lines) newSearch(setup engine.Setup, ceiling int32) *search {
 	s := &search{
-		Lines: l, setup: setup, states: newStates(l, setup.Machine()), maps: newMaps(l.forms),
+		Lines: l, setup: setup, states: newStateTable(l, setup.Machine()), maps: newValueMaps(l.forms),
 		missing: missingCost, ceiling: ceiling, ids: map[place]int32{}, cost: never, cut: never,
 	}
 	lines := 0
 	for _, t := range l.tracks {
 		lines += len(t.lines)
 	}
-	s.layers = make([]queue, lines) // nothing follows the last line
+	s.layers = make([]placeQueue, lines) // nothing follows the last line
 	return s
 }
 
 const (
-	turn       = 256 // places that a search expands before others have their turn
-	mostGuided = 400 // places of a layer that are expanded beyond the beam
+	expansionsPerTurn = 256 // places that a search expands before others have their turn
+	maxGuidedPerLayer = 400 // places of a layer that are expanded beyond the beam
 )
 
-// run expands about so many places.
-func (s *search) run(ctx context.Context, effort int, limits Limits) {
-	s.end(s.reach(place{}, -1, 0, 0))
+// runBeamSearch searches layer by layer, and expands about effort places beside those on its
+// guides.
+func (s *search) runBeamSearch(ctx context.Context, effort int, limits Limits) {
+	s.offerEnd(s.reachPlace(place{}, -1, 0, 0))
 	for n := range s.layers {
-		width, guided := (effort-s.expanded)/(len(s.layers)-n), mostGuided
+		width, guided := (effort-s.expanded)/(len(s.layers)-n), maxGuidedPerLayer
 		for q := &s.layers[n]; q.Len() > 0; {
-			next := heap.Pop(q).(waiting)
+			next := heap.Pop(q).(queuedPlace)
 			v := &s.all[next.place]
 			if v.done || v.cost > s.ceiling {
 				continue
 			}
-			if s.stops(ctx, limits) {
+			if s.mustStop(ctx, limits) {
 				return
 			}
 			v.done = true
 			if width > 0 {
 				width--
 				s.expanded++
-				s.expand(next.place, s.states.from(v.state))
+				s.expandPlace(next.place, s.states.stepsFrom(v.state))
 				continue
 			}
 			s.cut, s.bound = min(s.cut, v.cost), BoundPlaces
 			if steps := s.states.guided[v.state]; steps != nil && guided > 0 {
 				guided--
-				s.expand(next.place, steps)
+				s.expandPlace(next.place, steps)
 			}
 		}
 		s.layers[n] = nil
 	}
 }
 
-// stops reports whether the search must end now, and notes why.
-func (s *search) stops(ctx context.Context, limits Limits) bool {
+// mustStop reports whether the search must end now, and notes why.
+func (s *search) mustStop(ctx context.Context, limits Limits) bool {
 	switch {
 	case s.missing == 0 && s.cost == 0:
 		return true
@@ -115,7 +116,7 @@ func (s *search) stops(ctx context.Context, limits Limits) bool {
 		s.bound = BoundPlaces
 	case len(s.states.all) > limits.States:
 		s.bound = BoundStates
-	case s.expanded%turn == 0 && s.yields(ctx):
+	case s.expanded%expansionsPerTurn == 0 && s.yieldAndCheckStop(ctx):
 		s.bound = BoundTime
 	default:
 		return false
@@ -124,8 +125,8 @@ func (s *search) stops(ctx context.Context, limits Limits) bool {
 	return true
 }
 
-// yields lets others have their turn, and reports whether ctx has ended.
-func (s *search) yields(ctx context.Context) bool {
+// yieldAndCheckStop lets others have their turn, and reports whether ctx has ended.
+func (s *search) yieldAndCheckStop(ctx context.Context) bool {
 	if s.Yield != nil {
 		s.Yield()
 	}
@@ -135,25 +136,25 @@ func (s *search) yields(ctx context.Context) bool {
 // isComplete reports whether all best runs were found.
 func (s *search) isComplete() bool { return s.cut > s.cost }
 
-// expand goes on from a place.
-func (s *search) expand(n int32, steps []step) {
+// expandPlace takes each of the steps from place n, and records the places that they reach.
+func (s *search) expandPlace(n int32, steps []step) {
 	from := s.all[n]
 	for _, one := range steps {
-		s.write(move{from.place, from.cost, nil}, one, func(m move) {
-			to := s.reach(m.place, n, m.cost, from.events+1)
+		s.matchEventLines(partialMatch{from.place, from.cost, nil}, one, func(m partialMatch) {
+			to := s.reachPlace(m.place, n, m.cost, from.events+1)
 			if s.all[to].cost < m.cost {
 				return
 			}
 			s.edges = append(s.edges, edge{n, to, m.cost})
 			if m.at != from.at {
-				s.end(to)
+				s.offerEnd(to)
 			}
 		})
 	}
 }
 
-// reach notes a way to a place, and returns the number of the place.
-func (s *search) reach(to place, parent, cost, events int32) int32 {
+// reachPlace notes a way to a place, and returns the number of the place.
+func (s *search) reachPlace(to place, parent, cost, events int32) int32 {
 	id, known := s.ids[to]
 	if !known {
 		id = int32(len(s.all))
@@ -169,13 +170,14 @@ func (s *search) reach(to place, parent, cost, events int32) int32 {
 		layer += int(at)
 	}
 	if layer < len(s.layers) {
-		heap.Push(&s.layers[layer], waiting{cost, events, id})
+		heap.Push(&s.layers[layer], queuedPlace{cost, events, id})
 	}
 	return id
 }
 
-// end notes the run that ends at a place, and sets aside all later lines.
-func (s *search) end(n int32) {
+// offerEnd counts the run that ends at a place, with all later lines set aside, among the best if
+// no other costs less.
+func (s *search) offerEnd(n int32) {
 	cost := s.all[n].cost
 	for i := range s.tracks {
 		cost += s.tracks[i].rest[s.all[n].at[i]]
@@ -188,14 +190,14 @@ func (s *search) end(n int32) {
 	}
 }
 
-// queue orders the places of a layer by cost, and then by the length of their way.
-type queue []waiting
+// placeQueue orders the places of a layer by cost, and then by the length of their way.
+type placeQueue []queuedPlace
 
-type waiting struct{ cost, events, place int32 }
+type queuedPlace struct{ cost, events, place int32 }
 
-func (q queue) Len() int      { return len(q) }
-func (q queue) Swap(i, j int) { q[i], q[j] = q[j], q[i] }
-func (q queue) Less(i, j int) bool {
+func (q placeQueue) Len() int      { return len(q) }
+func (q placeQueue) Swap(i, j int) { q[i], q[j] = q[j], q[i] }
+func (q placeQueue) Less(i, j int) bool {
 	a, b := q[i], q[j]
 	if a.cost != b.cost {
 		return a.cost < b.cost
@@ -205,8 +207,8 @@ func (q queue) Less(i, j int) bool {
 	}
 	return a.place < b.place
 }
-func (q *queue) Push(x any) { *q = append(*q, x.(waiting)) }
-func (q *queue) Pop() any {
+func (q *placeQueue) Push(x any) { *q = append(*q, x.(queuedPlace)) }
+func (q *placeQueue) Pop() any {
 	last := len(*q) - 1
 	x := (*q)[last]
 	*q = (*q)[:last]

@@ -26,18 +26,18 @@ func (f Found) Headline() string {
 
 // Quote returns a line on which an answer rests, with its place.
 func Quote(s symptom.Seen) string {
-	return at(s.Node, logs.Entry{File: s.File, Line: s.Number}) + " " + s.Text
+	return formatLocation(s.Node, logs.Entry{File: s.File, Line: s.Number}) + " " + s.Text
 }
 
 // Sentence says how well a run fits, and what is known of others.
 func (f Fit) Sentence() string {
 	explained := len(f.Lines) - f.Missing
-	text := fmt.Sprintf("This run explains %d of %s.", explained, count(explained+len(f.SetAside), "line"))
+	text := fmt.Sprintf("This run explains %d of %s.", explained, countWithNoun(explained+len(f.SetAside), "line"))
 	if f.Missing > 0 {
-		text += " It writes " + count(f.Missing, "line") + " that the logs lack."
+		text += " It writes " + countWithNoun(f.Missing, "line") + " that the logs lack."
 	}
 	if f.Unlogged != nil {
-		text += " The model needs " + listSome(f.Unlogged) + " for it, of which there is no log."
+		text += " The model needs " + joinFirstNames(f.Unlogged) + " for it, of which there is no log."
 	}
 	switch {
 	case f.Only:
@@ -75,7 +75,7 @@ func (f Found) Answer() string {
 
 // Sentence says how far an answer goes. of is how many setups there were.
 func (f Found) Sentence(of int) string {
-	text := fmt.Sprintf("Searched: %d of %s, %s.", f.Searched, count(of, "setting"), count(f.States, "state"))
+	text := fmt.Sprintf("Searched: %d of %s, %s.", f.Searched, countWithNoun(of, "setting"), countWithNoun(f.States, "state"))
 	switch {
 	case f.Bound == BoundTime:
 		text += " The search was stopped by its limit on time."
@@ -94,30 +94,31 @@ func (l Placed) Sentence() string {
 	if l.Times > 1 {
 		times = fmt.Sprintf(" (%d times)", l.Times)
 	}
-	return fmt.Sprintf("%s%s %s", at(cmp.Or(l.title, l.Component), *l.Entry), times, l.Entry.Text)
+	return fmt.Sprintf("%s%s %s", formatLocation(cmp.Or(l.title, l.Component), *l.Entry), times, l.Entry.Text)
 }
 
 // Sentence says what of the log is left out.
 func (c Counts) Sentence() string {
-	return fmt.Sprintf("%s: %s, %s left out", cmp.Or(c.title, c.Component), count(c.Known, "known line"), count(c.Unknown, "other"))
+	return fmt.Sprintf("%s: %s, %s left out", cmp.Or(c.title, c.Component), countWithNoun(c.Known, "known line"), countWithNoun(c.Unknown, "other"))
 }
 
 // Sentence says how far a run comes.
 func (s Stop) Sentence() string {
-	text := "The best run that was found explains " + count(s.Read, "other line") + "."
+	text := "The best run that was found explains " + countWithNoun(s.Read, "other line") + "."
 	if s.Missing > 0 {
-		text += " It also writes " + count(s.Missing, "line") + " that the logs lack."
+		text += " It also writes " + countWithNoun(s.Missing, "line") + " that the logs lack."
 	}
 	return text
 }
 
 // Sentence names the line that is not explained.
 func (n Next) Sentence() string {
-	return fmt.Sprintf("%s is not explained: %s", at(cmp.Or(n.title, n.Component), n.Entry), n.Entry.Text)
+	return fmt.Sprintf("%s is not explained: %s", formatLocation(cmp.Or(n.title, n.Component), n.Entry), n.Entry.Text)
 }
 
-// at is the place of an entry, with its file where the component has several.
-func at(component string, e logs.Entry) string {
+// formatLocation returns the location of an entry as "om1:12", with its file if the component has
+// several.
+func formatLocation(component string, e logs.Entry) string {
 	if e.File != "" {
 		component += " " + e.File
 	}
@@ -131,5 +132,5 @@ func (j Judged) Sentence() string {
 	}[j.Broken]
 }
 
-// count returns n with a noun whose plural ends in s.
-func count(n int, noun string) string { return sentences.Count(n, noun, noun+"s") }
+// countWithNoun returns n with a noun whose plural ends in s.
+func countWithNoun(n int, noun string) string { return sentences.Count(n, noun, noun+"s") }

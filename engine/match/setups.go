@@ -9,8 +9,8 @@ import (
 	"interleave/engine/symptom"
 )
 
-// Setups are those in which a log is looked for when none is named: the declared
-// ones, then those of the presets.
+// Setups returns the setups that are searched when none is named: the declared ones, then those of
+// the presets.
 func Setups(s *engine.Scenario) []engine.Setup {
 	var all []engine.Setup
 	add := func(u engine.Setup, ok bool) {
@@ -28,7 +28,7 @@ func Setups(s *engine.Scenario) []engine.Setup {
 	return all
 }
 
-// Found is what a search of several setups has found.
+// Found holds what a search of several setups has found.
 type Found struct {
 	Result       // the best: of equally good ones the first, and one with the shipped versions if there is one
 	Searched int // setups, some perhaps in part
@@ -69,13 +69,13 @@ const (
 type contest struct {
 	*Lines
 	limits  Limits
-	entries []*entry
-	leader  *entry
+	entries []*contestant
+	leader  *contestant
 	best    *search // of the leader
 }
 
-// entry is a setup in a contest.
-type entry struct {
+// contestant is a setup in a contest.
+type contestant struct {
 	setup     engine.Setup
 	order     int // of two equally good ones, the lower wins
 	guides    []engine.Schedule
@@ -90,23 +90,24 @@ func (l *Lines) Best(ctx context.Context, setups []engine.Setup, limits Limits) 
 	if len(l.records) == 0 { // the empty run would fit any such log
 		return Found{Result: Result{Setup: setups[0]}, Diagnosis: l.diagnosis}
 	}
-	f := l.compete(ctx, setups, limits)
-	if most := l.invented(l.scenario.Default()); f.Fit != nil && l.invented(f.Setup) > most {
-		if lean := slices.DeleteFunc(slices.Clone(setups), func(u engine.Setup) bool { return l.invented(u) > most }); len(lean) > 0 {
-			if other := l.compete(ctx, lean, limits); other.unexplained() <= f.unexplained() {
+	f := l.findBestSetup(ctx, setups, limits)
+	if most := l.countInventedNodes(l.scenario.Default()); f.Fit != nil && l.countInventedNodes(f.Setup) > most {
+		if lean := slices.DeleteFunc(slices.Clone(setups), func(u engine.Setup) bool { return l.countInventedNodes(u) > most }); len(lean) > 0 {
+			if other := l.findBestSetup(ctx, lean, limits); other.unexplainedCost() <= f.unexplainedCost() {
 				other.Searched = f.Searched
 				f = other
 			}
 		}
 	}
 	if f.Fit != nil {
-		f.Fit.Unlogged = l.unlogged(f.Setup, f.Fit)
+		f.Fit.Unlogged = l.unloggedNodeTitles(f.Setup, f.Fit)
 	}
 	return f
 }
 
-// unexplained returns the cost of the lines on which the answer rests, and which the run sets aside.
-func (f Found) unexplained() (cost int32) {
+// unexplainedCost returns the cost of the lines on which the answer rests, and which the run sets
+// aside.
+func (f Found) unexplainedCost() (cost int32) {
 	if f.Fit == nil {
 		return never
 	}
@@ -118,33 +119,34 @@ func (f Found) unexplained() (cost int32) {
 	return cost
 }
 
-// compete returns the best run of some setups.
-func (l *Lines) compete(ctx context.Context, setups []engine.Setup, limits Limits) Found {
-	c := &contest{Lines: l, limits: limits, entries: l.entriesOf(setups)}
+// findBestSetup returns the best run of some setups.
+func (l *Lines) findBestSetup(ctx context.Context, setups []engine.Setup, limits Limits) Found {
+	c := &contest{Lines: l, limits: limits, entries: l.newContestants(setups)}
 	field, effort := c.entries, firstEffort
 	for range rounds {
 		for _, e := range field {
-			if c.best == nil || ctx.Err() == nil && c.canGain(e) {
-				c.align(ctx, e, effort)
+			if c.best == nil || ctx.Err() == nil && c.canImprove(e) {
+				c.searchSetup(ctx, e, effort)
 			}
 		}
 		most := (len(field) + growth - 1) / growth
-		field = slices.DeleteFunc(slices.Clone(c.entries), func(e *entry) bool { return !c.canGain(e) })
-		slices.SortStableFunc(field, func(a, b *entry) int { return cmp.Compare(a.cost, b.cost) })
+		field = slices.DeleteFunc(slices.Clone(c.entries), func(e *contestant) bool { return !c.canImprove(e) })
+		slices.SortStableFunc(field, func(a, b *contestant) int { return cmp.Compare(a.cost, b.cost) })
 		field, effort = field[:min(most, len(field))], effort*growth
 	}
 	open := 0
 	if c.best.cost >= failureCost {
 		open = c.explainFailure(ctx)
 	}
-	return c.found(ctx, open)
+	return c.buildResult(ctx, open)
 }
 
-// entriesOf returns an entry for each setup, first those in which all components run as shipped.
-func (l *Lines) entriesOf(setups []engine.Setup) []*entry {
-	var shipped, others []*entry
+// newContestants returns a contestant for each setup, first those in which all components run as
+// shipped.
+func (l *Lines) newContestants(setups []engine.Setup) []*contestant {
+	var shipped, others []*contestant
 	for _, u := range setups {
-		e := &entry{setup: u, cost: never}
+		e := &contestant{setup: u, cost: never}
 		for _, p := range l.scenario.Presets {
 			if setup, schedule, err := l.scenario.Preset(p.Name); err == nil && setup == u {
 				e.guides = append(e.guides, schedule)
@@ -163,27 +165,29 @@ func (l *Lines) entriesOf(setups []engine.Setup) []*entry {
 	return all
 }
 
-// canGain reports whether a wider search of a setup can find a better run, or more of the best ones.
-func (c *contest) canGain(e *entry) bool { return c.beats(e, e.cut) }
+// canImprove reports whether a wider search of a setup can find a better run, or more of the best
+// ones.
+func (c *contest) canImprove(e *contestant) bool { return c.wouldLead(e, e.cut) }
 
-// beats reports whether a run of a setup with a cost would take the lead.
-func (c *contest) beats(e *entry, cost int32) bool {
+// wouldLead reports whether a run of a setup with a cost would take the lead.
+func (c *contest) wouldLead(e *contestant, cost int32) bool {
 	return cost < c.best.cost || cost == c.best.cost && e.order <= c.leader.order
 }
 
-// align searches a setup.
-func (c *contest) align(ctx context.Context, e *entry, effort int) {
+// searchSetup searches one setup with the given effort, and makes it the leader if its run is the
+// best so far.
+func (c *contest) searchSetup(ctx context.Context, e *contestant, effort int) {
 	ceiling := int32(never)
 	if c.best != nil {
 		ceiling = c.best.cost
 	}
 	s := c.newSearch(e.setup, ceiling)
 	for _, schedule := range e.guides {
-		s.states.guide(schedule)
+		s.states.addGuide(schedule)
 	}
-	s.run(ctx, effort, c.limits)
+	s.runBeamSearch(ctx, effort, c.limits)
 	e.cost, e.cut, e.searched = s.cost, s.cut, true
-	if c.best == nil || c.beats(e, s.cost) {
+	if c.best == nil || c.wouldLead(e, s.cost) {
 		c.leader, c.best = e, s
 	}
 }
@@ -192,7 +196,7 @@ func (c *contest) align(ctx context.Context, e *entry, effort int) {
 // it. Without such a run it returns how many setups may still have one.
 func (c *contest) explainFailure(ctx context.Context) (open int) {
 	lines, left := c.failureOnly(), c.limits.States
-	field := slices.DeleteFunc(slices.Clone(c.entries), func(e *entry) bool { return e.cut >= failureCost })
+	field := slices.DeleteFunc(slices.Clone(c.entries), func(e *contestant) bool { return e.cut >= failureCost })
 	for effort := firstEffort; len(field) > 0; effort *= growth {
 		for _, e := range slices.Clone(field) {
 			if left <= 0 || ctx.Err() != nil {
@@ -200,24 +204,24 @@ func (c *contest) explainFailure(ctx context.Context) (open int) {
 			}
 			s := lines.newSearch(e.setup, 0)
 			s.missing = 0
-			s.run(ctx, effort, c.limits)
+			s.runBeamSearch(ctx, effort, c.limits)
 			left -= s.expanded + 1
 			if s.cost == 0 {
-				e.guides = []engine.Schedule{s.events(s.way(s.ends[0]))}
-				c.align(ctx, e, firstEffort*growth)
+				e.guides = []engine.Schedule{s.scheduleOfPath(s.pathTo(s.ends[0]))}
+				c.searchSetup(ctx, e, firstEffort*growth)
 				return len(field)
 			}
 			if s.isComplete() {
-				field = slices.DeleteFunc(field, func(other *entry) bool { return other == e })
+				field = slices.DeleteFunc(field, func(other *contestant) bool { return other == e })
 			}
 		}
 	}
 	return 0
 }
 
-// found returns the result of the contest. open is the number of setups that may explain the
+// buildResult returns the result of the contest. open is the number of setups that may explain the
 // failure, if the best run does not.
-func (c *contest) found(ctx context.Context, open int) Found {
+func (c *contest) buildResult(ctx context.Context, open int) Found {
 	s := c.best
 	f := Found{Result: Result{Setup: s.setup, States: len(s.states.all), Places: len(s.all)}, Diagnosis: c.diagnosis}
 	for _, e := range c.entries {
@@ -234,12 +238,12 @@ func (c *contest) found(ctx context.Context, open int) Found {
 	if ctx.Err() != nil && (f.Open > 0 || f.Bound != NoBound) {
 		f.Bound = BoundTime
 	}
-	fit, unexplained := s.fit(), s.cost >= failureCost
+	fit, unexplained := s.bestFit(), s.cost >= failureCost
 	switch {
 	case unexplained && open == 0:
-		f.Open, f.Bound, f.Stops = 0, NoBound, s.stopsOf(fit, "no run with these settings writes such a line")
+		f.Open, f.Bound, f.Stops = 0, NoBound, s.unexplainedFailureLines(fit, "no run with these settings writes such a line")
 	case unexplained && c.diagnosis.Answer == symptom.Bug, f.Bound == BoundTime && len(fit.Schedule) == 0:
-		f.Open, f.Bound, f.Stops = max(f.Open, 1), cmp.Or(f.Bound, BoundPlaces), s.stopsOf(fit, "the search was stopped before it found a run that writes it")
+		f.Open, f.Bound, f.Stops = max(f.Open, 1), cmp.Or(f.Bound, BoundPlaces), s.unexplainedFailureLines(fit, "the search was stopped before it found a run that writes it")
 		f.Diagnosis = symptom.Diagnosis{}
 	default:
 		if f.Fit = fit; fit.Fewest {

@@ -11,7 +11,7 @@ import (
 	"interleave/engine/logs"
 )
 
-// source is what one node wrote into one file.
+// source holds the lines that one node wrote into one file.
 type source struct {
 	file  string // its path
 	inner string // the heading or the name in front of these lines, or ""
@@ -20,7 +20,7 @@ type source struct {
 	log   *logs.Log
 }
 
-// path is that of the file, with the name that the lines have in it.
+// path returns the path of the file, followed by the name that the lines have in it.
 func (s source) path() string {
 	if s.inner == "" {
 		return s.file
@@ -28,15 +28,16 @@ func (s source) path() string {
 	return s.file + "/" + s.inner
 }
 
-// given is a file, with what the user has said about it.
-type given struct {
+// givenFile is a file, with what the user has said about it.
+type givenFile struct {
 	path    string
 	owner   component // its key is "" if there is none
 	isExact bool      // the owner is that of this very file, and not of its folder or archive
 }
 
-// sourcesOf returns what each node wrote into a file, and how many known lines name none of several nodes.
-func (all components) sourcesOf(file given, streams []*stream) (found []source, unowned int) {
+// sourcesOfFile returns what each node wrote into a file, and how many known lines name none of
+// several nodes.
+func (all components) sourcesOfFile(file givenFile, streams []*stream) (found []source, unowned int) {
 	fronts := map[string]bool{}
 	for _, s := range streams {
 		fronts[s.front] = true
@@ -47,9 +48,9 @@ func (all components) sourcesOf(file given, streams []*stream) (found []source, 
 		if s.front == "" && len(fronts) == 1 {
 			s.front = slices.Collect(maps.Keys(fronts))[0]
 		}
-		some, n := all.sourcesIn(file, s)
+		some, n := all.sourcesOfStream(file, s)
 		for _, one := range some {
-			if isStray && one.clues[byID] == "" && file.owner.key == "" && !all.cluesIn(file.path, one.role).namesNode() {
+			if isStray && one.clues[byID] == "" && file.owner.key == "" && !all.cluesInPath(file.path, one.role).namesNode() {
 				n += len(one.log.Entries)
 			} else {
 				found = append(found, one)
@@ -64,26 +65,26 @@ func (all components) sourcesOf(file given, streams []*stream) (found []source, 
 	return found, unowned
 }
 
-// sourcesIn returns the sources of a stream, with the clues that the file has inside.
-func (all components) sourcesIn(file given, s *stream) (found []source, unowned int) {
+// sourcesOfStream returns the sources of a stream, with the clues that the file has inside.
+func (all components) sourcesOfStream(file givenFile, s *stream) (found []source, unowned int) {
 	inner := strings.Trim(s.heading+"/"+strings.TrimPrefix(s.front, hostMark), "/")
-	named := slices.Concat(all.rolesIn(inner), all.rolesIn(file.path))
+	named := slices.Concat(all.rolesInPath(inner), all.rolesInPath(file.path))
 	if file.isExact {
 		named = slices.Insert(named, 0, file.owner.role)
 	}
 	namesNode := func(role string) bool {
-		return file.owner.role == role && role != "" || all.innerClues(s, role).namesNode() || all.cluesIn(file.path, role).namesNode()
+		return file.owner.role == role && role != "" || all.innerClues(s, role).namesNode() || all.cluesInPath(file.path, role).namesNode()
 	}
-	shares, nameless := s.shares(named, namesNode(s.role("", named)))
+	shares, nameless := s.splitByNode(named, namesNode(s.guessRole("", named)))
 	for _, role := range slices.Backward(slices.Sorted(maps.Keys(nameless))) { // lines without a role come last
-		fitting := slices.DeleteFunc(slices.Clone(shares), func(sh share) bool { return sh.role != role && role != "" || !all.has(sh.role) })
-		switch isOnly := all.has(role) && all.of(role)[0].isOnly; {
+		fitting := slices.DeleteFunc(slices.Clone(shares), func(sh nodeLines) bool { return sh.role != role && role != "" || !all.hasRole(sh.role) })
+		switch isOnly := all.hasRole(role) && all.withRole(role)[0].isOnly; {
 		case len(fitting) == 1, len(fitting) > 1 && isOnly:
-			s.adopt(fitting[0].log, nameless[role])
+			s.addEntriesTo(fitting[0].log, nameless[role])
 		case len(fitting) == 0 && role != "" && (isOnly || namesNode(role)):
-			shares = append(shares, share{role: role, log: &logs.Log{Least: s.log.Least, Whole: s.log.Whole}})
-			s.adopt(shares[len(shares)-1].log, nameless[role])
-		case role == "" || all.has(role):
+			shares = append(shares, nodeLines{role: role, log: &logs.Log{Least: s.log.Least, Whole: s.log.Whole}})
+			s.addEntriesTo(shares[len(shares)-1].log, nameless[role])
+		case role == "" || all.hasRole(role):
 			unowned += len(nameless[role])
 		}
 	}
@@ -92,11 +93,11 @@ func (all components) sourcesIn(file given, s *stream) (found []source, unowned 
 		odd.Back = 0 // each node has its own time
 	}
 	for _, sh := range shares {
-		if nameless != nil && !all.has(sh.role) {
+		if nameless != nil && !all.hasRole(sh.role) {
 			continue
 		}
 		c := all.innerClues(s, sh.role)
-		if slices.ContainsFunc(shares, func(other share) bool { return other.role == sh.role && other.id != sh.id }) {
+		if slices.ContainsFunc(shares, func(other nodeLines) bool { return other.role == sh.role && other.id != sh.id }) {
 			c = clues{}
 		}
 		c[byID], sh.log.Odd, odd = sh.id, odd, logs.Odd{}
@@ -110,20 +111,20 @@ func (all components) innerClues(s *stream, role string) (c clues) {
 	if name, ok := strings.CutPrefix(s.front, hostMark); ok {
 		c = all.hostClues(name, role)
 	} else if s.front != "" {
-		c = all.cluesIn(s.front, role)
+		c = all.cluesInPath(s.front, role)
 	}
 	if s.heading != "" && !c.namesNode() {
-		c = c.or(all.cluesIn(s.heading, role))
+		c = c.filledFrom(all.cluesInPath(s.heading, role))
 	}
 	return c
 }
 
 // addFileClues gives a source the owner and the names of its file, unless that has several nodes of its role.
-func (all components) addFileClues(file given, s *source, inFile []source) {
-	outer := all.cluesIn(file.path, s.role)
+func (all components) addFileClues(file givenFile, s *source, inFile []source) {
+	outer := all.cluesInPath(file.path, s.role)
 	isTold := file.owner.key != "" || outer[byNumber] != ""
 	isShared := slices.ContainsFunc(inFile, func(other source) bool {
-		return other.role == s.role && (s.clues.differs(other.clues, byNumber, byPod, byID) || !isTold && other.inner != s.inner)
+		return other.role == s.role && (s.clues.differsInAny(other.clues, byNumber, byPod, byID) || !isTold && other.inner != s.inner)
 	})
 	if s.clues[byFolder] != "" {
 		outer[byFolder] = path.Join(outer[byFolder], outer[byStem], s.clues[byFolder])
@@ -140,16 +141,16 @@ func (all components) addFileClues(file given, s *source, inFile []source) {
 	if s.clues.namesNode() || s.clues[byStem] != "" {
 		outer[byStem] = ""
 	}
-	s.clues = s.clues.or(outer)
+	s.clues = s.clues.filledFrom(outer)
 	isAlone := !slices.ContainsFunc(inFile, func(other source) bool { return other.role != s.role })
 	if file.owner.key != "" && (s.role == file.owner.role || file.isExact && isAlone && (s.role == "" || len(s.log.Entries) == 0) || s.role == "" && len(s.log.Entries) > 0) {
-		s.own(file.owner)
+		s.setOwner(file.owner)
 	}
 }
 
-// own makes a source that of a component.
-func (s *source) own(c component) {
-	s.role, s.clues[byOwner], s.clues[byNumber], s.clues[byPod] = c.role, c.key, c.numbered.String(), ""
+// setOwner makes a source that of a component.
+func (s *source) setOwner(c component) {
+	s.role, s.clues[byOwner], s.clues[byNumber], s.clues[byPod] = c.role, c.key, c.numberedName.String(), ""
 }
 
 // title names a source in a sentence.

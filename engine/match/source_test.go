@@ -54,7 +54,7 @@ func versionsOf(u engine.Setup) string {
 // A draft needs no log, and neither does a report that knows no lines of one.
 func TestSource(t *testing.T) {
 	for _, s := range scenarios.All() {
-		if forms, err := formsOf(s.Anchors); s.Draft || err == nil && len(forms) == 0 {
+		if forms, err := formsFromAnchors(s.Anchors); s.Draft || err == nil && len(forms) == 0 {
 			continue
 		}
 		lines, err := reading(t, s)(sourceLog(t, s))
@@ -145,11 +145,11 @@ func TestSaved(t *testing.T) {
 
 // TestReleases: each release's wording of a line is read as the same line, with the values that it tells.
 func TestReleases(t *testing.T) {
-	forms, err := formsOf(engine.Find(scenarios.All(), "hdds-17458").Anchors)
+	forms, err := formsFromAnchors(engine.Find(scenarios.All(), "hdds-17458").Anchors)
 	if err != nil {
 		t.Fatal(err)
 	}
-	more, err := formsOf(engine.Find(scenarios.All(), "hdds-16832").Anchors)
+	more, err := formsFromAnchors(engine.Find(scenarios.All(), "hdds-16832").Anchors)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -161,9 +161,9 @@ func TestReleases(t *testing.T) {
 		{"2.0", "OzoneManager", "Added OM om2 to the Peer list.", "Added OM om2: OMNodeDetails{omNodeId=om2} to the Peer list."},
 		{"2.0,2.1,2.2,master", "GrpcLogAppender", "om1@g->om2-GrpcLogAppender: notifyInstallSnapshot with firstAvailable=(t:2, i:9), followerNextIndex=0", "om1@g->om2-GrpcLogAppender: notifyInstallSnapshot with firstAvailable=(t:2, i:9), followerNextIndex=0  (Repeated 2 times in the last 5.1s)"},
 	} {
-		older, ok := forms.read(c.logger, "INFO", c.text)
-		newest, also := forms.read(c.logger, "INFO", c.master)
-		if !ok || !also || older.form != newest.form || older.in != releasesOf(c.releases) {
+		older, ok := forms.parseLogLine(c.logger, "INFO", c.text)
+		newest, also := forms.parseLogLine(c.logger, "INFO", c.master)
+		if !ok || !also || older.form != newest.form || older.in != parseReleases(c.releases) {
 			t.Errorf("%s: %q is read as %+v, and %q as %+v", c.releases, c.text, older, c.master, newest)
 			continue
 		}
@@ -176,7 +176,7 @@ func TestReleases(t *testing.T) {
 			t.Errorf("%q has no value", c.text)
 		}
 	}
-	if s, _ := forms.read("OmSnapshotManager", "INFO", "Deleting snapshot checkpoint directory for snapshot 0b version 0 at path: /x"); forms[s.form].written != releasesOf("2.2,master") {
+	if s, _ := forms.parseLogLine("OmSnapshotManager", "INFO", "Deleting snapshot checkpoint directory for snapshot 0b version 0 at path: /x"); forms[s.form].written != parseReleases("2.2,master") {
 		t.Errorf("the line is of %b", forms[s.form].written)
 	}
 }

@@ -6,9 +6,9 @@ import (
 	"interleave/engine"
 )
 
-// states are those of a machine that a search has come to, numbered, with what
+// stateTable numbers the states of a machine that a search has reached, and keeps the lines that
 // each event writes. Each event is tried once in each state.
-type states struct {
+type stateTable struct {
 	lines   *Lines
 	machine engine.Machine
 	cursor  engine.Cursor
@@ -16,7 +16,7 @@ type states struct {
 	ids     map[engine.State]int32
 	steps   [][]step // of each state; nil: it was not asked for
 	guided  map[int32][]step
-	read    map[engine.LogLine][]line
+	read    map[engine.LogLine][]modelLine
 	events  []int
 }
 
@@ -24,27 +24,27 @@ type states struct {
 type step struct {
 	event int
 	next  int32
-	lines []line // those that the logs would have
+	lines []modelLine // those that the logs would have
 }
 
-// line is one that the model writes and that a log should have.
-type line struct {
-	said
+// modelLine is a line that the model writes and that a log should have.
+type modelLine struct {
+	parsedLine
 	id    int32
 	track int
 	text  string
 }
 
-func newStates(l *Lines, m engine.Machine) *states {
-	s := &states{
+func newStateTable(l *Lines, m engine.Machine) *stateTable {
+	s := &stateTable{
 		lines: l, machine: m, cursor: engine.NewCursor(m),
-		ids: map[engine.State]int32{}, guided: map[int32][]step{}, read: map[engine.LogLine][]line{},
+		ids: map[engine.State]int32{}, guided: map[int32][]step{}, read: map[engine.LogLine][]modelLine{},
 	}
-	s.number(m.Start())
+	s.stateID(m.Start())
 	return s
 }
 
-func (s *states) number(state engine.State) int32 {
+func (s *stateTable) stateID(state engine.State) int32 {
 	n, known := s.ids[state]
 	if !known {
 		n = int32(len(s.all))
@@ -54,27 +54,27 @@ func (s *states) number(state engine.State) int32 {
 	return n
 }
 
-// from returns what can happen in a state.
-func (s *states) from(n int32) []step {
+// stepsFrom returns a step for each event that can happen in state n.
+func (s *stateTable) stepsFrom(n int32) []step {
 	if s.steps[n] == nil {
 		s.cursor.Reset(s.all[n])
 		s.events = s.cursor.Enabled(s.events[:0])
 		found := make([]step, len(s.events))
 		for i, event := range s.events {
-			found[i] = s.step(n, event)
+			found[i] = s.takeStep(n, event)
 		}
 		s.steps[n] = found
 	}
 	return s.steps[n]
 }
 
-func (s *states) step(n int32, event int) step {
+func (s *stateTable) takeStep(n int32, event int) step {
 	next, effects, _ := s.machine.Step(s.all[n], event)
-	one := step{event: event, next: s.number(next)}
+	one := step{event: event, next: s.stateID(next)}
 	for _, written := range effects.Log {
 		lines, known := s.read[written]
 		if !known {
-			lines = s.lines.expect(written)
+			lines = s.lines.expectedLines(written)
 			s.read[written] = lines
 		}
 		one.lines = append(one.lines, lines...)
@@ -82,12 +82,13 @@ func (s *states) step(n int32, event int) step {
 	return one
 }
 
-// guide notes the steps of a schedule, all of whose events happen.
-func (s *states) guide(schedule engine.Schedule) {
+// addGuide records the steps of a schedule as those that a search follows beyond its beam. All its
+// events must be able to happen.
+func (s *stateTable) addGuide(schedule engine.Schedule) {
 	var n int32
 	for _, name := range schedule {
 		event, _ := s.machine.Find(string(name))
-		one := s.step(n, event)
+		one := s.takeStep(n, event)
 		if !slices.ContainsFunc(s.guided[n], func(known step) bool { return known.event == event }) {
 			s.guided[n] = append(s.guided[n], one)
 		}
@@ -95,17 +96,17 @@ func (s *states) guide(schedule engine.Schedule) {
 	}
 }
 
-// expect returns a line of the model for each track that would have it. A track has none of a level
-// that its log lacks, or that its release does not write.
-func (l *Lines) expect(written engine.LogLine) []line {
+// expectedLines returns a line of the model for each track that would have it. A track has none of
+// a level that its log lacks, or that its release does not write.
+func (l *Lines) expectedLines(written engine.LogLine) []modelLine {
 	if written.Level == engine.Note {
 		return nil
 	}
-	s, ok := l.forms.model(written.Class, string(written.Level), written.Text)
-	var all []line
+	s, ok := l.forms.parseModelLine(written.Class, string(written.Level), written.Text)
+	var all []modelLine
 	for i, t := range l.tracks {
 		if ok && t.plays == written.Component && t.shows[s.form] {
-			all = append(all, line{said: s, id: l.number(s), track: i, text: written.Text})
+			all = append(all, modelLine{parsedLine: s, id: l.lineID(s), track: i, text: written.Text})
 		}
 	}
 	return all

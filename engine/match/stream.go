@@ -9,27 +9,27 @@ import (
 	"interleave/engine/logs"
 )
 
-// stream is the lines of a file that have one heading above and one name in front. A mini cluster
-// writes the lines of all its nodes into one.
+// stream holds the lines of a file that have the same heading above and the same name in front. A
+// mini cluster writes the lines of all its nodes into one stream.
 type stream struct {
 	heading, front string
 	log            *logs.Log
-	votes          map[string]int     // lines by the role of their logger
-	writers        map[string]*writer // by ID; "" for the lines that name none
-	writerAt       map[int]string     // of each known line
-	roles          map[string]string  // of the loggers of those lines
+	votes          map[string]int          // lines by the role of their logger
+	writers        map[string]*writerStats // by ID; "" for the lines that name none
+	writerAt       map[int]string          // of each known line
+	roles          map[string]string       // of the loggers of those lines
 }
 
-// writer is what the lines of a stream that name one ID say about their node.
-type writer struct {
+// writerStats sums up the lines of a stream that name one node ID.
+type writerStats struct {
 	lines     int
 	span      logs.Log       // without entries
 	hasThread bool           // the name of a thread has the ID, and not only the text of a line
 	votes     map[string]int // of the lines of those threads
 }
 
-// streams sorts the lines of a file while it is read.
-type streams struct {
+// streamSplitter sorts the lines of a file into streams while it is read.
+type streamSplitter struct {
 	byName map[string]*stream
 	order  []*stream
 	last   *stream
@@ -40,16 +40,16 @@ type streams struct {
 
 // Limits on what a file may make a reader remember.
 const (
-	mostStreams    = 2000
-	mostWriters    = 2000
-	mostRemembered = 10_000
+	maxStreams  = 2000
+	maxWriters  = 2000
+	maxMemoized = 10_000
 )
 
-// remember returns f(key), which many lines ask for.
-func remember(known map[string]string, key string, f func(string) string) string {
+// memoize returns f(key), and caches it in known. It empties the cache when that is full.
+func memoize(known map[string]string, key string, f func(string) string) string {
 	value, ok := known[key]
 	if !ok {
-		if len(known) > mostRemembered {
+		if len(known) > maxMemoized {
 			clear(known)
 		}
 		key = strings.Clone(key)
@@ -59,28 +59,28 @@ func remember(known map[string]string, key string, f func(string) string) string
 	return value
 }
 
-// part counts a line, and returns the name of its stream.
-func (all *streams) part(from logs.Origin, e logs.Entry) string {
+// assignToStream counts a line, and returns the name of its stream.
+func (all *streamSplitter) assignToStream(from logs.Origin, e logs.Entry) string {
 	name := from.Heading + "\n" + from.Name
-	if all.byName[name] == nil && len(all.order) >= mostStreams {
+	if all.byName[name] == nil && len(all.order) >= maxStreams {
 		from.Heading, from.Name, name = "", "", "\n"
 	}
 	s := all.byName[name]
 	if s == nil {
 		front, _, _ := strings.Cut(from.Name, "\t")
-		s = &stream{heading: from.Heading, front: front, votes: map[string]int{}, writers: map[string]*writer{}, writerAt: map[int]string{}, roles: map[string]string{}}
+		s = &stream{heading: from.Heading, front: front, votes: map[string]int{}, writers: map[string]*writerStats{}, writerAt: map[int]string{}, roles: map[string]string{}}
 		all.byName[name], all.order = s, append(all.order, s)
 	}
-	if s.writers[from.Writer] == nil && len(s.writers) >= mostWriters {
+	if s.writers[from.Writer] == nil && len(s.writers) >= maxWriters {
 		from.Writer, from.InThread = "", false
 	}
 	w := s.writers[from.Writer]
 	if w == nil {
-		w = &writer{span: logs.Log{First: e.At, Last: e.At, Least: logs.Rank("ERROR")}, votes: map[string]int{}}
+		w = &writerStats{span: logs.Log{First: e.At, Last: e.At, Least: logs.Rank("ERROR")}, votes: map[string]int{}}
 		s.writers[from.Writer] = w
 	}
 	w.add(e)
-	if role := remember(all.roles, e.Class, roleOfLogger); role != "" {
+	if role := memoize(all.roles, e.Class, roleOfLogger); role != "" {
 		if s.votes[role]++; from.InThread {
 			w.votes[role]++
 		}
@@ -90,14 +90,15 @@ func (all *streams) part(from logs.Origin, e logs.Entry) string {
 	return name
 }
 
-// keep notes who wrote a known line. It is that of the last call of part.
-func (all *streams) keep(e logs.Entry) {
+// noteKnownLine records who wrote a known line. It must be the line of the last call of
+// assignToStream.
+func (all *streamSplitter) noteKnownLine(e logs.Entry) {
 	if all.last != nil && e.Line > 0 {
-		all.last.writerAt[e.Line], all.last.roles[e.Class] = all.writer, remember(all.roles, e.Class, roleOfLogger)
+		all.last.writerAt[e.Line], all.last.roles[e.Class] = all.writer, memoize(all.roles, e.Class, roleOfLogger)
 	}
 }
 
-func (w *writer) add(e logs.Entry) {
+func (w *writerStats) add(e logs.Entry) {
 	w.lines++
 	w.span.First, w.span.Last = min(w.span.First, e.At), max(w.span.Last, e.At)
 	if e.IsAudit() {
@@ -107,8 +108,8 @@ func (w *writer) add(e logs.Entry) {
 	}
 }
 
-// likeliest returns the role that most lines have, or "".
-func likeliest(votes map[string]int) string {
+// roleWithMostVotes returns the role that most lines have, or "".
+func roleWithMostVotes(votes map[string]int) string {
 	if votes[roleRecon] > votes[roleOM]+votes[roleDatanode] {
 		return roleRecon
 	}
@@ -121,25 +122,25 @@ func likeliest(votes map[string]int) string {
 	return best
 }
 
-// role returns the role of the node with an ID, or "".
-func (w *writer) role(id string) string {
-	if n, ok := numberOfID(id); ok {
+// guessRole returns the role of the node with an ID, or "".
+func (w *writerStats) guessRole(id string) string {
+	if n, ok := numberedNameOfID(id); ok {
 		return n.role
 	}
-	return likeliest(w.votes)
+	return roleWithMostVotes(w.votes)
 }
 
-// role returns the role of a stream's only node, or "". named are the roles in its name. One host
-// runs several roles, so a name counts only if no logger speaks against it.
-func (s *stream) role(id string, named []string) string {
-	if i := slices.IndexFunc(named, func(role string) bool { return s.votes[role] > 0 }); i >= 0 && likeliest(s.votes) != roleRecon {
+// guessRole returns the role of a stream's only node, or "". named are the roles in its name. One
+// host runs several roles, so a name counts only if no logger speaks against it.
+func (s *stream) guessRole(id string, named []string) string {
+	if i := slices.IndexFunc(named, func(role string) bool { return s.votes[role] > 0 }); i >= 0 && roleWithMostVotes(s.votes) != roleRecon {
 		return named[i]
 	}
 	if slices.Contains(named, roleRecon) && s.votes[roleSCM] > 0 {
 		return roleRecon
 	}
-	role := likeliest(s.votes)
-	if n, ok := numberOfID(id); ok && role == "" && named == nil {
+	role := roleWithMostVotes(s.votes)
+	if n, ok := numberedNameOfID(id); ok && role == "" && named == nil {
 		return n.role
 	}
 	if role == "" && named != nil {
@@ -148,36 +149,37 @@ func (s *stream) role(id string, named []string) string {
 	return role
 }
 
-// share is the lines of a stream that one node wrote.
-type share struct {
+// nodeLines holds the lines of a stream that one node wrote.
+type nodeLines struct {
 	role, id string
 	log      *logs.Log
 }
 
-// shares returns the lines of each node of a stream, and the known lines that name none, by the role of
-// their logger. If the stream is named after a node, only threads show that it has others too.
-func (s *stream) shares(named []string, isNamed bool) (all []share, nameless map[string][]logs.Entry) {
+// splitByNode returns the lines of each node of a stream, and the known lines that name none, by
+// the role of their logger. If the stream is named after a node, only threads show that it has
+// others too.
+func (s *stream) splitByNode(named []string, isNamed bool) (all []nodeLines, nameless map[string][]logs.Entry) {
 	for _, id := range slices.Sorted(maps.Keys(s.writers)) {
 		if w := s.writers[id]; id != "" && (w.hasThread || !isNamed) {
 			log := w.span
 			log.Others, log.Whole = w.lines, s.log.Whole
-			all = append(all, share{w.role(id), id, &log})
+			all = append(all, nodeLines{w.guessRole(id), id, &log})
 		}
 	}
-	only := share{log: s.log}
+	only := nodeLines{log: s.log}
 	if len(all) == 1 {
 		only.role, only.id = all[0].role, all[0].id
 	}
-	role := s.role(only.id, named)
+	role := s.guessRole(only.id, named)
 	isMixed := !isNamed && s.votes[roleDatanode] > 0 && s.votes[roleOM]+s.votes[roleSCM] > 0 || only.role != "" && only.role != role && s.votes[role] > 0 ||
 		slices.ContainsFunc(s.log.Entries, func(e logs.Entry) bool { return role != roleRecon && cmp.Or(s.roles[e.Class], role) != role })
 	if only.role = role; len(all) < 2 && !isMixed {
-		return []share{only}, nil
+		return []nodeLines{only}, nil
 	}
 	nameless = map[string][]logs.Entry{}
 	for _, e := range s.log.Entries {
 		role := s.roles[e.Class]
-		i := slices.IndexFunc(all, func(sh share) bool { return sh.id == s.writerAt[e.Line] })
+		i := slices.IndexFunc(all, func(sh nodeLines) bool { return sh.id == s.writerAt[e.Line] })
 		if i < 0 || role != "" && role != all[i].role { // a pool's thread has worked for another node before
 			nameless[role] = append(nameless[role], e)
 			continue
@@ -187,8 +189,8 @@ func (s *stream) shares(named []string, isNamed bool) (all []share, nameless map
 	return all, nameless
 }
 
-// adopt gives a share more of the known lines of its stream.
-func (s *stream) adopt(log *logs.Log, entries []logs.Entry) {
+// addEntriesTo adds known lines of the stream to the log of one node, in the order of the stream.
+func (s *stream) addEntriesTo(log *logs.Log, entries []logs.Entry) {
 	log.Entries = append(log.Entries, entries...)
 	slices.SortStableFunc(log.Entries, func(a, b logs.Entry) int {
 		if s.log.Odd.Reversed {

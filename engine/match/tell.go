@@ -13,24 +13,23 @@ type Tell struct {
 	Breaks bool // the schedule that breaks the property writes it, and the other does not
 }
 
-// tells gives the line that comes last before one schedule breaks a property and that
-// another, which keeps it, does not write; or else a line of the other one; nil: there is
-// none. The logs that were read do not have it: it is of a level or a component that they
-// leave out, or it is missing.
-func tells(m engine.Machine, property string, breaks, keeps engine.Schedule) *Tell {
-	until, all := written(m, breaks, property)
-	_, kept := written(m, keeps, property)
-	if only := without(until, kept); only != nil {
+// findTellingLine returns a line that tells a schedule which breaks a property from one which keeps
+// it, or nil. It prefers the last line before the violation that the other schedule does not write.
+// The given logs lack that line: they leave out its level or its component, or it is missing.
+func findTellingLine(m engine.Machine, property string, breaks, keeps engine.Schedule) *Tell {
+	until, all := linesOfSchedule(m, breaks, property)
+	_, kept := linesOfSchedule(m, keeps, property)
+	if only := subtractLines(until, kept); only != nil {
 		return &Tell{only[len(only)-1], true}
 	}
-	if only := without(kept, all); only != nil {
+	if only := subtractLines(kept, all); only != nil {
 		return &Tell{only[0], false}
 	}
 	return nil
 }
 
-// without are the lines that others lack, or have less often.
-func without(lines, others []engine.LogLine) []engine.LogLine {
+// subtractLines returns the lines that others lack, or have less often.
+func subtractLines(lines, others []engine.LogLine) []engine.LogLine {
 	others = slices.Clone(others)
 	var only []engine.LogLine
 	for _, l := range lines {
@@ -43,8 +42,9 @@ func without(lines, others []engine.LogLine) []engine.LogLine {
 	return only
 }
 
-// written are the lines that Ozone would write, until a property breaks and in all.
-func written(m engine.Machine, schedule engine.Schedule, property string) (until, all []engine.LogLine) {
+// linesOfSchedule returns the lines that Ozone would write in a schedule: those until a property
+// breaks, and all of them.
+func linesOfSchedule(m engine.Machine, schedule engine.Schedule, property string) (until, all []engine.LogLine) {
 	broken := false
 	for _, step := range engine.Replay(m, schedule).Steps {
 		for _, l := range step.Effects.Log {

@@ -18,16 +18,16 @@ const (
 )
 
 const (
-	mostAligned = 60 // lines that a search aligns; a run of a model writes fewer
-	fewestTimes = 9  // of a line in one log, from which on only some are aligned
-	toldTimes   = 2  // of them
+	maxAlignedLines  = 60 // lines that a search aligns; a run of a model writes fewer
+	minRepeatsToFold = 9  // of a line in one log, from which on only some are aligned
+	keptRepeats      = 2  // of them
 )
 
 // track is a log as a search reads it. The audit log of a component is a track of its own.
 type track struct {
 	component   string
 	plays       string // the component of the model
-	lines       []observed
+	lines       []observedLine
 	audit       bool
 	shows       []bool  // of each form, whether this log has such lines when they happen
 	first, last int64   // times of all entries
@@ -36,9 +36,9 @@ type track struct {
 	rest        []int32 // of each position, the cost of setting aside the lines from there on
 }
 
-// observed is a line of a track.
-type observed struct {
-	said
+// observedLine is a line of a track.
+type observedLine struct {
+	parsedLine
 	id          int32 // equal lines have equal ones
 	entry       logs.Entry
 	first, last int64 // when it can have been written
@@ -46,9 +46,9 @@ type observed struct {
 	cost        int32 // of setting it aside
 }
 
-// layTracks prepares the lines for a search.
-func (l *Lines) layTracks(words *vocabulary) {
-	costs := l.costs()
+// buildTracks prepares the lines for a search.
+func (l *Lines) buildTracks(words *vocabulary) {
+	costs := l.setAsideCosts()
 	for _, w := range l.written {
 		own := track{component: w.Component, plays: l.plays[w.Component], first: w.Log.First, last: w.Log.Last}
 		audit := own
@@ -57,7 +57,7 @@ func (l *Lines) layTracks(words *vocabulary) {
 			if r.component != w.Component || r.form == noForm {
 				continue
 			}
-			o := observed{said: r.said, id: l.number(r.said), entry: r.entry, first: r.entry.At, last: r.entry.At, times: 1, cost: costs[i]}
+			o := observedLine{parsedLine: r.parsedLine, id: l.lineID(r.parsedLine), entry: r.entry, first: r.entry.At, last: r.entry.At, times: 1, cost: costs[i]}
 			if w.Log.Whole {
 				o.last += 999
 			}
@@ -68,8 +68,8 @@ func (l *Lines) layTracks(words *vocabulary) {
 			}
 		}
 		if own.plays == "" {
-			for _, o := range append(own.folded().lines, audit.folded().lines...) {
-				l.beyond = append(l.beyond, l.place(own, o))
+			for _, o := range append(own.withoutRepeats().lines, audit.withoutRepeats().lines...) {
+				l.beyond = append(l.beyond, l.unplacedLine(own, o))
 			}
 			continue
 		}
@@ -79,19 +79,20 @@ func (l *Lines) layTracks(words *vocabulary) {
 			audit.shows = append(audit.shows, slices.Contains(words.audited, i))
 		}
 		if !w.Log.AuditOnly() {
-			l.tracks = append(l.tracks, own.folded())
+			l.tracks = append(l.tracks, own.withoutRepeats())
 		}
 		if w.Log.Audit > 0 && words.audited != nil {
-			l.tracks = append(l.tracks, audit.folded())
+			l.tracks = append(l.tracks, audit.withoutRepeats())
 		}
 	}
-	l.trim()
-	l.measure()
+	l.trimDistantLines()
+	l.precomputeTracks()
 }
 
-// costs returns what it costs to set aside each record. The lines of the failure are those that an
-// answer "bug" quotes. With another answer, it is the first line that the failure writes too.
-func (l *Lines) costs() []int32 {
+// setAsideCosts returns what it costs to set aside each record. The lines of the failure are those
+// that an answer "bug" quotes. With another answer, it is the first line that the failure writes
+// too.
+func (l *Lines) setAsideCosts() []int32 {
 	bug := l.diagnosis.Answer == symptom.Bug
 	costs, found := make([]int32, len(l.records)), bug
 	for i, r := range l.records {
@@ -110,7 +111,7 @@ func (l *Lines) costs() []int32 {
 }
 
 // releasesThatWrite returns the releases that have the wording of the lines.
-func releasesThatWrite(lines []observed) releases {
+func releasesThatWrite(lines []observedLine) releases {
 	in := allReleases
 	for _, o := range lines {
 		if both := in & o.in; both != 0 { // else the release was changed meanwhile
@@ -120,16 +121,16 @@ func releasesThatWrite(lines []observed) releases {
 	return in
 }
 
-// folded returns the track with only the first of many equal lines. A cluster tries the same again
-// for hours. A model is small, and what it does so often changes nothing in it.
-func (t track) folded() track {
+// withoutRepeats returns the track with only the first few of many equal lines. A cluster retries
+// for hours, and what it does so often changes nothing in a small model.
+func (t track) withoutRepeats() track {
 	total, copies := map[int32]int{}, map[int32][]int{}
 	for _, o := range t.lines {
 		total[o.id]++
 	}
-	var kept []observed
+	var kept []observedLine
 	for _, o := range t.lines {
-		if at := copies[o.id]; total[o.id] >= fewestTimes && len(at) >= toldTimes && o.cost == asideCost {
+		if at := copies[o.id]; total[o.id] >= minRepeatsToFold && len(at) >= keptRepeats && o.cost == asideCost {
 			kept[at[len(at)-1]].times++
 			continue
 		}
@@ -140,11 +141,12 @@ func (t track) folded() track {
 	return t
 }
 
-// trim sets aside the lines of a long log that are furthest in time from those that matter most.
-func (l *Lines) trim() {
+// trimDistantLines sets aside the lines of a long log that are furthest in time from those that
+// matter most.
+func (l *Lines) trimDistantLines() {
 	type position struct{ track, line int }
 	var all []position
-	var center observed
+	var center observedLine
 	for i, t := range l.tracks {
 		for j, o := range t.lines {
 			all = append(all, position{i, j})
@@ -153,29 +155,30 @@ func (l *Lines) trim() {
 			}
 		}
 	}
-	if len(all) <= mostAligned {
+	if len(all) <= maxAlignedLines {
 		return
 	}
-	distance := func(o observed) int64 { return max(o.first-center.first, center.first-o.first) }
+	distance := func(o observedLine) int64 { return max(o.first-center.first, center.first-o.first) }
 	slices.SortStableFunc(all, func(p, q position) int {
 		a, b := l.tracks[p.track].lines[p.line], l.tracks[q.track].lines[q.line]
 		return cmp.Or(cmp.Compare(b.cost, a.cost), cmp.Compare(distance(a), distance(b)))
 	})
 	for i, t := range l.tracks {
-		var kept []observed
+		var kept []observedLine
 		for j, o := range t.lines {
-			if slices.Contains(all[:mostAligned], position{i, j}) {
+			if slices.Contains(all[:maxAlignedLines], position{i, j}) {
 				kept = append(kept, o)
 			} else {
-				l.beyond = append(l.beyond, l.place(t, o))
+				l.beyond = append(l.beyond, l.unplacedLine(t, o))
 			}
 		}
 		l.tracks[i].lines = kept
 	}
 }
 
-// measure works out what a search asks of each position of the tracks.
-func (l *Lines) measure() {
+// precomputeTracks computes the remaining cost and the earliest time at each position of each
+// track, and which tracks are apart in time.
+func (l *Lines) precomputeTracks() {
 	for i := range l.tracks {
 		t := &l.tracks[i]
 		n := len(t.lines)
@@ -185,16 +188,16 @@ func (l *Lines) measure() {
 			t.waits[j], t.rest[j] = min(o.last, t.waits[j+1]), o.cost+t.rest[j+1]
 		}
 		for j, other := range l.tracks {
-			if l.areApart(*t, other) {
+			if l.areApartInTime(*t, other) {
 				t.apart |= 1 << j
 			}
 		}
 	}
 }
 
-// areApart reports whether two tracks have no minute in common. Their clocks are perhaps in other time
-// zones, so nothing follows from their order.
-func (l *Lines) areApart(a, b track) bool {
+// areApartInTime reports whether two tracks have no minute in common. Their clocks are perhaps in
+// other time zones, so nothing follows from their order.
+func (l *Lines) areApartInTime(a, b track) bool {
 	const minute = 60_000
 	return a.first > b.last+l.skew+minute || b.first > a.last+l.skew+minute
 }
@@ -204,8 +207,8 @@ func (l *Lines) failureOnly() *Lines {
 	only := *l
 	only.tracks, only.skew = slices.Clone(l.tracks), math.MaxInt64/4
 	for i, t := range only.tracks {
-		only.tracks[i].lines = slices.DeleteFunc(slices.Clone(t.lines), func(o observed) bool { return o.cost < failureCost })
+		only.tracks[i].lines = slices.DeleteFunc(slices.Clone(t.lines), func(o observedLine) bool { return o.cost < failureCost })
 	}
-	only.measure()
+	only.precomputeTracks()
 	return &only
 }

@@ -17,7 +17,7 @@ type Value struct {
 // valueMaps keeps the maps between values that a search comes to, each once. Map 0
 // says nothing yet.
 type valueMaps struct {
-	forms  known
+	forms  knownForms
 	all    [][]Value
 	ids    map[string]int32
 	joined map[pairing]int32
@@ -29,23 +29,24 @@ type pairing struct{ values, line, read int32 }
 // clash is the number of no map: the values do not go together.
 const clash = -1
 
-func newMaps(forms known) *valueMaps {
+func newValueMaps(forms knownForms) *valueMaps {
 	return &valueMaps{forms: forms, all: [][]Value{nil}, ids: map[string]int32{"": 0}, joined: map[pairing]int32{}}
 }
 
-// join adds the values of two lines of one form.
-func (m *valueMaps) join(at pairing, line, read said) int32 {
+// joinedMapID returns the number of the map that also pairs the values of two lines of one form, or
+// clash if they contradict the map.
+func (m *valueMaps) joinedMapID(at pairing, line, read parsedLine) int32 {
 	if id, known := m.joined[at]; known {
 		return id
 	}
-	id := m.intern(m.add(m.all[at.values], line, read))
+	id := m.intern(m.extendMap(m.all[at.values], line, read))
 	m.joined[at] = id
 	return id
 }
 
-// add is a map with the values of two lines more, and false when they contradict
-// it.
-func (m *valueMaps) add(values []Value, line, read said) ([]Value, bool) {
+// extendMap returns a copy of a map that also pairs the values of two lines, or false if they
+// contradict it.
+func (m *valueMaps) extendMap(values []Value, line, read parsedLine) ([]Value, bool) {
 	values = slices.Clone(values)
 	for i, k := range m.forms[line.form].kinds {
 		v := Value{k.name, line.values[i], read.values[i]}
@@ -53,29 +54,29 @@ func (m *valueMaps) add(values []Value, line, read said) ([]Value, bool) {
 			continue
 		}
 		for _, other := range values {
-			if other.Kind == v.Kind && !agree(k, other, v) {
+			if other.Kind == v.Kind && !pairsAreCompatible(k, other, v) {
 				return nil, false
 			}
 		}
 		values = append(values, v)
 	}
 	slices.SortFunc(values, func(a, b Value) int {
-		return cmp.Or(cmp.Compare(a.Kind, b.Kind), number(a.Model, b.Model), cmp.Compare(a.Model, b.Model))
+		return cmp.Or(cmp.Compare(a.Kind, b.Kind), compareAsNumbers(a.Model, b.Model), cmp.Compare(a.Model, b.Model))
 	})
 	return values, true
 }
 
-// agree says whether two different pairs of a kind fit into one map: one-to-one,
-// and where values are ordered in the same order.
-func agree(k kind, a, b Value) bool {
+// pairsAreCompatible reports whether two different pairs of a kind fit into one map, which is
+// one-to-one and keeps the order of ordered values.
+func pairsAreCompatible(k valueKind, a, b Value) bool {
 	if k.ordered {
-		return number(a.Model, b.Model) == number(a.Log, b.Log)
+		return compareAsNumbers(a.Model, b.Model) == compareAsNumbers(a.Log, b.Log)
 	}
 	return a.Model != b.Model && a.Log != b.Log
 }
 
-// number compares two numbers; 0 for what is none.
-func number(a, b string) int {
+// compareAsNumbers compares two texts as integers. It returns 0 if either is none.
+func compareAsNumbers(a, b string) int {
 	x, err := strconv.ParseInt(a, 10, 64)
 	y, other := strconv.ParseInt(b, 10, 64)
 	if err != nil || other != nil {

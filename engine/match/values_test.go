@@ -17,7 +17,7 @@ func TestAgree(t *testing.T) {
 		{false, [2]string{"b", "x"}, [2]string{"c", "x"}, false},
 		{false, [2]string{"b", "x"}, [2]string{"b", "a"}, false},
 	} {
-		if got := agree(kind{name: "of", ordered: c.ordered}, Value{"of", c.a[0], c.a[1]}, Value{"of", c.b[0], c.b[1]}); got != c.want {
+		if got := pairsAreCompatible(valueKind{name: "of", ordered: c.ordered}, Value{"of", c.a[0], c.a[1]}, Value{"of", c.b[0], c.b[1]}); got != c.want {
 			t.Errorf("%v and %v agree: %v, want %v", c.a, c.b, got, c.want)
 		}
 	}

@@ -12,26 +12,26 @@ import (
 
 // vocabulary has the lines that a scenario knows: those that its model writes, and its symptoms.
 type vocabulary struct {
-	forms    known
-	symptoms known           // a form for each wording of each symptom
+	forms    knownForms
+	symptoms knownForms      // a form for each wording of each symptom
 	lines    []*symptom.Line // of each of these forms
 	audited  []int           // forms of the model that lines of an audit log stand for
 }
 
 // record is a known line of a log.
 type record struct {
-	component string
-	entry     logs.Entry
-	said                    // as a line of the model; its form is noForm if it is only a symptom
-	symptom   *symptom.Line // nil: it is none
-	ordinal   int           // of the entry in its log; a line that lists several subjects has a record for each
-	named     []Value       // all that it names, without the model's values
+	component  string
+	entry      logs.Entry
+	parsedLine               // as a line of the model; its form is noForm if it is only a symptom
+	symptom    *symptom.Line // nil: it is none
+	ordinal    int           // of the entry in its log; a line that lists several subjects has a record for each
+	named      []Value       // all that it names, without the model's values
 }
 
 const noForm = -1
 
 func newVocabulary(s *engine.Scenario) (*vocabulary, error) {
-	forms, err := formsOf(s.Anchors)
+	forms, err := formsFromAnchors(s.Anchors)
 	if err != nil {
 		return nil, err
 	}
@@ -41,13 +41,13 @@ func newVocabulary(s *engine.Scenario) (*vocabulary, error) {
 	v := &vocabulary{forms: forms}
 	for _, line := range s.Symptoms.Lines {
 		for _, text := range line.Forms {
-			v.symptoms = append(v.symptoms, formOf(strings.Fields(line.Loggers), line.Level, []anchor.Wording{{Text: text}}))
+			v.symptoms = append(v.symptoms, compileForm(strings.Fields(line.Loggers), line.Level, []anchor.Wording{{Text: text}}))
 			v.lines = append(v.lines, &line)
 		}
 		if line.Means == "" {
 			continue
 		}
-		meant, ok := v.meaning(&line, nil)
+		meant, ok := v.modelLineOfAudit(&line, nil)
 		if !ok {
 			return nil, fmt.Errorf("the symptom %s of %s means %s, which is no line of its anchors", line.Name, s.ID, engine.Quote(line.Means))
 		}
@@ -56,14 +56,15 @@ func newVocabulary(s *engine.Scenario) (*vocabulary, error) {
 	return v, nil
 }
 
-// wants reports whether a line is known.
-func (v *vocabulary) wants(e logs.Entry) bool { return v.read(e) != nil }
+// isKnownLine reports whether a line is known.
+func (v *vocabulary) isKnownLine(e logs.Entry) bool { return v.parseRecords(e) != nil }
 
-// read returns what a line says about each subject that it lists, or nil if it is not known.
-func (v *vocabulary) read(e logs.Entry) []record {
+// parseRecords returns what a line says about each subject that it lists, or nil if it is not
+// known.
+func (v *vocabulary) parseRecords(e logs.Entry) []record {
 	texts := []string{e.Text}
 	for i, line := range v.lines {
-		if line.Split != nil && v.symptoms[i].by(e.Class) {
+		if line.Split != nil && v.symptoms[i].hasLogger(e.Class) {
 			if each := line.Split(e.Text); each != nil {
 				texts = each
 				break
@@ -72,42 +73,44 @@ func (v *vocabulary) read(e logs.Entry) []record {
 	}
 	var all []record
 	for _, text := range texts {
-		if r, ok := v.readText(e, text); ok {
+		if r, ok := v.parseRecord(e, text); ok {
 			all = append(all, r)
 		}
 	}
 	return all
 }
 
-// readText returns what a line says with a text about one subject, and reports whether that is known.
-func (v *vocabulary) readText(e logs.Entry, text string) (record, bool) {
-	r := record{entry: e, said: said{form: noForm}}
-	if s, ok := v.symptoms.read(e.Class, e.Level, text); ok {
-		r.symptom, r.named = v.lines[s.form], v.symptoms.named(s)
+// parseRecord returns what a line says with a text about one subject, and reports whether that is
+// known.
+func (v *vocabulary) parseRecord(e logs.Entry, text string) (record, bool) {
+	r := record{entry: e, parsedLine: parsedLine{form: noForm}}
+	if s, ok := v.symptoms.parseLogLine(e.Class, e.Level, text); ok {
+		r.symptom, r.named = v.lines[s.form], v.symptoms.namedValues(s)
 	}
 	if r.symptom != nil && r.symptom.Means != "" {
-		r.said, _ = v.meaning(r.symptom, r.named)
-	} else if s, ok := v.forms.read(e.Class, e.Level, text); ok {
-		r.said, r.named = s, append(r.named, v.forms.named(s)...)
+		r.parsedLine, _ = v.modelLineOfAudit(r.symptom, r.named)
+	} else if s, ok := v.forms.parseLogLine(e.Class, e.Level, text); ok {
+		r.parsedLine, r.named = s, append(r.named, v.forms.namedValues(s)...)
 	}
 	return r, r.symptom != nil || r.form != noForm
 }
 
-// meaning returns the line of the model that a line of an audit log with these values stands for.
-func (v *vocabulary) meaning(line *symptom.Line, values []Value) (said, bool) {
+// modelLineOfAudit returns the line of the model that a line of an audit log with these values
+// stands for.
+func (v *vocabulary) modelLineOfAudit(line *symptom.Line, values []Value) (parsedLine, bool) {
 	level, rest, _ := strings.Cut(line.Means, " ")
 	class, text, _ := strings.Cut(rest, ": ")
 	for _, value := range values {
 		text = strings.ReplaceAll(text, "{"+value.Kind+"}", value.Log)
 	}
 	if logs.Rank(level) < 0 {
-		return said{form: noForm}, false
+		return parsedLine{form: noForm}, false
 	}
-	return v.forms.read(class, level, text)
+	return v.forms.parseLogLine(class, level, text)
 }
 
-// named returns the values that a line tells.
-func (k known) named(s said) []Value {
+// namedValues returns the values that a line tells.
+func (k knownForms) namedValues(s parsedLine) []Value {
 	var all []Value
 	for i, kind := range k[s.form].kinds {
 		if s.values[i] != "" {
@@ -117,8 +120,8 @@ func (k known) named(s said) []Value {
 	return all
 }
 
-// value returns the first value of a kind that a line names, or "".
-func (r record) value(kind string) string {
+// firstValueOfKind returns the first value of a kind that a line names, or "".
+func (r record) firstValueOfKind(kind string) string {
 	for _, v := range r.named {
 		if v.Kind == kind {
 			return v.Log

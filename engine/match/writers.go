@@ -2,7 +2,7 @@ package match
 
 import "interleave/engine"
 
-// Writers are the components that have a log: those that write a line in a preset,
+// Writers returns the keys of the components that have a log: those that write a line in a preset,
 // and others of their kind.
 func Writers(s *engine.Scenario) []string {
 	writes, kinds := map[string]bool{}, map[string]bool{}
@@ -13,7 +13,7 @@ func Writers(s *engine.Scenario) []string {
 			of[panel.Key] = panel.Kind
 		}
 	}
-	eachLine(s, func(l engine.LogLine) {
+	forEachPresetLine(s, func(l engine.LogLine) {
 		if l.Level != engine.Note {
 			writes[l.Component] = true
 		}

@@ -7,7 +7,7 @@ import (
 	"interleave/engine/runjson"
 )
 
-// Head is what a file for programs says of its run: enough to replay it.
+// Head holds what a file for programs says of its run, which is enough to replay it.
 type Head struct {
 	Revision int              `json:"revision" says:"of the model; it changes when an old link would show another state"`
 	Scenario string           `json:"scenario" says:"id of the report"`
@@ -22,10 +22,10 @@ type Head struct {
 	Made     string           `json:"made" says:"when, in ISO 8601 with the offset of its zone"`
 }
 
-func (r *run) head() Head {
+func (r *replayedRun) buildHead() Head {
 	h := Head{
 		Revision: r.at.Scenario.Revision, Scenario: r.at.Scenario.ID, Setup: r.at.Setup.All(),
-		Status: r.Status(), Warnings: r.at.Scenario.Warnings, Schedule: r.codes(), Digest: r.digest, Link: r.link, Made: r.made,
+		Status: r.Status(), Warnings: r.at.Scenario.Warnings, Schedule: r.eventCodes(), Digest: r.digest, Link: r.link, Made: r.made,
 	}
 	h.Outcome = runjson.NewOutcome(r.forecast, r.at.Step)
 	if r.Second != nil {
@@ -44,16 +44,16 @@ type Document struct {
 	InFlight []runjson.Passage `json:"inFlight,omitempty"` // after the last step
 }
 
-func (r *run) document() Document {
+func (r *replayedRun) buildDocument() Document {
 	j := runjson.NewWith(r.at.At(r.Trace.Len()).Alone(false), r.Run, "", nil, nil)
-	return Document{Head: r.head(), Title: r.title(), Steps: j.Steps, View: j.View, InFlight: j.InFlight}
+	return Document{Head: r.buildHead(), Title: r.title(), Steps: j.Steps, View: j.View, InFlight: j.InFlight}
 }
 
-func document(r *run) string { return printed(r.document()) }
+func formatJSON(r *replayedRun) string { return marshalByLines(r.buildDocument()) }
 
-// printed is a value as JSON that a person can read and compare: a line for each member of
-// it, and for each object in a list of them.
-func printed(value any) string {
+// marshalByLines returns a value as JSON that a person can read and compare. Each top-level member
+// has a line, and so has each object in a top-level list.
+func marshalByLines(value any) string {
 	text, err := runjson.Line(value)
 	if err != nil {
 		panic(err) // structs, maps, strings and numbers alone

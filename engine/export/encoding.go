@@ -8,9 +8,9 @@ import (
 	"unicode/utf8"
 )
 
-// utf8Text is a text as UTF-8: of UTF-16, which shells on Windows write, when its first
-// mark says so.
-func utf8Text(text []byte) (string, error) {
+// decodeText returns a text as UTF-8. It converts UTF-16 with a byte order mark, which shells on
+// Windows write, and refuses other encodings.
+func decodeText(text []byte) (string, error) {
 	var order binary.ByteOrder
 	switch {
 	case bytes.HasPrefix(text, []byte{0xff, 0xfe}):

@@ -14,8 +14,8 @@ import (
 	"interleave/engine/systems"
 )
 
-// Source is what there is to write: the whole schedule of an address, and its step as the
-// one that matters.
+// Source says what to write: the whole schedule of an address, with its step as the one that
+// matters.
 type Source struct {
 	At   address.Address // without unknown events
 	Base string          // in front of links: scheme, host and path; may be empty
@@ -31,23 +31,23 @@ type Format struct {
 	Ext   string // how a file of it ends, ".md"
 	Type  string // its media type
 
-	write func(*run) string
+	write func(*replayedRun) string
 }
 
-// Formats are all of them, in the order in which they are offered.
+// Formats returns all formats, in the order in which they are offered.
 func Formats() []Format {
 	const plain = "text/plain; charset=utf-8"
 	return []Format{
-		{"text", "Text, numbered", ".txt", plain, text},
-		{"jira", "Jira markup", ".jira.txt", plain, jira},
-		{"markdown", "Markdown", ".md", "text/markdown; charset=utf-8", markdown},
-		{"mermaid", "Mermaid sequence diagram", ".mmd", plain, mermaid},
-		{"shiviz", "ShiViz log", ".shiviz.log", plain, shiviz},
-		{"svg", "Space-time diagram, SVG", ".svg", "image/svg+xml", picture},
-		{"html", "A page that needs no server", ".html", "text/html; charset=utf-8", html},
-		{"repro", "Test plan", ".repro.txt", plain, repro},
-		{"itf", "ITF trace, as of Apalache", ".itf.json", "application/json", itf},
-		{"json", "JSON", ".json", "application/json", document},
+		{"text", "Text, numbered", ".txt", plain, formatText},
+		{"jira", "Jira markup", ".jira.txt", plain, formatJira},
+		{"markdown", "Markdown", ".md", "text/markdown; charset=utf-8", formatMarkdown},
+		{"mermaid", "Mermaid sequence diagram", ".mmd", plain, formatMermaid},
+		{"shiviz", "ShiViz log", ".shiviz.log", plain, formatShiViz},
+		{"svg", "Space-time diagram, SVG", ".svg", "image/svg+xml", formatSVG},
+		{"html", "A page that needs no server", ".html", "text/html; charset=utf-8", formatHTML},
+		{"repro", "Test plan", ".repro.txt", plain, formatTestPlan},
+		{"itf", "ITF trace, as of Apalache", ".itf.json", "application/json", formatITF},
+		{"json", "JSON", ".json", "application/json", formatJSON},
 	}
 }
 
@@ -59,8 +59,7 @@ func (f Format) TitleFor(s *engine.Scenario) string {
 	return f.Title
 }
 
-// Find gives the format of a name. The error is one sentence that lists those that there
-// are.
+// Find returns the format with a name. The error is one sentence that lists all formats.
 func Find(name string) (Format, error) {
 	var names []string
 	for _, f := range Formats() {
@@ -80,7 +79,7 @@ type File struct {
 
 // Write replays a run and writes it.
 func (f Format) Write(s Source) File {
-	r := replay(s)
+	r := replaySource(s)
 	what := r.at.Preset
 	if what == "" {
 		what = r.at.Setup.Name()
@@ -91,8 +90,8 @@ func (f Format) Write(s Source) File {
 	return File{fmt.Sprintf("%s-%s-%s%s", r.at.Scenario.ID, what, r.digest, f.Ext), sentences.EscapeDocument(f.write(r))}
 }
 
-// run is a source, replayed.
-type run struct {
+// replayedRun is a [Source] after its replay.
+type replayedRun struct {
 	*analysis.Run
 	at     address.Address
 	digest string // of the last state
@@ -104,12 +103,12 @@ type run struct {
 	forecast *analysis.Forecast // that of the account
 }
 
-func replay(s Source) *run {
+func replaySource(s Source) *replayedRun {
 	at := s.At.At(s.At.Step)
 	if alone := at.Look.Run; alone == "a" || alone == "b" {
 		at = at.Alone(alone == "b")
 	}
-	r := &run{Run: analysis.Replay(at), at: at, base: s.Base, made: s.Made}
+	r := &replayedRun{Run: analysis.Replay(at), at: at, base: s.Base, made: s.Made}
 	r.account = analysis.NewAccount(s.Searches, at.InTail(0).At(at.Step))
 	r.forecast = r.account.Forecast
 	r.digest = r.Trace.View(r.Trace.Len()).Digest()
@@ -117,8 +116,8 @@ func replay(s Source) *run {
 	return r
 }
 
-// codes are the schedule, code by code.
-func (r *run) codes() []string {
+// eventCodes returns the code of each event of the run.
+func (r *replayedRun) eventCodes() []string {
 	codes := []string{}
 	for n := 1; n <= r.Trace.Len(); n++ {
 		codes = append(codes, r.Trace.Event(n).Code)
@@ -126,14 +125,15 @@ func (r *run) codes() []string {
 	return codes
 }
 
-// title is what the run is about.
-func (r *run) title() string { return r.at.Scenario.Issue + ": " + r.at.Scenario.Title }
+// title returns the issue and the title of the scenario.
+func (r *replayedRun) title() string { return r.at.Scenario.Issue + ": " + r.at.Scenario.Title }
 
 // statusLine returns the verdict on a run, as the formats without a list of facts state it.
 func statusLine(r *analysis.Run) string { return keyStatus + ": " + r.Summary() }
 
-// endings says how the run ends, and then how it does with or without the patch. An opened file has none.
-func (r *run) endings() (all []fact) {
+// endingFacts returns how the run ends, and then how it ends with or without the patch. It returns
+// nil for an opened file.
+func (r *replayedRun) endingFacts() (all []fact) {
 	for _, e := range r.account.Endings() {
 		all = append(all, fact{keyEnding + " " + e.Versions, e.String()})
 	}
@@ -141,9 +141,9 @@ func (r *run) endings() (all []fact) {
 }
 
 // statusLines returns the verdict on a run, followed by its ending or the warnings about its file.
-func (r *run) statusLines() []string {
+func (r *replayedRun) statusLines() []string {
 	lines := []string{statusLine(r.Run)}
-	if endings := r.endings(); endings != nil {
+	if endings := r.endingFacts(); endings != nil {
 		lines = append(lines, endings[0].key+": "+endings[0].value)
 	}
 	for _, w := range r.at.Scenario.Warnings {

@@ -11,8 +11,9 @@ import (
 	"interleave/engine/value"
 )
 
-// fileITF writes the run of an opened file in ITF, with the variables that the file has.
-func fileITF(r *run) string {
+// formatOpenedFileITF writes the run of an opened file in ITF, with the variables that the file
+// has.
+func formatOpenedFileITF(r *replayedRun) string {
 	s := r.at.Scenario
 	vars, states := []string{}, []any{}
 	for n, step := range r.Trace.Steps {
@@ -25,7 +26,7 @@ func fileITF(r *run) string {
 			meta["event"], meta["happened"], meta["actionLabel"] = r.Trace.Event(n).Code, step.Happened(), r.Trace.Words(n).Sentence
 		}
 		vars = record.Parts()
-		states = append(states, append(object{{"#meta", meta}}, itfFields(record)...))
+		states = append(states, append(orderedObject{{"#meta", meta}}, itfFields(record)...))
 	}
 	meta := struct {
 		Format      string `json:"format"`
@@ -33,26 +34,26 @@ func fileITF(r *run) string {
 		Description string `json:"description"`
 		Original    bool   `json:"originalVariables"`
 		Head
-	}{"ITF", itfDescription, r.title(), true, r.head()}
-	document := object{{"#meta", meta}, {"params", []string{}}, {"vars", vars}, {"states", states}}
+	}{"ITF", itfDescription, r.title(), true, r.buildHead()}
+	document := orderedObject{{"#meta", meta}, {"params", []string{}}, {"vars", vars}, {"states", states}}
 	last := r.Trace.Steps[r.Trace.Len()]
 	if loop := slices.IndexFunc(r.Trace.Steps, func(s engine.Step) bool { return s.State == last.State }); !s.Origin.CanBranch() && last.Happened() && loop < r.Trace.Len() {
 		document = append(document, member{"loop", loop})
 	}
-	return printed(document)
+	return marshalByLines(document)
 }
 
 func hasValue(v value.Value) bool { return v.Kind != value.None }
 
-// object is a JSON object whose members keep their order.
-type object []member
+// orderedObject is a JSON object whose members keep their order.
+type orderedObject []member
 
 type member struct {
 	name  string
 	value any
 }
 
-func (o object) MarshalJSON() ([]byte, error) {
+func (o orderedObject) MarshalJSON() ([]byte, error) {
 	var members []string
 	for _, m := range o {
 		pair, err := json.Marshal([]any{m.name, m.value})
@@ -65,8 +66,8 @@ func (o object) MarshalJSON() ([]byte, error) {
 	return []byte("{" + strings.Join(members, ",") + "}"), nil
 }
 
-func itfFields(record value.Value) object {
-	fields := object{}
+func itfFields(record value.Value) orderedObject {
+	fields := orderedObject{}
 	for i, key := range record.Keys {
 		if hasValue(record.Items[i]) {
 			fields = append(fields, member{key.Name(), itfValue(record.Items[i])})
@@ -87,15 +88,15 @@ func itfValue(v value.Value) any {
 	}
 	switch {
 	case v.Kind == value.Record && v.Notation == value.Variant:
-		return object{{"tag", v.Keys[0].Text}, {"value", itfValue(v.Items[0])}}
+		return orderedObject{{"tag", v.Keys[0].Text}, {"value", itfValue(v.Items[0])}}
 	case v.Notation == value.Variant:
-		return object{{"tag", v.Text}, {"value", object{{"#tup", items}}}}
+		return orderedObject{{"tag", v.Text}, {"value", orderedObject{{"#tup", items}}}}
 	case v.Notation == value.RecordVariant:
-		return object{{"tag", v.Text}, {"value", object{}}}
+		return orderedObject{{"tag", v.Text}, {"value", orderedObject{}}}
 	case v.Notation == value.UnitVariant:
-		return object{{"tag", v.Text}, {"value", "U_OF_UNIT"}}
+		return orderedObject{{"tag", v.Text}, {"value", "U_OF_UNIT"}}
 	case v.Notation == value.Tuple:
-		return object{{"#tup", items}}
+		return orderedObject{{"#tup", items}}
 	case v.Notation == value.PlainNumber:
 		return json.Number(v.Text)
 	case v.Kind == value.Word && (v.Text == "TRUE" || v.Text == "FALSE"):
@@ -103,22 +104,22 @@ func itfValue(v value.Value) any {
 	case v.Kind == value.Word || v.Kind == value.Text:
 		return v.Text
 	case v.Kind == value.Number && !strings.ContainsAny(v.Text, ".eE"):
-		return object{{"#bigint", v.Text}}
+		return orderedObject{{"#bigint", v.Text}}
 	case v.Kind == value.Sequence:
 		return items
 	case v.Kind == value.Set:
-		return object{{"#set", items}}
+		return orderedObject{{"#set", items}}
 	case v.Kind == value.Map:
-		return object{{"#map", items}}
+		return orderedObject{{"#map", items}}
 	case v.Kind == value.Record:
 		return itfFields(v)
 	}
-	return object{{"#unserializable", v.Text}}
+	return orderedObject{{"#unserializable", v.Text}}
 }
 
-// fileRepro writes the run of an opened file as the plan of a test: each event, with the changes
-// to observe after it.
-func fileRepro(r *run) string {
+// formatOpenedFileTestPlan writes the run of an opened file as the plan of a test: each event, with
+// the changes to observe after it.
+func formatOpenedFileTestPlan(r *replayedRun) string {
 	var b strings.Builder
 	line := func(format string, args ...any) { b.WriteString(sentences.Escape(fmt.Sprintf(format, args...)) + "\n") }
 	end := r.assertionStep()
@@ -135,7 +136,7 @@ func fileRepro(r *run) string {
 	line("")
 	width := len(fmt.Sprint(end))
 	for n := 1; n <= end; n++ {
-		line("%*d  %s", width, n, happening(r.Trace, n))
+		line("%*d  %s", width, n, stepSentence(r.Trace, n))
 		for _, change := range r.at.Scenario.Details(r.Trace, n) {
 			line("%*sobserve %s", width+2, "", change)
 		}

@@ -26,20 +26,20 @@ type frame struct {
 	signs   stage.Signs
 }
 
-// framer draws the steps of one run.
-type framer struct {
+// frameDrawer draws the steps of one run.
+type frameDrawer struct {
 	run       *analysis.Run
 	forecast  *analysis.Forecast // nil for an opened file
 	band      *stage.Band
 	annotator *stage.Annotator
 }
 
-func newFramer(account *analysis.Account, band *stage.Band) framer {
-	return framer{account.Run(), account.Forecast, band, stage.NewAnnotator(account)}
+func newFrameDrawer(account *analysis.Account, band *stage.Band) frameDrawer {
+	return frameDrawer{account.Run(), account.Forecast, band, stage.NewAnnotator(account)}
 }
 
-// frame draws a step.
-func (fr framer) frame(id string, step int) frame {
+// drawFrame returns the stage and the verdict of a step.
+func (fr frameDrawer) drawFrame(id string, step int) frame {
 	r, forecast, band := fr.run, fr.forecast, fr.band
 	drawn := stage.New(r.Setup.Scenario(), r.Trace, step, max(0, step-1))
 	fr.annotator.Annotate(drawn, step)
@@ -62,7 +62,8 @@ func (fr framer) frame(id string, step int) frame {
 	return f
 }
 
-// outcomeVerdict words a step of a model. agreement is said of a step that is simply well.
+// outcomeVerdict returns the tone and the sentence for a step of a model. It uses agreement if the
+// forecast has nothing to say of the step.
 func outcomeVerdict(f *analysis.Forecast, step int, agreement string, differ bool) (tone, verdict string) {
 	sign, line := f.Sign(step), f.Now(step)
 	if line == "" && differ {
@@ -75,8 +76,8 @@ func outcomeVerdict(f *analysis.Forecast, step int, agreement string, differ boo
 	return tone, strings.TrimSpace(string(sign) + " " + cmp.Or(line, agreement))
 }
 
-// pieces returns the markup of the frame's stage, cut so that the parts can be shared.
-func (f frame) pieces() []string {
+// markupPieces returns the markup of the frame's stage, cut so that the parts can be shared.
+func (f frame) markupPieces() []string {
 	markup := renderString(f.Stage)
 	var all []string
 	start := 0
@@ -94,9 +95,9 @@ func renderString(c templ.Component) string {
 	return b.String()
 }
 
-// splices returns the edits that turn one list into another, in the arguments of JavaScript's
-// splice: a position, a number to delete, and what to insert. They apply in order.
-func splices(from, to []int) [][]int {
+// computeSplices returns the edits that turn one list into another, in the arguments of
+// JavaScript's splice: a position, a number to delete, and what to insert. They apply in order.
+func computeSplices(from, to []int) [][]int {
 	const lookahead = 24
 	var all [][]int
 	i, j := 0, 0

@@ -19,7 +19,7 @@ func TestSplices(t *testing.T) {
 	for range 500 {
 		from, to := list(), list()
 		got := slices.Clone(from)
-		for _, edit := range splices(from, to) {
+		for _, edit := range computeSplices(from, to) {
 			got = slices.Replace(got, edit[0], edit[0]+edit[1], edit[2:]...)
 		}
 		if !slices.Equal(got, to) {

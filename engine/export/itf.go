@@ -6,12 +6,11 @@ import (
 
 const itfDescription = "https://apalache-mc.org/docs/adr/015adr-trace.html"
 
-// itf is a run in the Informal Trace Format of Apalache (its ADR 15): a variable for each
-// component, a function from the names of its cells to their values. What a state does not
-// say, setup and events, stands in #meta.
-func itf(r *run) string {
+// formatITF writes a run in Apalache's Informal Trace Format (its ADR 15). Each component is a
+// variable that maps the names of its cells to their values. The setup and the events are in #meta.
+func formatITF(r *replayedRun) string {
 	if r.at.Scenario.Variables != nil {
-		return fileITF(r)
+		return formatOpenedFileITF(r)
 	}
 	vars, types := []string{}, map[string]string{}
 	states := make([]map[string]any, r.Trace.Len()+1)
@@ -23,18 +22,18 @@ func itf(r *run) string {
 		states[n] = map[string]any{"#meta": meta}
 		for _, v := range r.Trace.View(n).Values() {
 			component, cell, _ := strings.Cut(v.Key, "/")
-			name := noName.ReplaceAllString(component, "_")
+			name := nonNameCharacters.ReplaceAllString(component, "_")
 			if types[name] == "" {
 				vars, types[name] = append(vars, name), "Str -> Str"
 			}
-			f, _ := states[n][name].(function)
-			states[n][name] = function{append(f.Pairs, [2]string{cell, v.Value})}
+			f, _ := states[n][name].(itfFunction)
+			states[n][name] = itfFunction{append(f.Pairs, [2]string{cell, v.Value})}
 		}
 	}
 	for _, s := range states {
 		for _, v := range vars { // a state has each variable
 			if s[v] == nil {
-				s[v] = function{[][2]string{}}
+				s[v] = itfFunction{[][2]string{}}
 			}
 		}
 	}
@@ -44,8 +43,8 @@ func itf(r *run) string {
 		Description string            `json:"description"`
 		Types       map[string]string `json:"varTypes"`
 		Head
-	}{"ITF", itfDescription, r.title(), types, r.head()}
-	return printed(struct {
+	}{"ITF", itfDescription, r.title(), types, r.buildHead()}
+	return marshalByLines(struct {
 		Meta   any              `json:"#meta"`
 		Params []string         `json:"params"`
 		Vars   []string         `json:"vars"`
@@ -53,7 +52,7 @@ func itf(r *run) string {
 	}{meta, []string{}, vars, states})
 }
 
-// function is one of TLA+.
-type function struct {
+// itfFunction is a TLA+ function from texts to texts, as ITF writes it.
+type itfFunction struct {
 	Pairs [][2]string `json:"#map"`
 }

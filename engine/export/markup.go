@@ -9,7 +9,7 @@ import (
 	"interleave/internal/wiki"
 )
 
-// markup is what one language of wikis has for the same things.
+// markup holds the syntax of one wiki language.
 type markup struct {
 	heading func(text string) string
 	escape  func(text string) string
@@ -22,16 +22,16 @@ type markup struct {
 	most    int    // characters that fit there
 }
 
-// write has the facts as a paragraph and the steps as a table, with a row of its own for
-// each remark: no language has a line break in a cell that all readers of it know.
-func (m markup) write(s sheet) string {
+// formatSheet writes the facts as a paragraph and the steps as a table. Each remark has a row of
+// its own, since no line break inside a cell works everywhere.
+func (m markup) formatSheet(s sheet) string {
 	var b strings.Builder
 	b.WriteString(m.heading(m.escape(s.title)) + "\n\n")
 	var facts []string
 	for _, f := range s.facts {
 		value := m.escape(f.value)
 		switch {
-		case f.leads():
+		case f.isFollowableLink():
 			value = m.link(f.value)
 		case f.key == keyLink:
 			value = m.code(f.value)
@@ -49,12 +49,12 @@ func (m markup) write(s sheet) string {
 		}
 		ends[i] = b.Len()
 	}
-	m.differ(&b, s)
-	return b.String()[:before] + m.tooLong(b.String(), ends) + b.String()[before:]
+	m.writeDifferences(&b, s)
+	return b.String()[:before] + m.lengthWarning(b.String(), ends) + b.String()[before:]
 }
 
-// differ writes what replicas differ in.
-func (m markup) differ(b *strings.Builder, s sheet) {
+// writeDifferences writes the table of the values in which the replicas differ, if there are any.
+func (m markup) writeDifferences(b *strings.Builder, s sheet) {
 	if s.differ == nil {
 		return
 	}
@@ -72,9 +72,9 @@ func (m markup) differ(b *strings.Builder, s sheet) {
 	}
 }
 
-// tooLong is a paragraph that says how much of a text fits into a comment, or nothing when all
-// of it does. ends are those of the steps.
-func (m markup) tooLong(text string, ends []int) string {
+// lengthWarning returns a paragraph that says how many steps fit into a comment, or "" if the whole
+// text does. ends are the offsets at which the steps end.
+func (m markup) lengthWarning(text string, ends []int) string {
 	const own = 300 // characters of the paragraph, at most
 	n := utf8.RuneCountInString(text)
 	if n <= m.most {
@@ -84,14 +84,14 @@ func (m markup) tooLong(text string, ends []int) string {
 	return fmt.Sprintf("This is too long for %s: it has %d characters, and the limit is %d. Attach it as a file, or leave out the steps after step %d.\n\n", m.comment, n, m.most, fit)
 }
 
-// cells are a row between bars.
-func cells(bar string, all []string) string {
+// formatTableRow returns a line with the cells between bars.
+func formatTableRow(bar string, all []string) string {
 	return bar + " " + strings.Join(all, " "+bar+" ") + " " + bar + "\n"
 }
 
-func markdown(r *run) string { return markdownMarkup().write(r.sheet()) }
+func formatMarkdown(r *replayedRun) string { return markdownMarkup().formatSheet(r.buildSheet()) }
 
-func jira(r *run) string { return jiraMarkup().write(r.sheet()) }
+func formatJira(r *replayedRun) string { return jiraMarkup().formatSheet(r.buildSheet()) }
 
 func markdownMarkup() markup {
 	return markup{
@@ -101,9 +101,9 @@ func markdownMarkup() markup {
 		link:    func(url string) string { return "<" + url + ">" },
 		strong:  func(text string) string { return "**" + text + "**" },
 		head: func(all []string) string {
-			return cells("|", all) + "|" + strings.Repeat(" --- |", len(all)) + "\n"
+			return formatTableRow("|", all) + "|" + strings.Repeat(" --- |", len(all)) + "\n"
 		},
-		row:     func(all []string) string { return cells("|", all) },
+		row:     func(all []string) string { return formatTableRow("|", all) },
 		comment: "a comment on GitHub", most: 65_536,
 	}
 }
@@ -115,8 +115,8 @@ func jiraMarkup() markup {
 		code:    func(text string) string { return "{{" + text + "}}" },
 		link:    func(url string) string { return "[" + url + "]" },
 		strong:  func(text string) string { return "*" + text + "*" },
-		head:    func(all []string) string { return cells("||", all) },
+		head:    func(all []string) string { return formatTableRow("||", all) },
 		comment: "a comment in Jira", most: 32_767, // where nobody has set another limit
-		row: func(all []string) string { return cells("|", all) },
+		row: func(all []string) string { return formatTableRow("|", all) },
 	}
 }

@@ -10,51 +10,51 @@ import (
 	"interleave/engine/sentences"
 )
 
-// mostMermaid is how long a diagram may be that Mermaid draws, in bytes, with room for what
-// says that it was cut.
-const mostMermaid = 50_000 - 1000
+// maxMermaidBytes is the size of the largest diagram that Mermaid draws, less room for the note
+// that it was cut.
+const maxMermaidBytes = 50_000 - 1000
 
-// mermaid is a run as a sequence diagram: a note where an event happens, an arrow for each
-// message, and a red box with what it breaks.
-func mermaid(r *run) string {
+// formatMermaid writes a run as a sequence diagram, with a note for each event, an arrow for each
+// message, and a red box for what a step breaks.
+func formatMermaid(r *replayedRun) string {
 	var b strings.Builder
 	line := func(format string, args ...any) { fmt.Fprintf(&b, format+"\n", args...) }
 	line("sequenceDiagram")
-	line("  %%%% %s", plain(r.link))
+	line("  %%%% %s", replaceBraces(r.link))
 	line("  %%%% made %s, digest %s", r.made, r.digest)
-	line("  title %s", mermaidText(r.withSetup(r.at.Scenario.Issue)))
-	lanes := r.lanes()
+	line("  title %s", escapeMermaid(r.titleWithSetup(r.at.Scenario.Issue)))
+	lanes := r.involvedComponents()
 	for _, l := range lanes {
-		line("  participant %s as %s", participant(l), mermaidText(r.at.Scenario.TitleOf(l)))
+		line("  participant %s as %s", mermaidParticipant(l), escapeMermaid(r.at.Scenario.TitleOf(l)))
 	}
 	for n := 1; n <= r.Trace.Len(); n++ {
-		if b.Len() > mostMermaid {
-			line("  Note over %s: wrap: the %d steps from here on are left out, for Mermaid draws no longer diagram", participant(lanes[0]), r.Trace.Len()-n+1)
+		if b.Len() > maxMermaidBytes {
+			line("  Note over %s: wrap: the %d steps from here on are left out, for Mermaid draws no longer diagram", mermaidParticipant(lanes[0]), r.Trace.Len()-n+1)
 			break
 		}
-		at := participant(r.Trace.Event(n).Component)
-		line("  Note over %s: %d %s", at, n, mermaidText(r.Trace.Words(n).Brief))
+		at := mermaidParticipant(r.Trace.Event(n).Component)
+		line("  Note over %s: %d %s", at, n, escapeMermaid(r.Trace.Words(n).Brief))
 		for _, p := range r.Trace.Passages(n) {
-			if b.Len() <= mostMermaid {
+			if b.Len() <= maxMermaidBytes {
 				line("  %s", r.mermaidPassage(p))
 			}
 		}
-		if all := wrong(remarks(r.Trace, n)); len(all) > 0 {
+		if all := keepProblemRemarks(stepRemarks(r.Trace, n)); len(all) > 0 {
 			line("  rect rgb(255, 225, 225)")
 			for _, w := range all {
-				line("    Note over %s,%s: wrap: %s", participant(lanes[0]), participant(lanes[len(lanes)-1]), mermaidText(w))
+				line("    Note over %s,%s: wrap: %s", mermaidParticipant(lanes[0]), mermaidParticipant(lanes[len(lanes)-1]), escapeMermaid(w))
 			}
 			line("  end")
 		}
 	}
 	for _, f := range r.Trace.InFlight(r.Trace.Len()) {
-		if b.Len() <= mostMermaid && f.From != "" && f.To != "" {
-			line("  %s--)%s: %s (still in flight, %s)", participant(f.From), participant(f.To), mermaidText(f.Label), f.Since())
+		if b.Len() <= maxMermaidBytes && f.From != "" && f.To != "" {
+			line("  %s--)%s: %s (still in flight, %s)", mermaidParticipant(f.From), mermaidParticipant(f.To), escapeMermaid(f.Label), f.Since())
 		}
 	}
 	if len(lanes) > 0 {
 		for _, text := range r.statusLines() {
-			line("  Note over %s,%s: wrap: %s", participant(lanes[0]), participant(lanes[len(lanes)-1]), mermaidText(text))
+			line("  Note over %s,%s: wrap: %s", mermaidParticipant(lanes[0]), mermaidParticipant(lanes[len(lanes)-1]), escapeMermaid(text))
 		}
 	}
 	return b.String()
@@ -62,14 +62,14 @@ func mermaid(r *run) string {
 
 // mermaidPassage returns the line for a message. Mermaid's arrows take no time, so an arrow stands at
 // the step in which the message arrives or vanishes, and a note at the one that sends it.
-func (r *run) mermaidPassage(p engine.Passage) string {
-	label, ends := mermaidText(p.Label), p.Named()
-	title := func(component string) string { return mermaidText(r.at.Scenario.TitleOf(component)) }
-	switch from, to := participant(p.From), participant(p.To); {
+func (r *replayedRun) mermaidPassage(p engine.Passage) string {
+	label, ends := escapeMermaid(p.Label), p.Named()
+	title := func(component string) string { return escapeMermaid(r.at.Scenario.TitleOf(component)) }
+	switch from, to := mermaidParticipant(p.From), mermaidParticipant(p.To); {
 	case p.Phase == engine.Sent && p.From != "":
 		return fmt.Sprintf("Note over %s: sends %s to %s", from, label, title(ends.To))
 	case p.From == "" || p.To == "" || p.Phase == engine.Duplicated:
-		at := participant(r.Trace.Event(p.Step).Component)
+		at := mermaidParticipant(r.Trace.Event(p.Step).Component)
 		return fmt.Sprintf("Note over %s: %s to %s: %s (%s)", at, title(ends.From), title(ends.To), label, p.Fate())
 	case p.Phase == engine.Delivered:
 		return fmt.Sprintf("%s->>%s: %s", from, to, label)
@@ -80,14 +80,15 @@ func (r *run) mermaidPassage(p engine.Passage) string {
 	}
 }
 
-// wrong are the remarks of a step but those on what holds again, was reached or is not promised.
-func wrong(all []string) []string {
+// keepProblemRemarks deletes the remarks on rules that hold again, were reached or are not
+// promised.
+func keepProblemRemarks(all []string) []string {
 	return slices.DeleteFunc(all, func(r string) bool { return strings.HasPrefix(r, "✓") || strings.HasPrefix(r, "○") })
 }
 
-// lanes are what events happen at and messages go between, the scenario's components
-// first.
-func (r *run) lanes() []string {
+// involvedComponents returns the components at which events happen or between which messages go,
+// those of the scenario first.
+func (r *replayedRun) involvedComponents() []string {
 	var used []string
 	for n := 1; n <= r.Trace.Len(); n++ {
 		used = append(used, r.Trace.Event(n).Component)
@@ -121,15 +122,19 @@ func (r *run) lanes() []string {
 	return lanes
 }
 
-var noName = regexp.MustCompile(`[^A-Za-z0-9]+`)
+var nonNameCharacters = regexp.MustCompile(`[^A-Za-z0-9]+`)
 
-// participant is a name that is none of the language's own words, such as end.
-func participant(lane string) string { return "p_" + noName.ReplaceAllString(lane, "_") }
+// mermaidParticipant returns an identifier for a component that cannot be a keyword of Mermaid,
+// such as end.
+func mermaidParticipant(lane string) string {
+	return "p_" + nonNameCharacters.ReplaceAllString(lane, "_")
+}
 
-// mermaidText has the signs that mean something in the language as their numbers.
-func mermaidText(text string) string {
+// escapeMermaid replaces the characters that mean something to Mermaid by their numeric codes.
+func escapeMermaid(text string) string {
 	return strings.NewReplacer("#", "#35;", ";", "#59;", "%", "#37;", "<", "#60;", ">", "#62;").Replace(sentences.Escape(text))
 }
 
-// plain is a text without the braces that begin a directive in a comment.
-func plain(text string) string { return strings.NewReplacer("{", "(", "}", ")").Replace(text) }
+// replaceBraces replaces braces by parentheses, because they begin a directive in a comment of
+// Mermaid.
+func replaceBraces(text string) string { return strings.NewReplacer("{", "(", "}", ")").Replace(text) }

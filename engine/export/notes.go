@@ -45,11 +45,11 @@ func WriteNotes(format string, draft notes.Draft, source Source) (Format, File, 
 	file := File{Name: s.ID + "-notes" + all[i].Ext}
 	switch format {
 	case "html":
-		file.Content = w.html()
+		file.Content = w.formatHTML()
 	case "markdown":
-		file.Content = w.markup(markdownMarkup(), markdownNotes())
+		file.Content = w.formatWiki(markdownMarkup(), markdownNoteMarkup())
 	case "jira":
-		file.Content = w.markup(jiraMarkup(), jiraNotes())
+		file.Content = w.formatWiki(jiraMarkup(), jiraNoteMarkup())
 	default:
 		file.Name = "walk.txt"
 		file.Content, err = notes.Story(s, w.stops)
@@ -65,8 +65,8 @@ type walkthrough struct {
 	link   string // empty: it would be too long
 }
 
-// noted is a note beside what the model says of its step.
-type noted struct {
+// judgedNote is a note with what the model says of its step.
+type judgedNote struct {
 	notes.Stop
 	Where string // "Step 14, patched"
 	Jump  string // how its run leaves that of the note before
@@ -79,15 +79,16 @@ type noted struct {
 }
 
 // headline returns the headline of the step page for a step of the note's run.
-func (n noted) headline(step int) string { return headline(n.trace, n.forecast, step) }
+func (n judgedNote) headline(step int) string { return stepHeadline(n.trace, n.forecast, step) }
 
 // maxSearchedRuns bounds the searches of one export. The verdicts on further runs rest on a replay alone.
 const maxSearchedRuns = 8
 
-// judged yields each note with the model's verdict. Notes that follow each other on a run share its replay.
-func (w walkthrough) judged(yield func(int, noted) bool) {
+// judgedNotes yields each note with the model's verdict. Notes that follow each other on a run
+// share its replay.
+func (w walkthrough) judgedNotes(yield func(int, judgedNote) bool) {
 	var r *analysis.Run
-	var frames framer
+	var frames frameDrawer
 	runs := 0
 	for i, stop := range w.stops {
 		at := stop.State
@@ -98,15 +99,15 @@ func (w walkthrough) judged(yield func(int, noted) bool) {
 			}
 			account := analysis.NewAccount(source, at)
 			r = account.Run()
-			frames = newFramer(account, stage.NewBand(at.Scenario, r.Trace))
+			frames = newFrameDrawer(account, stage.NewBand(at.Scenario, r.Trace))
 		}
 		where := strings.TrimSuffix(fmt.Sprintf("Step %d, %s", at.Step, stop.Version()), ", ")
 		if revision, state := at.Stale(r.Trace.View(at.Step)); revision || state || stop.Problem != "" || at.Unknown != nil {
 			where += " (the model has changed since this note was written)"
 		}
-		n := noted{Stop: stop, Where: where, trace: r.Trace, forecast: frames.forecast}
+		n := judgedNote{Stop: stop, Where: where, trace: r.Trace, forecast: frames.forecast}
 		own := frames
-		n.draw = func(step int) frame { return own.frame(fmt.Sprintf("note%d-", i), step) }
+		n.draw = func(step int) frame { return own.drawFrame(fmt.Sprintf("note%d-", i), step) }
 		n.Frame = n.draw(at.Step)
 		if i > 0 {
 			n.Jump, n.from = stop.Jump(w.stops[i-1], setupPhrase), notes.SharedSteps(w.stops[i-1].State, at)

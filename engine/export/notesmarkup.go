@@ -11,7 +11,7 @@ import (
 	"interleave/internal/wiki"
 )
 
-// noteMarkup is what a language has for the words of a reader.
+// noteMarkup holds the syntax with which a wiki language quotes the words of a reader.
 type noteMarkup struct {
 	heading string
 	title   func(string) string
@@ -43,7 +43,7 @@ func markdownSpans(line string) string {
 	})
 }
 
-func markdownNotes() noteMarkup {
+func markdownNoteMarkup() noteMarkup {
 	escape := wiki.EscapeMarkdown
 	code := func(text string) string { return "\x01" + text + "\x02" }
 	plain := func(text string) string {
@@ -73,7 +73,7 @@ func markdownNotes() noteMarkup {
 	}}
 }
 
-func jiraNotes() noteMarkup {
+func jiraNoteMarkup() noteMarkup {
 	escape := wiki.EscapeJira
 	plain := func(text string) string {
 		text = escape(strings.NewReplacer("&", "&#38;", "#", "&#35;", ":", "&#58;", "@", "&#64;", "<", "&#60;").Replace(text))
@@ -100,11 +100,11 @@ func jiraNotes() noteMarkup {
 	}}
 }
 
-// markup writes each note after the steps that lead to it from the note before.
-func (w walkthrough) markup(m markup, words noteMarkup) string {
+// formatWiki writes each note after the steps that lead to it from the note before.
+func (w walkthrough) formatWiki(m markup, words noteMarkup) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s\n\n%s\n", m.heading(m.escape(w.title())), m.escape(notes.Credit))
-	for i, n := range w.judged {
+	for i, n := range w.judgedNotes {
 		stop := n.Stop
 		fmt.Fprintf(&b, "\n%s%d. %s\n\n", words.heading, i+1, words.title(stop.Title))
 		if n.Jump != "" {

@@ -23,16 +23,16 @@ const (
 type notesPage struct {
 	title, style, script string
 	link                 string // of the same notes on the server; empty: there is none
-	notes                []noted
+	notes                []judgedNote
 	legend               templ.Component
-	ways                 stepping // for each note, the steps that play before its own
+	ways                 scriptData // for each note, the steps that play before its own
 }
 
-func (p notesPage) policy() string {
-	return fmt.Sprintf("default-src 'none'; style-src '%s'; script-src '%s'", sum(p.style), sum(p.script))
+func (p notesPage) contentSecurityPolicy() string {
+	return fmt.Sprintf("default-src 'none'; style-src '%s'; script-src '%s'", contentHash(p.style), contentHash(p.script))
 }
 
-func (w walkthrough) html() string {
+func (w walkthrough) formatHTML() string {
 	s := w.source.At.Scenario
 	p := notesPage{
 		title: w.title(),
@@ -41,14 +41,14 @@ func (w walkthrough) html() string {
 	if w.source.Base != "" {
 		p.link = w.link
 	}
-	texts, left := texts{&p.ways, map[word]int{}}, maxPageSteps
+	texts, left := textTable{&p.ways, map[shownText]int{}}, maxPageSteps
 	var signs stage.Signs
-	for i, n := range w.judged {
+	for i, n := range w.judgedNotes {
 		from := n.State.Step
 		if i > 0 {
 			from = max(n.from, from-min(left, maxWaySteps))
 		}
-		way, waySigns := newWay(texts, n, from)
+		way, waySigns := drawStepsBeforeNote(texts, n, from)
 		left, signs = left-len(way.Steps), signs|waySigns|n.Frame.signs
 		p.notes, p.ways.Runs = append(p.notes, n), append(p.ways.Runs, way)
 	}
@@ -58,16 +58,16 @@ func (w walkthrough) html() string {
 	return renderString(notesDocument(p))
 }
 
-// newWay draws the steps from one up to that of a note, which is left out. It also returns the
-// signs that they use.
-func newWay(t texts, n noted, from int) (way track, signs stage.Signs) {
-	way = track{Steps: []mark{}}
+// drawStepsBeforeNote draws the steps from one up to that of a note, which is left out. It also
+// returns the signs that they use.
+func drawStepsBeforeNote(t textTable, n judgedNote, from int) (way encodedRun, signs stage.Signs) {
+	way = encodedRun{Steps: []encodedStep{}}
 	var pieces []int
 	for step := from; step < n.State.Step; step++ {
 		f := n.draw(step)
-		next := t.all(f.pieces())
+		next := t.internAll(f.markupPieces())
 		says := fmt.Sprintf("Step %d: %s", step, n.headline(step))
-		way.Steps = append(way.Steps, mark{Says: t.number(word{Text: says}), Stage: splices(pieces, next), Verdict: t.number(word{Text: f.Verdict}), Tone: f.Tone})
+		way.Steps = append(way.Steps, encodedStep{Says: t.intern(shownText{Text: says}), Stage: computeSplices(pieces, next), Verdict: t.intern(shownText{Text: f.Verdict}), Tone: f.Tone})
 		pieces, signs = next, signs|f.signs
 	}
 	return way, signs

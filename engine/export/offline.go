@@ -15,14 +15,14 @@ import (
 	"interleave/static"
 )
 
-// offline is a run as one page that steps without a server. The page has the step that was
-// shown as it is, so it can be read without its script too; the rest is data.
-type offline struct {
+// offlinePageData holds a run for one page that steps without a server. The shown step is in the
+// markup, so it can be read without the script, and the other steps are data.
+type offlinePageData struct {
 	sheet
 	Style, Script string
 	Policy        string // lets those two run and nothing be loaded
 	Lanes         []lane
-	Data          stepping
+	Data          scriptData
 	At, Len       int
 }
 
@@ -34,49 +34,49 @@ type lane struct {
 	Frame  frame
 	Band   *stage.Band
 	Legend templ.Component
-	Parts  []part
+	Parts  []valueTable
 }
 
-// part is components of a kind side by side.
-type part struct {
+// valueTable shows the values of the components of one kind side by side.
+type valueTable struct {
 	Heads []string
-	Rows  []line
+	Rows  []valueRow
 }
 
-type line struct {
+type valueRow struct {
 	Group string // title of the table that it begins; empty: it goes on
 	Label string
-	Cells []cell
+	Cells []valueCell
 }
 
-// cell is a value by its number in the run, as it is at the step that is shown.
-type cell struct {
+// valueCell is a value at the step that is shown, with its number in the run.
+type valueCell struct {
 	N    int
-	Word word
+	Word shownText
 }
 
-// word is a text that a reader is shown; a bare one stands for no value.
-type word struct {
+// shownText is a text that a reader is shown; a bare one stands for no value.
+type shownText struct {
 	Text string
 	Bare bool
 }
 
-// stepping is what the script steps through. Texts stand in it once.
-type stepping struct {
-	Texts []string `json:"texts"`
-	Bare  []int    `json:"bare"` // texts that stand for no value
-	Runs  []track  `json:"runs"`
+// scriptData holds the runs that the page's script steps through. Each text is stored once.
+type scriptData struct {
+	Texts []string     `json:"texts"`
+	Bare  []int        `json:"bare"` // texts that stand for no value
+	Runs  []encodedRun `json:"runs"`
 }
 
-// track is one run in numbers of texts.
-type track struct {
-	Start []int  `json:"start"` // of each cell
-	Steps []mark `json:"steps"` // the start first
+// encodedRun is one run, with numbers in place of its texts.
+type encodedRun struct {
+	Start []int         `json:"start"` // of each cell
+	Steps []encodedStep `json:"steps"` // the start first
 }
 
-// mark is what one step has: its event in words, the cells that it changes, each followed
-// by its new text, what is broken after it, and what was sent and logged.
-type mark struct {
+// encodedStep describes one step by numbers of texts: its event in words, each cell that it changes
+// followed by the new text, what is broken after it, and what was sent and logged.
+type encodedStep struct {
 	Says  int   `json:"s"`
 	Cells []int `json:"c,omitempty"`
 	Wrong []int `json:"w,omitempty"`
@@ -94,35 +94,35 @@ var (
 	offlineScript string
 )
 
-func html(r *run) string { return renderString(offlinePage(newOffline(r))) }
+func formatHTML(r *replayedRun) string { return renderString(offlinePage(newOfflinePageData(r))) }
 
-func newOffline(r *run) offline {
-	p := offline{sheet: r.sheet(), Style: static.Tokens() + static.Content("stage.css") + offlineStyle, Script: static.Content("stage.js") + offlineScript, At: r.at.Step, Len: r.Trace.Len()}
+func newOfflinePageData(r *replayedRun) offlinePageData {
+	p := offlinePageData{sheet: r.buildSheet(), Style: static.Tokens() + static.Content("stage.css") + offlineStyle, Script: static.Content("stage.js") + offlineScript, At: r.at.Step, Len: r.Trace.Len()}
 	if r.at.Scenario.FromFile() {
 		p.Style += static.Content("tree.css")
 	}
-	p.Policy = fmt.Sprintf("default-src 'none'; style-src '%s'; script-src '%s'", sum(p.Style), sum(p.Script))
-	texts := texts{&p.Data, map[word]int{}}
-	p.add(texts, r.account)
+	p.Policy = fmt.Sprintf("default-src 'none'; style-src '%s'; script-src '%s'", contentHash(p.Style), contentHash(p.Script))
+	texts := textTable{&p.Data, map[shownText]int{}}
+	p.addRun(texts, r.account)
 	if r.Second != nil {
-		p.add(texts, r.account.Second)
+		p.addRun(texts, r.account.Second)
 	}
 	return p
 }
 
-// sum names a style or a script in a policy.
-func sum(text string) string {
+// contentHash returns the hash by which a Content-Security-Policy allows a style or a script.
+func contentHash(text string) string {
 	h := sha256.Sum256([]byte(text))
 	return "sha256-" + base64.StdEncoding.EncodeToString(h[:])
 }
 
-// texts gives each text one number.
-type texts struct {
-	data    *stepping
-	numbers map[word]int
+// textTable gives each text one number.
+type textTable struct {
+	data    *scriptData
+	numbers map[shownText]int
 }
 
-func (t texts) number(w word) int {
+func (t textTable) intern(w shownText) int {
 	n, there := t.numbers[w]
 	if !there {
 		n = len(t.data.Texts)
@@ -134,32 +134,32 @@ func (t texts) number(w word) int {
 	return n
 }
 
-func (t texts) all(lines []string) []int {
+func (t textTable) internAll(lines []string) []int {
 	var all []int
 	for _, l := range lines {
-		all = append(all, t.number(word{Text: l}))
+		all = append(all, t.intern(shownText{Text: l}))
 	}
 	return all
 }
 
-// add puts a run on the page. A model's view has the same cells at every step.
-func (p *offline) add(t texts, account *analysis.Account) {
+// addRun puts a run on the page. A model's view has the same cells at every step.
+func (p *offlinePageData) addRun(t textTable, account *analysis.Account) {
 	r, forecast := account.Run(), account.Forecast
 	s, trace := r.Setup.Scenario(), r.Trace
-	k, band, id := track{}, stage.NewBand(s, trace), fmt.Sprint("run", len(p.Lanes), "-")
+	k, band, id := encodedRun{}, stage.NewBand(s, trace), fmt.Sprint("run", len(p.Lanes), "-")
 	if forecast != nil {
 		band = stage.NewOutcomeBand(forecast, trace.Len())
 	}
 	var now, pieces []int
-	frames, signs := newFramer(account, band), band.Signs()
+	frames, signs := newFrameDrawer(account, band), band.Signs()
 	for n := range trace.Steps {
-		m := mark{Says: t.number(word{Text: headline(trace, forecast, n)}), Wrong: t.all(violationLines(r, n)), Log: t.all(heard(s, trace, n))}
-		f := frames.frame(id, n)
+		m := encodedStep{Says: t.intern(shownText{Text: stepHeadline(trace, forecast, n)}), Wrong: t.internAll(violationLines(r, n)), Log: t.internAll(messageAndLogLines(s, trace, n))}
+		f := frames.drawFrame(id, n)
 		signs |= f.signs
-		next := t.all(f.pieces())
-		m.Stage, m.Verdict, m.Tone, pieces = splices(pieces, next), t.number(word{Text: f.Verdict}), f.Tone, next
-		for i, w := range wordsOf(trace.View(n)) {
-			switch text := t.number(w); {
+		next := t.internAll(f.markupPieces())
+		m.Stage, m.Verdict, m.Tone, pieces = computeSplices(pieces, next), t.intern(shownText{Text: f.Verdict}), f.Tone, next
+		for i, w := range cellTexts(trace.View(n)) {
+			switch text := t.intern(w); {
 			case n == 0:
 				now = append(now, text)
 			case i < len(now) && now[i] != text:
@@ -177,19 +177,20 @@ func (p *offline) add(t texts, account *analysis.Account) {
 	if s.FromFile() {
 		legend = stage.TreeLegend(false)
 	}
-	p.Lanes = append(p.Lanes, lane{r.Setup.Words(), violationLines(r, p.At), headline(trace, forecast, p.At), frames.frame(id, p.At), band, legend, parts(trace.View(p.At))})
+	p.Lanes = append(p.Lanes, lane{r.Setup.Words(), violationLines(r, p.At), stepHeadline(trace, forecast, p.At), frames.drawFrame(id, p.At), band, legend, valueTables(trace.View(p.At))})
 }
 
-// headline is like happening, but says what a model does instead of an event that cannot happen.
-func headline(t engine.Trace, forecast *analysis.Forecast, n int) string {
+// stepHeadline is like stepSentence, but says what a model does instead of an event that cannot
+// happen.
+func stepHeadline(t engine.Trace, forecast *analysis.Forecast, n int) string {
 	if forecast == nil || t.Steps[n].Happened() {
-		return happening(t, n)
+		return stepSentence(t, n)
 	}
 	return sentences.Escape(forecast.Headline(n))
 }
 
-// happening is a step in a sentence.
-func happening(t engine.Trace, n int) string {
+// stepSentence returns step n as a sentence, with the reason if its event did not happen.
+func stepSentence(t engine.Trace, n int) string {
 	switch {
 	case n == 0:
 		return "the start"
@@ -207,8 +208,8 @@ func violationLines(r *analysis.Run, n int) []string {
 	return all
 }
 
-// heard is what a step sends and logs.
-func heard(s *engine.Scenario, t engine.Trace, n int) []string {
+// messageAndLogLines returns a line for each message and each log line of step n.
+func messageAndLogLines(s *engine.Scenario, t engine.Trace, n int) []string {
 	var all []string
 	for _, p := range t.Passages(n) {
 		all = append(all, sentences.Escape(s.PassageLine(p)))
@@ -219,36 +220,36 @@ func heard(s *engine.Scenario, t engine.Trace, n int) []string {
 	return all
 }
 
-// wordsOf are the values of a view in the order of its cells.
-func wordsOf(v engine.View) []word {
-	var all []word
+// cellTexts returns the values of a view in the order of its cells.
+func cellTexts(v engine.View) []shownText {
+	var all []shownText
 	for c := range v.Cells() {
-		all = append(all, wordOf(*c.Cell))
+		all = append(all, cellText(*c.Cell))
 	}
 	return all
 }
 
-func wordOf(c engine.Cell) word {
-	return word{sentences.Escape(c.Said()), c.Value != c.Said() || engine.Bare(c.Value)}
+func cellText(c engine.Cell) shownText {
+	return shownText{sentences.Escape(c.Said()), c.Value != c.Said() || engine.Bare(c.Value)}
 }
 
-// parts are the components of a view by their kind.
-func parts(v engine.View) []part {
+// valueTables returns a table for each kind of component in a view.
+func valueTables(v engine.View) []valueTable {
 	numbers := map[string]int{}
 	for i, c := range v.Values() {
 		numbers[c.Key] = i
 	}
-	var all []part
+	var all []valueTable
 	for _, kind := range v.Kinds() {
 		panels, rows := v.Aligned(kind)
-		var p part
+		var p valueTable
 		for _, panel := range panels {
 			p.Heads = append(p.Heads, sentences.Escape(panel.Title))
 		}
 		for n, row := range rows {
-			l := line{Label: sentences.Escape(row.Label())}
+			l := valueRow{Label: sentences.Escape(row.Label())}
 			for i, c := range row.Cells {
-				l.Cells = append(l.Cells, cell{numbers[panels[i].Key+"/"+row.Key], wordOf(c)})
+				l.Cells = append(l.Cells, valueCell{numbers[panels[i].Key+"/"+row.Key], cellText(c)})
 			}
 			if n == 0 || row.Table != rows[n-1].Table {
 				l.Group = row.Table

@@ -7,15 +7,15 @@ import (
 	"interleave/engine/spacetime"
 )
 
-// picture is the space-time diagram of the whole run. Of two runs it draws the first.
-func picture(r *run) string {
+// formatSVG writes the space-time diagram of the whole run. Of two runs it draws the first.
+func formatSVG(r *replayedRun) string {
 	d := spacetime.Of(r.at.Scenario.Components, r.Trace, r.at.Step, 1, r.Trace.Len(), nil)
-	svg := d.File(r.withSetup(r.title()), strings.Join(append(r.statusLines(), r.link, "made "+r.made), " · "))
+	svg := d.File(r.titleWithSetup(r.title()), strings.Join(append(r.statusLines(), r.link, "made "+r.made), " · "))
 	return sentences.Escape(strings.TrimSuffix(svg, "\n")) + "\n"
 }
 
-// withSetup appends the setup to a title. An opened file may have none to name.
-func (r *run) withSetup(title string) string {
+// titleWithSetup appends the setup to a title. An opened file may have none to name.
+func (r *replayedRun) titleWithSetup(title string) string {
 	if words := r.at.Setup.Words(); words != "" {
 		return title + ", " + words
 	}

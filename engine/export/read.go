@@ -20,8 +20,8 @@ type Found struct {
 	Whole     bool // the text says itself of which scenario and setup it is
 }
 
-// Start is where somebody begins who opens the run: its first state, or, where it is not
-// as in the text any more, the last step that is.
+// Start returns the address at which an opened run begins. That is its first state, or the last
+// step that is still as in the text if a later one is not.
 func (f Found) Start() address.Address {
 	if f.Otherwise.Step > 0 {
 		return f.At
@@ -29,30 +29,31 @@ func (f Found) Start() address.Address {
 	return f.At.At(0)
 }
 
-// Read finds the run in a text that this package has written as text, Markdown, Jira markup,
-// JSON or ITF, or that viz step --json has, or in a list of events by code or long name. A list, and steps
-// without a head, are of the scenario in; nil: nobody has said which. The error names the
-// line and what is wrong in it, and then there is no run at all. An event that does not
-// happen any more as the text has it is no error.
+// Read finds the run in a text. That may be an export as text, Markdown, Jira markup, JSON or ITF,
+// the output of viz step --json, or a list of events by code or long name. A text that names no
+// scenario is of the scenario in, which may be nil.
+//
+// The error names the line and what is wrong in it, and then there is no run at all. It is no error
+// if an event no longer happens as the text says.
 func Read(all []*engine.Scenario, in *engine.Scenario, text string) (Found, error) {
 	if len(text) > MaxRead {
 		return Found{}, fmt.Errorf("this has %d bytes, and the limit is %d: leave out steps", len(text), MaxRead)
 	}
-	text, err := utf8Text([]byte(text))
+	text, err := decodeText([]byte(text))
 	if err != nil {
 		return Found{}, err
 	}
-	text = unfenced(strings.TrimPrefix(text, "\ufeff"))
-	var c claimed
+	text = removeFences(strings.TrimPrefix(text, "\ufeff"))
+	var c claimedRun
 	switch first := strings.TrimSpace(text); {
 	case first == "":
 		return Found{}, errors.New("it is empty: give a saved run, or a list of events")
 	case first[0] == '{':
 		c, err = readJSON(text)
-	case isNumbered(text):
+	case isNumberedText(text):
 		c, err = readText(text)
 	default:
-		if a, found, err := linkOf(all, text); found {
+		if a, found, err := findRunLink(all, text); found {
 			if err != nil {
 				return Found{}, err
 			}
@@ -63,65 +64,66 @@ func Read(all []*engine.Scenario, in *engine.Scenario, text string) (Found, erro
 	if err != nil {
 		return Found{}, err
 	}
-	return c.find(all, in)
+	return c.resolveRun(all, in)
 }
 
-// claimed is what a text says of a run, before any of it is believed.
-type claimed struct {
-	scenario, setup, second, revision field
-	events                            []event        // the first of them, as many as are replayed
+// claimedRun holds what a text says of a run, before any of it is checked.
+type claimedRun struct {
+	scenario, setup, second, revision locatedValue
+	events                            []claimedEvent // the first of them, as many as are replayed
 	all                               int            // how many there are
 	digests                           map[int]string // of states, by step, as far as they are said
 }
 
-// add takes an event that is told at a place: "line 3, step 1". A text may have millions,
-// of which nothing is kept.
-func (c *claimed) add(name string, told, missed bool, place string, at ...any) {
+// addEvent counts an event, and keeps it with its place, such as "line 3, step 1". A text may have
+// millions, so it keeps only as many as an address can have.
+func (c *claimedRun) addEvent(name string, told, missed bool, place string, at ...any) {
 	if c.all++; c.all <= address.MaxEvents {
-		c.events = append(c.events, event{field{name, fmt.Sprintf(place, at...)}, told, missed})
+		c.events = append(c.events, claimedEvent{locatedValue{name, fmt.Sprintf(place, at...)}, told, missed})
 	}
 }
 
-// field is a value and the place where it stands: "line 3, setup".
-type field struct {
+// locatedValue is a value with its place in the text, such as "line 3, setup".
+type locatedValue struct {
 	value string
 	place string
 }
 
-// event is a name and what the text says came of it.
-type event struct {
-	field
+// claimedEvent is the name of an event, with what the text says came of it.
+type claimedEvent struct {
+	locatedValue
 	told   bool // whether it happened is said
 	missed bool // it did not
 }
 
-func (f field) wrong(format string, args ...any) error {
+func (f locatedValue) errorf(format string, args ...any) error {
 	return fmt.Errorf("%s: %s", f.place, fmt.Sprintf(format, args...))
 }
 
-// find replays the run and holds it to what the text says.
-func (c claimed) find(all []*engine.Scenario, in *engine.Scenario) (f Found, err error) {
+// resolveRun looks up the scenario, the setups and the events. If the text names its scenario, it
+// also compares a replay with what the text says.
+func (c claimedRun) resolveRun(all []*engine.Scenario, in *engine.Scenario) (f Found, err error) {
 	s := in
 	if c.scenario.value != "" {
 		f.Whole = true
 		if s = engine.Find(all, strings.ToLower(c.scenario.value)); s == nil {
-			return f, c.scenario.wrong("there is no report %s", engine.Quote(c.scenario.value))
+			return f, c.scenario.errorf("there is no report %s", engine.Quote(c.scenario.value))
 		}
 	}
 	if s == nil {
 		return f, errors.New("this does not name its report: choose one")
 	}
-	f.Otherwise.Revision, err = c.made()
+	f.Otherwise.Revision, err = c.parseRevision()
 	if err != nil {
 		return f, err
 	}
 	a := address.Of(s, s.Default(), nil)
 	if a.Setup, err = s.Setup(c.setup.value); err != nil {
-		return f, c.setup.wrong("%v", err)
+		return f, c.setup.errorf("%v", err)
 	}
 	if c.second.value != "" {
 		if a.Second, err = s.Setup(c.second.value); err != nil {
-			return f, c.second.wrong("%v", err)
+			return f, c.second.errorf("%v", err)
 		}
 	}
 	if c.all > address.MaxEvents {
@@ -131,7 +133,7 @@ func (c claimed) find(all []*engine.Scenario, in *engine.Scenario) (f Found, err
 		known, unknown := s.Schedule(e.value)
 		if unknown != nil || len(known) != 1 {
 			if f.Otherwise.Revision == 0 || f.Otherwise.Revision == s.Revision {
-				return f, e.wrong("%s has no event %s", s.ID, engine.Quote(e.value))
+				return f, e.errorf("%s has no event %s", s.ID, engine.Quote(e.value))
 			}
 			f.Otherwise.Step, f.Otherwise.What = i+1, "unknown"
 			break
@@ -144,24 +146,25 @@ func (c claimed) find(all []*engine.Scenario, in *engine.Scenario) (f Found, err
 	}
 	f.At = a
 	if f.Whole { // in another setup other events happen
-		c.hold(&f)
+		c.rewindToFirstMismatch(&f)
 	}
 	return f, nil
 }
 
-// made is the revision that the text was made with; 0: it does not say.
-func (c claimed) made() (revision int, err error) {
+// parseRevision returns the revision that the text was made with, or 0 if it does not say.
+func (c claimedRun) parseRevision() (revision int, err error) {
 	if c.revision.value == "" {
 		return 0, nil
 	}
 	if _, err := fmt.Sscanf(c.revision.value, "%d", &revision); err != nil || revision < 1 || fmt.Sprint(revision) != c.revision.value {
-		return 0, c.revision.wrong("it is a number from 1 on, not %s", engine.Quote(c.revision.value))
+		return 0, c.revision.errorf("it is a number from 1 on, not %s", engine.Quote(c.revision.value))
 	}
 	return revision, nil
 }
 
-// hold finds the first step that is not as the text has it, and goes back before it.
-func (c claimed) hold(f *Found) {
+// rewindToFirstMismatch finds the first step that is not as the text says, notes it in f, and moves
+// f to the step before it.
+func (c claimedRun) rewindToFirstMismatch(f *Found) {
 	trace := engine.Replay(f.At.Setup.Machine(), f.At.Schedule)
 	for n := 0; n <= trace.Len(); n++ {
 		what := ""

@@ -12,20 +12,20 @@ import (
 	"interleave/engine"
 )
 
-// written is what there is to find in JSON: a document, what viz step prints, or, with
-// its #meta in place of the first part, an ITF trace.
-type written struct {
-	writtenHead
+// savedJSON has the fields of every kind of JSON that is read: a [Document], the output of viz
+// step, and an ITF trace, whose head is in #meta.
+type savedJSON struct {
+	savedHead
 	Steps []struct {
 		Code     string
 		Happened *bool
 	}
-	Meta   *writtenHead                 `json:"#meta"`
+	Meta   *savedHead                   `json:"#meta"`
 	Vars   []string                     // of an ITF trace
 	States []map[string]json.RawMessage // and its states
 }
 
-type writtenHead struct {
+type savedHead struct {
 	Scenario, Digest  string
 	Revision          int
 	Setup, Beside     map[string]string
@@ -34,12 +34,12 @@ type writtenHead struct {
 }
 
 // readJSON reads a document or an ITF trace.
-func readJSON(text string) (claimed, error) {
-	var w written
+func readJSON(text string) (claimedRun, error) {
+	var w savedJSON
 	if err := json.Unmarshal([]byte(text), &w); err != nil {
-		return claimed{}, misread(text, err)
+		return claimedRun{}, explainJSONError(text, err)
 	}
-	head := w.writtenHead
+	head := w.savedHead
 	if w.Meta != nil {
 		head = *w.Meta
 	}
@@ -51,16 +51,16 @@ func readJSON(text string) (claimed, error) {
 		return fmt.Sprintf("line %d, %s", strings.Count(before, "\n")+1, name)
 	}
 	if head.Scenario == "" {
-		return claimed{}, errors.New("the field scenario is missing: give a run that Interleave has saved")
+		return claimedRun{}, errors.New("the field scenario is missing: give a run that Interleave has saved")
 	}
-	c := claimed{
-		scenario: field{head.Scenario, place(keyScenario)},
-		setup:    field{choices(head.Setup), place(keySetup)},
-		second:   field{choices(head.Beside), place(keySecond)},
+	c := claimedRun{
+		scenario: locatedValue{head.Scenario, place(keyScenario)},
+		setup:    locatedValue{formatChoices(head.Setup), place(keySetup)},
+		second:   locatedValue{formatChoices(head.Beside), place(keySecond)},
 		digests:  map[int]string{},
 	}
 	if head.Revision != 0 {
-		c.revision = field{fmt.Sprint(head.Revision), place(keyRevision)}
+		c.revision = locatedValue{fmt.Sprint(head.Revision), place(keyRevision)}
 	}
 	if head.Schedule == nil {
 		for _, s := range w.Steps {
@@ -70,24 +70,24 @@ func readJSON(text string) (claimed, error) {
 	list := place("schedule")
 	for i, code := range head.Schedule {
 		told := i < len(w.Steps) && w.Steps[i].Happened != nil
-		c.add(code, told, told && !*w.Steps[i].Happened, "%s, event %d", list, i+1)
+		c.addEvent(code, told, told && !*w.Steps[i].Happened, "%s, event %d", list, i+1)
 	}
 	c.digests[c.all] = head.Digest
 	if w.Meta != nil && !head.OriginalVariables {
-		return c, w.states(&c)
+		return c, w.addStateDigests(&c)
 	}
 	return c, nil
 }
 
-// states are the digests of those of an ITF trace.
-func (w written) states(c *claimed) error {
+// addStateDigests adds the digest of each state of an ITF trace to c.
+func (w savedJSON) addStateDigests(c *claimedRun) error {
 	if len(w.States) != c.all+1 {
 		return fmt.Errorf("the trace has %d states, but its %d events need %d", len(w.States), c.all, c.all+1)
 	}
 	for n, state := range w.States {
 		var v engine.View
 		for _, name := range w.Vars {
-			var f function
+			var f itfFunction
 			if err := json.Unmarshal(state[name], &f); err != nil || f.Pairs == nil {
 				return fmt.Errorf(`state %d, %s: it must be a function from cells to values, as in {"#map": [["applied", "3"]]}`, n, engine.Quote(name))
 			}
@@ -102,8 +102,8 @@ func (w written) states(c *claimed) error {
 	return nil
 }
 
-// misread names line and field of what json does not take.
-func misread(text string, err error) error {
+// explainJSONError rewords an error of the JSON decoder so that it names the line and the field.
+func explainJSONError(text string, err error) error {
 	line := func(offset int64) int { return strings.Count(text[:min(int(offset), len(text))], "\n") + 1 }
 	if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
 		return fmt.Errorf("line %d: this is no JSON: %v", line(syntax.Offset), syntax)
@@ -115,8 +115,8 @@ func misread(text string, err error) error {
 	return err
 }
 
-// choices are a setup in the words that a scenario reads.
-func choices(all map[string]string) string {
+// formatChoices returns a setup as the sorted key=choice pairs that a scenario parses.
+func formatChoices(all map[string]string) string {
 	var pairs []string
 	for key, choice := range all {
 		pairs = append(pairs, key+"="+choice)

@@ -7,9 +7,9 @@ import (
 	"interleave/engine/address"
 )
 
-// linkOf is the address of a run that was written for a wiki: its first link leads to it.
-// found is false where no line has one.
-func linkOf(all []*engine.Scenario, text string) (a address.Address, found bool, err error) {
+// findRunLink returns the address of the first link to a run in a text for a wiki. found is false
+// if no line has one.
+func findRunLink(all []*engine.Scenario, text string) (a address.Address, found bool, err error) {
 	for line := range strings.Lines(text) {
 		_, link, ok := strings.Cut(line, keyLink+" ")
 		link, _, _ = strings.Cut(link, " ")
@@ -24,20 +24,20 @@ func linkOf(all []*engine.Scenario, text string) (a address.Address, found bool,
 	return a, false, nil
 }
 
-// readLink has the run of a link, up to its first event that this model does not know.
+// readLink returns the run of a link, up to the first event that this model does not know.
 func readLink(a address.Address) Found {
 	f := Found{Whole: true, At: a.At(len(a.Schedule)), Otherwise: address.Otherwise{Revision: a.Revision}}
-	c := claimed{digests: map[int]string{a.Step: a.Digest}, events: make([]event, len(a.Schedule))}
+	c := claimedRun{digests: map[int]string{a.Step: a.Digest}, events: make([]claimedEvent, len(a.Schedule))}
 	if a.Unknown != nil {
 		f.Otherwise.Step, f.Otherwise.What = len(a.Schedule)+1, "unknown"
 	}
-	c.hold(&f)
+	c.rewindToFirstMismatch(&f)
 	return f
 }
 
-// unfenced is a text whose first lines may be marks of a document around it, with nothing in
-// their place: the fence of a code block, or a comment. Line numbers stay.
-func unfenced(text string) string {
+// removeFences empties the lines that are fences of code blocks, and the comments before the text
+// begins. The other lines keep their numbers.
+func removeFences(text string) string {
 	lines := strings.SplitAfter(text, "\n")
 	begun := false
 	for i, line := range lines {

@@ -9,36 +9,36 @@ import (
 	"interleave/engine"
 )
 
-// numbered is a step in a text: its number, a code or a long name, and maybe words.
-var numbered = regexp.MustCompile(`^\s*(\d+)[.)]?\s+([a-z][a-z0-9:-]*)(\s|$)`)
+// numberedStep matches a step in a text: its number, a code or a long name, and perhaps words.
+var numberedStep = regexp.MustCompile(`^\s*(\d+)[.)]?\s+([a-z][a-z0-9:-]*)(\s|$)`)
 
-// isNumbered reports whether a text has its steps in numbered lines, or a head without any.
-func isNumbered(text string) bool {
+// isNumberedText reports whether a text has its steps in numbered lines, or a head without any.
+func isNumberedText(text string) bool {
 	for line := range strings.Lines(text) {
-		if key, _, _ := strings.Cut(line, ":"); key == keyScenario || numbered.MatchString(line) {
+		if key, _, _ := strings.Cut(line, ":"); key == keyScenario || numberedStep.MatchString(line) {
 			return true
 		}
 	}
 	return false
 }
 
-// readText reads what text has written. Of the head it takes the facts that it knows, and
-// of what stands under a step only that it did not happen; the steps end at an empty line.
-func readText(text string) (claimed, error) {
-	c := claimed{digests: map[int]string{}}
+// readText parses the output of formatText. It takes the known facts of the head, the steps up to
+// an empty line, and whether each step happened.
+func readText(text string) (claimedRun, error) {
+	c := claimedRun{digests: map[int]string{}}
 	last := ""
 	n := 0
 	for line := range strings.Lines(text) {
 		n++
-		m := numbered.FindStringSubmatch(line)
+		m := numberedStep.FindStringSubmatch(line)
 		switch key, value, isFact := strings.Cut(line, ":"); {
 		case m != nil:
 			if due := fmt.Sprint(c.all + 1); m[1] != due {
 				return c, fmt.Errorf("line %d: this is step %s, but step %s comes next", n, m[1], due)
 			}
-			c.add(m[2], true, false, "line %d, step %s", n, m[1])
+			c.addEvent(m[2], true, false, "line %d, step %s", n, m[1])
 		case len(c.events) == 0 && isFact:
-			f := field{strings.TrimSpace(value), fmt.Sprintf("line %d, %s", n, key)}
+			f := locatedValue{strings.TrimSpace(value), fmt.Sprintf("line %d, %s", n, key)}
 			switch key {
 			case keyScenario:
 				c.scenario = f
@@ -65,15 +65,15 @@ func readText(text string) (claimed, error) {
 	return c, nil
 }
 
-// readList reads events with dots, commas or white space between them. What # begins is no
-// event, to the end of its line.
-func readList(text string) (c claimed) {
+// readList parses events with dots, commas or white space between them. A # begins a comment that
+// runs to the end of its line.
+func readList(text string) (c claimedRun) {
 	n := 0
 	for line := range strings.Lines(text) {
 		n++
 		line, _, _ = strings.Cut(line, "#")
 		for _, name := range strings.FieldsFunc(line, func(r rune) bool { return r == '.' || r == ',' || unicode.IsSpace(r) }) {
-			c.add(name, false, false, "line %d, event %d", n, c.all+1)
+			c.addEvent(name, false, false, "line %d, event %d", n, c.all+1)
 		}
 	}
 	return c

@@ -13,39 +13,39 @@ import (
 	"interleave/engine/systems"
 )
 
-// repro returns what a test on the real system has to hold, release and observe, so that the
-// events come in the order of the run, up to the one that breaks what it asserts.
-func repro(r *run) string {
+// formatTestPlan returns what a test on the real system has to hold, release and observe, so that
+// the events come in the order of the run, up to the one that breaks what it asserts.
+func formatTestPlan(r *replayedRun) string {
 	if r.at.Scenario.FromFile() {
-		return fileRepro(r)
+		return formatOpenedFileTestPlan(r)
 	}
 	named, err := anchor.Of(r.at.Scenario.Anchors)
 	if err != nil {
 		panic(fmt.Errorf("anchors of %s: %w", r.at.Scenario.ID, err)) // a lint reads them
 	}
-	h, end := hooks{systems.Of(r.at.Scenario), named}, r.assertionStep()
+	h, end := testHooks{systems.Of(r.at.Scenario), named}, r.assertionStep()
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s\nA test on %s, setup %s: %d events, one after the other.\n", r.title(), h.system.TestBed, r.at.Setup.Words(), end)
 	if end < r.Trace.Len() {
 		fmt.Fprintf(&b, "The %d events behind them are left out: the assertion is due here.\n", r.Trace.Len()-end)
 	}
 	fmt.Fprintf(&b, "%s\nlink: %s\nmade: %s\n\nhold, on each component, until a step releases it:\n", statusLine(r.Run), r.link, r.made)
-	columns(&b, h.held(r.at.Scenario, r.Trace, end))
+	writeColumns(&b, h.holdPointRows(r.at.Scenario, r.Trace, end))
 	b.WriteString("\n")
 	width := len(fmt.Sprint(end))
 	for n := 1; n <= end; n++ {
-		fmt.Fprintf(&b, "%*d  %s\n%*s%s\n", width, n, happening(r.Trace, n), width+2, "", h.does(r.Trace.Event(n), r.at.Scenario.TitleOf(r.Trace.Event(n).Component), r.Trace.Steps[n].Happened()))
-		for _, line := range h.shows(r.at.Scenario, r.Trace, n) {
+		fmt.Fprintf(&b, "%*d  %s\n%*s%s\n", width, n, stepSentence(r.Trace, n), width+2, "", h.describeTrigger(r.Trace.Event(n), r.at.Scenario.TitleOf(r.Trace.Event(n).Component), r.Trace.Steps[n].Happened()))
+		for _, line := range h.describeObservations(r.at.Scenario, r.Trace, n) {
 			fmt.Fprintf(&b, "%*sobserve %s\n", width+2, "", line)
 		}
 	}
-	b.WriteString("\n" + r.asserts(end))
+	b.WriteString("\n" + r.formatAssertions(end))
 	return b.String()
 }
 
 // assertionStep returns the step after which the test asserts. That is the step shown if it
 // breaks a rule and more steps follow, else the run's main violation, else its last step.
-func (r *run) assertionStep() int {
+func (r *replayedRun) assertionStep() int {
 	if r.at.Step < r.Trace.Len() && len(r.NewViolations(r.at.Step)) > 0 {
 		return r.at.Step
 	}
@@ -55,23 +55,23 @@ func (r *run) assertionStep() int {
 	return r.Trace.Len()
 }
 
-// hooks are the places of a system's source at which a test can get hold of an event. They are the
-// scenario's anchors, or without any the functions that its actions name.
-type hooks struct {
+// testHooks are the places of a system's source at which a test can get hold of an event. They are
+// the scenario's anchors, or without any the functions that its actions name.
+type testHooks struct {
 	system  engine.System
 	anchors []anchor.Anchor
 }
 
-// file returns where a place is, or "" if that is unknown.
-func (h hooks) file(place string) string {
+// fileOfPlace returns where a place is, or "" if that is unknown.
+func (h testHooks) fileOfPlace(place string) string {
 	if i := slices.IndexFunc(h.anchors, func(a anchor.Anchor) bool { return a.Name == place }); i >= 0 {
 		return h.anchors[i].File
 	}
 	return h.system.Sources[place]
 }
 
-// of are the places behind an event, in the order in which it passes them.
-func (h hooks) of(e engine.EventInfo) []string {
+// placesOfEvent returns the places in the source that an event passes, in their order.
+func (h testHooks) placesOfEvent(e engine.EventInfo) []string {
 	var places []string
 	for mention := range strings.SplitSeq(e.Function, " → ") {
 		if len(h.anchors) == 0 && mention != "" {
@@ -86,26 +86,26 @@ func (h hooks) of(e engine.EventInfo) []string {
 	return places
 }
 
-// called reports whether the test itself has an event happen: one that is not fair comes
-// only when somebody wants it, and there is nothing to hold.
-func called(e engine.EventInfo) bool { return !e.Fair }
+// isTriggeredByTest reports whether the test itself makes an event happen. An event that is not
+// fair comes only on request, so there is nothing to hold.
+func isTriggeredByTest(e engine.EventInfo) bool { return !e.Fair }
 
-// held has a row for each place that the events pass: the place, its components and its
-// file.
-func (h hooks) held(s *engine.Scenario, t engine.Trace, end int) [][]string {
+// holdPointRows returns a row for each place at which the test holds an event up to step end: the
+// place, its components and its file.
+func (h testHooks) holdPointRows(s *engine.Scenario, t engine.Trace, end int) [][]string {
 	var rows [][]string
 	at := map[string]int{}
 	for n := 1; n <= end; n++ {
 		e := t.Event(n)
-		places := h.of(e)
-		if called(e) || len(places) == 0 {
+		places := h.placesOfEvent(e)
+		if isTriggeredByTest(e) || len(places) == 0 {
 			continue
 		}
 		i, there := at[places[0]]
 		if !there {
 			i = len(rows)
 			at[places[0]] = i
-			rows = append(rows, []string{places[0], "", h.file(places[0])})
+			rows = append(rows, []string{places[0], "", h.fileOfPlace(places[0])})
 		}
 		if name := s.TitleOf(e.Component); !slices.Contains(strings.Fields(rows[i][1]), name) {
 			rows[i][1] = strings.TrimSpace(rows[i][1] + " " + name)
@@ -117,23 +117,23 @@ func (h hooks) held(s *engine.Scenario, t engine.Trace, end int) [][]string {
 	return rows
 }
 
-// does says how the test has an event happen.
-func (h hooks) does(e engine.EventInfo, on string, happens bool) string {
-	places := strings.Join(h.of(e), ", then ")
+// describeTrigger returns the instruction by which the test makes an event happen.
+func (h testHooks) describeTrigger(e engine.EventInfo, on string, happens bool) string {
+	places := strings.Join(h.placesOfEvent(e), ", then ")
 	switch {
 	case !happens:
 		return "nothing to do: it cannot happen here"
 	case places == "":
 		return "no hook: no method of " + h.system.Name + " stands for it, and the test brings it about from outside"
-	case called(e):
+	case isTriggeredByTest(e):
 		return "call " + places + " on " + on
 	}
 	return "release " + places + " on " + on
 }
 
-// shows is by what a step can be seen: the lines that the system logs, each with the method
-// that logs it, or else what has another value after it.
-func (h hooks) shows(s *engine.Scenario, t engine.Trace, n int) []string {
+// describeObservations returns what a test can observe of step n: the lines that the system logs,
+// each with its method, or else up to three changed values.
+func (h testHooks) describeObservations(s *engine.Scenario, t engine.Trace, n int) []string {
 	var lines []string
 	for _, l := range t.Steps[n].Effects.Log {
 		for _, a := range h.anchors {
@@ -155,9 +155,9 @@ func (h hooks) shows(s *engine.Scenario, t engine.Trace, n int) []string {
 	return lines
 }
 
-// asserts is the end of the test: what fails after a step, by which values, and what the
-// same order comes to with the patch.
-func (r *run) asserts(end int) string {
+// formatAssertions returns the end of the test plan: what fails after a step, with which values,
+// and what the same order does with the patch.
+func (r *replayedRun) formatAssertions(end int) string {
 	switch r.Status() {
 	case analysis.Clean:
 		if f := r.forecast; f != nil && f.Marks.Harm > f.Own {

@@ -9,24 +9,24 @@ import (
 	"interleave/engine/sentences"
 )
 
-// sheet is a run as people read it, before any markup.
+// sheet holds a run as people read it, before any markup.
 type sheet struct {
 	title  string
 	facts  []fact
-	steps  []told
+	steps  []sheetStep
 	state  string     // what differ is about
 	differ [][]string // what replicas differ in at the step that is shown, the heads first; nil: nothing
 }
 
-// fact is one thing that the run has to say of itself. Reading a text finds it by its key.
+// fact is one line of the head of a run. A reader of the text finds it by its key.
 type fact struct{ key, value string }
 
-// leads reports whether it is a link that a browser can follow: one without a host is to
-// be pasted.
-func (f fact) leads() bool { return f.key == keyLink && !strings.HasPrefix(f.value, "/") }
+// isFollowableLink reports whether the fact is a link that a browser can follow. One without a host
+// has to be pasted.
+func (f fact) isFollowableLink() bool { return f.key == keyLink && !strings.HasPrefix(f.value, "/") }
 
-// told is a step in words.
-type told struct {
+// sheetStep is a step in words.
+type sheetStep struct {
 	n       int
 	code    string
 	says    string
@@ -50,32 +50,32 @@ const (
 	keyWarning = "warning"
 )
 
-func (r *run) sheet() sheet {
+func (r *replayedRun) buildSheet() sheet {
 	s := sheet{title: r.title(), facts: []fact{
 		{keyScenario, r.at.Scenario.ID},
 		{keyRevision, fmt.Sprint(r.at.Scenario.Revision)},
 		{keySetup, r.at.Setup.Words()},
 		{keyStatus, r.Summary()},
 	}}
-	s.facts = append(s.facts, r.endings()...)
+	s.facts = append(s.facts, r.endingFacts()...)
 	for _, w := range r.at.Scenario.Warnings {
 		s.facts = append(s.facts, fact{keyWarning, w})
 	}
 	if r.Second != nil {
-		s.facts = append(s.facts, fact{keySecond, r.at.Second.Words()}, fact{keyStatus + " " + keySecond, r.Second.Summary()}, fact{"first difference", r.parting()})
+		s.facts = append(s.facts, fact{keySecond, r.at.Second.Words()}, fact{keyStatus + " " + keySecond, r.Second.Summary()}, fact{"first difference", r.describeFirstDifference()})
 	}
 	s.facts = append(s.facts, fact{keyLink, r.link}, fact{keyDigest, r.digest}, fact{"made", r.made})
 	for n := 1; n <= r.Trace.Len(); n++ {
-		s.steps = append(s.steps, told{n, r.Trace.Event(n).Code, r.Trace.Words(n).Sentence + r.changesInBrief(n), remarks(r.Trace, n)})
+		s.steps = append(s.steps, sheetStep{n, r.Trace.Event(n).Code, r.Trace.Words(n).Sentence + r.changesInBrief(n), stepRemarks(r.Trace, n)})
 	}
-	s.state, s.differ = fmt.Sprintf("After step %d of %d replicas differ in", r.at.Step, r.Trace.Len()), differing(r.Trace.View(r.at.Step))
-	s.escape()
+	s.state, s.differ = fmt.Sprintf("After step %d of %d replicas differ in", r.at.Step, r.Trace.Len()), differenceTable(r.Trace.View(r.at.Step))
+	s.escapeTexts()
 	return s
 }
 
 // changesInBrief returns the first changes of step n of an opened file, whose actions have names
 // and no sentences. For a model it returns "".
-func (r *run) changesInBrief(n int) string {
+func (r *replayedRun) changesInBrief(n int) string {
 	const maxChanges, maxLetters = 4, 40
 	if !r.at.Scenario.FromFile() {
 		return ""
@@ -104,8 +104,8 @@ func (r *run) changesInBrief(n int) string {
 	return text
 }
 
-// escape makes one line of each text, since a file may have put anything into it.
-func (s *sheet) escape() {
+// escapeTexts makes one line of each text, since a file may have put anything into it.
+func (s *sheet) escapeTexts() {
 	escapeAll := func(texts []string) {
 		for i, text := range texts {
 			texts[i] = sentences.Escape(text)
@@ -127,9 +127,9 @@ func (s *sheet) escape() {
 // didNotHappen begins the remark on an event that could not happen when its turn came.
 const didNotHappen = "did not happen: "
 
-// remarks are why the event of step n ≥ 1 did not happen, and what the step did to the
-// properties, a line each.
-func remarks(t engine.Trace, n int) []string {
+// stepRemarks returns a line on why the event of step n ≥ 1 did not happen, if so, and one for
+// each property whose result it changed.
+func stepRemarks(t engine.Trace, n int) []string {
 	var all []string
 	if reason := t.Steps[n].Reason; reason != "" {
 		all = append(all, didNotHappen+reason)
@@ -143,8 +143,8 @@ func remarks(t engine.Trace, n int) []string {
 	return all
 }
 
-// parting says where the second run first differs from the first.
-func (r *run) parting() string {
+// describeFirstDifference says where the second run first differs from the first.
+func (r *replayedRun) describeFirstDifference() string {
 	d, ok := compare.Pair{A: r.Trace, B: r.Second.Trace}.First()
 	if !ok {
 		return sentences.NoDifference
@@ -152,9 +152,9 @@ func (r *run) parting() string {
 	return fmt.Sprintf("step %d. %s", d.Step, d.Says(r.at.Scenario, "In the second run"))
 }
 
-// differing has a column for each replica, and a row for each value in which they differ;
-// explanations and counters do not count. Nil: they do not.
-func differing(v engine.View) [][]string {
+// differenceTable returns a column for each replica and a row for each value in which they differ,
+// or nil if they agree. Explanations and counters do not count.
+func differenceTable(v engine.View) [][]string {
 	for _, kind := range v.Kinds() {
 		panels, rows := v.Aligned(kind)
 		table := [][]string{{"replica"}}

@@ -19,10 +19,10 @@ const (
 	shivizBreak = `=== (?<trace>.*) ===`
 )
 
-// shiviz is a run as a log with vector clocks. They follow the messages, from the step that sends
-// one to the step that receives it. In a run without a network they also follow the steps that
-// need one another. Two runs are two executions.
-func shiviz(r *run) string {
+// formatShiViz writes a run as a log with vector clocks. They follow the messages, from the step
+// that sends one to the step that receives it. In a run without a network they also follow the
+// steps that need one another. Two runs are two executions.
+func formatShiViz(r *replayedRun) string {
 	var b strings.Builder
 	b.WriteString(shivizLine + "\n")
 	if r.Second == nil {
@@ -46,17 +46,17 @@ func writeExecution(b *strings.Builder, r *analysis.Run, statusLines []string) {
 	if t.Len() == 0 {
 		b.WriteString(`start {"start":1} step 0 the start` + status + "\n")
 	}
-	c, needs, sent := clocks{}, make([][]int, t.Len()+1), sendings{}
+	c, needs, sent := hostClocks{}, make([][]int, t.Len()+1), sendingClocks{}
 	if !slices.ContainsFunc(t.Steps, func(s engine.Step) bool { return len(s.Effects.Transits) > 0 }) {
-		needs = dependences(t) // with a network, the loss of a message would need its sending
+		needs = findDependencies(t) // with a network, the loss of a message would need its sending
 	}
-	after := make([]clock, t.Len()+1) // what the component of a step knew behind it
+	after := make([]vectorClock, t.Len()+1) // what the component of a step knew behind it
 	for n := 1; n <= t.Len(); n++ {
-		at := host(s, t.Event(n).Component)
+		at := shivizHost(s, t.Event(n).Component)
 		for _, needed := range needs[n] {
-			c.hear(at, after[needed])
+			c.mergeClock(at, after[needed])
 		}
-		lines := c.step(s, t, n, sent)
+		lines := c.eventsOfStep(s, t, n, sent)
 		if n == t.Len() {
 			lines[len(lines)-1].says += status
 		}
@@ -68,61 +68,61 @@ func writeExecution(b *strings.Builder, r *analysis.Run, statusLines []string) {
 	}
 }
 
-// host is the title of a component, in one word as the expression wants it.
-func host(s *engine.Scenario, component string) string {
+// shivizHost returns the title of a component as one word, which ShiViz needs.
+func shivizHost(s *engine.Scenario, component string) string {
 	return strings.Join(strings.Fields(sentences.Escape(s.TitleOf(component))), "-")
 }
 
-// clocks are what each host knows of all of them.
-type clocks map[string]clock
+// hostClocks holds the vector clock of each host.
+type hostClocks map[string]vectorClock
 
-type clock map[string]int
+type vectorClock map[string]int
 
 // shivizEvent is a line of the log.
 type shivizEvent struct {
 	host  string
-	clock clock
+	clock vectorClock
 	says  string
 }
 
-// tick is the next event of a host.
-func (c clocks) tick(host, says string) shivizEvent {
+// tick advances the clock of a host, and returns the event at that time.
+func (c hostClocks) tick(host, says string) shivizEvent {
 	if c[host] == nil {
-		c[host] = clock{}
+		c[host] = vectorClock{}
 	}
 	c[host][host]++
 	return shivizEvent{host, maps.Clone(c[host]), says}
 }
 
-// hear has a host know what the sender of a message knew.
-func (c clocks) hear(host string, sent clock) {
+// mergeClock merges the clock of a sender into that of a host.
+func (c hostClocks) mergeClock(host string, sent vectorClock) {
 	if c[host] == nil {
-		c[host] = clock{}
+		c[host] = vectorClock{}
 	}
 	for h, n := range sent {
 		c[host][h] = max(c[host][h], n)
 	}
 }
 
-// sendings have what the sender of a message knew when it sent it.
-type sendings map[sending]clock
+// sendingClocks holds the clock of each sender at the step in which it sent.
+type sendingClocks map[sending]vectorClock
 
 type sending struct {
 	step int
 	host string
 }
 
-// step gives the lines of a step. What its event is told with is the line at one end of
-// the messages that it receives before it sends any, and of those that it sends; every
-// other end has a line of its own.
-func (c clocks) step(s *engine.Scenario, t engine.Trace, n int, sent sendings) []shivizEvent {
-	at, passages := host(s, t.Event(n).Component), t.Passages(n)
-	lines, clauses := c.transits(s, at, passages, sent)
+// eventsOfStep returns the lines of step n. The line of the event itself also receives the messages
+// that arrive before it sends any, and sends its own. Every other end of a message has a line of
+// its own.
+func (c hostClocks) eventsOfStep(s *engine.Scenario, t engine.Trace, n int, sent sendingClocks) []shivizEvent {
+	at, passages := shivizHost(s, t.Event(n).Component), t.Passages(n)
+	lines, clauses := c.followTransits(s, at, passages, sent)
 	told := false
 	tell := func() {
 		if !told {
 			says := t.Words(n).Sentence
-			if said := remarks(t, n); said != nil {
+			if said := stepRemarks(t, n); said != nil {
 				says += " (" + strings.Join(said, "; ") + ")"
 			}
 			event := c.tick(at, strings.Join(append([]string{says}, clauses...), "; "))
@@ -132,14 +132,14 @@ func (c clocks) step(s *engine.Scenario, t engine.Trace, n int, sent sendings) [
 			}
 		}
 	}
-	for _, m := range joined(passages) {
-		from, to := host(s, m.From), host(s, m.To)
+	for _, m := range joinDeliveredMessages(passages) {
+		from, to := shivizHost(s, m.From), shivizHost(s, m.To)
 		if from == at {
 			tell()
 		} else {
 			lines = append(lines, c.tick(from, "sends "+m.Text+" to "+to))
 		}
-		c.hear(to, c[from])
+		c.mergeClock(to, c[from])
 		if to != at || told {
 			lines = append(lines, c.tick(to, "gets "+m.Text+" from "+from))
 		}
@@ -148,15 +148,15 @@ func (c clocks) step(s *engine.Scenario, t engine.Trace, n int, sent sendings) [
 	return lines
 }
 
-// transits follows the messages of a step that spend time in a network. It returns the lines of
-// other hosts, and what the line of the acting host has to say of them.
-func (c clocks) transits(s *engine.Scenario, at string, passages []engine.Passage, sent sendings) (lines []shivizEvent, clauses []string) {
+// followTransits follows the messages of a step that spend time in a network. It returns the lines
+// of other hosts, and what the line of the acting host has to say of them.
+func (c hostClocks) followTransits(s *engine.Scenario, at string, passages []engine.Passage, sent sendingClocks) (lines []shivizEvent, clauses []string) {
 	for _, p := range passages {
-		from, to := host(s, p.Named().From), host(s, p.Named().To)
+		from, to := shivizHost(s, p.Named().From), shivizHost(s, p.Named().To)
 		switch {
 		case p.Phase == engine.Delivered:
 		case p.Phase == engine.Received:
-			c.hear(to, sent[sending{p.Start, from}])
+			c.mergeClock(to, sent[sending{p.Start, from}])
 			if says := "gets " + p.Text + " from " + from; to == at || p.To == "" {
 				clauses = append(clauses, says)
 			} else {
@@ -174,9 +174,9 @@ func (c clocks) transits(s *engine.Scenario, at string, passages []engine.Passag
 	return lines, clauses
 }
 
-// joined returns the messages that arrive in the step that sends them. Those between the same two
-// that follow each other are one.
-func joined(passages []engine.Passage) []engine.Message {
+// joinDeliveredMessages returns the messages that arrive in the step that sends them. Those between
+// the same two that follow each other are one.
+func joinDeliveredMessages(passages []engine.Passage) []engine.Message {
 	var out []engine.Message
 	for _, p := range passages {
 		switch m, last := p.Named(), len(out)-1; {

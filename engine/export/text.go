@@ -6,7 +6,7 @@ import (
 	"unicode/utf8"
 )
 
-// text is a run as numbered lines, which Read reads again:
+// formatText writes a run as numbered lines, which Read reads again:
 //
 //	HDDS-17458: One log, two answers to DeleteBucket
 //
@@ -16,8 +16,8 @@ import (
 //	 1  a1  om1 applies entry 1, CreateSnapshot s1
 //	15  a2  om2 applies entry 4, DeleteBucket b
 //	        ✕ agreement: entry 4: om1 answered OK, om2 answered CONTAINS_SNAPSHOT
-func text(r *run) string {
-	s := r.sheet()
+func formatText(r *replayedRun) string {
+	s := r.buildSheet()
 	var b strings.Builder
 	b.WriteString(s.title + "\n\n")
 	for _, f := range s.facts {
@@ -36,13 +36,13 @@ func text(r *run) string {
 	}
 	if s.differ != nil {
 		b.WriteString("\n" + s.state + ":\n")
-		columns(&b, s.differ)
+		writeColumns(&b, s.differ)
 	}
 	return b.String()
 }
 
-// columns writes rows with their cells under each other.
-func columns(b *strings.Builder, rows [][]string) {
+// writeColumns writes rows with their cells aligned in columns.
+func writeColumns(b *strings.Builder, rows [][]string) {
 	wide := make([]int, len(rows[0]))
 	for _, row := range rows {
 		for i, c := range row {

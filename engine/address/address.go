@@ -55,19 +55,19 @@ type Address struct {
 	Notes    []string        // what of the address is left out, a sentence each
 }
 
-// Of is the address of the last step of a schedule.
+// Of returns the address of the last step of a schedule.
 func Of(s *engine.Scenario, setup engine.Setup, schedule engine.Schedule) Address {
 	return Address{Scenario: s, Setup: setup, Schedule: schedule, Step: len(schedule)}
 }
 
-// At is the same run at another step, 0 to its length.
+// At returns the same run at another step, from 0 to its length.
 func (a Address) At(step int) Address {
 	a.Step = step
-	return a.plain()
+	return a.normalized()
 }
 
-// Then is the run up to the step shown, followed by an event. When that event
-// comes next anyway, in the schedule or in a branch, the rest stays ahead.
+// Then returns the run up to the step shown, followed by an event. If that event comes next anyway,
+// in the schedule or in a branch, the rest stays ahead.
 func (a Address) Then(e engine.Event) Address {
 	if a.Step < len(a.Schedule) && a.Schedule[a.Step] == e {
 		return a.At(a.Step + 1)
@@ -82,49 +82,48 @@ func (a Address) Then(e engine.Event) Address {
 	return a.Onto(path, a.Step+1)
 }
 
-// Dropped is the run without what lies ahead of the step shown, and without the branches
-// of that.
+// Dropped returns the run without the steps after the one shown, and without their branches.
 func (a Address) Dropped() Address {
 	a.Branches = slices.DeleteFunc(slices.Clone(a.Branches), func(b Branch) bool { return b.Step > a.Step })
 	a.Schedule = a.Schedule[:a.Step]
-	return a.plain()
+	return a.normalized()
 }
 
-// Under is the same schedule and step in another setup.
+// Under returns the same schedule and step in another setup.
 func (a Address) Under(setup engine.Setup) Address {
 	a.Setup = setup
-	return a.plain()
+	return a.normalized()
 }
 
-// DigestOf is what d says of the state that is shown. first is the view of the first
-// run; where there is a second beside it, both have their part in it.
+// DigestOf returns the digest of the state that is shown, as d has it. first is the view of the
+// first run. If there is a second run, the digest covers both.
 func (a Address) DigestOf(first engine.View) string {
 	if !a.Compares() {
 		return first.Digest()
 	}
-	return both(first, a.secondView())
+	return digestOfBoth(first, a.secondView())
 }
 
 func (a Address) secondView() engine.View {
 	return engine.Replay(a.Second.Machine(), a.Schedule[:a.Step]).View(a.Step)
 }
 
-// both is the digest of two states together.
-func both(first, second engine.View) string {
+// digestOfBoth returns the digest of two states together.
+func digestOfBoth(first, second engine.View) string {
 	sum := sha256.Sum256([]byte(first.Digest() + second.Digest()))
-	return hex.EncodeToString(sum[:])[:digits]
+	return hex.EncodeToString(sum[:])[:digestLength]
 }
 
-// Stamped says which model revision and which state the address was made for.
+// Stamped returns the address with the current revision of the model, a digest and its own length.
 func (a Address) Stamped(digest string) Address {
 	a.Revision, a.Digest = a.Scenario.Revision, digest
-	a.Sized, a.Length = true, len(a.rest())
+	a.Sized, a.Length = true, len(a.unstampedQuery())
 	return a
 }
 
-// plain drops what belongs to the address that somebody was given, not to
-// those that lead on from it, and the preset once it is no alias any more.
-func (a Address) plain() Address {
+// normalized returns the address as one that leads on from a given link. It drops the stamp and the
+// notes of that link, and a preset, a tail or a step of a question that no longer fits the run.
+func (a Address) normalized() Address {
 	a.Revision, a.Digest, a.Unknown = 0, "", nil
 	a.Sized, a.Length, a.Lost, a.Foreign, a.Newer, a.Notes = false, 0, "", nil, nil, nil
 	if a.AskFrom > len(a.Schedule) {
@@ -149,10 +148,10 @@ func (a Address) plain() Address {
 	return a
 }
 
-// String is the path and the query, without the unknown events.
-func (a Address) String() string { return a.Page() + query(a.Query()) }
+// String returns the path and the query, without the unknown events.
+func (a Address) String() string { return a.Page() + withQuestionMark(a.Query()) }
 
-// Page is the path, without the query.
+// Page returns the path, without the query.
 func (a Address) Page() string {
 	if a.Play.Name != "" {
 		return "/s/" + a.Scenario.ID + "/challenge/" + a.Play.Name
@@ -160,31 +159,31 @@ func (a Address) Page() string {
 	return "/s/" + a.Scenario.ID
 }
 
-// Check is the path and the query of the page on which the setup is searched.
+// Check returns the path and the query of the page on which the setup is searched.
 func (a Address) Check() string {
-	return "/s/" + a.Scenario.ID + "/check" + query(Of(a.Scenario, a.Setup, nil).Query())
+	return "/s/" + a.Scenario.ID + "/check" + withQuestionMark(Of(a.Scenario, a.Setup, nil).Query())
 }
 
-// query is a query with its question mark, or nothing.
-func query(q string) string {
+// withQuestionMark puts a question mark before a query, unless that is empty.
+func withQuestionMark(q string) string {
 	if q == "" {
 		return ""
 	}
 	return "?" + q
 }
 
-// Query is the canonical query, without the question mark. What the link was made for comes
-// first if it has a length, and last otherwise.
+// Query returns the canonical query, without the question mark. The stamp comes first if it has a
+// revision, and last otherwise.
 func (a Address) Query() string {
-	stamp, rest := a.join(true), a.rest()
+	stamp, rest := a.formatQueryParts(true), a.unstampedQuery()
 	if a.Revision == 0 {
 		stamp, rest = rest, stamp
 	}
 	return strings.Trim(stamp+"&"+rest, "&")
 }
 
-// stamp is m: the revision, and the length of what follows d.
-func (a Address) stamp() string {
+// formatRevision returns the value of m: the revision, and the length of what follows d.
+func (a Address) formatRevision() string {
 	switch {
 	case a.Revision == 0:
 		return ""
@@ -194,22 +193,23 @@ func (a Address) stamp() string {
 	return strconv.Itoa(a.Revision)
 }
 
-// rest is what says which state it is, and how it is shown: v to h.
-func (a Address) rest() string { return a.join(false) }
+// unstampedQuery returns the query without m and d, which says which state it is and how it is
+// shown.
+func (a Address) unstampedQuery() string { return a.formatQueryParts(false) }
 
-// parts are those of a query.
-type parts []string
+// queryPairs holds the key=value pairs of a query.
+type queryPairs []string
 
-func (q *parts) put(key, value string) {
+func (q *queryPairs) addUnlessEmpty(key, value string) {
 	if value != "" {
 		*q = append(*q, key+"="+value)
 	}
 }
 
-func (q parts) String() string { return strings.Join(q, "&") }
+func (q queryPairs) String() string { return strings.Join(q, "&") }
 
-// base is the setup that v is relative to, and the events that e has.
-func (a Address) base() (engine.Setup, engine.Schedule) {
+// baseSetupAndEvents returns the setup that v is relative to, and the events that e has.
+func (a Address) baseSetupAndEvents() (engine.Setup, engine.Schedule) {
 	if c, ok := a.Plays(); ok {
 		return c.Setup, a.Schedule[min(len(c.Events), len(a.Schedule)):]
 	}
@@ -221,7 +221,7 @@ func (a Address) base() (engine.Setup, engine.Schedule) {
 	}
 	setup, events, err := a.Scenario.Preset(a.Preset)
 	if err != nil {
-		panic(err) // Parse and plain keep only presets that there are
+		panic(err) // Parse and normalized keep only presets that there are
 	}
 	return setup, a.Schedule[len(events):]
 }
@@ -232,7 +232,7 @@ func isSameSchedule(a, b engine.Schedule) bool {
 	return len(a) == len(b) && (len(a) == 0 || &a[0] == &b[0] || slices.Equal(a, b))
 }
 
-func assignments(all []engine.Assignment) string {
+func formatAssignments(all []engine.Assignment) string {
 	parts := make([]string, len(all))
 	for i, a := range all {
 		parts[i] = a.Key + "." + a.Choice

@@ -15,20 +15,19 @@ const (
 	MaxBranch   = 40 // events
 )
 
-// Branch is a future that was left: it goes on otherwise than the schedule, behind a
-// step of it.
+// Branch is a future that was left. It differs from the schedule after one of its steps.
 type Branch struct {
 	Step   int // of the schedule, from which on it differs
 	Events engine.Schedule
 }
 
-// Path is the whole schedule of a branch.
+// Path returns the whole schedule of a branch.
 func (a Address) Path(b Branch) engine.Schedule {
 	return append(a.Schedule[:b.Step:b.Step], b.Events...)
 }
 
-// Onto is another schedule at a step of it. The one that is left, and its branches, stay
-// as branches of the new one, as many as an address holds.
+// Onto returns the address of a step of another schedule. The schedule that is left and its
+// branches stay as branches of the new one, as many as an address holds.
 func (a Address) Onto(schedule engine.Schedule, step int) Address {
 	left := []engine.Schedule{a.Schedule}
 	for _, b := range a.Branches {
@@ -36,7 +35,7 @@ func (a Address) Onto(schedule engine.Schedule, step int) Address {
 	}
 	newest := a.Schedule
 	a.Schedule, a.Tail = schedule, 0
-	all := slices.DeleteFunc(a.branches(left), func(b Branch) bool { return len(b.Events) > MaxBranch })
+	all := slices.DeleteFunc(a.branchesFromPaths(left), func(b Branch) bool { return len(b.Events) > MaxBranch })
 	// The one that is left now comes first, then the longest: a short one is soon made again.
 	slices.SortStableFunc(all, func(x, y Branch) int {
 		if now := slices.Equal(a.Path(x), newest); now != slices.Equal(a.Path(y), newest) {
@@ -48,11 +47,11 @@ func (a Address) Onto(schedule engine.Schedule, step int) Address {
 	if a.Play.Name != "" {
 		a.Branches = nil // an event that is taken back is gone
 	}
-	a.sort()
+	a.sortBranches()
 	return a.At(step)
 }
 
-// Loses are the paths that this address holds and another one, made of it, does not.
+// Loses returns the paths that this address holds and another one, made from it, does not.
 func (a Address) Loses(to Address) []engine.Schedule {
 	var all []engine.Schedule
 	left := []engine.Schedule{a.Schedule}
@@ -71,18 +70,19 @@ func (a Address) Loses(to Address) []engine.Schedule {
 	return all
 }
 
-// Turn is the branch in the place of the schedule, at its first step.
+// Turn returns the address with a branch in place of the schedule, at the first step of that
+// branch.
 func (a Address) Turn(b Branch) Address { return a.Onto(a.Path(b), b.Step+1) }
 
-// Without is the address without one of its branches.
+// Without returns the address without one of its branches.
 func (a Address) Without(b Branch) Address {
 	a.Branches = slices.DeleteFunc(slices.Clone(a.Branches), func(x Branch) bool { return x.Step == b.Step && slices.Equal(x.Events, b.Events) })
-	return a.plain()
+	return a.normalized()
 }
 
-// branches are paths as branches of the schedule, without those that it or another one
-// begins with.
-func (a Address) branches(paths []engine.Schedule) []Branch {
+// branchesFromPaths converts paths to branches of the schedule. It leaves out those with which the
+// schedule or another path begins.
+func (a Address) branchesFromPaths(paths []engine.Schedule) []Branch {
 	var all []Branch
 	for i, path := range paths {
 		contained := startsWith(a.Schedule, path)
@@ -90,15 +90,15 @@ func (a Address) branches(paths []engine.Schedule) []Branch {
 			contained = contained || startsWith(other, path) && (len(other) > len(path) || j < i)
 		}
 		if !contained {
-			n := common(a.Schedule, path)
+			n := commonPrefixLength(a.Schedule, path)
 			all = append(all, Branch{n, path[n:]})
 		}
 	}
 	return all
 }
 
-// sort puts the branches into the one order in which an address has them.
-func (a Address) sort() {
+// sortBranches puts the branches into the one order in which an address has them.
+func (a Address) sortBranches() {
 	slices.SortFunc(a.Branches, func(x, y Branch) int {
 		if x.Step != y.Step {
 			return x.Step - y.Step
@@ -107,8 +107,8 @@ func (a Address) sort() {
 	})
 }
 
-// common is how many events two schedules begin with together.
-func common(x, y engine.Schedule) int {
+// commonPrefixLength returns the number of events with which both schedules begin.
+func commonPrefixLength(x, y engine.Schedule) int {
 	n := 0
 	for n < len(x) && n < len(y) && x[n] == y[n] {
 		n++
@@ -117,7 +117,7 @@ func common(x, y engine.Schedule) int {
 }
 
 func startsWith(whole, part engine.Schedule) bool {
-	return len(part) <= len(whole) && common(whole, part) == len(part)
+	return len(part) <= len(whole) && commonPrefixLength(whole, part) == len(part)
 }
 
 // readBranches reads b: a step and the codes of a branch, then the next step. A branch
@@ -131,10 +131,10 @@ func (a *Address) readBranches(b string) error {
 	for i := 0; i < len(items); {
 		step, err := strconv.Atoi(items[i])
 		if err != nil || step < 0 {
-			return malformed(a.Scenario, "In b each branch begins with the number of a step, as in 3.a1.a2, not with %s.", engine.Quote(items[i]))
+			return malformedFault(a.Scenario, "In b each branch begins with the number of a step, as in 3.a1.a2, not with %s.", engine.Quote(items[i]))
 		}
 		end := i + 1
-		for end < len(items) && !isStep(items[end]) {
+		for end < len(items) && !isStepNumber(items[end]) {
 			end++
 		}
 		events, unknown := a.Scenario.Schedule(strings.Join(items[i+1:end], "."))
@@ -145,28 +145,28 @@ func (a *Address) readBranches(b string) error {
 		case step > len(a.Schedule) && a.Unknown != nil:
 			a.Notes = append(a.Notes, fmt.Sprintf("The branch from step %d is left out: the run ends before it.", step))
 		case step > len(a.Schedule):
-			return malformed(a.Scenario, "b has a branch from step %d, but the run ends at step %d.", step, len(a.Schedule))
+			return malformedFault(a.Scenario, "b has a branch from step %d, but the run ends at step %d.", step, len(a.Schedule))
 		case len(events) == 0:
-			return malformed(a.Scenario, "b has a branch from step %d without events.", step)
+			return malformedFault(a.Scenario, "b has a branch from step %d without events.", step)
 		case len(events) > MaxBranch:
-			return malformed(a.Scenario, "The branch from step %d has %d events. A link keeps at most %d.", step, len(events), MaxBranch)
+			return malformedFault(a.Scenario, "The branch from step %d has %d events. A link keeps at most %d.", step, len(events), MaxBranch)
 		default:
 			paths = append(paths, append(a.Schedule[:step:step], events...))
 		}
 	}
 	if len(paths) > MaxBranches {
-		return malformed(a.Scenario, "b has %d branches. A link keeps at most %d.", len(paths), MaxBranches)
+		return malformedFault(a.Scenario, "b has %d branches. A link keeps at most %d.", len(paths), MaxBranches)
 	}
-	a.Branches = a.branches(paths)
-	a.sort()
+	a.Branches = a.branchesFromPaths(paths)
+	a.sortBranches()
 	return nil
 }
 
-// isStep reports whether an item of b begins the next branch.
-func isStep(item string) bool { return item != "" && item[0] >= '0' && item[0] <= '9' }
+// isStepNumber reports whether an item of b begins the next branch.
+func isStepNumber(item string) bool { return item != "" && item[0] >= '0' && item[0] <= '9' }
 
-// printed is b.
-func (a Address) printed() string {
+// formatBranches returns the value of b: the step and the codes of each branch.
+func (a Address) formatBranches() string {
 	var items []string
 	for _, b := range a.Branches {
 		items = append(items, strconv.Itoa(b.Step), a.Scenario.Codes(b.Events))

@@ -8,8 +8,8 @@ import (
 	"interleave/engine"
 )
 
-// mostChapters is the largest number that an address takes for a chapter.
-const mostChapters = 99
+// maxChapterNumber is the largest number that an address takes for a chapter.
+const maxChapterNumber = 99
 
 // Revealed is the answer of a reader who asks for the right one without a guess.
 const Revealed = "shown"
@@ -40,13 +40,13 @@ type Chapter struct {
 	Text     string // the packed notes of a walkthrough that is in the link; see [SharedNotes]
 }
 
-// On is a step on the way to the chapter.
+// On returns the address of a step on the way to the chapter.
 func (c Chapter) On(step int) Chapter {
 	c.Answer, c.Guess, c.Way, c.Step = "", "", true, step
 	return c
 }
 
-// Plain is the chapter without an answer, and at its own step.
+// Plain returns the chapter without an answer, and at its own step.
 func (c Chapter) Plain() Chapter {
 	c.Answer, c.Guess, c.Way, c.Step = "", "", false, 0
 	return c
@@ -55,40 +55,39 @@ func (c Chapter) Plain() Chapter {
 // Is reports whether the address is that of a chapter, and not of the whole walkthrough.
 func (c Chapter) Is() bool { return c.N > 0 || c.Name != "" || c.Short }
 
-// String is the path and the query.
+// String returns the path and the query.
 func (c Chapter) String() string {
 	if c.Text != "" {
-		return c.sharedString()
+		return c.formatSharedNotesLink()
 	}
 	path := Whole(c.Scenario)
-	for _, part := range []string{map[bool]string{true: ShortVersion}[c.Short], c.id()} {
+	for _, part := range []string{map[bool]string{true: ShortVersion}[c.Short], c.nameOrNumber()} {
 		if part != "" {
 			path += "/" + part
 		}
 	}
-	var q parts
-	for _, p := range slices.Backward(table) { // a class knows an answer by the start of the query
+	var q queryPairs
+	for _, p := range slices.Backward(partTable) { // a class knows an answer by the start of the query
 		if p.writeWalk != nil {
-			q.put(p.Key.Key, p.writeWalk(c))
+			q.addUnlessEmpty(p.Key.Key, p.writeWalk(c))
 		}
 	}
-	return path + query(q.String())
+	return path + withQuestionMark(q.String())
 }
 
-// id is the last part of the path: the name, or an old number.
-func (c Chapter) id() string {
+// nameOrNumber returns the last part of the path: the name, or the number of an older link.
+func (c Chapter) nameOrNumber() string {
 	if c.Name == "" && c.N > 0 {
 		return strconv.Itoa(c.N)
 	}
 	return c.Name
 }
 
-// Whole is the path of the page with all chapters.
+// Whole returns the path of the page with all chapters.
 func Whole(s *engine.Scenario) string { return "/s/" + s.ID + "/walk" }
 
-// ParseChapter reads what String prints, with any spelling of it. The error is
-// a *Fault. Whether there are such a chapter and such an answer is the
-// walkthrough's to say.
+// ParseChapter reads what [Chapter.String] prints, in any spelling. The error is a *Fault. It does
+// not check that the walkthrough has the chapter and the answer.
 func ParseChapter(all []*engine.Scenario, path, query string) (Chapter, error) {
 	path, chapter, ok := strings.Cut(strings.TrimSuffix(path, "/"), "/walk/")
 	if !ok {
@@ -100,22 +99,22 @@ func ParseChapter(all []*engine.Scenario, path, query string) (Chapter, error) {
 	}
 	c := Chapter{Scenario: a.Scenario}
 	if chapter == SharedNotes {
-		return c, c.readShared(query)
+		return c, c.readSharedNotesQuery(query)
 	}
 	if rest, short := strings.CutPrefix(chapter+"/", ShortVersion+"/"); short {
 		c.Short, chapter = true, strings.TrimSuffix(rest, "/")
 	}
-	if chapter != "" && !c.readID(chapter) {
+	if chapter != "" && !c.readNameOrNumber(chapter) {
 		return c, &Fault{Missing, "A chapter of a walkthrough has a name, as in /walk/is-back, not " + engine.Quote(chapter) + ".", c.Scenario}
 	}
 	return c, c.readQuery(query)
 }
 
-// readID reads a name or an old number, and reports whether it is one.
-func (c *Chapter) readID(id string) bool {
+// readNameOrNumber reads a name or an old number, and reports whether it is one.
+func (c *Chapter) readNameOrNumber(id string) bool {
 	if n, err := strconv.Atoi(id); err == nil {
 		c.N = n
-		return n >= 1 && n <= mostChapters
+		return n >= 1 && n <= maxChapterNumber
 	}
 	c.Name = strings.ToLower(id)
 	const longest = 100 // a name may come from a title
@@ -129,9 +128,9 @@ func (c *Chapter) readQuery(query string) error {
 	}
 	for pair := range strings.SplitSeq(query, "&") {
 		key, value, _ := strings.Cut(pair, "=")
-		p, ok := partOf(key)
+		p, ok := findPart(key)
 		if !ok || p.readWalk == nil {
-			return c.unreadable(pair)
+			return c.unreadableQueryError(pair)
 		}
 		if err := p.readWalk(c, value); err != nil {
 			return err
@@ -140,30 +139,30 @@ func (c *Chapter) readQuery(query string) error {
 	return nil
 }
 
-func (c *Chapter) unreadable(query string) error {
-	return malformed(c.Scenario, "The link of a chapter can end with answer=, guess= or k=, but not with %s.", engine.Quote(query))
+func (c *Chapter) unreadableQueryError(query string) error {
+	return malformedFault(c.Scenario, "The link of a chapter can end with answer=, guess= or k=, but not with %s.", engine.Quote(query))
 }
 
-// readStep reads k.
+// readStep sets the step on the way to the chapter from the value of k.
 func (c *Chapter) readStep(k string) error {
 	n, err := strconv.Atoi(k)
 	if err != nil || n < 0 || n > MaxEvents {
-		return malformed(c.Scenario, "k is the number of a step, not %s.", engine.Quote(k))
+		return malformedFault(c.Scenario, "k is the number of a step, not %s.", engine.Quote(k))
 	}
 	c.Way, c.Step = true, n
 	return nil
 }
 
-// step is k.
-func (c Chapter) step() string {
+// formatStep returns the value of k, or "" if the chapter is at its own step.
+func (c Chapter) formatStep() string {
 	if !c.Way {
 		return ""
 	}
 	return strconv.Itoa(c.Step)
 }
 
-// readAnswer reads answer: a hash of the chosen text. So a link keeps its meaning when the
-// walkthrough gets another choice.
+// readAnswer sets the answer, which is a hash of the chosen text. So a link keeps its meaning when
+// the walkthrough gets another choice.
 func (c *Chapter) readAnswer(answer string) error {
 	c.Answer = answer
 	return c.checkChoice("answer", answer)
@@ -177,21 +176,21 @@ func (c *Chapter) readGuess(guess string) error {
 // checkChoice returns an error if a value cannot be the key of a choice.
 func (c *Chapter) checkChoice(key, value string) error {
 	if strings.Trim(value, "abcdefghijklmnopqrstuvwxyz0123456789") != "" {
-		return c.unreadable(key + "=" + value)
+		return c.unreadableQueryError(key + "=" + value)
 	}
 	return nil
 }
 
-// readChapter reads t: the name of a chapter, or the number that it has in an older link.
-// Whether there is such a chapter is the walkthrough's to say.
+// readChapter reads t: the name of a chapter, or its number in an older link. It does not check
+// that the walkthrough has the chapter.
 func (a *Address) readChapter(t string) error {
 	if t == "" {
 		return nil
 	}
 	c := Chapter{Scenario: a.Scenario}
 	id, short := strings.CutPrefix(t, ShortVersion+".")
-	if !c.readID(id) {
-		return malformed(a.Scenario, "t is the name of a chapter, as in t=is-back, not %s.", engine.Quote(t))
+	if !c.readNameOrNumber(id) {
+		return malformedFault(a.Scenario, "t is the name of a chapter, as in t=is-back, not %s.", engine.Quote(t))
 	}
 	if c.Name == "" {
 		a.Chapter = c.N
@@ -202,8 +201,8 @@ func (a *Address) readChapter(t string) error {
 	return nil
 }
 
-// left is t.
-func (a Address) left() string {
+// formatLeftChapter returns the value of t, which names the chapter that was left for this state.
+func (a Address) formatLeftChapter() string {
 	switch {
 	case a.Left.Name != "" && a.Left.Short:
 		return ShortVersion + "." + a.Left.Name

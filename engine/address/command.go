@@ -13,10 +13,10 @@ func isCommand(text string) bool {
 	return len(words) > 2 && (words[0] == "viz" || strings.HasSuffix(words[0], "/viz")) && slices.Contains([]string{"step", "check", "link"}, words[1])
 }
 
-// commandLine reads a line of viz that speaks of a state: the command, a scenario or
-// a link, the flags that choose a setup, and events.
-func commandLine(all []*engine.Scenario, text string) (p Pasted, ok bool) {
-	words := words(strings.TrimPrefix(text, "$ "))
+// parseCommandLine parses a viz command about a state: its scenario or link, the flags that choose
+// a setup, and its events.
+func parseCommandLine(all []*engine.Scenario, text string) (p Pasted, ok bool) {
+	words := splitShellWords(strings.TrimPrefix(text, "$ "))
 	var from, preset string
 	var events, set []string
 	for words = words[2:]; len(words) > 0; words = words[1:] {
@@ -56,8 +56,8 @@ func commandLine(all []*engine.Scenario, text string) (p Pasted, ok bool) {
 	return p, true
 }
 
-// words splits a line as a shell does, as far as quotes go.
-func words(line string) []string {
+// splitShellWords splits a line as a shell does, as far as quotes go.
+func splitShellWords(line string) []string {
 	var all []string
 	var b strings.Builder
 	quote, open := rune(0), false
@@ -69,7 +69,7 @@ func words(line string) []string {
 			b.WriteRune(r)
 		case r == '\'' || r == '"':
 			quote, open = r, true
-		case invisible(r):
+		case isInvisible(r):
 			if open || b.Len() > 0 {
 				all = append(all, b.String())
 			}
@@ -86,8 +86,8 @@ func words(line string) []string {
 	return all
 }
 
-// page is the path of the state that a page speaks of, or of the challenge.
-func (p Pasted) page() string {
+// statePath returns the path of the state that a page is about, or of the challenge.
+func (p Pasted) statePath() string {
 	id, name, _ := strings.Cut(strings.TrimPrefix(p.Path, "/s/"), "/")
 	if strings.HasPrefix(name, "challenge/") {
 		return p.Path
@@ -95,23 +95,22 @@ func (p Pasted) page() string {
 	return "/s/" + id
 }
 
-// State is the address of the state that a link of a scenario leads to, and, of a
-// command line, of what it does from there. A page about a scenario or a setup leads
-// to its start. The error is a *Fault.
+// State returns the address of the state to which a link or a command line leads. A page about a
+// scenario or a setup leads to its start. The error is a *Fault.
 func (p Pasted) State(all []*engine.Scenario) (Address, error) {
-	a, err := Parse(all, p.page(), p.Query)
+	a, err := Parse(all, p.statePath(), p.Query)
 	if err != nil || !p.Command || a.Unknown != nil {
 		return a, err
 	}
 	setup := a.Setup
 	if len(p.Set) > 0 {
 		if setup, err = setup.Read(strings.Join(p.Set, " ")); err != nil {
-			return a, malformed(a.Scenario, "These settings cannot be read: %s.", err)
+			return a, malformedFault(a.Scenario, "These settings cannot be read: %s.", err)
 		}
 	}
 	events, unknown := a.Scenario.Schedule(strings.Join(p.Events, "."))
 	if n := a.Step + len(events); n > MaxEvents {
-		return a, tooMany(n, a.Scenario)
+		return a, tooManyEventsFault(n, a.Scenario)
 	}
 	if setup != a.Setup {
 		a = a.Under(setup)

@@ -7,7 +7,7 @@ import (
 	"interleave/engine"
 )
 
-// Look is how a state is shown: x in an address.
+// Look says how a state is shown. It is x in an address.
 type Look struct {
 	Run string // of two that are compared: "a" or "b" alone, "diff" for what differs; empty: both
 	Key string // a name that is followed through all tables, such as s1; empty: none
@@ -23,11 +23,11 @@ type Look struct {
 // Looks are the values of Look.Run.
 var Looks = []string{"a", "b", "diff"}
 
-// diagram is what x has for Look.Diagram.
-const diagram = "diagram"
+// diagramWord is the word in x for [Look.Diagram].
+const diagramWord = "diagram"
 
-// readLook reads x: a view of two runs, diagram, key and a name, in this order, each of
-// them or not.
+// readLook reads x, which has up to three parts in this order: a view of two runs, the word
+// diagram, and the word key with a name.
 func (a *Address) readLook(x string) error {
 	if x == "" {
 		return nil
@@ -36,22 +36,22 @@ func (a *Address) readLook(x string) error {
 	if slices.Contains(Looks, words[0]) {
 		a.Look.Run, words = words[0], words[1:]
 	}
-	if len(words) > 0 && words[0] == diagram {
+	if len(words) > 0 && words[0] == diagramWord {
 		a.Look.Diagram, words = true, words[1:]
 	}
-	if len(words) == 2 && words[0] == "key" && isName(words[1]) {
+	if len(words) == 2 && words[0] == "key" && isCellName(words[1]) {
 		a.Look.Key, words = words[1], nil
 	}
 	if len(words) > 0 {
-		return malformed(a.Scenario, "x is %s, diagram, or a name as in key.s1, not %s.", strings.Join(Looks, ", "), engine.Quote(x))
+		return malformedFault(a.Scenario, "x is %s, diagram, or a name as in key.s1, not %s.", strings.Join(Looks, ", "), engine.Quote(x))
 	}
-	a.Look = a.fitting(a.Look)
+	a.Look = a.applicableLook(a.Look)
 	return nil
 }
 
-// fitting is a look without what the address has not got: a choice between two runs where
-// there is one, and the diagram, which is of one run, where both are shown.
-func (a Address) fitting(l Look) Look {
+// applicableLook returns a look without what does not apply: a choice between runs if there is one
+// run, and the diagram if two are shown.
+func (a Address) applicableLook(l Look) Look {
 	if !a.Compares() {
 		l.Run = ""
 	} else if l.Run != "a" && l.Run != "b" {
@@ -60,8 +60,8 @@ func (a Address) fitting(l Look) Look {
 	return l
 }
 
-// isName reports whether a text may be the last part of a cell's key.
-func isName(text string) bool {
+// isCellName reports whether a text may be the last part of a cell's key.
+func isCellName(text string) bool {
 	const longest = 40
 	return text != "" && len(text) <= longest && strings.Trim(text, "abcdefghijklmnopqrstuvwxyz0123456789-") == ""
 }
@@ -72,7 +72,7 @@ func (l Look) String() string {
 		words = append(words, l.Run)
 	}
 	if l.Diagram {
-		words = append(words, diagram)
+		words = append(words, diagramWord)
 	}
 	if l.Key != "" {
 		words = append(words, "key", l.Key)
@@ -83,13 +83,13 @@ func (l Look) String() string {
 // Compares reports whether a second run stands beside the first.
 func (a Address) Compares() bool { return a.Second != engine.Setup{} }
 
-// Beside is the same schedule in two setups.
+// Beside returns the same schedule in two setups.
 func (a Address) Beside(second engine.Setup) Address {
 	a.Second = second
-	return a.plain()
+	return a.normalized()
 }
 
-// Given is the setup of the first run, or of the second.
+// Given returns the setup of the first run, or of the second.
 func (a Address) Given(second bool) engine.Setup {
 	if second {
 		return a.Second
@@ -97,10 +97,10 @@ func (a Address) Given(second bool) engine.Setup {
 	return a.Setup
 }
 
-// Shown is the setup of the run that is shown alone, and of two the first.
+// Shown returns the setup of the run that is shown alone, or of the first if both are shown.
 func (a Address) Shown() engine.Setup { return a.Given(a.Look.Run == "b") }
 
-// With is the address with another setup for the first run, or for the second.
+// With returns the address with another setup for the first run, or for the second.
 func (a Address) With(second bool, setup engine.Setup) Address {
 	if second {
 		return a.Beside(setup)
@@ -108,22 +108,22 @@ func (a Address) With(second bool, setup engine.Setup) Address {
 	return a.Under(setup)
 }
 
-// Looking is the same state, shown otherwise.
+// Looking returns the same state with another look.
 func (a Address) Looking(l Look) Address {
-	a.Look = a.fitting(l)
-	return a.plain()
+	a.Look = a.applicableLook(l)
+	return a.normalized()
 }
 
-// Alone is one run of the address without the other: the first, or the second.
+// Alone returns the first or the second run of the address without the other.
 func (a Address) Alone(second bool) Address {
 	a.Setup = a.Given(second)
 	a.Second, a.Look.Run = engine.Setup{}, ""
-	return a.plain()
+	return a.normalized()
 }
 
-// readSecond reads w: the name of a setup, or choices that differ from those that v
-// starts from.
-func (a *Address) readSecond(w string) error {
+// readSecondSetup reads w: the name of a setup, or choices that differ from those that v starts
+// from.
+func (a *Address) readSecondSetup(w string) error {
 	if w == "" {
 		return nil
 	}
@@ -131,17 +131,18 @@ func (a *Address) readSecond(w string) error {
 		a.Second = named
 		return nil
 	}
-	base, _ := a.base()
-	setup, err := a.assigned("w", base, w)
+	base, _ := a.baseSetupAndEvents()
+	setup, err := a.applyChoices("w", base, w)
 	if err != nil && !strings.Contains(w, ".") {
-		return malformed(a.Scenario, "w is the version of the second run, as in patched or om1.wait. %s has none called %s.", a.Scenario.Issue, engine.Quote(w))
+		return malformedFault(a.Scenario, "w is the version of the second run, as in patched or om1.wait. %s has none called %s.", a.Scenario.Issue, engine.Quote(w))
 	}
 	a.Second = setup
 	return err
 }
 
-// second is w: the name of the setup where it has one, or how it differs from a base.
-func (a Address) second(base engine.Setup) string {
+// formatSecondSetup returns the value of w: the name of the second setup if it has one, or else how
+// it differs from base.
+func (a Address) formatSecondSetup(base engine.Setup) string {
 	if !a.Compares() {
 		return ""
 	}
@@ -149,7 +150,7 @@ func (a Address) second(base engine.Setup) string {
 		return name
 	}
 	if differ := a.Second.Against(base); len(differ) > 0 {
-		return assignments(differ)
+		return formatAssignments(differ)
 	}
-	return assignments(a.Second.All()[:1]) // it is the base, and must not look like no setup
+	return formatAssignments(a.Second.All()[:1]) // it is the base, and must not look like no setup
 }

@@ -7,17 +7,17 @@ import (
 	"interleave/engine"
 )
 
-// Stale reports what a link says and is not so: that this revision of the model made it, and
-// that it was made for the state that is shown. Where the state of an older revision is still
-// the same, its revision does not matter.
+// Stale reports whether the link was made for another revision of the model, and whether for
+// another state than the one shown. An older revision does not count if its state is still the
+// same.
 func (a Address) Stale(first engine.View) (revision, state bool) {
 	state = !a.Meant(first)
 	same := a.Digest != "" && !state && a.Revision < a.Scenario.Revision
 	return a.Revision > 0 && a.Revision != a.Scenario.Revision && !same, state
 }
 
-// Staleness says that the link was made for another revision of the model, or for another
-// state than the one that is shown.
+// Staleness returns a sentence if the link was made for another revision of the model, and one if
+// it was made for another state than the one shown.
 func (a Address) Staleness(first engine.View) []string {
 	var all []string
 	revision, state := a.Stale(first)
@@ -33,10 +33,9 @@ func (a Address) Staleness(first engine.View) []string {
 	return all
 }
 
-// Meant reports whether the state that is shown is the one that the link was made for. It is
-// so, too, where all values are the same and the board has a new row since: the digest of an
-// older revision fits when one row is left out. first is the view of the first run. Without a
-// digest the link does not say.
+// Meant reports whether the state that is shown is the one that the link was made for. first is the
+// view of the first run. A link without a digest fits every state. The digest of another revision
+// also fits if the board has only gained one row since.
 func (a Address) Meant(first engine.View) bool {
 	if a.Digest == "" || a.DigestOf(first) == a.Digest {
 		return true
@@ -51,30 +50,30 @@ func (a Address) Meant(first engine.View) bool {
 			continue
 		}
 		tried = append(tried, row)
-		if a.digestWithout(first, row) == a.Digest {
+		if a.digestWithoutRow(first, row) == a.Digest {
 			return true
 		}
 	}
 	return false
 }
 
-// Made is the address with what a link or a file says of its state: the revision of the model,
-// and the digest.
+// Made returns the address with the revision and the digest that a link or a file gives for its
+// state.
 func (a Address) Made(revision int, digest string) Address {
 	a.Revision, a.Digest = revision, digest
 	return a
 }
 
-// digestWithout is DigestOf of a board that does not have a row.
-func (a Address) digestWithout(first engine.View, row string) string {
+// digestWithoutRow is like [Address.DigestOf], but leaves one row out of the views.
+func (a Address) digestWithoutRow(first engine.View, row string) string {
 	if !a.Compares() {
-		return without(first, row).Digest()
+		return viewWithoutRow(first, row).Digest()
 	}
-	return both(without(first, row), without(a.secondView(), row))
+	return digestOfBoth(viewWithoutRow(first, row), viewWithoutRow(a.secondView(), row))
 }
 
-// without is a view without the row of one key, in all of its panels.
-func without(v engine.View, row string) engine.View {
+// viewWithoutRow returns a copy of a view without one row, in any of its panels.
+func viewWithoutRow(v engine.View, row string) engine.View {
 	v.Panels = slices.Clone(v.Panels)
 	for p := range v.Panels {
 		panel := &v.Panels[p]

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Otherwise is where a run that was read from a file first is not as the file has it,
+// Otherwise locates the first step at which a run differs from the file that it was read from,
 // because the model has changed or somebody has edited the file.
 type Otherwise struct {
 	Revision int    // of the model that the file was made with; 0: it does not say
@@ -14,8 +14,8 @@ type Otherwise struct {
 	What     string // "unknown", "missed", "happens", "state" or "start"
 }
 
-// otherwise words what is not as in the file, behind "its step 13".
-var otherwise = map[string]string{
+// mismatchClauses has the words for each kind of difference, which follow "its step 13".
+var mismatchClauses = map[string]string{
 	"unknown": "is unknown, so the rest of the run is left out",
 	"missed":  "happened when the file was made, and cannot happen now",
 	"happens": "did not happen when the file was made, and happens now",
@@ -23,30 +23,31 @@ var otherwise = map[string]string{
 	"start":   "begins in another state than in the file",
 }
 
-// String is a sentence; empty: everything is as in the file.
+// String returns the difference in sentences, or "" if everything is as in the file.
 func (o Otherwise) String() string {
-	if o.Step < 1 || otherwise[o.What] == "" {
+	if o.Step < 1 || mismatchClauses[o.What] == "" {
 		return ""
 	}
 	made := ""
 	if o.Revision > 0 {
 		made = fmt.Sprintf(", made with revision %d of the model", o.Revision)
 	}
-	return fmt.Sprintf("This run is from a file%s. Its step %d %s. You see the step before it.", made, o.Step, otherwise[o.What])
+	return fmt.Sprintf("This run is from a file%s. Its step %d %s. You see the step before it.", made, o.Step, mismatchClauses[o.What])
 }
 
-// filed is a part behind an address: that its run is not as in the file it was read from.
-const filed = "file"
+// fileMismatchKey is the key of the note that a run differs from the file that it was read from.
+const fileMismatchKey = "file"
 
-// Part has the page say so; empty: there is nothing to say.
+// Part returns the part of a query that makes the page report the difference, or "" if there is
+// none.
 func (o Otherwise) Part() string {
 	if o.String() == "" {
 		return ""
 	}
-	return fmt.Sprintf("%s=%d.%d.%s", filed, o.Revision, o.Step, o.What)
+	return fmt.Sprintf("%s=%d.%d.%s", fileMismatchKey, o.Revision, o.Step, o.What)
 }
 
-func otherwiseFrom(value string) (o Otherwise) {
+func parseOtherwise(value string) (o Otherwise) {
 	revision, rest, _ := strings.Cut(value, ".")
 	step, what, _ := strings.Cut(rest, ".")
 	o.Revision, _ = strconv.Atoi(revision) // what is no number says nothing

@@ -9,8 +9,7 @@ import (
 	"interleave/engine"
 )
 
-// Fault is why an address cannot be read. Its text is one sentence that says
-// what to change.
+// Fault says why an address cannot be read. Its text is one sentence that says what to change.
 type Fault struct {
 	Kind     Kind
 	Sentence string
@@ -30,7 +29,7 @@ const (
 
 func (f *Fault) Error() string { return f.Sentence }
 
-func malformed(s *engine.Scenario, format string, args ...any) *Fault {
+func malformedFault(s *engine.Scenario, format string, args ...any) *Fault {
 	return &Fault{Malformed, fmt.Sprintf(format, args...), s}
 }
 
@@ -46,25 +45,25 @@ func Parse(all []*engine.Scenario, path, query string) (Address, error) {
 	if s == nil {
 		return Address{}, &Fault{Missing, fmt.Sprintf("There is no report %s. The start page lists all reports.", engine.Quote(id)), nil}
 	}
-	q, err := split(s, query)
+	q, err := parseQuery(s, query)
 	if err != nil {
 		return Address{}, err
 	}
-	a, err := read(s, play, q.values)
+	a, err := readParts(s, play, q.values)
 	a.Foreign, a.Newer = q.foreign, q.newer
-	return a.whole(q, err)
+	return a.checkForMissingEnd(q, err)
 }
 
-func read(s *engine.Scenario, play string, values map[string]string) (Address, error) {
+func readParts(s *engine.Scenario, play string, values map[string]string) (Address, error) {
 	a := Address{Scenario: s, Setup: s.Default(), Play: Play{Name: play}}
 	begin := func() error { return a.readPreset(values[presetKey]) }
 	if play != "" {
-		begin = func() error { return a.pose(values) }
+		begin = func() error { return a.beginChallenge(values) }
 	}
 	if err := begin(); err != nil {
 		return a, err
 	}
-	for _, p := range table {
+	for _, p := range partTable {
 		if p.read == nil || p.Key.Key == presetKey {
 			continue
 		}
@@ -75,14 +74,14 @@ func read(s *engine.Scenario, play string, values map[string]string) (Address, e
 	return a, nil
 }
 
-// readPreset reads p, with which the setup and the schedule begin.
+// readPreset reads p, the preset with which the setup and the schedule begin.
 func (a *Address) readPreset(p string) error {
 	if p == "" {
 		return nil
 	}
 	setup, events, err := a.Scenario.Preset(p)
 	if err != nil {
-		return malformed(a.Scenario, "This report has no run called %s.", engine.Quote(p))
+		return malformedFault(a.Scenario, "This report has no run called %s.", engine.Quote(p))
 	}
 	a.Preset, a.Setup, a.Schedule = p, setup, events
 	return nil
@@ -96,30 +95,30 @@ func (a *Address) readEvents(e string) error {
 	if n := len(a.Schedule) + len(unknown); n == 0 {
 		a.Schedule = a.Scenario.Run
 	} else if n > MaxEvents {
-		return tooMany(n, a.Scenario)
+		return tooManyEventsFault(n, a.Scenario)
 	}
 	return a.checkButtons(after)
 }
 
-func tooMany(events int, s *engine.Scenario) *Fault {
+func tooManyEventsFault(events int, s *engine.Scenario) *Fault {
 	return &Fault{TooLong, fmt.Sprintf("This run has %d events. The limit is %d.", events, MaxEvents), s}
 }
 
-// readSetup reads v: key.choice.key.choice.
+// readSetup applies v, which has the form key.choice.key.choice, to the setup.
 func (a *Address) readSetup(v string) error {
 	if v == "" {
 		return nil
 	}
-	setup, err := a.assigned("v", a.Setup, v)
+	setup, err := a.applyChoices("v", a.Setup, v)
 	a.Setup = setup
 	return err
 }
 
-// assigned is a setup with the choices that a part of the address has.
-func (a *Address) assigned(part string, base engine.Setup, choices string) (engine.Setup, error) {
+// applyChoices returns base with the choices of a part of the address. The error names that part.
+func (a *Address) applyChoices(part string, base engine.Setup, choices string) (engine.Setup, error) {
 	words := strings.Split(choices, ".")
 	if len(words)%2 == 1 {
-		return base, malformed(a.Scenario, "In %s each key needs a choice, as in om1.wait. %s has none.", part, engine.Quote(words[len(words)-1]))
+		return base, malformedFault(a.Scenario, "In %s each key needs a choice, as in om1.wait. %s has none.", part, engine.Quote(words[len(words)-1]))
 	}
 	var pairs []engine.Assignment
 	for i := 0; i < len(words); i += 2 {
@@ -127,7 +126,7 @@ func (a *Address) assigned(part string, base engine.Setup, choices string) (engi
 	}
 	setup, err := base.With(pairs...)
 	if err != nil {
-		return base, malformed(a.Scenario, "The settings in %s cannot be read: %s.", part, err)
+		return base, malformedFault(a.Scenario, "The settings in %s cannot be read: %s.", part, err)
 	}
 	return setup, nil
 }
@@ -141,7 +140,7 @@ func (a *Address) readStep(k string) error {
 	}
 	step, err := strconv.Atoi(k)
 	if err != nil || step < 0 || step > len(a.Schedule)+len(a.Unknown) {
-		return malformed(a.Scenario, "k is the number of a step, from 0 to %d, not %s.", len(a.Schedule), engine.Quote(k))
+		return malformedFault(a.Scenario, "k is the number of a step, from 0 to %d, not %s.", len(a.Schedule), engine.Quote(k))
 	}
 	a.Step = min(step, len(a.Schedule))
 	return nil
@@ -156,24 +155,25 @@ func (a *Address) readRevision(m string) error {
 	revision, length, sized := strings.Cut(m, ".")
 	n, err := strconv.Atoi(revision)
 	if err != nil || n < 1 {
-		return malformed(a.Scenario, "m is the revision of the model, as in m=3, not %s.", engine.Quote(m))
+		return malformedFault(a.Scenario, "m is the revision of the model, as in m=3, not %s.", engine.Quote(m))
 	}
 	a.Revision = n
 	if sized && length != "" {
 		if a.Length, err = strconv.Atoi(length); err != nil || a.Length < 0 {
-			return malformed(a.Scenario, "After its dot, m has the length of the rest of the link, not %s.", engine.Quote(length))
+			return malformedFault(a.Scenario, "After its dot, m has the length of the rest of the link, not %s.", engine.Quote(length))
 		}
 		a.Sized = true
 	}
 	return nil
 }
 
-// readDigest reads d.
+// readDigest sets the digest from the value of d. It ignores one that is cut, if the link has a
+// revision.
 func (a *Address) readDigest(d string) error {
-	if strings.Trim(d, "0123456789abcdef") != "" || len(d) > digits || d != "" && len(d) < digits && a.Revision == 0 {
-		return malformed(a.Scenario, "d has four characters of 0-9 and a-f, not %s.", engine.Quote(d))
+	if strings.Trim(d, "0123456789abcdef") != "" || len(d) > digestLength || d != "" && len(d) < digestLength && a.Revision == 0 {
+		return malformedFault(a.Scenario, "d has four characters of 0-9 and a-f, not %s.", engine.Quote(d))
 	}
-	if len(d) == digits {
+	if len(d) == digestLength {
 		a.Digest = d
 	}
 	return nil

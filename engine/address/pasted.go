@@ -28,26 +28,27 @@ func Paste(all []*engine.Scenario, text string) (p Pasted, ok bool) {
 	if len(text) > MaxPasted {
 		return p, false
 	}
-	return paste(all, strings.TrimFunc(text, invisible), 0)
+	return findLinkAtDepth(all, strings.TrimFunc(text, isInvisible), 0)
 }
 
 // MaxPasted is how much text is searched for a link, in bytes.
 const MaxPasted = 4 * MaxLength
 
-// invisible are characters that nobody sees at the end of what he pastes.
-func invisible(r rune) bool { return unicode.IsSpace(r) || unicode.Is(unicode.Cf, r) }
+// isInvisible reports whether a character is white space or a formatting character, which nobody
+// sees in a pasted text.
+func isInvisible(r rune) bool { return unicode.IsSpace(r) || unicode.Is(unicode.Cf, r) }
 
-func paste(all []*engine.Scenario, text string, depth int) (Pasted, bool) {
+func findLinkAtDepth(all []*engine.Scenario, text string, depth int) (Pasted, bool) {
 	const deepest = 3 // links in links
 	if text == "" || depth > deepest {
 		return Pasted{}, false
 	}
 	if isCommand(text) {
-		return commandLine(all, text)
+		return parseCommandLine(all, text)
 	}
 	var first *Pasted
-	for c := range likely(text) {
-		p, ok := linkIn(all, c.text, depth)
+	for c := range allLinkCandidates(text) {
+		p, ok := parseLinkWord(all, c.text, depth)
 		if !ok {
 			continue
 		}
@@ -79,7 +80,7 @@ func (p Pasted) Reads(all []*engine.Scenario) bool {
 	case kind != "challenge" && name != "" && !slices.Contains(statePages, name):
 		return false
 	}
-	a, err := Parse(all, p.page(), p.Query)
+	a, err := Parse(all, p.statePath(), p.Query)
 	return err == nil && a.Unknown == nil && a.Lost == ""
 }
 
@@ -89,31 +90,32 @@ const shortestCode = 7
 // statePages are the pages about a scenario or a state, beside walkthroughs and challenges.
 var statePages = []string{"about", "check", "match", "why", "shorten", "export", "embed"}
 
-// candidate is a piece of a text that may be the link.
-type candidate struct {
+// linkCandidate is a piece of a text that may be the link.
+type linkCandidate struct {
 	text  string
 	taken []Taken
 }
 
-// candidates are, the likeliest first: the text without what wraps it; the same
-// without its line breaks; the word that looks like a link.
-func candidates(text string) []candidate {
-	var all []candidate
+// plainLinkCandidates returns the pieces of a text that may be the link, the likeliest first: the
+// text without what wraps it, the same without its line breaks, and the word that looks like a
+// link.
+func plainLinkCandidates(text string) []linkCandidate {
+	var all []linkCandidate
 	add := func(text string, taken ...Taken) {
-		bare := unwrapped(text)
+		bare := trimSurroundingMarks(text)
 		if at := strings.Index(bare, "http"); at > 0 && strings.Contains(bare[at:], "://") && !strings.Contains(bare[:at], "/") {
-			bare, taken = unwrapped(bare[at:]), append(taken, TakenWords)
+			bare, taken = trimSurroundingMarks(bare[at:]), append(taken, TakenWords)
 		}
 		if bare != text {
 			taken = append(taken, TakenMarks)
 		}
-		all = append(all, candidate{bare, taken})
+		all = append(all, linkCandidate{bare, taken})
 	}
 	const most = 400                  // words
 	if strings.Contains(text, "](") { // its text may have spaces
-		return []candidate{{strings.Join(strings.FieldsFunc(unwrapped(text), invisible), ""), []Taken{TakenMarks}}}
+		return []linkCandidate{{strings.Join(strings.FieldsFunc(trimSurroundingMarks(text), isInvisible), ""), []Taken{TakenMarks}}}
 	}
-	words := strings.FieldsFunc(text, invisible)
+	words := strings.FieldsFunc(text, isInvisible)
 	if len(words) > most {
 		words = words[:most]
 	}
@@ -123,7 +125,7 @@ func candidates(text string) []candidate {
 	}
 	add(strings.Join(words, ""), TakenBreaks)
 	for i, w := range words {
-		if hasPlace(w) {
+		if containsPagePath(w) {
 			for end := len(words); end > i+1; end-- {
 				before := []Taken{TakenBreaks}
 				if i > 0 || end < len(words) {
@@ -136,7 +138,7 @@ func candidates(text string) []candidate {
 		}
 	}
 	for _, w := range words {
-		if isIssue(unwrapped(w)) {
+		if isIssueKey(trimSurroundingMarks(w)) {
 			add(w, TakenWords)
 			return all
 		}
@@ -144,8 +146,8 @@ func candidates(text string) []candidate {
 	return all
 }
 
-// unwrapped is a text without the marks that people and programs put around links.
-func unwrapped(text string) string {
+// trimSurroundingMarks returns a text without the marks that people and programs put around links.
+func trimSurroundingMarks(text string) string {
 	if open := strings.Index(text, "]("); open >= 0 { // [text](link)
 		text = text[open+2:]
 		if end := strings.LastIndexByte(text, ')'); end >= 0 {
@@ -157,10 +159,11 @@ func unwrapped(text string) string {
 	})
 }
 
-// linkIn takes a piece apart that is one word.
-func linkIn(all []*engine.Scenario, text string, depth int) (Pasted, bool) {
-	if inner := filtered(text); inner != "" {
-		p, ok := paste(all, inner, depth+1)
+// parseLinkWord takes a link of one word apart, or one that it has inside. It returns false if
+// there is none.
+func parseLinkWord(all []*engine.Scenario, text string, depth int) (Pasted, bool) {
+	if inner := unwrapMailFilterLink(text); inner != "" {
+		p, ok := findLinkAtDepth(all, inner, depth+1)
 		p.Taken = append([]Taken{TakenOuter}, p.Taken...)
 		return p, ok
 	}
@@ -171,11 +174,11 @@ func linkIn(all []*engine.Scenario, text string, depth int) (Pasted, bool) {
 		}
 	}
 	var taken []Taken
-	if plain := ampersands(text); plain != text {
+	if plain := decodeAmpersands(text); plain != text {
 		text, taken = plain, append(taken, TakenCodes)
 	}
 	if !strings.Contains(text, "?") {
-		before, after, found := cutMark(text)
+		before, after, found := cutEncodedQuestionMark(text)
 		if found && !strings.Contains(strings.ToLower(text), "%2fs%2f") {
 			after = strings.NewReplacer("%26", "&", "%3D", "=", "%3d", "=").Replace(after)
 			text, taken = before+"?"+after, append(taken, TakenCodes)
@@ -186,7 +189,7 @@ func linkIn(all []*engine.Scenario, text string, depth int) (Pasted, bool) {
 		query, taken = plain, append(taken, TakenCodes)
 	}
 	if !strings.Contains(path, "://") && !strings.HasPrefix(path, "/") {
-		if id, rest, _ := strings.Cut(path, "/"); isIssue(id) || engine.Find(all, strings.ToLower(id)) != nil {
+		if id, rest, _ := strings.Cut(path, "/"); isIssueKey(id) || engine.Find(all, strings.ToLower(id)) != nil {
 			path = "/s/" + id
 			if rest != "" {
 				path += "/" + rest
@@ -195,7 +198,7 @@ func linkIn(all []*engine.Scenario, text string, depth int) (Pasted, bool) {
 			path = "/" + path
 		}
 	}
-	if p, ok := ofPath(all, path); ok {
+	if p, ok := findPageInPath(all, path); ok {
 		p.Query, p.Fragment, p.Taken = query, fragment, taken
 		return p, true
 	}
@@ -205,7 +208,7 @@ func linkIn(all []*engine.Scenario, text string, depth int) (Pasted, bool) {
 		if err != nil || !strings.Contains(inner, "/") {
 			continue
 		}
-		if p, ok := paste(all, inner, depth+1); ok {
+		if p, ok := findLinkAtDepth(all, inner, depth+1); ok {
 			p.Taken = append([]Taken{TakenOuter}, p.Taken...)
 			return p, true
 		}
@@ -213,9 +216,9 @@ func linkIn(all []*engine.Scenario, text string, depth int) (Pasted, bool) {
 	return Pasted{}, false
 }
 
-// filtered is the link within one of a mail filter that has a writing of its own:
-// /v3/__LINK__;CODES, and ?u=LINK with - for % and _ for /. Empty: it is no such link.
-func filtered(text string) string {
+// unwrapMailFilterLink returns the link inside that of a mail filter with an encoding of its own,
+// or "". It knows /v3/__LINK__;CODES, and ?u=LINK with - for % and _ for /.
+func unwrapMailFilterLink(text string) string {
 	if _, inner, ok := strings.Cut(text, "/v3/__"); ok {
 		inner, _, _ = strings.Cut(inner, "__;")
 		return inner
@@ -232,9 +235,9 @@ func filtered(text string) string {
 	return inner
 }
 
-// cutMark cuts a text around its first encoded question mark. (Lower case may be longer
-// than what it was made of, so a place in it is none in the text.)
-func cutMark(text string) (before, after string, found bool) {
+// cutEncodedQuestionMark cuts a text around its first %3F or %3f. It cannot search a lower-case
+// copy, whose offsets may differ.
+func cutEncodedQuestionMark(text string) (before, after string, found bool) {
 	before, after, found = strings.Cut(text, "%3f")
 	if b, a, ok := strings.Cut(text, "%3F"); ok && (!found || len(b) < len(before)) {
 		return b, a, true
@@ -242,8 +245,8 @@ func cutMark(text string) (before, after string, found bool) {
 	return before, after, found
 }
 
-// ampersands undoes what HTML makes of &, as often as it was done.
-func ampersands(text string) string {
+// decodeAmpersands turns HTML's entities for & back, also if they were encoded several times.
+func decodeAmpersands(text string) string {
 	const most = 10
 	for range most {
 		text = strings.NewReplacer("&amp;", "&", "&#38;", "&").Replace(text)
@@ -251,9 +254,9 @@ func ampersands(text string) string {
 	return text
 }
 
-// ofPath finds the page in a path: behind the last /s/ that a known scenario
-// follows, or the last that there is; or behind /l/.
-func ofPath(all []*engine.Scenario, path string) (p Pasted, ok bool) {
+// findPageInPath finds the page in a path. It takes the last /s/ that a known scenario follows, or
+// else the last /s/, an issue in Jira, a short link or a room.
+func findPageInPath(all []*engine.Scenario, path string) (p Pasted, ok bool) {
 	path, err := url.PathUnescape(path)
 	if err != nil {
 		return p, false
@@ -277,7 +280,7 @@ func ofPath(all []*engine.Scenario, path string) (p Pasted, ok bool) {
 		}
 		rest = rest[:at]
 	}
-	if _, issue, ok := strings.Cut(path, "/browse/"); ok && last == "" && isIssue(issue) { // the report itself
+	if _, issue, ok := strings.Cut(path, "/browse/"); ok && last == "" && isIssueKey(issue) { // the report itself
 		last = "/s/" + strings.ToLower(issue)
 	}
 	for _, place := range []string{"/l/", "/room/"} {
@@ -291,8 +294,8 @@ func ofPath(all []*engine.Scenario, path string) (p Pasted, ok bool) {
 	return Pasted{Path: last}, last != ""
 }
 
-// Code is the code that a text begins with, of a short link or a room: up to the first
-// character that no code has.
+// Code returns the code of a short link or a room with which a text begins, in lower case. It ends
+// before the first character that no code has.
 func Code(text string) string {
 	if end := strings.IndexFunc(text, func(r rune) bool { return !isAlphanumeric(r) }); end >= 0 {
 		text = text[:end]
@@ -300,8 +303,8 @@ func Code(text string) string {
 	return strings.ToLower(text)
 }
 
-// isIssue reports whether a word is the name of an issue, "HDDS-17458".
-func isIssue(word string) bool {
+// isIssueKey reports whether a word is the name of an issue, "HDDS-17458".
+func isIssueKey(word string) bool {
 	number, ok := strings.CutPrefix(strings.ToLower(word), "hdds-")
 	return ok && number != "" && strings.Trim(number, "0123456789") == ""
 }

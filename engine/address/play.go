@@ -15,17 +15,17 @@ type Play struct {
 	None  bool // it was said that no schedule does it
 }
 
-// mostHints is how many hints an address can have taken.
-const mostHints = 3
+// maxHints is the number of hints that a player can take.
+const maxHints = 3
 
-// Playing is the beginning of a challenge.
+// Playing returns the address at which a challenge begins.
 func Playing(s *engine.Scenario, c engine.Posed) Address {
 	a := Of(s, c.Setup, c.Events)
 	a.Play.Name = c.Name
 	return a
 }
 
-// Plays is the challenge, if the address plays one.
+// Plays returns the challenge, if the address plays one.
 func (a Address) Plays() (engine.Posed, bool) {
 	if a.Play.Name == "" {
 		return engine.Posed{}, false
@@ -33,35 +33,37 @@ func (a Address) Plays() (engine.Posed, bool) {
 	return a.Scenario.Challenge(a.Play.Name)
 }
 
-// Having is the same run with other things used.
+// Having returns the same run with another number of hints, and with or without the answer that no
+// schedule does it.
 func (a Address) Having(hints int, none bool) Address {
 	a.Play.Hints, a.Play.None = hints, none
-	return a.plain()
+	return a.normalized()
 }
 
-// State is the address of the state alone, outside the challenge.
+// State returns the address of the state alone, outside the challenge.
 func (a Address) State() Address {
 	a.Play = Play{}
-	return a.plain()
+	return a.normalized()
 }
 
-// pose begins the challenge. It refuses parts of the address that the challenge settles.
-func (a *Address) pose(values map[string]string) error {
+// beginChallenge sets the setup and the schedule of the challenge. It refuses parts of the address
+// that the challenge settles.
+func (a *Address) beginChallenge(values map[string]string) error {
 	c, ok := a.Scenario.Challenge(a.Play.Name)
 	if !ok {
 		return &Fault{Missing, a.Scenario.Issue + " has no challenge " + engine.Quote(a.Play.Name) + ". Its page of challenges lists all.", a.Scenario}
 	}
 	a.Setup, a.Schedule = c.Setup, c.Events
-	for _, p := range table {
+	for _, p := range partTable {
 		if key := p.Key.Key; p.runs && values[key] != "" {
-			return malformed(a.Scenario, "A challenge begins at its own start. Leave out %s.", key)
+			return malformedFault(a.Scenario, "A challenge begins at its own start. Leave out %s.", key)
 		}
 	}
 	switch {
 	case c.Mends() && values["e"] != "":
-		return malformed(a.Scenario, "In this challenge you choose versions, not events. Leave out e.")
+		return malformedFault(a.Scenario, "In this challenge you choose versions, not events. Leave out e.")
 	case !c.Mends() && values["v"] != "":
-		return malformed(a.Scenario, "In this challenge you choose events, not versions. Leave out v.")
+		return malformedFault(a.Scenario, "In this challenge you choose events, not versions. Leave out v.")
 	}
 	return nil
 }
@@ -71,14 +73,15 @@ func (a *Address) checkButtons(events engine.Schedule) error {
 	c, _ := a.Plays()
 	for i := range events {
 		if code := a.Scenario.Codes(events[i : i+1]); c.IsTask() && c.Button(code) < 0 {
-			return malformed(a.Scenario, "This task has no button for the event %s. Leave it out of e.", code)
+			return malformedFault(a.Scenario, "This task has no button for the event %s. Leave it out of e.", code)
 		}
 	}
 	return nil
 }
 
-// readUsed reads h: how many hints, and n where it was said that no schedule does it.
-func (a *Address) readUsed(h string) error {
+// readHints reads h: the number of hints, followed by n if the player has answered that no schedule
+// does it.
+func (a *Address) readHints(h string) error {
 	if a.Play.Name == "" {
 		return nil
 	}
@@ -88,15 +91,15 @@ func (a *Address) readUsed(h string) error {
 		return nil
 	}
 	n, err := strconv.Atoi(hints)
-	if err != nil || n < 1 || n > mostHints {
-		return malformed(a.Scenario, "h is the number of hints, from 1 to %d, not %s.", mostHints, engine.Quote(h))
+	if err != nil || n < 1 || n > maxHints {
+		return malformedFault(a.Scenario, "h is the number of hints, from 1 to %d, not %s.", maxHints, engine.Quote(h))
 	}
 	a.Play.Hints = n
 	return nil
 }
 
-// used prints h.
-func (p Play) used() string {
+// formatHints returns the value of h.
+func (p Play) formatHints() string {
 	text := ""
 	if p.Hints > 0 {
 		text = strconv.Itoa(p.Hints)

@@ -11,59 +11,60 @@ import (
 // MaxQuestion is the longest question of an address, in bytes.
 const MaxQuestion = 400
 
-// Asking is the same state with a question beside it, which is asked from a step of the run on.
-// An empty question takes it away.
+// Asking returns the same state with a question that is asked from a step of the run on. An empty
+// question removes it.
 func (a Address) Asking(question string, from int) Address {
 	a.Question, a.AskFrom = question, from
-	return a.plain()
+	return a.normalized()
 }
 
 // readQuestion reads q, as a link has it or as somebody has typed it.
 func (a *Address) readQuestion(q string) error {
-	text, ok := unspelled(q)
+	text, ok := decodeFromLink(q)
 	if !ok {
 		text = strings.Join(strings.Fields(q), " ")
 	}
 	if len(text) > MaxQuestion {
-		return malformed(a.Scenario, "The question in q has %d characters. The limit is %d.", len(text), MaxQuestion)
+		return malformedFault(a.Scenario, "The question in q has %d characters. The limit is %d.", len(text), MaxQuestion)
 	}
 	a.Question = text
 	return nil
 }
 
-// readAskFrom reads f. Without a question it says nothing.
+// readAskFrom reads f, the step from which on the question is asked. It ignores f if there is no
+// question.
 func (a *Address) readAskFrom(f string) error {
 	if f == "" || a.Question == "" {
 		return nil
 	}
 	step, err := strconv.Atoi(f)
 	if err != nil || step < 0 || step > len(a.Schedule)+len(a.Unknown) {
-		return malformed(a.Scenario, "f is the step from which on the question is asked, from 0 to %d here, not %s.", len(a.Schedule), engine.Quote(f))
+		return malformedFault(a.Scenario, "f is the step from which on the question is asked, from 0 to %d here, not %s.", len(a.Schedule), engine.Quote(f))
 	}
 	a.AskFrom = min(step, len(a.Schedule))
 	return nil
 }
 
-// askFrom is f: empty for the start.
-func (r relative) askFrom() string {
+// formatAskFrom returns the value of f, or "" for the start.
+func (r relativeAddress) formatAskFrom() string {
 	if r.Question == "" || r.AskFrom == 0 {
 		return ""
 	}
 	return strconv.Itoa(r.AskFrom)
 }
 
-// signs are the words that stand for signs in a link, between two hyphens. Other signs are
+// signWords are the words that stand for signs in a link, between two hyphens. Other signs are
 // hexadecimal, behind an x.
-var signs = map[string]string{" ": "and", "=": "is", "≠": "not", "-": ""}
+var signWords = map[string]string{" ": "and", "=": "is", "≠": "not", "-": ""}
 
-// spelled writes a question with letters, digits, dots and hyphens alone:
-// om1/bucket/b=present is om1.bucket.b-is-present.
-func spelled(question string) string {
+// encodeForLink writes a text with letters, digits, dots and hyphens alone. For example,
+// om1/bucket/b=present becomes om1.bucket.b-is-present.
+func encodeForLink(question string) string {
 	var b strings.Builder
 	for _, r := range question {
-		word, known := signs[string(r)]
+		word, known := signWords[string(r)]
 		switch {
-		case plainLetter(r):
+		case isASCIILetterOrDigit(r):
 			b.WriteRune(r)
 		case r == '/':
 			b.WriteByte('.')
@@ -76,32 +77,32 @@ func spelled(question string) string {
 	return b.String()
 }
 
-func plainLetter(r rune) bool {
+func isASCIILetterOrDigit(r rune) bool {
 	return r >= '0' && r <= '9' || r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z'
 }
 
-// unspelled reads what spelled has written; ok is false for other texts.
-func unspelled(q string) (question string, ok bool) {
+// decodeFromLink reverses encodeForLink. It returns false for a text which that does not write.
+func decodeFromLink(q string) (question string, ok bool) {
 	var b strings.Builder
 	for i, part := range strings.Split(q, "-") {
 		if i%2 == 0 {
-			if strings.ContainsFunc(part, func(r rune) bool { return r != '.' && !plainLetter(r) }) {
+			if strings.ContainsFunc(part, func(r rune) bool { return r != '.' && !isASCIILetterOrDigit(r) }) {
 				return "", false
 			}
 			b.WriteString(strings.ReplaceAll(part, ".", "/"))
 			continue
 		}
-		sign, ok := signOf(part)
+		sign, ok := decodeSign(part)
 		if !ok {
 			return "", false
 		}
 		b.WriteString(sign)
 	}
-	return b.String(), strings.Count(q, "-")%2 == 0 && spelled(b.String()) == q
+	return b.String(), strings.Count(q, "-")%2 == 0 && encodeForLink(b.String()) == q
 }
 
-func signOf(word string) (string, bool) {
-	for sign, w := range signs {
+func decodeSign(word string) (string, bool) {
+	for sign, w := range signWords {
 		if w == word {
 			return sign, true
 		}

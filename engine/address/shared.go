@@ -19,35 +19,36 @@ const notePrefix = "note-"
 // NoteName returns the name of the chapter of a note, from 1.
 func NoteName(n int) string { return notePrefix + strconv.Itoa(n) }
 
-// sharedString is [Chapter.String] for a walkthrough whose notes are in the link.
-func (c Chapter) sharedString() string {
-	var q parts
+// formatSharedNotesLink is [Chapter.String] for a walkthrough whose notes are in the link.
+func (c Chapter) formatSharedNotesLink() string {
+	var q queryPairs
 	if c.Name != NoteName(1) {
-		q.put("note", strings.TrimPrefix(c.Name, notePrefix))
+		q.addUnlessEmpty("note", strings.TrimPrefix(c.Name, notePrefix))
 	}
-	q.put("text", url.QueryEscape(c.Text))
-	q.put("k", c.step())
-	return Whole(c.Scenario) + "/" + SharedNotes + query(q.String())
+	q.addUnlessEmpty("text", url.QueryEscape(c.Text))
+	q.addUnlessEmpty("k", c.formatStep())
+	return Whole(c.Scenario) + "/" + SharedNotes + withQuestionMark(q.String())
 }
 
 // NoteValue returns the one value with which a button of a form leads to the address.
 func (c Chapter) NoteValue() string {
-	return strings.TrimSuffix(strings.TrimPrefix(c.Name, notePrefix)+"."+c.step(), ".")
+	return strings.TrimSuffix(strings.TrimPrefix(c.Name, notePrefix)+"."+c.formatStep(), ".")
 }
 
-// readShared reads the query of such a walkthrough. note may also be a [Chapter.NoteValue].
-func (c *Chapter) readShared(query string) error {
+// readSharedNotesQuery reads the query of a walkthrough whose notes are in the link. Its note may
+// also be a [Chapter.NoteValue].
+func (c *Chapter) readSharedNotesQuery(query string) error {
 	if len(query) > MaxLength {
 		return &Fault{TooLong, "This link is too long for a walkthrough. Ask its sender for a shorter one, or for a file.", c.Scenario}
 	}
 	values, _ := url.ParseQuery(query) // what other programs have added may be anything
 	if c.Text = values.Get("text"); c.Text == "" {
-		return malformed(c.Scenario, "The end of this link is missing: it has no notes. Ask its sender for the whole link.")
+		return malformedFault(c.Scenario, "The end of this link is missing: it has no notes. Ask its sender for the whole link.")
 	}
 	note, step, _ := strings.Cut(cmp.Or(values.Get("note"), "1"), ".")
 	n, err := strconv.Atoi(note)
 	if err != nil || n < 1 {
-		return malformed(c.Scenario, "note is the number of a note, as in note=2, not %q.", note[:min(len(note), 20)])
+		return malformedFault(c.Scenario, "note is the number of a note, as in note=2, not %q.", note[:min(len(note), 20)])
 	}
 	c.Name = NoteName(n)
 	if c.Step, err = strconv.Atoi(cmp.Or(step, values.Get("k"))); err != nil {

@@ -12,81 +12,81 @@ import (
 	"interleave/engine/sentences"
 )
 
-// digits is the length of a digest.
-const digits = 4
+// digestLength is the length of a digest.
+const digestLength = 4
 
-// splitted is a query in its parts.
-type splitted struct {
+// parsedQuery holds the parts of a query, sorted into ours and those of others.
+type parsedQuery struct {
 	values         map[string]string // of our parts, decoded
 	has            map[string]bool   // which of ours are there, if only by their name
 	length         int               // characters of v to t, and of newer parts, as they came
 	foreign, newer []string          // names of the others, once each
 }
 
-// split takes a query apart. What is not ours never makes it unreadable: other
-// programs add to the links that they pass on.
-func split(s *engine.Scenario, query string) (splitted, error) {
-	q := splitted{values: map[string]string{}, has: map[string]bool{}}
+// parseQuery takes a query apart. Unknown parts are never an error, because other programs add to
+// the links that they pass on.
+func parseQuery(s *engine.Scenario, query string) (parsedQuery, error) {
+	q := parsedQuery{values: map[string]string{}, has: map[string]bool{}}
 	for pair := range strings.SplitSeq(query, "&") {
 		if pair == "" {
 			continue
 		}
 		name, value, _ := strings.Cut(pair, "=")
 		key, err := url.QueryUnescape(name)
-		if err != nil || !ofState(key) {
-			q.other(key, pair)
+		if err != nil || !isStateKey(key) {
+			q.noteUnknownKey(key, pair)
 			continue
 		}
 		if q.has[key] {
-			return q, malformed(s, "The link has %s more than once. Leave one of them.", key)
+			return q, malformedFault(s, "The link has %s more than once. Leave one of them.", key)
 		}
 		if q.values[key], err = url.QueryUnescape(value); err != nil {
-			return q, malformed(s, "The link cannot be decoded: %s.", unescaped(err))
+			return q, malformedFault(s, "The link cannot be decoded: %s.", describeEscapeError(err))
 		}
 		if !utf8.ValidString(q.values[key]) {
-			return q, malformed(s, "The part %s of the link is not valid UTF-8.", key)
+			return q, malformedFault(s, "The part %s of the link is not valid UTF-8.", key)
 		}
-		if q.has[key] = true; !isStamp(key) {
-			q.add(pair)
+		if q.has[key] = true; !isStampKey(key) {
+			q.addToLength(pair)
 		}
 	}
 	return q, nil
 }
 
-func (q *splitted) add(pair string) {
+func (q *parsedQuery) addToLength(pair string) {
 	if q.length > 0 {
 		q.length++ // the sign between two
 	}
 	q.length += len(pair)
 }
 
-// other notes a part that is not ours: one of a single letter may be of a newer
-// version.
-func (q *splitted) other(key, pair string) {
-	if noteOf(key) != nil {
+// noteUnknownKey records a key that is not ours. One of a single letter may be of a newer version.
+func (q *parsedQuery) noteUnknownKey(key, pair string) {
+	if noteFormatter(key) != nil {
 		return
 	}
 	list := &q.foreign
 	if len(key) == 1 && key[0] >= 'a' && key[0] <= 'z' {
 		list = &q.newer
-		q.add(pair)
+		q.addToLength(pair)
 	}
 	if !slices.Contains(*list, key) {
 		*list = append(*list, key)
 	}
 }
 
-// unescaped is what cannot be decoded, in quotes.
-func unescaped(err error) string {
+// describeEscapeError returns the escape that cannot be decoded in quotes, or else the text of the
+// error.
+func describeEscapeError(err error) string {
 	if bad, ok := errors.AsType[url.EscapeError](err); ok {
 		return engine.Quote(string(bad))
 	}
 	return err.Error()
 }
 
-// whole notes that a part of a link is missing, in the address or in the fault that
-// comes of it. err is that of reading it.
-func (a Address) whole(q splitted, err error) (Address, error) {
+// checkForMissingEnd notes that a link was cut or changed, in the address or in the fault that
+// results. err is the error of reading it.
+func (a Address) checkForMissingEnd(q parsedQuery, err error) (Address, error) {
 	if fault, ok := errors.AsType[*Fault](err); ok && fault.Kind == Malformed && a.Scenario != nil && q.length < statedLength(q.values["m"]) {
 		cut := *fault
 		cut.Sentence = "The end of this link is missing: " + sentences.Uncapitalize(cut.Sentence)
@@ -95,7 +95,7 @@ func (a Address) whole(q splitted, err error) (Address, error) {
 	if err != nil || !q.has["m"] {
 		return a, err
 	}
-	have := len(a.rest())
+	have := len(a.unstampedQuery())
 	if len(a.Newer) > 0 || a.Unknown != nil {
 		have = q.length
 	}
@@ -111,7 +111,7 @@ func (a Address) whole(q splitted, err error) (Address, error) {
 	return a, nil
 }
 
-// statedLength is the length in m, or -1.
+// statedLength returns the length in the value of m, or -1 if it has none.
 func statedLength(m string) int {
 	n := -1
 	_, length, _ := strings.Cut(m, ".")
@@ -122,23 +122,23 @@ func statedLength(m string) int {
 }
 
 // LeftOut says which parts of the address it is shown without, a sentence each.
-func (a Address) LeftOut() []string { return leftOut(a.Foreign, a.Newer) }
+func (a Address) LeftOut() []string { return describeIgnoredParts(a.Foreign, a.Newer) }
 
-// leftOut words names of parts that are none of ours, and of those that a newer
-// version may have added.
-func leftOut(foreign, newer []string) []string {
+// describeIgnoredParts returns a sentence on the foreign parts of a query and one on the parts of a
+// newer version, if there are any.
+func describeIgnoredParts(foreign, newer []string) []string {
 	var all []string
 	if len(foreign) > 0 {
-		all = append(all, "Ignored, because other programs add this to links: "+list(foreign)+".")
+		all = append(all, "Ignored, because other programs add this to links: "+quoteFirstNames(foreign)+".")
 	}
 	if len(newer) > 0 {
-		all = append(all, "Ignored, because this version does not know it: "+list(newer)+".")
+		all = append(all, "Ignored, because this version does not know it: "+quoteFirstNames(newer)+".")
 	}
 	return all
 }
 
-// list quotes names, but not too many.
-func list(names []string) string {
+// quoteFirstNames quotes and joins the first five names, and counts the others.
+func quoteFirstNames(names []string) string {
 	const most = 5
 	more := ""
 	if len(names) > most {
@@ -152,37 +152,40 @@ func list(names []string) string {
 	return strings.Join(quoted, ", ") + more
 }
 
-// Strip parts a query into what is of an address and what is not. also are names that
-// the page has besides. notes say what it is shown without.
+// Strip splits a query into the parts of an address and all others. also are further keys that the
+// page takes. notes are sentences on what was left out.
 func Strip(query string, also ...string) (ours, others string, notes []string) {
-	var kept, left parts
-	var q splitted
+	var kept, left queryPairs
+	var q parsedQuery
 	for pair := range strings.SplitSeq(query, "&") {
 		name, value, _ := strings.Cut(pair, "=")
 		key, err := url.QueryUnescape(name)
 		switch {
-		case pair == "" || err == nil && (ofState(key) || slices.Contains(also, key)):
+		case pair == "" || err == nil && (isStateKey(key) || slices.Contains(also, key)):
 			kept = append(kept, pair)
-		case noteOf(key) != nil:
+		case noteFormatter(key) != nil:
 			left = append(left, pair)
-			if said := noteOf(key)(value); said != "" {
+			if said := noteFormatter(key)(value); said != "" {
 				notes = append(notes, said)
 			}
 		default:
 			left = append(left, pair)
-			q.other(key, pair)
+			q.noteUnknownKey(key, pair)
 		}
 	}
-	return kept.String(), left.String(), append(notes, leftOut(q.foreign, q.newer)...)
+	return kept.String(), left.String(), append(notes, describeIgnoredParts(q.foreign, q.newer)...)
 }
 
-// drawn is a part behind an address: that its last events were drawn at random.
-const drawn = "drawn"
+// drawnKey is the key of the note that the last events were drawn at random.
+const drawnKey = "drawn"
 
-// DrawnNote has the page say with which seed its last events were drawn.
-func DrawnNote(seed uint32, events int) string { return fmt.Sprintf("%s=%d.%d", drawn, seed, events) }
+// DrawnNote returns the part of a query that makes the page say with which seed its last events
+// were drawn.
+func DrawnNote(seed uint32, events int) string {
+	return fmt.Sprintf("%s=%d.%d", drawnKey, seed, events)
+}
 
-func saysDrawn(value string) string {
+func describeDrawnEvents(value string) string {
 	var seed uint32
 	var events int
 	if n, err := fmt.Sscanf(value, "%d.%d", &seed, &events); n < 2 || err != nil || events < 1 || events > MaxEvents {

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Taken is what stood around or inside a link that somebody gave, and is not of it.
+// Taken names something that stood around or inside a pasted link, and was removed from it.
 type Taken string
 
 // What is taken off. The words go on "taken off the link: ".
@@ -27,8 +27,7 @@ var takenWords = map[Taken]string{
 	TakenDashes: "long dashes in place of hyphens",
 }
 
-// TakenOff words what was taken off, in a sentence; empty: nothing was, or nothing
-// that is known.
+// TakenOff returns a sentence on what was removed from a link, or "" if nothing known was.
 func TakenOff(all []Taken) string {
 	var words []string
 	for _, t := range all {
@@ -42,10 +41,10 @@ func TakenOff(all []Taken) string {
 	return "Removed from the link: " + strings.Join(words, "; ") + "."
 }
 
-// taken is the part of an address that tells the page what was taken off its link.
-const taken = "taken"
+// takenKey is the key of the note on what was removed from a link.
+const takenKey = "taken"
 
-// Told is a part of an address that has the page say what was taken off; empty:
+// Told returns the part of a query that makes the page say what was removed from a link, or "" if
 // nothing was.
 func Told(all []Taken) string {
 	if TakenOff(all) == "" {
@@ -55,10 +54,10 @@ func Told(all []Taken) string {
 	for i, t := range all {
 		words[i] = string(t)
 	}
-	return taken + "=" + strings.Join(words, ".")
+	return takenKey + "=" + strings.Join(words, ".")
 }
 
-func takenFrom(value string) (all []Taken) {
+func parseTaken(value string) (all []Taken) {
 	for word := range strings.SplitSeq(value, ".") {
 		all = append(all, Taken(word))
 	}

@@ -45,15 +45,15 @@ func (l Look) WithFilter(text string) Look {
 
 // readFilter reads n, as a link has it or as somebody has typed it.
 func (a *Address) readFilter(n string) error {
-	if text, ok := unspelled(n); ok {
+	if text, ok := decodeFromLink(n); ok {
 		n = text
 	}
 	a.Look = a.Look.WithFilter(n)
 	return nil
 }
 
-// readShown reads o: the word changed, and the numbers of the pinned variables.
-func (a *Address) readShown(o string) error {
+// readChangedAndPins reads o: the word changed, and the numbers of the pinned variables.
+func (a *Address) readChangedAndPins(o string) error {
 	if o == "" {
 		return nil
 	}
@@ -64,7 +64,7 @@ func (a *Address) readShown(o string) error {
 		case word == onlyChanged:
 			a.Look.OnlyChanged = true
 		case err != nil || n < 1:
-			return malformed(a.Scenario, "o has the word changed and the numbers of pinned variables, as in changed.2.5, not %s.", engine.Quote(o))
+			return malformedFault(a.Scenario, "o has the word changed and the numbers of pinned variables, as in changed.2.5, not %s.", engine.Quote(o))
 		default:
 			numbers = append(numbers, n)
 		}
@@ -73,8 +73,9 @@ func (a *Address) readShown(o string) error {
 	return nil
 }
 
-// shown is o.
-func (l Look) shown() string {
+// formatChangedAndPins returns the value of o: the word changed, and the numbers of the pinned
+// variables.
+func (l Look) formatChangedAndPins() string {
 	if l.OnlyChanged {
 		return strings.TrimSuffix(onlyChanged+"."+l.pins, ".")
 	}

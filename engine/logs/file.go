@@ -6,10 +6,10 @@ import (
 	"strings"
 )
 
-// file is a file while it is read.
-type file struct {
+// fileReader holds the state of reading one file.
+type fileReader struct {
 	Reader
-	parts map[string]*part
+	parts map[string]*growingLog
 	names map[string]string // what Name has said
 	// threads has the component that each thread named last.
 	threads map[string]string
@@ -19,16 +19,16 @@ type file struct {
 	kept        int
 	seen        bool // a line with text
 	odd         Odd  // of lines before the first entry
-	now         *part
+	now         *growingLog
 	dates       int // in front of the entry before
-	torn        torn
-	heading     string          // the last one
-	before      string          // the line before, if it was no entry
-	lists       map[string]list // by the name in front of their lines
+	torn        tornLine
+	heading     string                   // the last one
+	before      string                   // the line before, if it was no entry
+	lists       map[string]repeatedField // by the name in front of their lines
 }
 
-// torn is a line that was perhaps cut at the width of a terminal.
-type torn struct {
+// tornLine is a line that was perhaps cut at the width of a terminal.
+type tornLine struct {
 	text   string // "" for none
 	line   int
 	pieces int
@@ -36,24 +36,24 @@ type torn struct {
 }
 
 const (
-	mostPieces  = 6
-	mostTorn    = 2000 // bytes
-	mostCause   = 500  // bytes
-	mostThreads = 100_000
+	maxPieces     = 6
+	maxTornBytes  = 2000 // bytes
+	maxCauseBytes = 500  // bytes
+	maxThreads    = 100_000
 )
 
 // namesException matches the first line of a stack trace, and not the end of a message that says "with exception".
 var namesException = regexp.MustCompile(`(?i)\wexception\b`)
 
-// line reads the next line.
-func (f *file) line(text string) {
+// readLine reads the next line.
+func (f *fileReader) readLine(text string) {
 	f.n++
-	text = plain(text)
+	text = cleanLine(text)
 	f.seen = f.seen || strings.TrimSpace(text) != ""
-	h, found, dated := f.parse(text)
+	h, found, dated := f.parseEntry(text)
 	switch {
 	case found:
-		f.add(h, text, f.n)
+		f.addEntry(h, text, f.n)
 		return
 	case f.readHeading(text), f.extendList(text):
 		return
@@ -65,62 +65,63 @@ func (f *file) line(text string) {
 		if odd.Unread++; odd.Unread == 1 {
 			odd.UnreadAt, odd.Lacks = f.n, h.lacks
 		}
-		f.torn = torn{text: text, line: f.n}
+		f.torn = tornLine{text: text, line: f.n}
 		return
-	case f.torn.text != "" && f.join(text):
+	case f.torn.text != "" && f.joinTornLine(text):
 		return
 	}
 	if f.now != nil {
 		f.now.Folded++
 	}
 	if f.unexplained && namesException.MatchString(text) {
-		cause := strings.ToValidUTF8(text[:min(len(text), mostCause)], "")
+		cause := strings.ToValidUTF8(text[:min(len(text), maxCauseBytes)], "")
 		f.now.Entries[len(f.now.Entries)-1].Cause, f.unexplained = strings.TrimSpace(cause), false
 	}
 }
 
-// parse reads a line that is an entry.
-func (f *file) parse(text string) (h header, found, dated bool) {
-	if h, found = object(text); found {
+// parseEntry parses a line as an entry in JSON or in text. found says whether it is one, and dated
+// whether it has a date at all.
+func (f *fileReader) parseEntry(text string) (h parsedLine, found, dated bool) {
+	if h, found = parseJSONLine(text); found {
 		return h, true, true
 	}
-	h, dated = headerOf(text)
+	h, dated = parseTextLine(text)
 	return h, h.lacks == "", dated
 }
 
-// add counts the entry of a line for the log that it belongs to.
-func (f *file) add(h header, text string, line int) {
+// addEntry counts the entry of a line for the log that it belongs to.
+func (f *fileReader) addEntry(h parsedLine, text string, line int) {
 	h.Line, f.before = line, ""
-	from := Origin{Heading: f.heading, Name: f.name(h.front)}
+	from := Origin{Heading: f.heading, Name: f.nameInPrefix(h.front)}
 	if from.Name == "" || f.Part != nil {
-		from.Writer, from.InThread = f.writer(h)
+		from.Writer, from.InThread = f.writerOfEntry(h)
 	}
 	name := cmp.Or(from.Name, from.Writer)
 	if f.Part != nil {
 		name = f.Part(from, h.Entry)
 	}
 	if f.parts[name] == nil {
-		f.parts[name] = &part{Log: Log{Odd: f.odd}}
+		f.parts[name] = &growingLog{Log: Log{Odd: f.odd}}
 		f.odd = Odd{}
 	}
 	f.now, f.dates = f.parts[name], h.dates
 	keep := f.Keep == nil || f.Keep(h.Entry)
-	f.now.add(h, keep)
-	f.torn, f.unexplained = torn{}, keep && Rank(h.Level) >= Rank("WARN")
+	f.now.addEntry(h, keep)
+	f.torn, f.unexplained = tornLine{}, keep && Rank(h.Level) >= Rank("WARN")
 	if delete(f.lists, from.Name); keep {
 		f.kept++
 		f.beginList(from.Name, text)
 		return
 	}
-	f.torn = torn{text: text, line: f.n, entry: true}
+	f.torn = tornLine{text: text, line: f.n, entry: true}
 }
 
-// join reads a line together with those before it, as one that the model knows. The space at which it was cut
-// may be lost.
-func (f *file) join(text string) bool {
+// joinTornLine appends a line to the torn one before it, and reports whether they form an entry
+// that is kept. If so, it adds that entry. The space at which the line was cut may be lost.
+func (f *fileReader) joinTornLine(text string) bool {
 	t := &f.torn
 	for _, space := range []string{"", " "} {
-		h, found, _ := f.parse(t.text + space + text)
+		h, found, _ := f.parseEntry(t.text + space + text)
 		if !found || f.Keep != nil && !f.Keep(h.Entry) {
 			continue
 		}
@@ -137,20 +138,20 @@ func (f *file) join(text string) bool {
 		} else if odd.Unread--; odd.Unread == 0 {
 			odd.UnreadAt, odd.Lacks = 0, ""
 		}
-		f.add(h, "", was.line)
+		f.addEntry(h, "", was.line)
 		f.now.Odd.Joined++
 		return true
 	}
 	t.text += text
-	if t.pieces++; t.pieces == mostPieces || len(t.text) > mostTorn {
-		f.torn = torn{}
+	if t.pieces++; t.pieces == maxPieces || len(t.text) > maxTornBytes {
+		f.torn = tornLine{}
 	}
 	return false
 }
 
-// writer returns the component that the thread or the first word of an entry names, or else the one
-// that its thread named last.
-func (f *file) writer(h header) (name string, inThread bool) {
+// writerOfEntry returns the component that the thread or the first word of an entry names, or else
+// the one that its thread named last.
+func (f *fileReader) writerOfEntry(h parsedLine) (name string, inThread bool) {
 	if f.Writer == nil {
 		return "", false
 	}
@@ -162,7 +163,7 @@ func (f *file) writer(h header) (name string, inThread bool) {
 		return f.threads[h.thread], false
 	}
 	if h.thread != "" && f.threads[h.thread] != name {
-		if len(f.threads) > mostThreads {
+		if len(f.threads) > maxThreads {
 			clear(f.threads)
 		}
 		f.threads[strings.Clone(h.thread)] = name
@@ -170,8 +171,9 @@ func (f *file) writer(h header) (name string, inThread bool) {
 	return name, false
 }
 
-// name asks once for what stands in front of many lines.
-func (f *file) name(front string) string {
+// nameInPrefix returns the result of [Reader.Name] for the text in front of a line. It caches the
+// results, since many lines have the same text.
+func (f *fileReader) nameInPrefix(front string) string {
 	if f.Name == nil || front == "" {
 		return ""
 	}

@@ -6,8 +6,8 @@ import (
 	"time"
 )
 
-// header is what a line says before its text.
-type header struct {
+// parsedLine is an entry, with what its line says before the text.
+type parsedLine struct {
 	front  string // what other tools have put before the date
 	thread string // "" if the line has none
 	dates  int    // that stand in front of the line's own
@@ -16,25 +16,25 @@ type header struct {
 	Entry
 }
 
-// reach is how far from its beginning a line can have its date.
-const reach = 400
+// maxHeaderBytes is the number of bytes at the beginning of a line in which its date is looked for.
+const maxHeaderBytes = 400
 
-// headerOf finds the first date that a level and a logger follow. Tools add dates of their own in
-// front; none of them has these two.
-func headerOf(line string) (h header, dated bool) {
-	near := line[:min(len(line), reach)]
-	first := header{lacks: "date"}
+// parseTextLine parses a line from the first date that a level and a logger follow. Tools add dates
+// of their own in front, but none of those has these two.
+func parseTextLine(line string) (h parsedLine, dated bool) {
+	near := line[:min(len(line), maxHeaderBytes)]
+	first := parsedLine{lacks: "date"}
 	for from := 0; ; {
-		begin, end := clock(near, from)
+		begin, end := findDateTime(near, from)
 		if end == 0 {
 			first.dates = h.dates
 			return first, h.dates > 0
 		}
-		at, whole, rest := moment(line[begin:], line[end:])
+		at, whole, rest := parseTimestamp(line[begin:], line[end:])
 		if from = end; at == 0 {
 			continue
 		}
-		thread, level, class, text, lacks := origin(rest)
+		thread, level, class, text, lacks := parseAfterDate(rest)
 		h.dates++
 		if lacks != "" {
 			first.lacks = lacks // of the last date
@@ -42,7 +42,7 @@ func headerOf(line string) (h header, dated bool) {
 		}
 		front := line[:begin]
 		if strings.HasSuffix(front, `"`) {
-			text = unquoted(text)
+			text = unquoteField(text)
 		}
 		h.front, h.thread, h.whole, h.dates = front, thread, whole, h.dates-1
 		h.Entry = Entry{At: at, Level: level, Class: class, Text: strings.TrimRight(text, " ")}
@@ -50,20 +50,20 @@ func headerOf(line string) (h header, dated bool) {
 	}
 }
 
-// clock finds a date with a time of day, as in 2026-03-01 12:00:00. It returns where the date begins
-// and the time ends; 0 for none.
-func clock(line string, from int) (begin, end int) {
+// findDateTime finds a date with a time of day, as in 2026-03-01 12:00:00. It returns where the
+// date begins and the time ends; 0 for none.
+func findDateTime(line string, from int) (begin, end int) {
 	for i := from; i < len(line); i++ {
 		colon := strings.IndexByte(line[i:], ':')
 		if colon < 0 {
 			return 0, 0
 		}
 		i += colon
-		if i < len("26/03/01 12") || i+len(":00:00") > len(line) || !shaped(line[i-2:i+6], "00:00:00") || line[i-3] != ' ' && line[i-3] != 'T' {
+		if i < len("26/03/01 12") || i+len(":00:00") > len(line) || !matchesDigitPattern(line[i-2:i+6], "00:00:00") || line[i-3] != ' ' && line[i-3] != 'T' {
 			continue
 		}
 		for _, shape := range []string{"0000-00-00", "00/00/00", "0000/00/00"} {
-			if begin = i - 3 - len(shape); begin >= 0 && shaped(line[begin:i-3], shape) && (begin == 0 || !digit(line[begin-1])) {
+			if begin = i - 3 - len(shape); begin >= 0 && matchesDigitPattern(line[begin:i-3], shape) && (begin == 0 || !isDigit(line[begin-1])) {
 				return begin, i + 6
 			}
 		}
@@ -71,21 +71,22 @@ func clock(line string, from int) (begin, end int) {
 	return 0, 0
 }
 
-func digit(c byte) bool { return c >= '0' && c <= '9' }
+func isDigit(c byte) bool { return c >= '0' && c <= '9' }
 
-// shaped reports whether a text has a digit for each 0 and else the same signs.
-func shaped(text, shape string) bool {
+// matchesDigitPattern reports whether a text has a digit for each 0 and else the same signs.
+func matchesDigitPattern(text, shape string) bool {
 	for i := range len(shape) {
-		if shape[i] == '0' && !digit(text[i]) || shape[i] != '0' && text[i] != shape[i] {
+		if shape[i] == '0' && !isDigit(text[i]) || shape[i] != '0' && text[i] != shape[i] {
 			return false
 		}
 	}
 	return true
 }
 
-// moment returns the milliseconds since 1970, 0 for a day that does not exist. Without a zone it is as in UTC.
-// rest is the line behind fraction and zone.
-func moment(date, after string) (at int64, whole bool, rest string) {
+// parseTimestamp returns a date as milliseconds since 1970, or 0 for a day that does not exist. It
+// takes the fraction and the zone from after, and returns the text behind them. A time without a
+// zone is taken as UTC.
+func parseTimestamp(date, after string) (at int64, whole bool, rest string) {
 	number := func(from, to int) int {
 		n := 0
 		for _, c := range []byte(date[from:to]) {
@@ -103,28 +104,29 @@ func moment(date, after string) (at int64, whole bool, rest string) {
 		return 0, false, after
 	}
 	n := 0
-	if len(after) > 3 && (after[0] == '.' || after[0] == ',') && shaped(after[1:4], "000") {
-		for n = 4; n < len(after) && digit(after[n]); n++ {
+	if len(after) > 3 && (after[0] == '.' || after[0] == ',') && matchesDigitPattern(after[1:4], "000") {
+		for n = 4; n < len(after) && isDigit(after[n]); n++ {
 		}
 		t = t.Add(time.Duration(after[1]-'0')*100*time.Millisecond + time.Duration(after[2]-'0')*10*time.Millisecond + time.Duration(after[3]-'0')*time.Millisecond)
 	}
-	ahead, rest := zone(after[n:])
+	ahead, rest := cutTimeZone(after[n:])
 	return t.Add(-ahead).UnixMilli(), n == 0, rest
 }
 
-// zone reads Z, +0100 or +01:00.
-func zone(text string) (ahead time.Duration, rest string) {
+// cutTimeZone cuts a zone such as Z, +0100 or +01:00 off the beginning of a text, and returns how
+// far it is ahead of UTC.
+func cutTimeZone(text string) (ahead time.Duration, rest string) {
 	z := strings.TrimPrefix(text, " ")
 	switch {
 	case strings.HasPrefix(z, "Z"):
 		return 0, z[1:]
 	case strings.HasPrefix(z, "UTC"), strings.HasPrefix(z, "GMT"):
 		return 0, z[3:]
-	case len(z) < 5 || z[0] != '+' && z[0] != '-' || !shaped(z[1:3], "00"):
+	case len(z) < 5 || z[0] != '+' && z[0] != '-' || !matchesDigitPattern(z[1:3], "00"):
 		return 0, text
 	}
 	minutes := strings.TrimPrefix(z[3:], ":")
-	if len(minutes) < 2 || !shaped(minutes[:2], "00") {
+	if len(minutes) < 2 || !matchesDigitPattern(minutes[:2], "00") {
 		return 0, text
 	}
 	ahead = time.Duration(10*int(z[1]-'0')+int(z[2]-'0'))*time.Hour + time.Duration(10*int(minutes[0]-'0')+int(minutes[1]-'0'))*time.Minute
@@ -134,23 +136,23 @@ func zone(text string) (ahead time.Duration, rest string) {
 	return ahead, minutes[2:]
 }
 
-// origin reads what follows a date: level, logger and text, with the thread before or behind the level.
+// parseAfterDate reads what follows a date: level, logger and text, with the thread before or behind the level.
 //
 //	[thread] INFO org.apache.hadoop.ozone.om.OzoneManager: …
 //	[thread] INFO  om.OzoneManager (OzoneManager.java:start(1)) - …
 //	INFO [thread]-org.apache.hadoop.ozone.om.OzoneManager: …
 //	INFO  OzoneManager:1 - …
 //	| INFO  | OMAudit | …
-func origin(rest string) (thread, level, class, text, lacks string) {
-	before, rest, ok := behindThread(rest, func(s string) (string, bool) {
-		level, s = levelOf(s)
+func parseAfterDate(rest string) (thread, level, class, text, lacks string) {
+	before, rest, ok := readSkippingThread(rest, func(s string) (string, bool) {
+		level, s = cutLevel(s)
 		return s, level != ""
 	})
 	if !ok {
 		return "", "", "", "", "level"
 	}
-	behind, text, ok := behindThread(rest, func(s string) (string, bool) {
-		class, s = loggerOf(s)
+	behind, text, ok := readSkippingThread(rest, func(s string) (string, bool) {
+		class, s = cutLogger(s)
 		return s, class != ""
 	})
 	if !ok {
@@ -159,19 +161,20 @@ func origin(rest string) (thread, level, class, text, lacks string) {
 	return cmp.Or(before, behind), level, class, text, ""
 }
 
-// gaps stand between the parts of a line.
-const gaps = " |-]"
+// separators are the characters that stand between the parts of a line.
+const separators = " |-]"
 
-// behindThread reads something at the beginning of a text, or behind a thread's name, which can have brackets.
-func behindThread(text string, read func(string) (rest string, ok bool)) (thread, rest string, ok bool) {
-	text = strings.TrimLeft(text, gaps)
+// readSkippingThread applies read at the beginning of a text, or else behind a thread's name in
+// brackets, which may itself have brackets.
+func readSkippingThread(text string, read func(string) (rest string, ok bool)) (thread, rest string, ok bool) {
+	text = strings.TrimLeft(text, separators)
 	rest, ok = read(text)
 	if ok || !strings.HasPrefix(text, "[") {
 		return "", rest, ok
 	}
-	for i := range min(len(text), reach) {
+	for i := range min(len(text), maxHeaderBytes) {
 		if text[i] == ']' {
-			if rest, ok := read(strings.TrimLeft(text[i:], gaps)); ok {
+			if rest, ok := read(strings.TrimLeft(text[i:], separators)); ok {
 				return text[1:i], rest, true
 			}
 		}
@@ -179,10 +182,10 @@ func behindThread(text string, read func(string) (rest string, ok bool)) (thread
 	return "", "", false
 }
 
-// Levels are those of SLF4J, and what other loggers call so, in the order of their weight.
+// Levels lists the levels of SLF4J and of other loggers, from the least severe to the most.
 var Levels = []string{"TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL"}
 
-func levelOf(text string) (level, rest string) {
+func cutLevel(text string) (level, rest string) {
 	inner, boxed := strings.CutPrefix(text, "[")
 	for _, l := range Levels {
 		if len(inner) <= len(l) || !strings.EqualFold(inner[:len(l)], l) {
@@ -196,18 +199,18 @@ func levelOf(text string) (level, rest string) {
 	return "", text
 }
 
-// loggerOf reads the name of a logger without its package. A colon or a dash has to follow, or a place in the
-// source before it.
-func loggerOf(text string) (class, rest string) {
+// cutLogger reads the name of a logger without its package. A colon or a dash has to follow, or a
+// place in the source before it.
+func cutLogger(text string) (class, rest string) {
 	n := 0
-	for n < len(text) && (text[n] == '.' || text[n] == '$' || text[n] == '_' || digit(text[n]) || text[n]|0x20 >= 'a' && text[n]|0x20 <= 'z') {
+	for n < len(text) && (text[n] == '.' || text[n] == '$' || text[n] == '_' || isDigit(text[n]) || text[n]|0x20 >= 'a' && text[n]|0x20 <= 'z') {
 		n++
 	}
 	class, rest = text[:n], text[n:]
 	if n == 0 {
 		return "", text
 	}
-	if place, ok := strings.CutPrefix(rest, ":"); ok && place != "" && digit(place[0]) {
+	if place, ok := strings.CutPrefix(rest, ":"); ok && place != "" && isDigit(place[0]) {
 		rest = strings.TrimLeft(place, "0123456789")
 	}
 	if strings.HasPrefix(strings.TrimLeft(rest, " "), "(") {

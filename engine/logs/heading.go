@@ -18,7 +18,7 @@ var (
 const moreRule = "::::::::::::::"
 
 // readHeading notes a line that names the file or the node of the lines below it, and reports whether it is one.
-func (f *file) readHeading(text string) bool {
+func (f *fileReader) readHeading(text string) bool {
 	const mostBytes = 500
 	if f.Part == nil || len(text) > mostBytes {
 		return false
@@ -30,14 +30,14 @@ func (f *file) readHeading(text string) bool {
 	}
 	if m := toolHeading.FindStringSubmatch(text); m != nil {
 		name = m[1] + m[2]
-	} else if m := typedHeading.FindStringSubmatch(text); m != nil && (logFileName.MatchString(m[1]) || f.name(m[1]) != "") {
+	} else if m := typedHeading.FindStringSubmatch(text); m != nil && (logFileName.MatchString(m[1]) || f.nameInPrefix(m[1]) != "") {
 		name = m[1]
 	} else if text == moreRule && logFileName.MatchString(before) {
 		name = before
 	} else {
 		return false
 	}
-	f.heading, f.torn, f.unexplained = name, torn{}, false
+	f.heading, f.torn, f.unexplained = name, tornLine{}, false
 	clear(f.lists)
 	clear(f.threads)
 	return true

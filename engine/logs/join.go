@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Rank is the place of a level in Levels. What ends a process is an error, as in SLF4J.
+// Rank returns the position of a level in [Levels], or -1. FATAL counts as ERROR, as in SLF4J.
 func Rank(level string) int {
 	if level == "FATAL" {
 		level = "ERROR"
@@ -14,13 +14,13 @@ func Rank(level string) int {
 	return slices.Index(Levels, level)
 }
 
-// finish puts the entries in the order in which they were written, each once.
-func (p *part) finish() {
+// normalizeOrder puts the entries in the order in which they were written, each once.
+func (p *growingLog) normalizeOrder() {
 	if p.back > 10*p.forth {
 		slices.Reverse(p.Entries)
 		p.Odd.Reversed, p.Odd.Back = true, 0
 	}
-	if n := len(p.Entries); n > 1 && n%2 == 0 && doubled(p.Entries) {
+	if n := len(p.Entries); n > 1 && n%2 == 0 && isEachEntryDoubled(p.Entries) {
 		for i := range n / 2 {
 			p.Entries[i] = p.Entries[2*i]
 		}
@@ -31,8 +31,8 @@ func (p *part) finish() {
 	}
 }
 
-// doubled reports whether each entry is there twice, as two appenders write it.
-func doubled(all []Entry) bool {
+// isEachEntryDoubled reports whether each entry is there twice, as two appenders write it.
+func isEachEntryDoubled(all []Entry) bool {
 	for i := 0; i < len(all); i += 2 {
 		a, b := all[i], all[i+1]
 		if a.Line, b.Line = 0, 0; a != b {
@@ -59,29 +59,30 @@ func Join(files []*Log, names []string) *Log {
 	})
 	all := files[order[0]]
 	for _, i := range order[1:] {
-		all = all.with(files[i])
+		all = all.followedBy(files[i])
 	}
 	return all
 }
 
 // Merge makes one log of two parts of a file.
 func Merge(a, b *Log) *Log {
-	all := a.with(b)
+	all := a.followedBy(b)
 	slices.SortFunc(all.Entries, func(a, b Entry) int { return cmp.Compare(a.Line, b.Line) })
 	return all
 }
 
-// with adds what another log has.
-func (l *Log) with(next *Log) *Log {
+// followedBy returns a log with the entries and the counts of both logs. It may reuse the memory of
+// l.Entries.
+func (l *Log) followedBy(next *Log) *Log {
 	return &Log{
 		Entries: append(l.Entries, next.Entries...), Others: l.Others + next.Others, Audit: l.Audit + next.Audit, Folded: l.Folded + next.Folded,
 		Whole: l.Whole || next.Whole, Least: min(l.Least, next.Least),
-		First: min(l.First, next.First), Last: max(l.Last, next.Last), Odd: l.Odd.or(next.Odd),
+		First: min(l.First, next.First), Last: max(l.Last, next.Last), Odd: l.Odd.combinedWith(next.Odd),
 	}
 }
 
-// or adds what is odd in another file.
-func (o Odd) or(next Odd) Odd {
+// combinedWith returns the oddities of two files together.
+func (o Odd) combinedWith(next Odd) Odd {
 	if o.Unread == 0 {
 		o.UnreadAt, o.Lacks = next.UnreadAt, next.Lacks
 	}

@@ -5,10 +5,10 @@ import (
 	"strings"
 )
 
-// list is an entry that ends with a field of a protobuf message. Such a message has a line for each
-// value of a repeated field, and the entry's text gets them all.
-type list struct {
-	part  *part
+// repeatedField is an entry that ends with a field of a protobuf message. Such a message has a line
+// for each value of a repeated field, and the entry's text gets them all.
+type repeatedField struct {
+	part  *growingLog
 	entry int
 	field string
 }
@@ -20,23 +20,23 @@ var (
 )
 
 // beginList notes if the last entry begins a list. line may have more of it, behind escaped line ends.
-func (f *file) beginList(name, line string) {
+func (f *fileReader) beginList(name, line string) {
 	at := len(f.now.Entries) - 1
 	text := f.now.Entries[at].Text
 	if !strings.HasSuffix(text, `"`) {
 		return
 	}
 	if m := lastField.FindStringSubmatch(text); m != nil {
-		l := list{f.now, at, m[1]}
+		l := repeatedField{f.now, at, m[1]}
 		_, rest, _ := strings.Cut(line, "{"+l.field)
-		l.add(rest)
+		l.appendValues(rest)
 		f.lists[name] = l
 	}
 }
 
 // extendList adds a line to the list of its component, and reports whether it belongs to one. Other
 // components may have written in between.
-func (f *file) extendList(line string) bool {
+func (f *fileReader) extendList(line string) bool {
 	if len(f.lists) == 0 {
 		return false
 	}
@@ -44,24 +44,25 @@ func (f *file) extendList(line string) bool {
 	if at == nil {
 		return false
 	}
-	l, ok := f.lists[f.name(line[:at[0]])]
+	l, ok := f.lists[f.nameInPrefix(line[:at[0]])]
 	if !ok && len(f.lists) == 1 { // only the first line of an entry has a name in front
 		for _, l = range f.lists {
 			ok = l.part == f.now
 		}
 	}
-	if !ok || !l.add(line) {
+	if !ok || !l.appendValues(line) {
 		return false
 	}
 	l.part.Folded++
 	return true
 }
 
-// add appends the values of the list's field that a text has, and reports whether there are any.
-func (l list) add(text string) (found bool) {
+// appendValues appends the values of the list's field that a text has, and reports whether there
+// are any.
+func (l repeatedField) appendValues(text string) (found bool) {
 	e := &l.part.Entries[l.entry]
 	for _, m := range quotedField.FindAllStringSubmatch(text, -1) {
-		if m[1] == l.field && len(e.Text) < longest {
+		if m[1] == l.field && len(e.Text) < maxLineBytes {
 			e.Text, found = e.Text+" "+m[1]+`: "`+m[2]+`"`, true
 		}
 	}

@@ -33,7 +33,7 @@ func isAudit(class string) bool {
 	return len(class) > len(suffix) && strings.EqualFold(class[len(class)-len(suffix):], suffix)
 }
 
-// Log is what one component has written.
+// Log holds what one component has written.
 type Log struct {
 	Entries     []Entry // those that were kept
 	Others      int     // entries that were not
@@ -48,7 +48,7 @@ type Log struct {
 // AuditOnly reports whether all entries are of an audit log.
 func (l Log) AuditOnly() bool { return l.Audit > 0 && l.Audit == len(l.Entries)+l.Others }
 
-// Odd is what is unusual in a log.
+// Odd records what is unusual in a log.
 type Odd struct {
 	Unread   int    // lines with a date, but without a level or a logger
 	UnreadAt int    // the first of them
@@ -75,7 +75,7 @@ type Reader struct {
 	Part func(Origin, Entry) string
 }
 
-// Origin is what a file says about where one of its entries is from.
+// Origin holds what a file says about where one of its entries is from.
 type Origin struct {
 	Heading  string // the last one before the entry, such as the om1.log of "==> om1.log <=="
 	Name     string // what [Reader.Name] has returned for it
@@ -89,8 +89,8 @@ var ErrTooLong = errors.New("cut out the time that matters")
 // ErrEmpty is the error for a file without text.
 var ErrEmpty = errors.New("it is empty")
 
-// mostKept bounds the memory of a log.
-const mostKept = 300_000
+// maxKeptEntries bounds the memory of a log.
+const maxKeptEntries = 300_000
 
 // Read returns a log for each name in front of the lines, and "" for lines without one.
 func (r Reader) Read(in io.Reader) (map[string]*Log, error) {
@@ -99,33 +99,34 @@ func (r Reader) Read(in io.Reader) (map[string]*Log, error) {
 
 // ReadContext is like [Reader.Read], but stops with the error of ctx when ctx is done.
 func (r Reader) ReadContext(ctx context.Context, in io.Reader) (map[string]*Log, error) {
-	found, err := r.read(ctx, in)
+	found, err := r.readLogs(ctx, in)
 	if errors.Is(err, input.ErrTooLarge) {
 		err = fmt.Errorf("it has more than %d MiB of text: %w", r.Most>>20, ErrTooLong)
 	}
 	return found, err
 }
 
-func (r Reader) read(ctx context.Context, in io.Reader) (map[string]*Log, error) {
-	text, err := open(ctx, in, r.Most)
+func (r Reader) readLogs(ctx context.Context, in io.Reader) (map[string]*Log, error) {
+	text, err := openText(ctx, in, r.Most)
 	if err != nil {
 		return nil, err
 	}
-	f := file{Reader: r, parts: map[string]*part{}, names: map[string]string{}, threads: map[string]string{}, lists: map[string]list{}}
-	all := lines(text)
+	f := fileReader{Reader: r, parts: map[string]*growingLog{}, names: map[string]string{}, threads: map[string]string{}, lists: map[string]repeatedField{}}
+	all := newLineScanner(text)
 	for all.Scan() {
-		if f.line(string(all.Bytes())); f.kept > mostKept {
-			return nil, fmt.Errorf("it has more than %d lines that the model knows: %w", mostKept, ErrTooLong)
+		if f.readLine(string(all.Bytes())); f.kept > maxKeptEntries {
+			return nil, fmt.Errorf("it has more than %d lines that the model knows: %w", maxKeptEntries, ErrTooLong)
 		}
 	}
 	if err := all.Err(); err != nil {
 		return nil, input.Explain(err)
 	}
-	return f.logs()
+	return f.finishLogs()
 }
 
-// logs ends the reading.
-func (f *file) logs() (map[string]*Log, error) {
+// finishLogs returns the log of each name after the last line, or an error if the file has no
+// entry.
+func (f *fileReader) finishLogs() (map[string]*Log, error) {
 	switch {
 	case !f.seen:
 		return nil, ErrEmpty
@@ -136,7 +137,7 @@ func (f *file) logs() (map[string]*Log, error) {
 	}
 	found := map[string]*Log{}
 	for name, p := range f.parts {
-		p.finish()
+		p.normalizeOrder()
 		found[name] = &p.Log
 	}
 	return found, nil
@@ -144,15 +145,15 @@ func (f *file) logs() (map[string]*Log, error) {
 
 const example = "2026-03-01 12:00:00,123 INFO om.OzoneManager: …"
 
-// part is a log while it is read.
-type part struct {
+// growingLog is a log while it is read.
+type growingLog struct {
 	Log
 	last        int64
 	back, forth int // how often the time goes so
 }
 
-// add counts an entry, and keeps it if it is wanted.
-func (p *part) add(h header, keep bool) {
+// addEntry counts an entry, and keeps it if it is wanted.
+func (p *growingLog) addEntry(h parsedLine, keep bool) {
 	e := h.Entry
 	switch {
 	case p.last == 0:

@@ -250,7 +250,7 @@ func TestReadOdd(t *testing.T) {
 // TestReadLong: the end of a very long line is left out, and the next line is read.
 func TestReadLong(t *testing.T) {
 	l := read(t, "2026-03-01 12:00:01,123 INFO A: "+strings.Repeat("x", 3*buffer)+"\n2026-03-01 12:00:02,123 INFO A: b\n")
-	if len(l.Entries) != 2 || len(l.Entries[0].Text) > longest || l.Entries[1].Text != "b" || l.Entries[1].Line != 2 {
+	if len(l.Entries) != 2 || len(l.Entries[0].Text) > maxLineBytes || l.Entries[1].Text != "b" || l.Entries[1].Line != 2 {
 		t.Errorf("%d entries, the last is %+v", len(l.Entries), l.Entries[len(l.Entries)-1])
 	}
 }

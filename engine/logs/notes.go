@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// Notes are sentences about what is unusual in the log of a component.
+// Notes returns sentences about what is unusual in the log of a component.
 func (l Log) Notes(component string) []string {
 	var all []string
 	say := func(format string, args ...any) { all = append(all, component+": "+fmt.Sprintf(format, args...)) }
@@ -40,7 +40,7 @@ func (l Log) Notes(component string) []string {
 	return all
 }
 
-// String is a log with the entries that were kept. Two lines more say when it began and ended.
+// String returns the kept entries as a log. Two more lines say when it began and ended.
 func (l Log) String() string {
 	var b strings.Builder
 	write := func(e Entry) {

@@ -14,10 +14,10 @@ var colour = regexp.MustCompile(`(?:\x1b|\^\[|␛)\[[0-9;?]*[A-Za-z]`)
 // typed are the signs of Windows-1252 that word processors put in place of quotes and spaces.
 var typed = map[byte]rune{0x82: '\'', 0x84: '"', 0x91: '\'', 0x92: '\'', 0xb4: '\'', 0x93: '"', 0x94: '"', 0xa0: ' ', 0x85: '…', 0x96: '-', 0x97: '-'}
 
-// plain returns a line as the logger has written it: without colours, and with the quotes and spaces that
-// other programs have replaced. Nothing in it can control a terminal.
-func plain(line string) string {
-	if simple(line) {
+// cleanLine returns a line as the logger has written it: without colours, and with the quotes and
+// spaces that other programs have replaced. Nothing in it can control a terminal.
+func cleanLine(line string) string {
+	if needsNoCleaning(line) {
 		return line
 	}
 	line = colour.ReplaceAllString(html.UnescapeString(line), "")
@@ -45,8 +45,9 @@ func plain(line string) string {
 	return b.String()
 }
 
-// simple reports whether a line has printable ASCII only, and nothing that stands for something else.
-func simple(line string) bool {
+// needsNoCleaning reports whether a line has printable ASCII only, and nothing that stands for
+// something else.
+func needsNoCleaning(line string) bool {
 	for i := range len(line) {
 		if c := line[i]; c < ' ' || c > '~' || c == '&' || c == '^' {
 			return false
@@ -55,8 +56,9 @@ func simple(line string) bool {
 	return true
 }
 
-// unquoted ends a text at the quote that closes its field, in a table or in JSON.
-func unquoted(text string) string {
+// unquoteField returns a text up to the quote that closes its field in a table or in JSON, or up to
+// an escaped line end. It removes the escapes of quotes and backslashes.
+func unquoteField(text string) string {
 	var b strings.Builder
 	for i := 0; i < len(text); i++ {
 		two := text[i:min(i+2, len(text))]

@@ -10,8 +10,8 @@ import (
 	"interleave/engine/internal/input"
 )
 
-// open returns the text of a file in UTF-8, without compression. limit is as for [input.Open].
-func open(ctx context.Context, in io.Reader, limit int64) (io.Reader, error) {
+// openText returns the text of a file in UTF-8, without compression. limit is as for [input.Open].
+func openText(ctx context.Context, in io.Reader, limit int64) (io.Reader, error) {
 	const headSize = 256
 	text, err := input.Open(ctx, in, limit)
 	if err != nil {
@@ -25,19 +25,20 @@ func open(ctx context.Context, in io.Reader, limit int64) (io.Reader, error) {
 }
 
 const (
-	longest = 32 << 10 // bytes of a line that are read; the rest of it is left out
-	buffer  = 128 << 10
+	maxLineBytes = 32 << 10 // bytes of a line that are read; the rest of it is left out
+	buffer       = 128 << 10
 )
 
-// lines returns a scanner of lines, whichever system has ended them.
-func lines(in io.Reader) *bufio.Scanner {
+// newLineScanner returns a scanner of lines that end with CR, LF or both. It cuts a line after
+// maxLineBytes.
+func newLineScanner(in io.Reader) *bufio.Scanner {
 	s := bufio.NewScanner(in)
 	s.Buffer(make([]byte, buffer), buffer)
 	cut := false // the line is too long, and its beginning was returned
 	s.Split(func(data []byte, last bool) (int, []byte, error) {
 		n := bytes.IndexAny(data, "\r\n")
 		open := n < 0 || data[n] == '\r' && n+1 == len(data) // a \n can follow
-		if len(data) == 0 || open && !last && len(data) < longest {
+		if len(data) == 0 || open && !last && len(data) < maxLineBytes {
 			return 0, nil, nil
 		}
 		line, next := data, len(data)
@@ -51,7 +52,7 @@ func lines(in io.Reader) *bufio.Scanner {
 		if cut = n < 0 && !last; rest {
 			return next, nil, nil
 		}
-		return next, line[:min(len(line), longest)], nil
+		return next, line[:min(len(line), maxLineBytes)], nil
 	})
 	return s
 }

@@ -32,7 +32,7 @@ func (g *Graph) nameByChanges() {
 				label = uint32(len(g.Labels))
 				labels[name], g.Labels = label, append(g.Labels, name)
 			}
-			if e.Label = label | e.Label&last; e.Label&last != 0 {
+			if e.Label = label | e.Label&lastEdgeBit; e.Label&lastEdgeBit != 0 {
 				break
 			}
 		}
@@ -44,8 +44,8 @@ func (g *Graph) nameByChanges() {
 func (g *Graph) AddSuccessor(from int, label string, values []string) error {
 	to := g.whole.n
 	for v, text := range values {
-		if !g.values[v].keep([]byte(strings.NewReplacer(`\`, `\\`, `"`, `\"`).Replace(text))) {
-			return errFull
+		if !g.values[v].appendText([]byte(strings.NewReplacer(`\`, `\\`, `"`, `\"`).Replace(text))) {
+			return errValuesTooLarge
 		}
 		g.cells.add(uint32(g.values[v].starts.n - 1))
 	}
@@ -56,7 +56,7 @@ func (g *Graph) AddSuccessor(from int, label string, values []string) error {
 	if n < 0 {
 		n, g.Labels = len(g.Labels), append(g.Labels, label)
 	}
-	edges := append(g.Edges(from, nil), Edge{To: uint32(to), Label: uint32(n) | last})
+	edges := append(g.Edges(from, nil), Edge{To: uint32(to), Label: uint32(n) | lastEdgeBit})
 	*g.starts.at(from) = uint32(g.edges.n) + 1
 	for _, e := range edges {
 		g.edges.add(e)

@@ -19,13 +19,13 @@ type Graph struct {
 
 	sum []byte // SHA-256 of the file, up to the end of its states and edges
 
-	states int          // that have values
-	cells  list[uint32] // of each state, the number of each variable's value
-	values []column     // of each variable
-	starts list[uint32] // of each state, the position of its first edge plus 1; 0: it has none
-	edges  list[Edge]
-	wide   map[int]int // the number of edges of each state that has more than maxScanned, after Sort
-	whole  list[bool]  // whether a state has values: the last ones of a cut file have none
+	states int               // that have values
+	cells  blockList[uint32] // of each state, the number of each variable's value
+	values []valueColumn     // of each variable
+	starts blockList[uint32] // of each state, the position of its first edge plus 1; 0: it has none
+	edges  blockList[Edge]
+	wide   map[int]int     // the number of edges of each state that has more than maxScanned, after Sort
+	whole  blockList[bool] // whether a state has values: the last ones of a cut file have none
 }
 
 // Edge leads from a state to another one.
@@ -35,8 +35,8 @@ type Edge struct {
 	Class uint32 // as Sort has found it
 }
 
-// last marks the last edge of a state, in its label.
-const last = 1 << 31
+// lastEdgeBit marks the last edge of a state, in its label.
+const lastEdgeBit = 1 << 31
 
 // Len returns the number of states.
 func (g *Graph) Len() int { return g.states }
@@ -54,7 +54,7 @@ func (g *Graph) ID(state, variable int) uint32 {
 
 // Text returns a value by its number, in the notation of TLA+.
 func (g *Graph) Text(variable int, id uint32) string {
-	return unescaped(g.values[variable].text(id))
+	return unescapeLabel(g.values[variable].text(id))
 }
 
 // Value returns the value of a variable in a state, in the notation of TLA+.
@@ -64,8 +64,8 @@ func (g *Graph) Value(state, variable int) string { return g.Text(variable, g.ID
 func (g *Graph) Edges(state int, all []Edge) []Edge {
 	for at := *g.starts.at(state); at > 0; at++ {
 		e := *g.edges.at(int(at - 1))
-		end := e.Label&last != 0
-		e.Label &^= last
+		end := e.Label&lastEdgeBit != 0
+		e.Label &^= lastEdgeBit
 		all = append(all, e)
 		if end {
 			break
@@ -86,12 +86,12 @@ func (g *Graph) Edge(state int, class uint32, n int) (e Edge, ok bool) {
 		}
 		if e.Class == class {
 			if n == 0 {
-				e.Label &^= last
+				e.Label &^= lastEdgeBit
 				return e, true
 			}
 			n--
 		}
-		if e.Label&last != 0 {
+		if e.Label&lastEdgeBit != 0 {
 			break
 		}
 	}
@@ -133,9 +133,9 @@ func (g *Graph) Summary() string { return hex.EncodeToString(g.sum) }
 
 // Bytes returns the memory that the graph takes.
 func (g *Graph) Bytes() int64 {
-	n := g.cells.bytes(4) + g.starts.bytes(4) + g.edges.bytes(12) + g.whole.bytes(1)
+	n := g.cells.memorySize(4) + g.starts.memorySize(4) + g.edges.memorySize(12) + g.whole.memorySize(1)
 	for i := range g.values {
-		n += g.values[i].bytes()
+		n += g.values[i].memorySize()
 	}
 	return n
 }

@@ -5,8 +5,8 @@ import (
 	"fmt"
 )
 
-// lines reads lines up to the end of the graph, and returns how many bytes they have.
-func (r *reader) lines(text []byte) (int, error) {
+// readLines reads lines up to the end of the graph, and returns how many bytes they have.
+func (r *reader) readLines(text []byte) (int, error) {
 	done := 0
 	for line := range bytes.Lines(text) {
 		done += len(line)
@@ -16,26 +16,27 @@ func (r *reader) lines(text []byte) (int, error) {
 		if len(line) == 0 || !ended && !bytes.ContainsAny(line[len(line)-1:], "};]") {
 			continue // the last line of a cut file
 		}
-		if err := r.join(line); err != nil || r.over {
+		if err := r.joinStatementLine(line); err != nil || r.over {
 			return done, err
 		}
 	}
 	return done, nil
 }
 
-// join passes on a statement when its last line has come.
-func (r *reader) join(line []byte) error {
+// joinStatementLine collects the lines of a state or an edge, and reads the statement when its last
+// line has come.
+func (r *reader) joinStatementLine(line []byte) error {
 	if r.pending != nil && (beginsStatement(line) || line[0] == '}' && !r.inQuotes) {
 		if !isBareEdge(r.pending) {
-			r.skip(r.pendingLine)
-		} else if err := r.line(r.pending); err != nil {
+			r.skipLine(r.pendingLine)
+		} else if err := r.readStatement(r.pending); err != nil {
 			return err
 		}
 		r.pending = nil
 	}
 	if r.pending == nil {
-		if _, rest := number(line); rest == nil || bytes.HasSuffix(line, []byte("];")) {
-			return r.line(line) // as almost all lines do
+		if _, rest := cutFingerprint(line); rest == nil || bytes.HasSuffix(line, []byte("];")) {
+			return r.readStatement(line) // as almost all lines do
 		}
 		r.pendingLine, r.inQuotes = r.number, false
 	} else if bytes.HasPrefix(line, []byte(`/\`)) {
@@ -43,29 +44,29 @@ func (r *reader) join(line []byte) error {
 	} else {
 		r.pending = append(r.pending, ' ')
 	}
-	if r.pending = append(r.pending, line...); len(r.pending) > mostLine {
-		return fmt.Errorf("the state in line %d has more than %d MiB: this is no file of TLC", r.pendingLine, mostLine>>20)
+	if r.pending = append(r.pending, line...); len(r.pending) > maxLineBytes {
+		return fmt.Errorf("the state in line %d has more than %d MiB: this is no file of TLC", r.pendingLine, maxLineBytes>>20)
 	}
-	for rest := line; closing(rest) < len(rest); rest = rest[closing(rest)+1:] {
+	for rest := line; indexOfClosingQuote(rest) < len(rest); rest = rest[indexOfClosingQuote(rest)+1:] {
 		r.inQuotes = !r.inQuotes
 	}
 	if end := line[len(line)-1]; r.inQuotes || end != ';' && end != ']' {
 		return nil
 	}
 	line, r.pending = r.pending, nil
-	return r.line(line)
+	return r.readStatement(line)
 }
 
 // isBareEdge reports whether a statement is like "1 -> 2".
 func isBareEdge(statement []byte) bool {
-	_, rest := number(statement)
-	_, rest = number(bytes.TrimPrefix(rest, []byte(" -> ")))
+	_, rest := cutFingerprint(statement)
+	_, rest = cutFingerprint(bytes.TrimPrefix(rest, []byte(" -> ")))
 	return rest != nil && len(rest) == 0
 }
 
 // beginsStatement reports whether a line begins a state or an edge, or ends the graph.
 func beginsStatement(line []byte) bool {
-	_, rest := number(line)
+	_, rest := cutFingerprint(line)
 	return bytes.HasPrefix(rest, []byte(" -> ")) || bytes.HasPrefix(rest, []byte(" [label=")) ||
 		bytes.HasPrefix(rest, []byte(" [style")) || bytes.HasPrefix(line, []byte("{rank"))
 }

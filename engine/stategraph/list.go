@@ -2,8 +2,8 @@ package stategraph
 
 import "hash/maphash"
 
-// list is a long slice in blocks: it grows without a copy.
-type list[T any] struct {
+// blockList is a long slice in blocks: it grows without a copy.
+type blockList[T any] struct {
 	blocks [][]T
 	n      int
 }
@@ -13,7 +13,7 @@ const (
 	inBlock   = 1<<blockBits - 1
 )
 
-func (l *list[T]) add(v T) {
+func (l *blockList[T]) add(v T) {
 	if l.n&inBlock == 0 {
 		l.blocks = append(l.blocks, make([]T, 1<<blockBits))
 	}
@@ -21,29 +21,29 @@ func (l *list[T]) add(v T) {
 	l.n++
 }
 
-func (l *list[T]) at(i int) *T { return &l.blocks[i>>blockBits][i&inBlock] }
+func (l *blockList[T]) at(i int) *T { return &l.blocks[i>>blockBits][i&inBlock] }
 
-func (l *list[T]) bytes(each int64) int64 { return int64(len(l.blocks)) << blockBits * each }
+func (l *blockList[T]) memorySize(each int64) int64 { return int64(len(l.blocks)) << blockBits * each }
 
-// column has the values of one variable, each once.
-type column struct {
-	texts  [][]byte     // blocks, in which a text follows its length
-	starts list[uint32] // of each value: its block, and the place there
-	index  []uint32     // numbers of values plus 1, by hash; only while a file is read
+// valueColumn has the values of one variable, each once.
+type valueColumn struct {
+	texts  [][]byte          // blocks, in which a text follows its length
+	starts blockList[uint32] // of each value: its block, and the place there
+	index  []uint32          // numbers of values plus 1, by hash; only while a file is read
 	used   int64
 }
 
 const (
-	textBits = 20
-	inText   = 1<<textBits - 1
-	mostText = 1 << (32 - textBits) // blocks
-	lengths  = 4                    // bytes of a length
+	textBits      = 20
+	inText        = 1<<textBits - 1
+	maxTextBlocks = 1 << (32 - textBits) // blocks
+	lengths       = 4                    // bytes of a length
 )
 
 var seed = maphash.MakeSeed()
 
 // text returns a value as the file has it.
-func (c *column) text(id uint32) []byte {
+func (c *valueColumn) text(id uint32) []byte {
 	at := *c.starts.at(int(id))
 	b := c.texts[at>>textBits][at&inText:]
 	n := int(b[0]) | int(b[1])<<8 | int(b[2])<<16 | int(b[3])<<24
@@ -51,9 +51,9 @@ func (c *column) text(id uint32) []byte {
 }
 
 // intern returns the number of a value, a new one if the column does not have it yet.
-func (c *column) intern(text []byte) (id uint32, ok bool) {
+func (c *valueColumn) intern(text []byte) (id uint32, ok bool) {
 	if c.starts.n*4 >= len(c.index)*3 {
-		c.grow()
+		c.growIndex()
 	}
 	mask := uint64(len(c.index) - 1)
 	at := maphash.Bytes(seed, text) & mask
@@ -62,19 +62,19 @@ func (c *column) intern(text []byte) (id uint32, ok bool) {
 			return c.index[at] - 1, true
 		}
 	}
-	if !c.keep(text) {
+	if !c.appendText(text) {
 		return 0, false
 	}
 	c.index[at] = uint32(c.starts.n)
 	return uint32(c.starts.n - 1), true
 }
 
-// keep adds a text. It reports false when there is no room for it.
-func (c *column) keep(text []byte) bool {
+// appendText adds a text. It reports false when there is no room for it.
+func (c *valueColumn) appendText(text []byte) bool {
 	n := len(c.texts)
 	if n == 0 || len(c.texts[n-1])+lengths+len(text) > 1<<textBits {
 		size := min(1<<textBits, max(1<<12, c.used)) // small graphs have small blocks
-		if n == mostText {
+		if n == maxTextBlocks {
 			return false
 		}
 		c.texts = append(c.texts, make([]byte, 0, max(int(size), lengths+len(text))))
@@ -87,7 +87,7 @@ func (c *column) keep(text []byte) bool {
 	return true
 }
 
-func (c *column) grow() {
+func (c *valueColumn) growIndex() {
 	c.index = make([]uint32, max(64, 2*len(c.index)))
 	mask := uint64(len(c.index) - 1)
 	for id := range c.starts.n {
@@ -99,20 +99,22 @@ func (c *column) grow() {
 	}
 }
 
-func (c *column) bytes() int64 { return c.used + c.starts.bytes(4) + int64(len(c.index))*4 }
+func (c *valueColumn) memorySize() int64 {
+	return c.used + c.starts.memorySize(4) + int64(len(c.index))*4
+}
 
-// numbers gives states their numbers, by their fingerprints.
-type numbers struct {
-	prints list[int64]
+// stateNumbers gives states their numbers, by their fingerprints.
+type stateNumbers struct {
+	prints blockList[int64]
 	index  []uint32 // numbers plus 1, by fingerprint
 }
 
-// of returns the number of a state, a new one if it is new.
-func (s *numbers) of(fingerprint int64) (n int) {
+// numberOf returns the number of a state, a new one if it is new.
+func (s *stateNumbers) numberOf(fingerprint int64) (n int) {
 	if s.prints.n*4 >= len(s.index)*3 {
-		s.grow()
+		s.growIndex()
 	}
-	at := s.slot(fingerprint)
+	at := s.findSlot(fingerprint)
 	if s.index[at] == 0 {
 		s.prints.add(fingerprint)
 		s.index[at] = uint32(s.prints.n)
@@ -120,7 +122,7 @@ func (s *numbers) of(fingerprint int64) (n int) {
 	return int(s.index[at] - 1)
 }
 
-func (s *numbers) slot(fingerprint int64) uint64 {
+func (s *stateNumbers) findSlot(fingerprint int64) uint64 {
 	const spread = 0x9e3779b97f4a7c15 // small numbers spread as fingerprints do
 	mask := uint64(len(s.index) - 1)
 	at := uint64(fingerprint) * spread >> 20 & mask
@@ -130,11 +132,11 @@ func (s *numbers) slot(fingerprint int64) uint64 {
 	return at
 }
 
-func (s *numbers) grow() {
+func (s *stateNumbers) growIndex() {
 	s.index = make([]uint32, max(64, 2*len(s.index)))
 	for n := range s.prints.n {
-		s.index[s.slot(*s.prints.at(n))] = uint32(n + 1)
+		s.index[s.findSlot(*s.prints.at(n))] = uint32(n + 1)
 	}
 }
 
-func (s *numbers) bytes() int64 { return s.prints.bytes(8) + int64(len(s.index))*4 }
+func (s *stateNumbers) memorySize() int64 { return s.prints.memorySize(8) + int64(len(s.index))*4 }

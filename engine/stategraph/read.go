@@ -29,10 +29,10 @@ var ErrUnlabelled = errors.New("this state graph does not say which events lead 
 type LargeError struct{ Needs, Most int64 }
 
 func (e *LargeError) Error() string {
-	return fmt.Sprintf("this state graph needs about %s of memory, and %s are free: make the constants of the model smaller, and run TLC again", size(e.Needs), size(e.Most))
+	return fmt.Sprintf("this state graph needs about %s of memory, and %s are free: make the constants of the model smaller, and run TLC again", formatBytes(e.Needs), formatBytes(e.Most))
 }
 
-func size(bytes int64) string {
+func formatBytes(bytes int64) string {
 	if bytes < 10<<30 {
 		return fmt.Sprintf("%d MiB", max(1, bytes>>20))
 	}
@@ -56,8 +56,8 @@ func Is(text string) bool {
 }
 
 const (
-	firstBuffer = 1 << 16
-	mostLine    = 256 << 20 // bytes: a longer line is no state
+	firstBuffer  = 1 << 16
+	maxLineBytes = 256 << 20 // bytes: a longer line is no state
 )
 
 // Read reads a graph to its end, or to where the file was cut.
@@ -70,27 +70,27 @@ func ReadContext(ctx context.Context, from io.Reader, limits Limits) (*Graph, er
 	r := &reader{g: &Graph{Cut: true}, limits: limits, labels: map[string]uint32{}, source: -1}
 	sum := sha256.New()
 	lines := bufio.NewScanner(input.WithContext(ctx, from))
-	lines.Buffer(make([]byte, firstBuffer), mostLine)
+	lines.Buffer(make([]byte, firstBuffer), maxLineBytes)
 	lines.Split(splitWholeLines)
 	for !r.over && lines.Scan() {
 		chunk := lines.Bytes()
-		n, err := r.lines(chunk)
+		n, err := r.readLines(chunk)
 		if err != nil {
 			return nil, err
 		}
 		sum.Write(chunk[:n])
 		r.read += int64(n)
-		if err := r.fits(); err != nil {
+		if err := r.checkMemory(); err != nil {
 			return nil, err
 		}
 	}
 	if err := lines.Err(); errors.Is(err, bufio.ErrTooLong) {
-		return nil, fmt.Errorf("a line of this state graph has more than %d MiB: this is no file of TLC", mostLine>>20)
+		return nil, fmt.Errorf("a line of this state graph has more than %d MiB: this is no file of TLC", maxLineBytes>>20)
 	} else if err != nil {
 		return nil, err
 	}
 	r.g.sum = sum.Sum(nil)
-	return r.close()
+	return r.finishGraph()
 }
 
 // splitWholeLines returns all whole lines of the buffer as one token, which is faster than a token
@@ -114,13 +114,13 @@ type reader struct {
 	number int   // of the line
 	over   bool  // the rest of the file has no state
 
-	ids      numbers
+	ids      stateNumbers
 	prefixes [][]byte // what stands in front of each variable's value
 	labels   map[string]uint32
-	named    bool      // an edge has had a label
-	source   int       // state of the last edge; -1: there was none
-	print    int64     // its fingerprint
-	runs     list[run] // edges as they stand in the file
+	named    bool               // an edge has had a label
+	source   int                // state of the last edge; -1: there was none
+	print    int64              // its fingerprint
+	runs     blockList[edgeRun] // edges as they stand in the file
 
 	// Older versions of TLC write a state over several lines, and mail programs wrap lines.
 	pending     []byte
@@ -128,32 +128,32 @@ type reader struct {
 	inQuotes    bool
 }
 
-// run is where edges of one state begin that stand together.
-type run struct{ state, first uint32 }
+// edgeRun marks where consecutive edges of one state begin.
+type edgeRun struct{ state, first uint32 }
 
-func (r *reader) line(line []byte) error {
-	print, rest := number(line)
+func (r *reader) readStatement(line []byte) error {
+	print, rest := cutFingerprint(line)
 	if rest == nil {
-		return r.other(line)
+		return r.readOtherLine(line)
 	}
 	rest = bytes.TrimLeft(rest, " ")
 	if target, ok := bytes.CutPrefix(rest, []byte("->")); ok {
-		r.edge(print, bytes.TrimLeft(target, " "))
+		r.readEdge(print, bytes.TrimLeft(target, " "))
 		return nil
 	}
 	attributes, label, ok := bytes.Cut(rest, []byte(`label="`))
 	if !ok || len(attributes) == 0 || attributes[0] != '[' {
-		r.skip(r.number)
+		r.skipLine(r.number)
 		return nil
 	}
-	return r.state(print, attributes, label)
+	return r.readState(print, attributes, label)
 }
 
 // layoutLine matches the lines of a graph that say only how it is drawn.
 var layoutLine = regexp.MustCompile(`^(?:(?:strict )?digraph\b|subgraph\b|node\b|edge\b|graph\b|\w+ ?=|//|#)`)
 
-// other reads a line that begins with no state.
-func (r *reader) other(line []byte) error {
+// readOtherLine reads a line that begins with no state.
+func (r *reader) readOtherLine(line []byte) error {
 	switch {
 	case line[0] == '}' || bytes.HasPrefix(line, []byte("{rank")):
 		r.over, r.g.Cut = true, false
@@ -162,21 +162,22 @@ func (r *reader) other(line []byte) error {
 	case r.ids.prints.n == 0 && bytes.HasPrefix(line, []byte("digraph")) && bytes.Contains(line, []byte(`[label="`)):
 		return errTraceGraph
 	case !layoutLine.Match(line[:min(len(line), 100)]):
-		r.skip(r.number)
+		r.skipLine(r.number)
 	}
 	return nil
 }
 
-// skip counts a line that is neither a state nor an edge.
-func (r *reader) skip(number int) {
+// skipLine counts a line that is neither a state nor an edge.
+func (r *reader) skipLine(number int) {
 	const maxRemembered = 10
 	if r.g.Skipped++; r.g.Skipped <= maxRemembered {
 		r.g.SkippedLines = append(r.g.SkippedLines, number)
 	}
 }
 
-// number reads the fingerprint of a state. rest is nil if the line begins with something else.
-func number(line []byte) (n int64, rest []byte) {
+// cutFingerprint reads the fingerprint of a state. rest is nil if the line begins with something
+// else.
+func cutFingerprint(line []byte) (n int64, rest []byte) {
 	i := 0
 	if len(line) > 0 && line[0] == '-' {
 		i++
@@ -194,9 +195,10 @@ func number(line []byte) (n int64, rest []byte) {
 	return n, line[i:]
 }
 
-// add returns the number of a state.
-func (r *reader) add(print int64) int {
-	n := r.ids.of(print)
+// ensureState returns the number of the state with a fingerprint, and adds that state without
+// values if it is new.
+func (r *reader) ensureState(print int64) int {
+	n := r.ids.numberOf(print)
 	if n == r.g.whole.n {
 		r.g.whole.add(false)
 		r.g.starts.add(0)
@@ -207,33 +209,34 @@ func (r *reader) add(print int64) int {
 	return n
 }
 
-func (r *reader) edge(print int64, rest []byte) {
-	target, rest := number(rest)
+func (r *reader) readEdge(print int64, rest []byte) {
+	target, rest := cutFingerprint(rest)
 	if rest == nil {
-		r.skip(r.number)
+		r.skipLine(r.number)
 		return
 	}
 	if bytes.HasPrefix(rest, []byte(` [style="dashed"`)) { // a stuttering step
 		return
 	}
 	if r.source < 0 || print != r.print {
-		r.source, r.print = r.add(print), print
-		r.runs.add(run{uint32(r.source), uint32(r.g.edges.n)})
+		r.source, r.print = r.ensureState(print), print
+		r.runs.add(edgeRun{uint32(r.source), uint32(r.g.edges.n)})
 	}
 	_, name, _ := bytes.Cut(rest, []byte(`label="`))
-	name = name[:closing(name)]
+	name = name[:indexOfClosingQuote(name)]
 	label, known := r.labels[string(name)]
 	if !known {
 		label = uint32(len(r.g.Labels))
 		r.labels[string(name)] = label
-		r.g.Labels = append(r.g.Labels, unescaped(name))
+		r.g.Labels = append(r.g.Labels, unescapeLabel(name))
 		r.named = r.named || len(name) > 0
 	}
-	r.g.edges.add(Edge{To: uint32(r.add(target)), Label: label})
+	r.g.edges.add(Edge{To: uint32(r.ensureState(target)), Label: label})
 }
 
-// closing returns where a text in quotes ends, or the end of the line.
-func closing(text []byte) int {
+// indexOfClosingQuote returns the offset of the first quote that is not escaped, or the length of
+// the text.
+func indexOfClosingQuote(text []byte) int {
 	for i := 0; i < len(text); i++ {
 		switch text[i] {
 		case '\\':
@@ -245,13 +248,14 @@ func closing(text []byte) int {
 	return len(text)
 }
 
-// fits is an error if the rest of the file needs more memory than there is.
-func (r *reader) fits() error {
+// checkMemory returns an error if the graph needs more memory than its limit. In a large file it
+// estimates that from the part that has been read.
+func (r *reader) checkMemory() error {
 	const soon = 32 << 20 // bytes, after which the rest can be estimated
 	if r.limits.Bytes <= 0 {
 		return nil
 	}
-	used := r.g.Bytes() + r.ids.bytes() + r.runs.bytes(8)
+	used := r.g.Bytes() + r.ids.memorySize() + r.runs.memorySize(8)
 	needs := used
 	if r.read > soon && r.limits.Size > r.read {
 		needs = int64(float64(used) * float64(r.limits.Size) / float64(r.read))
@@ -262,8 +266,8 @@ func (r *reader) fits() error {
 	return nil
 }
 
-// close lets go of what only reading needs.
-func (r *reader) close() (*Graph, error) {
+// finishGraph checks the graph, groups its edges, and frees what only reading needs.
+func (r *reader) finishGraph() (*Graph, error) {
 	g := r.g
 	switch {
 	case g.states == 0:
@@ -274,8 +278,8 @@ func (r *reader) close() (*Graph, error) {
 	for i := range g.values {
 		g.values[i].index = nil
 	}
-	r.ids = numbers{}
-	r.settle()
+	r.ids = stateNumbers{}
+	r.groupEdgesByState()
 	if g.edges.n > 0 && !r.named {
 		g.nameByChanges()
 	}

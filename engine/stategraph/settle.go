@@ -1,13 +1,13 @@
 package stategraph
 
-// settle puts the edges of each state together, and leaves out those to states that a cut
-// file does not have. With one worker TLC writes them together.
-func (r *reader) settle() {
+// groupEdgesByState puts the edges of each state together, and leaves out those to states that a
+// cut file does not have. With one worker TLC writes them together.
+func (r *reader) groupEdgesByState() {
 	g := r.g
 	degrees := make([]uint32, g.whole.n)
 	together := true
 	for i := range r.runs.n {
-		at, end := r.bounds(i)
+		at, end := r.edgeRunAt(i)
 		together = together && degrees[at.state] == 0
 		for n := int(at.first); n < end; n++ {
 			if *g.whole.at(int(g.edges.at(n).To)) {
@@ -18,28 +18,28 @@ func (r *reader) settle() {
 		}
 	}
 	if !together {
-		r.regroup(degrees)
+		r.copyEdgesInStateOrder(degrees)
 		return
 	}
 	for i := range r.runs.n {
-		at, end := r.bounds(i)
+		at, end := r.edgeRunAt(i)
 		*g.starts.at(int(at.state)) = at.first + 1
-		g.edges.at(end - 1).Label |= last
+		g.edges.at(end - 1).Label |= lastEdgeBit
 	}
 }
 
-// bounds are where a run of edges begins and ends.
-func (r *reader) bounds(i int) (at run, end int) {
+// edgeRunAt returns run i of edges, and the position at which it ends.
+func (r *reader) edgeRunAt(i int) (at edgeRun, end int) {
 	if i+1 < r.runs.n {
 		return *r.runs.at(i), int(r.runs.at(i + 1).first)
 	}
 	return *r.runs.at(i), r.g.edges.n
 }
 
-// regroup copies the edges in the order of their states.
-func (r *reader) regroup(degrees []uint32) {
+// copyEdgesInStateOrder copies the edges in the order of their states.
+func (r *reader) copyEdgesInStateOrder(degrees []uint32) {
 	g := r.g
-	var edges list[Edge]
+	var edges blockList[Edge]
 	for state, n := range degrees {
 		if n > 0 {
 			*g.starts.at(state) = uint32(edges.n) + 1
@@ -48,12 +48,12 @@ func (r *reader) regroup(degrees []uint32) {
 			edges.add(Edge{})
 		}
 		if n > 0 {
-			edges.at(edges.n - 1).Label = last
+			edges.at(edges.n - 1).Label = lastEdgeBit
 		}
 	}
 	filled := make([]uint32, len(degrees))
 	for i := range r.runs.n {
-		at, end := r.bounds(i)
+		at, end := r.edgeRunAt(i)
 		for n := int(at.first); n < end; n++ {
 			e := *g.edges.at(n)
 			if !*g.whole.at(int(e.To)) {

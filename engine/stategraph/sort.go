@@ -23,7 +23,7 @@ func (g *Graph) Sort(class func(from, to int, label uint32) uint32) map[uint32]i
 		for i := range all {
 			all[i].Class = class(from, int(all[i].To), all[i].Label)
 		}
-		slices.SortFunc(all, g.order)
+		slices.SortFunc(all, g.compareEdges)
 		all = slices.Compact(all)
 		for i, n := 0, 0; i < len(all); i++ {
 			if n++; i == 0 || all[i].Class != all[i-1].Class {
@@ -34,7 +34,7 @@ func (g *Graph) Sort(class func(from, to int, label uint32) uint32) map[uint32]i
 			}
 			*g.edges.at(at + i) = all[i]
 		}
-		g.edges.at(at + len(all) - 1).Label |= last
+		g.edges.at(at + len(all) - 1).Label |= lastEdgeBit
 		if len(all) > maxScanned {
 			g.wide[from] = len(all)
 		}
@@ -45,7 +45,7 @@ func (g *Graph) Sort(class func(from, to int, label uint32) uint32) map[uint32]i
 // maxScanned is the number of edges of a state up to which a scan finds one sooner than a search.
 const maxScanned = 64
 
-// searchEdge is Edge for a state with many edges.
+// searchEdge is like [Graph.Edge], but uses a binary search, for a state with many edges.
 func (g *Graph) searchEdge(state, count int, class uint32, n int) (Edge, bool) {
 	first := int(*g.starts.at(state)) - 1
 	i := n + sort.Search(count, func(i int) bool { return g.edges.at(first+i).Class >= class })
@@ -53,11 +53,11 @@ func (g *Graph) searchEdge(state, count int, class uint32, n int) (Edge, bool) {
 		return Edge{}, false
 	}
 	e := *g.edges.at(first + i)
-	e.Label &^= last
+	e.Label &^= lastEdgeBit
 	return e, true
 }
 
-func (g *Graph) order(a, b Edge) int {
+func (g *Graph) compareEdges(a, b Edge) int {
 	switch {
 	case a.Class != b.Class:
 		return cmp.Compare(a.Class, b.Class)
@@ -66,11 +66,11 @@ func (g *Graph) order(a, b Edge) int {
 	case a.To == b.To:
 		return 0
 	}
-	return g.compare(int(a.To), int(b.To))
+	return g.compareStates(int(a.To), int(b.To))
 }
 
-// compare orders states by their values.
-func (g *Graph) compare(a, b int) int {
+// compareStates orders states by their values.
+func (g *Graph) compareStates(a, b int) int {
 	for v := range g.Vars {
 		if x, y := g.ID(a, v), g.ID(b, v); x != y {
 			return bytes.Compare(g.values[v].text(x), g.values[v].text(y))

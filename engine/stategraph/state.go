@@ -8,11 +8,12 @@ import (
 	"strings"
 )
 
-// errFull is the error about values that take more than any machine has for them.
-var errFull = errors.New("the values of this state graph take more than 4 GiB: make the constants of the model smaller, and run TLC again")
+// errValuesTooLarge is the error about values that take more than the 4 GiB which a column can
+// address.
+var errValuesTooLarge = errors.New("the values of this state graph take more than 4 GiB: make the constants of the model smaller, and run TLC again")
 
-// part is a variable as a line has it.
-type part struct{ name, value []byte }
+// assignment is a variable as a line has it.
+type assignment struct{ name, value []byte }
 
 // separator stands in front of each variable but the first one.
 var separator = []byte(`\n/\\ `)
@@ -20,39 +21,39 @@ var separator = []byte(`\n/\\ `)
 // maxVariables bounds the memory that a graph takes for each state that an edge names.
 const maxVariables = 1000
 
-// state reads a state. line begins with its values, and attributes stand before them.
-func (r *reader) state(print int64, attributes, line []byte) error {
+// readState reads a state. line begins with its values, and attributes stand before them.
+func (r *reader) readState(print int64, attributes, line []byte) error {
 	if bytes.HasPrefix(line, []byte(`/\ `)) { // the oldest versions of TLC do not escape it
 		line = bytes.ReplaceAll(line, []byte(`/\ `), []byte(`/\\ `))
 	}
-	end := closing(line)
+	end := indexOfClosingQuote(line)
 	if end == len(line) {
-		r.skip(r.number)
+		r.skipLine(r.number)
 		return nil
 	}
 	if r.g.Vars == nil {
-		if err := r.begin(line[:end]); err != nil {
+		if err := r.learnVariables(line[:end]); err != nil {
 			return err
 		}
 	}
-	n := r.add(print)
+	n := r.ensureState(print)
 	if *r.g.whole.at(n) {
 		return nil
 	}
-	ok, err := r.values(n, line[:end])
+	ok, err := r.storeValues(n, line[:end])
 	if err != nil {
 		return err
 	}
 	const tooltip = `",tooltip="`
 	if rest := line[end:]; !ok && bytes.HasPrefix(rest, []byte(tooltip)) { // with -difftrace only it has all
 		rest = rest[len(tooltip):]
-		ok, err = r.values(n, rest[:closing(rest)])
+		ok, err = r.storeValues(n, rest[:indexOfClosingQuote(rest)])
 	}
 	if err != nil {
 		return err
 	}
 	if !ok {
-		if ok, err = r.values(n, r.reorder(line[:end])); err != nil {
+		if ok, err = r.storeValues(n, r.reorderVariables(line[:end])); err != nil {
 			return err
 		}
 	}
@@ -75,10 +76,11 @@ func isInitial(attributes []byte) bool {
 		!bytes.Contains(attributes, []byte("tooltip")) && !bytes.Contains(attributes, []byte("fillcolor"))
 }
 
-// reorder returns a label with its variables in the order of the first state, or nil if it has others.
-func (r *reader) reorder(text []byte) []byte {
+// reorderVariables returns a label with its variables in the order of the first state, or nil if it
+// has others.
+func (r *reader) reorderVariables(text []byte) []byte {
 	values := map[string][]byte{}
-	for _, p := range parts(text) {
+	for _, p := range splitAssignments(text) {
 		values[string(p.name)] = p.value
 	}
 	var ordered [][]byte
@@ -91,9 +93,9 @@ func (r *reader) reorder(text []byte) []byte {
 	return bytes.Join(ordered, separator)
 }
 
-// begin takes the names of the variables from the first state.
-func (r *reader) begin(text []byte) error {
-	all := parts(text)
+// learnVariables takes the names of the variables from the first state.
+func (r *reader) learnVariables(text []byte) error {
+	all := splitAssignments(text)
 	switch {
 	case len(all) == 0 || all[0].value == nil:
 		return fmt.Errorf("the node in line %d of this graph has no variables: open what TLC writes with -dump dot,actionlabels FILE", r.number)
@@ -107,16 +109,16 @@ func (r *reader) begin(text []byte) error {
 		r.g.Vars = append(r.g.Vars, string(p.name))
 		r.prefixes = append(r.prefixes, append(slices.Clone(p.name), " = "...))
 	}
-	r.g.values = make([]column, len(r.g.Vars))
+	r.g.values = make([]valueColumn, len(r.g.Vars))
 	for range r.g.whole.n * len(r.g.Vars) { // states that edges have named already
 		r.g.cells.add(0)
 	}
 	return nil
 }
 
-// values reads a state whose variables have the order of the first one. It reports false if
-// they do not.
-func (r *reader) values(n int, text []byte) (bool, error) {
+// storeValues stores the values of state n. It returns false if its variables are not those of the
+// first state, in their order.
+func (r *reader) storeValues(n int, text []byte) (bool, error) {
 	text = bytes.TrimPrefix(text, []byte(`/\\ `))
 	for v, prefix := range r.prefixes {
 		if !bytes.HasPrefix(text, prefix) {
@@ -126,7 +128,7 @@ func (r *reader) values(n int, text []byte) (bool, error) {
 		end := valueEnd(text)
 		id, ok := r.g.values[v].intern(text[:end])
 		if !ok {
-			return false, errFull
+			return false, errValuesTooLarge
 		}
 		*r.g.cells.at(n*len(r.prefixes) + v) = id
 		text = text[min(len(text), end+len(separator)):]
@@ -151,21 +153,21 @@ func valueEnd(text []byte) int {
 	}
 }
 
-// parts reads the variables of a state.
-func parts(text []byte) []part {
-	var all []part
+// splitAssignments splits the label of a state into its variables and their values.
+func splitAssignments(text []byte) []assignment {
+	var all []assignment
 	text = bytes.TrimPrefix(text, []byte(`/\\ `))
 	for len(text) > 0 {
 		end := valueEnd(text)
 		name, value, _ := bytes.Cut(text[:end], []byte(" = "))
-		all = append(all, part{name, value})
+		all = append(all, assignment{name, value})
 		text = text[min(len(text), end+len(separator)):]
 	}
 	return all
 }
 
-// unescaped is a text as TLC had it before it wrote it between quotes.
-func unescaped(text []byte) string {
+// unescapeLabel removes the escapes that TLC adds to a text between quotes.
+func unescapeLabel(text []byte) string {
 	if bytes.IndexByte(text, '\\') < 0 {
 		return string(text)
 	}

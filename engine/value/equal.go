@@ -8,7 +8,7 @@ func (v Value) Equal(w Value) bool {
 	if v.Kind != w.Kind || v.Text != w.Text || len(v.Items) != len(w.Items) {
 		return false
 	}
-	if len(v.Items) == 0 || isShared(v.Items, w.Items) && isShared(v.Keys, w.Keys) {
+	if len(v.Items) == 0 || shareMemory(v.Items, w.Items) && shareMemory(v.Keys, w.Keys) {
 		return true
 	}
 	switch v.Kind {
@@ -33,11 +33,11 @@ func (v Value) Equal(w Value) bool {
 
 // HasKeysOf reports whether two values have the same Parts, in any order.
 func (v Value) HasKeysOf(w Value) bool {
-	return v.Kind == w.Kind && len(v.Items) == len(w.Items) && (isShared(v.Keys, w.Keys) || containsAll(w.Keys, v.Keys))
+	return v.Kind == w.Kind && len(v.Items) == len(w.Items) && (shareMemory(v.Keys, w.Keys) || containsAll(w.Keys, v.Keys))
 }
 
-// isShared reports whether two slices are the same memory.
-func isShared(a, b []Value) bool { return len(a) == len(b) && (len(a) == 0 || &a[0] == &b[0]) }
+// shareMemory reports whether two slices are the same memory.
+func shareMemory(a, b []Value) bool { return len(a) == len(b) && (len(a) == 0 || &a[0] == &b[0]) }
 
 func containsAll(values, wanted []Value) bool {
 	index := Index{values: values}
@@ -67,7 +67,7 @@ func (x *Index) Find(v Value, guess int) int {
 	}
 	const shortList = 8 // of plain values, where a scan is cheaper than hashing
 	if len(x.values) > shortList || len(v.Items) > 0 && len(x.values) > 1 {
-		at, ok := x.lookUp(v)
+		at, ok := x.lookUpByHash(v)
 		if !ok {
 			return -1
 		}
@@ -83,8 +83,8 @@ func (x *Index) Find(v Value, guess int) int {
 	return -1
 }
 
-// lookUp returns the first position whose value has the same hash.
-func (x *Index) lookUp(v Value) (int, bool) {
+// lookUpByHash returns the first position whose value has the same hash.
+func (x *Index) lookUpByHash(v Value) (int, bool) {
 	if x.positions == nil {
 		x.seed, x.positions = maphash.MakeSeed(), make(map[uint64]int, len(x.values))
 		for i := len(x.values) - 1; i >= 0; i-- {
@@ -95,7 +95,7 @@ func (x *Index) lookUp(v Value) (int, bool) {
 	return at, ok
 }
 
-// hash is the same for equal values.
+// hash returns a hash that is the same for equal values.
 func (v Value) hash(seed maphash.Seed) uint64 {
 	sum := maphash.String(seed, v.Text) + uint64(v.Kind)
 	for i, item := range v.Items {

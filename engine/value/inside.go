@@ -6,20 +6,20 @@ type Difference struct {
 	Old, Now Value  // of kind None where there is none
 }
 
-// Inside lists what differs between two values: the fields, members or items, and not all of
-// a value of which one part has changed.
+// Inside lists the differences between two values. It descends into fields, members and items, so
+// that it reports only the parts that have changed.
 func Inside(old, now Value) []Difference {
 	switch {
 	case old.Equal(now):
 		return nil
 	case old.Kind == Set && now.Kind == Set:
-		return moved(lacking(old, now), lacking(now, old))
-	case old.Kind == Sequence && now.Kind == Sequence && starts(now, old):
-		return moved(nil, now.Items[len(old.Items):])
-	case old.Kind == Sequence && now.Kind == Sequence && starts(old, now):
-		return moved(old.Items[len(now.Items):], nil)
+		return memberDifferences(membersMissingFrom(old, now), membersMissingFrom(now, old))
+	case old.Kind == Sequence && now.Kind == Sequence && isLongerWithPrefix(now, old):
+		return memberDifferences(nil, now.Items[len(old.Items):])
+	case old.Kind == Sequence && now.Kind == Sequence && isLongerWithPrefix(old, now):
+		return memberDifferences(old.Items[len(now.Items):], nil)
 	case len(old.Items) == 0 || !now.HasKeysOf(old):
-		if all, ok := entries(old, now); ok {
+		if all, ok := entryDifferences(old, now); ok {
 			return all
 		}
 		return []Difference{{"", old, now}}
@@ -38,9 +38,10 @@ func Inside(old, now Value) []Difference {
 	return all
 }
 
-// entries lists the entries that a map or a record has lost, changed and gained. It reports false
-// unless the values share a key, or one is empty: TLC prints an empty function as <<>>.
-func entries(old, now Value) (all []Difference, ok bool) {
+// entryDifferences lists the entries that a map or a record has lost, changed and gained. It
+// reports false unless the values share a key, or one is empty: TLC prints an empty function as
+// <<>>.
+func entryDifferences(old, now Value) (all []Difference, ok bool) {
 	isFunction := func(v Value) bool {
 		return v.Kind == Map || v.Kind == Record && v.Notation != Variant || v.Kind == Sequence && len(v.Items) == 0
 	}
@@ -75,8 +76,8 @@ func (v Value) Selector(i int) string {
 	return "[" + v.PartName(i) + "]"
 }
 
-// starts reports whether a sequence begins with another one.
-func starts(long, short Value) bool {
+// isLongerWithPrefix reports whether the sequence long begins with short and has more items.
+func isLongerWithPrefix(long, short Value) bool {
 	if len(long.Items) <= len(short.Items) {
 		return false
 	}
@@ -88,8 +89,8 @@ func starts(long, short Value) bool {
 	return true
 }
 
-// moved makes a difference of each member that went or came.
-func moved(went, came []Value) []Difference {
+// memberDifferences returns a difference for each member that went or came.
+func memberDifferences(went, came []Value) []Difference {
 	var all []Difference
 	for _, item := range went {
 		all = append(all, Difference{Old: item})
@@ -100,8 +101,8 @@ func moved(went, came []Value) []Difference {
 	return all
 }
 
-// lacking are the members of a set that another one does not have.
-func lacking(set, other Value) []Value {
+// membersMissingFrom returns the members of a set that another set does not have.
+func membersMissingFrom(set, other Value) []Value {
 	var all []Value
 	members := NewIndex(other.Items)
 	for i, item := range set.Items {

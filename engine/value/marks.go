@@ -18,23 +18,23 @@ type Piece struct {
 	Mark Mark
 }
 
-// Changed prints a value with what came and what went since before, each member of a
-// set, a sequence or a record for itself.
+// Changed prints after in pieces, with marks on what came and what went since before. It compares
+// sets, sequences and records member by member.
 func Changed(before, after Value) []Piece {
-	var w writer
-	w.change(before, after)
+	var w pieceWriter
+	w.writeChange(before, after)
 	w.flush()
 	return w.pieces
 }
 
-// writer joins texts of the same mark into one piece.
-type writer struct {
+// pieceWriter joins texts of the same mark into one piece.
+type pieceWriter struct {
 	pieces []Piece
 	text   strings.Builder // of the piece that is being written
 	mark   Mark
 }
 
-func (w *writer) write(text string, mark Mark) {
+func (w *pieceWriter) write(text string, mark Mark) {
 	if text == "" {
 		return
 	}
@@ -45,79 +45,80 @@ func (w *writer) write(text string, mark Mark) {
 	w.text.WriteString(text)
 }
 
-func (w *writer) flush() {
+func (w *pieceWriter) flush() {
 	if w.text.Len() > 0 {
 		w.pieces = append(w.pieces, Piece{w.text.String(), w.mark})
 		w.text.Reset()
 	}
 }
 
-func (w *writer) change(before, after Value) {
+func (w *pieceWriter) writeChange(before, after Value) {
 	switch {
 	case before.Equal(after):
 		w.write(after.String(), Same)
 	case before.Kind != after.Kind || len(before.Items) == 0 || len(after.Items) == 0 && after.Kind != Set && after.Kind != Sequence:
 		w.write(after.String(), Added)
 	case after.Kind == Record || after.Kind == Map:
-		w.fields(before, after)
+		w.writeFieldChanges(before, after)
 	case after.Kind == Set:
-		w.members(before, after)
+		w.writeSetChanges(before, after)
 	case after.Kind == Sequence:
-		w.positions(before, after)
+		w.writeSequenceChanges(before, after)
 	default:
 		w.write(after.String(), Added)
 	}
 }
 
-// fields go side by side; those that are gone come last.
-func (w *writer) fields(before, after Value) {
-	brackets := around[after.Kind]
+// writeFieldChanges compares two records or maps key by key. It writes the entries that are gone
+// last.
+func (w *pieceWriter) writeFieldChanges(before, after Value) {
+	brackets := bracketsOfKind[after.Kind]
 	w.write(brackets[0], Same)
 	was, is := NewIndex(before.Keys), NewIndex(after.Keys)
 	for i, key := range after.Keys {
 		at := was.Find(key, i)
 		if at < 0 {
-			w.write(after.before(i)+after.Items[i].String(), Added)
+			w.write(after.memberPrefix(i)+after.Items[i].String(), Added)
 			continue
 		}
-		w.write(after.before(i), Same)
-		w.change(before.Items[at], after.Items[i])
+		w.write(after.memberPrefix(i), Same)
+		w.writeChange(before.Items[at], after.Items[i])
 	}
 	for i, key := range before.Keys {
 		if is.Find(key, i) < 0 {
-			w.write(" "+before.Items[i].keyed(before, i), Removed)
+			w.write(" "+before.Items[i].formatWithKey(before, i), Removed)
 		}
 	}
 	w.write(brackets[1], Same)
 }
 
-// keyed is a member with its key in front.
-func (v Value) keyed(of Value, i int) string {
+// formatWithKey returns v as member i of a record or a map, with its key in front.
+func (v Value) formatWithKey(of Value, i int) string {
 	one := Value{Kind: of.Kind, Keys: of.Keys[i : i+1]}
-	return one.before(0) + v.String()
+	return one.memberPrefix(0) + v.String()
 }
 
-func (w *writer) members(before, after Value) {
-	var all []entry
+func (w *pieceWriter) writeSetChanges(before, after Value) {
+	var all []markedMember
 	was, is := NewIndex(before.Items), NewIndex(after.Items)
 	for i, item := range after.Items {
 		mark := Same
 		if was.Find(item, i) < 0 {
 			mark = Added
 		}
-		all = append(all, entry{mark: mark, item: item})
+		all = append(all, markedMember{mark: mark, item: item})
 	}
 	for i, item := range before.Items {
 		if is.Find(item, i) < 0 {
-			all = append(all, entry{mark: Removed, item: item})
+			all = append(all, markedMember{mark: Removed, item: item})
 		}
 	}
-	w.list(Set, all)
+	w.writeMembers(Set, all)
 }
 
-// positions keeps what both begin and end with. Where as many members went as came, the
-// inside of each is compared.
-func (w *writer) positions(before, after Value) {
+// writeSequenceChanges compares two sequences, and leaves their common beginning and end unmarked.
+// If they are equally long, it compares the other members one by one.
+func (w *pieceWriter) writeSequenceChanges(before, after Value) {
 	b, a := before.Items, after.Items
 	first := 0
 	for first < len(a) && first < len(b) && a[first].Equal(b[first]) {
@@ -127,38 +128,38 @@ func (w *writer) positions(before, after Value) {
 	for last < len(a)-first && last < len(b)-first && a[len(a)-1-last].Equal(b[len(b)-1-last]) {
 		last++
 	}
-	var all []entry
+	var all []markedMember
 	for i, item := range a[:len(a)-last] {
 		switch {
 		case i < first:
-			all = append(all, entry{item: item})
+			all = append(all, markedMember{item: item})
 		case len(a) == len(b):
-			all = append(all, entry{item: item, was: &b[i]})
+			all = append(all, markedMember{item: item, was: &b[i]})
 		default:
-			all = append(all, entry{mark: Added, item: item})
+			all = append(all, markedMember{mark: Added, item: item})
 		}
 	}
 	if len(a) != len(b) {
 		for _, item := range b[first : len(b)-last] {
-			all = append(all, entry{mark: Removed, item: item})
+			all = append(all, markedMember{mark: Removed, item: item})
 		}
 	}
 	for _, item := range a[len(a)-last:] {
-		all = append(all, entry{item: item})
+		all = append(all, markedMember{item: item})
 	}
-	w.list(Sequence, all)
+	w.writeMembers(Sequence, all)
 }
 
-// entry is a member of a set or a sequence.
-type entry struct {
+// markedMember is a member of a set or a sequence.
+type markedMember struct {
 	mark Mark
 	item Value
 	was  *Value // what stood in its place; nil: nothing is to be compared
 }
 
-// list writes members with commas between them. A comma goes with a member that is gone.
-func (w *writer) list(kind Kind, all []entry) {
-	w.write(around[kind][0], Same)
+// writeMembers writes members with commas between them. A comma goes with a member that is gone.
+func (w *pieceWriter) writeMembers(kind Kind, all []markedMember) {
+	w.write(bracketsOfKind[kind][0], Same)
 	kept := false
 	for i, e := range all {
 		if i > 0 {
@@ -170,10 +171,10 @@ func (w *writer) list(kind Kind, all []entry) {
 		}
 		kept = kept || e.mark != Removed
 		if e.was != nil {
-			w.change(*e.was, e.item)
+			w.writeChange(*e.was, e.item)
 		} else {
 			w.write(e.item.String(), e.mark)
 		}
 	}
-	w.write(around[kind][1], Same)
+	w.write(bracketsOfKind[kind][1], Same)
 }

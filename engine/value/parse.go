@@ -8,19 +8,19 @@ import (
 	"unicode/utf8"
 )
 
-// deepest is how far values may be nested. Real ones have fewer than ten levels.
-const deepest = 200
+// maxDepth limits the nesting of values. Real ones have fewer than ten levels.
+const maxDepth = 200
 
 // Parse reads a value in the notation of TLA+, as TLC and Apalache print it, also over several
 // lines. What it does not know, or what is nested too deeply, becomes an Opaque value.
 func Parse(text string) (Value, error) {
 	p := parser{text: text}
-	v, err := p.expression(0)
+	v, err := p.parseExpression(0)
 	if err != nil {
 		return Value{}, err
 	}
-	if p.space(); p.at < len(p.text) {
-		return Value{}, fmt.Errorf("%q stands behind a complete value", p.rest())
+	if p.skipSpace(); p.at < len(p.text) {
+		return Value{}, fmt.Errorf("%q stands behind a complete value", p.previewRest())
 	}
 	return v, nil
 }
@@ -32,8 +32,8 @@ type parser struct {
 	unbalanced bool // a bracket or a string is never closed, so no outer value can be read either
 }
 
-// rest is a little of what is not read yet.
-func (p *parser) rest() string {
+// previewRest returns up to 20 bytes of the unread text, for an error message.
+func (p *parser) previewRest() string {
 	rest := p.text[p.at:]
 	if len(rest) > 20 {
 		rest = rest[:20]
@@ -44,15 +44,15 @@ func (p *parser) rest() string {
 	return rest
 }
 
-func (p *parser) space() {
+func (p *parser) skipSpace() {
 	for p.at < len(p.text) && strings.IndexByte(" \t\r\n", p.text[p.at]) >= 0 {
 		p.at++
 	}
 }
 
-// take moves past a sign, if it comes next.
-func (p *parser) take(sign string) bool {
-	p.space()
+// consume moves past a sign and reports true, if that sign comes next.
+func (p *parser) consume(sign string) bool {
+	p.skipSpace()
 	if !strings.HasPrefix(p.text[p.at:], sign) {
 		return false
 	}
@@ -60,17 +60,17 @@ func (p *parser) take(sign string) bool {
 	return true
 }
 
-// expression reads a value, or a function like "a :> 1 @@ b :> 2" without brackets around it.
-func (p *parser) expression(depth int) (Value, error) {
+// parseExpression reads a value, or a function like "a :> 1 @@ b :> 2" without brackets around it.
+func (p *parser) parseExpression(depth int) (Value, error) {
 	function := Value{Kind: Map}
 	for first := true; ; first = false {
-		v, err := p.value(depth)
+		v, err := p.parseValue(depth)
 		if err != nil {
 			return v, err
 		}
 		switch {
-		case p.take(":>"):
-			item, err := p.value(depth)
+		case p.consume(":>"):
+			item, err := p.parseValue(depth)
 			if err != nil {
 				return item, err
 			}
@@ -80,55 +80,55 @@ func (p *parser) expression(depth int) (Value, error) {
 		case v.Kind == Map:
 			function.Keys, function.Items = append(function.Keys, v.Keys...), append(function.Items, v.Items...)
 		default:
-			return v, fmt.Errorf("%q stands where :> belongs", p.rest())
+			return v, fmt.Errorf("%q stands where :> belongs", p.previewRest())
 		}
-		if !p.take("@@") {
+		if !p.consume("@@") {
 			return function, nil
 		}
 	}
 }
 
-func (p *parser) value(depth int) (Value, error) {
-	if depth > deepest {
-		return Value{}, fmt.Errorf("it has more than %d levels of brackets", deepest)
+func (p *parser) parseValue(depth int) (Value, error) {
+	if depth > maxDepth {
+		return Value{}, fmt.Errorf("it has more than %d levels of brackets", maxDepth)
 	}
-	p.space()
+	p.skipSpace()
 	from := p.at
-	v, err := p.known(depth + 1)
-	if err == nil && !p.ends() { // such as 1..3 or [Nodes -> {1, 2}], which TLC did not work out
-		err = fmt.Errorf("%q stands where a value ends", p.rest())
+	v, err := p.parseKnownSyntax(depth + 1)
+	if err == nil && !p.atEndOfValue() { // such as 1..3 or [Nodes -> {1, 2}], which TLC did not work out
+		err = fmt.Errorf("%q stands where a value ends", p.previewRest())
 	}
 	if err != nil && !p.unbalanced {
 		p.at = from
-		v, err = p.opaque(err)
+		v, err = p.parseOpaque(err)
 		p.unbalanced = err != nil && p.at == len(p.text)
 	}
 	return v, err
 }
 
-func (p *parser) known(depth int) (Value, error) {
+func (p *parser) parseKnownSyntax(depth int) (Value, error) {
 	switch {
-	case p.take(`"`):
-		return p.string()
-	case p.take("<<"):
-		return p.list(Sequence, ">>", depth)
-	case p.take("{"):
-		return p.list(Set, "}", depth)
-	case p.take("["):
-		return p.record(depth)
-	case p.take("("):
-		return p.parenthesized(depth)
-	case p.take("SetAsFun("):
-		return p.setAsFunction(depth)
-	case p.take("Variant("):
-		return p.variant(depth)
+	case p.consume(`"`):
+		return p.parseString()
+	case p.consume("<<"):
+		return p.parseList(Sequence, ">>", depth)
+	case p.consume("{"):
+		return p.parseList(Set, "}", depth)
+	case p.consume("["):
+		return p.parseRecord(depth)
+	case p.consume("("):
+		return p.parseParenthesized(depth)
+	case p.consume("SetAsFun("):
+		return p.parseSetAsFun(depth)
+	case p.consume("Variant("):
+		return p.parseVariant(depth)
 	}
-	return p.word()
+	return p.parseWord()
 }
 
-// ends reports whether what comes next can stand behind a value.
-func (p *parser) ends() bool {
-	p.space()
+// atEndOfValue reports whether what comes next can stand behind a value.
+func (p *parser) atEndOfValue() bool {
+	p.skipSpace()
 	if p.at == len(p.text) {
 		return true
 	}
@@ -140,8 +140,8 @@ func (p *parser) ends() bool {
 	return false
 }
 
-// string reads what stands behind the first quote.
-func (p *parser) string() (Value, error) {
+// parseString reads a string whose opening quote has been consumed.
+func (p *parser) parseString() (Value, error) {
 	var b strings.Builder
 	for ; p.at < len(p.text); p.at++ {
 		c := p.text[p.at]
@@ -161,13 +161,13 @@ func (p *parser) string() (Value, error) {
 	return Value{}, fmt.Errorf("a text has no closing quote")
 }
 
-func (p *parser) list(kind Kind, end string, depth int) (Value, error) {
+func (p *parser) parseList(kind Kind, end string, depth int) (Value, error) {
 	v := Value{Kind: kind}
-	for !p.take(end) {
-		if len(v.Items) > 0 && !p.take(",") {
-			return v, fmt.Errorf("%q stands where %q or a comma belongs", p.rest(), end)
+	for !p.consume(end) {
+		if len(v.Items) > 0 && !p.consume(",") {
+			return v, fmt.Errorf("%q stands where %q or a comma belongs", p.previewRest(), end)
 		}
-		item, err := p.expression(depth)
+		item, err := p.parseExpression(depth)
 		if err != nil {
 			return v, err
 		}
@@ -176,20 +176,20 @@ func (p *parser) list(kind Kind, end string, depth int) (Value, error) {
 	return v, nil
 }
 
-func (p *parser) record(depth int) (Value, error) {
+func (p *parser) parseRecord(depth int) (Value, error) {
 	v := Value{Kind: Record}
-	for !p.take("]") {
-		if len(v.Items) > 0 && !p.take(",") {
-			return v, fmt.Errorf("%q stands where %q or a comma belongs", p.rest(), "]")
+	for !p.consume("]") {
+		if len(v.Items) > 0 && !p.consume(",") {
+			return v, fmt.Errorf("%q stands where %q or a comma belongs", p.previewRest(), "]")
 		}
-		name, err := p.word()
+		name, err := p.parseWord()
 		if err != nil {
 			return v, err
 		}
-		if !p.take("|->") {
-			return v, fmt.Errorf("%q stands where |-> belongs", p.rest())
+		if !p.consume("|->") {
+			return v, fmt.Errorf("%q stands where |-> belongs", p.previewRest())
 		}
-		item, err := p.expression(depth)
+		item, err := p.parseExpression(depth)
 		if err != nil {
 			return v, err
 		}
@@ -198,17 +198,17 @@ func (p *parser) record(depth int) (Value, error) {
 	return v, nil
 }
 
-func (p *parser) parenthesized(depth int) (Value, error) {
-	v, err := p.expression(depth)
-	if err == nil && !p.take(")") {
-		err = fmt.Errorf("%q stands where @@ or ) belongs", p.rest())
+func (p *parser) parseParenthesized(depth int) (Value, error) {
+	v, err := p.parseExpression(depth)
+	if err == nil && !p.consume(")") {
+		err = fmt.Errorf("%q stands where @@ or ) belongs", p.previewRest())
 	}
 	return v, err
 }
 
-// setAsFunction reads the argument of Apalache's SetAsFun({<<key, value>>, …}).
-func (p *parser) setAsFunction(depth int) (Value, error) {
-	pairs, err := p.parenthesized(depth)
+// parseSetAsFun reads the argument of Apalache's SetAsFun({<<key, value>>, …}).
+func (p *parser) parseSetAsFun(depth int) (Value, error) {
+	pairs, err := p.parseParenthesized(depth)
 	if err != nil {
 		return pairs, err
 	}
@@ -224,10 +224,10 @@ func (p *parser) setAsFunction(depth int) (Value, error) {
 	return v, nil
 }
 
-// variant reads the arguments of Apalache's Variant("Tag", value). Without content it is a name,
-// and otherwise a record with one field.
-func (p *parser) variant(depth int) (Value, error) {
-	args, err := p.list(Sequence, ")", depth)
+// parseVariant reads the arguments of Apalache's Variant("Tag", value). Without content it is a
+// name, and otherwise a record with one field.
+func (p *parser) parseVariant(depth int) (Value, error) {
+	args, err := p.parseList(Sequence, ")", depth)
 	if err != nil {
 		return args, err
 	}
@@ -242,9 +242,9 @@ func (p *parser) variant(depth int) (Value, error) {
 	return Value{Kind: Record, Notation: Variant, Keys: []Value{tag}, Items: []Value{content}}, nil
 }
 
-// word reads a number or a name.
-func (p *parser) word() (Value, error) {
-	p.space()
+// parseWord reads a number or a name.
+func (p *parser) parseWord() (Value, error) {
+	p.skipSpace()
 	from := p.at
 	if p.at < len(p.text) && p.text[p.at] == '-' {
 		p.at++
@@ -262,23 +262,23 @@ func (p *parser) word() (Value, error) {
 	switch {
 	case text == "" || text == "-":
 		p.at = from
-		return Value{}, fmt.Errorf("%q is no value", p.rest())
+		return Value{}, fmt.Errorf("%q is no value", p.previewRest())
 	case digits:
 		return Of(Number, text), nil
 	}
 	return Of(Word, text), nil
 }
 
-// opaque takes what it does not know as it is, up to where a value ends. why is the
-// error where not even that is possible.
-func (p *parser) opaque(why error) (Value, error) {
+// parseOpaque takes the text up to the end of a value as it is. It fails with why if the brackets
+// do not match or the text is empty.
+func (p *parser) parseOpaque(why error) (Value, error) {
 	from := p.at
 	var open []byte
 	for ; p.at < len(p.text); p.at++ {
 		switch c := p.text[p.at]; c {
 		case '"':
 			p.at++
-			if _, err := p.string(); err != nil {
+			if _, err := p.parseString(); err != nil {
 				return Value{}, err
 			}
 			p.at--
@@ -286,7 +286,7 @@ func (p *parser) opaque(why error) (Value, error) {
 			open = append(open, c)
 		case ')', ']', '}':
 			if len(open) == 0 {
-				return p.taken(from, why)
+				return p.opaqueSince(from, why)
 			}
 			if pairs := "()[]{}<>"; pairs[strings.IndexByte(pairs, open[len(open)-1])+1] != c {
 				return Value{}, why
@@ -294,7 +294,7 @@ func (p *parser) opaque(why error) (Value, error) {
 			open = open[:len(open)-1]
 		case ',':
 			if len(open) == 0 {
-				return p.taken(from, why)
+				return p.opaqueSince(from, why)
 			}
 		case '<', '>', '@', ':':
 			switch sign := p.text[p.at:min(p.at+2, len(p.text))]; {
@@ -305,17 +305,17 @@ func (p *parser) opaque(why error) (Value, error) {
 				open = open[:len(open)-1]
 				p.at++
 			case len(open) == 0 && (sign == ">>" || sign == "@@" || sign == ":>"):
-				return p.taken(from, why)
+				return p.opaqueSince(from, why)
 			}
 		}
 	}
 	if len(open) > 0 {
 		return Value{}, why
 	}
-	return p.taken(from, why)
+	return p.opaqueSince(from, why)
 }
 
-func (p *parser) taken(from int, why error) (Value, error) {
+func (p *parser) opaqueSince(from int, why error) (Value, error) {
 	text := strings.Join(strings.Fields(p.text[from:p.at]), " ")
 	if text == "" {
 		return Value{}, why

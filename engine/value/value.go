@@ -46,14 +46,14 @@ type Value struct {
 	Items    []Value
 }
 
-// Of is a value without members.
+// Of returns a value without members.
 func Of(kind Kind, text string) Value { return Value{Kind: kind, Text: text} }
 
-// List is a set or a sequence.
+// List returns a set or a sequence of the items.
 func List(kind Kind, items ...Value) Value { return Value{Kind: kind, Items: items} }
 
-// Parts are the keys of a value that has one value for each of them, as texts: the
-// fields of a record, the keys of a map, the positions of a sequence.
+// Parts returns the keys of a value as texts: the fields of a record, the keys of a map, or the
+// positions of a sequence. Other values have none.
 func (v Value) Parts() []string {
 	var parts []string
 	switch v.Kind {
@@ -69,7 +69,7 @@ func (v Value) Parts() []string {
 	return parts
 }
 
-// Part is the value for a key of Parts.
+// Part returns the member for a key of [Value.Parts], and whether there is one.
 func (v Value) Part(key string) (Value, bool) {
 	if v.Kind == Sequence {
 		n, err := strconv.Atoi(key)
@@ -86,7 +86,7 @@ func (v Value) Part(key string) (Value, bool) {
 	return Value{}, false
 }
 
-// Name is a value as the name of something: a text without quotes.
+// Name returns the value as a name. It is like String, but a text has no quotes.
 func (v Value) Name() string {
 	if !v.HasMembers() {
 		return v.Text
@@ -112,11 +112,11 @@ func (v Value) String() string {
 	return b.String()
 }
 
-// around are the brackets of the kinds with members.
-var around = map[Kind][2]string{Set: {"{", "}"}, Sequence: {"<<", ">>"}, Record: {"[", "]"}, Map: {"(", ")"}}
+// bracketsOfKind has the opening and the closing bracket of each kind with members.
+var bracketsOfKind = map[Kind][2]string{Set: {"{", "}"}, Sequence: {"<<", ">>"}, Record: {"[", "]"}, Map: {"(", ")"}}
 
 func (v Value) write(b *strings.Builder) {
-	brackets, members := around[v.Kind]
+	brackets, members := bracketsOfKind[v.Kind]
 	switch {
 	case v.Kind == Text:
 		b.WriteString(quote(v.Text))
@@ -130,14 +130,14 @@ func (v Value) write(b *strings.Builder) {
 	}
 	b.WriteString(brackets[0])
 	for i := range v.Items {
-		b.WriteString(v.before(i))
+		b.WriteString(v.memberPrefix(i))
 		v.Items[i].write(b)
 	}
 	b.WriteString(brackets[1])
 }
 
-// before is what stands in front of member i: the comma, and its key.
-func (v Value) before(i int) string {
+// memberPrefix returns the text in front of member i: the separator, and its key.
+func (v Value) memberPrefix(i int) string {
 	comma := ", "
 	if v.Kind == Map {
 		comma = " @@ "

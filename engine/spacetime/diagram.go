@@ -10,7 +10,7 @@ import (
 	"interleave/engine"
 )
 
-// Diagram is a part of a run, settled but not drawn.
+// Diagram holds a part of a run, ready to be drawn.
 type Diagram struct {
 	Lanes []string // components, the first one on top
 	Steps []Step   // one after the other
@@ -54,22 +54,22 @@ type Span struct {
 	Unpromised bool
 }
 
-// Of settles the steps from one to another of a trace, both included, as they stand
-// with the step at shown. forks counts the branches that leave after a step.
+// Of returns the diagram of the steps of a trace between from and to, both included, with at as the
+// step that is shown. forks counts the branches that leave after each step.
 func Of(components []engine.Component, t engine.Trace, at, from, to int, forks map[int]int) Diagram {
-	d := Diagram{Lanes: lanes(components, t), At: at, Loop: back(t), Last: t.Len()}
+	d := Diagram{Lanes: laneComponents(components, t), At: at, Loop: findLoopStart(t), Last: t.Len()}
 	for n := max(1, from); n <= to; n++ {
 		e, s := t.Event(n), t.Steps[n]
 		step := Step{N: n, Lane: slices.Index(d.Lanes, e.Component), Brief: t.Words(n).Brief, Sign: e.Sign, Missed: !s.Happened(), Forks: forks[n]}
 		step.Breaking = slices.ContainsFunc(t.Breaks(n), engine.Verdict.Defect)
 		for _, p := range t.Passages(n) {
 			if p.Phase == engine.Delivered && p.From != "" && p.To != "" {
-				step.send(slices.Index(d.Lanes, p.From), slices.Index(d.Lanes, p.To), p.Label)
+				step.addMessage(slices.Index(d.Lanes, p.From), slices.Index(d.Lanes, p.To), p.Label)
 			}
 		}
 		d.Steps = append(d.Steps, step)
 	}
-	d.Rows, d.Flights = rows(t, max(1, from), to), flights(t, d.Lanes, max(1, from), to)
+	d.Rows, d.Flights = propertyRows(t, max(1, from), to), flightsBetween(t, d.Lanes, max(1, from), to)
 	for i, lane := range d.Lanes {
 		for _, c := range components {
 			if c.Key == lane {
@@ -80,8 +80,8 @@ func Of(components []engine.Component, t engine.Trace, at, from, to int, forks m
 	return d
 }
 
-// send adds a message to the arrow that goes its way.
-func (s *Step) send(from, to int, text string) {
+// addMessage adds a message to the arrow that goes its way.
+func (s *Step) addMessage(from, to int, text string) {
 	for i, a := range s.Arrows {
 		if a.From == from && a.To == to {
 			s.Arrows[i].Texts = append(a.Texts, text)
@@ -91,9 +91,9 @@ func (s *Step) send(from, to int, text string) {
 	s.Arrows = append(s.Arrows, Arrow{from, to, []string{text}})
 }
 
-// lanes are the components that have events in this setup, or take part in the run, in
-// the scenario's order; who takes part and is no component comes last.
-func lanes(components []engine.Component, t engine.Trace) []string {
+// laneComponents returns the components that have events in this setup or take part in the run, in
+// the scenario's order. Participants that are no components come last.
+func laneComponents(components []engine.Component, t engine.Trace) []string {
 	has := map[string]bool{}
 	for _, e := range t.Machine.Events() {
 		has[e.Component] = has[e.Component] || e.Absent == ""
@@ -128,8 +128,9 @@ func lanes(components []engine.Component, t engine.Trace) []string {
 	return append(all, others...)
 }
 
-// back is the newest step before another state after which the state is the last one, or -1.
-func back(t engine.Trace) int {
+// findLoopStart returns the latest step after which the run was in its final state and then left
+// it, or -1.
+func findLoopStart(t engine.Trace) int {
 	last := t.Steps[t.Len()].State
 	away := false
 	for n := t.Len() - 1; n >= 0; n-- {
@@ -142,9 +143,9 @@ func back(t engine.Trace) int {
 	return -1
 }
 
-// rows are the properties that a step can tell something of. Those that break in the
-// whole run come first, the earliest on top, so that no window hides them.
-func rows(t engine.Trace, from, to int) []Row {
+// propertyRows returns a row for each property that a step can say something about. Those that
+// break in the run come first, the earliest on top, so that no window hides them.
+func propertyRows(t engine.Trace, from, to int) []Row {
 	type row struct {
 		Row
 		first int // step at which it breaks
@@ -162,7 +163,7 @@ func rows(t engine.Trace, from, to int) []Row {
 			}
 		}
 		for n := from; n <= to; n++ {
-			r.add(n, t.Steps[n].Verdicts[i])
+			r.addOutcome(n, t.Steps[n].Verdicts[i])
 		}
 		all = append(all, r)
 	}
@@ -174,8 +175,8 @@ func rows(t engine.Trace, from, to int) []Row {
 	return rows
 }
 
-// add takes the next step's outcome.
-func (r *Row) add(n int, v engine.Verdict) {
+// addOutcome extends the row by the outcome of step n, which must be the next one.
+func (r *Row) addOutcome(n int, v engine.Verdict) {
 	if i := len(r.Spans) - 1; i >= 0 && r.Spans[i].Outcome == v.Outcome && r.Spans[i].Unpromised == v.Unpromised {
 		r.Spans[i].To = n
 		return

@@ -41,84 +41,84 @@ type pen struct {
 
 // Draw draws the diagram.
 func (d Diagram) Draw() Picture {
-	p := pen{d: d, column: d.column()}
-	p.foot = p.lane(len(d.Lanes)-1) + little
-	if slices.ContainsFunc(d.Steps, func(s Step) bool { return s.Lane == len(d.Lanes)-1 && s.under() }) {
+	p := pen{d: d, column: d.columnWidth()}
+	p.foot = p.laneY(len(d.Lanes)-1) + little
+	if slices.ContainsFunc(d.Steps, func(s Step) bool { return s.Lane == len(d.Lanes)-1 && s.hasLabelBelow() }) {
 		p.foot += below - little
 	}
 	high := p.foot + axis
-	if d.loops() {
+	if d.showsLoop() {
 		p.foot, high = p.foot+turn, high+turn
 	}
 	names := pen{d: d, column: p.column, foot: p.foot}
 	for i, name := range d.Lanes {
-		names.text(0, p.lane(i)+4, "name", name)
+		names.drawText(0, p.laneY(i)+4, "name", name)
 	}
-	names.text(0, p.foot+16, "word", "step")
-	p.bands(high)
-	p.lanes()
+	names.drawText(0, p.foot+16, "word", "step")
+	p.drawBackground(high)
+	p.drawLanes()
 	for _, f := range d.Flights {
-		p.flight(f)
+		p.drawFlight(f)
 	}
 	for i, s := range d.Steps {
-		p.step(i, s)
+		p.drawStep(i, s)
 	}
-	if d.loops() {
-		p.loop()
+	if d.showsLoop() {
+		p.drawLoop()
 	}
 	for _, r := range d.Rows {
 		high += 8
-		for _, text := range wrap(r.Title, titles) {
+		for _, text := range wrapText(r.Title, titles) {
 			high += line
-			names.text(0, high-3, "title", text)
+			names.drawText(0, high-3, "title", text)
 		}
-		p.row(r, high)
+		p.drawPropertyRow(r, high)
 		high += bar
 	}
 	high += 4
 	wide := 16
 	for _, name := range append([]string{"step"}, d.Lanes...) {
-		wide = max(wide, width(name)+16)
+		wide = max(wide, estimateTextWidth(name)+16)
 	}
-	return Picture{Names: names.svg("names", wide, high), Steps: p.svg("steps", len(d.Steps)*p.column, high), Wide: wide, High: high}
+	return Picture{Names: names.wrapInSVG("names", wide, high), Steps: p.wrapInSVG("steps", len(d.Steps)*p.column, high), Wide: wide, High: high}
 }
 
-func (p *pen) svg(class string, wide, high int) string {
+func (p *pen) wrapInSVG(class string, wide, high int) string {
 	return fmt.Sprintf(`<svg class="%s" width="%d" height="%d" viewBox="0 0 %[2]d %[3]d" aria-hidden="true" focusable="false">%s</svg>`, class, wide, high, p.String())
 }
 
-func (p *pen) lane(i int) int { return above + i*pitch }
+func (p *pen) laneY(i int) int { return above + i*pitch }
 
-// middle is x in the middle of a column.
-func (p *pen) middle(i int) int { return i*p.column + p.column/2 }
+// columnMiddleX returns the x coordinate of the middle of column i.
+func (p *pen) columnMiddleX(i int) int { return i*p.column + p.column/2 }
 
-func (p *pen) text(x, y int, class, text string) {
+func (p *pen) drawText(x, y int, class, text string) {
 	fmt.Fprintf(p, `<text class="%s" x="%d" y="%d">%s</text>`, class, x, y, html.EscapeString(text))
 }
 
-func (p *pen) path(class, format string, args ...any) {
+func (p *pen) drawPath(class, format string, args ...any) {
 	fmt.Fprintf(p, `<path class="%s" d="%s"/>`, class, fmt.Sprintf(format, args...))
 }
 
-func (p *pen) rect(class string, x, y, wide, high int) {
+func (p *pen) drawRect(class string, x, y, wide, high int) {
 	fmt.Fprintf(p, `<rect class="%s" x="%d" y="%d" width="%d" height="%d"/>`, class, x, y, wide, high)
 }
 
-// bands are behind everything: the step that is shown, and elections, from which on
-// another term begins.
-func (p *pen) bands(high int) {
+// drawBackground highlights the step that is shown, and draws a line at each election, where a new
+// term begins.
+func (p *pen) drawBackground(high int) {
 	for i, s := range p.d.Steps {
 		if s.N == p.d.At {
-			p.rect(spaced("now", s.Breaking, "bad"), i*p.column, 0, p.column, high)
+			p.drawRect(addClassIf("now", s.Breaking, "bad"), i*p.column, 0, p.column, high)
 		}
 		if s.Sign == engine.Election && !s.Missed {
-			p.path("term", "M%d 4V%d", i*p.column, p.foot)
+			p.drawPath("term", "M%d 4V%d", i*p.column, p.foot)
 		}
 	}
 }
 
-// lanes are solid up to the step that is shown, and dotted from there on.
-func (p *pen) lanes() {
+// drawLanes draws the lanes, solid up to the step that is shown and dotted from there on.
+func (p *pen) drawLanes() {
 	all, done := len(p.d.Steps)*p.column, 0
 	for i, s := range p.d.Steps {
 		if s.N <= p.d.At {
@@ -127,38 +127,38 @@ func (p *pen) lanes() {
 	}
 	for i := range p.d.Lanes {
 		if done > 0 {
-			p.path("lane", "M0 %dH%d", p.lane(i), done)
+			p.drawPath("lane", "M0 %dH%d", p.laneY(i), done)
 		}
 		if done < all {
-			p.path("lane ahead", "M%d %dH%d", done, p.lane(i), all)
+			p.drawPath("lane ahead", "M%d %dH%d", done, p.laneY(i), all)
 		}
 	}
 }
 
-// step draws a column: arrows, the event on top of them, its label where no arrow is.
-func (p *pen) step(i int, s Step) {
+// drawStep draws a column: its arrows, the event on top of them, its label and its number.
+func (p *pen) drawStep(i int, s Step) {
 	ahead := s.N > p.d.At
-	x, y := p.middle(i), p.lane(s.Lane)
+	x, y := p.columnMiddleX(i), p.laneY(s.Lane)
 	for k, a := range s.Arrows {
-		p.arrow(x+(2*k-len(s.Arrows)+1)*4, a, s.Lane, ahead)
+		p.drawArrow(x+(2*k-len(s.Arrows)+1)*4, a, s.Lane, ahead)
 	}
-	class := spaced("e", ahead, "ahead")
+	class := addClassIf("e", ahead, "ahead")
 	switch {
 	case s.Missed:
-		p.path(class+" missed", "M%d %dh10v10h-10z", x-5, y-5)
+		p.drawPath(class+" missed", "M%d %dh10v10h-10z", x-5, y-5)
 	case s.Breaking:
-		p.path(class+" bad", "M%d %dl7 7l-7 7l-7 -7z", x, y-7)
+		p.drawPath(class+" bad", "M%d %dl7 7l-7 7l-7 -7z", x, y-7)
 	case s.Sign == engine.Election:
-		p.path(class+" election", "M%d %dl2.4 5.5 5.9 .5-4.5 3.9 1.4 5.8-5.2-3.1-5.2 3.1 1.4-5.8-4.5-3.9 5.9-.5z", x, y-9)
+		p.drawPath(class+" election", "M%d %dl2.4 5.5 5.9 .5-4.5 3.9 1.4 5.8-5.2-3.1-5.2 3.1 1.4-5.8-4.5-3.9 5.9-.5z", x, y-9)
 	case s.Sign == engine.Fault:
-		p.path(class+" fault", "M%d %dl-7 9h5l-2 7l8 -10h-5l3 -6z", x+1, y-8)
+		p.drawPath(class+" fault", "M%d %dl-7 9h5l-2 7l8 -10h-5l3 -6z", x+1, y-8)
 	default:
 		fmt.Fprintf(p, `<circle class="%s" cx="%d" cy="%d" r="5"/>`, class, x, y)
 	}
-	p.label(x, y, s, spaced(spaced("label", s.Missed, "missed"), s.Breaking, "bad"))
-	number := spaced(spaced("n", s.N == p.d.At, "cur"), s.Breaking, "bad")
+	p.drawLabel(x, y, s, addClassIf(addClassIf("label", s.Missed, "missed"), s.Breaking, "bad"))
+	number := addClassIf(addClassIf("n", s.N == p.d.At, "cur"), s.Breaking, "bad")
 	if s.N == p.d.At {
-		p.rect(spaced("mark", s.Breaking, "bad"), i*p.column+2, p.foot, p.column-4, axis-2)
+		p.drawRect(addClassIf("mark", s.Breaking, "bad"), i*p.column+2, p.foot, p.column-4, axis-2)
 	}
 	text := fmt.Sprint(s.N)
 	if s.Breaking {
@@ -167,12 +167,12 @@ func (p *pen) step(i int, s Step) {
 	if s.Forks > 0 {
 		text += " ↳"
 	}
-	p.text(x, p.foot+16, number, text)
+	p.drawText(x, p.foot+16, number, text)
 }
 
-// under reports whether the label stands under the event: an arrow comes from above, and
+// hasLabelBelow reports whether the label stands under the event: an arrow comes from above, and
 // none from below.
-func (s Step) under() bool {
+func (s Step) hasLabelBelow() bool {
 	up, down := false, false
 	for _, a := range s.Arrows {
 		if a.From != s.Lane && a.To != s.Lane {
@@ -184,19 +184,20 @@ func (s Step) under() bool {
 	return up && !down
 }
 
-func (p *pen) label(x, y int, s Step, class string) {
-	lines := wrap(s.Brief, p.column-6)
+func (p *pen) drawLabel(x, y int, s Step, class string) {
+	lines := wrapText(s.Brief, p.column-6)
 	first := y - 11 - line*(len(lines)-1)
-	if s.under() {
+	if s.hasLabelBelow() {
 		first = y + 18
 	}
 	for i, text := range lines {
-		p.text(x, first+i*line, class, text)
+		p.drawText(x, first+i*line, class, text)
 	}
 }
 
-// arrow goes from lane to lane; it leaves room for the event, which is on one of them.
-func (p *pen) arrow(x int, a Arrow, event int, ahead bool) {
+// drawArrow draws an arrow between two lanes. It stops short of the event if that is on the target
+// lane.
+func (p *pen) drawArrow(x int, a Arrow, event int, ahead bool) {
 	if a.From == a.To {
 		return
 	}
@@ -204,53 +205,54 @@ func (p *pen) arrow(x int, a Arrow, event int, ahead bool) {
 	if a.To < a.From {
 		way = -1
 	}
-	from, to := p.lane(a.From), p.lane(a.To)
+	from, to := p.laneY(a.From), p.laneY(a.To)
 	if a.To == event {
 		to -= 7 * way
 	}
-	p.path(spaced("arrow", ahead, "ahead"), "M%d %dV%d", x, from, to-5*way)
-	p.path(spaced("tip", ahead, "ahead"), "M%d %dl-4 %dh8z", x, to, -7*way)
+	p.drawPath(addClassIf("arrow", ahead, "ahead"), "M%d %dV%d", x, from, to-5*way)
+	p.drawPath(addClassIf("tip", ahead, "ahead"), "M%d %dl-4 %dh8z", x, to, -7*way)
 }
 
-// loops reports whether the diagram shows the end of a run that has come back to an
-// earlier state.
-func (d Diagram) loops() bool {
+// showsLoop reports whether the diagram shows the end of a run that has come back to an earlier
+// state.
+func (d Diagram) showsLoop() bool {
 	return d.Loop >= 0 && len(d.Steps) > 0 && d.Steps[len(d.Steps)-1].N == d.Last
 }
 
-// loop is the way back from the last step to the state that it equals.
-func (p *pen) loop() {
+// drawLoop draws the way back from the last step to the state that it equals.
+func (p *pen) drawLoop() {
 	from, to := len(p.d.Steps)*p.column-p.column/2, 2
 	if first := p.d.Steps[0].N; p.d.Loop >= first {
-		to = p.middle(p.d.Loop - first)
+		to = p.columnMiddleX(p.d.Loop - first)
 	}
 	y := p.foot - 6
-	p.path("loop", "M%d %dv6H%dv-6", from, y-6, to)
-	p.path("tip", "M%d %dl-4 7h8z", to, y-13)
+	p.drawPath("loop", "M%d %dv6H%dv-6", from, y-6, to)
+	p.drawPath("tip", "M%d %dl-4 7h8z", to, y-13)
 	text := fmt.Sprintf("the state of step %d again", p.d.Loop)
-	p.text((from+to)/2, y-5, "back", text)
+	p.drawText((from+to)/2, y-5, "back", text)
 }
 
-// row is a property: a thin line where all is well, a block where it is broken.
-func (p *pen) row(r Row, y int) {
+// drawPropertyRow draws a property as a thin line where all is well, and as a block where it is
+// broken.
+func (p *pen) drawPropertyRow(r Row, y int) {
 	for _, s := range r.Spans {
 		x, end := (s.From-p.d.Steps[0].N)*p.column, (s.To-p.d.Steps[0].N+1)*p.column
 		switch {
 		case s.Outcome == engine.Broken && s.Unpromised:
-			p.rect("unpromised", x+1, y+1, end-x-2, bar-2)
+			p.drawRect("unpromised", x+1, y+1, end-x-2, bar-2)
 		case s.Outcome == engine.Broken:
-			p.rect("broken", x+1, y, end-x-2, bar)
-			p.text(x+p.column/2, y+bar-1, "sign", "✕")
+			p.drawRect("broken", x+1, y, end-x-2, bar)
+			p.drawText(x+p.column/2, y+bar-1, "sign", "✕")
 		case s.Outcome == engine.NotReached || s.Outcome == engine.Unknown:
-			p.path("open", "M%d %dH%d", x+1, y+bar/2, end-1)
+			p.drawPath("open", "M%d %dH%d", x+1, y+bar/2, end-1)
 		default:
-			p.path("holds", "M%d %dH%d", x+1, y+bar/2, end-1)
+			p.drawPath("holds", "M%d %dH%d", x+1, y+bar/2, end-1)
 		}
 	}
 }
 
-// spaced adds a class where it applies.
-func spaced(class string, is bool, more string) string {
+// addClassIf returns class followed by more if the condition is true, and otherwise class alone.
+func addClassIf(class string, is bool, more string) string {
 	if is {
 		return class + " " + more
 	}

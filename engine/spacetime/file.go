@@ -12,15 +12,15 @@ import (
 //go:embed file.css
 var fileStyle string
 
-// File is the diagram as a file of its own, with a title and a line under it. All of it has
-// happened.
+// File returns the diagram as an SVG file with a title and a line under it. It draws all steps as
+// having happened.
 func (d Diagram) File(title, under string) string {
 	const edge, head = 16, 52
 	d.At = d.Last + 1 // nobody stands at a step of it
 	p := d.Draw()
-	wide, high := p.Wide+len(d.Steps)*d.column(), p.High
+	wide, high := p.Wide+len(d.Steps)*d.columnWidth(), p.High
 	for _, text := range []string{title, under} {
-		wide = max(wide, width(text)*14/size)
+		wide = max(wide, estimateTextWidth(text)*14/fontSize)
 	}
 	var b strings.Builder
 	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" width="%d" height="%d" viewBox="0 0 %[1]d %[2]d" role="img" aria-labelledby="title">`, wide+2*edge, high+head+edge)

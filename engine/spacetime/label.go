@@ -2,13 +2,12 @@ package spacetime
 
 import "strings"
 
-// size is that of the smallest text, in pixels.
-const size = 11
+// fontSize is the size of the smallest text, in pixels.
+const fontSize = 11
 
-// width is how wide a text of that size is in the widest of the usual sans-serif faces,
-// in pixels. Nothing here can ask the browser, and a label that is narrower than its
-// room collides with nothing.
-func width(text string) int {
+// estimateTextWidth returns the width in pixels of a text of fontSize in the widest of the usual
+// sans-serif faces. It errs on the wide side, so that labels do not collide.
+func estimateTextWidth(text string) int {
 	w := 0 // thousandths of the size
 	for _, r := range text {
 		switch {
@@ -24,15 +23,15 @@ func width(text string) int {
 			w += 620
 		}
 	}
-	return (w*size + 999) / 1000
+	return (w*fontSize + 999) / 1000
 }
 
-// wrap breaks a text between its words into lines of at most room pixels. A word that
-// is wider has a line of its own.
-func wrap(text string, room int) []string {
+// wrapText breaks a text between its words into lines of at most room pixels. A word that is wider
+// has a line of its own.
+func wrapText(text string, room int) []string {
 	var lines []string
 	for _, word := range strings.Fields(text) {
-		if n := len(lines); n > 0 && width(lines[n-1]+" "+word) <= room {
+		if n := len(lines); n > 0 && estimateTextWidth(lines[n-1]+" "+word) <= room {
 			lines[n-1] += " " + word
 			continue
 		}
@@ -41,16 +40,16 @@ func wrap(text string, room int) []string {
 	return lines
 }
 
-// column is how wide a column must be for all labels to stand in two lines side by side.
-func (d Diagram) column() int {
+// columnWidth returns the width that a column needs so that every label fits into two lines.
+func (d Diagram) columnWidth() int {
 	const narrow, gap = 40, 6
 	w := narrow
 	for _, s := range d.Steps {
-		for len(wrap(s.Brief, w-gap)) > 2 {
+		for len(wrapText(s.Brief, w-gap)) > 2 {
 			w += 4
 		}
 		for _, word := range strings.Fields(s.Brief) {
-			w = max(w, width(word)+gap)
+			w = max(w, estimateTextWidth(word)+gap)
 		}
 	}
 	return w

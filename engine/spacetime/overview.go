@@ -7,12 +7,12 @@ import (
 	"interleave/engine"
 )
 
-// Overview is a whole run on a strip of any width: a tick for each event in the row of
-// its lane, the steps that the diagram shows, the one that is shown, and where properties
+// Overview returns a whole run as an SVG strip of any width. It has a tick for each event in the
+// row of its lane, and marks the steps of the diagram, the step that is shown, and where properties
 // break.
 func Overview(components []engine.Component, t engine.Trace, at, from, to int) string {
 	const wide, row = 1000, 5 // units; the width is stretched
-	lanes := lanes(components, t)
+	lanes := laneComponents(components, t)
 	high := row * (len(lanes) + 1)
 	x := func(n int) int { return max(0, n-1) * wide / max(1, t.Len()) } // a step has the room after it
 	var b strings.Builder

@@ -31,11 +31,11 @@ type File struct {
 // that is not hidden. It stops at the first error of visit. limit is as for [Open], and also bounds
 // all members of an archive together. A zip archive needs a reader with random access.
 func EachFile(ctx context.Context, name string, r io.Reader, limit int64, visit func(File) error) error {
-	w := &walk{ctx: ctx, limit: limit, visit: visit}
+	w := &archiveWalker{ctx: ctx, limit: limit, visit: visit}
 	if archive := openZip(r); archive != nil {
-		return w.zip(name, archive)
+		return w.visitZip(name, archive)
 	}
-	return w.file(name, r, 0)
+	return w.visitFileOrTar(name, r, 0)
 }
 
 // IsHidden reports whether a name is that of a hidden file, or of the folder that macOS adds to archives.
@@ -43,15 +43,15 @@ func IsHidden(name string) bool {
 	return strings.HasPrefix(name, ".") && name != "." && name != ".." || name == "__MACOSX"
 }
 
-type walk struct {
+type archiveWalker struct {
 	ctx         context.Context
 	limit, read int64
 	members     int
 	visit       func(File) error
 }
 
-func (w *walk) file(name string, r io.Reader, depth int) error {
-	content, head, err := peel(r, func(layer io.Reader) io.Reader {
+func (w *archiveWalker) visitFileOrTar(name string, r io.Reader, depth int) error {
+	content, head, err := unpackAllLayers(r, func(layer io.Reader) io.Reader {
 		read := &w.read
 		if depth == 0 {
 			read = new(int64)
@@ -72,14 +72,14 @@ func (w *walk) file(name string, r io.Reader, depth int) error {
 		case err != nil:
 			return w.visit(File{Path: name, Err: Explain(err)})
 		case member.Typeflag == tar.TypeReg:
-			if err := w.member(name, member.Name, archive, depth+1); err != nil {
+			if err := w.visitMember(name, member.Name, archive, depth+1); err != nil {
 				return err
 			}
 		}
 	}
 }
 
-func (w *walk) member(archive, name string, r io.Reader, depth int) error {
+func (w *archiveWalker) visitMember(archive, name string, r io.Reader, depth int) error {
 	if w.members++; w.members > MaxFiles {
 		return fmt.Errorf("%s: %w", archive, ErrTooMany)
 	}
@@ -89,10 +89,10 @@ func (w *walk) member(archive, name string, r io.Reader, depth int) error {
 			return nil
 		}
 	}
-	return w.file(archive+name, r, depth)
+	return w.visitFileOrTar(archive+name, r, depth)
 }
 
-func (w *walk) zip(name string, archive *zip.Reader) error {
+func (w *archiveWalker) visitZip(name string, archive *zip.Reader) error {
 	for _, member := range archive.File {
 		if !member.Mode().IsRegular() {
 			continue
@@ -101,7 +101,7 @@ func (w *walk) zip(name string, archive *zip.Reader) error {
 		if err != nil {
 			err = w.visit(File{Path: name + "/" + member.Name, Err: Explain(err)})
 		} else {
-			err = w.member(name, member.Name, content, 1)
+			err = w.visitMember(name, member.Name, content, 1)
 			_ = content.Close() // it was read
 		}
 		if err != nil {
@@ -111,7 +111,7 @@ func (w *walk) zip(name string, archive *zip.Reader) error {
 	return nil
 }
 
-// openZip returns nil, and leaves r as it is, unless r is a zip archive with random access.
+// openZip opens r as a zip archive. It returns nil unless r is an intact one with random access.
 func openZip(r io.Reader) *zip.Reader {
 	file, ok := r.(interface {
 		io.ReaderAt

@@ -42,7 +42,7 @@ const (
 // the error of ctx when ctx is done, and with [ErrTooLarge] when any layer has more than limit
 // bytes. A limit of 0 means none. The other errors are clauses about "it", the file.
 func Open(ctx context.Context, r io.Reader, limit int64) (*bufio.Reader, error) {
-	content, head, err := peel(r, func(layer io.Reader) io.Reader {
+	content, head, err := unpackAllLayers(r, func(layer io.Reader) io.Reader {
 		return &guardedReader{ctx: ctx, r: layer, read: new(int64), limit: limit}
 	})
 	switch {
@@ -51,11 +51,12 @@ func Open(ctx context.Context, r io.Reader, limit int64) (*bufio.Reader, error) 
 	case isTar(head):
 		return nil, errors.New("it is a tar archive: unpack it first")
 	}
-	return decode(content, head), nil
+	return decodeUTF16(content, head), nil
 }
 
-// peel returns the content of a file without compression, and its first bytes. Each layer is read through guard.
-func peel(r io.Reader, guard func(io.Reader) io.Reader) (*bufio.Reader, []byte, error) {
+// unpackAllLayers returns the content of a file without compression, and its first bytes. Each
+// layer is read through guard.
+func unpackAllLayers(r io.Reader, guard func(io.Reader) io.Reader) (*bufio.Reader, []byte, error) {
 	for layers := 0; ; layers++ {
 		layer := bufio.NewReaderSize(guard(r), 1<<16)
 		head, err := layer.Peek(tarOffset + len(tarMagic))
@@ -65,7 +66,7 @@ func peel(r io.Reader, guard func(io.Reader) io.Reader) (*bufio.Reader, []byte, 
 		if isTar(head) {
 			return layer, head, nil
 		}
-		if r, err = unpack(layer, head); err != nil {
+		if r, err = unpackOneLayer(layer, head); err != nil {
 			return nil, nil, err
 		}
 		if r == nil {
@@ -98,8 +99,9 @@ func Explain(err error) error {
 	return errors.New("it ends too early, or is damaged: copy the file again")
 }
 
-// unpack returns the content of a compressed stream, or nil if the stream is not compressed.
-func unpack(r io.Reader, head []byte) (io.Reader, error) {
+// unpackOneLayer returns the content of a compressed stream, or nil if the stream is not
+// compressed.
+func unpackOneLayer(r io.Reader, head []byte) (io.Reader, error) {
 	for _, c := range compressions {
 		if !bytes.HasPrefix(head, []byte(c.magic)) {
 			continue

@@ -7,9 +7,9 @@ import (
 	"golang.org/x/text/transform"
 )
 
-// decode converts UTF-16, which PowerShell writes, to UTF-8. Without a byte order mark, the zero
-// byte of the first character tells the order.
-func decode(r *bufio.Reader, head []byte) *bufio.Reader {
+// decodeUTF16 converts UTF-16, which PowerShell writes, to UTF-8. Without a byte order mark, the
+// zero byte of the first character tells the order.
+func decodeUTF16(r *bufio.Reader, head []byte) *bufio.Reader {
 	var order unicode.Endianness
 	switch {
 	case len(head) < 2:

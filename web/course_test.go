@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -45,8 +46,8 @@ func TestDetourPages(t *testing.T) {
 func TestVerdictIsAboutTheAnswer(t *testing.T) {
 	verdict := regexp.MustCompile(`id="outcome" class="outcome ?([a-z]*)"[^>]*><p><b>([^<]*)`)
 	for query, want := range map[string][2]string{
-		"answer=shown&guess=own": {"o", "Right."},
-		"answer=rival&guess=own": {"wrong", "No."},
+		"guess=own&answer=shown": {"o", "Right."},
+		"guess=own&answer=rival": {"wrong", "No."},
 		"answer=shown":           {"", "This order leads to the harm."},
 		"answer=rival":           {"", "This order does no harm."},
 	} {
@@ -75,9 +76,9 @@ func TestTasksNeedNoMenu(t *testing.T) {
 				if strings.Contains(page, `-button" class="more"`) {
 					t.Errorf("%s, %s has a menu of events before %s", s.ID, name, code)
 				}
-				button := regexp.MustCompile(`<a [^>]*id="on-` + code + `"[^>]*>`).FindString(page)
-				if href := captures(button, `href="([^"]*)"`); href != nil {
-					page = read(t, html.UnescapeString(href[0]))
+				buttons := nodeButton.FindAllStringSubmatch(page, -1)
+				if i := slices.IndexFunc(buttons, func(b []string) bool { return task.Button(b[1]) == task.Button(code) }); i >= 0 {
+					page = read(t, html.UnescapeString(captures(buttons[i][0], `href="([^"]*)"`)[0]))
 				} else {
 					missing = append(missing, code)
 				}
@@ -107,6 +108,7 @@ func TestVerdictComesLast(t *testing.T) {
 }
 
 var (
+	nodeButton = regexp.MustCompile(`<a [^>]*id="on-([^"]*)"[^>]*>`)
 	patchLink  = regexp.MustCompile(`id="try-patch"[^>]* href="([^"]*)"`)
 	onwardLink = regexp.MustCompile(`id="onward"[^>]* href="([^"]*)"`)
 	causeMark  = regexp.MustCompile(`class="(thing|index)[^"]* cause`)

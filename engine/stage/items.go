@@ -147,7 +147,7 @@ func (item shownItem) tooltip() string {
 // m.shippedNote, which says what the value would be without the patch, such as "unpatched: 4".
 func widthWithShippedNote(n scene.Node, p scene.Place, m highlight) Em {
 	const monoLetter, chrome, regular = 0.58, 1.8, 0.9 // TextWidth is for bold text
-	if p.Shape == scene.BigValue { // its caption gives way
+	if p.Shape == scene.BigValue {                     // its caption gives way
 		return smallText * TextWidth(m.shippedNote)
 	}
 	// A caption may take two lines.

@@ -175,12 +175,9 @@ func TestLargeChangeThatMatters(t *testing.T) {
 	h := reading()
 	pages := map[string]string{}
 	for _, c := range []struct{ target, says string }{
-		{"/s/hdds-17458/why?k=15&p=report", "DecidedAs shipped, at step 15,"},
 		{"/s/hdds-17458/why?k=15&p=report", "11 pairs of neighbouring events can change places. After 8 of these changes the rule still breaks."},
 		{"/s/hdds-17458/why?k=15&p=report", "om2 with “wait for the flush”: no rule breaks. 2 events cannot happen then. Compare"},
 		{"/s/hdds-17579/why?p=report", "Nobody promises this rule any more."},
-		{"/s/hdds-16810/why?k=12&p=report", "DecidedAs shipped, at step 8,"},
-		{"/s/hdds-16804/why?p=report", "DecidedAs shipped, at step 55,"},
 		{"/s/hdds-17458/why?k=4&e=a1.a1.a1.a1" + strings.Repeat(".s1", 300), "This was not tried, because the run has more than 200 events."},
 	} {
 		if pages[c.target] == "" {
@@ -188,6 +185,11 @@ func TestLargeChangeThatMatters(t *testing.T) {
 		}
 		if page := text(pages[c.target]); !strings.Contains(page, c.says) {
 			t.Errorf("%s does not say %q: %.1500s", c.target, c.says, page)
+		}
+	}
+	for target, step := range map[string]string{"17458/why?k=15&p=report": "15", "16810/why?k=12&p=report": "8", "16804/why?p=report": "55"} {
+		if got := captures(body(t, get(h, "/s/hdds-"+target)), `data-step="(\d+)" id="mark-decided"`); len(got) != 1 || got[0] != step {
+			t.Errorf("%s is decided at %q, want step %s", target, got, step)
 		}
 	}
 	_, would, _ := strings.Cut(pages["/s/hdds-17458/why?k=15&p=report"], `id="versions"`)

@@ -65,7 +65,7 @@ func signs() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, "<dl class=\"marks\"><dt><b class=\"x\">✕</b></dt><dd>harm is done or decided: a rule about data, answers or progress breaks</dd><dt><b class=\"x\">!</b></dt><dd>on an event: it would break a rule</dd><dt><b>≠</b></dt><dd>no rule is broken here, but the replicas differ</dd><dt><b class=\"w\">▲</b></dt><dd>a defect is there, or harm is possible</dd><dt><b class=\"o\">✓</b></dt><dd>a search or a replay has shown that it ends well; of a rule: it holds; of a claim: confirmed</dd><dt><b class=\"o\">○</b></dt><dd>next to a rule: it is false here, and nobody expects it to be true</dd><dt><b class=\"q\">?</b></dt><dd>not known: only a search of all runs decides it</dd><dt><b class=\"q\">·</b> <b class=\"q\">▸</b></dt><dd>has not happened yet, or waits; is being searched</dd><dt>● ○</dt><dd>in the run: happened, still ahead</dd><dt><b class=\"w\">□</b></dt><dd>in the run: did not happen; the step says why</dd><dt><b class=\"x\">◆</b></dt><dd>in the run: this step breaks a rule</dd><dt>→</dt><dd>between two lines: who sent a message to whom</dd><dt>★ ϟ</dt><dd>in the diagram: a new leader; something from outside, such as a crash</dd><dt>━ ▬</dt><dd>in the diagram, under a rule: it is kept, it is broken; dotted: it has not happened yet</dd><dt>↳</dt><dd>another run leaves this one here</dd></dl>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, "<dl class=\"marks\"><dt><b class=\"x\">✕</b></dt><dd>harm is done or decided: a rule about data, answers or progress breaks</dd><dt><b>≠</b></dt><dd>no rule is broken here, but the replicas differ</dd><dt><b class=\"w\">▲</b></dt><dd>a defect is there, or harm is possible</dd><dt><b class=\"o\">✓</b></dt><dd>a search or a replay has shown that it ends well; of a rule: it holds; of a claim: confirmed</dd><dt><b class=\"o\">○</b></dt><dd>next to a rule: it is false here, and nobody expects it to be true</dd><dt><b class=\"q\">?</b></dt><dd>not known: only a search of all runs decides it</dd><dt><b class=\"q\">·</b> <b class=\"q\">▸</b></dt><dd>has not happened yet, or waits; is being searched</dd><dt>● ○</dt><dd>in the run: happened, still ahead</dd><dt><b class=\"w\">□</b></dt><dd>in the run: did not happen; the step says why</dd><dt><b class=\"x\">◆</b></dt><dd>in the run: this step breaks a rule</dd><dt>→</dt><dd>between two lines: who sent a message to whom</dd><dt>★ ϟ</dt><dd>in the diagram: a new leader; something from outside, such as a crash</dd><dt>━ ▬</dt><dd>in the diagram, under a rule: it is kept, it is broken; dotted: it has not happened yet</dd><dt>↳</dt><dd>another run leaves this one here</dd></dl>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -116,7 +116,7 @@ func keyList() templ.Component {
 				var templ_7745c5c3_Var4 string
 				templ_7745c5c3_Var4, templ_7745c5c3_Err = templ.JoinStringErrs(name)
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/page/legend.templ`, Line: 69, Col: 16}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/page/legend.templ`, Line: 67, Col: 16}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var4))
 				if templ_7745c5c3_Err != nil {
@@ -134,7 +134,7 @@ func keyList() templ.Component {
 			var templ_7745c5c3_Var5 string
 			templ_7745c5c3_Var5, templ_7745c5c3_Err = templ.JoinStringErrs(k.Says)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/page/legend.templ`, Line: 72, Col: 15}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/page/legend.templ`, Line: 70, Col: 15}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var5))
 			if templ_7745c5c3_Err != nil {

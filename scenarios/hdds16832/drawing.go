@@ -251,7 +251,7 @@ func (m *model) logHint(s *state, x int8) string {
 	n, l := &s.ring[x], s.leader()
 	switch {
 	case s.oms[x].install.Status == ha.Downloaded:
-		return "the checkpoint will replace it"
+		return "checkpoint not installed yet"
 	case l >= 0 && s.oms[x].process == up && s.ring.Behind(l, x):
 		return fmt.Sprintf("needs %d, which %s has purged", m.logIndex(n, s.ring.Match(l, x))+1, omTitles[l])
 	case l >= 0 && l != x && s.oms[x].process == up && s.ring.Match(l, x) == s.ring[l].Last && n.Commit < s.ring[l].Commit:

@@ -250,7 +250,7 @@ func (d omDrawing) drawValues() []scene.Place {
 	case o.Calling:
 		status.Hint = "in notifyLeaderReady"
 	case d.isReadyTooEarly():
-		status.Hint = "too early"
+		status.Hint = "before its writes are applied"
 	}
 	index := scene.ValuePlace("Last applied index", scene.Item{
 		Text: fmt.Sprintf("%d, term %d", o.Applied, d.log.At(o.Applied).Term), Flag: scene.Cause.If(d.isNeverReady()), Cells: d.places.Cells("applied"),

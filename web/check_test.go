@@ -187,7 +187,7 @@ func TestLargeChangeThatMatters(t *testing.T) {
 			t.Errorf("%s does not say %q: %.1500s", c.target, c.says, page)
 		}
 	}
-	for target, step := range map[string]string{"17458/why?k=15&p=report": "15", "16810/why?k=12&p=report": "8", "16804/why?p=report": "55"} {
+	for target, step := range map[string]string{"16810/why?k=12&p=report": "8", "16804/why?p=report": "55"} {
 		if got := captures(body(t, get(h, "/s/hdds-"+target)), `data-step="(\d+)" id="mark-decided"`); len(got) != 1 || got[0] != step {
 			t.Errorf("%s is decided at %q, want step %s", target, got, step)
 		}

@@ -23,10 +23,10 @@ var pastedForms = []struct{ text, want string }{
 	// encoded once more, as redirects and filters do it
 	{"http://viz.example.org/s/hdds-17458?m%3D3.7%26d%3DDIGEST%26e%3Da1.a2", "STATE"},
 	{"http://viz.example.org/s/hdds-17458?m%3D3.7&d%3DDIGEST&e%3Da1.a2", "STATE"},
-	{"http://viz.example.org/s/hdds-17458?m%253D2.7%2526d%253DDIGEST%2526e%253Da1.a2", "STATE"},
+	{"http://viz.example.org/s/hdds-17458?m%253D3.7%2526d%253DDIGEST%2526e%253Da1.a2", "STATE"},
 	{"http://viz.example.org/s/hdds-17458?m=3.7%26d%3DDIGEST%26e%3Da1.a2", "STATE"},
 	{"http://viz.example.org/s/hdds-17458?e%3Dapply%253Aom1", "/s/hdds-17458?e=a1"},
-	{"https://safe.example.com/?url=http%3A%2F%2Fviz.example.org%2Fs%2Fhdds-17458%3Fm%253D2.7%2526d%253DDIGEST%2526e%253Da1.a2&data=05%7C02", "STATE"},
+	{"https://safe.example.com/?url=http%3A%2F%2Fviz.example.org%2Fs%2Fhdds-17458%3Fm%253D3.7%2526d%253DDIGEST%2526e%253Da1.a2&data=05%7C02", "STATE"},
 	// the next character
 	{"LINK)", "STATE"}, {"LINK;", "STATE"}, {"LINK!", "STATE"}, {"LINK?", "STATE"}, {"LINK'", "STATE"}, {`LINK"`, "STATE"},
 	{"LINK>", "STATE"}, {"LINK]", "STATE"}, {"LINK}", "STATE"}, {"LINK*", "STATE"}, {"LINK_", "STATE"}, {"LINK/", "STATE"},
@@ -62,7 +62,7 @@ var pastedForms = []struct{ text, want string }{
 	{`http://viz.example.org/s/hdds-17458?m=3\.7\&d=DIGEST\&e=a1.a2`, "STATE"},
 	{`=HYPERLINK("LINK","state")`, "STATE"},
 	{"> It is http://viz.example.org/s/hdds-17458?m=3.7&d=DIGEST&e=a1.\n> a2", "STATE"},
-	{"http://viz.example.org/s/hdds-17458?m=3D2.7&d=3DDIGEST&e=3Da1=\n.a2", "STATE"},
+	{"http://viz.example.org/s/hdds-17458?m=3D3.7&d=3DDIGEST&e=3Da1=\n.a2", "STATE"},
 	{"http://viz.example.org/s/hdds–17458?m=3.7&d=DIGEST&e=a1.a2", "STATE"},
 	{"http://viz.example.org/s/hdds\u201117458?m=3.7&d=DIGEST&e=a1.a2", "STATE"},
 	{"状態はLINK。次", "STATE"},

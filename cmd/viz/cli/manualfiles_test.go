@@ -22,6 +22,8 @@ func TestLargeManualFiles(t *testing.T) {
 			continue // TestDocumentCommands runs it
 		case args[0] == "open":
 			args = append(args, "--no-browser", "--addr", server.host)
+		case args[len(args)-1] == "-":
+			args[len(args)-1] = "om2.log" // in place of what the pipe would bring
 		}
 		ran++
 		if r := runViz(args...); r.code == exitUsage || r.code == exitPanic || r.stdout == "" {
@@ -58,5 +60,9 @@ func chdirToManualFiles(t *testing.T) {
 	}
 	write("om1.log", []byte(snapshotCreatedLog))
 	write("om2.log", []byte(deleteFailedLog))
+	if err := os.Mkdir(filepath.Join(dir, "logs"), 0o755); err != nil {
+		t.Fatal(err)
+	}
+	write("logs/om2.log", []byte(deleteFailedLog))
 	t.Chdir(dir)
 }

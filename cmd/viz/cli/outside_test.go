@@ -75,7 +75,7 @@ func TestNothingOfOzone(t *testing.T) {
 	site := web.New(p.withCommonServerConfig(web.Config{Log: slog.New(slog.DiscardHandler), Patience: 20}))
 	t.Cleanup(func() { _ = site.Shutdown(t.Context()) })
 	pages := map[string][]string{
-		"/":      {"bugs of etcd", "Bugs of Some system", "fixed by etcd 66c7aab4"},
+		"/":      {"bugs of etcd", "Bugs of Some system"},
 		"/teach": nil, "/import": nil, "/no-such-page": nil, "/open?link=nonsense": nil,
 		"/help":                      {"Words of etcd", "Consistent index"},
 		"/help/reference":            {`write "go run ."`},

@@ -146,7 +146,7 @@ func (c statusCase) outputs(t *testing.T, nth int) map[string]string {
 		stepCode = exitBroken
 		shows := func(sign string) bool { return strings.Contains(all["page"], sign) }
 		// A dormant defect that has passed is only in the band.
-		if !shows(`"verdict bad`) && !shows(`"verdict warn`) && !shows(`<path class="dormant"`) && !shows("budget ends this run") {
+		if !shows(`"verdict bad`) && !shows(`"verdict warn`) && !shows(`<path class="defect"`) && !shows("budget ends this run") {
 			t.Error("the page shows neither harm nor a warning")
 		}
 	}

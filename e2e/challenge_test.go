@@ -28,7 +28,7 @@ func TestNewcomer(t *testing.T) {
 	tb.wait(".posed")
 	settled(tb, scriptOn)
 	task, _ := s.Challenge("lesson")
-	says(t, tb, ".verdict", task.Goal, "0 events so far")
+	says(t, tb, ".verdict", task.Goal, "Press the buttons")
 	tb.click("#hint")
 	tb.wait(".hints li")
 	for code := range strings.SplitSeq(task.Solution, ".") {

@@ -2,6 +2,7 @@ package e2e_test
 
 import (
 	"path"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -81,14 +82,14 @@ func TestClassStaysTogether(t *testing.T) {
 		everybody(".posed")
 		for i, event := range strings.Fields("a1 a2 a2 a2 a2") {
 			follower.press(follower.attr(`.ev[data-event="`+event+`"]`, "data-number"))
-			follower.shows(string(rune('4' + i)))
+			follower.shows(strconv.Itoa(8 + i))
 		}
 		follower.click("#way-back")
-		follower.shows("7")
+		follower.shows("11")
 		follower.click("#go-back")
-		follower.shows("6")
+		follower.shows("10")
 		follower.press(kb.ArrowLeft)
-		follower.shows("5")
+		follower.shows("9")
 	})
 	c.part("the_next_lesson", func(t *testing.T) {
 		teacher.click("[popovertarget=course]")

@@ -193,7 +193,7 @@ func TestChallengeDeadEnd(t *testing.T) {
 		"two-answers?e=a1.a1.a1.a1.a2.a2.a2.a2": "7",
 		"two-answers?e=a1.a1.a1.a1.a2.a2.a2":    "",
 		"two-waits?e=a1.a1":                     "",
-		"lesson?e=a1.a2.a2.a2.a2":               "7",
+		"lesson?e=a1.a2.a2.a2.a2":               "11",
 		"lesson?e=a1.a2.a2.a2":                  "",
 	} {
 		r, got := get(reading(), at+target), ""

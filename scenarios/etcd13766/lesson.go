@@ -24,6 +24,6 @@ func tasks() []engine.Challenge {
 	return kit.Tasks(bug, "patched", [3]string{
 		"Take the same order as before. Which index does the commit store?",
 		"The index rises together with the write.",
-		"Both happen under one lock, which a commit needs, too.",
+		"Index and write change under one lock, which a commit needs, too.",
 	})
 }

@@ -9,7 +9,7 @@ import (
 func tasks() []engine.Challenge {
 	bug := engine.Challenge{
 		Goal:     "Make d1 run two reconciliations of c1 at once.",
-		Allows:   "SCM may ask several times, and one replica may move.",
+		Allows:   "SCM may ask several times, and one replica may move. To dispatch a command is to queue it or to drop it.",
 		Setup:    "shipped",
 		Buttons:  "rq1 mv4 dp1 p1 f3 f4",
 		Property: "one-at-a-time",

@@ -9,7 +9,7 @@ import (
 func tasks() []engine.Challenge {
 	bug := engine.Challenge{
 		Goal:     "Make om1 terminate after a restart.",
-		Allows:   "om1 has applied the write, and has not flushed it yet. You may shut it down once.",
+		Allows:   "om1 has applied the write, and has not flushed it yet. You may shut it down once. Every shutdown lets the applied index advance before it ends.",
 		Setup:    "shipped",
 		Start:    applied + peers,
 		Buttons:  "a1 c1/v1 w1 st1/en1/rs1",
@@ -24,6 +24,6 @@ func tasks() []engine.Challenge {
 	return kit.Tasks(bug, "patched", [3]string{
 		"Take the same order as before, and watch the transaction index.",
 		"The Ratis snapshot compares before it writes.",
-		"So om1 restarts after the last entry that it has flushed.",
+		"The higher index stays, so om1 restarts after the last entry that it has flushed.",
 	})
 }

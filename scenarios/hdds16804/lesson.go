@@ -9,7 +9,7 @@ import (
 func tasks() []engine.Challenge {
 	bug := engine.Challenge{
 		Goal:     "Make d1 lose the new leader’s command to reconcile c1.",
-		Allows:   "The one thread of d1 is busy with c2. SCM may send two more commands, and get a new leader once.",
+		Allows:   "The one thread of d1 is busy with c2. SCM may send two more commands, and get a new leader once. A dropped task counts until d1 removes it.",
 		Setup:    "containers=2 sends=3",
 		Start:    "s1-2-r.dp1.p1",
 		Buttons:  "s1-1-r fo2 dp1 p1 cl1-1-r-* f1-[12]-r-*",
@@ -24,6 +24,6 @@ func tasks() []engine.Challenge {
 	return kit.Tasks(bug, "patched containers=2 sends=3", [3]string{
 		"Take the same order as before. What becomes of the duplicate?",
 		"d1 keeps the last duplicate of a task.",
-		"If it drops the task for its term, it queues the duplicate.",
+		"If d1 drops the old task for its term, it queues the duplicate that it has kept.",
 	})
 }

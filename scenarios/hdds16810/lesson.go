@@ -9,7 +9,7 @@ import (
 func tasks() []engine.Challenge {
 	bug := engine.Challenge{
 		Goal:     "Make SCM close a replica as complete, although it lacks chunk 2.",
-		Allows:   "d2 has reconciled, and has a gap. d3 is next, and one more call may fail.",
+		Allows:   "d2 has reconciled, and has a gap. d3 is next, and one more call may fail. d3 closes when it has reported and SCM has sent a force close.",
 		Setup:    "shipped-b failures=2 scm=on spare=on",
 		Start:    d2Failed + "f2-3.rp2-3-0.ra2.wt2.sc2",
 		Buttons:  "fc0 cl1 rt2 st3-1-2/f3-[12]/rp3-[12]-*/ra3/wt3 fr3-1-i rt3 cl3",
@@ -24,6 +24,6 @@ func tasks() []engine.Challenge {
 	return kit.Tasks(bug, "cap-b failures=2 scm=on spare=on", [3]string{
 		"Take the same order as before. How far does d3 raise its BCSID?",
 		"No raise goes above the container BCSID of the peer, and that of d2 is 1.",
-		"SCM closes only the replicas with the highest BCSID.",
+		"d3 stays at the BCSID of d2, and SCM closes only the replicas with the highest one.",
 	})
 }

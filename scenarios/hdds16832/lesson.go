@@ -9,7 +9,7 @@ import (
 func tasks() []engine.Challenge {
 	bug := engine.Challenge{
 		Goal:     "Make a write hang: om1 fails to catch up, and om3 is down.",
-		Allows:   "om1 is partitioned and has missed five writes. Its snapshot provider lacks the leader, om2.",
+		Allows:   "om1 is partitioned and has missed five writes. Its snapshot provider lacks the leader, om2. If om2 takes a snapshot, it purges its log.",
 		Setup:    "cut=on crash=on",
 		Start:    ring + leadB + "ct1." + write5 + "l3.a3.a3.a3.a3.a3",
 		Buttons:  "w2 hl1 in1/if1/rl1 sn2 n2-1 r2-1 r2-3 c2 a2 cx3",
@@ -25,6 +25,6 @@ func tasks() []engine.Challenge {
 	return kit.Tasks(bug, "patched cut=on crash=on", [3]string{
 		"Take the same order as before, and watch the download.",
 		"The snapshot provider of om1 has om2 now.",
-		"So om1 installs the checkpoint, and can append the next write.",
+		"om1 knows om2, so it installs the checkpoint, and can append the next write.",
 	})
 }

@@ -9,15 +9,15 @@ import (
 func tasks() []engine.Challenge {
 	bug := engine.Challenge{
 		Goal:     "Make one OM delete the bucket, and the other one refuse.",
-		Allows:   "om1 has applied the first three entries. Each OM applies, flushes and evicts at its own pace.",
+		Allows:   "om1 has applied and flushed three entries. Each OM applies, flushes and evicts at its own pace.",
 		Setup:    "shipped",
-		Start:    "a1.a1.a1",
+		Start:    "a1.a1.a1.s1.f1.f1.f1",
 		Buttons:  "a1/r1 s1/f1/i1 e1 a2/r2 s2/f2/i2 e2",
 		Property: "agreement",
-		Solution: "s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2.a2",
+		Solution: "e1.e1.e1.a1.a2.a2.a2.a2",
 		Hints: [3]string{
-			"An OM refuses while its cache has the delete marker. So let only one of them flush and evict before it applies entry 4.",
-			"Let om1 flush entries 1 to 3, evict them, and then apply entry 4.",
+			"An OM refuses while its cache has the delete marker. So let only one of them evict that before it applies entry 4.",
+			"Let om1 evict entries 1 to 3, and then apply entry 4.",
 			"Then let om2 apply all four entries, and flush none.",
 		},
 	}

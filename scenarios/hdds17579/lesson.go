@@ -9,7 +9,7 @@ import (
 func tasks() []engine.Challenge {
 	bug := engine.Challenge{
 		Goal:     "Make a read return KEY_NOT_FOUND for an acknowledged write.",
-		Allows:   "w1 is acknowledged, and om2 has only queued it. All logs have w2, which om1 has yet to commit.",
+		Allows:   "om2 has only queued w1, and om1 has yet to commit w2. A new leader sends, commits and reaches its startup entry, and is then ready.",
 		Setup:    "after=0 stall=on",
 		Start:    "st2-2.w1.r1-2.r1-3.c1.h1.a1.l2.h2.w1.r1-2.r1-3",
 		Buttons:  "rd1-d rd2-d c1 h1 a1 el2 r2-1 c2 h2/cf2 a2 s2/f2 rl2-2",
@@ -24,6 +24,6 @@ func tasks() []engine.Challenge {
 	return kit.Tasks(bug, "patched after=0 stall=on", [3]string{
 		"Take the same order as before, and watch the leader status of om2.",
 		"om2 is ready only when its last applied index is in term 2.",
-		"That takes a flush of both writes, and then a read finds them.",
+		"om2 is ready only after it has flushed both writes, and then a read finds them.",
 	})
 }

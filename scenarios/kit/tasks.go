@@ -8,6 +8,6 @@ func Tasks(bug engine.Challenge, patched string, hints [3]string) []engine.Chall
 	again := bug
 	bug.Name, again.Name = "lesson", "lesson-patched"
 	again.Setup, again.Solution, again.Hints = patched, "", hints
-	again.Goal, again.Allows = "Now the patch is on. Try the same, and see what it does.", "As before: "+bug.Goal
+	again.Goal, again.Allows = "With the patch, can anybody still cause the bug? Try the same order.", "The goal is as before. "+bug.Goal
 	return []engine.Challenge{bug, again}
 }

@@ -4,10 +4,13 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/a-h/templ"
+
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/challenge"
 	"interleave/engine/fix"
+	"interleave/engine/scene"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
@@ -120,7 +123,11 @@ func (p *Page) buildChallenge(posed engine.Posed) {
 		addEventButtons(r, p.Next, &drawn, &o)
 	}
 	p.Tabs.add(p.rulesTab(), p.valuesTab(), p.stepsTab(func(s *Steps) { s.effects = newEffects(r) }), p.logTab())
-	p.Tabs.open = "log"
+	if c.IsTask() {
+		o.Head = func(n scene.Node) templ.Component { return patchedTag(isPatched(r, n.Key)) }
+	} else {
+		p.Tabs.open = "log"
+	}
 	p.Stage = singleStage(drawn.Render(o), p.legend(drawn.UsedSigns(o)))
 }
 
@@ -150,6 +157,8 @@ func (c *Challenge) progressMessage() string {
 		return fmt.Sprintf("%s changed%s: %s.", sentences.Count(c.Used, "component is", "components are"), hints, c.Why)
 	case c.urls.start != "":
 		return "This step comes before the task."
+	case c.IsTask() && c.events == 0:
+		return "Press the buttons on the stage. Back undoes a step."
 	case c.urls.wayBack != "":
 		return "The goal is out of reach: no order of events leads to it from here."
 	case c.taken.None && !c.Solved:
@@ -198,7 +207,7 @@ func (c *Challenge) bestScoreMessage() string {
 	}
 	switch {
 	case c.IsTask() && c.Solution == "":
-		return "Every order of these events was checked, and none does it."
+		return "All orders were checked. " + c.Hints[len(c.Hints)-1]
 	case c.IsTask() && c.Used == c.Best:
 		return "No order is shorter." + extra
 	case c.Solution == "":

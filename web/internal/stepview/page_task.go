@@ -23,9 +23,7 @@ func (c *Challenge) describeTask(r *Run) {
 	switch {
 	case step < start:
 		c.urls.start = r.places.Href(r.addr.At(start))
-	case step == start:
-		c.happened = "Press the buttons on the stage. Back undoes a step."
-	case r.trace.Steps[step].Happened():
+	case step > start && r.trace.Steps[step].Happened():
 		c.happened = setupwords.Spell(r.addr.Scenario, r.trace.Words(step).Sentence) + "."
 	}
 }
@@ -39,7 +37,11 @@ func describePatch(r *Run, task engine.Posed) string {
 	if acts < 0 || acts > step || acts <= len(task.Events) && !hasPrevented {
 		return ""
 	}
-	return "The patch has acted: " + setupwords.Spell(r.addr.Scenario, r.forecast.ActsLine()) + "."
+	says := "The patch has acted: "
+	if acts <= len(task.Events) {
+		says = "What failed before has worked. The patch acted before you began: "
+	}
+	return says + setupwords.Spell(r.addr.Scenario, r.forecast.ActsLine()) + "."
 }
 
 // prepareTaskStage leaves out of r's stage what the lesson has left out, and marks the values that
@@ -49,6 +51,14 @@ func prepareTaskStage(r *Run, task engine.Posed) {
 		r.tryModelCall(func() { stage.NewAnnotator(r.account).Annotate(r.Stage(), r.addr.Step) })
 	}
 	r.cachedStage = r.Stage().Cut(walk.WithoutOmitted(r.addr.Scenario))
+}
+
+// isPatched reports whether a component runs another version than in the task to cause the bug.
+func isPatched(r *Run, component string) bool {
+	bug, ok := places.BugChallenge(r.addr.Scenario)
+	return ok && slices.ContainsFunc(r.addr.Scenario.Switches, func(sw engine.Switch) bool {
+		return sw.Component == component && !bug.Setup.Is(sw.Key, r.setup.Get(sw.Key))
+	})
 }
 
 // offeredChoices returns the events from which the player of a challenge chooses at the step shown.

@@ -78,7 +78,7 @@ const (
 	Term  Kind = "term"
 )
 
-// String is a use as a data file has it.
+// String formats a use as in a data file.
 func (u Use) String() string {
 	switch u.Kind {
 	case Log:
@@ -89,14 +89,15 @@ func (u Use) String() string {
 	return fmt.Sprintf("%s %s %s", u.Kind, u.Name, u.Words)
 }
 
-// Logs says that a line of a log can be one of this use.
+// Logs reports whether a line of a log can come from this use.
 func (u Use) Logs(class, level, text string) bool {
-	return u.Kind == Log && slices.Contains(append(strings.Fields(u.By), u.Name), class) && u.Level == level && fits(u.Words, text)
+	return u.Kind == Log && slices.Contains(append(strings.Fields(u.By), u.Name), class) && u.Level == level && matchesLogPattern(u.Words, text)
 }
 
-// fits says that a text has these words, with anything for each {} and …. A text
-// that ends with … leaves out the rest of the words.
-func fits(words, text string) bool {
+// matchesLogPattern reports whether a text has these words, with anything in
+// place of each {} and …. A text that ends with … may leave out the rest of
+// the words.
+func matchesLogPattern(words, text string) bool {
 	a, b := []rune(strings.ReplaceAll(words, "{}", "…")), []rune(text)
 	cut := len(b) > 0 && b[len(b)-1] == '…'
 	row := make([]bool, len(b)+1) // row[j]: a from i on has b from j on
@@ -119,13 +120,13 @@ func fits(words, text string) bool {
 	return row[0]
 }
 
-// Names says that a mention, Inner.method or method's class, is of this anchor.
+// Names reports whether a mention, such as Inner.method, refers to this anchor.
 func (a Anchor) Names(mention string) bool {
 	name, _, _ := strings.Cut(a.Name, "(")
 	return name == mention || strings.HasSuffix(name, "."+mention)
 }
 
-// String is an anchor as a data file has it.
+// String formats an anchor as in a data file.
 func (a Anchor) String() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s %s\n", a.Repository, a.Name)
@@ -179,7 +180,7 @@ func Parse(text string) ([]Anchor, error) {
 				return nil, fmt.Errorf("line %d: %q is not a repository and a name", n, line)
 			}
 			all = append(all, Anchor{Repository: repository, Name: name})
-		case len(all) == 0 || !all[len(all)-1].read(line[1:]):
+		case len(all) == 0 || !all[len(all)-1].parseDetailLine(line[1:]):
 			return nil, fmt.Errorf("line %d: %q is not a file, a revision with a hash, an event, a guard, a rule, a log line, what is known of the log line before it, or a term of an anchor", n, line)
 		}
 	}
@@ -196,8 +197,9 @@ var (
 	inLine   = regexp.MustCompile(`^ in ([0-9.]+(?:,[0-9.]+)*(?: .+)?)$`)
 )
 
-// read takes a line below the name, and says whether it could.
-func (a *Anchor) read(line string) bool {
+// parseDetailLine adds an indented line of a data file to the anchor, and
+// reports whether the line is valid.
+func (a *Anchor) parseDetailLine(line string) bool {
 	if m := readLine.FindStringSubmatch(line); m != nil {
 		a.Revision, a.Hash, a.Field = m[1], m[2], m[3] != ""
 	} else if m := fileLine.FindStringSubmatch(line); m != nil {
@@ -208,7 +210,7 @@ func (a *Anchor) read(line string) bool {
 		a.Uses = append(a.Uses, Use{Kind: Log, Level: m[1], Name: m[2], Words: m[3]})
 	} else if m := formLine.FindStringSubmatch(line); m != nil && len(a.Uses) > 0 {
 		u := &a.Uses[len(a.Uses)-1]
-		if u.Forms += m[1] + "\n"; u.Kind != Log || !fits(u.Words, m[1]) {
+		if u.Forms += m[1] + "\n"; u.Kind != Log || !matchesLogPattern(u.Words, m[1]) {
 			return false
 		}
 	} else if len(a.Uses) == 0 || a.Uses[len(a.Uses)-1].Kind != Log {
@@ -223,7 +225,8 @@ func (a *Anchor) read(line string) bool {
 	return true
 }
 
-// Link is the address of the anchor's file at the revision at which it was read.
+// Link returns the address of the anchor's file at the revision at which it was
+// read.
 func (a Anchor) Link() string {
 	for _, r := range Repositories() {
 		if r.Key == a.Repository {

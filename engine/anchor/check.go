@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// State is what became of a place since it was read.
+// State says how a place has changed since it was read.
 type State string
 
 // The states. A place that has moved may have changed on the way.
@@ -19,13 +19,13 @@ const (
 	Gone    State = "gone"
 )
 
-// Finding is what a checkout says of a use of an anchor.
+// Finding is the result of checking one use of an anchor against a checkout.
 type Finding struct {
 	State State
 	To    string // where it moved: "FILE Class.method"
 }
 
-// String is the finding in words.
+// String returns the finding in words.
 func (f Finding) String() string {
 	if f.State == Moved {
 		return "moved to " + f.To
@@ -33,28 +33,30 @@ func (f Finding) String() string {
 	return string(f.State)
 }
 
-// unit is the overloads of one name in one type, or one of them.
-type unit struct {
+// overloadSet holds the declarations of one name in one type, or one of them.
+type overloadSet struct {
 	file, class, name string
 	field             bool
 	members           []member
 }
 
-func (u unit) full() string { return member{class: u.class, name: u.name}.full() }
+func (u overloadSet) qualifiedName() string {
+	return member{class: u.class, name: u.name}.qualifiedName()
+}
 
-// hash is the same for units that differ in nothing but comments, white space,
-// annotations before them and the name.
-func (u unit) hash() string {
+// hash returns a hash that ignores comments, white space, leading annotations
+// and the name.
+func (u overloadSet) hash() string {
 	sum := sha256.New()
 	for _, m := range u.members {
-		sum.Write([]byte(m.same(false)))
+		sum.Write([]byte(m.hashTokens(false)))
 	}
 	return hex.EncodeToString(sum.Sum(nil)[:8])
 }
 
 // Check says what became of each use of an anchor, in their order.
 func (t *Tree) Check(a Anchor) ([]Finding, error) {
-	u, f, err := t.find(a)
+	u, f, err := t.locateAnchor(a)
 	if err != nil {
 		return nil, err
 	}
@@ -62,7 +64,7 @@ func (t *Tree) Check(a Anchor) ([]Finding, error) {
 	for i, use := range a.Uses {
 		findings[i] = f
 		if use.Kind == Log && f.State != Gone {
-			if findings[i], err = t.line(use, u, f); err != nil {
+			if findings[i], err = t.checkLogLine(use, u, f); err != nil {
 				return nil, err
 			}
 		}
@@ -70,43 +72,44 @@ func (t *Tree) Check(a Anchor) ([]Finding, error) {
 	return findings, nil
 }
 
-// find looks for an anchor where it was, then for its type in another file, and
-// then for its text under another name or in another type.
-func (t *Tree) find(a Anchor) (unit, Finding, error) {
-	members, err := t.members(a.File)
+// locateAnchor looks for an anchor where it was, then for its type in another
+// file, and then for its text under another name or in another type.
+func (t *Tree) locateAnchor(a Anchor) (overloadSet, Finding, error) {
+	members, err := t.membersOfFile(a.File)
 	if err != nil {
-		return unit{}, Finding{}, err
+		return overloadSet{}, Finding{}, err
 	}
-	here := units(a.File, members)
-	if i := slices.IndexFunc(here, a.is); i >= 0 {
-		u := a.of(here[i])
+	here := groupOverloads(a.File, members)
+	if i := slices.IndexFunc(here, a.matchesName); i >= 0 {
+		u := a.selectOverload(here[i])
 		if u.hash() != a.Hash {
 			return u, Finding{State: Changed}, nil
 		}
 		return u, Finding{State: There}, nil
 	}
-	for _, fits := range []func(unit) bool{a.is, a.reads} {
-		found, err := t.units(fits)
+	for _, fits := range []func(overloadSet) bool{a.matchesName, a.matchesText} {
+		found, err := t.findOverloadSets(fits)
 		if err != nil {
-			return unit{}, Finding{}, err
+			return overloadSet{}, Finding{}, err
 		}
 		if len(found) == 1 {
-			u := a.of(found[0])
-			return u, Finding{State: Moved, To: u.file + " " + u.full()}, nil
+			u := a.selectOverload(found[0])
+			return u, Finding{State: Moved, To: u.file + " " + u.qualifiedName()}, nil
 		}
 	}
-	return unit{}, Finding{State: Gone}, nil
+	return overloadSet{}, Finding{State: Gone}, nil
 }
 
-// is says that a unit has the anchor's name, and the overload that it means.
-func (a Anchor) is(u unit) bool {
-	name, types, one := a.types()
-	return u.full() == name && u.field == a.Field && (!one || slices.ContainsFunc(u.members, func(m member) bool { return m.types != nil && slices.Equal(m.types, types) }))
+// matchesName reports whether u has the anchor's name and the overload that it
+// means.
+func (a Anchor) matchesName(u overloadSet) bool {
+	name, types, one := a.splitSignature()
+	return u.qualifiedName() == name && u.field == a.Field && (!one || slices.ContainsFunc(u.members, func(m member) bool { return m.types != nil && slices.Equal(m.types, types) }))
 }
 
-// of is the part of a unit that the anchor means.
-func (a Anchor) of(u unit) unit {
-	_, types, one := a.types()
+// selectOverload returns the part of u that the anchor means.
+func (a Anchor) selectOverload(u overloadSet) overloadSet {
+	_, types, one := a.splitSignature()
 	if !one || u.hash() == a.Hash {
 		return u
 	}
@@ -114,9 +117,9 @@ func (a Anchor) of(u unit) unit {
 	return u
 }
 
-// reads says that a unit has the anchor's text, which is long enough to be no
-// accident.
-func (a Anchor) reads(u unit) bool {
+// matchesText reports whether u has the anchor's text. A short text never
+// matches, because that could be an accident.
+func (a Anchor) matchesText(u overloadSet) bool {
 	const short = 24 // tokens: a getter, a field, a declaration without a body
 	n := 0
 	for _, m := range u.members {
@@ -125,14 +128,15 @@ func (a Anchor) reads(u unit) bool {
 	if n < short {
 		return false
 	}
-	if _, _, one := a.types(); one {
-		return slices.ContainsFunc(u.members, func(m member) bool { return unit{members: []member{m}}.hash() == a.Hash })
+	if _, _, one := a.splitSignature(); one {
+		return slices.ContainsFunc(u.members, func(m member) bool { return overloadSet{members: []member{m}}.hash() == a.Hash })
 	}
 	return u.hash() == a.Hash
 }
 
-// types splits a name: "A.b(int,long)" names one overload, "A.b" all.
-func (a Anchor) types() (name string, types []string, one bool) {
+// splitSignature splits the name from its parameter types. "A.b(int,long)"
+// names one overload, and "A.b" names all.
+func (a Anchor) splitSignature() (name string, types []string, one bool) {
 	name, list, one := strings.Cut(a.Name, "(")
 	types = []string{}
 	if list = strings.TrimSuffix(list, ")"); list != "" {
@@ -141,36 +145,36 @@ func (a Anchor) types() (name string, types []string, one bool) {
 	return name, types, one
 }
 
-// units groups what a file declares by type and name, in its order.
-func units(file string, members []member) []unit {
-	var all []unit
+// groupOverloads groups what a file declares by type and name, in its order.
+func groupOverloads(file string, members []member) []overloadSet {
+	var all []overloadSet
 	place := map[string]int{}
 	for _, m := range members {
-		key := fmt.Sprint(m.field, m.full())
+		key := fmt.Sprint(m.field, m.qualifiedName())
 		i, ok := place[key]
 		if !ok {
 			i = len(all)
 			place[key] = i
-			all = append(all, unit{file: file, class: m.class, name: m.name, field: m.field})
+			all = append(all, overloadSet{file: file, class: m.class, name: m.name, field: m.field})
 		}
 		all[i].members = append(all[i].members, m)
 	}
 	return all
 }
 
-// units lists those of every file that fit.
-func (t *Tree) units(fits func(unit) bool) ([]unit, error) {
-	files, err := t.every()
+// findOverloadSets returns the overload sets of all files that satisfy fits.
+func (t *Tree) findOverloadSets(fits func(overloadSet) bool) ([]overloadSet, error) {
+	files, err := t.javaFilePaths()
 	if err != nil {
 		return nil, err
 	}
-	var found []unit
+	var found []overloadSet
 	for _, file := range files {
-		members, err := t.members(file)
+		members, err := t.membersOfFile(file)
 		if err != nil {
 			return nil, err
 		}
-		for _, u := range units(file, members) {
+		for _, u := range groupOverloads(file, members) {
 			if fits(u) {
 				found = append(found, u)
 			}
@@ -179,43 +183,43 @@ func (t *Tree) units(fits func(unit) bool) ([]unit, error) {
 	return found, nil
 }
 
-// line says what became of a log line: whether the method that f found logs it,
-// or another one of its file.
-func (t *Tree) line(use Use, u unit, f Finding) (Finding, error) {
-	members, err := t.members(u.file)
+// checkLogLine finds out whether u still writes a log line, or another method
+// of its file does.
+func (t *Tree) checkLogLine(use Use, u overloadSet, f Finding) (Finding, error) {
+	members, err := t.membersOfFile(u.file)
 	if err != nil {
 		return Finding{}, err
 	}
-	if logger := loggerOf(members); logger != "" && logger != use.Name {
+	if logger := loggerClass(members); logger != "" && logger != use.Name {
 		return Finding{State: Gone}, nil
 	}
-	if slices.ContainsFunc(u.members, use.in) {
+	if slices.ContainsFunc(u.members, use.isLoggedBy) {
 		if f.State == Changed { // the line is as it was
 			f.State = There
 		}
 		return f, nil
 	}
 	for _, m := range members {
-		if m.types != nil && use.in(m) {
-			return Finding{State: Moved, To: u.file + " " + m.full()}, nil
+		if m.types != nil && use.isLoggedBy(m) {
+			return Finding{State: Moved, To: u.file + " " + m.qualifiedName()}, nil
 		}
 	}
 	return Finding{State: Gone}, nil
 }
 
-// in says that a declaration logs this line.
-func (u Use) in(m member) bool {
-	return slices.ContainsFunc(m.logged(), func(s statement) bool {
-		return s.level == u.Level && (s.words == u.Words || strings.Contains(u.Words, "…") && fits(s.words, u.Words))
+// isLoggedBy reports whether a declaration writes this log line.
+func (u Use) isLoggedBy(m member) bool {
+	return slices.ContainsFunc(m.logStatements(), func(s logStatement) bool {
+		return s.level == u.Level && (s.words == u.Words || strings.Contains(u.Words, "…") && matchesLogPattern(s.words, u.Words))
 	})
 }
 
-// loggerOf is the class that a file's logger is named for; "" when the file has
-// none of its own or more than one.
-func loggerOf(members []member) string {
+// loggerClass returns the class that a file's logger is named for. It returns
+// "" if the file has no logger of its own, or more than one.
+func loggerClass(members []member) string {
 	named := ""
 	for _, m := range members {
-		text := tight(m.tokens)
+		text := concatTokens(m.tokens)
 		_, class, ok := strings.Cut(text, "getLogger(")
 		if !ok || m.types != nil || !loggers.MatchString(m.name) {
 			continue
@@ -229,7 +233,7 @@ func loggerOf(members []member) string {
 	return named
 }
 
-func tight(all []token) string {
+func concatTokens(all []token) string {
 	var b strings.Builder
 	for _, t := range all {
 		b.WriteString(t.text)

@@ -20,17 +20,17 @@ type member struct {
 	at     int     // where in tokens its name stands
 }
 
-// full is "Outer.Inner.method".
-func (m member) full() string {
+// qualifiedName returns a name such as "Outer.Inner.method".
+func (m member) qualifiedName() string {
 	if m.class == "" {
 		return m.name
 	}
 	return m.class + "." + m.name
 }
 
-// same is what two declarations agree in when they differ in nothing but
-// comments, white space, annotations before them and perhaps the name.
-func (m member) same(named bool) string {
+// hashTokens returns a hash that ignores comments, white space and leading
+// annotations. It includes the name only if named is set.
+func (m member) hashTokens(named bool) string {
 	var b strings.Builder
 	for i, t := range m.tokens {
 		if i != m.at || named {
@@ -42,79 +42,82 @@ func (m member) same(named bool) string {
 	return hex.EncodeToString(sum[:8])
 }
 
-// declared lists what a source declares, outer before inner, in its order. What
-// a method, a lambda or an anonymous class declares within its body is not
-// listed; it is part of that body.
-func declared(source string) []member {
-	d := declarer{all: tokens(source)}
-	d.body(0, "")
+// parseDeclarations lists what a source declares, outer before inner, in its
+// order. What a method, a lambda or an anonymous class declares within its body
+// is not listed; it is part of that body.
+func parseDeclarations(source string) []member {
+	d := javaParser{all: tokenize(source)}
+	d.parseTypeBody(0, "")
 	return d.members
 }
 
-type declarer struct {
+type javaParser struct {
 	all     []token
 	members []member
 }
 
-func (d *declarer) at(i int) token {
+func (d *javaParser) tokenAt(i int) token {
 	if i < len(d.all) {
 		return d.all[i]
 	}
 	return token{}
 }
 
-// body reads declarations through the bracket that closes the type.
-func (d *declarer) body(i int, class string) (end int) {
+// parseTypeBody reads declarations through the bracket that closes the type.
+func (d *javaParser) parseTypeBody(i int, class string) (end int) {
 	for i < len(d.all) {
 		switch {
-		case d.at(i).is("}"):
+		case d.tokenAt(i).is("}"):
 			return i + 1
-		case d.at(i).is(";"):
+		case d.tokenAt(i).is(";"):
 			i++
-		case d.at(i).is("{"):
-			i = matching(d.all, i)
-		case d.annotated(i):
-			i = d.annotation(i)
-		case class == "" && (d.at(i).is("package") || d.at(i).is("import")):
-			i = d.semicolon(i)
+		case d.tokenAt(i).is("{"):
+			i = skipBrackets(d.all, i)
+		case d.isAnnotationAt(i):
+			i = d.skipAnnotation(i)
+		case class == "" && (d.tokenAt(i).is("package") || d.tokenAt(i).is("import")):
+			i = d.skipPastSemicolon(i)
 		default:
-			i = d.declaration(i, class)
+			i = d.parseDeclaration(i, class)
 		}
 	}
 	return i
 }
 
-func (d *declarer) annotated(i int) bool { return d.at(i).is("@") && !d.at(i+1).is("interface") }
+func (d *javaParser) isAnnotationAt(i int) bool {
+	return d.tokenAt(i).is("@") && !d.tokenAt(i+1).is("interface")
+}
 
-// annotation gives the place behind @Name or @a.b.Name(…).
-func (d *declarer) annotation(i int) int {
-	for i += 2; d.at(i).is(".") && d.at(i+1).kind == word; {
+// skipAnnotation returns the index after @Name or @a.b.Name(…).
+func (d *javaParser) skipAnnotation(i int) int {
+	for i += 2; d.tokenAt(i).is(".") && d.tokenAt(i+1).kind == word; {
 		i += 2
 	}
-	if d.at(i).is("(") {
-		return matching(d.all, i)
+	if d.tokenAt(i).is("(") {
+		return skipBrackets(d.all, i)
 	}
 	return i
 }
 
-// declaration reads one declaration that begins at a place.
-func (d *declarer) declaration(from int, class string) int {
+// parseDeclaration parses the declaration that begins at from, and returns the
+// index after it.
+func (d *javaParser) parseDeclaration(from int, class string) int {
 	for i := from; i < len(d.all); {
-		switch t := d.at(i); {
-		case d.annotated(i):
-			i = d.annotation(i)
-		case d.introduces(i):
-			return d.declaredType(from, i, class)
+		switch t := d.tokenAt(i); {
+		case d.isAnnotationAt(i):
+			i = d.skipAnnotation(i)
+		case d.isTypeKeywordAt(i):
+			return d.parseType(from, i, class)
 		case t.is("("):
-			return d.method(from, i, class)
+			return d.parseMethod(from, i, class)
 		case t.is("="), t.is(","), t.is(";"):
-			return d.field(from, class)
-		case t.is("{") && i > from && d.at(i-1).is(last(class)): // of a record, without parameters
-			return d.put(member{class: class, name: last(class)}, from, i-1, matching(d.all, i))
+			return d.parseFields(from, class)
+		case t.is("{") && i > from && d.tokenAt(i-1).is(simpleClassName(class)): // of a record, without parameters
+			return d.addMember(member{class: class, name: simpleClassName(class)}, from, i-1, skipBrackets(d.all, i))
 		case t.is("{"), t.is("}"):
-			return max(matching(d.all, i), i+1)
+			return max(skipBrackets(d.all, i), i+1)
 		case t.is("<"):
-			i = d.angle(i)
+			i = d.skipTypeParameters(i)
 		default:
 			i++
 		}
@@ -122,56 +125,56 @@ func (d *declarer) declaration(from int, class string) int {
 	return len(d.all)
 }
 
-// introduces says that a type's kind stands here, and not a name or a part of
-// one that reads alike.
-func (d *declarer) introduces(i int) bool {
-	switch t := d.at(i); {
-	case !d.at(i + 1).name():
+// isTypeKeywordAt reports whether token i begins the declaration of a class, an
+// interface, an enum or a record.
+func (d *javaParser) isTypeKeywordAt(i int) bool {
+	switch t := d.tokenAt(i); {
+	case !d.tokenAt(i + 1).isIdentifier():
 		return false
 	case t.is("class"), t.is("interface"), t.is("enum"):
 		return true
 	case t.is("record"):
-		return d.at(i+2).is("(") || d.at(i+2).is("<")
+		return d.tokenAt(i+2).is("(") || d.tokenAt(i+2).is("<")
 	}
 	return false
 }
 
-// declaredType reads a type: what stands before its body as one declaration, and
-// then what is in it.
-func (d *declarer) declaredType(from, i int, class string) int {
-	name := d.at(i + 1).text
+// parseType records the head of a type as one declaration, and then parses its
+// body.
+func (d *javaParser) parseType(from, i int, class string) int {
+	name := d.tokenAt(i + 1).text
 	open := i + 2
-	for open < len(d.all) && !d.at(open).is("{") {
-		if d.at(open).is("(") || d.annotated(open) {
-			open = max(open+1, d.skip(open))
+	for open < len(d.all) && !d.tokenAt(open).is("{") {
+		if d.tokenAt(open).is("(") || d.isAnnotationAt(open) {
+			open = max(open+1, d.skipAnnotationOrBrackets(open))
 			continue
 		}
 		open++
 	}
-	d.put(member{class: class, name: name}, from, i+1, min(open, len(d.all)))
-	inner := member{class: class, name: name}.full()
-	if d.at(i).is("enum") {
-		return d.body(d.constants(open+1, inner), inner)
+	d.addMember(member{class: class, name: name}, from, i+1, min(open, len(d.all)))
+	inner := member{class: class, name: name}.qualifiedName()
+	if d.tokenAt(i).is("enum") {
+		return d.parseTypeBody(d.parseEnumConstants(open+1, inner), inner)
 	}
-	return d.body(open+1, inner)
+	return d.parseTypeBody(open+1, inner)
 }
 
-func (d *declarer) skip(i int) int {
-	if d.annotated(i) {
-		return d.annotation(i)
+func (d *javaParser) skipAnnotationOrBrackets(i int) int {
+	if d.isAnnotationAt(i) {
+		return d.skipAnnotation(i)
 	}
-	return matching(d.all, i)
+	return skipBrackets(d.all, i)
 }
 
-// constants reads those of an enum. What one declares in a body of its own is
-// listed as that of a type within the enum.
-func (d *declarer) constants(i int, enum string) int {
-	for i < len(d.all) && !d.at(i).is("}") && !d.at(i).is(";") {
+// parseEnumConstants parses the constants of an enum. A constant with a body of
+// its own counts as a type within the enum.
+func (d *javaParser) parseEnumConstants(i int, enum string) int {
+	for i < len(d.all) && !d.tokenAt(i).is("}") && !d.tokenAt(i).is(";") {
 		switch {
-		case d.annotated(i), d.at(i).is("("):
-			i = d.skip(i)
-		case d.at(i).is("{"):
-			i = d.body(i+1, enum+"."+d.constant(i))
+		case d.isAnnotationAt(i), d.tokenAt(i).is("("):
+			i = d.skipAnnotationOrBrackets(i)
+		case d.tokenAt(i).is("{"):
+			i = d.parseTypeBody(i+1, enum+"."+d.enumConstantName(i))
 		default:
 			i++
 		}
@@ -179,64 +182,66 @@ func (d *declarer) constants(i int, enum string) int {
 	return i
 }
 
-// constant is the name of the constant whose body opens at a place.
-func (d *declarer) constant(open int) string {
+// enumConstantName returns the name of the constant whose body begins at open.
+func (d *javaParser) enumConstantName(open int) string {
 	for i, depth := open-1, 0; i >= 0; i-- {
-		switch t := d.at(i); {
+		switch t := d.tokenAt(i); {
 		case t.is(")"), t.is("}"):
 			depth++
 		case t.is("("), t.is("{"):
 			depth--
-		case depth == 0 && t.name():
+		case depth == 0 && t.isIdentifier():
 			return t.text
 		}
 	}
 	return ""
 }
 
-// method reads a method or a constructor whose parameters open at a place.
-func (d *declarer) method(from, open int, class string) int {
-	shut := matching(d.all, open)
+// parseMethod parses a method or a constructor whose parameters begin at open.
+func (d *javaParser) parseMethod(from, open int, class string) int {
+	shut := skipBrackets(d.all, open)
 	end := shut
-	for end < len(d.all) && !d.at(end).is("{") && !d.at(end).is(";") && !d.at(end).is("default") {
+	for end < len(d.all) && !d.tokenAt(end).is("{") && !d.tokenAt(end).is(";") && !d.tokenAt(end).is("default") {
 		end++
 	}
-	if d.at(end).is("{") {
-		end = matching(d.all, end)
+	if d.tokenAt(end).is("{") {
+		end = skipBrackets(d.all, end)
 	} else {
-		end = d.semicolon(end)
+		end = d.skipPastSemicolon(end)
 	}
-	types := d.types(open+1, shut-1)
-	return d.put(member{class: class, name: d.at(open - 1).text, types: types}, from, open-1, end)
+	types := d.parameterTypes(open+1, shut-1)
+	return d.addMember(member{class: class, name: d.tokenAt(open - 1).text, types: types}, from, open-1, end)
 }
 
-// types are those of parameters between two places, [] for none.
-func (d *declarer) types(i, end int) []string {
+// parameterTypes returns the types of the parameters between two indexes. The
+// result is never nil.
+func (d *javaParser) parameterTypes(i, end int) []string {
 	types := []string{}
 	var words []string
 	for i < end {
-		switch t := d.at(i); {
-		case d.annotated(i):
-			i = d.annotation(i)
+		switch t := d.tokenAt(i); {
+		case d.isAnnotationAt(i):
+			i = d.skipAnnotation(i)
 			continue
 		case t.is("<"):
-			i = d.angle(i)
+			i = d.skipTypeParameters(i)
 			continue
 		case t.is(","):
-			types, words = append(types, typeOf(words)), nil
+			types, words = append(types, parameterType(words)), nil
 		case !t.is("final"):
 			words = append(words, t.text)
 		}
 		i++
 	}
 	if len(words) > 0 {
-		types = append(types, typeOf(words))
+		types = append(types, parameterType(words))
 	}
 	return types
 }
 
-// typeOf is a parameter without its name: "byte[]", "String...".
-func typeOf(words []string) string {
+// parameterType returns a parameter without its name, such as "byte[]" or
+// "String...".
+func parameterType(words []string) string {
 	n := len(words) - 1
 	for n > 0 && (words[n] == "[" || words[n] == "]") { // behind the name
 		n--
@@ -244,10 +249,11 @@ func typeOf(words []string) string {
 	return strings.Join(slices.Concat(words[:n], words[n+1:]), "")
 }
 
-// angle gives the place behind the bracket that closes type parameters.
-func (d *declarer) angle(i int) int {
+// skipTypeParameters returns the index after the bracket that closes a list of
+// type parameters.
+func (d *javaParser) skipTypeParameters(i int) int {
 	for depth := 0; i < len(d.all); i++ {
-		switch t := d.at(i); {
+		switch t := d.tokenAt(i); {
 		case t.is("<"):
 			depth++
 		case t.is(">"):
@@ -261,30 +267,32 @@ func (d *declarer) angle(i int) int {
 	return i
 }
 
-// field reads the fields of one declaration, each of which has all of its text.
-func (d *declarer) field(from int, class string) int {
-	end := d.semicolon(from)
+// parseFields parses the fields of one declaration. Each of them gets the whole
+// declaration as its text.
+func (d *javaParser) parseFields(from int, class string) int {
+	end := d.skipPastSemicolon(from)
 	for i, value := from, false; i < end; i++ {
-		switch t := d.at(i); {
+		switch t := d.tokenAt(i); {
 		case t.is("("), t.is("{"), t.is("["):
-			i = matching(d.all, i) - 1
+			i = skipBrackets(d.all, i) - 1
 		case t.is("<") && !value:
-			i = d.angle(i) - 1
-		case !value && d.at(i+1).is("="), !value && d.at(i+1).is(","), !value && i+1 == end-1 && t.name():
-			value = d.at(i + 1).is("=")
-			d.put(member{class: class, name: t.text, field: true}, from, i, end)
-		case t.is(",") && d.at(i+1).name() && (d.at(i+2).is("=") || d.at(i+2).is(",") || d.at(i+2).is(";")):
+			i = d.skipTypeParameters(i) - 1
+		case !value && d.tokenAt(i+1).is("="), !value && d.tokenAt(i+1).is(","), !value && i+1 == end-1 && t.isIdentifier():
+			value = d.tokenAt(i + 1).is("=")
+			d.addMember(member{class: class, name: t.text, field: true}, from, i, end)
+		case t.is(",") && d.tokenAt(i+1).isIdentifier() && (d.tokenAt(i+2).is("=") || d.tokenAt(i+2).is(",") || d.tokenAt(i+2).is(";")):
 			value = false
 		}
 	}
 	return end
 }
 
-// semicolon gives the place behind the next one outside of brackets.
-func (d *declarer) semicolon(i int) int {
-	for i < len(d.all) && !d.at(i).is(";") {
-		if d.at(i).is("(") || d.at(i).is("{") || d.at(i).is("[") {
-			i = matching(d.all, i)
+// skipPastSemicolon returns the index after the next semicolon outside of
+// brackets.
+func (d *javaParser) skipPastSemicolon(i int) int {
+	for i < len(d.all) && !d.tokenAt(i).is(";") {
+		if d.tokenAt(i).is("(") || d.tokenAt(i).is("{") || d.tokenAt(i).is("[") {
+			i = skipBrackets(d.all, i)
 			continue
 		}
 		i++
@@ -292,10 +300,10 @@ func (d *declarer) semicolon(i int) int {
 	return min(i+1, len(d.all))
 }
 
-func (d *declarer) put(m member, from, name, end int) int {
+func (d *javaParser) addMember(m member, from, name, end int) int {
 	m.tokens, m.at = d.all[from:end], name-from
 	d.members = append(d.members, m)
 	return end
 }
 
-func last(class string) string { return class[strings.LastIndexByte(class, '.')+1:] }
+func simpleClassName(class string) string { return class[strings.LastIndexByte(class, '.')+1:] }

@@ -22,34 +22,36 @@ const (
 	letter             // a character: '{'
 )
 
-// is says that a token is this word or sign. A literal is none.
+// is reports whether the token is this word or sign. A literal never matches.
 func (t token) is(text string) bool { return t.kind <= word && t.text == text }
 
-// name says that a token can be the name of something.
-func (t token) name() bool {
+// isIdentifier reports whether the token can be the name of something.
+func (t token) isIdentifier() bool {
 	r, _ := utf8.DecodeRuneInString(t.text)
 	return t.kind == word && !unicode.IsDigit(r)
 }
 
-// tokens reads a source. It never fails: what is open at the end ends there.
-// Unicode escapes outside of literals are not read.
-func tokens(source string) []token {
+// tokenize splits a Java source into tokens. It never fails: an unclosed
+// comment or literal ends with the source. It does not decode Unicode escapes
+// outside of literals.
+func tokenize(source string) []token {
 	all := make([]token, 0, len(source)/6)
 	for i := 0; i < len(source); {
-		n := blank(source[i:])
+		n := leadingBlankLength(source[i:])
 		if n > 0 {
 			i += n
 			continue
 		}
-		t := next(source[i:])
+		t := firstToken(source[i:])
 		all = append(all, t)
 		i += len(t.text)
 	}
 	return all
 }
 
-// blank is the length of the comment or the white space that s begins with.
-func blank(s string) int {
+// leadingBlankLength returns the length of the comment or the white space that
+// s begins with.
+func leadingBlankLength(s string) int {
 	switch {
 	case strings.HasPrefix(s, "//"):
 		if end := strings.IndexByte(s, '\n'); end >= 0 {
@@ -57,28 +59,29 @@ func blank(s string) int {
 		}
 		return len(s)
 	case strings.HasPrefix(s, "/*"):
-		return through(s, 2, "*/")
+		return lengthThrough(s, 2, "*/")
 	}
 	return len(s) - len(strings.TrimLeft(s, " \t\r\n\f\uFEFF"))
 }
 
-// through is the length of s through the first end from a place on.
-func through(s string, from int, end string) int {
+// lengthThrough returns the length of s through the first end at or after from,
+// or all of s if there is none.
+func lengthThrough(s string, from int, end string) int {
 	if i := strings.Index(s[from:], end); i >= 0 {
 		return from + i + len(end)
 	}
 	return len(s)
 }
 
-// next is the token that s begins with.
-func next(s string) token {
+// firstToken returns the token that s begins with.
+func firstToken(s string) token {
 	switch {
 	case strings.HasPrefix(s, `"""`):
-		return token{s[:closed(s, 3, `"""`)], quoted}
+		return token{s[:literalLength(s, 3, `"""`)], quoted}
 	case s[0] == '"':
-		return token{s[:closed(s, 1, `"`)], quoted}
+		return token{s[:literalLength(s, 1, `"`)], quoted}
 	case s[0] == '\'':
-		return token{s[:closed(s, 1, `'`)], letter}
+		return token{s[:literalLength(s, 1, `'`)], letter}
 	}
 	n := 0
 	for n < len(s) {
@@ -95,9 +98,10 @@ func next(s string) token {
 	return token{s[:size], sign}
 }
 
-// closed is the length of the literal that s begins with. A character behind a
-// backslash does not end it; a line ends all but a text block.
-func closed(s string, from int, end string) int {
+// literalLength returns the length of the literal that s begins with. An
+// escaped character does not end it. A line break ends any literal but a text
+// block.
+func literalLength(s string, from int, end string) int {
 	for i := from; i < len(s); i++ {
 		switch {
 		case s[i] == '\\':
@@ -111,8 +115,8 @@ func closed(s string, from int, end string) int {
 	return len(s)
 }
 
-// matching is the place behind the bracket that closes the one at a place.
-func matching(all []token, open int) int {
+// skipBrackets returns the index after the bracket that closes the one at open.
+func skipBrackets(all []token, open int) int {
 	depth := 0
 	for i := open; i < len(all); i++ {
 		switch {

@@ -63,8 +63,8 @@ class Second { void second() { } }
 // TestDeclared: every member of the source by its name and parameters.
 func TestDeclared(t *testing.T) {
 	var got []string
-	for _, m := range declared(source) {
-		name := m.full()
+	for _, m := range parseDeclarations(source) {
+		name := m.qualifiedName()
 		if m.types != nil {
 			name += "(" + strings.Join(m.types, ",") + ")"
 		}
@@ -89,8 +89,8 @@ func TestDeclared(t *testing.T) {
 // hashOf is the hash of the units with a name in a source.
 func hashOf(t *testing.T, source, name string) string {
 	t.Helper()
-	for _, u := range units("", declared(source)) {
-		if u.full() == name {
+	for _, u := range groupOverloads("", parseDeclarations(source)) {
+		if u.qualifiedName() == name {
 			return u.hash()
 		}
 	}
@@ -132,8 +132,8 @@ func TestHash(t *testing.T) {
 // TestCutSource: a source that ends anywhere is read to its end.
 func TestCutSource(t *testing.T) {
 	for n := range len(source) {
-		for _, m := range declared(source[:n]) {
-			m.logged()
+		for _, m := range parseDeclarations(source[:n]) {
+			m.logStatements()
 		}
 	}
 }
@@ -163,8 +163,8 @@ func TestLogged(t *testing.T) {
   }
 }`
 	var got []string
-	for _, m := range declared(logs) {
-		for _, s := range m.logged() {
+	for _, m := range parseDeclarations(logs) {
+		for _, s := range m.logStatements() {
 			got = append(got, s.level+" "+s.words)
 		}
 	}
@@ -199,7 +199,7 @@ func TestFits(t *testing.T) {
 		{"list: …", "list: a, b", true},
 		{strings.Repeat("{}a", 40), strings.Repeat("a", 60) + "b", false},
 	} {
-		if got := fits(c.words, c.text); got != c.want {
+		if got := matchesLogPattern(c.words, c.text); got != c.want {
 			t.Errorf("%q fits %q: %v", c.words, c.text, got)
 		}
 	}

@@ -5,9 +5,9 @@ import (
 	"strings"
 )
 
-// statement is a call that logs: its level and its words, with {} wherever a
+// logStatement is a call that logs: its level and its words, with {} wherever a
 // value stands.
-type statement struct{ level, words string }
+type logStatement struct{ level, words string }
 
 var (
 	loggers = regexp.MustCompile(`(?i)^([a-z0-9_$]*_)?log(ger)?$`)
@@ -20,7 +20,7 @@ var (
 // terminating is what Ratis' ExitUtils puts in front of the last words of a process.
 const terminating = "Terminating with exit status {}: "
 
-// logged lists what the calls in a declaration log, in its order:
+// logStatements lists what the calls in a declaration log, in its order:
 //
 //	LOG.info("words {}", …)              a logger's call, also with joined words
 //	LOG.warn(String.format("… %s", …))   with a format
@@ -28,10 +28,10 @@ const terminating = "Terminating with exit status {}: "
 //	LOG.info(text.toString())            with all that is appended to text before
 //	getLogger().info("words {}", …)      a logger that a subclass gives
 //	ExitUtils.terminate(1, "words", …)   Ratis writes an ERROR: Terminating with exit status 1: words
-func (m member) logged() []statement {
-	var all []statement
+func (m member) logStatements() []logStatement {
+	var all []logStatement
 	for i := range m.tokens {
-		level, words := call(m.tokens, i)
+		level, words := parseLogCall(m.tokens, i)
 		if level == "" {
 			continue
 		}
@@ -39,16 +39,17 @@ func (m member) logged() []statement {
 		if m.tokens[i].is("ExitUtils") {
 			before = terminating
 		}
-		for _, w := range m.words(words, i) {
-			all = append(all, statement{level, before + w})
+		for _, w := range m.possibleTexts(words, i) {
+			all = append(all, logStatement{level, before + w})
 		}
 	}
 	return all
 }
 
-// call gives level and words of the call that begins at a place; "" for none.
-func call(all []token, i int) (level string, words []token) {
-	if !all[i].name() {
+// parseLogCall returns the level and the message of the log call that begins at
+// token i. The level is "" if there is none.
+func parseLogCall(all []token, i int) (level string, words []token) {
+	if !all[i].isIdentifier() {
 		return "", nil
 	}
 	dot := i + 1
@@ -58,7 +59,7 @@ func call(all []token, i int) (level string, words []token) {
 	if dot+2 >= len(all) || !all[dot].is(".") || !all[dot+2].is("(") {
 		return "", nil
 	}
-	args := arguments(all, dot+2)
+	args := splitArguments(all, dot+2)
 	switch {
 	case all[i].is("ExitUtils") && all[dot+1].is("terminate") && len(args) > 1:
 		return "ERROR", args[1]
@@ -68,15 +69,15 @@ func call(all []token, i int) (level string, words []token) {
 	return "", nil
 }
 
-// arguments are those of a call whose bracket opens at a place.
-func arguments(all []token, open int) [][]token {
-	end := max(matching(all, open)-1, open+1)
+// splitArguments returns the arguments of the call whose bracket is at open.
+func splitArguments(all []token, open int) [][]token {
+	end := max(skipBrackets(all, open)-1, open+1)
 	var args [][]token
 	from := open + 1
 	for i := from; i < end; i++ {
 		switch {
 		case all[i].is("("), all[i].is("{"), all[i].is("["):
-			i = matching(all, i) - 1
+			i = skipBrackets(all, i) - 1
 		case all[i].is(","):
 			args = append(args, all[from:i])
 			from = i + 1
@@ -85,31 +86,32 @@ func arguments(all []token, open int) [][]token {
 	return append(args, all[from:end])
 }
 
-// words are the texts that an expression can be, {} for what is not constant.
-// A name stands for what is given to it before the place.
-func (m member) words(expression []token, before int) []string {
-	if len(expression) == 1 && expression[0].name() {
+// possibleTexts returns the texts that an expression can have, with {} for each
+// part that is not constant. A variable stands for each value that is assigned
+// to it before the given index.
+func (m member) possibleTexts(expression []token, before int) []string {
+	if len(expression) == 1 && expression[0].isIdentifier() {
 		var all []string
 		for i := 0; i+2 < before; i++ {
 			if m.tokens[i].is(expression[0].text) && m.tokens[i+1].is("=") && !m.tokens[i+2].is("=") {
-				all = append(all, joined(upTo(m.tokens[i+2:], ";")))
+				all = append(all, concatenationText(tokensBefore(m.tokens[i+2:], ";")))
 			}
 		}
 		if all != nil {
 			return all
 		}
 	}
-	if len(expression) > 4 && expression[0].name() && (expression[2].is("toString") || expression[2].is("substring")) {
-		if text := m.appended(expression[0].text, before); text != "" {
+	if len(expression) > 4 && expression[0].isIdentifier() && (expression[2].is("toString") || expression[2].is("substring")) {
+		if text := m.stringBuilderText(expression[0].text, before); text != "" {
 			return []string{text}
 		}
 	}
-	return []string{joined(expression)}
+	return []string{concatenationText(expression)}
 }
 
-// appended is what a StringBuilder begins with and what is appended to it, once
-// each, before a place: behind its name, and behind what it was appended to.
-func (m member) appended(builder string, before int) string {
+// stringBuilderText returns the initial text of a StringBuilder and all that is
+// appended to it before the given index.
+func (m member) stringBuilderText(builder string, before int) string {
 	var b strings.Builder
 	for i := 0; i < before; i++ {
 		if !m.tokens[i].is(builder) {
@@ -117,62 +119,64 @@ func (m member) appended(builder string, before int) string {
 		}
 		i++
 		if i+3 < before && m.tokens[i].is("=") && m.tokens[i+1].is("new") && m.tokens[i+2].is("StringBuilder") {
-			if first := arguments(m.tokens, i+3)[0]; len(first) > 0 && first[0].kind == quoted {
-				b.WriteString(joined(first))
+			if first := splitArguments(m.tokens, i+3)[0]; len(first) > 0 && first[0].kind == quoted {
+				b.WriteString(concatenationText(first))
 			}
-			i = matching(m.tokens, i+3)
+			i = skipBrackets(m.tokens, i+3)
 		}
 		for i+2 < before && m.tokens[i].is(".") && m.tokens[i+1].is("append") {
-			for _, arg := range arguments(m.tokens, i+2) {
-				b.WriteString(joined(arg))
+			for _, arg := range splitArguments(m.tokens, i+2) {
+				b.WriteString(concatenationText(arg))
 			}
-			i = matching(m.tokens, i+2)
+			i = skipBrackets(m.tokens, i+2)
 		}
 		i--
 	}
 	return b.String()
 }
 
-// upTo is what stands before the first such sign outside of brackets.
-func upTo(all []token, sign string) []token {
+// tokensBefore returns the tokens before the first such sign outside of
+// brackets.
+func tokensBefore(all []token, sign string) []token {
 	for i := 0; i < len(all); i++ {
 		switch {
 		case all[i].is(sign):
 			return all[:i]
 		case all[i].is("("), all[i].is("{"), all[i].is("["):
-			i = matching(all, i) - 1
+			i = skipBrackets(all, i) - 1
 		}
 	}
 	return all
 }
 
-// joined is the text of literals and values joined by +.
-func joined(expression []token) string {
+// concatenationText returns the text of literals and values that are joined by
+// +.
+func concatenationText(expression []token) string {
 	var b strings.Builder
 	for len(expression) > 0 {
-		part := upTo(expression, "+")
-		b.WriteString(constant(part))
+		part := tokensBefore(expression, "+")
+		b.WriteString(operandText(part))
 		expression = expression[min(len(part)+1, len(expression)):]
 	}
 	return b.String()
 }
 
-// constant is the text of one part; {} when it is a value.
-func constant(part []token) string {
+// operandText returns the text of one operand, or {} if it is not constant.
+func operandText(part []token) string {
 	switch {
 	case len(part) == 1 && (part[0].kind == quoted || part[0].kind == letter):
-		return unquoted(part[0].text)
+		return unquoteLiteral(part[0].text)
 	case len(part) > 4 && part[0].is("String") && part[2].is("format"):
-		return verbs.ReplaceAllString(joined(arguments(part, 3)[0]), "{}")
+		return verbs.ReplaceAllString(concatenationText(splitArguments(part, 3)[0]), "{}")
 	}
 	return "{}"
 }
 
 var escapes = strings.NewReplacer(`\"`, `"`, `\'`, `'`, `\\`, `\`, `\n`, "\n", `\t`, "\t")
 
-// unquoted is the text of a literal. The escapes that log lines have are read;
-// the indentation of a text block stays.
-func unquoted(literal string) string {
+// unquoteLiteral returns the text of a literal. It decodes the escapes that
+// occur in log lines, and keeps the indentation of a text block.
+func unquoteLiteral(literal string) string {
 	n := 1
 	if strings.HasPrefix(literal, `"""`) {
 		n = 3

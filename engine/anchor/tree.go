@@ -17,7 +17,7 @@ type Repository struct {
 	Module []string // folders that every revision of it has
 }
 
-// Repositories are those that anchors name.
+// Repositories returns the repositories that anchors can point into.
 func Repositories() []Repository {
 	return []Repository{
 		{"ozone", "Ozone", "https://github.com/apache/ozone/blob/%s/%s", []string{"hadoop-hdds", "hadoop-ozone"}},
@@ -43,8 +43,9 @@ func Open(r Repository, files fs.FS) (*Tree, error) {
 	return &Tree{files: files, sources: map[string][]member{}}, nil
 }
 
-// members are what a file declares; nil when it is not there.
-func (t *Tree) members(file string) ([]member, error) {
+// membersOfFile returns the declarations of a file, or nil if the file does not
+// exist.
+func (t *Tree) membersOfFile(file string) ([]member, error) {
 	if m, ok := t.sources[file]; ok {
 		return m, nil
 	}
@@ -55,12 +56,12 @@ func (t *Tree) members(file string) ([]member, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read %s: %w", file, err)
 	}
-	t.sources[file] = declared(string(source))
+	t.sources[file] = parseDeclarations(string(source))
 	return t.sources[file], nil
 }
 
-// every lists the paths of all Java files, without those of tests.
-func (t *Tree) every() ([]string, error) {
+// javaFilePaths lists the paths of all Java files, without those of tests.
+func (t *Tree) javaFilePaths() ([]string, error) {
 	if t.paths != nil {
 		return t.paths, nil
 	}
@@ -68,7 +69,7 @@ func (t *Tree) every() ([]string, error) {
 		switch {
 		case err != nil:
 			return err
-		case d.IsDir() && (skipped(d.Name()) || strings.HasSuffix(name, "src/test")):
+		case d.IsDir() && (isIgnoredFolder(d.Name()) || strings.HasSuffix(name, "src/test")):
 			return fs.SkipDir
 		case path.Ext(name) == ".java":
 			t.paths = append(t.paths, name)
@@ -79,7 +80,8 @@ func (t *Tree) every() ([]string, error) {
 	return t.paths, err
 }
 
-// skipped are folders without sources: what a build leaves, what git keeps.
-func skipped(folder string) bool {
+// isIgnoredFolder reports whether a folder is hidden or holds build output or
+// dependencies.
+func isIgnoredFolder(folder string) bool {
 	return folder == "target" || folder == "node_modules" || len(folder) > 1 && folder[0] == '.'
 }

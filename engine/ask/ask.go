@@ -51,11 +51,11 @@ func (c Condition) String() string {
 	if c.Is == Differs {
 		return c.Key + " differs"
 	}
-	return c.Key + string(c.Is) + quoted(c.Value)
+	return c.Key + string(c.Is) + quoteIfNeeded(c.Value)
 }
 
-// quoted puts a value with several words in quotes.
-func quoted(value string) string {
+// quoteIfNeeded puts a value with several words in quotes.
+func quoteIfNeeded(value string) string {
 	switch {
 	case value != "" && !strings.ContainsAny(value, " ,;\t\n\"'"):
 		return value
@@ -65,34 +65,34 @@ func quoted(value string) string {
 	return `"` + value + `"`
 }
 
-// Sorted is the question with its conditions in order and each only once: equal questions are
-// equal texts.
+// Sorted returns the question with its conditions sorted and without duplicates, so that equal
+// questions have equal texts.
 func (q Question) Sorted() Question {
 	all := slices.Clone(q)
 	slices.SortFunc(all, func(a, b Condition) int { return strings.Compare(a.String(), b.String()) })
 	return slices.Compact(all)
 }
 
-// Fault is why a question cannot be answered, in a sentence. Near are names that may be meant.
+// Fault says in a sentence why a question cannot be answered. Near lists names that may be meant.
 type Fault struct {
 	Sentence string
 	Near     []string
 }
 
-// Error is the sentence with the near names.
+// Error returns the sentence, followed by the suggested names.
 func (f *Fault) Error() string {
 	if len(f.Near) == 0 {
 		return f.Sentence
 	}
-	return f.Sentence + " Did you mean " + or(f.Near) + "?"
+	return f.Sentence + " Did you mean " + joinWithOr(f.Near) + "?"
 }
 
-func fault(near []string, format string, args ...any) *Fault {
+func newFault(near []string, format string, args ...any) *Fault {
 	return &Fault{fmt.Sprintf(format, args...), near}
 }
 
-// or lists names: "a, b or c".
-func or(names []string) string {
+// joinWithOr joins names as in "a, b or c".
+func joinWithOr(names []string) string {
 	if len(names) < 2 {
 		return strings.Join(names, "")
 	}
@@ -120,13 +120,13 @@ func (b *Bound) Holds(v engine.View) bool {
 	for i, p := range b.places {
 		cells[i] = p.In(&v)
 	}
-	return b.holds(cells)
+	return b.holdsForCells(cells)
 }
 
-// holds reports whether all conditions are true of the cells at b.places.
-func (b *Bound) holds(cells []engine.Cell) bool {
+// holdsForCells reports whether all conditions are true of the cells at b.places.
+func (b *Bound) holdsForCells(cells []engine.Cell) bool {
 	all := true
-	for _, t := range b.terms { // each is asked, so that doubt knows all values
+	for _, t := range b.terms { // each is asked, so that unseenValueWarning knows all values
 		all = t.holds(cells[:len(t.cells)]) && all
 		cells = cells[len(t.cells):]
 	}
@@ -139,7 +139,7 @@ func (t *term) holds(cells []engine.Cell) bool {
 		return slices.ContainsFunc(cells, func(c engine.Cell) bool { return c.Value != first.Value })
 	}
 	t.seen.add(first)
-	if !same(first, t.Value) {
+	if !cellHasValue(first, t.Value) {
 		return t.Is == IsNot
 	}
 	if !t.met.Load() {
@@ -148,7 +148,8 @@ func (t *term) holds(cells []engine.Cell) bool {
 	return t.Is == Is
 }
 
-// same reports whether a cell has a value, as the model writes it or as a reader is shown it.
-func same(c engine.Cell, value string) bool {
+// cellHasValue reports whether a cell has a value, as the model writes it or as a reader is shown
+// it.
+func cellHasValue(c engine.Cell, value string) bool {
 	return c.Value == value || c.Says == value && value != ""
 }

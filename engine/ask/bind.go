@@ -13,7 +13,7 @@ import (
 func Bind(q Question, v engine.View) (*Bound, error) {
 	b := &Bound{}
 	for _, c := range q {
-		t, err := bound(c, v)
+		t, err := bindCondition(c, v)
 		if err != nil {
 			return nil, err
 		}
@@ -23,16 +23,16 @@ func Bind(q Question, v engine.View) (*Bound, error) {
 	return b, nil
 }
 
-// found is a cell that a condition may be about.
-type found struct {
+// viewCell is a cell that a condition may be about.
+type viewCell struct {
 	engine.CellPlace
 	row, kind  string
 	tally      bool
 	isRecorded bool // its row is one variable of a file, in processes of any kind
 }
 
-// bound is a condition with its cells.
-func bound(c Condition, v engine.View) (*term, error) {
+// bindCondition finds the cells that a condition is about, or returns a *Fault.
+func bindCondition(c Condition, v engine.View) (*term, error) {
 	c.Key = resolveTitle(c.Key, v)
 	if alias, ok := findAlias(c.Key, v); ok && c.Is != Differs {
 		c.Key = alias.Key
@@ -40,7 +40,7 @@ func bound(c Condition, v engine.View) (*term, error) {
 	}
 	all := cellsOf(v)
 	row := strings.TrimPrefix(c.Key, "*/")
-	if i := slices.IndexFunc(all, func(f found) bool { return f.Key == c.Key }); i >= 0 && c.Is == Differs {
+	if i := slices.IndexFunc(all, func(f viewCell) bool { return f.Key == c.Key }); i >= 0 && c.Is == Differs {
 		row = all[i].row // one cell stands for its row
 	} else if i >= 0 {
 		all = all[i : i+1]
@@ -49,23 +49,23 @@ func bound(c Condition, v engine.View) (*term, error) {
 	var keys []string
 	t := &term{Condition: c}
 	for _, f := range all {
-		if f.row != row || len(keys) > 0 && !f.isRecorded && f.kind != kindOf(v, t.cells[0]) {
+		if f.row != row || len(keys) > 0 && !f.isRecorded && f.kind != panelKind(v, t.cells[0]) {
 			continue
 		}
 		if f.tally {
-			return nil, fault(nil, "%s is a counter. Counters are no part of a state, so no search can find one.", f.Key)
+			return nil, newFault(nil, "%s is a counter. Counters are no part of a state, so no search can find one.", f.Key)
 		}
 		keys, t.cells = append(keys, f.Key), append(t.cells, f.CellPlace)
 	}
 	switch {
 	case len(keys) == 0:
-		return nil, fault(near(c.Key, names(all)), "This version has no value called %s.", engine.Quote(c.Key))
+		return nil, newFault(similarNames(c.Key, cellKeys(all)), "This version has no value called %s.", engine.Quote(c.Key))
 	case c.Is == Differs && len(keys) == 1:
-		return nil, fault(nil, "Only %s has this value. A value differs when several replicas have it.", v.Panels[t.cells[0].Panel].Key)
+		return nil, newFault(nil, "Only %s has this value. A value differs when several replicas have it.", v.Panels[t.cells[0].Panel].Key)
 	case c.Is == Differs:
 		t.Key = row
 	case len(keys) > 1:
-		return nil, fault(keys[:min(len(keys), mostNear)], "Several replicas have %s. Name one of them.", engine.Quote(c.Key))
+		return nil, newFault(keys[:min(len(keys), mostNear)], "Several replicas have %s. Name one of them.", engine.Quote(c.Key))
 	default:
 		t.Key = keys[0]
 	}
@@ -97,9 +97,9 @@ func resolveTitle(key string, v engine.View) string {
 	return key
 }
 
-func kindOf(v engine.View, p engine.CellPlace) string { return v.Panels[p.Panel].Kind }
+func panelKind(v engine.View, p engine.CellPlace) string { return v.Panels[p.Panel].Kind }
 
-func names(all []found) []string {
+func cellKeys(all []viewCell) []string {
 	keys := make([]string, len(all))
 	for i, f := range all {
 		keys[i] = f.Key
@@ -108,15 +108,15 @@ func names(all []found) []string {
 }
 
 // cellsOf lists the cells of a view with their positions.
-func cellsOf(v engine.View) []found {
-	var all []found
+func cellsOf(v engine.View) []viewCell {
+	var all []viewCell
 	for p := range v.Panels {
 		panel := &v.Panels[p]
 		for t := range panel.Tables {
 			table := &panel.Tables[t]
 			for n := range table.Cells {
 				c := engine.Placed{Cell: &table.Cells[n], Panel: panel, Table: table}
-				all = append(all, found{engine.CellPlace{Panel: p, Table: t, Cell: n, Key: c.Full()}, c.Row(), panel.Kind, c.Tally, c.Data != nil})
+				all = append(all, viewCell{engine.CellPlace{Panel: p, Table: t, Cell: n, Key: c.Full()}, c.Row(), panel.Kind, c.Tally, c.Data != nil})
 			}
 		}
 	}
@@ -126,8 +126,8 @@ func cellsOf(v engine.View) []found {
 // mostNear is how many names are offered in place of a wrong one.
 const mostNear = 3
 
-// near are the known names that are nearest to a wrong one.
-func near(wrong string, known []string) []string {
+// similarNames returns the known names that a wrong one most resembles, the closest first.
+func similarNames(wrong string, known []string) []string {
 	wrong = strings.ToLower(wrong)
 	far := func(name string) int {
 		name = strings.ToLower(name)

@@ -26,7 +26,7 @@ func (b *Bound) searchValues(ctx context.Context, m engine.Machine, o explore.Op
 	return explore.FindEach(ctx, m, limits, func() func(engine.State) bool {
 		read := engine.CellReader(m, b.places)
 		return func(s engine.State) bool {
-			b.holds(read(s))
+			b.holdsForCells(read(s))
 			return b.ValuesSeen()
 		}
 	}).Complete
@@ -38,48 +38,48 @@ func (b *Bound) AnswerRun(t engine.Trace, step int) string {
 	for n := 0; n < len(t.Steps) && !b.ValuesSeen(); n++ {
 		b.Holds(t.View(n))
 	}
-	return withDoubt(b.doubt("In this run ", true), Recorded(step))
+	return prependWarning(b.unseenValueWarning("In this run ", true), Recorded(step))
 }
 
-// doubt questions a value that no state has had, and is empty if there is none. A value that
-// resembles one that did occur comes first; with onlyTypos no other is questioned.
-func (b *Bound) doubt(prefix string, onlyTypos bool) string {
+// unseenValueWarning returns a warning about a value that no state has had, or "". A value that
+// resembles one that did occur comes first. With onlyTypos it warns of no other.
+func (b *Bound) unseenValueWarning(prefix string, onlyTypos bool) string {
 	unknown := ""
 	for _, t := range b.terms {
-		values, shown := t.seen.all()
+		values, shown := t.seen.sortedValues()
 		if t.Is == Differs || len(values) == 0 || t.met.Load() {
 			continue
 		}
 		never := prefix + fmt.Sprintf("%s is never %s.", t.Key, engine.Quote(t.Value))
-		meant := near(t.Value, values)
+		meant := similarNames(t.Value, values)
 		if len(meant) == 0 {
-			meant = near(t.Value, shown)
+			meant = similarNames(t.Value, shown)
 		}
 		if len(meant) > 0 {
-			return never + " Did you mean " + or(meant) + "?"
+			return never + " Did you mean " + joinWithOr(meant) + "?"
 		}
 		if unknown == "" && !onlyTypos {
-			unknown = never + " It is " + listed(values) + "."
+			unknown = never + " It is " + joinSomeValues(values) + "."
 		}
 	}
 	return unknown
 }
 
-// withDoubt puts a doubt about the question before its answer.
-func withDoubt(doubt, answer string) string {
+// prependWarning puts a warning about the question, if there is one, before its answer.
+func prependWarning(doubt, answer string) string {
 	if doubt == "" {
 		return answer
 	}
 	return doubt + " The answer to the question as written: " + answer
 }
 
-// listed joins some values for a sentence.
-func listed(values []string) string {
+// joinSomeValues joins some values for a sentence.
+func joinSomeValues(values []string) string {
 	const most = 6
 	if len(values) <= most {
-		return or(values)
+		return joinWithOr(values)
 	}
-	return fmt.Sprintf("%s or %d others", or(values[:most]), len(values)-most)
+	return fmt.Sprintf("%s or %d others", joinWithOr(values[:most]), len(values)-most)
 }
 
 // valueSet has the values that a cell has had, each with the words that pages show for it. It is
@@ -92,8 +92,8 @@ func (v *valueSet) add(c engine.Cell) {
 	}
 }
 
-// all returns the values and their words, both sorted.
-func (v *valueSet) all() (values, shown []string) {
+// sortedValues returns the values and their words, both sorted.
+func (v *valueSet) sortedValues() (values, shown []string) {
 	for value, words := range v.shown.Range {
 		values, shown = append(values, value.(string)), append(shown, words.(string))
 	}

@@ -14,7 +14,7 @@ func SaysIn(setup engine.Setup, r explore.Result) string {
 	if setup.Scenario().Origin != engine.OriginGraph || r.Failure != nil {
 		return Says(r)
 	}
-	a, answer := r.Answers[0], verdict(r)
+	a, answer := r.Answers[0], describeSearchResult(r)
 	if a.Verdict == engine.NotReached {
 		from := ""
 		if r.Step > 0 {
@@ -26,7 +26,7 @@ func SaysIn(setup engine.Setup, r explore.Result) string {
 	case a.Reason == "":
 		return answer
 	case a.Found():
-		return withDoubt("In this file "+a.Reason, answer)
+		return prependWarning("In this file "+a.Reason, answer)
 	}
 	return answer + " In this file " + a.Reason
 }

@@ -20,14 +20,14 @@ const example = "Write a cell and its value, as in om1/bucket/b=present."
 // The error is a *Fault.
 func Parse(text string) (Question, error) {
 	if len(text) > MaxLength {
-		return nil, fault(nil, "The question has %d characters. The limit is %d.", len(text), MaxLength)
+		return nil, newFault(nil, "The question has %d characters. The limit is %d.", len(text), MaxLength)
 	}
 	var q Question
-	for rest := trimmed(text); rest != ""; rest = trimmed(rest) {
+	for rest := skipSeparators(text); rest != ""; rest = skipSeparators(rest) {
 		found := begins.FindStringSubmatch(rest)
 		if found == nil {
 			word, _, _ := strings.Cut(rest, " ")
-			return nil, fault(nil, "%s has no value. %s", engine.Quote(word), example)
+			return nil, newFault(nil, "%s has no value. %s", engine.Quote(word), example)
 		}
 		rest = rest[len(found[0]):]
 		c := Condition{Key: strings.Trim(found[1], "/"), Is: Is}
@@ -38,24 +38,24 @@ func Parse(text string) (Question, error) {
 			c.Is = IsNot
 		}
 		if c.Is != Differs {
-			if c.Value, rest = value(rest); c.Value == "" {
-				return nil, fault(nil, "%s has no value. %s", engine.Quote(c.Key), example)
+			if c.Value, rest = cutValue(rest); c.Value == "" {
+				return nil, newFault(nil, "%s has no value. %s", engine.Quote(c.Key), example)
 			}
 		}
 		if q = append(q, c); len(q) > MaxConditions {
-			return nil, fault(nil, "The question has more than %d conditions. Leave some out.", MaxConditions)
+			return nil, newFault(nil, "The question has more than %d conditions. Leave some out.", MaxConditions)
 		}
 	}
 	if len(q) == 0 {
-		return nil, fault(nil, "The question is empty. %s", example)
+		return nil, newFault(nil, "The question is empty. %s", example)
 	}
 	return q, nil
 }
 
-func trimmed(text string) string { return strings.TrimLeft(text, " \t\r\n,;") }
+func skipSeparators(text string) string { return strings.TrimLeft(text, " \t\r\n,;") }
 
-// value reads a value, up to the next condition or to its second quote.
-func value(text string) (value, rest string) {
+// cutValue reads a value, up to the next condition or to its second quote.
+func cutValue(text string) (value, rest string) {
 	if text != "" && (text[0] == '"' || text[0] == '\'') {
 		if inside, after, ok := strings.Cut(text[1:], text[:1]); ok && (after == "" || strings.ContainsAny(after[:1], " \t\r\n,;")) {
 			return inside, after

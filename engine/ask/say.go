@@ -16,18 +16,18 @@ func Says(r explore.Result) string {
 	if r.Failure != nil {
 		return "T" + strings.TrimPrefix(r.Failure.Error(), "t") + "."
 	}
-	return withDoubt(r.Answers[0].Reason, verdict(r))
+	return prependWarning(r.Answers[0].Reason, describeSearchResult(r))
 }
 
-// verdict words the answer of a search that did not fail.
-func verdict(r explore.Result) string {
+// describeSearchResult words the answer of a search that did not fail.
+func describeSearchResult(r explore.Result) string {
 	a, never := r.Answers[0], "Never"
 	if r.Step > 0 {
 		never = fmt.Sprintf("Never from step %d on", r.Step)
 	}
 	switch {
 	case a.Found():
-		return reached(len(a.Schedule), r.Step)
+		return describeDistance(len(a.Schedule), r.Step)
 	case a.Verdict == engine.NotReached && r.States == 1:
 		return never + ": nothing can happen here."
 	case a.Verdict == engine.NotReached:
@@ -37,21 +37,22 @@ func verdict(r explore.Result) string {
 	case r.Bound == explore.BoundDepth:
 		return fmt.Sprintf("Not found within %s.", explore.Steps(r.Within))
 	}
-	return fmt.Sprintf("Not found in the first %s states.", round(r.States))
+	return fmt.Sprintf("Not found in the first %s states.", formatStateCount(r.States))
 }
 
-// reached says how far a state is from step from of a run.
-func reached(events, from int) string {
+// describeDistance says how far a state is from step from of a run.
+func describeDistance(events, from int) string {
 	switch {
 	case events == 0:
-		return "Yes, it is so at " + at(from) + "."
+		return "Yes, it is so at " + stepName(from) + "."
 	case from > 0:
 		return fmt.Sprintf("Yes, %s after step %d.", explore.Steps(events), from)
 	}
 	return fmt.Sprintf("Yes, in %s.", explore.Steps(events))
 }
 
-// Recorded is the answer of a recorded run: the first step in which it is so, or -1.
+// Recorded returns the answer for a recorded run, given the first step at which the conditions
+// hold, or -1.
 func Recorded(step int) string {
 	switch {
 	case step < 0:
@@ -62,15 +63,15 @@ func Recorded(step int) string {
 	return fmt.Sprintf("In step %d of this run.", step)
 }
 
-func at(step int) string {
+func stepName(step int) string {
 	if step == 0 {
 		return "the start"
 	}
 	return fmt.Sprintf("step %d", step)
 }
 
-// round is a number of states: "2 million", "812,345".
-func round(n int) string {
+// formatStateCount formats a number of states, such as "2 million" or "812,345".
+func formatStateCount(n int) string {
 	const million = 1_000_000
 	if n >= million && n%(million/10) == 0 {
 		return strings.TrimSuffix(fmt.Sprintf("%.1f", float64(n)/million), ".0") + " million"
@@ -78,16 +79,17 @@ func round(n int) string {
 	return explore.Number(n)
 }
 
-// Words is a question with the labels that a reader sees: "om1: bucket b in RocksDB = exists".
+// Words returns the question with the labels that a reader sees, such as "om1: bucket b in RocksDB
+// = exists".
 func (b *Bound) Words(v engine.View) string {
 	all := make([]string, len(b.terms))
 	for i, t := range b.terms {
-		all[i] = t.words(&v)
+		all[i] = t.inWords(&v)
 	}
 	return strings.Join(all, " and ")
 }
 
-func (t *term) words(v *engine.View) string {
+func (t *term) inWords(v *engine.View) string {
 	c := t.cells[0].In(v)
 	label := c.Label
 	if label == "" {

@@ -12,7 +12,7 @@ import (
 func (b *Bound) Search(ctx context.Context, m engine.Machine, o explore.Options) explore.Result {
 	r := explore.FindEach(ctx, m, o, func() func(engine.State) bool {
 		read := engine.CellReader(m, b.places)
-		return func(s engine.State) bool { return b.holds(read(s)) }
+		return func(s engine.State) bool { return b.holdsForCells(read(s)) }
 	})
 	for i := range r.Answers {
 		a := &r.Answers[i]
@@ -25,16 +25,16 @@ func (b *Bound) Search(ctx context.Context, m engine.Machine, o explore.Options)
 			complete = b.searchValues(ctx, m, o)
 		}
 		if complete {
-			a.Reason = b.doubt("", false)
+			a.Reason = b.unseenValueWarning("", false)
 		} else {
-			a.Reason = b.doubt("In these states ", a.Found())
+			a.Reason = b.unseenValueWarning("In these states ", a.Found())
 		}
 	}
 	return r
 }
 
-// Step is the first step of a run, of those from one on, in which all conditions are true; -1:
-// there is none.
+// Step returns the first step of a run, at or after from, in which all conditions are true. It
+// returns -1 if there is none.
 func (b *Bound) Step(t engine.Trace, from int) int {
 	for n := from; n < len(t.Steps); n++ {
 		if b.Holds(t.View(n)) {

@@ -2,8 +2,9 @@ package compare
 
 import "interleave/engine"
 
-// Breaks is the first step of a run at which a promised property is broken, or -1; without
-// a name, any. A rule that must happen in the end is broken only in a run that has Ended.
+// Breaks returns the first step of a run at which a promised property is broken, or -1. An empty
+// name stands for any property. A rule that must happen in the end is broken only in a run that has
+// Ended.
 func Breaks(t engine.Trace, property string) int {
 	for n := range t.Steps {
 		for _, v := range t.Steps[n].Verdicts {
@@ -15,8 +16,8 @@ func Breaks(t engine.Trace, property string) int {
 	return -1
 }
 
-// Lost are the steps of a run whose event does not happen there, and happens more often
-// in another run of the same events.
+// Lost returns the steps of now whose event does not happen there, but happens more often in
+// before.
 func Lost(before, now engine.Trace) []int {
 	happened := map[int]int{}
 	for _, s := range before.Steps[1:] {
@@ -47,16 +48,17 @@ type Move struct {
 	Breaks   int // the first step at which something else that is promised is broken; -1: nothing is
 }
 
-// Distance is by how many places the event was moved.
+// Distance returns by how many places the event was moved.
 func (m Move) Distance() int { return max(m.From-m.To, m.To-m.From) }
 
-// Moves are the smallest moves of one event with which a run does not break a property:
-// those by which the fewest events are lost, and of them those that go the least far, in
-// the order of the event. First come those that break something else, if they are smaller
-// than any that breaks nothing, which come last. more is asked before each replay; when it
-// says no, whole is false, and others may be smaller.
+// Moves returns the smallest moves of one event after which a run does not break a property. The
+// smallest lose the fewest events, and among those move the least far. Moves that break another
+// rule come first, and only if they are smaller than all that break nothing.
+//
+// It calls more before each replay. If that returns false, whole is false, and smaller moves may
+// exist.
 func Moves(t engine.Trace, property string, more func() bool) (best []Move, whole bool) {
-	schedule := events(t)
+	schedule := scheduleOf(t)
 	var other, nothing []Move
 	for d := 1; d < len(schedule); d++ {
 		for from := 1; from <= len(schedule); from++ {
@@ -65,17 +67,17 @@ func Moves(t engine.Trace, property string, more func() bool) (best []Move, whol
 					continue
 				}
 				if !more() {
-					return bestOf(other, nothing), false
+					return preferHarmlessMoves(other, nothing), false
 				}
-				m := Move{From: from, To: to, Schedule: moved(schedule, from, to)}
+				m := Move{From: from, To: to, Schedule: withEventMoved(schedule, from, to)}
 				now := engine.Replay(t.Machine, m.Schedule).Ended()
 				if Breaks(now, property) >= 0 {
 					continue
 				}
 				if m.Lost, m.Breaks = len(Lost(t, now)), Breaks(now, ""); m.Breaks < 0 {
-					nothing = smallest(nothing, m)
+					nothing = keepSmallestMoves(nothing, m)
 				} else {
-					other = smallest(other, m)
+					other = keepSmallestMoves(other, m)
 				}
 			}
 		}
@@ -83,12 +85,12 @@ func Moves(t engine.Trace, property string, more func() bool) (best []Move, whol
 			break // no other is smaller
 		}
 	}
-	return bestOf(other, nothing), true
+	return preferHarmlessMoves(other, nothing), true
 }
 
-// smallest adds a move to others, which are as small as each other; moves come with their
-// distance growing.
-func smallest(all []Move, m Move) []Move {
+// keepSmallestMoves returns the smallest among m and all, whose moves are equally small. The caller
+// must offer moves in order of growing distance.
+func keepSmallestMoves(all []Move, m Move) []Move {
 	switch {
 	case len(all) == 0 || m.Lost < all[0].Lost:
 		return []Move{m}
@@ -98,16 +100,16 @@ func smallest(all []Move, m Move) []Move {
 	return all
 }
 
-// bestOf leaves out moves that break something else where one that breaks nothing is as
-// small.
-func bestOf(other, nothing []Move) []Move {
+// preferHarmlessMoves leaves out moves that break something else where one that breaks nothing is
+// as small.
+func preferHarmlessMoves(other, nothing []Move) []Move {
 	if len(other) > 0 && len(nothing) > 0 && (nothing[0].Lost < other[0].Lost || nothing[0].Lost == other[0].Lost && nothing[0].Distance() <= other[0].Distance()) {
 		return nothing
 	}
 	return append(other, nothing...)
 }
 
-func events(t engine.Trace) engine.Schedule {
+func scheduleOf(t engine.Trace) engine.Schedule {
 	var all engine.Schedule
 	for n := 1; n <= t.Len(); n++ {
 		all = append(all, t.Event(n).Event)
@@ -115,8 +117,8 @@ func events(t engine.Trace) engine.Schedule {
 	return all
 }
 
-// moved is a schedule with the event of one step at another.
-func moved(s engine.Schedule, from, to int) engine.Schedule {
+// withEventMoved returns a copy of a schedule in which the event of step from is at step to.
+func withEventMoved(s engine.Schedule, from, to int) engine.Schedule {
 	e := s[from-1]
 	rest := append(s[:from-1:from-1], s[from:]...)
 	return append(append(rest[:to-1:to-1], e), rest[to-1:]...)
@@ -131,8 +133,8 @@ type Given struct {
 	Breaks int // the first step at which something else that is promised is broken; -1: nothing is
 }
 
-// OneVersion are the ways to give one component another version with which a schedule
-// does not break a property.
+// OneVersion returns each way to give one component another version so that the schedule does not
+// break a property.
 func OneVersion(t engine.Trace, setup engine.Setup, property string) []Given {
 	var all []Given
 	for _, sw := range setup.Scenario().Switches {
@@ -144,7 +146,7 @@ func OneVersion(t engine.Trace, setup engine.Setup, property string) []Given {
 			if err != nil || other == setup {
 				continue
 			}
-			now := engine.Replay(other.Machine(), events(t)).Ended()
+			now := engine.Replay(other.Machine(), scheduleOf(t)).Ended()
 			if Breaks(now, property) < 0 {
 				all = append(all, Given{sw, o, other, len(Lost(t, now)), Breaks(now, "")})
 			}
@@ -156,7 +158,7 @@ func OneVersion(t engine.Trace, setup engine.Setup, property string) []Given {
 // Swaps counts the exchanges of two neighbours that are different events, and those after
 // which a property is still broken. more is as for Moves.
 func Swaps(t engine.Trace, property string, more func() bool) (still, all int, whole bool) {
-	schedule := events(t)
+	schedule := scheduleOf(t)
 	for n := 1; n < len(schedule); n++ {
 		if schedule[n-1] == schedule[n] {
 			continue
@@ -165,7 +167,7 @@ func Swaps(t engine.Trace, property string, more func() bool) (still, all int, w
 			return still, all, false
 		}
 		all++
-		if Breaks(engine.Replay(t.Machine, moved(schedule, n, n+1)).Ended(), property) >= 0 {
+		if Breaks(engine.Replay(t.Machine, withEventMoved(schedule, n, n+1)).Ended(), property) >= 0 {
 			still++
 		}
 	}

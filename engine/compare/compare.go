@@ -19,7 +19,7 @@ func Of(a, b engine.Setup, schedule engine.Schedule) Pair {
 	return Pair{A: engine.Replay(a.Machine(), schedule).Ended(), B: engine.Replay(b.Machine(), schedule).Ended()}
 }
 
-// Difference is something in which two runs differ at a step.
+// Difference describes how two runs differ at a step.
 type Difference struct {
 	Step int
 	// Missed is the run in which the step's event did not happen, "a" or "b", and Reason
@@ -31,10 +31,9 @@ type Difference struct {
 	A, B engine.Cell
 }
 
-// First is the first step at which the runs differ, in whether its event happens or in
-// what is shown, as far as both have come; ok is false when they do not. Explanations and
-// counters do not count. Of several cells it names one of those asked for, else a pinned
-// one, else the first.
+// First returns the first step at which the runs differ, either in whether its event happens or in
+// a cell. It returns false if the steps that both have are alike. Explanations and counters do not
+// count. Of several cells it prefers one that was asked for, and then a pinned one.
 func (p Pair) First(asked ...string) (d Difference, ok bool) {
 	for n := p.Same; n < min(len(p.A.Steps), len(p.B.Steps)); n++ {
 		if d := p.At(n, asked...); d.Missed != "" || d.Key != "" {
@@ -44,8 +43,8 @@ func (p Pair) First(asked ...string) (d Difference, ok bool) {
 	return Difference{}, false
 }
 
-// Telling is the first difference that a reader looks for: an event that happens in one run
-// alone, or a cell that is asked for or pinned. Without one it is First.
+// Telling returns the first difference that matters to a reader: an event that happens in only one
+// run, or a cell that is asked for or pinned. Without one it returns the result of First.
 func (p Pair) Telling(asked ...string) (d Difference, ok bool) {
 	for n := p.Same; n < min(len(p.A.Steps), len(p.B.Steps)); n++ {
 		if d := p.At(n, asked...); d.Missed != "" || d.A.Key != "" && d.B.Key != "" && (d.A.Pinned || slices.Contains(asked, d.Key)) {
@@ -60,7 +59,7 @@ func (p Pair) Alike(n int) bool {
 	return p.A.Steps[n].Happened() == p.B.Steps[n].Happened() && len(engine.Diff(p.A.View(n), p.B.View(n))) == 0
 }
 
-// At is how the runs differ at a step, as First names it.
+// At returns how the runs differ at step n. It chooses the cell as First does.
 func (p Pair) At(n int, asked ...string) Difference {
 	d := Difference{Step: n}
 	switch a, b := p.A.Steps[n], p.B.Steps[n]; {
@@ -70,15 +69,15 @@ func (p Pair) At(n int, asked ...string) Difference {
 		d.Missed, d.Reason = "a", a.Reason
 	}
 	a, b := p.A.View(n), p.B.View(n)
-	if d.Key = telling(a, b, asked); d.Key != "" {
+	if d.Key = mostTellingCellKey(a, b, asked); d.Key != "" {
 		d.A, _ = a.Cell(d.Key)
 		d.B, _ = b.Cell(d.Key)
 	}
 	return d
 }
 
-// Cells are the keys of all cells that two views show differently, in the order of the
-// first; those that only the second has come last.
+// Cells returns the keys of all cells that two views show differently, in the order of the first
+// view. Those that only the second has come last.
 func Cells(a, b engine.View) []string {
 	var keys []string
 	for _, c := range engine.Diff(b, a) {
@@ -87,7 +86,7 @@ func Cells(a, b engine.View) []string {
 	return keys
 }
 
-func telling(a, b engine.View, asked []string) string {
+func mostTellingCellKey(a, b engine.View, asked []string) string {
 	first, pinned := "", ""
 	for _, key := range Cells(a, b) {
 		c, ok := a.Cell(key)

@@ -23,14 +23,14 @@ func Join(a, b engine.View) engine.View {
 			p.Key = Second + p.Key
 			panels = append(panels, p)
 		}
-		v.Panels = append(v.Panels, leveled(panels)...)
+		v.Panels = append(v.Panels, withSameCells(panels)...)
 	}
 	return v
 }
 
-// leveled gives all panels the same tables and cells. A setup may have cells that another one
+// withSameCells gives all panels the same tables and cells. A setup may have cells that another one
 // does not have.
-func leveled(panels []engine.Panel) []engine.Panel {
+func withSameCells(panels []engine.Panel) []engine.Panel {
 	var all []engine.Table
 	for _, p := range panels {
 		for _, t := range p.Tables {
@@ -40,7 +40,7 @@ func leveled(panels []engine.Panel) []engine.Panel {
 				all = append(all, engine.Table{Key: t.Key, Title: t.Title, Shape: t.Shape})
 			}
 			for _, c := range t.Cells {
-				if at(all[i], c.Key) < 0 {
+				if cellIndex(all[i], c.Key) < 0 {
 					all[i].Cells = append(all[i].Cells, engine.Cell{Key: c.Key, Label: c.Label, Value: engine.Absent, Says: "not there", Derived: c.Derived})
 				}
 			}
@@ -57,7 +57,7 @@ func leveled(panels []engine.Panel) []engine.Panel {
 				}
 				t.Brackets = append(t.Brackets, own.Brackets...)
 				for _, c := range own.Cells {
-					t.Cells[at(*t, c.Key)] = c
+					t.Cells[cellIndex(*t, c.Key)] = c
 				}
 			}
 		}
@@ -65,6 +65,6 @@ func leveled(panels []engine.Panel) []engine.Panel {
 	return panels
 }
 
-func at(t engine.Table, key string) int {
+func cellIndex(t engine.Table, key string) int {
 	return slices.IndexFunc(t.Cells, func(c engine.Cell) bool { return c.Key == key })
 }

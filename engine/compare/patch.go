@@ -86,8 +86,8 @@ func nextGraph(of engine.Setup) Alternative {
 	return Alternative{}
 }
 
-// Versions are the versions of a named setup for the components of another one. One
-// that the named setup does not have gets what the first of them has.
+// Versions returns the versions of a named setup, as assignments for the components of another
+// setup. A component that the named setup lacks gets the version of the first one.
 func Versions(named, in engine.Setup) []engine.Assignment {
 	absent := func(sw engine.Switch, u engine.Setup) bool { return sw.Absent != nil && sw.Absent(u) != "" }
 	var all []engine.Assignment
@@ -110,8 +110,8 @@ type Version struct {
 	Set        []engine.Assignment
 }
 
-// Every are the versions that the components of a setup may run, each on all of them, in
-// the order in which they are declared.
+// Every returns the versions that the components of a setup may run, in declaration order. Each is
+// assigned to all components that offer it.
 func Every(of engine.Setup) []Version {
 	var all []Version
 	at := map[string]int{}

@@ -8,7 +8,7 @@ import (
 	"interleave/engine/sentences"
 )
 
-// Says is the difference in a sentence. second names the second run, as in "With the patch".
+// Says returns the difference as a sentence. second names the second run, as in "With the patch".
 func (d Difference) Says(s *engine.Scenario, second string) string {
 	switch d.Missed {
 	case "a":
@@ -17,11 +17,12 @@ func (d Difference) Says(s *engine.Scenario, second string) string {
 		return sentences.CannotHappen(second, d.Step, d.Reason)
 	}
 	component, _, _ := strings.Cut(d.Key, "/")
-	return sentences.Instead(second, s.TitleOf(component), cmp.Or(d.B.Label, d.A.Label), said(d.B), said(d.A))
+	return sentences.Instead(second, s.TitleOf(component), cmp.Or(d.B.Label, d.A.Label), cellInWords(d.B), cellInWords(d.A))
 }
 
-// said is a value in words. A run without the cell has the zero cell.
-func said(c engine.Cell) string {
+// cellInWords returns a cell's value in words. The zero cell stands for one that the run does not
+// have.
+func cellInWords(c engine.Cell) string {
 	switch {
 	case c.Key == "":
 		return "not there"

@@ -41,14 +41,14 @@ func Against(t *testing.T, s *engine.Scenario, c Comparison) {
 	for i, u := range Setups(t, s, c.Setups...) {
 		machine := u.Machine()
 		for n := range runs {
-			p := &pair{Comparison: c, machine: machine, state: machine.Start(), tallies: engine.Tallies{}, ref: c.New(Choices(u))}
+			p := &pairedRun{Comparison: c, machine: machine, state: machine.Start(), tallies: engine.Tallies{}, ref: c.New(Choices(u))}
 			if p.ref == nil {
 				break
 			}
 			if (i+n)%2 == 1 {
-				p.begin(s.Presets[random.IntN(len(s.Presets))], random)
+				p.playPresetPrefix(s.Presets[random.IntN(len(s.Presets))], random)
 			}
-			if !p.wander(random, happened) {
+			if !p.playRandomEvents(random, happened) {
 				t.Fatalf("%s after %s:\n%s", u.Words(), strings.Join(p.done, "."), strings.Join(p.differ, "\n"))
 			}
 		}
@@ -62,8 +62,8 @@ func Against(t *testing.T, s *engine.Scenario, c Comparison) {
 	}
 }
 
-// pair is one run on both implementations.
-type pair struct {
+// pairedRun is one run on both implementations.
+type pairedRun struct {
 	Comparison
 	machine engine.Machine
 	state   engine.State
@@ -73,36 +73,36 @@ type pair struct {
 	differ  []string
 }
 
-// begin takes some of the first events of a preset, as far as they can happen here.
-func (p *pair) begin(preset engine.Preset, random *rand.Rand) {
+// playPresetPrefix takes some of the first events of a preset, as far as they can happen here.
+func (p *pairedRun) playPresetPrefix(preset engine.Preset, random *rand.Rand) {
 	codes := strings.Split(preset.Events, ".")
 	for _, code := range codes[:random.IntN(len(codes))] {
 		if n, ok := p.machine.Find(code); ok {
-			p.step(n)
+			p.stepBoth(n)
 		}
 	}
 }
 
-// wander takes random events. It reports whether the two agree after each of them.
-func (p *pair) wander(random *rand.Rand, happened map[string]int) bool {
+// playRandomEvents takes random events. It reports whether the two agree after each of them.
+func (p *pairedRun) playRandomEvents(random *rand.Rand, happened map[string]int) bool {
 	for range p.Steps {
-		possible := p.compare()
+		possible := p.compareStates()
 		if p.differ != nil {
 			return false
 		}
 		if len(possible) == 0 {
 			break
 		}
-		e := choose(random, possible)
+		e := pickRandomEvent(random, possible)
 		n, _ := p.machine.Find(e.Code)
-		p.step(n)
+		p.stepBoth(n)
 		happened[e.Action]++
 	}
 	return true
 }
 
-// step takes an event on both, if it can happen.
-func (p *pair) step(n int) {
+// stepBoth takes an event on both, if it can happen.
+func (p *pairedRun) stepBoth(n int) {
 	next, effects, reason := p.machine.Step(p.state, n)
 	if reason != "" {
 		return
@@ -112,20 +112,20 @@ func (p *pair) step(n int) {
 		p.tallies[cell] += count
 	}
 	e := p.machine.Events()[n]
-	p.ref.Do(p.name(e))
+	p.ref.Do(p.referenceEventName(e))
 	p.done = append(p.done, e.Code)
 }
 
-func (p *pair) name(e engine.EventInfo) string {
+func (p *pairedRun) referenceEventName(e engine.EventInfo) string {
 	if p.LongNames {
 		return string(e.Event)
 	}
 	return e.Code
 }
 
-// choose picks an action, and then one of its events. So an action with many events does not
-// happen more often. Faults and elections are rare, or no run would get far.
-func choose(random *rand.Rand, possible [][]engine.EventInfo) engine.EventInfo {
+// pickRandomEvent picks an action, and then one of its events. So an action with many events does
+// not happen more often. Faults and elections are rare, or no run would get far.
+func pickRandomEvent(random *rand.Rand, possible [][]engine.EventInfo) engine.EventInfo {
 	var of []engine.EventInfo
 	for range 3 {
 		if of = possible[random.IntN(len(possible))]; of[0].Sign == "" {
@@ -135,8 +135,8 @@ func choose(random *rand.Rand, possible [][]engine.EventInfo) engine.EventInfo {
 	return of[random.IntN(len(of))]
 }
 
-// compare notes every difference, and returns the possible events of each action.
-func (p *pair) compare() [][]engine.EventInfo {
+// compareStates notes every difference, and returns the possible events of each action.
+func (p *pairedRun) compareStates() [][]engine.EventInfo {
 	var possible [][]engine.EventInfo
 	reasons := map[string]string{}
 	for _, c := range p.machine.Choices(p.state) {
@@ -145,8 +145,8 @@ func (p *pair) compare() [][]engine.EventInfo {
 	for _, e := range p.machine.Events() {
 		reason, exists := reasons[e.Code]
 		can := exists && reason == ""
-		if can != p.ref.Can(p.name(e)) {
-			p.differs("%s can happen: %v (%s%s), in the reference %v", e.Code, can, reason, e.Absent, !can)
+		if can != p.ref.Can(p.referenceEventName(e)) {
+			p.noteDifference("%s can happen: %v (%s%s), in the reference %v", e.Code, can, reason, e.Absent, !can)
 		}
 		last := len(possible) - 1
 		switch {
@@ -162,13 +162,13 @@ func (p *pair) compare() [][]engine.EventInfo {
 	for _, v := range p.machine.Check(p.state) {
 		want, known := fails[v.Property]
 		if (known || v.Kind == engine.KindAlways) && (v.Reason != "") != want {
-			p.differs("%s %s (%s), in the reference it fails: %v", v.Property, v.Outcome, v.Reason, want)
+			p.noteDifference("%s %s (%s), in the reference it fails: %v", v.Property, v.Outcome, v.Reason, want)
 		}
 	}
 	return possible
 }
 
-func (p *pair) compareCells() {
+func (p *pairedRun) compareCells() {
 	want := p.ref.Cells()
 	view := p.machine.View(p.state, p.tallies)
 	for _, v := range view.Values() {
@@ -178,14 +178,14 @@ func (p *pair) compareCells() {
 			continue
 		}
 		if c, _ := view.Cell(v.Key); known || p.AllCells && !c.Derived {
-			p.differs("%s is %q, in the reference %q", v.Key, v.Value, value)
+			p.noteDifference("%s is %q, in the reference %q", v.Key, v.Value, value)
 		}
 	}
 	for key, value := range want {
-		p.differs("no cell %s, in the reference %q", key, value)
+		p.noteDifference("no cell %s, in the reference %q", key, value)
 	}
 }
 
-func (p *pair) differs(format string, args ...any) {
+func (p *pairedRun) noteDifference(format string, args ...any) {
 	p.differ = append(p.differ, fmt.Sprintf(format, args...))
 }

@@ -18,7 +18,7 @@ func Claims(t *testing.T, s *engine.Scenario, file string) {
 		if !*update {
 			t.Run(c.ID, func(t *testing.T) { Claim(t, s, c, search) })
 		} else if !c.Context() {
-			claims[i].Expected = execute(t, s, c, search).Seen.Got
+			claims[i].Expected = executeClaim(t, s, c, search).Seen.Got
 		}
 	}
 	if *update && len(claims) > 0 {
@@ -31,7 +31,7 @@ func Claims(t *testing.T, s *engine.Scenario, file string) {
 // Claim checks that a claim gets the answer that it expects, and that its counter gets another one.
 func Claim(t *testing.T, s *engine.Scenario, c engine.Claim, search ledger.Searcher) {
 	t.Helper()
-	switch r := execute(t, s, c, search); {
+	switch r := executeClaim(t, s, c, search); {
 	case c.Context():
 	case !r.Met:
 		t.Errorf("%s\nexpected %s\ngot      %s", c.Text, c.Expected, r.Seen.Got)
@@ -40,7 +40,7 @@ func Claim(t *testing.T, s *engine.Scenario, c engine.Claim, search ledger.Searc
 	}
 }
 
-func execute(t *testing.T, s *engine.Scenario, c engine.Claim, search ledger.Searcher) ledger.Row {
+func executeClaim(t *testing.T, s *engine.Scenario, c engine.Claim, search ledger.Searcher) ledger.Row {
 	t.Helper()
 	r, err := ledger.Execute(t.Context(), s, c, search)
 	if err != nil {

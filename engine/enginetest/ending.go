@@ -31,7 +31,7 @@ func EndingFaults(s *engine.Scenario, more []Run) []string {
 		}
 	}
 	watched := *s
-	watched.Ending = func(u engine.Setup) engine.Ending { return watchEnding(s.Ending, u, note) }
+	watched.Ending = func(u engine.Setup) engine.Ending { return endingWithPanicNotes(s.Ending, u, note) }
 	ready, err := watched.Ready()
 	if err != nil {
 		return []string{err.Error()}
@@ -49,12 +49,12 @@ func EndingFaults(s *engine.Scenario, more []Run) []string {
 			note(fmt.Sprintf("the ending of %q after %s: %v", run.Setup, run.Events, failure))
 		}
 	}
-	_ = engine.Contain(func() { faults = append(faults, ruleFaults(s)...) }) // a panic is noted above
+	_ = engine.Contain(func() { faults = append(faults, ruleEndingFaults(s)...) }) // a panic is noted above
 	return faults
 }
 
-// ruleFaults checks the rules that the default setup's ending describes.
-func ruleFaults(s *engine.Scenario) (faults []string) {
+// ruleEndingFaults checks the rules that the default setup's ending describes.
+func ruleEndingFaults(s *engine.Scenario) (faults []string) {
 	described := s.Ending(s.Default()).Rules
 	for i, r := range described {
 		switch v, ok := findRule(s, r.Name); {
@@ -96,20 +96,21 @@ func findRule(s *engine.Scenario, name string) (engine.Verdict, bool) {
 	return engine.Verdict{}, false
 }
 
-// watchEnding returns the ending of a setup with functions that note their panics.
-func watchEnding(declare func(engine.Setup) engine.Ending, u engine.Setup, note func(string)) (e engine.Ending) {
+// endingWithPanicNotes returns the ending of a setup with functions that note their panics.
+func endingWithPanicNotes(declare func(engine.Setup) engine.Ending, u engine.Setup, note func(string)) (e engine.Ending) {
 	if failure := engine.Contain(func() { e = declare(u) }); failure != nil {
 		note(fmt.Sprintf("Ending panics in the setup %q: %v", u.Words(), failure.Cause))
 	}
-	watchFields(reflect.ValueOf(&e).Elem(), "Ending.", u, note)
+	wrapFuncFields(reflect.ValueOf(&e).Elem(), "Ending.", u, note)
 	e.Rules = slices.Clone(e.Rules)
 	for i := range e.Rules {
-		watchFields(reflect.ValueOf(&e.Rules[i]).Elem(), "the rule "+e.Rules[i].Name+": ", u, note)
+		wrapFuncFields(reflect.ValueOf(&e.Rules[i]).Elem(), "the rule "+e.Rules[i].Name+": ", u, note)
 	}
 	return e
 }
 
-func watchFields(of reflect.Value, prefix string, u engine.Setup, note func(string)) {
+// wrapFuncFields makes each function in a struct call note before it passes a panic on.
+func wrapFuncFields(of reflect.Value, prefix string, u engine.Setup, note func(string)) {
 	for i := range of.NumField() {
 		field, name := of.Field(i), prefix+of.Type().Field(i).Name
 		if field.Kind() != reflect.Func || field.IsNil() {

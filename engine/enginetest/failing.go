@@ -6,7 +6,7 @@ import (
 	"interleave/engine"
 )
 
-// Fault is a function of a model that Failing has panic; Boom is with what.
+// Fault names the function of a model that panics in [Failing].
 type Fault string
 
 // The faults.
@@ -20,12 +20,12 @@ const (
 	BuildFails    Fault = "build"
 )
 
-// Boom is what a fault panics with.
+// Boom is the value that a fault panics with.
 const Boom = "index out of range [7] with length 3"
 
-// Failing is a scenario as small as one may be: two OMs that each count to two,
-// without a preset "report", an essence, a strip, stories or claims. Where both
-// have counted to one, behind a1.a2, a function of it panics.
+// Failing returns a minimal scenario in which two OMs each count to two. It has no preset "report",
+// essence, strip, stories or claims. The function that fault names panics once both have counted to
+// one, after a1.a2.
 func Failing(fault Fault) *engine.Scenario {
 	ready := false
 	s, err := engine.Scenario{
@@ -36,7 +36,7 @@ func Failing(fault Fault) *engine.Scenario {
 			if fault == BuildFails && ready {
 				panic(Boom)
 			}
-			return engine.Compile(counting(fault))
+			return engine.Compile(countingModel(fault))
 		},
 	}.Ready()
 	if err != nil {
@@ -46,38 +46,38 @@ func Failing(fault Fault) *engine.Scenario {
 	return s
 }
 
-// oms are how far each OM has counted.
-type oms [2]int8
+// omCounts holds how far each OM has counted.
+type omCounts [2]int8
 
-// counting is the model of Failing.
-func counting(fault Fault) engine.Model[oms] {
+// countingModel returns the model of [Failing].
+func countingModel(fault Fault) engine.Model[omCounts] {
 	names := []engine.Arg{{Name: "om1", Short: "1", N: 0}, {Name: "om2", Short: "2", N: 1}}
-	boom := func(s *oms, f Fault) {
-		if f == fault && *s == (oms{1, 1}) {
+	boom := func(s *omCounts, f Fault) {
+		if f == fault && *s == (omCounts{1, 1}) {
 			panic(Boom)
 		}
 	}
-	return engine.Model[oms]{
-		Actions: []engine.Action[oms]{{
+	return engine.Model[omCounts]{
+		Actions: []engine.Action[omCounts]{{
 			Name: "apply", Key: "a", Group: engine.GroupApply, Fair: true, Each: engine.Each(names), Label: "{0} applies an entry", Ozone: "OzoneManagerStateMachine.applyTransaction",
-			Unless: func(s *oms, at engine.At) engine.Reason {
+			Unless: func(s *omCounts, at engine.At) engine.Reason {
 				boom(s, GuardFails)
 				if s[at[0]] == 2 {
 					return engine.Because("om{0} has applied all of its log", int(at[0])+1)
 				}
 				return engine.Reason{}
 			},
-			Do: func(s *oms, at engine.At, _ *engine.Recorder) {
+			Do: func(s *omCounts, at engine.At, _ *engine.Recorder) {
 				boom(s, EffectFails)
 				s[at[0]]++
 			},
-			Says: func(s *oms, at engine.At) engine.Words {
+			Says: func(s *omCounts, at engine.At) engine.Words {
 				boom(s, WordsFail)
 				return engine.Words{Sentence: fmt.Sprintf("om%d applies entry %d", at[0]+1, s[at[0]]+1), Brief: fmt.Sprintf("apply %d", s[at[0]]+1)}
 			},
 		}},
-		Properties: []engine.Property[oms]{
-			engine.Always("together", "No OM is two entries ahead", func(s *oms) engine.Reason {
+		Properties: []engine.Property[omCounts]{
+			engine.Always("together", "No OM is two entries ahead", func(s *omCounts) engine.Reason {
 				boom(s, PropertyFails)
 				if d := s[0] - s[1]; d > 1 || d < -1 {
 					return engine.Because("om1 has applied {0|entry|entries}, om2 {1}", int(s[0]), int(s[1]))
@@ -85,7 +85,7 @@ func counting(fault Fault) engine.Model[oms] {
 				return engine.Reason{}
 			}),
 		},
-		View: func(s *oms, _ engine.Tallies) engine.View {
+		View: func(s *omCounts, _ engine.Tallies) engine.View {
 			boom(s, ViewFails)
 			var v engine.View
 			for i, n := range names {

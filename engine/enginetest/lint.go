@@ -33,14 +33,14 @@ func Lint(t *testing.T, s *engine.Scenario) {
 	requireReady(t, s)
 	lintKeys(t, s)
 	for _, u := range declaredSetups(s) {
-		if fault := stateFault(reflect.TypeOf(u.Machine().Start()), "state"); fault != "" {
+		if fault := stateTypeFault(reflect.TypeOf(u.Machine().Start()), "state"); fault != "" {
 			t.Fatalf("%s: %s", s.ID, fault)
 		}
 	}
 	if f := searchFailure(s); f != nil {
 		panic(f)
 	}
-	for _, fault := range unknownNames(s) {
+	for _, fault := range unknownNameFaults(s) {
 		t.Errorf("%s: %s", s.ID, fault)
 	}
 	for _, fault := range slices.Concat(s.Warnings, s.StalePresets(), ModelFaults(s), eventKindFaults(s)) {
@@ -66,7 +66,7 @@ func Lint(t *testing.T, s *engine.Scenario) {
 			t.Errorf("setup %s: %v", n.Name, err)
 			continue
 		}
-		if fault := otherEvents(m, s.Build(setup)); fault != "" {
+		if fault := eventListFault(m, s.Build(setup)); fault != "" {
 			t.Errorf("setup %s: %s", n.Name, fault)
 		}
 		lintView(t, n.Name, s.Build(setup))
@@ -146,7 +146,7 @@ func malformedKeys(s *engine.Scenario) []string {
 	return faults
 }
 
-// lintEvents: a code reads one way only, and parse(print(x)) = x.
+// lintEvents checks that each event has a well-formed, unambiguous code and a complete label.
 func lintEvents(t *testing.T, s *engine.Scenario, m engine.Machine) {
 	t.Helper()
 	letters := map[string]string{} // the letters of a code belong to one action
@@ -170,8 +170,9 @@ func lintEvents(t *testing.T, s *engine.Scenario, m engine.Machine) {
 	}
 }
 
-// otherEvents says how the events of a setup differ from those of the default one, or returns "".
-func otherEvents(standard, m engine.Machine) string {
+// eventListFault says how the events of a setup differ from those of the default one, or returns
+// "".
+func eventListFault(standard, m engine.Machine) string {
 	const remedy = ". A schedule must mean the same in every setup: declare all events in each, in the same order, and switch some off with Action.Absent"
 	if len(standard.Events()) != len(m.Events()) {
 		return fmt.Sprintf("it has %d events, and the default has %d", len(m.Events()), len(standard.Events())) + remedy
@@ -184,18 +185,18 @@ func otherEvents(standard, m engine.Machine) string {
 	return ""
 }
 
-// stateFault names the first field of a state that is no integer or boolean, or returns "". With
-// those, == and its memory say the same, a copy shares nothing, and a search keeps it as it is.
-func stateFault(state reflect.Type, path string) string {
+// stateTypeFault describes the first field of a state that is not an integer or a boolean, or
+// returns "". Only such states can be compared by their memory and copied without sharing anything.
+func stateTypeFault(state reflect.Type, path string) string {
 	remedy := "use integers, booleans, and arrays and structs of them"
 	switch k := state.Kind(); {
 	case k >= reflect.Bool && k <= reflect.Uint64:
 		return ""
 	case k == reflect.Array:
-		return stateFault(state.Elem(), path+"[]")
+		return stateTypeFault(state.Elem(), path+"[]")
 	case k == reflect.Struct:
 		for f := range state.Fields() {
-			if fault := stateFault(f.Type, path+"."+f.Name); fault != "" {
+			if fault := stateTypeFault(f.Type, path+"."+f.Name); fault != "" {
 				return fault
 			}
 		}
@@ -208,7 +209,8 @@ func stateFault(state reflect.Type, path string) string {
 	return fmt.Sprintf("%s has the type %s: %s", path, state, remedy)
 }
 
-// lintView: cells have unique keys and values, panels of a kind are aligned.
+// lintView checks that cells have unique keys and one-line values, and that panels of one kind have
+// the same cells.
 func lintView(t *testing.T, setup string, m engine.Machine) {
 	t.Helper()
 	v := m.View(m.Start(), nil)
@@ -222,14 +224,14 @@ func lintView(t *testing.T, setup string, m engine.Machine) {
 	for _, kind := range v.Kinds() {
 		panels, _ := v.Aligned(kind)
 		for _, p := range panels[1:] {
-			if keys(p) != keys(panels[0]) {
+			if joinCellKeys(p) != joinCellKeys(panels[0]) {
 				t.Errorf("setup %s: panels %s and %s are of one kind and have different cells", setup, p.Key, panels[0].Key)
 			}
 		}
 	}
 }
 
-func keys(p engine.Panel) string {
+func joinCellKeys(p engine.Panel) string {
 	var b strings.Builder
 	for _, t := range p.Tables {
 		for _, c := range t.Cells {
@@ -239,7 +241,7 @@ func keys(p engine.Panel) string {
 	return b.String()
 }
 
-// lintPreset: a preset is about a rule of its setup, and cells show what it breaks.
+// lintPreset checks that a preset is about a rule of its setup, and that cells show what it breaks.
 func lintPreset(t *testing.T, s *engine.Scenario, p engine.Preset) {
 	t.Helper()
 	setup, schedule, err := s.Preset(p.Name)
@@ -249,17 +251,17 @@ func lintPreset(t *testing.T, s *engine.Scenario, p engine.Preset) {
 	}
 	m := s.Build(setup)
 	trace := engine.Replay(m, schedule)
-	if fault := unknownHeadline(p, trace.Steps[0].Verdicts); fault != "" {
+	if fault := headlineFault(p, trace.Steps[0].Verdicts); fault != "" {
 		t.Error(fault)
 	}
-	lintShown(t, p, trace)
+	lintViolationCells(t, p, trace)
 	if got := s.Codes(schedule); got != p.Events {
 		t.Errorf("preset %s prints as %s, not %s", p.Name, got, p.Events)
 	}
 }
 
-// lintShown: whatever is broken is shown by cells of that very state.
-func lintShown(t *testing.T, p engine.Preset, trace engine.Trace) {
+// lintViolationCells checks that each broken rule names cells that exist in that state.
+func lintViolationCells(t *testing.T, p engine.Preset, trace engine.Trace) {
 	t.Helper()
 	for n := range trace.Steps {
 		for _, v := range trace.Broken(n) {

@@ -25,11 +25,11 @@ func TestOtherEventsNamesTheRemedy(t *testing.T) {
 		}})})
 	}
 	two := kit.Replicas("m", 2)
-	if got := otherEvents(ticks(two, 2), ticks(two[:1], 1)); !strings.Contains(got, "Action.Absent") {
+	if got := eventListFault(ticks(two, 2), ticks(two[:1], 1)); !strings.Contains(got, "Action.Absent") {
 		t.Errorf("a setup that declares fewer events gets %q", got)
 	}
 	one := ticks(two, 1)
-	if got, absent := otherEvents(ticks(two, 2), one), one.Events()[1].Absent; got != "" || absent != "this setup has no m2" {
+	if got, absent := eventListFault(ticks(two, 2), one), one.Events()[1].Absent; got != "" || absent != "this setup has no m2" {
 		t.Errorf("a setup that switches an event off gets %q, and the event is absent because %q", got, absent)
 	}
 }

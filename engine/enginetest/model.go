@@ -11,26 +11,26 @@ import (
 	"interleave/engine/verdicts"
 )
 
-// ModelFaults says in words what a model lacks before its verdicts mean
-// something, and what to do about it: a setup that breaks a property, one that
-// holds it and still gets something done, words for each event and each reason,
-// keys that name one thing, and what is left out. Lint fails for them; for a draft
-// it lists them, with go test -v.
+// ModelFaults lists what a model lacks before its verdicts mean something, each with a remedy. A
+// model needs a setup that breaks a property, a setup that keeps it and makes progress, words for
+// each event and reason, unique keys, and a list of what it leaves out. Lint fails on these faults.
+// For a draft it only logs them.
 func ModelFaults(s *engine.Scenario) []string {
-	faults := sameKeys(s)
+	faults := duplicateKeyFaults(s)
 	if len(s.LeavesOut) == 0 {
 		faults = append(faults, "LeavesOut is empty: say what the model does not have, or its verdicts claim too much")
 	}
-	faults = append(faults, unlabelled(s.Default().Machine())...)
-	said := wordless(s.Default())
+	faults = append(faults, missingLabelFaults(s.Default().Machine())...)
+	said := emptyReasonFaults(s.Default())
 	if u, ok := s.Patched(); ok && len(said) == 0 {
-		said = wordless(u)
+		said = emptyReasonFaults(u)
 	}
-	return append(append(faults, said...), unfixed(s)...)
+	return append(append(faults, said...), bugAndFixFaults(s)...)
 }
 
-// sameKeys are keys that two of a kind share: a link or a command would mean one of them.
-func sameKeys(s *engine.Scenario) []string {
+// duplicateKeyFaults describes each key that two things of one kind share, which makes links and
+// commands ambiguous.
+func duplicateKeyFaults(s *engine.Scenario) []string {
 	var faults []string
 	once := func(what string, keys []string) {
 		slices.Sort(keys)
@@ -66,7 +66,7 @@ func sameKeys(s *engine.Scenario) []string {
 	return faults
 }
 
-func unlabelled(m engine.Machine) []string {
+func missingLabelFaults(m engine.Machine) []string {
 	var faults []string
 	for _, e := range m.Events() {
 		if strings.TrimSpace(e.Label) == "" {
@@ -76,10 +76,9 @@ func unlabelled(m engine.Machine) []string {
 	return faults
 }
 
-// wordless are reasons without words, in the first states of a setup: of an event
-// that cannot happen, which a page would offer, or of a property that is broken. Each
-// event and each property is named once.
-func wordless(u engine.Setup) []string {
+// emptyReasonFaults describes each blocked action and each broken property that gives no reason in
+// the first states of a setup. It names each of them once.
+func emptyReasonFaults(u engine.Setup) []string {
 	const most = 100 // states
 	var faults []string
 	m := u.Machine()
@@ -88,7 +87,7 @@ func wordless(u engine.Setup) []string {
 	say := func(what string, at int, format string, args ...any) {
 		if !seen[what] {
 			seen[what] = true
-			faults = append(faults, fmt.Sprintf(format, args...)+behind(m, space, at))
+			faults = append(faults, fmt.Sprintf(format, args...)+describePathTo(m, space, at))
 		}
 	}
 	worker := space.Worker()
@@ -112,8 +111,8 @@ func wordless(u engine.Setup) []string {
 	return faults
 }
 
-// behind is the schedule to a state: ", after r1.r2".
-func behind(m engine.Machine, space engine.Space, n int) string {
+// describePathTo returns the events that lead to state n, such as ", after r1.r2".
+func describePathTo(m engine.Machine, space engine.Space, n int) string {
 	var codes []string
 	for n > 0 {
 		var event int
@@ -127,11 +126,10 @@ func behind(m engine.Machine, space engine.Space, n int) string {
 	return ", after " + strings.Join(codes, ".")
 }
 
-// unfixed asks the declared setups: one has to break a property, and another one to
-// hold it and get something done. So a model that breaks nothing says nothing, nor
-// does a fix under which nothing happens. A search that was stopped is no evidence of a fault.
-func unfixed(s *engine.Scenario) []string {
-	found := searched(s)
+// bugAndFixFaults returns a fault unless one declared setup breaks the report's property, and
+// another keeps it and makes progress. A search that was stopped is no evidence of a fault.
+func bugAndFixFaults(s *engine.Scenario) []string {
+	found := declaredSetupResults(s)
 	broken := ""
 	for _, p := range s.Presets {
 		if p.IsReport() {
@@ -171,9 +169,9 @@ func mayProgress(a explore.Answer) bool {
 	return a.Kind != engine.KindAlways && (a.Verdict == engine.Holds || a.Verdict == engine.Reached || a.Verdict == engine.Unknown)
 }
 
-// searched returns the results of the declared setups: those in verdicts.txt, which
-// the large test compares with new searches, or else those of a short search.
-func searched(s *engine.Scenario) []explore.Result {
+// declaredSetupResults returns the results of the declared setups: those in verdicts.txt, which the
+// large test compares with new searches, or else those of a short search.
+func declaredSetupResults(s *engine.Scenario) []explore.Result {
 	const most = 20_000
 	kept := verdicts.Read(s)
 	var found []explore.Result

@@ -25,7 +25,7 @@ type Mutable[S comparable] struct {
 	Model     func(engine.Setup) engine.Model[S]
 	MaxStates int // of a search; a larger space is compared up to there
 
-	before map[engine.Setup]sight // of the model as it is
+	before map[engine.Setup]searchSummary // of the model as it is
 	seed   maphash.Seed
 }
 
@@ -35,56 +35,56 @@ type Mutable[S comparable] struct {
 // do, in order. With -v it says how each was seen.
 func (m *Mutable[S]) Survivors(t *testing.T, mutations []Mutation[S]) []string {
 	t.Helper()
-	m.before, m.seed = map[engine.Setup]sight{}, maphash.MakeSeed()
+	m.before, m.seed = map[engine.Setup]searchSummary{}, maphash.MakeSeed()
 	var survivors []string
 	for _, mutation := range mutations {
-		if !slices.ContainsFunc(m.Setups, func(u engine.Setup) bool { return m.differs(t, mutation, u) }) {
+		if !slices.ContainsFunc(m.Setups, func(u engine.Setup) bool { return m.isDetectedIn(t, mutation, u) }) {
 			survivors = append(survivors, mutation.Name)
 		}
 	}
 	return survivors
 }
 
-// differs reports whether a mutation is seen in a setup.
-func (m *Mutable[S]) differs(t *testing.T, mutation Mutation[S], u engine.Setup) bool {
+// isDetectedIn reports whether a mutation changes the result of a search in a setup.
+func (m *Mutable[S]) isDetectedIn(t *testing.T, mutation Mutation[S], u engine.Setup) bool {
 	t.Helper()
 	model := mutation.Model(u)
-	if mutation.Action != "" && !exists(model, mutation.Action) {
+	if mutation.Action != "" && !hasEventOf(model, mutation.Action) {
 		return false
 	}
 	if _, known := m.before[u]; !known {
-		m.before[u] = m.sight(m.Model(u))
+		m.before[u] = m.summarizeSearch(m.Model(u))
 	}
-	if before, now := m.before[u], m.sight(model); now != before {
+	if before, now := m.before[u], m.summarizeSearch(model); now != before {
 		t.Logf("%s: in setup %s %s, otherwise %s", mutation.Name, u.Words(), now, before)
 		return true
 	}
 	return false
 }
 
-// exists reports whether an event of an action exists.
-func exists[S comparable](model engine.Model[S], action string) bool {
+// hasEventOf reports whether an event of an action exists.
+func hasEventOf[S comparable](model engine.Model[S], action string) bool {
 	return slices.ContainsFunc(engine.Compile(model).Events(), func(e engine.EventInfo) bool { return e.Action == action && e.Absent == "" })
 }
 
-// sight is what a search shows of a model.
-type sight struct {
+// searchSummary holds what a search shows of a model, in a form that can be compared.
+type searchSummary struct {
 	found  string
 	values uint64 // a sum over the states and where their events lead, in any order
 	broken bool   // something panics
 }
 
-func (s sight) String() string {
+func (s searchSummary) String() string {
 	if s.broken {
 		return "something panics"
 	}
 	return fmt.Sprintf("%s (values %x)", s.found, s.values>>48)
 }
 
-func (m *Mutable[S]) sight(model engine.Model[S]) (seen sight) {
-	machine := engine.Compile(careful(model, &seen.broken))
+func (m *Mutable[S]) summarizeSearch(model engine.Model[S]) (seen searchSummary) {
+	machine := engine.Compile(withRecoveredPanics(model, &seen.broken))
 	seen.found = Found(explore.Search(context.Background(), machine, explore.Options{MaxStates: m.MaxStates, Threads: 1}))
-	states, space := m.states(machine)
+	states, space := m.reachableStates(machine)
 	for n, from := range states[:space.Expanded()] {
 		for _, to := range space.Targets(n) {
 			seen.values += maphash.Comparable(m.seed, [2]S{from, states[to]})
@@ -93,9 +93,9 @@ func (m *Mutable[S]) sight(model engine.Model[S]) (seen sight) {
 	return seen
 }
 
-// careful is a model whose functions do not panic but report it: what is
-// switched off may be all that keeps them from it.
-func careful[S comparable](model engine.Model[S], panics *bool) engine.Model[S] {
+// withRecoveredPanics returns a model whose functions set *panics instead of panicking. A mutation
+// may remove the very guard that prevents a panic.
+func withRecoveredPanics[S comparable](model engine.Model[S], panics *bool) engine.Model[S] {
 	rescue := func() { *panics = recover() != nil || *panics }
 	model.Actions, model.Properties = slices.Clone(model.Actions), slices.Clone(model.Properties)
 	for i := range model.Actions {
@@ -122,8 +122,8 @@ func careful[S comparable](model engine.Model[S], panics *bool) engine.Model[S] 
 	return model
 }
 
-// states are those of a search, up to the limit.
-func (m *Mutable[S]) states(machine engine.Machine) ([]S, engine.Space) {
+// reachableStates returns the states that a search finds, up to MaxStates.
+func (m *Mutable[S]) reachableStates(machine engine.Machine) ([]S, engine.Space) {
 	space := machine.Space(machine.Start(), engine.Limits{States: m.MaxStates, Edges: true})
 	worker := space.Worker()
 	for first, fits := 0, true; fits && first < space.Len(); {
@@ -139,18 +139,17 @@ func (m *Mutable[S]) states(machine engine.Machine) ([]S, engine.Space) {
 	return states, space
 }
 
-// Clauses are mutations that each take one clause out of an action's guard: the
-// action is not blocked for that reason any more. The clauses are those that
-// block something in a state of some setup.
+// Clauses returns one mutation for each clause of a guard, in which that clause no longer blocks
+// its action. It finds only clauses that block an event in a state of some setup.
 func (m *Mutable[S]) Clauses() []Mutation[S] {
 	type clause struct{ action, text string }
 	var clauses []clause
 	seen := map[clause]bool{}
 	for _, u := range m.Setups {
 		model := m.Model(u)
-		states, _ := m.states(engine.Compile(model))
+		states, _ := m.reachableStates(engine.Compile(model))
 		for _, s := range states {
-			blocked(model, s, func(a engine.Action[S], text string) {
+			forEachBlockingReason(model, s, func(a engine.Action[S], text string) {
 				if c := (clause{a.Name, text}); !seen[c] {
 					seen[c] = true
 					clauses = append(clauses, c)
@@ -161,18 +160,18 @@ func (m *Mutable[S]) Clauses() []Mutation[S] {
 	var mutations []Mutation[S]
 	for _, c := range clauses {
 		mutations = append(mutations, Mutation[S]{c.action + ": " + c.text, c.action, func(u engine.Setup) engine.Model[S] {
-			return without(m.Model(u), c.action, c.text)
+			return withoutGuardClause(m.Model(u), c.action, c.text)
 		}})
 	}
 	return mutations
 }
 
-// blocked calls each with every reason for which an event of a model cannot
-// happen in a state.
-func blocked[S comparable](model engine.Model[S], s S, each func(engine.Action[S], string)) {
+// forEachBlockingReason calls each with every reason for which an event of a model cannot happen in
+// a state.
+func forEachBlockingReason[S comparable](model engine.Model[S], s S, each func(engine.Action[S], string)) {
 	for _, a := range model.Actions {
 		for _, args := range a.Each {
-			at := numbers(args)
+			at := argumentNumbers(args)
 			if a.Absent != nil && a.Absent(at) != "" {
 				continue
 			}
@@ -183,15 +182,15 @@ func blocked[S comparable](model engine.Model[S], s S, each func(engine.Action[S
 	}
 }
 
-func numbers(args []engine.Arg) (at engine.At) {
+func argumentNumbers(args []engine.Arg) (at engine.At) {
 	for i, a := range args {
 		at[i] = a.N
 	}
 	return at
 }
 
-// without is a model in which an action is not blocked for one reason.
-func without[S comparable](model engine.Model[S], action, text string) engine.Model[S] {
+// withoutGuardClause returns a model in which one reason no longer blocks an action.
+func withoutGuardClause[S comparable](model engine.Model[S], action, text string) engine.Model[S] {
 	for i := range model.Actions {
 		a := &model.Actions[i]
 		if a.Name != action {

@@ -29,8 +29,8 @@ var numerals = map[string]string{
 // names are words that look like values and are none.
 var names = map[string]bool{"OM": true, "OMs": true, "SCM": true, "BCSID": true, "RPC": true, "EC": true, "ID": true, "S3": true}
 
-// split returns the sentences of a text as they are written. Marks may contain anything.
-func split(text string) []string {
+// splitSentences returns the sentences of a text as they are written. Marks may contain anything.
+func splitSentences(text string) []string {
 	masked := markForm.ReplaceAllStringFunc(text, func(m string) string { return strings.Repeat("x", len(m)) })
 	var all []string
 	from := 0
@@ -43,8 +43,8 @@ func split(text string) []string {
 	return all
 }
 
-// shownTerms puts the words of the glossary without their brackets.
-func shownTerms(text string) string {
+// stripTermBrackets replaces each glossary link with the words that it shows.
+func stripTermBrackets(text string) string {
 	return termForm.ReplaceAllStringFunc(text, func(m string) string {
 		parts := termForm.FindStringSubmatch(m)
 		if parts[2] != "" {
@@ -54,71 +54,71 @@ func shownTerms(text string) string {
 	})
 }
 
-// quote gives the beginning of a text on one line.
-func quote(text string) string { return engine.Quote(strings.Join(strings.Fields(text), " ")) }
+// quoteOnOneLine quotes the beginning of a text, with its white space collapsed.
+func quoteOnOneLine(text string) string { return engine.Quote(strings.Join(strings.Fields(text), " ")) }
 
-// narration reports terms that do not exist, HTML, and values that are not shown.
-func (l *linter) narration(p walk.Part, on screen) {
+// checkNarration reports terms that do not exist, HTML, and values that are not shown.
+func (l *linter) checkNarration(p walk.Part, on stageVocabulary) {
 	for _, m := range termForm.FindAllStringSubmatch(p.Text, -1) {
 		if _, ok := systems.Of(p.At.Scenario).Term(m[1]); !ok {
-			l.fault(m[0], "the glossary has no [[%s]]: add it to the Glossary of the scenario's System, or write it without brackets", m[1])
+			l.addFault(m[0], "the glossary has no [[%s]]: add it to the Glossary of the scenario's System, or write it without brackets", m[1])
 		}
 	}
 	if i := strings.IndexAny(p.Text, "<>"); i >= 0 {
-		l.fault(firstLine(p.Text[i:]), "a text has no HTML: write %s in words", quote(p.Text[i:]))
+		l.addFault(firstLine(p.Text[i:]), "a text has no HTML: write %s in words", quoteOnOneLine(p.Text[i:]))
 	}
 	for _, open := range []string{"{{", "[["} {
-		if _, rest, found := strings.Cut(plain(p.Text), open); found {
-			l.fault(open+firstLine(rest), "close this on the same line: %s", quote(open+firstLine(rest)))
+		if _, rest, found := strings.Cut(stripMarks(p.Text), open); found {
+			l.addFault(open+firstLine(rest), "close this on the same line: %s", quoteOnOneLine(open+firstLine(rest)))
 			return
 		}
 	}
-	for _, s := range split(p.Text) {
-		l.values("the text", s, on)
+	for _, s := range splitSentences(p.Text) {
+		l.checkValuesAreShown("the text", s, on)
 	}
 }
 
-// plain returns what an author has written himself: the text without marks.
-func plain(text string) string { return shownTerms(markForm.ReplaceAllString(text, " ")) }
+// stripMarks returns a text without its marks and without the brackets of its terms.
+func stripMarks(text string) string { return stripTermBrackets(markForm.ReplaceAllString(text, " ")) }
 
-// values reports the numbers and values of a sentence that the stage does not show, and unknown
-// names.
-func (l *linter) values(where, sentence string, on screen) {
-	for _, word := range wordForm.FindAllString(plain(sentence), -1) {
+// checkValuesAreShown reports the numbers and values of a sentence that the stage does not show,
+// and unknown names.
+func (l *linter) checkValuesAreShown(where, sentence string, on stageVocabulary) {
+	for _, word := range wordForm.FindAllString(stripMarks(sentence), -1) {
 		at := sentence[max(0, strings.Index(sentence, word)):]
-		value := valueOf(word)
+		value := asCellValue(word)
 		isNumber := value != word || digits.MatchString(word[:1])
 		switch {
 		case names[word] || issueKey.MatchString(word) || on.shown[value] || on.shown[strings.TrimSuffix(value, "s")]:
 		case isNumber || capitals.MatchString(word):
-			l.fault(at, "%s has %q, but the stage does not: correct it, or show the cell with \"> show KEY\"%s. If it is no value, write {{prose %s}}", where, word, on.having(value), word)
+			l.addFault(at, "%s has %q, but the stage does not: correct it, or show the cell with \"> show KEY\"%s. If it is no value, write {{prose %s}}", where, word, on.hintAtCellsWith(value), word)
 		case digits.MatchString(word) && !on.names[word]:
-			l.fault(at, "%s names %q, which is not on the stage: correct it", where, word)
+			l.addFault(at, "%s names %q, which is not on the stage: correct it", where, word)
 		}
 	}
 }
 
-// valueOf returns a word as a cell would have it: "three" is 3, and 7,396 has no comma.
-func valueOf(word string) string {
+// asCellValue returns a word as a cell would have it: "three" is 3, and 7,396 has no comma.
+func asCellValue(word string) string {
 	if n, ok := numerals[strings.ToLower(word)]; ok {
 		return n
 	}
 	return strings.ReplaceAll(word, ",", "")
 }
 
-// screen is what a text may speak of.
-type screen struct {
+// stageVocabulary holds the words and values that a text may mention.
+type stageVocabulary struct {
 	shown map[string]bool // words on the stage, and in the cells that the text speaks of
 	names map[string]bool // words of all keys and values, and the components
 	all   []engine.Value
 }
 
-func newScreen(p walk.Part) screen {
-	on := screen{shown: map[string]bool{}, names: map[string]bool{}, all: p.Values()}
+func newStageVocabulary(p walk.Part) stageVocabulary {
+	on := stageVocabulary{shown: map[string]bool{}, names: map[string]bool{}, all: p.Values()}
 	cells, _ := p.Told()
 	for _, key := range cells {
 		if c, ok := p.Cell(key); ok {
-			on = on.with(c.Value + " " + c.Said())
+			on = on.withWordsOf(c.Value + " " + c.Said())
 		}
 	}
 	for _, v := range on.all {
@@ -173,15 +173,15 @@ func stageText(p walk.Part) string {
 	return strings.Join(texts, " ")
 }
 
-// with adds the words of a text that is shown.
-func (on screen) with(text string) screen {
+// withWordsOf returns a copy that also allows the words of a text.
+func (on stageVocabulary) withWordsOf(text string) stageVocabulary {
 	on.shown = maps.Clone(on.shown)
 	addWords(on.shown, text)
 	return on
 }
 
-// and adds a later state of the same chapter.
-func (on screen) and(later screen) screen {
+// mergedWith returns a copy that also allows the words of a later state of the chapter.
+func (on stageVocabulary) mergedWith(later stageVocabulary) stageVocabulary {
 	on.shown, on.names = maps.Clone(on.shown), maps.Clone(on.names)
 	maps.Copy(on.shown, later.shown)
 	maps.Copy(on.names, later.names)
@@ -189,8 +189,9 @@ func (on screen) and(later screen) screen {
 	return on
 }
 
-// having names the cells that have a value: " (om1/applied has it)".
-func (on screen) having(value string) string {
+// hintAtCellsWith names the cells that have a value, such as " (it is in om1/applied)". It returns
+// "" if there are none, or too many.
+func (on stageVocabulary) hintAtCellsWith(value string) string {
 	var keys []string
 	for _, v := range on.all {
 		if v.Value == value {
@@ -205,16 +206,16 @@ func (on screen) having(value string) string {
 }
 
 func addWords(set map[string]bool, text string) {
-	for _, w := range words(text) {
+	for _, w := range wordsAndParts(text) {
 		set[w] = true
 	}
 }
 
-// words returns those of a value, the whole ones and their parts: "d2+d3", "s1-1".
-func words(text string) []string {
+// wordsAndParts returns the words of a text, and the parts of compound words such as "s1-1".
+func wordsAndParts(text string) []string {
 	var all []string
 	for _, w := range wordForm.FindAllString(text, -1) {
-		all = append(all, valueOf(w))
+		all = append(all, asCellValue(w))
 		all = append(all, strings.FieldsFunc(w, func(r rune) bool { return strings.ContainsRune("-.:", r) })...)
 	}
 	return all

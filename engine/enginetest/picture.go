@@ -7,8 +7,8 @@ import (
 	"interleave/engine"
 )
 
-// lintPicture: the small picture marks the harm where the report's run does it, and nothing
-// at the start of that run.
+// lintPicture checks that the small picture marks the harm at some step of the report's run, and
+// nothing at its start.
 func lintPicture(t *testing.T, s *engine.Scenario) {
 	t.Helper()
 	setup, events, err := s.Preset(engine.ReportPresetName)

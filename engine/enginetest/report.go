@@ -24,7 +24,7 @@ func ReportVerdicts(t *testing.T, s *engine.Scenario) {
 		if err := os.WriteFile(golden, []byte(got), 0o644); err != nil {
 			t.Fatal(err)
 		}
-	} else if diff := cmp.Diff(blocks(s.ReportVerdicts), blocks(got)); diff != "" {
+	} else if diff := cmp.Diff(verdictLines(s.ReportVerdicts), verdictLines(got)); diff != "" {
 		t.Errorf("the results differ from %s (- was, + is): go test . -run TestLargeReportSetup -update if that is meant\n%s", golden, diff)
 	}
 }

@@ -15,10 +15,9 @@ import (
 	"interleave/engine/verdicts"
 )
 
-// Found is a result on one line: "5476 states, 18944 transitions, depth 28:
-// agreement broken 15, …". A number after a verdict is the length of the
-// schedule that shows it; one that goes on for ever says how, and a loop from
-// which step.
+// Found formats a result on one line, such as "5476 states, 18944 transitions, depth 28: agreement
+// broken 15, …". A number after a verdict is the length of the schedule that shows it. An endless
+// run also says how it goes on, and at which step its loop begins.
 func Found(r explore.Result) string {
 	answers := make([]string, len(r.Answers))
 	for i, a := range r.Answers {
@@ -63,7 +62,7 @@ func Verdicts(t *testing.T, s *engine.Scenario) []explore.Result {
 		}
 		return results
 	}
-	if diff := cmp.Diff(blocks(s.Verdicts), blocks(got)); diff != "" {
+	if diff := cmp.Diff(verdictLines(s.Verdicts), verdictLines(got)); diff != "" {
 		t.Errorf("the searches find something else than %s (- was, + is): go test . -run TestLargeMatrix -update if that is meant\n%s", golden, diff)
 		return results
 	}
@@ -80,14 +79,14 @@ func Verdicts(t *testing.T, s *engine.Scenario) []explore.Result {
 // fingerprint follows the name of a setup in files of older releases.
 var fingerprint = regexp.MustCompile(`(?m)^(\S+) [0-9a-f]{16}$`)
 
-// blocks are the lines of a file of verdicts without its head and its fingerprints.
-func blocks(text string) []string {
+// verdictLines returns the lines of a file of verdicts, without its header and its fingerprints.
+func verdictLines(text string) []string {
 	_, text, _ = strings.Cut(text, "\n\n")
 	return strings.Split(fingerprint.ReplaceAllString(text, "$1"), "\n")
 }
 
-// Setups are those that the words give, each that the scenario declares, and
-// each preset's, once each.
+// Setups returns the setups that words describe, the declared ones and those of the presets,
+// without duplicates.
 func Setups(t *testing.T, s *engine.Scenario, words ...string) []engine.Setup {
 	t.Helper()
 	for _, n := range s.Setups {
@@ -111,8 +110,8 @@ func Setups(t *testing.T, s *engine.Scenario, words ...string) []engine.Setup {
 	return setups
 }
 
-// Choices are every switch and setting with its choice, for an implementation
-// that knows nothing of the engine.
+// Choices returns the choice of every switch and setting, for an implementation that does not use
+// the engine.
 func Choices(u engine.Setup) map[string]string {
 	set := map[string]string{}
 	for _, a := range u.All() {

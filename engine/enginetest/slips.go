@@ -60,34 +60,34 @@ func declaredSetups(s *engine.Scenario) []engine.Setup {
 	return all
 }
 
-// unknownNames describes each rule and each component that a scenario names and does not have.
+// unknownNameFaults describes each rule and each component that a scenario names and does not have.
 // It sees the names that the model uses on the presets, and on a random run of each setup.
-func unknownNames(s *engine.Scenario) []string {
+func unknownNameFaults(s *engine.Scenario) []string {
 	used := usedNames{rules: map[string]string{s.FixRule: "FixRule"}, components: map[string]string{}}
 	for _, c := range s.Challenges {
 		used.rules[c.Property], used.rules[c.Completes] = "the challenge "+c.Name, "the challenge "+c.Name
 	}
 	for _, p := range s.Presets {
 		if setup, schedule, err := s.Preset(p.Name); err == nil {
-			used.collect(engine.Replay(setup.Machine(), schedule).Ended())
+			used.collectFromRun(engine.Replay(setup.Machine(), schedule).Ended())
 		}
 	}
 	random := rand.New(rand.NewPCG(1, 3))
 	for _, u := range declaredSetups(s) {
 		m := u.Machine()
-		used.collect(engine.Replay(m, randomSchedule(m, random)))
+		used.collectFromRun(engine.Replay(m, randomSchedule(m, random)))
 	}
 	var components []string
 	for _, c := range s.Components {
 		components = append(components, c.Key)
 	}
-	return append(missing("rule", used.rules, ruleNames(s, used.rules)), missing("component", used.components, components)...)
+	return append(undeclaredNameFaults("rule", used.rules, ruleNames(s, used.rules)), undeclaredNameFaults("component", used.components, components)...)
 }
 
 // usedNames has for each name one place that uses it.
 type usedNames struct{ rules, components map[string]string }
 
-func (used usedNames) collect(run engine.Trace) {
+func (used usedNames) collectFromRun(run engine.Trace) {
 	drawer, draws := run.Machine.(engine.Drawer)
 	for n, step := range run.Steps {
 		messages := slices.Clone(step.Effects.Messages)
@@ -115,8 +115,8 @@ func (used usedNames) collect(run engine.Trace) {
 	}
 }
 
-// missing describes the used names that are not among the known ones.
-func missing(kind string, used map[string]string, known []string) (faults []string) {
+// undeclaredNameFaults describes the used names that are not among the known ones.
+func undeclaredNameFaults(kind string, used map[string]string, known []string) (faults []string) {
 	for _, name := range slices.Sorted(maps.Keys(used)) {
 		if name != "" && !slices.Contains(known, name) {
 			faults = append(faults, fmt.Sprintf("%s names the %s %q, and there is none: it is one of %s", used[name], kind, name, strings.Join(known, ", ")))
@@ -131,7 +131,7 @@ func ruleNames(s *engine.Scenario, wanted map[string]string) (names []string) {
 	const maxSetups = 4096
 	queue := declaredSetups(s)
 	seen := map[engine.Setup]bool{}
-	for i := 0; i < min(len(queue), maxSetups) && missing("", wanted, names) != nil; i++ {
+	for i := 0; i < min(len(queue), maxSetups) && undeclaredNameFaults("", wanted, names) != nil; i++ {
 		m := queue[i].Machine()
 		for _, v := range m.Check(m.Start()) {
 			if !slices.Contains(names, v.Property) {
@@ -149,8 +149,8 @@ func ruleNames(s *engine.Scenario, wanted map[string]string) (names []string) {
 	return names
 }
 
-// unknownHeadline says that the setup of a preset lacks the rule that it is about, or returns "".
-func unknownHeadline(p engine.Preset, rules []engine.Verdict) string {
+// headlineFault says that the setup of a preset lacks the rule that it is about, or returns "".
+func headlineFault(p engine.Preset, rules []engine.Verdict) string {
 	var names []string
 	for _, v := range rules {
 		names = append(names, v.Property)

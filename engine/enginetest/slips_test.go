@@ -25,8 +25,8 @@ func TestSlipsAreNamedOnce(t *testing.T) {
 	} {
 		s := kit.Ready(sliptest.Scenario(slip))
 		m := s.Default().Machine()
-		faults := append(unknownNames(s), sceneFaults(s, nil)...)
-		if got := strings.Join(faults, "\n") + unknownHeadline(s.Presets[0], m.Check(m.Start())); got != want {
+		faults := append(unknownNameFaults(s), sceneFaults(s, nil)...)
+		if got := strings.Join(faults, "\n") + headlineFault(s.Presets[0], m.Check(m.Start())); got != want {
 			t.Errorf("%q: got\n%s\nwant\n%s", slip, got, want)
 		}
 	}
@@ -55,7 +55,7 @@ func TestStateFaultNamesFieldAndRemedy(t *testing.T) {
 		struct{ last *int8 }{}:                     "state.last has the type *int8: keep the value itself, or its index",
 		struct{ last any }{}:                       "state.last has the type interface {}: use integers, booleans, and arrays and structs of them",
 	} {
-		if got := stateFault(reflect.TypeOf(state), "state"); got != want {
+		if got := stateTypeFault(reflect.TypeOf(state), "state"); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

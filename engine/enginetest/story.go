@@ -45,18 +45,18 @@ func Stories(t *testing.T, s *engine.Scenario, dir string) {
 				t.Errorf("%s runs nothing: give it a preset or run command", file)
 			}
 			if *update {
-				rewrite(t, file, story, scenes)
+				rewriteStory(t, file, story, scenes)
 				return
 			}
-			compare(t, s, file, story, scenes)
+			compareStory(t, s, file, story, scenes)
 		})
 	}
 	if played == len(stories) {
-		presetsAreTold(t, s, all)
+		checkPresetsAreTold(t, s, all)
 	}
 }
 
-func compare(t *testing.T, s *engine.Scenario, file string, story engine.Story, scenes []engine.Scene) {
+func compareStory(t *testing.T, s *engine.Scenario, file string, story engine.Story, scenes []engine.Scene) {
 	t.Helper()
 	for i, b := range story.Blocks {
 		if b.Want != scenes[i].Output && !isEarlierOutput(s, b, scenes[i]) {
@@ -74,8 +74,8 @@ func compare(t *testing.T, s *engine.Scenario, file string, story engine.Story, 
 	}
 }
 
-// rewrite keeps the narration and takes over what the commands print.
-func rewrite(t *testing.T, file string, story engine.Story, scenes []engine.Scene) {
+// rewriteStory keeps the narration and takes over what the commands print.
+func rewriteStory(t *testing.T, file string, story engine.Story, scenes []engine.Scene) {
 	t.Helper()
 	for i := range story.Blocks {
 		story.Blocks[i].Want = scenes[i].Output
@@ -85,8 +85,8 @@ func rewrite(t *testing.T, file string, story engine.Story, scenes []engine.Scen
 	}
 }
 
-// presetsAreTold: somewhere a run in the preset's setup takes all its events.
-func presetsAreTold(t *testing.T, s *engine.Scenario, scenes []engine.Scene) {
+// checkPresetsAreTold checks that some story plays each preset to its end, in the preset's setup.
+func checkPresetsAreTold(t *testing.T, s *engine.Scenario, scenes []engine.Scene) {
 	t.Helper()
 	for _, p := range s.Presets {
 		setup, schedule, err := s.Preset(p.Name)

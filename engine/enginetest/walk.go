@@ -54,15 +54,15 @@ const (
 func WalkFaults(s *engine.Scenario, w *walk.Walk) []string {
 	l := newLinter(s, w)
 	if !s.Draft {
-		l.size(w)
+		l.checkCompleteness(w)
 	}
 	for _, c := range w.Chapters {
 		l.chapter = c.N
 		switch {
 		case !c.Unchecked:
-			l.check(c)
+			l.checkChapter(c)
 		case !s.Draft:
-			l.fault("{{chapter", "only a draft may have an unchecked chapter: remove the word")
+			l.addFault("{{chapter", "only a draft may have an unchecked chapter: remove the word")
 		}
 	}
 	return l.faults
@@ -97,8 +97,8 @@ func newLinter(s *engine.Scenario, w *walk.Walk) *linter {
 	return l
 }
 
-// fault adds a fault at the line where some words of the chapter stand.
-func (l *linter) fault(words, format string, args ...any) {
+// addFault records a fault at the line of the current chapter that contains words.
+func (l *linter) addFault(words, format string, args ...any) {
 	at := 0
 	if l.chapter > 0 && l.chapter <= len(l.starts) {
 		at = l.starts[l.chapter-1]
@@ -108,8 +108,9 @@ func (l *linter) fault(words, format string, args ...any) {
 	l.faults = append(l.faults, fmt.Sprintf("%s:%d: %s", l.name, line, fmt.Sprintf(format, args...)))
 }
 
-// size reports what a whole walkthrough has too little of.
-func (l *linter) size(w *walk.Walk) {
+// checkCompleteness reports a walkthrough with too few chapters or questions, with claims in only
+// some chapters, or with most right answers at one position.
+func (l *linter) checkCompleteness(w *walk.Walk) {
 	asks, claims := 0, 0
 	positions := map[int]int{} // of right answers
 	for _, c := range w.Chapters {
@@ -124,95 +125,95 @@ func (l *linter) size(w *walk.Walk) {
 		}
 	}
 	if n := w.Main(); n < fewestChapters {
-		l.fault("", "the main part has %s: write at least %d", sentences.Count(n, "chapter", "chapters"), fewestChapters)
+		l.addFault("", "the main part has %s: write at least %d", sentences.Count(n, "chapter", "chapters"), fewestChapters)
 	}
-	l.order(w)
+	l.checkChapterOrder(w)
 	if asks < fewestQuestions {
-		l.fault("", "it has %s: write at least %d", sentences.Count(asks, "question", "questions"), fewestQuestions)
+		l.addFault("", "it has %s: write at least %d", sentences.Count(asks, "question", "questions"), fewestQuestions)
 	}
 	if claims > 0 && claims < len(w.Chapters) {
-		l.fault("", "%d of %d chapters show claims: add {{claims …}} to the others, or remove all", claims, len(w.Chapters))
+		l.addFault("", "%d of %d chapters show claims: add {{claims …}} to the others, or remove all", claims, len(w.Chapters))
 	}
 	for position, n := range positions {
 		if asks >= fewestQuestions && 2*n > asks {
-			l.fault("", "%d of %d right answers have position %d: move some", n, asks, position+1)
+			l.addFault("", "%d of %d right answers have position %d: move some", n, asks, position+1)
 		}
 	}
 }
 
-// order reports chapters out of order. A summary ends the main part. Chapters for maintainers
-// need one before them, since it tells other readers that they can stop.
-func (l *linter) order(w *walk.Walk) {
+// checkChapterOrder reports chapters out of order. A summary ends the main part. Chapters for
+// maintainers need one before them, since it tells other readers that they can stop.
+func (l *linter) checkChapterOrder(w *walk.Walk) {
 	last := w.Main() - 1
 	for i, c := range w.Chapters {
 		l.chapter = c.N
 		switch {
 		case c.Maintainers && i <= last:
-			l.fault("{{chapter", "a chapter for maintainers comes after the summary: move %s to the end", quote(c.Title))
+			l.addFault("{{chapter", "a chapter for maintainers comes after the summary: move %s to the end", quoteOnOneLine(c.Title))
 		case i == last && !c.Summary && last < len(w.Chapters)-1:
-			l.fault("{{chapter", "the main part ends with a summary: write {{chapter %s summary}} below this title, or add one", c.Name)
+			l.addFault("{{chapter", "the main part ends with a summary: write {{chapter %s summary}} below this title, or add one", c.Name)
 		case i != last && c.Summary:
-			l.fault("{{chapter", "only the last chapter of the main part is a summary: remove the word, or move %s", quote(c.Title))
+			l.addFault("{{chapter", "only the last chapter of the main part is a summary: remove the word, or move %s", quoteOnOneLine(c.Title))
 		}
 	}
 	l.chapter = 0
 }
 
-// check reports the faults of a chapter.
-func (l *linter) check(c walk.Chapter) {
+// checkChapter reports the faults of a chapter.
+func (l *linter) checkChapter(c walk.Chapter) {
 	first := c.First()
-	l.values("the title", c.Title, newScreen(first))
+	l.checkValuesAreShown("the title", c.Title, newStageVocabulary(first))
 	if !c.Waits() {
-		l.part(c.Shown, newScreen(c.Shown), "write below the title what happens here")
+		l.checkPart(c.Shown, newStageVocabulary(c.Shown), "write below the title what happens here")
 		return
 	}
-	turn, before := "question", newScreen(c.Before)
+	turn, before := "question", newStageVocabulary(c.Before)
 	prompt := c.Before
 	if c.Move != nil {
-		turn, before = "move", before.with(c.Move.Sentence)
+		turn, before = "move", before.withWordsOf(c.Move.Sentence)
 		prompt.Text = c.Move.Text
-		l.narration(prompt, before)
+		l.checkNarration(prompt, before)
 		for _, d := range c.Move.Detours {
 			prompt.Text = d.Label
-			l.narration(prompt, before)
-			l.narration(d.Part, before.and(newScreen(d.Part)))
+			l.checkNarration(prompt, before)
+			l.checkNarration(d.Part, before.mergedWith(newStageVocabulary(d.Part)))
 		}
 	}
 	if c.Ask != nil {
 		turn, prompt.Text = "question", c.Ask.Text
-		l.narration(prompt, before)
+		l.checkNarration(prompt, before)
 	}
-	l.part(c.Before, before, "write above the "+turn+" what the reader sees")
-	after := before.and(newScreen(c.Shown))
-	l.part(c.Shown, after, "write below the command that follows the "+turn+" what happens, and why")
+	l.checkPart(c.Before, before, "write above the "+turn+" what the reader sees")
+	after := before.mergedWith(newStageVocabulary(c.Shown))
+	l.checkPart(c.Shown, after, "write below the command that follows the "+turn+" what happens, and why")
 	if c.Ask != nil {
-		l.answers(c, after)
+		l.checkAnswers(c, after)
 	}
 }
 
-// part reports the faults of a state and its text.
-func (l *linter) part(p walk.Part, on screen, missing string) {
+// checkPart reports the faults of a state and its text.
+func (l *linter) checkPart(p walk.Part, on stageVocabulary, missing string) {
 	if strings.TrimSpace(p.Text) == "" {
-		l.fault("", "a text is missing: %s", missing)
+		l.addFault("", "a text is missing: %s", missing)
 		return
 	}
-	l.narration(p, on)
+	l.checkNarration(p, on)
 	for _, key := range p.Unseen() {
-		l.fault(key, "the chapter shows the cell %s, but its place is still blank: introduce that here or earlier", key)
+		l.addFault(key, "the chapter shows the cell %s, but its place is still blank: introduce that here or earlier", key)
 	}
 }
 
-// answers reports the faults of the answers to a question, and of their explanations.
-func (l *linter) answers(c walk.Chapter, on screen) {
+// checkAnswers reports the faults of the answers to a question, and of their explanations.
+func (l *linter) checkAnswers(c walk.Chapter, on stageVocabulary) {
 	keys := map[string]bool{}
 	for _, o := range c.Ask.Choices {
 		for _, mark := range walk.Marks(o.Text) {
 			if m, err := c.Shown.Fill(mark); err != nil || m.Component == "" {
-				l.fault(o.Text, "the answer %s has the mark {{%s}}: only components may stand there", quote(o.Text), mark)
+				l.addFault(o.Text, "the answer %s has the mark {{%s}}: only components may stand there", quoteOnOneLine(o.Text), mark)
 			}
 		}
 		if keys[o.Key] {
-			l.fault(o.Text, "another answer of this question is %s as well: remove one", quote(o.Text))
+			l.addFault(o.Text, "another answer of this question is %s as well: remove one", quoteOnOneLine(o.Text))
 		}
 		keys[o.Key] = true
 		if o.Right {
@@ -220,10 +221,10 @@ func (l *linter) answers(c walk.Chapter, on screen) {
 		}
 		why := c.Shown
 		why.Text = o.Why
-		if len(split(o.Why)) == 0 {
-			l.fault(o.Text, "write behind the answer %s why it is wrong: \"- %s | It …\"", quote(o.Text), o.Text)
+		if len(splitSentences(o.Why)) == 0 {
+			l.addFault(o.Text, "write behind the answer %s why it is wrong: \"- %s | It …\"", quoteOnOneLine(o.Text), o.Text)
 		}
-		l.narration(why, on.with(o.Text))
+		l.checkNarration(why, on.withWordsOf(o.Text))
 	}
 }
 

@@ -107,12 +107,12 @@ func (c *Case) Judge(found Found) Judgement {
 		return j
 	}
 	j.Scope = Scope(c.patched)
-	j.Proofs, j.Fixed = c.prove(found)
+	j.Proofs, j.Fixed = c.evaluateProofs(found)
 	j.States = j.Proofs[0].States
 	for _, l := range c.limits {
 		switch l.isConfirmed(found) {
 		case Yes:
-			j.Open = append(j.Open, l.describe(found))
+			j.Open = append(j.Open, l.toOpenLimit(found))
 		case Unknown:
 			j.Unsure++
 		}
@@ -130,15 +130,15 @@ func (c *Case) Judge(found Found) Judgement {
 // isRegression reports whether a promised rule that is no part of the proof fails only with the patch.
 // What must be possible counts unless it is known to be impossible as shipped, too.
 func (c *Case) isRegression(a explore.Answer, found Found) bool {
-	if !a.Failed() || a.Unpromised || c.proves(a.Name) {
+	if !a.Failed() || a.Unpromised || c.isJudgedBy(a.Name) {
 		return false
 	}
 	asShipped := canBreak(found, withoutPatch(c.patched), a.Name)
 	return asShipped == No || asShipped == Unknown && a.Kind == engine.KindReachable
 }
 
-// proves reports whether a rule is one of those by which the patched setup is judged.
-func (c *Case) proves(rule string) bool {
+// isJudgedBy reports whether a rule is one of those by which the patched setup is judged.
+func (c *Case) isJudgedBy(rule string) bool {
 	return slices.ContainsFunc(c.proofs, func(p Proof) bool { return p.Rule == rule && p.Setup == c.patched })
 }
 
@@ -162,6 +162,6 @@ func canBreak(found Found, setup engine.Setup, rule string) Answer {
 	return Unknown
 }
 
-func not(a Answer) Answer {
+func negateAnswer(a Answer) Answer {
 	return map[Answer]Answer{Yes: No, No: Yes}[a]
 }

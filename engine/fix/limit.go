@@ -71,8 +71,8 @@ func newLimit(p engine.Preset, setup engine.Setup, events engine.Schedule) limit
 	shipped := withoutPatch(setup)
 	l := limit{preset: p, setup: setup, shipped: shipped, title: ruleTitle(setup, p.Headline)}
 	var with, without []string
-	l.breaks, with = breach(engine.Replay(setup.Machine(), events), p.Headline)
-	l.breaksShipped, without = breach(engine.Replay(shipped.Machine(), events), p.Headline)
+	l.breaks, with = findViolation(engine.Replay(setup.Machine(), events), p.Headline)
+	l.breaksShipped, without = findViolation(engine.Replay(shipped.Machine(), events), p.Headline)
 	l.isWorse = l.breaksShipped == Yes && len(with) > len(without) &&
 		!slices.ContainsFunc(without, func(cell string) bool { return !slices.Contains(with, cell) })
 	return l
@@ -98,7 +98,7 @@ func (l limit) isConfirmed(found Found) Answer {
 	return canBreak(found, l.setup, l.preset.Headline)
 }
 
-func (l limit) describe(found Found) Open {
+func (l limit) toOpenLimit(found Found) Open {
 	o := Open{
 		Says: sentences.Sentence(l.preset.Title), Rule: l.preset.Headline, Title: l.title, Setup: l.setup, Preset: l.preset.Name,
 		Step: l.preset.CostAt, Shipped: l.shipped, Ours: l.preset.Ours, FoundIn: l.preset.FoundIn,
@@ -132,7 +132,7 @@ func (c *Case) undeclaredLimits(r explore.Result, known []Open, found Found) []O
 	}
 	var all []Open
 	for _, a := range r.Answers {
-		if !a.Failed() || a.Unpromised || c.proves(a.Name) || !a.Found() && c.isRegression(a, found) { // no run shows what cannot happen
+		if !a.Failed() || a.Unpromised || c.isJudgedBy(a.Name) || !a.Found() && c.isRegression(a, found) { // no run shows what cannot happen
 			continue
 		}
 		shipped := withoutPatch(c.patched)

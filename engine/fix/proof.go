@@ -10,7 +10,7 @@ import (
 	"interleave/engine/explore"
 )
 
-// Proof is what a search says about one of the rules that the patch must keep.
+// Proof holds the result of a search for one of the rules that the patch must keep.
 type Proof struct {
 	Rule, Title string
 	Setup       engine.Setup // that has the patch
@@ -36,14 +36,15 @@ func (c *Case) newProofs(s *engine.Scenario) []Proof {
 	return all
 }
 
-// prove returns the proofs with their results, and whether the patch keeps all their rules.
-func (c *Case) prove(found Found) (proofs []Proof, fixed Answer) {
+// evaluateProofs returns the proofs with their results, and whether the patch keeps all their
+// rules.
+func (c *Case) evaluateProofs(found Found) (proofs []Proof, fixed Answer) {
 	proofs, fixed = slices.Clone(c.proofs), Yes
 	for i := range proofs {
 		p := &proofs[i]
 		r, searched := found(p.Setup)
 		if a, ok := r.Answer(p.Rule); searched && ok {
-			p.Kept, p.States = not(isBroken(a)), r.States
+			p.Kept, p.States = negateAnswer(isBroken(a)), r.States
 		}
 		if p.Kept != Yes && fixed != No {
 			fixed = p.Kept
@@ -52,8 +53,8 @@ func (c *Case) prove(found Found) (proofs []Proof, fixed Answer) {
 	return proofs, fixed
 }
 
-// evidence says which rules hold in how many states, with one sentence for each setup.
-func evidence(proofs []Proof) string {
+// describeProofs says which rules hold in how many states, with one sentence for each setup.
+func describeProofs(proofs []Proof) string {
 	var all []string
 	for i, p := range proofs {
 		if slices.ContainsFunc(proofs[:i], func(earlier Proof) bool { return earlier.Setup == p.Setup }) {
@@ -69,13 +70,13 @@ func evidence(proofs []Proof) string {
 		if len(titles) == 1 {
 			verb = "holds"
 		}
-		all = append(all, fmt.Sprintf("%s%s %s in all %s.", p.condition(), QuoteRules(titles), verb, explore.States(p.States)))
+		all = append(all, fmt.Sprintf("%s%s %s in all %s.", p.settingsPrefix(), QuoteRules(titles), verb, explore.States(p.States)))
 	}
 	return strings.Join(all, " ")
 }
 
-// condition begins a sentence about a proof that needs other settings.
-func (p Proof) condition() string {
+// settingsPrefix begins a sentence about a proof that needs other settings.
+func (p Proof) settingsPrefix() string {
 	if p.Settings == "" {
 		return ""
 	}

@@ -8,12 +8,12 @@ import (
 // Breaks reports whether a run breaks a rule. If the rule must hold in the end, the run goes
 // on until it is over.
 func Breaks(t engine.Trace, rule string) Answer {
-	answer, _ := breach(t, rule)
+	answer, _ := findViolation(t, rule)
 	return answer
 }
 
-// breach is [Breaks], and also returns the cells that show the first violation.
-func breach(t engine.Trace, rule string) (Answer, []string) {
+// findViolation is like [Breaks], and also returns the cells that show the first violation.
+func findViolation(t engine.Trace, rule string) (Answer, []string) {
 	answer := Unknown // another run may break a rule that must always hold
 	for _, v := range t.Steps[0].Verdicts {
 		if v.Property == rule && v.Kind == engine.KindEventually {

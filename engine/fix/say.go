@@ -84,11 +84,11 @@ func (j Judgement) Patch() (answer Sign, because string) {
 	switch patch := j.patchName(); j.Fixed {
 	case Yes:
 		// The scope is that of the setup "patched", so the proofs with other settings follow it.
-		because = evidence(slices.DeleteFunc(slices.Clone(proofs), func(p Proof) bool { return p.Settings != "" }))
+		because = describeProofs(slices.DeleteFunc(slices.Clone(proofs), func(p Proof) bool { return p.Settings != "" }))
 		if j.Scope != "" {
 			because += " Scope: " + j.Scope + "."
 		}
-		if others := evidence(slices.DeleteFunc(slices.Clone(proofs), func(p Proof) bool { return p.Settings == "" })); others != "" {
+		if others := describeProofs(slices.DeleteFunc(slices.Clone(proofs), func(p Proof) bool { return p.Settings == "" })); others != "" {
 			because += " " + others
 		}
 		if len(j.Regressions) > 0 {
@@ -101,13 +101,13 @@ func (j Judgement) Patch() (answer Sign, because string) {
 	case No:
 		because = fmt.Sprintf("With the patch this rule still breaks: “%s”.", j.Title)
 		if i := slices.IndexFunc(proofs, func(p Proof) bool { return p.Kept == No }); i > 0 {
-			because = sentences.Capitalize(fmt.Sprintf("%sthe patch breaks another rule: “%s”.", proofs[i].condition(), proofs[i].Title))
+			because = sentences.Capitalize(fmt.Sprintf("%sthe patch breaks another rule: “%s”.", proofs[i].settingsPrefix(), proofs[i].Title))
 		}
 		return Sign{"✕", Bad, "The " + patch + " does not fix it."}, because
 	}
 	because = "No search of the patched version has ended."
 	if i := slices.IndexFunc(proofs, func(p Proof) bool { return p.Kept == Unknown }); i > 0 {
-		because = sentences.Capitalize(fmt.Sprintf("%sno search has decided this rule yet: “%s”.", proofs[i].condition(), proofs[i].Title))
+		because = sentences.Capitalize(fmt.Sprintf("%sno search has decided this rule yet: “%s”.", proofs[i].settingsPrefix(), proofs[i].Title))
 	}
 	return Sign{"", Neutral, "Nobody knows yet whether the patch fixes it."}, because
 }

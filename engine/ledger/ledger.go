@@ -27,7 +27,7 @@ func Of(c engine.Claim) Shown {
 	switch {
 	case c.Context():
 		return ByContext
-	case searches(c.Ask):
+	case isSearchQuestion(c.Ask):
 		return BySearch
 	}
 	return ByPreset
@@ -59,15 +59,15 @@ type Sight struct {
 	Every bool
 }
 
-// Is reports whether there is somewhere to go.
+// Is reports whether the answer has an address.
 func (s Sight) Is() bool { return s.At.Scenario != nil }
 
 // Searcher searches a setup from its start.
 type Searcher func(ctx context.Context, u engine.Setup) (explore.Result, error)
 
-// Execute carries a claim out, and its counter. The error names the claim and
-// says what it asks in vain, why a search has no answer, or that the model
-// failed (an engine.Failure).
+// Execute runs a claim and its counter. The error names the claim. It says
+// which part of the question is invalid, why a search has no answer, or that
+// the model failed (an engine.Failure).
 func Execute(ctx context.Context, s *engine.Scenario, c engine.Claim, search Searcher) (r Row, err error) {
 	r = Row{Claim: c, Shown: Of(c)}
 	defer func() {
@@ -82,7 +82,7 @@ func Execute(ctx context.Context, s *engine.Scenario, c engine.Claim, search Sea
 		if run.commands == "" {
 			continue
 		}
-		if *run.sight, err = observe(ctx, s, run.commands, c.Ask, search); err != nil {
+		if *run.sight, err = askAfterRun(ctx, s, run.commands, c.Ask, search); err != nil {
 			return r, fmt.Errorf("claim %s: %w", c.ID, err)
 		}
 	}
@@ -90,10 +90,10 @@ func Execute(ctx context.Context, s *engine.Scenario, c engine.Claim, search Sea
 	return r, nil
 }
 
-// observe asks a question after a run.
-func observe(ctx context.Context, s *engine.Scenario, run, ask string, search Searcher) (Sight, error) {
-	if searches(ask) {
-		return everywhere(ctx, s, run, ask, search)
+// askAfterRun asks a question after a run.
+func askAfterRun(ctx context.Context, s *engine.Scenario, run, ask string, search Searcher) (Sight, error) {
+	if isSearchQuestion(ask) {
+		return answerBySearches(ctx, s, run, ask, search)
 	}
 	commands := run
 	if ask != "" {
@@ -103,15 +103,16 @@ func observe(ctx context.Context, s *engine.Scenario, run, ask string, search Se
 	if err != nil {
 		return Sight{}, err
 	}
-	return Sight{Got: strings.ReplaceAll(scene.Output, "\n", "; "), At: place(s, scene)}, nil
+	return Sight{Got: strings.ReplaceAll(scene.Output, "\n", "; "), At: addressOfScene(s, scene)}, nil
 }
 
-// place is the address of a scene.
-func place(s *engine.Scenario, scene engine.Scene) address.Address {
+// addressOfScene returns the address of a scene.
+func addressOfScene(s *engine.Scenario, scene engine.Scene) address.Address {
 	at := address.Of(s, scene.Setup, scene.Schedule)
 	at.Preset = scene.Preset
 	return at.At(scene.Step)
 }
 
-// searches reports whether a question is about every schedule of a setup.
-func searches(ask string) bool { return ask == "search" || strings.HasPrefix(ask, "search ") }
+// isSearchQuestion reports whether a question is about every schedule of a
+// setup.
+func isSearchQuestion(ask string) bool { return ask == "search" || strings.HasPrefix(ask, "search ") }

@@ -7,7 +7,7 @@ import (
 	"interleave/engine"
 )
 
-// Score is how many claims came out how. Open are those without an answer yet.
+// Score counts claims by their result. Open counts those without an answer yet.
 type Score struct{ Met, Unmet, Context, Open int }
 
 // Count counts rows.
@@ -35,10 +35,10 @@ func (r Row) Open() bool {
 	return r.Err != nil && !errors.As(r.Err, &f)
 }
 
-// Executed is how many are no context.
+// Executed returns the number of claims that are not context.
 func (t Score) Executed() int { return t.Met + t.Unmet + t.Open }
 
-// String is "44 confirmed, 6 are context".
+// String returns a summary such as "44 confirmed, 6 are context".
 func (t Score) String() string {
 	says := fmt.Sprintf("%d confirmed", t.Met)
 	if t.Unmet > 0 {

@@ -10,15 +10,15 @@ import (
 	"interleave/engine/explore"
 )
 
-// everywhere answers for each search of a question; commands between them lead
-// to another setup: "search p; setup patched; search p". The place is that of
-// the first counterexample, or of the first setup.
-func everywhere(ctx context.Context, s *engine.Scenario, run, ask string, search Searcher) (Sight, error) {
+// answerBySearches runs each search of a question. Commands between them lead
+// to another setup, as in "search p; setup patched; search p". The result's
+// address is that of the first counterexample, or else of the first setup.
+func answerBySearches(ctx context.Context, s *engine.Scenario, run, ask string, search Searcher) (Sight, error) {
 	var all Sight
 	var lines []string
 	for part := range strings.SplitSeq(ask, ";") {
 		part = strings.TrimSpace(part)
-		if !searches(part) {
+		if !isSearchQuestion(part) {
 			run += "; " + part
 			continue
 		}
@@ -26,7 +26,7 @@ func everywhere(ctx context.Context, s *engine.Scenario, run, ask string, search
 		if err != nil {
 			return Sight{}, err
 		}
-		one, err := every(ctx, scene.Setup, strings.Fields(part)[1:], search)
+		one, err := searchProperties(ctx, scene.Setup, strings.Fields(part)[1:], search)
 		if err != nil {
 			return Sight{}, err
 		}
@@ -38,9 +38,10 @@ func everywhere(ctx context.Context, s *engine.Scenario, run, ask string, search
 	return all, nil
 }
 
-// every searches a setup and answers for some of its properties, or for all. A
-// search that is not complete is an error: it would say less than the claim.
-func every(ctx context.Context, u engine.Setup, properties []string, search Searcher) (Sight, error) {
+// searchProperties searches a setup and answers for some of its properties, or
+// for all. A search that is not complete is an error: it would say less than
+// the claim.
+func searchProperties(ctx context.Context, u engine.Setup, properties []string, search Searcher) (Sight, error) {
 	r, err := search(ctx, u)
 	switch {
 	case err != nil:
@@ -64,7 +65,7 @@ func every(ctx context.Context, u engine.Setup, properties []string, search Sear
 		if !ok {
 			return Sight{}, fmt.Errorf("%s has no property %s in the setup %s", u.Scenario().ID, engine.Quote(p), u.Words())
 		}
-		lines = append(lines, line(a))
+		lines = append(lines, formatAnswer(a))
 		if a.Found() && a.Failed() && seen.Every {
 			seen.At, seen.Every = address.Of(u.Scenario(), u, a.Schedule).At(0), false
 		}
@@ -74,16 +75,17 @@ func every(ctx context.Context, u engine.Setup, properties []string, search Sear
 	return seen, nil
 }
 
-// line is an answer in short: "agreement broken at step 15".
-func line(a explore.Answer) string {
+// formatAnswer returns an answer in short, such as "agreement broken at step
+// 15".
+func formatAnswer(a explore.Answer) string {
 	if !a.Found() {
 		return fmt.Sprintf("%s %s", a.Name, a.Verdict)
 	}
 	return fmt.Sprintf("%s %s at step %d", a.Name, a.Verdict, len(a.Schedule))
 }
 
-// Once is a searcher that searches each setup once. A search that was cut is
-// made again. It is for one goroutine at a time.
+// Once returns a searcher that searches each setup only once. It repeats a
+// search that was cut short. It is not safe for concurrent use.
 func Once() Searcher {
 	known := map[engine.Setup]explore.Result{}
 	return func(ctx context.Context, u engine.Setup) (explore.Result, error) {

@@ -21,7 +21,7 @@ import (
 	"interleave/engine/ledger"
 )
 
-// Notice is how a mutation is noticed.
+// Notice records how a mutation was noticed.
 type Notice struct {
 	Mutation engine.Mutation
 	By       By
@@ -45,7 +45,8 @@ const (
 	ByNothing  By = "nothing"
 )
 
-// String is a line: "drop notify: oms[].install.From  verdict: shipped, catch-up".
+// String formats the notice as a line, such as "drop notify: oms[].install.From
+// verdict: shipped, catch-up".
 func (n Notice) String() string {
 	switch {
 	case n.By == ByClaim:
@@ -56,7 +57,8 @@ func (n Notice) String() string {
 	return fmt.Sprintf("%s  %s", n.Mutation, n.By)
 }
 
-// Lab has what mutations of a scenario are held against.
+// Lab holds the mutations of a scenario, and the claims, stories and setups
+// that test them.
 type Lab struct {
 	scenario  *engine.Scenario
 	notes     Notes
@@ -80,17 +82,17 @@ func New(s *engine.Scenario) (*Lab, error) {
 		return nil, err
 	}
 	l := &Lab{scenario: s, notes: notes}
-	if l.stories, err = played(s); err != nil {
+	if l.stories, err = playableStories(s); err != nil {
 		return nil, err
 	}
 	for _, c := range s.Claims {
-		if ledger.Of(c) == ledger.ByPreset && met(context.Background(), s, c) {
+		if ledger.Of(c) == ledger.ByPreset && isClaimMet(context.Background(), s, c) {
 			l.claims = append(l.claims, c)
 		}
 	}
 	l.setups = slices.Clone(notes.Setups)
 	if notes.Small > 0 {
-		if err := l.small(); err != nil {
+		if err := l.addDeclaredSetups(); err != nil {
 			return nil, err
 		}
 	}
@@ -118,22 +120,23 @@ func New(s *engine.Scenario) (*Lab, error) {
 		if slices.Equal(u.Actions, []string{"-"}) {
 			continue
 		}
-		add(u.Machine(), first(u.Machine(), few))
+		add(u.Machine(), firstStates(u.Machine(), few))
 	}
 	slices.SortStableFunc(l.mutations, func(x, y engine.Mutation) int { return strings.Compare(x.Action, y.Action) })
 	return l, nil
 }
 
-// played returns the stories that the unchanged model can play, with what it prints.
-// Their files may be outdated, as during go test -update. Then every mutant would differ.
-func played(s *engine.Scenario) ([]engine.Story, error) {
+// playableStories returns the stories that the unchanged model can play, with
+// what it prints. Their files may be outdated, as during go test -update. Then
+// every mutant would differ.
+func playableStories(s *engine.Scenario) ([]engine.Story, error) {
 	all, err := s.Tell()
 	if err != nil {
 		return nil, err
 	}
 	var stories []engine.Story
 	for _, story := range all {
-		scenes, err := play(s, story)
+		scenes, err := playStory(s, story)
 		if err != nil {
 			continue // enginetest.Stories reports it
 		}
@@ -148,11 +151,12 @@ func played(s *engine.Scenario) ([]engine.Story, error) {
 // Mutations lists every mutation, action by action.
 func (l *Lab) Mutations() []engine.Mutation { return l.mutations }
 
-// Notes are what the scenario says of its mutations.
+// Notes returns the scenario's notes on its mutations.
 func (l *Lab) Notes() Notes { return l.notes }
 
-// first are the first states of a machine, breadth first.
-func first(m engine.Machine, most int) []engine.State {
+// firstStates returns about the given number of a machine's states, breadth
+// first.
+func firstStates(m engine.Machine, most int) []engine.State {
 	states, known := []engine.State{m.Start()}, map[engine.State]bool{m.Start(): true}
 	for n := 0; n < len(states) && len(states) < most; n++ {
 		for i, e := range m.Events() {
@@ -173,12 +177,12 @@ func first(m engine.Machine, most int) []engine.State {
 // nothing notices it says in how many states of which setup it differs.
 func (l *Lab) Try(ctx context.Context, mutation engine.Mutation) (Notice, error) {
 	n := Notice{Mutation: mutation, By: ByNothing}
-	mutant, panics, err := l.mutant(mutation)
+	mutant, panics, err := l.buildMutant(mutation)
 	if err != nil {
 		return n, err
 	}
 	for _, c := range l.claims {
-		if !met(ctx, mutant, c) {
+		if !isClaimMet(ctx, mutant, c) {
 			n.Claims = append(n.Claims, c.ID)
 		}
 	}
@@ -188,18 +192,18 @@ func (l *Lab) Try(ctx context.Context, mutation engine.Mutation) (Notice, error)
 	}
 	differs := ""
 	for i, u := range l.setups {
-		if !u.has(mutation.Action) || l.baseline(ctx, i).States == 0 {
+		if !u.coversAction(mutation.Action) || l.baselineResult(ctx, i).States == 0 {
 			continue
 		}
-		before := l.baseline(ctx, i)
-		after, err := l.search(ctx, mutant, u.Setup, before)
+		before := l.baselineResult(ctx, i)
+		after, err := l.searchMutant(ctx, mutant, u.Setup, before)
 		if err != nil {
 			return n, err
 		}
 		if differs == "" && (before.States != after.States || before.Transitions != after.Transitions) {
 			differs = fmt.Sprintf("%s %d states and %d transitions, not %d and %d", u.Words(), after.States, after.Transitions, before.States, before.Transitions)
 		}
-		by, what := compare(before, after)
+		by, what := compareResults(before, after)
 		if panics.Load() {
 			by, what = ByPanic, ""
 		}
@@ -210,20 +214,21 @@ func (l *Lab) Try(ctx context.Context, mutation engine.Mutation) (Notice, error)
 			return n, nil
 		}
 	}
-	if name := l.story(mutant); n.By == ByNothing && name != "" {
+	if name := l.firstChangedStory(mutant); n.By == ByNothing && name != "" {
 		n.By, n.What = ByStory, name
 	}
 	if n.By == ByNothing {
 		n.What = cmp.Or(differs, "as many states and transitions")
-		if differs == "" && mutation.Kind == engine.Doubled && l.equal(mutation) {
+		if differs == "" && mutation.Kind == engine.Doubled && l.isEquivalent(mutation) {
 			n.By, n.What = Equivalent, ""
 		}
 	}
 	return n, nil
 }
 
-// mutant is the scenario with a mutation, and whether something in it panics.
-func (l *Lab) mutant(mutation engine.Mutation) (*engine.Scenario, *atomic.Bool, error) {
+// buildMutant returns the scenario with a mutation, and a flag that is set once
+// its model panics.
+func (l *Lab) buildMutant(mutation engine.Mutation) (*engine.Scenario, *atomic.Bool, error) {
 	var panics atomic.Bool
 	copied := *l.scenario
 	build := copied.Build
@@ -232,10 +237,10 @@ func (l *Lab) mutant(mutation engine.Mutation) (*engine.Scenario, *atomic.Bool, 
 	return mutant, &panics, err
 }
 
-// search searches a setup in a mutant, to at most about twice as many states as
-// there were.
-func (l *Lab) search(ctx context.Context, mutant *engine.Scenario, u engine.Setup, before explore.Result) (explore.Result, error) {
-	same, err := mutant.Setup(setting(u))
+// searchMutant searches a setup in a mutant, to at most about twice as many
+// states as there were.
+func (l *Lab) searchMutant(ctx context.Context, mutant *engine.Scenario, u engine.Setup, before explore.Result) (explore.Result, error) {
+	same, err := mutant.Setup(allChoicesInWords(u))
 	if err != nil {
 		return explore.Result{}, err
 	}
@@ -243,17 +248,18 @@ func (l *Lab) search(ctx context.Context, mutant *engine.Scenario, u engine.Setu
 	return after, ctx.Err()
 }
 
-// met says whether a claim is shown as before. A reason that has no words in a
-// mutant's state fails when it is said: that is no answer, either.
-func met(ctx context.Context, mutant *engine.Scenario, c engine.Claim) bool {
+// isClaimMet reports whether a claim still gets its expected answer, and its
+// counter another one. A model that fails gives no answer.
+func isClaimMet(ctx context.Context, mutant *engine.Scenario, c engine.Claim) bool {
 	r, err := ledger.Execute(ctx, mutant, c, nil)
 	return err == nil && r.Met && r.Differs()
 }
 
-// story is the first story that prints something else; empty: none.
-func (l *Lab) story(mutant *engine.Scenario) string {
+// firstChangedStory returns the name of the first story that prints something
+// else in a mutant, or "".
+func (l *Lab) firstChangedStory(mutant *engine.Scenario) string {
 	for _, story := range l.stories {
-		scenes, err := play(mutant, story)
+		scenes, err := playStory(mutant, story)
 		if err != nil {
 			return story.Name
 		}
@@ -266,16 +272,16 @@ func (l *Lab) story(mutant *engine.Scenario) string {
 	return ""
 }
 
-// play is a story in a mutant; the error is a panic's, too.
-func play(mutant *engine.Scenario, story engine.Story) (scenes []engine.Scene, err error) {
+// playStory plays a story in a scenario, and returns a panic as an error.
+func playStory(mutant *engine.Scenario, story engine.Story) (scenes []engine.Scene, err error) {
 	if f := engine.Contain(func() { scenes, err = mutant.Play(story) }); f != nil {
 		return nil, f
 	}
 	return scenes, err
 }
 
-// small adds the setups that are declared or a preset's.
-func (l *Lab) small() error {
+// addDeclaredSetups adds the declared setups and those of the presets.
+func (l *Lab) addDeclaredSetups() error {
 	var words []string
 	for _, n := range l.scenario.Setups {
 		words = append(words, n.Set)
@@ -295,18 +301,18 @@ func (l *Lab) small() error {
 	return nil
 }
 
-// equal reports whether the events of a mutant lead where they led before, from
-// the first states of the setups of the notes. Searches have come to as many
-// states and transitions in all of them.
-func (l *Lab) equal(mutation engine.Mutation) bool {
+// isEquivalent reports whether the events of a mutant lead where they led
+// before, from the first states of the setups of the notes. Searches have come
+// to as many states and transitions in all of them.
+func (l *Lab) isEquivalent(mutation engine.Mutation) bool {
 	var panics atomic.Bool
 	for _, u := range l.notes.Setups {
-		if !u.has(mutation.Action) {
+		if !u.coversAction(mutation.Action) {
 			continue
 		}
 		before := u.Machine()
 		mutant := engine.Mutate(before, mutation, &panics)
-		states := first(before, 10*few)
+		states := firstStates(before, 10*few)
 		for i, e := range before.Events() {
 			if e.Action != mutation.Action || e.Absent != "" {
 				continue
@@ -322,9 +328,9 @@ func (l *Lab) equal(mutation engine.Mutation) bool {
 	return !panics.Load()
 }
 
-// baseline is the search of a setup without a mutation. It has no states where
-// the setup is not one of the notes and is too large.
-func (l *Lab) baseline(ctx context.Context, i int) explore.Result {
+// baselineResult returns the result of setup i without a mutation. The result
+// has no states if the setup is too large and is not one of the notes.
+func (l *Lab) baselineResult(ctx context.Context, i int) explore.Result {
 	for len(l.before) <= i {
 		n := len(l.before)
 		options := explore.Options{Threads: l.Threads}
@@ -340,9 +346,9 @@ func (l *Lab) baseline(ctx context.Context, i int) explore.Result {
 	return l.before[i]
 }
 
-// compare says in which verdict two searches differ, or in which length. A
-// verdict that the second search has not come to does not count.
-func compare(before, after explore.Result) (By, string) {
+// compareResults says in which verdict two searches differ, or in which length.
+// A verdict that the second search has not come to does not count.
+func compareResults(before, after explore.Result) (By, string) {
 	by, what := ByNothing, ""
 	for _, a := range before.Answers {
 		b, ok := after.Answer(a.Name)
@@ -358,8 +364,9 @@ func compare(before, after explore.Result) (By, string) {
 	return by, what
 }
 
-// setting is a setup in words that another copy of its scenario reads.
-func setting(u engine.Setup) string {
+// allChoicesInWords returns a setup in words that another copy of its scenario
+// can parse.
+func allChoicesInWords(u engine.Setup) string {
 	var words []string
 	for _, a := range u.All() {
 		words = append(words, a.Key+"="+a.Choice)

@@ -34,15 +34,15 @@ type Setup struct {
 	Actions []string
 }
 
-// has reports whether an action's mutants are searched in a setup.
-func (u Setup) has(action string) bool {
+// coversAction reports whether an action's mutants are searched in a setup.
+func (u Setup) coversAction(action string) bool {
 	if len(u.Actions) > 0 {
 		return slices.Contains(u.Actions, action)
 	}
 	return slices.ContainsFunc(u.Machine().Events(), func(e engine.EventInfo) bool { return e.Action == action && e.Absent == "" })
 }
 
-// Why is why something goes unnoticed.
+// Why gives the reason why something goes unnoticed.
 type Why struct{ What, Because string }
 
 // ReadNotes reads the notes of a scenario. The error names the line.
@@ -81,18 +81,20 @@ func ReadNotes(s *engine.Scenario) (Notes, error) {
 	return n, nil
 }
 
-// For is why something goes unnoticed; ok is false if nothing is said of it.
+// For returns the reason why something goes unnoticed, and false if the notes
+// give none.
 func (n Notes) For(what string) (because string, ok bool) {
 	for _, w := range n.Why {
-		if matches(w.What, what) {
+		if matchesWildcard(w.What, what) {
 			return w.Because, true
 		}
 	}
 	return "", false
 }
 
-// matches compares with a text that may have stars.
-func matches(pattern, text string) bool {
+// matchesWildcard reports whether a text matches a pattern in which a star
+// stands for anything.
+func matchesWildcard(pattern, text string) bool {
 	parts := strings.Split(pattern, "*")
 	if len(parts) == 1 {
 		return pattern == text

@@ -11,8 +11,8 @@ import (
 	"interleave/engine/ledger"
 )
 
-// Guard is what breaks a property, or what makes a claim come out otherwise: the
-// proof that it can fail.
+// Guard names what breaks a property or changes the answer to a claim. It
+// proves that the check can fail.
 type Guard struct {
 	Name string // "property agreement" or "claim 17458-05"
 	By   string // a setup, a mutation, or the claim's counter; empty: nothing does
@@ -30,12 +30,12 @@ func (g Guard) String() string {
 // in searches of the mutations in the setups of the notes. A claim always has a
 // counter: another run in which the same question has another answer.
 func (l *Lab) Guards(ctx context.Context, notices []Notice) ([]Guard, error) {
-	by, err := l.breaks(ctx, notices)
+	by, err := l.findBreakers(ctx, notices)
 	if err != nil {
 		return nil, err
 	}
 	var all []Guard
-	for _, name := range l.properties() {
+	for _, name := range l.propertyNames() {
 		all = append(all, Guard{"property " + name, by[name]})
 	}
 	for _, c := range l.scenario.Claims {
@@ -63,8 +63,8 @@ func (l *Lab) Guards(ctx context.Context, notices []Notice) ([]Guard, error) {
 	return all, nil
 }
 
-// properties are those of the setups that the scenario declares.
-func (l *Lab) properties() []string {
+// propertyNames returns the names of the properties of the declared setups.
+func (l *Lab) propertyNames() []string {
 	var names []string
 	for _, v := range l.scenario.Rules() {
 		names = append(names, v.Property)
@@ -72,9 +72,9 @@ func (l *Lab) properties() []string {
 	return names
 }
 
-// breaks is for each property the first thing that breaks it, or keeps it from
-// being reached.
-func (l *Lab) breaks(ctx context.Context, notices []Notice) (map[string]string, error) {
+// findBreakers returns for each property the first setup or mutation that
+// breaks it, or makes it unreachable.
+func (l *Lab) findBreakers(ctx context.Context, notices []Notice) (map[string]string, error) {
 	by := map[string]string{}
 	note := func(answers []explore.Answer, complete bool, what string) {
 		for _, a := range answers {
@@ -84,9 +84,9 @@ func (l *Lab) breaks(ctx context.Context, notices []Notice) (map[string]string, 
 		}
 	}
 	for i, u := range l.setups {
-		note(l.baseline(ctx, i).Answers, true, u.Words())
+		note(l.baselineResult(ctx, i).Answers, true, u.Words())
 	}
-	left := slices.DeleteFunc(l.properties(), func(name string) bool { return by[name] != "" })
+	left := slices.DeleteFunc(l.propertyNames(), func(name string) bool { return by[name] != "" })
 	for _, n := range notices {
 		if n.By != ByVerdict && n.By != ByClaim {
 			continue
@@ -105,15 +105,15 @@ func (l *Lab) breaks(ctx context.Context, notices []Notice) (map[string]string, 
 		if n.By == ByPanic || n.By == Equivalent {
 			continue
 		}
-		mutant, panics, err := l.mutant(n.Mutation)
+		mutant, panics, err := l.buildMutant(n.Mutation)
 		if err != nil {
 			return nil, err
 		}
 		for i, u := range l.notes.Setups {
-			if !u.has(n.Mutation.Action) {
+			if !u.coversAction(n.Mutation.Action) {
 				continue
 			}
-			after, err := l.search(ctx, mutant, u.Setup, l.baseline(ctx, i))
+			after, err := l.searchMutant(ctx, mutant, u.Setup, l.baselineResult(ctx, i))
 			if err != nil {
 				return nil, err
 			}
@@ -125,8 +125,8 @@ func (l *Lab) breaks(ctx context.Context, notices []Notice) (map[string]string, 
 	return by, nil
 }
 
-// Count is how many mutations are noticed in each way: "122 mutants: 43 by a
-// claim, …".
+// Count says how many mutations are noticed in each way, such as "122 mutants:
+// 43 noticed by a claim, …".
 func Count(notices []Notice) string {
 	var ways []string
 	for _, by := range []By{ByClaim, ByVerdict, ByPanic, ByLength, ByStory, ByNothing, Equivalent} {

@@ -22,7 +22,7 @@ type Draft struct {
 	Notes []Note `json:"notes"`
 }
 
-// Note is what somebody says about one step.
+// Note holds a reader's title and text for one step.
 type Note struct {
 	Title  string  `json:"title"`
 	Text   string  `json:"text"` // with line breaks, `code` and fenced blocks

@@ -17,13 +17,13 @@ func Story(s *engine.Scenario, stops []Stop) (string, error) {
 		if stop.Problem != "" {
 			return "", fmt.Errorf("note %d is at a step that this model does not have: move it to another one", i+1)
 		}
-		blocks := commands(stop, stops[:i])
+		blocks := commandsToReach(stop, stops[:i])
 		state := stop.State
 		drawn := stage.New(s, engine.Replay(state.Setup.Machine(), state.Schedule[:state.Step]), state.Step, state.Step)
 		if cells := stop.Cells(drawn.Scene); cells != nil {
 			blocks = append(blocks, engine.Block{Command: "show", Args: strings.Join(cells, " ")})
 		}
-		blocks[0].Text = strings.TrimSpace(fmt.Sprintf("## %s\n{{chapter note-%d unchecked}}\n\n%s", stop.PlainTitle(), i+1, narration(stop.Text)))
+		blocks[0].Text = strings.TrimSpace(fmt.Sprintf("## %s\n{{chapter note-%d unchecked}}\n\n%s", stop.PlainTitle(), i+1, escapeForStory(stop.Text)))
 		story.Blocks = append(story.Blocks, blocks...)
 	}
 	scenes, err := s.Play(story)
@@ -33,8 +33,8 @@ func Story(s *engine.Scenario, stops []Stop) (string, error) {
 	return story.Format(), err
 }
 
-// commands lead from the last of the earlier stops to a stop.
-func commands(stop Stop, earlier []Stop) []engine.Block {
+// commandsToReach returns the commands that lead from the last of the earlier stops to a stop.
+func commandsToReach(stop Stop, earlier []Stop) []engine.Block {
 	state, from := stop.State, 0
 	var blocks []engine.Block
 	if last := len(earlier) - 1; last >= 0 && earlier[last].IsOn(state) && earlier[last].State.Step < state.Step {
@@ -61,8 +61,8 @@ var (
 // storyCode matches what a story would read inside of code, too.
 var storyCode = regexp.MustCompile(`(?m)[<>]|\{\{|\[\[|^[-?!~#]|\n\n\n`)
 
-// narration returns the text of a note as Markdown that has no marks, terms or commands.
-func narration(text string) string {
+// escapeForStory returns the text of a note as Markdown that has no marks, terms or commands.
+func escapeForStory(text string) string {
 	plain := func(text string) string {
 		return strings.NewReplacer("<", "&lt;", ">", "&gt;", `\\`, "&#92;").Replace(storySigns.ReplaceAllString(text, `\$0`))
 	}

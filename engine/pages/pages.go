@@ -9,8 +9,8 @@ import (
 	"unsafe"
 )
 
-// worthIt is the size in bytes from which on a slice is not one of many small ones.
-const worthIt = 16 << 10
+// minLargeBytes is the size in bytes from which a slice gets large pages and is reused.
+const minLargeBytes = 16 << 10
 
 // freed has a *sync.Pool for each kind of slice. The garbage collector empties it when
 // nobody comes for what is there.
@@ -22,10 +22,10 @@ type kind struct {
 	n       int
 }
 
-// Make is make([]T, n).
+// Make returns a zeroed slice of length n, and reuses a freed one if it can.
 func Make[T any](n int) []T {
 	size := uintptr(n) * unsafe.Sizeof(*new(T))
-	if size < worthIt {
+	if size < minLargeBytes {
 		return make([]T, n)
 	}
 	if pool, some := freed.Load(kind{reflect.TypeFor[T](), n}); some {
@@ -34,13 +34,13 @@ func Make[T any](n int) []T {
 		}
 	}
 	s := make([]T, n)
-	enlarge(uintptr(unsafe.Pointer(unsafe.SliceData(s))), size)
+	adviseHugePages(uintptr(unsafe.Pointer(unsafe.SliceData(s))), size)
 	return s
 }
 
 // Free clears a slice of Make for the next call of Make. It must not be used any more.
 func Free[T any](s []T) {
-	if uintptr(len(s))*unsafe.Sizeof(*new(T)) < worthIt {
+	if uintptr(len(s))*unsafe.Sizeof(*new(T)) < minLargeBytes {
 		return
 	}
 	clear(s)

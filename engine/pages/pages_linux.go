@@ -6,10 +6,10 @@ import "syscall"
 // others take the advice for what is in it.
 const huge = 2 << 20
 
-// enlarge asks for large pages where memory lies. What lies beside it on the same page
-// belongs to the Go heap as well, and loses nothing. The advice is one: whether it is
-// taken changes no result.
-func enlarge(start, size uintptr) {
+// adviseHugePages asks the system for large pages for a range of memory. The rest of those pages
+// belongs to the Go heap as well, and is not harmed. The system may ignore the advice, which
+// changes no result.
+func adviseHugePages(start, size uintptr) {
 	from, to := start&^(huge-1), (start+size+huge-1)&^(huge-1)
 	_, _, _ = syscall.Syscall(syscall.SYS_MADVISE, from, to-from, syscall.MADV_HUGEPAGE)
 }

@@ -2,4 +2,4 @@
 
 package pages
 
-func enlarge(_, _ uintptr) {}
+func adviseHugePages(_, _ uintptr) {}

@@ -44,7 +44,7 @@ func newOutlook(account *analysis.Account, link string) *Outlook {
 		_ = engine.Contain(func() { // if the view of that state fails, its page says so
 			at := cutAtStep(harm)
 			view := engine.Replay(at.Setup.Machine(), at.Schedule).View(at.Step)
-			j.StampedLink = serverOf(link, harm) + at.Stamped(view.Digest()).String()
+			j.StampedLink = serverPrefix(link, harm) + at.Stamped(view.Digest()).String()
 		})
 	}
 	return j
@@ -52,11 +52,11 @@ func newOutlook(account *analysis.Account, link string) *Outlook {
 
 // HarmLink returns the link of a run up to the step of an address, on the server of another link.
 func HarmLink(harm address.Address, link string) string {
-	return serverOf(link, harm) + cutAtStep(harm).String()
+	return serverPrefix(link, harm) + cutAtStep(harm).String()
 }
 
-// serverOf returns what a link has before the page of an address.
-func serverOf(link string, at address.Address) string {
+// serverPrefix returns what a link has before the page of an address.
+func serverPrefix(link string, at address.Address) string {
 	return link[:max(0, strings.LastIndex(link, at.Page()))]
 }
 

@@ -72,7 +72,7 @@ type Differs struct {
 	B   string `json:"b" says:"the value in the other run; empty: it has no such cell"`
 }
 
-// Step is an event of it, and what came of it.
+// Step is one event of a run, with its results.
 type Step struct {
 	N          int              `json:"n" says:"the step's number, from 1"`
 	Event      engine.Event     `json:"event" says:"long name, flush:om2"`
@@ -106,7 +106,7 @@ type Enabled struct {
 	Label string       `json:"label" says:"the event in words, with the values before it"`
 }
 
-// Blocked is an event that cannot, and why.
+// Blocked is an event that cannot happen, with the reason.
 type Blocked struct {
 	Enabled
 	Reason string `json:"reason" says:"why it cannot happen"`
@@ -143,26 +143,26 @@ func NewWith(at address.Address, run *analysis.Run, link string, first, second *
 		Steps: []Step{}, View: View{Some(view.WithAliases().Values())}, Enabled: []Enabled{}, Blocked: []Blocked{},
 		Link: link, Digest: view.Digest(), Ahead: Codes(at, at.Step),
 	}
-	j.InFlight = inFlight(trace, at.Step)
+	j.InFlight = messagesInFlight(trace, at.Step)
 	if at.Compares() {
 		j.Second = newSecond(at, run)
 		j.Second.Outcome = NewOutcome(second, at.Step)
 	}
 	j.Outcome = NewOutcome(first, at.Step)
 	for n := 1; n <= at.Step; n++ {
-		j.Steps = append(j.Steps, stepOf(trace, n))
+		j.Steps = append(j.Steps, newStep(trace, n))
 	}
 	can, cannot := trace.Next(at.Step)
 	for _, c := range can {
-		j.Enabled = append(j.Enabled, enabled(c))
+		j.Enabled = append(j.Enabled, newEnabled(c))
 	}
 	for _, c := range cannot {
-		j.Blocked = append(j.Blocked, Blocked{enabled(c), c.Reason})
+		j.Blocked = append(j.Blocked, Blocked{newEnabled(c), c.Reason})
 	}
 	return j
 }
 
-func enabled(c engine.Choice) Enabled {
+func newEnabled(c engine.Choice) Enabled {
 	return Enabled{c.Event.Event, c.Event.Code, c.Words.Sentence}
 }
 
@@ -196,21 +196,21 @@ func newSecond(at address.Address, run *analysis.Run) *Second {
 	return j
 }
 
-func stepOf(trace engine.Trace, n int) Step {
+func newStep(trace engine.Trace, n int) Step {
 	step, event := trace.Steps[n], trace.Event(n)
 	j := Step{
 		N: n, Event: event.Event, Code: event.Code, Label: trace.Words(n).Sentence,
 		Happened: step.Happened(), Reason: step.Reason,
 		Changes: Some(trace.ChangesWithAliases(n)), Log: Some(step.Effects.Log), Properties: []Property{},
 	}
-	j.Messages, j.Traffic = trafficOf(trace, n)
+	j.Messages, j.Traffic = messagesOfStep(trace, n)
 	for _, v := range step.Verdicts {
 		j.Properties = append(j.Properties, Property{v.Property, v.Outcome, v.Reason})
 	}
 	return j
 }
 
-// Line is a value as one line of JSON.
+// Line encodes a value as one line of JSON.
 func Line(value any) (string, error) {
 	var b strings.Builder
 	e := json.NewEncoder(&b)
@@ -233,7 +233,7 @@ func (p Picks) MarshalJSON() ([]byte, error) {
 	return []byte("{" + strings.Join(pairs, ",") + "}"), nil
 }
 
-// NameOf is the name of a setup; nil, which is null, when it has none.
+// NameOf returns the name of a setup, or nil if it has none.
 func NameOf(u engine.Setup) *string {
 	if name := u.Name(); name != "" {
 		return &name
@@ -241,7 +241,7 @@ func NameOf(u engine.Setup) *string {
 	return nil
 }
 
-// Some is a list that is [] and not null when it is empty.
+// Some returns an empty list in place of nil, so that JSON has [] and not null.
 func Some[T any](list []T) []T {
 	if list == nil {
 		return []T{}
@@ -249,7 +249,7 @@ func Some[T any](list []T) []T {
 	return list
 }
 
-// Codes are those of an address's events behind a step.
+// Codes returns the codes of an address's events after a step.
 func Codes(at address.Address, step int) []string {
 	rest := at.Schedule[step:]
 	if len(rest) == 0 {

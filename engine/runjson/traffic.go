@@ -2,7 +2,7 @@ package runjson
 
 import "interleave/engine"
 
-// Passage is what a step does with a message.
+// Passage describes what a step does with a message.
 type Passage struct {
 	From  string `json:"from" says:"the sender; empty: not known"`
 	To    string `json:"to" says:"the receiver; empty: not known"`
@@ -16,9 +16,9 @@ func newPassage(t engine.Transit, sent int) Passage {
 	return Passage{t.From, t.To, t.Text, t.Label, t.Phase.String(), sent}
 }
 
-// trafficOf returns the messages that step n sends to a known receiver, and all that it does with
-// messages.
-func trafficOf(trace engine.Trace, n int) (sent []engine.Message, traffic []Passage) {
+// messagesOfStep returns the messages that step n sends to a known receiver, and all that it does
+// with messages.
+func messagesOfStep(trace engine.Trace, n int) (sent []engine.Message, traffic []Passage) {
 	for _, p := range trace.Passages(n) {
 		if p.Leaves() && p.From != "" && p.To != "" {
 			sent = append(sent, p.Message)
@@ -28,7 +28,7 @@ func trafficOf(trace engine.Trace, n int) (sent []engine.Message, traffic []Pass
 	return Some(sent), traffic
 }
 
-func inFlight(trace engine.Trace, n int) []Passage {
+func messagesInFlight(trace engine.Trace, n int) []Passage {
 	var all []Passage
 	for _, f := range trace.InFlight(n) {
 		all = append(all, newPassage(f.Transit, f.Start))

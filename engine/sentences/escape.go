@@ -10,12 +10,12 @@ import (
 // Escape returns text as one line that a terminal or a markup language shows literally. Line
 // breaks and tabs become \n, \r and \t, and other control characters become \u001b and the like.
 // Bytes that are not UTF-8 become U+FFFD. Escaping twice changes nothing more.
-func Escape(text string) string { return escape(text, "") }
+func Escape(text string) string { return escapeControls(text, "") }
 
 // EscapeDocument is like [Escape], but keeps newlines and tabs. A JSON document keeps its meaning.
-func EscapeDocument(text string) string { return escape(text, "\n\t") }
+func EscapeDocument(text string) string { return escapeControls(text, "\n\t") }
 
-func escape(text, kept string) string {
+func escapeControls(text, kept string) string {
 	needsEscape := func(r rune) bool { return isControl(r) && !strings.ContainsRune(kept, r) }
 	if utf8.ValidString(text) && !strings.ContainsFunc(text, needsEscape) {
 		return text

@@ -18,17 +18,17 @@ const (
 // BreaksIn is how soon a rule can break.
 //
 // Deprecated: Pages give the outlook, which package analysis words.
-func BreaksIn(n int) string { return "A rule can break in " + steps(n) }
+func BreaksIn(n int) string { return "A rule can break in " + countSteps(n) }
 
 // AnotherIn is how soon another rule can break, where one is broken.
 //
 // Deprecated: Pages give the outlook, which package analysis words.
-func AnotherIn(n int) string { return fmt.Sprintf("Another rule can break in %s.", steps(n)) }
+func AnotherIn(n int) string { return fmt.Sprintf("Another rule can break in %s.", countSteps(n)) }
 
 // NoneWithin says that no rule can break soon.
 //
 // Deprecated: Pages give the outlook, which package analysis words.
-func NoneWithin(n int) string { return fmt.Sprintf("No rule can break within %s.", steps(n)) }
+func NoneWithin(n int) string { return fmt.Sprintf("No rule can break within %s.", countSteps(n)) }
 
 // Checked says that a search has seen all states.
 //
@@ -44,7 +44,7 @@ func Checked(states string) string {
 //
 // Deprecated: Pages give the outlook, which package analysis words.
 func CheckedWithin(events int, states string) string {
-	return fmt.Sprintf("All runs of %s were checked, with %s states.", steps(events), states)
+	return fmt.Sprintf("All runs of %s were checked, with %s states.", countSteps(events), states)
 }
 
 // Limit says why a search has ended early.

@@ -35,11 +35,11 @@ func Title(text string) string {
 	if text == "" {
 		return ""
 	}
-	return begin(strings.TrimSuffix(text, ".")) + "."
+	return capitalizeUnlessName(strings.TrimSuffix(text, ".")) + "."
 }
 
-// begin makes a text a sentence. Names such as om1 stay as they are.
-func begin(text string) string {
+// capitalizeUnlessName capitalizes a text, unless it begins with a name such as om1.
+func capitalizeUnlessName(text string) string {
 	word, _, _ := strings.Cut(text, " ")
 	if len(word) < 2 || strings.ContainsFunc(word, func(r rune) bool { return !unicode.IsLetter(r) }) {
 		return text
@@ -47,15 +47,15 @@ func begin(text string) string {
 	return Capitalize(text)
 }
 
-// Step is what happened in a step.
+// Step returns the sentence that says what happened in step n.
 func Step(n int, event string) string { return fmt.Sprintf("Step %d: %s.", n, event) }
 
-// Recorded is a step of a file. state is its number there.
+// Recorded returns the sentence for a step of a file. state is the number that the file gives it.
 func Recorded(n, state int, event string) string {
 	return fmt.Sprintf("Step %d, state %d in the file: %s.", n, state, event)
 }
 
-// InVersion is what is said of a version, with its name in front: "In patched, step 7 cannot happen."
+// InVersion puts the name of a version before a sentence, as in "In patched, step 7 cannot happen."
 func InVersion(name, says string) string {
 	return "In " + name + ", " + Uncapitalize(says)
 }
@@ -75,7 +75,7 @@ func Judged(tool string) string {
 	return fmt.Sprintf("%s wrote states and the steps between them, and no rules.", tool)
 }
 
-// Logged is a step of a log.
+// Logged returns the sentence for a step that comes from a line of a log.
 func Logged(n, line int, event string) string {
 	return fmt.Sprintf("Step %d, line %d of the log: %s.", n, line, event)
 }
@@ -156,7 +156,7 @@ func Nothing(broken []string) string {
 // Deprecated: No output uses this wording.
 func Outside(n int) string { return Count(n, "outside event", "outside events") }
 
-// Rules is the label of the rules: how many are broken, and how many are there.
+// Rules returns a label that says how many of all rules are broken.
 func Rules(broken, all int) string {
 	switch {
 	case broken == 0 && all == 1:
@@ -205,8 +205,8 @@ func At(step int) string {
 	return fmt.Sprintf("At step %d", step)
 }
 
-// Instead is a value of another run beside that of this one. where begins the sentence: "At
-// step 15", or "With the patch".
+// Instead compares a value of another run with that of this one. where begins the sentence, as in
+// "At step 15" or "With the patch".
 func Instead(where, component, label, there, here string) string {
 	if strings.Contains(there+here, " ") {
 		there, here = "“"+there+"”", "“"+here+"”"
@@ -236,7 +236,7 @@ func BreaksLater(events int, rule string) string {
 	return fmt.Sprintf("But %d events later a rule is broken there: “%s”.", events, rule)
 }
 
-// Breaking is the first rule that a run breaks.
+// Breaking says which step breaks which rule.
 func Breaking(step int, rule string) string {
 	return fmt.Sprintf("Step %d breaks a rule: “%s”.", step, rule)
 }
@@ -249,7 +249,7 @@ func StillBreaks(step int, rule string) string {
 // Avoids says that a changed run does not break a rule.
 func Avoids(rule string) string { return fmt.Sprintf("Then this rule is not broken: “%s”.", rule) }
 
-// Lost are the steps of a changed run that can no longer happen.
+// Lost says which steps of a changed run can no longer happen.
 func Lost(steps []string) string {
 	if len(steps) == 1 {
 		return fmt.Sprintf("Step %s can then not happen.", steps[0])
@@ -257,12 +257,12 @@ func Lost(steps []string) string {
 	return fmt.Sprintf("These steps can then not happen: %s.", strings.Join(steps, ", "))
 }
 
-// steps counts steps.
-func steps(n int) string { return Count(n, "step", "steps") }
+// countSteps returns a count such as "1 step" or "3 steps".
+func countSteps(n int) string { return Count(n, "step", "steps") }
 
 // What becomes of the steps ahead when a reader chooses another event.
 
-// Kept says that they stay.
+// Kept says that the steps ahead stay as a second run when a reader chooses another event.
 func Kept(n int) string {
 	if n == 1 {
 		return "Your next step is kept as a second run."
@@ -271,14 +271,16 @@ func Kept(n int) string {
 }
 
 // GoesOn says that the event leads to a run that was kept.
-func GoesOn(n int) string { return fmt.Sprintf("This goes on with a kept run of %s.", steps(n)) }
+func GoesOn(n int) string { return fmt.Sprintf("This goes on with a kept run of %s.", countSteps(n)) }
 
-// NoRoom says that they are lost to the link.
-func NoRoom(n int) string { return fmt.Sprintf("The link has no room for your next %s.", steps(n)) }
+// NoRoom says that the steps ahead do not fit into the link.
+func NoRoom(n int) string {
+	return fmt.Sprintf("The link has no room for your next %s.", countSteps(n))
+}
 
 // NoRoomForBranch says that a run kept earlier is lost to the link.
 func NoRoomForBranch(n int) string {
-	return fmt.Sprintf("The link has no room for one of the kept runs, of %s.", steps(n))
+	return fmt.Sprintf("The link has no room for one of the kept runs, of %s.", countSteps(n))
 }
 
 // Sentences of earlier releases.

@@ -47,7 +47,7 @@ func writeResult(b *strings.Builder, s *engine.Scenario, name string, r explore.
 	}
 	fmt.Fprintf(b, "\n%s\n%s\n", name, counts)
 	for _, a := range r.Answers {
-		b.WriteString(line(s, a) + "\n")
+		b.WriteString(formatAnswer(s, a) + "\n")
 	}
 }
 
@@ -64,8 +64,8 @@ func parseCounts(counts string) (r explore.Result, err error) {
 	return r, err
 }
 
-// line is an answer: "agreement broken, 312 states, after a1.a2.f1".
-func line(s *engine.Scenario, a explore.Answer) string {
+// formatAnswer returns an answer as a line, such as "agreement broken, 312 states, after a1.a2.f1".
+func formatAnswer(s *engine.Scenario, a explore.Answer) string {
 	text := a.Name + " " + string(a.Verdict)
 	if a.States > 0 {
 		text += fmt.Sprintf(", %d states", a.States)
@@ -107,7 +107,7 @@ func Read(s *engine.Scenario) map[engine.Setup]explore.Result {
 	return known
 }
 
-// readResult is parseResult for a model that may panic.
+// readResult calls parseResult, and returns false if that fails or the model panics.
 func readResult(u engine.Setup, lines []string) (r explore.Result, ok bool) {
 	var err error
 	f := engine.Contain(func() { r, err = parseResult(u, lines) })
@@ -127,9 +127,9 @@ func parseResult(u engine.Setup, lines []string) (explore.Result, error) {
 	}
 	for i, v := range properties {
 		a := explore.Answer{Name: v.Property, Title: v.Title, Kind: v.Kind, Again: v.Again, Unpromised: v.Unpromised, Inapplicable: v.Inapplicable, Loop: -1}
-		err := parse(u.Scenario(), lines[i+1], &a)
+		err := parseAnswer(u.Scenario(), lines[i+1], &a)
 		if err == nil && a.Found() {
-			err = confirm(m, i, &a)
+			err = confirmByReplay(m, i, &a)
 		}
 		if err == nil && r.Simulation != nil && !a.Found() && a.Verdict != engine.Unknown {
 			err = errors.New("random runs decide nothing without a schedule")
@@ -142,9 +142,9 @@ func parseResult(u engine.Setup, lines []string) (explore.Result, error) {
 	return r, nil
 }
 
-// confirm replays the schedule of an answer and adds the reason. An error means that
-// the schedule does not show what the answer says.
-func confirm(m engine.Machine, property int, a *explore.Answer) error {
+// confirmByReplay replays the schedule of an answer and adds the reason. An error means that the
+// schedule does not show what the answer says.
+func confirmByReplay(m engine.Machine, property int, a *explore.Answer) error {
 	run := engine.Replay(m, a.Schedule)
 	for n, step := range run.Steps {
 		if !step.Happened() {
@@ -158,8 +158,8 @@ func confirm(m engine.Machine, property int, a *explore.Answer) error {
 	return nil
 }
 
-// parse reads a line as it is printed.
-func parse(s *engine.Scenario, text string, a *explore.Answer) error {
+// parseAnswer reads a line that formatAnswer has written into a.
+func parseAnswer(s *engine.Scenario, text string, a *explore.Answer) error {
 	parts := strings.Split(text, ", ")
 	name, verdict, _ := strings.Cut(parts[0], " ")
 	if name != a.Name {
@@ -175,7 +175,7 @@ func parse(s *engine.Scenario, text string, a *explore.Answer) error {
 		case rest == "runs":
 			a.Runs, err = strconv.Atoi(first)
 		case first == "after":
-			err = schedule(s, rest, a)
+			err = parseSchedule(s, rest, a)
 		case first == string(explore.Loop):
 			a.Finish = explore.Loop
 			_, err = fmt.Sscanf(rest, "from %d", &a.Loop)
@@ -189,7 +189,7 @@ func parse(s *engine.Scenario, text string, a *explore.Answer) error {
 	return nil
 }
 
-func schedule(s *engine.Scenario, codes string, a *explore.Answer) error {
+func parseSchedule(s *engine.Scenario, codes string, a *explore.Answer) error {
 	a.Schedule = engine.Schedule{}
 	if codes == atStart {
 		return nil

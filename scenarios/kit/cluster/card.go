@@ -34,14 +34,14 @@ type Collection interface {
 // Role shows a word beside the component's name, such as "FOLLOWER". It stands out if leads is true.
 // Its cell is "role".
 func (c *Card) Role(role string, leads bool) {
-	c.cell("role", "role", role)
+	c.addCell("role", "role", role)
 	c.node.Role, c.node.Leads = role, leads
 }
 
 // Value shows one value beside its title. A bool is "yes" or "no".
 func (c *Card) Value(key, title string, value any) *Place {
-	cells := c.cell(key, title, value)
-	return c.place(scene.ValuePlace(title, scene.Item{Text: c.own[len(c.own)-1].Value, Cells: cells}))
+	cells := c.addCell(key, title, value)
+	return c.addPlace(scene.ValuePlace(title, scene.Item{Text: c.own[len(c.own)-1].Value, Cells: cells}))
 }
 
 // Slots shows a list or a set as a row of boxes, as many as it has room for. Each box is a cell,
@@ -55,23 +55,23 @@ func (c *Card) Slots(key, title string, items Collection, look scene.Look) *Plac
 		if i < len(texts) {
 			value, item.Look = texts[i], look
 			item.Text, item.Sub = splitDetail(value)
-			c.identify(&item, value, place.Items)
+			c.assignItemID(&item, value, place.Items)
 		}
 		item.Cells = []string{fmt.Sprint(c.node.Key, "/", key, "/", i)}
 		place.Items = append(place.Items, item)
 		table.Cells = append(table.Cells, kit.Cell(fmt.Sprint(i), fmt.Sprint(lowerFirst(title), " ", i), value))
 	}
 	c.tables = append(c.tables, table)
-	return c.place(place)
+	return c.addPlace(place)
 }
 
 // Blame marks a cell of this component as the cause, for as long as a rule is broken. Call it only
 // in the states in which the cell is to blame.
 func (c *Card) Blame(rule, key string) { c.blamed = append(c.blamed, blame{rule, key}) }
 
-// identify gives an item an ID that follows from its text. A second item with that text slides out
-// of the first one.
-func (c *Card) identify(item *scene.Item, text string, row []scene.Item) {
+// assignItemID gives an item an ID that follows from its text. A second item with that text slides
+// out of the first one.
+func (c *Card) assignItemID(item *scene.Item, text string, row []scene.Item) {
 	earlier := slices.Clone(row)
 	for _, p := range c.places {
 		earlier = append(earlier, p.place.Items...)
@@ -82,12 +82,12 @@ func (c *Card) identify(item *scene.Item, text string, row []scene.Item) {
 	}
 }
 
-func (c *Card) cell(key, title string, value any) []string {
+func (c *Card) addCell(key, title string, value any) []string {
 	c.own = append(c.own, kit.Cell(key, lowerFirst(title), value))
 	return []string{c.node.Key + "/" + key}
 }
 
-func (c *Card) place(place scene.Place) *Place {
+func (c *Card) addPlace(place scene.Place) *Place {
 	place.Essential = true
 	c.places = append(c.places, &Place{c, place})
 	return c.places[len(c.places)-1]
@@ -109,7 +109,7 @@ type Place struct {
 
 // Mark shows an index under slots, as a line below the first n of them. It is a cell, too.
 func (p *Place) Mark(key, label string, n int8) *Place {
-	p.place.Marks = append(p.place.Marks, scene.Mark{Label: fmt.Sprint(label, " ", n), Through: int(n), Cells: p.card.cell(key, label, n)})
+	p.place.Marks = append(p.place.Marks, scene.Mark{Label: fmt.Sprint(label, " ", n), Through: int(n), Cells: p.card.addCell(key, label, n)})
 	return p
 }
 
@@ -147,12 +147,12 @@ func (p *Place) Flows() *Place {
 	return p
 }
 
-// draw returns the node, with the flags of its cells. The harm wins over the cause.
-func (c *Card) draw(context scene.Context, harmed []string) scene.Node {
+// drawNode returns the node, with the flags of its cells. The harm wins over the cause.
+func (c *Card) drawNode(context scene.Context, harmed []string) scene.Node {
 	var causes []string
 	for _, b := range c.blamed {
 		if !slices.ContainsFunc(c.places, func(p *Place) bool { return slices.Contains(p.place.AllCells(), c.node.Key+"/"+b.key) }) {
-			panic(fmt.Sprintf("Blame names the cell %q, and %s shows none: it is one of %s", b.key, c.node.Key, c.shownKeys()))
+			panic(fmt.Sprintf("Blame names the cell %q, and %s shows none: it is one of %s", b.key, c.node.Key, c.joinCellKeys()))
 		}
 		if context.IsBroken(b.rule) {
 			causes = append(causes, c.node.Key+"/"+b.key)
@@ -212,7 +212,7 @@ func slotsAsValue(slots scene.Place) scene.Place {
 	return place
 }
 
-func (c *Card) shownKeys() string {
+func (c *Card) joinCellKeys() string {
 	var keys []string
 	for _, p := range c.places {
 		for _, key := range p.place.AllCells() {

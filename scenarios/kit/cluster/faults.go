@@ -64,8 +64,8 @@ func budgetsOf(u engine.Setup) (b budgets) {
 
 func (b budgets) has(f fault) bool { return b[f] >= 0 }
 
-// absent says that this setup does not have a fault, or returns "".
-func (b budgets) absent(f fault) string {
+// absenceReason says that this setup does not have a fault, or returns "".
+func (b budgets) absenceReason(f fault) string {
 	return kit.Only(b[f] <= 0, "this setup has no "+faults[f].title)
 }
 
@@ -77,7 +77,7 @@ const (
 	carrying              = inBudget << faultKinds // of each link
 )
 
-func (c *builder[N, M, G]) facts(s *State[N, M, G]) (facts engine.Facts) {
+func (c *builder[N, M, G]) factsOf(s *State[N, M, G]) (facts engine.Facts) {
 	for i, down := range s.down[:s.size] {
 		if down {
 			facts |= stopped << i
@@ -97,8 +97,9 @@ func (c *builder[N, M, G]) facts(s *State[N, M, G]) (facts engine.Facts) {
 	return facts
 }
 
-// needed returns the facts that an event needs: none, if the author has added it to the model.
-func (c *builder[N, M, G]) needed(action string, at engine.At) engine.Facts {
+// factsNeededBy returns the facts that an event needs: none, if the author has added it to the
+// model.
+func (c *builder[N, M, G]) factsNeededBy(action string, at engine.At) engine.Facts {
 	if needs := c.needs[action]; needs != nil {
 		return needs(at)
 	}
@@ -110,17 +111,17 @@ func (c *builder[N, M, G]) addCrashes() {
 		return
 	}
 	each := engine.Each(c.Nodes)
-	absent := func(at engine.At) string { return cmp.Or(c.lacks(at[0]), c.budgets.absent(crashes)) }
-	c.add(engine.Action[State[N, M, G]]{
+	absent := func(at engine.At) string { return cmp.Or(c.missingNodeReason(at[0]), c.budgets.absenceReason(crashes)) }
+	c.addAction(engine.Action[State[N, M, G]]{
 		Name: "crash", Key: "x", Label: "{0} crashes", Each: each, Group: engine.GroupEnvironment, Sign: engine.Fault, Absent: absent,
 		Unless: func(s *State[N, M, G], at engine.At) engine.Reason {
 			if s.down[at[0]] {
 				return engine.Because(isDown)
 			}
-			return c.exceeds(s, crashes)
+			return c.requireBudget(s, crashes)
 		},
 	}, c.crash, func(at engine.At) engine.Facts { return running<<at[0] | inBudget<<crashes })
-	c.add(engine.Action[State[N, M, G]]{
+	c.addAction(engine.Action[State[N, M, G]]{
 		Name: "restart", Key: "r", Label: "{0} restarts", Each: each, Group: engine.GroupEnvironment, Fair: true, Absent: absent,
 		Unless: func(s *State[N, M, G], at engine.At) engine.Reason {
 			return kit.Require(s.down[at[0]], "it is running")
@@ -128,8 +129,8 @@ func (c *builder[N, M, G]) addCrashes() {
 	}, c.restart, func(at engine.At) engine.Facts { return stopped << at[0] })
 }
 
-// exceeds returns a reason if the budget of a fault is used up.
-func (c *builder[N, M, G]) exceeds(s *State[N, M, G], f fault) engine.Reason {
+// requireBudget returns a reason if the budget of a fault is used up.
+func (c *builder[N, M, G]) requireBudget(s *State[N, M, G], f fault) engine.Reason {
 	return kit.Require(s.used[f] < c.budgets[f], faults[f].usedUp)
 }
 
@@ -138,7 +139,7 @@ func (c *builder[N, M, G]) crash(t Turn[N, M, G]) {
 	t.used[crashes]++
 	for i := int8(0); c.Connections && i < t.inFlight.Len(); {
 		if l := t.inFlight.Items()[i].link; l.from() == t.I || l.to() == t.I {
-			t.take(i, engine.Lost)
+			t.takeMessage(i, engine.Lost)
 		} else {
 			i++
 		}

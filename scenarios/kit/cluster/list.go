@@ -120,7 +120,7 @@ func (s *Set[T, A]) Add(member T) {
 		return
 	}
 	i, members := int8(0), s.Members()
-	for i < s.Len() && compare(reflect.TypeFor[T](), unsafe.Pointer(&members[i]), unsafe.Pointer(&member)) < 0 {
+	for i < s.Len() && compareValues(reflect.TypeFor[T](), unsafe.Pointer(&members[i]), unsafe.Pointer(&member)) < 0 {
 		i++
 	}
 	s.members.Insert(i, member)
@@ -139,8 +139,8 @@ func (s Set[T, A]) String() string { return s.members.String() }
 func (s Set[T, A]) texts() []string { return s.members.texts() }
 func (s Set[T, A]) capacity() int   { return s.members.capacity() }
 
-// compare orders two values of a type. With reflect.Value they would move to the heap.
-func compare(t reflect.Type, a, b unsafe.Pointer) (order int) {
+// compareValues orders two values of a type. With reflect.Value they would move to the heap.
+func compareValues(t reflect.Type, a, b unsafe.Pointer) (order int) {
 	switch t.Kind() {
 	case reflect.Int8:
 		return compareAs[int8](a, b)
@@ -165,12 +165,12 @@ func compare(t reflect.Type, a, b unsafe.Pointer) (order int) {
 	case reflect.Array:
 		for i := 0; order == 0 && i < t.Len(); i++ {
 			at := uintptr(i) * t.Elem().Size()
-			order = compare(t.Elem(), unsafe.Add(a, at), unsafe.Add(b, at))
+			order = compareValues(t.Elem(), unsafe.Add(a, at), unsafe.Add(b, at))
 		}
 	case reflect.Struct:
 		for i := 0; order == 0 && i < t.NumField(); i++ {
 			f := t.Field(i)
-			order = compare(f.Type, unsafe.Add(a, f.Offset), unsafe.Add(b, f.Offset))
+			order = compareValues(f.Type, unsafe.Add(a, f.Offset), unsafe.Add(b, f.Offset))
 		}
 	default:
 		panic(fmt.Sprintf("a member of a Set has a %s: use integers, booleans, and arrays and structs of them", t))

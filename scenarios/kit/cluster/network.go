@@ -23,11 +23,11 @@ func (c *builder[N, M, G]) addNetwork() {
 		if s.down[at[0]] {
 			return engine.Because(isDown)
 		}
-		return lacksMessage(s, at)
+		return requireMessage(s, at)
 	}
-	c.add(receive, func(t Turn[N, M, G]) {
-		first, _ := t.find(linkOf(t.Arg, t.I))
-		c.Receive(t, t.Arg, t.take(first, engine.Received))
+	c.addAction(receive, func(t Turn[N, M, G]) {
+		first, _ := t.findMessagesOn(linkOf(t.Arg, t.I))
+		c.Receive(t, t.Arg, t.takeMessage(first, engine.Received))
 	}, func(at engine.At) engine.Facts { return running<<at[0] | carrying<<linkAt(at) })
 	c.addLosses()
 	c.addDuplicates()
@@ -39,27 +39,29 @@ func (c *builder[N, M, G]) addNetwork() {
 func (c *builder[N, M, G]) linkAction(name, key, label, sentence, absent string) engine.Action[State[N, M, G]] {
 	return engine.Action[State[N, M, G]]{
 		Name: name, Key: key, Label: label, Each: engine.Pairs(c.Nodes), Group: engine.GroupEnvironment, Sign: engine.Fault,
-		Absent: func(at engine.At) string { return cmp.Or(c.lacks(at[0]), c.lacks(at[1]), absent) },
+		Absent: func(at engine.At) string {
+			return cmp.Or(c.missingNodeReason(at[0]), c.missingNodeReason(at[1]), absent)
+		},
 		Says: func(s *State[N, M, G], at engine.At) engine.Words {
-			first, _ := s.find(linkAt(at))
+			first, _ := s.findMessagesOn(linkAt(at))
 			head, _ := splitDetail(fmt.Sprint(s.inFlight.At(first + at[2]).message))
 			return engine.Words{Sentence: fmt.Sprintf(sentence, c.Nodes[at[0]].Name, c.Nodes[at[1]].Name, head), Brief: name + " " + head}
 		},
 	}
 }
 
-func lacksMessage[N, M, G comparable](s *State[N, M, G], at engine.At) engine.Reason {
-	_, n := s.find(linkAt(at))
+func requireMessage[N, M, G comparable](s *State[N, M, G], at engine.At) engine.Reason {
+	_, n := s.findMessagesOn(linkAt(at))
 	if n > 0 && n <= at[2] {
 		return engine.Because("the link has only {0|message|messages}", int(n))
 	}
 	return kit.Require(n > 0, "no message is on its way")
 }
 
-// budgeted returns the guard of a fault that needs a message and some of its budget.
-func (c *builder[N, M, G]) budgeted(f fault) func(*State[N, M, G], engine.At) engine.Reason {
+// faultGuard returns the guard of a fault that needs a message and some of its budget.
+func (c *builder[N, M, G]) faultGuard(f fault) func(*State[N, M, G], engine.At) engine.Reason {
 	return func(s *State[N, M, G], at engine.At) engine.Reason {
-		return cmp.Or(lacksMessage(s, at), c.exceeds(s, f))
+		return cmp.Or(requireMessage(s, at), c.requireBudget(s, f))
 	}
 }
 
@@ -68,62 +70,62 @@ func (c *builder[N, M, G]) addLosses() {
 	if !c.budgets.has(losses) && !missesWhileDown {
 		return
 	}
-	absent := kit.Only(!missesWhileDown || c.budgets[crashes] == 0, c.budgets.absent(losses))
+	absent := kit.Only(!missesWhileDown || c.budgets[crashes] == 0, c.budgets.absenceReason(losses))
 	lose := c.linkAction("lose", "l", "a message from {1} to {0} is lost", "“%[3]s” from %[2]s to %[1]s is lost", absent)
 	lose.Unless = func(s *State[N, M, G], at engine.At) engine.Reason {
-		if why := lacksMessage(s, at); !why.Well() || s.down[at[0]] {
+		if why := requireMessage(s, at); !why.Well() || s.down[at[0]] {
 			return why
 		}
-		return c.exceeds(s, losses)
+		return c.requireBudget(s, losses)
 	}
 	lose.Do = func(s *State[N, M, G], at engine.At, r *engine.Recorder) {
 		if !s.down[at[0]] {
 			s.used[losses]++
 		}
-		first, _ := s.find(linkAt(at))
-		c.turn(s, at, r).take(first, engine.Lost)
+		first, _ := s.findMessagesOn(linkAt(at))
+		c.newTurn(s, at, r).takeMessage(first, engine.Lost)
 	}
-	c.add(lose, nil, func(at engine.At) engine.Facts { return carrying << linkAt(at) })
+	c.addAction(lose, nil, func(at engine.At) engine.Facts { return carrying << linkAt(at) })
 }
 
 func (c *builder[N, M, G]) addDuplicates() {
 	if !c.budgets.has(duplicates) {
 		return
 	}
-	duplicate := c.linkAction("duplicate", "u", "a message from {1} to {0} is duplicated", "“%[3]s” from %[2]s to %[1]s is duplicated", c.budgets.absent(duplicates))
-	duplicate.Unless = c.budgeted(duplicates)
+	duplicate := c.linkAction("duplicate", "u", "a message from {1} to {0} is duplicated", "“%[3]s” from %[2]s to %[1]s is duplicated", c.budgets.absenceReason(duplicates))
+	duplicate.Unless = c.faultGuard(duplicates)
 	duplicate.Do = func(s *State[N, M, G], at engine.At, r *engine.Recorder) {
 		s.used[duplicates]++
-		first, n := s.find(linkAt(at))
-		t, e := c.turn(s, at, r), s.inFlight.At(first)
-		t.insert(first, n, e)
-		t.record(e, engine.Duplicated)
+		first, n := s.findMessagesOn(linkAt(at))
+		t, e := c.newTurn(s, at, r), s.inFlight.At(first)
+		t.insertMessage(first, n, e)
+		t.recordTransit(e, engine.Duplicated)
 	}
-	c.add(duplicate, nil, func(at engine.At) engine.Facts { return carrying<<linkAt(at) | inBudget<<duplicates })
+	c.addAction(duplicate, nil, func(at engine.At) engine.Facts { return carrying<<linkAt(at) | inBudget<<duplicates })
 }
 
 func (c *builder[N, M, G]) addReorders() {
 	if !c.budgets.has(reorders) {
 		return
 	}
-	reorder := c.linkAction("reorder", "o", "message {2} from {1} to {0} overtakes the older ones", "“%[3]s” from %[2]s to %[1]s overtakes the older messages", c.budgets.absent(reorders))
+	reorder := c.linkAction("reorder", "o", "message {2} from {1} to {0} overtakes the older ones", "“%[3]s” from %[2]s to %[1]s overtakes the older messages", c.budgets.absenceReason(reorders))
 	var positions []engine.Arg
 	for i := int8(1); i < c.env.linkCapacity; i++ {
 		positions = append(positions, engine.Arg{Name: fmt.Sprint(i + 1), Short: fmt.Sprint(i + 1), N: i})
 	}
-	reorder.Each, reorder.Unless = combine(reorder.Each, positions), c.budgeted(reorders)
+	reorder.Each, reorder.Unless = crossWithArgs(reorder.Each, positions), c.faultGuard(reorders)
 	reorder.Do = func(s *State[N, M, G], at engine.At, _ *engine.Recorder) {
 		s.used[reorders]++
-		first, _ := s.find(linkAt(at))
+		first, _ := s.findMessagesOn(linkAt(at))
 		s.inFlight.Insert(first, s.inFlight.Take(first+at[2]))
 	}
-	c.add(reorder, nil, func(at engine.At) engine.Facts { return carrying<<linkAt(at) | inBudget<<reorders })
+	c.addAction(reorder, nil, func(at engine.At) engine.Facts { return carrying<<linkAt(at) | inBudget<<reorders })
 }
 
-// inFlight lists the messages that Init has sent.
-func (c *builder[N, M, G]) inFlight(s *State[N, M, G]) (all []engine.Transit) {
+// initialTransits lists the messages that Init has sent.
+func (c *builder[N, M, G]) initialTransits(s *State[N, M, G]) (all []engine.Transit) {
 	for _, e := range s.inFlight.Items() {
-		all = append(all, e.transit(c.Nodes, engine.Sent))
+		all = append(all, e.toTransit(c.Nodes, engine.Sent))
 	}
 	return all
 }

@@ -9,8 +9,8 @@ import (
 	"interleave/engine/scene"
 )
 
-// cards returns what all components show: those outside first, then the nodes.
-func (c *builder[N, M, G]) cards(s *State[N, M, G]) []*Card {
+// buildCards returns what all components show: those outside first, then the nodes.
+func (c *builder[N, M, G]) buildCards(s *State[N, M, G]) []*Card {
 	var cards []*Card
 	for _, o := range c.Outside {
 		card := &Card{node: scene.Node{Key: o.Key, Size: scene.Outside}}
@@ -19,9 +19,9 @@ func (c *builder[N, M, G]) cards(s *State[N, M, G]) []*Card {
 	}
 	for i := range s.size {
 		card := &Card{node: scene.Node{Key: c.Nodes[i].Name}}
-		c.Show(c.turn(s, engine.At{i}, nil), card)
+		c.Show(c.newTurn(s, engine.At{i}, nil), card)
 		if c.budgets.has(crashes) {
-			card.cell("running", "running", !s.down[i])
+			card.addCell("running", "running", !s.down[i])
 		}
 		if s.down[i] {
 			card.node.Condition = scene.Crashed
@@ -49,16 +49,16 @@ func (c *builder[N, M, G]) showInbox(s *State[N, M, G], to int8, card *Card) {
 		if s.size > 2 {
 			item.Text = sender + ": " + item.Text
 		}
-		card.identify(&item, text, inbox.Items)
+		card.assignItemID(&item, text, inbox.Items)
 		inbox.Items, texts = append(inbox.Items, item), append(texts, text)
 	}
-	inbox.Cells = card.cell("inbox", inbox.Title, cmp.Or(strings.Join(texts, " / "), engine.Empty))
-	card.place(inbox)
+	inbox.Cells = card.addCell("inbox", inbox.Title, cmp.Or(strings.Join(texts, " / "), engine.Empty))
+	card.addPlace(inbox)
 }
 
-func (c *builder[N, M, G]) view(s *State[N, M, G], _ engine.Tallies) (v engine.View) {
+func (c *builder[N, M, G]) buildView(s *State[N, M, G], _ engine.Tallies) (v engine.View) {
 	kinds := map[string]string{} // by the keys of the cells: nodes with the same ones share a table
-	for _, card := range c.cards(s) {
+	for _, card := range c.buildCards(s) {
 		p := engine.Panel{Key: card.node.Key, Kind: card.node.Key, Title: card.node.Key, Tables: append(card.tables, engine.Table{Cells: card.own})}
 		if card.node.Size != scene.Outside {
 			var keys string
@@ -78,15 +78,15 @@ func (c *builder[N, M, G]) view(s *State[N, M, G], _ engine.Tallies) (v engine.V
 	return v
 }
 
-func (c *builder[N, M, G]) scene(s *State[N, M, G], context scene.Context) (drawing scene.Scene) {
+func (c *builder[N, M, G]) drawScene(s *State[N, M, G], context scene.Context) (drawing scene.Scene) {
 	var harmed []string
 	for _, rule := range c.Rules {
 		if context.IsBroken(rule.Name) {
 			harmed = append(harmed, rule.Fails(s).Cells(c.Names)...)
 		}
 	}
-	for i, card := range c.cards(s) {
-		node := card.draw(context, harmed)
+	for i, card := range c.buildCards(s) {
+		node := card.drawNode(context, harmed)
 		if n, last := i-len(c.Outside), len(node.Places)-1; n >= 0 && c.Receive != nil && len(node.Places[last].Items) == 0 && !c.receivers()[n] {
 			node.Places = node.Places[:last] // an inbox that stays empty
 		}

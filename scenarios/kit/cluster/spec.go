@@ -89,7 +89,7 @@ func (spec Spec[N, M, G]) Model(u engine.Setup) engine.Model[State[N, M, G]] {
 	spec.Size = cmp.Or(spec.Size, len(spec.Nodes))
 	c := &builder[N, M, G]{Spec: spec, budgets: budgetsOf(u), needs: map[string]func(engine.At) engine.Facts{}}
 	c.env = environment{names: spec.Nodes, linkCapacity: int8(min(cmp.Or(spec.LinkCapacity, 2), MaxInFlight)), connections: spec.Connections, receives: spec.Receive != nil}
-	if mistakes := c.mistakes(); mistakes != nil {
+	if mistakes := c.specMistakes(); mistakes != nil {
 		panic(strings.Join(mistakes, "\n"))
 	}
 	for _, step := range spec.Steps {
@@ -102,11 +102,11 @@ func (spec Spec[N, M, G]) Model(u engine.Setup) engine.Model[State[N, M, G]] {
 			panic(fmt.Sprintf("Spec.Functions names the action %q, and there is none: it is one of %s", name, c.actionNames()))
 		}
 	}
-	start := c.start()
+	start := c.initialState()
 	c.receivers = sync.OnceValue(func() [MaxNodes]bool { return c.findReceivers(start) })
 	return engine.Model[State[N, M, G]]{
-		Init: start, InFlight: c.inFlight, Actions: c.actions, Properties: spec.Rules, Differs: spec.Differs, Names: spec.Names, View: c.view, Scene: c.scene,
-		Filter: engine.Filter[State[N, M, G]]{Facts: c.facts, Needs: c.needed},
+		Init: start, InFlight: c.initialTransits, Actions: c.actions, Properties: spec.Rules, Differs: spec.Differs, Names: spec.Names, View: c.buildView, Scene: c.drawScene,
+		Filter: engine.Filter[State[N, M, G]]{Facts: c.factsOf, Needs: c.factsNeededBy},
 	}
 }
 
@@ -121,8 +121,8 @@ type builder[N, M, G comparable] struct {
 	receivers func() [MaxNodes]bool // see findReceivers
 }
 
-// mistakes lists what is wrong with the Spec.
-func (c *builder[N, M, G]) mistakes() (all []string) {
+// specMistakes lists what is wrong with the Spec.
+func (c *builder[N, M, G]) specMistakes() (all []string) {
 	note := func(isWrong bool, format string, args ...any) {
 		if isWrong {
 			all = append(all, fmt.Sprintf(format, args...))
@@ -150,17 +150,17 @@ func (c *builder[N, M, G]) actionNames() string {
 	return strings.Join(names, ", ")
 }
 
-func (c *builder[N, M, G]) start() State[N, M, G] {
+func (c *builder[N, M, G]) initialState() State[N, M, G] {
 	s := &State[N, M, G]{size: int8(c.Size)}
 	defer c.nameOverflow(s)
 	for i := int8(0); c.Init != nil && i < s.size; i++ {
-		c.Init(c.turn(s, engine.At{i}, nil))
+		c.Init(c.newTurn(s, engine.At{i}, nil))
 	}
 	return *s
 }
 
-// turn returns the turn of an event's first argument. The second one is its Arg.
-func (c *builder[N, M, G]) turn(s *State[N, M, G], at engine.At, r *engine.Recorder) Turn[N, M, G] {
+// newTurn returns the turn of an event's first argument. The second one is its Arg.
+func (c *builder[N, M, G]) newTurn(s *State[N, M, G], at engine.At, r *engine.Recorder) Turn[N, M, G] {
 	return Turn[N, M, G]{State: s, Recorder: r, Me: &s.nodes[at[0]], I: at[0], Arg: at[1], env: &c.env}
 }
 
@@ -170,36 +170,38 @@ func (c *builder[N, M, G]) addStep(step Step[N, M, G]) {
 		each = engine.Each(step.On)
 	}
 	if step.With != nil {
-		each = combine(each, step.With)
+		each = crossWithArgs(each, step.With)
 	}
-	absent := func(at engine.At) string { return cmp.Or(c.lacks(at[0]), step.Absent) }
+	absent := func(at engine.At) string { return cmp.Or(c.missingNodeReason(at[0]), step.Absent) }
 	if step.WithPeer {
-		each = slices.DeleteFunc(combine(each, c.Nodes), func(pair []engine.Arg) bool { return pair[0].N == pair[1].N })
-		absent = func(at engine.At) string { return cmp.Or(c.lacks(at[0]), c.lacks(at[1]), step.Absent) }
+		each = slices.DeleteFunc(crossWithArgs(each, c.Nodes), func(pair []engine.Arg) bool { return pair[0].N == pair[1].N })
+		absent = func(at engine.At) string {
+			return cmp.Or(c.missingNodeReason(at[0]), c.missingNodeReason(at[1]), step.Absent)
+		}
 	}
 	var says func(*State[N, M, G], engine.At) engine.Words
 	if step.Says != nil {
 		says = func(s *State[N, M, G], at engine.At) engine.Words {
-			return engine.Words{Sentence: c.Nodes[at[0]].Name + " " + step.Says(c.turn(s, at, nil)), Brief: step.Name}
+			return engine.Words{Sentence: c.Nodes[at[0]].Name + " " + step.Says(c.newTurn(s, at, nil)), Brief: step.Name}
 		}
 	}
 	unless := step.Unless
-	c.add(engine.Action[State[N, M, G]]{
+	c.addAction(engine.Action[State[N, M, G]]{
 		Name: step.Name, Key: step.Key, Label: step.Label, Fair: step.Fair, Group: cmp.Or(step.Group, engine.GroupLog), Sign: step.Sign, Each: each, Says: says,
 		Absent: absent,
 		Unless: func(s *State[N, M, G], at engine.At) engine.Reason {
 			if s.down[at[0]] || unless == nil {
 				return kit.Require(!s.down[at[0]], isDown)
 			}
-			return engine.Reason{Text: unless(c.turn(s, at, nil))}
+			return engine.Reason{Text: unless(c.newTurn(s, at, nil))}
 		},
 	}, step.Do, func(at engine.At) engine.Facts { return running << at[0] })
 }
 
 const isDown = "it is down"
 
-// combine appends each of the arguments to each tuple.
-func combine(tuples [][]engine.Arg, args []engine.Arg) [][]engine.Arg {
+// crossWithArgs appends each of the arguments to each tuple.
+func crossWithArgs(tuples [][]engine.Arg, args []engine.Arg) [][]engine.Arg {
 	all := [][]engine.Arg{}
 	for _, tuple := range tuples {
 		for _, arg := range args {
@@ -209,26 +211,29 @@ func combine(tuples [][]engine.Arg, args []engine.Arg) [][]engine.Arg {
 	return all
 }
 
-// lacks says that this setup does not have a node, or returns "".
-func (c *builder[N, M, G]) lacks(node int8) string {
+// missingNodeReason says that this setup does not have a node, or returns "".
+func (c *builder[N, M, G]) missingNodeReason(node int8) string {
 	return kit.Only(int(node) >= c.Size, "this setup has no "+c.Nodes[node].Name)
 }
 
-// add adds an action. If do is not nil, it becomes the effect, and can add to the event's words.
-func (c *builder[N, M, G]) add(a engine.Action[State[N, M, G]], do func(Turn[N, M, G]), needs func(engine.At) engine.Facts) {
+// addAction adds an action. If do is not nil, it becomes the effect, and can add to the event's
+// words.
+func (c *builder[N, M, G]) addAction(a engine.Action[State[N, M, G]], do func(Turn[N, M, G]), needs func(engine.At) engine.Facts) {
 	if c.needs[a.Name] != nil {
 		panic("two actions are called " + a.Name + ": rename the step")
 	}
 	if do != nil {
 		a.Do = func(s *State[N, M, G], at engine.At, r *engine.Recorder) {
 			defer c.nameOverflow(s)
-			do(c.turn(s, at, r))
+			do(c.newTurn(s, at, r))
 		}
 		begin := a.Says
 		if begin == nil {
 			begin = func(_ *State[N, M, G], at engine.At) engine.Words { return labelWords(&a, at) }
 		}
-		a.Says = func(s *State[N, M, G], at engine.At) engine.Words { return c.complete(begin(s, at), *s, at, do) }
+		a.Says = func(s *State[N, M, G], at engine.At) engine.Words {
+			return c.appendEffectClauses(begin(s, at), *s, at, do)
+		}
 	}
 	a.Function = c.Functions[a.Name]
 	c.actions, c.needs[a.Name] = append(c.actions, a), needs
@@ -248,14 +253,14 @@ func labelWords[S comparable](a *engine.Action[S], at engine.At) engine.Words {
 	return words
 }
 
-// complete tries an effect on a copy of the state, and adds its clauses to the words.
-func (c *builder[N, M, G]) complete(words engine.Words, s State[N, M, G], at engine.At, do func(Turn[N, M, G])) engine.Words {
-	env, silent, t := c.env, s, c.turn(&s, at, nil)
+// appendEffectClauses tries an effect on a copy of the state, and adds its clauses to the words.
+func (c *builder[N, M, G]) appendEffectClauses(words engine.Words, s State[N, M, G], at engine.At, do func(Turn[N, M, G])) engine.Words {
+	env, silent, t := c.env, s, c.newTurn(&s, at, nil)
 	env.sentence = &sentence{text: words.Sentence, subject: at[0], names: c.Names}
 	t.env = &env
 	if f := engine.Contain(func() { do(t) }); f == nil {
 		words.Sentence = env.sentence.text
-	} else if engine.Contain(func() { do(c.turn(&silent, at, nil)) }) == nil {
+	} else if engine.Contain(func() { do(c.newTurn(&silent, at, nil)) }) == nil {
 		panic(f) // the words have failed. A failure of the effect waits until the event happens.
 	}
 	return words

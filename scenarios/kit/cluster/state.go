@@ -22,7 +22,7 @@ type State[N, M, G comparable] struct {
 	size  int8
 	used  [faultKinds]int8
 
-	// inFlight is sorted by link, and within a link by age. So the order in which different links
+	// initialTransits is sorted by link, and within a link by age. So the order in which different links
 	// got their messages makes no difference between states.
 	inFlight List[envelope[M], [MaxInFlight]envelope[M]]
 }
@@ -54,12 +54,12 @@ func (s *State[N, M, G]) IsDown(i int8) bool { return s.down[i] }
 
 // InFlight returns the number of messages on their way from one node to another.
 func (s *State[N, M, G]) InFlight(from, to int8) int8 {
-	_, n := s.find(linkOf(from, to))
+	_, n := s.findMessagesOn(linkOf(from, to))
 	return n
 }
 
-// find returns where the messages of a link begin, and how many there are.
-func (s *State[N, M, G]) find(l link) (first, n int8) {
+// findMessagesOn returns where the messages of a link begin, and how many there are.
+func (s *State[N, M, G]) findMessagesOn(l link) (first, n int8) {
 	all := s.inFlight.Items()
 	for i := range all {
 		if all[i].link < l {
@@ -86,7 +86,7 @@ type Turn[N, M, G comparable] struct {
 	env *environment
 }
 
-// environment is what a turn knows of its Spec.
+// environment holds the parts of a Spec that a turn needs.
 type environment struct {
 	names        []engine.Arg
 	linkCapacity int8
@@ -113,13 +113,13 @@ func (t Turn[N, M, G]) Send(to int8, m M) {
 		panic(t.Name() + " sends a message, so the Spec needs a Receive")
 	}
 	e := envelope[M]{linkOf(t.I, to), m}
-	t.record(e, engine.Sent)
+	t.recordTransit(e, engine.Sent)
 	if t.env.connections && t.down[to] {
-		t.record(e, engine.Lost)
+		t.recordTransit(e, engine.Lost)
 		return
 	}
-	first, n := t.find(e.link)
-	t.insert(first+n, n, e)
+	first, n := t.findMessagesOn(e.link)
+	t.insertMessage(first+n, n, e)
 }
 
 // Broadcast sends a message to all other nodes.
@@ -147,19 +147,19 @@ func (t Turn[N, M, G]) IsTalkingTo(peer int8) bool {
 // restart reads "b2 restarts, and truncates to offset 1". The marks are those of [engine.Because].
 func (t Turn[N, M, G]) Say(clause string, numbers ...int8) {
 	if t.env.sentence != nil {
-		t.env.sentence.add(t.I, t.Name(), clause, numbers)
+		t.env.sentence.addClause(t.I, t.Name(), clause, numbers)
 	}
 }
 
-// insert puts a message at a position of the network. Its link has n messages already.
-func (t Turn[N, M, G]) insert(at, n int8, e envelope[M]) {
+// insertMessage puts a message at a position of the network. Its link has n messages already.
+func (t Turn[N, M, G]) insertMessage(at, n int8, e envelope[M]) {
 	if n == t.env.linkCapacity || t.inFlight.Len() == MaxInFlight {
-		t.env.linkIsFull(e.link, n)
+		t.env.panicLinkFull(e.link, n)
 	}
 	t.inFlight.Insert(at, e)
 }
 
-func (env *environment) linkIsFull(l link, n int8) {
+func (env *environment) panicLinkFull(l link, n int8) {
 	name := "the link from " + env.names[l.from()].Name + " to " + env.names[l.to()].Name
 	if n == env.linkCapacity {
 		panic(fmt.Sprintf("%s is full with %d of %[2]d messages: raise Spec.LinkCapacity, or guard the event that sends", name, n))
@@ -167,20 +167,20 @@ func (env *environment) linkIsFull(l link, n int8) {
 	panic(fmt.Sprintf("%s has no room, since %d messages are in flight in all: guard the events that send", name, MaxInFlight))
 }
 
-// take removes the message at a position of the network.
-func (t Turn[N, M, G]) take(at int8, phase engine.Phase) M {
+// takeMessage removes the message at a position of the network.
+func (t Turn[N, M, G]) takeMessage(at int8, phase engine.Phase) M {
 	e := t.inFlight.Take(at)
-	t.record(e, phase)
+	t.recordTransit(e, phase)
 	return e.message
 }
 
-func (t Turn[N, M, G]) record(e envelope[M], phase engine.Phase) {
+func (t Turn[N, M, G]) recordTransit(e envelope[M], phase engine.Phase) {
 	if t.Recorder != nil {
-		t.Transit(e.transit(t.env.names, phase))
+		t.Transit(e.toTransit(t.env.names, phase))
 	}
 }
 
-func (e envelope[M]) transit(nodes []engine.Arg, phase engine.Phase) engine.Transit {
+func (e envelope[M]) toTransit(nodes []engine.Arg, phase engine.Phase) engine.Transit {
 	text := fmt.Sprint(e.message)
 	label, _ := splitDetail(text)
 	m := engine.Message{From: nodes[e.link.from()].Name, To: nodes[e.link.to()].Name, Text: text}
@@ -202,7 +202,7 @@ type sentence struct {
 	names   engine.Names
 }
 
-func (s *sentence) add(node int8, name, clause string, numbers []int8) {
+func (s *sentence) addClause(node int8, name, clause string, numbers []int8) {
 	wide := make([]int, len(numbers))
 	for i, n := range numbers {
 		wide[i] = int(n)

@@ -49,7 +49,7 @@ func From(place fs.FS) (Assets, error) {
 		if entry.IsDir() {
 			continue // other sheets import its files
 		}
-		if err := a.add(place, entry.Name()); err != nil {
+		if err := a.addFile(place, entry.Name()); err != nil {
 			return Assets{}, fmt.Errorf("the files that pages load: %w", err)
 		}
 	}
@@ -59,10 +59,10 @@ func From(place fs.FS) (Assets, error) {
 // reference matches the name of another file in a script, as in an import.
 var reference = regexp.MustCompile(`"\./([^"/]+)"`)
 
-// add reads a file and gives it its hashed name. It first adds the files that a script imports,
-// because their hashed names become part of the script. An import that closes a cycle, or names
-// no embedded file, stays as it is.
-func (a Assets) add(place fs.FS, name string) error {
+// addFile reads a file and gives it its hashed name. It first adds the files that a script imports,
+// because their hashed names become part of the script. An import that closes a cycle, or names no
+// embedded file, stays as it is.
+func (a Assets) addFile(place fs.FS, name string) error {
 	_, visited := a.paths[name]
 	if _, err := fs.Stat(files, name); visited || err != nil {
 		return nil
@@ -76,7 +76,7 @@ func (a Assets) add(place fs.FS, name string) error {
 	switch ext {
 	case ".js":
 		for _, match := range reference.FindAllSubmatch(content, -1) {
-			if err := a.add(place, string(match[1])); err != nil {
+			if err := a.addFile(place, string(match[1])); err != nil {
 				return err
 			}
 			if address := a.Path(string(match[1])); address != "" {
@@ -96,7 +96,7 @@ func (a Assets) add(place fs.FS, name string) error {
 	return nil
 }
 
-// Tokens is the style sheet of tokens, for a page that is saved and has no server.
+// Tokens returns the style sheet of tokens, for a page that is saved and has no server.
 func Tokens() string { return Content("tokens.css") }
 
 // Content returns an embedded file as it is served, for a page that is saved and has no server.
@@ -134,7 +134,7 @@ func addCSSFallbacks(sheet []byte) []byte {
 	return colours.ReplaceAll(sheet, []byte(`var(--light,$1) var(--dark,$2)`))
 }
 
-// Path is the address of a file.
+// Path returns the address of a file, with the hash in its name.
 func (a Assets) Path(name string) string { return a.paths[name] }
 
 // All returns the content of every file, by its address.

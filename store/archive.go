@@ -12,8 +12,8 @@ import (
 	"time"
 )
 
-// pack makes a zip archive, which people can read without this program.
-func pack(ctx context.Context, files []File, now time.Time) ([]byte, error) {
+// zipFiles returns the files as a zip archive, which people can read without this program.
+func zipFiles(ctx context.Context, files []File, now time.Time) ([]byte, error) {
 	const piece = 1 << 20 // bytes between two looks at ctx
 	var b bytes.Buffer
 	z := zip.NewWriter(&b)
@@ -40,8 +40,8 @@ func pack(ctx context.Context, files []File, now time.Time) ([]byte, error) {
 	return b.Bytes(), nil
 }
 
-// unpack returns the files of an archive.
-func unpack(packed []byte) (files []File, err error) {
+// unzipFiles returns the files of an archive.
+func unzipFiles(packed []byte) (files []File, err error) {
 	_, err = readArchive(packed, func(f *zip.File, content io.Reader) error {
 		b := bytes.NewBuffer(make([]byte, 0, f.UncompressedSize64+bytes.MinRead))
 		_, err := b.ReadFrom(content)
@@ -91,8 +91,8 @@ func archiveHas(packed []byte, files []File) bool {
 	})
 }
 
-// kept describes an archive.
-func kept(id string, packed io.ReaderAt, size int64, saved time.Time) Kept {
+// describeArchive returns the size, the date and the file names of an archive.
+func describeArchive(id string, packed io.ReaderAt, size int64, saved time.Time) Kept {
 	k := Kept{ID: id, Bytes: size, Saved: saved}
 	if z, err := zip.NewReader(packed, size); err == nil {
 		for _, f := range z.File {

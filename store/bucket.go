@@ -16,9 +16,9 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 )
 
-// A bucket is a keeper that servers share: the keys of a JetStream bucket, and subjects on
-// which the servers tell each other what is not worth storing.
-type bucket struct {
+// natsRecords is a recordStore that servers share. It keeps records in a JetStream bucket, and
+// passes messages that are not worth storing over NATS subjects.
+type natsRecords struct {
 	log  *slog.Logger
 	conn *nats.Conn
 	js   jetstream.JetStream
@@ -33,26 +33,27 @@ type bucket struct {
 	isClosing   atomic.Bool // the end of the connection is no fault
 }
 
-// named is a key as NATS has it.
-func named(key string) string { return strings.Replace(key, "/", ".", 1) }
+// natsKey returns a key in the form that NATS uses, with a dot in place of the slash.
+func natsKey(key string) string { return strings.Replace(key, "/", ".", 1) }
 
-func (b *bucket) get(key string) (envelope, bool, error) {
+func (b *natsRecords) get(key string) (envelope, bool, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), b.patience)
 	defer cancel()
-	entry, err := b.keys.Get(ctx, named(key))
+	entry, err := b.keys.Get(ctx, natsKey(key))
 	if errors.Is(err, jetstream.ErrKeyNotFound) {
 		return envelope{}, false, nil
 	}
 	if err != nil {
-		return envelope{}, false, away(err)
+		return envelope{}, false, wrapAsAway(err)
 	}
-	e, found := b.unsealed(key, entry)
+	e, found := b.decodeEntry(key, entry)
 	return e, found, nil
 }
 
-// unsealed is the record of an entry. A damaged one is absent, and can be replaced.
-func (b *bucket) unsealed(key string, entry jetstream.KeyValueEntry) (envelope, bool) {
-	e, err := unseal(key, string(entry.Value()))
+// decodeEntry returns the record of an entry. It logs a damaged one and treats it as absent, so
+// that it can be replaced.
+func (b *natsRecords) decodeEntry(key string, entry jetstream.KeyValueEntry) (envelope, bool) {
+	e, err := decodeEnvelope(key, string(entry.Value()))
 	if err != nil {
 		b.log.Error("a record of the store is damaged and not shown", "key", key, "bucket", b.name)
 	}
@@ -60,13 +61,13 @@ func (b *bucket) unsealed(key string, entry jetstream.KeyValueEntry) (envelope, 
 	return e, err == nil
 }
 
-func (b *bucket) put(key string, e envelope) (version uint64, err error) {
+func (b *natsRecords) put(key string, e envelope) (version uint64, err error) {
 	ctx, cancel := context.WithTimeout(context.Background(), b.patience)
 	defer cancel()
-	if value := []byte(e.seal(key)); e.version == 0 {
-		version, err = b.keys.Create(ctx, named(key), value)
+	if value := []byte(e.encode(key)); e.version == 0 {
+		version, err = b.keys.Create(ctx, natsKey(key), value)
 	} else {
-		version, err = b.keys.Update(ctx, named(key), value, e.version)
+		version, err = b.keys.Update(ctx, natsKey(key), value, e.version)
 	}
 	var refused *jetstream.APIError
 	switch {
@@ -77,34 +78,35 @@ func (b *bucket) put(key string, e envelope) (version uint64, err error) {
 	case errors.As(err, &refused) && strings.Contains(refused.Description, "maximum bytes"):
 		return 0, ErrFull
 	}
-	return 0, away(err)
+	return 0, wrapAsAway(err)
 }
 
-func (b *bucket) drop(key string, e envelope) error {
+func (b *natsRecords) drop(key string, e envelope) error {
 	ctx, cancel := context.WithTimeout(context.Background(), b.patience)
 	defer cancel()
-	err := b.keys.Purge(ctx, named(key), jetstream.LastRevision(e.version))
+	err := b.keys.Purge(ctx, natsKey(key), jetstream.LastRevision(e.version))
 	if errors.Is(err, jetstream.ErrKeyRevisionMismatch) {
 		return ErrChanged
 	}
 	if err != nil {
-		return away(err)
+		return wrapAsAway(err)
 	}
 	return nil
 }
 
-func (b *bucket) all(prefix string) (map[string]envelope, error) {
-	records, _, err := b.scan(prefix, b.patience)
+func (b *natsRecords) recordsWithPrefix(prefix string) (map[string]envelope, error) {
+	records, _, err := b.readRecords(prefix, b.patience)
 	return records, err
 }
 
-// scan returns the whole records whose keys begin with a prefix, and the number of damaged ones.
-func (b *bucket) scan(prefix string, timeout time.Duration) (records map[string]envelope, damaged int, err error) {
+// readRecords returns the whole records whose keys begin with a prefix, and the number of damaged
+// ones.
+func (b *natsRecords) readRecords(prefix string, timeout time.Duration) (records map[string]envelope, damaged int, err error) {
 	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()
-	watcher, err := b.keys.Watch(ctx, named(prefix)+">", jetstream.IgnoreDeletes())
+	watcher, err := b.keys.Watch(ctx, natsKey(prefix)+">", jetstream.IgnoreDeletes())
 	if err != nil {
-		return nil, 0, away(err)
+		return nil, 0, wrapAsAway(err)
 	}
 	defer func() { _ = watcher.Stop() }()
 	records = map[string]envelope{}
@@ -115,28 +117,28 @@ func (b *bucket) scan(prefix string, timeout time.Duration) (records map[string]
 				return records, damaged, nil
 			}
 			key := strings.Replace(entry.Key(), ".", "/", 1)
-			if e, ok := b.unsealed(key, entry); ok {
+			if e, ok := b.decodeEntry(key, entry); ok {
 				records[key] = e
 			} else {
 				damaged++
 			}
 		case <-ctx.Done():
-			return nil, 0, away(ctx.Err())
+			return nil, 0, wrapAsAway(ctx.Err())
 		}
 	}
 }
 
-func (b *bucket) watch(key string, changed func(envelope)) (stop func()) {
+func (b *natsRecords) watch(key string, changed func(envelope)) (stop func()) {
 	ctx, stop := context.WithCancel(context.Background())
 	go func() {
 		newest := uint64(0)
 		for ctx.Err() == nil {
-			b.follow(ctx, b.watcher(ctx, key), func(entry jetstream.KeyValueEntry) {
+			b.forwardUpdates(ctx, b.startWatcher(ctx, key), func(entry jetstream.KeyValueEntry) {
 				if entry.Revision() <= newest { // each watcher begins with what there is
 					return
 				}
 				newest = entry.Revision()
-				if e, ok := b.unsealed(key, entry); ok {
+				if e, ok := b.decodeEntry(key, entry); ok {
 					changed(e)
 				}
 			})
@@ -145,9 +147,9 @@ func (b *bucket) watch(key string, changed func(envelope)) (stop func()) {
 	return stop
 }
 
-// follow hears a watcher until ctx ends or the connection is another one: the server may
-// have forgotten the watcher, which would find that out by itself, but late.
-func (b *bucket) follow(ctx context.Context, watcher jetstream.KeyWatcher, changed func(jetstream.KeyValueEntry)) {
+// forwardUpdates passes a watcher's entries to changed until ctx ends or the client reconnects.
+// After a reconnect the server may have forgotten the watcher, which would notice that only late.
+func (b *natsRecords) forwardUpdates(ctx context.Context, watcher jetstream.KeyWatcher, changed func(jetstream.KeyValueEntry)) {
 	if watcher == nil {
 		return
 	}
@@ -170,13 +172,13 @@ func (b *bucket) follow(ctx context.Context, watcher jetstream.KeyWatcher, chang
 	}
 }
 
-// watcher makes a watcher that ends with ctx, as soon as there is a server that can. One
-// that is about to be ready may not answer at all.
-func (b *bucket) watcher(ctx context.Context, key string) jetstream.KeyWatcher {
+// startWatcher retries until a server creates a watcher that ends with ctx. It returns nil if ctx
+// ends first. A server that is still starting may not answer at all, so each try has a timeout.
+func (b *natsRecords) startWatcher(ctx context.Context, key string) jetstream.KeyWatcher {
 	for ctx.Err() == nil {
 		each, cancel := context.WithCancel(ctx)
 		late := time.AfterFunc(b.patience, cancel)
-		watcher, err := b.keys.Watch(each, named(key), jetstream.IgnoreDeletes())
+		watcher, err := b.keys.Watch(each, natsKey(key), jetstream.IgnoreDeletes())
 		late.Stop()
 		if err == nil {
 			return watcher
@@ -190,13 +192,13 @@ func (b *bucket) watcher(ctx context.Context, key string) jetstream.KeyWatcher {
 	return nil
 }
 
-// signal is something that happens again and again.
+// signal wakes all waiting goroutines each time that an event occurs.
 type signal struct {
 	mu   sync.Mutex
 	wait chan struct{}
 }
 
-// next is closed when it happens next.
+// next returns a channel that is closed at the next event.
 func (s *signal) next() <-chan struct{} {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -206,7 +208,7 @@ func (s *signal) next() <-chan struct{} {
 	return s.wait
 }
 
-func (s *signal) happens() {
+func (s *signal) wakeAll() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.wait != nil {
@@ -215,45 +217,45 @@ func (s *signal) happens() {
 	}
 }
 
-// subject is where servers talk about a key.
-func (b *bucket) subject(key string) string { return b.name + ".told." + named(key) }
+// messageSubject returns the NATS subject for messages about a key.
+func (b *natsRecords) messageSubject(key string) string { return b.name + ".told." + natsKey(key) }
 
-func (b *bucket) tell(key string, text []byte) error {
-	if err := b.conn.Publish(b.subject(key), text); err != nil {
-		return away(err)
+func (b *natsRecords) publish(key string, text []byte) error {
+	if err := b.conn.Publish(b.messageSubject(key), text); err != nil {
+		return wrapAsAway(err)
 	}
 	return nil
 }
 
-func (b *bucket) hear(key string, heard func(text []byte)) (stop func()) {
-	s, err := b.conn.Subscribe(b.subject(key), func(m *nats.Msg) { heard(m.Data) })
+func (b *natsRecords) subscribe(key string, heard func(text []byte)) (stop func()) {
+	s, err := b.conn.Subscribe(b.messageSubject(key), func(m *nats.Msg) { heard(m.Data) })
 	if err != nil { // the store is closed
 		return func() {}
 	}
 	return func() { _ = s.Unsubscribe() }
 }
 
-func (b *bucket) shared() bool { return true }
+func (b *natsRecords) isShared() bool { return true }
 
-func (b *bucket) err() error {
+func (b *natsRecords) err() error {
 	if !b.conn.IsConnected() {
 		return ErrAway
 	}
 	return nil
 }
 
-func (b *bucket) trouble() error {
+func (b *natsRecords) checkWritable() error {
 	if err := b.err(); err != nil || !b.noFileSpace.Load() {
 		return err
 	}
 	return ErrNoSpace
 }
 
-func (b *bucket) close() error {
+func (b *natsRecords) close() error {
 	b.isClosing.Store(true)
 	b.conn.Close()
 	return nil
 }
 
-// away is what comes of an error of NATS: whatever it is, another try may do.
-func away(err error) error { return fmt.Errorf("%w: %w", ErrAway, err) }
+// wrapAsAway wraps an error of NATS in ErrAway, because another try may succeed.
+func wrapAsAway(err error) error { return fmt.Errorf("%w: %w", ErrAway, err) }

@@ -9,7 +9,7 @@ import (
 	"time"
 )
 
-// Report is what is in a store.
+// Report counts the links and files of a store, by their condition.
 type Report struct {
 	Whole      int   `json:"whole" says:"links that can be opened"`
 	Expired    int   `json:"expired" says:"links whose time is over"`
@@ -26,12 +26,12 @@ type Report struct {
 // that is only appended to, or replaced as a whole, is always sound up to some
 // record.
 func Check(dir string) (Report, error) {
-	f, err := read(dir)
-	r := f.report(time.Now())
+	f, err := scanStoreFile(dir)
+	r := f.countRecords(time.Now())
 	if err != nil {
 		return r, err
 	}
-	r.Files, r.DamagedFiles, err = countFiles(filesFolder(dir))
+	r.Files, r.DamagedFiles, err = countFiles(archivesIn(dir))
 	return r, err
 }
 
@@ -41,7 +41,7 @@ func Check(dir string) (Report, error) {
 // Damaged files are counted and left out, and each copy is read again. Like Check it may run
 // while the store is open.
 func Backup(dir, path string) (Report, error) {
-	f, err := read(dir)
+	f, err := scanStoreFile(dir)
 	if err != nil {
 		return Report{}, err
 	}
@@ -52,39 +52,39 @@ func Backup(dir, path string) (Report, error) {
 		return Report{}, fmt.Errorf("the store in %s has lost all its links: there is nothing to back up", dir)
 	}
 	now := time.Now()
-	records := f.compact(now)
-	if err = replace(path, records); err == nil {
+	records := f.compactedFile(now)
+	if err = writeAtomically(path, records); err == nil {
 		err = verifyCopy(path, records)
 	}
 	if err != nil {
 		return Report{}, fmt.Errorf("cannot write the backup: %w", err)
 	}
-	r := f.report(now)
+	r := f.countRecords(now)
 	if r.Files, r.DamagedFiles, err = copyFiles(dir, path+".files"); err != nil {
 		return r, fmt.Errorf("cannot write the backup of the files: %w", err)
 	}
 	return r, nil
 }
 
-// read scans the file of a folder's store.
-func read(dir string) (found, error) {
-	before, err := marked(dir)
+// scanStoreFile scans the file of a folder's store.
+func scanStoreFile(dir string) (scanResult, error) {
+	before, err := hasMarkFile(dir)
 	if err != nil {
-		return found{}, fmt.Errorf("cannot read the store: %w", err)
+		return scanResult{}, fmt.Errorf("cannot read the store: %w", err)
 	}
 	data, err := os.ReadFile(filepath.Join(dir, fileName))
 	if isAbsent(err) && !before {
-		return found{}, fmt.Errorf("there is no store in %s: name the folder of one", dir)
+		return scanResult{}, fmt.Errorf("there is no store in %s: name the folder of one", dir)
 	}
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
-		return found{}, fmt.Errorf("cannot read the store: %w", err)
+		return scanResult{}, fmt.Errorf("cannot read the store: %w", err)
 	}
-	f := scan(data)
+	f := scanRecords(data)
 	f.lost = isLost(data, f, before)
-	return f, f.fits()
+	return f, f.checkSchema()
 }
 
-func (f found) report(now time.Time) Report {
+func (f scanResult) countRecords(now time.Time) Report {
 	r := Report{Damaged: f.damaged, Unfinished: f.torn, Lost: f.lost}
 	for key, e := range f.newest {
 		switch {
@@ -104,7 +104,7 @@ func Look(dir, text string) (Link, error) {
 	if !code.MatchString(text) {
 		return Link{}, ErrMalformed
 	}
-	f, err := read(dir)
+	f, err := scanStoreFile(dir)
 	if err != nil {
 		return Link{}, err
 	}
@@ -115,5 +115,5 @@ func Look(dir, text string) (Link, error) {
 	case e.expired(time.Now()):
 		return Link{}, ErrExpired
 	}
-	return e.link()
+	return e.decodeLink()
 }

@@ -41,8 +41,8 @@ var errDamaged = errors.New("the record is damaged")
 // expired reports whether the envelope's time is over.
 func (e envelope) expired(now time.Time) bool { return e.expires != 0 && now.Unix() >= e.expires }
 
-// seal is the value that is stored under a key.
-func (e envelope) seal(key string) string {
+// encode returns the value to store under a key, with its header and checksum.
+func (e envelope) encode(key string) string {
 	head := fmt.Sprintf("%s %08x %016x ", envelopeVersion, len(e.body), uint64(e.expires))
 	tail := " " + key + " " + e.body
 	return head + checksum(head, tail) + tail
@@ -50,9 +50,9 @@ func (e envelope) seal(key string) string {
 
 func checksum(head, tail string) string { return fmt.Sprintf("%016x", xxhash.Sum64String(head+tail)) }
 
-// unseal reads the value that was found under a key.
-func unseal(key, value string) (envelope, error) {
-	if len(value) < headLen || length(value, key) != len(value) || !strings.HasPrefix(value, envelopeVersion+" ") {
+// decodeEnvelope parses the value that was found under a key, or returns errDamaged.
+func decodeEnvelope(key, value string) (envelope, error) {
+	if len(value) < headLen || declaredValueLength(value, key) != len(value) || !strings.HasPrefix(value, envelopeVersion+" ") {
 		return envelope{}, errDamaged
 	}
 	head, tail := value[:sumAt], value[sumAt+16:]
@@ -66,9 +66,9 @@ func unseal(key, value string) (envelope, error) {
 	return envelope{expires: expires, body: tail[len(key)+2:]}, nil
 }
 
-// length is what the head of a value says of the length of the whole; -1 when
-// it says nothing.
-func length(value, key string) int {
+// declaredValueLength returns the length of a whole value according to its header, or -1 if the
+// header is malformed.
+func declaredValueLength(value, key string) int {
 	n, err := strconv.ParseInt(value[2:10], 16, 32)
 	if err != nil || n < 0 {
 		return -1

@@ -33,26 +33,26 @@ const (
 	keepExpired = 90 * 24 * time.Hour
 )
 
-// ErrInUse: another process has the folder, or this one has it already.
+// ErrInUse means that this process or another one has opened the folder already.
 var ErrInUse = errors.New("is in use by another process")
 
-// ErrFull: there is as much as the store takes.
+// ErrFull means that the store has reached its size limit.
 var ErrFull = fmt.Errorf("the store is full: it takes %d MiB of short links and rooms", maxLive>>20)
 
-// errClosed: the store was closed.
+// errClosed is returned by every call after Close.
 var errClosed = errors.New("the store is closed")
 
-// file is the keeper of one process, whose gaps in buntdb, an append-only log of
-// commands, are closed here: a lock keeps a second process out, each value carries a
-// checksum and its own expiry (see envelope), a transaction has one record, and the file
-// is read and checked before buntdb sees it (see scan). Beside it:
+// fileRecords is a recordStore for one process. It builds on buntdb, an append-only log of
+// commands, and adds what that lacks. A lock keeps a second process out. Each value carries a
+// checksum and its own expiry (see envelope). A transaction has one record. The file is checked
+// before buntdb reads it (see scanRecords). These files lie beside it:
 //
 //	interleave.lock            held while the store is open
 //	interleave.db.corrupt-TIME a copy of the file as it was found damaged
 //	interleave.db.new          a file that is being rewritten
 //	interleave.mark            says that there is a store, also when its file is lost
 //	interleave.probe           written and removed at once, to see whether the disk is full
-type file struct {
+type fileRecords struct {
 	dir         string
 	log         *slog.Logger
 	lock        *flock.Flock
@@ -82,7 +82,7 @@ func Open(dir string, log *slog.Logger) (*Store, error) {
 		}
 		return nil, fmt.Errorf("the folder cannot be made: %w", err)
 	}
-	s := &file{dir: dir, log: log, now: time.Now, compactFrom: compactFrom}
+	s := &fileRecords{dir: dir, log: log, now: time.Now, compactFrom: compactFrom}
 	s.lock = flock.New(filepath.Join(dir, lockName), flock.SetPermissions(0o600))
 	switch locked, err := s.lock.TryLock(); {
 	case err != nil:
@@ -90,73 +90,73 @@ func Open(dir string, log *slog.Logger) (*Store, error) {
 	case !locked:
 		return nil, fmt.Errorf("the data folder %s %w", dir, ErrInUse)
 	}
-	if err := s.load(); err != nil {
+	if err := s.repairAndOpen(); err != nil {
 		return nil, errors.Join(err, s.lock.Close())
 	}
-	files := filesFolder(dir)
+	files := archivesIn(dir)
 	files.removeUnfinished()
 	return &Store{keeper: s, files: files, now: time.Now}, nil
 }
 
 // close ends the use of the folder. Everything acknowledged is on disk already.
-func (s *file) close() error {
+func (s *fileRecords) close() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if errors.Is(s.failed, errClosed) {
 		return nil
 	}
-	err := s.stop()
+	err := s.closeDatabase()
 	s.failed = errClosed
 	return errors.Join(err, s.lock.Close())
 }
 
-func (s *file) err() error {
+func (s *fileRecords) err() error {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
 	return s.failed
 }
 
-// path is the data file.
-func (s *file) path() string { return filepath.Join(s.dir, fileName) }
+// path returns the path of the data file.
+func (s *fileRecords) path() string { return filepath.Join(s.dir, fileName) }
 
-// load checks the file, mends it where it must be, and opens it.
-func (s *file) load() error {
+// repairAndOpen checks the data file, repairs it if necessary, and opens it.
+func (s *fileRecords) repairAndOpen() error {
 	data, err := os.ReadFile(s.path())
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return fmt.Errorf("cannot read the store: %w", err)
 	}
-	f := scan(data)
-	if err := f.fits(); err != nil {
+	f := scanRecords(data)
+	if err := f.checkSchema(); err != nil {
 		return fmt.Errorf("cannot use the data folder %s: %w", s.dir, err)
 	}
-	before, err := marked(s.dir)
+	before, err := hasMarkFile(s.dir)
 	if err != nil {
 		return fmt.Errorf("cannot read the data folder: %w", err)
 	}
 	if isLost(data, f, before) {
-		if err := s.lost(data); err != nil {
+		if err := s.resetLostFile(data); err != nil {
 			return err
 		}
-		f = found{}
-	} else if err := s.mend(data, f); err != nil {
+		f = scanResult{}
+	} else if err := s.repair(data, f); err != nil {
 		return err
 	}
-	if err := s.start(f); err != nil {
+	if err := s.openDatabase(f); err != nil {
 		return err
 	}
-	if err := s.mark(); err != nil {
-		return errors.Join(fmt.Errorf("cannot write to the data folder: %w", err), s.stop())
+	if err := s.writeMarkFile(); err != nil {
+		return errors.Join(fmt.Errorf("cannot write to the data folder: %w", err), s.closeDatabase())
 	}
 	return nil
 }
 
-// asideName is that of a copy of a damaged file.
-func (s *file) asideName() string {
+// corruptCopyPath returns the path for a copy of the damaged data file.
+func (s *fileRecords) corruptCopyPath() string {
 	return s.path() + ".corrupt-" + s.now().UTC().Format("20060102T150405Z")
 }
 
-// start opens the file, which is known to be whole.
-func (s *file) start(f found) error {
+// openDatabase opens the file, which is known to be whole.
+func (s *fileRecords) openDatabase(f scanResult) error {
 	var err error
 	// Before buntdb makes it, which would let others read it.
 	if s.data, err = os.OpenFile(s.path(), os.O_RDWR|os.O_CREATE, 0o600); err != nil {
@@ -168,24 +168,24 @@ func (s *file) start(f found) error {
 	// No sync and no shrinking by buntdb: it ignores the errors of the one and
 	// does not sync before it renames in the other.
 	if err := s.db.SetConfig(buntdb.Config{SyncPolicy: buntdb.Never, AutoShrinkDisabled: true}); err != nil {
-		return errors.Join(err, s.stop())
+		return errors.Join(err, s.closeDatabase())
 	}
 	info, err := s.data.Stat()
 	if err != nil {
-		return errors.Join(err, s.stop())
+		return errors.Join(err, s.closeDatabase())
 	}
-	s.size, s.live = info.Size(), f.live()
+	s.size, s.live = info.Size(), f.liveBytes()
 	if _, there := f.newest[schemaKey]; there {
 		return nil
 	}
-	if err := s.write(schemaKey, envelope{body: schema}); err != nil {
-		return errors.Join(err, s.stop())
+	if err := s.writeRecord(schemaKey, envelope{body: schema}); err != nil {
+		return errors.Join(err, s.closeDatabase())
 	}
 	return syncFolder(s.dir)
 }
 
-// stop closes the file.
-func (s *file) stop() error {
+// closeDatabase closes the file.
+func (s *fileRecords) closeDatabase() error {
 	var err error
 	if s.db != nil {
 		err = s.db.Close()

@@ -16,8 +16,8 @@ const (
 	MaxFiles = 1 << 30  // bytes of all together, as they are kept
 )
 
-// ErrFilesFull: the files that are kept take all the room that there is for them. None is
-// deleted by itself.
+// ErrFilesFull means that the opened files have reached their size limit. The store never deletes
+// one by itself.
 var ErrFilesFull = fmt.Errorf("the opened files take %d MiB, which is the limit: `viz store files` lists them and removes those that you name", MaxFiles>>20)
 
 // File is a file that somebody has opened.
@@ -26,7 +26,7 @@ type File struct {
 	Content []byte
 }
 
-// Kept is what is known of files that were opened together.
+// Kept describes stored files that were opened together.
 type Kept struct {
 	ID    string    `json:"id"` // hash of their content
 	Names []string  `json:"names"`
@@ -37,7 +37,7 @@ type Kept struct {
 // errDamagedArchive is the error about an archive that cannot be read any more.
 var errDamagedArchive = errors.New("the stored file is damaged")
 
-// fileStatus says whether a shelf has an archive.
+// fileStatus says whether an archive is present, removed or missing.
 type fileStatus int
 
 const (
@@ -46,8 +46,8 @@ const (
 	fileMissing
 )
 
-// shelf stores archives under the hash of their files.
-type shelf interface {
+// archiveStore stores archives under the hash of their files.
+type archiveStore interface {
 	// save adds or replaces an archive. within is the room for all together.
 	save(ctx context.Context, id string, packed []byte, within int64) error
 	// load returns ErrNotFound if there is no such archive.
@@ -78,7 +78,7 @@ func (s *Store) SaveFilesContext(ctx context.Context, id string, files []File) e
 	if err == nil && archiveHas(old, files) {
 		return nil
 	}
-	packed, err := pack(ctx, files, s.now())
+	packed, err := zipFiles(ctx, files, s.now())
 	if err != nil {
 		return err
 	}
@@ -93,7 +93,7 @@ func (s *Store) FilesContext(ctx context.Context, id string) ([]File, error) {
 	return readFiles(ctx, s.files, id)
 }
 
-func readFiles(ctx context.Context, from shelf, id string) ([]File, error) {
+func readFiles(ctx context.Context, from archiveStore, id string) ([]File, error) {
 	if !fileID.MatchString(id) {
 		return nil, ErrMalformed
 	}
@@ -101,7 +101,7 @@ func readFiles(ctx context.Context, from shelf, id string) ([]File, error) {
 	if err != nil {
 		return nil, err
 	}
-	return unpack(packed)
+	return unzipFiles(packed)
 }
 
 // HasFiles reports whether files are stored under a hash, without reading them.
@@ -114,13 +114,13 @@ func (s *Store) HasFiles(ctx context.Context, id string) (bool, error) {
 }
 
 // KeptFiles lists all files, the newest first.
-func (s *Store) KeptFiles() ([]Kept, error) { return listed(s.files) }
+func (s *Store) KeptFiles() ([]Kept, error) { return listNewestFirst(s.files) }
 
 // RemoveFiles deletes the files of a hash, so links to them end. It also takes a hash of
 // MissingFiles, which is then not missed any more. For any other it returns ErrNotFound.
 func (s *Store) RemoveFiles(id string) error { return removeFiles(s.files, id, s.MissingFiles) }
 
-func removeFiles(from shelf, id string, missingFiles func() ([]string, error)) error {
+func removeFiles(from archiveStore, id string, missingFiles func() ([]string, error)) error {
 	if !fileID.MatchString(id) {
 		return ErrMalformed
 	}
@@ -136,9 +136,9 @@ func removeFiles(from shelf, id string, missingFiles func() ([]string, error)) e
 	return from.remove(id)
 }
 
-// fits reports whether there is room for an archive of some size. One that replaces another always
-// fits, so that a full store can be repaired.
-func fits(all []Kept, id string, size int, within int64) bool {
+// hasRoomFor reports whether there is room for an archive of some size. One that replaces another
+// always fits, so that a full store can be repaired.
+func hasRoomFor(all []Kept, id string, size int, within int64) bool {
 	used := int64(size)
 	for _, k := range all {
 		if k.ID == id {
@@ -149,7 +149,7 @@ func fits(all []Kept, id string, size int, within int64) bool {
 	return used <= within
 }
 
-func listed(from shelf) ([]Kept, error) {
+func listNewestFirst(from archiveStore) ([]Kept, error) {
 	all, err := from.list()
 	slices.SortFunc(all, func(a, b Kept) int {
 		return cmp.Or(b.Saved.Compare(a.Saved), cmp.Compare(a.ID, b.ID))

@@ -16,8 +16,8 @@ import (
 // linkedFile matches the address of a run of opened files, and captures their hash.
 var linkedFile = regexp.MustCompile(`^/s/file-([0-9a-f]{8,64})\b`)
 
-// verifyFiles reads every archive of a shelf, and calls use with each one that is whole.
-func verifyFiles(from shelf, use func(id string, packed []byte) error) (whole, damaged int, err error) {
+// verifyFiles reads every archive, and calls use with each one that is whole.
+func verifyFiles(from archiveStore, use func(id string, packed []byte) error) (whole, damaged int, err error) {
 	all, err := from.list()
 	if err != nil {
 		return 0, 0, err
@@ -43,14 +43,14 @@ func verifyFiles(from shelf, use func(id string, packed []byte) error) (whole, d
 	return whole, damaged, nil
 }
 
-// countFiles counts the archives of a shelf that can be read, and the others.
-func countFiles(from shelf) (whole, damaged int, err error) {
+// countFiles counts the archives that can be read, and the damaged ones.
+func countFiles(from archiveStore) (whole, damaged int, err error) {
 	return verifyFiles(from, func(string, []byte) error { return nil })
 }
 
 // copyFiles copies the whole archives of a folder's store, and its marks of removed ones.
 func copyFiles(dir, to string) (copied, damaged int, err error) {
-	from, into := filesFolder(dir), &folder{dir: to}
+	from, into := archivesIn(dir), &folderArchives{dir: to}
 	copied, damaged, err = verifyFiles(from, func(id string, packed []byte) error {
 		if err := into.write(into.path(id), packed); err != nil {
 			return err
@@ -60,7 +60,7 @@ func copyFiles(dir, to string) (copied, damaged int, err error) {
 	if err != nil {
 		return copied, damaged, err
 	}
-	removed, err := from.ids(".removed")
+	removed, err := from.idsWithExtension(".removed")
 	for _, id := range removed {
 		err = errors.Join(err, into.write(into.removalPath(id), nil))
 	}
@@ -78,7 +78,7 @@ func verifyCopy(path string, want []byte) error {
 
 // MissingFiles is like [Store.MissingFiles] for a folder's store. It may run while the store is open.
 func MissingFiles(dir string) ([]string, error) {
-	f, err := read(dir)
+	f, err := scanStoreFile(dir)
 	if err != nil {
 		return nil, err
 	}
@@ -86,26 +86,26 @@ func MissingFiles(dir string) ([]string, error) {
 	for key, e := range f.newest {
 		records[key] = e.envelope
 	}
-	return missingFiles(records, filesFolder(dir), time.Now())
+	return missingFiles(records, archivesIn(dir), time.Now())
 }
 
 // MissingFiles returns the hashes of the opened files that short links lead to and that the store
 // lacks. Files that somebody has removed on purpose are not among them.
 func (s *Store) MissingFiles() ([]string, error) {
-	records, err := s.keeper.all(linkKeys)
+	records, err := s.keeper.recordsWithPrefix(linkKeys)
 	if err != nil {
 		return nil, err
 	}
 	return missingFiles(records, s.files, s.now())
 }
 
-func missingFiles(records map[string]envelope, files shelf, now time.Time) (missing []string, err error) {
+func missingFiles(records map[string]envelope, files archiveStore, now time.Time) (missing []string, err error) {
 	linked := map[string]bool{}
 	for key, e := range records {
 		if !strings.HasPrefix(key, linkKeys) || e.expired(now) {
 			continue
 		}
-		l, _ := e.link() // what cannot be decoded has no address
+		l, _ := e.decodeLink() // what cannot be decoded has no address
 		if match := linkedFile.FindStringSubmatch(l.Address); match != nil {
 			linked[match[1]] = true
 		}

@@ -13,28 +13,30 @@ import (
 // filesName is the folder of opened files, beside the database.
 const filesName = "files"
 
-// folder is a shelf in a folder. It has HASH.zip for each archive, and an empty HASH.removed for
-// each one that was removed on purpose.
-type folder struct {
+// folderArchives is an archiveStore in a folder. It has HASH.zip for each archive, and an empty
+// HASH.removed for each one that was removed on purpose.
+type folderArchives struct {
 	dir string
 	mu  sync.Mutex // one writer counts and saves at a time
 }
 
-// filesFolder returns the shelf of the store in dir.
-func filesFolder(dir string) *folder { return &folder{dir: filepath.Join(dir, filesName)} }
+// archivesIn returns the archives of the store in dir.
+func archivesIn(dir string) *folderArchives {
+	return &folderArchives{dir: filepath.Join(dir, filesName)}
+}
 
-func (f *folder) path(id string) string { return filepath.Join(f.dir, id+".zip") }
+func (f *folderArchives) path(id string) string { return filepath.Join(f.dir, id+".zip") }
 
-func (f *folder) removalPath(id string) string { return filepath.Join(f.dir, id+".removed") }
+func (f *folderArchives) removalPath(id string) string { return filepath.Join(f.dir, id+".removed") }
 
-func (f *folder) save(_ context.Context, id string, packed []byte, within int64) error {
+func (f *folderArchives) save(_ context.Context, id string, packed []byte, within int64) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	all, err := f.list()
 	if err != nil {
 		return err
 	}
-	if !fits(all, id, len(packed), within) {
+	if !hasRoomFor(all, id, len(packed), within) {
 		return ErrFilesFull
 	}
 	if err := f.write(f.path(id), packed); err != nil {
@@ -47,17 +49,17 @@ func (f *folder) save(_ context.Context, id string, packed []byte, within int64)
 }
 
 // write replaces a file of the folder, and makes the folder if necessary.
-func (f *folder) write(path string, content []byte) error {
+func (f *folderArchives) write(path string, content []byte) error {
 	if err := os.MkdirAll(f.dir, 0o700); err != nil {
-		return fmt.Errorf("the folder for files cannot be made: %w", diskFull(err))
+		return fmt.Errorf("the folder for files cannot be made: %w", wrapIfDiskFull(err))
 	}
-	if err := replace(path, content); err != nil {
-		return fmt.Errorf("the file cannot be saved: %w", diskFull(err))
+	if err := writeAtomically(path, content); err != nil {
+		return fmt.Errorf("the file cannot be saved: %w", wrapIfDiskFull(err))
 	}
 	return nil
 }
 
-func (f *folder) load(_ context.Context, id string) ([]byte, error) {
+func (f *folderArchives) load(_ context.Context, id string) ([]byte, error) {
 	packed, err := os.ReadFile(f.path(id))
 	if errors.Is(err, os.ErrNotExist) {
 		return nil, ErrNotFound
@@ -65,7 +67,7 @@ func (f *folder) load(_ context.Context, id string) ([]byte, error) {
 	return packed, err
 }
 
-func (f *folder) status(_ context.Context, id string) (fileStatus, error) {
+func (f *folderArchives) status(_ context.Context, id string) (fileStatus, error) {
 	_, err := os.Stat(f.path(id))
 	if !errors.Is(err, os.ErrNotExist) {
 		return filePresent, err
@@ -76,8 +78,8 @@ func (f *folder) status(_ context.Context, id string) (fileStatus, error) {
 	return fileMissing, nil
 }
 
-// ids returns the hashes that have a file with an extension.
-func (f *folder) ids(extension string) ([]string, error) {
+// idsWithExtension returns the hashes that have a file with an extension.
+func (f *folderArchives) idsWithExtension(extension string) ([]string, error) {
 	entries, err := os.ReadDir(f.dir)
 	if errors.Is(err, os.ErrNotExist) {
 		return nil, nil
@@ -91,8 +93,8 @@ func (f *folder) ids(extension string) ([]string, error) {
 	return all, err
 }
 
-func (f *folder) list() ([]Kept, error) {
-	ids, err := f.ids(".zip")
+func (f *folderArchives) list() ([]Kept, error) {
+	ids, err := f.idsWithExtension(".zip")
 	if err != nil {
 		return nil, err
 	}
@@ -108,7 +110,7 @@ func (f *folder) list() ([]Kept, error) {
 	return all, nil
 }
 
-func (f *folder) describe(id string) (Kept, error) {
+func (f *folderArchives) describe(id string) (Kept, error) {
 	file, err := os.Open(f.path(id))
 	if err != nil {
 		return Kept{}, err
@@ -118,10 +120,10 @@ func (f *folder) describe(id string) (Kept, error) {
 	if err != nil {
 		return Kept{}, err
 	}
-	return kept(id, file, info.Size(), info.ModTime()), nil
+	return describeArchive(id, file, info.Size(), info.ModTime()), nil
 }
 
-func (f *folder) remove(id string) error {
+func (f *folderArchives) remove(id string) error {
 	// The archive goes first, so that this works on a full disk.
 	if err := os.Remove(f.path(id)); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
@@ -131,8 +133,8 @@ func (f *folder) remove(id string) error {
 
 // removeUnfinished deletes the archives whose writing a crash has cut off. The caller holds the
 // lock of the store. What cannot be deleted is harmless, and is tried again at the next start.
-func (f *folder) removeUnfinished() {
-	ids, _ := f.ids(".zip.new")
+func (f *folderArchives) removeUnfinished() {
+	ids, _ := f.idsWithExtension(".zip.new")
 	for _, id := range ids {
 		_ = os.Remove(f.path(id) + ".new")
 	}
@@ -140,16 +142,16 @@ func (f *folder) removeUnfinished() {
 
 // ListFiles lists the opened files of a folder's store, the newest first. It may run while
 // the store is open.
-func ListFiles(dir string) ([]Kept, error) { return listed(filesFolder(dir)) }
+func ListFiles(dir string) ([]Kept, error) { return listNewestFirst(archivesIn(dir)) }
 
 // ReadFiles is like [Store.FilesContext] for a folder's store. It may run while the store is open.
 func ReadFiles(ctx context.Context, dir, id string) ([]File, error) {
-	return readFiles(ctx, filesFolder(dir), id)
+	return readFiles(ctx, archivesIn(dir), id)
 }
 
 // RemoveFiles is like [Store.RemoveFiles] for a folder's store. It may run while the store is open.
 func RemoveFiles(dir, id string) error {
-	return removeFiles(filesFolder(dir), id, func() ([]string, error) {
+	return removeFiles(archivesIn(dir), id, func() ([]string, error) {
 		missing, _ := MissingFiles(dir) // a folder without a store has no links
 		return missing, nil
 	})

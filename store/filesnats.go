@@ -21,18 +21,19 @@ const (
 	objectBytes = MaxFiles + MaxFile
 )
 
-// objects is a shelf in an object store of NATS, so that every server has the files. The object
-// store is made when the first file is saved.
-type objects struct {
-	bucket *bucket
+// natsArchives is an archiveStore in an object store of NATS, so that every server has the files.
+// The object store is made when the first file is saved.
+type natsArchives struct {
+	bucket *natsRecords
 	// orphanAge is the age from which chunks without an object cannot be of an upload under way.
 	orphanAge time.Duration
 }
 
-func (o objects) name() string { return o.bucket.name + "-files" }
+func (o natsArchives) name() string { return o.bucket.name + "-files" }
 
-// use calls f with the object store. Unless create is set, it returns ErrNotFound if there is none.
-func (o objects) use(ctx context.Context, create bool, f func(context.Context, jetstream.ObjectStore) error) error {
+// withObjectStore calls f with the object store. Unless create is set, it returns ErrNotFound if
+// there is none.
+func (o natsArchives) withObjectStore(ctx context.Context, create bool, f func(context.Context, jetstream.ObjectStore) error) error {
 	ctx, cancel := context.WithTimeout(ctx, transferTime)
 	defer cancel()
 	store, err := o.open(ctx, create)
@@ -50,10 +51,10 @@ func (o objects) use(ctx context.Context, create bool, f func(context.Context, j
 		}
 		return ErrNoSpace
 	}
-	return away(err)
+	return wrapAsAway(err)
 }
 
-func (o objects) open(ctx context.Context, create bool) (jetstream.ObjectStore, error) {
+func (o natsArchives) open(ctx context.Context, create bool) (jetstream.ObjectStore, error) {
 	lookup, cancel := context.WithTimeout(ctx, o.bucket.patience)
 	defer cancel()
 	store, err := o.bucket.js.ObjectStore(lookup, o.name())
@@ -69,21 +70,21 @@ func (o objects) open(ctx context.Context, create bool) (jetstream.ObjectStore, 
 	return store, err
 }
 
-func (o objects) save(ctx context.Context, id string, packed []byte, within int64) error {
+func (o natsArchives) save(ctx context.Context, id string, packed []byte, within int64) error {
 	// A Put that is cancelled would delete its chunks with the same context, and fail to.
-	return o.use(context.WithoutCancel(ctx), true, func(ctx context.Context, store jetstream.ObjectStore) error {
-		if err := o.sweep(ctx, store); err != nil {
+	return o.withObjectStore(context.WithoutCancel(ctx), true, func(ctx context.Context, store jetstream.ObjectStore) error {
+		if err := o.purgeOrphanChunks(ctx, store); err != nil {
 			return err
 		}
 		infos, err := listObjects(ctx, store)
 		if err != nil {
 			return err
 		}
-		if !fits(describeObjects(infos), id, len(packed), within) {
+		if !hasRoomFor(describeObjects(infos), id, len(packed), within) {
 			return ErrFilesFull
 		}
 		meta := jetstream.ObjectMeta{Name: id, Metadata: map[string]string{}}
-		for _, name := range kept(id, bytes.NewReader(packed), int64(len(packed)), time.Time{}).Names {
+		for _, name := range describeArchive(id, bytes.NewReader(packed), int64(len(packed)), time.Time{}).Names {
 			meta.Metadata[name] = ""
 		}
 		if _, err = store.Put(ctx, meta, bytes.NewReader(packed)); err == nil {
@@ -93,8 +94,8 @@ func (o objects) save(ctx context.Context, id string, packed []byte, within int6
 	})
 }
 
-func (o objects) load(ctx context.Context, id string) (packed []byte, err error) {
-	err = o.use(ctx, false, func(ctx context.Context, store jetstream.ObjectStore) error {
+func (o natsArchives) load(ctx context.Context, id string) (packed []byte, err error) {
+	err = o.withObjectStore(ctx, false, func(ctx context.Context, store jetstream.ObjectStore) error {
 		info, err := store.GetInfo(ctx, id)
 		if err != nil {
 			return err
@@ -115,10 +116,10 @@ func (o objects) load(ctx context.Context, id string) (packed []byte, err error)
 	return packed, err
 }
 
-func (o objects) status(ctx context.Context, id string) (status fileStatus, err error) {
+func (o natsArchives) status(ctx context.Context, id string) (status fileStatus, err error) {
 	ctx, cancel := context.WithTimeout(ctx, o.bucket.patience)
 	defer cancel()
-	err = o.use(ctx, false, func(ctx context.Context, store jetstream.ObjectStore) error {
+	err = o.withObjectStore(ctx, false, func(ctx context.Context, store jetstream.ObjectStore) error {
 		info, err := store.GetInfo(ctx, id, jetstream.GetObjectInfoShowDeleted())
 		if err == nil && info.Deleted {
 			status = fileRemoved
@@ -131,8 +132,8 @@ func (o objects) status(ctx context.Context, id string) (status fileStatus, err 
 	return status, err
 }
 
-func (o objects) list() (all []Kept, err error) {
-	err = o.use(context.Background(), false, func(ctx context.Context, store jetstream.ObjectStore) error {
+func (o natsArchives) list() (all []Kept, err error) {
+	err = o.withObjectStore(context.Background(), false, func(ctx context.Context, store jetstream.ObjectStore) error {
 		infos, err := listObjects(ctx, store)
 		all = describeObjects(infos)
 		return err
@@ -158,8 +159,8 @@ func describeObjects(infos []*jetstream.ObjectInfo) (all []Kept) {
 	return all
 }
 
-func (o objects) remove(id string) error {
-	return o.use(context.Background(), true, func(ctx context.Context, store jetstream.ObjectStore) error {
+func (o natsArchives) remove(id string) error {
+	return o.withObjectStore(context.Background(), true, func(ctx context.Context, store jetstream.ObjectStore) error {
 		err := store.Delete(ctx, id)
 		if errors.Is(err, jetstream.ErrObjectNotFound) { // only an object can be marked as deleted
 			if _, err = store.PutBytes(ctx, id, nil); err == nil {
@@ -169,16 +170,16 @@ func (o objects) remove(id string) error {
 		if err != nil {
 			return err
 		}
-		return o.sweep(ctx, store)
+		return o.purgeOrphanChunks(ctx, store)
 	})
 }
 
 // chunkSubject returns the subject of an object's chunks, as NATS defines it (ADR-20).
-func (o objects) chunkSubject(nuid string) string { return "$O." + o.name() + ".C." + nuid }
+func (o natsArchives) chunkSubject(nuid string) string { return "$O." + o.name() + ".C." + nuid }
 
 // countChunks returns the stream of the object store, and its number of chunks for each subject
 // that matches a filter.
-func (o objects) countChunks(ctx context.Context, filter string) (jetstream.Stream, map[string]uint64, error) {
+func (o natsArchives) countChunks(ctx context.Context, filter string) (jetstream.Stream, map[string]uint64, error) {
 	stream, err := o.bucket.js.Stream(ctx, "OBJ_"+o.name())
 	if err != nil {
 		return nil, nil, err
@@ -190,9 +191,9 @@ func (o objects) countChunks(ctx context.Context, filter string) (jetstream.Stre
 	return stream, info.State.Subjects, nil
 }
 
-// sweep purges old chunks that belong to no object. They are left when two servers save one file
-// at the same time, or when a server crashes while it saves one.
-func (o objects) sweep(ctx context.Context, store jetstream.ObjectStore) error {
+// purgeOrphanChunks purges old chunks that belong to no object. They are left when two servers save
+// one file at the same time, or when a server crashes while it saves one.
+func (o natsArchives) purgeOrphanChunks(ctx context.Context, store jetstream.ObjectStore) error {
 	stream, chunks, err := o.countChunks(ctx, o.chunkSubject(">"))
 	if err != nil {
 		return err
@@ -222,7 +223,7 @@ func (o objects) sweep(ctx context.Context, store jetstream.ObjectStore) error {
 
 // isInUse reports whether an object may own some chunks. A purge cannot be undone, so it trusts
 // only a list that has as many objects as the stream has records of them.
-func (o objects) isInUse(ctx context.Context, store jetstream.ObjectStore, subject string) bool {
+func (o natsArchives) isInUse(ctx context.Context, store jetstream.ObjectStore, subject string) bool {
 	infos, err := store.List(ctx, jetstream.ListObjectsShowDeleted())
 	if err != nil && !errors.Is(err, jetstream.ErrNoObjectsFound) {
 		return true

@@ -29,8 +29,8 @@ var (
 	ErrExpired   = errors.New("the short link has expired")
 )
 
-// Invalid is what is wrong with a link that was to be stored, as a sentence
-// without its full stop.
+// Invalid is the error for a link that cannot be stored. Its text is a sentence without the full
+// stop.
 type Invalid string
 
 func (i Invalid) Error() string { return string(i) }
@@ -56,8 +56,8 @@ const (
 
 var code = regexp.MustCompile(fmt.Sprintf("^[%s]{%d,%d}$", letters, minCode, maxCode))
 
-// Link is the link that has a code. The errors are ErrMalformed, ErrNotFound
-// and ErrExpired, and others when the store cannot be read.
+// Link returns the link that has a code. The errors are ErrMalformed, ErrNotFound and ErrExpired,
+// and others when the store cannot be read.
 func (s *Store) Link(text string) (Link, error) {
 	if !code.MatchString(text) {
 		return Link{}, ErrMalformed
@@ -71,7 +71,7 @@ func (s *Store) Link(text string) (Link, error) {
 	case e.expired(s.now()):
 		return Link{}, ErrExpired
 	}
-	return e.link()
+	return e.decodeLink()
 }
 
 // PutLink stores a link and gives its code. A link with the same address, title
@@ -79,11 +79,11 @@ func (s *Store) Link(text string) (Link, error) {
 // returns without an error the link is stored for good. The error is an Invalid when
 // the link is to blame.
 func (s *Store) PutLink(ctx context.Context, l Link) (string, error) {
-	l, err := l.tidied(s.now())
+	l, err := l.validated(s.now())
 	if err != nil {
 		return "", err
 	}
-	e, err := l.envelope()
+	e, err := l.toEnvelope()
 	if err != nil {
 		return "", err
 	}
@@ -91,7 +91,7 @@ func (s *Store) PutLink(ctx context.Context, l Link) (string, error) {
 		return "", err
 	}
 	for {
-		text, there, err := s.place(l, &e)
+		text, there, err := s.chooseLinkCode(l, &e)
 		if err != nil || there {
 			return text, err
 		}
@@ -101,9 +101,9 @@ func (s *Store) PutLink(ctx context.Context, l Link) (string, error) {
 	}
 }
 
-// place is the code of a link: the shortest that no other link has. The link comes in
-// the place of what it has; there says that exactly this is stored.
-func (s *Store) place(l Link, e *envelope) (text string, there bool, err error) {
+// chooseLinkCode returns the shortest code that no other link has, and gives e the version of the
+// record that it replaces. The result there is true if exactly this link is stored already.
+func (s *Store) chooseLinkCode(l Link, e *envelope) (text string, there bool, err error) {
 	sum := sha256.Sum256([]byte(l.Address + "\x00" + l.Title + "\x00" + l.Note))
 	whole := base32.NewEncoding(letters).EncodeToString(sum[:])
 	for n := minCode; n <= maxCode; n++ {
@@ -119,8 +119,8 @@ func (s *Store) place(l Link, e *envelope) (text string, there bool, err error) 
 	return "", false, fmt.Errorf("the codes %s to %s are taken", whole[:minCode], whole[:maxCode])
 }
 
-// envelope is the link as it is stored.
-func (l Link) envelope() (envelope, error) {
+// toEnvelope encodes the link for storage.
+func (l Link) toEnvelope() (envelope, error) {
 	var body strings.Builder
 	enc := json.NewEncoder(&body)
 	enc.SetEscapeHTML(false) // of the text that pages show, templates take care
@@ -134,8 +134,8 @@ func (l Link) envelope() (envelope, error) {
 	return e, nil
 }
 
-// link is the link that an envelope has.
-func (e envelope) link() (l Link, err error) {
+// decodeLink returns the link that is stored in the envelope.
+func (e envelope) decodeLink() (l Link, err error) {
 	if err := json.Unmarshal([]byte(e.body), &l); err != nil {
 		return l, fmt.Errorf("decode a link: %w", err)
 	}
@@ -145,8 +145,8 @@ func (e envelope) link() (l Link, err error) {
 	return l, nil
 }
 
-// tidied is the link as it is kept, or what is wrong with it.
-func (l Link) tidied(now time.Time) (Link, error) {
+// validated returns the link with its title and note trimmed, or an Invalid error.
+func (l Link) validated(now time.Time) (Link, error) {
 	var err error
 	switch {
 	case !strings.HasPrefix(l.Address, "/s/") || strings.IndexFunc(l.Address, func(r rune) bool { return r <= ' ' || r > '~' }) >= 0:
@@ -156,25 +156,26 @@ func (l Link) tidied(now time.Time) (Link, error) {
 	case !l.Expires.IsZero() && !l.Expires.After(now):
 		return l, Invalid("the link would have expired already")
 	}
-	if l.Title, err = plain("title", l.Title, MaxTitle, false); err != nil {
+	if l.Title, err = validateText("title", l.Title, MaxTitle, false); err != nil {
 		return l, err
 	}
-	l.Note, err = plain("note", l.Note, MaxNote, true)
+	l.Note, err = validateText("note", l.Note, MaxNote, true)
 	return l, err
 }
 
-// unseen is a character that nobody sees: it has no width, or is white space.
-func unseen(r rune) bool {
+// isInvisible reports whether a character has no width or is white space.
+func isInvisible(r rune) bool {
 	return unicode.IsSpace(r) || unicode.In(r, unicode.Cf, unicode.Other_Default_Ignorable_Code_Point, unicode.Variation_Selector) || r == '\u2800'
 }
 
-// plain is a text without white space around it, if it is one.
-func plain(what, text string, most int, lines bool) (string, error) {
+// validateText returns the text without surrounding white space. It returns an Invalid error if the
+// text is too long or invisible, or has a forbidden character.
+func validateText(what, text string, most int, lines bool) (string, error) {
 	text = strings.TrimSpace(strings.ReplaceAll(text, "\r\n", "\n"))
 	if n := utf8.RuneCountInString(text); n > most {
 		return "", Invalid(fmt.Sprintf("the %s has %d characters: the limit is %d", what, n, most))
 	}
-	if text != "" && strings.TrimFunc(text, unseen) == "" {
+	if text != "" && strings.TrimFunc(text, isInvisible) == "" {
 		return "", Invalid(fmt.Sprintf("the %s has no visible character: write one, or leave it empty", what))
 	}
 	for _, r := range text {

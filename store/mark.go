@@ -9,15 +9,15 @@ import (
 	"syscall"
 )
 
-// markName is a file beside the store that says that there is one: without it a file
-// that has lost everything cannot be told from a new one. It is written when the first
-// record is on disk, and by the first start that finds a store of before it.
+// markName is the name of a file that shows that a folder has a store. Without it, a data file that
+// has lost everything would look like a new one. It is written once the first record is on disk, or
+// when an older store is first opened.
 const markName = "interleave.mark"
 
 const markText = "Beside this file is a store of Interleave, interleave.db. Where that is empty or missing, its links are lost.\n"
 
-// marked reports whether there was a store in a folder.
-func marked(dir string) (bool, error) {
+// hasMarkFile reports whether there was a store in a folder.
+func hasMarkFile(dir string) (bool, error) {
 	_, err := os.Lstat(filepath.Join(dir, markName))
 	if isAbsent(err) {
 		return false, nil
@@ -31,35 +31,35 @@ func isAbsent(err error) bool {
 	return errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOTDIR)
 }
 
-// mark says that there is a store in the folder.
-func (s *file) mark() error {
-	there, err := marked(s.dir)
+// writeMarkFile writes the file that shows that the folder has a store, unless it exists.
+func (s *fileRecords) writeMarkFile() error {
+	there, err := hasMarkFile(s.dir)
 	if err != nil || there {
 		return err
 	}
-	return replace(filepath.Join(s.dir, markName), []byte(markText))
+	return writeAtomically(filepath.Join(s.dir, markName), []byte(markText))
 }
 
-// isLost reports whether a file without a whole record is what is left of a store: one
-// was there, or it has bytes that no store begins with, as a file system leaves them
-// that knew its length and not its content.
-func isLost(data []byte, f found, marked bool) bool {
+// isLost reports whether a file without a whole record is the remains of a store. That is so if the
+// folder is marked, or if the file begins with a zero byte, as after a file system has lost its
+// content.
+func isLost(data []byte, f scanResult, marked bool) bool {
 	if len(f.newest) > 0 || f.damaged > 0 {
 		return false
 	}
 	return marked || len(data) > 0 && data[0] == 0
 }
 
-// lost sets aside what is left of a store, says so, and leaves room for a new one.
-func (s *file) lost(data []byte) error {
+// resetLostFile copies the remains of a lost store aside, empties the file and logs the loss.
+func (s *fileRecords) resetLostFile(data []byte) error {
 	s.damaged.Add(1)
 	aside := "nothing, it is empty"
 	if len(data) > 0 {
 		var err error
-		if aside, err = keepAside(s.asideName(), data); err != nil {
+		if aside, err = writeUnderFreeName(s.corruptCopyPath(), data); err != nil {
 			return fmt.Errorf("the store has lost everything and cannot be copied aside: %w", err)
 		}
-		if err := replace(s.path(), nil); err != nil {
+		if err := writeAtomically(s.path(), nil); err != nil {
 			return fmt.Errorf("the store has lost everything and cannot be begun anew: %w", err)
 		}
 	}

@@ -16,45 +16,46 @@ const (
 	schema    = "1"
 )
 
-// fits refuses a file that another version of the program wrote.
-func (f found) fits() error {
+// checkSchema returns an error if the file has a schema that this program does not know.
+func (f scanResult) checkSchema() error {
 	if e, there := f.newest[schemaKey]; there && e.body != schema {
 		return fmt.Errorf("it has schema %s, this program knows %s: use a newer one", e.body, schema)
 	}
 	return nil
 }
 
-// mend makes the file one that has whole records and nothing else.
-func (s *file) mend(data []byte, f found) error {
+// repair leaves only whole records in the file, and compacts it if most of it is superseded.
+func (s *fileRecords) repair(data []byte, f scanResult) error {
 	switch {
 	case f.damaged > 0:
-		return s.salvage(data, f)
+		return s.salvageRecords(data, f)
 	case f.torn > 0:
 		s.log.Warn("the end of the store was not finished and is cut off", "file", s.path(), "bytes", f.torn)
-		return cut(s.path(), f.whole)
-	case f.whole > s.compactFrom && f.live() < f.whole/2:
-		return replace(s.path(), f.compact(s.now()))
+		return truncateFile(s.path(), f.whole)
+	case f.whole > s.compactFrom && f.liveBytes() < f.whole/2:
+		return writeAtomically(s.path(), f.compactedFile(s.now()))
 	}
 	return nil
 }
 
-// salvage keeps a damaged file under another name and puts what is whole in
-// its place. At no moment is there no file.
-func (s *file) salvage(data []byte, f found) error {
+// salvageRecords copies a damaged file aside and replaces it with its whole records. The file
+// exists at every moment.
+func (s *fileRecords) salvageRecords(data []byte, f scanResult) error {
 	s.damaged.Add(int64(f.damaged))
-	aside, err := keepAside(s.asideName(), data)
+	aside, err := writeUnderFreeName(s.corruptCopyPath(), data)
 	if err != nil {
 		return fmt.Errorf("the store is damaged and cannot be copied aside: %w", err)
 	}
-	if err := replace(s.path(), f.compact(s.now())); err != nil {
+	if err := writeAtomically(s.path(), f.compactedFile(s.now())); err != nil {
 		return fmt.Errorf("the store is damaged and cannot be rewritten: %w", err)
 	}
 	s.log.Error("the store was damaged: damaged links are gone, the others are kept", "damaged", f.damaged, "kept", len(f.newest), "copy", aside)
 	return nil
 }
 
-// keepAside writes a file under a name that is not taken.
-func keepAside(name string, data []byte) (string, error) {
+// writeUnderFreeName writes data to a new file and returns its path. It adds a number to a name
+// that is taken.
+func writeUnderFreeName(name string, data []byte) (string, error) {
 	const most = 100
 	for n := range most {
 		free := name
@@ -68,18 +69,18 @@ func keepAside(name string, data []byte) (string, error) {
 		if err != nil {
 			return "", err
 		}
-		return free, fill(f, data)
+		return free, writeSyncAndClose(f, data)
 	}
 	return "", fmt.Errorf("%s: there are %d already", name, most)
 }
 
-// replace puts a file in the place of another, all of it or nothing.
-func replace(path string, data []byte) error {
+// writeAtomically replaces the file at path with data, either completely or not at all.
+func writeAtomically(path string, data []byte) error {
 	f, err := os.OpenFile(path+".new", os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
 	if err != nil {
 		return err
 	}
-	if err := fill(f, data); err != nil {
+	if err := writeSyncAndClose(f, data); err != nil {
 		return errors.Join(err, os.Remove(f.Name()))
 	}
 	if err := os.Rename(f.Name(), path); err != nil {
@@ -88,8 +89,8 @@ func replace(path string, data []byte) error {
 	return syncFolder(filepath.Dir(path))
 }
 
-// fill writes a new file, to the disk and not just to the system, and closes it.
-func fill(f *os.File, data []byte) error {
+// writeSyncAndClose writes data to a file, flushes it to the disk and closes it.
+func writeSyncAndClose(f *os.File, data []byte) error {
 	_, err := f.Write(data)
 	if err == nil {
 		err = f.Sync()
@@ -97,8 +98,8 @@ func fill(f *os.File, data []byte) error {
 	return errors.Join(err, f.Close())
 }
 
-// cut shortens a file.
-func cut(path string, size int64) error {
+// truncateFile shortens a file.
+func truncateFile(path string, size int64) error {
 	f, err := os.OpenFile(path, os.O_WRONLY, 0)
 	if err != nil {
 		return err
@@ -109,7 +110,8 @@ func cut(path string, size int64) error {
 	return errors.Join(err, f.Close())
 }
 
-// syncFolder makes new names in a folder last. Windows has no such thing.
+// syncFolder flushes a folder's entries to the disk. It does nothing on Windows, which cannot do
+// that.
 func syncFolder(dir string) error {
 	if runtime.GOOS == "windows" {
 		return nil

@@ -33,7 +33,7 @@ func Connect(address string, log *slog.Logger) (*Store, error) {
 	if err != nil {
 		return nil, err
 	}
-	b := &bucket{log: log, name: at.bucket, replicas: at.replicas, patience: answerTime}
+	b := &natsRecords{log: log, name: at.bucket, replicas: at.replicas, patience: answerTime}
 	outage := outageLog{log, map[string]bool{}}
 	b.conn, err = nats.Connect(at.urls(), nats.Name("interleave"), nats.Timeout(answerTime),
 		nats.MaxReconnects(-1), nats.ReconnectWait(reconnectWait), nats.ReconnectJitter(100*time.Millisecond, 100*time.Millisecond),
@@ -53,11 +53,11 @@ func Connect(address string, log *slog.Logger) (*Store, error) {
 		nats.ReconnectHandler(func(c *nats.Conn) {
 			clear(outage.warned)
 			log.Info("the shared store is back", "server", c.ConnectedAddr())
-			b.reconnected.happens()
+			b.reconnected.wakeAll()
 		}),
 		nats.ErrorHandler(func(_ *nats.Conn, _ *nats.Subscription, err error) { outage.warn("the shared store", err) }))
 	if err != nil {
-		return nil, unanswered(at, err)
+		return nil, explainConnectError(at, err)
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), 2*answerTime)
 	defer cancel()
@@ -68,7 +68,7 @@ func Connect(address string, log *slog.Logger) (*Store, error) {
 		}
 		return nil, fmt.Errorf("the bucket %s in NATS cannot be used: %w", at.bucket, err)
 	}
-	return &Store{keeper: b, files: objects{bucket: b, orphanAge: 2 * transferTime}, now: time.Now}, nil
+	return &Store{keeper: b, files: natsArchives{bucket: b, orphanAge: 2 * transferTime}, now: time.Now}, nil
 }
 
 // outageLog warns of each error once until the connection is back, since the client tries several
@@ -87,8 +87,9 @@ func (o outageLog) warn(message string, err error) {
 	o.log.Log(context.Background(), level, message, "err", err)
 }
 
-// unanswered is why nobody can be asked at an address.
-func unanswered(address natsAddress, err error) error {
+// explainConnectError turns a failure to connect into an error that tells what to do and reveals no
+// secret.
+func explainConnectError(address natsAddress, err error) error {
 	if _, ok := errors.AsType[*url.Error](err); ok { // it is a net.Error too, and quotes the secret
 		return errAddress
 	}
@@ -113,7 +114,7 @@ func lacksSpace(err error) bool {
 
 // open finds the bucket, or makes it. A new one answers from its leader, so that what one
 // server has stored another one finds at once.
-func (b *bucket) open(ctx context.Context, replicas int) error {
+func (b *natsRecords) open(ctx context.Context, replicas int) error {
 	js, err := jetstream.New(b.conn)
 	if err != nil {
 		return err
@@ -141,19 +142,19 @@ func (b *bucket) open(ctx context.Context, replicas int) error {
 
 // CheckShared is like Check for the store in NATS that Connect has returned.
 func (s *Store) CheckShared() (Report, error) {
-	b, ok := s.keeper.(*bucket)
+	b, ok := s.keeper.(*natsRecords)
 	if !ok {
 		return Report{}, errors.New("the store is in a folder, and not shared")
 	}
-	records, damaged, err := b.scan("", transferTime)
+	records, damaged, err := b.readRecords("", transferTime)
 	if err != nil {
 		return Report{}, err
 	}
-	f := found{newest: map[string]entry{}, damaged: damaged}
+	f := scanResult{newest: map[string]entry{}, damaged: damaged}
 	for key, e := range records {
 		f.newest[key] = entry{envelope: e}
 	}
-	r := f.report(s.now())
+	r := f.countRecords(s.now())
 	r.Files, r.DamagedFiles, err = countFiles(s.files)
 	return r, err
 }

@@ -60,13 +60,13 @@ func parseAddress(address string) (natsAddress, error) {
 // urls returns the servers with their credentials, for the client of NATS. That splits the text at
 // each comma, which package url does not escape.
 func (a natsAddress) urls() string {
-	return a.join(func(u *url.URL) string { return strings.ReplaceAll(u.String(), ",", "%2C") })
+	return a.joinServers(func(u *url.URL) string { return strings.ReplaceAll(u.String(), ",", "%2C") })
 }
 
 // String returns the servers without passwords and tokens.
-func (a natsAddress) String() string { return a.join(redacted) }
+func (a natsAddress) String() string { return a.joinServers(redactCredentials) }
 
-func (a natsAddress) join(format func(*url.URL) string) string {
+func (a natsAddress) joinServers(format func(*url.URL) string) string {
 	var all []string
 	for _, u := range a.servers {
 		all = append(all, format(u))
@@ -74,8 +74,9 @@ func (a natsAddress) join(format func(*url.URL) string) string {
 	return strings.Join(all, ",")
 }
 
-// redacted hides the password of a server. A user without one is a token.
-func redacted(u *url.URL) string {
+// redactCredentials returns a server's URL with its password hidden. A user name without a password
+// is a token, and is hidden too.
+func redactCredentials(u *url.URL) string {
 	hidden := *u
 	if password, _ := u.User.Password(); u.User != nil && password == "" {
 		hidden.User = url.User("xxxxx")

@@ -70,7 +70,7 @@ func TestUnencodedSecretIsNoHost(t *testing.T) {
 			t.Errorf("%s gives the servers %s, %v", secret, a, err)
 		}
 	}
-	if err := unanswered(natsAddress{}, &url.Error{Op: "parse", URL: "nats://secret", Err: errors.New("bad")}); !errors.Is(err, errAddress) {
+	if err := explainConnectError(natsAddress{}, &url.Error{Op: "parse", URL: "nats://secret", Err: errors.New("bad")}); !errors.Is(err, errAddress) {
 		t.Errorf("an address that the client cannot parse gives %v", err)
 	}
 }

@@ -16,7 +16,7 @@ var (
 	ErrRoomEnded = errors.New("the room has ended")
 )
 
-// Room is what a class is shown.
+// Room holds the page that a class is shown, and who may present it.
 type Room struct {
 	Revision int       `json:"revision"` // counts the steps; the first is 1
 	Address  string    `json:"address"`  // path and query, "/s/…"
@@ -41,20 +41,19 @@ func roomKey(code string) string {
 	return roomKeys + hex.EncodeToString(sum[:16])
 }
 
-// Room is the room that has a code. The errors are ErrNoRoom and ErrRoomEnded, and
-// others when the store cannot be read.
+// Room returns the room that has a code. The errors are ErrNoRoom and ErrRoomEnded, and others when
+// the store cannot be read.
 func (s *Store) Room(code string) (Room, error) {
 	e, found, err := s.keeper.get(roomKey(code))
 	if err != nil {
 		return Room{}, err
 	}
-	return e.room(found, s.now())
+	return e.decodeRoom(found, s.now())
 }
 
-// PutRoom stores a room in the place of what it was read as, and a new one where its code
-// has nothing. It gives the room to go on
-// from. When it returns without an error the room is stored for good; ErrChanged: another
-// server has stored another one, or is trying to.
+// PutRoom stores a new room, or replaces the version that r was read as. It returns the room with
+// its new version. Without an error the room is stored durably. ErrChanged means that another
+// server has stored another version, or is trying to.
 func (s *Store) PutRoom(code string, r Room) (Room, error) {
 	body, err := json.Marshal(r)
 	if err != nil {
@@ -67,39 +66,40 @@ func (s *Store) PutRoom(code string, r Room) (Room, error) {
 	return r, err
 }
 
-// Onto is the room in the place of one that is stored.
+// Onto returns r with the version of a stored room, so that PutRoom replaces that one.
 func (r Room) Onto(stored Room) Room {
 	r.version = stored.version
 	return r
 }
 
-// Newer reports whether a store that servers share took a room after another one.
+// Newer reports whether a shared store received r after the other room.
 func (r Room) Newer(than Room) bool { return r.version > than.version }
 
 // WatchRoom calls changed, from one goroutine, with what servers store of a room, until
 // stop is called. A store that has one server calls nothing.
 func (s *Store) WatchRoom(code string, changed func(Room)) (stop func()) {
 	return s.keeper.watch(roomKey(code), func(e envelope) {
-		if r, err := e.room(true, s.now()); err == nil {
+		if r, err := e.decodeRoom(true, s.now()); err == nil {
 			changed(r)
 		}
 	})
 }
 
-// TellRoom says something to the other servers that have somebody in a room. It may be
-// lost.
-func (s *Store) TellRoom(code string, text []byte) error { return s.keeper.tell(roomKey(code), text) }
+// TellRoom sends a message to the servers that have somebody in a room. The message may be lost.
+func (s *Store) TellRoom(code string, text []byte) error {
+	return s.keeper.publish(roomKey(code), text)
+}
 
 // HearRoom calls heard with what servers say of a room, this one among them, until stop
 // is called.
 func (s *Store) HearRoom(code string, heard func(text []byte)) (stop func()) {
-	return s.keeper.hear(roomKey(code), heard)
+	return s.keeper.subscribe(roomKey(code), heard)
 }
 
-// ForgetRooms leaves of each room that is over nothing but that there was one, and in the
-// end not even that.
+// ForgetRooms erases the content of each room that has ended. After keepEnded it also deletes the
+// record that there was one.
 func (s *Store) ForgetRooms() error {
-	rooms, err := s.keeper.all(roomKeys)
+	rooms, err := s.keeper.recordsWithPrefix(roomKeys)
 	if err != nil {
 		return err
 	}
@@ -107,10 +107,10 @@ func (s *Store) ForgetRooms() error {
 	for key, e := range rooms {
 		var failed error
 		switch {
-		case e.goneRoom(now):
+		case e.isRoomForgotten(now):
 			failed = s.keeper.drop(key, e)
 		case e.body != "" && e.expired(now):
-			_, failed = s.keeper.put(key, e.ended())
+			_, failed = s.keeper.put(key, e.roomTombstone())
 		}
 		if !errors.Is(failed, ErrChanged) { // somebody else has forgotten it
 			err = errors.Join(err, failed)
@@ -119,10 +119,10 @@ func (s *Store) ForgetRooms() error {
 	return err
 }
 
-// room is the room that an envelope has, if one was found.
-func (e envelope) room(found bool, now time.Time) (r Room, err error) {
+// decodeRoom returns the room that is stored in the envelope, or ErrNoRoom or ErrRoomEnded.
+func (e envelope) decodeRoom(found bool, now time.Time) (r Room, err error) {
 	switch {
-	case !found || e.goneRoom(now):
+	case !found || e.isRoomForgotten(now):
 		return r, ErrNoRoom
 	case e.body == "" || e.expired(now):
 		return r, ErrRoomEnded
@@ -134,26 +134,27 @@ func (e envelope) room(found bool, now time.Time) (r Room, err error) {
 	return r, nil
 }
 
-// ended is what is left of a room.
-func (e envelope) ended() envelope {
+// roomTombstone returns the empty record that stands for an ended room.
+func (e envelope) roomTombstone() envelope {
 	return envelope{expires: e.expires + int64(keepEnded/time.Second), version: e.version}
 }
 
-// goneRoom reports whether nothing is known of a room any more.
-func (e envelope) goneRoom(now time.Time) bool {
+// isRoomForgotten reports whether even the tombstone of a room has expired.
+func (e envelope) isRoomForgotten(now time.Time) bool {
 	if e.body != "" {
-		e = e.ended()
+		e = e.roomTombstone()
 	}
 	return e.expired(now)
 }
 
-// kept is a record as a rewritten file has it; ok is false for one that is over for good.
-func (e envelope) kept(key string, now time.Time) (_ envelope, ok bool) {
+// afterCompaction returns the record as a compacted file keeps it. It returns false if the record
+// is dropped.
+func (e envelope) afterCompaction(key string, now time.Time) (_ envelope, ok bool) {
 	if !strings.HasPrefix(key, roomKeys) {
 		return e, !e.expired(now.Add(-keepExpired))
 	}
 	if e.body != "" && e.expired(now) {
-		e = e.ended()
+		e = e.roomTombstone()
 	}
-	return e, !e.goneRoom(now)
+	return e, !e.isRoomForgotten(now)
 }

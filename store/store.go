@@ -10,49 +10,49 @@ import (
 
 // What a store may answer to any call.
 var (
-	// ErrChanged: another server has replaced the record, or is trying to. Read it again.
+	// ErrChanged means that another server has replaced the record, or is trying to. Read it again.
 	ErrChanged = errors.New("somebody else has changed it")
-	// ErrAway: the store cannot be asked now. What it was to store may be stored.
+	// ErrAway means that the store cannot be reached now. A write may have succeeded all the same.
 	ErrAway = errors.New("the shared store cannot be reached")
 )
 
 // Store is an open store. Its methods may be called from any goroutine.
 type Store struct {
-	keeper keeper
-	files  shelf
+	keeper recordStore
+	files  archiveStore
 	now    func() time.Time
 }
 
 // Close ends the use of the store. Everything acknowledged is stored already.
 func (s *Store) Close() error { return s.keeper.close() }
 
-// Err is why nothing can be stored or read now, or nil.
+// Err returns the reason why nothing can be stored or read now, or nil.
 func (s *Store) Err() error { return s.keeper.err() }
 
 // Shared reports whether other servers may store something, too.
-func (s *Store) Shared() bool { return s.keeper.shared() }
+func (s *Store) Shared() bool { return s.keeper.isShared() }
 
-// keeper holds records under keys. Whatever decides what is stored compares and sets:
-// what get and watch give may be older than what another server has stored.
-type keeper interface {
-	// get is the record of a key; found is false where there is none.
+// recordStore holds records under keys. Whatever decides what is stored compares and sets: what get
+// and watch give may be older than what another server has stored.
+type recordStore interface {
+	// get returns the record of a key, and whether there is one.
 	get(key string) (e envelope, found bool, err error)
-	// put stores a record in the place of that whose version it has, or of none, and gives
-	// its own version. ErrChanged: there is another one.
+	// put replaces the record that has e's version, or creates one, and returns the new version. It
+	// returns ErrChanged if another version is stored.
 	put(key string, e envelope) (version uint64, err error)
-	// drop forgets a record that is over for good, as it was read.
+	// drop deletes a long expired record, unless it has changed since it was read.
 	drop(key string, e envelope) error
-	// all are the records whose keys begin with a text.
-	all(prefix string) (map[string]envelope, error)
+	// recordsWithPrefix returns the records whose keys begin with prefix.
+	recordsWithPrefix(prefix string) (map[string]envelope, error)
 	// watch calls changed, from one goroutine, with what is stored under a key now and
 	// later, the newest when there was more meanwhile, until stop is called.
 	watch(key string, changed func(envelope)) (stop func())
-	// tell says something to whoever hears what is said of a key, itself among them.
-	tell(key string, text []byte) error
-	hear(key string, heard func(text []byte)) (stop func())
-	shared() bool
+	// publish sends a message to all subscribers of a key, including those of this server.
+	publish(key string, text []byte) error
+	subscribe(key string, heard func(text []byte)) (stop func())
+	isShared() bool
 	err() error
-	// trouble is why nothing can be stored now, also where all can be read.
-	trouble() error
+	// checkWritable returns the reason why nothing can be stored now, even if reading works.
+	checkWritable() error
 	close() error
 }

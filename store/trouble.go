@@ -12,15 +12,16 @@ import (
 
 // Why a store may take nothing, beside ErrFull and ErrAway.
 var (
-	// ErrDiskFull: what was stored before can be read.
+	// ErrDiskFull means that nothing more can be stored. What was stored before can be read.
 	ErrDiskFull = errors.New("the disk is full")
-	// ErrReplaced: the next start would not find what is stored now, so nothing is.
+	// ErrReplaced means that the store's file was removed or replaced. Nothing is stored any more,
+	// because the next start would not find it.
 	ErrReplaced = errors.New("the file of the store was removed or replaced: start the server again")
 )
 
-// Trouble is why nothing can be stored now, or nil. It writes to the disk to find out, at most
-// once in probeEvery.
-func (s *Store) Trouble() error { return s.keeper.trouble() }
+// Trouble returns the reason why nothing can be stored now, or nil. It writes to the disk to find
+// out, at most once in probeEvery.
+func (s *Store) Trouble() error { return s.keeper.checkWritable() }
 
 const probeEvery = 3 * time.Second
 
@@ -31,21 +32,21 @@ type probe struct {
 	err error
 }
 
-func (s *file) trouble() error {
+func (s *fileRecords) checkWritable() error {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
 	if s.failed != nil {
 		return s.failed
 	}
-	if err := s.inPlace(); err != nil {
+	if err := s.checkNotReplaced(); err != nil {
 		return err
 	}
-	return s.probe.try(filepath.Join(s.dir, probeName))
+	return s.probe.tryWrite(filepath.Join(s.dir, probeName))
 }
 
-// inPlace fails when the name of the file leads to another one, or to one of another length:
-// a backup was copied over it.
-func (s *file) inPlace() error {
+// checkNotReplaced returns ErrReplaced if the path leads to another file, or to one of another
+// length, as when a backup was copied over it.
+func (s *fileRecords) checkNotReplaced() error {
 	own, err := s.data.Stat()
 	if err != nil {
 		return nil // the next write says more
@@ -57,8 +58,8 @@ func (s *file) inPlace() error {
 	return nil
 }
 
-// try writes a small file and removes it.
-func (p *probe) try(name string) error {
+// tryWrite writes a small file and removes it. Within probeEvery it repeats its last result.
+func (p *probe) tryWrite(name string) error {
 	const size = 4096 // a block, which a full disk does not have
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -67,14 +68,14 @@ func (p *probe) try(name string) error {
 	}
 	f, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
 	if err == nil {
-		err = errors.Join(fill(f, make([]byte, size)), os.Remove(name))
+		err = errors.Join(writeSyncAndClose(f, make([]byte, size)), os.Remove(name))
 	}
-	p.at, p.err = time.Now(), diskFull(err)
+	p.at, p.err = time.Now(), wrapIfDiskFull(err)
 	return p.err
 }
 
-// diskFull is an error that says so when a full disk caused it.
-func diskFull(err error) error {
+// wrapIfDiskFull wraps an error in ErrDiskFull if a full disk caused it.
+func wrapIfDiskFull(err error) error {
 	const windowsDiskFull, windowsHandleDiskFull = syscall.Errno(112), syscall.Errno(39)
 	onWindows := errors.Is(err, windowsDiskFull) || errors.Is(err, windowsHandleDiskFull)
 	if errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) || os.PathSeparator == '\\' && onWindows {

@@ -9,33 +9,33 @@ import (
 )
 
 // get reads the value of a key.
-func (s *file) get(key string) (e envelope, found bool, err error) {
+func (s *fileRecords) get(key string) (e envelope, found bool, err error) {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
-	return s.read(key)
+	return s.readRecord(key)
 }
 
 // put writes a value in the place of the one that somebody has read. When it returns nil
 // the value is on disk; otherwise the store is as before, in memory and on disk, or takes
 // no more calls.
-func (s *file) put(key string, e envelope) (version uint64, err error) {
+func (s *fileRecords) put(key string, e envelope) (version uint64, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	switch old, _, err := s.read(key); {
+	switch old, _, err := s.readRecord(key); {
 	case err != nil:
 		return 0, err
 	case old.version != e.version:
 		return 0, ErrChanged
 	}
-	if err := s.write(key, e); err != nil {
+	if err := s.writeRecord(key, e); err != nil {
 		return 0, err
 	}
-	s.tidy()
-	return versionOf(e.seal(key)), nil
+	s.compactIfWasteful()
+	return versionOf(e.encode(key)), nil
 }
 
-// all reads the values of all keys that begin with a text.
-func (s *file) all(prefix string) (map[string]envelope, error) {
+// recordsWithPrefix returns the undamaged records whose keys begin with prefix.
+func (s *fileRecords) recordsWithPrefix(prefix string) (map[string]envelope, error) {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
 	if s.failed != nil {
@@ -44,7 +44,7 @@ func (s *file) all(prefix string) (map[string]envelope, error) {
 	found := map[string]envelope{}
 	err := s.db.View(func(tx *buntdb.Tx) error {
 		return tx.AscendKeys(prefix+"*", func(key, value string) bool {
-			if e, err := unseal(key, value); err == nil {
+			if e, err := decodeEnvelope(key, value); err == nil {
 				e.version = versionOf(value)
 				found[key] = e
 			}
@@ -54,21 +54,20 @@ func (s *file) all(prefix string) (map[string]envelope, error) {
 	return found, err
 }
 
-// drop leaves the record to the next rewrite of the file, which has no room for it.
-func (s *file) drop(string, envelope) error { return nil }
+// drop does nothing, because the next compaction leaves the record out.
+func (s *fileRecords) drop(string, envelope) error { return nil }
 
 // One process has the store: nobody else changes it or says anything.
-func (s *file) watch(string, func(envelope)) (stop func()) { return func() {} }
-func (s *file) hear(string, func([]byte)) (stop func())    { return func() {} }
-func (s *file) tell(string, []byte) error                  { return nil }
-func (s *file) shared() bool                               { return false }
+func (s *fileRecords) watch(string, func(envelope)) (stop func())   { return func() {} }
+func (s *fileRecords) subscribe(string, func([]byte)) (stop func()) { return func() {} }
+func (s *fileRecords) publish(string, []byte) error                 { return nil }
+func (s *fileRecords) isShared() bool                               { return false }
 
-// versionOf tells a value from others that its key has had: what stands in the place of
-// another says something else, or has another expiry.
+// versionOf returns a hash of a stored value, which serves as its version. It is never 0.
 func versionOf(value string) uint64 { return xxhash.Sum64String(value) | 1 }
 
-// read reads the value of a key. A damaged one is logged, counted, and absent.
-func (s *file) read(key string) (e envelope, found bool, err error) {
+// readRecord reads the value of a key. A damaged one is logged, counted, and absent.
+func (s *fileRecords) readRecord(key string) (e envelope, found bool, err error) {
 	if s.failed != nil {
 		return e, false, s.failed
 	}
@@ -83,7 +82,7 @@ func (s *file) read(key string) (e envelope, found bool, err error) {
 	if err != nil {
 		return e, false, fmt.Errorf("read %s: %w", key, err)
 	}
-	if e, err = unseal(key, value); err != nil {
+	if e, err = decodeEnvelope(key, value); err != nil {
 		s.damaged.Add(1)
 		s.log.Error("a record of the store is damaged and not shown", "key", key, "folder", s.dir)
 		return envelope{}, false, nil
@@ -92,90 +91,90 @@ func (s *file) read(key string) (e envelope, found bool, err error) {
 	return e, true, nil
 }
 
-// write writes a value. When it returns nil the value is on disk; otherwise the
-// store is as before, in memory and on disk, or takes no more calls.
-func (s *file) write(key string, e envelope) error {
+// writeRecord writes a value. When it returns nil the value is on disk; otherwise the store is as
+// before, in memory and on disk, or takes no more calls.
+func (s *fileRecords) writeRecord(key string, e envelope) error {
 	if s.failed != nil {
 		return s.failed
 	}
-	if err := s.inPlace(); err != nil {
+	if err := s.checkNotReplaced(); err != nil {
 		return err
 	}
-	value := e.seal(key)
-	size := int64(len(record(key, value)))
+	value := e.encode(key)
+	size := int64(len(encodeRecord(key, value)))
 	if s.live+size > maxLive {
 		return ErrFull
 	}
-	superseded, err := s.update(key, value)
+	superseded, err := s.setInTransaction(key, value)
 	if s.failed != nil {
 		return s.failed
 	}
 	if err != nil {
-		return errors.Join(fmt.Errorf("nothing was stored: %w", diskFull(err)), s.hasSize(s.size))
+		return errors.Join(fmt.Errorf("nothing was stored: %w", wrapIfDiskFull(err)), s.checkFileSize(s.size))
 	}
-	if err := s.hasSize(s.size + size); err != nil {
+	if err := s.checkFileSize(s.size + size); err != nil {
 		return err
 	}
 	if err := s.data.Sync(); err != nil {
-		return s.fail(fmt.Errorf("cannot bring the store to disk: %w", diskFull(err)))
+		return s.shutDownAfter(fmt.Errorf("cannot bring the store to disk: %w", wrapIfDiskFull(err)))
 	}
 	s.size += size
 	s.live += size - superseded
 	return nil
 }
 
-// update sets the key in a transaction of its own, and says how long the record
-// is that it supersedes. buntdb panics, and keeps its lock, when it can neither
-// finish a write nor take it back.
-func (s *file) update(key, value string) (superseded int64, err error) {
+// setInTransaction sets the key in a transaction of its own, and says how long the record is that
+// it supersedes. buntdb panics, and keeps its lock, when it can neither finish a write nor take it
+// back.
+func (s *fileRecords) setInTransaction(key, value string) (superseded int64, err error) {
 	defer func() {
 		if cause := recover(); cause != nil {
 			s.db = nil // closing it would wait for the lock
-			err = s.fail(fmt.Errorf("a write was not finished: %v", cause))
+			err = s.shutDownAfter(fmt.Errorf("a write was not finished: %v", cause))
 		}
 	}()
 	err = s.db.Update(func(tx *buntdb.Tx) error {
 		old, replaced, err := tx.Set(key, value, nil)
 		if replaced {
-			superseded = int64(len(record(key, old)))
+			superseded = int64(len(encodeRecord(key, old)))
 		}
 		return err
 	})
 	return superseded, err
 }
 
-// hasSize fails when the file is not as long as it must be: then memory and
-// disk do not agree.
-func (s *file) hasSize(size int64) error {
+// checkFileSize shuts the store down if the file has another size, because memory and disk then
+// disagree.
+func (s *fileRecords) checkFileSize(size int64) error {
 	info, err := s.data.Stat()
 	if err == nil && info.Size() != size {
 		err = fmt.Errorf("the file has %d bytes, not %d", info.Size(), size)
 	}
 	if err != nil {
-		return s.fail(fmt.Errorf("the store was not written as it should: %w", err))
+		return s.shutDownAfter(fmt.Errorf("the store was not written as it should: %w", err))
 	}
 	return nil
 }
 
-// fail ends the use of the store: what is on disk is not known any more, and a
-// restart reads it.
-func (s *file) fail(err error) error {
+// shutDownAfter closes the store after an error that leaves the content of the disk unknown. All
+// later calls return that error, until a restart reads the file again.
+func (s *fileRecords) shutDownAfter(err error) error {
 	s.failed = fmt.Errorf("%w: the folder is %s; start again to read what is there", err, s.dir)
 	s.log.Error("the store takes no more calls", "err", s.failed)
-	_ = s.stop()
+	_ = s.closeDatabase()
 	return s.failed
 }
 
-// tidy rewrites the file when most of it is superseded.
-func (s *file) tidy() {
+// compactIfWasteful rewrites the file when most of it is superseded.
+func (s *fileRecords) compactIfWasteful() {
 	if s.failed != nil || s.size <= s.compactFrom || s.live >= s.size/2 {
 		return
 	}
-	if err := s.stop(); err != nil {
-		_ = s.fail(err)
+	if err := s.closeDatabase(); err != nil {
+		_ = s.shutDownAfter(err)
 		return
 	}
-	if err := s.load(); err != nil {
-		_ = s.fail(err)
+	if err := s.repairAndOpen(); err != nil {
+		_ = s.shutDownAfter(err)
 	}
 }

@@ -5,7 +5,7 @@ import (
 	"interleave/web/internal/httpx"
 )
 
-// Manual is what the reference page says of the command line. The program makes it from its own
+// Manual describes the command line for the reference page. The program builds it from its own
 // commands.
 type Manual struct {
 	Commands []Command
@@ -21,7 +21,7 @@ type Command struct {
 // Flag is a flag of a command, or a key of JSON.
 type Flag struct{ Name, Says string }
 
-// Answered is what a command prints with --json.
+// Answered lists the keys that a command prints with --json.
 type Answered struct {
 	Command string
 	Keys    []Flag // by their place: "steps[].changes[].key"

@@ -18,7 +18,8 @@ import (
 	"interleave/web/internal/page"
 )
 
-// StaticFiles is what a static host needs beside the engine. All keys are paths below the base path.
+// StaticFiles holds the files that a static host needs beside the engine. All keys are paths below
+// the base path.
 type StaticFiles struct {
 	Pages   map[string][]byte // complete pages, by route
 	Assets  map[string][]byte // scripts and style sheets

@@ -36,7 +36,7 @@ const UsualSockets = live.DefaultMaxSockets
 // DefaultFileMemory is the default of Config.FileMemory.
 const DefaultFileMemory = catalog.DefaultBudget
 
-// Config is what the pages need to know.
+// Config holds the settings of a site.
 type Config struct {
 	Scenarios  []*engine.Scenario
 	Base       *url.URL       // address at which visitors reach the server; nil: the one that it listens on

@@ -17,7 +17,7 @@ const (
 	Longest       = time.Minute
 )
 
-// Plan is what is measured.
+// Plan describes the load to put on a server.
 type Plan struct {
 	Server    string        // its address, http://127.0.0.1:8080/
 	Rooms     int           // side by side
@@ -27,7 +27,7 @@ type Plan struct {
 	Steps     []string      // addresses that presenters go through, "/s/…", again and again
 }
 
-// Result is what was measured.
+// Result holds the counts and the delays that were measured.
 type Result struct {
 	Steps      int             // of all rooms
 	Deliveries int             // of a step to a follower
@@ -49,12 +49,12 @@ func Run(ctx context.Context, p Plan) (r Result, err error) {
 	ctx, end := context.WithCancel(ctx)
 	defer end()
 	reading, ctx := errgroup.WithContext(ctx) // each socket, until the end
-	rooms, err := fill(ctx, p, reading)
+	rooms, err := fillRooms(ctx, p, reading)
 	if err == nil {
 		presenters, ctx := errgroup.WithContext(ctx)
 		began := time.Now()
 		for _, room := range rooms {
-			presenters.Go(func() error { return room.present(ctx, p, began.Add(p.For)) })
+			presenters.Go(func() error { return room.presentUntil(ctx, p, began.Add(p.For)) })
 		}
 		err = presenters.Wait()
 		r.Elapsed = time.Since(began)
@@ -78,8 +78,8 @@ func Run(ctx context.Context, p Plan) (r Result, err error) {
 	return r, nil
 }
 
-// fill makes the rooms and lets everybody in.
-func fill(ctx context.Context, p Plan, reading *errgroup.Group) ([]*room, error) {
+// fillRooms makes the rooms and lets everybody in.
+func fillRooms(ctx context.Context, p Plan, reading *errgroup.Group) ([]*room, error) {
 	var coming errgroup.Group
 	coming.SetLimit(64)
 	var rooms []*room
@@ -92,7 +92,7 @@ func fill(ctx context.Context, p Plan, reading *errgroup.Group) ([]*room, error)
 		rooms = append(rooms, r)
 		for i := range r.followers {
 			coming.Go(func() error {
-				_, err := r.enter(ctx, i+1, &r.followers[i])
+				_, err := r.openSocket(ctx, i+1, &r.followers[i])
 				return err
 			})
 		}

@@ -43,27 +43,27 @@ type room struct {
 	followers []follower
 	reading   *errgroup.Group
 
-	now   atomic.Pointer[shown]
+	now   atomic.Pointer[presentedStep]
 	lacks atomic.Int64  // followers who do not have it yet
 	all   chan struct{} // gets a value when they have
 	steps int
 }
 
-// shown is what a presenter has gone to.
-type shown struct {
+// presentedStep records when the presenter went to a step, and how to recognize its messages.
+type presentedStep struct {
 	since time.Time
 	mark  []byte // in the first line of its messages
 }
 
-// follower is what a follower has received.
+// follower records the delays and the bytes of the steps that one follower has received.
 type follower struct {
 	delays []time.Duration
 	bytes  int64
 }
 
-// dialer connects a visitor, to this machine alone. A server limits what each address may do, so
-// on Linux only 30 visitors share one.
-func dialer(server *url.URL, visitor int) *net.Dialer {
+// loopbackDialer connects a visitor, to this machine alone. A server limits what each address may
+// do, so on Linux only 30 visitors share one.
+func loopbackDialer(server *url.URL, visitor int) *net.Dialer {
 	d := &net.Dialer{Control: func(_, to string, _ syscall.RawConn) error {
 		if a, err := netip.ParseAddrPort(to); err != nil || !a.Addr().Unmap().IsLoopback() {
 			return ErrElsewhere
@@ -77,10 +77,10 @@ func dialer(server *url.URL, visitor int) *net.Dialer {
 	return d
 }
 
-// client returns the client of a visitor.
-func client(server *url.URL, visitor int) *http.Client {
+// visitorClient returns the client of a visitor.
+func visitorClient(server *url.URL, visitor int) *http.Client {
 	return &http.Client{
-		Transport:     &http.Transport{DialContext: dialer(server, visitor).DialContext, DisableKeepAlives: true},
+		Transport:     &http.Transport{DialContext: loopbackDialer(server, visitor).DialContext, DisableKeepAlives: true},
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
 }
@@ -91,7 +91,7 @@ func newRoom(p Plan, first int, reading *errgroup.Group) (*room, error) {
 	if err != nil || server.Scheme != "http" || server.Host == "" {
 		return nil, fmt.Errorf("%q is no address of a server, like http://127.0.0.1:8080", p.Server)
 	}
-	a, err := client(server, first).PostForm(server.JoinPath("room").String(), url.Values{"link": {p.Steps[0]}})
+	a, err := visitorClient(server, first).PostForm(server.JoinPath("room").String(), url.Values{"link": {p.Steps[0]}})
 	if errors.Is(err, syscall.ECONNREFUSED) {
 		return nil, fmt.Errorf("no server answers at %s: start one, or give the address of another", strings.TrimRight(p.Server, "/"))
 	}
@@ -107,16 +107,16 @@ func newRoom(p Plan, first int, reading *errgroup.Group) (*room, error) {
 		followers: make([]follower, p.Followers), reading: reading, all: make(chan struct{}, 1)}, nil
 }
 
-// enter opens the socket of a page, and reads it until the end. Without a follower it is the
+// openSocket opens the socket of a page, and reads it until the end. Without a follower it is the
 // presenter's.
-func (r *room) enter(ctx context.Context, visitor int, f *follower) (*live.Conn, error) {
+func (r *room) openSocket(ctx context.Context, visitor int, f *follower) (*live.Conn, error) {
 	at := *r.server
 	at.Path, at.RawQuery = r.path+"/ws", "seen=1"
 	header := http.Header{}
 	if f == nil {
 		header.Set("Cookie", r.cookie)
 	}
-	c, a, err := live.Dial(ctx, at.String(), client(r.server, r.first+visitor), header)
+	c, a, err := live.Dial(ctx, at.String(), visitorClient(r.server, r.first+visitor), header)
 	if a != nil && a.StatusCode == http.StatusServiceUnavailable {
 		return nil, ErrFull
 	}
@@ -126,7 +126,7 @@ func (r *room) enter(ctx context.Context, visitor int, f *follower) (*live.Conn,
 	r.reading.Go(func() error {
 		defer c.CloseNow()
 		begin := make([]byte, 1024)
-		var counted *shown // a step comes again when its search has ended
+		var counted *presentedStep // a step comes again when its search has ended
 		for {
 			_, message, err := c.Reader(ctx)
 			if err != nil && (f == nil || ctx.Err() != nil) { // a presenter notices when it steps
@@ -150,15 +150,15 @@ func (r *room) enter(ctx context.Context, visitor int, f *follower) (*live.Conn,
 	return c, nil
 }
 
-// present steps until a time.
-func (r *room) present(ctx context.Context, p Plan, until time.Time) error {
-	c, err := r.enter(ctx, 0, nil)
+// presentUntil steps through the plan's addresses until the given time.
+func (r *room) presentUntil(ctx context.Context, p Plan, until time.Time) error {
+	c, err := r.openSocket(ctx, 0, nil)
 	if err != nil {
 		return err
 	}
 	for revision := 1; time.Now().Before(until); revision++ {
 		next := time.After(max(p.Every, fastest))
-		if err := r.step(ctx, c, revision, p.Steps[revision%len(p.Steps)]); err != nil {
+		if err := r.showStepAndWait(ctx, c, revision, p.Steps[revision%len(p.Steps)]); err != nil {
 			return err
 		}
 		select {
@@ -170,10 +170,10 @@ func (r *room) present(ctx context.Context, p Plan, until time.Time) error {
 	return nil
 }
 
-// step shows everybody an address, and waits until they have it.
-func (r *room) step(ctx context.Context, c *live.Conn, revision int, address string) error {
+// showStepAndWait shows everybody an address, and waits until they have it.
+func (r *room) showStepAndWait(ctx context.Context, c *live.Conn, revision int, address string) error {
 	r.lacks.Store(int64(len(r.followers)))
-	r.now.Store(&shown{time.Now(), fmt.Appendf(nil, `"room":{"revision":%d}`, revision+1)})
+	r.now.Store(&presentedStep{time.Now(), fmt.Appendf(nil, `"room":{"revision":%d}`, revision+1)})
 	if err := c.Write(ctx, live.Text, fmt.Appendf(nil, `{"room":{"seen":%d,"step":%q}}`, revision, address)); err != nil {
 		return fmt.Errorf("the presenter of %s is out: %w", r.path, err)
 	}

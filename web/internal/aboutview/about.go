@@ -55,8 +55,8 @@ func (v View) otherRun() (link page.NavLink, ok bool) {
 	return page.NavLink{Label: "Watch it in " + sentences.Count(short.Step, "step", "steps"), Href: v.Places.Href(short) + places.WatchFragment}, true
 }
 
-// separator returns what follows clause i of a sentence that has n.
-func separator(i, n int) string {
+// clauseSeparator returns what follows clause i of a sentence that has n.
+func clauseSeparator(i, n int) string {
 	if i == n-1 {
 		return "."
 	}
@@ -74,8 +74,8 @@ func evidenceClass(p answer.Point) string {
 	return "dim"
 }
 
-// anchors returns the places in the source of Ozone that the model names.
-func (v View) anchors() []anchor.Anchor {
+// sourceAnchors returns the places in the source of Ozone that the model names.
+func (v View) sourceAnchors() []anchor.Anchor {
 	all, err := anchor.Of(v.Scenario.Anchors)
 	if err != nil {
 		panic(err) // a test of the scenario reads them
@@ -89,8 +89,8 @@ type function struct {
 	actions []string
 }
 
-// functions returns the places in the source that the actions name, in their order.
-func (v View) functions() []function {
+// sourceFunctions returns the places in the source that the actions name, in their order.
+func (v View) sourceFunctions() []function {
 	var all []function
 	for _, e := range v.Scenario.Events() {
 		if e.Function == "" {

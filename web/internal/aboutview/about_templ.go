@@ -194,7 +194,7 @@ func (v View) Fragment() templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = v.answer().Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = v.answerSection().Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -234,7 +234,7 @@ func (v View) Fragment() templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = facts(sc.Trigger).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = listItems(sc.Trigger).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -334,16 +334,16 @@ func (v View) Fragment() templ.Component {
 				return templ_7745c5c3_Err
 			}
 			if sc.Compared != "" {
-				templ_7745c5c3_Err = v.comparison().Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = v.comparisonSection().Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
 			}
-			templ_7745c5c3_Err = v.claims().Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = v.claimsSection().Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = v.model().Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = v.modelSections().Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -428,8 +428,8 @@ func shortAnswer(id, question, answer string) templ.Component {
 	})
 }
 
-// comparison renders how the model was compared with the running system.
-func (v View) comparison() templ.Component {
+// comparisonSection renders how the model was compared with the running system.
+func (v View) comparisonSection() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -517,10 +517,9 @@ func (v View) comparison() templ.Component {
 	})
 }
 
-// model is the rest of what is known of the report, each part closed.
-//
-//go:noinline
-func (v View) model() templ.Component {
+// modelSections renders the folded sections on the bug, its runs, its settings, the model's
+// omissions and the source.
+func (v View) modelSections() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -560,7 +559,7 @@ func (v View) model() templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = facts(sc.Effects).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = listItems(sc.Effects).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -729,7 +728,7 @@ func (v View) model() templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if all := v.anchors(); len(all) > 0 {
+		if all := v.sourceAnchors(); len(all) > 0 {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 61, "<details id=\"source\"><summary>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -859,7 +858,7 @@ func (v View) model() templ.Component {
 				return templ_7745c5c3_Err
 			}
 		} else {
-			templ_7745c5c3_Err = v.sources().Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = v.sourceFunctionList().Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -868,10 +867,10 @@ func (v View) model() templ.Component {
 	})
 }
 
-// sources lists the functions that the events stand for, in a report without anchors.
+// sourceFunctionList lists the functions that the events stand for, in a report without anchors.
 //
 //go:noinline
-func (v View) sources() templ.Component {
+func (v View) sourceFunctionList() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -889,7 +888,7 @@ func (v View) sources() templ.Component {
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		sc, system := v.Scenario, systems.Of(v.Scenario)
-		if all := v.functions(); len(all) > 0 {
+		if all := v.sourceFunctions(); len(all) > 0 {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 74, "<details id=\"source\"><summary>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -1018,7 +1017,7 @@ func (v View) sources() templ.Component {
 	})
 }
 
-func facts(all []string) templ.Component {
+func listItems(all []string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

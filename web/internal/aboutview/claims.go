@@ -33,8 +33,8 @@ func (v View) claimsSummary() string {
 	return says
 }
 
-// row returns the result of a claim, which is empty until the claim is tested.
-func (v View) row(i int) ledger.Row {
+// claimRow returns the result of a claim, which is empty until the claim is tested.
+func (v View) claimRow(i int) ledger.Row {
 	if i < len(v.Rows) {
 		return v.Rows[i]
 	}

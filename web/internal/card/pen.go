@@ -47,7 +47,7 @@ type pen struct {
 	faces map[[2]int]font.Face // by typeface and size: a face is of one goroutine
 }
 
-func (p *pen) face(f face, size int) font.Face {
+func (p *pen) fontFace(f face, size int) font.Face {
 	key := [2]int{int(f), size}
 	if p.faces[key] == nil {
 		made, err := opentype.NewFace(fonts()[f], &opentype.FaceOptions{Size: float64(size), DPI: 72, Hinting: font.HintingFull})
@@ -62,10 +62,10 @@ func (p *pen) face(f face, size int) font.Face {
 // glyphFallbacks replaces the signs that the fonts lack.
 var glyphFallbacks = strings.NewReplacer("✕", "×", "✓", "√", "▲", "!", "‖", "||", "⋯", "…")
 
-// drawText writes a line that begins at x and stands on y, cut with an ellipsis where it is
-// wider than room, and gives its width.
+// drawText draws a line that begins at x with its baseline at y, and returns its width. It cuts a
+// line that is wider than room, and adds an ellipsis.
 func (p *pen) drawText(x, y, room int, f face, size int, c color.Color, text string) int {
-	d := font.Drawer{Dst: p.img, Src: image.NewUniform(c), Face: p.face(f, size), Dot: fixed.P(x, y)}
+	d := font.Drawer{Dst: p.img, Src: image.NewUniform(c), Face: p.fontFace(f, size), Dot: fixed.P(x, y)}
 	text = glyphFallbacks.Replace(text)
 	if d.MeasureString(text).Ceil() > room {
 		runes := []rune(text)
@@ -83,7 +83,7 @@ func (p *pen) wrapText(text string, room int, f face, size int) []string {
 	var all []string
 	for _, word := range strings.Fields(glyphFallbacks.Replace(text)) {
 		n := len(all) - 1
-		if n >= 0 && font.MeasureString(p.face(f, size), all[n]+" "+word).Ceil() <= room {
+		if n >= 0 && font.MeasureString(p.fontFace(f, size), all[n]+" "+word).Ceil() <= room {
 			all[n] += " " + word
 			continue
 		}

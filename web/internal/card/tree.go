@@ -39,7 +39,7 @@ func (p *pen) drawVariables(x, y, width, bottom int, places []scene.Place) {
 
 // drawVariable draws a name and its value, and returns how many of the spare rows a long one took.
 func (p *pen) drawVariable(x, y, width, spare int, place scene.Place) int {
-	name := min(font.MeasureString(p.face(regular, 17), place.Title).Ceil(), width*3/5)
+	name := min(font.MeasureString(p.fontFace(regular, 17), place.Title).Ceil(), width*3/5)
 	value, room := []rune(treeText(*place.Tree)), width-name-gap
 	lines := p.wrapText(string(value[:min(len(value), maxValueRunes)]), room, bold, 19)
 	if len(lines) > spare+1 {

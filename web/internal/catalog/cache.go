@@ -164,7 +164,7 @@ func (c *cache) unreserve(bytes int64) {
 	c.signalFreed()
 }
 
-func (c *cache) used() int64 {
+func (c *cache) usedBytes() int64 {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	_, all := c.cachedBytes()

@@ -43,7 +43,7 @@ var (
 // fileID matches the ID of a scenario that was opened from files.
 var fileID = regexp.MustCompile(recorded.Prefix + `[0-9a-f]{20}`)
 
-// Config is what a catalog needs beside its reports.
+// Config holds the settings of a catalog.
 type Config struct {
 	Store  *store.Store // nil: uploads stay in memory, and their links end with their eviction
 	Log    *slog.Logger
@@ -78,7 +78,7 @@ func (c *Catalog) OnEvict(forget func(*engine.Scenario)) { c.uploads.forget = fo
 func (c *Catalog) Close() { c.uploads.close() }
 
 // MemoryInUse returns how many bytes of the budget are taken.
-func (c *Catalog) MemoryInUse() int64 { return c.uploads.used() }
+func (c *Catalog) MemoryInUse() int64 { return c.uploads.usedBytes() }
 
 // NamesUpload reports whether a link contains the ID of an uploaded file.
 func NamesUpload(link string) bool { return fileID.MatchString(link) }
@@ -108,7 +108,7 @@ func (c *Catalog) Hold(ctx context.Context, link string) (release func(), err er
 			return func() { c.uploads.release(e) }, nil
 		case isLoader:
 			defer c.uploads.endLoad(id)
-			return c.load(ctx, id)
+			return c.loadStored(ctx, id)
 		}
 		select {
 		case <-loaded: // if that request has ended first, this one reads the files
@@ -149,16 +149,16 @@ func (c *Catalog) wasRemoved(ctx context.Context, e *entry) bool {
 	return err == nil && !has
 }
 
-// load reads stored files and holds their scenario. What the store has taken always opens, if need
-// be with the whole budget.
-func (c *Catalog) load(ctx context.Context, id string) (release func(), err error) {
+// loadStored reads stored files and holds their scenario. What the store has taken always opens, if
+// need be with the whole budget.
+func (c *Catalog) loadStored(ctx context.Context, id string) (release func(), err error) {
 	hash, has := strings.TrimPrefix(id, recorded.Prefix), false
 	if c.config.Store != nil {
 		has, err = c.config.Store.HasFiles(ctx, hash)
 	}
 	if has {
 		var e *entry
-		if e, err = c.read(ctx, request{id: id, isStored: true, mayExceed: true, fetch: c.fetchStored(ctx, id)}); err == nil {
+		if e, err = c.readAndCache(ctx, request{id: id, isStored: true, mayExceed: true, fetch: c.fetchStored(ctx, id)}); err == nil {
 			return func() { c.uploads.release(e) }, nil
 		}
 	} else if err == nil {
@@ -186,22 +186,22 @@ func (c *Catalog) fetchStored(ctx context.Context, id string) func() ([]recorded
 // their turn, so that waiting uploads take no memory. Its own errors are ErrBusy, ErrTooSlow and
 // TooLargeError.
 func (c *Catalog) Upload(ctx context.Context, fetch func() ([]recorded.File, error)) (*engine.Scenario, error) {
-	return c.add(ctx, request{fetch: fetch})
+	return c.addUpload(ctx, request{fetch: fetch})
 }
 
 // Open is like Upload for files of the server's own user, which may need more than the budget.
 func (c *Catalog) Open(ctx context.Context, files []recorded.File) (*engine.Scenario, error) {
-	return c.add(ctx, request{mayExceed: true, fetch: func() ([]recorded.File, error) { return files, nil }})
+	return c.addUpload(ctx, request{mayExceed: true, fetch: func() ([]recorded.File, error) { return files, nil }})
 }
 
 // Reopen is like Open for files that were stored under an ID outside the store, and fails if they
 // are not those of the ID. The limits for new files do not apply, so no visitor may reach it.
 func (c *Catalog) Reopen(ctx context.Context, id string, fetch func() ([]recorded.File, error)) (*engine.Scenario, error) {
-	return c.add(ctx, request{id: id, mayExceed: true, fetch: fetch})
+	return c.addUpload(ctx, request{id: id, mayExceed: true, fetch: fetch})
 }
 
-func (c *Catalog) add(ctx context.Context, r request) (*engine.Scenario, error) {
-	e, err := c.read(ctx, r)
+func (c *Catalog) addUpload(ctx context.Context, r request) (*engine.Scenario, error) {
+	e, err := c.readAndCache(ctx, r)
 	if err != nil {
 		return nil, err
 	}

@@ -62,21 +62,21 @@ func (c *Catalog) restoreEarlierIDs(ctx context.Context, e *entry, r request) {
 			if has, _ := c.config.Store.HasFiles(ctx, strings.TrimPrefix(id, recorded.Prefix)); !has {
 				c.aliases.add(id, e.id)
 			}
-			if !c.isMissed(ctx, id) {
+			if !c.needsRestoring(ctx, id) {
 				continue
 			}
 		}
 		r.id = id
-		if earlier, err := c.read(ctx, r); err == nil { // else that release has refused the files
+		if earlier, err := c.readAndCache(ctx, r); err == nil { // else that release has refused the files
 			c.uploads.release(earlier)
 			c.aliases.remove(id)
 		}
 	}
 }
 
-// isMissed reports whether the store's copy of an upload is damaged, or is gone although a short
-// link needs it.
-func (c *Catalog) isMissed(ctx context.Context, id string) bool {
+// needsRestoring reports whether the store's copy of an upload is damaged, or is gone although a
+// short link needs it.
+func (c *Catalog) needsRestoring(ctx context.Context, id string) bool {
 	if _, err := c.fetchStored(ctx, id)(); !errors.Is(err, store.ErrNotFound) {
 		return err != nil
 	}
@@ -84,14 +84,14 @@ func (c *Catalog) isMissed(ctx context.Context, id string) bool {
 	return slices.Contains(missing, strings.TrimPrefix(id, recorded.Prefix))
 }
 
-// loadAlias is load for an ID that the store lacks. If the store has the files under a later ID, it
-// saves them under this one too.
+// loadAlias loads an ID that the store lacks. If the store has the files under a later ID, it saves
+// them under this one too.
 func (c *Catalog) loadAlias(ctx context.Context, id string) (release func(), err error) {
 	stored, ok := c.aliases.find(id)
 	if !ok {
 		return func() {}, nil
 	}
-	e, err := c.read(ctx, request{id: id, mayExceed: true, fetch: c.fetchStored(ctx, stored)})
+	e, err := c.readAndCache(ctx, request{id: id, mayExceed: true, fetch: c.fetchStored(ctx, stored)})
 	if err != nil && ctx.Err() != nil || errors.Is(err, ErrBusy) || errors.Is(err, store.ErrAway) {
 		return nil, cmp.Or(ctx.Err(), err)
 	}

@@ -38,10 +38,10 @@ type request struct {
 	mayExceed bool   // neither MaxWork nor the budget refuses the files: they may take all of it
 }
 
-// read reads files within the budget. The caller must release the entry.
-func (c *Catalog) read(ctx context.Context, r request) (*entry, error) {
+// readAndCache reads files within the budget. The caller must release the entry.
+func (c *Catalog) readAndCache(ctx context.Context, r request) (*entry, error) {
 	defer c.config.Memory.Busy()()
-	files, needs, err := c.admit(ctx, r)
+	files, needs, err := c.fetchAndReserve(ctx, r)
 	if err != nil {
 		return nil, err
 	}
@@ -54,7 +54,7 @@ func (c *Catalog) read(ctx context.Context, r request) (*entry, error) {
 	ctx, refuse := context.WithCancelCause(ctx) // a reader may go on after an error in a part of a file
 	defer refuse(nil)
 	checkMemory := func(more recorded.Memory) error {
-		err := c.extend(r, &needs, more)
+		err := c.extendReservation(r, &needs, more)
 		if err != nil {
 			refuse(err)
 		}
@@ -80,9 +80,9 @@ func (c *Catalog) read(ctx context.Context, r request) (*entry, error) {
 	return e, nil
 }
 
-// admit fetches files when it is their turn, and reserves the memory for reading them. Turns go in
-// order of arrival, so that small files cannot starve a large one.
-func (c *Catalog) admit(ctx context.Context, r request) (files []recorded.File, needs recorded.Memory, err error) {
+// fetchAndReserve fetches files when it is their turn, and reserves the memory for reading them.
+// Turns go in order of arrival, so that small files cannot starve a large one.
+func (c *Catalog) fetchAndReserve(ctx context.Context, r request) (files []recorded.File, needs recorded.Memory, err error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, MaxWait, ErrBusy)
 	defer cancel()
 	select {
@@ -97,16 +97,16 @@ func (c *Catalog) admit(ctx context.Context, r request) (files []recorded.File, 
 	if needs, err = recorded.EstimateMemory(ctx, files, c.config.Budget); err != nil {
 		return nil, needs, context.Cause(ctx)
 	}
-	if needs, err = c.fit(r, needs); err != nil {
+	if needs, err = c.fitToBudget(r, needs); err != nil {
 		return nil, needs, err
 	}
 	return files, needs, c.uploads.reserve(ctx, needs.Reading)
 }
 
-// extend adds to the reservation of a reading under way. It does not wait, because two readings
-// could wait for each other.
-func (c *Catalog) extend(r request, has *recorded.Memory, more recorded.Memory) error {
-	needs, err := c.fit(r, recorded.Memory{Reading: has.Reading + more.Reading, Kept: has.Kept + more.Kept})
+// extendReservation adds to the reservation of a reading under way. It does not wait, because two
+// readings could wait for each other.
+func (c *Catalog) extendReservation(r request, has *recorded.Memory, more recorded.Memory) error {
+	needs, err := c.fitToBudget(r, recorded.Memory{Reading: has.Reading + more.Reading, Kept: has.Kept + more.Kept})
 	if err != nil {
 		return err
 	}
@@ -117,8 +117,8 @@ func (c *Catalog) extend(r request, has *recorded.Memory, more recorded.Memory) 
 	return nil
 }
 
-// fit returns how much of the budget a request takes, or a TooLargeError.
-func (c *Catalog) fit(r request, needs recorded.Memory) (recorded.Memory, error) {
+// fitToBudget returns how much of the budget a request takes, or a TooLargeError.
+func (c *Catalog) fitToBudget(r request, needs recorded.Memory) (recorded.Memory, error) {
 	budget := c.config.Budget
 	if needs.Reading > budget && !r.mayExceed {
 		return needs, &TooLargeError{needs.Reading, budget, c.config.InBrowser}

@@ -25,7 +25,7 @@ func patchVerdict(j fix.Judgement) (answer fix.Sign, because string) {
 	j.Proofs = slices.Clone(j.Proofs)
 	for i, p := range j.Proofs {
 		if p.Settings != "" {
-			j.Proofs[i].Settings = "“" + inWords(p.Setup, PatchedSetup(p.Setup.Scenario())) + "”"
+			j.Proofs[i].Settings = "“" + describeSettings(p.Setup, PatchedSetup(p.Setup.Scenario())) + "”"
 		}
 	}
 	return j.Patch()
@@ -46,13 +46,13 @@ func (v View) reportLinkLabel() string {
 
 // isPatchVerdict reports whether the answer about the page's own case is the verdict on the patch.
 func (v View) isPatchVerdict() bool {
-	own, _ := v.answer()
+	own, _ := v.headlineAndReason()
 	verdict, _ := v.Judgement.Patch()
 	return v.isPatched() && own == verdict
 }
 
-// answer returns the two sentences about the page's own case.
-func (v View) answer() (answer fix.Sign, because string) {
+// headlineAndReason returns the two sentences about the page's own case.
+func (v View) headlineAndReason() (answer fix.Sign, because string) {
 	if answer, because, ok := v.simulationAnswer(); ok {
 		return answer, because
 	}
@@ -78,10 +78,10 @@ func (v View) answer() (answer fix.Sign, because string) {
 // failuresElsewhere returns the declared setups in which the page's version fails, if the
 // headline does not already say that it fails.
 func (v View) failuresElsewhere() []fix.Failure {
-	if answer, _ := v.answer(); answer.Tone == fix.Bad || !v.ownSearch().Stage.HasResult() {
+	if answer, _ := v.headlineAndReason(); answer.Tone == fix.Bad || !v.ownSearch().Stage.HasResult() {
 		return nil
 	}
-	return fix.FailuresElsewhere(v.Setup, v.lookup)
+	return fix.FailuresElsewhere(v.Setup, v.searchResultOf)
 }
 
 // isPatched reports whether the page is the one that judges the patch.
@@ -114,7 +114,7 @@ func (v View) otherVersionAnswer(r explore.Result) (answer fix.Sign, because str
 	switch {
 	case failed > 0 && !slices.ContainsFunc(r.Answers, isReal):
 		return fix.Sign{Tone: fix.Neutral, Says: "This case may need more than the model's budget."},
-			fmt.Sprintf("The search misses %s about progress, but in the shortest such run %s. A longer one may have another reason.", sentences.Count(failed, "rule", "rules"), v.usedUp(v.Setup, r.Answers[first]))
+			fmt.Sprintf("The search misses %s about progress, but in the shortest such run %s. A longer one may have another reason.", sentences.Count(failed, "rule", "rules"), v.usedUpBudget(v.Setup, r.Answers[first]))
 	case failed > 0:
 		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: sentences.Count(failed, "rule breaks", "rules break") + " in this case."}, v.nameFailures(r)
 	case undecided > 0:
@@ -126,7 +126,7 @@ func (v View) otherVersionAnswer(r explore.Result) (answer fix.Sign, because str
 	if scope := fix.Scope(v.Setup); scope != "" {
 		because += " Scope: " + scope + "."
 	}
-	if sign, _ := fix.Summarize(v.Setup, v.lookup); sign.Tone != fix.Good {
+	if sign, _ := fix.Summarize(v.Setup, v.searchResultOf); sign.Tone != fix.Good {
 		return fix.Sign{Tone: fix.Neutral, Says: "This version holds here, but fails with other settings."}, because
 	}
 	return fix.Sign{Mark: "✓", Tone: fix.Good, Says: "No rule breaks in this case."}, because
@@ -163,7 +163,7 @@ func (v View) failureContext(f fix.Failure) string {
 	if says := map[fix.Answer]string{fix.Yes: "It breaks " + shipped + ", too.", fix.No: "It holds " + shipped + "."}[f.AlsoShipped]; says != "" && f.Shipped != f.Setup {
 		parts = append(parts, says)
 	}
-	if budget := v.usedUp(f.Setup, f.Answer); budget != "" {
+	if budget := v.usedUpBudget(f.Setup, f.Answer); budget != "" {
 		parts = append(parts, "The shortest such run only uses up a budget of the model: "+budget+".")
 	}
 	if scope := fix.Scope(f.Setup); scope != "" {
@@ -172,10 +172,11 @@ func (v View) failureContext(f fix.Failure) string {
 	return strings.Join(parts, " ")
 }
 
-// usedUp returns the budget of the model that the counterexample of a progress rule uses up, or "".
-func (v View) usedUp(setup engine.Setup, a explore.Answer) (budget string) {
+// usedUpBudget returns the budget of the model that the counterexample of a progress rule uses up,
+// or "".
+func (v View) usedUpBudget(setup engine.Setup, a explore.Answer) (budget string) {
 	if a.Kind == engine.KindEventually && a.Verdict == engine.Broken && v.UsedUp != nil {
-		v.contain(func() { budget = v.UsedUp(setup, a.Schedule) })
+		v.containFailure(func() { budget = v.UsedUp(setup, a.Schedule) })
 	}
 	return budget
 }
@@ -184,10 +185,10 @@ func (v View) usedUp(setup engine.Setup, a explore.Answer) (budget string) {
 // run may still miss the rule for a better reason.
 func (v View) needsBudget(setup engine.Setup, a explore.Answer) bool {
 	isLimit := slices.ContainsFunc(v.Judgement.Open, func(o fix.Open) bool { return o.Setup == setup && o.Rule == a.Name })
-	return !isLimit && v.usedUp(setup, a) != ""
+	return !isLimit && v.usedUpBudget(setup, a) != ""
 }
 
-// lookup returns the result that the page has for a setup.
-func (v View) lookup(u engine.Setup) (explore.Result, bool) {
+// searchResultOf returns the result that the page has for a setup.
+func (v View) searchResultOf(u engine.Setup) (explore.Result, bool) {
 	return v.Searches[u].Result, v.Searches[u].Stage.HasResult()
 }

@@ -13,12 +13,12 @@ import (
 // holdsElsewhere returns the other declared setups with the page's code in which a complete search
 // has broken no rule.
 func (v View) holdsElsewhere() []engine.Setup {
-	if answer, _ := v.answer(); answer.Tone == fix.Bad || !v.ownSearch().Stage.HasResult() {
+	if answer, _ := v.headlineAndReason(); answer.Tone == fix.Bad || !v.ownSearch().Stage.HasResult() {
 		return nil
 	}
 	var all []engine.Setup
 	for _, u := range v.declaredSetups() {
-		r, ok := v.lookup(u)
+		r, ok := v.searchResultOf(u)
 		if !ok || u == v.Setup || slices.Contains(all, u) || setupwords.Versions(u) != setupwords.Versions(v.Setup) || r.Failure != nil {
 			continue
 		}

@@ -44,7 +44,8 @@ func isRefreshing(s results.Snapshot) bool {
 	return s.Stage == results.Stale && !s.IsTooLarge || s.Stage == results.Pending
 }
 
-// anySearch reports whether something is true of the page's setup or of a declared one.
+// anySearch reports whether a condition holds for the page's search, its random runs, or the search
+// of a declared setup.
 func (v View) anySearch(is func(results.Snapshot) bool) bool {
 	return is(v.ownSearch()) || is(v.ownSimulation()) || slices.ContainsFunc(v.declaredSetups(), func(u engine.Setup) bool { return is(v.Searches[u]) })
 }
@@ -53,8 +54,8 @@ func (v View) isWaiting() bool {
 	return v.anySearch(isActive) || !v.IsStatic() && v.anySearch(isRefreshing)
 }
 
-// isPartial reports whether the table of all versions lacks results of this server.
-func (v View) isPartial() bool {
+// lacksSomeResults reports whether the table of all versions lacks results of this server.
+func (v View) lacksSomeResults() bool {
 	return slices.ContainsFunc(v.declaredSetups(), func(u engine.Setup) bool {
 		return v.Searches[u].Stage == results.Unknown || isRefreshing(v.Searches[u])
 	})
@@ -76,7 +77,7 @@ func Columns(sc *engine.Scenario, note func(*engine.Failure)) []string {
 	var all []string
 	v := View{Setup: sc.Default(), OnFailure: note}
 	for _, u := range v.declaredSetups() {
-		v.contain(func() {
+		v.containFailure(func() {
 			m := u.Machine()
 			for _, verdict := range m.Check(m.Start()) {
 				if !slices.Contains(all, verdict.Title) {
@@ -88,8 +89,8 @@ func Columns(sc *engine.Scenario, note func(*engine.Failure)) []string {
 	return all
 }
 
-// contain limits a failure of the model to a part of the page.
-func (v View) contain(part func()) {
+// containFailure runs a part of the page, and reports a panic of the model to OnFailure.
+func (v View) containFailure(part func()) {
 	if f := engine.Contain(part); f != nil {
 		v.OnFailure(f.In(v.Setup.Scenario().ID))
 	}
@@ -114,8 +115,8 @@ func (v View) versionParam() string {
 	return version
 }
 
-// bounds says what the setup has: "two replicas, four log entries".
-func (v View) bounds() string {
+// boundsInWords returns the size of the setup, such as "two replicas, four log entries".
+func (v View) boundsInWords() string {
 	if sc := v.Setup.Scenario(); sc.Bounds != nil {
 		return sc.Bounds(v.Setup)
 	}
@@ -125,7 +126,8 @@ func (v View) bounds() string {
 // number is a value with its unit.
 type number struct{ value, unit string }
 
-func (v View) numbers() []number {
+// searchStatistics returns the counts of the running or finished search, each with its unit.
+func (v View) searchStatistics() []number {
 	switch own := v.ownSearch(); {
 	case own.Stage == results.Running:
 		p := own.Progress
@@ -155,11 +157,11 @@ var kindDescriptions = map[engine.Kind]string{
 	engine.KindAlways: "must always be true", engine.KindEventually: "must happen in the end", engine.KindReachable: "must be possible",
 }
 
-// reason says why a rule has its result.
-func (v View) reason(a explore.Answer) string {
+// explainRuleResult says why a rule has its result.
+func (v View) explainRuleResult(a explore.Answer) string {
 	says := v.ownSearch().Result.Sentence(a)
 	if a.Verdict == engine.Holds || a.Verdict == engine.NotReached {
-		says += ", " + v.bounds()
+		says += ", " + v.boundsInWords()
 	}
 	return says
 }
@@ -185,7 +187,7 @@ func (v View) counterexample() (a explore.Answer, events []event) {
 	if i < 0 {
 		return a, nil
 	}
-	v.contain(func() {
+	v.containFailure(func() {
 		t := engine.Replay(v.Setup.Machine(), all[i].Schedule)
 		for n := 1; n <= t.Len(); n++ {
 			events = append(events, event{v.Setup.Scenario().TitleOf(t.Event(n).Component), t.Words(n).Brief})

@@ -57,7 +57,7 @@ func (h *Handler) newView(r *http.Request, setup engine.Setup) View {
 		Frame:  h.Frame(sc.Issue+", does the patch fix it? · Interleave", "check.css"),
 		Places: h.Places, Setup: setup, Searches: known, Judgement: judged,
 		Columns: h.columns.Get(sc, func(sc *engine.Scenario) []string { return Columns(sc, h.Failures.Record) }),
-		UsedUp:  h.usedUp, OnFailure: h.Failures.Record,
+		UsedUp:  h.usedUpBudget, OnFailure: h.Failures.Record,
 		Share: h.Answers.Of(sc).Share(h.Env, r, h.Check(setup)),
 	}
 	for _, c := range v.comparisons() {
@@ -79,9 +79,9 @@ type declaredRun struct {
 	events string
 }
 
-// usedUp returns the budget of the model that is used up at the end of a run, or "". Machines are
-// costly, so it remembers the answers about declared setups.
-func (h *Handler) usedUp(setup engine.Setup, run engine.Schedule) string {
+// usedUpBudget returns the budget of the model that is used up at the end of a run, or "". Machines
+// are costly, so it remembers the answers about declared setups.
+func (h *Handler) usedUpBudget(setup engine.Setup, run engine.Schedule) string {
 	sc := setup.Scenario()
 	known, key := h.budgets.Get(sc, func(*engine.Scenario) *sync.Map { return new(sync.Map) }), declaredRun{setup, sc.Codes(run)}
 	if budget, ok := known.Load(key); ok {

@@ -13,7 +13,7 @@ import (
 	"interleave/web/internal/setupwords"
 )
 
-// cell is what is known of a rule in a version.
+// cell holds the result of one rule in one version, as a table shows it.
 type cell struct{ mark, tone, word, more, link string }
 
 // ruleCell returns the cell of the table for a setup and the title of a rule.
@@ -48,8 +48,8 @@ func isBrokenSoFar(setup engine.Setup, title string, now explore.Progress) bool 
 	return slices.ContainsFunc(m.Check(m.Start()), func(v engine.Verdict) bool { return v.Title == title && slices.Contains(names, v.Property) })
 }
 
-// short says the same in a line, without how many states there are.
-func (c cell) short() cell {
+// onOneLine returns the cell without its second line. A failure keeps its number of steps.
+func (c cell) onOneLine() cell {
 	if c.word == "fails" {
 		c.word += " " + c.more
 	}
@@ -82,8 +82,8 @@ func (v View) resultCell(setup engine.Setup, r explore.Result, a explore.Answer)
 	return c
 }
 
-// inWords names the settings in which a setup differs from another.
-func inWords(setup, base engine.Setup) string {
+// describeSettings names the settings in which a setup differs from another.
+func describeSettings(setup, base engine.Setup) string {
 	return setupwords.Line(setupwords.Settings(setup, base))
 }
 
@@ -91,7 +91,7 @@ func inWords(setup, base engine.Setup) string {
 // starts no search, and is empty if there is no result.
 func Summarize(rs *results.Results, setup engine.Setup) page.SearchSummary {
 	earlier := false
-	sign, ok := fix.SummarizeIn(inWords, setup, func(u engine.Setup) (explore.Result, bool) {
+	sign, ok := fix.SummarizeIn(describeSettings, setup, func(u engine.Setup) (explore.Result, bool) {
 		r, ok := rs.Latest(u)
 		earlier = earlier || r.Earlier
 		return r.Result, ok

@@ -24,9 +24,9 @@ type version struct {
 	setup engine.Setup
 }
 
-// rules returns the titles of the columns: the rules by which the patch is judged, the rule of the
-// second table, and the first rule that the page's version breaks.
-func (v View) rules() []string {
+// comparedRuleTitles returns the titles of the columns: the rules by which the patch is judged, the
+// rule of the second table, and the first rule that the page's version breaks.
+func (v View) comparedRuleTitles() []string {
 	if v.Judgement.Rule == "" {
 		return nil
 	}
@@ -75,7 +75,7 @@ func (v View) comparisons() []comparison {
 // returns "". The table alone would read as if the patch had missed the report's bug.
 func (v View) limitNote(patched engine.Setup) string {
 	for _, o := range v.Judgement.Open {
-		if o.Setup == patched && o.Preset != "" && o.Origin != fix.Cost && o.Rule != v.Judgement.Rule && slices.Contains(v.rules(), o.Title) {
+		if o.Setup == patched && o.Preset != "" && o.Origin != fix.Cost && o.Rule != v.Judgement.Rule && slices.Contains(v.comparedRuleTitles(), o.Title) {
 			return "With the patch, “" + o.Title + "” fails because of a known limit. " + o.Says
 		}
 	}
@@ -114,11 +114,11 @@ func (v View) partialPatch(base engine.Setup) (found engine.Setup, names []strin
 	if !hasPatch {
 		return found, nil
 	}
-	if with, ok := patchedOn(base, patched); ok {
+	if with, ok := patchedComponents(base, patched); ok {
 		return base, with
 	}
 	for _, u := range v.declaredSetups() {
-		with, ok := patchedOn(u, patched)
+		with, ok := patchedComponents(u, patched)
 		if !ok || fix.Settings(u, base) != "" {
 			continue
 		}
@@ -132,9 +132,9 @@ func (v View) partialPatch(base engine.Setup) (found engine.Setup, names []strin
 	return found, names
 }
 
-// patchedOn names the components that have the patch in a setup. ok is false unless others have
-// the shipped version, and none has a third one.
-func patchedOn(u, patched engine.Setup) (with []string, ok bool) {
+// patchedComponents names the components that have the patch in a setup. ok is false unless others
+// have the shipped version, and none has a third one.
+func patchedComponents(u, patched engine.Setup) (with []string, ok bool) {
 	without := 0
 	for _, sw := range u.Scenario().Switches {
 		own, shipped := u.Get(sw.Key), sw.Choices[0].Key

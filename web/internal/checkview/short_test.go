@@ -26,7 +26,7 @@ func TestPatchedOn(t *testing.T) {
 		if !ok {
 			t.Fatalf("%s has no setup %s", c.scenario, c.setup)
 		}
-		with, part := patchedOn(u, patched)
+		with, part := patchedComponents(u, patched)
 		if part != (c.want != nil) || part && !slices.Equal(with, c.want) {
 			t.Errorf("%s, %s: the patch is on %v, a part of them: %v", c.scenario, c.setup, with, part)
 		}

@@ -25,8 +25,8 @@ func (v View) canSimulate() bool {
 
 func simulateLabel() string { return "Try " + explore.RandomRuns(verdicts.Runs) }
 
-// simulated returns the random runs of a setup, unless a search has all the answers.
-func (v View) simulated(setup engine.Setup) (explore.Result, bool) {
+// simulationResult returns the random runs of a setup, unless a search has all the answers.
+func (v View) simulationResult(setup engine.Setup) (explore.Result, bool) {
 	search, runs := v.Searches[setup], v.Simulations[setup]
 	isSettled := search.Stage.HasResult() && search.Result.Ended == explore.Exhausted
 	return runs.Result, runs.Stage.HasResult() && runs.Result.Simulation != nil && runs.Result.Simulation.Runs > 0 && !isSettled
@@ -35,7 +35,7 @@ func (v View) simulated(setup engine.Setup) (explore.Result, bool) {
 // simulationAnswer returns the headline if random runs know more than the search does.
 func (v View) simulationAnswer() (answer fix.Sign, because string, ok bool) {
 	runs := v.ownSimulation()
-	r, isSimulated := v.simulated(v.Setup)
+	r, isSimulated := v.simulationResult(v.Setup)
 	failed, _ := fix.CountFailures(r)
 	searchFailed, _ := fix.CountFailures(v.ownSearch().Result)
 	a, fails := worstFailure(v.Setup, r)
@@ -71,7 +71,7 @@ func simulationProgress(runs results.Snapshot) string {
 func (v View) simulatedCell(setup engine.Setup, title string) (cell, bool) {
 	hasTitle := func(a explore.Answer) bool { return a.Title == title }
 	searched := v.Searches[setup].Result.Answers
-	r, ok := v.simulated(setup)
+	r, ok := v.simulationResult(setup)
 	if i := slices.IndexFunc(searched, hasTitle); !ok || i >= 0 && searched[i].Verdict != engine.Unknown {
 		return cell{}, false
 	}

@@ -67,11 +67,11 @@ func helpPage(f page.Frame, referenceURL string, glossaries []systems.Group) tem
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = words(glossaries).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = wordsSection(glossaries).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = reference(referenceURL).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = referenceLinks(referenceURL).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -194,8 +194,8 @@ func aroundTheStage() templ.Component {
 	})
 }
 
-// reference leads to the other page. Its items keep the IDs that links to those topics have.
-func reference(href string) templ.Component {
+// referenceLinks leads to the other page. Its items keep the IDs that links to those topics have.
+func referenceLinks(href string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -270,7 +270,7 @@ func reference(href string) templ.Component {
 }
 
 //go:noinline
-func words(glossaries []systems.Group) templ.Component {
+func wordsSection(glossaries []systems.Group) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -293,7 +293,7 @@ func words(glossaries []systems.Group) templ.Component {
 		}
 		for i, g := range glossaries {
 			if len(g.Glossary) > 0 {
-				templ_7745c5c3_Err = glossary(g, i).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = glossaryList(g, i).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -307,8 +307,8 @@ func words(glossaries []systems.Group) templ.Component {
 	})
 }
 
-// glossary lists the terms of the system at a position.
-func glossary(g systems.Group, position int) templ.Component {
+// glossaryList lists the terms of the system at a position.
+func glossaryList(g systems.Group, position int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -54,8 +54,8 @@ func (h *Handler) newCard(sc *engine.Scenario, search fix.Found) reportCard {
 // way is a link from a card into its report.
 type way struct{ class, label, href string }
 
-// waysInto returns the main way into a report, and then the quiet ones.
-func (h *Handler) waysInto(sc *engine.Scenario) []way {
+// cardLinks returns the links of a report's card, the main one first.
+func (h *Handler) cardLinks(sc *engine.Scenario) []way {
 	steps := way{"steps", "Step through it", h.Href(places.FirstRun(h.Places, sc))}
 	report := way{"about", "Report", h.About(sc)}
 	ways := []way{steps, report}

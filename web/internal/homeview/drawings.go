@@ -43,7 +43,7 @@ type frame struct {
 	isBroken          bool
 }
 
-func (h *Handler) draw() drawings {
+func (h *Handler) drawStartPage() drawings {
 	d := drawings{cards: map[string]cardPicture{}}
 	for _, sc := range h.Catalog.Reports {
 		var c cardPicture
@@ -81,7 +81,7 @@ func (h *Handler) drawCard(sc *engine.Scenario) templ.Component {
 	if at.Step > 0 {
 		actor = trace.Event(at.Step).Component
 	}
-	st := stage.New(sc, trace, at.Step, at.Step).Cut(func(drawing scene.Scene) scene.Scene { return excerpt(drawing, actor) })
+	st := stage.New(sc, trace, at.Step, at.Step).Cut(func(drawing scene.Scene) scene.Scene { return failureExcerpt(drawing, actor) })
 	return prerender(st.Render(stage.Options{ID: sc.ID, Label: "the system when it fails", Compact: true}))
 }
 
@@ -94,7 +94,7 @@ func (h *Handler) drawFrames(sc *engine.Scenario) []frame {
 	run := analysis.Replay(at)
 	var all []frame
 	for n := max(0, at.Step-maxDemoSteps); n <= at.Step; n++ {
-		st := stage.New(sc, run.Trace, n, max(0, n-1)).Cut(unfolded)
+		st := stage.New(sc, run.Trace, n, max(0, n-1)).Cut(withAllPlacesEssential)
 		f := frame{
 			drawing:  prerender(st.Render(stage.Options{ID: "demo", Compact: true})),
 			href:     h.Href(at.At(n)),

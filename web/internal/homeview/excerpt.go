@@ -14,10 +14,10 @@ const (
 	maxRowLetters = 40 // in the second lines of a row of slots
 )
 
-// excerpt cuts a scene down to its failure: the places with the harm and its cause, beside the
-// same places of a replica without them. Essential places fill the room that is left.
-// If only an outside component shows the harm, the node whose step has done it comes first.
-func excerpt(drawing scene.Scene, actor string) scene.Scene {
+// failureExcerpt cuts a scene down to its failure: the places with the harm and its cause, beside
+// the same places of a replica without them. Essential places fill the room that is left. If only
+// an outside component shows the harm, the node whose step has done it comes first.
+func failureExcerpt(drawing scene.Scene, actor string) scene.Scene {
 	inside := slices.DeleteFunc(slices.Clone(drawing.Nodes), isOutside)
 	keys := flaggedNodes(inside)
 	if len(keys) == 0 && len(inside) > 0 {
@@ -118,8 +118,8 @@ func isOutside(n scene.Node) bool { return n.Size == scene.Outside }
 
 func isValue(p scene.Place) bool { return p.Shape == scene.Value || p.Shape == scene.BigValue }
 
-// unfolded makes every place essential, so that a compact stage shows it.
-func unfolded(drawing scene.Scene) scene.Scene {
+// withAllPlacesEssential makes every place essential, so that a compact stage shows it.
+func withAllPlacesEssential(drawing scene.Scene) scene.Scene {
 	drawing.Nodes = slices.Clone(drawing.Nodes)
 	for i, node := range drawing.Nodes {
 		drawing.Nodes[i].Places = slices.Clone(node.Places)

@@ -31,7 +31,7 @@ type Handler struct {
 // NewHandler returns a Handler that draws the reports when the start page is first requested.
 func NewHandler(env *httpx.Env, found *results.Results) *Handler {
 	h := &Handler{Env: env, Results: found, course: walk.Course(env.Catalog.Reports)}
-	h.drawings = sync.OnceValue(h.draw)
+	h.drawings = sync.OnceValue(h.drawStartPage)
 	return h
 }
 

@@ -37,7 +37,7 @@ func (e *Env) HoldUpload(r *http.Request, link string) (release func(), err erro
 	}
 	release, err = e.Catalog.Hold(r.Context(), link)
 	if unreadable, ok := errors.AsType[*catalog.UnreadableError](err); ok {
-		return nil, e.unreadableFile(unreadable.Reason)
+		return nil, e.unreadableFileError(unreadable.Reason)
 	}
 	if err != nil {
 		return nil, FileError(err)
@@ -45,8 +45,8 @@ func (e *Env) HoldUpload(r *http.Request, link string) (release func(), err erro
 	return release, nil
 }
 
-// unreadableFile returns the page for a link whose stored file cannot be opened.
-func (e *Env) unreadableFile(reason error) *Error {
+// unreadableFileError returns the page for a link whose stored file cannot be opened.
+func (e *Env) unreadableFileError(reason error) *Error {
 	if path, ok := errors.AsType[*fs.PathError](reason); ok {
 		reason = path.Err // visitors do not learn the server's folders
 	}

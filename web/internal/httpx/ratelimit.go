@@ -35,7 +35,7 @@ func NewRateLimiter(burst int, interval time.Duration) *RateLimiter {
 func (rl *RateLimiter) Take(r *http.Request) time.Duration {
 	rl.mu.Lock()
 	defer rl.mu.Unlock()
-	l := rl.limiter(remoteHost(r))
+	l := rl.limiterFor(remoteHost(r))
 	if l.Allow() {
 		return 0
 	}
@@ -46,16 +46,16 @@ func (rl *RateLimiter) Take(r *http.Request) time.Duration {
 func (rl *RateLimiter) Delay(r *http.Request) time.Duration {
 	rl.mu.Lock()
 	defer rl.mu.Unlock()
-	return rl.untilNextToken(rl.limiter(remoteHost(r)))
+	return rl.untilNextToken(rl.limiterFor(remoteHost(r)))
 }
 
 func (rl *RateLimiter) untilNextToken(l *rate.Limiter) time.Duration {
 	return time.Duration(max(0, 1-l.Tokens()) * float64(rl.interval))
 }
 
-// limiter returns the bucket of a host. With too many hosts all buckets start over; other limits
+// limiterFor returns the bucket of a host. With too many hosts all buckets start over; other limits
 // still apply.
-func (rl *RateLimiter) limiter(host netip.Prefix) *rate.Limiter {
+func (rl *RateLimiter) limiterFor(host netip.Prefix) *rate.Limiter {
 	l, ok := rl.limits[host]
 	if !ok {
 		if rl.limits == nil || len(rl.limits) >= maxHosts {

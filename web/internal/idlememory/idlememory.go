@@ -39,10 +39,10 @@ func (r *Releaser) Busy() (done func()) {
 	defer r.mu.Unlock()
 	r.busy++
 	r.cancelTimer()
-	return r.done
+	return r.endWork
 }
 
-func (r *Releaser) done() {
+func (r *Releaser) endWork() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.busy--; r.busy == 0 && !r.stopped {

@@ -94,7 +94,7 @@ func (h *Handler) HandleShortLink(w http.ResponseWriter, r *http.Request) error 
 	if !made && l.Title != "" {
 		p.Heading, p.Title = l.Title, ""
 	}
-	h.Render(w, r, http.StatusOK, document(p))
+	h.Render(w, r, http.StatusOK, shortLinkPage(p))
 	return nil
 }
 

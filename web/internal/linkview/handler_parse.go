@@ -9,7 +9,7 @@ import (
 	"interleave/engine/address"
 )
 
-// Target is where a pasted link leads.
+// Target describes where a pasted link leads.
 type Target struct {
 	State   address.Address // set for the link of a step
 	Chapter address.Chapter // set for the link of a chapter

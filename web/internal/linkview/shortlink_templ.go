@@ -11,10 +11,10 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import "interleave/web/internal/page"
 
-// document renders the page of a short link.
+// shortLinkPage renders the page of a short link.
 //
 //go:noinline
-func document(s view) templ.Component {
+func shortLinkPage(s view) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

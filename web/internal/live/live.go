@@ -34,7 +34,7 @@ const (
 	stepBufferSize = 16 << 10 // bytes of a compressed step that are sent in one piece
 )
 
-// limits are those that a test makes small.
+// limits holds the bounds and timeouts of sockets, which tests can reduce.
 type limits struct {
 	maxSockets                 int // sockets; a host may have a quarter of them
 	write, ping, pong, goodbye time.Duration
@@ -144,12 +144,12 @@ func (p *socket) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 // would cost 1.2 MB for every open socket.
 func (s *Sockets) Serve(w http.ResponseWriter, r *http.Request, a Subscription) {
 	host, _, _ := net.SplitHostPort(r.RemoteAddr)
-	if !s.acquire(host) {
+	if !s.acquireSlot(host) {
 		w.Header().Set("Retry-After", "15")
 		http.Error(w, "This server has too many live pages. The page works without being live.", http.StatusServiceUnavailable)
 		return
 	}
-	defer s.release(host)
+	defer s.releaseSlot(host)
 	p := &socket{ResponseWriter: w, subscription: a, page: r, kind: websocket.MessageText, encode: EncodeMessage, replies: NewMailbox()}
 	compression := websocket.CompressionNoContextTakeover
 	if a.Steps != nil {
@@ -179,7 +179,7 @@ func (s *Sockets) Serve(w http.ResponseWriter, r *http.Request, a Subscription) 
 	writer.Wait()
 }
 
-func (s *Sockets) acquire(host string) bool {
+func (s *Sockets) acquireSlot(host string) bool {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.ctx.Err() != nil || s.total >= s.limits.maxSockets || s.perHost[host] >= max(1, s.limits.maxSockets/4) {
@@ -198,7 +198,7 @@ func (s *Sockets) Count() int {
 	return s.total
 }
 
-func (s *Sockets) release(host string) {
+func (s *Sockets) releaseSlot(host string) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.total--

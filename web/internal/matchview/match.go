@@ -27,7 +27,7 @@ type View struct {
 	Result      *Result    // nil: nothing was searched
 }
 
-// Result is what was found.
+// Result holds the lines that were read and the run that was found for them.
 type Result struct {
 	Lines  *match.Lines
 	Found  match.Found
@@ -69,8 +69,8 @@ func (v View) jointText() string {
 	return b.String()
 }
 
-// hasText reports whether a component has a log of its own in the form.
-func (v View) hasText() bool {
+// hasComponentLog reports whether a component has a log of its own in the form.
+func (v View) hasComponentLog() bool {
 	return slices.ContainsFunc(match.Writers(v.Scenario), func(component string) bool { return v.logText(component) != "" })
 }
 
@@ -82,13 +82,13 @@ func (r Result) headline() string {
 	return sentences.Capitalize(strings.Replace(r.Found.Headline(), "no-sign:", "no sign:", 1))
 }
 
-// href returns the address of a step of a run.
-func (v View) href(run engine.Schedule, step int) string {
+// stepURL returns the address of a step of a run.
+func (v View) stepURL(run engine.Schedule, step int) string {
 	setup := v.Result.Found.Setup
 	return v.Places.Href(address.Of(setup.Scenario(), setup, run).At(step))
 }
 
-// replay returns the trace of the run that fits.
-func (r Result) replay() engine.Trace {
+// replayFittingRun returns the trace of the run that fits.
+func (r Result) replayFittingRun() engine.Trace {
 	return engine.Replay(r.Found.Setup.Machine(), r.Found.Fit.Schedule)
 }

@@ -33,7 +33,7 @@ type Handler struct {
 	Replays *replays.Cache
 }
 
-// review is what the script needs to know about a draft.
+// review holds what the editor's script needs to know about a draft.
 type review struct {
 	notes.Draft
 	Stops []stop `json:"stops"`

@@ -56,17 +56,17 @@ func (h *Handler) renderForm(w http.ResponseWriter, r *http.Request, status int,
 
 // HandleImport redirects to the posted run, or says what is wrong with it.
 func (h *Handler) HandleImport(w http.ResponseWriter, r *http.Request) {
-	u, done, err := h.receive(w, r)
+	u, done, err := h.receiveUpload(w, r)
 	defer done()
 	if errors.Is(err, errUnreadableForm) {
 		h.RenderProblem(w, r, http.StatusBadRequest, "This form cannot be read", "Go back, reload the page and press the button again.")
 		return
 	}
 	if err != nil {
-		h.refuse(w, r, err)
+		h.renderRefusal(w, r, err)
 		return
 	}
-	text, ok := u.ownText()
+	text, ok := u.linkOrSavedRun()
 	if !ok {
 		h.openTrace(w, r, u)
 		return
@@ -84,8 +84,8 @@ func (h *Handler) HandleImport(w http.ResponseWriter, r *http.Request) {
 	http.Redirect(w, r, h.Path(address.With(found.Start().String(), found.Otherwise.Part())), http.StatusSeeOther)
 }
 
-// refuse responds with the form, and says why its files were not opened.
-func (h *Handler) refuse(w http.ResponseWriter, r *http.Request, err error) {
+// renderRefusal responds with the form, and says why its files were not opened.
+func (h *Handler) renderRefusal(w http.ResponseWriter, r *http.Request, err error) {
 	httpx.SuggestRetry(w, err)
 	problem := httpx.FileError(err)
 	h.renderForm(w, r, problem.Status(), importForm{problem: problem.Error(), then: r.Form.Get("then")})
@@ -93,13 +93,13 @@ func (h *Handler) refuse(w http.ResponseWriter, r *http.Request, err error) {
 
 // openTrace leads to the run of a trace, or says what is wrong with the files.
 func (h *Handler) openTrace(w http.ResponseWriter, r *http.Request, u upload) {
-	if err := h.admit(r); err != nil {
-		h.refuse(w, r, err)
+	if err := h.checkUploadAllowed(r); err != nil {
+		h.renderRefusal(w, r, err)
 		return
 	}
-	run, err := h.save(r, u)
+	run, err := h.saveUpload(r, u)
 	if err != nil {
-		h.refuse(w, r, err)
+		h.renderRefusal(w, r, err)
 		return
 	}
 	path := h.Path("/s/" + run.ID)

@@ -40,8 +40,8 @@ func maxFileBytes(acceptsFiles bool) int64 {
 	return export.MaxRead
 }
 
-// receive reads the body of a request. Call done afterwards, also after an error.
-func (h *Handler) receive(w http.ResponseWriter, r *http.Request) (u upload, done func(), err error) {
+// receiveUpload reads the body of a request. Call done afterwards, also after an error.
+func (h *Handler) receiveUpload(w http.ResponseWriter, r *http.Request) (u upload, done func(), err error) {
 	leave, err := h.gate.Enter(r)
 	if err != nil {
 		return u, func() {}, err
@@ -82,8 +82,8 @@ func (h *Handler) receive(w http.ResponseWriter, r *http.Request) (u upload, don
 	return u, done, nil
 }
 
-// read returns the files of the form, or else its text.
-func (u upload) read() ([]recorded.File, error) {
+// readFiles returns the files of the form, or else its text.
+func (u upload) readFiles() ([]recorded.File, error) {
 	if len(u.files) == 0 {
 		return []recorded.File{{Content: []byte(u.text)}}, nil
 	}
@@ -103,13 +103,13 @@ func (u upload) read() ([]recorded.File, error) {
 	return files, nil
 }
 
-// ownText returns the content of a form that has a link or a saved run. ok is false if another tool
-// has written it.
-func (u upload) ownText() (text string, ok bool) {
+// linkOrSavedRun returns the content of a form that has a link or a saved run. ok is false if
+// another tool has written it.
+func (u upload) linkOrSavedRun() (text string, ok bool) {
 	if len(u.files) > 1 || len(u.files) == 1 && u.files[0].Size > maxTextForm {
 		return "", false
 	}
-	files, err := u.read()
+	files, err := u.readFiles()
 	if err != nil || recorded.Known(files[0].Content) {
 		return "", false
 	}
@@ -125,8 +125,8 @@ func (h *Handler) Open(files []recorded.File) (path string, err error) {
 	return h.Path("/s/" + run.ID), nil
 }
 
-// admit returns why a request may not upload the files of another tool, or nil.
-func (h *Handler) admit(r *http.Request) error {
+// checkUploadAllowed returns why a request may not upload the files of another tool, or nil.
+func (h *Handler) checkUploadAllowed(r *http.Request) error {
 	switch {
 	case !h.TakesFiles:
 		return httpx.NewError(http.StatusForbidden, "", "This server takes no files. Run viz on your own machine, and open the file there.")
@@ -147,12 +147,12 @@ func (h *Handler) storedID(r *http.Request) string {
 	return r.URL.Query().Get("stored")
 }
 
-// save reads and saves the files of another tool, and returns their run.
-func (h *Handler) save(r *http.Request, u upload) (*engine.Scenario, error) {
+// saveUpload reads and saves the files of another tool, and returns their run.
+func (h *Handler) saveUpload(r *http.Request, u upload) (*engine.Scenario, error) {
 	if id := h.storedID(r); id != "" {
-		return h.Catalog.Reopen(r.Context(), id, u.read)
+		return h.Catalog.Reopen(r.Context(), id, u.readFiles)
 	}
-	return h.Catalog.Upload(r.Context(), u.read)
+	return h.Catalog.Upload(r.Context(), u.readFiles)
 }
 
 // HandleServerInfo names the program, and reports whether it takes files. `viz open` asks this first.
@@ -171,15 +171,15 @@ func (h *Handler) HandleUpload(w http.ResponseWriter, r *http.Request) {
 }
 
 func (h *Handler) receiveAndSave(w http.ResponseWriter, r *http.Request) (path string, err error) {
-	if err := h.admit(r); err != nil {
+	if err := h.checkUploadAllowed(r); err != nil {
 		return "", err
 	}
-	u, done, err := h.receive(w, r)
+	u, done, err := h.receiveUpload(w, r)
 	defer done()
 	if err != nil {
 		return "", err
 	}
-	run, err := h.save(r, u)
+	run, err := h.saveUpload(r, u)
 	if err != nil {
 		return "", err
 	}

@@ -15,7 +15,7 @@ import (
 	"interleave/web/internal/page"
 )
 
-// importForm is what somebody has sent to be opened.
+// importForm holds the fields of the import form, and what is wrong with them.
 type importForm struct {
 	text     string
 	scenario string // ID of the report that the events belong to; empty: the text says it

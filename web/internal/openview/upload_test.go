@@ -27,11 +27,11 @@ func TestUploadRemovesTempFiles(t *testing.T) {
 	r := httptest.NewRequest(http.MethodPost, "/import", &b)
 	r.Header.Set("Content-Type", form.FormDataContentType())
 	h := &Handler{Env: &httpx.Env{Places: &places.Places{}, TakesFiles: true}}
-	u, done, err := h.receive(httptest.NewRecorder(), r)
+	u, done, err := h.receiveUpload(httptest.NewRecorder(), r)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if files, err := u.read(); err != nil || len(files) != 1 || len(files[0].Content) != size {
+	if files, err := u.readFiles(); err != nil || len(files) != 1 || len(files[0].Content) != size {
 		t.Errorf("%d files arrive, %v", len(files), err)
 	}
 	done()

@@ -12,7 +12,7 @@ type SearchSummary struct {
 // Earlier marks a result that this server has not found itself.
 const Earlier = "from an earlier search"
 
-// Text is the line with the mark of an earlier search.
+// Text returns the line, with a note if it is from an earlier search.
 func (f SearchSummary) Text() string {
 	if f.Earlier {
 		return f.Says + " · " + Earlier

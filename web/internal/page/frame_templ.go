@@ -433,8 +433,8 @@ func Shell(f Frame, class string) templ.Component {
 	})
 }
 
-// printedAddress is the address of the page, which a sheet of paper has no other place for.
-// Where the page changes without being loaded, it stands in the part that changes.
+// printedAddress renders the page's address for print. On a page that changes without a reload, it
+// belongs in the part that changes.
 func printedAddress(f Frame) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -699,7 +699,7 @@ func Bar(f Frame) templ.Component {
 	})
 }
 
-// skipLinks lead past what every page begins with.
+// skipLinks renders links that let a keyboard user skip the header.
 func skipLinks(class string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -740,7 +740,7 @@ func skipLinks(class string) templ.Component {
 	})
 }
 
-// themeSwitch chooses between light, dark and what the system has; its script says which.
+// themeSwitch renders the button that switches between light, dark and the system's colours.
 func themeSwitch() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -1,6 +1,6 @@
 package page
 
-// Key is what a key of the keyboard does.
+// Key describes a keyboard shortcut.
 type Key struct {
 	Keys []string // "1", "9": from one to the other when To is set
 	To   bool

@@ -264,7 +264,7 @@ func Lesson(s Chapter, notes string, links []NavLink, attributes templ.Attribute
 	})
 }
 
-// PresenterControls is what a presenter needs in the bar: notes in a window that follows, and the way out.
+// PresenterControls renders a presenter's link to the notes and the button that stops presenting.
 // The script gives the notes of a state the address of the page.
 func PresenterControls(notes templ.Attributes) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {

@@ -453,7 +453,7 @@ func shareLink(link, alone, what string, more templ.Attributes) templ.Component 
 			}
 		}
 		if public := publicLink(ctx, link); public != "" {
-			templ_7745c5c3_Err = mainLink(public, true, nil).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = copyLinkLine(public, true, nil).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -466,7 +466,7 @@ func shareLink(link, alone, what string, more templ.Attributes) templ.Component 
 				return templ_7745c5c3_Err
 			}
 		} else {
-			templ_7745c5c3_Err = mainLink(link, alone == "", more).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = copyLinkLine(link, alone == "", more).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -494,7 +494,7 @@ func shareLink(link, alone, what string, more templ.Attributes) templ.Component 
 	})
 }
 
-func mainLink(link string, isMain bool, more templ.Attributes) templ.Component {
+func copyLinkLine(link string, isMain bool, more templ.Attributes) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -2,10 +2,10 @@
 // that they show.
 package page
 
-// Preview is what a chat or a tracker shows of a link to the page.
+// Preview holds the text and the picture that a chat or a tracker shows for a link to the page.
 type Preview struct{ Title, Says, Link, Picture string }
 
-// Frame is what every page has around its content.
+// Frame holds the title, style sheets and scripts that every page has around its content.
 type Frame struct {
 	Title  string
 	Home   string   // address of the start page

@@ -7,7 +7,7 @@ import (
 	"github.com/a-h/templ"
 )
 
-// Room is what a step page says of the room that it stands in.
+// Room describes the room in which a step page is shown.
 type Room struct {
 	Code     string
 	Self     string // address of the room

@@ -24,7 +24,7 @@ const ContentPolicy = "default-src 'none'; script-src 'self'; style-src 'self'; 
 // site.js name the service worker.
 const writtenPolicy = ContentPolicy + " viz-worker"
 
-// Subject is what an entry page can say about a link before the engine has arrived.
+// Subject holds what an entry page shows about a link before the engine has arrived.
 type Subject struct {
 	Issue, Title, Impact string
 	Picture              templ.Component // of the failure; may be nil

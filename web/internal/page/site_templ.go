@@ -32,7 +32,7 @@ func siteNotices(class string) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = loading().Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = loadingNotice().Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -41,8 +41,8 @@ func siteNotices(class string) templ.Component {
 	})
 }
 
-// loading is filled in by site.js.
-func loading() templ.Component {
+// loadingNotice renders the progress of the engine's download, which site.js fills in.
+func loadingNotice() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -166,7 +166,7 @@ func EntryPage(f Frame, s Subject) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = loading().Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = loadingNotice().Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -68,7 +68,7 @@ type MenuItem struct {
 	Href        string
 }
 
-// Share is how to come back to a state.
+// Share holds the links, the command and the file formats that lead back to a state.
 type Share struct {
 	What    string // what is shared; empty: this very state
 	State   string // full address of the state alone, where Link is another one

@@ -45,7 +45,7 @@ func New(prefix string, scenarios []*engine.Scenario, note func(*engine.Failure)
 		if walk.Has(s) {
 			p.walks[s.ID], _ = walk.Open(s) // the page of a chapter has the error
 		}
-		p.presets[s.ID] = sync.OnceValue(func() presetIndex { return p.openPresets(s, note) })
+		p.presets[s.ID] = sync.OnceValue(func() presetIndex { return p.indexPresets(s, note) })
 	}
 	return p
 }
@@ -65,10 +65,10 @@ func (p *Places) presetsOf(s *engine.Scenario) presetIndex {
 	return presetIndex{}
 }
 
-// openPresets opens each preset at the first step that breaks what it is about, or else at its
-// first harm, with the rest still ahead. A preset that does neither is opened at its end, and
-// one in which the model fails at its start.
-func (p *Places) openPresets(s *engine.Scenario, note func(*engine.Failure)) presetIndex {
+// indexPresets opens each preset at the first step that breaks what it is about, or else at its
+// first harm, with the rest still ahead. A preset that does neither is opened at its end, and one
+// in which the model fails at its start.
+func (p *Places) indexPresets(s *engine.Scenario, note func(*engine.Failure)) presetIndex {
 	index := presetIndex{starts: map[string]address.Address{}, harms: map[string]address.Address{}}
 	shipped := sentences.Capitalize(s.ShippedName())
 	all := []page.MenuGroup{{Title: shipped + ", and it breaks"}, {Title: shipped + ", without harm"}, {Title: "With other versions, without harm"}, {Title: "With other versions, and something still breaks"}}
@@ -264,20 +264,20 @@ func (p *Places) Asking(a address.Address, question string) string {
 func (p *Places) Frame(title string, sheets ...string) page.Frame {
 	f := page.Frame{
 		Title: title, Home: p.Path("/"),
-		Tokens: p.asset("tokens.css"), Layout: p.asset("layout.css"), Narrow: p.asset("narrow.css"), Print: p.asset("print.css"), Icon: p.asset("icon.svg"), Theme: p.asset("theme.js"),
-		Hosting: p.Hosting, SiteScript: p.asset("site.js"),
-		Build: p.Build, Script: p.asset("app.js"), Socket: p.Path("/ws"), Keys: strings.Join(address.Moving(), " "), Help: p.Path("/help"),
+		Tokens: p.assetURL("tokens.css"), Layout: p.assetURL("layout.css"), Narrow: p.assetURL("narrow.css"), Print: p.assetURL("print.css"), Icon: p.assetURL("icon.svg"), Theme: p.assetURL("theme.js"),
+		Hosting: p.Hosting, SiteScript: p.assetURL("site.js"),
+		Build: p.Build, Script: p.assetURL("app.js"), Socket: p.Path("/ws"), Keys: strings.Join(address.Moving(), " "), Help: p.Path("/help"),
 	}
 	if p.Hosting == page.Written {
 		sheets = append(slices.Clip(sheets), "site.css")
 	}
 	for _, sheet := range append([]string{"calm.css", "stage.css"}, sheets...) {
-		f.Sheets = append(f.Sheets, p.asset(sheet))
+		f.Sheets = append(f.Sheets, p.assetURL(sheet))
 	}
 	return f
 }
 
-func (p *Places) asset(name string) string { return p.Path(p.Files.Path(name)) }
+func (p *Places) assetURL(name string) string { return p.Path(p.Files.Path(name)) }
 
 // Trimmed removes the base path, and reports whether path was below it.
 func (p *Places) Trimmed(path string) (rest string, ok bool) {

@@ -27,7 +27,7 @@ const (
 // caller did not want to wait.
 var ErrBusy = errors.New("too many searches")
 
-// errPanicked is what callers get whose search has panicked in another caller.
+// errPanicked is returned to the callers of a search whose panic another caller has received.
 var errPanicked = errors.New("the search failed")
 
 // Mode says what a caller does if its search cannot begin at once.
@@ -111,27 +111,27 @@ func Do[K comparable, V any](ctx context.Context, q *Queue, mode Mode, key K, se
 	if ctx.Value(slotKey{}) == q {
 		return search(ctx)
 	}
-	value, err := q.do(ctx, mode, key, func(ctx context.Context) (any, error) { return search(ctx) })
+	value, err := q.joinAndWait(ctx, mode, key, func(ctx context.Context) (any, error) { return search(ctx) })
 	typed, _ := value.(V)
 	return typed, err
 }
 
-func (q *Queue) do(ctx context.Context, mode Mode, key any, search func(context.Context) (any, error)) (any, error) {
+func (q *Queue) joinAndWait(ctx context.Context, mode Mode, key any, search func(context.Context) (any, error)) (any, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
 	visitor, _ := ctx.Value(visitorKey{}).(netip.Prefix)
-	j := q.join(visitor, mode, key, search)
+	j := q.joinJob(visitor, mode, key, search)
 	if j == nil {
 		return nil, ErrBusy
 	}
-	defer q.leave(j, visitor)
+	defer q.leaveJob(j, visitor)
 	timeout := time.NewTimer(maxWait)
 	defer timeout.Stop()
 	for {
 		select {
 		case <-j.done:
-			return j.result()
+			return j.resultOrPanic()
 		case <-ctx.Done():
 			return nil, ctx.Err()
 		case <-q.closed:
@@ -144,9 +144,9 @@ func (q *Queue) do(ctx context.Context, mode Mode, key any, search func(context.
 	}
 }
 
-// join adds a caller to the job of a key, which it creates if there is none. It returns nil if the
-// caller would have to wait and may not.
-func (q *Queue) join(visitor netip.Prefix, mode Mode, key any, search func(context.Context) (any, error)) *job {
+// joinJob adds a caller to the job of a key, which it creates if there is none. It returns nil if
+// the caller would have to wait and may not.
+func (q *Queue) joinJob(visitor netip.Prefix, mode Mode, key any, search func(context.Context) (any, error)) *job {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	j := q.jobs[key]
@@ -159,12 +159,12 @@ func (q *Queue) join(visitor netip.Prefix, mode Mode, key any, search func(conte
 		q.jobs[key], q.waiting = j, append(q.waiting, j)
 	}
 	j.callers[visitor]++
-	q.dispatch()
+	q.startWaitingJobs()
 	return j
 }
 
-// leave removes a caller from a job, and ends the job if that was the last one.
-func (q *Queue) leave(j *job, visitor netip.Prefix) {
+// leaveJob removes a caller from a job, and ends the job if that was the last one.
+func (q *Queue) leaveJob(j *job, visitor netip.Prefix) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
 	if j.callers[visitor]--; j.callers[visitor] == 0 {
@@ -173,7 +173,7 @@ func (q *Queue) leave(j *job, visitor netip.Prefix) {
 	if len(j.callers) > 0 {
 		return
 	}
-	q.forget(j)
+	q.unlistJob(j)
 	if j.stop != nil {
 		j.stop()
 	} else {
@@ -181,8 +181,8 @@ func (q *Queue) leave(j *job, visitor netip.Prefix) {
 	}
 }
 
-// forget keeps later callers from joining a job.
-func (q *Queue) forget(j *job) {
+// unlistJob keeps later callers from joining a job.
+func (q *Queue) unlistJob(j *job) {
 	if q.jobs[j.key] == j {
 		delete(q.jobs, j.key)
 	}
@@ -206,12 +206,12 @@ func (q *Queue) isFull(visitor netip.Prefix) bool {
 	return len(q.waiting) >= maxWaiting || own >= maxVisitorWaiting
 }
 
-// dispatch starts each waiting job that has a caller with a free slot.
-func (q *Queue) dispatch() {
+// startWaitingJobs starts each waiting job that has a caller with a free slot.
+func (q *Queue) startWaitingJobs() {
 	q.waiting = slices.DeleteFunc(q.waiting, func(j *job) bool {
 		for visitor := range j.callers {
 			if q.hasSlot(visitor) {
-				q.start(j, visitor)
+				q.startJob(j, visitor)
 				return true
 			}
 		}
@@ -219,22 +219,22 @@ func (q *Queue) dispatch() {
 	})
 }
 
-// start runs a job in the slot of a visitor.
-func (q *Queue) start(j *job, visitor netip.Prefix) {
+// startJob runs a job in the slot of a visitor.
+func (q *Queue) startJob(j *job, visitor netip.Prefix) {
 	ctx, stop := context.WithCancel(context.WithValue(q.ctx, slotKey{}, q))
 	j.stop, q.running[visitor] = stop, true
 	go func() {
 		j.run(ctx)
 		stop()
-		q.finish(j, visitor)
+		q.finishJob(j, visitor)
 	}()
 }
 
-// finish frees the slot of a job. The visitor's other jobs go behind those of everybody else.
-func (q *Queue) finish(j *job, visitor netip.Prefix) {
+// finishJob frees the slot of a job. The visitor's other jobs go behind those of everybody else.
+func (q *Queue) finishJob(j *job, visitor netip.Prefix) {
 	q.mu.Lock()
 	defer q.mu.Unlock()
-	q.forget(j)
+	q.unlistJob(j)
 	delete(q.running, visitor)
 	q.finished++
 	q.slotFreed.Broadcast()
@@ -248,7 +248,7 @@ func (q *Queue) finish(j *job, visitor netip.Prefix) {
 		}
 	}
 	q.waiting = append(others, own...)
-	q.dispatch()
+	q.startWaitingJobs()
 }
 
 // run calls the search of a job. A panic on this goroutine would end the server.
@@ -267,7 +267,7 @@ func (j *job) run(ctx context.Context) {
 	j.value, j.err = j.search(ctx)
 }
 
-func (j *job) result() (any, error) {
+func (j *job) resultOrPanic() (any, error) {
 	select {
 	case cause := <-j.panic:
 		panic(cause)

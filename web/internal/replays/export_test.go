@@ -5,6 +5,6 @@ func NewWithLimit(steps int) *Cache { return newWithLimit(steps) }
 
 // Forecast and SearchForecast let tests reach the cache behind a [Source].
 var (
-	Forecast       = (*Cache).forecast
+	Forecast       = (*Cache).knownForecast
 	SearchForecast = (*Cache).searchForecast
 )

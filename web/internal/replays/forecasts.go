@@ -27,13 +27,13 @@ type forecastEntry struct {
 	forecast *analysis.Forecast // guarded by the cache's mutex
 }
 
-// forecast returns the forecast of a run, or nil for an opened file. It never searches: the result
-// is pending unless searchForecast has finished.
-func (r *Cache) forecast(setup engine.Setup, schedule engine.Schedule) *analysis.Forecast {
+// knownForecast returns the forecast of a run, or nil for an opened file. It never searches: the
+// result is pending unless searchForecast has finished.
+func (r *Cache) knownForecast(setup engine.Setup, schedule engine.Schedule) *analysis.Forecast {
 	if setup.Scenario().FromFile() {
 		return nil
 	}
-	return r.forecasts.read(r.forecastEntry(setup, schedule))
+	return r.forecasts.forecastOf(r.forecastEntry(setup, schedule))
 }
 
 // searchForecast returns the searched forecast of a run, or nil for an opened file. It searches in
@@ -43,11 +43,11 @@ func (r *Cache) searchForecast(ctx context.Context, mode queue.Mode, setup engin
 		return nil, nil
 	}
 	c, e := &r.forecasts, r.forecastEntry(setup, schedule)
-	if f := c.read(e); !f.IsPending {
+	if f := c.forecastOf(e); !f.IsPending {
 		return f, nil
 	}
 	return queue.Do(ctx, r.Queue, mode, e, func(ctx context.Context) (*analysis.Forecast, error) {
-		searched, err := c.read(e).Search(ctx)
+		searched, err := c.forecastOf(e).Search(ctx)
 		if err != nil {
 			return nil, err
 		}
@@ -60,18 +60,19 @@ func (r *Cache) searchForecast(ctx context.Context, mode queue.Mode, setup engin
 
 // forecastEntry returns the entry of a run, and adds it if there is none.
 func (r *Cache) forecastEntry(setup engine.Setup, schedule engine.Schedule) *forecastEntry {
-	if e := r.forecasts.use(setup, schedule, nil); e != nil {
+	if e := r.forecasts.findOrAdd(setup, schedule, nil); e != nil {
 		return e
 	}
-	f := r.forecasts.enter(setup, schedule)
+	f := r.forecasts.deriveFromTail(setup, schedule)
 	if f == nil {
 		f = analysis.Predict(r.Replay, setup, schedule)
 	}
-	return r.forecasts.use(setup, schedule, &forecastEntry{setup, schedule, len(f.Trace.Steps), f})
+	return r.forecasts.findOrAdd(setup, schedule, &forecastEntry{setup, schedule, len(f.Trace.Steps), f})
 }
 
-// enter derives the forecast of a run from one whose tail it has stepped into, or returns nil.
-func (c *forecastCache) enter(setup engine.Setup, schedule engine.Schedule) (entered *analysis.Forecast) {
+// deriveFromTail derives the forecast of a run from one whose tail it has stepped into, or returns
+// nil.
+func (c *forecastCache) deriveFromTail(setup engine.Setup, schedule engine.Schedule) (entered *analysis.Forecast) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, e := range slices.Backward(c.entries) {
@@ -85,14 +86,15 @@ func (c *forecastCache) enter(setup engine.Setup, schedule engine.Schedule) (ent
 	return entered
 }
 
-func (c *forecastCache) read(e *forecastEntry) *analysis.Forecast {
+func (c *forecastCache) forecastOf(e *forecastEntry) *analysis.Forecast {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return e.forecast
 }
 
-// use returns the entry of a run. If there is none, it adds and returns fresh, which may be nil.
-func (c *forecastCache) use(setup engine.Setup, schedule engine.Schedule, fresh *forecastEntry) *forecastEntry {
+// findOrAdd returns the entry of a run. If there is none, it adds and returns fresh, which may be
+// nil.
+func (c *forecastCache) findOrAdd(setup engine.Setup, schedule engine.Schedule, fresh *forecastEntry) *forecastEntry {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for i, e := range slices.Backward(c.entries) {

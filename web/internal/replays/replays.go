@@ -53,7 +53,7 @@ func newWithLimit(steps int) *Cache {
 // Replay returns what [engine.Replay] returns. Its steps are shared, so callers must not modify
 // them.
 func (r *Cache) Replay(setup engine.Setup, schedule engine.Schedule) engine.Trace {
-	m := r.machine(setup)
+	m := r.cachedMachine(setup)
 	return engine.Trace{Machine: m, Steps: r.steps.get(setup, schedule, func(known []engine.Step) []engine.Step {
 		if len(known) == 0 {
 			return engine.Replay(m, schedule).Steps
@@ -62,8 +62,9 @@ func (r *Cache) Replay(setup engine.Setup, schedule engine.Schedule) engine.Trac
 	})}
 }
 
-// machine returns the machine of a setup. Building one costs as much as several hundred steps.
-func (r *Cache) machine(setup engine.Setup) engine.Machine {
+// cachedMachine returns the machine of a setup. Building one costs as much as several hundred
+// steps.
+func (r *Cache) cachedMachine(setup engine.Setup) engine.Machine {
 	r.mu.Lock()
 	m, ok := r.machines[setup]
 	r.mu.Unlock()

@@ -30,7 +30,7 @@ func (r *Cache) Searching(ctx context.Context, mode queue.Mode) *Source {
 // Err returns the first error of a search, which is one of [queue.Do]. No search follows it.
 func (s *Source) Err() error { return s.err }
 
-func (s *Source) searches() bool { return s.ctx != nil && s.err == nil }
+func (s *Source) maySearch() bool { return s.ctx != nil && s.err == nil }
 
 // Replay implements [analysis.Source].
 func (s *Source) Replay(setup engine.Setup, schedule engine.Schedule) engine.Trace {
@@ -39,12 +39,12 @@ func (s *Source) Replay(setup engine.Setup, schedule engine.Schedule) engine.Tra
 
 // Predict implements [analysis.Source].
 func (s *Source) Predict(setup engine.Setup, schedule engine.Schedule) *analysis.Forecast {
-	return s.cache.forecast(setup, schedule)
+	return s.cache.knownForecast(setup, schedule)
 }
 
 // Decide implements [analysis.Source].
 func (s *Source) Decide(f *analysis.Forecast) *analysis.Forecast {
-	if !s.searches() {
+	if !s.maySearch() {
 		return f
 	}
 	searched, err := s.cache.searchForecast(s.ctx, s.mode, f.Setup, f.Schedule[:f.Own])
@@ -56,7 +56,7 @@ func (s *Source) Decide(f *analysis.Forecast) *analysis.Forecast {
 
 // LookAhead implements [analysis.Source].
 func (s *Source) LookAhead(l analysis.Lookout) (seen *analysis.Sighting) {
-	if seen, ok := s.cache.sightings.Peek(l); ok || !s.searches() {
+	if seen, ok := s.cache.sightings.Peek(l); ok || !s.maySearch() {
 		return seen
 	}
 	seen, s.err = s.cache.sightings.Get(s.ctx, s.mode, l, l.Search)

@@ -44,7 +44,7 @@ const (
 // HasResult reports whether there is a result.
 func (s Stage) HasResult() bool { return s == Done || s == Stale }
 
-// Snapshot is what is known of a search at one moment.
+// Snapshot holds the state of a search at one moment.
 type Snapshot struct {
 	Stage    Stage
 	Progress explore.Progress
@@ -115,7 +115,7 @@ func (p *Pool) Poll(k Key) Snapshot {
 
 // renewLease records that a page still wants the search.
 func (j *job) renewLease() {
-	if !j.key.Kind.forPages() {
+	if !j.key.Kind.isForPages() {
 		return
 	}
 	j.lastUsed = time.Now()
@@ -139,14 +139,14 @@ func (p *Pool) Start(k Key) bool {
 func (p *Pool) enqueue(k Key) *job {
 	j := p.jobs[k]
 	switch {
-	case p.ctx.Err() != nil || p.PagesOnly && !k.Kind.forPages() || slices.Contains(p.refused, k.Kind):
+	case p.ctx.Err() != nil || p.PagesOnly && !k.Kind.isForPages() || slices.Contains(p.refused, k.Kind):
 		return nil
-	case j != nil && (k.Kind.forPages() || j.Stage != Queued) && j.Result.Ended != explore.Cancelled:
+	case j != nil && (k.Kind.isForPages() || j.Stage != Queued) && j.Result.Ended != explore.Cancelled:
 		j.renewLease()
 		return j
 	case j != nil && j.Stage == Queued:
 		p.queue = slices.DeleteFunc(p.queue, func(q *job) bool { return q == j })
-	case k.Kind.forPages() && !p.makeRoom(maxJobs):
+	case k.Kind.isForPages() && !p.makeRoom(maxJobs):
 		return nil
 	default:
 		j = &job{key: k, done: make(chan struct{})}
@@ -154,7 +154,7 @@ func (p *Pool) enqueue(k Key) *job {
 		j.ctx, j.cancel = context.WithCancel(p.ctx)
 		p.jobs[k] = j
 	}
-	if k.Kind.forPages() {
+	if k.Kind.isForPages() {
 		j.leaseTimer = time.AfterFunc(lease, func() { p.cancelJob(j) })
 		j.renewLease()
 		p.queue = append(p.queue, j)
@@ -171,7 +171,7 @@ func (p *Pool) makeRoom(most int) bool {
 		jobs := 0
 		var oldest *job
 		for _, j := range p.jobs {
-			if !j.key.Kind.forPages() {
+			if !j.key.Kind.isForPages() {
 				continue
 			}
 			jobs++
@@ -275,7 +275,7 @@ func (p *Pool) Stats() (waiting, running, ended int) {
 	defer p.mu.Unlock()
 	stages := map[Stage]int{}
 	for _, j := range p.jobs {
-		if j.key.Kind.forPages() {
+		if j.key.Kind.isForPages() {
 			stages[j.Stage]++
 		}
 	}

@@ -17,7 +17,7 @@ import (
 // MaxQuickStates is how many states a setup may have for a quick search.
 const MaxQuickStates = 600_000
 
-// Kind is what a search is for.
+// Kind says what a search is for.
 type Kind int
 
 // The kinds.
@@ -29,12 +29,12 @@ const (
 	Claim                  // tests a claim of a report
 )
 
-// forPages reports whether pages ask for such a search. The others have no limit on their
-// number, and none ends because no page asks for it.
-func (k Kind) forPages() bool { return k < Background }
+// isForPages reports whether pages ask for such a search. The others have no limit on their number,
+// and none ends because no page asks for it.
+func (k Kind) isForPages() bool { return k < Background }
 
-// options returns the limits of a kind of search.
-func (k Kind) options() explore.Options {
+// searchOptions returns the limits of a kind of search.
+func (k Kind) searchOptions() explore.Options {
 	switch k {
 	case Quick:
 		return explore.Options{MaxStates: MaxQuickStates, Timeout: 5 * time.Second, MaxMemory: 128 << 20}
@@ -46,8 +46,8 @@ func (k Kind) options() explore.Options {
 	return explore.Options{MaxStates: verdicts.MaxStates, Timeout: time.Minute, MaxMemory: verdicts.MaxMemory}
 }
 
-// limit applies the pool's own bound on memory.
-func (p *Pool) limit(o explore.Options) explore.Options {
+// capMemory applies the pool's own bound on memory.
+func (p *Pool) capMemory(o explore.Options) explore.Options {
 	if p.maxMemory > 0 {
 		o.MaxMemory = min(o.MaxMemory, p.maxMemory)
 	}
@@ -64,13 +64,13 @@ func (p *Pool) startQueued() {
 		}
 		p.running[kind] = j
 		j.Stage = Running
-		p.wg.Go(func() { p.run(j) })
+		p.wg.Go(func() { p.runJob(j) })
 		return true
 	})
 }
 
-// run does a search and keeps its result.
-func (p *Pool) run(j *job) {
+// runJob does a search and keeps its result.
+func (p *Pool) runJob(j *job) {
 	defer j.cancel()
 	defer p.memory.Busy()()
 	kind := j.key.Kind
@@ -79,13 +79,13 @@ func (p *Pool) run(j *job) {
 	if kind == Claim {
 		claim = p.checkClaim(j.ctx, j.key)
 	} else {
-		result = p.search(j)
+		result = p.searchOrSimulate(j)
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	j.Stage, j.Result, j.claim, j.lastUsed = Done, result, claim, time.Now()
 	close(j.done)
-	if kind.forPages() {
+	if kind.isForPages() {
 		p.ended++
 	}
 	delete(p.running, kind)
@@ -94,9 +94,9 @@ func (p *Pool) run(j *job) {
 	p.startQueued()
 }
 
-// search searches a setup. A model that panics before the search begins fails like one that
-// panics in it.
-func (p *Pool) search(j *job) (r explore.Result) {
+// searchOrSimulate searches a setup. A model that panics before the search begins fails like one
+// that panics in it.
+func (p *Pool) searchOrSimulate(j *job) (r explore.Result) {
 	repeats := j.key.Kind == Background && !j.key.isSimulation()
 	if full := p.Poll(Key{Setup: j.key.Setup}); repeats && full.Stage == Done && (full.Result.Complete || full.Result.Failure != nil) {
 		return full.Result
@@ -104,7 +104,7 @@ func (p *Pool) search(j *job) (r explore.Result) {
 	if r, ok := p.confirmed(j.key.Setup); ok && repeats {
 		return r
 	}
-	o := p.limit(j.key.Kind.options())
+	o := p.capMemory(j.key.Kind.searchOptions())
 	o.Progress = func(now explore.Progress) {
 		p.mu.Lock()
 		defer p.mu.Unlock()

@@ -25,20 +25,20 @@ func (r *room) resendAfterSearch(p Page) {
 			case <-time.After(searchPause):
 			}
 		}
-		r.do(func() {
+		r.runInRoom(func() {
 			if ctx.Err() == nil {
-				r.resend()
+				r.resendStep()
 			}
 		})
 	})
 }
 
-// resend renders the followers' step anew, and sends it under the same revision. So votes stay.
-func (r *room) resend() {
+// resendStep renders the followers' step anew, and sends it under the same revision. So votes stay.
+func (r *room) resendStep() {
 	delete(r.steps, false)
 	for s, presents := range r.seats {
 		if !presents {
-			s.Steps.Put(r.message(false))
+			s.Steps.Put(r.stepMessage(false))
 		}
 	}
 }

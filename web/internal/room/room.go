@@ -46,8 +46,9 @@ func newRoom(rs *Rooms, code string, now store.Room) *room {
 	return r
 }
 
-// run runs the functions of do until the room ends, or until it was empty for a while.
-func (r *room) run() {
+// serveRequests runs the functions that runInRoom passes to it, until the room ends or has been
+// empty for a while.
+func (r *room) serveRequests() {
 	defer r.subscribe()()
 	defer r.cancelSearch()
 	defer close(r.done) // what the other servers say meanwhile is not waited for
@@ -87,8 +88,9 @@ func (r *room) run() {
 	}
 }
 
-// do runs f in the goroutine of the room, and waits for it. It returns false if the room has ended.
-func (r *room) do(f func()) bool {
+// runInRoom runs f in the goroutine of the room, and waits for it. It returns false if the room has
+// ended.
+func (r *room) runInRoom(f func()) bool {
 	done := make(chan struct{})
 	select {
 	case r.requests <- func() { defer close(done); f() }:
@@ -114,8 +116,8 @@ type roomHeader struct {
 	Was       int   `json:"was,omitzero"`     // the place that the follower chose for the question whose answer is shown
 }
 
-// encode returns a message in the form that the page's script reads.
-func encode(room roomHeader, p Page) []byte {
+// encodeRoomMessage returns a message in the form that the page's script reads.
+func encodeRoomMessage(room roomHeader, p Page) []byte {
 	return live.EncodeMessage(struct {
 		URL  string     `json:"url,omitzero"`
 		Room roomHeader `json:"room"`
@@ -123,14 +125,14 @@ func encode(room roomHeader, p Page) []byte {
 }
 
 // EndedMessage returns the message for a page whose room has ended.
-func EndedMessage() []byte { return encode(roomHeader{Ended: true}, Page{}) }
+func EndedMessage() []byte { return encodeRoomMessage(roomHeader{Ended: true}, Page{}) }
 
-// message returns the step that the room shows. It is rendered once for all presenters, and once for
-// all followers, whose hosts do not change its links.
-func (r *room) message(presents bool) []byte {
+// stepMessage returns the step that the room shows. It is rendered once for all presenters, and
+// once for all followers, whose hosts do not change its links.
+func (r *room) stepMessage(presents bool) []byte {
 	if r.steps[presents] == nil {
 		p := r.rooms.cachedPage(r.host, r.current.Address, presents)
-		r.steps[presents] = encode(roomHeader{Revision: r.current.Revision}, p)
+		r.steps[presents] = encodeRoomMessage(roomHeader{Revision: r.current.Revision}, p)
 		if !presents {
 			r.resendAfterSearch(p)
 		}
@@ -138,21 +140,21 @@ func (r *room) message(presents bool) []byte {
 	return r.steps[presents]
 }
 
-// advance shows the address of a presenter to everybody in the room.
-func (r *room) advance(by *Seat, address string) {
+// advanceTo shows the address of a presenter to everybody in the room.
+func (r *room) advanceTo(by *Seat, address string) {
 	now, before := r.current, r.current.Address
 	now.Revision++
 	now.Address, now.Ends = address, time.Now().Add(roomTTL)
-	if err := r.commit(now); err != nil {
+	if err := r.commitState(now); err != nil {
 		if !r.catchUpOnConflict(err) {
 			r.rooms.log.Error("a step is not shared", "err", err)
-			by.Steps.Put(encode(roomHeader{Revision: r.current.Revision, Away: true}, Page{}))
+			by.Steps.Put(encodeRoomMessage(roomHeader{Revision: r.current.Revision, Away: true}, Page{}))
 		}
 		return
 	}
 	r.host, r.remoteAddr = by.visitor.Host, by.visitor.RemoteAddr
 	r.broadcastStep(before, by)
-	by.Steps.Put(encode(roomHeader{Revision: r.current.Revision, Own: true}, Page{}))
+	by.Steps.Put(encodeRoomMessage(roomHeader{Revision: r.current.Revision, Own: true}, Page{}))
 }
 
 // broadcastStep sends the new step to every page except by, which shows it already.
@@ -162,16 +164,16 @@ func (r *room) broadcastStep(before string, by *Seat) {
 	r.resetVotes(before)
 	for s, presents := range r.seats {
 		if s != by {
-			s.Steps.Put(r.message(presents))
+			s.Steps.Put(r.stepMessage(presents))
 		}
 	}
 	r.scheduleCount()
 }
 
-// commit changes the state of the room. A shared store is written first, because it decides
+// commitState changes the state of the room. A shared store is written first, because it decides
 // between servers. A local store is written in the background, so nobody waits for the disk; a
 // crash can then lose the last step.
-func (r *room) commit(now store.Room) (err error) {
+func (r *room) commitState(now store.Room) (err error) {
 	if r.rooms.store.Shared() {
 		if now, err = r.rooms.store.PutRoom(r.code, now); err == nil {
 			r.setCurrent(now)

@@ -168,13 +168,13 @@ func (rs *Rooms) withRoom(text string, f func(*room) error) error {
 		if r == nil && rs.ctx.Err() == nil {
 			r = newRoom(rs, text, now)
 			rs.open[text] = r
-			rs.owners.Go(r.run)
+			rs.owners.Go(r.serveRequests)
 		}
 		rs.mu.Unlock()
 		if r == nil {
 			return errClosed
 		}
-		if r.do(func() {
+		if r.runInRoom(func() {
 			r.lastUsed = time.Now()
 			r.applyRemote(now)
 			err = f(r)

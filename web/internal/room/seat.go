@@ -35,10 +35,10 @@ func (rs *Rooms) Join(text string, who Visitor) (*Seat, error) {
 		r.seats[s] = secretMatches(r.current.Secret, who.Secret)
 		rs.seats.Add(1)
 		if who.Seen != r.current.Revision {
-			s.Steps.Put(r.message(r.seats[s]))
+			s.Steps.Put(r.stepMessage(r.seats[s]))
 		}
 		if mine, was := r.votesOf(s); !r.seats[s] && mine+was > 0 {
-			s.Tallies.Put(encode(roomHeader{Revision: r.current.Revision, Mine: mine, Was: was}, Page{}))
+			s.Tallies.Put(encodeRoomMessage(roomHeader{Revision: r.current.Revision, Mine: mine, Was: was}, Page{}))
 		}
 		r.scheduleCount()
 		return nil
@@ -50,7 +50,7 @@ func (rs *Rooms) Join(text string, who Visitor) (*Seat, error) {
 func (s *Seat) Leave() {
 	r := s.room
 	r.rooms.seats.Add(-1)
-	r.do(func() {
+	r.runInRoom(func() {
 		delete(r.seats, s)
 		r.lastUsed = time.Now()
 		r.scheduleCount()
@@ -62,34 +62,34 @@ func (s *Seat) Leave() {
 // that does not present, and one whose address has no page.
 func (s *Seat) Step(seen int, address string) {
 	r := s.room
-	r.do(func() {
+	r.runInRoom(func() {
 		if r.seats[s] && seen == r.current.Revision {
 			if p := r.rooms.cachedPage(s.visitor.Host, address, false); p.HTML != nil {
-				r.advance(s, p.Address)
+				r.advanceTo(s, p.Address)
 				return
 			}
 		}
-		s.Steps.Put(r.message(r.seats[s]))
+		s.Steps.Put(r.stepMessage(r.seats[s]))
 	})
 }
 
 // Vote chooses one of what the page of a revision offers, by its place from 1; 0 takes the
 // choice back. A follower has one choice, whatever was chosen before.
 func (s *Seat) Vote(seen, place int) {
-	s.room.do(func() { s.choose(s.room.votes, seen, place) })
+	s.room.runInRoom(func() { s.recordVote(s.room.votes, seen, place) })
 }
 
 // Recall says which place a follower chose for the question whose answer is shown. A server
 // that was started again does not know.
 func (s *Seat) Recall(seen, place int) {
-	s.room.do(func() {
+	s.room.runInRoom(func() {
 		if _, known := s.room.previousVotes[s.name]; !known && place > 0 && mayFollowVote(s.room.current.Address) {
-			s.choose(s.room.previousVotes, seen, place)
+			s.recordVote(s.room.previousVotes, seen, place)
 		}
 	})
 }
 
-func (s *Seat) choose(votes ballot, seen, place int) {
+func (s *Seat) recordVote(votes ballot, seen, place int) {
 	r := s.room
 	_, again := votes[s.name]
 	if r.seats[s] || s.visitor.Voter == "" || seen != r.current.Revision || place < 0 || place > MaxChoices || !again && len(votes) >= maxVoters {

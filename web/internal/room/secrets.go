@@ -91,7 +91,7 @@ func (rs *Rooms) Offer(text, secret string) (token string, err error) {
 		token = rand.Text()
 		now := r.current
 		now.Offer, now.OfferEnds = hashSecret(token), time.Now().Add(offerTTL)
-		return r.commit(now)
+		return r.commitState(now)
 	})
 	return token, err
 }
@@ -106,7 +106,7 @@ func (rs *Rooms) Take(text, token string) (secret string, err error) {
 		secret = rand.Text()
 		now.Secret, now.Offer, now.OfferEnds = hashSecret(secret), "", time.Time{}
 		before := r.current
-		if err := r.commit(now); err != nil {
+		if err := r.commitState(now); err != nil {
 			return err
 		}
 		if !r.rooms.store.Shared() { // a crash must not take this back
@@ -123,7 +123,7 @@ func (rs *Rooms) Take(text, token string) (secret string, err error) {
 
 // demotePresenters tells the pages with the old secret that somebody else presents.
 func (r *room) demotePresenters() {
-	b := encode(roomHeader{Taken: true}, Page{})
+	b := encodeRoomMessage(roomHeader{Taken: true}, Page{})
 	for s, presents := range r.seats {
 		if presents && !secretMatches(r.current.Secret, s.visitor.Secret) {
 			r.seats[s] = false

@@ -147,7 +147,7 @@ func (r *room) recount() {
 
 // sendTally tells the presenter what all servers have counted.
 func (r *room) sendTally() {
-	b := encode(r.peers.merge(r.localCount), Page{})
+	b := encodeRoomMessage(r.peers.mergeTallies(r.localCount), Page{})
 	for s, presents := range r.seats {
 		if presents {
 			s.Tallies.Put(b)
@@ -165,8 +165,8 @@ func (o peerCounts) dropExpired() bool {
 	return len(o) < before
 }
 
-// merge counts each follower of all servers once.
-func (o peerCounts) merge(own serverCount) roomHeader {
+// mergeTallies counts each follower of all servers once.
+func (o peerCounts) mergeTallies(own serverCount) roomHeader {
 	here, votes, before := ballot{}, ballot{}, ballot{}
 	for _, c := range append(slices.Collect(maps.Values(o)), own) {
 		same := c.Revision == own.Revision
@@ -216,8 +216,8 @@ func (r *room) subscribe() (stop func()) {
 	if !r.rooms.store.Shared() {
 		return func() {}
 	}
-	unwatch := r.rooms.store.WatchRoom(r.code, func(now store.Room) { r.do(func() { r.applyRemote(now) }) })
-	unhear := r.rooms.store.HearRoom(r.code, func(text []byte) { r.do(func() { r.receiveCount(text) }) })
+	unwatch := r.rooms.store.WatchRoom(r.code, func(now store.Room) { r.runInRoom(func() { r.applyRemote(now) }) })
+	unhear := r.rooms.store.HearRoom(r.code, func(text []byte) { r.runInRoom(func() { r.receiveCount(text) }) })
 	r.publishCount(serverCount{Server: r.rooms.server, Revision: r.current.Revision, New: true})
 	return func() { unwatch(); unhear() }
 }

@@ -14,12 +14,12 @@ func TestOlderServer(t *testing.T) {
 	}
 	old = old.withVoterNames()
 	own := serverCount{Server: "new", Revision: 3, Here: ballot{"a": 2, "b": 0}, Left: ballot{"c": 1}}
-	got := peerCounts{"old": old}.merge(own)
+	got := peerCounts{"old": old}.mergeTallies(own)
 	if *got.Followers != 22 || !slices.Equal(got.Votes, []int{6, 1, 1}) {
 		t.Errorf("together they have %d followers and the votes %v, not 22 and [6 1 1]", *got.Followers, got.Votes)
 	}
 	own.Revision = 4
-	if got := (peerCounts{"old": old}).merge(own); *got.Followers != 22 || !slices.Equal(got.Votes, []int{1, 1}) {
+	if got := (peerCounts{"old": old}).mergeTallies(own); *got.Followers != 22 || !slices.Equal(got.Votes, []int{1, 1}) {
 		t.Errorf("votes on an older step count: %v", got.Votes)
 	}
 }

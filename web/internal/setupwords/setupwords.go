@@ -24,8 +24,8 @@ func Settings(setup, base engine.Setup) []string {
 			continue
 		}
 		phrase := settingPhrase(sw.Title, Chosen(setup, sw))
-		if components, isAll := sharing(setup, sw); !isAll {
-			phrase += " on " + join(components)
+		if components, isAll := componentsWithSameChoice(setup, sw); !isAll {
+			phrase += " on " + joinWithAnd(components)
 		}
 		if !slices.Contains(phrases, phrase) {
 			phrases = append(phrases, phrase)
@@ -77,10 +77,10 @@ func Versions(setup engine.Setup) string {
 	case len(names) == 1 && asShipped == 0:
 		return "with " + names[0]
 	case len(names) == 1:
-		return "with " + names[0] + " on " + join(components[names[0]]) + " only"
+		return "with " + names[0] + " on " + joinWithAnd(components[names[0]]) + " only"
 	}
 	for i, name := range names {
-		names[i] = name + " on " + join(components[name])
+		names[i] = name + " on " + joinWithAnd(components[name])
 	}
 	return "with " + strings.Join(names, ", ")
 }
@@ -113,9 +113,9 @@ func settingPhrase(title string, choice engine.Option) string {
 	return title + ": " + choice.Title
 }
 
-// sharing returns the components that have the same choice in a switch of the same title, and
-// whether all that have such a switch do.
-func sharing(setup engine.Setup, like engine.Switch) (components []string, isAll bool) {
+// componentsWithSameChoice returns the components that have the same choice in a switch of the same
+// title, and whether all that have such a switch do.
+func componentsWithSameChoice(setup engine.Setup, like engine.Switch) (components []string, isAll bool) {
 	isAll = true
 	for _, sw := range setup.Scenario().Switches {
 		switch {
@@ -129,7 +129,7 @@ func sharing(setup engine.Setup, like engine.Switch) (components []string, isAll
 	return components, isAll
 }
 
-func join(names []string) string {
+func joinWithAnd(names []string) string {
 	if len(names) < 2 {
 		return strings.Join(names, "")
 	}

@@ -13,7 +13,7 @@ import (
 // TestAlreadyFailing: a story or a claim that fails without a mutation does not notice each mutant.
 func TestAlreadyFailing(t *testing.T) {
 	story := func(text string) fs.FS { return fstest.MapFS{"new.txt": {Data: []byte("# New\n\n" + text)}} }
-	const harmless, visible = "double move", "drop move: moved"
+	const harmless, visible = "double move", "drop move: hasMoved"
 	for name, c := range map[string]struct {
 		stories fs.FS
 		claims  []engine.Claim

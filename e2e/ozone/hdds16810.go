@@ -54,7 +54,7 @@ func patchedReconcileRuns(s *suite, dice *rand.Rand) []run {
 	return append(all, randomReconciliations(s, dice, 60, "scanner=off|off|off|on damage=off|off|on d1="+others+" d2="+others+" d3=cap|cap|cap|cap-never")...)
 }
 
-// randomReconciliations plans n runs, and draws more choices for each.
+// randomReconciliations plans n random runs. Each also draws from the settings in more, written as key=a|b.
 func randomReconciliations(s *suite, dice *rand.Rand, n int, more string) []run {
 	const starts = "0|0|1|2|3|4|b1-only"
 	weights := map[string]float64{

@@ -72,7 +72,8 @@ func (r *report) with(suites ...*suite) *report {
 	return r
 }
 
-// suitesFor returns the suites that fit the release, or else given jars. Those count as master.
+// suitesFor returns the suites for master if jars were given, and otherwise those for the release. If
+// the report has none of that kind, it returns all.
 func (r *report) suitesFor(hasJars bool) []*suite {
 	fitting := slices.DeleteFunc(slices.Clone(r.suites), func(s *suite) bool { return s.needsMaster != hasJars })
 	if len(fitting) == 0 {

@@ -88,7 +88,8 @@ func ReadSimulations(s *engine.Scenario) map[engine.Setup]explore.Result {
 	return readReport(s, true)
 }
 
-// readReport returns either the simulations or the searches of the report's own setups.
+// readReport parses s.ReportVerdicts, the stored results for the setup of the report's run. It returns
+// those of random runs if simulated is set, and otherwise those of searches.
 func readReport(s *engine.Scenario, simulated bool) map[engine.Setup]explore.Result {
 	known := map[engine.Setup]explore.Result{}
 	if s.ReportVerdicts == "" {

@@ -12,7 +12,7 @@ import (
 // drawScene draws the OMs side by side. With the setting leader-change on, it also draws the client
 // above them.
 func (m *model) drawScene(s *state, c scene.Context) scene.Scene {
-	drawing := scene.Scene{Outlook: m.waitingText(s)}
+	drawing := scene.Scene{Outlook: m.deleteBucketWaitText(s)}
 	if m.setup.Is("leader-change", "on") {
 		drawing.Nodes = append(drawing.Nodes, m.clientNode(s, c))
 	}
@@ -121,10 +121,10 @@ func (m *model) clientNode(s *state, c scene.Context) scene.Node {
 
 var readTexts = [...]string{notRead: "–", bucketFound: "b exists", bucketNotFound: "b not found"}
 
-// waitingText returns a sentence about the first OM that waits for a flush inside DeleteBucket, such
+// deleteBucketWaitText returns a sentence about the first OM that waits for a flush inside DeleteBucket, such
 // as "om2 waits inside DeleteBucket for a flush, but its flush thread is paused.", or "" if none
 // waits.
-func (m *model) waitingText(s *state) string {
+func (m *model) deleteBucketWaitText(s *state) string {
 	for k := range m.omCount {
 		switch o, name := &s.oms[k], omArgs[k].Name; {
 		case !o.Waiting:

@@ -58,7 +58,7 @@ func newModel(setup engine.Setup) *model {
 		m.omCount = 3
 	}
 	m.buckets = initialBuckets(setup)
-	m.gate = newPurgeGate(setup, m.log)
+	m.gate = newSnapshotPurgeGate(setup, m.log)
 	for i := range m.rules {
 		m.rules[i] = om.Rules{Number: int8(i + 1), Log: m.log, Split: batchSplitting(setup), Version: omVersion(setup, fmt.Sprintf("om%d", i+1))}
 	}
@@ -136,7 +136,7 @@ func initialBuckets(setup engine.Setup) []int8 {
 	return buckets
 }
 
-func newPurgeGate(setup engine.Setup, log om.Log) purgeGate {
+func newSnapshotPurgeGate(setup engine.Setup, log om.Log) purgeGate {
 	g := purgeGate{isOpen: true}
 	for i := int8(1); int(i) <= len(log); i++ {
 		switch log.At(i).Op {

@@ -48,7 +48,7 @@ func (m *model) blocksSubmitWrite(s *state, at engine.At) engine.Reason {
 		return engine.Because("this run has at most {0|write|writes} to later leaders", int(m.laterWrites))
 	case n.Last >= raft.MaxLog:
 		return engine.Because("the log of this run is full: {0} entries", raft.MaxLog)
-	case m.writesNeedBucket && m.nextWrite(n) > 1 && !s.client.acked.has(firstWriteIndex):
+	case m.writesNeedBucket && m.nextWriteNumber(n) > 1 && !s.client.acked.has(firstWriteIndex):
 		return engine.Because("the client waits until its bucket exists")
 	}
 	return engine.Reason{}
@@ -84,7 +84,7 @@ func (m *model) notReadyReason(s *state, x int8) engine.Reason {
 // has not applied that one.
 func (m *model) lacksBucket(s *state, x int8) bool {
 	n := &s.ring[x]
-	return m.writesNeedBucket && m.nextWrite(n) > 1 && s.oms[x].Executed < m.indexOfWrite(n, 1)
+	return m.writesNeedBucket && m.nextWriteNumber(n) > 1 && s.oms[x].Executed < m.indexOfWrite(n, 1)
 }
 
 // blocksReplicate requires that leader at[0] reaches follower at[1], and has an entry that it lacks.

@@ -260,8 +260,8 @@ func (m *model) indexOfWrite(n *raft.Node, write int8) int8 {
 	return 0
 }
 
-// nextWrite returns the number that the next write of a log gets.
-func (m *model) nextWrite(n *raft.Node) int8 {
+// nextWriteNumber returns the number that the next write of a log gets.
+func (m *model) nextWriteNumber(n *raft.Node) int8 {
 	if n.Term == 1 {
 		return int8(n.Between(0, n.Last)) + 1
 	}

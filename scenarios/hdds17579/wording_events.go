@@ -79,7 +79,7 @@ func fixedWords(predicate, brief string) describer {
 }
 
 func (m *model) describeWrite(s *state, at engine.At) engine.Words {
-	w := m.nextWrite(&s.ring[at[0]])
+	w := m.nextWriteNumber(&s.ring[at[0]])
 	sentence := fmt.Sprintf("client asks %s to %s", omNames[at[0]], m.requestName(w))
 	switch {
 	case !m.lacksBucket(s, at[0]):

@@ -130,7 +130,7 @@ func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, r
 		return err
 	}
 	defer closeStore(db, log) // runs after the server and its goroutines have ended
-	config := p.withCommonServerConfig(web.Config{Log: log, PublicSite: o.site.url, FileMemory: o.fileMiB << 20, Reach: reachableAddr(listener.Addr()), Store: db, StoreOff: storeErr, Proxies: o.proxies, Sockets: o.sockets})
+	config := p.withCommonServerConfig(web.Config{Log: log, PublicSite: o.site.url, FileMemory: o.fileMiB << 20, Reach: addrForOtherMachines(listener.Addr()), Store: db, StoreOff: storeErr, Proxies: o.proxies, Sockets: o.sockets})
 	config.TakesFiles, config.LocalFiles = o.uploadPolicy(listener.Addr(), p.base)
 	first := web.New(config)
 	path := p.base.Path() + "/"

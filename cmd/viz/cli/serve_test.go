@@ -244,11 +244,11 @@ func TestBrowserCommand(t *testing.T) {
 // TestReachableAddr checks that a listener on all interfaces is found at an address of one of
 // them.
 func TestReachableAddr(t *testing.T) {
-	if got := reachableAddr(&net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 80}); got != "127.0.0.1:80" {
+	if got := addrForOtherMachines(&net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 80}); got != "127.0.0.1:80" {
 		t.Errorf("one on a loopback address is found at %s", got)
 	}
 	for _, all := range []net.IP{net.IPv4zero, net.IPv6unspecified} {
-		got := reachableAddr(&net.TCPAddr{IP: all, Port: 80})
+		got := addrForOtherMachines(&net.TCPAddr{IP: all, Port: 80})
 		host, port, err := net.SplitHostPort(got)
 		ip := net.ParseIP(host)
 		if err != nil || port != "80" || host != "localhost" && (ip == nil || ip.IsUnspecified() || ip.IsLoopback()) {

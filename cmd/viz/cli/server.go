@@ -50,10 +50,10 @@ func listenError(flag, addr string, err error) error {
 	return fmt.Errorf("cannot listen on %s: %w: choose another with --%s, like 127.0.0.1:8080", addr, osCause(err), flag)
 }
 
-// reachableAddr returns the host and port at which other machines can reach a listener. If it listens
+// addrForOtherMachines returns the host and port at which other machines can reach a listener. If it listens
 // on all interfaces, the host is a guess that --base can override: this machine's first IPv4 network
 // address, or else localhost.
-func reachableAddr(listening net.Addr) string {
+func addrForOtherMachines(listening net.Addr) string {
 	at, ok := listening.(*net.TCPAddr)
 	if !ok || !at.IP.IsUnspecified() {
 		return listening.String()

@@ -25,7 +25,7 @@ func failureExcerpt(drawing scene.Scene, actor string) scene.Scene {
 	}
 	var titles []string
 	room := map[bool]int{false: maxCardBoxes, true: maxCardValues}
-	if _, hasPeer := findPeer(inside, keys, firstTitles(drawing, keys)); len(keys) == 1 && !hasPeer {
+	if _, hasPeer := findOtherDrawnNode(inside, keys, firstTitles(drawing, keys)); len(keys) == 1 && !hasPeer {
 		room[false]++ // a lone node tells the whole story
 	}
 	for _, matters := range []func(scene.Place) bool{hasHarm, hasCause, isWorthShowing} {
@@ -38,7 +38,7 @@ func failureExcerpt(drawing scene.Scene, actor string) scene.Scene {
 			}
 		}
 	}
-	if peer, ok := findPeer(inside, keys, titles); ok && len(keys) < maxCardNodes {
+	if peer, ok := findOtherDrawnNode(inside, keys, titles); ok && len(keys) < maxCardNodes {
 		keys = append(keys, peer)
 	}
 	cut := scene.Scene{Arrows: drawing.Arrows}
@@ -77,8 +77,8 @@ func flaggedNodes(nodes []scene.Node) []string {
 	return keys[:min(len(keys), maxCardNodes)]
 }
 
-// findPeer returns a node that is not among keys and has a place for each title. It prefers a leader.
-func findPeer(nodes []scene.Node, keys, titles []string) (key string, ok bool) {
+// findOtherDrawnNode returns a node that is not among keys and has a place for each title. It prefers a leader.
+func findOtherDrawnNode(nodes []scene.Node, keys, titles []string) (key string, ok bool) {
 	for _, node := range nodes {
 		lacks := func(title string) bool { return node.Place(title).Title == "" }
 		if !slices.Contains(keys, node.Key) && !slices.ContainsFunc(titles, lacks) && (!ok || node.Leads) {

@@ -34,7 +34,7 @@ func newEnding(setup engine.Setup) engine.Ending {
 				" applies an entry again, and responds differently", " will apply an entry again, and respond differently"),
 			{Name: "progress", Label: "stays behind", Risk: "an OM can get stuck", Threat: kit.Text("an OM will never flush the whole log")},
 			{Name: "index-covers", IsCause: true, Cause: n.lowIndexCause, Broken: n.lowIndexText, Held: n.timingText, Patch: patch,
-				Effect: kit.Text("The next flush corrects the index. If the OM restarts before that, it applies flushed entries again.")},
+				Effect: kit.Text("A later flush or snapshot can correct the index. If the OM restarts before that, it applies flushed entries again.")},
 			{Name: "index-true", IsCause: true},
 		},
 		IsRestored: n.isRestored, Spent: n.spentBudgets, Well: n.goodEndingText, Acts: n.describeChangeFromShipped,

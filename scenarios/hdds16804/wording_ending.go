@@ -21,7 +21,7 @@ func ending(u engine.Setup) engine.Ending {
 		Rules: []engine.RuleEnding{
 			lost("no-expired-loss", "a command can be lost"), lost("no-lost-command", "a command can be lost"),
 			lost("processed-in-the-end", "a command can be lost"), lost("repaired-in-the-end", "a repair can get stuck"),
-			{Name: "one-at-a-time", Label: "runs twice", Risk: "two equal tasks can run at once", Threat: kit.Text("two equal tasks will run at once"),
+			{Name: "one-at-a-time", Label: "runs twice", Risk: "the same work can run twice", Threat: kit.Text("the same work will run twice at once"),
 				Cause:  kit.TextIf(n.hasWiderKey, "In this version two commands for the same work can count as different tasks, so neither is dropped as a duplicate."),
 				Effect: kit.Text("Two threads work on one container at the same time."),
 				Patch:  kit.TextIf(n.hasWiderKey, "The patch leaves task equality as it is shipped, so a duplicate of a running task does not start beside it.")},
@@ -263,7 +263,7 @@ func (n narrator) patchEffect(at engine.Moment, shipped engine.Trace) string {
 func (n narrator) goodEnding(at engine.Moment) string {
 	switch at.Rule {
 	case "one-at-a-time":
-		return "no two equal tasks run at once"
+		return "the same work never runs twice at once"
 	case "no-stale-start":
 		return "no task starts whose term is known to be old"
 	}

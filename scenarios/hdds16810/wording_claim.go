@@ -144,6 +144,9 @@ func (n narrator) raiseKind(r peerRound, chunk int8) claimKind {
 func (n narrator) claimHeadline(at engine.Moment) string {
 	i, c := n.blamedChunk(at)
 	r := &stateAt(at, at.Harm).nodes[i].replica
+	if n.claimOf(at).kind == byDamage {
+		return "a disk fault damages a chunk that " + nodeName(i) + " claims"
+	}
 	if r.Chunks[c].Listed() {
 		return fmt.Sprintf("%s counts as healthy, but its chunk %d is damaged", nodeName(i), datanode.ChunkNumber(c))
 	}
@@ -167,16 +170,16 @@ func (n narrator) claimCause(at engine.Moment) string {
 	case unknownClaim:
 		return ""
 	case byDamage:
-		return "A chunk is damaged on disk, and no scan has found that yet."
+		return "A chunk is damaged on disk. Its replica counts as healthy until a scan finds that."
 	case byCommitZero:
 		return "In the layout of Ozone's tests block 0 is committed at BCSID 0. A part of that block has BCSID 0 too, so no check can reject the read."
 	}
 	return fmt.Sprintf(map[claimKind]string{
 		byEachBlock: "%s raises its container BCSID with each block that it pulls from %s, whatever its other blocks lack.",
 		byPeerBlock: "After a clean round %s raises its container BCSID to the highest block BCSID that it has pulled. But %s, itself partly repaired, serves blocks above its own container BCSID.",
-		byPeerClaim: "%s finds no difference for the chunk, because %s lacks it too. The container BCSID of that peer was too high already.",
-		byOmission:  "%s finds no difference for the chunk, because the Merkle tree of %s omits what that has lost. So the round counts as clean.",
-		byOlderTree: "%s compares with an old Merkle tree of %s, which does not list the chunk yet. So the round counts as clean.",
+		byPeerClaim: "%s lacks a chunk that %s lacks too, so it sees nothing to pull. The container BCSID of that peer was too high already.",
+		byOmission:  "%[2]s has lost a chunk, so its Merkle tree does not list it. %[1]s sees nothing to pull, and counts the round as clean.",
+		byOlderTree: "%s compares with an old Merkle tree of %s, which does not list the missing chunk yet. So the round counts as clean.",
 	}[c.kind], nodeName(c.node), nodeName(c.peer))
 }
 
@@ -201,7 +204,7 @@ func (n narrator) claimEffect(at engine.Moment) string {
 			fmt.Sprintf("A scan marks %s UNHEALTHY later, but no replica has chunk %d intact.", nodeName(i), datanode.ChunkNumber(c)))
 	}
 	return kit.Only(r.State == datanode.QuasiClosed,
-		fmt.Sprintf("SCM goes by the container BCSID. It may close %s and copy it, although it lacks chunk %d.", nodeName(i), datanode.ChunkNumber(c)))
+		fmt.Sprintf("%s claims chunk %d, which it lacks. SCM goes by such claims when it picks the replicas to close and to copy.", nodeName(i), datanode.ChunkNumber(c)))
 }
 
 // claimPatch says what the patch does about a false claim.

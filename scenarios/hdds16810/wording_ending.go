@@ -189,7 +189,7 @@ func (n narrator) stallPatch(at engine.Moment) string {
 	if slices.ContainsFunc(n.strandedReplicas(stateAt(at, at.Harm)), func(i int8) bool { return n.neverRaises(at, i) }) {
 		return "If a peer sends no BCSID, the patch does not cap the raise."
 	}
-	return kit.Only(n.stallCause(at) != "", "The patch only ever lowers a BCSID. Adopting the BCSID of a peer with an equal tree is left to HDDS-16011.")
+	return kit.Only(n.stallCause(at) != "", "The patch only limits a raise. Adopting the BCSID of a peer with an equal tree is left to HDDS-16011.")
 }
 
 func (n narrator) stallEffect(at engine.Moment) string {

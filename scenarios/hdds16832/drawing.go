@@ -288,6 +288,9 @@ func (m *model) sceneCaption(s *state) string {
 			return fmt.Sprintf("%s has installed a checkpoint and caught up with %s.", omTitles[x], omTitles[l])
 		}
 	}
+	if firstOM(func(x int8) bool { return x != l && s.oms[x].process != notStarted }) < 0 {
+		return omTitles[l] + " is the only OM."
+	}
 	return ""
 }
 
@@ -311,6 +314,8 @@ func (m *model) compareOMs(s *state) engine.Reason {
 	newest := s.ring.Newest()
 	n := &s.ring[newest]
 	switch most, least := m.logIndex(n, s.oms[ahead].applied), m.logIndex(n, s.oms[behind].applied); {
+	case least < most && s.oms[behind].process == down:
+		return engine.Because("{0:om} has applied up to entry {1}, and {2:om} is down", int(ahead), most, int(behind))
 	case least == 0 && most > 0:
 		return engine.Because("{0:om} has applied up to entry {1}, {2:om} nothing", int(ahead), most, int(behind))
 	case least < most:

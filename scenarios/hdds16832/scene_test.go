@@ -127,6 +127,7 @@ func TestOutlook(t *testing.T) {
 		step   int
 		want   string
 	}{
+		{"patched", 1, "om1 is the only OM."},
 		{"patched", 49, ""}, // om1 is still partitioned
 		{"patched", 50, "om1 needs a checkpoint, because om2 has purged entries that it lacks."},
 		{"patched", 52, "om1 has the checkpoint. The next notification completes the install."},

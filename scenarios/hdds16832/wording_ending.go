@@ -32,9 +32,8 @@ func ending(u engine.Setup) engine.Ending {
 				Effect: kit.TextIf(isRingOfThree, "An OM that stays behind no longer counts towards a majority, so the ring cannot afford to lose another one."), Patch: n.describePatch},
 			{Name: "provider-mirrors-peers", IsCause: true, Broken: n.describeMissingPeer,
 				Cause: kit.TextIf(isFirstPeerLeftOut, lacksFirstPeer), Patch: kit.TextIf(isFirstPeerLeftOut, addsAlways),
-				Held: kit.TextIf(isFirstPeerLeftOut, "when the snapshot provider was created"),
-				Effect: kit.TextIf(isFirstPeerLeftOut, "Nobody is harmed until the missing peer leads, and this OM needs its checkpoint."+
-					kit.Only(n.purgesToMinCommit, " Even with this purge it needs one if the leader's log begins exactly at its next entry."))},
+				Held:   kit.TextIf(isFirstPeerLeftOut, "when the snapshot provider was created"),
+				Effect: kit.TextIf(isFirstPeerLeftOut, "Nobody is harmed unless the missing peer leads, and this OM needs its checkpoint.")},
 		},
 		IsRestored: n.isRestored, Well: n.describeGoodEnd, Healed: n.describeHealing, Acts: n.describePatchEffect, Instead: n.describeSkippedEvent, Limit: n.knownLimit,
 		Spent: n.spentBudgets, Halted: whyHalted,
@@ -177,7 +176,7 @@ func (n narrator) whyStuck(at engine.Moment) string {
 		return lacksFirstPeer
 	}
 	return map[string]string{
-		"limit-waiting": "After a checkpoint install, whether it worked or not, an OM rejects entries until the next notification. A new leader that still has those entries sends none.",
+		"limit-waiting": "After a checkpoint install, whether it worked or not, an OM rejects entries until the next notification. A new leader that still has those entries sends no notification.",
 		"limit-already": "The leader has purged the last entry that an OM has, so it tells that OM to install a checkpoint. The OM has it already, and the leader asks again.",
 	}[n.knownLimit(at)]
 }

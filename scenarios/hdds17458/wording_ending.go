@@ -119,7 +119,7 @@ func (n narrator) terminationCause(at engine.Moment) string {
 		return omArgs[k].Name + " deletes the bucket before it has flushed CreateSnapshot, and that flush looks the bucket up in the cache."
 	}
 	return kit.Only(n.rules[k].Version.IDsFromDB && n.log.At(1).Op == om.CreateBucket && stateAt(at, at.Harm-1).oms[k].Flushed == 0,
-		"The flush of CreateSnapshot looks its bucket up in RocksDB, but the bucket is created in the same batch.")
+		"In this version the flush of CreateSnapshot looks its bucket up in RocksDB, but the bucket is created in the same batch.")
 }
 
 // terminationTimingText returns "when om2 had deleted the bucket, but not flushed CreateSnapshot" if
@@ -232,7 +232,7 @@ func (n narrator) divergenceEffect(at engine.Moment) string {
 	case keeper == "":
 		return ""
 	case keeper == omArgs[s.leader].Name:
-		return kit.Only(change < 0 || change > at.Step, "The client is told that the bucket stays, but a follower has deleted it. A retry can make the OMs agree.")
+		return kit.Only(change < 0 || change > at.Step, "The client is told that the bucket stays, but a follower has deleted it. A retry helps only after the leader has evicted the purge.")
 	}
 	return kit.Only(n.hasDeletedBucket(&s.oms[s.leader]), "If "+keeper+" becomes the leader, clients see the deleted bucket again.")
 }

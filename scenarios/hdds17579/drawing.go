@@ -1,6 +1,7 @@
 package hdds17579
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -20,7 +21,7 @@ func (m *model) draw(s *state, c scene.Context) scene.Scene {
 			nodes = append(nodes, m.drawOM(s, x, c))
 		}
 	}
-	return scene.Scene{Nodes: nodes, Outlook: m.sceneCaption(s)}
+	return scene.Scene{Nodes: nodes, Outlook: cmp.Or(m.sceneCaption(s), m.agreementCaption(s))}
 }
 
 // isStaleRead reports whether a rule about the freshness of reads is broken.
@@ -113,6 +114,14 @@ func (m *model) readResult(s *state) (result, about string) {
 	return "no keys yet", where
 }
 
+// agreementCaption says in what the OMs agree, if they do. Their logs may still differ.
+func (m *model) agreementCaption(s *state) string {
+	if m.members.Len() == 1 || !m.compareApplied(s).Well() {
+		return ""
+	}
+	return "om1 and om2 have applied the same writes."
+}
+
 // sceneCaption says what a leader that is not ready waits for, and whether the last read was fresh.
 func (m *model) sceneCaption(s *state) string {
 	l := s.leader()
@@ -121,17 +130,17 @@ func (m *model) sceneCaption(s *state) string {
 	}
 	o, n := s.omAndLog(l)
 	if m.leaderStatus(s, l) == om.LeaderNotReady {
-		waitsFor := "reached its startup entry"
+		lacks := "reached its startup entry"
 		switch {
 		case o.Handed < n.StartIndex() && !o.Calling:
 		case !o.CaughtUp(n):
-			waitsFor = "applied the writes of earlier terms"
+			lacks = "applied the writes of earlier terms"
 		case o.Flushed < lastEarlierWrite(n):
-			waitsFor = "flushed the writes of earlier terms"
+			lacks = "flushed the writes of earlier terms"
 		default:
 			return ""
 		}
-		return fmt.Sprintf("%s is not ready until it has %s.", omNames[l], waitsFor)
+		return fmt.Sprintf("%s is not ready: it has not %s.", omNames[l], lacks)
 	}
 	if r := &s.client.read; r.phase == answered {
 		if found, missed, locked := m.lookupKeys(s, r); found != nil && missed == nil && locked == nil {

@@ -137,9 +137,10 @@ func TestStaleReadNamesWrites(t *testing.T) {
 func TestPatchedRunConverges(t *testing.T) {
 	run := replayPreset(t, "patched")
 	for step, want := range map[int][2]string{
-		23: {"om1 has applied 2 writes, om2 none", "om2 is not ready until it has applied the writes of earlier terms."},
-		25: {"om1 has applied 2 writes, om2 only 1", "om2 is not ready until it has applied the writes of earlier terms."},
-		26: {"", "om2 is not ready until it has flushed the writes of earlier terms."},
+		1:  {"", "om1 and om2 have applied the same writes."},
+		23: {"om1 has applied 2 writes, om2 none", "om2 is not ready: it has not applied the writes of earlier terms."},
+		25: {"om1 has applied 2 writes, om2 only 1", "om2 is not ready: it has not applied the writes of earlier terms."},
+		26: {"", "om2 is not ready: it has not flushed the writes of earlier terms."},
 		29: {"", "The read on om2 has found every acknowledged write."},
 	} {
 		drawing, _ := run.Scene(step)

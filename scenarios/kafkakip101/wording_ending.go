@@ -180,7 +180,7 @@ func describeChangeFromShipped(at engine.Moment, shipped engine.Trace) string {
 	for i := range s.Size() {
 		end := other.Node(i).log.Len()
 		if kept := s.Node(i).log.At(end); kept.value != 0 && kept == before.Node(i).log.At(end) {
-			return fmt.Sprintf("%s keeps m%d, where it would have truncated it", brokers[i].Name, kept.value)
+			return fmt.Sprintf("%s keeps m%d, which it truncates as shipped", brokers[i].Name, kept.value)
 		}
 	}
 	return ""

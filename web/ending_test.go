@@ -32,7 +32,7 @@ func TestEndingsOnPage(t *testing.T) {
 		{"17458?k=15&p=report", "bad", "harm well", "✕ ✓", "harm"},
 		{"17458?v=om1.wait.om2.wait&k=15&p=report", "", "harm well", "✕ ✓", "acts agree"},
 		{"17458?p=reverse", "warn", "healed well", "✕ ✓", "decided harm healed"},
-		{rejected, "warn", "harm well", "✕ ✓", "fork acts decided harm"},
+		{rejected, "", "harm well", "✕ ✓", "fork acts decided harm"},
 		{"16804?k=55&p=report", "warn", "harm well", "✕ ✓", "decided harm"},
 		{"16804?v=kinds.ec&p=report", "", "unfit unfit", "", ""},
 		{"16832?k=7&p=control", "warn", "dormant well", "", ""},

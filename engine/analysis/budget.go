@@ -38,3 +38,32 @@ func (f *Forecast) limitsAfter(w *walker, from move) (spent, halted string) {
 	}
 	return spent, callStateText(f.declared.Halted, path[len(path)-1].state)
 }
+
+// budgetsSpentAhead returns the longest list of budgets that refuse an event in a state that can
+// follow from another, or "" if it finds none.
+func (f *Forecast) budgetsSpentAhead(w *walker, from engine.State) (most string) {
+	if f.declared.Spent == nil {
+		return ""
+	}
+	queue, seen, events := []engine.State{from}, map[engine.State]bool{from: true}, w.allEvents()
+	for i := 0; i < min(len(queue), maxBudgetStates); i++ {
+		if spent := callStateText(f.declared.Spent, queue[i]); len(spent) > len(most) {
+			most = spent
+		}
+		for _, m := range w.successors(queue[i], events) {
+			if !seen[m.state] {
+				queue, seen[m.state] = append(queue, m.state), true
+			}
+		}
+	}
+	return most
+}
+
+// allEvents returns the index of every event, faults included.
+func (w *walker) allEvents() []int {
+	all := make([]int, len(w.events))
+	for i := range all {
+		all[i] = i
+	}
+	return all
+}

@@ -48,12 +48,18 @@ func (f *Forecast) Ending(other *Forecast) Ending {
 	return e
 }
 
-// endingStep returns the step of the harm that the ending names, or -1: the worst of the first harm.
+// endingStep returns the step of the harm that the ending names, or -1. That is the worst of the
+// harm that lasts, unless an earlier one that has healed matters more.
 func (f *Forecast) endingStep() int {
 	if f.Marks.Harm < 0 {
 		return -1
 	}
-	return f.worstHarmStep(f.Marks.Harm, f.Trace.Len())
+	end := f.Trace.Len()
+	first, last := f.worstHarmStep(f.Marks.Harm, end), f.worstHarmStep(f.steps[end].harm, end)
+	if first == last || f.At(end) != Harm || f.isOtherProblem(last) || !f.isOtherProblem(first) && f.harmRank(first) < f.harmRank(last) {
+		return first
+	}
+	return last
 }
 
 // endingRule returns the rule of the harm that the ending names, or "".
@@ -86,11 +92,11 @@ func (f *Forecast) describeHarmfulEnd(e *Ending, shipped *Forecast) {
 // describeTailOnlyHarm fills in e for a run whose harm is only in the tail. It sets e.IsPending if
 // a search may still show that every order does harm.
 func (f *Forecast) describeTailOnlyHarm(e *Ending) {
-	risk := sayEveryOrder
+	e.Text = f.StopLine()
 	if step := f.Marks.Harm; step >= 0 {
-		risk = f.describeViolation(f.momentAt(step, step))
+		e.Text = fmt.Sprintf(sayLeftAlone, f.describeRisk(f.brokenHarmRule(step)))
 	}
-	if e.Text, e.IsPending = fmt.Sprintf(sayInOneOrder, risk), f.IsPending && !f.IsKnown(f.Own); !e.IsPending {
+	if e.IsPending = f.IsPending && !f.IsKnown(f.Own); !e.IsPending {
 		e.Sign = Warning
 	}
 }

@@ -80,12 +80,15 @@ func (a *Account) explainRun(rule string, own int) Explanation {
 		harm = Point{OfHarm, sayInOneOrderAt, e.HarmStep, ". " + e.Harm}
 	case e.HarmStep >= 0:
 		harm = Point{OfHarm, sayAt, e.HarmStep, ". " + e.Harm}
+	case f.Marks.Harm < 0 && e.Deciding < of.shownStep() && !f.isBroken(of.shownStep(), f.ruleIndex(e.Rule)):
+		harm.Text = fmt.Sprintf(sayDefectGone, e.Deciding)
 	}
 	e.Lines = []Point{{OfCause, "", -1, cmp.Or(cause, fmt.Sprintf(sayRuleBreaks, e.Title))}, harm}
 	if patched := a.UnderRole(engine.SetupPatched); patched != nil {
-		cure, remaining := patched.describePatch(e)
-		e.Lines, e.tellsRemainingHarm = append(e.Lines, Point{OfPatch, "", -1, strings.TrimSpace(cure + " " + remaining)}), remaining != ""
-		if patched.Forecast.Marks.Acts >= 0 && (!patched.Forecast.breaks(e.Rule) || remaining == sayPatchedOnly) {
+		text, tellsHarm := patched.describePatch(e)
+		e.Lines, e.tellsRemainingHarm = append(e.Lines, Point{OfPatch, "", -1, text}), tellsHarm
+		shipped := a.UnderRole(engine.SetupShipped)
+		if patched.Forecast.Marks.Acts >= 0 && (!patched.Forecast.breaks(e.Rule) || of == patched && shipped != nil && !shipped.Forecast.breaks(e.Rule)) {
 			e.Patched = patched
 		}
 	}
@@ -147,27 +150,39 @@ func (a *Account) explainReport() Explanation {
 	return e
 }
 
-// describePatch returns sentences on what the patch does about e.Rule, and on the harm that remains
-// with it. One of them may be "". a must be the account of the patched run.
-func (a *Account) describePatch(e Explanation) (cure, remaining string) {
-	if a.Forecast.End == Open {
-		a.ensureDecidedSteps()
+// describePatch returns sentences on what the patch does about e.Rule, and on what the same events
+// do in the version that e is not about. tellsHarm is true if they say that something goes wrong
+// with the patch. a must be the account of the patched run.
+func (a *Account) describePatch(e Explanation) (text string, tellsHarm bool) {
+	if e.HarmStep >= 0 && e.Of.Forecast.isOtherProblem(e.HarmStep) {
+		return cmp.Or(e.Patch, sayPatchNotAbout), true
 	}
-	f, shipped := a.Forecast, a.UnderRole(engine.SetupShipped)
+	other := a
+	if shipped := a.UnderRole(engine.SetupShipped); e.Of == a && shipped != nil {
+		other = shipped
+	}
+	wrong := other.Forecast.describeWrong(e.Rule)
+	result := fmt.Sprintf(sayInOtherVersion, versionName(other.At.Setup), cmp.Or(wrong, other.Forecast.ruleHoldsText(e.Rule)))
 	switch {
-	case e.HarmStep >= 0 && e.Of.Forecast.isOtherProblem(e.HarmStep):
-		return "", cmp.Or(e.Patch, sayPatchNotAbout)
-	case f.breaks(e.Rule) && e.Of == a && shipped != nil && !shipped.Forecast.breaks(e.Rule):
-		return e.Patch, sayPatchedOnly
-	case f.breaks(e.Rule) && f.Why(e.Rule).Cause != e.Cause:
-		return e.Patch, sayPatchedOtherwise
-	case f.breaks(e.Rule):
-		return e.Patch, sayPatchedToo
+	case e.Patch == "" || e.Of == a:
+		return strings.TrimSpace(e.Patch + " " + sentences.Sentence(result)), wrong != "" || e.Of == a
+	case wrong == "":
+		return e.Patch, false
 	}
-	if step := f.endingStep(); step >= 0 && f.End != Open {
-		remaining = fmt.Sprintf(sayPatchedOther, f.describeViolation(f.momentAt(step, step)))
+	return e.Patch + " " + sentences.Sentence("but "+result), true
+}
+
+// describeWrong returns a clause on what goes wrong in the run or its tail: the harm of the named
+// rule, or else any harm, or else the defect of that rule. It returns "" if there is none of these.
+func (f *Forecast) describeWrong(rule string) string {
+	step := f.firstViolationStep(f.ruleIndex(rule))
+	if harm := f.endingStep(); harm >= 0 && (step < 0 || f.IsCause(rule)) {
+		return f.describeViolation(f.momentAt(harm, harm))
 	}
-	return cmp.Or(e.Patch, fmt.Sprintf(sayPatchKeeps, e.Title)), remaining
+	if step < 0 {
+		return ""
+	}
+	return f.describeViolation(engine.Moment{Trace: f.Trace, Step: step, Rule: rule, Harm: step, Acts: f.Marks.Acts})
 }
 
 // EscapeLink returns the address of an order without harm, at the step where it leaves the run, and

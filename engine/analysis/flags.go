@@ -30,7 +30,11 @@ type Flag struct {
 func (f *Forecast) Flags() []Flag {
 	all := []Flag{{FlagActs, f.Marks.Acts, fmt.Sprintf(flagActs, f.actingVersion), f.describeActs()}}
 	if step := f.firstHarmDecision(); step >= 0 {
-		all = append(all, Flag{FlagDecided, step, flagDecided, f.Line(step)})
+		at := f.comingHarmMoment(step)
+		if at.Rule != f.brokenHarmRule(f.Marks.Harm) { // left alone, another harm comes first
+			at = f.momentAt(step, f.Marks.Harm)
+		}
+		all = append(all, Flag{FlagDecided, step, flagDecided, f.describeThreat(at, true)})
 	}
 	all = append(all, Flag{FlagHarm, f.Marks.Harm, f.HarmLabel(), ""})
 	switch {

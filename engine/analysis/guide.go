@@ -139,11 +139,14 @@ func (a *Account) announcedWay() *Account {
 	return a.getOrCreate(a.At.Onto(slices.Concat(a.Forecast.Schedule[:step], way), step)).ensureDecidedSteps()
 }
 
-// Explain is like [Account.Explain], and agrees with the boxes. If that of the run's own versions
-// announces harm, it explains the defect that is there now, or else that harm, and not the tail. It
-// offers no cure without the harm that the box of the patch announces.
+// Explain is like [Account.Explain], and agrees with the boxes. Before the harm that an ending names,
+// it explains that one. If an outlook announces harm, it explains the defect that is there now, or
+// else that harm, and not the tail. It offers no cure without the harm that the box of the patch
+// announces.
 func (g *Guide) Explain(rule string) (e Explanation) {
 	switch a, f, step := g.of, g.of.Forecast, g.of.shownStep(); {
+	case rule == "" && g.GivesEndings && f.Own > 0 && step < f.endingStep() && !f.doesHarm(step):
+		e = a.Explain(f.endingRule())
 	case rule != "" || g.announced == nil || f.Own == 0:
 		e = a.Explain(rule)
 	case f.At(step) == Dormant:
@@ -153,9 +156,27 @@ func (g *Guide) Explain(rule string) (e Explanation) {
 			e.Patched = nil // its step would not be one of the timeline
 		}
 	}
+	if !g.GivesEndings && rule == "" && e.Version != "" && e.HarmStep >= 0 {
+		e = g.explainOtherWay(e)
+	}
 	last, o := len(e.Lines)-1, g.Boxes[len(g.Boxes)-1].Outlook
 	if len(g.Boxes) == 2 && o != nil && o.Harm == HarmPossible && !o.isOtherProblem && !e.tellsRemainingHarm && last >= 0 && e.Lines[last].Topic == OfPatch {
 		e.Lines[last].Text += " " + fmt.Sprintf(sayPatchedRisk, g.of.Forecast.describeRisk(o.Rule))
+	}
+	return e
+}
+
+// explainOtherWay returns the explanation of the way to harm that the box of the other version
+// announces. If there is none, it returns e.
+func (g *Guide) explainOtherWay(e Explanation) Explanation {
+	for _, b := range g.Boxes {
+		if b.Of == g.of || b.Outlook == nil {
+			continue
+		}
+		if way := resultOrZero(b.Of.announcedWay); way != nil {
+			e = way.explainRun("", b.Of.shownStep())
+			e.Version, e.Patched = versionName(b.Setup), nil // its step would not be one of the timeline
+		}
 	}
 	return e
 }

@@ -15,6 +15,7 @@ const (
 	maxOutlookRuns   = 1_000   // random runs after that
 	maxLastStates    = 200_000 // of a final, larger search, for shipped versions only
 	maxLabelStates   = 10_000  // to find the next events that decide harm
+	maxBudgetStates  = 2_000   // to find a budget on which safety may rest
 	maxGuides        = 4       // known runs that are tried before the random ones
 )
 
@@ -30,7 +31,8 @@ type Lookout struct {
 type Sighting struct {
 	way         harmPath
 	isSafe      bool
-	isSetupSafe bool // a stored search has found no harm in the whole setup
+	isSetupSafe bool   // a stored search has found no harm in the whole setup
+	spent       string // if it is safe: a budget that refuses an event in some order from here
 	failure     *engine.Failure
 	labels      map[engine.Event]Label
 	after       map[engine.Event]Prospect
@@ -83,7 +85,9 @@ func (l Lookout) search(ctx context.Context) *Sighting {
 	seen := &Sighting{way: harmPath{events: found.Way, rule: found.Rule, isShortest: found.IsShortest}}
 	if err != nil || found.Way == nil && !l.hasWay {
 		seen.isSetupSafe = f.isSetupProvenSafe(stored)
-		seen.isSafe = found.IsSafe || seen.isSetupSafe
+		if seen.isSafe = found.IsSafe || seen.isSetupSafe; found.IsSafe && !seen.isSetupSafe {
+			seen.spent = f.budgetsSpentAhead(s.walker, l.from.state)
+		}
 		return seen
 	}
 	seen.labels = s.labelNextEvents(f, l.from, found.SafeAfter)
@@ -131,12 +135,8 @@ func (f *Forecast) likelyHarmfulRuns(stored explore.Result) (all []engine.Schedu
 // prevents harm. Harm must be possible there. The list safe holds the events after which it is
 // impossible.
 func (s *search) labelNextEvents(f *Forecast, from node, safe []int) map[engine.Event]Label {
-	all := make([]int, len(s.events))
-	for i := range all {
-		all[i] = i
-	}
 	labels, isDecided := map[engine.Event]Label{}, s.checkHarmAvoidable(from, -1) == doomed
-	for _, m := range s.successors(from.state, all) {
+	for _, m := range s.successors(from.state, s.allEvents()) {
 		to, failing, isHarmless := s.applyMove(from, 0, m)
 		switch event := s.events[m.event].Event; {
 		case !isHarmless || s.isStuck(to, failing):
@@ -155,12 +155,12 @@ func (s *search) labelNextEvents(f *Forecast, from node, safe []int) map[engine.
 }
 
 // labelSafeEvent returns the label of a detour of one event, after which no order does harm. It has
-// none if that rests on a spent budget.
+// none if that rests on a spent budget, or on a system that has halted.
 func (s *search) labelSafeEvent(f *Forecast, d detour) Label {
 	switch spent, halted := f.limitsAfter(s.walker, d.moves[0]); {
-	case spent != "":
+	case spent != "" || halted != "":
 		return 0
-	case halted == "" && f.Setup.Rejected() == "" && s.tailOutcome(d) == Well:
+	case f.Setup.Rejected() == "" && s.tailOutcome(d) == Well:
 		return EndsWell
 	}
 	return PreventsHarm

@@ -30,12 +30,15 @@ func (f *Forecast) Headline(step int) string {
 	return fmt.Sprintf(sayDoesNothing, sentences.Capitalize(actor), reason)
 }
 
-// Now is like [Forecast.Line], but says only what is true at the step, and never which harm will
-// follow. It also says what this version does at the step where it first acts.
+// Now is like [Forecast.Line], but says only what is true at the step: neither which harm will
+// follow, nor that an earlier step was skipped. It also says what this version does at the step
+// where it first acts.
 func (f *Forecast) Now(step int) string {
 	switch outcome := f.At(step); {
 	case outcome == Decided:
-		return f.describeCertainty(step)
+		return cmp.Or(f.describeDecision(step), f.describeDefect(step))
+	case outcome == Unfit:
+		return f.describeHarmlessStep(step)
 	case outcome == Well && step == f.Marks.Acts && step < f.Trace.Len():
 		return f.describeActs()
 	}
@@ -51,14 +54,20 @@ func (f *Forecast) Line(step int) string {
 	case Harm:
 		return f.describeHarmStep(step)
 	case Decided:
-		return f.describeThreat(step)
+		at := f.comingHarmMoment(step)
+		return f.describeThreat(at, at.Rule != "" && f.steps[step].mustBreak&(1<<f.ruleIndex(at.Rule)) != 0)
 	case Healed:
 		return cmp.Or(callScenarioText(f.declared.Healed, f.momentAt(step, harm)), fmt.Sprintf(sayDataRight, harm, f.describeViolation(f.momentAt(harm, harm))))
 	case Dormant:
-		return sentences.Sentence(f.describeViolation(f.dormantMoment(step)))
+		return f.describeDefect(step)
 	case Unfit:
 		return sentences.Sentence(fmt.Sprintf(sayUnfit+": %s", f.Marks.Unfit, f.Trace.Steps[f.Marks.Unfit].Reason))
 	}
+	return f.describeHarmlessStep(step)
+}
+
+// describeHarmlessStep returns what there is to say about a step that breaks no rule, or "".
+func (f *Forecast) describeHarmlessStep(step int) string {
 	if step == f.Trace.Len() && f.Stop == OutOfBudget {
 		return f.StopLine() + "."
 	}
@@ -92,32 +101,37 @@ func (f *Forecast) describeHarmStep(step int) string {
 	return fmt.Sprintf(sayHarmDone, harm, f.describeViolation(f.momentAt(harm, harm)))
 }
 
-// describeCertainty returns the line of a decided step. Only one step is called deciding, and only
-// if a search has shown that the one before it is not.
-func (f *Forecast) describeCertainty(step int) string {
+// describeDecision returns the line of the deciding step, and otherwise "". Only one step is called
+// deciding, and only if a search has shown that the one before it is not.
+func (f *Forecast) describeDecision(step int) string {
 	if step > 0 && step == f.firstHarmDecision() {
 		at := f.momentAt(step, f.Marks.Harm)
 		if held := callScenarioText(f.ruleDeclaration(at.Rule).Held, at); !f.decisions[f.ruleIndex(at.Rule)].mayBeEarlier {
 			return fmt.Sprintf(sayDeciding, strings.TrimSuffix(", "+held, ", "))
 		}
 	}
-	if at := f.dormantMoment(step); at.Rule != "" {
-		return sentences.Sentence(f.describeViolation(at)) + " " + sayCertain
-	}
-	return sayCertain
+	return ""
 }
 
-// describeThreat returns which harm follows a decided step if the system is left alone.
-func (f *Forecast) describeThreat(step int) string {
-	at := f.comingHarmMoment(step)
-	if at.Rule == "" {
-		return fmt.Sprintf(sayLeftAlone, sayEveryOrder)
+// describeDefect returns a sentence on the rule about a cause that is broken at a step, or "".
+func (f *Forecast) describeDefect(step int) string {
+	if at := f.dormantMoment(step); at.Rule != "" {
+		return sentences.Sentence(f.describeViolation(at))
 	}
-	threat := cmp.Or(callScenarioText(f.ruleDeclaration(at.Rule).Threat, at), fmt.Sprintf(sayRuleWillBreak, f.verdictAt(at).Title))
-	if f.steps[step].mustBreak&(1<<f.ruleIndex(at.Rule)) == 0 {
-		return fmt.Sprintf(sayLeftAlone+" "+sayInOneOrder+".", sayEveryOrder, threat)
+	return ""
+}
+
+// describeThreat returns which harm follows a decided step if the system is left alone. isCertain
+// means that every order breaks the rule of the moment, and not just some rule.
+func (f *Forecast) describeThreat(at engine.Moment, isCertain bool) string {
+	threat := sayEveryOrder
+	if at.Rule != "" {
+		threat += ": " + f.describeRisk(at.Rule)
 	}
-	return fmt.Sprintf(sayLeftAlone, threat)
+	if isCertain {
+		threat = cmp.Or(callScenarioText(f.ruleDeclaration(at.Rule).Threat, at), threat)
+	}
+	return fmt.Sprintf(sayLeftAlone+".", threat)
 }
 
 // comingHarmMoment returns step, from which harm is unavoidable, as an [engine.Moment] whose Harm

@@ -112,7 +112,7 @@ func (a *Account) findOutlook() *Outlook {
 	case seen.isSafe:
 		return a.safeOutlook(seen)
 	case seen.failure != nil:
-		return &Outlook{Harm: HarmUnknown, Text: sayOrderFails, Failure: f.failureWithFullPath(*seen.failure, step)}
+		return &Outlook{Harm: HarmUnknown, Text: sayModelFails, Failure: f.failureWithFullPath(*seen.failure, step)}
 	}
 	return &Outlook{Harm: HarmUnknown, Text: sayNotFound}
 }
@@ -183,7 +183,7 @@ func (f *Forecast) failureWithFullPath(failure engine.Failure, step int) *engine
 }
 
 // safeOutlook returns the [HarmImpossible] outlook of the step shown. It has ✓ only if the run ends
-// well, and is not safe merely because it has spent a budget.
+// well, and is not safe merely because a budget runs out.
 func (a *Account) safeOutlook(seen *Sighting) *Outlook {
 	f, step := a.Forecast, a.shownStep()
 	o, now := &Outlook{Harm: HarmImpossible, Text: saySafe}, &f.Trace.Steps[step]
@@ -191,7 +191,7 @@ func (a *Account) safeOutlook(seen *Sighting) *Outlook {
 		spent, _ := f.limitsAfter(newWalker(f.Trace.Machine), move{now.Event, now.State})
 		return spent
 	})
-	if spent != "" && !seen.isSetupSafe {
+	if spent = cmp.Or(spent, seen.spent); spent != "" && !seen.isSetupSafe {
 		start := a.source.LookAhead(f.outlookQueryAt(0, false))
 		if start == nil {
 			return &Outlook{Harm: HarmUnknown, IsPending: true, Text: sayLookingAhead}

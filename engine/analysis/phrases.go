@@ -9,11 +9,10 @@ const sayDoesNothing = "%s does nothing here: %s"
 // The line under it: what is true now?
 const (
 	sayHarmDone  = "Step %d did harm: %s."
-	sayDataRight = "At step %d %s. The data is right again."
+	sayDataRight = sayHarmDone + " The data is right again."
 	sayDeciding  = "This step decided the harm%s."
-	sayCertain   = "Harm is certain now, if the system is left alone."
 	sayActs      = "With %s, %s."
-	sayUnfit     = "step %d cannot happen with these settings"
+	sayUnfit     = "step %d cannot happen and is skipped"
 	sayFaultLoop = "The run is back in an earlier state. Repeated for ever, that would break the rule “%s”."
 )
 
@@ -22,7 +21,7 @@ const (
 	sayRepeats     = "From here on the run only repeats itself"
 	sayOutOfBudget = "The model's budget ends this run: %s"
 	sayRestless    = "The run has not come to rest after %d more steps"
-	sayModelFails  = "The model fails when the run goes on"
+	sayModelFails  = "The model fails at a later step"
 )
 
 // An ending: how does this run end?
@@ -32,7 +31,7 @@ const (
 	sayNoHarmBut    = "No harm, but %s"
 	sayRejected     = "the report rejects this fix"
 	sayRuleHolds    = "the rule “%s” holds"
-	sayInOneOrder   = "In one order, %s"
+	sayLeftAlone    = "Left alone, %s"
 	sayEveryOrder   = "every order of events does harm"
 	sayHealedLater  = "%s, healed later"
 	sayOnlyPatched  = "Only with the patch: %s"
@@ -47,24 +46,20 @@ const (
 	saySafeInBudget = "No order does harm within the model's budget of %s"
 	saySafeBut      = "No order does harm, but %s"
 	sayNotFound     = "No harm found, but not every order was tried"
-	sayOrderFails   = "In some order from here, the model fails"
 )
 
 // "Why?": the cause, the harm and the patch.
 const (
-	sayRuleBreaks       = "The rule “%s” breaks."
-	sayAt               = "At "
-	sayLeftAloneAt      = "Left alone, at "
-	sayInOneOrderAt     = "In one order, at "
-	sayHarmless         = "This alone harms nobody."
-	sayWouldHelp        = "An event from outside would help: %s."
-	sayPatchKeeps       = "With the patch, this run keeps the rule “%s”."
-	sayPatchedToo       = "With the patch this happens too."
-	sayPatchedOtherwise = "But with the patch it happens in another way."
-	sayPatchedOnly      = "In this run it happens only with the patch."
-	sayPatchedOther     = "But with the patch, %s."
-	sayPatchedRisk      = "But in another order, even with the patch, %s."
-	sayPatchNotAbout    = "This is another problem, which the patch is not about."
+	sayRuleBreaks     = "The rule “%s” breaks."
+	sayAt             = "At "
+	sayLeftAloneAt    = "Left alone, at "
+	sayInOneOrderAt   = "In one order, at "
+	sayHarmless       = "This alone harms nobody."
+	sayDefectGone     = "None. The defect of step %d is gone."
+	sayWouldHelp      = "An event from outside would help: %s."
+	sayInOtherVersion = "in the same run %s, %s"
+	sayPatchedRisk    = "But in another order, even with the patch, %s."
+	sayPatchNotAbout  = "This is another problem, which the patch is not about."
 )
 
 // The flags of the timeline: when?
@@ -75,10 +70,6 @@ const (
 	flagHealed    = "healed"
 	flagDataRight = "data right again"
 	flagAgree     = "replicas agree"
-
-	// What "decided" means.
-	sayLeftAlone     = "Left alone, %s."
-	sayRuleWillBreak = "the rule “%s” will break"
 )
 
 // The labels of events.

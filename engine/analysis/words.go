@@ -48,17 +48,19 @@ func (f *Forecast) brokenHarmRule(step int) string {
 // worstHarmStep returns the step in the range [begin, last] that breaks the most important rule, in
 // the scenario's order. A harm must start at the first of them. Steps of a later harm do not count.
 func (f *Forecast) worstHarmStep(begin, last int) int {
-	rank := func(step int) int {
-		rule := f.brokenHarmRule(step)
-		return slices.IndexFunc(f.declared.Rules, func(r engine.RuleEnding) bool { return r.Name == rule })
-	}
 	worst := begin
 	for n := begin + 1; n <= last && f.steps[n].harm == begin; n++ {
-		if f.doesHarm(n) && rank(n) >= 0 && rank(n) < rank(worst) {
+		if f.doesHarm(n) && f.harmRank(n) >= 0 && f.harmRank(n) < f.harmRank(worst) {
 			worst = n
 		}
 	}
 	return worst
+}
+
+// harmRank returns the position, in the scenario's order, of the rule of the harm at a step, or -1.
+func (f *Forecast) harmRank(step int) int {
+	rule := f.brokenHarmRule(step)
+	return slices.IndexFunc(f.declared.Rules, func(r engine.RuleEnding) bool { return r.Name == rule })
 }
 
 func (f *Forecast) brokenCauseRule(step int) string {

@@ -69,6 +69,9 @@ func outcomeVerdict(f *analysis.Forecast, step int, agreement string, differ boo
 	if line == "" && differ {
 		return "", "≠ " + agreement
 	}
+	if line == "" && f.At(step) == analysis.Decided {
+		return "", agreement
+	}
 	tone = map[analysis.Sign]string{analysis.Good: "ok", analysis.Warning: "warn", analysis.Bad: "bad"}[sign]
 	if sign == analysis.Bad && f.At(step) != analysis.Harm {
 		tone = "warn" // the harm is ahead, or the data is right again

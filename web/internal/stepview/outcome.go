@@ -36,9 +36,15 @@ func stepVerdict(r *Run) Verdict {
 		v.Tone, v.Mark = "", ""
 	}
 	if v.Key == "" {
+		if f.At(n) == analysis.Decided { // the boxes say what follows
+			v.Tone, v.Mark = "", ""
+		}
+		caption := r.Stage().Scene.Outlook
 		var differ bool
-		if v.Key, differ = r.timelineBand().Agreement(n, r.Stage().Scene.Outlook); differ {
+		if v.Key, differ = r.timelineBand().Agreement(n, caption); differ {
 			v.Tone, v.Mark = "", "≠"
+		} else if caption != "" && r.trace.ComparesReplicas() { // it says more than that they agree
+			v.Key = caption
 		}
 	}
 	return v

@@ -2,7 +2,9 @@ package enginetest
 
 import (
 	"fmt"
+	"maps"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
@@ -25,7 +27,14 @@ type Comparison struct {
 	Steps     int                                       // of a run, at most
 	AllCells  bool                                      // the reference has every cell that is not derived
 	LongNames bool                                      // the reference knows "flush:om2", not "f2"
+
+	// Rare has schedules, by their setups, that end with an event which random runs seldom reach.
+	// Several runs begin with each.
+	Rare map[string]string
 }
+
+// fewestUses is how often each action must happen in all runs of a comparison.
+const fewestUses = 10
 
 // Against replays random runs on a model and on its reference. After each event both must
 // offer the same events, show the same values and break the same rules. Every second run
@@ -53,11 +62,40 @@ func Against(t *testing.T, s *engine.Scenario, c Comparison) {
 			}
 		}
 	}
-	const fewest = 10
+	for _, words := range slices.Sorted(maps.Keys(c.Rare)) {
+		compareRareRuns(t, s, c, words, random, happened)
+	}
 	for _, e := range s.Events() {
-		if n := happened[e.Action]; n < fewest && !testing.Short() {
+		if n := happened[e.Action]; n < fewestUses && !testing.Short() {
 			t.Errorf("%s happens only %d times in all runs: add a setup for it", e.Action, n)
-			happened[e.Action] = fewest
+			happened[e.Action] = fewestUses
+		}
+	}
+}
+
+// compareRareRuns compares runs that begin with the schedule c.Rare[words], and go on at random.
+func compareRareRuns(t *testing.T, s *engine.Scenario, c Comparison, words string, random *rand.Rand, happened map[string]int) {
+	t.Helper()
+	u, err := s.Setup(words)
+	if err != nil {
+		t.Fatal(err)
+	}
+	machine := u.Machine()
+	for range fewestUses {
+		p := &pairedRun{Comparison: c, machine: machine, state: machine.Start(), tallies: engine.Tallies{}, ref: c.New(Choices(u))}
+		for code := range strings.SplitSeq(c.Rare[words], ".") {
+			n, ok := machine.Find(code)
+			taken := len(p.done)
+			if p.compareStates(); ok && p.differ == nil {
+				p.stepBoth(n)
+			}
+			if len(p.done) == taken {
+				t.Fatalf("%s after %s: %s is not taken\n%s", words, strings.Join(p.done, "."), code, strings.Join(p.differ, "\n"))
+			}
+			happened[machine.Events()[n].Action]++
+		}
+		if !p.playRandomEvents(random, happened) {
+			t.Fatalf("%s after %s:\n%s", words, strings.Join(p.done, "."), strings.Join(p.differ, "\n"))
 		}
 	}
 }

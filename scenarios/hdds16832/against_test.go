@@ -11,6 +11,7 @@ import (
 func TestAgainstReference(t *testing.T) {
 	enginetest.Against(t, hdds16832.Scenario(), enginetest.Comparison{
 		New: newReference, Runs: 5, Steps: 50, AllCells: true,
+		Rare: map[string]string{"peers=config cut=on crash=on": "st1.st2.st3.el1.ct1.el2.hl1.cx2.sd1"},
 		Setups: []string{
 			"cut=on crash=on decommission=on",
 			"a=add-always cut=on crash=on decommission=on purge=min-commit",

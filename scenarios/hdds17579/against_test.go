@@ -14,6 +14,7 @@ const all = " stall=on pause=on cut=on crash=on reads=any"
 func TestAgainstReference(t *testing.T) {
 	enginetest.Against(t, hdds17579.Scenario(), enginetest.Comparison{
 		New: newReference, Runs: 4, Steps: 50, AllCells: true,
+		Rare: map[string]string{"terms=3 cut=on crash=on": "ct1.el2-3.cx2.hl1.sd1"},
 		Setups: []string{
 			"terms=3 option=linearizable service=deleting" + all,
 			"om1=term-check om2=all-four terms=3 option=linearizable third=full lease=on before=3" + all,

@@ -1,6 +1,7 @@
 package analysis
 
 import (
+	"iter"
 	"slices"
 
 	"interleave/engine"
@@ -42,21 +43,41 @@ func (f *Forecast) limitsAfter(w *walker, from move) (spent, halted string) {
 // budgetsSpentAhead returns the longest list of budgets that refuse an event in a state that can
 // follow from another, or "" if it finds none.
 func (f *Forecast) budgetsSpentAhead(w *walker, from engine.State) (most string) {
-	if f.declared.Spent == nil {
-		return ""
-	}
-	queue, seen, events := []engine.State{from}, map[engine.State]bool{from: true}, w.allEvents()
-	for i := 0; i < min(len(queue), maxBudgetStates); i++ {
-		if spent := callStateText(f.declared.Spent, queue[i]); len(spent) > len(most) {
+	for spent := range f.spentBudgets(w, from) {
+		if len(spent) > len(most) {
 			most = spent
-		}
-		for _, m := range w.successors(queue[i], events) {
-			if !seen[m.state] {
-				queue, seen[m.state] = append(queue, m.state), true
-			}
 		}
 	}
 	return most
+}
+
+// isBudgetSpentAhead reports whether budgetsSpentAhead finds any. It stops at the first.
+func (f *Forecast) isBudgetSpentAhead(w *walker, from engine.State) bool {
+	for range f.spentBudgets(w, from) {
+		return true
+	}
+	return false
+}
+
+// spentBudgets yields the budgets that refuse an event, for each state that has some among the
+// first maxBudgetStates that can follow from another.
+func (f *Forecast) spentBudgets(w *walker, from engine.State) iter.Seq[string] {
+	return func(yield func(string) bool) {
+		if f.declared.Spent == nil {
+			return
+		}
+		queue, seen, events := []engine.State{from}, map[engine.State]bool{from: true}, w.allEvents()
+		for i := 0; i < min(len(queue), maxBudgetStates); i++ {
+			if spent := callStateText(f.declared.Spent, queue[i]); spent != "" && !yield(spent) {
+				return
+			}
+			for _, m := range w.successors(queue[i], events) {
+				if !seen[m.state] {
+					queue, seen[m.state] = append(queue, m.state), true
+				}
+			}
+		}
+	}
 }
 
 // allEvents returns the index of every event, faults included.

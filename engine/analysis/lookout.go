@@ -158,7 +158,7 @@ func (s *search) labelNextEvents(f *Forecast, from node, safe []int) map[engine.
 // none if that rests on a spent budget, or on a system that has halted.
 func (s *search) labelSafeEvent(f *Forecast, d detour) Label {
 	switch spent, halted := f.limitsAfter(s.walker, d.moves[0]); {
-	case spent != "" || halted != "":
+	case spent != "" || halted != "" || f.isBudgetSpentAhead(s.walker, d.moves[0].state):
 		return 0
 	case f.Setup.Rejected() == "" && s.tailOutcome(d) == Well:
 		return EndsWell

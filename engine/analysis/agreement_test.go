@@ -73,6 +73,11 @@ func TestWhyKnowsThatADefectIsGone(t *testing.T) {
 			t.Errorf("%s has the lines %+v", link, e.Lines)
 		}
 	}
+	const returns = "hdds-17458?v=om1.cache-over-db-ids.om2.cache-over-db-ids.pause.on.reader.on.crash.on" +
+		"&e=a1.a1.a1.a1.a2.s2.f2.a2.a2.e2.p1.cx1.cx2.rs2.or2.cx2.rs2.or2.cr2.a2.s2.p2"
+	if e := account(t, returns).Explain(""); e.Lines[1].Text != e.Harm {
+		t.Errorf("the defect returns in the tail, but the lines are %+v", e.Lines)
+	}
 }
 
 // TestDecidedFlagNamesItsOwnHarm has a run that would do another harm first if it were left alone.

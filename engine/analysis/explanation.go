@@ -80,7 +80,7 @@ func (a *Account) explainRun(rule string, own int) Explanation {
 		harm = Point{OfHarm, sayInOneOrderAt, e.HarmStep, ". " + e.Harm}
 	case e.HarmStep >= 0:
 		harm = Point{OfHarm, sayAt, e.HarmStep, ". " + e.Harm}
-	case f.Marks.Harm < 0 && e.Deciding < of.shownStep() && !f.isBroken(of.shownStep(), f.ruleIndex(e.Rule)):
+	case f.Marks.Harm < 0 && e.Deciding < of.shownStep() && !f.isBrokenFrom(of.shownStep(), f.ruleIndex(e.Rule)):
 		harm.Text = fmt.Sprintf(sayDefectGone, e.Deciding)
 	}
 	e.Lines = []Point{{OfCause, "", -1, cmp.Or(cause, fmt.Sprintf(sayRuleBreaks, e.Title))}, harm}
@@ -193,4 +193,14 @@ func (a *Account) EscapeLink() (address.Address, bool) {
 		return address.Address{}, false
 	}
 	return a.At.Onto(slices.Clip(e.Schedule), min(e.From+1, len(e.Schedule))), true
+}
+
+// isBrokenFrom reports whether a rule is broken at a step or at any later one, the tail included.
+func (f *Forecast) isBrokenFrom(step, rule int) bool {
+	for n := step; n <= f.Trace.Len(); n++ {
+		if f.isBroken(n, rule) {
+			return true
+		}
+	}
+	return false
 }

@@ -137,7 +137,7 @@ func TestNewHere(t *testing.T) {
 		}
 	}
 	tb.click("#onward")
-	tb.wait(`#view[data-step="0"] .posed`)
+	tb.wait("#view .posed")
 }
 
 // onChapter checks that a chapter is there, with its stage.

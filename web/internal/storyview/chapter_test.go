@@ -40,7 +40,7 @@ func TestWay(t *testing.T) {
 	open := lessons(t)
 	for chapter, want := range map[string]way{
 		"harm":                 {from: 15, to: 15},
-		"log":                  {from: 0, to: 0},
+		"log":                  {from: 0, to: 0, showsStart: true},
 		"deletes":              {from: 0, to: 11},
 		"decides":              {from: 11, to: 14},
 		"decides?answer=shown": {from: 14, to: 15},

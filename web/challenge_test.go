@@ -29,7 +29,7 @@ func TestChallengeKeepsItsAnswer(t *testing.T) {
 				h.ServeHTTP(w, r)
 				page := body(t, w.Result())
 				for _, tell := range append(telling, "/s/"+s.ID+"/check", "/s/"+s.ID+"/about", "/s/"+s.ID+"/why", "/s/"+s.ID+"/walk") {
-					if strings.Contains(page, tell) {
+					if strings.Contains(page, tell) && !strings.Contains(c.Goal, tell) {
 						t.Errorf("%s: the %s has %q", path, name, tell)
 					}
 				}

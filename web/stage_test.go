@@ -21,7 +21,7 @@ func TestRunToTheEnd(t *testing.T) {
 			t.Fatalf("%s: the button answers %d", id, r.StatusCode)
 		}
 		page := read(t, r.Header.Get("Location"))
-		if !strings.Contains(text(page), "The replicas agree.") || strings.Contains(page, "data-tail=") {
+		if !strings.Contains(page, `class="verdict ok`) || strings.Contains(page, "data-tail=") {
 			t.Errorf("at %s the run has not converged, or can still be continued", r.Header.Get("Location"))
 		}
 	}

@@ -31,6 +31,17 @@ func TestChangeIsInView(t *testing.T) {
 	axe(t, tb)
 }
 
+func TestShortNamesStayWhole(t *testing.T) {
+	t.Parallel()
+	tb := openFile(t, scriptOn, "misread/split-name.out")
+	tb.wait(`#view[data-step="1"] .cells code`)
+	const split = `[...document.querySelectorAll(".cells code")].filter((e) => e.textContent.length <= 3 && e.getClientRects().length > 1).map((e) => e.textContent).join()`
+	for _, size := range [][2]int{{1440, 900}, {1280, 720}, {390, 844}} {
+		tb.size(size[0], size[1])
+		want(t, "the names in two lines", eval[string](tb, split), "")
+	}
+}
+
 func TestValuesOpenAlongTheChange(t *testing.T) {
 	t.Parallel()
 	tb := openFile(t, scriptOn, "drawn/ledger.out")

@@ -69,10 +69,12 @@ func TestShareStaysOpenWhileClaimsAreTested(t *testing.T) {
 	tb.open(site + "/s/hdds-13086/about")
 	tb.wait("html[data-live] #view[data-again]")
 	tb.click("#answer [popovertarget=share]")
-	tb.wait("#share:popover-open")
+	tb.click("#share:popover-open #jira [data-copy]")
+	tb.wait("#jira small:not(:empty)")
 	release()
 	tb.wait("#view:not([data-again])")
 	want(t, "whether Share is still open", tb.exists("#share:popover-open"), true)
+	want(t, "whether it still says what became of the copy", tb.exists("#jira small:not(:empty)"), true)
 }
 
 // TestStartControls checks that each card has one main way in and two quiet ones, which share a

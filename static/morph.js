@@ -22,9 +22,15 @@ const optionsOf = (node) => (node instanceof HTMLSelectElement ? [...node.option
 /** @param {Node} node */
 const isEdited = (node) => (node instanceof Element && node.matches(typed)) || optionsOf(node).some((o) => o.selected !== o.defaultSelected);
 
+/**
+ * Reports whether a node of an open menu says what became of a copy. Only the browser knows that.
+ * @param {Node} node
+ */
+const isCopyStatus = (node) => node instanceof Element && node.matches(".copyline > [role=status]") && node.closest(popped) !== null;
+
 const callbacks = {
   /** @type {(old: Element, now: Element) => boolean} */
-  beforeNodeMorphed: (old, now) => !keepsStale(old, now) && !old.isEqualNode(now) && !isEdited(old),
+  beforeNodeMorphed: (old, now) => !keepsStale(old, now) && !old.isEqualNode(now) && !isEdited(old) && !isCopyStatus(old),
   /** @type {(name: string, old: Element, how: string) => boolean} */
   beforeAttributeUpdated: (name, old, how) => !(name === "open" && old instanceof HTMLDetailsElement && keepsOpen(old, how)) && !(name === "popover" && old.matches(popped)),
   /** @param {Node} old */

@@ -62,16 +62,6 @@ func missingProgram() string {
 // runsAllTests reports whether go test was started without -run.
 func runsAllTests() bool { return flag.Lookup("test.run").Value.String() == "" }
 
-var runsLong = flag.Bool("long", false, "also run the browser tests that take minutes")
-
-// needsLong marks a test that takes minutes. It runs if -long or -run chooses it.
-func needsLong(t *testing.T) {
-	t.Helper()
-	if !*runsLong && runsAllTests() {
-		t.Skip("choose this test with: go test ./e2e -timeout 30m -long")
-	}
-}
-
 // tests runs all of them, and reports whether what they have in common ended in order.
 func tests(m *testing.M) bool {
 	var err error

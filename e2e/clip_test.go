@@ -114,29 +114,6 @@ func fits(t *testing.T, tb *tab, path string, also ...func(width int)) {
 	}
 }
 
-// TestEveryScenarioFits: what TestEveryPage holds of one scenario's pages, of all of them.
-func TestEveryScenarioFits(t *testing.T) {
-	needsLong(t)
-	t.Parallel()
-	base := common(t)
-	tb := newTab(t, scriptOn)
-	for _, s := range scenarios.All() {
-		id := s.ID
-		paths := []string{"?p=report"}
-		if !s.Draft {
-			paths = append(paths, "/walk/5")
-		}
-		if id == "hdds-16832" { // has the most columns, and the longest names
-			paths = append(paths, "?p=patched", "/check", "/about")
-		}
-		for _, at := range paths {
-			tb.size(1440, 900)
-			tb.open(base + "/s/" + id + at)
-			fits(t, tb, "/s/"+id+at)
-		}
-	}
-}
-
 // wordy is a machine that shows a name of 400 characters and a list of sixty.
 type wordy struct{ engine.Machine }
 

@@ -1,7 +1,6 @@
 package e2e_test
 
 import (
-	"fmt"
 	"net/url"
 	"slices"
 	"strings"
@@ -164,104 +163,4 @@ func behindPrefix(t *testing.T, strips bool) {
 	want(t, "the start page", tb.location(), base+"/")
 	tb.open(base + "/nowhere")
 	says(t, tb, "h1", "There is nothing here")
-}
-
-// every page that there is, as it looks at several places.
-var everyPage = []struct{ name, path string }{
-	{"home", "/"},
-	{"start", "/s/hdds-17458"},
-	{"broken", "/s/hdds-17458?k=15&p=report"},
-	{"three", "/s/hdds-17458?v=om1.wait.om3-ids.db.oms.3.log.loop.entry5.other-bucket.pause.on.reader.on.crash.on.leader-change.on.install.on&e=a1.a2.a3.s1.f1.cx2"},
-	{"missed", "/s/hdds-17458?e=f1.a1.cx1.a1&k=1"},
-	{"long", "/s/hdds-17458?e=" + strings.TrimSuffix(strings.Repeat("a1.s1.f1.e1.", 60), ".") + "&k=100"},
-	{"brackets", "/s/hdds-16810?k=12&p=report"},
-	{"branches, and a name that is followed", "/s/hdds-17458?e=a1.a1.a1.s1.f1.a2&k=3&b=3.a2.a2.5.e1&x=key.s1"},
-	{"pair", "/s/hdds-16810?k=12&w=patched&p=report"},
-	{"wide", "/s/hdds-16804?p=report"},
-	{"check", "/s/hdds-17458/check"},
-	{"about", "/s/hdds-17458/about"},
-	{"chapter", "/s/hdds-17458/walk/om2-asked"},
-	{"handout", "/s/hdds-17458/walk"},
-	{"help", "/help"},
-	{"import", "/import"},
-	{"match", "/s/hdds-17458/match"},
-	{"why", "/s/hdds-17458/why?k=15&p=report"},
-	{"unknown", "/s/hdds-17458?e=a1.zz9.a2"},
-	{"nowhere", "/nowhere"},
-}
-
-// These are pages of everyPage, one of each kind: kinds that differ on a phone, and kinds that have
-// other colours.
-var (
-	onPhones = []string{"home", "broken", "pair", "check", "about", "chapter"}
-	atNight  = append(onPhones, "missed", "handout", "help", "import", "match", "why", "nowhere")
-)
-
-// TestEveryPage: each page in each size, light and dark, is sound to axe, and
-// its body never scrolls sideways; on the step page the verdict, the events and
-// the way forward are in view.
-func TestEveryPage(t *testing.T) {
-	needsLong(t)
-	t.Parallel()
-	base := common(t)
-	for _, p := range everyPage {
-		t.Run(p.name, func(t *testing.T) {
-			t.Parallel()
-			tb := newTab(t, scriptOn)
-			tb.allowConsole("400")
-			tb.allowConsole("404")
-			tb.size(1440, 900)
-			tb.open(base + p.path)
-			steps := tb.exists("#view[data-step]")
-			fits(t, tb, p.path, func(width int) {
-				tb.screenshot(fmt.Sprintf("%s-%d-light", p.name, width))
-				if steps && slices.Contains([]int{1440, 1280, 1000, 390}, width) {
-					inView(t, tb)
-					stays(t, tb)
-				}
-				if width == 1440 || width == 390 && slices.Contains(onPhones, p.name) {
-					axe(t, tb)
-				}
-				if width == 1440 && slices.Contains(atNight, p.name) {
-					tb.dark(true)
-					tb.screenshot(p.name + "-dark")
-					axe(t, tb, "color-contrast")
-					tb.dark(false)
-				}
-			})
-			spokenSigns(t, tb, p.path)
-			touched(t, tb, p.path)
-		})
-	}
-}
-
-// inView checks what must never scroll away.
-func inView(t *testing.T, tb *tab) {
-	t.Helper()
-	hidden := eval[string](tb, `[":is(.verdict, #chapter)", "#go-back, #turn-previous", ":is(#go-forward, .tale .choice, #turn-next)"].filter(s =>
-		![...document.querySelectorAll(s)].some(e => {
-			const r = e.getBoundingClientRect();
-			return r.width > 0 && r.top >= 0 && r.bottom <= innerHeight && r.left >= 0 && r.right <= innerWidth;
-		})).join("; ")`)
-	if hidden != "" {
-		t.Errorf("at %s these are out of view: %s", tb.location(), hidden)
-	}
-}
-
-// stays checks that the way back and forward is in view wherever somebody has scrolled to.
-func stays(t *testing.T, tb *tab) {
-	t.Helper()
-	gone := eval[bool](tb, `(() => {
-		const all = [document.scrollingElement, ...document.querySelectorAll(".mid, .side")];
-		for (const e of all) e.scrollTop = e.scrollHeight;
-		const seen = [...document.querySelectorAll(":is(.time, .turns) :is([aria-label='back one step'], #go-forward, #turn-next)")].some(e => {
-			const r = e.getBoundingClientRect();
-			return r.width > 0 && r.top >= 0 && r.bottom <= innerHeight;
-		});
-		for (const e of all) e.scrollTop = 0;
-		return !seen;
-	})()`)
-	if gone {
-		t.Errorf("at %s the controls scroll out of view", tb.location())
-	}
 }

@@ -164,12 +164,6 @@ func TestNotesOnAFile(t *testing.T) {
 	})
 }
 
-// testNotes writes notes on the static site, and reads them on a first visit.
-func (s *staticSite) testNotes(t *testing.T) {
-	link := writeFourNotes(t, newReader(t, at(s.base, "k=10&p=report")))
-	readFourNotes(t, newReader(t, link))
-}
-
 // TestNoteOnOwnRun writes on a run that is no preset, and saves it as a file.
 func TestNoteOnOwnRun(t *testing.T) {
 	t.Parallel()

@@ -1,3 +1,5 @@
+//go:build long
+
 package e2e_test
 
 import (
@@ -116,7 +118,6 @@ func clickToChange(tb *tab, selector string) {
 
 // TestStaticSite builds one site, and uses it as its readers do.
 func TestStaticSite(t *testing.T) {
-	needsLong(t)
 	t.Parallel()
 	s := buildSite(t)
 	t.Run("size", s.testEngineSize)

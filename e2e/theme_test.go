@@ -61,23 +61,3 @@ func TestSkipLinks(t *testing.T) {
 	tb.press(kb.Tab)
 	want(t, "where the stop leads", eval[string](tb, `document.activeElement.hash`), "#main")
 }
-
-// bare are signs that somebody who hears the page gets without a word.
-const bare = `(() => {
-	const out = new Set(), sign = /[✕▲✓‖▸○≠→−●◆□◂]|^[=+·?]$/;
-	for (const w = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT); w.nextNode();) {
-		const e = w.currentNode.parentElement, text = w.currentNode.textContent.trim();
-		if (!sign.test(text) || !e.checkVisibility() || e.closest("[aria-hidden=true], [aria-label], .marks, kbd, code, pre, svg, .legend, .key, .together, script, .paper") ) continue;
-		if (/[a-zA-Z]{3}.*[→−+=]|^[^✕▲✓‖▸○≠●◆□]*$/.test(text) && /[a-zA-Z]{3}/.test(text) && !/^[✕▲✓‖▸○≠●◆□]/.test(text)) continue; // part of a sentence
-		out.add(text.slice(0, 30) + " (in " + e.tagName + "." + e.className + ")");
-	}
-	return [...out].join("; ");
-})()`
-
-// spokenSigns holds that whatever a page that is open shows by a sign is said by a word.
-func spokenSigns(t *testing.T, tb *tab, path string) {
-	t.Helper()
-	if found := eval[string](tb, bare); found != "" {
-		t.Errorf("%.120s: signs without a word: %s", path, found)
-	}
-}

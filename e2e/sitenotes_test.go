@@ -1,0 +1,13 @@
+//go:build long
+
+package e2e_test
+
+import (
+	"testing"
+)
+
+// testNotes writes notes on the static site, and reads them on a first visit.
+func (s *staticSite) testNotes(t *testing.T) {
+	link := writeFourNotes(t, newReader(t, at(s.base, "k=10&p=report")))
+	readFourNotes(t, newReader(t, link))
+}

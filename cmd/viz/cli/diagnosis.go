@@ -147,7 +147,7 @@ func (p *program) workingScenarios(cmd *cobra.Command) []*engine.Scenario {
 func describeModelFailure(f *engine.Failure) string {
 	lines := strings.Split(strings.TrimSpace(f.Error()), "\n")
 	for i := range lines {
-		lines[i] = oneLine(lines[i])
+		lines[i] = escapeToOneLine(lines[i])
 	}
 	text := strings.Join(lines, "\n     ")
 	switch where := f.Where(); {

@@ -85,7 +85,7 @@ func (p *program) writeModelFacts(cmd *cobra.Command, file string, ids []string)
 		}
 	}
 	if err := os.WriteFile(file, []byte(text.String()), 0o644); err != nil {
-		return fmt.Errorf("%s cannot be written: %w: give another path", file, osCause(err))
+		return fmt.Errorf("%s cannot be written: %w: give another path", file, unwrapOSError(err))
 	}
 	return nil
 }

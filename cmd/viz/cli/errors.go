@@ -42,7 +42,7 @@ func readFile(path string, limit int64) ([]byte, error) {
 	defer file.Close()
 	content, err := io.ReadAll(io.LimitReader(file, limit))
 	if err != nil {
-		return nil, fmt.Errorf("%s cannot be read: %w", path, osCause(err))
+		return nil, fmt.Errorf("%s cannot be read: %w", path, unwrapOSError(err))
 	}
 	return content, nil
 }
@@ -58,13 +58,13 @@ func openFile(path string) (*os.File, error) {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil, fmt.Errorf("there is no file %s: give the path of one", path)
 	case err != nil:
-		return nil, fmt.Errorf("%s cannot be read: %w", path, osCause(err))
+		return nil, fmt.Errorf("%s cannot be read: %w", path, unwrapOSError(err))
 	}
 	return file, nil
 }
 
-// osCause strips the operation and path from an operating system error.
-func osCause(err error) error {
+// unwrapOSError strips the operation and path from an operating system error.
+func unwrapOSError(err error) error {
 	if path, ok := errors.AsType[*fs.PathError](err); ok {
 		return path.Err
 	}

@@ -101,9 +101,11 @@ func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []strin
 	case errors.As(err, &exit):
 		return int(exit)
 	}
-	fmt.Fprintln(stderr, "viz: "+p.withProgramName(oneLine(hideSecrets(err.Error(), args))))
+	fmt.Fprintln(stderr, "viz: "+p.withProgramName(escapeToOneLine(hideSecrets(err.Error(), args))))
 	return exitUsage
 }
 
-// oneLine joins the lines of a text, and escapes its control characters.
-func oneLine(text string) string { return sentences.Escape(strings.Join(strings.Fields(text), " ")) }
+// escapeToOneLine joins the lines of a text, and escapes its control characters.
+func escapeToOneLine(text string) string {
+	return sentences.Escape(strings.Join(strings.Fields(text), " "))
+}

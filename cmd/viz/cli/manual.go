@@ -28,7 +28,7 @@ func (p *program) manCommand() *cobra.Command {
 			root := cmd.Root()
 			root.DisableAutoGenTag = true
 			if err := doc.GenManTree(root, &doc.GenManHeader{Section: "1", Source: "Interleave"}, args[0]); err != nil {
-				return fmt.Errorf("the manual pages are not all written: %w: name a folder that takes them", osCause(err))
+				return fmt.Errorf("the manual pages are not all written: %w: name a folder that takes them", unwrapOSError(err))
 			}
 			return nil
 		},

@@ -43,7 +43,7 @@ func (o matchOptions) readLogs(ctx context.Context, stdin io.Reader, s *engine.S
 		case err == nil && info.IsDir():
 			folders = append(folders, [2]string{path, owner})
 		default:
-			files.isNew(path)
+			files.markIfUnread(path)
 			if err := files.readFile(ctx, path, func(text io.Reader) error { return all.AddContext(ctx, path, owner, text) }); err != nil {
 				return nil, err
 			}
@@ -54,15 +54,15 @@ func (o matchOptions) readLogs(ctx context.Context, stdin io.Reader, s *engine.S
 		folders = append(folders, [2]string{path, ""})
 	}
 	for _, f := range folders {
-		if err := files.read(ctx, f[0], f[1]); err != nil {
+		if err := files.addPath(ctx, f[0], f[1]); err != nil {
 			return nil, err
 		}
 	}
 	return all, nil
 }
 
-// isNew reports whether a file has not been read yet, and notes that it is now.
-func (f logFiles) isNew(path string) bool {
+// markIfUnread reports whether a file has not been read yet, and marks it as read.
+func (f logFiles) markIfUnread(path string) bool {
 	if whole, err := filepath.Abs(path); err == nil {
 		path = whole
 	}
@@ -71,17 +71,18 @@ func (f logFiles) isNew(path string) bool {
 	return isNew
 }
 
-// read offers a file, or each file of a folder.
-func (f logFiles) read(ctx context.Context, path, owner string) error {
+// addPath adds a file, or each file of a folder, to the collection. owner is the component that
+// wrote it, or "" if that is unknown.
+func (f logFiles) addPath(ctx context.Context, path, owner string) error {
 	if info, err := os.Stat(path); err == nil && info.IsDir() && path != "-" {
 		folder, err := os.OpenRoot(path)
 		if err != nil {
-			return fmt.Errorf("%s cannot be read: %w", path, osCause(err))
+			return fmt.Errorf("%s cannot be read: %w", path, unwrapOSError(err))
 		}
 		defer folder.Close()
-		return f.AddFolder(ctx, path, owner, folder.FS(), f.isNew)
+		return f.AddFolder(ctx, path, owner, folder.FS(), f.markIfUnread)
 	}
-	if !f.isNew(path) {
+	if !f.markIfUnread(path) {
 		return nil
 	}
 	return f.readFile(ctx, path, func(text io.Reader) error { return f.Offer(ctx, path, owner, text) })

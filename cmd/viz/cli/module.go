@@ -127,7 +127,7 @@ func createModule(dir, source string, d draftNames) (string, error) {
 		case err == nil:
 			return "", fmt.Errorf("%s exists already: give --module a folder without a Go module", filepath.Join(dir, f.path))
 		case !errors.Is(err, fs.ErrNotExist):
-			return "", fmt.Errorf("cannot write a module into %s: %w", dir, osCause(err))
+			return "", fmt.Errorf("cannot write a module into %s: %w", dir, unwrapOSError(err))
 		}
 	}
 	if err := writeNewFiles(dir, files); err != nil {

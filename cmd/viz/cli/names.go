@@ -65,7 +65,7 @@ func findSwitches(s *engine.Scenario, name string) []engine.Switch {
 func matchesPattern(pattern, name string) bool {
 	before, after, star := strings.Cut(pattern, "*")
 	if !star {
-		return slug(pattern) == slug(name)
+		return hyphenatedLowerCase(pattern) == hyphenatedLowerCase(name)
 	}
 	return len(name) == len(pattern) && strings.HasPrefix(name, before) && strings.HasSuffix(name, after)
 }
@@ -85,7 +85,7 @@ func resolveChoiceKey(s *engine.Scenario, sw engine.Switch, name string) string 
 		}
 	}
 	for _, o := range sw.Choices {
-		if slug(o.Title) == slug(name) {
+		if hyphenatedLowerCase(o.Title) == hyphenatedLowerCase(name) {
 			return o.Key
 		}
 	}
@@ -98,11 +98,11 @@ func resolveChoiceKey(s *engine.Scenario, sw engine.Switch, name string) string 
 }
 
 func hasChoiceTitle(sw engine.Switch, name string) bool {
-	return slices.ContainsFunc(sw.Choices, func(o engine.Option) bool { return slug(o.Title) == slug(name) })
+	return slices.ContainsFunc(sw.Choices, func(o engine.Option) bool { return hyphenatedLowerCase(o.Title) == hyphenatedLowerCase(name) })
 }
 
-// slug returns a name in lower case, with one hyphen between its words.
-func slug(name string) string {
+// hyphenatedLowerCase returns a name in lower case, with one hyphen between its words.
+func hyphenatedLowerCase(name string) string {
 	return strings.Join(strings.FieldsFunc(strings.ToLower(name), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }), "-")
 }
 

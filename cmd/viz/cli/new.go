@@ -143,7 +143,7 @@ func writeNewFiles(root string, files []newFile) error {
 			err = os.WriteFile(to, []byte(f.text), 0o644)
 		}
 		if err != nil {
-			return fmt.Errorf("cannot write %s: %w", to, osCause(err))
+			return fmt.Errorf("cannot write %s: %w", to, unwrapOSError(err))
 		}
 	}
 	return nil

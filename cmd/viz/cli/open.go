@@ -86,13 +86,13 @@ func (p *program) openCommand() *cobra.Command {
 // which specifications were opened with them.
 func printImportNotes(cmd *cobra.Command, s *engine.Scenario, specPaths []string) {
 	if s.Mechanic != "" {
-		cmd.PrintErrln("viz: " + oneLine(s.Mechanic))
+		cmd.PrintErrln("viz: " + escapeToOneLine(s.Mechanic))
 	}
 	for _, w := range s.Warnings {
-		cmd.PrintErrln("viz: warning: " + oneLine(w))
+		cmd.PrintErrln("viz: warning: " + escapeToOneLine(w))
 	}
 	for _, path := range specPaths {
-		cmd.PrintErrln("viz: The text of the actions comes from " + oneLine(path) + ", which is opened too.")
+		cmd.PrintErrln("viz: The text of the actions comes from " + escapeToOneLine(path) + ", which is opened too.")
 	}
 }
 
@@ -184,7 +184,7 @@ func uploadFiles(ctx context.Context, addr string, files []recorded.File) (strin
 	case status != "":
 		err = errors.New("it answered " + status)
 	}
-	return "", fmt.Errorf("the server at %s took no file: %w", addr, osCause(err))
+	return "", fmt.Errorf("the server at %s took no file: %w", addr, unwrapOSError(err))
 }
 
 // writeUploadForm writes files into a multipart form and closes it. It ignores errors, so form must

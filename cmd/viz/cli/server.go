@@ -47,7 +47,7 @@ func listenError(flag, addr string, err error) error {
 	case errors.Is(err, syscall.EADDRNOTAVAIL), errors.As(err, &dnsErr):
 		return fmt.Errorf("%s is no address of this machine: choose another with --%s, like 127.0.0.1:8080", addr, flag)
 	}
-	return fmt.Errorf("cannot listen on %s: %w: choose another with --%s, like 127.0.0.1:8080", addr, osCause(err), flag)
+	return fmt.Errorf("cannot listen on %s: %w: choose another with --%s, like 127.0.0.1:8080", addr, unwrapOSError(err), flag)
 }
 
 // addrForOtherMachines returns the host and port at which other machines can reach a listener. If it listens

@@ -163,7 +163,7 @@ func (p *program) renderSite(ctx context.Context, wasm, loader []byte, traces []
 		w.Traces[t.scenario.ID], opened = files.addHashedFile(publishedTracePath(t.scenario.ID), t.form), append(opened, t.scenario)
 	}
 	for _, t := range traces {
-		for _, earlier := range t.earlierReadings(ctx) {
+		for _, earlier := range t.scenariosUnderEarlierIDs(ctx) {
 			if _, isPublished := w.Traces[earlier.ID]; !isPublished {
 				w.Traces[earlier.ID], opened = w.Traces[t.scenario.ID], append(opened, earlier)
 			}

@@ -36,7 +36,7 @@ type manifestEntry struct{ hash, name string }
 func readManifest(dir string) ([]manifestEntry, error) {
 	text, err := fs.ReadFile(os.DirFS(dir), manifestName)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("cannot write a site into %s: %w", dir, osCause(err))
+		return nil, fmt.Errorf("cannot write a site into %s: %w", dir, unwrapOSError(err))
 	}
 	var all []manifestEntry
 	isPending := false
@@ -103,7 +103,7 @@ func writeSiteFolder(dir string, files siteFiles) (removed []string, err error) 
 		return nil, err
 	}
 	if removed, err = syncSiteFiles(dir, own, files); err != nil {
-		return nil, fmt.Errorf("cannot write a site into %s: %w", dir, osCause(err))
+		return nil, fmt.Errorf("cannot write a site into %s: %w", dir, unwrapOSError(err))
 	}
 	return removed, nil
 }

@@ -34,9 +34,9 @@ type siteTrace struct {
 	isKept   bool   // published by an earlier viz site
 }
 
-// earlierReadings returns the runs that earlier releases have made of the files under other IDs.
-// Their links last as long as the trace is published.
-func (t siteTrace) earlierReadings(ctx context.Context) (all []*engine.Scenario) {
+// scenariosUnderEarlierIDs returns the scenarios that earlier releases made of the trace's files
+// under other IDs. Their links work as long as the trace is published.
+func (t siteTrace) scenariosUnderEarlierIDs(ctx context.Context) (all []*engine.Scenario) {
 	own := strings.TrimPrefix(t.scenario.ID, recorded.Prefix)
 	if own == recorded.Hash(t.files) { // the ID of the first release
 		return nil
@@ -118,7 +118,7 @@ func mergePublishedTraces(ctx context.Context, dir string, traces []siteTrace, r
 		file := filepath.Join(dir, publishedTracePath(id))
 		t, err := readPublishedTrace(ctx, file, hash)
 		if err != nil {
-			return nil, fmt.Errorf("the published trace %s cannot be kept (%w): restore it, or end its links with --remove %s", file, osCause(err), id)
+			return nil, fmt.Errorf("the published trace %s cannot be kept (%w): restore it, or end its links with --remove %s", file, unwrapOSError(err), id)
 		}
 		traces = append(traces, t)
 	}

@@ -31,7 +31,7 @@ func TestOptions(t *testing.T) {
 		{options{commit: "78d5650c"}, "record", "hdds-16810", false},
 		{options{hasOwnPatch: true}, "live", "hdds-16810", false},
 	} {
-		if err := c.o.check(c.command, []string{c.id}); (err == nil) != c.isValid {
+		if err := c.o.validate(c.command, []string{c.id}); (err == nil) != c.isValid {
 			t.Errorf("%s %s with %+v: %v, want valid %v", c.command, c.id, c.o, err, c.isValid)
 		}
 	}
@@ -72,7 +72,7 @@ func TestOwnPatchTakesPatchedRuns(t *testing.T) {
 	s := hdds16810Report().suites[2]
 	rec := mustLoad(t, s)
 	for name, want := range map[string]bool{"patched": true, "missing": true, "mixed": false, "never": false} {
-		if n, ok := rec.find(name); !ok || (options{hasOwnPatch: true}).isLive(s, n) != want {
+		if n, ok := rec.findRun(name); !ok || (options{hasOwnPatch: true}).selectsForLive(s, n) != want {
 			t.Errorf("the run %s must exist, and be taken: %v", name, want)
 		}
 	}
@@ -82,7 +82,7 @@ func TestFailedRunLosesItsRecording(t *testing.T) {
 	plan := []run{{name: "passed"}, {name: "failed"}, {name: "other"}}
 	seen := recording{"2.2.0", []run{{name: "passed", setup: "new"}}}
 	for version, want := range map[string][]run{"2.2.0": {seen.runs[0], plan[2]}, "2.1.0": seen.runs} {
-		got := merge(plan, seen, recording{version, plan}, func(n run) bool { return n.name != "other" })
+		got := mergeRecordings(plan, seen, recording{version, plan}, func(n run) bool { return n.name != "other" })
 		if diff := cmp.Diff(want, got.runs, cmp.AllowUnexported(run{})); diff != "" {
 			t.Errorf("after a recording of %s: %s", version, diff)
 		}
@@ -113,7 +113,7 @@ func TestOutcomes(t *testing.T) {
 		for i := range c.want {
 			c.want[i].Preset = c.preset
 		}
-		got := compared.Comparison{Runs: s.outcomes(rec, mustCompare(t, c.report, rec, asRecorded))}.Of(c.preset)
+		got := compared.Comparison{Runs: s.presetOutcomes(rec, mustCompare(t, c.report, rec, unchangedMachine))}.Of(c.preset)
 		if !slices.Equal(got, c.want) {
 			t.Errorf("%s says of %s: %+v, want %+v", s.name(), c.preset, got, c.want)
 		}

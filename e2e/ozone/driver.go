@@ -19,20 +19,20 @@ import (
 
 // driver is a JVM that runs a part of Ozone. Main.java describes what it reads and prints.
 type driver struct {
-	process *exec.Cmd
-	in      io.Writer
-	out     *json.Decoder
-	folder  string   // for its data and its standard error
-	version string   // of Ozone: a release, or a commit of master
-	idle    []string // the hooks that have not fired
+	process      *exec.Cmd
+	in           io.Writer
+	out          *json.Decoder
+	folder       string   // for its data and its standard error
+	version      string   // of Ozone: a release, or a commit of master
+	unfiredHooks []string // the hooks that have not fired
 }
 
-type request struct {
+type driverRequest struct {
 	Setup map[string]string `json:"setup,omitempty"`
 	Event []string          `json:"event,omitempty"`
 }
 
-type answer struct {
+type driverReply struct {
 	Happened bool
 	Cells    cells
 	Idle     []string
@@ -40,7 +40,7 @@ type answer struct {
 }
 
 func startDriver(ctx context.Context, id string, o options) (*driver, error) {
-	target, err := filepath.Abs(filepath.Join(module, "target"))
+	target, err := filepath.Abs(filepath.Join(ozoneDir, "target"))
 	if err != nil {
 		return nil, err
 	}
@@ -77,13 +77,13 @@ func startDriver(ctx context.Context, id string, o options) (*driver, error) {
 		}
 		args = append(args, filepath.Join(logs, id))
 	}
-	if err := d.start(exec.CommandContext(ctx, "java", args...)); err != nil {
+	if err := d.startProcess(exec.CommandContext(ctx, "java", args...)); err != nil {
 		return nil, errors.Join(err, os.RemoveAll(d.folder))
 	}
 	return d, nil
 }
 
-func (d *driver) start(process *exec.Cmd) error {
+func (d *driver) startProcess(process *exec.Cmd) error {
 	stderr, err := os.Create(filepath.Join(d.folder, "stderr"))
 	if err != nil {
 		return err
@@ -110,7 +110,9 @@ func (d *driver) close() {
 	}
 }
 
-func (d *driver) ask(q request) (a answer, err error) {
+// sendRequest sends a request to the JVM and returns its reply. An error ends with the JVM's last
+// output.
+func (d *driver) sendRequest(q driverRequest) (a driverReply, err error) {
 	if err = json.NewEncoder(d.in).Encode(q); err == nil {
 		err = d.out.Decode(&a)
 	}
@@ -125,28 +127,28 @@ func (d *driver) ask(q request) (a answer, err error) {
 	return a, nil
 }
 
-// play lets Ozone go through a run, and returns what it did, as far as it came. The driver gets the
-// setup and the events, and nothing of what the model makes of them.
-func (d *driver) play(s *suite, planned run) (run, error) {
+// executeRun executes a planned run on Ozone, and returns the steps up to the first error. The
+// driver gets the setup and the events, but not the model's results.
+func (d *driver) executeRun(s *suite, planned run) (run, error) {
 	seen := run{name: planned.name, setup: planned.setup}
 	setup, err := s.scenario.Setup(planned.setup)
 	if err != nil {
 		return seen, err
 	}
-	choices := map[string]string{"run": filepath.Join(s.variant(), planned.name)} // the folder of its logs
+	choices := map[string]string{"run": filepath.Join(s.variantName(), planned.name)} // the folder of its logs
 	for _, a := range setup.All() {
 		choices[a.Key] = a.Choice
 	}
-	if s.inputs != nil {
-		maps.Copy(choices, s.inputs(setup))
+	if s.driverInputs != nil {
+		maps.Copy(choices, s.driverInputs(setup))
 	}
-	if _, err := d.ask(request{Setup: choices}); err != nil {
+	if _, err := d.sendRequest(driverRequest{Setup: choices}); err != nil {
 		return seen, err
 	}
 	model := newWalker(s.report, setup)
 	for i, next := range planned.steps {
-		model.follow(next.codes)
-		next, err = d.take(model, next)
+		model.applyStep(next.codes)
+		next, err = d.executeStep(model, next)
 		if err == nil && (i == 0 || i == len(planned.steps)-1 || s.startsServers) {
 			err = checkLoopback(d.process.Process.Pid)
 		}
@@ -157,20 +159,22 @@ func (d *driver) play(s *suite, planned run) (run, error) {
 	return seen, nil
 }
 
-// take lets the first event of a step happen, and returns the step with what Ozone holds then.
-func (d *driver) take(model *walker, s step) (step, error) {
-	event := strings.Split(string(model.event(s.codes[0]).Event), ":")
+// executeStep makes Ozone take the first event of a step, and returns the step with Ozone's values
+// afterwards.
+func (d *driver) executeStep(model *walker, s step) (step, error) {
+	event := strings.Split(string(model.mustFindEvent(s.codes[0]).Event), ":")
 	if event[0] == "tick" { // The clock is an input.
-		event = append(event, model.cells()["clock/now"])
+		event = append(event, model.modelCells()["clock/now"])
 	}
-	outcome, err := d.ask(request{Event: event})
+	outcome, err := d.sendRequest(driverRequest{Event: event})
 	if err != nil {
 		return s, err
 	}
-	look, err := d.ask(request{})
-	s.isRefused, s.cells, d.idle = !outcome.Happened, look.Cells, look.Idle
+	look, err := d.sendRequest(driverRequest{})
+	s.isRefused, s.cells, d.unfiredHooks = !outcome.Happened, look.Cells, look.Idle
 	return s, err
 }
 
-// asRecorded compares a run in its own setup.
-func asRecorded(u engine.Setup) (engine.Machine, error) { return u.Machine(), nil }
+// unchangedMachine returns the machine of a setup as it is. Tests pass other functions to
+// compareRecording.
+func unchangedMachine(u engine.Setup) (engine.Machine, error) { return u.Machine(), nil }

@@ -14,16 +14,16 @@ import (
 func hdds16810Report() *report {
 	const scm = "the driver has no SCM and no d4"
 	r := &report{
-		scenario: hdds16810.Scenario(), fixes: []string{"cap", "cap-never"}, live: []string{"report", "patched", "patched-complete"},
-		undriven: map[string]string{"closed": scm, "over-claim": scm, "over-claim-adopt": "no hook has the rule of HDDS-16011"},
-		isAlsoFree: func(w *walker, e engine.EventInfo) bool { // The release has no such step, so it is left out of presets.
+		scenario: hdds16810.Scenario(), fixes: []string{"cap", "cap-never"}, defaultLiveRuns: []string{"report", "patched", "patched-complete"},
+		skippedPresets: map[string]string{"closed": scm, "over-claim": scm, "over-claim-adopt": "no hook has the rule of HDDS-16011"},
+		isAlsoAutomatic: func(w *walker, e engine.EventInfo) bool { // The release has no such step, so it is left out of presets.
 			return e.Action == "raise" && w.setup.Is("d1", "release")
 		},
 		mayTry: func(_ *walker, c engine.Choice) bool {
 			return c.Reason == "" || slices.Contains([]string{"fetch", "repair", "raise", "write-tree"}, c.Event.Action)
 		},
 		mustRead: []string{"d3/container/bcsid", "d3/block/b1", "d3/chunk/b1c1", "d3/tree/b1c1", "client/read/d3/b1"},
-		known:    reconcileDifferences(),
+		known:    knownReconcileDifferences(),
 		real: "three replicas on disk, with their reconciliation and their scanner. On master the bug showed as in the report. " +
 			"Release 2.2.0 lacks HDDS-15542, and was compared with the model's version for it. There a datanode also raised its BCSID too far, and served a block that lacks a chunk.",
 		hooks: "They ran on master. The cap prevented the bug, and its known limits showed. So did this model's findings: " +
@@ -31,31 +31,34 @@ func hdds16810Report() *report {
 		mocked: "the network, and the thread of the scanner.",
 		notRun: "the rule of HDDS-16011, a fourth datanode, and what SCM does.",
 	}
-	return r.with(&suite{runs: reconcileRuns, release: "d*=release"},
-		&suite{runs: reconcileRuns, needsMaster: true}, &suite{runs: patchedReconcileRuns, needsMaster: true, isPatched: true})
+	return r.withSuites(&suite{planRuns: planReconcileRuns, release: "d*=release"},
+		&suite{planRuns: planReconcileRuns, needsMaster: true}, &suite{planRuns: planPatchedReconcileRuns, needsMaster: true, isPatched: true})
 }
 
-func reconcileRuns(s *suite, dice *rand.Rand) []run {
+// planReconcileRuns plans the presets of HDDS-16810, handwritten runs and random runs, without a
+// fix.
+func planReconcileRuns(s *suite, dice *rand.Rand) []run {
 	const faults = "d1-start=4 damage=on"
-	all := append(s.presets(),
-		s.given("cut-file", faults, "dm1-00-m.st2-1-3.f2-1.rp2-1-0"),
-		s.given("write-beyond-end", faults+" d2-start=3", "dm2-1-d.st2-1-3.f2-1.rp2-1-1.wt2.f2-3.sc2"),
-		s.given("scan-after-failure", faults+" grain=round failures=1", "dm1-01-x.fr1-2-i"),
-		s.given("chunk-listed-late", "grain=chunk", "st2-1-3.f2-1.rc2-1-00.pb2-1-0"),
-		s.given("old-tree-written", faults+" scanner=on", "st1-2-3.dm1-01-x.sc1.f1-2"),
-		s.given("peer-scans", faults, "dm1-0-d.st2-1-3.f2-1.rp2-1-0"))
-	return append(all, randomReconciliations(s, dice, 40, "scanner=off|off|on damage=off|on")...)
+	all := append(s.planPresets(),
+		s.planEvents("cut-file", faults, "dm1-00-m.st2-1-3.f2-1.rp2-1-0"),
+		s.planEvents("write-beyond-end", faults+" d2-start=3", "dm2-1-d.st2-1-3.f2-1.rp2-1-1.wt2.f2-3.sc2"),
+		s.planEvents("scan-after-failure", faults+" grain=round failures=1", "dm1-01-x.fr1-2-i"),
+		s.planEvents("chunk-listed-late", "grain=chunk", "st2-1-3.f2-1.rc2-1-00.pb2-1-0"),
+		s.planEvents("old-tree-written", faults+" scanner=on", "st1-2-3.dm1-01-x.sc1.f1-2"),
+		s.planEvents("peer-scans", faults, "dm1-0-d.st2-1-3.f2-1.rp2-1-0"))
+	return append(all, planRandomReconcileRuns(s, dice, 40, "scanner=off|off|on damage=off|on")...)
 }
 
-func patchedReconcileRuns(s *suite, dice *rand.Rand) []run {
+func planPatchedReconcileRuns(s *suite, dice *rand.Rand) []run {
 	const others = "shipped|cap|cap|cap|cap|cap-never"
-	all := append(s.presets(), s.fixed("b-min", ""),
-		s.given("chunk-listed-to-peer", "patched d1-start=4 d2-start=2 d3-start=3 grain=chunk", "st2-3-1.f2-3.st3-1-2.f3-1.rc3-1-11.rc2-3-10.pb2-3-1"))
-	return append(all, randomReconciliations(s, dice, 60, "scanner=off|off|off|on damage=off|off|on d1="+others+" d2="+others+" d3=cap|cap|cap|cap-never")...)
+	all := append(s.planPresets(), s.planPatchedPreset("b-min", ""),
+		s.planEvents("chunk-listed-to-peer", "patched d1-start=4 d2-start=2 d3-start=3 grain=chunk", "st2-3-1.f2-3.st3-1-2.f3-1.rc3-1-11.rc2-3-10.pb2-3-1"))
+	return append(all, planRandomReconcileRuns(s, dice, 60, "scanner=off|off|off|on damage=off|off|on d1="+others+" d2="+others+" d3=cap|cap|cap|cap-never")...)
 }
 
-// randomReconciliations plans n random runs. Each also draws from the settings in more, written as key=a|b.
-func randomReconciliations(s *suite, dice *rand.Rand, n int, more string) []run {
+// planRandomReconcileRuns plans n random runs. Each also draws from the settings in more, written
+// as key=a|b.
+func planRandomReconcileRuns(s *suite, dice *rand.Rand, n int, more string) []run {
 	const starts = "0|0|1|2|3|4|b1-only"
 	weights := map[string]float64{
 		"start": 2, "fetch": 4, "repair": 4, "read-chunk": 4, "put-block": 4, "write-tree": 3, "round": 3, "scan": 1, "fail-rpc": 1, "damage": 0.5,
@@ -65,32 +68,32 @@ func randomReconciliations(s *suite, dice *rand.Rand, n int, more string) []run 
 	}
 	var all []run
 	for i := range n {
-		words := draw(dice, "layout=standard|standard|standard|suite d1-start=corrupt-b0c1|corrupt-b0c0|corrupt-b1c0|corrupt-b1c1|missing-b0c1|gone-b0|4|4|4|2|b1-only "+
+		words := drawRandomSetup(dice, "layout=standard|standard|standard|suite d1-start=corrupt-b0c1|corrupt-b0c0|corrupt-b1c0|corrupt-b1c1|missing-b0c1|gone-b0|4|4|4|2|b1-only "+
 			"d2-start="+starts+" d3-start="+starts+" commands=1|2|3 failures=0|1|2|2 grain=fine|fine|fine|chunk|round "+more)
 		steps := 36
 		if strings.Contains(words, "grain=round") {
 			steps = 10
 		}
-		all = append(all, s.random(fmt.Sprint("random-", i+1), words, steps, dice, weights))
+		all = append(all, s.planRandomRun(fmt.Sprint("random-", i+1), words, steps, dice, weights))
 	}
 	return all
 }
 
-func reconcileDifferences() []knownDifference {
+func knownReconcileDifferences() []knownDifference {
 	return []knownDifference{{
 		reason: "Ozone lists a pulled chunk only when it stores the metadata of its block. If each chunk is a step, the model lists it at once, also to a peer that asks in between.",
-		passes: func(d difference) bool { // A scan in between leaves another tree, and a peer keeps what it was told.
-			return !strings.Contains(d.key, "/tree/") && !hasAskedTooEarly(d)
+		isTemporary: func(d difference) bool { // A scan in between leaves another tree, and a peer keeps what it was told.
+			return !strings.Contains(d.key, "/tree/") && !repairBeganBeforePeerStored(d)
 		},
 		matches: func(d difference) bool {
 			cell := chunkCell.FindStringSubmatch(d.key)
-			return cell != nil && isUnstored(d.run, cell[1], cell[2]) || hasAskedTooEarly(d)
+			return cell != nil && hasChunkWithoutMetadata(d.run, cell[1], cell[2]) || repairBeganBeforePeerStored(d)
 		},
 	}, {
 		reason: "a round with nothing to pull writes the Merkle tree from the start of its task over that of a later scan. In the model it writes nothing.",
 		matches: func(d difference) bool {
 			code := d.run.steps[len(d.run.steps)-1].codes[0]
-			return d.action == "fetch" && strings.HasPrefix(d.key, "d"+code[1:2]+"/tree/") && isScanned(d.run, code[1:2])
+			return d.action == "fetch" && strings.HasPrefix(d.key, "d"+code[1:2]+"/tree/") && hasScannedSinceTaskBegan(d.run, code[1:2])
 		},
 	}, {
 		reason: "a peer that cannot read a chunk which it is asked for schedules a scan of its own. In the model it does not.",
@@ -104,15 +107,17 @@ func reconcileDifferences() []knownDifference {
 // chunkCell matches the cells that depend on the metadata of a block, with the numbers of the datanode and the block.
 var chunkCell = regexp.MustCompile(`^(?:client/read/)?d(\d)/(?:block/|chunk/|tree/)?b(\d)`)
 
-// isUnstored reports whether a datanode has pulled a chunk of a block, and not stored its metadata yet.
-func isUnstored(r run, node, block string) bool {
-	last := lastEvent(r, `^(rc|pb)`+node)
+// hasChunkWithoutMetadata reports whether a datanode has pulled a chunk of a block, and not stored
+// its metadata yet.
+func hasChunkWithoutMetadata(r run, node, block string) bool {
+	last := lastMatchingEvent(r, `^(rc|pb)`+node)
 	return strings.HasPrefix(last, "rc") && last[len("rc1-2-"):][:1] == block
 }
 
-// hasAskedTooEarly reports whether a difference is in the BCSID of a block that a datanode has just
-// stored, and whose repair began while the peer had not stored its own metadata of that block.
-func hasAskedTooEarly(d difference) bool {
+// repairBeganBeforePeerStored reports whether a difference is in the BCSID of a block that a
+// datanode has just stored, and whose repair began while the peer had not stored its own metadata
+// of that block.
+func repairBeganBeforePeerStored(d difference) bool {
 	began := len(d.run.steps) - 1
 	if d.action != "put-block" {
 		return false
@@ -128,14 +133,17 @@ func hasAskedTooEarly(d difference) bool {
 		}
 		began = i
 	}
-	return d.key == "d"+node+"/block/b"+block && isUnstored(run{steps: d.run.steps[:began]}, peer, block)
+	return d.key == "d"+node+"/block/b"+block && hasChunkWithoutMetadata(run{steps: d.run.steps[:began]}, peer, block)
 }
 
-// isScanned reports whether a datanode has scanned its replica since its task began.
-func isScanned(r run, node string) bool { return lastEvent(r, `^(sc|st)`+node) == "sc"+node }
+// hasScannedSinceTaskBegan reports whether a datanode has scanned its replica since its task began.
+func hasScannedSinceTaskBegan(r run, node string) bool {
+	return lastMatchingEvent(r, `^(sc|st)`+node) == "sc"+node
+}
 
-// lastEvent returns the code of the last event of a run that happened and matches a pattern, or "".
-func lastEvent(r run, pattern string) string {
+// lastMatchingEvent returns the code of the last event of a run that happened and matches a
+// pattern, or "".
+func lastMatchingEvent(r run, pattern string) string {
 	wanted := regexp.MustCompile(pattern)
 	for _, s := range slices.Backward(r.steps) {
 		if !s.isRefused && wanted.MatchString(s.codes[0]) {

@@ -11,19 +11,19 @@ import (
 
 // The events of om1 in the setup of the report, without and with the patch.
 var (
-	oneOM        = []string{"a1", "s1", "f1", "e1"}
-	onePatchedOM = []string{"a1", "s1", "f1", "e1", "i1", "r1"}
+	om1Events        = []string{"a1", "s1", "f1", "e1"}
+	patchedOM1Events = []string{"a1", "s1", "f1", "e1", "i1", "r1"}
 )
 
 func hdds17458Report() *report {
 	r := &report{
-		scenario: hdds17458.Scenario(), live: []string{"report", "patched"},
+		scenario: hdds17458.Scenario(), defaultLiveRuns: []string{"report", "patched"},
 		fixes: []string{"wait", "skip-marker", "cache-over-db", "cache-over-db-ids"}, harmfulSetups: []string{"patched-om1"},
-		undriven: map[string]string{
+		skippedPresets: map[string]string{
 			"visible-again": "the OMs have no leader", "install": "the OMs have no Ratis server", "no-split": "Ozone always splits a batch at CreateSnapshot",
 		},
-		mayTry: func(_ *walker, c engine.Choice) bool { return c.Event.Component == "om1" },
-		inputs: flushInputs, respell: respellFlush,
+		mayTry:       func(_ *walker, c engine.Choice) bool { return c.Event.Component == "om1" },
+		driverInputs: flushDriverInputs, normalizeCells: normalizeFlushCells,
 		mustRead: []string{"om1/answer/4", "om2/answer/4", "om1/bucket/b", "om2/snapshot-info-cache/s1", "om2/snapshot-info/s1", "om2/flushed"},
 		real:     "each OM's state machine, double buffer, table caches, snapshot manager and RocksDB. The bug showed as in the report.",
 		hooks: "With the patch the OMs agreed, but not if only om1 had it. A reader of the snapshot held DeleteBucket up, and so did a pause with entries to flush. " +
@@ -31,45 +31,47 @@ func hdds17458Report() *report {
 		mocked: "the rest of the OM, and Ratis. The log is given. While DeleteBucket waits, the driver hands over no later entry.",
 		notRun: "the wait for only one flush, leader changes and checkpoint installs.",
 	}
-	return r.with(&suite{runs: flushRuns}, &suite{runs: patchedFlushRuns, isPatched: true})
+	return r.withSuites(&suite{planRuns: planFlushRuns}, &suite{planRuns: planPatchedFlushRuns, isPatched: true})
 }
 
-func flushRuns(s *suite, dice *rand.Rand) []run {
-	all := append(s.presets(), s.cover("cover", "", oneOM)...)
+// planFlushRuns plans the presets of HDDS-17458, runs that cover om1's states, handwritten runs and
+// random runs, without a fix.
+func planFlushRuns(s *suite, dice *rand.Rand) []run {
+	all := append(s.planPresets(), s.planCoveringRuns("cover", "", om1Events)...)
 	all = append(all,
-		s.given("purge-rewrites-next", "log=two", "a1.a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.f1.e1"),
-		s.given("flush-in-pause", "pause=on", "a1.s1.p1.f1.a1.s1.u1.p1.s1.u1.s1.f1"),
-		s.given("reader", "reader=on", "or1.a1.s1.f1.or1.a1.a1.s1.f1.f1.a1.cr1.f1.or1"))
+		s.planEvents("purge-rewrites-next", "log=two", "a1.a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.f1.e1"),
+		s.planEvents("flush-in-pause", "pause=on", "a1.s1.p1.f1.a1.s1.u1.p1.s1.u1.s1.f1"),
+		s.planEvents("reader", "reader=on", "or1.a1.s1.f1.or1.a1.a1.s1.f1.f1.a1.cr1.f1.or1"))
 	for i := range 32 {
-		words := draw(dice, "log=purged|live|deleted|plain|two|other-bucket|new-bucket|loop entry5=none|retry|create-bucket|delete-volume|other-bucket")
-		all = append(all, s.random(fmt.Sprint("random-", i+1), words+" pause=on reader=on crash=on", 36, dice, map[string]float64{
+		words := drawRandomSetup(dice, "log=purged|live|deleted|plain|two|other-bucket|new-bucket|loop entry5=none|retry|create-bucket|delete-volume|other-bucket")
+		all = append(all, s.planRandomRun(fmt.Sprint("random-", i+1), words+" pause=on reader=on crash=on", 36, dice, map[string]float64{
 			"apply": 3, "swap": 2, "flush": 3, "evict": 2, "pause": 0.4, "unpause": 1, "open-reader": 2, "close-reader": 0.5, "crash": 0.1, "restart": 1,
 		}))
 	}
 	return all
 }
 
-func patchedFlushRuns(s *suite, dice *rand.Rand) []run {
-	all := append(s.presets(),
-		s.fixed("report", ".i2.r2"), s.fixed("catch-up", ".s2.f2.f2.f2.i2.r2"), s.fixed("reverse", ".i1.r1"),
-		s.varied("patched-om1", "report", "om1=wait", ""), s.varied("patched-om2", "patched", "om1=shipped", ""),
-		s.given("idle-in-pause", "wait-paused", "a1.a1.a1.s1.f1.f1.f1.p1.a1.i1.r1"),
-		s.given("naive-restart", "cache-over-db crash=on", "a1.a1.a1.a1.s1.f1.rs1.a1.a1.a1.a1.s1.f1.rs1.a1.s1.f1.a1.a1.a1.s1.f1.f1.f1"))
-	all = append(all, s.cover("cover", "patched", onePatchedOM)...)
+func planPatchedFlushRuns(s *suite, dice *rand.Rand) []run {
+	all := append(s.planPresets(),
+		s.planPatchedPreset("report", ".i2.r2"), s.planPatchedPreset("catch-up", ".s2.f2.f2.f2.i2.r2"), s.planPatchedPreset("reverse", ".i1.r1"),
+		s.planPresetVariant("patched-om1", "report", "om1=wait", ""), s.planPresetVariant("patched-om2", "patched", "om1=shipped", ""),
+		s.planEvents("idle-in-pause", "wait-paused", "a1.a1.a1.s1.f1.f1.f1.p1.a1.i1.r1"),
+		s.planEvents("naive-restart", "cache-over-db crash=on", "a1.a1.a1.a1.s1.f1.rs1.a1.a1.a1.a1.s1.f1.rs1.a1.s1.f1.a1.a1.a1.s1.f1.f1.f1"))
+	all = append(all, s.planCoveringRuns("cover", "patched", patchedOM1Events)...)
 	for i := range 24 {
-		words := draw(dice, "om1=wait|wait|wait|wait|cache-over-db|cache-over-db-ids|skip-marker log=purged|purged|purged|two|other-bucket|new-bucket|loop|loop "+
+		words := drawRandomSetup(dice, "om1=wait|wait|wait|wait|cache-over-db|cache-over-db-ids|skip-marker log=purged|purged|purged|two|other-bucket|new-bucket|loop|loop "+
 			"entry5=none|retry|create-bucket|delete-volume|other-bucket")
-		all = append(all, s.random(fmt.Sprint("random-", i+1), words+" pause=on reader=on crash=on", 36, dice, map[string]float64{
+		all = append(all, s.planRandomRun(fmt.Sprint("random-", i+1), words+" pause=on reader=on crash=on", 36, dice, map[string]float64{
 			"apply": 6, "swap": 2, "flush": 3, "evict": 1, "pause": 0.3, "unpause": 1, "open-reader": 2, "close-reader": 0.5, "crash": 0.1, "restart": 1, "idle": 2, "resume": 2,
 		}))
 	}
 	return all
 }
 
-// flushInputs returns the entries of the log, and the buckets that exist at the start.
-func flushInputs(u engine.Setup) map[string]string {
+// flushDriverInputs returns the entries of the log, and the buckets that exist at the start.
+func flushDriverInputs(u engine.Setup) map[string]string {
 	u, _ = u.With(engine.Assignment{Key: "guard", Choice: "off"}) // With the guard the start does not show the whole log.
-	start := newWalker(nil, u).cells()
+	start := newWalker(nil, u).modelCells()
 	var entries []string
 	for i := 1; start[fmt.Sprint("log/", i)] != ""; i++ {
 		entries = append(entries, start[fmt.Sprint("log/", i)])
@@ -83,8 +85,9 @@ func flushInputs(u engine.Setup) map[string]string {
 	return map[string]string{"entries": strings.Join(entries, ","), "buckets": buckets}
 }
 
-// respellFlush adds the rows that a setup does not show, and turns DeleteBucket's lookups into Ozone's yes or no.
-func respellFlush(c cells) {
+// normalizeFlushCells adds the rows that a setup does not show, and turns DeleteBucket's lookups
+// into Ozone's yes or no.
+func normalizeFlushCells(c cells) {
 	for _, om := range []string{"om1/", "om2/"} {
 		for key, empty := range map[string]string{
 			"snapshot-info-cache/s1": "-", "snapshot-info/s1": "absent", "snapshot-info-cache/s2": "-", "snapshot-info/s2": "absent",
@@ -97,7 +100,7 @@ func respellFlush(c cells) {
 		c[om+"check/cache"], c[om+"check/db"] = fmt.Sprint(c[om+"check/cache"] != "-"), fmt.Sprint(c[om+"check/db"] != "-")
 		answer, ok := map[string]string{"OK": "false", "CONTAINS_SNAPSHOT": "true"}[c[om+"check/answer"]]
 		if c[om+"check/answer"] = answer; !ok { // Without the bucket, DeleteBucket does not look.
-			c[om+"check/answer"] = unknown
+			c[om+"check/answer"] = unknownValue
 		}
 	}
 }

@@ -18,21 +18,21 @@ func hdds17579Report() *report {
 	const early = "with Ratis 3.2.1 the read must arrive before Ratis reaches the startup entry"
 	r := &report{
 		scenario: hdds17579.Scenario(), fixes: []string{"term-check", "term-check-laf-reject"},
-		live: []string{"linearizable-laf", "report", "control", "patched"},
-		undriven: map[string]string{
+		defaultLiveRuns: []string{"linearizable-laf", "report", "control", "patched"},
+		skippedPresets: map[string]string{
 			"admission-layout": "the driver creates no bucket twice", "admission-layout-no-backlog": "the driver creates no bucket twice",
 			"service": services, "service-no-backlog": services, "bound": prefilled,
 			"surviving-run": services, "surviving-run-no-backlog": services, "limit-terms": "the driver has no partition, so an old leader learns of the new term",
 		},
-		standIns:   []standIn{{"limit", "limit-early", early}, {"linearizable-laf", "laf-early", early}},
-		mustRead:   []string{"client/answer/w1", "client/write/1", "om2/status", "om2/applied", "om2/ratis-applied", "om2/queued"},
-		free:       []string{"replicate", "learn", "serve"},
-		isAlsoFree: func(w *walker, e engine.EventInfo) bool { return e.Action == "elect" && w.setup.Is("oms", "1") },
-		mayTry:     mayTryRead, inputs: readInputs, respell: respellRead,
+		standIns:         []standIn{{"limit", "limit-early", early}, {"linearizable-laf", "laf-early", early}},
+		mustRead:         []string{"client/answer/w1", "client/write/1", "om2/status", "om2/applied", "om2/ratis-applied", "om2/queued"},
+		automaticActions: []string{"replicate", "learn", "serve"},
+		isAlsoAutomatic:  func(w *walker, e engine.EventInfo) bool { return e.Action == "elect" && w.setup.Is("oms", "1") },
+		mayTry:           mayTryReadEvent, driverInputs: readDriverInputs, normalizeCells: normalizeReadCells,
 		known: []knownDifference{{
 			reason: "Ratis refuses to hand the lead over from a leader that is not ready. The model allows it, as an election would.",
 			matches: func(d difference) bool {
-				return d.action == "elect" && d.key == happens && d.run.name == "transfer-before-ready"
+				return d.action == "elect" && d.key == canHappenKey && d.run.name == "transfer-before-ready"
 			},
 		}},
 		real: "one or three OMs with Ratis 3.2.1, and the client's calls. The bug showed as in the report.",
@@ -43,93 +43,100 @@ func hdds17579Report() *report {
 			"Linearizable reads were compared with the model's choice for Ratis 3.2.1, in which a read on the new leader can time out instead.",
 	}
 	const release = "om*-queue=edge"
-	return r.with(&suite{runs: readRuns, release: release}, &suite{runs: patchedReadRuns, release: release, isPatched: true})
+	return r.withSuites(&suite{planRuns: planReadRuns, release: release}, &suite{planRuns: planPatchedReadRuns, release: release, isPatched: true})
 }
 
-// Parts of runs.
+// These are sequences of events that several runs share.
 const (
-	ack    = "w1.c1.h1.a1."         // a write is acknowledged
-	window = ack + "el2.c2.h2.cf2." // om2 leads, and has not applied it
+	ackedWriteEvents    = "w1.c1.h1.a1."                      // a write is acknowledged
+	newLeaderLagsEvents = ackedWriteEvents + "el2.c2.h2.cf2." // om2 leads, and has not applied it
 	// An allow-follower read gets its index before Ratis reaches the startup entry.
-	earlyRead = ack + "el2.c2.h2.rd2-f.ix2.cf2"
+	earlyReadEvents = ackedWriteEvents + "el2.c2.h2.rd2-f.ix2.cf2"
 )
 
-// modes returns a read of each kind at an OM.
-func modes(om string) string { return strings.ReplaceAll("rdX-n.rdX-d.rdX-l.rdX-f.rdX-s.", "X", om) }
+// readEventsInAllModes returns the events of one read in each consistency mode at an OM.
+func readEventsInAllModes(om string) string {
+	return strings.ReplaceAll("rdX-n.rdX-d.rdX-l.rdX-f.rdX-s.", "X", om)
+}
 
-func readRuns(s *suite, dice *rand.Rand) []run {
+// planReadRuns plans the presets of HDDS-17579, handwritten runs and random runs, without a fix.
+func planReadRuns(s *suite, dice *rand.Rand) []run {
 	const lin = "shipped-lin"
-	routes := ack + modes("1") + modes("2") + "el2." + modes("1") + modes("2") + "c2.h2.cf2." + modes("2") + "a2.rd2-d"
-	all := append(s.presets(),
-		s.given("routes", "reads=any before=1", routes),
-		s.given("routes-lease", "reads=any before=1 lease=on", routes),
-		s.given("lease-before-ready", "lease=on reads=local-lease", ack+"el2.rd2-s"),
-		s.given("locks", "stall=on", ack+"st1-1.rd1-d.st1-2.rd1-d.rl1-1.rd1-d.rl1-2.rd1-d"),
-		s.given("transfer-before-ready", "terms=3", "el2.el1"),
-		s.given("read-then-drain", lin, window+"rd2-l.ix2.a2.s2.f2.to2"),
-		s.given("laf-early", lin, earlyRead),
-		s.given("read-before-ready", lin, ack+"el2.rd2-f.ix2.to2.c2.h2.cf2"),
-		s.given("skip", "shipped-skip", window+"rd2-f"),
-		s.given("single", "shipped-restart option=linearizable reads=allow-follower", "w1.c1.h1.a1.cx1.rs1.rd1-f.ix1"))
-	return byServers(s, slices.Concat(all, randomReads(s, dice, "", lin)))
+	routes := ackedWriteEvents + readEventsInAllModes("1") + readEventsInAllModes("2") + "el2." + readEventsInAllModes("1") + readEventsInAllModes("2") + "c2.h2.cf2." + readEventsInAllModes("2") + "a2.rd2-d"
+	all := append(s.planPresets(),
+		s.planEvents("routes", "reads=any before=1", routes),
+		s.planEvents("routes-lease", "reads=any before=1 lease=on", routes),
+		s.planEvents("lease-before-ready", "lease=on reads=local-lease", ackedWriteEvents+"el2.rd2-s"),
+		s.planEvents("locks", "stall=on", ackedWriteEvents+"st1-1.rd1-d.st1-2.rd1-d.rl1-1.rd1-d.rl1-2.rd1-d"),
+		s.planEvents("transfer-before-ready", "terms=3", "el2.el1"),
+		s.planEvents("read-then-drain", lin, newLeaderLagsEvents+"rd2-l.ix2.a2.s2.f2.to2"),
+		s.planEvents("laf-early", lin, earlyReadEvents),
+		s.planEvents("read-before-ready", lin, ackedWriteEvents+"el2.rd2-f.ix2.to2.c2.h2.cf2"),
+		s.planEvents("skip", "shipped-skip", newLeaderLagsEvents+"rd2-f"),
+		s.planEvents("single", "shipped-restart option=linearizable reads=allow-follower", "w1.c1.h1.a1.cx1.rs1.rd1-f.ix1"))
+	return sortByServerSettings(s, slices.Concat(all, planRandomReadRuns(s, dice, "", lin)))
 }
 
-func patchedReadRuns(s *suite, dice *rand.Rand) []run {
+func planPatchedReadRuns(s *suite, dice *rand.Rand) []run {
 	const lin = "term-check-lin"
-	all := append(s.presets(),
-		s.fixed("report", ".s2.f2.rd2-d"), s.fixed("minimal", ".a2.s2.f2.rd2-d"), s.fixed("admission", ".a2.s2.f2.w2"),
-		s.varied("patched-om1", "report", "om1=term-check", ""), s.varied("patched-om2", "patched", "om1=shipped", ""),
-		s.given("routes", "patched reads=any before=1", window+modes("2")+"a2."+modes("2")+"s2.f2.rd2-d"),
-		s.given("routes-lease", "patched reads=any before=1 lease=on", window+modes("2")+"a2.s2.f2.rd2-d"),
-		s.given("skip", "term-check-skip", window+"rd2-f.ix2"),
-		s.given("limit-early", lin, earlyRead),
-		s.given("laf-reject", "term-check-laf-reject-lin", window+"rd2-f.a2.rd2-f.s2.f2.rd2-f.ix2"))
-	return byServers(s, slices.Concat(all, randomReads(s, dice, "om1=term-check|term-check|shipped om2=term-check", lin)))
+	all := append(s.planPresets(),
+		s.planPatchedPreset("report", ".s2.f2.rd2-d"), s.planPatchedPreset("minimal", ".a2.s2.f2.rd2-d"), s.planPatchedPreset("admission", ".a2.s2.f2.w2"),
+		s.planPresetVariant("patched-om1", "report", "om1=term-check", ""), s.planPresetVariant("patched-om2", "patched", "om1=shipped", ""),
+		s.planEvents("routes", "patched reads=any before=1", newLeaderLagsEvents+readEventsInAllModes("2")+"a2."+readEventsInAllModes("2")+"s2.f2.rd2-d"),
+		s.planEvents("routes-lease", "patched reads=any before=1 lease=on", newLeaderLagsEvents+readEventsInAllModes("2")+"a2.s2.f2.rd2-d"),
+		s.planEvents("skip", "term-check-skip", newLeaderLagsEvents+"rd2-f.ix2"),
+		s.planEvents("limit-early", lin, earlyReadEvents),
+		s.planEvents("laf-reject", "term-check-laf-reject-lin", newLeaderLagsEvents+"rd2-f.a2.rd2-f.s2.f2.rd2-f.ix2"))
+	return sortByServerSettings(s, slices.Concat(all, planRandomReadRuns(s, dice, "om1=term-check|term-check|shipped om2=term-check", lin)))
 }
 
-// randomReads plans runs with drawn versions, and some in a setup with linearizable reads.
-func randomReads(s *suite, dice *rand.Rand, versions, linearizable string) []run {
+// planRandomReadRuns plans random runs with versions drawn from the given ones, and some in the
+// setup named linearizable.
+func planRandomReadRuns(s *suite, dice *rand.Rand, versions, linearizable string) []run {
 	weights := map[string]float64{"write": 1, "commit": 1, "hand": 1, "conf": 1, "apply": 0.7, "swap": 0.7, "flush": 0.7, "elect": 0.3, "read": 0.5, "index": 1, "timeout": 0.2}
 	var all []run
 	for i := range 12 {
-		words := draw(dice, versions+" reads=any first=full terms=2|3 lease=on|off")
+		words := drawRandomSetup(dice, versions+" reads=any first=full terms=2|3 lease=on|off")
 		if i >= 7 {
 			words = linearizable + " reads=any after=1"
 		}
-		all = append(all, s.random(fmt.Sprint("random-", i+1), words, 32, dice, weights))
+		all = append(all, s.planRandomRun(fmt.Sprint("random-", i+1), words, 32, dice, weights))
 	}
 	return all
 }
 
-// byServers sorts runs by the settings of their servers, because runs with the same share a ring.
-func byServers(s *suite, all []run) []run {
+// sortByServerSettings sorts runs by the settings of their servers, because consecutive runs with
+// equal settings reuse the running OMs.
+func sortByServerSettings(s *suite, all []run) []run {
 	servers := func(n run) string {
-		u := s.setup(n.setup)
+		u := s.mustParseSetup(n.setup)
 		return u.Get("oms") + u.Get("permits") + u.Get("option")
 	}
 	slices.SortStableFunc(all, func(a, b run) int { return strings.Compare(servers(b), servers(a)) })
 	return all
 }
 
-// mayTryRead leaves out the elections that a transfer cannot stand for, and those refusals which are only bounds of the model.
-func mayTryRead(w *walker, c engine.Choice) bool {
+// mayTryReadEvent reports whether a random run of HDDS-17579 may try an event. It excludes
+// elections that a leadership transfer cannot imitate, and events that only a bound of the model
+// refuses.
+func mayTryReadEvent(w *walker, c engine.Choice) bool {
 	switch action := c.Event.Action; {
 	case action == "elect":
-		return c.Reason == "" && !strings.Contains(c.Event.Code, "-") && slices.Contains(slices.Collect(maps.Values(w.cells())), "LEADER_AND_READY")
+		return c.Reason == "" && !strings.Contains(c.Event.Code, "-") && slices.Contains(slices.Collect(maps.Values(w.modelCells())), "LEADER_AND_READY")
 	case action == "timeout": // Only the timer of Ratis' queue is driven.
-		return c.Reason == "" && readIndex.MatchString(w.cells()["client/read"])
+		return c.Reason == "" && readIndex.MatchString(w.modelCells()["client/read"])
 	case c.Reason == "":
 		return true
 	case action == "hand": // Without a permit the updater would pass the gate, and wait behind it.
-		return w.cells()[c.Event.Component+"/permits"] != "0"
+		return w.modelCells()[c.Event.Component+"/permits"] != "0"
 	default:
 		return slices.Contains([]string{"commit", "conf", "apply", "swap", "flush"}, action)
 	}
 }
 
-// readInputs returns the number of keys, and for each OM which of its threads have events.
-func readInputs(u engine.Setup) map[string]string {
-	start := newWalker(nil, u).cells()
+// readDriverInputs returns the number of keys, and for each OM which of its threads have events.
+func readDriverInputs(u engine.Setup) map[string]string {
+	start := newWalker(nil, u).modelCells()
 	keys := 0
 	for start[fmt.Sprint("client/answer/w", keys+1)] != "" {
 		keys++
@@ -152,8 +159,9 @@ var (
 	writeNumber = regexp.MustCompile(`w\d+`)
 )
 
-// respellRead reduces the apply queue to its length and a write to its kind. Of an OM that only votes, it keeps the role and the log.
-func respellRead(c cells) {
+// normalizeReadCells reduces the apply queue to its length and a write to its kind. Of an OM that
+// only votes, it keeps the role and the log.
+func normalizeReadCells(c cells) {
 	for key, value := range c {
 		if value == "no answer" {
 			c[key] = "OMNotLeaderException"
@@ -166,22 +174,22 @@ func respellRead(c cells) {
 		for len(c[fmt.Sprint(om, "log/", last+1)]) > 1 {
 			last++
 		}
-		c[om+"last"], c[om+"read-index"] = strconv.Itoa(last), unknown
+		c[om+"last"], c[om+"read-index"] = strconv.Itoa(last), unknownValue
 		c[om+"queued"] = strconv.Itoa(len(strings.Fields(strings.TrimPrefix(c[om+"execution-queue"], "empty"))))
 		if c[om+"permits"] == "-" {
-			c[om+"permits"] = unknown
+			c[om+"permits"] = unknownValue
 		}
 		if c[om+"leader"] == "" {
-			c[om+"leader"] = unknown
+			c[om+"leader"] = unknownValue
 		}
 		if c[om+"commit"] != "" {
 			continue
 		}
 		for _, key := range strings.Fields("status commit ratis-applied start-index applied flushed queued permits buffer/current buffer/ready") {
-			c[om+key] = unknown
+			c[om+key] = unknownValue
 		}
 		for w := 1; c[fmt.Sprint("client/answer/w", w)] != ""; w++ {
-			c[fmt.Sprint(om, "key/w", w)], c[fmt.Sprint(om, "key-cache/w", w)] = unknown, unknown
+			c[fmt.Sprint(om, "key/w", w)], c[fmt.Sprint(om, "key-cache/w", w)] = unknownValue, unknownValue
 		}
 	}
 	if found := readIndex.FindStringSubmatch(c["client/read"]); found != nil {

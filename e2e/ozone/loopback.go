@@ -15,7 +15,7 @@ var loopbackAddress = regexp.MustCompile(`^((0{16}FFFF0000)?.{6}7F|0{24}01000000
 
 // checkLoopback returns an error if a process listens on an address that is not loopback.
 func checkLoopback(pid int) error {
-	addresses, err := listeners(pid)
+	addresses, err := listeningAddresses(pid)
 	for _, address := range addresses {
 		if !loopbackAddress.MatchString(address) {
 			return fmt.Errorf("a server listens on %s in /proc/%d/net, which is not loopback", address, pid)
@@ -24,8 +24,8 @@ func checkLoopback(pid int) error {
 	return err
 }
 
-// listeners returns the addresses on which a process listens, as /proc prints them.
-func listeners(pid int) (addresses []string, err error) {
+// listeningAddresses returns the addresses on which a process listens, as /proc prints them.
+func listeningAddresses(pid int) (addresses []string, err error) {
 	const listening = "0A"
 	files, err := filepath.Glob(fmt.Sprintf("/proc/%d/fd/*", pid))
 	if err != nil || len(files) == 0 {

@@ -20,8 +20,8 @@ import (
 	"slices"
 )
 
-// module is the folder of the drivers and the recordings.
-const module = "e2e/ozone"
+// ozoneDir is the folder of the drivers and the recordings.
+const ozoneDir = "e2e/ozone"
 
 // recordedSeed decides the random runs of the recordings.
 const recordedSeed = 3
@@ -29,11 +29,11 @@ const recordedSeed = 3
 // options are the flags of the command.
 type options struct {
 	seed        uint64
-	runs        *regexp.Regexp // nil: all for record, and those of report.live for live
+	runs        *regexp.Regexp // nil: all for record, and report.defaultLiveRuns for live
 	logs        string
 	isBuilt     bool
 	jars        []string // absolute paths, which come before the release's jars
-	commit      string   // of which those were built
+	commit      string   // the commit from which the jars were built
 	hasOwnPatch bool
 }
 
@@ -57,17 +57,17 @@ func main() {
 		flag.PrintDefaults()
 	}
 	flag.Parse()
-	do, ok := map[string]func(context.Context, *report, options) error{"record": record, "live": live}[flag.Arg(0)]
+	do, ok := map[string]func(context.Context, *report, options) error{"record": recordReport, "live": compareLive}[flag.Arg(0)]
 	if !ok {
 		flag.Usage()
 		os.Exit(2)
 	}
-	if err := o.check(flag.Arg(0), flag.Args()[1:]); err != nil {
+	if err := o.validate(flag.Arg(0), flag.Args()[1:]); err != nil {
 		fmt.Fprintln(os.Stderr, "ozone:", err)
 		os.Exit(2)
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
-	err := forReports(ctx, flag.Args()[1:], o, do)
+	err := buildAndRunForReports(ctx, flag.Args()[1:], o, do)
 	stop()
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "ozone:", err)
@@ -95,9 +95,9 @@ func findJars(path string) ([]string, error) {
 	return all, nil
 }
 
-// check returns an error if the options do not fit a command and its reports.
-func (o options) check(command string, ids []string) error {
-	all := reports()
+// validate returns an error if the options do not fit a command and its reports.
+func (o options) validate(command string, ids []string) error {
+	all := allReports()
 	recordsJars := command == "record" && o.jars != nil
 	for _, id := range ids {
 		i := slices.IndexFunc(all, func(r *report) bool { return r.scenario.ID == id })
@@ -121,20 +121,21 @@ func (o options) check(command string, ids []string) error {
 	return nil
 }
 
-// forReports builds the drivers, and calls do for the reports with the given IDs, or for all.
-func forReports(ctx context.Context, ids []string, o options, do func(context.Context, *report, options) error) error {
-	if _, err := os.Stat(filepath.Join(module, "pom.xml")); err != nil {
+// buildAndRunForReports builds the drivers, and calls do for the reports with the given IDs, or for
+// all.
+func buildAndRunForReports(ctx context.Context, ids []string, o options, do func(context.Context, *report, options) error) error {
+	if _, err := os.Stat(filepath.Join(ozoneDir, "pom.xml")); err != nil {
 		return errors.New("start this command from the top of the repository")
 	}
 	if !o.isBuilt {
-		maven := exec.CommandContext(ctx, "mvn", "--batch-mode", "--quiet", "--file", module)
+		maven := exec.CommandContext(ctx, "mvn", "--batch-mode", "--quiet", "--file", ozoneDir)
 		maven.Stdout, maven.Stderr = os.Stderr, os.Stderr
 		if err := maven.Run(); err != nil {
 			return fmt.Errorf("building the drivers with Maven: %w", err)
 		}
 	}
 	var failures []error
-	for _, r := range reports() {
+	for _, r := range allReports() {
 		if len(ids) == 0 || slices.Contains(ids, r.scenario.ID) {
 			if err := do(ctx, r, o); err != nil {
 				failures = append(failures, fmt.Errorf("%s: %w", r.scenario.ID, err))

@@ -14,43 +14,44 @@ import (
 	"interleave/engine/sentences"
 )
 
-// record writes what Ozone does in the runs of a report, and the summary for its page. It keeps a
-// recording even if it differs from the model, so that the difference can be settled without Java.
-// It leaves the recordings of other jars as they are.
-func record(ctx context.Context, r *report, o options) error {
+// recordReport writes what Ozone does in the runs of a report, and the summary for its page. It
+// keeps a recording even if it differs from the model, so that the difference can be settled
+// without Java. It leaves the recordings of other jars as they are.
+func recordReport(ctx context.Context, r *report, o options) error {
 	suites := r.suitesFor(o.jars != nil)
 	for _, s := range r.suites {
 		if !slices.Contains(suites, s) {
-			fmt.Fprintf(os.Stderr, "%s is kept, because it needs other jars\n", s.dataFile())
+			fmt.Fprintf(os.Stderr, "%s is kept, because it needs other jars\n", s.recordingFile())
 		}
 	}
 	isChosen := func(_ *suite, n run) bool { return o.runs == nil || o.runs.MatchString(n.name) }
-	seen, failure := observe(ctx, suites, isChosen, o)
+	seen, failure := executeSuites(ctx, suites, isChosen, o)
 	if ctx.Err() != nil || len(seen) == 0 {
 		return failure
 	}
 	for s, rec := range seen {
-		earlier, err := s.load(module)
+		earlier, err := s.loadRecording(ozoneDir)
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return errors.Join(failure, err)
 		}
-		rec = merge(s.plan(o.seed), rec, earlier, func(n run) bool { return isChosen(s, n) })
-		if err := os.WriteFile(filepath.Join(module, s.dataFile()), []byte(rec.String()), 0o644); err != nil {
+		rec = mergeRecordings(s.planWithSeed(o.seed), rec, earlier, func(n run) bool { return isChosen(s, n) })
+		if err := os.WriteFile(filepath.Join(ozoneDir, s.recordingFile()), []byte(rec.String()), 0o644); err != nil {
 			return errors.Join(failure, err)
 		}
 	}
-	summary, err := r.review(module)
+	summary, err := r.checkRecordings(ozoneDir)
 	return errors.Join(failure, err, os.WriteFile(r.summaryFile(), []byte(summary), 0o644))
 }
 
-// merge returns the recording of a plan. A run that was not chosen keeps its earlier recording, if
-// that is of the same build. A chosen one that has failed loses it, so that the tests fail too.
-func merge(plan []run, seen, earlier recording, isChosen func(run) bool) recording {
+// mergeRecordings returns the recording of a plan. A run that was not chosen keeps its earlier
+// recording, if that is of the same build. A chosen one that has failed loses it, so that the tests
+// fail too.
+func mergeRecordings(plan []run, seen, earlier recording, isChosen func(run) bool) recording {
 	rec := recording{version: seen.version}
 	for _, planned := range plan {
-		n, ok := seen.find(planned.name)
+		n, ok := seen.findRun(planned.name)
 		if !isChosen(planned) && earlier.version == seen.version {
-			n, ok = earlier.find(planned.name)
+			n, ok = earlier.findRun(planned.name)
 		}
 		if ok {
 			rec.runs = append(rec.runs, n)
@@ -59,47 +60,48 @@ func merge(plan []run, seen, earlier recording, isChosen func(run) bool) recordi
 	return rec
 }
 
-// live replays runs on Ozone, and fails if they differ from the model in an unknown way.
-func live(ctx context.Context, r *report, o options) error {
+// compareLive replays runs on Ozone, and fails if they differ from the model in an unknown way.
+func compareLive(ctx context.Context, r *report, o options) error {
 	suites := r.suitesFor(o.jars != nil)
-	seen, failure := observe(ctx, suites, o.isLive, o)
+	seen, failure := executeSuites(ctx, suites, o.selectsForLive, o)
 	failures := []error{failure}
 	for _, s := range suites {
 		rec := seen[s]
 		if len(rec.runs) == 0 {
 			continue
 		}
-		res, err := r.compare(rec, asRecorded)
+		res, err := r.compareRecording(rec, unchangedMachine)
 		fmt.Printf("%s: %s beside Ozone %s, with %s; %s\n", s.name(), sentences.Count(len(rec.runs), "run", "runs"), rec.version,
-			sentences.Count(res.changes, "changed value", "changed values"), sentences.Count(len(res.other), "unknown difference", "unknown differences"))
-		if failures = append(failures, err, res.unexplained()); o.runs == nil {
-			failures = append(failures, r.unread(res))
+			sentences.Count(res.changes, "changed value", "changed values"), sentences.Count(len(res.unknown), "unknown difference", "unknown differences"))
+		if failures = append(failures, err, res.checkUnknownDifferences()); o.runs == nil {
+			failures = append(failures, r.checkRequiredCellsChanged(res))
 		}
 	}
 	return errors.Join(failures...)
 }
 
-// isLive reports whether the command live takes a run.
-func (o options) isLive(s *suite, n run) bool {
+// selectsForLive reports whether the command "live" replays a run.
+func (o options) selectsForLive(s *suite, n run) bool {
 	switch {
 	case o.hasOwnPatch && !s.isAllPatched(n):
 		return false
 	case o.runs != nil:
 		return o.runs.MatchString(n.name)
 	}
-	return o.hasOwnPatch || slices.Contains(s.live, n.name)
+	return o.hasOwnPatch || slices.Contains(s.defaultLiveRuns, n.name)
 }
 
-// observe lets Ozone go through the chosen runs of some suites, and returns those that came to their
-// end. No run is tried twice. Unless -run has narrowed the choice, each hook must have fired.
-func observe(ctx context.Context, suites []*suite, isChosen func(*suite, run) bool, o options) (map[*suite]recording, error) {
+// executeSuites executes the chosen runs of some suites on Ozone, and returns the recordings of
+// those that finished. No run is tried twice. Unless -run has narrowed the choice, it fails if a
+// hook has never fired.
+func executeSuites(ctx context.Context, suites []*suite, isChosen func(*suite, run) bool, o options) (map[*suite]recording, error) {
 	const mostFailures = 3
 	var d *driver
 	defer func() { d.close() }()
 	var failures []error
 	all := map[*suite]recording{}
 	for _, s := range suites {
-		for _, planned := range s.plan(o.seed) {
+		for _, planned := range s.planWithSeed(o.seed) {
 			if !isChosen(s, planned) || len(failures) == mostFailures {
 				continue
 			}
@@ -110,7 +112,7 @@ func observe(ctx context.Context, suites []*suite, isChosen func(*suite, run) bo
 					return all, err
 				}
 			}
-			seen, err := d.play(s, planned)
+			seen, err := d.executeRun(s, planned)
 			outcome := sentences.Count(len(seen.steps), "step", "steps")
 			if err == nil {
 				all[s] = recording{d.version, append(all[s].runs, seen)}
@@ -118,7 +120,7 @@ func observe(ctx context.Context, suites []*suite, isChosen func(*suite, run) bo
 				all[s] = recording{d.version, all[s].runs} // also if it has no other run
 				d.close()                                  // The next run gets a new JVM.
 				d, outcome = nil, err.Error()
-				failures = append(failures, fmt.Errorf("run %s of %s failed at the end of: %s %s", seen.name, s.name(), seen.setup, seen.codes()))
+				failures = append(failures, fmt.Errorf("run %s of %s failed at the end of: %s %s", seen.name, s.name(), seen.setup, seen.joinedEventCodes()))
 			}
 			fmt.Fprintf(os.Stderr, "%s %s, %.1f s: %s\n", s.name(), seen.name, time.Since(began).Seconds(), outcome)
 		}
@@ -128,8 +130,8 @@ func observe(ctx context.Context, suites []*suite, isChosen func(*suite, run) bo
 		return all, errors.Join(failures...)
 	case d == nil:
 		return nil, errors.New("no run has such a name")
-	case o.runs == nil && len(d.idle) > 0:
-		return nil, fmt.Errorf("these hooks never fired, so the runs prove nothing: %s", strings.Join(d.idle, ", "))
+	case o.runs == nil && len(d.unfiredHooks) > 0:
+		return nil, fmt.Errorf("these hooks never fired, so the runs prove nothing: %s", strings.Join(d.unfiredHooks, ", "))
 	}
 	return all, nil
 }

@@ -20,14 +20,14 @@ var update = flag.Bool("update", false, "write the summaries of the reports agai
 
 // eachReport runs a subtest for each report.
 func eachReport(t *testing.T, test func(*testing.T, *report)) {
-	for _, r := range reports() {
+	for _, r := range allReports() {
 		t.Run(r.scenario.ID, func(t *testing.T) { test(t, r) })
 	}
 }
 
 // eachRecording runs a subtest for each suite, with what Ozone did.
 func eachRecording(t *testing.T, test func(*testing.T, *suite, recording)) {
-	for _, r := range reports() {
+	for _, r := range allReports() {
 		for _, s := range r.suites {
 			t.Run(s.name(), func(t *testing.T) { test(t, s, mustLoad(t, s)) })
 		}
@@ -36,16 +36,16 @@ func eachRecording(t *testing.T, test func(*testing.T, *suite, recording)) {
 
 func mustLoad(t *testing.T, s *suite) recording {
 	t.Helper()
-	rec, err := s.load(".")
+	rec, err := s.loadRecording(".")
 	if err != nil {
 		t.Fatal(err)
 	}
 	return rec
 }
 
-func mustCompare(t *testing.T, r *report, rec recording, build func(engine.Setup) (engine.Machine, error)) result {
+func mustCompare(t *testing.T, r *report, rec recording, build func(engine.Setup) (engine.Machine, error)) comparison {
 	t.Helper()
-	res, err := r.compare(rec, build)
+	res, err := r.compareRecording(rec, build)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -55,7 +55,7 @@ func mustCompare(t *testing.T, r *report, rec recording, build func(engine.Setup
 // TestModelsAgree fails for a difference that is not known, and for a known one that is gone.
 func TestModelsAgree(t *testing.T) {
 	eachReport(t, func(t *testing.T, r *report) {
-		summary, err := r.review(".")
+		summary, err := r.checkRecordings(".")
 		if err != nil {
 			t.Error(err)
 		}
@@ -77,19 +77,19 @@ func TestRecordingsAreComplete(t *testing.T) {
 	}
 	eachRecording(t, func(t *testing.T, s *suite, rec recording) {
 		const mostBytes = 300_000
-		if text, _ := os.ReadFile(s.dataFile()); rec.String() != string(text) || len(text) > mostBytes {
-			t.Errorf("%s is not as the command writes it, or has more than %d bytes", s.dataFile(), mostBytes)
+		if text, _ := os.ReadFile(s.recordingFile()); rec.String() != string(text) || len(text) > mostBytes {
+			t.Errorf("%s is not as the command writes it, or has more than %d bytes", s.recordingFile(), mostBytes)
 		}
 		if s.needsMaster != strings.HasPrefix(rec.version, "master ") || !s.needsMaster && !strings.Contains(string(pom), "<ozone.version>"+rec.version+"<") {
 			t.Errorf("the data is of Ozone %s, and the suite or pom.xml names another build", rec.version)
 		}
 		planned := func(a, b step) bool { return slices.Equal(a.codes, b.codes) }
-		for _, want := range s.plan(recordedSeed) {
-			seen, ok := rec.find(want.name)
+		for _, want := range s.planWithSeed(recordedSeed) {
+			seen, ok := rec.findRun(want.name)
 			if !ok || !strings.HasPrefix(want.name, "random-") && (seen.setup != want.setup || !slices.EqualFunc(seen.steps, want.steps, planned)) {
 				t.Errorf("the run %s is not recorded as it is planned: go run ./e2e/ozone record %s", want.name, s.scenario.ID)
 			}
-			if !s.hasCode(s.setup(want.setup)) {
+			if !s.coversSetup(s.mustParseSetup(want.setup)) {
 				t.Errorf("the run %s has code that does not belong to this suite: %s", want.name, want.setup)
 			}
 		}
@@ -99,7 +99,7 @@ func TestRecordingsAreComplete(t *testing.T) {
 // TestNamesExist checks the presets and runs that a report refers to, and that live takes a patched run.
 func TestNamesExist(t *testing.T) {
 	eachReport(t, func(t *testing.T, r *report) {
-		presets, runs := slices.Collect(maps.Keys(r.undriven)), slices.Concat(r.live, r.harmfulSetups)
+		presets, runs := slices.Collect(maps.Keys(r.skippedPresets)), slices.Concat(r.defaultLiveRuns, r.harmfulSetups)
 		for _, other := range r.standIns {
 			presets, runs = append(presets, other.preset), append(runs, other.run)
 		}
@@ -110,8 +110,8 @@ func TestNamesExist(t *testing.T) {
 		}
 		for _, s := range r.suites {
 			rec := mustLoad(t, s)
-			runs = slices.DeleteFunc(runs, func(name string) bool { _, ok := rec.find(name); return ok })
-			if !slices.ContainsFunc(rec.runs, func(n run) bool { return options{}.isLive(s, n) }) {
+			runs = slices.DeleteFunc(runs, func(name string) bool { _, ok := rec.findRun(name); return ok })
+			if !slices.ContainsFunc(rec.runs, func(n run) bool { return options{}.selectsForLive(s, n) }) {
 				t.Errorf("live takes no run of %s", s.name())
 			}
 		}
@@ -127,16 +127,16 @@ func TestEveryTransitionOfOneOM(t *testing.T) {
 		setup               string
 		codes               []string
 		states, transitions int
-	}{{"shipped", oneOM, 74, 128}, {"patched", onePatchedOM, 86, 153}} {
+	}{{"shipped", om1Events, 74, 128}, {"patched", patchedOM1Events, 86, 153}} {
 		s := r.suites[i]
 		states, taken := map[engine.State]bool{}, map[attempt]bool{}
 		for _, seen := range mustLoad(t, s).runs {
-			w := newWalker(r, s.setup(want.setup))
+			w := newWalker(r, s.mustParseSetup(want.setup))
 			for _, next := range seen.steps {
 				if seen.setup != w.setup.Words() || !slices.Contains(want.codes, next.codes[0]) {
 					break
 				}
-				if a := (attempt{w.state, next.codes[0]}); w.do(a.code) {
+				if a := (attempt{w.state, next.codes[0]}); w.applyEvent(a.code) {
 					taken[a] = true
 				}
 				states[w.state] = true
@@ -166,7 +166,7 @@ func TestListeners(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer server.Close()
-	got, err := listeners(os.Getpid())
+	got, err := listeningAddresses(os.Getpid())
 	if runtime.GOOS != "linux" {
 		if err == nil {
 			t.Error("a system without /proc passes the check")

@@ -7,10 +7,10 @@ import (
 	"strings"
 )
 
-// cells are values by the key of their cell.
+// cells maps the key of a cell to its value.
 type cells map[string]string
 
-// recording is what a build of Ozone did in some runs.
+// recording holds the steps and values of some runs on one build of Ozone.
 type recording struct {
 	version string // "2.2.0", or "master 78d5650c"
 	runs    []run
@@ -29,19 +29,20 @@ type step struct {
 	cells     cells // all that Ozone holds afterwards
 }
 
-// find returns the run with a name.
-func (rec recording) find(name string) (run, bool) {
+// findRun returns the run with a name.
+func (rec recording) findRun(name string) (run, bool) {
 	if i := slices.IndexFunc(rec.runs, func(n run) bool { return n.name == name }); i >= 0 {
 		return rec.runs[i], true
 	}
 	return run{}, false
 }
 
-// codes returns the events that were not refused, as links have them.
-func (r run) codes() string { return strings.Join(r.events(), ".") }
+// joinedEventCodes returns the codes of the events that were not refused, joined by dots as in a
+// link.
+func (r run) joinedEventCodes() string { return strings.Join(r.eventCodes(), ".") }
 
-// events returns the codes of the events that were not refused.
-func (r run) events() []string {
+// eventCodes returns the codes of the events that were not refused.
+func (r run) eventCodes() []string {
 	var all []string
 	for _, s := range r.steps {
 		if !s.isRefused {

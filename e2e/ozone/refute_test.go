@@ -14,13 +14,13 @@ import (
 // refutes reports whether some run of a recording differs from the machine that build returns for it.
 func refutes(t *testing.T, s *suite, rec recording, build func(engine.Setup) (engine.Machine, error)) bool {
 	t.Helper()
-	return slices.ContainsFunc(rec.runs, func(n run) bool { return len(mustCompare(t, s.report, recording{runs: []run{n}}, build).other) > 0 })
+	return slices.ContainsFunc(rec.runs, func(n run) bool { return len(mustCompare(t, s.report, recording{runs: []run{n}}, build).unknown) > 0 })
 }
 
 // replacing returns the builder of machines in which each component with one version has another.
 func replacing(s *suite, version, other string) func(engine.Setup) (engine.Machine, error) {
 	return func(u engine.Setup) (engine.Machine, error) {
-		changes := slices.DeleteFunc(s.versions(u), func(a engine.Assignment) bool { return a.Choice != version })
+		changes := slices.DeleteFunc(s.componentVersions(u), func(a engine.Assignment) bool { return a.Choice != version })
 		for i := range changes {
 			changes[i].Choice = other
 		}
@@ -43,14 +43,14 @@ func TestOtherVersionsDisagree(t *testing.T) {
 	}
 	eachRecording(t, func(t *testing.T, s *suite, rec recording) {
 		if !s.isPatched {
-			if version := s.versions(s.setup(""))[0].Choice; !refutes(t, s, rec, replacing(s, version, s.patch())) {
-				t.Errorf("the data fits the model with %s", s.patch())
+			if version := s.componentVersions(s.mustParseSetup(""))[0].Choice; !refutes(t, s, rec, replacing(s, version, s.patchVersion())) {
+				t.Errorf("the data fits the model with %s", s.patchVersion())
 			}
 			return
 		}
 		for _, fix := range s.fixes {
 			own := recording{runs: slices.DeleteFunc(slices.Clone(rec.runs), func(n run) bool {
-				return !slices.ContainsFunc(s.versions(s.setup(n.setup)), func(a engine.Assignment) bool { return a.Choice == fix })
+				return !slices.ContainsFunc(s.componentVersions(s.mustParseSetup(n.setup)), func(a engine.Assignment) bool { return a.Choice == fix })
 			})}
 			for _, other := range s.scenario.Switches[0].Choices {
 				want := other.Key != fix && !slices.Contains(alike[fix], other.Key)
@@ -90,7 +90,7 @@ func TestBrokenRulesDisagree(t *testing.T) {
 func liveRuns(s *suite, rec recording, isKept func(key string) bool) recording {
 	var live recording
 	for _, n := range rec.runs {
-		if (options{}).isLive(s, n) {
+		if (options{}).selectsForLive(s, n) {
 			n.steps = slices.Clone(n.steps)
 			for i := range n.steps {
 				n.steps[i].cells = maps.Clone(n.steps[i].cells)
@@ -105,17 +105,17 @@ func liveRuns(s *suite, rec recording, isKept func(key string) bool) recording {
 // TestDriverMustRead checks that a driver fails if it reads nothing, or leaves out a cell that shows the bug.
 func TestDriverMustRead(t *testing.T) {
 	eachRecording(t, func(t *testing.T, s *suite, rec recording) {
-		without := func(lost string) result {
-			return mustCompare(t, s.report, liveRuns(s, rec, func(key string) bool { return key != lost && lost != "all" }), asRecorded)
+		without := func(lost string) comparison {
+			return mustCompare(t, s.report, liveRuns(s, rec, func(key string) bool { return key != lost && lost != "all" }), unchangedMachine)
 		}
-		if err := s.unread(without("none")); err != nil || len(s.mustRead) == 0 {
+		if err := s.checkRequiredCellsChanged(without("none")); err != nil || len(s.mustRead) == 0 {
 			t.Errorf("the live runs must read %q: %v", s.mustRead, err)
 		}
-		if without("all").unexplained() == nil {
+		if without("all").checkUnknownDifferences() == nil {
 			t.Error("runs without any value agree with the model")
 		}
 		for _, key := range s.mustRead {
-			if s.unread(without(key)) == nil {
+			if s.checkRequiredCellsChanged(without(key)) == nil {
 				t.Errorf("runs without %s pass", key)
 			}
 		}
@@ -123,13 +123,13 @@ func TestDriverMustRead(t *testing.T) {
 }
 
 func TestAbsentRecordingFails(t *testing.T) {
-	if _, err := hdds16804Report().review(t.TempDir()); !errors.Is(err, fs.ErrNotExist) {
+	if _, err := hdds16804Report().checkRecordings(t.TempDir()); !errors.Is(err, fs.ErrNotExist) {
 		t.Errorf("a folder without recordings gives the error %v", err)
 	}
 }
 
 func TestKnownDifferenceThatIsGone(t *testing.T) {
-	if err := hdds17579Report().unseen(nil); err == nil {
+	if err := hdds17579Report().checkKnownDifferencesOccur(nil); err == nil {
 		t.Error("a recording without runs has every known difference")
 	}
 }
@@ -143,7 +143,7 @@ func TestOnlyChangesCount(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if res := mustCompare(t, hdds17458Report(), rec, asRecorded); res.values != 8 || res.changes != 2 || res.unexplained() != nil {
-		t.Errorf("%d values and %d changes, want 8 and 2; %v", res.values, res.changes, res.unexplained())
+	if res := mustCompare(t, hdds17458Report(), rec, unchangedMachine); res.values != 8 || res.changes != 2 || res.checkUnknownDifferences() != nil {
+		t.Errorf("%d values and %d changes, want 8 and 2; %v", res.values, res.changes, res.checkUnknownDifferences())
 	}
 }

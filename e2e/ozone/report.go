@@ -15,33 +15,37 @@ type report struct {
 	suites   []*suite
 	// fixes has the versions of the model that Patches.java puts into Ozone.
 	fixes []string
-	// live has the runs that the command live takes by default. Together they make every hook fire.
-	live []string
-	// undriven says why presets are not among the runs, although the driver has their code.
-	undriven map[string]string
-	standIns []standIn
+	// defaultLiveRuns names the runs that the command "live" replays by default. Together they make
+	// every hook fire.
+	defaultLiveRuns []string
+	// skippedPresets maps each preset that is not run, although the driver has its code, to the
+	// reason.
+	skippedPresets map[string]string
+	standIns       []standIn
 	// harmfulSetups has declared setups in which the run of the same name shows the bug.
 	harmfulSetups []string
-	// free has the actions that Ozone takes by itself. isAlsoFree may add single events.
-	free       []string
-	isAlsoFree func(w *walker, e engine.EventInfo) bool
+	// automaticActions lists the actions that Ozone takes by itself. isAlsoAutomatic may add single
+	// events.
+	automaticActions []string
+	isAlsoAutomatic  func(w *walker, e engine.EventInfo) bool
 	// mayTry reports whether a random run may try an event, which the model may refuse.
 	mayTry func(w *walker, c engine.Choice) bool
-	// inputs returns what the driver needs beside the choices of a setup. It may be nil.
-	inputs func(engine.Setup) map[string]string
+	// driverInputs returns what the driver needs beside the choices of a setup. It may be nil.
+	driverInputs func(engine.Setup) map[string]string
 	// startsServers is true if events start servers, so that any step may open a socket.
 	startsServers bool
-	// respell changes the cells of the model into those that the driver reads. A cell that it sets to
-	// unknown is not compared.
-	respell func(c cells)
+	// normalizeCells converts the model's cells in place to the form that the driver reports. A
+	// cell that it sets to unknownValue is not compared.
+	normalizeCells func(c cells)
 	// mustRead has the cells that show the bug. Each recording must compare a change of each.
 	mustRead []string
 	known    []knownDifference
-	// The words of the report's page.
+	// These texts go on the report's page.
 	real, hooks, mocked, notRun string
 }
 
-// suite is the runs of a report on one build of Ozone, with or without fixes. It has one recording.
+// suite is the set of a report's runs on one build of Ozone, with or without fixes. It has one
+// recording.
 type suite struct {
 	*report
 	isPatched bool
@@ -49,22 +53,23 @@ type suite struct {
 	needsMaster bool
 	// release has the choices of the model that stand for the release, such as "d*=release".
 	release string
-	// runs plans all runs.
-	runs func(s *suite, dice *rand.Rand) []run
+	// planRuns returns all runs of the suite, and draws the random ones from dice.
+	planRuns func(s *suite, dice *rand.Rand) []run
 }
 
-// standIn is a run that shows what a preset shows, where Ozone cannot take the preset's own events.
+// standIn names a run that replaces a preset whose own events Ozone cannot take, and says what it
+// changes.
 type standIn struct{ preset, run, change string }
 
-// unknown is the value of a cell about which the model says nothing.
-const unknown = "?"
+// unknownValue is the value of a cell about which the model says nothing.
+const unknownValue = "?"
 
-func reports() []*report {
+func allReports() []*report {
 	return []*report{hdds17458Report(), hdds17579Report(), hdds16832Report(), hdds16804Report(), hdds16810Report()}
 }
 
-// with gives a report its suites, and returns it.
-func (r *report) with(suites ...*suite) *report {
+// withSuites gives a report its suites, and returns it.
+func (r *report) withSuites(suites ...*suite) *report {
 	for _, s := range suites {
 		s.report = r
 	}
@@ -87,12 +92,14 @@ func (r *report) summaryFile() string {
 	return filepath.Join("scenarios", strings.ReplaceAll(r.scenario.ID, "-", ""), "compared.txt")
 }
 
-func (r *report) isFree(w *walker, e engine.EventInfo) bool {
-	return slices.Contains(r.free, e.Action) || r.isAlsoFree != nil && r.isAlsoFree(w, e)
+// isAutomatic reports whether Ozone takes an event by itself, so that the driver need not trigger
+// it.
+func (r *report) isAutomatic(w *walker, e engine.EventInfo) bool {
+	return slices.Contains(r.automaticActions, e.Action) || r.isAlsoAutomatic != nil && r.isAlsoAutomatic(w, e)
 }
 
-// versions returns the version of each component that a setup has.
-func (r *report) versions(u engine.Setup) []engine.Assignment {
+// componentVersions returns the version of each component that a setup has.
+func (r *report) componentVersions(u engine.Setup) []engine.Assignment {
 	var all []engine.Assignment
 	for _, sw := range r.scenario.Switches {
 		if sw.Version && (sw.Absent == nil || sw.Absent(u) == "") {
@@ -102,14 +109,14 @@ func (r *report) versions(u engine.Setup) []engine.Assignment {
 	return all
 }
 
-// patch returns the version that is the patch of the report.
-func (r *report) patch() string {
+// patchVersion returns the version that is the patch of the report.
+func (r *report) patchVersion() string {
 	u, _ := r.scenario.Patched()
-	return r.versions(u)[0].Choice
+	return r.componentVersions(u)[0].Choice
 }
 
-// variant returns "", "patched", "master" or "master-patched".
-func (s *suite) variant() string {
+// variantName returns "", "patched", "master" or "master-patched".
+func (s *suite) variantName() string {
 	var parts []string
 	if s.needsMaster {
 		parts = append(parts, "master")
@@ -120,14 +127,15 @@ func (s *suite) variant() string {
 	return strings.Join(parts, "-")
 }
 
-func (s *suite) name() string { return strings.TrimSuffix(s.scenario.ID+"-"+s.variant(), "-") }
+func (s *suite) name() string { return strings.TrimSuffix(s.scenario.ID+"-"+s.variantName(), "-") }
 
-func (s *suite) dataFile() string { return filepath.Join("testdata", s.name()+".txt") }
+func (s *suite) recordingFile() string { return filepath.Join("testdata", s.name()+".txt") }
 
-func (s *suite) plan(seed uint64) []run { return s.runs(s, rand.New(rand.NewPCG(seed, 0))) }
+func (s *suite) planWithSeed(seed uint64) []run { return s.planRuns(s, rand.New(rand.NewPCG(seed, 0))) }
 
-// setup returns the setup of some words, for the release. It panics if the words are wrong.
-func (s *suite) setup(words string) engine.Setup {
+// mustParseSetup returns the setup that words describe, with the choices that stand for the
+// release. It panics if the words are invalid.
+func (s *suite) mustParseSetup(words string) engine.Setup {
 	u, err := s.scenario.Setup(words + " " + s.release)
 	if err != nil {
 		panic(err)
@@ -135,9 +143,9 @@ func (s *suite) setup(words string) engine.Setup {
 	return u
 }
 
-// hasCode reports whether a setup belongs to the suite: each switch is at its default, the release
-// or a fix, and it has a fix if the suite is patched.
-func (s *suite) hasCode(u engine.Setup) bool {
+// coversSetup reports whether a setup belongs to the suite: each switch is at its default, the
+// release or a fix, and it has a fix if the suite is patched.
+func (s *suite) coversSetup(u engine.Setup) bool {
 	hasFix := false
 	for _, sw := range s.scenario.Switches {
 		switch choice := u.Get(sw.Key); {
@@ -152,5 +160,5 @@ func (s *suite) hasCode(u engine.Setup) bool {
 
 // isAllPatched reports whether each component of a run has the patch of the report.
 func (s *suite) isAllPatched(n run) bool {
-	return !slices.ContainsFunc(s.versions(s.setup(n.setup)), func(a engine.Assignment) bool { return a.Choice != s.patch() })
+	return !slices.ContainsFunc(s.componentVersions(s.mustParseSetup(n.setup)), func(a engine.Assignment) bool { return a.Choice != s.patchVersion() })
 }

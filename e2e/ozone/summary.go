@@ -16,46 +16,46 @@ import (
 // fixedSuffix ends the name of a run that takes a preset of the bug with the patch.
 const fixedSuffix = "-fixed"
 
-// load reads the recording of a suite from below a folder.
-func (s *suite) load(folder string) (recording, error) {
-	text, err := os.ReadFile(filepath.Join(folder, s.dataFile()))
+// loadRecording reads the suite's recording from the testdata of a folder.
+func (s *suite) loadRecording(folder string) (recording, error) {
+	text, err := os.ReadFile(filepath.Join(folder, s.recordingFile()))
 	if err != nil {
 		return recording{}, err
 	}
 	return parseRecording(string(text))
 }
 
-// review compares all recordings of a report with its model, and returns the text of compared.txt.
-// The error lists each recording that is absent or reads too little, each difference that is not
-// known, and each known one that is gone.
-func (r *report) review(folder string) (string, error) {
+// checkRecordings compares all recordings of a report with its model, and returns the text of
+// compared.txt. The error lists missing recordings, required cells that never change, unknown
+// differences, and known ones that no longer occur.
+func (r *report) checkRecordings(folder string) (string, error) {
 	var failures []error
 	var listed []compared.Run
-	total := tally{known: map[string]int{}, runs: map[string]int{}}
+	total := recordingTotals{known: map[string]int{}, runs: map[string]int{}}
 	for _, s := range r.suites {
-		rec, err := s.load(folder)
+		rec, err := s.loadRecording(folder)
 		if err != nil {
 			failures = append(failures, err)
 			continue
 		}
-		res, err := r.compare(rec, asRecorded)
-		if err = errors.Join(err, res.unexplained(), r.unread(res)); err != nil {
+		res, err := r.compareRecording(rec, unchangedMachine)
+		if err = errors.Join(err, res.checkUnknownDifferences(), r.checkRequiredCellsChanged(res)); err != nil {
 			failures = append(failures, fmt.Errorf("%s: %w", s.name(), err))
 		}
 		total.add(s, rec, res)
-		listed = append(listed, s.outcomes(rec, res)...)
+		listed = append(listed, s.presetOutcomes(rec, res)...)
 	}
-	return r.summary(total, listed), errors.Join(append(failures, r.unseen(total.known))...)
+	return r.summaryText(total, listed), errors.Join(append(failures, r.checkKnownDifferencesOccur(total.known))...)
 }
 
-// tally sums up the recordings of a report.
-type tally struct {
+// recordingTotals sums up the recordings of a report.
+type recordingTotals struct {
 	builds           []string
 	runs, known      map[string]int // by build, and by reason
 	patched, changes int
 }
 
-func (t *tally) add(s *suite, rec recording, res result) {
+func (t *recordingTotals) add(s *suite, rec recording, res comparison) {
 	if !slices.Contains(t.builds, rec.version) {
 		t.builds = append(t.builds, rec.version)
 	}
@@ -68,8 +68,8 @@ func (t *tally) add(s *suite, rec recording, res result) {
 	}
 }
 
-// summary returns the paragraphs of the report's page, one on a line.
-func (r *report) summary(total tally, listed []compared.Run) string {
+// summaryText returns the paragraphs of the report's page, one on a line.
+func (r *report) summaryText(total recordingTotals, listed []compared.Run) string {
 	var builds []string
 	for _, build := range total.builds {
 		builds = append(builds, sentences.Count(total.runs[build], "run", "runs")+" beside Ozone "+build)
@@ -91,9 +91,9 @@ func (r *report) summary(total tally, listed []compared.Run) string {
 	return strings.Join(append(lines, compared.Lines(listed)...), "\n") + "\n"
 }
 
-// outcomes returns what a recording says about the presets. Rules are judged in the model, so only a
-// run in which Ozone agreed with it to the end can reproduce a preset.
-func (s *suite) outcomes(rec recording, res result) []compared.Run {
+// presetOutcomes returns what a recording says about the presets. Rules are judged in the model, so
+// only a run in which Ozone agreed with it to the end can reproduce a preset.
+func (s *suite) presetOutcomes(rec recording, res comparison) []compared.Run {
 	var all []compared.Run
 	entry := func(name string) compared.Run {
 		return compared.Run{Preset: name, Build: "Ozone " + rec.version, Patched: s.isPatched}
@@ -101,21 +101,21 @@ func (s *suite) outcomes(rec recording, res result) []compared.Run {
 	for _, p := range s.scenario.Presets {
 		u, schedule, _ := s.scenario.Preset(p.Name)
 		events := strings.Split(s.scenario.Codes(schedule), ".")
-		isHarmful := s.harms(u, events, p.Headline)
+		isHarmful := s.breaksRule(u, events, p.Headline)
 		endsWith := func(seen run, harm bool) bool {
-			return !res.parted[seen.name] && s.harms(s.setup(seen.setup), seen.events(), p.Headline) == harm
+			return !res.diverged[seen.name] && s.breaksRule(s.mustParseSetup(seen.setup), seen.eventCodes(), p.Headline) == harm
 		}
-		if seen, ok := rec.find(p.Name + fixedSuffix); ok && endsWith(seen, false) && s.harms(s.setup(u.Words()), events, p.Headline) {
+		if seen, ok := rec.findRun(p.Name + fixedSuffix); ok && endsWith(seen, false) && s.breaksRule(s.mustParseSetup(u.Words()), events, p.Headline) {
 			fixed := entry(p.Name)
 			fixed.Fixed = true
 			all = append(all, fixed)
 		}
 		own := entry(p.Name)
-		seen, wasRun := rec.find(p.Name)
-		wasRun = wasRun && slices.Equal(s.versions(u), s.versions(s.setup(seen.setup)))
-		own.Reproduced = wasRun && endsWith(seen, isHarmful) && s.tookAll(seen, events)
+		seen, wasRun := rec.findRun(p.Name)
+		wasRun = wasRun && slices.Equal(s.componentVersions(u), s.componentVersions(s.mustParseSetup(seen.setup)))
+		own.Reproduced = wasRun && endsWith(seen, isHarmful) && s.containsAllEvents(seen, events)
 		for _, other := range s.standIns {
-			if seen, ok := rec.find(other.run); ok && other.preset == p.Name && !own.Reproduced && s.hasCode(u) {
+			if seen, ok := rec.findRun(other.run); ok && other.preset == p.Name && !own.Reproduced && s.coversSetup(u) {
 				wasRun, own.Reproduced, own.Change = true, endsWith(seen, isHarmful), other.change
 			}
 		}
@@ -125,22 +125,22 @@ func (s *suite) outcomes(rec recording, res result) []compared.Run {
 	}
 	bug, _ := s.scenario.ReportPreset()
 	for _, name := range s.harmfulSetups {
-		if seen, ok := rec.find(name); ok {
+		if seen, ok := rec.findRun(name); ok {
 			own := entry(name)
-			own.Reproduced = !res.parted[name] && s.harms(s.setup(name), seen.events(), bug.Headline)
+			own.Reproduced = !res.diverged[name] && s.breaksRule(s.mustParseSetup(name), seen.eventCodes(), bug.Headline)
 			all = append(all, own)
 		}
 	}
 	return all
 }
 
-// harms reports whether some events break a rule of the model. A liveness rule counts if it is not
-// met at their end.
-func (r *report) harms(u engine.Setup, events []string, rule string) bool {
+// breaksRule reports whether some events break a rule of the model. A liveness rule counts if it is
+// not met at their end.
+func (r *report) breaksRule(u engine.Setup, events []string, rule string) bool {
 	w := newWalker(r, u)
 	var last engine.Verdict
 	for _, code := range events {
-		w.do(code)
+		w.applyEvent(code)
 		verdicts := w.machine.Check(w.state)
 		if last = verdicts[slices.IndexFunc(verdicts, func(v engine.Verdict) bool { return v.Property == rule })]; last.Outcome == engine.Broken {
 			return true
@@ -149,9 +149,10 @@ func (r *report) harms(u engine.Setup, events []string, rule string) bool {
 	return last.Kind == engine.KindEventually && last.Reason != ""
 }
 
-// tookAll reports whether each of some events happened in a run, at least as often.
-func (r *report) tookAll(seen run, events []string) bool {
-	left := seen.events()
+// containsAllEvents reports whether each of the events happened in a run, at least as often as it
+// is listed.
+func (r *report) containsAllEvents(seen run, events []string) bool {
+	left := seen.eventCodes()
 	for _, code := range events {
 		i := slices.Index(left, code)
 		if i < 0 {

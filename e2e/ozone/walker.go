@@ -10,24 +10,24 @@ import (
 	"interleave/engine"
 )
 
-// walker is a model in the middle of a run.
+// walker steps a model through a run, and collects the steps that it plans.
 type walker struct {
 	report  *report
 	setup   engine.Setup
 	machine engine.Machine
 	state   engine.State
 	tallies engine.Tallies
-	steps   []step // that add has planned
+	steps   []step // the steps that planStep has planned
 }
 
-func newWalker(r *report, u engine.Setup) *walker { return walkerOn(r, u, u.Machine()) }
+func newWalker(r *report, u engine.Setup) *walker { return newWalkerOnMachine(r, u, u.Machine()) }
 
-func walkerOn(r *report, u engine.Setup, m engine.Machine) *walker {
+func newWalkerOnMachine(r *report, u engine.Setup, m engine.Machine) *walker {
 	return &walker{report: r, setup: u, machine: m, state: m.Start(), tallies: engine.Tallies{}}
 }
 
-// event returns the event with a code. It panics if there is none.
-func (w *walker) event(code string) engine.EventInfo {
+// mustFindEvent returns the event with a code. It panics if there is none.
+func (w *walker) mustFindEvent(code string) engine.EventInfo {
 	i, ok := w.machine.Find(code)
 	if !ok {
 		panic(fmt.Sprintf("%s has no event %q", w.report.scenario.ID, code))
@@ -35,9 +35,9 @@ func (w *walker) event(code string) engine.EventInfo {
 	return w.machine.Events()[i]
 }
 
-// do lets an event happen, and reports whether it could.
-func (w *walker) do(code string) bool {
-	i, _ := w.machine.Find(w.event(code).Code)
+// applyEvent applies an event to the model, and reports whether it could happen.
+func (w *walker) applyEvent(code string) bool {
+	i, _ := w.machine.Find(w.mustFindEvent(code).Code)
 	next, effects, reason := w.machine.Step(w.state, i)
 	w.state = next
 	for cell, count := range effects.Counted {
@@ -46,16 +46,16 @@ func (w *walker) do(code string) bool {
 	return reason == ""
 }
 
-// follow takes the events of a step, and reports whether the first one could happen.
-func (w *walker) follow(codes []string) bool {
-	happened := w.do(codes[0])
+// applyStep applies the events of a step, and reports whether the first one could happen.
+func (w *walker) applyStep(codes []string) bool {
+	happened := w.applyEvent(codes[0])
 	for _, code := range codes[1:] {
-		w.do(code)
+		w.applyEvent(code)
 	}
 	return happened
 }
 
-func (w *walker) cells() cells {
+func (w *walker) modelCells() cells {
 	all := cells{}
 	for c := range w.machine.View(w.state, w.tallies).Cells() {
 		all[c.Full()] = c.Value
@@ -63,79 +63,82 @@ func (w *walker) cells() cells {
 	return all
 }
 
-// driverCells returns the cells as the driver spells them.
+// driverCells returns the model's cells in the form that the driver reports.
 func (w *walker) driverCells() cells {
-	all := w.cells()
-	if w.report.respell != nil {
-		w.report.respell(all)
+	all := w.modelCells()
+	if w.report.normalizeCells != nil {
+		w.report.normalizeCells(all)
 	}
 	return all
 }
 
-// add plans a step: an event, and after it all that Ozone takes by itself, as early as the model allows.
-func (w *walker) add(code string) {
+// planStep plans and applies a step: an event, followed by all events that Ozone takes by itself,
+// as early as the model allows.
+func (w *walker) planStep(code string) {
 	s := step{codes: []string{code}}
-	for happened := w.do(code); happened; {
+	for happened := w.applyEvent(code); happened; {
 		choices := w.machine.Choices(w.state)
-		i := slices.IndexFunc(choices, func(c engine.Choice) bool { return c.Reason == "" && w.report.isFree(w, c.Event) })
+		i := slices.IndexFunc(choices, func(c engine.Choice) bool { return c.Reason == "" && w.report.isAutomatic(w, c.Event) })
 		if happened = i >= 0; happened {
 			s.codes = append(s.codes, choices[i].Event.Code)
-			w.do(choices[i].Event.Code)
+			w.applyEvent(choices[i].Event.Code)
 		}
 	}
 	w.steps = append(w.steps, s)
 }
 
-func (w *walker) run(name string) run { return run{name, w.setup.Words(), w.steps} }
+func (w *walker) plannedRun(name string) run { return run{name, w.setup.Words(), w.steps} }
 
-// given plans a run of events, without those that Ozone takes by itself.
-func (s *suite) given(name, words, events string) run {
-	w := newWalker(s.report, s.setup(words))
+// planEvents plans a run of the given events, separated by dots, in the setup that words describe.
+// It skips the events that Ozone takes by itself.
+func (s *suite) planEvents(name, words, events string) run {
+	w := newWalker(s.report, s.mustParseSetup(words))
 	for code := range strings.SplitSeq(events, ".") {
-		if !s.isFree(w, w.event(code)) {
-			w.add(code)
+		if !s.isAutomatic(w, w.mustFindEvent(code)) {
+			w.planStep(code)
 		}
 	}
-	return w.run(name)
+	return w.plannedRun(name)
 }
 
-// presets plans the presets whose code the suite has, without those that are undriven.
-func (s *suite) presets() []run {
+// planPresets plans a run for each preset whose setup the suite covers, except the skipped ones.
+func (s *suite) planPresets() []run {
 	var all []run
 	for _, p := range s.scenario.Presets {
-		if u, schedule, _ := s.scenario.Preset(p.Name); s.hasCode(u) && s.undriven[p.Name] == "" {
-			all = append(all, s.given(p.Name, u.Words(), s.scenario.Codes(schedule)))
+		if u, schedule, _ := s.scenario.Preset(p.Name); s.coversSetup(u) && s.skippedPresets[p.Name] == "" {
+			all = append(all, s.planEvents(p.Name, u.Words(), s.scenario.Codes(schedule)))
 		}
 	}
 	return all
 }
 
-// varied plans the events of a preset under more choices, and then more events, such as ".s1.f1".
-// It panics if there is no such preset.
-func (s *suite) varied(name, preset, words, events string) run {
+// planPresetVariant plans the events of a preset with further choices, followed by more events,
+// such as ".s1.f1". It panics if there is no such preset.
+func (s *suite) planPresetVariant(name, preset, words, events string) run {
 	u, schedule, err := s.scenario.Preset(preset)
 	if err != nil {
 		panic(err)
 	}
-	return s.given(name, u.Words()+" "+words, s.scenario.Codes(schedule)+events)
+	return s.planEvents(name, u.Words()+" "+words, s.scenario.Codes(schedule)+events)
 }
 
-// fixed plans a preset of the bug with the patch in each component, and then the events that the
-// patch needs to come to an end.
-func (s *suite) fixed(preset, events string) run {
+// planPatchedPreset plans a preset of the bug with the patch in each component, followed by the
+// events that the patched run needs to finish.
+func (s *suite) planPatchedPreset(preset, events string) run {
 	u, _, _ := s.scenario.Preset(preset)
 	var words []string
-	for _, a := range s.versions(u) {
-		words = append(words, a.Key+"="+s.patch())
+	for _, a := range s.componentVersions(u) {
+		words = append(words, a.Key+"="+s.patchVersion())
 	}
-	return s.varied(preset+fixedSuffix, preset, strings.Join(words, " "), events)
+	return s.planPresetVariant(preset+fixedSuffix, preset, strings.Join(words, " "), events)
 }
 
-// random plans a run of at most n steps. It draws an action by its weight, and then one of its events.
-// An action without a weight is left out. Some steps try an event that the model refuses.
-func (s *suite) random(name, words string, n int, dice *rand.Rand, weights map[string]float64) run {
+// planRandomRun plans a run of at most n steps. It draws an action by its weight, and then one of
+// its events. An action without a weight is left out. Some steps try an event that the model
+// refuses.
+func (s *suite) planRandomRun(name, words string, n int, dice *rand.Rand, weights map[string]float64) run {
 	const refusedShare = 0.15
-	w := newWalker(s.report, s.setup(words))
+	w := newWalker(s.report, s.mustParseSetup(words))
 	for range n {
 		wantsRefused := dice.Float64() < refusedShare
 		events := map[string][]string{}
@@ -151,20 +154,21 @@ func (s *suite) random(name, words string, n int, dice *rand.Rand, weights map[s
 			}
 		}
 		if action != "" {
-			w.add(pick(dice, events[action]...))
+			w.planStep(pickRandom(dice, events[action]...))
 		}
 	}
-	return w.run(name)
+	return w.plannedRun(name)
 }
 
-func pick(dice *rand.Rand, choices ...string) string { return choices[dice.IntN(len(choices))] }
+func pickRandom(dice *rand.Rand, choices ...string) string { return choices[dice.IntN(len(choices))] }
 
-// draw returns the words of a setup, with one choice for each setting such as "threads=1|2|3".
-func draw(dice *rand.Rand, settings string) string {
+// drawRandomSetup returns the words of a setup, with one choice for each setting such as
+// "threads=1|2|3".
+func drawRandomSetup(dice *rand.Rand, settings string) string {
 	words := strings.Fields(settings)
 	for i, setting := range words {
 		key, choices, _ := strings.Cut(setting, "=")
-		words[i] = key + "=" + pick(dice, strings.Split(choices, "|")...)
+		words[i] = key + "=" + pickRandom(dice, strings.Split(choices, "|")...)
 	}
 	return strings.Join(words, " ")
 }
@@ -175,8 +179,9 @@ type attempt struct {
 	code  string
 }
 
-// attempts returns each of some events in each state that they lead to, with the state after it.
-func attempts(m engine.Machine, codes []string) map[attempt]engine.State {
+// reachableTransitions tries each of the events in every state that they can reach, and returns the
+// state after each attempt.
+func reachableTransitions(m engine.Machine, codes []string) map[attempt]engine.State {
 	all := map[attempt]engine.State{}
 	for queue := []engine.State{m.Start()}; len(queue) > 0; queue = queue[1:] {
 		for _, code := range codes {
@@ -190,27 +195,29 @@ func attempts(m engine.Machine, codes []string) map[attempt]engine.State {
 	return all
 }
 
-// cover plans runs that try each of some events in each state that they lead to.
-func (s *suite) cover(name, words string, codes []string) []run {
-	u := s.setup(words)
-	next := attempts(u.Machine(), codes)
+// planCoveringRuns plans runs that together try each of the events in every state that they can
+// reach.
+func (s *suite) planCoveringRuns(name, words string, codes []string) []run {
+	u := s.mustParseSetup(words)
+	next := reachableTransitions(u.Machine(), codes)
 	left := maps.Clone(next)
 	var all []run
 	for len(left) > 0 {
 		w := newWalker(s.report, u)
-		for path := nearest(w.state, codes, next, left); path != nil; path = nearest(w.state, codes, next, left) {
+		for path := pathToNearestUntried(w.state, codes, next, left); path != nil; path = pathToNearestUntried(w.state, codes, next, left) {
 			for _, code := range path {
 				delete(left, attempt{w.state, code})
-				w.add(code)
+				w.planStep(code)
 			}
 		}
-		all = append(all, w.run(fmt.Sprintf("%s-%d", name, len(all)+1)))
+		all = append(all, w.plannedRun(fmt.Sprintf("%s-%d", name, len(all)+1)))
 	}
 	return all
 }
 
-// nearest returns a shortest path that ends with an attempt that is left, or nil.
-func nearest(from engine.State, codes []string, next, left map[attempt]engine.State) []string {
+// pathToNearestUntried returns the events of a shortest path that ends with one of the attempts in
+// left, or nil.
+func pathToNearestUntried(from engine.State, codes []string, next, left map[attempt]engine.State) []string {
 	paths := map[engine.State][]string{from: {}}
 	for queue := []engine.State{from}; len(queue) > 0; queue = queue[1:] {
 		var found []string
@@ -230,10 +237,10 @@ func nearest(from engine.State, codes []string, next, left map[attempt]engine.St
 	return nil
 }
 
-// addIfPossible plans a step if the model allows its event.
-func (w *walker) addIfPossible(code string) {
+// planStepIfPossible plans a step if the model allows its event.
+func (w *walker) planStepIfPossible(code string) {
 	i, _ := w.machine.Find(code)
 	if _, _, reason := w.machine.Step(w.state, i); reason == "" {
-		w.add(code)
+		w.planStep(code)
 	}
 }

@@ -20,7 +20,7 @@ import (
 const width, height = 1280, 720
 
 const (
-	patience     = time.Minute // for one thing to happen on a page
+	waitTimeout  = time.Minute // for one thing to happen on a page
 	pollInterval = 20 * time.Millisecond
 )
 
@@ -58,7 +58,7 @@ type tab struct {
 func (b *browser) newTab() tab {
 	ctx, _ := chromedp.NewContext(b.ctx, chromedp.WithNewBrowserContext()) // it ends with the browser
 	t := tab{b, ctx}
-	t.do("opening a tab", func() error {
+	t.tryAction("opening a tab", func() error {
 		if err := chromedp.Do(ctx); err != nil {
 			return err
 		}
@@ -68,7 +68,9 @@ func (b *browser) newTab() tab {
 	return t
 }
 
-func (t tab) do(what string, f func() error) {
+// tryAction calls f unless the browser has failed before, and records its error, prefixed with
+// what.
+func (t tab) tryAction(what string, f func() error) {
 	if t.err != nil {
 		return
 	}
@@ -77,23 +79,23 @@ func (t tab) do(what string, f func() error) {
 	}
 }
 
-// open loads a path of the server, and waits for an element of the new page.
-func (t tab) open(path, selector string) {
-	t.until(`window.isOld = true`)
-	t.do("opening "+path, func() error {
+// openPage loads a path of the server, and waits for an element of the new page.
+func (t tab) openPage(path, selector string) {
+	t.waitUntilTrue(`window.isOld = true`)
+	t.tryAction("opening "+path, func() error {
 		_, err := chromedp.Call(t.ctx, page.Navigate, page.NavigateParams{URL: t.base + path})
 		return err
 	})
-	t.until(`!window.isOld && document.readyState === "complete"`)
-	t.wait(selector)
+	t.waitUntilTrue(`!window.isOld && document.readyState === "complete"`)
+	t.waitForElement(selector)
 }
 
-// until evaluates an expression until it is true.
-func (t tab) until(expression string) {
-	t.do("waiting for "+expression, func() error {
-		ctx, cancel := context.WithTimeout(t.ctx, patience)
+// waitUntilTrue evaluates a JavaScript expression until it is true, or waitTimeout has passed.
+func (t tab) waitUntilTrue(expression string) {
+	t.tryAction("waiting for "+expression, func() error {
+		ctx, cancel := context.WithTimeout(t.ctx, waitTimeout)
 		defer cancel()
-		// A page that is being left answers with an error, and the next one answers better.
+		// Evaluating fails during a navigation, so an error only means another try.
 		for ; ctx.Err() == nil; time.Sleep(pollInterval) {
 			if is, err := chromedp.Run(ctx, chromedp.Evaluate[bool]("!!("+expression+")")); err == nil && is {
 				return nil
@@ -103,16 +105,16 @@ func (t tab) until(expression string) {
 	})
 }
 
-func (t tab) wait(selector string) { t.until(query(selector)) }
+func (t tab) waitForElement(selector string) { t.waitUntilTrue(querySelectorJS(selector)) }
 
 func (t tab) click(selector string) {
-	t.wait(selector)
-	t.text(query(selector) + ".click()")
+	t.waitForElement(selector)
+	t.evalString(querySelectorJS(selector) + ".click()")
 }
 
-// text returns the value of an expression as a string.
-func (t tab) text(expression string) (value string) {
-	t.do("reading "+expression, func() (err error) {
+// evalString evaluates a JavaScript expression, and returns its value as a string.
+func (t tab) evalString(expression string) (value string) {
+	t.tryAction("reading "+expression, func() (err error) {
 		value, err = chromedp.Run(t.ctx, chromedp.Evaluate[string]("String("+expression+")"))
 		return err
 	})
@@ -120,7 +122,7 @@ func (t tab) text(expression string) (value string) {
 }
 
 func (t tab) screenshot() (picture image.Image) {
-	t.do("taking a picture", func() error {
+	t.tryAction("taking a picture", func() error {
 		shot, err := chromedp.Call(t.ctx, page.CaptureScreenshot, page.CaptureScreenshotParams{})
 		if err == nil {
 			picture, err = png.Decode(bytes.NewReader(shot.Data))
@@ -130,4 +132,7 @@ func (t tab) screenshot() (picture image.Image) {
 	return picture
 }
 
-func query(selector string) string { return "document.querySelector(" + strconv.Quote(selector) + ")" }
+// querySelectorJS returns a JavaScript expression for the first element that matches a selector.
+func querySelectorJS(selector string) string {
+	return "document.querySelector(" + strconv.Quote(selector) + ")"
+}

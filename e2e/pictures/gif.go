@@ -44,15 +44,17 @@ func eachPixel(picture image.Image, visit func(x, y int, c color.RGBA)) {
 	}
 }
 
-// convert returns one of the palette's pictures in its colours.
-func (p palette) convert(picture image.Image) *image.Paletted {
+// toPaletted reduces a picture to the palette's colours. It must be one of those that the palette
+// was made from.
+func (p palette) toPaletted(picture image.Image) *image.Paletted {
 	converted := image.NewPaletted(picture.Bounds(), p.colours)
 	eachPixel(picture, func(x, y int, c color.RGBA) { converted.SetColorIndex(x, y, p.nearest[c]) })
 	return converted
 }
 
-// animate returns an endless animation. A frame has only the pixels that differ from the one before.
-func animate(movie []frame) *gif.GIF {
+// buildGIF returns an endless animation. A frame has only the pixels that differ from the one
+// before.
+func buildGIF(movie []frame) *gif.GIF {
 	var pictures []image.Image
 	for _, f := range movie {
 		pictures = append(pictures, f.picture)
@@ -61,7 +63,7 @@ func animate(movie []frame) *gif.GIF {
 	animation := &gif.GIF{Config: image.Config{ColorModel: p.colours, Width: size.X, Height: size.Y}}
 	var shown []uint8
 	for _, f := range movie {
-		next := p.convert(f.picture)
+		next := p.toPaletted(f.picture)
 		whole := slices.Clone(next.Pix)
 		for i, old := range shown {
 			if next.Pix[i] == old {
@@ -70,7 +72,7 @@ func animate(movie []frame) *gif.GIF {
 		}
 		shown = whole
 		animation.Image = append(animation.Image, next)
-		animation.Delay = append(animation.Delay, int(f.lasts/(10*time.Millisecond)))
+		animation.Delay = append(animation.Delay, int(f.duration/(10*time.Millisecond)))
 		animation.Disposal = append(animation.Disposal, gif.DisposalNone)
 	}
 	return animation

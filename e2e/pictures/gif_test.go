@@ -22,7 +22,7 @@ func TestAnimate(t *testing.T) {
 		movie = append(movie, frame{picture, time.Second})
 	}
 	var file bytes.Buffer
-	if err := gif.EncodeAll(&file, animate(movie)); err != nil {
+	if err := gif.EncodeAll(&file, buildGIF(movie)); err != nil {
 		t.Fatal(err)
 	}
 	got, err := gif.DecodeAll(&file)

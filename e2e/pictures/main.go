@@ -29,16 +29,16 @@ const timeLimit = 10 * time.Minute
 func main() {
 	folder := flag.String("o", "docs", "the `folder` for the pictures")
 	flag.Parse()
-	if err := run(*folder); err != nil {
+	if err := takeAllPictures(*folder); err != nil {
 		fmt.Fprintln(os.Stderr, "pictures:", err)
 		os.Exit(1)
 	}
 }
 
-func run(folder string) error {
+func takeAllPictures(folder string) error {
 	ctx, cancel := context.WithTimeout(context.Background(), timeLimit)
 	defer cancel()
-	base, stopServer, err := serve(ctx)
+	base, stopServer, err := startServer(ctx)
 	if err != nil {
 		return err
 	}
@@ -49,21 +49,21 @@ func run(folder string) error {
 	}
 	defer b.stop()
 
-	movie := recordRun(b.newTab())
-	stills := takeStills(b)
+	movie := filmBugAndPatch(b.newTab())
+	stills := takeScreenshots(b)
 	if b.err != nil {
 		return b.err
 	}
-	errs := []error{write(filepath.Join(folder, "run.gif"), func(w io.Writer) error { return gif.EncodeAll(w, animate(movie)) })}
+	errs := []error{encodeToFile(filepath.Join(folder, "run.gif"), func(w io.Writer) error { return gif.EncodeAll(w, buildGIF(movie)) })}
 	for name, picture := range stills {
-		small := newPalette([]image.Image{picture}).convert(picture)
-		errs = append(errs, write(filepath.Join(folder, name+".png"), func(w io.Writer) error { return png.Encode(w, small) }))
+		small := newPalette([]image.Image{picture}).toPaletted(picture)
+		errs = append(errs, encodeToFile(filepath.Join(folder, name+".png"), func(w io.Writer) error { return png.Encode(w, small) }))
 	}
 	return errors.Join(errs...)
 }
 
-// serve starts viz on a free loopback port, with a data folder of its own.
-func serve(ctx context.Context) (base string, stop func(), err error) {
+// startServer starts viz on a free loopback port, with a data folder of its own.
+func startServer(ctx context.Context) (base string, stop func(), err error) {
 	data, err := os.MkdirTemp("", "viz-pictures-")
 	if err != nil {
 		return "", nil, err
@@ -90,7 +90,8 @@ func serve(ctx context.Context) (base string, stop func(), err error) {
 	return base, stop, nil
 }
 
-func write(name string, encode func(io.Writer) error) error {
+// encodeToFile creates a file, lets encode write it, and prints its name.
+func encodeToFile(name string, encode func(io.Writer) error) error {
 	f, err := os.Create(name)
 	if err != nil {
 		return err
@@ -99,10 +100,10 @@ func write(name string, encode func(io.Writer) error) error {
 	return errors.Join(encode(f), f.Close())
 }
 
-// upload gives a file to the server, as viz open does, and returns the path of its page.
-func (t tab) upload(file string) string {
+// uploadFile gives a file to the server, as viz open does, and returns the path of its page.
+func (t tab) uploadFile(file string) string {
 	var link strings.Builder
-	t.do("opening "+file, func() error {
+	t.tryAction("opening "+file, func() error {
 		args := []string{"open", file, "--no-browser", "--addr", strings.TrimPrefix(t.base, "http://")}
 		if status := cli.Main(t.ctx, scenarios.All, args, nil, &link, os.Stderr); status != 0 {
 			return fmt.Errorf("viz open ended with status %d", status)

@@ -12,12 +12,12 @@ func writeNotes(t tab) {
 		{15, "Same entry, another answer", "om2 takes the marker for a snapshot."},
 		{14, "The follower is catching up", "om2 has applied three entries back to back. Its cache still has the delete marker, and `DeleteBucket` comes next."},
 	} {
-		t.open(fmt.Sprintf("%s?k=%d&p=report", report, n.step), live)
-		t.until(fmt.Sprintf(`document.querySelectorAll(".noted").length === %d`, i))
+		t.openPage(fmt.Sprintf("%s?k=%d&p=report", reportPath, n.step), liveViewSelector)
+		t.waitUntilTrue(fmt.Sprintf(`document.querySelectorAll(".noted").length === %d`, i))
 		t.click("#share-write") // the editor opens, or stays open
 		for field, value := range map[string]string{"#note-title": n.title, "#note-text": n.text} {
-			t.text(fmt.Sprintf(`String((%[1]s.value = %[2]q, %[1]s.dispatchEvent(new Event("input", {bubbles: true}))))`, query(field), value))
+			t.evalString(fmt.Sprintf(`String((%[1]s.value = %[2]q, %[1]s.dispatchEvent(new Event("input", {bubbles: true}))))`, querySelectorJS(field), value))
 		}
-		t.wait("#note-list a[href][aria-current]")
+		t.waitForElement("#note-list a[href][aria-current]")
 	}
 }

@@ -8,8 +8,8 @@ import (
 )
 
 const (
-	report = "/s/hdds-17458"
-	live   = "html[data-live] #view"
+	reportPath       = "/s/hdds-17458"
+	liveViewSelector = "html[data-live] #view"
 
 	raftTrace = "engine/recorded/testdata/drawn/raft-handwritten.out"
 )
@@ -23,8 +23,8 @@ const (
 
 // frame is a picture of an animation.
 type frame struct {
-	picture image.Image
-	lasts   time.Duration
+	picture  image.Image
+	duration time.Duration
 }
 
 // holdAnimations pauses what the page animates, so that seek can show any moment of it.
@@ -34,86 +34,87 @@ const holdAnimations = `(() => {
 	window.seek = (ms) => document.getAnimations().forEach((a) => (ms < Infinity ? (a.pause(), (a.currentTime = ms)) : a.finish()));
 })()`
 
-// recordRun steps to the bug, presses the ending with the patch, and steps on until the replicas agree.
-func recordRun(t tab) []frame {
+// filmBugAndPatch returns the frames of the animated picture. It steps to the bug, switches to the
+// ending with the patch, and steps on until the replicas agree.
+func filmBugAndPatch(t tab) []frame {
 	var movie []frame
 	show := func(lasts time.Duration) {
-		t.text("seek(Infinity)")
+		t.evalString("seek(Infinity)")
 		movie = append(movie, frame{t.screenshot(), lasts})
 	}
 	number := func(name string) int {
-		n, _ := strconv.Atoi(t.text("document.getElementById('view').dataset." + name))
+		n, _ := strconv.Atoi(t.evalString("document.getElementById('view').dataset." + name))
 		return n
 	}
 	stepTo := func(last int) {
 		for step := number("step") + 1; step <= last; step++ {
 			t.click("#go-forward")
-			t.wait(fmt.Sprintf(`#view[data-step="%d"]`, step))
+			t.waitForElement(fmt.Sprintf(`#view[data-step="%d"]`, step))
 			for _, ms := range []int{25, 70} {
-				t.text(fmt.Sprintf("seek(%d)", ms))
+				t.evalString(fmt.Sprintf("seek(%d)", ms))
 				movie = append(movie, frame{t.screenshot(), slideTime})
 			}
 			show(stepTime)
 		}
 	}
-	t.open(report+"?k=0&p=report", live)
-	t.text(holdAnimations)
+	t.openPage(reportPath+"?k=0&p=report", liveViewSelector)
+	t.evalString(holdAnimations)
 	show(2 * stepTime)
 	const failure = 15
 	stepTo(failure)
-	t.wait(".stage .harm")
+	t.waitForElement(".stage .harm")
 	show(readTime)
 
-	t.text(query("#ending-second") + ".focus({focusVisible: true})")
+	t.evalString(querySelectorJS("#ending-second") + ".focus({focusVisible: true})")
 	show(2 * stepTime)
 	t.click("#ending-second")
-	t.wait("#ending-second[aria-current]")
+	t.waitForElement("#ending-second[aria-current]")
 	show(readTime)
 
 	stepTo(number("length") + number("tail"))
-	t.until(query("#verdict") + ".textContent.includes('✓')")
+	t.waitUntilTrue(querySelectorJS("#verdict") + ".textContent.includes('✓')")
 	show(2 * readTime)
 	return movie
 }
 
-// takeStills returns the pictures of the manual by their names.
-func takeStills(b *browser) map[string]image.Image {
+// takeScreenshots returns the pictures of the manual by their names.
+func takeScreenshots(b *browser) map[string]image.Image {
 	stills := map[string]image.Image{}
 	t := b.newTab()
 	take := func(name string) {
-		t.text("document.getAnimations().forEach((a) => a.finish())")
+		t.evalString("document.getAnimations().forEach((a) => a.finish())")
 		stills[name] = t.screenshot()
 	}
-	t.open("/", "#demo-play:not([hidden])")
-	t.wait("#demo:not(:has(.harm))")
-	t.wait("#demo .harm")
+	t.openPage("/", "#demo-play:not([hidden])")
+	t.waitForElement("#demo:not(:has(.harm))")
+	t.waitForElement("#demo .harm")
 	take("start-page")
-	t.open(report+"?k=15&p=report", live)
+	t.openPage(reportPath+"?k=15&p=report", liveViewSelector)
 	take("step-page")
-	t.open(report+"?k=15&w=patched&p=report", live)
+	t.openPage(reportPath+"?k=15&w=patched&p=report", liveViewSelector)
 	take("two-versions")
 	const question = "/walk/om2-asked"
-	t.open(report+question, live)
+	t.openPage(reportPath+question, liveViewSelector)
 	take("chapter")
 	writeNotes(t)
 	take("notes")
-	t.open(t.upload(raftTrace), live)
+	t.openPage(t.uploadFile(raftTrace), liveViewSelector)
 	take("opened-trace")
 
-	t.open("/teach", ".teach button")
-	t.click(`.teach button[value^="` + report + `/"]`)
-	t.wait("html[data-live] #room")
+	t.openPage("/teach", ".teach button")
+	t.click(`.teach button[value^="` + reportPath + `/"]`)
+	t.waitForElement("html[data-live] #room")
 	t.click(`#chapters a[href$="` + question + `"]`)
-	t.wait("#orders")
+	t.waitForElement("#orders")
 	votes := []string{"#rival", "#rival", "#move"}
 	for _, choice := range votes {
 		follower := b.newTab()
-		follower.open(t.text("location.pathname"), live+" #orders")
+		follower.openPage(t.evalString("location.pathname"), liveViewSelector+" #orders")
 		follower.click(choice)
 	}
-	t.until(fmt.Sprintf("%s.textContent.startsWith('%d of')", query("#present-now"), len(votes)))
+	t.waitUntilTrue(fmt.Sprintf("%s.textContent.startsWith('%d of')", querySelectorJS("#present-now"), len(votes)))
 	t.click("#move")
-	t.wait("#tally .votes")
+	t.waitForElement("#tally .votes")
 	take("class")
 	return stills
 }

@@ -14,7 +14,7 @@ import (
 
 // zipFiles returns the files as a zip archive, which people can read without this program.
 func zipFiles(ctx context.Context, files []File, now time.Time) ([]byte, error) {
-	const piece = 1 << 20 // bytes between two looks at ctx
+	const piece = 1 << 20 // bytes between two checks of ctx
 	var b bytes.Buffer
 	z := zip.NewWriter(&b)
 	for _, f := range files {
@@ -83,8 +83,8 @@ func readArchive(packed []byte, read func(f *zip.File, content io.Reader) error)
 	return z.File, nil
 }
 
-// archiveHas reports whether an archive is whole and has exactly these files.
-func archiveHas(packed []byte, files []File) bool {
+// archiveMatchesFiles reports whether an archive is undamaged and holds exactly these files.
+func archiveMatchesFiles(packed []byte, files []File) bool {
 	headers, err := verifyArchive(packed)
 	return err == nil && slices.EqualFunc(headers, files, func(h *zip.File, f File) bool {
 		return h.Name == f.Name && h.UncompressedSize64 == uint64(len(f.Content)) && h.CRC32 == crc32.ChecksumIEEE(f.Content)

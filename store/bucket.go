@@ -25,10 +25,10 @@ type natsRecords struct {
 	keys jetstream.KeyValue
 	name string
 
-	replicas int           // of what is made anew
-	patience time.Duration // how long a call waits for an answer
+	replicas int           // number of replicas of a new bucket
+	timeout  time.Duration // how long a call waits for an answer
 
-	reconnected signal
+	reconnected broadcast
 	noFileSpace atomic.Bool // NATS has refused the last file for lack of space
 	isClosing   atomic.Bool // the end of the connection is no fault
 }
@@ -37,14 +37,14 @@ type natsRecords struct {
 func natsKey(key string) string { return strings.Replace(key, "/", ".", 1) }
 
 func (b *natsRecords) get(key string) (envelope, bool, error) {
-	ctx, cancel := context.WithTimeout(context.Background(), b.patience)
+	ctx, cancel := context.WithTimeout(context.Background(), b.timeout)
 	defer cancel()
 	entry, err := b.keys.Get(ctx, natsKey(key))
 	if errors.Is(err, jetstream.ErrKeyNotFound) {
 		return envelope{}, false, nil
 	}
 	if err != nil {
-		return envelope{}, false, wrapAsAway(err)
+		return envelope{}, false, wrapAsUnreachable(err)
 	}
 	e, found := b.decodeEntry(key, entry)
 	return e, found, nil
@@ -62,7 +62,7 @@ func (b *natsRecords) decodeEntry(key string, entry jetstream.KeyValueEntry) (en
 }
 
 func (b *natsRecords) put(key string, e envelope) (version uint64, err error) {
-	ctx, cancel := context.WithTimeout(context.Background(), b.patience)
+	ctx, cancel := context.WithTimeout(context.Background(), b.timeout)
 	defer cancel()
 	if value := []byte(e.encode(key)); e.version == 0 {
 		version, err = b.keys.Create(ctx, natsKey(key), value)
@@ -78,24 +78,24 @@ func (b *natsRecords) put(key string, e envelope) (version uint64, err error) {
 	case errors.As(err, &refused) && strings.Contains(refused.Description, "maximum bytes"):
 		return 0, ErrFull
 	}
-	return 0, wrapAsAway(err)
+	return 0, wrapAsUnreachable(err)
 }
 
 func (b *natsRecords) drop(key string, e envelope) error {
-	ctx, cancel := context.WithTimeout(context.Background(), b.patience)
+	ctx, cancel := context.WithTimeout(context.Background(), b.timeout)
 	defer cancel()
 	err := b.keys.Purge(ctx, natsKey(key), jetstream.LastRevision(e.version))
 	if errors.Is(err, jetstream.ErrKeyRevisionMismatch) {
 		return ErrChanged
 	}
 	if err != nil {
-		return wrapAsAway(err)
+		return wrapAsUnreachable(err)
 	}
 	return nil
 }
 
 func (b *natsRecords) recordsWithPrefix(prefix string) (map[string]envelope, error) {
-	records, _, err := b.readRecords(prefix, b.patience)
+	records, _, err := b.readRecords(prefix, b.timeout)
 	return records, err
 }
 
@@ -106,14 +106,14 @@ func (b *natsRecords) readRecords(prefix string, timeout time.Duration) (records
 	defer cancel()
 	watcher, err := b.keys.Watch(ctx, natsKey(prefix)+">", jetstream.IgnoreDeletes())
 	if err != nil {
-		return nil, 0, wrapAsAway(err)
+		return nil, 0, wrapAsUnreachable(err)
 	}
 	defer func() { _ = watcher.Stop() }()
 	records = map[string]envelope{}
 	for {
 		select {
 		case entry := <-watcher.Updates():
-			if entry == nil { // these were all
+			if entry == nil { // nil marks the end of the records
 				return records, damaged, nil
 			}
 			key := strings.Replace(entry.Key(), ".", "/", 1)
@@ -123,7 +123,7 @@ func (b *natsRecords) readRecords(prefix string, timeout time.Duration) (records
 				damaged++
 			}
 		case <-ctx.Done():
-			return nil, 0, wrapAsAway(ctx.Err())
+			return nil, 0, wrapAsUnreachable(ctx.Err())
 		}
 	}
 }
@@ -134,7 +134,7 @@ func (b *natsRecords) watch(key string, changed func(envelope)) (stop func()) {
 		newest := uint64(0)
 		for ctx.Err() == nil {
 			b.forwardUpdates(ctx, b.startWatcher(ctx, key), func(entry jetstream.KeyValueEntry) {
-				if entry.Revision() <= newest { // each watcher begins with what there is
+				if entry.Revision() <= newest { // a new watcher first delivers the current value
 					return
 				}
 				newest = entry.Revision()
@@ -161,7 +161,7 @@ func (b *natsRecords) forwardUpdates(ctx context.Context, watcher jetstream.KeyW
 			if !open {
 				return
 			}
-			if entry != nil { // nil: these were all that there are
+			if entry != nil { // nil marks the end of the initial values
 				changed(entry)
 			}
 		case <-again:
@@ -177,7 +177,7 @@ func (b *natsRecords) forwardUpdates(ctx context.Context, watcher jetstream.KeyW
 func (b *natsRecords) startWatcher(ctx context.Context, key string) jetstream.KeyWatcher {
 	for ctx.Err() == nil {
 		each, cancel := context.WithCancel(ctx)
-		late := time.AfterFunc(b.patience, cancel)
+		late := time.AfterFunc(b.timeout, cancel)
 		watcher, err := b.keys.Watch(each, natsKey(key), jetstream.IgnoreDeletes())
 		late.Stop()
 		if err == nil {
@@ -192,14 +192,14 @@ func (b *natsRecords) startWatcher(ctx context.Context, key string) jetstream.Ke
 	return nil
 }
 
-// signal wakes all waiting goroutines each time that an event occurs.
-type signal struct {
+// broadcast wakes all waiting goroutines each time that an event occurs.
+type broadcast struct {
 	mu   sync.Mutex
 	wait chan struct{}
 }
 
 // next returns a channel that is closed at the next event.
-func (s *signal) next() <-chan struct{} {
+func (s *broadcast) next() <-chan struct{} {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.wait == nil {
@@ -208,7 +208,7 @@ func (s *signal) next() <-chan struct{} {
 	return s.wait
 }
 
-func (s *signal) wakeAll() {
+func (s *broadcast) wakeAll() {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.wait != nil {
@@ -222,7 +222,7 @@ func (b *natsRecords) messageSubject(key string) string { return b.name + ".told
 
 func (b *natsRecords) publish(key string, text []byte) error {
 	if err := b.conn.Publish(b.messageSubject(key), text); err != nil {
-		return wrapAsAway(err)
+		return wrapAsUnreachable(err)
 	}
 	return nil
 }
@@ -257,5 +257,5 @@ func (b *natsRecords) close() error {
 	return nil
 }
 
-// wrapAsAway wraps an error of NATS in ErrAway, because another try may succeed.
-func wrapAsAway(err error) error { return fmt.Errorf("%w: %w", ErrAway, err) }
+// wrapAsUnreachable wraps an error of NATS in ErrAway, because another try may succeed.
+func wrapAsUnreachable(err error) error { return fmt.Errorf("%w: %w", ErrAway, err) }

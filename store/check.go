@@ -21,17 +21,16 @@ type Report struct {
 	DamagedFiles int `json:"damagedFiles" says:"kept files that cannot be read any more"`
 }
 
-// Check reads every record of a folder's store. It takes no lock and changes
-// nothing, so it may run beside the process that has the store open: a file
-// that is only appended to, or replaced as a whole, is always sound up to some
-// record.
+// Check reads every record of a folder's store. It takes no lock and changes nothing, so it may run
+// while another process has the store open. That is safe because the file is only appended to, or
+// replaced as a whole.
 func Check(dir string) (Report, error) {
 	f, err := scanStoreFile(dir)
 	r := f.countRecords(time.Now())
 	if err != nil {
 		return r, err
 	}
-	r.Files, r.DamagedFiles, err = countFiles(archivesIn(dir))
+	r.Files, r.DamagedFiles, err = countFiles(newFolderArchives(dir))
 	return r, err
 }
 
@@ -73,14 +72,14 @@ func scanStoreFile(dir string) (scanResult, error) {
 		return scanResult{}, fmt.Errorf("cannot read the store: %w", err)
 	}
 	data, err := os.ReadFile(filepath.Join(dir, fileName))
-	if isAbsent(err) && !before {
+	if isMissingPathError(err) && !before {
 		return scanResult{}, fmt.Errorf("there is no store in %s: name the folder of one", dir)
 	}
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return scanResult{}, fmt.Errorf("cannot read the store: %w", err)
 	}
 	f := scanRecords(data)
-	f.lost = isLost(data, f, before)
+	f.lost = isRemainsOfLostStore(data, f, before)
 	return f, f.checkSchema()
 }
 
@@ -89,7 +88,7 @@ func (f scanResult) countRecords(now time.Time) Report {
 	for key, e := range f.newest {
 		switch {
 		case !strings.HasPrefix(key, linkKeys):
-		case e.expired(now):
+		case e.isExpired(now):
 			r.Expired++
 		default:
 			r.Whole++
@@ -101,7 +100,7 @@ func (f scanResult) countRecords(now time.Time) Report {
 // Look reads one link of a folder's store. Like Check it takes no lock, so it may run
 // while the store is open. The errors are those of Link.
 func Look(dir, text string) (Link, error) {
-	if !code.MatchString(text) {
+	if !codePattern.MatchString(text) {
 		return Link{}, ErrMalformed
 	}
 	f, err := scanStoreFile(dir)
@@ -112,7 +111,7 @@ func Look(dir, text string) (Link, error) {
 	switch {
 	case !found:
 		return Link{}, ErrNotFound
-	case e.expired(time.Now()):
+	case e.isExpired(time.Now()):
 		return Link{}, ErrExpired
 	}
 	return e.decodeLink()

@@ -5,7 +5,7 @@ package store
 //
 // Deprecated: use Check, which reads a folder.
 func (s *Store) Damaged() int {
-	if f, ok := s.keeper.(*fileRecords); ok {
+	if f, ok := s.records.(*fileRecords); ok {
 		return int(f.damaged.Load())
 	}
 	return 0

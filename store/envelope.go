@@ -10,7 +10,7 @@ import (
 	"github.com/cespare/xxhash/v2"
 )
 
-// envelope is a value with what tells whether it is whole and still holds:
+// envelope is a stored value with its checksum and its expiry. It is encoded as:
 //
 //	1 0000002f 00000000692d6c00 8a1f3c2b55d0e917 l/4k0w2m9 {"address":…
 //	│ │        │                │                │         └ body
@@ -27,7 +27,7 @@ import (
 type envelope struct {
 	expires int64 // Unix seconds, 0: never
 	body    string
-	version uint64 // of the record that this one was read as, or comes in the place of; 0: none. It is not stored
+	version uint64 // version of the record that was read or is to be replaced, or 0; it is not stored
 }
 
 const (
@@ -38,17 +38,19 @@ const (
 
 var errDamaged = errors.New("the record is damaged")
 
-// expired reports whether the envelope's time is over.
-func (e envelope) expired(now time.Time) bool { return e.expires != 0 && now.Unix() >= e.expires }
+// isExpired reports whether the record has expired at the given time.
+func (e envelope) isExpired(now time.Time) bool { return e.expires != 0 && now.Unix() >= e.expires }
 
 // encode returns the value to store under a key, with its header and checksum.
 func (e envelope) encode(key string) string {
 	head := fmt.Sprintf("%s %08x %016x ", envelopeVersion, len(e.body), uint64(e.expires))
 	tail := " " + key + " " + e.body
-	return head + checksum(head, tail) + tail
+	return head + recordChecksum(head, tail) + tail
 }
 
-func checksum(head, tail string) string { return fmt.Sprintf("%016x", xxhash.Sum64String(head+tail)) }
+func recordChecksum(head, tail string) string {
+	return fmt.Sprintf("%016x", xxhash.Sum64String(head+tail))
+}
 
 // decodeEnvelope parses the value that was found under a key, or returns errDamaged.
 func decodeEnvelope(key, value string) (envelope, error) {
@@ -56,7 +58,7 @@ func decodeEnvelope(key, value string) (envelope, error) {
 		return envelope{}, errDamaged
 	}
 	head, tail := value[:sumAt], value[sumAt+16:]
-	if value[sumAt:sumAt+16] != checksum(head, tail) || !strings.HasPrefix(tail, " "+key+" ") {
+	if value[sumAt:sumAt+16] != recordChecksum(head, tail) || !strings.HasPrefix(tail, " "+key+" ") {
 		return envelope{}, errDamaged
 	}
 	expires, err := strconv.ParseInt(head[11:27], 16, 64)

@@ -16,34 +16,34 @@ const KeepExpired = keepExpired
 // SetNow gives the store another clock.
 func (s *Store) SetNow(now func() time.Time) {
 	s.now = now
-	if f, ok := s.keeper.(*fileRecords); ok {
+	if f, ok := s.records.(*fileRecords); ok {
 		f.now = now
 	}
 }
 
 // CompactFrom makes the store rewrite its file early.
-func (s *Store) CompactFrom(size int64) { s.keeper.(*fileRecords).compactFrom = size }
+func (s *Store) CompactFrom(size int64) { s.records.(*fileRecords).compactFrom = size }
 
 // AnswerWithin makes calls wait less long for NATS.
-func (s *Store) AnswerWithin(most time.Duration) { s.keeper.(*natsRecords).patience = most }
+func (s *Store) AnswerWithin(most time.Duration) { s.records.(*natsRecords).timeout = most }
 
 // BreakSync makes the next fsync fail.
-func (s *Store) BreakSync() { _ = s.keeper.(*fileRecords).data.Close() }
+func (s *Store) BreakSync() { _ = s.records.(*fileRecords).data.Close() }
 
 // Overwrite puts a value that PutLink would not write.
 func (s *Store) Overwrite(key, body string, expires int64) error {
-	return s.keeper.(*fileRecords).writeRecord(key, envelope{expires: expires, body: body})
+	return s.records.(*fileRecords).writeRecord(key, envelope{expires: expires, body: body})
 }
 
 // Fill makes the store as full as it gets.
-func (s *Store) Fill() { s.keeper.(*fileRecords).live = maxLive }
+func (s *Store) Fill() { s.records.(*fileRecords).live = maxLiveBytes }
 
 // Live is how much the store holds, in bytes.
-func (s *Store) Live() int64 { return s.keeper.(*fileRecords).live }
+func (s *Store) Live() int64 { return s.records.(*fileRecords).live }
 
 // Keys are those that begin with a text.
 func (s *Store) Keys(prefix string) []string {
-	all, _ := s.keeper.recordsWithPrefix(prefix)
+	all, _ := s.records.recordsWithPrefix(prefix)
 	return slices.Collect(maps.Keys(all))
 }
 
@@ -53,4 +53,4 @@ func (s *Store) SaveWithin(id string, packed []byte, within int64) error {
 }
 
 // SweepAtOnce makes a store in NATS take chunks of any age for orphans.
-func (s *Store) SweepAtOnce() { s.files = natsArchives{bucket: s.keeper.(*natsRecords)} }
+func (s *Store) SweepAtOnce() { s.files = natsArchives{bucket: s.records.(*natsRecords)} }

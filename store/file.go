@@ -24,8 +24,8 @@ const (
 
 // Limits of a store.
 const (
-	// maxLive is the most that links may take, in bytes: all of them are in memory.
-	maxLive = 256 << 20
+	// maxLiveBytes is the most that links may take, in bytes: all of them are in memory.
+	maxLiveBytes = 256 << 20
 	// compactFrom is the size of a file from which on it is rewritten once more
 	// than half of it is superseded.
 	compactFrom = 32 << 20
@@ -37,7 +37,7 @@ const (
 var ErrInUse = errors.New("is in use by another process")
 
 // ErrFull means that the store has reached its size limit.
-var ErrFull = fmt.Errorf("the store is full: it takes %d MiB of short links and rooms", maxLive>>20)
+var ErrFull = fmt.Errorf("the store is full: it takes %d MiB of short links and rooms", maxLiveBytes>>20)
 
 // errClosed is returned by every call after Close.
 var errClosed = errors.New("the store is closed")
@@ -68,13 +68,13 @@ type fileRecords struct {
 	size, live int64 // bytes of the file; of the newest record of each key
 	failed     error // why nothing can be read or written any more
 
-	probe probe
+	probe writeProbe
 }
 
-// Open opens the store of a folder, which it makes, for its owner only, when it
-// is not there. A file that was cut off by a crash loses what was not
-// acknowledged; one that is damaged is copied aside and rewritten from its whole
-// records, and the log says so. Open fails when another process has the folder.
+// Open opens the store in a folder, and creates the folder, for its owner only, if it is missing.
+// After a crash the store loses only what was not acknowledged. A damaged file is copied aside and
+// rewritten from its undamaged records, which is logged. Open fails if another process has opened
+// the folder.
 func Open(dir string, log *slog.Logger) (*Store, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		if path, ok := errors.AsType[*fs.PathError](err); ok {
@@ -93,12 +93,12 @@ func Open(dir string, log *slog.Logger) (*Store, error) {
 	if err := s.repairAndOpen(); err != nil {
 		return nil, errors.Join(err, s.lock.Close())
 	}
-	files := archivesIn(dir)
+	files := newFolderArchives(dir)
 	files.removeUnfinished()
-	return &Store{keeper: s, files: files, now: time.Now}, nil
+	return &Store{records: s, files: files, now: time.Now}, nil
 }
 
-// close ends the use of the folder. Everything acknowledged is on disk already.
+// close closes the store and unlocks its folder. Everything acknowledged is on disk already.
 func (s *fileRecords) close() error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -116,12 +116,12 @@ func (s *fileRecords) err() error {
 	return s.failed
 }
 
-// path returns the path of the data file.
-func (s *fileRecords) path() string { return filepath.Join(s.dir, fileName) }
+// dataFilePath returns the path of the data file.
+func (s *fileRecords) dataFilePath() string { return filepath.Join(s.dir, fileName) }
 
 // repairAndOpen checks the data file, repairs it if necessary, and opens it.
 func (s *fileRecords) repairAndOpen() error {
-	data, err := os.ReadFile(s.path())
+	data, err := os.ReadFile(s.dataFilePath())
 	if err != nil && !errors.Is(err, os.ErrNotExist) {
 		return fmt.Errorf("cannot read the store: %w", err)
 	}
@@ -133,7 +133,7 @@ func (s *fileRecords) repairAndOpen() error {
 	if err != nil {
 		return fmt.Errorf("cannot read the data folder: %w", err)
 	}
-	if isLost(data, f, before) {
+	if isRemainsOfLostStore(data, f, before) {
 		if err := s.resetLostFile(data); err != nil {
 			return err
 		}
@@ -152,18 +152,18 @@ func (s *fileRecords) repairAndOpen() error {
 
 // corruptCopyPath returns the path for a copy of the damaged data file.
 func (s *fileRecords) corruptCopyPath() string {
-	return s.path() + ".corrupt-" + s.now().UTC().Format("20060102T150405Z")
+	return s.dataFilePath() + ".corrupt-" + s.now().UTC().Format("20060102T150405Z")
 }
 
-// openDatabase opens the file, which is known to be whole.
+// openDatabase opens the data file, which must be undamaged.
 func (s *fileRecords) openDatabase(f scanResult) error {
 	var err error
 	// Before buntdb makes it, which would let others read it.
-	if s.data, err = os.OpenFile(s.path(), os.O_RDWR|os.O_CREATE, 0o600); err != nil {
+	if s.data, err = os.OpenFile(s.dataFilePath(), os.O_RDWR|os.O_CREATE, 0o600); err != nil {
 		return fmt.Errorf("cannot open the store: %w", err)
 	}
-	if s.db, err = buntdb.Open(s.path()); err != nil {
-		return fmt.Errorf("cannot open the store %s: %w", s.path(), errors.Join(err, s.data.Close()))
+	if s.db, err = buntdb.Open(s.dataFilePath()); err != nil {
+		return fmt.Errorf("cannot open the store %s: %w", s.dataFilePath(), errors.Join(err, s.data.Close()))
 	}
 	// No sync and no shrinking by buntdb: it ignores the errors of the one and
 	// does not sync before it renames in the other.

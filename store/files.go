@@ -75,7 +75,7 @@ func (s *Store) SaveFilesContext(ctx context.Context, id string, files []File) e
 	if errors.Is(err, ErrAway) {
 		return err
 	}
-	if err == nil && archiveHas(old, files) {
+	if err == nil && archiveMatchesFiles(old, files) {
 		return nil
 	}
 	packed, err := zipFiles(ctx, files, s.now())
@@ -118,9 +118,9 @@ func (s *Store) KeptFiles() ([]Kept, error) { return listNewestFirst(s.files) }
 
 // RemoveFiles deletes the files of a hash, so links to them end. It also takes a hash of
 // MissingFiles, which is then not missed any more. For any other it returns ErrNotFound.
-func (s *Store) RemoveFiles(id string) error { return removeFiles(s.files, id, s.MissingFiles) }
+func (s *Store) RemoveFiles(id string) error { return removeArchive(s.files, id, s.MissingFiles) }
 
-func removeFiles(from archiveStore, id string, missingFiles func() ([]string, error)) error {
+func removeArchive(from archiveStore, id string, missingFiles func() ([]string, error)) error {
 	if !fileID.MatchString(id) {
 		return ErrMalformed
 	}
@@ -136,9 +136,9 @@ func removeFiles(from archiveStore, id string, missingFiles func() ([]string, er
 	return from.remove(id)
 }
 
-// hasRoomFor reports whether there is room for an archive of some size. One that replaces another
-// always fits, so that a full store can be repaired.
-func hasRoomFor(all []Kept, id string, size int, within int64) bool {
+// hasRoomForArchive reports whether there is room for an archive of some size. One that replaces
+// another always fits, so that a full store can be repaired.
+func hasRoomForArchive(all []Kept, id string, size int, within int64) bool {
 	used := int64(size)
 	for _, k := range all {
 		if k.ID == id {

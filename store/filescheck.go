@@ -50,19 +50,19 @@ func countFiles(from archiveStore) (whole, damaged int, err error) {
 
 // copyFiles copies the whole archives of a folder's store, and its marks of removed ones.
 func copyFiles(dir, to string) (copied, damaged int, err error) {
-	from, into := archivesIn(dir), &folderArchives{dir: to}
+	from, into := newFolderArchives(dir), &folderArchives{dir: to}
 	copied, damaged, err = verifyFiles(from, func(id string, packed []byte) error {
-		if err := into.write(into.path(id), packed); err != nil {
+		if err := into.writeFile(into.archivePath(id), packed); err != nil {
 			return err
 		}
-		return verifyCopy(into.path(id), packed)
+		return verifyCopy(into.archivePath(id), packed)
 	})
 	if err != nil {
 		return copied, damaged, err
 	}
 	removed, err := from.idsWithExtension(".removed")
 	for _, id := range removed {
-		err = errors.Join(err, into.write(into.removalPath(id), nil))
+		err = errors.Join(err, into.writeFile(into.removalMarkPath(id), nil))
 	}
 	return copied, damaged, err
 }
@@ -86,13 +86,13 @@ func MissingFiles(dir string) ([]string, error) {
 	for key, e := range f.newest {
 		records[key] = e.envelope
 	}
-	return missingFiles(records, archivesIn(dir), time.Now())
+	return missingFiles(records, newFolderArchives(dir), time.Now())
 }
 
 // MissingFiles returns the hashes of the opened files that short links lead to and that the store
 // lacks. Files that somebody has removed on purpose are not among them.
 func (s *Store) MissingFiles() ([]string, error) {
-	records, err := s.keeper.recordsWithPrefix(linkKeys)
+	records, err := s.records.recordsWithPrefix(linkKeys)
 	if err != nil {
 		return nil, err
 	}
@@ -102,7 +102,7 @@ func (s *Store) MissingFiles() ([]string, error) {
 func missingFiles(records map[string]envelope, files archiveStore, now time.Time) (missing []string, err error) {
 	linked := map[string]bool{}
 	for key, e := range records {
-		if !strings.HasPrefix(key, linkKeys) || e.expired(now) {
+		if !strings.HasPrefix(key, linkKeys) || e.isExpired(now) {
 			continue
 		}
 		l, _ := e.decodeLink() // what cannot be decoded has no address

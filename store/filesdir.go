@@ -10,8 +10,8 @@ import (
 	"sync"
 )
 
-// filesName is the folder of opened files, beside the database.
-const filesName = "files"
+// filesFolderName is the folder of opened files, beside the database.
+const filesFolderName = "files"
 
 // folderArchives is an archiveStore in a folder. It has HASH.zip for each archive, and an empty
 // HASH.removed for each one that was removed on purpose.
@@ -20,14 +20,16 @@ type folderArchives struct {
 	mu  sync.Mutex // one writer counts and saves at a time
 }
 
-// archivesIn returns the archives of the store in dir.
-func archivesIn(dir string) *folderArchives {
-	return &folderArchives{dir: filepath.Join(dir, filesName)}
+// newFolderArchives returns the archives of the store in dir.
+func newFolderArchives(dir string) *folderArchives {
+	return &folderArchives{dir: filepath.Join(dir, filesFolderName)}
 }
 
-func (f *folderArchives) path(id string) string { return filepath.Join(f.dir, id+".zip") }
+func (f *folderArchives) archivePath(id string) string { return filepath.Join(f.dir, id+".zip") }
 
-func (f *folderArchives) removalPath(id string) string { return filepath.Join(f.dir, id+".removed") }
+func (f *folderArchives) removalMarkPath(id string) string {
+	return filepath.Join(f.dir, id+".removed")
+}
 
 func (f *folderArchives) save(_ context.Context, id string, packed []byte, within int64) error {
 	f.mu.Lock()
@@ -36,20 +38,20 @@ func (f *folderArchives) save(_ context.Context, id string, packed []byte, withi
 	if err != nil {
 		return err
 	}
-	if !hasRoomFor(all, id, len(packed), within) {
+	if !hasRoomForArchive(all, id, len(packed), within) {
 		return ErrFilesFull
 	}
-	if err := f.write(f.path(id), packed); err != nil {
+	if err := f.writeFile(f.archivePath(id), packed); err != nil {
 		return err
 	}
-	if err := os.Remove(f.removalPath(id)); !errors.Is(err, os.ErrNotExist) {
+	if err := os.Remove(f.removalMarkPath(id)); !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
 	return nil
 }
 
-// write replaces a file of the folder, and makes the folder if necessary.
-func (f *folderArchives) write(path string, content []byte) error {
+// writeFile replaces a file of the folder, and makes the folder if necessary.
+func (f *folderArchives) writeFile(path string, content []byte) error {
 	if err := os.MkdirAll(f.dir, 0o700); err != nil {
 		return fmt.Errorf("the folder for files cannot be made: %w", wrapIfDiskFull(err))
 	}
@@ -60,7 +62,7 @@ func (f *folderArchives) write(path string, content []byte) error {
 }
 
 func (f *folderArchives) load(_ context.Context, id string) ([]byte, error) {
-	packed, err := os.ReadFile(f.path(id))
+	packed, err := os.ReadFile(f.archivePath(id))
 	if errors.Is(err, os.ErrNotExist) {
 		return nil, ErrNotFound
 	}
@@ -68,11 +70,11 @@ func (f *folderArchives) load(_ context.Context, id string) ([]byte, error) {
 }
 
 func (f *folderArchives) status(_ context.Context, id string) (fileStatus, error) {
-	_, err := os.Stat(f.path(id))
+	_, err := os.Stat(f.archivePath(id))
 	if !errors.Is(err, os.ErrNotExist) {
 		return filePresent, err
 	}
-	if _, err := os.Stat(f.removalPath(id)); err == nil {
+	if _, err := os.Stat(f.removalMarkPath(id)); err == nil {
 		return fileRemoved, nil
 	}
 	return fileMissing, nil
@@ -100,7 +102,7 @@ func (f *folderArchives) list() ([]Kept, error) {
 	}
 	var all []Kept
 	for _, id := range ids {
-		switch k, err := f.describe(id); {
+		switch k, err := f.describeStored(id); {
 		case err == nil:
 			all = append(all, k)
 		case !errors.Is(err, os.ErrNotExist): // otherwise it was removed meanwhile
@@ -110,8 +112,8 @@ func (f *folderArchives) list() ([]Kept, error) {
 	return all, nil
 }
 
-func (f *folderArchives) describe(id string) (Kept, error) {
-	file, err := os.Open(f.path(id))
+func (f *folderArchives) describeStored(id string) (Kept, error) {
+	file, err := os.Open(f.archivePath(id))
 	if err != nil {
 		return Kept{}, err
 	}
@@ -125,10 +127,10 @@ func (f *folderArchives) describe(id string) (Kept, error) {
 
 func (f *folderArchives) remove(id string) error {
 	// The archive goes first, so that this works on a full disk.
-	if err := os.Remove(f.path(id)); err != nil && !errors.Is(err, os.ErrNotExist) {
+	if err := os.Remove(f.archivePath(id)); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return err
 	}
-	return f.write(f.removalPath(id), nil)
+	return f.writeFile(f.removalMarkPath(id), nil)
 }
 
 // removeUnfinished deletes the archives whose writing a crash has cut off. The caller holds the
@@ -136,22 +138,22 @@ func (f *folderArchives) remove(id string) error {
 func (f *folderArchives) removeUnfinished() {
 	ids, _ := f.idsWithExtension(".zip.new")
 	for _, id := range ids {
-		_ = os.Remove(f.path(id) + ".new")
+		_ = os.Remove(f.archivePath(id) + ".new")
 	}
 }
 
 // ListFiles lists the opened files of a folder's store, the newest first. It may run while
 // the store is open.
-func ListFiles(dir string) ([]Kept, error) { return listNewestFirst(archivesIn(dir)) }
+func ListFiles(dir string) ([]Kept, error) { return listNewestFirst(newFolderArchives(dir)) }
 
 // ReadFiles is like [Store.FilesContext] for a folder's store. It may run while the store is open.
 func ReadFiles(ctx context.Context, dir, id string) ([]File, error) {
-	return readFiles(ctx, archivesIn(dir), id)
+	return readFiles(ctx, newFolderArchives(dir), id)
 }
 
 // RemoveFiles is like [Store.RemoveFiles] for a folder's store. It may run while the store is open.
 func RemoveFiles(dir, id string) error {
-	return removeFiles(archivesIn(dir), id, func() ([]string, error) {
+	return removeArchive(newFolderArchives(dir), id, func() ([]string, error) {
 		missing, _ := MissingFiles(dir) // a folder without a store has no links
 		return missing, nil
 	})

@@ -15,8 +15,8 @@ import (
 )
 
 const (
-	// transferTime is how long a file may take to or from NATS.
-	transferTime = 60 * time.Second
+	// transferTimeout is how long a file may take to or from NATS.
+	transferTimeout = 60 * time.Second
 	// objectBytes is what the object store reserves in NATS.
 	objectBytes = MaxFiles + MaxFile
 )
@@ -29,14 +29,14 @@ type natsArchives struct {
 	orphanAge time.Duration
 }
 
-func (o natsArchives) name() string { return o.bucket.name + "-files" }
+func (o natsArchives) objectStoreName() string { return o.bucket.name + "-files" }
 
 // withObjectStore calls f with the object store. Unless create is set, it returns ErrNotFound if
 // there is none.
 func (o natsArchives) withObjectStore(ctx context.Context, create bool, f func(context.Context, jetstream.ObjectStore) error) error {
-	ctx, cancel := context.WithTimeout(ctx, transferTime)
+	ctx, cancel := context.WithTimeout(ctx, transferTimeout)
 	defer cancel()
-	store, err := o.open(ctx, create)
+	store, err := o.openObjectStore(ctx, create)
 	if err == nil {
 		err = f(ctx, store)
 	}
@@ -51,21 +51,21 @@ func (o natsArchives) withObjectStore(ctx context.Context, create bool, f func(c
 		}
 		return ErrNoSpace
 	}
-	return wrapAsAway(err)
+	return wrapAsUnreachable(err)
 }
 
-func (o natsArchives) open(ctx context.Context, create bool) (jetstream.ObjectStore, error) {
-	lookup, cancel := context.WithTimeout(ctx, o.bucket.patience)
+func (o natsArchives) openObjectStore(ctx context.Context, create bool) (jetstream.ObjectStore, error) {
+	lookup, cancel := context.WithTimeout(ctx, o.bucket.timeout)
 	defer cancel()
-	store, err := o.bucket.js.ObjectStore(lookup, o.name())
+	store, err := o.bucket.js.ObjectStore(lookup, o.objectStoreName())
 	if !create || !errors.Is(err, jetstream.ErrBucketNotFound) {
 		return store, err
 	}
 	store, err = o.bucket.js.CreateObjectStore(ctx, jetstream.ObjectStoreConfig{
-		Bucket: o.name(), Description: "Files that were opened in Interleave", MaxBytes: objectBytes, Replicas: o.bucket.replicas,
+		Bucket: o.objectStoreName(), Description: "Files that were opened in Interleave", MaxBytes: objectBytes, Replicas: o.bucket.replicas,
 	})
 	if errors.Is(err, jetstream.ErrBucketExists) { // another server was faster
-		return o.bucket.js.ObjectStore(ctx, o.name())
+		return o.bucket.js.ObjectStore(ctx, o.objectStoreName())
 	}
 	return store, err
 }
@@ -80,7 +80,7 @@ func (o natsArchives) save(ctx context.Context, id string, packed []byte, within
 		if err != nil {
 			return err
 		}
-		if !hasRoomFor(describeObjects(infos), id, len(packed), within) {
+		if !hasRoomForArchive(describeObjects(infos), id, len(packed), within) {
 			return ErrFilesFull
 		}
 		meta := jetstream.ObjectMeta{Name: id, Metadata: map[string]string{}}
@@ -117,7 +117,7 @@ func (o natsArchives) load(ctx context.Context, id string) (packed []byte, err e
 }
 
 func (o natsArchives) status(ctx context.Context, id string) (status fileStatus, err error) {
-	ctx, cancel := context.WithTimeout(ctx, o.bucket.patience)
+	ctx, cancel := context.WithTimeout(ctx, o.bucket.timeout)
 	defer cancel()
 	err = o.withObjectStore(ctx, false, func(ctx context.Context, store jetstream.ObjectStore) error {
 		info, err := store.GetInfo(ctx, id, jetstream.GetObjectInfoShowDeleted())
@@ -175,12 +175,14 @@ func (o natsArchives) remove(id string) error {
 }
 
 // chunkSubject returns the subject of an object's chunks, as NATS defines it (ADR-20).
-func (o natsArchives) chunkSubject(nuid string) string { return "$O." + o.name() + ".C." + nuid }
+func (o natsArchives) chunkSubject(nuid string) string {
+	return "$O." + o.objectStoreName() + ".C." + nuid
+}
 
 // countChunks returns the stream of the object store, and its number of chunks for each subject
 // that matches a filter.
 func (o natsArchives) countChunks(ctx context.Context, filter string) (jetstream.Stream, map[string]uint64, error) {
-	stream, err := o.bucket.js.Stream(ctx, "OBJ_"+o.name())
+	stream, err := o.bucket.js.Stream(ctx, "OBJ_"+o.objectStoreName())
 	if err != nil {
 		return nil, nil, err
 	}
@@ -211,7 +213,7 @@ func (o natsArchives) purgeOrphanChunks(ctx context.Context, store jetstream.Obj
 	}
 	for subject := range chunks {
 		last, err := stream.GetLastMsgForSubject(ctx, subject)
-		if err == nil && now.Sub(last.Time) >= o.orphanAge && !o.isInUse(ctx, store, subject) {
+		if err == nil && now.Sub(last.Time) >= o.orphanAge && !o.chunksMayBeInUse(ctx, store, subject) {
 			err = stream.Purge(ctx, jetstream.WithPurgeSubject(subject))
 		}
 		if err != nil && !errors.Is(err, jetstream.ErrMsgNotFound) { // otherwise another server has swept it
@@ -221,14 +223,15 @@ func (o natsArchives) purgeOrphanChunks(ctx context.Context, store jetstream.Obj
 	return nil
 }
 
-// isInUse reports whether an object may own some chunks. A purge cannot be undone, so it trusts
-// only a list that has as many objects as the stream has records of them.
-func (o natsArchives) isInUse(ctx context.Context, store jetstream.ObjectStore, subject string) bool {
+// chunksMayBeInUse reports whether an object may own the chunks with a subject. A purge cannot be
+// undone, so it trusts the list of objects only if that is as long as the stream's own count of
+// them.
+func (o natsArchives) chunksMayBeInUse(ctx context.Context, store jetstream.ObjectStore, subject string) bool {
 	infos, err := store.List(ctx, jetstream.ListObjectsShowDeleted())
 	if err != nil && !errors.Is(err, jetstream.ErrNoObjectsFound) {
 		return true
 	}
-	_, records, err := o.countChunks(ctx, "$O."+o.name()+".M.>")
+	_, records, err := o.countChunks(ctx, "$O."+o.objectStoreName()+".M.>")
 	return err != nil || len(records) != len(infos) || slices.ContainsFunc(infos, func(info *jetstream.ObjectInfo) bool {
 		return !info.Deleted && o.chunkSubject(info.NUID) == subject
 	})

@@ -22,7 +22,7 @@ const (
 	MaxNote  = 1000
 )
 
-// What a code may lead to instead of a link.
+// These errors mean that a code leads to no link.
 var (
 	ErrMalformed = errors.New("no short link has such a code")
 	ErrNotFound  = errors.New("there is no such short link")
@@ -35,8 +35,8 @@ type Invalid string
 
 func (i Invalid) Error() string { return string(i) }
 
-// Link is an address under a short code. Title and Note are text; either may
-// be empty, and only a note has more than one line.
+// Link is an address that is stored under a short code. Title and Note are plain text and may be
+// empty. Only Note may have several lines.
 type Link struct {
 	Address string    `json:"address"` // path and query, "/s/…"
 	Title   string    `json:"title,omitzero"`
@@ -44,40 +44,38 @@ type Link struct {
 	Expires time.Time `json:"-"` // to the second; zero is never
 }
 
-// The code of a link is the beginning of the hash of what it says, so that the
-// same link gets the same code, and is as long as it takes to be its own. The
-// letters are those that nobody takes for a digit.
+// The code of a link is the shortest unique prefix of the hash of its content, of at
+// least minCode characters. So the same link gets the same code. The alphabet has no
+// letters that look like digits.
 const (
-	letters  = "0123456789abcdefghjkmnpqrstvwxyz"
-	minCode  = 7
-	maxCode  = 16
-	linkKeys = "l/"
+	codeAlphabet = "0123456789abcdefghjkmnpqrstvwxyz"
+	minCode      = 7
+	maxCode      = 16
+	linkKeys     = "l/"
 )
 
-var code = regexp.MustCompile(fmt.Sprintf("^[%s]{%d,%d}$", letters, minCode, maxCode))
+var codePattern = regexp.MustCompile(fmt.Sprintf("^[%s]{%d,%d}$", codeAlphabet, minCode, maxCode))
 
-// Link returns the link that has a code. The errors are ErrMalformed, ErrNotFound and ErrExpired,
-// and others when the store cannot be read.
+// Link returns the link with a code. It fails with ErrMalformed, ErrNotFound or ErrExpired, or with
+// another error if the store cannot be read.
 func (s *Store) Link(text string) (Link, error) {
-	if !code.MatchString(text) {
+	if !codePattern.MatchString(text) {
 		return Link{}, ErrMalformed
 	}
-	e, found, err := s.keeper.get(linkKeys + text)
+	e, found, err := s.records.get(linkKeys + text)
 	switch {
 	case err != nil:
 		return Link{}, err
 	case !found:
 		return Link{}, ErrNotFound
-	case e.expired(s.now()):
+	case e.isExpired(s.now()):
 		return Link{}, ErrExpired
 	}
 	return e.decodeLink()
 }
 
-// PutLink stores a link and gives its code. A link with the same address, title
-// and note is the same one: it keeps its code and takes the new expiry. When it
-// returns without an error the link is stored for good. The error is an Invalid when
-// the link is to blame.
+// PutLink stores a link durably and returns its code. A link with the same address, title and note
+// keeps its code and takes the new expiry. The error is an Invalid if the link itself is at fault.
 func (s *Store) PutLink(ctx context.Context, l Link) (string, error) {
 	l, err := l.validated(s.now())
 	if err != nil {
@@ -95,7 +93,7 @@ func (s *Store) PutLink(ctx context.Context, l Link) (string, error) {
 		if err != nil || there {
 			return text, err
 		}
-		if _, err = s.keeper.put(linkKeys+text, e); !errors.Is(err, ErrChanged) {
+		if _, err = s.records.put(linkKeys+text, e); !errors.Is(err, ErrChanged) {
 			return text, err
 		}
 	}
@@ -105,9 +103,9 @@ func (s *Store) PutLink(ctx context.Context, l Link) (string, error) {
 // record that it replaces. The result there is true if exactly this link is stored already.
 func (s *Store) chooseLinkCode(l Link, e *envelope) (text string, there bool, err error) {
 	sum := sha256.Sum256([]byte(l.Address + "\x00" + l.Title + "\x00" + l.Note))
-	whole := base32.NewEncoding(letters).EncodeToString(sum[:])
+	whole := base32.NewEncoding(codeAlphabet).EncodeToString(sum[:])
 	for n := minCode; n <= maxCode; n++ {
-		old, found, err := s.keeper.get(linkKeys + whole[:n])
+		old, found, err := s.records.get(linkKeys + whole[:n])
 		if err != nil {
 			return "", false, err
 		}
@@ -123,7 +121,7 @@ func (s *Store) chooseLinkCode(l Link, e *envelope) (text string, there bool, er
 func (l Link) toEnvelope() (envelope, error) {
 	var body strings.Builder
 	enc := json.NewEncoder(&body)
-	enc.SetEscapeHTML(false) // of the text that pages show, templates take care
+	enc.SetEscapeHTML(false) // templates escape the text that pages show
 	if err := enc.Encode(l); err != nil {
 		return envelope{}, fmt.Errorf("encode a link: %w", err)
 	}

@@ -19,15 +19,15 @@ const markText = "Beside this file is a store of Interleave, interleave.db. Wher
 // hasMarkFile reports whether there was a store in a folder.
 func hasMarkFile(dir string) (bool, error) {
 	_, err := os.Lstat(filepath.Join(dir, markName))
-	if isAbsent(err) {
+	if isMissingPathError(err) {
 		return false, nil
 	}
 	return err == nil, err
 }
 
-// isAbsent reports whether a path leads nowhere: there is no such name, or a file where it
-// has a folder.
-func isAbsent(err error) bool {
+// isMissingPathError reports whether err means that a path does not exist, also if a file stands
+// where it needs a folder.
+func isMissingPathError(err error) bool {
 	return errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENOTDIR)
 }
 
@@ -40,10 +40,10 @@ func (s *fileRecords) writeMarkFile() error {
 	return writeAtomically(filepath.Join(s.dir, markName), []byte(markText))
 }
 
-// isLost reports whether a file without a whole record is the remains of a store. That is so if the
-// folder is marked, or if the file begins with a zero byte, as after a file system has lost its
-// content.
-func isLost(data []byte, f scanResult, marked bool) bool {
+// isRemainsOfLostStore reports whether a file without a whole record is the remains of a store.
+// That is so if the folder is marked, or if the file begins with a zero byte, as after a file
+// system has lost its content.
+func isRemainsOfLostStore(data []byte, f scanResult, marked bool) bool {
 	if len(f.newest) > 0 || f.damaged > 0 {
 		return false
 	}
@@ -59,10 +59,10 @@ func (s *fileRecords) resetLostFile(data []byte) error {
 		if aside, err = writeUnderFreeName(s.corruptCopyPath(), data); err != nil {
 			return fmt.Errorf("the store has lost everything and cannot be copied aside: %w", err)
 		}
-		if err := writeAtomically(s.path(), nil); err != nil {
+		if err := writeAtomically(s.dataFilePath(), nil); err != nil {
 			return fmt.Errorf("the store has lost everything and cannot be begun anew: %w", err)
 		}
 	}
-	s.log.Error("the store has lost all its links: if there is a backup, put it in the place of the file", "file", s.path(), "bytes", len(data), "copy", aside)
+	s.log.Error("the store has lost all its links: if there is a backup, put it in the place of the file", "file", s.dataFilePath(), "bytes", len(data), "copy", aside)
 	return nil
 }

@@ -30,10 +30,10 @@ func (s *fileRecords) repair(data []byte, f scanResult) error {
 	case f.damaged > 0:
 		return s.salvageRecords(data, f)
 	case f.torn > 0:
-		s.log.Warn("the end of the store was not finished and is cut off", "file", s.path(), "bytes", f.torn)
-		return truncateFile(s.path(), f.whole)
+		s.log.Warn("the end of the store was not finished and is cut off", "file", s.dataFilePath(), "bytes", f.torn)
+		return truncateFile(s.dataFilePath(), f.whole)
 	case f.whole > s.compactFrom && f.liveBytes() < f.whole/2:
-		return writeAtomically(s.path(), f.compactedFile(s.now()))
+		return writeAtomically(s.dataFilePath(), f.compactedFile(s.now()))
 	}
 	return nil
 }
@@ -46,7 +46,7 @@ func (s *fileRecords) salvageRecords(data []byte, f scanResult) error {
 	if err != nil {
 		return fmt.Errorf("the store is damaged and cannot be copied aside: %w", err)
 	}
-	if err := writeAtomically(s.path(), f.compactedFile(s.now())); err != nil {
+	if err := writeAtomically(s.dataFilePath(), f.compactedFile(s.now())); err != nil {
 		return fmt.Errorf("the store is damaged and cannot be rewritten: %w", err)
 	}
 	s.log.Error("the store was damaged: damaged links are gone, the others are kept", "damaged", f.damaged, "kept", len(f.newest), "copy", aside)

@@ -17,8 +17,8 @@ import (
 )
 
 const (
-	bucketName = "interleave"
-	answerTime = 3 * time.Second // in which NATS must answer
+	bucketName    = "interleave"
+	answerTimeout = 3 * time.Second // in which NATS must answer
 
 	reconnectWait = 250 * time.Millisecond
 	pingInterval  = 3 * time.Second // a silent server counts as away after three of these
@@ -33,11 +33,11 @@ func Connect(address string, log *slog.Logger) (*Store, error) {
 	if err != nil {
 		return nil, err
 	}
-	b := &natsRecords{log: log, name: at.bucket, replicas: at.replicas, patience: answerTime}
+	b := &natsRecords{log: log, name: at.bucket, replicas: at.replicas, timeout: answerTimeout}
 	outage := outageLog{log, map[string]bool{}}
-	b.conn, err = nats.Connect(at.urls(), nats.Name("interleave"), nats.Timeout(answerTime),
+	b.conn, err = nats.Connect(at.urlsWithCredentials(), nats.Name("interleave"), nats.Timeout(answerTimeout),
 		nats.MaxReconnects(-1), nats.ReconnectWait(reconnectWait), nats.ReconnectJitter(100*time.Millisecond, 100*time.Millisecond),
-		nats.ReconnectBufSize(-1),   // a step that waits for a server is not said to be shown
+		nats.ReconnectBufSize(-1),   // fail a write at once during an outage, instead of buffering it
 		nats.IgnoreAuthErrorAbort(), // a login may be refused while the server's accounts change
 		nats.PingInterval(pingInterval),
 		nats.ClosedHandler(func(c *nats.Conn) {
@@ -59,16 +59,16 @@ func Connect(address string, log *slog.Logger) (*Store, error) {
 	if err != nil {
 		return nil, explainConnectError(at, err)
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), 2*answerTime)
+	ctx, cancel := context.WithTimeout(context.Background(), 2*answerTimeout)
 	defer cancel()
-	if err := b.open(ctx, at.replicas); err != nil {
+	if err := b.openBucket(ctx, at.replicas); err != nil {
 		_ = b.close() // it cannot fail
 		if lacksSpace(err) {
 			return nil, ErrNoSpace
 		}
 		return nil, fmt.Errorf("the bucket %s in NATS cannot be used: %w", at.bucket, err)
 	}
-	return &Store{keeper: b, files: natsArchives{bucket: b, orphanAge: 2 * transferTime}, now: time.Now}, nil
+	return &Store{records: b, files: natsArchives{bucket: b, orphanAge: 2 * transferTimeout}, now: time.Now}, nil
 }
 
 // outageLog warns of each error once until the connection is back, since the client tries several
@@ -102,7 +102,7 @@ func explainConnectError(address natsAddress, err error) error {
 
 // ErrNoSpace is the error when NATS cannot reserve the room for a bucket.
 var ErrNoSpace = fmt.Errorf("NATS has too little space: it reserves %d MiB for links and %d MiB for opened files in advance, so raise its max_file_store, or the limit of its account, to %d MiB or more",
-	maxLive>>20, objectBytes>>20, (maxLive+objectBytes)>>20)
+	maxLiveBytes>>20, objectBytes>>20, (maxLiveBytes+objectBytes)>>20)
 
 // lacksSpace reports whether NATS has refused something for lack of storage. A cluster says so only
 // in the description of a more general error.
@@ -112,9 +112,9 @@ func lacksSpace(err error) bool {
 	return ok && (refused.ErrorCode == storageExceeded || refused.ErrorCode == accountExceeded || strings.Contains(refused.Description, "insufficient storage"))
 }
 
-// open finds the bucket, or makes it. A new one answers from its leader, so that what one
-// server has stored another one finds at once.
-func (b *natsRecords) open(ctx context.Context, replicas int) error {
+// openBucket finds or creates the bucket. A new one serves reads from its leader, so that each
+// server sees another's writes at once.
+func (b *natsRecords) openBucket(ctx context.Context, replicas int) error {
 	js, err := jetstream.New(b.conn)
 	if err != nil {
 		return err
@@ -123,7 +123,7 @@ func (b *natsRecords) open(ctx context.Context, replicas int) error {
 	if b.keys, err = js.KeyValue(ctx, b.name); !errors.Is(err, jetstream.ErrBucketNotFound) {
 		return err
 	}
-	config := jetstream.KeyValueConfig{Bucket: b.name, Description: "Short links and rooms of Interleave", MaxBytes: maxLive, Replicas: replicas}
+	config := jetstream.KeyValueConfig{Bucket: b.name, Description: "Short links and rooms of Interleave", MaxBytes: maxLiveBytes, Replicas: replicas}
 	if _, err = js.CreateKeyValue(ctx, config); err != nil && !errors.Is(err, jetstream.ErrBucketExists) {
 		return err
 	}
@@ -142,11 +142,11 @@ func (b *natsRecords) open(ctx context.Context, replicas int) error {
 
 // CheckShared is like Check for the store in NATS that Connect has returned.
 func (s *Store) CheckShared() (Report, error) {
-	b, ok := s.keeper.(*natsRecords)
+	b, ok := s.records.(*natsRecords)
 	if !ok {
 		return Report{}, errors.New("the store is in a folder, and not shared")
 	}
-	records, damaged, err := b.readRecords("", transferTime)
+	records, damaged, err := b.readRecords("", transferTimeout)
 	if err != nil {
 		return Report{}, err
 	}

@@ -57,9 +57,9 @@ func parseAddress(address string) (natsAddress, error) {
 	return a, nil
 }
 
-// urls returns the servers with their credentials, for the client of NATS. That splits the text at
-// each comma, which package url does not escape.
-func (a natsAddress) urls() string {
+// urlsWithCredentials returns the servers with their credentials, for the NATS client. The client
+// splits the text at each comma, which package url does not escape.
+func (a natsAddress) urlsWithCredentials() string {
 	return a.joinServers(func(u *url.URL) string { return strings.ReplaceAll(u.String(), ",", "%2C") })
 }
 

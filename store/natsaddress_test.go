@@ -52,7 +52,7 @@ func TestSecretWithReservedCharacter(t *testing.T) {
 			address := "nats://" + user + encoded + "@" + host
 			// Before any connection, so that a fault cannot make a part of the secret a host to look up.
 			two, err := parseAddress(address + "," + host)
-			servers := strings.Split(two.urls(), ",")
+			servers := strings.Split(two.urlsWithCredentials(), ",")
 			if err != nil || len(servers) != 2 || servers[0] != servers[1] || !strings.HasSuffix(servers[0], "@"+host) {
 				t.Fatalf("%s has the servers %q, %v", address, servers, err)
 			}

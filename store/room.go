@@ -10,7 +10,7 @@ import (
 	"time"
 )
 
-// What there is instead of a room.
+// These errors mean that a code leads to no room.
 var (
 	ErrNoRoom    = errors.New("there is no such room")
 	ErrRoomEnded = errors.New("the room has ended")
@@ -20,17 +20,17 @@ var (
 type Room struct {
 	Revision int       `json:"revision"` // counts the steps; the first is 1
 	Address  string    `json:"address"`  // path and query, "/s/…"
-	Secret   string    `json:"secret"`   // hash of what its presenter has
+	Secret   string    `json:"secret"`   // hash of the presenter's secret
 	Ends     time.Time `json:"-"`        // to the second
 
-	Offer     string    `json:"offer,omitzero"` // hash of what takes it over, once
+	Offer     string    `json:"offer,omitzero"` // hash of the one-time token for a takeover
 	OfferEnds time.Time `json:"offerEnds,omitzero"`
 
 	version uint64 // of the record that it was read from; 0: it is new
 }
 
-// A room stands under the hash of its code: who reads the file can enter none. When it
-// has ended, an empty record says so for a while.
+// A room is stored under the hash of its code, so the file reveals no code.
+// An empty record marks an ended room for keepEnded.
 const (
 	roomKeys  = "r/"
 	keepEnded = 30 * 24 * time.Hour
@@ -44,7 +44,7 @@ func roomKey(code string) string {
 // Room returns the room that has a code. The errors are ErrNoRoom and ErrRoomEnded, and others when
 // the store cannot be read.
 func (s *Store) Room(code string) (Room, error) {
-	e, found, err := s.keeper.get(roomKey(code))
+	e, found, err := s.records.get(roomKey(code))
 	if err != nil {
 		return Room{}, err
 	}
@@ -59,7 +59,7 @@ func (s *Store) PutRoom(code string, r Room) (Room, error) {
 	if err != nil {
 		return r, fmt.Errorf("encode a room: %w", err)
 	}
-	version, err := s.keeper.put(roomKey(code), envelope{expires: r.Ends.Unix(), body: string(body), version: r.version})
+	version, err := s.records.put(roomKey(code), envelope{expires: r.Ends.Unix(), body: string(body), version: r.version})
 	if err == nil {
 		r.version = version
 	}
@@ -75,10 +75,10 @@ func (r Room) Onto(stored Room) Room {
 // Newer reports whether a shared store received r after the other room.
 func (r Room) Newer(than Room) bool { return r.version > than.version }
 
-// WatchRoom calls changed, from one goroutine, with what servers store of a room, until
-// stop is called. A store that has one server calls nothing.
+// WatchRoom calls changed, from one goroutine, with each state of a room that a server stores,
+// until stop is called. A store that is not shared never calls it.
 func (s *Store) WatchRoom(code string, changed func(Room)) (stop func()) {
-	return s.keeper.watch(roomKey(code), func(e envelope) {
+	return s.records.watch(roomKey(code), func(e envelope) {
 		if r, err := e.decodeRoom(true, s.now()); err == nil {
 			changed(r)
 		}
@@ -87,19 +87,19 @@ func (s *Store) WatchRoom(code string, changed func(Room)) (stop func()) {
 
 // TellRoom sends a message to the servers that have somebody in a room. The message may be lost.
 func (s *Store) TellRoom(code string, text []byte) error {
-	return s.keeper.publish(roomKey(code), text)
+	return s.records.publish(roomKey(code), text)
 }
 
-// HearRoom calls heard with what servers say of a room, this one among them, until stop
-// is called.
+// HearRoom calls heard with each message that a server, including this one, sends about a room,
+// until stop is called.
 func (s *Store) HearRoom(code string, heard func(text []byte)) (stop func()) {
-	return s.keeper.subscribe(roomKey(code), heard)
+	return s.records.subscribe(roomKey(code), heard)
 }
 
 // ForgetRooms erases the content of each room that has ended. After keepEnded it also deletes the
 // record that there was one.
 func (s *Store) ForgetRooms() error {
-	rooms, err := s.keeper.recordsWithPrefix(roomKeys)
+	rooms, err := s.records.recordsWithPrefix(roomKeys)
 	if err != nil {
 		return err
 	}
@@ -108,11 +108,11 @@ func (s *Store) ForgetRooms() error {
 		var failed error
 		switch {
 		case e.isRoomForgotten(now):
-			failed = s.keeper.drop(key, e)
-		case e.body != "" && e.expired(now):
-			_, failed = s.keeper.put(key, e.roomTombstone())
+			failed = s.records.drop(key, e)
+		case e.body != "" && e.isExpired(now):
+			_, failed = s.records.put(key, e.roomTombstone())
 		}
-		if !errors.Is(failed, ErrChanged) { // somebody else has forgotten it
+		if !errors.Is(failed, ErrChanged) { // another server has erased it
 			err = errors.Join(err, failed)
 		}
 	}
@@ -124,7 +124,7 @@ func (e envelope) decodeRoom(found bool, now time.Time) (r Room, err error) {
 	switch {
 	case !found || e.isRoomForgotten(now):
 		return r, ErrNoRoom
-	case e.body == "" || e.expired(now):
+	case e.body == "" || e.isExpired(now):
 		return r, ErrRoomEnded
 	}
 	if err := json.Unmarshal([]byte(e.body), &r); err != nil {
@@ -144,16 +144,16 @@ func (e envelope) isRoomForgotten(now time.Time) bool {
 	if e.body != "" {
 		e = e.roomTombstone()
 	}
-	return e.expired(now)
+	return e.isExpired(now)
 }
 
 // afterCompaction returns the record as a compacted file keeps it. It returns false if the record
 // is dropped.
 func (e envelope) afterCompaction(key string, now time.Time) (_ envelope, ok bool) {
 	if !strings.HasPrefix(key, roomKeys) {
-		return e, !e.expired(now.Add(-keepExpired))
+		return e, !e.isExpired(now.Add(-keepExpired))
 	}
-	if e.body != "" && e.expired(now) {
+	if e.body != "" && e.isExpired(now) {
 		e = e.roomTombstone()
 	}
 	return e, !e.isRoomForgotten(now)

@@ -34,10 +34,10 @@ type entry struct {
 // scanResult holds the records of a store's file and the damage that was found in it.
 type scanResult struct {
 	newest  map[string]entry
-	damaged int   // records that are there and cannot be believed
+	damaged int   // number of damaged records
 	torn    int64 // bytes of an unfinished record at the end
 	whole   int64 // bytes before it
-	lost    bool  // there was a store, and this is nothing of it
+	lost    bool  // the folder had a store, but the file has none of its records
 }
 
 // scanRecords parses a whole file. After damage it continues at the next record whose checksum is
@@ -56,7 +56,7 @@ func scanRecords(data []byte) scanResult {
 		stretch := data[at:to]
 		// A crash leaves the beginning of a record, or, on some file systems,
 		// zeros where it should have been.
-		if to == len(data) && (errors.Is(err, errTorn) || isUnfinished(stretch)) {
+		if to == len(data) && (errors.Is(err, errTorn) || isZeroPaddedPartialRecord(stretch)) {
 			f.torn = int64(len(stretch))
 			return f
 		}
@@ -67,9 +67,9 @@ func scanRecords(data []byte) scanResult {
 	return f
 }
 
-// isUnfinished reports whether data is the beginning of a record, or nothing, with zeros in the
-// place of the rest.
-func isUnfinished(data []byte) bool {
+// isZeroPaddedPartialRecord reports whether data consists of zeros, or is the beginning of a record
+// with zeros in place of the rest.
+func isZeroPaddedPartialRecord(data []byte) bool {
 	begun := bytes.TrimRight(data, "\x00")
 	if len(begun) == 0 {
 		return true
@@ -78,13 +78,13 @@ func isUnfinished(data []byte) bool {
 	return len(begun) < len(data) && errors.Is(err, errTorn)
 }
 
-// keys matches the keys in a damaged record, in either of their places.
-var keys = regexp.MustCompile(`(?:\r\n|[0-9a-f] )([lr]/[a-z0-9]+|` + schemaKey + `)[ \r]`)
+// keyPattern matches the keys in a damaged record, in either of their places.
+var keyPattern = regexp.MustCompile(`(?:\r\n|[0-9a-f] )([lr]/[a-z0-9]+|` + schemaKey + `)[ \r]`)
 
 // forgetKeysIn forgets the keys that a damaged stretch names. The stretch may have held their newer
 // values, and an older value must not come back.
 func (f *scanResult) forgetKeysIn(stretch []byte) {
-	for _, m := range keys.FindAllSubmatch(stretch, -1) {
+	for _, m := range keyPattern.FindAllSubmatch(stretch, -1) {
 		delete(f.newest, string(m[1]))
 	}
 }
@@ -114,7 +114,7 @@ func parseRecord(data []byte) (key string, e envelope, n int, err error) {
 	}
 	rest := data[len(recordPrefix):]
 	name, used, err := parseBulkString(rest, maxKey)
-	if !isKey(name) {
+	if !isKeyPrefix(name) {
 		err = errDamaged
 	}
 	if err != nil {
@@ -170,8 +170,8 @@ func declaredBulkLength(data []byte) int {
 
 func isNumber(text []byte) bool { return len(bytes.Trim(text, "0123456789")) == 0 }
 
-// isKey reports whether a text is a key, or the beginning of one.
-func isKey(text []byte) bool {
+// isKeyPrefix reports whether a text is a key, or the beginning of one.
+func isKeyPrefix(text []byte) bool {
 	return len(bytes.Trim(text, "/abcdefghijklmnopqrstuvwxyz0123456789")) == 0
 }
 

@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// What a store may answer to any call.
+// Any call of a store may return these errors.
 var (
 	// ErrChanged means that another server has replaced the record, or is trying to. Read it again.
 	ErrChanged = errors.New("somebody else has changed it")
@@ -18,22 +18,22 @@ var (
 
 // Store is an open store. Its methods may be called from any goroutine.
 type Store struct {
-	keeper recordStore
-	files  archiveStore
-	now    func() time.Time
+	records recordStore
+	files   archiveStore
+	now     func() time.Time
 }
 
-// Close ends the use of the store. Everything acknowledged is stored already.
-func (s *Store) Close() error { return s.keeper.close() }
+// Close closes the store. Everything acknowledged is stored already.
+func (s *Store) Close() error { return s.records.close() }
 
 // Err returns the reason why nothing can be stored or read now, or nil.
-func (s *Store) Err() error { return s.keeper.err() }
+func (s *Store) Err() error { return s.records.err() }
 
-// Shared reports whether other servers may store something, too.
-func (s *Store) Shared() bool { return s.keeper.isShared() }
+// Shared reports whether other servers may write to the store too.
+func (s *Store) Shared() bool { return s.records.isShared() }
 
-// recordStore holds records under keys. Whatever decides what is stored compares and sets: what get
-// and watch give may be older than what another server has stored.
+// recordStore holds records under keys. Writes are compare-and-set, because get and watch may
+// return an older value than another server has stored.
 type recordStore interface {
 	// get returns the record of a key, and whether there is one.
 	get(key string) (e envelope, found bool, err error)

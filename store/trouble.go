@@ -10,7 +10,7 @@ import (
 	"time"
 )
 
-// Why a store may take nothing, beside ErrFull and ErrAway.
+// These errors, like ErrFull and ErrAway, mean that nothing can be stored.
 var (
 	// ErrDiskFull means that nothing more can be stored. What was stored before can be read.
 	ErrDiskFull = errors.New("the disk is full")
@@ -20,13 +20,13 @@ var (
 )
 
 // Trouble returns the reason why nothing can be stored now, or nil. It writes to the disk to find
-// out, at most once in probeEvery.
-func (s *Store) Trouble() error { return s.keeper.checkWritable() }
+// out, at most once in probeInterval.
+func (s *Store) Trouble() error { return s.records.checkWritable() }
 
-const probeEvery = 3 * time.Second
+const probeInterval = 3 * time.Second
 
-// probe is the last try to write beside the file of a store.
-type probe struct {
+// writeProbe holds the time and the result of the last test write beside the store's file.
+type writeProbe struct {
 	mu  sync.Mutex
 	at  time.Time
 	err error
@@ -51,19 +51,19 @@ func (s *fileRecords) checkNotReplaced() error {
 	if err != nil {
 		return nil // the next write says more
 	}
-	named, err := os.Stat(s.path())
+	named, err := os.Stat(s.dataFilePath())
 	if err != nil || !os.SameFile(own, named) || named.Size() != s.size {
 		return ErrReplaced
 	}
 	return nil
 }
 
-// tryWrite writes a small file and removes it. Within probeEvery it repeats its last result.
-func (p *probe) tryWrite(name string) error {
+// tryWrite writes a small file and removes it. Within probeInterval it repeats its last result.
+func (p *writeProbe) tryWrite(name string) error {
 	const size = 4096 // a block, which a full disk does not have
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if time.Since(p.at) < probeEvery {
+	if time.Since(p.at) < probeInterval {
 		return p.err
 	}
 	f, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)

@@ -15,9 +15,9 @@ func (s *fileRecords) get(key string) (e envelope, found bool, err error) {
 	return s.readRecord(key)
 }
 
-// put writes a value in the place of the one that somebody has read. When it returns nil
-// the value is on disk; otherwise the store is as before, in memory and on disk, or takes
-// no more calls.
+// put replaces the record that has e's version, or creates one. If it returns no error, the value
+// is on disk. Otherwise the store is unchanged, in memory and on disk, or refuses all further
+// calls.
 func (s *fileRecords) put(key string, e envelope) (version uint64, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -31,7 +31,7 @@ func (s *fileRecords) put(key string, e envelope) (version uint64, err error) {
 		return 0, err
 	}
 	s.compactIfWasteful()
-	return versionOf(e.encode(key)), nil
+	return valueVersion(e.encode(key)), nil
 }
 
 // recordsWithPrefix returns the undamaged records whose keys begin with prefix.
@@ -45,7 +45,7 @@ func (s *fileRecords) recordsWithPrefix(prefix string) (map[string]envelope, err
 	err := s.db.View(func(tx *buntdb.Tx) error {
 		return tx.AscendKeys(prefix+"*", func(key, value string) bool {
 			if e, err := decodeEnvelope(key, value); err == nil {
-				e.version = versionOf(value)
+				e.version = valueVersion(value)
 				found[key] = e
 			}
 			return true
@@ -57,14 +57,14 @@ func (s *fileRecords) recordsWithPrefix(prefix string) (map[string]envelope, err
 // drop does nothing, because the next compaction leaves the record out.
 func (s *fileRecords) drop(string, envelope) error { return nil }
 
-// One process has the store: nobody else changes it or says anything.
+// watch does nothing, because no other process can change the store.
 func (s *fileRecords) watch(string, func(envelope)) (stop func())   { return func() {} }
 func (s *fileRecords) subscribe(string, func([]byte)) (stop func()) { return func() {} }
 func (s *fileRecords) publish(string, []byte) error                 { return nil }
 func (s *fileRecords) isShared() bool                               { return false }
 
-// versionOf returns a hash of a stored value, which serves as its version. It is never 0.
-func versionOf(value string) uint64 { return xxhash.Sum64String(value) | 1 }
+// valueVersion returns a hash of a stored value, which serves as its version. It is never 0.
+func valueVersion(value string) uint64 { return xxhash.Sum64String(value) | 1 }
 
 // readRecord reads the value of a key. A damaged one is logged, counted, and absent.
 func (s *fileRecords) readRecord(key string) (e envelope, found bool, err error) {
@@ -87,12 +87,12 @@ func (s *fileRecords) readRecord(key string) (e envelope, found bool, err error)
 		s.log.Error("a record of the store is damaged and not shown", "key", key, "folder", s.dir)
 		return envelope{}, false, nil
 	}
-	e.version = versionOf(value)
+	e.version = valueVersion(value)
 	return e, true, nil
 }
 
-// writeRecord writes a value. When it returns nil the value is on disk; otherwise the store is as
-// before, in memory and on disk, or takes no more calls.
+// writeRecord writes a value. If it returns nil, the value is on disk. Otherwise the store is
+// unchanged, in memory and on disk, or refuses all further calls.
 func (s *fileRecords) writeRecord(key string, e envelope) error {
 	if s.failed != nil {
 		return s.failed
@@ -102,7 +102,7 @@ func (s *fileRecords) writeRecord(key string, e envelope) error {
 	}
 	value := e.encode(key)
 	size := int64(len(encodeRecord(key, value)))
-	if s.live+size > maxLive {
+	if s.live+size > maxLiveBytes {
 		return ErrFull
 	}
 	superseded, err := s.setInTransaction(key, value)
@@ -123,9 +123,8 @@ func (s *fileRecords) writeRecord(key string, e envelope) error {
 	return nil
 }
 
-// setInTransaction sets the key in a transaction of its own, and says how long the record is that
-// it supersedes. buntdb panics, and keeps its lock, when it can neither finish a write nor take it
-// back.
+// setInTransaction sets a key in a transaction of its own, and returns the size of the record that
+// it supersedes. buntdb panics, and keeps its lock, if it can neither finish a write nor undo it.
 func (s *fileRecords) setInTransaction(key, value string) (superseded int64, err error) {
 	defer func() {
 		if cause := recover(); cause != nil {

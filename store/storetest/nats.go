@@ -19,8 +19,8 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 )
 
-// startTime is how long a server may take until it can be asked.
-const startTime = 60 * time.Second
+// startTimeout is how long a server may take until it answers.
+const startTimeout = 60 * time.Second
 
 // Server is a NATS server in a process of its own, which ends with the test.
 type Server struct {
@@ -31,8 +31,9 @@ type Server struct {
 	cmd  *exec.Cmd
 }
 
-// tool is the server that tools.mod names, built at the first call.
-var tool = sync.OnceValues(func() (string, error) {
+// natsServerPath returns the path of the nats-server that tools.mod names, and builds it at the
+// first call.
+var natsServerPath = sync.OnceValues(func() (string, error) {
 	mod, err := exec.Command("go", "env", "GOMOD").Output()
 	if err != nil {
 		return "", err
@@ -69,7 +70,7 @@ func StartWith(t testing.TB, config string) *Server {
 	return s
 }
 
-// Cluster starts servers that replicate what they keep.
+// Cluster starts a cluster of NATS servers that replicate their data.
 func Cluster(t testing.TB, size int) []*Server {
 	t.Helper()
 	return ClusterWithLogin(t, size, "", "")
@@ -80,7 +81,7 @@ func ClusterWithLogin(t testing.TB, size int, user, password string) []*Server {
 	t.Helper()
 	var routes []string
 	for range size {
-		routes = append(routes, "nats://"+free(t))
+		routes = append(routes, "nats://"+freeAddress(t))
 	}
 	var all []*Server
 	for i, route := range routes {
@@ -91,13 +92,13 @@ func ClusterWithLogin(t testing.TB, size int, user, password string) []*Server {
 		s.Again()
 		all = append(all, s)
 	}
-	whole(t, all[0].URL, size, nats.UserInfo(user, password))
+	awaitClusterReady(t, all[0].URL, size, nats.UserInfo(user, password))
 	return all
 }
 
-// whole waits until a cluster has a leader that knows all servers, so that each of them can
-// keep what is stored.
-func whole(t testing.TB, url string, size int, login nats.Option) {
+// awaitClusterReady waits until a cluster has a leader that knows all servers, so that each of them
+// can hold a replica.
+func awaitClusterReady(t testing.TB, url string, size int, login nats.Option) {
 	t.Helper()
 	conn, err := nats.Connect(url, login)
 	if err != nil {
@@ -108,8 +109,8 @@ func whole(t testing.TB, url string, size int, login nats.Option) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for end := time.Now().Add(startTime); time.Now().Before(end); {
-		ctx, cancel := context.WithTimeout(t.Context(), time.Second) // what is asked before is never answered
+	for end := time.Now().Add(startTimeout); time.Now().Before(end); {
+		ctx, cancel := context.WithTimeout(t.Context(), time.Second) // a request sent too early gets no answer
 		if _, err = js.AccountInfo(ctx); err == nil {
 			_, err = js.CreateOrUpdateStream(ctx, jetstream.StreamConfig{Name: "whole", Replicas: size})
 		}
@@ -118,18 +119,18 @@ func whole(t testing.TB, url string, size int, login nats.Option) {
 			return
 		}
 	}
-	t.Fatalf("the cluster keeps nothing within %v: %v", startTime, err)
+	t.Fatalf("the cluster keeps nothing within %v: %v", startTimeout, err)
 }
 
 func newServer(t testing.TB, dir string, args ...string) *Server {
 	t.Helper()
-	at := free(t)
+	at := freeAddress(t)
 	_, port, _ := net.SplitHostPort(at)
 	return &Server{URL: "nats://" + at, t: t, args: append([]string{"-a", "127.0.0.1", "-p", port, "-js", "-sd", dir}, args...)}
 }
 
-// Refusing returns an address of this test that refuses each connection: one end of a
-// connection has it, and nobody listens there.
+// Refusing returns a loopback address that refuses every connection. The test holds its port as the
+// local end of a connection, so nobody can listen there.
 func Refusing(t testing.TB) string {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
@@ -145,8 +146,8 @@ func Refusing(t testing.TB) string {
 	return end.LocalAddr().String()
 }
 
-// free is an address that nobody listens on.
-func free(t testing.TB) string {
+// freeAddress returns a loopback address that nobody listens on.
+func freeAddress(t testing.TB) string {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -156,12 +157,12 @@ func free(t testing.TB) string {
 	return l.Addr().String()
 }
 
-var ready = regexp.MustCompile(`Server is ready`)
+var readyPattern = regexp.MustCompile(`Server is ready`)
 
-// Again starts the server, after Stop with what it had.
+// Again starts the server and waits until it is ready. After Stop it keeps its data.
 func (s *Server) Again() {
 	s.t.Helper()
-	path, err := tool()
+	path, err := natsServerPath()
 	if err != nil {
 		s.t.Fatalf("building nats-server: %v", err)
 	}
@@ -175,9 +176,9 @@ func (s *Server) Again() {
 	}
 	s.t.Cleanup(s.Stop)
 	up := make(chan bool, 1)
-	go func() { // which reads on, so that the server is never held up
+	go func() { // keeps reading, so that the server never blocks on its output
 		for lines := bufio.NewScanner(said); lines.Scan(); {
-			if ready.MatchString(lines.Text()) {
+			if readyPattern.MatchString(lines.Text()) {
 				up <- true
 			}
 		}
@@ -188,8 +189,8 @@ func (s *Server) Again() {
 		if !ok {
 			s.t.Fatalf("%s ended before it was ready", s.cmd)
 		}
-	case <-time.After(startTime):
-		s.t.Fatalf("%s was not ready within %v", s.cmd, startTime)
+	case <-time.After(startTimeout):
+		s.t.Fatalf("%s was not ready within %v", s.cmd, startTimeout)
 	}
 }
 

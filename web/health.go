@@ -7,20 +7,20 @@ import (
 	"interleave/store"
 )
 
-// handleHealth answers as long as the process does anything.
+// handleHealth responds with "ok" as long as the process can serve requests.
 func (s *site) handleHealth(w http.ResponseWriter, r *http.Request) {
-	s.sendLine(w, r, http.StatusOK, "ok")
+	s.sendPlainTextLine(w, r, http.StatusOK, "ok")
 }
 
-// handleReady says whether to send visitors here. Without a store they can step, and long links work.
-// So a fault of the store is no reason to send them elsewhere. The log has its cause, once.
+// handleReady responds with whether the server should get visitors. A fault of the store gives
+// "degraded" with status 200, because stepping and long links still work. Its cause is logged once.
 func (s *site) handleReady(w http.ResponseWriter, r *http.Request) {
 	if s.shuttingDown.Load() {
-		s.sendLine(w, r, http.StatusServiceUnavailable, "ending")
+		s.sendPlainTextLine(w, r, http.StatusServiceUnavailable, "ending")
 		return
 	}
 	if s.Store == nil || s.Store.Err() != nil {
-		s.sendLine(w, r, http.StatusOK, "degraded: short links and rooms are off; the log says why")
+		s.sendPlainTextLine(w, r, http.StatusOK, "degraded: short links and rooms are off; the log says why")
 		return
 	}
 	line, err := "ready", s.Store.Trouble()
@@ -38,10 +38,10 @@ func (s *site) handleReady(w http.ResponseWriter, r *http.Request) {
 	if before := s.readiness.Swap(line); err != nil && before != line && !errors.Is(err, store.ErrNoSpace) { // the store logs that
 		s.Log.Error("nothing can be stored", "err", err)
 	}
-	s.sendLine(w, r, http.StatusOK, line)
+	s.sendPlainTextLine(w, r, http.StatusOK, line)
 }
 
-func (s *site) sendLine(w http.ResponseWriter, r *http.Request, status int, line string) {
+func (s *site) sendPlainTextLine(w http.ResponseWriter, r *http.Request, status int, line string) {
 	w.Header().Set("Cache-Control", "no-store")
 	s.env.Send(w, r, status, "text/plain; charset=utf-8", []byte(line+"\n"))
 }

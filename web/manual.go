@@ -24,7 +24,7 @@ type Flag struct{ Name, Says string }
 // Answered lists the keys that a command prints with --json.
 type Answered struct {
 	Command string
-	Keys    []Flag // by their place: "steps[].changes[].key"
+	Keys    []Flag // each named by its path: "steps[].changes[].key"
 }
 
 func newHelpHandler(env *httpx.Env, m Manual) *helpview.Handler {

@@ -19,11 +19,11 @@ import (
 // The metrics are written by VictoriaMetrics/metrics. It prints the same text as
 // prometheus/client_golang, and adds 0.3 MB to the program in place of 2.9 MB.
 
-// durations are the upper bounds between which answers are counted, in seconds.
-var durations = []float64{.001, .0025, .005, .01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10}
+// durationBuckets are the upper bounds of the histogram of response times, in seconds.
+var durationBuckets = []float64{.001, .0025, .005, .01, .025, .05, .1, .25, .5, 1, 2.5, 5, 10}
 
-// WriteMetrics writes what the server has done and has to do, and how the process is, as
-// Prometheus reads it. docs/deployment.md says what each name means.
+// WriteMetrics writes the metrics of the server and its process in the format of Prometheus.
+// docs/deployment.md explains each name.
 func (s *Site) WriteMetrics(w io.Writer) {
 	waiting, running, ended := s.results.Stats()
 	pageWaiting, pageRunning, pageEnded := s.queue.Stats()
@@ -50,14 +50,14 @@ func (s *Site) WriteMetrics(w io.Writer) {
 	s.metrics.WritePrometheus(&b)
 	metrics.WriteProcessMetrics(&b)
 	const help = "# HELP viz_request_duration_seconds"
-	_, _ = strings.NewReplacer(help, help+" Time to answer a page or a socket, by route and status.").WriteString(w, b.String()) // a reader who is gone needs no answer
+	_, _ = strings.NewReplacer(help, help+" Time to answer a page or a socket, by route and status.").WriteString(w, b.String()) // a write fails only if the client has left
 }
 
-// observeRequests counts and logs each answer, whether a page or a socket has asked for it, by its
-// route: an address may be long, and that of a room is for those who are in it.
-func (s *site) observeRequests(next http.Handler) http.Handler {
+// logAndTimeRequests logs each response and records its duration, whether a page or a socket has
+// asked for it. It names only the route, because a URL may be long, and that of a room is secret.
+func (s *site) logAndTimeRequests(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.Header.Get("Upgrade") != "" { // a socket; its answers come by here too
+		if r.Header.Get("Upgrade") != "" { // a socket; each of its responses is recorded by itself
 			next.ServeHTTP(w, r)
 			return
 		}
@@ -65,7 +65,7 @@ func (s *site) observeRequests(next http.Handler) http.Handler {
 		next.ServeHTTP(seen, r)
 		took, status := time.Since(start), max(seen.Status(), http.StatusOK)
 		name := fmt.Sprintf("viz_request_duration_seconds{route=%q,status=\"%d\"}", httpx.RoutePattern(r), status)
-		s.metrics.GetOrCreatePrometheusHistogramExt(name, durations).Update(took.Seconds())
+		s.metrics.GetOrCreatePrometheusHistogramExt(name, durationBuckets).Update(took.Seconds())
 		s.Log.Debug("answered", "method", r.Method, "route", httpx.RoutePattern(r), "status", status, "took", took, "from", r.RemoteAddr)
 	})
 }

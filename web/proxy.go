@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// stripBasePath serves everything with the prefix and without it: a proxy passes the path on
-// as it came, or takes the prefix off.
+// stripBasePath serves each path both with and without the base path, because a proxy may keep or
+// remove it.
 func (s *site) stripBasePath(h http.Handler) http.Handler {
 	if s.prefix == "" {
 		return h

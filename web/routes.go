@@ -76,8 +76,8 @@ func (s *site) newHandlers() handlers {
 	}
 }
 
-// routes returns the router of all pages, below the base path.
-func (s *site) routes() *chi.Mux {
+// newRouter returns the router of all pages, below the base path.
+func (s *site) newRouter() *chi.Mux {
 	env := s.env
 	r := chi.NewRouter()
 	r.Use(s.serverMiddleware()...)

@@ -21,9 +21,9 @@ type metricSet = metrics.Set
 
 var newMetricSet = metrics.NewSet
 
-// serverMiddleware returns what comes first for each request.
+// serverMiddleware returns the middleware that runs first for each request.
 func (s *site) serverMiddleware() chi.Middlewares {
-	return chi.Middlewares{s.observeRequests, middleware.GetHead}
+	return chi.Middlewares{s.logAndTimeRequests, middleware.GetHead}
 }
 
 // addServerRoutes adds the routes that a static site does not have.

@@ -91,7 +91,7 @@ func (s *site) addTraceEntries(ctx context.Context, files *StaticFiles, sc *engi
 	for _, t := range traces {
 		subject := *sc
 		subject.Title = t.Title
-		routes := s.routesBelow("/s/"+t.ID, "go", "shorten", "ending", "walk", "notes", "primer", "challenge", "match") // forms, and pages of reports
+		routes := s.pageRoutesBelow("/s/"+t.ID, "go", "shorten", "ending", "walk", "notes", "primer", "challenge", "match") // forms, and pages of reports
 		if err := files.addEntries(ctx, s.home.Entry(&subject), routes); err != nil {
 			return err
 		}
@@ -99,11 +99,11 @@ func (s *site) addTraceEntries(ctx context.Context, files *StaticFiles, sc *engi
 	return nil
 }
 
-// routesBelow returns root, which is the route of a step page, those of a reader's notes, and
-// the pages directly below it that the router has, except some names.
-func (s *site) routesBelow(root string, except ...string) []string {
+// pageRoutesBelow returns root, which is the route of a step page, the routes of a reader's notes
+// on it, and the pages directly below it, except those named.
+func (s *site) pageRoutesBelow(root string, except ...string) []string {
 	routes := []string{root, root + "/walk/" + address.SharedNotes, root + "/draft/export"}
-	for _, r := range s.routes().Routes() {
+	for _, r := range s.newRouter().Routes() {
 		name, isBelow := strings.CutPrefix(r.Pattern, "/s/{id}/")
 		isPage := name != "" && name != "danger" && !strings.ContainsAny(name, "/.") && r.Handlers[http.MethodGet] != nil
 		if isBelow && isPage && !slices.Contains(except, name) {
@@ -117,7 +117,7 @@ func (s *site) routesBelow(root string, except ...string) []string {
 // staticRoutes returns the routes of a report that are written as pages, and all others.
 func (s *site) staticRoutes(sc *engine.Scenario) (pages, entries []string) {
 	root := "/s/" + sc.ID
-	pages, entries = []string{root + "/about"}, s.routesBelow(root)
+	pages, entries = []string{root + "/about"}, s.pageRoutesBelow(root)
 	if sc.Issue != sc.ID && strings.EqualFold(sc.Issue, sc.ID) { // as the tracker spells it
 		entries = append(entries, "/s/"+sc.Issue)
 	}

@@ -30,7 +30,7 @@ import (
 	"interleave/web/internal/results"
 )
 
-// UsualSockets is how many live pages a server has at once when nobody says otherwise.
+// UsualSockets is the default of Config.Sockets.
 const UsualSockets = live.DefaultMaxSockets
 
 // DefaultFileMemory is the default of Config.FileMemory.
@@ -42,10 +42,10 @@ type Config struct {
 	Base       *url.URL       // address at which visitors reach the server; nil: the one that it listens on
 	Proxies    []netip.Prefix // proxies whose X-Forwarded-For counts
 	Version    string
-	Build      string // name of this program: an open page loads itself again after an update; empty: never
+	Build      string // identifies this build, so that open pages reload after an update; empty: they never do
 	Log        *slog.Logger
 	Store      *store.Store   // short links and classes; nil: there are none
-	StoreOff   error          // reason why there is no store; nil: nobody wanted one
+	StoreOff   error          // why there is no store; nil if none was configured
 	Reach      string         // host and port at which others reach the server without a Base; empty or loopback: nobody does
 	Sockets    int            // live pages at once; 0: UsualSockets
 	Manual     Manual         // the command line, for the reference page
@@ -103,8 +103,8 @@ type Site struct {
 	http.Handler
 }
 
-// Shutdown tells live pages to come back later and closes their sockets, which
-// http.Server.Shutdown does not know of, and ends the searches and the claims.
+// Shutdown tells live pages to reconnect later, closes their sockets, and ends all searches and
+// tests of claims. http.Server.Shutdown does not close sockets.
 func (s *Site) Shutdown(ctx context.Context) error {
 	s.shuttingDown.Store(true)
 	err := s.sockets.Shutdown(ctx)
@@ -169,6 +169,6 @@ func newSite(c Config, hosting page.Hosting) *Site {
 	}
 	s.sockets = live.New(s.env.AnswerSocket, c.Build, origins, cmp.Or(c.Sockets, UsualSockets), c.Log)
 	s.handlers = s.newHandlers()
-	s.env.Router = s.routes()
+	s.env.Router = s.newRouter()
 	return &Site{s, s.wrapForNetwork(s.stripBasePath(s.env.Router))}
 }

@@ -20,9 +20,9 @@ const (
 // Plan describes the load to put on a server.
 type Plan struct {
 	Server    string        // its address, http://127.0.0.1:8080/
-	Rooms     int           // side by side
-	Followers int           // in each of them
-	For       time.Duration // in which presenters step
+	Rooms     int           // number of rooms, which step concurrently
+	Followers int           // number of followers in each room
+	For       time.Duration // how long the presenters step
 	Every     time.Duration // between two steps of a room, at least; the slowest follower may need longer
 	Steps     []string      // addresses that presenters go through, "/s/…", again and again
 }
@@ -36,7 +36,7 @@ type Result struct {
 	delays     []time.Duration // from the presenter's step to the follower, in order
 }
 
-// Within returns the time that a part of the deliveries took at most: 0.5 for half of them.
+// Within returns a quantile of the delivery times, such as the median for 0.5.
 func (r Result) Within(part float64) time.Duration {
 	if len(r.delays) == 0 {
 		return 0
@@ -44,12 +44,13 @@ func (r Result) Within(part float64) time.Duration {
 	return r.delays[max(0, int(math.Ceil(part*float64(len(r.delays))))-1)]
 }
 
-// Run makes the rooms, lets everybody in, and steps. The rooms stay until their time is over.
+// Run creates the rooms, connects all followers, and measures the delivery of the presenters'
+// steps. The rooms stay on the server until they expire.
 func Run(ctx context.Context, p Plan) (r Result, err error) {
 	ctx, end := context.WithCancel(ctx)
 	defer end()
-	reading, ctx := errgroup.WithContext(ctx) // each socket, until the end
-	rooms, err := fillRooms(ctx, p, reading)
+	reading, ctx := errgroup.WithContext(ctx) // reads each socket until the measurement ends
+	rooms, err := createAndJoinRooms(ctx, p, reading)
 	if err == nil {
 		presenters, ctx := errgroup.WithContext(ctx)
 		began := time.Now()
@@ -78,8 +79,9 @@ func Run(ctx context.Context, p Plan) (r Result, err error) {
 	return r, nil
 }
 
-// fillRooms makes the rooms and lets everybody in.
-func fillRooms(ctx context.Context, p Plan, reading *errgroup.Group) ([]*room, error) {
+// createAndJoinRooms creates the rooms of a plan and connects their followers. Their sockets are
+// read in the group reading.
+func createAndJoinRooms(ctx context.Context, p Plan, reading *errgroup.Group) ([]*room, error) {
 	var coming errgroup.Group
 	coming.SetLimit(64)
 	var rooms []*room

@@ -24,11 +24,11 @@ import (
 )
 
 const (
-	patience = 30 * time.Second      // for the slowest follower
-	fastest  = 50 * time.Millisecond // from one step to the next: a server makes quicker presenters wait
+	deliveryTimeout = 30 * time.Second      // for the slowest follower
+	minStepInterval = 50 * time.Millisecond // from one step to the next: a server makes quicker presenters wait
 )
 
-// Why nothing is measured.
+// These errors end a measurement before it begins.
 var (
 	ErrElsewhere = errors.New("it is not on this machine, and no other is tried")
 	ErrFull      = errors.New("the server keeps no more live pages")
@@ -36,23 +36,23 @@ var (
 
 // room is a room of the server. Its first visitor is the presenter.
 type room struct {
-	server    *url.URL
-	first     int    // number of the presenter among all visitors
-	path      string // of its page
-	cookie    string // of its presenter
-	followers []follower
-	reading   *errgroup.Group
+	server          *url.URL
+	presenterNumber int    // number of the presenter among all visitors
+	path            string // path of the room's page
+	cookie          string // the presenter's cookie
+	followers       []follower
+	reading         *errgroup.Group
 
-	now   atomic.Pointer[presentedStep]
-	lacks atomic.Int64  // followers who do not have it yet
-	all   chan struct{} // gets a value when they have
-	steps int
+	currentStep      atomic.Pointer[presentedStep]
+	waitingFollowers atomic.Int64  // followers who have not received the current step
+	allReceived      chan struct{} // gets a value when the last one has received it
+	steps            int
 }
 
 // presentedStep records when the presenter went to a step, and how to recognize its messages.
 type presentedStep struct {
 	since time.Time
-	mark  []byte // in the first line of its messages
+	mark  []byte // occurs in the first line of the step's messages
 }
 
 // follower records the delays and the bytes of the steps that one follower has received.
@@ -61,8 +61,8 @@ type follower struct {
 	bytes  int64
 }
 
-// loopbackDialer connects a visitor, to this machine alone. A server limits what each address may
-// do, so on Linux only 30 visitors share one.
+// loopbackDialer returns the dialer of a visitor, which connects only to this machine. A server
+// limits what each address may do, so on Linux only 30 visitors share one.
 func loopbackDialer(server *url.URL, visitor int) *net.Dialer {
 	d := &net.Dialer{Control: func(_, to string, _ syscall.RawConn) error {
 		if a, err := netip.ParseAddrPort(to); err != nil || !a.Addr().Unmap().IsLoopback() {
@@ -85,7 +85,7 @@ func visitorClient(server *url.URL, visitor int) *http.Client {
 	}
 }
 
-// newRoom makes a room with the form of the Share menu.
+// newRoom creates a room on the server by posting the form of the Share menu.
 func newRoom(p Plan, first int, reading *errgroup.Group) (*room, error) {
 	server, err := url.Parse(p.Server)
 	if err != nil || server.Scheme != "http" || server.Host == "" {
@@ -103,8 +103,8 @@ func newRoom(p Plan, first int, reading *errgroup.Group) (*room, error) {
 		return nil, fmt.Errorf("no room was made: %s answers %s", server, a.Status)
 	}
 	c := a.Cookies()[0]
-	return &room{server: server, first: first, path: a.Header.Get("Location"), cookie: c.Name + "=" + c.Value,
-		followers: make([]follower, p.Followers), reading: reading, all: make(chan struct{}, 1)}, nil
+	return &room{server: server, presenterNumber: first, path: a.Header.Get("Location"), cookie: c.Name + "=" + c.Value,
+		followers: make([]follower, p.Followers), reading: reading, allReceived: make(chan struct{}, 1)}, nil
 }
 
 // openSocket opens the socket of a page, and reads it until the end. Without a follower it is the
@@ -116,7 +116,7 @@ func (r *room) openSocket(ctx context.Context, visitor int, f *follower) (*live.
 	if f == nil {
 		header.Set("Cookie", r.cookie)
 	}
-	c, a, err := live.Dial(ctx, at.String(), visitorClient(r.server, r.first+visitor), header)
+	c, a, err := live.Dial(ctx, at.String(), visitorClient(r.server, r.presenterNumber+visitor), header)
 	if a != nil && a.StatusCode == http.StatusServiceUnavailable {
 		return nil, ErrFull
 	}
@@ -129,7 +129,7 @@ func (r *room) openSocket(ctx context.Context, visitor int, f *follower) (*live.
 		var counted *presentedStep // a step comes again when its search has ended
 		for {
 			_, message, err := c.Reader(ctx)
-			if err != nil && (f == nil || ctx.Err() != nil) { // a presenter notices when it steps
+			if err != nil && (f == nil || ctx.Err() != nil) { // a presenter gets the error with its next step
 				return nil
 			}
 			if err != nil {
@@ -137,12 +137,12 @@ func (r *room) openSocket(ctx context.Context, visitor int, f *follower) (*live.
 			}
 			n, _ := io.ReadFull(message, begin)
 			rest, err := io.Copy(io.Discard, message)
-			if now := r.now.Load(); err == nil && f != nil && now != counted && bytes.Contains(begin[:n], now.mark) {
+			if now := r.currentStep.Load(); err == nil && f != nil && now != counted && bytes.Contains(begin[:n], now.mark) {
 				counted = now
 				f.delays = append(f.delays, time.Since(now.since))
 				f.bytes += int64(n) + rest
-				if r.lacks.Add(-1) == 0 {
-					r.all <- struct{}{}
+				if r.waitingFollowers.Add(-1) == 0 {
+					r.allReceived <- struct{}{}
 				}
 			}
 		}
@@ -157,7 +157,7 @@ func (r *room) presentUntil(ctx context.Context, p Plan, until time.Time) error 
 		return err
 	}
 	for revision := 1; time.Now().Before(until); revision++ {
-		next := time.After(max(p.Every, fastest))
+		next := time.After(max(p.Every, minStepInterval))
 		if err := r.showStepAndWait(ctx, c, revision, p.Steps[revision%len(p.Steps)]); err != nil {
 			return err
 		}
@@ -170,20 +170,21 @@ func (r *room) presentUntil(ctx context.Context, p Plan, until time.Time) error 
 	return nil
 }
 
-// showStepAndWait shows everybody an address, and waits until they have it.
+// showStepAndWait sends an address as the presenter, and waits until every follower has received
+// it.
 func (r *room) showStepAndWait(ctx context.Context, c *live.Conn, revision int, address string) error {
-	r.lacks.Store(int64(len(r.followers)))
-	r.now.Store(&presentedStep{time.Now(), fmt.Appendf(nil, `"room":{"revision":%d}`, revision+1)})
+	r.waitingFollowers.Store(int64(len(r.followers)))
+	r.currentStep.Store(&presentedStep{time.Now(), fmt.Appendf(nil, `"room":{"revision":%d}`, revision+1)})
 	if err := c.Write(ctx, live.Text, fmt.Appendf(nil, `{"room":{"seen":%d,"step":%q}}`, revision, address)); err != nil {
 		return fmt.Errorf("the presenter of %s is out: %w", r.path, err)
 	}
 	select {
-	case <-r.all:
+	case <-r.allReceived:
 		r.steps++
 		return nil
 	case <-ctx.Done():
 		return ctx.Err()
-	case <-time.After(patience):
-		return fmt.Errorf("after %v %d of %d followers of %s do not have a step", patience, r.lacks.Load(), len(r.followers), r.path)
+	case <-time.After(deliveryTimeout):
+		return fmt.Errorf("after %v %d of %d followers of %s do not have a step", deliveryTimeout, r.waitingFollowers.Load(), len(r.followers), r.path)
 	}
 }

@@ -15,7 +15,7 @@ import (
 	"interleave/web/internal/places"
 )
 
-// View is what the page shows.
+// View holds the data of a report's page.
 type View struct {
 	page.Frame
 	Places   *places.Places
@@ -25,7 +25,7 @@ type View struct {
 	More     bool         // others are being tested
 	Share    page.ReportShare
 
-	failure failure
+	failure failurePicture
 }
 
 // questionURL returns the address of the answer to a question.
@@ -37,9 +37,10 @@ func (v View) questionURL(q engine.Question) string {
 	return v.Places.Asking(address.Of(v.Scenario, setup, nil), q.Ask)
 }
 
-// otherRun returns a link that plays the bug at another size than "Watch it fail": the report's run
-// if that plays a shorter one, or else the preset "minimal" if it has at most half as many steps.
-func (v View) otherRun() (link page.NavLink, ok bool) {
+// otherSizeRunLink returns a link that plays the bug at another size than "Watch it fail": the
+// report's run if that plays a shorter one, or else the preset "minimal" if it has at most half as
+// many steps.
+func (v View) otherSizeRunLink() (link page.NavLink, ok bool) {
 	report, hasReport := v.Places.ReportRun(v.Scenario)
 	if !hasReport {
 		return link, false
@@ -55,7 +56,8 @@ func (v View) otherRun() (link page.NavLink, ok bool) {
 	return page.NavLink{Label: "Watch it in " + sentences.Count(short.Step, "step", "steps"), Href: v.Places.Href(short) + places.WatchFragment}, true
 }
 
-// clauseSeparator returns what follows clause i of a sentence that has n.
+// clauseSeparator returns the punctuation after clause i of n: a semicolon, or a full stop after
+// the last.
 func clauseSeparator(i, n int) string {
 	if i == n-1 {
 		return "."
@@ -83,23 +85,23 @@ func (v View) sourceAnchors() []anchor.Anchor {
 	return all
 }
 
-// function is a place in the source, with the actions that stand for it.
-type function struct {
+// sourceFunction is a place in the source, with the actions that stand for it.
+type sourceFunction struct {
 	name    string
 	actions []string
 }
 
 // sourceFunctions returns the places in the source that the actions name, in their order.
-func (v View) sourceFunctions() []function {
-	var all []function
+func (v View) sourceFunctions() []sourceFunction {
+	var all []sourceFunction
 	for _, e := range v.Scenario.Events() {
 		if e.Function == "" {
 			continue
 		}
 		for name := range strings.SplitSeq(e.Function, " → ") {
-			i := slices.IndexFunc(all, func(f function) bool { return f.name == name })
+			i := slices.IndexFunc(all, func(f sourceFunction) bool { return f.name == name })
 			if i < 0 {
-				all = append(all, function{name, []string{e.Action}})
+				all = append(all, sourceFunction{name, []string{e.Action}})
 			} else if !slices.Contains(all[i].actions, e.Action) {
 				all[i].actions = append(all[i].actions, e.Action)
 			}

@@ -9,8 +9,8 @@ import (
 	"interleave/web/internal/answer"
 )
 
-// labels are those of claims, in the order of the filter.
-var labels = []engine.Label{engine.LabelRun, engine.LabelRead, engine.LabelArgued, engine.LabelModel, engine.LabelContext}
+// filterLabels lists the evidence labels of claims in the order of the filter.
+var filterLabels = []engine.Label{engine.LabelRun, engine.LabelRead, engine.LabelArgued, engine.LabelModel, engine.LabelContext}
 
 var labelWords = map[engine.Label]string{
 	engine.LabelRun: "run", engine.LabelRead: "read from code", engine.LabelArgued: "argued", engine.LabelModel: "model alone", engine.LabelContext: "context",
@@ -41,7 +41,7 @@ func (v View) claimRow(i int) ledger.Row {
 	return ledger.Row{}
 }
 
-// claimResult is what became of a claim in this model.
+// claimResult holds the symbol, the CSS class and the word for the result of a claim.
 type claimResult struct{ mark, tone, word string }
 
 // describeResult words the result of a claim. hasLimit says that another setup contradicts it.
@@ -72,8 +72,8 @@ func describeMethod(c engine.Claim, r ledger.Row) string {
 	return c.How
 }
 
-// linkLabel returns the label of the link to a result.
-func linkLabel(r ledger.Row) string {
+// evidenceLinkLabel returns the label of the link to the run or search behind a claim's result.
+func evidenceLinkLabel(r ledger.Row) string {
 	switch {
 	case r.Shown == ledger.BySearch && r.Seen.Every:
 		return "search"
@@ -94,8 +94,9 @@ func (v View) evidenceURL(seen ledger.Sight) string {
 	return v.Places.Href(seen.At)
 }
 
-// contradictionLead begins the sentence in which a point of the answer contradicts a claim.
-func contradictionLead(p answer.Point) string {
+// contradictionPrefix returns the first words of the sentence in which a point of the answer
+// contradicts a claim.
+func contradictionPrefix(p answer.Point) string {
 	if p.Topic == answer.Leaves {
 		return "But the patch leaves"
 	}

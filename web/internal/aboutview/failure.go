@@ -15,14 +15,14 @@ import (
 	"interleave/web/internal/places"
 )
 
-// failure is the step at which the run of a report goes wrong. Its stage is nil if the report
-// has no such run, or if the model fails.
-type failure struct {
+// failurePicture is the drawing of the step at which a report's run goes wrong. Its stage is nil if
+// the report has no such run, or if the model fails.
+type failurePicture struct {
 	stage   templ.Component
 	caption string
 }
 
-func drawFailure(p *places.Places, log *failures.Log, sc *engine.Scenario) (f failure) {
+func drawFailure(p *places.Places, log *failures.Log, sc *engine.Scenario) (f failurePicture) {
 	at, ok := places.PictureRun(p, sc)
 	if !ok {
 		return f
@@ -37,7 +37,7 @@ func drawFailure(p *places.Places, log *failures.Log, sc *engine.Scenario) (f fa
 			caption = strings.TrimSuffix(v.Reason, ".") + ". " + caption
 		}
 		drawing := stage.New(sc, run.Trace, at.Step, at.Step).Cut(withFlaggedPlaces)
-		f = failure{drawing.Render(stage.Options{ID: "failure", Label: "the system when it fails", Compact: true}), caption}
+		f = failurePicture{drawing.Render(stage.Options{ID: "failure", Label: "the system when it fails", Compact: true}), caption}
 	})
 	return f
 }

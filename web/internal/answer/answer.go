@@ -15,7 +15,7 @@ import (
 	"interleave/internal/compared"
 )
 
-// Topic is what a line is about, as answer.txt spells it.
+// Topic names the subject of a line, as answer.txt spells it.
 type Topic string
 
 // The topics.
@@ -27,8 +27,8 @@ const (
 	Finds      Topic = "finds"
 )
 
-// topics has the lines in their order.
-var topics = []Topic{Reproduced, Fixes, Leaves, Worsens, Finds}
+// topicOrder lists the topics in the order of the answer's lines.
+var topicOrder = []Topic{Reproduced, Fixes, Leaves, Worsens, Finds}
 
 // Label returns the words with which the line begins.
 func (t Topic) Label() string {
@@ -37,7 +37,7 @@ func (t Topic) Label() string {
 	}[t]
 }
 
-// Answer is what is known of a report at one moment. The zero value has no lines.
+// Answer holds the findings about a report at one moment. The zero value has no lines.
 type Answer struct {
 	Scenario *engine.Scenario
 	Verdict  fix.Sign // on the patch, or on the bug if there is no patch
@@ -70,10 +70,10 @@ const EvidenceSeparator = " · "
 type Point struct {
 	Topic  Topic
 	Says   string          // a clause
-	Run    address.Address // that shows it; without a scenario if there is none
+	Run    address.Address // the run that shows it; it has no scenario if there is none
 	Method Method          // how the model shows it
-	Real   []compared.Run  // in which a real build has shown it
-	Missed []compared.Run  // in which a real build has not
+	Real   []compared.Run  // runs in which a real build has shown it
+	Missed []compared.Run  // runs in which a real build has not
 	Doubt  string          // why the evidence does not support it, or ""
 	Claims []string        // the IDs of the report's claims that it restricts
 }
@@ -91,9 +91,9 @@ const (
 // HasRun reports whether the point leads to a run.
 func (p Point) HasRun() bool { return p.Run.Scenario != nil }
 
-// evidence names what supports the point. Real harm needs nothing beside it, but one real run cannot
-// show that harm is gone, or that it is new.
-func (p Point) evidence() string {
+// evidenceLabel names the evidence for the point. Harm on a real build is enough by itself, but one
+// real run cannot show that harm is gone, or that it is new.
+func (p Point) evidenceLabel() string {
 	if p.Doubt != "" {
 		return "not confirmed: " + p.Doubt
 	}
@@ -117,9 +117,9 @@ func newLine(topic Topic, points []Point) Line {
 		if p.Topic != topic {
 			continue
 		}
-		i := slices.IndexFunc(line.Groups, func(g Group) bool { return g.Evidence == p.evidence() })
+		i := slices.IndexFunc(line.Groups, func(g Group) bool { return g.Evidence == p.evidenceLabel() })
 		if i < 0 {
-			i, line.Groups = len(line.Groups), append(line.Groups, Group{Evidence: p.evidence()})
+			i, line.Groups = len(line.Groups), append(line.Groups, Group{Evidence: p.evidenceLabel()})
 		}
 		line.Groups[i].Points = append(line.Groups[i].Points, p)
 	}

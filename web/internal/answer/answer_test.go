@@ -59,7 +59,7 @@ func TestAnswersAreSupported(t *testing.T) {
 			continue
 		}
 		a := answerOf(t, s)
-		if !slices.Equal(topicsOf(a), topics) || a.OwnSetup == "" {
+		if !slices.Equal(topicsOf(a), topicOrder) || a.OwnSetup == "" {
 			t.Errorf("%s has the lines %q, and says %q about its own setup", s.ID, topicsOf(a), a.OwnSetup)
 		}
 		for _, p := range a.Points() {
@@ -128,8 +128,8 @@ func TestRealEvidenceNeedsARecording(t *testing.T) {
 	} {
 		s := hdds16804.Scenario()
 		s.Compared = "Some runs.\n" + c.recorded + "\n"
-		if p := pointOf(t, s, c.point); p.Doubt != "" || strings.Contains(p.evidence(), "real Ozone 9") != c.want {
-			t.Errorf("with %q, %q has the evidence %q", c.recorded, c.point, p.evidence())
+		if p := pointOf(t, s, c.point); p.Doubt != "" || strings.Contains(p.evidenceLabel(), "real Ozone 9") != c.want {
+			t.Errorf("with %q, %q has the evidence %q", c.recorded, c.point, p.evidenceLabel())
 		}
 	}
 }
@@ -138,7 +138,7 @@ func TestDeviationsOfRealRunsAreTold(t *testing.T) {
 	s := hdds16804.Scenario()
 	s.Compared = "Some runs.\nReproduced on Ozone 9, patched: limit (later, as x).\nNot reproduced on Ozone 8, patched: limit.\n"
 	s.Answer = "leaves: a loss\n  preset limit\n"
-	leaves := answerOf(t, s).Lines[slices.Index(topics, Leaves)].Groups[0]
+	leaves := answerOf(t, s).Lines[slices.Index(topicOrder, Leaves)].Groups[0]
 	if !strings.Contains(leaves.Points[0].Says, "later, as x") || !strings.Contains(leaves.Evidence, "did not show on Ozone 8") {
 		t.Errorf("%q has the evidence %q", leaves.Points[0].Says, leaves.Evidence)
 	}

@@ -36,13 +36,13 @@ func (src *Source) Of(s *engine.Scenario) (a Answer) {
 	src.Failures.Contain(s, func() {
 		j := src.Results.JudgePatch(s, src.Results.Lookup)
 		pl := src.plans.Get(s, func(s *engine.Scenario) *plan { return newPlan(src.Places, s, j) })
-		a = judge{pl, j, src.find}.answer()
+		a = judge{pl, j, src.findSearchResult}.buildAnswer()
 	})
 	return a
 }
 
-// find returns the complete search of a setup, or else its random runs.
-func (src *Source) find(setup engine.Setup) (explore.Result, bool) {
+// findSearchResult returns the result of a setup's complete search, or else of its random runs.
+func (src *Source) findSearchResult(setup engine.Setup) (explore.Result, bool) {
 	if r, ok := src.Results.Latest(setup); ok && r.Complete {
 		return r.Result, true
 	}
@@ -50,21 +50,21 @@ func (src *Source) find(setup engine.Setup) (explore.Result, bool) {
 	return runs.Result, runs.Stage.HasResult() && runs.Result.Simulation != nil && runs.Result.Simulation.Runs > 0
 }
 
-func (j judge) answer() Answer {
+func (j judge) buildAnswer() Answer {
 	var points []Point
 	for _, e := range j.entries {
-		points = append(points, j.point(e))
+		points = append(points, j.pointWithEvidence(e))
 	}
-	points = slices.Concat(points, j.unlistedLimits(), j.regressions())
-	a := Answer{Scenario: j.scenario, Caveat: j.caveat()}
+	points = slices.Concat(points, j.unlistedLimits(), j.regressionPoints())
+	a := Answer{Scenario: j.scenario, Caveat: j.evidenceCaveat()}
 	if a.Verdict, _ = j.Shipped(); j.HasPatch {
 		a.Verdict, _ = j.Patch()
-		j.addOwnSetup(&a)
+		j.addReportSetupResult(&a)
 	}
-	for _, topic := range topics {
+	for _, topic := range topicOrder {
 		line := newLine(topic, points)
 		if line.Groups == nil && j.HasPatch {
-			line = newLine(topic, []Point{j.nothing(topic)})
+			line = newLine(topic, []Point{j.placeholderPoint(topic)})
 		}
 		if line.Groups != nil {
 			a.Lines = append(a.Lines, line)
@@ -77,10 +77,10 @@ func (j judge) answer() Answer {
 func (j judge) unlistedLimits() []Point {
 	var all []Point
 	for _, o := range j.Open {
-		if o.Preset != "" && slices.ContainsFunc(j.entries, func(e replayed) bool { return e.preset == o.Preset && e.topic != Fixes }) {
+		if o.Preset != "" && slices.ContainsFunc(j.entries, func(e replayedEntry) bool { return e.preset == o.Preset && e.topic != Fixes }) {
 			continue
 		}
-		e := replayed{setup: o.Setup, run: j.limits[o.Preset]}
+		e := replayedEntry{setup: o.Setup, run: j.limits[o.Preset]}
 		e.topic, e.says, e.preset, e.rule = Leaves, strings.TrimSuffix(o.Says, "."), o.Preset, o.Rule
 		if i := slices.IndexFunc(j.scenario.Presets, func(p engine.Preset) bool { return p.Name == o.Preset }); i >= 0 {
 			e.says = j.scenario.Presets[i].Title // which has no capital letter yet
@@ -94,7 +94,7 @@ func (j judge) unlistedLimits() []Point {
 		if o.FoundIn != "" || o.Ours && e.topic != Finds {
 			e.says += " (" + o.Source() + ")"
 		}
-		all = append(all, j.point(e))
+		all = append(all, j.pointWithEvidence(e))
 	}
 	if j.Unsure > 0 {
 		all = append(all, Point{Topic: Leaves, Says: sentences.Count(j.Unsure, "more case", "more cases"), Doubt: notChecked})
@@ -102,9 +102,9 @@ func (j judge) unlistedLimits() []Point {
 	return all
 }
 
-// regressions returns the rules that fail in a declared setup only with the patch, unless a known
-// limit already says so.
-func (j judge) regressions() []Point {
+// regressionPoints returns a point for each rule that fails in a declared setup only with the
+// patch, unless a known limit already says so.
+func (j judge) regressionPoints() []Point {
 	var all []Point
 	told := map[string]bool{}
 	for _, o := range j.Open {
@@ -113,7 +113,7 @@ func (j judge) regressions() []Point {
 	for _, setup := range j.patched {
 		r, _ := j.found(setup)
 		for _, a := range r.Answers {
-			if !a.Failed() || told[a.Name] || !j.outcome(withoutPatch(setup), a.Name).isProven() {
+			if !a.Failed() || told[a.Name] || !j.lookUpRule(withoutPatch(setup), a.Name).isProven() {
 				continue
 			}
 			told[a.Name] = true
@@ -124,11 +124,11 @@ func (j judge) regressions() []Point {
 	return all
 }
 
-// nothing returns what a line without points says.
-func (j judge) nothing(topic Topic) Point {
+// placeholderPoint returns the point that a line shows if it has no other.
+func (j judge) placeholderPoint(topic Topic) Point {
 	p := Point{Topic: topic, Says: "nothing that we know of"}
 	isCompared := func(u engine.Setup) bool {
-		return j.outcome(u, j.Rule).method == Search && j.outcome(withoutPatch(u), j.Rule).method == Search
+		return j.lookUpRule(u, j.Rule).method == Search && j.lookUpRule(withoutPatch(u), j.Rule).method == Search
 	}
 	switch {
 	case topic == Reproduced || topic == Fixes:
@@ -143,17 +143,18 @@ func (j judge) nothing(topic Topic) Point {
 	return p
 }
 
-// addOwnSetup says what becomes of the bug with the patch in the setup of the report's run.
-func (j judge) addOwnSetup(a *Answer) {
-	if len(j.own) < 2 {
+// addReportSetupResult records in a whether the patch removes the bug in the setup of the report's
+// run.
+func (j judge) addReportSetupResult(a *Answer) {
+	if len(j.reportSetups) < 2 {
 		return
 	}
-	a.Searched = j.own[1]
+	a.Searched = j.reportSetups[1]
 	r, _ := j.found(a.Searched)
 	if r.Simulation != nil {
 		a.ownRuns = r.Simulation.Runs
 	}
-	switch seen := j.outcome(a.Searched, j.Rule); {
+	switch seen := j.lookUpRule(a.Searched, j.Rule); {
 	case seen.fails():
 		a.OwnSetup = "the bug still shows with the patch"
 	case seen.method == RandomRuns:
@@ -166,8 +167,9 @@ func (j judge) addOwnSetup(a *Answer) {
 	}
 }
 
-// caveat says what the evidence is not.
-func (j judge) caveat() string {
+// evidenceCaveat returns sentences on the limits of the evidence, such as that parts of the real
+// system were mocked.
+func (j judge) evidenceCaveat() string {
 	var all []string
 	switch {
 	case j.HasPatch && j.Merged:

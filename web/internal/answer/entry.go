@@ -12,26 +12,26 @@ import (
 
 // entry is a point as its author has written it.
 type entry struct {
-	topic   Topic
-	says    string
-	preset  string // whose run shows it
-	search  string // the setup whose search shows it, if that is not the preset's
-	rule    string // if it is not the preset's, or else that by which the patch is judged
-	unlike  string // a setup in which the rule holds
-	cell    string // for a cost: the cell that the patch changes
-	step    int    // and the step of the preset at which it differs
-	claims  []string
-	mistake string // in the text
+	topic      Topic
+	says       string
+	preset     string // the preset whose run shows it
+	search     string // the setup whose search shows it, if that is not the preset's
+	rule       string // empty: the preset's rule, or else the one by which the patch is judged
+	unlike     string // a setup in which the rule holds
+	cell       string // for a cost: the cell that the patch changes
+	step       int    // and the step of the preset at which it differs
+	claims     []string
+	parseError string // what is wrong with the entry's text
 }
 
-// parse reads answer.txt:
+// parseEntries reads answer.txt:
 //
 //	fixes: a default read after a restart
 //	  preset patched-restart
 //	  search term-check-restart
 //
 // A mistake stays with its entry, so that the others are still shown.
-func parse(text string) []entry {
+func parseEntries(text string) []entry {
 	var all []entry
 	for line := range strings.Lines(text) {
 		words := strings.TrimSpace(line)
@@ -40,7 +40,7 @@ func parse(text string) []entry {
 		case strings.HasPrefix(line, words) || all == nil:
 			all = append(all, newEntry(words))
 		default:
-			all[len(all)-1].set(words)
+			all[len(all)-1].parseAttribute(words)
 		}
 	}
 	return all
@@ -48,14 +48,14 @@ func parse(text string) []entry {
 
 func newEntry(line string) entry {
 	topic, says, _ := strings.Cut(line, ": ")
-	if !slices.Contains(topics, Topic(topic)) || says == "" {
-		return entry{topic: Reproduced, says: line, mistake: "a point begins with reproduced:, fixes:, leaves:, worsens: or finds:"}
+	if !slices.Contains(topicOrder, Topic(topic)) || says == "" {
+		return entry{topic: Reproduced, says: line, parseError: "a point begins with reproduced:, fixes:, leaves:, worsens: or finds:"}
 	}
 	return entry{topic: Topic(topic), says: says}
 }
 
-// set reads an indented line.
-func (e *entry) set(line string) {
+// parseAttribute reads an indented line of answer.txt into the entry.
+func (e *entry) parseAttribute(line string) {
 	key, value, _ := strings.Cut(line, " ")
 	fields := map[string]*string{"preset": &e.preset, "search": &e.search, "rule": &e.rule, "unlike": &e.unlike, "cell": &e.cell}
 	step, err := strconv.Atoi(value)
@@ -67,7 +67,7 @@ func (e *entry) set(line string) {
 	case key == "step" && err == nil:
 		e.step = step
 	default:
-		e.mistake = fmt.Sprintf("%q is none of preset, search, rule, unlike, cell, step and claim with its value", line)
+		e.parseError = fmt.Sprintf("%q is none of preset, search, rule, unlike, cell, step and claim with its value", line)
 	}
 }
 

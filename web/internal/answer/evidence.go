@@ -20,40 +20,41 @@ type judge struct {
 	found fix.Found // a complete search, or else random runs
 }
 
-// outcome is what is known of a rule in a setup. Its method is empty if nothing is.
-type outcome struct {
+// ruleResult holds the result of a rule in a setup. Its method is empty if the result is unknown.
+type ruleResult struct {
 	explore.Answer
 	method Method
 }
 
-func (j judge) outcome(setup engine.Setup, rule string) outcome {
+// lookUpRule returns the result of a rule in a setup, from a complete search or from random runs.
+func (j judge) lookUpRule(setup engine.Setup, rule string) ruleResult {
 	r, isKnown := j.found(setup)
 	a, hasRule := r.Answer(rule)
 	switch {
 	case !isKnown || !hasRule || a.Inapplicable != "":
-		return outcome{}
+		return ruleResult{}
 	case r.Simulation != nil:
-		return outcome{a, RandomRuns}
+		return ruleResult{a, RandomRuns}
 	case a.Verdict == engine.Unknown:
-		return outcome{}
+		return ruleResult{}
 	}
-	return outcome{a, Search}
+	return ruleResult{a, Search}
 }
 
-func (o outcome) fails() bool { return o.method != "" && o.Failed() }
+func (o ruleResult) fails() bool { return o.method != "" && o.Failed() }
 
 // isProven reports whether the rule holds in all states.
-func (o outcome) isProven() bool { return o.method == Search && !o.Failed() }
+func (o ruleResult) isProven() bool { return o.method == Search && !o.Failed() }
 
-// point returns an entry with its evidence.
-func (j judge) point(e replayed) Point {
-	p := Point{Topic: e.topic, Says: e.says, Run: e.run, Claims: e.claims, Doubt: e.mistake}
+// pointWithEvidence turns an entry into a point, with its evidence or the reason to doubt it.
+func (j judge) pointWithEvidence(e replayedEntry) Point {
+	p := Point{Topic: e.topic, Says: e.says, Run: e.run, Claims: e.claims, Doubt: e.parseError}
 	switch {
 	case p.Doubt != "":
 	case e.topic == Fixes:
-		p.Doubt = j.supportFix(&p, e)
+		p.Doubt = j.addFixEvidence(&p, e)
 	default:
-		p.Doubt = cmp.Or(j.supportHarm(&p, e), j.misplacement(e))
+		p.Doubt = cmp.Or(j.addHarmEvidence(&p, e), j.wrongTopicReason(e))
 	}
 	if p.Doubt != "" {
 		p.Method, p.Real, p.Missed = "", nil, nil
@@ -66,10 +67,10 @@ func (j judge) point(e replayed) Point {
 	return p
 }
 
-// supportFix adds the evidence that a rule breaks without the patch and not with it. It returns
-// what speaks against that, or "".
-func (j judge) supportFix(p *Point, e replayed) string {
-	with, without := j.outcome(e.setup, e.rule), j.outcome(withoutPatch(e.setup), e.rule)
+// addFixEvidence adds to p the evidence that a rule breaks without the patch and not with it. It
+// returns a reason to doubt that, or "".
+func (j judge) addFixEvidence(p *Point, e replayedEntry) string {
+	with, without := j.lookUpRule(e.setup, e.rule), j.lookUpRule(withoutPatch(e.setup), e.rule)
 	if !p.HasRun() && without.fails() && without.Found() {
 		p.Run = address.Of(j.scenario, e.setup, without.Schedule)
 	}
@@ -77,27 +78,28 @@ func (j judge) supportFix(p *Point, e replayed) string {
 		p.Method = Replay // nobody searches that setup
 	}
 	if e.isRerun {
-		p.Real = j.realFixes(e.preset)
+		p.Real = j.realBuildFixedRuns(e.preset)
 	} else {
-		p.Real, p.Missed = j.realRuns(e.preset)
+		p.Real, p.Missed = j.realBuildRuns(e.preset)
 	}
 	switch {
 	case e.setup != withPatch(e.setup):
 		return "its setup lacks the patch"
 	case e.breaks || with.fails():
 		return "the rule breaks with the patch"
-	case p.Method == "" || without.method == "" && !e.breaksPlain:
+	case p.Method == "" || without.method == "" && !e.breaksUnpatched:
 		return notChecked
-	case !without.fails() && !e.breaksPlain:
+	case !without.fails() && !e.breaksUnpatched:
 		return "the rule holds without the patch, too"
 	}
 	return ""
 }
 
-// supportHarm adds the evidence for a broken rule or a cost. It returns what speaks against it, or "".
-func (j judge) supportHarm(p *Point, e replayed) string {
-	seen := j.outcome(e.setup, e.rule)
-	limit, isLimit := j.limit(e.preset)
+// addHarmEvidence adds to p the evidence for a broken rule or a cost. It returns a reason to doubt
+// that, or "".
+func (j judge) addHarmEvidence(p *Point, e replayedEntry) string {
+	seen := j.lookUpRule(e.setup, e.rule)
+	limit, isLimit := j.findKnownLimit(e.preset)
 	isCost := e.isCost || isLimit && limit.Origin == fix.Cost
 	p.Method = Replay
 	if seen.fails() && !isCost {
@@ -110,7 +112,7 @@ func (j judge) supportHarm(p *Point, e replayed) string {
 	if _, _, err := j.scenario.Preset(e.search); e.preset == "" && err != nil {
 		recordedAs = e.search // a recording may be listed by its declared setup, unless a preset has that name
 	}
-	p.Real, p.Missed = j.realRuns(recordedAs)
+	p.Real, p.Missed = j.realBuildRuns(recordedAs)
 	switch {
 	case e.cell != "" && !e.isCost:
 		return "the patch does not change " + e.cell + " there"
@@ -120,16 +122,17 @@ func (j judge) supportHarm(p *Point, e replayed) string {
 		return notChecked
 	case e.preset == "" && !seen.fails():
 		return "the rule holds"
-	case e.unlike != "" && !j.outcome(e.safe, e.rule).isProven():
+	case e.unlike != "" && !j.lookUpRule(e.safe, e.rule).isProven():
 		return "no search shows that the rule holds in " + e.unlike
 	}
 	return ""
 }
 
-// misplacement says why harm belongs to another line than its author has chosen, or returns "".
-func (j judge) misplacement(e replayed) string {
-	limit, isLimit := j.limit(e.preset)
-	isAdded := e.isCost || j.outcome(withoutPatch(e.setup), e.rule).isProven()
+// wrongTopicReason returns why an entry about harm does not belong to the topic that its author has
+// chosen, or "".
+func (j judge) wrongTopicReason(e replayedEntry) string {
+	limit, isLimit := j.findKnownLimit(e.preset)
+	isAdded := e.isCost || j.lookUpRule(withoutPatch(e.setup), e.rule).isProven()
 	if isLimit {
 		isAdded = limit.Origin.IsAdded()
 	}
@@ -146,8 +149,9 @@ func (j judge) misplacement(e replayed) string {
 	return ""
 }
 
-// realRuns returns the runs in which a real build did what a preset shows, and those in which it did not.
-func (j judge) realRuns(preset string) (shown, missed []compared.Run) {
+// realBuildRuns returns the runs in which a real build did what a preset shows, and those in which
+// it did not.
+func (j judge) realBuildRuns(preset string) (shown, missed []compared.Run) {
 	for _, r := range j.compared.Of(preset) {
 		if r.Reproduced {
 			shown = append(shown, r)
@@ -158,16 +162,17 @@ func (j judge) realRuns(preset string) (shown, missed []compared.Run) {
 	return shown, missed
 }
 
-// realFixes returns the runs of a preset that the patch made harmless, on a build that has its bug.
-func (j judge) realFixes(preset string) []compared.Run {
-	bugs, _ := j.realRuns(preset)
+// realBuildFixedRuns returns the runs of a preset that the patch made harmless, on a build that has
+// its bug.
+func (j judge) realBuildFixedRuns(preset string) []compared.Run {
+	bugs, _ := j.realBuildRuns(preset)
 	return slices.DeleteFunc(j.compared.Of(preset), func(r compared.Run) bool {
 		return !r.Fixed || !slices.ContainsFunc(bugs, func(bug compared.Run) bool { return bug.Build == r.Build })
 	})
 }
 
-// limit returns the known limit that a preset shows.
-func (j judge) limit(preset string) (fix.Open, bool) {
+// findKnownLimit returns the known limit that a preset shows.
+func (j judge) findKnownLimit(preset string) (fix.Open, bool) {
 	if i := slices.IndexFunc(j.Open, func(o fix.Open) bool { return o.Preset == preset }); i >= 0 && preset != "" {
 		return j.Open[i], true
 	}

@@ -17,43 +17,43 @@ import (
 
 // plan is the part of an answer that needs no search, so a server makes it once.
 type plan struct {
-	scenario *engine.Scenario
-	entries  []replayed
-	limits   map[string]address.Address // where the preset of each known limit shows it
-	compared compared.Comparison
-	patched  []engine.Setup // the declared setups in which all components have the patch
-	own      []engine.Setup // of the report's run, without and with the patch
+	scenario     *engine.Scenario
+	entries      []replayedEntry
+	limits       map[string]address.Address // where the preset of each known limit shows it
+	compared     compared.Comparison
+	patched      []engine.Setup // the declared setups in which all components have the patch
+	reportSetups []engine.Setup // the setup of the report's run, without and with the patch
 }
 
-// replayed is an entry with what its preset shows.
-type replayed struct {
+// replayedEntry is an entry with the results of replaying its preset.
+type replayedEntry struct {
 	entry
-	setup       engine.Setup    // whose search is evidence
-	safe        engine.Setup    // named by unlike
-	run         address.Address // of the preset, for a fix with the patch
-	isRerun     bool            // the preset itself lacks that patch
-	breaks      bool            // the run breaks the rule
-	breaksPlain bool            // the same events do so without the patch
-	isCost      bool            // the patch changes the cell at the step
+	setup           engine.Setup    // the setup whose search is the evidence
+	safe            engine.Setup    // the setup that unlike names
+	run             address.Address // the preset's run; for a fix, with the patch
+	isRerun         bool            // the preset itself lacks that patch
+	breaks          bool            // the run breaks the rule
+	breaksUnpatched bool            // the same events do so without the patch
+	isCost          bool            // the patch changes the cell at the step
 }
 
 // newPlan replays the presets of the entries. It panics if the model does.
 func newPlan(p *places.Places, s *engine.Scenario, j fix.Judgement) *plan {
-	pl := &plan{scenario: s, compared: compared.Parse(s.Compared), own: verdicts.ReportSetups(s), limits: map[string]address.Address{}}
-	entries := parse(s.Answer)
+	pl := &plan{scenario: s, compared: compared.Parse(s.Compared), reportSetups: verdicts.ReportSetups(s), limits: map[string]address.Address{}}
+	entries := parseEntries(s.Answer)
 	if entries == nil {
 		entries = defaultEntries(s, j)
 	}
 	for _, e := range entries {
-		r := replayed{entry: e}
-		if err := r.replay(p, s, j.Rule); err != nil {
-			r.mistake = cmp.Or(r.mistake, err.Error())
+		r := replayedEntry{entry: e}
+		if err := r.resolveAndReplay(p, s, j.Rule); err != nil {
+			r.parseError = cmp.Or(r.parseError, err.Error())
 		}
 		pl.entries = append(pl.entries, r)
 	}
 	for _, preset := range s.Presets {
 		if preset.IsLimit() {
-			pl.limits[preset.Name] = harmOf(p, s, preset)
+			pl.limits[preset.Name] = harmAddress(p, s, preset)
 		}
 	}
 	for _, n := range s.Setups {
@@ -64,8 +64,8 @@ func newPlan(p *places.Places, s *engine.Scenario, j fix.Judgement) *plan {
 	return pl
 }
 
-// replay looks up what the entry names, and replays its preset.
-func (r *replayed) replay(p *places.Places, s *engine.Scenario, fixRule string) (err error) {
+// resolveAndReplay looks up what the entry names, and replays its preset.
+func (r *replayedEntry) resolveAndReplay(p *places.Places, s *engine.Scenario, fixRule string) (err error) {
 	i := slices.IndexFunc(s.Presets, func(p engine.Preset) bool { return p.Name == r.preset })
 	switch {
 	case i >= 0:
@@ -95,24 +95,24 @@ func (r *replayed) replay(p *places.Places, s *engine.Scenario, fixRule string) 
 	return nil
 }
 
-func (r *replayed) replayPreset(p *places.Places, s *engine.Scenario, preset engine.Preset) {
+func (r *replayedEntry) replayPreset(p *places.Places, s *engine.Scenario, preset engine.Preset) {
 	own, events, _ := s.Preset(preset.Name)
-	r.setup, r.run = own, harmOf(p, s, preset)
+	r.setup, r.run = own, harmAddress(p, s, preset)
 	if r.topic == Fixes {
 		r.setup = withPatch(own)
 		r.run, r.isRerun = address.Of(s, r.setup, events), r.setup != own
 		r.run.Preset = preset.Name
 	}
 	with, without := engine.Replay(r.setup.Machine(), events), engine.Replay(withoutPatch(own).Machine(), events)
-	r.breaks, r.breaksPlain = fix.Breaks(with, r.rule) == fix.Yes, fix.Breaks(without, r.rule) == fix.Yes
+	r.breaks, r.breaksUnpatched = fix.Breaks(with, r.rule) == fix.Yes, fix.Breaks(without, r.rule) == fix.Yes
 	if r.cell != "" && r.step > 0 && r.step <= with.Len() {
 		r.run = r.run.At(r.step).Beside(withoutPatch(own))
 		r.isCost = slices.Contains(compare.Cells(with.View(r.step), without.View(r.step)), r.cell)
 	}
 }
 
-// harmOf returns the step of a preset that shows its harm or its cost.
-func harmOf(p *places.Places, s *engine.Scenario, preset engine.Preset) address.Address {
+// harmAddress returns the address of the step at which a preset shows its harm or its cost.
+func harmAddress(p *places.Places, s *engine.Scenario, preset engine.Preset) address.Address {
 	at, _ := places.LimitRun(p, s, preset.Name)
 	if preset.CostAt > 0 {
 		return at.At(preset.CostAt)

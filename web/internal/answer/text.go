@@ -39,7 +39,7 @@ func Markdown() Markup {
 type Ways struct {
 	// URL returns the link of a path. If it is nil, the text has commands in place of links.
 	URL        func(path string) string
-	Executable string // that begins a command
+	Executable string // the program name with which a command begins
 }
 
 // Text returns the answer as a comment for a tracker.
@@ -49,14 +49,14 @@ func (a Answer) Text(m Markup, w Ways) string {
 	for _, line := range a.Lines {
 		b.WriteString(m.bullet + m.strong + line.Topic.Label() + ":" + m.strong)
 		for _, g := range line.Groups {
-			b.WriteString(" " + m.group(g, w))
+			b.WriteString(" " + m.formatGroup(g, w))
 		}
 		b.WriteString("\n")
 	}
 	b.WriteString("\n" + m.escape(a.Caveat))
 	if a.OwnSetup != "" {
 		check := address.Of(a.Scenario, a.Searched, nil).Check()
-		b.WriteString(" " + OwnSetupLead + " " + m.lead(a.OwnSetup, check, a.checkArguments(), w) + ".")
+		b.WriteString(" " + OwnSetupLead + " " + m.withLinkOrCommand(a.OwnSetup, check, a.checkCommandArguments(), w) + ".")
 	}
 	if w.URL == nil {
 		b.WriteString(" The commands are those of Interleave.\n")
@@ -77,12 +77,12 @@ func (g Group) Clause(i int) string {
 	return g.Points[i].Says
 }
 
-func (m Markup) group(g Group, w Ways) string {
+func (m Markup) formatGroup(g Group, w Ways) string {
 	var clauses []string
 	for i, p := range g.Points {
 		clause := m.escape(g.Clause(i))
 		if p.HasRun() {
-			clause = m.lead(g.Clause(i), p.Run.String(), stepArguments(p.Run), w)
+			clause = m.withLinkOrCommand(g.Clause(i), p.Run.String(), stepCommandArguments(p.Run), w)
 		}
 		clauses = append(clauses, clause)
 	}
@@ -93,24 +93,25 @@ func (m Markup) group(g Group, w Ways) string {
 	return text
 }
 
-// lead returns words with a link to a path, or with the command that prints the same.
-func (m Markup) lead(words, path, arguments string, w Ways) string {
+// withLinkOrCommand returns words with a link to a path, or with the command that prints the same.
+func (m Markup) withLinkOrCommand(words, path, arguments string, w Ways) string {
 	if w.URL != nil {
 		return m.link(m.escape(words), w.URL(path))
 	}
 	return m.escape(words) + " (" + m.code(w.Executable+" "+arguments) + ")"
 }
 
-// stepArguments returns the arguments of the command that prints a run.
-func stepArguments(a address.Address) string {
+// stepCommandArguments returns the arguments of the command that prints a run.
+func stepCommandArguments(a address.Address) string {
 	if setup, _, err := a.Scenario.Preset(a.Preset); err == nil && setup == a.Setup {
 		return "step " + a.Scenario.ID + " -p " + a.Preset
 	}
 	return "step '" + a.String() + "'"
 }
 
-// checkArguments returns the arguments of the command that repeats what [Answer.OwnSetup] says.
-func (a Answer) checkArguments() string {
+// checkCommandArguments returns the arguments of the command that repeats what [Answer.OwnSetup]
+// says.
+func (a Answer) checkCommandArguments() string {
 	arguments := "check '" + address.Of(a.Scenario, a.Searched, nil).String() + "'"
 	if a.ownRuns > 0 {
 		arguments += " --simulate " + strconv.Itoa(a.ownRuns)

@@ -15,7 +15,7 @@ import (
 	"interleave/web/internal/stepview"
 )
 
-// The size that those who show such pictures ask for, in pixels.
+// The size of a picture in pixels is the one that chats and trackers expect for a link preview.
 const (
 	Width  = 1200
 	Height = 630
@@ -34,8 +34,8 @@ var (
 	blush = color.RGBA{253, 236, 234, 255}
 )
 
-// tones are the colours of a verdict: of the text, and behind it.
-var tones = map[fix.Tone][2]color.RGBA{
+// verdictColours maps the tone of a verdict to its text colour and its background.
+var verdictColours = map[fix.Tone][2]color.RGBA{
 	"":           {ink, fill},
 	fix.Bad:      {red, blush},
 	fix.Warning:  {{125, 81, 0, 255}, {255, 245, 223, 255}},
@@ -62,7 +62,7 @@ func Draw(s *stepview.Page) ([]byte, error) {
 // drawVerdict draws the headline in at most three lines, and returns the y below it.
 func (p *pen) drawVerdict(y int, v stepview.Verdict) int {
 	const most, high, size = 3, 36, 28
-	c := tones[v.Tone]
+	c := verdictColours[v.Tone]
 	lines := p.wrapText(v.Mark+" "+v.Key+" "+v.More, Width-2*margin, bold, size)
 	if len(lines) > most {
 		lines = append(lines[:most-1], strings.Join(lines[most-1:], " "))

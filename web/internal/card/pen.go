@@ -14,7 +14,7 @@ import (
 	"golang.org/x/image/math/fixed"
 )
 
-// face is one of the typefaces that the program has in it.
+// face is one of the embedded typefaces.
 type face int
 
 const (
@@ -22,37 +22,38 @@ const (
 	bold
 )
 
-// parsed holds the fonts. With sync.OnceValue, they would be linked into a static site's engine, too.
-var parsed struct {
+// parsedFonts holds the fonts. With sync.OnceValue, they would be linked into a static site's
+// engine, too.
+var parsedFonts struct {
 	once  sync.Once
 	fonts []*opentype.Font
 }
 
-func fonts() []*opentype.Font {
-	parsed.once.Do(func() {
+func loadFonts() []*opentype.Font {
+	parsedFonts.once.Do(func() {
 		for _, ttf := range [][]byte{goregular.TTF, gobold.TTF} {
 			f, err := opentype.Parse(ttf)
 			if err != nil {
-				panic(err) // they are part of the program
+				panic(err) // the fonts are embedded, so they are valid
 			}
-			parsed.fonts = append(parsed.fonts, f)
+			parsedFonts.fonts = append(parsedFonts.fonts, f)
 		}
 	})
-	return parsed.fonts
+	return parsedFonts.fonts
 }
 
 // pen draws on a picture.
 type pen struct {
 	img   *image.RGBA
-	faces map[[2]int]font.Face // by typeface and size: a face is of one goroutine
+	faces map[[2]int]font.Face // by typeface and size; a face is not safe for concurrent use
 }
 
 func (p *pen) fontFace(f face, size int) font.Face {
 	key := [2]int{int(f), size}
 	if p.faces[key] == nil {
-		made, err := opentype.NewFace(fonts()[f], &opentype.FaceOptions{Size: float64(size), DPI: 72, Hinting: font.HintingFull})
+		made, err := opentype.NewFace(loadFonts()[f], &opentype.FaceOptions{Size: float64(size), DPI: 72, Hinting: font.HintingFull})
 		if err != nil {
-			panic(err) // the sizes are ours
+			panic(err) // all sizes are constants of this package
 		}
 		p.faces[key] = made
 	}

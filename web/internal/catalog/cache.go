@@ -35,7 +35,7 @@ type entry struct {
 	bytes    int64
 	pinned   bool
 
-	earlierIDs []string // that earlier releases may have given its files
+	earlierIDs []string // IDs that earlier releases may have given its files
 
 	users       int // requests that hold it; it is not evicted while there are any
 	lastUsed    time.Time
@@ -79,8 +79,9 @@ func (c *cache) endLoad(id string) {
 	delete(c.loading, id)
 }
 
-// checkIsDue reports whether it is time to look for an entry in the store, and notes that it is done.
-func (c *cache) checkIsDue(e *entry) bool {
+// claimRemovalCheck reports whether it is time to check that the store still has an entry's files.
+// If so, it records the time, so that only one caller checks.
+func (c *cache) claimRemovalCheck(e *entry) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if time.Since(e.lastChecked) < removalCheckInterval {

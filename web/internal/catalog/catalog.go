@@ -57,17 +57,17 @@ type Config struct {
 type Catalog struct {
 	Reports []*engine.Scenario
 
-	config  Config
-	uploads *cache
-	aliases aliases
-	turn    chan struct{} // is held by the one upload whose bytes are in memory without a reservation
-	page    chan struct{} // is held by the one page of a large upload that is being built
+	config    Config
+	uploads   *cache
+	aliases   aliases
+	fetchTurn chan struct{} // is held by the one upload whose bytes are in memory without a reservation
+	pageTurn  chan struct{} // is held by the one page of a large upload that is being built
 }
 
 // New returns a catalog. The caller must close it.
 func New(reports []*engine.Scenario, c Config) *Catalog {
 	c.Budget = cmp.Or(c.Budget, DefaultBudget)
-	return &Catalog{Reports: reports, config: c, uploads: newCache(c), turn: make(chan struct{}, 1), page: make(chan struct{}, 1)}
+	return &Catalog{Reports: reports, config: c, uploads: newCache(c), fetchTurn: make(chan struct{}, 1), pageTurn: make(chan struct{}, 1)}
 }
 
 // OnEvict sets the function that makes other caches forget an upload, so that its memory is really
@@ -119,21 +119,21 @@ func (c *Catalog) Hold(ctx context.Context, link string) (release func(), err er
 	return func() {}, nil
 }
 
-// largeUpload is the memory of a scenario from which on its pages are built one at a time.
-const largeUpload = 16 << 20
+// largeUploadBytes is the size in memory from which a scenario's pages are built one at a time.
+const largeUploadBytes = 16 << 20
 
 // AwaitPageTurn waits until a page of the upload that a link names may be built. A page of a large
 // one can take as much memory as reading it, and cannot be stopped. So these take turns, and a
 // visitor who leaves before their turn costs nothing. leave may be called more than once.
 func (c *Catalog) AwaitPageTurn(ctx context.Context, link string) (leave func(), err error) {
-	if e := c.uploads.peek(fileID.FindString(link)); e == nil || e.bytes < largeUpload {
+	if e := c.uploads.peek(fileID.FindString(link)); e == nil || e.bytes < largeUploadBytes {
 		return func() {}, nil
 	}
 	ctx, cancel := context.WithTimeoutCause(ctx, MaxWait, ErrBusy)
 	defer cancel()
 	select {
-	case c.page <- struct{}{}:
-		return sync.OnceFunc(func() { <-c.page }), nil
+	case c.pageTurn <- struct{}{}:
+		return sync.OnceFunc(func() { <-c.pageTurn }), nil
 	case <-ctx.Done():
 		return nil, context.Cause(ctx)
 	}
@@ -142,15 +142,15 @@ func (c *Catalog) AwaitPageTurn(ctx context.Context, link string) (leave func(),
 // wasRemoved reports whether the store has lost the files of a cached upload. While the store is
 // away, the upload stays.
 func (c *Catalog) wasRemoved(ctx context.Context, e *entry) bool {
-	if c.config.Store == nil || e.pinned || !c.uploads.checkIsDue(e) {
+	if c.config.Store == nil || e.pinned || !c.uploads.claimRemovalCheck(e) {
 		return false
 	}
 	has, err := c.config.Store.HasFiles(ctx, strings.TrimPrefix(e.id, recorded.Prefix))
 	return err == nil && !has
 }
 
-// loadStored reads stored files and holds their scenario. What the store has taken always opens, if
-// need be with the whole budget.
+// loadStored reads stored files and holds their scenario. Stored files are never refused for their
+// size: they may take the whole budget.
 func (c *Catalog) loadStored(ctx context.Context, id string) (release func(), err error) {
 	hash, has := strings.TrimPrefix(id, recorded.Prefix), false
 	if c.config.Store != nil {
@@ -158,7 +158,7 @@ func (c *Catalog) loadStored(ctx context.Context, id string) (release func(), er
 	}
 	if has {
 		var e *entry
-		if e, err = c.readAndCache(ctx, request{id: id, isStored: true, mayExceed: true, fetch: c.fetchStored(ctx, id)}); err == nil {
+		if e, err = c.readAndCache(ctx, readRequest{id: id, isStored: true, mayExceed: true, fetch: c.fetchStored(ctx, id)}); err == nil {
 			return func() { c.uploads.release(e) }, nil
 		}
 	} else if err == nil {
@@ -186,21 +186,21 @@ func (c *Catalog) fetchStored(ctx context.Context, id string) func() ([]recorded
 // their turn, so that waiting uploads take no memory. Its own errors are ErrBusy, ErrTooSlow and
 // TooLargeError.
 func (c *Catalog) Upload(ctx context.Context, fetch func() ([]recorded.File, error)) (*engine.Scenario, error) {
-	return c.addUpload(ctx, request{fetch: fetch})
+	return c.addUpload(ctx, readRequest{fetch: fetch})
 }
 
 // Open is like Upload for files of the server's own user, which may need more than the budget.
 func (c *Catalog) Open(ctx context.Context, files []recorded.File) (*engine.Scenario, error) {
-	return c.addUpload(ctx, request{mayExceed: true, fetch: func() ([]recorded.File, error) { return files, nil }})
+	return c.addUpload(ctx, readRequest{mayExceed: true, fetch: func() ([]recorded.File, error) { return files, nil }})
 }
 
 // Reopen is like Open for files that were stored under an ID outside the store, and fails if they
 // are not those of the ID. The limits for new files do not apply, so no visitor may reach it.
 func (c *Catalog) Reopen(ctx context.Context, id string, fetch func() ([]recorded.File, error)) (*engine.Scenario, error) {
-	return c.addUpload(ctx, request{id: id, mayExceed: true, fetch: fetch})
+	return c.addUpload(ctx, readRequest{id: id, mayExceed: true, fetch: fetch})
 }
 
-func (c *Catalog) addUpload(ctx context.Context, r request) (*engine.Scenario, error) {
+func (c *Catalog) addUpload(ctx context.Context, r readRequest) (*engine.Scenario, error) {
 	e, err := c.readAndCache(ctx, r)
 	if err != nil {
 		return nil, err

@@ -175,7 +175,7 @@ func TestPagesOfLargeFilesTakeTurns(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := New(nil, Config{})
 		small, large := mustUpload(t, c, 1), mustUpload(t, c, 2)
-		c.uploads.entries[large].bytes = largeUpload
+		c.uploads.entries[large].bytes = largeUploadBytes
 		leave, err := c.AwaitPageTurn(t.Context(), large)
 		if err != nil {
 			t.Fatal(err)

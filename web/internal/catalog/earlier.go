@@ -18,8 +18,8 @@ const maxAliases = 1024
 // An alias leads from the ID that an earlier release gave some files to their ID in the store.
 type alias struct{ earlier, stored string }
 
-// aliases holds the latest ones. Most uploads never had their earlier ID, so the store gets a copy
-// under that ID only once a link asks for it.
+// aliases holds up to maxAliases entries. Most uploads never had their earlier ID, so the store gets
+// a copy under that ID only once a link asks for it.
 type aliases struct {
 	mu  sync.Mutex
 	all []alias
@@ -56,7 +56,7 @@ func (c *Catalog) EarlierIDs(id string) []string {
 }
 
 // restoreEarlierIDs brings back the links that earlier releases gave the files of a new upload.
-func (c *Catalog) restoreEarlierIDs(ctx context.Context, e *entry, r request) {
+func (c *Catalog) restoreEarlierIDs(ctx context.Context, e *entry, r readRequest) {
 	for _, id := range e.earlierIDs {
 		if c.config.Store != nil {
 			if has, _ := c.config.Store.HasFiles(ctx, strings.TrimPrefix(id, recorded.Prefix)); !has {
@@ -91,7 +91,7 @@ func (c *Catalog) loadAlias(ctx context.Context, id string) (release func(), err
 	if !ok {
 		return func() {}, nil
 	}
-	e, err := c.readAndCache(ctx, request{id: id, mayExceed: true, fetch: c.fetchStored(ctx, stored)})
+	e, err := c.readAndCache(ctx, readRequest{id: id, mayExceed: true, fetch: c.fetchStored(ctx, stored)})
 	if err != nil && ctx.Err() != nil || errors.Is(err, ErrBusy) || errors.Is(err, store.ErrAway) {
 		return nil, cmp.Or(ctx.Err(), err)
 	}

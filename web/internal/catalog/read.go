@@ -30,16 +30,16 @@ type UnreadableError struct{ Reason error }
 
 func (e *UnreadableError) Error() string { return e.Reason.Error() }
 
-// request is a set of files to read.
-type request struct {
+// readRequest is a set of files to read.
+type readRequest struct {
 	fetch     func() ([]recorded.File, error)
-	id        string // under which the files were stored once; empty: they are new
+	id        string // the ID under which the files were once stored; empty if they are new
 	isStored  bool   // the store has them under id, so they are not saved
 	mayExceed bool   // neither MaxWork nor the budget refuses the files: they may take all of it
 }
 
 // readAndCache reads files within the budget. The caller must release the entry.
-func (c *Catalog) readAndCache(ctx context.Context, r request) (*entry, error) {
+func (c *Catalog) readAndCache(ctx context.Context, r readRequest) (*entry, error) {
 	defer c.config.Memory.Busy()()
 	files, needs, err := c.fetchAndReserve(ctx, r)
 	if err != nil {
@@ -82,12 +82,12 @@ func (c *Catalog) readAndCache(ctx context.Context, r request) (*entry, error) {
 
 // fetchAndReserve fetches files when it is their turn, and reserves the memory for reading them.
 // Turns go in order of arrival, so that small files cannot starve a large one.
-func (c *Catalog) fetchAndReserve(ctx context.Context, r request) (files []recorded.File, needs recorded.Memory, err error) {
+func (c *Catalog) fetchAndReserve(ctx context.Context, r readRequest) (files []recorded.File, needs recorded.Memory, err error) {
 	ctx, cancel := context.WithTimeoutCause(ctx, MaxWait, ErrBusy)
 	defer cancel()
 	select {
-	case c.turn <- struct{}{}:
-		defer func() { <-c.turn }()
+	case c.fetchTurn <- struct{}{}:
+		defer func() { <-c.fetchTurn }()
 	case <-ctx.Done():
 		return nil, needs, context.Cause(ctx)
 	}
@@ -105,7 +105,7 @@ func (c *Catalog) fetchAndReserve(ctx context.Context, r request) (files []recor
 
 // extendReservation adds to the reservation of a reading under way. It does not wait, because two
 // readings could wait for each other.
-func (c *Catalog) extendReservation(r request, has *recorded.Memory, more recorded.Memory) error {
+func (c *Catalog) extendReservation(r readRequest, has *recorded.Memory, more recorded.Memory) error {
 	needs, err := c.fitToBudget(r, recorded.Memory{Reading: has.Reading + more.Reading, Kept: has.Kept + more.Kept})
 	if err != nil {
 		return err
@@ -118,7 +118,7 @@ func (c *Catalog) extendReservation(r request, has *recorded.Memory, more record
 }
 
 // fitToBudget returns how much of the budget a request takes, or a TooLargeError.
-func (c *Catalog) fitToBudget(r request, needs recorded.Memory) (recorded.Memory, error) {
+func (c *Catalog) fitToBudget(r readRequest, needs recorded.Memory) (recorded.Memory, error) {
 	budget := c.config.Budget
 	if needs.Reading > budget && !r.mayExceed {
 		return needs, &TooLargeError{needs.Reading, budget, c.config.InBrowser}

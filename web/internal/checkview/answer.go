@@ -31,12 +31,14 @@ func patchVerdict(j fix.Judgement) (answer fix.Sign, because string) {
 	return j.Patch()
 }
 
-// beginsWithPatch reports whether the answer about the patch stands above that about the page's own case.
-func (v View) beginsWithPatch() bool {
+// showsPatchAnswerFirst reports whether the answer about the patch stands above that about the
+// page's own case.
+func (v View) showsPatchAnswerFirst() bool {
 	return v.Judgement.HasPatch && !v.isPatched() && !v.Setup.Scenario().FromFile()
 }
 
-// reportLinkLabel says what the Report adds to the verdict on the patch.
+// reportLinkLabel returns the label of the link to the Report page, which says what that page adds
+// to the verdict on the patch.
 func (v View) reportLinkLabel() string {
 	if len(v.Judgement.Open) == 0 {
 		return "The Report says what it fixes."
@@ -110,13 +112,13 @@ func (v View) otherVersionAnswer(r explore.Result) (answer fix.Sign, because str
 	failed, undecided := fix.CountFailures(r)
 	states := explore.States(r.States)
 	first := slices.IndexFunc(r.Answers, func(a explore.Answer) bool { return a.Failed() && a.Unpromised == (failed == 0) })
-	isReal := func(a explore.Answer) bool { return a.Failed() && !a.Unpromised && !v.needsBudget(v.Setup, a) }
+	isReal := func(a explore.Answer) bool { return a.Failed() && !a.Unpromised && !v.failsOnlyByBudget(v.Setup, a) }
 	switch {
 	case failed > 0 && !slices.ContainsFunc(r.Answers, isReal):
 		return fix.Sign{Tone: fix.Neutral, Says: "This case may need more than the model's budget."},
 			fmt.Sprintf("The search misses %s about progress, but in the shortest such run %s. A longer one may have another reason.", sentences.Count(failed, "rule", "rules"), v.usedUpBudget(v.Setup, r.Answers[first]))
 	case failed > 0:
-		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: sentences.Count(failed, "rule breaks", "rules break") + " in this case."}, v.nameFailures(r)
+		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: sentences.Count(failed, "rule breaks", "rules break") + " in this case."}, v.describeBrokenRules(r)
 	case undecided > 0:
 		return fix.Sign{Tone: fix.Neutral, Says: "There is no answer yet."}, fmt.Sprintf("The search was stopped after %s. No rule had failed by then.", states)
 	case first >= 0:
@@ -132,8 +134,9 @@ func (v View) otherVersionAnswer(r explore.Result) (answer fix.Sign, because str
 	return fix.Sign{Mark: "✓", Tone: fix.Good, Says: "No rule breaks in this case."}, because
 }
 
-// nameFailures names the first promised rules that break, beginning with those that the patch must keep.
-func (v View) nameFailures(r explore.Result) string {
+// describeBrokenRules returns a sentence that names the first promised rules that break, beginning
+// with those that the patch must keep.
+func (v View) describeBrokenRules(r explore.Result) string {
 	const most = 3
 	var judged, others []string
 	for _, a := range r.Answers {
@@ -155,9 +158,9 @@ func (v View) nameFailures(r explore.Result) string {
 	}
 }
 
-// failureContext says whether the shipped version fails as another one does, whether only a
+// describeFailureContext returns sentences on whether the shipped version fails too, whether only a
 // budget of the model stops the run, and what was searched.
-func (v View) failureContext(f fix.Failure) string {
+func (v View) describeFailureContext(f fix.Failure) string {
 	var parts []string
 	shipped := f.Setup.Scenario().ShippedName()
 	if says := map[fix.Answer]string{fix.Yes: "It breaks " + shipped + ", too.", fix.No: "It holds " + shipped + "."}[f.AlsoShipped]; says != "" && f.Shipped != f.Setup {
@@ -181,9 +184,9 @@ func (v View) usedUpBudget(setup engine.Setup, a explore.Answer) (budget string)
 	return budget
 }
 
-// needsBudget reports whether all that is known against a rule is a run that uses up a budget. A longer
-// run may still miss the rule for a better reason.
-func (v View) needsBudget(setup engine.Setup, a explore.Answer) bool {
+// failsOnlyByBudget reports whether the counterexample of a rule uses up a budget of the model, and
+// is no known limit. A longer run may still fail the rule for another reason.
+func (v View) failsOnlyByBudget(setup engine.Setup, a explore.Answer) bool {
 	isLimit := slices.ContainsFunc(v.Judgement.Open, func(o fix.Open) bool { return o.Setup == setup && o.Rule == a.Name })
 	return !isLimit && v.usedUpBudget(setup, a) != ""
 }

@@ -10,9 +10,9 @@ import (
 	"interleave/web/internal/setupwords"
 )
 
-// holdsElsewhere returns the other declared setups with the page's code in which a complete search
-// has broken no rule.
-func (v View) holdsElsewhere() []engine.Setup {
+// otherPassingSetups returns the other declared setups with the page's code in which a complete
+// search has broken no rule.
+func (v View) otherPassingSetups() []engine.Setup {
 	if answer, _ := v.headlineAndReason(); answer.Tone == fix.Bad || !v.ownSearch().Stage.HasResult() {
 		return nil
 	}

@@ -16,31 +16,32 @@ import (
 	"interleave/web/internal/results"
 )
 
-// View is what the page shows.
+// View holds the data of the check page.
 type View struct {
 	page.Frame
 	Places      *places.Places
 	Setup       engine.Setup
-	Searches    map[engine.Setup]results.Snapshot // of the setup and of those that are declared
+	Searches    map[engine.Setup]results.Snapshot // for the page's setup and the declared ones
 	Simulations map[engine.Setup]results.Snapshot // of the setup and of those that it is compared with
 	Judgement   fix.Judgement
-	Columns     []string                                   // of the table of all versions
+	Columns     []string                                   // rule titles for the table of all versions
 	UsedUp      func(engine.Setup, engine.Schedule) string // returns the budget that a run uses up, or ""
 	OnFailure   func(*engine.Failure)                      // is called if the model fails in a part of the page
 	Back        page.Return                                // the step that the reader has left
 	Share       page.ReportShare
 }
 
-// ownSearch returns what is known of the search of the page's setup.
+// ownSearch returns the status of the search of the page's setup.
 func (v View) ownSearch() results.Snapshot { return v.Searches[v.Setup] }
 
-// isActive reports whether a search that somebody asked for waits or runs.
-func isActive(s results.Snapshot) bool {
+// isQueuedOrRunning reports whether a search that somebody asked for waits or runs.
+func isQueuedOrRunning(s results.Snapshot) bool {
 	return s.Stage == results.Queued || s.Stage == results.Running
 }
 
-// isRefreshing reports whether the server searches a setup without being asked.
-func isRefreshing(s results.Snapshot) bool {
+// isBackgroundSearch reports whether the server searches a setup in the background, without being
+// asked.
+func isBackgroundSearch(s results.Snapshot) bool {
 	return s.Stage == results.Stale && !s.IsTooLarge || s.Stage == results.Pending
 }
 
@@ -50,14 +51,14 @@ func (v View) anySearch(is func(results.Snapshot) bool) bool {
 	return is(v.ownSearch()) || is(v.ownSimulation()) || slices.ContainsFunc(v.declaredSetups(), func(u engine.Setup) bool { return is(v.Searches[u]) })
 }
 
-func (v View) isWaiting() bool {
-	return v.anySearch(isActive) || !v.IsStatic() && v.anySearch(isRefreshing)
+func (v View) awaitsSearchResult() bool {
+	return v.anySearch(isQueuedOrRunning) || !v.IsStatic() && v.anySearch(isBackgroundSearch)
 }
 
 // lacksSomeResults reports whether the table of all versions lacks results of this server.
 func (v View) lacksSomeResults() bool {
 	return slices.ContainsFunc(v.declaredSetups(), func(u engine.Setup) bool {
-		return v.Searches[u].Stage == results.Unknown || isRefreshing(v.Searches[u])
+		return v.Searches[u].Stage == results.Unknown || isBackgroundSearch(v.Searches[u])
 	})
 }
 
@@ -123,24 +124,24 @@ func (v View) boundsInWords() string {
 	return v.Setup.Scenario().Area
 }
 
-// number is a value with its unit.
-type number struct{ value, unit string }
+// statistic is a value with its unit.
+type statistic struct{ value, unit string }
 
 // searchStatistics returns the counts of the running or finished search, each with its unit.
-func (v View) searchStatistics() []number {
+func (v View) searchStatistics() []statistic {
 	switch own := v.ownSearch(); {
 	case own.Stage == results.Running:
 		p := own.Progress
-		return []number{{explore.Number(p.States), "states"}, {explore.Number(p.Frontier), "still to check"}, {explore.Number(p.Depth), "steps deep"}, {explore.Number(int(p.Rate())), "states a second"}}
+		return []statistic{{explore.Number(p.States), "states"}, {explore.Number(p.Frontier), "still to check"}, {explore.Number(p.Depth), "steps deep"}, {explore.Number(int(p.Rate())), "states a second"}}
 	case own.Stage.HasResult():
 		r := own.Result
-		return []number{{explore.Number(r.States), "states"}, {explore.Number(r.Transitions), "steps between them"}, {explore.Number(r.Depth), "steps deep"}}
+		return []statistic{{explore.Number(r.States), "states"}, {explore.Number(r.Transitions), "steps between them"}, {explore.Number(r.Depth), "steps deep"}}
 	}
 	return nil
 }
 
-// endSentence says how the search ended.
-func (v View) endSentence() string {
+// searchEndSentence says how the search ended.
+func (v View) searchEndSentence() string {
 	switch r := v.ownSearch().Result; r.Ended {
 	case explore.Exhausted:
 		return "The search is complete."
@@ -176,12 +177,12 @@ func (v View) startURL(setup engine.Setup, run engine.Schedule) string {
 	return v.Places.Href(address.Of(setup.Scenario(), setup, run).At(0))
 }
 
-// event is a step of a counterexample.
-type event struct{ component, brief string }
+// counterexampleStep is a step of a counterexample.
+type counterexampleStep struct{ component, brief string }
 
 // counterexample returns the shortest run that breaks the first promised rule. It has no events
 // if there is none.
-func (v View) counterexample() (a explore.Answer, events []event) {
+func (v View) counterexample() (a explore.Answer, events []counterexampleStep) {
 	all := v.ownSearch().Result.Answers
 	i := slices.IndexFunc(all, func(a explore.Answer) bool { return a.Verdict == engine.Broken && !a.Unpromised })
 	if i < 0 {
@@ -190,7 +191,7 @@ func (v View) counterexample() (a explore.Answer, events []event) {
 	v.containFailure(func() {
 		t := engine.Replay(v.Setup.Machine(), all[i].Schedule)
 		for n := 1; n <= t.Len(); n++ {
-			events = append(events, event{v.Setup.Scenario().TitleOf(t.Event(n).Component), t.Words(n).Brief})
+			events = append(events, counterexampleStep{v.Setup.Scenario().TitleOf(t.Event(n).Component), t.Words(n).Brief})
 		}
 	})
 	return all[i], events

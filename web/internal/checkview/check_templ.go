@@ -57,7 +57,7 @@ func (v View) Document() templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = page.PollingDocument(v.Frame, "check", v.anySearch(isActive) || isRefreshing(v.ownSearch())).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = page.PollingDocument(v.Frame, "check", v.anySearch(isQueuedOrRunning) || isBackgroundSearch(v.ownSearch())).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -128,7 +128,7 @@ func (v View) Fragment() templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			if v.beginsWithPatch() {
+			if v.showsPatchAnswerFirst() {
 				templ_7745c5c3_Err = v.patchAnswer().Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
@@ -138,7 +138,7 @@ func (v View) Fragment() templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			if v.beginsWithPatch() {
+			if v.showsPatchAnswerFirst() {
 				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, "<p class=\"subject dim\">")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
@@ -367,7 +367,7 @@ func (v View) Fragment() templ.Component {
 					return templ_7745c5c3_Err
 				}
 			}
-			templ_7745c5c3_Err = v.otherCases(v.holdsElsewhere(), v.failuresElsewhere()).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = v.otherCasesSection(v.otherPassingSetups(), v.failuresElsewhere()).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -419,7 +419,7 @@ func (v View) Fragment() templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = page.PollingView(v.Frame, answer.Says, v.isWaiting()).Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = page.PollingView(v.Frame, answer.Says, v.awaitsSearchResult()).Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -639,7 +639,7 @@ func (v View) searchButtons() templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if v.anySearch(isActive) {
+		if v.anySearch(isQueuedOrRunning) {
 			templ_7745c5c3_Err = v.actionButton("cancel", "Cancel", "").Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -701,10 +701,10 @@ func (v View) searchButtons() templ.Component {
 	})
 }
 
-// otherCases says with which other settings the page's code holds, and with which it does not.
+// otherCasesSection says with which other settings the page's code holds, and with which it does not.
 //
 //go:noinline
-func (v View) otherCases(holds []engine.Setup, failures []fix.Failure) templ.Component {
+func (v View) otherCasesSection(holds []engine.Setup, failures []fix.Failure) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -913,9 +913,9 @@ func (v View) otherCases(holds []engine.Setup, failures []fix.Failure) templ.Com
 						return templ_7745c5c3_Err
 					}
 					var templ_7745c5c3_Var43 string
-					templ_7745c5c3_Var43, templ_7745c5c3_Err = templ.JoinStringErrs(v.failureContext(f))
+					templ_7745c5c3_Var43, templ_7745c5c3_Err = templ.JoinStringErrs(v.describeFailureContext(f))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/checkview/check.templ`, Line: 152, Col: 47}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/checkview/check.templ`, Line: 152, Col: 55}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var43))
 					if templ_7745c5c3_Err != nil {
@@ -1710,9 +1710,9 @@ func (v View) searchDetails() templ.Component {
 			return templ_7745c5c3_Err
 		}
 		var templ_7745c5c3_Var85 string
-		templ_7745c5c3_Var85, templ_7745c5c3_Err = templ.JoinStringErrs(sentences.Capitalize(v.boundsInWords()) + ". " + v.endSentence())
+		templ_7745c5c3_Var85, templ_7745c5c3_Err = templ.JoinStringErrs(sentences.Capitalize(v.boundsInWords()) + ". " + v.searchEndSentence())
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/checkview/check.templ`, Line: 269, Col: 91}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/checkview/check.templ`, Line: 269, Col: 97}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var85))
 		if templ_7745c5c3_Err != nil {
@@ -1764,7 +1764,7 @@ func (v View) searchDetails() templ.Component {
 				return templ_7745c5c3_Err
 			}
 			for _, a := range answers {
-				r := v.resultCell(v.Setup, v.ownSearch().Result, a)
+				r := v.searchResultCell(v.Setup, v.ownSearch().Result, a)
 				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 141, "<tr><th scope=\"row\">")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err

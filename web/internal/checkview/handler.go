@@ -98,7 +98,7 @@ func (h *Handler) usedUpBudget(setup engine.Setup, run engine.Schedule) string {
 	return budget
 }
 
-// addSimulations adds what is known of random runs.
+// addSimulations adds the status of the random runs to v.
 func (h *Handler) addSimulations(v *View) {
 	v.Simulations = map[engine.Setup]results.Snapshot{}
 	for _, row := range v.compareVersions(v.Setup).rows {

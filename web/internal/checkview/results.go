@@ -21,7 +21,7 @@ func (v View) ruleCell(setup engine.Setup, title string) cell {
 	now := v.Searches[setup]
 	r := now.Result
 	i := slices.IndexFunc(r.Answers, func(a explore.Answer) bool { return a.Title == title })
-	simulated, isSimulated := v.simulatedCell(setup, title)
+	simulated, isSimulated := v.findRandomRunsCell(setup, title)
 	switch {
 	case now.Stage == results.Running && isBrokenSoFar(setup, title, now.Progress):
 		return cell{mark: "✕", tone: "x", word: "fails", more: "in a search that goes on"}
@@ -36,7 +36,7 @@ func (v View) ruleCell(setup engine.Setup, title string) cell {
 	case i < 0:
 		return cell{mark: "–", tone: "q", word: "does not apply"}
 	}
-	return v.resultCell(setup, r, r.Answers[i])
+	return v.searchResultCell(setup, r, r.Answers[i])
 }
 
 // isBrokenSoFar reports whether a running search has found a state that breaks the rule with a title.
@@ -57,8 +57,8 @@ func (c cell) onOneLine() cell {
 	return c
 }
 
-// resultCell returns what a search has found about a rule.
-func (v View) resultCell(setup engine.Setup, r explore.Result, a explore.Answer) cell {
+// searchResultCell returns the table cell for a search's answer about a rule.
+func (v View) searchResultCell(setup engine.Setup, r explore.Result, a explore.Answer) cell {
 	all, steps := "in "+explore.Number(r.States)+" states", sentences.Count(len(a.Schedule), "step", "steps")
 	c := map[engine.Outcome]cell{
 		engine.Holds:      {mark: "✓", tone: "o", word: "always", more: all},
@@ -69,7 +69,7 @@ func (v View) resultCell(setup engine.Setup, r explore.Result, a explore.Answer)
 	}[a.Verdict]
 	if a.Verdict == engine.Broken && a.Kind == engine.KindEventually {
 		c.word, c.more = "may never happen", ""
-		if v.needsBudget(setup, a) {
+		if v.failsOnlyByBudget(setup, a) {
 			c = cell{mark: "?", tone: "q", word: "may need more than the model's budget"}
 		}
 	}

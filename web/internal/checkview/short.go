@@ -41,7 +41,7 @@ func (v View) comparedRuleTitles() []string {
 			add(p.Title)
 		}
 	}
-	if _, title, ok := v.secondCase(); ok {
+	if _, title, ok := v.secondTableCase(); ok {
 		add(title)
 	}
 	for _, a := range v.ownSearch().Result.Answers {
@@ -53,9 +53,9 @@ func (v View) comparedRuleTitles() []string {
 	return titles
 }
 
-// secondCase returns the setup of the second table, and the title of the rule that breaks in it: one
-// in which a version other than the patch fails.
-func (v View) secondCase() (setup engine.Setup, title string, ok bool) {
+// secondTableCase returns the setup of the second table, and the title of the rule that breaks in
+// it: one in which a version other than the patch fails.
+func (v View) secondTableCase() (setup engine.Setup, title string, ok bool) {
 	if failures := v.failuresElsewhere(); len(failures) > 0 && !v.isPatched() {
 		return failures[0].Setup, failures[0].Answer.Title, true
 	}
@@ -65,15 +65,15 @@ func (v View) secondCase() (setup engine.Setup, title string, ok bool) {
 // comparisons returns a table with the page's settings, and one with those of the second case.
 func (v View) comparisons() []comparison {
 	all := []comparison{v.compareVersions(v.Setup)}
-	if setup, _, ok := v.secondCase(); ok && fix.Settings(setup, v.Setup) != "" {
+	if setup, _, ok := v.secondTableCase(); ok && fix.Settings(setup, v.Setup) != "" {
 		all = append(all, v.compareVersions(setup))
 	}
 	return all
 }
 
-// limitNote names the known limit by which a further rule of a table fails in a patched setup, or
-// returns "". The table alone would read as if the patch had missed the report's bug.
-func (v View) limitNote(patched engine.Setup) string {
+// knownLimitNote names the known limit by which a further rule of a table fails in a patched setup,
+// or returns "". The table alone would read as if the patch had missed the report's bug.
+func (v View) knownLimitNote(patched engine.Setup) string {
 	for _, o := range v.Judgement.Open {
 		if o.Setup == patched && o.Preset != "" && o.Origin != fix.Cost && o.Rule != v.Judgement.Rule && slices.Contains(v.comparedRuleTitles(), o.Title) {
 			return "With the patch, “" + o.Title + "” fails because of a known limit. " + o.Says
@@ -95,9 +95,9 @@ func (v View) compareVersions(base engine.Setup) comparison {
 	}
 	if setup, ok := compare.WithRole(base, engine.SetupPatched); ok {
 		c.rows = append(c.rows, version{"with the patch", setup})
-		c.note = v.limitNote(setup)
+		c.note = v.knownLimitNote(setup)
 	}
-	if part, names := v.partialPatch(base); names != nil {
+	if part, names := v.partlyPatchedSetup(base); names != nil {
 		c.rows = append(c.rows, version{"patch on " + strings.Join(names, " and ") + " only", part})
 	}
 	if !slices.ContainsFunc(c.rows, func(row version) bool { return row.setup == base }) {
@@ -106,10 +106,10 @@ func (v View) compareVersions(base engine.Setup) comparison {
 	return c
 }
 
-// partialPatch returns a setup with the settings of base in which only some components have the
-// patch, and their names. That is base itself, or else a declared setup, preferably one that
+// partlyPatchedSetup returns a setup with the settings of base in which only some components have
+// the patch, and their names. That is base itself, or else a declared setup, preferably one that
 // breaks the report's rule.
-func (v View) partialPatch(base engine.Setup) (found engine.Setup, names []string) {
+func (v View) partlyPatchedSetup(base engine.Setup) (found engine.Setup, names []string) {
 	patched, hasPatch := base.Scenario().Patched()
 	if !hasPatch {
 		return found, nil

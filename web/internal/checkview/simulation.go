@@ -12,7 +12,7 @@ import (
 	"interleave/web/internal/results"
 )
 
-// ownSimulation returns what is known of the random runs of the page's setup.
+// ownSimulation returns the status of the random runs of the page's setup.
 func (v View) ownSimulation() results.Snapshot { return v.Simulations[v.Setup] }
 
 // canSimulate reports whether to offer random runs: the search was stopped without all its answers,
@@ -40,18 +40,18 @@ func (v View) simulationAnswer() (answer fix.Sign, because string, ok bool) {
 	searchFailed, _ := fix.CountFailures(v.ownSearch().Result)
 	a, fails := worstFailure(v.Setup, r)
 	switch {
-	case isActive(runs):
+	case isQueuedOrRunning(runs):
 		return fix.Sign{Tone: fix.Neutral, Says: "Random runs are being tried."}, simulationProgress(runs), true
 	case r.Failure != nil:
 		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: "The model fails in this case."}, sentences.Capitalize(r.Failure.Error()) + ".", true
-	case !isSimulated || isActive(v.ownSearch()) || v.ownSearch().Result.Failure != nil || searchFailed > failed:
+	case !isSimulated || isQueuedOrRunning(v.ownSearch()) || v.ownSearch().Result.Failure != nil || searchFailed > failed:
 		return answer, "", false
 	case fails:
 		answer = fix.Sign{Tone: fix.Neutral, Says: "Random runs break no promised rule."}
 		if failed > 0 {
 			answer = fix.Sign{Mark: "✕", Tone: fix.Bad, Says: "Random runs break " + sentences.Count(failed, "rule.", "rules.")}
 		}
-		return answer, fmt.Sprintf("“%s” breaks in %s.", a.Title, shareOfRuns(r, a)), true
+		return answer, fmt.Sprintf("“%s” breaks in %s.", a.Title, describeRunCount(r, a)), true
 	}
 	return fix.Sign{Tone: fix.Neutral, Says: "No rule breaks in " + explore.RandomRuns(r.Simulation.Runs) + "."}, "That is no proof: another order of events may break one.", true
 }
@@ -67,8 +67,9 @@ func simulationProgress(runs results.Snapshot) string {
 	return fmt.Sprintf("%s of %s are done, %s.", explore.Number(p.Runs), explore.Number(p.Runs+p.RunsLeft), p.Outlook())
 }
 
-// simulatedCell returns what random runs say about the rule with a title, if no search has decided it.
-func (v View) simulatedCell(setup engine.Setup, title string) (cell, bool) {
+// findRandomRunsCell returns the table cell of random runs for the rule with a title. It returns
+// false if a search has decided the rule, or if there are no random runs.
+func (v View) findRandomRunsCell(setup engine.Setup, title string) (cell, bool) {
 	hasTitle := func(a explore.Answer) bool { return a.Title == title }
 	searched := v.Searches[setup].Result.Answers
 	r, ok := v.simulationResult(setup)
@@ -79,12 +80,13 @@ func (v View) simulatedCell(setup engine.Setup, title string) (cell, bool) {
 	if i < 0 {
 		return cell{mark: "–", tone: "q", word: "does not apply"}, true
 	}
-	return v.runsCell(setup, r, r.Answers[i]), true
+	return v.randomRunsCell(setup, r, r.Answers[i]), true
 }
 
-// runsCell returns what random runs have found about a rule. It never has a tick.
-func (v View) runsCell(setup engine.Setup, r explore.Result, a explore.Answer) cell {
-	share := shareOfRuns(r, a)
+// randomRunsCell returns the table cell for the answer of random runs about a rule. It never has a
+// tick.
+func (v View) randomRunsCell(setup engine.Setup, r explore.Result, a explore.Answer) cell {
+	share := describeRunCount(r, a)
 	c := cell{mark: "?", tone: "q", word: "breaks in " + share}
 	switch {
 	case a.Verdict == engine.Broken && a.Unpromised:
@@ -106,9 +108,9 @@ func (v View) runsCell(setup engine.Setup, r explore.Result, a explore.Answer) c
 	return c
 }
 
-// shareOfRuns says how many random runs decide a rule: "143 of 20,000 random runs". It counts them,
-// because a percentage would be read as a probability.
-func shareOfRuns(r explore.Result, a explore.Answer) string {
+// describeRunCount says how many random runs decide a rule: "143 of 20,000 random runs". It counts
+// them, because a percentage would be read as a probability.
+func describeRunCount(r explore.Result, a explore.Answer) string {
 	count := "none"
 	if a.Runs > 0 {
 		count = explore.Number(a.Runs)

@@ -71,7 +71,7 @@ func (v View) simulationTable() templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = v.runsCell(v.Setup, r, a).tableCell().Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = v.randomRunsCell(v.Setup, r, a).tableCell().Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

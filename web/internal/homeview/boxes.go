@@ -2,8 +2,9 @@ package homeview
 
 import "interleave/engine"
 
-// essenceBoxes returns the cells that older models name for their picture.
-func essenceBoxes(sc *engine.Scenario) (all []engine.Held) {
+// declaredPictureBoxes returns the labelled values that a model without a scene declares as the
+// picture of its card.
+func declaredPictureBoxes(sc *engine.Scenario) (all []engine.Held) {
 	at, err := sc.Look(sc.Essence.Run)
 	if err != nil {
 		panic(err) // the start page shows the failure

@@ -51,20 +51,20 @@ func (h *Handler) newCard(sc *engine.Scenario, search fix.Found) reportCard {
 	return c
 }
 
-// way is a link from a card into its report.
-type way struct{ class, label, href string }
+// cardLink is a link from a card into its report.
+type cardLink struct{ class, label, href string }
 
 // cardLinks returns the links of a report's card, the main one first.
-func (h *Handler) cardLinks(sc *engine.Scenario) []way {
-	steps := way{"steps", "Step through it", h.Href(places.FirstRun(h.Places, sc))}
-	report := way{"about", "Report", h.About(sc)}
-	ways := []way{steps, report}
+func (h *Handler) cardLinks(sc *engine.Scenario) []cardLink {
+	steps := cardLink{"steps", "Step through it", h.Href(places.FirstRun(h.Places, sc))}
+	report := cardLink{"about", "Report", h.About(sc)}
+	ways := []cardLink{steps, report}
 	if h.HasWalk(sc) {
-		ways = []way{{"walkthrough", "Walkthrough", h.Tour(sc, false)}, report}
+		ways = []cardLink{{"walkthrough", "Walkthrough", h.Tour(sc, false)}, report}
 	}
-	first := way{"btn watch", "Watch it fail", h.Watch(sc)}
+	first := cardLink{"btn watch", "Watch it fail", h.Watch(sc)}
 	if first.href == "" {
-		first, ways = way{"btn steps", steps.label, steps.href}, slices.DeleteFunc(ways, func(w way) bool { return w == steps })
+		first, ways = cardLink{"btn steps", steps.label, steps.href}, slices.DeleteFunc(ways, func(w cardLink) bool { return w == steps })
 	}
-	return append([]way{first}, ways...)
+	return append([]cardLink{first}, ways...)
 }

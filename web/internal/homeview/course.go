@@ -18,16 +18,16 @@ func (h *Handler) firstLesson(isPrimer bool) (first walk.Lesson, ok bool) {
 	return h.course[i], true
 }
 
-// teachable is something with which a class can begin.
-type teachable struct{ title, note, link string }
+// classOption is a lesson or a report with which a class can begin.
+type classOption struct{ title, note, link string }
 
 // teachableLessons returns the course in its order, and then the reports without a walkthrough.
-func (h *Handler) teachableLessons() []teachable {
-	var all []teachable
+func (h *Handler) teachableLessons() []classOption {
+	var all []classOption
 	for _, l := range h.course {
 		sc := l.First.Scenario
 		main := slices.DeleteFunc(slices.Clone(l.Abouts), func(a walk.About) bool { return a.Maintainers })
-		t := teachable{"Primer: " + l.Title, sentences.Count(len(main), "chapter", "chapters"), l.First.String()}
+		t := classOption{"Primer: " + l.Title, sentences.Count(len(main), "chapter", "chapters"), l.First.String()}
 		if !l.IsPrimer {
 			t.title, t.note = fmt.Sprintf("%d. %s", l.Number, sc.Title), sc.Issue+" · "+t.note
 		}
@@ -35,7 +35,7 @@ func (h *Handler) teachableLessons() []teachable {
 	}
 	for _, sc := range h.Catalog.Reports {
 		if !slices.ContainsFunc(h.course, func(l walk.Lesson) bool { return l.First.Scenario == sc && !l.IsPrimer }) {
-			all = append(all, teachable{sc.Title, sc.Issue + " · no walkthrough", address.Of(sc, sc.Default(), nil).String()})
+			all = append(all, classOption{sc.Title, sc.Issue + " · no walkthrough", address.Of(sc, sc.Default(), nil).String()})
 		}
 	}
 	return all

@@ -53,7 +53,7 @@ func (h *Handler) drawStartPage() drawings {
 	if len(h.Catalog.Reports) > 0 {
 		first, _ := h.firstLesson(false)
 		sc := cmp.Or(first.First.Scenario, h.Catalog.Reports[0])
-		h.Failures.Contain(sc, func() { d.demo = demo{sc, h.drawFrames(sc)} })
+		h.Failures.Contain(sc, func() { d.demo = demo{sc, h.drawDemoFrames(sc)} })
 	}
 	return d
 }
@@ -73,7 +73,7 @@ func (h *Handler) drawCard(sc *engine.Scenario) templ.Component {
 	case !hasScene && hasRun && len(sc.Picture) > 0:
 		return wordBoxes(sc.Pictured(trace, at.Step))
 	case !hasScene && sc.Essence.Run != "":
-		return wordBoxes(essenceBoxes(sc))
+		return wordBoxes(declaredPictureBoxes(sc))
 	case !hasRun:
 		return nil
 	}
@@ -85,8 +85,8 @@ func (h *Handler) drawCard(sc *engine.Scenario) templ.Component {
 	return prerender(st.Render(stage.Options{ID: sc.ID, Label: "the system when it fails", Compact: true}))
 }
 
-// drawFrames draws the steps of the report's run up to its failure.
-func (h *Handler) drawFrames(sc *engine.Scenario) []frame {
+// drawDemoFrames draws the steps of the report's run up to its failure.
+func (h *Handler) drawDemoFrames(sc *engine.Scenario) []frame {
 	at, ok := places.PictureRun(h.Places, sc)
 	if !ok {
 		return nil

@@ -6,7 +6,7 @@ import (
 	"interleave/engine/scene"
 )
 
-// What a card has room for.
+// These limits keep an excerpt within its card.
 const (
 	maxCardNodes  = 2 // side by side
 	maxCardBoxes  = 2 // places with slots or a queue, in each node
@@ -25,10 +25,10 @@ func failureExcerpt(drawing scene.Scene, actor string) scene.Scene {
 	}
 	var titles []string
 	room := map[bool]int{false: maxCardBoxes, true: maxCardValues}
-	if _, hasPeer := findOtherDrawnNode(inside, keys, firstTitles(drawing, keys)); len(keys) == 1 && !hasPeer {
+	if _, hasPeer := findOtherDrawnNode(inside, keys, firstPlaceTitles(drawing, keys)); len(keys) == 1 && !hasPeer {
 		room[false]++ // a lone node tells the whole story
 	}
-	for _, matters := range []func(scene.Place) bool{hasHarm, hasCause, isWorthShowing} {
+	for _, matters := range []func(scene.Place) bool{hasHarm, hasCause, isEssentialAndFilled} {
 		for _, key := range keys {
 			for _, p := range drawing.Node(key).Places {
 				if matters(p) && !slices.Contains(titles, p.Title) && room[isValue(p)] > 0 {
@@ -54,8 +54,9 @@ func failureExcerpt(drawing scene.Scene, actor string) scene.Scene {
 	return cut
 }
 
-// firstTitles returns the title of the first place of some nodes, which all their replicas have.
-func firstTitles(drawing scene.Scene, keys []string) (titles []string) {
+// firstPlaceTitles returns the title of the first place of some nodes, which all their replicas
+// have.
+func firstPlaceTitles(drawing scene.Scene, keys []string) (titles []string) {
 	for _, key := range keys {
 		if places := drawing.Node(key).Places; len(places) > 0 {
 			titles = append(titles, places[0].Title)
@@ -112,7 +113,9 @@ func hasHarm(p scene.Place) bool { return p.HasFlag(scene.Harm) }
 
 func hasCause(p scene.Place) bool { return p.HasFlag(scene.Cause) }
 
-func isWorthShowing(p scene.Place) bool { return p.Essential && (len(p.Items) > 0 || p.Tree != nil) }
+func isEssentialAndFilled(p scene.Place) bool {
+	return p.Essential && (len(p.Items) > 0 || p.Tree != nil)
+}
 
 func isOutside(n scene.Node) bool { return n.Size == scene.Outside }
 

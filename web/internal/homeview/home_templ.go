@@ -125,7 +125,7 @@ func (h *Handler) startPage(f page.Frame, sections []section) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = h.introduction(sections).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = h.introSection(sections).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -247,10 +247,10 @@ func (h *Handler) startPage(f page.Frame, sections []section) templ.Component {
 	})
 }
 
-// introduction says what the site is, and where to begin.
+// introSection renders what the site is, and where to begin.
 //
 //go:noinline
-func (h *Handler) introduction(sections []section) templ.Component {
+func (h *Handler) introSection(sections []section) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -18,8 +18,8 @@ const (
 	progressTime = 15 * time.Second
 )
 
-// answerTime is how long a response may take once its work is done.
-const answerTime = 30 * time.Second
+// responseTimeout is how long a response may take once its work is done.
+const responseTimeout = 30 * time.Second
 
 // Limits of the large uploads that a server receives at once. They wait in temporary files.
 const (
@@ -31,8 +31,9 @@ const (
 // ErrStalled is the error of ParseUpload when too few bytes arrive.
 var ErrStalled = NewError(http.StatusRequestTimeout, "The upload has stalled", "Almost nothing has arrived for 15 seconds: check the connection, and send the file again.")
 
-// allowAnswerWithin replaces the write timeout of the server. A recorder has none, and fails to.
-func allowAnswerWithin(w http.ResponseWriter, d time.Duration) {
+// setWriteTimeout replaces the server's write timeout for one response. It does nothing for a
+// writer without deadlines, such as a Recorder.
+func setWriteTimeout(w http.ResponseWriter, d time.Duration) {
 	_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(d))
 }
 
@@ -50,7 +51,7 @@ func ParseUpload(w http.ResponseWriter, r *http.Request, limit, inMemory int64) 
 			err = rest
 		}
 	}
-	allowAnswerWithin(w, catalog.MaxWait+catalog.MaxWork+answerTime)
+	setWriteTimeout(w, catalog.MaxWait+catalog.MaxWork+responseTimeout)
 	if errors.Is(err, os.ErrDeadlineExceeded) {
 		return ErrStalled
 	}
@@ -60,18 +61,18 @@ func ParseUpload(w http.ResponseWriter, r *http.Request, limit, inMemory int64) 
 // progressReader moves the read deadline of a connection while bytes arrive.
 type progressReader struct {
 	io.ReadCloser
-	w     http.ResponseWriter
-	due   int  // bytes until the deadline moves
-	ended bool // a deadline after the end of the body would cancel the request
+	w                   http.ResponseWriter
+	bytesUntilExtension int  // bytes until the deadline moves
+	ended               bool // a deadline after the end of the body would cancel the request
 }
 
 func (p *progressReader) Read(b []byte) (int, error) {
-	if p.due <= 0 && !p.ended {
-		p.due = minProgress
+	if p.bytesUntilExtension <= 0 && !p.ended {
+		p.bytesUntilExtension = minProgress
 		_ = http.NewResponseController(p.w).SetReadDeadline(time.Now().Add(progressTime)) // a recorder has no deadline
 	}
 	n, err := p.ReadCloser.Read(b)
-	p.due -= n
+	p.bytesUntilExtension -= n
 	p.ended = p.ended || err != nil
 	return n, err
 }

@@ -68,7 +68,7 @@ func (e *Env) HoldRouteUpload(next http.Handler) http.Handler {
 			SuggestRetry(w, err)
 			e.Fail(w, r, FileError(err))
 		}
-		allowAnswerWithin(w, 2*catalog.MaxWait+catalog.MaxWork+answerTime)
+		setWriteTimeout(w, 2*catalog.MaxWait+catalog.MaxWork+responseTimeout)
 		release, err := e.HoldUpload(r, r.URL.Path)
 		if err != nil {
 			refuse(err)
@@ -85,12 +85,13 @@ func (e *Env) HoldRouteUpload(next http.Handler) http.Handler {
 			defer leave()
 			w = &turnWriter{ResponseWriter: w, leave: leave}
 		}
-		allowAnswerWithin(w, answerTime)
+		setWriteTimeout(w, responseTimeout)
 		next.ServeHTTP(w, r)
 	})
 }
 
-// turnWriter ends the turn of a page when its response begins, so that a slow reader holds up nobody.
+// turnWriter releases a large upload's page turn (see catalog.AwaitPageTurn) when the response
+// begins, so that a slow reader delays nobody.
 type turnWriter struct {
 	http.ResponseWriter
 	leave func()
@@ -114,7 +115,7 @@ func FileError(err error) *Error {
 	switch {
 	case errors.Is(err, store.ErrDiskFull):
 		status, sentence = http.StatusInsufficientStorage, "The disk of this server is full."
-	case namesPath(err):
+	case revealsServerPath(err):
 		status, sentence = http.StatusInternalServerError, "This server cannot store the file. Its log says why."
 	case tooLarge, errors.Is(err, catalog.ErrTooSlow):
 		status = http.StatusRequestEntityTooLarge
@@ -128,8 +129,9 @@ func FileError(err error) *Error {
 	return NewError(status, "This file cannot be opened now", sentence)
 }
 
-// namesPath reports whether an error has the name of a file of the server, which no visitor may learn.
-func namesPath(err error) bool {
+// revealsServerPath reports whether an error contains the name of a file on the server, which no
+// visitor may learn.
+func revealsServerPath(err error) bool {
 	_, isPath := errors.AsType[*fs.PathError](err)
 	_, isLink := errors.AsType[*os.LinkError](err)
 	return isPath || isLink

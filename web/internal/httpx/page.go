@@ -55,7 +55,7 @@ func PageHandler[A any](e *Env, p Page[A]) http.HandlerFunc {
 		}
 		path, query, _ := strings.Cut(e.Path(r.URL.RequestURI()), "?")
 		if p.LeadsBack {
-			r, query = e.takeReturn(r, query)
+			r, query = e.extractReturnStep(r, query)
 		}
 		ours, others, notes := address.Strip(query, "answer", "guess", "note", "text")
 		if ours != "" {

@@ -74,7 +74,7 @@ func remoteHost(r *http.Request) netip.Prefix {
 		return netip.Prefix{}
 	}
 	host := a.Addr().Unmap().WithZone("")
-	p, _ := host.Prefix(min(host.BitLen(), 64)) // the bits fit
+	p, _ := host.Prefix(min(host.BitLen(), 64)) // the prefix length is valid
 	return p
 }
 

@@ -24,7 +24,8 @@ func (e *Env) ParseAddress(r *http.Request, query string) (address.Address, erro
 	return address.Parse(e.Catalog.Candidates(path), path, query)
 }
 
-// ParseReturn reads the query of a step that a reader has left. One that is not valid is none.
+// ParseReturn parses the query of a step that a reader has left. It returns the zero value for an
+// invalid one.
 func (e *Env) ParseReturn(r *http.Request, query string) page.Return {
 	a, err := e.ParseAddress(r, query)
 	if err != nil {
@@ -33,8 +34,9 @@ func (e *Env) ParseReturn(r *http.Request, query string) page.Return {
 	return page.Return{Href: e.Href(a), Query: a.Query()}
 }
 
-// takeReturn moves the step that the reader has left from a query to the request's context.
-func (e *Env) takeReturn(r *http.Request, query string) (_ *http.Request, rest string) {
+// extractReturnStep moves the parameter that names the step which the reader has left from a query
+// to the request's context. It returns the rest of the query.
+func (e *Env) extractReturnStep(r *http.Request, query string) (_ *http.Request, rest string) {
 	if values := r.URL.Query(); values.Has(page.ReturnKey) {
 		r = r.WithContext(page.WithReturn(r.Context(), e.ParseReturn(r, values.Get(page.ReturnKey))))
 	}

@@ -25,7 +25,7 @@ func (e *Env) Render(w http.ResponseWriter, r *http.Request, status int, c templ
 		ctx = page.WithPublicLinks(ctx, func(link string) string { return e.publicLink(r, link) })
 	}
 	switch err := c.Render(ctx, &b); {
-	case err != nil && ctx.Err() != nil: // a reader who hangs up is no fault of the page
+	case err != nil && ctx.Err() != nil: // a write fails only if the client has left
 		w.WriteHeader(http.StatusServiceUnavailable)
 		return
 	case err != nil:
@@ -42,7 +42,7 @@ func (e *Env) SendJSON(w http.ResponseWriter, r *http.Request, status int, value
 	}
 	text, err := runjson.Line(value)
 	if err != nil {
-		panic(err) // structs and strings alone
+		panic(err) // encoding structs of strings cannot fail
 	}
 	e.Send(w, r, status, "application/json", []byte(text))
 }

@@ -17,7 +17,7 @@ func (e *Env) StoreOffReason() string {
 	case e.StoreOff == nil:
 	case errors.Is(e.StoreOff, store.ErrInUse):
 		why = "another process uses the data folder of this server"
-	case namesPath(e.StoreOff), strings.ContainsAny(e.StoreOff.Error(), `/\`):
+	case revealsServerPath(e.StoreOff), strings.ContainsAny(e.StoreOff.Error(), `/\`):
 		why = "this server cannot use its data folder, and its log says why"
 	default:
 		why = e.StoreOff.Error()

@@ -49,7 +49,7 @@ func (e *Env) Fetch(ctx context.Context, from *http.Request, target string, head
 		}
 		u.Path = path
 		w := &Recorder{header: http.Header{}}
-		ctx := context.WithValue(ctx, chi.RouteCtxKey, (*chi.Context)(nil)) // whoever asks has a route of its own
+		ctx := context.WithValue(ctx, chi.RouteCtxKey, (*chi.Context)(nil)) // drop the route of the calling request
 		e.Router.ServeHTTP(w, (&http.Request{
 			Method: http.MethodGet, URL: u, RequestURI: u.RequestURI(), Host: from.Host, RemoteAddr: from.RemoteAddr, TLS: from.TLS, Header: header,
 		}).WithContext(ctx))

@@ -45,7 +45,7 @@ func (e *Env) LinkForOthers(r *http.Request, link string) string {
 	return cmp.Or(e.publicLink(r, link), link)
 }
 
-// PrintedURL returns what a printed page says about its address.
+// PrintedURL returns the text that a printed page shows as its address.
 func (e *Env) PrintedURL(r *http.Request, path string) string {
 	return PrintableLink(e.FullURL(r, path))
 }

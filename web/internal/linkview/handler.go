@@ -123,11 +123,12 @@ func (h *Handler) loadLink(w http.ResponseWriter, r *http.Request) (code string,
 	return code, l, err
 }
 
-// view is the page of a short link: what its maker says, and where it leads.
-type view struct {
+// shortLinkView holds the page of a short link: its author's words, and where
+// it leads.
+type shortLinkView struct {
 	page.Frame
 	Heading string
-	By      string // whose words title and note are; empty when there are none
+	By      string // who wrote the title and the note; empty if there are none
 	Title   string // when it is not the heading
 	Note    string
 	State   string // what it leads to, as a sentence
@@ -139,8 +140,8 @@ type view struct {
 }
 
 // newView returns the page of a short link, with the heading for its author.
-func (h *Handler) newView(r *http.Request, code string, l store.Link) view {
-	p := view{
+func (h *Handler) newView(r *http.Request, code string, l store.Link) shortLinkView {
+	p := shortLinkView{
 		Frame: h.Frame("Short link · Interleave"), Heading: "Short link", Title: l.Title, Note: l.Note,
 		State: h.describeLink(r, l.Address), Open: h.Path(l.Address),
 		Short: h.FullURL(r, h.Path("/l/"+code)), Long: h.FullURL(r, h.Path(l.Address)),

@@ -28,10 +28,10 @@ const DefaultMaxSockets = 2000
 
 // Limits of a socket.
 const (
-	maxMessage     = 16 << 10 // bytes; an address has at most 12,000 characters
-	perSecond      = 20       // messages that are answered; more have to wait
-	burst          = 40
-	stepBufferSize = 16 << 10 // bytes of a compressed step that are sent in one piece
+	maxMessage        = 16 << 10 // bytes; an address has at most 12,000 characters
+	messagesPerSecond = 20       // messages that are answered; more have to wait
+	messageBurst      = 40
+	stepBufferSize    = 16 << 10 // bytes of a compressed step that are sent in one piece
 )
 
 // limits holds the bounds and timeouts of sockets, which tests can reduce.
@@ -46,7 +46,7 @@ func defaultLimits() limits {
 
 // Response is the result of requesting an address.
 type Response struct {
-	Status int    // as of GET
+	Status int    // the status that a GET would have
 	URL    string // where redirects have led
 	HTML   []byte // the fragment; nil when the address gives no step page
 }
@@ -54,14 +54,14 @@ type Response struct {
 // Responder returns the response for an address. page is the request that opened the socket.
 type Responder func(ctx context.Context, page *http.Request, address string) Response
 
-// Sockets answers on any number of sockets until Shutdown.
+// Sockets serves the WebSockets of pages until Shutdown.
 type Sockets struct {
-	respond Responder
-	build   string // tells the server from others; empty: nobody asks
-	origins []string
-	log     *slog.Logger
-	limits  limits
-	packer  Deflater
+	respond  Responder
+	build    string // identifies the server's build; empty: pages do not compare it
+	origins  []string
+	log      *slog.Logger
+	limits   limits
+	deflater Deflater
 
 	ctx     context.Context
 	cancel  context.CancelFunc
@@ -113,7 +113,7 @@ type Conn = websocket.Conn
 // Text is the kind of message that a page sends.
 const Text = websocket.MessageText
 
-// ServeHTTP takes a socket and stays until it is closed.
+// ServeHTTP accepts a WebSocket, and serves it until it is closed.
 func (s *Sockets) ServeHTTP(w http.ResponseWriter, r *http.Request) { s.Serve(w, r, Subscription{}) }
 
 // socket is the connection of one page.
@@ -154,16 +154,16 @@ func (s *Sockets) Serve(w http.ResponseWriter, r *http.Request, a Subscription) 
 	compression := websocket.CompressionNoContextTakeover
 	if a.Steps != nil {
 		p.kind, compression = websocket.MessageBinary, websocket.CompressionDisabled
-		p.encode = func(head any, html []byte) []byte { return EncodeMessage(head, s.packer.Deflate(html)) }
+		p.encode = func(head any, html []byte) []byte { return EncodeMessage(head, s.deflater.Deflate(html)) }
 	}
 	var err error
 	if p.ws, err = websocket.Accept(p, r, &websocket.AcceptOptions{OriginPatterns: s.origins, CompressionMode: compression}); err != nil {
-		s.log.Debug("no socket", "err", err) // Accept has answered
+		s.log.Debug("no socket", "err", err) // Accept has written the error response
 		return
 	}
 	defer p.ws.CloseNow()
 	p.ws.SetReadLimit(maxMessage)
-	// Not a child of s.ctx: a read whose context ends hangs up without a word.
+	// This is no child of s.ctx, because a cancelled read closes the socket without a close message.
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
 	if s.build != "" {
@@ -208,13 +208,13 @@ func (s *Sockets) releaseSlot(host string) {
 	s.wg.Done()
 }
 
-// request is a message of a page: an address, and a number that comes back.
+// request is a message from a page: an address, and an ID that the response repeats.
 type request struct {
 	ID  int64  `json:"id"`
 	URL string `json:"url"`
 	// Closed has the IDs of the tabs and menus that the answer may leave out.
 	Closed []string `json:"closed"`
-	// Room is said to the room that the page is in; such a message has no address.
+	// Room is a message to the page's room. A request with one has no address.
 	Room json.RawMessage `json:"room"`
 }
 
@@ -236,7 +236,7 @@ type responseHeader struct {
 
 // readLoop answers the messages in their order until the socket is closed.
 func (s *Sockets) readLoop(ctx context.Context, p *socket) {
-	limit := rate.NewLimiter(perSecond, burst)
+	limit := rate.NewLimiter(messagesPerSecond, messageBurst)
 	for {
 		kind, text, err := p.ws.Read(ctx)
 		if err != nil {
@@ -289,7 +289,7 @@ func (s *Sockets) writeLoop(ctx context.Context, p *socket) {
 			if p.subscription.Steps == nil {
 				continue
 			}
-			b = []byte(`{"room":{}}` + "\n") // who only listens cannot tell silence from a lost connection
+			b = []byte(`{"room":{}}` + "\n") // a page that only listens needs a message to know that it is connected
 		}
 		late.Reset(s.limits.write)
 		if p.ws.Write(ctx, p.kind, b) != nil {
@@ -298,8 +298,8 @@ func (s *Sockets) writeLoop(ctx context.Context, p *socket) {
 	}
 }
 
-// Mailbox holds the newest message for a page that reads slowly: each is a whole
-// state, so an older one is not missed.
+// Mailbox holds only the newest message for a page. Each message is a whole state, so a slow page
+// can skip older ones.
 type Mailbox chan []byte
 
 // NewMailbox returns an empty mailbox. The zero value never has a message.
@@ -324,7 +324,7 @@ func (m Mailbox) Put(b []byte) {
 func EncodeMessage(head any, html []byte) []byte {
 	first, err := json.Marshal(head)
 	if err != nil {
-		panic(err) // heads hold numbers and strings
+		panic(err) // encoding numbers and strings cannot fail
 	}
 	return append(append(first, '\n'), html...)
 }
@@ -342,12 +342,12 @@ func (p *Deflater) Deflate(html []byte) []byte {
 	}
 	w, _ := p.writers.Get().(*flate.Writer)
 	if w == nil {
-		w, _ = flate.NewWriter(nil, flate.DefaultCompression) // there is this level
+		w, _ = flate.NewWriter(nil, flate.DefaultCompression) // the compression level is valid
 	}
 	defer p.writers.Put(w)
 	var b bytes.Buffer
 	w.Reset(&b)
-	_, _ = w.Write(html) // a Buffer takes all
+	_, _ = w.Write(html) // writing to a Buffer cannot fail
 	_ = w.Close()
 	return b.Bytes()
 }

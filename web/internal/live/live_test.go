@@ -277,7 +277,7 @@ func TestMessagesAreRateLimited(t *testing.T) {
 	began := time.Now()
 	const extra = 4
 	go func() {
-		for range burst + extra {
+		for range messageBurst + extra {
 			if c.Write(context.Background(), websocket.MessageText, []byte(`{"id":1,"url":"/"}`)) != nil {
 				return
 			}
@@ -292,7 +292,7 @@ func TestMessagesAreRateLimited(t *testing.T) {
 			t.Fatal(err)
 		}
 		last = b
-		if time.Since(began) >= extra*time.Second/perSecond {
+		if time.Since(began) >= extra*time.Second/messagesPerSecond {
 			n++
 		}
 	}

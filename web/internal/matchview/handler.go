@@ -134,7 +134,7 @@ func (h *Handler) matchLogs(r *http.Request, sc *engine.Scenario) (*Result, erro
 	defer turn.leave()
 	lines.Yield = turn.yield
 	found := &Result{Lines: lines, Found: lines.Best(searching, setups, matchLimits), Setups: len(setups)}
-	if found.Found.Fit != nil { // what can follow needs some of the time
+	if found.Found.Fit != nil { // leave time to search for what can follow
 		after, end := context.WithTimeout(ctx, timeout/5)
 		defer end()
 		found.Ahead = found.Found.Fit.Follow(after)
@@ -155,7 +155,7 @@ func readLogs(r *http.Request, sc *engine.Scenario) (*match.Collection, error) {
 			if head.Size == 0 { // browsers send an empty file if none was chosen
 				continue
 			}
-			if err := readFile(r.Context(), all, component, head, owned); err != nil {
+			if err := addUploadedLog(r.Context(), all, component, head, owned); err != nil {
 				return nil, err
 			}
 			hasFile = true
@@ -181,9 +181,9 @@ func readLogs(r *http.Request, sc *engine.Scenario) (*match.Collection, error) {
 // upload identifies a file that is given for a component, and again among all.
 type upload struct{ name, content string }
 
-// readFile adds an uploaded file under its path in the folder that was chosen, unless it is one of
-// those that a component owns. The path is only a name.
-func readFile(ctx context.Context, all *match.Collection, component string, head *multipart.FileHeader, owned map[upload]bool) error {
+// addUploadedLog adds an uploaded file under its path in the folder that was chosen, unless it is
+// one of those that a component owns. The path is only a name.
+func addUploadedLog(ctx context.Context, all *match.Collection, component string, head *multipart.FileHeader, owned map[upload]bool) error {
 	file, err := head.Open()
 	if err != nil {
 		return err

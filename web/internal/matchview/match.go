@@ -14,7 +14,7 @@ import (
 	"interleave/web/internal/places"
 )
 
-// View is what the page shows.
+// View holds the data of the page that matches logs.
 type View struct {
 	page.Frame
 	Places      *places.Places
@@ -32,12 +32,12 @@ type Result struct {
 	Lines  *match.Lines
 	Found  match.Found
 	Ahead  match.Ahead // of a run that fits
-	Setups int         // that there were to search
+	Setups int         // number of candidate setups
 }
 
-// logText returns the log of a component for its field. Of files it has the known lines, since a
-// browser forgets files.
-func (v View) logText(component string) string {
+// componentFieldText returns the text for a component's log field. For uploaded files it returns
+// their recognized lines, since a browser does not keep the files.
+func (v View) componentFieldText(component string) string {
 	given := v.Form.Get("text-" + component)
 	if given != "" || v.Result == nil || v.Form.Get("text") != "" {
 		return given
@@ -50,9 +50,9 @@ func (v View) logText(component string) string {
 	return logs[i].Log.String()
 }
 
-// jointText returns the text for the field of all components. Of files it has the known lines of the
-// nodes that have no field of their own.
-func (v View) jointText() string {
+// combinedFieldText returns the text for the field that takes the logs of all components. For
+// uploaded files it returns the recognized lines of the nodes that have no field of their own.
+func (v View) combinedFieldText() string {
 	given := v.Form.Get("text")
 	if given != "" || v.Result == nil {
 		return given
@@ -71,11 +71,11 @@ func (v View) jointText() string {
 
 // hasComponentLog reports whether a component has a log of its own in the form.
 func (v View) hasComponentLog() bool {
-	return slices.ContainsFunc(match.Writers(v.Scenario), func(component string) bool { return v.logText(component) != "" })
+	return slices.ContainsFunc(match.Writers(v.Scenario), func(component string) bool { return v.componentFieldText(component) != "" })
 }
 
-// maxAside is how many of the lines that are set aside the page shows.
-const maxAside = 30
+// maxUnexplainedLines limits how many unexplained log lines the page lists.
+const maxUnexplainedLines = 30
 
 // headline returns the answer as a heading.
 func (r Result) headline() string {

@@ -36,21 +36,21 @@ type Handler struct {
 // review holds what the editor's script needs to know about a draft.
 type review struct {
 	notes.Draft
-	Stops []stop `json:"stops"`
-	Text  string `json:"text"` // the packed notes
-	Path  string `json:"path"` // of the walkthrough on this server
-	Link  string `json:"link"` // for others
-	Room  int    `json:"room"` // characters that are left in the link; negative: it is too long
+	Stops []notePosition `json:"stops"`
+	Text  string         `json:"text"` // the packed notes
+	Path  string         `json:"path"` // of the walkthrough on this server
+	Link  string         `json:"link"` // for others
+	Room  int            `json:"room"` // characters that are left in the link; negative: it is too long
 
-	Percent int `json:"percent"` // of what a link holds, rounded up
+	Percent int `json:"percent"` // how full the link is, rounded up
 }
 
-// stop says where a note is.
-type stop struct {
+// notePosition locates a note in its run.
+type notePosition struct {
 	Step    int    `json:"step"`
 	Version string `json:"version"`
 	Href    string `json:"href"`
-	IsOnRun bool   `json:"isOnRun"` // of the page that asks
+	IsOnRun bool   `json:"isOnRun"` // the note is on the run of the requesting page
 }
 
 // HandleReview packs a draft, and locates its notes on the run of the field "at".
@@ -77,7 +77,7 @@ func (h *Handler) HandleReview(w http.ResponseWriter, r *http.Request) {
 		if s.State.Setup != run.Scenario.Default() {
 			version = setupwords.Whole(s.State.Setup)
 		}
-		answer.Stops = append(answer.Stops, stop{s.State.Step, version, h.Href(s.State.At(s.State.Step)), s.Problem == "" && s.IsOn(run)})
+		answer.Stops = append(answer.Stops, notePosition{s.State.Step, version, h.Href(s.State.At(s.State.Step)), s.Problem == "" && s.IsOn(run)})
 	}
 	h.SendJSON(w, r, http.StatusOK, answer, nil)
 }

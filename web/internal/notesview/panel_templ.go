@@ -17,14 +17,17 @@ import (
 	"interleave/engine/export"
 )
 
-// events matches those of an address. The page has them once, in its form, where the script finds them.
-var events = regexp.MustCompile(`&e=[^&]*`)
+// eventsParamPattern matches the events in an address. The page has them only once, in its form,
+// where the script finds them.
+var eventsParamPattern = regexp.MustCompile(`&e=[^&]*`)
 
 // NoteQuery returns what the script needs to write a note on a step. at is stamped.
-func NoteQuery(at address.Address) string { return events.ReplaceAllString(at.Query(), "&e=") }
+func NoteQuery(at address.Address) string {
+	return eventsParamPattern.ReplaceAllString(at.Query(), "&e=")
+}
 
-// Editor stands beside the stage while a reader writes notes. It is the same for every step, and
-// static/draft.js fills it in.
+// Editor renders the panel beside the stage in which a reader writes notes. It is the same for
+// every step, and static/draft.js fills it in.
 //
 //go:noinline
 func Editor(s *engine.Scenario) templ.Component {
@@ -86,7 +89,7 @@ func CopyQuestion() templ.Component {
 	})
 }
 
-// Formats are the controls of a form that saves a walkthrough.
+// Formats renders the controls of a form that saves a walkthrough.
 func Formats(s *engine.Scenario) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -116,7 +119,7 @@ func Formats(s *engine.Scenario) templ.Component {
 			var templ_7745c5c3_Var4 string
 			templ_7745c5c3_Var4, templ_7745c5c3_Err = templruntime.NewAttributeExpression(f.Name).Resolve(ctx)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/notesview/panel.templ`, Line: 73, Col: 25}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/notesview/panel.templ`, Line: 74, Col: 25}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ_7745c5c3_Var4)
 			if templ_7745c5c3_Err != nil {
@@ -129,7 +132,7 @@ func Formats(s *engine.Scenario) templ.Component {
 			var templ_7745c5c3_Var5 string
 			templ_7745c5c3_Var5, templ_7745c5c3_Err = templ.JoinStringErrs(f.Title)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/notesview/panel.templ`, Line: 73, Col: 37}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/notesview/panel.templ`, Line: 74, Col: 37}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var5))
 			if templ_7745c5c3_Err != nil {

@@ -68,7 +68,7 @@ func (h *Handler) HandleImport(w http.ResponseWriter, r *http.Request) {
 	}
 	text, ok := u.linkOrSavedRun()
 	if !ok {
-		h.openTrace(w, r, u)
+		h.saveAndRedirectToTrace(w, r, u)
 		return
 	}
 	if link := strings.TrimSpace(text); !strings.Contains(link, "\n") && strings.Contains(link, "/s/") { // a link is one line
@@ -91,8 +91,9 @@ func (h *Handler) renderRefusal(w http.ResponseWriter, r *http.Request, err erro
 	h.renderForm(w, r, problem.Status(), importForm{problem: problem.Error(), then: r.Form.Get("then")})
 }
 
-// openTrace leads to the run of a trace, or says what is wrong with the files.
-func (h *Handler) openTrace(w http.ResponseWriter, r *http.Request, u upload) {
+// saveAndRedirectToTrace saves the files of a trace and redirects to its run, or says what is wrong
+// with them.
+func (h *Handler) saveAndRedirectToTrace(w http.ResponseWriter, r *http.Request, u upload) {
 	if err := h.checkUploadAllowed(r); err != nil {
 		h.renderRefusal(w, r, err)
 		return
@@ -103,15 +104,15 @@ func (h *Handler) openTrace(w http.ResponseWriter, r *http.Request, u upload) {
 		return
 	}
 	path := h.Path("/s/" + run.ID)
-	if then := r.FormValue("then"); h.leadsInto(r, then, run) { // a visitor who came from a link returns to that step
+	if then := r.FormValue("then"); h.linkOpensRun(r, then, run) { // a visitor who came from a link returns to that step
 		path = then
 	}
 	http.Redirect(w, r, path, http.StatusSeeOther)
 }
 
-// leadsInto reports whether a link of this server opens the files of a run, under any ID that a
+// linkOpensRun reports whether a link of this server opens the files of a run, under any ID that a
 // release has given them.
-func (h *Handler) leadsInto(r *http.Request, link string, run *engine.Scenario) bool {
+func (h *Handler) linkOpensRun(r *http.Request, link string, run *engine.Scenario) bool {
 	page, _, _ := strings.Cut(link, "?")
 	if page == h.Path("/s/"+run.ID) {
 		return true

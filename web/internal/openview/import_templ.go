@@ -245,7 +245,7 @@ func (h *Handler) importPage(f page.Frame, form importForm) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			if form.acceptsFiles {
-				templ_7745c5c3_Err = howToTrace().Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = traceInstructions().Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -264,10 +264,10 @@ func (h *Handler) importPage(f page.Frame, form importForm) templ.Component {
 	})
 }
 
-// howToTrace says how to get a file from each checker.
+// traceInstructions renders how to get a trace file from each checker.
 //
 //go:noinline
-func howToTrace() templ.Component {
+func traceInstructions() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

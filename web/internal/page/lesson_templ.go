@@ -11,8 +11,8 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import "fmt"
 
-// Lesson is the view of a chapter around what it tells. notes
-// is the address of the speaker's notes on the chapter, if it has any, and links are for the menu.
+// Lesson renders the frame around the content of a chapter. notes is the URL of the speaker's notes
+// on the chapter, if it has any, and links are for the menu.
 //
 //go:noinline
 func Lesson(s Chapter, notes string, links []NavLink, attributes templ.Attributes) templ.Component {

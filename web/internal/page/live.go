@@ -12,7 +12,8 @@ func ClassAttr(names string) templ.Attributes {
 	return templ.Attributes{"class": names}
 }
 
-// pollAttrs makes the script request the page again soon.
+// pollAttrs returns the attribute that makes the script request the page again soon, or nil for
+// false.
 func pollAttrs(is bool) templ.Attributes {
 	if !is {
 		return nil
@@ -20,8 +21,8 @@ func pollAttrs(is bool) templ.Attributes {
 	return templ.Attributes{"data-again": "300"}
 }
 
-// buildAttrs tells the script which build has rendered the page.
-func buildAttrs(build string) templ.Attributes {
+// buildIDAttrs returns the attribute that tells the script which build has rendered the page.
+func buildIDAttrs(build string) templ.Attributes {
 	if build == "" {
 		return nil
 	}

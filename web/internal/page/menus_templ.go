@@ -56,7 +56,7 @@ func PresetMenu(all []MenuGroup) templ.Component {
 	})
 }
 
-// PresetList has a link to each preset.
+// PresetList renders a link to each preset.
 //
 //go:noinline
 func PresetList(items []MenuItem) templ.Component {
@@ -186,7 +186,7 @@ func PresetList(items []MenuItem) templ.Component {
 	})
 }
 
-// ShareMenu has the link of a page, and other ways to keep its state.
+// ShareMenu renders the link of a page, and other ways to keep its state.
 //
 //go:noinline
 func ShareMenu(s Share) templ.Component {
@@ -211,7 +211,7 @@ func ShareMenu(s Share) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if s.HasDraft {
-			templ_7745c5c3_Err = shareDraft(s.NoteAt).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = shareDraftSection(s.NoteAt).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -235,7 +235,7 @@ func ShareMenu(s Share) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = shareLink(s.Link, s.Alone, s.What, templ.Attributes{"name": "link", "form": "shortlink"}).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = shareLinkField(s.Link, s.Alone, s.What, templ.Attributes{"name": "link", "form": "shortlink"}).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -271,7 +271,7 @@ func ShareMenu(s Share) templ.Component {
 			}
 		}
 		if !s.Short.IsStatic {
-			templ_7745c5c3_Err = shortForm(s.Short).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = shortLinkForms(s.Short).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -364,8 +364,9 @@ func ShareMenu(s Share) templ.Component {
 	})
 }
 
-// shareDraft offers the reader's walkthrough. static/draft.js shows it if this browser has one.
-func shareDraft(noteAt string) templ.Component {
+// shareDraftSection renders the part of Share that offers the reader's own walkthrough.
+// static/draft.js shows it if this browser has one.
+func shareDraftSection(noteAt string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -394,7 +395,7 @@ func shareDraft(noteAt string) templ.Component {
 			var templ_7745c5c3_Var16 string
 			templ_7745c5c3_Var16, templ_7745c5c3_Err = templruntime.NewAttributeExpression(noteAt).Resolve(ctx)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/page/menus.templ`, Line: 94, Col: 19}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/page/menus.templ`, Line: 95, Col: 19}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ_7745c5c3_Var16)
 			if templ_7745c5c3_Err != nil {
@@ -413,10 +414,11 @@ func shareDraft(noteAt string) templ.Component {
 	})
 }
 
-// shareLink is the address of a page for others. It says so if only this machine can open it.
+// shareLinkField renders the link of a page for others, with a warning if only this machine can
+// open it.
 //
 //go:noinline
-func shareLink(link, alone, what string, more templ.Attributes) templ.Component {
+func shareLinkField(link, alone, what string, more templ.Attributes) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -441,7 +443,7 @@ func shareLink(link, alone, what string, more templ.Attributes) templ.Component 
 			var templ_7745c5c3_Var18 string
 			templ_7745c5c3_Var18, templ_7745c5c3_Err = templ.JoinStringErrs(what)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/page/menus.templ`, Line: 109, Col: 11}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/page/menus.templ`, Line: 111, Col: 11}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var18))
 			if templ_7745c5c3_Err != nil {
@@ -478,7 +480,7 @@ func shareLink(link, alone, what string, more templ.Attributes) templ.Component 
 				var templ_7745c5c3_Var19 string
 				templ_7745c5c3_Var19, templ_7745c5c3_Err = templ.JoinStringErrs(alone)
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/page/menus.templ`, Line: 119, Col: 26}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/page/menus.templ`, Line: 121, Col: 26}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var19))
 				if templ_7745c5c3_Err != nil {
@@ -566,7 +568,7 @@ func copyLinkLine(link string, isMain bool, more templ.Attributes) templ.Compone
 			var templ_7745c5c3_Var23 string
 			templ_7745c5c3_Var23, templ_7745c5c3_Err = templruntime.NewAttributeExpression(link).Resolve(ctx)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/page/menus.templ`, Line: 127, Col: 55}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/page/menus.templ`, Line: 129, Col: 55}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ_7745c5c3_Var23)
 			if templ_7745c5c3_Err != nil {

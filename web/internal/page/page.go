@@ -17,7 +17,7 @@ type Frame struct {
 	Here   string   // where the page is, for paper: its whole address; empty: the page says so itself
 	Icon   string   // address of the icon
 	Theme  string   // address of the script of light and dark
-	Build  string   // tells the program that has made the page from another; empty: nobody asks
+	Build  string   // identifies the build that rendered the page; empty: the script does not compare it
 	Script string   // address of the module that steps without loading pages
 	Socket string   // address of its socket
 	Keys   string   // parts of an address that stay from step to step of a run, in their order
@@ -26,7 +26,7 @@ type Frame struct {
 	Hosting    Hosting
 	SiteScript string // address of the script that installs the engine of a static site
 
-	Preview *Preview // nil: nothing is shown of a link but itself
+	Preview *Preview // nil: a link to the page has no preview
 }
 
 // Link is a control that leads to another state: a link, or, in a run that is

@@ -9,8 +9,8 @@ package page
 import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
-// Part is the content of a tab or a menu, which a step need not send while that is closed. It must
-// be a child of the details or the popover.
+// Part renders the content of a tab or a menu, unless that is closed and can be left out. It must
+// be a child of the details element or the popover.
 func Part(id string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -78,7 +78,7 @@ func Part(id string) templ.Component {
 	})
 }
 
-// Menu is a popover whose content is a [Part].
+// Menu renders a popover whose content is a [Part].
 func Menu(id, class, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -35,7 +35,7 @@ func (r Report) Beside(controls templ.Component) Report {
 	return r
 }
 
-// ReportBar is the frame of every page about a report. The page needs a popover with the ID
+// ReportBar renders the top bar of every page about a report. The page needs a popover with the ID
 // "share". The children follow the Share button.
 //
 //go:noinline
@@ -249,7 +249,7 @@ func (r Report) title() templ.Component {
 	})
 }
 
-// ThemeSwitch is the button that chooses light or dark, for a bar without a menu.
+// ThemeSwitch renders the button that chooses light or dark, for a bar without a menu.
 func ThemeSwitch() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -10,8 +10,8 @@ import (
 // ReturnKey is the part of a URL with the step that a reader has left for another page of the report.
 const ReturnKey = "back"
 
-// maxCarried is the length of the longest address that a page accepts.
-const maxCarried = 12_000
+// maxAddressLength is the length of the longest address that a page accepts.
+const maxAddressLength = 12_000
 
 // Return is the step that a reader has left. The zero value is none.
 type Return struct {
@@ -41,7 +41,7 @@ func (r Return) Carry(href string) string {
 	if strings.Contains(href, "?") {
 		sign = "&"
 	}
-	if carried := href + sign + ReturnKey + "=" + url.QueryEscape(r.Query); len(carried) <= maxCarried {
+	if carried := href + sign + ReturnKey + "=" + url.QueryEscape(r.Query); len(carried) <= maxAddressLength {
 		return carried
 	}
 	return href

@@ -19,7 +19,7 @@ type Room struct {
 	Link   string        // whole address of the room, as others reach it
 	QR     string        // the same as a picture, a data URL; empty: nobody else can open it
 	Alone  string        // the command that serves others, too; empty: they reach this server
-	Course []CourseEntry // where the class can go on to
+	Course []CourseEntry // the lessons to which the class can move on
 }
 
 // CourseEntry is a lesson with the challenges of its report, which have their goals as labels.

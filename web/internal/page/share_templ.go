@@ -61,12 +61,12 @@ func SharePage(s ReportShare) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = shareLink(s.Link, s.Alone, "", nil).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = shareLinkField(s.Link, s.Alone, "", nil).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 		} else {
-			templ_7745c5c3_Err = shareLink(s.Link, s.Alone, "", nil).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = shareLinkField(s.Link, s.Alone, "", nil).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -101,11 +101,11 @@ func shareAnswer(s ReportShare, isFirst bool) templ.Component {
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		if s.Jira != "" {
-			templ_7745c5c3_Err = copyText("jira", "Copy for Jira", "the answer in the markup of Jira", s.Jira, isFirst).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = multilineCopyField("jira", "Copy for Jira", "the answer in the markup of Jira", s.Jira, isFirst).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = copyText("markdown", "Copy as Markdown", "the answer in Markdown", s.Markdown, false).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = multilineCopyField("markdown", "Copy as Markdown", "the answer in Markdown", s.Markdown, false).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -114,8 +114,8 @@ func shareAnswer(s ReportShare, isFirst bool) templ.Component {
 	})
 }
 
-// copyText is [CopyField] for a text of several lines.
-func copyText(id, action, label, text string, isMain bool) templ.Component {
+// multilineCopyField is like [CopyField] for a text of several lines.
+func multilineCopyField(id, action, label, text string, isMain bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -1,6 +1,6 @@
 package page
 
-// ShortForm makes a short link of the state that is shown.
+// ShortForm describes the form that makes a short link to the state shown.
 type ShortForm struct {
 	Action   string // where the form goes
 	Class    string // where the form goes that makes a room

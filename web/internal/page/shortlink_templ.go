@@ -11,9 +11,9 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import "fmt"
 
-// shortForm renders the forms for a short link and a class in the Share menu. The field of the long
-// link belongs to the first.
-func shortForm(f ShortForm) templ.Component {
+// shortLinkForms renders the forms for a short link and a class in the Share menu. The field of the
+// long link belongs to the first.
+func shortLinkForms(f ShortForm) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -67,7 +67,7 @@ func loadingNotice() templ.Component {
 	})
 }
 
-// EntryPage stands in for a page that only the engine can render.
+// EntryPage renders the placeholder for a page that only the engine of a static site can render.
 //
 //go:noinline
 func EntryPage(f Frame, s Subject) templ.Component {

@@ -41,7 +41,7 @@ func (f AddressForm) Fields() []Field {
 // Field is a hidden field of a form.
 type Field struct{ Name, Value string }
 
-// Notice is something that the reader must know about the address.
+// Notice is a warning that a page shows about its address.
 type Notice struct {
 	Text  string
 	Items []string
@@ -73,7 +73,7 @@ type Share struct {
 	What    string // what is shared; empty: this very state
 	State   string // full address of the state alone, where Link is another one
 	Link    string // full address
-	Alone   string // the command that has others reach this server; empty: they do
+	Alone   string // the command that opens this server to others; empty if they can reach it
 	Command string // the command that prints the same; empty: there is none
 	Digest  string
 	Short   ShortForm

@@ -9,7 +9,7 @@ package page
 import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
-// StepDocument is the document around what changes from step to step.
+// StepDocument renders the document around the part that changes from step to step.
 //
 //go:noinline
 func StepDocument(f Frame) templ.Component {

@@ -20,8 +20,8 @@ func brokenStep(run *analysis.Account, preset engine.Preset) (step int, ok bool)
 	return f.Marks.Harm, f.Marks.Harm >= 0 && f.Marks.Harm <= f.Own
 }
 
-// noteHarm remembers where the run of a known limit does harm, if it does.
-func (index presetIndex) noteHarm(preset address.Address, run *analysis.Account) {
+// recordHarmAddress records the address at which the run of a known limit does harm, if it does.
+func (index presetIndex) recordHarmAddress(preset address.Address, run *analysis.Account) {
 	f := run.Forecast
 	if f == nil {
 		return
@@ -35,7 +35,7 @@ func (index presetIndex) noteHarm(preset address.Address, run *analysis.Account)
 // LimitRun returns the address that shows a known limit: its harm, also if that comes only after the
 // preset's own events. For a limit without harm it is where the preset opens.
 func LimitRun(p *Places, s *engine.Scenario, preset string) (a address.Address, ok bool) {
-	if a, ok = p.presetsOf(s).harms[preset]; ok {
+	if a, ok = p.presetIndexOf(s).harms[preset]; ok {
 		return a, true
 	}
 	return p.Preset(s, preset)

@@ -23,8 +23,8 @@ import (
 // Places builds the URLs of a server. Its exported methods are also methods of web.Site, so their
 // names and signatures must stay.
 type Places struct {
-	Build string        // tells the program from another build
-	Files static.Assets // that pages load
+	Build string        // identifies this build of the program
+	Files static.Assets // the scripts and style sheets that pages load
 	// Executable is what a reader types to run this program.
 	Executable string
 	// Hosting says whether a server delivers the pages.
@@ -57,8 +57,8 @@ type presetIndex struct {
 	menu   []page.MenuGroup
 }
 
-// presetsOf returns the index of a scenario, which is empty for an opened file.
-func (p *Places) presetsOf(s *engine.Scenario) presetIndex {
+// presetIndexOf returns the index of a scenario, which is empty for an opened file.
+func (p *Places) presetIndexOf(s *engine.Scenario) presetIndex {
 	if build, ok := p.presets[s.ID]; ok {
 		return build()
 	}
@@ -82,7 +82,7 @@ func (p *Places) indexPresets(s *engine.Scenario, note func(*engine.Failure)) pr
 		if f := engine.Contain(func() {
 			run := analysis.NewAccount(analysis.Replaying(), a)
 			if preset.IsLimit() {
-				index.noteHarm(a, run)
+				index.recordHarmAddress(a, run)
 			}
 			if step, ok := brokenStep(run, preset); ok {
 				a, group = a.At(step), 0
@@ -120,7 +120,7 @@ func (p *Places) Href(a address.Address) string { return p.Path(a.String()) }
 
 // Preset returns the address at which a preset opens, if the scenario has it.
 func (p *Places) Preset(s *engine.Scenario, name string) (a address.Address, ok bool) {
-	a, ok = p.presetsOf(s).starts[name]
+	a, ok = p.presetIndexOf(s).starts[name]
 	return a, ok
 }
 
@@ -171,7 +171,7 @@ func (p *Places) Compared(s *engine.Scenario, name string) (a address.Address, o
 }
 
 // Runs returns the presets of a scenario, grouped by version and by whether they break a rule.
-func (p *Places) Runs(s *engine.Scenario) []page.MenuGroup { return p.presetsOf(s).menu }
+func (p *Places) Runs(s *engine.Scenario) []page.MenuGroup { return p.presetIndexOf(s).menu }
 
 // HasWalk reports whether a scenario has a walkthrough.
 func (p *Places) HasWalk(s *engine.Scenario) bool {
@@ -254,7 +254,7 @@ func (p *Places) Beside(a address.Address, name string) string {
 
 // Asking returns the URL that asks a question at an address.
 func (p *Places) Asking(a address.Address, question string) string {
-	fields, _ := url.ParseQuery(a.Asking("", 0).Query()) // an address can be read
+	fields, _ := url.ParseQuery(a.Asking("", 0).Query()) // the query of an address is always valid
 	fields.Set("to", fmt.Sprint("ask.", a.AskFrom))
 	fields.Set("ask", question)
 	return p.Path(a.Page() + "/go?" + fields.Encode())

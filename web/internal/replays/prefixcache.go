@@ -51,7 +51,7 @@ func (k *prefixCache[K, T]) longestPrefix(setup K, schedule engine.Schedule) []T
 		return nil
 	}
 	r := k.entries[at]
-	if longest == len(schedule) { // it was asked for, not only of use
+	if longest == len(schedule) { // an exact match counts as a use, and a mere prefix does not
 		k.entries = append(slices.Delete(k.entries, at, at+1), r)
 	}
 	return slices.Clip(r.values[:longest+1])

@@ -36,9 +36,9 @@ type Cache struct {
 }
 
 // New returns an empty cache.
-func New() *Cache { return newWithLimit(maxSteps) }
+func New() *Cache { return newCacheWithStepLimit(maxSteps) }
 
-func newWithLimit(steps int) *Cache {
+func newCacheWithStepLimit(steps int) *Cache {
 	q := queue.New()
 	return &Cache{
 		Queue:     q,
@@ -50,8 +50,7 @@ func newWithLimit(steps int) *Cache {
 	}
 }
 
-// Replay returns what [engine.Replay] returns. Its steps are shared, so callers must not modify
-// them.
+// Replay is like [engine.Replay], but reuses cached steps. Callers must not modify them.
 func (r *Cache) Replay(setup engine.Setup, schedule engine.Schedule) engine.Trace {
 	m := r.cachedMachine(setup)
 	return engine.Trace{Machine: m, Steps: r.steps.get(setup, schedule, func(known []engine.Step) []engine.Step {
@@ -75,13 +74,13 @@ func (r *Cache) cachedMachine(setup engine.Setup) engine.Machine {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if len(r.machines) >= maxMachines {
-		clear(r.machines) // those in use are soon back
+		clear(r.machines) // the machines in use are soon built again
 	}
 	r.machines[setup] = m
 	return m
 }
 
-// Pair replays a schedule in two setups, and knows how long both show the same.
+// Pair replays a schedule in two setups, and records for how many steps both show the same.
 func (r *Cache) Pair(a, b engine.Setup, schedule engine.Schedule) compare.Pair {
 	p := compare.Pair{A: r.Replay(a, schedule), B: r.Replay(b, schedule)}
 	alike := r.alike.get([2]engine.Setup{a, b}, schedule, func(known []bool) []bool {

@@ -14,8 +14,8 @@ type summary struct {
 	value any
 }
 
-// Summary returns what compute returns, and remembers it if the schedule is the recorded run of a
-// file. That run may have 200,000 steps, and each of its pages shows them all in small. The result
+// Summary returns the result of compute, and caches it if the schedule is the recorded run of a
+// file. That run may have 200,000 steps, and each of its pages shows an overview of all. The result
 // must depend only on the setup and the schedule, and callers must not modify it.
 func Summary[T any](r *Cache, setup engine.Setup, schedule engine.Schedule, compute func() T) T {
 	run := setup.Scenario().Run

@@ -16,11 +16,11 @@ import (
 
 // Limits of the searches that pages ask for.
 const (
-	maxJobs = 256             // that wait or are kept
-	lease   = 5 * time.Second // after which a search ends if no page asks for it again
+	maxJobs       = 256             // searches that wait or whose results are cached
+	leaseDuration = 5 * time.Second // after which a search ends if no page asks for it again
 )
 
-// Key names a search.
+// Key identifies a search.
 type Key struct {
 	Setup   engine.Setup
 	Kind    Kind
@@ -28,7 +28,7 @@ type Key struct {
 	From    engine.State // where a question begins; nil: at the start
 }
 
-// Stage is how far a search is.
+// Stage says how far a search has come.
 type Stage int
 
 // The stages.
@@ -70,7 +70,7 @@ type Pool struct {
 	// PagesOnly refuses searches that no page waits for, so that none runs beside a test.
 	PagesOnly bool
 
-	refused   []Kind // that never run
+	refused   []Kind // kinds of search that never run
 	maxMemory int64  // of each search, if it is less than that of its kind; 0: no such limit
 
 	// confirmed returns the built-in result of a setup, if the server trusts it.
@@ -120,7 +120,7 @@ func (j *job) renewLease() {
 	}
 	j.lastUsed = time.Now()
 	if j.Stage != Done {
-		j.leaseTimer.Reset(lease)
+		j.leaseTimer.Reset(leaseDuration)
 	}
 }
 
@@ -146,7 +146,7 @@ func (p *Pool) enqueue(k Key) *job {
 		return j
 	case j != nil && j.Stage == Queued:
 		p.queue = slices.DeleteFunc(p.queue, func(q *job) bool { return q == j })
-	case k.Kind.isForPages() && !p.makeRoom(maxJobs):
+	case k.Kind.isForPages() && !p.evictOldResults(maxJobs):
 		return nil
 	default:
 		j = &job{key: k, done: make(chan struct{})}
@@ -155,7 +155,7 @@ func (p *Pool) enqueue(k Key) *job {
 		p.jobs[k] = j
 	}
 	if k.Kind.isForPages() {
-		j.leaseTimer = time.AfterFunc(lease, func() { p.cancelJob(j) })
+		j.leaseTimer = time.AfterFunc(leaseDuration, func() { p.cancelJob(j) })
 		j.renewLease()
 		p.queue = append(p.queue, j)
 	} else {
@@ -164,9 +164,9 @@ func (p *Pool) enqueue(k Key) *job {
 	return j
 }
 
-// makeRoom forgets results until fewer than most searches for pages are left, the least
-// recently used first. It returns false if too many still wait.
-func (p *Pool) makeRoom(most int) bool {
+// evictOldResults evicts the least recently used results until fewer than most searches for pages
+// are left. It returns false if too many have not ended yet.
+func (p *Pool) evictOldResults(most int) bool {
 	for {
 		jobs := 0
 		var oldest *job
@@ -199,7 +199,7 @@ func (p *Pool) Wait(ctx context.Context, k Key) (r explore.Result, ok bool) {
 	if j == nil {
 		return r, false
 	}
-	renew := time.NewTicker(lease / 4)
+	renew := time.NewTicker(leaseDuration / 4)
 	defer renew.Stop()
 	for {
 		select {

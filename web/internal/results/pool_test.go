@@ -105,7 +105,7 @@ func TestAbandonedSearchEnds(t *testing.T) {
 		p.Start(key("om1=wait"))
 		p.Start(key("log=loop"))
 		p.Cancel(key("log=loop")) // nobody asks for this one, either
-		time.Sleep(2 * lease)
+		time.Sleep(2 * leaseDuration)
 		p.Start(key("om2=wait")) // the others are left behind
 		if waiting, _, _ := p.Stats(); waiting != 1 || p.Poll(key("om1=wait")).Stage != Unknown {
 			t.Errorf("%d searches wait, and one that everybody has left is among them", waiting)
@@ -161,7 +161,7 @@ func TestOldResultsAreEvicted(t *testing.T) {
 	}
 	p.Poll(quick("")) // now the second is the least recently used
 	p.mu.Lock()
-	p.makeRoom(3)
+	p.evictOldResults(3)
 	p.mu.Unlock()
 	if p.Poll(quick("om1=wait")).Stage != Unknown || p.Poll(quick("")).Stage != Done {
 		t.Error("another than the least recently used result was forgotten")

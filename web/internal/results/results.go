@@ -19,7 +19,7 @@ type Results struct {
 	stored ReportCache[map[engine.Setup]explore.Result]
 	cases  ReportCache[*fix.Case]
 
-	simulations ReportCache[map[engine.Setup]explore.Result] // that are stored
+	simulations ReportCache[map[engine.Setup]explore.Result] // the random runs that are stored with each report
 	isTrusted   bool
 }
 
@@ -78,14 +78,15 @@ func (rs *Results) Latest(setup engine.Setup) (Finding, bool) {
 // once per process, because the stored result may be out of date. It repeats no search that is too
 // large for a server.
 func (rs *Results) LatestAndRefresh(setup engine.Setup) (Finding, bool) {
-	if r, isStored := rs.storedResult(setup); isStored && !isTooLarge(r) || setup.Name() != "" {
+	if r, isStored := rs.storedResult(setup); isStored && !isTooLargeToRepeat(r) || setup.Name() != "" {
 		rs.Start(Key{Setup: setup, Kind: Background})
 	}
 	return rs.Latest(setup)
 }
 
-// isTooLarge reports whether a search of a server would stop before it has found a result again.
-func isTooLarge(r explore.Result) bool { return r.States > verdicts.MaxStates }
+// isTooLargeToRepeat reports whether a stored result has more states than a search of a server may
+// visit.
+func isTooLargeToRepeat(r explore.Result) bool { return r.States > verdicts.MaxStates }
 
 // SearchStatus returns the search that somebody has started, or else the newest result. A search
 // that was cut short never hides a complete result.
@@ -97,7 +98,7 @@ func (rs *Results) SearchStatus(setup engine.Setup) Snapshot {
 	}
 	switch r, ok := rs.LatestAndRefresh(setup); {
 	case ok && r.Earlier:
-		return Snapshot{Stage: Stale, Result: r.Result, IsTooLarge: isTooLarge(r.Result)}
+		return Snapshot{Stage: Stale, Result: r.Result, IsTooLarge: isTooLargeToRepeat(r.Result)}
 	case ok:
 		return Snapshot{Stage: Done, Result: r.Result}
 	case !cut && setup.Name() != "" && !slices.Contains(rs.refused, Background):

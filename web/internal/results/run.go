@@ -69,7 +69,7 @@ func (p *Pool) startQueued() {
 	})
 }
 
-// runJob does a search and keeps its result.
+// runJob runs a search and stores its result.
 func (p *Pool) runJob(j *job) {
 	defer j.cancel()
 	defer p.memory.Busy()()
@@ -90,7 +90,7 @@ func (p *Pool) runJob(j *job) {
 	}
 	delete(p.running, kind)
 	p.freed.Broadcast()
-	p.makeRoom(maxJobs + 1)
+	p.evictOldResults(maxJobs + 1)
 	p.startQueued()
 }
 
@@ -118,7 +118,7 @@ func (p *Pool) searchOrSimulate(j *job) (r explore.Result) {
 		switch {
 		case j.key.Kind == Query:
 			o.From = j.key.From
-			r = searchAnswer(j.ctx, m, j.key.Subject, o)
+			r = searchForQuestion(j.ctx, m, j.key.Subject, o)
 		case j.key.isSimulation():
 			r = explore.Simulate(j.ctx, m, simulationOptions(j.key.Setup, o))
 		default:
@@ -139,8 +139,9 @@ func QuestionKey(setup engine.Setup, b *ask.Bound) Key {
 	return Key{Setup: setup, Kind: Query, Subject: b.Question.Sorted().String()}
 }
 
-// searchAnswer searches for the answer to a question, which a page has read before.
-func searchAnswer(ctx context.Context, m engine.Machine, question string, o explore.Options) explore.Result {
+// searchForQuestion searches for the answer to a question. It panics if the question is invalid,
+// since a page has parsed it before.
+func searchForQuestion(ctx context.Context, m engine.Machine, question string, o explore.Options) explore.Result {
 	q, err := ask.Parse(question)
 	if err != nil {
 		panic(err)

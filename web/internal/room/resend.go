@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// searchPause is how long a room waits before it asks a busy server for a search again.
-const searchPause = time.Second
+// searchRetryDelay is how long a room waits before it asks a busy server for a search again.
+const searchRetryDelay = time.Second
 
 // resendAfterSearch sends the followers their step again when the searches of p have ended.
 // Followers do not ask by themselves, because each would have the step rendered once more.
@@ -22,7 +22,7 @@ func (r *room) resendAfterSearch(p Page) {
 			select {
 			case <-ctx.Done():
 				return
-			case <-time.After(searchPause):
+			case <-time.After(searchRetryDelay):
 			}
 		}
 		r.runInRoom(func() {

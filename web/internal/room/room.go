@@ -19,23 +19,23 @@ type room struct {
 	done     chan struct{} // closed when the goroutine has ended
 
 	snapshot atomic.Pointer[store.Room] // a copy of current for other goroutines
-	saving   atomic.Bool                // a goroutine is about to store the newest
-	writing  sync.Mutex                 // one after the other, so that the newest stays
+	saving   atomic.Bool                // a goroutine is about to store the newest state
+	writing  sync.Mutex                 // serializes writes, so that the newest one wins
 	stored   store.Room                 // what the store has; guarded by writing
 
 	// The room's goroutine alone uses these.
 	current       store.Room
 	lastUsed      time.Time        // when somebody came in or left
-	host          string           // at which others reach the server, as who has stepped knows
+	host          string           // the server's public host, from the last presenter who stepped
 	steps         map[bool][]byte  // the message that shows the address to presenters, and to followers, made once for all of them
 	seats         map[*Seat]bool   // whether it presents
-	votes         ballot           // on what is shown
-	previousVotes ballot           // on the question whose answer is shown
+	votes         ballot           // votes on the step shown
+	previousVotes ballot           // votes on the question whose answer is shown
 	localCount    serverCount      // as it was last counted
 	countTimer    <-chan time.Time // says when to count again; nil: the count is up to date
 	peers         peerCounts
 
-	remoteAddr string             // of who has stepped; the searches for followers count for it
+	remoteAddr string             // the last presenter's; the searches for followers count against it
 	stopSearch context.CancelFunc // nil if the step has needed none
 }
 
@@ -51,7 +51,7 @@ func newRoom(rs *Rooms, code string, now store.Room) *room {
 func (r *room) serveRequests() {
 	defer r.subscribe()()
 	defer r.cancelSearch()
-	defer close(r.done) // what the other servers say meanwhile is not waited for
+	defer close(r.done) // do not wait for further messages of other servers
 	defer func() {
 		r.rooms.mu.Lock()
 		defer r.rooms.mu.Unlock()
@@ -105,8 +105,8 @@ func (r *room) runInRoom(f func()) bool {
 // revision.
 type roomHeader struct {
 	Revision  int   `json:"revision,omitzero"`
-	Own       bool  `json:"own,omitzero"`  // the page is there already: it has gone there
-	Away      bool  `json:"away,omitzero"` // where the page has gone nobody else sees: the shared store is away
+	Own       bool  `json:"own,omitzero"`  // the page has taken this step itself, and shows it already
+	Away      bool  `json:"away,omitzero"` // the step was not shared, because the store cannot be reached
 	Ended     bool  `json:"ended,omitzero"`
 	Taken     bool  `json:"taken,omitzero"` // somebody else presents now
 	Followers *int  `json:"followers,omitempty"`
@@ -140,8 +140,8 @@ func (r *room) stepMessage(presents bool) []byte {
 	return r.steps[presents]
 }
 
-// advanceTo shows the address of a presenter to everybody in the room.
-func (r *room) advanceTo(by *Seat, address string) {
+// advanceToAddress shows the address of a presenter to everybody in the room.
+func (r *room) advanceToAddress(by *Seat, address string) {
 	now, before := r.current, r.current.Address
 	now.Revision++
 	now.Address, now.Ends = address, time.Now().Add(roomTTL)

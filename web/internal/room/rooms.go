@@ -20,20 +20,20 @@ import (
 const (
 	roomTTL        = 12 * time.Hour   // after its last step
 	idleTimeout    = 10 * time.Minute // for which votes are kept when everybody has left
-	offerTTL       = 2 * time.Minute  // for which it can be taken over
+	offerTTL       = 2 * time.Minute  // how long a token for a takeover is valid
 	maxVoters      = 10_000
-	maxCachedPages = 256 // that are kept, of some 10 KB each
+	maxCachedPages = 256 // each takes about 10 KB
 	MaxChoices     = 64  // what a page may offer to vote on
 )
 
-// What can be wrong with a code, beside what the store says.
+// These errors about a room's code or secret add to those of the store.
 var (
 	ErrMalformed = errors.New("no room has a code like this")
 	ErrRefused   = errors.New("this is not the presenter, or no longer")
 	errClosed    = errors.New("the server ends")
 )
 
-// Page is what a room shows: the part of a page that changes from step to step.
+// Page holds the part of a step page that changes from step to step, as a room sends it.
 type Page struct {
 	Address string // path and query of the state as they are stored, "/s/…"
 	URL     string // where pages find what is shown of it, under the server's prefix
@@ -54,7 +54,7 @@ type Rooms struct {
 	log      *slog.Logger
 	render   Renderer
 	deflater live.Deflater
-	server   string // names this one among those that share the store
+	server   string // identifies this server among those that share the store
 
 	ctx    context.Context // until Close
 	close  context.CancelFunc
@@ -72,8 +72,8 @@ func New(s *store.Store, show Renderer, log *slog.Logger) *Rooms {
 	return &Rooms{ctx: ctx, close: end, store: s, log: log, render: show, server: rand.Text(), open: map[string]*room{}, pages: map[pageKey]Page{}}
 }
 
-// Stats returns how many rooms somebody is in, or was minutes ago, and how many pages are in
-// them. It is zero where there are no rooms.
+// Stats returns the number of rooms in memory, and of the pages in them. Both are zero for a server
+// without rooms.
 func (rs *Rooms) Stats() (rooms, pages int) {
 	if rs == nil {
 		return 0, 0
@@ -108,7 +108,7 @@ func (rs *Rooms) cachedPage(host, address string, presents bool) Page {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
 	if len(rs.pages) >= maxCachedPages {
-		clear(rs.pages) // what is still shown will soon be there again
+		clear(rs.pages) // the pages still shown are soon cached again
 	}
 	rs.pages[key] = p
 	return p

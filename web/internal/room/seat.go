@@ -6,17 +6,18 @@ import (
 	"interleave/web/internal/live"
 )
 
-// Visitor is who comes into a room.
+// Visitor identifies somebody who joins a room.
 type Visitor struct {
 	Host   string // and port, at which others reach the server, as far as a presenter's page knows
-	Secret string // of a presenter; empty, or another one: a follower
-	Voter  string // tells a follower from others; empty: without a vote
+	Secret string // the presenter's secret; with any other value the visitor is a follower
+	Voter  string // identifies a follower; empty: the visitor cannot vote
 	Seen   int    // revision that the page shows
 
 	RemoteAddr string // as in its request
 }
 
-// Seat is a page in a room. Whoever has it sends what is in its mailboxes.
+// Seat is the place of one page in a room. Its holder sends the messages in its mailboxes to that
+// page.
 type Seat struct {
 	Steps   live.Mailbox // what is shown
 	Tallies live.Mailbox // for the presenter, who is there and what was chosen
@@ -46,7 +47,7 @@ func (rs *Rooms) Join(text string, who Visitor) (*Seat, error) {
 	return s, err
 }
 
-// Leave gives the seat up.
+// Leave removes the page from its room.
 func (s *Seat) Leave() {
 	r := s.room
 	r.rooms.seats.Add(-1)
@@ -57,15 +58,15 @@ func (s *Seat) Leave() {
 	})
 }
 
-// Step shows everybody an address. seen is the revision that the page had: when the room
-// has gone on since, the page is brought forward and nobody else sees anything. So is one
-// that does not present, and one whose address has no page.
+// Step shows an address to everybody in the room. seen is the revision that the page had. If the
+// room has moved on since, the page does not present, or the address has no page, only that page
+// gets the current step again.
 func (s *Seat) Step(seen int, address string) {
 	r := s.room
 	r.runInRoom(func() {
 		if r.seats[s] && seen == r.current.Revision {
 			if p := r.rooms.cachedPage(s.visitor.Host, address, false); p.HTML != nil {
-				r.advanceTo(s, p.Address)
+				r.advanceToAddress(s, p.Address)
 				return
 			}
 		}
@@ -73,14 +74,14 @@ func (s *Seat) Step(seen int, address string) {
 	})
 }
 
-// Vote chooses one of what the page of a revision offers, by its place from 1; 0 takes the
-// choice back. A follower has one choice, whatever was chosen before.
+// Vote records the follower's vote for a choice on the page of a revision. Choices count from 1,
+// and 0 withdraws the vote. A new vote replaces the earlier one.
 func (s *Seat) Vote(seen, place int) {
 	s.room.runInRoom(func() { s.recordVote(s.room.votes, seen, place) })
 }
 
-// Recall says which place a follower chose for the question whose answer is shown. A server
-// that was started again does not know.
+// Recall records the follower's vote on the question whose answer is shown. A restarted server has
+// lost it.
 func (s *Seat) Recall(seen, place int) {
 	s.room.runInRoom(func() {
 		if _, known := s.room.previousVotes[s.name]; !known && place > 0 && mayFollowVote(s.room.current.Address) {

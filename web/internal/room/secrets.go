@@ -14,12 +14,12 @@ import (
 	"interleave/store"
 )
 
-// The letters of a code: none is taken for another, or for a digit.
-const letters = "abcdefghjkmnprstvwxyz"
+// codeAlphabet has the letters of a code. None of them looks like another, or like a digit.
+const codeAlphabet = "abcdefghjkmnprstvwxyz"
 
 const codeLength = 8
 
-var codePattern = regexp.MustCompile(`^[` + letters + `]{8}$`)
+var codePattern = regexp.MustCompile(`^[` + codeAlphabet + `]{8}$`)
 
 // ParseCode extracts the code of a room from typed text or a pasted link. Capitals, spaces and
 // hyphens do not count.
@@ -36,7 +36,7 @@ func ParseCode(text string) (_ string, ok bool) {
 func newCode() (text string) {
 	for len(text) < codeLength {
 		text += strings.Map(func(r rune) rune {
-			if strings.ContainsRune(letters, r) {
+			if strings.ContainsRune(codeAlphabet, r) {
 				return r
 			}
 			return -1
@@ -58,7 +58,7 @@ func hashSecret(secret string) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// nonceLength is that of rand.Text.
+// nonceLength is the length of the result of rand.Text.
 const nonceLength = 26
 
 // NewVoter returns the ID of a new follower: a nonce and its signature, which only this room can
@@ -81,8 +81,8 @@ func signNonce(r store.Room, nonce string) string {
 	return hex.EncodeToString(h.Sum(nil)[:16])
 }
 
-// Offer lets somebody take a room over, once and soon, with the token that it gives. An
-// offer before it holds no longer.
+// Offer returns a token with which somebody can take the room over, once and within offerTTL. It
+// invalidates any earlier token.
 func (rs *Rooms) Offer(text, secret string) (token string, err error) {
 	err = rs.withRoom(text, func(r *room) error {
 		if !secretMatches(r.current.Secret, secret) {
@@ -96,7 +96,8 @@ func (rs *Rooms) Offer(text, secret string) (token string, err error) {
 	return token, err
 }
 
-// Take makes whoever has the token the presenter, with a new secret. The old one ends.
+// Take makes the holder of the token the presenter, with a new secret. The old secret stops
+// working.
 func (rs *Rooms) Take(text, token string) (secret string, err error) {
 	err = rs.withRoom(text, func(r *room) error {
 		if !secretMatches(r.current.Offer, token) || !time.Now().Before(r.current.OfferEnds) {

@@ -14,13 +14,14 @@ import (
 	"interleave/store"
 )
 
-// countAfter is how long a change waits to be counted with others. A class comes in at once.
-const countAfter = 100 * time.Millisecond
+// recountDelay is how long a room waits after a change before it counts again, so that a class that
+// joins at once is counted once.
+const recountDelay = 100 * time.Millisecond
 
-// ballot is the place that each follower has chosen, from 1.
+// ballot maps each follower to the number of their choice, from 1.
 type ballot map[string]int
 
-// serverCount is who is in a room at one server, and what they have chosen. Followers have short
+// serverCount holds the followers of a room at one server, and their votes. Followers have short
 // names, so that one who is at two servers counts once.
 type serverCount struct {
 	Server   string `json:"server"`
@@ -28,9 +29,9 @@ type serverCount struct {
 	Here     ballot `json:"here,omitempty"`   // 0: the follower has chosen nothing
 	Left     ballot `json:"left,omitempty"`   // votes of followers who are gone
 	Before   ballot `json:"before,omitempty"` // votes on the question whose answer is shown
-	New      bool   `json:"new,omitzero"`     // the server has begun to hear, and knows of no others yet
+	New      bool   `json:"new,omitzero"`     // the server has just subscribed, and knows of no others yet
 
-	// The same as numbers. Servers of an older version say and read nothing else.
+	// These repeat the counts as numbers, which is all that older servers send and read.
 	Followers int   `json:"followers"`
 	Votes     []int `json:"votes"`
 
@@ -123,14 +124,15 @@ func (r *room) votesOf(s *Seat) (now, before int) {
 	return r.votes[s.name], r.previousVotes[s.name]
 }
 
-// scheduleCount counts everybody after countAfter.
+// scheduleCount counts everybody after recountDelay.
 func (r *room) scheduleCount() {
 	if r.countTimer == nil {
-		r.countTimer = time.After(countAfter)
+		r.countTimer = time.After(recountDelay)
 	}
 }
 
-// recount counts who is here and what they have chosen, and tells whom it concerns.
+// recount counts the followers at this server and their votes, and tells the presenter and the
+// other servers.
 func (r *room) recount() {
 	c := serverCount{Server: r.rooms.server, Revision: r.current.Revision, Here: ballot{}, Left: maps.Clone(r.votes), Before: maps.Clone(r.previousVotes)}
 	for s, presents := range r.seats {
@@ -155,10 +157,11 @@ func (r *room) sendTally() {
 	}
 }
 
-// peerCounts are the counts of other servers, by the server.
+// peerCounts maps the name of each other server to its count.
 type peerCounts map[string]serverCount
 
-// dropExpired drops servers that have said nothing for long, and reports whether there are such.
+// dropExpired drops the servers that have been silent for peerTimeout, and reports whether there
+// were any.
 func (o peerCounts) dropExpired() bool {
 	before := len(o)
 	maps.DeleteFunc(o, func(_ string, c serverCount) bool { return time.Since(c.receivedAt) > peerTimeout })
@@ -203,8 +206,8 @@ func (c serverCount) withVoterNames() serverCount {
 	return c
 }
 
-// Each server that shares a store tells the others who is in a room, so often. The others
-// believe it for a while longer.
+// Servers that share a store publish their counts once in each publishInterval.
+// A count expires after peerTimeout.
 const (
 	publishInterval = 5 * time.Second
 	peerTimeout     = 12 * time.Second
@@ -258,7 +261,7 @@ func (r *room) publishCount(c serverCount) {
 	}
 	text, err := json.Marshal(c)
 	if err != nil {
-		panic(err) // it holds numbers and strings
+		panic(err) // encoding numbers and strings cannot fail
 	}
 	if err := r.rooms.store.TellRoom(r.code, text); err != nil {
 		r.rooms.log.Debug("other servers do not know who is in a room here", "err", err)

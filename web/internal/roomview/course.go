@@ -9,8 +9,9 @@ import (
 	"interleave/web/internal/page"
 )
 
-// courseMenu lists where a teacher can take a class: each lesson, and the challenges of its report.
-func courseMenu(env *httpx.Env) []page.CourseEntry {
+// courseEntries lists where a teacher can take a class: each lesson, and the challenges of its
+// report.
+func courseEntries(env *httpx.Env) []page.CourseEntry {
 	var all []page.CourseEntry
 	for _, l := range walk.Course(env.Catalog.Reports) {
 		sc := l.First.Scenario

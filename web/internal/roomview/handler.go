@@ -40,7 +40,7 @@ func NewHandler(env *httpx.Env, links *linkview.Handler, sockets *live.Sockets) 
 	h := &Handler{Env: env, links: links, sockets: sockets}
 	if env.Store != nil {
 		h.Rooms = room.New(env.Store, h.renderStep, env.Log)
-		h.course = courseMenu(env)
+		h.course = courseEntries(env)
 	}
 	return h
 }
@@ -65,14 +65,14 @@ func (h *Handler) HandleCreate(w http.ResponseWriter, r *http.Request) error {
 
 // HandleRoom responds with the step that a room shows, to its presenter or to a follower.
 func (h *Handler) HandleRoom(w http.ResponseWriter, r *http.Request, code string, now store.Room) error {
-	own, at := h.addressesByRole(r, now.Address)
+	own, at := h.presenterAndFollowerAddresses(r, now.Address)
 	in := &page.Room{Code: code, Revision: now.Revision, Self: h.roomPath(code), Presents: room.IsPresenter(now, readCookie(r, presenterCookie))}
 	if in.Presents {
 		at, in.Course = own, h.course
 		host, _ := h.PublicHost(r)
 		in.Link = h.URLWithHost(r, host, in.Self)
 		if in.Alone = h.ShareCommand(r); in.Alone == "" {
-			in.QR = qrCode(in.Link)
+			in.QR = qrCodeDataURL(in.Link)
 		}
 	} else if readCookie(r, followerCookie) == "" {
 		h.setCookie(w, r, code, followerCookie, room.NewVoter(now))
@@ -176,7 +176,7 @@ func (h *Handler) renderStep(host, at string, presents bool) room.Page {
 		host = h.Reach
 	}
 	from := &http.Request{Host: host}
-	whole, seen := h.addressesByRole(from, at)
+	whole, seen := h.presenterAndFollowerAddresses(from, at)
 	if presents {
 		seen = whole
 	}
@@ -199,12 +199,12 @@ func (h *Handler) awaitSearches(ctx context.Context, remoteAddr, step string) bo
 	return answer.Status != http.StatusServiceUnavailable
 }
 
-// addressesByRole returns the canonical address for the presenter and the one for followers.
-// Followers are asked what happens next, so they get neither the steps ahead nor the presenter's
-// answer. A challenge starts over for each of them.
-func (h *Handler) addressesByRole(r *http.Request, at string) (presenter, followers string) {
+// presenterAndFollowerAddresses returns the canonical address for the presenter and the one for
+// followers. Followers are asked what happens next, so they get neither the steps ahead nor the
+// presenter's answer. A challenge starts over for each of them.
+func (h *Handler) presenterAndFollowerAddresses(r *http.Request, at string) (presenter, followers string) {
 	if step, isVote := room.CutVote(at); isVote {
-		presenter, followers = h.addressesByRole(r, step)
+		presenter, followers = h.presenterAndFollowerAddresses(r, step)
 		return room.VoteOn(presenter), room.VoteOn(followers)
 	}
 	target, err := h.links.ParseLink(r, at)
@@ -228,8 +228,8 @@ func (h *Handler) addressesByRole(r *http.Request, at string) (presenter, follow
 
 func (h *Handler) roomPath(code string) string { return h.Path("/room/" + code) }
 
-// qrCode returns a text as a QR code, in a data URL.
-func qrCode(text string) string {
+// qrCodeDataURL returns a text as a QR code, in a data URL.
+func qrCodeDataURL(text string) string {
 	var png []byte
 	code, err := qr.EncodeText(text, qr.Medium)
 	if err == nil {

@@ -6,10 +6,10 @@ import (
 	"time"
 )
 
-// The cookies of a room, which go to its own pages alone. They outlive it.
+// A room's cookies are sent only to its own pages, and last longer than the room.
 const (
 	presenterCookie = "presenter" // the secret
-	followerCookie  = "follower"  // tells one vote from another
+	followerCookie  = "follower"  // identifies a voter
 	cookieTTL       = 7 * 24 * time.Hour
 )
 

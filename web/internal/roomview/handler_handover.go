@@ -16,7 +16,7 @@ import (
 type handover struct {
 	page.Frame
 	Room page.NavLink
-	Link string // whole address that takes it; empty: this is the page that does
+	Link string // full URL that takes the room over; empty on that URL's own page
 	QR   string
 	Take string // where the form goes, and what it sends
 	Key  string
@@ -32,7 +32,7 @@ func (h *Handler) HandleOffer(w http.ResponseWriter, r *http.Request, code strin
 	p := h.newHandover(code, "Back to the class")
 	p.Link = h.URLWithHost(r, host, h.roomPath(code)+"/take?"+url.Values{"key": {key}}.Encode())
 	if !alone { // else no phone can open it
-		p.QR = qrCode(p.Link)
+		p.QR = qrCodeDataURL(p.Link)
 	}
 	h.Render(w, r, http.StatusOK, handoverPage(p))
 	return nil

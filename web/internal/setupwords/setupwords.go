@@ -63,7 +63,7 @@ func Versions(setup engine.Setup) string {
 			continue
 		}
 		name := "“" + Chosen(setup, sw).Title + "”"
-		if hasPatch && isPatch(patched, setup.Get(sw.Key)) {
+		if hasPatch && isPatchVersion(patched, setup.Get(sw.Key)) {
 			name = "the patch"
 		}
 		if !slices.Contains(names, name) {
@@ -96,8 +96,8 @@ func Chosen(setup engine.Setup, sw engine.Switch) engine.Option {
 	return sw.Choices[slices.IndexFunc(sw.Choices, func(o engine.Option) bool { return o.Key == key })]
 }
 
-// isPatch reports whether a version is one that the patched setup gives to a component.
-func isPatch(patched engine.Setup, version string) bool {
+// isPatchVersion reports whether a version is one that the patched setup gives to a component.
+func isPatchVersion(patched engine.Setup, version string) bool {
 	return slices.ContainsFunc(patched.Scenario().Switches, func(sw engine.Switch) bool { return sw.Version && patched.Is(sw.Key, version) })
 }
 

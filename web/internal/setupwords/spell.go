@@ -6,13 +6,13 @@ import (
 	"interleave/engine"
 )
 
-var assignment = regexp.MustCompile(`([\w-]+)=([\w-]+)`)
+var assignmentPattern = regexp.MustCompile(`([\w-]+)=([\w-]+)`)
 
 // Spell returns a sentence in which each choice of the scenario that is written for the terminal,
 // such as "kinds=ec", has the titles that the page's menus give it. All other text stays.
 func Spell(s *engine.Scenario, sentence string) string {
-	return assignment.ReplaceAllStringFunc(sentence, func(written string) string {
-		keys := assignment.FindStringSubmatch(written)
+	return assignmentPattern.ReplaceAllStringFunc(sentence, func(written string) string {
+		keys := assignmentPattern.FindStringSubmatch(written)
 		for _, sw := range s.Choosable() {
 			for _, o := range sw.Choices {
 				if sw.Key == keys[1] && o.Key == keys[2] {

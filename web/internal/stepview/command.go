@@ -17,9 +17,9 @@ const maxCommand = 36
 // eventCommand returns the text on the button of an event that can happen, such as "Apply 4".
 func eventCommand(c engine.Choice) string {
 	if c.Words.Brief == "" || c.Words.Brief == c.Event.Action {
-		return plainCommand(c.Event)
+		return stateIndependentCommand(c.Event)
 	}
-	return asCommand(c.Words.Brief)
+	return capitalizeAndTruncate(c.Words.Brief)
 }
 
 // StepCommand returns the text on the button that leads to a step of a run.
@@ -27,14 +27,14 @@ func StepCommand(t engine.Trace, step int) string {
 	return eventCommand(engine.Choice{Event: t.Event(step), Words: t.Words(step)})
 }
 
-// plainCommand returns a command for e that holds in every state: the one that its action declares,
-// or else the action's name and the event's arguments, such as "Open reader s1".
-func plainCommand(e engine.EventInfo) string {
-	return asCommand(cmp.Or(e.Brief, joinNonEmpty(" ", actionWords(e), eventArguments(e))))
+// stateIndependentCommand returns a command for e that holds in every state: the one that its
+// action declares, or else the action's name and the event's arguments, such as "Open reader s1".
+func stateIndependentCommand(e engine.EventInfo) string {
+	return capitalizeAndTruncate(cmp.Or(e.Brief, joinNonEmpty(" ", actionNameInWords(e), eventArguments(e))))
 }
 
-// withArguments returns command with what tells e from the other events of its action.
-func withArguments(command string, e engine.EventInfo) string {
+// commandWithArguments returns command with what tells e from the other events of its action.
+func commandWithArguments(command string, e engine.EventInfo) string {
 	arguments := eventArguments(e)
 	if arguments == "" || utf8.RuneCountInString(command+arguments) > maxCommand {
 		arguments = e.Code
@@ -51,11 +51,11 @@ func eventArguments(e engine.EventInfo) string {
 	return strings.Join(arguments, " ")
 }
 
-func actionWords(e engine.EventInfo) string { return strings.ReplaceAll(e.Action, "-", " ") }
+func actionNameInWords(e engine.EventInfo) string { return strings.ReplaceAll(e.Action, "-", " ") }
 
-// namedByLabel returns e with its label as its command. The events of an opened file have no other
-// name. A label that is too long loses its arguments.
-func namedByLabel(e engine.EventInfo) engine.EventInfo {
+// withLabelAsCommand returns e with its label as its command. The events of an opened file have no
+// other name. A label that is too long loses its arguments.
+func withLabelAsCommand(e engine.EventInfo) engine.EventInfo {
 	e.Brief = e.Label
 	if name, _, _ := strings.Cut(e.Label, "("); name != "" && utf8.RuneCountInString(e.Label) > maxCommand {
 		e.Brief = strings.TrimSpace(name)
@@ -63,16 +63,16 @@ func namedByLabel(e engine.EventInfo) engine.EventInfo {
 	return e
 }
 
-// asCommand capitalizes text, and ends it with an ellipsis if it exceeds maxCommand.
-func asCommand(text string) string {
+// capitalizeAndTruncate capitalizes text, and ends it with an ellipsis if it exceeds maxCommand.
+func capitalizeAndTruncate(text string) string {
 	if letters := []rune(text); len(letters) > maxCommand {
 		text = strings.TrimSpace(string(letters[:maxCommand-1])) + "…"
 	}
 	return sentences.Capitalize(text)
 }
 
-// wider returns the text that needs more room.
-func wider(a, b string) string {
+// widerText returns the text that needs more room.
+func widerText(a, b string) string {
 	if stage.TextWidth(b) > stage.TextWidth(a) {
 		return b
 	}

@@ -187,7 +187,7 @@ func fillEventEffects(r *Run, e *Event, to address.Address) {
 	}
 	text, err := json.Marshal(pairs)
 	if err != nil {
-		panic(err) // strings alone
+		panic(err) // encoding strings cannot fail
 	}
 	e.Hint, e.Preview = mainChangeText(changes, then), string(text)
 	var titles []string

@@ -17,7 +17,7 @@ func (h *Handler) VotePage() http.HandlerFunc {
 		run.searches, run.hidesSpoilers, run.isVote = searchResults{}, true, true
 		p := h.pageOfRun(r, run)
 		p.concealOutlook()
-		p.keepVoteOpen(h.newRun(h.Replays.Known(), a))
+		p.linkControlsToVotes(h.newRun(h.Replays.Known(), a))
 		return p
 	}
 	return httpx.PageHandler(h.Env, httpx.Page[address.Address]{

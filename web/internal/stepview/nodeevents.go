@@ -24,9 +24,9 @@ const maxReasons = 30
 func addEventButtons(r *Run, next []Event, drawn *stage.Stage, o *stage.Options) {
 	byNode := map[string][]engine.EventInfo{}
 	for _, e := range r.machine.Events() {
-		if e.Absent == "" && r.offers(e) {
+		if e.Absent == "" && r.offersEvent(e) {
 			if r.addr.Scenario.FromFile() {
-				e = namedByLabel(e)
+				e = withLabelAsCommand(e)
 			}
 			node := nodeForEvent(r, e)
 			byNode[node] = append(byNode[node], e)
@@ -89,7 +89,7 @@ type blockedEvents struct {
 // that can never happen in this setup come last.
 func blockedEventsAtNode(r *Run, node string) (all []blockedEvents) {
 	_, cannot := r.trace.Next(r.addr.Step)
-	cannot = slices.DeleteFunc(cannot, func(c engine.Choice) bool { return nodeForEvent(r, c.Event) != node || !r.offers(c.Event) })
+	cannot = slices.DeleteFunc(cannot, func(c engine.Choice) bool { return nodeForEvent(r, c.Event) != node || !r.offersEvent(c.Event) })
 	cannot = moveToEnd(cannot, func(c engine.Choice) bool { return c.Event.Absent != "" })
 	groups := groupBy(cannot, func(c engine.Choice) string { return c.Reason })
 	for _, group := range groups[:min(len(groups), maxReasons)] {
@@ -126,24 +126,24 @@ type eventSlot struct {
 }
 
 // fillSlots puts n's enabled events into the slots of plan. Events that find their slot occupied
-// get spare slots as [spareEvents] says, and the rest goes into n.overflow.
+// get spare slots as [eventsForSpareSlots] says, and the rest goes into n.overflow.
 func (n *nodeEvents) fillSlots(plan slotPlan) {
 	n.overflow = slices.Clone(n.enabled)
 	for _, planned := range plan.slots {
-		slot := eventSlot{command: planned.verb, widest: wider(planned.widest, planned.verb)}
+		slot := eventSlot{command: planned.verb, widest: widerText(planned.widest, planned.verb)}
 		if own := planned.matchingEvents(n.enabled); len(own) > 0 {
 			slot.event = &own[max(0, slices.IndexFunc(own, Event.comesNextInRun))]
 		}
 		n.addSlot(slot)
 	}
-	spare := n.spareEvents()
+	spare := n.eventsForSpareSlots()
 	if len(spare) == 0 && plan.mayOverflow() {
 		spare = []*Event{nil}
 	}
 	for _, e := range spare {
-		n.addSlot(eventSlot{event: e, widest: plan.widestOverflow(), isSpare: true})
+		n.addSlot(eventSlot{event: e, widest: plan.widestSpareCommand(), isSpare: true})
 	}
-	n.nameButtons()
+	n.setButtonTexts()
 	n.hasMenuButton = plan.mayOverflow() || len(n.overflow) > 0
 }
 
@@ -154,10 +154,10 @@ func (n *nodeEvents) addSlot(slot eventSlot) {
 	n.slots = append(n.slots, slot)
 }
 
-// spareEvents returns the events of n.overflow that get a button all the same: one of each action
-// that has none yet, unless it is a fault, and the most urgent of the others. That one comes last,
-// because its label may arrive after the page is shown, and must move nothing.
-func (n *nodeEvents) spareEvents() (spare []*Event) {
+// eventsForSpareSlots returns the events of n.overflow that get a button all the same: one of each
+// action that has none yet, unless it is a fault, and the most urgent of the others. That one comes
+// last, because its label may arrive after the page is shown, and must move nothing.
+func (n *nodeEvents) eventsForSpareSlots() (spare []*Event) {
 	shown := map[string]bool{}
 	for _, slot := range n.slots {
 		if slot.event != nil {
@@ -178,9 +178,9 @@ func (n *nodeEvents) spareEvents() (spare []*Event) {
 	return spare
 }
 
-// nameButtons sets the command of each slot that has an event. One that would read like an earlier
-// button also names its arguments.
-func (n *nodeEvents) nameButtons() {
+// setButtonTexts sets the command of each slot that has an event. One that would read like an
+// earlier button also names its arguments.
+func (n *nodeEvents) setButtonTexts() {
 	taken := map[string]bool{}
 	for i, slot := range n.slots {
 		if slot.event == nil {
@@ -188,10 +188,10 @@ func (n *nodeEvents) nameButtons() {
 		}
 		command := eventCommand(slot.event.Choice)
 		if n.isFromFile {
-			command = plainCommand(namedByLabel(slot.event.Event))
+			command = stateIndependentCommand(withLabelAsCommand(slot.event.Event))
 		}
 		if taken[command] {
-			command = withArguments(command, slot.event.Event)
+			command = commandWithArguments(command, slot.event.Event)
 		}
 		n.slots[i].command, taken[command] = command, true
 	}

@@ -144,8 +144,8 @@ func (p *Page) scriptAttributes() templ.Attributes {
 	if tail := p.Timeline.last - p.Timeline.runLength; tail > 0 {
 		a["data-tail"] = fmt.Sprint(tail)
 	}
-	if way := p.Run.way(); way != nil {
-		a["data-harm-way"], a["data-harm-steps"] = p.Run.wayURL(way.Forecast.Own), fmt.Sprint(way.Forecast.Own)
+	if way := p.Run.wayToHarm(); way != nil {
+		a["data-harm-way"], a["data-harm-steps"] = p.Run.wayToHarmStepURL(way.Forecast.Own), fmt.Sprint(way.Forecast.Own)
 	}
 	if p.StepURL != "" {
 		a["data-run"] = p.StepURL

@@ -56,7 +56,7 @@ func newChallenge(r *Run, posed engine.Posed) *Challenge {
 		c.urls.next = challengeStartURL(r.places, s, listed[number])
 	}
 	if c.title = fmt.Sprintf("Challenge %d of %d", number, len(listed)); c.IsTask() {
-		c.describeTask(r)
+		c.fillTaskTexts(r)
 	}
 	if c.Solved {
 		c.urls.solution = c.solutionURL(r)
@@ -137,7 +137,7 @@ func fillUndoWarning(r *Run, e *Event, _ address.Address) {
 	if ahead := r.trace.Len() - r.addr.Step; ahead > 0 && !e.Ahead {
 		e.Leaves = "takes " + sentences.Count(ahead, "step", "steps") + " back"
 	}
-	r.machine.View(r.analysis.Peek(r.addr.Step, e.Event.Event).State, nil) // a failure of the model is no secret
+	r.machine.View(r.analysis.Peek(r.addr.Step, e.Event.Event).State, nil) // only to reveal a failure of the model
 }
 
 // isSpoiler reports whether a cell would give away the result of an event in a challenge.

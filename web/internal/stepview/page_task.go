@@ -12,9 +12,9 @@ import (
 	"interleave/web/internal/setupwords"
 )
 
-// describeTask fills in what only the task of a lesson says: what has just happened, and what the
+// fillTaskTexts fills in what only the task of a lesson says: what has just happened, and what the
 // patch has done.
-func (c *Challenge) describeTask(r *Run) {
+func (c *Challenge) fillTaskTexts(r *Run) {
 	start, step := len(c.Events), r.addr.Step
 	c.title = "Cause the bug"
 	if c.Solution == "" {
@@ -67,11 +67,12 @@ func offeredChoices(r *Run, c engine.Posed) []engine.Choice {
 		return nil
 	}
 	can, _ := r.trace.Next(r.addr.Step)
-	return slices.DeleteFunc(can, func(choice engine.Choice) bool { return !r.offers(choice.Event) })
+	return slices.DeleteFunc(can, func(choice engine.Choice) bool { return !r.offersEvent(choice.Event) })
 }
 
-// offers reports whether the page has a place for an event. A task has only its buttons.
-func (r *Run) offers(e engine.EventInfo) bool {
+// offersEvent reports whether the page offers an event. The task of a lesson offers only the events
+// of its buttons.
+func (r *Run) offersEvent(e engine.EventInfo) bool {
 	c, _ := r.addr.Plays()
 	return !c.IsTask() || c.Button(e.Code) >= 0
 }

@@ -25,9 +25,9 @@ func (p *Page) concealOutlook() {
 	p.Tabs.open = p.Tabs.all[len(p.Tabs.all)-1].id
 }
 
-// keepVoteOpen lets Back, Next and the events lead to the vote on their step of the whole run. So a
-// teacher can reach a step without ever showing its ordinary page.
-func (p *Page) keepVoteOpen(whole *Run) {
+// linkControlsToVotes lets Back, Next and the events lead to the vote on their step of the whole
+// run. So a teacher can reach a step without ever showing its ordinary page.
+func (p *Page) linkControlsToVotes(whole *Run) {
 	a := whole.addr
 	voteOn := func(to address.Address) page.Link { return page.Link{Href: whole.places.Beside(to, "vote")} }
 	if p.Bar.runName != "" {

@@ -20,7 +20,7 @@ func newPosition(runs ...*Run) position {
 	p := position{run: first, step: first.addr.Step + first.addr.Tail, runLength: first.trace.Len(), last: first.trace.Len()}
 	p.last = max(p.last, p.step) // a vote may be opened within a tail
 	for _, r := range runs {
-		if r.showsTail() && !r.leavesTail() {
+		if r.showsTail() && !r.skipsTailForWayToHarm() {
 			p.last = max(p.last, lastTailStep(r.ahead()))
 		}
 	}
@@ -33,8 +33,8 @@ func (p position) link(n int) page.Link {
 	to := r.addr.InTail(0).At(min(n, p.runLength))
 	switch {
 	case n <= p.runLength:
-	case r.way() != nil:
-		return page.Link{Href: r.wayURL(n)}
+	case r.wayToHarm() != nil:
+		return page.Link{Href: r.wayToHarmStepURL(n)}
 	case r.caption != "": // each of two runs has its own tail
 		to = to.InTail(n - p.runLength)
 	default:

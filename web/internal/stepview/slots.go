@@ -64,10 +64,10 @@ func planSlots(kinds []engine.EventKind, events []engine.EventInfo) slotPlan {
 // newPlannedSlot returns the slot that the events share. Their names stand in for the texts that
 // kind lacks.
 func newPlannedSlot(kind engine.EventKind, events []engine.EventInfo) plannedSlot {
-	slot := plannedSlot{events: events, verb: asCommand(cmp.Or(kind.Idle, actionWords(events[0]))), widest: asCommand(kind.Widest), oneAtATime: kind.OneAtATime}
+	slot := plannedSlot{events: events, verb: capitalizeAndTruncate(cmp.Or(kind.Idle, actionNameInWords(events[0]))), widest: capitalizeAndTruncate(kind.Widest), oneAtATime: kind.OneAtATime}
 	if kind.Widest == "" {
 		for _, e := range events {
-			slot.widest = wider(slot.widest, plainCommand(e))
+			slot.widest = widerText(slot.widest, stateIndependentCommand(e))
 		}
 	}
 	return slot
@@ -85,7 +85,7 @@ func (p slotPlan) withSlotPerChoice() slotPlan {
 		for i, e := range slot.events {
 			own := plannedSlot{events: slot.events[i : i+1], verb: slot.verb, widest: slot.widest}
 			if e.Brief != "" {
-				own.verb = asCommand(e.Brief)
+				own.verb = capitalizeAndTruncate(e.Brief)
 			}
 			apart.slots = append(apart.slots, own)
 		}
@@ -108,11 +108,11 @@ func (p slotPlan) size() int {
 	return len(p.slots)
 }
 
-// widestOverflow returns the longest command that the spare slot expects.
-func (p slotPlan) widestOverflow() (widest string) {
+// widestSpareCommand returns the longest command that the spare slot expects.
+func (p slotPlan) widestSpareCommand() (widest string) {
 	for _, slot := range p.slots {
 		if slot.mayOverflow() {
-			widest = wider(widest, slot.widest)
+			widest = widerText(widest, slot.widest)
 		}
 	}
 	return widest

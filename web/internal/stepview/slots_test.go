@@ -94,9 +94,9 @@ func TestCommands(t *testing.T) {
 	for want, got := range map[string]string{
 		"Apply 4":        eventCommand(engine.Choice{Event: reader, Words: engine.Words{Brief: "apply 4"}}),
 		"Open reader s1": eventCommand(engine.Choice{Event: reader, Words: engine.Words{Brief: reader.Action}}),
-		"Open (s1)":      withArguments("Open", reader),
-		"Send(n1, n2)":   plainCommand(namedByLabel(engine.EventInfo{Label: "Send(n1, n2)"})),
-		"HandleRequest":  plainCommand(namedByLabel(long)),
+		"Open (s1)":      commandWithArguments("Open", reader),
+		"Send(n1, n2)":   stateIndependentCommand(withLabelAsCommand(engine.EventInfo{Label: "Send(n1, n2)"})),
+		"HandleRequest":  stateIndependentCommand(withLabelAsCommand(long)),
 	} {
 		if got != want {
 			t.Errorf("got %q, want %q", got, want)

@@ -44,9 +44,9 @@ func (r *Run) advanceIntoTail(n int) *Run {
 // showsTail reports whether the run has a tail that the reader may see.
 func (r *Run) showsTail() bool { return r.forecast != nil && !r.hidesSpoilers }
 
-// way returns the account of r followed by the way to harm that Next takes, or nil if Next follows
-// the run and its tail.
-func (r *Run) way() *analysis.Account {
+// wayToHarm returns the account of r followed by the way to harm that Next takes, or nil if Next
+// follows the run and its tail.
+func (r *Run) wayToHarm() *analysis.Account {
 	if r.guide == nil {
 		return nil
 	}
@@ -55,22 +55,22 @@ func (r *Run) way() *analysis.Account {
 
 // ahead returns the forecast that the timeline shows, and along which Next leads.
 func (r *Run) ahead() *analysis.Forecast {
-	if way := r.way(); way != nil {
+	if way := r.wayToHarm(); way != nil {
 		return way.Forecast
 	}
 	return r.forecast
 }
 
-// wayURL returns the URL of step n of r's way to harm. It has the whole way, so that Next keeps to
-// it from there on, and needs no search.
-func (r *Run) wayURL(n int) string {
-	way := r.way()
+// wayToHarmStepURL returns the URL of step n of r's way to harm. It has the whole way, so that Next
+// keeps to it from there on, and needs no search.
+func (r *Run) wayToHarmStepURL(n int) string {
+	way := r.wayToHarm()
 	return r.places.Href(way.Forecast.StepInto(r.addr.Onto(way.At.Schedule, r.addr.Step), n))
 }
 
-// leavesTail reports whether the tail of a reader's own run does harm in only one order, and Next
-// will take the announced way in its place once it is at the run's last step. Until then the
-// timeline leaves the tail out, as a second forecast.
-func (r *Run) leavesTail() bool {
+// skipsTailForWayToHarm reports whether the tail of a reader's own run does harm in only one order,
+// and Next will take the announced way in its place once it is at the run's last step. Until then
+// the timeline leaves the tail out, as a second forecast.
+func (r *Run) skipsTailForWayToHarm() bool {
 	return r.guide != nil && !r.guide.GivesEndings && r.addr.Preset == "" && r.addr.Step < r.forecast.Own && r.forecast.End == analysis.Open
 }

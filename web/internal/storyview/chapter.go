@@ -19,106 +19,109 @@ import (
 	"interleave/web/internal/stepview"
 )
 
-// View is what the pages need to know.
+// View holds the dependencies that all pages of a walkthrough share.
 type View struct {
 	Places    *places.Places
 	Replays   *replays.Cache
-	Course    []walk.Lesson         // in their order
+	Course    []walk.Lesson         // the lessons in their order
 	OnFailure func(*engine.Failure) // is called if the model fails in a part of a page
 }
 
-// Page is the page of a chapter: before the reader's turn, after it, or on the way to either.
+// Page is the page of a chapter: before the reader's turn, after it, or while the steps that lead
+// to either one play.
 type Page struct {
 	page.Chapter
-	lesson lesson
+	lesson lessonChapter
 	stage  *stage.Stage
 }
 
-// Chapter makes the page for an address that Resolve gave. link adds the host to an address.
+// Chapter builds the page for an address that Resolve has returned. link turns a path into a full
+// URL.
 func (v View) Chapter(whole *walk.Walk, at address.Chapter, link func(string) string, short page.ShortForm) Page {
-	l := v.newLesson(whole, at)
-	state := l.state()
-	state.Left = l.wayBack()
+	l := v.newLessonChapter(whole, at)
+	state := l.shownState()
+	state.Left = l.returnAddress()
 	run := stepview.NewRun(v.Places, v.Replays, state, v.OnFailure)
-	p := Page{Chapter: run.Chapter(link(l.url(at)), short), lesson: l, stage: l.newStage()}
+	p := Page{Chapter: run.Chapter(link(l.addressURL(at)), short), lesson: l, stage: l.newStage()}
 	p.Stepping = v.Places.Href(state)
 	p.Report = places.Report(v.Places, state.Setup, page.SectionWalk, map[page.Section]string{page.SectionStep: p.Stepping})
 	alone := run.Stamped()
 	alone.Left = address.Chapter{}
 	p.Share.What, p.Share.State = "This chapter", link(v.Places.Href(alone))
-	p.Summary = l.plainNarration() // which previews have
+	p.Summary = l.plainNarration() // for link previews
 	if whole.IsPrimer {
 		p.Issue, p.Heading = primerLabel, whole.Title
 		p.Report = page.Report{Issue: primerLabel, Title: whole.Title}
 	}
 	p.Title = fmt.Sprintf("%s · %s · Interleave", l.Title, p.Issue)
-	p.Say = l.announcement()
+	p.Say = l.screenReaderText()
 	return p
 }
 
-// watchPrompt is what a chapter says while the reader's choice plays.
+// watchPrompt is the text that a chapter shows while the reader's choice plays.
 const watchPrompt = "Watch what happens."
 
 // plainNarration returns the text above the stage without markup.
-func (l lesson) plainNarration() string {
-	return strings.Join(strings.Fields(stripTags(l.narration())), " ")
+func (l lessonChapter) plainNarration() string {
+	return strings.Join(strings.Fields(stripTags(l.narrationHTML())), " ")
 }
 
-// announcement returns what a screen reader says when the page changes. It stays the same on the way.
-func (l lesson) announcement() string {
+// screenReaderText returns the text that a screen reader announces when the page changes. It stays
+// the same while steps play.
+func (l lessonChapter) screenReaderText() string {
 	switch {
-	case l.isWatching():
+	case l.isPlayingChoice():
 		return watchPrompt
-	case l.hasPlayedOrder():
+	case l.showsOrderResult():
 		v := l.orderVerdict()
 		return strings.TrimSpace(v.says + " " + v.more)
-	case l.detour() != nil:
+	case l.chosenDetour() != nil:
 		_, says, _ := l.detourVerdict()
-		return strings.TrimSpace(says + " " + l.detourReport())
-	case l.isDone() && l.Ask != nil:
+		return strings.TrimSpace(says + " " + l.describeDetour())
+	case l.isTurnDone() && l.Ask != nil:
 		return l.answerAnnouncement()
-	case l.isDone():
+	case l.isTurnDone():
 		return l.plainNarration()
 	case l.at.Guess != "" && l.Move.Rival() != nil:
 		return "Now choose the order."
 	case l.at.Guess != "":
 		return "Now find out: " + stripTags(l.renderInline(l.Move.Text, l.Before))
 	}
-	return page.Announcement(fmt.Sprintf("%s: %s.", l.positionLabel(), l.Title))
+	return page.Announcement(fmt.Sprintf("%s: %s.", l.chapterNumberLabel(), l.Title))
 }
 
-// attributes tell the module of the page which chapter it shows.
-func (p Page) attributes() templ.Attributes {
+// scriptAttributes returns the data attributes that tell the page's script which chapter it shows.
+func (p Page) scriptAttributes() templ.Attributes {
 	return templ.Attributes{"data-run": p.Stepping, "data-chapter": p.lesson.Name, "data-way": p.lesson.at.Way}
 }
 
 // stepSentence returns the event of a step in words.
-func (l lesson) stepSentence(step int) string {
+func (l lessonChapter) stepSentence(step int) string {
 	if step == 0 {
 		return "The start"
 	}
-	run := l.part().Trace()
+	run := l.shownPart().Trace()
 	if reason := run.Steps[step].Reason; reason != "" {
 		return "Skipped: " + run.Words(step).Sentence + ". " + reason
 	}
 	return run.Words(step).Sentence
 }
 
-// showsEvent reports whether the stage draws the node on which the last event has happened.
-func (l lesson) showsEvent() bool {
-	step := l.state().Step
-	return !l.Overview && (step == 0 || !l.part().OmitsNode(scene.Node{Key: l.part().Trace().Event(step).Component}))
+// showsLastEvent reports whether the stage draws the node on which the last event has happened.
+func (l lessonChapter) showsLastEvent() bool {
+	step := l.shownState().Step
+	return !l.Overview && (step == 0 || !l.shownPart().OmitsNode(scene.Node{Key: l.shownPart().Trace().Event(step).Component}))
 }
 
 // stepURL returns the address of a step of the chapter's run on the step page.
-func (l lesson) stepURL(step int) string {
-	at := l.part().At.At(step)
-	at.Left = l.wayBack()
+func (l lessonChapter) stepURL(step int) string {
+	at := l.shownPart().At.At(step)
+	at.Left = l.returnAddress()
 	return l.Places.Href(at)
 }
 
-// verdict says whether an answer is right.
-func (l lesson) verdict() string {
+// answerLeadIn returns the words before the correct answer, which say whether the reader was right.
+func (l lessonChapter) answerLeadIn() string {
 	switch l.at.Answer {
 	case l.Ask.Answer().Key:
 		return "Right. The answer is:"
@@ -128,16 +131,17 @@ func (l lesson) verdict() string {
 	return "No. The answer is:"
 }
 
-// mistake returns the wrong answer that somebody has given. ok is false for a right one, or none.
-func (l lesson) mistake() (said walk.Choice, ok bool) {
+// wrongChoice returns the wrong answer that the reader has given. ok is false for a right one, or
+// none.
+func (l lessonChapter) wrongChoice() (said walk.Choice, ok bool) {
 	said, ok = l.Ask.Choose(l.at.Answer)
 	return said, ok && !said.Right
 }
 
 // answerAnnouncement returns the result of a question for a screen reader.
-func (l lesson) answerAnnouncement() string {
-	says := []string{l.verdict() + " " + stripTags(l.renderInline(l.Ask.Answer().Text, l.Shown))}
-	if said, ok := l.mistake(); ok {
+func (l lessonChapter) answerAnnouncement() string {
+	says := []string{l.answerLeadIn() + " " + stripTags(l.renderInline(l.Ask.Answer().Text, l.Shown))}
+	if said, ok := l.wrongChoice(); ok {
 		says = append(says, "You said: "+stripTags(l.renderInline(said.Text, l.Before)), stripTags(l.renderInline(said.Why, l.Shown)))
 	}
 	for i, s := range says {

@@ -16,7 +16,7 @@ import (
 )
 
 // lessons returns a function that opens a chapter of the walkthrough for tests.
-func lessons(t *testing.T) func(chapter string) lesson {
+func lessons(t *testing.T) func(chapter string) lessonChapter {
 	t.Helper()
 	s := *hdds17458.Scenario()
 	s.Stories = os.DirFS("../../testdata/lesson")
@@ -26,19 +26,19 @@ func lessons(t *testing.T) func(chapter string) lesson {
 	}
 	all, fail := []*engine.Scenario{&s}, func(f *engine.Failure) { t.Error(f) }
 	view := View{Places: places.New("", all, fail), Replays: replays.New(), OnFailure: fail}
-	return func(chapter string) lesson {
+	return func(chapter string) lessonChapter {
 		path, query, _ := strings.Cut(chapter, "?")
 		at, err := address.ParseChapter(all, "/s/hdds-17458/walk/"+path, query)
 		if err != nil {
 			t.Fatal(err)
 		}
-		return view.newLesson(whole, at)
+		return view.newLessonChapter(whole, at)
 	}
 }
 
 func TestWay(t *testing.T) {
 	open := lessons(t)
-	for chapter, want := range map[string]way{
+	for chapter, want := range map[string]playback{
 		"harm":                 {from: 15, to: 15},
 		"log":                  {from: 0, to: 0, showsStart: true},
 		"deletes":              {from: 0, to: 11},
@@ -49,7 +49,7 @@ func TestWay(t *testing.T) {
 		"summary":              {from: 0, to: 29, isOptional: true},
 		"other-fix":            {from: 5, to: 5},
 	} {
-		if got := open(chapter).way(); got != want {
+		if got := open(chapter).playbackRange(); got != want {
 			t.Errorf("the way of %s is %+v, want %+v", chapter, got, want)
 		}
 	}
@@ -66,7 +66,7 @@ func TestNext(t *testing.T) {
 		"decides?answer=5653": "patch",
 		"patch":               "patch?answer=shown",
 	} {
-		if at, _, _ := open(chapter).next(); at.String() != "/s/hdds-17458/walk/"+want {
+		if at, _, _ := open(chapter).nextButtonTarget(); at.String() != "/s/hdds-17458/walk/"+want {
 			t.Errorf("%s leads to %s, want %s", chapter, at, want)
 		}
 	}
@@ -79,7 +79,7 @@ func TestNext(t *testing.T) {
 // every replica.
 func TestEvidenceStays(t *testing.T) {
 	l := lessons(t)("decides?answer=shown")
-	front := withPeers(l.newStage().Scene, l.toldCells())
+	front := drawnCellsWithPeers(l.newStage().Scene, l.mentionedCells())
 	for key, want := range map[string]bool{"om2/snapshot-info-cache/s1": true, "om1/snapshot-info-cache/s1": true, "om2/answer/4": true, "om2/flushed": false} {
 		if slices.Contains(front, key) != want {
 			t.Errorf("%s is in front: %v", key, !want)
@@ -117,7 +117,7 @@ func TestWalkWithoutFile(t *testing.T) {
 	if err := p.Fragment().Render(t.Context(), &html); err != nil {
 		t.Fatal(err)
 	}
-	if got := p.lesson.way(); got != (way{from: 3, to: 15}) || !strings.Contains(html.String(), "Second.") || strings.Contains(html.String(), "unseen") {
+	if got := p.lesson.playbackRange(); got != (playback{from: 3, to: 15}) || !strings.Contains(html.String(), "Second.") || strings.Contains(html.String(), "unseen") {
 		t.Errorf("its way is %+v, and its page\n%s", got, &html)
 	}
 }

@@ -11,89 +11,102 @@ import (
 	"interleave/engine/walk"
 )
 
-// ownOrder is the guess of an address whose order the reader has chosen as the harmful one. Without
-// it an order is only shown, and nobody is right or wrong.
-const ownOrder = "own"
+// ownOrderGuess is the guess in an address whose order the reader has chosen as the harmful one.
+// Without it the order is only shown, and the page does not say "Right" or "No".
+const ownOrderGuess = "own"
 
-// detour returns what the reader has done in place of the chapter's move, or nil.
-func (l lesson) detour() *walk.Detour { return l.Move.Detour(l.at.Answer) }
+// chosenDetour returns the alternative that the reader has chosen in place of the chapter's move,
+// or nil.
+func (l lessonChapter) chosenDetour() *walk.Detour { return l.Move.Detour(l.at.Answer) }
 
-// isOnRival reports whether the reader has chosen the other order.
-func (l lesson) isOnRival() bool { return l.detour() != nil && l.at.Answer == walk.RivalKey }
+// showsHarmlessOrder reports whether the reader has chosen the rival of the chapter's move, which
+// is the order that does no harm.
+func (l lessonChapter) showsHarmlessOrder() bool {
+	return l.chosenDetour() != nil && l.at.Answer == walk.RivalKey
+}
 
-// headline returns the title of the chapter, or the other order if the reader has chosen that.
-func (l lesson) headline() string {
-	if l.isOnRival() {
-		return stripTags(l.renderInline(l.detour().Label, l.Before))
+// headline returns the title of the chapter, or the label of the harmless order if the page shows
+// that.
+func (l lessonChapter) headline() string {
+	if l.showsHarmlessOrder() {
+		return stripTags(l.renderInline(l.chosenDetour().Label, l.Before))
 	}
 	return l.Title
 }
 
-// onDetour returns the address of a detour. It keeps the reader's guess for the way back.
-func (l lesson) onDetour(d *walk.Detour) address.Chapter {
-	at := l.end()
+// detourAddress returns the address that shows a detour. It keeps the reader's guess, so that they
+// can return to it.
+func (l lessonChapter) detourAddress(d *walk.Detour) address.Chapter {
+	at := l.addressAfterPlayback()
 	at.Answer = d.Key
 	return at
 }
 
-// takenBack returns the address of the reader's turn.
-func (l lesson) takenBack() address.Chapter {
-	at := l.end()
+// addressBeforeTurn returns the address at which the chapter waits for the reader's answer or move.
+func (l lessonChapter) addressBeforeTurn() address.Chapter {
+	at := l.addressAfterPlayback()
 	at.Answer = ""
-	if at.Guess == ownOrder {
+	if at.Guess == ownOrderGuess {
 		at.Guess = ""
 	}
 	return at
 }
 
 // asksOnlyOrder reports whether the chapter's one question is which order does harm.
-func (l lesson) asksOnlyOrder() bool { return l.Ask == nil && l.Move.Rival() != nil }
+func (l lessonChapter) asksOnlyOrder() bool { return l.Ask == nil && l.Move.Rival() != nil }
 
-// hasPlayedOrder reports whether the page tells how one of two orders ends, and answers no other question.
-func (l lesson) hasPlayedOrder() bool { return l.isOnRival() || l.asksOnlyOrder() && l.isDone() }
+// showsOrderResult reports whether the page tells how one of two orders ends, and answers no other
+// question.
+func (l lessonChapter) showsOrderResult() bool {
+	return l.showsHarmlessOrder() || l.asksOnlyOrder() && l.isTurnDone()
+}
 
-// orderVerdict is what the page says after an order: a bold part, the rest, and the class of its tone.
+// orderVerdict is the result that the page shows after an order has played: a bold part, the rest,
+// and a CSS class.
 type orderVerdict struct{ says, more, tone string }
 
-// orderVerdict says first whether the reader was right, and then what the order does.
-func (l lesson) orderVerdict() orderVerdict {
+// orderVerdict returns whether the reader was right, if they have guessed, and then whether the
+// order does harm.
+func (l lessonChapter) orderVerdict() orderVerdict {
 	v := orderVerdict{says: "This order leads to the harm."}
-	if l.isOnRival() {
+	if l.showsHarmlessOrder() {
 		v = orderVerdict{says: "This order does no harm.", more: "The other one does."}
-		if l.detour().Ending.Outcome == analysis.Dormant {
+		if l.chosenDetour().Ending.Outcome == analysis.Dormant {
 			v.more = "The defect is there, but only the other order exposes it."
 		}
 	}
 	switch {
-	case l.at.Guess != ownOrder:
+	case l.at.Guess != ownOrderGuess:
 		return v
-	case l.isOnRival():
+	case l.showsHarmlessOrder():
 		return orderVerdict{"No.", v.says + " " + v.more, "wrong"}
 	}
 	return orderVerdict{"Right.", v.says, "o"}
 }
 
-// otherOrder returns the address of the rival after the move. The reader only looks at it.
-func (l lesson) otherOrder() address.Chapter {
-	at := l.takenBack()
+// harmlessOrderAddress returns the address that shows the harmless order, without counting it as
+// the reader's choice.
+func (l lessonChapter) harmlessOrderAddress() address.Chapter {
+	at := l.addressBeforeTurn()
 	at.Answer = walk.RivalKey
 	return at
 }
 
-// order is one of the two orders of events between which the reader chooses.
-type order struct {
+// eventOrder is one of the two orders of events between which the reader chooses.
+type eventOrder struct {
 	id, label string
 	attrs     templ.Attributes
 }
 
-// orders returns the move and its rival, as the story offers them. Nothing tells which is harmless.
-func (l lesson) orders() []order {
+// offeredOrders returns the harmful and the harmless order, in the sequence that the story gives
+// them. Their buttons do not reveal which is which.
+func (l lessonChapter) offeredOrders() []eventOrder {
 	rival := l.Move.Rival()
-	move, other := l.moved(), l.onDetour(rival)
+	move, other := l.addressAfterMove(), l.detourAddress(rival)
 	if l.asksOnlyOrder() {
-		move.Guess, other.Guess = ownOrder, ownOrder
+		move.Guess, other.Guess = ownOrderGuess, ownOrderGuess
 	}
-	all := []order{{"move", l.Move.Text, l.turnAttrs(move)}, {"rival", rival.Label, l.turnAttrs(other)}}
+	all := []eventOrder{{"move", l.Move.Text, l.turnButtonAttrs(move)}, {"rival", rival.Label, l.turnButtonAttrs(other)}}
 	if rival.Leads {
 		slices.Reverse(all)
 	}
@@ -106,42 +119,44 @@ func (l lesson) orders() []order {
 	return all
 }
 
-// shownOrder returns the position of the order that has played among the two, from 1.
-func (l lesson) shownOrder() string {
-	if l.isOnRival() == l.Move.Rival().Leads {
+// shownOrderNumber returns "1" or "2": the position of the order that has played among the two
+// offered.
+func (l lessonChapter) shownOrderNumber() string {
+	if l.showsHarmlessOrder() == l.Move.Rival().Leads {
 		return "1"
 	}
 	return "2"
 }
 
-// flippedComponents returns the keys of those whose switches the reader has flipped.
-func (l lesson) flippedComponents() []string {
+// flippedComponents returns the keys of the components whose switches the reader has flipped.
+func (l lessonChapter) flippedComponents() []string {
 	switch {
-	case l.detour() != nil:
-		return l.detour().Components
-	case l.isDone():
+	case l.chosenDetour() != nil:
+		return l.chosenDetour().Components
+	case l.isTurnDone():
 		return l.Move.Components()
 	}
 	return nil
 }
 
-// toggled returns the address after the reader has pressed the switch of one component.
-func (l lesson) toggled(component string) address.Chapter {
+// addressAfterToggle returns the address after the reader has pressed the switch of one component.
+func (l lessonChapter) addressAfterToggle(component string) address.Chapter {
 	now := l.flippedComponents()
 	next := slices.DeleteFunc(l.Move.Components(), func(key string) bool { return slices.Contains(now, key) == (key == component) })
 	i := slices.IndexFunc(l.Move.Detours, func(d walk.Detour) bool { return slices.Equal(d.Components, next) })
 	switch {
 	case i >= 0:
-		return l.onDetour(&l.Move.Detours[i])
+		return l.detourAddress(&l.Move.Detours[i])
 	case slices.Contains(now, component):
-		return l.takenBack()
+		return l.addressBeforeTurn()
 	}
-	return l.moved()
+	return l.addressAfterMove()
 }
 
-// detourVerdict returns the model's word on some of the switches, with its sign, and the class of its tone.
-func (l lesson) detourVerdict() (sign analysis.Sign, says, tone string) {
-	end := l.detour().Ending
+// detourVerdict says whether the switches flipped so far prevent the harm. It returns a symbol, a
+// sentence and a CSS class.
+func (l lessonChapter) detourVerdict() (sign analysis.Sign, says, tone string) {
+	end := l.chosenDetour().Ending
 	switch {
 	case !end.IsHarmless():
 		return analysis.Bad, "That is not enough.", "x"
@@ -151,10 +166,11 @@ func (l lesson) detourVerdict() (sign analysis.Sign, says, tone string) {
 	return end.Sign, "That is enough for this run.", "o"
 }
 
-// detourReport says which switches the reader has flipped, and how that ends.
-func (l lesson) detourReport() string {
-	d := l.detour()
-	says := l.flipReport(d.Components)
+// describeDetour returns sentences on the switches that the reader has flipped, how the run then
+// ends, and what to flip next.
+func (l lessonChapter) describeDetour() string {
+	d := l.chosenDetour()
+	says := l.describeFlippedVersions(d.Components)
 	if !d.Ending.IsHarmless() {
 		says += " " + d.Ending.Says + "."
 	}

@@ -13,51 +13,54 @@ import (
 	"interleave/engine/walk"
 )
 
-// state returns the address of what the stage shows.
-func (l lesson) state() address.Address {
+// shownState returns the address of the state that the stage shows.
+func (l lessonChapter) shownState() address.Address {
 	if l.at.Way {
-		return l.part().At.At(l.at.Step)
+		return l.shownPart().At.At(l.at.Step)
 	}
-	return l.part().At
+	return l.shownPart().At
 }
 
-// newStage draws the state. A step on the way marks its own changes, and the end of the way those
-// of all its steps.
-func (l lesson) newStage() *stage.Stage {
-	at, since := l.state(), l.way().from
+// newStage draws the state shown. During playback it marks the changes of the current step, and
+// afterwards those of all steps played.
+func (l lessonChapter) newStage() *stage.Stage {
+	at, since := l.shownState(), l.playbackRange().from
 	switch {
 	case l.at.Way:
 		since = max(since, at.Step-1)
-	case l.way().isOptional:
+	case l.playbackRange().isOptional:
 		since = at.Step
 	}
 	run := analysis.ReplayWith(l.Replays.Replay, at).Trace
-	if d := l.detour(); d != nil && d.Ending.IsHarmless() {
+	if d := l.chosenDetour(); d != nil && d.Ending.IsHarmless() {
 		run = d.Trace() // the verdict of a run would mark what only the model's budget leaves undone
 	}
-	st := stage.New(at.Scenario, run, at.Step, since).Cut(l.withoutOmitted)
-	if account := analysis.NewAccount(l.Replays.Known(), at); !l.isOpen() || !l.Asks() {
+	st := stage.New(at.Scenario, run, at.Step, since).Cut(l.withoutOmittedParts)
+	if account := analysis.NewAccount(l.Replays.Known(), at); !l.isTurnPending() || !l.Asks() {
 		stage.NewAnnotator(account).Annotate(st, at.Step)
 	} else if account.Forecast != nil {
 		st.Judge(account.Forecast.At(at.Step)) // a mark of the patch might give the answer away
 	}
-	if l.isOpening() {
-		st = st.Cut(l.withoutBlanks)
+	if l.isOpeningHarm() {
+		st = st.Cut(l.withoutBlankPlaces)
 	}
-	if l.isOpen() && l.Asks() || l.isOpening() {
-		return st.Cut(withoutCause) // the reader is still to find it
+	if l.isTurnPending() && l.Asks() || l.isOpeningHarm() {
+		return st.Cut(withoutCauseFlags) // the reader is still to find it
 	}
 	return st
 }
 
-// isOpening reports whether the chapter shows the harm with which a lesson begins.
-func (l lesson) isOpening() bool { return l.i == 0 && l.hasOpening() }
+// isOpeningHarm reports whether the chapter shows the harm with which a lesson begins.
+func (l lessonChapter) isOpeningHarm() bool { return l.index == 0 && l.beginsWithHarm() }
 
-// hasOpening reports whether the walkthrough begins with its harm, as those with a summary do.
-func (l lesson) hasOpening() bool { return l.version.Chapters[max(0, l.version.Main()-1)].Summary }
+// beginsWithHarm reports whether the walkthrough begins with its harm, as those with a summary do.
+func (l lessonChapter) beginsWithHarm() bool {
+	return l.version.Chapters[max(0, l.version.Main()-1)].Summary
+}
 
-// withoutBlanks closes the gaps that a scene keeps for what later chapters introduce.
-func (l lesson) withoutBlanks(drawing scene.Scene) scene.Scene {
+// withoutBlankPlaces returns the scene without the empty places that it reserves for later
+// chapters.
+func (l lessonChapter) withoutBlankPlaces(drawing scene.Scene) scene.Scene {
 	var nodes []scene.Node
 	for _, node := range drawing.Nodes {
 		all := node.Places
@@ -75,17 +78,18 @@ func (l lesson) withoutBlanks(drawing scene.Scene) scene.Scene {
 	return drawing
 }
 
-// withoutOmitted takes the nodes and places off a scene that the walkthrough does without.
-func (l lesson) withoutOmitted(drawing scene.Scene) scene.Scene {
-	drawing.Nodes = slices.DeleteFunc(slices.Clone(drawing.Nodes), l.part().OmitsNode)
+// withoutOmittedParts returns the scene without the nodes and places that the walkthrough omits.
+func (l lessonChapter) withoutOmittedParts(drawing scene.Scene) scene.Scene {
+	drawing.Nodes = slices.DeleteFunc(slices.Clone(drawing.Nodes), l.shownPart().OmitsNode)
 	for i, node := range drawing.Nodes {
-		drawing.Nodes[i].Places = slices.DeleteFunc(slices.Clone(node.Places), l.part().Omits)
+		drawing.Nodes[i].Places = slices.DeleteFunc(slices.Clone(node.Places), l.shownPart().Omits)
 	}
 	return drawing
 }
 
-// withoutCause takes the marks of the cause off a scene.
-func withoutCause(drawing scene.Scene) scene.Scene {
+// withoutCauseFlags clears the flags that mark the cause of the bug. It changes the scene's items
+// in place.
+func withoutCauseFlags(drawing scene.Scene) scene.Scene {
 	for _, node := range drawing.Nodes {
 		for _, p := range node.Places {
 			for i, item := range p.Items {
@@ -99,58 +103,58 @@ func withoutCause(drawing scene.Scene) scene.Scene {
 	return drawing
 }
 
-// subject returns the key of the component that acts in the chapter: in the reader's move, or in the
-// last step before the text, if that speaks of it.
-func (l lesson) subject() string {
+// actingComponent returns the key of the component that acts in the reader's move, or else in the
+// last step if the text mentions one of its cells. Otherwise it returns "".
+func (l lessonChapter) actingComponent() string {
 	switch first := l.First(); {
-	case l.isOnRival():
-		return l.detour().Trace().Event(l.detour().From + 1).Component
+	case l.showsHarmlessOrder():
+		return l.chosenDetour().Trace().Event(l.chosenDetour().From + 1).Component
 	case l.Move != nil:
 		return l.Move.Components()[len(l.Move.Components())-1]
 	case first.At.Step > 0:
 		actor := first.Trace().Event(first.At.Step).Component
-		if slices.ContainsFunc(l.toldCells(), func(key string) bool { return strings.HasPrefix(key, actor+"/") }) {
+		if slices.ContainsFunc(l.mentionedCells(), func(key string) bool { return strings.HasPrefix(key, actor+"/") }) {
 			return actor
 		}
 	}
 	return ""
 }
 
-// drawing renders the stage. The places that the chapter speaks of are in front, and the values
-// that have no place follow it.
-func (l lesson) drawing(st *stage.Stage, id string) templ.Component {
+// renderStage renders the stage with the places that the chapter mentions highlighted, followed by
+// the mentioned values that have no place. id is the prefix of its element IDs.
+func (l lessonChapter) renderStage(st *stage.Stage, id string) templ.Component {
 	if l.Overview {
-		return overview()
+		return ozoneOverview()
 	}
-	return templ.Join(st.Render(l.stageOptions(st, id)), valueList(l.undrawnValues(st.Scene)))
+	return templ.Join(st.Render(l.stageOptions(st, id)), labelledValueList(l.undrawnValues(st.Scene)))
 }
 
-func (l lesson) stageOptions(st *stage.Stage, id string) stage.Options {
-	hidden, part := l.hiddenCells(), l.part()
+func (l lessonChapter) stageOptions(st *stage.Stage, id string) stage.Options {
+	hidden, part := l.spoilerCells(), l.shownPart()
 	o := stage.Options{
-		ID: id, Head: l.nodeHead, Foot: l.nodeFoot, First: l.subject(), Blank: part.IsBlank, BlankMark: part.IsBlankMark,
+		ID: id, Head: l.nodeHeaderControls, Foot: l.nodeFooterButton, First: l.actingComponent(), Blank: part.IsBlank, BlankMark: part.IsBlankMark,
 		Hide: func(key string) bool { return slices.Contains(hidden, key) },
 	}
-	told := l.toldCells()
-	if peers := withPeers(st.Scene, told); len(peers) > 0 {
+	told := l.mentionedCells()
+	if peers := drawnCellsWithPeers(st.Scene, told); len(peers) > 0 {
 		o.Focus = func(key string) bool { return slices.Contains(told, key) }
 		o.Beside = func(key string) bool { return slices.Contains(peers, key) }
 	}
 	return o
 }
 
-// toldCells returns the cells that the chapter speaks of or asks for. Those from before the
-// reader's turn stay after it, because they are the evidence.
-func (l lesson) toldCells() []string {
+// mentionedCells returns the keys of the cells that the chapter mentions or asks about. Those from
+// before the reader's turn stay after it, because they are the evidence.
+func (l lessonChapter) mentionedCells() []string {
 	cells, _ := l.First().Told()
 	if l.Ask != nil {
 		cells = append(cells, l.Ask.Cells...)
 	}
-	if l.isDone() || l.detour() != nil {
-		later, _ := l.part().Told()
+	if l.isTurnDone() || l.chosenDetour() != nil {
+		later, _ := l.shownPart().Told()
 		cells = append(cells, later...)
 	}
-	if l.isOnRival() { // the same places as after the other order, so that one can compare
+	if l.showsHarmlessOrder() { // the same places as after the other order, so that one can compare
 		other, _ := l.Shown.Told()
 		cells = append(cells, other...)
 	}
@@ -160,16 +164,16 @@ func (l lesson) toldCells() []string {
 // labelledValue is the value of a cell in words.
 type labelledValue struct{ label, value string }
 
-// undrawnValues returns the cells that the text speaks of, but for which the scene has no place.
-func (l lesson) undrawnValues(drawing scene.Scene) []labelledValue {
+// undrawnValues returns the values that the text mentions, but for which the scene has no place.
+func (l lessonChapter) undrawnValues(drawing scene.Scene) []labelledValue {
 	var seen []string
 	for _, node := range drawing.Nodes {
 		for _, p := range node.Places {
 			seen = append(seen, p.AllCells()...)
 		}
 	}
-	told, _ := l.part().Told()
-	view := l.part().Trace().View(l.state().Step)
+	told, _ := l.shownPart().Told()
+	view := l.shownPart().Trace().View(l.shownState().Step)
 	var all []labelledValue
 	for _, key := range told {
 		component, _, _ := strings.Cut(key, "/")
@@ -181,8 +185,9 @@ func (l lesson) undrawnValues(drawing scene.Scene) []labelledValue {
 	return all
 }
 
-// withPeers returns those of the cells that the scene shows, and the same cells of other replicas.
-func withPeers(drawing scene.Scene, cells []string) []string {
+// drawnCellsWithPeers returns those of the given cells that the scene shows, and the same cells of
+// other replicas.
+func drawnCellsWithPeers(drawing scene.Scene, cells []string) []string {
 	var places []scene.Place
 	for _, node := range drawing.Nodes {
 		places = append(places, node.Places...)
@@ -193,15 +198,16 @@ func withPeers(drawing scene.Scene, cells []string) []string {
 		all = append(all, told...)
 		for _, peer := range places {
 			if peer.Title == p.Title {
-				all = append(all, sameRows(peer.AllCells(), told)...)
+				all = append(all, keysInSameRows(peer.AllCells(), told)...)
 			}
 		}
 	}
 	return all
 }
 
-// sameRows returns the keys that differ from one of the others only in their component.
-func sameRows(keys, others []string) []string {
+// keysInSameRows returns the keys that equal one of the others apart from their component. It
+// overwrites keys.
+func keysInSameRows(keys, others []string) []string {
 	row := func(key string) string {
 		_, rest, _ := strings.Cut(key, "/")
 		return rest
@@ -211,16 +217,16 @@ func sameRows(keys, others []string) []string {
 	})
 }
 
-// hiddenCells returns the cells with which the opening chapter, which shows the harm, would give
-// away later answers. Those that it speaks of stay.
-func (l lesson) hiddenCells() []string {
-	if l.i > 0 || l.Asks() {
+// spoilerCells returns the cells that the first chapter hides, because they would give away later
+// answers. It never hides one that the chapter mentions.
+func (l lessonChapter) spoilerCells() []string {
+	if l.index > 0 || l.Asks() {
 		return nil
 	}
-	told := l.toldCells()
+	told := l.mentionedCells()
 	var hidden []string
 	for _, c := range l.version.Chapters[1:max(1, l.version.Main())] {
-		for _, key := range askedCells(c) {
+		for _, key := range answerCells(c) {
 			now := cellValue(l.Shown, key)
 			if now == cellValue(c.Shown, key) && now != cellValue(c.Before, key) && !slices.Contains(told, key) {
 				hidden = append(hidden, key)
@@ -230,8 +236,8 @@ func (l lesson) hiddenCells() []string {
 	return hidden
 }
 
-// askedCells returns the cells that have the answer to what a chapter asks.
-func askedCells(c walk.Chapter) (cells []string) {
+// answerCells returns the cells that hold the answer to a chapter's question.
+func answerCells(c walk.Chapter) (cells []string) {
 	switch {
 	case c.Ask != nil:
 		cells = c.Ask.Cells

@@ -41,11 +41,11 @@ func NewHandler(env *httpx.Env, cache *replays.Cache) *Handler {
 	return h
 }
 
-// CanonicalChapter returns today's address of a chapter. It keeps an older link that leads to
-// another chapter now, so that the page can say so.
+// CanonicalChapter returns the current address of a chapter. It leaves an older link unchanged if
+// that now leads to another chapter, so that the page can say so.
 func (h *Handler) CanonicalChapter(at address.Chapter) (address.Chapter, error) {
 	found, err := h.resolveChapter(at)
-	if err != nil || found.note != "" {
+	if err != nil || found.warning != "" {
 		return at, err
 	}
 	return found.at, nil
@@ -53,13 +53,13 @@ func (h *Handler) CanonicalChapter(at address.Chapter) (address.Chapter, error) 
 
 // resolvedChapter is a chapter together with its parsed walkthrough.
 type resolvedChapter struct {
-	at    address.Chapter
-	whole *walk.Walk
-	stops []notes.Stop // of a walkthrough that is in the link
-	note  string       // why an older link leads here; empty: there is nothing to say
+	at      address.Chapter
+	whole   *walk.Walk
+	stops   []notes.Stop // a reader's notes, if the link carries them
+	warning string       // why an older link leads here, or ""
 }
 
-// chapterPage is a [Page], or that of somebody's note.
+// chapterPage is a [Page], or the page of a reader's note.
 type chapterPage interface {
 	Document() templ.Component
 	Fragment() templ.Component
@@ -69,14 +69,14 @@ type chapterPage interface {
 func (h *Handler) ChapterPage() http.HandlerFunc {
 	chapter := func(r *http.Request, c resolvedChapter) chapterPage {
 		if c.stops != nil {
-			return h.sharedPage(r, c)
+			return h.newNotePage(r, c)
 		}
 		link := func(path string) string { return h.FullURL(r, path) }
 		p := h.view.Chapter(c.whole, c.at, link, h.ShortLinkForm())
 		p.Here = h.PrintedURL(r, h.Path(c.at.String()))
 		p.Notices = append(p.Notices, httpx.RequestNotices(r)...)
-		if c.note != "" {
-			p.Notices = append(p.Notices, page.Notice{Text: c.note})
+		if c.warning != "" {
+			p.Notices = append(p.Notices, page.Notice{Text: c.warning})
 		}
 		p.Preview = h.LinkPreview(p.Issue+": "+p.Heading, p.Summary, p.Stepping)
 		return p
@@ -90,7 +90,7 @@ func (h *Handler) ChapterPage() http.HandlerFunc {
 			return h.resolveChapter(at)
 		},
 		Canonical: func(c resolvedChapter) string {
-			if c.note != "" {
+			if c.warning != "" {
 				return "" // it is shown under the address of the older link
 			}
 			return h.Path(c.at.String())
@@ -101,12 +101,12 @@ func (h *Handler) ChapterPage() http.HandlerFunc {
 	})
 }
 
-// resolveChapter finds the chapter that an address means.
+// resolveChapter finds the chapter that an address names, and loads its walkthrough.
 func (h *Handler) resolveChapter(at address.Chapter) (resolvedChapter, error) {
 	if at.Text != "" {
-		return resolveShared(at)
+		return resolveNotesChapter(at)
 	}
-	whole, err := h.loadWalk(at.Scenario, walk.InPrimer(at))
+	whole, err := h.loadWalkthrough(at.Scenario, walk.InPrimer(at))
 	if err != nil {
 		return resolvedChapter{}, err
 	}
@@ -115,7 +115,7 @@ func (h *Handler) resolveChapter(at address.Chapter) (resolvedChapter, error) {
 		return resolvedChapter{}, httpx.NewError(http.StatusNotFound, "There is nothing here", fmt.Sprintf("The walkthrough of %s has no chapter %s.", at.Scenario.Issue, engine.Quote(at.Name)),
 			page.NavLink{Label: "Begin the walkthrough", Href: h.Tour(at.Scenario, at.Short)})
 	}
-	return resolvedChapter{at: to, whole: whole, note: note}, nil
+	return resolvedChapter{at: to, whole: whole, warning: note}, nil
 }
 
 // WorksheetPage returns the handler of the printable page with all chapters.
@@ -144,13 +144,13 @@ func (h *Handler) handoutPage(name string, at func(resolvedChapter) string, rend
 			if err != nil {
 				return resolvedChapter{}, err
 			}
-			whole, err := h.loadWalk(at.Scenario, strings.Contains(chi.RouteContext(r.Context()).RoutePattern(), primerPath))
+			whole, err := h.loadWalkthrough(at.Scenario, strings.Contains(chi.RouteContext(r.Context()).RoutePattern(), primerPath))
 			return resolvedChapter{at: at, whole: whole}, err
 		},
 		Canonical: at,
 		Document: func(r *http.Request, c resolvedChapter) templ.Component {
 			sheet := Handout{View: h.view, Scenario: c.at.Scenario, Whole: c.whole}
-			sheet.Frame = h.Frame(sheet.label()+", "+name+" · Interleave", "chapter.css", "walk.css")
+			sheet.Frame = h.Frame(sheet.issueLabel()+", "+name+" · Interleave", "chapter.css", "walk.css")
 			sheet.Here = h.PrintedURL(r, at(c))
 			return render(sheet)
 		},
@@ -167,8 +167,9 @@ func (h *Handler) parseChapter(r *http.Request) (address.Chapter, error) {
 	return address.ParseChapter(h.Catalog.Candidates(path), path, r.URL.RawQuery)
 }
 
-// loadWalk returns the walkthrough or the primer of a scenario. Its error has a page of its own.
-func (h *Handler) loadWalk(sc *engine.Scenario, isPrimer bool) (*walk.Walk, error) {
+// loadWalkthrough returns the walkthrough or the primer of a scenario. Its errors are ready to be
+// shown as pages.
+func (h *Handler) loadWalkthrough(sc *engine.Scenario, isPrimer bool) (*walk.Walk, error) {
 	all, name := h.walks, "walkthrough"
 	if isPrimer {
 		all, name = h.primers, "primer"

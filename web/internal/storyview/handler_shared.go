@@ -11,9 +11,9 @@ import (
 	"interleave/web/internal/notesview"
 )
 
-// resolveShared finds a chapter of a walkthrough whose notes are in the link. Its part has only an
-// address, which is all that the way between two chapters needs.
-func resolveShared(at address.Chapter) (resolvedChapter, error) {
+// resolveNotesChapter finds a chapter of a walkthrough that consists of a reader's notes in the
+// link. The chapters have only addresses, which is enough to play the steps between them.
+func resolveNotesChapter(at address.Chapter) (resolvedChapter, error) {
 	draft, packed, err := notes.Unpack(at.Text)
 	if err != nil {
 		return resolvedChapter{}, notesview.Refusal(err)
@@ -32,8 +32,9 @@ func resolveShared(at address.Chapter) (resolvedChapter, error) {
 	return resolvedChapter{at: to, whole: whole, stops: stops}, nil
 }
 
-func (h *Handler) sharedPage(r *http.Request, c resolvedChapter) sharedPage {
-	p := h.view.sharedChapter(c, func(path string) string { return h.FullURL(r, path) }, h.ShortLinkForm())
+// newNotePage builds the page of one of the notes that a link carries.
+func (h *Handler) newNotePage(r *http.Request, c resolvedChapter) notePage {
+	p := h.view.buildNotePage(c, func(path string) string { return h.FullURL(r, path) }, h.ShortLinkForm())
 	p.Here, p.Share.Alone = h.PrintedURL(r, h.Path(c.at.String())), h.ShareCommand(r)
 	p.Notices = append(p.Notices, httpx.RequestNotices(r)...)
 	p.Preview = h.LinkPreview("Somebody’s notes on "+p.Issue, p.Summary, p.Stepping)

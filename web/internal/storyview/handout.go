@@ -9,8 +9,8 @@ import (
 	"interleave/web/internal/page"
 )
 
-// Handout is a walkthrough to print: a worksheet, or a speaker's notes on it. Chapters for
-// maintainers are no part of a lesson.
+// Handout is a walkthrough to print: a worksheet, or a speaker's notes. It leaves out the chapters
+// for maintainers.
 type Handout struct {
 	page.Frame
 	View
@@ -18,32 +18,33 @@ type Handout struct {
 	Whole    *walk.Walk
 }
 
-// label names what the walkthrough is about: its report, or the primer.
-func (h Handout) label() string {
+// issueLabel returns the issue key of the report, or "Primer".
+func (h Handout) issueLabel() string {
 	if h.Whole.IsPrimer {
 		return primerLabel
 	}
 	return h.Scenario.Issue
 }
 
-// links returns those to the worksheet and to the notes.
-func (h Handout) links() (worksheet, notes page.NavLink) {
+// worksheetAndNotesLinks returns the links to the worksheet and to the speaker's notes.
+func (h Handout) worksheetAndNotesLinks() (worksheet, notes page.NavLink) {
 	worksheet.Href, notes.Href = h.handoutURLs(address.Chapter{Scenario: h.Scenario}, h.Whole)
 	worksheet.Label, notes.Label = "Worksheet", "Speaker’s notes"
 	return worksheet, notes
 }
 
-func (h Handout) lessons() (all []lesson) {
+// printedChapters returns the main chapters, each before the reader's turn.
+func (h Handout) printedChapters() (all []lessonChapter) {
 	for _, c := range h.Whole.Chapters[:h.Whole.Main()] {
-		l := h.newLesson(h.Whole, address.Chapter{Scenario: h.Scenario, Name: c.Name})
+		l := h.newLessonChapter(h.Whole, address.Chapter{Scenario: h.Scenario, Name: c.Name})
 		l.isPrinted = true
 		all = append(all, l)
 	}
 	return all
 }
 
-// minutes is the time that a speaker needs for a chapter.
-func (l lesson) minutes() int {
+// speakingMinutes returns the time that a speaker needs for the chapter.
+func (l lessonChapter) speakingMinutes() int {
 	switch {
 	case l.Ask != nil, l.Move.Rival() != nil:
 		return 4
@@ -53,24 +54,24 @@ func (l lesson) minutes() int {
 	return 1
 }
 
-// done returns the chapter after the reader's turn.
-func (l lesson) done() lesson {
-	l.at = l.moved()
+// afterTurn returns the chapter as it is after the reader's turn.
+func (l lessonChapter) afterTurn() lessonChapter {
+	l.at = l.addressAfterMove()
 	return l
 }
 
-func (h Handout) minutes() int {
+func (h Handout) totalMinutes() int {
 	n := 0
-	for _, l := range h.lessons() {
-		n += l.minutes()
+	for _, l := range h.printedChapters() {
+		n += l.speakingMinutes()
 	}
 	return n
 }
 
-// terms returns the words of the glossary that the chapters use, each once.
-func (h Handout) terms() (all []engine.Term) {
-	for _, l := range h.lessons() {
-		for _, t := range l.terms() {
+// glossaryTerms returns the words of the glossary that the chapters use, each once.
+func (h Handout) glossaryTerms() (all []engine.Term) {
+	for _, l := range h.printedChapters() {
+		for _, t := range l.glossaryTerms() {
 			if !slices.Contains(all, t) {
 				all = append(all, t)
 			}

@@ -21,9 +21,10 @@ const (
 	gapHeight     = 0.55
 )
 
-// heightClass names the height of a stage, from which chapter.css takes the font size that fills
-// the window. A script could measure it, but the stage would jump when the page loads.
-func heightClass(drawing scene.Scene) string {
+// stageHeightClass returns the CSS class for the estimated height of a stage, from which
+// chapter.css takes the font size that fills the window. A script could measure it, but the stage
+// would jump when the page loads.
+func stageHeightClass(drawing scene.Scene) string {
 	const least, most, step = 28, 40, 2
 	var strip, tallest float64
 	for _, node := range drawing.Nodes {

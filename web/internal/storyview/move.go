@@ -31,7 +31,7 @@ func versionLabel(setup engine.Setup, component string) string {
 			continue
 		}
 		choice := setup.Get(sw.Key)
-		isPatched = isPatched && (patched.Is(sw.Key, choice) || sw.Version && choice != sw.Choices[0].Key && hasVersion(patched, choice))
+		isPatched = isPatched && (patched.Is(sw.Key, choice) || sw.Version && choice != sw.Choices[0].Key && anyComponentRuns(patched, choice))
 		if !shipped.Is(sw.Key, choice) {
 			i := slices.IndexFunc(sw.Choices, func(o engine.Option) bool { return o.Key == choice })
 			titles = append(titles, sw.Choices[i].Title)
@@ -43,45 +43,50 @@ func versionLabel(setup engine.Setup, component string) string {
 	return strings.Join(titles, ", ")
 }
 
-// hasVersion reports whether some component runs a version. A setup may lack components that another has.
-func hasVersion(setup engine.Setup, version string) bool {
+// anyComponentRuns reports whether some component of a setup runs a version. A setup may lack
+// components that another has.
+func anyComponentRuns(setup engine.Setup, version string) bool {
 	return slices.ContainsFunc(setup.Scenario().Switches, func(sw engine.Switch) bool { return sw.Version && setup.Is(sw.Key, version) })
 }
 
-// nodeHead returns the patch switch of a node, or else the name of its code and the event that the
-// reader is to press. The head has room for it, so the button covers nothing and moves nothing.
-func (l lesson) nodeHead(n scene.Node) templ.Component {
+// nodeHeaderControls returns the patch switch of a node, or else the label of its version and the
+// button of the reader's move. The node's header has room for them, so they cover and move nothing.
+func (l lessonChapter) nodeHeaderControls(n scene.Node) templ.Component {
 	if !l.isPrinted && l.Move != nil && l.Move.IsFlip() && slices.Contains(l.Move.Components(), n.Key) {
 		return l.patchSwitch(n.Key)
 	}
 	var all []templ.Component
-	if label := versionLabel(l.part().At.Setup, n.Key); label != "" {
+	if label := versionLabel(l.shownPart().At.Setup, n.Key); label != "" {
 		all = append(all, versionTag(label))
 	}
-	if n.Size != scene.Outside && l.pressesOn(n) {
-		all = append(all, l.eventButton())
+	if n.Size != scene.Outside && l.hasMoveButtonOn(n) {
+		all = append(all, l.moveButton())
 	}
 	return templ.Join(all...)
 }
 
-// nodeFoot returns the event that the reader is to press at the end of a strip.
-func (l lesson) nodeFoot(n scene.Node) templ.Component {
-	if n.Size != scene.Outside || !l.pressesOn(n) {
+// nodeFooterButton returns the button of the reader's move for a node that is drawn as a strip,
+// such as a client, or nil.
+func (l lessonChapter) nodeFooterButton(n scene.Node) templ.Component {
+	if n.Size != scene.Outside || !l.hasMoveButtonOn(n) {
 		return nil
 	}
-	return l.eventButton()
+	return l.moveButton()
 }
 
-// pressesOn reports whether the move is a button on a node. Two orders stand beside the text.
-func (l lesson) pressesOn(n scene.Node) bool {
+// hasMoveButtonOn reports whether the button of the reader's move is on node n. A choice between
+// two orders is beside the text instead.
+func (l lessonChapter) hasMoveButtonOn(n scene.Node) bool {
 	return !l.isPrinted && l.Move != nil && !l.Move.IsFlip() && l.Move.Rival() == nil && l.Move.Event.Component == n.Key
 }
 
-// command returns the text on the button of the move.
-func (l lesson) command() string { return stepview.StepCommand(l.Shown.Trace(), l.Move.At.Step) }
+// moveButtonText returns the text on the button of the move.
+func (l lessonChapter) moveButtonText() string {
+	return stepview.StepCommand(l.Shown.Trace(), l.Move.At.Step)
+}
 
-// strayControls returns the controls of the move that stand on no node of the stage.
-func (l lesson) strayControls(drawing scene.Scene) []templ.Component {
+// controlsWithoutNode returns the controls of the move whose component the scene does not draw.
+func (l lessonChapter) controlsWithoutNode(drawing scene.Scene) []templ.Component {
 	if l.Move == nil || l.Move.Rival() != nil {
 		return nil
 	}
@@ -91,7 +96,7 @@ func (l lesson) strayControls(drawing scene.Scene) []templ.Component {
 		case l.Move.IsFlip() && !isDrawn:
 			all = append(all, l.patchSwitch(key))
 		case !l.Move.IsFlip() && !isDrawn:
-			all = append(all, l.eventButton())
+			all = append(all, l.moveButton())
 		}
 	}
 	return all
@@ -99,7 +104,7 @@ func (l lesson) strayControls(drawing scene.Scene) []templ.Component {
 
 // switchState returns the label of a component's switch, whether it is on, and whether the reader
 // has yet to flip it.
-func (l lesson) switchState(component string) (label string, isOn, isDue bool) {
+func (l lessonChapter) switchState(component string) (label string, isOn, isDue bool) {
 	isFlipped := slices.Contains(l.flippedComponents(), component)
 	isDue = !isFlipped && !l.at.Way
 	if label := versionLabel(l.Move.At.Setup, component); label != "" {
@@ -108,31 +113,32 @@ func (l lesson) switchState(component string) (label string, isOn, isDue bool) {
 	return versionLabel(l.Before.At.Setup, component), !isFlipped, isDue
 }
 
-// moved returns the address after the move, with the reader's guess as the answer.
-func (l lesson) moved() address.Chapter {
+// addressAfterMove returns the address after the move, with the reader's guess as the answer.
+func (l lessonChapter) addressAfterMove() address.Chapter {
 	at := l.at.Plain()
-	at.Answer = cmp.Or(l.takenBack().Guess, address.Revealed)
+	at.Answer = cmp.Or(l.addressBeforeTurn().Guess, address.Revealed)
 	return at
 }
 
-// turnAttrs are the attributes of a button of the chapter's form that leads to an address of the
-// chapter.
-func (l lesson) turnAttrs(to address.Chapter) templ.Attributes {
+// turnButtonAttrs returns the attributes of a button of the chapter's form that leads to another
+// address of the chapter.
+func (l lessonChapter) turnButtonAttrs(to address.Chapter) templ.Attributes {
 	a := templ.Attributes{"name": "answer", "value": to.Answer}
-	maps.Copy(a, l.arrivalAttrs(to))
+	maps.Copy(a, l.playbackAttrsFor(to))
 	return a
 }
 
-// moveReport says what the reader's move was.
-func (l lesson) moveReport() string {
+// describeMove returns the chapter's move in words.
+func (l lessonChapter) describeMove() string {
 	if l.Move.IsFlip() {
-		return l.flipReport(l.Move.Components())
+		return l.describeFlippedVersions(l.Move.Components())
 	}
 	return l.Move.Sentence + "."
 }
 
-// flipReport says which code some components run after the flip.
-func (l lesson) flipReport(components []string) string {
+// describeFlippedVersions returns a sentence for each component on the version that it runs after
+// its switch is flipped.
+func (l lessonChapter) describeFlippedVersions(components []string) string {
 	var all []string
 	for _, key := range components {
 		title := l.at.Scenario.TitleOf(key)

@@ -13,21 +13,21 @@ import (
 	"interleave/engine/walk"
 )
 
-// placeholders are what a narration has between two braces or brackets, with the sign that follows:
-// {{om2}} is filled in from the state, and [[double buffer]] is explained.
-var placeholders = regexp.MustCompile(`(?:\{\{(.*?)\}\}|\[\[(.*?)\]\])([.,:;?!)]?)`)
+// placeholderPattern matches a placeholder in a narration, with the punctuation after it. {{om2}}
+// is filled in from the state, and [[double buffer]] is a term of the glossary.
+var placeholderPattern = regexp.MustCompile(`(?:\{\{(.*?)\}\}|\[\[(.*?)\]\])([.,:;?!)]?)`)
 
-// render returns a narration as HTML, with the values of a part of the chapter. Raw HTML in the
-// narration is left out.
-func (l lesson) render(markdown string, p walk.Part) string {
+// renderNarration converts a narration from Markdown to HTML, and fills its placeholders with the
+// values of p. It leaves out raw HTML.
+func (l lessonChapter) renderNarration(markdown string, p walk.Part) string {
 	var filled []string // for a replacer: characters that no narration has, and the HTML for them
-	markdown = placeholders.ReplaceAllStringFunc(markdown, func(mark string) string {
-		m := placeholders.FindStringSubmatch(mark)
+	markdown = placeholderPattern.ReplaceAllStringFunc(markdown, func(mark string) string {
+		m := placeholderPattern.FindStringSubmatch(mark)
 		says, isLong := l.fillPlaceholder(m[1], p)
 		if strings.HasPrefix(mark, "[[") {
 			says, isLong = l.renderTerm(m[2]), false
 		}
-		if says += m[3]; m[3] != "" && !isLong { // no line breaks between a value and the sign after it
+		if says += m[3]; m[3] != "" && !isLong { // no line break between a value and its punctuation
 			says = `<span class="together">` + says + "</span>"
 		}
 		place := fmt.Sprintf("\uE000%d\uE001", len(filled))
@@ -36,19 +36,19 @@ func (l lesson) render(markdown string, p walk.Part) string {
 	})
 	var b bytes.Buffer
 	if err := goldmark.Convert([]byte(markdown), &b); err != nil {
-		panic(fmt.Errorf("narration: %w", err)) // a buffer takes everything
+		panic(fmt.Errorf("narration: %w", err)) // writing to a Buffer cannot fail
 	}
 	return strings.NewReplacer(filled...).Replace(b.String())
 }
 
 // renderInline renders one paragraph without the element around it.
-func (l lesson) renderInline(markdown string, p walk.Part) string {
-	return strings.TrimSuffix(strings.TrimPrefix(strings.TrimSpace(l.render(markdown, p)), "<p>"), "</p>")
+func (l lessonChapter) renderInline(markdown string, p walk.Part) string {
+	return strings.TrimSuffix(strings.TrimPrefix(strings.TrimSpace(l.renderNarration(markdown, p)), "<p>"), "</p>")
 }
 
-// fillPlaceholder returns what the state has for a mark. A mark that the state cannot fill stays as it is,
-// and a test of the walkthroughs reports it.
-func (l lesson) fillPlaceholder(mark string, p walk.Part) (says string, isLong bool) {
+// fillPlaceholder returns the HTML for a placeholder in the state of p, and whether it may need a
+// line break. An invalid placeholder stays as it is, and a test of the walkthroughs reports it.
+func (l lessonChapter) fillPlaceholder(mark string, p walk.Part) (says string, isLong bool) {
 	m, err := p.Fill(mark)
 	text := html.EscapeString(m.Text)
 	switch {
@@ -65,9 +65,9 @@ func (l lesson) fillPlaceholder(mark string, p walk.Part) (says string, isLong b
 	return "<b>" + text + "</b>", true
 }
 
-// renderTerm returns a word of the glossary that explains itself. On paper it leads to the
-// list of words.
-func (l lesson) renderTerm(mark string) string {
+// renderTerm returns the HTML of a glossary term, with its explanation as a tip. In a handout it
+// links to the glossary instead.
+func (l lessonChapter) renderTerm(mark string) string {
 	name, word, ok := strings.Cut(mark, "|")
 	if !ok {
 		word = name
@@ -87,8 +87,10 @@ func (l lesson) renderTerm(mark string) string {
 	return fmt.Sprintf(`<dfn tabindex="0" aria-description="%s">%s</dfn>`, html.EscapeString(means), word)
 }
 
-// tags are the elements in a line of HTML.
-var tags = regexp.MustCompile(`<[^>]*>`)
+// htmlTagPattern matches an HTML tag.
+var htmlTagPattern = regexp.MustCompile(`<[^>]*>`)
 
 // stripTags returns the text of a line of HTML.
-func stripTags(line string) string { return html.UnescapeString(tags.ReplaceAllString(line, "")) }
+func stripTags(line string) string {
+	return html.UnescapeString(htmlTagPattern.ReplaceAllString(line, ""))
+}

@@ -9,8 +9,8 @@ package storyview
 import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
-// overview draws the parts of Ozone, and what they ask of each other.
-func overview() templ.Component {
+// ozoneOverview draws the parts of Ozone, and what they ask of each other.
+func ozoneOverview() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -31,7 +31,7 @@ func overview() templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = ozonePart("Client", "reads and writes files", nil).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ozoneComponentBox("Client", "reads and writes files", nil).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -39,7 +39,7 @@ func overview() templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = ozonePart("Ozone Managers", "know the names: buckets, and the files in them", []string{"om1", "om2", "om3"}).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ozoneComponentBox("Ozone Managers", "know the names: buckets, and the files in them", []string{"om1", "om2", "om3"}).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -47,7 +47,7 @@ func overview() templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = ozonePart("Datanodes", "keep the data, in containers with three replicas", []string{"d1", "d2", "d3", "d4"}).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ozoneComponentBox("Datanodes", "keep the data, in containers with three replicas", []string{"d1", "d2", "d3", "d4"}).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -55,7 +55,7 @@ func overview() templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = ozonePart("SCM", "knows which datanode has which container", []string{"scm1", "scm2", "scm3"}).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ozoneComponentBox("SCM", "knows which datanode has which container", []string{"scm1", "scm2", "scm3"}).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -67,7 +67,7 @@ func overview() templ.Component {
 	})
 }
 
-func ozonePart(name, job string, servers []string) templ.Component {
+func ozoneComponentBox(name, job string, servers []string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -17,55 +17,59 @@ import (
 	"interleave/web/internal/stepview"
 )
 
-// maxWay is the number of steps that play before a note. A recorded run can have thousands between two.
-const maxWay = 100
+// maxPlaybackSteps limits the steps that play before a reader's note. A recorded run can have
+// thousands between two notes.
+const maxPlaybackSteps = 100
 
-func (l lesson) isShared() bool { return l.at.Text != "" }
+// isReaderNote reports whether the chapter is one of a reader's notes, which the link carries.
+func (l lessonChapter) isReaderNote() bool { return l.at.Text != "" }
 
-// sharedWay returns the steps from the note before, or from where its run has parted from this one.
-func (l lesson) sharedWay() way {
+// notePlayback returns the steps that play before a reader's note: from the previous note, or from
+// where the runs of the two diverge.
+func (l lessonChapter) notePlayback() playback {
 	to := l.Shown.At
-	w := way{from: max(0, to.Step-maxWay), to: to.Step, isOptional: l.i == 0}
-	if l.i > 0 {
-		before := l.version.Chapters[l.i-1].Shown.At
+	w := playback{from: max(0, to.Step-maxPlaybackSteps), to: to.Step, isOptional: l.index == 0}
+	if l.index > 0 {
+		before := l.version.Chapters[l.index-1].Shown.At
 		w.from = max(w.from, notes.SharedSteps(before, to))
 		w.showsStart = before.Setup != to.Setup || before.Step != w.from
 	}
 	return w
 }
 
-// optional returns an attribute, unless its value is empty.
-func optional(name, value string) templ.Attributes {
+// attrIfNotEmpty returns an attribute, unless its value is empty.
+func attrIfNotEmpty(name, value string) templ.Attributes {
 	if value == "" {
 		return nil
 	}
 	return templ.Attributes{name: value}
 }
 
-// sharedPage is the page of a note. It has the packed notes in its form, and not in each link.
-type sharedPage struct {
+// notePage is the page of a reader's note. It has the packed notes once, in its form, and not in
+// each link.
+type notePage struct {
 	Page
 	stop    notes.Stop
 	verdict stepview.Verdict
-	jump    string // how the note leaves the run of the one before
+	jump    string // says how the note's run differs from that of the previous note
 
 	hasLongNote bool // some note of the link would push the stage out of sight
 }
 
-func (v View) sharedChapter(c resolvedChapter, link func(string) string, short page.ShortForm) sharedPage {
+func (v View) buildNotePage(c resolvedChapter, link func(string) string, short page.ShortForm) notePage {
 	i, _ := walk.Find(c.whole.Abouts(), c.at)
 	stop := c.stops[i]
 	drawn := stage.New(c.at.Scenario, v.Replays.Replay(stop.State.Setup, stop.State.Schedule), stop.State.Step, stop.State.Step)
 	c.whole.Chapters[i].Shown = walk.NewPart(stop.State, "", stop.Cells(drawn.Scene)...)
 
-	p := sharedPage{Page: v.Chapter(c.whole, c.at, link, short), stop: stop}
-	step := stepview.NewRun(v.Places, v.Replays, p.lesson.state(), v.OnFailure).Page("", short)
+	p := notePage{Page: v.Chapter(c.whole, c.at, link, short), stop: stop}
+	step := stepview.NewRun(v.Places, v.Replays, p.lesson.shownState(), v.OnFailure).Page("", short)
 	p.verdict, p.Notices, p.Sheets, p.Heading = step.Headline.Verdict, step.Notices, step.Sheets, step.Heading
 	p.Report = places.Report(v.Places, stop.State.Setup, "", map[page.Section]string{page.SectionStep: p.Stepping}) // it is not the report's walkthrough
 	if stop.Problem != "" {
 		p.Notices = append(p.Notices, page.Notice{Text: stop.Problem})
 	}
-	if p.hasLongNote = slices.ContainsFunc(c.stops, isLong); i > 0 {
+	if p.hasLongNote = slices.ContainsFunc(c.stops, isLongNote); i > 0 {
 		p.jump = stop.Jump(c.stops[i-1], setupwords.Whole)
 		p.Say = strings.TrimSpace(p.Say + " " + p.jump)
 	}
@@ -75,8 +79,8 @@ func (v View) sharedChapter(c resolvedChapter, link func(string) string, short p
 	return p
 }
 
-// isLong reports whether a note needs more lines than there are above the stage.
-func isLong(stop notes.Stop) bool {
+// isLongNote reports whether a note needs more lines than there are above the stage.
+func isLongNote(stop notes.Stop) bool {
 	const mostLines, lineLength = 4, 70
 	lines := 0
 	for line := range strings.Lines(stop.Text) {
@@ -85,18 +89,18 @@ func isLong(stop notes.Stop) bool {
 	return lines > mostLines
 }
 
-// legend explains the stage.
-func (p sharedPage) legend() templ.Component {
+// stageLegend returns the legend of the marks on the stage.
+func (p notePage) stageLegend() templ.Component {
 	if p.lesson.at.Scenario.FromFile() {
 		return stage.TreeLegend(false)
 	}
 	return p.stage.UsedLegend(p.lesson.stageOptions(p.stage, ""))
 }
 
-// wayBack returns the chapter to which a step page leads back. Its links have no room for notes,
-// so static/walks.js keeps the way back to those.
-func (l lesson) wayBack() address.Chapter {
-	if l.isShared() {
+// returnAddress returns the chapter to which a step page leads back. It is empty for a reader's
+// note: links have no room for notes, so static/walks.js remembers that address.
+func (l lessonChapter) returnAddress() address.Chapter {
+	if l.isReaderNote() {
 		return address.Chapter{}
 	}
 	return l.at.Plain()

@@ -8,95 +8,99 @@ import (
 	"interleave/engine/address"
 )
 
-// way is the steps that play on the stage while a text stays.
-type way struct {
+// playback is the range of steps that play on the stage while the text stays. An address within it
+// has Way set.
+type playback struct {
 	from, to   int  // the steps where it begins and ends; equal if there is nothing to play
-	showsStart bool // the reader has not yet seen the step from, because a flip has changed it
+	showsStart bool // playback begins by showing step from, which the reader has not seen
 	isOptional bool // it plays only when the reader asks
 }
 
-// way returns the steps that lead to the part that the page shows: from the reader's turn, or from
-// the chapter before. The chapter after the opening plays from the start, and a summary of another
-// run offers all of that run.
-func (l lesson) way() way {
-	if l.isShared() {
-		return l.sharedWay()
+// playbackRange returns the steps that lead to the part shown: from the reader's turn, or from the
+// previous chapter. The chapter after the opening harm plays from the start, and a summary offers
+// its whole run.
+func (l lessonChapter) playbackRange() playback {
+	if l.isReaderNote() {
+		return l.notePlayback()
 	}
-	part := l.part()
+	part := l.shownPart()
 	end := part.At.Step
-	none := way{from: end, to: end}
-	if d := l.detour(); d != nil {
-		return way{from: d.From, to: end, showsStart: !l.isOnRival()}
+	none := playback{from: end, to: end}
+	if d := l.chosenDetour(); d != nil {
+		return playback{from: d.From, to: end, showsStart: !l.showsHarmlessOrder()}
 	}
-	if l.isDone() && l.Move != nil && l.Move.IsFlip() {
+	if l.isTurnDone() && l.Move != nil && l.Move.IsFlip() {
 		flipped := l.Move.At
 		if flipped.Setup != part.At.Setup || flipped.Step > end || !slices.Equal(flipped.Schedule[:flipped.Step], part.At.Schedule[:flipped.Step]) {
 			return none
 		}
-		return way{from: flipped.Step, to: end, showsStart: true}
+		return playback{from: flipped.Step, to: end, showsStart: true}
 	}
 	previous := l.Before
 	switch {
-	case l.isDone():
+	case l.isTurnDone():
 	case l.Summary:
-		return way{to: end, isOptional: true}
-	case l.i == 0:
+		return playback{to: end, isOptional: true}
+	case l.index == 0:
 		return none
 	default:
-		previous = l.version.Chapters[l.i-1].Shown
+		previous = l.version.Chapters[l.index-1].Shown
 	}
 	if step, fresh, back := part.Since(previous); !fresh && !back {
-		return way{from: step, to: end}
+		return playback{from: step, to: end}
 	}
-	if l.i == 1 && l.hasOpening() && !l.isDone() { // back from the harm to the start
-		return way{to: end, showsStart: true}
+	if l.index == 1 && l.beginsWithHarm() && !l.isTurnDone() { // back from the harm to the start
+		return playback{to: end, showsStart: true}
 	}
 	return none
 }
 
-// playAttrs tells the script which steps to play before it shows the end of the lesson's way.
-func (l lesson) playAttrs(first int) templ.Attributes {
-	w := l.way()
+// playbackAttrs returns the attributes that make the script play the steps from first to the end of
+// the playback, or nil if there are none.
+func (l lessonChapter) playbackAttrs(first int) templ.Attributes {
+	w := l.playbackRange()
 	if first >= w.to {
 		return nil
 	}
-	return templ.Attributes{"data-first": first, "data-last": w.to, "data-end": l.url(l.end())}
+	return templ.Attributes{"data-first": first, "data-last": w.to, "data-end": l.addressURL(l.addressAfterPlayback())}
 }
 
-// arrivalAttrs are the attributes of a control that leads to another address of the walkthrough.
-func (l lesson) arrivalAttrs(at address.Chapter) templ.Attributes {
-	next := l.newLesson(l.whole, at)
-	switch w := next.way(); {
-	case w.isOptional || next.isOpen() && next.Name == l.Name:
+// playbackAttrsFor returns the attributes with which a control plays the steps that lead to another
+// address of the walkthrough, or nil if none should play.
+func (l lessonChapter) playbackAttrsFor(at address.Chapter) templ.Attributes {
+	next := l.newLessonChapter(l.whole, at)
+	switch w := next.playbackRange(); {
+	case w.isOptional || next.isTurnPending() && next.Name == l.Name:
 		return nil
-	case w.showsStart || next.Name == l.Name && (next.isOnRival() && l.isDone() || l.isOnRival() && next.isDone()):
-		return next.playAttrs(w.from)
+	case w.showsStart || next.Name == l.Name && (next.showsHarmlessOrder() && l.isTurnDone() || l.showsHarmlessOrder() && next.isTurnDone()):
+		return next.playbackAttrs(w.from)
 	default:
-		return next.playAttrs(w.from + 1)
+		return next.playbackAttrs(w.from + 1)
 	}
 }
 
-// nextAttrs are those of the main button. It plays nothing if it only skips to the end of the way.
-func (l lesson) nextAttrs(at address.Chapter) templ.Attributes {
-	if at == l.end() {
+// nextButtonAttrs returns the playback attributes of the main button. It plays nothing if it only
+// skips to the end of the current playback.
+func (l lessonChapter) nextButtonAttrs(at address.Chapter) templ.Attributes {
+	if at == l.addressAfterPlayback() {
 		return nil
 	}
-	return l.arrivalAttrs(at)
+	return l.playbackAttrsFor(at)
 }
 
-// end returns the address at the end of the way.
-func (l lesson) end() address.Chapter {
+// addressAfterPlayback returns the chapter's address once its steps have played.
+func (l lessonChapter) addressAfterPlayback() address.Chapter {
 	at := l.at
 	at.Way, at.Step = false, 0
 	return at
 }
 
-// onWay returns the address of a step of the way.
-func (l lesson) onWay(step int) address.Chapter {
-	at := l.end()
-	if step < l.way().to {
+// addressAtPlaybackStep returns the address that shows one step of the playback.
+func (l lessonChapter) addressAtPlaybackStep(step int) address.Chapter {
+	at := l.addressAfterPlayback()
+	if step < l.playbackRange().to {
 		at.Way, at.Step = true, step
-		if l.detour() == nil && at.Guess != ownOrder {
+		if l.chosenDetour() == nil && at.Guess != ownOrderGuess {
 			at.Guess = ""
 		}
 	}

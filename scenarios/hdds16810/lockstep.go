@@ -27,19 +27,19 @@ func (m *model) lockstepMachine() engine.Machine {
 }
 
 // pairAction returns an action of both setups. A raise happens in whichever of the two raises
-// something. Every other event must be possible in both.
+// something, and only a patched peer answers in two steps. Every other event must be possible in both.
 func pairAction(a, twin action) engine.Action[statePair] {
 	c := engine.Action[statePair]{Name: a.Name, Key: a.Key, Group: a.Group, Fair: a.Fair, Each: a.Each, Label: a.Label, Ozone: a.Ozone, Absent: a.Absent}
-	raise := a.Name == "raise"
+	raise, serve := a.Name == "raise", a.Name == "serve"
 	c.Unless = func(p *statePair, at engine.At) engine.Reason {
 		here, shipped := a.Unless(&p.here, at), twin.Unless(&p.shipped, at)
 		switch {
 		case here.Well() && shipped.Well() || raise && shipped.Well():
 			return engine.Reason{}
-		case !here.Well() || raise:
+		case !here.Well() || raise || serve:
 			return here
 		}
-		return engine.Because("as shipped, it first raises its BCSID")
+		return engine.Because("without the patch, it first raises its BCSID")
 	}
 	c.Do = func(p *statePair, at engine.At, r *engine.Recorder) {
 		if twin.Unless(&p.shipped, at).Well() {
@@ -55,7 +55,7 @@ func pairAction(a, twin action) engine.Action[statePair] {
 				return a.Says(&p.here, at)
 			}
 			w := twin.Says(&p.shipped, at)
-			w.Sentence += ", only as shipped"
+			w.Sentence += ", but only in the compared run"
 			return w
 		}
 	}

@@ -39,16 +39,16 @@ func TestCauseFollowsThePath(t *testing.T) {
 		{"hdds-17579?p=limit", "fresh-allow-follower", "startup entry as applied", "goes to Ratis"},
 		{"hdds-17579?p=limit-single", "fresh-allow-follower", "commit index", "goes to Ratis"},
 		{"hdds-17579?p=limit-terms", "fresh-leader-only", "startup entry as applied", "when the read arrives"},
-		{"hdds-17579?p=stuck", "idle-leader-ready", "HDDS-10546", ""},
+		{"hdds-17579?p=stuck", "idle-leader-ready", "HDDS-10546", "adds that condition"},
 		{"hdds-16810?p=report", "bcsid-held", "partly repaired", "Both datanodes"},
 		{"hdds-16810?p=closed", "closed-complete", "partly repaired", "Both datanodes"},
 		{"hdds-16810?p=release-b", "bcsid-held", "each block", "clean round"},
 		{"hdds-16810?p=over-claim", "bcsid-held", "partly repaired", "Both datanodes"},
 		{"hdds-16810?v=layout.suite.d1-start.4.failures.1&e=st2-1-3.f2-1.fr2-1-01", "no-read-of-hole", "committed at BCSID 0", "every version"},
-		{"hdds-16810?v=d1-start.4.damage.on&e=dm1-01-x", "bcsid-good", "damaged on disk", "every version"},
-		{"hdds-16810?p=limit-order", "bcsid-converges", "d2 starts with the last block, so no order of its peers helps it. d3 pulled the last block from d2", "limits a raise"},
+		{"hdds-16810?v=d1-start.4.damage.on&e=dm1-01-x", "bcsid-good", "disk fault", "every version"},
+		{"hdds-16810?p=limit-order", "bcsid-converges", "d2 has the highest block from the start, so no order of its peers helps it. d3 got the highest block from d2", "limits a raise"},
 		{"hdds-16810?p=never", "bcsid-converges", "sent no BCSID", "does not cap"},
-		{"hdds-17458?v=pause.on.guard.on&e=p1", "progress", "om1 has paused", ""},
+		{"hdds-17458?v=pause.on.guard.on&e=p1", "progress", "flush thread of om1", ""},
 		{"hdds-17458?v=om1.cache-over-db.om2.cache-over-db&e=a1.a1.a1.a1", "state-agreement", "", ""},
 		{"hdds-16804?p=limit", "no-expired-loss", "deadline", "same term"},
 		{"hdds-16832?p=limit-waiting", "one-failure-tolerated", "next notification", "not the cause"},
@@ -65,6 +65,28 @@ func TestCauseFollowsThePath(t *testing.T) {
 		if why.Rule != c.rule || !fits(why.Cause, c.cause) || !fits(why.Patch, c.patch) {
 			t.Errorf("%s: want %q and %q in %+v", c.link, c.cause, c.patch, why)
 		}
+	}
+}
+
+// TestPresetsExplainThemselves wants the model's own cause and patch for the main rule of each preset.
+func TestPresetsExplainThemselves(t *testing.T) {
+	reports := scenarios.All()
+	for _, s := range reports {
+		for _, p := range s.Presets {
+			setup, schedule, _ := s.Preset(p.Name)
+			f := analysis.Predict(nil, setup, schedule)
+			if why := f.Why(f.RuleAt(f.Trace.Len())); !s.Draft && why.Rule != "" && (why.Cause == "" || why.Patch == "") {
+				t.Errorf("%s, %s: %+v", s.ID, p.Name, why)
+			}
+		}
+	}
+}
+
+func TestLockstepFollowsAnAnswerInTwoSteps(t *testing.T) {
+	const run = ".d1-start.gone-b0.grain.fine-2&e=st2-1-3.st1-2-3.st3-1-2"
+	alone, paired := forecastOf(t, scenarios.All(), patched16810+run), forecastOf(t, scenarios.All(), patched16810+".lockstep.on"+run)
+	if alone.End != analysis.Harm || paired.End != alone.End {
+		t.Errorf("the run ends %s, but %s beside its twin", alone.End, paired.End)
 	}
 }
 

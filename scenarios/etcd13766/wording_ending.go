@@ -24,7 +24,7 @@ func newEnding(setup engine.Setup) engine.Ending {
 				Effect: kit.Text("The member's revision is higher than its WAL implies.")},
 			{Name: "all-committed", Label: "key missing", Risk: "a member can miss a key", Threat: kit.Text("a member will never get a key")},
 			{Name: "atomic", IsCause: true, Cause: n.causeText, Held: n.timingText, Patch: n.patchText,
-				Effect: kit.Text("The next commit makes the index fit the data again, unless the member crashes first.")},
+				Effect: kit.Text("That can do harm if the member crashes before a commit has corrected its disk.")},
 		},
 		IsRestored: n.isRestored, Spent: n.spentBudgets, Well: n.goodEndingText, Acts: n.describeChangeFromShipped, Instead: n.describeBlockedEvent,
 	}
@@ -119,7 +119,7 @@ func (n narrator) causeText(at engine.Moment) string {
 func (n narrator) patchText(at engine.Moment) string {
 	return map[tearKind]string{
 		byEarlyIndex: underOneLock, byLateIndex: underOneLock,
-		byDefragmentation: "The fix in 3.5.3 does not cover that. Since 3.5.6 a defragmentation stores the index, too.",
+		byDefragmentation: "The patch, which is 3.5.3, does not cover that. Only from 3.5.6 on does a defragmentation store the index.",
 	}[n.tearCause(at)]
 }
 
@@ -161,7 +161,8 @@ func (n narrator) describeChangeFromShipped(at engine.Moment, shipped engine.Tra
 	s, other := stateAt(at, at.Step), engine.StateAt[state](shipped, at.Step)
 	for i := range n.memberCount {
 		if here, there := s.members[i].disk.consistentIndex, other.members[i].disk.consistentIndex; here != there && members[i].Name == at.Trace.Event(at.Step).Component {
-			return fmt.Sprintf("%s commits consistent index %d, where it would have committed %d", members[i].Name, here, there)
+			isAtSameEntry := s.members[i].appliedIndex == other.members[i].appliedIndex // or else the runs have parted before
+			return fmt.Sprintf("%s commits consistent index %d", members[i].Name, here) + kit.Only(isAtSameEntry, fmt.Sprintf(", where it would have committed %d", there))
 		}
 	}
 	return ""
@@ -177,7 +178,7 @@ func (n narrator) describeBlockedEvent(at engine.Moment) string {
 		if next := r.appliedIndex + 1; event.Action == "skip" {
 			return fmt.Sprintf("%s must apply entry %d, because its consistent index is %d", event.Component, next, r.memory.consistentIndex)
 		} else if r.memory.consistentIndex >= next && (event.Action == "begin" || event.Action == "write") {
-			return fmt.Sprintf("%s will not apply entry %d, because its consistent index is %d", event.Component, next, r.memory.consistentIndex)
+			return fmt.Sprintf("%s need not apply entry %d, because its consistent index is %d", event.Component, next, r.memory.consistentIndex)
 		}
 	}
 	return ""

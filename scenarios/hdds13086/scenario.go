@@ -18,12 +18,13 @@ var files embed.FS
 func Scenario() *engine.Scenario {
 	return kit.Report(files, engine.Scenario{
 		ID: "hdds-13086", Issue: "HDDS-13086", Revision: 1,
-		System:   systems.Ozone(),
-		Area:     "Datanode",
-		Standing: engine.Standing{Commit: "08c565a3", Date: "2025-08-06", Fixed: true, Release: "2.1.0", Unreleased: true},
-		Title:    "One container is reconciled twice at once",
-		Impact:   "Two threads of a datanode work on the same replica.",
-		Rests:    []string{"04", "05"},
+		System:     systems.Ozone(),
+		Area:       "Datanode",
+		Standing:   engine.Standing{Commit: "08c565a3", Date: "2025-08-06", Fixed: true, Release: "2.1.0", Unreleased: true},
+		Unreleased: true,
+		Title:      "One container is reconciled twice at once",
+		Impact:     "Two threads of a datanode work on the same replica.",
+		Rests:      []string{"04", "05"},
 		Mechanic: "SCM lists the other replicas of a container as peers in each reconcile command, and the list changes when a replica moves. " +
 			"A datanode took two commands with different peers for different tasks, so it ran both at once. " +
 			"With the fix the later command is a duplicate. It is dropped, and so is the peer that only it lists.",

@@ -7,16 +7,17 @@ import (
 )
 
 func ending(u engine.Setup) engine.Ending {
-	lostPeer := engine.RuleEnding{Name: "no-lost-peer", Label: "peer missed", Risk: "d1 can miss a peer",
+	lostPeer := engine.RuleEnding{Name: "no-lost-peer", Label: "peer missed", Risk: "d1 can drop a needed command",
 		Broken: func(at engine.Moment) string { return "d1 does not ask its peer " + missedPeer(at) },
 		Threat: func(at engine.Moment) string { return "d1 will not ask " + missedPeer(at) },
-		Cause:  kit.Text("Tasks are equal if they have the same container. So d1 drops the second command, and with it the peer that only it lists."),
+		Cause:  kit.Text("Tasks are equal if they have the same container. So d1 drops a later command, although only that one lists the new peer."),
 		Effect: missEffect,
-		Patch:  kit.Text("This comes with the fix, which compares only the container."),
+		Patch:  kit.Text("The patch causes this. Without it, commands that list other peers are no duplicates, and both run."),
 	}
 	if versions[u.Get("d1")].givesUp {
+		lostPeer.Risk = "d1 can give up too early"
 		lostPeer.Cause = kit.TextIf(hasGivenUp, "This version ends a reconciliation at the first peer that has no replica any more.")
-		lostPeer.Patch = kit.TextIf(hasGivenUp, "Since HDDS-13519 d1 goes on with the next peer.")
+		lostPeer.Patch = kit.TextIf(hasGivenUp, "The patch is about two tasks at once. It is HDDS-13519 that lets d1 go on with the next peer, and the patched version has that too.")
 	}
 	askedInTheEnd := lostPeer
 	askedInTheEnd.Name = "asked-in-the-end"
@@ -34,10 +35,11 @@ func ending(u engine.Setup) engine.Ending {
 			return at.Rule == lostPeer.Name && everyListedPeerIsAsked(engine.StateAt[state](at.Trace, at.Step)).Well()
 		},
 		Healed: func(at engine.Moment) string {
-			return "d1 missed " + missedPeer(at) + ", and has asked it for a later command."
+			return "d1 missed " + missedPeer(at) + " at first. A later command has made it ask that peer."
 		},
-		Well: kit.Text("d1 runs one task at a time, and asks every peer"),
+		Well: kit.Text("d1 runs one task at a time, and asks every listed peer"),
 		Acts: patchEffect, Spent: spentBudgets,
+		IsOtherProblem: func(at engine.Moment) bool { return at.Rule != "one-at-a-time" && hasGivenUp(at) },
 	}
 }
 
@@ -63,7 +65,7 @@ func hasGivenUp(at engine.Moment) bool {
 	return kit.Onset(at.Harm, func(step int) bool { return kit.Happens(at.Trace, step, "give-up") }) >= 0
 }
 
-// patchEffect says what a step has done otherwise than as shipped.
+// patchEffect says what a step has done otherwise than without the patch.
 func patchEffect(at engine.Moment, shipped engine.Trace) string {
 	here, there := &engine.StateAt[state](at.Trace, at.Step).d1, &engine.StateAt[state](shipped, at.Step).d1
 	switch action := at.Trace.Event(at.Step).Action; {
@@ -77,5 +79,8 @@ func patchEffect(at engine.Moment, shipped engine.Trace) string {
 	return ""
 }
 
-// spentBudgets names the commands once SCM has sent them all.
-func spentBudgets(at engine.State) string { return kit.Only(at.(state).commandsLeft == 0, "commands") }
+// spentBudgets names the commands once SCM has sent them all, and the moves after the only one.
+func spentBudgets(at engine.State) string {
+	s := at.(state)
+	return kit.Budgets(kit.Only(s.commandsLeft == 0, "commands"), kit.Only(s.hasMoved, "moves"))
+}

@@ -113,7 +113,7 @@ func (m *model) liveBlocksAreKept(s *state) engine.Reason {
 func (m *model) everyOMFlushesLog(s *state) engine.Reason {
 	for x := range s.oms {
 		if !m.hasFlushedLog(&s.oms[x]) {
-			return engine.Because("om{0} has not flushed the whole log ~ om{0} never flushes the whole log"+highlightRows, x+1)
+			return engine.Because("om{0} has not flushed the whole log ~ om{0} never stays up with the whole log applied and flushed"+highlightRows, x+1)
 		}
 	}
 	return engine.Reason{}

@@ -212,7 +212,7 @@ func (m *model) outlookSentence(s *state) string {
 		}
 		return engine.Because(text, node+1, int(e.container), int(f.task.Term), int(f.term)).Say(nil)
 	}
-	if allDone {
+	if allDone && !m.setup.Is("kinds", "peers") { // a command with other peers may have been dropped
 		return "The work of every command so far is done."
 	}
 	return ""

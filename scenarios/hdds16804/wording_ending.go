@@ -26,11 +26,11 @@ func ending(u engine.Setup) engine.Ending {
 				Effect: kit.Text("Two threads work on one container at the same time."),
 				Patch:  kit.TextIf(n.hasWiderKey, "The patch leaves task equality as it is shipped, so a duplicate of a running task does not start beside it.")},
 			{Name: "no-stale-start", Label: "old task starts", Risk: "a task of an old term can start", Threat: kit.Text("a task of an old term will start"),
-				Broken: kit.Text("a task of an old term starts"),
-				Cause:  kit.TextIf(n.lacksTermCheck, "This version does not compare a task's term with the leader's when the task gets a thread."),
-				Patch:  kit.TextIf(n.lacksTermCheck, "The patch keeps that check.")},
+				Broken: kit.Text("a task of an old term starts"), Effect: kit.Text("The datanode starts a task that a deposed leader of SCM has ordered."),
+				Cause: kit.TextIf(n.lacksTermCheck, "This version does not compare a task's term with the leader's when the task gets a thread."),
+				Patch: kit.TextIf(n.lacksTermCheck, "The patch keeps that comparison, so such a task is dropped.")},
 		},
-		IsRestored: n.isRestored, Spent: n.spentBudgets, Well: n.goodEnding, Healed: n.healedSentence, Acts: n.patchEffect, Instead: n.skippedEventHeadline,
+		IsRestored: n.isRestored, Spent: n.spentBudgets, Well: n.goodEnding, Healed: n.healedSentence, Acts: n.patchEffect,
 	}
 }
 
@@ -167,6 +167,8 @@ func (n narrator) lossCause(at engine.Moment) string {
 	switch v := n.rules[e.node-1].Version; {
 	case task.Term == e.term && e.has(duplicateOfExpired), task.Term < e.term && !v.ChecksTerm:
 		return drops + "whose deadline has passed. Equality ignores the deadline, so both go."
+	case task.Term < e.term && !v.KeepsEqual && n.timePasses:
+		return drops + "whose deadline has passed or whose term is old. Equality ignores both, so command and task go."
 	case task.Term < e.term && !v.KeepsEqual:
 		return drops + "of an old term. Equality ignores the term, so both go."
 	}
@@ -200,15 +202,17 @@ func hasTask(d *datanode.Datanode, place datanode.Place, task *datanode.Command)
 	return false
 }
 
-// lossEffect says whether SCM repeats a lost command.
+// lossEffect says whether SCM repeats a lost command, and why the loss shows at a step about another one.
 func (n narrator) lossEffect(at engine.Moment) string {
-	switch e := lostRequest(at); {
-	case e == nil:
+	e := lostRequest(at)
+	if e == nil {
 		return ""
-	case e.work.FromManager():
-		return "The repair is delayed until SCM's pending operation times out, after 12 minutes by default."
 	}
-	return "The reconcile command is lost, and SCM does not repeat it by itself."
+	late := kit.Only(!kit.Happens(at.Trace, at.Harm, "cleanup", "dispatch"), fmt.Sprintf("d%d has nothing left to do, and has never run a command that it dropped earlier. ", e.node))
+	if e.work.FromManager() {
+		return late + "The repair is delayed until SCM's pending operation times out, after 12 minutes by default."
+	}
+	return late + "The reconcile command is lost, and SCM does not repeat it by itself."
 }
 
 // lossPatch says what the patch does about a lost command.
@@ -267,30 +271,20 @@ func (n narrator) goodEnding(at engine.Moment) string {
 	case "no-stale-start":
 		return "no task starts whose term is known to be old"
 	}
-	noLoss := kit.Only(!n.timePasses, "no command of the current leader is lost") // or else one may have expired
+	noLoss := "no command of the current leader is lost" + kit.Only(n.timePasses, ", unless it expires")
 	if at.Acts < 0 || at.Trace.Event(at.Acts).Action != "dispatch" {
 		return noLoss
 	}
 	rules := n.rulesOf(at.Trace, at.Acts)
 	c, _, _ := n.dispatchedAt(at.Trace, at.Acts, rules)
 	kept := request{node: rules.Number, container: c.Container, work: c.Kind.Work(), term: c.Term}
-	if !isMadeGood(stateAt(at, at.Step), &kept) {
-		return noLoss
+	switch s := stateAt(at, at.Step); {
+	case isMadeGood(s, &kept):
+		return fmt.Sprintf("%s keeps the command, and %ss c%d", rules.Name(), workVerb(kept.work), c.Container)
+	case s.requests.find(kept.node, kept.container, kept.work, kept.term).has(expired):
+		return fmt.Sprintf("%s keeps the command, but it expires before it runs", rules.Name())
 	}
-	return fmt.Sprintf("%s keeps the command, and %ss c%d", rules.Name(), workVerb(kept.work), c.Container)
-}
-
-// skippedEventHeadline says why a step about a task does not happen in this version.
-func (n narrator) skippedEventHeadline(at engine.Moment) string {
-	event := at.Trace.Event(at.Step)
-	if event.Absent != "" {
-		return ""
-	}
-	return map[string]string{
-		"pick":    kit.Only(len(stateAt(at, at.Step).nodes[n.rulesOf(at.Trace, at.Step).Number-1].In(datanode.Waiting)) == 0, event.Component+" has no task left to start"),
-		"finish":  event.Component + " never started this task, or has finished it",
-		"cleanup": event.Component + " has no such task to drop",
-	}[event.Action]
+	return noLoss
 }
 
 // spentBudgets names the commands if SCM could send another one, and the terms if it is in the last one.

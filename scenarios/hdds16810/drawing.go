@@ -197,7 +197,7 @@ func (m *model) peerPlaces(s *state, i int8) []scene.Place {
 
 // firstDifference compares the chunks of all replicas, and then their container BCSIDs.
 func (m *model) firstDifference(s *state) engine.Reason {
-	var bcsids engine.Reason
+	var damage, bcsids engine.Reason
 	first := -1
 	for i := range m.nodeCount {
 		r := &s.nodes[i].replica
@@ -209,13 +209,21 @@ func (m *model) firstDifference(s *state) engine.Reason {
 		}
 		other := &s.nodes[first].replica
 		for c := range m.layout.Chunks() {
-			if a, b := other.Chunks[c], r.Chunks[c]; chunkStates[a] != chunkStates[b] {
-				return engine.Because("chunk {0} is {1:chunk} on d{2} and {3:chunk} on d{4}", datanode.ChunkNumber(c), int(a), first+1, int(b), i+1)
+			a, b := other.Chunks[c], r.Chunks[c]
+			switch why := engine.Because("chunk {0} is {1:chunk} on d{2} and {3:chunk} on d{4}", datanode.ChunkNumber(c), int(a), first+1, int(b), i+1); {
+			case chunkStates[a] == chunkStates[b]:
+			case a == datanode.ChunkGood || b == datanode.ChunkGood:
+				return why
+			case damage.Well(): // neither has it, which is hard to see as a difference
+				damage = why
 			}
 		}
 		if bcsids.Well() && other.BCSID != r.BCSID {
 			bcsids = engine.Because("d{0} has container BCSID {1}, and d{2} has {3}", first+1, int(other.BCSID), i+1, int(r.BCSID))
 		}
+	}
+	if !damage.Well() {
+		return damage
 	}
 	return bcsids
 }

@@ -150,6 +150,9 @@ func (n narrator) claimHeadline(at engine.Moment) string {
 	if r.Chunks[c].Listed() {
 		return fmt.Sprintf("%s counts as healthy, but its chunk %d is damaged", nodeName(i), datanode.ChunkNumber(c))
 	}
+	if end := &stateAt(at, at.Trace.Len()).nodes[i].replica; end.BCSID != r.BCSID && end.Chunks[c] != datanode.ChunkGood { // the number would soon be out of date
+		return fmt.Sprintf("%s claims chunk %d, which it lacks", nodeName(i), datanode.ChunkNumber(c))
+	}
 	return fmt.Sprintf("%s claims BCSID %d without chunk %d", nodeName(i), r.BCSID, datanode.ChunkNumber(c))
 }
 
@@ -170,15 +173,15 @@ func (n narrator) claimCause(at engine.Moment) string {
 	case unknownClaim:
 		return ""
 	case byDamage:
-		return "A chunk is damaged on disk. Its replica counts as healthy until a scan finds that."
+		return "A disk fault damages a chunk. Its replica counts as healthy until a scan finds that."
 	case byCommitZero:
 		return "In the layout of Ozone's tests block 0 is committed at BCSID 0. A part of that block has BCSID 0 too, so no check can reject the read."
 	}
 	return fmt.Sprintf(map[claimKind]string{
 		byEachBlock: "%s raises its container BCSID with each block that it pulls from %s, whatever its other blocks lack.",
 		byPeerBlock: "After a clean round %s raises its container BCSID to the highest block BCSID that it has pulled. But %s, itself partly repaired, serves blocks above its own container BCSID.",
-		byPeerClaim: "%s lacks a chunk that %s lacks too, so it sees nothing to pull. The container BCSID of that peer was too high already.",
-		byOmission:  "%[2]s has lost a chunk, so its Merkle tree does not list it. %[1]s sees nothing to pull, and counts the round as clean.",
+		byPeerClaim: "%s lacks a chunk that %s lacks too, so it never learns of it. The container BCSID of that peer was too high already.",
+		byOmission:  "Once a scan finds that %[2]s has lost a chunk, its Merkle tree omits it. So %[1]s never learns of that chunk, and counts the round as clean.",
 		byOlderTree: "%s compares with an old Merkle tree of %s, which does not list the missing chunk yet. So the round counts as clean.",
 	}[c.kind], nodeName(c.node), nodeName(c.peer))
 }
@@ -199,9 +202,8 @@ func (n narrator) claimEffect(at engine.Moment) string {
 	i, c := n.blamedChunk(at)
 	r := &stateAt(at, at.Harm).nodes[i].replica
 	if r.Chunks[c].Listed() {
-		end := stateAt(at, at.Trace.Len())
-		return kit.Only(end.nodes[i].replica.State == datanode.Unhealthy && !n.isIntactSomewhere(end, c),
-			fmt.Sprintf("A scan marks %s UNHEALTHY later, but no replica has chunk %d intact.", nodeName(i), datanode.ChunkNumber(c)))
+		return fmt.Sprintf("%s claims chunk %d, which is damaged.", nodeName(i), datanode.ChunkNumber(c)) +
+			kit.Only(!n.isIntactSomewhere(stateAt(at, at.Harm), c), " No replica has it intact, so a scan can only mark the replica UNHEALTHY.")
 	}
 	return kit.Only(r.State == datanode.QuasiClosed,
 		fmt.Sprintf("%s claims chunk %d, which it lacks. SCM goes by such claims when it picks the replicas to close and to copy.", nodeName(i), datanode.ChunkNumber(c)))
@@ -217,7 +219,7 @@ func (n narrator) claimPatch(at engine.Moment) string {
 		byDamage:     "A disk fault does this in every version. The patch is about what a reconciliation claims.",
 		byCommitZero: "This comes from the layout, and is the same in every version.",
 		byEachBlock:  "Since HDDS-15542 the container BCSID rises only after a clean round. The patch also caps it at the peer's container BCSID.",
-		byPeerBlock:  caps + " Both datanodes need the patch.",
+		byPeerBlock:  caps + " Both datanodes need the patch before that round.",
 		byPeerClaim:  inVain, byOmission: inVain, byOlderTree: inVain,
 	}[n.claimOf(at).kind]
 }

@@ -27,9 +27,12 @@ func ending(u engine.Setup) engine.Ending {
 			{Name: "closable", Label: "stays open", Risk: "a replica can get stuck"},
 			{Name: "data-converges", Label: "stays behind", Risk: "a replica can get stuck"},
 			{Name: "patch-only-lowers", Label: "raised higher", Risk: "a BCSID can rise higher here",
-				Broken: kit.Text("a replica is not where the same run leaves it without the patch"), Threat: kit.Text("a replica will not be where it is without the patch")},
+				Broken: kit.Text("a BCSID or a chunk differs from the run without the patch"), Threat: kit.Text("a BCSID or a chunk will differ from the run without the patch"),
+				Cause:  kit.Text("This version raises a container BCSID where the code without the patch does not."),
+				Effect: kit.Text("This run compares each replica with its twin without the patch. One now has a higher BCSID than its twin, or other data."),
+				Patch:  kit.Text("The patch only caps a raise, so no BCSID is higher than without it.")},
 		},
-		IsRestored: n.isRestored, UsedUp: n.missingCommands, Spent: n.spentBudgets, RightlyDiffers: n.harmlessDifference,
+		IsRestored: n.isRestored, UsedUp: n.missingCommands, Spent: n.spentBudgets, Halted: n.describeDestroyedChunks, RightlyDiffers: n.harmlessDifference,
 		Well: n.goodEnding, Healed: n.healedSentence, Acts: n.patchEffect, Instead: n.skippedRaiseHeadline, Limit: n.knownLimit, IsOtherProblem: n.isOtherProblem,
 	}
 }
@@ -129,13 +132,16 @@ func (n narrator) stallHeadline(at engine.Moment) string {
 	case len(stuck) == 1:
 		return fmt.Sprintf("%s has every chunk, but stays at BCSID %d", nodeName(stuck[0]), s.nodes[stuck[0]].replica.BCSID)
 	case len(stuck) > 1:
-		var names []string
-		for _, i := range stuck {
-			names = append(names, nodeName(i))
-		}
-		return fmt.Sprintf("%s have every chunk, but stay below BCSID %d", joinAnd(names), n.layout.Last())
+		return fmt.Sprintf("%s have every chunk, but stay below BCSID %d", joinAnd(nodeNames(stuck)), n.layout.Last())
 	}
 	return ""
+}
+
+func nodeNames(nodes []int8) (names []string) {
+	for _, i := range nodes {
+		names = append(names, nodeName(i))
+	}
+	return names
 }
 
 // stallThreat announces that a replica will stay behind.
@@ -167,18 +173,21 @@ func (n narrator) neverRaises(at engine.Moment, node int8) bool {
 func (n narrator) stallCause(at engine.Moment) string {
 	s := stateAt(at, at.Harm)
 	stuck := n.strandedReplicas(s)
-	if stuck == nil || slices.ContainsFunc(stuck, func(i int8) bool { return n.version(s, i).AdoptsEqual }) {
+	if stuck == nil {
 		return ""
 	}
-	cause := "A container BCSID rises only with the blocks that a round pulls. Once a replica has every chunk, later rounds pull nothing."
+	if stuck = slices.DeleteFunc(stuck, func(i int8) bool { return n.version(s, i).AdoptsEqual }); len(stuck) == 0 {
+		return "A replica with every chunk pulls nothing more. This version then adopts the BCSID of a peer with an equal tree, but only if that peer qualifies and sends a higher one."
+	}
+	cause := "On " + joinAnd(nodeNames(stuck)) + " the container BCSID rises only with the blocks that a round pulls. Once a replica has every chunk, later rounds pull nothing."
 	for _, i := range stuck {
 		switch r, _ := n.lastBlockRound(at, i); {
 		case slices.Max(n.init.nodes[i].replica.Blocks[:]) == n.layout.Last():
-			cause += fmt.Sprintf(" %s starts with the last block, so no order of its peers helps it.", nodeName(i))
+			cause += fmt.Sprintf(" %s has the highest block from the start, so no order of its peers helps it.", nodeName(i))
 		case n.isCapped(at, i):
-			cause += fmt.Sprintf(" %s pulled the last block from %s, and was capped at that peer's lower BCSID.", nodeName(i), nodeName(r.peer))
+			cause += fmt.Sprintf(" %s got the highest block from %s, and was capped at that peer's lower BCSID.", nodeName(i), nodeName(r.peer))
 		case n.neverRaises(at, i):
-			cause += fmt.Sprintf(" %s pulled the last block from %s, which sent no BCSID. This version then raises nothing.", nodeName(i), nodeName(r.peer))
+			cause += fmt.Sprintf(" A peer sent no BCSID to %s, whose version then raises nothing.", nodeName(i))
 		}
 	}
 	return cause
@@ -249,11 +258,24 @@ func (n narrator) lostChunk(s *state) int8 {
 	return -1
 }
 
+// describeDestroyedChunks names the chunks that are intact nowhere, if a disk fault has taken the last
+// copy of one.
+func (n narrator) describeDestroyedChunks(at engine.State) string {
+	var lost []string
+	isDestroyed := false
+	for c := range n.layout.Chunks() {
+		if !n.isIntactSomewhere(ownState(at), c) {
+			lost, isDestroyed = append(lost, fmt.Sprint(datanode.ChunkNumber(c))), isDestroyed || n.isIntactSomewhere(&n.init, c)
+		}
+	}
+	return kit.Only(isDestroyed, "every copy of chunk"+kit.Only(len(lost) > 1, "s")+" "+joinAnd(lost)+" is lost")
+}
+
 // harmlessDifference explains why the replicas may differ, if a chunk is intact nowhere.
 func (n narrator) harmlessDifference(at engine.Moment) string {
 	s := stateAt(at, at.Step)
 	if c := n.lostChunk(s); c >= 0 && n.bcsidConverges(s).Well() {
-		return fmt.Sprintf("No replica has chunk %d intact, and no healthy one claims it. So the replicas rightly differ.", datanode.ChunkNumber(c))
+		return fmt.Sprintf("No replica has chunk %d intact, so nothing can repair it. No healthy replica claims it.", datanode.ChunkNumber(c))
 	}
 	return ""
 }
@@ -287,7 +309,7 @@ func (n narrator) patchEffect(at engine.Moment, shipped engine.Trace) string {
 		case here < there:
 			return fmt.Sprintf("%s raises its BCSID only to %d, where it would have claimed %d", nodeName(i), here, there)
 		case there == was:
-			return fmt.Sprintf("%s raises its BCSID to %d, where it would have stayed at %d", nodeName(i), here, there)
+			return fmt.Sprintf("%s raises its BCSID to %d at this step, where it would still have %d", nodeName(i), here, there)
 		default:
 			return fmt.Sprintf("%s raises its BCSID to %d, where it would have raised it to %d", nodeName(i), here, there)
 		}

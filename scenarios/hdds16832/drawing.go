@@ -9,6 +9,7 @@ import (
 	"interleave/engine/ozone/ha"
 	"interleave/engine/ozone/raft"
 	"interleave/engine/scene"
+	"interleave/scenarios/kit"
 )
 
 // draw returns the scene of a state: the client above the three OMs.
@@ -268,7 +269,7 @@ func (m *model) logHint(s *state, x int8) string {
 func (m *model) sceneCaption(s *state) string {
 	l := s.leader()
 	if l < 0 {
-		return ""
+		return kit.Only(s.oms[om1].process == notStarted && s.running() == 0, "No OM is running yet.")
 	}
 	for x := range int8(oms) {
 		switch o := &s.oms[x]; {

@@ -33,7 +33,7 @@ func ending(u engine.Setup) engine.Ending {
 			{Name: "provider-mirrors-peers", IsCause: true, Broken: n.describeMissingPeer,
 				Cause: kit.TextIf(isFirstPeerLeftOut, lacksFirstPeer), Patch: kit.TextIf(isFirstPeerLeftOut, addsAlways),
 				Held:   kit.TextIf(isFirstPeerLeftOut, "when the snapshot provider was created"),
-				Effect: kit.TextIf(isFirstPeerLeftOut, "Nobody is harmed unless the missing peer leads, and this OM needs its checkpoint.")},
+				Effect: kit.TextIf(isFirstPeerLeftOut, "That can do harm if the missing peer leads, and om1 needs its checkpoint.")},
 		},
 		IsRestored: n.isRestored, Well: n.describeGoodEnd, Healed: n.describeHealing, Acts: n.describePatchEffect, Instead: n.describeSkippedEvent, Limit: n.knownLimit,
 		Spent: n.spentBudgets, Halted: whyHalted,
@@ -99,7 +99,7 @@ func (n narrator) isRestored(at engine.Moment) bool {
 }
 
 func (n narrator) describeHealing(at engine.Moment) string {
-	return omTitles[victim(at)] + " failed to install a checkpoint, and has caught up since."
+	return omTitles[victim(at)] + " failed to install a checkpoint, and caught up later."
 }
 
 func (n narrator) describeFailure(at engine.Moment) string {
@@ -127,7 +127,7 @@ func (n narrator) warnOfFailure(at engine.Moment) string {
 func (n narrator) failureEffect(at engine.Moment) string {
 	s := stateAt(at, at.Step)
 	if x := victim(at); lacksLeader(s, x) {
-		return "The download ends in a NullPointerException, and the leader asks again. " + omTitles[x] + " stays behind until it restarts, or another OM leads."
+		return "The download ends in a NullPointerException, and so will every retry. " + omTitles[x] + " stays behind until it restarts, or another OM leads."
 	}
 	return ""
 }

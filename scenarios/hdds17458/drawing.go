@@ -127,6 +127,8 @@ var readTexts = [...]string{notRead: "–", bucketFound: "b exists", bucketNotFo
 func (m *model) deleteBucketWaitText(s *state) string {
 	for k := range m.omCount {
 		switch o, name := &s.oms[k], omArgs[k].Name; {
+		case o.Process == om.Down:
+			return name + " is down."
 		case !o.Waiting:
 		case o.ToGo == 0:
 			return name + " has waited long enough, and can now look for the snapshot in RocksDB."

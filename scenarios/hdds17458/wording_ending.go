@@ -20,7 +20,7 @@ func newEnding(setup engine.Setup) engine.Ending {
 			{Name: "no-termination", Label: "OM terminates", Risk: "an OM can terminate",
 				Cause: n.terminationCause, Broken: n.terminationText, Threat: n.terminationWarningText, Held: n.terminationTimingText,
 				Effect: kit.Text("The flush cannot find the bucket, and the OM's process ends."),
-				Patch:  kit.TextIf(n.deletedBucketBeforeFlush, "An OM that finds a delete marker waits until CreateSnapshot is flushed, and only then deletes the bucket.")},
+				Patch:  n.terminationPatch},
 			{Name: "no-false-delete", Label: "snapshot orphaned", Risk: "a snapshot can lose its bucket",
 				Broken: kit.Text("an OM deletes a bucket that has a snapshot"), Threat: kit.Text("an OM will delete a bucket that has a snapshot")},
 			{Name: "agreement", IsAnswer: true, Label: "OMs diverge", Risk: "the OMs can diverge", Cause: n.divergenceCause, Broken: n.divergenceText,
@@ -30,7 +30,7 @@ func newEnding(setup engine.Setup) engine.Ending {
 				Threat: kit.TextIf(n.noOMTerminated, "the OMs will flush different data"), Held: n.refusalTimingText, Effect: n.divergenceEffect, Patch: patch},
 			n.progressRuleEnding(),
 			{Name: "log-function", IsCause: true, Cause: n.divergenceCause, Broken: n.wrongRefusalText, Held: n.refusalTimingText, Patch: patch,
-				Effect: kit.TextIf(n.isCausedByRefusal, "While every OM refuses, the client only has to try again. The replicas diverge if another OM deletes the bucket.")},
+				Effect: kit.TextIf(n.isCausedByRefusal, "That can do harm if another OM deletes the bucket.")},
 		},
 		IsRestored: n.isRestored, Well: n.goodEndingText, Acts: n.describeChangeFromShipped, Instead: n.describeBlockedEvent, Limit: n.knownLimitPreset,
 		Halted: n.describeHalt, IsOtherProblem: n.waitsForLeadersFlush,
@@ -120,6 +120,13 @@ func (n narrator) terminationCause(at engine.Moment) string {
 	}
 	return kit.Only(n.rules[k].Version.IDsFromDB && n.log.At(1).Op == om.CreateBucket && stateAt(at, at.Harm-1).oms[k].Flushed == 0,
 		"In this version the flush of CreateSnapshot looks its bucket up in RocksDB, but the bucket is created in the same batch.")
+}
+
+func (n narrator) terminationPatch(at engine.Moment) string {
+	if n.deletedBucketBeforeFlush(at) {
+		return "An OM that finds a delete marker waits until CreateSnapshot is flushed, and only then deletes the bucket."
+	}
+	return kit.Only(n.terminationCause(at) != "", "With the patch that flush still looks in the cache, which has the new bucket.")
 }
 
 // terminationTimingText returns "when om2 had deleted the bucket, but not flushed CreateSnapshot" if
@@ -228,11 +235,13 @@ func (n narrator) divergenceEffect(at engine.Moment) string {
 	s := stateAt(at, at.Step)
 	keeper, _ := n.findDivergedOMs(s)
 	change := kit.FirstStep(at.Trace, func(earlier *state) bool { return earlier.leader != s.leader })
-	switch {
+	switch keeperAtEnd, _ := n.findDivergedOMs(stateAt(at, at.Trace.Len())); {
 	case keeper == "":
 		return ""
+	case keeperAtEnd == "" && keeper != omArgs[s.leader].Name: // later events have overtaken what follows
+		return ""
 	case keeper == omArgs[s.leader].Name:
-		return kit.Only(change < 0 || change > at.Step, "The client is told that the bucket stays, but a follower has deleted it. A retry helps only after the leader has evicted the purge.")
+		return kit.Only(change < 0 || change > at.Step, "The client is told that the bucket stays, but a follower has deleted it. A retry helps only once the leader no longer finds the snapshot.")
 	}
 	return kit.Only(n.hasDeletedBucket(&s.oms[s.leader]), "If "+keeper+" becomes the leader, clients see the deleted bucket again.")
 }
@@ -242,18 +251,18 @@ func (n narrator) divergenceEffect(at engine.Moment) string {
 // effect. Each is "" if there is nothing to say.
 func (n narrator) describeStall(at engine.Moment) (broken, cause, effect string) {
 	s := stateAt(at, at.Harm)
-	const paused = "DeleteBucket waits for a flush inside the apply thread, and a test hook has paused the flush thread."
+	const paused = "DeleteBucket waits for a flush inside the apply thread. So it is stuck while a test hook pauses the flush thread."
 	if k := slices.IndexFunc(s.oms[:n.omCount], func(o om.OM) bool { return waitsForPausedFlush(&o) }); k >= 0 {
 		if slices.ContainsFunc(s.oms[k+1:n.omCount], func(o om.OM) bool { return waitsForPausedFlush(&o) }) {
-			return "several OMs wait for ever for their paused flush threads", paused, "They apply no later entry until their flush threads resume."
+			return "several OMs wait for ever for their paused flush threads", paused, "An OM applies no later entry until its flush thread resumes."
 		}
 		return omArgs[k].Name + " waits for ever for its paused flush thread", paused, omArgs[k].Name + " applies no later entry until its flush thread resumes."
 	}
 	if !n.isPurgeWithheld(s) {
 		return "", "", ""
 	}
-	cause = "The purge enters the log only after the leader has flushed DeleteSnapshot, and " + omArgs[s.leader].Name + " has paused its flush thread."
-	return "DeleteBucket never enters the log", kit.Only(s.oms[s.leader].Paused, cause), ""
+	cause = "The purge enters the log only after the leader has flushed DeleteSnapshot. So it is stuck while a test hook pauses the flush thread of " + omArgs[s.leader].Name + "."
+	return "DeleteBucket never enters the log", kit.Only(s.oms[s.leader].Paused, cause), kit.Only(s.oms[s.leader].Paused, "No OM gets DeleteBucket until that flush thread resumes.")
 }
 
 // progressRuleEnding returns the texts for the rule that every DeleteBucket returns.
@@ -262,6 +271,8 @@ func (n narrator) progressRuleEnding() engine.RuleEnding {
 		Broken: func(at engine.Moment) string { broken, _, _ := n.describeStall(at); return broken },
 		Cause:  func(at engine.Moment) string { _, cause, _ := n.describeStall(at); return cause },
 		Effect: func(at engine.Moment) string { _, _, effect := n.describeStall(at); return effect },
+		Patch: kit.TextIf(func(at engine.Moment) bool { return n.knownLimitPreset(at) != "" },
+			"The patch makes DeleteBucket wait for a flush. As shipped, it answers at once."),
 	}
 }
 
@@ -281,7 +292,7 @@ func (n narrator) goodEndingText(at engine.Moment) string {
 	case !isEverywhere:
 		return kit.Only(kit.Keeps(at.Trace, "log-function"), "no OM answers wrongly")
 	case len(waited) == 1:
-		return waited[0] + " waits for its flush, then deletes it too"
+		return waited[0] + " waits for its flush, then deletes the bucket"
 	case len(waited) == n.omCount:
 		return "every OM waits for its flush, then deletes the bucket"
 	}

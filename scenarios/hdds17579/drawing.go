@@ -143,8 +143,11 @@ func (m *model) sceneCaption(s *state) string {
 		return fmt.Sprintf("%s is not ready: it has not %s.", omNames[l], lacks)
 	}
 	if r := &s.client.read; r.phase == answered {
-		if found, missed, locked := m.lookupKeys(s, r); found != nil && missed == nil && locked == nil {
+		switch found, missed, locked := m.lookupKeys(s, r); {
+		case found != nil && missed == nil && locked == nil:
 			return fmt.Sprintf("The read on %s has found every acknowledged write.", omNames[r.om])
+		case missed != nil && !r.arrivedAtLeader && !m.readOptions.Linearizable:
+			return fmt.Sprintf("The read on the follower %s has missed a write, which these settings allow.", omNames[r.om])
 		}
 	}
 	return ""

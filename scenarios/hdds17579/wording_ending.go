@@ -20,6 +20,8 @@ const (
 func ending(u engine.Setup) engine.Ending {
 	n := narrator{newModel(u)}
 	cause, patch := kit.TextIf(n.hasEarlyLeader, readyTooEarly), kit.TextIf(n.hasEarlyLeader, waitsForFlush)
+	needsIndexFixes := kit.TextIf(func(at engine.Moment) bool { return n.whyNotReady(at) != "" },
+		"The patch adds that condition, so it relies on HDDS-10546 and HDDS-10798.")
 	var rules []engine.RuleEnding
 	for _, mode := range append([]string{"follower"}, modeNames...) {
 		rules = append(rules, engine.RuleEnding{Name: "fresh-" + mode, IsAnswer: true, Label: "stale read", Risk: "a read can be stale",
@@ -29,7 +31,7 @@ func ending(u engine.Setup) engine.Ending {
 	return engine.Ending{
 		Rules: append(rules, []engine.RuleEnding{
 			// A plain key is written correctly whatever the leader lacks.
-			{Name: "write-admission", IsCause: !n.writesNeedBucket, Label: "early write", Risk: "a write can see stale state",
+			{Name: "write-admission", IsCause: !n.writesNeedBucket, IsAnswer: n.writesNeedBucket, Label: "early write", Risk: "a write can see stale state",
 				Cause: cause, Broken: n.describeAdmission, Held: n.heldOnLeader, Patch: patch},
 			{Name: "service-gate", Label: "stale service", Risk: "a service can start too early", Cause: cause, Held: n.heldOnLeader,
 				Broken: kit.Text("a background service starts without a write of an earlier term"),
@@ -42,13 +44,15 @@ func ending(u engine.Setup) engine.Ending {
 				Patch:  kit.Text("The patch does not stop a service that runs already. That is HDDS-16794.")},
 			{Name: "becomes-ready", Label: "never ready", Risk: "a leader can get stuck", Cause: n.whyNotReady, Broken: n.describeNeverReady,
 				Threat: kit.Text("the leader will never become ready"),
-				Effect: kit.Text("The leader refuses every write, and every read that asks whether it is ready.")},
-			{Name: "read-answered", Label: "no answer", Risk: "a read can get stuck", Cause: n.whyNotReady,
+				Effect: kit.Text("The leader refuses every write, and every read that asks whether it is ready."), Patch: needsIndexFixes},
+			{Name: "read-answered", Label: "no answer", Risk: "a read can get stuck", Cause: n.whyNotReady, Patch: needsIndexFixes,
 				Broken: kit.Text("the client never gets an answer"), Threat: kit.Text("the client will never get an answer")},
 			{Name: "ready-means-applied", IsCause: true, Cause: cause, Broken: n.describeEarlyLeader, Held: n.heldOnLeader, Patch: patch,
-				Effect: kit.Text("Nobody is harmed unless a read, a write or a service comes before the leader has caught up.")},
-			{Name: "ready-means-flushed", IsCause: true},
-			{Name: "idle-leader-ready", IsCause: true, Cause: n.whyNotReady},
+				Effect: kit.Text("That can do harm if it serves a read, a write or a service before it has caught up.")},
+			{Name: "ready-means-flushed", IsCause: true, Patch: kit.Text(waitsForFlush),
+				Cause: kit.Text("In this version a new leader reports ready without waiting for the flush of the writes of earlier terms.")},
+			{Name: "idle-leader-ready", IsCause: true, Cause: n.whyNotReady, Patch: needsIndexFixes,
+				Effect: kit.Text("That can do harm if nothing moves its last applied index.")},
 		}...),
 		IsRestored: n.isRestored, IsRestingPlace: n.isRestingPlace, Spent: n.spentBudgets, Halted: n.whyHalted,
 		Well: n.describeGoodEnd, Healed: n.describeHealing, Acts: n.describePatchEffect, Attempt: describeAttempt, Instead: n.describeSkippedEvent, Limit: n.knownLimit,
@@ -78,8 +82,7 @@ func (n narrator) isRestored(at engine.Moment) bool {
 }
 
 func (n narrator) describeHealing(at engine.Moment) string {
-	r := &stateAt(at, at.Harm).client.read
-	return fmt.Sprintf("The read at step %d was stale. %s has caught up since, and a later read was right.", at.Harm, omNames[r.om])
+	return fmt.Sprintf("The read at step %d was stale. A later one was right.", at.Harm)
 }
 
 // countWrites returns "an acknowledged write" or "two acknowledged writes".
@@ -186,7 +189,7 @@ func (n narrator) refusesUntilCaughtUp(at engine.Moment) string {
 	if answer < 0 || after.Executed < last {
 		return ""
 	}
-	writes := cmp.Or(map[int]string{1: "the write", 2: "both"}[before.earlierWritesAfter(x, before.oms[x].Executed)], "them all")
+	writes := cmp.Or(map[int]string{1: "the write", 2: "both writes"}[before.earlierWritesAfter(x, before.oms[x].Executed)], "all writes")
 	flushes := (n.versions[x].NeedsTerm || n.versions[x].NeedsIndex) && after.Flushed >= last
 	return omNames[x] + " refuses the read until it has applied " + kit.Only(flushes, "and flushed ") + writes
 }

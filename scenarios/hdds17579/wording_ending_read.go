@@ -108,7 +108,7 @@ func (n narrator) patchOfRead(at engine.Moment) string {
 	return map[patchGap]string{
 		noGap:        waitsForFlush,
 		onFollower:   "The patch only makes a new leader wait. It does not cover a read that arrives at a follower.",
-		underLease:   notReady + "an OM tries its local lease before it asks for that.",
+		underLease:   notReady + "an OM tries its local lease before it checks that.",
 		throughRatis: notReady + "an allow-follower read goes to Ratis anyway.",
 		wasReady:     "The patch checks the leader's status when the read arrives, and not again when Ratis lets it go on.",
 	}[n.findPatchGap(at)]

@@ -23,9 +23,9 @@ func newEnding(setup engine.Setup) engine.Ending {
 			{Name: "converges", Label: "logs stay apart", Risk: "the logs can stay apart", Cause: n.causeText, Patch: n.patchText,
 				Threat: kit.Text("the logs will differ for good")},
 			{Name: "in-sync", IsCause: true, Cause: n.causeText, Patch: n.patchText, Held: timingText,
-				Effect: kit.TextIf(leaderHasAllAcked, "The follower fetches the record again, unless it is elected first.")},
+				Effect: kit.TextIf(leaderHasAllAcked, "That can do harm if it is elected before it has fetched the record.")},
 		},
-		Well: goodEndingText, Acts: describeChangeFromShipped, Instead: describeBlockedEvent, Spent: n.spentBudgets(setup),
+		Well: goodEndingText, Acts: n.describeChangeFromShipped, Instead: describeBlockedEvent, Spent: n.spentBudgets(setup),
 		Healed: kit.TextIf(func(at engine.Moment) bool { return at.Rule == "durable" && leaderHasAllAcked(at) },
 			"A leader lacked an acknowledged record. A broker that still had it has taken over."),
 	}
@@ -146,7 +146,7 @@ func (n narrator) causeText(at engine.Moment) string {
 		byWatermark:   "A follower learns the high watermark one response late. When it restarts or gets a new leader, it truncates its log to that old value, and stays in the ISR.",
 		byFallback:    "A leader that has written nothing cannot say where an epoch ends that it has not seen. The follower then truncates to its high watermark, which is behind.",
 		byLostRecord:  "A broker leads without an acknowledged record, and another record has taken its offset. A follower has kept the first one.",
-		byUnasked:     "A follower has kept a record that the leader does not have. Its fetches name only an offset, so nobody notices.",
+		byUnasked:     "The new leader has lost a record or never got it, and a follower still has it. Fetches name only an offset, so nobody notices that the logs differ.",
 		byUnseenEpoch: "The follower asks about an epoch that the leader has not seen. It takes the end of an older epoch for the answer, and keeps a record that the leader does not have.",
 	}[n.harmCause(at)]
 }
@@ -159,7 +159,7 @@ func (n narrator) patchText(at engine.Moment) string {
 	return map[causeKind]string{
 		byWatermark:   "With KIP-101 a follower keeps its log until the leader has told it where its last epoch ends.",
 		byFallback:    "Neither KIP covers that. Since 2.0.1 a leader records its epoch when it is elected, so it can answer.",
-		byUnasked:     "With KIP-101 a follower asks the leader where its last epoch ends, and truncates there.",
+		byUnasked:     "With KIP-101 a follower asks the leader where its last epoch ends. That answer says what it keeps.",
 		byUnseenEpoch: "KIP-101 alone does not cover that. With KIP-279 the response names its epoch, and the follower truncates to where that ends in both logs.",
 	}[cause]
 }
@@ -175,12 +175,13 @@ func goodEndingText(at engine.Moment) string {
 	return "all logs agree, and have every acknowledged record"
 }
 
-func describeChangeFromShipped(at engine.Moment, shipped engine.Trace) string {
+func (n narrator) describeChangeFromShipped(at engine.Moment, shipped engine.Trace) string {
 	s, before, other := stateAt(at, at.Step), engine.StateAt[state](shipped, max(0, at.Step-1)), engine.StateAt[state](shipped, at.Step)
 	for i := range s.Size() {
 		end := other.Node(i).log.Len()
 		if kept := s.Node(i).log.At(end); kept.value != 0 && kept == before.Node(i).log.At(end) {
-			return fmt.Sprintf("%s keeps m%d, which it truncates as shipped", brokers[i].Name, kept.value)
+			return fmt.Sprintf("%s does not truncate m%d before it has asked the leader", brokers[i].Name, kept.value) +
+				kit.Only(n.versions[i].comparesEpochs, ", just as with KIP-101 alone")
 		}
 	}
 	return ""

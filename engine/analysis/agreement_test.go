@@ -1,6 +1,7 @@
 package analysis_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -51,32 +52,124 @@ func TestWhyExplainsTheHarmOfTheBox(t *testing.T) {
 	}
 }
 
-// TestWhyTellsWhatTheOtherVersionDoes has runs that break one rule in both versions, but not alike.
-func TestWhyTellsWhatTheOtherVersionDoes(t *testing.T) {
-	const run = ".d1-start.4.d2-start.b1-only&e=st2-1-3.f2-1.rp2-1-0.ra2.st3-2-1.f3-2.rp3-2-1.ra3"
-	for link, other := range map[string]engine.SetupRole{
-		allCapped + run:           engine.SetupShipped,
-		"hdds-16810?v=" + run[1:]: engine.SetupPatched,
+// TestWhyTellsWhatThePatchLeaves has runs that do harm in both versions, but not alike.
+func TestWhyTellsWhatThePatchLeaves(t *testing.T) {
+	for link, hasOtherCause := range map[string]bool{
+		"hdds-16810?v=d1-start.4.d2-start.b1-only&e=st2-1-3.f2-1.rp2-1-0.ra2.st3-2-1.f3-2.rp3-2-1.ra3":   false,
+		"etcd-13766?v=m1.index-last.m2.index-last.defrag.on&e=t1.w1.t1.w1.c1.t2.w2.d2.x2.r2.s2.t2.w2.c2": true,
 	} {
 		a := account(t, link)
-		own, want, got := a.RunEnding().Text, a.UnderRole(other).RunEnding().Text, a.Explain("").Lines[2].Text
-		if own == want || !strings.Contains(got, want) {
-			t.Errorf("%s ends %q, and %s %q, but the explanation says %q", link, own, other, want, got)
+		e, patched := a.Explain(""), a.UnderRole(engine.SetupPatched)
+		cause, got := patched.Explain("").Cause, e.Lines[2].Text
+		if !strings.Contains(got, patched.Forecast.Ending(nil).Text) || strings.Contains(got, cause) != hasOtherCause {
+			t.Errorf("%s ends %q with the patch, because %q, but the explanation says %q", link, patched.RunEnding().Text, cause, got)
 		}
 	}
 }
 
+// TestWhyExplainsTheOtherBox has runs in which only the box of the other version names harm.
+func TestWhyExplainsTheOtherBox(t *testing.T) {
+	for link, rule := range map[string]string{
+		"hdds-13086?v=d1.container-key&e=rq1.rq1.rq1.mv4":                                    "no-lost-peer",
+		"etcd-13766?p=defrag-fixed":                                                          "no-repeat",
+		"hdds-17458?v=om1.cache-over-db-ids.om2.cache-over-db-ids.pause.on&e=a2.a2.a2.p2.a2": "progress",
+	} {
+		a := account(t, link)
+		g := a.Guide()
+		other := g.Boxes[slices.IndexFunc(g.Boxes, func(b analysis.Box) bool { return b.Of != a })]
+		if e := g.Explain(""); e.Rule != rule || e.Of == nil || e.Of.At.Setup != other.Setup || e.Version == "" {
+			t.Errorf("%s has the other box %s, but explains %q %s", link, other.Ending, e.Rule, e.Version)
+		}
+	}
+}
+
+func TestLinkToThePatchNeedsARuleThatItKeeps(t *testing.T) {
+	for link, isLinked := range map[string]bool{
+		"hdds-16804?p=shortest":                    true,
+		"hdds-16804?v=d1.no-term-check&p=shortest": false,
+		"hdds-13086?p=limit":                       false,
+	} {
+		if e := account(t, link).Guide().Explain(""); (e.Patched != nil) != isLinked {
+			t.Errorf("%s links to the step at which the patch acts: %v", link, !isLinked)
+		}
+	}
+}
+
+func TestHarmOfTheEndingHasAFlag(t *testing.T) {
+	a := account(t, "hdds-16092?k=18&p=two-names")
+	var steps []int
+	for _, flag := range a.Forecast.Flags() {
+		if flag.Kind == analysis.FlagHarm {
+			steps = append(steps, flag.Step)
+		}
+	}
+	if named := a.RunEnding().Step; named != 23 || !slices.Equal(steps, []int{21, 23}) {
+		t.Errorf("the ending names step %d, and the flags of harm are at %v", named, steps)
+	}
+}
+
+func TestEventsAreLabelledOnlyForAHarmThatThePageNames(t *testing.T) {
+	for link, hasLabels := range map[string]bool{
+		"hdds-13086?e=rq1.dp1":                true,
+		"hdds-13086?e=rq1.dp1.mv4.rq1.dp1.p1": false, // the box names a missed peer, the outlook two tasks at once
+		"hdds-16832?p=limit-waiting":          false, // the ring is stuck, whatever comes last
+	} {
+		a, labelled := account(t, link), 0
+		g := a.Guide()
+		for event := range a.Outlook().Labels {
+			if g.Label(event) != 0 {
+				labelled++
+			}
+		}
+		if len(a.Outlook().Labels) == 0 || (labelled > 0) != hasLabels {
+			t.Errorf("%s shows %d of the labels %v", link, labelled, a.Outlook().Labels)
+		}
+	}
+}
+
+// TestNoFlagDecidesTheHarmOfAnotherReplica has d3 bound to claim too much from step 8, but d4 first to do so.
+func TestNoFlagDecidesTheHarmOfAnotherReplica(t *testing.T) {
+	f := account(t, "hdds-16810?v=spare.on.upgrade.cap&e=st2-1-3.f2-1.rp2-1-0.rp2-1-1.wt2.f2-3.sc2.st3-2-1.up4.f3-2.pl4."+
+		"st4-2-1-3.st1-3-2-4.f1-3.f4-2.rp4-2-0.up2.f1-2.f1-4.up1.rp4-2-1").Forecast
+	if flag := flagOf(f, analysis.FlagDecided); f.Marks.Decided != 8 || flag.Step >= 0 {
+		t.Errorf("some harm is decided at step %d, and the flag is %+v", f.Marks.Decided, flag)
+	}
+}
+
+func TestDestroyedChunkGetsNoTick(t *testing.T) {
+	a := account(t, "hdds-16810?v=d1.cap.d2.cap.d3.cap.damage.on&e=st2-1-3.f2-1.rp2-1-0.rp2-1-1.wt2.f2-3.sc2.st3-2-1.f3-2.rp3-2-0.rp3-2-1."+
+		"dm3-10-m.dm3-00-m.dm2-11-x.dm2-10-m.dm1-10-m.dm1-00-x.dm2-00-x")
+	if e := a.RunEnding(); e.Outcome != analysis.Well || e.Sign != analysis.NoSign {
+		t.Errorf("it ends %s (%s)", e, e.Outcome)
+	}
+}
+
 func TestWhyKnowsThatADefectIsGone(t *testing.T) {
-	const run = "hdds-16832?v=crash.on&e=st1.bs2.r1-2.r1-2.c1.l2.cf1.cf2.cf2.cx1.rs1"
-	for link, isGone := range map[string]bool{run: true, run + "&k=9": false, run + "&k=2": false} {
-		if e := account(t, link).Explain(""); e.Deciding != 7 || (e.Lines[1].Text != e.Harm) != isGone {
+	const run = "hdds-16832?v=crash.on&e=st1.bs2.r1-2.r1-2.c1.l2.cf1.cf2.cf2"
+	for link, isGone := range map[string]bool{
+		run: false, run + ".cx1.rs1": true, run + ".cx1.rs1&k=9": true,
+		// It passes with a crash of om1, and returns on om2 in the tail.
+		"hdds-17458?v=pause.on.reader.on.crash.on&e=a1.a1.a1.a1.a2.s2.f2.a2.a2.e2.p1.cx1.cx2.rs2.or2.cx2.rs2.or2.cr2.a2.s2.p2": false,
+	} {
+		if e := account(t, link).Explain(""); e.HarmStep >= 0 || e.Harm == "" || strings.HasSuffix(e.Lines[1].Text, e.Harm) == isGone {
 			t.Errorf("%s has the lines %+v", link, e.Lines)
 		}
 	}
-	const returns = "hdds-17458?v=om1.cache-over-db-ids.om2.cache-over-db-ids.pause.on.reader.on.crash.on" +
-		"&e=a1.a1.a1.a1.a2.s2.f2.a2.a2.e2.p1.cx1.cx2.rs2.or2.cx2.rs2.or2.cr2.a2.s2.p2"
-	if e := account(t, returns).Explain(""); e.Lines[1].Text != e.Harm {
-		t.Errorf("the defect returns in the tail, but the lines are %+v", e.Lines)
+}
+
+func TestWhyNamesTheDefectThatThePatchLeaves(t *testing.T) {
+	a := account(t, "etcd-13766?v=m1.index-last.m2.index-last.defrag.on&e=t2.w2.c2.x2.r2.t2.w2.t1.w1.c1.c2.k1.t1.k2.w1.k1.d1.t2.w2.c2.k2")
+	patched := a.UnderRole(engine.SetupPatched).Forecast
+	if e, cause := a.Explain(""), patched.Why("atomic").Cause; patched.End != analysis.Dormant || cause == e.Cause || !strings.HasSuffix(e.Lines[2].Text, cause) {
+		t.Errorf("with the patch it ends %s, because %q, but the lines are %+v", patched.End, cause, e.Lines)
+	}
+}
+
+func TestDiskFaultDoesNotDoTheAnnouncedHarm(t *testing.T) {
+	a := account(t, "hdds-16810?v=d1-start.4.failures.2.damage.on&e=st2-1-3.f2-1.fr2-1-0.rp2-1-1.wt2.f2-3.rp2-3-0.ra2.wt2.sc2.st3-1-2.fr3-1-i.f3-2.rp3-2-1.ra3&k=14")
+	fault, _ := a.At.Scenario.Schedule("dm1-10-x")
+	if g := a.Guide(); a.Outlook().Labels[fault[0]] != analysis.DoesHarm || g.Label(fault[0]) != 0 || g.Label(a.At.Schedule[14]) != analysis.DoesHarm {
+		t.Errorf("the fault has the label %q, and the raise %q", g.Label(fault[0]), g.Label(a.At.Schedule[14]))
 	}
 }
 

@@ -17,6 +17,7 @@ type Ending struct {
 	Text      string // without a full stop
 	IsPending bool   // a search may still change the outcome or the sign
 	MissesBug bool   // the run ends well, but does not show the bug in the baseline either
+	Step      int    // the step of the harm that Text names, or 0
 	Limit     string // the preset of the known limit that explains a patched run's harm, or ""
 	Fitting   string // for an unfit run, the preset that is nearest to its settings, or ""
 	Rejected  string // why the report rejects a version of the setup, or ""
@@ -48,18 +49,30 @@ func (f *Forecast) Ending(other *Forecast) Ending {
 	return e
 }
 
-// endingStep returns the step of the harm that the ending names, or -1. That is the worst of the
-// harm that lasts, unless an earlier one that has healed matters more.
+// endingStep returns the step of the harm that the ending names, or -1. Of the first harm and the
+// latest, that is the one that belongs to the report's bug, or else the worse, or else the one that lasts.
 func (f *Forecast) endingStep() int {
 	if f.Marks.Harm < 0 {
 		return -1
 	}
-	end := f.Trace.Len()
-	first, last := f.worstHarmStep(f.Marks.Harm, end), f.worstHarmStep(f.steps[end].harm, end)
-	if first == last || f.At(end) != Harm || f.isOtherProblem(last) || !f.isOtherProblem(first) && f.harmRank(first) < f.harmRank(last) {
+	first, last := f.worstHarmStep(f.Marks.Harm, f.Trace.Len()), f.lastHarmStep()
+	switch {
+	case first == last || f.isOtherProblem(last):
 		return first
+	case f.isOtherProblem(first) || f.harmRank(last) < f.harmRank(first):
+		return last
+	case f.harmRank(last) == f.harmRank(first) && f.At(f.Trace.Len()) == Harm:
+		return last
 	}
-	return last
+	return first
+}
+
+// lastHarmStep returns the worst step of the latest harm of the run and its tail, or -1.
+func (f *Forecast) lastHarmStep() int {
+	if f.Marks.Harm < 0 {
+		return -1
+	}
+	return f.worstHarmStep(f.steps[f.Trace.Len()].harm, f.Trace.Len())
 }
 
 // endingRule returns the rule of the harm that the ending names, or "".
@@ -74,6 +87,7 @@ func (f *Forecast) describeHarmfulEnd(e *Ending, shipped *Forecast) {
 		return
 	}
 	at := f.momentAt(step, step)
+	e.Step = step
 	text := f.describeViolation(at)
 	if f.End == Healed && !f.ruleDeclaration(at.Rule).IsAnswer {
 		text = fmt.Sprintf(sayHealedLater, text)
@@ -93,8 +107,11 @@ func (f *Forecast) describeHarmfulEnd(e *Ending, shipped *Forecast) {
 // a search may still show that every order does harm.
 func (f *Forecast) describeTailOnlyHarm(e *Ending) {
 	e.Text = f.StopLine()
-	if step := f.Marks.Harm; step >= 0 {
-		e.Text = fmt.Sprintf(sayLeftAlone, f.describeRisk(f.brokenHarmRule(step)))
+	if step := f.endingStep(); step >= 0 {
+		e.Step, e.Text = step, fmt.Sprintf(sayLeftAlone, f.describeViolation(f.momentAt(step, step)))
+		if f.isOtherProblem(step) {
+			e.Text = fmt.Sprintf(sayNotThisBug, sentences.Uncapitalize(e.Text))
+		}
 	}
 	if e.IsPending = f.IsPending && !f.IsKnown(f.Own); !e.IsPending {
 		e.Sign = Warning
@@ -115,7 +132,7 @@ func (f *Forecast) describeHarmlessEnd(e *Ending, other *Forecast) {
 	case !other.endsBadly():
 		e.MissesBug = true
 	case e.Rejected != "":
-		e.Text = fmt.Sprintf(sayNoHarmBut, sayRejected)
+		e.Text = fmt.Sprintf(sayNoHarmBut, describeRejection(f.Setup))
 	default:
 		at := f.momentAt(f.Trace.Len(), -1)
 		at.Rule = other.mainBrokenRule()

@@ -20,7 +20,7 @@ type Explanation struct {
 	Lines []Point
 	// Version names the versions of Of, such as "as shipped", if they are not those of the run shown.
 	Version string
-	// Patched is the same run with the patch, or nil if the patch makes no difference to the rule.
+	// Patched is the same run with the patch, or nil unless the patch keeps a rule that breaks without it.
 	Patched *Account
 
 	tellsRemainingHarm bool // the last line says what goes wrong with the patch
@@ -69,26 +69,22 @@ func (a *Account) explainRun(rule string, own int) Explanation {
 	if of != a {
 		e.Version = versionName(f.Setup)
 	}
-	cause, harm := e.Cause, Point{OfHarm, "", -1, e.Harm}
+	cause := e.Cause
 	if f.ruleDeclaration(e.Rule).Cause == nil { // a declared Cause that returns "" does not apply to this run
 		cause = a.reportedCauseText(e.Rule)
 	}
-	switch {
-	case e.HarmStep > own && own == f.Own && f.At(own) == Decided && f.steps[own].mustBreak&(1<<f.ruleIndex(e.Rule)) != 0:
-		harm = Point{OfHarm, sayLeftAloneAt, e.HarmStep, ". " + e.Harm}
-	case e.HarmStep > own:
-		harm = Point{OfHarm, sayInOneOrderAt, e.HarmStep, ". " + e.Harm}
-	case e.HarmStep >= 0:
-		harm = Point{OfHarm, sayAt, e.HarmStep, ". " + e.Harm}
-	case f.Marks.Harm < 0 && e.Deciding < of.shownStep() && !f.isBrokenFrom(of.shownStep(), f.ruleIndex(e.Rule)):
-		harm.Text = fmt.Sprintf(sayDefectGone, e.Deciding)
-	}
-	e.Lines = []Point{{OfCause, "", -1, cmp.Or(cause, fmt.Sprintf(sayRuleBreaks, e.Title))}, harm}
+	e.Lines = []Point{{OfCause, "", -1, cmp.Or(cause, fmt.Sprintf(sayRuleBreaks, e.Title))}, f.harmPoint(e, own)}
 	if patched := a.UnderRole(engine.SetupPatched); patched != nil {
-		text, tellsHarm := patched.describePatch(e)
-		e.Lines, e.tellsRemainingHarm = append(e.Lines, Point{OfPatch, "", -1, text}), tellsHarm
+		text := patched.describePatch(e)
+		e.tellsRemainingHarm = of == patched
+		if own == f.Own && of != patched { // with the patch, a way to harm is not the way of that version
+			left, goesWrong := patched.Forecast.describeWhatPatchLeaves(e)
+			text, e.tellsRemainingHarm = strings.TrimSpace(text+" "+left), goesWrong
+		}
+		e.Lines = append(e.Lines, Point{OfPatch, "", -1, text})
+		// The step at which the patch acts is found by comparison with the shipped version.
 		shipped := a.UnderRole(engine.SetupShipped)
-		if patched.Forecast.Marks.Acts >= 0 && (!patched.Forecast.breaks(e.Rule) || of == patched && shipped != nil && !shipped.Forecast.breaks(e.Rule)) {
+		if shipped != nil && shipped.Forecast.breaks(e.Rule) && !patched.Forecast.breaks(e.Rule) && patched.Forecast.Marks.Acts >= 0 {
 			e.Patched = patched
 		}
 	}
@@ -150,39 +146,72 @@ func (a *Account) explainReport() Explanation {
 	return e
 }
 
-// describePatch returns sentences on what the patch does about e.Rule, and on what the same events
-// do in the version that e is not about. tellsHarm is true if they say that something goes wrong
-// with the patch. a must be the account of the patched run.
-func (a *Account) describePatch(e Explanation) (text string, tellsHarm bool) {
-	if e.HarmStep >= 0 && e.Of.Forecast.isOtherProblem(e.HarmStep) {
-		return cmp.Or(e.Patch, sayPatchNotAbout), true
+// harmPoint returns the line on the harm of e's rule, in a run of which the reader has chosen own steps.
+func (f *Forecast) harmPoint(e Explanation, own int) Point {
+	at := "at"
+	if f.roles[f.ruleIndex(e.Rule)] == progress { // that step only shows it, as the last one
+		at = "by"
 	}
-	other := a
-	if shipped := a.UnderRole(engine.SetupShipped); e.Of == a && shipped != nil {
-		other = shipped
-	}
-	wrong := other.Forecast.describeWrong(e.Rule)
-	result := fmt.Sprintf(sayInOtherVersion, versionName(other.At.Setup), cmp.Or(wrong, other.Forecast.ruleHoldsText(e.Rule)))
 	switch {
-	case e.Patch == "" || e.Of == a:
-		return strings.TrimSpace(e.Patch + " " + sentences.Sentence(result)), wrong != "" || e.Of == a
-	case wrong == "":
-		return e.Patch, false
+	case e.HarmStep > own && own == f.Own:
+		return Point{OfHarm, fmt.Sprintf(sayLeftAloneAt, at), e.HarmStep, ". " + e.Harm}
+	case e.HarmStep > own:
+		return Point{OfHarm, fmt.Sprintf(sayInOneOrderAt, at), e.HarmStep, ". " + e.Harm}
+	case e.HarmStep >= 0:
+		return Point{OfHarm, sentences.Capitalize(at) + " ", e.HarmStep, ". " + e.Harm}
+	case f.Marks.Harm < 0:
+		return Point{OfHarm, sayNoneButAt, e.Deciding, ", " + f.describeHarmlessDefect(e)}
 	}
-	return e.Patch + " " + sentences.Sentence("but "+result), true
+	return Point{OfHarm, "", -1, e.Harm}
 }
 
-// describeWrong returns a clause on what goes wrong in the run or its tail: the harm of the named
-// rule, or else any harm, or else the defect of that rule. It returns "" if there is none of these.
-func (f *Forecast) describeWrong(rule string) string {
-	step := f.firstViolationStep(f.ruleIndex(rule))
-	if harm := f.endingStep(); harm >= 0 && (step < 0 || f.IsCause(rule)) {
-		return f.describeViolation(f.momentAt(harm, harm))
+// describeHarmlessDefect returns what is wrong at the step that breaks e's rule about a cause, when
+// that would do harm, and whether it passes. It begins with a clause.
+func (f *Forecast) describeHarmlessDefect(e Explanation) string {
+	text := f.describeViolation(f.ruleMoment(e.Rule)) + ". " + e.Harm
+	if last := f.lastViolationStep(f.ruleIndex(e.Rule)); last < f.Trace.Len() {
+		text += " " + fmt.Sprintf(sayPasses, last+1)
 	}
-	if step < 0 {
-		return ""
+	return text
+}
+
+// describePatch returns sentences on what the patch does about e.Rule. a must be the account of the
+// patched run.
+func (a *Account) describePatch(e Explanation) string {
+	switch f, shipped := a.Forecast, a.UnderRole(engine.SetupShipped); {
+	case e.Patch != "":
+		return e.Patch
+	case e.HarmStep >= 0 && e.Of.Forecast.isOtherProblem(e.HarmStep):
+		return sayPatchNotAbout
+	case !f.breaks(e.Rule):
+		return fmt.Sprintf(sayActs, "the patch", f.ruleHoldsText(e.Rule))
+	case shipped != nil && !shipped.Forecast.breaks(e.Rule):
+		return fmt.Sprintf(sayOnlyPatched+".", f.describeViolation(f.ruleMoment(e.Rule)))
 	}
-	return f.describeViolation(engine.Moment{Trace: f.Trace, Step: step, Rule: rule, Harm: step, Acts: f.Marks.Acts})
+	return sayPatchedToo
+}
+
+// describeWhatPatchLeaves returns sentences on the harm of the patched run f, or else on its defect,
+// with the cause if that is not e's. They are empty if f goes well, or wrong just as e says.
+func (f *Forecast) describeWhatPatchLeaves(e Explanation) (text string, goesWrong bool) {
+	at, explained := f.momentAt(f.endingStep(), f.endingStep()), e.Of.Forecast
+	switch {
+	case at.Rule == "" && f.Marks.Dormant >= 0:
+		at = f.ruleMoment(f.mainBrokenRule())
+	case at.Rule == "" || f.isOtherProblem(at.Harm) && explained.breaks(at.Rule):
+		return "", false
+	}
+	why, clause, format := f.Why(at.Rule), f.describeViolation(at), sayButPatched
+	if explained.breaks(at.Rule) {
+		format = sayEvenPatched
+	}
+	switch {
+	case why.Cause != e.Cause:
+		return strings.TrimSpace(fmt.Sprintf(format, clause) + " " + why.Cause), true
+	case why.Patch != e.Patch || clause != explained.describeViolation(explained.ruleMoment(e.Rule)):
+		return fmt.Sprintf(format, clause), true
+	}
+	return "", true
 }
 
 // EscapeLink returns the address of an order without harm, at the step where it leaves the run, and
@@ -195,12 +224,11 @@ func (a *Account) EscapeLink() (address.Address, bool) {
 	return a.At.Onto(slices.Clip(e.Schedule), min(e.From+1, len(e.Schedule))), true
 }
 
-// isBrokenFrom reports whether a rule is broken at a step or at any later one, the tail included.
-func (f *Forecast) isBrokenFrom(step, rule int) bool {
-	for n := step; n <= f.Trace.Len(); n++ {
-		if f.isBroken(n, rule) {
-			return true
-		}
+// lastViolationStep returns the last step at which rule i is broken, the tail included, or -1.
+func (f *Forecast) lastViolationStep(i int) int {
+	step := f.Trace.Len()
+	for step >= 0 && !f.isBroken(step, i) {
+		step--
 	}
-	return false
+	return step
 }

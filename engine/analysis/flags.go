@@ -26,7 +26,8 @@ type Flag struct {
 }
 
 // Flags returns the steps at which this version first acts, and at which the first harm is decided,
-// done and put right, as far as there are such steps.
+// done and put right, as far as there are such steps. A later harm of another kind has a second
+// [FlagHarm].
 func (f *Forecast) Flags() []Flag {
 	all := []Flag{{FlagActs, f.Marks.Acts, fmt.Sprintf(flagActs, f.actingVersion), f.describeActs()}}
 	if step := f.firstHarmDecision(); step >= 0 {
@@ -34,29 +35,51 @@ func (f *Forecast) Flags() []Flag {
 		if at.Rule != f.brokenHarmRule(f.Marks.Harm) { // left alone, another harm comes first
 			at = f.momentAt(step, f.Marks.Harm)
 		}
-		all = append(all, Flag{FlagDecided, step, flagDecided, f.describeThreat(at, true)})
+		label := flagDecided
+		if f.decisions[f.ruleIndex(at.Rule)].mayBeEarlier {
+			label += " by now"
+		}
+		all = append(all, Flag{FlagDecided, step, label, f.describeThreat(at, true)})
 	}
 	all = append(all, Flag{FlagHarm, f.Marks.Harm, f.HarmLabel(), ""})
+	if step := f.secondHarmStep(); step >= 0 {
+		all = append(all, Flag{FlagHarm, step, f.labelOfHarm(step), ""})
+	}
 	switch {
 	case f.Marks.Healed >= 0 && f.ruleDeclaration(f.brokenHarmRule(f.Marks.Harm)).IsAnswer:
-		all = append(all, Flag{FlagHealed, f.Marks.Healed, flagDataRight, ""})
+		all = append(all, Flag{FlagHealed, f.Marks.Healed, flagDataRight, f.describeHealing(f.Marks.Healed)})
 	case f.Marks.Healed >= 0:
-		all = append(all, Flag{FlagHealed, f.Marks.Healed, flagHealed, ""})
+		all = append(all, Flag{FlagHealed, f.Marks.Healed, flagHealed, f.describeHealing(f.Marks.Healed)})
 	case f.At(f.Trace.Len()) == Well && f.haltedAt(f.Trace.Len()) == "":
 		all = append(all, Flag{FlagAgree, f.Marks.Agree, flagAgree, ""})
 	}
 	return slices.DeleteFunc(all, func(flag Flag) bool { return flag.Step < 0 })
 }
 
+// secondHarmStep returns the step of the harm that the ending names, or else of the latest one, if that
+// is of another kind than the first. Otherwise it returns -1.
+func (f *Forecast) secondHarmStep() int {
+	for _, step := range []int{f.endingStep(), f.lastHarmStep()} {
+		if step > f.Marks.Harm && (f.labelOfHarm(step) != f.HarmLabel() || f.isOtherProblem(step) != f.isOtherProblem(f.Marks.Harm)) {
+			return step
+		}
+	}
+	return -1
+}
+
 // firstHarmDecision returns the step, before the first harm, from which every order of fair events
 // breaks the rule of that harm, or -1. Marks.Decided may be earlier, because of another rule. No
-// earlier step decides a harm that an event from outside does.
+// earlier step decides a harm that an event from outside does, or turns into another one.
 func (f *Forecast) firstHarmDecision() int {
 	if f.Marks.Harm <= 0 || !f.Trace.Event(f.Marks.Harm).Fair {
 		return -1
 	}
 	d, ok := f.decisions[f.ruleIndex(f.brokenHarmRule(f.Marks.Harm))]
 	if !ok || f.At(d.step) != Decided {
+		return -1
+	}
+	done, alone := f.momentAt(f.Marks.Harm, f.Marks.Harm), f.comingHarmMoment(d.step)
+	if alone.Step = alone.Harm; alone.Rule == done.Rule && f.describeViolation(alone) != f.describeViolation(done) {
 		return -1
 	}
 	return d.step

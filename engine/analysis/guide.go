@@ -3,6 +3,7 @@ package analysis
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"interleave/engine"
 	"interleave/engine/compare"
@@ -139,44 +140,104 @@ func (a *Account) announcedWay() *Account {
 	return a.getOrCreate(a.At.Onto(slices.Concat(a.Forecast.Schedule[:step], way), step)).ensureDecidedSteps()
 }
 
-// Explain is like [Account.Explain], and agrees with the boxes. Before the harm that an ending names,
-// it explains that one. If an outlook announces harm, it explains the defect that is there now, or
-// else that harm, and not the tail. It offers no cure without the harm that the box of the patch
-// announces.
-func (g *Guide) Explain(rule string) (e Explanation) {
-	switch a, f, step := g.of, g.of.Forecast, g.of.shownStep(); {
-	case rule == "" && g.GivesEndings && f.Own > 0 && step < f.endingStep() && !f.doesHarm(step):
-		e = a.Explain(f.endingRule())
-	case rule != "" || g.announced == nil || f.Own == 0:
+// Explain is like [Account.Explain], and agrees with the boxes. Unless harm is done at the step shown,
+// it explains the harm that the box of the run's own versions names, or else that of the other box.
+// It offers no cure without the harm that the box of the patch announces.
+func (g *Guide) Explain(rule string) Explanation {
+	a := g.of
+	e, ok := Explanation{}, false
+	if f, step := a.Forecast, a.shownStep(); rule == "" && f.Own > 0 && !f.doesHarm(step) && (f.steps[step].harm < 0 || step < f.endingStep()) {
+		e, ok = g.explainBoxes()
+	}
+	if !ok {
 		e = a.Explain(rule)
-	case f.At(step) == Dormant:
-		e = a.Explain(f.brokenCauseRule(step))
-	default:
-		if e = g.announced.explainRun("", step); g.Way == nil {
-			e.Patched = nil // its step would not be one of the timeline
-		}
 	}
-	if !g.GivesEndings && rule == "" && e.Version != "" && e.HarmStep >= 0 {
-		e = g.explainOtherWay(e)
-	}
-	last, o := len(e.Lines)-1, g.Boxes[len(g.Boxes)-1].Outlook
-	if len(g.Boxes) == 2 && o != nil && o.Harm == HarmPossible && !o.isOtherProblem && !e.tellsRemainingHarm && last >= 0 && e.Lines[last].Topic == OfPatch {
-		e.Lines[last].Text += " " + fmt.Sprintf(sayPatchedRisk, g.of.Forecast.describeRisk(o.Rule))
+	if last := len(e.Lines) - 1; len(g.Boxes) == 2 && !e.tellsRemainingHarm && last >= 0 && e.Lines[last].Topic == OfPatch {
+		e.Lines[last].Text = strings.TrimSpace(e.Lines[last].Text + " " + g.Boxes[1].describeRiskBeside(e))
 	}
 	return e
 }
 
-// explainOtherWay returns the explanation of the way to harm that the box of the other version
-// announces. If there is none, it returns e.
-func (g *Guide) explainOtherWay(e Explanation) Explanation {
-	for _, b := range g.Boxes {
-		if b.Of == g.of || b.Outlook == nil {
+// describeRiskBeside returns sentences on the harm that the box of the patch announces, with its cause
+// if that is not e's. It returns "" if there is none, or it is another problem.
+func (b Box) describeRiskBeside(e Explanation) string {
+	if b.Outlook == nil || b.Outlook.Harm != HarmPossible || b.Outlook.isOtherProblem {
+		return ""
+	}
+	text := fmt.Sprintf(sayPatchedRisk, b.Of.Forecast.describeRisk(b.Outlook.Rule))
+	if way := resultOrZero(b.Of.announcedWay); way != nil && way.Forecast.Why(b.Outlook.Rule).Cause != e.Cause {
+		text += " " + way.Forecast.Why(b.Outlook.Rule).Cause
+	}
+	return text
+}
+
+// explainBoxes returns the explanation of the first harm that a box names, beginning with the box of
+// the run's own versions. It returns false if no box names one.
+func (g *Guide) explainBoxes() (Explanation, bool) {
+	boxes := slices.Clone(g.Boxes)
+	if boxes[0].Of != g.of {
+		slices.Reverse(boxes)
+	}
+	for _, b := range boxes {
+		var e Explanation
+		switch rule := b.harmRule(); {
+		case rule == "":
 			continue
+		case b.Outlook == nil:
+			e = b.Of.Explain(rule)
+		default:
+			way := resultOrZero(b.Of.announcedWay)
+			if way == nil {
+				continue
+			}
+			if e = way.explainRun("", b.Of.shownStep()); way != g.Way {
+				e.Patched = nil // its step would not be one of the timeline
+			}
 		}
-		if way := resultOrZero(b.Of.announcedWay); way != nil {
-			e = way.explainRun("", b.Of.shownStep())
-			e.Version, e.Patched = versionName(b.Setup), nil // its step would not be one of the timeline
+		if b.Of != g.of {
+			e.Version = versionName(b.Setup)
+		}
+		return e, true
+	}
+	return Explanation{}, false
+}
+
+// harmRule returns the rule of the harm that the box names, or "".
+func (b Box) harmRule() string {
+	switch {
+	case b.Of == nil || b.IsPending:
+		return ""
+	case b.Outlook != nil:
+		return b.Outlook.Rule
+	}
+	return b.Of.Forecast.endingRule()
+}
+
+// Label returns what an event decides after the step shown. The labels speak of the harm of the
+// outlook, so there are none unless the box of the run's own versions names that harm.
+func (g *Guide) Label(e engine.Event) Label {
+	f, o := g.of.Forecast, g.of.Outlook()
+	if o == nil || o.IsStuck && f.At(g.of.shownStep()) == Decided { // it is stuck whichever event comes last
+		return 0
+	}
+	for _, b := range g.Boxes {
+		if rule := b.harmRule(); b.Of == g.of && rule != "" && f.describeRisk(rule) == f.describeRisk(o.Rule) {
+			if o.Labels[e] == DoesHarm && !o.isOtherProblem && f.isOtherProblemAfter(g.of.shownStep(), e) {
+				return 0
+			}
+			return o.Labels[e]
 		}
 	}
-	return e
+	return 0
+}
+
+// isOtherProblemAfter reports whether an event after a step would do harm that has nothing to do with
+// the report's bug.
+func (f *Forecast) isOtherProblemAfter(step int, e engine.Event) bool {
+	if f.declared.IsOtherProblem == nil {
+		return false
+	}
+	after := *f
+	after.Trace = engine.Trace{Machine: f.Trace.Machine, Steps: f.Trace.Steps[:step+1]}.Further(engine.Schedule{e})
+	return after.doesHarm(step+1) && after.isOtherProblem(step+1)
 }

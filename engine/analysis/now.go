@@ -23,11 +23,7 @@ func (f *Forecast) Headline(step int) string {
 	if words := callScenarioText(f.declared.Instead, f.momentAt(step, -1)); words != "" {
 		return words
 	}
-	actor := f.Setup.Scenario().TitleOf(f.Trace.Event(step).Component)
-	if strings.HasPrefix(reason, actor+" ") { // the reason names who does nothing
-		return reason
-	}
-	return fmt.Sprintf(sayDoesNothing, sentences.Capitalize(actor), reason)
+	return fmt.Sprintf(saySkipped, f.Trace.Event(step).Label, reason)
 }
 
 // Now is like [Forecast.Line], but says only what is true at the step: neither which harm will
@@ -39,6 +35,8 @@ func (f *Forecast) Now(step int) string {
 		return cmp.Or(f.describeDecision(step), f.describeDefect(step))
 	case outcome == Unfit:
 		return f.describeHarmlessStep(step)
+	case outcome == Harm && !f.doesHarm(step) && f.ruleDeclaration(f.brokenHarmRule(step)).IsAnswer: // that answer is past
+		return f.describePastHarm(step)
 	case outcome == Well && step == f.Marks.Acts && step < f.Trace.Len():
 		return f.describeActs()
 	}
@@ -49,7 +47,6 @@ func (f *Forecast) Now(step int) string {
 // follow. For a [Well] step it returns "", unless the system has halted, the replicas differ
 // harmlessly, or the run ends there in a loop of faults or at a limit of the model.
 func (f *Forecast) Line(step int) string {
-	harm := f.steps[step].harm
 	switch f.At(step) {
 	case Harm:
 		return f.describeHarmStep(step)
@@ -57,13 +54,19 @@ func (f *Forecast) Line(step int) string {
 		at := f.comingHarmMoment(step)
 		return f.describeThreat(at, at.Rule != "" && f.steps[step].mustBreak&(1<<f.ruleIndex(at.Rule)) != 0)
 	case Healed:
-		return cmp.Or(callScenarioText(f.declared.Healed, f.momentAt(step, harm)), fmt.Sprintf(sayDataRight, harm, f.describeViolation(f.momentAt(harm, harm))))
+		return f.describeHealing(step)
 	case Dormant:
 		return f.describeDefect(step)
 	case Unfit:
 		return sentences.Sentence(fmt.Sprintf(sayUnfit+": %s", f.Marks.Unfit, f.Trace.Steps[f.Marks.Unfit].Reason))
 	}
 	return f.describeHarmlessStep(step)
+}
+
+// describeHealing returns sentences on what went wrong before a step at which the data is right again.
+func (f *Forecast) describeHealing(step int) string {
+	harm := f.steps[step].harm
+	return cmp.Or(callScenarioText(f.declared.Healed, f.momentAt(step, harm)), fmt.Sprintf(sayDataRight, harm, f.describeViolation(f.momentAt(harm, harm))))
 }
 
 // describeHarmlessStep returns what there is to say about a step that breaks no rule, or "".
@@ -97,6 +100,10 @@ func (f *Forecast) describeHarmStep(step int) string {
 		v := f.verdictAt(at)
 		return sentences.Headline(v.Reason, v.Title)
 	}
+	return f.describePastHarm(step)
+}
+
+func (f *Forecast) describePastHarm(step int) string {
 	harm := f.steps[step].harm
 	return fmt.Sprintf(sayHarmDone, harm, f.describeViolation(f.momentAt(harm, harm)))
 }

@@ -102,8 +102,8 @@ func TestEndingsOfTheReports(t *testing.T) {
 		decided, harm, acts int
 		shipped, patched    string
 	}{
-		{"hdds-17458", -1, 15, 15, "✕ om2 keeps a bucket that om1 has deleted", "✓ om2 waits for its flush, then deletes it too"},
-		{"hdds-17579", -1, 23, 22, "✕ A read misses an acknowledged write", "✓ om2 refuses the read until it has applied and flushed both"},
+		{"hdds-17458", -1, 15, 15, "✕ om2 keeps a bucket that om1 has deleted", "✓ om2 waits for its flush, then deletes the bucket"},
+		{"hdds-17579", -1, 23, 22, "✕ A read misses an acknowledged write", "✓ om2 refuses the read until it has applied and flushed both writes"},
 		{"hdds-16832", 50, 52, 7, "✕ om1 fails every install, and stays behind", "✓ om1 installs the checkpoint, and catches up"},
 		{"hdds-16804", 55, 67, 55, "✕ c11 is requested twice, and never reconciled", "✓ d1 keeps the command, and reconciles c11"},
 		{"hdds-16810", 8, 12, 12, "✕ d3 claims BCSID 4 without chunk 2", "✓ No healthy replica's BCSID covers the chunk that is lost"},
@@ -157,7 +157,7 @@ func TestSignOfAnEnding(t *testing.T) {
 		{"hdds-16810?p=gone", analysis.Ending{Outcome: analysis.Harm, Sign: analysis.Bad, Limit: "gone"}},
 	} {
 		got := account(t, c.link).RunEnding()
-		if got.Text = ""; got != c.want {
+		if got.Text, got.Step = "", 0; got != c.want {
 			t.Errorf("%s ends %#v, want %#v", c.link, got, c.want)
 		}
 	}

@@ -201,10 +201,12 @@ func (a *Account) safeOutlook(seen *Sighting) *Outlook {
 			return o
 		}
 	}
-	if halted := f.haltedAt(step); halted != "" && f.haltedAt(f.Trace.Len()) != "" {
-		o.Text = fmt.Sprintf(saySafeBut, halted)
-	}
-	if f.End == Well && f.endsAlive() && f.Setup.Rejected() == "" {
+	switch halted := f.haltedAt(f.Trace.Len()); {
+	case halted != "" && f.haltedAt(step) != "":
+		o.Text = fmt.Sprintf(saySafeBut, f.haltedAt(step))
+	case f.Setup.Rejected() != "":
+		o.Text = fmt.Sprintf(saySafeBut, describeRejection(f.Setup))
+	case f.End == Well && f.endsAlive():
 		o.Sign = Good
 	}
 	return o

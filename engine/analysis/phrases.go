@@ -4,15 +4,15 @@ package analysis
 // own words from its [engine.Ending], or for the title of a rule or a version.
 
 // The headline: what has just happened?
-const sayDoesNothing = "%s does nothing here: %s"
+const saySkipped = "Skipped: %s (%s)"
 
 // The line under it: what is true now?
 const (
-	sayHarmDone  = "Step %d did harm: %s."
+	sayHarmDone  = "Harm at step %d: %s."
 	sayDataRight = sayHarmDone + " The data is right again."
 	sayDeciding  = "This step decided the harm%s."
 	sayActs      = "With %s, %s."
-	sayUnfit     = "step %d cannot happen and is skipped"
+	sayUnfit     = "events are skipped, first at step %d"
 	sayFaultLoop = "The run is back in an earlier state. Repeated for ever, that would break the rule “%s”."
 )
 
@@ -29,7 +29,7 @@ const (
 	sayLookingAhead = "Looking ahead…"
 	sayNoHarm       = "No harm in this run"
 	sayNoHarmBut    = "No harm, but %s"
-	sayRejected     = "the report rejects this fix"
+	sayRejected     = "the report rejects %s"
 	sayRuleHolds    = "the rule “%s” holds"
 	sayLeftAlone    = "Left alone, %s"
 	sayEveryOrder   = "every order of events does harm"
@@ -50,16 +50,18 @@ const (
 
 // "Why?": the cause, the harm and the patch.
 const (
-	sayRuleBreaks     = "The rule “%s” breaks."
-	sayAt             = "At "
-	sayLeftAloneAt    = "Left alone, at "
-	sayInOneOrderAt   = "In one order, at "
-	sayHarmless       = "This alone harms nobody."
-	sayDefectGone     = "None. The defect of step %d is gone."
-	sayWouldHelp      = "An event from outside would help: %s."
-	sayInOtherVersion = "in the same run %s, %s"
-	sayPatchedRisk    = "But in another order, even with the patch, %s."
-	sayPatchNotAbout  = "This is another problem, which the patch is not about."
+	sayRuleBreaks    = "The rule “%s” breaks."
+	sayLeftAloneAt   = "Left alone, %s "
+	sayInOneOrderAt  = "In one order, %s "
+	sayNoneButAt     = "None in this run. At "
+	sayPasses        = "Here it is over by step %d."
+	sayHarmless      = "This alone harms nobody."
+	sayWouldHelp     = "An event from outside would help: %s."
+	sayPatchedRisk   = "With the patch, %s in another order."
+	sayPatchedToo    = "The same run goes wrong with the patch too."
+	sayButPatched    = "But with the patch, %s."
+	sayEvenPatched   = "Even with the patch, %s."
+	sayPatchNotAbout = "This is another problem, which the patch is not about."
 )
 
 // The flags of the timeline: when?
@@ -69,7 +71,7 @@ const (
 	flagHarm      = "harm"
 	flagHealed    = "healed"
 	flagDataRight = "data right again"
-	flagAgree     = "replicas agree"
+	flagAgree     = "agree again"
 )
 
 // The labels of events.

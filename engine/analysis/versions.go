@@ -1,6 +1,7 @@
 package analysis
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -35,6 +36,19 @@ func versionName(setup engine.Setup) string {
 		return "with " + strings.Join(changed, " ")
 	}
 	return "in this setup"
+}
+
+// describeRejection returns a clause that names the first version of a setup that the report rejects,
+// or "".
+func describeRejection(setup engine.Setup) string {
+	for _, sw := range setup.Scenario().Switches {
+		for _, o := range sw.Choices {
+			if o.Rejected != "" && setup.Is(sw.Key, o.Key) {
+				return fmt.Sprintf(sayRejected, "“"+o.Title+"”")
+			}
+		}
+	}
+	return ""
 }
 
 // otherVersions returns the other setups in which a reader may have built the run: shipped,
@@ -114,15 +128,15 @@ func (f *Forecast) markDifferenceFromShipped(replay Replayer) {
 		shipped := replay(setup, f.Schedule)
 		for n := 1; n <= f.Trace.Len() && f.actsLine == ""; n++ {
 			if f.actsLine = f.describeDifferenceFromShipped(n, shipped); f.actsLine != "" {
-				f.Marks.Acts, f.actingVersion = n, f.nameActingVersions(replay, n, setup, shipped)
+				f.Marks.Acts, f.actingVersion = n, f.nameActingVersion(replay, n, setup, shipped)
 			}
 		}
 	})
 }
 
-// nameActingVersions names the versions that make f differ from the shipped setup at a step: those
-// without which it would not, or else all that are not the shipped ones.
-func (f *Forecast) nameActingVersions(replay Replayer, step int, setup engine.Setup, shipped engine.Trace) string {
+// nameActingVersion names the version that makes f differ from the shipped setup at a step: one
+// without which it would not, and if there are several, that of the component that takes the step.
+func (f *Forecast) nameActingVersion(replay Replayer, step int, setup engine.Setup, shipped engine.Trace) string {
 	changed := f.Setup.Against(setup)
 	if names := nameVersions(f.Setup, changed); len(names) == 1 {
 		return names[0]
@@ -134,7 +148,12 @@ func (f *Forecast) nameActingVersions(replay Replayer, step int, setup engine.Se
 	if len(needed) == 0 {
 		needed = changed
 	}
-	return strings.Join(nameVersions(f.Setup, needed), " and ")
+	for _, sw := range f.Setup.Scenario().Switches {
+		if i := slices.IndexFunc(needed, func(a engine.Assignment) bool { return a.Key == sw.Key }); i >= 0 && sw.Component == f.Trace.Event(step).Component {
+			return nameVersions(f.Setup, needed[i:i+1])[0]
+		}
+	}
+	return nameVersions(f.Setup, needed)[0]
 }
 
 // nameVersions returns "the patch" or a title in quotes for each version among some choices of a

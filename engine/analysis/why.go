@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"interleave/engine"
 	"interleave/engine/sentences"
 )
 
@@ -54,7 +53,7 @@ func (f *Forecast) Why(rule string) Why {
 		return why
 	}
 	declared := f.ruleDeclaration(rule)
-	at := engine.Moment{Trace: f.Trace, Step: step, Rule: rule, Harm: step, Acts: f.Marks.Acts}
+	at := f.ruleMoment(rule)
 	v := f.verdictAt(at)
 	why.Rule, why.Title, why.Deciding = rule, v.Title, step
 	why.Cause, why.Patch, why.Harm = callScenarioText(declared.Cause, at), callScenarioText(declared.Patch, at), callScenarioText(declared.Effect, at)

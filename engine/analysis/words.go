@@ -77,6 +77,13 @@ func (f *Forecast) momentAt(step, harm int) engine.Moment {
 	return at
 }
 
+// ruleMoment returns the first step that breaks the named rule as an [engine.Moment]. The run or its
+// tail must break it.
+func (f *Forecast) ruleMoment(rule string) engine.Moment {
+	step := f.firstViolationStep(f.ruleIndex(rule))
+	return engine.Moment{Trace: f.Trace, Step: step, Rule: rule, Harm: step, Acts: f.Marks.Acts}
+}
+
 // dormantMoment returns step as an [engine.Moment], the argument of the scenario's text functions.
 // Its Rule is a rule that is broken there and marks a cause of harm, or "".
 func (f *Forecast) dormantMoment(step int) engine.Moment {
@@ -125,7 +132,11 @@ func (f *Forecast) HarmLabel() string {
 	if f.Marks.Harm < 0 {
 		return ""
 	}
-	return cmp.Or(f.ruleDeclaration(f.brokenHarmRule(f.Marks.Harm)).Label, flagHarm)
+	return f.labelOfHarm(f.Marks.Harm)
+}
+
+func (f *Forecast) labelOfHarm(step int) string {
+	return cmp.Or(f.ruleDeclaration(f.brokenHarmRule(step)).Label, flagHarm)
 }
 
 // breaks reports whether the run or its tail breaks the named rule.

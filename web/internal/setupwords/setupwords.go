@@ -85,6 +85,17 @@ func Versions(setup engine.Setup) string {
 	return "with " + strings.Join(names, ", ")
 }
 
+// AreMixed reports whether a setup has several versions beside the shipped one.
+func AreMixed(setup engine.Setup) bool {
+	versions := map[string]bool{}
+	for _, sw := range setup.Scenario().Switches {
+		if sw.Version && !isAbsent(setup, sw) && !setup.Is(sw.Key, sw.Choices[0].Key) {
+			versions[setup.Get(sw.Key)] = true
+		}
+	}
+	return len(versions) > 1
+}
+
 // Whole names the versions of a setup, and the settings that differ from the default.
 func Whole(setup engine.Setup) string {
 	return Line(slices.Insert(Settings(setup, setup.Scenario().Default()), 0, Versions(setup)))

@@ -49,7 +49,7 @@ func (nr *narrator) newEnding(id, title string, account *analysis.Account, answe
 			e.more = append(e.more, b)
 		}
 	}
-	switch harm := account.Forecast.Marks.Harm; {
+	switch harm := e.Step; {
 	case e.Outlook != nil:
 		if add(showHarmButton(r, account, id+"-show")); account == r.account {
 			add(leaveAloneButton(r))
@@ -77,6 +77,9 @@ func (nr *narrator) singleRunEndings() *Endings {
 			r.onFailure(box.Failure.In(r.addr.Scenario.ID))
 		} else {
 			side = nr.newEnding(id, title, box.Of, box.Ending)
+		}
+		if setupwords.AreMixed(box.Setup) { // the mark would seem to be about the last one of the title
+			side.Rejected = ""
 		}
 		if side.isShown = box.Setup == r.setup; side.isShown {
 			side.link = nr.position.link(nr.position.step)

@@ -44,8 +44,8 @@ func newLandmarks(at position, runs []*Run, band *stage.Band) []landmark {
 	for i, m := range lb.marks {
 		lb.marks[i].x = band.X(m.step)
 	}
-	for _, minor := range []string{"healed", "decided", "agree"} { // two runs may have more than there is room for
-		if len(runs) > 1 && labelOverflow(layOutLandmarkLabels(lb.marks)) > 0 {
+	for _, minor := range []string{"healed", "decided", "agree"} { // two runs or two harms may have more than there is room for
+		if (len(runs) > 1 || len(lb.marks) > 4) && labelOverflow(layOutLandmarkLabels(lb.marks)) > 0 {
 			lb.marks = slices.DeleteFunc(lb.marks, func(m landmark) bool { return m.kind == minor })
 		}
 	}
@@ -104,13 +104,18 @@ func labelOverflow(gaps []labelGap) (sum float64) {
 // addLandmarks adds a timeline label to lb.marks for each flag of f. It skips a kind of label that
 // another run has added already.
 func (lb *landmarkBuilder) addLandmarks(f *analysis.Forecast) {
+	others := lb.marks
 	for _, flag := range f.Flags() {
 		kind, n := string(flag.Kind), flag.Step
-		if n > lb.last || slices.ContainsFunc(lb.marks, func(m landmark) bool { return m.kind == kind }) {
+		if n > lb.last || slices.ContainsFunc(others, func(m landmark) bool { return m.kind == kind }) {
 			continue
 		}
 		m := landmark{button: button{id: "mark-" + kind, label: flag.Label, link: lb.link(n), attributes: stepLinkAttributes(n)}, kind: kind, step: n}
-		if m.attributes["title"] = joinNonEmpty(". ", fmt.Sprint("Step ", n), flag.Note); flag.Kind == analysis.FlagHarm {
+		m.attributes["title"] = joinNonEmpty(". ", fmt.Sprint("Step ", n), flag.Note)
+		switch {
+		case flag.Kind == analysis.FlagHarm && n > f.Marks.Harm:
+			m.id = "mark-worse"
+		case flag.Kind == analysis.FlagHarm:
 			m.attributes["aria-keyshortcuts"] = "v"
 		}
 		lb.marks = append(lb.marks, m)

@@ -28,10 +28,14 @@ func (r *Run) outlook() *analysis.Outlook {
 // eventHarmLabel returns what choosing e after the step shown decides, such as [analysis.DoesHarm],
 // or 0 if it decides nothing or that is unknown or hidden.
 func (r *Run) eventHarmLabel(e engine.Event) analysis.Label {
-	if o := r.outlook(); o != nil {
+	switch o := r.outlook(); {
+	case o == nil:
+		return 0
+	case r.guide != nil:
+		return r.guide.Label(e)
+	default:
 		return o.Labels[e]
 	}
-	return 0
 }
 
 // showHarmButton returns the button "Show me", with the element ID id, which leads to harm that

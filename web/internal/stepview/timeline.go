@@ -44,13 +44,21 @@ type bandRow struct {
 	band  *stage.Band
 }
 
+// nextEventText returns the words for the event that Next takes to reach a step.
+func nextEventText(f *analysis.Forecast, step int) string {
+	if !f.Trace.Steps[step].Happened() {
+		return "skip “" + f.Trace.Event(step).Label + "”"
+	}
+	return f.Headline(step)
+}
+
 func newTimeline(at position, runs []*Run) Timeline {
 	first := runs[0]
 	band := first.timelineBandUpTo(at.last)
 	t := Timeline{step: at.step, runLength: at.runLength, last: at.last, back: at.stepControlFor(at.step - 1), next: at.stepControlFor(at.step + 1),
 		marks: newLandmarks(at, runs, band), x: band.X(at.step), tailX: band.X(at.runLength), lastX: band.X(at.last)}
 	if first.guide != nil && at.step < at.last {
-		t.nextEvent = setupwords.Spell(first.addr.Scenario, first.ahead().Headline(at.step+1))
+		t.nextEvent = setupwords.Spell(first.addr.Scenario, nextEventText(first.ahead(), at.step+1))
 	}
 	if !first.hidesSpoilers {
 		t.player = &player{nextBreakingStep(first), pauseSteps(t.marks), changedCellKeys(first)}

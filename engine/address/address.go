@@ -63,7 +63,7 @@ func Of(s *engine.Scenario, setup engine.Setup, schedule engine.Schedule) Addres
 // At returns the same run at another step, from 0 to its length.
 func (a Address) At(step int) Address {
 	a.Step = step
-	return a.normalized()
+	return a.withoutStaleParts()
 }
 
 // Then returns the run up to the step shown, followed by an event. If that event comes next anyway,
@@ -86,13 +86,13 @@ func (a Address) Then(e engine.Event) Address {
 func (a Address) Dropped() Address {
 	a.Branches = slices.DeleteFunc(slices.Clone(a.Branches), func(b Branch) bool { return b.Step > a.Step })
 	a.Schedule = a.Schedule[:a.Step]
-	return a.normalized()
+	return a.withoutStaleParts()
 }
 
 // Under returns the same schedule and step in another setup.
 func (a Address) Under(setup engine.Setup) Address {
 	a.Setup = setup
-	return a.normalized()
+	return a.withoutStaleParts()
 }
 
 // DigestOf returns the digest of the state that is shown, as d has it. first is the view of the
@@ -101,15 +101,17 @@ func (a Address) DigestOf(first engine.View) string {
 	if !a.Compares() {
 		return first.Digest()
 	}
-	return digestOfBoth(first, a.secondView())
+	return combinedDigest(first, a.viewInSecondSetup())
 }
 
-func (a Address) secondView() engine.View {
+// viewInSecondSetup replays the run in the second setup, and returns its view at the address's
+// step.
+func (a Address) viewInSecondSetup() engine.View {
 	return engine.Replay(a.Second.Machine(), a.Schedule[:a.Step]).View(a.Step)
 }
 
-// digestOfBoth returns the digest of two states together.
-func digestOfBoth(first, second engine.View) string {
+// combinedDigest returns the digest of two states together.
+func combinedDigest(first, second engine.View) string {
 	sum := sha256.Sum256([]byte(first.Digest() + second.Digest()))
 	return hex.EncodeToString(sum[:])[:digestLength]
 }
@@ -117,13 +119,14 @@ func digestOfBoth(first, second engine.View) string {
 // Stamped returns the address with the current revision of the model, a digest and its own length.
 func (a Address) Stamped(digest string) Address {
 	a.Revision, a.Digest = a.Scenario.Revision, digest
-	a.Sized, a.Length = true, len(a.unstampedQuery())
+	a.Sized, a.Length = true, len(a.queryWithoutDigest())
 	return a
 }
 
-// normalized returns the address as one that leads on from a given link. It drops the stamp and the
-// notes of that link, and a preset, a tail or a step of a question that no longer fits the run.
-func (a Address) normalized() Address {
+// withoutStaleParts returns a copy of the address for a link that leads on from it. It drops the
+// revision, the digest and the notes of the original link, and a preset, a tail or a question's
+// step that no longer fits the run.
+func (a Address) withoutStaleParts() Address {
 	a.Revision, a.Digest, a.Unknown = 0, "", nil
 	a.Sized, a.Length, a.Lost, a.Foreign, a.Newer, a.Notes = false, 0, "", nil, nil, nil
 	if a.AskFrom > len(a.Schedule) {
@@ -175,7 +178,7 @@ func withQuestionMark(q string) string {
 // Query returns the canonical query, without the question mark. The stamp comes first if it has a
 // revision, and last otherwise.
 func (a Address) Query() string {
-	stamp, rest := a.formatQueryParts(true), a.unstampedQuery()
+	stamp, rest := a.formatQueryParts(true), a.queryWithoutDigest()
 	if a.Revision == 0 {
 		stamp, rest = rest, stamp
 	}
@@ -193,9 +196,9 @@ func (a Address) formatRevision() string {
 	return strconv.Itoa(a.Revision)
 }
 
-// unstampedQuery returns the query without m and d, which says which state it is and how it is
-// shown.
-func (a Address) unstampedQuery() string { return a.formatQueryParts(false) }
+// queryWithoutDigest returns the query without the revision (m) and the digest (d). What is left
+// selects the state and how it is shown.
+func (a Address) queryWithoutDigest() string { return a.formatQueryParts(false) }
 
 // queryPairs holds the key=value pairs of a query.
 type queryPairs []string

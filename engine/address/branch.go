@@ -77,7 +77,7 @@ func (a Address) Turn(b Branch) Address { return a.Onto(a.Path(b), b.Step+1) }
 // Without returns the address without one of its branches.
 func (a Address) Without(b Branch) Address {
 	a.Branches = slices.DeleteFunc(slices.Clone(a.Branches), func(x Branch) bool { return x.Step == b.Step && slices.Equal(x.Events, b.Events) })
-	return a.normalized()
+	return a.withoutStaleParts()
 }
 
 // branchesFromPaths converts paths to branches of the schedule. It leaves out those with which the
@@ -131,7 +131,7 @@ func (a *Address) readBranches(b string) error {
 	for i := 0; i < len(items); {
 		step, err := strconv.Atoi(items[i])
 		if err != nil || step < 0 {
-			return malformedFault(a.Scenario, "In b each branch begins with the number of a step, as in 3.a1.a2, not with %s.", engine.Quote(items[i]))
+			return malformedLinkError(a.Scenario, "In b each branch begins with the number of a step, as in 3.a1.a2, not with %s.", engine.Quote(items[i]))
 		}
 		end := i + 1
 		for end < len(items) && !isStepNumber(items[end]) {
@@ -145,17 +145,17 @@ func (a *Address) readBranches(b string) error {
 		case step > len(a.Schedule) && a.Unknown != nil:
 			a.Notes = append(a.Notes, fmt.Sprintf("The branch from step %d is left out: the run ends before it.", step))
 		case step > len(a.Schedule):
-			return malformedFault(a.Scenario, "b has a branch from step %d, but the run ends at step %d.", step, len(a.Schedule))
+			return malformedLinkError(a.Scenario, "b has a branch from step %d, but the run ends at step %d.", step, len(a.Schedule))
 		case len(events) == 0:
-			return malformedFault(a.Scenario, "b has a branch from step %d without events.", step)
+			return malformedLinkError(a.Scenario, "b has a branch from step %d without events.", step)
 		case len(events) > MaxBranch:
-			return malformedFault(a.Scenario, "The branch from step %d has %d events. A link keeps at most %d.", step, len(events), MaxBranch)
+			return malformedLinkError(a.Scenario, "The branch from step %d has %d events. A link keeps at most %d.", step, len(events), MaxBranch)
 		default:
 			paths = append(paths, append(a.Schedule[:step:step], events...))
 		}
 	}
 	if len(paths) > MaxBranches {
-		return malformedFault(a.Scenario, "b has %d branches. A link keeps at most %d.", len(paths), MaxBranches)
+		return malformedLinkError(a.Scenario, "b has %d branches. A link keeps at most %d.", len(paths), MaxBranches)
 	}
 	a.Branches = a.branchesFromPaths(paths)
 	a.sortBranches()

@@ -128,7 +128,7 @@ func (c *Chapter) readQuery(query string) error {
 	}
 	for pair := range strings.SplitSeq(query, "&") {
 		key, value, _ := strings.Cut(pair, "=")
-		p, ok := findPart(key)
+		p, ok := findQueryPart(key)
 		if !ok || p.readWalk == nil {
 			return c.unreadableQueryError(pair)
 		}
@@ -140,14 +140,14 @@ func (c *Chapter) readQuery(query string) error {
 }
 
 func (c *Chapter) unreadableQueryError(query string) error {
-	return malformedFault(c.Scenario, "The link of a chapter can end with answer=, guess= or k=, but not with %s.", engine.Quote(query))
+	return malformedLinkError(c.Scenario, "The link of a chapter can end with answer=, guess= or k=, but not with %s.", engine.Quote(query))
 }
 
 // readStep sets the step on the way to the chapter from the value of k.
 func (c *Chapter) readStep(k string) error {
 	n, err := strconv.Atoi(k)
 	if err != nil || n < 0 || n > MaxEvents {
-		return malformedFault(c.Scenario, "k is the number of a step, not %s.", engine.Quote(k))
+		return malformedLinkError(c.Scenario, "k is the number of a step, not %s.", engine.Quote(k))
 	}
 	c.Way, c.Step = true, n
 	return nil
@@ -190,7 +190,7 @@ func (a *Address) readChapter(t string) error {
 	c := Chapter{Scenario: a.Scenario}
 	id, short := strings.CutPrefix(t, ShortVersion+".")
 	if !c.readNameOrNumber(id) {
-		return malformedFault(a.Scenario, "t is the name of a chapter, as in t=is-back, not %s.", engine.Quote(t))
+		return malformedLinkError(a.Scenario, "t is the name of a chapter, as in t=is-back, not %s.", engine.Quote(t))
 	}
 	if c.Name == "" {
 		a.Chapter = c.N
@@ -201,8 +201,9 @@ func (a *Address) readChapter(t string) error {
 	return nil
 }
 
-// formatLeftChapter returns the value of t, which names the chapter that was left for this state.
-func (a Address) formatLeftChapter() string {
+// formatOriginChapter returns the value of t, which names the chapter from which the reader came to
+// this state.
+func (a Address) formatOriginChapter() string {
 	switch {
 	case a.Left.Name != "" && a.Left.Short:
 		return ShortVersion + "." + a.Left.Name

@@ -7,8 +7,8 @@ import (
 	"interleave/engine"
 )
 
-// isCommand reports whether a text is a line of viz about one state.
-func isCommand(text string) bool {
+// isVizCommand reports whether a text is a command line of viz step, viz check or viz link.
+func isVizCommand(text string) bool {
 	words := strings.Fields(strings.TrimPrefix(text, "$ "))
 	return len(words) > 2 && (words[0] == "viz" || strings.HasSuffix(words[0], "/viz")) && slices.Contains([]string{"step", "check", "link"}, words[1])
 }
@@ -105,7 +105,7 @@ func (p Pasted) State(all []*engine.Scenario) (Address, error) {
 	setup := a.Setup
 	if len(p.Set) > 0 {
 		if setup, err = setup.Read(strings.Join(p.Set, " ")); err != nil {
-			return a, malformedFault(a.Scenario, "These settings cannot be read: %s.", err)
+			return a, malformedLinkError(a.Scenario, "These settings cannot be read: %s.", err)
 		}
 	}
 	events, unknown := a.Scenario.Schedule(strings.Join(p.Events, "."))

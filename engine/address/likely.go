@@ -147,7 +147,7 @@ func Decoded(query string) string {
 			}
 			name = plain
 			key, _, ok := strings.Cut(plain, "=")
-			if _, known := findPart(key); ok && known {
+			if _, known := findQueryPart(key); ok && known {
 				pairs[i] = pair
 				break
 			}

@@ -11,7 +11,7 @@ import (
 type Look struct {
 	Run string // of two that are compared: "a" or "b" alone, "diff" for what differs; empty: both
 	Key string // a name that is followed through all tables, such as s1; empty: none
-	// Diagram: the run is drawn in the place of the board, with who told whom.
+	// Diagram shows the run as a space-time diagram with its messages, in place of the board.
 	Diagram bool
 
 	// These choose what the stage of an opened file shows: n and o in an address.
@@ -43,7 +43,7 @@ func (a *Address) readLook(x string) error {
 		a.Look.Key, words = words[1], nil
 	}
 	if len(words) > 0 {
-		return malformedFault(a.Scenario, "x is %s, diagram, or a name as in key.s1, not %s.", strings.Join(Looks, ", "), engine.Quote(x))
+		return malformedLinkError(a.Scenario, "x is %s, diagram, or a name as in key.s1, not %s.", strings.Join(Looks, ", "), engine.Quote(x))
 	}
 	a.Look = a.applicableLook(a.Look)
 	return nil
@@ -86,7 +86,7 @@ func (a Address) Compares() bool { return a.Second != engine.Setup{} }
 // Beside returns the same schedule in two setups.
 func (a Address) Beside(second engine.Setup) Address {
 	a.Second = second
-	return a.normalized()
+	return a.withoutStaleParts()
 }
 
 // Given returns the setup of the first run, or of the second.
@@ -111,14 +111,14 @@ func (a Address) With(second bool, setup engine.Setup) Address {
 // Looking returns the same state with another look.
 func (a Address) Looking(l Look) Address {
 	a.Look = a.applicableLook(l)
-	return a.normalized()
+	return a.withoutStaleParts()
 }
 
 // Alone returns the first or the second run of the address without the other.
 func (a Address) Alone(second bool) Address {
 	a.Setup = a.Given(second)
 	a.Second, a.Look.Run = engine.Setup{}, ""
-	return a.normalized()
+	return a.withoutStaleParts()
 }
 
 // readSecondSetup reads w: the name of a setup, or choices that differ from those that v starts
@@ -134,7 +134,7 @@ func (a *Address) readSecondSetup(w string) error {
 	base, _ := a.baseSetupAndEvents()
 	setup, err := a.applyChoices("w", base, w)
 	if err != nil && !strings.Contains(w, ".") {
-		return malformedFault(a.Scenario, "w is the version of the second run, as in patched or om1.wait. %s has none called %s.", a.Scenario.Issue, engine.Quote(w))
+		return malformedLinkError(a.Scenario, "w is the version of the second run, as in patched or om1.wait. %s has none called %s.", a.Scenario.Issue, engine.Quote(w))
 	}
 	a.Second = setup
 	return err

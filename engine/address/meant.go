@@ -69,7 +69,7 @@ func (a Address) digestWithoutRow(first engine.View, row string) string {
 	if !a.Compares() {
 		return viewWithoutRow(first, row).Digest()
 	}
-	return digestOfBoth(viewWithoutRow(first, row), viewWithoutRow(a.secondView(), row))
+	return combinedDigest(viewWithoutRow(first, row), viewWithoutRow(a.viewInSecondSetup(), row))
 }
 
 // viewWithoutRow returns a copy of a view without one row, in any of its panels.

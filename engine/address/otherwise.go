@@ -47,6 +47,8 @@ func (o Otherwise) Part() string {
 	return fmt.Sprintf("%s=%d.%d.%s", fileMismatchKey, o.Revision, o.Step, o.What)
 }
 
+// parseOtherwise parses a value of the form "revision.step.what". It returns the zero value if the
+// step is out of range.
 func parseOtherwise(value string) (o Otherwise) {
 	revision, rest, _ := strings.Cut(value, ".")
 	step, what, _ := strings.Cut(rest, ".")

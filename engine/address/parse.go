@@ -17,7 +17,7 @@ type Fault struct {
 	Scenario *engine.Scenario
 }
 
-// Kind tells the faults apart for whoever maps them to a status.
+// Kind classifies a [Fault], so that a server can choose an HTTP status for it.
 type Kind int
 
 // The kinds of fault.
@@ -29,7 +29,7 @@ const (
 
 func (f *Fault) Error() string { return f.Sentence }
 
-func malformedFault(s *engine.Scenario, format string, args ...any) *Fault {
+func malformedLinkError(s *engine.Scenario, format string, args ...any) *Fault {
 	return &Fault{Malformed, fmt.Sprintf(format, args...), s}
 }
 
@@ -49,12 +49,14 @@ func Parse(all []*engine.Scenario, path, query string) (Address, error) {
 	if err != nil {
 		return Address{}, err
 	}
-	a, err := readParts(s, play, q.values)
+	a, err := addressFromQueryValues(s, play, q.values)
 	a.Foreign, a.Newer = q.foreign, q.newer
 	return a.checkForMissingEnd(q, err)
 }
 
-func readParts(s *engine.Scenario, play string, values map[string]string) (Address, error) {
+// addressFromQueryValues builds an address from the values of its query. play names the challenge,
+// or is empty.
+func addressFromQueryValues(s *engine.Scenario, play string, values map[string]string) (Address, error) {
 	a := Address{Scenario: s, Setup: s.Default(), Play: Play{Name: play}}
 	begin := func() error { return a.readPreset(values[presetKey]) }
 	if play != "" {
@@ -81,7 +83,7 @@ func (a *Address) readPreset(p string) error {
 	}
 	setup, events, err := a.Scenario.Preset(p)
 	if err != nil {
-		return malformedFault(a.Scenario, "This report has no run called %s.", engine.Quote(p))
+		return malformedLinkError(a.Scenario, "This report has no run called %s.", engine.Quote(p))
 	}
 	a.Preset, a.Setup, a.Schedule = p, setup, events
 	return nil
@@ -97,7 +99,7 @@ func (a *Address) readEvents(e string) error {
 	} else if n > MaxEvents {
 		return tooManyEventsFault(n, a.Scenario)
 	}
-	return a.checkButtons(after)
+	return a.checkEventsHaveButtons(after)
 }
 
 func tooManyEventsFault(events int, s *engine.Scenario) *Fault {
@@ -118,7 +120,7 @@ func (a *Address) readSetup(v string) error {
 func (a *Address) applyChoices(part string, base engine.Setup, choices string) (engine.Setup, error) {
 	words := strings.Split(choices, ".")
 	if len(words)%2 == 1 {
-		return base, malformedFault(a.Scenario, "In %s each key needs a choice, as in om1.wait. %s has none.", part, engine.Quote(words[len(words)-1]))
+		return base, malformedLinkError(a.Scenario, "In %s each key needs a choice, as in om1.wait. %s has none.", part, engine.Quote(words[len(words)-1]))
 	}
 	var pairs []engine.Assignment
 	for i := 0; i < len(words); i += 2 {
@@ -126,7 +128,7 @@ func (a *Address) applyChoices(part string, base engine.Setup, choices string) (
 	}
 	setup, err := base.With(pairs...)
 	if err != nil {
-		return base, malformedFault(a.Scenario, "The settings in %s cannot be read: %s.", part, err)
+		return base, malformedLinkError(a.Scenario, "The settings in %s cannot be read: %s.", part, err)
 	}
 	return setup, nil
 }
@@ -140,7 +142,7 @@ func (a *Address) readStep(k string) error {
 	}
 	step, err := strconv.Atoi(k)
 	if err != nil || step < 0 || step > len(a.Schedule)+len(a.Unknown) {
-		return malformedFault(a.Scenario, "k is the number of a step, from 0 to %d, not %s.", len(a.Schedule), engine.Quote(k))
+		return malformedLinkError(a.Scenario, "k is the number of a step, from 0 to %d, not %s.", len(a.Schedule), engine.Quote(k))
 	}
 	a.Step = min(step, len(a.Schedule))
 	return nil
@@ -155,12 +157,12 @@ func (a *Address) readRevision(m string) error {
 	revision, length, sized := strings.Cut(m, ".")
 	n, err := strconv.Atoi(revision)
 	if err != nil || n < 1 {
-		return malformedFault(a.Scenario, "m is the revision of the model, as in m=3, not %s.", engine.Quote(m))
+		return malformedLinkError(a.Scenario, "m is the revision of the model, as in m=3, not %s.", engine.Quote(m))
 	}
 	a.Revision = n
 	if sized && length != "" {
 		if a.Length, err = strconv.Atoi(length); err != nil || a.Length < 0 {
-			return malformedFault(a.Scenario, "After its dot, m has the length of the rest of the link, not %s.", engine.Quote(length))
+			return malformedLinkError(a.Scenario, "After its dot, m has the length of the rest of the link, not %s.", engine.Quote(length))
 		}
 		a.Sized = true
 	}
@@ -171,7 +173,7 @@ func (a *Address) readRevision(m string) error {
 // revision.
 func (a *Address) readDigest(d string) error {
 	if strings.Trim(d, "0123456789abcdef") != "" || len(d) > digestLength || d != "" && len(d) < digestLength && a.Revision == 0 {
-		return malformedFault(a.Scenario, "d has four characters of 0-9 and a-f, not %s.", engine.Quote(d))
+		return malformedLinkError(a.Scenario, "d has four characters of 0-9 and a-f, not %s.", engine.Quote(d))
 	}
 	if len(d) == digestLength {
 		a.Digest = d

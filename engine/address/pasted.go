@@ -28,22 +28,24 @@ func Paste(all []*engine.Scenario, text string) (p Pasted, ok bool) {
 	if len(text) > MaxPasted {
 		return p, false
 	}
-	return findLinkAtDepth(all, strings.TrimFunc(text, isInvisible), 0)
+	return findNestedLink(all, strings.TrimFunc(text, isInvisible), 0)
 }
 
-// MaxPasted is how much text is searched for a link, in bytes.
+// MaxPasted is the number of bytes of a text that are searched for a link.
 const MaxPasted = 4 * MaxLength
 
 // isInvisible reports whether a character is white space or a formatting character, which nobody
 // sees in a pasted text.
 func isInvisible(r rune) bool { return unicode.IsSpace(r) || unicode.Is(unicode.Cf, r) }
 
-func findLinkAtDepth(all []*engine.Scenario, text string, depth int) (Pasted, bool) {
+// findNestedLink finds the link or the viz command in a text. It prefers one that can be read, and
+// gives up on links that are nested more than three deep.
+func findNestedLink(all []*engine.Scenario, text string, depth int) (Pasted, bool) {
 	const deepest = 3 // links in links
 	if text == "" || depth > deepest {
 		return Pasted{}, false
 	}
-	if isCommand(text) {
+	if isVizCommand(text) {
 		return parseCommandLine(all, text)
 	}
 	var first *Pasted
@@ -163,7 +165,7 @@ func trimSurroundingMarks(text string) string {
 // there is none.
 func parseLinkWord(all []*engine.Scenario, text string, depth int) (Pasted, bool) {
 	if inner := unwrapMailFilterLink(text); inner != "" {
-		p, ok := findLinkAtDepth(all, inner, depth+1)
+		p, ok := findNestedLink(all, inner, depth+1)
 		p.Taken = append([]Taken{TakenOuter}, p.Taken...)
 		return p, ok
 	}
@@ -208,7 +210,7 @@ func parseLinkWord(all []*engine.Scenario, text string, depth int) (Pasted, bool
 		if err != nil || !strings.Contains(inner, "/") {
 			continue
 		}
-		if p, ok := findLinkAtDepth(all, inner, depth+1); ok {
+		if p, ok := findNestedLink(all, inner, depth+1); ok {
 			p.Taken = append([]Taken{TakenOuter}, p.Taken...)
 			return p, true
 		}

@@ -37,13 +37,13 @@ func (a Address) Plays() (engine.Posed, bool) {
 // schedule does it.
 func (a Address) Having(hints int, none bool) Address {
 	a.Play.Hints, a.Play.None = hints, none
-	return a.normalized()
+	return a.withoutStaleParts()
 }
 
 // State returns the address of the state alone, outside the challenge.
 func (a Address) State() Address {
 	a.Play = Play{}
-	return a.normalized()
+	return a.withoutStaleParts()
 }
 
 // beginChallenge sets the setup and the schedule of the challenge. It refuses parts of the address
@@ -56,24 +56,25 @@ func (a *Address) beginChallenge(values map[string]string) error {
 	a.Setup, a.Schedule = c.Setup, c.Events
 	for _, p := range partTable {
 		if key := p.Key.Key; p.runs && values[key] != "" {
-			return malformedFault(a.Scenario, "A challenge begins at its own start. Leave out %s.", key)
+			return malformedLinkError(a.Scenario, "A challenge begins at its own start. Leave out %s.", key)
 		}
 	}
 	switch {
 	case c.Mends() && values["e"] != "":
-		return malformedFault(a.Scenario, "In this challenge you choose versions, not events. Leave out e.")
+		return malformedLinkError(a.Scenario, "In this challenge you choose versions, not events. Leave out e.")
 	case !c.Mends() && values["v"] != "":
-		return malformedFault(a.Scenario, "In this challenge you choose events, not versions. Leave out v.")
+		return malformedLinkError(a.Scenario, "In this challenge you choose events, not versions. Leave out v.")
 	}
 	return nil
 }
 
-// checkButtons refuses an event that the task of a lesson does not offer.
-func (a *Address) checkButtons(events engine.Schedule) error {
+// checkEventsHaveButtons returns an error if the task of a lesson has no button for one of the
+// events.
+func (a *Address) checkEventsHaveButtons(events engine.Schedule) error {
 	c, _ := a.Plays()
 	for i := range events {
 		if code := a.Scenario.Codes(events[i : i+1]); c.IsTask() && c.Button(code) < 0 {
-			return malformedFault(a.Scenario, "This task has no button for the event %s. Leave it out of e.", code)
+			return malformedLinkError(a.Scenario, "This task has no button for the event %s. Leave it out of e.", code)
 		}
 	}
 	return nil
@@ -92,7 +93,7 @@ func (a *Address) readHints(h string) error {
 	}
 	n, err := strconv.Atoi(hints)
 	if err != nil || n < 1 || n > maxHints {
-		return malformedFault(a.Scenario, "h is the number of hints, from 1 to %d, not %s.", maxHints, engine.Quote(h))
+		return malformedLinkError(a.Scenario, "h is the number of hints, from 1 to %d, not %s.", maxHints, engine.Quote(h))
 	}
 	a.Play.Hints = n
 	return nil

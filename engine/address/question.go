@@ -15,7 +15,7 @@ const MaxQuestion = 400
 // question removes it.
 func (a Address) Asking(question string, from int) Address {
 	a.Question, a.AskFrom = question, from
-	return a.normalized()
+	return a.withoutStaleParts()
 }
 
 // readQuestion reads q, as a link has it or as somebody has typed it.
@@ -25,7 +25,7 @@ func (a *Address) readQuestion(q string) error {
 		text = strings.Join(strings.Fields(q), " ")
 	}
 	if len(text) > MaxQuestion {
-		return malformedFault(a.Scenario, "The question in q has %d characters. The limit is %d.", len(text), MaxQuestion)
+		return malformedLinkError(a.Scenario, "The question in q has %d characters. The limit is %d.", len(text), MaxQuestion)
 	}
 	a.Question = text
 	return nil
@@ -39,7 +39,7 @@ func (a *Address) readAskFrom(f string) error {
 	}
 	step, err := strconv.Atoi(f)
 	if err != nil || step < 0 || step > len(a.Schedule)+len(a.Unknown) {
-		return malformedFault(a.Scenario, "f is the step from which on the question is asked, from 0 to %d here, not %s.", len(a.Schedule), engine.Quote(f))
+		return malformedLinkError(a.Scenario, "f is the step from which on the question is asked, from 0 to %d here, not %s.", len(a.Schedule), engine.Quote(f))
 	}
 	a.AskFrom = min(step, len(a.Schedule))
 	return nil
@@ -92,7 +92,7 @@ func decodeFromLink(q string) (question string, ok bool) {
 			b.WriteString(strings.ReplaceAll(part, ".", "/"))
 			continue
 		}
-		sign, ok := decodeSign(part)
+		sign, ok := signFromLinkWord(part)
 		if !ok {
 			return "", false
 		}
@@ -101,7 +101,9 @@ func decodeFromLink(q string) (question string, ok bool) {
 	return b.String(), strings.Count(q, "-")%2 == 0 && encodeForLink(b.String()) == q
 }
 
-func decodeSign(word string) (string, bool) {
+// signFromLinkWord returns the sign that a word stands for in a link, such as "=" for "is", or
+// false if it stands for none.
+func signFromLinkWord(word string) (string, bool) {
 	for sign, w := range signWords {
 		if w == word {
 			return sign, true

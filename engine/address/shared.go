@@ -43,12 +43,12 @@ func (c *Chapter) readSharedNotesQuery(query string) error {
 	}
 	values, _ := url.ParseQuery(query) // what other programs have added may be anything
 	if c.Text = values.Get("text"); c.Text == "" {
-		return malformedFault(c.Scenario, "The end of this link is missing: it has no notes. Ask its sender for the whole link.")
+		return malformedLinkError(c.Scenario, "The end of this link is missing: it has no notes. Ask its sender for the whole link.")
 	}
 	note, step, _ := strings.Cut(cmp.Or(values.Get("note"), "1"), ".")
 	n, err := strconv.Atoi(note)
 	if err != nil || n < 1 {
-		return malformedFault(c.Scenario, "note is the number of a note, as in note=2, not %q.", note[:min(len(note), 20)])
+		return malformedLinkError(c.Scenario, "note is the number of a note, as in note=2, not %q.", note[:min(len(note), 20)])
 	}
 	c.Name = NoteName(n)
 	if c.Step, err = strconv.Atoi(cmp.Or(step, values.Get("k"))); err != nil {

@@ -38,22 +38,23 @@ func parseQuery(s *engine.Scenario, query string) (parsedQuery, error) {
 			continue
 		}
 		if q.has[key] {
-			return q, malformedFault(s, "The link has %s more than once. Leave one of them.", key)
+			return q, malformedLinkError(s, "The link has %s more than once. Leave one of them.", key)
 		}
 		if q.values[key], err = url.QueryUnescape(value); err != nil {
-			return q, malformedFault(s, "The link cannot be decoded: %s.", describeEscapeError(err))
+			return q, malformedLinkError(s, "The link cannot be decoded: %s.", describeEscapeError(err))
 		}
 		if !utf8.ValidString(q.values[key]) {
-			return q, malformedFault(s, "The part %s of the link is not valid UTF-8.", key)
+			return q, malformedLinkError(s, "The part %s of the link is not valid UTF-8.", key)
 		}
-		if q.has[key] = true; !isStampKey(key) {
-			q.addToLength(pair)
+		if q.has[key] = true; !isRevisionOrDigestKey(key) {
+			q.countPairLength(pair)
 		}
 	}
 	return q, nil
 }
 
-func (q *parsedQuery) addToLength(pair string) {
+// countPairLength adds the length of a key=value pair, and of the & before it, to q.length.
+func (q *parsedQuery) countPairLength(pair string) {
 	if q.length > 0 {
 		q.length++ // the sign between two
 	}
@@ -68,7 +69,7 @@ func (q *parsedQuery) noteUnknownKey(key, pair string) {
 	list := &q.foreign
 	if len(key) == 1 && key[0] >= 'a' && key[0] <= 'z' {
 		list = &q.newer
-		q.addToLength(pair)
+		q.countPairLength(pair)
 	}
 	if !slices.Contains(*list, key) {
 		*list = append(*list, key)
@@ -87,7 +88,7 @@ func describeEscapeError(err error) string {
 // checkForMissingEnd notes that a link was cut or changed, in the address or in the fault that
 // results. err is the error of reading it.
 func (a Address) checkForMissingEnd(q parsedQuery, err error) (Address, error) {
-	if fault, ok := errors.AsType[*Fault](err); ok && fault.Kind == Malformed && a.Scenario != nil && q.length < statedLength(q.values["m"]) {
+	if fault, ok := errors.AsType[*Fault](err); ok && fault.Kind == Malformed && a.Scenario != nil && q.length < declaredLinkLength(q.values["m"]) {
 		cut := *fault
 		cut.Sentence = "The end of this link is missing: " + sentences.Uncapitalize(cut.Sentence)
 		return a, &cut
@@ -95,7 +96,7 @@ func (a Address) checkForMissingEnd(q parsedQuery, err error) (Address, error) {
 	if err != nil || !q.has["m"] {
 		return a, err
 	}
-	have := len(a.unstampedQuery())
+	have := len(a.queryWithoutDigest())
 	if len(a.Newer) > 0 || a.Unknown != nil {
 		have = q.length
 	}
@@ -111,8 +112,9 @@ func (a Address) checkForMissingEnd(q parsedQuery, err error) (Address, error) {
 	return a, nil
 }
 
-// statedLength returns the length in the value of m, or -1 if it has none.
-func statedLength(m string) int {
+// declaredLinkLength returns the length that a link declares in the value of m, after the revision,
+// or -1 if it has none.
+func declaredLinkLength(m string) int {
 	n := -1
 	_, length, _ := strings.Cut(m, ".")
 	if _, err := fmt.Sscanf(length, "%d", &n); err != nil {
@@ -121,7 +123,7 @@ func statedLength(m string) int {
 	return n
 }
 
-// LeftOut says which parts of the address it is shown without, a sentence each.
+// LeftOut returns a sentence for each part of the link that the page has ignored.
 func (a Address) LeftOut() []string { return describeIgnoredParts(a.Foreign, a.Newer) }
 
 // describeIgnoredParts returns a sentence on the foreign parts of a query and one on the parts of a
@@ -185,7 +187,9 @@ func DrawnNote(seed uint32, events int) string {
 	return fmt.Sprintf("%s=%d.%d", drawnKey, seed, events)
 }
 
-func describeDrawnEvents(value string) string {
+// describeRandomEvents returns a note that the last events were chosen at random, from a value of
+// the form "seed.count". It returns "" for any other value.
+func describeRandomEvents(value string) string {
 	var seed uint32
 	var events int
 	if n, err := fmt.Sscanf(value, "%d.%d", &seed, &events); n < 2 || err != nil || events < 1 || events > MaxEvents {

@@ -10,9 +10,9 @@ import (
 // Key is one part of an address, for whoever documents it.
 type Key struct{ Key, Says, Example string }
 
-// part is one part of an address: how it is explained, read and written. Parse, Query, Strip
-// and the help page use nothing else, so a new part is a new row of partTable.
-type part struct {
+// A queryPart describes one key of an address: how it is explained, read and written. Parse, Query,
+// Strip and the help page use nothing else, so a new key needs only a new row of partTable.
+type queryPart struct {
 	Key
 	stamp bool // it speaks of the state that a link was made for, and is dropped with the next step
 	runs  bool // it belongs to a run that nobody plays: a challenge has none
@@ -37,7 +37,7 @@ type relativeAddress struct {
 
 // partTable has the parts in the order in which an address has them. The preset is read first,
 // because v and e are relative to it.
-var partTable = []part{
+var partTable = []queryPart{
 	{Key: Key{"m", "the revision of the model, and how many characters follow d. So a cut link is noticed", "m=1.8"},
 		stamp: true, read: (*Address).readRevision, write: func(r relativeAddress) string { return r.formatRevision() }},
 	{Key: Key{"d", "a short checksum of the state that the link was made for", "d=5f0c"},
@@ -58,7 +58,7 @@ var partTable = []part{
 	{Key: Key{"b", "kept runs: each has the step where it leaves this one, and its events", "b=14.a2.s1"},
 		runs: true, read: (*Address).readBranches, write: func(r relativeAddress) string { return r.formatBranches() }},
 	{Key: Key{"t", "the chapter to come back to. short. before it means the short version", "t=is-back"},
-		runs: true, read: (*Address).readChapter, write: func(r relativeAddress) string { return r.formatLeftChapter() }},
+		runs: true, read: (*Address).readChapter, write: func(r relativeAddress) string { return r.formatOriginChapter() }},
 	{Key: Key{"x", "how the state is shown: a, b or diff for two runs, diagram, or key and a name to follow", "x=diagram"},
 		read: (*Address).readLook, write: func(r relativeAddress) string { return r.Look.String() }},
 	{Key: Key{"n", "in an opened file: only the variables and fields with one of these words in their name", "n=log-and-term"},
@@ -76,37 +76,37 @@ var partTable = []part{
 	{Key: Key{"guess", "in a walkthrough: the answer that was given before the move", "guess=4b5a"},
 		readWalk: (*Chapter).readGuess, writeWalk: func(c Chapter) string { return c.Guess }},
 	{Key: Key{Key: takenKey}, note: func(value string) string { return TakenOff(parseTaken(value)) }},
-	{Key: Key{Key: drawnKey}, note: describeDrawnEvents},
+	{Key: Key{Key: drawnKey}, note: describeRandomEvents},
 	{Key: Key{Key: fileMismatchKey}, note: func(value string) string { return parseOtherwise(value).String() }},
 }
 
 const presetKey = "p"
 
-// findPart finds a part by its key.
-func findPart(key string) (part, bool) {
-	i := slices.IndexFunc(partTable, func(p part) bool { return p.Key.Key == key })
+// findQueryPart finds a part by its key.
+func findQueryPart(key string) (queryPart, bool) {
+	i := slices.IndexFunc(partTable, func(p queryPart) bool { return p.Key.Key == key })
 	if i < 0 {
-		return part{}, false
+		return queryPart{}, false
 	}
 	return partTable[i], true
 }
 
 // isStateKey reports whether a key is a part of the address of a state.
 func isStateKey(key string) bool {
-	p, ok := findPart(key)
+	p, ok := findQueryPart(key)
 	return ok && p.read != nil
 }
 
-// isStampKey reports whether a key speaks of the state that a link was made for.
-func isStampKey(key string) bool {
-	p, _ := findPart(key)
+// isRevisionOrDigestKey reports whether a key describes the state for which a link was made.
+func isRevisionOrDigestKey(key string) bool {
+	p, _ := findQueryPart(key)
 	return p.stamp
 }
 
 // noteFormatter returns the function that puts the value of a note into words, or nil if the key is
 // no note.
 func noteFormatter(key string) func(value string) string {
-	p, _ := findPart(key)
+	p, _ := findQueryPart(key)
 	return p.note
 }
 

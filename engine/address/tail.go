@@ -9,7 +9,7 @@ import (
 // InTail returns the address that is n steps behind the last one of the run.
 func (a Address) InTail(n int) Address {
 	a.Step, a.Tail = len(a.Schedule), n
-	return a.normalized()
+	return a.withoutStaleParts()
 }
 
 // readTail reads a, the number of steps after the end of the run. It counts only at the last step.
@@ -19,7 +19,7 @@ func (a *Address) readTail(value string) error {
 	}
 	n, err := strconv.Atoi(value)
 	if err != nil || n < 0 || n > MaxEvents {
-		return malformedFault(a.Scenario, "a is a number of steps after the end of the run, from 0 to %d, not %s.", MaxEvents, engine.Quote(value))
+		return malformedLinkError(a.Scenario, "a is a number of steps after the end of the run, from 0 to %d, not %s.", MaxEvents, engine.Quote(value))
 	}
 	if a.Step == len(a.Schedule) {
 		a.Tail = n

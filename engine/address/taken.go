@@ -8,7 +8,7 @@ import (
 // Taken names something that stood around or inside a pasted link, and was removed from it.
 type Taken string
 
-// What is taken off. The words go on "taken off the link: ".
+// These are the things that can be removed. Their words continue the sentence "taken off the link: ".
 const (
 	TakenMarks  Taken = "marks"  // quotes, brackets, a sentence's full stop
 	TakenWords  Taken = "words"  // before and after it
@@ -57,6 +57,7 @@ func Told(all []Taken) string {
 	return takenKey + "=" + strings.Join(words, ".")
 }
 
+// parseTaken splits a value at its dots into the kinds of damage that were removed from a link.
 func parseTaken(value string) (all []Taken) {
 	for word := range strings.SplitSeq(value, ".") {
 		all = append(all, Taken(word))

@@ -64,7 +64,7 @@ func (a *Address) readChangedAndPins(o string) error {
 		case word == onlyChanged:
 			a.Look.OnlyChanged = true
 		case err != nil || n < 1:
-			return malformedFault(a.Scenario, "o has the word changed and the numbers of pinned variables, as in changed.2.5, not %s.", engine.Quote(o))
+			return malformedLinkError(a.Scenario, "o has the word changed and the numbers of pinned variables, as in changed.2.5, not %s.", engine.Quote(o))
 		default:
 			numbers = append(numbers, n)
 		}

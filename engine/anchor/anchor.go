@@ -28,10 +28,10 @@ type Use struct {
 	Kind  Kind
 	Name  string // of the event's action, of the term, or of the function; for a log line, the logger's class
 	Level string // of a log line: INFO
-	// Words are those of a log line, with {} for each value and … for what is left
-	// out; else they are the file of the function.
+	// Words holds the text of a log line, with {} for each value and … for what is
+	// left out. For any other use it holds the file of the function.
 	Words string
-	// By are other loggers that write a log line, with spaces between them.
+	// By lists other loggers that write the log line, with spaces between them.
 	By string
 	// Forms are those of a log line, one a line: its words with the names of the
 	// values that mean the same wherever they stand, {om}, and {index<} where their
@@ -64,7 +64,7 @@ func (u Use) Wordings() [][]Wording {
 	return all
 }
 
-// Kind is what names an anchor.
+// Kind says what refers to an anchor, such as a guard, a rule or a log line.
 type Kind string
 
 // The kinds of uses. A guard is a function that says why an event cannot

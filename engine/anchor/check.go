@@ -54,7 +54,8 @@ func (u overloadSet) hash() string {
 	return hex.EncodeToString(sum.Sum(nil)[:8])
 }
 
-// Check says what became of each use of an anchor, in their order.
+// Check returns a finding for each use of an anchor, in their order, which says
+// whether its place in the source has changed.
 func (t *Tree) Check(a Anchor) ([]Finding, error) {
 	u, f, err := t.locateAnchor(a)
 	if err != nil {

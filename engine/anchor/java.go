@@ -10,16 +10,16 @@ import (
 // white space are none.
 type token struct {
 	text string // as it stands in the source
-	kind kind
+	kind tokenKind
 }
 
-type kind byte
+type tokenKind byte
 
 const (
-	sign   kind = iota // one character: also of an operator that has more
-	word               // an identifier, a keyword or a number
-	quoted             // a string or a text block
-	letter             // a character: '{'
+	sign   tokenKind = iota // one character: also of an operator that has more
+	word                    // an identifier, a keyword or a number
+	quoted                  // a string or a text block
+	letter                  // a character: '{'
 )
 
 // is reports whether the token is this word or sign. A literal never matches.
@@ -59,14 +59,14 @@ func leadingBlankLength(s string) int {
 		}
 		return len(s)
 	case strings.HasPrefix(s, "/*"):
-		return lengthThrough(s, 2, "*/")
+		return offsetAfterDelimiter(s, 2, "*/")
 	}
 	return len(s) - len(strings.TrimLeft(s, " \t\r\n\f\uFEFF"))
 }
 
-// lengthThrough returns the length of s through the first end at or after from,
-// or all of s if there is none.
-func lengthThrough(s string, from int, end string) int {
+// offsetAfterDelimiter returns the length of s through the first end at or
+// after from, or all of s if there is none.
+func offsetAfterDelimiter(s string, from int, end string) int {
 	if i := strings.Index(s[from:], end); i >= 0 {
 		return from + i + len(end)
 	}

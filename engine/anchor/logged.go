@@ -17,7 +17,8 @@ var (
 	verbs = regexp.MustCompile(`%[-#+ 0,(]*[0-9]*(\.[0-9]+)?[a-zA-Z]`)
 )
 
-// terminating is what Ratis' ExitUtils puts in front of the last words of a process.
+// terminating is the prefix that Ratis' ExitUtils gives the last message of a
+// process.
 const terminating = "Terminating with exit status {}: "
 
 // logStatements lists what the calls in a declaration log, in its order:

@@ -36,16 +36,16 @@ func Of(texts []string) ([]Anchor, error) {
 		if i == 0 {
 			reached = Reached(text)
 		} else if len(reached) > 0 {
-			some = keepReachedUses(some, reached)
+			some = filterByReachedUses(some, reached)
 		}
 		all = append(all, some...)
 	}
 	return all, nil
 }
 
-// keepReachedUses removes the uses that are not reached, and the anchors that
-// have no use left.
-func keepReachedUses(all []Anchor, reached []string) []Anchor {
+// filterByReachedUses removes the uses that are not reached, and the anchors
+// that have no use left.
+func filterByReachedUses(all []Anchor, reached []string) []Anchor {
 	for i := range all {
 		all[i].Uses = slices.DeleteFunc(all[i].Uses, func(u Use) bool { return !slices.Contains(reached, u.String()) })
 	}

@@ -102,12 +102,12 @@ func joinWithOr(names []string) string {
 // Bound is a question about the states of one setup.
 type Bound struct {
 	Question Question
-	terms    []*term
+	terms    []*boundCondition
 	places   []engine.CellPlace // of the cells of all terms, in their order
 }
 
-// term is a condition with the place of its cells in a view.
-type term struct {
+// A boundCondition is a condition with the positions of its cells in a view.
+type boundCondition struct {
 	Condition
 	cells []engine.CellPlace // one, or with Differs one for each replica
 	seen  valueSet           // of the cell, in the states that were looked at
@@ -133,7 +133,7 @@ func (b *Bound) holdsForCells(cells []engine.Cell) bool {
 	return all
 }
 
-func (t *term) holds(cells []engine.Cell) bool {
+func (t *boundCondition) holds(cells []engine.Cell) bool {
 	first := cells[0]
 	if t.Is == Differs {
 		return slices.ContainsFunc(cells, func(c engine.Cell) bool { return c.Value != first.Value })

@@ -32,13 +32,13 @@ type viewCell struct {
 }
 
 // bindCondition finds the cells that a condition is about, or returns a *Fault.
-func bindCondition(c Condition, v engine.View) (*term, error) {
+func bindCondition(c Condition, v engine.View) (*boundCondition, error) {
 	c.Key = resolveTitle(c.Key, v)
 	if alias, ok := findAlias(c.Key, v); ok && c.Is != Differs {
 		c.Key = alias.Key
-		return &term{Condition: c, cells: []engine.CellPlace{alias}}, nil
+		return &boundCondition{Condition: c, cells: []engine.CellPlace{alias}}, nil
 	}
-	all := cellsOf(v)
+	all := listViewCells(v)
 	row := strings.TrimPrefix(c.Key, "*/")
 	if i := slices.IndexFunc(all, func(f viewCell) bool { return f.Key == c.Key }); i >= 0 && c.Is == Differs {
 		row = all[i].row // one cell stands for its row
@@ -47,7 +47,7 @@ func bindCondition(c Condition, v engine.View) (*term, error) {
 		row = all[0].row
 	}
 	var keys []string
-	t := &term{Condition: c}
+	t := &boundCondition{Condition: c}
 	for _, f := range all {
 		if f.row != row || len(keys) > 0 && !f.isRecorded && f.kind != panelKind(v, t.cells[0]) {
 			continue
@@ -65,7 +65,7 @@ func bindCondition(c Condition, v engine.View) (*term, error) {
 	case c.Is == Differs:
 		t.Key = row
 	case len(keys) > 1:
-		return nil, newFault(keys[:min(len(keys), mostNear)], "Several replicas have %s. Name one of them.", engine.Quote(c.Key))
+		return nil, newFault(keys[:min(len(keys), maxSuggestions)], "Several replicas have %s. Name one of them.", engine.Quote(c.Key))
 	default:
 		t.Key = keys[0]
 	}
@@ -74,7 +74,7 @@ func bindCondition(c Condition, v engine.View) (*term, error) {
 
 // findAlias returns the place of the alias with a key or a row.
 func findAlias(key string, v engine.View) (engine.CellPlace, bool) {
-	for _, f := range cellsOf(engine.View{Panels: v.Aliases}) {
+	for _, f := range listViewCells(engine.View{Panels: v.Aliases}) {
 		if f.Key == key || f.row == key {
 			f.Panel += len(v.Panels)
 			return f.CellPlace, true
@@ -107,8 +107,8 @@ func cellKeys(all []viewCell) []string {
 	return keys
 }
 
-// cellsOf lists the cells of a view with their positions.
-func cellsOf(v engine.View) []viewCell {
+// listViewCells lists the cells of a view with their positions.
+func listViewCells(v engine.View) []viewCell {
 	var all []viewCell
 	for p := range v.Panels {
 		panel := &v.Panels[p]
@@ -123,8 +123,8 @@ func cellsOf(v engine.View) []viewCell {
 	return all
 }
 
-// mostNear is how many names are offered in place of a wrong one.
-const mostNear = 3
+// maxSuggestions is the largest number of names that are suggested in place of a wrong one.
+const maxSuggestions = 3
 
 // similarNames returns the known names that a wrong one most resembles, the closest first.
 func similarNames(wrong string, known []string) []string {
@@ -144,5 +144,5 @@ func similarNames(wrong string, known []string) []string {
 		}
 	}
 	slices.SortStableFunc(all, func(a, b string) int { return far(a) - far(b) })
-	return all[:min(len(all), mostNear)]
+	return all[:min(len(all), maxSuggestions)]
 }

@@ -16,12 +16,12 @@ const maxValueStates = 100_000
 // ValuesSeen reports whether each value of the question has occurred in a state that b has looked
 // at. Until then a value may be mistyped, and "KEY≠VALUE" true for that reason alone.
 func (b *Bound) ValuesSeen() bool {
-	return !slices.ContainsFunc(b.terms, func(t *term) bool { return t.Is != Differs && !t.met.Load() })
+	return !slices.ContainsFunc(b.terms, func(t *boundCondition) bool { return t.Is != Differs && !t.met.Load() })
 }
 
-// searchValues looks at states from the start until each value of the question has occurred. It
-// reports whether it has seen all states.
-func (b *Bound) searchValues(ctx context.Context, m engine.Machine, o explore.Options) (complete bool) {
+// searchForAskedValues looks at states from the start until each value of the question has
+// occurred. It reports whether it has seen all states.
+func (b *Bound) searchForAskedValues(ctx context.Context, m engine.Machine, o explore.Options) (complete bool) {
 	limits := explore.Options{MaxStates: maxValueStates, MaxMemory: o.MaxMemory, Timeout: o.Timeout, Threads: o.Threads}
 	return explore.FindEach(ctx, m, limits, func() func(engine.State) bool {
 		read := engine.CellReader(m, b.places)

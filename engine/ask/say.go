@@ -8,7 +8,7 @@ import (
 	"interleave/engine/explore"
 )
 
-// OtherOrders is said where a recorded run has no such state.
+// OtherOrders is the sentence for a recorded run that has no state which answers the question.
 const OtherOrders = "Not in this run. Other orders are not in this file."
 
 // Says words the answer of a search. If a value of the question never occurred, it says so first.
@@ -89,7 +89,7 @@ func (b *Bound) Words(v engine.View) string {
 	return strings.Join(all, " and ")
 }
 
-func (t *term) inWords(v *engine.View) string {
+func (t *boundCondition) inWords(v *engine.View) string {
 	c := t.cells[0].In(v)
 	label := c.Label
 	if label == "" {

@@ -22,7 +22,7 @@ func (b *Bound) Search(ctx context.Context, m engine.Machine, o explore.Options)
 		}
 		complete := r.Complete
 		if a.Found() { // by "≠" alone, perhaps before the cell had any other value
-			complete = b.searchValues(ctx, m, o)
+			complete = b.searchForAskedValues(ctx, m, o)
 		}
 		if complete {
 			a.Reason = b.unseenValueWarning("", false)

@@ -249,7 +249,7 @@ func (s *space[S]) audit() *Failure {
 		if f.Number >= 0 && *s.found.states.at(0) == s.machine.model.Init {
 			lasting.Codes, lasting.Known = s.eventCodesTo(f.Number), true
 		}
-		cache.Store(&Failure{What: lasting.whatAndWhen(), Number: -1, Cause: f.Cause})
+		cache.Store(&Failure{What: lasting.describeFunctionAndEvents(), Number: -1, Cause: f.Cause})
 	}
 	return f
 }

@@ -79,7 +79,7 @@ func (s *Scenario) parseChallenges() (map[string]Posed, error) {
 			kept = append(kept, c)
 			all[c.Name] = Posed{c, parsed.setup, parsed.schedule, len(kept)}
 		case s.Draft:
-			s.warnDropped("challenge "+c.Name, err)
+			s.warnOfDroppedRun("challenge "+c.Name, err)
 		default:
 			return nil, fmt.Errorf("%s, challenge %s: %w", s.ID, c.Name, err)
 		}

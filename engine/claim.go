@@ -65,7 +65,7 @@ func (s *Scenario) Look(text string) (Scene, error) {
 		name, args, _ := strings.Cut(strings.TrimSpace(call), " ")
 		command, known := storyCommands[name]
 		if !known {
-			return Scene{}, fmt.Errorf("there is no command %s: %s", Quote(name), commandListText())
+			return Scene{}, fmt.Errorf("there is no command %s: %s", Quote(name), describeStoryCommands())
 		}
 		lines, err := command(&r, strings.Fields(args))
 		if err != nil {

@@ -135,9 +135,9 @@ func (p *claimParser) checkCommands(line string) error {
 		name, _, _ := strings.Cut(strings.TrimSpace(call), " ")
 		switch _, known := storyCommands[name]; {
 		case name == "":
-			return p.errorAt(p.line, "a command is missing: %s, search", commandListText())
+			return p.errorAt(p.line, "a command is missing: %s, search", describeStoryCommands())
 		case !known && name != "search":
-			return p.errorAt(p.line, "there is no command %s: %s, search", Quote(name), commandListText())
+			return p.errorAt(p.line, "there is no command %s: %s, search", Quote(name), describeStoryCommands())
 		}
 	}
 	return nil

@@ -8,24 +8,24 @@ func (w *worker[S]) Commit() (Totals, bool) {
 	if s.limits.Edges {
 		w.fitEnd = w.commitEdges(w.fitEnd)
 	}
-	if !w.allStatesFit() {
+	if !w.allStatesFitLimits() {
 		w.recountTotals()
 	}
 	w.totals.Found, w.totals.Expanded = s.found.states.n, w.fitEnd
 	w.totals.Bytes = s.Bytes()
 	s.publishSnapshot()
 	s.expanded.Store(int64(w.fitEnd))
-	return w.totals, w.allStatesFit()
+	return w.totals, w.allStatesFitLimits()
 }
 
-// allStatesFit reports whether all that the worker has found so far has fit within the space's
-// limits.
-func (w *worker[S]) allStatesFit() bool { return w.fitEnd == w.rangeEnd }
+// allStatesFitLimits reports whether all that the worker has found so far has fit within the
+// space's limits.
+func (w *worker[S]) allStatesFitLimits() bool { return w.fitEnd == w.rangeEnd }
 
 // addDeferredStates adds the successors that the worker had to buffer while it was another worker's
 // turn to add states. It stops when the space is full.
 func (w *worker[S]) addDeferredStates() {
-	for i := 0; i < len(w.deferred) && w.allStatesFit(); i += batchSize {
+	for i := 0; i < len(w.deferred) && w.allStatesFitLimits(); i += batchSize {
 		end := min(i+batchSize, len(w.deferred))
 		w.lookUpBatch(&w.space.found, w.deferred[i:end], w.deferredInfos[i:end])
 	}
@@ -106,7 +106,7 @@ func (s *space[S]) hasRoomForState() bool {
 	if s.limits.Bytes == 0 {
 		return true
 	}
-	more := s.found.states.bytesOf(s.found.states.sizeToAllocate(1)) + s.parents.bytesOf(s.parents.sizeToAllocate(1))
+	more := s.found.states.bytesForElements(s.found.states.sizeToAllocate(1)) + s.parents.bytesForElements(s.parents.sizeToAllocate(1))
 	if s.found.index.needsGrowth(n) {
 		more += 8 << s.found.index.nextSizeBits()
 	}
@@ -118,9 +118,11 @@ func (s *space[S]) hasRoomForEdges(count int) bool {
 		s.full = FullOfMemory
 		return false
 	}
-	return s.hasRoomForBytes(s.edges.bytesOf(s.edges.sizeToAllocate(count)) + s.edgeStarts.bytesOf(s.edgeStarts.sizeToAllocate(1)))
+	return s.hasRoomForBytes(s.edges.bytesForElements(s.edges.sizeToAllocate(count)) + s.edgeStarts.bytesForElements(s.edgeStarts.sizeToAllocate(1)))
 }
 
+// hasRoomForBytes reports whether the space stays within its memory limit if it grows by the given
+// number of bytes.
 func (s *space[S]) hasRoomForBytes(more int64) bool {
 	if more > 0 && s.limits.Bytes > 0 && s.Bytes()+more > s.limits.Bytes {
 		s.full = FullOfMemory

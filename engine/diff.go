@@ -2,7 +2,7 @@ package engine
 
 import "interleave/engine/value"
 
-// Mark says how a step has changed a cell.
+// A Mark says how a step has changed a cell.
 type Mark string
 
 // The marks. Every value has a text mark, so colour is never the only sign.

@@ -96,7 +96,7 @@ func (t Trace) propertyFailingSince(property int) int {
 // repeat.
 func (t Trace) findFinishReason() (f Finish, first, last int) {
 	events, state := t.Machine.Events(), t.Steps[t.Len()].State
-	defer repanicWithEvents(t.eventCodesFunc(t.Len()))
+	defer repanicWithEvents(t.lazyEventCodes(t.Len()))
 	fair := Fair(events)
 	if slices.ContainsFunc(fair, func(e int) bool { return t.isEnabled(state, e) }) {
 		return t.findFairLoop(fair)

@@ -185,7 +185,7 @@ func (w *worker[S]) lookUpBatch(set *stateSet[S], states []S, infos []successorI
 		if len(set.index.slots) != size { // the index has grown, so the slot is stale
 			at = set.index.firstSlot(infos[i].hash)
 		}
-		if w.hasTurn && w.allStatesFit() {
+		if w.hasTurn && w.allStatesFitLimits() {
 			w.addSuccessor(&states[i], &infos[i], at)
 		} else if !w.hasTurn {
 			w.deferSuccessor(&states[i], &infos[i], at)

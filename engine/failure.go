@@ -58,10 +58,12 @@ func (f *Failure) Error() string {
 	if f.What == "" {
 		return text + fmt.Sprint(f.Cause)
 	}
-	return text + fmt.Sprintf("%s: %v", f.whatAndWhen(), f.Cause)
+	return text + fmt.Sprintf("%s: %v", f.describeFunctionAndEvents(), f.Cause)
 }
 
-func (f *Failure) whatAndWhen() string {
+// describeFunctionAndEvents names the function of the model that has failed and, if they are known,
+// the events that lead there.
+func (f *Failure) describeFunctionAndEvents() string {
 	switch {
 	case f.Known && len(f.Codes) == 0:
 		return f.What + " at the start"
@@ -126,10 +128,12 @@ func repanicWithEvents(codes func() []string) {
 	panic(f)
 }
 
-// guardName returns text such as "the guard of a2", for Failure.What. The methods below do the same
-// for the other functions of a model.
-func (c *compiled[S]) guardName(event int) string     { return "the guard of " + c.events[event].Code }
-func (c *compiled[S]) effectName(event int) string    { return "the effect of " + c.events[event].Code }
+// guardName returns a phrase such as "the guard of a2", for the field What of a [Failure].
+func (c *compiled[S]) guardName(event int) string  { return "the guard of " + c.events[event].Code }
+func (c *compiled[S]) effectName(event int) string { return "the effect of " + c.events[event].Code }
+
+// wordsFuncName returns a phrase such as "the words of a2", which names the function that words an
+// event.
 func (c *compiled[S]) wordsFuncName(event int) string { return "the words of " + c.events[event].Code }
 func (c *compiled[S]) propertyName(i int) string {
 	return "the property " + c.model.Properties[i].Name

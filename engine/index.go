@@ -28,7 +28,7 @@ func (x *index) free() {
 	*x = index{}
 }
 
-func (x *index) bytes() int64 { return int64(len(x.slots)) * 8 }
+func (x *index) sizeInBytes() int64 { return int64(len(x.slots)) * 8 }
 
 // firstSlot returns the slot at which probing for a hash begins.
 func (x *index) firstSlot(hash uint64) int { return int(hash >> x.shift) }

@@ -101,14 +101,14 @@ func (l *blockList[T]) free() {
 	*l = blockList[T]{}
 }
 
-func (l *blockList[T]) bytes() int64 {
+func (l *blockList[T]) sizeInBytes() int64 {
 	if len(l.blocks) == 0 {
 		return 0
 	}
-	return l.bytesOf((len(l.blocks)-1)*blockSize + len(l.blocks[len(l.blocks)-1]))
+	return l.bytesForElements((len(l.blocks)-1)*blockSize + len(l.blocks[len(l.blocks)-1]))
 }
 
-func (l *blockList[T]) bytesOf(elements int) int64 {
+func (l *blockList[T]) bytesForElements(elements int) int64 {
 	var t T
 	return int64(elements) * int64(unsafe.Sizeof(t))
 }

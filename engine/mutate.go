@@ -9,7 +9,7 @@ import (
 	"unsafe"
 )
 
-// MutationKind is what a mutation does.
+// A MutationKind says which fault a mutation puts into an action.
 type MutationKind string
 
 // The kinds of mutation.
@@ -70,7 +70,7 @@ func (c *compiled[S]) mutations(states []State) []Mutation {
 			a.Do(&after, step.at, nil)
 			seen[Mutation{Doubled, a.Name, ""}] = true
 			for _, l := range leaves {
-				if !l.equalIn(stateBytes(&before), stateBytes(&after)) {
+				if !l.isEqualInStates(stateBytes(&before), stateBytes(&after)) {
 					seen[Mutation{Dropped, a.Name, l.path}] = true
 				}
 			}
@@ -212,7 +212,10 @@ type leafField struct {
 	from, to uintptr
 }
 
-func (l leafField) equalIn(x, y []byte) bool { return string(x[l.from:l.to]) == string(y[l.from:l.to]) }
+// isEqualInStates reports whether the field has the same bytes in two states.
+func (l leafField) isEqualInStates(x, y []byte) bool {
+	return string(x[l.from:l.to]) == string(y[l.from:l.to])
+}
 
 // stateBytes returns the memory of a state, without copying it.
 func stateBytes[S comparable](s *S) []byte {

@@ -17,7 +17,7 @@ func (o Origin) HasRules() bool { return o == OriginModel || o == OriginTrace }
 // CanBranch reports whether scenarios of this origin know more than one order of events.
 func (o Origin) CanBranch() bool { return o == OriginModel || o == OriginGraph }
 
-// Finding is what a model checker reported about the counterexample that was opened with a state
+// A Finding holds a model checker's verdict on the counterexample that was opened with a state
 // graph. The counterexample is the scenario's Run, in the first version of the graph.
 type Finding struct {
 	Rule   string // the title of the rule, such as the name of an invariant

@@ -52,7 +52,7 @@ func Reachable[S comparable](name, title string, fails func(*S) Reason) Property
 	return Property[S]{Name: name, Title: title, Kind: KindReachable, Fails: fails}
 }
 
-// Outcome is what is known of a property.
+// An Outcome is the result of checking a property, such as [Holds] or [Broken].
 type Outcome string
 
 // The outcomes. In a replay, an eventually-property is Unknown unless [Trace.Ended] finds it

@@ -200,7 +200,7 @@ func (s *Scenario) parsePresets() error {
 		case !s.Draft:
 			errs = append(errs, fmt.Errorf("%s, preset %s: %w", s.ID, p.Name, err))
 		default:
-			s.warnDropped("preset "+p.Name, err)
+			s.warnOfDroppedRun("preset "+p.Name, err)
 			if p.IsReport() && s.FixRule == "" {
 				s.FixRule = p.Headline
 			}
@@ -224,7 +224,8 @@ func (s *Scenario) parseRun(words, events string) (parsedRun, error) {
 	return parsedRun{setup, schedule}, nil
 }
 
-func (s *Scenario) warnDropped(what string, err error) {
+// warnOfDroppedRun adds a warning that a preset or a challenge is left out because of err.
+func (s *Scenario) warnOfDroppedRun(what string, err error) {
 	s.Warnings = append(slices.Clip(s.Warnings), fmt.Sprintf("The %s is left out: %v. Give it the events of a run that check prints.", what, err))
 }
 

@@ -29,7 +29,7 @@ func (t Trace) Scene(n int) (scene.Scene, bool) {
 			context.Broken = append(context.Broken, v.Property)
 		}
 	}
-	defer repanicWithEvents(t.eventCodesFunc(n))
+	defer repanicWithEvents(t.lazyEventCodes(n))
 	return drawer.Scene(t.Steps[n].State, context)
 }
 

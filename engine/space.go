@@ -228,7 +228,7 @@ func (s *space[S]) Expanded() int  { return int(s.expanded.Load()) }
 func (s *space[S]) Full() Fullness { return s.full }
 
 func (s *space[S]) Bytes() int64 {
-	return s.found.states.bytes() + s.parents.bytes() + s.edgeStarts.bytes() + s.edges.bytes() + s.found.index.bytes()
+	return s.found.states.sizeInBytes() + s.parents.sizeInBytes() + s.edgeStarts.sizeInBytes() + s.edges.sizeInBytes() + s.found.index.sizeInBytes()
 }
 
 func (s *space[S]) State(n int) State { return *s.found.states.at(n) }
@@ -271,7 +271,7 @@ func (s *space[S]) findParent(n int) (parent, event int, ok bool) {
 func (s *space[S]) Fails(n, property int) bool {
 	if n < s.edgeStarts.n { // with Limits.Edges, s.checks has every property
 		if check := &s.checks[property]; check.mark != 0 {
-			return (s.summaryOf(n)&check.mark != 0) == check.usuallyHolds
+			return (s.stateSummaryAt(n)&check.mark != 0) == check.usuallyHolds
 		}
 	}
 	defer s.repanicInState(n, func() string { return s.machine.propertyName(property) })
@@ -308,7 +308,7 @@ func (s *space[S]) Targets(n int) []uint32 {
 	return s.edges.slice(at, 1+stateSummary(*s.edges.at(at)).eventCount())[1:]
 }
 
-func (s *space[S]) Idle(n int) bool { return !s.summaryOf(n).hasFairEvent() }
+func (s *space[S]) Idle(n int) bool { return !s.stateSummaryAt(n).hasFairEvent() }
 
 func (s *space[S]) Free() {
 	s.found.states.free()
@@ -319,8 +319,8 @@ func (s *space[S]) Free() {
 	s.shared = stateSet[S]{}
 }
 
-// summaryOf returns the packed facts about state n: how many events can happen, whether one is fair,
-// and the results of the properties. The state must be expanded, and Limits.Edges set.
-func (s *space[S]) summaryOf(n int) stateSummary {
+// stateSummaryAt returns the packed facts about state n: how many events can happen, whether one is
+// fair, and the results of the properties. The state must be expanded, and Limits.Edges set.
+func (s *space[S]) stateSummaryAt(n int) stateSummary {
 	return stateSummary(*s.edges.at(int(*s.edgeStarts.at(n))))
 }

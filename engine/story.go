@@ -140,10 +140,10 @@ func (p *storyParser) addNarration(line string) {
 func (p *storyParser) parseCommand(line string) error {
 	words := strings.Fields(line)
 	if len(words) == 0 {
-		return p.errorf("a command is missing: %s", commandListText())
+		return p.errorf("a command is missing: %s", describeStoryCommands())
 	}
 	if _, known := storyCommands[words[0]]; !known {
-		return p.errorf("there is no command %s: %s", Quote(words[0]), commandListText())
+		return p.errorf("there is no command %s: %s", Quote(words[0]), describeStoryCommands())
 	}
 	p.block.Text = strings.TrimSuffix(strings.Join(p.text, "\n"), "\n")
 	p.block.Command, p.block.Args, p.block.Line = words[0], strings.Join(words[1:], " "), p.line

@@ -71,7 +71,7 @@ var storyCommands = map[string]func(r *storyRunner, args []string) ([]string, er
 	"log":     (*storyRunner).printLog,
 }
 
-func commandListText() string {
+func describeStoryCommands() string {
 	return "the commands are " + strings.Join(slices.Sorted(maps.Keys(storyCommands)), ", ")
 }
 
@@ -89,11 +89,11 @@ func (r *storyRunner) startSetup(words []string) ([]string, error) {
 		return nil, err
 	}
 	r.startRun(r.scenario, setup, nil)
-	return r.changedChoices(), nil
+	return r.nonDefaultChoiceLines(), nil
 }
 
-// changedChoices returns a line with the choices that differ from the default setup, or nil.
-func (r *storyRunner) changedChoices() []string {
+// nonDefaultChoiceLines returns a line with the choices that differ from the default setup, or nil.
+func (r *storyRunner) nonDefaultChoiceLines() []string {
 	var words []string
 	for _, a := range r.setup.Against(r.scenario.Default()) {
 		words = append(words, a.Key+"="+a.Choice)
@@ -114,8 +114,8 @@ func (r *storyRunner) startPreset(args []string) ([]string, error) {
 	}
 	r.startRun(r.scenario, setup, schedule)
 	r.preset = args[0]
-	lines, err := r.moveAlongSchedule(args[1:], false)
-	return append(r.changedChoices(), lines...), err
+	lines, err := r.runToStep(args[1:], false)
+	return append(r.nonDefaultChoiceLines(), lines...), err
 }
 
 func (r *storyRunner) runEvents(args []string) ([]string, error) {
@@ -124,7 +124,7 @@ func (r *storyRunner) runEvents(args []string) ([]string, error) {
 		args = args[1:]
 	}
 	if len(args) == 0 || args[0] == "to" || args[0] == "at" {
-		return r.moveAlongSchedule(args, verbose)
+		return r.runToStep(args, verbose)
 	}
 	events, unknown := r.scenario.Schedule(strings.Join(args, " "))
 	if unknown != nil {
@@ -137,10 +137,10 @@ func (r *storyRunner) runEvents(args []string) ([]string, error) {
 	return lines, nil
 }
 
-// moveAlongSchedule moves the run to step K, and returns the lines to print: those of each step on
-// the way if args is "to K", and only those of step K if it is "at K". Without args it takes all
-// remaining steps. verbose adds what each step changed, sent and logged.
-func (r *storyRunner) moveAlongSchedule(args []string, verbose bool) ([]string, error) {
+// runToStep moves the run to step K, and returns the lines to print: those of each step on the way
+// if args is "to K", and only those of step K if it is "at K". Without args it takes all remaining
+// steps. verbose adds what each step changed, sent and logged.
+func (r *storyRunner) runToStep(args []string, verbose bool) ([]string, error) {
 	if len(args) == 0 {
 		return r.advanceTo(len(r.schedule), verbose)
 	}
@@ -196,5 +196,5 @@ func (r *storyRunner) replayWithSetup(words []string) ([]string, error) {
 	before := r.trace
 	r.setup = setup
 	r.trace = Replay(setup.Machine(), r.schedule[:before.Len()])
-	return append(r.changedChoices(), r.trace.linesComparingRuns(before)...), nil
+	return append(r.nonDefaultChoiceLines(), r.trace.linesComparingRuns(before)...), nil
 }

@@ -46,7 +46,7 @@ func Replay(m Machine, schedule Schedule) Trace {
 // Further returns a copy of the trace extended by more events, as [Replay] would from the start.
 func (t Trace) Further(more Schedule) Trace {
 	t.Steps = append(make([]Step, 0, len(t.Steps)+len(more)), t.Steps...)
-	t.judgeLastStep() // undo what Ended may have done to its verdicts
+	t.setLastVerdicts() // undo what Ended may have done to its verdicts
 	for _, e := range more {
 		t.applyEvent(e)
 	}
@@ -56,7 +56,7 @@ func (t Trace) Further(more Schedule) Trace {
 
 // applyEvent appends the step that an event leads to.
 func (t *Trace) applyEvent(e Event) {
-	defer repanicWithEvents(t.eventCodesFunc(t.Len()))
+	defer repanicWithEvents(t.lazyEventCodes(t.Len()))
 	last := t.Steps[t.Len()]
 	n, _ := t.Machine.Find(string(e))
 	next := Step{Event: n, Tallies: last.Tallies}
@@ -75,12 +75,12 @@ func (t *Trace) applyEvent(e Event) {
 
 func (t *Trace) appendStep(next Step) {
 	t.Steps = append(t.Steps, next)
-	t.judgeLastStep()
+	t.setLastVerdicts()
 }
 
-// judgeLastStep sets the verdicts of the last step, assuming that the run may go on.
-func (t *Trace) judgeLastStep() {
-	defer repanicWithEvents(t.eventCodesFunc(t.Len()))
+// setLastVerdicts sets the verdicts of the last step, assuming that the run may go on.
+func (t *Trace) setLastVerdicts() {
+	defer repanicWithEvents(t.lazyEventCodes(t.Len()))
 	now := &t.Steps[t.Len()]
 	now.Verdicts = t.Machine.Check(now.State)
 	if t.Len() == 0 {
@@ -104,9 +104,9 @@ func appliedEventCodes(m Machine, steps []Step) []string {
 	return all
 }
 
-// eventCodesFunc returns a function that computes the codes of the events applied up to step n.
+// lazyEventCodes returns a function that computes the codes of the events applied up to step n.
 // repanicWithEvents calls it only after a panic.
-func (t Trace) eventCodesFunc(n int) func() []string {
+func (t Trace) lazyEventCodes(n int) func() []string {
 	return func() []string { return appliedEventCodes(t.Machine, t.Steps[:n+1]) }
 }
 
@@ -115,7 +115,7 @@ func (t Trace) Len() int { return len(t.Steps) - 1 }
 
 // View returns the values of the state at step n.
 func (t Trace) View(n int) View {
-	defer repanicWithEvents(t.eventCodesFunc(n))
+	defer repanicWithEvents(t.lazyEventCodes(n))
 	return t.Machine.View(t.Steps[n].State, t.Steps[n].Tallies)
 }
 
@@ -175,7 +175,7 @@ func (t Trace) viewsAroundStep(n int) (before, after View) {
 // Choices returns every event of the setup as a candidate for the step after n: each with its text
 // and, if it cannot happen there, the reason.
 func (t Trace) Choices(n int) []Choice {
-	defer repanicWithEvents(t.eventCodesFunc(n))
+	defer repanicWithEvents(t.lazyEventCodes(n))
 	return t.Machine.Choices(t.Steps[n].State)
 }
 
@@ -205,7 +205,7 @@ func (t Trace) Event(n int) EventInfo {
 // b", and in brief, such as "apply 4". An event that could not happen has only its general label and
 // the name of its action.
 func (t Trace) Words(n int) Words {
-	defer repanicWithEvents(t.eventCodesFunc(n - 1))
+	defer repanicWithEvents(t.lazyEventCodes(n - 1))
 	return t.Machine.Words(t.Steps[n-1].State, t.Steps[n].Event)
 }
 

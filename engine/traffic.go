@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// Passage is what one step does with one message.
+// A Passage records how one step sends, delivers or loses one message.
 type Passage struct {
 	Transit     // its Label is never empty
 	Step    int // the step in which it happens

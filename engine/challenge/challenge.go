@@ -13,20 +13,20 @@ import (
 	"interleave/engine/sentences"
 )
 
-// Hints is how many there are, and Price how many events one costs, as does to say
-// wrongly that there is no schedule.
+// Hints is the number of hints that a challenge has. Price is the penalty, in events, for each hint
+// taken, and for wrongly claiming that no schedule exists.
 const (
 	Hints = 3
 	Price = 2
 )
 
-// Taken is what a player has used beside the events.
+// Taken records the help that a player has used.
 type Taken struct {
 	Hints int
 	None  bool // has said that no schedule does it
 }
 
-// Score is what a run comes to.
+// A Score is the result of a player's attempt at a challenge.
 type Score struct {
 	Solved bool
 	Used   int // events up to the violation, or components with another version
@@ -36,16 +36,17 @@ type Score struct {
 	Why string
 }
 
-// Total is what is compared with Best.
+// Total returns the events used plus the penalties. A player's aim is to get it down to s.Best.
 func (s Score) Total() int { return s.Used + s.Cost }
 
-// Judge says what a run comes to: the trace of what was played, in a setup.
+// Judge scores an attempt at a challenge. t is the trace of the events that were played in the
+// given setup.
 func Judge(c engine.Posed, setup engine.Setup, t engine.Trace, taken Taken) Score {
 	s, t := Score{Cost: Price * taken.Hints, Best: Best(c)}, t.Ended()
 	if c.Mends() {
 		s.Used = len(Changed(c, setup))
-		if s.Why = harm(c, t); s.Why == "" {
-			s.Why = laterHarm(setup, t)
+		if s.Why = describeHarm(c, t); s.Why == "" {
+			s.Why = describeUnavoidableHarm(setup, t)
 		}
 		s.Solved = s.Why == ""
 		return s
@@ -58,15 +59,15 @@ func Judge(c engine.Posed, setup engine.Setup, t engine.Trace, taken Taken) Scor
 		s.Cost += Price
 	}
 	for n := len(c.Events); n <= t.Len() && !s.Solved; n++ {
-		if isGoal(c, t.Machine, t.Steps[n].State, t.Steps[n].Verdicts) {
+		if meetsChallengeGoal(c, t.Machine, t.Steps[n].State, t.Steps[n].Verdicts) {
 			s.Solved, s.Used = true, n-len(c.Events)
 		}
 	}
 	return s
 }
 
-// isGoal reports whether a state with its verdicts is one that the challenge asks for.
-func isGoal(c engine.Posed, m engine.Machine, state engine.State, verdicts []engine.Verdict) bool {
+// meetsChallengeGoal reports whether a state with its verdicts is one that the challenge asks for.
+func meetsChallengeGoal(c engine.Posed, m engine.Machine, state engine.State, verdicts []engine.Verdict) bool {
 	if !slices.ContainsFunc(verdicts, func(v engine.Verdict) bool { return v.Defect() && v.Property == c.Property }) {
 		return false
 	}
@@ -79,7 +80,8 @@ func isGoal(c engine.Posed, m engine.Machine, state engine.State, verdicts []eng
 	return true
 }
 
-// Best is how many events, or components, the solution has.
+// Best returns how many events the solution has or, if the challenge is to mend a run, how many
+// components it changes. It returns 0 if there is no solution.
 func Best(c engine.Posed) int {
 	switch {
 	case c.Solution == "":
@@ -94,7 +96,8 @@ func Best(c engine.Posed) int {
 	return strings.Count(c.Solution, ".") + 1
 }
 
-// Changed are the version switches that a setup has otherwise than the challenge.
+// Changed returns the choices of the version switches in which a setup differs from that of the
+// challenge.
 func Changed(c engine.Posed, setup engine.Setup) []engine.Assignment {
 	var all []engine.Assignment
 	for _, a := range setup.Against(c.Setup) {
@@ -107,9 +110,10 @@ func Changed(c engine.Posed, setup engine.Setup) []engine.Assignment {
 	return all
 }
 
-// harm is why a schedule is not harmless: something that is promised breaks, or what
-// it is for is not met in the end. Events that cannot happen are passed over.
-func harm(c engine.Posed, t engine.Trace) string {
+// describeHarm returns why a run is not harmless, or "" if it is. Either a promised rule breaks, or
+// the property that the run must complete is not met in the end. It ignores events that cannot
+// happen.
+func describeHarm(c engine.Posed, t engine.Trace) string {
 	if n := compare.Breaks(t, ""); n >= 0 {
 		for _, v := range t.Broken(n) {
 			if v.Defect() {
@@ -125,9 +129,9 @@ func harm(c engine.Posed, t engine.Trace) string {
 	return ""
 }
 
-// laterHarm is why a schedule that breaks nothing is not harmless: every order of the events that
-// must follow does harm.
-func laterHarm(setup engine.Setup, t engine.Trace) string {
+// describeUnavoidableHarm returns a clause on the harm that must follow a run which has broken
+// nothing yet. It returns "" unless every order of the remaining events does harm.
+func describeUnavoidableHarm(setup engine.Setup, t engine.Trace) string {
 	var schedule engine.Schedule
 	for n := 1; n <= t.Len(); n++ {
 		schedule = append(schedule, t.Event(n).Event)

@@ -48,7 +48,7 @@ func FewestPresses(c engine.Posed, from engine.State) (presses int, isKnown bool
 	distance := map[engine.State]int{from: 0}
 	for queue := []engine.State{from}; len(queue) > 0; queue = queue[1:] {
 		state := queue[0]
-		if isGoal(c, m, state, m.Check(state)) {
+		if meetsChallengeGoal(c, m, state, m.Check(state)) {
 			return distance[state], true
 		}
 		if len(distance) > reachStates {

@@ -69,7 +69,7 @@ func (p Pair) At(n int, asked ...string) Difference {
 		d.Missed, d.Reason = "a", a.Reason
 	}
 	a, b := p.A.View(n), p.B.View(n)
-	if d.Key = mostTellingCellKey(a, b, asked); d.Key != "" {
+	if d.Key = mainDifferingCellKey(a, b, asked); d.Key != "" {
 		d.A, _ = a.Cell(d.Key)
 		d.B, _ = b.Cell(d.Key)
 	}
@@ -86,7 +86,10 @@ func Cells(a, b engine.View) []string {
 	return keys
 }
 
-func mostTellingCellKey(a, b engine.View, asked []string) string {
+// mainDifferingCellKey returns the key of the most important cell in which two views differ, or "".
+// It prefers a cell in asked, and then a pinned one. It skips other cells that are derived or
+// counters.
+func mainDifferingCellKey(a, b engine.View, asked []string) string {
 	first, pinned := "", ""
 	for _, key := range Cells(a, b) {
 		c, ok := a.Cell(key)

@@ -23,14 +23,14 @@ func Join(a, b engine.View) engine.View {
 			p.Key = Second + p.Key
 			panels = append(panels, p)
 		}
-		v.Panels = append(v.Panels, withSameCells(panels)...)
+		v.Panels = append(v.Panels, padPanelsToSameCells(panels)...)
 	}
 	return v
 }
 
-// withSameCells gives all panels the same tables and cells. A setup may have cells that another one
-// does not have.
-func withSameCells(panels []engine.Panel) []engine.Panel {
+// padPanelsToSameCells gives all panels the same tables and cells. A setup may have cells that
+// another one does not have.
+func padPanelsToSameCells(panels []engine.Panel) []engine.Panel {
 	var all []engine.Table
 	for _, p := range panels {
 		for _, t := range p.Tables {

@@ -38,7 +38,7 @@ func Counterpart(of engine.Setup) Alternative {
 		return base
 	}
 	if of.Scenario().Origin == engine.OriginGraph {
-		return nextGraph(of)
+		return nextGraphVersion(of)
 	}
 	return Alternative{}
 }
@@ -73,8 +73,9 @@ func WithRole(of engine.Setup, role engine.SetupRole) (setup engine.Setup, ok bo
 	return setup, err == nil
 }
 
-// nextGraph cycles through the versions, because state graphs do not say which one is the patch.
-func nextGraph(of engine.Setup) Alternative {
+// nextGraphVersion returns the next version of a state graph as the alternative to a setup. It
+// cycles through them, because state graphs do not say which one is the patch.
+func nextGraphVersion(of engine.Setup) Alternative {
 	all := Every(of)
 	for i, v := range all {
 		if setup, err := of.With(v.Set...); err == nil && setup == of && len(all) > 1 {

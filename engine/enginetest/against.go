@@ -33,8 +33,9 @@ type Comparison struct {
 	Rare map[string]string
 }
 
-// fewestUses is how often each action must happen in all runs of a comparison.
-const fewestUses = 10
+// minActionUses is the number of times that each action must at least happen in all runs of a
+// comparison.
+const minActionUses = 10
 
 // Against replays random runs on a model and on its reference. After each event both must
 // offer the same events, show the same values and break the same rules. Every second run
@@ -58,7 +59,7 @@ func Against(t *testing.T, s *engine.Scenario, c Comparison) {
 				p.playPresetPrefix(s.Presets[random.IntN(len(s.Presets))], random)
 			}
 			if !p.playRandomEvents(random, happened) {
-				t.Fatalf("%s after %s:\n%s", u.Words(), strings.Join(p.done, "."), strings.Join(p.differ, "\n"))
+				t.Fatalf("%s after %s:\n%s", u.Words(), strings.Join(p.playedEvents, "."), strings.Join(p.differences, "\n"))
 			}
 		}
 	}
@@ -66,9 +67,9 @@ func Against(t *testing.T, s *engine.Scenario, c Comparison) {
 		compareRareRuns(t, s, c, words, random, happened)
 	}
 	for _, e := range s.Events() {
-		if n := happened[e.Action]; n < fewestUses && !testing.Short() {
+		if n := happened[e.Action]; n < minActionUses && !testing.Short() {
 			t.Errorf("%s happens only %d times in all runs: add a setup for it", e.Action, n)
-			happened[e.Action] = fewestUses
+			happened[e.Action] = minActionUses
 		}
 	}
 }
@@ -81,21 +82,21 @@ func compareRareRuns(t *testing.T, s *engine.Scenario, c Comparison, words strin
 		t.Fatal(err)
 	}
 	machine := u.Machine()
-	for range fewestUses {
+	for range minActionUses {
 		p := &pairedRun{Comparison: c, machine: machine, state: machine.Start(), tallies: engine.Tallies{}, ref: c.New(Choices(u))}
 		for code := range strings.SplitSeq(c.Rare[words], ".") {
 			n, ok := machine.Find(code)
-			taken := len(p.done)
-			if p.compareStates(); ok && p.differ == nil {
+			taken := len(p.playedEvents)
+			if p.compareStates(); ok && p.differences == nil {
 				p.stepBoth(n)
 			}
-			if len(p.done) == taken {
-				t.Fatalf("%s after %s: %s is not taken\n%s", words, strings.Join(p.done, "."), code, strings.Join(p.differ, "\n"))
+			if len(p.playedEvents) == taken {
+				t.Fatalf("%s after %s: %s is not taken\n%s", words, strings.Join(p.playedEvents, "."), code, strings.Join(p.differences, "\n"))
 			}
 			happened[machine.Events()[n].Action]++
 		}
 		if !p.playRandomEvents(random, happened) {
-			t.Fatalf("%s after %s:\n%s", words, strings.Join(p.done, "."), strings.Join(p.differ, "\n"))
+			t.Fatalf("%s after %s:\n%s", words, strings.Join(p.playedEvents, "."), strings.Join(p.differences, "\n"))
 		}
 	}
 }
@@ -103,12 +104,12 @@ func compareRareRuns(t *testing.T, s *engine.Scenario, c Comparison, words strin
 // pairedRun is one run on both implementations.
 type pairedRun struct {
 	Comparison
-	machine engine.Machine
-	state   engine.State
-	tallies engine.Tallies
-	ref     Reference
-	done    []string
-	differ  []string
+	machine      engine.Machine
+	state        engine.State
+	tallies      engine.Tallies
+	ref          Reference
+	playedEvents []string
+	differences  []string
 }
 
 // playPresetPrefix takes some of the first events of a preset, as far as they can happen here.
@@ -125,7 +126,7 @@ func (p *pairedRun) playPresetPrefix(preset engine.Preset, random *rand.Rand) {
 func (p *pairedRun) playRandomEvents(random *rand.Rand, happened map[string]int) bool {
 	for range p.Steps {
 		possible := p.compareStates()
-		if p.differ != nil {
+		if p.differences != nil {
 			return false
 		}
 		if len(possible) == 0 {
@@ -151,7 +152,7 @@ func (p *pairedRun) stepBoth(n int) {
 	}
 	e := p.machine.Events()[n]
 	p.ref.Do(p.referenceEventName(e))
-	p.done = append(p.done, e.Code)
+	p.playedEvents = append(p.playedEvents, e.Code)
 }
 
 func (p *pairedRun) referenceEventName(e engine.EventInfo) string {
@@ -225,5 +226,5 @@ func (p *pairedRun) compareCells() {
 }
 
 func (p *pairedRun) noteDifference(format string, args ...any) {
-	p.differ = append(p.differ, fmt.Sprintf(format, args...))
+	p.differences = append(p.differences, fmt.Sprintf(format, args...))
 }

@@ -11,7 +11,7 @@ import (
 	"interleave/engine/analysis"
 )
 
-// maxLabelWords is what fits above a timeline.
+// maxLabelWords is the largest number of words that fit above a timeline.
 const maxLabelWords = 3
 
 // Run is a setup in words with the codes of its events.
@@ -31,7 +31,7 @@ func EndingFaults(s *engine.Scenario, more []Run) []string {
 		}
 	}
 	watched := *s
-	watched.Ending = func(u engine.Setup) engine.Ending { return endingWithPanicNotes(s.Ending, u, note) }
+	watched.Ending = func(u engine.Setup) engine.Ending { return endingThatReportsPanics(s.Ending, u, note) }
 	ready, err := watched.Ready()
 	if err != nil {
 		return []string{err.Error()}
@@ -45,7 +45,7 @@ func EndingFaults(s *engine.Scenario, more []Run) []string {
 			return append(faults, err.Error())
 		}
 		schedule, _ := ready.Schedule(run.Events)
-		if failure := engine.Contain(func() { readEndings(setup, schedule) }); failure != nil {
+		if failure := engine.Contain(func() { exerciseEndingTexts(setup, schedule) }); failure != nil {
 			note(fmt.Sprintf("the ending of %q after %s: %v", run.Setup, run.Events, failure))
 		}
 	}
@@ -96,21 +96,22 @@ func findRule(s *engine.Scenario, name string) (engine.Verdict, bool) {
 	return engine.Verdict{}, false
 }
 
-// endingWithPanicNotes returns the ending of a setup with functions that note their panics.
-func endingWithPanicNotes(declare func(engine.Setup) engine.Ending, u engine.Setup, note func(string)) (e engine.Ending) {
+// endingThatReportsPanics returns the ending of a setup, with functions that call note if they
+// panic.
+func endingThatReportsPanics(declare func(engine.Setup) engine.Ending, u engine.Setup, note func(string)) (e engine.Ending) {
 	if failure := engine.Contain(func() { e = declare(u) }); failure != nil {
 		note(fmt.Sprintf("Ending panics in the setup %q: %v", u.Words(), failure.Cause))
 	}
-	wrapFuncFields(reflect.ValueOf(&e).Elem(), "Ending.", u, note)
+	reportPanicsOfFuncFields(reflect.ValueOf(&e).Elem(), "Ending.", u, note)
 	e.Rules = slices.Clone(e.Rules)
 	for i := range e.Rules {
-		wrapFuncFields(reflect.ValueOf(&e.Rules[i]).Elem(), "the rule "+e.Rules[i].Name+": ", u, note)
+		reportPanicsOfFuncFields(reflect.ValueOf(&e.Rules[i]).Elem(), "the rule "+e.Rules[i].Name+": ", u, note)
 	}
 	return e
 }
 
-// wrapFuncFields makes each function in a struct call note before it passes a panic on.
-func wrapFuncFields(of reflect.Value, prefix string, u engine.Setup, note func(string)) {
+// reportPanicsOfFuncFields makes each function in a struct call note before it passes a panic on.
+func reportPanicsOfFuncFields(of reflect.Value, prefix string, u engine.Setup, note func(string)) {
 	for i := range of.NumField() {
 		field, name := of.Field(i), prefix+of.Type().Field(i).Name
 		if field.Kind() != reflect.Func || field.IsNil() {
@@ -127,8 +128,9 @@ func wrapFuncFields(of reflect.Value, prefix string, u engine.Setup, note func(s
 	}
 }
 
-// readEndings asks for all words about a run, in its setup, as shipped and with the patch.
-func readEndings(setup engine.Setup, schedule engine.Schedule) {
+// exerciseEndingTexts computes all sentences about a run, in its own setup, as shipped and with the
+// patch, so that any panic of their functions shows.
+func exerciseEndingTexts(setup engine.Setup, schedule engine.Schedule) {
 	own := analysis.NewAccount(nil, address.Of(setup.Scenario(), setup, schedule))
 	for _, account := range []*analysis.Account{own, own.UnderRole(engine.SetupShipped), own.UnderRole(engine.SetupPatched)} {
 		if account == nil {

@@ -30,7 +30,7 @@ func eventKindFaults(s *engine.Scenario) (faults []string) {
 		m := u.Machine()
 		run := engine.Replay(m, randomSchedule(m, random))
 		for n := range run.Steps {
-			if a, b, found := findRivalEvents(s, kindOf, run, n); found {
+			if a, b, found := findEventsSharingSlot(s, kindOf, run, n); found {
 				return append(faults, fmt.Sprintf("%s and %s can both happen in %q, but their kind is OneAtATime", a, b, u.Words()))
 			}
 		}
@@ -38,9 +38,9 @@ func eventKindFaults(s *engine.Scenario) (faults []string) {
 	return faults
 }
 
-// findRivalEvents returns two events that can happen after step n, and share a slot that is for
-// one.
-func findRivalEvents(s *engine.Scenario, kindOf map[string]int, run engine.Trace, n int) (a, b engine.Event, found bool) {
+// findEventsSharingSlot returns two events that can both happen after step n, although they share a
+// slot that promises one event at a time.
+func findEventsSharingSlot(s *engine.Scenario, kindOf map[string]int, run engine.Trace, n int) (a, b engine.Event, found bool) {
 	type slot struct {
 		component string
 		kind      int

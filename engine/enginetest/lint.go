@@ -29,7 +29,7 @@ var (
 // rules and components that do not exist. For a draft, stale presets are only logged.
 func Lint(t *testing.T, s *engine.Scenario) {
 	t.Helper()
-	defer reportFailure(t)
+	defer failTestOnModelPanic(t)
 	requireReady(t, s)
 	lintKeys(t, s)
 	for _, u := range declaredSetups(s) {
@@ -37,7 +37,7 @@ func Lint(t *testing.T, s *engine.Scenario) {
 			t.Fatalf("%s: %s", s.ID, fault)
 		}
 	}
-	if f := searchFailure(s); f != nil {
+	if f := findModelFailure(s); f != nil {
 		panic(f)
 	}
 	for _, fault := range unknownNameFaults(s) {
@@ -56,7 +56,7 @@ func Lint(t *testing.T, s *engine.Scenario) {
 	m := s.Build(s.Default())
 	lintPicture(t, s)
 	lintEvents(t, s, m)
-	lintShortcuts(t, s)
+	lintFilterAndParameters(t, s)
 	for _, fault := range EndingFaults(s, nil) {
 		t.Errorf("%s: %s", s.ID, fault)
 	}

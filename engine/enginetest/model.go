@@ -151,7 +151,7 @@ func bugAndFixFaults(s *engine.Scenario) []string {
 		case a.Verdict == engine.Unknown:
 			return nil
 		case a.Verdict != engine.Holds:
-		case slices.ContainsFunc(r.Answers, mayProgress):
+		case slices.ContainsFunc(r.Answers, mayShowProgress):
 			return nil
 		default:
 			idle = s.Setups[i].Name
@@ -163,9 +163,9 @@ func bugAndFixFaults(s *engine.Scenario) []string {
 	return []string{fmt.Sprintf("%s holds in no declared setup: add a version with the fix, and a setup of it", broken)}
 }
 
-// mayProgress reports whether an answer shows, or leaves open, that something gets done which a
+// mayShowProgress reports whether an answer shows, or leaves open, that something gets done which a
 // model without events would not do.
-func mayProgress(a explore.Answer) bool {
+func mayShowProgress(a explore.Answer) bool {
 	return a.Kind != engine.KindAlways && (a.Verdict == engine.Holds || a.Verdict == engine.Reached || a.Verdict == engine.Unknown)
 }
 

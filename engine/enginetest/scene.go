@@ -27,7 +27,7 @@ const (
 // If agree is not nil, it gets each state and returns an error where drawing and cells disagree.
 func Scenes(t *testing.T, s *engine.Scenario, agree func(engine.Setup, engine.View, scene.Scene) error) {
 	t.Helper()
-	defer reportFailure(t)
+	defer failTestOnModelPanic(t)
 	for _, fault := range sceneFaults(s, agree) {
 		t.Error(fault)
 	}
@@ -99,13 +99,13 @@ func (c *sceneChecker) check(run engine.Trace, n int) error {
 	if !ok {
 		return fmt.Errorf("the model has no Scene")
 	}
-	layout := sceneLayout(drawing)
+	layout := layoutFingerprint(drawing)
 	if c.layout != "" && layout != c.layout {
 		return fmt.Errorf("the layout has changed from\n%s\nto\n%s", c.layout, layout)
 	}
 	c.layout = layout
 	view := run.View(n)
-	if err := checkFlags(drawing, run.Steps[n].Verdicts); err != nil {
+	if err := checkHarmMatchesVerdicts(drawing, run.Steps[n].Verdicts); err != nil {
 		return err
 	}
 	ids := map[string]bool{}
@@ -140,8 +140,9 @@ func checkTerms(s *engine.Scenario, place scene.Place) error {
 	return nil
 }
 
-// sceneLayout describes all that takes room in a scene.
-func sceneLayout(drawing scene.Scene) string {
+// layoutFingerprint returns a text that describes everything which takes room in a scene, for
+// comparison.
+func layoutFingerprint(drawing scene.Scene) string {
 	var b strings.Builder
 	for _, node := range drawing.Nodes {
 		fmt.Fprintf(&b, "%s (size %d):", node.Key, node.Size)
@@ -157,9 +158,10 @@ func sceneLayout(drawing scene.Scene) string {
 	return b.String()
 }
 
-// checkFlags accepts a violation without a flag if the rule names a cell that the scene shows,
-// because the stage marks that.
-func checkFlags(drawing scene.Scene, verdicts []engine.Verdict) error {
+// checkHarmMatchesVerdicts returns an error if a scene marks a harm or a cause while no rule is
+// broken, or marks no harm while one is. A broken rule needs no flag if it names a cell that the
+// scene shows, because the stage marks that.
+func checkHarmMatchesVerdicts(drawing scene.Scene, verdicts []engine.Verdict) error {
 	broken := slices.DeleteFunc(slices.Clone(verdicts), func(v engine.Verdict) bool { return !v.Defect() })
 	switch hasHarm := drawing.HasFlag(scene.Harm); {
 	case len(broken) == 0 && (hasHarm || drawing.HasFlag(scene.Cause)):

@@ -15,9 +15,9 @@ const (
 	shortcutSteps = 60
 )
 
-// lintShortcuts checks a model's Filter and Parameters, in the declared setups and in each setup
-// that differs from the default in one choice.
-func lintShortcuts(t *testing.T, s *engine.Scenario) {
+// lintFilterAndParameters checks a model's Filter and Parameters, in the declared setups and in
+// each setup that differs from the default in one choice.
+func lintFilterAndParameters(t *testing.T, s *engine.Scenario) {
 	t.Helper()
 	var changes []string
 	for _, sw := range s.Choosable() {
@@ -35,15 +35,16 @@ func lintShortcuts(t *testing.T, s *engine.Scenario) {
 			twin = machines[k]
 		}
 		machines = append(machines, m)
-		if fault := shortcutFault(m, twin, rand.New(rand.NewPCG(1, uint64(i)))); fault != "" {
+		if fault := findFilterOrParameterFault(m, twin, rand.New(rand.NewPCG(1, uint64(i)))); fault != "" {
 			t.Errorf("%s, setup %s: %s", s.ID, setup.Words(), fault)
 		}
 	}
 }
 
-// shortcutFault takes random runs of a machine. It says where its filter rejects an event that
-// can happen, or where a twin, which would share its search, does something else.
-func shortcutFault(m, twin engine.Machine, random *rand.Rand) string {
+// findFilterOrParameterFault takes random runs of a machine. It returns a description of the first
+// state in which the filter rejects an event that can happen, or in which twin differs although it
+// would share the search. It returns "" if there is none.
+func findFilterOrParameterFault(m, twin engine.Machine, random *rand.Rand) string {
 	for range shortcutRuns {
 		state, run := m.Start(), []string{}
 		for range shortcutSteps {

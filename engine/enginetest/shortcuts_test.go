@@ -40,7 +40,7 @@ func TestShortcutFault(t *testing.T) {
 		{stepper(1, 2, 1), stepper(1, 2, 1), "after [u1 u1] the filter rejects u1"},
 		{stepper(1, 100, 1), stepper(2, 100, 1), "after [] it differs from a setup with the same Parameters"},
 	} {
-		got := shortcutFault(c.m, c.twin, rand.New(rand.NewPCG(1, 1)))
+		got := findFilterOrParameterFault(c.m, c.twin, rand.New(rand.NewPCG(1, 1)))
 		if !strings.HasPrefix(got, c.want) || (got == "") != (c.want == "") {
 			t.Errorf("the fault is %q, want %q", got, c.want)
 		}

@@ -14,8 +14,9 @@ import (
 	"interleave/engine/scene"
 )
 
-// reportFailure is deferred by a check. It ends the test with one sentence if the model panics.
-func reportFailure(t *testing.T) {
+// failTestOnModelPanic must be deferred by a check. It ends the test with one sentence if the model
+// panics.
+func failTestOnModelPanic(t *testing.T) {
 	if f := engine.Failed(recover()); f != nil {
 		if where := f.Where(); where != "" {
 			t.Fatalf("%v (%s)", f, where)
@@ -32,8 +33,8 @@ func requireReady(t *testing.T, s *engine.Scenario) {
 	}
 }
 
-// searchFailure returns the first failure of the model in a short search of each declared setup.
-func searchFailure(s *engine.Scenario) *engine.Failure {
+// findModelFailure returns the first failure of the model in a short search of each declared setup.
+func findModelFailure(s *engine.Scenario) *engine.Failure {
 	const maxStates = 2000
 	for _, u := range declaredSetups(s) {
 		if r := explore.Search(context.Background(), u.Machine(), explore.Options{MaxStates: maxStates, Threads: 1}); r.Failure != nil {

@@ -52,14 +52,14 @@ func Stories(t *testing.T, s *engine.Scenario, dir string) {
 		})
 	}
 	if played == len(stories) {
-		checkPresetsAreTold(t, s, all)
+		checkPresetsHaveStories(t, s, all)
 	}
 }
 
 func compareStory(t *testing.T, s *engine.Scenario, file string, story engine.Story, scenes []engine.Scene) {
 	t.Helper()
 	for i, b := range story.Blocks {
-		if b.Want != scenes[i].Output && !isEarlierOutput(s, b, scenes[i]) {
+		if b.Want != scenes[i].Output && !matchesOlderReleaseOutput(s, b, scenes[i]) {
 			t.Errorf("%s:%d: > %s\nprints something else; if it is right, run go test -update in the scenario's folder (- the file, + the model):\n%s",
 				file, b.Line, b.Call(), cmp.Diff(strings.Split(b.Want, "\n"), strings.Split(scenes[i].Output, "\n")))
 		}
@@ -85,8 +85,9 @@ func rewriteStory(t *testing.T, file string, story engine.Story, scenes []engine
 	}
 }
 
-// checkPresetsAreTold checks that some story plays each preset to its end, in the preset's setup.
-func checkPresetsAreTold(t *testing.T, s *engine.Scenario, scenes []engine.Scene) {
+// checkPresetsHaveStories checks that some story plays each preset to its end, in the preset's
+// setup.
+func checkPresetsHaveStories(t *testing.T, s *engine.Scenario, scenes []engine.Scene) {
 	t.Helper()
 	for _, p := range s.Presets {
 		setup, schedule, err := s.Preset(p.Name)

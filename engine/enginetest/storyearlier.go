@@ -8,9 +8,10 @@ import (
 	"interleave/engine"
 )
 
-// isEarlierOutput reports whether a block expects what an earlier release printed for its command.
-// Only the messages of "run -v" have changed, and stories that were written then must still pass.
-func isEarlierOutput(s *engine.Scenario, b engine.Block, scene engine.Scene) bool {
+// matchesOlderReleaseOutput reports whether a block expects what an earlier release printed for its
+// command. Only the messages of "run -v" have changed, and stories that were written then must
+// still pass.
+func matchesOlderReleaseOutput(s *engine.Scenario, b engine.Block, scene engine.Scene) bool {
 	if b.Command != "run" || !strings.HasPrefix(b.Args, "-v") {
 		return false
 	}
@@ -22,12 +23,12 @@ func isEarlierOutput(s *engine.Scenario, b engine.Block, scene engine.Scene) boo
 		_, unpaired.Steps[n].Effects, _ = today.Machine.Step(today.Steps[n-1].State, today.Steps[n].Event)
 		sendsOnly.Steps[n].Effects.Transits = nil
 	}
-	return b.Want == withDetails(s, scene.Output, today, unpaired) || b.Want == withDetails(s, scene.Output, today, sendsOnly)
+	return b.Want == replaceStepDetails(s, scene.Output, today, unpaired) || b.Want == replaceStepDetails(s, scene.Output, today, sendsOnly)
 }
 
-// withDetails returns the output of "run -v" for the last steps of a run, with the details that
-// those steps have in another trace.
-func withDetails(s *engine.Scenario, output string, run, other engine.Trace) string {
+// replaceStepDetails returns the output of "run -v" for the last steps of a run, with the details
+// that those steps have in another trace.
+func replaceStepDetails(s *engine.Scenario, output string, run, other engine.Trace) string {
 	details := func(t engine.Trace, n int) (text string) {
 		for _, line := range s.Details(t, n) {
 			text += "\n   " + line

@@ -7,7 +7,7 @@ import (
 	"interleave/engine"
 )
 
-// Ahead is what [LookAhead] knows so far about later violations of promised always-properties.
+// Ahead holds the results of [LookAhead] so far on later violations of promised always-properties.
 // Properties that the first state already breaks are ignored.
 //
 // Deprecated: Use [HarmResult].

@@ -95,7 +95,7 @@ func (b *breadthFirst) reportProgress() {
 	if left >= 0 {
 		left = b.levelEnd - expanded + max(left, found-b.levelEnd)
 	}
-	b.progress(Progress{Depth: b.depth, States: found, Frontier: found - expanded, Left: left, Elapsed: now.Sub(b.began), Bytes: b.total.Bytes, Broken: b.brokenRules(), Widest: b.widestField(found)})
+	b.progress(Progress{Depth: b.depth, States: found, Frontier: found - expanded, Left: left, Elapsed: now.Sub(b.began), Bytes: b.total.Bytes, Broken: b.brokenRules(), Widest: b.mostVariedField(found)})
 }
 
 // brokenRules returns the names of the promised always-properties broken so far, separated by

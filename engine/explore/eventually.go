@@ -23,7 +23,7 @@ func (s *search) answerLivenessProperty(ctx context.Context, r *Result, property
 	if s.checkInterrupted(ctx, r) {
 		return
 	}
-	g := newUnmetSubgraph(s, property)
+	g := subgraphOfUnmetProperty(s, property)
 	if s.space.Bytes()+livenessBytesPerState*int64(r.States) > s.options.MaxMemory {
 		r.Ended, r.Bound = Bounded, BoundMemory
 		return

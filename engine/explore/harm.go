@@ -67,12 +67,12 @@ func FindHarm(ctx context.Context, m engine.Machine, q HarmQuery) (HarmResult, e
 // harmSearch looks for harm among the states of a search.
 type harmSearch struct {
 	*search
-	query      HarmQuery
-	result     Result
-	targets    []harmfulStates
-	way        []int
-	rule       int
-	lowerBound int // no path that the search has missed is shorter than this
+	query        HarmQuery
+	result       Result
+	targets      []harmfulStates
+	shortestPath []int
+	rule         int
+	lowerBound   int // no path that the search has missed is shorter than this
 }
 
 // harmfulStates holds the states that break one rule. If mayPassThrough is not nil, a path to them
@@ -102,10 +102,10 @@ func (h *harmSearch) searchUpTo(ctx context.Context, m engine.Machine, maxStates
 			h.lowerBound = min(h.lowerBound, h.result.Within) // it is not known which of the last states rest
 		}
 	}
-	if h.way != nil {
-		r.Way, r.Rule, r.IsShortest = h.toSchedule(h.way), h.rule, len(h.way) <= h.lowerBound
+	if h.shortestPath != nil {
+		r.Way, r.Rule, r.IsShortest = h.toSchedule(h.shortestPath), h.rule, len(h.shortestPath) <= h.lowerBound
 	}
-	r.IsSafe = h.result.Complete && h.way == nil
+	r.IsSafe = h.result.Complete && h.shortestPath == nil
 	return r
 }
 
@@ -126,8 +126,8 @@ func (h *harmSearch) close() {
 
 // keepIfShorter records a path to harm and the rule that it breaks, if it is the shortest so far.
 func (h *harmSearch) keepIfShorter(way []int, rule int) {
-	if h.way == nil || len(way) < len(h.way) {
-		h.way, h.rule = way, rule
+	if h.shortestPath == nil || len(way) < len(h.shortestPath) {
+		h.shortestPath, h.rule = way, rule
 	}
 }
 
@@ -151,7 +151,7 @@ func (h *harmSearch) addBrokenStates(rule int) {
 // addStuckStates adds to h.targets the states in which the system can rest or loop without meeting
 // an eventually-rule, and keeps the path to the nearest if it is the shortest path to harm so far.
 func (h *harmSearch) addStuckStates(ctx context.Context, rule int) {
-	g := newUnmetSubgraph(h.search, rule)
+	g := subgraphOfUnmetProperty(h.search, rule)
 	if _, ok := g.collectStates(ctx); !ok {
 		return
 	}

@@ -2,7 +2,7 @@ package explore
 
 import "interleave/engine"
 
-// Result is what a search has found out about one setup.
+// A Result holds the answers and the counts of a search of one setup.
 type Result struct {
 	States      int // states found, including the first
 	Transitions int // edges from expanded states, including self-loops
@@ -53,7 +53,7 @@ const (
 	BoundRuns   Bound = "runs" // a simulation has made all its runs
 )
 
-// Answer is what is known of one property.
+// An Answer holds the verdict of a search on one property, with its evidence.
 type Answer struct {
 	Name  string
 	Title string

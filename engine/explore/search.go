@@ -207,10 +207,10 @@ func (s *search) checkDeterminism() {
 	}
 }
 
-// widestField returns the field of the model's state with the most different values, or the zero
-// value without Options.Survey. states is the number found so far. Computing it takes milliseconds,
-// so that is first done after a second, and again whenever states has grown by half.
-func (b *breadthFirst) widestField(states int) engine.Spread {
+// mostVariedField returns the field of the model's state with the most different values, or the
+// zero value without Options.Survey. states is the number found so far. Computing it takes
+// milliseconds, so that is first done after a second, and again whenever states has grown by half.
+func (b *breadthFirst) mostVariedField(states int) engine.Spread {
 	if b.surveys && 2*states > 3*b.surveyed && time.Since(b.began) > time.Second {
 		b.widest, b.surveyed = engine.Widest(b.space), states
 	}

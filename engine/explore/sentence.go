@@ -44,7 +44,7 @@ func (r Result) Sentence(a Answer) string {
 	case engine.NotReached:
 		return "can never happen" + r.checkedStatesText()
 	case engine.Reached:
-		return afterStepsText(len(a.Schedule))
+		return describeStepCount(len(a.Schedule))
 	case engine.Broken:
 		return a.describeViolationPoint(r.Step) + ": " + a.Reason
 	}
@@ -81,11 +81,11 @@ func (a Answer) describeViolationPoint(from int) string {
 		}
 		return round + " can repeat for ever, and it never happens" + a.textIfRecurring(" again")
 	case DeadEnd:
-		return "nothing more can happen " + afterStepsText(n)
+		return "nothing more can happen " + describeStepCount(n)
 	case Standstill:
-		return "nothing more has to happen " + afterStepsText(n)
+		return "nothing more has to happen " + describeStepCount(n)
 	}
-	return afterStepsText(n)
+	return describeStepCount(n)
 }
 
 // describeUnknown returns the text for an unanswered property of the given kind, such as "not found
@@ -137,7 +137,8 @@ func States(n int) string { return sentences.Count(n, "state", "states") }
 // Steps returns a count such as "1 step" or "12 steps".
 func Steps(n int) string { return sentences.Count(n, "step", "steps") }
 
-func afterStepsText(n int) string {
+// describeStepCount returns "at the start" for 0, and otherwise a phrase such as "after 3 steps".
+func describeStepCount(n int) string {
 	if n == 0 {
 		return "at the start"
 	}

@@ -48,7 +48,7 @@ func (r Result) simulationSentence(a Answer) string {
 	share := "in " + s.Share(a.Runs) + " of the runs"
 	switch {
 	case a.Verdict == engine.Reached:
-		return share + ", for example " + afterStepsText(len(a.Schedule))
+		return share + ", for example " + describeStepCount(len(a.Schedule))
 	case a.Verdict == engine.Broken && a.Finish != NoFinish:
 		return share + "; for example, " + a.describeViolationPoint(r.Step) + ": " + a.Reason
 	case a.Verdict == engine.Broken:

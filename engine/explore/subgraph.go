@@ -35,7 +35,7 @@ type subgraph struct {
 	waiting     []int    // scratch
 }
 
-func newUnmetSubgraph(s *search, property int) *subgraph {
+func subgraphOfUnmetProperty(s *search, property int) *subgraph {
 	g := &subgraph{space: s.space, property: property, fairEvents: engine.Fair(s.machine.Events())}
 	g.recurring = s.machine.Check(s.space.State(0))[property].Again
 	return g

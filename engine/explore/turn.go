@@ -111,7 +111,7 @@ func (s *continuationSearch) findContinuation(ctx context.Context) (way engine.S
 	if way, ok = s.shortestScheduleTo(ctx, s.space.Idle); ok {
 		return way, false, true
 	}
-	g := newUnmetSubgraph(s.search, s.invariant)
+	g := subgraphOfUnmetProperty(s.search, s.invariant)
 	g.recurring, g.whileHolds = false, true
 	if _, ok = g.collectStates(ctx); !ok {
 		return nil, false, false

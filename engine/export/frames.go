@@ -49,7 +49,7 @@ func (fr frameDrawer) drawFrame(id string, step int) frame {
 	switch {
 	case forecast != nil && r.Status() != analysis.Unchecked:
 		agreement, differ := band.Agreement(step, drawn.Scene.Outlook)
-		f.Tone, f.Verdict = outcomeVerdict(forecast, step, agreement, differ)
+		f.Tone, f.Verdict = toneAndVerdictOfStep(forecast, step, agreement, differ)
 	case isBroken:
 		f.Tone, f.Verdict = "bad", "✕ "+sentences.Headline(v.Reason, v.Title)
 	case r.Setup.Scenario().Origin.HasRules() && r.Status() != analysis.Unchecked:
@@ -62,9 +62,9 @@ func (fr frameDrawer) drawFrame(id string, step int) frame {
 	return f
 }
 
-// outcomeVerdict returns the tone and the sentence for a step of a model. It uses agreement if the
-// forecast has nothing to say of the step.
-func outcomeVerdict(f *analysis.Forecast, step int, agreement string, differ bool) (tone, verdict string) {
+// toneAndVerdictOfStep returns the tone and the sentence for a step of a model. It uses agreement
+// if the forecast has nothing to say of the step.
+func toneAndVerdictOfStep(f *analysis.Forecast, step int, agreement string, differ bool) (tone, verdict string) {
 	sign, line := f.Sign(step), f.Now(step)
 	if line == "" && differ {
 		return "", "≠ " + agreement
@@ -109,16 +109,16 @@ func computeSplices(from, to []int) [][]int {
 			i, j = i+1, j+1
 			continue
 		}
-		deleted, inserted := nextMatch(from[i:], to[j:], lookahead)
+		deleted, inserted := distanceToNextMatch(from[i:], to[j:], lookahead)
 		all = append(all, append([]int{j, deleted}, to[j:j+inserted]...))
 		i, j = i+deleted, j+inserted
 	}
 	return all
 }
 
-// nextMatch returns how much to skip of two lists until they agree again. Without a match within
-// the lookahead it skips that much of both.
-func nextMatch(from, to []int, lookahead int) (skipFrom, skipTo int) {
+// distanceToNextMatch returns how much to skip of two lists until they agree again. Without a match
+// within the lookahead it skips that much of both.
+func distanceToNextMatch(from, to []int, lookahead int) (skipFrom, skipTo int) {
 	for distance := 1; distance <= lookahead; distance++ {
 		for skipFrom := range distance + 1 {
 			if skipTo := distance - skipFrom; skipFrom < len(from) && skipTo < len(to) && from[skipFrom] == to[skipTo] {

@@ -11,15 +11,15 @@ import (
 
 // markup holds the syntax of one wiki language.
 type markup struct {
-	heading func(text string) string
-	escape  func(text string) string
-	code    func(text string) string // of letters, digits and hyphens
-	link    func(url string) string
-	strong  func(escaped string) string
-	head    func(cells []string) string // first row of a table
-	row     func(cells []string) string
-	comment string // where people put it
-	most    int    // characters that fit there
+	heading          func(text string) string
+	escape           func(text string) string
+	code             func(text string) string // of letters, digits and hyphens
+	link             func(url string) string
+	strong           func(escaped string) string
+	head             func(cells []string) string // first row of a table
+	row              func(cells []string) string
+	comment          string // where people put it
+	maxCommentLength int    // characters that fit there
 }
 
 // formatSheet writes the facts as a paragraph and the steps as a table. Each remark has a row of
@@ -77,11 +77,11 @@ func (m markup) writeDifferences(b *strings.Builder, s sheet) {
 func (m markup) lengthWarning(text string, ends []int) string {
 	const own = 300 // characters of the paragraph, at most
 	n := utf8.RuneCountInString(text)
-	if n <= m.most {
+	if n <= m.maxCommentLength {
 		return ""
 	}
-	fit := sort.Search(len(ends), func(i int) bool { return utf8.RuneCountInString(text[:ends[i]]) > m.most-own })
-	return fmt.Sprintf("This is too long for %s: it has %d characters, and the limit is %d. Attach it as a file, or leave out the steps after step %d.\n\n", m.comment, n, m.most, fit)
+	fit := sort.Search(len(ends), func(i int) bool { return utf8.RuneCountInString(text[:ends[i]]) > m.maxCommentLength-own })
+	return fmt.Sprintf("This is too long for %s: it has %d characters, and the limit is %d. Attach it as a file, or leave out the steps after step %d.\n\n", m.comment, n, m.maxCommentLength, fit)
 }
 
 // formatTableRow returns a line with the cells between bars.
@@ -104,7 +104,7 @@ func markdownMarkup() markup {
 			return formatTableRow("|", all) + "|" + strings.Repeat(" --- |", len(all)) + "\n"
 		},
 		row:     func(all []string) string { return formatTableRow("|", all) },
-		comment: "a comment on GitHub", most: 65_536,
+		comment: "a comment on GitHub", maxCommentLength: 65_536,
 	}
 }
 
@@ -116,7 +116,7 @@ func jiraMarkup() markup {
 		link:    func(url string) string { return "[" + url + "]" },
 		strong:  func(text string) string { return "*" + text + "*" },
 		head:    func(all []string) string { return formatTableRow("||", all) },
-		comment: "a comment in Jira", most: 32_767, // where nobody has set another limit
+		comment: "a comment in Jira", maxCommentLength: 32_767, // where nobody has set another limit
 		row: func(all []string) string { return formatTableRow("|", all) },
 	}
 }

@@ -44,7 +44,7 @@ func Read(all []*engine.Scenario, in *engine.Scenario, text string) (Found, erro
 		return Found{}, err
 	}
 	text = removeFences(strings.TrimPrefix(text, "\ufeff"))
-	var c claimedRun
+	var c importedRun
 	switch first := strings.TrimSpace(text); {
 	case first == "":
 		return Found{}, errors.New("it is empty: give a saved run, or a list of events")
@@ -67,19 +67,19 @@ func Read(all []*engine.Scenario, in *engine.Scenario, text string) (Found, erro
 	return c.resolveRun(all, in)
 }
 
-// claimedRun holds what a text says of a run, before any of it is checked.
-type claimedRun struct {
+// importedRun holds a run as a text describes it, before any of it is checked.
+type importedRun struct {
 	scenario, setup, second, revision locatedValue
-	events                            []claimedEvent // the first of them, as many as are replayed
-	all                               int            // how many there are
-	digests                           map[int]string // of states, by step, as far as they are said
+	events                            []importedEvent // the first of them, as many as are replayed
+	eventCount                        int             // how many there are
+	digests                           map[int]string  // of states, by step, as far as they are said
 }
 
 // addEvent counts an event, and keeps it with its place, such as "line 3, step 1". A text may have
 // millions, so it keeps only as many as an address can have.
-func (c *claimedRun) addEvent(name string, told, missed bool, place string, at ...any) {
-	if c.all++; c.all <= address.MaxEvents {
-		c.events = append(c.events, claimedEvent{locatedValue{name, fmt.Sprintf(place, at...)}, told, missed})
+func (c *importedRun) addEvent(name string, told, missed bool, place string, at ...any) {
+	if c.eventCount++; c.eventCount <= address.MaxEvents {
+		c.events = append(c.events, importedEvent{locatedValue{name, fmt.Sprintf(place, at...)}, told, missed})
 	}
 }
 
@@ -89,11 +89,11 @@ type locatedValue struct {
 	place string
 }
 
-// claimedEvent is the name of an event, with what the text says came of it.
-type claimedEvent struct {
+// importedEvent holds the name of an event, and whether the text says that it happened.
+type importedEvent struct {
 	locatedValue
-	told   bool // whether it happened is said
-	missed bool // it did not
+	hasOutcome bool // whether it happened is said
+	missed     bool // it did not
 }
 
 func (f locatedValue) errorf(format string, args ...any) error {
@@ -102,7 +102,7 @@ func (f locatedValue) errorf(format string, args ...any) error {
 
 // resolveRun looks up the scenario, the setups and the events. If the text names its scenario, it
 // also compares a replay with what the text says.
-func (c claimedRun) resolveRun(all []*engine.Scenario, in *engine.Scenario) (f Found, err error) {
+func (c importedRun) resolveRun(all []*engine.Scenario, in *engine.Scenario) (f Found, err error) {
 	s := in
 	if c.scenario.value != "" {
 		f.Whole = true
@@ -126,8 +126,8 @@ func (c claimedRun) resolveRun(all []*engine.Scenario, in *engine.Scenario) (f F
 			return f, c.second.errorf("%v", err)
 		}
 	}
-	if c.all > address.MaxEvents {
-		return f, fmt.Errorf("the run has %d events, and the limit is %d: leave some out", c.all, address.MaxEvents)
+	if c.eventCount > address.MaxEvents {
+		return f, fmt.Errorf("the run has %d events, and the limit is %d: leave some out", c.eventCount, address.MaxEvents)
 	}
 	for i, e := range c.events {
 		known, unknown := s.Schedule(e.value)
@@ -152,7 +152,7 @@ func (c claimedRun) resolveRun(all []*engine.Scenario, in *engine.Scenario) (f F
 }
 
 // parseRevision returns the revision that the text was made with, or 0 if it does not say.
-func (c claimedRun) parseRevision() (revision int, err error) {
+func (c importedRun) parseRevision() (revision int, err error) {
 	if c.revision.value == "" {
 		return 0, nil
 	}
@@ -164,7 +164,7 @@ func (c claimedRun) parseRevision() (revision int, err error) {
 
 // rewindToFirstMismatch finds the first step that is not as the text says, notes it in f, and moves
 // f to the step before it.
-func (c claimedRun) rewindToFirstMismatch(f *Found) {
+func (c importedRun) rewindToFirstMismatch(f *Found) {
 	trace := engine.Replay(f.At.Setup.Machine(), f.At.Schedule)
 	for n := 0; n <= trace.Len(); n++ {
 		what := ""
@@ -173,9 +173,9 @@ func (c claimedRun) rewindToFirstMismatch(f *Found) {
 			return a.At(n).Made(f.Otherwise.Revision, c.digests[n]).Meant(trace.View(n))
 		}
 		switch {
-		case n > 0 && c.events[n-1].told && c.events[n-1].missed && trace.Steps[n].Happened():
+		case n > 0 && c.events[n-1].hasOutcome && c.events[n-1].missed && trace.Steps[n].Happened():
 			what = "happens"
-		case n > 0 && c.events[n-1].told && !c.events[n-1].missed && !trace.Steps[n].Happened():
+		case n > 0 && c.events[n-1].hasOutcome && !c.events[n-1].missed && !trace.Steps[n].Happened():
 			what = "missed"
 		case !matches(f.At.Alone(false)) && !matches(f.At):
 			what = map[bool]string{true: "start", false: "state"}[n == 0]

@@ -34,10 +34,10 @@ type savedHead struct {
 }
 
 // readJSON reads a document or an ITF trace.
-func readJSON(text string) (claimedRun, error) {
+func readJSON(text string) (importedRun, error) {
 	var w savedJSON
 	if err := json.Unmarshal([]byte(text), &w); err != nil {
-		return claimedRun{}, explainJSONError(text, err)
+		return importedRun{}, explainJSONError(text, err)
 	}
 	head := w.savedHead
 	if w.Meta != nil {
@@ -51,9 +51,9 @@ func readJSON(text string) (claimedRun, error) {
 		return fmt.Sprintf("line %d, %s", strings.Count(before, "\n")+1, name)
 	}
 	if head.Scenario == "" {
-		return claimedRun{}, errors.New("the field scenario is missing: give a run that Interleave has saved")
+		return importedRun{}, errors.New("the field scenario is missing: give a run that Interleave has saved")
 	}
-	c := claimedRun{
+	c := importedRun{
 		scenario: locatedValue{head.Scenario, place(keyScenario)},
 		setup:    locatedValue{formatChoices(head.Setup), place(keySetup)},
 		second:   locatedValue{formatChoices(head.Beside), place(keySecond)},
@@ -72,7 +72,7 @@ func readJSON(text string) (claimedRun, error) {
 		told := i < len(w.Steps) && w.Steps[i].Happened != nil
 		c.addEvent(code, told, told && !*w.Steps[i].Happened, "%s, event %d", list, i+1)
 	}
-	c.digests[c.all] = head.Digest
+	c.digests[c.eventCount] = head.Digest
 	if w.Meta != nil && !head.OriginalVariables {
 		return c, w.addStateDigests(&c)
 	}
@@ -80,9 +80,9 @@ func readJSON(text string) (claimedRun, error) {
 }
 
 // addStateDigests adds the digest of each state of an ITF trace to c.
-func (w savedJSON) addStateDigests(c *claimedRun) error {
-	if len(w.States) != c.all+1 {
-		return fmt.Errorf("the trace has %d states, but its %d events need %d", len(w.States), c.all, c.all+1)
+func (w savedJSON) addStateDigests(c *importedRun) error {
+	if len(w.States) != c.eventCount+1 {
+		return fmt.Errorf("the trace has %d states, but its %d events need %d", len(w.States), c.eventCount, c.eventCount+1)
 	}
 	for n, state := range w.States {
 		var v engine.View

@@ -27,7 +27,7 @@ func findRunLink(all []*engine.Scenario, text string) (a address.Address, found 
 // readLink returns the run of a link, up to the first event that this model does not know.
 func readLink(a address.Address) Found {
 	f := Found{Whole: true, At: a.At(len(a.Schedule)), Otherwise: address.Otherwise{Revision: a.Revision}}
-	c := claimedRun{digests: map[int]string{a.Step: a.Digest}, events: make([]claimedEvent, len(a.Schedule))}
+	c := importedRun{digests: map[int]string{a.Step: a.Digest}, events: make([]importedEvent, len(a.Schedule))}
 	if a.Unknown != nil {
 		f.Otherwise.Step, f.Otherwise.What = len(a.Schedule)+1, "unknown"
 	}

@@ -24,8 +24,8 @@ func isNumberedText(text string) bool {
 
 // readText parses the output of formatText. It takes the known facts of the head, the steps up to
 // an empty line, and whether each step happened.
-func readText(text string) (claimedRun, error) {
-	c := claimedRun{digests: map[int]string{}}
+func readText(text string) (importedRun, error) {
+	c := importedRun{digests: map[int]string{}}
 	last := ""
 	n := 0
 	for line := range strings.Lines(text) {
@@ -33,7 +33,7 @@ func readText(text string) (claimedRun, error) {
 		m := numberedStep.FindStringSubmatch(line)
 		switch key, value, isFact := strings.Cut(line, ":"); {
 		case m != nil:
-			if due := fmt.Sprint(c.all + 1); m[1] != due {
+			if due := fmt.Sprint(c.eventCount + 1); m[1] != due {
 				return c, fmt.Errorf("line %d: this is step %s, but step %s comes next", n, m[1], due)
 			}
 			c.addEvent(m[2], true, false, "line %d, step %s", n, m[1])
@@ -67,13 +67,13 @@ func readText(text string) (claimedRun, error) {
 
 // readList parses events with dots, commas or white space between them. A # begins a comment that
 // runs to the end of its line.
-func readList(text string) (c claimedRun) {
+func readList(text string) (c importedRun) {
 	n := 0
 	for line := range strings.Lines(text) {
 		n++
 		line, _, _ = strings.Cut(line, "#")
 		for _, name := range strings.FieldsFunc(line, func(r rune) bool { return r == '.' || r == ',' || unicode.IsSpace(r) }) {
-			c.addEvent(name, false, false, "line %d, event %d", n, c.all+1)
+			c.addEvent(name, false, false, "line %d, event %d", n, c.eventCount+1)
 		}
 	}
 	return c

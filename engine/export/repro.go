@@ -55,8 +55,8 @@ func (r *replayedRun) assertionStep() int {
 	return r.Trace.Len()
 }
 
-// testHooks are the places of a system's source at which a test can get hold of an event. They are
-// the scenario's anchors, or without any the functions that its actions name.
+// testHooks holds the places of a system's source at which a test can intercept an event. They are
+// the scenario's anchors or, if it has none, the functions that its actions name.
 type testHooks struct {
 	system  engine.System
 	anchors []anchor.Anchor

@@ -29,7 +29,7 @@ type Case struct {
 	shipped, patched engine.Setup
 	hasPatch, merged bool
 	proofs           []Proof
-	limits           []limit
+	limits           []limitPreset
 }
 
 // Judgement is the answer for one report.
@@ -130,15 +130,15 @@ func (c *Case) Judge(found Found) Judgement {
 // isRegression reports whether a promised rule that is no part of the proof fails only with the patch.
 // What must be possible counts unless it is known to be impossible as shipped, too.
 func (c *Case) isRegression(a explore.Answer, found Found) bool {
-	if !a.Failed() || a.Unpromised || c.isJudgedBy(a.Name) {
+	if !a.Failed() || a.Unpromised || c.isProofRule(a.Name) {
 		return false
 	}
 	asShipped := canBreak(found, withoutPatch(c.patched), a.Name)
 	return asShipped == No || asShipped == Unknown && a.Kind == engine.KindReachable
 }
 
-// isJudgedBy reports whether a rule is one of those by which the patched setup is judged.
-func (c *Case) isJudgedBy(rule string) bool {
+// isProofRule reports whether a rule is one of those by which the patched setup is judged.
+func (c *Case) isProofRule(rule string) bool {
 	return slices.ContainsFunc(c.proofs, func(p Proof) bool { return p.Rule == rule && p.Setup == c.patched })
 }
 

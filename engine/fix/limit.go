@@ -57,8 +57,9 @@ func (o Open) Source() string {
 	return "in " + cmp.Or(o.FoundIn, "the report")
 }
 
-// limit is a preset that is meant to show a limit, with what its replays show.
-type limit struct {
+// A limitPreset is a preset that is meant to show a known limit of the patch, with the results of
+// its replays.
+type limitPreset struct {
 	preset         engine.Preset
 	setup, shipped engine.Setup
 	title          string // of its rule
@@ -67,9 +68,9 @@ type limit struct {
 	isWorse        bool   // with the patch the rule names more cells
 }
 
-func newLimit(p engine.Preset, setup engine.Setup, events engine.Schedule) limit {
+func newLimit(p engine.Preset, setup engine.Setup, events engine.Schedule) limitPreset {
 	shipped := withoutPatch(setup)
-	l := limit{preset: p, setup: setup, shipped: shipped, title: ruleTitle(setup, p.Headline)}
+	l := limitPreset{preset: p, setup: setup, shipped: shipped, title: ruleTitle(setup, p.Headline)}
 	var with, without []string
 	l.breaks, with = findViolation(engine.Replay(setup.Machine(), events), p.Headline)
 	l.breaksShipped, without = findViolation(engine.Replay(shipped.Machine(), events), p.Headline)
@@ -88,7 +89,7 @@ func withoutPatch(setup engine.Setup) engine.Setup {
 
 // isConfirmed reports whether the preset shows a limit. Its own run decides that if it can: one
 // that ends well shows a way out. Otherwise a search does.
-func (l limit) isConfirmed(found Found) Answer {
+func (l limitPreset) isConfirmed(found Found) Answer {
 	if l.preset.CostAt > 0 {
 		return Yes
 	}
@@ -98,7 +99,7 @@ func (l limit) isConfirmed(found Found) Answer {
 	return canBreak(found, l.setup, l.preset.Headline)
 }
 
-func (l limit) toOpenLimit(found Found) Open {
+func (l limitPreset) toOpenLimit(found Found) Open {
 	o := Open{
 		Says: sentences.Sentence(l.preset.Title), Rule: l.preset.Headline, Title: l.title, Setup: l.setup, Preset: l.preset.Name,
 		Step: l.preset.CostAt, Shipped: l.shipped, Ours: l.preset.Ours, FoundIn: l.preset.FoundIn,
@@ -109,15 +110,15 @@ func (l limit) toOpenLimit(found Found) Open {
 	case l.isWorse:
 		o.Origin = WorseWithPatch
 	default:
-		o.Origin = originOf(l.breaksShipped, found, l.shipped, l.preset.Headline)
+		o.Origin = classifyLimitOrigin(l.breaksShipped, found, l.shipped, l.preset.Headline)
 	}
 	return o
 }
 
-// originOf compares a limit with the shipped version. sameRun says whether the run of the limit
-// breaks the rule there. One such run shows that the limit is old, but only a complete search
-// shows that it is new.
-func originOf(sameRun Answer, found Found, shipped engine.Setup, rule string) Origin {
+// classifyLimitOrigin compares a limit with the shipped version. sameRun says whether the run of
+// the limit breaks the rule there. One such run shows that the limit is old, but only a complete
+// search shows that it is new.
+func classifyLimitOrigin(sameRun Answer, found Found, shipped engine.Setup, rule string) Origin {
 	if sameRun == Yes {
 		return AsBefore
 	}
@@ -132,14 +133,14 @@ func (c *Case) undeclaredLimits(r explore.Result, known []Open, found Found) []O
 	}
 	var all []Open
 	for _, a := range r.Answers {
-		if !a.Failed() || a.Unpromised || c.isJudgedBy(a.Name) || !a.Found() && c.isRegression(a, found) { // no run shows what cannot happen
+		if !a.Failed() || a.Unpromised || c.isProofRule(a.Name) || !a.Found() && c.isRegression(a, found) { // no run shows what cannot happen
 			continue
 		}
 		shipped := withoutPatch(c.patched)
 		sameRun := Breaks(engine.Replay(shipped.Machine(), a.Schedule), a.Name)
 		all = append(all, Open{
 			Says: "This rule breaks: “" + a.Title + "”.", Rule: a.Name, Title: a.Title, Setup: c.patched, Schedule: a.Schedule,
-			Shipped: shipped, Origin: originOf(sameRun, found, shipped, a.Name), Ours: true,
+			Shipped: shipped, Origin: classifyLimitOrigin(sameRun, found, shipped, a.Name), Ours: true,
 		})
 	}
 	return all

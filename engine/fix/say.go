@@ -50,7 +50,8 @@ func (j Judgement) patchName() string {
 	return "proposed patch"
 }
 
-// CountLimits says how many known limits the patch has, and how many of them it adds.
+// CountLimits returns a phrase that says how many known limits the patch has, and how many of them
+// it adds.
 func (j Judgement) CountLimits() string {
 	added := 0
 	for _, o := range j.Open {
@@ -58,7 +59,7 @@ func (j Judgement) CountLimits() string {
 			added++
 		}
 	}
-	switch all := countLimits(len(j.Open)); {
+	switch all := formatLimitCount(len(j.Open)); {
 	case added == 0:
 		return all
 	case added == len(j.Open):
@@ -68,12 +69,12 @@ func (j Judgement) CountLimits() string {
 	}
 }
 
-func countLimits(n int) string { return sentences.Count(n, "known limit", "known limits") }
+func formatLimitCount(n int) string { return sentences.Count(n, "known limit", "known limits") }
 
-// Stay says how many known limits a patch has.
+// Stay returns a phrase that says how many known limits a patch has.
 //
 // Deprecated: Use [Judgement.CountLimits], which also says how many of them are new.
-func Stay(n int) string { return countLimits(n) }
+func Stay(n int) string { return formatLimitCount(n) }
 
 // Patch answers "does the patch fix it?", and gives the evidence with its scope.
 func (j Judgement) Patch() (answer Sign, because string) {

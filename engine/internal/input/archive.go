@@ -11,7 +11,7 @@ import (
 	"strings"
 )
 
-// MaxFiles is how many files an archive or a folder may have.
+// MaxFiles is the largest number of files that an archive or a folder may have.
 const MaxFiles = 5000
 
 // ErrTooMany means that an archive or a folder has more than [MaxFiles] files.
@@ -43,6 +43,8 @@ func IsHidden(name string) bool {
 	return strings.HasPrefix(name, ".") && name != "." && name != ".." || name == "__MACOSX"
 }
 
+// An archiveWalker calls visit for each file in an archive, and limits the number of files and of
+// bytes.
 type archiveWalker struct {
 	ctx         context.Context
 	limit, read int64

@@ -13,7 +13,7 @@ import (
 	"io"
 )
 
-// MaxLayers is how often a file may be compressed.
+// MaxLayers is the largest number of times that a file may be compressed.
 const MaxLayers = 4
 
 // ErrTooLarge means that a layer of a file unpacks to more than the limit given to [Open].
@@ -123,6 +123,8 @@ func WithContext(ctx context.Context, r io.Reader) io.Reader {
 	return &guardedReader{ctx: ctx, r: r, read: new(int64)}
 }
 
+// A guardedReader fails once its context has ended, or once more bytes than its limit have been
+// read.
 type guardedReader struct {
 	ctx   context.Context
 	r     io.Reader

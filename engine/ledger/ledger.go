@@ -22,7 +22,7 @@ const (
 	ByContext Shown = "context" // not at all
 )
 
-// Of says how a claim is shown.
+// Of returns the way in which a claim is shown.
 func Of(c engine.Claim) Shown {
 	switch {
 	case c.Context():
@@ -82,7 +82,7 @@ func Execute(ctx context.Context, s *engine.Scenario, c engine.Claim, search Sea
 		if run.commands == "" {
 			continue
 		}
-		if *run.sight, err = askAfterRun(ctx, s, run.commands, c.Ask, search); err != nil {
+		if *run.sight, err = answerAfterRun(ctx, s, run.commands, c.Ask, search); err != nil {
 			return r, fmt.Errorf("claim %s: %w", c.ID, err)
 		}
 	}
@@ -90,8 +90,9 @@ func Execute(ctx context.Context, s *engine.Scenario, c engine.Claim, search Sea
 	return r, nil
 }
 
-// askAfterRun asks a question after a run.
-func askAfterRun(ctx context.Context, s *engine.Scenario, run, ask string, search Searcher) (Sight, error) {
+// answerAfterRun plays the commands in run, and returns the output of the
+// commands in ask.
+func answerAfterRun(ctx context.Context, s *engine.Scenario, run, ask string, search Searcher) (Sight, error) {
 	if isSearchQuestion(ask) {
 		return answerBySearches(ctx, s, run, ask, search)
 	}

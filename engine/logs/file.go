@@ -14,17 +14,17 @@ type fileReader struct {
 	// threads has the component that each thread named last.
 	threads map[string]string
 	// unexplained is true while the last entry is a warning or an error that was kept, and has no cause.
-	unexplained bool
-	n           int // lines
-	kept        int
-	seen        bool // a line with text
-	odd         Odd  // of lines before the first entry
-	now         *growingLog
-	dates       int // in front of the entry before
-	torn        tornLine
-	heading     string                   // the last one
-	before      string                   // the line before, if it was no entry
-	lists       map[string]repeatedField // by the name in front of their lines
+	unexplained  bool
+	lineCount    int // lines
+	kept         int
+	hasText      bool // a line with text
+	odd          Odd  // of lines before the first entry
+	currentLog   *growingLog
+	dates        int // in front of the entry before
+	torn         tornLine
+	heading      string                   // the last one
+	previousLine string                   // the line before, if it was no entry
+	lists        map[string]repeatedField // by the name in front of their lines
 }
 
 // tornLine is a line that was perhaps cut at the width of a terminal.
@@ -47,35 +47,35 @@ var namesException = regexp.MustCompile(`(?i)\wexception\b`)
 
 // readLine reads the next line.
 func (f *fileReader) readLine(text string) {
-	f.n++
+	f.lineCount++
 	text = cleanLine(text)
-	f.seen = f.seen || strings.TrimSpace(text) != ""
+	f.hasText = f.hasText || strings.TrimSpace(text) != ""
 	h, found, dated := f.parseEntry(text)
 	switch {
 	case found:
-		f.addEntry(h, text, f.n)
+		f.addEntry(h, text, f.lineCount)
 		return
-	case f.readHeading(text), f.extendList(text):
+	case f.readHeading(text), f.extendRepeatedField(text):
 		return
 	case dated && h.dates > f.dates:
 		odd := &f.odd
-		if f.now != nil {
-			odd = &f.now.Odd
+		if f.currentLog != nil {
+			odd = &f.currentLog.Odd
 		}
 		if odd.Unread++; odd.Unread == 1 {
-			odd.UnreadAt, odd.Lacks = f.n, h.lacks
+			odd.UnreadAt, odd.Lacks = f.lineCount, h.lacks
 		}
-		f.torn = tornLine{text: text, line: f.n}
+		f.torn = tornLine{text: text, line: f.lineCount}
 		return
 	case f.torn.text != "" && f.joinTornLine(text):
 		return
 	}
-	if f.now != nil {
-		f.now.Folded++
+	if f.currentLog != nil {
+		f.currentLog.Folded++
 	}
 	if f.unexplained && namesException.MatchString(text) {
 		cause := strings.ToValidUTF8(text[:min(len(text), maxCauseBytes)], "")
-		f.now.Entries[len(f.now.Entries)-1].Cause, f.unexplained = strings.TrimSpace(cause), false
+		f.currentLog.Entries[len(f.currentLog.Entries)-1].Cause, f.unexplained = strings.TrimSpace(cause), false
 	}
 }
 
@@ -91,7 +91,7 @@ func (f *fileReader) parseEntry(text string) (h parsedLine, found, dated bool) {
 
 // addEntry counts the entry of a line for the log that it belongs to.
 func (f *fileReader) addEntry(h parsedLine, text string, line int) {
-	h.Line, f.before = line, ""
+	h.Line, f.previousLine = line, ""
 	from := Origin{Heading: f.heading, Name: f.nameInPrefix(h.front)}
 	if from.Name == "" || f.Part != nil {
 		from.Writer, from.InThread = f.writerOfEntry(h)
@@ -104,16 +104,16 @@ func (f *fileReader) addEntry(h parsedLine, text string, line int) {
 		f.parts[name] = &growingLog{Log: Log{Odd: f.odd}}
 		f.odd = Odd{}
 	}
-	f.now, f.dates = f.parts[name], h.dates
+	f.currentLog, f.dates = f.parts[name], h.dates
 	keep := f.Keep == nil || f.Keep(h.Entry)
-	f.now.addEntry(h, keep)
+	f.currentLog.addEntry(h, keep)
 	f.torn, f.unexplained = tornLine{}, keep && Rank(h.Level) >= Rank("WARN")
 	if delete(f.lists, from.Name); keep {
 		f.kept++
-		f.beginList(from.Name, text)
+		f.beginRepeatedField(from.Name, text)
 		return
 	}
-	f.torn = tornLine{text: text, line: f.n, entry: true}
+	f.torn = tornLine{text: text, line: f.lineCount, entry: true}
 }
 
 // joinTornLine appends a line to the torn one before it, and reports whether they form an entry
@@ -127,19 +127,19 @@ func (f *fileReader) joinTornLine(text string) bool {
 		}
 		was := *t
 		odd := &f.odd
-		if f.now != nil {
-			odd = &f.now.Odd
+		if f.currentLog != nil {
+			odd = &f.currentLog.Odd
 		}
 		if was.entry {
-			f.now.Others--
+			f.currentLog.Others--
 			if h.IsAudit() {
-				f.now.Audit--
+				f.currentLog.Audit--
 			}
 		} else if odd.Unread--; odd.Unread == 0 {
 			odd.UnreadAt, odd.Lacks = 0, ""
 		}
 		f.addEntry(h, "", was.line)
-		f.now.Odd.Joined++
+		f.currentLog.Odd.Joined++
 		return true
 	}
 	t.text += text

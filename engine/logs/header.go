@@ -222,7 +222,7 @@ func cutLogger(text string) (class, rest string) {
 	if !ok {
 		said, ok = strings.CutPrefix(rest, " -")
 	}
-	if !ok && isAudit(class) {
+	if !ok && isAuditLogger(class) {
 		said, ok = strings.CutPrefix(rest, " |")
 	}
 	if !ok || said != "" && said[0] != ' ' {

@@ -7,7 +7,8 @@ import (
 
 // The lines that tools and people put between the files that they join.
 var (
-	// toolHeading is that of tail and head, or of kubectl cluster-info dump.
+	// toolHeading matches the heading that tail, head or kubectl cluster-info dump puts above a
+	// file.
 	toolHeading = regexp.MustCompile(`^==> (.+) <==$|^==== START logs for container \S+ of pod (\S+) ====$`)
 	// typedHeading has signs around a name, as in "### om1" and "--- logs/om1.log ---".
 	typedHeading = regexp.MustCompile(`(?i)^[=#*>-]+ *(?:file:? +)?([\w./][\w./-]*?):? *[=#*<-]*$`)
@@ -24,8 +25,8 @@ func (f *fileReader) readHeading(text string) bool {
 		return false
 	}
 	text = strings.TrimSpace(text)
-	name, before := "", f.before
-	if f.before = text; text == "" || !strings.Contains("=#*>-:", text[:1]) {
+	name, before := "", f.previousLine
+	if f.previousLine = text; text == "" || !strings.Contains("=#*>-:", text[:1]) {
 		return false
 	}
 	if m := toolHeading.FindStringSubmatch(text); m != nil {

@@ -59,21 +59,21 @@ func Join(files []*Log, names []string) *Log {
 	})
 	all := files[order[0]]
 	for _, i := range order[1:] {
-		all = all.followedBy(files[i])
+		all = all.concat(files[i])
 	}
 	return all
 }
 
 // Merge makes one log of two parts of a file.
 func Merge(a, b *Log) *Log {
-	all := a.followedBy(b)
+	all := a.concat(b)
 	slices.SortFunc(all.Entries, func(a, b Entry) int { return cmp.Compare(a.Line, b.Line) })
 	return all
 }
 
-// followedBy returns a log with the entries and the counts of both logs. It may reuse the memory of
+// concat returns a log with the entries and the counts of both logs. It may reuse the memory of
 // l.Entries.
-func (l *Log) followedBy(next *Log) *Log {
+func (l *Log) concat(next *Log) *Log {
 	return &Log{
 		Entries: append(l.Entries, next.Entries...), Others: l.Others + next.Others, Audit: l.Audit + next.Audit, Folded: l.Folded + next.Folded,
 		Whole: l.Whole || next.Whole, Least: min(l.Least, next.Least),

@@ -19,24 +19,25 @@ var (
 	quotedField = regexp.MustCompile(`(?:\\n)?(\w+): \\?"+([^\s"\\]+)\\?"`)
 )
 
-// beginList notes if the last entry begins a list. line may have more of it, behind escaped line ends.
-func (f *fileReader) beginList(name, line string) {
-	at := len(f.now.Entries) - 1
-	text := f.now.Entries[at].Text
+// beginRepeatedField starts to collect the values of a repeated protobuf field, if the last entry
+// ends with one. line may have more of them, behind escaped line ends.
+func (f *fileReader) beginRepeatedField(name, line string) {
+	at := len(f.currentLog.Entries) - 1
+	text := f.currentLog.Entries[at].Text
 	if !strings.HasSuffix(text, `"`) {
 		return
 	}
 	if m := lastField.FindStringSubmatch(text); m != nil {
-		l := repeatedField{f.now, at, m[1]}
+		l := repeatedField{f.currentLog, at, m[1]}
 		_, rest, _ := strings.Cut(line, "{"+l.field)
 		l.appendValues(rest)
 		f.lists[name] = l
 	}
 }
 
-// extendList adds a line to the list of its component, and reports whether it belongs to one. Other
-// components may have written in between.
-func (f *fileReader) extendList(line string) bool {
+// extendRepeatedField adds a line to the list of its component, and reports whether it belongs to
+// one. Other components may have written in between.
+func (f *fileReader) extendRepeatedField(line string) bool {
 	if len(f.lists) == 0 {
 		return false
 	}
@@ -47,7 +48,7 @@ func (f *fileReader) extendList(line string) bool {
 	l, ok := f.lists[f.nameInPrefix(line[:at[0]])]
 	if !ok && len(f.lists) == 1 { // only the first line of an entry has a name in front
 		for _, l = range f.lists {
-			ok = l.part == f.now
+			ok = l.part == f.currentLog
 		}
 	}
 	if !ok || !l.appendValues(line) {

@@ -25,10 +25,10 @@ type Entry struct {
 }
 
 // IsAudit reports whether the entry is of an audit log.
-func (e Entry) IsAudit() bool { return isAudit(e.Class) }
+func (e Entry) IsAudit() bool { return isAuditLogger(e.Class) }
 
-// isAudit reports whether a logger is one like OMAudit and SCMAudit.
-func isAudit(class string) bool {
+// isAuditLogger reports whether a logger is one like OMAudit and SCMAudit.
+func isAuditLogger(class string) bool {
 	const suffix = "Audit"
 	return len(class) > len(suffix) && strings.EqualFold(class[len(class)-len(suffix):], suffix)
 }
@@ -128,7 +128,7 @@ func (r Reader) readLogs(ctx context.Context, in io.Reader) (map[string]*Log, er
 // entry.
 func (f *fileReader) finishLogs() (map[string]*Log, error) {
 	switch {
-	case !f.seen:
+	case !f.hasText:
 		return nil, ErrEmpty
 	case len(f.parts) == 0 && f.odd.Unread > 0:
 		return nil, fmt.Errorf("line %d has a date, but no %s, as in %s", f.odd.UnreadAt, f.odd.Lacks, example)

@@ -10,30 +10,30 @@ import (
 // their length.
 type bestSchedules struct {
 	*search
-	next [][]int32 // of a place, those that follow on such a schedule
-	on   []bool
-	last []bool // whether such a schedule ends there
+	next         [][]int32 // of a place, those that follow on such a schedule
+	isOnSchedule []bool
+	endsSchedule []bool // whether such a schedule ends there
 }
 
 // collectBestSchedules builds that graph by following the cheapest edges back from the best ends.
 func (s *search) collectBestSchedules() *bestSchedules {
-	n := len(s.all)
+	n := len(s.visits)
 	c := &bestSchedules{s, make([][]int32, n), make([]bool, n), make([]bool, n)}
 	before := make([][]int32, n)
 	for _, e := range s.edges {
-		if e.cost == s.all[e.to].cost {
+		if e.cost == s.visits[e.to].cost {
 			before[e.to] = append(before[e.to], e.from)
 		}
 	}
 	queue := slices.Compact(slices.Sorted(slices.Values(s.ends)))
 	for _, n := range queue {
-		c.on[n], c.last[n] = true, true
+		c.isOnSchedule[n], c.endsSchedule[n] = true, true
 	}
 	for i := 0; i < len(queue); i++ {
 		for _, from := range before[queue[i]] {
 			c.next[from] = append(c.next[from], queue[i])
-			if !c.on[from] {
-				c.on[from] = true
+			if !c.isOnSchedule[from] {
+				c.isOnSchedule[from] = true
 				queue = append(queue, from)
 			}
 		}
@@ -44,7 +44,7 @@ func (s *search) collectBestSchedules() *bestSchedules {
 // hasOneSchedule reports whether there is one schedule.
 func (c *bestSchedules) hasOneSchedule() bool {
 	n := int32(0)
-	for len(c.next[n]) == 1 && !c.last[n] {
+	for len(c.next[n]) == 1 && !c.endsSchedule[n] {
 		n = c.next[n][0]
 	}
 	return len(c.next[n]) == 0
@@ -55,9 +55,9 @@ func (c *bestSchedules) hasOneSchedule() bool {
 func (c *bestSchedules) judgeProperties(way []int32) []Judged {
 	machine := c.states.machine
 	broken := map[int32][]bool{} // by state
-	for n, on := range c.on {
-		if state := c.all[n].state; on && broken[state] == nil {
-			verdicts := machine.Check(c.states.all[state])
+	for n, on := range c.isOnSchedule {
+		if state := c.visits[n].state; on && broken[state] == nil {
+			verdicts := machine.Check(c.states.states[state])
 			broken[state] = make([]bool, len(verdicts))
 			for i, v := range verdicts {
 				broken[state][i] = v.Outcome == engine.Broken
@@ -69,7 +69,7 @@ func (c *bestSchedules) judgeProperties(way []int32) []Judged {
 		if v.Kind != engine.KindAlways {
 			continue
 		}
-		breaks := func(n int32) bool { return broken[c.all[n].state][i] }
+		breaks := func(n int32) bool { return broken[c.visits[n].state][i] }
 		j := Judged{Name: v.Property, Title: v.Title, Broken: None}
 		with, without := c.pathThrough(breaks), c.pathAvoiding(breaks)
 		switch {
@@ -80,10 +80,10 @@ func (c *bestSchedules) judgeProperties(way []int32) []Judged {
 			shown := c.scheduleOfPath(way)
 			if j.Broken = Some; slices.ContainsFunc(way, breaks) {
 				j.Other = c.scheduleOfPath(without)
-				j.Tell = findTellingLine(machine, j.Name, shown, j.Other)
+				j.Tell = findDistinguishingLine(machine, j.Name, shown, j.Other)
 			} else {
 				j.Other = c.scheduleOfPath(with)
-				j.Tell = findTellingLine(machine, j.Name, j.Other, shown)
+				j.Tell = findDistinguishingLine(machine, j.Name, j.Other, shown)
 			}
 		}
 		all = append(all, j)
@@ -117,7 +117,7 @@ func (c *bestSchedules) endStates() []scheduleEnd {
 	var all []scheduleEnd
 	seen := map[int32]bool{}
 	c.visitBreadthFirst(0, func(int32) bool { return true }, func(n int32, way func() []int32) bool {
-		if state := c.all[n].state; c.isEnd(n) && !seen[state] {
+		if state := c.visits[n].state; c.isEnd(n) && !seen[state] {
 			seen[state] = true
 			all = append(all, c.endOfPath(way()))
 		}
@@ -126,7 +126,7 @@ func (c *bestSchedules) endStates() []scheduleEnd {
 	return all
 }
 
-func (c *bestSchedules) isEnd(n int32) bool { return c.last[n] }
+func (c *bestSchedules) isEnd(n int32) bool { return c.endsSchedule[n] }
 
 // shortestPath returns a shortest path from a place to a wanted one, through places that may be
 // passed. It returns nil if there is none.

@@ -79,8 +79,8 @@ func (l *Lines) componentsWithoutLog(u engine.Setup) components {
 	})
 }
 
-// countInventedNodes counts the nodes of a setup that have no log, and that no line names.
-func (l *Lines) countInventedNodes(u engine.Setup) (n int) {
+// countUnseenNodes counts the nodes of a setup that have no log, and that no line names.
+func (l *Lines) countUnseenNodes(u engine.Setup) (n int) {
 	named := map[Value]bool{}
 	spare := map[string]int{} // by role: the nodes that lines name, less those that have a log
 	for _, r := range l.records {

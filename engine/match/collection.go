@@ -128,7 +128,7 @@ func (c *Collection) addFileOrArchive(ctx context.Context, name, owner string, t
 // readStreams returns the streams of a file.
 func (c *Collection) readStreams(ctx context.Context, text io.Reader) ([]*stream, error) {
 	all := &streamSplitter{byName: map[string]*stream{}, roles: map[string]string{}, ids: map[string]string{}}
-	reader := logs.Reader{Name: c.model.originOfPrefix, Part: all.assignToStream, Most: c.most}
+	reader := logs.Reader{Name: c.model.hostAndProcessInPrefix, Part: all.assignToStream, Most: c.most}
 	reader.Writer = func(word string) string { return memoize(all.ids, word, nodeIDIn) }
 	reader.Keep = func(e logs.Entry) bool {
 		isKnown := c.words.isKnownLine(e)

@@ -35,7 +35,7 @@ func (l *Lines) diagnose() (subject string, worst symptom.Diagnosis) {
 		if names := r.subjectsOfKind(guide.Subject); names != nil {
 			name = names[0]
 		}
-		seen[name] = append(seen[name], l.symptomSighting(r))
+		seen[name] = append(seen[name], l.toSymptomLine(r))
 	}
 	for i, s := range append(l.rankedSubjects(guide.Subject), Subject{}) {
 		d := guide.Diagnose(symptom.Evidence{Subject: s.Name, Lines: seen[s.Name], Logs: given})
@@ -61,8 +61,8 @@ func compareGravity(a, b symptom.Diagnosis) int {
 	return cmp.Or(cmp.Compare(slices.Index(answers, a.Answer), slices.Index(answers, b.Answer)), cmp.Compare(grounds(a), grounds(b)))
 }
 
-// symptomSighting converts a known line to the form in which a report's guide gets it.
-func (l *Lines) symptomSighting(r record) symptom.Seen {
+// toSymptomLine converts a known line to the form in which a report's guide gets it.
+func (l *Lines) toSymptomLine(r record) symptom.Seen {
 	values := map[string]string{}
 	for _, v := range slices.Backward(r.named) { // the first of a kind counts
 		values[v.Kind] = v.Log
@@ -74,8 +74,8 @@ func (l *Lines) symptomSighting(r record) symptom.Seen {
 	}
 }
 
-// isQuoted reports whether the answer rests on a line.
-func (l *Lines) isQuoted(r record) bool {
+// isQuotedByDiagnosis reports whether the diagnosis quotes a line as its evidence.
+func (l *Lines) isQuotedByDiagnosis(r record) bool {
 	return r.symptom != nil && slices.ContainsFunc(l.diagnosis.Lines, func(s symptom.Seen) bool {
 		return s.Number == r.entry.Line && s.Component == r.component && s.File == r.entry.File && s.Text == r.entry.Text
 	})

@@ -79,8 +79,8 @@ type Next struct {
 
 // bestFit returns the best schedule, with what is said of all if the search is complete.
 func (s *search) bestFit() *Fit {
-	way := s.pathTo(slices.MinFunc(s.ends, func(a, b int32) int { return cmp.Compare(s.all[a].events, s.all[b].events) }))
-	f := &Fit{Every: s.isComplete(), Fewest: s.cut >= s.cost, search: s}
+	way := s.pathTo(slices.MinFunc(s.ends, func(a, b int32) int { return cmp.Compare(s.visits[a].events, s.visits[b].events) }))
+	f := &Fit{Every: s.isComplete(), Fewest: s.cheapestUnexpanded >= s.cost, search: s}
 	if f.Every {
 		c := s.collectBestSchedules()
 		way = c.pathAvoiding(func(int32) bool { return false })
@@ -88,8 +88,8 @@ func (s *search) bestFit() *Fit {
 	} else {
 		f.ends = []scheduleEnd{s.endOfPath(way)}
 	}
-	f.Schedule, f.Values = s.scheduleOfPath(way), s.maps.all[s.all[way[len(way)-1]].values]
-	f.Lines, f.SetAside = s.placeLines(way)
+	f.Schedule, f.Values = s.scheduleOfPath(way), s.maps.maps[s.visits[way[len(way)-1]].values]
+	f.Lines, f.SetAside = s.assignLinesToSteps(way)
 	for _, l := range f.Lines {
 		if l.Entry == nil {
 			f.Missing++
@@ -116,7 +116,7 @@ func (s *search) unexplainedFailureLines(f *Fit, why string) []Stop {
 // pathTo returns the places on the best path from the first place to place n.
 func (s *search) pathTo(n int32) []int32 {
 	var way []int32
-	for ; n >= 0; n = s.all[n].parent {
+	for ; n >= 0; n = s.visits[n].parent {
 		way = append(way, n)
 	}
 	slices.Reverse(way)
@@ -124,7 +124,7 @@ func (s *search) pathTo(n int32) []int32 {
 }
 
 func (s *search) endOfPath(way []int32) scheduleEnd {
-	return scheduleEnd{s.states.all[s.all[way[len(way)-1]].state], way}
+	return scheduleEnd{s.states.states[s.visits[way[len(way)-1]].state], way}
 }
 
 // scheduleOfPath returns the events that lead from each place of a path to the next.
@@ -141,9 +141,9 @@ func (s *search) scheduleOfPath(way []int32) engine.Schedule {
 // positions of its lines.
 func (s *search) cheapestStepBetween(from, to int32) (event step, read []int) {
 	least := int32(never)
-	for _, one := range s.states.stepsFrom(s.all[from].state) {
-		s.matchEventLines(partialMatch{place: s.all[from].place}, one, func(m partialMatch) {
-			if m.place == s.all[to].place && m.cost < least {
+	for _, one := range s.states.stepsFrom(s.visits[from].state) {
+		s.matchEventLines(partialMatch{place: s.visits[from].place}, one, func(m partialMatch) {
+			if m.place == s.visits[to].place && m.cost < least {
 				event, read, least = one, slices.Clone(m.read), m.cost
 			}
 		})
@@ -151,8 +151,9 @@ func (s *search) cheapestStepBetween(from, to int32) (event step, read []int) {
 	return event, read
 }
 
-// placeLines returns the lines that the events of a way write, and those that it sets aside.
-func (s *search) placeLines(way []int32) (written, aside []Placed) {
+// assignLinesToSteps returns the lines that the events of a path write, each with its step, and the
+// lines of the logs that the path leaves unexplained.
+func (s *search) assignLinesToSteps(way []int32) (written, aside []Placed) {
 	explained := map[[2]int]bool{} // by track and position
 	for i := 1; i < len(way); i++ {
 		event, read := s.cheapestStepBetween(way[i-1], way[i])
@@ -160,7 +161,7 @@ func (s *search) placeLines(way []int32) (written, aside []Placed) {
 			t := s.tracks[l.track]
 			one := Placed{Component: t.component, Times: 1, title: s.scenario.TitleOf(t.component)}
 			if read[j] != missingLine {
-				one, explained[[2]int{l.track, read[j]}] = s.unplacedLine(t, t.lines[read[j]]), true
+				one, explained[[2]int{l.track, read[j]}] = s.lineWithoutStep(t, t.lines[read[j]]), true
 			}
 			one.Step, one.Words = i, l.text
 			written = append(written, one)
@@ -169,7 +170,7 @@ func (s *search) placeLines(way []int32) (written, aside []Placed) {
 	for i, t := range s.tracks {
 		for j, o := range t.lines {
 			if !explained[[2]int{i, j}] {
-				aside = append(aside, s.unplacedLine(t, o))
+				aside = append(aside, s.lineWithoutStep(t, o))
 			}
 		}
 	}
@@ -180,7 +181,7 @@ func (s *search) placeLines(way []int32) (written, aside []Placed) {
 	return written, aside
 }
 
-// unplacedLine returns a line of a track as a [Placed] without a step.
-func (l *Lines) unplacedLine(t track, o observedLine) Placed {
+// lineWithoutStep returns a line of a track as a [Placed] without a step.
+func (l *Lines) lineWithoutStep(t track, o observedLine) Placed {
 	return Placed{Component: t.component, Entry: &o.entry, Times: o.times, title: l.scenario.TitleOf(t.component), cost: o.cost}
 }

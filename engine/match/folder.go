@@ -44,13 +44,15 @@ func (c *Collection) AddFolder(ctx context.Context, name, owner string, folder f
 	}
 	for i := 0; err == nil && i < len(files); i++ {
 		if whole := filepath.Join(name, files[i]); isWanted(whole) {
-			err = c.offerFile(ctx, whole, owner, folder, files[i])
+			err = c.addFileIfLog(ctx, whole, owner, folder, files[i])
 		}
 	}
 	return err
 }
 
-func (c *Collection) offerFile(ctx context.Context, name, owner string, folder fs.FS, inner string) error {
+// addFileIfLog offers a file of a folder to the collection. If the file cannot be opened, it is
+// recorded as left out.
+func (c *Collection) addFileIfLog(ctx context.Context, name, owner string, folder fs.FS, inner string) error {
 	file, err := folder.Open(inner)
 	if err != nil {
 		c.leftOut = append(c.leftOut, LeftOut{name, "it cannot be read"})

@@ -68,11 +68,11 @@ func (f *Fit) Follow(ctx context.Context) Ahead {
 				found[p] = Danger{Name: kept[p].Property, Title: kept[p].Title, Events: len(events), Schedule: append(f.search.scheduleOfPath(e.way), events...)}
 			}
 		}
-		a.lowerHorizon(after.within, after.complete)
+		a.limitToSearchDepth(after.within, after.complete)
 		for j := i + 1; j < len(f.ends); j++ { // what can follow another end follows this one, too
 			if n, reached := after.Find(f.ends[j].state); reached && (after.complete || 2*after.depth[n] <= after.within) {
 				covered[j] = true
-				a.lowerHorizon(after.within-after.depth[n], after.complete)
+				a.limitToSearchDepth(after.within-after.depth[n], after.complete)
 			}
 		}
 	}
@@ -84,8 +84,8 @@ func (f *Fit) Follow(ctx context.Context) Ahead {
 	return a
 }
 
-// lowerHorizon lowers a.Within to the depth of a search, unless that search was complete.
-func (a *Ahead) lowerHorizon(events int, complete bool) {
+// limitToSearchDepth lowers a.Within to the depth of a search, unless that search was complete.
+func (a *Ahead) limitToSearchDepth(events int, complete bool) {
 	if !complete && (a.Within < 0 || events < a.Within) {
 		a.Within = events
 	}

@@ -21,10 +21,10 @@ type lineForm struct {
 
 // wording is the text of a form in some releases.
 type wording struct {
-	pattern *regexp.Regexp
-	needle  string // its longest fixed part, in small letters: most lines fail on it much sooner
-	values  []int  // of each group, the place of its kind in the form; -1 for none
-	in      releases
+	pattern  *regexp.Regexp
+	needle   string // its longest fixed part, in small letters: most lines fail on it much sooner
+	values   []int  // of each group, the place of its kind in the form; -1 for none
+	releases releases
 }
 
 // valueKind says what a value in a line means. Values of one kind are mapped together.
@@ -63,7 +63,7 @@ func compileForm(loggers []string, level string, wordings []anchor.Wording) line
 		in := allReleases
 		if i > 0 {
 			in = parseReleases(w.Releases)
-			f.wordings[0].in &^= in
+			f.wordings[0].releases &^= in
 		}
 		if w.Text == "" {
 			f.written &^= in
@@ -150,9 +150,9 @@ func normalizeLevel(level string) string { return logs.Levels[logs.Rank(level)] 
 // parsedLine is a line as far as it is known: its form, and its values, with "" for those that it
 // does not tell.
 type parsedLine struct {
-	form   int
-	values []string
-	in     releases // that write the line so
+	form     int
+	values   []string
+	releases releases // that write the line so
 }
 
 // parseLogLine matches a line that a cluster wrote with the form that has the most fixed text. It
@@ -172,7 +172,7 @@ func (k knownForms) parseLogLine(class, level, text string) (parsedLine, bool) {
 				continue
 			}
 			if m := w.pattern.FindStringSubmatch(bare); m != nil {
-				best = parsedLine{i, f.orderValues(w, m[1:]), w.in}
+				best = parsedLine{i, f.orderValues(w, m[1:]), w.releases}
 				break
 			}
 		}

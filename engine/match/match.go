@@ -42,7 +42,8 @@ type Written struct {
 	Log       logs.Log
 }
 
-// MostLogs is how many logs a run can explain. The audit log of a component counts as one more.
+// MostLogs is the largest number of logs that a run can explain. The audit log of a component
+// counts as one more.
 const MostLogs = 8
 
 // CanMatch returns an error unless the anchors of a scenario describe log lines.

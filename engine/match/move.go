@@ -36,11 +36,11 @@ func (s *search) matchEventLines(m partialMatch, event step, found func(partialM
 		if next.cost > s.ceiling {
 			continue
 		}
-		if next.values = s.maps.joinedMapID(pairing{m.values, l.id, o.id}, l.parsedLine, o.parsedLine); next.values != clash {
+		if next.values = s.maps.extendedMapID(pairing{m.values, l.id, o.id}, l.parsedLine, o.parsedLine); next.values != clash {
 			s.matchEventLines(next, event, found)
 		}
 	}
-	s.matchEventLines(partialMatch{m.place, m.cost + s.missing, append(m.read, missingLine)}, event, found)
+	s.matchEventLines(partialMatch{m.place, m.cost + s.missingLineCost, append(m.read, missingLine)}, event, found)
 }
 
 // explainLine returns a match that also explains a line. It sets aside the lines before that one in
@@ -52,11 +52,11 @@ func (s *search) explainLine(m partialMatch, track, position int) partialMatch {
 		if i == track {
 			to = position
 		} else if own.apart&(1<<i) == 0 {
-			for t.waits[to]+s.skew < own.lines[position].first {
+			for t.earliestTime[to]+s.skew < own.lines[position].first {
 				to++
 			}
 		}
-		m.cost += t.rest[m.at[i]] - t.rest[to]
+		m.cost += t.remainingCost[m.at[i]] - t.remainingCost[to]
 		m.at[i] = uint8(to)
 	}
 	m.at[track]++

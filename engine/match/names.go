@@ -10,22 +10,22 @@ import (
 	"unicode"
 )
 
-// clue is a kind of name by which a node is known.
-type clue int
+// A nameKind says where a name of a node comes from, such as its host or its folder.
+type nameKind int
 
 const (
-	byOwner  clue = iota // the user has said it: om2
-	byNumber             // om2, as a file, a folder or a container has it
-	byPod                // om-0, one of a set
-	byHost               // as Ozone's own file names and prefixes of lines have it
-	byDomain             // of the host
-	byID                 // with which its threads begin
-	byStem               // what else the name of the file says
-	byFolder             // without the names that every machine has
+	byOwner  nameKind = iota // the user has said it: om2
+	byNumber                 // om2, as a file, a folder or a container has it
+	byPod                    // om-0, one of a set
+	byHost                   // as Ozone's own file names and prefixes of lines have it
+	byDomain                 // of the host
+	byID                     // with which its threads begin
+	byStem                   // what else the name of the file says
+	byFolder                 // without the names that every machine has
 	clueKinds
 )
 
-// clues are the names of one node, "" for those that are not known.
+// clues holds the names of one node, by their kind. A name that is not known is "".
 type clues [clueKinds]string
 
 // filledFrom returns c with the names that it lacks taken from other.
@@ -37,8 +37,8 @@ func (c clues) filledFrom(other clues) clues {
 }
 
 // differsInAny reports whether both have a name of one of the kinds, and not the same.
-func (c clues) differsInAny(other clues, kinds ...clue) bool {
-	return slices.ContainsFunc(kinds, func(k clue) bool { return c[k] != "" && other[k] != "" && c[k] != other[k] })
+func (c clues) differsInAny(other clues, kinds ...nameKind) bool {
+	return slices.ContainsFunc(kinds, func(k nameKind) bool { return c[k] != "" && other[k] != "" && c[k] != other[k] })
 }
 
 // namesNode reports whether there is a name that is more than a guess.
@@ -56,7 +56,8 @@ var commonWords = strings.Fields(`log logs out txt json audit audits sys ozone h
 	server service manager role output stdout stderr console current previous prev old archive archived rotated backup bak copy`)
 
 var (
-	// fileEnding is what packing and rotation add to a name: .log.3.gz, -2026-03-01-1.log.gz, .log-20260301
+	// fileEnding matches the suffix that compression and rotation add to a file name, such as
+	// ".log.3.gz", "-2026-03-01-1.log.gz" or ".log-20260301".
 	fileEnding = regexp.MustCompile(`(?:[._-]20\d\d-?[01]\d-?[0-3]\d(?:[t._-]\d+)*)?(?: ?\(\d+\))?` +
 		`(?:\.(?:log|out|txt|jsonl?|ndjson|csv|tsv)(?:[._-][\d._t-]+)?)*(?:\.(?:gz|bz2|tar|tgz|zip))*$`)
 	// ownName is a name that Ozone gives a file: ozone-USER-ROLE-HOST or ROLE-audit-HOST.
@@ -113,7 +114,7 @@ func (all components) findNumberedName(some []string, role string) (found clues,
 				return clues{}, some
 			}
 			found, rest = clues{byNumber: n.String()}, slices.Delete(slices.Clone(some), i, i+1)
-		case found[byNumber] == "" && all.roleOfWord(w) == role && i+1 < len(some) && isSetNumber(some[i+1:]):
+		case found[byNumber] == "" && all.roleOfWord(w) == role && i+1 < len(some) && startsWithInstanceNumber(some[i+1:]):
 			n, _ := strconv.Atoi(some[i+1])
 			found, rest = clues{byPod: role + "-" + strconv.Itoa(n)}, slices.Delete(slices.Clone(some), i, i+2)
 			if w == "omnode" { // a mini cluster counts from 1
@@ -132,17 +133,18 @@ func (all components) findNumberedName(some []string, role string) (found clues,
 	return clues{}, some
 }
 
-// isSetNumber reports whether words begin with a small number that is no part of an IP address.
-func isSetNumber(some []string) bool {
+// startsWithInstanceNumber reports whether words begin with a small number that is no part of an IP
+// address.
+func startsWithInstanceNumber(some []string) bool {
 	return isDigits(some[0]) && len(some[0]) <= 3 && (len(some) < 4 || !isDigits(some[1]+some[2]+some[3]))
 }
 
-// cluesInPath returns what the path of a file says about a node of a role.
-func (all components) cluesInPath(file, role string) clues {
+// nodeNamesInPath returns what the path of a file says about a node of a role.
+func (all components) nodeNamesInPath(file, role string) clues {
 	stem := fileStem(path.Base(file))
 	found, rest := all.findNumberedName(lowerCaseWords(stem), role)
 	if m := ownName.FindStringSubmatch(stem); m != nil {
-		host := all.hostClues(m[1], role)
+		host := all.nodeNamesInHost(m[1], role)
 		found, _ = all.findNumberedName(lowerCaseWords(strings.TrimSuffix(stem, "."+host[byDomain])), role)
 		if found[byPod] == "" || !isDigits(host[byHost]) {
 			found = found.filledFrom(host)
@@ -165,9 +167,9 @@ func (all components) cluesInPath(file, role string) clues {
 	return found
 }
 
-// hostClues returns what the name of a host says about a node of a role. A host that is only named
-// after its node, such as om2, is no further clue.
-func (all components) hostClues(name, role string) clues {
+// nodeNamesInHost returns what the name of a host says about a node of a role. A host that is only
+// named after its node, such as om2, adds nothing.
+func (all components) nodeNamesInHost(name, role string) clues {
 	host, domain := splitHost(strings.ToLower(name))
 	found, rest := all.findNumberedName(lowerCaseWords(host), role)
 	if found == (clues{}) {
@@ -188,7 +190,8 @@ func splitHost(name string) (host, domain string) {
 // What tools put in front of a line.
 var (
 	grepFront = regexp.MustCompile(`(?i)^([^\s:"{]+\.(?:log|out|txt)(?:\.[\w.-]*?)?)(?::(?:\d+:)?|-(?:\d+-)?)$`)
-	// hostFront is that of docker compose, pdsh, kubectl --prefix, syslog and journalctl, or a field of JSON.
+	// hostFront matches the host name that docker compose, pdsh, kubectl --prefix, syslog or
+	// journalctl puts in front of a line, or that a field of JSON has.
 	hostFront = regexp.MustCompile(`^([a-zA-Z][\w.-]*)(?: +\||:) (?:\S+Z )?$|^\[pod/([^/]+)/|\d\d:\d\d:\d\d\S* ([a-zA-Z][\w.-]*) [\w./@-]+(?:\[\d+\])?: $| host=([a-zA-Z][\w.-]*)`)
 	// noName is a Java class, or the ID of a process.
 	noName = regexp.MustCompile(`\borg\.\S+|\b[a-z]+\.[A-Z]\w+|\[\d+\]`)
@@ -200,9 +203,9 @@ const hostMark = "@"
 // program is the process that syslog and journalctl name behind the host.
 var program = regexp.MustCompile(`\d\d:\d\d:\d\d\S* \S+ (\S+): $`)
 
-// originOfPrefix returns the name in front of a line, or "". If the process is named too, it
-// follows after a tab, since a host runs several.
-func (all components) originOfPrefix(text string) string {
+// hostAndProcessInPrefix returns the name in front of a line, or "". If the process is named too,
+// it follows after a tab, since a host runs several.
+func (all components) hostAndProcessInPrefix(text string) string {
 	name := all.nameInPrefix(text)
 	if m := program.FindStringSubmatch(text); m != nil && name != "" {
 		return name + "\t" + m[1]
@@ -228,7 +231,7 @@ func (all components) nameInPrefix(text string) string {
 		case len(w) == 1 || looksLikeUUIDPart(w):
 		case isOwn && !c.isOnly, isNumbered && all.roleOfWord(n.role) != "":
 			return w
-		case role != "" && i+1 < len(some) && isSetNumber(some[i+1:]):
+		case role != "" && i+1 < len(some) && startsWithInstanceNumber(some[i+1:]):
 			pod = cmp.Or(pod, w+"-"+some[i+1])
 		case isOwn:
 			only = w

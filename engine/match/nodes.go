@@ -25,7 +25,7 @@ func (all components) groupIntoNodes(sources []source) ([]*node, error) {
 	}
 	nodes = mergeNodesByKey(nodes, func(n *node) string { return all.soleComponentOfRole(n.role) }, nil)
 	nodes = mergeNodesByKey(nodes, func(n *node) string { return n.clues[byOwner] }, nil)
-	for _, kind := range []clue{byNumber, byPod, byHost} {
+	for _, kind := range []nameKind{byNumber, byPod, byHost} {
 		nodes = mergeNodesByKey(nodes, func(n *node) string { return n.nameWithFolder(kind) }, haveConflictingNames)
 		nodes = mergeNodesByKey(nodes, func(n *node) string { return n.clues[kind] }, haveConflictingNames)
 	}
@@ -33,7 +33,7 @@ func (all components) groupIntoNodes(sources []source) ([]*node, error) {
 	nodes = mergeNodesByKey(nodes, func(n *node) string { return n.clues[byID] }, conflictDespiteSameID)
 	numberNodes(nodes)
 	nodes = mergeNodesByKey(nodes, func(n *node) string { return n.clues[byNumber] }, haveConflictingNames)
-	nodes = attachAuditLogs(nodes, shareHost)
+	nodes = attachAuditLogs(nodes, areOnSameHost)
 	nodes = attachAuditLogs(nodes, func(a, b *node) bool { return a.clues[byFolder] == b.clues[byFolder] })
 	nodes = slices.DeleteFunc(nodes, func(n *node) bool { return n.hasOnlyAuditLogs() && n.countKnownLines() == 0 && n.clues[byNumber] == "" })
 	nodes = attachAuditLogs(nodes, newNearestFolderTest(nodes))
@@ -91,7 +91,7 @@ func conflictDespiteSameID(a, b *node) bool {
 }
 
 // nameWithFolder returns a name of the node with its folder, or "".
-func (n *node) nameWithFolder(kind clue) string {
+func (n *node) nameWithFolder(kind nameKind) string {
 	if n.clues[kind] == "" {
 		return ""
 	}
@@ -132,7 +132,7 @@ func (n *node) hasOnlyAuditLogs() bool {
 	return !slices.ContainsFunc(n.sources, func(s source) bool { return !s.log.AuditOnly() })
 }
 
-func (n *node) hasAudit() bool {
+func (n *node) hasAuditLog() bool {
 	return slices.ContainsFunc(n.sources, func(s source) bool { return s.log.Audit > 0 })
 }
 
@@ -151,7 +151,7 @@ func (n *node) likelyHost() string {
 	return components(nil).joinDistinctiveWords(lowerCaseWords(cmp.Or(n.clues[byHost], n.clues[byStem], host)))
 }
 
-func shareHost(a, b *node) bool {
+func areOnSameHost(a, b *node) bool {
 	return a.likelyHost() != "" && a.likelyHost() == b.likelyHost() || a.clues[byHost] != "" && strings.HasPrefix(b.likelyHost(), a.likelyHost()+"-")
 }
 
@@ -175,7 +175,7 @@ func newNearestFolderTest(nodes []*node) func(audit, owner *node) bool {
 // mayOwnAuditLog reports whether a node without an audit log can have written one that has no node
 // yet.
 func (n *node) mayOwnAuditLog(audit *node) bool {
-	return audit.hasOnlyAuditLogs() && !n.hasAudit() && n.role == audit.role && !haveConflictingNames(n, audit) && !n.clues.differsInAny(audit.clues, byStem)
+	return audit.hasOnlyAuditLogs() && !n.hasAuditLog() && n.role == audit.role && !haveConflictingNames(n, audit) && !n.clues.differsInAny(audit.clues, byStem)
 }
 
 // attachAuditLogs gives each audit log to its node, if they fit each other and neither fits

@@ -19,7 +19,7 @@ const (
 	roleGateway  = "s3g"
 )
 
-// roleWords are what names of files, hosts and pods call the roles.
+// roleWords lists the words by which the names of files, hosts and pods refer to each role.
 var roleWords = map[string]string{
 	"om": roleOM, "omnode": roleOM, "ozonemanager": roleOM, "scm": roleSCM, "scmnode": roleSCM,
 	"datanode": roleDatanode, "dn": roleDatanode, "d": roleDatanode,

@@ -9,7 +9,7 @@ import (
 	"interleave/engine/internal/yield"
 )
 
-// positions say how many lines of each track are explained or set aside.
+// positions holds for each track the number of lines that are explained or set aside.
 type positions [MostLogs]uint8
 
 // place is a node of the search: a state of the model, how far each log is read, and which values
@@ -39,28 +39,28 @@ const never = math.MaxInt32
 // because they know long ways on which nothing is logged.
 type search struct {
 	*Lines
-	setup   engine.Setup
-	states  *stateTable
-	maps    *valueMaps
-	missing int32 // what a missing line costs; 0: any run that explains all lines will do
-	ceiling int32 // ways that cost more are not followed
+	setup           engine.Setup
+	states          *stateTable
+	maps            *valueMaps
+	missingLineCost int32 // what a missing line costs; 0: any run that explains all lines will do
+	ceiling         int32 // ways that cost more are not followed
 
-	all      []visit
+	visits   []visit
 	ids      map[place]int32
 	layers   []placeQueue
 	edges    []edge
 	expanded int
 
-	cost  int32   // of the best run
-	ends  []int32 // the places at which such runs end
-	cut   int32   // the least cost of a place that was not expanded
-	bound Bound   // why it was not
+	cost               int32   // of the best run
+	ends               []int32 // the places at which such runs end
+	cheapestUnexpanded int32   // the least cost of a place that was not expanded
+	bound              Bound   // why it was not
 }
 
 func (l *Lines) newSearch(setup engine.Setup, ceiling int32) *search {
 	s := &search{
 		Lines: l, setup: setup, states: newStateTable(l, setup.Machine()), maps: newValueMaps(l.forms),
-		missing: missingCost, ceiling: ceiling, ids: map[place]int32{}, cost: never, cut: never,
+		missingLineCost: missingCost, ceiling: ceiling, ids: map[place]int32{}, cost: never, cheapestUnexpanded: never,
 	}
 	lines := 0
 	for _, t := range l.tracks {
@@ -78,12 +78,12 @@ const (
 // runBeamSearch searches layer by layer, and expands about effort places beside those on its
 // guides.
 func (s *search) runBeamSearch(ctx context.Context, effort int, limits Limits) {
-	s.offerEnd(s.reachPlace(place{}, -1, 0, 0))
+	s.recordEndIfCheapest(s.recordPathToPlace(place{}, -1, 0, 0))
 	for n := range s.layers {
 		width, guided := (effort-s.expanded)/(len(s.layers)-n), maxGuidedPerLayer
 		for q := &s.layers[n]; q.Len() > 0; {
 			next := heap.Pop(q).(queuedPlace)
-			v := &s.all[next.place]
+			v := &s.visits[next.place]
 			if v.done || v.cost > s.ceiling {
 				continue
 			}
@@ -97,7 +97,7 @@ func (s *search) runBeamSearch(ctx context.Context, effort int, limits Limits) {
 				s.expandPlace(next.place, s.states.stepsFrom(v.state))
 				continue
 			}
-			s.cut, s.bound = min(s.cut, v.cost), BoundPlaces
+			s.cheapestUnexpanded, s.bound = min(s.cheapestUnexpanded, v.cost), BoundPlaces
 			if steps := s.states.guided[v.state]; steps != nil && guided > 0 {
 				guided--
 				s.expandPlace(next.place, steps)
@@ -110,18 +110,18 @@ func (s *search) runBeamSearch(ctx context.Context, effort int, limits Limits) {
 // mustStop reports whether the search must end now, and notes why.
 func (s *search) mustStop(ctx context.Context, limits Limits) bool {
 	switch {
-	case s.missing == 0 && s.cost == 0:
+	case s.missingLineCost == 0 && s.cost == 0:
 		return true
-	case len(s.all) > limits.Places:
+	case len(s.visits) > limits.Places:
 		s.bound = BoundPlaces
-	case len(s.states.all) > limits.States:
+	case len(s.states.states) > limits.States:
 		s.bound = BoundStates
 	case s.expanded%expansionsPerTurn == 0 && s.yieldAndCheckStop(ctx):
 		s.bound = BoundTime
 	default:
 		return false
 	}
-	s.cut = 0
+	s.cheapestUnexpanded = 0
 	return true
 }
 
@@ -134,33 +134,34 @@ func (s *search) yieldAndCheckStop(ctx context.Context) bool {
 }
 
 // isComplete reports whether all best runs were found.
-func (s *search) isComplete() bool { return s.cut > s.cost }
+func (s *search) isComplete() bool { return s.cheapestUnexpanded > s.cost }
 
 // expandPlace takes each of the steps from place n, and records the places that they reach.
 func (s *search) expandPlace(n int32, steps []step) {
-	from := s.all[n]
+	from := s.visits[n]
 	for _, one := range steps {
 		s.matchEventLines(partialMatch{from.place, from.cost, nil}, one, func(m partialMatch) {
-			to := s.reachPlace(m.place, n, m.cost, from.events+1)
-			if s.all[to].cost < m.cost {
+			to := s.recordPathToPlace(m.place, n, m.cost, from.events+1)
+			if s.visits[to].cost < m.cost {
 				return
 			}
 			s.edges = append(s.edges, edge{n, to, m.cost})
 			if m.at != from.at {
-				s.offerEnd(to)
+				s.recordEndIfCheapest(to)
 			}
 		})
 	}
 }
 
-// reachPlace notes a way to a place, and returns the number of the place.
-func (s *search) reachPlace(to place, parent, cost, events int32) int32 {
+// recordPathToPlace records a path to a place unless a better one is known, and returns the number
+// of the place.
+func (s *search) recordPathToPlace(to place, parent, cost, events int32) int32 {
 	id, known := s.ids[to]
 	if !known {
-		id = int32(len(s.all))
+		id = int32(len(s.visits))
 		s.ids[to] = id
-		s.all = append(s.all, visit{place: to, cost: cost, events: events, parent: parent})
-	} else if v := &s.all[id]; v.done || v.cost < cost || v.cost == cost && v.events <= events {
+		s.visits = append(s.visits, visit{place: to, cost: cost, events: events, parent: parent})
+	} else if v := &s.visits[id]; v.done || v.cost < cost || v.cost == cost && v.events <= events {
 		return id
 	} else {
 		v.cost, v.events, v.parent = cost, events, parent
@@ -175,12 +176,12 @@ func (s *search) reachPlace(to place, parent, cost, events int32) int32 {
 	return id
 }
 
-// offerEnd counts the run that ends at a place, with all later lines set aside, among the best if
-// no other costs less.
-func (s *search) offerEnd(n int32) {
-	cost := s.all[n].cost
+// recordEndIfCheapest records the run that ends at place n, with all later lines unexplained,
+// unless another run costs less.
+func (s *search) recordEndIfCheapest(n int32) {
+	cost := s.visits[n].cost
 	for i := range s.tracks {
-		cost += s.tracks[i].rest[s.all[n].at[i]]
+		cost += s.tracks[i].remainingCost[s.visits[n].at[i]]
 	}
 	if cost < s.cost {
 		s.cost, s.ceiling, s.ends = cost, min(s.ceiling, cost), nil

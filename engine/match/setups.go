@@ -65,8 +65,8 @@ const (
 	rounds      = 4
 )
 
-// contest finds the setup with the best run.
-type contest struct {
+// A setupContest finds the setup whose run explains the logs best.
+type setupContest struct {
 	*Lines
 	limits  Limits
 	entries []*contestant
@@ -91,8 +91,8 @@ func (l *Lines) Best(ctx context.Context, setups []engine.Setup, limits Limits) 
 		return Found{Result: Result{Setup: setups[0]}, Diagnosis: l.diagnosis}
 	}
 	f := l.findBestSetup(ctx, setups, limits)
-	if most := l.countInventedNodes(l.scenario.Default()); f.Fit != nil && l.countInventedNodes(f.Setup) > most {
-		if lean := slices.DeleteFunc(slices.Clone(setups), func(u engine.Setup) bool { return l.countInventedNodes(u) > most }); len(lean) > 0 {
+	if most := l.countUnseenNodes(l.scenario.Default()); f.Fit != nil && l.countUnseenNodes(f.Setup) > most {
+		if lean := slices.DeleteFunc(slices.Clone(setups), func(u engine.Setup) bool { return l.countUnseenNodes(u) > most }); len(lean) > 0 {
 			if other := l.findBestSetup(ctx, lean, limits); other.unexplainedCost() <= f.unexplainedCost() {
 				other.Searched = f.Searched
 				f = other
@@ -121,7 +121,7 @@ func (f Found) unexplainedCost() (cost int32) {
 
 // findBestSetup returns the best run of some setups.
 func (l *Lines) findBestSetup(ctx context.Context, setups []engine.Setup, limits Limits) Found {
-	c := &contest{Lines: l, limits: limits, entries: l.newContestants(setups)}
+	c := &setupContest{Lines: l, limits: limits, entries: l.newContestants(setups)}
 	field, effort := c.entries, firstEffort
 	for range rounds {
 		for _, e := range field {
@@ -136,7 +136,7 @@ func (l *Lines) findBestSetup(ctx context.Context, setups []engine.Setup, limits
 	}
 	open := 0
 	if c.best.cost >= failureCost {
-		open = c.explainFailure(ctx)
+		open = c.findRunWithFailureLines(ctx)
 	}
 	return c.buildResult(ctx, open)
 }
@@ -167,35 +167,35 @@ func (l *Lines) newContestants(setups []engine.Setup) []*contestant {
 
 // canImprove reports whether a wider search of a setup can find a better run, or more of the best
 // ones.
-func (c *contest) canImprove(e *contestant) bool { return c.wouldLead(e, e.cut) }
+func (c *setupContest) canImprove(e *contestant) bool { return c.wouldBeBestRun(e, e.cut) }
 
-// wouldLead reports whether a run of a setup with a cost would take the lead.
-func (c *contest) wouldLead(e *contestant, cost int32) bool {
+// wouldBeBestRun reports whether a run of a setup with a cost would take the lead.
+func (c *setupContest) wouldBeBestRun(e *contestant, cost int32) bool {
 	return cost < c.best.cost || cost == c.best.cost && e.order <= c.leader.order
 }
 
 // searchSetup searches one setup with the given effort, and makes it the leader if its run is the
 // best so far.
-func (c *contest) searchSetup(ctx context.Context, e *contestant, effort int) {
+func (c *setupContest) searchSetup(ctx context.Context, e *contestant, effort int) {
 	ceiling := int32(never)
 	if c.best != nil {
 		ceiling = c.best.cost
 	}
 	s := c.newSearch(e.setup, ceiling)
 	for _, schedule := range e.guides {
-		s.states.addGuide(schedule)
+		s.states.addGuideSchedule(schedule)
 	}
 	s.runBeamSearch(ctx, effort, c.limits)
-	e.cost, e.cut, e.searched = s.cost, s.cut, true
-	if c.best == nil || c.wouldLead(e, s.cost) {
+	e.cost, e.cut, e.searched = s.cost, s.cheapestUnexpanded, true
+	if c.best == nil || c.wouldBeBestRun(e, s.cost) {
 		c.leader, c.best = e, s
 	}
 }
 
-// explainFailure looks for any run that writes the lines of the failure, and aligns the logs along
-// it. Without such a run it returns how many setups may still have one.
-func (c *contest) explainFailure(ctx context.Context) (open int) {
-	lines, left := c.failureOnly(), c.limits.States
+// findRunWithFailureLines looks for any run that writes the lines of the failure, and aligns the
+// logs along it. Without such a run it returns how many setups may still have one.
+func (c *setupContest) findRunWithFailureLines(ctx context.Context) (open int) {
+	lines, left := c.onlyFailureLines(), c.limits.States
 	field := slices.DeleteFunc(slices.Clone(c.entries), func(e *contestant) bool { return e.cut >= failureCost })
 	for effort := firstEffort; len(field) > 0; effort *= growth {
 		for _, e := range slices.Clone(field) {
@@ -203,7 +203,7 @@ func (c *contest) explainFailure(ctx context.Context) (open int) {
 				return len(field)
 			}
 			s := lines.newSearch(e.setup, 0)
-			s.missing = 0
+			s.missingLineCost = 0
 			s.runBeamSearch(ctx, effort, c.limits)
 			left -= s.expanded + 1
 			if s.cost == 0 {
@@ -221,9 +221,9 @@ func (c *contest) explainFailure(ctx context.Context) (open int) {
 
 // buildResult returns the result of the contest. open is the number of setups that may explain the
 // failure, if the best run does not.
-func (c *contest) buildResult(ctx context.Context, open int) Found {
+func (c *setupContest) buildResult(ctx context.Context, open int) Found {
 	s := c.best
-	f := Found{Result: Result{Setup: s.setup, States: len(s.states.all), Places: len(s.all)}, Diagnosis: c.diagnosis}
+	f := Found{Result: Result{Setup: s.setup, States: len(s.states.states), Places: len(s.visits)}, Diagnosis: c.diagnosis}
 	for _, e := range c.entries {
 		if e.searched {
 			f.Searched++

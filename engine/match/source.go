@@ -50,7 +50,7 @@ func (all components) sourcesOfFile(file givenFile, streams []*stream) (found []
 		}
 		some, n := all.sourcesOfStream(file, s)
 		for _, one := range some {
-			if isStray && one.clues[byID] == "" && file.owner.key == "" && !all.cluesInPath(file.path, one.role).namesNode() {
+			if isStray && one.clues[byID] == "" && file.owner.key == "" && !all.nodeNamesInPath(file.path, one.role).namesNode() {
 				n += len(one.log.Entries)
 			} else {
 				found = append(found, one)
@@ -60,12 +60,12 @@ func (all components) sourcesOfFile(file givenFile, streams []*stream) (found []
 	}
 	own := slices.Clone(found)
 	for i := range found {
-		all.addFileClues(file, &found[i], own)
+		all.addNamesOfFile(file, &found[i], own)
 	}
 	return found, unowned
 }
 
-// sourcesOfStream returns the sources of a stream, with the clues that the file has inside.
+// sourcesOfStream returns the sources of a stream, with the node names that the file has inside.
 func (all components) sourcesOfStream(file givenFile, s *stream) (found []source, unowned int) {
 	inner := strings.Trim(s.heading+"/"+strings.TrimPrefix(s.front, hostMark), "/")
 	named := slices.Concat(all.rolesInPath(inner), all.rolesInPath(file.path))
@@ -73,7 +73,7 @@ func (all components) sourcesOfStream(file givenFile, s *stream) (found []source
 		named = slices.Insert(named, 0, file.owner.role)
 	}
 	namesNode := func(role string) bool {
-		return file.owner.role == role && role != "" || all.innerClues(s, role).namesNode() || all.cluesInPath(file.path, role).namesNode()
+		return file.owner.role == role && role != "" || all.nodeNamesInStream(s, role).namesNode() || all.nodeNamesInPath(file.path, role).namesNode()
 	}
 	shares, nameless := s.splitByNode(named, namesNode(s.guessRole("", named)))
 	for _, role := range slices.Backward(slices.Sorted(maps.Keys(nameless))) { // lines without a role come last
@@ -96,7 +96,7 @@ func (all components) sourcesOfStream(file givenFile, s *stream) (found []source
 		if nameless != nil && !all.hasRole(sh.role) {
 			continue
 		}
-		c := all.innerClues(s, sh.role)
+		c := all.nodeNamesInStream(s, sh.role)
 		if slices.ContainsFunc(shares, func(other nodeLines) bool { return other.role == sh.role && other.id != sh.id }) {
 			c = clues{}
 		}
@@ -106,22 +106,24 @@ func (all components) sourcesOfStream(file givenFile, s *stream) (found []source
 	return found, unowned
 }
 
-// innerClues returns what the heading of a stream and the name in front of its lines say about a node of a role.
-func (all components) innerClues(s *stream, role string) (c clues) {
+// nodeNamesInStream returns what the heading of a stream and the name in front of its lines say
+// about a node of a role.
+func (all components) nodeNamesInStream(s *stream, role string) (c clues) {
 	if name, ok := strings.CutPrefix(s.front, hostMark); ok {
-		c = all.hostClues(name, role)
+		c = all.nodeNamesInHost(name, role)
 	} else if s.front != "" {
-		c = all.cluesInPath(s.front, role)
+		c = all.nodeNamesInPath(s.front, role)
 	}
 	if s.heading != "" && !c.namesNode() {
-		c = c.filledFrom(all.cluesInPath(s.heading, role))
+		c = c.filledFrom(all.nodeNamesInPath(s.heading, role))
 	}
 	return c
 }
 
-// addFileClues gives a source the owner and the names of its file, unless that has several nodes of its role.
-func (all components) addFileClues(file givenFile, s *source, inFile []source) {
-	outer := all.cluesInPath(file.path, s.role)
+// addNamesOfFile gives a source the owner and the names of its file, unless that has several nodes
+// of its role.
+func (all components) addNamesOfFile(file givenFile, s *source, inFile []source) {
+	outer := all.nodeNamesInPath(file.path, s.role)
 	isTold := file.owner.key != "" || outer[byNumber] != ""
 	isShared := slices.ContainsFunc(inFile, func(other source) bool {
 		return other.role == s.role && (s.clues.differsInAny(other.clues, byNumber, byPod, byID) || !isTold && other.inner != s.inner)

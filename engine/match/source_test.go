@@ -163,7 +163,7 @@ func TestReleases(t *testing.T) {
 	} {
 		older, ok := forms.parseLogLine(c.logger, "INFO", c.text)
 		newest, also := forms.parseLogLine(c.logger, "INFO", c.master)
-		if !ok || !also || older.form != newest.form || older.in != parseReleases(c.releases) {
+		if !ok || !also || older.form != newest.form || older.releases != parseReleases(c.releases) {
 			t.Errorf("%s: %q is read as %+v, and %q as %+v", c.releases, c.text, older, c.master, newest)
 			continue
 		}

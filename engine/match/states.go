@@ -12,7 +12,7 @@ type stateTable struct {
 	lines   *Lines
 	machine engine.Machine
 	cursor  engine.Cursor
-	all     []engine.State
+	states  []engine.State
 	ids     map[engine.State]int32
 	steps   [][]step // of each state; nil: it was not asked for
 	guided  map[int32][]step
@@ -47,9 +47,9 @@ func newStateTable(l *Lines, m engine.Machine) *stateTable {
 func (s *stateTable) stateID(state engine.State) int32 {
 	n, known := s.ids[state]
 	if !known {
-		n = int32(len(s.all))
+		n = int32(len(s.states))
 		s.ids[state] = n
-		s.all, s.steps = append(s.all, state), append(s.steps, nil)
+		s.states, s.steps = append(s.states, state), append(s.steps, nil)
 	}
 	return n
 }
@@ -57,7 +57,7 @@ func (s *stateTable) stateID(state engine.State) int32 {
 // stepsFrom returns a step for each event that can happen in state n.
 func (s *stateTable) stepsFrom(n int32) []step {
 	if s.steps[n] == nil {
-		s.cursor.Reset(s.all[n])
+		s.cursor.Reset(s.states[n])
 		s.events = s.cursor.Enabled(s.events[:0])
 		found := make([]step, len(s.events))
 		for i, event := range s.events {
@@ -69,7 +69,7 @@ func (s *stateTable) stepsFrom(n int32) []step {
 }
 
 func (s *stateTable) takeStep(n int32, event int) step {
-	next, effects, _ := s.machine.Step(s.all[n], event)
+	next, effects, _ := s.machine.Step(s.states[n], event)
 	one := step{event: event, next: s.stateID(next)}
 	for _, written := range effects.Log {
 		lines, known := s.read[written]
@@ -82,9 +82,9 @@ func (s *stateTable) takeStep(n int32, event int) step {
 	return one
 }
 
-// addGuide records the steps of a schedule as those that a search follows beyond its beam. All its
-// events must be able to happen.
-func (s *stateTable) addGuide(schedule engine.Schedule) {
+// addGuideSchedule records the steps of a schedule as those that a search follows beyond its beam.
+// All its events must be able to happen.
+func (s *stateTable) addGuideSchedule(schedule engine.Schedule) {
 	var n int32
 	for _, name := range schedule {
 		event, _ := s.machine.Find(string(name))
@@ -105,7 +105,7 @@ func (l *Lines) expectedLines(written engine.LogLine) []modelLine {
 	s, ok := l.forms.parseModelLine(written.Class, string(written.Level), written.Text)
 	var all []modelLine
 	for i, t := range l.tracks {
-		if ok && t.plays == written.Component && t.shows[s.form] {
+		if ok && t.plays == written.Component && t.showsForm[s.form] {
 			all = append(all, modelLine{parsedLine: s, id: l.lineID(s), track: i, text: written.Text})
 		}
 	}

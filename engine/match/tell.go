@@ -13,10 +13,11 @@ type Tell struct {
 	Breaks bool // the schedule that breaks the property writes it, and the other does not
 }
 
-// findTellingLine returns a line that tells a schedule which breaks a property from one which keeps
-// it, or nil. It prefers the last line before the violation that the other schedule does not write.
-// The given logs lack that line: they leave out its level or its component, or it is missing.
-func findTellingLine(m engine.Machine, property string, breaks, keeps engine.Schedule) *Tell {
+// findDistinguishingLine returns a line that tells a schedule which breaks a property from one
+// which keeps it, or nil. It prefers the last line before the violation that the other schedule
+// does not write. The given logs lack that line: they leave out its level or its component, or it
+// is missing.
+func findDistinguishingLine(m engine.Machine, property string, breaks, keeps engine.Schedule) *Tell {
 	until, all := linesOfSchedule(m, breaks, property)
 	_, kept := linesOfSchedule(m, keeps, property)
 	if only := subtractLines(until, kept); only != nil {
@@ -62,8 +63,8 @@ func linesOfSchedule(m engine.Machine, schedule engine.Schedule, property string
 	return until, all
 }
 
-// Tells says which line would tell a schedule that breaks the property from one that
-// keeps it.
+// Tells returns a sentence on the log line that would distinguish a schedule which breaks the
+// property from one which keeps it.
 func (j Judged) Tells() string {
 	if j.Tell == nil {
 		return "Ozone writes the same lines in both."

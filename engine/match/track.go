@@ -25,15 +25,15 @@ const (
 
 // track is a log as a search reads it. The audit log of a component is a track of its own.
 type track struct {
-	component   string
-	plays       string // the component of the model
-	lines       []observedLine
-	audit       bool
-	shows       []bool  // of each form, whether this log has such lines when they happen
-	first, last int64   // times of all entries
-	apart       uint8   // tracks with another time, whose order says nothing
-	waits       []int64 // of each position, the earliest time of the lines from there on
-	rest        []int32 // of each position, the cost of setting aside the lines from there on
+	component     string
+	plays         string // the component of the model
+	lines         []observedLine
+	audit         bool
+	showsForm     []bool  // of each form, whether this log has such lines when they happen
+	first, last   int64   // times of all entries
+	apart         uint8   // tracks with another time, whose order says nothing
+	earliestTime  []int64 // of each position, the earliest time of the lines from there on
+	remainingCost []int32 // of each position, the cost of setting aside the lines from there on
 }
 
 // observedLine is a line of a track.
@@ -48,7 +48,7 @@ type observedLine struct {
 
 // buildTracks prepares the lines for a search.
 func (l *Lines) buildTracks(words *vocabulary) {
-	costs := l.setAsideCosts()
+	costs := l.unexplainedLineCosts()
 	for _, w := range l.written {
 		own := track{component: w.Component, plays: l.plays[w.Component], first: w.Log.First, last: w.Log.Last}
 		audit := own
@@ -69,14 +69,14 @@ func (l *Lines) buildTracks(words *vocabulary) {
 		}
 		if own.plays == "" {
 			for _, o := range append(own.withoutRepeats().lines, audit.withoutRepeats().lines...) {
-				l.beyond = append(l.beyond, l.unplacedLine(own, o))
+				l.beyond = append(l.beyond, l.lineWithoutStep(own, o))
 			}
 			continue
 		}
-		in := releasesThatWrite(own.lines)
+		in := releasesMatchingWording(own.lines)
 		for i, f := range l.forms {
-			own.shows = append(own.shows, logs.Rank(f.level) >= w.Log.Least && f.written&in == in)
-			audit.shows = append(audit.shows, slices.Contains(words.audited, i))
+			own.showsForm = append(own.showsForm, logs.Rank(f.level) >= w.Log.Least && f.written&in == in)
+			audit.showsForm = append(audit.showsForm, slices.Contains(words.audited, i))
 		}
 		if !w.Log.AuditOnly() {
 			l.tracks = append(l.tracks, own.withoutRepeats())
@@ -89,19 +89,19 @@ func (l *Lines) buildTracks(words *vocabulary) {
 	l.precomputeTracks()
 }
 
-// setAsideCosts returns what it costs to set aside each record. The lines of the failure are those
-// that an answer "bug" quotes. With another answer, it is the first line that the failure writes
-// too.
-func (l *Lines) setAsideCosts() []int32 {
+// unexplainedLineCosts returns for each record the cost of leaving it unexplained. The lines of the
+// failure cost most. If the diagnosis is "bug", they are the lines that it quotes, and otherwise
+// the first line that the failure writes too.
+func (l *Lines) unexplainedLineCosts() []int32 {
 	bug := l.diagnosis.Answer == symptom.Bug
 	costs, found := make([]int32, len(l.records)), bug
 	for i, r := range l.records {
 		switch {
-		case bug && l.isQuoted(r):
+		case bug && l.isQuotedByDiagnosis(r):
 			costs[i] = failureCost
 		case !found && r.symptom != nil && r.symptom.Failure && r.form != noForm:
 			costs[i], found = failureCost, true
-		case l.isQuoted(r):
+		case l.isQuotedByDiagnosis(r):
 			costs[i] = quotedCost
 		default:
 			costs[i] = asideCost
@@ -110,11 +110,11 @@ func (l *Lines) setAsideCosts() []int32 {
 	return costs
 }
 
-// releasesThatWrite returns the releases that have the wording of the lines.
-func releasesThatWrite(lines []observedLine) releases {
+// releasesMatchingWording returns the releases that have the wording of the lines.
+func releasesMatchingWording(lines []observedLine) releases {
 	in := allReleases
 	for _, o := range lines {
-		if both := in & o.in; both != 0 { // else the release was changed meanwhile
+		if both := in & o.releases; both != 0 { // else the release was changed meanwhile
 			in = both
 		}
 	}
@@ -169,7 +169,7 @@ func (l *Lines) trimDistantLines() {
 			if slices.Contains(all[:maxAlignedLines], position{i, j}) {
 				kept = append(kept, o)
 			} else {
-				l.beyond = append(l.beyond, l.unplacedLine(t, o))
+				l.beyond = append(l.beyond, l.lineWithoutStep(t, o))
 			}
 		}
 		l.tracks[i].lines = kept
@@ -182,10 +182,10 @@ func (l *Lines) precomputeTracks() {
 	for i := range l.tracks {
 		t := &l.tracks[i]
 		n := len(t.lines)
-		t.waits, t.rest, t.apart = make([]int64, n+1), make([]int32, n+1), 0
-		t.waits[n] = math.MaxInt64 / 2 // a skew is added
+		t.earliestTime, t.remainingCost, t.apart = make([]int64, n+1), make([]int32, n+1), 0
+		t.earliestTime[n] = math.MaxInt64 / 2 // a skew is added
 		for j, o := range slices.Backward(t.lines) {
-			t.waits[j], t.rest[j] = min(o.last, t.waits[j+1]), o.cost+t.rest[j+1]
+			t.earliestTime[j], t.remainingCost[j] = min(o.last, t.earliestTime[j+1]), o.cost+t.remainingCost[j+1]
 		}
 		for j, other := range l.tracks {
 			if l.areApartInTime(*t, other) {
@@ -202,8 +202,8 @@ func (l *Lines) areApartInTime(a, b track) bool {
 	return a.first > b.last+l.skew+minute || b.first > a.last+l.skew+minute
 }
 
-// failureOnly returns the lines of the failure alone, in any order between the logs.
-func (l *Lines) failureOnly() *Lines {
+// onlyFailureLines returns the lines of the failure alone, in any order between the logs.
+func (l *Lines) onlyFailureLines() *Lines {
 	only := *l
 	only.tracks, only.skew = slices.Clone(l.tracks), math.MaxInt64/4
 	for i, t := range only.tracks {

@@ -18,7 +18,7 @@ type Value struct {
 // says nothing yet.
 type valueMaps struct {
 	forms  knownForms
-	all    [][]Value
+	maps   [][]Value
 	ids    map[string]int32
 	joined map[pairing]int32
 }
@@ -30,16 +30,16 @@ type pairing struct{ values, line, read int32 }
 const clash = -1
 
 func newValueMaps(forms knownForms) *valueMaps {
-	return &valueMaps{forms: forms, all: [][]Value{nil}, ids: map[string]int32{"": 0}, joined: map[pairing]int32{}}
+	return &valueMaps{forms: forms, maps: [][]Value{nil}, ids: map[string]int32{"": 0}, joined: map[pairing]int32{}}
 }
 
-// joinedMapID returns the number of the map that also pairs the values of two lines of one form, or
-// clash if they contradict the map.
-func (m *valueMaps) joinedMapID(at pairing, line, read parsedLine) int32 {
+// extendedMapID returns the number of the map that also pairs the values of two lines of one form,
+// or clash if they contradict the map.
+func (m *valueMaps) extendedMapID(at pairing, line, read parsedLine) int32 {
 	if id, known := m.joined[at]; known {
 		return id
 	}
-	id := m.intern(m.extendMap(m.all[at.values], line, read))
+	id := m.intern(m.extendMap(m.maps[at.values], line, read))
 	m.joined[at] = id
 	return id
 }
@@ -95,8 +95,8 @@ func (m *valueMaps) intern(values []Value, fits bool) int32 {
 	}
 	id, known := m.ids[b.String()]
 	if !known {
-		id = int32(len(m.all))
-		m.all, m.ids[b.String()] = append(m.all, values), id
+		id = int32(len(m.maps))
+		m.maps, m.ids[b.String()] = append(m.maps, values), id
 	}
 	return id
 }

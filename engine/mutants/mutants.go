@@ -70,9 +70,9 @@ type Lab struct {
 	Threads   int              // of a search; 0: one for each processor
 }
 
-// few is how many states at the beginning of each setup of the notes are looked
-// at, to see what can be changed. The presets lead further.
-const few = 400
+// sampleStateCount is the number of states at the beginning of each setup of
+// the notes that are examined for possible mutations. The presets lead further.
+const sampleStateCount = 400
 
 // New looks at a scenario: at the states of its presets, and at the first ones
 // of each setup of its notes.
@@ -120,7 +120,7 @@ func New(s *engine.Scenario) (*Lab, error) {
 		if slices.Equal(u.Actions, []string{"-"}) {
 			continue
 		}
-		add(u.Machine(), firstStates(u.Machine(), few))
+		add(u.Machine(), firstStates(u.Machine(), sampleStateCount))
 	}
 	slices.SortStableFunc(l.mutations, func(x, y engine.Mutation) int { return strings.Compare(x.Action, y.Action) })
 	return l, nil
@@ -312,7 +312,7 @@ func (l *Lab) isEquivalent(mutation engine.Mutation) bool {
 		}
 		before := u.Machine()
 		mutant := engine.Mutate(before, mutation, &panics)
-		states := firstStates(before, 10*few)
+		states := firstStates(before, 10*sampleStateCount)
 		for i, e := range before.Events() {
 			if e.Action != mutation.Action || e.Absent != "" {
 				continue

@@ -42,7 +42,7 @@ func (u Setup) coversAction(action string) bool {
 	return slices.ContainsFunc(u.Machine().Events(), func(e engine.EventInfo) bool { return e.Action == action && e.Absent == "" })
 }
 
-// Why gives the reason why something goes unnoticed.
+// Why returns the recorded reason why something goes unnoticed.
 type Why struct{ What, Because string }
 
 // ReadNotes reads the notes of a scenario. The error names the line.

@@ -30,7 +30,7 @@ func (g Guard) String() string {
 // in searches of the mutations in the setups of the notes. A claim always has a
 // counter: another run in which the same question has another answer.
 func (l *Lab) Guards(ctx context.Context, notices []Notice) ([]Guard, error) {
-	by, err := l.findBreakers(ctx, notices)
+	by, err := l.findWhatBreaksProperties(ctx, notices)
 	if err != nil {
 		return nil, err
 	}
@@ -72,9 +72,9 @@ func (l *Lab) propertyNames() []string {
 	return names
 }
 
-// findBreakers returns for each property the first setup or mutation that
-// breaks it, or makes it unreachable.
-func (l *Lab) findBreakers(ctx context.Context, notices []Notice) (map[string]string, error) {
+// findWhatBreaksProperties returns for each property the first setup or
+// mutation that breaks it, or makes it unreachable.
+func (l *Lab) findWhatBreaksProperties(ctx context.Context, notices []Notice) (map[string]string, error) {
 	by := map[string]string{}
 	note := func(answers []explore.Answer, complete bool, what string) {
 		for _, a := range answers {

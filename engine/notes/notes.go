@@ -102,8 +102,8 @@ func (s Stop) Version() string {
 	return ""
 }
 
-// pointsAt reports whether the note brings a place of a node forward.
-func (n Note) pointsAt(node scene.Node, p scene.Place) bool {
+// highlightsPlace reports whether the note brings a place of a node forward.
+func (n Note) highlightsPlace(node scene.Node, p scene.Place) bool {
 	return slices.ContainsFunc(n.Places, func(own Place) bool {
 		name := cmp.Or(own.Key, own.Title)
 		return own.Node == node.Key && p.IsNamed(name) || p.Replaces(node.Key, own.Node, name)
@@ -115,7 +115,7 @@ func (n Note) PlacesIn(drawing scene.Scene) []Place {
 	var all []Place
 	for _, node := range drawing.Nodes {
 		for _, p := range node.Places {
-			if n.pointsAt(node, p) {
+			if n.highlightsPlace(node, p) {
 				all = append(all, Place{Node: node.Key, Title: p.Title, Key: p.ID()})
 			}
 		}
@@ -129,7 +129,7 @@ func (n Note) Cells(drawing scene.Scene) []string {
 	var others, all []string
 	for _, node := range drawing.Nodes {
 		for _, p := range node.Places {
-			if n.pointsAt(node, p) {
+			if n.highlightsPlace(node, p) {
 				chosen = append(chosen, p.AllCells())
 			} else {
 				others = append(others, p.AllCells()...)

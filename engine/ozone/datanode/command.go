@@ -62,19 +62,17 @@ type Command struct {
 	Deadline  int16 // a minute of the clock; 0: none, or it is not looked at any more
 }
 
-// Mark is what a datanode, or a property, has to know of a task beside its
-// command.
+// A Mark is a set of flags on a command, which the datanode or an invariant reads.
 type Mark int8
 
 // The marks.
 const (
-	// Remembered marks a command that is no task. It is the last one that equalled a task
-	// in flight, and its place in the queue is that of the time it was made.
+	// Remembered marks a command in Waiting that is no task yet. It is the last duplicate
+	// of a task in flight, which the patch of HDDS-16804 has kept.
 	Remembered Mark = 1 << iota
 	// Expired marks a task that is dropped because its deadline has passed.
 	Expired
-	// Joined marks a task as whose duplicate a command of the same term with a later
-	// deadline was dropped.
+	// Joined marks a task that had a duplicate of the same term with a later deadline.
 	Joined
 	// Deposed marks a task that was started although its term was over.
 	Deposed

@@ -9,8 +9,8 @@ const (
 	MaxChunks      = MaxBlocks * ChunksPerBlock
 )
 
-// Layout is what the commits of a container wrote. Chunks are numbered through
-// all blocks in the order of their commits; chunk c of block b is at
+// A Layout describes the blocks and chunks that the commits of a container have written. Chunks are
+// numbered through all blocks in the order of their commits. Chunk c of block b has the number
 // b·ChunksPerBlock + c.
 type Layout struct {
 	Blocks    int8
@@ -60,7 +60,7 @@ func ChunkNumber(chunk int8) int { return int(chunk) + 1 }
 // BlockName returns the name of a block, such as "b0".
 func BlockName(block int8) string { return fmt.Sprintf("b%d", block) }
 
-// Chunk is what a replica has of a chunk.
+// A Chunk is the state of one chunk on a replica.
 type Chunk int8
 
 // What a replica can have of a chunk. All but ChunkAbsent are listed in the

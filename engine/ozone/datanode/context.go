@@ -61,7 +61,7 @@ func (d *Datanode) InitTerm() {
 	}
 }
 
-// Fate is what becomes of a command that is taken from the command queue.
+// A Fate says what happens to a command that is taken from the command queue.
 type Fate int8
 
 // The fates.
@@ -116,7 +116,7 @@ func (d *Datanode) Dispatch(r *Rules, rec *engine.Recorder) (Command, Fate) {
 		d.dropDuplicate(r, c)
 	}
 	if rec != nil {
-		d.tellDispatched(r, &c, fate, rec)
+		d.recordDispatch(r, &c, fate, rec)
 	}
 	return c, fate
 }
@@ -135,40 +135,59 @@ func (d *Datanode) findEqualTask(r *Rules, c *Command) (p Place, i int) {
 	return Waiting, -1
 }
 
-// dropDuplicate drops a command that equals a task in flight (ReplicationSupervisor.addToQueue).
-func (d *Datanode) dropDuplicate(r *Rules, c Command) {
-	p, i := d.findEqualTask(r, &c)
-	task := &d.commands[d.startOf(p)+i]
-	if p != Running && task.Term == c.Term && c.Deadline > task.Deadline {
-		task.Marks |= Joined // only for the invariants
+// dropDuplicate drops a command that equals a task in flight (ReplicationSupervisor.addToQueue). As
+// shipped, nothing of it remains. If that task is later dropped for its old term, the work is never
+// done, which is the bug of HDDS-16804.
+func (d *Datanode) dropDuplicate(r *Rules, duplicate Command) {
+	place, i := d.findEqualTask(r, &duplicate)
+	task, hasStarted := &d.commands[d.startOf(place)+i], place == Running
+	if !hasStarted && task.Term == duplicate.Term && duplicate.Deadline > task.Deadline {
+		task.Marks |= Joined // Ozone has no such mark, and only the invariants read it
 	}
-	if r.Version.KeepsEqual { // the patch of HDDS-16804
-		mayReplaceTask := p != Running && c.Term > task.Term // only a newer term outlives the task
-		d.keepDuplicate(r, c, mayReplaceTask)
+	if r.Version.KeepsEqual { // the patch
+		d.keepDuplicate(r, duplicate, *task, hasStarted)
 	}
 }
 
-// keepDuplicate remembers a duplicate in place of an earlier one. If it may replace its task, it
-// takes its position in the queue now, but no thread takes it until [Datanode.Cleanup] releases it.
-func (d *Datanode) keepDuplicate(r *Rules, c Command, mayReplaceTask bool) {
-	d.forgetDuplicate(r, &c)
-	if mayReplaceTask {
-		c.Marks |= Remembered
-		d.appendTo(Waiting, c)
-		return
+// keepDuplicate stores the last duplicate of a task in flight, as the patch does. The patch queues it
+// later if the task is dropped without running, and the duplicate has a newer term.
+//
+// The model can tell at once whether that may happen, and stores the two cases in different places.
+func (d *Datanode) keepDuplicate(r *Rules, duplicate, task Command, hasStarted bool) {
+	d.forgetDuplicate(r, &duplicate) // a task has at most one
+	if !hasStarted && duplicate.Term > task.Term {
+		d.keepAsReplacement(duplicate)
+	} else {
+		d.keepWithoutQueueing(duplicate)
 	}
-	c.Deadline = 0 // it is not looked at again
-	d.insertSorted(Kept, c)
 }
 
-// forgetDuplicate removes the command that the patch has kept for the tasks that equal c.
+// keepAsReplacement stores a duplicate that becomes a task if its own task is dropped. Tasks run in
+// the order in which they were made, so it takes its position in Waiting now. Threads skip it until
+// [Datanode.Cleanup] removes its mark.
+func (d *Datanode) keepAsReplacement(duplicate Command) {
+	duplicate.Marks |= Remembered
+	d.appendTo(Waiting, duplicate)
+}
+
+// keepWithoutQueueing stores a duplicate that the patch keeps but will never queue.
+func (d *Datanode) keepWithoutQueueing(duplicate Command) {
+	duplicate.Deadline = 0 // it is not looked at again
+	d.insertSorted(Kept, duplicate)
+}
+
+// forgetDuplicate removes the duplicate that the patch has kept for the task that equals c, from
+// either place.
 func (d *Datanode) forgetDuplicate(r *Rules, c *Command) {
 	for _, p := range [...]Place{Waiting, Kept} {
 		for i := 0; i < int(d.lengths[p]); i++ {
-			if k := &d.In(p)[i]; (p == Kept || k.Has(Remembered)) && r.Version.tasksEqual(k, c) {
+			if kept := &d.In(p)[i]; kept.isKeptDuplicateIn(p) && r.Version.tasksEqual(kept, c) {
 				d.removeAt(p, i)
 				i--
 			}
 		}
 	}
 }
+
+// isKeptDuplicateIn reports whether c, a command in place p, is a kept duplicate and not a task.
+func (c *Command) isKeptDuplicateIn(p Place) bool { return p == Kept || c.Has(Remembered) }

@@ -1,11 +1,12 @@
 // Package datanode has rules of Ozone datanodes. It has two parts, and a report uses one of them.
 //
-// Commands: the way of an SCM command to its work. The state context has the term of the leader
+// The first part takes an SCM command to its work. The state context has the term of the leader
 // and the command queue. The replication supervisor has its own queue, threads and tasks in flight.
 // The work itself is one event.
 //
-// Reconciliation: the replicas of a container with their blocks, chunks, BCSIDs and trees, and the
-// task that repairs a replica from its peers. A report adds an SCM and an environment.
+// The second part is reconciliation. It has the replicas of a container with their blocks, chunks,
+// BCSIDs and trees, and the task that repairs a replica from its peers. A report adds an SCM and an
+// environment.
 //
 // Replicas, tasks and datanodes are comparable values. BlocksX is the guard of the effect X. The
 // rules follow Ozone's master of 2026-08-23. Comments name the class if a rule is not obvious.

@@ -6,7 +6,8 @@ import "slices"
 // all places together.
 const Most = 23
 
-// Place is where a command is. It is in one place at a time.
+// A Place is a stage on the way of a command through a datanode. A command is in one place at a
+// time.
 type Place int8
 
 // The places.
@@ -15,11 +16,12 @@ const (
 	OnTheWay Place = iota
 	// Commands is the command queue of the state context, in order.
 	Commands
-	// Waiting are the tasks in the queues of the pools in the order in which they
-	// were made, and between them the remembered commands that may yet become one.
+	// Waiting holds the tasks in the queues of the pools, in the order in which they
+	// were made. With the patch of HDDS-16804 it also holds the kept duplicates that
+	// may yet become tasks, which have the mark Remembered.
 	Waiting
-	// Kept are the remembered commands that cannot: their task is running, or its
-	// term is as new.
+	// Kept holds the patch's other duplicates. They never become tasks, because their
+	// own task is running or has a term that is not older.
 	Kept
 	// Running are the tasks whose work is being done.
 	Running

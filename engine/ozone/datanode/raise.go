@@ -3,35 +3,68 @@ package datanode
 import "interleave/engine"
 
 // Raises returns the value to which the container BCSID rises after the round with a peer, or why
-// it stays (KeyValueHandler.advanceContainerBcsIdForFullyCoveredRound). A round must be clean: each
-// repaired block is as complete as the peer's, and no chunk was dropped as unhealthy.
+// it stays (KeyValueHandler.advanceContainerBcsIdForFullyCoveredRound).
 func (t *Reconciliation) Raises(v *ReconcileVersion, own *Replica) (value int8, why engine.Reason) {
-	switch {
-	case t.Phase < ReconcileRepairs:
+	if t.Phase < ReconcileRepairs {
 		return 0, engine.Because("no round")
-	case t.Equal: // only with the rule of HDDS-16011
-		return t.PeerBCSID, engine.Reason{}
-	case v.RaisesPerBlock:
-		return 0, engine.Because("this version raises with each block")
-	case !t.Covered:
-		return 0, engine.Because("a block did not become as complete as d{0}'s", int(t.Peer()))
-	case t.Filtered > 0:
-		return 0, engine.Because("{0|chunk was|chunks were} dropped as unhealthy at d{1}", int(t.Filtered), int(t.Peer()))
-	case t.Adopted <= own.BCSID:
-		return 0, engine.Because("no block BCSID above {0} was taken over", int(own.BCSID))
 	}
-	if t.PeerKnown { // The patch: never rise above the container BCSID that the peer has sent.
-		if t.PeerBCSID <= own.BCSID {
-			return 0, engine.Because("d{0} itself claims no more than {1}", int(t.Peer()), int(t.PeerBCSID))
-		}
-		return min(t.Adopted, t.PeerBCSID), engine.Reason{}
+	if t.usesVariantRule(v) { // neither the code of the report nor its patch
+		return t.raiseByVariantRule(v, own)
 	}
-	if v.NeedsBCSID { // a variant of the patch that the report rejects
-		return 0, engine.Because("d{0} sends no container BCSID", int(t.Peer()))
+	if why := t.requireCleanRoundWithHigherBlock(own); !why.Well() {
+		return 0, why
+	}
+	if t.PeerKnown { // the patch: the peer has sent its container BCSID
+		return t.capAtPeerBCSID(own)
 	}
 	// Without the patch, a block BCSID of the peer is taken for its container BCSID. That is the bug
 	// of HDDS-16810: a partly repaired peer has complete blocks above its container BCSID.
 	return t.Adopted, engine.Reason{}
+}
+
+// requireCleanRoundWithHigherBlock returns why a round allows no raise, with or without the patch.
+// Each repaired block must be as complete as the peer's, no chunk may have been dropped as unhealthy,
+// and some adopted block BCSID must be above the container BCSID.
+func (t *Reconciliation) requireCleanRoundWithHigherBlock(own *Replica) engine.Reason {
+	switch {
+	case !t.Covered:
+		return engine.Because("a block did not become as complete as d{0}'s", int(t.Peer()))
+	case t.Filtered > 0:
+		return engine.Because("{0|chunk was|chunks were} dropped as unhealthy at d{1}", int(t.Filtered), int(t.Peer()))
+	case t.Adopted <= own.BCSID:
+		return engine.Because("no block BCSID above {0} was taken over", int(own.BCSID))
+	}
+	return engine.Reason{}
+}
+
+// capAtPeerBCSID returns the raise that the patch allows: to the highest adopted block BCSID, but
+// never above the container BCSID that the peer has sent.
+func (t *Reconciliation) capAtPeerBCSID(own *Replica) (value int8, why engine.Reason) {
+	if t.PeerBCSID <= own.BCSID {
+		return 0, engine.Because("d{0} itself claims no more than {1}", int(t.Peer()), int(t.PeerBCSID))
+	}
+	return min(t.Adopted, t.PeerBCSID), engine.Reason{}
+}
+
+// usesVariantRule reports whether one of the three rules of raiseByVariantRule decides this round.
+func (t *Reconciliation) usesVariantRule(v *ReconcileVersion) bool {
+	return t.Equal || v.RaisesPerBlock || v.NeedsBCSID && !t.PeerKnown
+}
+
+// raiseByVariantRule is like [Reconciliation.Raises], for the versions that the model has only for
+// comparison. The bug and the patch can be checked without it.
+func (t *Reconciliation) raiseByVariantRule(v *ReconcileVersion, own *Replica) (value int8, why engine.Reason) {
+	switch {
+	case t.Equal: // HDDS-16011 proposes that equal trees take the higher container BCSID.
+		return t.PeerBCSID, engine.Reason{}
+	case v.RaisesPerBlock: // Releases 2.1 and 2.2 have raised already, in PutBlock.
+		return 0, engine.Because("this version raises with each block")
+	}
+	if why := t.requireCleanRoundWithHigherBlock(own); !why.Well() {
+		return 0, why
+	}
+	// NeedsBCSID, a stricter patch that the report rejects, never trusts an unpatched peer.
+	return 0, engine.Because("d{0} sends no container BCSID", int(t.Peer()))
 }
 
 // BlocksRaise allows one raise in a round, after its repairs, and only if the BCSID grows.

@@ -79,7 +79,7 @@ func (t *Reconciliation) BlocksFetch(peer int8) engine.Reason {
 func (t *Reconciliation) Serve(v *ReconcileVersion, peer *Replica, sender *ReconcileVersion) {
 	t.Phase = ReconcileServed
 	if sender.ServesTreeFirst {
-		t.noteDiff(peer.Tree)
+		t.setWorklistFromDiff(peer.Tree)
 		return
 	}
 	t.notePeerBCSID(v, peer)
@@ -92,7 +92,7 @@ func (t *Reconciliation) Fetch(v *ReconcileVersion, own, peer *Replica, sender *
 	hasTree := t.Phase == ReconcileServed && sender.ServesTreeFirst
 	hasBCSID := t.Phase == ReconcileServed && !sender.ServesTreeFirst
 	if !hasTree {
-		t.noteDiff(peer.Tree)
+		t.setWorklistFromDiff(peer.Tree)
 	}
 	if sender.SendsBCSID && !hasBCSID { // the new field of the patch
 		t.notePeerBCSID(v, peer)
@@ -110,8 +110,8 @@ func (t *Reconciliation) Fetch(v *ReconcileVersion, own, peer *Replica, sender *
 // Dropped returns how many chunks a round with a peer would drop as unhealthy.
 func (t *Reconciliation) Dropped(peer *Replica) int8 { return t.Tree.diff(peer.Tree).filtered }
 
-// noteDiff makes the difference to a peer's tree the worklist of the round.
-func (t *Reconciliation) noteDiff(tree Tree) {
+// setWorklistFromDiff makes the difference to a peer's tree the worklist of the round.
+func (t *Reconciliation) setWorklistFromDiff(tree Tree) {
 	d := t.Tree.diff(tree)
 	t.Whole, t.Pull, t.Skip, t.Fix, t.Filtered, t.Equal = d.missingBlocks, d.missingChunks, d.unhealthyAtPeer, d.corruptChunks, d.filtered, d.isEqual
 }

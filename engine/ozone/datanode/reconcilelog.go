@@ -29,44 +29,43 @@ func (w *Teller) log(level engine.Level, format string, args ...any) {
 
 func nodeName(datanode int8) string { return "d" + string('0'+rune(datanode)) }
 
-func (w *Teller) getBlockFailed(what string, block int8) {
+func (w *Teller) logGetBlockFailure(what string, block int8) {
 	if w == nil {
 		return
 	}
 	w.log(engine.Error, "Error while reconciling %s for block %d in container 1", what, block)
 }
 
-func (w *Teller) readFailed(chunk, peer int8) {
+func (w *Teller) logReadChunkFailure(chunk, peer int8) {
 	if w == nil {
 		return
 	}
 	w.log(engine.Error, "Failed to ingest chunk at offset %d for block %d in container 1 from peer %s", chunk%ChunksPerBlock, chunk/ChunksPerBlock, nodeName(peer))
 }
 
-func (w *Teller) stoppedAtHole(chunk int8) {
+func (w *Teller) logStopAtHole(chunk int8) {
 	if w == nil {
 		return
 	}
 	w.log(engine.Warn, "Exiting reconciliation for block %d in container 1 at length …. The previous chunk required for offset %d is not present locally.", chunk/ChunksPerBlock, chunk%ChunksPerBlock)
 }
 
-func (w *Teller) skippedChunk(chunk, peer int8) {
+func (w *Teller) logSkippedChunk(chunk, peer int8) {
 	if w == nil {
 		return
 	}
 	w.log(engine.Warn, "Skipping chunk at offset %d in block %d of container 1 from peer %s since peer reported it as unhealthy.", chunk%ChunksPerBlock, chunk/ChunksPerBlock, nodeName(peer))
 }
 
-func (w *Teller) pulledChunk(chunk, peer int8) {
+func (w *Teller) recordPulledChunk(chunk, peer int8) {
 	if w != nil {
 		w.Rec.Message(nodeName(peer), w.Name, "chunk "+strconv.Itoa(ChunkNumber(chunk)))
 	}
 }
 
-// repairEnded logs the end of a block's repair. kept says that the block lacks a
-// chunk that the peer's lists, and so keeps its BCSID. A call for the block that
-// failed has its own line.
-func (w *Teller) repairEnded(p blockRepair, peer int8, kept bool) {
+// logRepairEnd logs the end of a block's repair. kept says that the block lacks a chunk that the
+// peer's lists, and so keeps its BCSID. A call for the block that failed has its own line.
+func (w *Teller) logRepairEnd(p blockRepair, peer int8, kept bool) {
 	if w == nil {
 		return
 	}

@@ -1,7 +1,7 @@
 package datanode
 
-// ReconcileVersion is what code a datanode runs, as the mechanisms in which
-// versions of the reconciliation differ.
+// A ReconcileVersion selects the reconciliation code that a datanode runs. Each field is one
+// mechanism in which versions differ.
 type ReconcileVersion struct {
 	// RaisesPerBlock means that the container BCSID follows the block BCSID inside the
 	// repair of a block, and there is no rule for a round (releases 2.1 and 2.2).

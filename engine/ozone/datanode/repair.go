@@ -30,7 +30,7 @@ func (t *Reconciliation) BeginRepair(own, peer *Replica, fails bool, log *Teller
 	if fails || peer.State == NoReplica {
 		t.Repair.Left, t.Repair.Failed = 0, true
 		t.Skip &^= left
-		log.getBlockFailed(what, b)
+		log.logGetBlockFailure(what, b)
 		return
 	}
 	t.Repair.Oracle, t.Repair.BCSID = peer.listedChunks(b), peer.Blocks[b]
@@ -70,7 +70,7 @@ func (t *Reconciliation) seekReadableChunk(own *Replica, log *Teller) {
 		if i%ChunksPerBlock > 0 && !own.Chunks[i-1].Listed() {
 			t.Skip &^= t.Repair.Left
 			t.Repair.Left, t.Repair.Hole = 0, true
-			log.stoppedAtHole(i)
+			log.logStopAtHole(i)
 			return
 		}
 		if !t.Skip.has(i) {
@@ -79,7 +79,7 @@ func (t *Reconciliation) seekReadableChunk(own *Replica, log *Teller) {
 		t.Skip.remove(i)
 		t.Repair.Left.remove(i)
 		t.Repair.Passed = true
-		log.skippedChunk(i, t.Peer())
+		log.logSkippedChunk(i, t.Peer())
 	}
 }
 
@@ -92,12 +92,12 @@ func (t *Reconciliation) ReadChunk(own, peer *Replica, fails bool, log *Teller) 
 	if fails || peer.Chunks[i] != ChunkGood || own.fileEndsBefore(i) {
 		t.Skip &^= t.Repair.Left
 		t.Repair.Left, t.Repair.Failed = 0, true
-		log.readFailed(i, t.Peer())
+		log.logReadChunkFailure(i, t.Peer())
 		return
 	}
 	own.writeChunk(i)
 	t.Tree.addHealthyChunk(i)
-	log.pulledChunk(i, t.Peer())
+	log.recordPulledChunk(i, t.Peer())
 	t.seekReadableChunk(own, log)
 }
 
@@ -110,14 +110,14 @@ func (t *Reconciliation) PutBlock(v *ReconcileVersion, own *Replica, log *Teller
 	here := own.listedChunks(p.Block)
 	if here == 0 { // nothing to put
 		t.Covered = false
-		log.repairEnded(p, t.Peer(), false)
+		log.logRepairEnd(p, t.Peer(), false)
 		return
 	}
 	covered := !p.Failed && !p.Hole && p.Oracle&^here == 0
 	t.Covered = t.Covered && covered
 	adoptsBCSID := covered || v.RaisesPerBlock && v.TakesHolesAsPulled && !p.Failed
 	if !adoptsBCSID {
-		log.repairEnded(p, t.Peer(), true)
+		log.logRepairEnd(p, t.Peer(), true)
 		return
 	}
 	own.Blocks[p.Block] = max(own.Blocks[p.Block], p.BCSID)
@@ -125,7 +125,7 @@ func (t *Reconciliation) PutBlock(v *ReconcileVersion, own *Replica, log *Teller
 	if v.RaisesPerBlock {
 		own.BCSID = max(own.BCSID, own.Blocks[p.Block])
 	}
-	log.repairEnded(p, t.Peer(), false)
+	log.logRepairEnd(p, t.Peer(), false)
 }
 
 // Reads reports whether the repair of the next block would come to read a

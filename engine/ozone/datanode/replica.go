@@ -171,12 +171,13 @@ func (r *Replica) Scan(name string, rec *engine.Recorder) {
 		r.State = Unhealthy
 	}
 	if rec != nil && errors > 0 {
-		tellCorruption(name, errors, scanErrors[first], rec)
+		logCorruption(name, errors, scanErrors[first], rec)
 	}
 }
 
-// tellCorruption logs once for a scan, with the number of errors and the first.
-func tellCorruption(name string, errors int, first string, rec *engine.Recorder) {
+// logCorruption logs the result of a scan that has found damage: the number of errors, and the
+// first of them.
+func logCorruption(name string, errors int, first string, rec *engine.Recorder) {
 	found := "1 error: "
 	if errors > 1 {
 		found = strconv.Itoa(errors) + " errors. The first error is: "
@@ -186,7 +187,7 @@ func tellCorruption(name string, errors int, first string, rec *engine.Recorder)
 
 var scanErrors = [...]string{ChunkCorrupt: "CORRUPT_CHUNK", ChunkMissing: "MISSING_CHUNK", ChunkGone: "MISSING_DATA_FILE"}
 
-// ReadAnswer is what a client's read of a block gets.
+// A ReadAnswer is the result of a client's read of a block.
 type ReadAnswer int8
 
 // The answers to a read.

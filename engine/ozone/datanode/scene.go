@@ -78,7 +78,7 @@ func (w *CommandDrawing) SupervisorQueue() scene.Place {
 
 // RunningTasks draws the tasks whose work is being done.
 func (w *CommandDrawing) RunningTasks() scene.Place {
-	return w.queuePlace(Running, "running", scene.Place{Title: "Running", Hint: w.datanode.threadUse(w.rules)})
+	return w.queuePlace(Running, "running", scene.Place{Title: "Running", Hint: w.datanode.describeBusyThreads(w.rules)})
 }
 
 func (w *CommandDrawing) queuePlace(p Place, cell string, place scene.Place) scene.Place {
@@ -86,8 +86,8 @@ func (w *CommandDrawing) queuePlace(p Place, cell string, place scene.Place) sce
 	return place
 }
 
-// threadUse says how many threads are busy.
-func (d *Datanode) threadUse(r *Rules) string {
+// describeBusyThreads returns a phrase such as "2 of 10 threads busy".
+func (d *Datanode) describeBusyThreads(r *Rules) string {
 	use := fmt.Sprintf("%d of %d threads busy", d.busyThreads(r, Global), r.Threads)
 	if r.Threads == 1 {
 		use = "the only thread is free"
@@ -107,7 +107,7 @@ func (d *Datanode) KeptCommands(container int8) []Command {
 	var kept []Command
 	for _, p := range [...]Place{Waiting, Kept} {
 		for _, c := range d.In(p) {
-			if c.Container == container && (p == Kept || c.Has(Remembered)) {
+			if c.Container == container && c.isKeptDuplicateIn(p) {
 				kept = append(kept, c)
 			}
 		}

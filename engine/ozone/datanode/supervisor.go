@@ -2,7 +2,7 @@ package datanode
 
 import "interleave/engine"
 
-// Verdict is what a thread decides about the task that it has picked.
+// A Verdict says whether a thread starts the task that it has picked, or why it drops it.
 type Verdict int8
 
 // The verdicts.
@@ -56,7 +56,7 @@ func (d *Datanode) Picked(r *Rules, p Pool, now int16) (Command, Verdict) {
 func (d *Datanode) Pick(r *Rules, p Pool, now int16, rec *engine.Recorder) (Command, Verdict) {
 	c, verdict := d.Picked(r, p, now)
 	if rec != nil {
-		d.tellPicked(r, &c, verdict, now, rec)
+		d.recordTaskPicked(r, &c, verdict, now, rec)
 	}
 	task := d.removeAt(Waiting, d.nextTaskIndex(r, p))
 	task.Deadline = 0 // it is not looked at again
@@ -95,7 +95,7 @@ func (d *Datanode) Cleanup(r *Rules, container int8, kind Kind, term int8, rec *
 		d.forgetDuplicate(r, &task)
 	}
 	if rec != nil {
-		tellCleanedUp(r, isReplaced, rec)
+		recordTaskRemoved(r, isReplaced, rec)
 	}
 	return task
 }
@@ -127,7 +127,7 @@ func (d *Datanode) Finish(r *Rules, container int8, kind Kind, term int8, rec *e
 	task := d.removeAt(Running, d.indexOfTask(Running, container, kind, term))
 	d.forgetDuplicate(r, &task)
 	if rec != nil {
-		tellFinished(r, &task, rec)
+		recordTaskFinished(r, &task, rec)
 	}
 }
 

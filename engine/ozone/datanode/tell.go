@@ -21,8 +21,8 @@ var commandNames = [...]string{
 // Text returns the command as Ozone prints it.
 func (c *Command) Text() string { return fmt.Sprintf(commandNames[c.Kind], c.Container) }
 
-// loggedTask returns what Ozone prints of the command in the lines of its task.
-func (c *Command) loggedTask() string {
+// taskTextForLog returns what Ozone prints of the command in the lines of its task.
+func (c *Command) taskTextForLog() string {
 	if c.Kind == EC {
 		return fmt.Sprintf("reconstructECContainersCommand: containerID=%d, …", c.Container)
 	}
@@ -38,9 +38,9 @@ func addToCounter(r *Rules, counter string, n int, rec *engine.Recorder) {
 	rec.Count(r.Name()+"/counter/"+counter, n)
 }
 
-// tellDispatched logs what the command thread logs. Ozone counts a command that
-// is dropped nowhere; the model does, beside Ozone's counters.
-func (d *Datanode) tellDispatched(r *Rules, c *Command, fate Fate, rec *engine.Recorder) {
+// recordDispatch logs what the command thread logs. Ozone counts a command that is dropped nowhere;
+// the model does, beside Ozone's counters.
+func (d *Datanode) recordDispatch(r *Rules, c *Command, fate Fate, rec *engine.Recorder) {
 	switch fate {
 	case Outdated:
 		rec.Log(r.Name(), engine.Warn, "StateContext", "Detect and drop a SCMCommand %s from stale leader SCM, stale term %d, latest term %d.",
@@ -52,8 +52,8 @@ func (d *Datanode) tellDispatched(r *Rules, c *Command, fate Fate, rec *engine.R
 	}
 }
 
-// tellPicked logs what a thread logs before it runs a task or drops it.
-func (d *Datanode) tellPicked(r *Rules, c *Command, verdict Verdict, now int16, rec *engine.Recorder) {
+// recordTaskPicked logs what a thread logs before it runs a task or drops it.
+func (d *Datanode) recordTaskPicked(r *Rules, c *Command, verdict Verdict, now int16, rec *engine.Recorder) {
 	addToCounter(r, "requests", 1, rec)
 	switch verdict {
 	case Starts:
@@ -61,24 +61,24 @@ func (d *Datanode) tellPicked(r *Rules, c *Command, verdict Verdict, now int16, 
 	case TooLate:
 		addToCounter(r, "timeout", 1, rec)
 		rec.Log(r.Name(), engine.Info, "ReplicationSupervisor", "Ignoring QUEUED %s, queued at … since the deadline has passed (%s < %s)",
-			c.loggedTask(), clockTime(c.Deadline, 0), clockTime(now, 1))
+			c.taskTextForLog(), clockTime(c.Deadline, 0), clockTime(now, 1))
 	case TermOver:
 		rec.Count(r.Name()+"/silent/term", 1)
 		rec.Log(r.Name(), engine.Info, "ReplicationSupervisor", "Ignoring QUEUED %s, queued at … since SCM leader has new term (%d < %d)",
-			c.loggedTask(), c.Term, d.Term)
+			c.taskTextForLog(), c.Term, d.Term)
 	}
 }
 
-// tellCleanedUp updates the gauge of queued tasks. Ozone logs nothing here.
-func tellCleanedUp(r *Rules, isReplaced bool, rec *engine.Recorder) {
+// recordTaskRemoved updates the gauge of queued tasks. Ozone logs nothing here.
+func recordTaskRemoved(r *Rules, isReplaced bool, rec *engine.Recorder) {
 	addToCounter(r, "queued", -1, rec)
 	if isReplaced {
 		addToCounter(r, "queued", 1, rec)
 	}
 }
 
-func tellFinished(r *Rules, c *Command, rec *engine.Recorder) {
+func recordTaskFinished(r *Rules, c *Command, rec *engine.Recorder) {
 	addToCounter(r, "queued", -1, rec)
 	addToCounter(r, "success", 1, rec)
-	rec.Log(r.Name(), engine.Info, "ReplicationSupervisor", "Successful DONE %s", c.loggedTask())
+	rec.Log(r.Name(), engine.Info, "ReplicationSupervisor", "Successful DONE %s", c.taskTextForLog())
 }

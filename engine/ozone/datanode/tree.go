@@ -58,8 +58,8 @@ func (t Tree) Leaf(chunk int8) string {
 	return "absent"
 }
 
-// treeDiff is what a replica is to pull from a peer, by their two trees
-// (ContainerDiffReport).
+// A treeDiff lists the blocks and chunks that a replica must pull from a peer, according to their
+// two trees (ContainerDiffReport).
 type treeDiff struct {
 	missingBlocks   indexSet // blocks that only the peer lists, with all it lists of them
 	missingChunks   indexSet // chunks to pull, of those blocks and of others

@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// Version is what code a datanode runs, as the mechanisms in which versions
-// differ.
+// A Version selects the supervisor code that a datanode runs. Each field is one mechanism in which
+// versions differ.
 type Version struct {
 	// ChecksTerm means that a task that gets a thread is dropped if its term is older than
 	// the datanode's (TaskRunner.run, since HDDS-7620).
@@ -22,7 +22,7 @@ type Version struct {
 	KeepsEqual bool
 }
 
-// Rules is what stays the same while a datanode runs.
+// Rules holds the configuration of a datanode, which does not change in a run.
 type Rules struct {
 	Number  int8 // 1 is d1
 	Version Version

@@ -13,9 +13,9 @@ import (
 // Deprecated: nothing shows the note of a panel.
 func (d *Datanode) Note(r *Rules) string {
 	if d.Term == 0 {
-		return "term unknown · " + d.threadUse(r)
+		return "term unknown · " + d.describeBusyThreads(r)
 	}
-	return fmt.Sprintf("term %d · %s", d.Term, d.threadUse(r))
+	return fmt.Sprintf("term %d · %s", d.Term, d.describeBusyThreads(r))
 }
 
 // PlaceCells show the term and where the commands are. now is the minute of the

@@ -2,7 +2,7 @@ package ha
 
 import "interleave/engine"
 
-// Status is how far an OM is with the installation of a checkpoint.
+// A Status is the progress of an OM in the installation of a checkpoint.
 type Status int8
 
 // The statuses. Ratis calls a result that is null SNAPSHOT_UNAVAILABLE.

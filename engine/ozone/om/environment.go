@@ -62,7 +62,7 @@ func (o *OM) BlocksCrash(r *Rules) engine.Reason { return o.blocksUnlessUp(r) }
 // Crash loses what is volatile: caches, buffers, the wait, and the answers of
 // entries that are not flushed, which will be run again.
 func (o *OM) Crash() {
-	o.loseMemory()
+	o.dropVolatileState()
 	o.Process = Down
 }
 
@@ -76,12 +76,12 @@ func (o *OM) BlocksRestart(r *Rules) engine.Reason {
 
 // Restart starts the process from RocksDB.
 func (o *OM) Restart() {
-	o.loseMemory()
+	o.dropVolatileState()
 	o.Process = Up
 }
 
-// loseMemory drops all that is not in RocksDB, as the end of the process does.
-func (o *OM) loseMemory() {
+// dropVolatileState drops all that is not in RocksDB, as the end of the process does.
+func (o *OM) dropVolatileState() {
 	for i := o.Flushed + 1; i < MaxLog; i++ {
 		o.Answers[i] = NoAnswer
 	}

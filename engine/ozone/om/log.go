@@ -8,7 +8,7 @@ const (
 	MaxKeys = 2 // keys of a table
 )
 
-// Op is what a log entry asks for.
+// An Op is the kind of request in a log entry.
 type Op int8
 
 // The requests.

@@ -2,7 +2,7 @@ package om
 
 import "interleave/engine/ozone/raft"
 
-// Status is what an OM says of its own leadership.
+// A Status is the leader status that an OM reports.
 type Status int8
 
 // The statuses (OzoneManagerRatisServer.RaftServerStatus).

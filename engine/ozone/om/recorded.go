@@ -98,13 +98,13 @@ func (r *Recorded) BlocksTake(f *Flow) engine.Reason {
 func (r *Recorded) Take(rule SnapshotRule) {
 	r.Taking, r.Read = true, r.SnapshotIndex()
 	if rule == SnapshotCompares {
-		r.dropReadUnlessHigher()
+		r.skipSnapshotWriteUnlessHigher()
 	}
 }
 
-// dropReadUnlessHigher makes the snapshot write nothing, unless what it has read is above the
-// transaction index.
-func (r *Recorded) dropReadUnlessHigher() {
+// skipSnapshotWriteUnlessHigher makes the snapshot write nothing, unless what it has read is above
+// the transaction index.
+func (r *Recorded) skipSnapshotWriteUnlessHigher() {
 	if r.Index >= r.Read {
 		r.Read = Kept
 	}
@@ -121,7 +121,7 @@ func (r *Recorded) BlocksWrite(f *Flow) engine.Reason {
 // Write ends a Ratis snapshot: it writes the index that it has read.
 func (r *Recorded) Write(rule SnapshotRule) {
 	if rule == SnapshotOrdered { // the fix of HDDS-16092
-		r.dropReadUnlessHigher()
+		r.skipSnapshotWriteUnlessHigher()
 	}
 	if r.Read != Kept {
 		r.Index = r.Read
@@ -132,6 +132,6 @@ func (r *Recorded) Write(rule SnapshotRule) {
 // Stop loses what is not in RocksDB. The log is applied again from where the
 // database says that it ends (OzoneManagerStateMachine.loadSnapshotInfoFromDB).
 func (r *Recorded) Stop() {
-	r.Pipeline = pipelineAfter(r.Index)
+	r.Pipeline = idlePipelineAt(r.Index)
 	r.Taking, r.Read, r.Taken = false, 0, r.Index
 }

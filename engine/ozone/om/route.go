@@ -19,7 +19,7 @@ func (m Mode) String() string {
 	return [...]string{"no hint", "DEFAULT", "LINEARIZABLE_LEADER_ONLY", "LINEARIZABLE_ALLOW_FOLLOWER", "LOCAL_LEASE"}[m]
 }
 
-// Way is what an OM does with a read when it arrives.
+// A Way says how an OM handles a read when it arrives.
 type Way int8
 
 // The ways.
@@ -60,11 +60,11 @@ func (o ReadOptions) Route(v *Readiness, m Mode, s Status) Way {
 			return Local
 		}
 	}
-	return ifReady(s, Local)
+	return rejectUnlessReady(s, Local)
 }
 
-// ifReady returns w for a ready leader, and otherwise the rejection that fits the status.
-func ifReady(s Status, w Way) Way {
+// rejectUnlessReady returns w for a ready leader, and otherwise the rejection that fits the status.
+func rejectUnlessReady(s Status, w Way) Way {
 	switch s {
 	case LeaderReady:
 		return w
@@ -79,7 +79,7 @@ func (o ReadOptions) routeWithoutHint(s Status) Way {
 		return Ratis
 	}
 	if o.Skip {
-		return ifReady(s, Local)
+		return rejectUnlessReady(s, Local)
 	}
 	return o.routeLeaderOnly(s)
 }
@@ -88,15 +88,15 @@ func (o ReadOptions) routeWithoutHint(s Status) Way {
 // Ratis queries at once, which is the same as a local answer.
 func (o ReadOptions) routeLeaderOnly(s Status) Way {
 	if o.Linearizable {
-		return ifReady(s, Ratis)
+		return rejectUnlessReady(s, Ratis)
 	}
-	return ifReady(s, Local)
+	return rejectUnlessReady(s, Local)
 }
 
 func (o ReadOptions) routeAllowFollower(v *Readiness, s Status) Way {
 	switch {
 	case s == LeaderReady && o.Skip, !o.Linearizable:
-		return ifReady(s, Local)
+		return rejectUnlessReady(s, Local)
 	case s == LeaderNotReady && v.RejectsFollowerRead:
 		return RejectNotReady
 	}

@@ -64,7 +64,7 @@ func (e Entry) shortName() string {
 func (o *OM) QueuePlaces(r *Rules, rows int) []scene.Place {
 	d := Drawing(r.Name())
 	look, hint := scene.Memory, ""
-	if why := o.flushObstacle(r); why != "" {
+	if why := o.flushBlockedLabel(r); why != "" {
 		look, hint = scene.Held, why
 	}
 	flushing := d.Queue(PlaceFlushing, "Flush", "buffer/ready", look, indexRange(o.Flushed+1, o.Swapped))
@@ -81,8 +81,9 @@ func (o *OM) QueuePlaces(r *Rules, rows int) []scene.Place {
 	return places
 }
 
-// flushObstacle says in a word why the flush thread does not go on. It is empty if it can.
-func (o *OM) flushObstacle(r *Rules) string {
+// flushBlockedLabel returns a word for why the flush thread does not go on, such as "paused", or ""
+// if it can.
+func (o *OM) flushBlockedLabel(r *Rules) string {
 	switch {
 	case o.Process == Terminated:
 		return "failed"

@@ -1,6 +1,6 @@
 package om
 
-// Row is what a key holds in RocksDB or in a table cache.
+// A Row is the value of a key in RocksDB or in a table cache.
 type Row int8
 
 // The rows. Their meaning belongs to the table: a snapshot is Active or
@@ -14,7 +14,7 @@ const (
 	deleteMarker Row = -1 // a cached null value: the key is deleted
 )
 
-// Cached is what a table cache has for one key. The zero value is no entry.
+// Cached is the entry of a table cache for one key. The zero value is no entry.
 type Cached struct {
 	Row   Row
 	Epoch int8 // index of the log entry that wrote it; 0: loaded from RocksDB

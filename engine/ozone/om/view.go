@@ -215,8 +215,8 @@ func (o *OM) bufferCells(r *Rules) []engine.Cell {
 		from = to + 1
 	}
 	return []engine.Cell{
-		{Key: "current", Label: "waits to be flushed", Value: listValue(joinIndexes(o.Swapped+1, o.Applied)), List: true},
-		{Key: "ready", Label: "is being flushed", Value: listValue(strings.Join(batches, " / ")), List: true},
+		{Key: "current", Label: "waits to be flushed", Value: listOrEmptyText(joinIndexes(o.Swapped+1, o.Applied)), List: true},
+		{Key: "ready", Label: "is being flushed", Value: listOrEmptyText(strings.Join(batches, " / ")), List: true},
 		{Key: "paused", Label: "flush thread is paused", Value: yesOrNo(o.Paused)},
 	}
 }
@@ -228,7 +228,7 @@ func (o *OM) evictQueueValue() string {
 		batches = append(batches, joinIndexes(from, to))
 		from = to + 1
 	}
-	return listValue(strings.Join(batches, " / "))
+	return listOrEmptyText(strings.Join(batches, " / "))
 }
 
 func (o *OM) processCells(r *Rules, last int8, role string) []engine.Cell {
@@ -249,7 +249,7 @@ func (o *OM) processCells(r *Rules, last int8, role string) []engine.Cell {
 		{Key: "role", Label: "role", Value: role, Says: strings.ToLower(role)},
 		{Key: "applied", Label: "applied", Value: strconv.Itoa(int(o.Applied)), Says: engine.Through(int(o.Applied))},
 		{Key: "flushed", Label: "flushed", Value: strconv.Itoa(int(o.Flushed)), Says: engine.Through(int(o.Flushed))},
-		{Key: "execution-queue", Label: "entries still to apply", Value: listValue(joinIndexes(begun+1, last)), List: true},
+		{Key: "execution-queue", Label: "entries still to apply", Value: listOrEmptyText(joinIndexes(begun+1, last)), List: true},
 		{Key: "reader", Label: "snapshot that a client reads", Value: reader},
 	}
 }
@@ -263,7 +263,7 @@ func joinIndexes(from, to int8) string {
 	return strings.Join(all, " ")
 }
 
-func listValue(members string) string {
+func listOrEmptyText(members string) string {
 	if members == "" {
 		return "empty"
 	}

@@ -6,7 +6,7 @@ const (
 	MaxLog     = 12
 )
 
-// Role is what a member is in its term.
+// A Role is the Raft role of a member in its current term.
 type Role int8
 
 // The roles.

@@ -66,13 +66,13 @@ func (r *Ring) BlocksCommit(l int8) engine.Reason {
 	}
 	first := n.Commit + 1
 	if own := r.firstUncommittedOfTerm(l); own > first {
-		return engine.Because("only {1} of {2} OMs have entry {0}, the leader's startup entry", int(own), r.membersWith(l, own).Len(), n.Members().Len())
+		return engine.Because("only {1} of {2} OMs have entry {0}, the leader's startup entry", int(own), r.membersHoldingEntry(l, own).Len(), n.Members().Len())
 	}
-	return engine.Because("only {1} of {2} OMs have entry {0}", int(first), r.membersWith(l, first).Len(), n.Members().Len())
+	return engine.Because("only {1} of {2} OMs have entry {0}", int(first), r.membersHoldingEntry(l, first).Len(), n.Members().Len())
 }
 
-// membersWith returns the members of the leader's ring whose logs have its entry i.
-func (r *Ring) membersWith(l, i int8) Peers {
+// membersHoldingEntry returns the members of the leader's ring whose logs have its entry i.
+func (r *Ring) membersHoldingEntry(l, i int8) Peers {
 	held := Only(l)
 	for k := range r {
 		if n := int8(k); n != l && r.Match(l, n) >= i {
@@ -87,7 +87,7 @@ func (r *Ring) membersWith(l, i int8) Peers {
 func (r *Ring) lastCommittable(l int8) int8 {
 	n := &r[l]
 	for i := n.Last; i > n.Commit; i-- {
-		if n.At(i).Term == n.Term && n.Quorum(r.membersWith(l, i)) {
+		if n.At(i).Term == n.Term && n.Quorum(r.membersHoldingEntry(l, i)) {
 			return i
 		}
 	}

@@ -3,10 +3,13 @@ package terms
 import "slices"
 
 // All lists the terms by their names.
-func All() []Term { return slices.Concat(ofBoth(), ofManager(), ofStorage()) }
+func All() []Term {
+	return slices.Concat(replicationTerms(), ozoneManagerTerms(), datanodeAndSCMTerms())
+}
 
-// ofBoth are words of replication, which any reader of a report needs.
-func ofBoth() []Term {
+// replicationTerms returns the terms of replication, which any reader of a
+// report needs.
+func replicationTerms() []Term {
 	return []Term{
 		{"Apply", "To execute a committed log entry on one replica, in log order; on an OM this changes the table cache, not yet the disk.", "OzoneManagerStateMachine"},
 		{"Checkpoint", "A copy of a whole RocksDB at one moment, which a replica that is far behind installs in place of the log entries it has missed.", "OmRatisSnapshotProvider"},
@@ -26,8 +29,8 @@ func ofBoth() []Term {
 	}
 }
 
-// ofManager are words of the Ozone Manager.
-func ofManager() []Term {
+// ozoneManagerTerms returns the terms of the Ozone Manager.
+func ozoneManagerTerms() []Term {
 	return []Term{
 		{"Applied index", "The index, kept in memory, through which an OM tells Ratis that it has applied the log; it advances just after each flush.", ""},
 		{"Apply queue", "Where committed writes wait for the one thread of an OM that applies them; Ratis counts a write as applied once it is queued.", ""},
@@ -52,8 +55,9 @@ func ofManager() []Term {
 	}
 }
 
-// ofStorage are words of datanodes and of the Storage Container Manager.
-func ofStorage() []Term {
+// datanodeAndSCMTerms returns the terms of datanodes and of the Storage
+// Container Manager.
+func datanodeAndSCMTerms() []Term {
 	return []Term{
 		{"BCSID", "Block commit sequence ID: the log index of the newest commit in a block or a container replica, taken to mean that it has all earlier ones.", "BlockData"},
 		{"Block", "A part of a key's data, stored in one container as a list of chunks.", "BlockData"},

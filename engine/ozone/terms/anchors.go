@@ -5,6 +5,6 @@ import _ "embed"
 //go:embed anchors.txt
 var anchors string
 
-// Anchors is where the classes of the terms are in Ozone's and Ratis' source, in
-// the form of engine/anchor.
+// Anchors lists the places of the terms' classes in Ozone's and Ratis' source,
+// in the format of package anchor.
 func Anchors() string { return anchors }

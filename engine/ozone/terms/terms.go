@@ -15,7 +15,8 @@ type Term struct {
 // Key names the term in an address: "double-buffer".
 func (t Term) Key() string { return strings.ReplaceAll(strings.ToLower(t.Name), " ", "-") }
 
-// Find gives a term by its name, whatever its capitals.
+// Find returns the term with a name, in any case of letters, or false if there
+// is none.
 func Find(name string) (Term, bool) {
 	for _, t := range All() {
 		if strings.EqualFold(t.Name, name) {

@@ -133,7 +133,7 @@ func pairSequenceMembers(before, after []value.Value) []memberPair {
 
 // pathSelector returns what a path appends for a member of a value: ".term", "[s2]", or nothing in
 // a set.
-func (c *cast) pathSelector(parent value.Value, m memberPair) string {
+func (c *processLayout) pathSelector(parent value.Value, m memberPair) string {
 	switch {
 	case m.key.Kind == value.None:
 		return ""
@@ -144,7 +144,7 @@ func (c *cast) pathSelector(parent value.Value, m memberPair) string {
 }
 
 // appendEdits appends the smallest changes inside a value, each with its path.
-func (c *cast) appendEdits(edits []scene.Edit, at scene.Edit, m memberPair) []scene.Edit {
+func (c *processLayout) appendEdits(edits []scene.Edit, at scene.Edit, m memberPair) []scene.Edit {
 	switch at.Change = m.changeKind(); at.Change {
 	case scene.Unchanged:
 		return edits

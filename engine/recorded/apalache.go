@@ -20,28 +20,29 @@ func (t *Trace) findApalacheLoop() {
 		}
 		for _, v := range last.Vars {
 			if strings.HasPrefix(v.Name, "__") {
-				t.addHelper(v.Name)
+				t.markHelperVariable(v.Name)
 			}
 		}
 		entered := slices.IndexFunc(t.States, func(s State) bool {
 			return slices.ContainsFunc(s.Vars, func(v Var) bool { return isFlag(v) && v.Value.Text == "TRUE" })
 		})
 		if entered > 0 && t.Ends == Stopped && t.sameValues(t.States[entered-1], last) {
-			t.closeLoop(entered - 1)
+			t.turnLastStateIntoLoop(entered - 1)
 			t.Finding = Finding{Kind: Property}
 		}
 	}
 }
 
-func (t *Trace) addHelper(name string) {
+func (t *Trace) markHelperVariable(name string) {
 	if t.helpers == nil {
 		t.helpers = map[string]bool{}
 	}
 	t.helpers[name] = true
 }
 
-// closeLoop turns the last state, which repeats the one at position start, into the step back.
-func (t *Trace) closeLoop(start int) {
+// turnLastStateIntoLoop turns the last state, which repeats the one at position start, into the
+// step back.
+func (t *Trace) turnLastStateIntoLoop(start int) {
 	last := len(t.States) - 1
 	t.Ends, t.Loop, t.Back, t.States = Looping, start, t.States[last].Action, t.States[:last]
 }

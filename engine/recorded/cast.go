@@ -18,28 +18,28 @@ const (
 	maxCandidates       = 256 // sets of keys
 )
 
-// cast is the best guess at the processes of a file and at the variables that carry their
-// messages. It decides the cells, the drawing and the messages of every output.
-type cast struct {
+// A processLayout is the best guess at the processes of a file and at the variables that carry
+// their messages. It decides the cells, the drawing and the messages of every output.
+type processLayout struct {
 	processSet
 	*naming
-	trace    *Trace // with wrappers unpacked
-	wrappers wrappers
-	ends     endFieldNames
-	former   processSet              // the processes of the cells in revisions 1 and 2
-	frame    func() string           // see measureSVGFrame
-	parts    map[trackedValue]bool   // the variables that each process has; empty for a log with processes
-	owners   map[string]bool         // the processes that have any
-	indexes  map[string]bool         // the variables whose keys are slots or rounds
-	promoted map[string]bool         // the processes of a second kind, which up to revision 3 were keys of shared cells
-	channels map[string]*channel     // by variable
-	forms    func() map[string]*form // by variable; computed when the first state is drawn
+	trace           *Trace // with wrappers unpacked
+	wrappers        wrappers
+	ends            endFieldNames
+	legacyProcesses processSet              // the processes of the cells in revisions 1 and 2
+	svgFrame        func() string           // see measureSVGFrame
+	parts           map[trackedValue]bool   // the variables that each process has; empty for a log with processes
+	owners          map[string]bool         // the processes that have any
+	indexes         map[string]bool         // the variables whose keys are slots or rounds
+	promoted        map[string]bool         // the processes of a second kind, which up to revision 3 were keys of shared cells
+	channels        map[string]*channel     // by variable
+	forms           func() map[string]*form // by variable; computed when the first state is drawn
 }
 
-// newCast finds the processes of a trace. chosen is the variable whose keys a reader has made the
-// processes, "none", or empty.
-func newCast(t *Trace, chosen string) *cast {
-	c := &cast{wrappers: findWrappers(t, chosen), ends: t.endFields(), channels: map[string]*channel{}}
+// newProcessLayout finds the processes of a trace. chosen is the variable whose keys a reader has
+// made the processes, "none", or empty.
+func newProcessLayout(t *Trace, chosen string) *processLayout {
+	c := &processLayout{wrappers: findWrappers(t, chosen), ends: t.endFields(), channels: map[string]*channel{}}
 	c.trace = c.wrappers.unpackTrace(t)
 	switch {
 	case chosen == "none" || t.namesProcesses():
@@ -58,31 +58,31 @@ func newCast(t *Trace, chosen string) *cast {
 		}
 		c.findChannels()
 	}
-	c.former = c.formerProcessSet(t, chosen)
-	c.forms, c.frame = sync.OnceValue(c.measureForms), sync.OnceValue(c.trace.measureSVGFrame)
+	c.legacyProcesses = c.legacyProcessSet(t, chosen)
+	c.forms, c.svgFrame = sync.OnceValue(c.measureForms), sync.OnceValue(c.trace.measureSVGFrame)
 	return c
 }
 
 // addSilentProcesses adds processes of a log that have no line of their own.
-func (c *cast) addSilentProcesses(names []string) {
+func (c *processLayout) addSilentProcesses(names []string) {
 	for _, name := range names {
-		c.at[name], c.names = len(c.names), append(slices.Clip(c.names), name)
+		c.positions[name], c.names = len(c.names), append(slices.Clip(c.names), name)
 	}
 }
 
 // isSilentProcess reports whether a process has no values, and only occurs in messages.
-func (c *cast) isSilentProcess(name string) bool {
+func (c *processLayout) isSilentProcess(name string) bool {
 	if c.trace.namesProcesses() {
-		return c.at[name] >= len(c.trace.journal.processes)
+		return c.positions[name] >= len(c.trace.journal.processes)
 	}
 	return !c.owners[name]
 }
 
 // findProcessVariables records which variables each process has a part of.
-func (c *cast) findProcessVariables() {
+func (c *processLayout) findProcessVariables() {
 	c.parts, c.owners = map[trackedValue]bool{}, map[string]bool{}
 	for i, v := range c.trace.States[0].Vars {
-		if !c.of[v.Name] {
+		if !c.isPerProcess[v.Name] {
 			continue
 		}
 		for _, process := range c.trace.keys[i] {
@@ -91,16 +91,16 @@ func (c *cast) findProcessVariables() {
 	}
 }
 
-// newCastFinder returns a function that finds the cast for a choice of the reader. It remembers the
-// guess.
-func newCastFinder(t *Trace) func(chosen string) *cast {
-	guess := newCast(t, "")
+// newProcessLayoutFinder returns a function that finds the process layout for a choice of the
+// reader. It remembers the guess.
+func newProcessLayoutFinder(t *Trace) func(chosen string) *processLayout {
+	guess := newProcessLayout(t, "")
 	guess.naming = newNaming(t, guess)
-	return func(chosen string) *cast {
+	return func(chosen string) *processLayout {
 		if chosen == "" {
 			return guess
 		}
-		c := newCast(t, chosen)
+		c := newProcessLayout(t, chosen)
 		c.naming = guess.naming
 		return c
 	}
@@ -160,7 +160,7 @@ func (t *Trace) guessProcesses(indexes, promoted map[string]bool) (names []strin
 			}
 		}
 	}
-	silent := slices.DeleteFunc(slices.Sorted(maps.Keys(e.ends)), func(name string) bool { return known[name] || isNumber(name) || isNobody(name) })
+	silent := slices.DeleteFunc(slices.Sorted(maps.Keys(e.ends)), func(name string) bool { return known[name] || isNumber(name) || isPlaceholderName(name) })
 	if len(silent) <= maxSilentProcesses {
 		names = append(names, silent...)
 	}
@@ -234,7 +234,7 @@ func (t *Trace) assignVariablesToProcesses(names []string, pick string) processS
 		if fits && v.Value.Kind == value.Sequence && len(t.keys[i]) < numbers { // it may as well be a tuple
 			fits = pc >= 0 && t.changesOnlyWithPC(i, pc)
 		}
-		l.of[v.Name] = fits
+		l.isPerProcess[v.Name] = fits
 	}
 	return l
 }
@@ -286,7 +286,7 @@ func differOnlyInNumber(names []string) bool {
 
 func isNumber(name string) bool { return name != "" && strings.Trim(name, "-0123456789") == "" }
 
-// isNobody reports whether a name stands for no process in particular.
-func isNobody(name string) bool {
+// isPlaceholderName reports whether a name stands for no process in particular.
+func isPlaceholderName(name string) bool {
 	return slices.Contains([]string{"", "nil", "null", "none", "all", "any", "*", "broadcast", shared}, strings.ToLower(name))
 }

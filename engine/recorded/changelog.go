@@ -16,7 +16,7 @@ type trackedValue struct{ variable, process, field string }
 type changeLog map[trackedValue][]int
 
 // addStep records the changes of a step. Steps must be added in ascending order.
-func (log changeLog) addStep(c *cast, step int, changes []change) {
+func (log changeLog) addStep(c *processLayout, step int, changes []change) {
 	note := func(s trackedValue) {
 		if steps := log[s]; len(steps) == 0 || steps[len(steps)-1] != step {
 			log[s] = append(steps, step)
@@ -33,11 +33,11 @@ func (log changeLog) addStep(c *cast, step int, changes []change) {
 	for _, change := range changes {
 		switch ch := c.channels[change.name]; {
 		case ch != nil:
-			came, went := c.addedAndRemovedLetters(ch, change)
-			for _, l := range slices.Concat(came, went, c.newlyLostLetters(ch, change)) {
+			came, went := c.addedAndRemovedMessages(ch, change)
+			for _, l := range slices.Concat(came, went, c.newlyLostMessages(ch, change)) {
 				note(trackedValue{variable: change.name, process: ch.holdingProcess(l)})
 			}
-		case c.of[change.name]:
+		case c.isPerProcess[change.name]:
 			for _, part := range changedParts(change.before, change.after) {
 				noteFields(trackedValue{variable: change.name, process: part.name}, part)
 			}
@@ -61,7 +61,7 @@ func (log changeLog) lastChange(s trackedValue, upTo int) int {
 const maxLookBack = 200
 
 // recentChangeLog returns the recent changes of the run that has led to the state that is drawn.
-func recentChangeLog(c *cast, context scene.Context, changes func(from, to int) []change) changeLog {
+func recentChangeLog(c *processLayout, context scene.Context, changes func(from, to int) []change) changeLog {
 	log := changeLog{}
 	for step := max(1, context.Step-maxLookBack); step <= context.Step; step++ {
 		log.addStep(c, step, changes(stateIndexAt(context, step-1), stateIndexAt(context, step)))

@@ -37,8 +37,9 @@ type channel struct {
 	marksLosses bool            // it is a bag with negative counts
 }
 
-// letter is a message in a channel. Its sender or receiver is empty if the value does not tell.
-type letter struct {
+// A channelMessage is a message in a channel. Its sender or receiver is empty if the value does not
+// name it.
+type channelMessage struct {
 	from, to string
 	body     value.Value
 	copies   int
@@ -52,13 +53,13 @@ const (
 	spentMark = "no copy left"
 )
 
-// removeMarkedLetters deletes the entries that stand for no message.
-func removeMarkedLetters(entries []letter) []letter {
-	return slices.DeleteFunc(entries, func(l letter) bool { return l.mark != "" })
+// removeNonMessages deletes the entries that stand for no message.
+func removeNonMessages(entries []channelMessage) []channelMessage {
+	return slices.DeleteFunc(entries, func(l channelMessage) bool { return l.mark != "" })
 }
 
 // id returns a text that is the same for equal messages, in any channel.
-func (l letter) id() string { return l.from + "\n" + l.to + "\n" + l.body.String() }
+func (l channelMessage) id() string { return l.from + "\n" + l.to + "\n" + l.body.String() }
 
 // findMessageField returns the first field of a message that has one of the names, where a usual
 // name of an end beats a guessed one. It also looks into the content of a variant and into a
@@ -126,13 +127,13 @@ func visitRecords(v value.Value, depth int, visit func(value.Value)) {
 }
 
 // findChannels finds the variables that hold messages.
-func (c *cast) findChannels() {
+func (c *processLayout) findChannels() {
 	for i, v := range c.trace.States[0].Vars {
 		for keys := 2; keys >= 0; keys-- {
 			ch := &channel{keys: keys, holders: map[string]bool{}}
 			ch.reversed = keys == 1 && outboxName.MatchString(v.Name) || keys == 2 && strings.Contains(strings.ToLower(v.Name), "inbox")
 			hasPairs := keys == 2 && len(v.Value.Keys) > 0 && v.Value.Keys[0].Kind == value.Sequence
-			if (keys > 0) == (c.of[v.Name] || hasPairs) && c.surveyChannel(ch, i) {
+			if (keys > 0) == (c.isPerProcess[v.Name] || hasPairs) && c.holdsMessagesThroughout(ch, i) {
 				c.channels[v.Name] = ch
 				break
 			}
@@ -144,18 +145,18 @@ func (c *cast) findChannels() {
 	c.assignChannelRoles()
 }
 
-// surveyChannel reports whether a variable has the shape of a channel in every state, and holds
-// messages. It records in ch who holds them and whether any is ever taken.
-func (c *cast) surveyChannel(ch *channel, variable int) bool {
+// holdsMessagesThroughout reports whether a variable has the shape of a channel in every state, and
+// holds messages. It records in ch who holds them and whether any is ever taken.
+func (c *processLayout) holdsMessagesThroughout(ch *channel, variable int) bool {
 	first := c.trace.States[0].Vars[variable]
 	isNamed := networkName.MatchString(first.Name) || ch.keys > 0 && queueName.MatchString(first.Name)
 	fits, holdsMessages, changes := true, false, false
-	var last []letter
+	var last []channelMessage
 	ch.keepsAll, ch.hasSets = true, ch.keys == 0 && (first.Value.Kind == value.Set || hasRecordSetPerKey(first.Value))
 	c.trace.eachValue(variable, func(v value.Value) {
-		var letters []letter
+		var letters []channelMessage
 		if fits {
-			letters, fits = c.lettersAndMarksIn(ch, v)
+			letters, fits = c.entriesInChannel(ch, v)
 		}
 		for _, l := range letters {
 			_, hasType := findMessageField(l.body, typeFields)
@@ -163,25 +164,25 @@ func (c *cast) surveyChannel(ch *channel, variable int) bool {
 			holdsMessages = holdsMessages || isNamed || hasEnd || hasType && ch.keys == 2
 			ch.holders[ch.holdingProcess(l)], ch.marksLosses = true, ch.marksLosses || l.mark == lostMark
 		}
-		letters = removeMarkedLetters(letters)
-		ch.keepsAll = ch.keepsAll && (c.trace.sampled || len(subtractLetters(last, letters)) == 0)
+		letters = removeNonMessages(letters)
+		ch.keepsAll = ch.keepsAll && (c.trace.sampled || len(subtractMessages(last, letters)) == 0)
 		changes, last = changes || !v.Equal(first.Value), letters
 	})
 	return fits && holdsMessages && (changes || isNamed)
 }
 
 // orientTwoKeyChannels reverses the channels with two keys that are filled by the second one.
-func (c *cast) orientTwoKeyChannels() {
+func (c *processLayout) orientTwoKeyChannels() {
 	votes := map[*channel]int{}
 	for i := 1; i < len(c.trace.States) && len(c.channels) > 0; i++ {
 		changes := c.trace.changesBetween(i-1, i)
-		actor := c.actingProcess(c.withoutChannels(changes), c.trace.States[i].Action)
+		actor := c.actingProcess(c.withoutChannelChanges(changes), c.trace.States[i].Action)
 		for _, change := range changes {
 			ch := c.channels[change.name]
 			if ch == nil || ch.keys != 2 {
 				continue
 			}
-			came, _ := c.addedAndRemovedLetters(ch, change)
+			came, _ := c.addedAndRemovedMessages(ch, change)
 			for _, l := range came {
 				if l.to == actor && l.from != actor {
 					votes[ch]++
@@ -194,27 +195,27 @@ func (c *cast) orientTwoKeyChannels() {
 	for i, v := range c.trace.States[0].Vars {
 		if ch := c.channels[v.Name]; votes[ch] > 0 {
 			ch.reversed, ch.holders = !ch.reversed, map[string]bool{}
-			c.surveyChannel(ch, i)
+			c.holdsMessagesThroughout(ch, i)
 		}
 	}
 }
 
-func (c *cast) withoutChannels(changes []change) []change {
+func (c *processLayout) withoutChannelChanges(changes []change) []change {
 	return slices.DeleteFunc(slices.Clone(changes), func(change change) bool { return c.channels[change.name] != nil })
 }
 
-// lettersIn lists the messages in a value of a channel. It returns false if the value has another
-// shape.
-func (c *cast) lettersIn(ch *channel, v value.Value) ([]letter, bool) {
-	all, ok := c.lettersAndMarksIn(ch, v)
-	return removeMarkedLetters(all), ok
+// messagesInChannel lists the messages in a value of a channel. It returns false if the value has
+// another shape.
+func (c *processLayout) messagesInChannel(ch *channel, v value.Value) ([]channelMessage, bool) {
+	all, ok := c.entriesInChannel(ch, v)
+	return removeNonMessages(all), ok
 }
 
-// lettersAndMarksIn is like lettersIn, but includes the entries of a bag whose count is not
+// entriesInChannel is like messagesInChannel, but includes the entries of a bag whose count is not
 // positive.
-func (c *cast) lettersAndMarksIn(ch *channel, v value.Value) ([]letter, bool) {
-	var all []letter
-	ok := c.collectLetters(ch, v, nil, &all)
+func (c *processLayout) entriesInChannel(ch *channel, v value.Value) ([]channelMessage, bool) {
+	var all []channelMessage
+	ok := c.collectMessages(ch, v, nil, &all)
 	return all, ok
 }
 
@@ -226,14 +227,14 @@ func hasRecordSetPerKey(v value.Value) bool {
 	})
 }
 
-// collectLetters appends to all the messages in v, which is reached through keys. It returns false
+// collectMessages appends to all the messages in v, which is reached through keys. It returns false
 // if v does not have the shape of the channel.
-func (c *cast) collectLetters(ch *channel, v value.Value, keys []string, all *[]letter) bool {
+func (c *processLayout) collectMessages(ch *channel, v value.Value, keys []string, all *[]channelMessage) bool {
 	switch {
 	case v.Kind == value.None:
 		return true
 	case len(keys) >= ch.keys:
-		return len(keys) == ch.keys && c.collectLettersOfRoute(ch, v, ch.routeFromKeys(keys), all)
+		return len(keys) == ch.keys && c.collectMessagesOfRoute(ch, v, ch.routeFromKeys(keys), all)
 	case !v.HasMembers() || v.Kind == value.Set || len(keys) > 0 && v.Kind == value.Sequence && len(v.Items) < 2:
 		return false
 	}
@@ -242,19 +243,19 @@ func (c *cast) collectLetters(ch *channel, v value.Value, keys []string, all *[]
 		if v.Kind == value.Map && len(v.Keys[i].Items) == 2 {
 			more = []string{v.Keys[i].Items[0].Name(), v.Keys[i].Items[1].Name()}
 		}
-		if !c.has(more[0]) || !c.has(more[len(more)-1]) || !c.collectLetters(ch, item, slices.Concat(keys, more), all) {
+		if !c.has(more[0]) || !c.has(more[len(more)-1]) || !c.collectMessages(ch, item, slices.Concat(keys, more), all) {
 			return false
 		}
 	}
 	return true
 }
 
-func (c *cast) collectLettersOfRoute(ch *channel, v value.Value, route letter, all *[]letter) bool {
+func (c *processLayout) collectMessagesOfRoute(ch *channel, v value.Value, route channelMessage, all *[]channelMessage) bool {
 	if hasRecordSetPerKey(v) && !c.isKeyedByProcesses(v) && (v.Kind != value.Map || isNumber(v.PartName(0)) || !c.has(v.PartName(0))) {
 		for i, item := range v.Items {
 			inner := route
 			inner.selector += v.Selector(i)
-			c.collectLettersOfRoute(ch, item, inner, all)
+			c.collectMessagesOfRoute(ch, item, inner, all)
 		}
 		return true
 	}
@@ -290,9 +291,10 @@ func (c *cast) collectLettersOfRoute(ch *channel, v value.Value, route letter, a
 	return true
 }
 
-// routeFromKeys returns a letter with the ends that the keys of its collection give it.
-func (ch *channel) routeFromKeys(keys []string) letter {
-	var l letter
+// routeFromKeys returns a message without content, whose sender and receiver come from the keys of
+// its collection.
+func (ch *channel) routeFromKeys(keys []string) channelMessage {
+	var l channelMessage
 	for _, name := range keys {
 		l.from, l.to, l.selector = l.to, name, l.selector+"["+name+"]"
 	}
@@ -303,7 +305,7 @@ func (ch *channel) routeFromKeys(keys []string) letter {
 }
 
 // processesInFields returns the processes that a message names in one of the fields.
-func (c *cast) processesInFields(message value.Value, fields []string) []string {
+func (c *processLayout) processesInFields(message value.Value, fields []string) []string {
 	field, ok := findMessageField(message, fields)
 	members := field.Items
 	if ok && field.Kind != value.Set {

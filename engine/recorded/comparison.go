@@ -19,13 +19,13 @@ const (
 )
 
 // mayOverflowWindow reports whether the nodes may be higher than a window in some step.
-func (c *cast) mayOverflowWindow() bool {
+func (c *processLayout) mayOverflowWindow() bool {
 	own, shared := 0, 0
 	for name, f := range c.forms() {
 		switch {
 		case c.channels[name] != nil: // a message may take two lines
 			own += 2 + 2*min(f.longest, maxOpenLines)
-		case c.of[name]:
+		case c.isPerProcess[name]:
 			own += f.estimateLines()
 		default:
 			shared += f.estimateLines()
@@ -68,7 +68,7 @@ func (d *drawing) comparisonTable(changes []change) *scene.Comparison {
 			continue
 		}
 		parts := []memberPair{{before: before, after: after}}
-		if d.of[name] {
+		if d.isPerProcess[name] {
 			was, is := d.splitByProcess(before), d.splitByProcess(after)
 			parts = nil
 			for _, at := range columns {
@@ -78,7 +78,7 @@ func (d *drawing) comparisonTable(changes []change) *scene.Comparison {
 		rows := d.appendComparedRows(nil, name, parts)
 		table.More += max(0, len(rows)-maxVariableRows)
 		for _, row := range rows[:min(len(rows), maxVariableRows)] {
-			if row.Shared = !d.of[name]; row.Shared {
+			if row.Shared = !d.isPerProcess[name]; row.Shared {
 				shared = append(shared, row)
 			} else {
 				table.Rows = append(table.Rows, row)
@@ -97,16 +97,16 @@ func (d *drawing) belongsInComparison(variable string) bool {
 	if name := lastPathElement(variable); d.trace.Log && (containsFold(stampFields, name) || containsFold(payloadFields, name)) {
 		return false
 	}
-	return d.channels[variable] == nil && variable != d.namesSteps
+	return d.channels[variable] == nil && variable != d.stepNameVariable
 }
 
 // comparedProcesses returns the positions of the processes that have a column: all that have
 // values, or of many those that change, and then the first ones.
 func (d *drawing) comparedProcesses(changes []change) []int {
 	var columns []int
-	for _, name := range slices.Concat(d.changedProcesses(d.withoutChannels(changes)), d.names) {
-		if len(columns) < maxCompared && !d.isSilentProcess(name) && !slices.Contains(columns, d.at[name]) {
-			columns = append(columns, d.at[name])
+	for _, name := range slices.Concat(d.changedProcesses(d.withoutChannelChanges(changes)), d.names) {
+		if len(columns) < maxCompared && !d.isSilentProcess(name) && !slices.Contains(columns, d.positions[name]) {
+			columns = append(columns, d.positions[name])
 		}
 	}
 	slices.Sort(columns)

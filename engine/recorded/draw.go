@@ -13,37 +13,37 @@ import (
 // Limits of a scene.
 const (
 	maxNodes      = 24 // of more processes, it shows the block with the one that acts
-	maxEssentials = 3  // see isEssential
+	maxEssentials = 3  // see showsOnSmallScreen
 )
 
 // drawing is a step of an opened file that is being drawn.
 type drawing struct {
-	*cast
-	hidden        map[string]bool
-	before, after []Var // unpacked
-	step          int
-	log           changeLog
-	state         int    // of a trace or a log
-	isLast        bool   // the run ends there
-	namesSteps    string // the variable that does, which the headline shows
+	*processLayout
+	hidden           map[string]bool
+	before, after    []Var // unpacked
+	step             int
+	log              changeLog
+	state            int    // of a trace or a log
+	isLast           bool   // the run ends there
+	stepNameVariable string // the variable that does, which the headline shows
 
-	first int // the position of the first process that has a node
-	nodes []scene.Node
-	rest  scene.Node // what belongs to no process
+	first      int // the position of the first process that has a node
+	nodes      []scene.Node
+	sharedNode scene.Node // what belongs to no process
 }
 
 // drawScene draws a node for each process, and a wide one for what they share.
 func (d *drawing) drawScene() scene.Scene {
 	changes := changedVars(d.before, d.after)
-	d.rest = scene.Node{Key: shared, Title: d.sharedTitle(), Size: scene.Wide}
+	d.sharedNode = scene.Node{Key: shared, Title: d.sharedTitle(), Size: scene.Wide}
 	if len(d.names) == 0 {
-		d.rest.Title = "variables"
+		d.sharedNode.Title = "variables"
 	}
 	if len(d.names) > maxNodes {
 		if changed := d.changedProcesses(changes); len(changed) > 0 {
-			d.first = d.at[changed[0]] / maxNodes * maxNodes
+			d.first = d.positions[changed[0]] / maxNodes * maxNodes
 		}
-		d.rest.Role = fmt.Sprintf("processes %d to %d of %d are drawn", d.first+1, min(d.first+maxNodes, len(d.names)), len(d.names))
+		d.sharedNode.Role = fmt.Sprintf("processes %d to %d of %d are drawn", d.first+1, min(d.first+maxNodes, len(d.names)), len(d.names))
 	}
 	for _, name := range d.names[d.first:min(d.first+maxNodes, len(d.names))] {
 		d.nodes = append(d.nodes, scene.Node{Key: d.processKey(name), Title: name})
@@ -56,8 +56,8 @@ func (d *drawing) drawScene() scene.Scene {
 			d.nodes[i].Size = scene.Outside
 		}
 	}
-	if len(d.rest.Places) > 0 || len(d.nodes) == 0 || d.rest.Role != "" {
-		d.nodes = append(d.nodes, d.rest)
+	if len(d.sharedNode.Places) > 0 || len(d.nodes) == 0 || d.sharedNode.Role != "" {
+		d.nodes = append(d.nodes, d.sharedNode)
 	}
 	return scene.Scene{Nodes: d.nodes, Edits: d.listEdits(changes), Comparison: d.comparisonTable(changes)}
 }
@@ -101,11 +101,11 @@ func isRoleVariable(variable string) bool { return variable == "role" || variabl
 func (d *drawing) addVariable(before, after Var) {
 	name, f := after.Name, d.forms()[after.Name]
 	if ch := d.channels[name]; ch != nil {
-		was, wasChannel := d.lettersIn(ch, before.Value)
-		is, isChannel := d.lettersIn(ch, after.Value)
+		was, wasChannel := d.messagesInChannel(ch, before.Value)
+		is, isChannel := d.messagesInChannel(ch, after.Value)
 		if wasChannel && isChannel {
-			lost := d.newlyLostLetters(ch, change{before: before.Value, after: after.Value})
-			was = subtractLetters(was, lost)
+			lost := d.newlyLostMessages(ch, change{before: before.Value, after: after.Value})
+			was = subtractMessages(was, lost)
 			for _, l := range lost {
 				l.mark = lostMark
 				was = append(was, l)
@@ -114,8 +114,8 @@ func (d *drawing) addVariable(before, after Var) {
 			return
 		}
 	}
-	if !d.of[name] {
-		d.addPlace(&d.rest, trackedValue{variable: name}, (&treeBuilder{cast: d.cast}).buildTree(memberPair{before: before.Value, after: after.Value}, f, 0))
+	if !d.isPerProcess[name] {
+		d.addPlace(&d.sharedNode, trackedValue{variable: name}, (&treeBuilder{processLayout: d.processLayout}).buildTree(memberPair{before: before.Value, after: after.Value}, f, 0))
 		return
 	}
 	was, is := d.splitByProcess(before.Value), d.splitByProcess(after.Value)
@@ -125,7 +125,7 @@ func (d *drawing) addVariable(before, after Var) {
 		if !d.hasValueForProcess(name, node.Title) {
 			continue
 		}
-		tree := (&treeBuilder{cast: d.cast}).buildTree(m, f, 0)
+		tree := (&treeBuilder{processLayout: d.processLayout}).buildTree(m, f, 0)
 		tree.Stale = d.trace.namesProcesses() && m.after.Kind != value.None && d.trace.journal.isStale(name, at, d.state)
 		d.addPlace(node, s, tree)
 		if role := m.after; isRoleVariable(name) && (role.Kind == value.Word || role.Kind == value.Text) {
@@ -138,17 +138,17 @@ func (d *drawing) addVariable(before, after Var) {
 // hasValueForProcess reports whether a variable has a value for a process at some time.
 func (d *drawing) hasValueForProcess(variable, process string) bool {
 	if j := d.trace.journal; d.trace.namesProcesses() {
-		return len(j.history[journalSlot{j.fieldAt[variable], d.at[process]}]) > 0
+		return len(j.history[journalSlot{j.fieldAt[variable], d.positions[process]}]) > 0
 	}
 	return d.parts[trackedValue{variable: variable, process: process}]
 }
 
 // addChannel shows each message at its receiver, or in the buffer of its sender, and those
 // without such a process in the shared node.
-func (d *drawing) addChannel(name string, before, after map[string][]letter) {
+func (d *drawing) addChannel(name string, before, after map[string][]channelMessage) {
 	ch := d.channels[name]
 	add := func(node *scene.Node, receiver, hint string) {
-		tree := (&treeBuilder{cast: d.cast}).buildMail(before[receiver], after[receiver], d.forms()[name])
+		tree := (&treeBuilder{processLayout: d.processLayout}).buildMessageTree(before[receiver], after[receiver], d.forms()[name])
 		d.addPlace(node, trackedValue{variable: name, process: receiver}, tree)
 		place := &node.Places[len(node.Places)-1]
 		if place.Hint = hint; ch.keys == 2 || ch.reversed && ch.role != inBuffer { // cells have the messages by their sender
@@ -164,7 +164,7 @@ func (d *drawing) addChannel(name string, before, after map[string][]letter) {
 		}
 	}
 	if ch.holders[""] || len(after[""]) > 0 {
-		add(&d.rest, "", hint+", to no receiver in particular")
+		add(&d.sharedNode, "", hint+", to no receiver in particular")
 	}
 }
 
@@ -179,13 +179,13 @@ func (d *drawing) addPlace(node *scene.Node, s trackedValue, tree scene.Tree) {
 	}
 	node.Places = append(node.Places, scene.Place{
 		Title: s.variable, Tree: &tree, Cells: d.cellKeys(s.variable, s.process),
-		Essential: tree.Change != scene.Unchanged || isEssential(node.Places, tree.Layout),
+		Essential: tree.Change != scene.Unchanged || showsOnSmallScreen(node.Places, tree.Layout),
 	})
 }
 
-// isEssential reports whether a small screen shows the next place of a node even if it has not
-// changed: the first few, the first sequence and the first messages.
-func isEssential(before []scene.Place, layout scene.Layout) bool {
+// showsOnSmallScreen reports whether a small screen shows the next place of a node even if it has
+// not changed: the first few, the first sequence and the first messages.
+func showsOnSmallScreen(before []scene.Place, layout scene.Layout) bool {
 	if len(before) < maxEssentials {
 		return true
 	}
@@ -197,9 +197,9 @@ func isEssential(before []scene.Place, layout scene.Layout) bool {
 func (d *drawing) cellKeys(variable, process string) []string {
 	owners := []string{noProcess}
 	switch {
-	case d.of[variable] && d.has(process) && d.hasCell(variable, process):
+	case d.isPerProcess[variable] && d.has(process) && d.hasCell(variable, process):
 		owners = []string{process}
-	case d.of[variable]:
+	case d.isPerProcess[variable]:
 		owners = slices.DeleteFunc(slices.Clone(d.names), func(name string) bool { return !d.hasCell(variable, name) })
 	}
 	keys := make([]string, len(owners))
@@ -217,7 +217,7 @@ func (d *drawing) listEdits(changes []change) []scene.Edit {
 			continue
 		}
 		at := scene.Edit{Variable: d.wrappers.originalVariable(c.name), Path: c.name}
-		var came, went []letter
+		var came, went []channelMessage
 		if ch := d.channels[c.name]; ch != nil {
 			came, went = withoutRepeatedEntries(d.addedAndRemovedEntries(ch, c))
 		}
@@ -236,9 +236,9 @@ func (d *drawing) listEdits(changes []change) []scene.Edit {
 
 // withoutRepeatedEntries leaves out the entries of a bag that only repeat another change of their
 // message.
-func withoutRepeatedEntries(came, went []letter) (added, removed []letter) {
-	withoutRepeats := func(entries, others []letter, mark string) []letter {
-		var kept, marked []letter
+func withoutRepeatedEntries(came, went []channelMessage) (added, removed []channelMessage) {
+	withoutRepeats := func(entries, others []channelMessage, mark string) []channelMessage {
+		var kept, marked []channelMessage
 		for _, l := range entries {
 			if l.mark != mark {
 				kept = append(kept, l)
@@ -247,7 +247,7 @@ func withoutRepeatedEntries(came, went []letter) (added, removed []letter) {
 				marked = append(marked, l)
 			}
 		}
-		for _, l := range subtractLetters(marked, others) {
+		for _, l := range subtractMessages(marked, others) {
 			l.mark = mark
 			kept = append(kept, l)
 		}
@@ -257,7 +257,7 @@ func withoutRepeatedEntries(came, went []letter) (added, removed []letter) {
 }
 
 // describe returns a message with its ends on one line.
-func (l letter) describe() string {
+func (l channelMessage) describe() string {
 	text := l.caption(maxEditText / 2)
 	if l.copies > 1 {
 		text = fmt.Sprintf("%d × %s", l.copies, text)

@@ -171,7 +171,7 @@ func (e *pairEvidence) looksLikeSenderAndReceiver() bool {
 func (r *messageFinder) guessEndFields(lines []logLine) (best fieldPair, isDirected bool) {
 	all := map[fieldPair]*pairEvidence{}
 	for _, l := range lines {
-		fields := r.layout.fieldsOf(l)
+		fields := r.layout.fieldsForLine(l)
 		records := []value.Value{{Kind: value.Record}}
 		for _, f := range fields.otherFields(l.object) {
 			records[0].Keys, records[0].Items = append(records[0].Keys, value.Of(value.Text, f.Name)), append(records[0].Items, f.Value)
@@ -205,7 +205,7 @@ func (r *messageFinder) guessEndFields(lines []logLine) (best fieldPair, isDirec
 // guessEndFields adds to the usual ends two fields that name processes in all messages of a
 // variable. A field that is a third one beside the sender and a usual receiver says what a message
 // is about, such as a transaction, and is the receiver of no message.
-func (c *cast) guessEndFields() {
+func (c *processLayout) guessEndFields() {
 	subjects := map[string]bool{}
 	for i, v := range c.trace.States[0].Vars {
 		if !networkName.MatchString(v.Name) && !queueName.MatchString(v.Name) {
@@ -217,7 +217,7 @@ func (c *cast) guessEndFields() {
 				_, hasSender := findMessageField(record, c.ends.senders)
 				_, hasReceiver := findMessageField(record, c.ends.receivers)
 				if _, ok := findMessageField(record, receiverFields); ok {
-					c.noteSubjectFields(record, subjects)
+					c.noteNonReceiverFields(record, subjects)
 				}
 				if records, areKnown = records+1, areKnown || hasSender && hasReceiver; !areKnown {
 					for _, pair := range fieldPairsNamingProcesses(record, c.has) {
@@ -239,9 +239,9 @@ func (c *cast) guessEndFields() {
 	c.ends.receivers = slices.DeleteFunc(slices.Clone(c.ends.receivers), func(name string) bool { return subjects[name] && !containsFold(c.ends.senders, name) })
 }
 
-// noteSubjectFields notes the fields of an addressed message that name a process of another kind
-// than its receiver, if a further field is left for its sender.
-func (c *cast) noteSubjectFields(record value.Value, subjects map[string]bool) {
+// noteNonReceiverFields notes the fields of an addressed message that name a process of another
+// kind than its receiver, if a further field is left for its sender.
+func (c *processLayout) noteNonReceiverFields(record value.Value, subjects map[string]bool) {
 	to, _ := findMessageField(record, receiverFields)
 	var others []int
 	for i, key := range record.Keys {
@@ -259,11 +259,11 @@ func (c *cast) noteSubjectFields(record value.Value, subjects map[string]bool) {
 
 // voteOnSender is like [fieldPair.senderVoteByName], for the records of a variable. Both names must
 // be hints, or else one field must always have the process that adds a record.
-func (c *cast) voteOnSender(variable string, pair fieldPair) int {
+func (c *processLayout) voteOnSender(variable string, pair fieldPair) int {
 	if hint := pair.senderVoteByName(); hint*hint > 1 {
 		return hint
 	}
-	_, hasKnownEnd := findMessageField(recordOf([]Var{{Name: pair.first}, {Name: pair.second}}), slices.Concat(c.ends.senders, c.ends.receivers))
+	_, hasKnownEnd := findMessageField(recordFromVars([]Var{{Name: pair.first}, {Name: pair.second}}), slices.Concat(c.ends.senders, c.ends.receivers))
 	if hasKnownEnd || isNumber(c.names[0]) || c.trace.sampled { // the other field may be a leader or a term
 		return 0
 	}

@@ -9,11 +9,13 @@ import (
 
 // The traces of these tools have JSON in their lines, and would be misread as logs.
 var (
-	fizzBee = newRefusedFormat(isFizzBee, "this is a trace of FizzBee, which Interleave does not read: it opens traces of TLC, Apalache and Quint")
-	shiViz  = newRefusedFormat(isShiViz, "this is a log with vector clocks for ShiViz, which Interleave does not read: open it in ShiViz, or write one JSON object a line")
+	fizzBee = newUnsupportedFormat(isFizzBee, "this is a trace of FizzBee, which Interleave does not read: it opens traces of TLC, Apalache and Quint")
+	shiViz  = newUnsupportedFormat(isShiViz, "this is a log with vector clocks for ShiViz, which Interleave does not read: open it in ShiViz, or write one JSON object a line")
 )
 
-func newRefusedFormat(is func(string) bool, reason string) *format {
+// newUnsupportedFormat returns a format that recognizes a file, and refuses to read it with the
+// given reason.
+func newUnsupportedFormat(is func(string) bool, reason string) *format {
 	return &format{is: is, read: func(context.Context, source) ([]*Trace, error) { return nil, errors.New(reason) }}
 }
 

@@ -33,7 +33,7 @@ type form struct {
 
 // measureForms returns the form of each variable: of the part of one process if it has parts, and of
 // the list of one node's messages if it is a channel.
-func (c *cast) measureForms() map[string]*form {
+func (c *processLayout) measureForms() map[string]*form {
 	forms := map[string]*form{}
 	for i, v := range c.trace.States[0].Vars {
 		f, ch := &form{}, c.channels[v.Name]
@@ -44,7 +44,7 @@ func (c *cast) measureForms() map[string]*form {
 			f.isConstant = values == 1
 			switch {
 			case ch != nil:
-				letters, _ := c.lettersIn(ch, now)
+				letters, _ := c.messagesInChannel(ch, now)
 				for _, own := range ch.groupByHolder(letters) {
 					bodies := value.Value{Kind: value.Set}
 					for _, l := range own {
@@ -52,7 +52,7 @@ func (c *cast) measureForms() map[string]*form {
 					}
 					c.widenForm(f, bodies)
 				}
-			case c.of[v.Name]:
+			case c.isPerProcess[v.Name]:
 				for _, part := range now.Items {
 					c.widenForm(f, part)
 				}
@@ -65,7 +65,7 @@ func (c *cast) measureForms() map[string]*form {
 }
 
 // widenForm widens a form so that it covers a value, and returns the measures of that value.
-func (c *cast) widenForm(f *form, v value.Value) (depth, leaves, width int) {
+func (c *processLayout) widenForm(f *form, v value.Value) (depth, leaves, width int) {
 	kind := v.Kind
 	if c.isKeyedByProcesses(v) {
 		kind = value.Map
@@ -118,7 +118,7 @@ func (f *form) memberForm(name string) *form {
 
 // isKeyedByProcesses reports whether a value is a record whose fields are all named after
 // processes.
-func (c *cast) isKeyedByProcesses(v value.Value) bool {
+func (c *processLayout) isKeyedByProcesses(v value.Value) bool {
 	if v.Kind != value.Record || len(v.Keys) == 0 {
 		return false
 	}

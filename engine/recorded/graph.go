@@ -14,28 +14,28 @@ import (
 
 // graphSet holds the state graphs of one specification. Each graph is a version.
 type graphSet struct {
-	title    string
-	versions []version
-	sample   *Trace     // some states of all versions: they show which processes there are
-	lanes    processSet // by which events are told apart
-	casts    func(chosen string) *cast
-	events   []graphEvent
-	before   bool // the first event chooses the first state
-	texts    specSources
-	finding  *finding // what the checker found, in the trace beside the graphs
-	fleeting bool     // a graph is too large to be kept
-	warnings []string
+	title             string
+	versions          []version
+	sample            *Trace     // some states of all versions: they show which processes there are
+	lanes             processSet // by which events are told apart
+	layoutFor         func(chosen string) *processLayout
+	events            []graphEvent
+	choosesFirstState bool // the first event chooses the first state
+	texts             specSources
+	finding           *finding // what the checker found, in the trace beside the graphs
+	isTooLargeToKeep  bool     // a graph is too large to be kept
+	warnings          []string
 }
 
 // version is one state graph of a graphSet.
 type version struct {
 	GraphFile
-	key, title string
-	at         []int             // of each variable of the sample, its position in the graph; -1: it is not there
-	firsts     map[string]int    // first states by what is special about them
-	ends       map[uint32]int    // how many events of a class a state has at most
-	starts     map[string]string // the title of each key of firsts
-	coverage   engine.Coverage
+	key, title        string
+	variablePositions []int             // of each variable of the sample, its position in the graph; -1: it is not there
+	firstStates       map[string]int    // first states by what is special about them
+	maxEventsOfClass  map[uint32]int    // how many events of a class a state has at most
+	firstStateTitles  map[string]string // the title of each key of firsts
+	coverage          engine.Coverage
 }
 
 // graphEvent is an event of a state graph.
@@ -55,7 +55,7 @@ func newGraphSet(ctx context.Context, graphs []GraphFile, run *Trace, searches [
 	a := &graphSet{title: name}
 	for i, title := range all {
 		a.versions = append(a.versions, version{GraphFile: graphs[i], key: fmt.Sprintf("v%d", i+1), title: title})
-		a.before = a.before || len(graphs[i].Graph.First) > 1
+		a.choosesFirstState = a.choosesFirstState || len(graphs[i].Graph.First) > 1
 	}
 	if err := a.sampleStates(fields); err != nil {
 		return nil, err
@@ -142,11 +142,11 @@ func (a *graphSet) sampleStates(fields Fields) error {
 		return err
 	}
 	t.sampled = true
-	a.sample, a.lanes, a.casts = t, stableProcessSet(t, ""), newCastFinder(t)
+	a.sample, a.lanes, a.layoutFor = t, stableProcessSet(t, ""), newProcessLayoutFinder(t)
 	for i := range a.versions {
 		v := &a.versions[i]
 		for _, is := range t.States[0].Vars {
-			v.at = append(v.at, slices.Index(v.Graph.Vars, is.Name))
+			v.variablePositions = append(v.variablePositions, slices.Index(v.Graph.Vars, is.Name))
 		}
 	}
 	return nil
@@ -164,8 +164,8 @@ func parseOrOpaque(text string) value.Value {
 // stateOf returns state n of a version, with its variables in the order of the sample. They have no
 // values if n is negative.
 func (a *graphSet) stateOf(v *version, n int) State {
-	s := State{Vars: make([]Var, len(v.at))}
-	for i, at := range v.at {
+	s := State{Vars: make([]Var, len(v.variablePositions))}
+	for i, at := range v.variablePositions {
 		s.Vars[i].Name = a.sample.States[0].Vars[i].Name
 		if n >= 0 && at >= 0 {
 			s.Vars[i].Value = parseOrOpaque(v.Graph.Value(n, at))

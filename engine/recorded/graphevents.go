@@ -34,7 +34,7 @@ func (a *graphSet) buildEvents() error {
 		for n, label := range v.Graph.Labels {
 			names[n] = edgeName(label, short)
 		}
-		v.ends = v.Graph.Sort(func(from, to int, label uint32) uint32 {
+		v.maxEventsOfClass = v.Graph.Sort(func(from, to int, label uint32) uint32 {
 			c := edgeClass{name: names[label]}
 			if several[c.name] {
 				c.lane = owner(from, to)
@@ -51,7 +51,7 @@ func (a *graphSet) buildEvents() error {
 	for n, c := range classes {
 		most := 0
 		for i := range a.versions {
-			most = max(most, a.versions[i].ends[uint32(n)])
+			most = max(most, a.versions[i].maxEventsOfClass[uint32(n)])
 		}
 		for i := range most {
 			a.events = append(a.events, a.newEvent(uint32(n), c, i))
@@ -129,8 +129,8 @@ func (a *graphSet) newEdgeOwnerFinder(v *version) func(from, to int) string {
 	}
 	return func(from, to int) string {
 		owner := -1
-		for i, at := range v.at {
-			if at < 0 || !a.lanes.of[a.sample.States[0].Vars[i].Name] {
+		for i, at := range v.variablePositions {
+			if at < 0 || !a.lanes.isPerProcess[a.sample.States[0].Vars[i].Name] {
 				continue
 			}
 			x, y := v.Graph.ID(from, at), v.Graph.ID(to, at)

@@ -18,22 +18,22 @@ const (
 // and -1 for the place before the first one.
 type graphMachine struct {
 	*graphSet
-	in     *version
-	cast   *cast
-	hidden map[string]bool
-	source *nameSource // of the names of steps, or nil
+	shownVersion *version
+	layout       *processLayout
+	hidden       map[string]bool
+	source       *nameSource // of the names of steps, or nil
 }
 
 // newMachine makes the machine of a version.
 func (a *graphSet) newMachine(in *version, chosen string, hidden map[string]bool, source *nameSource) engine.Machine {
-	s := &graphMachine{graphSet: a, in: in, cast: a.casts(chosen), hidden: hidden, source: source}
+	s := &graphMachine{graphSet: a, shownVersion: in, layout: a.layoutFor(chosen), hidden: hidden, source: source}
 	start := position{-1}
-	if !a.before {
+	if !a.choosesFirstState {
 		start.At = int32(in.Graph.First[0])
 	}
 	return engine.Compile(engine.Model[position]{
-		Init: start, Before: a.before, Actions: s.actions(), Properties: s.properties(), View: s.view, Scene: s.drawScene,
-		InFlight: func(p *position) []engine.Transit { return s.cast.messagesInFlight(s.unpackedVars(int(p.At))) },
+		Init: start, Before: a.choosesFirstState, Actions: s.actions(), Properties: s.properties(), View: s.view, Scene: s.drawScene,
+		InFlight: func(p *position) []engine.Transit { return s.layout.messagesInFlight(s.unpackedVars(int(p.At))) },
 	})
 }
 
@@ -45,7 +45,7 @@ func (s *graphMachine) actions() []engine.Action[position] {
 			texts[h.action.Name] = s.texts.definitionOf(h.action.Name)
 		}
 		all[i] = engine.Action[position]{
-			Name: h.actionName(), Key: "s", Group: engine.GroupLog, Label: "{0}", Component: s.cast.processKey(s.processOfEvent(h)),
+			Name: h.actionName(), Key: "s", Group: engine.GroupLog, Label: "{0}", Component: s.layout.processKey(s.processOfEvent(h)),
 			Each: [][]engine.Arg{{{Name: h.argumentText(), Title: h.name, Short: fmt.Sprint(i + 1)}}}, Source: texts[h.action.Name],
 			Absent: func(engine.At) string { return s.absenceReason(h) },
 			Unless: func(p *position, _ engine.At) engine.Reason {
@@ -64,22 +64,22 @@ func (s *graphMachine) actions() []engine.Action[position] {
 // absenceReason returns a sentence if the version has the event in no state at all, and otherwise
 // "".
 func (s *graphMachine) absenceReason(h *graphEvent) string {
-	_, starts := s.in.firsts[h.first]
-	if h.first != "" && starts || h.first == "" && s.in.ends[h.class] > h.n {
+	_, starts := s.shownVersion.firstStates[h.first]
+	if h.first != "" && starts || h.first == "" && s.shownVersion.maxEventsOfClass[h.class] > h.n {
 		return ""
 	}
-	return fmt.Sprintf("It is not in %s.", s.in.title)
+	return fmt.Sprintf("It is not in %s.", s.shownVersion.title)
 }
 
 // successor returns the state to which an event leads, or false if it cannot happen.
 func (s *graphMachine) successor(p *position, h *graphEvent) (to int, ok bool) {
 	switch {
 	case p.At < 0 && h.first != "":
-		return s.in.firsts[h.first] - 1, true
+		return s.shownVersion.firstStates[h.first] - 1, true
 	case p.At < 0 || h.first != "":
 		return 0, false
 	}
-	e, ok := s.in.Graph.Edge(int(p.At), h.class, h.n)
+	e, ok := s.shownVersion.Graph.Edge(int(p.At), h.class, h.n)
 	return int(e.To), ok
 }
 
@@ -97,7 +97,7 @@ func (s *graphMachine) blockedReason(p *position, h *graphEvent) string {
 
 // mayLackSuccessors reports whether the graph is partial and has no edge from a state.
 func (s *graphMachine) mayLackSuccessors(p *position) bool {
-	return s.in.coverage == engine.CoveragePartial && p.At >= 0 && !s.in.Graph.Leads(int(p.At))
+	return s.shownVersion.coverage == engine.CoveragePartial && p.At >= 0 && !s.shownVersion.Graph.Leads(int(p.At))
 }
 
 func (s *graphMachine) applyEvent(p *position, h *graphEvent, record *engine.Recorder) {
@@ -106,8 +106,8 @@ func (s *graphMachine) applyEvent(p *position, h *graphEvent, record *engine.Rec
 	p.At = int32(to)
 	if record != nil && from >= 0 {
 		action, _ := s.namedAction(h, to)
-		actor, transits := s.cast.interpretStep(stateStep{action, s.changesBetween(from, to), func() []Var { return s.unpackedVars(from) }})
-		s.cast.recordStep(actor, transits, record)
+		actor, transits := s.layout.interpretStep(stateStep{action, s.changesBetween(from, to), func() []Var { return s.unpackedVars(from) }})
+		s.layout.recordStep(actor, transits, record)
 	}
 }
 
@@ -115,17 +115,17 @@ func (s *graphMachine) applyEvent(p *position, h *graphEvent, record *engine.Rec
 // there.
 func (s *graphMachine) describeEvent(p *position, h *graphEvent) engine.Words {
 	w := engine.Words{Sentence: h.name, Brief: h.actionName()}
-	if title := s.in.starts[h.first]; title != "" {
+	if title := s.shownVersion.firstStateTitles[h.first]; title != "" {
 		w.Sentence = title
 	}
 	if p.At >= 0 && h.first == "" {
-		e, ok := s.in.Graph.Edge(int(p.At), h.class, h.n)
+		e, ok := s.shownVersion.Graph.Edge(int(p.At), h.class, h.n)
 		if ok {
 			if a, isNamed := s.namedAction(h, int(e.To)); isNamed {
 				return engine.Words{Sentence: a.describeWithPicks(), Brief: a.Name}
 			}
 		}
-		if label := s.in.Graph.Labels[e.Label]; label != "" && label != h.action.String() && label != h.action.Name {
+		if label := s.shownVersion.Graph.Labels[e.Label]; label != "" && label != h.action.String() && label != h.action.Name {
 			w.Sentence = label
 		}
 	}
@@ -133,14 +133,14 @@ func (s *graphMachine) describeEvent(p *position, h *graphEvent) engine.Words {
 }
 
 func (s *graphMachine) view(p *position, _ engine.Tallies) engine.View {
-	return s.cast.buildView(s.stateOf(s.in, int(p.At)).Vars, s.hidden)
+	return s.layout.buildView(s.stateOf(s.shownVersion, int(p.At)).Vars, s.hidden)
 }
 
 // properties returns the states that a search can look for: a dead end, and the state of the
 // finding. Reaching one says nothing about rules.
 func (s *graphMachine) properties() []engine.Property[position] {
 	end := engine.Reachable("dead-end", "No successor in this file", func(p *position) engine.Reason {
-		if p.At >= 0 && !s.in.Graph.Leads(int(p.At)) && !s.mayLackSuccessors(p) {
+		if p.At >= 0 && !s.shownVersion.Graph.Leads(int(p.At)) && !s.mayLackSuccessors(p) {
 			return engine.Reason{}
 		}
 		return engine.Because("The state has a successor, or TLC did not compute its successors.")
@@ -148,7 +148,7 @@ func (s *graphMachine) properties() []engine.Property[position] {
 	end.Unpromised = true
 	all := []engine.Property[position]{end}
 	if s.finding != nil {
-		at := s.finding.at[s.in.key]
+		at := s.finding.at[s.shownVersion.key]
 		found := engine.Reachable(findingProperty, s.finding.title, func(p *position) engine.Reason {
 			if p.At >= 0 && int(p.At) == at {
 				return engine.Reason{}

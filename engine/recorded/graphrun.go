@@ -169,10 +169,10 @@ func (a *graphSet) recordFinding(t *Trace, last int) {
 
 // scheduleOfSteps returns the events that take the given steps in a version.
 func (a *graphSet) scheduleOfSteps(v *version, way []graphStep) engine.Schedule {
-	s := &graphMachine{graphSet: a, in: v}
+	s := &graphMachine{graphSet: a, shownVersion: v}
 	events := a.newMachine(v, "", nil, nil).Events()
 	at := position{-1}
-	if !a.before {
+	if !a.choosesFirstState {
 		at.At, way = int32(way[0].to), way[1:]
 	}
 	var all engine.Schedule

@@ -15,7 +15,7 @@ import (
 func (a *graphSet) buildScenario(id string, run *Trace) (*engine.Scenario, error) {
 	own := *a
 	a, own.versions = &own, slices.Clone(a.versions)
-	s := engine.Scenario{ID: Prefix + id, Revision: a.casts("").cellRevision(a.sample), Issue: a.title, Area: "TLC", Origin: engine.OriginGraph, Graph: "TLC", Fleeting: a.fleeting, Warnings: slices.Clone(a.warnings)}
+	s := engine.Scenario{ID: Prefix + id, Revision: a.layoutFor("").cellRevision(a.sample), Issue: a.title, Area: "TLC", Origin: engine.OriginGraph, Graph: "TLC", Fleeting: a.isTooLargeToKeep, Warnings: slices.Clone(a.warnings)}
 	if run != nil {
 		if err := a.addRun(&s, *run); err != nil {
 			return nil, err
@@ -26,7 +26,7 @@ func (a *graphSet) buildScenario(id string, run *Trace) (*engine.Scenario, error
 	s.Truncated = slices.ContainsFunc(a.versions, func(v version) bool { return v.Graph.Cut })
 	s.Coverage = func(u engine.Setup) engine.Coverage { return a.chosenVersion(u).coverage }
 	s.Variables = func(u engine.Setup, state engine.State) value.Value {
-		return recordOf(a.stateOf(a.chosenVersion(u), int(state.(position).At)).Vars)
+		return recordFromVars(a.stateOf(a.chosenVersion(u), int(state.(position).At)).Vars)
 	}
 	if s.Title == "" {
 		s.Title = "State graph with " + formatStateCount(first.Graph.Len())
@@ -39,8 +39,8 @@ func (a *graphSet) buildScenario(id string, run *Trace) (*engine.Scenario, error
 		s.Switches = []engine.Switch{version}
 	}
 	sources := a.findNameSources()
-	s.Settings, s.Mechanic = append(a.sample.displaySettings(a.casts("")), sources.settings()...), sources.describeGuess()
-	s.Components = a.casts("").components
+	s.Settings, s.Mechanic = append(a.sample.displaySettings(a.layoutFor("")), sources.settings()...), sources.describeGuess()
+	s.Components = a.layoutFor("").components
 	s.Build = a.machineBuilder(sources)
 	s.Bounds = func(u engine.Setup) string { return formatStateCount(a.chosenVersion(u).Graph.Len()) + " in the file" }
 	return s.Ready()

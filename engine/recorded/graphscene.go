@@ -7,7 +7,7 @@ import (
 
 // unpackedVars returns the variables of a state as they are drawn.
 func (s *graphMachine) unpackedVars(n int) []Var {
-	return s.cast.wrappers.unpack(s.stateOf(s.in, n).Vars)
+	return s.layout.wrappers.unpack(s.stateOf(s.shownVersion, n).Vars)
 }
 
 // changesBetween returns the unpacked variables that differ between two states. It parses no
@@ -17,26 +17,26 @@ func (s *graphMachine) changesBetween(from, to int) []change {
 		return nil
 	}
 	var before, after []Var
-	for i, at := range s.in.at {
-		if at >= 0 && s.in.Graph.ID(from, at) != s.in.Graph.ID(to, at) {
-			read := func(n int) value.Value { return parseOrOpaque(s.in.Graph.Value(n, at)) }
+	for i, at := range s.shownVersion.variablePositions {
+		if at >= 0 && s.shownVersion.Graph.ID(from, at) != s.shownVersion.Graph.ID(to, at) {
+			read := func(n int) value.Value { return parseOrOpaque(s.shownVersion.Graph.Value(n, at)) }
 			name := s.sample.States[0].Vars[i].Name
 			before, after = append(before, Var{name, read(from)}), append(after, Var{name, read(to)})
 		}
 	}
-	return changedVars(s.cast.wrappers.unpack(before), s.cast.wrappers.unpack(after))
+	return changedVars(s.layout.wrappers.unpack(before), s.layout.wrappers.unpack(after))
 }
 
 // processOfEvent returns the process at which an event is offered.
 func (s *graphMachine) processOfEvent(h *graphEvent) string {
-	if s.cast.has(h.lane) {
+	if s.layout.has(h.lane) {
 		return h.lane
 	}
-	return s.cast.actingProcess(nil, h.action)
+	return s.layout.actingProcess(nil, h.action)
 }
 
 func (s *graphMachine) drawScene(p *position, c scene.Context) scene.Scene {
-	d := drawing{cast: s.cast, hidden: s.hidden, after: s.unpackedVars(int(p.At)), step: c.Step, log: recentChangeLog(s.cast, c, s.changesBetween)}
+	d := drawing{processLayout: s.layout, hidden: s.hidden, after: s.unpackedVars(int(p.At)), step: c.Step, log: recentChangeLog(s.layout, c, s.changesBetween)}
 	d.before = d.after
 	if from := previousStateIndex(p, c); from >= 0 && from != int(p.At) {
 		d.before = s.unpackedVars(from)

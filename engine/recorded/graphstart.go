@@ -10,28 +10,28 @@ import (
 
 // addStartEvents makes the events that choose a first state, where there are several.
 func (a *graphSet) addStartEvents() {
-	if !a.before {
+	if !a.choosesFirstState {
 		return
 	}
 	known := map[string]bool{}
 	for i := range a.versions {
 		v := &a.versions[i]
-		v.firsts, v.starts = map[string]int{}, map[string]string{}
+		v.firstStates, v.firstStateTitles = map[string]int{}, map[string]string{}
 		special, seen := v.varsDifferingAtStart(), map[string]int{}
 		differences := v.firstStateDifferences(special)
 		for k, n := range v.Graph.First {
 			what := v.describeFirstState(n, special)
-			for text := what; v.firsts[what] > 0; {
+			for text := what; v.firstStates[what] > 0; {
 				seen[text]++
 				what = fmt.Sprintf("%s (%d)", text, seen[text]+1)
 			}
-			v.firsts[what], v.starts[what] = n+1, "Start with "+what
+			v.firstStates[what], v.firstStateTitles[what] = n+1, "Start with "+what
 			if strings.Contains(what, "…") && len(differences[k]) > 0 {
-				v.starts[what] = "Start with " + abbreviate(strings.Join(differences[k], ", "), 400)
+				v.firstStateTitles[what] = "Start with " + abbreviate(strings.Join(differences[k], ", "), 400)
 			}
 			if !known[what] {
 				known[what] = true
-				a.events = append(a.events, graphEvent{name: v.starts[what], first: what, lane: noProcess})
+				a.events = append(a.events, graphEvent{name: v.firstStateTitles[what], first: what, lane: noProcess})
 			}
 		}
 	}
@@ -76,12 +76,14 @@ func (v *version) firstStateDifferences(special []int) [][]string {
 		for k, n := range v.Graph.First {
 			values[k] = parseOrOpaque(v.Graph.Value(n, variable))
 		}
-		addDifferences(found, v.Graph.Vars[variable], values)
+		appendDifferingParts(found, v.Graph.Vars[variable], values)
 	}
 	return found
 }
 
-func addDifferences(found [][]string, path string, values []value.Value) {
+// appendDifferingParts appends to found[k] the innermost parts of values[k] in which the values
+// differ, each as "path = value".
+func appendDifferingParts(found [][]string, path string, values []value.Value) {
 	if !slices.ContainsFunc(values, func(v value.Value) bool { return !v.Equal(values[0]) }) {
 		return
 	}
@@ -97,6 +99,6 @@ func addDifferences(found [][]string, path string, values []value.Value) {
 		for k, v := range values {
 			parts[k] = v.Items[i]
 		}
-		addDifferences(found, path+"["+key+"]", parts)
+		appendDifferingParts(found, path+"["+key+"]", parts)
 	}
 }

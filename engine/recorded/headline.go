@@ -20,11 +20,11 @@ func (t *Trace) Sentence() string {
 	case f.Kind == Unjudged:
 		return fmt.Sprintf("This run has %s. The file has no verdict.", steps)
 	case t.cut:
-		return fmt.Sprintf("The file is cut after step %d. %s", step, t.cutFindingSentence())
+		return fmt.Sprintf("The file is cut after step %d. %s", step, t.truncatedTraceSentence())
 	case f.Kind == Invariant:
-		return t.invariantSentence(step)
+		return t.invariantViolationSentence(step)
 	case f.Kind == Property:
-		return t.endSentence() + " " + t.propertySentence()
+		return t.endSentence() + " " + t.temporalViolationSentence()
 	case f.Kind == Deadlock:
 		return fmt.Sprintf("Deadlock: nothing more can happen after step %d.", step)
 	case f.Kind == Error:
@@ -33,7 +33,7 @@ func (t *Trace) Sentence() string {
 	return t.endSentence() + " The file does not say which rule is broken."
 }
 
-func (t *Trace) invariantSentence(step int) string {
+func (t *Trace) invariantViolationSentence(step int) string {
 	when := fmt.Sprintf("in step %d", step)
 	if step == 0 {
 		when = "at the start"
@@ -51,8 +51,9 @@ func (t *Trace) invariantName() string {
 	return "Invariant " + t.Finding.Rule
 }
 
-// cutFindingSentence returns the finding of a cut trace, without blaming its last step.
-func (t *Trace) cutFindingSentence() string {
+// truncatedTraceSentence returns a sentence on the finding of a truncated trace, without blaming
+// its last step.
+func (t *Trace) truncatedTraceSentence() string {
 	switch t.Finding.Kind {
 	case Invariant:
 		return t.invariantName() + " is violated there or later."
@@ -83,7 +84,7 @@ func (t *Trace) endSentence() string {
 	return fmt.Sprintf("The run ends in step %d.", last)
 }
 
-func (t *Trace) propertySentence() string {
+func (t *Trace) temporalViolationSentence() string {
 	if t.Finding.Rule == "" {
 		return "That breaks a rule about whole runs."
 	}

@@ -59,7 +59,7 @@ func readITF(document value.Value) (*Trace, error) {
 		case n == last:
 			t.Ends = Stuttering
 		case t.sameValues(t.States[n], t.States[last]): // Apalache repeats the state
-			t.closeLoop(n)
+			t.turnLastStateIntoLoop(n)
 		default:
 			t.Ends, t.Loop, t.Back = Looping, n, Action{Name: "step"}
 		}
@@ -161,10 +161,10 @@ func (t *Trace) recordedState(n int, record value.Value, names map[string]string
 				s.Action.Name = v.Value.Text
 			}
 		case picksField:
-			s.Action.Picks, t.toolVars[n] = formatPicks(v.Value), append(t.toolVars[n], v)
+			s.Action.Picks, t.toolVars[n] = formatChosenValues(v.Value), append(t.toolVars[n], v)
 		case oldPicksField:
-			s.Action.Picks, s.Vars = formatPicks(v.Value), append(s.Vars, v)
-			t.addHelper(v.Name)
+			s.Action.Picks, s.Vars = formatChosenValues(v.Value), append(s.Vars, v)
+			t.markHelperVariable(v.Name)
 		default:
 			s.Vars = append(s.Vars, v)
 		}
@@ -188,8 +188,8 @@ func (t *Trace) originalVars(state int) []Var {
 	return vars
 }
 
-// formatPicks returns the fields of a record that are Some(value), as "name = value".
-func formatPicks(record value.Value) []string {
+// formatChosenValues returns the fields of a record that are Some(value), as "name = value".
+func formatChosenValues(record value.Value) []string {
 	var all []string
 	for i, key := range record.Keys {
 		if chosen := nestedField(record.Items[i], "Some"); chosen.Kind != value.None {

@@ -50,7 +50,7 @@ func topLevelFields(text string) map[string]string {
 	for _, err := d.Token(); err == nil && d.More(); err = d.Decode(new(json.RawMessage)) {
 		key, _ := d.Token() // after an error Decode fails, too
 		name, _ := key.(string)
-		fields[name] = strings.Join(strings.Fields(lineHead(strings.TrimLeft(text[d.InputOffset():], ": \t\n"))), "")
+		fields[name] = strings.Join(strings.Fields(truncateLineForMatching(strings.TrimLeft(text[d.InputOffset():], ": \t\n"))), "")
 	}
 	return fields
 }

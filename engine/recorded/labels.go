@@ -59,7 +59,7 @@ func messageContent(message value.Value) value.Value {
 }
 
 // caption returns the label of a message, and the beginning of its content.
-func (l letter) caption(limit int) string {
+func (l channelMessage) caption(limit int) string {
 	label, content := messageLabel(l.body), messageContent(l.body)
 	if isTagged(l.body) {
 		content = messageContent(l.body.Items[0])
@@ -75,7 +75,7 @@ func (l letter) caption(limit int) string {
 }
 
 // routeText names the ends of a message as far as they are known.
-func (l letter) routeText() string {
+func (l channelMessage) routeText() string {
 	switch {
 	case l.from != "" && l.to != "":
 		return l.from + " → " + l.to

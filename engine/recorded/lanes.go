@@ -12,22 +12,22 @@ const shared = "shared"
 
 // processSet holds the processes of a run, and the variables that have a value for each of them.
 type processSet struct {
-	names []string        // of the processes; none: the specification has none that can be told
-	at    map[string]int  // the position of each name
-	of    map[string]bool // variables with a value for each process
-	pick  string          // the variable whose keys they are
+	names        []string        // of the processes; none: the specification has none that can be told
+	positions    map[string]int  // the position of each name
+	isPerProcess map[string]bool // variables with a value for each process
+	keyVariable  string          // the variable whose keys they are
 }
 
 func newProcessSet(names []string, pick string) processSet {
-	l := processSet{names: names, at: make(map[string]int, len(names)), of: map[string]bool{}, pick: pick}
+	l := processSet{names: names, positions: make(map[string]int, len(names)), isPerProcess: map[string]bool{}, keyVariable: pick}
 	for i, name := range slices.Backward(names) {
-		l.at[name] = i
+		l.positions[name] = i
 	}
 	return l
 }
 
 func (l processSet) has(name string) bool {
-	_, ok := l.at[name]
+	_, ok := l.positions[name]
 	return ok
 }
 
@@ -64,7 +64,7 @@ func stableProcessSet(t *Trace, chosen string) processSet {
 	}
 	l := newProcessSet(t.keys[best], vars[best].Name)
 	for i, v := range vars {
-		l.of[v.Name] = sets[i] == sets[best]
+		l.isPerProcess[v.Name] = sets[i] == sets[best]
 	}
 	return l
 }
@@ -129,7 +129,7 @@ func (l processSet) actingProcess(changes []change, a Action) string {
 func (l processSet) changedProcesses(changes []change) []string {
 	var names []string
 	for _, c := range changes {
-		if !l.of[c.name] {
+		if !l.isPerProcess[c.name] {
 			continue
 		}
 		for _, part := range changedParts(c.before, c.after) {
@@ -146,7 +146,7 @@ func (l processSet) changedProcesses(changes []change) []string {
 func (l processSet) splitByProcess(v value.Value) []value.Value {
 	parts := make([]value.Value, len(l.names))
 	for i, name := range slices.Backward(v.Parts()) {
-		if at, ok := l.at[name]; ok {
+		if at, ok := l.positions[name]; ok {
 			parts[at] = v.Items[i]
 		}
 	}

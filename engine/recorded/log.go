@@ -21,7 +21,7 @@ const (
 func readLogs(ctx context.Context, files []logFile, o readOptions) (*Trace, error) {
 	r := &logReader{
 		readOptions: o, trace: &Trace{Tool: "your program", Loop: -1, Log: true},
-		at: map[string]int{}, paths: map[string]string{}, passing: map[int][]string{},
+		positions: map[string]int{}, paths: map[string]string{}, transientVariables: map[int][]string{},
 	}
 	lines, err := r.readEvents(ctx, files)
 	if err != nil {
@@ -52,14 +52,14 @@ func readLogs(ctx context.Context, files []logFile, o readOptions) (*Trace, erro
 // logReader makes a run of a log.
 type logReader struct {
 	readOptions
-	layout logLayout
-	trace  *Trace
-	names  []value.Value     // of the processes
-	at     map[string]int    // place of each
-	paths  map[string]string // of variables, by name; empty: several fields have the name
+	layout    logLayout
+	trace     *Trace
+	names     []value.Value     // of the processes
+	positions map[string]int    // place of each
+	paths     map[string]string // of variables, by name; empty: several fields have the name
 
-	fieldNames distinctNames    // links have the numbered names, in the settings that hide variables
-	passing    map[int][]string // by process: the variables that were only about its last line
+	fieldNames         distinctNames    // links have the numbered names, in the settings that hide variables
+	transientVariables map[int][]string // by process: the variables that were only about its last line
 }
 
 // readEvents returns the lines of the files that are events, each with its process.
@@ -84,7 +84,7 @@ func (r *logReader) readEvents(ctx context.Context, files []logFile) ([]logLine,
 	}
 	r.trace.warn(warnings...)
 	for i, l := range lines {
-		process, _ := lookupPath(l.object, r.layout.fieldsOf(l).Process)
+		process, _ := lookupPath(l.object, r.layout.fieldsForLine(l).Process)
 		lines[i].process = process.Name()
 	}
 	return lines, nil
@@ -178,11 +178,11 @@ func (r *logReader) chooseLayout(all []logLine, best, first logLayout) (lines []
 // learnNames collects the names of all processes, so that each state has the same, and those of
 // the fields.
 func (r *logReader) learnNames(l logLine) {
-	if _, known := r.at[l.process]; !known && r.layout.Process != "" {
-		r.at[l.process] = len(r.names)
+	if _, known := r.positions[l.process]; !known && r.layout.Process != "" {
+		r.positions[l.process] = len(r.names)
 		r.names = append(r.names, value.Of(value.Text, l.process))
 	}
-	for _, f := range r.layout.fieldsOf(l).otherFields(l.object) {
+	for _, f := range r.layout.fieldsForLine(l).otherFields(l.object) {
 		if path, known := r.paths[f.Name]; !known {
 			r.paths[f.Name] = f.path
 		} else if path != f.path {
@@ -193,7 +193,7 @@ func (r *logReader) learnNames(l logLine) {
 
 // addLineState appends the state after a line to the trace.
 func (r *logReader) addLineState(l logLine) {
-	fields, j := r.layout.fieldsOf(l), r.trace.journal
+	fields, j := r.layout.fieldsForLine(l), r.trace.journal
 	event, ok := lookupPath(l.object, fields.Event)
 	action := Action{Name: event.Name()}
 	if !ok {
@@ -202,16 +202,16 @@ func (r *logReader) addLineState(l logLine) {
 	if fields.Process != "" {
 		action.Args = []string{l.process}
 	}
-	j.addLine(r.at[l.process], l.messages)
+	j.addLine(r.positions[l.process], l.messages)
 	for _, m := range l.messages {
 		for _, end := range []string{m.from, m.to} {
-			if _, ok := r.at[end]; !ok && !slices.Contains(j.silent, end) {
+			if _, ok := r.positions[end]; !ok && !slices.Contains(j.silent, end) {
 				j.silent = append(j.silent, end)
 			}
 		}
 	}
 	r.trace.States = append(r.trace.States, State{Number: l.number, Action: action})
-	r.writeLineFields(r.at[l.process], fields.otherFields(l.object), r.layout.isMessage(l))
+	r.writeLineFields(r.positions[l.process], fields.otherFields(l.object), r.layout.isMessage(l))
 }
 
 // outcomeField matches the fields that say how one event has ended, and are no state of its process.
@@ -232,10 +232,10 @@ func (r *logReader) writeLineFields(process int, rest []field, isMessage bool) {
 			passing = append(passing, name)
 		}
 	}
-	for _, name := range r.passing[process] {
+	for _, name := range r.transientVariables[process] {
 		if j.clearUnwritten(name) {
 			r.trace.isRevised = true
 		}
 	}
-	r.passing[process] = passing
+	r.transientVariables[process] = passing
 }

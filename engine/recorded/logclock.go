@@ -75,7 +75,7 @@ func findClocks(lines []logLine, streams [][]int, layout logLayout) (clocks []*l
 		}
 	}
 	clocks = slices.DeleteFunc(clocks, func(c *logClock) bool { // a duration, or the stamp of a message
-		n := len(c.backStepsInStreams(streams))
+		n := len(c.linesWhereClockGoesBack(streams))
 		return c.kind != wallTime && !c.isExact && (n > 2 && 4*n > len(lines) || n > 0 && c.kind == vectorClock && strings.Contains(c.name, "."))
 	})
 	slices.SortStableFunc(clocks, func(a, b *logClock) int { return int(a.kind - b.kind) })
@@ -94,7 +94,7 @@ func clockFields(lines []logLine, layout logLayout) []string {
 		}
 	}
 	for _, l := range lines {
-		for _, f := range layout.fieldsOf(l).otherFields(l.object) {
+		for _, f := range layout.fieldsForLine(l).otherFields(l.object) {
 			rankOf(f.path, f.Name)
 			for i, key := range f.Value.Keys {
 				if f.Value.Items[i].HasMembers() && containsFold(vectorNames, key.Text) {
@@ -146,13 +146,13 @@ func readClock(name string, lines []logLine, streams [][]int, read func(logLine)
 	if c.kind == smallTime && containsFold(clockNames, lastPathElement(name)) {
 		c.kind = logicalTime
 	}
-	c.isExact = c.kind == vectorClock && stamped == len(lines) && countsOwnLines(lines, streams, read)
+	c.isExact = c.kind == vectorClock && stamped == len(lines) && isVectorClockPerLine(lines, streams, read)
 	return c
 }
 
-// countsOwnLines reports whether each line of a process has another count for it in its vector
-// clock. A clock that was reset, or that of a message, repeats some.
-func countsOwnLines(lines []logLine, streams [][]int, read func(logLine) value.Value) bool {
+// isVectorClockPerLine reports whether each line of a process has another count for it in its
+// vector clock. A clock that was reset, or that of a message, repeats some.
+func isVectorClockPerLine(lines []logLine, streams [][]int, read func(logLine) value.Value) bool {
 	for _, stream := range streams {
 		seen := map[string]bool{"": true, "0": true}
 		for _, n := range stream {
@@ -174,7 +174,7 @@ func newTimePrefixReader() func(logLine) value.Value {
 		if texts[l.file] == nil {
 			texts[l.file] = strings.Split(l.file.decoded, "\n")
 		}
-		prefix, _, _ := strings.Cut(lineHead(texts[l.file][l.number-1]), "{")
+		prefix, _, _ := strings.Cut(truncateLineForMatching(texts[l.file][l.number-1]), "{")
 		return value.Of(value.Text, dateTime.FindString(prefix))
 	}
 }
@@ -196,7 +196,7 @@ func parseStamp(v value.Value) (s stamp, kind clockKind, ok bool) {
 	if strings.Contains(v.Text, ":") {
 		t, err := time.Parse(time.RFC3339Nano, v.Text)
 		if err != nil {
-			m := dateTime.FindStringSubmatch(lineHead(v.Text))
+			m := dateTime.FindStringSubmatch(truncateLineForMatching(v.Text))
 			if m == nil || m[1] == "" && !strings.HasPrefix(v.Text, m[0]) {
 				return s, 0, false
 			}
@@ -229,9 +229,9 @@ func parseNumericStamp(text string) (s stamp, kind clockKind, ok bool) {
 	return s, wallTime, true
 }
 
-// backStepsInStreams returns the lines whose stamp is less than that of the line before them in
-// their stream.
-func (c *logClock) backStepsInStreams(streams [][]int) (back []int) {
+// linesWhereClockGoesBack returns the lines whose stamp is less than that of the line before them
+// in their stream.
+func (c *logClock) linesWhereClockGoesBack(streams [][]int) (back []int) {
 	for _, stream := range streams {
 		for i := 1; i < len(stream); i++ {
 			if c.stamps[stream[i]].compare(c.stamps[stream[i-1]]) < 0 {
@@ -247,7 +247,7 @@ func (c *logClock) backStepsInStreams(streams [][]int) (back []int) {
 // them.
 func (c *logClock) linesOutOfOrder(lines []logLine, order []int) (back []int) {
 	if c.kind != vectorClock {
-		return c.backStepsInStreams([][]int{order})
+		return c.linesWhereClockGoesBack([][]int{order})
 	}
 	known, seen := map[string]int64{}, map[string]bool{}
 	for _, n := range order {

@@ -13,10 +13,10 @@ type logLayout struct {
 	Fields
 
 	// If the lines are messages, Process is the field of the sender, and receiver that of the other end.
-	receiver    string
-	otherwise   string // the field for the process of a line that is no message
-	hasReceipts bool   // a message has one line for its sending, and one for its receipt
-	isGuessed   bool   // a receipt then belongs to its receiver
+	receiver             string
+	fallbackProcessField string // the field for the process of a line that is no message
+	hasReceipts          bool   // a message has one line for its sending, and one for its receipt
+	isGuessed            bool   // a receipt then belongs to its receiver
 }
 
 // Events that only say in which direction a message goes.
@@ -25,13 +25,13 @@ var (
 	receivingEvent = regexp.MustCompile(`(?i)^(?:recv|receive|received|deliver|delivered|rx|in)(?:$|[^a-z])|^(?:[Rr]ecv|[Rr]eceive|[Dd]eliver)[A-Z]`)
 )
 
-// parseFieldsFile returns the fields for the process and the event of one line.
-func (y logLayout) fieldsOf(l logLine) Fields {
+// fieldsForLine returns the fields that have the process and the event of one line.
+func (y logLayout) fieldsForLine(l logLine) Fields {
 	f := y.Fields
 	switch {
 	case y.receiver == "" || !y.isGuessed:
-	case !y.isMessage(l) && y.otherwise != "":
-		f.Process = y.otherwise
+	case !y.isMessage(l) && y.fallbackProcessField != "":
+		f.Process = y.fallbackProcessField
 	case y.hasReceipts && y.isMessage(l) && receivingEvent.MatchString(fieldText(l, f.Event)):
 		f.Process = y.receiver
 	}
@@ -53,7 +53,7 @@ func fieldText(l logLine, path string) string {
 func (y logLayout) keepEventLines(lines []logLine) (kept []logLine, warnings []string) {
 	var noProcess, noEvent faultList
 	for _, l := range lines {
-		f := y.fieldsOf(l)
+		f := y.fieldsForLine(l)
 		_, hasProcess := lookupPath(l.object, f.Process)
 		_, hasEvent := lookupPath(l.object, f.Event)
 		switch {
@@ -82,7 +82,7 @@ func (f Fields) guessLayout(lines []logLine, known []string, count map[string]in
 	case y.Process == sender:
 		y.receiver = receiver
 	case y.isGuessed && linesAreMessages(lines, sender, receiver, y.Process):
-		y.Process, y.receiver, y.otherwise = sender, receiver, y.Process
+		y.Process, y.receiver, y.fallbackProcessField = sender, receiver, y.Process
 	}
 	if f.Event == "" {
 		kept, _ := y.keepEventLines(lines)

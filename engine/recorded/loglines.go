@@ -101,10 +101,10 @@ func scanLog(ctx context.Context, text string, limit int) *logScan {
 		}
 		number++
 		trimmed := strings.TrimSpace(line)
-		if stream == nil && len(byLine.lines) == 0 && streamStart.MatchString(lineHead(trimmed)) {
+		if stream == nil && len(byLine.lines) == 0 && streamStart.MatchString(truncateLineForMatching(trimmed)) {
 			stream = new(byLine)
 			stream.readStream(ctx, text[offset:], number, limit)
-			isSavedRun := number == 1 && strings.Contains(lineHead(text), `"revision":`) // whose steps have a line each
+			isSavedRun := number == 1 && strings.Contains(truncateLineForMatching(text), `"revision":`) // whose steps have a line each
 			if stream.ending == "" || isSavedRun {
 				return stream
 			}

@@ -22,8 +22,8 @@ const (
 
 // loggedMessage is a message in a line of a log.
 type loggedMessage struct {
-	letter
-	logs    messageRole
+	channelMessage
+	role    messageRole
 	label   string
 	isLoose bool           // its body is made of the line's own fields, which need not be the message's
 	sending *loggedMessage // of a receipt or a loss, if an earlier line fits
@@ -101,14 +101,14 @@ func findMessages(lines []logLine, layout logLayout) *messageFinder {
 func (r *messageFinder) fillMessages(lines []logLine) (hasMessages bool) {
 	r.isState = map[string]bool{}
 	for _, l := range lines {
-		if rest := r.layout.fieldsOf(l).otherFields(l.object); !slices.ContainsFunc(rest, r.ends.isEndField) {
+		if rest := r.layout.fieldsForLine(l).otherFields(l.object); !slices.ContainsFunc(rest, r.ends.isEndField) {
 			for _, f := range rest {
 				r.isState[f.path] = true
 			}
 		}
 	}
 	for i, l := range lines {
-		fields := r.layout.fieldsOf(l)
+		fields := r.layout.fieldsForLine(l)
 		event, _ := lookupPath(l.object, fields.Event)
 		lines[i].messages = r.messagesOfLine(l, l.process, event.Name(), fields.otherFields(l.object))
 		hasMessages = hasMessages || len(lines[i].messages) > 0
@@ -130,7 +130,7 @@ func (r *messageFinder) messagesOfLine(l logLine, process, event string, rest []
 			if body.Kind != value.Record {
 				continue
 			}
-			m := loggedMessage{letter: letter{from: senderOrReceiverIn(body, r.ends.senders), to: senderOrReceiverIn(body, r.ends.receivers), body: body}}
+			m := loggedMessage{channelMessage: channelMessage{from: senderOrReceiverIn(body, r.ends.senders), to: senderOrReceiverIn(body, r.ends.receivers), body: body}}
 			if r.classifyMessage(&m, process, event) {
 				m.label = messageLabel(r.ends.removeEndFields(body))
 				all = append(all, m)
@@ -166,7 +166,7 @@ func (r *messageFinder) messageInOwnFields(l logLine, process, event string, res
 		m.label = summarizeValue(m.body.Items[kind], maxSummary)
 	}
 	if r.layout.isMessage(l) && !r.layout.hasReceipts && !droppingEvent.MatchString(event) {
-		m.logs = logsDelivery
+		m.role = logsDelivery
 		return m, r.admitProcess(m.to)
 	}
 	if m.from == "" || m.to == "" {
@@ -207,11 +207,11 @@ func (r *messageFinder) classifyMessage(m *loggedMessage, process, event string)
 	case m.from == m.to:
 		return false
 	case droppingEvent.MatchString(event):
-		m.logs = logsLoss
+		m.role = logsLoss
 	case process == m.from:
-		m.logs = logsSending
+		m.role = logsSending
 	case process == m.to:
-		m.logs = logsReceipt
+		m.role = logsReceipt
 	default:
 		return false
 	}
@@ -230,7 +230,7 @@ func (r *messageFinder) admitProcess(name string) bool {
 	} else if isNumber(name) { // as etcd has 0 for nobody
 		return false
 	}
-	if isNobody(name) || len(r.silent) >= limit {
+	if isPlaceholderName(name) || len(r.silent) >= limit {
 		return false
 	}
 	r.silent = append(r.silent, name)

@@ -102,19 +102,19 @@ func (r *logReader) orderFile(ctx context.Context, o *logOrder) ([]int, error) {
 	}
 	fault := "A message is received before it is sent, as far as " + o.clock.describe() + " tells."
 	if len(back) > 0 {
-		fault = o.describeBackSteps(back)
+		fault = o.clockGoesBackWarning(back)
 	}
 	isForced := r.fields.Time != ""
 	isJoined := o.looksConcatenated()
 	order, warnings, err := o.sortLines(ctx, isForced)
 	isClear := warnings == nil && o.clock.kind <= vectorClock
-	isSorted := isForced || isClear || isJoined || hasEarlyReceipt && len(o.clock.backStepsInStreams(o.streams)) == 0
+	isSorted := isForced || isClear || isJoined || hasEarlyReceipt && len(o.clock.linesWhereClockGoesBack(o.streams)) == 0
 	switch {
 	case err != nil:
 		return nil, err
 	case !isSorted || slices.IsSorted(order):
 		if len(back) > 0 && o.clock.kind != logicalTime {
-			r.trace.warn(fault + " The lines keep the order of the file." + o.describeSorting())
+			r.trace.warn(fault + " The lines keep the order of the file." + o.timeFlagHint())
 		}
 	case r.edition != currentEdition:
 		r.trace.warn(fault + " The lines keep the order in which they were stored, so that links stay. Open the file again to sort them.")
@@ -140,7 +140,7 @@ func (o *logOrder) sortLines(ctx context.Context, isForced bool) (order []int, w
 		byStamp := func(a, b int) int { return c.stamps[a].compare(c.stamps[b]) }
 		isReversed := c.kind == wallTime && len(o.lines) > 2 && !slices.ContainsFunc(o.streams, func(stream []int) bool {
 			return !slices.IsSortedFunc(stream, func(a, b int) int { return byStamp(b, a) })
-		}) && len(c.backStepsInStreams(o.streams)) > 0
+		}) && len(c.linesWhereClockGoesBack(o.streams)) > 0
 		for _, stream := range o.streams {
 			if isReversed {
 				slices.Reverse(stream)
@@ -148,8 +148,8 @@ func (o *logOrder) sortLines(ctx context.Context, isForced bool) (order []int, w
 				slices.SortStableFunc(stream, byStamp)
 			}
 		}
-		if back := c.backStepsInStreams(o.streams); len(back) > 0 {
-			warnings = []string{o.describeBackSteps(back) + " The lines of one process keep their order." + o.describeSorting()}
+		if back := c.linesWhereClockGoesBack(o.streams); len(back) > 0 {
+			warnings = []string{o.clockGoesBackWarning(back) + " The lines of one process keep their order." + o.timeFlagHint()}
 		}
 	}
 	order, held, err := o.mergeStreams(ctx)
@@ -233,7 +233,7 @@ func (o *logOrder) checkOneRun() error {
 	return nil
 }
 
-func (o *logOrder) describeBackSteps(back []int) string {
+func (o *logOrder) clockGoesBackWarning(back []int) string {
 	var places faultList
 	for _, n := range back {
 		places.addName(o.lines[n].lineLocation())
@@ -242,8 +242,9 @@ func (o *logOrder) describeBackSteps(back []int) string {
 	return places.formatWarning(subject+" goes back in line %s.", subject+" goes back in lines %s.")[0]
 }
 
-// describeSorting says how to sort by the clock all the same.
-func (o *logOrder) describeSorting() string {
+// timeFlagHint returns a sentence on the flag that sorts the lines by the clock anyway, or "" if
+// the clock has no name.
+func (o *logOrder) timeFlagHint() string {
 	if o.clock.name == "" {
 		return ""
 	}

@@ -30,7 +30,7 @@ func pairMessages(lines []logLine) []string {
 	}
 	var early faultList
 	for m := range eachMessage(lines) {
-		if m.sending != nil || m.logs == logsSending {
+		if m.sending != nil || m.role == logsSending {
 			continue
 		}
 		trial := *m
@@ -52,14 +52,14 @@ type cause struct {
 func findCauses(lines []logLine) [][]cause {
 	p, copies := newMessagePairer(), map[string]int{}
 	for m := range eachMessage(lines) {
-		if m.sending = nil; m.logs == logsSending {
+		if m.sending = nil; m.role == logsSending {
 			p.addMessage(m)
 			copies[m.pairID()]++
 		}
 	}
 	causes := make([][]cause, len(lines))
 	for m := range eachMessage(lines) {
-		if m.logs == logsSending {
+		if m.role == logsSending {
 			continue
 		}
 		if p.addMessage(m); m.sending != nil && m.sending.line != m.line {
@@ -90,10 +90,10 @@ const (
 func (p *messagePairer) addMessage(m *loggedMessage) {
 	ends := [2]string{m.from, m.to}
 	queue := p.waiting[ends]
-	if m.logs == logsSending {
+	if m.role == logsSending {
 		p.waiting[ends], p.labels[m.label] = append(queue, m), true
 	}
-	if m.logs == logsSending || m.logs == logsDelivery {
+	if m.role == logsSending || m.role == logsDelivery {
 		return
 	}
 	best, fewest := -1, 0

@@ -86,14 +86,14 @@ type traceMachine struct {
 	*traceEvents
 	trace  *Trace
 	hidden map[string]bool
-	cast   *cast
+	layout *processLayout
 	source *nameSource      // of the names of steps, or nil
 	log    func() changeLog // of the recorded run; computed when the first state is drawn
 }
 
 // compile returns the engine's machine for the trace in this setup.
 func (r *traceMachine) compile() engine.Machine {
-	t, c := r.trace, r.cast
+	t, c := r.trace, r.layout
 	r.log = sync.OnceValue(func() changeLog {
 		log := changeLog{}
 		for from := range t.stepCount() {
@@ -132,7 +132,7 @@ func (r *traceMachine) actionsOfEvents() []engine.Action[position] {
 	all := make([]engine.Action[position], len(r.actions))
 	for n := range r.actions {
 		all[n] = engine.Action[position]{
-			Name: "step", Key: "s", Group: engine.GroupLog, Fair: true, Label: "{0}", Component: r.cast.processKey(at[n]),
+			Name: "step", Key: "s", Group: engine.GroupLog, Fair: true, Label: "{0}", Component: r.layout.processKey(at[n]),
 			Each: [][]engine.Arg{{{Name: r.names[n], Short: fmt.Sprint(n + 1)}}}, Source: r.sources[n],
 			Unless: func(s *position, _ engine.At) engine.Reason {
 				if r.next[s.At] == n {
@@ -156,30 +156,30 @@ func (r *traceMachine) applyEvent(s *position, _ engine.At, record *engine.Recor
 	s.At = int32(to)
 	if record != nil {
 		actor, transits := r.interpretStep(int(from))
-		r.cast.recordStep(actor, transits, record)
+		r.layout.recordStep(actor, transits, record)
 	}
 }
 
 // interpretStep returns who takes the step that leads on from a state, and what happens to messages
 // in it.
 func (r *traceMachine) interpretStep(from int) (actor string, transits []engine.Transit) {
-	t := r.cast.trace
+	t := r.layout.trace
 	to, action, _ := t.successor(from)
 	if t.namesProcesses() {
-		return r.cast.actingProcess(nil, action), r.cast.loggedTransits(t.journal.lines[to].messages)
+		return r.layout.actingProcess(nil, action), r.layout.loggedTransits(t.journal.lines[to].messages)
 	}
-	return r.cast.interpretStep(stateStep{r.namedAction(from), t.changesBetween(from, to), func() []Var { return t.varsAt(from) }})
+	return r.layout.interpretStep(stateStep{r.namedAction(from), t.changesBetween(from, to), func() []Var { return t.varsAt(from) }})
 }
 
 func (r *traceMachine) drawScene(s *position, c scene.Context) scene.Scene {
-	t, from := r.cast.trace, previousStateIndex(s, c)
-	d := drawing{cast: r.cast, hidden: r.hidden, before: t.varsAt(from), after: t.varsAt(int(s.At)), step: c.Step, log: r.log()}
+	t, from := r.layout.trace, previousStateIndex(s, c)
+	d := drawing{processLayout: r.layout, hidden: r.hidden, before: t.varsAt(from), after: t.varsAt(int(s.At)), step: c.Step, log: r.log()}
 	d.state, d.isLast = int(s.At), int(s.At) == len(t.States)-1
 	if r.source != nil {
-		d.namesSteps = r.source.variableName()
+		d.stepNameVariable = r.source.variableName()
 	}
 	if isRecorded := c.Step == 0 || from == c.Step-1 && from != int(s.At); !isRecorded { // a link has other events
-		d.log = recentChangeLog(r.cast, c, t.changesBetween)
+		d.log = recentChangeLog(r.layout, c, t.changesBetween)
 	}
 	return d.drawScene()
 }
@@ -219,25 +219,25 @@ func (t *Trace) Rule() string {
 }
 
 func (r *traceMachine) view(s *position, _ engine.Tallies) engine.View {
-	return r.cast.buildView(r.trace.varsAt(int(s.At)), r.hidden)
+	return r.layout.buildView(r.trace.varsAt(int(s.At)), r.hidden)
 }
 
 func (r *traceMachine) changedViews(before, after *position) (was, is engine.View) {
 	from, to := int(before.At), int(after.At)
-	changes := r.cast.trace.changesBetween(from, to)
+	changes := r.layout.trace.changesBetween(from, to)
 	for i, c := range changes {
-		if j := r.trace.journal; j != nil && !r.cast.of[c.name] { // one cell shows the values of all processes
+		if j := r.trace.journal; j != nil && !r.layout.isPerProcess[c.name] { // one cell shows the values of all processes
 			changes[i].before, changes[i].after = j.variableAt(j.fieldAt[c.name], from), j.variableAt(j.fieldAt[c.name], to)
 		}
 	}
-	was, is = r.cast.changedViews(changes, r.hidden)
-	if len(r.cast.wrappers) > 0 {
+	was, is = r.layout.changedViews(changes, r.hidden)
+	if len(r.layout.wrappers) > 0 {
 		changes = r.trace.changesBetween(from, to)
 	}
 	var old, now []Var
 	for _, c := range changes {
 		old, now = append(old, Var{c.name, c.before}), append(now, Var{c.name, c.after})
 	}
-	was.Aliases, is.Aliases = r.cast.aliasPanels(old, r.hidden), r.cast.aliasPanels(now, r.hidden)
+	was.Aliases, is.Aliases = r.layout.aliasPanels(old, r.hidden), r.layout.aliasPanels(now, r.hidden)
 	return was, is
 }

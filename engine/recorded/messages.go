@@ -28,24 +28,24 @@ func (n *naming) recordStep(actor string, transits []engine.Transit, r *engine.R
 	}
 }
 
-func newTransit(l letter, phase engine.Phase) engine.Transit {
+func newTransit(l channelMessage, phase engine.Phase) engine.Transit {
 	return engine.Transit{Message: engine.Message{From: l.from, To: l.to, Text: l.body.String()}, Phase: phase, Label: messageLabel(l.body)}
 }
 
 // findActor returns the process that takes a step. The best evidence is PlusCal's pc, then an
 // argument whose own variables change, then the messages.
-func (c *cast) findActor(m stateStep, came, went []letter) string {
+func (c *processLayout) findActor(m stateStep, came, went []channelMessage) string {
 	if atLabel := c.findActorByPC(m); atLabel != "" {
 		return atLabel
 	}
-	own := c.withoutChannels(m.changes)
+	own := c.withoutChannelChanges(m.changes)
 	changed := c.changedProcesses(own)
 	for _, arg := range m.action.argumentsAndPicks() {
 		if slices.Contains(changed, arg) {
 			return arg
 		}
 	}
-	sender, receiver := commonEnd(came, func(l letter) string { return l.from }), commonEnd(went, func(l letter) string { return l.to })
+	sender, receiver := commonSenderOrReceiver(came, func(l channelMessage) string { return l.from }), commonSenderOrReceiver(went, func(l channelMessage) string { return l.to })
 	switch {
 	case receiver != "" && receivingName.MatchString(m.action.Name) && !losingName.MatchString(m.action.Name):
 		return receiver
@@ -57,8 +57,8 @@ func (c *cast) findActor(m stateStep, came, went []letter) string {
 
 // findActorByPC returns the only process whose pc moves, or else the only one whose pc has the name
 // of the action. It is empty if there is none.
-func (c *cast) findActorByPC(m stateStep) string {
-	if c.pick != "pc" {
+func (c *processLayout) findActorByPC(m stateStep) string {
+	if c.keyVariable != "pc" {
 		return ""
 	}
 	found := c.changedProcesses(slices.DeleteFunc(slices.Clone(m.changes), func(c change) bool { return c.name != "pc" }))
@@ -76,30 +76,31 @@ func (c *cast) findActorByPC(m stateStep) string {
 	return found[0]
 }
 
-// commonEnd returns the end that all letters have in common, or "".
-func commonEnd(letters []letter, end func(letter) string) string {
-	if len(letters) == 0 || slices.ContainsFunc(letters, func(l letter) bool { return end(l) != end(letters[0]) }) {
+// commonSenderOrReceiver returns the result of end, which selects the sender or the receiver, if it
+// is the same for all messages. Otherwise it returns "".
+func commonSenderOrReceiver(letters []channelMessage, end func(channelMessage) string) string {
+	if len(letters) == 0 || slices.ContainsFunc(letters, func(l channelMessage) bool { return end(l) != end(letters[0]) }) {
 		return ""
 	}
 	return end(letters[0])
 }
 
-// lettersReadInPlace returns the messages that stay in their channel, and that the action has as an
-// argument.
-func (c *cast) lettersReadInPlace(m stateStep, actor string, moved []letter) []letter {
-	var read []letter
+// messagesReadInPlace returns the messages that stay in their channel, and that the action has as
+// an argument.
+func (c *processLayout) messagesReadInPlace(m stateStep, actor string, moved []channelMessage) []channelMessage {
+	var read []channelMessage
 	for _, arg := range m.action.argumentsAndPicks() {
 		if actor == noProcess || len(c.channels) == 0 || !strings.HasPrefix(arg, "[") {
 			continue
 		}
 		body := parseOrOpaque(arg)
-		if slices.ContainsFunc(moved, func(l letter) bool { return l.body.Equal(body) }) {
+		if slices.ContainsFunc(moved, func(l channelMessage) bool { return l.body.Equal(body) }) {
 			continue
 		}
 		for _, v := range m.before() {
 			if ch := c.channels[v.Name]; ch != nil && ch.role == inNetwork {
-				letters, _ := c.lettersIn(ch, v.Value)
-				if i := slices.IndexFunc(letters, func(l letter) bool { return l.body.Equal(body) && cmp.Or(l.to, actor) == actor }); i >= 0 {
+				letters, _ := c.messagesInChannel(ch, v.Value)
+				if i := slices.IndexFunc(letters, func(l channelMessage) bool { return l.body.Equal(body) && cmp.Or(l.to, actor) == actor }); i >= 0 {
 					letters[i].copies = 1
 					read = append(read, letters[i])
 				}
@@ -109,26 +110,26 @@ func (c *cast) lettersReadInPlace(m stateStep, actor string, moved []letter) []l
 	return read
 }
 
-// addedAndRemovedLetters returns the messages that a step adds to a channel, and those that it
+// addedAndRemovedMessages returns the messages that a step adds to a channel, and those that it
 // takes out.
-func (c *cast) addedAndRemovedLetters(ch *channel, change change) (came, went []letter) {
+func (c *processLayout) addedAndRemovedMessages(ch *channel, change change) (came, went []channelMessage) {
 	came, went = c.addedAndRemovedEntries(ch, change)
-	return removeMarkedLetters(came), removeMarkedLetters(went)
+	return removeNonMessages(came), removeNonMessages(went)
 }
 
-// addedAndRemovedEntries is like addedAndRemovedLetters, but includes the entries of a bag that
+// addedAndRemovedEntries is like addedAndRemovedMessages, but includes the entries of a bag that
 // stand for no message in it.
-func (c *cast) addedAndRemovedEntries(ch *channel, change change) (came, went []letter) {
-	before, wasChannel := c.lettersAndMarksIn(ch, change.before)
-	after, isChannel := c.lettersAndMarksIn(ch, change.after)
+func (c *processLayout) addedAndRemovedEntries(ch *channel, change change) (came, went []channelMessage) {
+	before, wasChannel := c.entriesInChannel(ch, change.before)
+	after, isChannel := c.entriesInChannel(ch, change.after)
 	if !wasChannel || !isChannel {
 		return nil, nil
 	}
-	return subtractLetters(after, before), subtractLetters(before, after)
+	return subtractMessages(after, before), subtractMessages(before, after)
 }
 
-// subtractLetters returns the copies of messages that the others lack.
-func subtractLetters(letters, others []letter) []letter {
+// subtractMessages returns the copies of messages that the others lack.
+func subtractMessages(letters, others []channelMessage) []channelMessage {
 	if len(others) == 0 {
 		return letters
 	}
@@ -140,7 +141,7 @@ func subtractLetters(letters, others []letter) []letter {
 	for i, l := range others {
 		copies[index.Find(ids[i], -1)] += l.copies
 	}
-	var rest []letter
+	var rest []channelMessage
 	for _, l := range letters {
 		if at := index.Find(l.identityValue(), -1); at >= 0 {
 			common := min(l.copies, copies[at])
@@ -155,6 +156,6 @@ func subtractLetters(letters, others []letter) []letter {
 
 // identityValue returns the message and its ends as one value, which is equal whatever the order of
 // its fields.
-func (l letter) identityValue() value.Value {
+func (l channelMessage) identityValue() value.Value {
 	return value.List(value.Sequence, value.Of(value.Text, l.from+l.mark), value.Of(value.Text, l.to), l.body)
 }

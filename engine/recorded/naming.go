@@ -19,7 +19,7 @@ type naming struct {
 	processes, variables map[string]string  // keys by name, where they are not what [sanitizeKey] returns
 }
 
-func newNaming(t *Trace, guess *cast) *naming {
+func newNaming(t *Trace, guess *processLayout) *naming {
 	n := &naming{processes: map[string]string{noProcess: shared}, variables: map[string]string{}}
 	processes, variables := distinctNames{uses: map[string]int{shared: 1}}, distinctNames{}
 	cells, listed := stableProcessSet(t, ""), map[string]bool{}
@@ -47,11 +47,11 @@ func newNaming(t *Trace, guess *cast) *naming {
 }
 
 // processKey returns the key of a process, or [shared] for noProcess.
-func (n *naming) processKey(name string) string { return lookupKey(n.processes, name) }
+func (n *naming) processKey(name string) string { return keyForName(n.processes, name) }
 
-func (n *naming) variableKey(name string) string { return lookupKey(n.variables, name) }
+func (n *naming) variableKey(name string) string { return keyForName(n.variables, name) }
 
-func lookupKey(keys map[string]string, name string) string {
+func keyForName(keys map[string]string, name string) string {
 	if known, ok := keys[name]; ok {
 		return known
 	}

@@ -58,13 +58,13 @@ func OpenWith(ctx context.Context, files []File, o Options) (*engine.Scenario, e
 // fileCollection holds files that are opened together.
 type fileCollection struct {
 	readOptions
-	hash     string
-	several  bool
-	fleeting bool // a graph is too large to be kept
+	hash             string
+	hasSeveralFiles  bool
+	isTooLargeToKeep bool // a graph is too large to be kept
 
 	texts    specSources
 	graphs   []GraphFile
-	atlas    *graphSet
+	graphSet *graphSet
 	logs     []logFile    // that wait to be read as one
 	traces   []*Trace     // of one file, or the one of all logs
 	name     string       // of that file
@@ -78,7 +78,7 @@ type fileCollection struct {
 
 // readCollection reads files, and works out their ID.
 func readCollection(ctx context.Context, files []File, large []GraphFile, o readOptions) (*fileCollection, error) {
-	c := &fileCollection{readOptions: o, graphs: slices.Clone(large), several: len(files) > 1, fleeting: len(large) > 0}
+	c := &fileCollection{readOptions: o, graphs: slices.Clone(large), hasSeveralFiles: len(files) > 1, isTooLargeToKeep: len(large) > 0}
 	if err := c.readFiles(ctx, files); err != nil {
 		return nil, err
 	}
@@ -126,7 +126,7 @@ func (c *fileCollection) addAnyFile(ctx context.Context, f File) error {
 	}
 	kind := detectFormat(d.text)
 	switch {
-	case isSpec(d.decoded) && !isTLCOutput(d.text) && !initialState.occursIn(d.text) && graphStart(d.decoded) != 0:
+	case isSpec(d.decoded) && !isTLCOutput(d.text) && !initialState.occursIn(d.text) && graphStartOffset(d.decoded) != 0:
 		c.texts.addModule(d.decoded)
 		if c.fallback == nil && slices.Contains([]*format{tlcText, quintConsole, tlaModule, traceSpec, toolboxCopy, itf}, kind) {
 			c.fallback = func() error { return c.addTraceFile(ctx, f.Name, d, kind) }
@@ -191,7 +191,7 @@ func (c *fileCollection) addLogs(ctx context.Context) error {
 
 // prefixWithFileName puts the name of a file before an error, if there are several files.
 func (c *fileCollection) prefixWithFileName(name string, err error) error {
-	if err != nil && c.several && name != "" {
+	if err != nil && c.hasSeveralFiles && name != "" {
 		return fmt.Errorf("%s: %w", name, err)
 	}
 	return err
@@ -208,10 +208,10 @@ func (c *fileCollection) openFirstScenario(ctx context.Context) (s *engine.Scena
 		return nil, err
 	}
 	if c.logs = nil; len(c.graphs) > 0 {
-		if c.atlas, err = newGraphSet(ctx, c.graphs, first, c.searches, c.fields); err != nil {
+		if c.graphSet, err = newGraphSet(ctx, c.graphs, first, c.searches, c.fields); err != nil {
 			return nil, err
 		}
-		c.atlas.texts, c.atlas.fleeting = c.texts, c.fleeting
+		c.graphSet.texts, c.graphSet.isTooLargeToKeep = c.texts, c.isTooLargeToKeep
 	}
 	if err := ctx.Err(); err != nil {
 		return nil, err
@@ -225,7 +225,7 @@ func (c *fileCollection) openFirstScenario(ctx context.Context) (s *engine.Scena
 		if i > 0 {
 			id += fmt.Sprintf("-%d", i+1)
 		}
-		if c.atlas != nil && c.atlas.before {
+		if c.graphSet != nil && c.graphSet.choosesFirstState {
 			titled.ahead = 1
 		}
 		open := sync.OnceValues(func() (*engine.Scenario, error) { return c.buildScenario(id, i, all) })
@@ -241,15 +241,15 @@ func (c *fileCollection) buildScenario(id string, i int, all []engine.FileTrace)
 		t = c.traces[i]
 	}
 	switch {
-	case c.atlas == nil:
+	case c.graphSet == nil:
 		s, err = c.traceScenario(id, t)
-	case t != nil && !c.atlas.containsTrace(t) && (i > 0 || c.isFromSameSearch(t)):
+	case t != nil && !c.graphSet.containsTrace(t) && (i > 0 || c.isFromSameSearch(t)):
 		if s, err = c.traceScenario(id, t); err == nil {
-			s.Fleeting = c.atlas.fleeting
+			s.Fleeting = c.graphSet.isTooLargeToKeep
 			s.Warnings = append(s.Warnings, "The state graph is left out, because it lacks steps of this trace. SYMMETRY, VIEW and CONSTRAINT have that effect.")
 		}
 	default:
-		s, err = c.atlas.buildScenario(id, t)
+		s, err = c.graphSet.buildScenario(id, t)
 	}
 	if err != nil {
 		return nil, err
@@ -275,12 +275,12 @@ func (c *fileCollection) traceScenario(id string, t *Trace) (*engine.Scenario, e
 	}
 	s.Warnings, s.Truncated = slices.Clone(t.Warnings), t.cut
 	s.Variables = func(_ engine.Setup, state engine.State) value.Value {
-		return recordOf(t.originalVars(int(state.(position).At)))
+		return recordFromVars(t.originalVars(int(state.(position).At)))
 	}
 	return s, nil
 }
 
-func recordOf(vars []Var) value.Value {
+func recordFromVars(vars []Var) value.Value {
 	record := value.Value{Kind: value.Record}
 	for _, v := range vars {
 		record.Keys, record.Items = append(record.Keys, value.Of(value.Text, v.Name)), append(record.Items, v.Value)

@@ -23,7 +23,7 @@ type GraphFile struct {
 	Graph *stategraph.Graph
 }
 
-// readOptions say how one attempt reads files.
+// readOptions holds the options of one attempt to read files.
 type readOptions struct {
 	edition     edition
 	isLenient   bool // the limits on size do not apply

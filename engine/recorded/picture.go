@@ -29,18 +29,18 @@ func isPicture(v value.Value) bool {
 // isSVGFragment reports whether a value has elements of SVG without the document around them.
 func isSVGFragment(v value.Value) bool {
 	text := strings.TrimSpace(v.Text)
-	return v.Kind == value.Text && strings.HasSuffix(text, ">") && strings.Contains(text, "=") && fragmentStart.MatchString(lineHead(text))
+	return v.Kind == value.Text && strings.HasSuffix(text, ">") && strings.Contains(text, "=") && fragmentStart.MatchString(truncateLineForMatching(text))
 }
 
 // svgPicture returns the drawing of a state, or "".
-func (c *cast) svgPicture(vars []Var) string {
+func (c *processLayout) svgPicture(vars []Var) string {
 	i := slices.IndexFunc(vars, func(v Var) bool { return isPicture(v.Value) })
 	if i < 0 {
 		return ""
 	}
 	text := strings.TrimSpace(vars[i].Value.Text)
 	if isSVGFragment(vars[i].Value) {
-		return "<svg" + svgNamespace + c.frame() + ">" + text + "</svg>"
+		return "<svg" + svgNamespace + c.svgFrame() + ">" + text + "</svg>"
 	}
 	if head, _, _ := strings.Cut(text, ">"); !strings.Contains(head, "xmlns") {
 		text = "<svg" + svgNamespace + text[len("<svg"):]

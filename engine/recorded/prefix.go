@@ -7,16 +7,16 @@ import (
 // anchors find lines whose beginning a tool is known to write. The first group of each pattern is
 // what another program has put in front: a time stamp, the name of a container, a quote mark.
 var anchors = []lineMarker{
-	newAnchor(": <", `(?:State |STATE )?\d+: <(?:Initial predicate|.*\bline \d+|[^<]*>\s*$)`),
-	newAnchor("by the initial state", `(?:Error: )?(?:Invariant|Property) \S+ is violated by the initial state:?\s*$`),
-	newAnchor("State ", `\[State \d+\]|State \d+:\s*$`),
-	newAnchor("digraph DiskGraph", `(?:strict )?digraph DiskGraph \{\s*$`),
-	newAnchor(" ==", `(?:State[01]|STATE_1|CounterExample) ==`),
-	newAnchor("_TEAction", `_TEAction \|->`),
-	newAnchor("TLC2 Version", `TLC2 Version`),
-	newAnchor(`"#meta"`, `\{?\s*"#meta"\s*:`),
-	newAnchor(`"counterexample"`, `\{?\s*"counterexample"\s*:`),
-	newAnchor(`"vars"`, `\{?\s*"vars"\s*:\s*\[`),
+	newPrefixedLineMarker(": <", `(?:State |STATE )?\d+: <(?:Initial predicate|.*\bline \d+|[^<]*>\s*$)`),
+	newPrefixedLineMarker("by the initial state", `(?:Error: )?(?:Invariant|Property) \S+ is violated by the initial state:?\s*$`),
+	newPrefixedLineMarker("State ", `\[State \d+\]|State \d+:\s*$`),
+	newPrefixedLineMarker("digraph DiskGraph", `(?:strict )?digraph DiskGraph \{\s*$`),
+	newPrefixedLineMarker(" ==", `(?:State[01]|STATE_1|CounterExample) ==`),
+	newPrefixedLineMarker("_TEAction", `_TEAction \|->`),
+	newPrefixedLineMarker("TLC2 Version", `TLC2 Version`),
+	newPrefixedLineMarker(`"#meta"`, `\{?\s*"#meta"\s*:`),
+	newPrefixedLineMarker(`"counterexample"`, `\{?\s*"counterexample"\s*:`),
+	newPrefixedLineMarker(`"vars"`, `\{?\s*"vars"\s*:\s*\[`),
 	// A bracket could stand in any sentence, so only quote marks and time stamps count before it.
 	newLineMarker("[", commonPrefix+`\[\s*(?:$|\{")`),
 	newLineMarker("{", commonPrefix+`\{\s*(?:$|")`),
@@ -24,8 +24,9 @@ var anchors = []lineMarker{
 
 const commonPrefix = `(>[> ]*|\[?\d{4}-\d\d-\d\d[T ][\d:.,]+Z?\]? )\s*`
 
-// newAnchor returns a marker with a prefix that cannot be the beginning of JSON or of a string.
-func newAnchor(needle, pattern string) lineMarker {
+// newPrefixedLineMarker returns a marker with a prefix that cannot be the beginning of JSON or of a
+// string.
+func newPrefixedLineMarker(needle, pattern string) lineMarker {
 	return newLineMarker(needle, `([^{"]*?)(?:`+pattern+`)`)
 }
 
@@ -50,7 +51,7 @@ func removeLinePrefix(text string) string {
 func findLinePrefix(text string) string {
 	for _, a := range anchors {
 		for _, line := range linesWith(text, a.needle) {
-			if m := a.pattern.FindStringSubmatch(lineHead(line)); m != nil {
+			if m := a.pattern.FindStringSubmatch(truncateLineForMatching(line)); m != nil {
 				return m[1]
 			}
 		}

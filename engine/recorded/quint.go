@@ -10,7 +10,7 @@ import (
 	"interleave/engine/value"
 )
 
-// quintConsole is what quint run and quint verify print.
+// quintConsole is the format of the console output of quint run and quint verify.
 var quintConsole = &format{is: quintState.occursIn, read: readQuintConsole}
 
 var quintState = newLineMarker("[State ", `\[State \d{1,9}\]\s*(?:$|\{)`)

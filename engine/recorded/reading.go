@@ -25,10 +25,12 @@ func (c *fileCollection) filesToHash(files []File) []File {
 	if len(c.traces) == 0 {
 		return files
 	}
-	return appendReadingMarker(files, c.traces[0].reading)
+	return appendEditionMarker(files, c.traces[0].reading)
 }
 
-func appendReadingMarker(files []File, reading string) []File {
+// appendEditionMarker appends a file that names how the files are read, so that their hash depends
+// on it. It appends none if reading is empty.
+func appendEditionMarker(files []File, reading string) []File {
 	if reading == "" {
 		return files
 	}
@@ -43,7 +45,7 @@ func (c *fileCollection) noteEarlierHashes(files []File, note func(hash string))
 	}
 	for _, reading := range slices.Compact([]string{c.traces[0].unsortedReading, ""}) {
 		if reading != c.traces[0].reading {
-			note(Hash(appendReadingMarker(files, reading)))
+			note(Hash(appendEditionMarker(files, reading)))
 		}
 	}
 }

@@ -20,16 +20,16 @@ type receiptEvidence struct {
 	endFields []string
 }
 
-func (c *cast) newReceiptEvidence(m stateStep, actor string) receiptEvidence {
+func (c *processLayout) newReceiptEvidence(m stateStep, actor string) receiptEvidence {
 	r := receiptEvidence{actor: actor, gained: map[string]map[string]bool{}, endFields: slices.Concat(c.ends.senders, c.ends.receivers)}
 	if faultName.MatchString(m.action.Name) || discardingName.MatchString(m.action.Name) {
 		return r
 	}
-	own := c.withoutChannels(m.changes)
+	own := c.withoutChannelChanges(m.changes)
 	r.changed, r.isForAll = c.changedProcesses(own), exchangingName.MatchString(m.action.Name)
 	r.changed = r.changed[:min(len(r.changed), maxGuessedProcesses)]
 	for _, change := range own {
-		if !c.of[change.name] {
+		if !c.isPerProcess[change.name] {
 			continue
 		}
 		for _, part := range changedParts(change.before, change.after) {
@@ -61,7 +61,7 @@ func collectGainedValues(gains map[string]bool, m memberPair) {
 
 // receiversOf returns the processes that have received a message: the actor if byActor is set, a
 // receiver that changes, or for a broadcast all that take in some of its content.
-func (r receiptEvidence) receiversOf(l letter, byActor bool) []string {
+func (r receiptEvidence) receiversOf(l channelMessage, byActor bool) []string {
 	var all []string
 	if byActor {
 		all = append(all, r.actor)

@@ -26,15 +26,15 @@ var (
 )
 
 // holdingProcess returns the process whose node shows a message of the channel.
-func (ch *channel) holdingProcess(l letter) string {
+func (ch *channel) holdingProcess(l channelMessage) string {
 	if ch.role == inBuffer {
 		return l.from
 	}
 	return l.to
 }
 
-func (ch *channel) groupByHolder(letters []letter) map[string][]letter {
-	groups := map[string][]letter{}
+func (ch *channel) groupByHolder(letters []channelMessage) map[string][]channelMessage {
+	groups := map[string][]channelMessage{}
 	for _, l := range letters {
 		groups[ch.holdingProcess(l)] = append(groups[ch.holdingProcess(l)], l)
 	}
@@ -51,7 +51,7 @@ func (ch *channel) describeRole() string {
 
 // assignChannelRoles finds the channels that are no network: a sender's buffer, whose messages move
 // on to another channel, and the records of what was lost or received.
-func (c *cast) assignChannelRoles() {
+func (c *processLayout) assignChannelRoles() {
 	forwards, takes := c.findForwardedAndTaken()
 	vars := c.trace.States[0].Vars
 	for _, v := range vars {
@@ -71,7 +71,7 @@ func (c *cast) assignChannelRoles() {
 		ch := c.channels[v.Name]
 		if ch != nil && ch.role == inNetwork && !takes[ch] && (forwards[ch] || hasNetwork && bufferName.MatchString(v.Name)) {
 			ch.role, ch.holders = inBuffer, map[string]bool{}
-			c.surveyChannel(ch, i)
+			c.holdsMessagesThroughout(ch, i)
 		}
 	}
 	c.markReceiverStores()
@@ -86,7 +86,7 @@ type arrivals struct {
 // markReceiverStores finds the variables in which processes keep what they have taken from the
 // network, whatever their names. Every message that another process has sent comes from the network
 // then.
-func (c *cast) markReceiverStores() {
+func (c *processLayout) markReceiverStores() {
 	all := c.observeArrivals()
 	isStore := func(ch *channel) bool {
 		return ch.role == wasRead || ch.role == inNetwork && all[ch] != nil && !all[ch].isFresh && len(all[ch].from) > 0
@@ -111,7 +111,7 @@ func (c *cast) markReceiverStores() {
 }
 
 // observeArrivals returns the arrivals of each channel that gets messages.
-func (c *cast) observeArrivals() map[*channel]*arrivals {
+func (c *processLayout) observeArrivals() map[*channel]*arrivals {
 	all := map[*channel]*arrivals{}
 	for i := 1; i < len(c.trace.States) && len(c.channels) > 1 && !c.trace.sampled; i++ {
 		for _, change := range c.trace.changesBetween(i-1, i) {
@@ -122,8 +122,8 @@ func (c *cast) observeArrivals() map[*channel]*arrivals {
 			if all[ch] == nil {
 				all[ch] = &arrivals{from: map[*channel]bool{}}
 			}
-			came, _ := c.addedAndRemovedLetters(ch, change)
-			came = slices.DeleteFunc(came, func(l letter) bool { return l.from == l.to && l.to != "" }) // a vote for itself
+			came, _ := c.addedAndRemovedMessages(ch, change)
+			came = slices.DeleteFunc(came, func(l channelMessage) bool { return l.from == l.to && l.to != "" }) // a vote for itself
 			isRecord := readName.MatchString(change.name) && !unreadName.MatchString(change.name)
 			for _, l := range came {
 				all[ch].isFresh = all[ch].isFresh || !isRecord && !strings.HasPrefix(l.selector, "["+l.to+"]")
@@ -137,7 +137,7 @@ func (c *cast) observeArrivals() map[*channel]*arrivals {
 }
 
 // noteSourceChannels notes the other channels that had some messages in the state before they came.
-func (c *cast) noteSourceChannels(ch *channel, a *arrivals, came []letter, before []Var) {
+func (c *processLayout) noteSourceChannels(ch *channel, a *arrivals, came []channelMessage, before []Var) {
 	isFound := make([]bool, len(came))
 	for _, v := range before {
 		if other := c.channels[v.Name]; other != nil && other != ch && other.role == inNetwork {
@@ -154,24 +154,24 @@ func (c *cast) noteSourceChannels(ch *channel, a *arrivals, came []letter, befor
 
 // findForwardedAndTaken returns the channels from which a sender moves its messages to another one,
 // and those from which a receiver takes them.
-func (c *cast) findForwardedAndTaken() (forwards, takes map[*channel]bool) {
+func (c *processLayout) findForwardedAndTaken() (forwards, takes map[*channel]bool) {
 	forwards, takes = map[*channel]bool{}, map[*channel]bool{}
 	for i := 1; i < len(c.trace.States) && len(c.channels) > 1 && !c.trace.sampled; i++ {
 		changes := c.trace.changesBetween(i-1, i)
-		actor := c.actingProcess(c.withoutChannels(changes), c.trace.States[i].Action)
-		var came []letter
-		went := map[*channel][]letter{}
+		actor := c.actingProcess(c.withoutChannelChanges(changes), c.trace.States[i].Action)
+		var came []channelMessage
+		went := map[*channel][]channelMessage{}
 		for _, change := range changes {
 			if ch := c.channels[change.name]; ch != nil {
-				in, out := c.addedAndRemovedLetters(ch, change)
+				in, out := c.addedAndRemovedMessages(ch, change)
 				came, went[ch] = append(came, in...), out
 			}
 		}
-		isOwn := func(l letter) bool { return l.from == actor && l.to != actor }
-		isAddressed := func(l letter) bool { return l.to == actor && l.from != actor }
+		isOwn := func(l channelMessage) bool { return l.from == actor && l.to != actor }
+		isAddressed := func(l channelMessage) bool { return l.to == actor && l.from != actor }
 		for ch, letters := range went {
-			gone := subtractLetters(letters, came)
-			forwards[ch] = forwards[ch] || slices.ContainsFunc(subtractLetters(letters, gone), isOwn)
+			gone := subtractMessages(letters, came)
+			forwards[ch] = forwards[ch] || slices.ContainsFunc(subtractMessages(letters, gone), isOwn)
 			takes[ch] = takes[ch] || slices.ContainsFunc(gone, isAddressed)
 		}
 	}

@@ -14,20 +14,20 @@ import (
 // buildScenario returns a scenario whose run is the trace.
 func (t *Trace) buildScenario(hash, file string, texts specSources) (*engine.Scenario, error) {
 	last, events := t.States[len(t.States)-1], newTraceEvents(t, texts)
-	casts := newCastFinder(t)
-	sources := casts("").findNameSources()
+	layoutFor := newProcessLayoutFinder(t)
+	sources := layoutFor("").findNameSources()
 	build := cacheMachines(func(u engine.Setup) engine.Machine {
 		chosen, hidden := t.displayChoices(u)
-		r := &traceMachine{traceEvents: events, trace: t, hidden: hidden, cast: casts(chosen), source: sources.chosenSource(u)}
+		r := &traceMachine{traceEvents: events, trace: t, hidden: hidden, layout: layoutFor(chosen), source: sources.chosenSource(u)}
 		return r.compile()
 	})
 	title := cmp.Or(t.Module, strings.TrimSuffix(file, ".out"), "A recorded run")
 	s := engine.Scenario{
-		ID: Prefix + hash, Issue: title, Revision: casts("").cellRevision(t), Title: t.Sentence(), Area: t.Tool, Recorded: t.Tool, Ends: t.Ends == Deadlocked,
+		ID: Prefix + hash, Issue: title, Revision: layoutFor("").cellRevision(t), Title: t.Sentence(), Area: t.Tool, Recorded: t.Tool, Ends: t.Ends == Deadlocked,
 		Impact:   fmt.Sprintf("%s has recorded this run. Other orders of events are not in the file.", t.Tool),
 		Origin:   engine.OriginTrace,
 		Mechanic: strings.TrimSpace(t.Note + " " + sources.describeGuess()),
-		Settings: append(t.displaySettings(casts("")), sources.settings()...),
+		Settings: append(t.displaySettings(layoutFor("")), sources.settings()...),
 		Build:    build,
 		Bounds:   func(engine.Setup) string { return fmt.Sprintf("state %d of %s", last.Number, cmp.Or(file, "the file")) },
 	}
@@ -40,7 +40,7 @@ func (t *Trace) buildScenario(hash, file string, texts specSources) (*engine.Sce
 		}
 		s.Numbers = append(s.Numbers, t.States[i].Number)
 	}
-	s.Components = casts("").components
+	s.Components = layoutFor("").components
 	ready, err := s.Ready()
 	if err != nil {
 		return nil, err
@@ -99,10 +99,10 @@ func (t *Trace) displayChoices(u engine.Setup) (columns string, hidden map[strin
 
 // displaySettings returns the settings with which a reader chooses the processes and hides
 // variables.
-func (t *Trace) displaySettings(auto *cast) []engine.Switch {
+func (t *Trace) displaySettings(auto *processLayout) []engine.Switch {
 	note := "the file names no process"
-	if auto.pick != "" {
-		note = "the keys of " + auto.pick
+	if auto.keyVariable != "" {
+		note = "the keys of " + auto.keyVariable
 	} else if len(auto.names) > 0 {
 		note = "the senders and receivers of messages"
 	}
@@ -140,12 +140,16 @@ func Variables(s *engine.Scenario) []Variable {
 	return all
 }
 
-func processChoiceKey(i int, name string) string { return fmt.Sprintf("by%d%s", i+1, keySuffix(name)) }
-func hideSettingKey(i int, name string) string   { return fmt.Sprintf("hide%d%s", i+1, keySuffix(name)) }
+func processChoiceKey(i int, name string) string {
+	return fmt.Sprintf("by%d%s", i+1, keySuffixFromName(name))
+}
+func hideSettingKey(i int, name string) string {
+	return fmt.Sprintf("hide%d%s", i+1, keySuffixFromName(name))
+}
 
-// keySuffix returns a hyphen and the first 20 ASCII letters and digits of a name in lower case, or
-// "" if it has none.
-func keySuffix(name string) string {
+// keySuffixFromName returns a hyphen and the first 20 ASCII letters and digits of a name in lower
+// case, or "" if it has none.
+func keySuffixFromName(name string) string {
 	var b strings.Builder
 	for _, r := range name {
 		if r < unicode.MaxASCII && (unicode.IsLetter(r) || unicode.IsDigit(r)) && b.Len() < 20 {

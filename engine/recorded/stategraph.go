@@ -14,7 +14,7 @@ import (
 // stateGraph recognizes the graphs that TLC writes with -dump dot. They are no runs: Open makes
 // scenarios of them.
 var stateGraph = &format{
-	is: func(text string) bool { return graphStart(text) >= 0 },
+	is: func(text string) bool { return graphStartOffset(text) >= 0 },
 	read: func(context.Context, source) ([]*Trace, error) {
 		return nil, errors.New("this is a state graph, with no run in it: open it by itself, or beside the output that TLC prints")
 	},
@@ -25,8 +25,8 @@ const headSize = 4000
 
 var graphHead = newLineMarker("digraph DiskGraph", `(?:strict )?digraph DiskGraph`)
 
-// graphStart returns the offset at which a state graph begins, or -1.
-func graphStart(text string) int {
+// graphStartOffset returns the offset at which a state graph begins, or -1.
+func graphStartOffset(text string) int {
 	if stategraph.Is(strings.TrimSpace(text)) {
 		return 0
 	}
@@ -41,7 +41,7 @@ func isGraph(content []byte) bool {
 
 // readGraph reads the state graph in a cleaned text.
 func readGraph(ctx context.Context, text string) (*stategraph.Graph, error) {
-	start := graphStart(text)
+	start := graphStartOffset(text)
 	before := strings.Repeat("\n", lineNumberAt(text, start)-1) // keeps the numbers of the lines
 	// A graph of TLC takes a fraction of its file, so only a crafted one meets this limit.
 	limits := stategraph.Limits{Bytes: 64<<20 + 4*int64(len(text))}

@@ -36,7 +36,7 @@ type nameSource struct {
 func (s *nameSource) variableName() string { return s.trace.States[0].Vars[s.variable].Name }
 
 func (s *nameSource) choiceKey() string {
-	return fmt.Sprintf("from%d%s", s.variable+1, keySuffix(s.variableName()))
+	return fmt.Sprintf("from%d%s", s.variable+1, keySuffixFromName(s.variableName()))
 }
 
 // actionAfter returns the action that leads on from a state, as the variable has it.
@@ -47,13 +47,14 @@ func (s *nameSource) actionAfter(from int) (Action, bool) {
 	}
 	v := s.trace.States[to].Vars[s.variable].Value
 	if s.isHistory {
-		v = newestMember(s.trace.States[from].Vars[s.variable].Value, v)
+		v = appendedMember(s.trace.States[from].Vars[s.variable].Value, v)
 	}
 	return actionFromValue(v, 3)
 }
 
-// newestMember returns the one member that a sequence or a map has gained at its end, or no value.
-func newestMember(before, after value.Value) value.Value {
+// appendedMember returns the one member that a sequence or a map has gained at its end, or no
+// value.
+func appendedMember(before, after value.Value) value.Value {
 	n := len(before.Items)
 	if len(after.Items) != n+1 || after.Kind != value.Sequence && after.Kind != value.Map {
 		return value.Value{}
@@ -104,19 +105,19 @@ func summarizeArguments(values []value.Value) []string {
 	return args
 }
 
-// findNameSources are the variables that name most steps of a trace, the likeliest first.
+// nameSources lists the variables that name most steps of a trace, the likeliest first.
 type nameSources []*nameSource
 
 // findNameSources returns the variables that could name the steps, the likeliest first. It returns
 // nil for a trace whose steps have names of their own.
-func (c *cast) findNameSources() nameSources {
+func (c *processLayout) findNameSources() nameSources {
 	t := c.trace
 	if t.Log || slices.ContainsFunc(t.States[1:], func(s State) bool { return !genericAction.MatchString(s.Action.Name) }) {
 		return nil
 	}
 	var likely, others nameSources
 	for i, v := range t.States[0].Vars {
-		if c.of[v.Name] || c.channels[v.Name] != nil || len(likely)+len(others) == maxChoices-2 {
+		if c.isPerProcess[v.Name] || c.channels[v.Name] != nil || len(likely)+len(others) == maxChoices-2 {
 			continue
 		}
 		for _, isHistory := range []bool{true, false} {
@@ -211,7 +212,7 @@ func (a *graphSet) findNameSources() nameSources {
 			return nil
 		}
 	}
-	return a.casts("").findNameSources()
+	return a.layoutFor("").findNameSources()
 }
 
 // namedAction returns the action of an event that leads to a state, with the name that the setup

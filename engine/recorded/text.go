@@ -173,7 +173,7 @@ func (m lineMarker) index(text string) int {
 			return -1
 		}
 		start := from + strings.LastIndexByte(text[from:from+i], '\n') + 1
-		head, _, _ := strings.Cut(lineHead(strings.TrimLeft(text[start:], " \t")), "\n")
+		head, _, _ := strings.Cut(truncateLineForMatching(strings.TrimLeft(text[start:], " \t")), "\n")
 		if m.pattern.MatchString(strings.TrimSpace(head)) {
 			return start
 		}
@@ -187,8 +187,8 @@ func (m lineMarker) index(text string) int {
 
 func (m lineMarker) occursIn(text string) bool { return m.index(text) >= 0 }
 
-// lineHead returns as much of a line as a regular expression needs to recognize it.
-func lineHead(line string) string { return line[:min(len(line), 300)] }
+// truncateLineForMatching returns as much of a line as a regular expression needs to recognize it.
+func truncateLineForMatching(line string) string { return line[:min(len(line), 300)] }
 
 // lineNumberAt returns the number of the line that has the byte at offset.
 func lineNumberAt(text string, offset int) int { return strings.Count(text[:offset], "\n") + 1 }

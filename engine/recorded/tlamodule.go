@@ -26,8 +26,8 @@ var (
 	transitionComment = regexp.MustCompile(`Transition (\d+) to|\[_transition\((\d+)\)\]|State\d+ \[(.+)\]`)
 )
 
-// isTraceModule tells a trace from a specification, which declares its variables. A report may
-// have both, one after the other.
+// isTraceModule reports whether a text has a module with a trace, as opposed to a specification,
+// which declares its variables. A report may have both, one after the other.
 func isTraceModule(text string) bool {
 	first := traceDefinition.index(text)
 	if first < 0 {
@@ -63,7 +63,7 @@ func (s *definitionScanner) readLine(number int, line string) {
 		s.afterBlank = true
 		return
 	}
-	head := definitionHead.FindStringSubmatch(lineHead(line))
+	head := definitionHead.FindStringSubmatch(truncateLineForMatching(line))
 	isProse := s.afterBlank && (!indented || isBareAssignment(line)) && s.body.Len() > 0 && !s.brackets.isOpen() && !strings.HasPrefix(line, `/\`)
 	if head != nil || isProse || strings.HasPrefix(line, "====") {
 		s.endDefinition()

@@ -10,8 +10,8 @@ import (
 	"interleave/engine/value"
 )
 
-// tlcJSON is what TLC writes with -dumpTrace json. It names no rule, and has no sets. Older
-// versions have no object around the counterexample.
+// tlcJSON is the format that TLC writes with -dumpTrace json. It names no rule, and has no sets.
+// Older versions have no object around the counterexample.
 var tlcJSON = newJSONFormat("JSON of TLC", func(fields map[string]string) bool {
 	return strings.HasPrefix(fields["counterexample"], "{") || strings.HasPrefix(fields["state"], "[[") && strings.HasPrefix(fields["action"], "[")
 }, func(document value.Value) (*Trace, error) {

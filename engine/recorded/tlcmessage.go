@@ -85,7 +85,7 @@ func (m *tlcMessages) readLine(line string) (isBoundary bool) {
 		m.opened = true
 	case hasAnyPrefix(line, closingLines) || searchCounts.MatchString(line):
 		m.endError()
-		m.readClosing(line)
+		m.readSearchSummary(line)
 	case m.inError:
 		m.addToError(line)
 	case strings.HasPrefix(line, "Created by Apalache"):
@@ -123,7 +123,7 @@ func (m *tlcMessages) readEnvelope(line string) (isBoundary bool) {
 	return severity != stateSeverity
 }
 
-func (m *tlcMessages) readClosing(line string) {
+func (m *tlcMessages) readSearchSummary(line string) {
 	m.completed = m.completed || strings.HasPrefix(line, "Model checking completed")
 	if counts := searchCounts.FindStringSubmatch(line); counts != nil {
 		number := func(text string) int {

@@ -241,14 +241,15 @@ func (run *tlcRun) checkAndComplete(o readOptions, opened bool) error {
 		run.Finding.Text += " (" + run.position + ")"
 	}
 	if firstPartial >= 0 {
-		inheritValues(states)
+		carryOverUnprintedValues(states)
 	}
 	run.Module = run.mostCommonModule()
 	return nil
 }
 
-// inheritValues gives each state the earlier values of the variables that it does not print.
-func inheritValues(states []State) {
+// carryOverUnprintedValues gives each state the earlier values of the variables that it does not
+// print.
+func carryOverUnprintedValues(states []State) {
 	position := map[string]int{}
 	var vars []Var
 	for i, s := range states {

@@ -9,7 +9,8 @@ import (
 	"interleave/engine/value"
 )
 
-// tlcText is what TLC prints: plain, or with -tool, -difftrace, -dfid or -continue.
+// tlcText is the format of TLC's console output: plain, or with -tool, -difftrace, -dfid or
+// -continue.
 var tlcText = &format{is: hasTLCTrace, read: readTLCText}
 
 // tlcNoTrace is an output of TLC without a trace. Reading it gives a [noTraceError].
@@ -31,7 +32,7 @@ func hasTLCTrace(text string) bool {
 		return true
 	}
 	for offset, line := range linesWith(text, ":") {
-		h, ok := parseHeading(lineHead(strings.TrimSpace(line)), false)
+		h, ok := parseHeading(truncateLineForMatching(strings.TrimSpace(line)), false)
 		if !ok {
 			continue
 		}

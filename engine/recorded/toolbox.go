@@ -10,9 +10,9 @@ import (
 	"interleave/engine/value"
 )
 
-// toolboxCopy is what the TLA+ Toolbox copies from its error trace: a sequence of records, whose
-// field _TEAction describes the action.
-var toolboxCopy = &format{is: func(text string) bool { return toolboxStart(text) >= 0 }, read: readToolboxCopy}
+// toolboxCopy is the format in which the TLA+ Toolbox copies its error trace: a sequence of
+// records, whose field _TEAction describes the action.
+var toolboxCopy = &format{is: func(text string) bool { return toolboxStartOffset(text) >= 0 }, read: readToolboxCopy}
 
 const actionField = "_TEAction"
 
@@ -21,12 +21,13 @@ var (
 	recordSequence  = regexp.MustCompile(`^\s*<<\s*\[\s*\w+ \|->`)
 )
 
-// toolboxStart returns the offset of the first record, or -1. The Toolbox can leave _TEAction out.
-func toolboxStart(text string) int {
+// toolboxStartOffset returns the offset of the first record, or -1. The Toolbox can leave _TEAction
+// out.
+func toolboxStartOffset(text string) int {
 	if line := actionFieldLine.index(text); line >= 0 {
 		return strings.LastIndexByte(text[:line+strings.Index(text[line:], actionField)], '[')
 	}
-	if recordSequence.MatchString(lineHead(text)) {
+	if recordSequence.MatchString(truncateLineForMatching(text)) {
 		return strings.IndexByte(text, '[')
 	}
 	return -1
@@ -35,10 +36,10 @@ func toolboxStart(text string) int {
 func readToolboxCopy(ctx context.Context, in source) ([]*Trace, error) {
 	text := in.text
 	var traces []*Trace
-	for start := toolboxStart(text); start >= 0; start = toolboxStart(text) {
+	for start := toolboxStartOffset(text); start >= 0; start = toolboxStartOffset(text) {
 		var messages tlcMessages
 		for line := range strings.Lines(text[:start]) {
-			messages.noteViolation(lineHead(line))
+			messages.noteViolation(truncateLineForMatching(line))
 		}
 		t := &Trace{Tool: "TLC", Loop: -1, Finding: messages.next}
 		var err error
@@ -64,7 +65,7 @@ func (t *Trace) readRecords(ctx context.Context, text string) (rest string, err 
 		text = strings.TrimLeft(text, ", \t\n")
 		// Somebody may have written between two records.
 		if !hasAnyPrefix(text, []string{"[", ">>"}) {
-			if next := toolboxStart(text); next > 0 && !strings.Contains(text[:next], "<<") {
+			if next := toolboxStartOffset(text); next > 0 && !strings.Contains(text[:next], "<<") {
 				comments.addNumber(t.lastStateNumber())
 				text = text[next:]
 			}

@@ -26,21 +26,21 @@ const maxCopies = 8
 
 // channelTraffic holds the messages that one step adds to the channels and removes from them.
 type channelTraffic struct {
-	came, went []letter // to and from the network
-	lost, read []letter // that a variable records as such
-	queued     []letter // that wait in their sender's buffer
+	came, went []channelMessage // to and from the network
+	lost, read []channelMessage // that a variable records as such
+	queued     []channelMessage // that wait in their sender's buffer
 }
 
-func (c *cast) collectChannelTraffic(changes []change, before func() []Var) channelTraffic {
+func (c *processLayout) collectChannelTraffic(changes []change, before func() []Var) channelTraffic {
 	var t channelTraffic
 	for _, change := range changes {
 		ch := c.channels[change.name]
 		if ch == nil {
 			continue
 		}
-		switch in, out := c.addedAndRemovedLetters(ch, change); ch.role {
+		switch in, out := c.addedAndRemovedMessages(ch, change); ch.role {
 		case inNetwork:
-			t.came, t.went, t.lost = append(t.came, in...), append(t.went, out...), append(t.lost, c.newlyLostLetters(ch, change)...)
+			t.came, t.went, t.lost = append(t.came, in...), append(t.went, out...), append(t.lost, c.newlyLostMessages(ch, change)...)
 		case inBuffer:
 			t.queued = append(t.queued, in...)
 		case wasLost:
@@ -48,21 +48,21 @@ func (c *cast) collectChannelTraffic(changes []change, before func() []Var) chan
 		case wasRead:
 			if ch.isStore { // a vote for itself may never have been sent
 				wasSent := c.newNetworkLookup(before())
-				in = slices.DeleteFunc(in, func(l letter) bool { _, ok := wasSent(l); return !ok })
+				in = slices.DeleteFunc(in, func(l channelMessage) bool { _, ok := wasSent(l); return !ok })
 			}
 			t.read = append(t.read, in...)
 		}
 	}
-	t.came, t.went = subtractLetters(t.came, t.went), subtractLetters(t.went, t.came) // some only move to another channel
+	t.came, t.went = subtractMessages(t.came, t.went), subtractMessages(t.went, t.came) // some only move to another channel
 	return t
 }
 
 // faultFromCounter returns "Drop" or "Duplicate" if a step changes a counter of that fault, or else
 // "". Specifications bound their faults so, and often have one action for all of them.
-func (c *cast) faultFromCounter(changes []change) string {
+func (c *processLayout) faultFromCounter(changes []change) string {
 	for _, outer := range changes {
 		parts := []change{outer}
-		if outer.after.Kind == value.Record && !c.of[outer.name] {
+		if outer.after.Kind == value.Record && !c.isPerProcess[outer.name] {
 			parts = changedParts(outer.before, outer.after)
 		}
 		for _, part := range parts {
@@ -78,13 +78,13 @@ func (c *cast) faultFromCounter(changes []change) string {
 	return ""
 }
 
-// newlyLostLetters returns the messages that a step marks as lost in a bag.
-func (c *cast) newlyLostLetters(ch *channel, change change) []letter {
+// newlyLostMessages returns the messages that a step marks as lost in a bag.
+func (c *processLayout) newlyLostMessages(ch *channel, change change) []channelMessage {
 	if !ch.marksLosses {
 		return nil
 	}
 	came, _ := c.addedAndRemovedEntries(ch, change)
-	var lost []letter
+	var lost []channelMessage
 	for _, l := range came {
 		if l.mark == lostMark {
 			l.mark = ""
@@ -96,27 +96,27 @@ func (c *cast) newlyLostLetters(ch *channel, change change) []letter {
 
 // interpretStep returns the process that takes a step, or noProcess, and what happens to messages
 // in it.
-func (c *cast) interpretStep(m stateStep) (actor string, transits []engine.Transit) {
+func (c *processLayout) interpretStep(m stateStep) (actor string, transits []engine.Transit) {
 	t := c.collectChannelTraffic(m.changes, m.before)
 	m.action.Name = cmp.Or(c.faultFromCounter(m.changes), m.action.Name)
-	wasSent := func(letter) (letter, bool) { return letter{}, false }
+	wasSent := func(channelMessage) (channelMessage, bool) { return channelMessage{}, false }
 	if len(t.lost)+len(t.read) > 0 || duplicatingName.MatchString(m.action.Name) {
 		wasSent = c.newNetworkLookup(m.before())
 	}
-	for _, l := range subtractLetters(t.lost, t.came) {
+	for _, l := range subtractMessages(t.lost, t.came) {
 		if _, ok := wasSent(l); !ok { // it is lost as it is sent
 			t.came = append(t.came, l)
 		}
 	}
 	actor = c.findActor(m, slices.Concat(t.came, t.queued), slices.Concat(t.went, t.read))
-	add := func(l letter, phase engine.Phase, id string) {
+	add := func(l channelMessage, phase engine.Phase, id string) {
 		transit := newTransit(l, phase)
 		transit.ID = id
 		transits = append(transits, slices.Repeat([]engine.Transit{transit}, min(l.copies, maxCopies))...)
 	}
 	noted, receipts := slices.Concat(t.lost, t.read), sync.OnceValue(func() receiptEvidence { return c.newReceiptEvidence(m, actor) })
-	for _, l := range slices.Concat(subtractLetters(t.went, withNetworkReceivers(noted, wasSent)), c.lettersReadInPlace(m, actor, slices.Concat(t.came, t.went, t.queued, noted))) {
-		id, phase := l.id(), phaseOfRemovedLetter(l, actor, m.action.Name)
+	for _, l := range slices.Concat(subtractMessages(t.went, withNetworkReceivers(noted, wasSent)), c.messagesReadInPlace(m, actor, slices.Concat(t.came, t.went, t.queued, noted))) {
+		id, phase := l.id(), phaseOfRemovedMessage(l, actor, m.action.Name)
 		takers := receipts().receiversOf(l, phase == engine.Received)
 		if len(takers) == 0 {
 			add(l, phase, id)
@@ -149,7 +149,7 @@ func (c *cast) interpretStep(m stateStep) (actor string, transits []engine.Trans
 
 // withNetworkReceivers returns messages with the receiver that they have in the network, which for
 // a broadcast is none.
-func withNetworkReceivers(letters []letter, wasSent func(letter) (letter, bool)) []letter {
+func withNetworkReceivers(letters []channelMessage, wasSent func(channelMessage) (channelMessage, bool)) []channelMessage {
 	letters = slices.Clone(letters)
 	for i, l := range letters {
 		if sent, ok := wasSent(l); ok {
@@ -159,8 +159,8 @@ func withNetworkReceivers(letters []letter, wasSent func(letter) (letter, bool))
 	return letters
 }
 
-// phaseOfRemovedLetter returns what has become of a message that an action takes from the network.
-func phaseOfRemovedLetter(l letter, actor, action string) engine.Phase {
+// phaseOfRemovedMessage returns what has become of a message that an action takes from the network.
+func phaseOfRemovedMessage(l channelMessage, actor, action string) engine.Phase {
 	isFault := losingName.MatchString(action) || faultName.MatchString(action) && !receivingName.MatchString(action)
 	switch {
 	case isFault && !discardingName.MatchString(action):
@@ -172,10 +172,10 @@ func phaseOfRemovedLetter(l letter, actor, action string) engine.Phase {
 }
 
 // messagesInFlight returns the messages in the network of a state.
-func (c *cast) messagesInFlight(vars []Var) (all []engine.Transit) {
+func (c *processLayout) messagesInFlight(vars []Var) (all []engine.Transit) {
 	for _, v := range vars {
 		if ch := c.channels[v.Name]; ch != nil && ch.role == inNetwork {
-			letters, _ := c.lettersIn(ch, v.Value)
+			letters, _ := c.messagesInChannel(ch, v.Value)
 			for _, l := range letters {
 				t := newTransit(l, engine.Sent)
 				t.From, t.To, t.ID = c.processKey(t.From), c.processKey(t.To), l.id()
@@ -188,36 +188,36 @@ func (c *cast) messagesInFlight(vars []Var) (all []engine.Transit) {
 
 // newNetworkLookup returns a function that finds a message in the network of a state, also as a
 // broadcast.
-func (c *cast) newNetworkLookup(vars []Var) func(letter) (letter, bool) {
-	var all []letter
+func (c *processLayout) newNetworkLookup(vars []Var) func(channelMessage) (channelMessage, bool) {
+	var all []channelMessage
 	var ids []value.Value
 	for _, v := range vars {
 		if ch := c.channels[v.Name]; ch != nil && ch.role == inNetwork {
-			letters, _ := c.lettersIn(ch, v.Value)
+			letters, _ := c.messagesInChannel(ch, v.Value)
 			for _, l := range letters {
 				all, ids = append(all, l), append(ids, l.identityValue())
 			}
 		}
 	}
 	index := value.NewIndex(ids)
-	return func(l letter) (letter, bool) {
+	return func(l channelMessage) (channelMessage, bool) {
 		for _, l.to = range []string{l.to, ""} {
 			if at := index.Find(l.identityValue(), -1); at >= 0 {
 				return all[at], true
 			}
 		}
-		return letter{}, false
+		return channelMessage{}, false
 	}
 }
 
 // loggedTransits returns the messages of a line of a log.
-func (c *cast) loggedTransits(messages []loggedMessage) []engine.Transit {
+func (c *processLayout) loggedTransits(messages []loggedMessage) []engine.Transit {
 	phases := [...]engine.Phase{logsSending: engine.Sent, logsReceipt: engine.Received, logsLoss: engine.Lost, logsDelivery: engine.Delivered}
 	var all []engine.Transit
 	for _, m := range messages {
 		if c.has(m.from) && c.has(m.to) {
 			ends := engine.Message{From: m.from, To: m.to, Text: m.text()}
-			all = append(all, engine.Transit{Message: ends, Phase: phases[m.logs], Label: cmp.Or(m.sending, &m).label, ID: m.pairID()})
+			all = append(all, engine.Transit{Message: ends, Phase: phases[m.role], Label: cmp.Or(m.sending, &m).label, ID: m.pairID()})
 		}
 	}
 	return all

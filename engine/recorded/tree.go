@@ -17,7 +17,7 @@ const (
 
 // treeBuilder lays out the value of one place.
 type treeBuilder struct {
-	*cast
+	*processLayout
 	nodes int
 }
 
@@ -106,20 +106,21 @@ func visibleMemberRange(n int, prefersEnd bool, hasChanged func(i int) bool) (fr
 	return from, from + maxMembers
 }
 
-// buildMail lays out the messages that one node shows of a channel, with those that have just gone.
-func (b *treeBuilder) buildMail(before, after []letter, f *form) scene.Tree {
+// buildMessageTree lays out the messages that one node shows of a channel, with those that have
+// just gone.
+func (b *treeBuilder) buildMessageTree(before, after []channelMessage, f *form) scene.Tree {
 	const maxReserved = 3
 	t := scene.Tree{Layout: scene.Mail, Lines: min(f.longest, maxReserved)}
 	type marked struct {
-		letter
+		channelMessage
 		change scene.Change
 	}
 	var all []marked
-	came := subtractLetters(after, before)
-	for _, l := range subtractLetters(before, after) {
+	came := subtractMessages(after, before)
+	for _, l := range subtractMessages(before, after) {
 		all = append(all, marked{l, scene.Removed})
 	}
-	for _, l := range subtractLetters(after, came) {
+	for _, l := range subtractMessages(after, came) {
 		all = append(all, marked{l, scene.Unchanged})
 	}
 	for _, l := range came {

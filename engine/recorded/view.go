@@ -11,7 +11,7 @@ import (
 
 // buildView returns a panel for each process that has values, and one for what they share. vars are
 // the variables as the file has them.
-func (c *cast) buildView(vars []Var, hidden map[string]bool) engine.View {
+func (c *processLayout) buildView(vars []Var, hidden map[string]bool) engine.View {
 	unpacked := slices.DeleteFunc(slices.Clone(c.wrappers.unpack(vars)), func(v Var) bool { return hidden[c.wrappers.originalVariable(v.Name)] })
 	view := engine.View{Picture: c.svgPicture(unpacked), Aliases: c.aliasPanels(vars, hidden)}
 	for _, name := range c.names {
@@ -20,7 +20,7 @@ func (c *cast) buildView(vars []Var, hidden map[string]bool) engine.View {
 	rest := c.newPanel(noProcess)
 	for _, v := range unpacked {
 		switch {
-		case c.of[v.Name]:
+		case c.isPerProcess[v.Name]:
 			for i, part := range c.splitByProcess(v.Value) {
 				if c.hasCell(v.Name, c.names[i]) {
 					c.addCell(view.Panels[i], v.Name, part)
@@ -41,7 +41,7 @@ func (c *cast) buildView(vars []Var, hidden map[string]bool) engine.View {
 }
 
 // hasCell reports whether a process has a part of a variable. In a log all have the same cells.
-func (c *cast) hasCell(variable, process string) bool {
+func (c *processLayout) hasCell(variable, process string) bool {
 	if c.trace.namesProcesses() {
 		return !c.isSilentProcess(process)
 	}
@@ -66,10 +66,10 @@ func assignPanelKinds(panels []engine.Panel) {
 
 // aliasPanels returns a panel with one cell for each variable that was a shared cell in an earlier
 // revision, or nil if there is none.
-func (c *cast) aliasPanels(vars []Var, hidden map[string]bool) []engine.Panel {
+func (c *processLayout) aliasPanels(vars []Var, hidden map[string]bool) []engine.Panel {
 	p := c.newPanel(noProcess)
 	for _, v := range vars {
-		if !hidden[v.Name] && c.hasAlias(v) {
+		if !hidden[v.Name] && c.needsLegacyCellAlias(v) {
 			c.addCell(p, v.Name, v.Value)
 		}
 		if len(c.promoted) == 0 || hidden[v.Name] || c.wrappers[v.Name] == nil {
@@ -88,7 +88,7 @@ func (c *cast) aliasPanels(vars []Var, hidden map[string]bool) []engine.Panel {
 }
 
 // changedViews returns the views before and after a step with only the cells that unpacked changes affect.
-func (c *cast) changedViews(changes []change, hidden map[string]bool) (before, after engine.View) {
+func (c *processLayout) changedViews(changes []change, hidden map[string]bool) (before, after engine.View) {
 	panels := map[int][2]engine.Panel{}
 	pair := func(at int, name string) [2]engine.Panel {
 		if _, ok := panels[at]; !ok {
@@ -99,9 +99,9 @@ func (c *cast) changedViews(changes []change, hidden map[string]bool) (before, a
 	for _, change := range changes {
 		switch {
 		case hidden[c.wrappers.originalVariable(change.name)]:
-		case c.of[change.name]:
+		case c.isPerProcess[change.name]:
 			for _, part := range changedParts(change.before, change.after) {
-				p := pair(c.at[part.name], part.name)
+				p := pair(c.positions[part.name], part.name)
 				c.addCell(p[0], change.name, part.before)
 				c.addCell(p[1], change.name, part.after)
 			}
@@ -119,7 +119,7 @@ func (c *cast) changedViews(changes []change, hidden map[string]bool) (before, a
 	return before, after
 }
 
-func (c *cast) newPanel(process string) engine.Panel {
+func (c *processLayout) newPanel(process string) engine.Panel {
 	if process == noProcess {
 		return engine.Panel{Key: shared, Kind: shared, Title: c.sharedTitle(), Tables: []engine.Table{{}}}
 	}

@@ -7,8 +7,8 @@ import (
 	"interleave/engine/value"
 )
 
-// wrappers are the variables that hold a whole system in one record, as is usual in Quint, each
-// with its fields. The drawing treats a field as a variable, such as "system.nodes".
+// wrappers maps each variable that holds a whole system in one record, as is usual in Quint, to its
+// fields. The drawing treats a field as a variable, such as "system.nodes".
 type wrappers map[string][]string
 
 func findWrappers(t *Trace, chosen string) wrappers {

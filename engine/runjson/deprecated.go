@@ -18,5 +18,5 @@ func Of(at address.Address, _ engine.Trace, link string) Run {
 //
 // Deprecated: Use the field Second of the result of [New].
 func SecondOf(at address.Address, _ engine.Trace, _ engine.View) *Second {
-	return newSecond(at, analysis.Replay(at))
+	return secondRunJSON(at, analysis.Replay(at))
 }

@@ -42,7 +42,7 @@ func newOutlook(account *analysis.Account, link string) *Outlook {
 	if harm, ok := account.WayToHarm(); ok {
 		j.Steps, j.Shortest, j.Link = new(len(o.Way)), new(o.IsShortest), HarmLink(harm, link)
 		_ = engine.Contain(func() { // if the view of that state fails, its page says so
-			at := cutAtStep(harm)
+			at := addressUpToStep(harm)
 			view := engine.Replay(at.Setup.Machine(), at.Schedule).View(at.Step)
 			j.StampedLink = serverPrefix(link, harm) + at.Stamped(view.Digest()).String()
 		})
@@ -52,7 +52,7 @@ func newOutlook(account *analysis.Account, link string) *Outlook {
 
 // HarmLink returns the link of a run up to the step of an address, on the server of another link.
 func HarmLink(harm address.Address, link string) string {
-	return serverPrefix(link, harm) + cutAtStep(harm).String()
+	return serverPrefix(link, harm) + addressUpToStep(harm).String()
 }
 
 // serverPrefix returns what a link has before the page of an address.
@@ -60,6 +60,6 @@ func serverPrefix(link string, at address.Address) string {
 	return link[:max(0, strings.LastIndex(link, at.Page()))]
 }
 
-func cutAtStep(at address.Address) address.Address {
+func addressUpToStep(at address.Address) address.Address {
 	return address.Of(at.Scenario, at.Setup, at.Schedule[:at.Step])
 }

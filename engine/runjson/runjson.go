@@ -145,7 +145,7 @@ func NewWith(at address.Address, run *analysis.Run, link string, first, second *
 	}
 	j.InFlight = messagesInFlight(trace, at.Step)
 	if at.Compares() {
-		j.Second = newSecond(at, run)
+		j.Second = secondRunJSON(at, run)
 		j.Second.Outcome = NewOutcome(second, at.Step)
 	}
 	j.Outcome = NewOutcome(first, at.Step)
@@ -154,20 +154,20 @@ func NewWith(at address.Address, run *analysis.Run, link string, first, second *
 	}
 	can, cannot := trace.Next(at.Step)
 	for _, c := range can {
-		j.Enabled = append(j.Enabled, newEnabled(c))
+		j.Enabled = append(j.Enabled, enabledEventJSON(c))
 	}
 	for _, c := range cannot {
-		j.Blocked = append(j.Blocked, Blocked{newEnabled(c), c.Reason})
+		j.Blocked = append(j.Blocked, Blocked{enabledEventJSON(c), c.Reason})
 	}
 	return j
 }
 
-func newEnabled(c engine.Choice) Enabled {
+func enabledEventJSON(c engine.Choice) Enabled {
 	return Enabled{c.Event.Event, c.Event.Code, c.Words.Sentence}
 }
 
-// newSecond returns the JSON of the other run of an address that compares two.
-func newSecond(at address.Address, run *analysis.Run) *Second {
+// secondRunJSON returns the JSON of the other run of an address that compares two.
+func secondRunJSON(at address.Address, run *analysis.Run) *Second {
 	view, there := run.Trace.View(at.Step), run.Second.Trace.View(at.Step)
 	j := &Second{
 		Setup: at.Second.All(), Name: NameOf(at.Second), Status: run.Second.Status(), Broken: []Broken{}, Cells: []Differs{},

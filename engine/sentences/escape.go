@@ -15,6 +15,8 @@ func Escape(text string) string { return escapeControls(text, "") }
 // EscapeDocument is like [Escape], but keeps newlines and tabs. A JSON document keeps its meaning.
 func EscapeDocument(text string) string { return escapeControls(text, "\n\t") }
 
+// escapeControls replaces the control characters of text by escapes such as \u001b, except for
+// those in kept.
 func escapeControls(text, kept string) string {
 	needsEscape := func(r rune) bool { return isControl(r) && !strings.ContainsRune(kept, r) }
 	if utf8.ValidString(text) && !strings.ContainsFunc(text, needsEscape) {

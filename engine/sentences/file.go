@@ -2,10 +2,11 @@ package sentences
 
 import "interleave/engine"
 
-// NoSuccessor is said of a state of a graph in which the file has no step. The model may have one.
+// NoSuccessor is the sentence for a state of a graph that has no successor in the file. The model
+// may have one.
 const NoSuccessor = "No successor in this file."
 
-// Coverage says how much of its model a state graph is known to have.
+// Coverage returns a sentence on how much of its model a state graph is known to have.
 func Coverage(c engine.Coverage) string {
 	switch c {
 	case engine.CoveragePartial:

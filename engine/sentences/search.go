@@ -2,7 +2,7 @@ package sentences
 
 import "fmt"
 
-// What a search knows of the events ahead.
+// These sentences describe the result of a search of the events ahead.
 //
 // Deprecated: Pages give the outlook, which package analysis words.
 const (
@@ -15,22 +15,23 @@ const (
 	Searching   = "The search goes on while you stay."
 )
 
-// BreaksIn is how soon a rule can break.
+// BreaksIn returns a sentence, without a full stop, that a rule can break in n steps.
 //
 // Deprecated: Pages give the outlook, which package analysis words.
-func BreaksIn(n int) string { return "A rule can break in " + countSteps(n) }
+func BreaksIn(n int) string { return "A rule can break in " + formatStepCount(n) }
 
-// AnotherIn is how soon another rule can break, where one is broken.
+// AnotherIn returns a sentence that a further rule can break in n steps.
 //
 // Deprecated: Pages give the outlook, which package analysis words.
-func AnotherIn(n int) string { return fmt.Sprintf("Another rule can break in %s.", countSteps(n)) }
+func AnotherIn(n int) string { return fmt.Sprintf("Another rule can break in %s.", formatStepCount(n)) }
 
-// NoneWithin says that no rule can break soon.
+// NoneWithin returns a sentence that no rule can break within n steps.
 //
 // Deprecated: Pages give the outlook, which package analysis words.
-func NoneWithin(n int) string { return fmt.Sprintf("No rule can break within %s.", countSteps(n)) }
+func NoneWithin(n int) string { return fmt.Sprintf("No rule can break within %s.", formatStepCount(n)) }
 
-// Checked says that a search has seen all states.
+// Checked returns a sentence that a search has checked all states. states is their formatted
+// number.
 //
 // Deprecated: Pages give the outlook, which package analysis words.
 func Checked(states string) string {
@@ -40,14 +41,15 @@ func Checked(states string) string {
 	return fmt.Sprintf("All %s states were checked.", states)
 }
 
-// CheckedWithin says how far a search has come.
+// CheckedWithin returns a sentence that a search has checked all runs of the given number of
+// events.
 //
 // Deprecated: Pages give the outlook, which package analysis words.
 func CheckedWithin(events int, states string) string {
-	return fmt.Sprintf("All runs of %s were checked, with %s states.", countSteps(events), states)
+	return fmt.Sprintf("All runs of %s were checked, with %s states.", formatStepCount(events), states)
 }
 
-// Limit says why a search has ended early.
+// Limit returns a sentence that a search has ended at the named limit.
 //
 // Deprecated: Pages give the outlook, which package analysis words.
 func Limit(of string) string { return fmt.Sprintf("The search ended at its limit of %s.", of) }

@@ -1,5 +1,5 @@
-// Package sentences has whole sentences about a run: what is wrong, what another version
-// changes, what a page leaves out. Whoever shows a run says it in these words.
+// Package sentences provides the sentences about a run, such as what is wrong and what another version
+// changes. Pages, commands and exports share them, so that all use the same words.
 package sentences
 
 import (
@@ -8,7 +8,7 @@ import (
 	"unicode"
 )
 
-// What is said of a run without numbers or names.
+// These texts describe a run, and need no numbers or names.
 const (
 	NothingWrong = "Nothing is wrong yet."
 	Choose       = "Choose what happens next."
@@ -60,17 +60,17 @@ func InVersion(name, says string) string {
 	return "In " + name + ", " + Uncapitalize(says)
 }
 
-// NotThere says that a step cannot happen in another version.
+// NotThere returns a sentence that a step cannot happen, for use with [InVersion].
 func NotThere(step int) string { return fmt.Sprintf("Step %d cannot happen.", step) }
 
-// What is said of a state graph.
+// These sentences describe a state graph.
 const (
 	SameRun  = "The run is the same."
 	CutHere  = "The file ends here. Nobody knows what happens next."
 	Fleeting = "This graph is too large to be kept. Links to it end with this server."
 )
 
-// Judged says that nobody has checked the rules in a state graph of a tool.
+// Judged returns a sentence that the state graph of the named tool has no rules to check.
 func Judged(tool string) string {
 	return fmt.Sprintf("%s wrote states and the steps between them, and no rules.", tool)
 }
@@ -80,38 +80,42 @@ func Logged(n, line int, event string) string {
 	return fmt.Sprintf("Step %d, line %d of the log: %s.", n, line, event)
 }
 
-// BreaksAt says where the run breaks a rule later.
+// BreaksAt returns a sentence that the run breaks a rule at the given later step.
 func BreaksAt(step int) string { return fmt.Sprintf("This run breaks a rule at step %d.", step) }
 
-// SeeAt leads to the step of which a headline speaks.
+// SeeAt returns a sentence that points the reader to the given step.
 func SeeAt(step int) string { return fmt.Sprintf("See it at step %d.", step) }
 
-// Versions says what becomes of a version on one component alone, and on all.
+// Versions returns two short sentences with the results of a version on one component alone, and on
+// all components.
 func Versions(component, alone, all string) string {
 	return fmt.Sprintf("On %s alone: %s. On all: %s.", component, alone, all)
 }
 
-// Broke says where the run broke a rule that holds again.
+// Broke returns a sentence that a rule, which holds again now, was broken at the given step.
 func Broke(step int) string { return fmt.Sprintf("A rule was broken at step %d.", step) }
 
-// FirstBroke says where the run broke a rule first, while one is broken.
+// FirstBroke returns a sentence that names the step which first broke a rule, for a run in which
+// one is still broken.
 func FirstBroke(step int) string { return fmt.Sprintf("Step %d broke a rule.", step) }
 
-// Elsewhere says that the same run breaks a rule with other versions: label is "As shipped".
+// Elsewhere returns a sentence that the same run breaks a rule with other versions. label begins
+// it, as in "As shipped".
 //
 // Deprecated: No output uses this wording.
 func Elsewhere(label string, step int) string {
 	return fmt.Sprintf("%s, the same run breaks a rule at step %d.", label, step)
 }
 
-// Missed says how many events of the run cannot happen.
+// Missed returns a sentence that n events of the run cannot happen.
 //
 // Deprecated: No output uses this wording.
 func Missed(n int) string {
 	return Count(n, "event of this run cannot happen here.", "events of this run cannot happen here.")
 }
 
-// MissedSteps says which steps do not happen in a run: where is "Here", or "With the patch".
+// MissedSteps returns a sentence that n steps of a run cannot happen, and lists the given ones.
+// where begins it, as in "Here" or "With the patch".
 func MissedSteps(where string, n int, steps []string) string {
 	if n == 1 {
 		return fmt.Sprintf("%s step %s cannot happen.", where, steps[0])
@@ -119,13 +123,13 @@ func MissedSteps(where string, n int, steps []string) string {
 	return fmt.Sprintf("%s %d steps cannot happen: %s.", where, n, strings.Join(steps, ", "))
 }
 
-// CannotHappen says why the event of a step does not happen in one of two runs: who is "With
-// the patch".
+// CannotHappen returns a sentence on why a step cannot happen in one of two runs. who begins it, as
+// in "With the patch".
 func CannotHappen(who string, step int, reason string) string {
 	return fmt.Sprintf("%s, step %d cannot happen: %s.", who, step, reason)
 }
 
-// More is the label of values that are folded away.
+// More returns the label for n values that are folded away.
 //
 // Deprecated: No output uses this wording.
 func More(n int, equal bool) string {
@@ -135,12 +139,13 @@ func More(n int, equal bool) string {
 	return Count(n, "more value", "more values")
 }
 
-// Blocked is the label of the events that cannot happen.
+// Blocked returns the label for n events that cannot happen.
 //
 // Deprecated: No output uses this wording.
 func Blocked(n int) string { return Count(n, "event cannot happen now", "events cannot happen now") }
 
-// Nothing says that no event is left, and which rules stay broken for that.
+// Nothing returns a sentence that no event can happen any more, and one that names the rules which
+// therefore stay broken, if there are any.
 func Nothing(broken []string) string {
 	switch len(broken) {
 	case 0:
@@ -151,7 +156,7 @@ func Nothing(broken []string) string {
 	return fmt.Sprintf("%s So these rules stay broken: “%s”.", Over, strings.Join(broken, "”, “"))
 }
 
-// Outside is the label of events that no component does by itself, such as a crash.
+// Outside returns the label for n events that no component does by itself, such as a crash.
 //
 // Deprecated: No output uses this wording.
 func Outside(n int) string { return Count(n, "outside event", "outside events") }
@@ -167,7 +172,7 @@ func Rules(broken, all int) string {
 	return fmt.Sprintf("%d of %d rules broken", broken, all)
 }
 
-// Steps is the label of all steps of a run.
+// Steps returns the label for the list of all n steps of a run.
 //
 // Deprecated: No output uses this wording.
 func Steps(n int) string {
@@ -177,7 +182,7 @@ func Steps(n int) string {
 	return fmt.Sprintf("All %d steps", n)
 }
 
-// Breaks says how many rules an event would break.
+// Breaks returns a phrase for an event that would break n rules, such as "breaks 2 rules".
 func Breaks(n int) string {
 	if n == 1 {
 		return "breaks a rule"
@@ -185,12 +190,13 @@ func Breaks(n int) string {
 	return fmt.Sprintf("breaks %d rules", n)
 }
 
-// What is said of the same run with other versions.
+// These sentences describe the same run with other versions.
 const (
 	Fails = "The model fails there."
 )
 
-// HappensOnly says that the event of a step happens in one of two runs alone.
+// HappensOnly returns a sentence that a step can happen in only one of two runs. who begins it, as
+// in "With the patch".
 func HappensOnly(who string, step int) string {
 	return fmt.Sprintf("%s, step %d can happen.", who, step)
 }
@@ -214,19 +220,20 @@ func Instead(where, component, label, there, here string) string {
 	return fmt.Sprintf("%s, %s's %s is %s, not %s.", where, component, label, there, here)
 }
 
-// InTheEnd is what a value becomes when the other run goes on.
+// InTheEnd returns a sentence with the last value of a cell in the other run.
 //
 // Deprecated: No output uses this wording.
 func InTheEnd(value string) string { return fmt.Sprintf("In the end it is %s.", value) }
 
-// BreaksAnother says that the other run breaks another rule.
+// BreaksAnother returns a sentence that the other run breaks a different rule, which it names.
 //
 // Deprecated: No output uses this wording.
 func BreaksAnother(rule string) string {
 	return fmt.Sprintf("Another rule is broken there: “%s”.", rule)
 }
 
-// BreaksLater says that the other run breaks a rule when it goes on.
+// BreaksLater returns a sentence that the other run breaks a rule after the given number of further
+// events.
 //
 // Deprecated: No output uses this wording.
 func BreaksLater(events int, rule string) string {
@@ -236,20 +243,20 @@ func BreaksLater(events int, rule string) string {
 	return fmt.Sprintf("But %d events later a rule is broken there: “%s”.", events, rule)
 }
 
-// Breaking says which step breaks which rule.
+// Breaking returns a sentence that the given step breaks the named rule.
 func Breaking(step int, rule string) string {
 	return fmt.Sprintf("Step %d breaks a rule: “%s”.", step, rule)
 }
 
-// StillBreaks says that a changed run breaks the same rule.
+// StillBreaks returns a sentence that a changed run breaks the same rule, at the given step.
 func StillBreaks(step int, rule string) string {
 	return fmt.Sprintf("The same rule is broken at step %d: “%s”.", step, rule)
 }
 
-// Avoids says that a changed run does not break a rule.
+// Avoids returns a sentence that a changed run does not break the named rule.
 func Avoids(rule string) string { return fmt.Sprintf("Then this rule is not broken: “%s”.", rule) }
 
-// Lost says which steps of a changed run can no longer happen.
+// Lost returns a sentence that the given steps of a changed run can no longer happen.
 func Lost(steps []string) string {
 	if len(steps) == 1 {
 		return fmt.Sprintf("Step %s can then not happen.", steps[0])
@@ -257,12 +264,11 @@ func Lost(steps []string) string {
 	return fmt.Sprintf("These steps can then not happen: %s.", strings.Join(steps, ", "))
 }
 
-// countSteps returns a count such as "1 step" or "3 steps".
-func countSteps(n int) string { return Count(n, "step", "steps") }
+// formatStepCount returns a count such as "1 step" or "3 steps".
+func formatStepCount(n int) string { return Count(n, "step", "steps") }
 
-// What becomes of the steps ahead when a reader chooses another event.
-
-// Kept says that the steps ahead stay as a second run when a reader chooses another event.
+// Kept returns a sentence that the n steps ahead are kept as a second run when the reader chooses
+// another event.
 func Kept(n int) string {
 	if n == 1 {
 		return "Your next step is kept as a second run."
@@ -270,20 +276,22 @@ func Kept(n int) string {
 	return fmt.Sprintf("Your next %d steps are kept as a second run.", n)
 }
 
-// GoesOn says that the event leads to a run that was kept.
-func GoesOn(n int) string { return fmt.Sprintf("This goes on with a kept run of %s.", countSteps(n)) }
+// GoesOn returns a sentence that an event continues a kept run of n steps.
+func GoesOn(n int) string {
+	return fmt.Sprintf("This goes on with a kept run of %s.", formatStepCount(n))
+}
 
-// NoRoom says that the steps ahead do not fit into the link.
+// NoRoom returns a sentence that the n steps ahead do not fit into the link.
 func NoRoom(n int) string {
-	return fmt.Sprintf("The link has no room for your next %s.", countSteps(n))
+	return fmt.Sprintf("The link has no room for your next %s.", formatStepCount(n))
 }
 
-// NoRoomForBranch says that a run kept earlier is lost to the link.
+// NoRoomForBranch returns a sentence that a kept run of n steps no longer fits into the link.
 func NoRoomForBranch(n int) string {
-	return fmt.Sprintf("The link has no room for one of the kept runs, of %s.", countSteps(n))
+	return fmt.Sprintf("The link has no room for one of the kept runs, of %s.", formatStepCount(n))
 }
 
-// Sentences of earlier releases.
+// These sentences are from earlier releases.
 //
 // Deprecated: No output uses these wordings.
 const (

@@ -67,9 +67,9 @@ func (row replicaRow) placesEqualTo(i int) []placeKey {
 	return keys
 }
 
-// agreeAgainStep returns the step from which the replicas agree again. If there is none, it returns
-// the last step if they differ harmlessly there, and otherwise -1.
-func agreeAgainStep(f *analysis.Forecast) int {
+// stepWhereReplicasAgree returns the step from which the replicas agree again. If there is none, it
+// returns the last step if they differ harmlessly there, and otherwise -1.
+func stepWhereReplicasAgree(f *analysis.Forecast) int {
 	if last := f.Trace.Len(); f.Marks.Agree < 0 && f.DiffersRightly(last) {
 		return last
 	}

@@ -58,7 +58,7 @@ func (a *Annotator) Annotate(s *Stage, step int) {
 	if a.shipped != nil {
 		s.patchEffects, s.unpatched = a.patchEffectsAt(s.Scene, step)
 	}
-	from := agreeAgainStep(a.forecast)
+	from := stepWhereReplicasAgree(a.forecast)
 	if from < 0 || step < from {
 		return
 	}

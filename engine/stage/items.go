@@ -86,7 +86,7 @@ func (r *renderer) newShownItems(n scene.Node, p, old scene.Place) []shownItem {
 		m.class = joinClasses("thing", looks[item.Look].class, m.class, textIf(item.Sender > 0, "sender"+strconv.Itoa(int(item.Sender))))
 		m.note = joinNotes(looks[item.Look].words, m.note)
 		m.signs |= itemLegendSign(p, item)
-		shown[i] = shownItem{Item: item, highlight: r.withShape(m, p, i)}
+		shown[i] = shownItem{Item: item, highlight: r.addShapeClasses(m, p, i)}
 		if m.shippedNote != "" && isValuePlace(p) {
 			shown[i].noteMinWidth = widthWithShippedNote(n, p, m)
 		}
@@ -128,9 +128,9 @@ func (r *renderer) newShownMark(n scene.Node, p, old scene.Place, i int) shownMa
 	twin, hasTwin := r.placeInOtherRun(n, p)
 	m := r.newHighlight(spot{placeKeyOf(n, p), i, true}, mark.Flag, differsIn(old), differsIn(twin) || !hasTwin && selectsAny(r.Apart, mark.Cells))
 	const shortest = 50 // percent; a shorter line has its label after it
-	width := slotPercent(p, mark.Through)
+	width := widthPercentOfSlots(p, mark.Through)
 	m.class = joinClasses("index", textIf(width < shortest, "short"), m.class)
-	return shownMark{Mark: mark, highlight: m, width: width, reach: r.unpatchedReach(n, p, i)}
+	return shownMark{Mark: mark, highlight: m, width: width, reach: r.unpatchedMarkPercent(n, p, i)}
 }
 
 // tooltip returns the item's texts and what it would be without the patch, such as "5, unpatched: 4". It

@@ -61,7 +61,7 @@ func textIf(condition bool, text string) string {
 	return ""
 }
 
-func (r *renderer) titleOf(key string) string {
+func (r *renderer) nodeTitle(key string) string {
 	return cmp.Or(r.Scene.Node(key).Title, r.scenario.TitleOf(key))
 }
 
@@ -218,7 +218,7 @@ func (r *renderer) termDefinition(term string) string {
 func (r *renderer) messagesText() string {
 	var all []string
 	for _, route := range r.routes {
-		all = append(all, r.titleOf(route.from)+" → "+r.titleOf(route.to)+": "+strings.Join(route.texts, ", "))
+		all = append(all, r.nodeTitle(route.from)+" → "+r.nodeTitle(route.to)+": "+strings.Join(route.texts, ", "))
 	}
 	return strings.Join(all, "; ")
 }

@@ -55,7 +55,7 @@ func groupMessagesByRoute(passages []engine.Passage) []route {
 // if the arrow fails.
 func (s *Stage) addSceneArrows() {
 	for _, a := range s.Scene.Arrows {
-		if s.isBetweenItems(a) {
+		if s.arrowStartsAtItem(a) {
 			continue
 		}
 		if i := slices.IndexFunc(s.routes, func(r route) bool { return r.from == a.From && r.to == a.To }); i >= 0 {

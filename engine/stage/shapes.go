@@ -8,12 +8,13 @@ import (
 
 const uncommittedWords = "not committed"
 
-// withShape adds to the highlight of item i of p what shapes.css draws.
-func (r *renderer) withShape(m highlight, p scene.Place, i int) highlight {
+// addShapeClasses returns the highlight of item i of p with the classes that shapes.css draws, such
+// as those of a gap or of an uncommitted entry.
+func (r *renderer) addShapeClasses(m highlight, p scene.Place, i int) highlight {
 	item := p.Items[i]
 	isUncommitted := item.Uncommitted && item.Look == scene.Plain
 	m.class = joinClasses(m.class, textIf(isUncommitted, "uncommitted"), textIf(isGap(p, i), "hole"),
-		textIf(i < p.Cover.Through, "covered"), r.link.classOf(item))
+		textIf(i < p.Cover.Through, "covered"), r.link.endpointClass(item))
 	m.note = joinNotes(textIf(isUncommitted, uncommittedWords), m.note)
 	m.signs |= signUncommitted.onlyIf(isUncommitted)
 	return m
@@ -35,20 +36,20 @@ func hasGap(p scene.Place) bool {
 	return false
 }
 
-// slotPercent returns the share of the first slots of p.
-func slotPercent(p scene.Place, slots int) float64 {
+// widthPercentOfSlots returns the percentage of the width of p that the given number of slots take.
+func widthPercentOfSlots(p scene.Place, slots int) float64 {
 	return 100 * float64(min(slots, len(p.Items))) / float64(max(1, len(p.Items)))
 }
 
-// unpatchedReach returns how far mark i of p would reach without the patch, in percent. It returns
-// 0 unless that is so much further that both labels have room.
-func (r *renderer) unpatchedReach(n scene.Node, p scene.Place, i int) float64 {
+// unpatchedMarkPercent returns how far mark i of p would reach without the patch, in percent. It
+// returns 0 unless that is so much further that both labels have room.
+func (r *renderer) unpatchedMarkPercent(n scene.Node, p scene.Place, i int) float64 {
 	const room = 60 // percent
 	other, _ := placeAt(r.unpatched, placeKeyOf(n, p))
-	if i >= len(other.Marks) || slotPercent(p, other.Marks[i].Through-p.Marks[i].Through) < room {
+	if i >= len(other.Marks) || widthPercentOfSlots(p, other.Marks[i].Through-p.Marks[i].Through) < room {
 		return 0
 	}
-	return slotPercent(p, other.Marks[i].Through)
+	return widthPercentOfSlots(p, other.Marks[i].Through)
 }
 
 // An itemArrow leads from a cause to the value that has come from it. The zero value draws nothing.
@@ -57,7 +58,8 @@ type itemArrow struct {
 	fromNode, toNode string
 }
 
-func (s *Stage) isBetweenItems(a scene.Arrow) bool {
+// arrowStartsAtItem reports whether an arrow begins at an item, and not at a node.
+func (s *Stage) arrowStartsAtItem(a scene.Arrow) bool {
 	_, _, from := findItem(s.Scene, a.From)
 	return from.ID != "" && s.Scene.Node(a.From).Key == ""
 }
@@ -74,7 +76,7 @@ func (r *renderer) findItemArrow() itemArrow {
 	return itemArrow{}
 }
 
-func (a itemArrow) classOf(item scene.Item) string {
+func (a itemArrow) endpointClass(item scene.Item) string {
 	switch item.ID {
 	case "":
 	case a.From:

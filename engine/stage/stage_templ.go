@@ -746,7 +746,7 @@ func (r *renderer) node(n scene.Node) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		title, old := r.titleOf(n.Key), r.before.Node(n.Key)
+		title, old := r.nodeTitle(n.Key), r.before.Node(n.Key)
 		{
 			templ_7745c5c3_ElementWriter := templ_7745c5c3_Buffer
 			templ_7745c5c3_Buffer := templ.GetBuffer()
@@ -1135,7 +1135,7 @@ func (r *renderer) place(p shownPlace) templ.Component {
 					return templ_7745c5c3_Err
 				}
 			}
-			templ_7745c5c3_Err = r.cover(p.Place).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = r.coverOverlay(p.Place).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -1585,7 +1585,7 @@ func (r *renderer) mark(m shownMark) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = reach(m).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = unpatchedReachBar(m).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -77,7 +77,7 @@ func needsChangeLink(t scene.Tree) bool {
 	return t.Since > 0 && (t.Folds || !slices.ContainsFunc(t.Members, func(m scene.Tree) bool { return m.Since == t.Since }))
 }
 
-func emptyText(t scene.Tree) string {
+func emptyTreeLabel(t scene.Tree) string {
 	if t.Layout == scene.Mail {
 		return "none"
 	}

@@ -44,15 +44,15 @@ func (r *renderer) wiresAboveTier(l layout, tier int) []wire {
 		case route.from == route.to:
 		case leaves && enters:
 			w := wireBetween(from, to, text)
-			w.sender = r.titleOf(route.from)
+			w.sender = r.nodeTitle(route.from)
 			if w.x1 != w.x2 {
 				w.lane, lanes = laneHeights[lanes%len(laneHeights)], lanes+1
 			}
 			all = append(all, w)
 		case leaves && from.tier != stripTier:
-			all = append(all, verticalWire(from.center()+wireShift, gutterBottom, "to "+r.titleOf(route.to)+": "+text).withLabelInward())
+			all = append(all, verticalWire(from.center()+wireShift, gutterBottom, "to "+r.nodeTitle(route.to)+": "+text).withLabelInward())
 		case enters && to.tier != stripTier:
-			all = append(all, verticalWire(to.center()-wireShift, gutterTop, "from "+r.titleOf(route.from)+": "+text).withLabelInward())
+			all = append(all, verticalWire(to.center()-wireShift, gutterTop, "from "+r.nodeTitle(route.from)+": "+text).withLabelInward())
 		}
 		if len(all) > drawn {
 			all[drawn].delivery, all[drawn].fails = route.delivery, r.isHarmfulRoute(route)

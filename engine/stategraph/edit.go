@@ -5,9 +5,9 @@ import (
 	"strings"
 )
 
-// nameByChanges gives each edge of a graph without labels the names of the variables that it
-// changes: "change(door, heat)".
-func (g *Graph) nameByChanges() {
+// labelEdgesByChangedVariables gives each edge of a graph without labels the names of the variables
+// that it changes: "change(door, heat)".
+func (g *Graph) labelEdgesByChangedVariables() {
 	const maxNames = 10_000
 	g.Unlabelled, g.Labels = true, nil
 	labels := map[string]uint32{}

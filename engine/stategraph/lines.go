@@ -10,13 +10,13 @@ func (r *reader) readLines(text []byte) (int, error) {
 	done := 0
 	for line := range bytes.Lines(text) {
 		done += len(line)
-		r.number++
+		r.lineNumber++
 		ended := line[len(line)-1] == '\n'
 		line = bytes.TrimSpace(line)
 		if len(line) == 0 || !ended && !bytes.ContainsAny(line[len(line)-1:], "};]") {
 			continue // the last line of a cut file
 		}
-		if err := r.joinStatementLine(line); err != nil || r.over {
+		if err := r.joinStatementLine(line); err != nil || r.isPastStates {
 			return done, err
 		}
 	}
@@ -38,7 +38,7 @@ func (r *reader) joinStatementLine(line []byte) error {
 		if _, rest := cutFingerprint(line); rest == nil || bytes.HasSuffix(line, []byte("];")) {
 			return r.readStatement(line) // as almost all lines do
 		}
-		r.pendingLine, r.inQuotes = r.number, false
+		r.pendingLine, r.inQuotes = r.lineNumber, false
 	} else if bytes.HasPrefix(line, []byte(`/\`)) {
 		r.pending = append(r.pending, `\n`...)
 	} else {

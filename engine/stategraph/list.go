@@ -105,19 +105,19 @@ func (c *valueColumn) memorySize() int64 {
 
 // stateNumbers gives states their numbers, by their fingerprints.
 type stateNumbers struct {
-	prints blockList[int64]
-	index  []uint32 // numbers plus 1, by fingerprint
+	fingerprints blockList[int64]
+	index        []uint32 // numbers plus 1, by fingerprint
 }
 
 // numberOf returns the number of a state, a new one if it is new.
 func (s *stateNumbers) numberOf(fingerprint int64) (n int) {
-	if s.prints.n*4 >= len(s.index)*3 {
+	if s.fingerprints.n*4 >= len(s.index)*3 {
 		s.growIndex()
 	}
 	at := s.findSlot(fingerprint)
 	if s.index[at] == 0 {
-		s.prints.add(fingerprint)
-		s.index[at] = uint32(s.prints.n)
+		s.fingerprints.add(fingerprint)
+		s.index[at] = uint32(s.fingerprints.n)
 	}
 	return int(s.index[at] - 1)
 }
@@ -126,7 +126,7 @@ func (s *stateNumbers) findSlot(fingerprint int64) uint64 {
 	const spread = 0x9e3779b97f4a7c15 // small numbers spread as fingerprints do
 	mask := uint64(len(s.index) - 1)
 	at := uint64(fingerprint) * spread >> 20 & mask
-	for s.index[at] != 0 && *s.prints.at(int(s.index[at] - 1)) != fingerprint {
+	for s.index[at] != 0 && *s.fingerprints.at(int(s.index[at] - 1)) != fingerprint {
 		at = (at + 1) & mask
 	}
 	return at
@@ -134,9 +134,11 @@ func (s *stateNumbers) findSlot(fingerprint int64) uint64 {
 
 func (s *stateNumbers) growIndex() {
 	s.index = make([]uint32, max(64, 2*len(s.index)))
-	for n := range s.prints.n {
-		s.index[s.findSlot(*s.prints.at(n))] = uint32(n + 1)
+	for n := range s.fingerprints.n {
+		s.index[s.findSlot(*s.fingerprints.at(n))] = uint32(n + 1)
 	}
 }
 
-func (s *stateNumbers) memorySize() int64 { return s.prints.memorySize(8) + int64(len(s.index))*4 }
+func (s *stateNumbers) memorySize() int64 {
+	return s.fingerprints.memorySize(8) + int64(len(s.index))*4
+}

@@ -72,14 +72,14 @@ func ReadContext(ctx context.Context, from io.Reader, limits Limits) (*Graph, er
 	lines := bufio.NewScanner(input.WithContext(ctx, from))
 	lines.Buffer(make([]byte, firstBuffer), maxLineBytes)
 	lines.Split(splitWholeLines)
-	for !r.over && lines.Scan() {
+	for !r.isPastStates && lines.Scan() {
 		chunk := lines.Bytes()
 		n, err := r.readLines(chunk)
 		if err != nil {
 			return nil, err
 		}
 		sum.Write(chunk[:n])
-		r.read += int64(n)
+		r.bytesRead += int64(n)
 		if err := r.checkMemory(); err != nil {
 			return nil, err
 		}
@@ -108,19 +108,19 @@ func splitWholeLines(data []byte, atEOF bool) (advance int, token []byte, err er
 
 // reader reads a graph line by line.
 type reader struct {
-	g      *Graph
-	limits Limits
-	read   int64 // bytes
-	number int   // of the line
-	over   bool  // the rest of the file has no state
+	g            *Graph
+	limits       Limits
+	bytesRead    int64 // bytes
+	lineNumber   int   // of the line
+	isPastStates bool  // the rest of the file has no state
 
-	ids      stateNumbers
-	prefixes [][]byte // what stands in front of each variable's value
-	labels   map[string]uint32
-	named    bool               // an edge has had a label
-	source   int                // state of the last edge; -1: there was none
-	print    int64              // its fingerprint
-	runs     blockList[edgeRun] // edges as they stand in the file
+	ids               stateNumbers
+	prefixes          [][]byte // what stands in front of each variable's value
+	labels            map[string]uint32
+	hasEdgeLabels     bool               // an edge has had a label
+	source            int                // state of the last edge; -1: there was none
+	sourceFingerprint int64              // its fingerprint
+	runs              blockList[edgeRun] // edges as they stand in the file
 
 	// Older versions of TLC write a state over several lines, and mail programs wrap lines.
 	pending     []byte
@@ -143,7 +143,7 @@ func (r *reader) readStatement(line []byte) error {
 	}
 	attributes, label, ok := bytes.Cut(rest, []byte(`label="`))
 	if !ok || len(attributes) == 0 || attributes[0] != '[' {
-		r.skipLine(r.number)
+		r.skipLine(r.lineNumber)
 		return nil
 	}
 	return r.readState(print, attributes, label)
@@ -156,13 +156,13 @@ var layoutLine = regexp.MustCompile(`^(?:(?:strict )?digraph\b|subgraph\b|node\b
 func (r *reader) readOtherLine(line []byte) error {
 	switch {
 	case line[0] == '}' || bytes.HasPrefix(line, []byte("{rank")):
-		r.over, r.g.Cut = true, false
-	case r.ids.prints.n == 0 && (line[0] == '"' || bytes.Contains(line, []byte("shape=record"))):
+		r.isPastStates, r.g.Cut = true, false
+	case r.ids.fingerprints.n == 0 && (line[0] == '"' || bytes.Contains(line, []byte("shape=record"))):
 		return ErrLiveness
-	case r.ids.prints.n == 0 && bytes.HasPrefix(line, []byte("digraph")) && bytes.Contains(line, []byte(`[label="`)):
+	case r.ids.fingerprints.n == 0 && bytes.HasPrefix(line, []byte("digraph")) && bytes.Contains(line, []byte(`[label="`)):
 		return errTraceGraph
 	case !layoutLine.Match(line[:min(len(line), 100)]):
-		r.skipLine(r.number)
+		r.skipLine(r.lineNumber)
 	}
 	return nil
 }
@@ -212,14 +212,14 @@ func (r *reader) ensureState(print int64) int {
 func (r *reader) readEdge(print int64, rest []byte) {
 	target, rest := cutFingerprint(rest)
 	if rest == nil {
-		r.skipLine(r.number)
+		r.skipLine(r.lineNumber)
 		return
 	}
 	if bytes.HasPrefix(rest, []byte(` [style="dashed"`)) { // a stuttering step
 		return
 	}
-	if r.source < 0 || print != r.print {
-		r.source, r.print = r.ensureState(print), print
+	if r.source < 0 || print != r.sourceFingerprint {
+		r.source, r.sourceFingerprint = r.ensureState(print), print
 		r.runs.add(edgeRun{uint32(r.source), uint32(r.g.edges.n)})
 	}
 	_, name, _ := bytes.Cut(rest, []byte(`label="`))
@@ -229,7 +229,7 @@ func (r *reader) readEdge(print int64, rest []byte) {
 		label = uint32(len(r.g.Labels))
 		r.labels[string(name)] = label
 		r.g.Labels = append(r.g.Labels, unescapeLabel(name))
-		r.named = r.named || len(name) > 0
+		r.hasEdgeLabels = r.hasEdgeLabels || len(name) > 0
 	}
 	r.g.edges.add(Edge{To: uint32(r.ensureState(target)), Label: label})
 }
@@ -257,8 +257,8 @@ func (r *reader) checkMemory() error {
 	}
 	used := r.g.Bytes() + r.ids.memorySize() + r.runs.memorySize(8)
 	needs := used
-	if r.read > soon && r.limits.Size > r.read {
-		needs = int64(float64(used) * float64(r.limits.Size) / float64(r.read))
+	if r.bytesRead > soon && r.limits.Size > r.bytesRead {
+		needs = int64(float64(used) * float64(r.limits.Size) / float64(r.bytesRead))
 	}
 	if needs > r.limits.Bytes {
 		return &LargeError{needs, r.limits.Bytes}
@@ -280,8 +280,8 @@ func (r *reader) finishGraph() (*Graph, error) {
 	}
 	r.ids = stateNumbers{}
 	r.groupEdgesByState()
-	if g.edges.n > 0 && !r.named {
-		g.nameByChanges()
+	if g.edges.n > 0 && !r.hasEdgeLabels {
+		g.labelEdgesByChangedVariables()
 	}
 	return g, nil
 }

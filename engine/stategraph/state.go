@@ -28,7 +28,7 @@ func (r *reader) readState(print int64, attributes, line []byte) error {
 	}
 	end := indexOfClosingQuote(line)
 	if end == len(line) {
-		r.skipLine(r.number)
+		r.skipLine(r.lineNumber)
 		return nil
 	}
 	if r.g.Vars == nil {
@@ -58,7 +58,7 @@ func (r *reader) readState(print int64, attributes, line []byte) error {
 		}
 	}
 	if !ok {
-		return fmt.Errorf("the state in line %d has other variables than the first one, which has %.200s: run TLC again, without -difftrace", r.number, strings.Join(r.g.Vars, ", "))
+		return fmt.Errorf("the state in line %d has other variables than the first one, which has %.200s: run TLC again, without -difftrace", r.lineNumber, strings.Join(r.g.Vars, ", "))
 	}
 	*r.g.whole.at(n) = true
 	r.g.states++
@@ -98,7 +98,7 @@ func (r *reader) learnVariables(text []byte) error {
 	all := splitAssignments(text)
 	switch {
 	case len(all) == 0 || all[0].value == nil:
-		return fmt.Errorf("the node in line %d of this graph has no variables: open what TLC writes with -dump dot,actionlabels FILE", r.number)
+		return fmt.Errorf("the node in line %d of this graph has no variables: open what TLC writes with -dump dot,actionlabels FILE", r.lineNumber)
 	case len(all) > maxVariables:
 		return fmt.Errorf("this state graph has %d variables, and the limit is %d", len(all), maxVariables)
 	}

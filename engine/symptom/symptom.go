@@ -46,7 +46,7 @@ type Seen struct {
 	Values    map[string]string
 }
 
-// Evidence is what the logs have about one subject.
+// Evidence holds the lines of the logs about one subject.
 type Evidence struct {
 	Subject string   // "sales/orders"; empty if the guide has no subject, or no line names one
 	Lines   []Seen   // log by log, each in its order

@@ -8,7 +8,7 @@ func (v Value) Equal(w Value) bool {
 	if v.Kind != w.Kind || v.Text != w.Text || len(v.Items) != len(w.Items) {
 		return false
 	}
-	if len(v.Items) == 0 || shareMemory(v.Items, w.Items) && shareMemory(v.Keys, w.Keys) {
+	if len(v.Items) == 0 || areSameSlice(v.Items, w.Items) && areSameSlice(v.Keys, w.Keys) {
 		return true
 	}
 	switch v.Kind {
@@ -33,11 +33,11 @@ func (v Value) Equal(w Value) bool {
 
 // HasKeysOf reports whether two values have the same Parts, in any order.
 func (v Value) HasKeysOf(w Value) bool {
-	return v.Kind == w.Kind && len(v.Items) == len(w.Items) && (shareMemory(v.Keys, w.Keys) || containsAll(w.Keys, v.Keys))
+	return v.Kind == w.Kind && len(v.Items) == len(w.Items) && (areSameSlice(v.Keys, w.Keys) || containsAll(w.Keys, v.Keys))
 }
 
-// shareMemory reports whether two slices are the same memory.
-func shareMemory(a, b []Value) bool { return len(a) == len(b) && (len(a) == 0 || &a[0] == &b[0]) }
+// areSameSlice reports whether two slices are the same memory.
+func areSameSlice(a, b []Value) bool { return len(a) == len(b) && (len(a) == 0 || &a[0] == &b[0]) }
 
 func containsAll(values, wanted []Value) bool {
 	index := Index{values: values}

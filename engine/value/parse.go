@@ -286,7 +286,7 @@ func (p *parser) parseOpaque(why error) (Value, error) {
 			open = append(open, c)
 		case ')', ']', '}':
 			if len(open) == 0 {
-				return p.opaqueSince(from, why)
+				return p.opaqueValueFrom(from, why)
 			}
 			if pairs := "()[]{}<>"; pairs[strings.IndexByte(pairs, open[len(open)-1])+1] != c {
 				return Value{}, why
@@ -294,7 +294,7 @@ func (p *parser) parseOpaque(why error) (Value, error) {
 			open = open[:len(open)-1]
 		case ',':
 			if len(open) == 0 {
-				return p.opaqueSince(from, why)
+				return p.opaqueValueFrom(from, why)
 			}
 		case '<', '>', '@', ':':
 			switch sign := p.text[p.at:min(p.at+2, len(p.text))]; {
@@ -305,17 +305,19 @@ func (p *parser) parseOpaque(why error) (Value, error) {
 				open = open[:len(open)-1]
 				p.at++
 			case len(open) == 0 && (sign == ">>" || sign == "@@" || sign == ":>"):
-				return p.opaqueSince(from, why)
+				return p.opaqueValueFrom(from, why)
 			}
 		}
 	}
 	if len(open) > 0 {
 		return Value{}, why
 	}
-	return p.opaqueSince(from, why)
+	return p.opaqueValueFrom(from, why)
 }
 
-func (p *parser) opaqueSince(from int, why error) (Value, error) {
+// opaqueValueFrom returns the text between the given offset and the parser's position as an opaque
+// value. It fails with why if that text is empty.
+func (p *parser) opaqueValueFrom(from int, why error) (Value, error) {
 	text := strings.Join(strings.Fields(p.text[from:p.at]), " ")
 	if text == "" {
 		return Value{}, why

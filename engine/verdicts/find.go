@@ -12,7 +12,7 @@ import (
 func Find(setup engine.Setup) (explore.Result, bool) {
 	text, name := setup.Scenario().Verdicts, setup.Name()
 	if name == "" {
-		text, name = setup.Scenario().ReportVerdicts, reportName(setup)
+		text, name = setup.Scenario().ReportVerdicts, reportBlockHeading(setup)
 	}
 	_, block, ok := strings.Cut(text, "\n\n"+name+"\n")
 	if !ok {

@@ -74,23 +74,25 @@ func CheckReport(ctx context.Context, s *engine.Scenario) (string, error) {
 		if b.Len() == 0 {
 			b.WriteString(reportHead)
 		}
-		writeResult(&b, s, reportName(setup), r)
+		writeResult(&b, s, reportBlockHeading(setup), r)
 	}
 	return b.String(), nil
 }
 
-// reportName is the first line of the block of a setup that is not declared.
-func reportName(setup engine.Setup) string { return strings.TrimSpace("report " + setup.Words()) }
+// reportBlockHeading returns the first line of the block of a setup that is not declared.
+func reportBlockHeading(setup engine.Setup) string {
+	return strings.TrimSpace("report " + setup.Words())
+}
 
 // ReadSimulations returns the stored results of random runs. Like [Read], it leaves out what no
 // longer fits the model.
 func ReadSimulations(s *engine.Scenario) map[engine.Setup]explore.Result {
-	return readReport(s, true)
+	return parseReportVerdicts(s, true)
 }
 
-// readReport parses s.ReportVerdicts, the stored results for the setup of the report's run. It returns
-// those of random runs if simulated is set, and otherwise those of searches.
-func readReport(s *engine.Scenario, simulated bool) map[engine.Setup]explore.Result {
+// parseReportVerdicts parses s.ReportVerdicts, the stored results for the setup of the report's
+// run. It returns those of random runs if simulated is set, and otherwise those of searches.
+func parseReportVerdicts(s *engine.Scenario, simulated bool) map[engine.Setup]explore.Result {
 	known := map[engine.Setup]explore.Result{}
 	if s.ReportVerdicts == "" {
 		return known
@@ -98,7 +100,7 @@ func readReport(s *engine.Scenario, simulated bool) map[engine.Setup]explore.Res
 	setups := ReportSetups(s)
 	for block := range strings.SplitSeq(strings.TrimSpace(s.ReportVerdicts), "\n\n") {
 		lines := strings.Split(block, "\n")
-		i := slices.IndexFunc(setups, func(u engine.Setup) bool { return reportName(u) == lines[0] })
+		i := slices.IndexFunc(setups, func(u engine.Setup) bool { return reportBlockHeading(u) == lines[0] })
 		if i < 0 || len(lines) < 2 {
 			continue
 		}

@@ -92,7 +92,7 @@ const atStart = "nothing" // instead of a schedule without events
 // result that no longer fits the model: a schedule that cannot happen or breaks nothing, a missing
 // property.
 func Read(s *engine.Scenario) map[engine.Setup]explore.Result {
-	known := readReport(s, false)
+	known := parseReportVerdicts(s, false)
 	for block := range strings.SplitSeq(strings.TrimSpace(s.Verdicts), "\n\n") {
 		lines := strings.Split(block, "\n")
 		name, _, _ := strings.Cut(lines[0], " ") // older files have a fingerprint behind it

@@ -11,9 +11,8 @@ import (
 	"interleave/engine/address"
 )
 
-// About is what a walkthrough says about a chapter itself, on the line below its title:
-//
-//	{{chapter is-back short was 10 11 came-back}}
+// About holds the name and the flags of a chapter. They come from a line below its title, such as
+// "{{chapter is-back short was 10 11 came-back}}".
 type About struct {
 	Name        string   // in addresses; without one it comes from the title
 	Short       bool     // it is part of the short version
@@ -28,14 +27,14 @@ type About struct {
 const aboutMark = "{{chapter "
 
 var (
-	nameForm = regexp.MustCompile(`^[a-z][a-z0-9]*(-[a-z0-9]+)*$`)
-	noName   = regexp.MustCompile(`[^a-z0-9]+`)
+	chapterNamePattern = regexp.MustCompile(`^[a-z][a-z0-9]*(-[a-z0-9]+)*$`)
+	nonNameCharacters  = regexp.MustCompile(`[^a-z0-9]+`)
 )
 
-// readAbout reads the line of a chapter that describes it.
-func readAbout(line string) (About, error) {
+// parseChapterLine parses a line such as "{{chapter is-back short}}", which describes a chapter.
+func parseChapterLine(line string) (About, error) {
 	words := strings.Fields(strings.TrimSuffix(strings.TrimPrefix(line, aboutMark), "}}"))
-	if len(words) == 0 || !nameForm.MatchString(words[0]) {
+	if len(words) == 0 || !chapterNamePattern.MatchString(words[0]) {
 		return About{}, errors.New("write a name of small letters, digits and hyphens: {{chapter is-back}}")
 	}
 	a := About{Name: words[0]}
@@ -55,7 +54,7 @@ func readAbout(line string) (About, error) {
 		case "unchecked":
 			a.Unchecked = true
 		case "was":
-			return a, a.readWas(words[i+2:])
+			return a, a.addOldNumbersAndNames(words[i+2:])
 		default:
 			return a, fmt.Errorf(`a chapter cannot be %q: write "short", "summary", "maintainers" or "was" with old numbers and names`, word)
 		}
@@ -63,14 +62,15 @@ func readAbout(line string) (About, error) {
 	return a, nil
 }
 
-// readWas reads the numbers and names that a chapter has in old addresses.
-func (a *About) readWas(words []string) error {
+// addOldNumbersAndNames adds the numbers and names that a chapter has in old addresses. Any other
+// word is an error.
+func (a *About) addOldNumbersAndNames(words []string) error {
 	for _, word := range words {
 		n, err := strconv.Atoi(word)
 		switch {
 		case err == nil && n >= 1:
 			a.Was = append(a.Was, n)
-		case nameForm.MatchString(word) && word != address.ShortVersion:
+		case chapterNamePattern.MatchString(word) && word != address.ShortVersion:
 			a.WasNamed = append(a.WasNamed, word)
 		default:
 			return fmt.Errorf(`%q is no number or name of a chapter: write "was" last, with old numbers and names behind it`, word)
@@ -79,17 +79,19 @@ func (a *About) readWas(words []string) error {
 	return nil
 }
 
-// nameOf makes a name from a title: "The bucket is back" becomes "the-bucket-is-back".
-func nameOf(title string) string {
-	name := strings.Trim(noName.ReplaceAllString(strings.ToLower(title), "-"), "-")
-	if !nameForm.MatchString(name) {
+// chapterNameFromTitle returns the default name of a chapter: "The bucket is back" becomes
+// "the-bucket-is-back".
+func chapterNameFromTitle(title string) string {
+	name := strings.Trim(nonNameCharacters.ReplaceAllString(strings.ToLower(title), "-"), "-")
+	if !chapterNamePattern.MatchString(name) {
 		return "chapter-" + name
 	}
 	return name
 }
 
-// sameName reports that the last chapter has the name or an old number of an earlier one.
-func sameName(chapters []Chapter) error {
+// checkLastChapterIsUnique returns an error if the last chapter shares its name, an old name or an
+// old number with an earlier one.
+func checkLastChapterIsUnique(chapters []Chapter) error {
 	last := chapters[len(chapters)-1]
 	for _, c := range chapters[:len(chapters)-1] {
 		if c.Name == last.Name {

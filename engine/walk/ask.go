@@ -14,37 +14,40 @@ import (
 // A question offers a few answers, one of them right.
 const fewestChoices, mostChoices = 2, 4
 
-// looks are the commands whose output can be asked for.
-var looks = []string{"show", "verdict", "can", "differ", "log"}
+// inspectionCommands lists the story commands whose output a question can ask for.
+var inspectionCommands = []string{"show", "verdict", "can", "differ", "log"}
 
-// question computes what the question of a block offers.
-func (r reader) question(ask, to int) (*Question, error) {
+// readQuestion returns the question of block ask. It asks for the output of the next inspection
+// command, which must come before block to.
+func (r reader) readQuestion(ask, to int) (*Question, error) {
 	look := ask
-	for look < to && !slices.Contains(looks, r.blocks[look].Command) {
+	for look < to && !slices.Contains(inspectionCommands, r.blocks[look].Command) {
 		look++
 	}
 	if look == to {
-		return nil, fmt.Errorf("after a question, one of the commands %s must look at what was asked for", strings.Join(looks, ", "))
+		return nil, fmt.Errorf("after a question, one of the commands %s must look at what was asked for", strings.Join(inspectionCommands, ", "))
 	}
-	a := asked{reader: r, before: r.scenes[ask-1], look: r.blocks[look]}
+	a := questionRun{reader: r, before: r.scenes[ask-1], inspection: r.blocks[look]}
 	for _, b := range r.blocks[ask:look] {
-		a.moves = append(a.moves, b.Call())
+		a.commands = append(a.commands, b.Call())
 	}
-	return a.question(r.blocks[ask].Ask, r.blocks[ask].Offers)
+	return a.buildQuestion(r.blocks[ask].Ask, r.blocks[ask].Offers)
 }
 
-// asked is a question: where it is asked, what happens then, what is looked at.
-type asked struct {
+// questionRun holds the story commands that decide a question: the scene in which it is asked, the
+// commands that follow, and the command that inspects the result.
+type questionRun struct {
 	reader
-	before engine.Scene
-	moves  []string
-	look   engine.Block
+	before     engine.Scene
+	commands   []string
+	inspection engine.Block
 }
 
-// question reads the answers that are offered, and finds the right one by playing
-// what happens. For each other one it looks for a run in which it would be right.
-func (a asked) question(text string, offers []string) (*Question, error) {
-	right, err := a.outcome(a.before.Setup, a.moves, "")
+// buildQuestion parses the offered answers, and finds the right one by playing the commands. For
+// each wrong answer it looks for a run in which that would be right. It is an error unless exactly
+// one is right.
+func (a questionRun) buildQuestion(text string, offers []string) (*Question, error) {
+	right, err := a.playForOutcome(a.before.Setup, a.commands, "")
 	if err != nil {
 		return nil, err
 	}
@@ -53,24 +56,24 @@ func (a asked) question(text string, offers []string) (*Question, error) {
 	}
 	q := &Question{Text: text}
 	rights := 0
-	others := a.others()
+	others := a.outcomesOfOtherRuns()
 	for _, line := range offers {
-		o := readOffer(line)
-		c := Choice{Key: keyOf(o.text), Text: o.text, Why: o.why}
+		o := parseOfferedAnswer(line)
+		c := Choice{Key: shortHash(o.text), Text: o.text, Why: o.why}
 		switch {
-		case o.is(right):
+		case o.matchesOutcome(right):
 			c.Right, c.At = true, right.At
 			rights++
 		case o.why == "":
 			return nil, fmt.Errorf("the answer %s is wrong, because the model says %s: write behind it why, as in \"- %s | It …\"", engine.Quote(o.text), engine.Quote(right.Text), o.text)
-		case o.scene == "-": // another run with this outcome is not what was said
-		case o.scene != "":
-			if c.Where, c.At, err = a.seen(o); err != nil {
+		case o.rightIn == "-": // another run with this outcome is not what was said
+		case o.rightIn != "":
+			if c.Where, c.At, err = a.findRunWhereRight(o); err != nil {
 				return nil, err
 			}
 		default:
 			for _, other := range others {
-				if o.is(other) && c.Where == "" {
+				if o.matchesOutcome(other) && c.Where == "" {
 					c.Where, c.At = other.Where, other.At
 				}
 			}
@@ -83,25 +86,23 @@ func (a asked) question(text string, offers []string) (*Question, error) {
 	if rights > 1 {
 		return nil, fmt.Errorf("%d answers are right: the model says %s, so leave one of them", rights, engine.Quote(right.Text))
 	}
-	if a.look.Command == "show" {
-		q.Cells = newPart(a.scenario, a.before).matching(a.look.Args)
+	if a.inspection.Command == "show" {
+		q.Cells = partFromScene(a.scenario, a.before).matchingCellKeys(a.inspection.Args)
 	}
 	return q, nil
 }
 
-// offer is a line of the file: what is offered, the outcome that it stands for,
-// why it is wrong, and where it would be right.
+// An offeredAnswer is a parsed line of the form "text = value | why it is wrong | preset control at
+// 12".
 //
-//   - in words = the outcome | why it is not so | preset control at 12
-//
-// Only the words are never empty; without an outcome they are it. It is what a reader
-// is shown, or the canonical values. One that ends in … is the beginning of an outcome. In place of a preset "-" says that there is no
-// run in which all of the words would be right.
-type offer struct{ text, value, why, scene string }
+// Only the text is required, and the value defaults to it. The value is the outcome, in words or as
+// canonical values. If it ends in …, it matches the beginning of an outcome. The last part names
+// a run in which the answer would be right, or is "-" if there is none.
+type offeredAnswer struct{ text, value, why, rightIn string }
 
-func readOffer(line string) offer {
+func parseOfferedAnswer(line string) offeredAnswer {
 	parts := append(strings.SplitN(line, " | ", 3), "", "")
-	o := offer{why: parts[1], scene: parts[2]}
+	o := offeredAnswer{why: parts[1], rightIn: parts[2]}
 	var has bool
 	if o.text, o.value, has = strings.Cut(parts[0], " = "); !has {
 		o.value = o.text
@@ -109,53 +110,53 @@ func readOffer(line string) offer {
 	return o
 }
 
-func (o offer) is(got outcome) bool {
+func (o offeredAnswer) matchesOutcome(got outcome) bool {
 	if begins, ok := strings.CutSuffix(o.value, "…"); ok {
 		return strings.HasPrefix(got.Text, begins) || strings.HasPrefix(got.values, begins)
 	}
 	return o.value == got.Text || o.value == got.values
 }
 
-// outcome is what a look prints: in words, and in canonical values.
+// outcome holds the output of a question's inspection command, in words and as canonical values.
 type outcome struct {
 	Choice
 	values string
 }
 
-// keyOf names an answer in an address.
-func keyOf(text string) string {
+// shortHash returns four hex digits that identify a text, such as an answer, in an address.
+func shortHash(text string) string {
 	sum := sha256.Sum256([]byte(text))
 	return hex.EncodeToString(sum[:2])
 }
 
-// seen is the state that somebody says an answer is right in.
-func (a asked) seen(o offer) (where string, at address.Address, err error) {
-	scene, err := a.scenario.Look(o.scene + "; " + a.look.Call())
+// findRunWhereRight plays the run in which the story says that an answer would be right. It returns
+// a phrase that names that run, and its address. It is an error if the run has another outcome.
+func (a questionRun) findRunWhereRight(o offeredAnswer) (where string, at address.Address, err error) {
+	scene, err := a.scenario.Look(o.rightIn + "; " + a.inspection.Call())
 	if err != nil {
 		return "", at, err
 	}
-	p := newPart(a.scenario, scene)
-	if got := a.seenIn(p, scene.Output); !o.is(got) {
-		return "", at, fmt.Errorf("%s is not the outcome of %s: that is %s", engine.Quote(o.value), engine.Quote(o.scene), engine.Quote(got.Text))
+	p := partFromScene(a.scenario, scene)
+	if got := a.outcomeFromOutput(p, scene.Output); !o.matchesOutcome(got) {
+		return "", at, fmt.Errorf("%s is not the outcome of %s: that is %s", engine.Quote(o.value), engine.Quote(o.rightIn), engine.Quote(got.Text))
 	}
-	name, _, _ := strings.Cut(strings.TrimPrefix(o.scene, "preset "), " ")
+	name, _, _ := strings.Cut(strings.TrimPrefix(o.rightIn, "preset "), " ")
 	return "in the preset " + name, p.At, nil
 }
 
-// others are the outcomes of other runs: the same steps with other versions, and
-// each other event in their place. A run in which there is nothing to look at has
-// none.
-func (a asked) others() []outcome {
+// outcomesOfOtherRuns returns the outcomes of the same steps with other versions, and of each
+// possible event in place of those steps. It skips a run in which the inspection command fails.
+func (a questionRun) outcomesOfOtherRuns() []outcome {
 	var all []outcome
 	try := func(u engine.Setup, moves []string, where string) {
-		if c, err := a.outcome(u, moves, where); err == nil {
+		if c, err := a.playForOutcome(u, moves, where); err == nil {
 			all = append(all, c)
 		}
 	}
-	for _, u := range versions(a.scenario, a.before.Setup) {
-		try(u, a.moves, "with "+against(u, a.before.Setup))
+	for _, u := range setupsWithOtherVersions(a.scenario, a.before.Setup) {
+		try(u, a.commands, "with "+describeOtherSetup(u, a.before.Setup))
 	}
-	p := newPart(a.scenario, a.before)
+	p := partFromScene(a.scenario, a.before)
 	can, _ := p.trace.Next(p.At.Step)
 	for _, c := range can {
 		try(a.before.Setup, []string{"run " + c.Event.Code}, "if "+c.Words.Sentence+" instead")
@@ -163,55 +164,60 @@ func (a asked) others() []outcome {
 	return all
 }
 
-// outcome is what the look prints after some moves.
-func (a asked) outcome(u engine.Setup, moves []string, where string) (outcome, error) {
+// playForOutcome plays the given commands in a setup, from the step of the question, and returns
+// what the inspection command then prints. where names that run for the reader.
+func (a questionRun) playForOutcome(u engine.Setup, moves []string, where string) (outcome, error) {
 	calls := []string{"setup " + u.Words()}
 	if len(a.before.Schedule) > 0 {
 		calls = append(calls, "run "+a.scenario.Codes(a.before.Schedule), fmt.Sprintf("run at %d", a.before.Step))
 	}
-	calls = append(append(calls, moves...), a.look.Call())
+	calls = append(append(calls, moves...), a.inspection.Call())
 	scene, err := a.scenario.Look(strings.Join(calls, "; "))
 	if err != nil {
 		return outcome{}, err
 	}
-	got := a.seenIn(newPart(a.scenario, scene), scene.Output)
+	got := a.outcomeFromOutput(partFromScene(a.scenario, scene), scene.Output)
 	got.Where = where
 	return got, nil
 }
 
-// seenIn is what the look has printed, without the name of what was asked for.
-func (a asked) seenIn(p Part, output string) outcome {
-	if a.look.Command == "show" {
-		keys := p.matching(a.look.Args)
-		return outcome{Choice{Text: shown(p, keys, said), At: p.At}, shown(p, keys, func(c engine.Cell) string { return c.Value })}
+// outcomeFromOutput converts the output of the inspection command in the state of p to an outcome.
+func (a questionRun) outcomeFromOutput(p Part, output string) outcome {
+	if a.inspection.Command == "show" {
+		keys := p.matchingCellKeys(a.inspection.Args)
+		return outcome{Choice{Text: joinCellValues(p, keys, cellValueInWords), At: p.At}, joinCellValues(p, keys, func(c engine.Cell) string { return c.Value })}
 	}
-	text := a.words(output)
+	text := a.outputAsAnswer(output)
 	return outcome{Choice{Text: text, At: p.At}, text}
 }
 
-// said is a value in words.
-func said(c engine.Cell) string {
+// cellValueInWords returns the value of a cell as a reader is shown it, or "nothing" for an empty
+// cell.
+func cellValueInWords(c engine.Cell) string {
 	if c.Value == engine.Nothing && c.Says == "" {
 		return "nothing"
 	}
 	return c.Said()
 }
 
-func (a asked) words(output string) string {
-	args := strings.Fields(a.look.Args)
+// outputAsAnswer returns the output of the inspection command on one line, without the name of the
+// event, property or component that was asked about.
+func (a questionRun) outputAsAnswer(output string) string {
+	args := strings.Fields(a.inspection.Args)
 	switch {
 	case len(args) != 1:
-	case a.look.Command == "can":
+	case a.inspection.Command == "can":
 		_, output, _ = strings.Cut(output, " ")
 		output = strings.NewReplacer("cannot happen: ", "no: ", "can happen: ", "yes: ").Replace(output)
-	case a.look.Command == "verdict", a.look.Command == "log":
+	case a.inspection.Command == "verdict", a.inspection.Command == "log":
 		output = strings.TrimPrefix(output, args[0]+" ")
 	}
 	return strings.ReplaceAll(output, "\n", "; ")
 }
 
-// shown are the values of cells, with their components where there are several.
-func shown(p Part, keys []string, of func(engine.Cell) string) string {
+// joinCellValues formats the cells with the given keys and joins them with commas. If there are
+// several, each value follows the name of its component.
+func joinCellValues(p Part, keys []string, of func(engine.Cell) string) string {
 	var values []string
 	for _, key := range keys {
 		cell, _ := p.view.Cell(key)
@@ -224,9 +230,9 @@ func shown(p Part, keys []string, of func(engine.Cell) string) string {
 	return strings.Join(values, ", ")
 }
 
-// against names a setup beside the one in which the question is asked: by its
-// name, if both have one, or by what differs.
-func against(u, now engine.Setup) string {
+// describeOtherSetup returns a phrase for the setup u: its name if both setups have one, and
+// otherwise how it differs from now.
+func describeOtherSetup(u, now engine.Setup) string {
 	if now.Name() != "" && u.Name() != "" {
 		return "the setup " + u.Name()
 	}
@@ -244,9 +250,9 @@ func against(u, now engine.Setup) string {
 	return strings.Join(choices, ", ")
 }
 
-// versions are the setups in which components run other code than in one, and
-// all else is the same: what the scenario's named setups choose for them.
-func versions(s *engine.Scenario, now engine.Setup) []engine.Setup {
+// setupsWithOtherVersions returns the setups that have the settings of now, and the switches of one
+// of the scenario's named setups. It leaves out now itself.
+func setupsWithOtherVersions(s *engine.Scenario, now engine.Setup) []engine.Setup {
 	all := []engine.Setup{}
 	for _, n := range s.Setups {
 		named, _ := s.Named(n.Name)

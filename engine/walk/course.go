@@ -17,6 +17,9 @@ import (
 // scenario. The names of its chapters begin with primerPrefix, so they share the addresses of the
 // scenario's walkthrough.
 const (
+	// primerFile names the story that teaches the basics of all lessons, on a harmless run of its
+	// scenario. The names of its chapters begin with primerPrefix, so that they can share the
+	// addresses of the scenario's walkthrough.
 	primerFile   = "primer"
 	primerPrefix = "primer-"
 )
@@ -60,20 +63,21 @@ func InPrimer(at address.Chapter) bool {
 	return strings.HasPrefix(at.Name, primerPrefix) && HasPrimer(at.Scenario)
 }
 
-// OpenPrimer is Open for the primer of a scenario.
-func OpenPrimer(s *engine.Scenario) (Contents, error) { return open(s, primerFile) }
+// OpenPrimer is like [Open], but for the primer of a scenario.
+func OpenPrimer(s *engine.Scenario) (Contents, error) { return readContents(s, primerFile) }
 
-// ReadPrimer is Read for the primer of a scenario.
-func ReadPrimer(s *engine.Scenario) (*Walk, error) { return read(s, primerFile) }
+// ReadPrimer is like [Read], but for the primer of a scenario.
+func ReadPrimer(s *engine.Scenario) (*Walk, error) { return readAndPlay(s, primerFile) }
 
-// place reads the place in the course that the first chapter declares. It is 0 if there is none.
-func (r reader) place() (int, error) {
+// readLessonNumber returns the place in the course that the first chapter declares, or 0 if it
+// declares none.
+func (r reader) readLessonNumber() (int, error) {
 	for line := range strings.Lines(r.blocks[0].Text) {
 		line = strings.TrimSpace(line)
 		if number, ok := strings.CutPrefix(line, lessonMark); ok {
 			n, err := strconv.Atoi(strings.TrimSuffix(number, "}}"))
 			if err != nil || n < 1 {
-				return 0, r.fault(0, 1, line, errors.New("write the place in the course as a number from 1: {{lesson 3}}"))
+				return 0, r.errorAtLine(0, 1, line, errors.New("write the place in the course as a number from 1: {{lesson 3}}"))
 			}
 			return n, nil
 		}
@@ -84,5 +88,8 @@ func (r reader) place() (int, error) {
 // summaryLabels begin the lines of a summary.
 var summaryLabels = regexp.MustCompile(`\s+(\*\*(Harm|Cause|Fix|In general):\*\*)`)
 
-// summaryLines makes a paragraph of each line of a summary.
-func summaryLines(text string) string { return summaryLabels.ReplaceAllString(text, "\n\n$1") }
+// splitSummaryIntoParagraphs begins a new paragraph at each label of a summary, such as
+// "**Cause:**".
+func splitSummaryIntoParagraphs(text string) string {
+	return summaryLabels.ReplaceAllString(text, "\n\n$1")
+}

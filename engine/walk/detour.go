@@ -10,7 +10,7 @@ import (
 	"interleave/engine/address"
 )
 
-// detourPrefix begins a line that tells of another way than the move of its chapter.
+// detourPrefix begins a line that describes a [Detour].
 const detourPrefix = "~ "
 
 // RivalKey names the rival of a move in an address, in place of an answer.
@@ -26,8 +26,8 @@ func IsDetourKey(key string) bool { return key == RivalKey || strings.HasPrefix(
 // combination of them is played.
 const mostFlipped = 4
 
-// Detour is what a reader may do in place of a move, and take back: choose another order of
-// events, or flip only some of the switches.
+// A Detour is an alternative to a move, which the reader can try and take back: another order of
+// events (a rival), or a flip of only some of the switches.
 type Detour struct {
 	Part              // its end, and what is said about that; a flip may have no text
 	Key        string // names it in an address, in place of an answer
@@ -66,7 +66,7 @@ func (m *Move) Components() []string {
 	return keys
 }
 
-// detourLines returns the lines of a block that tell of detours, without their prefix.
+// detourLines returns the lines of a block that describe detours, without their prefix.
 func detourLines(b engine.Block) (lines []string) {
 	for line := range strings.Lines(b.Text) {
 		if rest, ok := strings.CutPrefix(line, detourPrefix); ok {
@@ -76,30 +76,33 @@ func detourLines(b engine.Block) (lines []string) {
 	return lines
 }
 
-// hasRival reports whether a block has a line with the three parts of a rival.
-func hasRival(b engine.Block) bool {
+// offersRivalOrder reports whether a block offers another order of events, in a line with a label,
+// events and a sentence.
+func offersRivalOrder(b engine.Block) bool {
 	return slices.ContainsFunc(detourLines(b), func(line string) bool { return strings.Count(line, " | ") >= 2 })
 }
 
-// detours plays the other ways of the move that a block has. before is the state of the turn.
-func detours(m *Move, b engine.Block, before Part) ([]Detour, error) {
+// playDetours plays the alternatives to the move m of block b, and returns them. before is the
+// state in which the reader chooses.
+func playDetours(m *Move, b engine.Block, before Part) ([]Detour, error) {
 	lines := detourLines(b)
 	switch {
 	case m.IsFlip():
-		return partialFlips(m, lines, before)
+		return playPartialPatches(m, lines, before)
 	case len(lines) == 0:
 		return nil, nil
 	case len(lines) > 1:
 		return nil, errors.New("a move has one rival: remove the others")
 	}
-	d, err := rival(m, lines[0], before)
+	d, err := playRivalOrder(m, lines[0], before)
 	d.Leads = strings.Index("\n"+b.Text, "\n"+detourPrefix) < strings.Index("\n"+b.Text, "\n"+movePrefix)
 	return []Detour{d}, err
 }
 
-// rival reads "label | events | sentence", and plays the events. It stops after them, where
-// the sentence is true, but is judged by all that must follow.
-func rival(m *Move, line string, before Part) (Detour, error) {
+// playRivalOrder parses a line "label | events | sentence" and plays its events. The detour ends
+// after them, where the sentence is true. It is an error if that run, or what must follow it, does
+// harm.
+func playRivalOrder(m *Move, line string, before Part) (Detour, error) {
 	fields := strings.SplitN(line, " | ", 3)
 	if len(fields) < 3 || slices.Contains(fields, "") {
 		return Detour{}, errors.New(`write a rival as "~ its label | its events | a sentence on how it ends"`)
@@ -114,7 +117,7 @@ func rival(m *Move, line string, before Part) (Detour, error) {
 	}
 	d := Detour{Key: RivalKey, From: at.Step, Label: fields[0]}
 	schedule := slices.Concat(at.Schedule[:at.Step], events)
-	_, d.Ending = playOut(at.Setup, schedule)
+	_, d.Ending = playToEnd(at.Setup, schedule)
 	d.Part = NewPart(address.Of(at.Scenario, at.Setup, schedule), fields[2])
 	for n := d.From + 1; n <= d.At.Step; n++ {
 		if s := d.trace.Steps[n]; !s.Happened() {
@@ -127,9 +130,9 @@ func rival(m *Move, line string, before Part) (Detour, error) {
 	return d, nil
 }
 
-// partialFlips plays each combination of a flip's switches, except none and all. A line
-// "components | sentence" has the text of one.
-func partialFlips(m *Move, lines []string, before Part) ([]Detour, error) {
+// playPartialPatches plays each combination of a flip's switches, except none and all. A line
+// "components | sentence" gives the text for one combination.
+func playPartialPatches(m *Move, lines []string, before Part) ([]Detour, error) {
 	var all []Detour
 	keys := m.Components()
 	for set := 1; len(keys) <= mostFlipped && set < 1<<len(keys)-1; set++ {
@@ -139,12 +142,12 @@ func partialFlips(m *Move, lines []string, before Part) ([]Detour, error) {
 				d.Components = append(d.Components, key)
 			}
 		}
-		setup, err := before.At.Setup.With(m.choices(d.Components)...)
+		setup, err := before.At.Setup.With(m.assignmentsForComponents(d.Components)...)
 		if err != nil {
 			continue // the scenario has no such setup, so these switches go together
 		}
-		d.Key = partialPrefix + keyOf(strings.Join(d.Components, " "))
-		d.Part, d.Ending = playOut(setup, m.At.Schedule[:m.At.Step])
+		d.Key = partialPrefix + shortHash(strings.Join(d.Components, " "))
+		d.Part, d.Ending = playToEnd(setup, m.At.Schedule[:m.At.Step])
 		all = append(all, d)
 	}
 	for _, line := range lines {
@@ -158,8 +161,9 @@ func partialFlips(m *Move, lines []string, before Part) ([]Detour, error) {
 	return all, nil
 }
 
-// choices returns what a flip sets on some components.
-func (m *Move) choices(components []string) (all []engine.Assignment) {
+// assignmentsForComponents returns the choices that a flip makes for the switches of the given
+// components.
+func (m *Move) assignmentsForComponents(components []string) (all []engine.Assignment) {
 	for _, sw := range m.Switches {
 		if slices.Contains(components, sw.Component) {
 			all = append(all, engine.Assignment{Key: sw.Key, Choice: m.At.Setup.Get(sw.Key)})

@@ -6,7 +6,7 @@ import (
 	"interleave/engine/analysis"
 )
 
-// Ending is what the model says of a run that is left alone.
+// An Ending describes how a run ends if the reader does nothing more.
 type Ending struct {
 	Outcome analysis.Outcome
 	Sign    analysis.Sign // of its last step
@@ -16,8 +16,9 @@ type Ending struct {
 // IsHarmless reports whether nobody is harmed, although a defect may lie dormant.
 func (e Ending) IsHarmless() bool { return e.Outcome == analysis.Well || e.Outcome == analysis.Dormant }
 
-// playOut returns the end of a run with its tail, or the harm if the tail does some.
-func playOut(setup engine.Setup, schedule engine.Schedule) (Part, Ending) {
+// playToEnd plays a schedule and the events that must follow it. It returns the last state, or the
+// first harmful one from the end of the schedule on, and how the run ends.
+func playToEnd(setup engine.Setup, schedule engine.Schedule) (Part, Ending) {
 	account := analysis.NewAccount(nil, address.Of(setup.Scenario(), setup, schedule))
 	f := account.Forecast
 	end := len(f.Schedule)

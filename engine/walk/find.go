@@ -6,9 +6,8 @@ import (
 	"interleave/engine/address"
 )
 
-// Find gives the position of the chapter that an address means, from 0. exact is false for a
-// number that no chapter has taken over: the position is that of the nearest one. It is -1 for
-// an unknown name.
+// Find returns the index of the chapter that an address means, or -1 for an unknown name. For an
+// old number that no chapter has taken over, it returns the nearest chapter, and exact is false.
 func Find(all []About, at address.Chapter) (i int, exact bool) {
 	switch {
 	case at.Name != "":
@@ -33,7 +32,7 @@ func Find(all []About, at address.Chapter) (i int, exact bool) {
 	return nearest, distance == 0
 }
 
-// Abouts lists what the chapters say about themselves.
+// Abouts returns the name and the flags of each chapter.
 func (w *Walk) Abouts() []About {
 	all := make([]About, len(w.Chapters))
 	for i, c := range w.Chapters {
@@ -42,8 +41,8 @@ func (w *Walk) Abouts() []About {
 	return all
 }
 
-// Version gives the walkthrough, or its short version with numbers of its own. A walkthrough
-// without a short version has one version only.
+// Version returns the short version of the walkthrough, with its chapters renumbered, if short is
+// set and there is one. Otherwise it returns w.
 func (w *Walk) Version(short bool) *Walk {
 	if !short || !slices.ContainsFunc(w.Chapters, func(c Chapter) bool { return c.Short }) {
 		return w
@@ -58,7 +57,7 @@ func (w *Walk) Version(short bool) *Walk {
 	return v
 }
 
-// Main is the number of chapters that are not for maintainers.
+// Main returns the number of chapters that are not for maintainers.
 func (w *Walk) Main() int {
 	n := 0
 	for _, c := range w.Chapters {

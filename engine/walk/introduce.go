@@ -18,7 +18,7 @@ const introduceMark = "{{introduces "
 // omitMark begins a line of the first chapter that names places and nodes which the main part does without.
 const omitMark = "{{omits "
 
-// placePrefix tells the key of a place from the name of a mark, which may be the same.
+// placePrefix distinguishes the key of a place from the name of a mark, which may be the same text.
 const placePrefix = "place "
 
 // Omits reports whether the stage leaves a place out, with its room.
@@ -29,11 +29,11 @@ func (p Part) Omits(place scene.Place) bool {
 // OmitsNode reports whether the stage leaves a node out, with its room.
 func (p Part) OmitsNode(n scene.Node) bool { return slices.Contains(p.omitted, n.Key) }
 
-// WithoutOmitted returns a function that takes off a scene what the main part of a scenario's
-// walkthrough does without. It plays nothing.
+// WithoutOmitted returns a function that removes from a scene the nodes and places that the main
+// part of a scenario's walkthrough omits. It plays nothing.
 func WithoutOmitted(s *engine.Scenario) func(scene.Scene) scene.Scene {
 	var names []string
-	if r, _, err := parse(s, walkFile); err == nil && len(r.blocks) > 0 {
+	if r, _, err := parseStoryFile(s, walkFile); err == nil && len(r.blocks) > 0 {
 		for line := range strings.Lines(r.blocks[0].Text) {
 			if list, ok := strings.CutPrefix(strings.TrimSpace(line), omitMark); ok {
 				names = append(names, splitNames(list)...)
@@ -67,13 +67,14 @@ func (p Part) IsBlank(n scene.Node, place scene.Place) bool {
 }
 
 // IsBlankMark reports whether a mark under a place has not been introduced yet.
-func (p Part) IsBlankMark(m scene.Mark) bool { return slices.Contains(p.blank, markName(m)) }
+func (p Part) IsBlankMark(m scene.Mark) bool { return slices.Contains(p.blank, labelWithoutNumber(m)) }
 
-// markName returns the label of a mark without its number.
-func markName(m scene.Mark) string { return strings.TrimRight(m.Label, " 0123456789–") }
+// labelWithoutNumber returns the label of a mark without its number.
+func labelWithoutNumber(m scene.Mark) string { return strings.TrimRight(m.Label, " 0123456789–") }
 
-// introduce reads what some blocks introduce or omit, which the stage of their part must have.
-func (r reader) introduce(p *Part, from, to int) error {
+// readIntroducedAndOmitted records in p the names that the blocks from..to-1 introduce or omit. It
+// is an error if the stage of p lacks one of them.
+func (r reader) readIntroducedAndOmitted(p *Part, from, to int) error {
 	for i := from; i < to; i++ {
 		for line := range strings.Lines(r.blocks[i].Text) {
 			line = strings.TrimSpace(line)
@@ -87,9 +88,9 @@ func (r reader) introduce(p *Part, from, to int) error {
 				continue
 			}
 			for _, name := range splitNames(list) {
-				key, err := p.drawnKey(name)
+				key, err := p.resolveStageName(name)
 				if err != nil {
-					return r.fault(i, i+1, line, err)
+					return r.errorAtLine(i, i+1, line, err)
 				}
 				*names = append(*names, key)
 			}
@@ -98,9 +99,10 @@ func (r reader) introduce(p *Part, from, to int) error {
 	return nil
 }
 
-// drawnKey returns what a part keeps of a name: the key of a node, the name of a mark, or the key of
-// a place. A place is named by its title or its key, so a reworded title needs no change of the story.
-func (p Part) drawnKey(name string) (string, error) {
+// resolveStageName returns the key of the node or place, or the name of the mark, that a story's
+// name refers to. A story may name a place by its title or its key, so that a reworded title need
+// not change it.
+func (p Part) resolveStageName(name string) (string, error) {
 	var titles, others []string
 	key := ""
 	drawing, _ := p.trace.Scene(p.At.Step)
@@ -112,7 +114,7 @@ func (p Part) drawnKey(name string) (string, error) {
 				key = placePrefix + place.ID()
 			}
 			for _, m := range place.Marks {
-				others = append(others, markName(m))
+				others = append(others, labelWithoutNumber(m))
 			}
 		}
 	}
@@ -126,9 +128,9 @@ func (p Part) drawnKey(name string) (string, error) {
 	return "", fmt.Errorf("the stage has no %s: write one of %s", engine.Quote(name), strings.Join(known, ", "))
 }
 
-// leaveBlank gives each part the names that only a later one introduces. What a chapter
-// introduces before the reader's turn stays after it.
-func (w *Walk) leaveBlank() {
+// hideUntilIntroduced marks as blank, in each part, the names that only a later part introduces.
+// What a chapter introduces before the reader's turn stays visible after it.
+func (w *Walk) hideUntilIntroduced() {
 	var later []string
 	omitted := w.Chapters[0].First().omitted
 	without := func(names ...[]string) []string {
@@ -146,16 +148,16 @@ func (w *Walk) leaveBlank() {
 		if c.Move != nil {
 			for j := range c.Move.Detours {
 				d := &c.Move.Detours[j]
-				d.blank, d.omitted = without(c.Before.introduces, d.needed()), c.Before.omitted
+				d.blank, d.omitted = without(c.Before.introduces, d.changedPlacesInText()), c.Before.omitted
 			}
 		}
 		later = append(later, c.Before.introduces...)
 	}
 }
 
-// needed returns the keys of the places that show a cell of which the text of a detour speaks,
-// if the detour changes them. The reader sees these even before their chapter.
-func (d *Detour) needed() (keys []string) {
+// changedPlacesInText returns the keys of the places that the detour changes and whose cells its
+// text mentions. The reader sees these even before the chapter that introduces them.
+func (d *Detour) changedPlacesInText() (keys []string) {
 	told, _ := d.Told()
 	start, _ := d.trace.Scene(d.From)
 	end, _ := d.trace.Scene(d.At.Step)
@@ -170,8 +172,8 @@ func (d *Detour) needed() (keys []string) {
 	return keys
 }
 
-// Unseen returns the cells of which a part speaks, although all places that show them are blank or
-// omitted.
+// Unseen returns the cells that the text of a part mentions, although all places that show them are
+// blank or omitted.
 func (p Part) Unseen() []string {
 	told, _ := p.Told()
 	drawing, _ := p.trace.Scene(p.At.Step)

@@ -13,7 +13,8 @@ import (
 // movePrefix begins the line that hands the next command to the reader.
 const movePrefix = "! "
 
-// Move is what the reader does on the stage: press an event, or flip a patch switch.
+// A Move is an action that the reader takes on the stage: pressing an event, or flipping a patch
+// switch.
 type Move struct {
 	Text     string          // what to do; Markdown with marks, filled in by Chapter.Before
 	At       address.Address // the state right after the move
@@ -26,8 +27,9 @@ type Move struct {
 // IsFlip reports whether the move changes the code of components.
 func (m *Move) IsFlip() bool { return len(m.Switches) > 0 }
 
-// moveText returns what a block tells the reader to do, and whether it does.
-func moveText(b engine.Block) (text string, ok bool) {
+// cutMoveInstruction returns the instruction of a block's line that begins with "! ", or false if
+// it has no such line.
+func cutMoveInstruction(b engine.Block) (text string, ok bool) {
 	for line := range strings.Lines(b.Text) {
 		if text, ok := strings.CutPrefix(line, movePrefix); ok {
 			return strings.TrimSpace(text), true
@@ -36,16 +38,17 @@ func moveText(b engine.Block) (text string, ok bool) {
 	return "", false
 }
 
-// move finds the move that the command of block i stands for. It returns nil if the block has none.
-func (r reader) move(i int, before Part) (*Move, error) {
-	text, ok := moveText(r.blocks[i])
+// readMove returns the move that the command of block i stands for, or nil if the block does not
+// hand its command to the reader.
+func (r reader) readMove(i int, before Part) (*Move, error) {
+	text, ok := cutMoveInstruction(r.blocks[i])
 	if !ok {
 		return nil, nil
 	}
 	if strings.Count("\n"+r.blocks[i].Text, "\n"+movePrefix) > 1 {
 		return nil, errors.New("a chapter has one move: begin another chapter for the next one")
 	}
-	after := newPart(r.scenario, r.scenes[i])
+	after := partFromScene(r.scenario, r.scenes[i])
 	m := &Move{Text: text, At: after.At}
 	for _, sw := range r.scenario.Switches {
 		if after.At.Setup.Get(sw.Key) != before.At.Setup.Get(sw.Key) {
@@ -53,7 +56,7 @@ func (r reader) move(i int, before Part) (*Move, error) {
 		}
 	}
 	changes := after.At.Setup.Against(before.At.Setup)
-	if i := slices.IndexFunc(changes, m.leavesOut); i >= 0 {
+	if i := slices.IndexFunc(changes, m.lacksSwitchFor); i >= 0 {
 		return nil, fmt.Errorf("a patch switch cannot change the setting %s: choose it above the move", changes[i].Key)
 	}
 	if m.IsFlip() {
@@ -70,7 +73,7 @@ func (r reader) move(i int, before Part) (*Move, error) {
 	return m, nil
 }
 
-// leavesOut reports whether a change of the setup is not one of the move's switches.
-func (m *Move) leavesOut(change engine.Assignment) bool {
+// lacksSwitchFor reports whether a change of the setup is not one of the move's switches.
+func (m *Move) lacksSwitchFor(change engine.Assignment) bool {
 	return !slices.ContainsFunc(m.Switches, func(sw engine.Switch) bool { return sw.Key == change.Key })
 }

@@ -12,12 +12,12 @@ import (
 	"interleave/engine/address"
 )
 
-// Part is a state and what is said about it.
+// A Part is a state of the model with the narration that goes with it.
 type Part struct {
 	Text string          // Markdown with marks, an empty line between paragraphs
 	At   address.Address // the state
 
-	show       []string // cells that its commands show
+	shownCells []string // cells that its commands show
 	introduces []string // names of what the stage draws from here on
 	blank      []string // names of what a later part introduces
 	omitted    []string // keys of places that are not drawn
@@ -25,22 +25,22 @@ type Part struct {
 	view       engine.View
 }
 
-func newPart(s *engine.Scenario, scene engine.Scene) Part {
+func partFromScene(s *engine.Scenario, scene engine.Scene) Part {
 	at := address.Of(s, scene.Setup, scene.Schedule)
 	at.Preset = scene.Preset
 	return NewPart(at.At(scene.Step), "")
 }
 
-// NewPart returns the state of an address with a text, for a walkthrough that has no file. cells
-// are the keys of those that the stage brings forward.
+// NewPart returns a part with the state of an address and a text, for a walkthrough that has no
+// file. cells has the keys of the cells that the stage brings forward.
 func NewPart(at address.Address, text string, cells ...string) Part {
 	trace := engine.Replay(at.Setup.Machine(), at.Schedule[:at.Step])
-	return Part{Text: text, At: at, show: cells, trace: trace, view: trace.View(at.Step)}
+	return Part{Text: text, At: at, shownCells: cells, trace: trace, view: trace.View(at.Step)}
 }
 
-// Since is where the changes from one part to the next begin: the step that the
-// other ends at, when this one goes on from there. On another run it is its start,
-// and fresh is true; back reports that the other has come further on this one.
+// Since returns the step from which the changes between another part and p are shown. If p
+// continues the other's run, that is the other's last step. If p goes back on that run, it is p's
+// own step, and back is true. If the runs differ, it is 0, and fresh is true.
 func (p Part) Since(other Part) (step int, fresh, back bool) {
 	mine, its := p.At.Schedule[:p.At.Step], other.At.Schedule[:other.At.Step]
 	switch {
@@ -54,8 +54,9 @@ func (p Part) Since(other Part) (step int, fresh, back bool) {
 	return 0, true, false
 }
 
-// matching are the keys of the cells that patterns match.
-func (p Part) matching(patterns string) []string {
+// matchingCellKeys returns the keys of the cells that match any of the patterns, which are
+// separated by spaces.
+func (p Part) matchingCellKeys(patterns string) []string {
 	var keys []string
 	for pattern := range strings.FieldsSeq(patterns) {
 		for _, v := range p.view.Values() {
@@ -67,19 +68,19 @@ func (p Part) matching(patterns string) []string {
 	return keys
 }
 
-// marks stand in a narration for what the state fills in.
-var marks = regexp.MustCompile(`\{\{([^{}\n]*)\}\}`)
+// markPattern matches a placeholder in a narration, such as {{cell om2/answer/4}}.
+var markPattern = regexp.MustCompile(`\{\{([^{}\n]*)\}\}`)
 
 // Marks lists the marks of a narration without their braces.
 func Marks(text string) []string {
 	var all []string
-	for _, m := range marks.FindAllStringSubmatch(text, -1) {
+	for _, m := range markPattern.FindAllStringSubmatch(text, -1) {
 		all = append(all, m[1])
 	}
 	return all
 }
 
-// Mark is a mark, filled in.
+// A Mark holds the text that replaces a placeholder of a narration, and what that text refers to.
 type Mark struct {
 	Text      string
 	Cell      string       // key of the cell whose value it is; empty for another mark
@@ -104,7 +105,7 @@ type Mark struct {
 // The error says what the state does not have.
 func (p Part) Fill(mark string) (Mark, error) {
 	name, arg, _ := strings.Cut(mark, " ")
-	if fill, known := fills[name]; known {
+	if fill, known := markFillers[name]; known {
 		return fill(p, arg)
 	}
 	for _, c := range p.At.Scenario.Components {
@@ -112,14 +113,14 @@ func (p Part) Fill(mark string) (Mark, error) {
 			return Mark{Text: c.Title, Component: c.Key}, nil
 		}
 	}
-	return Mark{}, fmt.Errorf("there is no such mark: write the key of a component, or one of %s", strings.Join(slices.Sorted(maps.Keys(fills)), ", "))
+	return Mark{}, fmt.Errorf("there is no such mark: write the key of a component, or one of %s", strings.Join(slices.Sorted(maps.Keys(markFillers)), ", "))
 }
 
-var fills = map[string]func(p Part, arg string) (Mark, error){
+var markFillers = map[string]func(p Part, arg string) (Mark, error){
 	"cell": func(p Part, key string) (Mark, error) {
 		c, ok := p.view.Cell(key)
 		if !ok {
-			return Mark{}, p.noCell(key)
+			return Mark{}, p.unknownCellError(key)
 		}
 		return Mark{Text: c.Said(), Cell: key}, nil
 	},
@@ -138,11 +139,11 @@ var fills = map[string]func(p Part, arg string) (Mark, error){
 		return Mark{Text: p.trace.Machine.Words(p.trace.Steps[p.At.Step].State, n).Sentence}, nil
 	},
 	"verdict": func(p Part, name string) (Mark, error) {
-		v, err := p.verdict(name)
+		v, err := p.findVerdict(name)
 		return Mark{Text: string(v.Outcome)}, err
 	},
 	"reason": func(p Part, name string) (Mark, error) {
-		v, err := p.verdict(name)
+		v, err := p.findVerdict(name)
 		if err == nil && v.Reason == "" {
 			err = fmt.Errorf("property %s has no reason: it %s", name, v.Outcome)
 		}
@@ -170,7 +171,7 @@ var fills = map[string]func(p Part, arg string) (Mark, error){
 		return Mark{}, fmt.Errorf("component %s has no version", engine.Quote(component))
 	},
 	"claim": func(p Part, id string) (Mark, error) {
-		claim, ok := claimOf(p.At.Scenario, id)
+		claim, ok := findClaim(p.At.Scenario, id)
 		if !ok {
 			return Mark{}, fmt.Errorf("%s has no claim %s", p.At.Scenario.ID, engine.Quote(id))
 		}
@@ -179,7 +180,7 @@ var fills = map[string]func(p Part, arg string) (Mark, error){
 	},
 	"figure": func(p Part, arg string) (Mark, error) {
 		id, figure, _ := strings.Cut(arg, " ")
-		claim, ok := claimOf(p.At.Scenario, id)
+		claim, ok := findClaim(p.At.Scenario, id)
 		if !ok || figure == "" || !strings.Contains(strings.Join(strings.Fields(claim.Text), " "), figure) {
 			return Mark{}, fmt.Errorf("claim %s does not say %s", engine.Quote(id), engine.Quote(figure))
 		}
@@ -189,7 +190,7 @@ var fills = map[string]func(p Part, arg string) (Mark, error){
 	"prose": func(_ Part, text string) (Mark, error) { return Mark{Text: text}, nil },
 }
 
-func (p Part) verdict(name string) (engine.Verdict, error) {
+func (p Part) findVerdict(name string) (engine.Verdict, error) {
 	for _, v := range p.trace.Steps[p.At.Step].Verdicts {
 		if v.Property == name {
 			return v, nil
@@ -198,8 +199,8 @@ func (p Part) verdict(name string) (engine.Verdict, error) {
 	return engine.Verdict{}, fmt.Errorf("there is no property %s in this setup", engine.Quote(name))
 }
 
-// noCell is the error of an unknown key.
-func (p Part) noCell(key string) error {
+// unknownCellError returns the error for an unknown key, which suggests a similar one.
+func (p Part) unknownCellError(key string) error {
 	var keys []string
 	for _, v := range p.view.Values() {
 		keys = append(keys, v.Key)
@@ -207,9 +208,9 @@ func (p Part) noCell(key string) error {
 	return fmt.Errorf("there is no cell %s%s", engine.Quote(key), engine.Suggest(key, keys))
 }
 
-// Told are the keys of the cells that the part speaks of, and of the components.
+// Told returns the keys of the cells and of the components that the part mentions or shows.
 func (p Part) Told() (cells, components []string) {
-	cells = slices.Clone(p.show)
+	cells = slices.Clone(p.shownCells)
 	for _, mark := range Marks(p.Text) {
 		m, err := p.Fill(mark)
 		if err != nil {

@@ -55,7 +55,7 @@ import (
 	"interleave/engine/address"
 )
 
-// walkFile is the story that is a walkthrough.
+// walkFile names the story that is a scenario's walkthrough.
 const walkFile = "walk"
 
 // Walk is the walkthrough of a scenario.
@@ -65,8 +65,8 @@ type Walk struct {
 	IsPrimer bool
 }
 
-// Chapter is a state and what is said about it. One that waits for the reader has another
-// state before. With both a question and a move, the reader first guesses and then moves.
+// A Chapter is a state of the model with its narration. If it waits for the reader, it also has the
+// state before that. With both a question and a move, the reader first guesses and then moves.
 type Chapter struct {
 	About
 	N      int // from 1
@@ -84,7 +84,7 @@ func (c Chapter) Waits() bool { return c.Ask != nil || c.Move != nil }
 // Asks reports whether the reader predicts something: an answer, or which of two orders does harm.
 func (c Chapter) Asks() bool { return c.Ask != nil || c.Move.Rival() != nil }
 
-// First is the part with which a reader meets the chapter.
+// First returns the part that a reader sees first.
 func (c Chapter) First() Part {
 	if c.Waits() {
 		return c.Before
@@ -92,15 +92,14 @@ func (c Chapter) First() Part {
 	return c.Shown
 }
 
-// Question is to be answered before the model does.
+// A Question asks the reader to predict a result before the model shows it.
 type Question struct {
 	Text    string   // Markdown with marks, filled in by Chapter.Before
 	Choices []Choice // in the order of the file, one of them right
 	Cells   []string // keys of the cells that it asks about; none for other questions
 }
 
-// Choice is an answer that somebody may give. Whether it is right is what the
-// model says.
+// A Choice is one of the answers that a question offers. The model decides whether it is right.
 type Choice struct {
 	Key   string // names it in an address, whatever its place in the list
 	Text  string
@@ -120,7 +119,7 @@ func (q *Question) Choose(key string) (Choice, bool) {
 	return Choice{}, false
 }
 
-// Answer is the right choice.
+// Answer returns the right choice.
 func (q *Question) Answer() Choice {
 	for _, c := range q.Choices {
 		if c.Right {
@@ -141,7 +140,7 @@ func hasStory(s *engine.Scenario, file string) bool {
 	return err == nil
 }
 
-// Contents are the chapters of a walkthrough, as they are written: nothing is played.
+// Contents lists the chapters of a walkthrough as they are written, without playing them.
 type Contents struct {
 	Title     string
 	Chapters  []string // their titles
@@ -151,33 +150,33 @@ type Contents struct {
 }
 
 // Open reads the contents of the walkthrough of a scenario.
-func Open(s *engine.Scenario) (Contents, error) { return open(s, walkFile) }
+func Open(s *engine.Scenario) (Contents, error) { return readContents(s, walkFile) }
 
-func open(s *engine.Scenario, file string) (Contents, error) {
-	r, title, err := parse(s, file)
+func readContents(s *engine.Scenario, file string) (Contents, error) {
+	r, title, err := parseStoryFile(s, file)
 	if err != nil {
 		return Contents{}, err
 	}
 	c := Contents{Title: title}
-	for from := 0; from < len(r.blocks); from = r.end(from) {
-		title, about, err := r.head(from)
+	for from := 0; from < len(r.blocks); from = r.nextChapterStart(from) {
+		title, about, err := r.readChapterHeader(from)
 		if err != nil {
 			return c, err
 		}
 		c.Chapters, c.Abouts = append(c.Chapters, title), append(c.Abouts, about)
 	}
 	for _, b := range r.blocks {
-		if b.Ask != "" || hasRival(b) {
+		if b.Ask != "" || offersRivalOrder(b) {
 			c.Questions++
 		}
 	}
-	c.Place, err = r.place()
+	c.Place, err = r.readLessonNumber()
 	return c, err
 }
 
-// parse reads the file of a walkthrough. Its errors, and those of Read, begin with the name of
-// the file and the line.
-func parse(s *engine.Scenario, file string) (r reader, title string, err error) {
+// parseStoryFile reads the file of a walkthrough. Its errors, and those of Read, begin with the
+// name of the file and the line.
+func parseStoryFile(s *engine.Scenario, file string) (r reader, title string, err error) {
 	if s.Stories == nil {
 		return r, "", fmt.Errorf("walkthrough of %s: %w", s.ID, fs.ErrNotExist)
 	}
@@ -194,14 +193,14 @@ func parse(s *engine.Scenario, file string) (r reader, title string, err error) 
 
 // Read plays the walkthrough of a scenario and computes what its questions
 // offer. That takes some hundred replays: a server does it once.
-func Read(s *engine.Scenario) (*Walk, error) { return read(s, walkFile) }
+func Read(s *engine.Scenario) (*Walk, error) { return readAndPlay(s, walkFile) }
 
-func read(s *engine.Scenario, file string) (*Walk, error) {
-	r, title, err := parse(s, file)
+func readAndPlay(s *engine.Scenario, file string) (*Walk, error) {
+	r, title, err := parseStoryFile(s, file)
 	if err != nil {
 		return nil, err
 	}
-	if _, err := r.place(); err != nil {
+	if _, err := r.readLessonNumber(); err != nil {
 		return nil, err
 	}
 	if r.scenes, err = s.Play(r.story); err != nil {
@@ -209,18 +208,18 @@ func read(s *engine.Scenario, file string) (*Walk, error) {
 	}
 	w := &Walk{Title: title, IsPrimer: file == primerFile}
 	for from := 0; from < len(r.blocks); {
-		to := r.end(from)
-		c, err := r.chapter(from, to)
+		to := r.nextChapterStart(from)
+		c, err := r.readChapter(from, to)
 		if err != nil {
 			return nil, err
 		}
 		c.N = len(w.Chapters) + 1
 		w.Chapters = append(w.Chapters, c)
-		if err := sameName(w.Chapters); err != nil {
-			return nil, r.fault(from, to, heading, err)
+		if err := checkLastChapterIsUnique(w.Chapters); err != nil {
+			return nil, r.errorAtLine(from, to, heading, err)
 		}
 		from = to
 	}
-	w.leaveBlank()
+	w.hideUntilIntroduced()
 	return w, nil
 }

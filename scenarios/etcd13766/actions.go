@@ -8,22 +8,23 @@ import (
 type action = engine.Action[state]
 
 // actions returns all actions, in the order in which events are listed. Each has one event for each
-// member. The bug takes a commit between begin and write, and then crash, restart and skip.
+// member. The bug takes a commit between beginApply and writeKey, and then a crash, a restart and
+// skipEntry.
 func (m *model) actions(setup engine.Setup) []action {
 	absentWithoutCrashes := kit.AbsentIf(kit.Only(m.maxCrashes == 0, "this setup has no crashes"))
 	return kit.OnReplicas(members, m.memberCount, []action{
 		{Name: "begin", Key: "t", Group: engine.GroupApply, Fair: true,
-			Function: "EtcdServer.applyEntryNormal", Unless: m.blocksBegin, Do: m.begin},
+			Function: "EtcdServer.applyEntryNormal", Unless: m.blocksBeginApply, Do: m.beginApply},
 		{Name: "skip", Key: "s", Group: engine.GroupApply, Fair: true,
-			Function: "EtcdServer.applyEntryNormal", Unless: m.blocksSkip, Do: skip},
+			Function: "EtcdServer.applyEntryNormal", Unless: m.blocksSkipEntry, Do: skipEntry},
 		{Name: "write", Key: "w", Group: engine.GroupApply, Fair: true,
-			Function: "store.Write → storeTxnWrite.End", Unless: blocksWrite, Do: m.write},
+			Function: "store.Write → storeTxnWrite.End", Unless: blocksWriteKey, Do: m.writeKey},
 		{Name: "raise", Key: "k", Group: engine.GroupApply, Fair: true,
-			Unless: blocksRaise, Do: raise},
+			Unless: blocksRaiseConsistentIndex, Do: raiseConsistentIndex},
 		{Name: "commit", Key: "c", Group: engine.GroupFlush, Fair: true,
-			Function: "backend.run → batchTxBuffered.commit → backendHooks.OnPreCommitUnsafe", Unless: blocksCommit, Do: commit},
+			Function: "backend.run → batchTxBuffered.commit → backendHooks.OnPreCommitUnsafe", Unless: blocksCommitBackend, Do: commitBackend},
 		{Name: "defragment", Key: "d", Group: engine.GroupEnvironment, Absent: kit.AbsentIf(kit.NotOff(setup, "defrag")),
-			Function: "backend.defrag", Unless: blocksCommit, Do: m.defragment},
+			Function: "backend.defrag", Unless: blocksCommitBackend, Do: m.defragment},
 		{Name: "crash", Key: "x", Group: engine.GroupEnvironment, Sign: engine.Fault, Absent: absentWithoutCrashes,
 			Unless: m.blocksCrash, Do: crash},
 		{Name: "restart", Key: "r", Group: engine.GroupEnvironment, Fair: true, Absent: absentWithoutCrashes,
@@ -44,8 +45,8 @@ func (m *model) blocksNextEntry(r *member) engine.Reason {
 	return engine.Reason{}
 }
 
-// blocksBegin lets a member apply only an entry above its consistent index.
-func (m *model) blocksBegin(s *state, at engine.At) engine.Reason {
+// blocksBeginApply lets a member apply only an entry above its consistent index.
+func (m *model) blocksBeginApply(s *state, at engine.At) engine.Reason {
 	r := &s.members[at[0]]
 	if why := m.blocksNextEntry(r); !why.Well() {
 		return why
@@ -56,8 +57,8 @@ func (m *model) blocksBegin(s *state, at engine.At) engine.Reason {
 	return engine.Reason{}
 }
 
-// begin is EtcdServer.applyEntryNormal, up to where it needs the backend lock.
-func (m *model) begin(s *state, at engine.At, _ *engine.Recorder) {
+// beginApply is EtcdServer.applyEntryNormal, up to where it needs the backend lock.
+func (m *model) beginApply(s *state, at engine.At, _ *engine.Recorder) {
 	r := &s.members[at[0]]
 	r.phase = begun
 	if m.versions[at[0]].raisesIndex == beforeLock { // the bug: a commit can come before the write
@@ -65,8 +66,8 @@ func (m *model) begin(s *state, at engine.At, _ *engine.Recorder) {
 	}
 }
 
-// blocksSkip lets a member skip only an entry that its consistent index covers.
-func (m *model) blocksSkip(s *state, at engine.At) engine.Reason {
+// blocksSkipEntry lets a member skip only an entry that its consistent index covers.
+func (m *model) blocksSkipEntry(s *state, at engine.At) engine.Reason {
 	r := &s.members[at[0]]
 	if why := m.blocksNextEntry(r); !why.Well() {
 		return why
@@ -77,16 +78,16 @@ func (m *model) blocksSkip(s *state, at engine.At) engine.Reason {
 	return engine.Reason{}
 }
 
-// skip is EtcdServer.applyEntryNormal for an entry that the backend claims to contain.
-func skip(s *state, at engine.At, _ *engine.Recorder) { s.members[at[0]].finishEntry() }
+// skipEntry is EtcdServer.applyEntryNormal for an entry that the backend claims to contain.
+func skipEntry(s *state, at engine.At, _ *engine.Recorder) { s.members[at[0]].finishEntry() }
 
-func blocksWrite(s *state, at engine.At) engine.Reason {
+func blocksWriteKey(s *state, at engine.At) engine.Reason {
 	return kit.Require(s.members[at[0]].phase == begun, "no entry waits for the backend lock")
 }
 
-// write runs from the lock in store.Write to the unlock in storeTxnWrite.End. It is one event,
+// writeKey runs from the lock in store.Write to the unlock in storeTxnWrite.End. It is one event,
 // because a commit needs the same lock.
-func (m *model) write(s *state, at engine.At, _ *engine.Recorder) {
+func (m *model) writeKey(s *state, at engine.At, _ *engine.Recorder) {
 	r := &s.members[at[0]]
 	r.memory.writes[r.nextEntry()-1]++
 	switch m.versions[at[0]].raisesIndex {
@@ -100,12 +101,13 @@ func (m *model) write(s *state, at engine.At, _ *engine.Recorder) {
 	}
 }
 
-func blocksRaise(s *state, at engine.At) engine.Reason {
+func blocksRaiseConsistentIndex(s *state, at engine.At) engine.Reason {
 	return kit.Require(s.members[at[0]].phase == written, "no write waits for the consistent index")
 }
 
-// raise sets the consistent index after the unlock. No version of etcd does that, only index-last.
-func raise(s *state, at engine.At, _ *engine.Recorder) {
+// raiseConsistentIndex sets the consistent index after the unlock. No version of etcd does that,
+// only index-last.
+func raiseConsistentIndex(s *state, at engine.At, _ *engine.Recorder) {
 	r := &s.members[at[0]]
 	r.memory.consistentIndex = r.nextEntry()
 	r.finishEntry()
@@ -113,16 +115,16 @@ func raise(s *state, at engine.At, _ *engine.Recorder) {
 
 func (r *member) finishEntry() { r.appliedIndex, r.phase = r.nextEntry(), idle }
 
-// blocksCommit allows a commit only for a batch with a write. A new index alone causes none, which
-// is why the bug needs an earlier write.
-func blocksCommit(s *state, at engine.At) engine.Reason {
+// blocksCommitBackend allows a commit only for a batch with a write. A new index alone causes none,
+// which is why the bug needs an earlier write.
+func blocksCommitBackend(s *state, at engine.At) engine.Reason {
 	r := &s.members[at[0]]
 	return kit.Require(!r.isDown && r.memory.writes != r.disk.writes, "it has no uncommitted write")
 }
 
-// commit is the periodic commit of backend.run. It stores the batch, to which the hook
+// commitBackend is the periodic commit of backend.run. It stores the batch, to which the hook
 // OnPreCommitUnsafe adds the consistent index as it is in memory.
-func commit(s *state, at engine.At, _ *engine.Recorder) {
+func commitBackend(s *state, at engine.At, _ *engine.Recorder) {
 	r := &s.members[at[0]]
 	r.disk = r.memory
 }

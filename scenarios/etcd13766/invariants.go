@@ -15,14 +15,14 @@ func (m *model) properties() []engine.Property[state] {
 // noWriteIsSkipped holds if each member has the write of every entry that its apply loop has passed.
 // A member that is down has passed none.
 func (m *model) noWriteIsSkipped(s *state) engine.Reason {
-	return m.forbid(s, (*member).hasSkipped, "m{0} has skipped entry {1} without writing it, so key {2:key} is lost on m{0}"+highlightKeyInMemory)
+	return m.findViolation(s, (*member).hasSkipped, "m{0} has skipped entry {1} without writing it, so key {2:key} is lost on m{0}"+highlightKeyInMemory)
 }
 
 func (r *member) hasSkipped(e int) bool { return e < int(r.appliedIndex) && r.memory.writes[e] == 0 }
 
 // noWriteIsRepeated holds if no member has written an entry twice, in memory or on disk.
 func (m *model) noWriteIsRepeated(s *state) engine.Reason {
-	return m.forbid(s, (*member).hasRepeated, "m{0} has written entry {1} twice, so its revision is too high"+highlightRevision)
+	return m.findViolation(s, (*member).hasRepeated, "m{0} has written entry {1} twice, so its revision is too high"+highlightRevision)
 }
 
 func (r *member) hasRepeated(e int) bool { return r.memory.writes[e] > 1 || r.disk.writes[e] > 1 }
@@ -30,10 +30,10 @@ func (r *member) hasRepeated(e int) bool { return r.memory.writes[e] > 1 || r.di
 // diskIndexMatchesData holds if each disk has the writes of exactly the entries that its consistent
 // index covers. It asks nothing of the memory.
 func (m *model) diskIndexMatchesData(s *state) engine.Reason {
-	if why := m.forbid(s, (*member).isIndexAhead, "m{0} has consistent index {3} on disk, but not the write of entry {1}"+highlightDiskIndex); !why.Well() {
+	if why := m.findViolation(s, (*member).isIndexAhead, "m{0} has consistent index {3} on disk, but not the write of entry {1}"+highlightDiskIndex); !why.Well() {
 		return why
 	}
-	return m.forbid(s, (*member).isIndexBehind, "m{0} has the write of entry {1} on disk, but consistent index {3}"+highlightDiskIndex)
+	return m.findViolation(s, (*member).isIndexBehind, "m{0} has the write of entry {1} on disk, but consistent index {3}"+highlightDiskIndex)
 }
 
 func (r *member) isIndexAhead(e int) bool {
@@ -46,14 +46,15 @@ func (r *member) isIndexBehind(e int) bool {
 // everyKeyIsOnDisk holds once each member has committed the write of every entry. It excuses none
 // that is down, since a restart is fair.
 func (m *model) everyKeyIsOnDisk(s *state) engine.Reason {
-	return m.forbid(s, (*member).lacksOnDisk, "m{0} does not have key {2:key} on disk ~ m{0} never gets key {2:key}"+highlightKeyOnDisk)
+	return m.findViolation(s, (*member).lacksOnDisk, "m{0} does not have key {2:key} on disk ~ m{0} never gets key {2:key}"+highlightKeyOnDisk)
 }
 
 func (r *member) lacksOnDisk(e int) bool { return r.disk.writes[e] == 0 }
 
-// forbid returns the finding for the first member and entry e, counted from 0, for which isWrong is
-// true. The finding's numbers are the member, the entry, its key and the consistent index on disk.
-func (m *model) forbid(s *state, isWrong func(r *member, e int) bool, finding string) engine.Reason {
+// findViolation returns the finding for the first member and entry e, counted from 0, for which
+// isWrong is true. The finding's numbers are the member, the entry, its key and the consistent
+// index on disk.
+func (m *model) findViolation(s *state, isWrong func(r *member, e int) bool, finding string) engine.Reason {
 	for i := range m.memberCount {
 		for e := range m.entryCount {
 			if r := &s.members[i]; isWrong(r, e) {

@@ -52,7 +52,7 @@ func Scenario() *engine.Scenario {
 			kit.Number("members", "members", 2, 1, 3), kit.Number("entries", "entries in the WAL", 2, 1, 3), kit.Number("crashes", "crashes", 1, 0, 2),
 			kit.OnOff("defrag", "defragmentation", "an administrator may defragment a member"),
 		},
-		Setups: setups, Presets: presets, Questions: questions, Challenges: slices.Concat(challenges, tasks()),
+		Setups: setups, Presets: presets, Questions: questions, Challenges: slices.Concat(challenges, lessonChallenges()),
 		Build: buildMachine, Ending: newEnding,
 		EventKinds: eventKinds,
 		Bounds: func(setup engine.Setup) string {

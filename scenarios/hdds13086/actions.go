@@ -28,32 +28,32 @@ func (m *model) actions() []action {
 	onD1 := [][]engine.Arg{{d1Arg}}
 	return m.withWords([]action{
 		{Name: "request", Key: "rq", Group: engine.GroupSCM, Component: "scm", Each: onD1,
-			Ozone: "ReconcileContainerEventHandler.onMessage", Unless: blocksRequest, Do: request},
+			Ozone: "ReconcileContainerEventHandler.onMessage", Unless: blocksRequestReconcile, Do: requestReconcile},
 		{Name: "move", Key: "mv", Group: engine.GroupSCM, Component: "scm", Each: [][]engine.Arg{{d4Arg}},
-			Unless: blocksMove, Do: move},
+			Unless: blocksMoveReplica, Do: moveReplica},
 		{Name: "dispatch", Key: "dp", Group: engine.GroupTask, Fair: true, Each: onD1,
 			Ozone: "ReplicationSupervisor.addTask", Unless: blocksDispatch, Do: m.dispatch},
 		{Name: "pick", Key: "p", Group: engine.GroupTask, Fair: true, Each: onD1,
-			Ozone: "ReplicationSupervisor.TaskRunner.run", Unless: m.blocksPick, Do: m.pick},
+			Ozone: "ReplicationSupervisor.TaskRunner.run", Unless: m.blocksPickTask, Do: m.pickTask},
 		{Name: "finish", Key: "f", Group: engine.GroupTask, Fair: true, Component: "d1", Each: [][]engine.Arg{{withD3Arg}, {withD4Arg}},
-			Ozone: "KeyValueHandler.reconcileContainerInternal", Unless: blocksFinish, Do: m.finish},
+			Ozone: "KeyValueHandler.reconcileContainerInternal", Unless: blocksFinishTask, Do: m.finishTask},
 		{Name: "give-up", Key: "x", Group: engine.GroupTask, Component: "d1", Each: [][]engine.Arg{{withD3Arg}},
-			Ozone: "KeyValueHandler.reconcileContainerInternal", Unless: blocksGiveUp, Do: m.giveUp,
+			Ozone: "KeyValueHandler.reconcileContainerInternal", Unless: blocksGiveUpTask, Do: m.giveUpTask,
 			Absent: kit.AbsentIf(kit.Only(!m.version.givesUp, "this version goes on with the next peer"))},
 	})
 }
 
-// blocksRequest lets an administrator ask for a reconciliation at any time
+// blocksRequestReconcile lets an administrator ask for a reconciliation at any time
 // (ReconcileContainerEventHandler.onMessage).
-func blocksRequest(s *state, _ engine.At) engine.Reason {
+func blocksRequestReconcile(s *state, _ engine.At) engine.Reason {
 	if s.commandsLeft == 0 {
 		return engine.Because("this run has no more commands")
 	}
 	return engine.Reason{}
 }
 
-// request sends d1 a command that lists the other replicas of this moment as its peers.
-func request(s *state, _ engine.At, r *engine.Recorder) {
+// requestReconcile sends d1 a command that lists the other replicas of this moment as its peers.
+func requestReconcile(s *state, _ engine.At, r *engine.Recorder) {
 	c := datanode.Command{Container: c1, Kind: s.nextKind(), Term: term}
 	s.commandsLeft--
 	s.d1.AddCommand(c)
@@ -61,15 +61,15 @@ func request(s *state, _ engine.At, r *engine.Recorder) {
 	logRequest(r)
 }
 
-// blocksMove lets the replica of d3 move to d4, once and at any time.
-func blocksMove(s *state, _ engine.At) engine.Reason {
+// blocksMoveReplica lets the replica of d3 move to d4, once and at any time.
+func blocksMoveReplica(s *state, _ engine.At) engine.Reason {
 	if s.hasMoved {
 		return engine.Because("the replica has moved already")
 	}
 	return engine.Reason{}
 }
 
-func move(s *state, _ engine.At, r *engine.Recorder) {
+func moveReplica(s *state, _ engine.At, r *engine.Recorder) {
 	s.hasMoved = true
 	logMove(r)
 }
@@ -81,9 +81,10 @@ func blocksDispatch(s *state, _ engine.At) engine.Reason { return s.d1.BlocksDis
 // they list the same peers ([datanode.Version.PeersInKey]). The fix compares only the container.
 func (m *model) dispatch(s *state, _ engine.At, r *engine.Recorder) { s.d1.Dispatch(&m.rules, r) }
 
-// blocksPick lets a free thread take the oldest waiting task (ReplicationSupervisor.TaskRunner.run).
-// Only the version turns makes it wait for a task that is running.
-func (m *model) blocksPick(s *state, _ engine.At) engine.Reason {
+// blocksPickTask lets a free thread take the oldest waiting task
+// (ReplicationSupervisor.TaskRunner.run). Only the version turns makes it wait for a task that is
+// running.
+func (m *model) blocksPickTask(s *state, _ engine.At) engine.Reason {
 	if why := s.d1.BlocksPick(&m.rules, datanode.Global); !why.Well() {
 		return why
 	}
@@ -93,27 +94,28 @@ func (m *model) blocksPick(s *state, _ engine.At) engine.Reason {
 	return engine.Reason{}
 }
 
-// pick starts the task. No time passes here, and the term never changes, so none is dropped.
-func (m *model) pick(s *state, _ engine.At, r *engine.Recorder) {
+// pickTask starts the task. No time passes here, and the term never changes, so none is dropped.
+func (m *model) pickTask(s *state, _ engine.At, r *engine.Recorder) {
 	s.d1.Pick(&m.rules, datanode.Global, 0, r)
 }
 
-// blocksFinish lets a running task end (KeyValueHandler.reconcileContainerInternal).
-func blocksFinish(s *state, at engine.At) engine.Reason {
+// blocksFinishTask lets a running task end (KeyValueHandler.reconcileContainerInternal).
+func blocksFinishTask(s *state, at engine.At) engine.Reason {
 	return s.d1.BlocksFinish(c1, kindOf(at), term)
 }
 
-// finish ends a task that has asked each of its peers, whether or not that still has a replica.
-func (m *model) finish(s *state, at engine.At, r *engine.Recorder) {
+// finishTask ends a task that has asked each of its peers, whether or not that still has a replica.
+func (m *model) finishTask(s *state, at engine.At, r *engine.Recorder) {
 	s.d1.Finish(&m.rules, c1, kindOf(at), term, r)
 	s.askedPeers.addPeersOf(kindOf(at))
 	logAnswers(s, kindOf(at), r)
 }
 
-// blocksGiveUp lets a running task fail at d3 once the replica has left it, as before HDDS-13519
-// (KeyValueHandler.reconcileContainerInternal). The peers have no order, so d3 may come first.
-func blocksGiveUp(s *state, at engine.At) engine.Reason {
-	if why := blocksFinish(s, at); !why.Well() {
+// blocksGiveUpTask lets a running task fail at d3 once the replica has left it, as before
+// HDDS-13519 (KeyValueHandler.reconcileContainerInternal). The peers have no order, so d3 may come
+// first.
+func blocksGiveUpTask(s *state, at engine.At) engine.Reason {
+	if why := blocksFinishTask(s, at); !why.Well() {
 		return why
 	}
 	if !s.hasMoved {
@@ -122,8 +124,8 @@ func blocksGiveUp(s *state, at engine.At) engine.Reason {
 	return engine.Reason{}
 }
 
-// giveUp ends the task without asking d2.
-func (m *model) giveUp(s *state, at engine.At, r *engine.Recorder) {
+// giveUpTask ends the task without asking d2.
+func (m *model) giveUpTask(s *state, at engine.At, r *engine.Recorder) {
 	s.d1.Finish(&m.rules, c1, kindOf(at), term, nil) // nil, so that no success is logged
 	s.askedPeers[d3] = true
 	logFailedTask(r)

@@ -17,8 +17,8 @@ const (
 	highlightPeer    = " @ d1/peer/{0:peer}"
 )
 
-// scene draws SCM above d1 and its peers.
-func (m *model) scene(s *state, c scene.Context) scene.Scene {
+// drawScene draws SCM above d1 and its peers.
+func (m *model) drawScene(s *state, c scene.Context) scene.Scene {
 	nodes := []scene.Node{{Key: "scm", Size: scene.Outside, Places: []scene.Place{
 		scene.ValuePlace("Peers of d1", scene.Item{Text: peerWords(s.nextKind()), Cells: []string{"scm/replicas"}}),
 		scene.ValuePlace("Sent", scene.Item{Text: fmt.Sprintf("%d of %d", commandCount-s.commandsLeft, commandCount), Cells: []string{"scm/left"}}),
@@ -43,18 +43,19 @@ func (m *model) datanodeNode(s *state, c scene.Context) scene.Node {
 	key.Term, key.Essential = "Duplicate", true
 	drops := c.Tallies["d1/silent/merged"]
 	dropped := scene.ValuePlace("Dropped as duplicates", scene.Item{Text: fmt.Sprint(drops), Cells: []string{"d1/silent/merged"},
-		Flag: scene.Cause.If(drops > 0 && !m.rules.Version.PeersInKey && missesPeer(c))})
-	return scene.Node{Key: "d1", Role: "DATANODE", Places: []scene.Place{commands.CommandQueue(), key, dropped, waiting, running, ownReplica(s, twice)}}
+		Flag: scene.Cause.If(drops > 0 && !m.rules.Version.PeersInKey && isPeerRuleBroken(c))})
+	return scene.Node{Key: "d1", Role: "DATANODE", Places: []scene.Place{commands.CommandQueue(), key, dropped, waiting, running, drawOwnReplica(s, twice)}}
 }
 
-// ownReplica shows the replica of d1, and how many tasks write to it.
-func ownReplica(s *state, twice bool) scene.Place {
+// drawOwnReplica shows the replica of d1, and how many tasks write to it.
+func drawOwnReplica(s *state, twice bool) scene.Place {
 	writers := []string{"on disk", "1 task writes", "2 tasks write"}[len(s.d1.In(datanode.Running))]
 	return scene.Place{Title: "Replica", Term: "Container replica", Span: 2, Essential: true, Main: true,
 		Items: []scene.Item{{Text: "c1", Sub: writers, Look: scene.Disk, Flag: scene.Harm.If(twice), Cells: []string{"d1/running"}}}}
 }
 
-func missesPeer(c scene.Context) bool { return c.IsBroken("no-lost-peer", "asked-in-the-end") }
+// isPeerRuleBroken reports whether a rule is broken that promises that d1 asks each listed peer.
+func isPeerRuleBroken(c scene.Context) bool { return c.IsBroken("no-lost-peer", "asked-in-the-end") }
 
 // peerNode shows whether a peer has a replica of c1, and whether d1 has asked it.
 func peerNode(s *state, i int, c scene.Context) scene.Node {
@@ -70,7 +71,7 @@ func peerNode(s *state, i int, c scene.Context) scene.Node {
 	case s.askedPeers[i]:
 		asked.Text = "yes"
 	case s.listedPeers[i] && s.d1.Idle():
-		asked.Text, asked.Flag = "no", scene.Harm.If(missesPeer(c))
+		asked.Text, asked.Flag = "no", scene.Harm.If(isPeerRuleBroken(c))
 	case s.listedPeers[i]:
 		asked.Text, asked.Look = "not yet", scene.Held
 	}

@@ -5,8 +5,8 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// tasks are the challenges with which the lesson ends.
-func tasks() []engine.Challenge {
+// lessonChallenges returns the challenges with which the lesson ends.
+func lessonChallenges() []engine.Challenge {
 	bug := engine.Challenge{
 		Goal:     "Make d1 run two reconciliations of c1 at once.",
 		Allows:   "SCM may ask several times, and one replica may move. To dispatch a command is to queue it or to drop it.",

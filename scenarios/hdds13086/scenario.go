@@ -43,11 +43,11 @@ func Scenario() *engine.Scenario {
 		Switches:   switches(),
 		Setups:     setups(),
 		Presets:    presets(),
-		Challenges: append(challenges(), tasks()...),
+		Challenges: append(challenges(), lessonChallenges()...),
 		Questions:  questions(),
 		Severity:   severity,
 		Releases:   releases,
-		Build:      machine,
+		Build:      buildMachine,
 		Ending:     ending,
 		EventKinds: eventKinds,
 		Bounds:     func(engine.Setup) string { return "one container, two threads, three commands, one move" },
@@ -88,15 +88,15 @@ var eventKinds = []engine.EventKind{
 	{Actions: []string{"give-up"}, Idle: "give up"},
 }
 
-// machine returns the state machine of a setup.
-func machine(u engine.Setup) engine.Machine {
+// buildMachine returns the state machine of a setup.
+func buildMachine(u engine.Setup) engine.Machine {
 	m := newModel(u)
 	return engine.Compile(engine.Model[state]{
 		Init:       initialState(),
 		Actions:    m.actions(),
 		Properties: properties(),
 		Panels:     m.panels(),
-		Scene:      m.scene,
+		Scene:      m.drawScene,
 		Names:      engine.Names{"peer": peerNames},
 	})
 }

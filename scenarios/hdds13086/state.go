@@ -14,8 +14,8 @@ const (
 	term = 1
 )
 
-// state is where the replicas of container c1 are, and what datanode d1 makes of SCM's commands.
-// d1 and d2 always have a replica.
+// state holds the locations of the replicas of container c1, and the commands and tasks of datanode
+// d1. d1 and d2 always have a replica.
 type state struct {
 	commandsLeft int8 // that SCM may still send in this run
 	hasMoved     bool // the third replica has moved from d3 to d4
@@ -52,13 +52,13 @@ func (s *state) nextKind() datanode.Kind {
 	return datanode.Reconcile
 }
 
-// model is what the rules read of a setup. It does not change in a run.
+// model holds the parts of a setup that the rules read. It does not change in a run.
 type model struct {
 	rules   datanode.Rules
 	version version
 }
 
-// version is what code d1 runs.
+// A version selects the code that d1 runs.
 type version struct {
 	datanode.Version
 	takesTurns bool // a task waits while another one reconciles its container

@@ -11,15 +11,16 @@ import (
 type action = engine.Action[state]
 
 // actions returns all actions, in the order in which events are listed. Each has one event for each
-// OM. The bug is a snapshot that reads the applied index before advance, and writes it after commit.
+// OM. The bug is a snapshot that reads the applied index before advanceAppliedIndex, and writes it
+// after commitBatch.
 func (m *model) actions() []action {
 	all := []action{
 		{Name: "apply", Key: "a", Group: engine.GroupApply, Fair: true,
 			Ozone: "OzoneManagerStateMachine.applyTransaction", Unless: m.blocksApply, Do: m.apply},
 		{Name: "commit", Key: "c", Group: engine.GroupFlush, Fair: true, Absent: m.absentUnlessStoppable,
-			Ozone: "OzoneManagerDoubleBuffer.flushBatch", Unless: m.blocksCommit, Do: commit},
+			Ozone: "OzoneManagerDoubleBuffer.flushBatch", Unless: m.blocksCommitBatch, Do: commitBatch},
 		{Name: "advance", Key: "v", Group: engine.GroupFlush, Fair: true, Absent: m.absentUnlessStoppable,
-			Ozone: "OzoneManagerStateMachine.updateLastAppliedTermIndex", Unless: m.blocksAdvance, Do: m.advance},
+			Ozone: "OzoneManagerStateMachine.updateLastAppliedTermIndex", Unless: m.blocksAdvanceAppliedIndex, Do: m.advanceAppliedIndex},
 		{Name: "snapshot", Key: "s", Group: engine.GroupLog, Absent: m.absentUnlessStoppable,
 			Ozone: "OzoneManagerStateMachine.takeSnapshot", Unless: m.blocksBeginSnapshot, Do: m.beginSnapshot},
 		{Name: "write", Key: "w", Group: engine.GroupLog, Fair: true, Absent: m.absentUnlessStoppable,
@@ -69,18 +70,18 @@ func (m *model) apply(s *state, at engine.At, r *engine.Recorder) {
 		a := o.cache.execute(i, m.requests[i-1])
 		m.logApplied(x, i, a, r)
 		if a == illegalArgument {
-			o.exit(terminated)
+			o.exitProcess(terminated)
 			return
 		}
 		o.answers[i] = a
 	}
 	if !m.canStop(x) && o.Executed > o.Flushed { // an OM that is only there for comparison
-		commit(s, at, r)
-		m.advance(s, at, r)
+		commitBatch(s, at, r)
+		m.advanceAppliedIndex(s, at, r)
 	}
 }
 
-func (m *model) blocksCommit(s *state, at engine.At) engine.Reason {
+func (m *model) blocksCommitBatch(s *state, at engine.At) engine.Reason {
 	o := &s.oms[at[0]]
 	if !o.isRunning() {
 		return o.blocksUnlessRunning(at[0])
@@ -88,15 +89,15 @@ func (m *model) blocksCommit(s *state, at engine.At) engine.Reason {
 	return o.BlocksCommit(&m.flows[at[0]])
 }
 
-// commit writes the rows of all executed entries and the transaction index to RocksDB, in one batch
-// (flushBatch). The applied index is now behind, until advance.
-func commit(s *state, at engine.At, _ *engine.Recorder) {
+// commitBatch writes the rows of all executed entries and the transaction index to RocksDB, in one
+// batch (flushBatch). The applied index is now behind, until advanceAppliedIndex.
+func commitBatch(s *state, at engine.At, _ *engine.Recorder) {
 	o := &s.oms[at[0]]
 	o.Commit()
 	o.db = o.cache
 }
 
-func (m *model) blocksAdvance(s *state, at engine.At) engine.Reason {
+func (m *model) blocksAdvanceAppliedIndex(s *state, at engine.At) engine.Reason {
 	o := &s.oms[at[0]]
 	if !o.isRunning() {
 		return o.blocksUnlessRunning(at[0])
@@ -104,8 +105,9 @@ func (m *model) blocksAdvance(s *state, at engine.At) engine.Reason {
 	return o.BlocksAdvance(&m.flows[at[0]])
 }
 
-// advance moves the applied index to the end of the committed batch (updateLastAppliedTermIndex).
-func (m *model) advance(s *state, at engine.At, _ *engine.Recorder) {
+// advanceAppliedIndex moves the applied index to the end of the committed batch
+// (updateLastAppliedTermIndex).
+func (m *model) advanceAppliedIndex(s *state, at engine.At, _ *engine.Recorder) {
 	s.oms[at[0]].Advance(&m.flows[at[0]])
 }
 
@@ -187,7 +189,7 @@ func blocksFinishShutdown(s *state, at engine.At) engine.Reason {
 	return engine.Reason{}
 }
 
-func finishShutdown(s *state, at engine.At, _ *engine.Recorder) { s.oms[at[0]].exit(down) }
+func finishShutdown(s *state, at engine.At, _ *engine.Recorder) { s.oms[at[0]].exitProcess(down) }
 
 // blocksCrash lets a running OM go down once in a run, by a crash or by a shutdown. That is a bound
 // of the model.
@@ -203,7 +205,7 @@ func blocksCrash(s *state, at engine.At) engine.Reason {
 
 func crash(s *state, at engine.At, _ *engine.Recorder) {
 	s.oms[at[0]].hasStopped = true
-	s.oms[at[0]].exit(down)
+	s.oms[at[0]].exitProcess(down)
 }
 
 func blocksRestart(s *state, at engine.At) engine.Reason {
@@ -214,16 +216,16 @@ func blocksRestart(s *state, at engine.At) engine.Reason {
 }
 
 // restart starts an OM, which goes on after its transaction index (loadSnapshotInfoFromDB). Its
-// indexes are there already, since exit has set them.
+// indexes are there already, since exitProcess has set them.
 func (m *model) restart(s *state, at engine.At, r *engine.Recorder) {
 	o := &s.oms[at[0]]
 	o.phase = up
 	m.logRestart(at[0], o.Index, r)
 }
 
-// exit ends the process of an OM, and sets its indexes back to the transaction index. RocksDB
-// stays, and so do the answers to entries that the OM will not apply again.
-func (o *replica) exit(how phase) {
+// exitProcess ends the process of an OM, and sets its indexes back to the transaction index.
+// RocksDB stays, and so do the answers to entries that the OM will not apply again.
+func (o *replica) exitProcess(how phase) {
 	o.Stop()
 	o.phase, o.cache = how, o.db
 	for i := o.Index + 1; i <= maxLog; i++ {

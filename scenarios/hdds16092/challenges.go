@@ -2,7 +2,7 @@ package hdds16092
 
 import "interleave/engine"
 
-// challenges are tasks for the reader.
+// challenges returns the tasks for the reader.
 func challenges() []engine.Challenge {
 	const free = "om1 takes a Ratis snapshot from time to time. It may shut down once, and then restarts."
 	return []engine.Challenge{

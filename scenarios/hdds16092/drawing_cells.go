@@ -42,7 +42,7 @@ func (m *model) omPanel(o *replica, x int8) engine.Panel {
 				{Key: "snapshot", Label: "index that the Ratis snapshot will write", Value: snapshotValue(o), Says: map[bool]string{true: "none"}[!o.Taking]},
 			}},
 			{Key: "key", Title: "keys in RocksDB", Cells: keyCells(&o.db, true)},
-			{Title: "deletedTable", Cells: []engine.Cell{deletedCell(o.db.deletedTable)}},
+			{Title: "deletedTable", Cells: []engine.Cell{deletedBlocksCell(o.db.deletedTable)}},
 			{Key: "answer", Title: "responses", Cells: m.answerCells(o)},
 			{Key: "key-cache", Title: "keys in the table cache", Cells: keyCells(&o.cache, false)},
 			{Title: "process", Cells: []engine.Cell{
@@ -119,8 +119,8 @@ func updateIDValue(r row) string {
 	return indexText(r.updateID)
 }
 
-// deletedCell returns the cell that lists the blocks to be deleted.
-func deletedCell(deletedTable blockSet) engine.Cell {
+// deletedBlocksCell returns the cell that lists the blocks to be deleted.
+func deletedBlocksCell(deletedTable blockSet) engine.Cell {
 	var all, said []string
 	for b := oldBlocks; b <= newBlocks; b++ {
 		if deletedTable.has(b) {

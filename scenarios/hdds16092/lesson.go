@@ -5,8 +5,8 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// tasks are the challenges with which the lesson ends.
-func tasks() []engine.Challenge {
+// lessonChallenges returns the challenges with which the lesson ends.
+func lessonChallenges() []engine.Challenge {
 	bug := engine.Challenge{
 		Goal:     "Make om1 terminate after a restart.",
 		Allows:   "om1 has applied the write, and has not flushed it yet. You may shut it down once. Every shutdown lets the applied index advance before it ends.",

@@ -12,7 +12,7 @@ const (
 	publish = "a1.a1.a1.a1.a1." + stopped // a log of five entries, one batch
 )
 
-// presets are runs to look at. All their events happen.
+// presets returns the example runs. All their events happen.
 func presets() []engine.Preset {
 	return []engine.Preset{
 		{Name: "report", Headline: "no-termination", Setup: "shipped", Events: applied + peers + again,

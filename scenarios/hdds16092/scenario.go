@@ -54,7 +54,7 @@ func Scenario() *engine.Scenario {
 		Settings:   settings(),
 		Setups:     setups(),
 		Presets:    presets(),
-		Challenges: append(challenges(), tasks()...),
+		Challenges: append(challenges(), lessonChallenges()...),
 		Questions:  questions(),
 		Severity:   severity,
 		Releases:   releases,
@@ -69,7 +69,7 @@ func Scenario() *engine.Scenario {
 	})
 }
 
-// leftOut is what Ozone has and the model does not.
+// leftOut lists the parts of Ozone that the model does not have.
 var leftOut = []string{
 	"Versions: an OM that is stopped has this bug since release 2.1.0. Before, Ratis wrote an entry of its own behind each commit. So the last snapshot had to wait, and gave up, as in the setup shipped-followed. HDDS-13281 switched these entries off.",
 	"Time: how rare the moment is. It lasts for a few statements, and the last batch before the stop must fall into it.",

@@ -2,7 +2,7 @@ package hdds16092
 
 import "interleave/engine"
 
-// setups are the rows of the patch matrix, in order.
+// setups returns the rows of the patch matrix, in order.
 func setups() []engine.NamedSetup {
 	all := []engine.NamedSetup{
 		{Name: "shipped", Set: ""},

@@ -5,7 +5,7 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// versions are the versions of an OM.
+// versions returns the versions that an OM can run.
 func versions() []engine.Option {
 	return []engine.Option{
 		{Key: "shipped", Title: "as shipped", Note: "a Ratis snapshot stores the applied index as the transaction index, whatever RocksDB has",

@@ -8,12 +8,12 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// This file has the way of a command through a datanode: deliver, dispatch, pick, and then finish
-// or cleanup. actions_scm.go has its sending. A guard blocksX returns why X cannot happen now; its
-// effect follows it.
+// This file has the way of a command through a datanode: deliver, dispatch, pickTask, and then
+// finishTask or removeDroppedTask. actions_scm.go has its sending. A guard blocksX returns why X cannot
+// happen now; its effect follows it.
 //
-// The bug is that dispatch drops a command as the duplicate of a task which pick then drops for its
-// term. The patch keeps the duplicate in dispatch, and queues it in cleanup.
+// The bug is that dispatch drops a command as the duplicate of a task which pickTask then drops for
+// its term. The patch keeps the duplicate in dispatch, and queues it in removeDroppedTask.
 //
 // at has the arguments of an event. The first is the index of the datanode.
 
@@ -37,13 +37,13 @@ func (m *model) datanodeActions() []action {
 		{Name: "dispatch", Key: "dp", Group: engine.GroupTask, Fair: true, Each: eachNode, Ozone: "ReplicationSupervisor.addTask",
 			Absent: m.absent(upToNode, ""), Unless: blocksDispatch, Do: m.dispatch},
 		{Name: "pick", Key: "p", Group: engine.GroupTask, Fair: true, Each: eachNode, Ozone: "ReplicationSupervisor.TaskRunner.run",
-			Absent: m.absent(upToNode, ""), Unless: m.blocksPick(datanode.Global), Do: m.pick(datanode.Global)},
+			Absent: m.absent(upToNode, ""), Unless: m.blocksPickTask(datanode.Global), Do: m.pickTask(datanode.Global)},
 		{Name: "pick-volume", Key: "pv", Group: engine.GroupTask, Fair: true, Each: eachNode, Ozone: "ReplicationSupervisor.TaskRunner.run",
-			Absent: m.absent(upToNode, kit.Needs(m.setup, "pools", "per-volume")), Unless: m.blocksPick(datanode.Volume), Do: m.pick(datanode.Volume)},
+			Absent: m.absent(upToNode, kit.Needs(m.setup, "pools", "per-volume")), Unless: m.blocksPickTask(datanode.Volume), Do: m.pickTask(datanode.Volume)},
 		{Name: "cleanup", Key: "cl", Group: engine.GroupTask, Fair: true, Each: eachTask, Ozone: "ReplicationSupervisor.TaskRunner.run",
-			Absent: m.absent(upToTerm, ""), Unless: blocksCleanup, Do: m.cleanup},
+			Absent: m.absent(upToTerm, ""), Unless: blocksRemoveDroppedTask, Do: m.removeDroppedTask},
 		{Name: "finish", Key: "f", Group: engine.GroupTask, Fair: true, Each: eachTask, Ozone: "AbstractReplicationTask.runTask",
-			Absent: m.absent(upToTerm, ""), Unless: blocksFinish, Do: m.finish},
+			Absent: m.absent(upToTerm, ""), Unless: blocksFinishTask, Do: m.finishTask},
 	}
 }
 
@@ -93,18 +93,18 @@ func (m *model) dispatch(s *state, at engine.At, r *engine.Recorder) {
 	}
 }
 
-// blocksPick returns the guard that lets a free thread of a pool take the oldest waiting task
+// blocksPickTask returns the guard that lets a free thread of a pool take the oldest waiting task
 // (ReplicationSupervisor.TaskRunner.run).
-func (m *model) blocksPick(pool datanode.Pool) func(*state, engine.At) engine.Reason {
+func (m *model) blocksPickTask(pool datanode.Pool) func(*state, engine.At) engine.Reason {
 	return func(s *state, at engine.At) engine.Reason {
 		d, rules := m.datanodeOf(s, at)
 		return d.BlocksPick(rules, pool)
 	}
 }
 
-// pick returns the effect that starts the task, or drops it if its deadline has passed or its term
-// is old. A dropped task stays in flight until cleanup.
-func (m *model) pick(pool datanode.Pool) func(*state, engine.At, *engine.Recorder) {
+// pickTask returns the effect that starts the task, or drops it if its deadline has passed or its
+// term is old. A dropped task stays in flight until removeDroppedTask.
+func (m *model) pickTask(pool datanode.Pool) func(*state, engine.At, *engine.Recorder) {
 	return func(s *state, at engine.At, r *engine.Recorder) {
 		d, rules := m.datanodeOf(s, at)
 		if task, verdict := d.Pick(rules, pool, s.now, r); verdict == datanode.Starts {
@@ -113,14 +113,15 @@ func (m *model) pick(pool datanode.Pool) func(*state, engine.At, *engine.Recorde
 	}
 }
 
-// blocksCleanup lets the thread that has dropped a task remove it from the set in flight
+// blocksRemoveDroppedTask lets the thread that has dropped a task remove it from the set in flight
 // (ReplicationSupervisor.TaskRunner.run).
-func blocksCleanup(s *state, at engine.At) engine.Reason {
+func blocksRemoveDroppedTask(s *state, at engine.At) engine.Reason {
 	return s.nodes[at[0]].BlocksCleanup(taskOf(at))
 }
 
-// cleanup removes the task. With the patch, a kept duplicate of a newer term is queued in its place.
-func (m *model) cleanup(s *state, at engine.At, r *engine.Recorder) {
+// removeDroppedTask removes the task. With the patch, a kept duplicate of a newer term is queued in
+// its place.
+func (m *model) removeDroppedTask(s *state, at engine.At, r *engine.Recorder) {
 	d, rules := m.datanodeOf(s, at)
 	container, kind, term := taskOf(at)
 	task := d.Cleanup(rules, container, kind, term, r)
@@ -133,12 +134,12 @@ func (m *model) cleanup(s *state, at engine.At, r *engine.Recorder) {
 	}
 }
 
-// blocksFinish lets a running task end (AbstractReplicationTask.runTask). Its work never fails.
-func blocksFinish(s *state, at engine.At) engine.Reason {
+// blocksFinishTask lets a running task end (AbstractReplicationTask.runTask). Its work never fails.
+func blocksFinishTask(s *state, at engine.At) engine.Reason {
 	return s.nodes[at[0]].BlocksFinish(taskOf(at))
 }
 
-func (m *model) finish(s *state, at engine.At, r *engine.Recorder) {
+func (m *model) finishTask(s *state, at engine.At, r *engine.Recorder) {
 	d, rules := m.datanodeOf(s, at)
 	container, kind, term := taskOf(at)
 	d.Finish(rules, container, kind, term, r)

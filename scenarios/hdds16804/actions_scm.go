@@ -33,9 +33,9 @@ func (m *model) scmActions() []action {
 func (m *model) environmentActions() []action {
 	return []action{
 		{Name: "tick", Key: "tk", Group: engine.GroupEnvironment, Fair: true, Each: engine.Each(clockArgs),
-			Absent: kit.AbsentIf(kit.Needs(m.setup, "time", "on")), Unless: m.blocksTick, Do: m.tick},
+			Absent: kit.AbsentIf(kit.Needs(m.setup, "time", "on")), Unless: m.blocksAdvanceClock, Do: m.advanceClock},
 		{Name: "send-old", Key: "so", Group: engine.GroupEnvironment, Component: "scm", Each: argProduct(nodeArgs, containerArgs(), kindArgs),
-			Absent: m.absent(upToKind, kit.Needs(m.setup, "stale-leader", "on")), Unless: m.blocksSendOld, Do: m.sendOld},
+			Absent: m.absent(upToKind, kit.Needs(m.setup, "stale-leader", "on")), Unless: m.blocksSendFromOldLeader, Do: m.sendFromOldLeader},
 	}
 }
 
@@ -60,8 +60,8 @@ func (m *model) blocksSend(s *state, at engine.At) engine.Reason {
 // is done or its own last command is pending. It repeats that in its first pass after the timeout.
 func (s *state) blocksReplicationManager(node, container int8, work datanode.Kind) engine.Reason {
 	switch {
-	case s.now < s.managerStart():
-		return engine.Because("the new leader's ReplicationManager starts in minute {0}", int(s.managerStart()))
+	case s.now < s.firstManagerPassMinute():
+		return engine.Because("the new leader's ReplicationManager starts in minute {0}", int(s.firstManagerPassMinute()))
 	case s.isRepaired(&request{node: node, container: container, work: work}):
 		return engine.Because("the work is done already")
 	}
@@ -69,8 +69,8 @@ func (s *state) blocksReplicationManager(node, container int8, work datanode.Kin
 	case last == nil || last.pendingUntil == 0:
 	case s.now < last.pendingUntil:
 		return engine.Because("SCM's last command is pending until minute {0}", int(last.pendingUntil))
-	case s.now < s.managerPassFrom(last.pendingUntil):
-		return engine.Because("SCM looks again in minute {0}", int(s.managerPassFrom(last.pendingUntil)))
+	case s.now < s.nextManagerPassMinute(last.pendingUntil):
+		return engine.Because("SCM looks again in minute {0}", int(s.nextManagerPassMinute(last.pendingUntil)))
 	}
 	return engine.Reason{}
 }
@@ -83,12 +83,12 @@ func (m *model) send(s *state, at engine.At, r *engine.Recorder) {
 		pendingUntil = s.now + eventTimeout
 		c.Deadline = pendingUntil - datanodeTimeoutOffset
 	}
-	m.transmit(s, at[0], c, pendingUntil, r)
+	m.transmitCommand(s, at[0], c, pendingUntil, r)
 }
 
-// transmit puts a command on its way to a datanode, or at once into its command queue. Its arrival
-// raises the datanode's term, before the supervisor sees the command.
-func (m *model) transmit(s *state, i int8, c datanode.Command, pendingUntil int16, r *engine.Recorder) {
+// transmitCommand puts a command on its way to a datanode, or at once into its command queue. Its
+// arrival raises the datanode's term, before the supervisor sees the command.
+func (m *model) transmitCommand(s *state, i int8, c datanode.Command, pendingUntil int16, r *engine.Recorder) {
 	s.commandsLeft--
 	s.requests.add(numberOf(i), &c, pendingUntil)
 	if m.delaysDelivery {
@@ -115,8 +115,8 @@ func failover(s *state, _ engine.At, _ *engine.Recorder) {
 	s.requests.clearPendingOps()
 }
 
-// blocksSendOld lets the leader of the previous term send a command.
-func (m *model) blocksSendOld(s *state, _ engine.At) engine.Reason {
+// blocksSendFromOldLeader lets the leader of the previous term send a command.
+func (m *model) blocksSendFromOldLeader(s *state, _ engine.At) engine.Reason {
 	switch {
 	case s.term == 1:
 		return engine.Because("there is no old leader yet")
@@ -126,12 +126,12 @@ func (m *model) blocksSendOld(s *state, _ engine.At) engine.Reason {
 	return engine.Reason{}
 }
 
-func (m *model) sendOld(s *state, at engine.At, r *engine.Recorder) {
-	m.transmit(s, at[0], commandOf(at, s.term-1), 0, r)
+func (m *model) sendFromOldLeader(s *state, at engine.At, r *engine.Recorder) {
+	m.transmitCommand(s, at[0], commandOf(at, s.term-1), 0, r)
 }
 
-// blocksTick lets time pass if something falls due later.
-func (m *model) blocksTick(s *state, _ engine.At) engine.Reason {
+// blocksAdvanceClock lets time pass if something falls due later.
+func (m *model) blocksAdvanceClock(s *state, _ engine.At) engine.Reason {
 	switch {
 	case m.nextDueMinute(s) > 0:
 		return engine.Reason{}
@@ -141,8 +141,8 @@ func (m *model) blocksTick(s *state, _ engine.At) engine.Reason {
 	return engine.Because("nothing waits for a later time")
 }
 
-// tick moves the clock to what falls due next.
-func (m *model) tick(s *state, _ engine.At, _ *engine.Recorder) { s.now = m.nextDueMinute(s) }
+// advanceClock moves the clock to what falls due next.
+func (m *model) advanceClock(s *state, _ engine.At, _ *engine.Recorder) { s.now = m.nextDueMinute(s) }
 
 // nextDueMinute returns the next minute that changes what can happen, or 0. In it a deadline
 // passes, a pending operation expires, or the ReplicationManager starts or may send again.
@@ -159,23 +159,24 @@ func (m *model) nextDueMinute(s *state) int16 {
 	if s.commandsLeft == 0 || !m.hasReplicationManager() {
 		return next
 	}
-	consider(s.managerStart())
+	consider(s.firstManagerPassMinute())
 	for i := range s.requests {
 		if e := &s.requests[i]; e.pendingUntil != 0 && !s.isRepaired(e) {
 			consider(e.pendingUntil)
-			consider(s.managerPassFrom(e.pendingUntil))
+			consider(s.nextManagerPassMinute(e.pendingUntil))
 		}
 	}
 	return next
 }
 
-// managerStart returns the minute of the first pass of the leader's ReplicationManager.
-func (s *state) managerStart() int16 { return s.leaderReadyAt + managerStartDelay }
+// firstManagerPassMinute returns the minute of the first pass of the leader's ReplicationManager.
+func (s *state) firstManagerPassMinute() int16 { return s.leaderReadyAt + managerStartDelay }
 
-// managerPassFrom returns the minute of its first pass at or after a minute.
-func (s *state) managerPassFrom(minute int16) int16 {
-	behind := max(0, minute-s.managerStart())
-	return s.managerStart() + (behind+managerInterval-1)/managerInterval*managerInterval
+// nextManagerPassMinute returns the minute of the ReplicationManager's first pass at or after the
+// given minute.
+func (s *state) nextManagerPassMinute(minute int16) int16 {
+	behind := max(0, minute-s.firstManagerPassMinute())
+	return s.firstManagerPassMinute() + (behind+managerInterval-1)/managerInterval*managerInterval
 }
 
 // isRepaired reports whether a task for the work of a request has run to its end, which SCM learns at

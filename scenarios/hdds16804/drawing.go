@@ -15,9 +15,9 @@ import (
 // fewContainers is the number of containers up to which a command has room for its verb.
 const fewContainers = 3
 
-// scene draws the leaders of SCM beside the datanodes. There commands move down on the left, and end
-// on the right: dropped as a duplicate, dropped for their term, or done.
-func (m *model) scene(s *state, c scene.Context) scene.Scene {
+// drawScene draws the leaders of SCM beside the datanodes. There commands move down on the left,
+// and end on the right: dropped as a duplicate, dropped for their term, or done.
+func (m *model) drawScene(s *state, c scene.Context) scene.Scene {
 	sent := m.sentCommands(s, c)
 	nodes := []scene.Node{m.scmNode(s, sent)}
 	if m.timePasses {
@@ -51,24 +51,24 @@ func (m *model) datanodeNode(s *state, n int, c scene.Context, sent []sentComman
 			Descends: true, Items: w.commands.Items(datanode.OnTheWay), Cells: []string{"net/" + w.name}})
 	}
 	arrived, waiting := w.commands.CommandQueue(), w.commands.SupervisorQueue()
-	waiting.Hint = kit.Only(w.hasQueuedKept(), "has the kept duplicate")
+	waiting.Hint = kit.Only(w.isKeptDuplicateQueued(), "has the kept duplicate")
 	for _, p := range []*scene.Place{&arrived, &waiting} {
 		p.Span, p.Flows, p.Descends, p.Essential = scene.Columns/2, true, true, true
 	}
 	running := w.commands.RunningTasks()
 	running.Essential = true
-	if m.hasShortRow() {
+	if m.containersFitBesideTasks() {
 		running.Span, running.Flows, running.Hint = scene.Columns/2, true, strings.TrimPrefix(running.Hint, "the only ")
 	}
 	if len(d.In(datanode.Dropping)) > 0 { // that task has a thread, but is drawn elsewhere
 		running.Hint = ""
 	}
 	places = append(places, arrived, w.duplicatesPlace(), waiting, w.droppedTasksPlace(), running)
-	for _, work := range m.works() {
+	for _, work := range m.distinctWorkKinds() {
 		places = append(places, w.containerRow(work))
 	}
 	for i := range places {
-		places[i].Large = m.isSmall()
+		places[i].Large = m.canDrawLarge()
 	}
 	role := "term unknown"
 	if d.Term > 0 {
@@ -77,17 +77,19 @@ func (m *model) datanodeNode(s *state, n int, c scene.Context, sent []sentComman
 	return scene.Node{Key: w.name, Role: role, Places: places}
 }
 
-// hasQueuedKept reports whether a duplicate that the patch has kept now waits for a thread.
-func (w *nodeDrawing) hasQueuedKept() bool {
+// isKeptDuplicateQueued reports whether a duplicate that the patch has kept now waits for a thread.
+func (w *nodeDrawing) isKeptDuplicateQueued() bool {
 	return slices.ContainsFunc(w.sent, func(c sentCommand) bool { return c.node == w.node && c.wasKept && c.fate == fateQueued })
 }
 
-// hasShortRow reports whether the containers fit beside the running tasks.
-func (m *model) hasShortRow() bool { return m.containerCount < fewContainers && len(m.works()) == 1 }
+// containersFitBesideTasks reports whether the containers fit beside the running tasks.
+func (m *model) containersFitBesideTasks() bool {
+	return m.containerCount < fewContainers && len(m.distinctWorkKinds()) == 1
+}
 
-// isSmall reports whether the setup has so few things that each can be drawn large.
-func (m *model) isSmall() bool {
-	return m.hasShortRow() && m.nodeCount == 1 && !m.delaysDelivery && !m.timePasses
+// canDrawLarge reports whether the setup has so few things that each can be drawn large.
+func (m *model) canDrawLarge() bool {
+	return m.containersFitBesideTasks() && m.nodeCount == 1 && !m.delaysDelivery && !m.timePasses
 }
 
 // commandLabel names a command by its container, its term and its deadline.
@@ -119,8 +121,8 @@ func (w *nodeDrawing) taskFlag(p datanode.Place, c datanode.Command) scene.Flag 
 	return scene.Harm.If(equal > 1 && w.context.IsBroken("one-at-a-time") || c.Has(datanode.Deposed) && w.context.IsBroken("no-stale-start"))
 }
 
-// isHarmed reports whether the loss of a command breaks a rule now.
-func (w *nodeDrawing) isHarmed(f fate) bool {
+// lossBreaksRule reports whether the loss of a command breaks a rule now.
+func (w *nodeDrawing) lossBreaksRule(f fate) bool {
 	switch f.stage {
 	case lost:
 		return w.context.IsBroken("no-lost-command", "processed-in-the-end", "repaired-in-the-end")
@@ -134,14 +136,14 @@ func (w *nodeDrawing) isHarmed(f fate) bool {
 // of the cell that shows its fate.
 func (w *nodeDrawing) eachFate(visit func(c datanode.Command, f fate, cell string)) {
 	for container := int8(1); int(container) <= w.containerCount; container++ {
-		for _, work := range w.works() {
+		for _, work := range w.distinctWorkKinds() {
 			f := w.s.fateOf(w.node, container, work)
-			visit(datanode.Command{Container: container, Kind: work, Term: f.term}, f, w.taskKey(container, work))
+			visit(datanode.Command{Container: container, Kind: work, Term: f.term}, f, w.taskCellKey(container, work))
 		}
 	}
 }
 
-func (w *nodeDrawing) taskKey(container int8, work datanode.Kind) string {
+func (w *nodeDrawing) taskCellKey(container int8, work datanode.Kind) string {
 	return w.name + "/task/" + work.String() + "/" + containerName(container)
 }
 
@@ -154,16 +156,16 @@ var workResults = map[datanode.Kind]string{
 func (w *nodeDrawing) containerRow(work datanode.Kind) scene.Place {
 	place := scene.Place{Title: "Containers", Term: "Container", Essential: w.containerCount <= fewContainers && w.nodeCount == 1,
 		Cells: []string{w.name + "/counter/success", w.name + "/counter/failed"}}
-	if len(w.works()) > 1 {
+	if len(w.distinctWorkKinds()) > 1 {
 		place.Title = "To " + taskTitles[work]
 	} else if counter := w.name + "/counter/"; w.context.Tallies[counter+"requests"] > 0 {
 		format := "counted: %d succeeded, %d failed"
-		if w.hasShortRow() {
+		if w.containersFitBesideTasks() {
 			format = "%d done, %d failed"
 		}
 		place.Hint = fmt.Sprintf(format, w.context.Tallies[counter+"success"], w.context.Tallies[counter+"failed"])
 	}
-	if w.hasShortRow() || len(w.works()) > 1 && w.containerCount <= fewContainers {
+	if w.containersFitBesideTasks() || len(w.distinctWorkKinds()) > 1 && w.containerCount <= fewContainers {
 		place.Span = scene.Columns / 2
 	}
 	result := workResults[work]
@@ -172,8 +174,8 @@ func (w *nodeDrawing) containerRow(work datanode.Kind) scene.Place {
 	}
 	for container := int8(1); int(container) <= w.containerCount; container++ {
 		f := w.s.fateOf(w.node, container, work)
-		item := scene.Item{Text: containerName(container), Look: scene.Absent, Flag: scene.Harm.If(w.isHarmed(f)),
-			Cells: []string{w.taskKey(container, work), w.name + "/processed/" + containerName(container)}}
+		item := scene.Item{Text: containerName(container), Look: scene.Absent, Flag: scene.Harm.If(w.lossBreaksRule(f)),
+			Cells: []string{w.taskCellKey(container, work), w.name + "/processed/" + containerName(container)}}
 		switch f.stage {
 		case notSent:
 			item.Sub, item.Look = "no command", scene.Plain

@@ -23,7 +23,7 @@ func (m *model) panels() []engine.PanelView[state] {
 		})
 	}
 	if m.delaysDelivery {
-		all = append(all, engine.PanelView[state]{Build: m.netPanel, Reads: func(part, s *state) { part.nodes, part.now = s.nodes, s.now }})
+		all = append(all, engine.PanelView[state]{Build: m.networkPanel, Reads: func(part, s *state) { part.nodes, part.now = s.nodes, s.now }})
 	}
 	return all
 }
@@ -34,7 +34,7 @@ func clockPanel(s *state, _ engine.Tallies) engine.Panel {
 	}}}}
 }
 
-func (m *model) netPanel(s *state, _ engine.Tallies) engine.Panel {
+func (m *model) networkPanel(s *state, _ engine.Tallies) engine.Panel {
 	p := engine.Panel{Key: "net", Kind: "net", Title: "on the way", Tables: []engine.Table{{}}}
 	for i := range m.nodeCount {
 		p.Tables[0].Cells = append(p.Tables[0].Cells, s.nodes[i].OnTheWayCell(&m.rules[i], m.shownMinute(s)))
@@ -79,7 +79,7 @@ func (m *model) scmPanel(s *state, t engine.Tallies) engine.Panel {
 		{Key: "left", Label: "commands that it may still send", Value: strconv.Itoa(int(s.commandsLeft))}}
 	if m.hasReplicationManager() {
 		p.Tables = append(p.Tables, m.containerStrip("pending", "pending operation", func(c int8) engine.Cell { return m.pendingCell(s, c) }))
-		rows = append(rows, engine.Cell{Key: "manager", Label: "ReplicationManager runs from minute", Value: strconv.Itoa(int(s.managerStart()))})
+		rows = append(rows, engine.Cell{Key: "manager", Label: "ReplicationManager runs from minute", Value: strconv.Itoa(int(s.firstManagerPassMinute()))})
 	}
 	p.Tables = append(p.Tables, engine.Table{Cells: rows})
 	return p
@@ -96,7 +96,7 @@ func (m *model) pendingCell(s *state, c int8) engine.Cell {
 		}
 		word := fmt.Sprintf("until %d min", e.pendingUntil)
 		says := word
-		if len(m.works()) > 1 || m.nodeCount > 1 {
+		if len(m.distinctWorkKinds()) > 1 || m.nodeCount > 1 {
 			word, says = fmt.Sprintf("d%d %s %s", e.node, e.work, word), fmt.Sprintf("%s on d%d %s", taskTitles[e.work], e.node, word)
 		}
 		words, said = append(words, word), append(said, says)
@@ -116,7 +116,7 @@ var taskTitles = map[datanode.Kind]string{
 func (m *model) nodePanel(s *state, n int, t engine.Tallies) engine.Panel {
 	d, r := &s.nodes[n], &m.rules[n]
 	p := engine.Panel{Key: r.Name(), Kind: "dn", Title: r.Name()}
-	for _, w := range m.works() {
+	for _, w := range m.distinctWorkKinds() {
 		p.Tables = append(p.Tables, m.containerStrip("task/"+w.String(), taskTitles[w], func(c int8) engine.Cell { return m.taskCell(s, n, c, w) }))
 	}
 	p.Tables = append(p.Tables, m.containerStrip("processed", "times started", func(c int8) engine.Cell {
@@ -133,19 +133,19 @@ func (m *model) nodePanel(s *state, n int, t engine.Tallies) engine.Panel {
 	p.Tables = append(p.Tables, m.containerStrip("last-equal", "kept duplicate", func(c int8) engine.Cell {
 		cell := engine.Cell{Value: d.Remembers(c)}
 		if cell.Value != "-" {
-			cell.Slot, cell.Says = engine.SlotPart, m.describeKept(cell.Value)
+			cell.Slot, cell.Says = engine.SlotPart, m.describeKeptDuplicates(cell.Value)
 		}
 		return cell
 	}))
 	p.Tables = append(p.Tables, datanode.Counters(r, t), datanode.Silent(r, t),
 		engine.Table{Title: "commands and tasks", Cells: append([]engine.Cell{m.lostCell(s, n)}, d.PlaceCells(m.shownMinute(s))...)},
-		engine.Table{Key: "equal", Title: "equality of tasks", Cells: m.keyCells(r)})
+		engine.Table{Key: "equal", Title: "equality of tasks", Cells: m.taskEqualityCells(r)})
 	return p
 }
 
-// describeKept rewords the kept duplicates of a cell for readers: "term 1", or "reconcile, term 1" if
-// there are several kinds of command.
-func (m *model) describeKept(remembered string) string {
+// describeKeptDuplicates rewords the kept duplicates of a cell for readers: "term 1", or
+// "reconcile, term 1" if there are several kinds of command.
+func (m *model) describeKeptDuplicates(remembered string) string {
 	for _, k := range m.kinds {
 		title := taskTitles[k.Work()] + ", "
 		if len(m.kinds) == 1 {
@@ -159,10 +159,10 @@ func (m *model) describeKept(remembered string) string {
 // kindPlurals has the plural of each kind of command, by the first word of its name.
 var kindPlurals = map[string]string{"reconcile": "reconciliations", "ec": "reconstructions", "replication": "replications"}
 
-// keyCells shows what two tasks of each kind must share to be equal.
-func (m *model) keyCells(r *datanode.Rules) []engine.Cell {
+// taskEqualityCells shows what two tasks of each kind must share to be equal.
+func (m *model) taskEqualityCells(r *datanode.Rules) []engine.Cell {
 	var cells []engine.Cell
-	for _, w := range m.works() {
+	for _, w := range m.distinctWorkKinds() {
 		name, _, _ := strings.Cut(w.String(), "-")
 		if len(cells) > 0 && cells[len(cells)-1].Key == name {
 			continue

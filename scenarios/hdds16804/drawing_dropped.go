@@ -27,9 +27,9 @@ func (w *nodeDrawing) duplicatesPlace() scene.Place {
 	w.eachFate(func(c datanode.Command, f fate, cell string) {
 		place.Cells = append(place.Cells, cell)
 		if f.merged && !keeps || f.stage == lost || f.stage == lostWithExpired {
-			dropped = append(dropped, droppedCommand{Command: c, flag: scene.Harm.If(w.isHarmed(f))})
+			dropped = append(dropped, droppedCommand{Command: c, flag: scene.Harm.If(w.lossBreaksRule(f))})
 		}
-		if f.stage == lost && w.isSmall() && !keeps {
+		if f.stage == lost && w.canDrawLarge() && !keeps {
 			place.Hint = "of the older task"
 		}
 	})
@@ -87,13 +87,13 @@ func (w *nodeDrawing) droppedTasksPlace() scene.Place {
 		if f.stage < lost {
 			return
 		}
-		task := droppedCommand{Command: c, flag: scene.Cause.If(w.isHarmed(f))}
+		task := droppedCommand{Command: c, flag: scene.Cause.If(w.lossBreaksRule(f))}
 		switch f.stage {
 		case expiredAlone, lostWithExpired:
 			task.why = "expired"
 		case lost:
-			task.Term = w.staleTermBefore(c)
-			if w.isSmall() && place.Hint == "" && !w.hasReplicationManager() {
+			task.Term = w.termOfDroppedTask(c)
+			if w.canDrawLarge() && place.Hint == "" && !w.hasReplicationManager() {
 				place.Hint = "so neither runs"
 			}
 		}
@@ -103,8 +103,8 @@ func (w *nodeDrawing) droppedTasksPlace() scene.Place {
 	return place
 }
 
-// staleTermBefore returns the term of the dropped task of which a lost command was the duplicate.
-func (w *nodeDrawing) staleTermBefore(lost datanode.Command) int8 {
+// termOfDroppedTask returns the term of the dropped task of which a lost command was the duplicate.
+func (w *nodeDrawing) termOfDroppedTask(lost datanode.Command) int8 {
 	for _, sent := range slices.Backward(w.sent) {
 		if c := sent.command; sent.node == w.node && sent.isStale && c.Container == lost.Container && c.Kind.Work() == lost.Kind && c.Term < lost.Term {
 			return c.Term

@@ -26,7 +26,7 @@ const (
 	outdated              // its term is over
 )
 
-// fate is what has become of the newest command for one work on one container.
+// A fate describes the progress of the newest command for one work on one container.
 type fate struct {
 	stage  stage
 	term   int8             // of that command
@@ -88,13 +88,13 @@ func (s *state) fateOf(node int, container int8, work datanode.Kind) fate {
 	case d.Has(datanode.Commands, container, work, e.term):
 		f.stage = arrived
 	default:
-		f.stage = s.lastStage(e)
+		f.stage = s.finalStageOfRequest(e)
 	}
 	return f
 }
 
-// lastStage returns how a command has ended that is in no queue any more.
-func (s *state) lastStage(e *request) stage {
+// finalStageOfRequest returns how a command has ended that is in no queue any more.
+func (s *state) finalStageOfRequest(e *request) stage {
 	switch {
 	case e.has(served):
 		return done
@@ -168,7 +168,7 @@ func inFlightCell(d *datanode.Datanode, container int8, work datanode.Kind) engi
 // not served, and is in no queue. The duplicate of a waiting task is not lost yet.
 func (m *model) lostCommands(s *state, n int, container int8) []datanode.Command {
 	var all []datanode.Command
-	for _, work := range m.works() {
+	for _, work := range m.distinctWorkKinds() {
 		if f := s.fateOf(n, container, work); f.stage == lost || f.stage == lostWithExpired {
 			all = append(all, datanode.Command{Container: container, Kind: work, Term: f.term})
 		}

@@ -18,7 +18,7 @@ func (m *model) scmNode(s *state, sent []sentCommand) scene.Node {
 		}
 		if m.nodeCount == 1 && m.termCount == 2 && m.commandCount > 2 {
 			commands.Rows = 2
-		} else if m.isSmall() && m.termCount == 2 {
+		} else if m.canDrawLarge() && m.termCount == 2 {
 			leader.Large, commands.Large = true, true
 		}
 		node.Places = append(node.Places, leader, commands)
@@ -26,7 +26,7 @@ func (m *model) scmNode(s *state, sent []sentCommand) scene.Node {
 	count := scene.Item{Text: fmt.Sprintf("%d of %d", m.commandCount-int(s.commandsLeft), m.commandCount), Cells: []string{"scm/left"}}
 	node.Places = append(node.Places, scene.ValuePlace("Commands sent", count))
 	if m.hasReplicationManager() {
-		manager := scene.ValuePlace("Sends from", scene.Item{Text: fmt.Sprintf("min %d", s.managerStart()), Cells: []string{"scm/manager"}})
+		manager := scene.ValuePlace("Sends from", scene.Item{Text: fmt.Sprintf("min %d", s.firstManagerPassMinute()), Cells: []string{"scm/manager"}})
 		manager.Term = "Replication manager"
 		node.Places = append(node.Places, manager)
 	}
@@ -45,7 +45,7 @@ func leaderPlace(s *state, term int8) scene.Place {
 	return scene.Place{Title: fmt.Sprintf("Term %d", term), Term: "Term", Span: scene.Columns / 3, Flows: true, Essential: true, Items: []scene.Item{item}}
 }
 
-// sentCommand is what a leader has asked of a datanode, once or several times.
+// A sentCommand is a command that a leader has sent to a datanode, once or several times.
 type sentCommand struct {
 	node    int
 	command datanode.Command // without marks and deadline

@@ -51,13 +51,13 @@ func noCommandIsLost(s *state) engine.Reason {
 func (l *requestList) lossFinding(e *request) engine.Reason {
 	switch times := l.timesRequested(e); {
 	case l.isWorkDone(e):
-		return e.finding("d{0} lost the command of term {3} for {2:kind} of c{1}, and has nothing left to do" + highlightLostTask)
+		return e.violationReason("d{0} lost the command of term {3} for {2:kind} of c{1}, and has nothing left to do" + highlightLostTask)
 	case times == 1:
-		return e.finding("SCM requested {2:kind} of c{1}, and d{0} never ran it" + highlightLostTask)
+		return e.violationReason("SCM requested {2:kind} of c{1}, and d{0} never ran it" + highlightLostTask)
 	case times == 2:
-		return e.finding("SCM requested {2:kind} of c{1} twice, and d{0} never ran it" + highlightLostTask)
+		return e.violationReason("SCM requested {2:kind} of c{1} twice, and d{0} never ran it" + highlightLostTask)
 	default:
-		return e.findingWithCount("SCM requested {2:kind} of c{1} {4} times, and d{0} never ran it"+highlightLostTask, times)
+		return e.violationReasonWithCount("SCM requested {2:kind} of c{1} {4} times, and d{0} never ran it"+highlightLostTask, times)
 	}
 }
 
@@ -99,7 +99,7 @@ func (m *model) noStaleTaskStarts(s *state) engine.Reason {
 func noCommandIsLostWithExpiredTask(s *state) engine.Reason {
 	for i := range s.requests {
 		if e := &s.requests[i]; s.hasCurrentTerm(e) && e.has(duplicateOfExpired) && !e.has(served) {
-			return e.finding("d{0} lost a command for c{1} as the duplicate of a queued task whose deadline had passed" + highlightLostTask)
+			return e.violationReason("d{0} lost a command for c{1} as the duplicate of a queued task whose deadline had passed" + highlightLostTask)
 		}
 	}
 	return engine.Reason{}
@@ -110,7 +110,7 @@ func noCommandIsLostWithExpiredTask(s *state) engine.Reason {
 func everyReconciliationRuns(s *state) engine.Reason {
 	for i := range s.requests {
 		if e := &s.requests[i]; s.hasCurrentTerm(e) && e.work == datanode.Reconcile && !e.has(served) {
-			return e.finding("d{0} has not run the command to reconcile c{1} ~ d{0} never runs the command of term {3} to reconcile c{1}" + highlightTask)
+			return e.violationReason("d{0} has not run the command to reconcile c{1} ~ d{0} never runs the command of term {3} to reconcile c{1}" + highlightTask)
 		}
 	}
 	return engine.Reason{}
@@ -126,7 +126,7 @@ func everyRepairRuns(s *state) engine.Reason {
 			continue
 		}
 		if !s.requests.isWorkDone(e) {
-			return e.finding("d{0} has not run {2:kind} of c{1} ~ d{0} never runs {2:kind} of c{1}" + highlightTask)
+			return e.violationReason("d{0} has not run {2:kind} of c{1} ~ d{0} never runs {2:kind} of c{1}" + highlightTask)
 		}
 	}
 	return engine.Reason{}
@@ -148,17 +148,19 @@ func allWorkIsDone(s *state) engine.Reason {
 	}
 	for i := range s.requests {
 		if e := &s.requests[i]; e.isUsed() && !s.requests.isWorkDone(e) {
-			return e.finding("{2:kind} of c{1} is not done on d{0}")
+			return e.violationReason("{2:kind} of c{1} is not done on d{0}")
 		}
 	}
 	return engine.Reason{}
 }
 
-// finding returns a finding whose text may name the request's datanode {0}, container {1}, work {2}
-// and term {3}.
-func (e *request) finding(text string) engine.Reason { return e.findingWithCount(text, 0) }
+// violationReason returns a finding whose text may name the request's datanode {0}, container {1},
+// work {2} and term {3}.
+func (e *request) violationReason(text string) engine.Reason {
+	return e.violationReasonWithCount(text, 0)
+}
 
-// findingWithCount also has a count as {4}.
-func (e *request) findingWithCount(text string, count int) engine.Reason {
+// violationReasonWithCount is like violationReason, but the text may also name count as {4}.
+func (e *request) violationReasonWithCount(text string, count int) engine.Reason {
 	return engine.Because(text, int(e.node), int(e.container), int(e.work), int(e.term), count)
 }

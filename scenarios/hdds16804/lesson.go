@@ -5,8 +5,8 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// tasks are the challenges with which the lesson ends.
-func tasks() []engine.Challenge {
+// lessonChallenges returns the challenges with which the lesson ends.
+func lessonChallenges() []engine.Challenge {
 	bug := engine.Challenge{
 		Goal:     "Make d1 lose the new leader’s command to reconcile c1.",
 		Allows:   "The one thread of d1 is busy with c2. SCM may send two more commands, and get a new leader once. A dropped task counts until d1 removes it.",

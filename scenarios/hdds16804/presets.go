@@ -19,29 +19,29 @@ func forEachContainer(n int, event string) string {
 	return b.String()
 }
 
-// twoRounds returns the report's two rounds of eleven commands of a kind, up to the
-// state in which ten tasks of the first round have run and the eleventh waits.
-// between comes before the second round.
-func twoRounds(kind, between string) string {
+// twoRoundsOfCommands returns the report's two rounds of eleven commands of a kind, up to the state
+// in which ten tasks of the first round have run and the eleventh waits. between comes before the
+// second round.
+func twoRoundsOfCommands(kind, between string) string {
 	return forEachContainer(11, "s1-%d-"+kind) + forEachContainer(11, "dp1") + forEachContainer(10, "p1") +
 		between + forEachContainer(11, "s1-%d-"+kind) + forEachContainer(11, "dp1") + forEachContainer(10, "f1-%d-"+kind+"-1")
 }
 
 // presets returns the runs to look at. All their events happen.
 func presets() []engine.Preset {
-	report := twoRounds("r", "fo2.") + "p1.cl1-11-r-1"
+	report := twoRoundsOfCommands("r", "fo2.") + "p1.cl1-11-r-1"
 	return []engine.Preset{
 		{Name: "report", Headline: "no-lost-command", Setup: reportSize, Events: report,
 			Title: "two SCM leaders ask for eleven reconciliations, and d1 loses the last one"},
-		{Name: "report-ec", Headline: "no-lost-command", Setup: reportSize + " kinds=ec", Events: twoRounds("e", "fo2.") + "p1.cl1-11-e-1",
+		{Name: "report-ec", Headline: "no-lost-command", Setup: reportSize + " kinds=ec", Events: twoRoundsOfCommands("e", "fo2.") + "p1.cl1-11-e-1",
 			Title: "d1 loses a command for EC reconstruction"},
-		{Name: "report-replication", Headline: "no-lost-command", Setup: reportSize + " kinds=replication", Events: twoRounds("p2", "fo2.") + "p1.cl1-11-p2-1",
+		{Name: "report-replication", Headline: "no-lost-command", Setup: reportSize + " kinds=replication", Events: twoRoundsOfCommands("p2", "fo2.") + "p1.cl1-11-p2-1",
 			Title: "d1 loses a command for replication"},
 		{Name: "shortest", Headline: "no-lost-command", Setup: "containers=1 sends=2", Events: "s1-1-r.fo2.dp1.s1-1-r.dp1.p1.cl1-1-r-1",
 			Title: "the shortest run, in which two leaders send one command each, and d1 runs neither"},
 		{Name: "drop-window", Headline: "no-lost-command", Setup: "containers=1 sends=2", Events: "s1-1-r.dp1.fo2.s1-1-r.p1.dp1.cl1-1-r-1",
 			Title: "the new command comes while d1 drops the old task, and is lost as well"},
-		{Name: "control", Headline: "no-lost-command", Setup: reportSize, Events: twoRounds("r", "") + "p1.f1-11-r-1",
+		{Name: "control", Headline: "no-lost-command", Setup: reportSize, Events: twoRoundsOfCommands("r", "") + "p1.f1-11-r-1",
 			Title: "without a new leader d1 reconciles each container once"},
 		{Name: "control-late", Headline: "no-lost-command", Setup: "containers=1 sends=2", Events: "s1-1-r.dp1.fo2.s1-1-r.p1.cl1-1-r-1.dp1.p1.f1-1-r-2",
 			Title: "the new command comes after the old task is gone, and d1 runs it"},

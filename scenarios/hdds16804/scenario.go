@@ -44,16 +44,16 @@ func Scenario() *engine.Scenario {
 		Settings:   settings(),
 		Setups:     setups(),
 		Presets:    presets(),
-		Challenges: append(challenges(), tasks()...),
+		Challenges: append(challenges(), lessonChallenges()...),
 		Questions:  questions(),
 		Severity:   severity,
 		Releases:   releases,
-		Scope:      scope,
+		Scope:      describeScope,
 		Safeguards: []engine.Safeguard{{Rule: "no-stale-start"}, {Rule: "one-at-a-time", Setup: "requeue-two"}},
-		Build:      machine,
+		Build:      buildMachine,
 		Ending:     ending,
 		EventKinds: eventKinds,
-		Bounds:     bounds,
+		Bounds:     describeBounds,
 		Anchors:    []string{datanode.Anchors()},
 		Symptoms:   symptoms(),
 		LeavesOut: []string{
@@ -75,8 +75,8 @@ func Scenario() *engine.Scenario {
 
 var numberWords = []string{"no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven"}
 
-// bounds returns the size of a setup in words.
-func bounds(u engine.Setup) string {
+// describeBounds returns the size of a setup in words.
+func describeBounds(u engine.Setup) string {
 	count := func(key, one string) string {
 		n, err := strconv.Atoi(u.Get(key))
 		switch {
@@ -101,8 +101,8 @@ const (
 	releases = "At least 2.2.0, on which we reproduced it. The report names no release: it found the bug on master, at commit 1e528b97."
 )
 
-// scope returns which cases a search of a setup covers.
-func scope(u engine.Setup) string {
+// describeScope returns which cases a search of a setup covers.
+func describeScope(u engine.Setup) string {
 	commands := map[string]string{
 		"reconcile": "reconcile commands only", "peers": "reconcile commands only", "ec": "EC reconstruction commands only",
 		"replication": "replication commands only", "targets": "replication commands only", "mixed": "all three kinds of command",
@@ -137,15 +137,15 @@ var eventKinds = []engine.EventKind{
 	{Actions: []string{"finish"}, Idle: "finish", Widest: "finish c10"},
 }
 
-// machine returns the state machine of a setup.
-func machine(u engine.Setup) engine.Machine {
+// buildMachine returns the state machine of a setup.
+func buildMachine(u engine.Setup) engine.Machine {
 	m := newModel(u)
 	return engine.Compile(engine.Model[state]{
 		Init:       m.initialState(),
 		Actions:    m.actions(),
 		Properties: m.properties(),
 		Panels:     m.panels(),
-		Scene:      m.scene,
+		Scene:      m.drawScene,
 		Names:      reasonNames(),
 	})
 }

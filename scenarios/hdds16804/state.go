@@ -29,7 +29,7 @@ type state struct {
 // and term. The invariants read it. Of the actions, only the ReplicationManager does.
 type requestList [datanode.Most]request
 
-// request is all commands of one term for one work on one container of one datanode.
+// A request stands for all commands of one term for one work on one container of one datanode.
 type request struct {
 	node         int8 // 1 is d1; 0 in an unused element
 	container    int8
@@ -58,7 +58,7 @@ func (e *request) has(o outcome) bool { return e.outcomes&o != 0 }
 
 func (e *request) isUsed() bool { return e.node > 0 }
 
-func (e *request) is(node, container int8, work datanode.Kind, term int8) bool {
+func (e *request) matches(node, container int8, work datanode.Kind, term int8) bool {
 	return e.node == node && e.container == container && e.work == work && e.term == term
 }
 
@@ -82,7 +82,7 @@ func (e *request) sortsBefore(o *request) bool {
 // find returns the request with these values, or nil.
 func (l *requestList) find(node, container int8, work datanode.Kind, term int8) *request {
 	for i := range l {
-		if l[i].is(node, container, work, term) {
+		if l[i].matches(node, container, work, term) {
 			return &l[i]
 		}
 	}
@@ -162,7 +162,7 @@ func (s *state) hasCurrentTerm(e *request) bool {
 // numberOf returns the number of the datanode with an index, 1 for d1.
 func numberOf(i int8) int8 { return i + 1 }
 
-// model is what the rules read of a setup. It does not change in a run.
+// model holds the parts of a setup that the rules read. It does not change in a run.
 type model struct {
 	setup          engine.Setup // too slow for guards and effects, which read the fields below
 	nodeCount      int
@@ -228,8 +228,8 @@ func (m *model) initialState() state {
 
 func (m *model) allowsKind(k datanode.Kind) bool { return slices.Contains(m.kinds, k) }
 
-// works returns the different works that the commands of the setup ask for.
-func (m *model) works() []datanode.Kind {
+// distinctWorkKinds returns the different works that the commands of the setup ask for.
+func (m *model) distinctWorkKinds() []datanode.Kind {
 	var works []datanode.Kind
 	for _, k := range m.kinds {
 		if k == k.Work() {

@@ -17,13 +17,13 @@ type action = engine.Action[state]
 
 // actions returns all actions, in the order of the list of events.
 func (m *model) actions() []action {
-	inSteps := m.onlyWithGrain(grainFine, grainFine2, grainChunk)
+	inSteps := m.absentUnlessGrain(grainFine, grainFine2, grainChunk)
 	return m.withWords(slices.Concat(
 		m.startActions(inSteps),
 		[]action{
 			{Name: "serve", Key: "sv", Group: engine.GroupTask, Fair: true, Each: engine.Pairs(nodeArgs),
-				Ozone: "KeyValueHandler.handleGetContainerChecksumInfo", Absent: m.absent(2, m.onlyWithGrain(grainFine2)),
-				Unless: m.blocksServe, Do: m.serve},
+				Ozone: "KeyValueHandler.handleGetContainerChecksumInfo", Absent: m.absent(2, m.absentUnlessGrain(grainFine2)),
+				Unless: m.blocksServeChecksumInfo, Do: m.serveChecksumInfo},
 			{Name: "fetch", Key: "f", Group: engine.GroupTask, Fair: true, Each: engine.Pairs(nodeArgs),
 				Ozone: "DNContainerOperationClient.getContainerChecksumInfo", Absent: m.absent(2, inSteps),
 				Unless: m.blocksFetch, Do: m.fetch},
@@ -32,16 +32,16 @@ func (m *model) actions() []action {
 		[]action{
 			{Name: "raise", Key: "ra", Group: engine.GroupTask, Fair: true, Each: engine.Each(nodeArgs),
 				Ozone: "KeyValueHandler.advanceContainerBcsIdForFullyCoveredRound", Absent: m.absent(1, inSteps),
-				Unless: m.blocksRaise, Do: m.raise},
+				Unless: m.blocksRaiseBCSID, Do: m.raiseBCSID},
 			{Name: "write-tree", Key: "wt", Group: engine.GroupTask, Fair: true, Each: engine.Each(nodeArgs),
 				Ozone: "KeyValueHandler.updateAndGetContainerChecksum", Absent: m.absent(1, inSteps),
 				Unless: m.blocksWriteTree, Do: m.writeTree},
 			{Name: "round", Key: "rn", Group: engine.GroupTask, Fair: true, Each: engine.Pairs(nodeArgs),
-				Ozone: "KeyValueHandler.reconcileContainerInternal", Absent: m.absent(2, m.onlyWithGrain(grainRound)),
+				Ozone: "KeyValueHandler.reconcileContainerInternal", Absent: m.absent(2, m.absentUnlessGrain(grainRound)),
 				Unless: m.blocksRound, Do: m.round},
 			{Name: "scan", Key: "sc", Group: engine.GroupTask, Fair: true, Each: engine.Each(nodeArgs),
-				Ozone: "OnDemandContainerScanner.scanContainerWithoutGap", Absent: m.absent(1, m.whyNoScans()),
-				Unless: m.blocksScan, Do: scan},
+				Ozone: "OnDemandContainerScanner.scanContainerWithoutGap", Absent: m.absent(1, m.scanAbsenceReason()),
+				Unless: m.blocksScanReplica, Do: scanReplica},
 		},
 		m.scmActions(),
 		m.environmentActions(),
@@ -56,16 +56,17 @@ func (m *model) startActions(whyAbsent string) []action {
 		for _, order := range peerOrders(i) {
 			all = append(all, action{Name: "start", Key: "st", Group: engine.GroupTask, Fair: true, Each: [][]engine.Arg{{nodeArgs[i], order.arg}},
 				Ozone: "ReconcileContainerTask.runTask", Absent: m.absentOrder(order, whyAbsent),
-				Unless: func(s *state, _ engine.At) engine.Reason { return blocksStart(s, i, &order.peers) },
-				Do:     func(s *state, _ engine.At, _ *engine.Recorder) { start(s, i, order.peers) }})
+				Unless: func(s *state, _ engine.At) engine.Reason { return blocksStartReconciliation(s, i, &order.peers) },
+				Do:     func(s *state, _ engine.At, _ *engine.Recorder) { startReconciliation(s, i, order.peers) }})
 		}
 	}
 	return all
 }
 
-// blocksStart lets an idle datanode run a reconcile command (ReconcileContainerTask.runTask). Its
-// peers must be exactly the other datanodes that have a replica.
-func blocksStart(s *state, i int8, peers *peerNumbers) engine.Reason {
+// blocksStartReconciliation lets an idle datanode run a reconcile command
+// (ReconcileContainerTask.runTask). Its peers must be exactly the other datanodes that have a
+// replica.
+func blocksStartReconciliation(s *state, i int8, peers *peerNumbers) engine.Reason {
 	switch n := &s.nodes[i]; {
 	case !n.hasReplica():
 		return engine.Because("it has no replica")
@@ -87,15 +88,16 @@ func blocksStart(s *state, i int8, peers *peerNumbers) engine.Reason {
 	return engine.Reason{}
 }
 
-func start(s *state, i int8, peers peerNumbers) {
+func startReconciliation(s *state, i int8, peers peerNumbers) {
 	n := &s.nodes[i]
 	n.commandsLeft--
 	n.task.Start(&n.replica, peers)
 }
 
-// blocksServe lets a peer begin its answer (KeyValueHandler.handleGetContainerChecksumInfo). Only a
-// patched peer has two things to read, its container BCSID and its Merkle tree.
-func (m *model) blocksServe(s *state, at engine.At) engine.Reason {
+// blocksServeChecksumInfo lets a peer begin its answer
+// (KeyValueHandler.handleGetContainerChecksumInfo). Only a patched peer has two things to read, its
+// container BCSID and its Merkle tree.
+func (m *model) blocksServeChecksumInfo(s *state, at engine.At) engine.Reason {
 	peer, asker := at[0], at[1]
 	switch task := &s.nodes[asker].task; {
 	case !task.BlocksFetch(numberOf(peer)).Well():
@@ -110,8 +112,8 @@ func (m *model) blocksServe(s *state, at engine.At) engine.Reason {
 	return engine.Reason{}
 }
 
-// serve reads the first of the two, and leaves the second to [model.fetch].
-func (m *model) serve(s *state, at engine.At, _ *engine.Recorder) {
+// serveChecksumInfo reads the first of the two, and leaves the second to [model.fetch].
+func (m *model) serveChecksumInfo(s *state, at engine.At, _ *engine.Recorder) {
 	peer, asker := at[0], at[1]
 	s.nodes[asker].task.Serve(m.version(s, asker), &s.nodes[peer].replica, m.version(s, peer))
 }
@@ -154,15 +156,15 @@ func (s *state) skipPeer(i, peer int8, r *engine.Recorder) {
 	s.scheduleScanIfDone(i, r)
 }
 
-// blocksRaise lets the container BCSID rise after the repairs of a clean round
+// blocksRaiseBCSID lets the container BCSID rise after the repairs of a clean round
 // (KeyValueHandler.advanceContainerBcsIdForFullyCoveredRound). [datanode.Reconciliation.Raises]
 // decides whether and how far, and has the branch of the patch.
-func (m *model) blocksRaise(s *state, at engine.At) engine.Reason {
+func (m *model) blocksRaiseBCSID(s *state, at engine.At) engine.Reason {
 	n := &s.nodes[at[0]]
 	return n.task.BlocksRaise(m.version(s, at[0]), &n.replica)
 }
 
-func (m *model) raise(s *state, at engine.At, r *engine.Recorder) {
+func (m *model) raiseBCSID(s *state, at engine.At, r *engine.Recorder) {
 	n := &s.nodes[at[0]]
 	n.task.Raise(m.version(s, at[0]), &n.replica)
 	s.scheduleScanIfDone(at[0], r)
@@ -190,9 +192,9 @@ func (s *state) scheduleScanIfDone(i int8, r *engine.Recorder) {
 	}
 }
 
-// blocksScan lets the scanner run after a task, or with scanner=on at any time
+// blocksScanReplica lets the scanner run after a task, or with scanner=on at any time
 // (OnDemandContainerScanner.scanContainerWithoutGap).
-func (m *model) blocksScan(s *state, at engine.At) engine.Reason {
+func (m *model) blocksScanReplica(s *state, at engine.At) engine.Reason {
 	n := &s.nodes[at[0]]
 	if why := n.replica.BlocksScan(); !why.Well() {
 		return why
@@ -203,8 +205,8 @@ func (m *model) blocksScan(s *state, at engine.At) engine.Reason {
 	return engine.Reason{}
 }
 
-// scan finds damaged chunks, but not a chunk that the replica never got.
-func scan(s *state, at engine.At, r *engine.Recorder) {
+// scanReplica finds damaged chunks, but not a chunk that the replica never got.
+func scanReplica(s *state, at engine.At, r *engine.Recorder) {
 	n := &s.nodes[at[0]]
 	n.scanDue = false
 	n.replica.Scan(nodeName(at[0]), r)
@@ -235,7 +237,7 @@ func (m *model) runRound(s *state, at engine.At, failing rpc, r *engine.Recorder
 		switch {
 		case n.task.Pending():
 			failsNow := noRPC
-			if !hasFailed && n.nextRepairMakes(failing, &p.replica) {
+			if !hasFailed && n.nextRepairMakesCall(failing, &p.replica) {
 				hasFailed, failsNow = true, failing
 			}
 			n.task.RepairBlock(v, &n.replica, &p.replica, failsNow.withinBlock(), logOf(i, r))
@@ -246,12 +248,12 @@ func (m *model) runRound(s *state, at engine.At, failing rpc, r *engine.Recorder
 			n.task.WriteTree(v, &n.replica)
 		}
 	}
-	scan(s, at, r)
+	scanReplica(s, at, r)
 	return hasFailed
 }
 
-// nextRepairMakes reports whether the repair of the next block makes a call to the peer.
-func (n *node) nextRepairMakes(call rpc, peer *datanode.Replica) bool {
+// nextRepairMakesCall reports whether the repair of the next block makes a call to the peer.
+func (n *node) nextRepairMakesCall(call rpc, peer *datanode.Replica) bool {
 	switch {
 	case call == noRPC || n.task.Head() != call.block():
 		return false

@@ -10,25 +10,25 @@ import (
 func (m *model) environmentActions() []action {
 	return []action{
 		{Name: "place", Key: "pl", Group: engine.GroupEnvironment, Each: engine.Each(nodeArgs[3:]),
-			Absent: m.absent(1, ""), Unless: blocksPlace, Do: place},
-		{Name: "fail-rpc", Key: "fr", Group: engine.GroupEnvironment, Sign: engine.Fault, Each: pairsWith(rpcArgs),
+			Absent: m.absent(1, ""), Unless: blocksPlaceEmptyReplica, Do: placeEmptyReplica},
+		{Name: "fail-rpc", Key: "fr", Group: engine.GroupEnvironment, Sign: engine.Fault, Each: nodePairsWithArgs(rpcArgs),
 			Ozone: "ContainerProtocolCalls", Absent: m.absentRPC(), Unless: m.blocksFailRPC, Do: m.failRPC},
 		{Name: "damage", Key: "dm", Group: engine.GroupEnvironment, Sign: engine.Fault, Each: damageArgs(),
-			Absent: m.absentDamage(), Unless: blocksDamage, Do: damage},
+			Absent: m.absentDamage(), Unless: blocksDamageReplica, Do: damageReplica},
 		{Name: "upgrade", Key: "up", Group: engine.GroupEnvironment, Each: engine.Each(nodeArgs),
 			Absent: m.absent(1, kit.NotOff(m.setup, "upgrade")), Unless: blocksUpgrade, Do: upgrade},
 	}
 }
 
-// blocksPlace lets the spare datanode get an empty replica.
-func blocksPlace(s *state, at engine.At) engine.Reason {
+// blocksPlaceEmptyReplica lets the spare datanode get an empty replica.
+func blocksPlaceEmptyReplica(s *state, at engine.At) engine.Reason {
 	if s.nodes[at[0]].hasReplica() {
 		return engine.Because("it has a replica")
 	}
 	return engine.Reason{}
 }
 
-func place(s *state, at engine.At, _ *engine.Recorder) {
+func placeEmptyReplica(s *state, at engine.At, _ *engine.Recorder) {
 	s.nodes[at[0]].replica = datanode.Replica{State: datanode.QuasiClosed, Origin: numberOf(at[0])}
 }
 
@@ -47,7 +47,7 @@ func (m *model) blocksFailRPC(s *state, at engine.At) engine.Reason {
 		return blocksReadChunk(s, at)
 	}
 	switch why := n.task.BlocksRepair(numberOf(peer), call.block()); {
-	case !why.Well() || n.nextRepairMakes(call, &s.nodes[peer].replica):
+	case !why.Well() || n.nextRepairMakesCall(call, &s.nodes[peer].replica):
 		return why
 	case call.isGetBlock():
 		return engine.Because("it has got an answer for block {0} already", int(call.block()))
@@ -87,8 +87,8 @@ func (m *model) failRPC(s *state, at engine.At, r *engine.Recorder) {
 	}
 }
 
-// blocksDamage lets a disk fault hit an intact chunk, or the file of a block that has one.
-func blocksDamage(s *state, at engine.At) engine.Reason {
+// blocksDamageReplica lets a disk fault hit an intact chunk, or the file of a block that has one.
+func blocksDamageReplica(s *state, at engine.At) engine.Reason {
 	replica, part := &s.nodes[at[0]].replica, diskPart(at[1])
 	for chunk := range int8(datanode.MaxChunks) {
 		if part.contains(chunk) && replica.Chunks[chunk] == datanode.ChunkGood {
@@ -98,7 +98,7 @@ func blocksDamage(s *state, at engine.At) engine.Reason {
 	return engine.Because("there is nothing intact to damage")
 }
 
-func damage(s *state, at engine.At, _ *engine.Recorder) {
+func damageReplica(s *state, at engine.At, _ *engine.Recorder) {
 	damageDisk(&s.nodes[at[0]].replica, diskPart(at[1]), damageKinds[at[2]].to)
 }
 

@@ -8,14 +8,14 @@ func (m *model) repairActions() []action {
 	blockArg := func(at engine.At) int8 { return at[2] }
 	blockOfChunkArg := func(at engine.At) int8 { return diskPart(at[2]).block() }
 	return []action{
-		{Name: "repair", Key: "rp", Group: engine.GroupTask, Fair: true, Each: pairsWith(blockArgs),
-			Ozone: "KeyValueHandler.reconcileChunksPerBlock", Absent: m.absentBlock(m.onlyWithGrain(grainFine, grainFine2), blockArg),
+		{Name: "repair", Key: "rp", Group: engine.GroupTask, Fair: true, Each: nodePairsWithArgs(blockArgs),
+			Ozone: "KeyValueHandler.reconcileChunksPerBlock", Absent: m.absentBlock(m.absentUnlessGrain(grainFine, grainFine2), blockArg),
 			Unless: blocksRepair, Do: func(s *state, at engine.At, r *engine.Recorder) { m.repair(s, at, noRPC, r) }},
-		{Name: "read-chunk", Key: "rc", Group: engine.GroupTask, Fair: true, Each: pairsWith(chunkArgs),
-			Ozone: "KeyValueHandler.reconcileChunksPerBlock", Absent: m.absentBlock(m.onlyWithGrain(grainChunk), blockOfChunkArg),
+		{Name: "read-chunk", Key: "rc", Group: engine.GroupTask, Fair: true, Each: nodePairsWithArgs(chunkArgs),
+			Ozone: "KeyValueHandler.reconcileChunksPerBlock", Absent: m.absentBlock(m.absentUnlessGrain(grainChunk), blockOfChunkArg),
 			Unless: blocksReadChunk, Do: func(s *state, at engine.At, r *engine.Recorder) { readChunk(s, at, noRPC, r) }},
-		{Name: "put-block", Key: "pb", Group: engine.GroupTask, Fair: true, Each: pairsWith(blockArgs),
-			Ozone: "KeyValueHandler.reconcileChunksPerBlock", Absent: m.absentBlock(m.onlyWithGrain(grainChunk), blockArg),
+		{Name: "put-block", Key: "pb", Group: engine.GroupTask, Fair: true, Each: nodePairsWithArgs(blockArgs),
+			Ozone: "KeyValueHandler.reconcileChunksPerBlock", Absent: m.absentBlock(m.absentUnlessGrain(grainChunk), blockArg),
 			Unless: blocksPutBlock, Do: func(s *state, at engine.At, r *engine.Recorder) { m.putBlock(s, at, noRPC, r) }},
 	}
 }

@@ -37,7 +37,7 @@ func blocksReportReplica(s *state, at engine.At) engine.Reason {
 	switch n := &s.nodes[at[0]]; {
 	case !n.hasReplica():
 		return engine.Because("it has no replica")
-	case s.scm.replicas[at[0]] == reportOf(&n.replica):
+	case s.scm.replicas[at[0]] == replicaReport(&n.replica):
 		return engine.Because("SCM knows this already")
 	}
 	return engine.Reason{}
@@ -46,7 +46,7 @@ func blocksReportReplica(s *state, at engine.At) engine.Reason {
 // reportReplica also closes the container, if the replica is CLOSED at the container's sequence ID.
 func reportReplica(s *state, at engine.At, r *engine.Recorder) {
 	replica, c := &s.nodes[at[0]].replica, &s.scm
-	c.replicas[at[0]] = reportOf(replica)
+	c.replicas[at[0]] = replicaReport(replica)
 	if replica.State != datanode.Unhealthy {
 		c.sequenceID = max(c.sequenceID, replica.BCSID)
 	}
@@ -248,8 +248,9 @@ func (c *scm) isStale(replica reportedReplica) bool {
 	return c.containerState == datanode.Closed && replica.state == datanode.QuasiClosed && replica.sequenceID != c.sequenceID
 }
 
-// scmView returns what SCM knows. With scm=off it has no events, and knows every replica as it is.
-func (m *model) scmView(s *state) scm {
+// scmKnowledge returns what SCM knows. With scm=off it has no events, and knows every replica as it
+// is.
+func (m *model) scmKnowledge(s *state) scm {
 	if m.scmActs {
 		return s.scm
 	}
@@ -265,7 +266,7 @@ func (m *model) fullyInformedSCM(s *state) scm {
 	}
 	for i := range m.nodeCount {
 		replica, initial := &s.nodes[i].replica, &m.init.nodes[i]
-		c.replicas[i] = reportOf(replica)
+		c.replicas[i] = replicaReport(replica)
 		c.sequenceID = max(c.sequenceID, initial.replica.BCSID)
 		if replica.State != datanode.Unhealthy || !initial.hasReplica() {
 			c.sequenceID = max(c.sequenceID, replica.BCSID)

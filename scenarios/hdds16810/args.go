@@ -28,12 +28,12 @@ var chunkArgs = []engine.Arg{
 
 // partArgs has an argument for each [diskPart], and rpcArgs for each [rpc].
 var (
-	partArgs = append(renumbered(blockArgs, datanode.MaxChunks), chunkArgs...)
+	partArgs = append(offsetArgNumbers(blockArgs, datanode.MaxChunks), chunkArgs...)
 	rpcArgs  = append([]engine.Arg{{Name: "info", Title: "its Merkle tree", Short: "i", N: int8(getChecksumInfo)}}, partArgs...)
 )
 
-// renumbered returns copies of arguments whose numbers are higher by an offset.
-func renumbered(args []engine.Arg, by int8) []engine.Arg {
+// offsetArgNumbers returns copies of arguments whose numbers are higher by an offset.
+func offsetArgNumbers(args []engine.Arg, by int8) []engine.Arg {
 	var all []engine.Arg
 	for _, a := range args {
 		a.N += by
@@ -42,7 +42,7 @@ func renumbered(args []engine.Arg, by int8) []engine.Arg {
 	return all
 }
 
-// damageKind is what a disk fault makes of a chunk, or of all chunks of a block.
+// A damageKind is the effect of a disk fault on a chunk, or on all chunks of a block.
 type damageKind struct {
 	arg       engine.Arg
 	to        datanode.Chunk
@@ -70,8 +70,8 @@ func damageArgs() [][]engine.Arg {
 	return all
 }
 
-// pairsWith returns each pair of datanodes with each of some further arguments.
-func pairsWith(more []engine.Arg) [][]engine.Arg {
+// nodePairsWithArgs returns each pair of datanodes with each of some further arguments.
+func nodePairsWithArgs(more []engine.Arg) [][]engine.Arg {
 	var all [][]engine.Arg
 	for _, pair := range engine.Pairs(nodeArgs) {
 		for _, a := range more {
@@ -170,12 +170,12 @@ func (m *model) absentDamage() func(engine.At) string {
 	}
 }
 
-// onlyWithGrain returns why an action does not exist, or "" if the setup has one of the grains.
-func (m *model) onlyWithGrain(grains ...grain) string {
+// absentUnlessGrain returns why an action does not exist, or "" if the setup has one of the grains.
+func (m *model) absentUnlessGrain(grains ...grain) string {
 	return kit.Only(!slices.Contains(grains, m.grain), "this step is part of another one with grain="+m.setup.Get("grain"))
 }
 
-// whyNoScans returns why a scan is no event of its own, or "".
-func (m *model) whyNoScans() string {
+// scanAbsenceReason returns why a scan is no event of its own, or "".
+func (m *model) scanAbsenceReason() string {
 	return kit.Only(m.grain == grainRound && !m.scansAnyTime, "with grain=round a scan is part of each round")
 }

@@ -11,11 +11,11 @@ import (
 	"interleave/engine/scene"
 )
 
-// scene draws SCM above the datanodes, and the client where a version lets it read a hole.
-func (m *model) scene(s *state, c scene.Context) scene.Scene {
+// drawScene draws SCM above the datanodes, and the client where a version lets it read a hole.
+func (m *model) drawScene(s *state, c scene.Context) scene.Scene {
 	b := m.blameReplicas(s, c)
 	nodes := []scene.Node{m.scmNode(s, c)}
-	if m.raisesPerBlock() {
+	if m.anyVersionRaisesPerBlock() {
 		nodes = append(nodes, m.clientNode(s, c))
 	}
 	for i := range int8(m.nodeCount) {
@@ -24,14 +24,14 @@ func (m *model) scene(s *state, c scene.Context) scene.Scene {
 	return scene.Scene{Nodes: nodes, Arrows: b.arrows, Outlook: m.outlookSentence(s)}
 }
 
-// pairScene draws this setup, with the container BCSIDs of the shipped code beside its own.
-func (m *model) pairScene(p *statePair, c scene.Context) scene.Scene {
-	drawing := m.scene(&p.here, c)
+// drawLockstepScene draws this setup, with the container BCSIDs of the shipped code beside its own.
+func (m *model) drawLockstepScene(p *statePair, c scene.Context) scene.Scene {
+	drawing := m.drawScene(&p.here, c)
 	datanodes := drawing.Nodes[len(drawing.Nodes)-m.nodeCount:]
 	for i := range datanodes {
 		here, shipped := &p.here.nodes[i].replica, &p.shipped.nodes[i].replica
 		bcsid := &datanodes[i].Places[0]
-		bcsid.Hint = "unpatched: " + shownNumber(shipped.BCSID, shipped.State != datanode.NoReplica)
+		bcsid.Hint = "unpatched: " + numberOrDash(shipped.BCSID, shipped.State != datanode.NoReplica)
 		if c.IsBroken("patch-only-lowers") && *here != *shipped && here.BCSID >= shipped.BCSID {
 			bcsid.Items[0].Flag = scene.Harm
 		}
@@ -39,7 +39,7 @@ func (m *model) pairScene(p *statePair, c scene.Context) scene.Scene {
 	return drawing
 }
 
-func (m *model) raisesPerBlock() bool {
+func (m *model) anyVersionRaisesPerBlock() bool {
 	for _, v := range m.versions[:m.nodeCount] {
 		if v.RaisesPerBlock {
 			return true
@@ -74,8 +74,8 @@ func (m *model) isObtainable(s *state, chunk int8) bool {
 	return true
 }
 
-// shownNumber returns a number, or a dash where there is none.
-func shownNumber(n int8, there bool) string {
+// numberOrDash returns a number, or a dash where there is none.
+func numberOrDash(n int8, there bool) string {
 	if !there {
 		return "–"
 	}
@@ -85,7 +85,7 @@ func shownNumber(n int8, there bool) string {
 func (m *model) bcsidPlace(s *state, i int8, f replicaFlags) scene.Place {
 	r := &s.nodes[i].replica
 	return scene.Place{Title: "Container BCSID", Hint: cmp.Or(f.origin, "“I have every commit up to here”"), Term: "BCSID", Shape: scene.BigValue, Ticked: true,
-		Items: []scene.Item{{ID: bcsidID(i), Text: shownNumber(r.BCSID, r.State != datanode.NoReplica), Flag: cmp.Or(scene.Cause.If(f.misleads), f.bcsid), Cells: []string{nodeName(i) + "/container/bcsid"}}}}
+		Items: []scene.Item{{ID: bcsidID(i), Text: numberOrDash(r.BCSID, r.State != datanode.NoReplica), Flag: cmp.Or(scene.Cause.If(f.misleads), f.bcsid), Cells: []string{nodeName(i) + "/container/bcsid"}}}}
 }
 
 func bcsidID(node int8) string { return nodeName(node) + "-bcsid" }
@@ -116,7 +116,7 @@ func (m *model) chunkPlace(s *state, i int8, f replicaFlags) scene.Place {
 		}
 		place.Items = append(place.Items, item)
 	}
-	place.Marks = []scene.Mark{{Label: "BCSID " + shownNumber(r.BCSID, r.State != datanode.NoReplica), Term: "BCSID",
+	place.Marks = []scene.Mark{{Label: "BCSID " + numberOrDash(r.BCSID, r.State != datanode.NoReplica), Term: "BCSID",
 		Through: int(r.Claimed(m.layout)), Flag: f.bcsid, Cells: []string{nodeName(i) + "/container/bcsid"}}}
 	return place
 }
@@ -125,7 +125,7 @@ func (m *model) blockPlace(s *state, i int8, f replicaFlags) scene.Place {
 	r := &s.nodes[i].replica
 	place := scene.Place{Title: "Block BCSIDs", Term: "Block"}
 	for b := range m.layout.Blocks {
-		item := scene.Item{ID: blockID(i, b), Text: shownNumber(r.Blocks[b], r.HasBlock(b)), Sub: fmt.Sprintf("block %d", b), Flag: f.blocks[b], Cells: []string{nodeName(i) + "/block/" + datanode.BlockName(b)}}
+		item := scene.Item{ID: blockID(i, b), Text: numberOrDash(r.Blocks[b], r.HasBlock(b)), Sub: fmt.Sprintf("block %d", b), Flag: f.blocks[b], Cells: []string{nodeName(i) + "/block/" + datanode.BlockName(b)}}
 		if !r.HasBlock(b) {
 			item.Look = scene.Absent
 		}
@@ -161,8 +161,8 @@ func scanPlace(s *state, i int8) scene.Place {
 	return place
 }
 
-// peerPlaces show the reconciliation: the peers that are left, and the one of this round with the
-// container BCSID that it has sent. Without a task they say whether there has been one.
+// peerPlaces draws the reconciliation: the peers that are left, and the one of this round with the
+// container BCSID that it has sent. Without a task, the places say whether there has been one.
 func (m *model) peerPlaces(s *state, i int8) []scene.Place {
 	t, task := &s.nodes[i].task, nodeName(i)+"/task/"
 	left := scene.Place{Title: "Peers to ask", Term: "Peer", Shape: scene.Queue, Span: 3, Flows: true, Cells: []string{task + "peers", task + "peer"}}
@@ -236,7 +236,7 @@ func (m *model) outlookSentence(s *state) string {
 	for i := range int8(m.nodeCount) {
 		n := &s.nodes[i]
 		switch gap := m.firstHole(&n.replica); {
-		case m.claimedButNotHeld(&n.replica) != noChunk:
+		case m.firstClaimedChunkNotHeld(&n.replica) != noChunk:
 			return ""
 		case gap >= 0 && (hole < 0 || gap == hole):
 			hole, holed = gap, append(holed, nodeName(i))

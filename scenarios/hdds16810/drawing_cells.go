@@ -110,7 +110,7 @@ func (m *model) chunkStrip(r *datanode.Replica) engine.Table {
 		t.Cells = append(t.Cells, cell)
 	}
 	if r.State != datanode.NoReplica {
-		t.Brackets = []engine.Bracket{{Label: fmt.Sprintf("BCSID %d", r.BCSID), Through: int(claimed), Broken: m.claimedButNotHeld(r) != noChunk}}
+		t.Brackets = []engine.Bracket{{Label: fmt.Sprintf("BCSID %d", r.BCSID), Through: int(claimed), Broken: m.firstClaimedChunkNotHeld(r) != noChunk}}
 	}
 	return t
 }
@@ -197,11 +197,11 @@ func worklistValue(t *datanode.Reconciliation, round bool) string {
 	if !round {
 		return "-"
 	}
-	return worklist(t)
+	return formatWorklist(t)
 }
 
-// worklist returns the blocks of a round as the value of a cell.
-func worklist(t *datanode.Reconciliation) string {
+// formatWorklist returns the blocks of a round as the value of a cell.
+func formatWorklist(t *datanode.Reconciliation) string {
 	var names []string
 	for _, b := range worklistBlocks(t) {
 		names = append(names, datanode.BlockName(b))
@@ -233,7 +233,7 @@ func (m *model) commandRows(n *node) engine.Table {
 
 // scmPanel shows what SCM knows, and what it would do.
 func (m *model) scmPanel(s *state, _ engine.Tallies) engine.Panel {
-	c := m.scmView(s)
+	c := m.scmKnowledge(s)
 	replicas := engine.Table{Key: "replica", Title: "replicas, as SCM knows them"}
 	for i := range m.nodeCount {
 		k, cell := c.replicas[i], engine.Cell{Key: nodeName(int8(i)), Label: nodeName(int8(i)) + ", as it reported", Value: "-", Says: "nothing"}

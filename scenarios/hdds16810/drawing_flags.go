@@ -7,7 +7,7 @@ import (
 	"interleave/engine/scene"
 )
 
-// replicaFlags say which parts of a replica are a harm or a cause.
+// replicaFlags says which parts of a replica are a harm or a cause.
 type replicaFlags struct {
 	bcsid    scene.Flag
 	misleads bool   // its container BCSID is the cause of another replica's harm
@@ -34,19 +34,19 @@ func (m *model) blameReplicas(s *state, c scene.Context) *blame {
 			continue
 		}
 		if len(c.Broken) == 0 {
-			b.traceCap(i)
+			b.traceWhoCappedBCSID(i)
 			continue
 		}
-		b.flagClaim(i)
+		b.flagBCSIDCoveringHole(i)
 		if c.IsBroken("data-converges", "bcsid-converges", "closable") {
-			b.flagStuck(i)
+			b.flagWhatNeverConverges(i)
 		}
 	}
 	return b
 }
 
-// flagClaim marks a container BCSID that covers a missing or damaged chunk.
-func (b *blame) flagClaim(i int8) {
+// flagBCSIDCoveringHole marks a container BCSID that covers a missing or damaged chunk.
+func (b *blame) flagBCSIDCoveringHole(i int8) {
 	r, f, c := &b.now.nodes[i].replica, &b.replicas[i], b.context
 	trusted := r.State != datanode.Unhealthy && c.IsBroken("bcsid-good", "closed-complete", "source-complete")
 	for chunk := range r.Claimed(b.layout) {
@@ -55,14 +55,14 @@ func (b *blame) flagClaim(i int8) {
 			f.bcsid, f.chunks[chunk] = scene.Harm, scene.Harm
 		}
 	}
-	if hole := b.claimedButNotHeld(r); f.bcsid == scene.Harm && hole >= 0 {
-		b.traceClaim(i, hole)
+	if hole := b.firstClaimedChunkNotHeld(r); f.bcsid == scene.Harm && hole >= 0 {
+		b.traceWhyBCSIDRose(i, hole)
 	}
 }
 
-// traceClaim finds out why the container BCSID of a replica has risen over a hole.
-func (b *blame) traceClaim(i, hole int8) {
-	step, ok := b.trueSince(i, func(r *datanode.Replica) bool { return r.Claimed(b.layout) > hole })
+// traceWhyBCSIDRose finds out why the container BCSID of a replica has risen over a hole.
+func (b *blame) traceWhyBCSIDRose(i, hole int8) {
+	step, ok := b.stepSinceWhichHolds(i, func(r *datanode.Replica) bool { return r.Claimed(b.layout) > hole })
 	if !ok {
 		return
 	}
@@ -77,7 +77,7 @@ func (b *blame) traceClaim(i, hole int8) {
 		f.origin = "copied from " + peer
 		b.blameBCSID(round)
 	case b.version(&before, i).RaisesPerBlock:
-		block := b.blockReaching(i, raised.BCSID)
+		block := b.firstBlockReachingBCSID(i, raised.BCSID)
 		f.origin, f.blocks[block] = fmt.Sprintf("raised with block %d", block), scene.Cause
 		return
 	case !round.heardBCSID && round.served.BCSID < raised.BCSID:
@@ -106,8 +106,8 @@ func (b *blame) blameBCSID(round pastRound) bool {
 	return true
 }
 
-// blockReaching returns the first block of a replica that reaches a BCSID.
-func (b *blame) blockReaching(i, bcsid int8) int8 {
+// firstBlockReachingBCSID returns the first block of a replica that reaches a BCSID.
+func (b *blame) firstBlockReachingBCSID(i, bcsid int8) int8 {
 	block := int8(0)
 	for block < b.layout.Blocks-1 && b.now.nodes[i].replica.Blocks[block] < bcsid {
 		block++
@@ -118,7 +118,7 @@ func (b *blame) blockReaching(i, bcsid int8) int8 {
 // blameCopiedBlock marks the block of the peer whose BCSID a replica has made its container BCSID,
 // or else its own copy of that block. It reports whether an arrow leads from there.
 func (b *blame) blameCopiedBlock(i int8, round pastRound, bcsid int8) bool {
-	block := b.blockReaching(i, bcsid)
+	block := b.firstBlockReachingBCSID(i, bcsid)
 	b.replicas[i].origin = fmt.Sprintf("copied from block %d of %s", block, nodeName(round.peer))
 	if peer := &b.now.nodes[round.peer].replica; !peer.HasBlock(block) || peer.Blocks[block] != bcsid {
 		b.replicas[i].blocks[block] = scene.Cause
@@ -132,22 +132,24 @@ func (b *blame) blameCopiedBlock(i int8, round pastRound, bcsid int8) bool {
 	return true
 }
 
-// traceCap says which peer has kept the container BCSID of a replica below that of its last block.
-func (b *blame) traceCap(i int8) {
+// traceWhoCappedBCSID records which peer has kept the container BCSID of a replica below that of
+// its last block.
+func (b *blame) traceWhoCappedBCSID(i int8) {
 	n, last := &b.now.nodes[i], b.layout.Blocks-1
 	bcsid := n.replica.Blocks[last]
 	if !b.version(b.now, i).SendsBCSID || bcsid <= n.replica.BCSID || n.task.Pending() {
 		return
 	}
-	if step, ok := b.trueSince(i, func(r *datanode.Replica) bool { return r.Blocks[last] == bcsid }); ok {
+	if step, ok := b.stepSinceWhichHolds(i, func(r *datanode.Replica) bool { return r.Blocks[last] == bcsid }); ok {
 		if round, ok := b.roundAt(i, step); ok && round.isCapped && round.served.BCSID == n.replica.BCSID {
 			b.replicas[i].origin = "capped by " + nodeName(round.peer) + ", so it covers no gap"
 		}
 	}
 }
 
-// flagStuck marks what a replica never gets: a chunk, or the BCSID that its chunks deserve.
-func (b *blame) flagStuck(i int8) {
+// flagWhatNeverConverges marks what a replica never gets: a chunk, or the BCSID that its chunks
+// deserve.
+func (b *blame) flagWhatNeverConverges(i int8) {
 	r, f := &b.now.nodes[i].replica, &b.replicas[i]
 	for chunk := range b.layout.Chunks() {
 		if r.Chunks[chunk] != datanode.ChunkGood && b.isObtainable(b.now, chunk) {
@@ -156,16 +158,16 @@ func (b *blame) flagStuck(i int8) {
 	}
 	if b.isBehind(r) {
 		f.bcsid = scene.Harm
-		b.traceLag(i)
+		b.traceWhyBCSIDLags(i)
 	}
 }
 
-// traceLag finds out why the last block has not raised the container BCSID. No later round adopts
-// that block again.
-func (b *blame) traceLag(i int8) {
+// traceWhyBCSIDLags finds out why the last block has not raised the container BCSID. No later round
+// adopts that block again.
+func (b *blame) traceWhyBCSIDLags(i int8) {
 	last, f := b.layout.Blocks-1, &b.replicas[i]
 	f.origin = fmt.Sprintf("block %d did not raise it", last)
-	if step, ok := b.trueSince(i, func(r *datanode.Replica) bool { return r.Blocks[last] == b.layout.Last() }); ok {
+	if step, ok := b.stepSinceWhichHolds(i, func(r *datanode.Replica) bool { return r.Blocks[last] == b.layout.Last() }); ok {
 		switch round, ok := b.roundAt(i, step); {
 		case ok && round.isCopy:
 			f.origin = "copied from " + nodeName(round.peer)

@@ -20,9 +20,9 @@ func (h history) stateAt(step int) state {
 	return h.context.StateAt(step).(state)
 }
 
-// trueSince returns the step from which something has been true of a replica. It returns false if that
-// was so at the start, or if the run is not known.
-func (h history) trueSince(i int8, is func(*datanode.Replica) bool) (step int, ok bool) {
+// stepSinceWhichHolds returns the step from which something has been true of a replica. It returns
+// false if that was so at the start, or if the run is not known.
+func (h history) stepSinceWhichHolds(i int8, is func(*datanode.Replica) bool) (step int, ok bool) {
 	if h.context.StateAt == nil {
 		return 0, false
 	}
@@ -34,7 +34,7 @@ func (h history) trueSince(i int8, is func(*datanode.Replica) bool) (step int, o
 	return 0, false
 }
 
-// pastRound is how a replica got data from a peer.
+// A pastRound records how a replica got data from a peer.
 type pastRound struct {
 	peer       int8
 	served     datanode.Replica // of the peer, when it answered
@@ -47,7 +47,7 @@ type pastRound struct {
 func (h history) roundAt(i int8, step int) (pastRound, bool) {
 	before, after := h.stateAt(step-1), h.stateAt(step).nodes[i].replica
 	if before.nodes[i].task.Phase >= datanode.ReconcileRepairs {
-		return h.roundInSteps(i, step-1), true
+		return h.roundInProgressAt(i, step-1), true
 	}
 	for peer := range int8(h.nodeCount) {
 		served := before.nodes[peer].replica
@@ -58,7 +58,7 @@ func (h history) roundAt(i int8, step int) (pastRound, bool) {
 				return pastRound{peer: peer, served: served, isCopy: true}, true
 			}
 		default:
-			if r, ok := h.wholeRound(before, i, peer, after); ok {
+			if r, ok := h.findRoundWithResult(before, i, peer, after); ok {
 				return r, true
 			}
 		}
@@ -66,8 +66,8 @@ func (h history) roundAt(i int8, step int) (pastRound, bool) {
 	return pastRound{}, false
 }
 
-// roundInSteps returns the round whose repairs are under way at a step.
-func (h history) roundInSteps(i int8, step int) pastRound {
+// roundInProgressAt returns the round whose repairs are under way at a step.
+func (h history) roundInProgressAt(i int8, step int) pastRound {
 	during := h.stateAt(step)
 	peer := during.nodes[i].task.Peer()
 	isInside := func(n int) bool {
@@ -89,8 +89,9 @@ func (h history) roundInSteps(i int8, step int) pastRound {
 	return r
 }
 
-// wholeRound returns the round of one event that gives a replica its next state, if a peer has one.
-func (h history) wholeRound(before state, i, peer int8, want datanode.Replica) (pastRound, bool) {
+// findRoundWithResult returns the round of one event that gives a replica its next state, if a peer
+// has one.
+func (h history) findRoundWithResult(before state, i, peer int8, want datanode.Replica) (pastRound, bool) {
 	for failing := noRPC; failing < getChecksumInfo; failing++ {
 		try, uncapped := before, before
 		if h.runRound(&try, engine.At{i, peer}, failing, nil); try.nodes[i].replica != want {

@@ -12,17 +12,17 @@ import (
 
 // scmNode shows the BCSIDs that SCM knows, and what it would do with the replicas.
 func (m *model) scmNode(s *state, c scene.Context) scene.Node {
-	known := m.scmView(s)
+	known := m.scmKnowledge(s)
 	var names, reported, cells []string
 	for i := range int8(m.nodeCount) {
 		k := known.replicas[i]
-		reported = append(reported, shownNumber(k.sequenceID, k.state != datanode.NoReplica))
+		reported = append(reported, numberOrDash(k.sequenceID, k.state != datanode.NoReplica))
 		names, cells = append(names, nodeName(i)), append(cells, "scm/replica/"+nodeName(i))
 	}
 	closes, _ := known.replicasToForceClose()
 	bcsids := scene.ValuePlace("BCSIDs", scene.Item{Text: strings.Join(reported, "·"), Cells: cells})
-	closing := scene.ValuePlace("Would close", replicaList(closes, "scm/force-close"))
-	sources := scene.ValuePlace("Copy source", replicaList(known.copySources(), "scm/sources"))
+	closing := scene.ValuePlace("Would close", replicaNamesItem(closes, "scm/force-close"))
+	sources := scene.ValuePlace("Copy source", replicaNamesItem(known.copySources(), "scm/sources"))
 	bcsids.Hint, bcsids.Term, closing.Term = strings.Join(names, "·"), "BCSID", "Force close"
 	stuck := c.IsBroken("closable") && m.dataConverges(s).Well()
 	closing.Items[0].Flag = scene.Harm.If(stuck || c.IsBroken("closed-complete") && m.anyIncomplete(s, closes))
@@ -33,17 +33,18 @@ func (m *model) scmNode(s *state, c scene.Context) scene.Node {
 	node := scene.Node{Key: "scm", Size: scene.Outside}
 	if m.scmActs {
 		node.Role, closing.Title, closing.Cells = "container "+known.containerState.String(), "Force close", []string{"scm/closing"}
-		if sent := replicaList(known.closeSent, "scm/closing"); countTrue(known.closeSent[:]) > 0 {
+		if sent := replicaNamesItem(known.closeSent, "scm/closing"); countTrue(known.closeSent[:]) > 0 {
 			closing.Items[0].Text, closing.Items[0].Look = sent.Text+" sent", scene.Held
 		}
 	}
 	bcsids.Essential, closing.Essential, sources.Essential = true, true, true
-	node.Places = []scene.Place{bcsids, closing, sources, holdPlace(&known, cells, scene.Cause.If(stuck))}
+	node.Places = []scene.Place{bcsids, closing, sources, closeBlockerPlace(&known, cells, scene.Cause.If(stuck))}
 	return node
 }
 
-// holdPlace names the UNHEALTHY replica whose higher BCSID keeps the container QUASI_CLOSED.
-func holdPlace(known *scm, cells []string, flag scene.Flag) scene.Place {
+// closeBlockerPlace names the UNHEALTHY replica whose higher BCSID keeps the container
+// QUASI_CLOSED.
+func closeBlockerPlace(known *scm, cells []string, flag scene.Flag) scene.Place {
 	item, highest := scene.Item{Text: "none", Cells: cells}, int8(-1)
 	for _, k := range known.replicas {
 		if k.state != datanode.NoReplica && k.state != datanode.Unhealthy {
@@ -58,8 +59,8 @@ func holdPlace(known *scm, cells []string, flag scene.Flag) scene.Place {
 	return scene.ValuePlace("Close blocked by", item)
 }
 
-// replicaList returns an item that names some datanodes.
-func replicaList(who nodeSet, cell string) scene.Item {
+// replicaNamesItem returns an item that names some datanodes.
+func replicaNamesItem(who nodeSet, cell string) scene.Item {
 	var names []string
 	for i, is := range who {
 		if is {
@@ -72,7 +73,7 @@ func replicaList(who nodeSet, cell string) scene.Item {
 // anyIncomplete reports whether one of some replicas lacks a chunk that its BCSID covers.
 func (m *model) anyIncomplete(s *state, who nodeSet) bool {
 	for i, is := range who {
-		if is && m.claimedButNotIntact(&s.nodes[i].replica) != noChunk {
+		if is && m.firstClaimedChunkNotIntact(&s.nodes[i].replica) != noChunk {
 			return true
 		}
 	}
@@ -100,7 +101,7 @@ func (m *model) clientNode(s *state, c scene.Context) scene.Node {
 			cells = append(cells, "client/read/"+nodeName(i)+"/"+datanode.BlockName(b))
 			if r := &s.nodes[i].replica; r.State != datanode.NoReplica && r.Read(m.layout, b) == datanode.ReadOK {
 				serving = append(serving, nodeName(i))
-				hole = hole || unlistedChunk(r, b) != noChunk
+				hole = hole || firstUnlistedChunk(r, b) != noChunk
 			}
 		}
 		item := scene.Item{Text: cmp.Or(strings.Join(serving, " "), "none"), Flag: scene.Harm.If(hole && c.IsBroken("no-read-of-hole")), Cells: cells}

@@ -42,7 +42,7 @@ func (m *model) properties() []engine.Property[state] {
 func (m *model) bcsidCoversOnlyHeldChunks(s *state) engine.Reason {
 	for i := range m.nodeCount {
 		r := &s.nodes[i].replica
-		if chunk := m.claimedButNotHeld(r); chunk != noChunk {
+		if chunk := m.firstClaimedChunkNotHeld(r); chunk != noChunk {
 			return chunkFinding(falseClaim, i, r, chunk)
 		}
 	}
@@ -59,7 +59,7 @@ func (m *model) bcsidCoversOnlyIntactChunks(s *state) engine.Reason {
 		if r.State == datanode.Unhealthy {
 			continue
 		}
-		if chunk := m.claimedButNotIntact(r); chunk != noChunk {
+		if chunk := m.firstClaimedChunkNotIntact(r); chunk != noChunk {
 			return chunkFinding(falseClaim, i, r, chunk)
 		}
 	}
@@ -76,7 +76,7 @@ func (m *model) closedReplicasAreComplete(s *state) engine.Reason {
 	}
 	for i := range m.nodeCount {
 		r := &s.nodes[i].replica
-		switch chunk := m.claimedButNotIntact(r); {
+		switch chunk := m.firstClaimedChunkNotIntact(r); {
 		case chunk == noChunk:
 		case r.State == datanode.Closed:
 			return chunkFinding("d{0} is CLOSED at BCSID {5}, but its chunk {4} is {1:chunk}"+highlightBCSIDAndChunk, i, r, chunk)
@@ -90,14 +90,14 @@ func (m *model) closedReplicasAreComplete(s *state) engine.Reason {
 // copySourcesAreComplete promises that a replica from which SCM would copy has intact what its
 // BCSID covers. It exempts a source that is marked UNHEALTHY.
 func (m *model) copySourcesAreComplete(s *state) engine.Reason {
-	view := m.scmView(s)
+	view := m.scmKnowledge(s)
 	isSource := view.copySources()
 	for i := range m.nodeCount {
 		r := &s.nodes[i].replica
 		if !isSource[i] || r.State == datanode.Unhealthy {
 			continue
 		}
-		if chunk := m.claimedButNotIntact(r); chunk != noChunk {
+		if chunk := m.firstClaimedChunkNotIntact(r); chunk != noChunk {
 			return chunkFinding("SCM can copy new replicas from d{0}, whose chunk {4} is {1:chunk}"+highlightBCSIDAndChunk, i, r, chunk)
 		}
 	}
@@ -116,7 +116,7 @@ func (m *model) servedBlocksHaveNoHole(s *state) engine.Reason {
 			if r.Read(m.layout, block) != datanode.ReadOK {
 				continue
 			}
-			if chunk := unlistedChunk(r, block); chunk != noChunk {
+			if chunk := firstUnlistedChunk(r, block); chunk != noChunk {
 				return chunkFinding("d{0} serves a read of block {2} without chunk {4}"+highlightReadAndChunk, i, r, chunk)
 			}
 		}
@@ -248,14 +248,18 @@ func (m *model) patchOnlyLowers(p *statePair) engine.Reason {
 // noChunk is the result of a search for a chunk that finds none.
 const noChunk = -1
 
-// claimedButNotHeld returns the first chunk that a container BCSID covers and the metadata lacks.
-func (m *model) claimedButNotHeld(r *datanode.Replica) int8 { return r.NotHeld(m.layout, false) }
+// firstClaimedChunkNotHeld returns the first chunk that a container BCSID covers and the metadata
+// lacks.
+func (m *model) firstClaimedChunkNotHeld(r *datanode.Replica) int8 { return r.NotHeld(m.layout, false) }
 
-// claimedButNotIntact returns the first chunk that a container BCSID covers and the disk lacks intact.
-func (m *model) claimedButNotIntact(r *datanode.Replica) int8 { return r.NotHeld(m.layout, true) }
+// firstClaimedChunkNotIntact returns the first chunk that a container BCSID covers and the disk
+// lacks intact.
+func (m *model) firstClaimedChunkNotIntact(r *datanode.Replica) int8 {
+	return r.NotHeld(m.layout, true)
+}
 
-// unlistedChunk returns the first chunk of a block that a replica never got.
-func unlistedChunk(r *datanode.Replica, block int8) int8 {
+// firstUnlistedChunk returns the first chunk of a block that a replica never got.
+func firstUnlistedChunk(r *datanode.Replica, block int8) int8 {
 	for c := block * datanode.ChunksPerBlock; c < (block+1)*datanode.ChunksPerBlock; c++ {
 		if !r.Chunks[c].Listed() {
 			return c

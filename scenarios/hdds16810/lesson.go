@@ -5,8 +5,8 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// tasks are the challenges with which the lesson ends.
-func tasks() []engine.Challenge {
+// lessonChallenges returns the challenges with which the lesson ends.
+func lessonChallenges() []engine.Challenge {
 	bug := engine.Challenge{
 		Goal:     "Make SCM close a replica as complete, although it lacks chunk 2.",
 		Allows:   "d2 has reconciled, and has a gap. d3 is next, and one more call may fail. d3 closes when it has reported and SCM has sent a force close.",

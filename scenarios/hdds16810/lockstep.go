@@ -11,12 +11,12 @@ func (m *model) lockstepMachine() engine.Machine {
 		Init:    statePair{m.init, m.unpatchedTwin.init},
 		Panels:  m.pairPanels(),
 		Names:   reasonNames(),
-		Scene:   m.pairScene,
+		Scene:   m.drawLockstepScene,
 		Differs: func(p *statePair) engine.Reason { return m.firstDifference(&p.here) },
 	}
 	twins := m.unpatchedTwin.actions()
 	for i, a := range m.actions() {
-		model.Actions = append(model.Actions, pairAction(a, twins[i]))
+		model.Actions = append(model.Actions, lockstepAction(a, twins[i]))
 	}
 	for _, p := range m.properties() {
 		model.Properties = append(model.Properties, engine.Property[statePair]{Name: p.Name, Title: p.Title, Kind: p.Kind, Again: p.Again,
@@ -26,9 +26,9 @@ func (m *model) lockstepMachine() engine.Machine {
 	return engine.Compile(model)
 }
 
-// pairAction returns an action of both setups. A raise happens in whichever of the two raises
+// lockstepAction returns an action of both setups. A raise happens in whichever of the two raises
 // something, and only a patched peer answers in two steps. Every other event must be possible in both.
-func pairAction(a, twin action) engine.Action[statePair] {
+func lockstepAction(a, twin action) engine.Action[statePair] {
 	c := engine.Action[statePair]{Name: a.Name, Key: a.Key, Group: a.Group, Fair: a.Fair, Each: a.Each, Label: a.Label, Ozone: a.Ozone, Absent: a.Absent}
 	raise, serve := a.Name == "raise", a.Name == "serve"
 	c.Unless = func(p *statePair, at engine.At) engine.Reason {

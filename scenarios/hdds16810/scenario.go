@@ -47,17 +47,17 @@ func Scenario() *engine.Scenario {
 		Settings:   settings(),
 		Setups:     setups(),
 		Presets:    presets(),
-		Challenges: append(challenges(), tasks()...),
+		Challenges: append(challenges(), lessonChallenges()...),
 		Questions:  questions(),
 		Severity:   severity,
 		Releases:   releases,
 		Unreleased: true,
-		Scope:      scope,
+		Scope:      describeScope,
 		Safeguards: []engine.Safeguard{{Rule: "bcsid-converges", Setup: "cap-healthy"}}, // never raising claims nothing false either
-		Build:      machine,
+		Build:      buildMachine,
 		Ending:     ending,
 		EventKinds: eventKinds,
-		Bounds:     bounds,
+		Bounds:     describeBounds,
 		Anchors:    []string{datanode.Anchors()},
 		Symptoms:   symptoms(),
 		LeavesOut: []string{
@@ -86,8 +86,8 @@ const (
 		" after every pulled block. Run on release 2.2.0, it raises the BCSID too far as well, and the datanode then serves a block that lacks a chunk."
 )
 
-// scope returns which cases a search of a setup covers.
-func scope(u engine.Setup) string {
+// describeScope returns which cases a search of a setup covers.
+func describeScope(u engine.Setup) string {
 	commands := map[string]string{"1": "one reconcile", "2": "two reconciles", "3": "three reconciles", "4": "four reconciles"}[u.Get("commands")] + " per datanode"
 	if u.Is("grain", "round") {
 		commands = "reconciles that do not overlap"
@@ -119,8 +119,8 @@ var eventKinds = []engine.EventKind{
 	{Actions: []string{"damage"}, Idle: "damage", Widest: "damage chunk 2"},
 }
 
-// machine returns the state machine of a setup.
-func machine(u engine.Setup) engine.Machine {
+// buildMachine returns the state machine of a setup.
+func buildMachine(u engine.Setup) engine.Machine {
 	m := newModel(u)
 	if m.unpatchedTwin != nil {
 		return m.lockstepMachine()
@@ -131,13 +131,13 @@ func machine(u engine.Setup) engine.Machine {
 		Properties: m.properties(),
 		Panels:     m.panels(),
 		Names:      reasonNames(),
-		Scene:      m.scene,
+		Scene:      m.drawScene,
 		Differs:    m.firstDifference,
 	})
 }
 
-// bounds returns the size of a setup in words.
-func bounds(u engine.Setup) string {
+// describeBounds returns the size of a setup in words.
+func describeBounds(u engine.Setup) string {
 	nodes := map[string]string{"off": "three", "on": "four"}[u.Get("spare")]
 	blocks := map[string]string{"standard": "two blocks of two chunks", "suite": "three blocks of two chunks"}[u.Get("layout")]
 	commands := "any number of rounds"

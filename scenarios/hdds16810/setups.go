@@ -25,10 +25,10 @@ func setups() []engine.NamedSetup {
 	}
 	mixed := []string{"d1", "d2", "d3", "d1-d2", "d1-d3", "d2-d3"}
 	for _, m := range mixed {
-		add("cap-"+m, setVersions(m, "cap"))
+		add("cap-"+m, versionSetupWords(m, "cap"))
 	}
 	for _, m := range mixed {
-		add("cap-"+m+"-b", setVersions(m, "cap")+" "+b)
+		add("cap-"+m+"-b", versionSetupWords(m, "cap")+" "+b)
 	}
 	add("never-d2", "d2=cap-never")
 	add("never-d3", "d3=cap-never")
@@ -65,7 +65,7 @@ func setups() []engine.NamedSetup {
 	return all
 }
 
-// setVersions returns the words of a setup that give some datanodes a version.
-func setVersions(nodes, version string) string {
+// versionSetupWords returns the words of a setup that give some datanodes a version.
+func versionSetupWords(nodes, version string) string {
 	return strings.ReplaceAll(nodes, "-", "="+version+" ") + "=" + version
 }

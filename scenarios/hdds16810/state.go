@@ -15,7 +15,7 @@ const maxNodes = 4
 type state struct {
 	nodes        [maxNodes]node // d1 has index 0
 	failuresLeft int8           // calls to a peer that may still fail in this run
-	scm          scm            // zero with scm=off; see [model.scmView]
+	scm          scm            // zero with scm=off; see [model.scmKnowledge]
 }
 
 // node is one datanode.
@@ -35,7 +35,7 @@ func (n *node) isReconciling() bool { return n.task.Phase != datanode.ReconcileI
 // and origins by number.
 func numberOf(i int8) int8 { return i + 1 }
 
-// scm is what SCM knows of the container. It acts on reports, which may be old.
+// scm holds SCM's knowledge of the container. SCM acts on reports, which may be old.
 type scm struct {
 	replicas       [maxNodes]reportedReplica
 	containerState datanode.ReplicaState // QUASI_CLOSED or CLOSED
@@ -50,7 +50,7 @@ type reportedReplica struct {
 	origin     int8 // the number of the datanode that first wrote the data
 }
 
-func reportOf(r *datanode.Replica) reportedReplica {
+func replicaReport(r *datanode.Replica) reportedReplica {
 	return reportedReplica{r.State, r.BCSID, r.Origin}
 }
 
@@ -101,7 +101,7 @@ func (p diskPart) contains(chunk int8) bool {
 	return int8(p) == chunk || p.isFile() && p.block() == chunk/datanode.ChunksPerBlock
 }
 
-// model is what the rules read of a setup. It does not change in a run.
+// model holds the parts of a setup that the rules read. It does not change in a run.
 type model struct {
 	setup            engine.Setup
 	layout           datanode.Layout
@@ -117,7 +117,7 @@ type model struct {
 	unpatchedTwin    *model // with lockstep=on, the same setup without the patch
 }
 
-// grain is how much of a reconciliation one event does. A round is the part with one peer.
+// A grain says how much of a reconciliation one event does. A round is the part with one peer.
 type grain int8
 
 const (

@@ -58,9 +58,9 @@ func settings() []engine.Switch {
 			{Key: "standard", Title: "2 blocks of 2 chunks", Note: "a commit for each chunk, 1 to 4"},
 			{Key: "suite", Title: "3 blocks, closed", Note: "a commit for each block, 0 to 2, as in Ozone's tests"},
 		}},
-		{Key: "d1-start", Title: "d1 at the start", Choices: append(damagedOptions(), prefixOptions("4", "0", "1", "2", "3", "b1-only")...)},
-		{Key: "d2-start", Title: "d2 at the start", Choices: prefixOptions("0", "1", "2", "3", "4", "b1-only")},
-		{Key: "d3-start", Title: "d3 at the start", Choices: prefixOptions("0", "1", "2", "3", "4", "b1-only")},
+		{Key: "d1-start", Title: "d1 at the start", Choices: append(damagedReplicaOptions(), undamagedReplicaOptions("4", "0", "1", "2", "3", "b1-only")...)},
+		{Key: "d2-start", Title: "d2 at the start", Choices: undamagedReplicaOptions("0", "1", "2", "3", "4", "b1-only")},
+		{Key: "d3-start", Title: "d3 at the start", Choices: undamagedReplicaOptions("0", "1", "2", "3", "4", "b1-only")},
 		numbers("commands", "reconcile commands for each datanode", "how often a datanode can start to reconcile with its peers", "1", "2", "3", "4"),
 		numbers("failures", "calls that may fail", "how many calls to a peer can fail in a run", "0", "1", "2"),
 		{Key: "grain", Title: "one event is", Choices: []engine.Option{
@@ -83,8 +83,9 @@ func settings() []engine.Switch {
 	}
 }
 
-// damagedOptions returns the choices of a complete replica that its scanner has marked UNHEALTHY.
-func damagedOptions() []engine.Option {
+// damagedReplicaOptions returns the choices of a complete replica that its scanner has marked
+// UNHEALTHY.
+func damagedReplicaOptions() []engine.Option {
 	return []engine.Option{
 		{Key: "corrupt-b0c1", Title: "chunk 2 is corrupt", Note: "it applied every commit, and is UNHEALTHY"},
 		{Key: "corrupt-b0c0", Title: "chunk 1 is corrupt", Note: "it applied every commit, and is UNHEALTHY"},
@@ -95,8 +96,8 @@ func damagedOptions() []engine.Option {
 	}
 }
 
-// prefixOptions returns the choices of an undamaged replica, by their keys.
-func prefixOptions(keys ...string) []engine.Option {
+// undamagedReplicaOptions returns the choices of an undamaged replica, by their keys.
+func undamagedReplicaOptions(keys ...string) []engine.Option {
 	words := map[string][2]string{
 		"0": {"empty", "it has no commit"}, "1": {"1 commit", "it has the first commit"},
 		"2": {"2 commits", "it has the first two"}, "3": {"3 commits", "it has the first three"},

@@ -22,11 +22,11 @@ func (m *model) actions() []action {
 // applyActions returns what an OM does with its committed entries.
 func (m *model) applyActions() []action {
 	return []action{
-		{Name: "conf", Key: "cf", Group: engine.GroupApply, Fair: true, Each: eachOM(),
+		{Name: "conf", Key: "cf", Group: engine.GroupApply, Fair: true, Each: argsForEachOM(),
 			Ozone: "OzoneManagerStateMachine.notifyConfigurationChanged", Unless: m.blocksApplyConf, Do: m.applyConf},
-		{Name: "apply", Key: "a", Group: engine.GroupApply, Fair: true, Each: eachOM(),
+		{Name: "apply", Key: "a", Group: engine.GroupApply, Fair: true, Each: argsForEachOM(),
 			Ozone: "OzoneManagerStateMachine.applyTransaction", Unless: m.blocksApplyWrite, Do: m.applyWrite},
-		{Name: "snapshot", Key: "sn", Group: engine.GroupLog, Fair: true, Each: eachOM(),
+		{Name: "snapshot", Key: "sn", Group: engine.GroupLog, Fair: true, Each: argsForEachOM(),
 			Ozone: "OzoneManagerStateMachine.takeSnapshot", Unless: m.blocksTakeSnapshot, Do: m.takeSnapshot},
 	}
 }
@@ -181,10 +181,10 @@ func (m *model) blocksIfLogFull(s *state, l int8) engine.Reason {
 	return engine.Reason{}
 }
 
-// needsSetting leaves an action out of the setups in which a setting is off.
-func (m *model) needsSetting(setting string) func(engine.At) string {
+// absentIfOff leaves an action out of the setups in which a setting is off.
+func (m *model) absentIfOff(setting string) func(engine.At) string {
 	return func(engine.At) string { return kit.NotOff(m.setup, setting) }
 }
 
-// eachOM returns the arguments of an action that has one event for each OM.
-func eachOM() [][]engine.Arg { return engine.Each(omArgs) }
+// argsForEachOM returns the arguments of an action that has one event for each OM.
+func argsForEachOM() [][]engine.Arg { return engine.Each(omArgs) }

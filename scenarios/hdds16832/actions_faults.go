@@ -8,13 +8,13 @@ import (
 // faultActions returns the faults, each followed by the action that ends it.
 func (m *model) faultActions() []action {
 	all := []action{
-		{Name: "cut", Key: "ct", Sign: engine.Fault, Absent: m.needsSetting("cut"), Unless: m.blocksPartition, Do: m.partition},
-		{Name: "heal", Key: "hl", Absent: m.needsSetting("cut"), Unless: m.blocksReconnect, Do: m.reconnect},
-		{Name: "crash", Key: "cx", Sign: engine.Fault, Absent: m.needsSetting("crash"), Unless: m.blocksCrash, Do: m.crash},
-		{Name: "restart", Key: "rs", Absent: m.needsSetting("crash"), Unless: m.blocksRestart, Do: m.restart},
+		{Name: "cut", Key: "ct", Sign: engine.Fault, Absent: m.absentIfOff("cut"), Unless: m.blocksPartition, Do: m.partition},
+		{Name: "heal", Key: "hl", Absent: m.absentIfOff("cut"), Unless: m.blocksReconnect, Do: m.reconnect},
+		{Name: "crash", Key: "cx", Sign: engine.Fault, Absent: m.absentIfOff("crash"), Unless: m.blocksCrash, Do: m.crash},
+		{Name: "restart", Key: "rs", Absent: m.absentIfOff("crash"), Unless: m.blocksRestart, Do: m.restart},
 	}
 	for i := range all {
-		all[i].Group, all[i].Each = engine.GroupEnvironment, eachOM()
+		all[i].Group, all[i].Each = engine.GroupEnvironment, argsForEachOM()
 	}
 	return all
 }

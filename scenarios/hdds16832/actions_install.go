@@ -11,11 +11,11 @@ func (m *model) installActions() []action {
 	return []action{
 		{Name: "notify", Key: "n", Group: engine.GroupLog, Fair: true, Each: engine.Pairs(omArgs),
 			Ozone: "SnapshotInstallationHandler.notifyStateMachineToInstallSnapshot", Unless: m.blocksNotifyInstall, Do: m.notifyInstall},
-		{Name: "install", Key: "in", Group: engine.GroupApply, Fair: true, Each: eachOM(),
+		{Name: "install", Key: "in", Group: engine.GroupApply, Fair: true, Each: argsForEachOM(),
 			Ozone: "OzoneManager.installSnapshotFromLeader", Unless: m.blocksInstallFromLeader, Do: m.installFromLeader},
-		{Name: "install-failed", Key: "if", Group: engine.GroupApply, Fair: true, Each: eachOM(),
+		{Name: "install-failed", Key: "if", Group: engine.GroupApply, Fair: true, Each: argsForEachOM(),
 			Ozone: "SnapshotInstallationHandler.notifyStateMachineToInstallSnapshot", Unless: m.blocksClearFailedInstall, Do: m.clearFailedInstall},
-		{Name: "reload", Key: "rl", Group: engine.GroupApply, Fair: true, Each: eachOM(),
+		{Name: "reload", Key: "rl", Group: engine.GroupApply, Fair: true, Each: argsForEachOM(),
 			Ozone: "ServerState.reloadStateMachine", Unless: m.blocksCompleteInstall, Do: m.completeInstall},
 	}
 }

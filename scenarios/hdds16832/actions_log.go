@@ -5,13 +5,13 @@ import "interleave/engine"
 // logActions returns the client's writes, and what Ratis does to replicate them.
 func (m *model) logActions() []action {
 	return []action{
-		{Name: "write", Key: "w", Group: engine.GroupClient, Component: "client", Each: eachOM(),
+		{Name: "write", Key: "w", Group: engine.GroupClient, Component: "client", Each: argsForEachOM(),
 			Ozone: "OzoneManagerRatisServer.submitRequest", Unless: m.blocksSubmitWrite, Do: m.submitWrite},
 		{Name: "replicate", Key: "r", Group: engine.GroupLog, Fair: true, Each: engine.Pairs(omArgs),
 			Ozone: "RaftServerImpl.appendEntriesAsync", Unless: m.blocksReplicate, Do: m.replicate},
-		{Name: "commit", Key: "c", Group: engine.GroupLog, Fair: true, Each: eachOM(),
+		{Name: "commit", Key: "c", Group: engine.GroupLog, Fair: true, Each: argsForEachOM(),
 			Ozone: "LeaderStateImpl.updateCommit", Unless: m.blocksCommit, Do: m.commit},
-		{Name: "learn", Key: "l", Group: engine.GroupLog, Fair: true, Each: eachOM(),
+		{Name: "learn", Key: "l", Group: engine.GroupLog, Fair: true, Each: argsForEachOM(),
 			Ozone: "RaftServerImpl.appendEntriesAsync", Unless: m.blocksHeartbeat, Do: m.heartbeat},
 	}
 }

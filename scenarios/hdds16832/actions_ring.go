@@ -9,16 +9,16 @@ import (
 // ringActions returns the actions that change the members of the ring, or its leader.
 func (m *model) ringActions() []action {
 	return []action{
-		{Name: "start", Key: "st", Group: engine.GroupLog, Each: eachOM(),
+		{Name: "start", Key: "st", Group: engine.GroupLog, Each: argsForEachOM(),
 			Ozone: "OzoneManager.start", Unless: m.blocksStart, Do: m.start},
-		{Name: "bootstrap", Key: "bs", Group: engine.GroupLog, Each: eachOM(),
+		{Name: "bootstrap", Key: "bs", Group: engine.GroupLog, Each: argsForEachOM(),
 			Ozone: "OzoneManager.bootstrap", Unless: m.blocksBootstrap, Do: m.bootstrap},
-		{Name: "decommission", Key: "dc", Group: engine.GroupLog, Each: eachOM(), Absent: m.needsSetting("decommission"),
+		{Name: "decommission", Key: "dc", Group: engine.GroupLog, Each: argsForEachOM(), Absent: m.absentIfOff("decommission"),
 			Ozone: "OMAdminProtocolServerSideImpl.decommission → OzoneManagerRatisServer.removeOMFromRatisRing", Unless: m.blocksDecommission, Do: m.decommission},
-		{Name: "elect", Key: "el", Group: engine.GroupLog, Sign: engine.Election, Each: eachOM(),
+		{Name: "elect", Key: "el", Group: engine.GroupLog, Sign: engine.Election, Each: argsForEachOM(),
 			Ozone: "OzoneManager.transferLeadership", Unless: m.blocksElect, Do: m.elect},
 		// Without a partition every OM that is up takes part in each election.
-		{Name: "step-down", Key: "sd", Group: engine.GroupLog, Fair: true, Each: eachOM(), Absent: m.needsSetting("cut"),
+		{Name: "step-down", Key: "sd", Group: engine.GroupLog, Fair: true, Each: argsForEachOM(), Absent: m.absentIfOff("cut"),
 			Ozone: "RaftServerImpl.appendEntriesAsync", Unless: m.blocksStepDown, Do: m.stepDown},
 	}
 }

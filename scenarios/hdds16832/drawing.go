@@ -12,8 +12,8 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// draw returns the scene of a state: the client above the three OMs.
-func (m *model) draw(s *state, c scene.Context) scene.Scene {
+// drawScene returns the scene of a state: the client above the three OMs.
+func (m *model) drawScene(s *state, c scene.Context) scene.Scene {
 	nodes := []scene.Node{m.drawClient(s, c)}
 	for x := range int8(oms) {
 		nodes = append(nodes, m.drawOM(s, x, c))
@@ -49,12 +49,12 @@ func (m *model) drawClient(s *state, c scene.Context) scene.Node {
 	for k := 1; k <= m.maxWrites(); k++ {
 		cells = append(cells, "client/write/"+strconv.Itoa(k))
 	}
-	waiting := scene.Item{Text: writeRange(acknowledged+1, sent), Cells: cells}
+	waiting := scene.Item{Text: formatWriteRange(acknowledged+1, sent), Cells: cells}
 	if sent > acknowledged {
 		waiting.Look, waiting.Flag = scene.Held, scene.Harm.If(c.IsBroken("one-failure-tolerated"))
 	}
 	places := []scene.Place{
-		scene.ValuePlace("Acknowledged", scene.Item{Text: writeRange(1, acknowledged), Cells: cells}),
+		scene.ValuePlace("Acknowledged", scene.Item{Text: formatWriteRange(1, acknowledged), Cells: cells}),
 		scene.ValuePlace("Waiting", waiting),
 	}
 	for i := range places {
@@ -63,8 +63,8 @@ func (m *model) drawClient(s *state, c scene.Context) scene.Node {
 	return scene.Node{Key: "client", Size: scene.Outside, Places: places}
 }
 
-// writeRange names the writes with the numbers first to last.
-func writeRange(first, last int) string {
+// formatWriteRange names the writes with the numbers first to last.
+func formatWriteRange(first, last int) string {
 	switch {
 	case first > last:
 		return "none"
@@ -79,11 +79,11 @@ func writeRange(first, last int) string {
 func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 	o, key := &s.oms[x], omKeys[x]
 	node := s.ring[x].DrawNode(key)
-	node.Condition = s.condition(x)
+	node.Condition = s.nodeCondition(x)
 	if o.process != up {
 		node.Role, node.Leads = "", false
 	}
-	blame := m.flagsOf(s, x, c)
+	blame := m.harmAndCauseFlags(s, x, c)
 	peers, provider := o.members.DrawPeers(&m.rules[x], func(peer int8) scene.Flag {
 		if blame.strandedByProvider && peer == s.leader() {
 			return scene.Cause
@@ -99,7 +99,7 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 	peers.Essential, provider.Essential, install.Essential = x == om1, x == om1, x == om1
 	provider.Main = blame.strandedByProvider
 	log := m.drawLog(s, x, blame)
-	log.Cover = checkpointCover(s, x, c)
+	log.Cover = lastCheckpointMark(s, x, c)
 	writes := drawWrites(s, x, log, blame.writes)
 	writes.Span, errors.Span = scene.Columns/2, scene.Columns/2
 	node.Places = []scene.Place{log, peers, provider, install, writes, errors}
@@ -114,7 +114,7 @@ func drawWrites(s *state, x int8, log scene.Place, flag scene.Flag) scene.Place 
 		last = s.ring.Match(l, x) // stale entries do not count
 	}
 	count := max(s.ring[x].Between(0, last), s.ring[s.ring.Newest()].Between(0, s.oms[x].flushed))
-	item := scene.Item{Text: writeRange(1, count), Flag: flag, Cells: slices.Clone(log.Cells)}
+	item := scene.Item{Text: formatWriteRange(1, count), Flag: flag, Cells: slices.Clone(log.Cells)}
 	for _, entry := range log.Items {
 		item.Cells = append(item.Cells, entry.Cells...)
 	}
@@ -123,7 +123,7 @@ func drawWrites(s *state, x int8, log scene.Place, flag scene.Flag) scene.Place 
 	return place
 }
 
-func (s *state) condition(x int8) scene.Condition {
+func (s *state) nodeCondition(x int8) scene.Condition {
 	switch process := s.oms[x].process; {
 	case process == down:
 		return scene.Crashed
@@ -150,8 +150,8 @@ type omFlags struct {
 	strandedByProvider bool
 }
 
-// flagsOf ties the broken rules to the parts of an OM.
-func (m *model) flagsOf(s *state, x int8, c scene.Context) omFlags {
+// harmAndCauseFlags ties the broken rules to the parts of an OM.
+func (m *model) harmAndCauseFlags(s *state, x int8, c scene.Context) omFlags {
 	o, l := &s.oms[x], s.leader()
 	b := omFlags{install: scene.Harm.If(o.install.Status == ha.Failed && c.IsBroken("no-unhandled-error"))}
 	if l < 0 || o.process != up {
@@ -206,9 +206,9 @@ func (m *model) drawLog(s *state, x int8, b omFlags) scene.Place {
 	return log
 }
 
-// checkpointCover returns the last checkpoint that an OM has downloaded. The state forgets it when
-// the install is complete, and then has only purged entries.
-func checkpointCover(s *state, x int8, c scene.Context) scene.Mark {
+// lastCheckpointMark returns the last checkpoint that an OM has downloaded. The state forgets it
+// when the install is complete, and then has only purged entries.
+func lastCheckpointMark(s *state, x int8, c scene.Context) scene.Mark {
 	const roomForSource = 5 // slots
 	install := s.oms[x].install
 	for step := c.Step - 1; install.Status != ha.Downloaded; step-- {

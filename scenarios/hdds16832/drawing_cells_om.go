@@ -36,8 +36,8 @@ func (m *model) omPanel(s *state, x int8, t engine.Tallies) engine.Panel {
 	return p
 }
 
-// appliedIndexValue is the index of an entry that an OM has applied. A checkpoint may be
-// ahead of the OM's own log; the newest log has what it has.
+// appliedIndexValue returns the cell value for the index of an entry that an OM has applied. A
+// checkpoint may be ahead of the OM's own log, so it looks the entry up in the newest log.
 func (m *model) appliedIndexValue(s *state, entry int8) string {
 	return strconv.Itoa(m.logIndex(&s.ring[s.ring.Newest()], entry))
 }

@@ -5,8 +5,8 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// tasks are the challenges with which the lesson ends.
-func tasks() []engine.Challenge {
+// lessonChallenges returns the challenges with which the lesson ends.
+func lessonChallenges() []engine.Challenge {
 	bug := engine.Challenge{
 		Goal:     "Make a write hang: om1 fails to catch up, and om3 is down.",
 		Allows:   "om1 is partitioned and has missed five writes. Its snapshot provider lacks the leader, om2. If om2 takes a snapshot, it purges its log.",

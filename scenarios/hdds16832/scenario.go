@@ -55,13 +55,13 @@ func Scenario() *engine.Scenario {
 		Settings:   settings(),
 		Setups:     setups(),
 		Presets:    presets(),
-		Challenges: append(challenges(), tasks()...),
+		Challenges: append(challenges(), lessonChallenges()...),
 		Questions:  questions(),
 		Severity:   severity,
 		Releases:   releases,
 		Scope:      describeScope,
 		FixRule:    "catch-up", // a null check alone keeps the rule of the report's run
-		Build:      machine,
+		Build:      buildMachine,
 		Ending:     ending,
 		EventKinds: eventKinds,
 		Bounds:     describeBounds,
@@ -71,7 +71,7 @@ func Scenario() *engine.Scenario {
 	})
 }
 
-// leftOut is what Ozone has and the model does not.
+// leftOut lists the parts of Ozone that the model does not have.
 var leftOut = []string{
 	"Changes of members in two steps. Here one entry stands for both, and needs a majority of the old and of the new members.",
 	"The time between applying a write and flushing it. A configuration entry is only flushed with the next write or Ratis snapshot.",
@@ -142,18 +142,18 @@ var eventKinds = []engine.EventKind{
 	{Actions: []string{"write"}, Idle: "write", Widest: "write w3 to om2"},
 }
 
-// machine returns the scenario's machine for a setup.
-func machine(u engine.Setup) engine.Machine {
+// buildMachine returns the scenario's machine for a setup.
+func buildMachine(u engine.Setup) engine.Machine {
 	m := newModel(u)
 	return engine.Compile(engine.Model[state]{
 		Init:       m.initialState(),
 		Actions:    m.withWording(m.actions()),
 		Properties: m.properties(),
 		Panels:     m.panels(),
-		Filter:     engine.Filter[state]{Facts: m.facts, Needs: needsFacts},
-		Parameters: m.parameters(),
+		Filter:     engine.Filter[state]{Facts: m.filterFacts, Needs: factsNeededByEvent},
+		Parameters: m.searchParameters(),
 		Names:      reasonNames(),
-		Scene:      m.draw,
+		Scene:      m.drawScene,
 		Differs:    m.compareOMs,
 	})
 }

@@ -31,8 +31,8 @@ const (
 	factsPerOM = 21
 )
 
-// needsFacts returns the facts without which an event's guard says no.
-func needsFacts(action string, at engine.At) engine.Facts {
+// factsNeededByEvent returns the facts without which an event's guard says no.
+func factsNeededByEvent(action string, at engine.At) engine.Facts {
 	of := func(x int8, f engine.Facts) engine.Facts { return f << (x * factsPerOM) }
 	switch action {
 	case "replicate":
@@ -50,8 +50,8 @@ var factOfAction = map[string]engine.Facts{
 	"step-down": isUp, "cut": isUp, "crash": mayCrash, "restart": hasCrashed,
 }
 
-// facts returns the facts about all OMs.
-func (m *model) facts(s *state) (all engine.Facts) {
+// filterFacts returns the facts about all OMs.
+func (m *model) filterFacts(s *state) (all engine.Facts) {
 	leader, crashes := s.leader(), m.allowsPartitions || s.firstDown() < 0
 	for i := range s.oms {
 		x, o, n := int8(i), &s.oms[i], &s.ring[i]
@@ -109,9 +109,10 @@ func factsIf(condition bool, f engine.Facts) engine.Facts {
 	return 0
 }
 
-// parameters returns all that guards, effects and rules read beside the state. Two pairs of
-// versions compute the same function in different ways, as TestEquivalentVersions shows for every input.
-func (m *model) parameters() model {
+// searchParameters returns all that guards, effects and rules read beside the state. Two pairs of
+// versions compute the same function in different ways, as TestEquivalentVersions shows for every
+// input.
+func (m *model) searchParameters() model {
 	p := *m
 	p.setup = engine.Setup{}
 	for i := range p.rules {

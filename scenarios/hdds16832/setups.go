@@ -6,22 +6,22 @@ import "interleave/engine"
 func setups() []engine.NamedSetup {
 	all := []engine.NamedSetup{
 		{Name: "shipped", Set: ""},
-		{Name: "patched", Set: onAllOMs("add-always")},
+		{Name: "patched", Set: setupWithVersionOnAllOMs("add-always")},
 	}
 	add := func(name, set string) { all = append(all, engine.NamedSetup{Name: name, Set: set}) }
 	for _, v := range []string{"add-always", "put-first", "null-check", "catch-all"} {
-		add(v, onAllOMs(v))
+		add(v, setupWithVersionOnAllOMs(v))
 	}
 	for _, v := range []string{"shipped", "add-always", "put-first", "null-check", "catch-all"} {
-		add(v+"-crash", onAllOMs(v)+" crash=on")
+		add(v+"-crash", setupWithVersionOnAllOMs(v)+" crash=on")
 	}
 	for _, v := range []string{"shipped", "add-always"} {
-		add(v+"-peers", onAllOMs(v)+" peers=config")
+		add(v+"-peers", setupWithVersionOnAllOMs(v)+" peers=config")
 	}
 	add("shipped-min-commit", "purge=min-commit")
 	add("shipped-master", "ratis=master")
-	add("add-always-master", onAllOMs("add-always")+" ratis=master")
-	add("add-always-crash-master", onAllOMs("add-always")+" crash=on ratis=master")
+	add("add-always-master", setupWithVersionOnAllOMs("add-always")+" ratis=master")
+	add("add-always-crash-master", setupWithVersionOnAllOMs("add-always")+" crash=on ratis=master")
 	add("shipped-min-commit-master", "purge=min-commit ratis=master")
 	add("shipped-rebootstrap", "decommission=on")
 	add("patched-a", "a=add-always")
@@ -29,5 +29,7 @@ func setups() []engine.NamedSetup {
 	return all
 }
 
-// onAllOMs gives all three OMs one version.
-func onAllOMs(version string) string { return "a=" + version + " b=" + version + " c=" + version }
+// setupWithVersionOnAllOMs returns the words of a setup in which all three OMs run one version.
+func setupWithVersionOnAllOMs(version string) string {
+	return "a=" + version + " b=" + version + " c=" + version
+}

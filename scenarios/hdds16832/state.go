@@ -45,7 +45,7 @@ const (
 	down
 )
 
-// model is what the rules read of a setup. It does not change during a run.
+// model holds the parts of a setup that the rules read. It does not change during a run.
 type model struct {
 	setup engine.Setup  // says which events exist; guards and effects read the fields below
 	rules [oms]ha.Rules // the number and the version of each OM

@@ -43,11 +43,11 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 	done := e.Find(installDone)
 	reached := map[string]int{} // the index behind the last checkpoint of each OM; "" stands for any OM
 	for _, s := range done {
-		reached[s.Component], reached[""] = max(reached[s.Component], indexOf(s)+1), max(reached[""], indexOf(s)+1)
+		reached[s.Component], reached[""] = max(reached[s.Component], logIndexOfLine(s)+1), max(reached[""], logIndexOfLine(s)+1)
 	}
 	for _, s := range append(e.Find(installAsked), e.Find(leaderAsks)...) {
 		// Ratis notifies each new OM at index 0. It installs nothing then.
-		if s.Name == leaderAsks && indexOf(s) > reached[""] || s.Name == installAsked && indexOf(s) > reached[s.Component] {
+		if s.Name == leaderAsks && logIndexOfLine(s) > reached[""] || s.Name == installAsked && logIndexOfLine(s) > reached[s.Component] {
 			return symptom.Diagnosis{
 				Answer: symptom.Maybe, Lines: []symptom.Seen{s}, Advice: advice,
 				Reason: fmt.Sprintf("%s told an OM to install a checkpoint, and no line shows that the install finished.", s.Values["om"]),
@@ -108,8 +108,8 @@ func findFailure(e symptom.Evidence) (symptom.Diagnosis, bool) {
 	return symptom.Diagnosis{}, false
 }
 
-// indexOf returns the log index of a line, or 0.
-func indexOf(s symptom.Seen) int {
+// logIndexOfLine returns the log index of a line, or 0.
+func logIndexOfLine(s symptom.Seen) int {
 	index, _ := strconv.Atoi(s.Values["index"]) // the forms allow only digits
 	return index
 }

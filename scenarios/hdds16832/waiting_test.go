@@ -21,7 +21,7 @@ func TestLargeOnlyWaitingStopsCommits(t *testing.T) {
 			return m.twoOfThreeCommit(s)
 		}
 		machine := engine.Compile(engine.Model[state]{
-			Init: m.initialState(), Actions: m.withWording(m.actions()), Names: reasonNames(), Panels: m.panels(), Filter: engine.Filter[state]{Facts: m.facts, Needs: needsFacts},
+			Init: m.initialState(), Actions: m.withWording(m.actions()), Names: reasonNames(), Panels: m.panels(), Filter: engine.Filter[state]{Facts: m.filterFacts, Needs: factsNeededByEvent},
 			Properties: []engine.Property[state]{engine.AlwaysEventually("commits", "Two of three OMs commit, unless one waits", hangsOtherwise)},
 		})
 		if a, _ := explore.Search(t.Context(), machine, explore.Options{}).Answer("commits"); a.Verdict != want {

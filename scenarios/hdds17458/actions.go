@@ -26,7 +26,7 @@ func (m *model) applyActions() []action {
 		m.forEachOM(action{Name: "apply", Key: "a", Group: engine.GroupApply, Fair: true,
 			Ozone:  "OzoneManagerStateMachine.applyTransaction",
 			Unless: m.blocksApply, Do: m.apply}),
-		m.omAction(action{Name: "resume", Key: "r", Group: engine.GroupApply, Fair: true,
+		m.newSingleOMAction(action{Name: "resume", Key: "r", Group: engine.GroupApply, Fair: true,
 			Ozone: "OMBucketDeleteRequest.bucketContainsSnapshot"},
 			(*om.OM).BlocksResume, (*om.OM).Resume),
 	}
@@ -59,16 +59,16 @@ func (m *model) submitPurgeIfFlushed(s *state) {
 // likes, and none of it is in the log.
 func (m *model) flushActions() []action {
 	return []action{
-		m.omAction(action{Name: "swap", Key: "s", Group: engine.GroupFlush, Fair: true,
+		m.newSingleOMAction(action{Name: "swap", Key: "s", Group: engine.GroupFlush, Fair: true,
 			Ozone: "OzoneManagerDoubleBuffer.swapCurrentAndReadyBuffer"},
 			(*om.OM).BlocksSwap, withoutRecorder((*om.OM).Swap)),
-		m.omAction(action{Name: "flush", Key: "f", Group: engine.GroupFlush, Fair: true,
+		m.newSingleOMAction(action{Name: "flush", Key: "f", Group: engine.GroupFlush, Fair: true,
 			Ozone: "OzoneManagerDoubleBuffer.flushBatch"},
 			(*om.OM).BlocksFlush, (*om.OM).Flush),
-		m.omAction(action{Name: "evict", Key: "e", Group: engine.GroupFlush, Fair: true,
+		m.newSingleOMAction(action{Name: "evict", Key: "e", Group: engine.GroupFlush, Fair: true,
 			Ozone: "PartialTableCache.evictCache"},
 			(*om.OM).BlocksEvict, (*om.OM).Evict),
-		m.omAction(action{Name: "idle", Key: "i", Group: engine.GroupFlush, Fair: true,
+		m.newSingleOMAction(action{Name: "idle", Key: "i", Group: engine.GroupFlush, Fair: true,
 			Ozone: "OzoneManagerDoubleBuffer.flushTransactions"},
 			(*om.OM).BlocksIdle, withoutRecorder((*om.OM).Idle)),
 	}
@@ -77,10 +77,10 @@ func (m *model) flushActions() []action {
 // pauseActions returns the test hook of the report's reproduction. Nobody has to end a pause.
 func (m *model) pauseActions() []action {
 	return []action{
-		m.omAction(action{Name: "pause", Key: "p", Group: engine.GroupEnvironment, Sign: engine.Fault,
+		m.newSingleOMAction(action{Name: "pause", Key: "p", Group: engine.GroupEnvironment, Sign: engine.Fault,
 			Ozone: "OzoneManagerDoubleBuffer.pause", Absent: m.absentIfOff("pause")},
 			(*om.OM).BlocksPause, withoutRecorder((*om.OM).Pause)),
-		m.omAction(action{Name: "unpause", Key: "u", Group: engine.GroupEnvironment,
+		m.newSingleOMAction(action{Name: "unpause", Key: "u", Group: engine.GroupEnvironment,
 			Ozone: "OzoneManagerDoubleBuffer.unpause", Absent: m.absentIfOff("pause")},
 			(*om.OM).BlocksUnpause, withoutRecorder((*om.OM).Unpause)),
 	}
@@ -90,11 +90,11 @@ func (m *model) pauseActions() []action {
 func (m *model) snapshotReaderActions() []action {
 	const snapshot = 0 // s1, the one that is purged
 	return []action{
-		m.omAction(action{Name: "open-reader", Key: "or", Group: engine.GroupEnvironment,
+		m.newSingleOMAction(action{Name: "open-reader", Key: "or", Group: engine.GroupEnvironment,
 			Ozone: "OmSnapshotManager.getActiveSnapshot", Absent: m.absentIfOff("reader")},
 			func(o *om.OM, r *om.Rules) engine.Reason { return o.BlocksOpen(r, snapshot) },
 			withoutRecorder(func(o *om.OM) { o.Open(snapshot) })),
-		m.omAction(action{Name: "close-reader", Key: "cr", Group: engine.GroupEnvironment, Fair: true,
+		m.newSingleOMAction(action{Name: "close-reader", Key: "cr", Group: engine.GroupEnvironment, Fair: true,
 			Ozone: "ReferenceCounted.decrementRefCount", Absent: m.absentIfOff("reader")},
 			(*om.OM).BlocksClose, withoutRecorder((*om.OM).Close)),
 	}
@@ -102,9 +102,9 @@ func (m *model) snapshotReaderActions() []action {
 
 func (m *model) crashActions() []action {
 	return []action{
-		m.omAction(action{Name: "crash", Key: "cx", Group: engine.GroupEnvironment, Sign: engine.Fault, Absent: m.absentIfOff("crash")},
+		m.newSingleOMAction(action{Name: "crash", Key: "cx", Group: engine.GroupEnvironment, Sign: engine.Fault, Absent: m.absentIfOff("crash")},
 			(*om.OM).BlocksCrash, withoutRecorder((*om.OM).Crash)),
-		m.omAction(action{Name: "restart", Key: "rs", Group: engine.GroupEnvironment, Absent: m.absentIfOff("crash")},
+		m.newSingleOMAction(action{Name: "restart", Key: "rs", Group: engine.GroupEnvironment, Absent: m.absentIfOff("crash")},
 			(*om.OM).BlocksRestart, withoutRecorder((*om.OM).Restart)),
 	}
 }
@@ -172,9 +172,9 @@ func (m *model) blocksUnlessUp(s *state, k int8) engine.Reason {
 	return s.oms[k].BlocksCrash(&m.rules[k])
 }
 
-// omAction completes the action a with a guard and an effect that concern only one OM. After the
-// effect, the leader submits the purge if it now may.
-func (m *model) omAction(a action, blocks func(*om.OM, *om.Rules) engine.Reason, do func(*om.OM, *om.Rules, *engine.Recorder)) action {
+// newSingleOMAction completes the action a with a guard and an effect that concern only one OM.
+// After the effect, the leader submits the purge if it now may.
+func (m *model) newSingleOMAction(a action, blocks func(*om.OM, *om.Rules) engine.Reason, do func(*om.OM, *om.Rules, *engine.Recorder)) action {
 	a.Unless = func(s *state, at engine.At) engine.Reason { return blocks(&s.oms[at[0]], &m.rules[at[0]]) }
 	a.Do = func(s *state, at engine.At, r *engine.Recorder) {
 		do(&s.oms[at[0]], &m.rules[at[0]], r)

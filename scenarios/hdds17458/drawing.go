@@ -184,7 +184,7 @@ func (m *model) markViolation(node scene.Node, s *state, k int, c scene.Context)
 	if c.IsBroken("agreement", "log-function", "no-false-delete") {
 		m.markWrongResponses(mark, o, r)
 	}
-	if c.IsBroken("state-agreement") && m.keepsBucket(s, k) {
+	if c.IsBroken("state-agreement") && m.keepsBucketOthersDeleted(s, k) {
 		// The harm has reached the disk, and the refusal is what has led to it.
 		mark(scene.Harm, "bucket/b")
 		for _, i := range m.deletes {
@@ -227,9 +227,9 @@ func (m *model) markWrongResponses(mark flagFunc, o *om.OM, r *om.Rules) {
 	}
 }
 
-// keepsBucket reports whether OM k has bucket b in RocksDB, while another OM that has flushed the
-// same entries does not.
-func (m *model) keepsBucket(s *state, k int) bool {
+// keepsBucketOthersDeleted reports whether OM k has bucket b in RocksDB, while another OM that has
+// flushed the same entries does not.
+func (m *model) keepsBucketOthersDeleted(s *state, k int) bool {
 	o := &s.oms[k]
 	return o.Bucket.DB[om.BucketB] != om.None && slices.ContainsFunc(s.oms[:m.omCount], func(other om.OM) bool {
 		return other.Flushed == o.Flushed && other.Bucket.DB[om.BucketB] == om.None

@@ -5,8 +5,8 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// tasks are the challenges with which the lesson ends.
-func tasks() []engine.Challenge {
+// lessonChallenges returns the challenges with which the lesson ends.
+func lessonChallenges() []engine.Challenge {
 	bug := engine.Challenge{
 		Goal:     "Make one OM delete the bucket, and the other one refuse.",
 		Allows:   "om1 has applied and flushed three entries. Each OM applies, flushes and evicts at its own pace.",

@@ -53,7 +53,7 @@ func Scenario() *engine.Scenario {
 		Settings:   scenarioSettings(),
 		Setups:     setups(),
 		Presets:    presets(),
-		Challenges: append(challenges(), tasks()...),
+		Challenges: append(challenges(), lessonChallenges()...),
 		Questions:  questions(),
 		Severity:   severity,
 		Releases:   releases,

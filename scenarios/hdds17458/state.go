@@ -60,7 +60,7 @@ func newModel(setup engine.Setup) *model {
 	m.buckets = initialBuckets(setup)
 	m.gate = newSnapshotPurgeGate(setup, m.log)
 	for i := range m.rules {
-		m.rules[i] = om.Rules{Number: int8(i + 1), Log: m.log, Split: batchSplitting(setup), Version: omVersion(setup, fmt.Sprintf("om%d", i+1))}
+		m.rules[i] = om.Rules{Number: int8(i + 1), Log: m.log, Split: batchSplitRule(setup), Version: omVersion(setup, fmt.Sprintf("om%d", i+1))}
 	}
 	m.expected = make([]om.Answer, len(m.log)+1)
 	for i := int8(1); int(i) <= len(m.log); i++ {
@@ -149,7 +149,7 @@ func newSnapshotPurgeGate(setup engine.Setup, log om.Log) purgeGate {
 	return g
 }
 
-func batchSplitting(setup engine.Setup) om.Split {
+func batchSplitRule(setup engine.Setup) om.Split {
 	return map[string]om.Split{"both": om.SplitBoth, "create": om.SplitCreate, "none": om.SplitNone}[setup.Get("split")]
 }
 

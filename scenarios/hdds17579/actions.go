@@ -35,17 +35,17 @@ func (m *model) leaderStatus(s *state, x int8) om.Status {
 // applyActions returns the steps of a committed entry through one OM.
 func (m *model) applyActions() []action {
 	return forEachOM(
-		action{Name: "hand", Key: "h", Group: engine.GroupApply, Fair: true, Absent: m.needsApplyQueue,
+		action{Name: "hand", Key: "h", Group: engine.GroupApply, Fair: true, Absent: m.absentUnlessApplying,
 			Ozone: "OzoneManagerStateMachine.applyTransaction", Unless: m.blocksQueueWrite, Do: m.queueWrite},
-		action{Name: "conf", Key: "cf", Group: engine.GroupApply, Fair: true, Absent: m.needsApplyQueue,
+		action{Name: "conf", Key: "cf", Group: engine.GroupApply, Fair: true, Absent: m.absentUnlessApplying,
 			Ozone: "RaftServerImpl.applyLogToStateMachine", Unless: m.blocksReachStartupEntry, Do: m.reachStartupEntry},
-		action{Name: "conf-end", Key: "ce", Group: engine.GroupApply, Fair: true, Absent: m.needsWaitingCallback,
+		action{Name: "conf-end", Key: "ce", Group: engine.GroupApply, Fair: true, Absent: m.absentUnlessCallbackWaits,
 			Ozone: "OzoneManagerStateMachine.notifyLeaderReady", Unless: m.blocksReturnFromCallback, Do: m.returnFromCallback},
-		action{Name: "apply", Key: "a", Group: engine.GroupApply, Fair: true, Absent: m.needsApplyQueue,
+		action{Name: "apply", Key: "a", Group: engine.GroupApply, Fair: true, Absent: m.absentUnlessApplying,
 			Ozone: "OzoneManagerStateMachine.runCommand", Unless: m.blocksApplyWrite, Do: m.applyWrite},
-		action{Name: "swap", Key: "s", Group: engine.GroupFlush, Fair: true, Absent: m.needsDoubleBuffer,
+		action{Name: "swap", Key: "s", Group: engine.GroupFlush, Fair: true, Absent: m.absentUnlessFlushesAreEvents,
 			Ozone: "OzoneManagerDoubleBuffer.swapCurrentAndReadyBuffer", Unless: m.blocksSwapBuffers, Do: m.swapBuffers},
-		action{Name: "flush", Key: "f", Group: engine.GroupFlush, Fair: true, Absent: m.needsDoubleBuffer,
+		action{Name: "flush", Key: "f", Group: engine.GroupFlush, Fair: true, Absent: m.absentUnlessFlushesAreEvents,
 			Ozone: "OzoneManagerDoubleBuffer.flushBatch", Unless: m.blocksFlushBatch, Do: m.flushBatch},
 	)
 }

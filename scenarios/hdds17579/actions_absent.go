@@ -11,16 +11,16 @@ import (
 
 // Each function here returns why a setup does not have an event at all, or "" if it has.
 
-func (m *model) needsMember(x int8) string {
+func (m *model) absentUnlessMember(x int8) string {
 	if m.members.Has(x) {
 		return ""
 	}
 	return "this run has only one OM"
 }
 
-// needsPossibleLeader leaves out om3, which only votes and follows.
-func (m *model) needsPossibleLeader(at engine.At) string {
-	if why := m.needsMember(at[0]); why != "" {
+// absentUnlessMayLead leaves out om3, which only votes and follows.
+func (m *model) absentUnlessMayLead(at engine.At) string {
+	if why := m.absentUnlessMember(at[0]); why != "" {
 		return why
 	}
 	if at[0] == om3 {
@@ -29,14 +29,14 @@ func (m *model) needsPossibleLeader(at engine.At) string {
 	return ""
 }
 
-func (m *model) needsLeaderAndPeer(at engine.At) string {
-	return cmp.Or(m.needsPossibleLeader(at), m.needsMember(at[1]))
+func (m *model) absentUnlessLeaderAndPeer(at engine.At) string {
+	return cmp.Or(m.absentUnlessMayLead(at), m.absentUnlessMember(at[1]))
 }
 
-func (m *model) needsElection(at engine.At) string {
+func (m *model) absentUnlessElectable(at engine.At) string {
 	switch {
-	case m.needsPossibleLeader(at) != "":
-		return m.needsPossibleLeader(at)
+	case m.absentUnlessMayLead(at) != "":
+		return m.absentUnlessMayLead(at)
 	case namedVoter(at) != noOM && m.members.Len() == 1:
 		return "a single OM needs no vote"
 	case at[0] == om1 && m.members.Len() > 1 && m.maxTerms == 2 && m.setup.Is("crash", "off"):
@@ -45,19 +45,20 @@ func (m *model) needsElection(at engine.At) string {
 	return ""
 }
 
-// needsUnreachableLeader requires a fault that can keep the new leader from the old one.
-func (m *model) needsUnreachableLeader(at engine.At) string {
+// absentUnlessLeaderMayBeCutOff leaves an event out unless a fault can keep the new leader from the
+// old one.
+func (m *model) absentUnlessLeaderMayBeCutOff(at engine.At) string {
 	switch {
 	case m.members.Len() == 1:
 		return "a single OM has nobody to hear from"
 	case m.setup.Is("cut", "off") && m.setup.Is("crash", "off"):
 		return "an old leader always hears from the new one here. It needs a partition or a crash"
 	}
-	return m.needsPossibleLeader(at)
+	return m.absentUnlessMayLead(at)
 }
 
-func (m *model) needsApplyQueue(at engine.At) string {
-	if why := m.needsMember(at[0]); why != "" {
+func (m *model) absentUnlessApplying(at engine.At) string {
+	if why := m.absentUnlessMember(at[0]); why != "" {
 		return why
 	}
 	if !m.applying.Has(at[0]) {
@@ -66,16 +67,16 @@ func (m *model) needsApplyQueue(at engine.At) string {
 	return ""
 }
 
-func (m *model) needsApplyingFollower(at engine.At) string {
+func (m *model) absentUnlessApplyingFollower(at engine.At) string {
 	if m.members.Len() == 1 {
 		return "a single OM has nobody to hear from"
 	}
-	return m.needsApplyQueue(at)
+	return m.absentUnlessApplying(at)
 }
 
-// needsDoubleBuffer requires an OM whose flushes are events of their own.
-func (m *model) needsDoubleBuffer(at engine.At) string {
-	if why := m.needsApplyQueue(at); why != "" {
+// absentUnlessFlushesAreEvents leaves an event out unless the OM's flushes are events of their own.
+func (m *model) absentUnlessFlushesAreEvents(at engine.At) string {
+	if why := m.absentUnlessApplying(at); why != "" {
 		return why
 	}
 	if m.flushingAtOnce.Has(at[0]) {
@@ -84,8 +85,8 @@ func (m *model) needsDoubleBuffer(at engine.At) string {
 	return ""
 }
 
-func (m *model) needsWaitingCallback(at engine.At) string {
-	if why := m.needsPossibleLeader(at); why != "" {
+func (m *model) absentUnlessCallbackWaits(at engine.At) string {
+	if why := m.absentUnlessMayLead(at); why != "" {
 		return why
 	}
 	if !m.versions[at[0]].CallbackWaits {
@@ -98,24 +99,25 @@ func (m *model) needsReadMode(at engine.At) string {
 	if !m.readModes[at[1]] {
 		return fmt.Sprintf("clients do not read this way with reads=%s", m.setup.Get("reads"))
 	}
-	return m.needsApplyQueue(at)
+	return m.absentUnlessApplying(at)
 }
 
-// needsReadIndex requires reads that go through Ratis, and so the read option LINEARIZABLE.
-func (m *model) needsReadIndex(at engine.At) string {
+// absentUnlessReadIndexIsUsed leaves an event out unless reads go through Ratis, which takes the
+// read option LINEARIZABLE.
+func (m *model) absentUnlessReadIndexIsUsed(at engine.At) string {
 	switch {
 	case !m.readOptions.Linearizable:
 		return "no read goes through Ratis with option=default"
 	case !m.readModes[om.NoHint] && !m.readModes[om.LeaderOnly] && !m.readModes[om.AllowFollower]:
 		return fmt.Sprintf("no read goes through Ratis with reads=%s", m.setup.Get("reads"))
 	}
-	return m.needsApplyQueue(at)
+	return m.absentUnlessApplying(at)
 }
 
-// needsTimeout requires that a read can wait for ever: because of a fault, or for a signal. Otherwise a
-// timeout leads to no state that a run without the read lacks.
-func (m *model) needsTimeout(at engine.At) string {
-	if why := m.needsReadIndex(at); why != "" {
+// absentUnlessReadCanHang leaves a timeout out unless a read can wait for ever: because of a fault,
+// or for a signal. Otherwise a timeout leads to no state that a run without the read lacks.
+func (m *model) absentUnlessReadCanHang(at engine.At) string {
+	if why := m.absentUnlessReadIndexIsUsed(at); why != "" {
 		return why
 	}
 	if m.faultless && !m.waitsForSignal[at[0]] {
@@ -124,25 +126,26 @@ func (m *model) needsTimeout(at engine.At) string {
 	return ""
 }
 
-func (m *model) needsService(at engine.At) string {
+func (m *model) absentUnlessServiceRuns(at engine.At) string {
 	if m.service == noService {
 		return "there is no service with service=off"
 	}
-	return m.needsPossibleLeader(at)
+	return m.absentUnlessMayLead(at)
 }
 
-// needsFault requires that a setting is on, and that the OM has the part which the fault hits.
-func (m *model) needsFault(setting string) func(engine.At) string {
+// absentUnlessFaultIsOn returns a function that leaves an event out unless a setting is on, and the
+// OM has the part which the fault hits.
+func (m *model) absentUnlessFaultIsOn(setting string) func(engine.At) string {
 	return func(at engine.At) string {
 		if why := kit.NotOff(m.setup, setting); why != "" {
 			return why
 		}
 		switch setting {
 		case "stall":
-			return m.needsApplyQueue(at)
+			return m.absentUnlessApplying(at)
 		case "pause":
-			return m.needsDoubleBuffer(at)
+			return m.absentUnlessFlushesAreEvents(at)
 		}
-		return m.needsMember(at[0])
+		return m.absentUnlessMember(at[0])
 	}
 }

@@ -9,14 +9,14 @@ import (
 func (m *model) faultActions() []action {
 	eachOM, eachBucket := engine.Each(omArgs), eachOMWith(bucketArgs)
 	all := []action{
-		{Name: "stall", Key: "st", Sign: engine.Fault, Each: eachBucket, Absent: m.needsFault("stall"), Unless: m.blocksLockBucket, Do: m.lockBucket},
-		{Name: "release", Key: "rl", Fair: true, Each: eachBucket, Absent: m.needsFault("stall"), Unless: m.blocksUnlockBucket, Do: m.unlockBucket},
-		{Name: "pause", Key: "p", Sign: engine.Fault, Each: eachOM, Absent: m.needsFault("pause"), Unless: m.blocksPauseFlush, Do: m.pauseFlush},
-		{Name: "unpause", Key: "u", Each: eachOM, Absent: m.needsFault("pause"), Unless: m.blocksResumeFlush, Do: m.resumeFlush},
-		{Name: "cut", Key: "ct", Sign: engine.Fault, Each: eachOM, Absent: m.needsFault("cut"), Unless: m.blocksPartition, Do: m.partition},
-		{Name: "heal", Key: "hl", Each: eachOM, Absent: m.needsFault("cut"), Unless: m.blocksReconnect, Do: m.reconnect},
-		{Name: "crash", Key: "cx", Sign: engine.Fault, Each: eachOM, Absent: m.needsFault("crash"), Unless: m.blocksCrash, Do: m.crash},
-		{Name: "restart", Key: "rs", Each: eachOM, Absent: m.needsFault("crash"), Unless: m.blocksRestart, Do: m.restart},
+		{Name: "stall", Key: "st", Sign: engine.Fault, Each: eachBucket, Absent: m.absentUnlessFaultIsOn("stall"), Unless: m.blocksLockBucket, Do: m.lockBucket},
+		{Name: "release", Key: "rl", Fair: true, Each: eachBucket, Absent: m.absentUnlessFaultIsOn("stall"), Unless: m.blocksUnlockBucket, Do: m.unlockBucket},
+		{Name: "pause", Key: "p", Sign: engine.Fault, Each: eachOM, Absent: m.absentUnlessFaultIsOn("pause"), Unless: m.blocksPauseFlush, Do: m.pauseFlush},
+		{Name: "unpause", Key: "u", Each: eachOM, Absent: m.absentUnlessFaultIsOn("pause"), Unless: m.blocksResumeFlush, Do: m.resumeFlush},
+		{Name: "cut", Key: "ct", Sign: engine.Fault, Each: eachOM, Absent: m.absentUnlessFaultIsOn("cut"), Unless: m.blocksPartition, Do: m.partition},
+		{Name: "heal", Key: "hl", Each: eachOM, Absent: m.absentUnlessFaultIsOn("cut"), Unless: m.blocksReconnect, Do: m.reconnect},
+		{Name: "crash", Key: "cx", Sign: engine.Fault, Each: eachOM, Absent: m.absentUnlessFaultIsOn("crash"), Unless: m.blocksCrash, Do: m.crash},
+		{Name: "restart", Key: "rs", Each: eachOM, Absent: m.absentUnlessFaultIsOn("crash"), Unless: m.blocksRestart, Do: m.restart},
 	}
 	for i := range all {
 		all[i].Group = engine.GroupEnvironment
@@ -130,7 +130,7 @@ func (m *model) crash(s *state, at engine.At, _ *engine.Recorder) {
 	if r := &s.client.read; r.om == x && r.isOpen() {
 		s.client.read = read{phase: rejected, mode: r.mode, om: x, rejection: readFailed}
 	}
-	if s.service.om == someOM(x) {
+	if s.service.om == newOptionalOM(x) {
 		s.service.done = true
 	}
 	m.resumeStartupWait(s)

@@ -10,19 +10,19 @@ import (
 func (m *model) logActions() []action {
 	eachOM := engine.Each(omArgs)
 	return []action{
-		{Name: "write", Key: "w", Group: engine.GroupClient, Component: "client", Each: eachOM, Absent: m.needsPossibleLeader,
+		{Name: "write", Key: "w", Group: engine.GroupClient, Component: "client", Each: eachOM, Absent: m.absentUnlessMayLead,
 			Ozone: "OzoneManagerRatisServer.submitRequest", Unless: m.blocksSubmitWrite, Do: m.submitWrite},
-		{Name: "replicate", Key: "r", Group: engine.GroupLog, Fair: true, Each: engine.Pairs(omArgs), Absent: m.needsLeaderAndPeer,
+		{Name: "replicate", Key: "r", Group: engine.GroupLog, Fair: true, Each: engine.Pairs(omArgs), Absent: m.absentUnlessLeaderAndPeer,
 			Ozone: "RaftServerImpl.appendEntriesAsync", Unless: m.blocksReplicate, Do: m.replicate},
-		{Name: "commit", Key: "c", Group: engine.GroupLog, Fair: true, Each: eachOM, Absent: m.needsPossibleLeader,
+		{Name: "commit", Key: "c", Group: engine.GroupLog, Fair: true, Each: eachOM, Absent: m.absentUnlessMayLead,
 			Ozone: "LeaderStateImpl.updateCommit", Unless: m.blocksCommit, Do: m.commit},
-		{Name: "learn", Key: "l", Group: engine.GroupLog, Fair: true, Each: eachOM, Absent: m.needsApplyingFollower,
+		{Name: "learn", Key: "l", Group: engine.GroupLog, Fair: true, Each: eachOM, Absent: m.absentUnlessApplyingFollower,
 			Ozone: "RaftServerImpl.appendEntriesAsync", Unless: m.blocksHeartbeat, Do: m.heartbeat},
-		{Name: "elect", Key: "el", Group: engine.GroupLog, Sign: engine.Election, Each: eachOM, Absent: m.needsElection,
+		{Name: "elect", Key: "el", Group: engine.GroupLog, Sign: engine.Election, Each: eachOM, Absent: m.absentUnlessElectable,
 			Ozone: "OzoneManager.transferLeadership", Unless: m.blocksElect, Do: m.elect},
-		{Name: "elect", Key: "el", Group: engine.GroupLog, Sign: engine.Election, Each: candidatesAndVoters(), Absent: m.needsElection,
+		{Name: "elect", Key: "el", Group: engine.GroupLog, Sign: engine.Election, Each: candidatesAndVoters(), Absent: m.absentUnlessElectable,
 			Ozone: "LeaderElection.run", Unless: m.blocksElect, Do: m.elect},
-		{Name: "step-down", Key: "sd", Group: engine.GroupLog, Fair: true, Each: eachOM, Absent: m.needsUnreachableLeader,
+		{Name: "step-down", Key: "sd", Group: engine.GroupLog, Fair: true, Each: eachOM, Absent: m.absentUnlessLeaderMayBeCutOff,
 			Ozone: "RaftServerImpl.appendEntriesAsync", Unless: m.blocksStepDown, Do: m.stepDown},
 	}
 }
@@ -59,7 +59,7 @@ func (m *model) blocksSubmitWrite(s *state, at engine.At) engine.Reason {
 func (m *model) submitWrite(s *state, at engine.At, rec *engine.Recorder) {
 	x := at[0]
 	recordRequest(x, rec)
-	s.noteAdmission(x)
+	s.noteEarlyAdmission(x)
 	if m.lacksBucket(s, x) {
 		if m.failsWithoutBucket {
 			s.client.bucketNotFound++
@@ -191,7 +191,7 @@ func (m *model) elect(s *state, at engine.At, rec *engine.Recorder) {
 func candidatesAndVoters() [][]engine.Arg {
 	pairs := engine.Pairs(omArgs)
 	for _, pair := range pairs {
-		pair[1].N = int8(someOM(pair[1].N))
+		pair[1].N = int8(newOptionalOM(pair[1].N))
 	}
 	return pairs
 }

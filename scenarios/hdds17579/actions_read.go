@@ -12,11 +12,11 @@ func (m *model) readActions() []action {
 	return []action{
 		{Name: "read", Key: "rd", Group: engine.GroupClient, Fair: true, Component: "client", Each: eachOMWith(modeArgs), Absent: m.needsReadMode,
 			Ozone: "OzoneManagerProtocolServerSideTranslatorPB.submitReadRequestToOM", Unless: m.blocksSubmitRead, Do: m.submitRead},
-		{Name: "index", Key: "ix", Group: engine.GroupClient, Fair: true, Each: eachOM, Absent: m.needsReadIndex,
+		{Name: "index", Key: "ix", Group: engine.GroupClient, Fair: true, Each: eachOM, Absent: m.absentUnlessReadIndexIsUsed,
 			Ozone: "RaftServerImpl.getReadIndex", Unless: m.blocksTakeReadIndex, Do: m.takeReadIndex},
-		{Name: "serve", Key: "sv", Group: engine.GroupClient, Fair: true, Each: eachOM, Absent: m.needsReadIndex,
+		{Name: "serve", Key: "sv", Group: engine.GroupClient, Fair: true, Each: eachOM, Absent: m.absentUnlessReadIndexIsUsed,
 			Ozone: "OzoneManagerStateMachine.query", Unless: m.blocksServeRead, Do: m.serveRead},
-		{Name: "timeout", Key: "to", Group: engine.GroupClient, Fair: true, Each: eachOM, Absent: m.needsTimeout,
+		{Name: "timeout", Key: "to", Group: engine.GroupClient, Fair: true, Each: eachOM, Absent: m.absentUnlessReadCanHang,
 			Ozone: "ReadRequests.ReadIndexQueue", Unless: m.blocksTimeOutRead, Do: m.timeOutRead},
 	}
 }
@@ -39,7 +39,7 @@ func (m *model) submitRead(s *state, at engine.At, rec *engine.Recorder) {
 	x, mode := at[0], om.Mode(at[1])
 	status := m.leaderStatus(s, x)
 	way := m.readOptions.Route(&m.versions[x], mode, status)
-	r := read{mode: mode, om: x, arrivedAtLeader: status != om.NotLeader, owedThrough: s.owedOnArrival(x, way)}
+	r := read{mode: mode, om: x, arrivedAtLeader: status != om.NotLeader, owedThrough: s.indexOwedOnArrival(x, way)}
 	recordRequest(x, rec)
 	switch way {
 	case om.Local:
@@ -59,7 +59,7 @@ func (m *model) submitRead(s *state, at engine.At, rec *engine.Recorder) {
 func (m *model) answerRead(s *state, r read, rec *engine.Recorder) {
 	o := &s.oms[r.om]
 	answer := read{phase: answered, mode: r.mode, om: r.om, foundThrough: o.Executed, lockedBuckets: o.lockedBuckets}
-	if answer.owedThrough = m.owedAfterAnswer(s, &answer, r.owedThrough); answer.isStale() {
+	if answer.owedThrough = m.indexOwedAfterAnswer(s, &answer, r.owedThrough); answer.isStale() {
 		answer.arrivedAtLeader = r.arrivedAtLeader // says which rule it breaks
 	}
 	s.client.read = answer

@@ -8,9 +8,9 @@ import (
 // serviceActions returns the two steps of a run of a background service.
 func (m *model) serviceActions() []action {
 	return forEachOM(
-		action{Name: "service-start", Key: "ss", Group: engine.GroupClient, Absent: m.needsService,
+		action{Name: "service-start", Key: "ss", Group: engine.GroupClient, Absent: m.absentUnlessServiceRuns,
 			Ozone: "BackgroundService.PeriodicalTask.run", Unless: m.blocksStartService, Do: m.startService},
-		action{Name: "service-submit", Key: "sb", Group: engine.GroupClient, Absent: m.needsService,
+		action{Name: "service-submit", Key: "sb", Group: engine.GroupClient, Absent: m.absentUnlessServiceRuns,
 			Ozone: "KeyDeletingService.submitPurgeKeysRequest", Unless: m.blocksSubmitServiceRequest, Do: m.submitServiceRequest},
 	)
 }
@@ -36,7 +36,7 @@ func (m *model) blocksStartService(s *state, at engine.At) engine.Reason {
 // OM's own state.
 func (m *model) startService(s *state, at engine.At, rec *engine.Recorder) {
 	x := at[0]
-	s.service = serviceRun{om: someOM(x), term: s.ring[x].Term, sawThrough: s.oms[x].Executed}
+	s.service = serviceRun{om: newOptionalOM(x), term: s.ring[x].Term, sawThrough: s.oms[x].Executed}
 	s.noteServiceStart(x)
 	m.recordServiceStart(x, rec)
 }
@@ -58,7 +58,7 @@ func (m *model) blocksSubmitServiceRequest(s *state, at engine.At) engine.Reason
 		return why
 	}
 	switch status := m.leaderStatus(s, x); {
-	case s.service.om != someOM(x) || s.service.done:
+	case s.service.om != newOptionalOM(x) || s.service.done:
 		return engine.Because("no service runs on {0:om}", int(x))
 	case status != om.LeaderReady:
 		return engine.Because("{0:om} is {1:status}", int(x), int(status))

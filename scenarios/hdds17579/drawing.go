@@ -13,8 +13,8 @@ import (
 	"interleave/engine/scene"
 )
 
-// draw returns the scene of a state: the client above the OMs of the ring.
-func (m *model) draw(s *state, c scene.Context) scene.Scene {
+// drawScene returns the scene of a state: the client above the OMs of the ring.
+func (m *model) drawScene(s *state, c scene.Context) scene.Scene {
 	nodes := []scene.Node{m.drawClient(s, c)}
 	for x := range int8(oms) {
 		if m.members.Has(x) {

@@ -68,7 +68,7 @@ func (m *model) omPanel(s *state, x int8) engine.Panel {
 // bracket is drawn as a hole.
 func (m *model) stateStrip(s *state, x int8) engine.Table {
 	o, n := s.omAndLog(x)
-	t := engine.Table{Key: "state", Title: "entries", Shape: engine.Strip, Brackets: m.claimBrackets(s, x)}
+	t := engine.Table{Key: "state", Title: "entries", Shape: engine.Strip, Brackets: m.progressBrackets(s, x)}
 	claimed := int8(0)
 	for _, b := range t.Brackets {
 		if b.Broken {
@@ -111,10 +111,10 @@ func (m *model) slotName(s *state, i int8) string {
 	}
 }
 
-// claimBrackets returns up to which index an OM claims to be ready or to have applied its log. The
-// bracket for the read index is shown only for reads through Ratis, and that for the last applied
-// index only if the version looks at it.
-func (m *model) claimBrackets(s *state, x int8) []engine.Bracket {
+// progressBrackets returns up to which index an OM claims to be ready or to have applied its log.
+// The bracket for the read index is shown only for reads through Ratis, and that for the last
+// applied index only if the version looks at it.
+func (m *model) progressBrackets(s *state, x int8) []engine.Bracket {
 	o, n := s.omAndLog(x)
 	var all []engine.Bracket
 	if m.leaderStatus(s, x) == om.LeaderReady {
@@ -260,7 +260,7 @@ func (m *model) processCells(s *state, x int8) []engine.Cell {
 		link = "cut"
 	}
 	service, serves := "-", "none"
-	if r := &s.service; r.om == someOM(x) {
+	if r := &s.service; r.om == newOptionalOM(x) {
 		service, serves = fmt.Sprintf("runs on a state through %d", r.sawThrough), "running, sees "+viewWords(r.sawThrough)
 		if r.done {
 			service, serves = fmt.Sprintf("ran on a state through %d", r.sawThrough), "done, saw "+viewWords(r.sawThrough)

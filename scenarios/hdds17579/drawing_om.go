@@ -49,7 +49,7 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 func (d omDrawing) isNewLeader() bool { return d.x == om2 || d.members.Len() == 1 }
 
 // mayTakeOver reports whether the OM can lead a later term than the first.
-func (d omDrawing) mayTakeOver() bool { return d.needsElection(engine.At{d.x}) == "" }
+func (d omDrawing) mayTakeOver() bool { return d.absentUnlessElectable(engine.At{d.x}) == "" }
 
 // isReadyTooEarly reports whether the OM breaks a rule by saying that it is ready.
 func (d omDrawing) isReadyTooEarly() bool {
@@ -67,7 +67,7 @@ func (d omDrawing) isNeverReady() bool {
 
 // statusFlag makes an early "ready" the cause of what has followed from it, and else the harm itself.
 func (d omDrawing) statusFlag() scene.Flag {
-	hasFollowed := d.missedThrough() > 0 || d.context.IsBroken("write-admission", "service-gate", "service-run")
+	hasFollowed := d.lastEntryMissedByRead() > 0 || d.context.IsBroken("write-admission", "service-gate", "service-run")
 	if hasFollowed && d.isReadyTooEarly() {
 		return scene.Cause
 	}
@@ -77,7 +77,7 @@ func (d omDrawing) statusFlag() scene.Flag {
 // isMissed reports whether a stale read on the OM has missed the write of entry i.
 func (d omDrawing) isMissed(i int8) bool {
 	w := d.writeAt(d.log, i)
-	return w > 0 && i <= d.missedThrough() && !d.s.client.read.isBlocked(w)
+	return w > 0 && i <= d.lastEntryMissedByRead() && !d.s.client.read.isBlocked(w)
 }
 
 // bucketLabel says in which bucket the key of a write is, if the setup can lock one.
@@ -85,16 +85,16 @@ func (d omDrawing) bucketLabel(write int8) string {
 	return kit.Only(d.setup.Is("stall", "on"), "in "+bucketNames[bucketOf(write)])
 }
 
-// missedThrough returns the last entry that a stale read on the OM should have seen, or 0.
-func (d omDrawing) missedThrough() int8 {
+// lastEntryMissedByRead returns the last entry that a stale read on the OM should have seen, or 0.
+func (d omDrawing) lastEntryMissedByRead() int8 {
 	if r := &d.s.client.read; isStaleRead(d.context) && r.om == d.x {
 		return r.owedThrough
 	}
 	return 0
 }
 
-// namedLog returns the log with the name of each entry.
-func (d omDrawing) namedLog() scene.Place {
+// drawLabelledLog returns the log with the name of each entry.
+func (d omDrawing) drawLabelledLog() scene.Place {
 	const roomForWords = 15 // slots on the stage
 	log := d.s.ring.DrawLog(omNames, d.x, d.logSlots())
 	hasRoom := d.applying.Has(d.x) && int(d.logSlots())*d.applying.Len() <= roomForWords
@@ -115,7 +115,7 @@ func (d omDrawing) namedLog() scene.Place {
 
 // drawVoterLog returns the log of an OM that has no commit index in the model. It takes that of the others.
 func (d omDrawing) drawVoterLog() scene.Place {
-	log, committed := d.namedLog(), int8(0)
+	log, committed := d.drawLabelledLog(), int8(0)
 	for x := range d.s.ring {
 		committed = max(committed, min(d.s.ring[x].Commit, raft.Common(d.log, &d.s.ring[x])))
 	}
@@ -126,7 +126,7 @@ func (d omDrawing) drawVoterLog() scene.Place {
 }
 
 func (d omDrawing) drawRaftLog() scene.Place {
-	log, o := d.namedLog(), d.om
+	log, o := d.drawLabelledLog(), d.om
 	log.Essential = d.isNewLeader()
 	if start := d.log.StartIndex(); start > 0 {
 		log.Hint = fmt.Sprintf("term %d starts at entry %d", d.log.Term, start)
@@ -275,7 +275,7 @@ func (d omDrawing) drawValues() []scene.Place {
 
 func (d omDrawing) drawService() scene.Place {
 	item := scene.Item{Text: "idle", Cells: d.places.Cells("service")}
-	if r := &d.s.service; r.om == someOM(d.x) {
+	if r := &d.s.service; r.om == newOptionalOM(d.x) {
 		verb := "running, sees "
 		if r.done {
 			verb = "done, saw "

@@ -88,8 +88,8 @@ func (m *model) isAnyOMPatched() bool {
 // leaderReadIsFresh returns the rule for reads of one mode that arrive at a leader: the answer has
 // every write that was acknowledged before the read arrived. There are two exemptions:
 //
-//   - an answer that a follower or a deposed leader gives at once (owedOnArrival)
-//   - a key whose bucket is locked (owedAfterAnswer)
+//   - an answer that a follower or a deposed leader gives at once (indexOwedOnArrival)
+//   - a key whose bucket is locked (indexOwedAfterAnswer)
 func (m *model) leaderReadIsFresh(mode om.Mode) func(*state) engine.Reason {
 	return func(s *state) engine.Reason {
 		if r := &s.client.read; r.isStale() && r.arrivedAtLeader && r.mode == mode {
@@ -113,13 +113,13 @@ func (r *read) isStale() bool { return r.phase == answered && r.owedThrough != n
 
 const nothingOwed = 0
 
-// owedOnArrival returns the index up to which a read that arrives at OM x now must find every
+// indexOwedOnArrival returns the index up to which a read that arrives at OM x now must find every
 // acknowledged write.
 //
 // Exempt is an answer from the local state of an OM that does not lead the highest term. A follower
 // gives one only under the local lease, which allows it to lag. A deposed leader cannot know of newer
 // writes, which is not this bug. A read through Ratis is never exempt.
-func (s *state) owedOnArrival(x int8, way om.Way) int8 {
+func (s *state) indexOwedOnArrival(x int8, way om.Way) int8 {
 	highestTerm := max(s.ring[om1].Term, s.ring[om2].Term, s.ring[om3].Term)
 	leadsHighestTerm := s.ring[x].Role == raft.Leader && s.ring[x].Term == highestTerm
 	if way == om.Local && !leadsHighestTerm {
@@ -128,10 +128,10 @@ func (s *state) owedOnArrival(x int8, way om.Way) int8 {
 	return s.client.acked.last()
 }
 
-// owedAfterAnswer returns nothingOwed if an answer has all writes up to the index owed, and else owed.
+// indexOwedAfterAnswer returns nothingOwed if an answer has all writes up to the index owed, and else owed.
 //
 // Exempt are the keys of a locked bucket. Their lookup blocks, so the client gets no wrong answer.
-func (m *model) owedAfterAnswer(s *state, answer *read, owed int8) int8 {
+func (m *model) indexOwedAfterAnswer(s *state, answer *read, owed int8) int8 {
 	hasAll := answer.foundThrough >= owed
 	if hasAll || answer.lockedBuckets != 0 && m.answeredWrites(s, answer, answer.foundThrough, owed) == 0 {
 		return nothingOwed
@@ -164,8 +164,8 @@ func writeSeesEarlierTerms(s *state) engine.Reason {
 	return engine.Because("The new leader accepted a write before it had applied those of earlier terms" + highlightSecondWrite)
 }
 
-// noteAdmission notes the first time that a leader x admits a write too early.
-func (s *state) noteAdmission(x int8) {
+// noteEarlyAdmission notes the first time that a leader x admits a write too early.
+func (s *state) noteEarlyAdmission(x int8) {
 	if o, n := s.omAndLog(x); !s.hasAppliedEarlierTerms(x) && s.client.admittedWithout == 0 {
 		s.client.admittedWithout = firstWriteAfter(n, o.Executed)
 	}

@@ -5,8 +5,8 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// tasks are the challenges with which the lesson ends.
-func tasks() []engine.Challenge {
+// lessonChallenges returns the challenges with which the lesson ends.
+func lessonChallenges() []engine.Challenge {
 	bug := engine.Challenge{
 		Goal:     "Make a read return KEY_NOT_FOUND for an acknowledged write.",
 		Allows:   "om2 has only queued w1, and om1 has yet to commit w2. A new leader sends, commits and reaches its startup entry, and is then ready.",

@@ -23,11 +23,11 @@ const (
 
 // presets returns the runs to look at. All their events happen.
 func presets() []engine.Preset {
-	return slices.Concat(defaultReads(), linearizableReads(), writesAndServices(), controls(), withPatch())
+	return slices.Concat(defaultReadPresets(), linearizableReadPresets(), writeAndServicePresets(), controlPresets(), patchedPresets())
 }
 
-// defaultReads returns runs that miss a write on a leader that is new or has restarted.
-func defaultReads() []engine.Preset {
+// defaultReadPresets returns runs that miss a write on a leader that is new or has restarted.
+func defaultReadPresets() []engine.Preset {
 	return []engine.Preset{
 		{Name: "report", Headline: "fresh-default", Setup: "stall=on", Events: "st2-2." + twoQueued + "rd2-d.rl2-2.a2.a2.rd2-d",
 			Title: "a new leader misses an acknowledged write until its apply queue is empty"},
@@ -48,8 +48,8 @@ func defaultReads() []engine.Preset {
 	}
 }
 
-// linearizableReads returns runs whose read goes through Ratis.
-func linearizableReads() []engine.Preset {
+// linearizableReadPresets returns runs whose read goes through Ratis.
+func linearizableReadPresets() []engine.Preset {
 	return []engine.Preset{
 		{Name: "linearizable", Headline: "fresh-leader-only", Setup: "shipped-lin", Events: readyTooEarlyRun + "rd2-l.ix2.sv2",
 			Title: "a leader-only read goes through Ratis, and still misses the key"},
@@ -66,8 +66,8 @@ func linearizableReads() []engine.Preset {
 	}
 }
 
-// writesAndServices returns runs in which a write or a service starts on stale state.
-func writesAndServices() []engine.Preset {
+// writeAndServicePresets returns runs in which a write or a service starts on stale state.
+func writeAndServicePresets() []engine.Preset {
 	return []engine.Preset{
 		{Name: "admission", Headline: "write-admission", Setup: "write=bucket before=1", Events: readyTooEarlyRun + "w2",
 			Title: "a client creates a bucket, and the new leader returns BUCKET_NOT_FOUND"},
@@ -88,8 +88,8 @@ func writesAndServices() []engine.Preset {
 	}
 }
 
-// controls returns similar runs in which nothing breaks, or less than one may think.
-func controls() []engine.Preset {
+// controlPresets returns similar runs in which nothing breaks, or less than one may think.
+func controlPresets() []engine.Preset {
 	return []engine.Preset{
 		{Name: "control", Headline: "fresh-default", Setup: "shipped", Events: oneAckedOnAll + "l2.h2.a2." + oneAckedOnAll + "l2.h2.a2.s2.f2.el2.r2-1.r2-3.c2.cf2.rd2-d",
 			Title: "nothing holds up om2, so the new leader finds both keys"},
@@ -108,8 +108,8 @@ func controls() []engine.Preset {
 	}
 }
 
-// withPatch returns the report's runs with the patch, and those that the patch does not fix.
-func withPatch() []engine.Preset {
+// patchedPresets returns the report's runs with the patch, and those that the patch does not fix.
+func patchedPresets() []engine.Preset {
 	return []engine.Preset{
 		{Name: "patched", Headline: "fresh-default", Setup: "patched stall=on", Events: "st2-2." + twoQueued + "rd2-d.rl2-2.a2.a2.s2.f2.rd2-d",
 			Title: "with the patch om2 reports that it is not ready. The client retries, and finds both keys"},

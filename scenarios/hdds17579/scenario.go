@@ -54,13 +54,13 @@ func Scenario() *engine.Scenario {
 		Settings:   settings(),
 		Setups:     setups(),
 		Presets:    presets(),
-		Challenges: append(challenges(), tasks()...),
+		Challenges: append(challenges(), lessonChallenges()...),
 		Questions:  questions(),
 		Severity:   severity,
 		Releases:   releases,
 		Scope:      describeScope,
 		Safeguards: []engine.Safeguard{{Rule: "becomes-ready"}}, // a leader that is never ready gives no stale answer either
-		Build:      machine,
+		Build:      buildMachine,
 		Ending:     ending,
 		EventKinds: eventKinds,
 		Bounds:     describeBounds,
@@ -70,7 +70,7 @@ func Scenario() *engine.Scenario {
 	})
 }
 
-// leftOut is what Ozone has and the model does not.
+// leftOut lists the parts of Ozone that the model does not have.
 var leftOut = []string{
 	"Slow messages. A message and its answer are one event, and a leader knows at once how far another log agrees with its own.",
 	"Votes. An election is one event with one voter, who takes the new term and hears of the leader later. The third OM hears of the term later, too. " +
@@ -135,18 +135,18 @@ var eventKinds = []engine.EventKind{
 	{Actions: []string{"crash", "restart"}, Idle: "crash", OneAtATime: true},
 }
 
-// machine returns the scenario's machine for a setup.
-func machine(u engine.Setup) engine.Machine {
+// buildMachine returns the scenario's machine for a setup.
+func buildMachine(u engine.Setup) engine.Machine {
 	m := newModel(u)
 	model := engine.Model[state]{
 		Init:       m.initialState(),
 		Actions:    m.withWording(m.actions()),
 		Properties: m.properties(),
 		Panels:     m.panels(),
-		Filter:     engine.Filter[state]{Facts: m.facts, Needs: needsFacts},
-		Parameters: m.parameters(),
+		Filter:     engine.Filter[state]{Facts: m.filterFacts, Needs: factsNeededByEvent},
+		Parameters: m.searchParameters(),
 		Names:      engine.Names{"om": omNames, "mode": modeNames, "way": wayNames, "status": statusWords, "bucket": bucketNames, "answers": answerCellKeys},
-		Scene:      m.draw,
+		Scene:      m.drawScene,
 	}
 	if m.members.Len() > 1 {
 		model.Differs = m.compareApplied

@@ -26,8 +26,8 @@ const (
 	factsPerOM = 16
 )
 
-// needsFacts returns the facts without which an event's guard says no.
-func needsFacts(action string, at engine.At) engine.Facts {
+// factsNeededByEvent returns the facts without which an event's guard says no.
+func factsNeededByEvent(action string, at engine.At) engine.Facts {
 	if action == "replicate" {
 		return lacksEntry << at[0] << (at[1] * factsPerOM)
 	}
@@ -40,8 +40,8 @@ var factOfAction = map[string]engine.Facts{
 	"index": hasRead, "serve": hasRead, "timeout": hasRead, "service-start": leads, "service-submit": leads,
 }
 
-// facts returns the facts about all OMs.
-func (m *model) facts(s *state) (all engine.Facts) {
+// filterFacts returns the facts about all OMs.
+func (m *model) filterFacts(s *state) (all engine.Facts) {
 	if r := &s.client.read; r.isOpen() {
 		all = hasRead << (r.om * factsPerOM)
 	}
@@ -80,9 +80,9 @@ func factsIf(condition bool, f engine.Facts) engine.Facts {
 	return 0
 }
 
-// parameters returns all that guards, effects and rules read beside the state. It leaves out the
-// mechanisms of a version that no run of this setup comes to.
-func (m *model) parameters() model {
+// searchParameters returns all that guards, effects and rules read beside the state. It leaves out
+// the mechanisms of a version that no run of this setup comes to.
+func (m *model) searchParameters() model {
 	p := *m
 	p.setup = engine.Setup{}
 	for i := range p.versions {

@@ -65,7 +65,7 @@ type read struct {
 	readIndex       int8
 	signalled       bool // the signal has come, on an OM whose reads wait for one
 	// owedThrough says that the OM still owes the client the acknowledged writes up to this index. It
-	// is only noted for the rules about fresh reads: see owedOnArrival and owedAfterAnswer.
+	// is only noted for the rules about fresh reads: see indexOwedOnArrival and indexOwedAfterAnswer.
 	owedThrough   int8
 	foundThrough  int8      // the answer has the writes up to this index
 	lockedBuckets bucketSet // the answer says nothing about the keys of these buckets
@@ -117,7 +117,7 @@ type optionalOM int8
 
 const noOM optionalOM = 0
 
-func someOM(x int8) optionalOM { return optionalOM(x + 1) }
+func newOptionalOM(x int8) optionalOM { return optionalOM(x + 1) }
 
 func (o optionalOM) number() int8 { return int8(o) - 1 }
 
@@ -157,7 +157,7 @@ func (set *bucketSet) add(bucket int8) { *set |= 1 << bucket }
 
 func (set *bucketSet) remove(bucket int8) { *set &^= 1 << bucket }
 
-// model is what the rules read of a setup. It does not change during a run.
+// model holds the parts of a setup that the rules read. It does not change during a run.
 type model struct {
 	setup engine.Setup // says which events exist; guards and effects read the fields below
 

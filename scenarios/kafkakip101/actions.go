@@ -14,7 +14,7 @@ type step = cluster.Step[broker, message, shared]
 func (m *model) steps() []step {
 	return []step{
 		{Name: "produce", Key: "p", Group: engine.GroupClient, Unless: m.blocksProduce, Do: produce},
-		{Name: "request", Key: "f", Fair: true, Unless: blocksRequest, Do: request},
+		{Name: "request", Key: "f", Fair: true, Unless: blocksFollowerRequest, Do: sendFollowerRequest},
 		{Name: "shrink", Key: "s", Group: engine.GroupEnvironment, Unless: blocksShrinkISR, Do: shrinkISR},
 		{Name: "elect", Key: "e", Group: engine.GroupEnvironment, Sign: engine.Election, Fair: true, Unless: blocksElect, Do: m.elect},
 	}
@@ -56,9 +56,9 @@ func maybeIncrementLeaderHW(t turn) {
 	}
 }
 
-// blocksRequest lets a follower have one request at a time. A fetch that would change nothing is
-// left out, so that a run comes to rest.
-func blocksRequest(t turn) string {
+// blocksFollowerRequest lets a follower have one request at a time. A fetch that would change
+// nothing is left out, so that a run comes to rest.
+func blocksFollowerRequest(t turn) string {
 	switch leader := t.Shared.leader; {
 	case t.I == leader:
 		return "it leads"
@@ -79,9 +79,9 @@ func isCaughtUp(t turn) bool {
 	return t.Shared.isr.Has(t.I) && leader.fetchOffsets[t.I] == end && leader.log.Len() == end && leader.highWatermark == t.Me.highWatermark
 }
 
-// request sends the epoch request while the partition is truncating, and otherwise a fetch
-// (AbstractFetcherThread.doWork).
-func request(t turn) {
+// sendFollowerRequest sends the epoch request while the partition is truncating, and otherwise a
+// fetch (AbstractFetcherThread.doWork).
+func sendFollowerRequest(t turn) {
 	if t.Me.isTruncating {
 		t.Send(t.Shared.leader, message{kind: epochRequest, epoch: t.Me.log.Last().epoch})
 	} else {

@@ -5,8 +5,8 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// tasks are the challenges with which the lesson ends.
-func tasks() []engine.Challenge {
+// lessonChallenges returns the challenges with which the lesson ends.
+func lessonChallenges() []engine.Challenge {
 	bug := engine.Challenge{
 		Goal:     "Get a leader that lacks an acknowledged record.",
 		Allows:   "b1 leads, and can append m2. Brokers may crash twice.",

@@ -50,7 +50,7 @@ func Scenario() *engine.Scenario {
 			kit.WithNote(kit.Number("records", "new records", 2, 1, 3), "what the producer can write after m1, which every broker has"),
 			cluster.Crashes(2, 0, 1, 3), cluster.Losses(0, 1),
 		},
-		Setups: setups, Presets: presets, Questions: questions, Challenges: slices.Concat(challenges, tasks()),
+		Setups: setups, Presets: presets, Questions: questions, Challenges: slices.Concat(challenges, lessonChallenges()),
 		Build: buildMachine, Bounds: boundsText, Ending: newEnding,
 		EventKinds: eventKinds,
 		LeavesOut: []string{

@@ -28,23 +28,23 @@ var faults = [faultKinds]struct{ key, title, note, usedUp string }{
 	reorders:   {"reorders", "reordered messages", "how often a message can overtake older ones on its link", "this setup allows no more reordered messages"},
 }
 
-func (f fault) setting(choices []int) engine.Switch {
+func (f fault) budgetSetting(choices []int) engine.Switch {
 	return kit.WithNote(kit.Number(faults[f].key, faults[f].title, choices...), faults[f].note)
 }
 
 // Crashes returns the setting "crashes": how often nodes may crash in one run. The first choice is
 // the default.
-func Crashes(choices ...int) engine.Switch { return crashes.setting(choices) }
+func Crashes(choices ...int) engine.Switch { return crashes.budgetSetting(choices) }
 
 // Losses returns the setting "losses": how many messages the network may lose in one run.
-func Losses(choices ...int) engine.Switch { return losses.setting(choices) }
+func Losses(choices ...int) engine.Switch { return losses.budgetSetting(choices) }
 
 // Duplicates returns the setting "duplicates": how many messages the network may copy in one run.
-func Duplicates(choices ...int) engine.Switch { return duplicates.setting(choices) }
+func Duplicates(choices ...int) engine.Switch { return duplicates.budgetSetting(choices) }
 
 // Reorders returns the setting "reorders": how often a message may overtake older ones on its link
 // in one run. Messages on different links arrive in any order anyway.
-func Reorders(choices ...int) engine.Switch { return reorders.setting(choices) }
+func Reorders(choices ...int) engine.Switch { return reorders.budgetSetting(choices) }
 
 // budgets has the budget of each fault in a setup, or -1 if the scenario has no such setting.
 type budgets [faultKinds]int8
@@ -77,7 +77,7 @@ const (
 	carrying              = inBudget << faultKinds // of each link
 )
 
-func (c *builder[N, M, G]) factsOf(s *State[N, M, G]) (facts engine.Facts) {
+func (c *builder[N, M, G]) filterFacts(s *State[N, M, G]) (facts engine.Facts) {
 	for i, down := range s.down[:s.size] {
 		if down {
 			facts |= stopped << i

@@ -180,8 +180,8 @@ func compareValues(t reflect.Type, a, b unsafe.Pointer) (order int) {
 
 func compareAs[T cmp.Ordered](a, b unsafe.Pointer) int { return cmp.Compare(*(*T)(a), *(*T)(b)) }
 
-// overflow is what a full list panics with. A list does not know its name, but the owner of the
-// state can find it by the address.
+// An overflow is the panic value of a full list. A list does not know its name, but the owner of
+// the state can find it by the address.
 type overflow struct {
 	name    string
 	address uintptr

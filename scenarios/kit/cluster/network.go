@@ -9,9 +9,9 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// linkAt returns the link of a network event. Its first argument is the receiver, on whose node it
-// is shown, and the second one the sender. A third one is a position on the link.
-func linkAt(at engine.At) link { return linkOf(at[1], at[0]) }
+// linkOfEvent returns the link of a network event. Its first argument is the receiver, on whose
+// node it is shown, and the second one the sender. A third one is a position on the link.
+func linkOfEvent(at engine.At) link { return linkOf(at[1], at[0]) }
 
 func (c *builder[N, M, G]) addNetwork() {
 	if c.Receive == nil {
@@ -28,7 +28,7 @@ func (c *builder[N, M, G]) addNetwork() {
 	c.addAction(receive, func(t Turn[N, M, G]) {
 		first, _ := t.findMessagesOn(linkOf(t.Arg, t.I))
 		c.Receive(t, t.Arg, t.takeMessage(first, engine.Received))
-	}, func(at engine.At) engine.Facts { return running<<at[0] | carrying<<linkAt(at) })
+	}, func(at engine.At) engine.Facts { return running<<at[0] | carrying<<linkOfEvent(at) })
 	c.addLosses()
 	c.addDuplicates()
 	c.addReorders()
@@ -43,7 +43,7 @@ func (c *builder[N, M, G]) linkAction(name, key, label, sentence, absent string)
 			return cmp.Or(c.missingNodeReason(at[0]), c.missingNodeReason(at[1]), absent)
 		},
 		Says: func(s *State[N, M, G], at engine.At) engine.Words {
-			first, _ := s.findMessagesOn(linkAt(at))
+			first, _ := s.findMessagesOn(linkOfEvent(at))
 			head, _ := splitDetail(fmt.Sprint(s.inFlight.At(first + at[2]).message))
 			return engine.Words{Sentence: fmt.Sprintf(sentence, c.Nodes[at[0]].Name, c.Nodes[at[1]].Name, head), Brief: name + " " + head}
 		},
@@ -51,7 +51,7 @@ func (c *builder[N, M, G]) linkAction(name, key, label, sentence, absent string)
 }
 
 func requireMessage[N, M, G comparable](s *State[N, M, G], at engine.At) engine.Reason {
-	_, n := s.findMessagesOn(linkAt(at))
+	_, n := s.findMessagesOn(linkOfEvent(at))
 	if n > 0 && n <= at[2] {
 		return engine.Because("the link has only {0|message|messages}", int(n))
 	}
@@ -82,10 +82,10 @@ func (c *builder[N, M, G]) addLosses() {
 		if !s.down[at[0]] {
 			s.used[losses]++
 		}
-		first, _ := s.findMessagesOn(linkAt(at))
+		first, _ := s.findMessagesOn(linkOfEvent(at))
 		c.newTurn(s, at, r).takeMessage(first, engine.Lost)
 	}
-	c.addAction(lose, nil, func(at engine.At) engine.Facts { return carrying << linkAt(at) })
+	c.addAction(lose, nil, func(at engine.At) engine.Facts { return carrying << linkOfEvent(at) })
 }
 
 func (c *builder[N, M, G]) addDuplicates() {
@@ -96,12 +96,12 @@ func (c *builder[N, M, G]) addDuplicates() {
 	duplicate.Unless = c.faultGuard(duplicates)
 	duplicate.Do = func(s *State[N, M, G], at engine.At, r *engine.Recorder) {
 		s.used[duplicates]++
-		first, n := s.findMessagesOn(linkAt(at))
+		first, n := s.findMessagesOn(linkOfEvent(at))
 		t, e := c.newTurn(s, at, r), s.inFlight.At(first)
 		t.insertMessage(first, n, e)
 		t.recordTransit(e, engine.Duplicated)
 	}
-	c.addAction(duplicate, nil, func(at engine.At) engine.Facts { return carrying<<linkAt(at) | inBudget<<duplicates })
+	c.addAction(duplicate, nil, func(at engine.At) engine.Facts { return carrying<<linkOfEvent(at) | inBudget<<duplicates })
 }
 
 func (c *builder[N, M, G]) addReorders() {
@@ -116,10 +116,10 @@ func (c *builder[N, M, G]) addReorders() {
 	reorder.Each, reorder.Unless = crossWithArgs(reorder.Each, positions), c.faultGuard(reorders)
 	reorder.Do = func(s *State[N, M, G], at engine.At, _ *engine.Recorder) {
 		s.used[reorders]++
-		first, _ := s.findMessagesOn(linkAt(at))
+		first, _ := s.findMessagesOn(linkOfEvent(at))
 		s.inFlight.Insert(first, s.inFlight.Take(first+at[2]))
 	}
-	c.addAction(reorder, nil, func(at engine.At) engine.Facts { return carrying<<linkAt(at) | inBudget<<reorders })
+	c.addAction(reorder, nil, func(at engine.At) engine.Facts { return carrying<<linkOfEvent(at) | inBudget<<reorders })
 }
 
 // initialTransits lists the messages that Init has sent.

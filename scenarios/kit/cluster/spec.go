@@ -106,7 +106,7 @@ func (spec Spec[N, M, G]) Model(u engine.Setup) engine.Model[State[N, M, G]] {
 	c.receivers = sync.OnceValue(func() [MaxNodes]bool { return c.findReceivers(start) })
 	return engine.Model[State[N, M, G]]{
 		Init: start, InFlight: c.initialTransits, Actions: c.actions, Properties: spec.Rules, Differs: spec.Differs, Names: spec.Names, View: c.buildView, Scene: c.drawScene,
-		Filter: engine.Filter[State[N, M, G]]{Facts: c.factsOf, Needs: c.factsNeededBy},
+		Filter: engine.Filter[State[N, M, G]]{Facts: c.filterFacts, Needs: c.factsNeededBy},
 	}
 }
 
@@ -152,7 +152,7 @@ func (c *builder[N, M, G]) actionNames() string {
 
 func (c *builder[N, M, G]) initialState() State[N, M, G] {
 	s := &State[N, M, G]{size: int8(c.Size)}
-	defer c.nameOverflow(s)
+	defer c.repanicWithListName(s)
 	for i := int8(0); c.Init != nil && i < s.size; i++ {
 		c.Init(c.newTurn(s, engine.At{i}, nil))
 	}
@@ -224,7 +224,7 @@ func (c *builder[N, M, G]) addAction(a engine.Action[State[N, M, G]], do func(Tu
 	}
 	if do != nil {
 		a.Do = func(s *State[N, M, G], at engine.At, r *engine.Recorder) {
-			defer c.nameOverflow(s)
+			defer c.repanicWithListName(s)
 			do(c.newTurn(s, at, r))
 		}
 		begin := a.Says
@@ -266,8 +266,9 @@ func (c *builder[N, M, G]) appendEffectClauses(words engine.Words, s State[N, M,
 	return words
 }
 
-// nameOverflow is deferred around an effect. It gives a full list its name in the state.
-func (c *builder[N, M, G]) nameOverflow(s *State[N, M, G]) {
+// repanicWithListName must be deferred around an effect. If the effect panics because a list is
+// full, it adds the list's name in the state, and panics again.
+func (c *builder[N, M, G]) repanicWithListName(s *State[N, M, G]) {
 	cause := recover()
 	if cause == nil {
 		return

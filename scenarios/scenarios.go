@@ -14,7 +14,7 @@ import (
 	"interleave/scenarios/kafkakip101"
 )
 
-// All gives the scenarios in the order in which they are shown.
+// All returns the scenarios in the order in which they are shown.
 func All() []*engine.Scenario {
 	return []*engine.Scenario{
 		hdds17458.Scenario(),

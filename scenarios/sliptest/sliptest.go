@@ -34,7 +34,7 @@ var replicas = kit.Replicas("n", 2)
 
 // Scenario returns the draft "slip" with one mistake, or with none for "". It is not ready.
 func Scenario(slip string) engine.Scenario {
-	or, global := (&model{slip: slip}).or, new(int8)
+	or, global := (&model{slip: slip}).textForSlip, new(int8)
 	return engine.Scenario{
 		ID: "slip", Issue: "slip", Title: "A replica loses a write", Area: "Replication", Draft: true,
 		Components: append(kit.ComponentsOf(replicas), engine.Component{Key: or("client", "component", "producer")}),
@@ -47,30 +47,30 @@ func Scenario(slip string) engine.Scenario {
 			for i, r := range replicas {
 				m.flushesFirst[i] = u.Is(r.Name, or("flush-first", "version", "flush"))
 			}
-			return engine.Compile(m.model())
+			return engine.Compile(m.engineModel())
 		},
 	}
 }
 
-// or returns the right text, or the wrong one if the model has that slip.
-func (m *model) or(right, slip, wrong string) string {
+// textForSlip returns the right text, or the wrong one if the model has that slip.
+func (m *model) textForSlip(right, slip, wrong string) string {
 	if m.slip == slip {
 		return wrong
 	}
 	return right
 }
 
-func (m *model) model() engine.Model[state] {
+func (m *model) engineModel() engine.Model[state] {
 	each := engine.Each(replicas)
 	model := engine.Model[state]{
 		Init: state{hasClient: true},
 		Actions: []engine.Action[state]{
 			{Name: "write", Key: "w", Label: "{0} acknowledges a write", Each: each, Unless: m.cannotWrite, Do: m.write},
 			{Name: "flush", Key: "f", Label: "{0} flushes", Each: each, Unless: m.cannotFlush, Do: m.flush},
-			{Name: "crash", Key: m.or(m.or("x", "key", "c"), "dupkey", "f"), Label: "{0} crashes", Each: each, Unless: m.cannotCrash, Do: m.crash},
+			{Name: "crash", Key: m.textForSlip(m.textForSlip("x", "key", "c"), "dupkey", "f"), Label: "{0} crashes", Each: each, Unless: m.cannotCrash, Do: m.crash},
 		},
-		Properties: []engine.Property[state]{engine.Always("durable", "No write is lost", m.lostWrite)},
-		View:       view, Scene: m.draw,
+		Properties: []engine.Property[state]{engine.Always("durable", "No write is lost", m.noWriteIsLost)},
+		View:       buildView, Scene: m.draw,
 	}
 	switch crash := &model.Actions[2]; m.slip {
 	case "noeach":
@@ -87,7 +87,7 @@ func (m *model) model() engine.Model[state] {
 		model.Scene = nil
 	}
 	if m.maxCrashes == 2 { // no declared setup has this rule
-		model.Properties = append(model.Properties, engine.Always("twice", "No write is lost in two crashes", m.lostWrite))
+		model.Properties = append(model.Properties, engine.Always("twice", "No write is lost in two crashes", m.noWriteIsLost))
 	}
 	return model
 }
@@ -101,7 +101,7 @@ func (m *model) write(s *state, at engine.At, r *engine.Recorder) {
 		s = new(*s)
 	}
 	s.acked[at[0]], s.buffered[at[0]], s.flushed[at[0]] = true, true, m.flushesFirst[at[0]]
-	r.Message(replicas[at[0]].Name, m.or("client", "msgto", "user"), "OK")
+	r.Message(replicas[at[0]].Name, m.textForSlip("client", "msgto", "user"), "OK")
 	switch m.slip {
 	case "ptr":
 		s.last = new(at[0])
@@ -154,19 +154,19 @@ func (m *model) crash(s *state, at engine.At, _ *engine.Recorder) {
 	}
 }
 
-func (m *model) lostWrite(s *state) engine.Reason {
+func (m *model) noWriteIsLost(s *state) engine.Reason {
 	if m.slip == "rulewrites" {
 		s.order = s.crashes
 	}
 	for i := range replicas {
 		if s.acked[i] && !s.buffered[i] && !s.flushed[i] || m.slip == "outsiderule" && m.crashes > 0 {
-			return engine.Because(m.or("n{0} has lost the write @ n{0}/disk", "reason", "n{0} has lost write {1}"), i+1)
+			return engine.Because(m.textForSlip("n{0} has lost the write @ n{0}/disk", "reason", "n{0} has lost write {1}"), i+1)
 		}
 	}
 	return engine.Reason{}
 }
 
-func view(s *state, _ engine.Tallies) (v engine.View) {
+func buildView(s *state, _ engine.Tallies) (v engine.View) {
 	for i, r := range replicas {
 		v.Panels = append(v.Panels, kit.Panel(r.Name, "replica", kit.Cell("disk", "on disk", s.flushed[i])))
 	}
@@ -175,8 +175,8 @@ func view(s *state, _ engine.Tallies) (v engine.View) {
 
 func (m *model) draw(s *state, c scene.Context) (drawing scene.Scene) {
 	for i, r := range replicas {
-		item := scene.Item{ID: m.or(r.Name, "dupid", "disk"), Text: kit.YesNo(s.flushed[i]), Cells: []string{r.Name + "/disk"}}
-		item.Flag = scene.Harm.If(c.IsBroken(m.or("durable", "rule", "lost"), "twice") && !s.flushed[i])
+		item := scene.Item{ID: m.textForSlip(r.Name, "dupid", "disk"), Text: kit.YesNo(s.flushed[i]), Cells: []string{r.Name + "/disk"}}
+		item.Flag = scene.Harm.If(c.IsBroken(m.textForSlip("durable", "rule", "lost"), "twice") && !s.flushed[i])
 		drawing.Nodes = append(drawing.Nodes, scene.Node{Key: r.Name, Places: []scene.Place{scene.ValuePlace("Disk", item)}})
 	}
 	return drawing

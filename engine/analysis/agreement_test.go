@@ -83,11 +83,12 @@ func TestWhyExplainsTheOtherBox(t *testing.T) {
 	}
 }
 
-func TestLinkToThePatchNeedsARuleThatItKeeps(t *testing.T) {
+func TestLinkToThePatchNeedsARuleThatItChanges(t *testing.T) {
 	for link, isLinked := range map[string]bool{
 		"hdds-16804?p=shortest":                    true,
 		"hdds-16804?v=d1.no-term-check&p=shortest": false,
-		"hdds-13086?p=limit":                       false,
+		"hdds-13086?p=limit":                       true,
+		"kafka-kip-101?p=kip-279":                  false,
 	} {
 		if e := account(t, link).Guide().Explain(""); (e.Patched != nil) != isLinked {
 			t.Errorf("%s links to the step at which the patch acts: %v", link, !isLinked)

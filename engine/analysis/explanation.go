@@ -20,7 +20,7 @@ type Explanation struct {
 	Lines []Point
 	// Version names the versions of Of, such as "as shipped", if they are not those of the run shown.
 	Version string
-	// Patched is the same run with the patch, or nil unless the patch keeps a rule that breaks without it.
+	// Patched is the same run with the patch, or nil if the patch makes no difference to the rule.
 	Patched *Account
 
 	tellsRemainingHarm bool // the last line says what goes wrong with the patch
@@ -84,7 +84,7 @@ func (a *Account) explainRun(rule string, own int) Explanation {
 		e.Lines = append(e.Lines, Point{OfPatch, "", -1, text})
 		// The step at which the patch acts is found by comparison with the shipped version.
 		shipped := a.UnderRole(engine.SetupShipped)
-		if shipped != nil && shipped.Forecast.breaks(e.Rule) && !patched.Forecast.breaks(e.Rule) && patched.Forecast.Marks.Acts >= 0 {
+		if p := patched.Forecast; shipped != nil && p.Marks.Acts >= 0 && shipped.Forecast.breaks(e.Rule) != p.breaks(e.Rule) {
 			e.Patched = patched
 		}
 	}
@@ -201,17 +201,20 @@ func (f *Forecast) describeWhatPatchLeaves(e Explanation) (text string, goesWron
 	case at.Rule == "" || f.isOtherProblem(at.Harm) && explained.breaks(at.Rule):
 		return "", false
 	}
-	why, clause, format := f.Why(at.Rule), f.describeViolation(at), sayButPatched
-	if explained.breaks(at.Rule) {
-		format = sayEvenPatched
+	why, clause := f.Why(at.Rule), f.describeViolation(at)
+	if why.Cause == e.Cause && why.Patch == e.Patch && clause == explained.describeViolation(explained.ruleMoment(e.Rule)) {
+		return "", true
 	}
-	switch {
-	case why.Cause != e.Cause:
-		return strings.TrimSpace(fmt.Sprintf(format, clause) + " " + why.Cause), true
-	case why.Patch != e.Patch || clause != explained.describeViolation(explained.ruleMoment(e.Rule)):
-		return fmt.Sprintf(format, clause), true
+	return e.describeHarmWithPatch(clause, why.Cause), true
+}
+
+// describeHarmWithPatch returns a clause on what goes wrong with the patch as a sentence, followed by
+// the cause of that unless it is e's.
+func (e Explanation) describeHarmWithPatch(clause, cause string) string {
+	if cause == e.Cause {
+		return fmt.Sprintf(sayEvenPatched, clause)
 	}
-	return "", true
+	return strings.TrimSpace(fmt.Sprintf(sayActs, "the patch", clause) + " " + cause)
 }
 
 // EscapeLink returns the address of an order without harm, at the step where it leaves the run, and

@@ -1,7 +1,6 @@
 package analysis
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -164,11 +163,11 @@ func (b Box) describeRiskBeside(e Explanation) string {
 	if b.Outlook == nil || b.Outlook.Harm != HarmPossible || b.Outlook.isOtherProblem {
 		return ""
 	}
-	text := fmt.Sprintf(sayPatchedRisk, b.Of.Forecast.describeRisk(b.Outlook.Rule))
-	if way := resultOrZero(b.Of.announcedWay); way != nil && way.Forecast.Why(b.Outlook.Rule).Cause != e.Cause {
-		text += " " + way.Forecast.Why(b.Outlook.Rule).Cause
+	cause := ""
+	if way := resultOrZero(b.Of.announcedWay); way != nil {
+		cause = way.Forecast.Why(b.Outlook.Rule).Cause
 	}
-	return text
+	return e.describeHarmWithPatch(b.Of.Forecast.describeRisk(b.Outlook.Rule), cause)
 }
 
 // explainBoxes returns the explanation of the first harm that a box names, beginning with the box of
@@ -195,7 +194,9 @@ func (g *Guide) explainBoxes() (Explanation, bool) {
 			}
 		}
 		if b.Of != g.of {
-			e.Version = versionName(b.Setup)
+			if e.Version = versionName(b.Setup); e.Patched == b.Of { // the version shown is the cure, and not the patch
+				e.Patched = nil
+			}
 		}
 		return e, true
 	}

@@ -57,9 +57,7 @@ const (
 	sayPasses        = "Here it is over by step %d."
 	sayHarmless      = "This alone harms nobody."
 	sayWouldHelp     = "An event from outside would help: %s."
-	sayPatchedRisk   = "With the patch, %s in another order."
 	sayPatchedToo    = "The same run goes wrong with the patch too."
-	sayButPatched    = "But with the patch, %s."
 	sayEvenPatched   = "Even with the patch, %s."
 	sayPatchNotAbout = "This is another problem, which the patch is not about."
 )

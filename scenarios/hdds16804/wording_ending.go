@@ -283,6 +283,8 @@ func (n narrator) goodEnding(at engine.Moment) string {
 		return fmt.Sprintf("%s keeps the command, and %ss c%d", rules.Name(), workVerb(kept.work), c.Container)
 	case s.requests.find(kept.node, kept.container, kept.work, kept.term).has(expired):
 		return fmt.Sprintf("%s keeps the command, but it expires before it runs", rules.Name())
+	case !s.hasCurrentTerm(&kept):
+		return fmt.Sprintf("%s keeps the command, but its term ends before it runs", rules.Name())
 	}
 	return noLoss
 }

@@ -150,8 +150,12 @@ func (n narrator) claimHeadline(at engine.Moment) string {
 	if r.Chunks[c].Listed() {
 		return fmt.Sprintf("%s counts as healthy, but its chunk %d is damaged", nodeName(i), datanode.ChunkNumber(c))
 	}
-	if end := &stateAt(at, at.Trace.Len()).nodes[i].replica; end.BCSID != r.BCSID && end.Chunks[c] != datanode.ChunkGood { // the number would soon be out of date
+	// An ending has this clause too, so it leaves out a number that changes while the claim lasts.
+	switch end := &stateAt(at, at.Trace.Len()).nodes[i].replica; {
+	case end.Chunks[c] != datanode.ChunkGood && end.BCSID != r.BCSID:
 		return fmt.Sprintf("%s claims chunk %d, which it lacks", nodeName(i), datanode.ChunkNumber(c))
+	case end.Chunks[c] == datanode.ChunkGood && n.firstClaimedChunkNotHeld(end) != noChunk:
+		return nodeName(i) + " claims chunks that it lacks"
 	}
 	return fmt.Sprintf("%s claims BCSID %d without chunk %d", nodeName(i), r.BCSID, datanode.ChunkNumber(c))
 }
@@ -178,7 +182,7 @@ func (n narrator) claimCause(at engine.Moment) string {
 		return "In the layout of Ozone's tests block 0 is committed at BCSID 0. A part of that block has BCSID 0 too, so no check can reject the read."
 	}
 	return fmt.Sprintf(map[claimKind]string{
-		byEachBlock: "%s raises its container BCSID with each block that it pulls from %s, whatever its other blocks lack.",
+		byEachBlock: "%s raises its container BCSID with each block that it pulls from %s, whatever chunks it still lacks.",
 		byPeerBlock: "After a clean round %s raises its container BCSID to the highest block BCSID that it has pulled. But %s, itself partly repaired, serves blocks above its own container BCSID.",
 		byPeerClaim: "%s lacks a chunk that %s lacks too, so it never learns of it. The container BCSID of that peer was too high already.",
 		byOmission:  "Once a scan finds that %[2]s has lost a chunk, its Merkle tree omits it. So %[1]s never learns of that chunk, and counts the round as clean.",

@@ -176,8 +176,9 @@ func (n narrator) stallCause(at engine.Moment) string {
 	if stuck == nil {
 		return ""
 	}
+	names := joinAnd(nodeNames(stuck))
 	if stuck = slices.DeleteFunc(stuck, func(i int8) bool { return n.version(s, i).AdoptsEqual }); len(stuck) == 0 {
-		return "A replica with every chunk pulls nothing more. This version then adopts the BCSID of a peer with an equal tree, but only if that peer qualifies and sends a higher one."
+		return "A replica with every chunk pulls nothing more. " + names + " would adopt a higher BCSID from a peer with an equal tree, but no such peer sends one that the version accepts."
 	}
 	cause := "On " + joinAnd(nodeNames(stuck)) + " the container BCSID rises only with the blocks that a round pulls. Once a replica has every chunk, later rounds pull nothing."
 	for _, i := range stuck {

@@ -241,7 +241,7 @@ func (n narrator) divergenceEffect(at engine.Moment) string {
 	case keeperAtEnd == "" && keeper != omArgs[s.leader].Name: // later events have overtaken what follows
 		return ""
 	case keeper == omArgs[s.leader].Name:
-		return kit.Only(change < 0 || change > at.Step, "The client is told that the bucket stays, but a follower has deleted it. A retry helps only once the leader no longer finds the snapshot.")
+		return kit.Only(change < 0 || change > at.Step, "The client is told that the bucket stays, but a follower has deleted it.")
 	}
 	return kit.Only(n.hasDeletedBucket(&s.oms[s.leader]), "If "+keeper+" becomes the leader, clients see the deleted bucket again.")
 }

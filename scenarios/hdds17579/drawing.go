@@ -119,6 +119,9 @@ func (m *model) agreementCaption(s *state) string {
 	if m.members.Len() == 1 || !m.compareApplied(s).Well() {
 		return ""
 	}
+	if m.applying.Len() == oms {
+		return "All three OMs have applied the same writes."
+	}
 	return "om1 and om2 have applied the same writes."
 }
 
@@ -147,7 +150,7 @@ func (m *model) sceneCaption(s *state) string {
 		case found != nil && missed == nil && locked == nil:
 			return fmt.Sprintf("The read on %s has found every acknowledged write.", omNames[r.om])
 		case missed != nil && !r.arrivedAtLeader && !m.readOptions.Linearizable:
-			return fmt.Sprintf("The read on the follower %s has missed a write, which these settings allow.", omNames[r.om])
+			return fmt.Sprintf("The read on %s has missed a write. Only the current leader must have it.", omNames[r.om])
 		}
 	}
 	return ""

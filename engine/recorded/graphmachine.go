@@ -33,7 +33,7 @@ func (a *graphSet) newMachine(in *version, chosen string, hidden map[string]bool
 	}
 	return engine.Compile(engine.Model[position]{
 		Init: start, Before: a.choosesFirstState, Actions: s.actions(), Properties: s.properties(), View: s.view, Scene: s.drawScene,
-		InFlight: func(p *position) []engine.Transit { return s.layout.messagesInFlight(s.unpackedVars(int(p.At))) },
+		InFlight: func(p *position) []engine.Transit { return s.layout.messagesInFlight(s.varsWithoutWrappers(int(p.At))) },
 	})
 }
 
@@ -106,7 +106,7 @@ func (s *graphMachine) applyEvent(p *position, h *graphEvent, record *engine.Rec
 	p.At = int32(to)
 	if record != nil && from >= 0 {
 		action, _ := s.namedAction(h, to)
-		actor, transits := s.layout.interpretStep(stateStep{action, s.changesBetween(from, to), func() []Var { return s.unpackedVars(from) }})
+		actor, transits := s.layout.interpretStep(stateStep{action, s.changesBetween(from, to), func() []Var { return s.varsWithoutWrappers(from) }})
 		s.layout.recordStep(actor, transits, record)
 	}
 }

@@ -5,8 +5,8 @@ import (
 	"interleave/engine/value"
 )
 
-// unpackedVars returns the variables of a state as they are drawn.
-func (s *graphMachine) unpackedVars(n int) []Var {
+// varsWithoutWrappers returns the variables of a state as they are drawn.
+func (s *graphMachine) varsWithoutWrappers(n int) []Var {
 	return s.layout.wrappers.unpack(s.stateOf(s.shownVersion, n).Vars)
 }
 
@@ -36,10 +36,10 @@ func (s *graphMachine) processOfEvent(h *graphEvent) string {
 }
 
 func (s *graphMachine) drawScene(p *position, c scene.Context) scene.Scene {
-	d := drawing{processLayout: s.layout, hidden: s.hidden, after: s.unpackedVars(int(p.At)), step: c.Step, log: recentChangeLog(s.layout, c, s.changesBetween)}
+	d := drawing{processLayout: s.layout, hidden: s.hidden, after: s.varsWithoutWrappers(int(p.At)), step: c.Step, log: recentChangeLog(s.layout, c, s.changesBetween)}
 	d.before = d.after
 	if from := previousStateIndex(p, c); from >= 0 && from != int(p.At) {
-		d.before = s.unpackedVars(from)
+		d.before = s.varsWithoutWrappers(from)
 	}
 	return d.drawScene()
 }

@@ -221,7 +221,7 @@ func (s *graphMachine) namedAction(h *graphEvent, to int) (_ Action, isNamed boo
 	if s.source == nil {
 		return h.action, false
 	}
-	for _, v := range s.unpackedVars(to) {
+	for _, v := range s.varsWithoutWrappers(to) {
 		if v.Name != s.source.variableName() {
 			continue
 		}

@@ -111,7 +111,7 @@ func placesDiffer(drawing scene.Scene, keys []placeKey) bool {
 	})
 }
 
-func hasTickedPlace(drawing scene.Scene) bool {
+func hasPlaceForTick(drawing scene.Scene) bool {
 	return slices.ContainsFunc(drawing.Nodes, func(n scene.Node) bool {
 		return slices.ContainsFunc(n.Places, func(p scene.Place) bool { return p.Ticked })
 	})

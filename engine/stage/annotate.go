@@ -62,7 +62,7 @@ func (a *Annotator) Annotate(s *Stage, step int) {
 	if from < 0 || step < from {
 		return
 	}
-	if hasTickedPlace(s.Scene) {
+	if hasPlaceForTick(s.Scene) {
 		s.agreeing = tickedPlaces(s.Scene)
 	} else {
 		s.agreeing = placesAgreeingAgain(s.Scene, a.scenesBeforeAgreement(from), a.forecast.DiffersRightly(step))

@@ -40,7 +40,7 @@ func (m *model) actions() []action {
 				Ozone: "KeyValueHandler.reconcileContainerInternal", Absent: m.absent(2, m.absentUnlessGrain(grainRound)),
 				Unless: m.blocksRound, Do: m.round},
 			{Name: "scan", Key: "sc", Group: engine.GroupTask, Fair: true, Each: engine.Each(nodeArgs),
-				Ozone: "OnDemandContainerScanner.scanContainerWithoutGap", Absent: m.absent(1, m.scanAbsenceReason()),
+				Ozone: "OnDemandContainerScanner.scanContainerWithoutGap", Absent: m.absent(1, m.whyScanIsNoOwnEvent()),
 				Unless: m.blocksScanReplica, Do: scanReplica},
 		},
 		m.scmActions(),

@@ -50,7 +50,7 @@ func reportReplica(s *state, at engine.At, r *engine.Recorder) {
 	if replica.State != datanode.Unhealthy {
 		c.sequenceID = max(c.sequenceID, replica.BCSID)
 	}
-	logReport(at[0], r)
+	recordReportToSCM(at[0], r)
 	if replica.State != datanode.Closed || c.containerState == datanode.Closed {
 		return
 	}

@@ -175,7 +175,7 @@ func (m *model) absentUnlessGrain(grains ...grain) string {
 	return kit.Only(!slices.Contains(grains, m.grain), "this step is part of another one with grain="+m.setup.Get("grain"))
 }
 
-// scanAbsenceReason returns why a scan is no event of its own, or "".
-func (m *model) scanAbsenceReason() string {
+// whyScanIsNoOwnEvent returns why a scan is no event of its own, or "".
+func (m *model) whyScanIsNoOwnEvent() string {
 	return kit.Only(m.grain == grainRound && !m.scansAnyTime, "with grain=round a scan is part of each round")
 }

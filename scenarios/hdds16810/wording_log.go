@@ -23,7 +23,7 @@ func (m *model) logAnswer(s *state, i, peer int8, r *engine.Recorder) {
 	logOf(i, r).Began(numberOf(peer))
 }
 
-func logReport(i int8, r *engine.Recorder) { r.Message(nodeName(i), "scm", "container report") }
+func recordReportToSCM(i int8, r *engine.Recorder) { r.Message(nodeName(i), "scm", "container report") }
 
 func logBCSIDMismatch(r *engine.Recorder) {
 	r.Log("scm", engine.Warn, "ContainerReportHandler", "Replica BCSID mismatched for Container #1 …")

@@ -302,5 +302,5 @@ func bucketOf(write int8) int8 { return write % 2 }
 // maxWrites returns how many writes a run can have.
 func (m *model) maxWrites() int8 { return m.firstTermWrites + m.laterWrites }
 
-// hasReads reports whether the client may read in some mode.
+// hasReads reports whether the client may send reads at all.
 func (m *model) hasReads() bool { return m.readModes != [om.Modes]bool{} }

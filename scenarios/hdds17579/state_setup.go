@@ -6,7 +6,7 @@ import (
 	"interleave/engine/ozone/raft"
 )
 
-// newModel reads a setup.
+// newModel returns the model with the settings and versions of a setup.
 func newModel(u engine.Setup) *model {
 	m := &model{
 		setup: u, members: raft.Only(om1, om2, om3), applying: raft.Only(om1, om2), flushingAtOnce: raft.Only(om1),

@@ -12,7 +12,7 @@ import (
 
 // Report returns a scenario with the texts of its folder: claims.txt, anchors.txt, mutants.txt,
 // verdicts.txt, verdicts-report.txt, compared.txt, answer.txt and the stories. A missing file is an
-// empty text. s.Anchors has the anchors of shared packages.
+// empty text. The caller may put the anchors of shared packages in s.Anchors.
 func Report(files embed.FS, s engine.Scenario) *engine.Scenario {
 	read := func(name string) string {
 		text, _ := files.ReadFile(name)

@@ -107,8 +107,8 @@ func (v View) compareVersions(base engine.Setup) comparison {
 }
 
 // partlyPatchedSetup returns a setup with the settings of base in which only some components have
-// the patch, and their names. That is base itself, or else a declared setup, preferably one that
-// breaks the report's rule.
+// the patch, and the names of those components. It prefers base itself, then a declared setup that
+// breaks the report's rule, and then any declared one.
 func (v View) partlyPatchedSetup(base engine.Setup) (found engine.Setup, names []string) {
 	patched, hasPatch := base.Scenario().Patched()
 	if !hasPatch {

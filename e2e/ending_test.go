@@ -8,7 +8,7 @@ import (
 	"interleave/scenarios"
 )
 
-// TestEndingsAndPlay presses Play, an ending and "See it act". With less motion, Play goes from
+// TestEndingsAndPlay presses Play, an ending and "See the patch act". With less motion, Play goes from
 // landmark to landmark: to the harm, and with the patch to the end of that run.
 func TestEndingsAndPlay(t *testing.T) {
 	t.Parallel()

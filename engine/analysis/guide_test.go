@@ -257,7 +257,7 @@ func TestWhyExplainsTheAnnouncedHarm(t *testing.T) {
 func TestWhyOffersNoCureBesideARiskOfThePatch(t *testing.T) {
 	g := account(t, "hdds-17579?k=2&p=linearizable-laf-no-backlog").Guide()
 	lines := g.Explain("").Lines
-	if patch := lines[len(lines)-1].Text; g.Boxes[1].Outlook.Harm != analysis.HarmPossible || !strings.Contains(patch, "ith the patch, a read can be stale") {
+	if patch := lines[len(lines)-1].Text; g.Boxes[1].Outlook.Harm != analysis.HarmPossible || !strings.Contains(patch, "a read can be stale") {
 		t.Errorf("the box of the patch says %s, and the explanation %q", g.Boxes[1].Ending, patch)
 	}
 }

@@ -191,7 +191,10 @@ func (a *Account) safeOutlook(seen *Sighting) *Outlook {
 		spent, _ := f.limitsAfter(newWalker(f.Trace.Machine), move{now.Event, now.State})
 		return spent
 	})
-	if spent = cmp.Or(spent, seen.spent); spent != "" && !seen.isSetupSafe {
+	if len(seen.spent) > len(spent) { // it names more budgets
+		spent = seen.spent
+	}
+	if spent != "" && !seen.isSetupSafe {
 		start := a.source.LookAhead(f.outlookQueryAt(0, false))
 		if start == nil {
 			return &Outlook{Harm: HarmUnknown, IsPending: true, Text: sayLookingAhead}

@@ -58,6 +58,7 @@ const (
 	sayHarmless      = "This alone harms nobody."
 	sayWouldHelp     = "An event from outside would help: %s."
 	sayPatchedToo    = "The same run goes wrong with the patch too."
+	sayElsePatched   = "With the patch, something else can go wrong: %s."
 	sayEvenPatched   = "Even with the patch, %s."
 	sayPatchNotAbout = "This is another problem, which the patch is not about."
 )

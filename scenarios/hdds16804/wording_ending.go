@@ -278,10 +278,13 @@ func (n narrator) goodEnding(at engine.Moment) string {
 	rules := n.rulesOf(at.Trace, at.Acts)
 	c, _, _ := n.dispatchedAt(at.Trace, at.Acts, rules)
 	kept := request{node: rules.Number, container: c.Container, work: c.Kind.Work(), term: c.Term}
-	switch s := stateAt(at, at.Step); {
+	s := stateAt(at, at.Step)
+	switch hasExpired := s.requests.find(kept.node, kept.container, kept.work, kept.term).has(expired); {
+	case hasExpired && isMadeGood(s, &kept):
+		return fmt.Sprintf("one command expires, and %s %ss c%d for another", rules.Name(), workVerb(kept.work), c.Container)
 	case isMadeGood(s, &kept):
 		return fmt.Sprintf("%s keeps the command, and %ss c%d", rules.Name(), workVerb(kept.work), c.Container)
-	case s.requests.find(kept.node, kept.container, kept.work, kept.term).has(expired):
+	case hasExpired:
 		return fmt.Sprintf("%s keeps the command, but it expires before it runs", rules.Name())
 	case !s.hasCurrentTerm(&kept):
 		return fmt.Sprintf("%s keeps the command, but its term ends before it runs", rules.Name())

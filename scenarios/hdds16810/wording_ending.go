@@ -28,7 +28,7 @@ func ending(u engine.Setup) engine.Ending {
 			{Name: "data-converges", Label: "stays behind", Risk: "a replica can get stuck"},
 			{Name: "patch-only-lowers", Label: "raised higher", Risk: "a BCSID can rise higher here",
 				Broken: kit.Text("a BCSID or a chunk differs from the run without the patch"), Threat: kit.Text("a BCSID or a chunk will differ from the run without the patch"),
-				Cause:  kit.Text("This version raises a container BCSID where the code without the patch does not."),
+				Cause:  kit.Text("A datanode runs a version that raises its container BCSID where the newest unpatched code does not."),
 				Effect: kit.Text("This run compares each replica with its twin without the patch. One now has a higher BCSID than its twin, or other data."),
 				Patch:  kit.Text("The patch only caps a raise, so no BCSID is higher than without it.")},
 		},
@@ -115,7 +115,7 @@ func (n narrator) missingCommands(at engine.State) string {
 	if helped == nil {
 		return ""
 	}
-	return joinAnd(helped) + " would need another reconcile command"
+	return "more reconcile commands would still change " + joinAnd(helped)
 }
 
 // isOnHold reports whether SCM keeps the container open although no chunk is missing.

@@ -262,7 +262,7 @@ func (n narrator) describeStall(at engine.Moment) (broken, cause, effect string)
 		return "", "", ""
 	}
 	cause = "The purge enters the log only after the leader has flushed DeleteSnapshot. So it is stuck while a test hook pauses the flush thread of " + omArgs[s.leader].Name + "."
-	return "DeleteBucket never enters the log", kit.Only(s.oms[s.leader].Paused, cause), kit.Only(s.oms[s.leader].Paused, "No OM gets DeleteBucket until that flush thread resumes.")
+	return "DeleteBucket never enters the log", kit.Only(s.oms[s.leader].Paused, cause), kit.Only(s.oms[s.leader].Paused, "No OM gets that DeleteBucket until that flush thread resumes.")
 }
 
 // progressRuleEnding returns the texts for the rule that every DeleteBucket returns.
@@ -272,7 +272,7 @@ func (n narrator) progressRuleEnding() engine.RuleEnding {
 		Cause:  func(at engine.Moment) string { _, cause, _ := n.describeStall(at); return cause },
 		Effect: func(at engine.Moment) string { _, _, effect := n.describeStall(at); return effect },
 		Patch: kit.TextIf(func(at engine.Moment) bool { return n.knownLimitPreset(at) != "" },
-			"The patch makes DeleteBucket wait for a flush. As shipped, it answers at once."),
+			"The patch adds that wait, so that the response depends only on the log."),
 	}
 }
 

@@ -133,7 +133,7 @@ func (m *model) sceneCaption(s *state) string {
 	}
 	o, n := s.omAndLog(l)
 	if m.leaderStatus(s, l) == om.LeaderNotReady {
-		lacks := "reached its startup entry"
+		lacks := "reached the startup entry of its term"
 		switch {
 		case o.Handed < n.StartIndex() && !o.Calling:
 		case !o.CaughtUp(n):

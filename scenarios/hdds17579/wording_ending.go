@@ -48,9 +48,9 @@ func ending(u engine.Setup) engine.Ending {
 			{Name: "read-answered", Label: "no answer", Risk: "a read can get stuck", Cause: n.whyNotReady, Patch: needsIndexFixes,
 				Broken: kit.Text("the client never gets an answer"), Threat: kit.Text("the client will never get an answer")},
 			{Name: "ready-means-applied", IsCause: true, Cause: cause, Broken: n.describeEarlyLeader, Held: n.heldOnLeader, Patch: patch,
-				Effect: kit.Text("That can do harm if it serves a read, a write or a service before it has caught up.")},
+				Effect: kit.Text("That can do harm if a read, a write or a service needs what the leader lacks.")},
 			{Name: "ready-means-flushed", IsCause: true, Patch: kit.Text(waitsForFlush),
-				Cause: kit.Text("In this version a new leader reports ready without waiting for the flush of the writes of earlier terms.")},
+				Cause: kit.Text("A new leader reports ready without waiting for the flush of the writes of earlier terms.")},
 			{Name: "idle-leader-ready", IsCause: true, Cause: n.whyNotReady, Patch: needsIndexFixes,
 				Effect: kit.Text("That can do harm if nothing moves its last applied index.")},
 		}...),
@@ -130,10 +130,10 @@ func (n narrator) whyNotReady(at engine.Moment) string {
 	if l < 0 || !n.isIdleNotReady(s, l) || !n.versions[l].NeedsTerm && !n.versions[l].NeedsIndex {
 		return ""
 	}
-	waits := "In this version " + omNames[l] + " is ready only when its last applied index is in the current term. "
+	waits := omNames[l] + " waits until its last applied index is in the current term. These settings leave out "
 	return map[om.IndexRule]string{
-		om.IndexNone:  waits + "Without HDDS-10546 only a new write moves it there.",
-		om.Index10546: waits + "Without HDDS-10798 only another flush moves it there.",
+		om.IndexNone:  waits + "HDDS-10546, so only a new write moves it there.",
+		om.Index10546: waits + "HDDS-10798, so only another flush moves it there.",
 	}[n.flows[l].Index]
 }
 

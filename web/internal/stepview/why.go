@@ -71,7 +71,7 @@ func (nr *narrator) newAnswerLine(e analysis.Explanation, point analysis.Point) 
 		line.term = joinNonEmpty(" ", line.term, cmp.Or(e.Version, nr.run.caption))
 	case point.Topic == analysis.OfPatch && e.Patched != nil:
 		n := e.Patched.Forecast.Marks.Acts
-		line.link = button{id: "see-it-act", label: fmt.Sprint("See it act at step ", n), link: nr.stepLink(e.Patched, n)}
+		line.link = button{id: "see-it-act", label: fmt.Sprint("See the patch act at step ", n), link: nr.stepLink(e.Patched, n)}
 	}
 	return line
 }

@@ -30,9 +30,7 @@ const (
 	sayNoHarm       = "No harm in this run"
 	sayNoHarmBut    = "No harm, but %s"
 	sayRejected     = "the report rejects %s"
-	sayRuleHolds    = "the rule “%s” holds"
 	sayLeftAlone    = "Left alone, %s"
-	sayEveryOrder   = "every order of events does harm"
 	sayHealedLater  = "%s, healed later"
 	sayOnlyPatched  = "Only with the patch: %s"
 	sayNotThisBug   = "Not this bug: %s"
@@ -41,7 +39,6 @@ const (
 // An outlook: can it still go wrong from this step?
 const (
 	sayRiskIn       = "%s in %s"
-	sayRuleCanBreak = "the rule “%s” can break"
 	saySafe         = "No order does harm from here"
 	saySafeInBudget = "No order does harm within the model's budget of %s"
 	saySafeBut      = "No order does harm, but %s"
@@ -50,14 +47,11 @@ const (
 
 // "Why?": the cause, the harm and the patch.
 const (
-	sayRuleBreaks    = "The rule “%s” breaks."
 	sayLeftAloneAt   = "Left alone, %s "
 	sayInOneOrderAt  = "In one order, %s "
 	sayNoneButAt     = "None in this run. At "
 	sayPasses        = "Here it is over by step %d."
-	sayHarmless      = "This alone harms nobody."
 	sayWouldHelp     = "An event from outside would help: %s."
-	sayPatchedToo    = "The same run goes wrong with the patch too."
 	sayElsePatched   = "With the patch, something else can go wrong: %s."
 	sayEvenPatched   = "Even with the patch, %s."
 	sayPatchNotAbout = "This is another problem, which the patch is not about."
@@ -67,7 +61,6 @@ const (
 const (
 	flagActs      = "%s acts"
 	flagDecided   = "decided"
-	flagHarm      = "harm"
 	flagHealed    = "healed"
 	flagDataRight = "data right again"
 	flagAgree     = "agree again"
@@ -78,4 +71,15 @@ const (
 	labelDoesHarm = "does the harm"
 	labelTowards  = "towards harm"
 	labelRulesOut = "rules it out"
+)
+
+// What stands in where a model has no words of its own.
+const (
+	flagHarm        = "harm"
+	sayEveryOrder   = "every order of events does harm"
+	sayRuleHolds    = "the rule “%s” holds"
+	sayRuleCanBreak = "the rule “%s” can break"
+	sayRuleBreaks   = "The rule “%s” breaks."
+	sayHarmless     = "This alone harms nobody."
+	sayPatchedToo   = "The same run goes wrong with the patch too."
 )

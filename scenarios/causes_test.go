@@ -47,6 +47,7 @@ func TestCauseFollowsThePath(t *testing.T) {
 		{"hdds-16810?v=layout.suite.d1-start.4.failures.1&e=st2-1-3.f2-1.fr2-1-01", "no-read-of-hole", "committed at BCSID 0", "every version"},
 		{"hdds-16810?v=d1-start.4.damage.on&e=dm1-01-x", "bcsid-good", "disk fault", "every version"},
 		{"hdds-16810?p=limit-order", "bcsid-converges", "d2 has the highest block from the start, so no order of its peers helps it. d3 got the highest block from d2", "limits a raise"},
+		{"hdds-16810?v=d1.adopt-healthy.d3.adopt-any.damage.on.scanner.on&e=st3-1-2.dm1-0-d.dm1-1-d.sc1.f3-1.ra3", "bcsid-held", "trees are equal", "HDDS-16011"},
 		{"hdds-16810?p=never", "bcsid-converges", "sent no BCSID", "does not cap"},
 		{"hdds-17458?v=pause.on.guard.on&e=p1", "progress", "flush thread of om1", ""},
 		{"hdds-17458?v=om1.cache-over-db.om2.cache-over-db&e=a1.a1.a1.a1", "state-agreement", "", ""},

@@ -137,6 +137,18 @@ func TestNoFlagDecidesTheHarmOfAnotherReplica(t *testing.T) {
 	}
 }
 
+// TestEndingCallsOnlyTheDecidedHarmCertain has d2 bound to stay behind, while d3 may yet claim rightly.
+func TestEndingCallsOnlyTheDecidedHarmCertain(t *testing.T) {
+	for link, isCertain := range map[string]bool{
+		"hdds-16810?v=d1-start.4.d2-start.b1-only&e=st2-1-3.f2-1.rp2-1-0.ra2.st3-2-1": false,
+		beforeEviction + ".e2": true,
+	} {
+		if e := account(t, link).RunEnding(); e.Sign != analysis.Bad || strings.HasPrefix(e.Text, "Left alone") == isCertain {
+			t.Errorf("%s ends %s", link, e)
+		}
+	}
+}
+
 func TestDestroyedChunkGetsNoTick(t *testing.T) {
 	a := account(t, "hdds-16810?v=d1.cap.d2.cap.d3.cap.damage.on&e=st2-1-3.f2-1.rp2-1-0.rp2-1-1.wt2.f2-3.sc2.st3-2-1.f3-2.rp3-2-0.rp3-2-1."+
 		"dm3-10-m.dm3-00-m.dm2-11-x.dm2-10-m.dm1-10-m.dm1-00-x.dm2-00-x")

@@ -92,6 +92,9 @@ func (f *Forecast) describeHarmfulEnd(e *Ending, shipped *Forecast) {
 	if f.End == Healed && !f.ruleDeclaration(at.Rule).IsAnswer {
 		text = fmt.Sprintf(sayHealedLater, text)
 	}
+	if own := f.steps[f.Own]; own.harm < 0 && own.mustBreak&(1<<f.ruleIndex(at.Rule)) == 0 { // some harm is decided, but not this one
+		text = sentences.Uncapitalize(fmt.Sprintf(sayLeftAlone, text))
+	}
 	switch {
 	case f.isOtherProblem(step):
 		text = fmt.Sprintf(sayNotThisBug, text)

@@ -7,10 +7,10 @@ import (
 )
 
 func ending(u engine.Setup) engine.Ending {
-	lostPeer := engine.RuleEnding{Name: "no-lost-peer", Label: "peer missed", Risk: "d1 can drop a needed command",
+	lostPeer := engine.RuleEnding{Name: "no-lost-peer", Label: "peer missed", Risk: "d1 can miss a new peer",
 		Broken: func(at engine.Moment) string { return "d1 does not ask its peer " + missedPeer(at) },
 		Threat: func(at engine.Moment) string { return "d1 will not ask " + missedPeer(at) },
-		Cause:  kit.Text("Tasks are equal if they have the same container. So d1 drops a later command, although only that one lists the new peer."),
+		Cause:  kit.Text("Tasks are equal if they have the same container. So d1 drops a later command, although its task does not list the new peer."),
 		Effect: missEffect,
 		Patch:  kit.Text("The patch causes this. Without it, commands that list other peers are no duplicates, and both run."),
 	}

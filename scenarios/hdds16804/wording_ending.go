@@ -167,7 +167,7 @@ func (n narrator) lossCause(at engine.Moment) string {
 	switch v := n.rules[e.node-1].Version; {
 	case task.Term == e.term && e.has(duplicateOfExpired), task.Term < e.term && !v.ChecksTerm:
 		return drops + "whose deadline has passed. Equality ignores the deadline, so both go."
-	case task.Term < e.term && !v.KeepsEqual && n.timePasses:
+	case task.Term < e.term && !v.KeepsEqual && n.timePasses && (task.Deadline > 0 || task.Has(datanode.Expired)):
 		return drops + "whose deadline has passed or whose term is old. Equality ignores both, so command and task go."
 	case task.Term < e.term && !v.KeepsEqual:
 		return drops + "of an old term. Equality ignores the term, so both go."
@@ -281,7 +281,7 @@ func (n narrator) goodEnding(at engine.Moment) string {
 	s := stateAt(at, at.Step)
 	switch hasExpired := s.requests.find(kept.node, kept.container, kept.work, kept.term).has(expired); {
 	case hasExpired && isMadeGood(s, &kept):
-		return fmt.Sprintf("one command expires, and %s %ss c%d for another", rules.Name(), workVerb(kept.work), c.Container)
+		return fmt.Sprintf("%s keeps the command, but it expires, and SCM asks again", rules.Name())
 	case isMadeGood(s, &kept):
 		return fmt.Sprintf("%s keeps the command, and %ss c%d", rules.Name(), workVerb(kept.work), c.Container)
 	case hasExpired:

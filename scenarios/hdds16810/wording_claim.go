@@ -24,6 +24,7 @@ const (
 	byDamage               // the chunk was damaged later
 	byCommitZero           // its block was committed at BCSID 0, which every replica has
 	byEachBlock            // the releases raise with each block
+	byAdoption             // the version adopts the BCSID of a peer with an equal tree
 	byPeerBlock            // the peer has a block above its container BCSID
 	byPeerClaim            // the peer claims too much itself
 	byOmission             // the peer's tree omits what it has lost
@@ -81,6 +82,7 @@ type peerRound struct {
 	version         *datanode.ReconcileVersion // of the datanode
 	asked, answered *datanode.Replica          // the peer when its answer began, and when it ended
 	bcsid           int8                       // that the peer has sent, or would have
+	hasEqualTree    bool                       // before the step
 	isSent          bool                       // both datanodes have the patch
 }
 
@@ -103,6 +105,7 @@ func (n narrator) roundAt(at engine.Moment, step int, node int8) (r peerRound, o
 	s := stateAt(at, answered)
 	r.version, r.asked, r.answered = n.version(stateAt(at, step), node), &stateAt(at, asked).nodes[r.peer].replica, &s.nodes[r.peer].replica
 	r.bcsid, r.isSent = r.answered.BCSID, n.version(s, node).SendsBCSID && n.version(s, r.peer).SendsBCSID
+	r.hasEqualTree = stateAt(at, step-1).nodes[node].replica.Tree == r.answered.Tree
 	if heard := task(answered); heard.PeerKnown {
 		r.bcsid = heard.PeerBCSID
 	}
@@ -125,6 +128,8 @@ func (n narrator) raiseKind(r peerRound, chunk int8) claimKind {
 	switch state := r.answered.Chunks[chunk]; {
 	case r.version.RaisesPerBlock:
 		return byEachBlock
+	case r.version.AdoptsEqual && r.hasEqualTree:
+		return byAdoption
 	case isInTree(r.asked) && isInTree(r.answered):
 		return unknownClaim
 	case r.bcsid == 0 || r.bcsid < n.layout.Commit(chunk):
@@ -184,6 +189,7 @@ func (n narrator) claimCause(at engine.Moment) string {
 	return fmt.Sprintf(map[claimKind]string{
 		byEachBlock: "%s raises its container BCSID with each block that it pulls from %s, whatever chunks it still lacks.",
 		byPeerBlock: "After a clean round %s raises its container BCSID to the highest block BCSID that it has pulled. But %s, itself partly repaired, serves blocks above its own container BCSID.",
+		byAdoption:  "%s adopts the container BCSID of %s, because their Merkle trees are equal. But both lack a chunk that it covers.",
 		byPeerClaim: "%s lacks a chunk that %s lacks too, so it never learns of it. The container BCSID of that peer was too high already.",
 		byOmission:  "Once a scan finds that %[2]s has lost a chunk, its Merkle tree omits it. So %[1]s never learns of that chunk, and counts the round as clean.",
 		byOlderTree: "%s compares with an old Merkle tree of %s, which does not list the missing chunk yet. So the round counts as clean.",
@@ -223,6 +229,7 @@ func (n narrator) claimPatch(at engine.Moment) string {
 		byDamage:     "A disk fault does this in every version. The patch is about what a reconciliation claims.",
 		byCommitZero: "This comes from the layout, and is the same in every version.",
 		byEachBlock:  "Since HDDS-15542 the container BCSID rises only after a clean round. The patch also caps it at the peer's container BCSID.",
+		byAdoption:   "The patch raises a BCSID only for blocks that a round has pulled. Adopting one is left to HDDS-16011.",
 		byPeerBlock:  caps + " Both datanodes need the patch before that round.",
 		byPeerClaim:  inVain, byOmission: inVain, byOlderTree: inVain,
 	}[n.claimOf(at).kind]

@@ -149,7 +149,7 @@ func (m *model) sceneCaption(s *state) string {
 		switch found, missed, locked := m.lookupKeys(s, r); {
 		case found != nil && missed == nil && locked == nil:
 			return fmt.Sprintf("The read on %s has found every acknowledged write.", omNames[r.om])
-		case missed != nil && !r.arrivedAtLeader && !m.readOptions.Linearizable:
+		case missed != nil && r.om != l && !r.arrivedAtLeader && !m.readOptions.Linearizable:
 			return fmt.Sprintf("The read on %s has missed a write. Only the current leader must have it.", omNames[r.om])
 		}
 	}

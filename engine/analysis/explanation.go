@@ -214,7 +214,7 @@ func (e Explanation) describeHarmWithPatch(clause, cause string) string {
 	if cause == e.Cause {
 		return fmt.Sprintf(sayEvenPatched, clause)
 	}
-	return strings.TrimSpace(fmt.Sprintf(sayElsePatched, clause) + " " + cause)
+	return strings.TrimSpace(fmt.Sprintf(sayPatchedHarm, clause) + " " + cause)
 }
 
 // EscapeLink returns the address of an order without harm, at the step where it leaves the run, and

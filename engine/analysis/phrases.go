@@ -52,7 +52,7 @@ const (
 	sayNoneButAt     = "None in this run. At "
 	sayPasses        = "Here it is over by step %d."
 	sayWouldHelp     = "An event from outside would help: %s."
-	sayElsePatched   = "With the patch, something else can go wrong: %s."
+	sayPatchedHarm   = "With the patch, this can go wrong: %s."
 	sayEvenPatched   = "Even with the patch, %s."
 	sayPatchNotAbout = "This is another problem, which the patch is not about."
 )

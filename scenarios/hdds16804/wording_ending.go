@@ -285,9 +285,9 @@ func (n narrator) goodEnding(at engine.Moment) string {
 	case isMadeGood(s, &kept):
 		return fmt.Sprintf("%s keeps the command, and %ss c%d", rules.Name(), workVerb(kept.work), c.Container)
 	case hasExpired:
-		return fmt.Sprintf("%s keeps the command, but it expires before it runs", rules.Name())
+		return fmt.Sprintf("%s keeps the command for c%d, but it expires", rules.Name(), c.Container)
 	case !s.hasCurrentTerm(&kept):
-		return fmt.Sprintf("%s keeps the command, but its term ends before it runs", rules.Name())
+		return fmt.Sprintf("%s keeps the command for c%d, but its term ends", rules.Name(), c.Container)
 	}
 	return noLoss
 }

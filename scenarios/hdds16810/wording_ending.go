@@ -29,7 +29,7 @@ func ending(u engine.Setup) engine.Ending {
 			{Name: "patch-only-lowers", Label: "raised higher", Risk: "a BCSID can rise higher here",
 				Broken: kit.Text("a BCSID or a chunk differs from the run without the patch"), Threat: kit.Text("a BCSID or a chunk will differ from the run without the patch"),
 				Cause:  kit.Text("A datanode runs a version that raises its container BCSID where the newest unpatched code does not."),
-				Effect: kit.Text("This run compares each replica with its twin without the patch. One now has a higher BCSID than its twin, or other data."),
+				Effect: kit.Text("This run compares each replica with its twin without the patch. One now has a higher BCSID than its twin, or other data. That need not be a false claim."),
 				Patch:  kit.Text("The patch only caps a raise, so no BCSID is higher than without it.")},
 		},
 		IsRestored: n.isRestored, UsedUp: n.missingCommands, Spent: n.spentBudgets, Halted: n.describeDestroyedChunks, RightlyDiffers: n.harmlessDifference,
@@ -269,7 +269,7 @@ func (n narrator) describeDestroyedChunks(at engine.State) string {
 			lost, isDestroyed = append(lost, fmt.Sprint(datanode.ChunkNumber(c))), isDestroyed || n.isIntactSomewhere(&n.init, c)
 		}
 	}
-	return kit.Only(isDestroyed, "every copy of chunk"+kit.Only(len(lost) > 1, "s")+" "+joinAnd(lost)+" is lost")
+	return kit.Only(isDestroyed, "disk faults have left no copy of chunk"+kit.Only(len(lost) > 1, "s")+" "+joinAnd(lost))
 }
 
 // harmlessDifference explains why the replicas may differ, if a chunk is intact nowhere.

@@ -14,6 +14,7 @@ type claim struct {
 	node, chunk int8
 	kind        claimKind
 	peer        int8 // of the round that has raised the BCSID, or -1
+	isAdopted   bool // from a peer with an equal tree, which only some versions do
 }
 
 // claimKind says how a replica has come to claim too much.
@@ -24,7 +25,6 @@ const (
 	byDamage               // the chunk was damaged later
 	byCommitZero           // its block was committed at BCSID 0, which every replica has
 	byEachBlock            // the releases raise with each block
-	byAdoption             // the version adopts the BCSID of a peer with an equal tree
 	byPeerBlock            // the peer has a block above its container BCSID
 	byPeerClaim            // the peer claims too much itself
 	byOmission             // the peer's tree omits what it has lost
@@ -71,6 +71,7 @@ func (n narrator) claimOf(at engine.Moment) claim {
 	default:
 		if round, ok := n.roundAt(at, kit.Onset(at.Harm, isClaimed), c.node); ok {
 			c.peer, c.kind = round.peer, n.raiseKind(round, c.chunk)
+			c.isAdopted = round.version.AdoptsEqual && round.hasEqualTree
 		}
 	}
 	return c
@@ -128,8 +129,6 @@ func (n narrator) raiseKind(r peerRound, chunk int8) claimKind {
 	switch state := r.answered.Chunks[chunk]; {
 	case r.version.RaisesPerBlock:
 		return byEachBlock
-	case r.version.AdoptsEqual && r.hasEqualTree:
-		return byAdoption
 	case isInTree(r.asked) && isInTree(r.answered):
 		return unknownClaim
 	case r.bcsid == 0 || r.bcsid < n.layout.Commit(chunk):
@@ -178,6 +177,9 @@ func (n narrator) claimThreat(at engine.Moment) string {
 // claimCause explains how a false claim has come about.
 func (n narrator) claimCause(at engine.Moment) string {
 	c := n.claimOf(at)
+	if c.isAdopted {
+		return fmt.Sprintf("%s adopts the container BCSID of %s, because their Merkle trees are equal. But both lack a chunk that it covers.", nodeName(c.node), nodeName(c.peer))
+	}
 	switch c.kind {
 	case unknownClaim:
 		return ""
@@ -189,7 +191,6 @@ func (n narrator) claimCause(at engine.Moment) string {
 	return fmt.Sprintf(map[claimKind]string{
 		byEachBlock: "%s raises its container BCSID with each block that it pulls from %s, whatever chunks it still lacks.",
 		byPeerBlock: "After a clean round %s raises its container BCSID to the highest block BCSID that it has pulled. But %s, itself partly repaired, serves blocks above its own container BCSID.",
-		byAdoption:  "%s adopts the container BCSID of %s, because their Merkle trees are equal. But both lack a chunk that it covers.",
 		byPeerClaim: "%s lacks a chunk that %s lacks too, so it never learns of it. The container BCSID of that peer was too high already.",
 		byOmission:  "Once a scan finds that %[2]s has lost a chunk, its Merkle tree omits it. So %[1]s never learns of that chunk, and counts the round as clean.",
 		byOlderTree: "%s compares with an old Merkle tree of %s, which does not list the missing chunk yet. So the round counts as clean.",
@@ -225,11 +226,13 @@ func (n narrator) claimPatch(at engine.Moment) string {
 		caps   = "The peer sends its container BCSID, and no raise goes above it."
 		inVain = caps + " That does not help here, because the peer's BCSID is high enough."
 	)
+	if n.claimOf(at).isAdopted {
+		return "The patch raises a BCSID only for blocks that a round has pulled. Adopting one is left to HDDS-16011."
+	}
 	return map[claimKind]string{
 		byDamage:     "A disk fault does this in every version. The patch is about what a reconciliation claims.",
 		byCommitZero: "This comes from the layout, and is the same in every version.",
 		byEachBlock:  "Since HDDS-15542 the container BCSID rises only after a clean round. The patch also caps it at the peer's container BCSID.",
-		byAdoption:   "The patch raises a BCSID only for blocks that a round has pulled. Adopting one is left to HDDS-16011.",
 		byPeerBlock:  caps + " Both datanodes need the patch before that round.",
 		byPeerClaim:  inVain, byOmission: inVain, byOlderTree: inVain,
 	}[n.claimOf(at).kind]

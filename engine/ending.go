@@ -25,6 +25,9 @@ type Ending struct {
 	// IsOtherProblem reports whether the harm at Moment.Harm has nothing to do with the report's bug
 	// and its patch, as with a disk fault.
 	IsOtherProblem func(Moment) bool
+	// MayUpgrade is true if an event can change the version of a component. The setup then names only
+	// the versions of the start.
+	MayUpgrade bool
 	// RightlyDiffers returns a sentence on why it is harmless that the replicas differ.
 	RightlyDiffers func(Moment) string
 	// IsRestingPlace reports whether a state is a good place to stop showing a harmless loop, such

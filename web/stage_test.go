@@ -30,13 +30,13 @@ func TestRunToTheEnd(t *testing.T) {
 // TestPartialPatch checks that the page names who else needs the patch, only where a replay shows it.
 func TestPartialPatch(t *testing.T) {
 	for target, want := range map[string]string{
-		"/s/hdds-16810?v=d3.cap&k=12&p=report":   "d2 needs the patch too.",
-		"/s/hdds-17458?v=om1.wait&k=15&p=report": "om2 needs the patch too.",
+		"/s/hdds-16810?v=d3.cap&k=12&p=report":   "d2 needs the patch too",
+		"/s/hdds-17458?v=om1.wait&k=15&p=report": "om2 needs the patch too",
 		"/s/hdds-17458?k=15&p=report":            "", // nobody has it
 		"/s/hdds-17579?p=limit":                  "", // all have it
 	} {
 		page := text(read(t, target))
-		if strings.Contains(page, "the patch too.") != (want != "") || !strings.Contains(page, want) {
+		if strings.Contains(page, "the patch too") != (want != "") || !strings.Contains(page, want) {
 			t.Errorf("%s: want %q in %s", target, want, page)
 		}
 	}

@@ -83,11 +83,11 @@ func TestWhyExplainsTheOtherBox(t *testing.T) {
 	}
 }
 
-func TestLinkToThePatchNeedsARuleThatItChanges(t *testing.T) {
+func TestLinkToThePatchNeedsARuleThatItKeeps(t *testing.T) {
 	for link, isLinked := range map[string]bool{
 		"hdds-16804?p=shortest":                    true,
 		"hdds-16804?v=d1.no-term-check&p=shortest": false,
-		"hdds-13086?p=limit":                       true,
+		"hdds-13086?p=limit":                       false,
 		"kafka-kip-101?p=kip-279":                  false,
 	} {
 		if e := account(t, link).Guide().Explain(""); (e.Patched != nil) != isLinked {
@@ -143,7 +143,7 @@ func TestEndingCallsOnlyTheDecidedHarmCertain(t *testing.T) {
 		"hdds-16810?v=d1-start.4.d2-start.b1-only&e=st2-1-3.f2-1.rp2-1-0.ra2.st3-2-1": false,
 		beforeEviction + ".e2": true,
 	} {
-		if e := account(t, link).RunEnding(); e.Sign != analysis.Bad || strings.HasPrefix(e.Text, "Left alone") == isCertain {
+		if e := account(t, link).RunEnding(); e.Sign != analysis.Bad || strings.Contains(e.Text, "Left alone") == isCertain {
 			t.Errorf("%s ends %s", link, e)
 		}
 	}

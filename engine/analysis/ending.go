@@ -39,7 +39,11 @@ func (f *Forecast) Ending(other *Forecast) Ending {
 	case Open:
 		f.describeTailOnlyHarm(&e)
 	case Dormant:
-		e.Sign, e.Text = Warning, fmt.Sprintf(sayNoHarmBut, f.describeViolation(f.dormantMoment(f.Trace.Len())))
+		defect := f.describeViolation(f.dormantMoment(f.Trace.Len()))
+		if f.Marks.Dormant > f.Own {
+			defect = fmt.Sprintf(sayInTheEnd, defect)
+		}
+		e.Sign, e.Text = Warning, fmt.Sprintf(sayNoHarmBut, defect)
 	case Unfit:
 		e.Text = fmt.Sprintf(sayNoHarmBut, fmt.Sprintf(sayUnfit, f.Marks.Unfit))
 		e.Fitting = presetWithClosestSettings(f.Setup, func(engine.Preset) bool { return true })
@@ -92,7 +96,9 @@ func (f *Forecast) describeHarmfulEnd(e *Ending, shipped *Forecast) {
 	if f.End == Healed && !f.ruleDeclaration(at.Rule).IsAnswer {
 		text = fmt.Sprintf(sayHealedLater, text)
 	}
-	if own := f.steps[f.Own]; own.harm < 0 && own.mustBreak&(1<<f.ruleIndex(at.Rule)) == 0 { // some harm is decided, but not this one
+	own := f.steps[f.Own]
+	isOtherDecided := own.harm < 0 && own.mustBreak&(1<<f.ruleIndex(at.Rule)) == 0
+	if isOtherDecided {
 		text = sentences.Uncapitalize(fmt.Sprintf(sayLeftAlone, text))
 	}
 	switch {
@@ -101,7 +107,10 @@ func (f *Forecast) describeHarmfulEnd(e *Ending, shipped *Forecast) {
 	case isPatched(f.Setup) && shipped != nil && !shipped.breaks(at.Rule):
 		text = fmt.Sprintf(sayOnlyPatched, text)
 	}
-	if e.Text = sentences.Capitalize(text); isPatched(f.Setup) {
+	if e.Text = sentences.Capitalize(text); isOtherDecided {
+		e.Text = fmt.Sprintf(sayOtherCertain, e.Text)
+	}
+	if isPatched(f.Setup) {
 		e.Limit = f.knownLimitPreset(at)
 	}
 }
@@ -127,6 +136,8 @@ func (f *Forecast) describeTailOnlyHarm(e *Ending) {
 func (f *Forecast) describeHarmlessEnd(e *Ending, other *Forecast) {
 	e.Text = sayNoHarm
 	switch {
+	case f.Stop == OutOfBudget:
+		e.Text = fmt.Sprintf(sayNoHarmBut, sentences.Uncapitalize(f.StopLine()))
 	case !f.isTailComplete():
 		e.Text = f.StopLine()
 	case other == nil:

@@ -20,7 +20,7 @@ type Explanation struct {
 	Lines []Point
 	// Version names the versions of Of, such as "as shipped", if they are not those of the run shown.
 	Version string
-	// Patched is the same run with the patch, or nil if the patch makes no difference to the rule.
+	// Patched is the same run with the patch, or nil unless the patch keeps a rule that breaks as shipped.
 	Patched *Account
 
 	tellsRemainingHarm bool // the last line says what goes wrong with the patch
@@ -84,7 +84,7 @@ func (a *Account) explainRun(rule string, own int) Explanation {
 		e.Lines = append(e.Lines, Point{OfPatch, "", -1, text})
 		// The step at which the patch acts is found by comparison with the shipped version.
 		shipped := a.UnderRole(engine.SetupShipped)
-		if p := patched.Forecast; shipped != nil && p.Marks.Acts >= 0 && shipped.Forecast.breaks(e.Rule) != p.breaks(e.Rule) {
+		if p := patched.Forecast; shipped != nil && p.Marks.Acts >= 0 && shipped.Forecast.breaks(e.Rule) && !p.breaks(e.Rule) && !e.isOfOtherProblem() {
 			e.Patched = patched
 		}
 	}
@@ -181,7 +181,7 @@ func (a *Account) describePatch(e Explanation) string {
 	switch f, shipped := a.Forecast, a.UnderRole(engine.SetupShipped); {
 	case e.Patch != "":
 		return e.Patch
-	case e.HarmStep >= 0 && e.Of.Forecast.isOtherProblem(e.HarmStep):
+	case e.isOfOtherProblem():
 		return sayPatchNotAbout
 	case !f.breaks(e.Rule):
 		return fmt.Sprintf(sayActs, "the patch", f.ruleHoldsText(e.Rule))
@@ -189,6 +189,10 @@ func (a *Account) describePatch(e Explanation) string {
 		return fmt.Sprintf(sayOnlyPatched+".", f.describeViolation(f.ruleMoment(e.Rule)))
 	}
 	return sayPatchedToo
+}
+
+func (e Explanation) isOfOtherProblem() bool {
+	return e.HarmStep >= 0 && e.Of.Forecast.isOtherProblem(e.HarmStep)
 }
 
 // describeWhatPatchLeaves returns sentences on the harm of the patched run f, or else on its defect,
@@ -202,19 +206,31 @@ func (f *Forecast) describeWhatPatchLeaves(e Explanation) (text string, goesWron
 		return "", false
 	}
 	why, clause := f.Why(at.Rule), f.describeViolation(at)
-	if why.Cause == e.Cause && why.Patch == e.Patch && clause == explained.describeViolation(explained.ruleMoment(e.Rule)) {
+	isSame := clause == explained.describeViolation(explained.ruleMoment(e.Rule))
+	if isSame && why.Cause == e.Cause && why.Patch == e.Patch {
 		return "", true
 	}
-	return e.describeHarmWithPatch(clause, why.Cause), true
+	return e.describeHarmWithPatch(clause, why, isSame), true
 }
 
 // describeHarmWithPatch returns a clause on what goes wrong with the patch as a sentence, followed by
-// the cause of that unless it is e's.
-func (e Explanation) describeHarmWithPatch(clause, cause string) string {
-	if cause == e.Cause {
-		return fmt.Sprintf(sayEvenPatched, clause)
+// what its explanation why adds to e. isSame says that the harm is the one that e explains.
+func (e Explanation) describeHarmWithPatch(clause string, why Why, isSame bool) string {
+	format := sayPatchedHarm
+	if isSame || why.Cause == e.Cause {
+		format = sayPatchedAlike
 	}
-	return strings.TrimSpace(fmt.Sprintf(sayPatchedHarm, clause) + " " + cause)
+	return fmt.Sprintf(format, clause) + cmp.Or(newSentences(why.Cause, e.Cause), newSentences(why.Patch, e.Patch))
+}
+
+// newSentences returns the sentences of text that said does not have, each after a space.
+func newSentences(text, said string) (added string) {
+	for sentence := range strings.SplitAfterSeq(text, ". ") {
+		if sentence = strings.TrimSpace(sentence); !strings.Contains(said, sentence) {
+			added += " " + sentence
+		}
+	}
+	return added
 }
 
 // EscapeLink returns the address of an order without harm, at the step where it leaves the run, and

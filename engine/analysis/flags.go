@@ -79,6 +79,11 @@ func (f *Forecast) firstHarmDecision() int {
 		return -1
 	}
 	done, alone := f.momentAt(f.Marks.Harm, f.Marks.Harm), f.comingHarmMoment(d.step)
+	if alone.Rule != done.Rule && f.roles[f.ruleIndex(done.Rule)] == harmful { // left alone, another harm comes first
+		if later := f.forecastLeftAloneFrom(d.step); later.breaks(done.Rule) {
+			alone = later.ruleMoment(done.Rule)
+		}
+	}
 	if alone.Step = alone.Harm; alone.Rule == done.Rule && f.describeViolation(alone) != f.describeViolation(done) {
 		return -1
 	}

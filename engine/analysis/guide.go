@@ -1,6 +1,8 @@
 package analysis
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -20,8 +22,7 @@ type Guide struct {
 	// the step shown. It is nil if Next follows the run and its tail.
 	Way *Account
 
-	of        *Account
-	announced *Account // like Way, but from any step
+	of *Account
 }
 
 // Box is the answer of a [Guide] for one choice of versions.
@@ -55,13 +56,16 @@ func (a *Account) Guide() *Guide {
 			b.Of = nil
 		}
 	}
-	if !g.GivesEndings && !isOpen {
-		g.announced = resultOrZero(a.announcedWay)
-	}
+	g.exchangeWays()
 	if a.shownStep() == a.Forecast.Own {
-		g.Way = g.announced
+		g.Way = g.ownBox().announcedWay()
 	}
 	return g
+}
+
+// ownBox returns the box of the run's own versions.
+func (g *Guide) ownBox() Box {
+	return g.Boxes[slices.IndexFunc(g.Boxes, func(b Box) bool { return b.Setup == g.of.At.Setup })]
 }
 
 // comparedSetups returns the setups of the boxes of a [Guide].
@@ -109,8 +113,7 @@ func (g *Guide) answer(a *Account, isOpen bool) Ending {
 	case isOpen:
 		return Ending{Outcome: a.Forecast.End, Text: sayLookingAhead, IsPending: true, Rejected: a.At.Setup.Rejected()}
 	}
-	o := a.Outlook()
-	return Ending{Outcome: a.Forecast.End, Sign: o.Sign, Text: o.Text, IsPending: o.IsPending, Rejected: a.At.Setup.Rejected(), Outlook: o}
+	return a.outlookAsEnding(a.preferReportsHarm())
 }
 
 // endingBesideOther returns the ending of an account, without blaming its version for what the other
@@ -127,16 +130,6 @@ func (g *Guide) endingBesideOther(a *Account) Ending {
 		}
 	}
 	return e
-}
-
-// announcedWay returns the account of the run up to the step shown, followed by the way to harm
-// from there, or nil if none is known.
-func (a *Account) announcedWay() *Account {
-	step, way := a.shownStep(), a.Outlook().Way
-	if len(way) == 0 {
-		return nil
-	}
-	return a.getOrCreate(a.At.Onto(slices.Concat(a.Forecast.Schedule[:step], way), step)).ensureDecidedSteps()
 }
 
 // Explain is like [Account.Explain], and agrees with the boxes. Unless harm is done at the step shown,
@@ -158,16 +151,22 @@ func (g *Guide) Explain(rule string) Explanation {
 }
 
 // describeRiskBeside returns sentences on the harm that the box of the patch announces, with its cause
-// if that is not e's. It returns "" if there is none, or it is another problem.
+// if that is not e's. It returns "" if there is none, or e explains it.
 func (b Box) describeRiskBeside(e Explanation) string {
-	if b.Outlook == nil || b.Outlook.Harm != HarmPossible || b.Outlook.isOtherProblem {
+	if b.Outlook == nil || b.Outlook.Harm != HarmPossible {
 		return ""
 	}
-	cause := ""
-	if way := resultOrZero(b.Of.announcedWay); way != nil {
-		cause = way.Forecast.Why(b.Outlook.Rule).Cause
+	why, risk := Why{}, b.Of.Forecast.describeRisk(b.Outlook.Rule)
+	if way := b.announcedWay(); way != nil {
+		why = way.Forecast.Why(b.Outlook.Rule)
 	}
-	return e.describeHarmWithPatch(b.Of.Forecast.describeRisk(b.Outlook.Rule), cause)
+	switch {
+	case !b.Outlook.isOtherProblem:
+		return e.describeHarmWithPatch(risk, why, e.Rule != "" && risk == b.Of.Forecast.describeRisk(e.Rule))
+	case why.Cause == e.Cause:
+		return ""
+	}
+	return fmt.Sprintf(sayOtherRemains, risk) + newSentences(why.Cause, e.Cause)
 }
 
 // explainBoxes returns the explanation of the first harm that a box names, beginning with the box of
@@ -185,7 +184,7 @@ func (g *Guide) explainBoxes() (Explanation, bool) {
 		case b.Outlook == nil:
 			e = b.Of.Explain(rule)
 		default:
-			way := resultOrZero(b.Of.announcedWay)
+			way := b.announcedWay()
 			if way == nil {
 				continue
 			}
@@ -217,19 +216,18 @@ func (b Box) harmRule() string {
 // Label returns what an event decides after the step shown. The labels speak of the harm of the
 // outlook, so there are none unless the box of the run's own versions names that harm.
 func (g *Guide) Label(e engine.Event) Label {
-	f, o := g.of.Forecast, g.of.Outlook()
+	f, box := g.of.Forecast, g.ownBox()
+	o := cmp.Or(box.Outlook, g.of.Outlook())
 	if o == nil || o.IsStuck && f.At(g.of.shownStep()) == Decided { // it is stuck whichever event comes last
 		return 0
 	}
-	for _, b := range g.Boxes {
-		if rule := b.harmRule(); b.Of == g.of && rule != "" && f.describeRisk(rule) == f.describeRisk(o.Rule) {
-			if o.Labels[e] == DoesHarm && !o.isOtherProblem && f.isOtherProblemAfter(g.of.shownStep(), e) {
-				return 0
-			}
-			return o.Labels[e]
-		}
+	if rule := box.harmRule(); rule == "" || f.describeRisk(rule) != f.describeRisk(o.Rule) {
+		return 0
 	}
-	return 0
+	if o.Labels[e] == DoesHarm && !o.isOtherProblem && f.isOtherProblemAfter(g.of.shownStep(), e) {
+		return 0
+	}
+	return o.Labels[e]
 }
 
 // isOtherProblemAfter reports whether an event after a step would do harm that has nothing to do with

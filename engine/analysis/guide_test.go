@@ -25,7 +25,7 @@ func checkGuide(t *testing.T, a *analysis.Account, counts map[any]int) {
 		}
 		return
 	}
-	o := a.Outlook()
+	o := g.Boxes[slices.IndexFunc(g.Boxes, func(b analysis.Box) bool { return b.Of == a })].Outlook
 	if counts["outlooks"]++; isHarmed || (g.Way != nil) != (o.Harm == analysis.HarmPossible) {
 		t.Fatalf("%s has the outlook %s; its own steps do harm: %v; it follows a way: %v", a.At, o.Harm, isHarmed, g.Way != nil)
 	}

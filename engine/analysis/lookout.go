@@ -25,6 +25,8 @@ type Lookout struct {
 	setup  engine.Setup
 	from   node
 	hasWay bool // the run itself leads to harm, so only a shorter path is of interest
+	// ignored has a bit for each rule that does not count. If there is one, the search only looks for a way.
+	ignored uint64
 }
 
 // Sighting is the result of a [Lookout].
@@ -42,7 +44,7 @@ type Sighting struct {
 // says that the run itself leads to harm from there, so only a shorter path is of interest.
 func (f *Forecast) outlookQueryAt(step int, hasWay bool) Lookout {
 	met := f.ruleMasks().metRulesPerStep(f.Trace.Steps[:step+1])[step]
-	return Lookout{f.Setup, node{f.Trace.Steps[step].State, met}, hasWay}
+	return Lookout{setup: f.Setup, from: node{f.Trace.Steps[step].State, met}, hasWay: hasWay}
 }
 
 // Search looks for a path to harm from l's state and, if harm is possible, gives the next events a
@@ -67,7 +69,7 @@ func (l Lookout) search(ctx context.Context) *Sighting {
 	s := newSearch(ctx, f, maxLabelStates)
 	q := explore.HarmQuery{From: l.from.state, MaxStates: maxOutlookStates, UsedUp: f.usedUpBudget, HasWay: l.hasWay}
 	for i := range f.roles {
-		if (s.harmful|s.progress&^l.from.met)&(1<<i) != 0 {
+		if (s.harmful|s.progress&^l.from.met)&^l.ignored&(1<<i) != 0 {
 			q.Rules = append(q.Rules, i)
 		}
 	}
@@ -77,12 +79,15 @@ func (l Lookout) search(ctx context.Context) *Sighting {
 			q.Runs = maxOutlookRuns
 		}
 		// A patch usually leaves no harm to find, and each step would pay for the last search in vain.
-		if q.Runs > 0 && isShipped(l.setup) {
+		if q.Runs > 0 && isShipped(l.setup) && l.ignored == 0 {
 			q.LastStates = maxLastStates
 		}
 	}
 	found, err := explore.FindHarm(ctx, f.Trace.Machine, q)
 	seen := &Sighting{way: harmPath{events: found.Way, rule: found.Rule, isShortest: found.IsShortest}}
+	if l.ignored != 0 {
+		return seen
+	}
 	if err != nil || found.Way == nil && !l.hasWay {
 		seen.isSetupSafe = f.isSetupProvenSafe(stored)
 		if seen.isSafe = found.IsSafe || seen.isSetupSafe; found.IsSafe && !seen.isSetupSafe {

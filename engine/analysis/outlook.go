@@ -41,8 +41,8 @@ type Outlook struct {
 	// Labels has the next events that affect whether harm follows. It may be nil.
 	Labels map[engine.Event]Label
 
-	after          map[engine.Event]Prospect // of the next events, as far as the search has seen
-	isOtherProblem bool                      // the harm has nothing to do with the report's bug
+	seen           *Sighting // the search behind an outlook that has or lacks a way
+	isOtherProblem bool      // the harm has nothing to do with the report's bug
 }
 
 // After says whether harm can follow an event that is possible after the step, as far as the search
@@ -53,8 +53,10 @@ func (o *Outlook) After(e engine.Event) Prospect {
 		return HarmImpossible
 	case label == DoesHarm || label == DecidesHarm || label == BeginsWay:
 		return HarmPossible
+	case o.seen == nil:
+		return HarmUnknown
 	}
-	return cmp.Or(o.after[e], HarmUnknown)
+	return cmp.Or(o.seen.after[e], HarmUnknown)
 }
 
 // Label says what an event decides. The zero value says nothing.
@@ -101,7 +103,7 @@ func (a *Account) findOutlook() *Outlook {
 	seen := a.source.LookAhead(f.outlookQueryAt(step, own.events != nil && f.Marks.Harm <= f.Own))
 	switch {
 	case seen == nil:
-		return &Outlook{Harm: HarmUnknown, IsPending: true, Text: sayLookingAhead}
+		return pendingOutlook()
 	case own.events != nil && (seen.way.events == nil || len(own.events) <= len(seen.way.events) || f.roles[seen.way.rule] == progress):
 		// Prefer the run's own path to a shorter way of getting stuck, which is shown without a
 		// step count and often only adds a fault.
@@ -114,14 +116,17 @@ func (a *Account) findOutlook() *Outlook {
 	case seen.failure != nil:
 		return &Outlook{Harm: HarmUnknown, Text: sayModelFails, Failure: f.failureWithFullPath(*seen.failure, step)}
 	}
-	return &Outlook{Harm: HarmUnknown, Text: sayNotFound}
+	return &Outlook{Harm: HarmUnknown, Text: sayNotFound, seen: seen}
+}
+
+func pendingOutlook() *Outlook {
+	return &Outlook{Harm: HarmUnknown, IsPending: true, Text: sayLookingAhead}
 }
 
 // replayWay returns a way from the step shown with the rule that the ending of that way would name.
 // A search reports any one of those that its last step breaks.
 func (a *Account) replayWay(way harmPath) harmPath {
-	step := a.shownStep()
-	ahead := a.source.Predict(a.At.Setup, slices.Concat(a.Forecast.Schedule[:step], way.events))
+	ahead := a.predictWay(way.events)
 	if harm := ahead.Marks.Harm; harm >= 0 {
 		way.rule, way.isOtherProblem = ahead.ruleIndex(ahead.brokenHarmRule(harm)), ahead.isOtherProblem(harm)
 	}
@@ -197,16 +202,20 @@ func (a *Account) safeOutlook(seen *Sighting) *Outlook {
 	if spent != "" && !seen.isSetupSafe {
 		start := a.source.LookAhead(f.outlookQueryAt(0, false))
 		if start == nil {
-			return &Outlook{Harm: HarmUnknown, IsPending: true, Text: sayLookingAhead}
+			return pendingOutlook()
 		}
 		if !start.isSafe {
 			o.Spent, o.Text = spent, fmt.Sprintf(saySafeInBudget, spent)
 			return o
 		}
 	}
-	switch halted := f.haltedAt(f.Trace.Len()); {
-	case halted != "" && f.haltedAt(step) != "":
+	switch isHalted := f.haltedAt(step) != "" && f.haltedAt(f.Trace.Len()) != ""; {
+	case isHalted && spent != "": // as in a version that is not safe, which has halted just the same
+		o.Text = fmt.Sprintf(saySafeInBudget, spent)
+	case isHalted:
 		o.Text = fmt.Sprintf(saySafeBut, f.haltedAt(step))
+	case f.haltedAt(f.Trace.Len()) != "":
+		o.Text = fmt.Sprintf(saySafeBut, fmt.Sprintf(sayInTheEnd, f.haltedAt(f.Trace.Len())))
 	case f.Setup.Rejected() != "":
 		o.Text = fmt.Sprintf(saySafeBut, describeRejection(f.Setup))
 	case f.End == Well && f.endsAlive():
@@ -218,7 +227,7 @@ func (a *Account) safeOutlook(seen *Sighting) *Outlook {
 // harmPossibleOutlook returns the [HarmPossible] outlook of step, from which path leads to harm.
 // seen says what the next events do about that harm.
 func (f *Forecast) harmPossibleOutlook(step int, path harmPath, seen *Sighting) *Outlook {
-	o := &Outlook{Harm: HarmPossible, Sign: Warning, Way: path.events, IsShortest: path.isShortest, Labels: seen.labels, after: seen.after}
+	o := &Outlook{Harm: HarmPossible, Sign: Warning, Way: path.events, IsShortest: path.isShortest, Labels: seen.labels, seen: seen}
 	var rule engine.Verdict
 	if path.rule >= 0 {
 		rule = f.Trace.Steps[step].Verdicts[path.rule]
@@ -260,8 +269,9 @@ func labelFirstEvent(labels map[engine.Event]Label, way engine.Schedule) map[eng
 
 // WayToHarm returns the address of the harm that [Outlook.Way] leads to, and false unless harm is
 // possible. If the way leaves the run, the rest of the run is kept as a branch.
-func (a *Account) WayToHarm() (address.Address, bool) {
-	o := a.Outlook()
+func (a *Account) WayToHarm() (address.Address, bool) { return a.addressOfHarm(a.Outlook()) }
+
+func (a *Account) addressOfHarm(o *Outlook) (address.Address, bool) {
 	if o == nil || o.Harm != HarmPossible {
 		return address.Address{}, false
 	}

@@ -12,7 +12,7 @@ const (
 	sayDataRight = sayHarmDone + " The data is right again."
 	sayDeciding  = "This step decided the harm%s."
 	sayActs      = "With %s, %s."
-	sayUnfit     = "events are skipped, first at step %d"
+	sayUnfit     = "step %d cannot happen in any version"
 	sayFaultLoop = "The run is back in an earlier state. Repeated for ever, that would break the rule “%s”."
 )
 
@@ -29,8 +29,10 @@ const (
 	sayLookingAhead = "Looking ahead…"
 	sayNoHarm       = "No harm in this run"
 	sayNoHarmBut    = "No harm, but %s"
+	sayInTheEnd     = "in the end %s"
 	sayRejected     = "the report rejects %s"
 	sayLeftAlone    = "Left alone, %s"
+	sayOtherCertain = "Some harm is certain. %s"
 	sayHealedLater  = "%s, healed later"
 	sayOnlyPatched  = "Only with the patch: %s"
 	sayNotThisBug   = "Not this bug: %s"
@@ -50,10 +52,11 @@ const (
 	sayLeftAloneAt   = "Left alone, %s "
 	sayInOneOrderAt  = "In one order, %s "
 	sayNoneButAt     = "None in this run. At "
-	sayPasses        = "Here it is over by step %d."
+	sayPasses        = "The last such defect ends at step %d."
 	sayWouldHelp     = "An event from outside would help: %s."
 	sayPatchedHarm   = "With the patch, this can go wrong: %s."
-	sayEvenPatched   = "Even with the patch, %s."
+	sayPatchedAlike  = "With the patch too, %s."
+	sayOtherRemains  = "Another problem remains: %s."
 	sayPatchNotAbout = "This is another problem, which the patch is not about."
 )
 

@@ -38,6 +38,9 @@ func versionName(setup engine.Setup) string {
 	return "in this setup"
 }
 
+// MayUpgrade reports whether a component can get another version during the run.
+func (f *Forecast) MayUpgrade() bool { return f.declared.MayUpgrade }
+
 // describeRejection returns a clause that names the first version of a setup that the report rejects,
 // or "".
 func describeRejection(setup engine.Setup) string {
@@ -136,6 +139,7 @@ func (f *Forecast) markDifferenceFromShipped(replay Replayer) {
 
 // nameActingVersion names the version that makes f differ from the shipped setup at a step: one
 // without which it would not, and if there are several, that of the component that takes the step.
+// Among mixed versions, that of another component comes with its name.
 func (f *Forecast) nameActingVersion(replay Replayer, step int, setup engine.Setup, shipped engine.Trace) string {
 	changed := f.Setup.Against(setup)
 	if names := nameVersions(f.Setup, changed); len(names) == 1 {
@@ -148,12 +152,17 @@ func (f *Forecast) nameActingVersion(replay Replayer, step int, setup engine.Set
 	if len(needed) == 0 {
 		needed = changed
 	}
+	elsewhere := ""
 	for _, sw := range f.Setup.Scenario().Switches {
-		if i := slices.IndexFunc(needed, func(a engine.Assignment) bool { return a.Key == sw.Key }); i >= 0 && sw.Component == f.Trace.Event(step).Component {
+		switch i := slices.IndexFunc(needed, func(a engine.Assignment) bool { return a.Key == sw.Key }); {
+		case i < 0:
+		case sw.Component == f.Trace.Event(step).Component:
 			return nameVersions(f.Setup, needed[i:i+1])[0]
+		case elsewhere == "":
+			elsewhere = nameVersions(f.Setup, needed[i:i+1])[0] + " on " + f.Setup.Scenario().TitleOf(sw.Component)
 		}
 	}
-	return nameVersions(f.Setup, needed)[0]
+	return elsewhere
 }
 
 // nameVersions returns "the patch" or a title in quotes for each version among some choices of a

@@ -27,13 +27,14 @@ func ending(u engine.Setup) engine.Ending {
 			{Name: "closable", Label: "stays open", Risk: "a replica can get stuck"},
 			{Name: "data-converges", Label: "stays behind", Risk: "a replica can get stuck"},
 			{Name: "patch-only-lowers", Label: "raised higher", Risk: "a BCSID can rise higher here",
-				Broken: kit.Text("a BCSID or a chunk differs from the run without the patch"), Threat: kit.Text("a BCSID or a chunk will differ from the run without the patch"),
+				Broken: n.twinHeadline, Threat: kit.Text("a BCSID or a chunk will differ from the run without the patch"),
 				Cause:  kit.Text("A datanode runs a version that raises its container BCSID where the newest unpatched code does not."),
-				Effect: kit.Text("This run compares each replica with its twin without the patch. One now has a higher BCSID than its twin, or other data. That need not be a false claim."),
+				Effect: n.twinEffect,
 				Patch:  kit.Text("The patch only caps a raise, so no BCSID is higher than without it.")},
 		},
 		IsRestored: n.isRestored, UsedUp: n.missingCommands, Spent: n.spentBudgets, Halted: n.describeDestroyedChunks, RightlyDiffers: n.harmlessDifference,
 		Well: n.goodEnding, Healed: n.healedSentence, Acts: n.patchEffect, Instead: n.skippedRaiseHeadline, Limit: n.knownLimit, IsOtherProblem: n.isOtherProblem,
+		MayUpgrade: !slices.Equal(n.versions[:n.nodeCount], n.upgradedVersions[:n.nodeCount]),
 	}
 }
 
@@ -47,6 +48,24 @@ func ownState(s engine.State) *state {
 }
 
 func stateAt(at engine.Moment, step int) *state { return ownState(at.Trace.Steps[max(step, 0)].State) }
+
+// twinHeadline names the replica that has a higher BCSID than in the run without the patch.
+func (n narrator) twinHeadline(at engine.Moment) string {
+	p := at.Trace.Steps[at.Step].State.(statePair)
+	for i := range int8(n.nodeCount) {
+		if here, there := p.here.nodes[i].replica.BCSID, p.shipped.nodes[i].replica.BCSID; here > there {
+			return fmt.Sprintf("%s gets ahead of the unpatched code, with BCSID %d against %d", nodeName(i), here, there)
+		}
+	}
+	return "the chunks differ from those of the unpatched code"
+}
+
+// twinEffect says that a BCSID which is higher than in the compared run may be right.
+func (n narrator) twinEffect(at engine.Moment) string {
+	isRight := !slices.ContainsFunc(stateAt(at, at.Step).nodes[:n.nodeCount], func(d node) bool { return n.firstClaimedChunkNotHeld(&d.replica) != noChunk })
+	return kit.Only(isRight, "No replica claims a chunk that it lacks at that step. ") +
+		"The setting “compare with no patch” runs the newest unpatched code alongside, and counts any higher BCSID as harm."
+}
 
 // isRestored demands more than the rules do. They excuse a replica once it is marked UNHEALTHY, but
 // that repairs nothing.
@@ -149,24 +168,42 @@ func (n narrator) stallThreat(at engine.Moment) string {
 	return kit.Only(n.strandedReplicas(stateAt(at, at.Harm)) != nil, fmt.Sprintf("a complete replica will stay below BCSID %d", n.layout.Last()))
 }
 
-// lastBlockRound returns the round in which a replica has pulled the last block.
-func (n narrator) lastBlockRound(at engine.Moment, node int8) (peerRound, bool) {
-	return n.roundAt(at, kit.Onset(at.Harm, func(step int) bool {
+// lastBlockRound returns the round in which a replica has pulled the last block. isClean is true if
+// the unpatched code would have raised the container BCSID in it.
+func (n narrator) lastBlockRound(at engine.Moment, node int8) (r peerRound, isClean, ok bool) {
+	pull := kit.Onset(at.Harm, func(step int) bool {
 		return slices.Max(stateAt(at, step).nodes[node].replica.Blocks[:]) == n.layout.Last()
-	}), node)
+	})
+	if r, ok = n.roundAt(at, pull, node); !ok || n.grain == grainRound {
+		return r, ok, ok
+	}
+	for step := pull; step <= at.Harm; step++ {
+		d := &stateAt(at, step).nodes[node]
+		if d.task.Phase < datanode.ReconcileRepairs {
+			break
+		}
+		uncapped := d.task
+		uncapped.PeerKnown = false
+		_, why := uncapped.Raises(&datanode.ReconcileVersion{}, &d.replica)
+		if isClean = why.Well() && !uncapped.Pending(); isClean {
+			break
+		}
+	}
+	return r, isClean, true
 }
 
-// isCapped reports whether a replica has got the last block from a peer that sent a lower BCSID.
+// isCapped reports whether a replica has got the last block in a clean round, from a peer that sent a
+// lower BCSID.
 func (n narrator) isCapped(at engine.Moment, node int8) bool {
-	r, ok := n.lastBlockRound(at, node)
-	return ok && r.isSent && r.bcsid < n.layout.Last()
+	r, isClean, _ := n.lastBlockRound(at, node)
+	return isClean && r.isSent && r.bcsid < n.layout.Last()
 }
 
-// neverRaises reports whether a replica has got the last block from a peer that sent no BCSID, while
-// its own version needs one.
+// neverRaises reports whether a replica has got the last block in a clean round, from a peer that sent
+// no BCSID, while its own version needs one.
 func (n narrator) neverRaises(at engine.Moment, node int8) bool {
-	r, ok := n.lastBlockRound(at, node)
-	return ok && !r.isSent && r.version.NeedsBCSID
+	r, isClean, _ := n.lastBlockRound(at, node)
+	return isClean && !r.isSent && r.version.NeedsBCSID
 }
 
 // stallCause explains why each stranded replica has not reached the full BCSID.
@@ -176,30 +213,38 @@ func (n narrator) stallCause(at engine.Moment) string {
 	if stuck == nil {
 		return ""
 	}
-	names := joinAnd(nodeNames(stuck))
-	if stuck = slices.DeleteFunc(stuck, func(i int8) bool { return n.version(s, i).AdoptsEqual }); len(stuck) == 0 {
-		return "A replica with every chunk pulls nothing more. " + names + " would adopt a higher BCSID from a peer with an equal tree, but no such peer sends one that the version accepts."
-	}
-	cause := "On " + joinAnd(nodeNames(stuck)) + " the container BCSID rises only with the blocks that a round pulls. Once a replica has every chunk, later rounds pull nothing."
+	cause := "A round raises the container BCSID for the blocks that it pulls. Once a replica has every chunk, later rounds pull nothing."
 	for _, i := range stuck {
-		switch r, _ := n.lastBlockRound(at, i); {
+		switch r, isClean, isPulled := n.lastBlockRound(at, i); {
 		case slices.Max(n.init.nodes[i].replica.Blocks[:]) == n.layout.Last():
-			cause += fmt.Sprintf(" %s has the highest block from the start, so no order of its peers helps it.", nodeName(i))
+			cause += fmt.Sprintf(" %s has the highest block from the start, so no round pulls it.", nodeName(i))
 		case n.isCapped(at, i):
-			cause += fmt.Sprintf(" %s got the highest block from %s, and was capped at that peer's lower BCSID.", nodeName(i), nodeName(r.peer))
+			cause += fmt.Sprintf(" %s gets the highest block from %s, and is capped at that peer's lower BCSID.", nodeName(i), nodeName(r.peer))
 		case n.neverRaises(at, i):
-			cause += fmt.Sprintf(" A peer sent no BCSID to %s, whose version then raises nothing.", nodeName(i))
+			cause += fmt.Sprintf(" A peer sends no BCSID to %s, whose version then raises nothing.", nodeName(i))
+		case isPulled && !isClean && !r.version.RaisesPerBlock:
+			cause += fmt.Sprintf(" %s gets the highest block in a round that is not clean, and so raises nothing.", nodeName(i))
 		}
+	}
+	later := n.reconcileAll(*s)
+	if adopters := slices.DeleteFunc(stuck, func(i int8) bool { return !n.version(s, i).AdoptsEqual || !n.isStranded(later, i) }); len(adopters) > 0 {
+		isPicky := slices.ContainsFunc(adopters, func(i int8) bool { return n.version(s, i).AdoptsHealthyOnly })
+		cause += " " + joinAnd(nodeNames(adopters)) + " would adopt a higher BCSID from a " + kit.Only(isPicky, "healthy, ") + "patched peer with an equal tree, but there is none."
 	}
 	return cause
 }
 
 // stallPatch says what the patch has to do with a replica that stays behind.
 func (n narrator) stallPatch(at engine.Moment) string {
-	if slices.ContainsFunc(n.strandedReplicas(stateAt(at, at.Harm)), func(i int8) bool { return n.neverRaises(at, i) }) {
+	const adoption = "Adopting the BCSID of a peer with an equal tree is left to HDDS-16011."
+	stuck := n.strandedReplicas(stateAt(at, at.Harm))
+	if slices.ContainsFunc(stuck, func(i int8) bool { return n.neverRaises(at, i) }) {
 		return "If a peer sends no BCSID, the patch does not cap the raise."
 	}
-	return kit.Only(n.stallCause(at) != "", "The patch only limits a raise. Adopting the BCSID of a peer with an equal tree is left to HDDS-16011.")
+	if capped := slices.DeleteFunc(stuck, func(i int8) bool { return !n.isCapped(at, i) }); len(capped) > 0 {
+		return "The cap that holds " + joinAnd(nodeNames(capped)) + " back comes from the patch. " + adoption
+	}
+	return kit.Only(n.stallCause(at) != "", "The patch only limits a raise. "+adoption)
 }
 
 func (n narrator) stallEffect(at engine.Moment) string {
@@ -238,15 +283,15 @@ func (n narrator) knownLimit(at engine.Moment) string {
 	return ""
 }
 
-// isOtherProblem reports a disk fault, a read that the layout lets pass, and a stall that no cap has
-// caused.
+// isOtherProblem reports a disk fault, a read that the layout lets pass, a difference from the compared
+// run, and a stall that no cap has caused.
 func (n narrator) isOtherProblem(at engine.Moment) bool {
 	if at.Rule == "bcsid-converges" {
 		neverRaises := func(i int8) bool { return n.neverRaises(at, i) }
 		return n.knownLimit(at) == "" && n.stallCause(at) != "" && !slices.ContainsFunc(n.strandedReplicas(stateAt(at, at.Harm)), neverRaises)
 	}
 	kind := n.claimOf(at).kind
-	return kind == byDamage || kind == byCommitZero
+	return at.Rule == "patch-only-lowers" || kind == byDamage || kind == byCommitZero
 }
 
 // lostChunk returns the first chunk that is damaged on some replica and intact on none, or -1.
@@ -269,7 +314,7 @@ func (n narrator) describeDestroyedChunks(at engine.State) string {
 			lost, isDestroyed = append(lost, fmt.Sprint(datanode.ChunkNumber(c))), isDestroyed || n.isIntactSomewhere(&n.init, c)
 		}
 	}
-	return kit.Only(isDestroyed, "disk faults have left no copy of chunk"+kit.Only(len(lost) > 1, "s")+" "+joinAnd(lost))
+	return kit.Only(isDestroyed, "after the disk faults no copy is left of chunk"+kit.Only(len(lost) > 1, "s")+" "+joinAnd(lost))
 }
 
 // harmlessDifference explains why the replicas may differ, if a chunk is intact nowhere.

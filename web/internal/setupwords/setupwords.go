@@ -82,6 +82,9 @@ func Versions(setup engine.Setup) string {
 	for i, name := range names {
 		names[i] = name + " on " + joinWithAnd(components[name])
 	}
+	if asShipped > 0 {
+		names = append(names, "the rest "+sc.ShippedName())
+	}
 	return "with " + strings.Join(names, ", ")
 }
 

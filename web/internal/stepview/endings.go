@@ -32,10 +32,10 @@ type ending struct {
 }
 
 // versionTitle returns a title for the versions in setup, such as "As shipped" or "With the patch".
-// If that would exceed 60 bytes, it returns "With mixed versions".
+// If several versions would exceed 60 bytes, it returns "With mixed versions".
 func versionTitle(setup engine.Setup) string {
 	const longest = 60
-	if words := setupwords.Versions(setup); len(words) <= longest {
+	if words := setupwords.Versions(setup); len(words) <= longest || !setupwords.AreMixed(setup) {
 		return sentences.Capitalize(words)
 	}
 	return "With mixed versions"
@@ -51,7 +51,7 @@ func (nr *narrator) newEnding(id, title string, account *analysis.Account, answe
 	}
 	switch harm := e.Step; {
 	case e.Outlook != nil:
-		if add(showHarmButton(r, account, id+"-show")); account == r.account {
+		if add(showHarmButton(r, analysis.Box{Ending: answer, Of: account}, id+"-show")); account == r.account {
 			add(leaveAloneButton(r))
 		}
 	case len(nr.runs) == 1 && account == r.account && !e.IsPending && harm > r.addr.Step && harm <= lastTailStep(r.forecast):
@@ -72,6 +72,9 @@ func (nr *narrator) singleRunEndings() *Endings {
 	boxes, base := r.guide.Boxes, r.account.WithoutTail()
 	for i, box := range boxes {
 		id, title := endingIDs[i], versionTitle(box.Setup)
+		if box.Of != nil && box.Of.Forecast.MayUpgrade() {
+			title = "Starting " + sentences.Uncapitalize(title)
+		}
 		side := ending{id: id, title: title, Ending: analysis.Ending{Text: strings.TrimSuffix(sentences.Fails, ".")}}
 		if box.Failure != nil {
 			r.onFailure(box.Failure.In(r.addr.Scenario.ID))

@@ -1,6 +1,7 @@
 package stepview
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net/http"
@@ -53,10 +54,16 @@ func (h *Handler) HandleNavigationForm(w http.ResponseWriter, r *http.Request) e
 func (h *Handler) harmAddress(ctx context.Context, a address.Address, key string) (address.Address, error) {
 	source := h.Replays.Searching(ctx, queue.Wait)
 	account := analysis.NewAccount(source, a.Alone(a.Compares() && (key == "b" || a.Look.Run == "b")))
-	if other := account.UnderRole(engine.SetupRole(key)); other != nil {
-		account = other
+	of := cmp.Or(account.UnderRole(engine.SetupRole(key)), account)
+	harm, ok := of.WayToHarm()
+	if of.Forecast != nil {
+		for _, box := range account.Guide().Boxes {
+			if box.Of == of && box.Outlook != nil {
+				harm, ok = box.WayToHarm()
+			}
+		}
 	}
-	if harm, ok := account.WayToHarm(); ok {
+	if ok {
 		a = harm
 	}
 	return a, source.Err()

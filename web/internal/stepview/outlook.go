@@ -38,18 +38,18 @@ func (r *Run) eventHarmLabel(e engine.Event) analysis.Label {
 	}
 }
 
-// showHarmButton returns the button "Show me", with the element ID id, which leads to harm that
-// account's run can still reach. With JavaScript it plays the steps up to there, unless the run is
+// showHarmButton returns the button "Show me", with the element ID id, which leads to the harm that
+// a box announces. With JavaScript it plays the steps up to there, unless the run is
 // long. It returns the zero button if no path to harm is known.
-func showHarmButton(r *Run, account *analysis.Account, id string) button {
-	harm, ok := account.WayToHarm()
+func showHarmButton(r *Run, box analysis.Box, id string) button {
+	harm, ok := box.WayToHarm()
 	if !ok {
 		return button{}
 	}
 	if r.hasLongAddress() {
-		return button{id: id, label: "Show me", link: page.Link{Go: "harm." + accountFormKey(r, account)}}
+		return button{id: id, label: "Show me", link: page.Link{Go: "harm." + accountFormKey(r, box.Of)}}
 	}
-	return playButton(r, id, "Show me", harm, harm.Step-len(account.Outlook().Way))
+	return playButton(r, id, "Show me", harm, harm.Step-len(box.Outlook.Way))
 }
 
 // playButton returns a button that leads to an address. With JavaScript it plays the steps of that

@@ -28,7 +28,8 @@ func newPatchSwitch(r *Run, component string) (patchSwitch, bool) {
 	return patchSwitch{}, false
 }
 
-// missingPatchSentence returns a sentence such as "om2 needs the patch too." It returns "" if no
+// missingPatchSentence returns a sentence such as "om2 needs the patch too, from the start." It
+// returns "" if no
 // component does, or if the run is too long to find out.
 func missingPatchSentence(r *Run) string {
 	var names []string
@@ -42,8 +43,8 @@ func missingPatchSentence(r *Run) string {
 	case -1:
 		return ""
 	case 0:
-		return names[0] + " needs the patch too."
+		return names[0] + " needs the patch too, from the start."
 	default:
-		return strings.Join(names[:last], ", ") + " and " + names[last] + " need the patch too."
+		return strings.Join(names[:last], ", ") + " and " + names[last] + " need the patch too, from the start."
 	}
 }

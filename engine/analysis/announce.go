@@ -1,0 +1,88 @@
+package analysis
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/address"
+)
+
+// The outlook of an [Account] names the nearest harm that its own search has found. Side by side, two
+// of those can suggest a difference between the versions that is none. This file chooses what a box
+// announces instead.
+
+// preferReportsHarm returns the outlook of the step shown, or one with a longer way to the report's
+// harm if that names another problem.
+func (a *Account) preferReportsHarm() *Outlook {
+	o := a.Outlook()
+	if !o.isOtherProblem {
+		return o
+	}
+	f, step := a.Forecast, a.shownStep()
+	query, nearest := f.outlookQueryAt(step, false), a.predictWay(o.Way)
+	query.ignored = f.ruleMasks().progress
+	for i := range f.roles {
+		if nearest.isBroken(nearest.Own, i) {
+			query.ignored |= 1 << i
+		}
+	}
+	seen := a.source.LookAhead(query)
+	if seen == nil {
+		a.isPending = true
+		return pendingOutlook()
+	}
+	return a.tryWay(a.tryWay(o, seen.way.events), f.Schedule[step:])
+}
+
+// predictWay returns the forecast of the run up to the step shown, followed by some events.
+func (a *Account) predictWay(events engine.Schedule) *Forecast {
+	return a.source.Predict(a.At.Setup, slices.Concat(a.Forecast.Schedule[:a.shownStep()], events))
+}
+
+// tryWay replays events after the step shown. If they do harm that tells more than the outlook o, it
+// returns an outlook with that way, and otherwise o.
+func (a *Account) tryWay(o *Outlook, events engine.Schedule) *Outlook {
+	if len(events) == 0 || o.seen == nil {
+		return o
+	}
+	f, step := a.Forecast, a.shownStep()
+	path := a.predictWay(events).ownPathToHarm(step)
+	if len(path.events) == 0 {
+		return o
+	}
+	other := f.harmPossibleOutlook(step, path, o.seen)
+	isShorter := other.isOtherProblem == o.isOtherProblem && f.describeRisk(other.Rule) == f.describeRisk(o.Rule) && !o.IsStuck && len(other.Way) < len(o.Way)
+	if o.Harm == HarmUnknown || o.isOtherProblem && !other.isOtherProblem || isShorter {
+		return other
+	}
+	return o
+}
+
+// exchangeWays tries the way of each box in the version of the other.
+func (g *Guide) exchangeWays() {
+	for i, other := range slices.Backward(g.Boxes) {
+		if b := &g.Boxes[len(g.Boxes)-1-i]; b.Of != other.Of && b.Outlook != nil && other.Outlook != nil {
+			_ = engine.Contain(func() { b.Ending = b.Of.outlookAsEnding(b.Of.tryWay(b.Outlook, other.Outlook.Way)) })
+		}
+	}
+}
+
+// outlookAsEnding returns the answer of a box that gives the outlook o.
+func (a *Account) outlookAsEnding(o *Outlook) Ending {
+	return Ending{Outcome: a.Forecast.End, Sign: o.Sign, Text: o.Text, IsPending: o.IsPending, Rejected: a.At.Setup.Rejected(), Outlook: o}
+}
+
+// announcedWay returns the account of the run up to the step shown, followed by the way to the harm
+// that the box announces, or nil if it announces none.
+func (b Box) announcedWay() *Account {
+	if b.Outlook == nil || len(b.Outlook.Way) == 0 {
+		return nil
+	}
+	a, step := b.Of, b.Of.shownStep()
+	return resultOrZero(func() *Account {
+		return a.getOrCreate(a.At.Onto(slices.Concat(a.Forecast.Schedule[:step], b.Outlook.Way), step)).ensureDecidedSteps()
+	})
+}
+
+// WayToHarm is like [Account.WayToHarm], for the harm that the box announces.
+func (b Box) WayToHarm() (address.Address, bool) { return b.Of.addressOfHarm(b.Outlook) }

@@ -1,0 +1,47 @@
+package analysis_test
+
+import (
+	"slices"
+	"testing"
+
+	"interleave/engine/analysis"
+)
+
+// TestWayOfOneBoxIsTriedInTheOther has steps from which one way harms both versions, although only one
+// search finds it.
+func TestWayOfOneBoxIsTriedInTheOther(t *testing.T) {
+	for _, link := range []string{
+		"hdds-16832?v=a.add-always.c.null-check.crash.on&e=st1.bs2.r1-2",
+		"hdds-16804?v=containers.11.threads.10.sends.22.kinds.replication.time.on&e=s1-5-p2",
+	} {
+		a := account(t, link)
+		boxes := a.Guide().Boxes
+		if boxes[0].Outlook.Harm != analysis.HarmPossible || boxes[0].Text != boxes[1].Text || slices.Equal(a.Outlook().Way, boxes[0].Outlook.Way) {
+			t.Errorf("%s has the outlook %q, and the boxes %q and %q", link, a.Outlook().Text, boxes[0].Text, boxes[1].Text)
+		}
+		checkGuide(t, a, map[any]int{})
+	}
+}
+
+// TestBoxPrefersTheReportsHarm has steps at which another problem is nearer. The outlook, which JSON
+// gives, stays the nearest.
+func TestBoxPrefersTheReportsHarm(t *testing.T) {
+	for link, rule := range map[string]string{
+		"hdds-13086?e=rq1": "one-at-a-time",
+		"hdds-17458?v=log.loop.guard.on.pause.on&e=a2": "agreement",
+	} {
+		a := account(t, link)
+		if o := a.Guide().Boxes[0].Outlook; o.Rule != rule || len(o.Way) <= len(a.Outlook().Way) {
+			t.Errorf("%s announces %s in %d steps, and the nearest harm is %s", link, o.Rule, len(o.Way), a.Outlook().Rule)
+		}
+		checkGuide(t, a, map[any]int{})
+	}
+}
+
+// TestHaltedVersionsReadAlike has a patch that is safe in the whole setup, and an OM without a term left.
+func TestHaltedVersionsReadAlike(t *testing.T) {
+	boxes := account(t, "hdds-17579?v=oms.1.skip.on.lease.on.prefill.5.stall.on.pause.on.crash.on&e=el1.c1.cf1.cx1.rs1").Guide().Boxes
+	if boxes[0].Outlook.Spent == "" || boxes[0].String() != boxes[1].String() {
+		t.Errorf("the boxes are %s and %s", boxes[0], boxes[1])
+	}
+}

@@ -230,24 +230,27 @@ func (m *model) firstDifference(s *state) engine.Reason {
 
 // outlookSentence names the replicas that have a hole and rightly keep their BCSID below it, which is what
 // the patch achieves. Without one, it names a complete replica whose BCSID has stayed behind.
+// Such a replica comes first if it cannot reconcile again.
 func (m *model) outlookSentence(s *state) string {
 	var holed []string
-	hole, behind := int8(-1), ""
+	hole, behind, stuck := int8(-1), "", ""
 	for i := range int8(m.nodeCount) {
 		n := &s.nodes[i]
 		switch gap := m.firstHole(&n.replica); {
 		case m.firstClaimedChunkNotHeld(&n.replica) != noChunk:
 			return ""
+		case m.grain != grainRound && n.task.Phase == datanode.ReconcileIdle && n.commandsLeft == 0 && m.isBehind(&n.replica) && m.isIntact(&n.replica):
+			stuck = cmp.Or(stuck, fmt.Sprintf("%s has every chunk, but only BCSID %d, and no reconcile command left.", nodeName(i), n.replica.BCSID))
 		case gap >= 0 && (hole < 0 || gap == hole):
 			hole, holed = gap, append(holed, nodeName(i))
 		case behind == "" && n.task.Phase == datanode.ReconcileIdle && m.isBehind(&n.replica):
 			behind = fmt.Sprintf("%s has every chunk, but its container BCSID is only %d.", nodeName(i), n.replica.BCSID)
 		}
 	}
-	switch len(holed) {
-	case 0:
-		return behind
-	case 1:
+	switch {
+	case stuck != "" || holed == nil:
+		return cmp.Or(stuck, behind)
+	case len(holed) == 1:
 		return fmt.Sprintf("%s lacks chunk %d, and its container BCSID does not claim it.", holed[0], datanode.ChunkNumber(hole))
 	}
 	return fmt.Sprintf("%s lack chunk %d, and their container BCSIDs do not claim it.", joinAnd(holed), datanode.ChunkNumber(hole))

@@ -55,7 +55,7 @@ func lockstepAction(a, twin action) engine.Action[statePair] {
 				return a.Says(&p.here, at)
 			}
 			w := twin.Says(&p.shipped, at)
-			w.Sentence += ", but only in the compared run"
+			w.Sentence += ", but only in the unpatched run alongside"
 			return w
 		}
 	}

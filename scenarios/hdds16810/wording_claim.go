@@ -14,6 +14,7 @@ type claim struct {
 	node, chunk int8
 	kind        claimKind
 	peer        int8 // of the round that has raised the BCSID, or -1
+	hasOldTree  bool // the peer has the chunk intact, but its tree does not list it yet
 	isAdopted   bool // from a peer with an equal tree, which only some versions do
 }
 
@@ -71,6 +72,7 @@ func (n narrator) claimOf(at engine.Moment) claim {
 	default:
 		if round, ok := n.roundAt(at, kit.Onset(at.Harm, isClaimed), c.node); ok {
 			c.peer, c.kind = round.peer, n.raiseKind(round, c.chunk)
+			c.hasOldTree = round.answered.Chunks[c.chunk] == datanode.ChunkGood && round.answered.Tree.OK&(1<<c.chunk) == 0
 			c.isAdopted = round.version.AdoptsEqual && round.hasEqualTree
 		}
 	}
@@ -160,6 +162,8 @@ func (n narrator) claimHeadline(at engine.Moment) string {
 		return fmt.Sprintf("%s claims chunk %d, which it lacks", nodeName(i), datanode.ChunkNumber(c))
 	case end.Chunks[c] == datanode.ChunkGood && n.firstClaimedChunkNotHeld(end) != noChunk:
 		return nodeName(i) + " claims chunks that it lacks"
+	case end.Chunks[c] == datanode.ChunkGood && !n.isRestored(engine.Moment{Trace: at.Trace, Step: at.Trace.Len()}):
+		return fmt.Sprintf("%s claims BCSID %d before it has chunk %d", nodeName(i), r.BCSID, datanode.ChunkNumber(c))
 	}
 	return fmt.Sprintf("%s claims BCSID %d without chunk %d", nodeName(i), r.BCSID, datanode.ChunkNumber(c))
 }
@@ -176,9 +180,14 @@ func (n narrator) claimThreat(at engine.Moment) string {
 
 // claimCause explains how a false claim has come about.
 func (n narrator) claimCause(at engine.Moment) string {
-	c := n.claimOf(at)
+	c, oldTree := n.claimOf(at), ""
+	if c.hasOldTree {
+		oldTree = fmt.Sprintf(" %s has chunk %d, but has not written that into its Merkle tree yet.", nodeName(c.peer), datanode.ChunkNumber(c.chunk))
+	}
 	if c.isAdopted {
-		return fmt.Sprintf("%s adopts the container BCSID of %s, because their Merkle trees are equal. But both lack a chunk that it covers.", nodeName(c.node), nodeName(c.peer))
+		isUpgraded := !n.versions[c.node].AdoptsEqual
+		return kit.Only(isUpgraded, nodeName(c.node)+" was upgraded to a version that goes beyond the patch. ") +
+			fmt.Sprintf("%s adopts the container BCSID of %s, because their Merkle trees are equal. But neither tree lists a chunk that it covers.", nodeName(c.node), nodeName(c.peer)) + oldTree
 	}
 	switch c.kind {
 	case unknownClaim:
@@ -194,7 +203,7 @@ func (n narrator) claimCause(at engine.Moment) string {
 		byPeerClaim: "%s lacks a chunk that %s lacks too, so it never learns of it. The container BCSID of that peer was too high already.",
 		byOmission:  "Once a scan finds that %[2]s has lost a chunk, its Merkle tree omits it. So %[1]s never learns of that chunk, and counts the round as clean.",
 		byOlderTree: "%s compares with an old Merkle tree of %s, which does not list the missing chunk yet. So the round counts as clean.",
-	}[c.kind], nodeName(c.node), nodeName(c.peer))
+	}[c.kind], nodeName(c.node), nodeName(c.peer)) + kit.Only(c.kind == byPeerBlock, oldTree)
 }
 
 // heldAtClaim names the moment at which a datanode turned to the peer that misleads it.
@@ -224,7 +233,7 @@ func (n narrator) claimEffect(at engine.Moment) string {
 func (n narrator) claimPatch(at engine.Moment) string {
 	const (
 		caps   = "The peer sends its container BCSID, and no raise goes above it."
-		inVain = caps + " That does not help here, because the peer's BCSID is high enough."
+		inVain = caps + " That does not prevent this claim, because the peer's BCSID covers the chunk too."
 	)
 	if n.claimOf(at).isAdopted {
 		return "The patch raises a BCSID only for blocks that a round has pulled. Adopting one is left to HDDS-16011."
@@ -244,14 +253,5 @@ func (n narrator) healedSentence(at engine.Moment) string {
 	if i < 0 || c >= stateAt(at, at.Harm).nodes[i].replica.Claimed(n.layout) {
 		return ""
 	}
-	var now string
-	switch r := &stateAt(at, at.Step).nodes[i].replica; {
-	case r.Chunks[c] == datanode.ChunkGood:
-		now = "has it now"
-	case r.State == datanode.Unhealthy:
-		now = "is marked UNHEALTHY now"
-	default:
-		now = "no longer does"
-	}
-	return fmt.Sprintf("%s claimed chunk %d without having it intact, and %s.", nodeName(i), datanode.ChunkNumber(c), now)
+	return fmt.Sprintf("%s claimed chunk %d without having it intact. No healthy replica claims too much any more.", nodeName(i), datanode.ChunkNumber(c))
 }

@@ -46,9 +46,11 @@ func TestCauseFollowsThePath(t *testing.T) {
 		{"hdds-16810?p=over-claim", "bcsid-held", "partly repaired", "Both datanodes"},
 		{"hdds-16810?v=layout.suite.d1-start.4.failures.1&e=st2-1-3.f2-1.fr2-1-01", "no-read-of-hole", "committed at BCSID 0", "every version"},
 		{"hdds-16810?v=d1-start.4.damage.on&e=dm1-01-x", "bcsid-good", "disk fault", "every version"},
-		{"hdds-16810?p=limit-order", "bcsid-converges", "d2 has the highest block from the start, so no order of its peers helps it. d3 got the highest block from d2", "limits a raise"},
+		{"hdds-16810?p=limit-order", "bcsid-converges", "d2 has the highest block from the start, so no round pulls it. d3 gets the highest block from d2", "holds d3 back"},
 		{"hdds-16810?v=d1.adopt-healthy.d3.adopt-any.damage.on.scanner.on&e=st3-1-2.dm1-0-d.dm1-1-d.sc1.f3-1.ra3", "bcsid-held", "trees are equal", "HDDS-16011"},
-		{"hdds-16810?p=never", "bcsid-converges", "sent no BCSID", "does not cap"},
+		{"hdds-16810?p=never", "bcsid-converges", "sends no BCSID", "does not cap"},
+		{"hdds-16810?v=d2.cap.d3.cap.d3-start.2&e=st1-2-3.st2-1-3.f2-1", "bcsid-converges", "d2 gets the highest block in a round that is not clean", "limits a raise"},
+		{"hdds-13086?v=d1.container-key&e=rq1.dp1.mv4.rq1.p1.rq1.x3.dp1.dp1.p1.f4", "no-lost-peer", "give up at step 7", "causes this"},
 		{"hdds-17458?v=pause.on.guard.on&e=p1", "progress", "flush thread of om1", ""},
 		{"hdds-17458?v=om1.cache-over-db.om2.cache-over-db&e=a1.a1.a1.a1", "state-agreement", "", ""},
 		{"hdds-16804?p=limit", "no-expired-loss", "deadline", "same term"},
@@ -59,7 +61,7 @@ func TestCauseFollowsThePath(t *testing.T) {
 		{"kafka-kip-101?p=report", "durable", "one response late", "keeps its log"},
 		{"kafka-kip-101?p=diverge", "agreement", "taken its offset", "keeps its log"},
 		{"kafka-kip-101?p=limit", "agreement", "has not seen", "KIP-279"},
-		{"kafka-kip-101?p=limit-fallback", "durable", "written nothing", "2.0.1"},
+		{"kafka-kip-101?p=limit-fallback", "durable", "has no record", "2.0.1"},
 	} {
 		why := forecastOf(t, reports, c.link).Why(c.rule)
 		fits := func(got, want string) bool { return strings.Contains(got, want) && (got == "") == (want == "") }

@@ -1,6 +1,7 @@
 package hdds13086
 
 import (
+	"fmt"
 	"interleave/engine"
 	"interleave/engine/ozone/datanode"
 	"interleave/scenarios/kit"
@@ -10,7 +11,7 @@ func ending(u engine.Setup) engine.Ending {
 	lostPeer := engine.RuleEnding{Name: "no-lost-peer", Label: "peer missed", Risk: "d1 can miss a new peer",
 		Broken: func(at engine.Moment) string { return "d1 does not ask its peer " + missedPeer(at) },
 		Threat: func(at engine.Moment) string { return "d1 will not ask " + missedPeer(at) },
-		Cause:  kit.Text("Tasks are equal if they have the same container. So d1 drops a later command, although its task does not list the new peer."),
+		Cause:  dropCause,
 		Effect: missEffect,
 		Patch:  kit.Text("The patch causes this. Without it, commands that list other peers are no duplicates, and both run."),
 	}
@@ -53,6 +54,19 @@ func missedPeer(at engine.Moment) string {
 	return peerNames[i]
 }
 
+// dropCause explains why the patch misses a peer. A run that was built without it may count on a task
+// to give up, which the patched one does not.
+func dropCause(at engine.Moment) string {
+	const cause = "d1 drops a later command for c1 as a duplicate, although its task does not list the new peer."
+	for step := 1; step < at.Harm; step++ {
+		isRunning := len(engine.StateAt[state](at.Trace, step).d1.In(datanode.Running)) > 0
+		if isRunning && at.Trace.Event(step).Action == "give-up" && !at.Trace.Steps[step].Happened() {
+			return fmt.Sprintf("%s With the patch d1 does not give up at step %d, because it also has HDDS-13519. So its task is still running.", cause, step)
+		}
+	}
+	return cause
+}
+
 // missEffect says what follows from a missed peer, unless that has no replica any more.
 func missEffect(at engine.Moment) string {
 	peer := missedPeer(at)
@@ -73,8 +87,6 @@ func patchEffect(at engine.Moment, shipped engine.Trace) string {
 		return "d1 drops the command as a duplicate, where it would have queued a second task"
 	case action == "pick" && len(here.In(datanode.Running)) < len(there.In(datanode.Running)):
 		return "the second task waits for the first, where it would have started"
-	case action == "give-up" && shipped.Steps[at.Step].Happened():
-		return "d1 goes on with the next peer, where it would have given up"
 	}
 	return ""
 }

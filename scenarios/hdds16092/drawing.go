@@ -259,7 +259,7 @@ func (m *model) outlookText(s *state) string {
 		switch o, name := &s.oms[x], omArgs[x].Name; {
 		case o.Applied < o.Flushed:
 			return fmt.Sprintf("%s has transaction index %d in RocksDB, but its applied index in memory is still %d.", name, o.Index, o.Applied)
-		case o.hasStopped && o.phase == up && o.Taken >= o.Rows && m.hasFlushedLog(o):
+		case o.hasStopped && o.phase == up && o.Taken >= o.Rows && m.everyOMFlushesLog(s).Well():
 			return fmt.Sprintf("%s is up again. Its transaction index %d covers all that it has flushed, so it has no entry to repeat.", name, o.Index)
 		}
 	}
@@ -275,7 +275,7 @@ func (m *model) compareReplicas(s *state) engine.Reason {
 		case o.Handed != first.Handed:
 			return engine.Because("om1 has applied {1|entry|entries}, om{0} has applied {2}", x+1, int(first.Handed), int(o.Handed))
 		case o.Rows != first.Rows:
-			return engine.Because("om1 has flushed through entry {1}, om{0} through entry {2}", x+1, int(first.Rows), int(o.Rows))
+			return engine.Because("om1 has flushed {1|entry|entries}, om{0} has flushed {2}", x+1, int(first.Rows), int(o.Rows))
 		case o.db != first.db:
 			return engine.Because("om1 and om{0} have different rows in RocksDB", x+1)
 		}

@@ -95,7 +95,7 @@ func TestPatchedRestartRepeatsNothing(t *testing.T) {
 	if !strings.Contains(drawing.Outlook, "transaction index 3 covers") || run.ReplicasDiffer(last) {
 		t.Errorf("the outlook is %q, and the difference is %q", drawing.Outlook, run.ReplicaDifference(last))
 	}
-	if got, want := run.ReplicaDifference(9), "om1 has flushed through entry 0, om2 through entry 3"; got != want {
+	if got, want := run.ReplicaDifference(9), "om1 has flushed 0 entries, om2 has flushed 3"; got != want {
 		t.Errorf("before the flush the difference is %q, want %q", got, want)
 	}
 }

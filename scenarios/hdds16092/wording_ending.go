@@ -34,12 +34,12 @@ func newEnding(setup engine.Setup) engine.Ending {
 				" applies an entry again, and responds differently", " will apply an entry again, and respond differently"),
 			{Name: "progress", Label: "stays behind", Risk: "an OM can get stuck", Threat: kit.Text("an OM will never flush the whole log")},
 			{Name: "index-covers", IsCause: true, Cause: n.lowIndexCause, Broken: n.lowIndexText, Held: n.timingText, Patch: patch,
-				Effect: kit.Text("That can do harm if the OM restarts before a flush or a snapshot has corrected the index.")},
+				Effect: kit.Text("An OM that restarts with such an index applies flushed entries again. Whether that does harm depends on those entries.")},
 			{Name: "index-true", IsCause: true},
 		},
 		IsRestored: n.isRestored, Spent: n.spentBudgets, Well: n.goodEndingText, Acts: n.describeChangeFromShipped,
 		Healed: kit.TextIf(func(at engine.Moment) bool { return at.Rule == "agreement" && n.isRestored(at) },
-			"An OM responded differently when it applied an entry again. All OMs have the same data."),
+			"An OM responded differently when it applied an entry again. Only that response differs: all OMs have the same data."),
 	}
 }
 

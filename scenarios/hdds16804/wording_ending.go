@@ -1,6 +1,7 @@
 package hdds16804
 
 import (
+	"cmp"
 	"fmt"
 
 	"interleave/engine"
@@ -46,8 +47,15 @@ func (n narrator) lacksTermCheck(at engine.Moment) bool {
 
 func stateAt(at engine.Moment, step int) *state { return engine.StateAt[state](at.Trace, max(step, 0)) }
 
-// lostRequest returns the request that the harm is about, or nil if none is lost.
+// lostRequest returns the first request that the harm is about, or nil if none is lost.
 func lostRequest(at engine.Moment) *request {
+	if lost := lostRequests(at); lost != nil {
+		return lost[0]
+	}
+	return nil
+}
+
+func lostRequests(at engine.Moment) (lost []*request) {
 	s := stateAt(at, at.Harm)
 	for i := range s.requests {
 		e := &s.requests[i]
@@ -60,10 +68,10 @@ func lostRequest(at engine.Moment) *request {
 			"processed-in-the-end": isDropped && e.work == datanode.Reconcile,
 			"repaired-in-the-end":  (isDropped || isExpired) && e.work.FromManager() && !s.requests.isWorkDone(e),
 		}[at.Rule] {
-			return e
+			lost = append(lost, e)
 		}
 	}
-	return nil
+	return lost
 }
 
 // equalTaskOfLost returns the task as whose duplicate the lost command was dropped, if it was.
@@ -103,13 +111,6 @@ func workVerb(work datanode.Kind) string {
 	return "replicate"
 }
 
-func workParticiple(work datanode.Kind) string {
-	if work == datanode.EC {
-		return "reconstructed"
-	}
-	return workVerb(work) + "d"
-}
-
 // isRestored is never true for two tasks at once or an old task: the model does not know what they did.
 func (n narrator) isRestored(at engine.Moment) bool {
 	harmed, s := stateAt(at, at.Harm), stateAt(at, at.Step)
@@ -121,13 +122,13 @@ func (n narrator) isRestored(at engine.Moment) bool {
 			return false
 		}
 	}
-	return s.nodes[lostRequest(at).node-1].Idle() && noCommandIsLost(s).Well() && noCommandIsLostWithExpiredTask(s).Well()
+	return noCommandIsLost(s).Well() && noCommandIsLostWithExpiredTask(s).Well()
 }
 
 // healedSentence says that a later command has done the work of a lost one.
 func (n narrator) healedSentence(at engine.Moment) string {
 	e := lostRequest(at)
-	return fmt.Sprintf("d%d lost a command for c%d. SCM has sent another one, and c%[2]d is %s now.", e.node, e.container, workParticiple(e.work))
+	return fmt.Sprintf("d%d lost a command for c%d, and has started a later one for it.", e.node, e.container)
 }
 
 // lossHeadline names the command that is lost.
@@ -136,7 +137,9 @@ func (n narrator) lossHeadline(at engine.Moment) string {
 	if e == nil {
 		return ""
 	}
-	switch {
+	switch count := len(lostRequests(at)); {
+	case count > 1:
+		return fmt.Sprintf("%d commands are lost", count)
 	case e.has(duplicateOfExpired):
 		return fmt.Sprintf("d%d loses a command for c%d with an expired task", e.node, e.container)
 	case end.requests.isWorkDone(e) || end.requests.timesRequested(e) != 2 || e.work != datanode.Reconcile:
@@ -165,6 +168,8 @@ func (n narrator) lossCause(at engine.Moment) string {
 	e := lostRequest(at)
 	drops := nodeArgs[e.node-1].Name + " drops a command if an equal task is queued, and it drops a queued task "
 	switch v := n.rules[e.node-1].Version; {
+	case task.Term == e.term && e.has(duplicateOfExpired) && v.KeepsEqual:
+		return nodeArgs[e.node-1].Name + " keeps a duplicate with the equal task that is queued. If that task's deadline passes, a duplicate of the same term goes with it."
 	case task.Term == e.term && e.has(duplicateOfExpired), task.Term < e.term && !v.ChecksTerm:
 		return drops + "whose deadline has passed. Equality ignores the deadline, so both go."
 	case task.Term < e.term && !v.KeepsEqual && n.timePasses && (task.Deadline > 0 || task.Has(datanode.Expired)):
@@ -209,10 +214,14 @@ func (n narrator) lossEffect(at engine.Moment) string {
 		return ""
 	}
 	late := kit.Only(!kit.Happens(at.Trace, at.Harm, "cleanup", "dispatch"), fmt.Sprintf("d%d has nothing left to do, and has never run a command that it dropped earlier. ", e.node))
+	if count := len(lostRequests(at)); count > 1 {
+		late = fmt.Sprintf("%d commands are dropped, and will never run. ", count)
+	}
+	late = cmp.Or(late, fmt.Sprintf("The command for c%d is lost. ", e.container))
 	if e.work.FromManager() {
 		return late + "The repair is delayed until SCM's pending operation times out, after 12 minutes by default."
 	}
-	return late + "The reconcile command is lost, and SCM does not repeat it by itself."
+	return late + "SCM does not repeat a lost reconcile command by itself."
 }
 
 // lossPatch says what the patch does about a lost command.
@@ -279,13 +288,10 @@ func (n narrator) goodEnding(at engine.Moment) string {
 	c, _, _ := n.dispatchedAt(at.Trace, at.Acts, rules)
 	kept := request{node: rules.Number, container: c.Container, work: c.Kind.Work(), term: c.Term}
 	s := stateAt(at, at.Step)
-	switch hasExpired := s.requests.find(kept.node, kept.container, kept.work, kept.term).has(expired); {
-	case hasExpired && isMadeGood(s, &kept):
-		return fmt.Sprintf("%s keeps the command, but it expires, and SCM asks again", rules.Name())
+	switch {
+	case s.requests.find(kept.node, kept.container, kept.work, kept.term).has(expired):
 	case isMadeGood(s, &kept):
 		return fmt.Sprintf("%s keeps the command, and %ss c%d", rules.Name(), workVerb(kept.work), c.Container)
-	case hasExpired:
-		return fmt.Sprintf("%s keeps the command for c%d, but it expires", rules.Name(), c.Container)
 	case !s.hasCurrentTerm(&kept):
 		return fmt.Sprintf("%s keeps the command for c%d, but its term ends", rules.Name(), c.Container)
 	}

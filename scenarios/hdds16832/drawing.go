@@ -284,9 +284,10 @@ func (m *model) sceneCaption(s *state) string {
 			return fmt.Sprintf("%s needs a checkpoint, because %s has purged entries that it lacks.", omTitles[x], omTitles[l])
 		}
 	}
+	behind := firstOM(func(x int8) bool { return s.oms[x].process != notStarted && s.oms[x].applied < s.oms[l].applied })
 	for x := range int8(oms) {
-		if o := &s.oms[x]; x != l && o.install.Status == ha.Installed && o.applied == s.oms[l].applied && !m.compareOMs(s).Well() {
-			return fmt.Sprintf("%s has installed a checkpoint and caught up with %s.", omTitles[x], omTitles[l])
+		if o := &s.oms[x]; x != l && o.install.Status == ha.Installed && o.applied == s.oms[l].applied && behind >= 0 {
+			return fmt.Sprintf("%s has installed a checkpoint and caught up with %s, and %s has applied less.", omTitles[x], omTitles[l], omTitles[behind])
 		}
 	}
 	if firstOM(func(x int8) bool { return x != l && s.oms[x].process != notStarted }) < 0 {
@@ -324,7 +325,11 @@ func (m *model) compareOMs(s *state) engine.Reason {
 	}
 	for x := range int8(oms) {
 		if shared := raft.Common(n, &s.ring[x]); s.oms[x].process != notStarted && shared < n.Last {
-			return engine.Because("{0:om} has entry {1} in its log, {2:om} does not", int(newest), m.logIndex(n, shared)+1, int(x))
+			format := "{0:om} has entry {1} in its log, {2:om} does not"
+			if shared < s.ring[x].Last {
+				format = "{0:om} and {2:om} have different entries at index {1}"
+			}
+			return engine.Because(format, int(newest), m.logIndex(n, shared)+1, int(x))
 		}
 	}
 	return engine.Reason{}

@@ -45,7 +45,7 @@ func whyHalted(at engine.State) string {
 	case l < 0:
 		return kit.Only(s.ring[s.ring.Newest()].Last > 0, "no OM leads the current term")
 	case !s.ring[l].Quorum(s.reachableFrom(l)):
-		return "the leader " + omTitles[l] + " reaches no majority"
+		return "the leader " + omTitles[l] + " has no majority for a new entry"
 	}
 	return ""
 }

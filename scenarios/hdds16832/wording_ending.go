@@ -33,7 +33,7 @@ func ending(u engine.Setup) engine.Ending {
 			{Name: "provider-mirrors-peers", IsCause: true, Broken: n.describeMissingPeer,
 				Cause: kit.TextIf(isFirstPeerLeftOut, lacksFirstPeer), Patch: kit.TextIf(isFirstPeerLeftOut, addsAlways),
 				Held:   kit.TextIf(isFirstPeerLeftOut, "when the snapshot provider was created"),
-				Effect: kit.TextIf(isFirstPeerLeftOut, "That can do harm if the missing peer leads, and om1 needs its checkpoint.")},
+				Effect: missingPeerEffect},
 		},
 		IsRestored: n.isRestored, Well: n.describeGoodEnd, Healed: n.describeHealing, Acts: n.describePatchEffect, Instead: n.describeSkippedEvent, Limit: n.knownLimit,
 		Spent: n.spentBudgets, Halted: whyHalted,
@@ -71,6 +71,14 @@ func victim(at engine.Moment) int8 {
 func isFirstPeerLeftOut(at engine.Moment) bool {
 	before, after := &stateAt(at, at.Harm-1).oms[om1].members, &stateAt(at, at.Harm).oms[om1].members
 	return !before.HasProvider && after.HasProvider && after.Nodes&^after.Provider != 0
+}
+
+// missingPeerEffect says when the missing peer matters, and whether it comes to that in this run.
+func missingPeerEffect(at engine.Moment) string {
+	if need := kit.FirstStep(at.Trace, func(s *state) bool { return s.leader() >= 0 && lacksLeader(s, om1) }); need >= 0 {
+		return fmt.Sprintf("From step %d om1 needs that peer's checkpoint, and cannot download it. That is harm only if it lasts.", need)
+	}
+	return kit.Only(isFirstPeerLeftOut(at), "That can do harm if the missing peer leads, and om1 needs its checkpoint.")
 }
 
 func isRingOfThree(at engine.Moment) bool {

@@ -136,6 +136,10 @@ func (m *model) deleteBucketWaitText(s *state) string {
 			return name + " waits inside DeleteBucket for a flush, but its flush thread is paused."
 		case o.Reader > 0:
 			return name + " waits inside DeleteBucket, and cannot flush the purge until the reader closes s1."
+		case o.Paused:
+			return name + " waits inside DeleteBucket. Its flush thread is paused, but has taken the purge already."
+		case slices.ContainsFunc(s.oms[k+1:m.omCount], func(o om.OM) bool { return o.Waiting }):
+			return "Several OMs have found the delete marker, and wait for a flush before they decide DeleteBucket."
 		default:
 			return fmt.Sprintf("%s has found the delete marker, and waits for its flush before it decides entry %d.", name, o.Applied+1)
 		}

@@ -243,7 +243,7 @@ func (n narrator) divergenceEffect(at engine.Moment) string {
 	case keeper == omArgs[s.leader].Name:
 		return kit.Only(change < 0 || change > at.Step, "The client is told that the bucket stays, but a follower has deleted it.")
 	}
-	return kit.Only(n.hasDeletedBucket(&s.oms[s.leader]), keeper+" keeps the bucket for good. If it becomes the leader, clients see the deleted bucket again.")
+	return kit.Only(n.hasDeletedBucket(&s.oms[s.leader]), keeper+" keeps the bucket for good. Whenever it leads, clients see the deleted bucket again.")
 }
 
 // describeStall returns why a DeleteBucket is never answered at step at.Harm: a clause on what is
@@ -332,8 +332,6 @@ func (n narrator) describeBlockedEvent(at engine.Moment) string {
 		case omArgs[k].Name != event.Component || event.Absent != "" || o.Process != om.Up:
 		case o.Waiting && event.Group != engine.GroupEnvironment:
 			return fmt.Sprintf("%s still waits inside entry %d: DeleteBucket", event.Component, o.Applied+1)
-		case event.Action == "resume" || event.Action == "idle":
-			return event.Component + " has no wait to end"
 		}
 	}
 	return ""

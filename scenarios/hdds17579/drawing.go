@@ -114,12 +114,20 @@ func (m *model) readResult(s *state) (result, about string) {
 	return "no keys yet", where
 }
 
-// agreementCaption says in what the OMs agree, if they do. Their logs may still differ.
+// agreementCaption says in what the OMs agree, if they do, or that one is down. Their logs may still differ.
 func (m *model) agreementCaption(s *state) string {
 	if m.members.Len() == 1 || !m.compareApplied(s).Well() {
 		return ""
 	}
-	if m.applying.Len() == oms {
+	for x := range int8(oms) {
+		if m.members.Has(x) && !s.running().Has(x) {
+			return omNames[x] + " is down."
+		}
+	}
+	switch {
+	case s.ring[om1].Between(0, s.oms[om1].Executed) == 0:
+		return "No write is applied."
+	case m.applying.Len() == oms:
 		return "All three OMs have applied the same writes."
 	}
 	return "om1 and om2 have applied the same writes."

@@ -2,6 +2,7 @@ package hdds17579
 
 import (
 	"interleave/engine"
+	"interleave/engine/ozone/om"
 	"interleave/engine/ozone/raft"
 	"interleave/scenarios/kit"
 )
@@ -42,7 +43,9 @@ func (m *model) whyHalted(at engine.State) string {
 	case l < 0:
 		return "no OM leads the current term"
 	case !s.ring[l].Quorum(s.reachableFrom(l)):
-		return "the leader " + omNames[l] + " reaches no majority"
+		return "the leader " + omNames[l] + " has no majority for a new entry"
+	case s.oms[l].flushPaused && m.leaderStatus(&s, l) == om.LeaderNotReady && s.oms[l].CaughtUp(&s.ring[l]) && s.oms[l].Flushed < lastEarlierWrite(&s.ring[l]):
+		return "the leader " + omNames[l] + " is not ready, and its flushing is paused"
 	}
 	return ""
 }

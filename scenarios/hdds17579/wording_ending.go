@@ -144,7 +144,8 @@ func (n narrator) describeAdmission(at engine.Moment) string {
 	case c.builtForOldLayout:
 		return "a key is built for the layout of a deleted bucket"
 	}
-	return "the new leader took a write before it had caught up"
+	step := kit.FirstStep(at.Trace, func(s *state) bool { return s.client.admittedWithout > 0 })
+	return omNames[stateAt(at, step).leader()] + " took a write before it had caught up" + kit.Only(step < at.Step, fmt.Sprint(", at step ", step))
 }
 
 func (n narrator) describeNeverReady(at engine.Moment) string {

@@ -54,6 +54,14 @@ func logsAreEqual(s *state) engine.Reason {
 	return logsAgreeBelow(s, func(a, b *broker) int8 { return max(a.log.Len(), b.log.Len()) })
 }
 
+// firstDifference is like logsAreEqual, but names two different records before a log that only lags.
+func firstDifference(s *state) engine.Reason {
+	if conflict := logsAgreeBelow(s, func(a, b *broker) int8 { return min(a.log.Len(), b.log.Len()) }); !conflict.Well() {
+		return conflict
+	}
+	return logsAreEqual(s)
+}
+
 // logsAgreeBelow holds if every two brokers have the same records below the offset that end returns
 // for them.
 func logsAgreeBelow(s *state, end func(a, b *broker) int8) engine.Reason {

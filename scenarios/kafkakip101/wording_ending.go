@@ -25,13 +25,23 @@ func newEnding(setup engine.Setup) engine.Ending {
 			{Name: "in-sync", IsCause: true, Cause: n.causeText, Patch: n.patchText, Held: timingText,
 				Effect: kit.TextIf(leaderHasAllAcked, "That can do harm if it is elected before it has fetched the record.")},
 		},
-		Well: goodEndingText, Acts: n.describeChangeFromShipped, Instead: describeBlockedEvent, Spent: n.spentBudgets(setup),
+		Well: goodEndingText, Acts: n.describeChangeFromShipped, Instead: describeBlockedEvent, Spent: n.spentBudgets(setup), Halted: describeHalt,
 		Healed: kit.TextIf(func(at engine.Moment) bool { return at.Rule == "durable" && leaderHasAllAcked(at) },
 			"A leader lacked an acknowledged record. A broker that still had it has taken over."),
 	}
 }
 
 func stateAt(at engine.Moment, step int) *state { return engine.StateAt[state](at.Trace, step) }
+
+func describeHalt(at engine.State) string {
+	s := at.(state)
+	for i := range s.Size() {
+		if !s.IsDown(i) {
+			return ""
+		}
+	}
+	return "no broker is running"
+}
 
 func leaderHasAllAcked(at engine.Moment) bool {
 	s := stateAt(at, at.Step)
@@ -144,7 +154,7 @@ func (n narrator) harmCause(at engine.Moment) causeKind {
 func (n narrator) causeText(at engine.Moment) string {
 	return map[causeKind]string{
 		byWatermark:   "A follower learns the high watermark one response late. When it restarts or gets a new leader, it truncates its log to that old value, and stays in the ISR.",
-		byFallback:    "A leader that has written nothing cannot say where an epoch ends that it has not seen. The follower then truncates to its high watermark, which is behind.",
+		byFallback:    "The leader has no record of the follower's epoch or a later one, so it cannot say where that epoch ends. The follower then truncates to its high watermark, which is behind.",
 		byLostRecord:  "A broker leads without an acknowledged record, and another record has taken its offset. A follower has kept the first one.",
 		byUnasked:     "The new leader has lost a record or never got it, and a follower still has it. Fetches name only an offset, so nobody notices that the logs differ.",
 		byUnseenEpoch: "The follower asks about an epoch that the leader has not seen. It takes the end of an older epoch for the answer, and keeps a record that the leader does not have.",
@@ -158,9 +168,9 @@ func (n narrator) patchText(at engine.Moment) string {
 	}
 	return map[causeKind]string{
 		byWatermark:   "With KIP-101 a follower keeps its log until the leader has told it where its last epoch ends.",
-		byFallback:    "Neither KIP covers that. Since 2.0.1 a leader records its epoch when it is elected, so it can answer.",
+		byFallback:    "Neither KIP-101 nor KIP-279 covers that. Since 2.0.1 a leader records its epoch when it is elected, so it can answer.",
 		byUnasked:     "With KIP-101 a follower asks the leader where its last epoch ends. That answer says what it keeps.",
-		byUnseenEpoch: "KIP-101 alone does not cover that. With KIP-279 the response names its epoch, and the follower truncates to where that ends in both logs.",
+		byUnseenEpoch: "The response of KIP-101 does not name its epoch. KIP-279 adds that, so the follower truncates to where that epoch ends in both logs.",
 	}[cause]
 }
 

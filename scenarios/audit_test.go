@@ -55,7 +55,7 @@ var audits = map[string]struct {
 	"hdds-16810": {
 		[]string{"failures=2", "damage=on", "scm=on spare=on", "scanner=on"},
 		map[string][]string{
-			"bcsid-held":      {"gone", "limit-tree-race", "missing"},
+			"bcsid-held":      {otherProblem, "gone", "limit-tree-race", "missing"},
 			"bcsid-good":      {otherProblem, "gone", "limit-tree-race", "missing"},
 			"closed-complete": {otherProblem, "gone", "limit-tree-race", "missing"},
 			"source-complete": {otherProblem, "gone", "limit-tree-race", "missing"},

@@ -113,14 +113,15 @@ func TestHalted(t *testing.T) {
 	const ring = "hdds-16832?v=peers.config.cut.on.crash.on&e=st1.st2.st3"
 	reports := scenarios.All()
 	for link, want := range map[string]string{
-		ring:                      "",
-		ring + ".el1.cx2":         "",
-		ring + ".el1.cx1":         "no OM leads",
-		ring + ".el1.ct1":         "om1 has no majority",
-		ring + ".el1.cx2.cx3":     "om1 has no majority",
-		ring + ".el1.cx1.cx2.cx3": "no OM is running",
-		"hdds-16832":              "",
-		"hdds-17579?p=report":     "",
+		ring:                         "",
+		ring + ".el1.cx2":            "",
+		ring + ".el1.cx1":            "no OM leads",
+		ring + ".el1.ct1":            "om1 has no majority",
+		ring + ".el1.cx2.cx3":        "om1 has no majority",
+		ring + ".el1.cx1.cx2.cx3":    "no OM is running",
+		"hdds-16832?p=limit-waiting": "om2 has no majority", // om3 waits for a notification
+		"hdds-16832":                 "",
+		"hdds-17579?p=report":        "",
 		"hdds-17579?v=crash.on&e=el2.cx2.rs2.rd2-d.rd1-d.rd2-d": "no OM leads",
 		"hdds-17579?v=cut.on&e=ct1":                             "om1 has no majority",
 		"hdds-17579?v=oms.1.crash.on&e=cx1":                     "no OM is running",

@@ -213,3 +213,34 @@ func TestHaltingRulesNothingOut(t *testing.T) {
 		t.Errorf("the outlook is %+v", o)
 	}
 }
+
+// TestHealedFlagBelongsToTheHarmOfTheEnding has a harmless lead over the unpatched run, which passes
+// before the false claim begins.
+func TestHealedFlagBelongsToTheHarmOfTheEnding(t *testing.T) {
+	a := account(t, "hdds-16810?v=d1.release.d2.release.d3.release.d1-start.4.d3-start.1.failures.1.lockstep.on&e=st2-1-3.st1-2-3.fr2-1-i.f1-2")
+	f, named := a.Forecast, a.RunEnding().Step
+	if healed := flagOf(f, analysis.FlagHealed).Step; f.RuleAt(named) != "bcsid-held" || f.Marks.Healed > named || healed <= named {
+		t.Errorf("the ending names %s at step %d, and the flag is at %d", f.RuleAt(named), named, healed)
+	}
+}
+
+// TestSkippedRoundIsNoActOfThePatch has a run without the step in which a patched peer begins to answer.
+func TestSkippedRoundIsNoActOfThePatch(t *testing.T) {
+	f := account(t, allCapped+".d3-start.2.commands.2.grain.fine-2&e=st2-1-3.f2-1.rp2-1-0.rp2-1-1.wt2.f2-3.rp2-3-0.ra2.wt2.sc2.st1-2-3").Forecast
+	if step := flagOf(f, analysis.FlagActs).Step; f.Trace.Steps[2].Happened() || step >= 0 && step <= f.Own {
+		t.Errorf("the patch acts at step %d", step)
+	}
+}
+
+func TestHealingIsWhereTheDataIsRight(t *testing.T) {
+	const refused = "hdds-17458?v=install.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.s1.f1.e1.a2.a2.a2.a2.s2.f2.f2.f2.f2.e2.e2.e2.e2"
+	for link, step := range map[string]int{
+		refused + ".in1-2": 28,
+		refused + ".in2-1": -1, // the leader gets back a bucket that it has told the client is deleted
+		"hdds-16804?v=kinds.replication.time.on&e=s1-1-p2.dp1.fo2.tk0.s1-1-p2.dp1.p1.cl1-1-p2-1.tk0.tk0.s1-1-p2.dp1.p1.f1-1-p2-2.s1-2-p2.dp1": 13,
+	} {
+		if f := account(t, link).Forecast; f.Marks.Harm < 0 || f.Marks.Healed != step {
+			t.Errorf("%s has the landmarks %+v", link, f.Marks)
+		}
+	}
+}

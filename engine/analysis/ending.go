@@ -40,10 +40,7 @@ func (f *Forecast) Ending(other *Forecast) Ending {
 		f.describeTailOnlyHarm(&e)
 	case Dormant:
 		defect := f.describeViolation(f.dormantMoment(f.Trace.Len()))
-		if f.Marks.Dormant > f.Own {
-			defect = fmt.Sprintf(sayInTheEnd, defect)
-		}
-		e.Sign, e.Text = Warning, fmt.Sprintf(sayNoHarmBut, defect)
+		e.Sign, e.Text = Warning, fmt.Sprintf(sayNoHarmBut, fmt.Sprintf(sayInTheEnd, defect))
 	case Unfit:
 		e.Text = fmt.Sprintf(sayNoHarmBut, fmt.Sprintf(sayUnfit, f.Marks.Unfit))
 		e.Fitting = presetWithClosestSettings(f.Setup, func(engine.Preset) bool { return true })
@@ -61,9 +58,9 @@ func (f *Forecast) endingStep() int {
 	}
 	first, last := f.worstHarmStep(f.Marks.Harm, f.Trace.Len()), f.lastHarmStep()
 	switch {
-	case first == last || f.isOtherProblem(last):
+	case first == last || f.isOtherProblem(last) && !f.isOtherProblem(first):
 		return first
-	case f.isOtherProblem(first) || f.harmRank(last) < f.harmRank(first):
+	case f.isOtherProblem(first) && !f.isOtherProblem(last) || f.harmRank(last) < f.harmRank(first):
 		return last
 	case f.harmRank(last) == f.harmRank(first) && f.At(f.Trace.Len()) == Harm:
 		return last
@@ -96,23 +93,25 @@ func (f *Forecast) describeHarmfulEnd(e *Ending, shipped *Forecast) {
 	if f.End == Healed && !f.ruleDeclaration(at.Rule).IsAnswer {
 		text = fmt.Sprintf(sayHealedLater, text)
 	}
-	own := f.steps[f.Own]
-	isOtherDecided := own.harm < 0 && own.mustBreak&(1<<f.ruleIndex(at.Rule)) == 0
-	if isOtherDecided {
-		text = sentences.Uncapitalize(fmt.Sprintf(sayLeftAlone, text))
+	if f.steps[f.Own].harm < 0 && !f.isRuleDecided(at.Rule) { // some harm is decided, but not this one
+		text = fmt.Sprintf(sayOrOtherHarm, text)
 	}
 	switch {
 	case f.isOtherProblem(step):
 		text = fmt.Sprintf(sayNotThisBug, text)
-	case isPatched(f.Setup) && shipped != nil && !shipped.breaks(at.Rule):
+	case isPatched(f.Setup) && shipped != nil && !shipped.hasHarmLike(at.Rule):
 		text = fmt.Sprintf(sayOnlyPatched, text)
 	}
-	if e.Text = sentences.Capitalize(text); isOtherDecided {
-		e.Text = fmt.Sprintf(sayOtherCertain, e.Text)
-	}
-	if isPatched(f.Setup) {
+	if e.Text = sentences.Capitalize(text); isPatched(f.Setup) {
 		e.Limit = f.knownLimitPreset(at)
 	}
+}
+
+// isRuleDecided reports whether every order breaks the named rule if the run is left alone.
+func (f *Forecast) isRuleDecided(rule string) bool {
+	i := f.ruleIndex(rule)
+	d, ok := f.decisions[i]
+	return f.steps[f.Own].mustBreak&(1<<i) != 0 || ok && d.step <= f.Own && f.At(d.step) == Decided
 }
 
 // describeTailOnlyHarm fills in e for a run whose harm is only in the tail. It sets e.IsPending if

@@ -169,8 +169,8 @@ func (f *Forecast) harmPoint(e Explanation, own int) Point {
 // that would do harm, and whether it passes. It begins with a clause.
 func (f *Forecast) describeHarmlessDefect(e Explanation) string {
 	text := f.describeViolation(f.ruleMoment(e.Rule)) + ". " + e.Harm
-	if last := f.lastViolationStep(f.ruleIndex(e.Rule)); last < f.Trace.Len() {
-		text += " " + fmt.Sprintf(sayPasses, last+1)
+	if !f.isBroken(f.Trace.Len(), f.ruleIndex(e.Rule)) {
+		text += " " + sayPasses
 	}
 	return text
 }
@@ -185,7 +185,7 @@ func (a *Account) describePatch(e Explanation) string {
 		return sayPatchNotAbout
 	case !f.breaks(e.Rule):
 		return fmt.Sprintf(sayActs, "the patch", f.ruleHoldsText(e.Rule))
-	case shipped != nil && !shipped.Forecast.breaks(e.Rule):
+	case shipped != nil && !shipped.Forecast.hasHarmLike(e.Rule):
 		return fmt.Sprintf(sayOnlyPatched+".", f.describeViolation(f.ruleMoment(e.Rule)))
 	}
 	return sayPatchedToo
@@ -202,10 +202,13 @@ func (f *Forecast) describeWhatPatchLeaves(e Explanation) (text string, goesWron
 	switch {
 	case at.Rule == "" && f.Marks.Dormant >= 0:
 		at = f.ruleMoment(f.mainBrokenRule())
-	case at.Rule == "" || f.isOtherProblem(at.Harm) && explained.breaks(at.Rule):
+	case at.Rule == "" || f.isOtherProblem(at.Harm) && at.Rule == e.Rule && e.isOfOtherProblem():
 		return "", false
 	}
 	why, clause := f.Why(at.Rule), f.describeViolation(at)
+	if f.Marks.Harm >= 0 && f.isOtherProblem(at.Harm) && explained.breaks(at.Rule) {
+		return fmt.Sprintf(sayOtherRemains, clause) + newSentences(why.Cause, e.Cause), true
+	}
 	isSame := clause == explained.describeViolation(explained.ruleMoment(e.Rule))
 	if isSame && why.Cause == e.Cause && why.Patch == e.Patch {
 		return "", true
@@ -241,13 +244,4 @@ func (a *Account) EscapeLink() (address.Address, bool) {
 		return address.Address{}, false
 	}
 	return a.At.Onto(slices.Clip(e.Schedule), min(e.From+1, len(e.Schedule))), true
-}
-
-// lastViolationStep returns the last step at which rule i is broken, the tail included, or -1.
-func (f *Forecast) lastViolationStep(i int) int {
-	step := f.Trace.Len()
-	for step >= 0 && !f.isBroken(step, i) {
-		step--
-	}
-	return step
 }

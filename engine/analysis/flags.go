@@ -3,6 +3,8 @@ package analysis
 import (
 	"fmt"
 	"slices"
+
+	"interleave/engine/sentences"
 )
 
 // FlagKind says what a [Flag] marks.
@@ -35,25 +37,37 @@ func (f *Forecast) Flags() []Flag {
 		if at.Rule != f.brokenHarmRule(f.Marks.Harm) { // left alone, another harm comes first
 			at = f.momentAt(step, f.Marks.Harm)
 		}
-		label := flagDecided
+		label, note := flagDecided, f.describeThreat(at, true)
 		if f.decisions[f.ruleIndex(at.Rule)].mayBeEarlier {
-			label += " by now"
+			label, note = label+" by now", note+" "+sayMayBeEarlier
 		}
-		all = append(all, Flag{FlagDecided, step, label, f.describeThreat(at, true)})
+		all = append(all, Flag{FlagDecided, step, label, note})
 	}
-	all = append(all, Flag{FlagHarm, f.Marks.Harm, f.HarmLabel(), ""})
-	if step := f.secondHarmStep(); step >= 0 {
-		all = append(all, Flag{FlagHarm, step, f.labelOfHarm(step), ""})
+	for _, step := range []int{f.Marks.Harm, f.secondHarmStep()} {
+		if step >= 0 {
+			all = append(all, Flag{FlagHarm, step, f.labelOfHarm(step), sentences.Sentence(f.describeViolation(f.momentAt(step, step)))})
+		}
 	}
-	switch {
-	case f.Marks.Healed >= 0 && f.ruleDeclaration(f.brokenHarmRule(f.Marks.Harm)).IsAnswer:
-		all = append(all, Flag{FlagHealed, f.Marks.Healed, flagDataRight, f.describeHealing(f.Marks.Healed)})
-	case f.Marks.Healed >= 0:
-		all = append(all, Flag{FlagHealed, f.Marks.Healed, flagHealed, f.describeHealing(f.Marks.Healed)})
+	switch step := f.healingStep(); {
+	case step >= 0 && f.ruleDeclaration(f.brokenHarmRule(f.steps[step].harm)).IsAnswer:
+		all = append(all, Flag{FlagHealed, step, flagDataRight, f.describeHealing(step)})
+	case step >= 0:
+		all = append(all, Flag{FlagHealed, step, flagHealed, f.describeHealing(step)})
 	case f.At(f.Trace.Len()) == Well && f.haltedAt(f.Trace.Len()) == "":
 		all = append(all, Flag{FlagAgree, f.Marks.Agree, flagAgree, ""})
 	}
 	return slices.DeleteFunc(all, func(flag Flag) bool { return flag.Step < 0 })
+}
+
+// healingStep returns the step that heals the harm which the ending names, or else the first harm. It
+// returns -1 if neither heals.
+func (f *Forecast) healingStep() int {
+	for step := f.endingStep(); step >= 0 && step <= f.Trace.Len(); step++ {
+		if f.At(step) == Healed {
+			return step
+		}
+	}
+	return f.Marks.Healed
 }
 
 // secondHarmStep returns the step of the harm that the ending names, or else of the latest one, if that

@@ -126,7 +126,8 @@ func (g *Guide) endingBesideOther(a *Account) Ending {
 		case e.Sign == Bad && other.Of.Forecast.breaks(a.Forecast.endingRule()):
 			return a.Forecast.Ending(nil)
 		case e.Outcome == Unfit && other.Of.Forecast.End != Unfit:
-			e.Text, e.Fitting = sayNoHarm, ""
+			e.Fitting = ""
+			a.Forecast.describeHarmlessEnd(&e, nil)
 		}
 	}
 	return e
@@ -191,6 +192,9 @@ func (g *Guide) explainBoxes() (Explanation, bool) {
 			if e = way.explainRun("", b.Of.shownStep()); way != g.Way {
 				e.Patched = nil // its step would not be one of the timeline
 			}
+			if f := b.Of.Forecast; f.End == Open && e.HarmStep >= 0 && !isPrefix(way.At.Schedule, f.Schedule) {
+				e.Lines[1].Text += " " + sayAloneToo // or else the way would seem to be the only danger
+			}
 		}
 		if b.Of != g.of {
 			if e.Version = versionName(b.Setup); e.Patched == b.Of { // the version shown is the cure, and not the patch
@@ -222,6 +226,9 @@ func (g *Guide) Label(e engine.Event) Label {
 		return 0
 	}
 	if rule := box.harmRule(); rule == "" || f.describeRisk(rule) != f.describeRisk(o.Rule) {
+		return 0
+	}
+	if box.Outlook == nil && o.isOtherProblem && !f.isOtherProblem(f.endingStep()) {
 		return 0
 	}
 	if o.Labels[e] == DoesHarm && !o.isOtherProblem && f.isOtherProblemAfter(g.of.shownStep(), e) {

@@ -106,7 +106,7 @@ func TestEndingsOfTheReports(t *testing.T) {
 		{"hdds-17579", -1, 23, 22, "✕ A read misses an acknowledged write", "✓ om2 refuses the read until it has applied and flushed both writes"},
 		{"hdds-16832", 50, 52, 7, "✕ om1 fails every install, and stays behind", "✓ om1 installs the checkpoint, and catches up"},
 		{"hdds-16804", 55, 67, 55, "✕ c11 is requested twice, and never reconciled", "✓ d1 keeps the command, and reconciles c11"},
-		{"hdds-16810", 8, 12, 12, "✕ d3 claims BCSID 4 without chunk 2", "✓ No healthy replica's BCSID covers the chunk that is lost"},
+		{"hdds-16810", 8, 12, 12, "✕ d3 claims BCSID 4 without chunk 2", "✓ No healthy replica raises its BCSID past the lost chunk"},
 		{"hdds-13086", -1, 7, 5, "✕ d1 reconciles c1 twice at once", "✕ Only with the patch: d1 does not ask its peer d4"},
 		{"hdds-16092", 11, 16, 12, "✕ om1 applies a flushed entry again, and terminates", "✓ om1 keeps its transaction index, and restarts cleanly"},
 		{"etcd-13766", 10, 13, 9, "✕ m2 skips entry 2, and loses key b", "✓ m2 applies entry 2 after its crash, and has every key"},

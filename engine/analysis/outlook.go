@@ -214,7 +214,7 @@ func (a *Account) safeOutlook(seen *Sighting) *Outlook {
 		o.Text = fmt.Sprintf(saySafeInBudget, spent)
 	case isHalted:
 		o.Text = fmt.Sprintf(saySafeBut, f.haltedAt(step))
-	case f.haltedAt(f.Trace.Len()) != "":
+	case step >= f.Own && f.haltedAt(f.Trace.Len()) != "":
 		o.Text = fmt.Sprintf(saySafeBut, fmt.Sprintf(sayInTheEnd, f.haltedAt(f.Trace.Len())))
 	case f.Setup.Rejected() != "":
 		o.Text = fmt.Sprintf(saySafeBut, describeRejection(f.Setup))

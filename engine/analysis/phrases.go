@@ -12,7 +12,7 @@ const (
 	sayDataRight = sayHarmDone + " The data is right again."
 	sayDeciding  = "This step decided the harm%s."
 	sayActs      = "With %s, %s."
-	sayUnfit     = "step %d cannot happen in any version"
+	sayUnfit     = "step %d cannot happen with these settings"
 	sayFaultLoop = "The run is back in an earlier state. Repeated for ever, that would break the rule “%s”."
 )
 
@@ -32,7 +32,7 @@ const (
 	sayInTheEnd     = "in the end %s"
 	sayRejected     = "the report rejects %s"
 	sayLeftAlone    = "Left alone, %s"
-	sayOtherCertain = "Some harm is certain. %s"
+	sayOrOtherHarm  = "left alone, %s, or other harm follows"
 	sayHealedLater  = "%s, healed later"
 	sayOnlyPatched  = "Only with the patch: %s"
 	sayNotThisBug   = "Not this bug: %s"
@@ -44,7 +44,7 @@ const (
 	saySafe         = "No order does harm from here"
 	saySafeInBudget = "No order does harm within the model's budget of %s"
 	saySafeBut      = "No order does harm, but %s"
-	sayNotFound     = "No harm found, but not every order was tried"
+	sayNotFound     = "Not known: no harm found, but too many orders to try"
 )
 
 // "Why?": the cause, the harm and the patch.
@@ -52,21 +52,23 @@ const (
 	sayLeftAloneAt   = "Left alone, %s "
 	sayInOneOrderAt  = "In one order, %s "
 	sayNoneButAt     = "None in this run. At "
-	sayPasses        = "The last such defect ends at step %d."
+	sayPasses        = "Here the defect passes."
+	sayAloneToo      = "Left alone instead, this run does harm too."
 	sayWouldHelp     = "An event from outside would help: %s."
-	sayPatchedHarm   = "With the patch, this can go wrong: %s."
+	sayPatchedHarm   = "What can go wrong with the patch: %s."
 	sayPatchedAlike  = "With the patch too, %s."
-	sayOtherRemains  = "Another problem remains: %s."
+	sayOtherRemains  = "Another problem has nothing to do with the patch: %s."
 	sayPatchNotAbout = "This is another problem, which the patch is not about."
 )
 
 // The flags of the timeline: when?
 const (
-	flagActs      = "%s acts"
-	flagDecided   = "decided"
-	flagHealed    = "healed"
-	flagDataRight = "data right again"
-	flagAgree     = "agree again"
+	flagActs        = "%s acts"
+	flagDecided     = "decided"
+	sayMayBeEarlier = "That may have been certain long before: the search of earlier steps was too large."
+	flagHealed      = "healed"
+	flagDataRight   = "data right again"
+	flagAgree       = "agree again"
 )
 
 // The labels of events.

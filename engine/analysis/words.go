@@ -142,6 +142,15 @@ func (f *Forecast) labelOfHarm(step int) string {
 // breaks reports whether the run or its tail breaks the named rule.
 func (f *Forecast) breaks(rule string) bool { return f.firstViolationStep(f.ruleIndex(rule)) >= 0 }
 
+// hasHarmLike reports whether the run or its tail breaks the named rule, or one that a reader cannot
+// tell from it, because it declares the same risk.
+func (f *Forecast) hasHarmLike(rule string) bool {
+	risk := f.describeRisk(rule)
+	return f.firstMatchingRule(func(i int) bool {
+		return f.firstViolationStep(i) >= 0 && f.describeRisk(f.Trace.Steps[0].Verdicts[i].Property) == risk
+	}) != ""
+}
+
 // isOtherProblem reports whether the harm at a step has nothing to do with the report's bug.
 func (f *Forecast) isOtherProblem(harm int) bool {
 	return f.declared.IsOtherProblem != nil && resultOrZero(func() bool { return f.declared.IsOtherProblem(f.momentAt(harm, harm)) })

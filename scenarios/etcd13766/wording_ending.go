@@ -2,6 +2,7 @@ package etcd13766
 
 import (
 	"fmt"
+	"strings"
 
 	"interleave/engine"
 	"interleave/scenarios/kit"
@@ -10,7 +11,7 @@ import (
 // narrator describes how the runs of a setup end. Its methods fill an [engine.Ending].
 type narrator struct{ *model }
 
-const underOneLock = "The index rises under the backend lock, together with the write, so a commit has both or neither."
+const underOneLock = "The index rises under the backend lock, together with the write, so a regular commit has both or neither."
 
 func newEnding(setup engine.Setup) engine.Ending {
 	n := narrator{newModel(setup)}
@@ -23,7 +24,7 @@ func newEnding(setup engine.Setup) engine.Ending {
 				Broken: n.harmText("%s applies entry %d again, and writes key %s twice"), Threat: n.threatText("%s will apply entry %d again, and write key %s twice"),
 				Effect: kit.Text("The member's revision is higher than its WAL implies.")},
 			{Name: "all-committed", Label: "key missing", Risk: "a member can miss a key", Threat: kit.Text("a member will never get a key")},
-			{Name: "atomic", IsCause: true, Cause: n.causeText, Held: n.timingText, Patch: n.patchText,
+			{Name: "atomic", IsCause: true, Broken: n.severalTornText, Cause: n.causeText, Held: n.timingText, Patch: n.patchText,
 				Effect: kit.Text("That can do harm if the member crashes before a commit has corrected its disk.")},
 		},
 		IsRestored: n.isRestored, Spent: n.spentBudgets, Well: n.goodEndingText, Acts: n.describeChangeFromShipped, Instead: n.describeBlockedEvent,
@@ -84,6 +85,21 @@ func (n narrator) isRestored(at engine.Moment) bool {
 // isTorn reports whether the consistent index on a member's disk is wrong about entry e.
 func isTorn(r *member, e int) bool { return r.isIndexAhead(e) || r.isIndexBehind(e) }
 
+// severalTornText returns a clause if the disks of several members are wrong, of which the rule would
+// name only the first.
+func (n narrator) severalTornText(at engine.Moment) string {
+	var names []string
+	for i := range n.memberCount {
+		for e := range n.entryCount {
+			if isTorn(&stateAt(at, at.Step).members[i], e) {
+				names = append(names, members[i].Name)
+				break
+			}
+		}
+	}
+	return kit.Only(len(names) > 1, "the consistent index on disk does not match the data on "+strings.Join(names, " and "))
+}
+
 // tearKind says how the index on a disk has come to differ from its data.
 type tearKind int8
 
@@ -109,9 +125,10 @@ func (n narrator) tearCause(at engine.Moment) tearKind {
 }
 
 func (n narrator) causeText(at engine.Moment) string {
+	i, _ := n.culpritEntry(at)
 	return map[tearKind]string{
 		byEarlyIndex:      "A member raises its consistent index before it takes the backend lock. A commit in between stores the index without the write, and a restart trusts it.",
-		byLateIndex:       "This version raises the consistent index after the unlock. A commit in between stores the write without the index.",
+		byLateIndex:       members[i].Name + " runs a version that raises the consistent index after the unlock. A commit in between stores the write without the index.",
 		byDefragmentation: "A defragmentation commits the open batch without the consistent index, and a restart trusts the old one.",
 	}[n.tearCause(at)]
 }

@@ -61,7 +61,7 @@ func dropCause(at engine.Moment) string {
 	for step := 1; step < at.Harm; step++ {
 		isRunning := len(engine.StateAt[state](at.Trace, step).d1.In(datanode.Running)) > 0
 		if isRunning && at.Trace.Event(step).Action == "give-up" && !at.Trace.Steps[step].Happened() {
-			return fmt.Sprintf("%s With the patch d1 does not give up at step %d, because it also has HDDS-13519. So its task is still running.", cause, step)
+			return fmt.Sprintf("%s The patched version also has a later fix, with which d1 goes on if a peer has no replica. So the running task does not end at step %d.", cause, step)
 		}
 	}
 	return cause

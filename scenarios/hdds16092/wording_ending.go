@@ -30,11 +30,12 @@ func newEnding(setup engine.Setup) engine.Ending {
 				" lists the blocks of a live key for deletion", " will list the blocks of a live key for deletion"),
 			withLowIndexCause(engine.RuleEnding{Name: "state-agreement", Label: "data differs", Risk: "the OMs can diverge"},
 				" applies entries again, and ends with other data", " will end with other data than a peer"),
-			withLowIndexCause(engine.RuleEnding{Name: "agreement", IsAnswer: true, Label: "OMs diverge", Risk: "the OMs can diverge"},
+			withLowIndexCause(engine.RuleEnding{Name: "agreement", IsAnswer: true, Label: "OMs diverge", Risk: "the OMs can diverge",
+				Effect: kit.Text("The OM responds otherwise than its peers did to that entry. That response alone changes no data.")},
 				" applies an entry again, and responds differently", " will apply an entry again, and respond differently"),
 			{Name: "progress", Label: "stays behind", Risk: "an OM can get stuck", Threat: kit.Text("an OM will never flush the whole log")},
 			{Name: "index-covers", IsCause: true, Cause: n.lowIndexCause, Broken: n.lowIndexText, Held: n.timingText, Patch: patch,
-				Effect: kit.Text("An OM that restarts with such an index applies flushed entries again. Whether that does harm depends on those entries.")},
+				Effect: lowIndexEffect},
 			{Name: "index-true", IsCause: true},
 		},
 		IsRestored: n.isRestored, Spent: n.spentBudgets, Well: n.goodEndingText, Acts: n.describeChangeFromShipped,
@@ -125,6 +126,19 @@ func (n narrator) timingText(at engine.Moment) string {
 		return fmt.Sprintf("while %s had flushed through entry %d, but its applied index was still %d", omArgs[x].Name, o.Flushed, o.Applied)
 	}
 	return ""
+}
+
+// lowIndexEffect says what a restart with a low index does, and whether the run has one.
+func lowIndexEffect(at engine.Moment) string {
+	const again = "An OM that restarts with such an index applies flushed entries again. Some entries then do harm, and others do not. "
+	for step := 1; step <= at.Trace.Len(); step++ {
+		for x, o := range stateAt(at, step).oms {
+			if o.phase == up && !stateAt(at, step-1).oms[x].isRunning() && o.isIndexTooLow() {
+				return again + omArgs[x].Name + " restarts that way in this run."
+			}
+		}
+	}
+	return again + "In this run and version no OM restarts that way."
 }
 
 func (n narrator) lowIndexText(at engine.Moment) string {

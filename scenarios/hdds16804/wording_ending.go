@@ -1,7 +1,6 @@
 package hdds16804
 
 import (
-	"cmp"
 	"fmt"
 
 	"interleave/engine"
@@ -213,15 +212,17 @@ func (n narrator) lossEffect(at engine.Moment) string {
 	if e == nil {
 		return ""
 	}
-	late := kit.Only(!kit.Happens(at.Trace, at.Harm, "cleanup", "dispatch"), fmt.Sprintf("d%d has nothing left to do, and has never run a command that it dropped earlier. ", e.node))
-	if count := len(lostRequests(at)); count > 1 {
-		late = fmt.Sprintf("%d commands are dropped, and will never run. ", count)
+	loss := fmt.Sprintf("The command for c%d is lost. ", e.container)
+	switch count := len(lostRequests(at)); {
+	case count > 1:
+		loss = fmt.Sprintf("%d commands are dropped, and will never run. ", count)
+	case stateAt(at, at.Harm).nodes[e.node-1].Idle():
+		loss = fmt.Sprintf("d%d has nothing left to do, and has never run the command for c%d that it dropped earlier. ", e.node, e.container)
 	}
-	late = cmp.Or(late, fmt.Sprintf("The command for c%d is lost. ", e.container))
 	if e.work.FromManager() {
-		return late + "The repair is delayed until SCM's pending operation times out, after 12 minutes by default."
+		return loss + "The repair is delayed until SCM asks again: when its pending operation times out, after 12 minutes by default, or under a new leader."
 	}
-	return late + "SCM does not repeat a lost reconcile command by itself."
+	return loss + "SCM does not repeat a lost reconcile command by itself."
 }
 
 // lossPatch says what the patch does about a lost command.

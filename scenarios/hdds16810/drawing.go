@@ -240,10 +240,10 @@ func (m *model) outlookSentence(s *state) string {
 		case m.firstClaimedChunkNotHeld(&n.replica) != noChunk:
 			return ""
 		case m.grain != grainRound && n.task.Phase == datanode.ReconcileIdle && n.commandsLeft == 0 && m.isBehind(&n.replica) && m.isIntact(&n.replica):
-			stuck = cmp.Or(stuck, fmt.Sprintf("%s has every chunk, but only BCSID %d, and no reconcile command left.", nodeName(i), n.replica.BCSID))
+			stuck = cmp.Or(stuck, fmt.Sprintf("%s has every chunk, but its container BCSID stays at %d.", nodeName(i), n.replica.BCSID))
 		case gap >= 0 && (hole < 0 || gap == hole):
 			hole, holed = gap, append(holed, nodeName(i))
-		case behind == "" && n.task.Phase == datanode.ReconcileIdle && m.isBehind(&n.replica):
+		case behind == "" && n.task.Phase == datanode.ReconcileIdle && m.isBehind(&n.replica) && m.isIntact(&n.replica):
 			behind = fmt.Sprintf("%s has every chunk, but its container BCSID is only %d.", nodeName(i), n.replica.BCSID)
 		}
 	}

@@ -149,17 +149,19 @@ func (m *model) dataConverges(s *state) engine.Reason {
 // BCSID of the last commit. It names a low BCSID first, because no further command mends that.
 func (m *model) bcsidConverges(s *state) engine.Reason {
 	var stranded nodeBits
-	count, last, highestBCSID := 0, 0, 0
+	count, last, highestBCSID, isDamaged := 0, 0, 0, false
 	for i := range m.nodeCount {
 		if m.isStranded(s, int8(i)) {
 			stranded, count, last = stranded.with(i), count+1, i
-			highestBCSID = max(highestBCSID, int(s.nodes[i].replica.BCSID))
+			highestBCSID, isDamaged = max(highestBCSID, int(s.nodes[i].replica.BCSID)), isDamaged || !m.isIntact(&s.nodes[i].replica)
 		}
 	}
-	switch count {
-	case 0:
+	switch {
+	case count == 0:
 		return m.dataConverges(s)
-	case 1:
+	case isDamaged:
+		return engine.Because("{0:nodes} can pull nothing more, but the BCSID is at most {1} ~ {0:nodes} can pull nothing more, but the BCSID never rises above {1}"+highlightBCSIDs, int(stranded), highestBCSID)
+	case count == 1:
 		return engine.Because("d{0} has every chunk, but reports only BCSID {1} ~ d{0} has every chunk, but its container BCSID never rises above {1}"+highlightBCSID, last+1, highestBCSID)
 	}
 	return engine.Because("{0:nodes} have every chunk, but report at most BCSID {1} ~ {0:nodes} have every chunk, but their container BCSIDs never rise above {1}"+highlightBCSIDs, int(stranded), highestBCSID)
@@ -235,11 +237,15 @@ func (m *model) patchOnlyLowers(p *statePair) engine.Reason {
 	for i := range m.nodeCount {
 		here, shipped := p.here.nodes[i].replica, p.shipped.nodes[i].replica
 		if here.BCSID > shipped.BCSID {
-			return engine.Because("d{0} has container BCSID {1} here, and {2} as shipped", i+1, int(here.BCSID), int(shipped.BCSID))
+			format := "d{0} has container BCSID {1} here, and {2} in the unpatched run alongside"
+			if m.firstClaimedChunkNotHeld(&here) == noChunk {
+				format = "d{0} rightly has container BCSID {1}, but the setting forbids more than the {2} of the unpatched run"
+			}
+			return engine.Because(format, i+1, int(here.BCSID), int(shipped.BCSID))
 		}
 		here.BCSID = shipped.BCSID
 		if here != shipped {
-			return engine.Because("d{0} has other data than in the same run as shipped", i+1)
+			return engine.Because("d{0} has other data than in the unpatched run alongside", i+1)
 		}
 	}
 	return engine.Reason{}

@@ -3,6 +3,7 @@ package hdds16810
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"interleave/engine"
 	"interleave/engine/ozone/datanode"
@@ -34,7 +35,7 @@ const (
 
 // claimRule describes a rule that a false claim breaks.
 func (n narrator) claimRule(name, label, risk string) engine.RuleEnding {
-	r := engine.RuleEnding{Name: name, IsAnswer: name == "no-read-of-hole", Label: label, Risk: risk, Cause: n.claimCause, Held: n.heldAtClaim, Patch: n.claimPatch}
+	r := engine.RuleEnding{Name: name, IsAnswer: name == "no-read-of-hole", Label: label, Risk: risk, Cause: n.claimCause, Held: n.heldAtClaim, Patch: n.withGrainNote(n.claimPatch)}
 	if name == "bcsid-held" || name == "bcsid-good" { // the other rules say themselves what follows from it
 		r.Broken, r.Threat, r.Effect = n.claimHeadline, n.claimThreat, n.claimEffect
 	}
@@ -79,6 +80,10 @@ func (n narrator) claimOf(at engine.Moment) claim {
 	return c
 }
 
+func (n narrator) isAdoptedAfterUpgrade(c claim) bool {
+	return c.isAdopted && !n.versions[c.node].AdoptsEqual
+}
+
 // peerRound is what a datanode has heard from its peer in one round.
 type peerRound struct {
 	peer            int8
@@ -118,7 +123,7 @@ func (n narrator) roundAt(at engine.Moment, step int, node int8) (r peerRound, o
 // roundPeer returns the peer of an event that is a whole round of a datanode, or -1.
 func (n narrator) roundPeer(event engine.EventInfo, node int8) int8 {
 	for peer := range int8(n.nodeCount) {
-		if string(event.Event) == "round:"+nodeName(node)+":"+nodeName(peer) {
+		if strings.Contains(string(event.Event), ":"+nodeName(node)+":"+nodeName(peer)) {
 			return peer
 		}
 	}
@@ -185,15 +190,15 @@ func (n narrator) claimCause(at engine.Moment) string {
 		oldTree = fmt.Sprintf(" %s has chunk %d, but has not written that into its Merkle tree yet.", nodeName(c.peer), datanode.ChunkNumber(c.chunk))
 	}
 	if c.isAdopted {
-		isUpgraded := !n.versions[c.node].AdoptsEqual
-		return kit.Only(isUpgraded, nodeName(c.node)+" was upgraded to a version that goes beyond the patch. ") +
-			fmt.Sprintf("%s adopts the container BCSID of %s, because their Merkle trees are equal. But neither tree lists a chunk that it covers.", nodeName(c.node), nodeName(c.peer)) + oldTree
+		return kit.Only(n.isAdoptedAfterUpgrade(c), nodeName(c.node)+" was upgraded to a version that goes beyond the patch. ") +
+			fmt.Sprintf("%s adopts the container BCSID of %s, because their Merkle trees are equal. But that BCSID covers chunk %d, which neither tree lists.",
+				nodeName(c.node), nodeName(c.peer), datanode.ChunkNumber(c.chunk)) + oldTree
 	}
 	switch c.kind {
 	case unknownClaim:
 		return ""
 	case byDamage:
-		return "A disk fault damages a chunk. Its replica counts as healthy until a scan finds that."
+		return "After a disk fault, a replica counts as healthy until a scan finds the damage."
 	case byCommitZero:
 		return "In the layout of Ozone's tests block 0 is committed at BCSID 0. A part of that block has BCSID 0 too, so no check can reject the read."
 	}
@@ -201,7 +206,7 @@ func (n narrator) claimCause(at engine.Moment) string {
 		byEachBlock: "%s raises its container BCSID with each block that it pulls from %s, whatever chunks it still lacks.",
 		byPeerBlock: "After a clean round %s raises its container BCSID to the highest block BCSID that it has pulled. But %s, itself partly repaired, serves blocks above its own container BCSID.",
 		byPeerClaim: "%s lacks a chunk that %s lacks too, so it never learns of it. The container BCSID of that peer was too high already.",
-		byOmission:  "Once a scan finds that %[2]s has lost a chunk, its Merkle tree omits it. So %[1]s never learns of that chunk, and counts the round as clean.",
+		byOmission:  "A Merkle tree omits the chunks that its replica has lost. So %s never learns of such a chunk from %s, and counts the round as clean.",
 		byOlderTree: "%s compares with an old Merkle tree of %s, which does not list the missing chunk yet. So the round counts as clean.",
 	}[c.kind], nodeName(c.node), nodeName(c.peer)) + kit.Only(c.kind == byPeerBlock, oldTree)
 }
@@ -239,7 +244,7 @@ func (n narrator) claimPatch(at engine.Moment) string {
 		return "The patch raises a BCSID only for blocks that a round has pulled. Adopting one is left to HDDS-16011."
 	}
 	return map[claimKind]string{
-		byDamage:     "A disk fault does this in every version. The patch is about what a reconciliation claims.",
+		byDamage:     "A disk fault can do this in every version. The patch is about what a reconciliation claims.",
 		byCommitZero: "This comes from the layout, and is the same in every version.",
 		byEachBlock:  "Since HDDS-15542 the container BCSID rises only after a clean round. The patch also caps it at the peer's container BCSID.",
 		byPeerBlock:  caps + " Both datanodes need the patch before that round.",
@@ -249,6 +254,9 @@ func (n narrator) claimPatch(at engine.Moment) string {
 
 // healedSentence says how a false claim has ended.
 func (n narrator) healedSentence(at engine.Moment) string {
+	if at.Rule == "patch-only-lowers" {
+		return "A BCSID was higher than in the unpatched run alongside, and is not any more."
+	}
 	i, c := n.blamedChunk(at)
 	if i < 0 || c >= stateAt(at, at.Harm).nodes[i].replica.Claimed(n.layout) {
 		return ""

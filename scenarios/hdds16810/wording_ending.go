@@ -23,13 +23,13 @@ func ending(u engine.Setup) engine.Ending {
 			n.claimRule("no-read-of-hole", "hole read", "a read can miss a chunk"),
 			// The other two rules may be missed only for lack of a command, so this one comes first.
 			{Name: "bcsid-converges", Label: "stays behind", Risk: "a replica can get stuck",
-				Cause: n.stallCause, Broken: n.stallHeadline, Threat: n.stallThreat, Effect: n.stallEffect, Patch: n.stallPatch},
+				Cause: n.stallCause, Broken: n.stallHeadline, Threat: n.stallThreat, Effect: n.stallEffect, Patch: n.withGrainNote(n.stallPatch)},
 			{Name: "closable", Label: "stays open", Risk: "a replica can get stuck"},
 			{Name: "data-converges", Label: "stays behind", Risk: "a replica can get stuck"},
-			{Name: "patch-only-lowers", Label: "raised higher", Risk: "a BCSID can rise higher here",
+			{Name: "patch-only-lowers", Label: "raised higher", Risk: "a BCSID can get ahead",
 				Broken: n.twinHeadline, Threat: kit.Text("a BCSID or a chunk will differ from the run without the patch"),
-				Cause:  kit.Text("A datanode runs a version that raises its container BCSID where the newest unpatched code does not."),
-				Effect: n.twinEffect,
+				Cause:  n.twinCause,
+				Effect: kit.Text("The setting “compare with no patch” runs that code alongside. It counts any higher BCSID as harm, even a right one."),
 				Patch:  kit.Text("The patch only caps a raise, so no BCSID is higher than without it.")},
 		},
 		IsRestored: n.isRestored, UsedUp: n.missingCommands, Spent: n.spentBudgets, Halted: n.describeDestroyedChunks, RightlyDiffers: n.harmlessDifference,
@@ -49,22 +49,42 @@ func ownState(s engine.State) *state {
 
 func stateAt(at engine.Moment, step int) *state { return ownState(at.Trace.Steps[max(step, 0)].State) }
 
-// twinHeadline names the replica that has a higher BCSID than in the run without the patch.
-func (n narrator) twinHeadline(at engine.Moment) string {
-	p := at.Trace.Steps[at.Step].State.(statePair)
-	for i := range int8(n.nodeCount) {
-		if here, there := p.here.nodes[i].replica.BCSID, p.shipped.nodes[i].replica.BCSID; here > there {
-			return fmt.Sprintf("%s gets ahead of the unpatched code, with BCSID %d against %d", nodeName(i), here, there)
-		}
+// withGrainNote adds to the sentences on the patch that it needs other events, if the setup is like that.
+func (n narrator) withGrainNote(patch func(engine.Moment) string) func(engine.Moment) string {
+	return func(at engine.Moment) string {
+		text := patch(at)
+		return text + kit.Only(text != "" && n.setup.Is("grain", "fine-2"), " With these settings a patched peer answers in two steps, so the same events can make a quite different run.")
 	}
-	return "the chunks differ from those of the unpatched code"
 }
 
-// twinEffect says that a BCSID which is higher than in the compared run may be right.
-func (n narrator) twinEffect(at engine.Moment) string {
-	isRight := !slices.ContainsFunc(stateAt(at, at.Step).nodes[:n.nodeCount], func(d node) bool { return n.firstClaimedChunkNotHeld(&d.replica) != noChunk })
-	return kit.Only(isRight, "No replica claims a chunk that it lacks at that step. ") +
-		"The setting “compare with no patch” runs the newest unpatched code alongside, and counts any higher BCSID as harm."
+// firstAheadOfTwin returns the first replica that has a higher BCSID than in the run without the
+// patch, or -1.
+func (n narrator) firstAheadOfTwin(at engine.Moment) int8 {
+	p := at.Trace.Steps[at.Step].State.(statePair)
+	for i := range int8(n.nodeCount) {
+		if p.here.nodes[i].replica.BCSID > p.shipped.nodes[i].replica.BCSID {
+			return i
+		}
+	}
+	return -1
+}
+
+func (n narrator) twinHeadline(at engine.Moment) string {
+	i := n.firstAheadOfTwin(at)
+	if i < 0 {
+		return "the chunks differ from those of the unpatched code"
+	}
+	r := &stateAt(at, at.Step).nodes[i].replica
+	return fmt.Sprintf("%s %sgets to BCSID %d, ahead of the unpatched code", nodeName(i), kit.Only(n.firstClaimedChunkNotHeld(r) == noChunk, "rightly "), r.BCSID)
+}
+
+func (n narrator) twinCause(at engine.Moment) string {
+	i := n.firstAheadOfTwin(at)
+	if i < 0 {
+		return "A datanode runs a version that repairs other chunks than the newest unpatched code."
+	}
+	return nodeName(i) + kit.Only(stateAt(at, at.Step).nodes[i].upgraded, ", after its upgrade,") +
+		" runs a version that raises its container BCSID where the newest unpatched code does not."
 }
 
 // isRestored demands more than the rules do. They excuse a replica once it is marked UNHEALTHY, but
@@ -148,6 +168,8 @@ func (n narrator) stallHeadline(at engine.Moment) string {
 	switch stuck := n.strandedReplicas(s); {
 	case n.isOnHold(s):
 		return "BCSIDs stay too low, and SCM never closes the container"
+	case slices.ContainsFunc(stuck, func(i int8) bool { return !n.isIntact(&s.nodes[i].replica) }):
+		return fmt.Sprintf("%s can pull nothing more, and will not reach BCSID %d", joinAnd(nodeNames(stuck)), n.layout.Last())
 	case len(stuck) == 1:
 		return fmt.Sprintf("%s has every chunk, but stays at BCSID %d", nodeName(stuck[0]), s.nodes[stuck[0]].replica.BCSID)
 	case len(stuck) > 1:
@@ -214,19 +236,21 @@ func (n narrator) stallCause(at engine.Moment) string {
 		return ""
 	}
 	cause := "A round raises the container BCSID for the blocks that it pulls. Once a replica has every chunk, later rounds pull nothing."
+	later := n.reconcileAll(*s)
 	for _, i := range stuck {
 		switch r, isClean, isPulled := n.lastBlockRound(at, i); {
+		case !n.isStranded(later, i):
+			cause += fmt.Sprintf(" With more reconcile commands %s would still rise.", nodeName(i))
 		case slices.Max(n.init.nodes[i].replica.Blocks[:]) == n.layout.Last():
-			cause += fmt.Sprintf(" %s has the highest block from the start, so no round pulls it.", nodeName(i))
+			cause += fmt.Sprintf(" %s has the highest block from the start, so it never pulls that block.", nodeName(i))
 		case n.isCapped(at, i):
 			cause += fmt.Sprintf(" %s gets the highest block from %s, and is capped at that peer's lower BCSID.", nodeName(i), nodeName(r.peer))
-		case n.neverRaises(at, i):
+		case isPulled && !r.isSent && r.version.NeedsBCSID:
 			cause += fmt.Sprintf(" A peer sends no BCSID to %s, whose version then raises nothing.", nodeName(i))
 		case isPulled && !isClean && !r.version.RaisesPerBlock:
 			cause += fmt.Sprintf(" %s gets the highest block in a round that is not clean, and so raises nothing.", nodeName(i))
 		}
 	}
-	later := n.reconcileAll(*s)
 	if adopters := slices.DeleteFunc(stuck, func(i int8) bool { return !n.version(s, i).AdoptsEqual || !n.isStranded(later, i) }); len(adopters) > 0 {
 		isPicky := slices.ContainsFunc(adopters, func(i int8) bool { return n.version(s, i).AdoptsHealthyOnly })
 		cause += " " + joinAnd(nodeNames(adopters)) + " would adopt a higher BCSID from a " + kit.Only(isPicky, "healthy, ") + "patched peer with an equal tree, but there is none."
@@ -272,7 +296,9 @@ func (n narrator) knownLimit(at engine.Moment) string {
 		}
 		return kit.Only(slices.ContainsFunc(n.strandedReplicas(s), func(i int8) bool { return n.isCapped(at, i) }), "limit-order")
 	}
-	switch kind := n.claimOf(at).kind; {
+	c := n.claimOf(at)
+	switch kind := c.kind; {
+	case n.isAdoptedAfterUpgrade(c):
 	case kind == byOlderTree:
 		return "limit-tree-race"
 	case kind == byOmission && n.setup.Is("d1-start", "gone-b0"):
@@ -284,14 +310,14 @@ func (n narrator) knownLimit(at engine.Moment) string {
 }
 
 // isOtherProblem reports a disk fault, a read that the layout lets pass, a difference from the compared
-// run, and a stall that no cap has caused.
+// run, an adoption that only an upgrade allows, and a stall that no cap has caused.
 func (n narrator) isOtherProblem(at engine.Moment) bool {
 	if at.Rule == "bcsid-converges" {
 		neverRaises := func(i int8) bool { return n.neverRaises(at, i) }
 		return n.knownLimit(at) == "" && n.stallCause(at) != "" && !slices.ContainsFunc(n.strandedReplicas(stateAt(at, at.Harm)), neverRaises)
 	}
-	kind := n.claimOf(at).kind
-	return at.Rule == "patch-only-lowers" || kind == byDamage || kind == byCommitZero
+	c := n.claimOf(at)
+	return at.Rule == "patch-only-lowers" || c.kind == byDamage || c.kind == byCommitZero || n.isAdoptedAfterUpgrade(c)
 }
 
 // lostChunk returns the first chunk that is damaged on some replica and intact on none, or -1.
@@ -314,7 +340,7 @@ func (n narrator) describeDestroyedChunks(at engine.State) string {
 			lost, isDestroyed = append(lost, fmt.Sprint(datanode.ChunkNumber(c))), isDestroyed || n.isIntactSomewhere(&n.init, c)
 		}
 	}
-	return kit.Only(isDestroyed, "after the disk faults no copy is left of chunk"+kit.Only(len(lost) > 1, "s")+" "+joinAnd(lost))
+	return kit.Only(isDestroyed, "after the disk faults no intact copy is left of chunk"+kit.Only(len(lost) > 1, "s")+" "+joinAnd(lost))
 }
 
 // harmlessDifference explains why the replicas may differ, if a chunk is intact nowhere.
@@ -328,22 +354,37 @@ func (n narrator) harmlessDifference(at engine.Moment) string {
 
 // goodEnding says what has gone right in a run without harm.
 func (n narrator) goodEnding(at engine.Moment) string {
-	switch s := stateAt(at, at.Step); {
+	switch s, skipped := stateAt(at, at.Step), firstSkippedComparison(at.Trace); {
+	case skipped >= 0 && at.Acts < 0: // a patched peer answers in two steps, so it is another run
+		return fmt.Sprintf("no harm, but in another run: this version skips step %d", skipped)
 	case n.lostChunk(s) >= 0:
-		return "no healthy replica's BCSID covers the chunk that is lost"
+		return "no healthy replica raises its BCSID past the lost chunk"
 	case !slices.ContainsFunc(s.nodes[:n.nodeCount], func(d node) bool { return !n.isIntact(&d.replica) || d.replica.BCSID < n.layout.Last() }):
 		return fmt.Sprintf("every replica gets all chunks, and BCSID %d", n.layout.Last())
 	}
 	return "no BCSID covers a chunk that its replica lacks"
 }
 
+// firstSkippedComparison returns the first step at which a datanode cannot compare Merkle trees, or -1.
+func firstSkippedComparison(t engine.Trace) int {
+	for step := 1; step <= t.Len(); step++ {
+		if t.Event(step).Action == "fetch" && !t.Steps[step].Happened() {
+			return step
+		}
+	}
+	return -1
+}
+
 // patchEffect says how a step has changed a container BCSID otherwise than without the patch.
 func (n narrator) patchEffect(at engine.Moment, shipped engine.Trace) string {
 	before, s, other := stateAt(at, at.Step-1), stateAt(at, at.Step), ownState(shipped.Steps[at.Step].State)
 	for i := range int8(n.nodeCount) {
+		if !isInSameRound(before, ownState(shipped.Steps[at.Step-1].State), i) || at.Trace.Event(at.Step).Component != nodeName(i) {
+			continue
+		}
 		was, here, there := before.nodes[i].replica.BCSID, s.nodes[i].replica.BCSID, other.nodes[i].replica.BCSID
 		// This step ends a round in which a raise is still due as shipped.
-		if kit.Happens(at.Trace, at.Step, "write-tree") && at.Trace.Event(at.Step).Component == nodeName(i) && s.nodes[i].task.Phase != datanode.ReconcileWritten {
+		if kit.Happens(at.Trace, at.Step, "write-tree") && s.nodes[i].task.Phase != datanode.ReconcileWritten {
 			if due, why := other.nodes[i].task.Raises(&datanode.ReconcileVersion{}, &other.nodes[i].replica); why.Well() {
 				there = due
 			}
@@ -363,11 +404,19 @@ func (n narrator) patchEffect(at engine.Moment, shipped engine.Trace) string {
 	return ""
 }
 
+// isInSameRound reports whether a datanode has got equally far in two runs, so that only its version
+// can make their next step differ. Skipped events can leave one run behind.
+func isInSameRound(here, there *state, i int8) bool {
+	a, b := &here.nodes[i], &there.nodes[i]
+	return a.replica.BCSID == b.replica.BCSID && a.replica.Chunks == b.replica.Chunks && a.task.Peer() == b.task.Peer() &&
+		(a.task.Phase >= datanode.ReconcileRepairs) == (b.task.Phase >= datanode.ReconcileRepairs)
+}
+
 // skippedRaiseHeadline says what happens in place of a raise that this version does not make.
 func (n narrator) skippedRaiseHeadline(at engine.Moment) string {
 	event, s := at.Trace.Event(at.Step), stateAt(at, at.Step)
 	for i := range int8(n.nodeCount) {
-		if event.Action != "raise" || event.Absent != "" || event.Component != nodeName(i) {
+		if event.Action != "raise" || event.Absent != "" || event.Component != nodeName(i) || s.nodes[i].task.Phase < datanode.ReconcileRepairs {
 			continue
 		}
 		node := &s.nodes[i]

@@ -269,7 +269,10 @@ func (m *model) logHint(s *state, x int8) string {
 func (m *model) sceneCaption(s *state) string {
 	l := s.leader()
 	if l < 0 {
-		return kit.Only(s.oms[om1].process == notStarted && s.running() == 0, "No OM is running yet.")
+		if s.running() != 0 {
+			return "No OM leads."
+		}
+		return kit.Only(s.oms[om1].process == notStarted, "No OM is running yet.")
 	}
 	for x := range int8(oms) {
 		switch o := &s.oms[x]; {

@@ -2,6 +2,7 @@ package hdds16832
 
 import (
 	"interleave/engine"
+	"interleave/engine/ozone/raft"
 	"interleave/scenarios/kit"
 )
 
@@ -35,16 +36,27 @@ func (m *model) lacksWrite(s *state) bool {
 	return false
 }
 
+// takersOfEntries returns the OMs that the leader l reaches, and that do not wait in vain for a notification.
+func (m *model) takersOfEntries(s *state, l int8) raft.Peers {
+	takers := s.reachableFrom(l)
+	for x := range int8(oms) {
+		if m.waitsInVain(s, l, x) {
+			takers &^= 1 << x
+		}
+	}
+	return takers
+}
+
 // whyHalted says why the ring cannot commit until a fault is undone or an election is held. Neither
 // happens by itself.
-func whyHalted(at engine.State) string {
+func (m *model) whyHalted(at engine.State) string {
 	s := at.(state)
 	switch l := s.leader(); {
 	case s.running() == 0:
 		return kit.Only(s.firstDown() >= 0, "no OM is running")
 	case l < 0:
 		return kit.Only(s.ring[s.ring.Newest()].Last > 0, "no OM leads the current term")
-	case !s.ring[l].Quorum(s.reachableFrom(l)):
+	case !s.ring[l].Quorum(m.takersOfEntries(&s, l)):
 		return "the leader " + omTitles[l] + " has no majority for a new entry"
 	}
 	return ""

@@ -36,7 +36,7 @@ func ending(u engine.Setup) engine.Ending {
 				Effect: missingPeerEffect},
 		},
 		IsRestored: n.isRestored, Well: n.describeGoodEnd, Healed: n.describeHealing, Acts: n.describePatchEffect, Instead: n.describeSkippedEvent, Limit: n.knownLimit,
-		Spent: n.spentBudgets, Halted: whyHalted,
+		Spent: n.spentBudgets, Halted: n.whyHalted,
 		IsOtherProblem: func(at engine.Moment) bool { return n.knownLimit(at) != "" }, // both limits are in Ratis
 	}
 }
@@ -75,8 +75,10 @@ func isFirstPeerLeftOut(at engine.Moment) bool {
 
 // missingPeerEffect says when the missing peer matters, and whether it comes to that in this run.
 func missingPeerEffect(at engine.Moment) string {
-	if need := kit.FirstStep(at.Trace, func(s *state) bool { return s.leader() >= 0 && lacksLeader(s, om1) }); need >= 0 {
-		return fmt.Sprintf("From step %d om1 needs that peer's checkpoint, and cannot download it. That is harm only if it lasts.", need)
+	needs := func(s *state) bool { return s.leader() >= 0 && lacksLeader(s, om1) }
+	if first := kit.FirstStep(at.Trace, needs); first >= 0 {
+		return fmt.Sprintf("At step %d om1 needs that peer's checkpoint, and cannot download it.", first) +
+			kit.Only(!needs(stateAt(at, at.Trace.Len())), " Later events end that need, so it does not count as harm.")
 	}
 	return kit.Only(isFirstPeerLeftOut(at), "That can do harm if the missing peer leads, and om1 needs its checkpoint.")
 }
@@ -134,7 +136,10 @@ func (n narrator) warnOfFailure(at engine.Moment) string {
 
 func (n narrator) failureEffect(at engine.Moment) string {
 	s := stateAt(at, at.Step)
-	if x := victim(at); lacksLeader(s, x) {
+	switch x := victim(at); {
+	case lacksLeader(s, x) && s.oms[x].install.From != s.leader():
+		return "The download from the former leader ends in a NullPointerException."
+	case lacksLeader(s, x):
 		return "The download ends in a NullPointerException, and so will every retry. " + omTitles[x] + " stays behind until it restarts, or another OM leads."
 	}
 	return ""
@@ -185,7 +190,7 @@ func (n narrator) whyStuck(at engine.Moment) string {
 	}
 	return map[string]string{
 		"limit-waiting": "After a checkpoint install, whether it worked or not, an OM rejects entries until the next notification. A new leader that still has those entries sends no notification.",
-		"limit-already": "The leader has purged the last entry that an OM has, so it tells that OM to install a checkpoint. The OM has it already, and the leader asks again.",
+		"limit-already": "The leader has purged the last entry that an OM has, so it tells that OM to install a checkpoint. The OM is as far as that checkpoint already, and the leader asks again.",
 	}[n.knownLimit(at)]
 }
 

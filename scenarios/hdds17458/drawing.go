@@ -131,7 +131,7 @@ func (m *model) deleteBucketWaitText(s *state) string {
 			return name + " is down."
 		case !o.Waiting:
 		case o.ToGo == 0:
-			return name + " has waited long enough, and can now look for the snapshot in RocksDB."
+			return "The flush that " + name + " has waited for is over, and it can now look for the snapshot in RocksDB."
 		case o.Paused && o.Applied > o.Swapped:
 			return name + " waits inside DeleteBucket for a flush, but its flush thread is paused."
 		case o.Reader > 0:
@@ -163,7 +163,7 @@ func (m *model) compareReplicas(s *state) engine.Reason {
 		case o.Bucket.DB != first.Bucket.DB || o.Volume.DB != first.Volume.DB || o.Snapshot.DB != first.Snapshot.DB:
 			return engine.Because("om1 and om{0} have different rows in RocksDB", k+1)
 		case int(o.Applied) < len(m.log) && o.Snapshot.Cache != first.Snapshot.Cache:
-			return engine.Because("only one of om1 and om{0} has evicted the snapshot from its cache", k+1)
+			return engine.Because("only one of om1 and om{0} has the snapshot in its cache", k+1)
 		}
 	}
 	return engine.Reason{}

@@ -137,7 +137,7 @@ func TestPatchedReplicasConverge(t *testing.T) {
 }
 
 func TestEvictionCountsUntilTheDelete(t *testing.T) {
-	const want = "only one of om1 and om2 has evicted the snapshot from its cache"
+	const want = "only one of om1 and om2 has the snapshot in its cache"
 	if got := replay(t, "control-together").ReplicaDifference(19); got != want {
 		t.Errorf("the difference is %q, want %q", got, want)
 	}

@@ -14,7 +14,8 @@ type narrator struct{ *model }
 
 func newEnding(setup engine.Setup) engine.Ending {
 	n := narrator{newModel(setup)}
-	patch := kit.TextIf(n.isCausedByRefusal, "An OM that finds a delete marker waits for its flush, and then reads RocksDB. So the response depends only on the log.")
+	patch := kit.TextIf(n.isCausedByRefusal, "An OM that finds a delete marker waits for its flush, and then reads RocksDB. So the response depends only on the log."+
+		kit.Only(setup.Is("leader-change", "on"), " A new leader that has not finished DeleteBucket still shows the bucket, but only until it has."))
 	return engine.Ending{
 		Rules: []engine.RuleEnding{
 			{Name: "no-termination", Label: "OM terminates", Risk: "an OM can terminate",
@@ -54,7 +55,19 @@ func isTerminated(o *om.OM) bool { return o.Process == om.Terminated }
 
 func (n narrator) isRestored(at engine.Moment) bool {
 	s := stateAt(at, at.Step)
-	return n.compareReplicas(s).Well() && n.noOMHasTerminated(s).Well() && n.snapshotsProtectBucket(s).Well() && !n.onlySomeRecreatedBucket(s)
+	return n.compareReplicas(s).Well() && n.noOMHasTerminated(s).Well() && n.snapshotsProtectBucket(s).Well() && !n.onlySomeRecreatedBucket(s) &&
+		!n.hasLostDeletion(&s.oms[stateAt(at, at.Harm).leader])
+}
+
+// hasLostDeletion reports whether a checkpoint has brought back the bucket that an OM had deleted.
+func (n narrator) hasLostDeletion(o *om.OM) bool {
+	isDeleted := false
+	for i := int8(1); i <= o.Applied; i++ {
+		if op := n.log.At(i).Op; o.Answers[i] == om.OK && (op == om.DeleteBucket || op == om.CreateBucket) {
+			isDeleted = op == om.DeleteBucket
+		}
+	}
+	return isDeleted && o.HasBucket(om.BucketB)
 }
 
 func (n narrator) omsAgreeAgain(at engine.Moment) bool {
@@ -119,7 +132,7 @@ func (n narrator) terminationCause(at engine.Moment) string {
 		return omArgs[k].Name + " deletes the bucket before it has flushed CreateSnapshot, and that flush looks the bucket up in the cache."
 	}
 	return kit.Only(n.rules[k].Version.IDsFromDB && n.log.At(1).Op == om.CreateBucket && stateAt(at, at.Harm-1).oms[k].Flushed == 0,
-		"In this version the flush of CreateSnapshot looks its bucket up in RocksDB, but the bucket is created in the same batch.")
+		"In the version of "+omArgs[k].Name+" the flush of CreateSnapshot looks its bucket up in RocksDB, but the bucket is created in the same batch.")
 }
 
 func (n narrator) terminationPatch(at engine.Moment) string {
@@ -153,7 +166,8 @@ func (n narrator) findDivergedOMs(s *state) (keeper, deleter string) {
 func (n narrator) divergenceText(at engine.Moment) string {
 	end := at
 	end.Step = at.Trace.Len()
-	if keeper, deleter := n.findDivergedOMs(stateAt(at, at.Step)); keeper != "" && !n.isRestored(end) {
+	keeperAtEnd, _ := n.findDivergedOMs(stateAt(at, end.Step))
+	if keeper, deleter := n.findDivergedOMs(stateAt(at, at.Step)); keeper != "" && keeperAtEnd != "" && !n.isRestored(end) {
 		return keeper + " keeps a bucket that " + deleter + " has deleted"
 	}
 	return "the OMs give different responses to one entry"
@@ -262,7 +276,7 @@ func (n narrator) describeStall(at engine.Moment) (broken, cause, effect string)
 		return "", "", ""
 	}
 	cause = "The purge enters the log only after the leader has flushed DeleteSnapshot. So it is stuck while a test hook pauses the flush thread of " + omArgs[s.leader].Name + "."
-	return "DeleteBucket never enters the log", kit.Only(s.oms[s.leader].Paused, cause), kit.Only(s.oms[s.leader].Paused, "No OM gets that DeleteBucket until that flush thread resumes.")
+	return "DeleteBucket never enters the log", kit.Only(s.oms[s.leader].Paused, cause), kit.Only(s.oms[s.leader].Paused, "No OM gets that DeleteBucket until that flush thread resumes, or another OM leads.")
 }
 
 // progressRuleEnding returns the texts for the rule that every DeleteBucket returns.

@@ -126,7 +126,7 @@ func (m *model) agreementCaption(s *state) string {
 	}
 	switch {
 	case s.ring[om1].Between(0, s.oms[om1].Executed) == 0:
-		return "No write is applied."
+		return "No OM has applied a write."
 	case m.applying.Len() == oms:
 		return "All three OMs have applied the same writes."
 	}

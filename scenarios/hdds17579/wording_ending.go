@@ -82,7 +82,7 @@ func (n narrator) isRestored(at engine.Moment) bool {
 }
 
 func (n narrator) describeHealing(at engine.Moment) string {
-	return fmt.Sprintf("The read at step %d was stale. A later one was right.", at.Harm)
+	return fmt.Sprintf("The read at step %d was stale. %s now has what it missed, and a later read was not stale.", at.Harm, omNames[stateAt(at, at.Harm).client.read.om])
 }
 
 // countWrites returns "an acknowledged write" or "two acknowledged writes".

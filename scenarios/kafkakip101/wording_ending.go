@@ -170,7 +170,7 @@ func (n narrator) patchText(at engine.Moment) string {
 		byWatermark:   "With KIP-101 a follower keeps its log until the leader has told it where its last epoch ends.",
 		byFallback:    "Neither KIP-101 nor KIP-279 covers that. Since 2.0.1 a leader records its epoch when it is elected, so it can answer.",
 		byUnasked:     "With KIP-101 a follower asks the leader where its last epoch ends. That answer says what it keeps.",
-		byUnseenEpoch: "The response of KIP-101 does not name its epoch. KIP-279 adds that, so the follower truncates to where that epoch ends in both logs.",
+		byUnseenEpoch: "The response of KIP-101 does not name its epoch. KIP-279 adds that, so a follower that has it truncates to where that epoch ends in both logs. A follower with neither KIP truncates to its high watermark, which can avoid this case too.",
 	}[cause]
 }
 

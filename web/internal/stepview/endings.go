@@ -31,14 +31,17 @@ type ending struct {
 	more      []button // to the harm, the known limit, or a run that fits the settings
 }
 
-// versionTitle returns a title for the versions in setup, such as "As shipped" or "With the patch".
-// If several versions would exceed 60 bytes, it returns "With mixed versions".
+// versionTitle returns a title for the versions in setup, such as "As shipped" or "With the patch". It
+// does not list them if that would exceed 52 bytes.
 func versionTitle(setup engine.Setup) string {
-	const longest = 60
-	if words := setupwords.Versions(setup); len(words) <= longest || !setupwords.AreMixed(setup) {
+	const longest = 52
+	switch words := setupwords.Versions(setup); {
+	case len(words) <= longest:
 		return sentences.Capitalize(words)
+	case setupwords.AreMixed(setup):
+		return "With mixed versions"
 	}
-	return "With mixed versions"
+	return "With the chosen versions"
 }
 
 // newEnding returns the box with the element ID id, which gives an answer about account's run.

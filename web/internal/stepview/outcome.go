@@ -35,6 +35,9 @@ func stepVerdict(r *Run) Verdict {
 	if f.Sign(n) == analysis.Good && !r.guide.GivesEndings { // the run may go on, and the boxes say how
 		v.Tone, v.Mark = "", ""
 	}
+	if f.At(n) == analysis.Decided && f.Marks.Harm < 0 { // an event from outside averts it, so the line has only a defect
+		v.Mark = string(analysis.Warning)
+	}
 	if v.Key == "" {
 		if f.At(n) == analysis.Decided { // the boxes say what follows
 			v.Tone, v.Mark = "", ""
@@ -43,7 +46,7 @@ func stepVerdict(r *Run) Verdict {
 		var differ bool
 		if v.Key, differ = r.timelineBand().Agreement(n, caption); differ {
 			v.Tone, v.Mark = "", "≠"
-		} else if caption != "" && r.trace.ComparesReplicas() { // it says more than that they agree
+		} else if caption != "" && r.trace.ComparesReplicas() && v.Mark == "" { // it says more, but may not say what a ✓ is for
 			v.Key = caption
 		}
 	}

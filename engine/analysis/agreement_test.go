@@ -244,3 +244,21 @@ func TestHealingIsWhereTheDataIsRight(t *testing.T) {
 		}
 	}
 }
+
+// TestNoFlagRepairsDataThatWasRight has an OM that responds wrongly, and keeps the same keys as its peers.
+func TestNoFlagRepairsDataThatWasRight(t *testing.T) {
+	f := account(t, "hdds-16092?v=log.delete&e=a1.a1.a2.a2.a3.a3.c1.st1.w1.v1.en1.rs1.a1.c1.v1").Forecast
+	if flag := flagOf(f, analysis.FlagHealed); f.End != analysis.Healed || flag.Step >= 0 {
+		t.Errorf("it ends %s, with the flag %+v", f.End, flag)
+	}
+}
+
+// TestOnlyWithThePatchNeedsAnotherKindOfHarm has a stale read in both versions, by different kinds of read.
+func TestOnlyWithThePatchNeedsAnotherKindOfHarm(t *testing.T) {
+	a := account(t, "hdds-17579?v=om1.term-check.om2.term-check.om3.term-check.third.full.option.linearizable.lease.on.reads.any.before.1"+
+		"&e=w1.r1-2.c1.h1.a1.el2.r2-1.c2.h2.cf2.w2.r2-1.c2.rd2-d.rd2-l.ix2.h2.l3.rd2-s")
+	f, shipped := a.Forecast, a.UnderRole(engine.SetupShipped).Forecast
+	if e := a.RunEnding(); f.RuleAt(e.Step) == shipped.RuleAt(shipped.Trace.Len()) || e.Sign != analysis.Bad || e.Text != f.Ending(nil).Text {
+		t.Errorf("it ends %s, and as shipped %s", e, shipped.Ending(nil))
+	}
+}

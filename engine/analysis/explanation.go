@@ -62,6 +62,9 @@ func (a *Account) explainRun(rule string, own int) Explanation {
 		return a.explainReport()
 	}
 	f := of.ensureDecidedSteps().Forecast
+	if of != a {
+		rule = f.endingRule()
+	}
 	e := Explanation{Of: of, Why: f.Why(cmp.Or(rule, f.RuleAt(of.shownStep())))}
 	if e.Rule == "" {
 		return a.explainReport()
@@ -82,9 +85,10 @@ func (a *Account) explainRun(rule string, own int) Explanation {
 			text, e.tellsRemainingHarm = strings.TrimSpace(text+" "+left), goesWrong
 		}
 		e.Lines = append(e.Lines, Point{OfPatch, "", -1, text})
-		// The step at which the patch acts is found by comparison with the shipped version.
+		// The step at which the patch acts is found by comparison with the shipped version, so it says
+		// nothing about a third one.
 		shipped := a.UnderRole(engine.SetupShipped)
-		if p := patched.Forecast; shipped != nil && p.Marks.Acts >= 0 && shipped.Forecast.breaks(e.Rule) && !p.breaks(e.Rule) && !e.isOfOtherProblem() {
+		if p := patched.Forecast; (a == shipped || a == patched) && shipped != nil && p.Marks.Acts >= 0 && shipped.Forecast.breaks(e.Rule) && !p.breaks(e.Rule) && !e.isOfOtherProblem() {
 			e.Patched = patched
 		}
 	}

@@ -50,13 +50,20 @@ func (f *Forecast) Flags() []Flag {
 	}
 	switch step := f.healingStep(); {
 	case step >= 0 && f.ruleDeclaration(f.brokenHarmRule(f.steps[step].harm)).IsAnswer:
-		all = append(all, Flag{FlagHealed, step, flagDataRight, f.describeHealing(step)})
+		if !f.replicasAgreeAt(f.steps[step].harm) { // or else only the answer was wrong
+			all = append(all, Flag{FlagHealed, step, flagDataRight, f.describeHealing(step)})
+		}
 	case step >= 0:
 		all = append(all, Flag{FlagHealed, step, flagHealed, f.describeHealing(step)})
 	case f.At(f.Trace.Len()) == Well && f.haltedAt(f.Trace.Len()) == "":
 		all = append(all, Flag{FlagAgree, f.Marks.Agree, flagAgree, ""})
 	}
 	return slices.DeleteFunc(all, func(flag Flag) bool { return flag.Step < 0 })
+}
+
+// replicasAgreeAt reports whether the model compares its replicas, and finds no difference at a step.
+func (f *Forecast) replicasAgreeAt(step int) bool {
+	return resultOrZero(func() bool { return f.Trace.ComparesReplicas() && !f.Trace.ReplicasDiffer(step) })
 }
 
 // healingStep returns the step that heals the harm which the ending names, or else the first harm. It

@@ -57,6 +57,7 @@ func (a *Account) Guide() *Guide {
 		}
 	}
 	g.exchangeWays()
+	g.shareHalt()
 	if a.shownStep() == a.Forecast.Own {
 		g.Way = g.ownBox().announcedWay()
 	}
@@ -66,6 +67,21 @@ func (a *Account) Guide() *Guide {
 // ownBox returns the box of the run's own versions.
 func (g *Guide) ownBox() Box {
 	return g.Boxes[slices.IndexFunc(g.Boxes, func(b Box) bool { return b.Setup == g.of.At.Setup })]
+}
+
+// shareHalt keeps a box from seeming to be the only version that halts, if the other box has
+// something else to say.
+func (g *Guide) shareHalt() {
+	first, last := &g.Boxes[0], &g.Boxes[len(g.Boxes)-1]
+	if first.Of == nil || last.Of == nil {
+		return
+	}
+	haltOf := func(b *Box) string { return b.Of.Forecast.haltedAt(b.Of.Forecast.Trace.Len()) }
+	if halt := haltOf(first); halt != "" && halt == haltOf(last) && strings.Contains(first.Text, halt) != strings.Contains(last.Text, halt) {
+		for _, b := range []*Box{first, last} {
+			b.Text = strings.Replace(b.Text, halt, fmt.Sprintf(sayInBoth, halt), 1)
+		}
+	}
 }
 
 // comparedSetups returns the setups of the boxes of a [Guide].

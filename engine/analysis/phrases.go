@@ -12,7 +12,7 @@ const (
 	sayDataRight = sayHarmDone + " The data is right again."
 	sayDeciding  = "This step decided the harm%s."
 	sayActs      = "With %s, %s."
-	sayUnfit     = "step %d cannot happen with these settings"
+	sayUnfit     = "step %d cannot happen at that point"
 	sayFaultLoop = "The run is back in an earlier state. Repeated for ever, that would break the rule “%s”."
 )
 
@@ -30,6 +30,7 @@ const (
 	sayNoHarm       = "No harm in this run"
 	sayNoHarmBut    = "No harm, but %s"
 	sayInTheEnd     = "in the end %s"
+	sayInBoth       = "in both versions %s"
 	sayRejected     = "the report rejects %s"
 	sayLeftAlone    = "Left alone, %s"
 	sayOrOtherHarm  = "left alone, %s, or other harm follows"
@@ -52,7 +53,7 @@ const (
 	sayLeftAloneAt   = "Left alone, %s "
 	sayInOneOrderAt  = "In one order, %s "
 	sayNoneButAt     = "None in this run. At "
-	sayPasses        = "Here the defect passes."
+	sayPasses        = "Here the defect goes away."
 	sayAloneToo      = "Left alone instead, this run does harm too."
 	sayWouldHelp     = "An event from outside would help: %s."
 	sayPatchedHarm   = "What can go wrong with the patch: %s."

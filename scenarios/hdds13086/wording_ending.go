@@ -60,7 +60,8 @@ func dropCause(at engine.Moment) string {
 	const cause = "d1 drops a later command for c1 as a duplicate, although its task does not list the new peer."
 	for step := 1; step < at.Harm; step++ {
 		isRunning := len(engine.StateAt[state](at.Trace, step).d1.In(datanode.Running)) > 0
-		if isRunning && at.Trace.Event(step).Action == "give-up" && !at.Trace.Steps[step].Happened() {
+		dropsLater := kit.Onset(at.Harm, func(n int) bool { return n > step && kit.Happens(at.Trace, n, "dispatch") }) >= 0
+		if isRunning && dropsLater && at.Trace.Event(step).Action == "give-up" && !at.Trace.Steps[step].Happened() {
 			return fmt.Sprintf("%s The patched version also has a later fix, with which d1 goes on if a peer has no replica. So the running task does not end at step %d.", cause, step)
 		}
 	}

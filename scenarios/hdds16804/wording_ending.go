@@ -217,7 +217,7 @@ func (n narrator) lossEffect(at engine.Moment) string {
 	case count > 1:
 		loss = fmt.Sprintf("%d commands are dropped, and will never run. ", count)
 	case stateAt(at, at.Harm).nodes[e.node-1].Idle():
-		loss = fmt.Sprintf("d%d has nothing left to do, and has never run the command for c%d that it dropped earlier. ", e.node, e.container)
+		loss = fmt.Sprintf("d%d has nothing left to do, and a command for c%d has never run. ", e.node, e.container)
 	}
 	if e.work.FromManager() {
 		return loss + "The repair is delayed until SCM asks again: when its pending operation times out, after 12 minutes by default, or under a new leader."

@@ -263,7 +263,7 @@ func (n narrator) stallPatch(at engine.Moment) string {
 	const adoption = "Adopting the BCSID of a peer with an equal tree is left to HDDS-16011."
 	stuck := n.strandedReplicas(stateAt(at, at.Harm))
 	if slices.ContainsFunc(stuck, func(i int8) bool { return n.neverRaises(at, i) }) {
-		return "If a peer sends no BCSID, the patch does not cap the raise."
+		return "If a peer sends no BCSID, the patch does not cap the raise. So it helps only once that peer has it too."
 	}
 	if capped := slices.DeleteFunc(stuck, func(i int8) bool { return !n.isCapped(at, i) }); len(capped) > 0 {
 		return "The cap that holds " + joinAnd(nodeNames(capped)) + " back comes from the patch. " + adoption

@@ -14,7 +14,7 @@ type narrator struct{ *model }
 
 func newEnding(setup engine.Setup) engine.Ending {
 	n := narrator{newModel(setup)}
-	patch := kit.TextIf(n.isCausedByRefusal, "An OM that finds a delete marker waits for its flush, and then reads RocksDB. So the response depends only on the log."+
+	patch := kit.TextIf(n.isCausedByRefusal, "An OM that finds a delete marker waits until all that it has applied is flushed, and then reads RocksDB. So the response depends only on the log."+
 		kit.Only(setup.Is("leader-change", "on"), " A new leader that has not finished DeleteBucket still shows the bucket, but only until it has."))
 	return engine.Ending{
 		Rules: []engine.RuleEnding{

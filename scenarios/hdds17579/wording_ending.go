@@ -32,7 +32,8 @@ func ending(u engine.Setup) engine.Ending {
 		Rules: append(rules, []engine.RuleEnding{
 			// A plain key is written correctly whatever the leader lacks.
 			{Name: "write-admission", IsCause: !n.writesNeedBucket, IsAnswer: n.writesNeedBucket, Label: "early write", Risk: "a write can see stale state",
-				Cause: cause, Broken: n.describeAdmission, Held: n.heldOnLeader, Patch: patch},
+				Cause: cause, Broken: n.describeAdmission, Held: n.heldOnLeader, Patch: patch,
+				Effect: kit.TextIf(isBuiltForOldLayout, "The bucket was created again with another layout, which is how it stores keys. The leader has not applied that, and builds a key for the old layout.")},
 			{Name: "service-gate", Label: "stale service", Risk: "a service can start too early", Cause: cause, Held: n.heldOnLeader,
 				Broken: kit.Text("a background service starts without a write of an earlier term"),
 				Threat: kit.Text("a background service will start without a write of an earlier term"),
@@ -136,6 +137,8 @@ func (n narrator) whyNotReady(at engine.Moment) string {
 		om.Index10546: waits + "HDDS-10798, so only another flush moves it there.",
 	}[n.flows[l].Index]
 }
+
+func isBuiltForOldLayout(at engine.Moment) bool { return stateAt(at, at.Step).client.builtForOldLayout }
 
 func (n narrator) describeAdmission(at engine.Moment) string {
 	switch c := &stateAt(at, at.Step).client; {

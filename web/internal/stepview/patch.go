@@ -1,6 +1,7 @@
 package stepview
 
 import (
+	"slices"
 	"strings"
 
 	"interleave/engine/whatif"
@@ -35,6 +36,11 @@ func missingPatchSentence(r *Run) string {
 	var names []string
 	if r.trace.Len() <= maxVariantEvents {
 		r.tryModelCall(func() { names = r.account.MissingPatches() })
+	}
+	for _, sw := range r.addr.Scenario.Switches {
+		if sw.Version && slices.Contains(names, sw.Component) && !r.setup.Is(sw.Key, sw.Choices[0].Key) {
+			return "" // it runs a third version, which may lack something else than the patch
+		}
 	}
 	for i, component := range names {
 		names[i] = r.addr.Scenario.TitleOf(component)

@@ -119,7 +119,7 @@ func TestHalted(t *testing.T) {
 		ring + ".el1.ct1":            "om1 has no majority",
 		ring + ".el1.cx2.cx3":        "om1 has no majority",
 		ring + ".el1.cx1.cx2.cx3":    "no OM is running",
-		"hdds-16832?p=limit-waiting": "om2 has no majority", // om3 waits for a notification
+		"hdds-16832?p=limit-waiting": "rejects entries",
 		"hdds-16832":                 "",
 		"hdds-17579?p=report":        "",
 		"hdds-17579?v=crash.on&e=el2.cx2.rs2.rd2-d.rd1-d.rd2-d": "no OM leads",

@@ -56,7 +56,7 @@ func TestCauseFollowsThePath(t *testing.T) {
 		{"hdds-13086?v=d1.container-key&e=rq1.dp1.mv4.rq1.p1.rq1.x3.dp1.dp1.p1.f4", "no-lost-peer", "not end at step 7", "causes this"},
 		{"hdds-17458?v=pause.on.guard.on&e=p1", "progress", "flush thread of om1", ""},
 		{"hdds-17458?v=om1.cache-over-db.om2.cache-over-db&e=a1.a1.a1.a1", "state-agreement", "", ""},
-		{"hdds-16804?p=limit", "no-expired-loss", "deadline", "same term"},
+		{"hdds-16804?p=limit", "no-expired-loss", "task expires", "same term"},
 		{"hdds-16832?p=limit-waiting", "one-failure-tolerated", "next notification", "not the cause"},
 		{"etcd-13766?v=m1.index-last.defrag.on&e=t1.w1.c1", "atomic", "after the unlock", "under the backend lock"},
 		{"etcd-13766?v=m1.index-last.defrag.on&e=t1.w1.k1.d1", "atomic", "defragmentation", "3.5.6"},

@@ -152,7 +152,7 @@ func (f *Forecast) describeHarmlessEnd(e *Ending, other *Forecast) {
 		e.Sign, e.Text = Good, sentences.Capitalize(cmp.Or(callScenarioText(f.declared.Well, at), f.ruleHoldsText(at.Rule)))
 	}
 	if halted := f.haltedAt(f.Trace.Len()); halted != "" && f.isTailComplete() {
-		e.Sign, e.Text = NoSign, fmt.Sprintf(sayNoHarmBut, halted)
+		e.Sign, e.Text = NoSign, fmt.Sprintf(sayNoHarmBut, fmt.Sprintf(sayInTheEnd, halted))
 	}
 }
 

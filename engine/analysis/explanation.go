@@ -217,6 +217,10 @@ func (f *Forecast) describeWhatPatchLeaves(e Explanation) (text string, goesWron
 	if isSame && why.Cause == e.Cause && why.Patch == e.Patch {
 		return "", true
 	}
+	if at.Step <= explained.Trace.Len() && explained.isBroken(at.Step, f.ruleIndex(at.Rule)) { // a later violation may be the same
+		at.Trace = explained.Trace
+		isSame = isSame || clause == explained.describeViolation(at)
+	}
 	return e.describeHarmWithPatch(clause, why, isSame), true
 }
 

@@ -166,7 +166,11 @@ func (f *Forecast) describeActs() string {
 	if f.actsLine == "" {
 		return ""
 	}
-	return fmt.Sprintf(sayActs, f.actingVersion, f.actsLine)
+	line := f.actsLine
+	if !isPatched(f.Setup) && strings.Contains(line, "where it would") { // the box beside it has the patch
+		line += " " + f.Setup.Scenario().ShippedName()
+	}
+	return fmt.Sprintf(sayActs, f.actingVersion, line)
 }
 
 // StopLine returns a sentence on why the tail ends, such as "Nothing more happens by itself",

@@ -30,7 +30,7 @@ const (
 	sayNoHarm       = "No harm in this run"
 	sayNoHarmBut    = "No harm, but %s"
 	sayInTheEnd     = "in the end %s"
-	sayInBoth       = "in both versions %s"
+	sayInBoth       = "%s, in both versions"
 	sayRejected     = "the report rejects %s"
 	sayLeftAlone    = "Left alone, %s"
 	sayOrOtherHarm  = "left alone, %s, or other harm follows"

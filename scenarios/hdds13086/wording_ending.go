@@ -17,7 +17,7 @@ func ending(u engine.Setup) engine.Ending {
 	}
 	if versions[u.Get("d1")].givesUp {
 		lostPeer.Risk = "d1 can give up too early"
-		lostPeer.Cause = kit.TextIf(hasGivenUp, "This version ends a reconciliation at the first peer that has no replica any more.")
+		lostPeer.Cause = kit.TextIf(hasGivenUp, "Without HDDS-13519, d1 ends a reconciliation at the first peer that has no replica any more.")
 		lostPeer.Patch = kit.TextIf(hasGivenUp, "The patch is about two tasks at once. It is HDDS-13519 that lets d1 go on with the next peer, and the patched version has that too.")
 	}
 	askedInTheEnd := lostPeer
@@ -62,7 +62,7 @@ func dropCause(at engine.Moment) string {
 		isRunning := len(engine.StateAt[state](at.Trace, step).d1.In(datanode.Running)) > 0
 		dropsLater := kit.Onset(at.Harm, func(n int) bool { return n > step && kit.Happens(at.Trace, n, "dispatch") }) >= 0
 		if isRunning && dropsLater && at.Trace.Event(step).Action == "give-up" && !at.Trace.Steps[step].Happened() {
-			return fmt.Sprintf("%s The patched version also has a later fix, with which d1 goes on if a peer has no replica. So the running task does not end at step %d.", cause, step)
+			return fmt.Sprintf("%s The patched version also lets d1 go on if a peer has no replica. So the running task does not end at step %d.", cause, step)
 		}
 	}
 	return cause

@@ -31,7 +31,7 @@ func newEnding(setup engine.Setup) engine.Ending {
 			withLowIndexCause(engine.RuleEnding{Name: "state-agreement", Label: "data differs", Risk: "the OMs can diverge"},
 				" applies entries again, and ends with other data", " will end with other data than a peer"),
 			withLowIndexCause(engine.RuleEnding{Name: "agreement", IsAnswer: true, Label: "OMs diverge", Risk: "the OMs can diverge"},
-				" applies an entry again, and responds differently", " will apply an entry again, and respond differently"),
+				"'s response to a repeated entry differs from a peer's", " will apply an entry again, and respond differently"),
 			{Name: "progress", Label: "stays behind", Risk: "an OM can get stuck", Threat: kit.Text("an OM will never flush the whole log")},
 			{Name: "index-covers", IsCause: true, Cause: n.lowIndexCause, Broken: n.lowIndexText, Held: n.timingText, Patch: patch,
 				Effect: lowIndexEffect},
@@ -39,7 +39,7 @@ func newEnding(setup engine.Setup) engine.Ending {
 		},
 		IsRestored: n.isRestored, Spent: n.spentBudgets, Well: n.goodEndingText, Acts: n.describeChangeFromShipped,
 		Healed: kit.TextIf(func(at engine.Moment) bool { return at.Rule == "agreement" && n.isRestored(at) },
-			"An OM responded differently when it applied an entry again. Only that response differs: all OMs have the same data."),
+			"An OM responded differently when it applied an entry again. All OMs have the same data."),
 	}
 }
 
@@ -105,13 +105,14 @@ func (n narrator) isRestored(at engine.Moment) bool {
 }
 
 func (n narrator) lowIndexCause(at engine.Moment) string {
-	switch x := culpritOM(at); {
+	x := culpritOM(at)
+	switch {
 	case x < 0:
 		return ""
 	case n.versions[x].snapshot == om.SnapshotCompares:
-		return "A flush comes between the snapshot's comparison and its write, so the snapshot still lowers the transaction index. After a restart the OM trusts that index."
+		return "On " + omArgs[x].Name + " a flush comes between the snapshot's comparison and its write, so the snapshot still lowers the transaction index. After a restart the OM trusts that index."
 	}
-	return "A Ratis snapshot stores the applied index, which lags right after a flush. That lowers the transaction index, and after a restart the OM trusts it."
+	return "A Ratis snapshot of " + omArgs[x].Name + " stores the applied index, which lags right after a flush. That lowers the transaction index, and after a restart the OM trusts it."
 }
 
 // timingText returns a clause on the window between a flush and the advance of the applied index, or

@@ -195,7 +195,7 @@ func (w *nodeDrawing) containerRow(work datanode.Kind) scene.Place {
 
 // outlookSentence says that a command of the new leader depends on an old task, or that all work is done.
 func (m *model) outlookSentence(s *state) string {
-	allDone := s.requests[0].isUsed()
+	allDone := slices.ContainsFunc(s.requests[:], func(e request) bool { return e.isUsed() && s.hasCurrentTerm(&e) })
 	for i := range s.requests {
 		e := &s.requests[i]
 		if !e.isUsed() {
@@ -215,7 +215,7 @@ func (m *model) outlookSentence(s *state) string {
 		return engine.Because(text, node+1, int(e.container), int(f.task.Term), int(f.term)).Say(nil)
 	}
 	if allDone && !m.setup.Is("kinds", "peers") { // a command with other peers may have been dropped
-		return "The work of every command so far is done."
+		return "All work that the current leader has asked for is done."
 	}
 	return ""
 }

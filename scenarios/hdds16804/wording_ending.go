@@ -168,7 +168,7 @@ func (n narrator) lossCause(at engine.Moment) string {
 	drops := nodeArgs[e.node-1].Name + " drops a command if an equal task is queued, and it drops a queued task "
 	switch v := n.rules[e.node-1].Version; {
 	case task.Term == e.term && e.has(duplicateOfExpired) && v.KeepsEqual:
-		return nodeArgs[e.node-1].Name + " keeps a duplicate with the equal task that is queued. If that task's deadline passes, a duplicate of the same term goes with it."
+		return nodeArgs[e.node-1].Name + " attaches a duplicate to the queued task. If that task expires, a duplicate of the same term is lost with it."
 	case task.Term == e.term && e.has(duplicateOfExpired), task.Term < e.term && !v.ChecksTerm:
 		return drops + "whose deadline has passed. Equality ignores the deadline, so both go."
 	case task.Term < e.term && !v.KeepsEqual && n.timePasses && (task.Deadline > 0 || task.Has(datanode.Expired)):
@@ -233,7 +233,8 @@ func (n narrator) lossPatch(at engine.Moment) string {
 	case task.Term == lostRequest(at).term:
 		return "The patch queues a duplicate only if its term is newer. It does not cover one of the same term."
 	}
-	return kit.Only(!n.rules[lostRequest(at).node-1].Version.KeepsEqual, "The datanode remembers the duplicate, and queues it when it drops the old task.")
+	return kit.Only(!n.rules[lostRequest(at).node-1].Version.KeepsEqual, "The datanode remembers the duplicate, and queues it when it drops the old task."+
+		kit.Only(n.timePasses || n.termCount > 2, " That command can still expire, or see its own term end, which does not count as a loss."))
 }
 
 // dispatchedAt returns the command that a step takes from a command queue, and what becomes of it.

@@ -126,6 +126,9 @@ func (m *model) saysWriteTree(s *state, at engine.At) engine.Words {
 	w := engine.Words{Sentence: nodeName(at[0]) + " writes its Merkle tree", Brief: "write tree"}
 	if _, why := n.task.Raises(m.version(s, at[0]), &n.replica); raiseObstacle(why) != "" {
 		w.Sentence += fmt.Sprintf(" and keeps BCSID %d: %s", n.replica.BCSID, raiseObstacle(why))
+		if n.task.PeerKnown && n.task.PeerBCSID != s.nodes[n.task.Peer()-1].replica.BCSID { // it has risen since
+			w.Sentence = strings.Replace(w.Sentence, " reports ", " reported ", 1)
+		}
 	}
 	return w
 }

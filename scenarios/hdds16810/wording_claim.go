@@ -156,7 +156,7 @@ func (n narrator) claimHeadline(at engine.Moment) string {
 	i, c := n.blamedChunk(at)
 	r := &stateAt(at, at.Harm).nodes[i].replica
 	if n.claimOf(at).kind == byDamage {
-		return "a disk fault damages a chunk that " + nodeName(i) + " claims"
+		return nodeName(i) + " claims a chunk that a disk fault has damaged"
 	}
 	if r.Chunks[c].Listed() {
 		return fmt.Sprintf("%s counts as healthy, but its chunk %d is damaged", nodeName(i), datanode.ChunkNumber(c))

@@ -253,7 +253,7 @@ func (n narrator) stallCause(at engine.Moment) string {
 	}
 	if adopters := slices.DeleteFunc(stuck, func(i int8) bool { return !n.version(s, i).AdoptsEqual || !n.isStranded(later, i) }); len(adopters) > 0 {
 		isPicky := slices.ContainsFunc(adopters, func(i int8) bool { return n.version(s, i).AdoptsHealthyOnly })
-		cause += " " + joinAnd(nodeNames(adopters)) + " would adopt a higher BCSID from a " + kit.Only(isPicky, "healthy, ") + "patched peer with an equal tree, but there is none."
+		cause += " " + joinAnd(nodeNames(adopters)) + " would adopt the BCSID of a " + kit.Only(isPicky, "healthy, ") + "patched peer with an equal tree, but no such peer has a higher one."
 	}
 	return cause
 }
@@ -263,10 +263,10 @@ func (n narrator) stallPatch(at engine.Moment) string {
 	const adoption = "Adopting the BCSID of a peer with an equal tree is left to HDDS-16011."
 	stuck := n.strandedReplicas(stateAt(at, at.Harm))
 	if slices.ContainsFunc(stuck, func(i int8) bool { return n.neverRaises(at, i) }) {
-		return "If a peer sends no BCSID, the patch does not cap the raise. So it helps only once that peer has it too."
+		return "If a peer sends no BCSID, the patch does not cap the raise. Such a round then does not hold a replica back, but can make it claim too much."
 	}
 	if capped := slices.DeleteFunc(stuck, func(i int8) bool { return !n.isCapped(at, i) }); len(capped) > 0 {
-		return "The cap that holds " + joinAnd(nodeNames(capped)) + " back comes from the patch. " + adoption
+		return "The cap that holds " + joinAnd(nodeNames(capped)) + " back comes from the patch, where it prevents false claims. " + adoption
 	}
 	return kit.Only(n.stallCause(at) != "", "The patch only limits a raise. "+adoption)
 }

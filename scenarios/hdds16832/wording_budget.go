@@ -56,8 +56,10 @@ func (m *model) whyHalted(at engine.State) string {
 		return kit.Only(s.firstDown() >= 0, "no OM is running")
 	case l < 0:
 		return kit.Only(s.ring[s.ring.Newest()].Last > 0, "no OM leads the current term")
-	case !s.ring[l].Quorum(m.takersOfEntries(&s, l)):
+	case !s.ring[l].Quorum(s.reachableFrom(l)):
 		return "the leader " + omTitles[l] + " has no majority for a new entry"
+	case !s.ring[l].Quorum(m.takersOfEntries(&s, l)):
+		return "the leader " + omTitles[l] + " needs an OM that rejects entries during its install"
 	}
 	return ""
 }

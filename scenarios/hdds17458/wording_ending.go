@@ -276,7 +276,7 @@ func (n narrator) describeStall(at engine.Moment) (broken, cause, effect string)
 		return "", "", ""
 	}
 	cause = "The purge enters the log only after the leader has flushed DeleteSnapshot. So it is stuck while a test hook pauses the flush thread of " + omArgs[s.leader].Name + "."
-	return "DeleteBucket never enters the log", kit.Only(s.oms[s.leader].Paused, cause), kit.Only(s.oms[s.leader].Paused, "No OM gets that DeleteBucket until that flush thread resumes, or another OM leads.")
+	return "DeleteBucket never enters the log", kit.Only(s.oms[s.leader].Paused, cause), kit.Only(s.oms[s.leader].Paused, "No OM gets that DeleteBucket until a leader has flushed DeleteSnapshot.")
 }
 
 // progressRuleEnding returns the texts for the rule that every DeleteBucket returns.

@@ -74,8 +74,11 @@ func (m *model) submitWrite(s *state, at engine.At, rec *engine.Recorder) {
 // notReadyReason returns what a leader that is not ready waits for.
 func (m *model) notReadyReason(s *state, x int8) engine.Reason {
 	o, n := &s.oms[x], &s.ring[x]
-	if !o.StartupDone(&m.versions[x], n) {
+	switch {
+	case !o.StartupDone(&om.Readiness{}, n):
 		return engine.Because("{0:om} is not ready: it has not reached entry {1}, its startup entry", int(x), int(n.StartIndex()))
+	case !o.StartupDone(&m.versions[x], n):
+		return engine.Because("{0:om} is not ready: it has not applied the writes of earlier terms", int(x))
 	}
 	return engine.Because("{0:om} is not ready: its last applied index is still in an earlier term", int(x))
 }

@@ -54,7 +54,7 @@ func TestCauseFollowsThePath(t *testing.T) {
 		{"hdds-16810?p=never", "bcsid-converges", "sends no BCSID", "does not cap"},
 		{"hdds-16810?v=d2.cap.d3.cap.d3-start.2&e=st1-2-3.st2-1-3.f2-1", "bcsid-converges", "d2 gets the highest block in a round that is not clean", "limits a raise"},
 		{"hdds-13086?v=d1.container-key&e=rq1.dp1.mv4.rq1.p1.rq1.x3.dp1.dp1.p1.f4", "no-lost-peer", "not end at step 7", "causes this"},
-		{"hdds-17458?v=pause.on.guard.on&e=p1", "progress", "flush thread of om1", ""},
+		{"hdds-17458?v=pause.on.guard.on&e=p1", "progress", "flush thread of om1", "every version"},
 		{"hdds-17458?v=om1.cache-over-db.om2.cache-over-db&e=a1.a1.a1.a1", "state-agreement", "", ""},
 		{"hdds-16804?p=limit", "no-expired-loss", "task expires", "same term"},
 		{"hdds-16832?p=limit-waiting", "one-failure-tolerated", "next notification", "not the cause"},

@@ -73,7 +73,7 @@ func (g *Guide) ownBox() Box {
 // something else to say.
 func (g *Guide) shareHalt() {
 	first, last := &g.Boxes[0], &g.Boxes[len(g.Boxes)-1]
-	if first.Of == nil || last.Of == nil {
+	if !g.GivesEndings || first.Of == nil || last.Of == nil {
 		return
 	}
 	haltOf := func(b *Box) string { return b.Of.Forecast.haltedAt(b.Of.Forecast.Trace.Len()) }
@@ -149,13 +149,15 @@ func (g *Guide) endingBesideOther(a *Account) Ending {
 	return e
 }
 
-// Explain is like [Account.Explain], and agrees with the boxes. Unless harm is done at the step shown,
-// it explains the harm that the box of the run's own versions names, or else that of the other box.
+// Explain is like [Account.Explain], and agrees with the boxes. Unless the step shown does the report's
+// harm, it explains the harm that the box of the run's own versions names, or else that of the other box.
 // It offers no cure without the harm that the box of the patch announces.
 func (g *Guide) Explain(rule string) Explanation {
 	a := g.of
 	e, ok := Explanation{}, false
-	if f, step := a.Forecast, a.shownStep(); rule == "" && f.Own > 0 && !f.doesHarm(step) && (f.steps[step].harm < 0 || step < f.endingStep()) {
+	f, step := a.Forecast, a.shownStep()
+	isAhead := f.steps[step].harm < 0 || step < f.endingStep()
+	if rule == "" && f.Own > 0 && isAhead && (!f.doesHarm(step) || f.isOtherProblem(step)) {
 		e, ok = g.explainBoxes()
 	}
 	if !ok {

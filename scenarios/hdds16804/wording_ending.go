@@ -136,12 +136,12 @@ func (n narrator) lossHeadline(at engine.Moment) string {
 	if e == nil {
 		return ""
 	}
-	switch count := len(lostRequests(at)); {
-	case count > 1:
-		return fmt.Sprintf("%d commands are lost", count)
+	switch {
+	case len(lostRequests(at)) > 1:
+		return "several commands are lost"
 	case e.has(duplicateOfExpired):
 		return fmt.Sprintf("d%d loses a command for c%d with an expired task", e.node, e.container)
-	case end.requests.isWorkDone(e) || end.requests.timesRequested(e) != 2 || e.work != datanode.Reconcile:
+	case end.requests.isWorkDone(e) || end.requests.timesRequested(e) != 2 || e.work != datanode.Reconcile || n.nodeCount > 1:
 		return fmt.Sprintf("d%d loses the command to %s c%d", e.node, workVerb(e.work), e.container)
 	}
 	return fmt.Sprintf("c%d is requested twice, and never reconciled", e.container)
@@ -213,9 +213,9 @@ func (n narrator) lossEffect(at engine.Moment) string {
 		return ""
 	}
 	loss := fmt.Sprintf("The command for c%d is lost. ", e.container)
-	switch count := len(lostRequests(at)); {
-	case count > 1:
-		loss = fmt.Sprintf("%d commands are dropped, and will never run. ", count)
+	switch {
+	case len(lostRequests(at)) > 1:
+		loss = "Several commands are dropped, and will never run. "
 	case stateAt(at, at.Harm).nodes[e.node-1].Idle():
 		loss = fmt.Sprintf("d%d has nothing left to do, and a command for c%d has never run. ", e.node, e.container)
 	}
@@ -234,7 +234,7 @@ func (n narrator) lossPatch(at engine.Moment) string {
 		return "The patch queues a duplicate only if its term is newer. It does not cover one of the same term."
 	}
 	return kit.Only(!n.rules[lostRequest(at).node-1].Version.KeepsEqual, "The datanode remembers the duplicate, and queues it when it drops the old task."+
-		kit.Only(n.timePasses || n.termCount > 2, " That command can still expire, or see its own term end, which does not count as a loss."))
+		kit.Only(n.timePasses && lostRequest(at).work.FromManager(), " That command can still expire, which does not count as a loss."))
 }
 
 // dispatchedAt returns the command that a step takes from a command queue, and what becomes of it.

@@ -396,9 +396,9 @@ func (n narrator) patchEffect(at engine.Moment, shipped engine.Trace) string {
 		case here < there:
 			return fmt.Sprintf("%s raises its BCSID only to %d, where it would have claimed %d", nodeName(i), here, there)
 		case there == was:
-			return fmt.Sprintf("%s raises its BCSID to %d at this step, where it would still have %d", nodeName(i), here, there)
+			return fmt.Sprintf("%s raises its BCSID to %d at this step, while the newest unpatched code keeps %d", nodeName(i), here, there)
 		default:
-			return fmt.Sprintf("%s raises its BCSID to %d, where it would have raised it to %d", nodeName(i), here, there)
+			return fmt.Sprintf("%s raises its BCSID to %d, and the newest unpatched code only to %d", nodeName(i), here, there)
 		}
 	}
 	return ""

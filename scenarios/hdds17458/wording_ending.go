@@ -285,8 +285,12 @@ func (n narrator) progressRuleEnding() engine.RuleEnding {
 		Broken: func(at engine.Moment) string { broken, _, _ := n.describeStall(at); return broken },
 		Cause:  func(at engine.Moment) string { _, cause, _ := n.describeStall(at); return cause },
 		Effect: func(at engine.Moment) string { _, _, effect := n.describeStall(at); return effect },
-		Patch: kit.TextIf(func(at engine.Moment) bool { return n.knownLimitPreset(at) != "" },
-			"The patch adds that wait, so that the response depends only on the log."),
+		Patch: func(at engine.Moment) string {
+			if n.knownLimitPreset(at) != "" {
+				return "The patch adds that wait, so that the response depends only on the log."
+			}
+			return kit.Only(n.waitsForLeadersFlush(at), "This can happen in every version. The patch adds a wait of its own, which a paused flush thread can block too.")
+		},
 	}
 }
 
@@ -298,7 +302,10 @@ func (n narrator) goodEndingText(at engine.Moment) string {
 	s := stateAt(at, at.Step)
 	var waited []string
 	for k := range n.omCount {
-		if kit.FirstStep(at.Trace, func(s *state) bool { return s.oms[k].Waiting }) >= 0 {
+		endsWait := func(step int) bool {
+			return kit.Happens(at.Trace, step, "resume") && at.Trace.Event(step).Component == omArgs[k].Name
+		}
+		if kit.Onset(at.Step, endsWait) >= 0 {
 			waited = append(waited, omArgs[k].Name)
 		}
 	}

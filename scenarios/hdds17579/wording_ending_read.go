@@ -109,7 +109,7 @@ func (n narrator) patchOfRead(at engine.Moment) string {
 		noGap:        waitsForFlush,
 		onFollower:   "The patch only makes a new leader wait. It does not cover a read that an OM takes while it is a follower.",
 		underLease:   notReady + "an OM tries its local lease before it checks that.",
-		throughRatis: notReady + "an allow-follower read goes to Ratis anyway.",
+		throughRatis: notReady + "an allow-follower read then goes to Ratis, which in some orders answers too early.",
 		wasReady:     "The patch checks the leader's status when the read arrives, and not again when Ratis lets it go on.",
 	}[n.findPatchGap(at)]
 }

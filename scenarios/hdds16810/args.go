@@ -172,7 +172,13 @@ func (m *model) absentDamage() func(engine.At) string {
 
 // absentUnlessGrain returns why an action does not exist, or "" if the setup has one of the grains.
 func (m *model) absentUnlessGrain(grains ...grain) string {
-	return kit.Only(!slices.Contains(grains, m.grain), "this step is part of another one with grain="+m.setup.Get("grain"))
+	switch {
+	case slices.Contains(grains, m.grain):
+		return ""
+	case slices.Contains(grains, grainRound) || slices.Contains(grains, grainFine) && m.grain == grainChunk:
+		return "this step is split into smaller ones with grain=" + m.setup.Get("grain")
+	}
+	return "this step is part of another one with grain=" + m.setup.Get("grain")
 }
 
 // whyScanIsNoOwnEvent returns why a scan is no event of its own, or "".

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/scenarios/hdds16810"
 )
 
@@ -61,5 +62,21 @@ func TestTitlesSayAllThatRulesDemand(t *testing.T) {
 	}
 	if cell, _ := run.View(run.Len()).Cell(broken[0].Cells[0]); cell.Said() != "missing" {
 		t.Errorf("the chunk that d3 never gets is %q, want missing", cell.Said())
+	}
+}
+
+// TestFailedPullIsSaid has a peer that loses its chunks after the trees were compared.
+func TestFailedPullIsSaid(t *testing.T) {
+	s := hdds16810.Scenario()
+	a, err := address.Parse([]*engine.Scenario{s}, "/s/hdds-16810",
+		"v=grain.chunk.damage.on.d1-start.4&e=st3-1-2.f3-1.dm1-10-x.rc3-1-00.rc3-1-01.pb3-1-0.rc3-1-10.pb3-1-1")
+	if err != nil {
+		t.Fatal(err)
+	}
+	run := engine.Replay(a.Setup.Machine(), a.Schedule)
+	for step, want := range map[int]string{4: "d3 pulls", 6: "d3 stores", 7: "d3 fails", 8: "d3 gives up"} {
+		if got := run.Words(step).Sentence; !run.Steps[step].Happened() || !strings.HasPrefix(got, want) {
+			t.Errorf("step %d is %q (%s), want %q", step, got, run.Steps[step].Reason, want)
+		}
 	}
 }

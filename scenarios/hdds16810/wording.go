@@ -24,8 +24,8 @@ func (m *model) withWords(actions []action) []action {
 		"serve":            {label: "{0} starts to answer {1}", says: m.saysServe},
 		"fetch":            {label: "{0} compares Merkle trees with {1}", says: m.saysFetch},
 		"repair":           {label: "{0} pulls {2} from {1}", says: m.saysRepair},
-		"read-chunk":       {label: "{0} pulls {2} from {1}", says: saysOfPart("%s pulls %s from %s", "pull %s", chunkArgs)},
-		"put-block":        {label: "{0} stores the metadata of {2}, pulled from {1}", says: saysOfPart("%s stores the metadata of %s, pulled from %s", "store %s", blockArgs)},
+		"read-chunk":       {label: "{0} pulls {2} from {1}", says: saysReadChunk},
+		"put-block":        {label: "{0} stores the metadata of {2}, pulled from {1}", says: saysPutBlock},
 		"raise":            {label: "{0} raises its container BCSID", says: m.saysRaise},
 		"write-tree":       {label: "{0} writes its Merkle tree", says: m.saysWriteTree},
 		"round":            {label: "{0} reconciles with {1}", says: m.saysRound},
@@ -106,12 +106,23 @@ func (m *model) saysRepair(s *state, at engine.At) engine.Words {
 	return engine.Words{Sentence: sentence + raiseClause(before, after), Brief: "repair " + blockArgs[at[2]].Title}
 }
 
-// saysOfPart words an event whose arguments are a datanode, its peer, and one of parts.
-func saysOfPart(sentence, brief string, parts []engine.Arg) func(*state, engine.At) engine.Words {
-	return func(_ *state, at engine.At) engine.Words {
-		part := parts[at[2]].Title
-		return engine.Words{Sentence: fmt.Sprintf(sentence, nodeName(at[0]), part, nodeName(at[1])), Brief: fmt.Sprintf(brief, part)}
+// saysReadChunk says whether the chunk arrives.
+func saysReadChunk(s *state, at engine.At) engine.Words {
+	try, verb, chunk := *s, "pulls", chunkArgs[at[2]].Title
+	if readChunk(&try, at, noRPC, nil); try.nodes[at[0]].task.Repair.Failed {
+		verb = "fails to pull"
 	}
+	return engine.Words{Sentence: fmt.Sprintf("%s %s %s from %s", nodeName(at[0]), verb, chunk, nodeName(at[1])), Brief: "pull " + chunk}
+}
+
+// saysPutBlock says whether there is a block to store.
+func saysPutBlock(s *state, at engine.At) engine.Words {
+	name, peer, block := nodeName(at[0]), nodeName(at[1]), blockArgs[at[2]].Title
+	chunks := s.nodes[at[0]].replica.Chunks[at[2]*datanode.ChunksPerBlock:][:datanode.ChunksPerBlock]
+	if !slices.ContainsFunc(chunks, datanode.Chunk.Listed) {
+		return engine.Words{Sentence: fmt.Sprintf("%s gives up %s: it got no chunk from %s", name, block, peer), Brief: "give up " + block}
+	}
+	return engine.Words{Sentence: fmt.Sprintf("%s stores the metadata of %s, pulled from %s", name, block, peer), Brief: "store " + block}
 }
 
 func (m *model) saysRaise(s *state, at engine.At) engine.Words {

@@ -246,7 +246,7 @@ func (n narrator) claimPatch(at engine.Moment) string {
 	return map[claimKind]string{
 		byDamage:     "A disk fault can do this in every version. The patch is about what a reconciliation claims.",
 		byCommitZero: "This comes from the layout, and is the same in every version.",
-		byEachBlock:  "Since HDDS-15542 the container BCSID rises only after a clean round. The patch also caps it at the peer's container BCSID.",
+		byEachBlock:  "Since HDDS-15542 the container BCSID rises only after a clean round, which does not prevent every false claim. The patch also caps it at the peer's container BCSID.",
 		byPeerBlock:  caps + " Both datanodes need the patch before that round.",
 		byPeerClaim:  inVain, byOmission: inVain, byOlderTree: inVain,
 	}[n.claimOf(at).kind]

@@ -340,7 +340,7 @@ func (n narrator) describeDestroyedChunks(at engine.State) string {
 			lost, isDestroyed = append(lost, fmt.Sprint(datanode.ChunkNumber(c))), isDestroyed || n.isIntactSomewhere(&n.init, c)
 		}
 	}
-	return kit.Only(isDestroyed, "after the disk faults no intact copy is left of chunk"+kit.Only(len(lost) > 1, "s")+" "+joinAnd(lost))
+	return kit.Only(isDestroyed, "disk faults leave no intact copy of chunk"+kit.Only(len(lost) > 1, "s")+" "+joinAnd(lost))
 }
 
 // harmlessDifference explains why the replicas may differ, if a chunk is intact nowhere.

@@ -278,7 +278,7 @@ func (m *model) sceneCaption(s *state) string {
 		switch o := &s.oms[x]; {
 		case x == l || o.process != up || !s.areConnected(l, x):
 		case o.install.Status == ha.Downloaded && m.blocksCompleteInstall(s, engine.At{x}).Well():
-			return fmt.Sprintf("%s has the checkpoint. The next notification completes the install.", omTitles[x])
+			return fmt.Sprintf("%s has the checkpoint, and has yet to complete the install.", omTitles[x])
 		case o.install.Status == ha.Downloaded:
 			return fmt.Sprintf("%s rejects entries until a notification completes its install, but %s sends none.", omTitles[x], omTitles[l])
 		case s.ring[l].Members().Has(x) && s.ring.Orphan(l, x, m.previousEntry(s, l)):

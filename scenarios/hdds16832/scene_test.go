@@ -130,7 +130,7 @@ func TestOutlook(t *testing.T) {
 		{"patched", 1, "om1 is the only OM."},
 		{"patched", 49, ""}, // om1 is still partitioned
 		{"patched", 50, "om1 needs a checkpoint, because om2 has purged entries that it lacks."},
-		{"patched", 52, "om1 has the checkpoint. The next notification completes the install."},
+		{"patched", 52, "om1 has the checkpoint, and has yet to complete the install."},
 		{"patched", 53, "om1 has installed a checkpoint and caught up with om2, and om3 has applied less."},
 		{"limit-waiting", 31, "om3 rejects entries until a notification completes its install, but om2 sends none."},
 		{"limit-already", 13, "om1 cannot send om2 its next entry, because it has purged the one before."},

@@ -49,6 +49,9 @@ func (m *model) withWording(actions []action) []action {
 	for i := range actions {
 		a, w := &actions[i], wording[actions[i].Name]
 		a.Label, a.Brief, a.Says = w.Label, w.Brief, w.Says
+		if m.indexesPerWrite > 1 {
+			a.Unless = withoutEntryNumbers(a.Unless)
+		}
 	}
 	return actions
 }

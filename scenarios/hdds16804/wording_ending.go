@@ -168,7 +168,7 @@ func (n narrator) lossCause(at engine.Moment) string {
 	drops := nodeArgs[e.node-1].Name + " drops a command if an equal task is queued, and it drops a queued task "
 	switch v := n.rules[e.node-1].Version; {
 	case task.Term == e.term && e.has(duplicateOfExpired) && v.KeepsEqual:
-		return nodeArgs[e.node-1].Name + " attaches a duplicate to the queued task. If that task expires, a duplicate of the same term is lost with it."
+		return nodeArgs[e.node-1].Name + " attaches a duplicate to an equal task until that task is removed. If the task expires, a duplicate of the same term is lost with it."
 	case task.Term == e.term && e.has(duplicateOfExpired), task.Term < e.term && !v.ChecksTerm:
 		return drops + "whose deadline has passed. Equality ignores the deadline, so both go."
 	case task.Term < e.term && !v.KeepsEqual && n.timePasses && (task.Deadline > 0 || task.Has(datanode.Expired)):
@@ -233,8 +233,8 @@ func (n narrator) lossPatch(at engine.Moment) string {
 	case task.Term == lostRequest(at).term:
 		return "The patch queues a duplicate only if its term is newer. It does not cover one of the same term."
 	}
-	return kit.Only(!n.rules[lostRequest(at).node-1].Version.KeepsEqual, "The datanode remembers the duplicate, and queues it when it drops the old task."+
-		kit.Only(n.timePasses && lostRequest(at).work.FromManager(), " That command can still expire, which does not count as a loss."))
+	return kit.Only(!n.rules[lostRequest(at).node-1].Version.KeepsEqual, "The datanode remembers a duplicate of a newer term, and queues it when it drops the old task."+
+		kit.Only(n.timePasses && lostRequest(at).work.FromManager(), " A duplicate that is past its own deadline still does not run, which counts as a timeout."))
 }
 
 // dispatchedAt returns the command that a step takes from a command queue, and what becomes of it.
@@ -306,9 +306,12 @@ func (m *model) spentBudgets(at engine.State) string {
 	return kit.Budgets(kit.Only(s.commandsLeft == 0 && m.wouldSend(s), "commands"), kit.Only(int(s.term) == m.termCount, "terms"))
 }
 
-// wouldSend reports whether a leader of SCM could send a command if it had one left.
+// wouldSend reports whether a leader of SCM could send a command if it had one left, now or later.
 func (m *model) wouldSend(s state) bool {
-	s.commandsLeft = 1
+	due := m.nextDueMinute(&s)
+	if s.commandsLeft = 1; m.nextDueMinute(&s) != due { // a pass of the ReplicationManager would fall due
+		return true
+	}
 	for container := int8(1); int(container) <= m.containerCount; container++ {
 		for _, kind := range m.kinds {
 			for node := range int8(m.nodeCount) {

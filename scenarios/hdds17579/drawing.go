@@ -139,6 +139,11 @@ func (m *model) sceneCaption(s *state) string {
 	if l < 0 {
 		return ""
 	}
+	r := &s.client.read
+	found, missed, locked := m.lookupKeys(s, r)
+	if r.phase == answered && missed != nil && r.om != l && !r.isStale() && m.mayLag(r) {
+		return fmt.Sprintf("The read on %s has missed a write. Such a read may lag, except on the current leader.", omNames[r.om])
+	}
 	o, n := s.omAndLog(l)
 	if m.leaderStatus(s, l) == om.LeaderNotReady {
 		lacks := "reached the startup entry of its term"
@@ -153,15 +158,15 @@ func (m *model) sceneCaption(s *state) string {
 		}
 		return fmt.Sprintf("%s is not ready: it has not %s.", omNames[l], lacks)
 	}
-	if r := &s.client.read; r.phase == answered {
-		switch found, missed, locked := m.lookupKeys(s, r); {
-		case found != nil && missed == nil && locked == nil:
-			return fmt.Sprintf("The read on %s has found every acknowledged write.", omNames[r.om])
-		case missed != nil && r.om != l && !r.arrivedAtLeader && !m.readOptions.Linearizable:
-			return fmt.Sprintf("The read on %s has missed a write. Only the current leader must have it.", omNames[r.om])
-		}
+	if r.phase == answered && found != nil && missed == nil && locked == nil {
+		return fmt.Sprintf("The read on %s has found every acknowledged write.", omNames[r.om])
 	}
 	return ""
+}
+
+// mayLag reports whether a read need not be linearizable, or a follower answers it from its own state.
+func (m *model) mayLag(r *read) bool {
+	return !m.readOptions.Linearizable || m.readOptions.Route(&m.versions[r.om], r.mode, om.NotLeader) == om.Local
 }
 
 // compareApplied compares the writes that the OMs have applied. An OM that only votes applies none, and

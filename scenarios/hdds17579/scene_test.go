@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/enginetest"
 	"interleave/engine/scene"
 	"interleave/scenarios/hdds17579"
@@ -160,5 +161,18 @@ func TestRefusalStandsOut(t *testing.T) {
 		if item.Look != scene.Held {
 			t.Errorf("%s is not drawn as waiting", item.Text)
 		}
+	}
+}
+
+// TestExemptReadIsExplained has a follower that misses a write under its local lease, which breaks no rule.
+func TestExemptReadIsExplained(t *testing.T) {
+	a, err := address.Parse([]*engine.Scenario{hdds17579.Scenario()}, "/s/hdds-17579",
+		"v=third.full.option.linearizable.lease.on.reads.any&e=w1.r1-2.c1.h1.a1.rd3-n")
+	if err != nil {
+		t.Fatal(err)
+	}
+	run := engine.Replay(a.Setup.Machine(), a.Schedule)
+	if drawing, _ := run.Scene(run.Len()); !strings.Contains(drawing.Outlook, "may lag") {
+		t.Errorf("after %q the caption is %q", run.Words(run.Len()).Sentence, drawing.Outlook)
 	}
 }

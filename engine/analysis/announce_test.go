@@ -28,13 +28,22 @@ func TestWayOfOneBoxIsTriedInTheOther(t *testing.T) {
 func TestBoxPrefersTheReportsHarm(t *testing.T) {
 	for link, rule := range map[string]string{
 		"hdds-13086?e=rq1": "one-at-a-time",
-		"hdds-17458?v=log.loop.guard.on.pause.on&e=a2": "agreement",
+		"hdds-17458?v=log.loop.guard.on.pause.on&e=a2":                                           "agreement",
+		"hdds-17458?v=om2.wait.pause.on.reader.on.crash.on.leader-change.on&e=a2.a2.a2.a2.s2.f2": "agreement",
 	} {
 		a := account(t, link)
 		if o := a.Guide().Boxes[0].Outlook; o.Rule != rule || len(o.Way) <= len(a.Outlook().Way) {
 			t.Errorf("%s announces %s in %d steps, and the nearest harm is %s", link, o.Rule, len(o.Way), a.Outlook().Rule)
 		}
 		checkGuide(t, a, map[any]int{})
+	}
+}
+
+// TestBudgetOfLaterCommandsIsNamed has an SCM that would send again only after some minutes.
+func TestBudgetOfLaterCommandsIsNamed(t *testing.T) {
+	const link = "hdds-16804?v=d1.peers-in-key.kinds.targets.time.on&e=s1-1-p2.dp1.p1.fo2.tk0.s1-2-p2.s1-1-p3.dp1.dp1.f1-1-p2-1.s1-2-p3"
+	if spent := account(t, link).Outlook().Spent; spent != "commands and terms" {
+		t.Errorf("safety rests on the budget of %q", spent)
 	}
 }
 

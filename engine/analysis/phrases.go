@@ -33,7 +33,6 @@ const (
 	sayInBoth       = "%s, in both versions"
 	sayRejected     = "the report rejects %s"
 	sayLeftAlone    = "Left alone, %s"
-	sayOrOtherHarm  = "left alone, %s, or other harm follows"
 	sayHealedLater  = "%s, healed later"
 	sayOnlyPatched  = "Only with the patch: %s"
 	sayNotThisBug   = "Not this bug: %s"

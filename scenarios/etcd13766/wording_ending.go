@@ -118,7 +118,7 @@ func (n narrator) tearCause(at engine.Moment) tearKind {
 		return 0
 	case stateAt(at, step).members[i].isIndexAhead(e):
 		return byEarlyIndex
-	case kit.Happens(at.Trace, step, "defragment") && stateAt(at, step).members[i].memory.consistentIndex > int8(e):
+	case kit.Happens(at.Trace, step, "defragment"):
 		return byDefragmentation
 	}
 	return byLateIndex

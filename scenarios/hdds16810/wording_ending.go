@@ -53,7 +53,7 @@ func stateAt(at engine.Moment, step int) *state { return ownState(at.Trace.Steps
 func (n narrator) withGrainNote(patch func(engine.Moment) string) func(engine.Moment) string {
 	return func(at engine.Moment) string {
 		text := patch(at)
-		return text + kit.Only(text != "" && n.setup.Is("grain", "fine-2"), " With these settings a patched peer answers in two steps, so the same events can make a quite different run.")
+		return text + kit.Only(text != "" && n.setup.Is("grain", "fine-2"), " With these settings a patched peer answers in two steps. So without the patch, the same events can make a quite different run.")
 	}
 }
 
@@ -239,6 +239,8 @@ func (n narrator) stallCause(at engine.Moment) string {
 	later := n.reconcileAll(*s)
 	for _, i := range stuck {
 		switch r, isClean, isPulled := n.lastBlockRound(at, i); {
+		case !n.isStranded(later, i) && n.version(s, i).AdoptsEqual:
+			cause += fmt.Sprintf(" The version of %s also adopts the BCSID of an equal tree, so more reconcile commands would still raise it.", nodeName(i))
 		case !n.isStranded(later, i):
 			cause += fmt.Sprintf(" With more reconcile commands %s would still rise.", nodeName(i))
 		case slices.Max(n.init.nodes[i].replica.Blocks[:]) == n.layout.Last():
@@ -282,7 +284,7 @@ func (n narrator) stallEffect(at engine.Moment) string {
 	case n.strandedReplicas(s) == nil:
 		return ""
 	case hasFull && !n.isSuiteLayout:
-		return "Such a replica rejects reads above its BCSID, and is deleted as stale once the container closes."
+		return "Such a replica rejects reads above its BCSID, and SCM can delete it as stale from a closed container."
 	}
 	return "Such a replica rejects reads above its BCSID."
 }

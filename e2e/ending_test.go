@@ -32,12 +32,14 @@ func TestEndingsAndPlay(t *testing.T) {
 		tb.click("#ending-second")
 		tb.wait("#ending-second[aria-current]")
 		want(t, "the step of "+s.ID+" with the patch", tb.attr("#view", "data-step"), harm)
-		acts := tb.attr("#mark-acts", "data-step")
-		if acts != harm {
+		acts, ending := tb.attr("#mark-acts", "data-step"), tb.attr("#ending-second", "data-outcome")
+		switch {
+		case ending != "well": // "Why?" links only to a cure
+			tb.click("#mark-acts")
+		case acts != harm:
 			tb.click("#see-it-act")
 		}
 		tb.wait("#view[data-step='" + acts + "']")
-		ending := tb.attr("#ending-second", "data-outcome")
 		playTo("#go-forward.nowhere")
 		want(t, "whether the end of "+s.ID+" is green", tb.exists(".verdict.ok"), ending == "well")
 	}

@@ -55,8 +55,8 @@ func TestWhyExplainsTheHarmOfTheBox(t *testing.T) {
 // TestWhyTellsWhatThePatchLeaves has runs that do harm in both versions, but not alike.
 func TestWhyTellsWhatThePatchLeaves(t *testing.T) {
 	for link, hasOtherCause := range map[string]bool{
-		"hdds-16810?v=d1-start.4.d2-start.b1-only&e=st2-1-3.f2-1.rp2-1-0.ra2.st3-2-1.f3-2.rp3-2-1.ra3":   false,
-		"etcd-13766?v=m1.index-last.m2.index-last.defrag.on&e=t1.w1.t1.w1.c1.t2.w2.d2.x2.r2.s2.t2.w2.c2": true,
+		"hdds-16810?v=d1-start.4.d2-start.b1-only&e=st2-1-3.f2-1.rp2-1-0.ra2.st3-2-1.f3-2.rp3-2-1.ra3":         false,
+		"etcd-13766?v=m1.index-last.m2.index-last.defrag.on&e=t2.w2.c2.k2.t2.w2.d2.x2.r2.s2.t2.w2.k2.t2.w2.c2": true,
 	} {
 		a := account(t, link)
 		e, patched := a.Explain(""), a.UnderRole(engine.SetupPatched)
@@ -192,6 +192,14 @@ func TestDecidedFlagNamesItsOwnHarm(t *testing.T) {
 		"&e=st2-1-3.f2-1.rp2-1-0.ra2.st1-3-2.pl4.st4-3-1-2.st3-2-1-4.f1-3.f4-3.sc2.rt2.f3-2.sc1.sc3.rt4.sc1").Forecast
 	if flag := flagOf(f, analysis.FlagDecided); f.RuleAt(f.Marks.Harm) != "bcsid-converges" || !strings.Contains(flag.Note, "stay below") {
 		t.Errorf("the harm breaks %s, but the flag is %+v", f.RuleAt(f.Marks.Harm), flag)
+	}
+}
+
+// TestUndonePauseDecidesNothing has an OM that resumes and pauses again, while the other one is paused.
+func TestUndonePauseDecidesNothing(t *testing.T) {
+	f := account(t, "hdds-17458?v=om1.wait.om2.wait.pause.on.install.on&e=a2.a2.a2.a2.p2.p1.a1.u2.a1.p2.u2.a1.p2.u1").Forecast
+	if flags := f.Flags(); f.Marks.Decided != 5 || slices.ContainsFunc(flags, func(f analysis.Flag) bool { return f.Kind == analysis.FlagDecided }) {
+		t.Errorf("some harm is decided at step %d, and the flags are %+v", f.Marks.Decided, flags)
 	}
 }
 

@@ -20,10 +20,11 @@ type Explanation struct {
 	Lines []Point
 	// Version names the versions of Of, such as "as shipped", if they are not those of the run shown.
 	Version string
-	// Patched is the same run with the patch, or nil unless the patch keeps a rule that breaks as shipped.
+	// Patched is the same run with the patch, or nil if the patch makes no difference to it.
 	Patched *Account
 
 	tellsRemainingHarm bool // the last line says what goes wrong with the patch
+	patchCures         bool // the step at which Patched acts keeps a rule that breaks as shipped
 }
 
 // Topic says what a [Point] is about. It is also its heading.
@@ -85,11 +86,10 @@ func (a *Account) explainRun(rule string, own int) Explanation {
 			text, e.tellsRemainingHarm = strings.TrimSpace(text+" "+left), goesWrong
 		}
 		e.Lines = append(e.Lines, Point{OfPatch, "", -1, text})
-		// The step at which the patch acts is found by comparison with the shipped version, so it says
-		// nothing about a third one.
-		shipped := a.UnderRole(engine.SetupShipped)
-		if p := patched.Forecast; (a == shipped || a == patched) && shipped != nil && p.Marks.Acts >= 0 && shipped.Forecast.breaks(e.Rule) && !p.breaks(e.Rule) && !e.isOfOtherProblem() {
+		if p, shipped := patched.Forecast, a.UnderRole(engine.SetupShipped); p.Marks.Acts >= 0 {
+			// That step is found by comparison with the shipped version, so it says nothing about a third one.
 			e.Patched = patched
+			e.patchCures = (a == shipped || a == patched) && shipped != nil && shipped.Forecast.breaks(e.Rule) && !p.breaks(e.Rule) && !e.isOfOtherProblem()
 		}
 	}
 	return e

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"interleave/engine"
 	"interleave/engine/sentences"
 )
 
@@ -105,8 +106,20 @@ func (f *Forecast) firstHarmDecision() int {
 			alone = later.ruleMoment(done.Rule)
 		}
 	}
-	if alone.Step = alone.Harm; alone.Rule == done.Rule && f.describeViolation(alone) != f.describeViolation(done) {
+	if f.isOtherInstance(alone, done) {
 		return -1
 	}
+	for n := d.step + 1; n <= min(f.Own, f.Marks.Harm-1) && f.roles[f.ruleIndex(done.Rule)] == progress; n++ {
+		if !f.Trace.Event(n).Fair && f.isOtherInstance(f.comingHarmMoment(n), done) { // for a while, another node was doomed
+			return -1
+		}
+	}
 	return d.step
+}
+
+// isOtherInstance reports whether the harm that is coming breaks the same rule as the one that is done,
+// but in another way.
+func (f *Forecast) isOtherInstance(coming, done engine.Moment) bool {
+	coming.Step = coming.Harm
+	return coming.Rule == done.Rule && f.describeViolation(coming) != f.describeViolation(done)
 }

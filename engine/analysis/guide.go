@@ -151,7 +151,8 @@ func (g *Guide) endingBesideOther(a *Account) Ending {
 
 // Explain is like [Account.Explain], and agrees with the boxes. Unless the step shown does the report's
 // harm, it explains the harm that the box of the run's own versions names, or else that of the other box.
-// It offers no cure without the harm that the box of the patch announces.
+// It offers no cure without the harm that the box of the patch announces, and sets Patched only if the
+// patch prevents the harm explained.
 func (g *Guide) Explain(rule string) Explanation {
 	a := g.of
 	e, ok := Explanation{}, false
@@ -162,6 +163,9 @@ func (g *Guide) Explain(rule string) Explanation {
 	}
 	if !ok {
 		e = a.Explain(rule)
+	}
+	if !e.patchCures {
+		e.Patched = nil
 	}
 	if last := len(e.Lines) - 1; len(g.Boxes) == 2 && !e.tellsRemainingHarm && last >= 0 && e.Lines[last].Topic == OfPatch {
 		e.Lines[last].Text = strings.TrimSpace(e.Lines[last].Text + " " + g.Boxes[1].describeRiskBeside(e))
@@ -210,8 +214,9 @@ func (g *Guide) explainBoxes() (Explanation, bool) {
 			if e = way.explainRun("", b.Of.shownStep()); way != g.Way {
 				e.Patched = nil // its step would not be one of the timeline
 			}
-			if f := b.Of.Forecast; f.End == Open && e.HarmStep >= 0 && !isPrefix(way.At.Schedule, f.Schedule) {
-				e.Lines[1].Text += " " + sayAloneToo // or else the way would seem to be the only danger
+			if f := b.Of.Forecast; f.End == Open && e.HarmStep >= 0 && !isPrefix(way.At.Schedule, f.Schedule) && f.endingStep() >= 0 {
+				alone := f.describeViolation(f.momentAt(f.endingStep(), f.endingStep()))
+				e.Lines[1].Text += " " + fmt.Sprintf(sayAloneToo, alone) // or else the way would seem to be the only danger
 			}
 		}
 		if b.Of != g.of {

@@ -60,7 +60,7 @@ func TestCauseFollowsThePath(t *testing.T) {
 		{"hdds-16832?p=limit-waiting", "one-failure-tolerated", "next notification", "not the cause"},
 		{"etcd-13766?v=m1.index-last.defrag.on&e=t1.w1.c1", "atomic", "after the unlock", "under the backend lock"},
 		{"etcd-13766?v=m1.index-last.defrag.on&e=t1.w1.k1.d1", "atomic", "defragmentation", "3.5.6"},
-		{"etcd-13766?v=m1.index-last.defrag.on&e=t1.w1.d1", "atomic", "defragmentation", "3.5.6"},
+		{"etcd-13766?v=m1.index-last.defrag.on&e=t1.w1.d1", "atomic", "after the unlock", "3.5.6"},
 		{"kafka-kip-101?p=report", "durable", "one response late", "keeps its log"},
 		{"kafka-kip-101?p=diverge", "agreement", "taken its offset", "keeps its log"},
 		{"kafka-kip-101?p=limit", "agreement", "has not seen", "KIP-279"},

@@ -107,6 +107,7 @@ const (
 	byEarlyIndex tearKind = iota + 1
 	byLateIndex
 	byDefragmentation
+	byBoth // a defragmentation before a late index has risen
 )
 
 // tearCause returns what has made the disk of the culprit wrong, or 0.
@@ -118,10 +119,12 @@ func (n narrator) tearCause(at engine.Moment) tearKind {
 		return 0
 	case stateAt(at, step).members[i].isIndexAhead(e):
 		return byEarlyIndex
-	case kit.Happens(at.Trace, step, "defragment"):
+	case !kit.Happens(at.Trace, step, "defragment"):
+		return byLateIndex
+	case stateAt(at, step).members[i].memory.consistentIndex > int8(e):
 		return byDefragmentation
 	}
-	return byLateIndex
+	return byBoth
 }
 
 func (n narrator) causeText(at engine.Moment) string {
@@ -129,6 +132,7 @@ func (n narrator) causeText(at engine.Moment) string {
 	return map[tearKind]string{
 		byEarlyIndex:      "A member raises its consistent index before it takes the backend lock. A commit in between stores the index without the write, and a restart trusts it.",
 		byLateIndex:       members[i].Name + " runs a version that raises the consistent index after the unlock. A commit in between stores the write without the index.",
+		byBoth:            members[i].Name + " raises the consistent index after the unlock. Any commit in between, here a defragmentation, stores the write without the index.",
 		byDefragmentation: "A defragmentation commits the open batch without the consistent index, and a restart trusts the old one.",
 	}[n.tearCause(at)]
 }
@@ -136,6 +140,7 @@ func (n narrator) causeText(at engine.Moment) string {
 func (n narrator) patchText(at engine.Moment) string {
 	return map[tearKind]string{
 		byEarlyIndex: underOneLock, byLateIndex: underOneLock,
+		byBoth:            underOneLock + " That is not enough for a defragmentation, which stores the index only from 3.5.6 on.",
 		byDefragmentation: "The patch, which is 3.5.3, does not cover that. Only from 3.5.6 on does a defragmentation store the index.",
 	}[n.tearCause(at)]
 }

@@ -147,12 +147,13 @@ func (n narrator) lossHeadline(at engine.Moment) string {
 	return fmt.Sprintf("c%d is requested twice, and never reconciled", e.container)
 }
 
-// lossThreat names the command only if SCM has sent it already. Otherwise it may be another one.
+// lossThreat names the command only if SCM has sent it already, and no other is lost. Otherwise which
+// one is lost may depend on the order.
 func (n narrator) lossThreat(at engine.Moment) string {
 	switch e := lostRequest(at); {
 	case e == nil:
 		return ""
-	case stateAt(at, at.Step).requests.find(e.node, e.container, e.work, e.term) != nil:
+	case len(lostRequests(at)) == 1 && stateAt(at, at.Step).requests.find(e.node, e.container, e.work, e.term) != nil:
 		return fmt.Sprintf("d%d will lose the command for c%d", e.node, e.container)
 	}
 	return "a command will be lost"

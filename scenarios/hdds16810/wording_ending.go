@@ -53,7 +53,7 @@ func stateAt(at engine.Moment, step int) *state { return ownState(at.Trace.Steps
 func (n narrator) withGrainNote(patch func(engine.Moment) string) func(engine.Moment) string {
 	return func(at engine.Moment) string {
 		text := patch(at)
-		return text + kit.Only(text != "" && n.setup.Is("grain", "fine-2"), " With these settings a patched peer answers in two steps. So without the patch, the same events can make a quite different run.")
+		return text + kit.Only(text != "" && n.setup.Is("grain", "fine-2"), " With these settings the patch takes an extra step to answer a peer, so the same events can make quite different runs with and without it.")
 	}
 }
 

@@ -59,7 +59,7 @@ func (m *model) whyHalted(at engine.State) string {
 	case !s.ring[l].Quorum(s.reachableFrom(l)):
 		return "the leader " + omTitles[l] + " has no majority for a new entry"
 	case !s.ring[l].Quorum(m.takersOfEntries(&s, l)):
-		return "the leader " + omTitles[l] + " needs an OM that rejects entries during its install"
+		return "the leader " + omTitles[l] + " has no majority while an OM rejects entries during its install"
 	}
 	return ""
 }

@@ -14,7 +14,7 @@ type narrator struct{ *model }
 
 const (
 	readyTooEarly = "A new leader reports ready when Ratis reaches its startup entry. Writes of earlier terms may then still wait in its apply queue."
-	waitsForFlush = "A leader is ready only when it has applied and flushed all writes of earlier terms. Until then clients retry."
+	waitsForFlush = "A leader is ready only when it has applied and flushed all writes of earlier terms. Until then, requests that need a ready leader are retried."
 )
 
 func ending(u engine.Setup) engine.Ending {

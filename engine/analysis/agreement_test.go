@@ -195,6 +195,16 @@ func TestDecidedFlagNamesItsOwnHarm(t *testing.T) {
 	}
 }
 
+// TestThreatNamesNoCommandAmongSeveral has a way on which other commands are lost than if it is left alone.
+func TestThreatNamesNoCommandAmongSeveral(t *testing.T) {
+	g := account(t, "hdds-16804?v=d1.peers-in-key.containers.11.threads.4.sends.22.kinds.replication&e=s1-1-p2.s1-2-p2.s1-3-p2.s1-4-p2.s1-5-p2"+
+		".s1-6-p2.s1-7-p2.s1-8-p2.s1-9-p2.s1-10-p2.s1-11-p2"+strings.Repeat(".dp1", 11)+".p1.p1.s1-11-p2.f1-1-p2-1.fo2.s1-2-p2.s1-8-p2.dp1"+
+		".s1-3-p2.s1-11-p2.s1-4-p2.s1-9-p2.s1-6-p2.dp1.s1-8-p2.s1-11-p2.s1-3-p2").Guide()
+	if flag := flagOf(g.Way.Forecast, analysis.FlagDecided); !strings.Contains(flag.Note, "a command will be lost") {
+		t.Errorf("the flag is %+v", flag)
+	}
+}
+
 // TestUndonePauseDecidesNothing has an OM that resumes and pauses again, while the other one is paused.
 func TestUndonePauseDecidesNothing(t *testing.T) {
 	f := account(t, "hdds-17458?v=om1.wait.om2.wait.pause.on.install.on&e=a2.a2.a2.a2.p2.p1.a1.u2.a1.p2.u2.a1.p2.u1").Forecast

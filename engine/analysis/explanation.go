@@ -221,7 +221,11 @@ func (f *Forecast) describeWhatPatchLeaves(e Explanation) (text string, goesWron
 		at.Trace = explained.Trace
 		isSame = isSame || clause == explained.describeViolation(at)
 	}
-	return e.describeHarmWithPatch(clause, why, isSame), true
+	text = e.describeHarmWithPatch(clause, why, isSame)
+	if f.Marks.Harm < 0 && !f.isBroken(f.Trace.Len(), f.ruleIndex(at.Rule)) {
+		text += " " + sayPasses
+	}
+	return text, true
 }
 
 // describeHarmWithPatch returns a clause on what goes wrong with the patch as a sentence, followed by
@@ -234,12 +238,19 @@ func (e Explanation) describeHarmWithPatch(clause string, why Why, isSame bool) 
 	return fmt.Sprintf(format, clause) + cmp.Or(newSentences(why.Cause, e.Cause), newSentences(why.Patch, e.Patch))
 }
 
-// newSentences returns the sentences of text that said does not have, each after a space.
+// newSentences returns the sentences of text that said does not have, each after a space. A
+// conclusion keeps the sentence from which it follows.
 func newSentences(text, said string) (added string) {
+	premise := ""
 	for sentence := range strings.SplitAfterSeq(text, ". ") {
-		if sentence = strings.TrimSpace(sentence); !strings.Contains(said, sentence) {
-			added += " " + sentence
+		switch sentence = strings.TrimSpace(sentence); {
+		case strings.Contains(said, sentence):
+			premise = " " + sentence
+			continue
+		case strings.HasPrefix(sentence, "So "):
+			added += premise
 		}
+		added, premise = added+" "+sentence, ""
 	}
 	return added
 }

@@ -53,7 +53,7 @@ const (
 	sayInOneOrderAt  = "In one order, %s "
 	sayNoneButAt     = "None in this run. At "
 	sayPasses        = "In this run the defect goes away."
-	sayAloneToo      = "Left alone instead, %s."
+	sayAloneToo      = "Left alone, this run does harm too: %s."
 	sayWouldHelp     = "An event from outside would help: %s."
 	sayPatchedHarm   = "What can go wrong with the patch: %s."
 	sayPatchedAlike  = "With the patch too, %s."

@@ -49,7 +49,7 @@ func TestCauseFollowsThePath(t *testing.T) {
 		{"hdds-16810?p=limit-order", "bcsid-converges", "d2 has the highest block from the start, so it never pulls that block. d3 gets the highest block from d2", "holds d3 back"},
 		{"hdds-16810?v=d1.adopt-healthy.d3.adopt-any.damage.on.scanner.on&e=st3-1-2.dm1-0-d.dm1-1-d.sc1.f3-1.ra3", "bcsid-held", "trees are equal", "HDDS-16011"},
 		{patched16810 + ".d1-start.4.d2-start.b1-only&e=st2-1-3.f2-1.rp2-1-0.ra2.st3-2-1.f3-2.rp3-2-1.ra3", "bcsid-held", "old Merkle tree", "covers the chunk too"},
-		{"hdds-16810?v=d1.adopt-any.d2.adopt-any.d3.adopt-any.d1-start.4&e=st3-1-2.f3-1.rp3-1-0.rp3-1-1.ra3.st2-3-1.f2-3.ra2", "bcsid-held", "d3 has chunk 1, but has not written", "HDDS-16011"},
+		{"hdds-16810?v=d1.adopt-any.d2.adopt-any.d3.adopt-any.d1-start.4&e=st3-1-2.f3-1.rp3-1-0.rp3-1-1.ra3.st2-3-1.f2-3.ra2", "bcsid-held", "d3 had chunk 1, but had not written", "HDDS-16011"},
 		{"hdds-16810?v=d2.release.d1-start.4.failures.1.grain.round&e=fr2-1-0", "bcsid-held", "each block", "clean round"},
 		{"hdds-16810?p=never", "bcsid-converges", "sends no BCSID", "does not cap"},
 		{"hdds-16810?v=d2.cap.d3.cap.d3-start.2&e=st1-2-3.st2-1-3.f2-1", "bcsid-converges", "d2 gets the highest block in a round that is not clean", "limits a raise"},

@@ -211,6 +211,8 @@ func (m *model) outlookSentence(s *state) string {
 		text := "Only the task of term {2} is left for c{1}, and d{0} will not run it."
 		if version.KeepsEqual {
 			text = "d{0} keeps the command of term {3} for c{1} until the old task is gone."
+		} else if s.nodes[node].Ahead(e.container, e.work, f.term) > 0 { // another command may still be queued in time
+			continue
 		}
 		return engine.Because(text, node+1, int(e.container), int(f.task.Term), int(f.term)).Say(nil)
 	}

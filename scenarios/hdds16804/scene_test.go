@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/enginetest"
 	"interleave/engine/scene"
 	"interleave/scenarios/hdds16804"
@@ -183,6 +184,19 @@ func TestSceneOutlook(t *testing.T) {
 		if got := sceneAt(t, c.preset, c.step).Outlook; got != c.want {
 			t.Errorf("%s at %d: the outlook is %q, want %q", c.preset, c.step, got, c.want)
 		}
+	}
+}
+
+// TestWaitingCommandIsNotGivenUp has an old task with a dropped duplicate, and a new command behind them.
+func TestWaitingCommandIsNotGivenUp(t *testing.T) {
+	a, err := address.Parse([]*engine.Scenario{hdds16804.Scenario()}, "/s/hdds-16804",
+		"v=kinds.replication.pools.per-volume.time.on&e=s1-1-p2.dp1.tk0.tk0.tk0.s1-1-p2.dp1.p1.fo2.hb1.tk0.s1-1-p2.tk0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	run := engine.Replay(a.Setup.Machine(), a.Schedule)
+	if drawing, _ := run.Scene(run.Len()); drawing.Outlook != "" {
+		t.Errorf("the outlook is %q", drawing.Outlook)
 	}
 }
 

@@ -239,7 +239,7 @@ func (m *model) patchOnlyLowers(p *statePair) engine.Reason {
 		if here.BCSID > shipped.BCSID {
 			format := "d{0} has container BCSID {1} here, and {2} in the unpatched run alongside"
 			if m.firstClaimedChunkNotHeld(&here) == noChunk {
-				format = "d{0} has container BCSID {1} here, and {2} in the run alongside. Only this comparison fails: d{0} has the data"
+				format = "d{0} has container BCSID {1} here, and {2} with the newest unpatched code. Only this comparison fails: d{0} has the data"
 			}
 			return engine.Because(format, i+1, int(here.BCSID), int(shipped.BCSID))
 		}

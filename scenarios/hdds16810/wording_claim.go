@@ -187,7 +187,7 @@ func (n narrator) claimThreat(at engine.Moment) string {
 func (n narrator) claimCause(at engine.Moment) string {
 	c, oldTree := n.claimOf(at), ""
 	if c.hasOldTree {
-		oldTree = fmt.Sprintf(" %s has chunk %d, but has not written that into its Merkle tree yet.", nodeName(c.peer), datanode.ChunkNumber(c.chunk))
+		oldTree = fmt.Sprintf(" At that time %s had chunk %d, but had not written that into its Merkle tree yet.", nodeName(c.peer), datanode.ChunkNumber(c.chunk))
 	}
 	if c.isAdopted {
 		return kit.Only(n.isAdoptedAfterUpgrade(c), nodeName(c.node)+" was upgraded to a version that goes beyond the patch. ") +
@@ -261,5 +261,5 @@ func (n narrator) healedSentence(at engine.Moment) string {
 	if i < 0 || c >= stateAt(at, at.Harm).nodes[i].replica.Claimed(n.layout) {
 		return ""
 	}
-	return fmt.Sprintf("%s claimed chunk %d without having it intact. No healthy replica claims too much any more.", nodeName(i), datanode.ChunkNumber(c))
+	return "No healthy replica claims too much any more."
 }

@@ -240,7 +240,7 @@ func (n narrator) stallCause(at engine.Moment) string {
 	for _, i := range stuck {
 		switch r, isClean, isPulled := n.lastBlockRound(at, i); {
 		case !n.isStranded(later, i) && n.version(s, i).AdoptsEqual:
-			cause += fmt.Sprintf(" The version of %s also adopts the BCSID of an equal tree, so more reconcile commands would still raise it.", nodeName(i))
+			cause += fmt.Sprintf(" The version of %s also adopts the BCSID of an equal tree, so more reconcile commands would still raise %[1]s.", nodeName(i))
 		case !n.isStranded(later, i):
 			cause += fmt.Sprintf(" With more reconcile commands %s would still rise.", nodeName(i))
 		case slices.Max(n.init.nodes[i].replica.Blocks[:]) == n.layout.Last():

@@ -78,7 +78,7 @@ func missingPeerEffect(at engine.Moment) string {
 	needs := func(s *state) bool { return s.leader() >= 0 && lacksLeader(s, om1) }
 	if first := kit.FirstStep(at.Trace, needs); first >= 0 {
 		return fmt.Sprintf("At step %d om1 needs that peer's checkpoint, and cannot download it.", first) +
-			kit.Only(!needs(stateAt(at, at.Trace.Len())), " Later events end that need, so it does not count as harm.")
+			kit.Only(!needs(stateAt(at, at.Trace.Len())), " A later event ends that need or puts the download off, so it does not count as harm.")
 	}
 	return kit.Only(isFirstPeerLeftOut(at), "That can do harm if the missing peer leads, and om1 needs its checkpoint.")
 }

@@ -135,14 +135,13 @@ func (m *model) agreementCaption(s *state) string {
 
 // sceneCaption says what a leader that is not ready waits for, and whether the last read was fresh.
 func (m *model) sceneCaption(s *state) string {
-	l := s.leader()
-	if l < 0 {
-		return ""
-	}
-	r := &s.client.read
+	l, r := s.leader(), &s.client.read
 	found, missed, locked := m.lookupKeys(s, r)
 	if r.phase == answered && missed != nil && r.om != l && !r.isStale() && m.mayLag(r) {
 		return fmt.Sprintf("The read on %s has missed a write. Such a read may lag, except on the current leader.", omNames[r.om])
+	}
+	if l < 0 {
+		return ""
 	}
 	o, n := s.omAndLog(l)
 	if m.leaderStatus(s, l) == om.LeaderNotReady {

@@ -94,7 +94,7 @@ func (f *Forecast) describeHarmfulEnd(e *Ending, shipped *Forecast) {
 		text = fmt.Sprintf(sayHealedLater, text)
 	}
 	if f.steps[f.Own].harm < 0 && !f.isRuleDecided(at.Rule) { // some harm is decided, but not this one
-		text = sentences.Uncapitalize(fmt.Sprintf(sayLeftAlone, text))
+		text = fmt.Sprintf(sayAlwaysAlone, text)
 	}
 	switch {
 	case f.isOtherProblem(step):

@@ -33,6 +33,7 @@ const (
 	sayInBoth       = "%s, in both versions"
 	sayRejected     = "the report rejects %s"
 	sayLeftAlone    = "Left alone, %s"
+	sayAlwaysAlone  = "left alone, every order does harm; in one, %s"
 	sayHealedLater  = "%s, healed later"
 	sayOnlyPatched  = "Only with the patch: %s"
 	sayNotThisBug   = "Not this bug: %s"

@@ -203,7 +203,7 @@ func (n narrator) claimCause(at engine.Moment) string {
 		return "In the layout of Ozone's tests block 0 is committed at BCSID 0. A part of that block has BCSID 0 too, so no check can reject the read."
 	}
 	return fmt.Sprintf(map[claimKind]string{
-		byEachBlock: "%s can raise its container BCSID with each block that it pulls from %s, even if it still lacks an earlier chunk.",
+		byEachBlock: "%s can raise its container BCSID with each block that it pulls from %s, even if it still lacks a chunk that this BCSID covers.",
 		byPeerBlock: "After a clean round %s raises its container BCSID to the highest block BCSID that it has pulled. But %s, itself partly repaired, serves blocks above its own container BCSID.",
 		byPeerClaim: "%s lacks a chunk that %s lacks too, so it never learns of it. The container BCSID of that peer was too high already.",
 		byOmission:  "A Merkle tree omits the chunks that its replica has lost. So %s never learns of such a chunk from %s, and counts the round as clean.",

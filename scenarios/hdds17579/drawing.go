@@ -137,7 +137,7 @@ func (m *model) agreementCaption(s *state) string {
 func (m *model) sceneCaption(s *state) string {
 	l, r := s.leader(), &s.client.read
 	found, missed, locked := m.lookupKeys(s, r)
-	if r.phase == answered && missed != nil && r.om != l && !r.isStale() && m.mayLag(r) {
+	if r.phase == answered && missed != nil && r.om != l && !r.isStale() && m.mayLag(s, r) {
 		return fmt.Sprintf("The read on %s has missed a write. Such a read may lag, except on the current leader.", omNames[r.om])
 	}
 	if l < 0 {
@@ -163,9 +163,9 @@ func (m *model) sceneCaption(s *state) string {
 	return ""
 }
 
-// mayLag reports whether a read need not be linearizable, or a follower answers it from its own state.
-func (m *model) mayLag(r *read) bool {
-	return !m.readOptions.Linearizable || m.readOptions.Route(&m.versions[r.om], r.mode, om.NotLeader) == om.Local
+// mayLag reports whether a read need not be linearizable, or its OM answers it from its own state.
+func (m *model) mayLag(s *state, r *read) bool {
+	return !m.readOptions.Linearizable || m.readOptions.Route(&m.versions[r.om], r.mode, m.leaderStatus(s, r.om)) == om.Local
 }
 
 // compareApplied compares the writes that the OMs have applied. An OM that only votes applies none, and

@@ -164,15 +164,19 @@ func TestRefusalStandsOut(t *testing.T) {
 	}
 }
 
-// TestExemptReadIsExplained has a follower that misses a write under its local lease, which breaks no rule.
+// TestExemptReadIsExplained has a follower and a deposed leader that miss a write, which breaks no rule.
 func TestExemptReadIsExplained(t *testing.T) {
-	a, err := address.Parse([]*engine.Scenario{hdds17579.Scenario()}, "/s/hdds-17579",
-		"v=third.full.option.linearizable.lease.on.reads.any&e=w1.r1-2.c1.h1.a1.rd3-n")
-	if err != nil {
-		t.Fatal(err)
-	}
-	run := engine.Replay(a.Setup.Machine(), a.Schedule)
-	if drawing, _ := run.Scene(run.Len()); !strings.Contains(drawing.Outlook, "may lag") {
-		t.Errorf("after %q the caption is %q", run.Words(run.Len()).Sentence, drawing.Outlook)
+	for _, query := range []string{
+		"v=third.full.option.linearizable.lease.on.reads.any&e=w1.r1-2.c1.h1.a1.rd3-n",
+		"v=option.linearizable.skip.on.lease.on&e=el2-3.r2-3.w1.c2.cf2.w2.r2-3.c2.h2.a2.rd1-d",
+	} {
+		a, err := address.Parse([]*engine.Scenario{hdds17579.Scenario()}, "/s/hdds-17579", query)
+		if err != nil {
+			t.Fatal(err)
+		}
+		run := engine.Replay(a.Setup.Machine(), a.Schedule)
+		if drawing, _ := run.Scene(run.Len()); !strings.Contains(drawing.Outlook, "may lag") {
+			t.Errorf("after %q the caption is %q", run.Words(run.Len()).Sentence, drawing.Outlook)
+		}
 	}
 }

@@ -44,6 +44,16 @@ func Because(text string, n ...int) Reason {
 // Well reports whether r is the zero Reason: the event can happen, or the property holds.
 func (r Reason) Well() bool { return r.Text == "" }
 
+// MapNumber returns r with its number i replaced by what f makes of it. r must have that number.
+func (r Reason) MapNumber(i int, f func(int) int) Reason {
+	word, at := &r.first, 16*uint(i%4)
+	if i >= 4 {
+		word = &r.more
+	}
+	*word = *word&^(0xffff<<at) | uint64(uint16(f(r.numberAt(uint(i))))^numberPresentBit)<<at
+	return r
+}
+
 func (r Reason) numberAt(i uint) int {
 	bits := uint16(r.first >> (16 * i))
 	if i >= 4 {

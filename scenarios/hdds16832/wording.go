@@ -50,7 +50,7 @@ func (m *model) withWording(actions []action) []action {
 		a, w := &actions[i], wording[actions[i].Name]
 		a.Label, a.Brief, a.Says = w.Label, w.Brief, w.Says
 		if m.indexesPerWrite > 1 {
-			a.Unless = withoutEntryNumbers(a.Unless)
+			a.Unless = m.withLogIndexes(a.Name, a.Unless)
 		}
 	}
 	return actions

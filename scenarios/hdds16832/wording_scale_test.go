@@ -1,31 +1,38 @@
 package hdds16832
 
 import (
-	"math/rand/v2"
 	"regexp"
+	"slices"
+	"strconv"
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/enginetest"
 )
 
-// TestReportScaleHasOneNumbering wants no reason that numbers an entry, since guards do not count log indexes.
+// TestReportScaleHasOneNumbering wants each entry that a reason names to begin a range of log indexes.
 func TestReportScaleHasOneNumbering(t *testing.T) {
-	numbered := regexp.MustCompile(`entr(y|ies) \d|full: \d`)
-	s, random := Scenario(), rand.New(rand.NewPCG(1, 2))
-	for runs := 0; runs < 40; {
-		run := enginetest.RandomRun(s, random)
-		if !run.Setup.Is("scale", "report") {
-			continue
-		}
-		runs++
-		m := run.Setup.Machine()
-		for _, step := range engine.Replay(m, run.Schedule).Steps {
-			for e := range m.Events() {
-				if _, _, reason := m.Step(step.State, e); numbered.MatchString(reason) {
-					t.Fatalf("%s, in %s: %s", run.Setup.Words(), s.Codes(run.Schedule), reason)
+	setup, schedule, err := Scenario().Preset("report-scale")
+	if err != nil {
+		t.Fatal(err)
+	}
+	machine, m, numbered := setup.Machine(), newModel(setup), regexp.MustCompile(`entry (\d+)`)
+	run := engine.Replay(machine, schedule)
+	var starts []string
+	for log, i := &engine.StateAt[state](run, run.Len()).ring[om2], int8(0); i <= log.Last; i++ {
+		starts = append(starts, strconv.Itoa(m.logIndex(log, i)+1))
+	}
+	count := 0
+	for n, step := range run.Steps {
+		for e := range machine.Events() {
+			_, _, reason := machine.Step(step.State, e)
+			if entry := numbered.FindStringSubmatch(reason); entry != nil {
+				if count++; !slices.Contains(starts, entry[1]) {
+					t.Fatalf("step %d: %q, but the entries begin at %v", n, reason, starts)
 				}
 			}
 		}
+	}
+	if count == 0 {
+		t.Error("no reason names an entry")
 	}
 }

@@ -107,19 +107,7 @@ func (m *model) localAnswerWords(s *state, x int8) string {
 	if locked != nil {
 		parts = append(parts, writeList(locked)+" blocked")
 	}
-	if parts == nil && s.client.acked.last() <= 0 && m.hasAppliedWrite(s) {
-		return "no acknowledged write to find"
-	}
 	return cmp.Or(strings.Join(parts, ", "), "nothing to find yet")
-}
-
-func (m *model) hasAppliedWrite(s *state) bool {
-	for x := range int8(oms) {
-		if m.applying.Has(x) && s.ring[x].Between(0, s.oms[x].Executed) > 0 {
-			return true
-		}
-	}
-	return false
 }
 
 // wayWords has the words for what an OM does with a read.

@@ -109,10 +109,11 @@ func TestHarmOfTheEndingHasAFlag(t *testing.T) {
 	}
 }
 
-func TestEventsAreLabelledOnlyForAHarmThatThePageNames(t *testing.T) {
+func TestEventsAreLabelledOnlyForANamedOrImmediateHarm(t *testing.T) {
 	for link, hasLabels := range map[string]bool{
 		"hdds-13086?e=rq1.dp1":                true,
-		"hdds-13086?e=rq1.dp1.mv4.rq1.dp1.p1": false, // the box names a missed peer, the outlook two tasks at once
+		"hdds-13086?e=rq1.dp1.mv4.rq1.dp1.p1": true,  // the run ends well, but one event does the harm
+		"hdds-13086?e=rq1.dp1.mv4.rq1.dp1":    false, // the run ends well, and no event does harm at once
 		"hdds-16832?p=limit-waiting":          false, // the ring is stuck, whatever comes last
 	} {
 		a, labelled := account(t, link), 0

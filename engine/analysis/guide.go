@@ -241,14 +241,18 @@ func (b Box) harmRule() string {
 }
 
 // Label returns what an event decides after the step shown. The labels speak of the harm of the
-// outlook, so there are none unless the box of the run's own versions names that harm.
+// outlook, so the box of the run's own versions must name that harm. If it names none, only [DoesHarm] is given.
 func (g *Guide) Label(e engine.Event) Label {
 	f, box := g.of.Forecast, g.ownBox()
 	o := cmp.Or(box.Outlook, g.of.Outlook())
 	if o == nil || o.IsStuck && f.At(g.of.shownStep()) == Decided { // it is stuck whichever event comes last
 		return 0
 	}
-	if rule := box.harmRule(); rule == "" || f.describeRisk(rule) != f.describeRisk(o.Rule) {
+	rule := box.harmRule()
+	if rule == "" && o.Labels[e] == DoesHarm && !f.isOtherProblemAfter(g.of.shownStep(), e) {
+		return DoesHarm // the run ends well, but only because it takes another event
+	}
+	if rule == "" || f.describeRisk(rule) != f.describeRisk(o.Rule) {
 		return 0
 	}
 	if box.Outlook == nil && o.isOtherProblem && !f.isOtherProblem(f.endingStep()) {

@@ -1,0 +1,191 @@
+package hdds16810
+
+import (
+	"fmt"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/ozone/datanode"
+	"interleave/scenarios/kit"
+)
+
+// This file words the runs in which a replica stays below the full BCSID.
+
+// strandedReplicas returns the replicas that have every chunk, but not the full BCSID.
+func (n narrator) strandedReplicas(s *state) (all []int8) {
+	for i := range int8(n.nodeCount) {
+		if n.isStranded(s, i) {
+			all = append(all, i)
+		}
+	}
+	return all
+}
+
+// reconcileAll returns the state after each datanode has reconciled with each other one, again and again.
+func (n narrator) reconcileAll(s state) *state {
+	for range n.nodeCount {
+		for i := range int8(n.nodeCount) {
+			for peer := range int8(n.nodeCount) {
+				if at := (engine.At{i, peer}); i != peer && n.blocksRound(&s, at).Well() {
+					n.round(&s, at, nil)
+				}
+			}
+		}
+	}
+	return &s
+}
+
+// missingCommands blames the number of commands if more of them would help, and no complete replica
+// is stuck.
+func (n narrator) missingCommands(at engine.State) string {
+	s := ownState(at)
+	if n.grain == grainRound {
+		return ""
+	}
+	later := n.reconcileAll(*s)
+	if slices.ContainsFunc(n.strandedReplicas(s), func(i int8) bool { return slices.Contains(n.strandedReplicas(later), i) }) {
+		return ""
+	}
+	var helped []string
+	for i := range int8(n.nodeCount) {
+		if now, then := &s.nodes[i].replica, &later.nodes[i].replica; now.Chunks != then.Chunks || now.BCSID != then.BCSID {
+			helped = append(helped, nodeName(i))
+		}
+	}
+	if helped == nil {
+		return ""
+	}
+	return "more reconcile commands would still change " + joinAnd(helped)
+}
+
+// isOnHold reports whether SCM keeps the container open although no chunk is missing.
+func (n narrator) isOnHold(s *state) bool {
+	return n.dataConverges(s).Well() && !n.containerCanClose(s).Well()
+}
+
+// stallHeadline names the replicas that stay behind.
+func (n narrator) stallHeadline(at engine.Moment) string {
+	s := stateAt(at, at.Step)
+	switch stuck := n.strandedReplicas(s); {
+	case n.isOnHold(s):
+		return "BCSIDs stay too low, and SCM never closes the container"
+	case slices.ContainsFunc(stuck, func(i int8) bool { return !n.isIntact(&s.nodes[i].replica) }):
+		return fmt.Sprintf("%s can pull nothing more, and will not reach BCSID %d", joinAnd(nodeNames(stuck)), n.layout.Last())
+	case len(stuck) == 1:
+		return fmt.Sprintf("%s has every chunk, but stays at BCSID %d", nodeName(stuck[0]), s.nodes[stuck[0]].replica.BCSID)
+	case len(stuck) > 1:
+		return fmt.Sprintf("%s have every chunk, but stay below BCSID %d", joinAnd(nodeNames(stuck)), n.layout.Last())
+	}
+	return ""
+}
+
+func nodeNames(nodes []int8) (names []string) {
+	for _, i := range nodes {
+		names = append(names, nodeName(i))
+	}
+	return names
+}
+
+// stallThreat announces that a replica will stay behind.
+func (n narrator) stallThreat(at engine.Moment) string {
+	return kit.Only(n.strandedReplicas(stateAt(at, at.Harm)) != nil, fmt.Sprintf("a complete replica will stay below BCSID %d", n.layout.Last()))
+}
+
+// lastBlockRound returns the round in which a replica has pulled the last block. isClean is true if
+// the unpatched code would have raised the container BCSID in it.
+func (n narrator) lastBlockRound(at engine.Moment, node int8) (r peerRound, isClean, ok bool) {
+	pull := kit.Onset(at.Harm, func(step int) bool {
+		return slices.Max(stateAt(at, step).nodes[node].replica.Blocks[:]) == n.layout.Last()
+	})
+	if r, ok = n.roundAt(at, pull, node); !ok || n.grain == grainRound {
+		return r, ok, ok
+	}
+	for step := pull; step <= at.Harm; step++ {
+		d := &stateAt(at, step).nodes[node]
+		if d.task.Phase < datanode.ReconcileRepairs {
+			break
+		}
+		uncapped := d.task
+		uncapped.PeerKnown = false
+		_, why := uncapped.Raises(&datanode.ReconcileVersion{}, &d.replica)
+		if isClean = why.Well() && !uncapped.Pending(); isClean {
+			break
+		}
+	}
+	return r, isClean, true
+}
+
+// isCapped reports whether a replica has got the last block in a clean round, from a peer that sent a
+// lower BCSID.
+func (n narrator) isCapped(at engine.Moment, node int8) bool {
+	r, isClean, _ := n.lastBlockRound(at, node)
+	return isClean && r.isSent && r.bcsid < n.layout.Last()
+}
+
+// neverRaises reports whether a replica has got the last block in a clean round, from a peer that sent
+// no BCSID, while its own version needs one.
+func (n narrator) neverRaises(at engine.Moment, node int8) bool {
+	r, isClean, _ := n.lastBlockRound(at, node)
+	return isClean && !r.isSent && r.version.NeedsBCSID
+}
+
+// stallCause explains why each stranded replica has not reached the full BCSID.
+func (n narrator) stallCause(at engine.Moment) string {
+	s := stateAt(at, at.Harm)
+	stuck := n.strandedReplicas(s)
+	if stuck == nil {
+		return ""
+	}
+	cause := "A round raises the container BCSID for the blocks that it pulls. Once a replica has every chunk, later rounds pull nothing."
+	later := n.reconcileAll(*s)
+	for _, i := range stuck {
+		switch r, isClean, isPulled := n.lastBlockRound(at, i); {
+		case !n.isStranded(later, i) && n.version(s, i).AdoptsEqual:
+			cause += fmt.Sprintf(" The version of %s also adopts the BCSID of an equal tree, so more reconcile commands would still raise %[1]s.", nodeName(i))
+		case !n.isStranded(later, i):
+			cause += fmt.Sprintf(" With more reconcile commands %s would still rise.", nodeName(i))
+		case slices.Max(n.init.nodes[i].replica.Blocks[:]) == n.layout.Last():
+			cause += fmt.Sprintf(" %s has the highest block from the start, so it never pulls that block.", nodeName(i))
+		case n.isCapped(at, i):
+			cause += fmt.Sprintf(" %s gets the highest block from %s, and is capped at that peer's lower BCSID.", nodeName(i), nodeName(r.peer))
+		case isPulled && !r.isSent && r.version.NeedsBCSID:
+			cause += fmt.Sprintf(" A peer sends no BCSID to %s, whose version then raises nothing.", nodeName(i))
+		case isPulled && !isClean && !r.version.RaisesPerBlock:
+			cause += fmt.Sprintf(" %s gets the highest block in a round that is not clean, and so raises nothing.", nodeName(i))
+		}
+	}
+	if adopters := slices.DeleteFunc(stuck, func(i int8) bool { return !n.version(s, i).AdoptsEqual || !n.isStranded(later, i) }); len(adopters) > 0 {
+		isPicky := slices.ContainsFunc(adopters, func(i int8) bool { return n.version(s, i).AdoptsHealthyOnly })
+		cause += " " + joinAnd(nodeNames(adopters)) + " would adopt the BCSID of a " + kit.Only(isPicky, "healthy, ") + "patched peer with an equal tree, but no such peer has a higher one."
+	}
+	return cause
+}
+
+// stallPatch says what the patch has to do with a replica that stays behind.
+func (n narrator) stallPatch(at engine.Moment) string {
+	const adoption = "Adopting the BCSID of a peer with an equal tree is left to HDDS-16011."
+	stuck := n.strandedReplicas(stateAt(at, at.Harm))
+	if slices.ContainsFunc(stuck, func(i int8) bool { return n.neverRaises(at, i) }) {
+		return "If a peer sends no BCSID, the patch does not cap the raise. Such a round then does not hold a replica back, but can make it claim too much."
+	}
+	if capped := slices.DeleteFunc(stuck, func(i int8) bool { return !n.isCapped(at, i) }); len(capped) > 0 {
+		return "The cap that holds " + joinAnd(nodeNames(capped)) + " back comes from the patch, where it prevents false claims. " + adoption
+	}
+	return kit.Only(n.stallCause(at) != "", "The patch only limits a raise. "+adoption)
+}
+
+func (n narrator) stallEffect(at engine.Moment) string {
+	s := stateAt(at, at.Step)
+	hasFull := slices.ContainsFunc(s.nodes[:n.nodeCount], func(d node) bool {
+		return d.replica.BCSID == n.layout.Last() && d.replica.State != datanode.Unhealthy
+	})
+	switch {
+	case n.isOnHold(s):
+		return "Only an UNHEALTHY replica has the highest BCSID, so the container stays QUASI_CLOSED."
+	case n.strandedReplicas(s) == nil:
+		return ""
+	case hasFull && !n.isSuiteLayout:
+		return "Such a replica rejects reads above its BCSID, and SCM can delete it as stale from a closed container."
+	}
+	return "Such a replica rejects reads above its BCSID."
+}

@@ -12,10 +12,10 @@ import (
 // announces instead.
 
 // preferReportsHarm returns the outlook of the step shown, or one with a longer way to the report's
-// harm if that is beside the point.
+// harm if that outlook may hide it.
 func (a *Account) preferReportsHarm() *Outlook {
 	o := a.Outlook()
-	if !a.isBesideThePoint(o) {
+	if !a.mayHideReportsHarm(o) {
 		return o
 	}
 	f, step := a.Forecast, a.shownStep()
@@ -34,9 +34,9 @@ func (a *Account) preferReportsHarm() *Outlook {
 	return a.tryWay(a.tryWay(o, seen.way.events), f.Schedule[step:])
 }
 
-// isBesideThePoint reports whether an outlook names another problem. For a version between the shipped
-// and the patched one, getting stuck is beside the point too: a reader asks whether the bug is gone.
-func (a *Account) isBesideThePoint(o *Outlook) bool {
+// mayHideReportsHarm reports whether an outlook names another problem. For a version between the shipped
+// and the patched one, getting stuck counts too: a reader asks whether the bug is gone.
+func (a *Account) mayHideReportsHarm(o *Outlook) bool {
 	return o.isOtherProblem || o.IsStuck && !isShipped(a.At.Setup) && !isPatched(a.At.Setup)
 }
 
@@ -58,7 +58,7 @@ func (a *Account) tryWay(o *Outlook, events engine.Schedule) *Outlook {
 	}
 	other := f.harmPossibleOutlook(step, path, o.seen)
 	isShorter := other.isOtherProblem == o.isOtherProblem && f.describeRisk(other.Rule) == f.describeRisk(o.Rule) && !o.IsStuck && len(other.Way) < len(o.Way)
-	if o.Harm == HarmUnknown || a.isBesideThePoint(o) && !a.isBesideThePoint(other) || o.isOtherProblem && !other.isOtherProblem || isShorter {
+	if o.Harm == HarmUnknown || a.mayHideReportsHarm(o) && !a.mayHideReportsHarm(other) || o.isOtherProblem && !other.isOtherProblem || isShorter {
 		return other
 	}
 	return o

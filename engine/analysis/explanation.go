@@ -211,7 +211,7 @@ func (f *Forecast) describeWhatPatchLeaves(e Explanation) (text string, goesWron
 	}
 	why, clause := f.Why(at.Rule), f.describeViolation(at)
 	if f.Marks.Harm >= 0 && f.isOtherProblem(at.Harm) && explained.breaks(at.Rule) {
-		return fmt.Sprintf(sayOtherRemains, clause) + newSentences(why.Cause, e.Cause), true
+		return fmt.Sprintf(sayOtherRemains, clause) + unsaidSentences(why.Cause, e.Cause), true
 	}
 	isSame := clause == explained.describeViolation(explained.ruleMoment(e.Rule))
 	if isSame && why.Cause == e.Cause && why.Patch == e.Patch {
@@ -235,12 +235,12 @@ func (e Explanation) describeHarmWithPatch(clause string, why Why, isSame bool) 
 	if isSame || why.Cause == e.Cause {
 		format = sayPatchedAlike
 	}
-	return fmt.Sprintf(format, clause) + cmp.Or(newSentences(why.Cause, e.Cause), newSentences(why.Patch, e.Patch))
+	return fmt.Sprintf(format, clause) + cmp.Or(unsaidSentences(why.Cause, e.Cause), unsaidSentences(why.Patch, e.Patch))
 }
 
-// newSentences returns the sentences of text that said does not have, each after a space. A
+// unsaidSentences returns the sentences of text that said does not have, each after a space. A
 // conclusion keeps the sentence from which it follows.
-func newSentences(text, said string) (added string) {
+func unsaidSentences(text, said string) (added string) {
 	premise := ""
 	for sentence := range strings.SplitAfterSeq(text, ". ") {
 		switch sentence = strings.TrimSpace(sentence); {

@@ -57,7 +57,7 @@ func (a *Account) Guide() *Guide {
 		}
 	}
 	g.exchangeWays()
-	g.shareHalt()
+	g.noteHaltInBothBoxes()
 	if a.shownStep() == a.Forecast.Own {
 		g.Way = g.ownBox().announcedWay()
 	}
@@ -69,9 +69,9 @@ func (g *Guide) ownBox() Box {
 	return g.Boxes[slices.IndexFunc(g.Boxes, func(b Box) bool { return b.Setup == g.of.At.Setup })]
 }
 
-// shareHalt keeps a box from seeming to be the only version that halts, if the other box has
+// noteHaltInBothBoxes keeps a box from seeming to be the only version that halts, if the other box has
 // something else to say.
-func (g *Guide) shareHalt() {
+func (g *Guide) noteHaltInBothBoxes() {
 	first, last := &g.Boxes[0], &g.Boxes[len(g.Boxes)-1]
 	if !g.GivesEndings || first.Of == nil || last.Of == nil {
 		return
@@ -189,7 +189,7 @@ func (b Box) describeRiskBeside(e Explanation) string {
 	case why.Cause == e.Cause:
 		return ""
 	}
-	return fmt.Sprintf(sayOtherRemains, risk) + newSentences(why.Cause, e.Cause)
+	return fmt.Sprintf(sayOtherRemains, risk) + unsaidSentences(why.Cause, e.Cause)
 }
 
 // explainBoxes returns the explanation of the first harm that a box names, beginning with the box of

@@ -1,3 +1,5 @@
+//go:build browser
+
 // Package e2e_test drives the built program with a real browser, with and
 // without scripts.
 //

@@ -1,4 +1,4 @@
-//go:build long
+//go:build browser
 
 package e2e_test
 

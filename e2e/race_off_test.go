@@ -1,4 +1,4 @@
-//go:build !race
+//go:build browser && !race
 
 package e2e_test
 

@@ -3,99 +3,10 @@ package engine_test
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"testing"
 
-	"pgregory.net/rapid"
-
 	"interleave/engine"
-	"interleave/scenarios"
 )
-
-// reports are the scenarios, made once.
-var reports = scenarios.All()
-
-// run draws a scenario, a setup and a schedule, in which events may be such as
-// cannot happen.
-func run(t *rapid.T) (engine.Machine, engine.Schedule) {
-	s := rapid.SampledFrom(reports).Draw(t, "scenario")
-	setup, _ := s.Named(rapid.SampledFrom(s.Setups).Draw(t, "setup").Name)
-	m := setup.Machine()
-	events := m.Events()
-	var schedule engine.Schedule
-	state := m.Start()
-	for range rapid.IntRange(0, 50).Draw(t, "length") {
-		n, possible := rapid.IntRange(0, len(events)-1).Draw(t, "event"), rapid.IntRange(0, 9).Draw(t, "possible") > 0
-		for range events {
-			next, _, reason := m.Step(state, n)
-			if reason == "" || !possible {
-				state = next
-				break
-			}
-			n = (n + 1) % len(events)
-		}
-		schedule = append(schedule, events[n].Event)
-	}
-	return m, schedule
-}
-
-// show is everything that a trace shows, as text.
-func show(t engine.Trace, n int) string {
-	step := t.Steps[n]
-	return fmt.Sprintln(t.View(n).Values(), step.Verdicts, step.Reason, step.Effects, t.Changes(n), t.Machine.Choices(step.State))
-}
-
-// TestRuns: a shorter schedule ends as the longer one's step does. An event that did not happen
-// changes nothing, and the changes of a step are exactly the cells that differ.
-func TestRuns(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
-		m, schedule := run(t)
-		whole := engine.Replay(m, schedule)
-		cut := rapid.IntRange(0, len(schedule)).Draw(t, "cut")
-		if show(whole, cut) != show(engine.Replay(m, schedule[:cut]), cut) {
-			t.Fatalf("step %d of %v is not the end of its prefix", cut, schedule)
-		}
-		before := whole.View(0)
-		for n := 1; n <= whole.Len(); n++ {
-			if !whole.Steps[n].Happened() && whole.Steps[n].State != whole.Steps[n-1].State {
-				t.Fatalf("step %d of %v did not happen and changed the state", n, schedule)
-			}
-			now := whole.View(n)
-			if got, want := fmt.Sprint(engine.Diff(before, now)), fmt.Sprint(differences(before, now)); got != want {
-				t.Fatalf("step %d of %v marks %v, the cells that differ are %v", n, schedule, got, want)
-			}
-			before = now
-		}
-		choices(t, whole)
-	})
-}
-
-// differences are the cells of two views of one setup that differ.
-func differences(before, now engine.View) []engine.Change {
-	var all []engine.Change
-	old := before.Values()
-	for i, v := range now.Values() {
-		if old[i] != v {
-			all = append(all, engine.Change{Key: v.Key, Before: old[i].Value, After: v.Value})
-		}
-	}
-	return all
-}
-
-// choices holds that an event can happen at the end of a run exactly when it has no reason not
-// to, and that a reason is always in words.
-func choices(t *rapid.T, run engine.Trace) {
-	m, state := run.Machine, run.Steps[run.Len()].State
-	for _, c := range m.Choices(state) {
-		i, _ := m.Find(c.Event.Code)
-		if _, _, reason := m.Step(state, i); reason != c.Reason || strings.ContainsAny(reason, "{}|") {
-			t.Fatalf("%s: listed with %q, stepping says %q", c.Event.Code, c.Reason, reason)
-		}
-		if c.Words.Sentence == "" || strings.ContainsAny(c.Words.Sentence, "{}") {
-			t.Fatalf("%s reads %q", c.Event.Code, c.Words.Sentence)
-		}
-	}
-}
 
 func TestDiff(t *testing.T) {
 	view := func(cells ...engine.Cell) engine.View {

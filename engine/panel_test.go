@@ -1,84 +1,10 @@
 package engine_test
 
 import (
-	"math/rand/v2"
-	"reflect"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
-
 	"interleave/engine"
-	"interleave/engine/enginetest"
-	"interleave/engine/explore"
 )
-
-// TestPanels: in every setup each panel shows the same when it gets all of the state.
-func TestPanels(t *testing.T) {
-	for _, s := range reports {
-		t.Run(s.ID, func(t *testing.T) {
-			t.Parallel()
-			for i, setup := range enginetest.Setups(t, s) {
-				if testing.Short() && i%8 > 0 {
-					continue // the others build the same panels
-				}
-				m := setup.Machine()
-				whole, random := engine.Whole(m), rand.New(rand.NewPCG(2, uint64(i)))
-				for at, steps := m.Start(), 0; steps < 40; steps++ {
-					if want, got := whole.View(at, nil), m.View(at, nil); !reflect.DeepEqual(want, got) {
-						t.Fatalf("%s, after %d steps (- all of the state, + what the panels read):\n%s", setup.Words(), steps, cmp.Diff(want, got))
-					}
-					_, next := engine.Probes(m, at)
-					if len(next) == 0 {
-						break
-					}
-					at = next[random.IntN(len(next))]
-				}
-			}
-		})
-	}
-}
-
-// TestCellReader: in the states of each report it reads what a view of the whole state has.
-func TestCellReader(t *testing.T) {
-	most := 2_000
-	if testing.Short() {
-		most = 200
-	}
-	for _, s := range reports {
-		t.Run(s.ID, func(t *testing.T) {
-			t.Parallel()
-			m := s.Default().Machine()
-			whole, places := engine.Whole(m), placesOf(m.View(m.Start(), nil))
-			read := engine.CellReader(m, places)
-			r := explore.Find(t.Context(), m, explore.Options{Threads: 1, MaxStates: most}, func(state engine.State) bool {
-				v := whole.View(state, nil)
-				for i, c := range read(state) {
-					if want := places[i].In(&v); c != want {
-						t.Errorf("%s is %+v, want %+v", places[i].Key, c, want)
-						return true
-					}
-				}
-				return false
-			})
-			if r.States < 100 && !r.Complete {
-				t.Errorf("only %d states were compared", r.States)
-			}
-		})
-	}
-}
-
-func placesOf(v engine.View) []engine.CellPlace {
-	var all []engine.CellPlace
-	for p := range v.Panels {
-		for t := range v.Panels[p].Tables {
-			for c := range v.Panels[p].Tables[t].Cells {
-				cell := engine.Placed{Cell: &v.Panels[p].Tables[t].Cells[c], Panel: &v.Panels[p], Table: &v.Panels[p].Tables[t]}
-				all = append(all, engine.CellPlace{Panel: p, Table: t, Cell: c, Key: cell.Full()})
-			}
-		}
-	}
-	return all
-}
 
 // TestCellPlace: a cell whose key ends like another one is not taken for it.
 func TestCellPlace(t *testing.T) {

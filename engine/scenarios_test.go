@@ -1,3 +1,5 @@
+//go:build long
+
 package engine_test
 
 import (
@@ -9,7 +11,12 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
+	"interleave/scenarios"
 )
+
+// reports are the built-in scenarios. Only long tests use them, because Go compiles them all again
+// against the hooks of export_test.go.
+var reports = scenarios.All()
 
 // TestLargeWeakHash: with hashes of 8 bits each search finds what it finds with those of 64,
 // since states are compared in full.

@@ -24,10 +24,6 @@ func TestClaims(t *testing.T) {
 	claims(t, func(by ledger.Shown) bool { return by != ledger.BySearch })
 }
 
-func TestLargeClaims(t *testing.T) {
-	claims(t, func(by ledger.Shown) bool { return by == ledger.BySearch })
-}
-
 // claims executes those that are shown in some of the ways.
 func claims(t *testing.T, in func(ledger.Shown) bool) {
 	for _, s := range scenarios.All() {

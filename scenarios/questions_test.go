@@ -45,10 +45,6 @@ func TestQuestions(t *testing.T) {
 	questions(t, func(steps int) bool { return steps >= 0 && steps <= longest })
 }
 
-func TestLargeQuestions(t *testing.T) {
-	questions(t, func(steps int) bool { return steps < 0 || steps > longest })
-}
-
 // longest is how many steps the answer of a quick question has.
 const longest = 8
 

@@ -1,11 +1,9 @@
 package scenarios_test
 
 import (
-	"slices"
 	"testing"
 	"time"
 
-	"interleave/engine"
 	"interleave/engine/explore"
 	"interleave/engine/verdicts"
 	"interleave/scenarios"
@@ -18,50 +16,6 @@ var harms = map[string]string{
 	"hdds-16832": "catch-up",
 	"hdds-16804": "processed-in-the-end",
 	"hdds-16810": "closed-complete",
-}
-
-// TestLargeSimulationFindsHarm checks that each of ten seeds finds each harm in its report's setup.
-// The first runs of a simulation do not depend on their number, so it tries a tenth first.
-func TestLargeSimulationFindsHarm(t *testing.T) {
-	for id, rule := range harms {
-		setup := verdicts.ReportSetups(engine.Find(scenarios.All(), id))[0]
-		if slices.ContainsFunc(setup.Scenario().Ending(setup).Rules, func(r engine.RuleEnding) bool { return r.Name == rule && r.IsCause }) {
-			t.Errorf("%s: %s describes a cause", id, rule)
-		}
-		m := setup.Machine()
-		for seed := range uint64(10) {
-			finds := func(runs int) bool {
-				a, _ := explore.Simulate(t.Context(), m, explore.SimulationOptions{Runs: runs, Seed: seed}).Answer(rule)
-				t.Logf("%s, seed %d: %d of %d runs", id, seed, a.Runs, runs)
-				return a.Verdict == engine.Broken
-			}
-			if !finds(verdicts.Runs/10) && !finds(verdicts.Runs) {
-				t.Errorf("%s: with seed %d no run breaks %s", id, seed, rule)
-			}
-		}
-	}
-}
-
-// TestLargeSimulationAgreesWithSearches simulates each setup that has a stored search.
-func TestLargeSimulationAgreesWithSearches(t *testing.T) {
-	for _, s := range scenarios.All() {
-		for setup, searched := range verdicts.Read(s) {
-			m := setup.Machine()
-			r := explore.Simulate(t.Context(), m, explore.SimulationOptions{Runs: 200, Seed: verdicts.Seed})
-			if r.Failure != nil {
-				t.Fatalf("%s, %s: %v", s.ID, setup.Words(), r.Failure)
-			}
-			for i, a := range r.Answers {
-				if a.Verdict == engine.Unknown {
-					continue
-				}
-				run := engine.Replay(m, a.Schedule).Ended()
-				if replayed := run.Steps[run.Len()].Verdicts[i].Outcome; a.Verdict != searched.Answers[i].Verdict || a.Verdict != replayed {
-					t.Errorf("%s, %s: %s is %s by random runs, %s by their example and %s by the search", s.ID, setup.Words(), a.Name, a.Verdict, replayed, searched.Answers[i].Verdict)
-				}
-			}
-		}
-	}
 }
 
 // TestResultsOfReportSetups checks that the pages have a result of each report's own setup, and

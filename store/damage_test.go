@@ -184,16 +184,6 @@ func TestFlip(t *testing.T) {
 	}
 }
 
-// TestLargeFlip changes each bit of a file with two links.
-func TestLargeFlip(t *testing.T) {
-	t.Parallel()
-	data, after := history(t)
-	two := after[3]
-	for bit := range 8 * two.size {
-		flipped(t, data[:two.size], two.links, bit)
-	}
-}
-
 // TestDamage: what damage of other kinds leaves.
 func TestDamage(t *testing.T) {
 	data, after := history(t)

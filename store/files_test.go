@@ -13,39 +13,39 @@ import (
 )
 
 // TestKeepsFiles: files are there after a restart, once, until somebody removes them.
-func TestKeepsFiles(t *testing.T) {
-	eachStore(t, func(t *testing.T, open func() *store.Store) {
-		s := open()
-		files := []store.File{{Name: "MC.out", Content: []byte("State 1")}, {Name: "Spec.tla", Content: nil}}
-		const id = "0123456789abcdef"
-		for range 2 {
-			if err := s.SaveFiles(id, files); err != nil {
-				t.Fatal(err)
-			}
-		}
-		shut(t, s)
-		s = open()
-		got, err := s.Files(id)
-		if err != nil || len(got) != 2 || got[0].Name != "MC.out" || string(got[0].Content) != "State 1" {
-			t.Fatalf("the files are %v, %v", got, err)
-		}
-		all, err := s.KeptFiles()
-		slices.Sort(all[0].Names)
-		if err != nil || len(all) != 1 || all[0].ID != id || !slices.Equal(all[0].Names, []string{"MC.out", "Spec.tla"}) || all[0].Saved.IsZero() {
-			t.Fatalf("the list is %v, %v", all, err)
-		}
-		if err := s.RemoveFiles(id); err != nil {
+func TestKeepsFiles(t *testing.T) { testKeepsFiles(t, inFolder(t)) }
+
+func testKeepsFiles(t *testing.T, open func() *store.Store) {
+	s := open()
+	files := []store.File{{Name: "MC.out", Content: []byte("State 1")}, {Name: "Spec.tla", Content: nil}}
+	const id = "0123456789abcdef"
+	for range 2 {
+		if err := s.SaveFiles(id, files); err != nil {
 			t.Fatal(err)
 		}
-		for _, err := range []error{s.RemoveFiles(id), func() error { _, err := s.Files(id); return err }()} {
-			if !errors.Is(err, store.ErrNotFound) {
-				t.Errorf("of removed files it says %v", err)
-			}
+	}
+	shut(t, s)
+	s = open()
+	got, err := s.Files(id)
+	if err != nil || len(got) != 2 || got[0].Name != "MC.out" || string(got[0].Content) != "State 1" {
+		t.Fatalf("the files are %v, %v", got, err)
+	}
+	all, err := s.KeptFiles()
+	slices.Sort(all[0].Names)
+	if err != nil || len(all) != 1 || all[0].ID != id || !slices.Equal(all[0].Names, []string{"MC.out", "Spec.tla"}) || all[0].Saved.IsZero() {
+		t.Fatalf("the list is %v, %v", all, err)
+	}
+	if err := s.RemoveFiles(id); err != nil {
+		t.Fatal(err)
+	}
+	for _, err := range []error{s.RemoveFiles(id), func() error { _, err := s.Files(id); return err }()} {
+		if !errors.Is(err, store.ErrNotFound) {
+			t.Errorf("of removed files it says %v", err)
 		}
-		if _, err := s.Files("../x"); !errors.Is(err, store.ErrMalformed) {
-			t.Errorf("of a name that is no hash it says %v", err)
-		}
-	})
+	}
+	if _, err := s.Files("../x"); !errors.Is(err, store.ErrMalformed) {
+		t.Errorf("of a name that is no hash it says %v", err)
+	}
 }
 
 // TestBackupHasFiles: the check counts a damaged file, and the backup has all of them.
@@ -83,17 +83,17 @@ func TestBackupHasFiles(t *testing.T) {
 }
 
 // TestFullOfFiles: what is kept stays, and a new file is refused.
-func TestFullOfFiles(t *testing.T) {
-	eachStore(t, func(t *testing.T, open func() *store.Store) {
-		s := open()
-		if err := s.SaveWithin("aaaaaaaa", make([]byte, 600), 1500); err != nil {
-			t.Fatal(err)
-		}
-		if err := s.SaveWithin("bbbbbbbb", make([]byte, 1000), 1500); !errors.Is(err, store.ErrFilesFull) {
-			t.Errorf("a file too many: %v", err)
-		}
-		if all, err := s.KeptFiles(); err != nil || len(all) != 1 || all[0].ID != "aaaaaaaa" {
-			t.Errorf("it keeps %v, %v", all, err)
-		}
-	})
+func TestFullOfFiles(t *testing.T) { testFullOfFiles(t, inFolder(t)) }
+
+func testFullOfFiles(t *testing.T, open func() *store.Store) {
+	s := open()
+	if err := s.SaveWithin("aaaaaaaa", make([]byte, 600), 1500); err != nil {
+		t.Fatal(err)
+	}
+	if err := s.SaveWithin("bbbbbbbb", make([]byte, 1000), 1500); !errors.Is(err, store.ErrFilesFull) {
+		t.Errorf("a file too many: %v", err)
+	}
+	if all, err := s.KeptFiles(); err != nil || len(all) != 1 || all[0].ID != "aaaaaaaa" {
+		t.Errorf("it keeps %v, %v", all, err)
+	}
 }

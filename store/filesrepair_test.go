@@ -33,40 +33,40 @@ func wantSaved(t *testing.T, s *store.Store, id string, files []store.File) {
 	}
 }
 
-func TestSavingReplacesDamageAndNames(t *testing.T) {
-	eachStore(t, func(t *testing.T, open func() *store.Store) {
-		s := open()
-		must(t, s.SaveWithin(someID, []byte("PK, and no more"), store.MaxFiles))
-		if _, err := s.Files(someID); err == nil {
-			t.Fatal("a damaged archive opens")
-		}
-		wantSaved(t, s, someID, someFiles)
-		wantSaved(t, s, someID, []store.File{{Name: "renamed.out", Content: someFiles[0].Content}})
-	})
+func TestSavingReplacesDamageAndNames(t *testing.T) { testSavingReplacesDamageAndNames(t, inFolder(t)) }
+
+func testSavingReplacesDamageAndNames(t *testing.T, open func() *store.Store) {
+	s := open()
+	must(t, s.SaveWithin(someID, []byte("PK, and no more"), store.MaxFiles))
+	if _, err := s.Files(someID); err == nil {
+		t.Fatal("a damaged archive opens")
+	}
+	wantSaved(t, s, someID, someFiles)
+	wantSaved(t, s, someID, []store.File{{Name: "renamed.out", Content: someFiles[0].Content}})
 }
 
-func TestMissingFiles(t *testing.T) {
-	eachStore(t, func(t *testing.T, open func() *store.Store) {
-		s := open()
-		expect := func(when string, has bool, want ...string) {
-			t.Helper()
-			if got, err := s.MissingFiles(); err != nil || !slices.Equal(got, want) {
-				t.Errorf("%s: %v are missing, %v; want %v", when, got, err, want)
-			}
-			if got, err := s.HasFiles(t.Context(), someID); err != nil || got != has {
-				t.Errorf("%s: the store has the file: %v, %v", when, got, err)
-			}
+func TestMissingFiles(t *testing.T) { testMissingFiles(t, inFolder(t)) }
+
+func testMissingFiles(t *testing.T, open func() *store.Store) {
+	s := open()
+	expect := func(when string, has bool, want ...string) {
+		t.Helper()
+		if got, err := s.MissingFiles(); err != nil || !slices.Equal(got, want) {
+			t.Errorf("%s: %v are missing, %v; want %v", when, got, err, want)
 		}
-		put(t, s, store.Link{Address: "/s/hdds-17458"})
-		put(t, s, store.Link{Address: "/s/file-" + someID + "?k=3"})
-		expect("without the file", false, someID)
-		must(t, s.RemoveFiles(someID))
-		expect("after giving it up", false)
-		wantSaved(t, s, someID, someFiles)
-		expect("with the file", true)
-		must(t, s.RemoveFiles(someID))
-		expect("after removing it", false)
-	})
+		if got, err := s.HasFiles(t.Context(), someID); err != nil || got != has {
+			t.Errorf("%s: the store has the file: %v, %v", when, got, err)
+		}
+	}
+	put(t, s, store.Link{Address: "/s/hdds-17458"})
+	put(t, s, store.Link{Address: "/s/file-" + someID + "?k=3"})
+	expect("without the file", false, someID)
+	must(t, s.RemoveFiles(someID))
+	expect("after giving it up", false)
+	wantSaved(t, s, someID, someFiles)
+	expect("with the file", true)
+	must(t, s.RemoveFiles(someID))
+	expect("after removing it", false)
 }
 
 func TestBackupLeavesOutDamagedFiles(t *testing.T) {

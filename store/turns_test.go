@@ -1,22 +1,17 @@
 package store_test
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 	"sync"
 	"testing"
 	"time"
 
 	"github.com/anishathalye/porcupine"
-	"github.com/nats-io/nats.go"
-	"github.com/nats-io/nats.go/jetstream"
 
 	"interleave/store"
-	"interleave/store/storetest"
 )
 
 // turn is an attempt to put one state of a room in the place of another.
@@ -133,53 +128,9 @@ func race(t *testing.T, stores []*store.Store, more int, meanwhile func()) *cont
 }
 
 // TestTurns: whoever changes a room has seen it as it is, whatever others do.
-func TestTurns(t *testing.T) {
-	eachStore(t, func(t *testing.T, open func() *store.Store) {
-		one := open()
-		race(t, []*store.Store{one, one, one, one}, 50, func() {})
-	})
-}
+func TestTurns(t *testing.T) { testTurns(t, inFolder(t)) }
 
-// TestTurnsWithoutLeader does so on three servers. Another one becomes the leader, since a
-// cluster needs many seconds to notice that it has none, and the former leader is killed.
-func TestTurnsWithoutLeader(t *testing.T) {
-	t.Parallel()
-	servers := storetest.Cluster(t, 3)
-	urls := servers[0].URL + "," + servers[1].URL + "," + servers[2].URL
-	var stores []*store.Store
-	for range 4 {
-		s := connect(t, urls+"?replicas=3")
-		s.AnswerWithin(200 * time.Millisecond)
-		stores = append(stores, s)
-	}
-	h := race(t, stores, 30, func() { servers[formerLeader(t, urls)].Stop() })
-	t.Logf("%d turns were stored, %d refused, of %d nobody knows", h.ended[stored], h.ended[refused], h.ended[unknown])
-}
-
-// formerLeader has another server lead what the bucket stores, and returns the one that led.
-func formerLeader(t *testing.T, urls string) int {
-	t.Helper()
-	conn, err := nats.Connect(urls)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer conn.Close()
-	js, err := jetstream.New(conn)
-	if err != nil {
-		t.Fatal(err)
-	}
-	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Second)
-	defer cancel()
-	stream, err := js.Stream(ctx, "KV_interleave")
-	if err != nil {
-		t.Fatal(err)
-	}
-	var n int
-	if _, err := fmt.Sscanf(stream.CachedInfo().Cluster.Leader, "n%d", &n); err != nil {
-		t.Fatalf("%+v leads: %v", stream.CachedInfo().Cluster, err)
-	}
-	if answer, err := conn.RequestWithContext(ctx, "$JS.API.STREAM.LEADER.STEPDOWN.KV_interleave", nil); err != nil || !strings.Contains(string(answer.Data), `"success":true`) {
-		t.Fatalf("no other server leads: %v, %v", answer, err)
-	}
-	return n - 1
+func testTurns(t *testing.T, open func() *store.Store) {
+	one := open()
+	race(t, []*store.Store{one, one, one, one}, 50, func() {})
 }

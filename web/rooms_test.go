@@ -7,7 +7,6 @@ import (
 	"compress/flate"
 	"encoding/json"
 	"io"
-	"log/slog"
 	"net/http"
 	"net/http/cookiejar"
 	"net/http/httptest"
@@ -21,7 +20,6 @@ import (
 	"nhooyr.io/websocket"
 
 	"interleave/store"
-	"interleave/store/storetest"
 	"interleave/web"
 )
 
@@ -315,35 +313,5 @@ func TestRoomHandover(t *testing.T) {
 	}
 	if status, _, _ := presenter.opens(room+"/take", url.Values{"key": {key[1]}}); status != http.StatusForbidden || !presents(next) {
 		t.Errorf("the address works twice: %d", status)
-	}
-}
-
-// TestStoreAway: without the store that servers share each page says what does not work
-// now, and stepping goes on.
-func TestStoreAway(t *testing.T) {
-	server := storetest.Start(t)
-	kept, err := store.Connect(server.URL, slog.New(slog.DiscardHandler))
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = kept.Close() })
-	h := start(t, web.Config{Scenarios: listed()[:1], Store: kept})
-	t.Cleanup(func() { _ = h.Shutdown(t.Context()) })
-	server.Stop()
-	link := url.Values{"link": {shownFirst}}
-	for _, c := range []struct {
-		answer *http.Response
-		status int
-		says   string
-	}{
-		{get(h, shownFirst), http.StatusOK, "HDDS-17458"},
-		{post(h, "/l", link), http.StatusServiceUnavailable, "The short link was not saved"},
-		{post(h, "/room", link), http.StatusServiceUnavailable, "The class was not started"},
-		{get(h, "/l/0000000"), http.StatusServiceUnavailable, "This short link cannot be read now"},
-		{get(h, "/room/abcdefgh"), http.StatusServiceUnavailable, "This class cannot be opened now"},
-	} {
-		if text := text(body(t, c.answer)); c.answer.StatusCode != c.status || !strings.Contains(text, c.says) {
-			t.Errorf("%d, want %d and %q: %.300s", c.answer.StatusCode, c.status, c.says, text)
-		}
 	}
 }

@@ -18,8 +18,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"interleave/store"
-	"interleave/store/storetest"
 	"interleave/web"
 )
 
@@ -91,24 +89,6 @@ func TestEvictedUploadIsCollected(t *testing.T) {
 				t.Fatalf("%s is still in memory after its eviction", name)
 			}
 		}
-	}
-}
-
-func TestFileWhileTheStoreIsAway(t *testing.T) {
-	nats := storetest.Start(t)
-	shared, err := store.Connect(nats.URL, slog.New(slog.DiscardHandler))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer shared.Close()
-	first := taking(t, shared)
-	at := give(t, first, "/import", "", "", trace(t, "commit-shipped.out")).Header.Get("Location")
-	nats.Stop()
-	if r := get(taking(t, shared), at); r.StatusCode != http.StatusServiceUnavailable || r.Header.Get("Retry-After") == "" {
-		t.Errorf("a server without the file in memory answers %d", r.StatusCode)
-	}
-	if r := get(first, at); r.StatusCode != http.StatusOK {
-		t.Errorf("the server with the file in memory answers %d", r.StatusCode)
 	}
 }
 

@@ -222,27 +222,6 @@ func signedEvent(t *testing.T, a *analysis.Account) engine.Event {
 	return ""
 }
 
-// TestLargeOutlookIsKnown takes each step of the report's runs, and random states in their setups.
-func TestLargeOutlookIsKnown(t *testing.T) {
-	known, all := 0, 0
-	for _, s := range reports() {
-		for i, at := range outlookSample(s, engine.SetupShipped, 20) {
-			a := analysis.NewAccount(nil, at)
-			checkWay(t, a)
-			switch isKnown := a.Outlook().Harm != analysis.HarmUnknown; {
-			case i >= 20 && !isKnown:
-				t.Errorf("%s has no known outlook", at)
-			case i < 20 && isKnown:
-				known++
-			}
-		}
-		all += 20
-	}
-	if known*100 < 95*all {
-		t.Errorf("the outlook is known in %d of %d random states", known, all)
-	}
-}
-
 // outlookSample returns random states in the setup of a report's run, and then each of its steps.
 func outlookSample(s *engine.Scenario, role engine.SetupRole, randomStates int) (all []address.Address) {
 	setup, report, _ := s.Preset(engine.ReportPresetName)

@@ -79,7 +79,7 @@ func checkMutants(t *testing.T, lab *mutants.Lab, lines []string) {
 		used[why] = true
 	}
 	if diff := cmp.Diff(made, tried); diff != "" {
-		t.Errorf("other mutants are possible than %s has (+ has): go test . -run TestLargeMutants -update\n%s", mutantFile, diff)
+		t.Errorf("other mutants are possible than %s has (+ has): go test -tags long . -run TestLargeMutants -update\n%s", mutantFile, diff)
 	}
 	for _, why := range lab.Notes().Why {
 		if !used[why.Because] {

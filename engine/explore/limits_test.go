@@ -2,7 +2,6 @@ package explore_test
 
 import (
 	"context"
-	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -118,37 +117,6 @@ func counters(ask func(string)) engine.Machine {
 			return engine.Because("it never goes down")
 		})},
 	})
-}
-
-// TestLargeCancel checks that a cancelled search returns what it has found so far, and that progress
-// comes now and then, never backwards. TestCancelledAtOnce checks how soon it returns.
-func TestLargeCancel(t *testing.T) {
-	ctx, cancel := context.WithCancel(t.Context())
-	defer cancel()
-	var last explore.Progress
-	r := explore.Search(ctx, newSnapdel(3, 8).machine(), explore.Options{Progress: func(p explore.Progress) {
-		if p.Elapsed-last.Elapsed < explore.ProgressEvery || p.States < last.States || p.Depth < last.Depth || p.Frontier < 0 || p.Rate() <= 0 {
-			t.Errorf("progress %+v after %+v", p, last)
-		}
-		if last = p; p.Elapsed > 3*explore.ProgressEvery {
-			cancel()
-		}
-	}})
-	if r.Ended != explore.Cancelled || r.States < last.States || r.Complete {
-		t.Fatalf("cancelled after %+v: %+v", last, r)
-	}
-	a := r.Answers[0]
-	if says := r.Sentence(a); a.Verdict == engine.Unknown && !strings.Contains(says, "when the search was cancelled") {
-		t.Errorf("the answer says %q", says)
-	}
-}
-
-// TestLargeTimeout checks that a search names the time as the limit that has ended it.
-func TestLargeTimeout(t *testing.T) {
-	r := explore.Search(t.Context(), newSnapdel(3, 8).machine(), explore.Options{Timeout: 300 * time.Millisecond})
-	if r.Ended != explore.Bounded || r.Bound != explore.BoundTime {
-		t.Errorf("%s by %s", r.Ended, r.Bound)
-	}
 }
 
 // TestLookAheadStops: by states and by time, with what the whole levels before

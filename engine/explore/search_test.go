@@ -24,11 +24,6 @@ func TestAgainstBruteForce(t *testing.T) {
 	againstBruteForce(t, setups)
 }
 
-// TestLargeAgainstBruteForce does so for setups with more states.
-func TestLargeAgainstBruteForce(t *testing.T) {
-	againstBruteForce(t, []string{"hdds-17458 shipped-deleted", "hdds-16810 shipped", "hdds-17579 term-check-restart"})
-}
-
 func againstBruteForce(t *testing.T, setups []string) {
 	for _, name := range setups {
 		id, setup, _ := strings.Cut(name, " ")

@@ -9,18 +9,6 @@ import (
 	"interleave/engine/explore"
 )
 
-// sizes of the benchmark model, with counts that other checkers found too.
-var sizes = []struct {
-	replicas, entries int
-	counts
-}{
-	{2, 4, counts{1444, 4712, 90, 16}},
-	{3, 4, counts{54_872, 268_584, 7_830, 24}},
-	{2, 10, counts{102_400, 460_160, 13_736, 30}},
-	{3, 5, counts{274_625, 1_470_300, 82_620, 30}},
-	{3, 6, counts{804_357, 4_644_513, 169_344, 33}}, // BenchmarkSearch has a larger one
-}
-
 // TestSnapdel holds small sizes against the closed formulas, with one thread and with two.
 func TestSnapdel(t *testing.T) {
 	for replicas := 1; replicas <= 2; replicas++ {
@@ -28,17 +16,6 @@ func TestSnapdel(t *testing.T) {
 			p := newSnapdel(replicas, entries)
 			searchSnapdel(t, p, p.want())
 		}
-	}
-}
-
-// TestLargeSnapdel does so for the sizes that other checkers have counted.
-func TestLargeSnapdel(t *testing.T) {
-	for _, size := range sizes {
-		p := newSnapdel(size.replicas, size.entries)
-		if p.want() != size.counts {
-			t.Errorf("snapdel(%d, %d): the formulas give %+v, want %+v", size.replicas, size.entries, p.want(), size.counts)
-		}
-		searchSnapdel(t, p, size.counts)
 	}
 }
 

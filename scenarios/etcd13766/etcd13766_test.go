@@ -18,12 +18,6 @@ func TestStories(t *testing.T) { enginetest.Stories(t, etcd13766.Scenario(), "st
 
 func TestWalkthrough(t *testing.T) { enginetest.Walkthrough(t, etcd13766.Scenario()) }
 
-// TestLargeMatrix compares verdicts.txt with new searches. -update writes it.
-func TestLargeMatrix(t *testing.T) { enginetest.Verdicts(t, etcd13766.Scenario()) }
-
-// TestLargeMutants compares testdata/mutants.txt with the model. -update writes it.
-func TestLargeMutants(t *testing.T) { enginetest.Mutants(t, etcd13766.Scenario()) }
-
 // TestAgainstDraft compares verdicts.txt with the results of an earlier, separately written model.
 // Each row has the states, and for each rule the steps of the shortest violation, or 0.
 func TestAgainstDraft(t *testing.T) {

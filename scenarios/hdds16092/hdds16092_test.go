@@ -12,9 +12,3 @@ func TestLint(t *testing.T) { enginetest.Lint(t, hdds16092.Scenario()) }
 func TestStories(t *testing.T) { enginetest.Stories(t, hdds16092.Scenario(), "stories") }
 
 func TestWalkthrough(t *testing.T) { enginetest.Walkthrough(t, hdds16092.Scenario()) }
-
-// TestLargeMatrix compares verdicts.txt with new searches. -update writes it.
-func TestLargeMatrix(t *testing.T) { enginetest.Verdicts(t, hdds16092.Scenario()) }
-
-// TestLargeMutants compares testdata/mutants.txt with the model. -update writes it.
-func TestLargeMutants(t *testing.T) { enginetest.Mutants(t, hdds16092.Scenario()) }

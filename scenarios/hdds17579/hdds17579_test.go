@@ -12,12 +12,3 @@ func TestLint(t *testing.T) { enginetest.Lint(t, hdds17579.Scenario()) }
 func TestStories(t *testing.T) { enginetest.Stories(t, hdds17579.Scenario(), "stories") }
 
 func TestWalkthrough(t *testing.T) { enginetest.Walkthrough(t, hdds17579.Scenario()) }
-
-// TestLargeMatrix compares verdicts.txt with new searches. -update writes it.
-func TestLargeMatrix(t *testing.T) { enginetest.Verdicts(t, hdds17579.Scenario()) }
-
-// TestLargeReportSetup does the same for verdicts-report.txt.
-func TestLargeReportSetup(t *testing.T) { enginetest.ReportVerdicts(t, hdds17579.Scenario()) }
-
-// TestLargeMutants compares testdata/mutants.txt with the model. -update writes it.
-func TestLargeMutants(t *testing.T) { enginetest.Mutants(t, hdds17579.Scenario()) }

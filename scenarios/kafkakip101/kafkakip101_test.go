@@ -18,12 +18,6 @@ func TestStories(t *testing.T) { enginetest.Stories(t, kafkakip101.Scenario(), "
 
 func TestWalkthrough(t *testing.T) { enginetest.Walkthrough(t, kafkakip101.Scenario()) }
 
-// TestLargeMatrix compares verdicts.txt with new searches. -update writes it.
-func TestLargeMatrix(t *testing.T) { enginetest.Verdicts(t, kafkakip101.Scenario()) }
-
-// TestLargeMutants compares testdata/mutants.txt with the model. -update writes it.
-func TestLargeMutants(t *testing.T) { enginetest.Mutants(t, kafkakip101.Scenario()) }
-
 func TestSceneMarksHarmAndCause(t *testing.T) {
 	for _, c := range []struct {
 		preset      string

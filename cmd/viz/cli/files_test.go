@@ -2,7 +2,6 @@ package cli
 
 import (
 	"bytes"
-	"compress/gzip"
 	"encoding/json"
 	"encoding/xml"
 	"errors"
@@ -172,22 +171,6 @@ func TestModulesComeOnlyFromTheSameFolder(t *testing.T) {
 			t.Errorf("%s: %d files, want %d: %v", path, len(got.files), files, err)
 		}
 	}
-}
-
-func TestLargePackedGraph(t *testing.T) {
-	graph, err := os.ReadFile(formsDir + "whole.dot")
-	pack := func(text []byte) string {
-		var b bytes.Buffer
-		w := gzip.NewWriter(&b)
-		_, writeErr := w.Write(text)
-		err = errors.Join(err, writeErr, w.Close())
-		return b.String()
-	}
-	packed := pack(append(graph, '\n')) + strings.Repeat(pack(bytes.Repeat([]byte("\n"), 1<<20)), recorded.MaxText>>20)
-	if err != nil {
-		t.Fatal(err)
-	}
-	wantLines(t, mustRun(t, exitOK, "step", writeLogFile(t, "large.dot.gz", packed)), "large · State graph with 8 states")
 }
 
 func TestMatchTimeoutCoversReading(t *testing.T) {

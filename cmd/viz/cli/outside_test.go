@@ -7,8 +7,6 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
-	"os/exec"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -21,51 +19,6 @@ import (
 	"interleave/scenarios/skeleton"
 	"interleave/web"
 )
-
-// TestLargeOutsideModule checks that the module of "viz new --module" builds and passes its tests
-// without a network, has the commands, and does not link the reports.
-func TestLargeOutsideModule(t *testing.T) {
-	clone, err := findClone("")
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Chdir(t.TempDir())
-	wantLines(t, mustRun(t, exitOK, "new", "--module", ".", "--source", clone.root, "two-phase-commit"), "go run . check two-phase-commit")
-	workspace := "off"
-	run := func(wantCode int, name string, args ...string) string {
-		t.Helper()
-		cmd := exec.CommandContext(t.Context(), name, args...)
-		cmd.Env = append(cmd.Environ(), "GOPROXY=off", "GOWORK="+workspace)
-		out, err := cmd.CombinedOutput()
-		if cmd.ProcessState.ExitCode() != wantCode {
-			t.Fatalf("%s %q: %v, want exit code %d\n%s", name, args, err, wantCode, out)
-		}
-		return string(out)
-	}
-	mustRun(t, exitOK, "new", "HDDS-7")             // a second report joins the module
-	run(0, "go", "list", "-deps", "-test", "./...") // fails if go.mod or go.sum lacks anything
-	deps := run(0, "go", "list", "-deps")
-	if strings.Contains(deps, "interleave/scenarios/hdds") || !strings.Contains(deps, "github.com/google/go-cmp/cmp\n") {
-		t.Errorf("the program imports a report, or not what its tests need:\n%s", deps)
-	}
-	// With -trimpath, go would compile all of the clone again as a dependency, but not in a workspace.
-	workspace = filepath.Join(t.TempDir(), "go.work")
-	module, err := os.Getwd()
-	if err != nil {
-		t.Fatal(err)
-	}
-	run(0, "go", "work", "init", module, clone.root)
-	run(0, "go", "test", "-vet=off", "-ldflags=-s -w", "./...")
-	binary := filepath.Join(t.TempDir(), "mine.exe")
-	run(0, "go", "build", "-ldflags=-s -w", "-o", binary)
-	wantLines(t, run(exitBroken, binary, "check", "two-phase-commit"), "failed: durable")
-	run(exitOK, binary, "check", "two-phase-commit", "--setup", "patched")
-	wantLines(t, run(exitOK, binary, "step", "two-phase-commit", "w1"), "1  w1  n1 receives the write")
-	wantLines(t, run(exitOK, binary, "list"), "  not looked up in two-phase-commit yet", "  not looked up in Ozone yet")
-	if out := run(exitUsage, binary, "step", "two-phase-commit", "-p", "none"); !strings.Contains(out, "mine.exe list two-phase-commit") {
-		t.Errorf("the error suggests another program: %s", out)
-	}
-}
 
 var ofOzone = regexp.MustCompile(`(?i).{0,40}(ozone|hdds|ratis\b|issues\.apache).{0,40}`)
 

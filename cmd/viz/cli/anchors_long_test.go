@@ -1,0 +1,72 @@
+//go:build long
+
+package cli
+
+import (
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// minimalCheckout is an Ozone checkout with only one anchored class, whose text has changed.
+var minimalCheckout = map[string]string{
+	"hadoop-hdds/README.md": "", "hadoop-hdds/A.java": "class A { }",
+	"hadoop-ozone/ozone-manager/src/main/java/org/apache/hadoop/ozone/om/ratis/OzoneManagerDoubleBuffer.java": "class OzoneManagerDoubleBuffer { void pause() { stop(); } }",
+}
+
+// TestAnchorsCheckout checks that a missing anchor sets the exit code, in a plain folder and in a
+// bare repository.
+func TestAnchorsCheckout(t *testing.T) {
+	dir := t.TempDir()
+	writeFiles(t, dir, minimalCheckout)
+	text := mustRun(t, exitBroken, "anchors", "hdds-17458", "--ozone", dir)
+	for _, want := range []string{
+		"→ OzoneManagerDoubleBuffer.pause\n    event pause\n    ozone 78d5650c313f hadoop-ozone/ozone-manager/src/main/java/org/apache/hadoop/ozone/om/ratis/OzoneManagerDoubleBuffer.java\n    changed since\n",
+		"✕ OzoneManagerDoubleBuffer.unpause\n", "1 changed since, ", " gone, ", " not looked up\n",
+	} {
+		if !strings.Contains(text, want) {
+			t.Errorf("%q is not in\n%s", want, text)
+		}
+	}
+	if strings.Contains(text, "✓") {
+		t.Errorf("something is there:\n%s", text)
+	}
+	if _, err := exec.LookPath("git"); err != nil {
+		t.Fatal("git is missing, and the check needs it: ", err)
+	}
+	for _, args := range [][]string{{"init", "-q"}, {"add", "."}, {"-c", "user.name=a", "-c", "user.email=a@example.org", "commit", "-qm", "a"}} {
+		if _, err := runGit(t.Context(), dir, args...); err != nil {
+			t.Fatal(err)
+		}
+	}
+	revision, err := runGit(t.Context(), dir, "rev-parse", "--short=12", "HEAD")
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := strings.TrimSuffix(text, "\n\n") + " · against Ozone " + string(revision) + "\n"
+	for _, of := range []string{dir, filepath.Join(dir, ".git")} {
+		if got := mustRun(t, exitBroken, "anchors", "hdds-17458", "--ozone", of); got != want {
+			t.Errorf("%s:\n%s\nwant\n%s", of, got, want)
+		}
+	}
+}
+
+// TestAnchorsRejectsNonCheckout checks the error for a path that is not a checkout.
+func TestAnchorsRejectsNonCheckout(t *testing.T) {
+	dir := t.TempDir()
+	writeFiles(t, dir, minimalCheckout)
+	for _, c := range []struct{ flag, dir, want string }{
+		{"--ratis", dir, "has no folder ratis-common, so it is no checkout of Ratis"},
+		{"--ozone", filepath.Join(dir, "hadoop-ozone"), "has no folder hadoop-hdds, so it is no checkout of Ozone"},
+		{"--ozone", filepath.Join(dir, "none"), "is no folder"},
+		{"--ozone", filepath.Join(dir, "hadoop-hdds", "README.md"), "is no folder"},
+	} {
+		if r := runViz("anchors", c.flag, c.dir); r.code != exitUsage || !strings.Contains(r.stderr, c.want) || strings.Count(r.stderr, "\n") != 1 || r.stdout != "" {
+			t.Errorf("%s %s: %d, %q", c.flag, c.dir, r.code, r.stderr)
+		}
+	}
+	if r := runViz("anchors", "hdds-17458", "hdds-17579"); r.code != exitUsage || !strings.Contains(r.stderr, "anchors takes one report") {
+		t.Errorf("two scenarios: %d, %q", r.code, r.stderr)
+	}
+}

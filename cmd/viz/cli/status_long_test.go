@@ -1,0 +1,159 @@
+//go:build long
+
+package cli
+
+import (
+	"context"
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/export"
+	"interleave/engine/recorded"
+	"interleave/web"
+)
+
+// statusCase is a run at its last step, with a status that was not taken from package analysis.
+type statusCase struct {
+	name string
+	at   address.Address
+	want analysis.Status
+}
+
+// presetCases returns every preset, judged by the machine of its model.
+func presetCases(t *testing.T) (cases []statusCase) {
+	for _, s := range testScenarios() {
+		for _, p := range s.Presets {
+			setup, events, err := s.Preset(p.Name)
+			if err != nil {
+				t.Fatal(err)
+			}
+			c := statusCase{s.ID + "/" + p.Name, address.Of(s, setup, events), analysis.Clean}
+			c.at.Preset = p.Name
+			for _, step := range engine.Replay(setup.Machine(), events).Ended().Steps {
+				if slices.ContainsFunc(step.Verdicts, engine.Verdict.Defect) {
+					c.want = analysis.Violated
+				}
+			}
+			cases = append(cases, c)
+		}
+	}
+	return cases
+}
+
+// sampleCases returns every sample file, and each counterexample again with its graph.
+func sampleCases(t *testing.T) (cases []statusCase) {
+	add := func(want analysis.Status, paths ...string) {
+		files, err := readFilesAsScenario(t.Context(), paths, recorded.Fields{})
+		if err != nil {
+			t.Fatalf("%v: %v", paths, err)
+		}
+		s, name := files.scenario, filepath.Base(paths[0])
+		if len(paths) > 1 {
+			name += " with its graph"
+		}
+		cases = append(cases, statusCase{name, address.Of(s, s.Default(), s.Run), want})
+	}
+	add(analysis.Unchecked, sampleLog)
+	entries, err := os.ReadDir(sampleDir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, entry := range entries {
+		path := filepath.Join(sampleDir, entry.Name())
+		model, ext, _ := strings.Cut(entry.Name(), ".")
+		switch {
+		case entry.IsDir() || ext == "tla" || model == "counter-fine": // these contain no run
+		case ext == "dot":
+			add(analysis.Unchecked, path)
+		default:
+			add(analysis.Violated, path)
+			graph := filepath.Join(sampleDir, model+".dot")
+			if _, err := os.Stat(graph); err == nil {
+				add(analysis.Violated, path, graph)
+			}
+		}
+	}
+	return cases
+}
+
+var (
+	statedStatus = regexp.MustCompile(`status\W+(violated|clean|unchecked)`)
+
+	// contradictions are the marks and words that an output with each status must not contain.
+	contradictions = map[analysis.Status][]string{
+		analysis.Violated:  {"nothing is broken after", "finding reached", "This run breaks no rule"},
+		analysis.Clean:     {`"verdict bad"`, "A rule was broken at step", "This run breaks a rule at step", "\n  fails: "},
+		analysis.Unchecked: {`"verdict ok"`, `"verdict bad"`, "nothing is broken", "No rule is broken"},
+	}
+)
+
+// TestLargeOutputsAgreeOnStatus checks the page, its JSON, the terminal and every export.
+func TestLargeOutputsAgreeOnStatus(t *testing.T) {
+	for i, c := range append(presetCases(t), sampleCases(t)...) {
+		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
+			for name, output := range c.outputs(t, i) {
+				if m := statedStatus.FindStringSubmatch(output); m == nil || m[1] != string(c.want) {
+					t.Errorf("%s states %q, want %s", name, m, c.want)
+				}
+				for _, text := range contradictions[c.want] {
+					if strings.Contains(output, text) {
+						t.Errorf("%s contains %q, but the run is %s", name, text, c.want)
+					}
+				}
+			}
+		})
+	}
+}
+
+// outputs returns the run in every form. It checks the exit codes and the page's headline.
+// Each command repeats the searches of the run, so the terminal exports only the nth format, and
+// the server all of them.
+func (c statusCase) outputs(t *testing.T, nth int) map[string]string {
+	load := func() []*engine.Scenario { return []*engine.Scenario{c.at.Scenario} }
+	link := c.at.String()
+	viz := func(wantCode int, args ...string) string {
+		var stdout, stderr strings.Builder
+		if code := Main(t.Context(), load, args, nil, &stdout, &stderr); code != wantCode {
+			t.Errorf("viz %v exits with %d, want %d: %s", args, code, wantCode, &stderr)
+		}
+		return stdout.String()
+	}
+	site := web.New(web.Config{Scenarios: load(), Log: slog.New(slog.DiscardHandler)})
+	defer site.Shutdown(context.Background())
+	get := func(link, accept string) string {
+		w, r := httptest.NewRecorder(), httptest.NewRequest(http.MethodGet, link, nil)
+		r.Header.Set("Accept", accept)
+		site.ServeHTTP(w, r)
+		return w.Body.String()
+	}
+	all := map[string]string{"page as JSON": get(link, "application/json"), "page": get(link, "text/html")}
+	stepCode := exitOK
+	if c.want == analysis.Violated {
+		stepCode = exitBroken
+		shows := func(sign string) bool { return strings.Contains(all["page"], sign) }
+		// A dormant defect that has passed is only in the band.
+		if !shows(`"verdict bad`) && !shows(`"verdict warn`) && !shows(`<path class="defect"`) && !shows("budget ends this run") {
+			t.Error("the page shows neither harm nor a warning")
+		}
+	}
+	all["step"], all["step --json"] = viz(stepCode, "step", link), viz(stepCode, "step", link, "--json")
+	path, query, _ := strings.Cut(link, "?")
+	formats := export.Formats()
+	for _, f := range formats {
+		all["download as "+f.Name] = get(path+"/export?format="+f.Name+"&"+query, "*/*")
+	}
+	format := formats[nth%len(formats)].Name
+	all["export as "+format] = viz(exitOK, "export", link, "--format", format)
+	return all
+}

@@ -1,0 +1,31 @@
+//go:build long
+
+package analysis_test
+
+import (
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+)
+
+// TestLargeOutlookIsKnown takes each step of the report's runs, and random states in their setups.
+func TestLargeOutlookIsKnown(t *testing.T) {
+	known, all := 0, 0
+	for _, s := range reports() {
+		for i, at := range outlookSample(s, engine.SetupShipped, 20) {
+			a := analysis.NewAccount(nil, at)
+			checkWay(t, a)
+			switch isKnown := a.Outlook().Harm != analysis.HarmUnknown; {
+			case i >= 20 && !isKnown:
+				t.Errorf("%s has no known outlook", at)
+			case i < 20 && isKnown:
+				known++
+			}
+		}
+		all += 20
+	}
+	if known*100 < 95*all {
+		t.Errorf("the outlook is known in %d of %d random states", known, all)
+	}
+}

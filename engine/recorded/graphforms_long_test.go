@@ -1,0 +1,31 @@
+//go:build long
+
+package recorded_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"interleave/engine/recorded"
+	"interleave/engine/stategraph"
+)
+
+func TestLargeGraphsAreNamedByAllStates(t *testing.T) {
+	ids := map[string]bool{}
+	for _, odd := range []int{-1, 1, 2} {
+		text := "digraph {\n" + repeat(3000, "\n", func(i int) string { return fmt.Sprintf(`%d [label="x = <<%[1]d, %t>>",style = filled]`, i, i == odd) }) + "\n}"
+		g, err := stategraph.Read(strings.NewReader(text), stategraph.Limits{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, err := recorded.OpenLarge([]recorded.GraphFile{{Name: "a.dot", Graph: g}}, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		ids[s.ID] = true
+	}
+	if len(ids) != 3 {
+		t.Errorf("three graphs have the IDs %v", ids)
+	}
+}

@@ -1,0 +1,16 @@
+//go:build long
+
+package hdds17458_test
+
+import (
+	"testing"
+
+	"interleave/engine/enginetest"
+	"interleave/scenarios/hdds17458"
+)
+
+// TestLargeMatrix compares verdicts.txt with new searches. -update writes it.
+func TestLargeMatrix(t *testing.T) { enginetest.Verdicts(t, hdds17458.Scenario()) }
+
+// TestLargeMutants compares testdata/mutants.txt with the model. -update writes it.
+func TestLargeMutants(t *testing.T) { enginetest.Mutants(t, hdds17458.Scenario()) }

@@ -1,0 +1,19 @@
+//go:build long
+
+package hdds17579_test
+
+import (
+	"testing"
+
+	"interleave/engine/enginetest"
+	"interleave/scenarios/hdds17579"
+)
+
+// TestLargeMatrix compares verdicts.txt with new searches. -update writes it.
+func TestLargeMatrix(t *testing.T) { enginetest.Verdicts(t, hdds17579.Scenario()) }
+
+// TestLargeReportSetup does the same for verdicts-report.txt.
+func TestLargeReportSetup(t *testing.T) { enginetest.ReportVerdicts(t, hdds17579.Scenario()) }
+
+// TestLargeMutants compares testdata/mutants.txt with the model. -update writes it.
+func TestLargeMutants(t *testing.T) { enginetest.Mutants(t, hdds17579.Scenario()) }

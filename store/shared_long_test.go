@@ -1,0 +1,104 @@
+//go:build long
+
+package store_test
+
+import (
+	"errors"
+	"log/slog"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"interleave/store"
+	"interleave/store/storetest"
+)
+
+func connect(t testing.TB, url string) *store.Store {
+	t.Helper()
+	s, err := store.Connect(url, slog.New(slog.DiscardHandler))
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = s.Close() })
+	return s
+}
+
+// TestServersShare: what one server stores or says of a room, another one has.
+func TestServersShare(t *testing.T) {
+	url := storetest.Start(t).URL
+	here, there := connect(t, url), connect(t, url)
+	wantLink(t, there, put(t, here, store.Link{Address: "/s/1"}), store.Link{Address: "/s/1"}, nil)
+
+	changed, told := make(chan store.Room, 10), make(chan string, 10)
+	r, err := here.PutRoom("abcdefgh", store.Room{Revision: 1, Address: "/s/1", Ends: time.Now().Add(time.Hour).Truncate(time.Second)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer there.WatchRoom("abcdefgh", func(r store.Room) { changed <- r })()
+	defer there.HearRoom("abcdefgh", func(text []byte) { told <- string(text) })()
+	if diff := cmp.Diff(r.Address, (<-changed).Address); diff != "" {
+		t.Errorf("the room that there is: %s", diff)
+	}
+	r.Revision, r.Address = 2, "/s/2"
+	if r, err = here.PutRoom("abcdefgh", r); err != nil {
+		t.Fatal(err)
+	}
+	if got := <-changed; got != r {
+		t.Errorf("the other server has %+v, want %+v", got, r)
+	}
+	// A server hears itself, too: it must not take that for others.
+	if err := there.TellRoom("abcdefgh", []byte("three are here")); err != nil {
+		t.Fatal(err)
+	}
+	if got := <-told; got != "three are here" {
+		t.Errorf("told: %q", got)
+	}
+}
+
+// TestAway: without its server a store says so, soon, and goes on when it is back.
+func TestAway(t *testing.T) {
+	server := storetest.Start(t)
+	s := connect(t, server.URL)
+	s.AnswerWithin(200 * time.Millisecond)
+	code := put(t, s, store.Link{Address: "/s/1"})
+	server.Stop()
+	if _, err := s.PutLink(t.Context(), store.Link{Address: "/s/2"}); !errors.Is(err, store.ErrAway) {
+		t.Errorf("a link is stored without a server: %v", err)
+	}
+	if _, err := s.Room("abcdefgh"); !errors.Is(err, store.ErrAway) {
+		t.Errorf("a room is read without a server: %v", err)
+	}
+	server.Again()
+	for {
+		l, err := s.Link(code)
+		if err == nil {
+			if l.Address != "/s/1" {
+				t.Errorf("it comes back with %+v", l)
+			}
+			return
+		}
+		if !errors.Is(err, store.ErrAway) {
+			t.Fatalf("it comes back with %v", err)
+		}
+		time.Sleep(time.Millisecond)
+	}
+}
+
+// TestSameWithNATS checks that a store in NATS behaves like one in a folder.
+func TestSameWithNATS(t *testing.T) {
+	for name, test := range map[string]func(*testing.T, func() *store.Store){
+		"FullOfFiles":                  testFullOfFiles,
+		"KeepsFiles":                   testKeepsFiles,
+		"KeepsLinks":                   testKeepsLinks,
+		"KeepsRooms":                   testKeepsRooms,
+		"MissingFiles":                 testMissingFiles,
+		"SavingReplacesDamageAndNames": testSavingReplacesDamageAndNames,
+		"Turns":                        testTurns,
+	} {
+		t.Run(name, func(t *testing.T) {
+			server := storetest.Start(t)
+			test(t, func() *store.Store { return connect(t, server.URL) })
+		})
+	}
+}

@@ -82,7 +82,7 @@ func TestWayBack(t *testing.T) {
 		"/s/hdds-17458/about?back=e%3Da1.a2%26k%3D1":  `href="/s/hdds-17458?e=a1.a2&k=1">Step`,
 		"/s/hdds-17458/check?back=":                   `href="/s/hdds-17458">Step`,
 		"/s/hdds-17458/check?back=v%3Dom1.no-version": `href="/s/hdds-17458?k=0&p=report">Step`,
-		"/": `href="/s/hdds-16804?p=shortest#watch">Watch it fail`,
+		"/": `href="/s/hdds-16804?p=lesson#watch">Watch it fail`,
 	} {
 		if !strings.Contains(html.UnescapeString(read(t, target)), want) {
 			t.Errorf("%s does not have %s", target, want)

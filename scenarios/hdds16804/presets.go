@@ -73,5 +73,7 @@ func presets() []engine.Preset {
 			Title: "before HDDS-13086 d1 runs two reconciliations of one container at once"},
 		{Name: "stale-leader", Headline: "no-stale-start", Setup: "shipped-stale-leader", Events: "fo2.so1-1-r.s1-2-r.dl1.dl1.dp1.dp1.p1.f1-2-r-2",
 			Title: "d1 drops a command that an old leader sends too late"},
+		{Name: "lesson", Headline: "no-lost-command", Setup: "containers=2 sends=3", Events: "s1-2-r.dp1.p1.s1-1-r.dp1.fo2.s1-1-r.dp1.f1-2-r-1.p1.cl1-1-r-1",
+			Title: "a task waits for a busy thread while SCM gets a new leader, and d1 loses that leader's command"},
 	}
 }

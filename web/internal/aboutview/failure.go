@@ -31,7 +31,7 @@ func drawFailure(p *places.Places, log *failures.Log, sc *engine.Scenario) (f fa
 		run := analysis.Replay(at)
 		caption := fmt.Sprintf("Step %d of the report's run.", at.Step)
 		if at.Preset != engine.ReportPresetName {
-			caption = fmt.Sprintf("Step %d of the shortest run.", at.Step)
+			caption = fmt.Sprintf("Step %d of a short run.", at.Step)
 		}
 		if v, ok := run.ViolationAt(at.Step); ok && v.Reason != "" {
 			caption = strings.TrimSuffix(v.Reason, ".") + ". " + caption

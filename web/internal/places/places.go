@@ -150,8 +150,7 @@ func CauseURL(p *Places, s *engine.Scenario) string {
 // WatchFragment makes the script play a run from its start to the step of the address.
 const WatchFragment = "#watch"
 
-// Watch returns the URL that plays the preset "shortest", or else "report", up to its violation. It
-// returns "" if there is neither.
+// Watch returns the URL that plays the [PictureRun] up to its violation, or "" if there is none.
 func (p *Places) Watch(s *engine.Scenario) string {
 	a, ok := PictureRun(p, s)
 	if !ok {

@@ -6,11 +6,13 @@ import (
 	"interleave/web/internal/page"
 )
 
-// PictureRun returns the failure in the run for a first look: the preset "shortest", or else that
-// of the report.
+// PictureRun returns the failure in the run for a first look: the preset "lesson", or else
+// "shortest", or else that of the report.
 func PictureRun(p *Places, s *engine.Scenario) (a address.Address, ok bool) {
-	if a, ok = p.Preset(s, "shortest"); ok {
-		return a, true
+	for _, name := range []string{"lesson", "shortest"} {
+		if a, ok = p.Preset(s, name); ok {
+			return a, true
+		}
 	}
 	return p.ReportRun(s)
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // runName returns the name of r for the top bar: "Your run" if no preset matches, a short name
-// for the three presets that most readers meet, and otherwise the preset's title. A title describes
+// for the presets that most readers meet, and otherwise the preset's title. A title describes
 // how the preset ends, so with other versions or settings the name is "Based on “TITLE”".
 func runName(r *Run) string {
 	preset, ok := matchingPreset(r)
@@ -21,6 +21,8 @@ func runName(r *Run) string {
 	at, _ := r.places.Preset(r.addr.Scenario, preset.Name)
 	report, _ := r.places.Preset(r.addr.Scenario, engine.ReportPresetName)
 	switch title := sentences.Capitalize(preset.Title); {
+	case preset.Name == "lesson" && fix.Settings(at.Setup, r.setup) == "":
+		return presetKinds[preset.Name]
 	case preset.Name == "shortest" && fix.Settings(at.Setup, r.setup) == "":
 		return "The shortest run"
 	case preset.Name == "patched" && at.Setup == r.setup:
@@ -67,7 +69,7 @@ func onlyFairEventsAfter(r *Run, step int) bool {
 }
 
 // firstPresets lists the presets that most readers want, in the order of the menu.
-var firstPresets = []string{engine.ReportPresetName, "shortest", "minimal", "control", "patched", "limit"}
+var firstPresets = []string{engine.ReportPresetName, "lesson", "shortest", "minimal", "control", "patched", "limit"}
 
 // maxFirstRuns is the number of presets up to which the menu collapses none.
 const maxFirstRuns = 5
@@ -116,6 +118,6 @@ func featuredRuns(groups []page.MenuGroup) []page.MenuItem {
 
 // presetKinds maps each of firstPresets to its heading in the menu.
 var presetKinds = map[string]string{
-	engine.ReportPresetName: "The report’s run", "shortest": "A short run", "minimal": "A short run",
+	engine.ReportPresetName: "The report’s run", "lesson": "The lesson’s run", "shortest": "A short run", "minimal": "A short run",
 	"control": "A run without harm", "patched": "With the patch", "limit": "A known limit",
 }

@@ -140,9 +140,8 @@ func TestRunMenu(t *testing.T) {
 		eval[string](tb, `document.getElementById("cell").value = "om1/flushed"`)
 		tb.click("#running [value=until]")
 		tb.awaitsAddress(base + "/s/hdds-17458?k=5&p=report")
-		tb.menu("names")
-		tb.click("#names [value='key.s1']")
-		tb.awaitsAddress(base + "/s/hdds-17458?k=5&p=report&x=key.s1")
+		tb.open(base + "/s/hdds-17458?k=5&p=report&x=key.s1") // older links have this filter
+		settled(tb, s)
 		says(t, tb, ".following", "Following s1:")
 		tb.unfold("still")
 		for _, row := range tb.texts(".board tbody tr:not(.group)") {

@@ -22,7 +22,7 @@ func TestCompare(t *testing.T) {
 		tb.click(".endings a[href*='w=']")
 		settled(tb, s)
 		want(t, "the report beside its patch", tb.location(), base+"/s/hdds-17458?k=15&w=patched&p=report")
-		says(t, tb, "#verdict", "With the patch, om2's response to DeleteBucket b is waiting, not CONTAINS_SNAPSHOT.")
+		says(t, tb, "#verdict", "With the patch, om2 · response to DeleteBucket b: CONTAINS_SNAPSHOT → waiting.")
 		says(t, tb, ".pair h2", "As shipped", "OMs diverge", "With the patch", "the patch acts")
 		says(t, tb, ".pair>:first-child [data-node=om2] .apart", "CONTAINS_SNAPSHOT")
 		says(t, tb, ".pair>:last-child [data-node=om2] .apart", "waits")

@@ -19,8 +19,8 @@ func TestOpenGraphs(t *testing.T) {
 	for _, c := range []struct{ query, says string }{
 		{"", "TLC wrote states and the steps between them, and no rules."},
 		{"", "what cannot happen now"},
-		{"?e=s2.s3.s5.s7.s9.s1.s6", "In patched, n2's state is committed, not aborted."},
-		{"?e=s2.s3.s5.s7.s9.s1.s6&w=version.v2", "With “patched”, n2's state is committed, not aborted."},
+		{"?e=s2.s3.s5.s7.s9.s1.s6", "In patched, n2 · state: aborted → committed."},
+		{"?e=s2.s3.s5.s7.s9.s1.s6&w=version.v2", "With “patched”, n2 · state: aborted → committed."},
 	} {
 		if says := text(body(t, get(h, at+c.query))); !strings.Contains(says, c.says) {
 			t.Errorf("%s does not say %q: %s", c.query, c.says, says)

@@ -23,7 +23,7 @@ type Bar struct {
 	changedSettings []string // those that differ from the default
 	canPresent      bool
 	canBranch       bool
-	canFollow       bool   // the state has a name that can be followed
+	canFollow       bool   // an opened file has a name that can be followed
 	compare         button // to two runs side by side
 	causeURL        string // the link "Cause the bug yourself"; empty for an opened file
 	menus           []menu
@@ -52,8 +52,8 @@ type menu struct {
 // settings, except the versions that are chosen on a node of the stage.
 func newBar(runs []*Run, at position, report page.Report, settings []engine.Switch) Bar {
 	r, s := runs[0], runs[0].addr.Scenario
-	names, settings := followableNamesIn(r.after), panelSettings(r, settings)
-	b := Bar{Report: report, canPresent: len(runs) == 1, canBranch: s.Origin.CanBranch(), canFollow: len(names) > 0}
+	settings = panelSettings(r, settings)
+	b := Bar{Report: report, canPresent: len(runs) == 1, canBranch: s.Origin.CanBranch()}
 	if link := compareLink(r); link.IsSet() && s.FromFile() {
 		b.compare = button{label: "Compare two versions", link: link}
 	} else if r.addr.Compares() && len(runs) == 1 {
@@ -66,7 +66,11 @@ func newBar(runs []*Run, at position, report page.Report, settings []engine.Swit
 	if b.canBranch {
 		b.menus = append(b.menus, menu{"random", "", "random events", func() templ.Component { return randomEventsMenu(cellDropDownOptions(r)) }})
 	}
-	b.menus = append(b.menus, menu{"names", "", "follow a name", func() templ.Component { return followNameMenu(names, r.addr.Look.Key) }})
+	if s.FromFile() {
+		names := followableNamesIn(r.after)
+		b.canFollow = len(names) > 0
+		b.menus = append(b.menus, menu{"names", "", "follow a name", func() templ.Component { return followNameMenu(names, r.addr.Look.Key) }})
+	}
 	if b.hasSettings = len(settings) > 0; b.hasSettings {
 		b.changedSettings = setupwords.Settings(r.setup, s.Default())
 		b.menus = append(b.menus, menu{"setup", "wide", "settings", func() templ.Component { return settingsMenu(newSettingsPanel(r, settings)) }})

@@ -1,6 +1,7 @@
 package stepview
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -76,7 +77,7 @@ func newDiagramColumn(r *Run, lanes []string, s spacetime.Step) column {
 	}
 	c.messages = append(c.messages, networkMessageLines(r, s.N)...)
 	for _, v := range r.analysis.Violations(s.N) {
-		c.violations = append(c.violations, v.Title+": "+v.Reason)
+		c.violations = append(c.violations, cmp.Or(v.Reason, "Violated: "+v.Title))
 	}
 	return c
 }

@@ -159,7 +159,7 @@ func describeGraphDifference(r *Run, v whatif.Version) string {
 	case d.Missed == "b":
 		return sentences.InVersion(v.Title, sentences.NotThere(d.Step))
 	case differs:
-		return d.Says(r.addr.Scenario, "In "+v.Title)
+		return describeDifference(d, r.addr.Scenario, "In "+v.Title)
 	}
 	return sentences.InVersion(v.Title, sentences.SameRun)
 }

@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
+	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
 	"interleave/engine/sentences"
@@ -72,7 +74,23 @@ func (rp runPair) differenceText() string {
 	}
 	d.A, _ = rp.a.cellAfter(d.Key)
 	d.B, _ = rp.b.cellAfter(d.Key)
-	return d.Says(rp.a.addr.Scenario, sentences.Capitalize(rp.b.caption))
+	return describeDifference(d, rp.a.addr.Scenario, sentences.Capitalize(rp.b.caption))
+}
+
+// describeDifference returns a difference between two runs as "value: old → new". second names the
+// run that has the new value.
+func describeDifference(d compare.Difference, s *engine.Scenario, second string) string {
+	if d.Missed != "" {
+		return d.Says(s, second)
+	}
+	value := func(c engine.Cell) string {
+		if c.Key == "" || c.Said() == "–" {
+			return "none"
+		}
+		return c.Said()
+	}
+	component, _, _ := strings.Cut(d.Key, "/")
+	return fmt.Sprintf("%s, %s · %s: %s → %s.", second, s.TitleOf(component), cmp.Or(d.B.Label, d.A.Label), value(d.A), value(d.B))
 }
 
 // mainDifferingCell returns the key of a cell that differs between the runs: one of a broken rule,
@@ -121,7 +139,7 @@ func (rp runPair) firstDifferenceVerdict() Verdict {
 	case rp.a.setup == rp.b.setup:
 		v.Key, v.More = sentences.OneVersion, sentences.GiveAnother
 	case ok:
-		v.Key = d.Says(at.Scenario, sentences.Capitalize(rp.b.caption))
+		v.Key = describeDifference(d, at.Scenario, sentences.Capitalize(rp.b.caption))
 		if d.Step != at.Step {
 			v.More, v.Step, v.Shortcut = sentences.SeeAt(d.Step), d.Step, "d"
 		}

@@ -57,14 +57,12 @@ var controls = []struct {
 	{"short link", "#share .shortlink .btn", []string{"[popovertarget=share]", "#short>summary"}},
 	{"class", "#class", []string{"[popovertarget=share]", "#teach>summary"}},
 	{"command", "#command .copy", []string{"[popovertarget=share]", "#command>summary"}},
-
 	{"same run with the patch", "a[href*='v=om1.wait.om2.wait']", nil},
 	{"patch of a component", "#patch-om1", nil},
 	{"next event", ".stage .event", nil},
 	{"server log", ".logged", []string{"#log>summary"}},
 	{"legend", "#legend li", []string{"#show-legend"}},
-	{"why an event cannot happen", "#events-om2 .off", []string{"[data-node=om2] button.idle"}},
-
+	{"why an event cannot happen", "#events-om2 .off", []string{"[data-node=om2] .events>.more"}},
 	{"version of a component", "#switch-om1 button", []string{"[popovertarget=switch-om1]"}},
 	{"one version on all components", "#switch-om1 [value='all.wait']", []string{"[popovertarget=switch-om1]"}},
 	{"step that changed a value", ".board .since", []string{"#still>summary"}},
@@ -78,7 +76,6 @@ var controls = []struct {
 	{"step that breaks a rule", ".prop a", []string{"#why>summary", "#rules>summary"}},
 	{"leave this step out", ".edits a", []string{"#steps>summary"}},
 	{"code in Ozone", "#did .wrapany", []string{"#steps>summary"}},
-
 	{"first step", "#go-start", []string{"#steps>summary"}},
 	{"back", "#go-back", nil},
 	{"forward", "#go-forward", nil},
@@ -87,7 +84,6 @@ var controls = []struct {
 	{"run until a value changes", "#running [value=until]", []string{more, "#more [popovertarget=running]"}},
 	{"random events", "#random [value=walk]", []string{more, "#more [popovertarget=random]"}},
 	{"forget the steps ahead", ".forgets", []string{"#steps>summary"}},
-	{"follow a name", "#names .names button", []string{more, "#more [popovertarget=names]"}},
 	{"open a branch", "#branch-0", []string{"#steps>summary"}},
 	{"forget a branch", "#forget-0", []string{"#steps>summary"}},
 }

@@ -29,6 +29,9 @@ func TestSlotsHoldStill(t *testing.T) {
 			tb.wait(".event-slot>.planned")
 			for _, size := range [][2]int{{1280, 720}, {390, 844}} {
 				tb.size(size[0], size[1])
+				if size[0] == 1280 && !eval[bool](tb, `document.querySelector(".stage").getBoundingClientRect().bottom <= document.getElementById("schedule").getBoundingClientRect().top`) {
+					t.Errorf("%s: the timeline covers the stage at step %d", s.ID, step)
+				}
 				if boxes := eval[string](tb, slotBoxes); step == 0 {
 					first[size] = boxes
 				} else if boxes != first[size] {
@@ -58,7 +61,8 @@ func TestSlotKeepsItsKind(t *testing.T) {
 		if s == scriptOn {
 			want(t, "the slot that has the keyboard", eval[string](tb, `document.activeElement.parentElement.id`), "slot-om2-1")
 		}
-		tb.click("#slot-om2-1>.idle")
+		want(t, "the text of a blank slot", eval[string](tb, `document.getElementById("slot-om2-1").textContent`), "")
+		tb.click("#events-om2-button")
 		tb.wait("#events-om2:popover-open .off")
 		says(t, tb, "#events-om2 .off", "om2 applies the next entry")
 	})

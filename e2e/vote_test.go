@@ -13,7 +13,7 @@ import (
 var hints = map[string]string{
 	"a label":         ".event-label",
 	"an outlook":      ".ending",
-	"a filled button": ".event.planned",
+	"the next event":  ".event.planned",
 	"a preview":       ".event[data-preview]:not([data-preview='[]'])",
 	"Next's event":    "#upcoming",
 	"the hatched way": ".lines .tail",

@@ -44,3 +44,13 @@ func TestLabelsLeadToHarm(t *testing.T) {
 		t.Logf("%s: %d presses", s.ID, presses)
 	}
 }
+
+// TestDecidingChoicesAreButtons checks that d3 offers both orders of its peers, whichever the run takes.
+func TestDecidingChoicesAreButtons(t *testing.T) {
+	for _, preset := range []string{"report", "control"} {
+		page := read(t, "/s/hdds-16810?k=7&p="+preset)
+		if first, second := strings.Index(page, `id="on-st3-1-2"`), strings.Index(page, `id="on-st3-2-1"`); first < 0 || second < first {
+			t.Errorf("%s: the two buttons are at %d and %d", preset, first, second)
+		}
+	}
+}

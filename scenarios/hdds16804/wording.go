@@ -16,7 +16,7 @@ type actionWords struct {
 // withWords gives each action its label, its command and its sentence.
 func (m *model) withWords(actions []action) []action {
 	words := map[string]actionWords{
-		"send":        {label: "SCM sends {0} a command for {1}: {2}", says: m.saysSend("SCM", 0)},
+		"send":        {label: "SCM sends {0} a command for {1}: {2}", brief: "{2} {1}", says: m.saysSend("SCM", 0)},
 		"failover":    {label: "SCM elects a new leader for {0}", says: saysFailover},
 		"deliver":     {label: "{0} receives a command", says: saysDeliver},
 		"heartbeat":   {label: "{0} learns the new term from a heartbeat", says: saysHeartbeat},

@@ -107,9 +107,8 @@ func questions() []engine.Question {
 
 // eventKinds are the slots for events on a node.
 var eventKinds = []engine.EventKind{
-	{Actions: []string{"start", "round", "fetch", "repair", "read-chunk", "put-block", "raise", "write-tree"}, Idle: "reconcile", Widest: "repair from d2"},
+	{Actions: []string{"start", "round", "fetch", "repair", "read-chunk", "put-block", "raise", "write-tree", "scan"}, Idle: "reconcile", Widest: "repair from d2"},
 	{Actions: []string{"serve"}, Idle: "answer", Widest: "answer d2"},
-	{Actions: []string{"scan"}, Idle: "scan"},
 	{Actions: []string{"report"}, Idle: "report"},
 	{Actions: []string{"close"}, Idle: "close"},
 	{Actions: []string{"force-close", "close-mismatched"}, Idle: "force close", Widest: "force close"},

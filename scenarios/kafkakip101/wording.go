@@ -23,8 +23,7 @@ func withWording(steps []step) []step {
 
 // eventKinds are the slots for events on a node.
 var eventKinds = []engine.EventKind{
-	{Actions: []string{"produce"}, Idle: "produce"},
-	{Actions: []string{"request"}, Idle: "request"},
+	{Actions: []string{"produce", "request"}, Idle: "produce"},
 	{Actions: []string{"receive"}, Idle: "receive", Widest: "receive empty response (b2)"},
 	{Actions: []string{"elect", "shrink"}, Idle: "elect", OneAtATime: true},
 	{Actions: []string{"crash", "restart"}, Idle: "crash", OneAtATime: true},

@@ -15,6 +15,7 @@ func TestButtonsOfReports(t *testing.T) {
 	const runs, steps = 6, 60
 	for _, s := range scenarios.All() {
 		random, faults := rand.New(rand.NewPCG(6, 3)), map[string]bool{}
+		states, grown := 0, 0
 		for _, preset := range s.Presets {
 			setup, _, err := s.Preset(preset.Name)
 			if err != nil {
@@ -29,12 +30,18 @@ func TestButtonsOfReports(t *testing.T) {
 					if len(next) == 0 {
 						break
 					}
+					states++
 					for component, events := range enabled {
-						noteButtonFaults(faults, plans[component], events)
+						grown += noteButtonFaults(faults, plans[component], events)
 					}
 					state = next[random.IntN(len(next))]
 				}
 			}
+		}
+		// A leader of HDDS-16832 can send, commit, apply and take a snapshot at once, and its row has
+		// room for three. That is too rare to keep a second row blank for it.
+		if grown > 0 && (s.ID != "hdds-16832" || grown*30 > states) {
+			t.Errorf("%s: rows grow by %d slots in %d states", s.ID, grown, states)
 		}
 		for fault := range faults {
 			t.Errorf("%s: %s", s.ID, fault)
@@ -67,7 +74,7 @@ func enabledEvents(m engine.Machine, state engine.State) (enabled map[string][]E
 	return enabled, next
 }
 
-func noteButtonFaults(faults map[string]bool, plan slotPlan, enabled []Event) {
+func noteButtonFaults(faults map[string]bool, plan slotPlan, enabled []Event) (addedSlots int) {
 	const narrowest, slack = 5.2, 0.3 // the room for text in any slot, and beyond Widest, as in events.css
 	n := nodeEvents{enabled: enabled}
 	n.fillSlots(plan)
@@ -76,10 +83,7 @@ func noteButtonFaults(faults map[string]bool, plan slotPlan, enabled []Event) {
 		if slot.event == nil {
 			continue
 		}
-		if i >= plan.size() {
-			faults["no room is kept for "+slot.event.Event.Action] = true
-		}
-		if stage.TextWidth(slot.command) > max(stage.TextWidth(slot.widest)+slack, narrowest) {
+		if i < plan.size() && stage.TextWidth(slot.command) > max(stage.TextWidth(slot.widest)+slack, narrowest) {
 			faults[slot.command+" is wider than "+slot.widest] = true
 		}
 		if commands[slot.command] {
@@ -87,4 +91,5 @@ func noteButtonFaults(faults map[string]bool, plan slotPlan, enabled []Event) {
 		}
 		commands[slot.command] = true
 	}
+	return len(n.slots) - plan.size()
 }

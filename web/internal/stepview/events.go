@@ -76,7 +76,7 @@ func (e Event) slotAttributes(prefix string) templ.Attributes {
 		breaks += ": " + e.Breaking
 	}
 	if e.Number <= 9 {
-		key = fmt.Sprint("Key ", e.Number)
+		key = fmt.Sprint("Shortcut: ", e.Number)
 	}
 	a["data-tip"] = joinNonEmpty("\n", e.Words.Sentence, e.Hint, breaks, e.Leaves, key)
 	return a

@@ -112,70 +112,95 @@ type nodeEvents struct {
 	enabled    []Event
 	blocked    func() []blockedEvents // lazy, since a step leaves closed menus out
 
-	slots         []eventSlot
-	hasMenuButton bool
-	overflow      []Event // enabled events that are only in the menu
+	slots     []eventSlot
+	overflow  []Event        // enabled events that are only in the menu
+	menuLabel analysis.Label // that of an event which has found no room for a button
 }
 
 // eventSlot is a fixed position for an event's button, so that buttons do not move between steps.
 type eventSlot struct {
-	event   *Event // nil: the slot is empty
-	command string // on the button, or the grey verb of an empty slot
+	event   *Event // nil: the slot is blank
+	command string
 	widest  string // the slot keeps room for this text
-	isSpare bool   // it takes an event whose own slot is occupied
+	isLent  bool   // its event is of another kind, and must not widen it
 }
 
-// fillSlots puts n's enabled events into the slots of plan. Events that find their slot occupied
-// get spare slots as [eventsForSpareSlots] says, and the rest goes into n.overflow.
+func (s eventSlot) isBlank() bool { return s.event == nil }
+
+func (s eventSlot) hasOptionalFault() bool {
+	return s.event != nil && s.event.isFault() && !s.event.comesNextInRun()
+}
+
+// fillSlots puts n's enabled events into the slots of plan, and the rest into n.overflow. An event
+// whose slot is occupied borrows a blank one if its action has no button yet, unless it is a fault,
+// or if it is next or has a label. If no slot is blank, a fault gives way or the row grows, but never
+// for a label: that may arrive after the page is shown, and must move nothing.
 func (n *nodeEvents) fillSlots(plan slotPlan) {
 	n.overflow = slices.Clone(n.enabled)
-	for _, planned := range plan.slots {
-		slot := eventSlot{command: planned.verb, widest: widerText(planned.widest, planned.verb)}
-		if own := planned.matchingEvents(n.enabled); len(own) > 0 {
-			slot.event = &own[max(0, slices.IndexFunc(own, Event.comesNextInRun))]
+	n.slots = make([]eventSlot, plan.size())
+	spare := len(plan.slots)
+	if plan.hasSpare() {
+		n.slots[spare].widest = plan.widestSpareCommand()
+	}
+	var alternative *Event // the second of two choices, for the spare slot
+	for i, planned := range plan.slots {
+		n.slots[i].widest = planned.widest
+		switch own := planned.matchingEvents(n.enabled); {
+		case plan.hasSpare() && alternative == nil && len(own) == 2 && !own[1].isFault() && n.command(own[0]) != n.command(own[1]):
+			n.place(i, own[0])
+			alternative = &own[1]
+		case len(own) > 0:
+			n.place(i, own[max(0, slices.IndexFunc(own, Event.comesNextInRun))])
 		}
-		n.addSlot(slot)
 	}
-	spare := n.eventsForSpareSlots()
-	if len(spare) == 0 && plan.mayOverflow() {
-		spare = []*Event{nil}
+	for _, e := range slices.Clone(n.overflow) {
+		needsButton := n.showsAll || e.comesNextInRun() || !e.isFault() && !n.showsAction(e.Event.Action)
+		if needsButton && !n.lendSlot(e, eventSlot.isBlank) && (n.showsAll || !n.lendSlot(e, eventSlot.hasOptionalFault)) {
+			n.slots = append(n.slots, eventSlot{})
+			n.place(len(n.slots)-1, e)
+		}
 	}
-	for _, e := range spare {
-		n.addSlot(eventSlot{event: e, widest: plan.widestSpareCommand(), isSpare: true})
+	if alternative != nil && n.slots[spare].isBlank() {
+		n.place(spare, *alternative)
+	}
+	if e := mostUrgentEvent(n.overflow); e != nil && !n.lendSlot(*e, eventSlot.isBlank) {
+		n.menuLabel = e.label
 	}
 	n.setButtonTexts()
-	n.hasMenuButton = plan.mayOverflow() || len(n.overflow) > 0
 }
 
-func (n *nodeEvents) addSlot(slot eventSlot) {
-	if slot.event != nil {
-		n.overflow = slices.DeleteFunc(n.overflow, func(e Event) bool { return e.Event.Code == slot.event.Event.Code })
+// place moves e from the menu into a slot, and the event that was there into the menu.
+func (n *nodeEvents) place(slot int, e Event) {
+	if old := n.slots[slot].event; old != nil {
+		n.overflow = append(n.overflow, *old)
 	}
-	n.slots = append(n.slots, slot)
+	n.slots[slot].event = &e
+	n.overflow = slices.DeleteFunc(n.overflow, func(other Event) bool { return other.Event.Code == e.Event.Code })
 }
 
-// eventsForSpareSlots returns the events of n.overflow that get a button all the same: one of each
-// action that has none yet, unless it is a fault, and the most urgent of the others. That one comes
-// last, because its label may arrive after the page is shown, and must move nothing.
-func (n *nodeEvents) eventsForSpareSlots() (spare []*Event) {
-	shown := map[string]bool{}
-	for _, slot := range n.slots {
-		if slot.event != nil {
-			shown[slot.event.Event.Action] = true
+func (n *nodeEvents) showsAction(action string) bool {
+	return slices.ContainsFunc(n.slots, func(s eventSlot) bool { return s.event != nil && s.event.Event.Action == action })
+}
+
+// lendSlot puts e into the last free slot that is wide enough, and reports whether there is one.
+func (n *nodeEvents) lendSlot(e Event, isFree func(eventSlot) bool) bool {
+	// These widths follow events.css: the text of the narrowest slot, and the padding that it can spare.
+	const narrowest, slack stage.Em = 4.8, 0.5
+	for i, slot := range slices.Backward(n.slots) {
+		if isFree(slot) && stage.TextWidth(n.command(e)) <= max(narrowest, stage.TextWidth(slot.widest))+slack {
+			n.place(i, e)
+			n.slots[i].isLent = true
+			return true
 		}
 	}
-	var others []Event
-	for _, e := range n.overflow {
-		if !n.showsAll && (shown[e.Event.Action] || e.isFault()) {
-			others = append(others, e)
-		} else {
-			shown[e.Event.Action], spare = true, append(spare, &e)
-		}
+	return false
+}
+
+func (n *nodeEvents) command(e Event) string {
+	if n.isFromFile {
+		return stateIndependentCommand(withLabelAsCommand(e.Event))
 	}
-	if urgent := mostUrgentEvent(others); urgent != nil {
-		spare = append(spare, urgent)
-	}
-	return spare
+	return eventCommand(e.Choice)
 }
 
 // setButtonTexts sets the command of each slot that has an event. One that would read like an
@@ -186,12 +211,10 @@ func (n *nodeEvents) setButtonTexts() {
 		if slot.event == nil {
 			continue
 		}
-		command := eventCommand(slot.event.Choice)
-		if n.isFromFile {
-			command = stateIndependentCommand(withLabelAsCommand(slot.event.Event))
-		}
+		command := n.command(*slot.event)
 		if taken[command] {
 			command = commandWithArguments(command, slot.event.Event)
+			n.slots[i].isLent = false // it needs more room than was measured
 		}
 		n.slots[i].command, taken[command] = command, true
 	}
@@ -208,12 +231,8 @@ func (s plannedSlot) matchingEvents(enabled []Event) (own []Event) {
 	return own
 }
 
-// mostUrgentEvent returns the one of the given events that most deserves a button: the run's next
-// event, or else the one whose label comes first in labelsByUrgency, or else nil.
+// mostUrgentEvent returns the event whose label comes first in labelsByUrgency, or nil.
 func mostUrgentEvent(overflow []Event) *Event {
-	if i := slices.IndexFunc(overflow, Event.comesNextInRun); i >= 0 {
-		return &overflow[i]
-	}
 	for _, label := range labelsByUrgency {
 		if i := slices.IndexFunc(overflow, func(e Event) bool { return e.label == label }); i >= 0 {
 			return &overflow[i]
@@ -225,14 +244,6 @@ func mostUrgentEvent(overflow []Event) *Event {
 func (n nodeEvents) menuID() string { return n.id + "events-" + n.key }
 
 func (n nodeEvents) slotID(i int) string { return fmt.Sprintf("%sslot-%s-%d", n.id, n.key, i+1) }
-
-// menuEvents returns the enabled events with faults last, or nil if the node has no menu button.
-func (n nodeEvents) menuEvents() []Event {
-	if !n.hasMenuButton {
-		return nil
-	}
-	return moveToEnd(n.enabled, Event.isFault)
-}
 
 // moveToEnd returns a copy of a list in which the items that match come last.
 func moveToEnd[T any](all []T, matches func(T) bool) []T {

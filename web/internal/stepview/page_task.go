@@ -85,9 +85,6 @@ func planTaskSlots(task engine.Posed, kinds []engine.EventKind, events []engine.
 		if i := slices.IndexFunc(kinds, func(k engine.EventKind) bool { return slices.Contains(k.Actions, own[0].Action) }); i >= 0 {
 			kind = kinds[i]
 		}
-		if len(own) == 1 && (own[0].Brief != "" || !kind.OneAtATime && slices.Index(kind.Actions, own[0].Action) > 0) {
-			kind.Idle = own[0].Brief // the verb of the kind is that of its first action
-		}
 		kind.OneAtATime = true
 		plan.slots = append(plan.slots, newPlannedSlot(kind, own))
 	}

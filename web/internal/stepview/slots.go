@@ -1,7 +1,6 @@
 package stepview
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -17,14 +16,13 @@ const (
 
 // slotPlan assigns the events of one node to slots. It is the same in all states of a setup.
 type slotPlan struct {
-	slots     []plannedSlot
-	hasFaults bool // the node has faults that get no slot
+	slots  []plannedSlot
+	faults []engine.EventInfo // those that get no slot
 }
 
 // plannedSlot lists the events that share one slot.
 type plannedSlot struct {
 	events     []engine.EventInfo // in order of preference
-	verb       string             // what it says while it is empty
 	widest     string             // the longest command that it expects
 	oneAtATime bool
 }
@@ -44,7 +42,7 @@ func planSlots(kinds []engine.EventKind, events []engine.EventInfo) slotPlan {
 			plan.slots = append(plan.slots, newPlannedSlot(kind, own))
 		}
 	}
-	plan.hasFaults = len(extractEvents(&rest, func(e engine.EventInfo) bool { return e.Sign == engine.Fault })) > 0
+	plan.faults = extractEvents(&rest, func(e engine.EventInfo) bool { return e.Sign == engine.Fault })
 	for _, same := range groupBy(rest, func(e engine.EventInfo) string { return e.Action }) {
 		plan.slots = append(plan.slots, newPlannedSlot(engine.EventKind{}, same))
 	}
@@ -53,7 +51,7 @@ func planSlots(kinds []engine.EventKind, events []engine.EventInfo) slotPlan {
 		for _, slot := range plan.slots[maxSlots-1:] {
 			others = append(others, slot.events...)
 		}
-		plan.slots = append(plan.slots[:maxSlots-1], newPlannedSlot(engine.EventKind{Idle: "other"}, others))
+		plan.slots = append(plan.slots[:maxSlots-1], newPlannedSlot(engine.EventKind{}, others))
 	}
 	if apart := plan.withSlotPerChoice(); apart.size() <= max(fewSlots, plan.size()) {
 		return apart
@@ -61,10 +59,10 @@ func planSlots(kinds []engine.EventKind, events []engine.EventInfo) slotPlan {
 	return plan
 }
 
-// newPlannedSlot returns the slot that the events share. Their names stand in for the texts that
-// kind lacks.
+// newPlannedSlot returns the slot that the events share. Their names decide its width, unless
+// kind does.
 func newPlannedSlot(kind engine.EventKind, events []engine.EventInfo) plannedSlot {
-	slot := plannedSlot{events: events, verb: capitalizeAndTruncate(cmp.Or(kind.Idle, actionNameInWords(events[0]))), widest: capitalizeAndTruncate(kind.Widest), oneAtATime: kind.OneAtATime}
+	slot := plannedSlot{events: events, widest: capitalizeAndTruncate(kind.Widest), oneAtATime: kind.OneAtATime}
 	if kind.Widest == "" {
 		for _, e := range events {
 			slot.widest = widerText(slot.widest, stateIndependentCommand(e))
@@ -76,18 +74,14 @@ func newPlannedSlot(kind engine.EventKind, events []engine.EventInfo) plannedSlo
 // withSlotPerChoice returns a copy of p in which each choice of an action has its own slot, such as
 // "Write to om1" and "Write to om2". A slot that several actions share stays one.
 func (p slotPlan) withSlotPerChoice() slotPlan {
-	apart := slotPlan{hasFaults: p.hasFaults}
+	apart := slotPlan{faults: p.faults}
 	for _, slot := range p.slots {
 		if !slot.mayOverflow() || slot.events[0].Action != slot.events[len(slot.events)-1].Action {
 			apart.slots = append(apart.slots, slot)
 			continue
 		}
-		for i, e := range slot.events {
-			own := plannedSlot{events: slot.events[i : i+1], verb: slot.verb, widest: slot.widest}
-			if e.Brief != "" {
-				own.verb = capitalizeAndTruncate(e.Brief)
-			}
-			apart.slots = append(apart.slots, own)
+		for i := range slot.events {
+			apart.slots = append(apart.slots, plannedSlot{events: slot.events[i : i+1], widest: slot.widest})
 		}
 	}
 	return apart
@@ -97,12 +91,19 @@ func (s plannedSlot) mayOverflow() bool { return len(s.events) > 1 && !s.oneAtAT
 
 // mayOverflow reports whether, in some state, an enabled event may get no slot of its own in p.
 func (p slotPlan) mayOverflow() bool {
-	return p.hasFaults || slices.ContainsFunc(p.slots, plannedSlot.mayOverflow)
+	return len(p.faults) > 0 || slices.ContainsFunc(p.slots, plannedSlot.mayOverflow)
 }
 
-// size returns the number of slots in p, plus a spare one if p may overflow.
+// hasSpare reports whether p ends in a slot for events that find their own occupied. Slots that just
+// fill one row do without it, since it would begin a second row that is mostly blank.
+func (p slotPlan) hasSpare() bool {
+	fillsRow := len(p.slots) == fewSlots-1 || len(p.slots) == fewSlots
+	return len(p.faults) > 0 || p.mayOverflow() && !fillsRow
+}
+
+// size returns the number of slots in p, including the spare one.
 func (p slotPlan) size() int {
-	if p.mayOverflow() {
+	if p.hasSpare() {
 		return len(p.slots) + 1
 	}
 	return len(p.slots)
@@ -110,6 +111,7 @@ func (p slotPlan) size() int {
 
 // widestSpareCommand returns the longest command that the spare slot expects.
 func (p slotPlan) widestSpareCommand() (widest string) {
+	widest = newPlannedSlot(engine.EventKind{}, p.faults).widest
 	for _, slot := range p.slots {
 		if slot.mayOverflow() {
 			widest = widerText(widest, slot.widest)

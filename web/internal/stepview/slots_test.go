@@ -31,6 +31,7 @@ func TestPlanSlots(t *testing.T) {
 		{"declared kinds come first", "a s f", "f s | a", []engine.EventKind{{Actions: []string{"other"}}, flush}, 2},
 		{"by actions", "a1 a2 a3 b1 b2", "a1 a2 a3 | b1 b2", nil, 3},
 		{"few events stand apart", "a1 a2 b1 b2", "a1 | a2 | b1 | b2", nil, 4},
+		{"a full row has no spare slot", "a1 a2 b c d", "a1 a2 | b | c | d", nil, 4},
 		{"faults fold", "a x1 x2", "a", nil, 2},
 		{"a declared fault has a slot", "a x", "x | a", []engine.EventKind{{Actions: []string{"x"}}}, 2},
 		{"the last slot takes the rest", "a b c d e f g h i j k l m", "a | b | c | d | e | f | g | h | i | j | k | l m", nil, maxSlots + 1},
@@ -59,15 +60,18 @@ func TestFillSlots(t *testing.T) {
 		want               string
 	}{
 		{"a kind keeps its place", "b2", "", nil, "- b2 -"},
-		{"the others fold", "a3 a2 x", "", nil, "a2 - -"},
-		{"the run's next event is in sight", "a1 a3", "a3", nil, "a3 - -"},
+		{"the others fold", "a3 a2 a1 x", "", nil, "a1 - -"},
+		{"two choices are both buttons", "a3 a2 x", "", nil, "a2 - a3"},
+		{"whichever is next", "a3 a2", "a3", nil, "a2 - a3"},
+		{"the run's next event is in sight", "a1 a2 a3", "a3", nil, "a3 - -"},
 		{"also a fault", "a1 x", "x", nil, "a1 - x"},
-		{"a label in sight needs no spare slot", "a1 a2", "", labels{"a1": analysis.DoesHarm}, "a1 - -"},
-		{"a folded label takes the spare slot", "a1 a2 x", "", labels{"a2": analysis.PreventsHarm, "x": analysis.BeginsWay}, "a1 - x"},
+		{"a label in sight needs no spare slot", "a1 a2 a3", "", labels{"a1": analysis.DoesHarm}, "a1 - -"},
+		{"a folded label takes the spare slot", "a1 a2 a3 x", "", labels{"a2": analysis.PreventsHarm, "x": analysis.BeginsWay}, "a1 - x"},
 		{"another action takes the spare slot", "b1 b2 c", "", nil, "- b1 c"},
-		{"no action is folded", "b1 c d", "", nil, "- b1 c d"},
-		{"a label moves no other action", "a1 a2 b1 c", "", labels{"a2": analysis.DoesHarm}, "a1 b1 c a2"},
-		{"a label replaces nothing", "a1 a2 x", "x", labels{"a2": analysis.DoesHarm}, "a1 - x"},
+		{"or a blank one", "b1 c d", "", nil, "d b1 c"},
+		{"no action is folded", "a1 b1 c d", "", nil, "a1 b1 c d"},
+		{"a label without room is on the menu", "a1 a2 b1 c", "", labels{"a2": analysis.DoesHarm}, "a1 b1 c menu"},
+		{"a label replaces nothing", "a1 a2 x", "x", labels{"a2": analysis.DoesHarm}, "a1 a2 x"},
 	} {
 		var n nodeEvents
 		for _, info := range eventInfos(c.can) {
@@ -81,6 +85,9 @@ func TestFillSlots(t *testing.T) {
 				code = slot.event.Event.Code
 			}
 			shown = append(shown, code)
+		}
+		if n.menuLabel == analysis.DoesHarm {
+			shown = append(shown, "menu")
 		}
 		if got := strings.Join(shown, " "); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)

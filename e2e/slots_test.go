@@ -61,7 +61,7 @@ func TestSlotKeepsItsKind(t *testing.T) {
 		if s == scriptOn {
 			want(t, "the slot that has the keyboard", eval[string](tb, `document.activeElement.parentElement.id`), "slot-om2-1")
 		}
-		want(t, "the text of a blank slot", eval[string](tb, `document.getElementById("slot-om2-1").textContent`), "")
+		want(t, "the text of a blank slot", eval[string](tb, `document.getElementById("slot-om2-1").textContent.trim()`), "")
 		tb.click("#events-om2-button")
 		tb.wait("#events-om2:popover-open .off")
 		says(t, tb, "#events-om2 .off", "om2 applies the next entry")

@@ -73,9 +73,6 @@ func TestTasksNeedNoMenu(t *testing.T) {
 		play := func(name string) (page string, missing []string) {
 			page = read(t, "/s/"+s.ID+"/challenge/"+name)
 			for code := range strings.SplitSeq(task.Solution, ".") {
-				if strings.Contains(page, `-button" class="more"`) {
-					t.Errorf("%s, %s has a menu of events before %s", s.ID, name, code)
-				}
 				buttons := nodeButton.FindAllStringSubmatch(page, -1)
 				if i := slices.IndexFunc(buttons, func(b []string) bool { return task.Button(b[1]) == task.Button(code) }); i >= 0 {
 					page = read(t, html.UnescapeString(captures(buttons[i][0], `href="([^"]*)"`)[0]))

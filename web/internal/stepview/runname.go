@@ -22,7 +22,7 @@ func runName(r *Run) string {
 	report, _ := r.places.Preset(r.addr.Scenario, engine.ReportPresetName)
 	switch title := sentences.Capitalize(preset.Title); {
 	case preset.Name == "lesson" && fix.Settings(at.Setup, r.setup) == "":
-		return presetKinds[preset.Name]
+		return "The lesson’s run"
 	case preset.Name == "shortest" && fix.Settings(at.Setup, r.setup) == "":
 		return "The shortest run"
 	case preset.Name == "patched" && at.Setup == r.setup:
@@ -118,6 +118,6 @@ func featuredRuns(groups []page.MenuGroup) []page.MenuItem {
 
 // presetKinds maps each of firstPresets to its heading in the menu.
 var presetKinds = map[string]string{
-	engine.ReportPresetName: "The report’s run", "lesson": "The lesson’s run", "shortest": "A short run", "minimal": "A short run",
+	engine.ReportPresetName: "The report’s run", "lesson": "A short run", "shortest": "A short run", "minimal": "A short run",
 	"control": "A run without harm", "patched": "With the patch", "limit": "A known limit",
 }

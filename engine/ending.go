@@ -25,6 +25,9 @@ type Ending struct {
 	// IsOtherProblem reports whether the harm at Moment.Harm has nothing to do with the report's bug
 	// and its patch, as with a disk fault.
 	IsOtherProblem func(Moment) bool
+	// IsInconclusive reports whether a run that ends without a failure at Moment.Step shows no fix,
+	// as when the work at stake was cancelled. It then gets no ✓. Moment.Rule is as for Well.
+	IsInconclusive func(Moment) bool
 	// MayUpgrade is true if an event can change the version of a component. The setup then names only
 	// the versions of the start.
 	MayUpgrade bool

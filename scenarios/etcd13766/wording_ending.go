@@ -77,11 +77,6 @@ func (n narrator) threatText(format string) func(engine.Moment) string {
 	}
 }
 
-func (n narrator) isRestored(at engine.Moment) bool {
-	s := stateAt(at, at.Step)
-	return n.everyKeyIsOnDisk(s).Well() && n.noWriteIsRepeated(s).Well() && n.diskIndexMatchesData(s).Well()
-}
-
 // isTorn reports whether the consistent index on a member's disk is wrong about entry e.
 func isTorn(r *member, e int) bool { return r.isIndexAhead(e) || r.isIndexBehind(e) }
 
@@ -204,12 +199,4 @@ func (n narrator) describeBlockedEvent(at engine.Moment) string {
 		}
 	}
 	return ""
-}
-
-// spentBudgets names the crashes if the setup has some, and a member could have one more.
-func (m *model) spentBudgets(at engine.State) string {
-	s := at.(state)
-	isUsedUp := m.maxCrashes > 0 && int(s.crashCount) == m.maxCrashes
-	s.crashCount = 0
-	return kit.Only(isUsedUp && kit.AllowsAny(m.blocksCrash, &s, m.memberCount), "crashes")
 }

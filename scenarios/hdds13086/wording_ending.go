@@ -2,6 +2,7 @@ package hdds13086
 
 import (
 	"fmt"
+
 	"interleave/engine"
 	"interleave/engine/ozone/datanode"
 	"interleave/scenarios/kit"
@@ -31,16 +32,12 @@ func ending(u engine.Setup) engine.Ending {
 				Patch:  kit.Text("Two tasks are equal if they have the same container, so d1 drops the second command.")},
 			lostPeer, askedInTheEnd,
 		},
-		// The model does not know what two threads do to a replica, so that never heals.
-		IsRestored: func(at engine.Moment) bool {
-			return at.Rule == lostPeer.Name && everyListedPeerIsAsked(engine.StateAt[state](at.Trace, at.Step)).Well()
-		},
+		IsRestored: isRestored, IsOtherProblem: isOtherProblem,
 		Healed: func(at engine.Moment) string {
 			return "d1 missed " + missedPeer(at) + " at first. A later command has made it ask that peer."
 		},
 		Well: kit.Text("d1 runs one task at a time, and asks every listed peer"),
 		Acts: patchEffect, Spent: spentBudgets,
-		IsOtherProblem: func(at engine.Moment) bool { return at.Rule != "one-at-a-time" && hasGivenUp(at) },
 	}
 }
 
@@ -75,11 +72,6 @@ func missEffect(at engine.Moment) string {
 		peer+" may have chunks that d1 lacks, until somebody sends another command.")
 }
 
-// hasGivenUp reports whether a task has ended at a peer without a replica before the harm.
-func hasGivenUp(at engine.Moment) bool {
-	return kit.Onset(at.Harm, func(step int) bool { return kit.Happens(at.Trace, step, "give-up") }) >= 0
-}
-
 // patchEffect says what a step has done otherwise than without the patch.
 func patchEffect(at engine.Moment, shipped engine.Trace) string {
 	here, there := &engine.StateAt[state](at.Trace, at.Step).d1, &engine.StateAt[state](shipped, at.Step).d1
@@ -90,10 +82,4 @@ func patchEffect(at engine.Moment, shipped engine.Trace) string {
 		return "the second task waits for the first, where it would have started"
 	}
 	return ""
-}
-
-// spentBudgets names the commands once SCM has sent them all, and the moves after the only one.
-func spentBudgets(at engine.State) string {
-	s := at.(state)
-	return kit.Budgets(kit.Only(s.commandsLeft == 0, "commands"), kit.Only(s.hasMoved, "moves"))
 }

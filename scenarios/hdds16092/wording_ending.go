@@ -99,11 +99,6 @@ func threatText(predicate string) func(engine.Moment) string {
 	}
 }
 
-func (n narrator) isRestored(at engine.Moment) bool {
-	s := stateAt(at, at.Step)
-	return n.everyOMFlushesLog(s).Well() && n.flushedDataAgrees(s).Well() && n.liveBlocksAreKept(s).Well()
-}
-
 func (n narrator) lowIndexCause(at engine.Moment) string {
 	x := culpritOM(at)
 	switch {
@@ -170,21 +165,6 @@ func (n narrator) describeChangeFromShipped(at engine.Moment, shipped engine.Tra
 		was := engine.StateAt[state](shipped, at.Step-1).oms[x].Index
 		if here, there := s.oms[x].Index, other.oms[x].Index; here == was && there < was {
 			return fmt.Sprintf("%s keeps transaction index %d, where it would have lowered it to %d", omArgs[x].Name, here, there)
-		}
-	}
-	return ""
-}
-
-// spentBudgets names the shutdowns and crashes if an OM could have one, had it not had one already.
-func (m *model) spentBudgets(at engine.State) string {
-	s, mayCrash := at.(state), m.setup.Is("crash", "on")
-	for x := range int8(omCount) {
-		if !s.oms[x].hasStopped {
-			continue
-		}
-		s.oms[x].hasStopped = false
-		if m.blocksBeginShutdown(&s, engine.At{x}).Well() || mayCrash && blocksCrash(&s, engine.At{x}).Well() {
-			return kit.Budgets("shutdowns", kit.Only(mayCrash, "crashes"))
 		}
 	}
 	return ""

@@ -210,11 +210,11 @@ func (m *model) outlookSentence(s *state) string {
 		}
 		text := "Only the task of term {2} is left for c{1}, and d{0} will not run it."
 		if version.KeepsEqual {
-			text = "d{0} keeps the command of term {3} for c{1} until the old task is gone."
+			text = "d{0} keeps a duplicate command for c{1} until the old task is gone."
 		} else if s.nodes[node].Ahead(e.container, e.work, f.term) > 0 { // another command may still be queued in time
 			continue
 		}
-		return engine.Because(text, node+1, int(e.container), int(f.task.Term), int(f.term)).Say(nil)
+		return engine.Because(text, node+1, int(e.container), int(f.task.Term)).Say(nil)
 	}
 	if allDone && !m.setup.Is("kinds", "peers") { // a command with other peers may have been dropped
 		return "All work that the current leader has asked for is done."

@@ -177,7 +177,7 @@ func TestSceneOutlook(t *testing.T) {
 	}{
 		{"report", 54, ""},
 		{"report", 55, "Only the task of term 1 is left for c11, and d1 will not run it."},
-		{"patched", 55, "d1 keeps the command of term 2 for c11 until the old task is gone."},
+		{"patched", 55, "d1 keeps a duplicate command for c11 until the old task is gone."},
 		{"patched", -1, "All work that the current leader has asked for is done."},
 		{"control-heartbeat", -1, ""},
 	} {

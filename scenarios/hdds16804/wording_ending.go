@@ -30,7 +30,7 @@ func ending(u engine.Setup) engine.Ending {
 				Cause: kit.TextIf(n.lacksTermCheck, "This version does not compare a task's term with the leader's when the task gets a thread."),
 				Patch: kit.TextIf(n.lacksTermCheck, "The patch keeps that comparison, so such a task is dropped.")},
 		},
-		IsRestored: n.isRestored, Spent: n.spentBudgets, Well: n.goodEnding, Healed: n.healedSentence, Acts: n.patchEffect,
+		IsRestored: n.isRestored, IsInconclusive: n.isKeptInVain, Spent: n.spentBudgets, Well: n.goodEnding, Healed: n.healedSentence, Acts: n.patchEffect,
 	}
 }
 
@@ -45,33 +45,6 @@ func (n narrator) lacksTermCheck(at engine.Moment) bool {
 }
 
 func stateAt(at engine.Moment, step int) *state { return engine.StateAt[state](at.Trace, max(step, 0)) }
-
-// lostRequest returns the first request that the harm is about, or nil if none is lost.
-func lostRequest(at engine.Moment) *request {
-	if lost := lostRequests(at); lost != nil {
-		return lost[0]
-	}
-	return nil
-}
-
-func lostRequests(at engine.Moment) (lost []*request) {
-	s := stateAt(at, at.Harm)
-	for i := range s.requests {
-		e := &s.requests[i]
-		if !s.hasCurrentTerm(e) {
-			continue
-		}
-		isDropped, isExpired := e.outcomes == 0 && s.nodes[e.node-1].Idle(), e.has(duplicateOfExpired) && !e.has(served)
-		if map[string]bool{
-			"no-lost-command": isDropped, "no-expired-loss": isExpired,
-			"processed-in-the-end": isDropped && e.work == datanode.Reconcile,
-			"repaired-in-the-end":  (isDropped || isExpired) && e.work.FromManager() && !s.requests.isWorkDone(e),
-		}[at.Rule] {
-			lost = append(lost, e)
-		}
-	}
-	return lost
-}
 
 // equalTaskOfLost returns the task as whose duplicate the lost command was dropped, if it was.
 func (n narrator) equalTaskOfLost(at engine.Moment) (task datanode.Command, ok bool) {
@@ -89,16 +62,6 @@ func (n narrator) equalTaskOfLost(at engine.Moment) (task datanode.Command, ok b
 
 func isDuplicate(fate datanode.Fate) bool { return fate == datanode.Merged || fate == datanode.TooSoon }
 
-// isMadeGood reports whether a command of the same or a later term has run in place of a lost one.
-func isMadeGood(s *state, lost *request) bool {
-	for i := range s.requests {
-		if e := &s.requests[i]; e.isSameWork(lost) && e.term >= lost.term && e.has(served) {
-			return true
-		}
-	}
-	return false
-}
-
 // workVerb returns what a datanode does for a command.
 func workVerb(work datanode.Kind) string {
 	switch work {
@@ -108,20 +71,6 @@ func workVerb(work datanode.Kind) string {
 		return "reconstruct"
 	}
 	return "replicate"
-}
-
-// isRestored is never true for two tasks at once or an old task: the model does not know what they did.
-func (n narrator) isRestored(at engine.Moment) bool {
-	harmed, s := stateAt(at, at.Harm), stateAt(at, at.Step)
-	if lostRequest(at) == nil {
-		return false
-	}
-	for i := range harmed.requests {
-		if e := &harmed.requests[i]; harmed.hasCurrentTerm(e) && !e.has(served) && e.outcomes != expired && !isMadeGood(s, e) {
-			return false
-		}
-	}
-	return noCommandIsLost(s).Well() && noCommandIsLostWithExpiredTask(s).Well()
 }
 
 // healedSentence says that a later command has done the work of a lost one.
@@ -238,19 +187,6 @@ func (n narrator) lossPatch(at engine.Moment) string {
 		kit.Only(n.timePasses && lostRequest(at).work.FromManager(), " A duplicate that is past its own deadline still does not run, which counts as a timeout."))
 }
 
-// dispatchedAt returns the command that a step takes from a command queue, and what becomes of it.
-func (n narrator) dispatchedAt(t engine.Trace, step int, rules *datanode.Rules) (c datanode.Command, fate datanode.Fate, task datanode.Command) {
-	return engine.StateAt[state](t, step-1).nodes[rules.Number-1].Next(rules)
-}
-
-// rulesOf returns the rules of the datanode on which a step happens.
-func (n narrator) rulesOf(t engine.Trace, step int) *datanode.Rules {
-	if t.Event(step).Component == nodeArgs[1].Name {
-		return &n.rules[1]
-	}
-	return &n.rules[0]
-}
-
 // patchEffect says what a step has done otherwise than without the patch.
 func (n narrator) patchEffect(at engine.Moment, shipped engine.Trace) string {
 	action := at.Trace.Event(at.Step).Action
@@ -283,45 +219,11 @@ func (n narrator) goodEnding(at engine.Moment) string {
 	case "no-stale-start":
 		return "no task starts whose term is known to be old"
 	}
-	noLoss := "no command of the current leader is lost" + kit.Only(n.timePasses, ", unless it expires")
-	if at.Acts < 0 || at.Trace.Event(at.Acts).Action != "dispatch" {
-		return noLoss
+	switch kept, ok := n.keptRequest(at); {
+	case n.isKeptInVain(at):
+		return fmt.Sprintf("d%d keeps the command for c%d, but its term ends", kept.node, kept.container)
+	case ok && isMadeGood(stateAt(at, at.Step), &kept):
+		return fmt.Sprintf("d%d keeps the command, and %ss c%d", kept.node, workVerb(kept.work), kept.container)
 	}
-	rules := n.rulesOf(at.Trace, at.Acts)
-	c, _, _ := n.dispatchedAt(at.Trace, at.Acts, rules)
-	kept := request{node: rules.Number, container: c.Container, work: c.Kind.Work(), term: c.Term}
-	s := stateAt(at, at.Step)
-	switch {
-	case s.requests.find(kept.node, kept.container, kept.work, kept.term).has(expired):
-	case isMadeGood(s, &kept):
-		return fmt.Sprintf("%s keeps the command, and %ss c%d", rules.Name(), workVerb(kept.work), c.Container)
-	case !s.hasCurrentTerm(&kept):
-		return fmt.Sprintf("%s keeps the command for c%d, but its term ends", rules.Name(), c.Container)
-	}
-	return noLoss
-}
-
-// spentBudgets names the commands if SCM could send another one, and the terms if it is in the last one.
-func (m *model) spentBudgets(at engine.State) string {
-	s := at.(state)
-	return kit.Budgets(kit.Only(s.commandsLeft == 0 && m.wouldSend(s), "commands"), kit.Only(int(s.term) == m.termCount, "terms"))
-}
-
-// wouldSend reports whether a leader of SCM could send a command if it had one left, now or later.
-func (m *model) wouldSend(s state) bool {
-	due := m.nextDueMinute(&s)
-	if s.commandsLeft = 1; m.nextDueMinute(&s) != due { // a pass of the ReplicationManager would fall due
-		return true
-	}
-	for container := int8(1); int(container) <= m.containerCount; container++ {
-		for _, kind := range m.kinds {
-			for node := range int8(m.nodeCount) {
-				at := engine.At{node, container, int8(kind)}
-				if m.absent(upToKind, "")(at) == "" && m.blocksSend(&s, at).Well() {
-					return true
-				}
-			}
-		}
-	}
-	return s.term > 1 && m.setup.Is("stale-leader", "on")
+	return "no command of the current leader is lost" + kit.Only(n.timePasses, ", unless it expires")
 }

@@ -11,58 +11,6 @@ import (
 
 // This file words the runs in which a replica stays below the full BCSID.
 
-// strandedReplicas returns the replicas that have every chunk, but not the full BCSID.
-func (n narrator) strandedReplicas(s *state) (all []int8) {
-	for i := range int8(n.nodeCount) {
-		if n.isStranded(s, i) {
-			all = append(all, i)
-		}
-	}
-	return all
-}
-
-// reconcileAll returns the state after each datanode has reconciled with each other one, again and again.
-func (n narrator) reconcileAll(s state) *state {
-	for range n.nodeCount {
-		for i := range int8(n.nodeCount) {
-			for peer := range int8(n.nodeCount) {
-				if at := (engine.At{i, peer}); i != peer && n.blocksRound(&s, at).Well() {
-					n.round(&s, at, nil)
-				}
-			}
-		}
-	}
-	return &s
-}
-
-// missingCommands blames the number of commands if more of them would help, and no complete replica
-// is stuck.
-func (n narrator) missingCommands(at engine.State) string {
-	s := ownState(at)
-	if n.grain == grainRound {
-		return ""
-	}
-	later := n.reconcileAll(*s)
-	if slices.ContainsFunc(n.strandedReplicas(s), func(i int8) bool { return slices.Contains(n.strandedReplicas(later), i) }) {
-		return ""
-	}
-	var helped []string
-	for i := range int8(n.nodeCount) {
-		if now, then := &s.nodes[i].replica, &later.nodes[i].replica; now.Chunks != then.Chunks || now.BCSID != then.BCSID {
-			helped = append(helped, nodeName(i))
-		}
-	}
-	if helped == nil {
-		return ""
-	}
-	return "more reconcile commands would still change " + joinAnd(helped)
-}
-
-// isOnHold reports whether SCM keeps the container open although no chunk is missing.
-func (n narrator) isOnHold(s *state) bool {
-	return n.dataConverges(s).Well() && !n.containerCanClose(s).Well()
-}
-
 // stallHeadline names the replicas that stay behind.
 func (n narrator) stallHeadline(at engine.Moment) string {
 	s := stateAt(at, at.Step)
@@ -89,44 +37,6 @@ func nodeNames(nodes []int8) (names []string) {
 // stallThreat announces that a replica will stay behind.
 func (n narrator) stallThreat(at engine.Moment) string {
 	return kit.Only(n.strandedReplicas(stateAt(at, at.Harm)) != nil, fmt.Sprintf("a complete replica will stay below BCSID %d", n.layout.Last()))
-}
-
-// lastBlockRound returns the round in which a replica has pulled the last block. isClean is true if
-// the unpatched code would have raised the container BCSID in it.
-func (n narrator) lastBlockRound(at engine.Moment, node int8) (r peerRound, isClean, ok bool) {
-	pull := kit.Onset(at.Harm, func(step int) bool {
-		return slices.Max(stateAt(at, step).nodes[node].replica.Blocks[:]) == n.layout.Last()
-	})
-	if r, ok = n.roundAt(at, pull, node); !ok || n.grain == grainRound {
-		return r, ok, ok
-	}
-	for step := pull; step <= at.Harm; step++ {
-		d := &stateAt(at, step).nodes[node]
-		if d.task.Phase < datanode.ReconcileRepairs {
-			break
-		}
-		uncapped := d.task
-		uncapped.PeerKnown = false
-		_, why := uncapped.Raises(&datanode.ReconcileVersion{}, &d.replica)
-		if isClean = why.Well() && !uncapped.Pending(); isClean {
-			break
-		}
-	}
-	return r, isClean, true
-}
-
-// isCapped reports whether a replica has got the last block in a clean round, from a peer that sent a
-// lower BCSID.
-func (n narrator) isCapped(at engine.Moment, node int8) bool {
-	r, isClean, _ := n.lastBlockRound(at, node)
-	return isClean && r.isSent && r.bcsid < n.layout.Last()
-}
-
-// neverRaises reports whether a replica has got the last block in a clean round, from a peer that sent
-// no BCSID, while its own version needs one.
-func (n narrator) neverRaises(at engine.Moment, node int8) bool {
-	r, isClean, _ := n.lastBlockRound(at, node)
-	return isClean && !r.isSent && r.version.NeedsBCSID
 }
 
 // stallCause explains why each stranded replica has not reached the full BCSID.

@@ -37,34 +37,11 @@ func ending(u engine.Setup) engine.Ending {
 		},
 		IsRestored: n.isRestored, Well: n.describeGoodEnd, Healed: n.describeHealing, Acts: n.describePatchEffect, Instead: n.describeSkippedEvent, Limit: n.knownLimit,
 		Spent: n.spentBudgets, Halted: n.whyHalted,
-		IsOtherProblem: func(at engine.Moment) bool { return n.knownLimit(at) != "" }, // both limits are in Ratis
+		IsOtherProblem: n.isOtherProblem,
 	}
 }
 
 func stateAt(at engine.Moment, step int) *state { return engine.StateAt[state](at.Trace, max(step, 0)) }
-
-// firstOM returns the first OM that passes a test, or -1.
-func firstOM(passes func(x int8) bool) int8 {
-	for x := range int8(oms) {
-		if passes(x) {
-			return x
-		}
-	}
-	return -1
-}
-
-// victim returns the OM that the rule of a moment is about, or -1. If nothing commits, that is the
-// follower which is up and lacks entries.
-func victim(at engine.Moment) int8 {
-	s := stateAt(at, at.Harm)
-	l := s.leader()
-	return firstOM(func(x int8) bool {
-		if at.Rule != "one-failure-tolerated" {
-			return kit.Blames(at, omKeys[x]+"/install")
-		}
-		return x != l && s.oms[x].process == up && s.ring.Match(l, x) < s.ring[l].Last
-	})
-}
 
 // isFirstPeerLeftOut reports whether the step that breaks a rule creates the snapshot provider of om1
 // without one of its peers.
@@ -73,39 +50,14 @@ func isFirstPeerLeftOut(at engine.Moment) bool {
 	return !before.HasProvider && after.HasProvider && after.Nodes&^after.Provider != 0
 }
 
-// missingPeerEffect says when the missing peer matters, and whether it comes to that in this run.
+// missingPeerEffect says when the missing peer matters.
 func missingPeerEffect(at engine.Moment) string {
-	needs := func(s *state) bool { return s.leader() >= 0 && lacksLeader(s, om1) }
-	if first := kit.FirstStep(at.Trace, needs); first >= 0 {
-		return fmt.Sprintf("At step %d om1 needs that peer's checkpoint, and cannot download it.", first) +
-			kit.Only(!needs(stateAt(at, at.Trace.Len())), " A later event ends that need or puts the download off, so it does not count as harm.")
-	}
 	return kit.Only(isFirstPeerLeftOut(at), "That can do harm if the missing peer leads, and om1 needs its checkpoint.")
 }
 
 func isRingOfThree(at engine.Moment) bool {
 	s := stateAt(at, at.Harm)
 	return s.ring[s.leader()].Members() == allOMs
-}
-
-// lacksLeader reports whether an OM needs a checkpoint, and cannot download from the OM that it has to ask.
-func lacksLeader(s *state, x int8) bool {
-	if x < 0 {
-		return false
-	}
-	o := &s.oms[x]
-	if o.install.Status == ha.Failed {
-		return !o.members.Provider.Has(o.install.From)
-	}
-	return s.needsCheckpoint(x) && o.install.Status != ha.Downloaded && !o.members.Provider.Has(s.leader())
-}
-
-// isRestored reports whether the OM whose install failed has caught up since.
-func (n narrator) isRestored(at engine.Moment) bool {
-	harmed, s := stateAt(at, at.Harm), stateAt(at, at.Step)
-	x := victim(at)
-	return at.Rule == "no-unhandled-error" && n.committedEntriesSurvive(s).Well() && s.oms[x].process == up && s.oms[x].install.Status != ha.Failed &&
-		s.oms[x].applied >= harmed.oms[harmed.oms[x].install.From].applied && !s.oms[x].install.Busy(&n.rules[x])
 }
 
 func (n narrator) describeHealing(at engine.Moment) string {
@@ -167,23 +119,6 @@ func (n narrator) describeHang(at engine.Moment) string {
 	return "with only " + omTitles[stateAt(at, at.Step).firstDown()] + " down, nothing commits any more"
 }
 
-// knownLimit returns the preset of the known limit that a run shows, or "". Both leave an OM behind,
-// so the state of its install tells them apart.
-func (n narrator) knownLimit(at engine.Moment) string {
-	s := stateAt(at, at.Harm)
-	x, l := victim(at), s.leader()
-	if x < 0 || lacksLeader(s, x) || at.Rule == "no-unhandled-error" {
-		return ""
-	}
-	switch notifies := s.ring.BlocksNotify(l, x, n.previousEntry(s, l)).Well(); {
-	case n.waitsInVain(s, l, x):
-		return "limit-waiting"
-	case n.notifiesForPrevious && notifies && s.oms[x].applied >= s.ring[l].Purged:
-		return "limit-already"
-	}
-	return ""
-}
-
 func (n narrator) whyStuck(at engine.Moment) string {
 	if s := stateAt(at, at.Harm); lacksLeader(s, victim(at)) {
 		return lacksFirstPeer
@@ -196,7 +131,7 @@ func (n narrator) whyStuck(at engine.Moment) string {
 
 func (n narrator) describePatch(at engine.Moment) string {
 	if s := stateAt(at, at.Harm); lacksLeader(s, victim(at)) {
-		return addsAlways + " It must run on " + omTitles[victim(at)] + " before the other OMs are bootstrapped."
+		return addsAlways
 	}
 	return kit.Only(victim(at) >= 0, "The patch only completes the snapshot provider, which is not the cause here.")
 }

@@ -41,34 +41,7 @@ func newEnding(setup engine.Setup) engine.Ending {
 
 func stateAt(at engine.Moment, step int) *state { return engine.StateAt[state](at.Trace, max(step, 0)) }
 
-// firstOMWhere returns the name of the first OM that passes the given test, or "".
-func (n narrator) firstOMWhere(s *state, passes func(*om.OM) bool) string {
-	for k := range n.omCount {
-		if passes(&s.oms[k]) {
-			return omArgs[k].Name
-		}
-	}
-	return ""
-}
-
 func isTerminated(o *om.OM) bool { return o.Process == om.Terminated }
-
-func (n narrator) isRestored(at engine.Moment) bool {
-	s := stateAt(at, at.Step)
-	return n.compareReplicas(s).Well() && n.noOMHasTerminated(s).Well() && n.snapshotsProtectBucket(s).Well() && !n.onlySomeRecreatedBucket(s) &&
-		!n.hasLostDeletion(&s.oms[stateAt(at, at.Harm).leader])
-}
-
-// hasLostDeletion reports whether a checkpoint has brought back the bucket that an OM had deleted.
-func (n narrator) hasLostDeletion(o *om.OM) bool {
-	isDeleted := false
-	for i := int8(1); i <= o.Applied; i++ {
-		if op := n.log.At(i).Op; o.Answers[i] == om.OK && (op == om.DeleteBucket || op == om.CreateBucket) {
-			isDeleted = op == om.DeleteBucket
-		}
-	}
-	return isDeleted && o.HasBucket(om.BucketB)
-}
 
 func (n narrator) omsAgreeAgain(at engine.Moment) bool {
 	return at.Rule == "agreement" && n.isRestored(at)
@@ -76,20 +49,6 @@ func (n narrator) omsAgreeAgain(at engine.Moment) bool {
 
 func (n narrator) noOMTerminated(at engine.Moment) bool {
 	return n.noOMHasTerminated(stateAt(at, at.Harm)).Well()
-}
-
-// onlySomeRecreatedBucket reports whether a CreateBucket succeeded on some OMs and failed on
-// others. All OMs then have a bucket b, but not the same one, and the model's rows cannot show
-// that.
-func (n narrator) onlySomeRecreatedBucket(s *state) bool {
-	for i := 1; i <= len(n.log); i++ {
-		answered := func(a om.Answer) func(*om.OM) bool { return func(o *om.OM) bool { return o.Answers[i] == a } }
-		refused := func(o *om.OM) bool { return o.Answers[i] != om.OK && o.Answers[i] != om.NoAnswer }
-		if n.log.At(int8(i)).Op == om.CreateBucket && n.firstOMWhere(s, answered(om.OK)) != "" && n.firstOMWhere(s, refused) != "" {
-			return true
-		}
-	}
-	return false
 }
 
 func (n narrator) terminationText(at engine.Moment) string {
@@ -298,10 +257,6 @@ func (n narrator) progressRuleEnding() engine.RuleEnding {
 	}
 }
 
-func (n narrator) knownLimitPreset(at engine.Moment) string {
-	return kit.Only(n.firstOMWhere(stateAt(at, at.Harm), waitsForPausedFlush) != "", "limit-paused")
-}
-
 func (n narrator) goodEndingText(at engine.Moment) string {
 	s := stateAt(at, at.Step)
 	var waited []string
@@ -360,20 +315,4 @@ func (n narrator) describeBlockedEvent(at engine.Moment) string {
 		}
 	}
 	return ""
-}
-
-// describeHalt says why no OM can go on, or why the purge cannot enter the log. No restart and no
-// election happens by itself.
-func (n narrator) describeHalt(at engine.State) string {
-	s := at.(state)
-	if n.firstOMWhere(&s, func(o *om.OM) bool { return o.Process == om.Up }) == "" {
-		return "no OM is running"
-	}
-	return kit.Only(n.isPurgeWithheld(&s) && s.oms[s.leader].Process == om.Down, "the leader "+omArgs[s.leader].Name+" is down")
-}
-
-// waitsForLeadersFlush reports whether DeleteBucket is stuck before it enters the log, where no
-// version has a say.
-func (n narrator) waitsForLeadersFlush(at engine.Moment) bool {
-	return at.Rule == "progress" && n.isPurgeWithheld(stateAt(at, at.Harm))
 }

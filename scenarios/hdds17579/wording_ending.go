@@ -62,26 +62,6 @@ func ending(u engine.Setup) engine.Ending {
 
 func stateAt(at engine.Moment, step int) *state { return engine.StateAt[state](at.Trace, max(step, 0)) }
 
-// isFresh reports whether the client has an answer with every acknowledged write.
-func (n narrator) isFresh(s *state) bool {
-	r := &s.client.read
-	return r.phase == answered && r.foundThrough >= s.client.acked.last()
-}
-
-// isRestingPlace ends the client's endless reads with an answer of the leader.
-func (n narrator) isRestingPlace(at engine.State) bool {
-	s := at.(state)
-	return s.client.read.phase == answered && s.client.read.om == s.leader()
-}
-
-// isRestored reports whether a fresh read has followed the stale one, and no other harm was done.
-func (n narrator) isRestored(at engine.Moment) bool {
-	harmed, s := stateAt(at, at.Harm), stateAt(at, at.Step)
-	r := &harmed.client.read
-	hasOtherHarm := n.writesNeedBucket && s.client.admittedWithout > 0 || s.service.startedTooEarly || s.service.submittedStale
-	return harmed.client.read.isStale() && !hasOtherHarm && s.oms[r.om].Executed >= r.owedThrough && n.isFresh(s)
-}
-
 func (n narrator) describeHealing(at engine.Moment) string {
 	return fmt.Sprintf("The read at step %d was stale. %s now has what it missed, and a later read was not stale.", at.Harm, omNames[stateAt(at, at.Harm).client.read.om])
 }
@@ -103,11 +83,6 @@ func (n narrator) heldOnLeader(at engine.Moment) string {
 		return fmt.Sprintf("while %s had not applied %s", omNames[l], countWrites(s.earlierWritesAfter(l, s.oms[l].Executed), "earlier"))
 	}
 	return ""
-}
-
-// isReadyBeforeApplied reports whether OM x breaks readyMeansApplied.
-func (n narrator) isReadyBeforeApplied(s *state, x int8) bool {
-	return n.reportsReady(s, x) && !s.hasAppliedEarlierTerms(x)
 }
 
 func (n narrator) hasEarlyLeader(at engine.Moment) bool {

@@ -33,16 +33,6 @@ func newEnding(setup engine.Setup) engine.Ending {
 
 func stateAt(at engine.Moment, step int) *state { return engine.StateAt[state](at.Trace, step) }
 
-func describeHalt(at engine.State) string {
-	s := at.(state)
-	for i := range s.Size() {
-		if !s.IsDown(i) {
-			return ""
-		}
-	}
-	return "no broker is running"
-}
-
 func leaderHasAllAcked(at engine.Moment) bool {
 	s := stateAt(at, at.Step)
 	i, _ := findMissingRecord(s)
@@ -206,14 +196,4 @@ func describeBlockedEvent(at engine.Moment) string {
 		}
 	}
 	return ""
-}
-
-// spentBudgets returns a function that names the faults that are used up, and the records if a leader
-// could take another one.
-func (m *model) spentBudgets(setup engine.Setup) func(engine.State) string {
-	return func(at engine.State) string {
-		s := at.(state)
-		lacksRecord := s.Shared.produced == m.maxRecords && !s.IsDown(s.Shared.leader)
-		return kit.Budgets(append(s.Spent(setup), kit.Only(lacksRecord, "records"))...)
-	}
 }

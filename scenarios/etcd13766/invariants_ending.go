@@ -1,0 +1,19 @@
+package etcd13766
+
+import (
+	"interleave/engine"
+	"interleave/scenarios/kit"
+)
+
+func (n narrator) isRestored(at engine.Moment) bool {
+	s := stateAt(at, at.Step)
+	return n.everyKeyIsOnDisk(s).Well() && n.noWriteIsRepeated(s).Well() && n.diskIndexMatchesData(s).Well()
+}
+
+// spentBudgets names the crashes if the setup has some, and a member could have one more.
+func (m *model) spentBudgets(at engine.State) string {
+	s := at.(state)
+	isUsedUp := m.maxCrashes > 0 && int(s.crashCount) == m.maxCrashes
+	s.crashCount = 0
+	return kit.Only(isUsedUp && kit.AllowsAny(m.blocksCrash, &s, m.memberCount), "crashes")
+}

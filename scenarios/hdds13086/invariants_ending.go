@@ -1,0 +1,24 @@
+package hdds13086
+
+import (
+	"interleave/engine"
+	"interleave/scenarios/kit"
+)
+
+// isRestored is never true for two tasks at once: the model does not know what they do to a replica.
+func isRestored(at engine.Moment) bool {
+	return at.Rule == "no-lost-peer" && everyListedPeerIsAsked(engine.StateAt[state](at.Trace, at.Step)).Well()
+}
+
+func isOtherProblem(at engine.Moment) bool { return at.Rule != "one-at-a-time" && hasGivenUp(at) }
+
+// hasGivenUp reports whether a task has ended at a peer without a replica before the harm.
+func hasGivenUp(at engine.Moment) bool {
+	return kit.Onset(at.Harm, func(step int) bool { return kit.Happens(at.Trace, step, "give-up") }) >= 0
+}
+
+// spentBudgets names the commands once SCM has sent them all, and the moves after the only one.
+func spentBudgets(at engine.State) string {
+	s := at.(state)
+	return kit.Budgets(kit.Only(s.commandsLeft == 0, "commands"), kit.Only(s.hasMoved, "moves"))
+}

@@ -1,0 +1,26 @@
+package hdds16092
+
+import (
+	"interleave/engine"
+	"interleave/scenarios/kit"
+)
+
+func (n narrator) isRestored(at engine.Moment) bool {
+	s := stateAt(at, at.Step)
+	return n.everyOMFlushesLog(s).Well() && n.flushedDataAgrees(s).Well() && n.liveBlocksAreKept(s).Well()
+}
+
+// spentBudgets names the shutdowns and crashes if an OM could have one, had it not had one already.
+func (m *model) spentBudgets(at engine.State) string {
+	s, mayCrash := at.(state), m.setup.Is("crash", "on")
+	for x := range int8(omCount) {
+		if !s.oms[x].hasStopped {
+			continue
+		}
+		s.oms[x].hasStopped = false
+		if m.blocksBeginShutdown(&s, engine.At{x}).Well() || mayCrash && blocksCrash(&s, engine.At{x}).Well() {
+			return kit.Budgets("shutdowns", kit.Only(mayCrash, "crashes"))
+		}
+	}
+	return ""
+}

@@ -1,0 +1,70 @@
+package hdds16832
+
+import (
+	"interleave/engine"
+	"interleave/engine/ozone/ha"
+	"interleave/scenarios/kit"
+)
+
+// isRestored reports whether the OM whose install failed has caught up since.
+func (n narrator) isRestored(at engine.Moment) bool {
+	harmed, s := stateAt(at, at.Harm), stateAt(at, at.Step)
+	x := victim(at)
+	return at.Rule == "no-unhandled-error" && n.committedEntriesSurvive(s).Well() && s.oms[x].process == up && s.oms[x].install.Status != ha.Failed &&
+		s.oms[x].applied >= harmed.oms[harmed.oms[x].install.From].applied && !s.oms[x].install.Busy(&n.rules[x])
+}
+
+// knownLimit returns the preset of the known limit that a run shows, or "". Both leave an OM behind,
+// so the state of its install tells them apart.
+func (n narrator) knownLimit(at engine.Moment) string {
+	s := stateAt(at, at.Harm)
+	x, l := victim(at), s.leader()
+	if x < 0 || lacksLeader(s, x) || at.Rule == "no-unhandled-error" {
+		return ""
+	}
+	switch notifies := s.ring.BlocksNotify(l, x, n.previousEntry(s, l)).Well(); {
+	case n.waitsInVain(s, l, x):
+		return "limit-waiting"
+	case n.notifiesForPrevious && notifies && s.oms[x].applied >= s.ring[l].Purged:
+		return "limit-already"
+	}
+	return ""
+}
+
+// isOtherProblem reports whether a failure is a known limitation, both of which are in Ratis.
+func (n narrator) isOtherProblem(at engine.Moment) bool { return n.knownLimit(at) != "" }
+
+// victim returns the OM that the rule of a moment is about, or -1. If nothing commits, that is the
+// follower which is up and lacks entries.
+func victim(at engine.Moment) int8 {
+	s := stateAt(at, at.Harm)
+	l := s.leader()
+	return firstOM(func(x int8) bool {
+		if at.Rule != "one-failure-tolerated" {
+			return kit.Blames(at, omKeys[x]+"/install")
+		}
+		return x != l && s.oms[x].process == up && s.ring.Match(l, x) < s.ring[l].Last
+	})
+}
+
+// lacksLeader reports whether an OM needs a checkpoint, and cannot download from the OM that it has to ask.
+func lacksLeader(s *state, x int8) bool {
+	if x < 0 {
+		return false
+	}
+	o := &s.oms[x]
+	if o.install.Status == ha.Failed {
+		return !o.members.Provider.Has(o.install.From)
+	}
+	return s.needsCheckpoint(x) && o.install.Status != ha.Downloaded && !o.members.Provider.Has(s.leader())
+}
+
+// firstOM returns the first OM that passes a test, or -1.
+func firstOM(passes func(x int8) bool) int8 {
+	for x := range int8(oms) {
+		if passes(x) {
+			return x
+		}
+	}
+	return -1
+}

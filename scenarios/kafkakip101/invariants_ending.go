@@ -1,0 +1,26 @@
+package kafkakip101
+
+import (
+	"interleave/engine"
+	"interleave/scenarios/kit"
+)
+
+func describeHalt(at engine.State) string {
+	s := at.(state)
+	for i := range s.Size() {
+		if !s.IsDown(i) {
+			return ""
+		}
+	}
+	return "no broker is running"
+}
+
+// spentBudgets returns a function that names the faults that are used up, and the records if a leader
+// could take another one.
+func (m *model) spentBudgets(setup engine.Setup) func(engine.State) string {
+	return func(at engine.State) string {
+		s := at.(state)
+		lacksRecord := s.Shared.produced == m.maxRecords && !s.IsDown(s.Shared.leader)
+		return kit.Budgets(append(s.Spent(setup), kit.Only(lacksRecord, "records"))...)
+	}
+}

@@ -152,7 +152,7 @@ func (a *Account) RunEnding() Ending {
 		e.MissesBug = a.Forecast.isTailComplete()
 	}
 	if e.IsPending {
-		e.Text = sayLookingAhead
+		e.Text, e.Conclusion = sayLookingAhead, Conclusion{Kind: SearchPending}
 	}
 	return e
 }

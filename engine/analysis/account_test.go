@@ -164,7 +164,7 @@ func TestDecisionKeepsToItsRule(t *testing.T) {
 }
 
 func TestDefectDecidesNothing(t *testing.T) {
-	e := account(t, "hdds-17458?e=a1.a1.s1.a2.a1").Explain("")
+	e := account(t, "hdds-17458?e=a1.a1.a1.a1.a2.a2.a2.a2").Explain("")
 	if e.HarmStep >= 0 || e.Lines[1].Step != e.Deciding || strings.Contains(e.Lines[1].Lead+e.Lines[1].Text, "decide") {
 		t.Errorf("got %+v", e.Lines)
 	}

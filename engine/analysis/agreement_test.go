@@ -61,7 +61,7 @@ func TestWhyTellsWhatThePatchLeaves(t *testing.T) {
 		a := account(t, link)
 		e, patched := a.Explain(""), a.UnderRole(engine.SetupPatched)
 		cause, got := patched.Explain("").Cause, e.Lines[2].Text
-		if !strings.Contains(got, patched.Forecast.Ending(nil).Text) || strings.Contains(got, cause) != hasOtherCause {
+		if strings.Contains(got, patched.Forecast.Ending(nil).Text) != hasOtherCause || strings.Contains(got, cause) != hasOtherCause {
 			t.Errorf("%s ends %q with the patch, because %q, but the explanation says %q", link, patched.RunEnding().Text, cause, got)
 		}
 	}

@@ -15,7 +15,7 @@ import (
 // harm if that outlook may hide it.
 func (a *Account) preferReportsHarm() *Outlook {
 	o := a.Outlook()
-	if !a.mayHideReportsHarm(o) {
+	if !(ranking{}).outranks(a.rankOutlook(o)) {
 		return o
 	}
 	f, step := a.Forecast, a.shownStep()
@@ -34,10 +34,13 @@ func (a *Account) preferReportsHarm() *Outlook {
 	return a.tryWay(a.tryWay(o, seen.way.events), f.Schedule[step:])
 }
 
-// mayHideReportsHarm reports whether an outlook names another problem. For a version between the shipped
-// and the patched one, getting stuck counts too: a reader asks whether the bug is gone.
-func (a *Account) mayHideReportsHarm(o *Outlook) bool {
-	return o.isOtherProblem || o.IsStuck && !isShipped(a.At.Setup) && !isPatched(a.At.Setup)
+// rankOutlook ranks the failure of an outlook, apart from its distance. For a version between the shipped
+// and the patched one, getting stuck ranks lower: a reader asks whether the bug is gone.
+func (a *Account) rankOutlook(o *Outlook) ranking {
+	if o.IsStuck && !o.Conclusion.IsOtherProblem && !isShipped(a.At.Setup) && !isPatched(a.At.Setup) {
+		return ranking{severity: 1}
+	}
+	return ranking{isOtherProblem: o.Conclusion.IsOtherProblem}
 }
 
 // predictWay returns the forecast of the run up to the step shown, followed by some events.
@@ -57,8 +60,11 @@ func (a *Account) tryWay(o *Outlook, events engine.Schedule) *Outlook {
 		return o
 	}
 	other := f.harmPossibleOutlook(step, path, o.seen)
-	isShorter := other.isOtherProblem == o.isOtherProblem && f.describeRisk(other.Rule) == f.describeRisk(o.Rule) && !o.IsStuck && len(other.Way) < len(o.Way)
-	if o.Harm == HarmUnknown || a.mayHideReportsHarm(o) && !a.mayHideReportsHarm(other) || o.isOtherProblem && !other.isOtherProblem || isShorter {
+	known, found := a.rankOutlook(o), a.rankOutlook(other)
+	if f.isSameRisk(other.Rule, o.Rule) && !o.IsStuck { // only then does a reader compare their lengths
+		known.distance, found.distance = len(o.Way), len(other.Way)
+	}
+	if o.Harm == HarmUnknown || found.outranks(known) {
 		return other
 	}
 	return o
@@ -75,7 +81,7 @@ func (g *Guide) exchangeWays() {
 
 // outlookAsEnding returns the answer of a box that gives the outlook o.
 func (a *Account) outlookAsEnding(o *Outlook) Ending {
-	return Ending{Outcome: a.Forecast.End, Sign: o.Sign, Text: o.Text, IsPending: o.IsPending, Rejected: a.At.Setup.Rejected(), Outlook: o}
+	return Ending{Outcome: a.Forecast.End, Sign: o.Sign, Text: o.Text, IsPending: o.IsPending, Rejected: a.At.Setup.Rejected(), Outlook: o, Conclusion: o.Conclusion}
 }
 
 // announcedWay returns the account of the run up to the step shown, followed by the way to the harm

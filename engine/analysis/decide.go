@@ -134,9 +134,9 @@ type component struct {
 type search struct {
 	*walker
 	ruleMasks
-	ctx          context.Context
-	usedUpBudget func(engine.State) string
-	maxStates    int
+	ctx       context.Context
+	model     *declarations
+	maxStates int
 
 	visits                    map[node]visit
 	live                      []node // visited, and in a component that is not complete
@@ -150,8 +150,8 @@ type ruleMasks struct {
 	once                      uint64 // the progress rules that have to be met only once
 }
 
-func (f *Forecast) ruleMasks() (s ruleMasks) {
-	for i, r := range f.roles {
+func (d *declarations) ruleMasks() (s ruleMasks) {
+	for i, r := range d.roles {
 		switch r {
 		case cause:
 			s.causes |= 1 << i
@@ -159,7 +159,7 @@ func (f *Forecast) ruleMasks() (s ruleMasks) {
 			s.harmful |= 1 << i
 		case progress:
 			s.progress |= 1 << i
-			if !f.Trace.Steps[0].Verdicts[i].Again {
+			if !d.rules[i].Again {
 				s.once |= 1 << i
 			}
 		}
@@ -183,7 +183,7 @@ func (s ruleMasks) metRulesPerStep(steps []engine.Step) []uint64 {
 }
 
 func newSearch(ctx context.Context, f *Forecast, maxStates int) *search {
-	return &search{walker: newWalker(f.Trace.Machine), ruleMasks: f.ruleMasks(), ctx: ctx, usedUpBudget: f.usedUpBudget, maxStates: maxStates, visits: map[node]visit{}}
+	return &search{walker: newWalker(f.Trace.Machine), ruleMasks: f.ruleMasks(), ctx: ctx, model: &f.declarations, maxStates: maxStates, visits: map[node]visit{}}
 }
 
 // applyMove returns the node that m leads to, and a bit mask of the rules that fail there. The
@@ -303,7 +303,7 @@ func (s *search) mergeCycle(liveIndex, event int) *component {
 // missing an eventually-rule. A missed rule is excused if n, a node of c, has used up a budget of
 // the model, such as its number of commands.
 func (s *search) isFairAndHarmless(c *component, n node) bool {
-	return len(c.waiting) == 0 && (c.unmet == 0 || s.usedUpBudget(n.state) != "")
+	return len(c.waiting) == 0 && (c.unmet == 0 || s.model.blockingBound(n.state).holds)
 }
 
 // checkCancelled reports whether the context has ended, which it checks only at intervals. If so,

@@ -68,7 +68,7 @@ func (a *Account) Ending() Ending {
 		return e
 	}
 	if o := a.Outlook(); o != nil && o.Harm != HarmDone {
-		e.Sign, e.Text, e.IsPending, e.Outlook = o.Sign, o.Text, o.IsPending, o
+		e.Sign, e.Text, e.IsPending, e.Outlook, e.Conclusion = o.Sign, o.Text, o.IsPending, o, o.Conclusion
 	}
 	return e
 }

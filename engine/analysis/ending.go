@@ -2,11 +2,10 @@ package analysis
 
 import (
 	"cmp"
-	"fmt"
+	"slices"
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/sentences"
 )
 
 // Ending says how a run ends, as a sign and a text. Not to be confused with [engine.Ending], in
@@ -22,7 +21,8 @@ type Ending struct {
 	Fitting   string // for an unfit run, the preset that is nearest to its settings, or ""
 	Rejected  string // why the report rejects a version of the setup, or ""
 	// Outlook is set if Sign and Text were taken from it. They then describe the step shown.
-	Outlook *Outlook
+	Outlook    *Outlook
+	Conclusion Conclusion // what Text says
 }
 
 // String returns the sign and the text.
@@ -31,23 +31,77 @@ func (e Ending) String() string { return strings.TrimSpace(string(e.Sign) + " " 
 // Ending returns the outcome, sign and sentence for the end of the run. The forecast other is the
 // same run in another version, to compare with, or nil; [Account.RunEnding] chooses it. A run that
 // ends well gets the sign [Good] only if that forecast ends badly.
-func (f *Forecast) Ending(other *Forecast) Ending {
+func (f *Forecast) Ending(other *Forecast) Ending { return f.endingAs(f.End, other) }
+
+// endingAs is [Forecast.Ending] for a run whose end counts as the given outcome.
+func (f *Forecast) endingAs(end Outcome, other *Forecast) Ending {
 	e := Ending{Outcome: f.End, Rejected: f.Setup.Rejected()}
-	switch f.End {
+	switch end {
 	case Harm, Healed:
-		f.describeHarmfulEnd(&e, other)
+		e.Sign, e.Step, e.Conclusion = Bad, max(0, f.endingStep()), f.concludeFailure(other)
+		if step := f.endingStep(); step >= 0 && isPatched(f.Setup) {
+			e.Limit = f.knownLimitPreset(f.momentAt(step, step))
+		}
 	case Open:
-		f.describeTailOnlyHarm(&e)
+		e.Step, e.Conclusion = max(0, f.endingStep()), f.concludeFailure(nil)
+		if e.IsPending = f.isEndPending(); !e.IsPending {
+			e.Sign = Warning
+		}
 	case Dormant:
-		defect := f.describeViolation(f.dormantMoment(f.Trace.Len()))
-		e.Sign, e.Text = Warning, fmt.Sprintf(sayNoHarmBut, fmt.Sprintf(sayInTheEnd, defect))
+		e.Sign, e.Conclusion = Warning, Conclusion{Kind: RunPasses, Caveat: LatentDefect, Detail: f.describeViolation(f.dormantMoment(f.Trace.Len()))}
 	case Unfit:
-		e.Text = fmt.Sprintf(sayNoHarmBut, fmt.Sprintf(sayUnfit, f.Marks.Unfit))
+		e.Conclusion = Conclusion{Kind: RunPasses, Caveat: InfeasibleStep, Steps: f.Marks.Unfit}
 		e.Fitting = presetWithClosestSettings(f.Setup, func(engine.Preset) bool { return true })
 	default:
-		f.describeHarmlessEnd(&e, other)
+		if e.Conclusion, e.Sign = f.concludeWithoutFailure(other); other != nil && f.isTailComplete() {
+			e.IsPending, e.MissesBug = other.isEndPending(), other.End != Open && !other.endsBadly()
+		}
 	}
+	e.Text = e.Conclusion.text()
 	return e
+}
+
+// isEndPending reports whether a search may still show that the failure in the tail is inevitable.
+func (f *Forecast) isEndPending() bool { return f.End == Open && f.IsPending && !f.IsKnown(f.Own) }
+
+// concludeFailure judges a run that fails, or whose tail does. shipped is the same run unpatched, or nil.
+func (f *Forecast) concludeFailure(shipped *Forecast) Conclusion {
+	at := f.momentAt(f.endingStep(), f.endingStep())
+	switch {
+	case at.Step < 0 && f.End == Open:
+		return Conclusion{Kind: TailCutShort, Detail: f.StopLine()}
+	case at.Step < 0:
+		return Conclusion{Kind: RunFails}
+	case f.End == Open:
+		return Conclusion{Kind: TailFails, Detail: f.describeViolation(at), IsOtherProblem: f.isOtherProblem(at.Step)}
+	}
+	return Conclusion{Kind: RunFails, Detail: f.describeViolation(at), IsOtherProblem: f.isOtherProblem(at.Step),
+		IsRegression:   isPatched(f.Setup) && shipped != nil && !shipped.hasHarmLike(at.Rule),
+		IsOneOfSeveral: f.steps[f.Own].harm < 0 && !f.isRuleDecided(at.Rule),
+		Recovers:       f.End == Healed && !f.ruleDeclaration(at.Rule).IsAnswer}
+}
+
+// concludeWithoutFailure judges a run that ends well. other is the same run in another version, or nil.
+func (f *Forecast) concludeWithoutFailure(other *Forecast) (Conclusion, Sign) {
+	at := f.momentAt(f.Trace.Len(), -1)
+	switch halted := f.haltedAt(at.Step); {
+	case f.Stop == OutOfBudget:
+		return Conclusion{Kind: RunPasses, Caveat: BoundReached, Detail: f.usedUp}, NoSign
+	case !f.isTailComplete():
+		return Conclusion{Kind: TailCutShort, Detail: f.StopLine()}, NoSign
+	case halted.holds:
+		return Conclusion{Kind: RunPasses, Caveat: HaltsInTheEnd, Detail: halted.words}, NoSign
+	case other == nil || !other.endsBadly():
+		return Conclusion{Kind: RunPasses}, NoSign
+	case f.Setup.Rejected() != "":
+		return Conclusion{Kind: RunPasses, Caveat: VersionRejected, Detail: rejectedTitle(f.Setup)}, NoSign
+	}
+	at.Rule = other.mainBrokenRule()
+	instead := cmp.Or(callDeclared(f.declared.Well, at), f.ruleHoldsText(at.Rule))
+	if callDeclared(f.declared.IsInconclusive, at) {
+		return Conclusion{Kind: RunPasses, Detail: instead}, NoSign
+	}
+	return Conclusion{Kind: RunAvoidsBug, Detail: instead}, Good
 }
 
 // endingStep returns the step of the harm that the ending names, or -1. Of the first harm and the
@@ -56,16 +110,32 @@ func (f *Forecast) endingStep() int {
 	if f.Marks.Harm < 0 {
 		return -1
 	}
-	first, last := f.worstHarmStep(f.Marks.Harm, f.Trace.Len()), f.lastHarmStep()
-	switch {
-	case first == last || f.isOtherProblem(last) && !f.isOtherProblem(first):
-		return first
-	case f.isOtherProblem(first) && !f.isOtherProblem(last) || f.harmRank(last) < f.harmRank(first):
-		return last
-	case f.harmRank(last) == f.harmRank(first) && f.At(f.Trace.Len()) == Harm:
+	first, last, focus := f.worstHarmStep(f.Marks.Harm, f.Trace.Len()), f.lastHarmStep(), 0
+	if f.At(f.Trace.Len()) == Harm {
+		focus = last
+	}
+	rank := func(n int) ranking { return ranking{f.isOtherProblem(n), f.severityAt(n), max(n-focus, focus-n)} }
+	if first != last && rank(last).outranks(rank(first)) {
 		return last
 	}
 	return first
+}
+
+// worstHarmStep returns the step, up to last, of the worst violation within the harm that starts at begin.
+func (f *Forecast) worstHarmStep(begin, last int) int {
+	worst, rank := begin, func(n int) ranking { return ranking{severity: f.severityAt(n)} }
+	for n := begin + 1; n <= last && f.steps[n].harm == begin; n++ {
+		if f.doesHarm(n) && f.severityAt(n) >= 0 && rank(n).outranks(rank(worst)) {
+			worst = n
+		}
+	}
+	return worst
+}
+
+// severityAt returns the position, in the scenario's order, of the rule of the harm at a step, or -1.
+func (f *Forecast) severityAt(step int) int {
+	rule := f.brokenHarmRule(step)
+	return slices.IndexFunc(f.declared.Rules, func(r engine.RuleEnding) bool { return r.Name == rule })
 }
 
 // lastHarmStep returns the worst step of the latest harm of the run and its tail, or -1.
@@ -79,34 +149,6 @@ func (f *Forecast) lastHarmStep() int {
 // endingRule returns the rule of the harm that the ending names, or "".
 func (f *Forecast) endingRule() string { return f.momentAt(0, f.endingStep()).Rule }
 
-// describeHarmfulEnd sets e's sign, text and known limit for a run that does harm. For a patched
-// run it also compares with shipped, the forecast of the same run as shipped, unless that is nil.
-func (f *Forecast) describeHarmfulEnd(e *Ending, shipped *Forecast) {
-	e.Sign, e.Text = Bad, sentences.Capitalize(sayEveryOrder)
-	step := f.endingStep()
-	if step < 0 {
-		return
-	}
-	at := f.momentAt(step, step)
-	e.Step = step
-	text := f.describeViolation(at)
-	if f.End == Healed && !f.ruleDeclaration(at.Rule).IsAnswer {
-		text = fmt.Sprintf(sayHealedLater, text)
-	}
-	if f.steps[f.Own].harm < 0 && !f.isRuleDecided(at.Rule) { // some harm is decided, but not this one
-		text = fmt.Sprintf(sayAlwaysAlone, text)
-	}
-	switch {
-	case f.isOtherProblem(step):
-		text = fmt.Sprintf(sayNotThisBug, text)
-	case isPatched(f.Setup) && shipped != nil && !shipped.hasHarmLike(at.Rule):
-		text = fmt.Sprintf(sayOnlyPatched, text)
-	}
-	if e.Text = sentences.Capitalize(text); isPatched(f.Setup) {
-		e.Limit = f.knownLimitPreset(at)
-	}
-}
-
 // isRuleDecided reports whether every order breaks the named rule if the run is left alone.
 func (f *Forecast) isRuleDecided(rule string) bool {
 	i := f.ruleIndex(rule)
@@ -114,59 +156,10 @@ func (f *Forecast) isRuleDecided(rule string) bool {
 	return f.steps[f.Own].mustBreak&(1<<i) != 0 || ok && d.step <= f.Own && f.At(d.step) == Decided
 }
 
-// describeTailOnlyHarm fills in e for a run whose harm is only in the tail. It sets e.IsPending if
-// a search may still show that every order does harm.
-func (f *Forecast) describeTailOnlyHarm(e *Ending) {
-	e.Text = f.StopLine()
-	if step := f.endingStep(); step >= 0 {
-		e.Step, e.Text = step, fmt.Sprintf(sayLeftAlone, f.describeViolation(f.momentAt(step, step)))
-		if f.isOtherProblem(step) {
-			e.Text = fmt.Sprintf(sayNotThisBug, sentences.Uncapitalize(e.Text))
-		}
-	}
-	if e.IsPending = f.IsPending && !f.IsKnown(f.Own); !e.IsPending {
-		e.Sign = Warning
-	}
-}
-
-// describeHarmlessEnd fills in e for a run that ends well. The forecast other is the same run in
-// the version to compare with, or nil. The sign is [Good] only if that forecast ends badly, f's
-// tail was not cut short, the system has not halted, and the report does not reject f's version.
-func (f *Forecast) describeHarmlessEnd(e *Ending, other *Forecast) {
-	e.Text = sayNoHarm
-	switch {
-	case f.Stop == OutOfBudget:
-		e.Text = fmt.Sprintf(sayNoHarmBut, sentences.Uncapitalize(f.StopLine()))
-	case !f.isTailComplete():
-		e.Text = f.StopLine()
-	case other == nil:
-	case other.End == Open:
-		e.IsPending = other.IsPending && !other.IsKnown(other.Own)
-	case !other.endsBadly():
-		e.MissesBug = true
-	case e.Rejected != "":
-		e.Text = fmt.Sprintf(sayNoHarmBut, describeRejection(f.Setup))
-	default:
-		at := f.momentAt(f.Trace.Len(), -1)
-		at.Rule = other.mainBrokenRule()
-		e.Sign, e.Text = Good, sentences.Capitalize(cmp.Or(callScenarioText(f.declared.Well, at), f.ruleHoldsText(at.Rule)))
-	}
-	if halted := f.haltedAt(f.Trace.Len()); halted != "" && f.isTailComplete() {
-		e.Sign, e.Text = NoSign, fmt.Sprintf(sayNoHarmBut, fmt.Sprintf(sayInTheEnd, halted))
-	}
-}
-
 // endsBadly reports whether the run has done harm or cannot avoid it when left alone, or whether it
 // ends [Dormant] (with a defect that harms nobody yet) and a defect arose before its tail.
 func (f *Forecast) endsBadly() bool {
 	return f.End == Harm || f.End == Healed || f.End == Dormant && f.Marks.Dormant <= f.Own
-}
-
-func (f *Forecast) ruleHoldsText(rule string) string {
-	if i := f.ruleIndex(rule); i >= 0 {
-		return fmt.Sprintf(sayRuleHolds, f.Trace.Steps[0].Verdicts[i].Title)
-	}
-	return sayNoHarm
 }
 
 // NamedEnding is an ending, labelled with the versions under which the run ends that way.

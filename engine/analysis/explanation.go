@@ -163,8 +163,10 @@ func (f *Forecast) harmPoint(e Explanation, own int) Point {
 		return Point{OfHarm, fmt.Sprintf(sayInOneOrderAt, at), e.HarmStep, ". " + e.Harm}
 	case e.HarmStep >= 0:
 		return Point{OfHarm, sentences.Capitalize(at) + " ", e.HarmStep, ". " + e.Harm}
+	case f.Marks.Harm < 0 && e.Deciding > own:
+		return Point{OfHarm, "", -1, sayNone}
 	case f.Marks.Harm < 0:
-		return Point{OfHarm, sayNoneButAt, e.Deciding, ", " + f.describeHarmlessDefect(e)}
+		return Point{OfHarm, sayNone + " At ", e.Deciding, ", " + f.describeHarmlessDefect(e)}
 	}
 	return Point{OfHarm, "", -1, e.Harm}
 }
@@ -213,29 +215,20 @@ func (f *Forecast) describeWhatPatchLeaves(e Explanation) (text string, goesWron
 	if f.Marks.Harm >= 0 && f.isOtherProblem(at.Harm) && explained.breaks(at.Rule) {
 		return fmt.Sprintf(sayOtherRemains, clause) + unsaidSentences(why.Cause, e.Cause), true
 	}
-	isSame := clause == explained.describeViolation(explained.ruleMoment(e.Rule))
-	if isSame && why.Cause == e.Cause && why.Patch == e.Patch {
-		return "", true
-	}
-	if at.Step <= explained.Trace.Len() && explained.isBroken(at.Step, f.ruleIndex(at.Rule)) { // a later violation may be the same
-		at.Trace = explained.Trace
-		isSame = isSame || clause == explained.describeViolation(at)
-	}
-	text = e.describeHarmWithPatch(clause, why, isSame)
-	if f.Marks.Harm < 0 && !f.isBroken(f.Trace.Len(), f.ruleIndex(at.Rule)) {
+	if text = e.describeHarmWithPatch(clause, why); text != "" && f.Marks.Harm < 0 && !f.isBroken(f.Trace.Len(), f.ruleIndex(at.Rule)) {
 		text += " " + sayPasses
 	}
 	return text, true
 }
 
 // describeHarmWithPatch returns a clause on what goes wrong with the patch as a sentence, followed by
-// what its explanation why adds to e. isSame says that the harm is the one that e explains.
-func (e Explanation) describeHarmWithPatch(clause string, why Why, isSame bool) string {
-	format := sayPatchedHarm
-	if isSame || why.Cause == e.Cause {
-		format = sayPatchedAlike
+// what its explanation why adds to e. It returns "" if that is nothing: the box names the failure.
+func (e Explanation) describeHarmWithPatch(clause string, why Why) string {
+	added := cmp.Or(unsaidSentences(why.Cause, e.Cause), unsaidSentences(why.Patch, e.Patch))
+	if added == "" && why.Rule == e.Rule {
+		return ""
 	}
-	return fmt.Sprintf(format, clause) + cmp.Or(unsaidSentences(why.Cause, e.Cause), unsaidSentences(why.Patch, e.Patch))
+	return fmt.Sprintf(sayPatchedHarm, clause) + added
 }
 
 // unsaidSentences returns the sentences of text that said does not have, each after a space. A

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"interleave/engine"
 	"interleave/engine/sentences"
 )
 
@@ -56,7 +55,7 @@ func (f *Forecast) Flags() []Flag {
 		}
 	case step >= 0:
 		all = append(all, Flag{FlagHealed, step, flagHealed, f.describeHealing(step)})
-	case f.At(f.Trace.Len()) == Well && f.haltedAt(f.Trace.Len()) == "":
+	case f.At(f.Trace.Len()) == Well && !f.haltedAt(f.Trace.Len()).holds:
 		all = append(all, Flag{FlagAgree, f.Marks.Agree, flagAgree, ""})
 	}
 	return slices.DeleteFunc(all, func(flag Flag) bool { return flag.Step < 0 })
@@ -115,11 +114,4 @@ func (f *Forecast) firstHarmDecision() int {
 		}
 	}
 	return d.step
-}
-
-// isOtherInstance reports whether the harm that is coming breaks the same rule as the one that is done,
-// but in another way.
-func (f *Forecast) isOtherInstance(coming, done engine.Moment) bool {
-	coming.Step = coming.Harm
-	return coming.Rule == done.Rule && f.describeViolation(coming) != f.describeViolation(done)
 }

@@ -35,18 +35,23 @@ type Box struct {
 
 // Guide returns the guide of a run that is shown alone. The account must have a forecast.
 //
-// The boxes give the endings if the run's own steps do or decide harm in either version, if the run
-// does not fit its settings, and from a preset's last step on. Otherwise they give the outlooks.
+// The boxes give the endings if the run's own steps do or decide harm unpatched or in the version of
+// either box, if the run does not fit its settings, and from a preset's last step on. Otherwise they
+// give the outlooks.
 func (a *Account) Guide() *Guide {
 	g, isOpen := &Guide{of: a, GivesEndings: a.hasFinishedPreset()}, false
+	consider := func(of *Account) *Account {
+		isSettled, isPending := of.isSettled()
+		g.GivesEndings, isOpen = g.GivesEndings || isSettled, isOpen || isPending
+		return of
+	}
 	for _, setup := range comparedSetups(a.At.Setup) {
 		b := Box{Setup: setup}
-		b.Failure = engine.Contain(func() {
-			b.Of = a.Under(setup)
-			isSettled, isPending := b.Of.isSettled()
-			g.GivesEndings, isOpen = g.GivesEndings || isSettled, isOpen || isPending
-		})
+		b.Failure = engine.Contain(func() { b.Of = consider(a.Under(setup)) })
 		g.Boxes = append(g.Boxes, b)
+	}
+	if shipped := a.UnderRole(engine.SetupShipped); !g.GivesEndings && shipped != nil && shipped != g.Boxes[0].Of {
+		consider(shipped)
 	}
 	for i := range g.Boxes {
 		if b := &g.Boxes[i]; b.Failure == nil {
@@ -57,7 +62,6 @@ func (a *Account) Guide() *Guide {
 		}
 	}
 	g.exchangeWays()
-	g.noteHaltInBothBoxes()
 	if a.shownStep() == a.Forecast.Own {
 		g.Way = g.ownBox().announcedWay()
 	}
@@ -67,21 +71,6 @@ func (a *Account) Guide() *Guide {
 // ownBox returns the box of the run's own versions.
 func (g *Guide) ownBox() Box {
 	return g.Boxes[slices.IndexFunc(g.Boxes, func(b Box) bool { return b.Setup == g.of.At.Setup })]
-}
-
-// noteHaltInBothBoxes keeps a box from seeming to be the only version that halts, if the other box has
-// something else to say.
-func (g *Guide) noteHaltInBothBoxes() {
-	first, last := &g.Boxes[0], &g.Boxes[len(g.Boxes)-1]
-	if !g.GivesEndings || first.Of == nil || last.Of == nil {
-		return
-	}
-	haltOf := func(b *Box) string { return b.Of.Forecast.haltedAt(b.Of.Forecast.Trace.Len()) }
-	if halt := haltOf(first); halt != "" && halt == haltOf(last) && strings.Contains(first.Text, halt) != strings.Contains(last.Text, halt) {
-		for _, b := range []*Box{first, last} {
-			b.Text = strings.Replace(b.Text, halt, fmt.Sprintf(sayInBoth, halt), 1)
-		}
-	}
 }
 
 // comparedSetups returns the setups of the boxes of a [Guide].
@@ -107,8 +96,7 @@ func (a *Account) hasFinishedPreset() bool {
 // isPending is true if only a search can tell, which the source has declined.
 func (a *Account) isSettled() (isSettled, isPending bool) {
 	needsSearch := func() bool {
-		f := a.Forecast
-		return f.IsPending && (f.End == Open && !f.IsKnown(f.Own) || !f.IsKnown(a.shownStep()))
+		return a.Forecast.isEndPending() || a.Forecast.IsPending && !a.Forecast.IsKnown(a.shownStep())
 	}
 	settled := func() bool {
 		f, now := a.Forecast, a.Forecast.At(a.shownStep())
@@ -127,13 +115,13 @@ func (g *Guide) answer(a *Account, isOpen bool) Ending {
 	case g.GivesEndings:
 		return g.endingBesideOther(a)
 	case isOpen:
-		return Ending{Outcome: a.Forecast.End, Text: sayLookingAhead, IsPending: true, Rejected: a.At.Setup.Rejected()}
+		return Ending{Outcome: a.Forecast.End, Text: sayLookingAhead, Conclusion: Conclusion{Kind: SearchPending}, IsPending: true, Rejected: a.At.Setup.Rejected()}
 	}
 	return a.outlookAsEnding(a.preferReportsHarm())
 }
 
 // endingBesideOther returns the ending of an account, without blaming its version for what the other
-// box has too.
+// box has too. A version that can still fail gets no ✓ beside a patch that fails.
 func (g *Guide) endingBesideOther(a *Account) Ending {
 	e := a.RunEnding()
 	for _, other := range g.Boxes {
@@ -142,8 +130,11 @@ func (g *Guide) endingBesideOther(a *Account) Ending {
 		case e.Sign == Bad && other.Of.Forecast.breaks(a.Forecast.endingRule()):
 			return a.Forecast.Ending(nil)
 		case e.Outcome == Unfit && other.Of.Forecast.End != Unfit:
-			e.Fitting = ""
-			a.Forecast.describeHarmlessEnd(&e, nil)
+			return a.Forecast.endingAs(Well, nil)
+		case e.Sign == Good && other.Of.Forecast.endsBadly() && isPatched(other.Setup):
+			if o := a.Outlook(); o != nil && (o.Harm == HarmPossible || o.IsPending) {
+				return a.Forecast.Ending(nil)
+			}
 		}
 	}
 	return e
@@ -184,8 +175,8 @@ func (b Box) describeRiskBeside(e Explanation) string {
 		why = way.Forecast.Why(b.Outlook.Rule)
 	}
 	switch {
-	case !b.Outlook.isOtherProblem:
-		return e.describeHarmWithPatch(risk, why, e.Rule != "" && risk == b.Of.Forecast.describeRisk(e.Rule))
+	case !b.Outlook.Conclusion.IsOtherProblem:
+		return e.describeHarmWithPatch(risk, why)
 	case why.Cause == e.Cause:
 		return ""
 	}
@@ -252,13 +243,13 @@ func (g *Guide) Label(e engine.Event) Label {
 	if rule == "" && o.Labels[e] == DoesHarm && !f.isOtherProblemAfter(g.of.shownStep(), e) {
 		return DoesHarm // the run ends well, but only because it takes another event
 	}
-	if rule == "" || f.describeRisk(rule) != f.describeRisk(o.Rule) {
+	if rule == "" || !f.isSameRisk(rule, o.Rule) {
 		return 0
 	}
-	if box.Outlook == nil && o.isOtherProblem && !f.isOtherProblem(f.endingStep()) {
+	if box.Outlook == nil && o.Conclusion.IsOtherProblem && !f.isOtherProblem(f.endingStep()) {
 		return 0
 	}
-	if o.Labels[e] == DoesHarm && !o.isOtherProblem && f.isOtherProblemAfter(g.of.shownStep(), e) {
+	if o.Labels[e] == DoesHarm && !o.Conclusion.IsOtherProblem && f.isOtherProblemAfter(g.of.shownStep(), e) {
 		return 0
 	}
 	return o.Labels[e]

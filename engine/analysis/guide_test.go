@@ -261,3 +261,27 @@ func TestWhyOffersNoCureBesideARiskOfThePatch(t *testing.T) {
 		t.Errorf("the box of the patch says %s, and the explanation %q", g.Boxes[1].Ending, patch)
 	}
 }
+
+func TestUnearnedTicks(t *testing.T) {
+	for link, want := range map[string]analysis.ConclusionKind{
+		"hdds-16804?v=d1.requeue.containers.1.sends.1&e=s1-1-r.dp1.fo2.hb1.p1":                                               analysis.CannotFail, // the setup is too small for the bug
+		"hdds-17458?v=om1.wait.om2.skip-marker.pause.on.leader-change.on&e=a1.a1.a1.s1.f1.f1.f1.a1.i1.r1.p1.u1.p2.a2.rd1.s1": analysis.RunPasses,  // it can still fail
+		"hdds-16804?v=d1.requeue.containers.1.terms.3.sends.2.time.on&e=s1-1-r.dp1.fo2.s1-1-r.p1.dp1.fo3.cl1-1-r-1.hb1":      analysis.RunPasses,  // c1 is never reconciled
+	} {
+		a := account(t, link)
+		for _, box := range a.Guide().Boxes {
+			if box.Sign == analysis.Good || box.Of == a && box.Conclusion.Kind != want {
+				t.Errorf("%s has the box %+v", link, box.Ending)
+			}
+		}
+	}
+}
+
+func TestWhySaysNoMoreThanItShould(t *testing.T) {
+	if e := account(t, "hdds-17458?v=om1.wait.pause.on&e=p2.a2.a2.a2.a1.p1").Guide().Explain(""); e.Lines[2].Text != e.Patch {
+		t.Errorf("it repeats the failure that the patch causes: %+v", e.Lines)
+	}
+	if e := account(t, "hdds-17458?v=om1.cache-over-db.om2.wait.reader.on&e=a1.s1.f1.a2.a1").Guide().Explain(""); e.Lines[1].Step >= 0 {
+		t.Errorf("it names a step that the run does not have: %+v", e.Lines)
+	}
+}

@@ -15,12 +15,12 @@ import (
 func (f *Forecast) Headline(step int) string {
 	reason := f.Trace.Steps[step].Reason
 	if reason == "" && f.doesHarm(step) {
-		return cmp.Or(callScenarioText(f.declared.Attempt, f.momentAt(step, step)), f.Trace.Words(step).Sentence)
+		return cmp.Or(callDeclared(f.declared.Attempt, f.momentAt(step, step)), f.Trace.Words(step).Sentence)
 	}
 	if reason == "" {
 		return f.Trace.Words(step).Sentence
 	}
-	if words := callScenarioText(f.declared.Instead, f.momentAt(step, -1)); words != "" {
+	if words := callDeclared(f.declared.Instead, f.momentAt(step, -1)); words != "" {
 		return words
 	}
 	return fmt.Sprintf(saySkipped, f.Trace.Event(step).Label, reason)
@@ -66,7 +66,7 @@ func (f *Forecast) Line(step int) string {
 // describeHealing returns sentences on what went wrong before a step at which the data is right again.
 func (f *Forecast) describeHealing(step int) string {
 	harm := f.steps[step].harm
-	return cmp.Or(callScenarioText(f.declared.Healed, f.momentAt(step, harm)), fmt.Sprintf(sayDataRight, harm, f.describeViolation(f.momentAt(harm, harm))))
+	return cmp.Or(callDeclared(f.declared.Healed, f.momentAt(step, harm)), fmt.Sprintf(sayDataRight, harm, f.describeViolation(f.momentAt(harm, harm))))
 }
 
 // describeHarmlessStep returns what there is to say about a step that breaks no rule, or "".
@@ -74,10 +74,10 @@ func (f *Forecast) describeHarmlessStep(step int) string {
 	if step == f.Trace.Len() && f.Stop == OutOfBudget {
 		return f.StopLine() + "."
 	}
-	if halted := f.haltedAt(step); halted != "" {
-		return sentences.Sentence(halted)
+	if halted := f.haltedAt(step); halted.holds {
+		return sentences.Sentence(halted.words)
 	}
-	return cmp.Or(f.describeFaultLoop(step), f.harmlessDifferenceText(step))
+	return cmp.Or(f.describeFaultLoop(step), f.benignDifference(f.momentAt(step, -1)).words)
 }
 
 // describeFaultLoop returns a note for the last step of a run that is back in the state before a
@@ -113,7 +113,7 @@ func (f *Forecast) describePastHarm(step int) string {
 func (f *Forecast) describeDecision(step int) string {
 	if step > 0 && step == f.firstHarmDecision() {
 		at := f.momentAt(step, f.Marks.Harm)
-		if held := callScenarioText(f.ruleDeclaration(at.Rule).Held, at); !f.decisions[f.ruleIndex(at.Rule)].mayBeEarlier {
+		if held := callDeclared(f.ruleDeclaration(at.Rule).Held, at); !f.decisions[f.ruleIndex(at.Rule)].mayBeEarlier {
 			return fmt.Sprintf(sayDeciding, strings.TrimSuffix(", "+held, ", "))
 		}
 	}
@@ -136,7 +136,7 @@ func (f *Forecast) describeThreat(at engine.Moment, isCertain bool) string {
 		threat += ": " + f.describeRisk(at.Rule)
 	}
 	if isCertain {
-		threat = cmp.Or(callScenarioText(f.ruleDeclaration(at.Rule).Threat, at), threat)
+		threat = cmp.Or(callDeclared(f.ruleDeclaration(at.Rule).Threat, at), threat)
 	}
 	return fmt.Sprintf(sayLeftAlone+".", threat)
 }

@@ -57,8 +57,7 @@ type Forecast struct {
 	IsPending bool
 	Escape    Escape // set by Search
 
-	declared  engine.Ending
-	roles     []ruleRole // of the rules, in the order of the verdicts
+	declarations
 	steps     []stepState
 	loopStart int    // the first step of the final loop if Stop is InLoop and the trace has all of it, or 0
 	usedUp    string // the name of the budget, if Stop is OutOfBudget
@@ -69,16 +68,6 @@ type Forecast struct {
 	// it.
 	decisions map[int]decision
 }
-
-// A ruleRole says what breaking a rule means for the outcome.
-type ruleRole int8
-
-const (
-	ignored  ruleRole = iota // nobody promises it, or it only has to be reachable
-	cause                    // breaking it is a defect that harms nobody yet
-	harmful                  // breaking it is harm, in any state
-	progress                 // it is harm if the run comes to rest or loops without meeting it
-)
 
 // fate says whether harm can be avoided from a step, if only fair events follow.
 type fate int8
@@ -141,14 +130,8 @@ func newForecast(setup engine.Setup, own engine.Trace, schedule engine.Schedule)
 // newForecastWithoutTail returns a forecast whose rules are classified, but which has no tail and
 // no outcomes yet.
 func newForecastWithoutTail(setup engine.Setup, own engine.Trace) *Forecast {
-	f := &Forecast{Setup: setup, Trace: own, Own: own.Len(), Marks: Landmarks{-1, -1, -1, -1, -1, -1, -1}}
-	if declare := setup.Scenario().Ending; declare != nil {
-		f.declared = resultOrZero(func() engine.Ending { return declare(setup) })
-	}
-	for _, v := range own.Steps[0].Verdicts {
-		f.roles = append(f.roles, f.classifyRule(v))
-	}
-	return f
+	return &Forecast{Setup: setup, Trace: own, Own: own.Len(), Marks: Landmarks{-1, -1, -1, -1, -1, -1, -1},
+		declarations: newDeclarations(setup, own.Steps[0].Verdicts)}
 }
 
 // forecastLeftAloneFrom returns the forecast of the run if the system is left alone from a step on.
@@ -164,33 +147,10 @@ func resultOrZero[T any](call func() T) (result T) {
 	return result
 }
 
-func (f *Forecast) classifyRule(v engine.Verdict) ruleRole {
-	switch {
-	case v.Unpromised || v.Kind == engine.KindReachable:
-		return ignored
-	case v.Kind == engine.KindEventually:
-		return progress
-	case f.ruleDeclaration(v.Property).IsCause:
-		return cause
-	}
-	return harmful
-}
-
 // IsCause reports whether a rule describes a cause, so that breaking it harms nobody yet.
 func (f *Forecast) IsCause(rule string) bool {
 	i := f.ruleIndex(rule)
 	return i >= 0 && f.roles[i] == cause
-}
-
-// ruleDeclaration returns the scenario's texts for the named rule, and whether it marks a cause. If
-// the scenario declares nothing about the rule, only Name is set.
-func (f *Forecast) ruleDeclaration(name string) engine.RuleEnding {
-	for _, r := range f.declared.Rules {
-		if r.Name == name {
-			return r
-		}
-	}
-	return engine.RuleEnding{Name: name}
 }
 
 // isBroken reports whether rule i is broken at a step. It returns false for a negative step.
@@ -272,7 +232,7 @@ func (f *Forecast) isDataRestored(step, harm int, hasHarm bool) bool {
 	if f.declared.IsRestored == nil {
 		return !hasHarm
 	}
-	return resultOrZero(func() bool { return f.declared.IsRestored(f.momentAt(step, harm)) })
+	return callDeclared(f.declared.IsRestored, f.momentAt(step, harm))
 }
 
 // fateFromNextStep tells from step+1, without a search, whether harm can be avoided after step. If

@@ -157,7 +157,7 @@ func TestSignOfAnEnding(t *testing.T) {
 		{"hdds-16810?p=gone", analysis.Ending{Outcome: analysis.Harm, Sign: analysis.Bad, Limit: "gone"}},
 	} {
 		got := account(t, c.link).RunEnding()
-		if got.Text, got.Step = "", 0; got != c.want {
+		if got.Text, got.Step, got.Conclusion = "", 0, (analysis.Conclusion{}); got != c.want {
 			t.Errorf("%s ends %#v, want %#v", c.link, got, c.want)
 		}
 	}

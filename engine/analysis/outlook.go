@@ -2,13 +2,11 @@ package analysis
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/sentences"
 )
 
 // Prospect says whether harm can follow a step. It is the short answer of an [Outlook].
@@ -31,7 +29,8 @@ type Outlook struct {
 	Failure   *engine.Failure // set if a failure of the model ended the search
 	// Spent names the budget of the model, such as "crashes", on which it rests that harm is
 	// impossible. It is "" if the version is safe in the whole setup.
-	Spent string
+	Spent      string
+	Conclusion Conclusion // what Text says
 
 	// If harm is possible:
 	Way        engine.Schedule // from the step up to the harm
@@ -41,8 +40,7 @@ type Outlook struct {
 	// Labels has the next events that affect whether harm follows. It may be nil.
 	Labels map[engine.Event]Label
 
-	seen           *Sighting // the search behind an outlook that has or lacks a way
-	isOtherProblem bool      // the harm has nothing to do with the report's bug
+	seen *Sighting // the search behind an outlook that has or lacks a way
 }
 
 // After says whether harm can follow an event that is possible after the step, as far as the search
@@ -114,13 +112,19 @@ func (a *Account) findOutlook() *Outlook {
 	case seen.isSafe:
 		return a.safeOutlook(seen)
 	case seen.failure != nil:
-		return &Outlook{Harm: HarmUnknown, Text: sayModelFails, Failure: f.failureWithFullPath(*seen.failure, step)}
+		return Outlook{Harm: HarmUnknown, Failure: f.failureWithFullPath(*seen.failure, step)}.worded(Conclusion{Kind: SearchIncomplete, Detail: sayModelFails})
 	}
-	return &Outlook{Harm: HarmUnknown, Text: sayNotFound, seen: seen}
+	return Outlook{Harm: HarmUnknown, seen: seen}.worded(Conclusion{Kind: SearchIncomplete})
 }
 
 func pendingOutlook() *Outlook {
-	return &Outlook{Harm: HarmUnknown, IsPending: true, Text: sayLookingAhead}
+	return Outlook{Harm: HarmUnknown, IsPending: true}.worded(Conclusion{Kind: SearchPending})
+}
+
+// worded returns a copy of o with a conclusion and its text.
+func (o Outlook) worded(c Conclusion) *Outlook {
+	o.Conclusion, o.Text = c, c.text()
+	return &o
 }
 
 // replayWay returns a way from the step shown with the rule that the ending of that way would name.
@@ -191,37 +195,37 @@ func (f *Forecast) failureWithFullPath(failure engine.Failure, step int) *engine
 // well, and is not safe merely because a budget runs out.
 func (a *Account) safeOutlook(seen *Sighting) *Outlook {
 	f, step := a.Forecast, a.shownStep()
-	o, now := &Outlook{Harm: HarmImpossible, Text: saySafe}, &f.Trace.Steps[step]
-	spent := resultOrZero(func() string {
-		spent, _ := f.limitsAfter(newWalker(f.Trace.Machine), move{now.Event, now.State})
+	spent := widerBounds(resultOrZero(func() condition {
+		spent, _ := f.limitsAfter(newWalker(f.Trace.Machine), move{f.Trace.Steps[step].Event, f.Trace.Steps[step].State})
 		return spent
-	})
-	if len(seen.spent) > len(spent) { // it names more budgets
-		spent = seen.spent
+	}), seen.spent)
+	isPending := false
+	isSetupSafe := func(of *Account) bool {
+		start := a.source.LookAhead(of.Forecast.outlookQueryAt(0, false))
+		isPending = isPending || start == nil
+		return start != nil && start.isSafe
 	}
-	if spent != "" && !seen.isSetupSafe {
-		start := a.source.LookAhead(f.outlookQueryAt(0, false))
-		if start == nil {
-			return pendingOutlook()
-		}
-		if !start.isSafe {
-			o.Spent, o.Text = spent, fmt.Sprintf(saySafeInBudget, spent)
-			return o
-		}
-	}
-	switch isHalted := f.haltedAt(step) != "" && f.haltedAt(f.Trace.Len()) != ""; {
-	case isHalted && spent != "": // as in a version that is not safe, which has halted just the same
-		o.Text = fmt.Sprintf(saySafeInBudget, spent)
-	case isHalted:
-		o.Text = fmt.Sprintf(saySafeBut, f.haltedAt(step))
-	case step >= f.Own && f.haltedAt(f.Trace.Len()) != "":
-		o.Text = fmt.Sprintf(saySafeBut, fmt.Sprintf(sayInTheEnd, f.haltedAt(f.Trace.Len())))
+	o, c := Outlook{Harm: HarmImpossible}, Conclusion{Kind: CannotFail, IsAbstract: seen.isAbstract}
+	switch now, end, shipped := f.haltedAt(step), f.haltedAt(f.Trace.Len()), a.UnderRole(engine.SetupShipped); {
+	case spent.holds && !seen.isSetupSafe && !isSetupSafe(a):
+		c.Caveat, c.Detail, o.Spent = BoundReached, spent.words, spent.words
+	case now.holds && end.holds && spent.holds: // as in a version that is not safe, which has halted just the same
+		c.Caveat, c.Detail = BoundReached, spent.words
+	case now.holds && end.holds:
+		c.Caveat, c.Detail = HaltedNow, now.words
+	case step >= f.Own && end.holds:
+		c.Caveat, c.Detail = HaltsInTheEnd, end.words
 	case f.Setup.Rejected() != "":
-		o.Text = fmt.Sprintf(saySafeBut, describeRejection(f.Setup))
+		c.Caveat, c.Detail = VersionRejected, rejectedTitle(f.Setup)
+	case spent.holds && !seen.isSetupSafe && shipped != nil && isSetupSafe(shipped):
+		c.Caveat, c.Detail = SetupTooSmall, spent.words
 	case f.End == Well && f.endsAlive():
 		o.Sign = Good
 	}
-	return o
+	if isPending {
+		return pendingOutlook()
+	}
+	return o.worded(c)
 }
 
 // harmPossibleOutlook returns the [HarmPossible] outlook of step, from which path leads to harm.
@@ -233,26 +237,14 @@ func (f *Forecast) harmPossibleOutlook(step int, path harmPath, seen *Sighting) 
 		rule = f.Trace.Steps[step].Verdicts[path.rule]
 	}
 	o.Rule, o.IsStuck = rule.Property, rule.Kind != engine.KindAlways
-	if o.Text = f.describeRisk(o.Rule); !o.IsStuck {
-		o.Text = fmt.Sprintf(sayRiskIn, o.Text, sentences.Count(len(path.events), "step", "steps"))
+	c := Conclusion{Kind: CanFail, Detail: f.describeRisk(o.Rule), Steps: len(path.events), IsOtherProblem: path.isOtherProblem}
+	if o.IsStuck {
+		c.Steps = -1
 	}
-	if o.isOtherProblem = path.isOtherProblem; o.isOtherProblem {
-		o.Text = fmt.Sprintf(sayNotThisBug, o.Text)
-	}
-	o.Text = sentences.Capitalize(o.Text)
 	if len(path.events) > 0 {
 		o.Labels = labelFirstEvent(seen.labels, path.events)
 	}
-	return o
-}
-
-// describeRisk returns a clause that says that the named rule can break.
-func (f *Forecast) describeRisk(rule string) string {
-	title := rule
-	if i := f.ruleIndex(rule); i >= 0 {
-		title = f.Trace.Steps[0].Verdicts[i].Title
-	}
-	return cmp.Or(f.ruleDeclaration(rule).Risk, fmt.Sprintf(sayRuleCanBreak, title))
+	return o.worded(c)
 }
 
 // labelFirstEvent returns a copy of labels in which the first event of a way to harm points there.

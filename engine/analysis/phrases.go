@@ -1,5 +1,12 @@
 package analysis
 
+import (
+	"cmp"
+	"fmt"
+
+	"interleave/engine/sentences"
+)
+
 // All that this package says about a run, by the place that says it. Each %s stands for a model's
 // own words from its [engine.Ending], or for the title of a rule or a version.
 
@@ -24,40 +31,64 @@ const (
 	sayModelFails  = "The model fails at a later step"
 )
 
-// An ending: how does this run end?
+// Endings and outlooks.
 const (
 	sayLookingAhead = "Looking ahead…"
 	sayNoHarm       = "No harm in this run"
-	sayNoHarmBut    = "No harm, but %s"
-	sayInTheEnd     = "in the end %s"
-	sayInBoth       = "%s, in both versions"
-	sayRejected     = "the report rejects %s"
 	sayLeftAlone    = "Left alone, %s"
-	sayAlwaysAlone  = "left alone, every order does harm; in one, %s"
-	sayHealedLater  = "%s, healed later"
 	sayOnlyPatched  = "Only with the patch: %s"
-	sayNotThisBug   = "Not this bug: %s"
 )
 
-// An outlook: can it still go wrong from this step?
-const (
-	sayRiskIn       = "%s in %s"
-	saySafe         = "No order does harm from here"
-	saySafeInBudget = "No order does harm within the model's budget of %s"
-	saySafeBut      = "No order does harm, but %s"
-	sayNotFound     = "Not known: no harm found, but too many orders to try"
-)
+// text words c for the terminal, /danger and the fields named Text. Programs read those, so the
+// wording stays as released. Pages are free to word c differently.
+func (c Conclusion) text() string {
+	text := c.Detail
+	wrap := func(applies bool, format string) {
+		if applies {
+			text = fmt.Sprintf(format, text)
+		}
+	}
+	wrap(c.Caveat == LatentDefect || c.Caveat == HaltsInTheEnd, "in the end %s")
+	wrap(c.Caveat == VersionRejected, "the report rejects “%s”")
+	switch {
+	case c.Kind == SearchPending:
+		return sayLookingAhead
+	case c.Kind == SearchIncomplete:
+		return cmp.Or(text, "Not known: no harm found, but too many orders to try")
+	case c.Kind == CannotFail && (c.Caveat == 0 || c.Caveat == SetupTooSmall):
+		text = "No order does harm from here"
+	case c.Kind == CannotFail:
+		wrap(c.Caveat == BoundReached, "No order does harm within the model's budget of %s")
+		wrap(c.Caveat != BoundReached, "No order does harm, but %s")
+	case c.Kind == CanFail && c.Steps >= 0:
+		text += " in " + sentences.Count(c.Steps, "step", "steps")
+	case c.Kind == RunFails:
+		text = cmp.Or(text, sayEveryOrder)
+	case c.Caveat == InfeasibleStep:
+		return fmt.Sprintf("No harm, but "+sayUnfit, c.Steps)
+	case c.Kind == RunPasses:
+		wrap(c.Caveat == BoundReached, sentences.Uncapitalize(sayOutOfBudget))
+		wrap(c.Caveat != 0, "No harm, but %s")
+		text = cmp.Or(text, sayNoHarm)
+	}
+	wrap(c.Kind == TailFails, "left alone, %s")
+	wrap(c.Recovers, "%s, healed later")
+	wrap(c.IsOneOfSeveral, "left alone, every order does harm; in one, %s")
+	wrap(c.IsOtherProblem, "Not this bug: %s")
+	wrap(c.IsRegression && !c.IsOtherProblem, sayOnlyPatched)
+	wrap(c.IsAbstract, "%s (checked on an abstraction)")
+	return sentences.Capitalize(text)
+}
 
 // "Why?": the cause, the harm and the patch.
 const (
 	sayLeftAloneAt   = "Left alone, %s "
 	sayInOneOrderAt  = "In one order, %s "
-	sayNoneButAt     = "None in this run. At "
+	sayNone          = "None in this run."
 	sayPasses        = "In this run the defect goes away."
 	sayAloneToo      = "Left alone, this run does harm too: %s."
 	sayWouldHelp     = "An event from outside would help: %s."
 	sayPatchedHarm   = "What can go wrong with the patch: %s."
-	sayPatchedAlike  = "With the patch too, %s."
 	sayOtherRemains  = "Another problem has nothing to do with the patch: %s."
 	sayPatchNotAbout = "This is another problem, which the patch is not about."
 )

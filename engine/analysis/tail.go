@@ -163,18 +163,9 @@ func (f *Forecast) walkTail(own engine.Trace, schedule engine.Schedule) {
 	}
 	if !f.violatesLiveness() {
 		f.cutAtRestingPlace()
-	} else if f.usedUp = f.usedUpBudget(whole.Steps[whole.Len()].State); f.usedUp != "" {
-		f.Trace, f.Stop, f.loopStart = whole, OutOfBudget, 0
+	} else if bound := f.blockingBound(whole.Steps[whole.Len()].State); bound.holds {
+		f.Trace, f.Stop, f.loopStart, f.usedUp = whole, OutOfBudget, 0, bound.words
 	}
-}
-
-// usedUpBudget returns the words for a limit of the model, such as its number of commands, that
-// keeps state from making progress, or "" if there is none.
-func (f *Forecast) usedUpBudget(state engine.State) string {
-	if f.declared.UsedUp == nil {
-		return ""
-	}
-	return f.declared.UsedUp(state)
 }
 
 // cutAtRestingPlace shortens a tail that ends in a loop without harm, so that it stops at the

@@ -1,7 +1,6 @@
 package analysis
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -41,13 +40,12 @@ func versionName(setup engine.Setup) string {
 // MayUpgrade reports whether a component can get another version during the run.
 func (f *Forecast) MayUpgrade() bool { return f.declared.MayUpgrade }
 
-// describeRejection returns a clause that names the first version of a setup that the report rejects,
-// or "".
-func describeRejection(setup engine.Setup) string {
+// rejectedTitle returns the title of the first version of a setup that the report rejects, or "".
+func rejectedTitle(setup engine.Setup) string {
 	for _, sw := range setup.Scenario().Switches {
 		for _, o := range sw.Choices {
 			if o.Rejected != "" && setup.Is(sw.Key, o.Key) {
-				return fmt.Sprintf(sayRejected, "“"+o.Title+"”")
+				return o.Title
 			}
 		}
 	}
@@ -253,7 +251,7 @@ func (f *Forecast) knownLimitPreset(at engine.Moment) string {
 		return i >= 0 && (f.isBroken(at.Harm, i) || f.isBroken(f.Trace.Len(), i))
 	}
 	if f.declared.Limit != nil {
-		name := callScenarioText(f.declared.Limit, at)
+		name := callDeclared(f.declared.Limit, at)
 		accepts = func(p engine.Preset) bool { return p.Name == name }
 	}
 	return presetWithClosestSettings(f.Setup, func(p engine.Preset) bool { return p.IsLimit() && accepts(p) })

@@ -56,7 +56,7 @@ func (f *Forecast) Why(rule string) Why {
 	at := f.ruleMoment(rule)
 	v := f.verdictAt(at)
 	why.Rule, why.Title, why.Deciding = rule, v.Title, step
-	why.Cause, why.Patch, why.Harm = callScenarioText(declared.Cause, at), callScenarioText(declared.Patch, at), callScenarioText(declared.Effect, at)
+	why.Cause, why.Patch, why.Harm = callDeclared(declared.Cause, at), callDeclared(declared.Patch, at), callDeclared(declared.Effect, at)
 	if f.roles[i] == cause {
 		why.Harm = cmp.Or(why.Harm, sayHarmless)
 	} else {
@@ -74,7 +74,7 @@ func (f *Forecast) Why(rule string) Why {
 	case at.Step == 0:
 		why.Held = "before any event: left alone, no order keeps the rule “" + v.Title + "”"
 	default:
-		why.Held = cmp.Or(callScenarioText(declared.Held, at), "when "+sentences.Uncapitalize(f.Headline(at.Step)))
+		why.Held = cmp.Or(callDeclared(declared.Held, at), "when "+sentences.Uncapitalize(f.Headline(at.Step)))
 	}
 	return why
 }

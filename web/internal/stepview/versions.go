@@ -38,7 +38,7 @@ func (nr *narrator) versionEndings() []Version {
 		v.Rejected = version.Setup.Rejected()
 		nr.run.tryModelCall(func() {
 			e := nr.run.account.Under(v.Setup).RunEnding()
-			v.Tone, v.Says = signTones[e.Sign], e.Text+"."
+			v.Tone, v.Says = signTones[e.Sign], describeEnding(e)+"."
 		})
 		all = append(all, v)
 	}

@@ -1,0 +1,175 @@
+package analysis
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/sentences"
+)
+
+// declarations adapts a scenario's [engine.Ending]. Several of its callbacks state a fact by returning
+// text. They are turned into typed results here, so that no other code decides by a sentence.
+type declarations struct {
+	declared engine.Ending
+	rules    []engine.Verdict // at the initial state
+	roles    []ruleRole       // in the same order
+}
+
+func newDeclarations(setup engine.Setup, rules []engine.Verdict) declarations {
+	d := declarations{declared: callDeclared(setup.Scenario().Ending, setup), rules: rules}
+	for _, v := range rules {
+		d.roles = append(d.roles, d.classifyRule(v))
+	}
+	return d
+}
+
+// callDeclared returns callback(arg), or the zero value if callback is nil or panics.
+func callDeclared[A, R any](callback func(A) R, arg A) (result R) {
+	if callback != nil {
+		_ = engine.Contain(func() { result = callback(arg) })
+	}
+	return result
+}
+
+// A condition is a fact that a model states, with its words for it.
+type condition struct {
+	holds bool
+	words string
+}
+
+func stated(words string) condition { return condition{words != "", words} }
+
+// halt tells whether a fault or a bound has halted the system in a state.
+func (d *declarations) halt(s engine.State) condition {
+	return stated(callDeclared(d.declared.Halted, s))
+}
+
+// spentBounds tells whether bounds of the model alone refuse an event in a state.
+func (d *declarations) spentBounds(s engine.State) condition {
+	return stated(callDeclared(d.declared.Spent, s))
+}
+
+// widerBounds returns the one of two results of spentBounds that lists more.
+func widerBounds(a, b condition) condition {
+	if len(b.words) > len(a.words) {
+		return b
+	}
+	return a
+}
+
+// blockingBound tells whether a bound keeps a state from making progress. It lets a panic through.
+func (d *declarations) blockingBound(s engine.State) condition {
+	if d.declared.UsedUp == nil {
+		return condition{}
+	}
+	return stated(d.declared.UsedUp(s))
+}
+
+// benignDifference tells whether the replicas differ at a moment, and may do so.
+func (d *declarations) benignDifference(at engine.Moment) condition {
+	if d.declared.RightlyDiffers == nil || !callDeclared(at.Trace.ReplicasDiffer, at.Step) {
+		return condition{}
+	}
+	return stated(callDeclared(d.declared.RightlyDiffers, at))
+}
+
+// isSameRisk reports whether two rules declare the same risk, so that a reader cannot tell them apart.
+func (d *declarations) isSameRisk(a, b string) bool { return d.describeRisk(a) == d.describeRisk(b) }
+
+// isOtherInstance reports whether the harm that is coming breaks the same rule as the one that is done,
+// but in another way.
+func (d *declarations) isOtherInstance(coming, done engine.Moment) bool {
+	coming.Step = coming.Harm
+	return coming.Rule == done.Rule && d.describeViolation(coming) != d.describeViolation(done)
+}
+
+// A ruleRole says what breaking a rule means for the outcome.
+type ruleRole int8
+
+const (
+	ignored  ruleRole = iota // nobody promises it, or it only has to be reachable
+	cause                    // breaking it is a defect that harms nobody yet
+	harmful                  // breaking it is harm, in any state
+	progress                 // it is harm if the run comes to rest or loops without meeting it
+)
+
+func (d *declarations) classifyRule(v engine.Verdict) ruleRole {
+	switch {
+	case v.Unpromised || v.Kind == engine.KindReachable:
+		return ignored
+	case v.Kind == engine.KindEventually:
+		return progress
+	case d.ruleDeclaration(v.Property).IsCause:
+		return cause
+	}
+	return harmful
+}
+
+// ruleDeclaration returns the scenario's texts for the named rule, and whether it marks a cause. If
+// the scenario declares nothing about the rule, only Name is set.
+func (d *declarations) ruleDeclaration(name string) engine.RuleEnding {
+	for _, r := range d.declared.Rules {
+		if r.Name == name {
+			return r
+		}
+	}
+	return engine.RuleEnding{Name: name}
+}
+
+// ruleIndex returns the position of a rule among the verdicts, or -1.
+func (d *declarations) ruleIndex(name string) int {
+	return slices.IndexFunc(d.rules, func(v engine.Verdict) bool { return v.Property == name })
+}
+
+// firstMatchingRule returns the name of the first rule, in the scenario's order of importance,
+// whose index passes the given test. It returns "" if there is none.
+func (d *declarations) firstMatchingRule(passes func(i int) bool) string {
+	for _, r := range d.declared.Rules {
+		if i := d.ruleIndex(r.Name); i >= 0 && passes(i) {
+			return r.Name
+		}
+	}
+	for i, v := range d.rules {
+		if passes(i) {
+			return v.Property
+		}
+	}
+	return ""
+}
+
+// verdictAt returns the verdict on the rule at.Rule at step at.Step. The rule must exist.
+func (d *declarations) verdictAt(at engine.Moment) engine.Verdict {
+	return at.Trace.Steps[at.Step].Verdicts[d.ruleIndex(at.Rule)]
+}
+
+// describeViolation returns a clause that says how the rule at.Rule is broken at step at.Step: the
+// scenario's own words if it has any, or else the verdict's reason without capital and full stop.
+func (d *declarations) describeViolation(at engine.Moment) string {
+	if words := callDeclared(d.ruleDeclaration(at.Rule).Broken, at); words != "" {
+		return words
+	}
+	v := d.verdictAt(at)
+	if v.Never != "" {
+		v.Reason = v.Never
+	}
+	return sentences.Uncapitalize(strings.TrimSuffix(v.Reason, "."))
+}
+
+// describeRisk returns a clause that says that the named rule can break.
+func (d *declarations) describeRisk(rule string) string {
+	title := rule
+	if i := d.ruleIndex(rule); i >= 0 {
+		title = d.rules[i].Title
+	}
+	return cmp.Or(d.ruleDeclaration(rule).Risk, fmt.Sprintf(sayRuleCanBreak, title))
+}
+
+func (d *declarations) ruleHoldsText(rule string) string {
+	if i := d.ruleIndex(rule); i >= 0 {
+		return fmt.Sprintf(sayRuleHolds, d.rules[i].Title)
+	}
+	return sayNoHarm
+}

@@ -1,0 +1,80 @@
+package analysis
+
+import (
+	"cmp"
+	"slices"
+
+	"interleave/engine"
+)
+
+// brokenHarmRule returns the name of a rule that is broken at step and means harm, not just a cause
+// of it, or "" if there is none. It prefers one that the step itself breaks.
+func (f *Forecast) brokenHarmRule(step int) string {
+	isHarm := func(i int) bool { return f.roles[i] >= harmful && f.isBroken(step, i) }
+	return cmp.Or(f.firstMatchingRule(func(i int) bool { return isHarm(i) && !f.isBroken(step-1, i) }), f.firstMatchingRule(isHarm))
+}
+
+func (f *Forecast) brokenCauseRule(step int) string {
+	return f.firstMatchingRule(func(i int) bool { return f.roles[i] == cause && f.isBroken(step, i) })
+}
+
+// momentAt returns step as an [engine.Moment], the argument of the scenario's text functions. harm
+// is the step of the harm to describe, whose broken rule becomes the moment's Rule, or -1.
+func (f *Forecast) momentAt(step, harm int) engine.Moment {
+	at := engine.Moment{Trace: f.Trace, Step: step, Harm: harm, Acts: f.Marks.Acts}
+	if harm >= 0 {
+		at.Rule = f.brokenHarmRule(harm)
+	}
+	return at
+}
+
+// ruleMoment returns the first step that breaks the named rule as an [engine.Moment]. The run or its
+// tail must break it.
+func (f *Forecast) ruleMoment(rule string) engine.Moment {
+	step := f.firstViolationStep(f.ruleIndex(rule))
+	return engine.Moment{Trace: f.Trace, Step: step, Rule: rule, Harm: step, Acts: f.Marks.Acts}
+}
+
+// dormantMoment returns step as an [engine.Moment], the argument of the scenario's text functions.
+// Its Rule is a rule that is broken there and marks a cause of harm, or "".
+func (f *Forecast) dormantMoment(step int) engine.Moment {
+	at := f.momentAt(step, -1)
+	at.Rule = f.brokenCauseRule(step)
+	return at
+}
+
+// DiffersRightly reports whether the replicas differ at a step in a way that the scenario declares
+// harmless.
+func (f *Forecast) DiffersRightly(step int) bool {
+	return f.At(step) == Well && f.benignDifference(f.momentAt(step, -1)).holds
+}
+
+// ActsLine returns a clause that says what this version does at the first step where it differs
+// from the shipped one (Marks.Acts), or "" if there is no such step.
+func (f *Forecast) ActsLine() string { return f.actsLine }
+
+// HarmLabel names the first harm in a few words, or returns "" if there is none.
+func (f *Forecast) HarmLabel() string {
+	if f.Marks.Harm < 0 {
+		return ""
+	}
+	return f.labelOfHarm(f.Marks.Harm)
+}
+
+func (f *Forecast) labelOfHarm(step int) string {
+	return cmp.Or(f.ruleDeclaration(f.brokenHarmRule(step)).Label, flagHarm)
+}
+
+// breaks reports whether the run or its tail breaks the named rule.
+func (f *Forecast) breaks(rule string) bool { return f.firstViolationStep(f.ruleIndex(rule)) >= 0 }
+
+// hasHarmLike reports whether the run or its tail breaks the named rule, or one that a reader cannot
+// tell from it, because it declares the same risk.
+func (f *Forecast) hasHarmLike(rule string) bool {
+	return slices.ContainsFunc(f.rules, func(v engine.Verdict) bool { return f.breaks(v.Property) && f.isSameRisk(v.Property, rule) })
+}
+
+// isOtherProblem reports whether the harm at a step has nothing to do with the report's bug.
+func (f *Forecast) isOtherProblem(harm int) bool {
+	return callDeclared(f.declared.IsOtherProblem, f.momentAt(harm, harm))
+}

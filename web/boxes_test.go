@@ -1,0 +1,68 @@
+package web_test
+
+import (
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+	"interleave/engine/whatif"
+	"interleave/scenarios"
+)
+
+// TestBoxesKeepTheirQuestion flips each combination of patch switches at the failure of a report's
+// main runs.
+func TestBoxesKeepTheirQuestion(t *testing.T) {
+	for _, s := range scenarios.All() {
+		for _, preset := range []string{engine.ReportPresetName, "shortest", "lesson"} {
+			setup, schedule, err := s.Preset(preset)
+			if err != nil || s.Draft {
+				continue
+			}
+			failure, ok := analysis.Predict(nil, setup, schedule).Failure()
+			setups := patchCombinations(t, setup)
+			if !ok || len(setups) < 2 {
+				t.Fatalf("%s, %s: fails: %v, with %d combinations", s.ID, preset, ok, len(setups))
+			}
+			for _, flipped := range setups {
+				link := failure.Under(flipped).String()
+				if boxes := boxesOf(t, link); strings.Count(boxes, "it ends:") != 2 || strings.Contains(boxes, "data-outlook") {
+					t.Errorf("%s lacks an ending: %s", link, boxes)
+				}
+			}
+		}
+	}
+}
+
+func boxesOf(t *testing.T, link string) string {
+	t.Helper()
+	return between(read(t, link), `class="endings"`, "</nav>")
+}
+
+// patchCombinations returns an unpatched setup with each subset of its components patched.
+func patchCombinations(t *testing.T, unpatched engine.Setup) []engine.Setup {
+	t.Helper()
+	all := []engine.Setup{unpatched}
+	for _, p := range whatif.Patches(unpatched) {
+		for _, setup := range all {
+			with, err := setup.With(engine.Assignment{Key: p.Switch.Key, Choice: p.Choice})
+			if err != nil {
+				t.Fatal(err)
+			}
+			all = append(all, with)
+		}
+	}
+	return all
+}
+
+func TestBoxesClaimOnlyWhatIsKnown(t *testing.T) {
+	for _, c := range []struct{ link, want, not string }{
+		{"16804?v=containers.11.threads.10.sends.22.net.queue&e=s1-1-r", "Not all interleavings", "Not known"},
+		{"16804?v=kinds.ec&p=report", "cannot happen", "No harm"},
+		{"17458?v=crash.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2.a2.cx1.cx2", "no OM is running", "No harm"},
+	} {
+		if boxes := boxesOf(t, "/s/hdds-"+c.link); !strings.Contains(boxes, c.want) || strings.Contains(boxes, c.not) || strings.Contains(boxes, "✓") {
+			t.Errorf("%s has the boxes %s", c.link, boxes)
+		}
+	}
+}

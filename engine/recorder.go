@@ -56,6 +56,8 @@ type Effects struct {
 	// Transits are the messages that enter or leave a network in this step. A model whose messages
 	// arrive in the step that sends them has none. [Trace.Passages] lists both kinds.
 	Transits []Transit
+	// Calls are the executions of the functions in [Scenario.Diffs].
+	Calls []*Call
 }
 
 // Recorder collects the effects of a step. All methods of a nil Recorder do nothing: a search

@@ -58,12 +58,14 @@ func (m *model) blocksBeginApply(s *state, at engine.At) engine.Reason {
 }
 
 // beginApply is EtcdServer.applyEntryNormal, up to where it needs the backend lock.
-func (m *model) beginApply(s *state, at engine.At, _ *engine.Recorder) {
+func (m *model) beginApply(s *state, at engine.At, rec *engine.Recorder) {
 	r := &s.members[at[0]]
+	was := *r
 	r.phase = begun
 	if m.versions[at[0]].raisesIndex == beforeLock { // the bug: a commit can come before the write
 		r.memory.consistentIndex = r.nextEntry()
 	}
+	recordApply(at[0], &was, r, rec)
 }
 
 // blocksSkipEntry lets a member skip only an entry that its consistent index covers.
@@ -87,8 +89,9 @@ func blocksWriteKey(s *state, at engine.At) engine.Reason {
 
 // writeKey runs from the lock in store.Write to the unlock in storeTxnWrite.End. It is one event,
 // because a commit needs the same lock.
-func (m *model) writeKey(s *state, at engine.At, _ *engine.Recorder) {
+func (m *model) writeKey(s *state, at engine.At, rec *engine.Recorder) {
 	r := &s.members[at[0]]
+	was := *r
 	r.memory.writes[r.nextEntry()-1]++
 	switch m.versions[at[0]].raisesIndex {
 	case beforeLock:
@@ -99,6 +102,7 @@ func (m *model) writeKey(s *state, at engine.At, _ *engine.Recorder) {
 	case afterUnlock:
 		r.phase = written
 	}
+	recordApply(at[0], &was, r, rec)
 }
 
 func blocksRaiseConsistentIndex(s *state, at engine.At) engine.Reason {
@@ -124,9 +128,10 @@ func blocksCommitBackend(s *state, at engine.At) engine.Reason {
 
 // commitBackend is the periodic commit of backend.run. It stores the batch, to which the hook
 // OnPreCommitUnsafe adds the consistent index as it is in memory.
-func commitBackend(s *state, at engine.At, _ *engine.Recorder) {
+func commitBackend(s *state, at engine.At, rec *engine.Recorder) {
 	r := &s.members[at[0]]
 	r.disk = r.memory
+	recordOvertakenApply(at[0], r, rec)
 }
 
 // defragment is the commit with which backend.defrag begins. Before 3.5.6 it does not call the hook.

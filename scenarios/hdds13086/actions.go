@@ -79,7 +79,12 @@ func blocksDispatch(s *state, _ engine.At) engine.Reason { return s.d1.BlocksDis
 
 // dispatch queues a task, unless an equal one is in flight. As shipped, two tasks are equal only if
 // they list the same peers ([datanode.Version.PeersInKey]). The fix compares only the container.
-func (m *model) dispatch(s *state, _ engine.At, r *engine.Recorder) { s.d1.Dispatch(&m.rules, r) }
+func (m *model) dispatch(s *state, _ engine.At, r *engine.Recorder) {
+	if r != nil {
+		m.recordAddToQueue(s, r)
+	}
+	s.d1.Dispatch(&m.rules, r)
+}
 
 // blocksPickTask lets a free thread take the oldest waiting task
 // (ReplicationSupervisor.TaskRunner.run). Only the version turns makes it wait for a task that is

@@ -50,6 +50,8 @@ func Scenario() *engine.Scenario {
 		Build:      buildMachine,
 		Ending:     ending,
 		EventKinds: eventKinds,
+		Diffs:      diffs,
+		Race:       findRace,
 		Bounds:     func(engine.Setup) string { return "one container, two threads, three commands, one move" },
 		Anchors:    []string{datanode.Anchors()},
 		Symptoms:   symptoms(),

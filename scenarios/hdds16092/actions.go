@@ -138,8 +138,11 @@ func (m *model) blocksFinishSnapshot(s *state, at engine.At) engine.Reason {
 // higher one.
 func (m *model) finishSnapshot(s *state, at engine.At, r *engine.Recorder) {
 	o := &s.oms[at[0]]
-	read := o.Read
+	read, stored := o.Read, o.Index
 	o.Write(m.snapshotRule(o, at[0]))
+	if r != nil {
+		m.recordSnapshot(o, at[0], read, stored, r)
+	}
 	m.logSnapshot(o, at[0], read, r)
 }
 

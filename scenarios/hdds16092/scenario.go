@@ -62,6 +62,8 @@ func Scenario() *engine.Scenario {
 		Build:      buildMachine,
 		Ending:     newEnding,
 		EventKinds: eventKinds,
+		Diffs:      diffs,
+		Race:       findRace,
 		Bounds:     boundsText,
 		Anchors:    []string{om.Anchors()},
 		Symptoms:   symptoms(),

@@ -88,6 +88,9 @@ func blocksDispatch(s *state, at engine.At) engine.Reason { return s.nodes[at[0]
 // Equality ignores the term. The patch keeps such a duplicate: see [datanode.Datanode.Dispatch].
 func (m *model) dispatch(s *state, at engine.At, r *engine.Recorder) {
 	d, rules := m.datanodeOf(s, at)
+	if r != nil {
+		recordAddToQueue(d, rules, r)
+	}
 	if c, fate := d.Dispatch(rules, r); fate == datanode.Covered { // the equal task is running
 		s.requests.noteOutcome(rules.Number, &c, served)
 	}
@@ -107,7 +110,11 @@ func (m *model) blocksPickTask(pool datanode.Pool) func(*state, engine.At) engin
 func (m *model) pickTask(pool datanode.Pool) func(*state, engine.At, *engine.Recorder) {
 	return func(s *state, at engine.At, r *engine.Recorder) {
 		d, rules := m.datanodeOf(s, at)
-		if task, verdict := d.Pick(rules, pool, s.now, r); verdict == datanode.Starts {
+		task, verdict := d.Pick(rules, pool, s.now, r)
+		if r != nil {
+			recordRun(d, rules, task, verdict, r)
+		}
+		if verdict == datanode.Starts {
 			s.requests.noteStart(rules.Number, d, &task)
 		}
 	}
@@ -124,6 +131,9 @@ func blocksRemoveDroppedTask(s *state, at engine.At) engine.Reason {
 func (m *model) removeDroppedTask(s *state, at engine.At, r *engine.Recorder) {
 	d, rules := m.datanodeOf(s, at)
 	container, kind, term := taskOf(at)
+	if r != nil {
+		recordDrop(*d, rules, at, r)
+	}
 	task := d.Cleanup(rules, container, kind, term, r)
 	if !task.Has(datanode.Expired) {
 		return

@@ -142,6 +142,7 @@ func (m *model) fetch(s *state, at engine.At, r *engine.Recorder) {
 		return
 	}
 	m.logAnswer(s, i, peer, r)
+	m.recordAnswer(s, i, peer, r)
 	if goesOn := n.task.Fetch(m.version(s, i), &n.replica, &p.replica, m.version(s, peer)); !goesOn {
 		logOf(i, r).Wrote(numberOf(peer), false)
 	}
@@ -166,6 +167,7 @@ func (m *model) blocksRaiseBCSID(s *state, at engine.At) engine.Reason {
 
 func (m *model) raiseBCSID(s *state, at engine.At, r *engine.Recorder) {
 	n := &s.nodes[at[0]]
+	m.recordRaise(s, at[0], r)
 	n.task.Raise(m.version(s, at[0]), &n.replica)
 	s.scheduleScanIfDone(at[0], r)
 }
@@ -241,7 +243,9 @@ func (m *model) runRound(s *state, at engine.At, failing rpc, r *engine.Recorder
 				hasFailed, failsNow = true, failing
 			}
 			n.task.RepairBlock(v, &n.replica, &p.replica, failsNow.withinBlock(), logOf(i, r))
+			m.recordIfNoRaise(s, i, r)
 		case n.task.BlocksRaise(v, &n.replica).Well():
+			m.recordRaise(s, i, r)
 			n.task.Raise(v, &n.replica)
 		default:
 			logOf(i, r).Wrote(n.task.Peer(), n.replica.Tree != n.task.Tree)

@@ -33,6 +33,7 @@ func (m *model) repair(s *state, at engine.At, failing rpc, r *engine.Recorder) 
 	i, peer := at[0], at[1]
 	n := &s.nodes[i]
 	n.task.RepairBlock(m.version(s, i), &n.replica, &s.nodes[peer].replica, failing.withinBlock(), logOf(i, r))
+	m.recordIfNoRaise(s, i, r)
 }
 
 // blocksReadChunk lets a datanode pull the next chunk of that block.
@@ -61,4 +62,5 @@ func (m *model) putBlock(s *state, at engine.At, failing rpc, r *engine.Recorder
 		n.task.BeginRepair(&n.replica, &peer.replica, failing.isGetBlock(), log)
 	}
 	n.task.PutBlock(m.version(s, at[0]), &n.replica, log)
+	m.recordIfNoRaise(s, at[0], r)
 }

@@ -57,6 +57,7 @@ func (m *model) blocksSubmitWrite(s *state, at engine.At) engine.Reason {
 // submitWrite is OzoneManagerRatisServer.submitRequest. preExecute runs on what the leader has
 // applied so far. Unless it fails, the write is appended to the leader's log.
 func (m *model) submitWrite(s *state, at engine.At, rec *engine.Recorder) {
+	m.recordStatusCall(s, at[0], rec)
 	x := at[0]
 	recordRequest(x, rec)
 	s.noteEarlyAdmission(x)

@@ -41,6 +41,7 @@ func (m *model) submitRead(s *state, at engine.At, rec *engine.Recorder) {
 	way := m.readOptions.Route(&m.versions[x], mode, status)
 	r := read{mode: mode, om: x, arrivedAtLeader: status != om.NotLeader, owedThrough: s.indexOwedOnArrival(x, way)}
 	recordRequest(x, rec)
+	m.recordStatusCall(s, x, rec)
 	switch way {
 	case om.Local:
 		m.answerRead(s, r, rec)

@@ -38,6 +38,7 @@ func (m *model) startService(s *state, at engine.At, rec *engine.Recorder) {
 	x := at[0]
 	s.service = serviceRun{om: newOptionalOM(x), term: s.ring[x].Term, sawThrough: s.oms[x].Executed}
 	s.noteServiceStart(x)
+	m.recordStatusCall(s, x, rec)
 	m.recordServiceStart(x, rec)
 }
 

@@ -63,6 +63,8 @@ func Scenario() *engine.Scenario {
 		Build:      buildMachine,
 		Ending:     ending,
 		EventKinds: eventKinds,
+		Diffs:      diffs,
+		Race:       findRace,
 		Bounds:     describeBounds,
 		Anchors:    []string{om.Anchors(), raft.Anchors()},
 		Symptoms:   symptoms(),

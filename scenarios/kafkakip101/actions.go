@@ -166,6 +166,7 @@ func (m *model) maybeTruncate(t turn, leaderEpoch, leaderEnd int8) {
 		t.Me.isTruncating = true
 		truncateTo(t, ownEnd)
 	}
+	recordMaybeTruncate(t, leaderEnd)
 }
 
 // truncateTo removes the records from the offset end on, if there are any.
@@ -231,8 +232,10 @@ func (m *model) makeFollower(t turn) {
 	case t.I == t.Shared.leader:
 		t.Me.isTruncating = false
 	case m.versions[t.I].asksLeader: // the fix: it keeps its log until maybeTruncate
+		recordMakeFollower(t, "ask")
 		t.Me.isTruncating = true
 	default: // the bug: its high watermark may be below an acknowledged record
+		recordMakeFollower(t, "truncate")
 		truncateTo(t, t.Me.highWatermark)
 	}
 }

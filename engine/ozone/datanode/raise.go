@@ -26,13 +26,22 @@ func (t *Reconciliation) Raises(v *ReconcileVersion, own *Replica) (value int8, 
 // Each repaired block must be as complete as the peer's, no chunk may have been dropped as unhealthy,
 // and some adopted block BCSID must be above the container BCSID.
 func (t *Reconciliation) requireCleanRoundWithHigherBlock(own *Replica) engine.Reason {
+	if why := t.RequireCleanRound(); !why.Well() {
+		return why
+	}
+	if t.Adopted <= own.BCSID {
+		return engine.Because("no block BCSID above {0} was taken over", int(own.BCSID))
+	}
+	return engine.Reason{}
+}
+
+// RequireCleanRound returns why the round with the current peer is not clean, or the zero Reason.
+func (t *Reconciliation) RequireCleanRound() engine.Reason {
 	switch {
 	case !t.Covered:
 		return engine.Because("a block did not become as complete as d{0}'s", int(t.Peer()))
 	case t.Filtered > 0:
 		return engine.Because("{0|chunk was|chunks were} dropped as unhealthy at d{1}", int(t.Filtered), int(t.Peer()))
-	case t.Adopted <= own.BCSID:
-		return engine.Because("no block BCSID above {0} was taken over", int(own.BCSID))
 	}
 	return engine.Reason{}
 }

@@ -62,6 +62,9 @@ func (i *Install) BlocksRun() engine.Reason {
 // succeeds. Otherwise the install has ended.
 func (i *Install) Download(r *Rules, m *Members, serves bool, rec *engine.Recorder) (found bool) {
 	knowsLeader := m.Provider.Has(i.From)
+	if rec != nil && m.HasProvider && r.Version.ChecksNull {
+		r.recordNullCheck(i.From, knowsLeader, rec)
+	}
 	switch {
 	case !m.HasProvider:
 		r.recordNoProvider(rec)

@@ -59,15 +59,18 @@ func (m *Members) addOMNodeToPeers(r *Rules, n int8, config raft.Peers, rec *eng
 	if r.Version.PutsFirst { // another possible fix
 		m.Nodes = m.Nodes.With(n)
 	}
-	if !m.HasProvider {
+	was := *m
+	if !was.HasProvider {
 		m.createProvider(r, rec)
-		if r.Version.AddsAlways { // the patch
-			m.Provider = m.Provider.With(n)
-		}
-	} else {
+	}
+	addsToProvider := was.HasProvider || r.Version.AddsAlways // the second is the patch
+	if addsToProvider {
 		m.Provider = m.Provider.With(n) // addNewPeerNode
 	}
 	m.Raft, m.Nodes = m.Raft.With(n), m.Nodes.With(n)
+	if rec != nil {
+		m.recordAddition(r, n, was, addsToProvider, rec)
+	}
 	r.recordPeerAdded(n, rec)
 }
 

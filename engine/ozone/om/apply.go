@@ -32,6 +32,9 @@ func (o *OM) Waits(r *Rules) bool {
 func (o *OM) Apply(r *Rules, rec *engine.Recorder) {
 	i := o.Applied + 1
 	e := r.Log.At(i)
+	if rec != nil {
+		o.recordSnapshotCheck(r, e, rec)
+	}
 	if o.Waits(r) { // the patch of HDDS-17458
 		o.Waiting, o.ToGo = true, r.Version.AwaitFlushes
 		return
@@ -63,6 +66,9 @@ func (o *OM) Resume(r *Rules, rec *engine.Recorder) {
 	o.Waiting, o.ToGo = false, 0
 	const ignoresCache = true
 	containsSnapshot := o.hasSnapshotInTable(r.Log.snapshotsOf(e.Bucket), ignoresCache)
+	if rec != nil {
+		recordResumedCheck(r, containsSnapshot, rec)
+	}
 	o.bufferResponse(r, i, o.deleteBucket(e, i, containsSnapshot), rec)
 }
 
@@ -94,7 +100,7 @@ func (o *OM) execute(r *Rules, e Entry, i int8) Answer {
 		if o.Bucket.getFull(e.Bucket) == None {
 			return BucketNotFound
 		}
-		return o.deleteBucket(e, i, o.bucketContainsSnapshot(r, e.Bucket) == snapshotFound)
+		return o.deleteBucket(e, i, o.bucketContainsSnapshot(r, e.Bucket).isFound())
 	}
 	return OK
 }

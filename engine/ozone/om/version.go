@@ -27,14 +27,18 @@ type Rules struct {
 	Version Version
 }
 
-// A snapshotCheck is the result of DeleteBucket's search for a snapshot of its bucket.
+// A snapshotCheck is the branch in which DeleteBucket's search for a snapshot of its bucket ends.
 type snapshotCheck int8
 
 const (
 	noSnapshot snapshotCheck = iota
-	snapshotFound
+	liveInCache
+	markerInCache
+	rowInTable
 	mustAwaitFlush // the search goes on in Resume
 )
+
+func (c snapshotCheck) isFound() bool { return c != noSnapshot && c != mustAwaitFlush }
 
 // bucketContainsSnapshot is OMBucketDeleteRequest.bucketContainsSnapshot in the version of r. It has
 // the bug of HDDS-17458, and its patch.
@@ -43,13 +47,13 @@ func (o *OM) bucketContainsSnapshot(r *Rules, bucket int8) snapshotCheck {
 	hasValue, hasMarker := o.findSnapshotsInCache(snapshots)
 	switch {
 	case hasValue:
-		return snapshotFound
+		return liveInCache
 	case hasMarker && r.Version.CountsMarkers: // the bug: the marker stays until this OM evicts it
-		return snapshotFound
+		return markerInCache
 	case hasMarker && r.Version.AwaitFlushes > 0: // the patch
 		return mustAwaitFlush
 	case o.hasSnapshotInTable(snapshots, r.Version.ReadsRawRows): // the bug, too: the row stays until this OM flushes
-		return snapshotFound
+		return rowInTable
 	}
 	return noSnapshot
 }

@@ -103,7 +103,7 @@ func (o *OM) answerIfAppliedNow(r *Rules, bucket int8) string {
 		return BucketNotFound.String()
 	case found == mustAwaitFlush:
 		return "WAITING"
-	case found == snapshotFound:
+	case found.isFound():
 		return ContainsSnapshot.String()
 	}
 	return OK.String()

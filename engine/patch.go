@@ -1,0 +1,65 @@
+package engine
+
+import "fmt"
+
+// Hunk is one function that a version changes, in pseudocode. See [Scenario.Diffs].
+type Hunk struct {
+	Function string // its name in the system's source
+	// Lines are written as "KEY | TEXT". The key is what [Call.Ran] refers to. The text begins with
+	// "+ " if the version adds the line, with "- " if it removes it, and otherwise with two spaces.
+	Lines []string
+}
+
+// Call is one execution of the function of a [Hunk]. It is only drawing: no state, digest or JSON has it.
+type Call struct {
+	Component string
+	Function  string
+	Argument  string // shown after the name of the function; it may be empty
+	// Subject is equal for calls of different functions that belong together. By default it is Component.
+	Subject string
+	// Version is the key of the version that ran, if an upgrade has replaced that of the setup.
+	Version string
+	Values  map[string]string // for the key of each line that ran
+	// Decisive is the key of the line in which the bug or its fix takes effect, or "" for a routine call.
+	Decisive string
+}
+
+// Call records that a component calls a function in this step, and returns the record to fill in.
+// Test r for nil first, so that a search does not pay for the values.
+func (r *Recorder) Call(component, function string) *Call {
+	call := &Call{Component: component, Function: function, Subject: component, Values: map[string]string{}}
+	if r != nil {
+		r.effects.Calls = append(r.effects.Calls, call)
+	}
+	return call
+}
+
+// Ran records that the line with this key ran, and the value to show beside it.
+func (c *Call) Ran(key, format string, args ...any) { c.Values[key] = fmt.Sprintf(format, args...) }
+
+// Tested records that the condition of a line was evaluated, and returns its result.
+func (c *Call) Tested(key string, result bool) bool {
+	if c.Values[key] = "no"; result {
+		c.Values[key] = "yes"
+	}
+	return result
+}
+
+// Race names an event whose timing matters to a failure, and the rival event that could have come
+// first. A page shows it only if a replay of the other order avoids that failure.
+//
+// Events are given by their code, their long name, or its first parts: "flush:om2", "flush".
+type Race struct {
+	Step  int    // of the event
+	Text  string // "om2 applies DeleteBucket before it has evicted the purge."
+	Label string // of the button that plays the other order: "Evict first"
+
+	// First lists the events that may go before Step. The first one that is possible is taken, again
+	// and again, until the rival has happened.
+	First []string
+	// The rival is the first event that matches Rival, and after which Until holds. Either may be unset.
+	Rival string
+	Until func(State) bool
+	// Then lists the events that go on, in the same way, after what is left of the run up to its failure.
+	Then []string
+}

@@ -1,0 +1,182 @@
+// Package pseudocode joins the diffs of a scenario with the calls that a run has recorded.
+package pseudocode
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+)
+
+// Change says what a version does to a line.
+type Change string
+
+// The changes, as the first column of a diff has them.
+const (
+	Kept    Change = " "
+	Added   Change = "+"
+	Removed Change = "-"
+)
+
+// Line is a line of a diff, and what it did in a call.
+type Line struct {
+	Key, Text  string
+	Change     Change
+	Ran        bool
+	Value      string
+	IsDecisive bool
+}
+
+// Hunk is a function of a diff, with one of its calls.
+type Hunk struct {
+	Function string
+	Lines    []Line
+	Call     *engine.Call // nil if the run has none to show
+	Step     int          // of Call
+	IsOn     bool         // Call ran the changed code
+}
+
+// Listing is the diff of one version.
+type Listing struct {
+	Version engine.Option
+	IsPatch bool
+	Hunks   []Hunk // nil if the version has no diff
+}
+
+// Patch returns the version of the scenario's patch, or false if that has no diff.
+func Patch(s *engine.Scenario) (engine.Option, bool) {
+	if patched, ok := s.Patched(); ok {
+		for _, sw := range s.Switches {
+			if key := patched.Get(sw.Key); sw.Version && s.Diffs[key] != nil {
+				return findChoice(sw, key), true
+			}
+		}
+	}
+	return engine.Option{}, false
+}
+
+func findChoice(sw engine.Switch, key string) engine.Option {
+	return sw.Choices[max(0, slices.IndexFunc(sw.Choices, func(o engine.Option) bool { return o.Key == key }))]
+}
+
+// VersionOf returns the version that made a call, and false if that is the unpatched code.
+func VersionOf(setup engine.Setup, call *engine.Call) (version engine.Option, isChanged bool) {
+	for _, sw := range setup.Scenario().Switches {
+		if sw.Version && sw.Component == call.Component {
+			version = findChoice(sw, cmp.Or(call.Version, setup.Get(sw.Key)))
+			return version, version.Key != sw.Choices[0].Key
+		}
+	}
+	return version, false
+}
+
+// Plain returns the diff of a version, without calls.
+func Plain(s *engine.Scenario, version engine.Option) Listing {
+	patch, _ := Patch(s)
+	listing := Listing{Version: version, IsPatch: version.Key == patch.Key}
+	for _, declared := range s.Diffs[version.Key] {
+		hunk := Hunk{Function: declared.Function}
+		for _, line := range declared.Lines {
+			hunk.Lines = append(hunk.Lines, parseLine(line))
+		}
+		listing.Hunks = append(listing.Hunks, hunk)
+	}
+	return listing
+}
+
+func parseLine(declared string) Line {
+	key, text, hasKey := strings.Cut(declared, "| ")
+	if !hasKey {
+		key, text = "", declared
+	}
+	line := Line{Key: strings.TrimSpace(key), Text: text, Change: Kept}
+	for _, change := range []Change{Kept, Added, Removed} {
+		if rest, ok := strings.CutPrefix(text, string(change)+" "); ok {
+			line.Text, line.Change = rest, change
+		}
+	}
+	return line
+}
+
+// stepCall is a call with its step, and the diff that shows it.
+type stepCall struct {
+	*engine.Call
+	step    int
+	version engine.Option // the patch, if the call ran the unpatched code
+	isOn    bool
+}
+
+// At returns the diff to show at a step of a run, or false if the patch has none. failure is the step
+// of the failure to explain, or -1. The listing has the latest decisive call up to both steps, or else
+// the latest call, and in its other hunks the calls that belong to that one.
+func At(setup engine.Setup, trace engine.Trace, step, failure int) (Listing, bool) {
+	s := setup.Scenario()
+	patch, ok := Patch(s)
+	if !ok {
+		return Listing{}, false
+	}
+	calls := collectCalls(setup, trace.Steps[:step+1], patch)
+	if calls == nil {
+		return Plain(s, chosenVersion(setup, patch)), true
+	}
+	main := len(calls) - 1
+	for i, call := range calls {
+		if call.Decisive != "" && (failure < 0 || call.step <= failure) {
+			main = i
+		}
+	}
+	listing := Plain(s, calls[main].version)
+	direction := -1 // the hunks are in the order in which they run
+	for i := range listing.Hunks {
+		hunk := &listing.Hunks[i]
+		for n := main; n >= 0 && n < len(calls); n += direction {
+			if call := calls[n]; call.Function == hunk.Function && call.Subject == calls[main].Subject {
+				if !call.isOn || call.version.Key == listing.Version.Key {
+					hunk.mark(call)
+				}
+				break
+			}
+		}
+		if hunk.Function == calls[main].Function {
+			direction = 1
+		}
+	}
+	return listing, true
+}
+
+// collectCalls returns the calls of some steps, without those that the diff of their version leaves out.
+func collectCalls(setup engine.Setup, steps []engine.Step, patch engine.Option) (calls []stepCall) {
+	for n := range steps {
+		for _, call := range steps[n].Effects.Calls {
+			version, isOn := VersionOf(setup, call)
+			if !isOn {
+				version = patch
+			}
+			hunks := setup.Scenario().Diffs[version.Key]
+			if hunks == nil || slices.ContainsFunc(hunks, func(h engine.Hunk) bool { return h.Function == call.Function }) {
+				calls = append(calls, stepCall{call, n, version, isOn})
+			}
+		}
+	}
+	return calls
+}
+
+// chosenVersion returns the first version of a setup that is not the unpatched code, or else patch.
+func chosenVersion(setup engine.Setup, patch engine.Option) engine.Option {
+	for _, sw := range setup.Scenario().Switches {
+		if key := setup.Get(sw.Key); sw.Version && key != sw.Choices[0].Key {
+			return findChoice(sw, key)
+		}
+	}
+	return patch
+}
+
+func (h *Hunk) mark(call stepCall) {
+	h.Call, h.Step, h.IsOn = call.Call, call.step, call.isOn
+	for i := range h.Lines {
+		line := &h.Lines[i]
+		line.Value, line.Ran = call.Values[line.Key]
+		line.IsDecisive = line.Ran && line.Key == call.Decisive
+	}
+}

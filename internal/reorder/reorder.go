@@ -1,0 +1,116 @@
+// Package reorder replays a failing run with the two events of its race in the other order.
+package reorder
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+)
+
+// maxInsertedEvents bounds the events that are taken from Race.First, and again from Race.Then.
+const maxInsertedEvents = 60
+
+// Alternative is an order of a run's events that avoids its failure.
+type Alternative struct {
+	engine.Race
+	RivalStep int             // where the failing run or its tail has the rival, or 0
+	Schedule  engine.Schedule // it leaves the run before Race.Step
+}
+
+// Find returns the other order for the violation of a property at the step failure of f. It returns
+// false unless the scenario names a race, the other order has no failure, and its tail keeps that property.
+func Find(source analysis.Source, f *analysis.Forecast, property string, failure int) (Alternative, bool) {
+	declare := f.Setup.Scenario().Race
+	if declare == nil || failure <= 0 {
+		return Alternative{}, false
+	}
+	race := declare(engine.Moment{Trace: f.Trace, Step: failure, Rule: property, Harm: failure, Acts: f.Marks.Acts})
+	if race.Step <= 0 || race.Step > failure {
+		return Alternative{}, false
+	}
+	schedule, ok := swap(f, race, failure)
+	if !ok || !avoids(source.Predict(f.Setup, schedule), property) {
+		return Alternative{}, false
+	}
+	other := Alternative{Race: race, Schedule: schedule}
+	for n := race.Step + 1; n <= f.Trace.Len() && other.RivalStep == 0; n++ {
+		if step := &f.Trace.Steps[n]; step.Happened() && isRival(race, &f.Trace.Machine.Events()[step.Event], step.State) {
+			other.RivalStep = n
+		}
+	}
+	return other, true
+}
+
+func avoids(f *analysis.Forecast, property string) bool {
+	for n := range f.Trace.Steps {
+		if slices.ContainsFunc(f.Trace.Broken(n), func(v engine.Verdict) bool { return v.Property == property }) {
+			return false
+		}
+	}
+	return (f.Stop == analysis.AtRest || f.Stop == analysis.InLoop) && (f.Marks.Harm < 0 || f.Marks.Harm > f.Own)
+}
+
+// swap returns the run up to its failure with the rival before the race's step, without the events
+// that are no longer possible. It returns false if the rival cannot come first.
+func swap(f *analysis.Forecast, race engine.Race, failure int) (engine.Schedule, bool) {
+	m, start := f.Trace.Machine, race.Step-1
+	b := builder{engine.NewQuiet(m), m.Events(), f.Trace.Steps[start].State, slices.Clone(f.Schedule[:start])}
+	if !b.takeUntil(race.First, func(e *engine.EventInfo) bool { return isRival(race, e, b.state) }) {
+		return nil, false
+	}
+	moved := slices.Clone(b.schedule[start:])
+	for n := race.Step; n <= failure; n++ {
+		if i := slices.Index(moved, f.Schedule[n-1]); i >= 0 && n > race.Step {
+			moved = slices.Delete(moved, i, i+1)
+		} else {
+			b.take(f.Trace.Steps[n].Event)
+		}
+	}
+	b.takeUntil(race.Then, func(*engine.EventInfo) bool { return false })
+	return slices.Clip(b.schedule), true
+}
+
+func isRival(race engine.Race, e *engine.EventInfo, after engine.State) bool {
+	return (race.Rival == "" || matches(e, race.Rival)) && (race.Until == nil || race.Until(after))
+}
+
+func matches(e *engine.EventInfo, name string) bool {
+	rest, ok := strings.CutPrefix(string(e.Event), name)
+	return e.Code == name || ok && (rest == "" || rest[0] == ':')
+}
+
+// builder extends a schedule by events that are possible.
+type builder struct {
+	quiet    engine.Quiet
+	events   []engine.EventInfo
+	state    engine.State
+	schedule engine.Schedule
+}
+
+func (b *builder) take(event int) (ok bool) {
+	if b.state, ok = b.quiet.Next(b.state, event); ok {
+		b.schedule = append(b.schedule, b.events[event].Event)
+	}
+	return ok
+}
+
+// takeUntil keeps taking the first of the named events that is possible, and reports whether isDone
+// has ended that.
+func (b *builder) takeUntil(names []string, isDone func(*engine.EventInfo) bool) bool {
+	var candidates []int
+	for _, name := range names {
+		for i := range b.events {
+			if b.events[i].Absent == "" && matches(&b.events[i], name) {
+				candidates = append(candidates, i)
+			}
+		}
+	}
+	for range maxInsertedEvents {
+		if taken := slices.IndexFunc(candidates, b.take); taken < 0 || isDone(&b.events[candidates[taken]]) {
+			return taken >= 0
+		}
+	}
+	return false
+}

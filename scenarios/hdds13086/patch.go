@@ -1,0 +1,53 @@
+package hdds13086
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/ozone/datanode"
+	"interleave/scenarios/kit"
+)
+
+const addToQueue = "addToQueue"
+
+// diffs has the fix. It changes the equality of commands, which is shown where the supervisor uses it.
+var diffs = map[string][]engine.Hunk{
+	"container-key": {{Function: addToQueue, Lines: []string{
+		"peers     | - equal = same container and same peers",
+		"container | + equal = same container",
+		"queue     |   if no equal task is in flight: queue it",
+		"drop      |   else: drop it as a duplicate",
+	}}},
+}
+
+// recordAddToQueue records what the supervisor is about to do with the next command.
+func (m *model) recordAddToQueue(s *state, r *engine.Recorder) {
+	c, fate, _ := s.d1.Next(&m.rules)
+	call, line := r.Call("d1", addToQueue), "queue"
+	switch {
+	case !m.version.PeersInKey:
+		call.Ran("container", "c1")
+	case c.Kind == datanode.ReconcileD4:
+		call.Ran("peers", "c1, {d2, d4}")
+	default:
+		call.Ran("peers", "c1, {d2, d3}")
+	}
+	if call.Ran(line, "queued"); fate != datanode.Queued {
+		call.Ran(line, "one is")
+		line = "drop"
+		call.Ran(line, "dropped")
+	}
+	inFlight := slices.Concat(s.d1.In(datanode.Waiting), s.d1.In(datanode.Running))
+	if len(inFlight) > 0 && !slices.ContainsFunc(inFlight, func(task datanode.Command) bool { return task.Kind == c.Kind }) {
+		call.Decisive = line
+	}
+}
+
+// findRace lets the end of a task race with a command that lists other peers.
+func findRace(at engine.Moment) engine.Race {
+	step, _ := kit.LastDecisiveCall(at, addToQueue)
+	return engine.Race{
+		Step: step, Text: "d1 handles the command with the new peers before its earlier task has finished.", Label: "Finish first",
+		First: []string{"finish", "pick"}, Rival: "finish", Then: []string{"pick", "finish"},
+	}
+}

@@ -1,0 +1,42 @@
+package hdds16832
+
+import (
+	"fmt"
+
+	"interleave/engine"
+	"interleave/scenarios/kit"
+)
+
+// diffs has the patch and the fix that the report rejects. Package ha records their calls.
+var diffs = map[string][]engine.Hunk{
+	"add-always": {{Function: "addOMNodeToPeers", Lines: []string{
+		"create |   if no provider: provider = copy(peers)",
+		"else   | - else: provider.add(node)",
+		"always | + provider.add(node)",
+		"peers  |   peers.add(node)",
+	}}},
+	"null-check": {{Function: "downloadSnapshot", Lines: []string{
+		"get      |   node = provider.get(leader)",
+		"null     | + if node == null: throw IOException",
+		"download |   download the checkpoint from node",
+	}}},
+}
+
+// findRace lets the catch-up of om1 race with the purge of a leader that its snapshot provider lacks.
+func findRace(at engine.Moment) engine.Race {
+	failed := engine.StateAt[state](at.Trace, at.Harm)
+	l := failed.leader()
+	if l <= om1 || failed.oms[om1].members.Provider.Has(l) {
+		return engine.Race{}
+	}
+	purgedAt := func(step int) int8 { return engine.StateAt[state](at.Trace, step).ring[l].Purged }
+	step := kit.LastStep(at.Trace, at.Harm, func(step int, e engine.EventInfo) bool {
+		return e.Action == "snapshot" && purgedAt(step) > purgedAt(step-1)
+	})
+	return engine.Race{
+		Step: step, Label: "Catch up first",
+		Text:  fmt.Sprintf("%s purges its log before om1 has caught up. The order only exposes the bug.", omTitles[l]),
+		First: kit.EventsOf(omKeys[om1], "heal", "replicate:"+omKeys[l], "learn", "conf", "apply"),
+		Until: func(s engine.State) bool { return s.(state).oms[om1].applied >= purgedAt(step) },
+	}
+}

@@ -1,0 +1,44 @@
+package hdds17458
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/ozone/om"
+	"interleave/scenarios/kit"
+)
+
+const snapshotCheck = "bucketContainsSnapshot"
+
+// diffs has the patch and the fix that the report rejects. Package om records their calls.
+var diffs = map[string][]engine.Hunk{
+	"wait": {{Function: snapshotCheck, Lines: []string{
+		"live   |   if cache has a live snapshot: return true",
+		"marker | - if cache has a delete marker: return true",
+		"await  | + if cache has a delete marker: await flush",
+		"row    |   return RocksDB has a snapshot row",
+	}}},
+	"cache-over-db": {{Function: snapshotCheck, Lines: []string{
+		"live     |   if cache has a live snapshot: return true",
+		"marker   | - if cache has a delete marker: return true",
+		"row      | - return RocksDB has a snapshot row",
+		"unmarked | + return RocksDB has a row with no delete marker",
+	}}},
+}
+
+// findRace lets the eviction of the purge race with the DeleteBucket that has met its delete marker.
+func findRace(at engine.Moment) engine.Race {
+	step, call := kit.LastDecisiveCall(at, snapshotCheck)
+	if call == nil || at.Trace.Event(step).Action != "apply" {
+		return engine.Race{}
+	}
+	node := call.Component
+	return engine.Race{
+		Step: step, Text: node + " applies DeleteBucket before it has evicted the purged snapshot’s delete marker.", Label: "Evict first",
+		First: kit.EventsOf(node, "unpause", "close-reader", "flush", "swap", "evict"), Rival: "evict:" + node,
+		Until: func(s engine.State) bool {
+			cache := s.(state).oms[kit.IndexOf(omArgs, node)].Snapshot.Cache
+			return !slices.ContainsFunc(cache[:], om.Cached.Marker)
+		},
+	}
+}

@@ -1,0 +1,72 @@
+package hdds17579
+
+import (
+	"fmt"
+
+	"interleave/engine"
+	"interleave/engine/ozone/om"
+	"interleave/scenarios/kit"
+)
+
+const statusCheck = "getLeaderStatus"
+
+// diffs has the patch and the fix that the report rejects.
+var diffs = map[string][]engine.Hunk{
+	"term-check": {{Function: statusCheck, Lines: []string{
+		"role   |   if not the leader: return NOT_LEADER",
+		"ratis  |   ready = Ratis has reached the startup entry",
+		"term   | + if ready: ready = (lastApplied.term == term)",
+		"return |   return ready ? READY : NOT_READY",
+	}}},
+	"ratis-waits": {{Function: statusCheck, Lines: []string{
+		"role   |   if not the leader: return NOT_LEADER",
+		"ratis  |   ready = Ratis has reached the startup entry",
+		"waits  | +   and Ratis has seen all earlier writes applied",
+		"return |   return ready ? READY : NOT_READY",
+	}}},
+}
+
+// recordStatusCall records the leader status on which a read, a write or a service of OM x relies.
+func (m *model) recordStatusCall(s *state, x int8, rec *engine.Recorder) {
+	if rec == nil {
+		return
+	}
+	call, status := rec.Call(omNames[x], statusCheck), m.leaderStatus(s, x)
+	if call.Tested("role", status == om.NotLeader) {
+		return
+	}
+	o, n := s.omAndLog(x)
+	hasReachedStartup, isReady := o.StartupDone(&om.Readiness{}, n), status == om.LeaderReady
+	call.Ran("ratis", "%t", hasReachedStartup)
+	if call.Ran("return", "NOT_READY"); isReady {
+		call.Ran("return", "READY")
+	}
+	line := "return"
+	switch v := &m.versions[x]; {
+	case v.NeedsTerm && call.Tested("term", hasReachedStartup):
+		line = "term"
+		call.Ran(line, "%d == %d: %t", n.At(o.Applied).Term, n.Term, isReady)
+	case v.StartupWaits && hasReachedStartup:
+		line = "waits"
+		call.Ran(line, "%t", isReady)
+	}
+	if hasReachedStartup && !(isReady && o.CaughtUp(n)) {
+		call.Decisive = line
+	}
+}
+
+// findRace lets the apply of an acknowledged write race with the read that has missed it.
+func findRace(at engine.Moment) engine.Race {
+	failed := engine.StateAt[state](at.Trace, at.Harm)
+	r, acked := &failed.client.read, failed.client.acked.last()
+	if r.phase != answered || !r.isStale() {
+		return engine.Race{}
+	}
+	node := omNames[r.om]
+	return engine.Race{
+		Step: kit.LastStep(at.Trace, at.Harm, func(_ int, e engine.EventInfo) bool { return e.Action == "read" }),
+		Text: fmt.Sprintf("The read reaches %s before it has applied all acknowledged writes.", node), Label: "Apply first",
+		First: kit.EventsOf(node, "release", "apply", "hand", "learn", "flush", "swap"), Rival: "apply:" + node,
+		Until: func(s engine.State) bool { return s.(state).oms[r.om].Executed >= acked },
+	}
+}

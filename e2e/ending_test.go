@@ -39,6 +39,7 @@ func TestEndingsAndPlay(t *testing.T) {
 		case ending != "well": // "Why?" links only to a cure
 			tb.click("#mark-acts")
 		case acts != harm:
+			tb.click("#rules>summary")
 			tb.click("#see-it-act")
 		}
 		tb.wait("#view[data-step='" + acts + "']")

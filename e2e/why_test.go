@@ -27,8 +27,8 @@ func TestWhyInSight(t *testing.T) {
 	tb.size(1440, 900)
 	for _, state := range jiraHarms {
 		tb.open(base + "/s/hdds-" + state)
-		tb.wait("#why[open] .answers")
-		if hidden := covered(tb, ".stage .node, .answers>*, .folds>*"); len(hidden) > 0 {
+		tb.wait("#why[open] #other-order")
+		if hidden := covered(tb, ".stage .node, .answers>*, .pseudocode>*"); len(hidden) > 0 {
 			t.Errorf("%s: out of sight are %q", state, hidden)
 		}
 	}
@@ -44,12 +44,12 @@ func TestWhyHidesNoMark(t *testing.T) {
 		openLive(tb, base+"/s/hdds-"+state)
 		tb.wait("#view:not([data-pending])")
 		tb.click(".verdict a.opens")
-		if hidden := covered(tb, ".stage :is(.harm,.cause,.name), .answers>*"); len(hidden) > 0 {
+		if hidden := covered(tb, ".stage :is(.harm,.cause,.name), .answers>*, .pseudocode>*"); len(hidden) > 0 {
 			t.Errorf("%s: out of sight are %q", state, hidden)
 		}
-		if tb.exists(".answers[popover]") {
+		if tb.exists(".explained[popover]") {
 			tb.press(kb.Escape)
-			tb.wait(".page:not(:has(.answers[popover])) a.opens:focus")
+			tb.wait(".page:not(:has(.explained[popover])) a.opens:focus")
 		}
 	}
 }

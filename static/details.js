@@ -4,14 +4,14 @@ import { view } from "./page.js";
 let asked = view().dataset.tab; // the tab, or the fold in a tab, that the address is about
 
 addEventListener("click", (e) => {
-  if (e.target.matches?.(".answers[popover]")) e.target.hidePopover();
+  if (e.target.matches?.(".explained[popover]")) e.target.hidePopover();
   const link = e.target.closest?.("a.opens");
   if (!link) return;
   e.preventDefault();
   const tab = view().querySelector(link.getAttribute("href")).parentElement;
   tab.open = true;
-  const answers = tab.querySelector(".answers");
-  if (answers && !isInSight(answers) && answers.showPopover && matchMedia("(min-width:1001px) and (min-height:481px)").matches) return lift(answers, link);
+  const answers = tab.querySelector(".explained");
+  if (answers && answers.querySelectorAll(".pseudocode").length < 2 && !isInSight(answers) && answers.showPopover && matchMedia("(min-width:1001px) and (min-height:481px)").matches) return lift(answers, link);
   tab.firstElementChild.focus({ preventScroll: true });
   (answers ?? tab.lastElementChild).scrollIntoView({ block: "nearest" });
 });

@@ -81,7 +81,7 @@ func TestWaysThroughEndings(t *testing.T) {
 	if back := hrefOf(read(t, left), "mark-fork"); !strings.HasPrefix(back, "/s/hdds-17458?k=3&p=report&b=") {
 		t.Errorf("from %s the fork leads to %q", left, back)
 	}
-	escape := read(t, hrefOf(read(t, "/s/hdds-16804?k=55&p=report"), "escape"))
+	escape := read(t, hrefOf(read(t, "/s/hdds-16804?k=55&p=report"), "other-order"))
 	if ends := captures(escape, `data-outcome="(\w+)"`); ends[0] != "well" {
 		t.Errorf("the order that ends well ends %s", ends[0])
 	}

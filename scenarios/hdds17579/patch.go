@@ -65,7 +65,7 @@ func findRace(at engine.Moment) engine.Race {
 	node := omNames[r.om]
 	return engine.Race{
 		Step: kit.LastStep(at.Trace, at.Harm, func(_ int, e engine.EventInfo) bool { return e.Action == "read" }),
-		Text: fmt.Sprintf("The read reaches %s before it has applied all acknowledged writes.", node), Label: "Apply first",
+		Text: fmt.Sprintf("%s gets the read before it has applied all acknowledged writes.", node), Label: "Apply first",
 		First: kit.EventsOf(node, "release", "apply", "hand", "learn", "flush", "swap"), Rival: "apply:" + node,
 		Until: func(s engine.State) bool { return s.(state).oms[r.om].Executed >= acked },
 	}

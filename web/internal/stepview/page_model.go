@@ -20,6 +20,7 @@ func (p *Page) buildModel() {
 	} else {
 		p.setHeadline(modelStepHeadline(r), p.narrator.outcomeVerdict())
 		p.Headline.Endings, p.Why = p.narrator.singleRunEndings(), p.narrator.newWhyAnswer("")
+		p.offerOrderInHeadline()
 	}
 	p.Query, p.Next = newQuery(r), newNextEvents(r, fillEventEffects)
 

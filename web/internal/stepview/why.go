@@ -10,18 +10,29 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/sentences"
+	"interleave/web/internal/codeview"
 	"interleave/web/internal/page"
 )
 
 // Answer is the tab "Why?" of a model.
 type Answer struct {
-	lines         []answerLine    // cause, harm and patch
+	order         *orderLine      // nil if no other order is known to avoid the failure
+	lines         []answerLine    // cause and impact, and the patch of a model without code
+	code          []runCode       // for each run, if the model has it
+	folded        []answerLine    // the patch in words, and the point of no return
 	orders        []button        // to other orders of the run's events
 	report        button          // to the report's run, if the lines are about that
 	detailsButton button          // to the page with details
 	details       templ.Component // nil: nobody has asked for them
 	isAboutReport bool            // this run shows no bug in any version, so the report's is explained
 	versions      []Version       // how the run ends with each
+}
+
+// runCode is the code of one run, with its name in a comparison.
+type runCode struct {
+	*codeview.Code
+	caption string
 }
 
 // answerLine is one line of an answer. It may begin with a step: "At step 55. …".
@@ -41,11 +52,16 @@ func (nr *narrator) newWhyAnswer(rule string) *Answer {
 		explain = nr.run.guide.Explain
 	}
 	e := explain(rule)
-	a := &Answer{isAboutReport: e.Of == nil, versions: nr.versionEndings()}
+	a := &Answer{isAboutReport: e.Of == nil, versions: nr.versionEndings(), order: nr.newOrderLine(e), code: nr.newRunCode(e)}
 	for _, point := range e.Lines {
-		a.lines = append(a.lines, nr.newAnswerLine(e, point))
+		if line := nr.newAnswerLine(e, point); point.Topic == analysis.OfPatch && a.code != nil {
+			a.folded = append(a.folded, line)
+		} else {
+			a.lines = append(a.lines, line)
+		}
 	}
-	if e.HarmStep >= 0 {
+	a.folded = append(a.folded, nr.pointOfNoReturn()...)
+	if e.HarmStep >= 0 && a.order == nil {
 		a.orders = append(a.orders, nr.harmlessOrderButton("escape", e.Of))
 	}
 	if broken, ok := nr.violationAddress(e); ok {
@@ -59,16 +75,37 @@ func (nr *narrator) newWhyAnswer(rule string) *Answer {
 	return a
 }
 
-// newAnswerLine returns one point of e with its links. Its heading names the version that it is
-// about, unless that is the one shown alone.
+// newRunCode returns the code of each run at the step shown, or nil if the model has none.
+func (nr *narrator) newRunCode(e analysis.Explanation) (all []runCode) {
+	for _, r := range nr.runs {
+		failure := -1
+		if e.Of == r.account {
+			failure = e.HarmStep
+		}
+		if code := codeview.Explaining(r.forecast, r.addr.Step, failure, nr.position.link); code != nil {
+			all = append(all, runCode{code, sentences.Capitalize(r.caption)})
+		}
+	}
+	return all
+}
+
+// termWithVersion adds to a heading the version that e is about, unless that is the one shown alone.
+func (nr *narrator) termWithVersion(term string, e analysis.Explanation) string {
+	return joinNonEmpty(" ", term, cmp.Or(e.Version, nr.run.caption))
+}
+
+// newAnswerLine returns one point of e with its links.
 func (nr *narrator) newAnswerLine(e analysis.Explanation, point analysis.Point) answerLine {
 	line := answerLine{term: string(point.Topic), lead: point.Lead, text: point.Text}
+	if point.Topic == analysis.OfHarm {
+		line.term = "Impact"
+	}
 	if point.Step >= 0 {
 		line.step = button{label: fmt.Sprint("step ", point.Step), link: nr.stepLink(e.Of, point.Step)}
 	}
 	switch {
 	case point.Topic != analysis.OfPatch && e.Of != nil:
-		line.term = joinNonEmpty(" ", line.term, cmp.Or(e.Version, nr.run.caption))
+		line.term = nr.termWithVersion(line.term, e)
 	case point.Topic == analysis.OfPatch && e.Patched != nil:
 		n := e.Patched.Forecast.Marks.Acts
 		line.link = button{id: "see-it-act", label: fmt.Sprint("See the patch act at step ", n), link: nr.stepLink(e.Patched, n)}

@@ -1,0 +1,105 @@
+// Package codeview draws a patch as a diff of pseudocode, with the lines that ran and their values.
+// A page that shows one needs the style sheet code.css.
+package codeview
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+	"interleave/internal/pseudocode"
+	"interleave/web/internal/page"
+)
+
+// Code is a diff that is ready to render. A nil Code renders nothing.
+type Code struct {
+	listing  pseudocode.Listing
+	scenario *engine.Scenario
+	stepLink func(int) page.Link
+	hasFault bool // the run violates a property, so no value is green
+}
+
+// At returns the code at a step of a run, or nil if the scenario has none. stepLink may be nil.
+func At(setup engine.Setup, trace engine.Trace, step int, stepLink func(int) page.Link) *Code {
+	return newCode(setup, trace, step, -1, stepLink)
+}
+
+// Explaining is like [At], but stays with the call behind a failure once the run has passed that. If
+// failure is -1, that is the run's first.
+func Explaining(f *analysis.Forecast, step, failure int, stepLink func(int) page.Link) *Code {
+	return newCode(f.Setup, f.Trace, step, max(failure, f.Marks.Harm), stepLink)
+}
+
+func newCode(setup engine.Setup, trace engine.Trace, step, failure int, stepLink func(int) page.Link) *Code {
+	listing, ok := pseudocode.At(setup, trace, min(step, trace.Len()), failure)
+	if !ok {
+		return nil
+	}
+	return &Code{listing, setup.Scenario(), stepLink, slices.ContainsFunc(trace.Steps, engine.Step.HasDefect)}
+}
+
+// Plain returns the diff of the scenario's patch without a run, or nil if it has none.
+func Plain(s *engine.Scenario) *Code {
+	patch, ok := pseudocode.Patch(s)
+	if !ok {
+		return nil
+	}
+	return &Code{listing: pseudocode.Plain(s, patch), scenario: s}
+}
+
+// Rejected returns the diffs of the fixes that the report rejects.
+func Rejected(s *engine.Scenario) (all []*Code) {
+	seen := map[string]bool{}
+	for _, sw := range s.Switches {
+		for _, version := range sw.Choices {
+			if version.Rejected != "" && s.Diffs[version.Key] != nil && !seen[version.Key] {
+				all, seen[version.Key] = append(all, &Code{listing: pseudocode.Plain(s, version), scenario: s}), true
+			}
+		}
+	}
+	return all
+}
+
+// note returns what the head of hunk i says at its right. A later hunk has a note only if it ran
+// another version than the first.
+func (c *Code) note(i int) string {
+	first, hunk := c.listing.Hunks[0], c.listing.Hunks[i]
+	note := "fix (+)"
+	if c.listing.IsPatch {
+		note = "patch (+)"
+	}
+	switch {
+	case hunk.IsOn:
+		note += " is on"
+	case hunk.Call != nil:
+		note += " is off"
+	}
+	switch {
+	case i == 0:
+		return "pseudocode · " + note
+	case hunk.Call == nil || first.Call != nil && first.IsOn == hunk.IsOn:
+		return ""
+	}
+	return note
+}
+
+func callName(h pseudocode.Hunk) string {
+	if h.Call == nil || h.Call.Argument == "" {
+		return h.Function
+	}
+	return h.Function + "(" + h.Call.Argument + ")"
+}
+
+// valueClass returns the colour of a line's value: red where the bug takes effect, and green where the
+// patch does.
+func (c *Code) valueClass(h pseudocode.Hunk, line pseudocode.Line) string {
+	switch {
+	case line.IsDecisive && c.hasFault && !h.IsOn:
+		return "by-bug"
+	case line.IsDecisive && !c.hasFault && h.IsOn && c.listing.IsPatch:
+		return "by-patch"
+	}
+	return ""
+}
+
+var changeNames = map[pseudocode.Change]string{pseudocode.Added: "added", pseudocode.Removed: "removed", pseudocode.Kept: "unchanged"}

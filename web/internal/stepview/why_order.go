@@ -1,0 +1,64 @@
+package stepview
+
+import (
+	"fmt"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine/analysis"
+	"interleave/internal/reorder"
+	"interleave/web/internal/page"
+)
+
+// orderLine is the row "Order" of an answer.
+type orderLine struct {
+	term, text string
+	steps      string // those of the two events, which the timeline marks: "15 24"
+	play       button
+}
+
+// newOrderLine returns the race behind the failure that e explains, or nil if no replay shows that
+// the other order avoids it.
+func (nr *narrator) newOrderLine(e analysis.Explanation) *orderLine {
+	r := nr.run
+	if e.Of == nil || nr.givesOutlooks() || r.hidesSpoilers || e.HarmStep > maxVariantEvents || r.hasLongAddress() {
+		return nil
+	}
+	var other reorder.Alternative
+	var ok bool
+	if r.tryModelCall(func() { other, ok = reorder.Find(r.source, e.Of.Forecast, e.Rule, e.HarmStep) }); !ok {
+		return nil
+	}
+	to := e.Of.At.Onto(other.Schedule, len(other.Schedule))
+	line := &orderLine{term: nr.termWithVersion("Order", e), text: other.Text, play: button{
+		id: "other-order", label: other.Label, link: page.Link{Href: r.places.Href(to)},
+		attributes: templ.Attributes{"data-plays-from": fmt.Sprint(other.Step - 1), "data-plays-to": fmt.Sprint(to.Step)},
+	}}
+	for _, step := range []int{other.Step, other.RivalStep} {
+		// Another version has another tail.
+		if shown := r.forecast.Schedule; step > 0 && step <= len(shown) && shown[step-1] == e.Of.Forecast.Schedule[step-1] {
+			line.steps = joinNonEmpty(" ", line.steps, fmt.Sprint(step))
+		}
+	}
+	return line
+}
+
+// pointOfNoReturn returns a line on the step from which the run's first failure is inevitable, if any.
+func (nr *narrator) pointOfNoReturn() []answerLine {
+	r := nr.run
+	for _, flag := range r.forecast.Flags() {
+		if flag.Kind == analysis.FlagDecided && !nr.givesOutlooks() {
+			step := button{id: "no-return", label: fmt.Sprint("Step ", flag.Step), link: nr.position.link(flag.Step)}
+			return []answerLine{{term: joinNonEmpty(" ", "Point of no return", r.caption), step: step, text: ". " + flag.Note}}
+		}
+	}
+	return nil
+}
+
+// offerOrderInHeadline replaces the headline's link to some order without the failure by the named one.
+func (p *Page) offerOrderInHeadline() {
+	if next := &p.Headline.Verdict.Next; next.id == "escape-here" && p.Why.order != nil {
+		play := p.Why.order.play
+		next.label, next.link, next.attributes = play.label, play.link, play.attributes
+	}
+}

@@ -28,5 +28,5 @@
 // They take the absolute paths of a clean checkout of the release, and of its program:
 //
 //	go test ./e2e/compat -run '^TestAPI$' -record CHECKOUT
-//	go test ./e2e/compat -run '^TestAnswers$' -program 0.6=PROGRAM
+//	go test ./e2e/compat -run '^TestAnswers$' -program 0.7=PROGRAM
 package compat

@@ -13,7 +13,6 @@ package e2e_test
 
 import (
 	"context"
-	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -52,7 +51,7 @@ func TestMain(m *testing.M) {
 
 // missingProgram returns the name of a program that the tests need and cannot find, or "".
 func missingProgram() string {
-	if _, err := program(wholeNames); err != nil {
+	if _, err := findBrowser("CHROMIUM", wholeNames); err != nil {
 		return "Chromium"
 	}
 	if _, err := exec.LookPath("npm"); err != nil {
@@ -145,7 +144,7 @@ func (b *browser) context(t testing.TB) context.Context {
 }
 
 func (b *browser) start() {
-	path, err := program(b.names)
+	path, err := findBrowser("CHROMIUM", b.names)
 	if err != nil {
 		b.err = err
 		return
@@ -180,9 +179,9 @@ func (b *browser) stop() {
 	}
 }
 
-// program returns the path of a browser: what CHROMIUM says, or one from PATH.
-func program(names []string) (string, error) {
-	if name := os.Getenv("CHROMIUM"); name != "" {
+// findBrowser returns the path of the browser that an environment variable names, or else of one from PATH.
+func findBrowser(variable string, names []string) (string, error) {
+	if name := os.Getenv(variable); name != "" {
 		names = []string{name}
 	}
 	for _, name := range names {
@@ -190,5 +189,5 @@ func program(names []string) (string, error) {
 			return path, nil
 		}
 	}
-	return "", errors.New("no Chromium: run ./check, which installs it")
+	return "", fmt.Errorf("found none of %v: run ./check browser, which installs it on Debian", names)
 }

@@ -11,7 +11,7 @@ addEventListener("click", (e) => {
   const tab = view().querySelector(link.getAttribute("href")).parentElement;
   tab.open = true;
   const answers = tab.querySelector(".explained");
-  if (answers && answers.querySelectorAll(".pseudocode").length < 2 && !isInSight(answers) && answers.showPopover && matchMedia("(min-width:1001px) and (min-height:481px)").matches) return lift(answers, link);
+  if (answers && answers.querySelectorAll(".pseudocode").length < 2 && !isInSight(answers) && "popover" in answers && matchMedia("(min-width:1001px) and (min-height:481px)").matches) return lift(answers, link);
   tab.firstElementChild.focus({ preventScroll: true });
   (answers ?? tab.lastElementChild).scrollIntoView({ block: "nearest" });
 });

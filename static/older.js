@@ -6,6 +6,10 @@ const close = () => document.querySelectorAll(".popped").forEach((menu) => menu.
 proto.hidePopover = function () {
   this.classList.remove("popped");
 };
+proto.showPopover = function () {
+  close();
+  this.classList.add("popped");
+};
 proto.togglePopover = function () {
   const opens = !this.classList.contains("popped");
   close();

@@ -58,8 +58,8 @@ export function judge(vote) {
 
 // judgeOrder says whether the order that has played is the one that a follower took for harmful.
 function judgeOrder(order) {
-  const result = view().querySelector("#outcome[data-order]:not(:has(.why))");
-  if (!order || !result) return;
+  const result = view().querySelector("#outcome[data-order]");
+  if (!order || !result || result.querySelector(".why")) return;
   const isRight = (order === +result.dataset.order) === ("harms" in result.dataset);
   const verdict = line(isRight ? "Your vote was right." : "Your vote was wrong.");
   result.classList.add(isRight ? "o" : "wrong");

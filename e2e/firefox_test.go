@@ -1,0 +1,204 @@
+//go:build browser
+
+package e2e_test
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"syscall"
+	"testing"
+
+	"nhooyr.io/websocket"
+	"nhooyr.io/websocket/wsjson"
+)
+
+// TestFirefox steps, switches the patch on and follows a class in Firefox.
+func TestFirefox(t *testing.T) {
+	t.Parallel()
+	const run = "/s/hdds-17458?k=2&p=report"
+	base, teacher, student := common(t), newTab(t, scriptOn), startFirefox(t)
+	student.open(base + run)
+	student.click("#go-forward")
+	student.wait(`#view[data-step="3"]`)
+	student.click("[data-node=om2] .switch[aria-checked=false]")
+	student.wait("[data-node=om2] .switch[aria-checked=true]")
+
+	teacher.open(base + run)
+	teacher.click("[popovertarget=share]")
+	teacher.unfold("teach")
+	teacher.click("#class")
+	teacher.shows("2")
+	student.open(teacher.location())
+	student.wait(`#view[data-step="2"]`)
+	teacher.click("#go-forward")
+	student.wait(`#view[data-step="3"]`)
+}
+
+// firefoxPreferences turn off Firefox's own use of the network. Whatever is left goes to a proxy
+// on the given port, which Firefox does not use for loopback addresses.
+const firefoxPreferences = `
+user_pref("app.normandy.enabled", false);
+user_pref("app.update.disabledForTesting", true);
+user_pref("browser.newtabpage.enabled", false);
+user_pref("browser.region.network.url", "");
+user_pref("browser.safebrowsing.malware.enabled", false);
+user_pref("browser.safebrowsing.phishing.enabled", false);
+user_pref("datareporting.policy.dataSubmissionEnabled", false);
+user_pref("dom.push.connection.enabled", false);
+user_pref("extensions.update.enabled", false);
+user_pref("network.captive-portal-service.enabled", false);
+user_pref("network.connectivity-service.enabled", false);
+user_pref("network.dns.disablePrefetch", true);
+user_pref("network.trr.mode", 5);
+user_pref("network.proxy.type", 1);
+user_pref("network.proxy.allow_bypass", false);
+user_pref("network.proxy.failover_direct", false);
+user_pref("network.proxy.http", "127.0.0.1");
+user_pref("network.proxy.http_port", %[1]d);
+user_pref("network.proxy.ssl", "127.0.0.1");
+user_pref("network.proxy.ssl_port", %[1]d);
+`
+
+// A firefox is a tab of Firefox, driven through WebDriver BiDi, which chromedp does not speak.
+// An uncaught error of a script fails the test.
+type firefox struct {
+	t      *testing.T
+	socket *websocket.Conn
+	tabID  string
+	lastID int
+}
+
+type jsonObject = map[string]any
+
+// startFirefox opens a tab in a Firefox that ends with the test.
+func startFirefox(t *testing.T) *firefox {
+	t.Helper()
+	socket, _, err := websocket.Dial(t.Context(), launchFirefox(t)+"/session", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = socket.CloseNow() })
+	f := &firefox{t: t, socket: socket}
+	f.call("session.new", jsonObject{"capabilities": jsonObject{}})
+	f.tabID = f.call("browsingContext.create", jsonObject{"type": "tab"}).Context
+	f.call("session.subscribe", jsonObject{"events": []string{"log.entryAdded"}, "contexts": []string{f.tabID}})
+	return f
+}
+
+var bidiAddress = regexp.MustCompile(`BiDi listening on (ws://\S+)\s`)
+
+// launchFirefox starts the process with a new profile, and returns the address at which it takes commands.
+func launchFirefox(t *testing.T) (address string) {
+	t.Helper()
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatalf("starting Firefox: %v", err)
+		}
+	}
+	path, err := findBrowser("FIREFOX", []string{"firefox-esr", "firefox"})
+	must(err)
+	proxy := httptest.NewServer(http.NotFoundHandler())
+	t.Cleanup(proxy.Close)
+	profile, err := os.MkdirTemp(scratch, "firefox")
+	must(err)
+	must(os.WriteFile(filepath.Join(profile, "user.js"), fmt.Appendf(nil, firefoxPreferences, proxy.Listener.Addr().(*net.TCPAddr).Port), 0o600))
+	log, err := os.Create(filepath.Join(profile, "stderr"))
+	must(err)
+	defer log.Close()
+
+	cmd := exec.CommandContext(t.Context(), path, "--headless", "--no-remote", "--profile", profile, "--remote-debugging-port", "0", "about:blank")
+	cmd.Env, cmd.Stderr = append(cmd.Environ(), "HOME="+profile, "MOZ_CRASHREPORTER_DISABLE=1"), log
+	cmd.Cancel, cmd.WaitDelay = func() error { return cmd.Process.Signal(syscall.SIGTERM) }, stopTimeout
+	must(cmd.Start())
+	t.Cleanup(func() { _ = cmd.Wait() })
+
+	ctx, cancel := context.WithTimeout(t.Context(), startTimeout)
+	defer cancel()
+	must(until(ctx, func() (string, error) {
+		text, err := os.ReadFile(log.Name())
+		if m := bidiAddress.FindSubmatch(text); m != nil {
+			address = string(m[1])
+			return "", nil
+		}
+		return fmt.Sprintf("no address in %q", text), err
+	}))
+	return address
+}
+
+// A bidiResult has the fields of the results that the tests read.
+type bidiResult struct {
+	Context string
+	Result  struct{ Value json.RawMessage }
+}
+
+// call sends a command and waits for its result.
+func (f *firefox) call(method string, params jsonObject) bidiResult {
+	f.t.Helper()
+	ctx, cancel := context.WithTimeout(f.t.Context(), stepTimeout)
+	defer cancel()
+	f.lastID++
+	if err := wsjson.Write(ctx, f.socket, jsonObject{"id": f.lastID, "method": method, "params": params}); err != nil {
+		f.t.Fatalf("%s: %v", method, err)
+	}
+	for {
+		var reply struct {
+			ID             int
+			Error, Message string
+			Params         struct{ Type, Level, Text string }
+			Result         bidiResult
+		}
+		switch err := wsjson.Read(ctx, f.socket, &reply); {
+		case err != nil:
+			f.t.Fatalf("%s: %v", method, err)
+		case reply.Error != "":
+			f.t.Fatalf("%s: %s: %s", method, reply.Error, reply.Message)
+		case reply.Params.Type == "javascript" && reply.Params.Level == "error":
+			f.t.Fatalf("a script failed in Firefox: %s", reply.Params.Text)
+		case reply.ID == f.lastID:
+			return reply.Result
+		}
+	}
+}
+
+func (f *firefox) open(address string) {
+	f.t.Helper()
+	f.call("browsingContext.navigate", jsonObject{"context": f.tabID, "url": address, "wait": "complete"})
+}
+
+// wait waits until the page is connected to its server and has the element.
+func (f *firefox) wait(selector string) {
+	f.t.Helper()
+	f.whenPresent(selector, "")
+}
+
+func (f *firefox) click(selector string) {
+	f.t.Helper()
+	f.whenPresent(selector, "element.click()")
+}
+
+// whenPresent runs a statement as soon as the connected page has the element.
+func (f *firefox) whenPresent(selector, statement string) {
+	f.t.Helper()
+	source := fmt.Sprintf("((element) => { if (element) { %s } return !!element; })(document.querySelector(%s))", statement, quote("html[data-live] "+selector))
+	ctx, cancel := context.WithTimeout(f.t.Context(), stepTimeout)
+	defer cancel()
+	err := until(ctx, func() (string, error) {
+		r := f.call("script.evaluate", jsonObject{"expression": source, "target": jsonObject{"context": f.tabID}, "awaitPromise": false})
+		if string(r.Result.Value) == "true" {
+			return "", nil
+		}
+		return "no connected page in Firefox has " + selector, nil
+	})
+	if err != nil {
+		f.t.Fatal(err)
+	}
+}

@@ -1,6 +1,7 @@
 package scenarios_test
 
 import (
+	"context"
 	"fmt"
 	"path/filepath"
 	"regexp"
@@ -11,6 +12,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/enginetest"
+	"interleave/engine/explore"
 	"interleave/engine/ledger"
 	"interleave/engine/verdicts"
 	"interleave/scenarios"
@@ -27,7 +29,7 @@ func TestClaims(t *testing.T) {
 // claims executes those that are shown in some of the ways.
 func claims(t *testing.T, in func(ledger.Shown) bool) {
 	for _, s := range scenarios.All() {
-		search := ledger.Once()
+		search := storedOrSearched(s)
 		for _, c := range s.Claims {
 			t.Run(c.ID, func(t *testing.T) {
 				lintClaim(t, s, c)
@@ -36,6 +38,17 @@ func claims(t *testing.T, in func(ledger.Shown) bool) {
 				}
 			})
 		}
+	}
+}
+
+// storedOrSearched returns a searcher that repeats none of the searches that TestLargeMatrix confirms.
+func storedOrSearched(s *engine.Scenario) ledger.Searcher {
+	stored, search := verdicts.Read(s), ledger.Once()
+	return func(ctx context.Context, setup engine.Setup) (explore.Result, error) {
+		if r, ok := stored[setup]; ok && r.Ended == explore.Exhausted {
+			return r, nil
+		}
+		return search(ctx, setup)
 	}
 }
 

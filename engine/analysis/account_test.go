@@ -24,11 +24,10 @@ func account(t *testing.T, link string) *analysis.Account {
 }
 
 // TestClaimsOfRandomRuns checks what accounts say by replays, and by whole graphs where those are small.
-func TestClaimsOfRandomRuns(t *testing.T) {
-	runs, counts := 30, map[any]int{}
-	if testing.Short() {
-		runs = 6
-	}
+func TestClaimsOfRandomRuns(t *testing.T) { checkRandomRuns(t, 6) }
+
+func checkRandomRuns(t *testing.T, runs int) {
+	counts := map[any]int{}
 	for _, s := range reports() {
 		random := rand.New(rand.NewPCG(53, 1))
 		for range runs {

@@ -29,3 +29,5 @@ func TestLargeOutlookIsKnown(t *testing.T) {
 		t.Errorf("the outlook is known in %d of %d random states", known, all)
 	}
 }
+
+func TestLargeClaimsOfRandomRuns(t *testing.T) { checkRandomRuns(t, 30) }

@@ -44,8 +44,7 @@ var natsServerPath = sync.OnceValues(func() (string, error) {
 		return "", err
 	}
 	cmd := exec.Command("go", "tool", "-modfile=tools.mod", "-n", "nats-server")
-	// The race detector needs cgo, and with that the server would be compiled a second time.
-	cmd.Dir, cmd.Env = dir, append(cmd.Environ(), "CGO_ENABLED=0")
+	cmd.Dir = dir
 	out, err := cmd.Output()
 	return strings.TrimSpace(string(out)), err
 })

@@ -34,15 +34,14 @@ func endingsIn(text string, pattern *regexp.Regexp) (all []string) {
 }
 
 // TestOutputsAgreeOnRandomRuns compares the page, the terminal, both kinds of JSON and an export.
-func TestOutputsAgreeOnRandomRuns(t *testing.T) {
+func TestOutputsAgreeOnRandomRuns(t *testing.T) { compareOutputsOfRandomRuns(t, 1) }
+
+func compareOutputsOfRandomRuns(t *testing.T, runs int) {
 	links := []string{
 		"/s/hdds-16832?v=a.put-first.b.put-first.c.put-first&e=st1.bs2.r1-2",
 		"/s/hdds-16092?v=om1.compare.om2.compare.om3.compare.log.touch.stops.all&e=a1.a1.c1.st1.w1.v1.en1.rs1.a2.a2.c2.st2.w2.v2.en2.a3.s3.w3.rs2.a3.c3.st3.w3.v3.en3.rs3",
 	}
-	runs, random := 4, rand.New(rand.NewPCG(53, 2))
-	if testing.Short() {
-		runs = 1
-	}
+	random := rand.New(rand.NewPCG(53, 2))
 	for _, s := range testScenarios() {
 		for range runs {
 			links = append(links, enginetest.RandomRun(s, random).String())

@@ -10,14 +10,12 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-
-	// The tests of a new report call it. Go's test cache sees it here, and not what a test builds.
-	_ "interleave/engine/enginetest"
 )
 
 // TestNew checks that a new report compiles and is on the list of all scenarios.
 // An overlay shows the new files to the go command as part of this module.
 func TestNew(t *testing.T) {
+	dependOnSources(t)
 	module, err := filepath.Abs("../../..")
 	if err != nil {
 		t.Fatal(err)

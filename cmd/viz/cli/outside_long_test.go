@@ -13,6 +13,7 @@ import (
 // TestLargeOutsideModule checks that the module of "viz new --module" builds and passes its tests
 // without a network, has the commands, and does not link the reports.
 func TestLargeOutsideModule(t *testing.T) {
+	dependOnSources(t)
 	clone, err := findClone("")
 	if err != nil {
 		t.Fatal(err)

@@ -93,6 +93,7 @@ func TestEngineImportsNoCommands(t *testing.T) {
 }
 
 func TestEngineImportsNothingOfAServer(t *testing.T) {
+	dependOnSources(t)
 	list := exec.CommandContext(t.Context(), "go", "list", "-deps", browserPackage, "interleave/scenarios")
 	list.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
 	imports, err := list.CombinedOutput()

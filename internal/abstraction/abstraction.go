@@ -1,0 +1,70 @@
+// Package abstraction reads and writes the proofs for setups that are too large to search.
+//
+// An abstraction is a machine with fewer states that can follow every run of a setup. An invariant
+// or a liveness property that holds in it holds in the setup. It may have runs that the model lacks,
+// so nothing else carries over. The machines exist only in tests: the program cannot show their runs.
+package abstraction
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+)
+
+// Proof is the result of a complete search of a setup's abstraction. The zero value proves nothing.
+type Proof struct {
+	States int      // of the abstraction
+	Holds  []string // the names of all its invariants and liveness properties
+}
+
+// Proves reports whether the named property holds in every interleaving of the setup.
+func (p Proof) Proves(property string) bool { return slices.Contains(p.Holds, property) }
+
+// Evidence returns a noun phrase for what the proof rests on.
+func (p Proof) Evidence() string {
+	return "a stored search of all " + explore.States(p.States) + " of an abstraction"
+}
+
+// Find returns the proof that is stored for a setup. A draft has none.
+func Find(setup engine.Setup) (Proof, bool) {
+	s := setup.Scenario()
+	if s.AbstractVerdicts == "" || s.Draft {
+		return Proof{}, false
+	}
+	_, block, _ := strings.Cut(s.AbstractVerdicts, heading(setup))
+	block, _, _ = strings.Cut(block, "\n\n")
+	var p Proof
+	if _, err := fmt.Sscanf(block, "%d states", &p.States); err != nil {
+		return Proof{}, false
+	}
+	for line := range strings.SplitSeq(block, "\n") {
+		if name, ok := strings.CutSuffix(line, " holds"); ok {
+			p.Holds = append(p.Holds, name)
+		}
+	}
+	return p, true
+}
+
+// Format returns the block that [Find] reads, given the search of a setup's abstraction. It fails
+// unless every invariant and liveness property holds, since some state the abstraction's assumptions.
+func Format(setup engine.Setup, r explore.Result) (string, error) {
+	if !r.Complete {
+		return "", fmt.Errorf("the search is incomplete: %s", r.Summary())
+	}
+	text := heading(setup) + fmt.Sprintf("%d states, %d transitions, depth %d\n", r.States, r.Transitions, r.Depth)
+	for _, a := range r.Answers {
+		if a.Kind == engine.KindReachable {
+			continue
+		}
+		if a.Verdict != engine.Holds {
+			return "", fmt.Errorf("%s is %s in the abstraction: %s", a.Name, a.Verdict, a.Reason)
+		}
+		text += a.Name + " holds\n"
+	}
+	return text, nil
+}
+
+func heading(setup engine.Setup) string { return "\nsetup " + setup.Words() + "\n" }

@@ -1,0 +1,162 @@
+// Package abstractiontest tests that an abstraction can follow its model, and searches it.
+package abstractiontest
+
+import (
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+
+	"interleave/engine"
+)
+
+// The ways in which an abstraction is unsound.
+var (
+	ErrCannotFollow   = errors.New("the abstraction cannot follow the model")
+	ErrHidesViolation = errors.New("the abstraction hides a violation")
+	ErrExtraFairness  = errors.New("the abstraction assumes more fairness than the model")
+)
+
+// maxRunLength bounds the events of a random run.
+const maxRunLength = 150
+
+// A Move is an enabled event with the state that it leads to.
+type Move[S comparable] struct {
+	*engine.EventInfo
+	To S
+}
+
+// CrossCheck compares a model with its abstraction, whose properties begin with those of the model.
+type CrossCheck[S comparable] struct {
+	Model, Abstract engine.Machine
+	// Images returns the abstract states that stand for a state, always in the same order.
+	Images func(S) []S
+	// MayTakeTwo reports whether the abstraction may need two events for one. It may be nil.
+	MayTakeTwo func(S, Move[S]) bool
+	// Justifies reports whether the moves of a state justify that a move of its image is fair.
+	Justifies func(s S, moves []Move[S], fair Move[S]) bool
+}
+
+// Run checks every event in each state of some seeded random runs, or in all states if runs is 0.
+// It returns the first mismatch.
+func (c CrossCheck[S]) Run(runs int) error {
+	start := c.Model.Start().(S)
+	if slices.ContainsFunc(c.Images(start), func(s S) bool { return s != c.Abstract.Start().(S) }) {
+		return fmt.Errorf("%w: it starts elsewhere", ErrCannotFollow)
+	}
+	k := checker[S]{c, NewStepper[S](c.Model), NewStepper[S](c.Abstract), c.Model.Check(start)}
+	if runs == 0 {
+		return k.checkAllStates(start)
+	}
+	for run := range runs {
+		if err := k.checkRun(rand.New(rand.NewPCG(1, uint64(run))), start); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+type checker[S comparable] struct {
+	CrossCheck[S]
+	model, abstract Stepper[S]
+	properties      []engine.Verdict
+}
+
+func (k checker[S]) checkAllStates(start S) error {
+	space := k.Model.Space(start, engine.Limits{})
+	defer space.Free()
+	for n, worker := 0, space.Worker(); n < space.Len(); n++ {
+		s := space.State(n).(S)
+		if err := k.checkState(s, k.model.Moves(s)); err != nil {
+			return err
+		}
+		worker.Expand(n, n+1)
+		worker.Commit()
+	}
+	return nil
+}
+
+// checkRun checks one random run. It draws a weight for each action, so that some runs starve one.
+func (k checker[S]) checkRun(random *rand.Rand, s S) error {
+	weights := map[string]float64{}
+	for range maxRunLength {
+		moves := k.model.Moves(s)
+		if err := k.checkState(s, moves); err != nil || len(moves) == 0 {
+			return err
+		}
+		soonest := 0.0
+		for i, m := range moves {
+			if weights[m.Action] == 0 {
+				weights[m.Action] = float64(int(1) << random.IntN(7))
+			}
+			if wait := random.ExpFloat64() / weights[m.Action]; i == 0 || wait < soonest {
+				s, soonest = m.To, wait
+			}
+		}
+	}
+	return nil
+}
+
+func (k checker[S]) checkState(s S, moves []Move[S]) error {
+	images := k.Images(s)
+	for i, p := range k.properties {
+		failsIn := func(image S) bool { return k.abstract.fails(image, i) }
+		if p.Kind != engine.KindReachable && k.model.fails(s, i) && !slices.ContainsFunc(images, failsIn) {
+			return fmt.Errorf("%w of %s in %+v", ErrHidesViolation, p.Property, s)
+		}
+	}
+	abstractMoves := make([][]Move[S], len(images))
+	for i, image := range images {
+		abstractMoves[i] = k.abstract.Moves(image)
+		for _, m := range abstractMoves[i] {
+			if m.Fair && !k.Justifies(s, moves, m) {
+				return fmt.Errorf("%w: %s in %+v", ErrExtraFairness, m.Code, s)
+			}
+		}
+	}
+	for _, m := range moves {
+		mayTakeTwo := k.MayTakeTwo != nil && k.MayTakeTwo(s, m)
+		for i, target := range k.Images(m.To) {
+			if target != images[i] && !k.reaches(abstractMoves[i], target, mayTakeTwo) {
+				return fmt.Errorf("%w: %s in %+v", ErrCannotFollow, m.Code, s)
+			}
+		}
+	}
+	return nil
+}
+
+// reaches reports whether one of some abstract moves leads to target, perhaps with a second one.
+func (k checker[S]) reaches(moves []Move[S], target S, mayTakeTwo bool) bool {
+	return slices.ContainsFunc(moves, func(m Move[S]) bool { return m.To == target }) ||
+		mayTakeTwo && slices.ContainsFunc(moves, func(m Move[S]) bool { return k.reaches(k.abstract.Moves(m.To), target, false) })
+}
+
+// A Stepper lists the moves of a machine as a search sees them, which is through the model's filter.
+type Stepper[S comparable] struct {
+	cursor engine.Cursor
+	events []engine.EventInfo
+}
+
+// NewStepper returns a Stepper for use by one goroutine.
+func NewStepper[S comparable](m engine.Machine) Stepper[S] {
+	return Stepper[S]{engine.NewCursor(m), m.Events()}
+}
+
+// Moves returns the moves of a state.
+func (st Stepper[S]) Moves(s S) []Move[S] {
+	from := engine.State(s)
+	st.cursor.Reset(from)
+	enabled := st.cursor.Enabled(nil)
+	moves := make([]Move[S], len(enabled))
+	for i, e := range enabled {
+		st.cursor.Reset(from)
+		st.cursor.Do(e)
+		moves[i] = Move[S]{&st.events[e], st.cursor.State().(S)}
+	}
+	return moves
+}
+
+func (st Stepper[S]) fails(s S, property int) bool {
+	st.cursor.Reset(s)
+	return st.cursor.Fails(property)
+}

@@ -1,0 +1,48 @@
+package abstractiontest
+
+import (
+	"os"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"interleave/engine"
+	"interleave/engine/enginetest"
+	"interleave/engine/explore"
+	"interleave/internal/abstraction"
+)
+
+// Setup returns the setup that words describe.
+func Setup(t *testing.T, s *engine.Scenario, words string) engine.Setup {
+	t.Helper()
+	setup, err := s.Setup(words)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return setup
+}
+
+// Verdicts searches the abstraction of each given setup. Every invariant and liveness property must
+// hold, with the counts of verdicts-abstract.txt, which -update writes.
+func Verdicts(t *testing.T, s *engine.Scenario, abstract func(engine.Setup) engine.Machine, setups ...string) {
+	t.Helper()
+	const golden = "verdicts-abstract.txt"
+	got := "# What a complete search proves on an abstraction of each setup: see README.md. Written by a test:\n" +
+		"# go test -tags long,proofs -run 'TestLargeAbstraction$' -update\n"
+	for _, words := range setups {
+		setup := Setup(t, s, words)
+		result := explore.Search(t.Context(), abstract(setup), explore.Options{MaxStates: 12_000_000, MaxMemory: 3 << 30})
+		block, err := abstraction.Format(setup, result)
+		if err != nil {
+			t.Fatalf("%s: %v", words, err)
+		}
+		got += block
+	}
+	if enginetest.Update() {
+		if err := os.WriteFile(golden, []byte(got), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	} else if diff := cmp.Diff(s.AbstractVerdicts, got); diff != "" {
+		t.Errorf("the results differ from %s (- was, + is): add -update if that is meant\n%s", golden, diff)
+	}
+}

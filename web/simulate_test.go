@@ -7,6 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/scenarios/hdds13086"
+	"interleave/scenarios/hdds16804"
 	"interleave/web"
 )
 
@@ -37,7 +38,9 @@ func TestReportSetupInTheAnswer(t *testing.T) {
 }
 
 func TestStoredRandomRunsAreNeverGood(t *testing.T) {
-	page := body(t, get(serve(t, ""), "/s/hdds-16804/check?v=d1.requeue.containers.11.threads.10.sends.22"))
+	s := hdds16804.Scenario()
+	s.AbstractVerdicts = ""
+	page := body(t, get(start(t, web.Config{Scenarios: []*engine.Scenario{s}}), "/s/hdds-16804/check?v=d1.requeue.containers.11.threads.10.sends.22"))
 	if runs := section(page, "random-runs"); !strings.Contains(page, `<h2 class="dim">No rule breaks in 20,000 random runs.`) || runs == "" || strings.Contains(runs, "✓") {
 		t.Errorf("the page says: %s", text(page))
 	}

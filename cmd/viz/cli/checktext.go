@@ -13,6 +13,7 @@ import (
 	"interleave/engine/fix"
 	"interleave/engine/sentences"
 	"interleave/engine/verdicts"
+	"interleave/internal/abstraction"
 )
 
 // text formats the result for a terminal: the verdict of each rule, the counterexamples and a
@@ -57,6 +58,7 @@ func (c checkResult) text() string {
 	c.writeSearchScope(&out)
 	c.writeModelWarnings(&out)
 	c.writeSimulationNote(&out)
+	c.writeAbstractProof(&out)
 	out.writeLine("\n", formatSearchConclusion(r))
 	return out.String()
 }
@@ -100,6 +102,24 @@ func (c checkResult) writeSearchScope(out *textBuilder) {
 	if rows != nil {
 		out.writeLine("earlier searches found that this version breaks a rule with other settings:")
 		out.writeTable(rows)
+	}
+}
+
+// writeAbstractProof names the properties that this check leaves unknown and an abstraction proves.
+// It writes nothing if the check has found a violation.
+func (c checkResult) writeAbstractProof(out *textBuilder) {
+	proof, _ := abstraction.Find(c.at.Setup)
+	var proved []string
+	for _, a := range c.result.Answers {
+		if a.Verdict == engine.Broken {
+			return
+		}
+		if a.Verdict == engine.Unknown && a.Inapplicable == "" && proof.Proves(a.Name) {
+			proved = append(proved, a.Name)
+		}
+	}
+	if proved != nil {
+		out.writeLine("\nApart from this check, ", proof.Evidence(), " proves:\n", strings.Join(proved, ", "))
 	}
 }
 

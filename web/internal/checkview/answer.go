@@ -55,6 +55,9 @@ func (v View) isPatchVerdict() bool {
 
 // headlineAndReason returns the two sentences about the page's own case.
 func (v View) headlineAndReason() (answer fix.Sign, because string) {
+	if answer, because, ok := v.abstractAnswer(); ok {
+		return answer, because
+	}
 	if answer, because, ok := v.simulationAnswer(); ok {
 		return answer, because
 	}

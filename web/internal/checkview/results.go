@@ -22,11 +22,14 @@ func (v View) ruleCell(setup engine.Setup, title string) cell {
 	r := now.Result
 	i := slices.IndexFunc(r.Answers, func(a explore.Answer) bool { return a.Title == title })
 	simulated, isSimulated := v.findRandomRunsCell(setup, title)
+	proved, isProved := v.findAbstractCell(setup, title)
 	switch {
 	case now.Stage == results.Running && isBrokenSoFar(setup, title, now.Progress):
 		return cell{mark: "✕", tone: "x", word: "fails", more: "in a search that goes on"}
 	case now.Stage == results.Running:
 		return cell{mark: "▸", tone: "r", word: "being checked", more: sentences.Count(now.Progress.States, "state", "states")}
+	case isProved:
+		return proved
 	case isSimulated:
 		return simulated
 	case !now.Stage.HasResult():

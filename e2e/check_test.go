@@ -16,9 +16,8 @@ import (
 	"interleave/web"
 )
 
-// TestCheck waits until the server has searched the whole matrix, follows a counterexample from
-// the matrix to its start, and steps it to the violation: with a script and
-// without.
+// TestCheck follows a stored counterexample from the matrix to its start, and steps it to the
+// violation: with a script and without.
 func TestCheck(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
@@ -27,8 +26,6 @@ func TestCheck(t *testing.T) {
 		tb.click(`.sections a[href*="/check?back="]`)
 		tb.wait("#answer")
 		says(t, tb, "#answer", "The model reproduces the bug. After 15 steps this rule can break: “The replicas agree”.")
-		tb.awaits("a result of its own", func() bool { return !strings.Contains(tb.text("#answer"), "earlier search") })
-		awaitMatrix(tb, base)
 		tb.click("#versions summary")
 		says(t, tb, `.patch tr:nth-child(2)`, "With the patch", "always in 7,396 states", "can happen in 12 steps")
 		tb.screenshot("check-" + map[scripting]string{scriptOn: "on", scriptOff: "off"}[s])
@@ -43,16 +40,6 @@ func TestCheck(t *testing.T) {
 		}
 		tb.wait(".verdict.bad")
 	})
-}
-
-// awaitMatrix opens the check page of HDDS-17458 until the server has searched every
-// declared setup. Without a script the page loads itself again for its own setup alone.
-func awaitMatrix(tb *tab, base string) {
-	tb.t.Helper()
-	tb.awaits("all setups to be searched", func() bool {
-		return strings.Contains(get(tb.t, base+"/s/hdds-17458/check"), "All of them are checked.")
-	})
-	tb.open(base + "/s/hdds-17458/check")
 }
 
 // awaitText waits until an element says something: on the page as it changes,

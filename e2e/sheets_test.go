@@ -67,7 +67,7 @@ func TestPrint(t *testing.T) {
 	}
 	t.Run("searched", func(t *testing.T) {
 		tb := tb.of(t)
-		awaitMatrix(tb, base)
+		tb.open(base + "/s/hdds-17458/check")
 		tb.onPaper("searched")
 	})
 }

@@ -6,10 +6,13 @@ import (
 	"context"
 	"os"
 
+	"interleave"
 	"interleave/cmd/viz/cli"
+	"interleave/engine"
 	"interleave/scenarios"
 )
 
 func main() {
-	os.Exit(cli.Main(context.Background(), scenarios.All, os.Args[1:], os.Stdin, os.Stdout, os.Stderr))
+	reports := func() []*engine.Scenario { return interleave.VerifyStored(scenarios.All()) }
+	os.Exit(cli.Main(context.Background(), reports, os.Args[1:], os.Stdin, os.Stdout, os.Stderr))
 }

@@ -29,7 +29,7 @@ const (
 
 // reportHead is the first block of the file about the report's own setup.
 const reportHead = "# What a search finds in the setup of the preset \"report\", or random runs if it is too large. Written by a test:\n" +
-	"# go test ./scenarios/... -run TestLargeReportSetup -update\n"
+	"# go test -tags long ./scenarios/... -run TestLargeReportSetup -update\n"
 
 // ReportSetups returns the setup of the preset "report" with the shipped versions, and then with
 // the patched ones if there is a patch. It returns nothing without that preset.

@@ -16,7 +16,7 @@ import (
 
 // head is the first block of each file.
 const head = "# What a search of all schedules finds in each declared setup. Written by a test:\n" +
-	"# go test ./scenarios/... -run TestLargeMatrix -update\n"
+	"# go test -tags long ./scenarios/... -run TestLargeMatrix -update\n"
 
 // Print writes the results of complete searches of all declared setups, in their
 // order.

@@ -130,6 +130,11 @@ func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, r
 		return err
 	}
 	defer closeStore(db, log) // runs after the server and its goroutines have ended
+	if o.dev {
+		for _, s := range p.scenarios {
+			s.VerdictsAreCurrent = false // an author may also edit what no fingerprint covers
+		}
+	}
 	config := p.withCommonServerConfig(web.Config{Log: log, PublicSite: o.site.url, FileMemory: o.fileMiB << 20, Reach: addrForOtherMachines(listener.Addr()), Store: db, StoreOff: storeErr, Proxies: o.proxies, Sockets: o.sockets})
 	config.TakesFiles, config.LocalFiles = o.uploadPolicy(listener.Addr(), p.base)
 	first := web.New(config)
@@ -170,7 +175,6 @@ func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, r
 func (p *program) withCommonServerConfig(c web.Config) web.Config {
 	c.Build, c.Version, c.Manual = buildFingerprint(), readBuildInfo().String(), p.buildWebManual()
 	c.Scenarios, c.Base, c.Program = p.scenarios, p.base.url, p.name
-	c.TrustVerdicts = verdictsConfirmed != ""
 	return c
 }
 

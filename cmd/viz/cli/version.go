@@ -13,10 +13,6 @@ import (
 	"github.com/spf13/cobra"
 )
 
-// verdictsConfirmed is set by the linker in ./release, after tests have repeated every search whose
-// result is stored with a report.
-var verdictsConfirmed string
-
 // buildInfo describes the source and the Go version that the program was built from.
 type buildInfo struct {
 	Version  string `json:"version" says:"of the module; (devel) when it has none"`

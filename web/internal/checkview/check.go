@@ -42,7 +42,7 @@ func isQueuedOrRunning(s results.Snapshot) bool {
 // isBackgroundSearch reports whether the server searches a setup in the background, without being
 // asked.
 func isBackgroundSearch(s results.Snapshot) bool {
-	return s.Stage == results.Stale && !s.IsTooLarge || s.Stage == results.Pending
+	return s.Stage == results.Stale && !s.IsTooLarge && !s.IsCurrent || s.Stage == results.Pending
 }
 
 // anySearch reports whether a condition holds for the page's search, its random runs, or the search
@@ -58,7 +58,7 @@ func (v View) awaitsSearchResult() bool {
 // lacksSomeResults reports whether the table of all versions lacks results of this server.
 func (v View) lacksSomeResults() bool {
 	return slices.ContainsFunc(v.declaredSetups(), func(u engine.Setup) bool {
-		return v.Searches[u].Stage == results.Unknown || isBackgroundSearch(v.Searches[u])
+		return v.Searches[u].Stage == results.Unknown || v.Searches[u].IsCurrent || isBackgroundSearch(v.Searches[u])
 	})
 }
 
@@ -103,6 +103,9 @@ func (v View) progressSentence() string {
 	n := len(slices.DeleteFunc(slices.Clone(all), func(u engine.Setup) bool { return v.Searches[u].Stage != results.Done }))
 	if n == len(all) {
 		return "All of them are checked."
+	}
+	if !v.IsStatic() && v.Setup.Scenario().VerdictsAreCurrent {
+		return fmt.Sprintf("The results were stored with the report. This server has repeated %d of %d searches.", n, len(all))
 	}
 	if v.IsStatic() {
 		return fmt.Sprintf("Your browser has checked %d of %d.", n, len(all))

@@ -37,7 +37,7 @@ const (
 	Queued
 	Running
 	Done
-	Stale   // the result is from an earlier search, and the setup is searched again
+	Stale   // the result is from an earlier search, and was stored with the report
 	Pending // there is no result yet, and the setup is searched
 )
 
@@ -51,6 +51,8 @@ type Snapshot struct {
 	Result   explore.Result // when Done or Stale
 	// IsTooLarge says that a Stale result stays, because a server cannot repeat its search.
 	IsTooLarge bool
+	// IsCurrent says that a Stale result stays, because the model has not changed since.
+	IsCurrent bool
 }
 
 // job is one search. The lock of the pool guards its fields.
@@ -111,6 +113,16 @@ func (p *Pool) Poll(k Key) Snapshot {
 	}
 	j.renewLease()
 	return j.Snapshot
+}
+
+// completeResult returns the result of a search that has visited every state. It renews no lease.
+func (p *Pool) completeResult(k Key) (explore.Result, bool) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if j := p.jobs[k]; j != nil && j.Result.Complete {
+		return j.Result, true
+	}
+	return explore.Result{}, false
 }
 
 // renewLease records that a page still wants the search.

@@ -24,11 +24,15 @@ type Results struct {
 }
 
 // New returns Results with an idle pool. The caller must close it.
-func New(log *failures.Log) *Results { return &Results{Pool: newPool(log.Record), log: log} }
+func New(log *failures.Log) *Results {
+	rs := &Results{Pool: newPool(log.Record), log: log}
+	rs.confirmed = rs.confirmedResult
+	return rs
+}
 
 // TrustStored makes the results that are stored with the reports count as this server's own, so
 // that it repeats none of their searches. Call it before the first request.
-func (rs *Results) TrustStored() { rs.confirmed, rs.isTrusted = rs.storedResult, true }
+func (rs *Results) TrustStored() { rs.isTrusted = true }
 
 // KeepStored makes the pool repeat no stored search unasked. The results stay marked as earlier ones.
 // Call it before the first request.
@@ -50,10 +54,18 @@ func (rs *Results) storedResult(setup engine.Setup) (explore.Result, bool) {
 	return r, ok
 }
 
+// confirmedResult returns the stored result of a setup, if its search need not be repeated.
+func (rs *Results) confirmedResult(setup engine.Setup) (explore.Result, bool) {
+	if !rs.isTrusted && !setup.Scenario().VerdictsAreCurrent {
+		return explore.Result{}, false
+	}
+	return rs.storedResult(setup)
+}
+
 // Finding is the newest result of a setup.
 type Finding struct {
 	explore.Result
-	Earlier bool // it was stored with the report, and the model may have changed since
+	Earlier bool // it was stored with the report, and this server has not repeated its search
 }
 
 // FullKey identifies the search that the check page starts.
@@ -64,20 +76,26 @@ func QuickKey(setup engine.Setup) Key { return Key{Setup: setup, Kind: Quick} }
 
 // Latest returns the newest result of a setup, and starts no search.
 func (rs *Results) Latest(setup engine.Setup) (Finding, bool) {
+	if r, ok := rs.confirmed(setup); ok {
+		if again, ok := rs.completeResult(FullKey(setup)); ok {
+			return Finding{Result: again}, true
+		}
+		return Finding{Result: r, Earlier: !rs.isTrusted}, true
+	}
 	if now := rs.Poll(Key{Setup: setup, Kind: Background}); now.Stage == Done {
 		return Finding{Result: now.Result}, true
-	}
-	if r, ok := rs.confirmed(setup); ok {
-		return Finding{Result: r}, true
 	}
 	r, ok := rs.storedResult(setup)
 	return Finding{Result: r, Earlier: ok}, ok
 }
 
 // LatestAndRefresh is like Latest. It also has a declared or stored setup searched in the background,
-// once per process, because the stored result may be out of date. It repeats no search that is too
-// large for a server.
+// once per process, because the stored result may be out of date. It repeats no search that is
+// confirmed, or too large for a server.
 func (rs *Results) LatestAndRefresh(setup engine.Setup) (Finding, bool) {
+	if _, ok := rs.confirmed(setup); ok {
+		return rs.Latest(setup)
+	}
 	if r, isStored := rs.storedResult(setup); isStored && !isTooLargeToRepeat(r) || setup.Name() != "" {
 		rs.Start(Key{Setup: setup, Kind: Background})
 	}
@@ -98,7 +116,7 @@ func (rs *Results) SearchStatus(setup engine.Setup) Snapshot {
 	}
 	switch r, ok := rs.LatestAndRefresh(setup); {
 	case ok && r.Earlier:
-		return Snapshot{Stage: Stale, Result: r.Result, IsTooLarge: isTooLargeToRepeat(r.Result)}
+		return Snapshot{Stage: Stale, Result: r.Result, IsTooLarge: isTooLargeToRepeat(r.Result), IsCurrent: setup.Scenario().VerdictsAreCurrent}
 	case ok:
 		return Snapshot{Stage: Done, Result: r.Result}
 	case !cut && setup.Name() != "" && !slices.Contains(rs.refused, Background):

@@ -25,7 +25,8 @@ func simulationOptions(setup engine.Setup, o explore.Options) explore.Simulation
 }
 
 // SimulationStatus returns the random runs of a setup: those stored with its report, or else those
-// that somebody has started. It has stored ones repeated in the background, once per process.
+// that somebody has started. It has stored ones repeated in the background, once per process,
+// unless they are current.
 func (rs *Results) SimulationStatus(setup engine.Setup) Snapshot {
 	stored, ok := rs.simulations.Get(setup.Scenario(), verdicts.ReadSimulations)[setup]
 	if !ok {
@@ -33,6 +34,9 @@ func (rs *Results) SimulationStatus(setup engine.Setup) Snapshot {
 	}
 	if rs.isTrusted {
 		return Snapshot{Stage: Done, Result: stored}
+	}
+	if setup.Scenario().VerdictsAreCurrent {
+		return Snapshot{Stage: Stale, Result: stored, IsCurrent: true}
 	}
 	again := Key{Setup: setup, Kind: Background, Subject: randomRuns}
 	rs.Start(again)

@@ -44,6 +44,20 @@ func TestOnlyUntrustedResultsAreSearchedAgain(t *testing.T) {
 	}
 }
 
+func TestCurrentResultsAreSearchedOnlyOnRequest(t *testing.T) {
+	s := hdds17458.Scenario()
+	s.VerdictsAreCurrent = true
+	rs := New(failures.New(slog.New(slog.DiscardHandler)))
+	defer rs.Close()
+	if got := rs.SearchStatus(s.Default()); got.Stage != Stale || !got.IsCurrent || !got.Result.Complete || len(rs.jobs) > 0 {
+		t.Errorf("with %d searches, the status is %+v", len(rs.jobs), got)
+	}
+	rs.Wait(t.Context(), FullKey(s.Default()))
+	if found, ok := rs.Latest(s.Default()); !ok || found.Earlier || rs.SearchStatus(s.Default()).Stage != Done {
+		t.Errorf("after a new search the result is %+v", found)
+	}
+}
+
 func TestTooLargeSearchIsNotRepeated(t *testing.T) {
 	rs := New(failures.New(slog.New(slog.DiscardHandler)))
 	defer rs.Close()

@@ -1,0 +1,99 @@
+// Package interleave ties the stored search results of the built-in reports to the source of their
+// models. It is at the root of the module, because a package can embed only files below itself.
+// The program is in cmd/viz.
+package interleave
+
+import (
+	"crypto/sha256"
+	"embed"
+	"fmt"
+	"go/parser"
+	"go/token"
+	"io/fs"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+)
+
+// modelSource has the Go files that the models were compiled from. A pattern cannot exclude a
+// suffix, so these leave out tests letter by letter.
+// TestAllSourceIsEmbedded notices a file that they miss.
+//
+//go:embed scenarios/*/*[^t].go scenarios/*/*[^s]t.go
+//go:embed scenarios/kit/*/*[^t].go scenarios/kit/*/*[^s]t.go scenarios/kit/*/*[^e]st.go
+//go:embed engine/ozone/*/*[^t].go engine/ozone/*/*[^s]t.go
+//go:embed scenarios/fingerprints.txt
+var modelSource embed.FS
+
+const fingerprintsFile = "scenarios/fingerprints.txt"
+
+// VerifyStored sets VerdictsAreCurrent in each built-in report whose model has the recorded
+// fingerprint, and removes the stored results of the others. It returns its argument.
+func VerifyStored(reports []*engine.Scenario) []*engine.Scenario {
+	return verifyStored(modelSource, reports)
+}
+
+func verifyStored(source fs.FS, reports []*engine.Scenario) []*engine.Scenario {
+	tree := newSourceTree(source)
+	for _, s := range reports {
+		s.VerdictsAreCurrent = tree.isRecorded("scenarios/" + strings.ReplaceAll(s.ID, "-", ""))
+		if !s.VerdictsAreCurrent {
+			s.Verdicts, s.ReportVerdicts, s.AbstractVerdicts = "", "", ""
+		}
+	}
+	return reports
+}
+
+// A sourceTree computes the fingerprints of a module's packages, each once.
+type sourceTree struct {
+	files        fs.FS
+	fingerprints map[string]string // by folder
+}
+
+func newSourceTree(files fs.FS) sourceTree { return sourceTree{files, map[string]string{}} }
+
+// isRecorded reports whether fingerprintsFile has the fingerprint of the package in a folder.
+func (t sourceTree) isRecorded(folder string) bool {
+	recorded, _ := fs.ReadFile(t.files, fingerprintsFile)
+	return slices.Contains(strings.Split(string(recorded), "\n"), t.line(folder))
+}
+
+func (t sourceTree) line(folder string) string { return folder + " " + t.fingerprint(folder) }
+
+// fingerprint hashes the source of a package without its tests, and of the shared rules that it
+// imports. A hash of sampled behaviour would survive more edits, but miss one of a rare branch.
+func (t sourceTree) fingerprint(folder string) string {
+	if known, ok := t.fingerprints[folder]; ok {
+		return known
+	}
+	hash := sha256.New()
+	names, _ := fs.Glob(t.files, folder+"/*.go")
+	for _, name := range names {
+		if strings.HasSuffix(name, "_test.go") {
+			continue
+		}
+		text, _ := fs.ReadFile(t.files, name) // an unreadable file changes the hash
+		hash.Write(text)
+		for _, shared := range sharedImports(text) {
+			hash.Write([]byte(t.fingerprint(shared)))
+		}
+	}
+	t.fingerprints[folder] = fmt.Sprintf("%.12x", hash.Sum(nil))
+	return t.fingerprints[folder]
+}
+
+// sharedImports returns the folders below engine/ozone and scenarios that a Go file imports.
+func sharedImports(text []byte) (folders []string) {
+	file, err := parser.ParseFile(token.NewFileSet(), "", text, parser.ImportsOnly|parser.SkipObjectResolution)
+	if err != nil {
+		return nil
+	}
+	for _, spec := range file.Imports {
+		folder := strings.TrimPrefix(strings.Trim(spec.Path.Value, `"`), "interleave/")
+		if strings.HasPrefix(folder, "engine/ozone/") || strings.HasPrefix(folder, "scenarios/") {
+			folders = append(folders, folder)
+		}
+	}
+	return folders
+}

@@ -1,0 +1,40 @@
+package web_test
+
+import (
+	"net/url"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/scenarios/hdds13086"
+	"interleave/web"
+)
+
+func TestCheckOffersToSearchAgain(t *testing.T) {
+	s := hdds13086.Scenario()
+	s.VerdictsAreCurrent = true
+	h := start(t, web.Config{Scenarios: []*engine.Scenario{s}})
+	const at, stored = "/s/hdds-13086/check", "stored with the report"
+	page := body(t, get(h, at))
+	if own := section(page, "answer"); !strings.Contains(own, stored) || !strings.Contains(own, "Search again") || strings.Contains(page, "data-again") {
+		t.Errorf("the page polls, or says: %s", own)
+	}
+	post(h, at, url.Values{"do": {"search"}})
+	if own := section(await(t, h, at, "has repeated 1 of"), "answer"); strings.Contains(own, stored) {
+		t.Errorf("after the search it says: %s", own)
+	}
+}
+
+func TestAbstractionCountsOnlyForItsSetup(t *testing.T) {
+	h := serve(t, "")
+	for at, want := range map[string]bool{
+		"/s/hdds-16804/check?v=d1.requeue.containers.11.threads.10.sends.22": true,
+		"/s/hdds-16804/check?v=containers.11.threads.10.sends.22":            false,
+		"/s/hdds-16832/check?v=a.add-always.cut.on":                          true,
+		"/s/hdds-16832/check?v=b.add-always.cut.on":                          false,
+	} {
+		if own := section(body(t, get(h, at)), "answer"); own == "" || strings.Contains(own, "abstraction") != want {
+			t.Errorf("%s says: %s", at, own)
+		}
+	}
+}

@@ -33,6 +33,20 @@ func endingsIn(text string, pattern *regexp.Regexp) (all []string) {
 	return all
 }
 
+// gistsOf reduces the conclusions that a page words differently from the terminal to what both say.
+func gistsOf(texts []string) (gists []string) {
+	for _, text := range texts {
+		switch {
+		case strings.HasPrefix(text, "Not known") || strings.HasSuffix(text, "Not all interleavings were checked"):
+			text = "unknown"
+		case strings.HasPrefix(text, "No interleaving fails within"):
+			text = "No order does harm from here"
+		}
+		gists = append(gists, strings.ToLower(strings.ReplaceAll(strings.TrimPrefix(text, "No harm, but "), ",", "")))
+	}
+	return gists
+}
+
 // TestOutputsAgreeOnRandomRuns compares the page, the terminal, both kinds of JSON and an export.
 func TestOutputsAgreeOnRandomRuns(t *testing.T) { compareOutputsOfRandomRuns(t, 1) }
 
@@ -63,9 +77,10 @@ func compareOutputsOfRandomRuns(t *testing.T, runs int) {
 		if export := endingsIn(get(path+"/export?"+query, "text/plain"), endingInExport); !slices.Equal(export, terminal) {
 			t.Errorf("%s ends\n%q in the terminal,\n%q in the export", link, terminal, export)
 		}
+		terminal, page = gistsOf(terminal), gistsOf(page)
 		isMissing := func(ending string) bool { return !slices.Contains(terminal, ending) }
 		if outlook := endingsIn(served, outlookOnPage); outlook != nil {
-			if want := endingsIn(printed, outlookInStep); !slices.Equal(outlook, want) {
+			if want := endingsIn(printed, outlookInStep); !slices.Equal(gistsOf(outlook), gistsOf(want)) {
 				t.Errorf("%s has the outlook\n%q on the page,\n%q in the terminal", link, outlook, want)
 			}
 		} else if len(page) != 2 || slices.ContainsFunc(page, isMissing) || !slices.Contains(page, terminal[0]) {

@@ -109,21 +109,39 @@ func (b *natsRecords) readRecords(prefix string, timeout time.Duration) (records
 		return nil, 0, wrapAsUnreachable(err)
 	}
 	defer func() { _ = watcher.Stop() }()
+	entries, err := initialValues(ctx, watcher.Updates())
+	if err != nil {
+		return nil, 0, wrapAsUnreachable(err)
+	}
 	records = map[string]envelope{}
+	for _, entry := range entries {
+		key := strings.Replace(entry.Key(), ".", "/", 1)
+		if e, ok := b.decodeEntry(key, entry); ok {
+			records[key] = e
+		} else {
+			damaged++
+		}
+	}
+	return records, damaged, nil
+}
+
+// initialValues returns what a watcher delivers before the nil that marks the end of the stored
+// values. A closed channel gives nil too, but means that the subscription ended early.
+func initialValues[T comparable](ctx context.Context, updates <-chan T) ([]T, error) {
+	var all []T
+	var end T
 	for {
 		select {
-		case entry := <-watcher.Updates():
-			if entry == nil { // nil marks the end of the records
-				return records, damaged, nil
+		case v, open := <-updates:
+			if !open {
+				return nil, errors.New("the subscription ended before the list was complete")
 			}
-			key := strings.Replace(entry.Key(), ".", "/", 1)
-			if e, ok := b.decodeEntry(key, entry); ok {
-				records[key] = e
-			} else {
-				damaged++
+			if v == end {
+				return all, nil
 			}
+			all = append(all, v)
 		case <-ctx.Done():
-			return nil, 0, wrapAsUnreachable(ctx.Err())
+			return nil, ctx.Err()
 		}
 	}
 }

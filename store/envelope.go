@@ -20,8 +20,8 @@ import (
 //	│ └ length of the body in bytes
 //	└ version
 //
-// The expiry is in here alone. buntdb's own would delete at its leisure, and a
-// value that it deletes uncovers an older one when the file is read again. Key
+// The expiry is in here alone. buntdb's own would delete the record, and an
+// expired link could then not say that it has expired. Key
 // and length stand in the record twice so that damage to either is told from a
 // record that was not finished.
 type envelope struct {

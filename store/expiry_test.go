@@ -1,6 +1,8 @@
 package store_test
 
 import (
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -74,6 +76,35 @@ func TestCompaction(t *testing.T) {
 	}
 	shut(t, s)
 	wantAll(t, open(t, dir), want)
+}
+
+// TestCompactionWithoutRoom checks that the store goes on with its old file while the new one cannot
+// be written, and compacts it later.
+func TestCompactionWithoutRoom(t *testing.T) {
+	dir := t.TempDir()
+	s := open(t, dir)
+	s.CompactFrom(4096)
+	obstacle := filepath.Join(dir, store.FileName+".new")
+	if err := os.Mkdir(obstacle, 0o700); err != nil {
+		t.Fatal(err)
+	}
+	want := map[string]store.Link{}
+	rewrite := func(from int) int64 {
+		for i := from; i < from+60; i++ {
+			l := numbered(i % 3)
+			l.Expires = year2100.AddDate(0, 0, i)
+			want[put(t, s, l)] = l
+		}
+		wantAll(t, s, want)
+		return int64(size(t, dir))
+	}
+	before := rewrite(0)
+	if err := os.Remove(obstacle); err != nil {
+		t.Fatal(err)
+	}
+	if after := rewrite(60); before <= 4096 || after > 4096 {
+		t.Errorf("the file has %d bytes without room, and %d with it", before, after)
+	}
 }
 
 // TestSyncFails: when the disk refuses, the write is not acknowledged and the

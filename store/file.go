@@ -66,6 +66,7 @@ type fileRecords struct {
 	// each handle gets them once, so they are seen on this one.
 	data       *os.File
 	size, live int64 // bytes of the file; of the newest record of each key
+	retryFrom  int64 // size from which a failed compaction is tried again
 	failed     error // why nothing can be read or written any more
 
 	probe writeProbe
@@ -166,7 +167,7 @@ func (s *fileRecords) openDatabase(f scanResult) error {
 		return fmt.Errorf("cannot open the store %s: %w", s.dataFilePath(), errors.Join(err, s.data.Close()))
 	}
 	// No sync and no shrinking by buntdb: it ignores the errors of the one and
-	// does not sync before it renames in the other.
+	// does not sync the folder after it renames in the other.
 	if err := s.db.SetConfig(buntdb.Config{SyncPolicy: buntdb.Never, AutoShrinkDisabled: true}); err != nil {
 		return errors.Join(err, s.closeDatabase())
 	}

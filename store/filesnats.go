@@ -144,12 +144,15 @@ func (o natsArchives) list() (all []Kept, err error) {
 	return all, err
 }
 
+// listObjects returns the objects that are not deleted. The store's own List takes a closed watcher
+// for the end of the list.
 func listObjects(ctx context.Context, store jetstream.ObjectStore) ([]*jetstream.ObjectInfo, error) {
-	infos, err := store.List(ctx)
-	if errors.Is(err, jetstream.ErrNoObjectsFound) {
-		return nil, nil
+	watcher, err := store.Watch(ctx, jetstream.IgnoreDeletes())
+	if err != nil {
+		return nil, err
 	}
-	return infos, err
+	defer func() { _ = watcher.Stop() }()
+	return initialValues(ctx, watcher.Updates())
 }
 
 func describeObjects(infos []*jetstream.ObjectInfo) (all []Kept) {

@@ -33,9 +33,21 @@ func (s *fileRecords) repair(data []byte, f scanResult) error {
 		s.log.Warn("the end of the store was not finished and is cut off", "file", s.dataFilePath(), "bytes", f.torn)
 		return truncateFile(s.dataFilePath(), f.whole)
 	case f.whole > s.compactFrom && f.liveBytes() < f.whole/2:
-		return writeAtomically(s.dataFilePath(), f.compactedFile(s.now()))
+		return s.compact(f)
 	}
 	return nil
+}
+
+// compact replaces the file with its newest records. If they cannot be written, as on a full disk,
+// the old file stays in use, and the next attempt waits until it has grown.
+func (s *fileRecords) compact(f scanResult) error {
+	s.retryFrom = 0
+	if err := writeReplacement(s.dataFilePath(), f.compactedFile(s.now())); err != nil {
+		s.retryFrom = f.whole + f.whole/8
+		s.log.Warn("the store is not compacted, and keeps its file", "file", s.dataFilePath(), "err", wrapIfDiskFull(err))
+		return nil
+	}
+	return commitReplacement(s.dataFilePath())
 }
 
 // salvageRecords copies a damaged file aside and replaces it with its whole records. The file
@@ -76,6 +88,14 @@ func writeUnderFreeName(name string, data []byte) (string, error) {
 
 // writeAtomically replaces the file at path with data, either completely or not at all.
 func writeAtomically(path string, data []byte) error {
+	if err := writeReplacement(path, data); err != nil {
+		return err
+	}
+	return commitReplacement(path)
+}
+
+// writeReplacement writes data beside the file at path, which it leaves as it is.
+func writeReplacement(path string, data []byte) error {
 	f, err := os.OpenFile(path+".new", os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
 	if err != nil {
 		return err
@@ -83,7 +103,12 @@ func writeAtomically(path string, data []byte) error {
 	if err := writeSyncAndClose(f, data); err != nil {
 		return errors.Join(err, os.Remove(f.Name()))
 	}
-	if err := os.Rename(f.Name(), path); err != nil {
+	return nil
+}
+
+// commitReplacement moves what writeReplacement wrote to path.
+func commitReplacement(path string) error {
+	if err := os.Rename(path+".new", path); err != nil {
 		return err
 	}
 	return syncFolder(filepath.Dir(path))

@@ -166,7 +166,7 @@ func (s *fileRecords) shutDownAfter(err error) error {
 
 // compactIfWasteful rewrites the file when most of it is superseded.
 func (s *fileRecords) compactIfWasteful() {
-	if s.failed != nil || s.size <= s.compactFrom || s.live >= s.size/2 {
+	if s.failed != nil || s.size <= max(s.compactFrom, s.retryFrom) || s.live >= s.size/2 {
 		return
 	}
 	if err := s.closeDatabase(); err != nil {

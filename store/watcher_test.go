@@ -1,0 +1,17 @@
+package store
+
+import "testing"
+
+func TestClosedWatcherIsNoEndOfList(t *testing.T) {
+	for _, isComplete := range []bool{true, false} {
+		updates := make(chan *int, 2)
+		updates <- new(1)
+		if isComplete {
+			updates <- nil
+		}
+		close(updates)
+		if all, err := initialValues(t.Context(), updates); (err == nil) != isComplete || (len(all) == 1) != isComplete {
+			t.Errorf("complete is %v: got %d values and %v", isComplete, len(all), err)
+		}
+	}
+}

@@ -80,6 +80,7 @@ func (s *site) newHandlers() handlers {
 func (s *site) newRouter() *chi.Mux {
 	env := s.env
 	r := chi.NewRouter()
+	r.Use(httpx.DecodePath)
 	r.Use(s.serverMiddleware()...)
 	r.Use(env.Recover, setSecurityHeaders, httpx.IdentifyVisitor, env.RepairEncoding, env.HoldRouteUpload)
 	forms := r.With(env.RequireSameOrigin)

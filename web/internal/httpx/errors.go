@@ -1,12 +1,15 @@
 package httpx
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"net/http"
 	"net/url"
 	"strings"
+
+	"github.com/go-chi/chi/v5"
 
 	"interleave/engine"
 	"interleave/engine/address"
@@ -134,6 +137,22 @@ func (e *Env) NotFound(w http.ResponseWriter, r *http.Request) {
 
 // MethodNotAllowed handles a method that a route does not accept.
 func (e *Env) MethodNotAllowed(w http.ResponseWriter, r *http.Request) {
+	route := chi.RouteContext(r.Context())
+	accepts := func(method string) bool {
+		return route.Routes.Match(chi.NewRouteContext(), method, cmp.Or(route.RoutePath, r.URL.RawPath, r.URL.Path))
+	}
+	var allowed []string
+	if accepts(http.MethodGet) {
+		allowed = append(allowed, http.MethodGet, http.MethodHead)
+	}
+	if accepts(http.MethodPost) {
+		allowed = append(allowed, http.MethodPost)
+	}
+	w.Header().Set("Allow", strings.Join(allowed, ", "))
+	if !accepts(http.MethodGet) {
+		e.RenderProblem(w, r, http.StatusMethodNotAllowed, "This address is no page", fmt.Sprintf("It does not accept %s. Go back to the page that led here.", r.Method))
+		return
+	}
 	e.RenderProblem(w, r, http.StatusMethodNotAllowed, "This page can only be read", fmt.Sprintf("It does not accept %s. Open it as a link.", r.Method))
 }
 

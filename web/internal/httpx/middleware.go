@@ -5,6 +5,8 @@ import (
 	"runtime/debug"
 	"strings"
 
+	"github.com/go-chi/chi/v5"
+
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/sentences"
@@ -38,6 +40,18 @@ func (e *Env) Recover(next http.Handler) http.Handler {
 			e.Failures.Record(f)
 			e.RenderProblem(w, r, http.StatusInternalServerError, "This state cannot be shown", sentences.Sentence(f.Error())+" This is a mistake in the model. The log of the server says more.", ways...)
 		}()
+		next.ServeHTTP(w, r)
+	})
+}
+
+// DecodePath lets the router see the decoded path. If a URL escapes more than it must, as in
+// hdds%2D17458, chi routes by that spelling and does not decode the parameters. A path with an
+// escaped slash stays, because that separates no segments.
+func DecodePath(next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.RawPath != "" && !strings.Contains(strings.ToLower(r.URL.RawPath), "%2f") {
+			chi.RouteContext(r.Context()).RoutePath = r.URL.Path
+		}
 		next.ServeHTTP(w, r)
 	})
 }

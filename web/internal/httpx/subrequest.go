@@ -47,7 +47,9 @@ func (e *Env) Fetch(ctx context.Context, from *http.Request, target string, head
 		if !ok {
 			return &Recorder{Status: http.StatusBadRequest}, target
 		}
-		u.Path = path
+		if u.Path = path; u.RawPath != "" {
+			u.RawPath, _ = e.Trimmed(u.RawPath)
+		}
 		w := &Recorder{header: http.Header{}}
 		ctx := context.WithValue(ctx, chi.RouteCtxKey, (*chi.Context)(nil)) // drop the route of the calling request
 		e.Router.ServeHTTP(w, (&http.Request{

@@ -35,16 +35,17 @@ func (c Change) Mark() Mark {
 // Diff returns the cells that differ, in the order of the later view; cells that only the earlier
 // one has come last.
 func Diff(before, after View) []Change {
-	old := map[string]string{}
+	old := map[string]*Cell{}
 	for c := range before.Cells() {
-		old[c.Full()] = c.Value
+		old[c.Full()] = c.Cell
 	}
 	var changes []Change
 	for c := range after.Cells() {
 		key := c.Full()
-		was, there := old[key]
-		if !there || was != c.Value {
-			changes = append(changes, Change{key, was, c.Value})
+		if was := old[key]; was == nil {
+			changes = append(changes, Change{Key: key, After: c.Value})
+		} else if was.Value != c.Value && !differOnlyInIntervals(was.Data, c.Data) {
+			changes = append(changes, Change{key, was.Value, c.Value})
 		}
 		delete(old, key)
 	}
@@ -54,6 +55,12 @@ func Diff(before, after View) []Change {
 		}
 	}
 	return changes
+}
+
+// differOnlyInIntervals reports whether two values are the same, though one has 1..3 where the
+// other has {1, 2, 3}.
+func differOnlyInIntervals(a, b *value.Value) bool {
+	return a != nil && b != nil && a.Expanded().Equal(b.Expanded()) && !a.Equal(*b)
 }
 
 // diffMembers is like [Diff], but returns one change for each changed member of a structured value.

@@ -78,6 +78,9 @@ func itfFields(record value.Value) orderedObject {
 
 // itfValue returns a value in its ITF form, which is the one that it had if it was read from ITF.
 func itfValue(v value.Value) any {
+	if v.Kind == value.Opaque {
+		v = v.Expanded()
+	}
 	items := []any{}
 	if v.Kind != value.Record {
 		for i, item := range v.Items {

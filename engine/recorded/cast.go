@@ -33,13 +33,14 @@ type processLayout struct {
 	indexes         map[string]bool         // the variables whose keys are slots or rounds
 	promoted        map[string]bool         // the processes of a second kind, which up to revision 3 were keys of shared cells
 	channels        map[string]*channel     // by variable
+	tables          map[string]bool         // the variables with two keys that release 0.7 took for channels
 	forms           func() map[string]*form // by variable; computed when the first state is drawn
 }
 
 // newProcessLayout finds the processes of a trace. chosen is the variable whose keys a reader has
 // made the processes, "none", or empty.
 func newProcessLayout(t *Trace, chosen string) *processLayout {
-	c := &processLayout{wrappers: findWrappers(t, chosen), ends: t.endFields(), channels: map[string]*channel{}}
+	c := &processLayout{wrappers: findWrappers(t, chosen), ends: t.endFields(), channels: map[string]*channel{}, tables: map[string]bool{}}
 	c.trace = c.wrappers.unpackTrace(t)
 	switch {
 	case chosen == "none" || t.namesProcesses():

@@ -151,6 +151,7 @@ func (c *processLayout) holdsMessagesThroughout(ch *channel, variable int) bool 
 	first := c.trace.States[0].Vars[variable]
 	isNamed := networkName.MatchString(first.Name) || ch.keys > 0 && queueName.MatchString(first.Name)
 	fits, holdsMessages, changes := true, false, false
+	hasTypes, amongPeers := false, true
 	var last []channelMessage
 	ch.keepsAll, ch.hasSets = true, ch.keys == 0 && (first.Value.Kind == value.Set || hasRecordSetPerKey(first.Value))
 	c.trace.eachValue(variable, func(v value.Value) {
@@ -161,14 +162,28 @@ func (c *processLayout) holdsMessagesThroughout(ch *channel, variable int) bool 
 		for _, l := range letters {
 			_, hasType := findMessageField(l.body, typeFields)
 			hasEnd := len(c.processesInFields(l.body, c.ends.receivers)) > 0 || ch.keys > 0 && len(c.processesInFields(l.body, c.ends.senders)) > 0
-			holdsMessages = holdsMessages || isNamed || hasEnd || hasType && ch.keys == 2
+			holdsMessages = holdsMessages || isNamed || hasEnd
+			if hasType && ch.keys == 2 {
+				hasTypes, amongPeers = true, amongPeers && c.arePeers(l.from, l.to)
+			}
 			ch.holders[ch.holdingProcess(l)], ch.marksLosses = true, ch.marksLosses || l.mark == lostMark
 		}
 		letters = removeNonMessages(letters)
 		ch.keepsAll = ch.keepsAll && (c.trace.sampled || len(subtractMessages(last, letters)) == 0)
 		changes, last = changes || !v.Equal(first.Value), letters
 	})
+	if fits && hasTypes && !holdsMessages { // The rows of a table have types too.
+		holdsMessages = amongPeers && (!ch.keepsAll || c.trace.sampled)
+		c.tables[first.Name] = !holdsMessages
+	}
 	return fits && holdsMessages && (changes || isNamed)
+}
+
+// arePeers reports whether two processes have a variable in common, so that they are of one kind.
+func (c *processLayout) arePeers(a, b string) bool {
+	return slices.ContainsFunc(c.trace.States[0].Vars, func(v Var) bool {
+		return c.parts[trackedValue{variable: v.Name, process: a}] && c.parts[trackedValue{variable: v.Name, process: b}]
+	})
 }
 
 // orientTwoKeyChannels reverses the channels with two keys that are filled by the second one.

@@ -34,6 +34,7 @@ type drawing struct {
 
 // drawScene draws a node for each process, and a wide one for what they share.
 func (d *drawing) drawScene() scene.Scene {
+	d.before, d.after = expandIntervals(d.before), expandIntervals(d.after)
 	changes := changedVars(d.before, d.after)
 	d.sharedNode = scene.Node{Key: shared, Title: d.sharedTitle(), Size: scene.Wide}
 	if len(d.names) == 0 {
@@ -60,6 +61,15 @@ func (d *drawing) drawScene() scene.Scene {
 		d.nodes = append(d.nodes, d.sharedNode)
 	}
 	return scene.Scene{Nodes: d.nodes, Edits: d.listEdits(changes), Comparison: d.comparisonTable(changes)}
+}
+
+// expandIntervals returns the variables with a set in the place of each interval.
+func expandIntervals(vars []Var) []Var {
+	expanded := make([]Var, len(vars))
+	for i, v := range vars {
+		expanded[i] = Var{v.Name, v.Value.Expanded()}
+	}
+	return expanded
 }
 
 func (d *drawing) isDrawn(v Var) bool {
@@ -178,9 +188,24 @@ func (d *drawing) addPlace(node *scene.Node, s trackedValue, tree scene.Tree) {
 		}
 	}
 	node.Places = append(node.Places, scene.Place{
-		Title: s.variable, Tree: &tree, Cells: d.cellKeys(s.variable, s.process),
+		Title: s.variable, Tree: &tree, Cells: d.cellKeys(s.variable, s.process), Was: d.formerPlaces(s),
 		Essential: tree.Change != scene.Unchanged || showsOnSmallScreen(node.Places, tree.Layout),
 	})
+}
+
+// formerPlaces returns where earlier releases may have drawn a part of a variable, so
+// that their notes still point at it: in the shared node, or as messages at the second key of a table.
+func (d *drawing) formerPlaces(s trackedValue) (was []string) {
+	key := "/" + scene.KeyOf(s.variable)
+	for _, node := range d.nodes {
+		if d.tables[s.variable] && !d.hasValueForProcess(s.variable, node.Title) {
+			was = append(was, node.Key+key)
+		}
+	}
+	if ch := d.channels[s.variable]; s.process != "" && (ch == nil || !ch.holders[""]) {
+		was = append(was, shared+key)
+	}
+	return was
 }
 
 // showsOnSmallScreen reports whether a small screen shows the next place of a node even if it has

@@ -40,6 +40,7 @@ func (c *processLayout) measureForms() map[string]*form {
 		forms[v.Name] = f
 		values := 0
 		c.trace.eachValue(i, func(now value.Value) {
+			now = now.Expanded()
 			values++
 			f.isConstant = values == 1
 			switch {

@@ -2,6 +2,8 @@ package recorded
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 
 	"interleave/engine"
 )
@@ -45,7 +47,7 @@ func (s *graphMachine) actions() []engine.Action[position] {
 			texts[h.action.Name] = s.texts.definitionOf(h.action.Name)
 		}
 		all[i] = engine.Action[position]{
-			Name: h.actionName(), Key: "s", Group: engine.GroupLog, Label: "{0}", Component: s.layout.processKey(s.processOfEvent(h)),
+			Name: h.actionName(), Key: "s", Group: engine.GroupLog, Label: "{0}", Brief: s.describeChange(h), Component: s.layout.processKey(s.processOfEvent(h)),
 			Each: [][]engine.Arg{{{Name: h.argumentText(), Title: h.name, Short: fmt.Sprint(i + 1)}}}, Source: texts[h.action.Name],
 			Absent: func(engine.At) string { return s.absenceReason(h) },
 			Unless: func(p *position, _ engine.At) engine.Reason {
@@ -59,6 +61,16 @@ func (s *graphMachine) actions() []engine.Action[position] {
 		}
 	}
 	return all
+}
+
+// describeChange returns the command of an edge without a label, which names the variables that it
+// changes. It returns "" for other events.
+func (s *graphMachine) describeChange(h *graphEvent) string {
+	if !s.shownVersion.Graph.Unlabelled || h.first != "" {
+		return ""
+	}
+	changed := slices.DeleteFunc(slices.Clone(h.action.Args), func(name string) bool { return s.source != nil && name == s.source.variableName() })
+	return strings.TrimSpace(h.action.Name + " " + strings.Join(changed, ", "))
 }
 
 // absenceReason returns a sentence if the version has the event in no state at all, and otherwise

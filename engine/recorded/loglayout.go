@@ -58,9 +58,9 @@ func (y logLayout) keepEventLines(lines []logLine) (kept []logLine, warnings []s
 		_, hasEvent := lookupPath(l.object, f.Event)
 		switch {
 		case !hasProcess && f.Process != "":
-			noProcess.addName(l.lineLocation())
+			noProcess.addLine(l)
 		case !hasEvent && f.Event != "":
-			noEvent.addName(l.lineLocation())
+			noEvent.addLine(l)
 		default:
 			kept = append(kept, l)
 		}

@@ -8,7 +8,6 @@ import (
 	"io"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"interleave/engine/value"
@@ -48,6 +47,7 @@ type logFile struct {
 // logLine is an object of a log, with the number of the line in which it begins.
 type logLine struct {
 	number int
+	entry  int // its position among the values of the file, if some share a line; else 0
 	object value.Value
 	file   *logFile
 
@@ -55,12 +55,19 @@ type logLine struct {
 	messages []loggedMessage
 }
 
-// lineLocation returns the number of a line, with its file if there are several.
-func (l logLine) lineLocation() string {
-	if l.file.name == "" {
-		return strconv.Itoa(l.number)
+// addLine adds the position of an object, with its file if there are several.
+func (t *faultList) addLine(l logLine) {
+	switch {
+	case l.file.name != "" && l.entry > 0:
+		t.addName(fmt.Sprintf("%d (entry %d) of %s", l.number, l.entry, l.file.name))
+	case l.file.name != "":
+		t.addName(fmt.Sprintf("%d of %s", l.number, l.file.name))
+	case l.entry > 0:
+		t.inEntries = true
+		t.addNumber(l.entry)
+	default:
+		t.addNumber(l.number)
 	}
-	return fmt.Sprintf("%d of %s", l.number, l.file.name)
 }
 
 // logScan holds the objects of a log, and counts the lines that could not be read as they are.
@@ -194,6 +201,9 @@ func (s *logScan) readStream(ctx context.Context, text string, number, limit int
 func (s *logScan) decodeStream(ctx context.Context, text string, number, limit int) (int, error) {
 	d := newDecoder(ctx, text)
 	counted, inArray := 0, false
+	var starts []int // the line of each value
+	var others faultList
+	defer func() { s.chooseNumbering(starts, others) }()
 	for len(s.lines) < limit {
 		next := len(text) - len(strings.TrimLeft(text[d.InputOffset():], ", \t\r\n"))
 		number += strings.Count(text[counted:next], "\n")
@@ -209,10 +219,12 @@ func (s *logScan) decodeStream(ctx context.Context, text string, number, limit i
 			inArray = !inArray
 		default:
 			var v value.Value
+			starts = append(starts, number)
 			if v, err = decodeJSONValue(d, 0); err == nil && len(v.Keys) > 0 {
-				s.lines = append(s.lines, logLine{number: number, object: v})
+				s.lines = append(s.lines, logLine{number: number, entry: len(starts), object: v})
 			} else if err == nil {
 				s.other.addNumber(number)
+				others.addNumber(len(starts))
 			}
 		}
 		if err != nil {
@@ -220,4 +232,17 @@ func (s *logScan) decodeStream(ctx context.Context, text string, number, limit i
 		}
 	}
 	return number, nil
+}
+
+// chooseNumbering keeps the positions of the values only if their lines do not tell them apart.
+// others has the positions of those that are no objects.
+func (s *logScan) chooseNumbering(starts []int, others faultList) {
+	if len(slices.Compact(starts)) == len(starts) {
+		for i := range s.lines {
+			s.lines[i].entry = 0
+		}
+	} else if others.count == s.other.count {
+		others.inEntries = true
+		s.other = others
+	}
 }

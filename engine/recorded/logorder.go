@@ -185,7 +185,7 @@ func (o *logOrder) mergeStreams(ctx context.Context) (order []int, held faultLis
 		}
 		n := rest[best][0]
 		if slices.ContainsFunc(causes[n], func(c cause) bool { return isDone[c.line] && c.isUnique && compare(c.line, n) > 0 }) {
-			held.addName(o.lines[n].lineLocation())
+			held.addLine(o.lines[n])
 		}
 		order, isDone[n] = append(order, n), true
 		if rest[best] = rest[best][1:]; len(rest[best]) == 0 {
@@ -236,7 +236,7 @@ func (o *logOrder) checkOneRun() error {
 func (o *logOrder) clockGoesBackWarning(back []int) string {
 	var places faultList
 	for _, n := range back {
-		places.addName(o.lines[n].lineLocation())
+		places.addLine(o.lines[n])
 	}
 	subject := "T" + strings.ReplaceAll(o.clock.describe()[1:], "%", "%%")
 	return places.formatWarning(subject+" goes back in line %s.", subject+" goes back in lines %s.")[0]

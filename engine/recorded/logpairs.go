@@ -35,7 +35,7 @@ func pairMessages(lines []logLine) []string {
 		}
 		trial := *m
 		if p.addMessage(&trial); trial.sending != nil && trial.sending.line > m.line {
-			early.addName(lines[m.line].lineLocation())
+			early.addLine(lines[m.line])
 		}
 	}
 	const effect = ", so the lines may be out of order. Such a sending is shown as still in flight."

@@ -208,7 +208,7 @@ func (r *traceMachine) namedAction(from int) Action {
 // of their own.
 func (a *graphSet) findNameSources() nameSources {
 	for _, v := range a.versions {
-		if slices.ContainsFunc(v.Graph.Labels, func(label string) bool { return !genericAction.MatchString(parseActionCall(label).Name) }) {
+		if !v.Graph.Unlabelled && slices.ContainsFunc(v.Graph.Labels, func(label string) bool { return !genericAction.MatchString(parseActionCall(label).Name) }) {
 			return nil
 		}
 	}

@@ -14,9 +14,13 @@ const maxListed = 5
 
 // faultList counts lines or states that have the same fault, and remembers the first ones.
 type faultList struct {
-	count int
-	first []string
+	count     int
+	first     []string
+	inEntries bool // it lists the entries of an array where a warning speaks of lines
 }
+
+var linesToEntries = strings.NewReplacer("Line %s", "Entry %s", "Lines %s", "Entries %s", "line %s", "entry %s", "lines %s", "entries %s",
+	"line is left", "entry is left", "lines are left", "entries are left", "later lines", "later entries", "later line", "later entry")
 
 func (t *faultList) addNumber(number int) { t.addName(strconv.Itoa(number)) }
 
@@ -41,6 +45,9 @@ func (t *faultList) formatList() string {
 // formatWarning returns a warning that has the list in the singular or the plural format, or nil
 // for an empty list.
 func (t *faultList) formatWarning(singular, plural string) []string {
+	if t.inEntries {
+		singular, plural = linesToEntries.Replace(singular), linesToEntries.Replace(plural)
+	}
 	switch t.count {
 	case 0:
 		return nil

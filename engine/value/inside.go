@@ -12,7 +12,13 @@ func Inside(old, now Value) []Difference {
 	switch {
 	case old.Equal(now):
 		return nil
+	case old.Kind == Opaque || now.Kind == Opaque:
+		if was, is := old.Expanded(), now.Expanded(); was.Kind == Set && is.Kind == Set {
+			return Inside(was, is)
+		}
+		return []Difference{{"", old, now}}
 	case old.Kind == Set && now.Kind == Set:
+		old, now = old.Expanded(), now.Expanded()
 		return memberDifferences(membersMissingFrom(old, now), membersMissingFrom(now, old))
 	case old.Kind == Sequence && now.Kind == Sequence && isLongerWithPrefix(now, old):
 		return memberDifferences(nil, now.Items[len(old.Items):])

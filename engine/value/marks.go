@@ -56,6 +56,10 @@ func (w *pieceWriter) writeChange(before, after Value) {
 	switch {
 	case before.Equal(after):
 		w.write(after.String(), Same)
+	case (before.Kind == Opaque || before.Kind == Set) && before.Expanded().Equal(after.Expanded()):
+		w.write(after.String(), Same)
+	case before.Kind == Opaque && after.Kind == Set && before.Expanded().Kind == Set:
+		w.writeSetChanges(before.Expanded(), after)
 	case before.Kind != after.Kind || len(before.Items) == 0 || len(after.Items) == 0 && after.Kind != Set && after.Kind != Sequence:
 		w.write(after.String(), Added)
 	case after.Kind == Record || after.Kind == Map:

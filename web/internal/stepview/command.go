@@ -53,9 +53,12 @@ func eventArguments(e engine.EventInfo) string {
 
 func actionNameInWords(e engine.EventInfo) string { return strings.ReplaceAll(e.Action, "-", " ") }
 
-// withLabelAsCommand returns e with its label as its command. The events of an opened file have no
-// other name. A label that is too long loses its arguments.
+// withLabelAsCommand returns e with its label as its command, if it has none. Most events of an opened
+// file have no other name. A label that is too long loses its arguments.
 func withLabelAsCommand(e engine.EventInfo) engine.EventInfo {
+	if e.Brief != "" {
+		return e
+	}
 	e.Brief = e.Label
 	if name, _, _ := strings.Cut(e.Label, "("); name != "" && utf8.RuneCountInString(e.Label) > maxCommand {
 		e.Brief = strings.TrimSpace(name)

@@ -3,6 +3,7 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -13,6 +14,20 @@ import (
 	"interleave/engine/walk"
 	"interleave/store"
 )
+
+// filePath matches a text without the signs of a URL that has a folder or the ending of a file.
+var filePath = regexp.MustCompile(`^(?:[A-Za-z]:)?[^:?=]*(?:[/\\][^:?=]*|\.[A-Za-z]{2,6})$`)
+
+// isMistypedPath reports whether an argument that names no file is meant to, rather than to be a
+// link or a report.
+func (p *program) isMistypedPath(arg string) bool {
+	const maxPath = 4096
+	if len(arg) > maxPath || !filePath.MatchString(arg) || strings.Contains(arg, "/s/") || engine.Find(p.scenarios, arg) != nil {
+		return false
+	}
+	_, isLink := address.Paste(p.scenarios, arg)
+	return !isLink
+}
 
 // parseLink parses a link to any page that shows a state. The text may be quoted, wrapped,
 // escaped, a short link or a viz command line.

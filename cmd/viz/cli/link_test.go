@@ -161,6 +161,8 @@ func TestLinkErrors(t *testing.T) {
 		"step /s/hdds-17458?e=a1.zz.a2":                       `has no event "zz"`,
 		"step https://example.org/x?e=a1":                     "there is no link in",
 		"step /s/nope?e=a1":                                   `there is no report "nope"`,
+		"step traces/MC.out":                                  "there is no file",
+		"check MC.out":                                        "there is no file",
 		"step /s/hdds%zz":                                     "there is no link in",
 		"step /s/hdds-17458?e=a1&k=2":                         "in the link, k is the number of a step, from 0 to 1",
 		"step /s/hdds-17458?p=nope":                           `in the link, this report has no run called "nope"`,

@@ -175,6 +175,13 @@ func (o stepOptions) readRun(stdin io.Reader, all []*engine.Scenario, fallback *
 // parseReportOrLink returns the state that arg names. For a link that is the state it shows. For a
 // report it is the end of the preset, or the initial state if none is given.
 func (p *program) parseReportOrLink(arg, preset string) (startState, error) {
+	if p.isMistypedPath(arg) {
+		file, err := openFile(arg)
+		if err != nil {
+			return startState{}, err
+		}
+		_ = file.Close() // nothing was written
+	}
 	if strings.ContainsAny(arg, "/? %") {
 		if preset != "" {
 			return startState{}, errors.New("-p does not go with a link, which has its own events: leave one of them out")

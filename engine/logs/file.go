@@ -2,7 +2,6 @@ package logs
 
 import (
 	"cmp"
-	"regexp"
 	"strings"
 )
 
@@ -12,20 +11,27 @@ type fileReader struct {
 	parts map[string]*growingLog
 	names map[string]string // what Name has said
 	// threads has the component that each thread named last.
-	threads map[string]string
-	// unexplained is true while the last entry is a warning or an error that was kept, and has no cause.
-	unexplained  bool
-	lineCount    int // lines
-	kept         int
-	hasText      bool // a line with text
-	odd          Odd  // of lines before the first entry
-	currentLog   *growingLog
-	dates        int // in front of the entry before
-	torn         tornLine
-	heading      string                   // the last one
-	previousLine string                   // the line before, if it was no entry
-	lists        map[string]repeatedField // by the name in front of their lines
+	threads map[namedThread]string
+	// open has the last entry of each name in front of the lines, since the last heading.
+	open       map[string]openEntry
+	lastName   string // in front of the last entry
+	waiting    int    // open entries that further lines can change
+	table      table
+	lineCount  int // lines
+	kept       int
+	hasText    bool // a line with text
+	odd        Odd  // of lines before the first entry
+	currentLog *growingLog
+	dates      int // in front of the entry before
+	torn       tornLine
+	heading    string // the last one
+	caption    string // the last line with text, if it was no entry
+	afterText  bool   // the line before had text
+	inBlock    bool   // of code, in a ticket
 }
+
+// namedThread is a thread, with the name in front of its lines.
+type namedThread struct{ name, thread string }
 
 // tornLine is a line that was perhaps cut at the width of a terminal.
 type tornLine struct {
@@ -36,26 +42,41 @@ type tornLine struct {
 }
 
 const (
-	maxPieces     = 6
-	maxTornBytes  = 2000 // bytes
-	maxCauseBytes = 500  // bytes
-	maxThreads    = 100_000
+	maxPieces    = 6
+	maxTornBytes = 2000 // bytes
+	maxThreads   = 100_000
 )
-
-// namesException matches the first line of a stack trace, and not the end of a message that says "with exception".
-var namesException = regexp.MustCompile(`(?i)\wexception\b`)
 
 // readLine reads the next line.
 func (f *fileReader) readLine(text string) {
 	f.lineCount++
-	text = cleanLine(text)
-	f.hasText = f.hasText || strings.TrimSpace(text) != ""
+	if before, after, found := strings.Cut(text, hole); found && strings.TrimSpace(after) != "" {
+		if _, isCut, _ := f.parseEntry(cleanLine(before)); isCut {
+			before = "" // Otherwise it is a prefix.
+		}
+		text = before + after
+		if len(f.open) > 0 {
+			f.currentLog.Odd.Hole = cmp.Or(f.currentLog.Odd.Hole, f.lineCount)
+		}
+	}
+	text = f.cutBlockMarks(cleanLine(strings.Trim(text, "\x00")))
+	f.readText(text)
+	f.afterText = strings.TrimSpace(text) != ""
+	f.hasText = f.hasText || f.afterText
+}
+
+// readText reads a clean line as an entry, a heading, or a further line of an entry.
+func (f *fileReader) readText(text string) {
 	h, found, dated := f.parseEntry(text)
 	switch {
 	case found:
 		f.addEntry(h, text, f.lineCount)
 		return
-	case f.readHeading(text), f.extendRepeatedField(text):
+	case h.more != "" && f.currentLog != nil:
+		f.currentLog.Folded++
+		f.continueEntry(f.nameInPrefix(h.front), h.more)
+		return
+	case f.readHeading(text):
 		return
 	case dated && h.dates > f.dates:
 		odd := &f.odd
@@ -67,34 +88,34 @@ func (f *fileReader) readLine(text string) {
 		}
 		f.torn = tornLine{text: text, line: f.lineCount}
 		return
+	case f.waiting > 0 && f.continueOwnEntry(text):
 	case f.torn.text != "" && f.joinTornLine(text):
 		return
 	}
 	if f.currentLog != nil {
 		f.currentLog.Folded++
 	}
-	if f.unexplained && namesException.MatchString(text) {
-		cause := strings.ToValidUTF8(text[:min(len(text), maxCauseBytes)], "")
-		f.currentLog.Entries[len(f.currentLog.Entries)-1].Cause, f.unexplained = strings.TrimSpace(cause), false
-	}
 }
 
 // parseEntry parses a line as an entry in JSON or in text. found says whether it is one, and dated
 // whether it has a date at all.
 func (f *fileReader) parseEntry(text string) (h parsedLine, found, dated bool) {
-	if h, found = parseJSONLine(text); found {
-		return h, true, true
+	object, found := parseJSONLine(text)
+	if found {
+		return object, true, true
 	}
-	h, dated = parseTextLine(text)
+	if h, dated = parseTextLine(text); h.lacks != "" {
+		h.front, h.more = object.front, object.more
+	}
 	return h, h.lacks == "", dated
 }
 
 // addEntry counts the entry of a line for the log that it belongs to.
 func (f *fileReader) addEntry(h parsedLine, text string, line int) {
-	h.Line, f.previousLine = line, ""
-	from := Origin{Heading: f.heading, Name: f.nameInPrefix(h.front)}
+	h.Line, f.caption = line, ""
+	from := Origin{Heading: f.heading, Name: f.nameInPrefix(h.front + f.table.front)}
 	if from.Name == "" || f.Part != nil {
-		from.Writer, from.InThread = f.writerOfEntry(h)
+		from.Writer, from.InThread = f.writerOfEntry(from.Name, h)
 	}
 	name := cmp.Or(from.Name, from.Writer)
 	if f.Part != nil {
@@ -107,10 +128,10 @@ func (f *fileReader) addEntry(h parsedLine, text string, line int) {
 	f.currentLog, f.dates = f.parts[name], h.dates
 	keep := f.Keep == nil || f.Keep(h.Entry)
 	f.currentLog.addEntry(h, keep)
-	f.torn, f.unexplained = tornLine{}, keep && Rank(h.Level) >= Rank("WARN")
-	if delete(f.lists, from.Name); keep {
+	f.torn, f.lastName = tornLine{}, from.Name
+	if f.setOpen(from.Name, openEntry{}); keep {
 		f.kept++
-		f.beginRepeatedField(from.Name, text)
+		f.openLastEntry(h, text)
 		return
 	}
 	f.torn = tornLine{text: text, line: f.lineCount, entry: true}
@@ -124,6 +145,9 @@ func (f *fileReader) joinTornLine(text string) bool {
 		h, found, _ := f.parseEntry(t.text + space + text)
 		if !found || f.Keep != nil && !f.Keep(h.Entry) {
 			continue
+		}
+		if name, ok := f.ownerOfLine(text); t.entry && ok && name != f.lastName {
+			return false
 		}
 		was := *t
 		odd := &f.odd
@@ -151,22 +175,23 @@ func (f *fileReader) joinTornLine(text string) bool {
 
 // writerOfEntry returns the component that the thread or the first word of an entry names, or else
 // the one that its thread named last.
-func (f *fileReader) writerOfEntry(h parsedLine) (name string, inThread bool) {
+func (f *fileReader) writerOfEntry(front string, h parsedLine) (name string, inThread bool) {
 	if f.Writer == nil {
 		return "", false
 	}
 	if name = f.Writer(h.thread); name != "" {
 		return name, true
 	}
+	thread := namedThread{front, h.thread}
 	word, _, _ := strings.Cut(h.Text, " ")
 	if name = f.Writer(word); name == "" {
-		return f.threads[h.thread], false
+		return f.threads[thread], false
 	}
-	if h.thread != "" && f.threads[h.thread] != name {
+	if h.thread != "" && f.threads[thread] != name {
 		if len(f.threads) > maxThreads {
 			clear(f.threads)
 		}
-		f.threads[strings.Clone(h.thread)] = name
+		f.threads[namedThread{front, strings.Clone(h.thread)}] = name
 	}
 	return name, false
 }

@@ -13,6 +13,7 @@ type parsedLine struct {
 	dates  int    // that stand in front of the line's own
 	whole  bool   // the clock shows no milliseconds
 	lacks  string // "" for an entry; else what is missing behind the date
+	more   string // the further lines that a JSON object has
 	Entry
 }
 

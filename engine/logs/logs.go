@@ -58,6 +58,7 @@ type Odd struct {
 	BackBy   int64  // milliseconds
 	Reversed bool   // the newest entry came first; Entries has the oldest first
 	Doubled  bool   // every entry was there twice; Entries has it once
+	Hole     int    // the first line before which zero bytes stand in the place of other lines
 	Unowned  int    // entries of its file that were kept, but belong to no component
 }
 
@@ -111,16 +112,17 @@ func (r Reader) readLogs(ctx context.Context, in io.Reader) (map[string]*Log, er
 	if err != nil {
 		return nil, err
 	}
-	f := fileReader{Reader: r, parts: map[string]*growingLog{}, names: map[string]string{}, threads: map[string]string{}, lists: map[string]repeatedField{}}
+	f := fileReader{Reader: r, parts: map[string]*growingLog{}, names: map[string]string{}, threads: map[namedThread]string{}, open: map[string]openEntry{}}
 	all := newLineScanner(text)
 	for all.Scan() {
-		if f.readLine(string(all.Bytes())); f.kept > maxKeptEntries {
+		if f.readRow(string(all.Bytes())); f.kept > maxKeptEntries {
 			return nil, fmt.Errorf("it has more than %d lines that the model knows: %w", maxKeptEntries, ErrTooLong)
 		}
 	}
 	if err := all.Err(); err != nil {
 		return nil, input.Explain(err)
 	}
+	f.flushRow()
 	return f.finishLogs()
 }
 

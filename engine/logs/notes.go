@@ -23,6 +23,9 @@ func (l Log) Notes(component string) []string {
 	} else if o.Joined > 1 {
 		say("%d lines were cut in pieces. The pieces are joined.", o.Joined)
 	}
+	if o.Hole > 0 {
+		say("line %d has zero bytes in the place of text. Lines may be lost there.", o.Hole)
+	}
 	if o.Reversed {
 		say("the newest line comes first. The log is read from its end.")
 	}

@@ -15,12 +15,17 @@ var (
 	levelFields   = []string{"level", "loglevel", "severity"}
 	loggerFields  = []string{"logger", "loggername", "loglogger", "class"}
 	threadFields  = []string{"thread", "threadname"}
-	hostFields    = []string{"host", "hostname"}
-	messageFields = []string{"message", "msg", "text", "log"}
+	hostFields    = []string{"host", "hostname", "sourcehost", "computer", "podname", "nodename", "instance", "hostip"}
+	messageFields = []string{"message", "msg", "text", "log", "line"}
+	traceFields   = []string{"stacktrace", "errorstacktrace", "exceptionstacktrace", "extendedstacktrace", "stack", "exception", "throwable", "thrown", "error"}
 )
 
+// hostPrefix stands before the host of a JSON object or a row, in the text that [Reader.Name] gets.
+const hostPrefix = " host="
+
 // parseJSONLine parses a line that is a JSON object. The object has either the whole line of a
-// logger in one field, or a field for each of its parts.
+// logger in one field, or a field for each of its parts. If it is no entry but only continues one,
+// the result has its front and its text, with false.
 func parseJSONLine(line string) (parsedLine, bool) {
 	begin := strings.Index(line, `{"`)
 	if begin < 0 || !strings.HasSuffix(strings.TrimRight(line, ", "), "}") {
@@ -30,20 +35,20 @@ func parseJSONLine(line string) (parsedLine, bool) {
 	if json.Unmarshal([]byte(strings.TrimRight(line[begin:], ", ")), &fields) != nil {
 		return parsedLine{}, false
 	}
-	found, front := map[string]any{}, line[:begin]
-	flattenFields(fields, found)
+	found, front := flattenFields(fields), line[:begin]
+	if host := firstField(found, hostFields); host != "" {
+		front += hostPrefix + host
+	}
 	var entry *parsedLine
 	for _, name := range slices.Sorted(maps.Keys(found)) {
 		text, ok := found[name].(string)
 		if !ok {
 			continue
 		}
-		first, _, _ := strings.Cut(text, "\n")
+		first, more, _ := strings.Cut(text, "\n")
 		if h, _ := parseTextLine(cleanLine(first)); h.lacks == "" && entry == nil {
-			entry = &h
-		} else if slices.Contains(hostFields, name) {
-			front += " host=" + text
-		} else if !strings.Contains(text, " ") && !slices.Contains(threadFields, name) {
+			entry, h.more = &h, more
+		} else if !strings.Contains(text, " ") && !slices.Contains(threadFields, name) && !slices.Contains(messageFields, name) {
 			front += " " + text // such as the name of a container
 		}
 	}
@@ -51,8 +56,16 @@ func parseJSONLine(line string) (parsedLine, bool) {
 		entry = entryFromFields(found)
 	}
 	if entry == nil {
-		return parsedLine{}, false
+		message := firstField(found, messageFields)
+		if _, dated := parseTextLine(message); dated {
+			return parsedLine{}, false
+		}
+		if firstField(found, levelFields) != "" && !namesException.MatchString(message) {
+			return parsedLine{}, false
+		}
+		return parsedLine{front: front + " ", more: message}, false
 	}
+	entry.more += "\n" + exceptionInFields(fields, found)
 	for _, name := range threadFields {
 		if thread, ok := found[name].(string); ok && entry.thread == "" {
 			entry.thread = thread
@@ -62,35 +75,74 @@ func parseJSONLine(line string) (parsedLine, bool) {
 	return *entry, true
 }
 
-// flattenFields copies the fields of an object and of its inner objects into one map. Their names
-// keep only their letters, in lower case.
-func flattenFields(from, to map[string]any) {
-	for name, value := range from {
-		if inner, ok := value.(map[string]any); ok {
-			flattenFields(inner, to)
-			continue
+// exceptionInFields returns the stack trace that an object has beside its message. found has the
+// flattened fields. Without a trace, it returns the class and the message of the exception.
+func exceptionInFields(object, found map[string]any) string {
+	for _, name := range traceFields {
+		if text, ok := found[name].(string); ok && namesException.MatchString(text) && !strings.HasPrefix(text, "\tat ") {
+			return text
 		}
-		to[strings.ToLower(strings.Map(func(r rune) rune {
-			if unicode.IsLetter(r) {
-				return r
-			}
-			return -1
-		}, name))] = value
 	}
+	for _, name := range traceFields {
+		if inner, ok := object[name].(map[string]any); ok {
+			inner = flattenFields(inner)
+			return firstField(inner, []string{"name", "type", "class", "exceptionclass"}) + ": " + firstField(inner, []string{"message", "exceptionmessage"})
+		}
+	}
+	return ""
+}
+
+// flattenFields returns the fields of an object and of its inner objects, by their normalized names.
+// An inner field gets the outer name in front if its own is taken, or if both name the host.
+func flattenFields(object map[string]any) map[string]any {
+	flat := map[string]any{}
+	var nested []string
+	for name, value := range object {
+		if _, ok := value.(map[string]any); ok {
+			nested = append(nested, name)
+		} else {
+			flat[normalizeFieldName(name)] = value
+		}
+	}
+	slices.Sort(nested)
+	for _, outer := range nested {
+		inner := flattenFields(object[outer].(map[string]any))
+		for _, name := range slices.Sorted(maps.Keys(inner)) {
+			value := inner[name]
+			if whole := normalizeFieldName(outer) + name; flat[name] != nil || slices.Contains(hostFields, whole) {
+				name = whole
+			}
+			flat[name] = value
+		}
+	}
+	return flat
+}
+
+// normalizeFieldName returns the letters of a name, in lower case.
+func normalizeFieldName(name string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsLetter(r) {
+			return unicode.ToLower(r)
+		}
+		return -1
+	}, name)
+}
+
+// firstField returns the text of the first of some fields that is there, or "".
+func firstField(fields map[string]any, names []string) string {
+	for _, name := range names {
+		if text, ok := fields[name].(string); ok {
+			return text
+		}
+	}
+	return ""
 }
 
 // entryFromFields returns the entry whose time, level, logger and text have a field each, or nil if
 // the fields make none.
 func entryFromFields(fields map[string]any) *parsedLine {
-	first := func(names []string) string {
-		for _, name := range names {
-			if text, ok := fields[name].(string); ok {
-				return text
-			}
-		}
-		return ""
-	}
-	said, _, _ := strings.Cut(first(messageFields), "\n")
+	first := func(names []string) string { return firstField(fields, names) }
+	said, more, _ := strings.Cut(first(messageFields), "\n")
 	date := first(timeFields)
 	for _, name := range timeFields {
 		if n, ok := fields[name].(float64); ok && n > 1e11 {
@@ -107,5 +159,6 @@ func entryFromFields(fields map[string]any) *parsedLine {
 	if h.lacks != "" {
 		return nil
 	}
+	h.more = more
 	return &h
 }

@@ -4,8 +4,9 @@ import (
 	"bufio"
 	"bytes"
 	"context"
-	"errors"
+	"fmt"
 	"io"
+	"strings"
 
 	"interleave/engine/internal/input"
 )
@@ -17,11 +18,42 @@ func openText(ctx context.Context, in io.Reader, limit int64) (io.Reader, error)
 	if err != nil {
 		return nil, err
 	}
+	text = bufio.NewReader(&holeShortener{r: text})
 	head, _ := text.Peek(headSize) // reading meets the error again
-	if bytes.IndexByte(head, 0) >= 0 {
-		return nil, errors.New("it has bytes that are no text: give the log as Ozone writes it")
+	// Truncating a log that is still open leaves zero bytes at its beginning.
+	if rest := bytes.TrimLeft(head, "\x00"); bytes.IndexByte(rest, 0) >= 0 || len(rest) == 0 && len(head) > 0 {
+		return nil, fmt.Errorf("%w: give the log as Ozone writes it", input.ErrBinary)
 	}
 	return text, nil
+}
+
+// hole is what a holeShortener leaves of a long run of zero bytes.
+var hole = strings.Repeat("\x00", 16)
+
+// A holeShortener shortens each run of zero bytes, so that the line behind it is not too long.
+type holeShortener struct {
+	r     io.Reader
+	zeros int // at the end of what was read
+}
+
+func (s *holeShortener) Read(p []byte) (kept int, err error) {
+	for kept == 0 && err == nil && len(p) > 0 {
+		var n int
+		if n, err = s.r.Read(p); n > 0 && bytes.IndexByte(p[:n], 0) < 0 {
+			s.zeros = 0
+			return n, err
+		}
+		for _, c := range p[:n] {
+			if s.zeros++; c != 0 {
+				s.zeros = 0
+			}
+			if s.zeros <= len(hole) {
+				p[kept] = c
+				kept++
+			}
+		}
+	}
+	return kept, err
 }
 
 const (

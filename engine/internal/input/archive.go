@@ -1,13 +1,12 @@
 package input
 
 import (
-	"archive/tar"
-	"archive/zip"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"path"
+	"slices"
 	"strings"
 )
 
@@ -17,22 +16,37 @@ const MaxFiles = 5000
 // ErrTooMany means that an archive or a folder has more than [MaxFiles] files.
 var ErrTooMany = fmt.Errorf("it has more than %d files: give only those of the nodes and the days that matter", MaxFiles)
 
+// These errors say why a member of an archive or a folder is not read.
+var (
+	ErrHidden    = errors.New("it is hidden, or in a hidden folder")
+	ErrIrregular = errors.New("it is no regular file")
+	ErrLink      = errors.New("it is a link")
+	// ErrAlias means that nothing is lost, unlike with ErrLink.
+	ErrAlias = errors.New("it is a link to another file of the archive")
+)
+
 // maxNesting allows an archive of archives, one for each host.
 const maxNesting = 2
 
 // File is a file without compression, or the reason why it cannot be read.
 type File struct {
-	Path    string // of a member of an archive: that of the archive, and its own
-	Content io.Reader
-	Err     error // a clause about "it", the file
+	Path         string // of a member of an archive: that of the archive, and its own
+	Content      io.Reader
+	Err          error // a clause about "it", the file
+	IsCompressed bool  // Content was compressed, so its end has a checksum
+	IsArchive    bool  // Err is about a whole archive, of which some members may have been visited
 }
 
-// EachFile calls visit with a file or, if it is a tar or zip archive, with each of its regular files
-// that is not hidden. It stops at the first error of visit. limit is as for [Open], and also bounds
-// all members of an archive together. A zip archive needs a reader with random access.
+// EachFile calls visit with a file or, if it is a tar or zip archive, with each member that is no
+// folder. It reads an archive to its end marker and its checksums, and visits a damaged one itself
+// last. It stops at the first error of visit. limit is as for [Open], and also bounds all members of
+// an archive together. A zip archive needs a reader with random access.
 func EachFile(ctx context.Context, name string, r io.Reader, limit int64, visit func(File) error) error {
 	w := &archiveWalker{ctx: ctx, limit: limit, visit: visit}
-	if archive := openZip(r); archive != nil {
+	switch archive, err := openZip(r); {
+	case err != nil:
+		return w.visitBrokenArchive(name, err)
+	case archive != nil:
 		return w.visitZip(name, archive)
 	}
 	return w.visitFileOrTar(name, r, 0)
@@ -48,14 +62,16 @@ func IsHidden(name string) bool {
 type archiveWalker struct {
 	ctx         context.Context
 	limit, read int64
+	skipped     int64 // bytes that were read only for their checksum
 	members     int
 	visit       func(File) error
 }
 
 func (w *archiveWalker) visitFileOrTar(name string, r io.Reader, depth int) error {
+	layers := 0
 	content, head, err := unpackAllLayers(r, func(layer io.Reader) io.Reader {
 		read := &w.read
-		if depth == 0 {
+		if layers++; depth == 0 {
 			read = new(int64)
 		}
 		return &guardedReader{ctx: w.ctx, r: layer, read: read, limit: w.limit}
@@ -64,72 +80,36 @@ func (w *archiveWalker) visitFileOrTar(name string, r io.Reader, depth int) erro
 	case err != nil:
 		return w.visit(File{Path: name, Err: err})
 	case !isTar(head) || depth == maxNesting:
-		return w.visit(File{Path: name, Content: content})
+		return w.visit(File{Path: name, Content: content, IsCompressed: layers > 1})
 	}
-	for archive := tar.NewReader(content); ; {
-		member, err := archive.Next()
-		switch {
-		case errors.Is(err, io.EOF):
-			return nil
-		case err != nil:
-			return w.visit(File{Path: name, Err: Explain(err)})
-		case member.Typeflag == tar.TypeReg:
-			if err := w.visitMember(name, member.Name, archive, depth+1); err != nil {
-				return err
-			}
-		}
-	}
+	return w.visitTar(name, content, depth)
 }
 
-func (w *archiveWalker) visitMember(archive, name string, r io.Reader, depth int) error {
+// visitMember visits a member of an archive, whose path is that inside the archive.
+func (w *archiveWalker) visitMember(archive string, member File, depth int) error {
+	name := memberPath(member.Path)
+	switch {
+	case isInHiddenPath(name):
+		return w.visit(File{Path: archive + name, Err: ErrHidden})
+	case member.Err != nil:
+		return w.visit(File{Path: archive + name, Err: member.Err})
+	}
+	return w.visitFileOrTar(archive+name, member.Content, depth)
+}
+
+// countMember returns an error if one more member exceeds [MaxFiles].
+func (w *archiveWalker) countMember(archive string) error {
 	if w.members++; w.members > MaxFiles {
 		return fmt.Errorf("%s: %w", archive, ErrTooMany)
-	}
-	name = path.Clean("/" + strings.ReplaceAll(name, `\`, "/"))
-	for part := range strings.SplitSeq(name, "/") {
-		if IsHidden(part) {
-			return nil
-		}
-	}
-	return w.visitFileOrTar(archive+name, r, depth)
-}
-
-func (w *archiveWalker) visitZip(name string, archive *zip.Reader) error {
-	for _, member := range archive.File {
-		if !member.Mode().IsRegular() {
-			continue
-		}
-		content, err := member.Open()
-		if err != nil {
-			err = w.visit(File{Path: name + "/" + member.Name, Err: Explain(err)})
-		} else {
-			err = w.visitMember(name, member.Name, content, 1)
-			_ = content.Close() // it was read
-		}
-		if err != nil {
-			return err
-		}
 	}
 	return nil
 }
 
-// openZip opens r as a zip archive. It returns nil unless r is an intact one with random access.
-func openZip(r io.Reader) *zip.Reader {
-	file, ok := r.(interface {
-		io.ReaderAt
-		io.Seeker
-	})
-	var magic [4]byte
-	if !ok {
-		return nil
-	}
-	if _, err := file.ReadAt(magic[:], 0); err != nil || string(magic[:]) != "PK\x03\x04" {
-		return nil
-	}
-	size, err := file.Seek(0, io.SeekEnd)
-	if _, back := file.Seek(0, io.SeekStart); err != nil || back != nil {
-		return nil
-	}
-	archive, _ := zip.NewReader(file, size) // a damaged one is refused as a file
-	return archive
+func (w *archiveWalker) visitBrokenArchive(name string, err error) error {
+	return w.visit(File{Path: name, Err: Explain(err), IsArchive: true})
 }
+
+// memberPath returns the name of a member as a clean path that begins with a slash.
+func memberPath(name string) string { return path.Clean("/" + strings.ReplaceAll(name, `\`, "/")) }
+
+func isInHiddenPath(name string) bool { return slices.ContainsFunc(strings.Split(name, "/"), IsHidden) }

@@ -19,6 +19,15 @@ const MaxLayers = 4
 // ErrTooLarge means that a layer of a file unpacks to more than the limit given to [Open].
 var ErrTooLarge = errors.New("it unpacks to more than the limit")
 
+// ErrDamaged is in the error for a file that ends too early or fails its checksum.
+var ErrDamaged = errors.New("damaged: copy the file again")
+
+// ErrPacked is in the error for a file that is packed in a way that this package does not read.
+var ErrPacked = errors.New("unpack it first")
+
+// ErrBinary is in the error of a reader for a file that is no text.
+var ErrBinary = errors.New("it has bytes that are no text")
+
 // compressions are recognized by their first bytes. Those without a reader are named in an error.
 var compressions = []struct {
 	magic, name string
@@ -49,7 +58,7 @@ func Open(ctx context.Context, r io.Reader, limit int64) (*bufio.Reader, error) 
 	case err != nil:
 		return nil, err
 	case isTar(head):
-		return nil, errors.New("it is a tar archive: unpack it first")
+		return nil, fmt.Errorf("it is a tar archive: %w", ErrPacked)
 	}
 	return decodeUTF16(content, head), nil
 }
@@ -73,7 +82,7 @@ func unpackAllLayers(r io.Reader, guard func(io.Reader) io.Reader) (*bufio.Reade
 			return layer, head, nil
 		}
 		if layers == MaxLayers {
-			return nil, nil, fmt.Errorf("it is compressed more than %d times: unpack it first", MaxLayers)
+			return nil, nil, fmt.Errorf("it is compressed more than %d times: %w", MaxLayers, ErrPacked)
 		}
 	}
 }
@@ -96,7 +105,7 @@ func Explain(err error) error {
 	if errors.Is(err, ErrTooLarge) || errors.Is(err, context.Canceled) || errors.Is(err, context.DeadlineExceeded) {
 		return err
 	}
-	return errors.New("it ends too early, or is damaged: copy the file again")
+	return fmt.Errorf("it ends too early, or is %w", ErrDamaged)
 }
 
 // unpackOneLayer returns the content of a compressed stream, or nil if the stream is not
@@ -107,11 +116,11 @@ func unpackOneLayer(r io.Reader, head []byte) (io.Reader, error) {
 			continue
 		}
 		if c.unpack == nil {
-			return nil, errors.New("it is packed with " + c.name + ": unpack it first")
+			return nil, fmt.Errorf("it is packed with %s: %w", c.name, ErrPacked)
 		}
 		inner, err := c.unpack(r)
 		if err != nil {
-			return nil, errors.New("its " + c.name + " data is damaged: copy the file again")
+			return nil, fmt.Errorf("its %s data is %w", c.name, ErrDamaged)
 		}
 		return inner, nil
 	}

@@ -96,6 +96,7 @@ func TestMatch(t *testing.T) {
 		}, 200, "<h1>Bug: \nfrom beech/om-audit.log\nalder/gc.txt is left out"},
 		{shipped(), map[string]string{"file om1.log": created, "file om2.log": created, "file om-audit-alder.log": audited + "SUCCESS |\n"}, 400, "says which OM wrote om-audit-alder.log. Give each file under"},
 		{shipped(), map[string]string{"file om5.log": refused}, 200, "<h1>No sign: \nom5 | 2026-03-01 12:00:03.000Z ERROR OMBucketDeleteRequest"},
+		{shipped(), map[string]string{"file om1.log": created, "file om2.log.gz": "\x1f\x8b\x08"}, 200, "<h1>Maybe: these logs are incomplete\nom2.log.gz is left out"},
 		{shipped(), nil, 400, "No log was given: paste one, or choose a file."},
 		{shipped("text-om1", "hello"), nil, 400, "The text of om1 is no log: no line begins with a date"},
 		{shipped("text-om1", "2026-03-01 12:00:01,000 INFO a.B: c"), nil, 200, "No line is one that hdds-17458 knows"},

@@ -18,6 +18,8 @@ type cluster struct {
 	nodes   []Node // of each log, if they are from a collection
 	leftOut []LeftOut
 	notes   []string
+	unread  []string            // titles of the files that could have shown the bug, and were not read whole
+	absent  map[string][]string // by role: the nodes that the files name, and that have no log
 }
 
 // Node says which files are taken for the log of a component.
@@ -46,7 +48,7 @@ type AdviceError struct {
 var shellWord = regexp.MustCompile(`^[\w@%+=:./-]+$`)
 
 func (e *AdviceError) Error() string {
-	text := e.Problem + ": say who wrote it, as in"
+	text := e.Problem + ": say who wrote it. These flags are only a guess, so check each one:"
 	for _, as := range e.As {
 		if strings.ContainsAny(as, `,"`) { // the flag takes a list
 			as = `"` + strings.ReplaceAll(as, `"`, `""`) + `"`
@@ -61,15 +63,20 @@ func (e *AdviceError) Error() string {
 
 // findCluster finds the nodes of the collection. With an error, it has those that are known.
 func (c *Collection) findCluster() (cluster, error) {
-	found := cluster{leftOut: slices.Clone(c.leftOut), notes: slices.Clone(c.notes)}
+	found := cluster{leftOut: slices.Clone(c.leftOut), notes: slices.Clone(c.notes), unread: slices.Clone(c.unread)}
 	sources, err := c.sourcesWithOwners()
+	separateDownloads(sources)
 	nodes, ambiguous := c.model.groupIntoNodes(slices.DeleteFunc(slices.Clone(sources), func(s source) bool { return !c.model.hasRole(s.role) }))
+	found.absent, found.notes = c.findAbsentNodes(nodes), slices.Concat(found.notes, noteDownloadPairs(nodes), noteTwoClusters(nodes))
 	unowned, used, known := maps.Clone(c.unowned), map[string]bool{}, 0
 	for _, n := range nodes {
 		log, one := n.joinedLog(), Node{Component: n.name.key, Role: n.role, Name: n.namesInLogs()}
 		for _, s := range n.sources {
 			log.Odd.Unowned += unowned[s.file]
 			delete(unowned, s.file)
+			if s.log.Odd.Hole > 0 {
+				found.unread = append(found.unread, s.title())
+			}
 			if used[s.file] = true; !slices.Contains(one.Files, s.title()) {
 				one.Files = append(one.Files, s.title())
 			}

@@ -27,8 +27,10 @@ type Collection struct {
 	unowned  map[string]int       // by file: known lines that name none of its nodes
 	notes    []string
 	leftOut  []LeftOut
-	noLog    error // of the first file that is none
-	hasOther bool  // a file is the log of something else
+	unread   []string // titles of the files that could have shown the bug, and could not be read
+	blank    []string // paths of the logs without an entry
+	noLog    error    // of the first file that is none
+	hasOther bool     // a file is the log of something else
 }
 
 // maxKnownLines bounds the memory of a collection.
@@ -74,14 +76,30 @@ func (c *Collection) Add(name, owner string, text io.Reader) error {
 
 // AddContext is like [Collection.Add], but stops with the error of ctx when ctx is done.
 func (c *Collection) AddContext(ctx context.Context, name, owner string, text io.Reader) error {
-	return c.addFileOrArchive(ctx, name, owner, text, true)
+	return c.addFileOrArchive(ctx, name, owner, text, requireLog)
 }
 
 // Offer is like [Collection.AddContext] for any file of a folder. It leaves out one that is no log, and
 // owner counts only for a log of its role.
 func (c *Collection) Offer(ctx context.Context, name, owner string, text io.Reader) error {
-	return c.addFileOrArchive(ctx, name, owner, text, false)
+	return c.addFileOrArchive(ctx, name, owner, text, requireNothing)
 }
+
+// OfferNamed is like [Collection.Offer] for a file that the user has named. It returns an error if
+// that is a damaged log or archive.
+func (c *Collection) OfferNamed(ctx context.Context, name, owner string, text io.Reader) error {
+	return c.addFileOrArchive(ctx, name, owner, text, requireIntact)
+}
+
+// A requirement says which files are errors, and not just left out. It does not apply to the
+// members of an archive.
+type requirement int
+
+const (
+	requireNothing requirement = iota
+	requireIntact
+	requireLog
+)
 
 // Assign says who wrote a member of an archive or a part of a joined file, by the path that an
 // [AdviceError] gives it.
@@ -92,40 +110,37 @@ func (c *Collection) Assign(path, owner string) {
 	c.owners[filepath.ToSlash(path)], _ = c.model.findByName(owner)
 }
 
-func (c *Collection) addFileOrArchive(ctx context.Context, name, owner string, text io.Reader, mustBeLog bool) error {
+func (c *Collection) addFileOrArchive(ctx context.Context, name, owner string, text io.Reader, required requirement) error {
 	name = filepath.ToSlash(name)
 	said, _ := c.model.findByName(owner)
 	return input.EachFile(ctx, name, text, c.most, func(f input.File) error {
 		var found []*stream
-		err, isExact := f.Err, mustBeLog && f.Path == name
+		err, isExact := f.Err, required == requireLog && f.Path == name
 		if err == nil {
 			found, err = c.readStreams(ctx, f.Content)
 		} else if errors.Is(err, input.ErrTooLarge) {
 			err = fmt.Errorf("it has more than %d MiB of text: %w", c.most>>20, logs.ErrTooLong)
 		}
-		title := source{file: f.Path}.title()
+		if err == nil {
+			return c.addSources(givenFile{f.Path, said, isExact && said.key != ""}, found)
+		}
+		failed := c.model.examineFailure(f, found, err)
 		switch {
 		case ctx.Err() != nil:
 			return ctx.Err()
-		case err == nil:
-			return c.addSources(givenFile{f.Path, said, isExact && said.key != ""}, found)
-		case errors.Is(err, logs.ErrEmpty):
+		case errors.Is(failed.err, logs.ErrEmpty) && f.Path == name:
+			c.blank = append(c.blank, f.Path)
 			return nil
+		case isExact, errors.Is(err, logs.ErrTooLong), required == requireIntact && f.Path == name && failed.isDamagedLog():
+			return failed.refusal()
 		}
-		noLog := fmt.Errorf("%s is no log: %w", title, err)
-		if isExact || errors.Is(err, logs.ErrTooLong) {
-			return noLog
-		}
-		if c.noLog == nil {
-			c.noLog = noLog
-		}
-		reason, _, _ := strings.Cut(err.Error(), ", as in ")
-		c.leftOut = append(c.leftOut, LeftOut{title, reason})
+		c.leaveOut(failed)
 		return nil
 	})
 }
 
-// readStreams returns the streams of a file.
+// readStreams returns the streams of a file. With an error, it returns those that have begun,
+// without their logs.
 func (c *Collection) readStreams(ctx context.Context, text io.Reader) ([]*stream, error) {
 	all := &streamSplitter{byName: map[string]*stream{}, roles: map[string]string{}, ids: map[string]string{}}
 	reader := logs.Reader{Name: c.model.hostAndProcessInPrefix, Part: all.assignToStream, Most: c.most}
@@ -139,7 +154,7 @@ func (c *Collection) readStreams(ctx context.Context, text io.Reader) ([]*stream
 	}
 	parts, err := reader.ReadContext(ctx, text)
 	if err != nil {
-		return nil, err
+		return all.order, err
 	}
 	for name, log := range parts {
 		all.byName[name].log, c.known = log, c.known+len(log.Entries)

@@ -4,11 +4,62 @@ import (
 	"cmp"
 	"slices"
 
+	"interleave/engine/sentences"
 	"interleave/engine/symptom"
 )
 
-// diagnose returns the gravest answer for the lines, and the subject that it is about.
-func (l *Lines) diagnose() (subject string, worst symptom.Diagnosis) {
+// diagnose returns the answer, and the subject that it is about. This is the one place that lets
+// no-sign stand: each log that could show the bug must have been read, and each node must have
+// answered the deciding requests.
+func (l *Lines) diagnose() (subject string, d symptom.Diagnosis) {
+	all := l.evidenceBySubject()
+	if subject, d = l.gravestDiagnosis(all); d.Answer != symptom.NoSign {
+		return subject, d
+	}
+	if l.lacksLogs = l.unread != nil; l.lacksLogs {
+		var files []string
+		for _, file := range l.unread {
+			files = append(files, sentences.Escape(shortenPath(file)))
+		}
+		d.Answer, d.Reason = symptom.Maybe, "What was read does not show the bug, but lines of "+joinFirstNames(files)+" could not be read."
+		d.Advice = "Give a complete, readable copy of each log."
+		return subject, d
+	}
+	if l.scenario.Symptoms.Requests == nil {
+		return subject, d
+	}
+	for _, e := range all {
+		for _, r := range l.scenario.Symptoms.Requests(e) {
+			if silent, absent := l.nodesWithoutAnswer(r); len(silent)+len(absent) > 0 {
+				l.lacksLogs = len(absent) > 0
+				return e.Subject, symptom.Diagnosis{
+					Answer: symptom.Maybe, Lines: []symptom.Seen{r.Line}, Advice: r.Advice,
+					Reason: "No line shows what " + joinFirstNames(append(silent, absent...)) + " did with " + r.Name + ".",
+				}
+			}
+		}
+	}
+	return subject, d
+}
+
+// nodesWithoutAnswer returns the titles of the nodes whose logs lack the answer to a request, and
+// of those that must answer it and have no log.
+func (l *Lines) nodesWithoutAnswer(r symptom.Request) (silent, absent []string) {
+	asked, _ := l.model.findByName(r.Line.Component)
+	for _, w := range l.written {
+		c, _ := l.model.findByName(w.Component)
+		if (c == asked || c.role == asked.role && !r.Local) && !slices.Contains(r.Answered, w.Component) {
+			silent = append(silent, c.title)
+		}
+	}
+	if r.Local {
+		return silent, nil
+	}
+	return silent, l.absent[asked.role]
+}
+
+// gravestDiagnosis returns the gravest of the report's answers, and the subject that it is about.
+func (l *Lines) gravestDiagnosis(all []symptom.Evidence) (subject string, worst symptom.Diagnosis) {
 	guide := l.scenario.Symptoms
 	switch {
 	case len(l.records) == 0:
@@ -22,6 +73,17 @@ func (l *Lines) diagnose() (subject string, worst symptom.Diagnosis) {
 			Advice: "Compare the run with the report.",
 		}
 	}
+	for i, e := range all {
+		if d := guide.Diagnose(e); i == 0 || compareGravity(d, worst) > 0 {
+			subject, worst = e.Subject, d
+		}
+	}
+	return subject, worst
+}
+
+// evidenceBySubject returns the lines about each subject, and last those that name none.
+func (l *Lines) evidenceBySubject() (all []symptom.Evidence) {
+	guide := l.scenario.Symptoms
 	var given []string
 	for _, w := range l.written {
 		given = append(given, w.Component)
@@ -37,13 +99,10 @@ func (l *Lines) diagnose() (subject string, worst symptom.Diagnosis) {
 		}
 		seen[name] = append(seen[name], l.toSymptomLine(r))
 	}
-	for i, s := range append(l.rankedSubjects(guide.Subject), Subject{}) {
-		d := guide.Diagnose(symptom.Evidence{Subject: s.Name, Lines: seen[s.Name], Logs: given})
-		if i == 0 || compareGravity(d, worst) > 0 {
-			subject, worst = s.Name, d
-		}
+	for _, s := range append(l.rankedSubjects(guide.Subject), Subject{}) {
+		all = append(all, symptom.Evidence{Subject: s.Name, Lines: seen[s.Name], Logs: given})
 	}
-	return subject, worst
+	return all
 }
 
 // compareGravity orders diagnoses from the least suspicious to the most.

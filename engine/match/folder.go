@@ -6,6 +6,8 @@ import (
 	"io/fs"
 	"path"
 	"path/filepath"
+	"slices"
+	"strings"
 
 	"interleave/engine/internal/input"
 )
@@ -14,32 +16,35 @@ import (
 // name is the path of the folder. It follows no link, so it stays in the folder.
 func (c *Collection) AddFolder(ctx context.Context, name, owner string, folder fs.FS, isWanted func(path string) bool) error {
 	var files []string
+	isFirst := c.noLog == nil
 	err := fs.WalkDir(folder, ".", func(inner string, entry fs.DirEntry, err error) error {
-		reason := ""
+		var reason error
 		switch {
 		case ctx.Err() != nil:
 			return ctx.Err()
 		case err != nil:
-			reason = "it cannot be read"
+			reason = errUnreadable
 		case input.IsHidden(path.Base(inner)) && entry.IsDir():
 			return fs.SkipDir
 		case input.IsHidden(path.Base(inner)), entry.IsDir():
 		case entry.Type()&fs.ModeSymlink != 0:
-			reason = "it is a link"
+			if reason = input.ErrLink; isTargetRead(folder, inner) {
+				c.leftOut, reason = append(c.leftOut, LeftOut{filepath.Join(name, inner), reason.Error()}), nil
+			}
 		case !entry.Type().IsRegular():
-			reason = "it is no regular file"
+			reason = input.ErrIrregular
 		default:
 			files = append(files, inner)
 		}
-		if reason != "" {
-			c.leftOut = append(c.leftOut, LeftOut{filepath.Join(name, inner), reason})
+		if reason != nil {
+			c.leaveOut(c.model.failureByName(filepath.Join(name, inner), reason))
 		}
 		if len(files)+len(c.leftOut) > input.MaxFiles {
 			return fmt.Errorf("%s: %w", name, input.ErrTooMany)
 		}
 		return nil
 	})
-	if err == nil && len(files) == 0 && c.noLog == nil {
+	if err == nil && len(files) == 0 && isFirst {
 		c.noLog = fmt.Errorf("%s has no regular file that can be read, and links in it are not followed: name the files", name)
 	}
 	for i := 0; err == nil && i < len(files); i++ {
@@ -55,9 +60,20 @@ func (c *Collection) AddFolder(ctx context.Context, name, owner string, folder f
 func (c *Collection) addFileIfLog(ctx context.Context, name, owner string, folder fs.FS, inner string) error {
 	file, err := folder.Open(inner)
 	if err != nil {
-		c.leftOut = append(c.leftOut, LeftOut{name, "it cannot be read"})
+		c.leaveOut(c.model.failureByName(name, errUnreadable))
 		return nil
 	}
 	defer file.Close()
 	return c.Offer(ctx, name, owner, file)
+}
+
+// isTargetRead reports whether a link leads to something in the folder that is not hidden.
+func isTargetRead(folder fs.FS, link string) bool {
+	target, err := fs.ReadLink(folder, link)
+	if err != nil || filepath.IsAbs(target) {
+		return false
+	}
+	target = path.Join(path.Dir(link), filepath.ToSlash(target))
+	_, err = fs.Stat(folder, target)
+	return err == nil && !slices.ContainsFunc(strings.Split(target, "/"), input.IsHidden)
 }

@@ -29,6 +29,7 @@ type Lines struct {
 	records   []record          // the known lines about the chosen subjects, log by log
 	choices   []Choice
 	diagnosis symptom.Diagnosis
+	lacksLogs bool // see [Found.LacksLogs]
 	tracks    []track
 	beyond    []Placed // lines that are set aside before the search
 	skew      int64    // milliseconds
@@ -84,6 +85,7 @@ func (l *Lines) prepareForSearch(words *vocabulary, about []string) error {
 		}
 	}
 	l.addMissingVolumes()
+	l.notes = append(l.notes, l.noteMixedHosts()...)
 	if err := l.diagnoseAndChooseSubject(about); err != nil {
 		return err
 	}

@@ -58,14 +58,16 @@ var commonWords = strings.Fields(`log logs out txt json audit audits sys ozone h
 var (
 	// fileEnding matches the suffix that compression and rotation add to a file name, such as
 	// ".log.3.gz", "-2026-03-01-1.log.gz" or ".log-20260301".
-	fileEnding = regexp.MustCompile(`(?:[._-]20\d\d-?[01]\d-?[0-3]\d(?:[t._-]\d+)*)?(?: ?\(\d+\))?` +
+	fileEnding = regexp.MustCompile(`(?:[._-]20\d\d-?[01]\d-?[0-3]\d(?:[t._-]\d+)*)?` +
 		`(?:\.(?:log|out|txt|jsonl?|ndjson|csv|tsv)(?:[._-][\d._t-]+)?)*(?:\.(?:gz|bz2|tar|tgz|zip))*$`)
 	// ownName is a name that Ozone gives a file: ozone-USER-ROLE-HOST or ROLE-audit-HOST.
 	ownName = regexp.MustCompile(`^(?:(?:ozone|hadoop)-(?:.*?-)??(?:om|scm|datanode|recon|s3g|httpfs|csi)|[a-z0-9]+-(?:sys-)?audit|dn-container)-(.+)$`)
 )
 
 // fileStem returns the name of a file or folder in small letters, without its ending.
-func fileStem(name string) string { return fileEnding.ReplaceAllString(strings.ToLower(name), "") }
+func fileStem(name string) string {
+	return fileEnding.ReplaceAllString(downloadNumber.ReplaceAllString(strings.ToLower(name), ""), "")
+}
 
 // rolesInPath returns the roles that a path names, first those of the file's own name.
 func (all components) rolesInPath(file string) (roles []string) {
@@ -187,12 +189,15 @@ func splitHost(name string) (host, domain string) {
 	return host, domain
 }
 
+// hostName matches a name, the ID of a container, or an IPv4 address, but not the number of a line.
+const hostName = `(\d*[a-zA-Z][\w.-]*|\d+(?:\.\d+){3})`
+
 // What tools put in front of a line.
 var (
 	grepFront = regexp.MustCompile(`(?i)^([^\s:"{]+\.(?:log|out|txt)(?:\.[\w.-]*?)?)(?::(?:\d+:)?|-(?:\d+-)?)$`)
 	// hostFront matches the host name that docker compose, pdsh, kubectl --prefix, syslog or
 	// journalctl puts in front of a line, or that a field of JSON has.
-	hostFront = regexp.MustCompile(`^([a-zA-Z][\w.-]*)(?: +\||:) (?:\S+Z )?$|^\[pod/([^/]+)/|\d\d:\d\d:\d\d\S* ([a-zA-Z][\w.-]*) [\w./@-]+(?:\[\d+\])?: $| host=([a-zA-Z][\w.-]*)`)
+	hostFront = regexp.MustCompile(`^` + hostName + `(?: +\||:) +(?:\S+Z )?$|^\[pod/([^/]+)/|\d\d:\d\d:\d\d\S* ` + hostName + ` [\w./@-]+(?:\[\d+\])?: $| host=(\w[\w.-]*)`)
 	// noName is a Java class, or the ID of a process.
 	noName = regexp.MustCompile(`\borg\.\S+|\b[a-z]+\.[A-Z]\w+|\[\d+\]`)
 )

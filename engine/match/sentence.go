@@ -17,6 +17,9 @@ func (f Found) Headline() string {
 	case symptom.Bug:
 		return "bug: these lines show the failure of " + issue
 	case symptom.Maybe:
+		if f.LacksLogs {
+			return "maybe: these logs are incomplete, so they cannot rule out " + issue
+		}
 		return "maybe: these lines show a trigger of " + issue + ", but not how it ended"
 	case symptom.NoSign:
 		return "no-sign: these lines do not show " + issue + ", which is no promise about the cluster"

@@ -35,6 +35,8 @@ type Found struct {
 	Open     int // setups in which a better schedule is possible: their search was cut, or did not begin
 	// Diagnosis says whether the lines show the bug. It has no Answer if the verdict is Unknown.
 	Diagnosis symptom.Diagnosis
+	// LacksLogs says that the answer is maybe because a log is absent or could not be read.
+	LacksLogs bool
 }
 
 // Verdict says whether a search has found a run.
@@ -88,7 +90,7 @@ type contestant struct {
 // on which the answer rests. Best ends soon after ctx.
 func (l *Lines) Best(ctx context.Context, setups []engine.Setup, limits Limits) Found {
 	if len(l.records) == 0 { // the empty run would fit any such log
-		return Found{Result: Result{Setup: setups[0]}, Diagnosis: l.diagnosis}
+		return Found{Result: Result{Setup: setups[0]}, Diagnosis: l.diagnosis, LacksLogs: l.lacksLogs}
 	}
 	f := l.findBestSetup(ctx, setups, limits)
 	if most := l.countUnseenNodes(l.scenario.Default()); f.Fit != nil && l.countUnseenNodes(f.Setup) > most {
@@ -223,7 +225,7 @@ func (c *setupContest) findRunWithFailureLines(ctx context.Context) (open int) {
 // failure, if the best run does not.
 func (c *setupContest) buildResult(ctx context.Context, open int) Found {
 	s := c.best
-	f := Found{Result: Result{Setup: s.setup, States: len(s.states.states), Places: len(s.visits)}, Diagnosis: c.diagnosis}
+	f := Found{Result: Result{Setup: s.setup, States: len(s.states.states), Places: len(s.visits)}, Diagnosis: c.diagnosis, LacksLogs: c.lacksLogs}
 	for _, e := range c.entries {
 		if e.searched {
 			f.Searched++

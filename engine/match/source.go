@@ -13,11 +13,13 @@ import (
 
 // source holds the lines that one node wrote into one file.
 type source struct {
-	file  string // its path
-	inner string // the heading or the name in front of these lines, or ""
-	role  string // "": it is not known
-	clues clues
-	log   *logs.Log
+	file       string // its path
+	inner      string // the heading or the name in front of these lines, or ""
+	role       string // "": it is not known
+	clues      clues
+	log        *logs.Log
+	peers      []string // IDs of the members of its Raft group
+	isDownload bool     // only a number such as (1) in its file's name tells it from another node's
 }
 
 // path returns the path of the file, followed by the name that the lines have in it.
@@ -101,7 +103,7 @@ func (all components) sourcesOfStream(file givenFile, s *stream) (found []source
 			c = clues{}
 		}
 		c[byID], sh.log.Odd, odd = sh.id, odd, logs.Odd{}
-		found = append(found, source{file: file.path, inner: inner, role: sh.role, clues: c, log: sh.log})
+		found = append(found, source{file: file.path, inner: inner, role: sh.role, clues: c, log: sh.log, peers: s.peersOf(sh.id)})
 	}
 	return found, unowned
 }

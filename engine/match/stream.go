@@ -26,6 +26,7 @@ type writerStats struct {
 	span      logs.Log       // without entries
 	hasThread bool           // the name of a thread has the ID, and not only the text of a line
 	votes     map[string]int // of the lines of those threads
+	peers     []string       // IDs of the members of its Raft group
 }
 
 // streamSplitter sorts the lines of a file into streams while it is read.
@@ -100,6 +101,7 @@ func (all *streamSplitter) noteKnownLine(e logs.Entry) {
 
 func (w *writerStats) add(e logs.Entry) {
 	w.lines++
+	w.notePeers(e.Text)
 	w.span.First, w.span.Last = min(w.span.First, e.At), max(w.span.Last, e.At)
 	if e.IsAudit() {
 		w.span.Audit++

@@ -15,6 +15,18 @@ type Guide struct {
 	// Diagnose judges the lines. It must not answer [Bug] because of their order alone: people sort,
 	// filter and join logs.
 	Diagnose func(Evidence) Diagnosis
+	// Requests returns the requests whose answers decide whether the bug happened. If a node's answer
+	// to one of them is missing, package match turns [NoSign] into [Maybe]. It may be nil.
+	Requests func(Evidence) []Request
+}
+
+// Request is a request that each node of a role must answer, such as an entry of the Raft log.
+type Request struct {
+	Name     string   // in a sentence: "the request to delete the bucket sales/orders"
+	Line     Seen     // that shows it; its node has the role
+	Local    bool     // only the node of Line must answer
+	Answered []string // keys of the components whose logs have an answer
+	Advice   string   // where the missing answers are
 }
 
 // Line is a kind of log line that tells something about a bug. The model need not write it.
@@ -77,7 +89,7 @@ type Answer string
 // The answers.
 const (
 	Bug    Answer = "bug"     // lines show the failure
-	Maybe  Answer = "maybe"   // a line shows the trigger, and none shows how it ended
+	Maybe  Answer = "maybe"   // a line shows the trigger, and none shows how it ended; or a log is missing
 	NoSign Answer = "no-sign" // no line shows the trigger, or lines show the harmless outcome
 )
 

@@ -2,6 +2,7 @@ package hdds16810
 
 import (
 	"fmt"
+	"slices"
 
 	"interleave/engine/symptom"
 )
@@ -12,13 +13,15 @@ const (
 	peerLost       = "peer lost"
 	replicaDamaged = "replica damaged"
 	dataPulled     = "data pulled"
+	roundBegun     = "round begun"
+	nothingPulled  = "nothing pulled"
 )
 
 // symptoms returns how logs show the bug. They show only its trigger: no line has the container BCSID
 // after a round. Releases 2.1 and 2.2 need no more than that trigger for the harm.
 func symptoms() symptom.Guide {
 	const handler = "KeyValueHandler"
-	return symptom.Guide{Subject: "container", Diagnose: diagnose, Lines: []symptom.Line{
+	return symptom.Guide{Subject: "container", Diagnose: diagnose, Requests: unfinishedRounds, Lines: []symptom.Line{
 		{Name: chunkLeft, Loggers: handler + " ContainerChecksumTreeManager", Level: "WARN", Forms: []string{
 			"Skipping chunk at offset {} of container {container} {}since peer reported it as unhealthy.",
 			"Exiting reconciliation for block {} in container {container} at length {}",
@@ -35,6 +38,8 @@ func symptoms() symptom.Guide {
 			Level: "ERROR", Forms: []string{"Corruption detected in container [{container}].{}"},
 		},
 		{Name: dataPulled, Loggers: handler, Level: "WARN", Forms: []string{"Container {container} reconciled with peer {}. Data checksum updated from {}"}},
+		{Name: nothingPulled, Loggers: handler, Level: "INFO", Forms: []string{"Container {container} reconciled with peer {}. Data checksum {} was not updated. {}"}},
+		{Name: roundBegun, Loggers: handler, Level: "INFO", Forms: []string{"Beginning reconciliation for container {container} with peer {}. Current data checksum is {}"}},
 	}}
 }
 
@@ -61,4 +66,23 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 		return symptom.Diagnosis{Answer: symptom.NoSign, Reason: "No reconciliation in these logs had to leave out a chunk."}
 	}
 	return d
+}
+
+// unfinishedRounds returns the rounds of reconciliation in which a datanode's log ends.
+func unfinishedRounds(e symptom.Evidence) (all []symptom.Request) {
+	for _, datanode := range e.Logs {
+		own := e.Of(datanode)
+		begun, ended := own.Find(roundBegun), own.Find(dataPulled, nothingPulled, peerLost)
+		if len(begun) <= len(ended) {
+			continue
+		}
+		last := begun[len(begun)-1]
+		if !slices.ContainsFunc(ended, func(s symptom.Seen) bool { return s.At > last.At }) {
+			all = append(all, symptom.Request{
+				Name: "the command to reconcile container " + e.Subject, Line: last, Local: true,
+				Advice: "Give the log of " + last.Node + " up to the end of this reconciliation.",
+			})
+		}
+	}
+	return all
 }

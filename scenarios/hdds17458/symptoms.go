@@ -32,7 +32,7 @@ func symptoms() symptom.Guide {
 	}
 	const deletion, ofSnapshot, ofBucket = "OMBucketDeleteRequest", "snapshotName:{snapshot},{}", "Transaction:{transaction}"
 	const deleted, refused = "Deleted bucket:{bucket} in volume:{volume}", "Bucket '{bucket}' can't be deleted when it has snapshots"
-	return symptom.Guide{Subject: "bucket", Diagnose: diagnose, Lines: []symptom.Line{
+	return symptom.Guide{Subject: "bucket", Diagnose: diagnose, Requests: decidingRequests, Lines: []symptom.Line{
 		{Name: snapshotCreated, Loggers: "OMSnapshotCreateRequest", Level: "INFO", Forms: []string{"Created snapshot{} '{snapshot}' {} under path '{volume}/{bucket}'"}},
 		{Name: snapshotDeleted, Loggers: "OMSnapshotDeleteRequest", Level: "INFO", Forms: []string{"Deleted snapshot '{snapshot}' {}under path '{volume}/{bucket}'"}},
 		{Name: snapshotPurged, Loggers: "OMSnapshotPurgeRequest", Level: "INFO", Split: splitPurge, Forms: []string{
@@ -104,6 +104,75 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 		}
 	}
 	return d
+}
+
+// decidingRequests returns the requests to delete the bucket that an OM has answered without a live
+// snapshot. At INFO only the audit log shows a deletion. So if no line has an answer, each OM's log
+// must at least reach the purge of the last snapshot.
+func decidingRequests(e symptom.Evidence) (all []symptom.Request) {
+	const advice = "Give the log and the audit log of each OM, up to a time after this line."
+	logs := map[string]symptom.Evidence{}
+	for _, om := range e.Logs {
+		logs[om] = e.Of(om)
+	}
+	add := func(name string, line symptom.Seen, hasAnswer func(symptom.Evidence) bool) {
+		answered := slices.DeleteFunc(slices.Clone(e.Logs), func(om string) bool { return om != line.Component && !hasAnswer(logs[om]) })
+		all = append(all, symptom.Request{Name: name + " the bucket " + e.Subject, Line: line, Answered: answered, Advice: advice})
+	}
+	hadSnapshot := e.Find(snapshotCreated, snapshotDeleted, snapshotPurged) != nil
+	for _, om := range e.Logs {
+		own := logs[om]
+		answers, live, emptied := scanSnapshotHistory(own)
+		if live != "" {
+			answers = nil
+		}
+		if hadSnapshot {
+			answers = append(answers, firstAndLastDeletion(own)...)
+		}
+		for _, s := range answers {
+			add("the request to delete", s, func(other symptom.Evidence) bool { return hasAnswered(other, own, s) })
+		}
+		if emptied != nil && emptied[0].Name == snapshotPurged && answers == nil && !hasAuditLines(e) {
+			add("the purge of the last snapshot of", emptied[0], func(other symptom.Evidence) bool {
+				return slices.Contains(snapshotNames(other.Find(snapshotPurged)), emptied[0].Values["snapshot"])
+			})
+		}
+	}
+	return all
+}
+
+// firstAndLastDeletion returns the lines that another OM's log must span, preferably from the audit log.
+func firstAndLastDeletion(e symptom.Evidence) []symptom.Seen {
+	lines := e.Find(bucketDeleted)
+	if audited := slices.DeleteFunc(slices.Clone(lines), func(s symptom.Seen) bool { return !s.Audit }); len(audited) > 0 {
+		lines = audited
+	}
+	return slices.Concat(lines[:min(1, len(lines))], lastLine(lines))
+}
+
+// hasAnswered reports whether one OM has answered the request of a line in the log of the asked OM.
+// Without the numbers of transactions, it must have as many answers as that OM.
+func hasAnswered(om, asked symptom.Evidence, request symptom.Seen) bool {
+	const skew = 1000 // milliseconds
+	isCountable, failures := !request.Audit, 0
+	for _, s := range om.Find(bucketDeleted, bucketRefused, bucketFailed) {
+		if s.Audit && s.Values["transaction"] == request.Values["transaction"] {
+			return true
+		}
+		if isCountable = isCountable || !s.Audit; hasOtherReason(s) && s.At >= request.At-skew {
+			failures++
+		}
+	}
+	return isCountable && countAnswers(om)+failures >= countAnswers(asked)
+}
+
+// countAnswers returns how often one OM has deleted the bucket, or refused because of a snapshot.
+func countAnswers(e symptom.Evidence) int {
+	deletions := map[bool]int{}
+	for _, s := range e.Find(bucketDeleted) {
+		deletions[s.Audit]++
+	}
+	return max(deletions[true], deletions[false]) + countRefusals(e)
 }
 
 // findConflictingAnswers returns a log line in which one OM deletes the bucket, and one in which
@@ -180,16 +249,26 @@ func snapshotNames(lines []symptom.Seen) []string {
 func refusalLines(e symptom.Evidence) []symptom.Seen {
 	var all []symptom.Seen
 	for _, s := range e.Find(bucketRefused, bucketFailed) {
-		if refusalBlamesSnapshot(s) || !strings.Contains(s.Cause, "OMException") {
+		if !hasOtherReason(s) {
 			all = append(all, s)
 		}
 	}
 	return all
 }
 
+// hasOtherReason reports whether a refusal gives another reason than a snapshot. The class of the
+// exception alone gives none.
+func hasOtherReason(s symptom.Seen) bool {
+	return !refusalBlamesSnapshot(s) && (resultCode.MatchString(s.Cause) || strings.Contains(s.Cause, "OMException: "))
+}
+
+// resultCode matches the code in front of an OMException. Some layouts of JSON have only its message.
+var resultCode = regexp.MustCompile(`[A-Z]_[A-Z]+ \S*OMException`)
+
 // refusalBlamesSnapshot reports whether a refusal says that a snapshot is its reason.
 func refusalBlamesSnapshot(s symptom.Seen) bool {
-	return s.Name == bucketRefused || strings.Contains(s.Cause, "CONTAINS_SNAPSHOT")
+	return s.Name == bucketRefused || strings.Contains(s.Cause, "CONTAINS_SNAPSHOT") ||
+		strings.Contains(s.Cause, "when it has snapshots") && !resultCode.MatchString(s.Cause)
 }
 
 // countRefusals returns how many requests to delete the bucket were refused in e, the lines of one

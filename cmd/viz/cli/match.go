@@ -17,7 +17,7 @@ const matchLong = `Say whether the logs of a cluster show the bug of a report, a
 
 The first line is the answer:
   bug      the quoted lines show the report's failure
-  maybe    a line shows the trigger, and none shows how it ended; the output says what would tell
+  maybe    no line shows how a trigger ended, or a log could not be read; the output says what would tell
   no-sign  no line shows the trigger, or the lines show a harmless outcome; that is no promise
 
 Give a folder, a tar or zip archive, or log files, with the audit log of each OM. They may be
@@ -33,7 +33,8 @@ Take another with --about.
 
 Without --setup, all settings of the report are searched. The exit code is 0 when a run fits, also
 with lines set aside. It is 1 when no run explains a line of the failure, and 2 when no line is
-known. It is 3 when the search was stopped without a run, and then there is no answer.`
+known, or a log or an archive that you named is damaged. It is 3 when the search was stopped without
+a run, and then there is no answer.`
 
 // matchOptions holds the flags of match.
 type matchOptions struct {

@@ -123,7 +123,7 @@ func TestMatchErrors(t *testing.T) {
 		{[]string{"hdds-17458", "--as", "scm=" + log}, "the components are om1, om2, om3"},
 		{[]string{"hdds-17458", "--as", "om1=" + log, "--about", "invoices"}, "no line that hdds-17458 knows is about \"invoices\": they are about sales/orders, nightly"},
 		{[]string{"hdds-17458", "--as", "om1=" + log, "--skew", "-1s"}, "--skew must not be negative"},
-		{[]string{"hdds-17458", "--as", "om1=" + writeLogFile(t, "a", "PK\x03\x04")}, "is no log: it is packed with zip"},
+		{[]string{"hdds-17458", "--as", "om1=" + writeLogFile(t, "a", "PK\x03\x04")}, "is not read: it ends too early"},
 		{[]string{"hdds-17458", writeLogFile(t, "om1.log", "")}, "every log is empty"},
 		{[]string{"hdds-17458", "--as", "om1=/no/such/file"}, "there is no file /no/such/file"},
 	} {

@@ -85,7 +85,7 @@ func (f logFiles) addPath(ctx context.Context, path, owner string) error {
 	if !f.markIfUnread(path) {
 		return nil
 	}
-	return f.readFile(ctx, path, func(text io.Reader) error { return f.Offer(ctx, path, owner, text) })
+	return f.readFile(ctx, path, func(text io.Reader) error { return f.OfferNamed(ctx, path, owner, text) })
 }
 
 // readFile calls add with the content of a file, or of the standard input.

@@ -91,6 +91,12 @@ func TestMatchForms(t *testing.T) {
 		{[]string{"hdds-13086", logForms + "mini-cluster.txt"}, "no-sign; scm=scm1 d1=a1a1a1a1 d2=b2b2b2b2 d3=c3c3c3c3"},
 		{[]string{"hdds-13086", "--as", "d1=" + logForms + "mini-cluster.txt"}, "no-sign; scm=scm1 d1=a1a1a1a1 d2=b2b2b2b2 d3=c3c3c3c3"},
 		{append([]string{"hdds-17458", logForms + "datanode-name"}, stray...), "bug om1 om2; om1+ om2+ -om1.out -ozone-ops-datanode-alder.log"},
+		{[]string{"hdds-17458", logForms + "log-ends-early"}, "maybe om1; om1 om2"},
+		{[]string{"hdds-17458", logForms + "mixed-lines.log"}, "maybe om2 om2; om1 om2"},
+		{[]string{"hdds-17458", logForms + "json-exception"}, "no-sign; om1"},
+		{[]string{"hdds-17458", logForms + "hosts-merged.ndjson"}, "bug om1 om2; om1=alder om2=beech"},
+		{[]string{"hdds-17458", logForms + "downloads"}, "bug om1 om2; om1+ om2+"},
+		{[]string{"hdds-17458", logForms + "leading-zeros"}, "bug om1 om2; om1 om2"},
 		{[]string{"hdds-17458", logForms + "joined.txt"}, "bug om1 om2; om1+ om2+"},
 		{[]string{"hdds-17458", logForms + "two-snapshots.log", "--about", "orders"}, "maybe om1; om1"},
 		{[]string{"hdds-16832", "--as", "om2=../../../engine/match/testdata/real/16832-report/om1.log.gz"}, "bug b b; b=omNode-1"},
@@ -183,7 +189,18 @@ func TestMatchFollowsNoLink(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	if got, stderr := runMatchJSON(t, "hdds-17458", dir); got.String() != "no-sign; om1 -loop -more -om2.log" {
+	if got, stderr := runMatchJSON(t, "hdds-17458", dir); got.String() != "maybe; om1 -loop -more -om2.log" {
 		t.Errorf("got %s %s", got, stderr)
+	}
+}
+
+// TestMatchDamagedFile checks that only a damaged log that was named changes the exit code.
+func TestMatchDamagedFile(t *testing.T) {
+	const cut = "\x1f\x8b\x08"
+	dir := writeFolder(t, map[string]string{"om1.log": snapshotCreatedLog, "om2.log.gz": cut, "heap.hprof.gz": cut})
+	for name, want := range map[string]int{"om2.log.gz": exitUsage, "heap.hprof.gz": exitOK, ".": exitOK} {
+		if r := runViz("match", "hdds-17458", filepath.Join(dir, "om1.log"), filepath.Join(dir, name)); r.code != want || strings.HasPrefix(r.stdout, "no-sign") != (name == "heap.hprof.gz") {
+			t.Errorf("%s: exit %d, want %d: %s%s", name, r.code, want, r.stderr, r.stdout)
+		}
 	}
 }

@@ -152,7 +152,7 @@ func readLogs(r *http.Request, sc *engine.Scenario) (*match.Collection, error) {
 	for _, component := range append(all.Components(), "") {
 		field, hasFile := strings.TrimSuffix("-"+component, "-"), false
 		for _, head := range r.MultipartForm.File["file"+field] {
-			if head.Size == 0 { // browsers send an empty file if none was chosen
+			if head.Size == 0 && component != "" { // Among all files, an empty one still names its node.
 				continue
 			}
 			if err := addUploadedLog(r.Context(), all, component, head, owned); err != nil {

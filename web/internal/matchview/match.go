@@ -35,11 +35,15 @@ type Result struct {
 	Setups int         // number of candidate setups
 }
 
+// keepsLines reports whether the form gets the lines of the uploaded files. If logs are missing it
+// does not, because the next search would take those lines for complete.
+func (v View) keepsLines() bool { return v.Result != nil && !v.Result.Found.LacksLogs }
+
 // componentFieldText returns the text for a component's log field. For uploaded files it returns
 // their recognized lines, since a browser does not keep the files.
 func (v View) componentFieldText(component string) string {
 	given := v.Form.Get("text-" + component)
-	if given != "" || v.Result == nil || v.Form.Get("text") != "" {
+	if given != "" || !v.keepsLines() || v.Form.Get("text") != "" {
 		return given
 	}
 	logs := v.Result.Lines.Logs()
@@ -54,7 +58,7 @@ func (v View) componentFieldText(component string) string {
 // uploaded files it returns the recognized lines of the nodes that have no field of their own.
 func (v View) combinedFieldText() string {
 	given := v.Form.Get("text")
-	if given != "" || v.Result == nil {
+	if given != "" || !v.keepsLines() {
 		return given
 	}
 	var b strings.Builder

@@ -1,0 +1,164 @@
+package match_test
+
+import (
+	"archive/tar"
+	"archive/zip"
+	"bytes"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine/internal/input"
+	"interleave/engine/match"
+	"interleave/engine/symptom"
+)
+
+// healthyOMs returns the real logs of an OM that deleted the bucket, under each of some names.
+func healthyOMs(t *testing.T, names ...string) map[string]string {
+	t.Helper()
+	files := map[string]string{}
+	for file, text := range realLogs(t, "17458-report/om1*") {
+		for _, name := range names {
+			files[strings.Replace(file, "om1", name, 1)] = strings.ReplaceAll(text, "om1", name)
+		}
+	}
+	return files
+}
+
+// with returns a copy of files with more names and texts.
+func with(files map[string]string, more ...string) map[string]string {
+	all := map[string]string{}
+	maps.Copy(all, files)
+	for pair := range slices.Chunk(more, 2) {
+		all[pair[0]] = pair[1]
+	}
+	return all
+}
+
+func mustReadFolder(t *testing.T, report string, files map[string]string) *match.Lines {
+	t.Helper()
+	lines, err := readFolder(t, reportOf(report), files)
+	if err != nil {
+		t.Fatalf("%v: %v", slices.Sorted(maps.Keys(files)), err)
+	}
+	return lines
+}
+
+func TestNoSignNeedsEvidence(t *testing.T) {
+	const cut, peers = "\x1f\x8b\x08", "2026-12-26 06:04:47,000 [om1-impl] INFO server.RaftServer$Division: om1@group-D6: set configuration conf: {index: 0, cur=peers:[om1|a:1, om2|b:1, om3|c:1]|listeners:[], old=null}\n"
+	two, three := healthyOMs(t, "om1", "om2"), healthyOMs(t, "om1", "om2", "om3")
+	beforePurge, _, _ := strings.Cut(two["om2.log"], "2026-12-26 06:04:42")
+	for name, c := range map[string]struct {
+		files   map[string]string
+		missing string // that the reason names; "": the answer is no-sign
+	}{
+		"two OMs":              {two, ""},
+		"no audit logs":        {with(two, "om1-audit.log", "", "om2-audit.log", ""), ""},
+		"all peers":            {with(three, "om1.log", two["om1.log"]+peers), ""},
+		"a peer has left":      {with(two, "om1.log", two["om1.log"]+peers+strings.Replace(peers, ", om3|c:1", "", 1)), ""},
+		"foreign files":        {with(two, "heap.hprof.gz", cut, "scm.log.gz", cut, "om-gc.log.gz", cut, "om.db/000012.log", "a\x01\x00", "om1.out", "", "x.jar", "PK\x03\x04"), ""},
+		"a peer without a log": {with(two, "om1.log", two["om1.log"]+peers), "om3"},
+		"a skipped number":     {healthyOMs(t, "om1", "om3"), "om2"},
+		"an empty log":         {with(two, "om3.log", ""), "om3"},
+		"one audit log less":   {with(three, "om3-audit.log", ""), "om3"},
+		"an end before purge":  {with(nil, "om1.log", two["om1.log"], "om2.log", beforePurge), "om2"},
+		"a cut file":           {with(two, "om2.log.1.gz", cut), "om2.log.1.gz"},
+		"an empty gzip file":   {with(two, "om2.log.1.gz", ""), "om2.log.1.gz"},
+		"xz":                   {with(two, "om2.log.1.xz", "\xfd7zXZ\x00"), "om2.log.1.xz"},
+		"only zero bytes":      {with(two, "om2.log.1", strings.Repeat("\x00", 5000)), "om2.log.1"},
+		"a hole":               {with(two, "om2.log", strings.Replace(two["om2.log"], "Stopping", strings.Repeat("\x00", 4096), 1)), "om2.log"},
+	} {
+		d := match.Diagnosis(mustReadFolder(t, "17458", c.files))
+		if d.Answer == symptom.Bug || (d.Answer == symptom.NoSign) != (c.missing == "") || !strings.Contains(d.Reason, c.missing) {
+			t.Errorf("%s: %s, %s", name, d.Answer, d.Reason)
+		}
+	}
+	if d := match.Diagnosis(mustReadFolder(t, "17458", with(realLogs(t, "17458-report/*"), "om3.log.gz", cut))); d.Answer != symptom.Bug {
+		t.Errorf("a damaged file beside the bug gives %s", d.Answer)
+	}
+	unfinished, _, _ := strings.Cut(realLogs(t, "16810-a/d2.log")["d2.log"], "Skipping chunk")
+	if d := match.Diagnosis(mustReadFolder(t, "16810", with(nil, "d2.log", unfinished))); d.Answer != symptom.Maybe {
+		t.Errorf("a log that ends within a reconciliation gives %s", d.Answer)
+	}
+}
+
+// offerNamed reads one file as if the command line named it.
+func offerNamed(t *testing.T, name, content string) (*match.Lines, error) {
+	t.Helper()
+	all, err := match.Collect(reportOf("17458"), 0)
+	if err == nil {
+		err = all.OfferNamed(t.Context(), name, "", strings.NewReader(content))
+	}
+	if err != nil {
+		return nil, err
+	}
+	return all.Lines(1000)
+}
+
+func flipBit(text string, bit int) string {
+	b := []byte(text)
+	b[bit/8] ^= 1 << (bit % 8)
+	return string(b)
+}
+
+func TestArchivesAreReadToTheirEnd(t *testing.T) {
+	files := realLogs(t, "17458-report/*")
+	plain, zipFile := tarred(files), zipped(with(files, "a.bin", "abc\x00"+strings.Repeat("x", 1<<18)))
+	packed := gzipped(plain)
+	for name, content := range map[string]string{
+		"checksum.tgz": flipBit(packed, 8*(len(packed)-6)), "trailer.tgz": packed[:len(packed)-4], "magic.tgz": flipBit(packed, 0),
+		"padding.tar": plain[:1500], "marker.tar": plain[:len(plain)-1024], "half-marker.tar": plain[:len(plain)-512],
+		"cut.zip": zipFile[:len(zipFile)-30], "checksum.zip": flipBit(zipFile, 8*(strings.Index(zipFile, "PK\x01\x02")+16)),
+	} {
+		if _, err := offerNamed(t, name, content); !errors.Is(err, input.ErrDamaged) {
+			t.Errorf("%s: got %v, want damage", name, err)
+		}
+	}
+	for name, content := range map[string]string{
+		"padded.tgz": packed + strings.Repeat("\x00", 512), "whole.zip": zipFile,
+		"appended.tgz": gzipped(tarred(healthyOMs(t, "om1"))) + gzipped(tarred(realLogs(t, "17458-report/om2*"))),
+	} {
+		if lines, err := offerNamed(t, name, content); err != nil || match.Diagnosis(lines).Answer != symptom.Bug {
+			t.Errorf("%s does not show the bug: %v", name, err)
+		}
+	}
+	if _, err := offerNamed(t, "home.tar", tarred(with(nil, "home/.ozone/om1.log", files["om1.log"]))); !errors.Is(err, input.ErrHidden) {
+		t.Errorf("an archive of hidden files: %v", err)
+	}
+}
+
+func TestMembersAreLeftOutWithTheirReason(t *testing.T) {
+	healthy := healthyOMs(t, "om1", "om2")
+	inTar := func(h tar.Header) string {
+		var b bytes.Buffer
+		_ = tar.NewWriter(&b).WriteHeader(&h) // into memory
+		return b.String() + tarred(healthy)
+	}
+	inZip := func(h zip.FileHeader) string {
+		var b bytes.Buffer
+		w := zip.NewWriter(&b)
+		_, _ = w.CreateRaw(&h) // into memory
+		_ = w.Close()
+		return b.String()
+	}
+	for _, c := range []struct {
+		archive, reason string
+		want            symptom.Answer
+	}{
+		{inTar(tar.Header{Name: "om3.log", Typeflag: tar.TypeSymlink, Linkname: "/var/om3.log"}), "link", symptom.Maybe},
+		{inTar(tar.Header{Name: "om3.log", Typeflag: tar.TypeLink, Linkname: ".snapshot/om3.log"}), "link", symptom.Maybe},
+		{inTar(tar.Header{Name: "om.log", Typeflag: tar.TypeSymlink, Linkname: "om1.log"}), "link to another file", symptom.NoSign},
+		{inTar(tar.Header{Name: "pipe", Typeflag: tar.TypeFifo}), "no regular file", symptom.NoSign},
+		{inTar(tar.Header{Name: "._om1.log"}), "hidden", symptom.NoSign},
+		{inTar(tar.Header{Name: "om1.out"}), "empty", symptom.NoSign},
+		{inZip(zip.FileHeader{Name: "om3.log", Flags: 1}), "password", symptom.Maybe},
+		{inZip(zip.FileHeader{Name: "om3.log", Method: 12}), "another method", symptom.Maybe},
+	} {
+		lines := mustReadFolder(t, "17458", with(healthy, "archive", c.archive))
+		if out, got := lines.LeftOut(), match.Diagnosis(lines).Answer; len(out) != 1 || !strings.Contains(out[0].Reason, c.reason) || got != c.want {
+			t.Errorf("%s: got %s and %v, want %s", c.reason, got, out, c.want)
+		}
+	}
+}

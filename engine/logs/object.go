@@ -37,7 +37,7 @@ func parseJSONLine(line string) (parsedLine, bool) {
 	}
 	found, front := flattenFields(fields), line[:begin]
 	if host := firstField(found, hostFields); host != "" {
-		front += hostPrefix + host
+		front += hostPrefix + strings.TrimSpace(host)
 	}
 	var entry *parsedLine
 	for _, name := range slices.Sorted(maps.Keys(found)) {

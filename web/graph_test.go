@@ -69,3 +69,14 @@ func TestGraphPageClaimsOnlyTheFinding(t *testing.T) {
 		}
 	}
 }
+
+func TestButtonsOfGraphWithoutLabels(t *testing.T) {
+	h := taking(t, nil)
+	at, err := h.Open([]recorded.File{{Name: "plain.dot", Content: []byte(trace(t, "misread/graph-without-labels.dot"))}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if says := text(body(t, get(h, at))); !strings.Contains(says, "Unlock") || strings.Contains(says, "named by what it changes") {
+		t.Errorf("step_name does not name the buttons: %s", says)
+	}
+}

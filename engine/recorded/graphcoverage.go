@@ -68,10 +68,13 @@ func (v *version) readingWarnings() []string {
 		warnings = append(warnings, fmt.Sprintf("The graph in %s is partial: it has steps to or from %s whose values are missing. Those steps are left out.", v.fileName(), formatStateCount(lost)))
 	}
 	if g.Unlabelled {
-		warnings = append(warnings, fmt.Sprintf("There are no names of actions in %s, so each event is named by what it changes. TLC writes the names with -dump dot,actionlabels.", v.fileName()))
+		warnings = append(warnings, "There are no names of actions in "+v.fileName()+namedByChanges+". TLC writes the names with -dump dot,actionlabels.")
 	}
 	return warnings
 }
+
+// namedByChanges is the part of a warning that is false if a variable names the steps.
+const namedByChanges = ", so each event is named by what it changes"
 
 // symmetryWarning looks for the trace that SYMMETRY leaves in a graph: one action of two processes
 // leads to the same state, in which only one of the two has changed.

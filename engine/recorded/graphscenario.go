@@ -39,6 +39,11 @@ func (a *graphSet) buildScenario(id string, run *Trace) (*engine.Scenario, error
 		s.Switches = []engine.Switch{version}
 	}
 	sources := a.findNameSources()
+	if sources.defaultSource() != nil {
+		for i, warning := range s.Warnings {
+			s.Warnings[i] = strings.Replace(warning, namedByChanges, "", 1)
+		}
+	}
 	s.Settings, s.Mechanic = append(a.sample.displaySettings(a.layoutFor("")), sources.settings()...), sources.describeGuess()
 	s.Components = a.layoutFor("").components
 	s.Build = a.machineBuilder(sources)

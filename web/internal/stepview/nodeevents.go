@@ -198,6 +198,9 @@ func (n *nodeEvents) lendSlot(e Event, isFree func(eventSlot) bool) bool {
 
 func (n *nodeEvents) command(e Event) string {
 	if n.isFromFile {
+		if e.Words.Brief != "" && e.Words.Brief != e.Event.Action { // A variable names the step.
+			e.Event.Label, e.Event.Brief = e.Words.Sentence, ""
+		}
 		return stateIndependentCommand(withLabelAsCommand(e.Event))
 	}
 	return eventCommand(e.Choice)

@@ -119,18 +119,24 @@ func launchFirefox(t *testing.T) (address string) {
 	cmd.Env, cmd.Stderr = append(cmd.Environ(), "HOME="+profile, "MOZ_CRASHREPORTER_DISABLE=1"), log
 	cmd.Cancel, cmd.WaitDelay = func() error { return cmd.Process.Signal(syscall.SIGTERM) }, stopTimeout
 	must(cmd.Start())
-	t.Cleanup(func() { _ = cmd.Wait() })
+	running, exited := context.WithCancelCause(context.Background())
+	go func() { exited(cmd.Wait()) }()
+	t.Cleanup(func() { <-running.Done() })
 
-	ctx, cancel := context.WithTimeout(t.Context(), startTimeout)
+	ctx, cancel := context.WithTimeout(running, startTimeout)
 	defer cancel()
-	must(until(ctx, func() (string, error) {
+	err = until(ctx, func() (string, error) {
 		text, err := os.ReadFile(log.Name())
 		if m := bidiAddress.FindSubmatch(text); m != nil {
 			address = string(m[1])
 			return "", nil
 		}
-		return fmt.Sprintf("no address in %q", text), err
-	}))
+		return "it has printed no address", err
+	})
+	if err != nil {
+		text, _ := os.ReadFile(log.Name())
+		t.Fatalf("starting Firefox: %v\n%s", err, text)
+	}
 	return address
 }
 

@@ -65,6 +65,8 @@ type Model[S comparable] struct {
 	Changed func(before, after *S) (View, View)
 	// Scene draws a state. Without it the stage is derived from the panels. A search never calls it.
 	Scene func(s *S, c scene.Context) scene.Scene
+	// Timeline names the key events and the race window of a run. A search never reads it.
+	Timeline Timeline[S]
 	// Differs returns how the replicas differ, such as "om1 has applied 4, om2 only 3". The zero
 	// Reason means that they agree. A model without replicas to compare leaves it nil.
 	Differs func(s *S) Reason

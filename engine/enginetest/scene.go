@@ -105,7 +105,7 @@ func (c *sceneChecker) check(run engine.Trace, n int) error {
 	}
 	c.layout = layout
 	view := run.View(n)
-	if err := checkHarmMatchesVerdicts(drawing, run.Steps[n].Verdicts); err != nil {
+	if err := cmp.Or(checkHarmMatchesVerdicts(drawing, run.Steps[n].Verdicts), checkTimeline(c.setup.Scenario(), run, n)); err != nil {
 		return err
 	}
 	ids := map[string]bool{}
@@ -118,6 +118,20 @@ func (c *sceneChecker) check(run engine.Trace, n int) error {
 	}
 	if c.agree != nil {
 		return c.agree(c.setup, view, drawing)
+	}
+	return nil
+}
+
+// checkTimeline returns an error if step n has a key event or a race window that no lane can show.
+func checkTimeline(s *engine.Scenario, run engine.Trace, n int) error {
+	fact, nodes := run.RaceWindow(n)
+	if fact == "" && nodes != nil {
+		return fmt.Errorf("the Timeline has InWindow, but no Window that says what it means")
+	}
+	for _, node := range append(nodes, run.KeyEvent(n).Node) {
+		if node != "" && !slices.ContainsFunc(s.Components, func(c engine.Component) bool { return c.Key == node }) {
+			return fmt.Errorf("the Timeline names %q, which is not a component", node)
+		}
 	}
 	return nil
 }

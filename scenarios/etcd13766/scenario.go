@@ -114,6 +114,6 @@ func buildMachine(setup engine.Setup) engine.Machine {
 		Actions:    withWording(m.actions(setup)),
 		Properties: m.properties(),
 		Names:      engine.Names{"key": keys},
-		View:       m.buildView, Scene: m.drawScene, Differs: differs,
+		View:       m.buildView, Scene: m.drawScene, Timeline: m.timeline(), Differs: differs,
 	})
 }

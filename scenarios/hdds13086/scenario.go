@@ -99,6 +99,7 @@ func buildMachine(u engine.Setup) engine.Machine {
 		Properties: properties(),
 		Panels:     m.panels(),
 		Scene:      m.drawScene,
+		Timeline:   timeline(),
 		Names:      engine.Names{"peer": peerNames},
 	})
 }

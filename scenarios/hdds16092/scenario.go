@@ -130,6 +130,7 @@ func buildMachine(setup engine.Setup) engine.Machine {
 		Properties: m.properties(),
 		Panels:     m.panels(),
 		Scene:      m.drawScene,
+		Timeline:   timeline(),
 		Differs:    m.compareReplicas,
 		Names:      engine.Names{"answer": answerTexts[:], "blocks": blockNames[:], "key": keyNames[:]},
 	})

@@ -8,11 +8,12 @@ type statePair struct{ here, shipped state }
 // lockstepMachine returns the machine that runs both setups side by side.
 func (m *model) lockstepMachine() engine.Machine {
 	model := engine.Model[statePair]{
-		Init:    statePair{m.init, m.unpatchedTwin.init},
-		Panels:  m.pairPanels(),
-		Names:   reasonNames(),
-		Scene:   m.drawLockstepScene,
-		Differs: func(p *statePair) engine.Reason { return m.firstDifference(&p.here) },
+		Init:     statePair{m.init, m.unpatchedTwin.init},
+		Panels:   m.pairPanels(),
+		Names:    reasonNames(),
+		Scene:    m.drawLockstepScene,
+		Timeline: m.lockstepTimeline(),
+		Differs:  func(p *statePair) engine.Reason { return m.firstDifference(&p.here) },
 	}
 	twins := m.unpatchedTwin.actions()
 	for i, a := range m.actions() {

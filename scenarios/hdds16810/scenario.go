@@ -133,6 +133,7 @@ func buildMachine(u engine.Setup) engine.Machine {
 		Panels:     m.panels(),
 		Names:      reasonNames(),
 		Scene:      m.drawScene,
+		Timeline:   m.timeline(),
 		Differs:    m.firstDifference,
 	})
 }

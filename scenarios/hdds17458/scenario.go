@@ -126,6 +126,7 @@ func (m *model) engineModel() engine.Model[state] {
 		Properties: m.properties(),
 		Panels:     m.panels(),
 		Scene:      m.drawScene,
+		Timeline:   m.timeline(),
 		Differs:    m.compareReplicas,
 		Names:      engine.Names{"answer": om.AnswerNames()},
 	}

@@ -146,6 +146,7 @@ func buildMachine(u engine.Setup) engine.Machine {
 		Parameters: m.searchParameters(),
 		Names:      engine.Names{"om": omNames, "mode": modeNames, "way": wayNames, "status": statusWords, "bucket": bucketNames, "answers": answerCellKeys},
 		Scene:      m.drawScene,
+		Timeline:   m.timeline(),
 	}
 	if m.members.Len() > 1 {
 		model.Differs = m.compareApplied

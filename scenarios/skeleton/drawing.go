@@ -35,3 +35,13 @@ func compareReplicas(s *state) engine.Reason {
 	}
 	return engine.Reason{}
 }
+
+// timeline names the key events, and marks the time in which a crash does damage. All of it is
+// optional. KeyEvent can also name an event from the states around it.
+var timeline = engine.Timeline[state]{
+	Names:    map[string]string{"write": "Accepts write", "flush": "Flushes", "acknowledge": "Acknowledges", "crash": "Crashes"},
+	Window:   "the write is only in the buffer",
+	Nodes:    replicas,
+	InWindow: func(s *state, i int8) bool { return s.Node(i).buffer.Len() > 0 },
+	Values:   []engine.MainValue{{Key: "buffer/0", Label: "Buffer"}, {Key: "disk/0", Label: "Disk"}},
+}

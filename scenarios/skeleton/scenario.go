@@ -60,5 +60,6 @@ func buildMachine(setup engine.Setup) engine.Machine {
 		Show:     showReplica,
 		Outside:  []cluster.Outside[replica, message, client]{{Key: "client", Show: showClient}},
 		Differs:  compareReplicas,
+		Timeline: timeline,
 	}.Compile(setup)
 }

@@ -43,6 +43,8 @@ type Spec[N, M, G comparable] struct {
 	// Show declares what a node shows, and Outside what the other components do.
 	Show    func(Turn[N, M, G], *Card)
 	Outside []Outside[N, M, G]
+	// Timeline names the key events and the race window. It is optional.
+	Timeline engine.Timeline[State[N, M, G]]
 
 	// Functions has the [engine.Action.Function] of each action, also of "receive" and "restart".
 	Functions map[string]string
@@ -106,7 +108,7 @@ func (spec Spec[N, M, G]) Model(u engine.Setup) engine.Model[State[N, M, G]] {
 	c.receivers = sync.OnceValue(func() [MaxNodes]bool { return c.findReceivers(start) })
 	return engine.Model[State[N, M, G]]{
 		Init: start, InFlight: c.initialTransits, Actions: c.actions, Properties: spec.Rules, Differs: spec.Differs, Names: spec.Names, View: c.buildView, Scene: c.drawScene,
-		Filter: engine.Filter[State[N, M, G]]{Facts: c.filterFacts, Needs: c.factsNeededBy},
+		Timeline: spec.Timeline, Filter: engine.Filter[State[N, M, G]]{Facts: c.filterFacts, Needs: c.factsNeededBy},
 	}
 }
 

@@ -1,0 +1,110 @@
+package engine
+
+// Timeline declares how the timeline draws the runs of a model. Every field is optional. It is only
+// drawing: no search reads it, and it changes no state, digest or JSON.
+type Timeline[S comparable] struct {
+	// Names has a name for each action whose events are always key events: "restart": "Restarts".
+	Names map[string]string
+	// KeyEvent names an event from the states around it, and takes precedence over Names. It returns
+	// the zero KeyEvent for a routine step.
+	KeyEvent func(Transition[S]) KeyEvent
+
+	// Window states the fact that holds during the race window, as a clause that can follow "while".
+	// InWindow reports whether it holds on one of Nodes, which it gets as its [Arg.N].
+	Window   string
+	InWindow func(s *S, node int8) bool
+	Nodes    []Arg
+
+	// Values are those whose history the menu of the timeline offers.
+	Values []MainValue
+}
+
+// Transition is an event that has happened, with the states around it.
+type Transition[S comparable] struct {
+	Action        string // its [Action.Name]
+	At            At
+	Before, After *S
+}
+
+// KeyEvent is an event that the timeline names.
+type KeyEvent struct {
+	Name string // up to four words, without the node: "Evicts purge"
+	Node string // the component that the event changes, if that is not the one that takes it
+	// IsCause marks an event that plants a defect. One that violates a property with
+	// [RuleEnding.IsCause] does not need it.
+	IsCause bool
+	// NamesFailure means that Name alone says what is wrong, if the event turns out to be a failure.
+	// Otherwise the timeline adds [RuleEnding.Label].
+	NamesFailure bool
+}
+
+// MainValue is a value that is worth watching over a whole run.
+type MainValue struct {
+	Key   string // of its cell, without the component: "container/bcsid"
+	Label string // "Container BCSID"
+}
+
+// A timelineSource is a machine that gives access to [Model.Timeline].
+type timelineSource interface {
+	keyEvent(event int, before, after State) KeyEvent
+	raceWindow(State) (fact string, components []string)
+	mainValues() []MainValue
+}
+
+func (c *compiled[S]) keyEvent(event int, before, after State) (key KeyEvent) {
+	declared, step := &c.model.Timeline, c.steps[event]
+	if declared.KeyEvent != nil {
+		defer repanicWithName(func() string { return "the key event" })
+		key = declared.KeyEvent(Transition[S]{step.action.Name, step.at, new(before.(S)), new(after.(S))})
+	}
+	if key.Name == "" {
+		key.Name = declared.Names[step.action.Name]
+	}
+	return key
+}
+
+func (c *compiled[S]) raceWindow(state State) (fact string, components []string) {
+	declared := &c.model.Timeline
+	if declared.InWindow == nil {
+		return "", nil
+	}
+	defer repanicWithName(func() string { return "the race window" })
+	s := state.(S)
+	for _, node := range declared.Nodes {
+		if declared.InWindow(&s, node.N) {
+			components = append(components, node.Name)
+		}
+	}
+	return declared.Window, components
+}
+
+func (c *compiled[S]) mainValues() []MainValue { return c.model.Timeline.Values }
+
+// KeyEvent returns the model's name for step n. It is the zero value for the start, for a routine
+// step, and for an event that did not happen.
+func (t Trace) KeyEvent(n int) KeyEvent {
+	source, ok := t.Machine.(timelineSource)
+	if !ok || n == 0 || !t.Steps[n].Happened() {
+		return KeyEvent{}
+	}
+	defer repanicWithEvents(t.lazyEventCodes(n))
+	return source.keyEvent(t.Steps[n].Event, t.Steps[n-1].State, t.Steps[n].State)
+}
+
+// RaceWindow returns [Timeline.Window], and the components of which it is true at step n.
+func (t Trace) RaceWindow(n int) (fact string, components []string) {
+	source, ok := t.Machine.(timelineSource)
+	if !ok {
+		return "", nil
+	}
+	defer repanicWithEvents(t.lazyEventCodes(n))
+	return source.raceWindow(t.Steps[n].State)
+}
+
+// MainValues returns [Timeline.Values]. A setup may lack some of their cells.
+func (t Trace) MainValues() []MainValue {
+	if source, ok := t.Machine.(timelineSource); ok {
+		return source.mainValues()
+	}
+	return nil
+}

@@ -1,0 +1,76 @@
+package hdds16810
+
+import (
+	"fmt"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/ozone/datanode"
+)
+
+// timeline shows whether a replica reconciles with a peer that is only partly repaired.
+func (m *model) timeline() engine.Timeline[state] {
+	return engine.Timeline[state]{
+		Names: map[string]string{
+			"force-close": "Force close", "close": "Closes", "delete-stale": "Replica deleted", "place": "Gets empty replica",
+			"damage": "Disk fault", "upgrade": "Upgraded",
+		},
+		KeyEvent: keyEvent,
+		Window:   "a replica has a block above its container BCSID",
+		Nodes:    nodeArgs[:m.nodeCount],
+		InWindow: func(s *state, x int8) bool { return hasBlockAboveBCSID(&s.nodes[x].replica) },
+		Values: []engine.MainValue{
+			{Key: "container/bcsid", Label: "Container BCSID"}, {Key: "chunk/b0c1", Label: "Chunk 2"},
+			{Key: "block/b1", Label: "BCSID of block 1"}, {Key: "container/state", Label: "Container state"},
+		},
+	}
+}
+
+// lockstepTimeline is the timeline of this setup, without its unpatched twin.
+func (m *model) lockstepTimeline() engine.Timeline[statePair] {
+	own := m.timeline()
+	return engine.Timeline[statePair]{
+		Names: own.Names, Window: own.Window, Nodes: own.Nodes, Values: own.Values,
+		InWindow: func(p *statePair, x int8) bool { return own.InWindow(&p.here, x) },
+		KeyEvent: func(t engine.Transition[statePair]) engine.KeyEvent {
+			return own.KeyEvent(engine.Transition[state]{Action: t.Action, At: t.At, Before: &t.Before.here, After: &t.After.here})
+		},
+	}
+}
+
+func hasBlockAboveBCSID(r *datanode.Replica) bool { return slices.Max(r.Blocks[:]) > r.BCSID }
+
+func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
+	was, is := &t.Before.nodes[t.At[0]], &t.After.nodes[t.At[0]]
+	switch {
+	case t.Action == "copy":
+		key.Name, key.Node = "Copied from "+nodeArgs[t.At[0]].Name, nodeArgs[t.At[1]].Name
+	case is.replica.BCSID > was.replica.BCSID:
+		key.Name, key.NamesFailure = fmt.Sprintf("BCSID %d → %d", was.replica.BCSID, is.replica.BCSID), true
+	case t.Action == "fail-rpc":
+		key.Name = "Call to " + nodeArgs[t.At[1]].Name + " fails"
+	case t.Action == "fetch" && is.task.Pending():
+		key.Name = "Asks " + nodeArgs[t.At[1]].Name
+	case t.Action == "round" && is.replica.Chunks != was.replica.Chunks:
+		key.Name = "Pulls from " + nodeArgs[t.At[1]].Name
+	case t.Action == "repair" || t.Action == "put-block":
+		key.Name = repairName(&was.replica, &is.replica, &t.Before.nodes[t.At[1]].replica, t.At[2])
+	case t.Action == "write-tree" && hasBlockAboveBCSID(&is.replica):
+		key.Name = fmt.Sprint("BCSID stays ", is.replica.BCSID)
+	}
+	return key
+}
+
+// repairName names a repair that gives a block a higher BCSID, or fails to get a chunk that the peer
+// lists. It returns "" for any other.
+func repairName(was, is, peer *datanode.Replica, block int8) string {
+	if is.Blocks[block] > was.Blocks[block] {
+		return fmt.Sprint("Pulls block ", block)
+	}
+	for chunk := block * datanode.ChunksPerBlock; chunk < (block+1)*datanode.ChunksPerBlock; chunk++ {
+		if peer.Chunks[chunk].Listed() && is.Chunks[chunk] != datanode.ChunkGood {
+			return fmt.Sprint("Misses chunk ", chunk+1)
+		}
+	}
+	return ""
+}

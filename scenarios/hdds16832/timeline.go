@@ -1,0 +1,46 @@
+package hdds16832
+
+import (
+	"interleave/engine"
+	"interleave/engine/ozone/ha"
+)
+
+// timeline shows how an OM comes to need a checkpoint from a peer that its snapshot provider lacks.
+func (m *model) timeline() engine.Timeline[state] {
+	return engine.Timeline[state]{
+		Names: map[string]string{
+			"start": "Starts", "decommission": "Decommissioned", "elect": "Elected", "step-down": "Steps down", "reload": "Installs checkpoint",
+			"cut": "Partitioned", "heal": "Reconnects", "crash": "Crashes", "restart": "Restarts",
+		},
+		KeyEvent: m.keyEvent,
+		Window:   "the snapshot provider lacks a peer",
+		Nodes:    omArgs,
+		InWindow: func(s *state, x int8) bool { return s.oms[x].members.Nodes&^s.oms[x].members.Provider != 0 },
+		Values: []engine.MainValue{
+			{Key: "applied", Label: "Applied index"}, {Key: "provider", Label: "Peers of the snapshot provider"},
+			{Key: "purged", Label: "Log purged up to"}, {Key: "install", Label: "Checkpoint install"},
+		},
+	}
+}
+
+func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
+	x := t.At[0]
+	was, is := &t.Before.oms[x], &t.After.oms[x]
+	switch key.Node = omArgs[x].Name; {
+	case t.Action == "start" && m.startsAlone:
+		key.Name = "Starts alone"
+	case t.Action == "conf" && x == om1: // only om1 can have started without a snapshot provider
+		for _, peer := range omArgs {
+			if is.members.Nodes.Has(peer.N) && !was.members.Nodes.Has(peer.N) {
+				key.Name = "Adds " + peer.Title
+			}
+		}
+	case t.Action == "snapshot" && t.After.ring[x].Purged > t.Before.ring[x].Purged:
+		key.Name = "Purges log"
+	case t.Action == "install" && is.install.Status == ha.Downloaded:
+		key.Name = "Downloads"
+	case t.Action == "install":
+		key.Name, key.NamesFailure = "Install fails", true
+	}
+	return key
+}

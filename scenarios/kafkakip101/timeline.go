@@ -1,0 +1,44 @@
+package kafkakip101
+
+import (
+	"fmt"
+	"slices"
+
+	"interleave/engine"
+)
+
+// timeline shows whether a follower truncates its log before it has learned the new high watermark.
+func timeline() engine.Timeline[state] {
+	return engine.Timeline[state]{
+		Names:    map[string]string{"elect": "Elected", "shrink": "Shrinks ISR", "crash": "Crashes", "restart": "Restarts", "lose": "Message lost"},
+		KeyEvent: keyEvent,
+		Window:   "an acknowledged record is above the high watermark here",
+		Nodes:    brokers,
+		InWindow: func(s *state, i int8) bool {
+			return i < s.Size() && slices.ContainsFunc(s.Shared.acked.Members(), func(a ack) bool {
+				return hasRecord(s, i, a) && a.offset >= s.Node(i).highWatermark
+			})
+		},
+		Values: []engine.MainValue{{Key: "watermark", Label: "High watermark"}, {Key: "log/1", Label: "Record at offset 1"}, {Key: "role", Label: "Role"}},
+	}
+}
+
+func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
+	was, is := t.Before.Node(t.At[0]), t.After.Node(t.At[0])
+	switch end := is.log.Len(); {
+	case t.Action == "elect":
+	case end < was.log.Len() && t.Action == "restart":
+		key.Name = fmt.Sprint("Restarts, truncates m", was.log.At(end).value)
+	case end < was.log.Len():
+		key.Name = fmt.Sprint("Truncates m", was.log.At(end).value)
+	case t.After.Shared.acked != t.Before.Shared.acked:
+		key.Name = fmt.Sprint("Acks m", is.log.At(is.highWatermark-1).value)
+	case t.Action == "produce":
+		key.Name = fmt.Sprint("Appends m", is.log.Last().value)
+	case end > was.log.Len():
+		key.Name = fmt.Sprint("Fetches m", is.log.Last().value)
+	case is.highWatermark > was.highWatermark:
+		key.Name = fmt.Sprint("High watermark ", is.highWatermark)
+	}
+	return key
+}

@@ -53,6 +53,8 @@ type Band struct {
 	lastStep  int  // the step at the right end
 	ownSteps  int  // the number of steps before the tail
 	hasTail   bool // the trace includes the tail
+
+	startOf func(step int) int // see Along; nil: the steps are evenly spaced
 }
 
 // NewBand returns the coloured strip of a timeline for t, without a tail. It shows for each step
@@ -118,6 +120,14 @@ func (b *Band) Blind() *Band {
 	return &blind
 }
 
+// Along returns a copy of the band for a timeline whose steps are not evenly spaced. The colour of a
+// step begins at startOf(step), from 0 to [TimelineWidth], and ends where that of the next one begins.
+func (b *Band) Along(startOf func(step int) int) *Band {
+	along := *b
+	along.startOf = startOf
+	return &along
+}
+
 func (b *Band) addStep(step int, m mood) {
 	if end := len(b.stretches) - 1; end >= 0 && b.stretches[end].mood == m {
 		b.stretches[end].last = step
@@ -168,6 +178,9 @@ func (b *Band) svgPath(look bandLook) string {
 	var path []byte
 	for _, s := range b.stretches {
 		left, right := b.halfStepX(2*s.first-1), b.halfStepX(2*s.last+1)
+		if b.startOf != nil {
+			left, right = b.startOf(s.first), b.startOf(s.last+1)
+		}
 		if s.mood == moodBroken {
 			left = min(left, right-2) // one step of a long run must stay visible
 		}

@@ -1,0 +1,149 @@
+package timeline
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/engine/stage"
+)
+
+// Lengths are in em of the timeline's type.
+const (
+	designWidth = 76  // the lanes of a window that is 1280 pixels wide have a little more
+	textGap     = 0.3 // between two texts
+	maxSlots    = 48  // with more texts than this, the steps are evenly spaced
+)
+
+// A slot is the room that a text needs on its lane, to the left and to the right of its step.
+type slot struct {
+	step, lane  int
+	left, right float64
+	// hasDotBefore and hasDotAfter say whether the lane has a routine step there, which the text must not cover.
+	hasDotBefore, hasDotAfter bool
+	isOptional                bool // it gets no room if the others need it
+}
+
+// An axis maps steps to positions from 0 to 1. It is linear between its knots, and has one more step
+// than the run, so that the last state has some width.
+type axis []knot
+
+type knot struct {
+	step int
+	x    float64
+}
+
+// A spacing says how tightly an axis is packed.
+type spacing struct {
+	dot      float64 // the width of a routine step
+	reserved float64 // the share of a text's width that other lanes keep clear too
+}
+
+// spacings are tried in this order, until the run fits.
+var spacings = []spacing{{0.9, 1}, {0.7, 0.8}, {0.55, 0.6}, {0.45, 0.4}, {0.35, 0.2}}
+
+// newAxis returns an axis for the steps 0 to last, on which texts get room and other steps little.
+// It does not depend on the step that is shown, so nothing moves while one steps.
+func newAxis(slots []slot, last int) (a axis) {
+	if len(slots) == 0 || len(slots) > maxSlots {
+		return axis{{0, 0}, {last + 1, 1}}
+	}
+	slices.SortStableFunc(slots, func(a, b slot) int { return cmp.Compare(a.step, b.step) })
+	for a = packLoosest(slots, last); a.width() > designWidth; a = packLoosest(slots, last) {
+		i := slices.IndexFunc(slots, func(s slot) bool { return s.isOptional })
+		if i < 0 {
+			break
+		}
+		slots = slices.Delete(slots, i, i+1)
+	}
+	width := a.width()
+	for i := range a {
+		a[i].x /= width
+	}
+	return a
+}
+
+func (a axis) width() float64 { return a[len(a)-1].x }
+
+// packLoosest packs the slots with the first spacing that fits, or else with the last.
+func packLoosest(slots []slot, last int) (a axis) {
+	for _, s := range spacings {
+		s.dot = min(s.dot, designWidth/2/float64(last+1))
+		if a = s.pack(slots, last); a.width() <= designWidth {
+			break
+		}
+	}
+	return a
+}
+
+// clearance returns how much of one side of a text all steps keep clear of.
+func (s spacing) clearance(side float64, hasDot bool) float64 {
+	if hasDot {
+		return side
+	}
+	return side * s.reserved
+}
+
+// pack returns an axis in em, with each slot as far left as the spacing allows.
+func (s spacing) pack(slots []slot, last int) axis {
+	a, laneEnds := axis{{0, 0}}, map[int]float64{}
+	free, end := 0.0, 0.0 // from where the next step may stand, and where the texts end
+	// place adds a step whose texts begin at from, and spreads the routine steps before it.
+	place := func(step int, from, x float64) {
+		before := a[len(a)-1].step
+		pitch := (from - free) / float64(step-before)
+		if step-before > 1 {
+			a = append(a, knot{before + 1, free + pitch})
+		}
+		if step-before > 2 {
+			a = append(a, knot{step - 1, from - pitch})
+		}
+		a = append(a, knot{step, x})
+	}
+	earliest := func(step int) float64 { return free + s.dot*float64(step-a[len(a)-1].step) }
+	for len(slots) > 0 {
+		step, count, left, right, x := slots[0].step, 0, 0.0, 0.0, 0.0
+		for ; count < len(slots) && slots[count].step == step; count++ {
+			own := slots[count]
+			left, right = max(left, s.clearance(own.left, own.hasDotBefore)), max(right, s.clearance(own.right, own.hasDotAfter))
+			x = max(x, laneEnds[own.lane]+own.left)
+		}
+		if x = max(x, earliest(step)+left); step == 0 {
+			a[0].x = x
+		} else {
+			place(step, x-left, x)
+		}
+		for _, own := range slots[:count] {
+			laneEnds[own.lane], end = x+own.right+textGap, max(end, x+own.right)
+		}
+		free, slots = x+right, slots[count:]
+	}
+	end = max(end, earliest(last+1))
+	place(last+1, end, end)
+	return a
+}
+
+// x returns the position of a step.
+func (a axis) x(step int) float64 {
+	i, isKnot := slices.BinarySearchFunc(a, step, func(k knot, step int) int { return cmp.Compare(k.step, step) })
+	if isKnot || i == len(a) {
+		return a[min(i, len(a)-1)].x
+	}
+	from, to := a[i-1], a[i]
+	return from.x + (to.x-from.x)*float64(step-from.step)/float64(to.step-from.step)
+}
+
+// units returns the position of a step in the units of an SVG path.
+func (a axis) units(step int) int { return int(a.x(step)*stage.TimelineWidth + 0.5) }
+
+// String returns the knots for the page's script: "0:0.0000 3:0.1250".
+func (a axis) String() string {
+	knots := make([]string, len(a))
+	for i, k := range a {
+		knots[i] = fmt.Sprintf("%d:%.4f", k.step, k.x)
+	}
+	return strings.Join(knots, " ")
+}
+
+func percent(share float64) string { return fmt.Sprintf("%.2f%%", max(100*share, 0.01)) }

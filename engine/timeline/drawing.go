@@ -1,0 +1,317 @@
+package timeline
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine/stage"
+)
+
+// maxLanes is the number of lanes that a run can have. More components share a single lane.
+const maxLanes = 5
+
+// Drawing is the timeline of one run, or of two on one axis.
+type Drawing struct {
+	Tracks []Track
+	Step   int // the one that is shown; -1 for a picture without a cursor
+	Last   int // the one at the right end
+	Tail   int // how many steps at the end are not the run's own
+	// Conceals leaves out what would give a question away: the window, causes, and all names after Step.
+	Conceals bool
+	// ID, if it is set, begins the IDs of the first failure, cause and so on: "mark-" gives "mark-failure".
+	ID string
+
+	// Control returns the link or button that leads to a step, and renders its children. If it is
+	// nil, names lead nowhere.
+	Control func(step int, class string, attributes templ.Attributes) templ.Component
+	Tools   templ.Component // stands beside the caption; it may be nil
+	Slider  templ.Component // lies over the lanes; it may be nil
+}
+
+// Track is one run of a [Drawing].
+type Track struct {
+	Run     *Run
+	Caption string   // tells two runs apart: "patched"
+	History *History // if it is set, it takes the place of the names and the window
+}
+
+// A row is a lane or a band.
+type row struct {
+	title string
+	band  *stage.Band
+
+	run      *Run
+	node     string // "" for a lane that all components share
+	from     int    // the first step that it shows
+	spans    []span
+	names    []*name
+	segments []segment
+}
+
+// layout is a Drawing with everything in its place.
+type layout struct {
+	Drawing
+	rows    []*row
+	axis    axis
+	history *History // of the first track
+}
+
+// Render returns the timeline as HTML. It needs the style sheet of the stage.
+func (d Drawing) Render() templ.Component { return d.layOut().render() }
+
+func (d Drawing) layOut() *layout {
+	l := &layout{Drawing: d, history: d.Tracks[0].History}
+	for i, t := range d.Tracks {
+		if l.history != nil {
+			l.addWaves(t, i > 0)
+		} else {
+			l.addLanes(t.Run, i > 0)
+		}
+		band := t.Run.Band(d.Last)
+		if d.Conceals {
+			band = band.Blind()
+		}
+		l.rows = append(l.rows, &row{title: cmp.Or(t.Caption, band.Label()), band: band})
+	}
+	var names []*name
+	var slots []slot
+	for lane, r := range l.rows {
+		for i, n := range r.names {
+			names, slots = append(names, n), append(slots, r.slot(i))
+		}
+		for _, s := range r.segments[:min(len(r.segments), maxSlots+1)] {
+			slots = append(slots, s.slot(lane))
+		}
+	}
+	l.axis = newAxis(slots, d.Last)
+	slices.SortStableFunc(names, func(a, b *name) int { return a.Step - b.Step })
+	hasID := map[look]bool{plain: true}
+	for _, n := range names {
+		if n.x = l.axis.x(n.Step); d.ID != "" && !d.Conceals && !hasID[n.look] {
+			n.id, hasID[n.look] = d.ID+string(n.look), true
+		}
+	}
+	if d.Step < 0 {
+		d.Step = d.Last
+	}
+	assignTiers(names, d.Step)
+	return l
+}
+
+// addLanes adds the lanes of a run. Those of a second run begin where it departs from the first, and
+// it has none for a component without a key event from there on.
+func (l *layout) addLanes(r *Run, isSecond bool) {
+	events, lanes, from := l.visibleEvents(r), r.lanes, 0
+	if isSecond {
+		from = departure(l.Tracks[0].Run, r)
+		events = slices.DeleteFunc(events, func(e Event) bool { return e.Step < from || e.look == converged && e.isStandIn }) // the band shows that
+		lanes = slices.DeleteFunc(slices.Clone(lanes), func(node string) bool {
+			return !slices.ContainsFunc(events, func(e Event) bool { return e.Node == node })
+		})
+	}
+	if len(lanes) > maxLanes || len(lanes) == 0 && !isSecond {
+		lanes = []string{""}
+	}
+	turn := slices.IndexFunc(events, func(e Event) bool { return e.look == failure })
+	if turn < 0 {
+		turn = slices.IndexFunc(events, func(e Event) bool { return e.look == effect })
+	}
+	for i, node := range lanes {
+		lane := &row{title: r.scenario.TitleOf(node), run: r, node: node, from: from}
+		if !l.Conceals {
+			lane.spans = r.windows[node]
+		}
+		for _, e := range events {
+			if node == "" && e.Node != "" && e.look != failure {
+				e.Name = shorten(r.scenario.TitleOf(e.Node)+": "+e.Name, maxNameLength)
+			}
+			if e.Node == node || i == 0 && !slices.Contains(lanes, e.Node) {
+				n := newName(e, len(l.rows))
+				n.isAftermath = e.look == plain && turn >= 0 && e.Step > events[turn].Step
+				lane.names = append(lane.names, n)
+			}
+		}
+		l.rows = append(l.rows, lane)
+	}
+}
+
+// lastVisible returns the last step of which the drawing may tell what it does.
+func (d Drawing) lastVisible() int {
+	if d.Conceals && d.Step >= 0 {
+		return d.Step
+	}
+	return d.Last
+}
+
+func (d Drawing) visibleEvents(r *Run) (all []Event) {
+	for _, e := range r.Events {
+		if e.Step > d.lastVisible() {
+			break
+		}
+		count, _ := slices.BinarySearch(e.repeats, d.lastVisible()+1)
+		if e.repeats = e.repeats[:count]; d.Conceals && e.look != failure {
+			if e.look, e.note = plain, ""; e.isStandIn {
+				continue
+			}
+		}
+		all = append(all, e)
+	}
+	return all
+}
+
+// departure returns the first step at which two runs differ in an event, in whether it happens, or
+// in its name.
+func departure(a, b *Run) int {
+	n := 0
+	for stepsA, stepsB := a.trace.Steps, b.trace.Steps; n < min(len(stepsA), len(stepsB)); n++ {
+		if stepsA[n].Event != stepsB[n].Event || stepsA[n].Happened() != stepsB[n].Happened() {
+			break
+		}
+	}
+	shared := 0
+	for shared < min(len(a.Events), len(b.Events)) && a.Events[shared].Step == b.Events[shared].Step && a.Events[shared].Text() == b.Events[shared].Text() {
+		shared++
+	}
+	for _, r := range []*Run{a, b} {
+		if shared < len(r.Events) {
+			n = min(n, r.Events[shared].Step)
+		}
+	}
+	return n
+}
+
+// caption returns what the tinted stretches of the lanes mean, or "" if there are none.
+func (l *layout) caption() string {
+	switch {
+	case !slices.ContainsFunc(l.rows, func(r *row) bool { return len(r.spans) > 0 && r.spans[0].first <= l.Last }):
+		return ""
+	case l.history != nil:
+		return "≠ the replicas differ"
+	}
+	return "while " + l.Tracks[0].Run.window
+}
+
+// spanPath returns the SVG path of a lane's tinted stretches. A state lasts until the next step.
+func (l *layout) spanPath(r *row) string {
+	var path []byte
+	drawn := -1
+	for _, s := range r.spans {
+		end := s.last + 1
+		if s.last == r.run.trace.Len() {
+			end = l.Last + 1 // the other run goes on
+		}
+		if left, right := l.axis.units(max(s.first, r.from)), l.axis.units(end); s.first <= l.Last && end > r.from && right > drawn {
+			drawn = max(right, left+1)
+			path = fmt.Appendf(path, "M%d 0H%dV10H%dZ", left, drawn, left)
+		}
+	}
+	return string(path)
+}
+
+// spanText describes a lane's first tinted stretches for a screen reader.
+func (l *layout) spanText(r *row) string {
+	const most = 4
+	var ranges []string
+	for _, s := range r.spans[:min(len(r.spans), most)] {
+		if s.first <= l.Last {
+			ranges = append(ranges, fmt.Sprintf("steps %d to %d", s.first, min(s.last, l.Last)))
+		}
+	}
+	return l.caption() + ": " + strings.Join(ranges, ", ")
+}
+
+// The kinds of dot. Later ones are drawn over earlier ones.
+const (
+	routineDot = iota
+	skippedDot
+	keyDot
+	violationDot
+)
+
+var dotClasses = [...]string{"dots", "dots is-skipped", "dots is-key", "dots is-failure"}
+
+// dotPaths returns the SVG path for each kind of dot on a lane, without dots that would coincide.
+func (l *layout) dotPaths(r *row) (paths [len(dotClasses)][]byte) {
+	const apart = 3
+	var before [len(dotClasses)]int
+	add := func(kind, n int) {
+		if x := l.axis.units(n); paths[kind] == nil || x >= before[kind]+apart {
+			paths[kind], before[kind] = append(strconv.AppendInt(append(paths[kind], 'M'), int64(x), 10), " 5h.01"...), x
+		}
+	}
+	for n := max(1, r.from); n <= min(l.Last, r.run.trace.Len()) && l.history == nil; n++ {
+		switch {
+		case r.node != "" && r.run.nodes[n] != r.node:
+		case n <= l.lastVisible() && contains(r.run.Violations, n):
+			add(violationDot, n)
+		case !r.run.trace.Steps[n].Happened():
+			add(skippedDot, n)
+		default:
+			add(routineDot, n)
+		}
+	}
+	for _, n := range r.names { // they show if the name has no room
+		add(keyDot, n.Step)
+		for _, repeat := range n.repeats {
+			add(keyDot, repeat)
+		}
+	}
+	return paths
+}
+
+// maxListedSteps bounds the steps that a page lists for its script, on each side of the one shown.
+const maxListedSteps = 200
+
+// scriptAttributes returns what the page's script needs to scrub, to play and to jump. Its stops are
+// the key events, or the steps that change the value whose history is shown.
+func (l *layout) scriptAttributes() templ.Attributes {
+	var stops []int
+	for _, r := range l.rows {
+		for _, n := range r.names {
+			stops = append(stops, n.Step)
+		}
+	}
+	for _, t := range l.Tracks {
+		if t.History != nil {
+			stops = append(stops, nearby(t.History.changes[1:], l.Step)...)
+		}
+	}
+	slices.Sort(stops)
+	stops = slices.DeleteFunc(slices.Compact(stops), func(n int) bool { return n > l.Last })
+	return templ.Attributes{"data-axis": l.axis.String(), "data-stops": joinSteps(nearby(stops, l.Step)), "data-skips": joinSteps(l.Skips()),
+		"data-hurries": l.Tracks[0].Run.HasRoutine && len(stops) > 0}
+}
+
+// Skips returns the steps that Next, Back and Play pass over: the [Run.Skips] that all tracks have.
+func (d Drawing) Skips() []int {
+	return slices.DeleteFunc(slices.Clone(d.Tracks[0].Run.Skips), func(n int) bool {
+		return d.Conceals || n >= d.Last || !contains(d.Tracks[len(d.Tracks)-1].Run.Skips, n)
+	})
+}
+
+func nearby(sorted []int, step int) []int {
+	i, _ := slices.BinarySearch(sorted, step)
+	return sorted[max(0, i-maxListedSteps):min(len(sorted), i+maxListedSteps)]
+}
+
+func joinSteps(steps []int) string { return strings.Trim(fmt.Sprint(steps), "[]") }
+
+// nameAttributes returns the attributes of a name, except its class.
+func (l *layout) nameAttributes(n *name) templ.Attributes {
+	a := templ.Attributes{"title": n.tooltip(), "data-step": strconv.Itoa(n.Step)}
+	if n.id != "" {
+		a["id"] = n.id
+	}
+	if n.id != "" && n.look == failure {
+		a["aria-keyshortcuts"] = "v"
+	}
+	if n.Step == l.Step {
+		a["aria-current"] = "step"
+	}
+	return a
+}

@@ -1,0 +1,90 @@
+package timeline
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/static"
+)
+
+func drawingOf(step int, runs ...*Run) Drawing {
+	d := Drawing{Step: step}
+	for _, r := range runs {
+		d.Tracks, d.Last = append(d.Tracks, Track{Run: r}), max(d.Last, r.trace.Len())
+	}
+	return d
+}
+
+func namesOf(l *layout) (all []*name) {
+	for _, r := range l.rows {
+		all = append(all, r.names...)
+	}
+	return all
+}
+
+func TestAxisKeepsOrderAndHoldsStill(t *testing.T) {
+	eachRandomRun(t, func(t *testing.T, link string, r *Run) {
+		start := drawingOf(0, r).layOut()
+		for n := range r.trace.Steps {
+			if x, next := start.axis.x(n), start.axis.x(n+1); !(0 <= x && x < next && next <= 1) {
+				t.Fatalf("%s: step %d is at %v, and the next at %v", link, n, x, next)
+			}
+		}
+		for _, e := range r.Events {
+			l := drawingOf(e.Step, r).layOut()
+			if !slices.Equal(l.axis, start.axis) {
+				t.Fatalf("%s: the axis has moved at step %d", link, e.Step)
+			}
+			if !slices.ContainsFunc(namesOf(l), func(n *name) bool { return n.Step == e.Step && n.tier == 0 }) {
+				t.Fatalf("%s: a phone does not name step %d while it shows it", link, e.Step)
+			}
+		}
+	})
+}
+
+func TestTriggersFitALaptop(t *testing.T) {
+	for _, s := range reports() {
+		r := runAt(t, s.ID+"?p=report")
+		for _, n := range namesOf(drawingOf(r.forecast.Marks.Harm, r).layOut()) {
+			if n.Step <= r.forecast.Marks.Harm && (n.tier < 0 || widthTiers[n.tier] > designWidth) {
+				t.Errorf("%s has no room for %q", s.ID, n.text)
+			}
+		}
+	}
+}
+
+func TestStyleSheetHasTheTiers(t *testing.T) {
+	sheet := strings.Join(strings.Fields(static.Content("stage.css")), "")
+	for i, width := range widthTiers[1:] {
+		if rule := fmt.Sprintf("(width<%vem){.key-box.tier%d{", width, i+1); !strings.Contains(sheet, rule) {
+			t.Errorf("the style sheet lacks %s", rule)
+		}
+	}
+}
+
+func TestSharedBeginningIsNamedOnce(t *testing.T) {
+	l := drawingOf(0, runAt(t, "hdds-17458?p=report"), runAt(t, "hdds-17458?v=om1.wait.om2.wait&p=report")).layOut()
+	counts := map[int]int{}
+	for _, n := range namesOf(l) {
+		counts[n.Step]++
+	}
+	if counts[3] != 1 || counts[14] != 1 || counts[15] != 2 {
+		t.Errorf("the runs part at step 15, but have these numbers of names by step: %v", counts)
+	}
+}
+
+func TestConcealedDrawingGivesNothingAway(t *testing.T) {
+	d := drawingOf(22, runAt(t, "hdds-17579?p=report"))
+	d.Conceals = true
+	l := d.layOut()
+	if l.caption() != "" || len(namesOf(l)) == 0 {
+		t.Errorf("it has the caption %q and %d names", l.caption(), len(namesOf(l)))
+	}
+	for _, n := range namesOf(l) {
+		if n.Step > d.Step || n.look != plain {
+			t.Errorf("it shows %q at step %d", n.text, n.Step)
+		}
+	}
+}

@@ -1,0 +1,184 @@
+package timeline
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+	"interleave/engine/compare"
+	"interleave/engine/sentences"
+)
+
+// Event is a step that the timeline names.
+type Event struct {
+	Step int
+	Node string // the component on whose lane it stands
+	Name string
+
+	look    look
+	note    string // explains the look
+	repeats []int  // the later steps that this name stands for, too
+	// isStandIn is true if only its look has given the event a name.
+	isStandIn bool
+}
+
+// A look says what an event means for the run. It is also a CSS class.
+type look string
+
+const (
+	plain     look = ""
+	failure   look = "failure"
+	cause     look = "cause"
+	effect    look = "effect" // of the patch, or of another version
+	recovered look = "recovered"
+	converged look = "converged"
+)
+
+var signs = map[look]string{failure: "✕ ", cause: "▲ ", effect: "+ ", recovered: "↺ ", converged: "= "}
+
+// Text returns the name with its sign and its count: "▲ Drops duplicate ×2". A failure has no count,
+// because it may repeat forever.
+func (e Event) Text() string {
+	if len(e.repeats) > 0 && e.look != failure {
+		return fmt.Sprintf("%s%s ×%d", signs[e.look], e.Name, len(e.repeats)+1)
+	}
+	return signs[e.look] + e.Name
+}
+
+// maxNameLength keeps a name from a file within the width of a phone.
+const maxNameLength = 32
+
+// nameEvents sets r.Events from the names that the model has declared, by step. Faults, failures
+// and the other turning points get a name in any case.
+func (r *Run) nameEvents(declared map[int]engine.KeyEvent) {
+	turns, events := r.turningPoints(declared), r.trace.Machine.Events()
+	for n := range r.trace.Steps {
+		e, isTurn := turns[n]
+		if step := &r.trace.Steps[n]; !isTurn {
+			if e.Name = declared[n].Name; e.Name == "" && n > 0 && step.Happened() && events[step.Event].Sign == engine.Fault {
+				e.Name = r.briefName(n)
+			}
+		}
+		if e.Name != "" {
+			r.nodes[n] = cmp.Or(e.Node, r.nodes[n])
+			e.Step, e.Node, e.Name = n, r.nodes[n], shorten(e.Name, maxNameLength)
+			e.isStandIn = isTurn && declared[n].Name == ""
+			r.addOrCount(e)
+		}
+	}
+}
+
+// addOrCount appends an event, unless it only repeats the previous one on the same side of the window.
+func (r *Run) addOrCount(e Event) {
+	if len(r.Events) > 0 {
+		last := &r.Events[len(r.Events)-1]
+		if last.Name == e.Name && last.Node == e.Node && (e.look == plain || e.look == last.look) && r.isInWindow(e.Node, last.Step) == r.isInWindow(e.Node, e.Step) {
+			last.repeats = append(last.repeats, e.Step)
+			return
+		}
+	}
+	r.Events = append(r.Events, e)
+}
+
+// turningPoints returns the events that have a look, by step. A failure outranks all other looks.
+func (r *Run) turningPoints(declared map[int]engine.KeyEvent) map[int]Event {
+	turns := map[int]Event{}
+	if r.forecast == nil {
+		for _, n := range r.Violations {
+			v, _ := r.newViolation(n)
+			turns[n] = Event{Name: v.Title, look: failure, note: v.Reason}
+		}
+		return turns
+	}
+	if n := r.causeStep(declared); n > 0 {
+		turns[n] = Event{Name: cmp.Or(declared[n].Name, r.briefName(n)), look: cause, note: "It leaves a defect that can lead to a failure."}
+	}
+	for _, flag := range r.forecast.Flags() {
+		name := declared[flag.Step].Name
+		switch _, isTaken := turns[flag.Step]; {
+		case flag.Kind == analysis.FlagHarm:
+			turns[flag.Step] = r.failureEvent(flag, declared[flag.Step])
+		case isTaken:
+		case flag.Kind == analysis.FlagActs:
+			turns[flag.Step] = Event{Name: cmp.Or(name, r.versionNoun()+" takes effect"), look: effect, note: flag.Note}
+		case flag.Kind == analysis.FlagHealed:
+			turns[flag.Step] = Event{Name: cmp.Or(name, "Recovered"), look: recovered, note: flag.Note}
+		case flag.Kind == analysis.FlagAgree:
+			turns[flag.Step] = Event{Name: cmp.Or(name, "Converged"), look: converged, note: "The replicas have converged."}
+		}
+	}
+	return turns
+}
+
+// causeStep returns the step that planted the defect behind the first failure, or -1. In a run
+// without a failure, it is the step at which a latent defect begins.
+func (r *Run) causeStep(declared map[int]engine.KeyEvent) int {
+	f := r.forecast
+	if f.Marks.Harm < 0 {
+		return f.Marks.Dormant
+	}
+	lastsUntilFailure := func(property string) bool {
+		return f.IsCause(property) && slices.ContainsFunc(r.trace.Broken(f.Marks.Harm-1), func(v engine.Verdict) bool { return v.Property == property })
+	}
+	first := -1
+	seen := map[string]bool{} // only the latest violation of a property lasts
+	for n := f.Marks.Harm - 1; n > 0; n-- {
+		if v, ok := r.newViolationWhere(n, lastsUntilFailure); ok && !seen[v.Property] {
+			first, seen[v.Property] = n, true
+		} else if declared[n].IsCause && first < 0 {
+			return n
+		}
+	}
+	return first
+}
+
+// failureEvent names a failure. That of a liveness property has nothing to do with the run's last
+// event, so it stands on the lane of the component that is stuck.
+func (r *Run) failureEvent(flag analysis.Flag, key engine.KeyEvent) Event {
+	e := Event{Name: sentences.Capitalize(flag.Label), look: failure, note: flag.Note}
+	v, _ := r.newViolationWhere(flag.Step, func(property string) bool { return !r.forecast.IsCause(property) })
+	switch both := key.Name + ": " + flag.Label; {
+	case v.Kind == engine.KindEventually || flag.Step == 0:
+		for _, c := range r.scenario.Components {
+			if len(v.Cells) > 0 && strings.HasPrefix(v.Cells[0], c.Key+"/") {
+				e.Node = c.Key
+			}
+		}
+	case key.NamesFailure:
+		e.Name = key.Name
+	case key.Name == "" || len(both) > maxNameLength:
+	case strings.Contains(key.Name, ":"):
+		e.Name = key.Name + ", " + flag.Label
+	default:
+		e.Name = both
+	}
+	return e
+}
+
+// versionNoun returns "Patch", or "Version" if a component runs neither the patch nor the unpatched code.
+func (r *Run) versionNoun() string {
+	setup := r.forecast.Setup
+	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
+	patched, ok := compare.WithRole(setup, engine.SetupPatched)
+	if !ok || slices.ContainsFunc(setup.Against(unpatched), func(a engine.Assignment) bool { return !patched.Is(a.Key, a.Choice) }) {
+		return "Version"
+	}
+	return "Patch"
+}
+
+// briefName returns the text of the button for step n.
+func (r *Run) briefName(n int) string {
+	name := r.trace.Event(n).Action
+	_ = engine.Contain(func() { name = r.trace.Words(n).Brief })
+	return sentences.Capitalize(name)
+}
+
+func shorten(text string, limit int) string {
+	if runes := []rune(text); len(runes) > limit {
+		return string(runes[:limit-1]) + "…"
+	}
+	return text
+}

@@ -1,0 +1,149 @@
+package timeline
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+)
+
+// Limits of a history and of the menu that offers them.
+const (
+	maxWaves       = 64
+	maxValueLength = 80
+	maxMenuValues  = 24
+)
+
+// History is one value on each component that has it, over a whole run. It must not be modified.
+type History struct {
+	label   string
+	waves   []wave
+	differs []span // the steps at which two components of one kind have different values
+	changes []int  // the steps that change it anywhere
+}
+
+// A wave is the history on one component.
+type wave struct {
+	node, title, kind string
+	segments          []segment
+}
+
+// A segment is a value that lasts from a step until the next segment.
+type segment struct {
+	first int
+	text  string
+}
+
+// History returns the history of a value, or nil if the run has no such value. The key is that of
+// its cell without the component, such as "container/bcsid".
+func (r *Run) History(key string) *History {
+	h, index := &History{}, map[string]int{}
+	for c := range r.trace.View(r.trace.Len()).Cells() {
+		if c.Row() == key && len(h.waves) < maxWaves {
+			h.label, index[c.Full()] = valueLabel(c), len(h.waves)
+			h.waves = append(h.waves, wave{node: c.Panel.Key, title: c.Panel.Title, kind: c.Panel.Kind})
+		}
+	}
+	if h.waves == nil {
+		return nil
+	}
+	for _, v := range r.trace.MainValues() {
+		if v.Key == key {
+			h.label = v.Label
+		}
+	}
+	values, differs := make([]string, len(h.waves)), false
+	for n := range r.trace.Steps {
+		hasChanged := false
+		r.visitCells(n, index, func(i int, c engine.Cell) {
+			w, text := &h.waves[i], r.cellText(c)
+			if n == 0 || c.Value != values[i] || text != w.segments[len(w.segments)-1].text {
+				values[i], hasChanged = c.Value, true
+				w.segments = append(w.segments, segment{n, text})
+			}
+		})
+		if hasChanged {
+			h.changes, differs = append(h.changes, n), h.differAmong(values)
+		}
+		if differs {
+			h.differs = extendSpans(h.differs, n)
+		}
+	}
+	return h
+}
+
+// cellText returns a value as a history shows it. That of a file is canonical, as its changes have it.
+func (r *Run) cellText(c engine.Cell) string {
+	if r.forecast == nil {
+		c.Says = ""
+	}
+	return shorten(c.Said(), maxValueLength)
+}
+
+// visitCells calls visit for at least those cells of index that step n has changed.
+func (r *Run) visitCells(n int, index map[string]int, visit func(wave int, c engine.Cell)) {
+	if n > 0 && r.forecast == nil { // the whole view of a file may be huge
+		for _, change := range r.trace.Changes(n) {
+			if i, ok := index[change.Key]; ok {
+				visit(i, engine.Cell{Value: change.After})
+			}
+		}
+		return
+	}
+	view := r.trace.View(n)
+	for key, i := range index {
+		cell, _ := view.Cell(key)
+		visit(i, cell)
+	}
+}
+
+func (h *History) differAmong(values []string) bool {
+	firstOfKind := map[string]string{}
+	for i, w := range h.waves {
+		if first, ok := firstOfKind[w.kind]; ok && first != values[i] {
+			return true
+		}
+		firstOfKind[w.kind] = values[i]
+	}
+	return false
+}
+
+// LastChange returns the latest step up to the given one that changes the value, or 0.
+func (h *History) LastChange(step int) int {
+	i, _ := slices.BinarySearch(h.changes, step+1)
+	return h.changes[i-1]
+}
+
+// MainValues returns the values whose history a menu offers: those of the model's main values that
+// the view has, or else the first values of the view.
+func (r *Run) MainValues(view engine.View) (all []engine.MainValue) {
+	for _, v := range r.trace.MainValues() {
+		if slices.ContainsFunc(view.Panels, func(p engine.Panel) bool {
+			_, ok := view.Cell(p.Key + "/" + v.Key)
+			return ok
+		}) {
+			all = append(all, v)
+		}
+	}
+	if all != nil {
+		return all
+	}
+	for c := range view.Cells() {
+		if key := c.Row(); !slices.ContainsFunc(all, func(v engine.MainValue) bool { return v.Key == key }) {
+			if all = append(all, engine.MainValue{Key: key, Label: valueLabel(c)}); len(all) == maxMenuValues {
+				break
+			}
+		}
+	}
+	return all
+}
+
+// valueLabel names a cell without its component: "RocksDB, bucket b".
+func valueLabel(c engine.Placed) string {
+	label := cmp.Or(c.Label, c.Key)
+	if c.Table.Key == "" || c.Table.Title == "" || strings.Contains(strings.ToLower(label), strings.ToLower(c.Table.Title)) {
+		return label
+	}
+	return c.Table.Title + ", " + label
+}

@@ -1,0 +1,62 @@
+package timeline
+
+import (
+	"fmt"
+	"slices"
+
+	"interleave/engine/stage"
+)
+
+// maxVisibleWaves is the number of lanes of a history that fit the bar. More of them scroll.
+const maxVisibleWaves = 3
+
+// addWaves adds a lane for each component that has the track's value. A second run has only those
+// whose history is not that of the first run.
+func (l *layout) addWaves(t Track, isSecond bool) {
+	if t.History == nil {
+		return
+	}
+	for _, w := range t.History.waves {
+		if isSecond && slices.ContainsFunc(l.history.waves, func(first wave) bool { return first.node == w.node && slices.Equal(first.segments, w.segments) }) {
+			continue
+		}
+		count, _ := slices.BinarySearchFunc(w.segments, l.Last+1, func(s segment, step int) int { return s.first - step })
+		l.rows = append(l.rows, &row{title: w.title, run: t.Run, node: w.node, spans: t.History.differs, segments: w.segments[:count]})
+	}
+}
+
+// scrolls reports whether a history has more lanes than the names that it replaces had room for.
+func (l *layout) scrolls() bool {
+	lanes := len(l.Tracks[0].Run.lanes)
+	return l.history != nil && len(l.history.waves) > maxVisibleWaves && (lanes > maxLanes || len(l.history.waves) > lanes)
+}
+
+// slot returns the room for a value, which stands to the right of the step that sets it.
+func (s segment) slot(lane int) slot {
+	const padding, widest = 1.2, 16
+	return slot{step: s.first, lane: lane, right: min(float64(stage.TextWidth(s.text))+padding, widest)}
+}
+
+// A block is a segment as it is drawn, or several that are too narrow to tell apart.
+type block struct {
+	text, tooltip string
+	width         float64
+	isDense       bool
+}
+
+func (l *layout) blocks(r *row) (all []block) {
+	const narrowest = 0.008
+	for i, s := range r.segments {
+		end := l.Last + 1
+		if i+1 < len(r.segments) {
+			end = r.segments[i+1].first
+		}
+		width := l.axis.x(end) - l.axis.x(s.first)
+		if last := len(all) - 1; width < narrowest && last >= 0 && (all[last].isDense || all[last].width < narrowest) {
+			all[last] = block{tooltip: "Many changes", width: all[last].width + width, isDense: true}
+		} else {
+			all = append(all, block{text: s.text, tooltip: fmt.Sprintf("From step %d: %s", s.first, s.text), width: width})
+		}
+	}
+	return all
+}

@@ -11,12 +11,12 @@ import (
 )
 
 // TestEndingsAndPlay presses Play, an ending and "See the patch act". With less motion, Play goes from
-// landmark to landmark: to the harm, and with the patch to the end of that run.
+// one key event to the next: to the harm, and with the patch to the end of that run.
 func TestEndingsAndPlay(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOn)
 	playTo := func(selector string) {
-		for range 6 {
+		for range 16 {
 			if tb.exists(selector) {
 				return
 			}
@@ -34,10 +34,10 @@ func TestEndingsAndPlay(t *testing.T) {
 		tb.click("#ending-second")
 		tb.wait("#ending-second[aria-current]")
 		want(t, "the step of "+s.ID+" with the patch", tb.attr("#view", "data-step"), harm)
-		acts, ending := tb.attr("#mark-acts", "data-step"), tb.attr("#ending-second", "data-outcome")
+		acts, ending := tb.attr("#mark-effect", "data-step"), tb.attr("#ending-second", "data-outcome")
 		switch {
 		case ending != "well": // "Why?" links only to a cure
-			tb.click("#mark-acts")
+			tb.click("#mark-effect")
 		case acts != harm:
 			tb.click("#rules>summary")
 			tb.click("#see-it-act")
@@ -71,7 +71,7 @@ func TestDecidedFollows(t *testing.T) {
 	openLive(tb, base+"/s/hdds-16804?v=containers.1.sends.2&e=s1-1-r.dp1.fo2.s1-1-r")
 	tb.click("#on-dp1")
 	tb.wait("#view[data-step='5']:not([data-pending]) .verdict.warn")
-	tb.wait("#mark-decided")
+	tb.wait(".band .defect")
 }
 
 // TestShowMe plays the way to the harm from a reader's own run, and takes it back.

@@ -206,7 +206,8 @@ func TestWhatSurvives(t *testing.T) {
 	want(t, "whether the menu is closed", tb.exists("#switch-om1:popover-open"), false)
 	eval[int](tb, `(s => (s.value = 3, s.dispatchEvent(new Event("input", {bubbles: true})), 0))(document.getElementById("slider"))`)
 	tb.wait(`#view[data-step="3"]`)
-	tb.click(`[data-key="om1/answer/1"] .since`)
+	tb.click(`[data-key="om1/answer/1"]`)
+	tb.click("#last-change")
 	tb.wait(`#view[data-step="1"]`)
 }
 

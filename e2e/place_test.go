@@ -12,7 +12,7 @@ func TestPlaceOfALink(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOn)
 	for path, marked := range map[string]string{
-		"/s/hdds-16832?k=50&p=report":  ".lines .now",
+		"/s/hdds-16832?k=50&p=report":  ".lines .cursor",
 		"/s/hdds-17458/about#17458-50": ":target",
 		"/s/hdds-17458/walk/6":         "#chapter",
 	} {

@@ -29,7 +29,7 @@ var uncheckedSheets = []string{
 	"about.css", "ask.css", "calm.css", "challenge.css", "chapter.css", "check.css", "diagram.css", "draft.css",
 	"ending.css", "file.css", "help.css", "import.css", "layout.css", "match.css", "menus.css", "narrow.css",
 	"print.css", "room.css", "site.css", "stage/widths.css", "step.css", "tabs.css",
-	"timeline.css", "tokens.css", "tree.css", "walk.css",
+	"tokens.css", "tree.css", "walk.css",
 }
 
 // TestScripts runs the linter and the type checker on the scripts of static, and the linter and the

@@ -25,8 +25,10 @@ import { Relay } from "./relay.js";
 import { announce } from "./announce.js";
 import { setBusy } from "./busy.js";
 import { afterPress } from "./press.js";
-import { at } from "./stepaddress.js";
+import { at, moves } from "./stepaddress.js";
+import { skips } from "./timeline.js";
 import "./copy.js";
+import "./pointing.js";
 
 /* What is shown, what was requested, and what is wanted: the newest that anybody pressed. There is
    one request at a time, so an answer is never older than what is shown. */
@@ -48,7 +50,7 @@ const stepping = () => "step" in view().dataset;
 const to = (url) => ({ url, step: null, length: null });
 function read(url = here()) {
   const d = view().dataset;
-  return { url, run: d.run ?? url, step: +d.step, own: +d.length, length: +d.length + +(d.tail ?? 0), way: d.harmWay && { url: d.harmWay, own: +d.harmSteps } };
+  return { url, run: d.run ?? url, step: +d.step, own: +d.length, length: +d.length + +(d.tail ?? 0), skips: skips(), way: d.harmWay && { url: d.harmWay, own: +d.harmSteps } };
 }
 
 const newest = () => want ?? shown;
@@ -298,13 +300,6 @@ function move(name, of) {
   const to = at(run, moves[name](run));
   return to.step === run.step || must(to, "push", of); // at an end of the run nothing is left to do
 }
-
-const moves = {
-  start: () => 0,
-  back: (run) => run.step - 1,
-  forward: (run) => run.step + 1,
-  end: (run) => run.length,
-};
 
 // follow a link: to a step of this run, to an event, or to anything else.
 function pressed(el, url) {

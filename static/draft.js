@@ -5,6 +5,7 @@ import { change, countOf, discard, element, home, isSaved, load, part, replace, 
 import { recall, remember, root } from "./page.js";
 import { afterPress } from "./press.js";
 import { offerWayBack, watchWalks } from "./walks.js";
+import { positionOf } from "./timeline.js";
 
 /** @import { Note, Place, Review, Stop } from "./drafts.js" */
 
@@ -116,7 +117,7 @@ function drawTimeline(notes) {
     const i = steps.indexOf(at), stop = stops.get(notes[i].at);
     if (at === undefined || !stop) continue;
     const mark = element("a", { class: "noted", href: stop.href, "data-note": `${i}`, "data-does": "choose", title: notes[i].title, "aria-label": `note ${i + 1}: ${notes[i].title}` }, `${i + 1}`);
-    mark.style.left = `${(100 * at) / Math.max(1, Number(slider.max))}%`;
+    mark.style.left = `${100 * positionOf(at)}%`;
     slider.after(mark);
   }
 }

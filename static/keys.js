@@ -13,8 +13,8 @@ keysOn.addEventListener("change", () => remember("viz.keys", keysOn.checked ? "o
 // says that the key repeats.
 export function keyboard(move) {
   const keys = {
-    ArrowLeft: (held) => move("back", held),
-    ArrowRight: (held) => move("forward", held),
+    ArrowLeft: (held, shift) => move(shift ? "key-back" : "back", held),
+    ArrowRight: (held, shift) => move(shift ? "key-forward" : "forward", held),
     Home: (held) => move("start", held),
     End: (held) => move("end", held),
     v: () => view().querySelector(".jump")?.click(),
@@ -27,7 +27,7 @@ export function keyboard(move) {
     const key = CSS.escape(e.key);
     const control = document.querySelector(`#view .ev[data-number="${key}"]:not([data-stale] *),:is(#view,#room) :not([hidden])[aria-keyshortcuts~="${key}"]`);
     if (control) control.click();
-    else if (!(e.key in keys) || keys[e.key](e.repeat) === false) return;
+    else if (!(e.key in keys) || keys[e.key](e.repeat, e.shiftKey) === false) return;
     e.preventDefault();
   };
   addEventListener("keydown", press);

@@ -1,7 +1,8 @@
 // Playing: the run goes on by itself, one step at a time. Any key and any press pause it, except
 // those that move to a link or button and use it. If the system asks for less motion, the next
-// landmark is shown at once.
+// key event is shown at once.
 import { root, say, view } from "./page.js";
+import { restAt, skips, stepPast, stopPast } from "./timeline.js";
 
 const value = (id) => document.getElementById(id)?.value ?? "";
 const reduced = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
@@ -45,7 +46,7 @@ function watch(patience) {
 // again plays on to the failure, or from the start.
 function again() {
   root.dataset.watch = "now";
-  timer = setTimeout(next, pace());
+  timer = setTimeout(next, pace(0));
   if (moves.at().step >= goal) moves.to(0, false);
   mark();
 }
@@ -54,7 +55,7 @@ function again() {
 export function playTo(step) {
   clearTimeout(timer);
   goal = step;
-  timer = setTimeout(next, pace() / 2);
+  timer = setTimeout(next, pace(0) / 2);
 }
 
 // watched ends the watching when the reader has gone somewhere else.
@@ -68,40 +69,40 @@ function begin() {
   const { step, length } = moves.at();
   timer = 0;
   if (length === null) timer = setTimeout(begin, 50); // the page that was asked for will say it
-  else if (!reduced()) {
-    moves.to(step >= length ? 0 : step + 1, true);
-    timer = setTimeout(next, pace());
-  } else if (value("until") === "cell") document.querySelector("#running [value=until]").click();
+  else if (!reduced()) show(step >= length ? 0 : stepPast(step, 1, skips()), true);
+  else if (value("until") === "cell") document.querySelector("#running [value=until]").click();
   else moves.to(ends(), true);
   mark();
 }
 
-// pace is the time of a step. At the normal speed, a long run that is watched takes half a minute.
-const pace = () => (+value("pace") || 1000) * (goal ? Math.max(0.4, Math.min(1, 30 / goal)) : 1);
+// pace is the time for which a step is shown, at the chosen speed.
+const pace = (step) => (restAt(step, goal) * (+value("pace") || 1000)) / 1000;
 
-// landmarks are the steps that the timeline names.
-const landmarks = () => document.getElementById("play").dataset.stops.split(" ").filter(Boolean).map(Number);
+// show goes to a step, and on from there when its time is over.
+function show(step, isFirst) {
+  moves.to(step, isFirst);
+  timer = setTimeout(next, step < (goal || moves.at().length) ? pace(step) : 0);
+}
 
-// ends is the step to which it jumps: the next landmark, or that to which it would play.
+// ends is the step to which it jumps: the next key event, or that to which it would play.
 function ends() {
   const breaks = +document.getElementById("play").dataset.breaks, { step, length } = moves.at();
   if (value("until") === "broken" && breaks) return breaks;
-  return landmarks().find((n) => n > step || step >= length) ?? length;
+  return stopPast(step >= length ? 0 : step, 1, length);
 }
 
 function next() {
   const { step, length, waits } = moves.at();
   if (!document.getElementById("play")) return pause(); // it is another page
   if (!waits && (step >= (goal || length) || (!goal && stops()))) return pause();
-  if (!waits) moves.to(step + 1, false); // what the network is too slow for is waited for
-  const lingers = !waits && step + 1 < (goal || length) && landmarks().includes(step + 1); // to be read
-  timer = setTimeout(next, pace() * (lingers ? 3 : 1));
+  if (waits) timer = setTimeout(next, 15); // what the network is too slow for is waited for
+  else show(Math.min(stepPast(step, 1, skips()), goal || length), false);
 }
 
 // stops reports whether the step that is shown is what it was to play until.
 function stops() {
   return {
-    broken: () => !!view().querySelector(".lines .now.bad"),
+    broken: () => !!view().querySelector(".lines .at-violation"),
     cell: () => document.getElementById("play").dataset.changed.split(" ").includes(value("cell")),
   }[value("until")]?.() ?? false;
 }

@@ -1,4 +1,5 @@
 // The address of another step of a run, as the server would write it.
+import { stepPast, stopPast } from "./timeline.js";
 
 /**
  * @typedef {object} Run
@@ -6,6 +7,7 @@
  * @property {string} [run] the address of its step, if the page has another one
  * @property {number} own the number of its own steps
  * @property {number} length includes the tail, which follows those
+ * @property {number[]} [skips] the steps that Next and Back pass over
  * @property {{url: string, own: number}} [way] the run with a way to harm, which takes the tail's place
  */
 
@@ -18,7 +20,7 @@
  */
 export function at(run, wanted) {
   const step = Math.max(0, Math.min(run.length, wanted));
-  if (run.way && step > run.own) return at({ ...run.way, length: run.length }, step);
+  if (run.way && step > run.own) return at({ ...run.way, length: run.length, skips: run.skips }, step);
   const [path, query = ""] = (run.run ?? run.url).split("?");
   const parts = new Map(query.split("&").filter(Boolean).map((p) => /** @type {[string, string]} */ (p.split(/=(.*)/s))));
   parts.set("k", `${step}`).set("a", `${step - run.own}`);
@@ -26,5 +28,15 @@ export function at(run, wanted) {
   if (step <= run.own) parts.delete("a");
   const keys = document.documentElement.dataset.keys?.split(" ") ?? [];
   const text = keys.filter((p) => parts.has(p)).map((p) => `${p}=${parts.get(p)}`).join("&");
-  return { url: text ? `${path}?${text}` : path, step, own: run.own, length: run.length, way: run.way };
+  return { url: text ? `${path}?${text}` : path, step, own: run.own, length: run.length, skips: run.skips, way: run.way };
 }
+
+/** @type {Record<string, (run: Run & {step: number}) => number>} The step to which each move leads. */
+export const moves = {
+  start: () => 0,
+  back: (run) => stepPast(run.step, -1, run.skips),
+  forward: (run) => stepPast(run.step, 1, run.skips),
+  "key-back": (run) => stopPast(run.step, -1, run.length),
+  "key-forward": (run) => stopPast(run.step, 1, run.length),
+  end: (run) => run.length,
+};

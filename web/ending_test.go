@@ -27,16 +27,16 @@ func hrefOf(page, id string) string {
 func TestEndingsOnPage(t *testing.T) {
 	const rejected = "17458?v=om1.cache-over-db.om2.cache-over-db&e=a1.a1.a1.a1.a2.a2.a2.a2"
 	for _, c := range []struct{ at, tone, endings, signs, landmarks string }{
-		{"17458", "", "well well", "✓", "decided harm"},
-		{"17458?k=14&p=report", "", "harm well", "✕ ✓", "harm"},
-		{"17458?k=15&p=report", "bad", "harm well", "✕ ✓", "harm"},
-		{"17458?v=om1.wait.om2.wait&k=15&p=report", "", "harm well", "✕ ✓", "acts agree"},
-		{"17458?p=reverse", "warn", "healed well", "✕ ✓", "decided harm healed"},
-		{rejected, "", "harm well", "✕ ✓", "fork acts decided harm"},
-		{"16804?k=55&p=report", "warn", "harm well", "✕ ✓", "decided harm"},
+		{"17458", "", "well well", "✓", "cause failure"},
+		{"17458?k=14&p=report", "", "harm well", "✕ ✓", "failure"},
+		{"17458?k=15&p=report", "bad", "harm well", "✕ ✓", "failure"},
+		{"17458?v=om1.wait.om2.wait&k=15&p=report", "", "harm well", "✕ ✓", "effect converged"},
+		{"17458?p=reverse", "warn", "healed well", "✕ ✓", "cause failure recovered"},
+		{rejected, "", "harm well", "✕ ✓", "fork effect failure"},
+		{"16804?k=55&p=report", "warn", "harm well", "✕ ✓", "cause failure"},
 		{"16804?v=kinds.ec&p=report", "", "unfit unfit", "", ""},
-		{"16832?k=7&p=control", "warn", "dormant well", "", ""},
-		{"13086?p=report", "bad", "harm harm", "✕ ✕", "harm"},
+		{"16832?k=7&p=control", "warn", "dormant well", "", "cause"},
+		{"13086?p=report", "bad", "harm harm", "✕ ✕", "cause failure"},
 	} {
 		page := read(t, "/s/hdds-"+c.at)
 		got := []string{
@@ -119,11 +119,11 @@ func TestStepDoesNotWait(t *testing.T) {
 		return string(h.Answer(httptest.NewRequest(http.MethodGet, "/ws", nil), "/s/hdds-16804"+query).HTML)
 	}
 	before := fragment()
-	if !strings.Contains(before, "data-pending") || strings.Contains(before, "mark-decided") || strings.Contains(before, `class="agree"`) || strings.Contains(before, `<i class="o">`) {
+	if !strings.Contains(before, "data-pending") || strings.Contains(before, `<path class="defect"`) || strings.Contains(before, `class="agree"`) || strings.Contains(before, `<i class="o">`) {
 		t.Errorf("before the search, the step claims something, or is not pending: %.2000s", before)
 	}
 	get(h, "/s/hdds-16804/ending"+query)
-	if after := fragment(); strings.Contains(after, "data-pending") || !strings.Contains(after, "mark-decided") {
+	if after := fragment(); strings.Contains(after, "data-pending") || !strings.Contains(after, `<path class="defect"`) {
 		t.Errorf("after the search, the step is pending, or nothing is decided: %.2000s", after)
 	}
 }
@@ -178,7 +178,7 @@ func TestNextKeepsToTheWay(t *testing.T) {
 func TestTimelineHasNoSecondForecast(t *testing.T) {
 	const own = "/s/hdds-17458?e=a2.a2.a2.a2"
 	for at, want := range map[string][]string{own + "&k=2": nil, own: {"15"}} {
-		if got := captures(read(t, at), `data-step="(\d+)" id="mark-harm"`); !slices.Equal(got, want) {
+		if got := captures(read(t, at), `data-step="(\d+)" id="mark-failure"`); !slices.Equal(got, want) {
 			t.Errorf("%s flags harm at step %s, want %s", at, got, want)
 		}
 	}

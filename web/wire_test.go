@@ -62,7 +62,7 @@ func TestStepOnTheWire(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		const most = 30_000
+		const most = 34_000
 		bytes := read.Load() - before
 		t.Logf("a step of %d events: %d bytes, %d on the socket", length, len(text), bytes)
 		if bytes > most {

@@ -1,9 +1,9 @@
 // Package address reads and prints the one form in which a state is kept,
 // shared and sent: a setup, a schedule and the step that is shown.
 //
-//	/s/ID [?] v= e= k= a= w= p= b= t= x= n= o= q= f=
+//	/s/ID [?] v= e= k= a= w= p= b= t= x= g= n= o= q= f=
 //	/s/ID/challenge/NAME [?] v= e= k= x= h=
-//	/s/ID [?] m=REVISION.LENGTH d=DIGEST v= e= k= a= w= p= b= t= x= n= o= q= f=
+//	/s/ID [?] m=REVISION.LENGTH d=DIGEST v= e= k= a= w= p= b= t= x= g= n= o= q= f=
 //
 // in this order, each absent at its default, of [A-Za-z0-9.-] only. The second form
 // is that of a link which somebody is given: programs on its way may cut it, anywhere,

@@ -13,6 +13,9 @@ type Look struct {
 	Key string // a name that is followed through all tables, such as s1; empty: none
 	// Diagram shows the run as a space-time diagram with its messages, in place of the board.
 	Diagram bool
+	// History is the value that the timeline draws for each replica, by the key of its cell without
+	// the component: "container/bcsid". It is g in an address.
+	History string
 
 	// These choose what the stage of an opened file shows: n and o in an address.
 	Filter      string // only the variables and fields whose names have one of its words
@@ -46,6 +49,15 @@ func (a *Address) readLook(x string) error {
 		return malformedLinkError(a.Scenario, "x is %s, diagram, or a name as in key.s1, not %s.", strings.Join(Looks, ", "), engine.Quote(x))
 	}
 	a.Look = a.applicableLook(a.Look)
+	return nil
+}
+
+// readHistory reads g, as a link has it or as somebody has typed it.
+func (a *Address) readHistory(g string) error {
+	if text, ok := decodeFromLink(g); ok {
+		g = text
+	}
+	a.Look.History = strings.ToValidUTF8(g, "")
 	return nil
 }
 

@@ -61,6 +61,8 @@ var partTable = []queryPart{
 		runs: true, read: (*Address).readChapter, write: func(r relativeAddress) string { return r.formatOriginChapter() }},
 	{Key: Key{"x", "how the state is shown: a, b or diff for two runs, diagram, or key and a name to follow", "x=diagram"},
 		read: (*Address).readLook, write: func(r relativeAddress) string { return r.Look.String() }},
+	{Key: Key{"g", "the value whose history the timeline shows: the key of its cell, without the component", "g=applied"},
+		runs: true, read: (*Address).readHistory, write: func(r relativeAddress) string { return encodeForLink(r.Look.History) }},
 	{Key: Key{"n", "in an opened file: only the variables and fields with one of these words in their name", "n=log-and-term"},
 		runs: true, read: (*Address).readFilter, write: func(r relativeAddress) string { return encodeForLink(r.Look.Filter) }},
 	{Key: Key{"o", "in an opened file: changed shows only what has changed, and numbers pin those variables", "o=changed.2.5"},

@@ -12,6 +12,7 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/sentences"
 	"interleave/engine/stage"
+	"interleave/engine/timeline"
 	"interleave/static"
 )
 
@@ -32,7 +33,7 @@ type lane struct {
 	Wrong  []string // what is broken at the step that is shown
 	Now    string   // its event in words
 	Frame  frame
-	Band   *stage.Band
+	Track  timeline.Track
 	Legend templ.Component
 	Parts  []valueTable
 }
@@ -97,7 +98,7 @@ var (
 func formatHTML(r *replayedRun) string { return renderString(offlinePage(newOfflinePageData(r))) }
 
 func newOfflinePageData(r *replayedRun) offlinePageData {
-	p := offlinePageData{sheet: r.buildSheet(), Style: static.Tokens() + static.Content("stage.css") + offlineStyle, Script: static.Content("stage.js") + offlineScript, At: r.at.Step, Len: r.Trace.Len()}
+	p := offlinePageData{sheet: r.buildSheet(), Style: static.Tokens() + static.Content("stage.css") + offlineStyle, Script: static.Content("stage.js") + static.Content("timeline.js") + offlineScript, At: r.at.Step, Len: r.Trace.Len()}
 	if r.at.Scenario.FromFile() {
 		p.Style += static.Content("tree.css")
 	}
@@ -108,6 +109,18 @@ func newOfflinePageData(r *replayedRun) offlinePageData {
 		p.addRun(texts, r.account.Second)
 	}
 	return p
+}
+
+// timeline returns the timeline of the page's runs. The script moves its cursor.
+func (p offlinePageData) timeline() templ.Component {
+	d := timeline.Drawing{Step: p.At, Last: p.Len, Control: stepAnchor, Slider: offlineSlider(p.At, p.Len)}
+	for _, l := range p.Lanes {
+		if len(p.Lanes) > 1 {
+			l.Track.Caption = l.Name
+		}
+		d.Tracks = append(d.Tracks, l.Track)
+	}
+	return d.Render()
 }
 
 // contentHash returns the hash by which a Content-Security-Policy allows a style or a script.
@@ -146,10 +159,13 @@ func (t textTable) internAll(lines []string) []int {
 func (p *offlinePageData) addRun(t textTable, account *analysis.Account) {
 	r, forecast := account.Run(), account.Forecast
 	s, trace := r.Setup.Scenario(), r.Trace
-	k, band, id := encodedRun{}, stage.NewBand(s, trace), fmt.Sprint("run", len(p.Lanes), "-")
+	var track timeline.Track
 	if forecast != nil {
-		band = stage.NewOutcomeBand(forecast, trace.Len())
+		track.Run = timeline.OfForecast(forecast)
+	} else {
+		track.Run = timeline.OfTrace(s, trace)
 	}
+	k, band, id := encodedRun{}, track.Run.Band(trace.Len()), fmt.Sprint("run", len(p.Lanes), "-")
 	var now, pieces []int
 	frames, signs := newFrameDrawer(account, band), band.Signs()
 	for n := range trace.Steps {
@@ -177,7 +193,7 @@ func (p *offlinePageData) addRun(t textTable, account *analysis.Account) {
 	if s.FromFile() {
 		legend = stage.TreeLegend(false)
 	}
-	p.Lanes = append(p.Lanes, lane{r.Setup.Words(), violationLines(r, p.At), stepHeadline(trace, forecast, p.At), frames.drawFrame(id, p.At), band, legend, valueTables(trace.View(p.At))})
+	p.Lanes = append(p.Lanes, lane{r.Setup.Words(), violationLines(r, p.At), stepHeadline(trace, forecast, p.At), frames.drawFrame(id, p.At), track, legend, valueTables(trace.View(p.At))})
 }
 
 // stepHeadline is like stepSentence, but says what a model does instead of an event that cannot

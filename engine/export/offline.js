@@ -1,5 +1,5 @@
-// Steps through the data of this page. It asks nobody for anything. slide is that of stage.js,
-// which stands in front of this file.
+// Steps through the data of this page. It asks nobody for anything. It calls stage.js and
+// timeline.js, which stand in front of this file.
 (() => {
   const { texts, bare, runs } = JSON.parse(document.getElementById("data").textContent);
   const none = new Set(bare), last = runs[0].steps.length - 1;
@@ -63,6 +63,12 @@
     });
     $("n").textContent = `${n} / ${last}`;
     $("slider").value = n;
+    document.querySelector(".timeline .cursor").setAttribute("width", `${100 * (1 - positionOf(n))}%`);
+    for (const name of document.querySelectorAll(".key-event")) {
+      name.classList.toggle("is-ahead", +name.dataset.step > n);
+      if (+name.dataset.step === n) name.setAttribute("aria-current", "step");
+      else name.removeAttribute("aria-current");
+    }
     document.querySelector(".steps [aria-current]")?.removeAttribute("aria-current");
     $(`s${n}`).firstElementChild.setAttribute("aria-current", "step");
   }
@@ -73,22 +79,22 @@
   };
   let timer = 0;
   function play(on) {
-    clearInterval(timer);
-    timer = on && setInterval(() => (at < last ? go(at + 1) : play(false)), 1000);
-    if (on) go(at < last ? at + 1 : 0);
+    clearTimeout(timer);
+    if (on) go(at < last ? moves.forward() : 0);
+    timer = on && setTimeout(() => play(at < last), restAt(at, 0));
     $("play").textContent = on ? "Pause" : "Play";
   }
   const moves = {
     start: () => 0,
-    back: () => at - 1,
-    forward: () => at + 1,
+    back: () => stepPast(at, -1, skips()),
+    forward: () => stepPast(at, 1, skips()),
     end: () => last,
     next: () => [...Array(last + 1).keys()].find((n) => n > at && breaks(n)) ?? at,
   };
   const keys = { ArrowLeft: "back", ArrowRight: "forward", Home: "start", End: "end", v: "next" };
 
   addEventListener("click", (e) => {
-    const button = e.target.closest("[data-move]"), link = e.target.closest(".steps a");
+    const button = e.target.closest("[data-move]"), link = e.target.closest(".steps a, .key-event");
     play(e.target.id === "play" && !timer);
     if (button) go(moves[button.dataset.move]());
     if (link) {
@@ -100,7 +106,7 @@
     if (!keys[e.key] || e.ctrlKey || e.metaKey || e.altKey || e.target.id === "slider") return;
     e.preventDefault();
     play(false);
-    go(moves[keys[e.key]]());
+    go(e.shiftKey && e.key.startsWith("Arrow") ? stopPast(at, e.key === "ArrowLeft" ? -1 : 1, last) : moves[keys[e.key]]());
   });
   const named = () => +(/^#s?(\d+)$/.exec(location.hash)?.[1] ?? document.body.dataset.at);
   addEventListener("hashchange", () => show(named()));

@@ -8,10 +8,13 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/scene"
 	"interleave/engine/stage"
+	"interleave/engine/timeline"
 	"interleave/web/internal/failures"
+	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 )
 
@@ -20,6 +23,7 @@ import (
 type failurePicture struct {
 	stage   templ.Component
 	caption string
+	trigger templ.Component // the timeline of the run up to that step
 }
 
 func drawFailure(p *places.Places, log *failures.Log, sc *engine.Scenario) (f failurePicture) {
@@ -37,9 +41,18 @@ func drawFailure(p *places.Places, log *failures.Log, sc *engine.Scenario) (f fa
 			caption = strings.TrimSuffix(v.Reason, ".") + ". " + caption
 		}
 		drawing := stage.New(sc, run.Trace, at.Step, at.Step).Cut(withFlaggedPlaces)
-		f = failurePicture{drawing.Render(stage.Options{ID: "failure", Label: "the system when it fails", Compact: true}), caption}
+		f = failurePicture{drawing.Render(stage.Options{ID: "failure", Label: "the system when it fails", Compact: true}), caption, drawTrigger(p, at)}
 	})
 	return f
+}
+
+// drawTrigger returns the timeline of a run up to the step of its address. Each name opens its step.
+func drawTrigger(p *places.Places, at address.Address) templ.Component {
+	run := timeline.OfForecast(analysis.NewAccount(analysis.Replaying(), at).Forecast)
+	link := func(step int, class string, attributes templ.Attributes) templ.Component {
+		return page.Control(page.Link{Href: p.Href(at.At(step))}, class, attributes)
+	}
+	return timeline.Drawing{Tracks: []timeline.Track{{Run: run}}, Step: -1, Last: at.Step, Control: link}.Render()
 }
 
 // withFlaggedPlaces makes a compact stage show the harm and its cause too, and the same places on all

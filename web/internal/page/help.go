@@ -12,6 +12,7 @@ func Shortcuts() []Key {
 	return []Key{
 		{[]string{"1", "9"}, true, "a next event, or in a walkthrough an order of events, by its number"},
 		{[]string{"←", "→"}, false, "one step back, one forward"},
+		{[]string{"⇧←", "⇧→"}, false, "with Shift: the previous or next key event, or change of the value whose history is shown"},
 		{[]string{"Home", "End"}, false, "the start of the run, its end"},
 		{[]string{"v"}, false, "the first step that breaks a rule"},
 		{[]string{"f"}, false, "present as large as the screen allows; then Page Down and Page Up step, and b blanks the screen"},

@@ -37,7 +37,7 @@ func stageLegend() templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "<dt><span class=\"thing soon\">next</span></dt><dd>the event under the pointer would change it</dd><dt><span class=\"thing apart\">value</span></dt><dd>the other of two runs has another value</dd><dt><b class=\"o\">▁</b> <b class=\"q\">▂</b> <b class=\"w\">▄</b> <b class=\"x\">█</b></dt><dd>in the band under the timeline: the replicas agree, they differ, a defect before or after its harm, harm is done</dd><dt><b class=\"q\">▨</b></dt><dd>what Next does after the run's last step: its tail, or a way to the harm</dd><dt>+ → −</dt><dd>in the details of a step: added, changed, removed</dd></dl>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "<dt><span class=\"thing soon\">next</span></dt><dd>the event under the pointer would change it</dd><dt><span class=\"thing apart\">value</span></dt><dd>the other of two runs has another value</dd><dt><b class=\"o\">▁</b> <b class=\"q\">▂</b> <b class=\"w\">▄</b> <b class=\"x\">█</b></dt><dd>in the band under the timeline: the replicas agree, they differ, a defect before or after its harm, harm is done</dd><dt><b class=\"x\">✕</b> <b class=\"w\">▲</b> <b class=\"o\">+</b> <b class=\"w\">↺</b> <b class=\"o\">=</b></dt><dd>before a name on the timeline: the failure, its cause, the patch takes effect, recovered, converged</dd><dt><b class=\"q\">╍</b></dt><dd>a dashed band: what Next does after the run's last step: its tail, or a way to the harm</dd><dt>+ → −</dt><dd>in the details of a step: added, changed, removed</dd></dl>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -114,7 +114,7 @@ func keyList() templ.Component {
 				var templ_7745c5c3_Var4 string
 				templ_7745c5c3_Var4, templ_7745c5c3_Err = templ.JoinStringErrs(name)
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/page/legend.templ`, Line: 66, Col: 16}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/page/legend.templ`, Line: 68, Col: 16}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var4))
 				if templ_7745c5c3_Err != nil {
@@ -132,7 +132,7 @@ func keyList() templ.Component {
 			var templ_7745c5c3_Var5 string
 			templ_7745c5c3_Var5, templ_7745c5c3_Err = templ.JoinStringErrs(k.Says)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/page/legend.templ`, Line: 69, Col: 15}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/page/legend.templ`, Line: 71, Col: 15}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var5))
 			if templ_7745c5c3_Err != nil {

@@ -15,11 +15,10 @@ func (r *Cache) Forget(sc *engine.Scenario) {
 		return strings.HasPrefix(setup.Scenario().ID, sc.ID) || slices.ContainsFunc(sc.Traces, func(t engine.FileTrace) bool { return t.ID == setup.Scenario().ID })
 	}
 	r.steps.forget(isOf)
-	r.changes.forget(isOf)
 	r.alike.forget(func(pair [2]engine.Setup) bool { return isOf(pair[0]) || isOf(pair[1]) })
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.summaries = slices.DeleteFunc(r.summaries, func(s summary) bool { return isOf(s.setup) })
+	r.summaries = slices.DeleteFunc(r.summaries, func(s summary) bool { return isOf(s.Setup) })
 	maps.DeleteFunc(r.machines, func(setup engine.Setup, _ engine.Machine) bool { return isOf(setup) })
 }
 

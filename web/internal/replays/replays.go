@@ -23,9 +23,8 @@ type Cache struct {
 	// Queue runs all searches behind pages and exports.
 	Queue *queue.Queue
 
-	steps   prefixCache[engine.Setup, engine.Step]
-	changes prefixCache[engine.Setup, lastChanges]
-	alike   prefixCache[[2]engine.Setup, bool]
+	steps prefixCache[engine.Setup, engine.Step]
+	alike prefixCache[[2]engine.Setup, bool]
 
 	sightings *queue.Cache[analysis.Lookout, *analysis.Sighting]
 	forecasts forecastCache
@@ -44,7 +43,6 @@ func newCacheWithStepLimit(steps int) *Cache {
 		Queue:     q,
 		sightings: queue.NewCache[analysis.Lookout, *analysis.Sighting](q, maxSightings),
 		steps:     prefixCache[engine.Setup, engine.Step]{maxValues: steps},
-		changes:   prefixCache[engine.Setup, lastChanges]{maxValues: steps},
 		alike:     prefixCache[[2]engine.Setup, bool]{maxValues: steps},
 		machines:  map[engine.Setup]engine.Machine{},
 	}
@@ -94,51 +92,4 @@ func (r *Cache) Pair(a, b engine.Setup, schedule engine.Schedule) compare.Pair {
 		p.Same = len(alike)
 	}
 	return p
-}
-
-// lastChanges holds the last step that changed each cell of a view, or 0.
-type lastChanges []int16
-
-// LastChanges returns, by cell key, the last step up to k that changed the cell. Cells that never
-// changed are absent.
-func (r *Cache) LastChanges(setup engine.Setup, schedule engine.Schedule, k int) map[string]int {
-	t := r.Replay(setup, schedule)
-	all := r.changes.get(setup, schedule, func(known []lastChanges) []lastChanges {
-		before := cellValues(t.View(max(0, len(known)-1)))
-		if len(known) == 0 {
-			known = []lastChanges{make(lastChanges, len(before))}
-		}
-		all := slices.Clip(known)
-		for n := len(known); n <= t.Len(); n++ {
-			last := all[n-1]
-			if t.Steps[n].State != t.Steps[n-1].State || len(t.Steps[n].Effects.Counted) > 0 {
-				last = slices.Clone(last)
-				now := cellValues(t.View(n))
-				for i := range now {
-					if now[i] != before[i] {
-						last[i] = int16(n)
-					}
-				}
-				before = now
-			}
-			all = append(all, last)
-		}
-		return all
-	})
-	changed, i := map[string]int{}, 0
-	for c := range t.View(k).Cells() {
-		if n := all[k][i]; n > 0 {
-			changed[c.Full()] = int(n)
-		}
-		i++
-	}
-	return changed
-}
-
-// cellValues returns the values of a view in the order of its cells.
-func cellValues(v engine.View) (all []string) {
-	for c := range v.Cells() {
-		all = append(all, c.Value)
-	}
-	return all
 }

@@ -56,9 +56,6 @@ func TestCacheMatchesPlainReplay(t *testing.T) {
 			if want, differ := compare.Of(setup, other, events).First(); ok != differ || !reflect.DeepEqual(first, want) {
 				t.Fatalf("%s %s: two runs part with %v, want %v", s.ID, s.Codes(events), first, want)
 			}
-			if got, want := r.LastChanges(setup, events, len(events)), lastChangesByDiff(want); !reflect.DeepEqual(got, want) {
-				t.Fatalf("%s %s: the cells have changed at\n%v, want\n%v", s.ID, s.Codes(events), got, want)
-			}
 		}
 	})
 }
@@ -81,17 +78,6 @@ func TestEventByEvent(t *testing.T) {
 			}
 		}
 	}
-}
-
-// lastChangesByDiff has the last step that changed each cell, from the differences of neighbours.
-func lastChangesByDiff(t engine.Trace) map[string]int {
-	last := map[string]int{}
-	for n := range t.Steps {
-		for _, c := range t.Changes(n) {
-			last[c.Key] = n
-		}
-	}
-	return last
 }
 
 // countingMachine is a machine that counts its steps.

@@ -8,13 +8,14 @@ import (
 	"interleave/engine"
 	"interleave/engine/compare"
 	"interleave/engine/value"
-	"interleave/web/internal/page"
 )
 
 // Values is the tab with all values of a step.
 type Values struct {
 	Boards []Board // tables with several components come first
 	filter button  // with two runs, toggles between all values and those that differ
+	// offersHistory makes the name of each value a button that shows its history.
+	offersHistory bool
 }
 
 // NewValues returns the content of the tab "Values": tables of all values at the step shown. It
@@ -22,9 +23,9 @@ type Values struct {
 func NewValues(runs ...*Run) Values {
 	r := runs[0]
 	if len(runs) == 1 {
-		return Values{Boards: newBoards(r, newStepValues(r))}
+		return Values{offersHistory: !r.hidesSpoilers, Boards: newBoards(r, newStepValues(r))}
 	}
-	v := Values{Boards: newBoards(r, mergePairValues(newStepValues(r), newStepValues(runs[1])))}
+	v := Values{offersHistory: !r.hidesSpoilers, Boards: newBoards(r, mergePairValues(newStepValues(r), newStepValues(runs[1])))}
 	for i := range v.Boards {
 		v.Boards[i].Captions = []string{r.caption, runs[1].caption}
 	}
@@ -94,11 +95,9 @@ type Cell struct {
 	Key    string // full, "om1/answer/4"
 	Before string // the old value, if the step has changed it
 	Parts  []Piece
-	Broken bool      // a broken rule refers to it
-	Last   int       // the earlier step that last changed it; 0 if there is none
-	Since  page.Link // leads to that step
-	Nested bool      // the parts are pieces of one value
-	Ask    string    // the condition that the cell has this value; empty if nobody can ask
+	Broken bool   // a broken rule refers to it
+	Nested bool   // the parts are pieces of one value
+	Ask    string // the condition that the cell has this value; empty if nobody can ask
 }
 
 // Piece is a part of a cell: a value, or a member of a list.
@@ -113,12 +112,11 @@ type Piece struct {
 type stepValues struct {
 	before, after engine.View
 	broken        map[string]bool // the cells to which a broken rule refers
-	lastChange    map[string]int  // cell → the last step up to the one shown that changed it
 	differing     map[string]bool // cells that two runs show differently; nil: there is one run
 }
 
 func newStepValues(r *Run) stepValues {
-	all := stepValues{before: r.before, after: r.after, broken: map[string]bool{}, lastChange: lastChangeSteps(r)}
+	all := stepValues{before: r.before, after: r.after, broken: map[string]bool{}}
 	for _, v := range r.analysis.Violations(r.addr.Step) {
 		for _, key := range v.Cells {
 			all.broken[key] = true
@@ -186,9 +184,6 @@ func newRow(r *Run, v stepValues, panels []engine.Panel, aligned engine.Row, bef
 // changed it. The map before holds the cells of the previous state, by full key.
 func newCell(r *Run, v stepValues, key string, c engine.Cell, before map[string]engine.Cell) Cell {
 	cell := Cell{Key: key, Ask: r.equalsCondition(key, c), Broken: v.broken[key]}
-	if n := v.lastChange[key]; n > 0 && n <= r.beforeStep {
-		cell.Last, cell.Since = n, r.stepLink(n)
-	}
 	old, was := before[key]
 	if !was {
 		old = c
@@ -277,37 +272,12 @@ func diffMembers(old, now engine.Cell) []Piece {
 // mergePairValues merges the values of two runs for one table, and records which cells differ. The
 // keys of b's cells get the prefix [compare.Second].
 func mergePairValues(a, b stepValues) stepValues {
-	both := stepValues{before: compare.Join(a.before, b.before), after: compare.Join(a.after, b.after), broken: a.broken, lastChange: a.lastChange, differing: map[string]bool{}}
+	both := stepValues{before: compare.Join(a.before, b.before), after: compare.Join(a.after, b.after), broken: a.broken, differing: map[string]bool{}}
 	for _, key := range compare.Cells(a.after, b.after) {
 		both.differing[key] = true
 	}
 	for key := range b.broken {
 		both.broken[compare.Second+key] = true
 	}
-	for key, n := range b.lastChange {
-		both.lastChange[compare.Second+key] = n
-	}
 	return both
-}
-
-// lastChangeSteps maps the key of a cell to the last step, up to the one shown, that changed it.
-func lastChangeSteps(r *Run) map[string]int {
-	if r.addr.Scenario.FromFile() {
-		return lastChangeStepsOnStage(r)
-	}
-	return r.replays.LastChanges(r.setup, r.addr.Schedule, r.addr.Step)
-}
-
-// lastChangeStepsOnStage is [lastChangeSteps] for an opened file. It reads the steps from the
-// stage, which avoids comparing the views of all steps.
-func lastChangeStepsOnStage(r *Run) map[string]int {
-	last := map[string]int{}
-	for _, node := range r.Stage().Scene.Nodes {
-		for _, place := range node.Places {
-			if len(place.Cells) == 1 {
-				last[place.Cells[0]] = max(last[place.Cells[0]], place.Tree.Since)
-			}
-		}
-	}
-	return last
 }

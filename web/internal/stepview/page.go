@@ -15,7 +15,7 @@ import (
 
 // steppingSheets are the style sheets of step, chapter and challenge pages. They share one list
 // because moving between them replaces only the content.
-var steppingSheets = []string{"chapter.css", "diagram.css", "ask.css", "moves.css", "challenge.css", "step.css", "task.css", "verdict.css", "why.css", "code.css", "controls.css", "menus.css", "tabs.css", "timeline.css", "upcoming.css", "present.css", "room.css", "draft.css"}
+var steppingSheets = []string{"chapter.css", "diagram.css", "ask.css", "moves.css", "challenge.css", "step.css", "task.css", "verdict.css", "why.css", "code.css", "controls.css", "menus.css", "tabs.css", "timeline.css", "present.css", "room.css", "draft.css"}
 
 // Page holds everything that the step page shows. One of the build methods fills it, and the
 // templates only render it.
@@ -84,6 +84,7 @@ func (r *Run) Page(link string, short page.ShortForm) *Page {
 		p.Share.NoteAt = notesview.NoteQuery(addressForNote(r))
 	}
 	p.Timeline, p.Tabs.open = newTimeline(p.position, p.Runs), p.initialTab()
+	p.Notices = append(p.Notices, p.unknownHistoryNotices()...)
 	return p
 }
 

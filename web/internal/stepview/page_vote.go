@@ -17,7 +17,7 @@ func (p *Page) concealOutlook() {
 		p.Headline.Endings = &Endings{} // the empty box keeps the stage in its place
 	}
 	p.narrator, p.Why, p.Query, p.Preview = nil, nil, nil, nil
-	p.Timeline.marks, p.Timeline.runLength = nil, p.Timeline.last // no part is hatched
+	p.Timeline.fork, p.Timeline.runLength = button{}, p.Timeline.last // no part is dashed
 	for i := range p.Stage.sides {
 		p.Stage.sides[i].tone, p.Stage.sides[i].status = "", ""
 	}

@@ -16,6 +16,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/stage"
+	"interleave/engine/timeline"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 	"interleave/web/internal/replays"
@@ -46,9 +47,9 @@ type Run struct {
 
 	before, after           engine.View
 	beforeCells, afterCells cellIndex
-	cachedStage             *stage.Stage        // see Stage
-	bands                   map[int]*stage.Band // see timelineBandUpTo
-	cachedIndex             *stepIndex          // see stepIndex
+	cachedStage             *stage.Stage       // see Stage
+	cachedTimeline          *timeline.Run      // see timeline
+	timelineOf              *analysis.Forecast // from which cachedTimeline was made
 
 	// Set according to the kind of page, before any part of it is built:
 	searches      searchResults      // looks up the results of earlier searches

@@ -78,7 +78,11 @@ func itemConditionAttributes(r *Run, item scene.Item) templ.Attributes {
 func (p *Page) legend(drawn stage.Signs) templ.Component {
 	signs := drawn
 	for _, r := range p.Runs {
-		signs |= r.timelineBandUpTo(p.position.last).Signs()
+		band := r.timeline().Band(p.position.last)
+		if r.hidesSpoilers {
+			band = band.Blind()
+		}
+		signs |= band.Signs()
 	}
 	var used []labelStyle
 	for _, next := range p.Next {

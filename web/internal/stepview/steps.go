@@ -3,19 +3,23 @@ package stepview
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"interleave/engine"
 	"interleave/engine/sentences"
+	"interleave/engine/timeline"
+	"interleave/web/internal/page"
 )
 
 // Steps is the tab with the whole run.
 type Steps struct {
 	start, end stepControl
-	forget     button   // drops the steps after the one shown
-	diagram    *diagram // nil: the run is long, and nobody has asked for it
-	skipped    []string // the events that did not happen, in a sentence for each run
-	recorder   string   // for a trace or a log, a sentence on what recorded it
+	forget     button         // drops the steps after the one shown
+	keyEvents  []keyEventList // of each run
+	diagram    *diagram       // nil: the run is long, and nobody has asked for it
+	skipped    []string       // the events that did not happen, in a sentence for each run
+	recorder   string         // for a trace or a log, a sentence on what recorded it
 
 	// Set only by some kinds of page:
 	branches *branchList
@@ -34,6 +38,9 @@ func newSteps(runs []*Run, at position) Steps {
 		s.diagram = newDiagram(first)
 	}
 	for _, r := range runs {
+		if list := newKeyEventList(r, at); list.events != nil {
+			s.keyEvents = append(s.keyEvents, list)
+		}
 		if sentence := skippedStepsSentence(r); sentence != "" {
 			s.skipped = append(s.skipped, sentence)
 		}
@@ -44,13 +51,37 @@ func newSteps(runs []*Run, at position) Steps {
 	return s
 }
 
+// keyEventList has the key events of a run, including those for which the timeline has no room.
+type keyEventList struct {
+	title  string
+	events []button
+}
+
+// newKeyEventList lists the key events of r, or of a long run those around the step that is shown.
+func newKeyEventList(r *Run, at position) keyEventList {
+	const eachSide = 25
+	list, all := keyEventList{title: joinNonEmpty(", ", "Key events", r.caption)}, r.timeline().Events
+	i, _ := slices.BinarySearchFunc(all, at.step, func(e timeline.Event, step int) int { return e.Step - step })
+	for _, e := range all[max(0, i-eachSide):min(len(all), i+eachSide)] {
+		if e.Step <= at.last && !r.hidesSpoilers {
+			label := fmt.Sprintf("%d. %s", e.Step, joinNonEmpty(": ", r.addr.Scenario.TitleOf(e.Node), e.Text()))
+			link := page.Link{Go: fmt.Sprint("k.", e.Step)} // shorter than the address
+			if e.Step > at.runLength {
+				link = at.link(e.Step)
+			}
+			list.events = append(list.events, button{label: label, link: link, attributes: stepLinkAttributes(e.Step)})
+		}
+	}
+	return list
+}
+
 // skippedStepsSentence returns a sentence that lists the steps whose event did not happen, or "".
 func skippedStepsSentence(r *Run) string {
 	const most = 10
-	if len(r.stepIndex().skipped) == 0 {
+	steps := skippedSteps(r.trace)
+	if len(steps) == 0 {
 		return ""
 	}
-	steps := skippedSteps(r.trace)
 	return sentences.MissedSteps(sentences.Capitalize(cmp.Or(r.caption, "here")), len(steps), truncateList(steps, most))
 }
 

@@ -1,0 +1,79 @@
+//go:build browser
+
+package e2e_test
+
+import (
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+
+	"interleave/scenarios"
+)
+
+// misplacedNames lists the names that overlap another one or stick out of the lanes.
+const misplacedNames = `(() => {
+	const lanes = document.querySelector(".time .lines").getBoundingClientRect();
+	const names = [...document.querySelectorAll(".time .key-event")].filter((e) => e.offsetWidth).map((e) => [e.textContent, e.getBoundingClientRect()]);
+	const overlap = (a, b) => a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+	return names.length ? names.filter(([, a]) => a.left < lanes.left - 1 || a.right > lanes.right + 1 || names.some(([, b]) => overlap(a, b))).map(([text]) => text).join() : "no name";
+})()`
+
+// watchSeconds adds up for how long "Watch it fail" shows the steps before the failure.
+const watchSeconds = `import(performance.getEntriesByType("resource").find((r) => /timeline[^/]*\.js/.test(r.name)).name).then(({ restAt }) => {
+	const goal = +document.getElementById("mark-failure").dataset.step;
+	return [...Array(goal).keys()].reduce((sum, step) => sum + restAt(step, goal), 0) / 1000;
+})`
+
+func TestTimelineOfEachReport(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOn)
+	for _, s := range scenarios.All() {
+		openLive(tb, base+"/s/"+s.ID+"?k=5&p=report")
+		if seconds := eval[float64](tb, watchSeconds); seconds < 5 || seconds > 17 {
+			t.Errorf("%s plans %.1f s to its failure: that must be readable, and stay below 20 s with the network", s.ID, seconds)
+		}
+		for _, size := range [][2]int{{390, 844}, {820, 1180}, {1280, 720}, {1440, 900}} {
+			tb.size(size[0], size[1])
+			want(t, "the misplaced names of "+s.ID, eval[string](tb, misplacedNames), "")
+		}
+	}
+}
+
+func TestKeyEventsAndSkips(t *testing.T) {
+	t.Parallel()
+	eachScripting(t, func(t *testing.T, s scripting) {
+		tb := newTab(t, s)
+		tb.open(common(t) + "/s/hdds-16832?v=a.add-always&k=0&p=report")
+		settled(tb, s)
+		for _, move := range [][2]string{{".key-event[data-step='52']", "52"}, {"#go-forward", "57"}, {"#go-back", "52"}} {
+			tb.click(move[0])
+			tb.wait("#view[data-step='" + move[1] + "']")
+		}
+		if s == scriptOn {
+			eval[bool](tb, `dispatchEvent(new KeyboardEvent("keydown", {key: "ArrowLeft", shiftKey: true}))`)
+			tb.wait("#view[data-step='50']")
+		}
+	})
+}
+
+func TestValueHistory(t *testing.T) {
+	t.Parallel()
+	eachScripting(t, func(t *testing.T, s scripting) {
+		run, tb := common(t)+"/s/hdds-16810?k=12&p=report", newTab(t, s)
+		tb.open(run)
+		settled(tb, s)
+		if s == scriptOn {
+			tb.click(".stage [data-cell='d3/container/bcsid']")
+		} else {
+			tb.click("#open-histories")
+			tb.press(kb.Tab + kb.Enter)
+		}
+		tb.wait(".has-history")
+		tb.awaitsAddress(run + "&g=container.bcsid")
+		want(t, "the last BCSID of d3", tb.text("[aria-label=d3] .wave td:nth-child(2)"), "4")
+		tb.click("#go-back")
+		tb.wait("#view[data-step='11'] .has-history")
+		tb.click("#show-events")
+		tb.wait("#mark-failure")
+	})
+}

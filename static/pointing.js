@@ -1,0 +1,36 @@
+// Ties the rest of the page to the timeline: a click on a value shows its history there, and pointing
+// at a text about two events marks them.
+
+/**
+ * Returns the key, without its component, of the value that a click has hit.
+ * @param {Element} target
+ */
+function clickedValue(target) {
+  if (target.closest("a,button,summary,input,label,dfn") || !target.closest(".has-histories :is(.stage,.board)")) return undefined;
+  const holder = target.closest("[data-cell],[data-value],[data-key]");
+  if (!(holder instanceof HTMLElement)) return undefined;
+  const { cell, value, key } = holder.dataset;
+  return (cell ?? value ?? key)?.replace(/^[^/]*\//, "");
+}
+
+addEventListener("click", ({ target }) => {
+  const key = target instanceof Element && clickedValue(target);
+  const isOffered = document.getElementById("open-histories")?.offsetWidth; // not to a student who follows a class
+  if (!key || !isOffered || getSelection()?.toString()) return;
+  const isShown = document.getElementById("show-events")?.dataset.replaces === key;
+  const button = Object.assign(document.createElement("button"), { name: "to", value: `history.${isShown ? "" : key}` });
+  document.getElementById("run")?.append(button);
+  button.click();
+  button.remove();
+});
+
+/** @param {Event} event */
+function markPointedEvents({ target }) {
+  const steps = target instanceof Element ? target.closest("[data-marks-steps]")?.getAttribute("data-marks-steps")?.split(" ") : [];
+  for (const name of document.querySelectorAll(".time .key-event")) {
+    name.classList.toggle("is-pointed-at", !!steps?.includes(name.getAttribute("data-step") ?? ""));
+  }
+}
+
+addEventListener("pointerover", markPointedEvents);
+addEventListener("focusin", markPointedEvents);

@@ -1,0 +1,62 @@
+package stepview
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/fix"
+	"interleave/web/internal/page"
+)
+
+// forkButton returns the link back to the run that r branches off, or the zero button. Of several, it
+// prefers the report's run, then another preset, then the longest.
+func forkButton(r *Run) (fork button) {
+	s, best := r.addr.Scenario, 0
+	for i, other := range r.addr.Branches {
+		path := r.addr.Path(other)
+		back, label, rank := r.addr.Onto(path, other.Step), "↩ other run", len(path)
+		for _, preset := range s.Presets {
+			at, _ := r.places.Preset(s, preset.Name)
+			if n := len(at.Schedule); n > other.Step && n <= len(path) && slices.Equal(at.Schedule, path[:n]) && (preset.IsReport() || back.Preset == "" && at.Setup == r.addr.Setup) {
+				back.Preset, rank = preset.Name, rank+address.MaxEvents
+			}
+		}
+		if back.Preset == engine.ReportPresetName {
+			label, rank = "↩ report’s run", rank+address.MaxEvents
+		}
+		if rank > best {
+			best, fork = rank, newForkButton(label, r.link(back, fmt.Sprint("b.", i)), other.Step)
+		}
+	}
+	if best == 0 {
+		return reportForkButton(r)
+	}
+	return fork
+}
+
+// reportForkButton returns the link to the step of the report's run after which r diverges from it. It
+// returns the zero button if r does not diverge, is a preset, has other settings, or is in a challenge
+// or a comparison.
+func reportForkButton(r *Run) button {
+	report, ok := r.places.ReportRun(r.addr.Scenario)
+	if _, isPreset := matchingPreset(r); !ok || isPreset || r.hidesSpoilers || r.addr.Compares() || fix.Settings(report.Setup, r.setup) != "" {
+		return button{}
+	}
+	n := 0
+	for n < min(len(report.Schedule), len(r.addr.Schedule)) && report.Schedule[n] == r.addr.Schedule[n] {
+		n++
+	}
+	if n == len(report.Schedule) || n == len(r.addr.Schedule) {
+		return button{}
+	}
+	return newForkButton("↩ report’s run", page.Link{Href: r.places.Href(report.Under(r.setup).At(n))}, n)
+}
+
+func newForkButton(label string, back page.Link, n int) button {
+	title := templ.Attributes{"title": fmt.Sprint("Back to the run that this one leaves after step ", n)}
+	return button{"mark-fork", label, back, title}
+}

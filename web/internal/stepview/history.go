@@ -1,0 +1,54 @@
+package stepview
+
+import (
+	"fmt"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/engine/timeline"
+	"interleave/web/internal/page"
+)
+
+// historyMenu has the controls that put the history of a value on the timeline.
+type historyMenu struct {
+	values     []engine.MainValue
+	shown      string // the key of the value whose history is drawn, or ""
+	lastChange button
+	close      button
+}
+
+func newHistoryMenu(at position, shown *timeline.History) *historyMenu {
+	r := at.run
+	m := &historyMenu{values: r.timeline().MainValues(r.after)}
+	if shown == nil {
+		return m
+	}
+	m.shown = r.addr.Look.History
+	m.close = button{"show-events", "Show events", historyLink(""), templ.Attributes{"data-replaces": m.shown}}
+	if n := shown.LastChange(at.step); n > 0 && n < at.step {
+		m.lastChange = button{"last-change", fmt.Sprint("Last changed at step ", n), at.link(n), stepLinkAttributes(n)}
+	}
+	return m
+}
+
+// historyLink returns the link that shows the history of a value, or the key events for "".
+func historyLink(key string) page.Link { return page.Link{Go: "history." + key} }
+
+// history returns the history that r's address asks for. It is nil if there is none, and if it would
+// give the future away.
+func (r *Run) history() (h *timeline.History) {
+	if key := r.addr.Look.History; key != "" && !r.hidesSpoilers {
+		r.tryModelCall(func() { h = summarize(r, key, func() *timeline.History { return r.timeline().History(key) }) })
+	}
+	return h
+}
+
+// unknownHistoryNotices says so if the address asks for the history of a value that the run lacks.
+func (p *Page) unknownHistoryNotices() []page.Notice {
+	key, menu := p.Run.addr.Look.History, p.Timeline.histories
+	if menu == nil || menu.shown == key {
+		return nil
+	}
+	return []page.Notice{{Text: fmt.Sprintf("This run has no value %s, so the timeline shows its events.", engine.Quote(key))}}
+}

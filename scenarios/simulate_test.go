@@ -27,7 +27,7 @@ func TestResultsOfReportSetups(t *testing.T) {
 			_, isSearched := searched[setup]
 			r, isSimulated := simulated[setup]
 			if isSearched == isSimulated && !s.Draft {
-				t.Errorf("%s has no result of %s that fits the model: go test ./scenarios/%s -run TestLargeReportSetup -update", s.ID, setup.Words(), folder(s))
+				t.Errorf("%s has no result of %s that fits the model: go test -tags long ./scenarios/%s -run TestLargeReportSetup -update", s.ID, setup.Words(), folder(s))
 			}
 			if isShipped := i == 0; isSimulated && r.Failed() != isShipped {
 				t.Errorf("%s, %s: random runs break a rule: %v. With the patch, that is a known limit or a fault of the model", s.ID, setup.Words(), r.Failed())

@@ -18,7 +18,7 @@ func TestVerdictsOfEachSetup(t *testing.T) {
 		for _, n := range s.Setups {
 			u, _ := s.Named(n.Name)
 			if _, ok := known[u]; !ok && !s.Draft {
-				t.Errorf("%s: verdicts.txt has no result of %s that fits the model: go test ./scenarios/%s -run TestLargeMatrix -update", s.ID, n.Name, folder(s))
+				t.Errorf("%s: verdicts.txt has no result of %s that fits the model: go test -tags long ./scenarios/%s -run TestLargeMatrix -update", s.ID, n.Name, folder(s))
 			}
 		}
 	}

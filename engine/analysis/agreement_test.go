@@ -161,7 +161,7 @@ func TestDestroyedChunkGetsNoTick(t *testing.T) {
 func TestWhyKnowsThatADefectIsGone(t *testing.T) {
 	const run = "hdds-16832?v=crash.on&e=st1.bs2.r1-2.r1-2.c1.l2.cf1.cf2.cf2"
 	for link, isGone := range map[string]bool{
-		run: false, run + ".cx1.rs1": true, run + ".cx1.rs1&k=9": true,
+		run: false, run + ".cx1": false, run + ".cx1.rs1.el2": true, run + ".cx1.rs1.el2&k=9": true,
 		// It passes with a crash of om1, and returns on om2 in the tail.
 		"hdds-17458?v=pause.on.reader.on.crash.on&e=a1.a1.a1.a1.a2.s2.f2.a2.a2.e2.p1.cx1.cx2.rs2.or2.cx2.rs2.or2.cr2.a2.s2.p2": false,
 	} {

@@ -175,10 +175,15 @@ func (f *Forecast) harmPoint(e Explanation, own int) Point {
 // that would do harm, and whether it passes. It begins with a clause.
 func (f *Forecast) describeHarmlessDefect(e Explanation) string {
 	text := f.describeViolation(f.ruleMoment(e.Rule)) + ". " + e.Harm
-	if !f.isBroken(f.Trace.Len(), f.ruleIndex(e.Rule)) {
+	if f.defectPasses(e.Rule) {
 		text += " " + sayPasses
 	}
 	return text
+}
+
+// defectPasses reports whether a rule holds again in the end, in a system that has not halted.
+func (f *Forecast) defectPasses(rule string) bool {
+	return !f.isBroken(f.Trace.Len(), f.ruleIndex(rule)) && !f.haltedAt(f.Trace.Len()).holds
 }
 
 // describePatch returns sentences on what the patch does about e.Rule. a must be the account of the
@@ -215,7 +220,7 @@ func (f *Forecast) describeWhatPatchLeaves(e Explanation) (text string, goesWron
 	if f.Marks.Harm >= 0 && f.isOtherProblem(at.Harm) && explained.breaks(at.Rule) {
 		return fmt.Sprintf(sayOtherRemains, clause) + unsaidSentences(why.Cause, e.Cause), true
 	}
-	if text = e.describeHarmWithPatch(clause, why); text != "" && f.Marks.Harm < 0 && !f.isBroken(f.Trace.Len(), f.ruleIndex(at.Rule)) {
+	if text = e.describeHarmWithPatch(clause, why); text != "" && f.Marks.Harm < 0 && f.defectPasses(at.Rule) {
 		text += " " + sayPasses
 	}
 	return text, true

@@ -50,8 +50,11 @@ func isFirstPeerLeftOut(at engine.Moment) bool {
 	return !before.HasProvider && after.HasProvider && after.Nodes&^after.Provider != 0
 }
 
-// missingPeerEffect says when the missing peer matters.
+// missingPeerEffect says when the missing peer matters, and whether it comes to that in this run.
 func missingPeerEffect(at engine.Moment) string {
+	if first := kit.FirstStep(at.Trace, func(s *state) bool { return s.leader() >= 0 && lacksLeader(s, om1) }); first >= 0 {
+		return fmt.Sprintf("At step %d om1 needs that peer's checkpoint, and cannot download it.", first)
+	}
 	return kit.Only(isFirstPeerLeftOut(at), "That can do harm if the missing peer leads, and om1 needs its checkpoint.")
 }
 

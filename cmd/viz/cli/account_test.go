@@ -35,6 +35,7 @@ func endingsIn(text string, pattern *regexp.Regexp) (all []string) {
 
 // gistsOf reduces the conclusions that a page words differently from the terminal to what both say.
 func gistsOf(texts []string) (gists []string) {
+	leads := strings.NewReplacer("No harm, but ", "", "Inconclusive: ", "", "A defect remains:", "in the end")
 	for _, text := range texts {
 		switch {
 		case strings.HasPrefix(text, "Not known") || strings.HasSuffix(text, "Not all interleavings were checked"):
@@ -42,7 +43,7 @@ func gistsOf(texts []string) (gists []string) {
 		case strings.HasPrefix(text, "No interleaving fails within"):
 			text = "No order does harm from here"
 		}
-		gists = append(gists, strings.ToLower(strings.ReplaceAll(strings.TrimPrefix(text, "No harm, but "), ",", "")))
+		gists = append(gists, strings.ToLower(leads.Replace(text)))
 	}
 	return gists
 }

@@ -76,6 +76,7 @@ func Scenario() *engine.Scenario {
 			"Locks: the apply thread takes them in order, and no lock that DeleteBucket holds was found in the flush path.",
 			"Defragmentation of snapshots and its content lock, which can lengthen a flush.",
 			"Power loss, and a crash between the parts of one batch: a batch is committed or not.",
+			"Roles in a checkpoint install: with install=on even the leader may install the checkpoint of a follower. In Ratis only a follower installs one, from its leader.",
 		},
 	})
 }

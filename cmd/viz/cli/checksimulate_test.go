@@ -124,3 +124,12 @@ func TestCheckNamesAUsedUpBudget(t *testing.T) {
 		t.Errorf("random runs end with %d: %s%s", r.code, r.stdout, r.stderr)
 	}
 }
+
+func TestAbstractionChangesNoVerdictOfCheck(t *testing.T) {
+	for set, want := range map[string]bool{"a=add-always,cut=on": true, "a=add-always,cut=on,crash=on": false} {
+		r := runViz("check", "hdds-16832", "--set", set, "--max-states", "500")
+		if r.code != 3 || strings.Contains(r.stdout, "abstraction") != want {
+			t.Errorf("%s ends with %d: %s%s", set, r.code, r.stdout, r.stderr)
+		}
+	}
+}

@@ -6,7 +6,6 @@ import (
 	"interleave/engine"
 	"interleave/engine/explore"
 	"interleave/engine/fix"
-	"interleave/engine/sentences"
 	"interleave/internal/abstraction"
 )
 
@@ -25,13 +24,12 @@ func (v View) abstractProof(setup engine.Setup) (abstraction.Proof, bool) {
 // abstractAnswer returns the headline of a setup that is proved on an abstraction, unless the reader
 // is waiting for a search or for random runs.
 func (v View) abstractAnswer() (answer fix.Sign, because string, ok bool) {
-	proof, ok := v.abstractProof(v.Setup)
+	_, ok = v.abstractProof(v.Setup)
 	if !ok || isQueuedOrRunning(v.ownSearch()) || isQueuedOrRunning(v.ownSimulation()) {
 		return answer, "", false
 	}
 	return fix.Sign{Mark: "✓", Tone: fix.Good, Says: "Every invariant and liveness property holds, proved on an abstraction."},
-		"This case is too large to search. " + sentences.Capitalize(proof.Evidence()) + " found no violation. " +
-			"The abstraction is a smaller model that can follow every run of this one. That it can is argued and tested, not machine-proved.", true
+		"This case is too large to search. The abstraction is a smaller model that can follow each of its runs.", true
 }
 
 // findAbstractCell returns the table cell of the property with a title, if an abstraction proves it.
@@ -40,9 +38,11 @@ func (v View) findAbstractCell(setup engine.Setup, title string) (cell, bool) {
 	if !ok {
 		return cell{}, false
 	}
+	isProved := func(p engine.Verdict) bool { return p.Title == title && proof.Proves(p.Property) }
+	return cell{mark: "✓", tone: "o", word: "holds in an abstraction"}, slices.ContainsFunc(applicableProperties(setup), isProved)
+}
+
+func applicableProperties(setup engine.Setup) []engine.Verdict {
 	m := setup.Machine()
-	return cell{mark: "✓", tone: "o", word: "holds in an abstraction", more: "of " + explore.States(proof.States)},
-		slices.ContainsFunc(m.Check(m.Start()), func(p engine.Verdict) bool {
-			return p.Title == title && p.Inapplicable == "" && proof.Proves(p.Property)
-		})
+	return slices.DeleteFunc(slices.Clone(m.Check(m.Start())), func(p engine.Verdict) bool { return p.Inapplicable != "" })
 }

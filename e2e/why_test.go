@@ -69,3 +69,20 @@ func TestSwitchIsAnnounced(t *testing.T) {
 		t.Errorf("a step announces %q", said)
 	}
 }
+
+// TestOtherOrder flips a node's switch, plays the other order from the patched run, and undoes that.
+func TestOtherOrder(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOn)
+	tb.size(1440, 900)
+	openLive(tb, at(base, "k=15&p=report"))
+	tb.motion(false)
+	tb.wait(".pseudocode [data-change=removed][data-ran]")
+	tb.click("#patch-om2")
+	tb.wait("#view:not([data-pending]) .pseudocode [data-change=added][data-ran]")
+	tb.click("#other-order")
+	tb.wait("#view[data-step='22']:not([data-pending]) .verdict:not(.bad)")
+	tb.wait(".pseudocode [data-change=removed][data-ran]")
+	tb.click("#take-back")
+	tb.wait("#view[data-step='15'] .pseudocode [data-change=added][data-ran]")
+}

@@ -120,12 +120,7 @@ func At(setup engine.Setup, trace engine.Trace, step, failure int) (Listing, boo
 	if calls == nil {
 		return Plain(s, chosenVersion(setup, patch)), true
 	}
-	main := len(calls) - 1
-	for i, call := range calls {
-		if call.Decisive != "" && (failure < 0 || call.step <= failure) {
-			main = i
-		}
-	}
+	main := mainCall(calls, failure)
 	listing := Plain(s, calls[main].version)
 	direction := -1 // the hunks are in the order in which they run
 	for i := range listing.Hunks {
@@ -143,6 +138,26 @@ func At(setup engine.Setup, trace engine.Trace, step, failure int) (Listing, boo
 		}
 	}
 	return listing, true
+}
+
+// mainCall returns the index of the latest decisive call up to the failure, or else of the latest call.
+// It blames unpatched code first, and then the subject of a call in the failing step.
+func mainCall(calls []stepCall, failure int) int {
+	main, best := len(calls)-1, 0
+	failing := slices.IndexFunc(calls, func(c stepCall) bool { return c.step == failure })
+	for i, call := range calls {
+		rank := 0
+		if failure >= 0 && !call.isOn {
+			rank += 2
+		}
+		if failing >= 0 && call.Subject == calls[failing].Subject {
+			rank++
+		}
+		if call.Decisive != "" && (failure < 0 || call.step <= failure) && rank >= best {
+			main, best = i, rank
+		}
+	}
+	return main
 }
 
 // collectCalls returns the calls of some steps, without those that the diff of their version leaves out.

@@ -151,3 +151,22 @@ func TestRejectedFixesHaveDiffs(t *testing.T) {
 		}
 	}
 }
+
+// TestBlamedCall checks that a later decisive call does not hide the one behind the failure.
+func TestBlamedCall(t *testing.T) {
+	for _, c := range []struct {
+		id, setup, events string
+		want              int
+	}{
+		{"hdds-17458", "om2=wait", "a1.a1.a1.a1.a2.a2.a2.a2.s2.f2.f2.f2.i2.r2", 4},
+		{"hdds-17458", "om1=wait", "a2.a2.a2.a1.a1.a1.a1.a2.s1.f1.f1.f1.i1.r1", 8},
+	} {
+		s := engine.Find(reports, c.id)
+		setup, _ := s.Setup(c.setup)
+		schedule, _ := s.Schedule(c.events)
+		f := analysis.Predict(nil, setup, schedule)
+		if listing, _ := pseudocode.At(setup, f.Trace, f.Own, f.Own); listing.Hunks[0].Step != c.want {
+			t.Errorf("%+v: got step %d", c, listing.Hunks[0].Step)
+		}
+	}
+}

@@ -33,7 +33,7 @@ func (m *model) recordAddToQueue(s *state, r *engine.Recorder) {
 		call.Ran("peers", "c1, {d2, d3}")
 	}
 	if call.Ran(line, "queued"); fate != datanode.Queued {
-		call.Ran(line, "one is")
+		call.Ran(line, "one is in flight")
 		line = "drop"
 		call.Ran(line, "dropped")
 	}

@@ -16,10 +16,10 @@ var diffs = map[string][]engine.Hunk{
 	"requeue": {{Function: addToQueue, Lines: []string{
 		"queue   |   if no equal task is in flight: queue it",
 		"drop    | - else: drop it as a duplicate",
-		"keep    | + else: kept = this command",
+		"keep    | + else: keep it as the last duplicate",
 	}}, {Function: runTask, Lines: []string{
 		"stale   |   if expired or of an old term: drop the task",
-		"requeue | +   and if kept.term > task.term: queue kept",
+		"requeue | +   queue its kept duplicate, if of a newer term",
 	}}},
 	"term-in-key": {{Function: addToQueue, Lines: []string{
 		"work  | - equal = same work on the same container",
@@ -49,7 +49,7 @@ func recordAddToQueue(d *datanode.Datanode, rules *datanode.Rules, r *engine.Rec
 		call.Ran("queue", "queued")
 		return
 	}
-	call.Ran("queue", "one of term %d is", task.Term)
+	call.Ran("queue", "in flight: term %d", task.Term)
 	line, result := "drop", "dropped"
 	if rules.Version.KeepsEqual {
 		line, result = "keep", "kept"

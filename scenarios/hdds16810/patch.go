@@ -2,6 +2,7 @@ package hdds16810
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"interleave/engine"
@@ -20,7 +21,7 @@ var diffs = map[string][]engine.Hunk{
 	"cap": {answerHunk, {Function: advanceBCSID, Lines: []string{
 		"clean   |   if the round was not clean: return",
 		"highest |   bcsid = highest adopted block BCSID",
-		"cap     | + if reply has one: bcsid = min(bcsid, reply.bcsid)",
+		"cap     | + if peer sent one: bcsid = min(bcsid, reply.bcsid)",
 		"raise   |   raise container BCSID to bcsid",
 	}}},
 	"cap-never": {answerHunk, {Function: advanceBCSID, Lines: []string{
@@ -85,7 +86,7 @@ func (m *model) recordRaise(s *state, i int8, r *engine.Recorder) {
 			call.Decisive = "cap"
 		}
 	case v.SendsBCSID:
-		call.Ran("cap", "it has none")
+		call.Ran("cap", "none sent")
 	}
 	value, why := task.Raises(v, own)
 	if !why.Well() {
@@ -111,9 +112,17 @@ func findRace(at engine.Moment) engine.Race {
 	}
 	peers := strings.Split(string(at.Trace.Event(step).Event), ":")[2:]
 	peers[0], peers[1] = peers[1], peers[0]
+	s, isAlone := at.Trace.Steps[raised].State.(state)
+	if !isAlone {
+		s = at.Trace.Steps[raised].State.(statePair).here
+	}
+	first := peers[1]
+	if peer := &s.nodes[kit.IndexOf(nodeArgs, first)].replica; slices.Max(peer.Blocks[:]) > peer.BCSID {
+		first = "the partly repaired " + first
+	}
 	fetch := "fetch:" + node + ":" + peers[0]
 	return engine.Race{
-		Step: step, Text: fmt.Sprintf("%s reconciles with %s before %s.", node, peers[1], peers[0]), Label: "Ask " + peers[0] + " first",
+		Step: step, Text: fmt.Sprintf("%s reconciles with %s before %s.", node, first, peers[0]), Label: "Ask " + peers[0] + " first",
 		First: []string{fetch, "serve:" + peers[0] + ":" + node, "start:" + node + ":" + strings.Join(peers, ":")}, Rival: fetch,
 		Then: kit.EventsOf(node, "repair", "read-chunk", "put-block", "raise", "write-tree", "fetch", "scan"),
 	}

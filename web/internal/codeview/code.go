@@ -67,6 +67,8 @@ func (c *Code) note(i int) string {
 	note := "fix (+)"
 	if c.listing.IsPatch {
 		note = "patch (+)"
+	} else if c.listing.Version.Rejected != "" {
+		note = "rejected fix (+)"
 	}
 	switch {
 	case hunk.IsOn:

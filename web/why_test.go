@@ -15,7 +15,7 @@ func TestOrderAndCode(t *testing.T) {
 		{"hdds-17458?k=15&w=patched&p=report", "15 26", 2},
 		{"hdds-16832?k=52&p=report", "49", 1},
 		{"hdds-17458?p=control", "", 1},
-		{"hdds-17458/about", "", 2},
+		{"hdds-17458/about", "", 3},
 		{"hdds-17458/vote?k=14&p=report", "", 0},
 		{"hdds-17458/challenge/lesson", "", 0},
 	} {
@@ -28,8 +28,10 @@ func TestOrderAndCode(t *testing.T) {
 }
 
 func TestWhyHasOneFold(t *testing.T) {
-	why := between(read(t, "/s/hdds-16810/why?k=12&p=report"), `id="why-panel"`, `<details class="tab"`)
-	if folds := strings.Count(why, "<details"); folds != 1 || !strings.Contains(between(why, "<details", "</details>"), `id="no-return"`) {
+	_, why, _ := strings.Cut(read(t, "/s/hdds-16810/why?k=12&p=report"), `id="why-panel"`)
+	why, _, _ = strings.Cut(why, `<details class="tab"`)
+	_, fold, _ := strings.Cut(why, "<details")
+	if folds := strings.Count(why, "<details"); folds != 1 || !strings.Contains(fold, `id="no-return"`) {
 		t.Errorf("there are %d folds, or the first lacks the point of no return", folds)
 	}
 }

@@ -51,6 +51,7 @@ var agreesWithCells = map[string]func(observed) bool{
 		return isFound == (o.is("answer/"+o.is("applied")) == "CONTAINS_SNAPSHOT") &&
 			(!o.says("marker", "yes") || strings.HasPrefix(o.was("snapshot-info-cache/s1"), "marker"))
 	},
+	"createOmSnapshotCheckpoint": func(o observed) bool { return o.says("db", "found") == o.changes("flushed") },
 	"getLeaderStatus": func(o observed) bool {
 		if o.says("role", "yes") {
 			return o.was("status") == "NOT_LEADER"

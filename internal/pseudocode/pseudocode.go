@@ -140,10 +140,13 @@ func At(setup engine.Setup, trace engine.Trace, step, failure int) (Listing, boo
 	return listing, true
 }
 
-// mainCall returns the index of the latest decisive call up to the failure, or else of the latest call.
-// It blames unpatched code first, and then the subject of a call in the failing step.
+// mainCall returns the index of the latest decisive call up to the failure, or else of the latest in
+// which a line ran. It blames unpatched code first, and then the subject of a call in the failing step.
 func mainCall(calls []stepCall, failure int) int {
 	main, best := len(calls)-1, 0
+	for main > 0 && len(calls[main].Values) == 0 {
+		main--
+	}
 	failing := slices.IndexFunc(calls, func(c stepCall) bool { return c.step == failure })
 	for i, call := range calls {
 		rank := 0

@@ -114,6 +114,7 @@ func TestShownCall(t *testing.T) {
 		{"hdds-16804", "shortest", "d1=requeue", 7, "d1@5:keep d1@7:requeue"},
 		{"hdds-16810", "report", "", 15, "d2@9: d3@12:raise"},
 		{"hdds-16810", "report", "d*=cap", 15, "d2@9: d3@11:cap"},
+		{"hdds-16810", "control", "", 14, "d1@9: d3@11:"},
 		{"hdds-13086", "report", "", 7, "d1@5:queue"},
 		{"hdds-16092", "limit", "", 16, "om1@12:store"},
 		{"etcd-13766", "report", "", 13, "m2@9:lock"},

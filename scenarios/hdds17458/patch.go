@@ -10,7 +10,7 @@ import (
 
 const snapshotCheck = "bucketContainsSnapshot"
 
-// diffs has the patch and the fix that the report rejects. Package om records their calls.
+// diffs has the patch and the two fixes that the report does not take. Package om records their calls.
 var diffs = map[string][]engine.Hunk{
 	"wait": {{Function: snapshotCheck, Lines: []string{
 		"live   |   if cache has a live snapshot: return true",
@@ -18,13 +18,19 @@ var diffs = map[string][]engine.Hunk{
 		"await  | + if cache has a delete marker: await flush",
 		"row    |   return RocksDB has a snapshot row",
 	}}},
-	"cache-over-db": {{Function: snapshotCheck, Lines: []string{
-		"live     |   if cache has a live snapshot: return true",
-		"marker   | - if cache has a delete marker: return true",
-		"row      | - return RocksDB has a snapshot row",
-		"unmarked | + return RocksDB has a row with no delete marker",
+	"cache-over-db": {trustsMarker},
+	"cache-over-db-ids": {trustsMarker, {Function: "createOmSnapshotCheckpoint", Lines: []string{
+		"cache | - look the bucket up in the table cache",
+		"db    | + look the bucket up in RocksDB",
 	}}},
 }
+
+var trustsMarker = engine.Hunk{Function: snapshotCheck, Lines: []string{
+	"live     |   if cache has a live snapshot: return true",
+	"marker   | - if cache has a delete marker: return true",
+	"row      | - return RocksDB has a snapshot row",
+	"unmarked | + return RocksDB has a row with no delete marker",
+}}
 
 // findRace lets the eviction of the purge race with the DeleteBucket that has met its delete marker.
 func findRace(at engine.Moment) engine.Race {

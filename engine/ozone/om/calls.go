@@ -38,3 +38,15 @@ func recordResumedCheck(r *Rules, hasRow bool, rec *engine.Recorder) {
 	call.Ran("row", "%t", hasRow)
 	call.Decisive = "await"
 }
+
+// recordLookUpInDB records what the flush of entry e has found, if it has looked its IDs up in RocksDB.
+func recordLookUpInDB(r *Rules, e Entry, missing Answer, rec *engine.Recorder) {
+	if e.Op != CreateSnapshot || !r.Version.IDsFromDB {
+		return
+	}
+	call := rec.Call(r.Name(), "createOmSnapshotCheckpoint")
+	if call.Ran("db", "found"); missing != NoAnswer {
+		call.Ran("db", "%s", missing)
+		call.Decisive = "db"
+	}
+}

@@ -54,7 +54,11 @@ func (o *OM) Flush(r *Rules, rec *engine.Recorder) {
 		if o.Answers[i] != OK {
 			continue // the response of a failed request writes no row
 		}
-		if missing := o.lookUpCheckpointIDs(r, r.Log.At(i)); missing != NoAnswer {
+		missing := o.lookUpCheckpointIDs(r, r.Log.At(i))
+		if rec != nil {
+			recordLookUpInDB(r, r.Log.At(i), missing, rec)
+		}
+		if missing != NoAnswer {
 			o.Process = Terminated
 			if rec != nil {
 				logTermination(r, i, missing, rec)

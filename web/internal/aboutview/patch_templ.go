@@ -38,8 +38,8 @@ func (v View) patchSection() templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			for _, rejected := range codeview.Rejected(v.Scenario) {
-				templ_7745c5c3_Err = rejected.Render().Render(ctx, templ_7745c5c3_Buffer)
+			for _, other := range codeview.OtherFixes(v.Scenario) {
+				templ_7745c5c3_Err = other.Render().Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -47,12 +47,13 @@ func Plain(s *engine.Scenario) *Code {
 	return &Code{listing: pseudocode.Plain(s, patch), scenario: s}
 }
 
-// Rejected returns the diffs of the fixes that the report rejects.
-func Rejected(s *engine.Scenario) (all []*Code) {
-	seen := map[string]bool{}
+// OtherFixes returns the diffs of the versions besides the patch.
+func OtherFixes(s *engine.Scenario) (all []*Code) {
+	patch, _ := pseudocode.Patch(s)
+	seen := map[string]bool{patch.Key: true}
 	for _, sw := range s.Switches {
 		for _, version := range sw.Choices {
-			if version.Rejected != "" && s.Diffs[version.Key] != nil && !seen[version.Key] {
+			if s.Diffs[version.Key] != nil && !seen[version.Key] {
 				all, seen[version.Key] = append(all, &Code{listing: pseudocode.Plain(s, version), scenario: s}), true
 			}
 		}
@@ -64,7 +65,7 @@ func Rejected(s *engine.Scenario) (all []*Code) {
 // another version than the first.
 func (c *Code) note(i int) string {
 	first, hunk := c.listing.Hunks[0], c.listing.Hunks[i]
-	note := "fix (+)"
+	note := "other fix (+)"
 	if c.listing.IsPatch {
 		note = "patch (+)"
 	} else if c.listing.Version.Rejected != "" {

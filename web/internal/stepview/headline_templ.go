@@ -315,8 +315,8 @@ func headline(h Headline) templ.Component {
 	})
 }
 
-// headlineLinks renders the links at the end of the text under the headline, such as "Take it
-// back" and "Back to the walkthrough".
+// headlineLinks renders the links at the end of the text under the headline, such as "Undo"
+// and "Back to the walkthrough".
 func headlineLinks(h Headline) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -348,7 +348,7 @@ func headlineLinks(h Headline) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if h.Endings != nil {
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 26, "<a id=\"take-back\" class=\"away\" hidden><span aria-hidden=\"true\">↩</span> Take it back</a> ")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 26, "<a id=\"take-back\" class=\"away\" hidden><span aria-hidden=\"true\">↩</span> Undo</a> ")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

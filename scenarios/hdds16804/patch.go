@@ -9,7 +9,9 @@ import (
 	"interleave/scenarios/kit"
 )
 
-const addToQueue, runTask = "addToQueue", "TaskRunner.run"
+const addToQueue = "addToQueue"
+
+const runTask = "TaskRunner.run"
 
 // diffs has the patch and the fix that the report rejects.
 var diffs = map[string][]engine.Hunk{

@@ -35,6 +35,11 @@ func (m *model) scmNode(s *state, c scene.Context) scene.Node {
 		node.Role, closing.Title, closing.Cells = "container "+known.containerState.String(), "Force close", []string{"scm/closing"}
 		if sent := replicaNamesItem(known.closeSent, "scm/closing"); countTrue(known.closeSent[:]) > 0 {
 			closing.Items[0].Text, closing.Items[0].Look = sent.Text+" sent", scene.Held
+			closing.Items[0].Flag = closing.Items[0].Flag.If(stuck || m.anyIncomplete(s, known.closeSent))
+		}
+		if closed := m.closedIncomplete(s); c.IsBroken("closed-complete") && known.containerState != datanode.Closed && countTrue(closed[:]) > 0 {
+			item := &closing.Items[0]
+			*item = scene.Item{Text: replicaNamesItem(closed, "").Text + " closed", Flag: scene.Harm, Cells: item.Cells}
 		}
 	}
 	bcsids.Essential, closing.Essential, sources.Essential = true, true, true
@@ -78,6 +83,15 @@ func (m *model) anyIncomplete(s *state, who nodeSet) bool {
 		}
 	}
 	return false
+}
+
+// closedIncomplete returns the CLOSED replicas that lack a chunk which their BCSID covers.
+func (m *model) closedIncomplete(s *state) (closed nodeSet) {
+	for i := range m.nodeCount {
+		r := &s.nodes[i].replica
+		closed[i] = r.State == datanode.Closed && m.firstClaimedChunkNotIntact(r) != noChunk
+	}
+	return closed
 }
 
 // anyComplete reports whether some replica has all chunks intact.

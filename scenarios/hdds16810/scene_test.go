@@ -175,3 +175,15 @@ func TestReplicaDifference(t *testing.T) {
 		}
 	}
 }
+
+// TestHarmfulCloseIsMarked checks that the mark is on the close of the incomplete replica, while that
+// of the complete one is still on its way.
+func TestHarmfulCloseIsMarked(t *testing.T) {
+	s := hdds16810.Scenario()
+	task, _ := s.Challenge("lesson")
+	events, _ := s.Schedule(task.Start + "." + task.Solution)
+	drawing, _ := engine.Replay(task.Setup.Machine(), events).Scene(len(events))
+	if item := drawing.Node("scm").Place("Force close").Items[0]; item.Text != "d3 closed" || item.Flag != scene.Harm {
+		t.Errorf("SCM shows %+v", item)
+	}
+}

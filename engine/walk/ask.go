@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -59,7 +60,7 @@ func (a questionRun) buildQuestion(text string, offers []string) (*Question, err
 	others := a.outcomesOfOtherRuns()
 	for _, line := range offers {
 		o := parseOfferedAnswer(line)
-		c := Choice{Key: shortHash(o.text), Text: o.text, Why: o.why}
+		c := Choice{Key: o.key, Text: o.text, Why: o.why}
 		switch {
 		case o.matchesOutcome(right):
 			c.Right, c.At = true, right.At
@@ -98,14 +99,22 @@ func (a questionRun) buildQuestion(text string, offers []string) (*Question, err
 // Only the text is required, and the value defaults to it. The value is the outcome, in words or as
 // canonical values. If it ends in …, it matches the beginning of an outcome. The last part names
 // a run in which the answer would be right, or is "-" if there is none.
-type offeredAnswer struct{ text, value, why, rightIn string }
+type offeredAnswer struct{ key, text, value, why, rightIn string }
+
+// oldKeyPattern matches the mark with which a reworded answer keeps its key in addresses, such as
+// "{{was 7c72}}".
+var oldKeyPattern = regexp.MustCompile(` *\{\{was ([0-9a-f]{4})\}\}`)
 
 func parseOfferedAnswer(line string) offeredAnswer {
-	parts := append(strings.SplitN(line, " | ", 3), "", "")
+	parts := append(strings.SplitN(oldKeyPattern.ReplaceAllString(line, ""), " | ", 3), "", "")
 	o := offeredAnswer{why: parts[1], rightIn: parts[2]}
 	var has bool
 	if o.text, o.value, has = strings.Cut(parts[0], " = "); !has {
 		o.value = o.text
+	}
+	o.key = shortHash(o.text)
+	if old := oldKeyPattern.FindStringSubmatch(line); old != nil {
+		o.key = old[1]
 	}
 	return o
 }

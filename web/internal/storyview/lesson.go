@@ -1,6 +1,7 @@
 package storyview
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -31,7 +32,7 @@ func (v View) newLessonChapter(whole *walk.Walk, at address.Chapter) lessonChapt
 
 // Resolve returns the canonical address of the chapter that at refers to, with the chapter's name.
 // It drops an answer or a step that the chapter no longer has. note is a warning if an older link
-// now leads to another chapter. ok is false for an unknown name.
+// now leads to another chapter or question. ok is false for an unknown name.
 func Resolve(at address.Chapter, whole *walk.Walk) (to address.Chapter, note string, ok bool) {
 	version := whole.Version(at.Short)
 	i, exact := walk.Find(version.Abouts(), at)
@@ -45,6 +46,9 @@ func Resolve(at address.Chapter, whole *walk.Walk) (to address.Chapter, note str
 	if !exact {
 		note = fmt.Sprintf("This link is for chapter %d of an older walkthrough, so you see the nearest one.", at.N)
 	}
+	if answersOtherQuestion(at, version.Chapters[i]) {
+		at, note = at.Plain(), strings.TrimSpace(note+" The question has changed since this link was made.")
+	}
 	at.N, at.Name, at.Short = 0, version.Chapters[i].Name, at.Short && version != whole
 	l := lessonChapter{Chapter: version.Chapters[i], version: version, index: i, at: at}
 	if l.asksOnlyOrder() { // an older link may answer a question that stood beside the orders
@@ -54,6 +58,8 @@ func Resolve(at address.Chapter, whole *walk.Walk) (to address.Chapter, note str
 		if l.at.Answer != "" && !walk.IsDetourKey(l.at.Answer) {
 			l.at.Answer = address.Revealed
 		}
+	} else if l.Ask != nil && l.Move == nil { // an older link may have a guess before a move
+		l.at.Answer, l.at.Guess = cmp.Or(at.Answer, at.Guess), ""
 	} else if l.isTurnDone() {
 		l.at.Guess = "" // the chapter's form always submits the guess
 	}
@@ -64,6 +70,20 @@ func Resolve(at address.Chapter, whole *walk.Walk) (to address.Chapter, note str
 		l.at = at.Plain()
 	}
 	return l.at, note, true
+}
+
+// answersOtherQuestion reports whether an address that leads to c has a choice which c's question
+// lacks, or an order that was chosen in a chapter which c has replaced.
+func answersOtherQuestion(at address.Chapter, c walk.Chapter) bool {
+	if at.Guess == ownOrderGuess || at.Answer == walk.RivalKey {
+		return slices.Contains(c.WasNamed, at.Name)
+	}
+	key := cmp.Or(at.Guess, at.Answer)
+	if c.Ask == nil || key == "" || key == address.Revealed || walk.IsDetourKey(key) {
+		return false
+	}
+	_, isOffered := c.Ask.Choose(key)
+	return !isOffered
 }
 
 // hasValidAddress reports whether the chapter has the answer, the guess and the step that its

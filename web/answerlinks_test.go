@@ -1,0 +1,40 @@
+package web_test
+
+import (
+	"os"
+	"strings"
+	"testing"
+)
+
+// TestAnswerLinks opens the link of each answer of release 0.7. It is judged as it was then, or the
+// page asks anew and says that the question has changed. A line of the file has a link, whether its
+// answer was right, and the answer's text.
+func TestAnswerLinks(t *testing.T) {
+	recorded, err := os.ReadFile("testdata/answers-0.7.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	changed := map[string]bool{
+		"/s/hdds-16810/walk/copies": true, "/s/hdds-16810/walk/who-first": true,
+		"/s/hdds-16810/walk/d2-repairs": true, "/s/hdds-16810/walk/scm-believes": true,
+	}
+	for line := range strings.Lines(string(recorded)) {
+		fields := strings.Fields(line)
+		link, want := fields[0], fields[1]
+		if chapter, _, _ := strings.Cut(link, "?"); changed[chapter] {
+			want = "changed"
+		}
+		got := "ignored"
+		switch page := read(t, link); {
+		case strings.Contains(page, `class="outcome o"`):
+			got = "right"
+		case strings.Contains(page, `class="outcome wrong"`):
+			got = "wrong"
+		case strings.Contains(page, "The question has changed"):
+			got = "changed"
+		}
+		if got != want {
+			t.Errorf("%s is %s, want %s", link, got, want)
+		}
+	}
+}

@@ -255,3 +255,8 @@ func (l lessonChapter) menuLinks() []page.NavLink {
 	}
 	return []page.NavLink{worksheet}
 }
+
+// hasOpenQuestion reports whether the chapter asks something that the page has not answered yet.
+func (l lessonChapter) hasOpenQuestion() bool {
+	return l.Asks() && (l.isTurnPending() || l.isPlayingChoice()) || l.Ask != nil && !l.isTurnDone()
+}

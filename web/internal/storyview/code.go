@@ -1,0 +1,29 @@
+package storyview
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/web/internal/codeview"
+)
+
+// patchCode returns the diff that a chapter is about, with the lines that ran up to the step shown.
+// It returns nil if there is none, or while a question is open.
+func (l lessonChapter) patchCode() *codeview.Code {
+	if !l.isAboutPatch() || l.hasOpenQuestion() {
+		return nil
+	}
+	at := l.shownState()
+	return codeview.At(at.Setup, l.shownPart().Trace(), at.Step, nil)
+}
+
+// isAboutPatch reports whether the reader flips a switch in the chapter, or it only tells what a
+// version with a diff does. The last chapter needs that room for its links.
+func (l lessonChapter) isAboutPatch() bool {
+	if l.Waits() {
+		return l.Move != nil && l.Move.IsFlip()
+	}
+	s := l.at.Scenario
+	hasDiff := func(sw engine.Switch) bool { return s.Diffs[l.Shown.At.Setup.Get(sw.Key)] != nil }
+	return !l.whole.IsPrimer && !l.isFinalChapter() && slices.ContainsFunc(s.Switches, hasDiff)
+}

@@ -32,7 +32,7 @@ type Bar struct {
 // settingsClass returns the CSS classes of the button "Settings". If the list of changed settings
 // is too long for the bar, the button shows only their number.
 func (b Bar) settingsClass() string {
-	const room = 50 // characters, for them and the name of the run
+	const room = 39 // characters, for them and the name of the run
 	switch {
 	case len(b.changedSettings) == 0:
 		return "short"

@@ -74,6 +74,14 @@ func (r *Run) Band(last int) *stage.Band {
 	return stage.NewOutcomeBand(r.forecast, last)
 }
 
+// WithLanes returns a copy of r that has only the lanes and key events of the given components.
+func (r *Run) WithLanes(nodes []string) *Run {
+	part := *r
+	part.lanes = slices.DeleteFunc(slices.Clone(r.lanes), func(node string) bool { return !slices.Contains(nodes, node) })
+	part.Events = slices.DeleteFunc(slices.Clone(r.Events), func(e Event) bool { return !slices.Contains(nodes, e.Node) })
+	return &part
+}
+
 func (r *Run) scanSteps() {
 	t, events := r.trace, r.trace.Machine.Events()
 	r.nodes, r.windows = make([]string, len(t.Steps)), map[string][]span{}

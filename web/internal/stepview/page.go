@@ -15,7 +15,7 @@ import (
 
 // steppingSheets are the style sheets of step, chapter and challenge pages. They share one list
 // because moving between them replaces only the content.
-var steppingSheets = []string{"chapter.css", "diagram.css", "ask.css", "moves.css", "challenge.css", "step.css", "task.css", "verdict.css", "why.css", "code.css", "controls.css", "menus.css", "tabs.css", "timeline.css", "present.css", "room.css", "draft.css"}
+var steppingSheets = []string{"chapter.css", "diagram.css", "ask.css", "moves.css", "challenge.css", "step.css", "task.css", "verdict.css", "why.css", "code.css", "controls.css", "menus.css", "tabs.css", "timeline.css", "present.css", "storyline.css", "room.css", "draft.css"}
 
 // Page holds everything that the step page shows. One of the build methods fills it, and the
 // templates only render it.

@@ -3,6 +3,7 @@ package storyview
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/a-h/templ"
 
@@ -70,7 +71,7 @@ type orderVerdict struct{ says, more, tone string }
 func (l lessonChapter) orderVerdict() orderVerdict {
 	v := orderVerdict{says: "This order leads to the harm."}
 	if l.showsHarmlessOrder() {
-		v = orderVerdict{says: "This order does no harm.", more: "The other one does."}
+		v = orderVerdict{says: "This order does no harm."}
 		if l.chosenDetour().Ending.Outcome == analysis.Dormant {
 			v.more = "The defect is there, but only the other order exposes it."
 		}
@@ -79,7 +80,7 @@ func (l lessonChapter) orderVerdict() orderVerdict {
 	case l.at.Guess != ownOrderGuess:
 		return v
 	case l.showsHarmlessOrder():
-		return orderVerdict{"No.", v.says + " " + v.more, "wrong"}
+		return orderVerdict{"No.", strings.TrimSpace(v.says + " " + v.more), "wrong"}
 	}
 	return orderVerdict{"Right.", v.says, "o"}
 }

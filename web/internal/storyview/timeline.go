@@ -1,0 +1,66 @@
+package storyview
+
+import (
+	"slices"
+
+	"interleave/engine/analysis"
+	"interleave/engine/timeline"
+	"interleave/engine/walk"
+)
+
+// timelines returns the run of the chapter so far, or both orders once the reader has seen one of
+// them. The opening failure has none, since it would tell the whole story.
+func (l lessonChapter) timelines() []timeline.Drawing {
+	if l.Overview || l.isOpeningHarm() {
+		return nil
+	}
+	if l.Move.Rival() != nil && !l.hasOpenQuestion() {
+		return l.orderTimelines()
+	}
+	d, ok := l.timelineOf(l.shownPart())
+	if !ok || d.Last == 0 {
+		return nil
+	}
+	d.Step, d.Conceals = l.shownState().Step, l.hasOpenQuestion()
+	return []timeline.Drawing{d}
+}
+
+// timelineOf draws the run of a part up to its step. ok is false if the run has no forecast.
+func (l lessonChapter) timelineOf(p walk.Part) (d timeline.Drawing, ok bool) {
+	f := analysis.NewAccount(l.Replays.Known(), p.At).Forecast
+	if f == nil {
+		return d, false
+	}
+	return timeline.Drawing{Tracks: []timeline.Track{{Run: timeline.OfForecast(f)}}, Step: -1, Last: p.At.Step}, true
+}
+
+// orderTimelines draws the two orders in the sequence of their buttons. They keep only the lanes that
+// have a key event after the reader's choice.
+func (l lessonChapter) orderTimelines() []timeline.Drawing {
+	rival := l.Move.Rival()
+	failing, ok := l.timelineOf(l.Shown)
+	other, hasOther := l.timelineOf(rival.Part)
+	if !ok || !hasOther {
+		return nil
+	}
+	failing.Tools = orderTitle(stripTags(l.renderInline(l.Move.Text, l.Before)), true, !l.showsHarmlessOrder())
+	other.Tools = orderTitle(stripTags(l.renderInline(rival.Label, l.Before)), false, l.showsHarmlessOrder())
+	both := []timeline.Drawing{failing, other}
+	var lanes []string
+	for _, d := range both {
+		for _, e := range d.Tracks[0].Run.Events {
+			if rival.From < e.Step && e.Step <= d.Last {
+				lanes = append(lanes, e.Node)
+			}
+		}
+	}
+	for _, d := range both {
+		if len(lanes) > 0 {
+			d.Tracks[0].Run = d.Tracks[0].Run.WithLanes(lanes)
+		}
+	}
+	if rival.Leads {
+		slices.Reverse(both)
+	}
+	return both
+}

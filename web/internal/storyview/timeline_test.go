@@ -1,0 +1,42 @@
+package storyview
+
+import (
+	"slices"
+	"testing"
+
+	"interleave/engine/address"
+	"interleave/engine/timeline"
+	"interleave/engine/walk"
+)
+
+// TestTimelines checks that an open question shows nothing beyond its step, and that two orders then
+// stand as timelines with different names.
+func TestTimelines(t *testing.T) {
+	names := func(d timeline.Drawing) (all []string) {
+		for _, e := range d.Tracks[0].Run.Events {
+			if e.Step <= d.Last {
+				all = append(all, e.Node+e.Name)
+			}
+		}
+		return all
+	}
+	eachChapter(t, func(l lessonChapter) {
+		for _, d := range l.timelines() {
+			if l.index == 0 || d.Conceals != l.Asks() || d.Last != l.First().At.Step {
+				t.Errorf("%s has a timeline up to step %d, concealed: %v", l.at, d.Last, d.Conceals)
+			}
+		}
+		if l.Move.Rival() == nil {
+			return
+		}
+		for _, l.at.Answer = range []string{address.Revealed, walk.RivalKey} {
+			if both := l.timelines(); len(both) != 2 || slices.Equal(names(both[0]), names(both[1])) {
+				t.Errorf("%s does not tell two orders apart", l.at)
+			}
+		}
+		l.at.Way, l.at.Step = true, l.Before.At.Step
+		if all := l.timelines(); len(all) != 1 || !all[0].Conceals {
+			t.Errorf("%s gives the result away while it plays", l.at)
+		}
+	})
+}

@@ -13,6 +13,7 @@ func TestOrderAndCode(t *testing.T) {
 	}{
 		{"hdds-17458?k=15&p=report", "15 26", 1},
 		{"hdds-17458?k=15&w=patched&p=report", "15 26", 2},
+		{"hdds-16810?k=12&p=report", "9 14", 1},
 		{"hdds-16832?k=52&p=report", "49", 1},
 		{"hdds-17458?p=control", "", 1},
 		{"hdds-17458/about", "", 3},

@@ -26,7 +26,13 @@ func (nr *narrator) newOrderLine(e analysis.Explanation) *orderLine {
 	}
 	var other reorder.Alternative
 	var ok bool
-	if r.tryModelCall(func() { other, ok = reorder.Find(r.source, e.Of.Forecast, e.Rule, e.HarmStep) }); !ok {
+	var keyStep int
+	r.tryModelCall(func() {
+		if other, ok = reorder.Find(r.source, e.Of.Forecast, e.Rule, e.HarmStep); ok {
+			keyStep = firstKeyStep(e, other.Step)
+		}
+	})
+	if !ok {
 		return nil
 	}
 	to := e.Of.At.Onto(other.Schedule, len(other.Schedule))
@@ -34,13 +40,25 @@ func (nr *narrator) newOrderLine(e analysis.Explanation) *orderLine {
 		id: "other-order", label: other.Label, link: page.Link{Href: r.places.Href(to)},
 		attributes: templ.Attributes{"data-plays-from": fmt.Sprint(other.Step - 1), "data-plays-to": fmt.Sprint(to.Step)},
 	}}
-	for _, step := range []int{other.Step, other.RivalStep} {
+	for _, step := range []int{keyStep, other.RivalStep} {
 		// Another version has another tail.
 		if shown := r.forecast.Schedule; step > 0 && step <= len(shown) && shown[step-1] == e.Of.Forecast.Schedule[step-1] {
 			line.steps = joinNonEmpty(" ", line.steps, fmt.Sprint(step))
 		}
 	}
 	return line
+}
+
+// firstKeyStep returns the first step from the given one on that the timeline names on the same node,
+// since a routine step may only choose the order. It returns from if none comes before the failure.
+func firstKeyStep(e analysis.Explanation, from int) int {
+	t := e.Of.Forecast.Trace
+	for n := from; n < e.HarmStep; n++ {
+		if t.Event(n).Component == t.Event(from).Component && t.KeyEvent(n).Name != "" {
+			return n
+		}
+	}
+	return from
 }
 
 // pointOfNoReturn returns a line on the step from which the run's first failure is inevitable, if any.

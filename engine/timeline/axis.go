@@ -38,10 +38,14 @@ type knot struct {
 type spacing struct {
 	dot      float64 // the width of a routine step
 	reserved float64 // the share of a text's width that other lanes keep clear too
+	widest   float64 // a loose spacing is used only if the names still fit a tablet
 }
 
 // spacings are tried in this order, until the run fits.
-var spacings = []spacing{{0.9, 1}, {0.7, 0.8}, {0.55, 0.6}, {0.45, 0.4}, {0.35, 0.2}}
+var spacings = []spacing{
+	{5, 1, 48}, {2.5, 1, 48}, {1.5, 1, 56},
+	{0.9, 1, designWidth}, {0.7, 0.8, designWidth}, {0.55, 0.6, designWidth}, {0.45, 0.4, designWidth}, {0.35, 0.2, designWidth},
+}
 
 // newAxis returns an axis for the steps 0 to last, on which texts get room and other steps little.
 // It does not depend on the step that is shown, so nothing moves while one steps.
@@ -70,7 +74,7 @@ func (a axis) width() float64 { return a[len(a)-1].x }
 func packLoosest(slots []slot, last int) (a axis) {
 	for _, s := range spacings {
 		s.dot = min(s.dot, designWidth/2/float64(last+1))
-		if a = s.pack(slots, last); a.width() <= designWidth {
+		if a = s.pack(slots, last); a.width() <= s.widest {
 			break
 		}
 	}

@@ -251,8 +251,10 @@ func (l *layout) dotPaths(r *row) (paths [len(dotClasses)][]byte) {
 			add(violationDot, n)
 		case !r.run.trace.Steps[n].Happened():
 			add(skippedDot, n)
-		default:
+		case r.run.HasRoutine:
 			add(routineDot, n)
+		default:
+			add(keyDot, n)
 		}
 	}
 	for _, n := range r.names { // they show if the name has no room

@@ -45,7 +45,7 @@ type block struct {
 }
 
 func (l *layout) blocks(r *row) (all []block) {
-	const narrowest = 0.008
+	const narrowest, legible = 0.008, 0.024 // shares of the lane
 	for i, s := range r.segments {
 		end := l.Last + 1
 		if i+1 < len(r.segments) {
@@ -55,7 +55,11 @@ func (l *layout) blocks(r *row) (all []block) {
 		if last := len(all) - 1; width < narrowest && last >= 0 && (all[last].isDense || all[last].width < narrowest) {
 			all[last] = block{tooltip: "Many changes", width: all[last].width + width, isDense: true}
 		} else {
-			all = append(all, block{text: s.text, tooltip: fmt.Sprintf("From step %d: %s", s.first, s.text), width: width})
+			b := block{tooltip: fmt.Sprintf("From step %d: %s", s.first, s.text), width: width}
+			if width >= legible || len(s.text) == 1 { // a cut "12" would read as "1"
+				b.text = s.text
+			}
+			all = append(all, b)
 		}
 	}
 	return all

@@ -61,6 +61,9 @@ func (f *fileReader) readLine(text string) {
 	}
 	text = f.cutBlockMarks(cleanLine(strings.Trim(text, "\x00")))
 	f.readText(text)
+	if f.currentLog != nil && isBundle(text) {
+		f.currentLog.Odd.Bundle = cmp.Or(f.currentLog.Odd.Bundle, f.lineCount)
+	}
 	f.afterText = strings.TrimSpace(text) != ""
 	f.hasText = f.hasText || f.afterText
 }

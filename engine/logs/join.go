@@ -90,7 +90,7 @@ func (o Odd) combinedWith(next Odd) Odd {
 		o.Back, o.BackBy = next.Back, next.BackBy
 	}
 	o.Unread, o.Joined, o.Unowned = o.Unread+next.Unread, o.Joined+next.Joined, o.Unowned+next.Unowned
-	o.Hole = cmp.Or(o.Hole, next.Hole)
+	o.Hole, o.Bundle = cmp.Or(o.Hole, next.Hole), cmp.Or(o.Bundle, next.Bundle)
 	o.Reversed, o.Doubled = o.Reversed || next.Reversed, o.Doubled || next.Doubled
 	return o
 }

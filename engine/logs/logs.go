@@ -59,6 +59,7 @@ type Odd struct {
 	Reversed bool   // the newest entry came first; Entries has the oldest first
 	Doubled  bool   // every entry was there twice; Entries has it once
 	Hole     int    // the first line before which zero bytes stand in the place of other lines
+	Bundle   int    // the first line with several JSON objects, of which at most one is read
 	Unowned  int    // entries of its file that were kept, but belong to no component
 }
 

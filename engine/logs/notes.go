@@ -26,6 +26,9 @@ func (l Log) Notes(component string) []string {
 	if o.Hole > 0 {
 		say("line %d has zero bytes in the place of text. Lines may be lost there.", o.Hole)
 	}
+	if o.Bundle > 0 {
+		say("line %d has several JSON objects, and not all were read. Give one object per line.", o.Bundle)
+	}
 	if o.Reversed {
 		say("the newest line comes first. The log is read from its end.")
 	}

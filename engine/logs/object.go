@@ -75,6 +75,21 @@ func parseJSONLine(line string) (parsedLine, bool) {
 	return *entry, true
 }
 
+// isBundle reports whether a line begins with a JSON object that is an entry, and has another object
+// after it, as an array on one line does.
+func isBundle(line string) bool {
+	line = strings.TrimLeft(line, "[ ")
+	if !strings.HasPrefix(line, "{") || strings.Count(line, "{") < 2 {
+		return false
+	}
+	var first json.RawMessage
+	if json.NewDecoder(strings.NewReader(line)).Decode(&first) != nil || !strings.HasPrefix(strings.TrimLeft(line[len(first):], ", "), "{") {
+		return false
+	}
+	_, isEntry := parseJSONLine(string(first))
+	return isEntry
+}
+
 // exceptionInFields returns the stack trace that an object has beside its message. found has the
 // flattened fields. Without a trace, it returns the class and the message of the exception.
 func exceptionInFields(object, found map[string]any) string {

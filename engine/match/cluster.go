@@ -74,7 +74,7 @@ func (c *Collection) findCluster() (cluster, error) {
 		for _, s := range n.sources {
 			log.Odd.Unowned += unowned[s.file]
 			delete(unowned, s.file)
-			if s.log.Odd.Hole > 0 {
+			if s.log.Odd.Hole > 0 || s.log.Odd.Bundle > 0 {
 				found.unread = append(found.unread, s.title())
 			}
 			if used[s.file] = true; !slices.Contains(one.Files, s.title()) {

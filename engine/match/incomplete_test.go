@@ -48,6 +48,7 @@ func mustReadFolder(t *testing.T, report string, files map[string]string) *match
 
 func TestNoSignNeedsEvidence(t *testing.T) {
 	const cut, peers = "\x1f\x8b\x08", "2026-12-26 06:04:47,000 [om1-impl] INFO server.RaftServer$Division: om1@group-D6: set configuration conf: {index: 0, cur=peers:[om1|a:1, om2|b:1, om3|c:1]|listeners:[], old=null}\n"
+	const object = `{"log": "2026-12-26 06:04:47,000 [main] INFO om.OzoneManager: Stopping"}`
 	two, three := healthyOMs(t, "om1", "om2"), healthyOMs(t, "om1", "om2", "om3")
 	beforePurge, _, _ := strings.Cut(two["om2.log"], "2026-12-26 06:04:42")
 	for name, c := range map[string]struct {
@@ -68,6 +69,7 @@ func TestNoSignNeedsEvidence(t *testing.T) {
 		"an empty gzip file":   {with(two, "om2.log.1.gz", ""), "om2.log.1.gz"},
 		"xz":                   {with(two, "om2.log.1.xz", "\xfd7zXZ\x00"), "om2.log.1.xz"},
 		"only zero bytes":      {with(two, "om2.log.1", strings.Repeat("\x00", 5000)), "om2.log.1"},
+		"an array on one line": {with(two, "om2.log", two["om2.log"]+"["+object+", "+object+"]\n"), "om2.log"},
 		"a hole":               {with(two, "om2.log", strings.Replace(two["om2.log"], "Stopping", strings.Repeat("\x00", 4096), 1)), "om2.log"},
 	} {
 		d := match.Diagnosis(mustReadFolder(t, "17458", c.files))

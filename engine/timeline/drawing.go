@@ -132,7 +132,7 @@ func (l *layout) addLanes(r *Run, isSecond bool) {
 			}
 			if e.Node == node || i == 0 && !slices.Contains(lanes, e.Node) {
 				n := newName(e, len(l.rows))
-				n.isAftermath = e.look == plain && turn >= 0 && e.Step > events[turn].Step
+				n.isAftermath = e.look == plain && turn >= 0 && e.Step > events[turn].Step+1
 				lane.names = append(lane.names, n)
 			}
 		}

@@ -22,7 +22,7 @@ type name struct {
 	lane     int
 	width, x float64
 	tier     int // the first of widthTiers in which it is shown, or -1
-	// isAftermath is true of a plain name after the failure or the effect of the patch. It gives way first.
+	// isAftermath is true of a plain name well after the failure or the effect of the patch. It gives way first.
 	isAftermath bool
 }
 

@@ -49,7 +49,7 @@ func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 		key.Name, key.NamesFailure = fmt.Sprintf("BCSID %d → %d", was.replica.BCSID, is.replica.BCSID), true
 	case t.Action == "fail-rpc":
 		key.Name = "Call to " + nodeArgs[t.At[1]].Name + " fails"
-	case t.Action == "fetch" && is.task.Pending():
+	case t.Action == "fetch" && (is.task.Pending() || lacksChunkOf(&is.replica, &t.Before.nodes[t.At[1]].replica)):
 		key.Name = "Asks " + nodeArgs[t.At[1]].Name
 	case t.Action == "round" && is.replica.Chunks != was.replica.Chunks:
 		key.Name = "Pulls from " + nodeArgs[t.At[1]].Name
@@ -59,6 +59,16 @@ func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 		key.Name = fmt.Sprint("BCSID stays ", is.replica.BCSID)
 	}
 	return key
+}
+
+// lacksChunkOf reports whether a peer lists a chunk that a replica does not, even if it is corrupt there.
+func lacksChunkOf(own, peer *datanode.Replica) bool {
+	for i, chunk := range peer.Chunks {
+		if chunk.Listed() && !own.Chunks[i].Listed() {
+			return true
+		}
+	}
+	return false
 }
 
 // repairName names a repair that gives a block a higher BCSID, or fails to get a chunk that the peer

@@ -1,6 +1,7 @@
 package scenarios_test
 
 import (
+	"encoding/json"
 	"fmt"
 	"strings"
 	"testing"
@@ -38,7 +39,11 @@ func drawSchedule(t *rapid.T, reports []*engine.Scenario) (engine.Machine, engin
 // stepText returns everything that a trace shows, as text.
 func stepText(t engine.Trace, n int) string {
 	step := t.Steps[n]
-	return fmt.Sprintln(t.View(n).Values(), step.Verdicts, step.Reason, step.Effects, t.Changes(n), t.Machine.Choices(step.State))
+	effects, err := json.Marshal(step.Effects) // Println would show the addresses of the calls.
+	if err != nil {
+		panic(err)
+	}
+	return fmt.Sprintln(t.View(n).Values(), step.Verdicts, step.Reason, string(effects), t.Changes(n), t.Machine.Choices(step.State))
 }
 
 // TestRuns: a shorter schedule ends as the longer one's step does. An event that did not happen

@@ -36,7 +36,7 @@ func (l lessonChapter) timelinePanel() templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			var templ_7745c5c3_Var2 = []any{"story-line", templ.KV("asks-order", l.Move.Rival() != nil), templ.KV("two-orders", len(all) > 1)}
+			var templ_7745c5c3_Var2 = []any{"story-line", templ.KV("two-orders", len(all) > 1)}
 			templ_7745c5c3_Err = templ.RenderCSSItems(ctx, templ_7745c5c3_ElementWriter, templ_7745c5c3_Var2...)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

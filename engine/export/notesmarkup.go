@@ -19,8 +19,6 @@ type noteMarkup struct {
 }
 
 var (
-	// linkLike are words that GitHub makes a link of, however they are escaped.
-	linkLike = regexp.MustCompile(`[!-_a-~]*(?:://|(?i:www)\.|@[\w.-]|#\d)[!-_a-~]*`)
 	// blockStart begins a list, a quote or the underline of a heading in Markdown.
 	blockStart = regexp.MustCompile(`^(\d*)([-+=>.)])`)
 	// jiraStart does so in Jira.
@@ -35,26 +33,13 @@ var (
 // Markdown would take their backticks for a longer mark.
 func markdownSpans(line string) string {
 	return markedCode.ReplaceAllStringFunc(strings.ReplaceAll(line, "\x02\x01", ""), func(marked string) string {
-		text := marked[1 : len(marked)-1]
-		if strings.Contains(text, "@") {
-			text = " " + text + " " // which is not shown; some parsers take the backtick for a part of a mail address
-		}
-		return "`" + text + "`"
+		return wiki.MarkdownCode(marked[1 : len(marked)-1])
 	})
 }
 
 func markdownNoteMarkup() noteMarkup {
-	escape := wiki.EscapeMarkdown
 	code := func(text string) string { return "\x01" + text + "\x02" }
-	plain := func(text string) string {
-		var b strings.Builder
-		from := 0
-		for _, word := range linkLike.FindAllStringIndex(text, -1) {
-			b.WriteString(escape(text[from:word[0]]) + code(text[word[0]:word[1]]))
-			from = word[1]
-		}
-		return b.String() + escape(text[from:])
-	}
+	plain := func(text string) string { return wiki.EscapeMarkdownWith(text, code) }
 	title := func(text string) string { return markdownSpans(notes.Lines(text, plain, code)[0]) }
 	return noteMarkup{heading: "#### ", title: title, quote: func(blocks []notes.Block) string {
 		var all []string
@@ -74,11 +59,7 @@ func markdownNoteMarkup() noteMarkup {
 }
 
 func jiraNoteMarkup() noteMarkup {
-	escape := wiki.EscapeJira
-	plain := func(text string) string {
-		text = escape(strings.NewReplacer("&", "&#38;", "#", "&#35;", ":", "&#58;", "@", "&#64;", "<", "&#60;").Replace(text))
-		return strings.ReplaceAll(text, ";)", ";&#41;") // which would be a picture of a wink
-	}
+	plain := wiki.EscapeJira
 	code := func(text string) string { return "{{" + plain(text) + "}}" }
 	title := func(text string) string { return notes.Lines(text, plain, code)[0] }
 	return noteMarkup{heading: "h4. ", title: title, quote: func(blocks []notes.Block) string {

@@ -2,22 +2,58 @@
 package wiki
 
 import (
+	"regexp"
 	"strings"
 	"unicode"
 )
 
-// EscapeJira returns markup that Jira shows as the text.
-func EscapeJira(text string) string { return escape(text, jiraSigns, "_+-") }
+// EscapeJira returns markup that Jira shows as the text, without links, mentions or emoticons.
+func EscapeJira(text string) string {
+	return strings.ReplaceAll(escape(jiraEntities.Replace(text), jiraSigns, "_+-"), ";)", ";&#41;")
+}
 
-// EscapeMarkdown returns Markdown that is shown as the text.
-func EscapeMarkdown(text string) string { return escape(text, markdownSigns, "_") }
+// EscapeMarkdown returns Markdown that is shown as the text, without links or mentions.
+func EscapeMarkdown(text string) string { return EscapeMarkdownWith(text, MarkdownCode) }
+
+// EscapeMarkdownWith is like [EscapeMarkdown], and calls code for each word that only a code span
+// can keep from becoming a link.
+func EscapeMarkdownWith(text string, code func(word string) string) string {
+	var b strings.Builder
+	from := 0
+	for _, at := range linkLike.FindAllStringIndex(text, -1) {
+		if word := text[at[0]:at[1]]; !valueAtIndex.MatchString(word) {
+			b.WriteString(escape(text[from:at[0]], markdownSigns, "_") + code(word))
+			from = at[1]
+		}
+	}
+	return b.String() + escape(text[from:], markdownSigns, "_")
+}
+
+// MarkdownCode returns a code span for a text without backticks.
+func MarkdownCode(text string) string {
+	if strings.Contains(text, "@") {
+		text = " " + text + " " // which is not shown; some parsers take the backtick for a part of a mail address
+	}
+	return "`" + text + "`"
+}
+
+var (
+	// linkLike matches words that GitHub makes a link of, however they are escaped. A word ends at a
+	// backtick or a bar, which would end its span or its table cell.
+	linkLike = regexp.MustCompile(`[!-_a-{}~]*(?:://|(?i:www)\.|@[\w.-]|#\d)[!-_a-{}~]*`)
+	// valueAtIndex matches a value such as marker@3, which is neither a mention nor an address.
+	valueAtIndex = regexp.MustCompile(`^[A-Za-z]+@\d{1,6}[.,;]?$`)
+	// jiraEntities replaces the signs that no backslash escapes. A colon before a space means nothing.
+	jiraEntities = strings.NewReplacer(": ", ": ", ":", "&#58;", "&", "&#38;", "#", "&#35;", "@", "&#64;", "<", "&#60;")
+)
 
 // The signs that mean something wherever they stand.
 var (
 	markdownSigns = strings.NewReplacer(`\`, `\\`, "`", "\\`", "*", `\*`, "<", `\<`, "[", `\[`, "]", `\]`, "|", `\|`, "~", `\~`, "&", `\&`, "$", `\$`, "#", `\#`)
 	// Two backslashes would break the line in Jira.
 	jiraSigns = strings.NewReplacer(`\`, "&#92;", "{", `\{`, "}", `\}`, "*", `\*`, "[", `\[`, "]", `\]`, "|", `\|`, "~", `\~`, "^", `\^`, "!", `\!`, "??", `\?\?`,
-		"(x)", `\(x)`, "(/)", `\(/)`, "(i)", `\(i)`, "(?)", `\(?)`, "(+)", `\(+)`, "(-)", `\(-)`, "(y)", `\(y)`, "(n)", `\(n)`, "(on)", `\(on)`, "(off)", `\(off)`)
+		"(x)", `\(x)`, "(/)", `\(/)`, "(i)", `\(i)`, "(?)", `\(?)`, "(+)", `\(+)`, "(-)", `\(-)`, "(y)", `\(y)`, "(n)", `\(n)`, "(on)", `\(on)`, "(off)", `\(off)`,
+		"(flag)", `\(flag)`, "(flagoff)", `\(flagoff)`)
 )
 
 // escape replaces signs, and escapes edges only where a word begins or ends, so that

@@ -5,6 +5,7 @@ import (
 	"encoding/xml"
 	"errors"
 	"fmt"
+	"html"
 	"io"
 	"regexp"
 	"slices"
@@ -142,7 +143,7 @@ func TestJira(t *testing.T) {
 				if strings.HasPrefix(c, "*") {
 					c = strings.Trim(c, "*")
 				}
-				cells = append(cells, strings.ReplaceAll(unescaped.ReplaceAllString(strings.ReplaceAll(c, "\x00", "|"), "$1"), "&#92;", `\`))
+				cells = append(cells, html.UnescapeString(unescaped.ReplaceAllString(strings.ReplaceAll(c, "\x00", "|"), "$1")))
 			}
 			got = append(got, cells)
 		}

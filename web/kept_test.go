@@ -19,7 +19,7 @@ import (
 func TestVerdictsAtOnce(t *testing.T) {
 	h := reading()
 	for _, c := range []struct{ target, says string }{
-		{"/", "proposed patch fixes it in this model"},
+		{"/", "fixes the reported case"},
 		{"/", "These results come from earlier searches."},
 		{"/s/hdds-17458/check", "From an earlier search. This server is repeating it."},
 		{"/s/hdds-17458/check", "This server has checked 0 of 41 since its start."},

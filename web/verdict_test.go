@@ -22,7 +22,7 @@ func TestVerdictLabels(t *testing.T) {
 		{"a rejected fix is not green", termInKey, "This version holds here, but fails with other settings."},
 		{"a rejected fix names where it fails", termInKey, "breaks with:Threads: two"},
 		{"a rejected fix is compared where it fails", termInKey, "Threads: two version"},
-		{"Check leaves the limits to the Report", patched16832, "The Report has its 2 known limits."},
+		{"Check leaves the limits to the Report", patched16832, "The Report lists each case."},
 		{"severity", "/s/hdds-16804/about", "How bad is it?No data is harmed"},
 		{"releases", "/s/hdds-17579/about", "Which releases?1.4.0 to 2.2.1"},
 	} {

@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"interleave/engine"
@@ -138,6 +139,9 @@ func (d *driver) executeRun(s *suite, planned run) (run, error) {
 	choices := map[string]string{"run": filepath.Join(s.variantName(), planned.name)} // the folder of its logs
 	for _, a := range setup.All() {
 		choices[a.Key] = a.Choice
+	}
+	if planned.isTimed() {
+		choices["wait"] = strconv.Itoa(timedWaitSeconds)
 	}
 	if s.driverInputs != nil {
 		maps.Copy(choices, s.driverInputs(setup))

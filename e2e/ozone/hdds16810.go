@@ -28,7 +28,7 @@ func hdds16810Report() *report {
 			"Release 2.2.0 lacks HDDS-15542, and was compared with the model's version for it. There a datanode also raised its BCSID too far, and served a block that lacks a chunk.",
 		hooks: "They ran on master. The cap prevented the bug, and its known limits showed. So did this model's findings: " +
 			"despite the cap, a replica claims BCSID 4 without a chunk if the Merkle tree of its peer omits that chunk or its block.",
-		mocked: "the network, and the thread of the scanner.",
+		mocked: "the network and the scanner's thread. There is no SCM.",
 		notRun: "the rule of HDDS-16011, a fourth datanode, and what SCM does.",
 	}
 	return r.withSuites(&suite{planRuns: planReconcileRuns, release: "d*=release"},

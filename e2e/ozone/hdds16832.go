@@ -17,12 +17,12 @@ func hdds16832Report() *report {
 		skippedPresets: map[string]string{
 			"report-scale":  "at that scale every OM takes snapshots by itself",
 			"rebootstrap":   "om1 lags without a partition; the run rebootstrap-cut has one",
-			"limit-waiting": "om3 lags without a partition; the run limit-waiting-cut has one",
+			"limit-waiting": "om3 lags without a partition; the run limit-waiting-timed has one",
 			"limit-already": "it needs Ratis master",
 		},
 		standIns: []standIn{
 			{"rebootstrap", "rebootstrap-cut", "om1 lags because of a partition"},
-			{"limit-waiting", "limit-waiting-cut", "om3 lags because of a partition"},
+			{"limit-waiting", "limit-waiting" + timedSuffix, "om3 lags because of a partition"},
 		},
 		mustRead:         []string{"a/peers", "a/provider", "a/behind", "a/installing", "a/needs-checkpoint", "b/writes"},
 		automaticActions: []string{"replicate", "commit", "learn", "conf", "apply", "install-failed"},
@@ -38,10 +38,10 @@ func hdds16832Report() *report {
 			},
 		}},
 		real: "three OMs with Ratis 3.2.1, their bootstraps and their checkpoint downloads. The bug showed as in the report. " +
-			"So did the write that hangs if the leader changes during an install.",
+			"After a leader change during an install, and with the old leader stopped, no write succeeded. In the model the new leader then purges its log, which ends that; Ozone did not.",
 		hooks: "With the patch om1 caught up. It stayed behind with a null check, and if only om2 and om3 had the patch. " +
-			"With the patch, too, a write hung after the leader had changed during an install.",
-		mocked: "SCM. A partition is an exception in Ratis' calls, and each log segment has one entry.",
+			"With the patch, too, no write succeeded after the leader had changed during an install.",
+		mocked: "SCM, and partitions (exceptions in Ratis calls). Leadership is transferred, and log segments hold one entry. The 180-second runs and the control have Ozone's default timeouts; other runs have none.",
 		notRun: "the two fixes that are not in the report, and Ratis master.",
 	}
 	return r.withSuites(&suite{planRuns: planInstallRuns}, &suite{planRuns: planPatchedInstallRuns, isPatched: true})
@@ -55,24 +55,32 @@ func fallBehindEvents(leader, lagging string, writes int) string {
 	return "ct" + lagging + strings.Repeat(".w"+leader, writes) + ".sn" + leader + ".hl" + lagging
 }
 
-// planLeaderChangeDuringInstall plans a run in which the leader changes during a checkpoint
-// install, another OM crashes, and a client then writes.
-func planLeaderChangeDuringInstall(s *suite, words string) run {
-	return s.planEvents("limit-waiting-cut", words+" cut=on crash=on", startRingEvents+fallBehindEvents("1", "3", 3)+".n1-3.in3.el2.cx1.w2")
+// planLeaderChangeDuringInstall plans a run in which the leader changes during a checkpoint install,
+// the old leader crashes, and a client writes. In the control that comes
+// first, the install ends before the leader changes.
+func planLeaderChangeDuringInstall(s *suite, words string) []run {
+	words += " cut=on crash=on"
+	install := startRingEvents + fallBehindEvents("1", "3", 3) + ".n1-3.in3"
+	return []run{
+		s.planEvents("limit-waiting-control"+timedSuffix, words, install+".rl3.el2.cx1.w2"),
+		s.planEvents("limit-waiting"+timedSuffix, words, install+".el2.cx1.w2"),
+	}
 }
 
 // planInstallRuns plans the presets of HDDS-16832, their stand-ins and random runs, without a fix.
 func planInstallRuns(s *suite, dice *rand.Rand) []run {
 	all := append(s.planPresets(),
 		s.planEvents("rebootstrap-cut", "cut=on decommission=on", startRingEvents+"dc2.bs2.el2."+fallBehindEvents("2", "1", 3)+".n2-1.in1.rl1"),
-		planLeaderChangeDuringInstall(s, ""))
+		s.planEvents("pending-write"+timedSuffix, "cut=on crash=on", startRingEvents+"el2."+fallBehindEvents("2", "1", 5)+".n2-1.in1.cx3.w2"))
+	all = append(all, planLeaderChangeDuringInstall(s, "")...)
 	return append(all, planRandomInstallRuns(s, dice, 3, "")...)
 }
 
 func planPatchedInstallRuns(s *suite, dice *rand.Rand) []run {
-	all := append(s.planPresets(), planLeaderChangeDuringInstall(s, "patched"),
+	all := append(s.planPresets(),
 		s.planEvents("pending-write"+fixedSuffix, "patched cut=on crash=on", startRingEvents+"el2."+fallBehindEvents("2", "1", 5)+".n2-1.in1.cx3.w2.rl1"),
 		s.planPresetVariant("mixed", "patched", "b=shipped c=shipped", ""))
+	all = append(all, planLeaderChangeDuringInstall(s, "patched")...)
 	return append(all, planRandomInstallRuns(s, dice, 3, "a=add-always|add-always|null-check b=add-always|shipped c=add-always|shipped")...)
 }
 
@@ -107,6 +115,9 @@ func normalizeInstallCells(c cells) {
 	number := func(key string) int {
 		n, _ := strconv.Atoi(c[key])
 		return n
+	}
+	for _, key := range []string{"seconds-unanswered", "seconds-retried", "errors"} { // The model has no clock.
+		c["client/"+key] = unknownValue
 	}
 	leader := "a/"
 	for _, om := range []string{"b/", "c/"} {

@@ -15,10 +15,14 @@ var (
 	patchedOM1Events = []string{"a1", "s1", "f1", "e1", "i1", "r1"}
 )
 
+// bothLagEvents has both OMs apply DeleteBucket before they flush the purge, and then flush all.
+// Only a patched om1 takes the events of the wait.
+const bothLagEvents = "a1.a1.a1.a1.a2.a2.a2.a2.s1.f1.f1.f1.i1.r1.s1.f1.s2.f2.f2.f2.f2"
+
 func hdds17458Report() *report {
 	r := &report{
 		scenario: hdds17458.Scenario(), defaultLiveRuns: []string{"report", "patched"},
-		fixes: []string{"wait", "skip-marker", "cache-over-db", "cache-over-db-ids"}, harmfulSetups: []string{"patched-om1"},
+		fixes: []string{"wait", "skip-marker", "cache-over-db", "cache-over-db-ids"},
 		skippedPresets: map[string]string{
 			"visible-again": "the OMs have no leader", "install": "the OMs have no Ratis server", "no-split": "Ozone always splits a batch at CreateSnapshot",
 		},
@@ -28,8 +32,8 @@ func hdds17458Report() *report {
 		real:     "each OM's state machine, double buffer, table caches, snapshot manager and RocksDB. The bug showed as in the report.",
 		hooks: "With the patch the OMs agreed, but not if only om1 had it. A reader of the snapshot held DeleteBucket up, and so did a pause with entries to flush. " +
 			"The fix that the report rejects terminated the OM. With the IDs from RocksDB it did not.",
-		mocked: "the rest of the OM, and Ratis. The log is given. While DeleteBucket waits, the driver hands over no later entry.",
-		notRun: "the wait for only one flush, leader changes and checkpoint installs.",
+		mocked: "Ratis and the rest of the OM. The log is given, so no OM really leads.",
+		notRun: "the wait for only one flush, leader changes and checkpoint installs. While DeleteBucket waits, the driver hands over no later entry, so no run shows that later writes wait.",
 	}
 	return r.withSuites(&suite{planRuns: planFlushRuns}, &suite{planRuns: planPatchedFlushRuns, isPatched: true})
 }
@@ -39,6 +43,7 @@ func hdds17458Report() *report {
 func planFlushRuns(s *suite, dice *rand.Rand) []run {
 	all := append(s.planPresets(), s.planCoveringRuns("cover", "", om1Events)...)
 	all = append(all,
+		s.planEvents("both-lag", "", strings.Replace(bothLagEvents, ".i1.r1.s1", "", 1)),
 		s.planEvents("purge-rewrites-next", "log=two", "a1.a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.f1.e1"),
 		s.planEvents("flush-in-pause", "pause=on", "a1.s1.p1.f1.a1.s1.u1.p1.s1.u1.s1.f1"),
 		s.planEvents("reader", "reader=on", "or1.a1.s1.f1.or1.a1.a1.s1.f1.f1.a1.cr1.f1.or1"))
@@ -55,6 +60,7 @@ func planPatchedFlushRuns(s *suite, dice *rand.Rand) []run {
 	all := append(s.planPresets(),
 		s.planPatchedPreset("report", ".i2.r2"), s.planPatchedPreset("catch-up", ".s2.f2.f2.f2.i2.r2"), s.planPatchedPreset("reverse", ".i1.r1"),
 		s.planPresetVariant("patched-om1", "report", "om1=wait", ""), s.planPresetVariant("patched-om2", "patched", "om1=shipped", ""),
+		s.planEvents("both-lag-mixed", "patched-om1", bothLagEvents),
 		s.planEvents("idle-in-pause", "wait-paused", "a1.a1.a1.s1.f1.f1.f1.p1.a1.i1.r1"),
 		s.planEvents("naive-restart", "cache-over-db crash=on", "a1.a1.a1.a1.s1.f1.rs1.a1.a1.a1.a1.s1.f1.rs1.a1.s1.f1.a1.a1.a1.s1.f1.f1.f1"))
 	all = append(all, s.planCoveringRuns("cover", "patched", patchedOM1Events)...)

@@ -88,7 +88,7 @@ func (o options) selectsForLive(s *suite, n run) bool {
 	case o.runs != nil:
 		return o.runs.MatchString(n.name)
 	}
-	return o.hasOwnPatch || slices.Contains(s.defaultLiveRuns, n.name)
+	return o.hasOwnPatch && !n.isTimed() || slices.Contains(s.defaultLiveRuns, n.name)
 }
 
 // executeSuites executes the chosen runs of some suites on Ozone, and returns the recordings of

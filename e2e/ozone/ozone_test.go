@@ -99,7 +99,7 @@ func TestRecordingsAreComplete(t *testing.T) {
 // TestNamesExist checks the presets and runs that a report refers to, and that live takes a patched run.
 func TestNamesExist(t *testing.T) {
 	eachReport(t, func(t *testing.T, r *report) {
-		presets, runs := slices.Collect(maps.Keys(r.skippedPresets)), slices.Concat(r.defaultLiveRuns, r.harmfulSetups)
+		presets, runs := slices.Collect(maps.Keys(r.skippedPresets)), slices.Clone(r.defaultLiveRuns)
 		for _, other := range r.standIns {
 			presets, runs = append(presets, other.preset), append(runs, other.run)
 		}

@@ -22,6 +22,16 @@ type run struct {
 	steps       []step
 }
 
+// timedSuffix ends the name of a run in which Ratis has Ozone's default timeouts, and the driver
+// waits for the answer to each write.
+const timedSuffix = "-timed"
+
+// timedWaitSeconds is how long such a run waits. The longest timeout that could end a hang is
+// ozone.om.ratis.server.failure.timeout.duration, with 120 seconds.
+const timedWaitSeconds = 180
+
+func (r run) isTimed() bool { return strings.HasSuffix(r.name, timedSuffix) }
+
 // step is an event that the driver tries, and then the events that Ozone takes by itself.
 type step struct {
 	codes     []string

@@ -22,8 +22,6 @@ type report struct {
 	// reason.
 	skippedPresets map[string]string
 	standIns       []standIn
-	// harmfulSetups has declared setups in which the run of the same name shows the bug.
-	harmfulSetups []string
 	// automaticActions lists the actions that Ozone takes by itself. isAlsoAutomatic may add single
 	// events.
 	automaticActions []string
@@ -40,7 +38,7 @@ type report struct {
 	// mustRead has the cells that show the bug. Each recording must compare a change of each.
 	mustRead []string
 	known    []knownDifference
-	// These texts go on the report's page.
+	// These texts go on the report's page. The text for a ticket has mocked, and the first sentence of real.
 	real, hooks, mocked, notRun string
 }
 

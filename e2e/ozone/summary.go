@@ -27,10 +27,11 @@ func (s *suite) loadRecording(folder string) (recording, error) {
 
 // checkRecordings compares all recordings of a report with its model, and returns the text of
 // compared.txt. The error lists missing recordings, required cells that never change, unknown
-// differences, and known ones that no longer occur.
+// differences, known ones that no longer occur, and false citations.
 func (r *report) checkRecordings(folder string) (string, error) {
 	var failures []error
 	var listed []compared.Run
+	citable := citableRuns{}
 	total := recordingTotals{known: map[string]int{}, runs: map[string]int{}}
 	for _, s := range r.suites {
 		rec, err := s.loadRecording(folder)
@@ -43,9 +44,18 @@ func (r *report) checkRecordings(folder string) (string, error) {
 			failures = append(failures, fmt.Errorf("%s: %w", s.name(), err))
 		}
 		total.add(s, rec, res)
+		citable.add(s, rec, res)
 		listed = append(listed, s.presetOutcomes(rec, res)...)
 	}
-	return r.summaryText(total, listed), errors.Join(append(failures, r.checkKnownDifferencesOccur(total.known))...)
+	text := r.summaryText(total, listed)
+	for _, citation := range compared.Citations(r.scenario.Answer) {
+		if cited, err := citable.resolve(citation); err != nil {
+			failures = append(failures, err)
+		} else {
+			text += cited.Line() + "\n"
+		}
+	}
+	return text, errors.Join(append(failures, r.checkKnownDifferencesOccur(total.known))...)
 }
 
 // recordingTotals sums up the recordings of a report.
@@ -82,7 +92,7 @@ func (r *report) summaryText(total recordingTotals, listed []compared.Run) strin
 		fmt.Sprintf("This model went through %s, %d of them with a fix. The two were compared after each step, and those steps changed %s. %s",
 			strings.Join(builds, " and "), total.patched, sentences.Count(total.changes, "value", "values"), outcome),
 		"Real: " + r.real,
-		"Fixes: hooks in Ozone's methods, which are our rendering of the report's prose, and not its attachment. " + r.hooks,
+		"Fixes: hooks in Ozone's methods, which are our implementation from the ticket's description, not its attachment. " + r.hooks,
 		"Mocked: " + r.mocked, "Not run: " + r.notRun,
 	}
 	for _, k := range r.known {
@@ -120,14 +130,6 @@ func (s *suite) presetOutcomes(rec recording, res comparison) []compared.Run {
 			}
 		}
 		if wasRun {
-			all = append(all, own)
-		}
-	}
-	bug, _ := s.scenario.ReportPreset()
-	for _, name := range s.harmfulSetups {
-		if seen, ok := rec.findRun(name); ok {
-			own := entry(name)
-			own.Reproduced = !res.diverged[name] && s.breaksRule(s.mustParseSetup(name), seen.eventCodes(), bug.Headline)
 			all = append(all, own)
 		}
 	}

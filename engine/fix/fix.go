@@ -5,9 +5,11 @@ package fix
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"interleave/engine"
 	"interleave/engine/explore"
+	"interleave/internal/compared"
 )
 
 // Answer is yes, no, or nothing yet.
@@ -30,6 +32,7 @@ type Case struct {
 	hasPatch, merged bool
 	proofs           []Proof
 	limits           []limitPreset
+	stated           stated
 }
 
 // Judgement is the answer for one report.
@@ -49,12 +52,26 @@ type Judgement struct {
 	Scope       string // which cases that search covers
 	Open        []Open // the known limits of the patch
 	Unsure      int    // presets that may show a limit, which no search has decided
+
+	stated stated
+}
+
+// stated holds what the files of a report say about its patch. A limitation in answer.txt needs no
+// preset, and no verdict may be better than the lines below it.
+type stated struct{ leaves, worsens, wasRun bool }
+
+func readStated(s *engine.Scenario) stated {
+	hasTopic := func(topic string) bool { return strings.Contains("\n"+s.Answer, "\n"+topic+": ") }
+	return stated{
+		leaves: hasTopic("leaves"), worsens: hasTopic("worsens"),
+		wasRun: slices.ContainsFunc(compared.Parse(s.Compared).Runs, func(r compared.Run) bool { return r.Patched }),
+	}
 }
 
 // New replays the presets that show the bug of a scenario and the limits of its patch. It panics
 // if the model does.
 func New(s *engine.Scenario) *Case {
-	c := &Case{rule: s.FixRule, merged: s.Standing.Fixed || s.Standing.Later != ""}
+	c := &Case{rule: s.FixRule, merged: s.Standing.Fixed || s.Standing.Later != "", stated: readStated(s)}
 	c.shipped = s.Default() // a draft may declare no setups
 	if shipped, ok := s.Shipped(); ok {
 		c.shipped = shipped
@@ -97,7 +114,7 @@ func ruleTitle(setup engine.Setup, rule string) string {
 // It does not matter whether somebody promises a rule. A patched version that breaks one
 // which nobody promised still does harm, so that is neither "fixed" nor free of limits.
 func (c *Case) Judge(found Found) Judgement {
-	j := Judgement{Rule: c.rule, Title: c.title, HasPatch: c.hasPatch, Merged: c.merged}
+	j := Judgement{Rule: c.rule, Title: c.title, HasPatch: c.hasPatch, Merged: c.merged, stated: c.stated}
 	if r, ok := found(c.shipped); ok {
 		if a, ok := r.Answer(c.rule); ok {
 			j.Bug, j.Steps = isBroken(a), len(a.Schedule)

@@ -39,32 +39,34 @@ func TestReports(t *testing.T) {
 	const (
 		old, oldOurs = ": as before, in the report", ": as before, this model's finding"
 		added        = ": new with the patch, in the report"
-		proposed     = "The proposed patch fixes it in this model."
-		merged       = "The patch fixes it in this model."
+		remain, both = "but failures remain.", "but failures remain and some cases get worse."
 	)
 	for id, want := range map[string]struct {
 		answer, rule, scope string
 		limits              []string
 	}{
-		"hdds-17458": {proposed, "agreement", "every flush finishes", []string{
+		"hdds-17458": {both, "agreement", "every flush finishes", []string{
 			"limit: a cost of the patch, which breaks no rule, in the report", "limit-paused: new with the patch, this model's finding",
 		}},
-		"hdds-17579": {proposed, "fresh-default", "default reads only", []string{
+		"hdds-17579": {both, "fresh-default", "default reads only", []string{
 			"surviving-run" + old, "limit" + old, "limit-lease" + old, "limit-follower" + old, "limit-single" + oldOurs, "limit-terms" + oldOurs, "limit-no-hint" + oldOurs,
 		}},
-		"hdds-16832": {proposed, "catch-up", "Ratis 3.2.1 without its bug RATIS-2487", []string{"limit-waiting" + oldOurs, "limit-already" + oldOurs}},
-		"hdds-16804": {proposed, "no-lost-command", "reconcile commands only, 1 thread, no deadlines", []string{"limit" + old}},
-		"hdds-16810": {proposed, "bcsid-held", "no failed call", []string{
+		"hdds-16832": {remain, "catch-up", "Ratis 3.2.1 without its bug RATIS-2487", []string{"limit-waiting" + oldOurs, "limit-already" + oldOurs}},
+		"hdds-16804": {remain, "no-lost-command", "reconcile commands only, 1 thread, no deadlines", []string{"limit" + old}},
+		"hdds-16810": {both, "bcsid-held", "no failed call", []string{
 			"mixed" + old, "limit-order: worse with the patch, in the report", "limit" + added, "limit-tree-race" + old, "missing" + oldOurs, "gone" + oldOurs,
 		}},
-		"hdds-13086": {merged, "one-at-a-time", "two threads", []string{"limit: rule broke before too, in another run, this model's finding"}},
-		"hdds-16092": {merged, "no-termination", "no crash", []string{"limit" + oldOurs}},
+		"hdds-13086": {remain, "one-at-a-time", "two threads", []string{"limit: rule broke before too, in another run, this model's finding"}},
+		"hdds-16092": {remain, "no-termination", "no crash", []string{"limit" + oldOurs}},
 	} {
 		s := engine.Find(scenarios.All(), id)
 		j := fix.New(s).Judge(stored(s))
 		answer, because := j.Patch()
-		if j.Bug != fix.Yes || j.Unsure > 0 || j.Rule != want.rule || answer.Says != want.answer || !strings.Contains(because, want.scope) {
+		if j.Bug != fix.Yes || j.Unsure > 0 || j.Rule != want.rule || !strings.HasSuffix(answer.Says, want.answer) || !strings.Contains(because, want.scope) {
 			t.Errorf("%s, rule %s: %s. %s %s", id, j.Rule, says(j), answer.Says, because)
+		}
+		if card := j.Signs()[1]; answer.Tone != fix.Warning || card.Tone != answer.Tone || !strings.EqualFold(card.Says+".", answer.Says) {
+			t.Errorf("%s has the verdict %+v, and %+v on its card", id, answer, card)
 		}
 		var limits []string
 		for _, o := range j.Open {
@@ -75,6 +77,16 @@ func TestReports(t *testing.T) {
 		}
 		if s.Severity == "" || s.Releases == "" {
 			t.Errorf("%s does not say how bad it is, or which releases have it", id)
+		}
+	}
+}
+
+func TestGreenNeedsNoOtherCase(t *testing.T) {
+	for answer, want := range map[string]fix.Tone{"fixes: x\n": fix.Good, "leaves: x\n": fix.Warning, "fixes: x\nworsens: y\n": fix.Warning} {
+		s := engine.Find(scenarios.All(), "hdds-17458")
+		s.Answer, s.Presets = answer, slices.DeleteFunc(slices.Clone(s.Presets), engine.Preset.IsLimit)
+		if got, _ := fix.New(s).Judge(stored(s)).Patch(); got.Tone != want {
+			t.Errorf("with %q the verdict is %+v", answer, got)
 		}
 	}
 }
@@ -239,7 +251,7 @@ func TestPatchThatStopsTheSystem(t *testing.T) {
 		})
 		answer, _ := j.Patch()
 		for _, sign := range []fix.Sign{j.Signs()[1], answer} {
-			if (sign.Tone != fix.Good) != c.isRegression || strings.Contains(sign.Says, title) != c.isRegression {
+			if strings.Contains(sign.Says, "fixes") == c.isRegression || strings.Contains(sign.Says, title) != c.isRegression {
 				t.Errorf("%s fails in %d setups: %+v", c.rule, len(c.failsIn), sign)
 			}
 		}

@@ -15,15 +15,15 @@ type Sign struct {
 	Says string
 }
 
-// Signs returns the answers in a line: "✕ bug reproduced", "✓ proposed patch fixes it in this
-// model", "2 known limits (1 new with the patch)".
+// Signs returns the answers in a line: "✕ bug reproduced", "▲ our model of the patch fixes the
+// reported case, but failures remain", "2 known limits".
 func (j Judgement) Signs() []Sign {
 	signs := []Sign{map[Answer]Sign{
 		Yes: {"✕", Bad, "bug reproduced"}, No: {"", Neutral, "bug not reproduced"}, Unknown: {"", Neutral, "bug not checked yet"},
 	}[j.Bug]}
 	if patch := j.patchName(); j.HasPatch {
 		sign := map[Answer]Sign{
-			Yes: {"✓", Good, patch + " fixes it in this model"}, No: {"✕", Bad, patch + " does not fix it"}, Unknown: {"", Neutral, patch + " not checked yet"},
+			Yes: j.fixedSign(), No: {"✕", Bad, patch + " does not fix it"}, Unknown: {"", Neutral, patch + " not checked yet"},
 		}[j.Fixed]
 		switch {
 		case j.Fixed != Yes:
@@ -41,6 +41,32 @@ func (j Judgement) Signs() []Sign {
 		signs = append(signs, Sign{"", Neutral, fmt.Sprintf("%d not checked yet", j.Unsure)})
 	}
 	return signs
+}
+
+// fixedSign returns the verdict on a patch that fixes the reported case. It is good only if no
+// other case remains, gets worse or is undecided.
+func (j Judgement) fixedSign() Sign {
+	says := "our model of the patch fixes the reported case"
+	if j.stated.wasRun {
+		says = "our implementation of the patch fixes the reported case"
+	}
+	leaves, worsens := j.stated.leaves, j.stated.worsens
+	for _, o := range j.Open {
+		leaves, worsens = leaves || !o.Origin.IsAdded(), worsens || o.Origin.IsAdded()
+	}
+	switch {
+	case leaves && worsens:
+		says += ", but failures remain and some cases get worse"
+	case leaves:
+		says += ", but failures remain"
+	case worsens:
+		says += ", but some cases get worse"
+	case j.Unsure > 0:
+		return Sign{"", Neutral, says + "; other cases are not checked yet"}
+	default:
+		return Sign{Good.Mark(), Good, says}
+	}
+	return Sign{Warning.Mark(), Warning, says}
 }
 
 func (j Judgement) patchName() string {
@@ -98,7 +124,9 @@ func (j Judgement) Patch() (answer Sign, because string) {
 		if j.Bug != Yes {
 			return Sign{"", Neutral, "The " + patch + " keeps the rule, but no search shows that the shipped version breaks it."}, because
 		}
-		return Sign{"✓", Good, "The " + patch + " fixes it in this model."}, because
+		answer = j.fixedSign()
+		answer.Says = sentences.Sentence(answer.Says)
+		return answer, because
 	case No:
 		because = fmt.Sprintf("With the patch this rule still breaks: “%s”.", j.Title)
 		if i := slices.IndexFunc(proofs, func(p Proof) bool { return p.Kept == No }); i > 0 {

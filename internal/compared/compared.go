@@ -21,6 +21,8 @@ type Comparison struct {
 	Summary string
 	Notes   []Note // all further paragraphs, including those that list presets
 	Runs    []Run  // what those list
+
+	Recordings []Recording // which are not among the notes
 }
 
 // Note is a paragraph such as "Mocked: SCM."
@@ -30,7 +32,7 @@ type Note struct{ Label, Text string }
 type Run struct {
 	Preset string
 	Build  string // "Ozone 2.2.0", or "Ozone master 78d5650c"
-	// Patched reports whether a component ran a fix. That is our rendering of the report's prose.
+	// Patched reports whether a component ran a fix. That is our implementation, not the ticket's.
 	Patched bool
 	// Reproduced reports whether the build did what the preset shows: its harm, or the absence of harm.
 	Reproduced bool
@@ -53,6 +55,10 @@ func Parse(text string) Comparison {
 	c := Comparison{Summary: summary}
 	for line := range strings.Lines(rest) {
 		label, text, _ := strings.Cut(strings.TrimSpace(line), ": ")
+		if r, ok := parseRecording(label, text); ok {
+			c.Recordings = append(c.Recordings, r)
+			continue
+		}
 		c.Notes = append(c.Notes, Note{label, text})
 		head := runsLabel.FindStringSubmatch(label)
 		if head == nil {
@@ -66,6 +72,14 @@ func Parse(text string) Comparison {
 		}
 	}
 	return c
+}
+
+// NoteText returns the text of the note with a label, or "".
+func (c Comparison) NoteText(label string) string {
+	if i := slices.IndexFunc(c.Notes, func(n Note) bool { return n.Label == label }); i >= 0 {
+		return c.Notes[i].Text
+	}
+	return ""
 }
 
 // Of returns the runs of a preset.

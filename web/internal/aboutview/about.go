@@ -56,21 +56,12 @@ func (v View) otherSizeRunLink() (link page.NavLink, ok bool) {
 	return page.NavLink{Label: "Watch it in " + sentences.Count(short.Step, "step", "steps"), Href: v.Places.Href(short) + places.WatchFragment}, true
 }
 
-// clauseSeparator returns the punctuation after clause i of n: a semicolon, or a full stop after
-// the last.
-func clauseSeparator(i, n int) string {
-	if i == n-1 {
-		return "."
-	}
-	return "; "
-}
-
 // evidenceClass returns the CSS class that sets real evidence and doubt apart from the model's.
 func evidenceClass(p answer.Point) string {
 	switch {
 	case p.Doubt != "":
 		return "w"
-	case len(p.Real) > 0:
+	case p.IsReal():
 		return "real"
 	}
 	return "dim"

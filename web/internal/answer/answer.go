@@ -6,13 +6,14 @@
 package answer
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/fix"
-	"interleave/internal/compared"
+	"interleave/engine/sentences"
 )
 
 // Topic names the subject of a line, as answer.txt spells it.
@@ -33,7 +34,7 @@ var topicOrder = []Topic{Reproduced, Fixes, Leaves, Worsens, Finds}
 // Label returns the words with which the line begins.
 func (t Topic) Label() string {
 	return map[Topic]string{
-		Reproduced: "Reproduced", Fixes: "The patch fixes", Leaves: "It leaves", Worsens: "It makes worse", Finds: "Not in the report",
+		Reproduced: "Reproduced", Fixes: "Fixed", Leaves: "Not fixed", Worsens: "Regressions", Finds: "New findings",
 	}[t]
 }
 
@@ -48,23 +49,14 @@ type Answer struct {
 	Searched engine.Setup
 	Caveat   string // sentences on what the evidence is not
 
-	ownRuns int // how many random runs OwnSetup rests on
+	ran string // the parts of the real system that were run, or ""
 }
 
 // Line has the points of one topic.
 type Line struct {
 	Topic  Topic
-	Groups []Group
+	Points []Point
 }
-
-// Group has the points of a line that have the same evidence.
-type Group struct {
-	Evidence string // in words; empty if there is none
-	Points   []Point
-}
-
-// EvidenceSeparator stands between the kinds of evidence of a group.
-const EvidenceSeparator = " · "
 
 // Point is one statement.
 type Point struct {
@@ -72,10 +64,12 @@ type Point struct {
 	Says   string          // a clause
 	Run    address.Address // the run that shows it; it has no scenario if there is none
 	Method Method          // how the model shows it
-	Real   []compared.Run  // runs in which a real build has shown it
-	Missed []compared.Run  // runs in which a real build has not
-	Doubt  string          // why the evidence does not support it, or ""
-	Claims []string        // the IDs of the report's claims that it restricts
+	Short  string          // fewer words for a ticket, or ""
+	IsNew  bool            // the ticket lacks it
+	Real   RealRun
+	Missed string   // a real build on which it did not show, or ""
+	Doubt  string   // why the evidence does not support it, or ""
+	Claims []string // the IDs of the report's claims that it restricts
 }
 
 // Method is a way in which a model shows something.
@@ -83,56 +77,53 @@ type Method string
 
 // The methods, in the words of a page.
 const (
-	Replay     Method = "one run"
-	RandomRuns Method = "random runs"
-	Search     Method = "search"
+	Replay      Method = "one run"
+	RandomRuns  Method = "random runs"
+	Search      Method = "search"
+	Abstraction Method = "search of an abstraction"
 )
 
 // HasRun reports whether the point leads to a run.
 func (p Point) HasRun() bool { return p.Run.Scenario != nil }
 
-// evidenceLabel names the evidence for the point. Harm on a real build is enough by itself, but one
-// real run cannot show that harm is gone, or that it is new.
-func (p Point) evidenceLabel() string {
-	if p.Doubt != "" {
-		return "not confirmed: " + p.Doubt
+// IsReal reports whether a real build has made the point's run.
+func (p Point) IsReal() bool { return p.Real.Build != "" }
+
+// Sentence returns the words of the point as they stand on a page.
+func (p Point) Sentence() string {
+	if p.IsNew && p.Topic != Finds {
+		return sentences.Sentence(p.Says + " (not in the ticket)")
 	}
-	var all []string
-	for _, r := range p.Real {
-		all = append(all, "real "+r.Build)
-	}
-	if p.Method != "" && (all == nil || p.Method != Replay && (p.Topic == Fixes || p.Topic == Worsens)) {
-		all = append(all, string(p.Method)+" of the model")
-	}
-	for _, r := range p.Missed {
-		all = append(all, "did not show on "+r.Build)
-	}
-	return strings.Join(all, EvidenceSeparator)
+	return sentences.Sentence(p.Says)
 }
 
-// newLine groups the points of a topic, in the order of the first point of each group.
-func newLine(topic Topic, points []Point) Line {
-	line := Line{Topic: topic}
-	for _, p := range points {
-		if p.Topic != topic {
-			continue
-		}
-		i := slices.IndexFunc(line.Groups, func(g Group) bool { return g.Evidence == p.evidenceLabel() })
-		if i < 0 {
-			i, line.Groups = len(line.Groups), append(line.Groups, Group{Evidence: p.evidenceLabel()})
-		}
-		line.Groups[i].Points = append(line.Groups[i].Points, p)
+// Evidence names the evidence for the point. A failure on a real build is enough by itself, but
+// one real run cannot show that a failure is gone.
+func (p Point) Evidence() string {
+	if p.Doubt != "" {
+		return "Not confirmed: " + p.Doubt
 	}
-	return line
+	var all []string
+	if p.IsReal() {
+		all = append(all, "real "+p.Real.Build)
+		if p.Run.Step+p.Run.Tail > p.Real.Steps {
+			all[0] += fmt.Sprint(" to step ", p.Real.Steps)
+		}
+	}
+	if p.Method != "" && (!p.IsReal() || p.Method != Replay && p.Topic == Fixes) {
+		all = append(all, "model: "+string(p.Method))
+	}
+	if p.Missed != "" {
+		all = append(all, "did not show on "+p.Missed)
+	}
+	return sentences.Capitalize(strings.Join(all, " · "))
 }
 
 // Points returns the points of all lines.
 func (a Answer) Points() []Point {
 	var all []Point
 	for _, line := range a.Lines {
-		for _, g := range line.Groups {
-			all = append(all, g.Points...)
-		}
+		all = append(all, line.Points...)
 	}
 	return all
 }

@@ -9,7 +9,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/engine"
+	"interleave/engine/analysis"
 	"interleave/engine/fix"
+	"interleave/internal/compared"
 	"interleave/scenarios"
 	"interleave/scenarios/etcd13766"
 	"interleave/scenarios/hdds16804"
@@ -70,12 +72,20 @@ func TestAnswersAreSupported(t *testing.T) {
 			}
 		}
 		for _, topic := range []Topic{Reproduced, Fixes} {
-			isReal := slices.ContainsFunc(a.Points(), func(p Point) bool { return p.Topic == topic && len(p.Real) > 0 })
+			isReal := slices.ContainsFunc(a.Points(), func(p Point) bool { return p.Topic == topic && p.IsReal() })
 			if isReal != (s.Compared != "") {
 				t.Errorf("%s, %s: names a real run: %v, but compared.txt has %d bytes", s.ID, topic, isReal, len(s.Compared))
 			}
 		}
-		t.Log(a.Text(Markdown(), Ways{Executable: "viz"}))
+		if words := len(strings.Fields(a.Text(Jira(), Ways{Executable: "viz"}))); words > 250 {
+			t.Errorf("%s: the text for the ticket has %d words", s.ID, words)
+		}
+		hasRun := func(topic Topic) bool {
+			return slices.ContainsFunc(a.Points(), func(p Point) bool { return p.Topic == topic && p.HasRun() })
+		}
+		if hasRun(Leaves) && !strings.Contains(a.Verdict.Says, "remain") || hasRun(Worsens) != strings.Contains(a.Verdict.Says, "worse") {
+			t.Errorf("%s: %q does not sum up its lines", s.ID, a.Verdict.Says)
+		}
 	}
 }
 
@@ -109,7 +119,7 @@ func TestUnsupportedPointsAreDoubted(t *testing.T) {
 	}
 }
 
-func TestRealEvidenceNeedsARecording(t *testing.T) {
+func TestListedPresetIsRealOnlyIfUnchanged(t *testing.T) {
 	const on, hasBug = " on Ozone 9, patched: ", "Reproduced on Ozone 9, unpatched: report-ec."
 	for _, c := range []struct {
 		point, recorded string
@@ -118,7 +128,8 @@ func TestRealEvidenceNeedsARecording(t *testing.T) {
 		{"leaves: x; preset limit", "Reproduced" + on + "limit.", true},
 		{"leaves: x; preset limit", "Reproduced" + on + "patched.", false},
 		{"leaves: x; preset limit", "Not reproduced" + on + "limit.", false},
-		{"leaves: x; search patched-d1", "Reproduced" + on + "patched-d1.", true},
+		{"leaves: x; search patched-d1", "Reproduced" + on + "patched-d1.", false},
+		{"leaves: x; preset limit", "Reproduced" + on + "limit (in another order).", false},
 		{"fixes: x; preset patched", "Reproduced" + on + "patched.", true},
 		{"fixes: x; preset report-ec; search requeue-ec", "Fixed" + on + "report-ec.\n" + hasBug, true},
 		{"fixes: x; preset report-ec; search requeue-ec", "Fixed" + on + "report-ec.\nNot r" + hasBug[1:], false},
@@ -128,25 +139,65 @@ func TestRealEvidenceNeedsARecording(t *testing.T) {
 	} {
 		s := hdds16804.Scenario()
 		s.Compared = "Some runs.\n" + c.recorded + "\n"
-		if p := pointOf(t, s, c.point); p.Doubt != "" || strings.Contains(p.evidenceLabel(), "real Ozone 9") != c.want {
-			t.Errorf("with %q, %q has the evidence %q", c.recorded, c.point, p.evidenceLabel())
+		if p := pointOf(t, s, c.point); p.Doubt != "" || p.IsReal() != c.want {
+			t.Errorf("with %q, %q has the evidence %q", c.recorded, c.point, p.Evidence())
 		}
 	}
 }
 
-func TestDeviationsOfRealRunsAreTold(t *testing.T) {
-	s := hdds16804.Scenario()
-	s.Compared = "Some runs.\nReproduced on Ozone 9, patched: limit (later, as x).\nNot reproduced on Ozone 8, patched: limit.\n"
-	s.Answer = "leaves: a loss\n  preset limit\n"
-	leaves := answerOf(t, s).Lines[slices.Index(topicOrder, Leaves)].Groups[0]
-	if !strings.Contains(leaves.Points[0].Says, "later, as x") || !strings.Contains(leaves.Evidence, "did not show on Ozone 8") {
-		t.Errorf("%q has the evidence %q", leaves.Points[0].Says, leaves.Evidence)
+// TestRealPointsLinkTheirRecording relies on the tests of e2e/ozone, which check compared.txt
+// against what was read from Ozone.
+func TestRealPointsLinkTheirRecording(t *testing.T) {
+	for _, s := range scenarios.All() {
+		for _, p := range answerOf(t, s).Points() {
+			if !p.IsReal() {
+				continue
+			}
+			rec, ok := compared.Parse(s.Compared).FindRecording(p.Real.Citation)
+			if !ok || p.Real.Build != rec.Build || p.Run.Setup.Words() != rec.Setup || s.Codes(p.Run.Schedule) != rec.Events {
+				t.Errorf("%q links %s, but the recording is %+v", p.Says, p.Run, rec)
+			}
+			if goesOn := p.Run.Tail > 0; goesOn != strings.Contains(p.Evidence(), "to step") {
+				t.Errorf("%q links %s under the label %q", p.Says, p.Run, p.Evidence())
+			}
+		}
+	}
+}
+
+func TestFixOpensWithoutAViolationOrASkippedEvent(t *testing.T) {
+	for _, s := range scenarios.All() {
+		for _, p := range answerOf(t, s).Points() {
+			if p.Topic != Fixes || !p.HasRun() {
+				continue
+			}
+			trace, _ := analysis.Continue(engine.Replay(p.Run.Setup.Machine(), p.Run.Schedule))
+			if step := p.Run.Step + p.Run.Tail; len(trace.Broken(step)) > 0 || !trace.Steps[step].Happened() {
+				t.Errorf("%q opens at %s", p.Says, p.Run)
+			}
+		}
+	}
+}
+
+func TestRelabelledPointIsNotReal(t *testing.T) {
+	const diverged = " om1/answer/4=OK om2/answer/4=CONTAINS_SNAPSHOT"
+	for text, doubt := range map[string]string{
+		"leaves: x; search patched-om1":                                                              "",
+		"reproduced: x; preset report":                                                               "",
+		"reproduced: x; preset report; recorded report om2/answer/4=OK":                              "no recording",
+		"leaves: x; search patched-om1; recorded report" + diverged:                                  "other versions",
+		"worsens: x; search patched-om1; recorded patched/patched-om1" + diverged:                    "nothing shows",
+		"finds: x; preset limit-paused; recorded patched/patched om1/answer/4=OK om2/answer/4=OK":    "does not violate",
+		"reproduced: x; preset report; recorded report" + diverged + "; control catch-up" + diverged: "its control",
+	} {
+		if p := pointOf(t, hdds17458.Scenario(), text); p.IsReal() || !strings.Contains(p.Doubt, doubt) {
+			t.Errorf("%q has the evidence %q, want the doubt %q", text, p.Evidence(), doubt)
+		}
 	}
 }
 
 func TestMethodIsThatOfTheStoredResult(t *testing.T) {
 	for text, want := range map[string]Method{
-		"fixes: x; preset patched":                 RandomRuns,
+		"fixes: x; preset patched":                 Abstraction,
 		"fixes: x; preset patched; search patched": Search,
 		"reproduced: x; preset report":             RandomRuns,
 		"fixes: x; preset report-ec":               Replay,
@@ -190,7 +241,7 @@ func TestUndeclaredRegressionIsTold(t *testing.T) {
 
 func TestAnswerWithoutItsFile(t *testing.T) {
 	a := answerOf(t, etcd13766.Scenario())
-	if a.Scenario.Answer != "" || a.Verdict.Tone != fix.Good || !strings.Contains(a.Caveat, "Nothing here was run on real etcd") {
+	if a.Scenario.Answer != "" || a.Verdict.Tone != fix.Warning || !strings.Contains(a.Caveat, "Nothing here was run on real etcd") {
 		t.Errorf("etcd has the verdict %+v and the caveat %q", a.Verdict, a.Caveat)
 	}
 	draft := answerOf(t, skeleton.Scenario())
@@ -208,13 +259,26 @@ func TestText(t *testing.T) {
 		ways   Ways
 		want   string
 	}{
-		{Jira(), site, `* *Reproduced:* [A \[b\|c\] \*d\*|https://example.org/s/hdds-17458?k=15&p=report]. _Search of the model._`},
-		{Markdown(), site, `- **Reproduced:** [A \[b\|c\] \*d\*](https://example.org/s/hdds-17458?k=15&p=report). _Search of the model._`},
-		{Jira(), Ways{Executable: "viz"}, `({{viz step hdds-17458 \-p report}})`},
-		{Markdown(), Ways{Executable: "viz"}, "E (`viz step '/s/hdds-17458?v=om1.wait.om2.wait"},
+		{Jira(), site, `* *Reproduced:* a \[b\|c\] \*d\*.`},
+		{Markdown(), site, `- **Reproduced:** a \[b\|c\] \*d\*.`},
+		{Markdown(), site, `(https://example.org/s/hdds-17458/about)`},
+		{Jira(), Ways{Executable: "viz"}, `{{viz serve}}`},
 	} {
 		if got := a.Text(c.markup, c.ways); !strings.Contains(got, c.want) || strings.Contains(got, "https:") != (c.ways.URL != nil) {
 			t.Errorf("the text lacks %s:\n%s", c.want, got)
+		}
+	}
+}
+
+func TestTextMarksOtherEvidence(t *testing.T) {
+	for want, p := range map[string]Point{
+		"x":                 {Says: "long", Short: "x", Real: RealRun{Build: "Ozone 9"}},
+		"x (on Ozone 8)":    {Says: "x", Real: RealRun{Build: "Ozone 8"}},
+		"x (model only)":    {Says: "x"},
+		"x (not confirmed)": {Says: "x", Doubt: notChecked},
+	} {
+		if got := p.ticketClause("Ozone 9"); got != want {
+			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 }

@@ -12,7 +12,7 @@ import (
 	"interleave/engine/sentences"
 	"interleave/engine/systems"
 	"interleave/engine/verdicts"
-	"interleave/internal/compared"
+	"interleave/internal/abstraction"
 	"interleave/web/internal/failures"
 	"interleave/web/internal/places"
 	"interleave/web/internal/results"
@@ -55,19 +55,26 @@ func (j judge) buildAnswer() Answer {
 	for _, e := range j.entries {
 		points = append(points, j.pointWithEvidence(e))
 	}
-	points = slices.Concat(points, j.unlistedLimits(), j.regressionPoints())
+	regressions := j.regressionPoints()
+	points = slices.Concat(points, j.unlistedLimits(), regressions)
 	a := Answer{Scenario: j.scenario, Caveat: j.evidenceCaveat()}
+	a.ran, _, _ = strings.Cut(j.compared.NoteText("Real")+" ", ". ")
+	a.ran = strings.TrimSpace(a.ran)
 	if a.Verdict, _ = j.Shipped(); j.HasPatch {
-		a.Verdict, _ = j.Patch()
+		whole := j.Judgement
+		if regressions != nil { // They come from setups that a judgement does not search.
+			whole.Open = append(slices.Clip(j.Open), fix.Open{Origin: fix.NewWithPatch})
+		}
+		a.Verdict, _ = whole.Patch()
 		j.addReportSetupResult(&a)
 	}
 	for _, topic := range topicOrder {
-		line := newLine(topic, points)
-		if line.Groups == nil && j.HasPatch {
-			line = newLine(topic, []Point{j.placeholderPoint(topic)})
+		own := slices.DeleteFunc(slices.Clone(points), func(p Point) bool { return p.Topic != topic })
+		if len(own) == 0 && j.HasPatch {
+			own = []Point{j.placeholderPoint(topic)}
 		}
-		if line.Groups != nil {
-			a.Lines = append(a.Lines, line)
+		if len(own) > 0 {
+			a.Lines = append(a.Lines, Line{topic, own})
 		}
 	}
 	return a
@@ -94,6 +101,7 @@ func (j judge) unlistedLimits() []Point {
 		if o.FoundIn != "" || o.Ours && e.topic != Finds {
 			e.says += " (" + o.Source() + ")"
 		}
+		e.useListedPreset(j.compared)
 		all = append(all, j.pointWithEvidence(e))
 	}
 	if j.Unsure > 0 {
@@ -138,7 +146,7 @@ func (j judge) placeholderPoint(topic Topic) Point {
 	case topic == Worsens && slices.ContainsFunc(j.Open, func(o fix.Open) bool { return o.Origin.IsAdded() }):
 		p.Says = "only what this model has found, below"
 	case topic == Worsens && slices.ContainsFunc(j.patched, isCompared):
-		p.Says, p.Method = "no rule was found to break only with the patch", Search
+		p.Says, p.Method = "none found", Search
 	}
 	return p
 }
@@ -151,14 +159,14 @@ func (j judge) addReportSetupResult(a *Answer) {
 	}
 	a.Searched = j.reportSetups[1]
 	r, _ := j.found(a.Searched)
-	if r.Simulation != nil {
-		a.ownRuns = r.Simulation.Runs
-	}
 	switch seen := j.lookUpRule(a.Searched, j.Rule); {
 	case seen.fails():
 		a.OwnSetup = "the bug still shows with the patch"
+	case seen.method == Abstraction:
+		proof, _ := abstraction.Find(a.Searched)
+		a.OwnSetup = "the patch removes the bug, by " + proof.Evidence()
 	case seen.method == RandomRuns:
-		a.OwnSetup = "none of " + explore.RandomRuns(a.ownRuns) + " with the patch has the bug, which is no proof"
+		a.OwnSetup = "none of " + explore.RandomRuns(r.Simulation.Runs) + " with the patch has the bug, which is no proof"
 	case seen.method == Search:
 		a.OwnSetup = "none of the " + explore.States(r.States) + " with the patch has the bug"
 		if r.States > verdicts.MaxStates {
@@ -173,15 +181,15 @@ func (j judge) evidenceCaveat() string {
 	var all []string
 	switch {
 	case j.HasPatch && j.Merged:
-		all = append(all, "The patch is our rendering of the fix, not its code.")
+		all = append(all, "We modelled the fix, and did not run its code.")
 	case j.HasPatch:
-		all = append(all, "The patch is our rendering of the report's prose, not the proposed code.")
+		all = append(all, "We wrote the patch from the ticket's description, and did not run the attached one.")
 	}
 	switch system := systems.Of(j.scenario).Name; {
 	case j.compared.Summary == "":
 		all = append(all, "Nothing here was run on real "+system+".")
-	case slices.ContainsFunc(j.compared.Notes, func(n compared.Note) bool { return n.Label == "Mocked" }):
-		all = append(all, "The runs on real "+system+" mock some parts.")
+	case j.compared.NoteText("Mocked") != "":
+		all = append(all, "Mocked: "+j.compared.NoteText("Mocked"))
 	}
-	return strings.Join(append(all, "A search tries every order of events in a small setup."), " ")
+	return strings.Join(all, " ")
 }

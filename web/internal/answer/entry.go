@@ -14,6 +14,10 @@ import (
 type entry struct {
 	topic      Topic
 	says       string
+	short      string // fewer words, for a ticket
+	recorded   string // the citation of the run on a real build that shows it
+	control    string // and of one in which the rule holds
+	isNew      bool   // the ticket lacks it, although its topic is not Finds
 	preset     string // the preset whose run shows it
 	search     string // the setup whose search shows it, if that is not the preset's
 	rule       string // empty: the preset's rule, or else the one by which the patch is judged
@@ -57,17 +61,22 @@ func newEntry(line string) entry {
 // parseAttribute reads an indented line of answer.txt into the entry.
 func (e *entry) parseAttribute(line string) {
 	key, value, _ := strings.Cut(line, " ")
-	fields := map[string]*string{"preset": &e.preset, "search": &e.search, "rule": &e.rule, "unlike": &e.unlike, "cell": &e.cell}
+	fields := map[string]*string{
+		"preset": &e.preset, "search": &e.search, "rule": &e.rule, "unlike": &e.unlike, "cell": &e.cell,
+		"short": &e.short, "recorded": &e.recorded, "control": &e.control,
+	}
 	step, err := strconv.Atoi(value)
 	switch {
 	case fields[key] != nil:
 		*fields[key] = value
+	case line == "new":
+		e.isNew = true
 	case key == "claim":
 		e.claims = append(e.claims, value)
 	case key == "step" && err == nil:
 		e.step = step
 	default:
-		e.parseError = fmt.Sprintf("%q is none of preset, search, rule, unlike, cell, step and claim with its value", line)
+		e.parseError = fmt.Sprintf("%q is none of preset, search, rule, unlike, cell, step, claim, short, recorded and control with its value, nor new", line)
 	}
 }
 

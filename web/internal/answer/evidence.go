@@ -8,7 +8,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/explore"
 	"interleave/engine/fix"
-	"interleave/internal/compared"
+	"interleave/internal/abstraction"
 )
 
 const notChecked = "no search has ended yet"
@@ -30,7 +30,10 @@ type ruleResult struct {
 func (j judge) lookUpRule(setup engine.Setup, rule string) ruleResult {
 	r, isKnown := j.found(setup)
 	a, hasRule := r.Answer(rule)
+	proof, _ := abstraction.Find(setup)
 	switch {
+	case proof.Proves(rule) && !a.Failed() && (!isKnown || r.Simulation != nil):
+		return ruleResult{a, Abstraction}
 	case !isKnown || !hasRule || a.Inapplicable != "":
 		return ruleResult{}
 	case r.Simulation != nil:
@@ -48,7 +51,8 @@ func (o ruleResult) isProven() bool { return o.method == Search && !o.Failed() }
 
 // pointWithEvidence turns an entry into a point, with its evidence or the reason to doubt it.
 func (j judge) pointWithEvidence(e replayedEntry) Point {
-	p := Point{Topic: e.topic, Says: e.says, Run: e.run, Claims: e.claims, Doubt: e.parseError}
+	p := Point{Topic: e.topic, Says: e.says, Run: e.run, Claims: e.claims, Doubt: e.parseError, Real: e.real}
+	p.Short, p.IsNew = e.short, e.isNew || e.topic == Finds
 	switch {
 	case p.Doubt != "":
 	case e.topic == Fixes:
@@ -57,12 +61,7 @@ func (j judge) pointWithEvidence(e replayedEntry) Point {
 		p.Doubt = cmp.Or(j.addHarmEvidence(&p, e), j.wrongTopicReason(e))
 	}
 	if p.Doubt != "" {
-		p.Method, p.Real, p.Missed = "", nil, nil
-	}
-	for _, r := range p.Real {
-		if r.Change != "" {
-			p.Says += " (on " + r.Build + ": " + r.Change + ")"
-		}
+		p.Method, p.Real, p.Missed = "", RealRun{}, ""
 	}
 	return p
 }
@@ -72,15 +71,10 @@ func (j judge) pointWithEvidence(e replayedEntry) Point {
 func (j judge) addFixEvidence(p *Point, e replayedEntry) string {
 	with, without := j.lookUpRule(e.setup, e.rule), j.lookUpRule(withoutPatch(e.setup), e.rule)
 	if !p.HasRun() && without.fails() && without.Found() {
-		p.Run = address.Of(j.scenario, e.setup, without.Schedule)
+		p.Run = continueToEnd(address.Of(j.scenario, e.setup, without.Schedule))
 	}
 	if p.Method = with.method; p.Method == "" && e.search == "" && e.setup.Name() == "" {
 		p.Method = Replay // nobody searches that setup
-	}
-	if e.isRerun {
-		p.Real = j.realBuildFixedRuns(e.preset)
-	} else {
-		p.Real, p.Missed = j.realBuildRuns(e.preset)
 	}
 	switch {
 	case e.setup != withPatch(e.setup):
@@ -108,11 +102,11 @@ func (j judge) addHarmEvidence(p *Point, e replayedEntry) string {
 	if !p.HasRun() && seen.fails() && seen.Found() {
 		p.Run = address.Of(j.scenario, e.setup, seen.Schedule)
 	}
-	recordedAs := e.preset
-	if _, _, err := j.scenario.Preset(e.search); e.preset == "" && err != nil {
-		recordedAs = e.search // a recording may be listed by its declared setup, unless a preset has that name
+	for _, r := range j.compared.Of(e.preset) {
+		if !r.Reproduced && !r.Fixed {
+			p.Missed = r.Build
+		}
 	}
-	p.Real, p.Missed = j.realBuildRuns(recordedAs)
 	switch {
 	case e.cell != "" && !e.isCost:
 		return "the patch does not change " + e.cell + " there"
@@ -132,7 +126,7 @@ func (j judge) addHarmEvidence(p *Point, e replayedEntry) string {
 // chosen, or "".
 func (j judge) wrongTopicReason(e replayedEntry) string {
 	limit, isLimit := j.findKnownLimit(e.preset)
-	isAdded := e.isCost || j.lookUpRule(withoutPatch(e.setup), e.rule).isProven()
+	isAdded := e.isCost || e.isSafeUnpatched || j.lookUpRule(withoutPatch(e.setup), e.rule).isProven()
 	if isLimit {
 		isAdded = limit.Origin.IsAdded()
 	}
@@ -147,28 +141,6 @@ func (j judge) wrongTopicReason(e replayedEntry) string {
 		return "it is no finding of the model"
 	}
 	return ""
-}
-
-// realBuildRuns returns the runs in which a real build did what a preset shows, and those in which
-// it did not.
-func (j judge) realBuildRuns(preset string) (shown, missed []compared.Run) {
-	for _, r := range j.compared.Of(preset) {
-		if r.Reproduced {
-			shown = append(shown, r)
-		} else if !r.Fixed {
-			missed = append(missed, r)
-		}
-	}
-	return shown, missed
-}
-
-// realBuildFixedRuns returns the runs of a preset that the patch made harmless, on a build that has
-// its bug.
-func (j judge) realBuildFixedRuns(preset string) []compared.Run {
-	bugs, _ := j.realBuildRuns(preset)
-	return slices.DeleteFunc(j.compared.Of(preset), func(r compared.Run) bool {
-		return !r.Fixed || !slices.ContainsFunc(bugs, func(bug compared.Run) bool { return bug.Build == r.Build })
-	})
 }
 
 // findKnownLimit returns the known limit that a preset shows.

@@ -8,6 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/analysis"
 	"interleave/engine/compare"
 	"interleave/engine/fix"
 	"interleave/engine/verdicts"
@@ -35,6 +36,8 @@ type replayedEntry struct {
 	breaks          bool            // the run breaks the rule
 	breaksUnpatched bool            // the same events do so without the patch
 	isCost          bool            // the patch changes the cell at the step
+	real            RealRun
+	isSafeUnpatched bool // the recorded events violate nothing without the patch, as a control shows
 }
 
 // newPlan replays the presets of the entries. It panics if the model does.
@@ -46,8 +49,14 @@ func newPlan(p *places.Places, s *engine.Scenario, j fix.Judgement) *plan {
 	}
 	for _, e := range entries {
 		r := replayedEntry{entry: e}
-		if err := r.resolveAndReplay(p, s, j.Rule); err != nil {
+		err := r.resolveAndReplay(p, s, j.Rule)
+		if err == nil {
+			err = r.useRecording(s, pl.compared)
+		}
+		if err != nil {
 			r.parseError = cmp.Or(r.parseError, err.Error())
+		} else if r.run.Scenario != nil {
+			r.run = r.openingStep()
 		}
 		pl.entries = append(pl.entries, r)
 	}
@@ -109,6 +118,51 @@ func (r *replayedEntry) replayPreset(p *places.Places, s *engine.Scenario, prese
 		r.run = r.run.At(r.step).Beside(withoutPatch(own))
 		r.isCost = slices.Contains(compare.Cells(with.View(r.step), without.View(r.step)), r.cell)
 	}
+}
+
+// openingStep returns the address at which the entry's link opens.
+func (r *replayedEntry) openingStep() address.Address {
+	switch {
+	case r.step > 0 && r.cell == "":
+		return r.run.At(min(r.step, len(r.run.Schedule)))
+	case r.topic != Fixes:
+		return r.run
+	case r.real.Build == "":
+		return continueToEnd(retrySkippedEnd(r.run))
+	}
+	return continueToEnd(r.run)
+}
+
+// retrySkippedEnd returns a run in which the last events, which the patch has put off, happen once
+// the system has come to rest. It returns any other run as it is.
+func retrySkippedEnd(run address.Address) address.Address {
+	trace := engine.Replay(run.Setup.Machine(), run.Schedule)
+	last := trace.Len()
+	for last > 0 && !trace.Steps[last].Happened() {
+		last--
+	}
+	if last == trace.Len() {
+		return run
+	}
+	events := slices.Clone(run.Schedule)
+	continued, settled := analysis.Continue(trace)
+	for step := trace.Len() + 1; step <= settled; step++ {
+		events = append(events, continued.Event(step).Event)
+	}
+	events = append(events, run.Schedule[last:]...)
+	if !engine.Replay(run.Setup.Machine(), events).Steps[len(events)].Happened() {
+		return run
+	}
+	return address.Of(run.Scenario, run.Setup, events)
+}
+
+// continueToEnd returns the address of the step at which a run comes to rest. A fix shows only
+// there: before it, the replicas may still differ or a request may wait.
+func continueToEnd(run address.Address) address.Address {
+	run = run.At(len(run.Schedule))
+	_, settled := analysis.Continue(engine.Replay(run.Setup.Machine(), run.Schedule))
+	run.Tail = max(0, settled-run.Step)
+	return run
 }
 
 // harmAddress returns the address of the step at which a preset shows its harm or its cost.

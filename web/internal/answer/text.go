@@ -1,10 +1,9 @@
 package answer
 
 import (
-	"strconv"
+	"cmp"
 	"strings"
 
-	"interleave/engine/address"
 	"interleave/engine/sentences"
 	"interleave/internal/wiki"
 )
@@ -37,84 +36,72 @@ func Markdown() Markup {
 
 // Ways says how the reader of a text gets to a run.
 type Ways struct {
-	// URL returns the link of a path. If it is nil, the text has commands in place of links.
+	// URL returns the link of a path. If it is nil, the text has a command in place of a link.
 	URL        func(path string) string
 	Executable string // the program name with which a command begins
 }
 
-// Text returns the answer as a comment for a tracker.
+// Text returns the answer as a short comment for a tracker: what was run, the result, what is new
+// to the ticket, and one way to see it.
 func (a Answer) Text(m Markup, w Ways) string {
-	var b strings.Builder
-	b.WriteString(m.heading + m.escape(a.Scenario.Issue+": "+a.Verdict.Says) + "\n\n")
+	build, scope := a.mainBuild(), a.Caveat
+	if build != "" {
+		scope = strings.TrimSuffix("Run on "+build+" unless marked: "+a.ran, ": ") + ". " + scope
+	}
+	var known, news strings.Builder
 	for _, line := range a.Lines {
-		b.WriteString(m.bullet + m.strong + line.Topic.Label() + ":" + m.strong)
-		for _, g := range line.Groups {
-			b.WriteString(" " + m.formatGroup(g, w))
+		var clauses []string
+		for _, p := range line.Points {
+			switch {
+			case p.Short == "-": // too slight for a ticket
+			case p.IsNew:
+				news.WriteString(m.bullet + m.escape(sentences.Sentence(p.ticketClause(build))) + "\n")
+			case p.HasRun() || p.Doubt != "":
+				clauses = append(clauses, p.ticketClause(build))
+			}
 		}
-		b.WriteString("\n")
-	}
-	b.WriteString("\n" + m.escape(a.Caveat))
-	if a.OwnSetup != "" {
-		check := address.Of(a.Scenario, a.Searched, nil).Check()
-		b.WriteString(" " + OwnSetupLead + " " + m.withLinkOrCommand(a.OwnSetup, check, a.checkCommandArguments(), w) + ".")
-	}
-	if w.URL == nil {
-		b.WriteString(" The commands are those of Interleave.\n")
-	} else {
-		b.WriteString(" From " + m.link("Interleave", w.URL("/s/"+a.Scenario.ID+"/about")) + ".\n")
-	}
-	return b.String()
-}
-
-// OwnSetupLead begins the sentence that [Answer.OwnSetup] ends.
-const OwnSetupLead = "In the report's own setup,"
-
-// Clause returns the words of a point of the group, with a capital letter for the first.
-func (g Group) Clause(i int) string {
-	if i == 0 {
-		return sentences.Capitalize(g.Points[0].Says)
-	}
-	return g.Points[i].Says
-}
-
-func (m Markup) formatGroup(g Group, w Ways) string {
-	var clauses []string
-	for i, p := range g.Points {
-		clause := m.escape(g.Clause(i))
-		if p.HasRun() {
-			clause = m.withLinkOrCommand(g.Clause(i), p.Run.String(), stepCommandArguments(p.Run), w)
+		if clauses != nil {
+			known.WriteString(m.bullet + m.formatLabel(line.Topic.Label()) + " " + m.escape(strings.Join(clauses, "; ")) + ".\n")
 		}
-		clauses = append(clauses, clause)
 	}
-	text := strings.Join(clauses, "; ") + "."
-	if g.Evidence != "" {
-		text += " _" + m.escape(sentences.Capitalize(g.Evidence)) + "._"
+	parts := []string{m.heading + m.escape(a.Scenario.Issue+": "+a.Verdict.Says) + "\n", m.escape(scope) + "\n", known.String()}
+	if news.Len() > 0 {
+		parts = append(parts, m.formatLabel("Not in the ticket")+"\n"+news.String())
 	}
-	return text
+	return strings.Join(append(parts, a.formatWayToRuns(m, w)), "\n")
 }
 
-// withLinkOrCommand returns words with a link to a path, or with the command that prints the same.
-func (m Markup) withLinkOrCommand(words, path, arguments string, w Ways) string {
+func (m Markup) formatLabel(label string) string { return m.strong + label + ":" + m.strong }
+
+// mainBuild returns the build of the first point that a real one has shown, or "".
+func (a Answer) mainBuild() string {
+	for _, p := range a.Points() {
+		if p.IsReal() {
+			return p.Real.Build
+		}
+	}
+	return ""
+}
+
+// ticketClause returns the words of a point, and its evidence unless that is a run on the main build.
+func (p Point) ticketClause(mainBuild string) string {
+	says := cmp.Or(p.Short, p.Says)
+	switch {
+	case p.Doubt != "":
+		return says + " (not confirmed)"
+	case p.Real.Build == mainBuild:
+		return says
+	case p.IsReal():
+		return says + " (on " + p.Real.Build + ")"
+	}
+	return says + " (model only)"
+}
+
+// formatWayToRuns returns the sentence that leads to the Report, which links each run.
+func (a Answer) formatWayToRuns(m Markup, w Ways) string {
+	path := "/s/" + a.Scenario.ID + "/about"
 	if w.URL != nil {
-		return m.link(m.escape(words), w.URL(path))
+		return "Step through each run in " + m.link("Interleave", w.URL(path)) + ".\n"
 	}
-	return m.escape(words) + " (" + m.code(w.Executable+" "+arguments) + ")"
-}
-
-// stepCommandArguments returns the arguments of the command that prints a run.
-func stepCommandArguments(a address.Address) string {
-	if setup, _, err := a.Scenario.Preset(a.Preset); err == nil && setup == a.Setup {
-		return "step " + a.Scenario.ID + " -p " + a.Preset
-	}
-	return "step '" + a.String() + "'"
-}
-
-// checkCommandArguments returns the arguments of the command that repeats what [Answer.OwnSetup]
-// says.
-func (a Answer) checkCommandArguments() string {
-	arguments := "check '" + address.Of(a.Scenario, a.Searched, nil).String() + "'"
-	if a.ownRuns > 0 {
-		arguments += " --simulate " + strconv.Itoa(a.ownRuns)
-	}
-	return arguments
+	return "To step through each run, start " + m.code(w.Executable+" serve") + " from Interleave's source and open " + m.code(path) + ".\n"
 }

@@ -37,15 +37,6 @@ func (v View) showsPatchAnswerFirst() bool {
 	return v.Judgement.HasPatch && !v.isPatched() && !v.Setup.Scenario().FromFile()
 }
 
-// reportLinkLabel returns the label of the link to the Report page, which says what that page adds
-// to the verdict on the patch.
-func (v View) reportLinkLabel() string {
-	if len(v.Judgement.Open) == 0 {
-		return "The Report says what it fixes."
-	}
-	return "The Report has its " + v.Judgement.CountLimits() + "."
-}
-
 // isPatchVerdict reports whether the answer about the page's own case is the verdict on the patch.
 func (v View) isPatchVerdict() bool {
 	own, _ := v.headlineAndReason()

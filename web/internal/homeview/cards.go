@@ -47,7 +47,8 @@ func (h *Handler) newCard(sc *engine.Scenario, search fix.Found) reportCard {
 		c.isEarlier = c.isEarlier || snap.Stage == results.Stale
 		return snap.Result, snap.Stage.HasResult()
 	})
-	c.signs = judgement.Signs()
+	signs := judgement.Signs()
+	c.signs = signs[:min(2, len(signs))] // The rest counts only presets, and the Report may list more.
 	return c
 }
 

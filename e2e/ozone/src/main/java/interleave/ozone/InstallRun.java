@@ -4,10 +4,17 @@ import interleave.ozone.Hooks.Call;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.hadoop.ozone.om.OzoneManager;
@@ -23,6 +30,7 @@ import org.apache.ratis.util.CodeInjectionForTesting;
 final class InstallRun implements Run {
   /** The notification that a thread of Ratis handles. */
   private static final ThreadLocal<Call> HANDLED = ThreadLocal.withInitial(() -> new Call(null));
+  private static final long RETRY_MILLIS = 2000;
   private static volatile InstallRun current;
 
   private final Ring ring;
@@ -30,6 +38,10 @@ final class InstallRun implements Run {
   private final Map<String, Member> members = Map.of("om1", new Member(), "om2", new Member(), "om3", new Member());
   private final List<Future<String>> writes = new ArrayList<>();
   private final AtomicInteger snapshots = new AtomicInteger();
+  /** For how many seconds a write is awaited. At 0 no timer of Ratis runs out, and "pending" says nothing of later. */
+  private final int patience;
+  private final Set<String> errors = new TreeSet<>();
+  private int waitedInVain;
   private long termOffset;
 
   /** The gates of an OM, and what has passed them. */
@@ -43,10 +55,15 @@ final class InstallRun implements Run {
   private InstallRun(Map<String, String> setup, Path data) throws IOException {
     current = this;
     startsTogether = setup.get("peers").equals("config");
+    patience = Integer.parseInt(setup.getOrDefault("wait", "0"));
     // Only closed segments are purged, so each entry gets one of its own.
-    ring = new Ring(data, Map.of("ozone.om.ratis.segment.size", "16B", "ozone.om.ratis.segment.preallocated.size", "8KB",
+    ring = new Ring(data, hasTimers(), Map.of("ozone.om.ratis.segment.size", "16B", "ozone.om.ratis.segment.preallocated.size", "8KB",
         "ozone.om.ratis.log.purge.gap", "3", "ozone.om.ha.raft.server.snapshot.creation.gap", "1",
         "ozone.om.ratis.log.purge.upto.snapshot.index", Boolean.toString(setup.get("purge").equals("snapshot"))));
+  }
+
+  private boolean hasTimers() {
+    return patience > 0;
   }
 
   static Run.Factory prepare() {
@@ -104,7 +121,9 @@ final class InstallRun implements Run {
       }
       default -> throw new IllegalArgumentException(event[0]);
     }
-    settle();
+    if (waitedInVain == 0) { // A ring that cannot commit need not come to rest.
+      settle();
+    }
     return happened;
   }
 
@@ -153,6 +172,38 @@ final class InstallRun implements Run {
     Future<String> answer = ring.send(om, Requests.createVolume("volume" + writes.size()), response -> "OK");
     writes.add(answer);
     ring.await("the write is in the log", () -> ring.last(om) > before || answer.isDone());
+    if (hasTimers()) {
+      awaitLastWrite();
+    }
+  }
+
+  /**
+   * Waits for the last write with all gates open, so that only Ozone can withhold it. Like a client, it sends the
+   * write to the next OM after an exception. A write that is still being retried in the end stays pending.
+   */
+  private void awaitLastWrite() throws Exception {
+    setGates(Gate.Mode.OPEN);
+    int last = writes.size() - 1;
+    List<String> running = List.copyOf(ring.oms.keySet());
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(patience);
+    try {
+      for (int retry = 0; writes.get(last).get(end - System.nanoTime(), TimeUnit.NANOSECONDS).endsWith("Exception"); retry++) {
+        errors.add(writes.get(last).get());
+        Thread.sleep(RETRY_MILLIS);
+        writes.set(last, ring.send(running.get(retry % running.size()), Requests.createVolume("volume" + last), response -> "OK"));
+      }
+    } catch (TimeoutException e) {
+      writes.set(last, new CompletableFuture<>());
+      waitedInVain = patience;
+    }
+    setGates(Gate.Mode.HOLD);
+  }
+
+  private void setGates(Gate.Mode mode) {
+    for (Member member : members.values()) {
+      member.notification.set(mode);
+      member.install.set(mode);
+    }
   }
 
   private void snapshot(String om) throws Exception {
@@ -175,7 +226,10 @@ final class InstallRun implements Run {
     ring.stop(om);
   }
 
-  /** Waits until each connected OM follows the leader or installs, and the client has each answer that is on its way. */
+  /**
+   * Waits until each connected OM follows the leader or installs, and the client has each answer that is on its way.
+   * It does not wait for an OM that installs, so only a run with timers shows whether that lasts.
+   */
   private void settle() throws Exception {
     ring.await("the ring stands still", () -> {
       String leader = ring.leader();
@@ -212,7 +266,7 @@ final class InstallRun implements Run {
 
   @Override
   public void read(Map<String, Object> cells) throws Exception {
-    String leader = ring.leader();
+    String leader = Objects.requireNonNullElseGet(ring.leader(), () -> ring.oms.keySet().stream().max(Comparator.comparing(ring::last)).get());
     for (Map.Entry<String, OzoneManager> entry : ring.oms.entrySet()) {
       String name = entry.getKey();
       OzoneManager om = entry.getValue();
@@ -231,6 +285,14 @@ final class InstallRun implements Run {
     }
     for (int i = 0; i < writes.size(); i++) {
       cells.put("client/write/" + (i + 1), writes.get(i).isDone() ? writes.get(i).get() : "pending");
+    }
+    if (hasTimers()) { // These then depend on the clock: an OM without a leader is a candidate now and then.
+      cells.keySet().removeIf(key -> key.endsWith("/attempts") || key.endsWith("/role") && !key.startsWith(letter(leader)));
+      cells.put(errors.isEmpty() ? "client/seconds-unanswered" : "client/seconds-retried", waitedInVain);
+    }
+    if (waitedInVain > 0) { // Elections and installs have gone on without events.
+      cells.keySet().removeIf(key -> key.matches(".*/(role|term|installing)"));
+      cells.put("client/errors", Run.list(errors.stream(), ","));
     }
   }
 

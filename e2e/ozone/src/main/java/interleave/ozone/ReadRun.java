@@ -103,7 +103,7 @@ final class ReadRun implements Run {
       ring.close();
     }
     ringSettings = settings;
-    ring = new Ring(data, Map.of("ozone.om.unflushed.transaction.max.count", setup.get("permits"), "ozone.om.http.enabled", "false",
+    ring = new Ring(data, false, Map.of("ozone.om.unflushed.transaction.max.count", setup.get("permits"), "ozone.om.http.enabled", "false",
         "ozone.om.ha.raft.server.read.option", setup.get("option").toUpperCase(Locale.ROOT)));
     for (int n = 1; n <= Integer.parseInt(setup.get("oms")); n++) {
       ring.addMember("om" + n);

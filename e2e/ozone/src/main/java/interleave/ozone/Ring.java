@@ -48,8 +48,8 @@ import org.mockito.Mockito;
 import org.mockito.stubbing.Answer;
 
 /**
- * OMs with their Ratis and RPC servers on free ports, around a mock of SCM. No timer of Ratis runs out:
- * om1 wins the first election, later leaders get the lead by a transfer, and the driver asks for heartbeats.
+ * OMs with their Ratis and RPC servers on free ports, around a mock of SCM. om1 wins the first election, and later
+ * leaders get the lead by a transfer. Unless the ring has timers, none of Ratis runs out, so the driver asks for heartbeats.
  */
 final class Ring {
   private static final String SERVICE = "omservice";
@@ -63,15 +63,19 @@ final class Ring {
   private final OzoneConfiguration shared = new OzoneConfiguration();
   private final List<String> members = new ArrayList<>();
   private final Path data;
+  private final boolean hasTimers;
 
-  /** Prepares a ring. The settings are those of ozone-site.xml. */
-  Ring(Path root, Map<String, String> settings) throws IOException {
+  /** Prepares a ring. The settings are those of ozone-site.xml. With timers, Ratis has Ozone's default timeouts. */
+  Ring(Path root, boolean hasTimers, Map<String, String> settings) throws IOException {
     data = Files.createTempDirectory(root, "ring");
-    Stream.of("server.rpc.timeout.min", "server.rpc.request.timeout", "server.rpc.slowness.timeout", "server.read.timeout",
-        "server.close.threshold", "server.leaderelection.leader.step-down.wait-time", "server.staging.timeout",
-        "grpc.server.install_snapshot.request.timeout").forEach(key -> shared.set(RAFT + key, NEVER));
-    shared.set(RAFT + "server.rpc.timeout.max", "3601s");
-    shared.set(RAFT + "server.log.appender.retry.policy", "300ms,1000000");
+    this.hasTimers = hasTimers;
+    if (!hasTimers) {
+      Stream.of("server.rpc.timeout.min", "server.rpc.request.timeout", "server.rpc.slowness.timeout", "server.read.timeout",
+          "server.close.threshold", "server.leaderelection.leader.step-down.wait-time", "server.staging.timeout",
+          "grpc.server.install_snapshot.request.timeout").forEach(key -> shared.set(RAFT + key, NEVER));
+      shared.set(RAFT + "server.rpc.timeout.max", "3601s");
+      shared.set(RAFT + "server.log.appender.retry.policy", "300ms,1000000");
+    }
     shared.set(RAFT + "server.snapshot.trigger-when-stop.enabled", "false"); // A stop stands for a crash.
     shared.set("ozone.om.service.ids", SERVICE);
     shared.set("ozone.om.http-bind-host", "127.0.0.1");
@@ -143,9 +147,11 @@ final class Ring {
     OzoneConfiguration conf = new OzoneConfiguration(shared);
     conf.set("ozone.om.node.id", name);
     conf.set("ozone.metadata.dirs", data.resolve(name).toString());
-    String timeout = !isCandidate ? "3600" : members.size() == 1 ? "0" : "3";
-    conf.set(RAFT + "server.rpc.first-election.timeout.min", timeout + "100ms");
-    conf.set(RAFT + "server.rpc.first-election.timeout.max", timeout + "200ms");
+    if (!hasTimers) {
+      String timeout = !isCandidate ? "3600" : members.size() == 1 ? "0" : "3";
+      conf.set(RAFT + "server.rpc.first-election.timeout.min", timeout + "100ms");
+      conf.set(RAFT + "server.rpc.first-election.timeout.max", timeout + "200ms");
+    }
     OzoneManager.setTestReloadConfigFlag(true);
     Future<?> started = CLIENTS.submit(() -> {
       Logs.NODE.set(name);

@@ -1,0 +1,55 @@
+package compared
+
+import (
+	"strconv"
+	"strings"
+)
+
+// recordingLabel begins the line of a recording, whose fields are separated by tabs.
+const recordingLabel = "Recording"
+
+// Recording is a run that a real build has made, and that answer.txt cites.
+type Recording struct {
+	// Citation has the name of the run and the values that were read from the build, such as
+	// "patched/limit om2/answer/4=WAITING".
+	Citation string
+	Build    string
+	Setup    string // in words
+	Events   string // the codes of all events that happened, joined by dots
+	Step     int    // the number of events after which the values were read
+}
+
+// Line returns the paragraph that [Parse] reads as the recording.
+func (r Recording) Line() string {
+	return recordingLabel + ": " + strings.Join([]string{r.Citation, r.Build, r.Setup, r.Events, strconv.Itoa(r.Step)}, "\t")
+}
+
+func parseRecording(label, text string) (Recording, bool) {
+	f := strings.Split(text, "\t")
+	if label != recordingLabel || len(f) != 5 {
+		return Recording{}, false
+	}
+	step, err := strconv.Atoi(f[4])
+	return Recording{Citation: f[0], Build: f[1], Setup: f[2], Events: f[3], Step: step}, err == nil && step > 0
+}
+
+// FindRecording returns the recording with a citation.
+func (c Comparison) FindRecording(citation string) (Recording, bool) {
+	for _, r := range c.Recordings {
+		if r.Citation == citation {
+			return r, true
+		}
+	}
+	return Recording{}, false
+}
+
+// Citations returns what the lines "recorded" and "control" of an answer.txt cite.
+func Citations(answer string) []string {
+	var all []string
+	for line := range strings.Lines(answer) {
+		if key, citation, _ := strings.Cut(strings.TrimSpace(line), " "); key == "recorded" || key == "control" {
+			all = append(all, citation)
+		}
+	}
+	return all
+}

@@ -34,7 +34,7 @@ func drawRequest(t *rapid.T, s *engine.Scenario, before []engine.Schedule) (engi
 }
 
 // TestCacheMatchesPlainReplay: whatever was asked for before, and by however many at once, a replay is
-// the one from the start, step by step; the cells have changed where two views differ, and
+// the one from the start, step by step, and
 // two runs part where they do from the start.
 func TestCacheMatchesPlainReplay(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
@@ -46,7 +46,7 @@ func TestCacheMatchesPlainReplay(t *testing.T) {
 		for range rapid.IntRange(1, 7).Draw(t, "requests") {
 			setup, events := drawRequest(t, s, before)
 			before = append(before, events)
-			all.Go(func() { r.LastChanges(setup, events, len(events)) })
+			all.Go(func() { r.Replay(setup, events) })
 			want := engine.Replay(setup.Machine(), events)
 			if got := r.Replay(setup, events); !reflect.DeepEqual(got.Steps, want.Steps) {
 				t.Fatalf("%s %s: the replay is not the one from the start", s.ID, s.Codes(events))

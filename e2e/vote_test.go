@@ -42,7 +42,7 @@ func TestVoteGivesNothingAway(t *testing.T) {
 		t.Helper()
 		for _, tb := range []*tab{teacher, c.follower, c.phone} {
 			for name, selector := range hints {
-				if name == "the hatched way" && tb == teacher && areShown {
+				if name == "the way ahead" && tb == teacher && areShown {
 					continue // the report's run may end where nothing more happens
 				}
 				want(t, "whether the page has "+name, tb.exists(selector), areShown)

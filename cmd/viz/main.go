@@ -6,13 +6,10 @@ import (
 	"context"
 	"os"
 
-	"interleave"
 	"interleave/cmd/viz/cli"
-	"interleave/engine"
 	"interleave/scenarios"
 )
 
 func main() {
-	reports := func() []*engine.Scenario { return interleave.VerifyStored(scenarios.All()) }
-	os.Exit(cli.Main(context.Background(), reports, os.Args[1:], os.Stdin, os.Stdout, os.Stderr))
+	os.Exit(cli.Main(context.Background(), scenarios.Verified, os.Args[1:], os.Stdin, os.Stdout, os.Stderr))
 }

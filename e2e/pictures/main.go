@@ -74,7 +74,7 @@ func startServer(ctx context.Context) (base string, stop func(), err error) {
 	go func() {
 		defer close(ended)
 		defer stdout.Close()
-		cli.Main(ctx, scenarios.All, []string{"serve", "--addr", "127.0.0.1:0", "--data", data}, nil, stdout, os.Stderr)
+		cli.Main(ctx, scenarios.Verified, []string{"serve", "--addr", "127.0.0.1:0", "--data", data}, nil, stdout, os.Stderr)
 	}()
 	stop = func() {
 		cancel()
@@ -105,7 +105,7 @@ func (t tab) uploadFile(file string) string {
 	var link strings.Builder
 	t.tryAction("opening "+file, func() error {
 		args := []string{"open", file, "--no-browser", "--addr", strings.TrimPrefix(t.base, "http://")}
-		if status := cli.Main(t.ctx, scenarios.All, args, nil, &link, os.Stderr); status != 0 {
+		if status := cli.Main(t.ctx, scenarios.Verified, args, nil, &link, os.Stderr); status != 0 {
 			return fmt.Errorf("viz open ended with status %d", status)
 		}
 		return nil

@@ -1,7 +1,4 @@
-// Package interleave ties the stored search results of the built-in reports to the source of their
-// models. It is at the root of the module, because a package can embed only files below itself.
-// The program is in cmd/viz.
-package interleave
+package scenarios
 
 import (
 	"crypto/sha256"
@@ -14,25 +11,31 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/ozone"
 )
 
-// modelSource has the Go files that the models were compiled from. A pattern cannot exclude a
+// reportSource has the Go files that the models were compiled from. A pattern cannot exclude a
 // suffix, so these leave out tests letter by letter.
 // TestAllSourceIsEmbedded notices a file that they miss.
 //
-//go:embed scenarios/*/*[^t].go scenarios/*/*[^s]t.go
-//go:embed scenarios/kit/*/*[^t].go scenarios/kit/*/*[^s]t.go scenarios/kit/*/*[^e]st.go
-//go:embed engine/ozone/*/*[^t].go engine/ozone/*/*[^s]t.go
-//go:embed scenarios/fingerprints.txt
-var modelSource embed.FS
+//go:embed */*[^t].go */*[^s]t.go kit/*/*[^t].go kit/*/*[^s]t.go kit/*/*[^e]st.go fingerprints.txt
+var reportSource embed.FS
+
+// modelSource has the source of the reports and of their shared rules, by its path in the module.
+type modelSource struct{}
+
+func (modelSource) Open(name string) (fs.File, error) {
+	if shared, ok := strings.CutPrefix(name, "engine/ozone/"); ok {
+		return ozone.Source.Open(shared)
+	}
+	return reportSource.Open(strings.TrimPrefix(name, "scenarios/"))
+}
 
 const fingerprintsFile = "scenarios/fingerprints.txt"
 
-// VerifyStored sets VerdictsAreCurrent in each built-in report whose model has the recorded
-// fingerprint, and removes the stored results of the others. It returns its argument.
-func VerifyStored(reports []*engine.Scenario) []*engine.Scenario {
-	return verifyStored(modelSource, reports)
-}
+// Verified is like [All], but sets VerdictsAreCurrent in each report whose model has the recorded
+// fingerprint, and removes the stored results of the others.
+func Verified() []*engine.Scenario { return verifyStored(modelSource{}, All()) }
 
 func verifyStored(source fs.FS, reports []*engine.Scenario) []*engine.Scenario {
 	tree := newSourceTree(source)

@@ -1,4 +1,4 @@
-package interleave
+package scenarios
 
 import (
 	"flag"
@@ -14,14 +14,11 @@ import (
 	"interleave/engine"
 )
 
-var (
-	update    = flag.Bool("update", false, "repeat the stored searches of each edited model, and record its fingerprint")
-	sameRules = flag.Bool("same-rules", false, "with -update: repeat no search, because the edits change no behaviour")
-)
+var sameRules = flag.Bool("same-rules", false, "with -update: repeat no search, because the edits change no behaviour")
 
 // reportFolders returns the folders of the reports that have stored results.
 func reportFolders(t *testing.T) []string {
-	folders, err := fs.Glob(os.DirFS("."), "scenarios/*/verdicts.txt")
+	folders, err := fs.Glob(os.DirFS(".."), "scenarios/*/verdicts.txt")
 	if err != nil || len(folders) == 0 {
 		t.Fatalf("found no report: %v", err)
 	}
@@ -31,31 +28,33 @@ func reportFolders(t *testing.T) []string {
 	return folders
 }
 
+// With -update, TestFingerprints repeats the stored searches of each edited model, and records its fingerprint.
 func TestFingerprints(t *testing.T) {
-	tree := newSourceTree(modelSource)
-	text := "# A hash of the source from which the stored results of each report come. Written by: go test . -update\n"
+	update := flag.Lookup("update").Value.String() == "true" // package enginetest declares it
+	tree := newSourceTree(modelSource{})
+	text := "# A hash of the source from which the stored results of each report come. Written by: go test ./scenarios -run Fingerprints -update\n"
 	for _, folder := range reportFolders(t) {
 		text += tree.line(folder) + "\n"
 		switch {
 		case tree.isRecorded(folder):
-		case !*update:
-			t.Errorf("the model in %s was edited, so viz ignores its stored results: run go test . -update, with -same-rules if no behaviour has changed", folder)
+		case !update:
+			t.Errorf("the model in %s was edited, so viz ignores its stored results: run go test ./scenarios -run Fingerprints -update, with -same-rules if no behaviour has changed", folder)
 		case !*sameRules:
-			search := exec.CommandContext(t.Context(), "go", "test", "-tags", "long,proofs", "./"+folder, "-run", "^TestLarge(Matrix|ReportSetup|Abstraction.*)$", "-update")
+			search := exec.CommandContext(t.Context(), "go", "test", "-tags", "long,proofs", "../"+folder, "-run", "^TestLarge(Matrix|ReportSetup|Abstraction.*)$", "-update")
 			if output, err := search.CombinedOutput(); err != nil {
 				t.Fatalf("%s: %v\n%s", search, err, output)
 			}
 		}
 	}
-	if *update {
-		if err := os.WriteFile(fingerprintsFile, []byte(text), 0o644); err != nil {
+	if update {
+		if err := os.WriteFile("../"+fingerprintsFile, []byte(text), 0o644); err != nil {
 			t.Fatal(err)
 		}
 	}
 }
 
 func TestAllSourceIsEmbedded(t *testing.T) {
-	embedded, onDisk := newSourceTree(modelSource), newSourceTree(os.DirFS("."))
+	embedded, onDisk := newSourceTree(modelSource{}), newSourceTree(os.DirFS(".."))
 	for _, folder := range reportFolders(t) {
 		if embedded.fingerprint(folder) != onDisk.fingerprint(folder) {
 			t.Errorf("modelSource lacks a file of %s or of its imports: add a pattern", folder)

@@ -31,6 +31,8 @@ type Drawing struct {
 	Control func(step int, class string, attributes templ.Attributes) templ.Component
 	Tools   templ.Component // stands beside the caption; it may be nil
 	Slider  templ.Component // lies over the lanes; it may be nil
+
+	sharedAxis *axis // set by ShareAxis
 }
 
 // Track is one run of a [Drawing].
@@ -57,12 +59,31 @@ type row struct {
 type layout struct {
 	Drawing
 	rows    []*row
+	slots   []slot
 	axis    axis
 	history *History // of the first track
 }
 
 // Render returns the timeline as HTML. It needs the style sheet of the stage.
 func (d Drawing) Render() templ.Component { return d.layOut().render() }
+
+// ShareAxis changes the drawings so that a step has the same position in all of them.
+func ShareAxis(drawings []Drawing) {
+	var slots []slot
+	rows, last := 0, 0
+	for _, d := range drawings {
+		l := d.layOut()
+		for _, s := range l.slots {
+			s.lane += rows
+			slots = append(slots, s)
+		}
+		rows, last = rows+len(l.rows), max(last, d.Last)
+	}
+	shared := newAxis(slots, last)
+	for i := range drawings {
+		drawings[i].sharedAxis = &shared
+	}
+}
 
 func (d Drawing) layOut() *layout {
 	l := &layout{Drawing: d, history: d.Tracks[0].History}
@@ -88,7 +109,9 @@ func (d Drawing) layOut() *layout {
 			slots = append(slots, s.slot(lane))
 		}
 	}
-	l.axis = newAxis(slots, d.Last)
+	if l.slots, l.axis = slots, newAxis(slices.Clone(slots), d.Last); d.sharedAxis != nil {
+		l.axis = *d.sharedAxis
+	}
 	slices.SortStableFunc(names, func(a, b *name) int { return a.Step - b.Step })
 	hasID := map[look]bool{plain: true}
 	for _, n := range names {
@@ -205,7 +228,7 @@ func (l *layout) spanPath(r *row) string {
 		if s.last == r.run.trace.Len() {
 			end = l.Last + 1 // the other run goes on
 		}
-		if left, right := l.axis.units(max(s.first, r.from)), l.axis.units(end); s.first <= l.Last && end > r.from && right > drawn {
+		if left, right := l.axis.units(max(s.first, r.from)), l.axis.units(min(end, l.Last+1)); s.first <= l.Last && end > r.from && right > drawn {
 			drawn = max(right, left+1)
 			path = fmt.Appendf(path, "M%d 0H%dV10H%dZ", left, drawn, left)
 		}

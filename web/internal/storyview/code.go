@@ -13,6 +13,9 @@ func (l lessonChapter) patchCode() *codeview.Code {
 	if !l.isAboutPatch() || l.hasOpenQuestion() {
 		return nil
 	}
+	if l.isTurnPending() && len(l.Move.Components()) > 1 {
+		return codeview.Plain(l.at.Scenario) // the latest calls may be between other nodes than these
+	}
 	at := l.shownState()
 	return codeview.At(at.Setup, l.shownPart().Trace(), at.Step, nil)
 }

@@ -59,6 +59,7 @@ func (l lessonChapter) orderTimelines() []timeline.Drawing {
 			d.Tracks[0].Run = d.Tracks[0].Run.WithLanes(lanes)
 		}
 	}
+	timeline.ShareAxis(both)
 	if rival.Leads {
 		slices.Reverse(both)
 	}

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
+
 	"interleave/scenarios"
 )
 
@@ -37,9 +39,11 @@ func TestNothingJumps(t *testing.T) {
 	for _, s := range scenarios.All() {
 		t.Run(s.ID, func(t *testing.T) {
 			tb := newTab(t, scriptOn)
+			openLive(tb, base+"/s/"+s.ID+"?k=0&p=report")
 			for _, size := range [][2]int{{1280, 720}, {390, 844}} {
 				tb.size(size[0], size[1])
-				openLive(tb, base+"/s/"+s.ID+"?k=0&p=report")
+				tb.press(kb.Home)
+				tb.wait("#view[data-step='0']")
 				if over := eval[int](tb, belowTheBar); size[0] == 1280 && over > 0 {
 					t.Errorf("at 1280 by 720 the stage is %d pixels too high", over)
 				}

@@ -47,9 +47,9 @@ func filmBugAndPatch(t tab) []frame {
 		return n
 	}
 	stepTo := func(last int) {
-		for step := number("step") + 1; step <= last; step++ {
+		for step := number("step"); step < last && t.err == nil; step = number("step") {
 			t.click("#go-forward")
-			t.waitForElement(fmt.Sprintf(`#view[data-step="%d"]`, step))
+			t.waitForElement(fmt.Sprintf(`#view:not([data-step="%d"])`, step))
 			for _, ms := range []int{25, 70} {
 				t.evalString(fmt.Sprintf("seek(%d)", ms))
 				movie = append(movie, frame{t.screenshot(), slideTime})
@@ -93,6 +93,8 @@ func takeScreenshots(b *browser) map[string]image.Image {
 	take("step-page")
 	t.openPage(reportPath+"?k=15&w=patched&p=report", liveViewSelector)
 	take("two-versions")
+	t.openPage("/s/hdds-16832?k=52&p=report&g=applied", liveViewSelector)
+	take("history")
 	const question = "/walk/om2-asked"
 	t.openPage(reportPath+question, liveViewSelector)
 	take("chapter")

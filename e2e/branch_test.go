@@ -121,8 +121,10 @@ func TestAutoplay(t *testing.T) {
 	tb.click("#play")
 	tb.wait("#view[data-step='7']")
 	choose("until", "end")
-	tb.click("#play")
-	tb.wait("#view[data-step='15']") // it stops at each landmark
+	for _, keyEvent := range []string{"10", "11", "14", "15", "22", "26"} {
+		tb.click("#play")
+		tb.wait("#view[data-step='" + keyEvent + "']")
+	}
 	tb.click("#play")
 	tb.awaits("the end", func() bool { return tb.attr("#view", "data-step") == "27" })
 	want(t, "where nothing moves the button says", tb.text("#play"), "Play again")

@@ -6,7 +6,8 @@
  * @param {Element} target
  */
 function clickedValue(target) {
-  if (target.closest("a,button,summary,input,label,dfn") || !target.closest(".has-histories :is(.stage,.board)")) return undefined;
+  if (target.closest("a,button,summary,input,label") || !target.closest(".has-histories :is(.stage,.board)")) return undefined;
+  if (target.closest("dfn") && matchMedia("(pointer: coarse)").matches) return undefined; // only a tap can show the term's meaning
   const holder = target.closest("[data-cell],[data-value],[data-key]");
   if (!(holder instanceof HTMLElement)) return undefined;
   const { cell, value, key } = holder.dataset;

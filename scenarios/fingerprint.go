@@ -4,9 +4,8 @@ import (
 	"crypto/sha256"
 	"embed"
 	"fmt"
-	"go/parser"
-	"go/token"
 	"io/fs"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -70,6 +69,7 @@ func (t sourceTree) fingerprint(folder string) string {
 	if known, ok := t.fingerprints[folder]; ok {
 		return known
 	}
+	t.fingerprints[folder] = "" // a comment may name its own package
 	hash := sha256.New()
 	names, _ := fs.Glob(t.files, folder+"/*.go")
 	for _, name := range names {
@@ -86,17 +86,14 @@ func (t sourceTree) fingerprint(folder string) string {
 	return t.fingerprints[folder]
 }
 
+// sharedImport matches the path of a package with shared rules. Package go/parser would be more exact,
+// but would enlarge the engine of a static site.
+var sharedImport = regexp.MustCompile(`"interleave/((?:engine/ozone|scenarios)/[^"]+)"`)
+
 // sharedImports returns the folders below engine/ozone and scenarios that a Go file imports.
 func sharedImports(text []byte) (folders []string) {
-	file, err := parser.ParseFile(token.NewFileSet(), "", text, parser.ImportsOnly|parser.SkipObjectResolution)
-	if err != nil {
-		return nil
-	}
-	for _, spec := range file.Imports {
-		folder := strings.TrimPrefix(strings.Trim(spec.Path.Value, `"`), "interleave/")
-		if strings.HasPrefix(folder, "engine/ozone/") || strings.HasPrefix(folder, "scenarios/") {
-			folders = append(folders, folder)
-		}
+	for _, match := range sharedImport.FindAllSubmatch(text, -1) {
+		folders = append(folders, string(match[1]))
 	}
 	return folders
 }

@@ -33,6 +33,9 @@ func (m *model) scmNode(s *state, c scene.Context) scene.Node {
 	node := scene.Node{Key: "scm", Size: scene.Outside}
 	if m.scmActs {
 		node.Role, closing.Title, closing.Cells = "container "+known.containerState.String(), "Force close", []string{"scm/closing"}
+		for _, name := range names { // it names a replica that has closed with a gap
+			closing.Cells = append(closing.Cells, name+"/container/state")
+		}
 		if sent := replicaNamesItem(known.closeSent, "scm/closing"); countTrue(known.closeSent[:]) > 0 {
 			closing.Items[0].Text, closing.Items[0].Look = sent.Text+" sent", scene.Held
 			closing.Items[0].Flag = closing.Items[0].Flag.If(stuck || m.anyIncomplete(s, known.closeSent))

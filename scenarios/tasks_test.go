@@ -24,7 +24,12 @@ func TestTasks(t *testing.T) {
 			if !hasBug || !hasPatched {
 				t.Fatal("the lesson has no tasks: see kit.Tasks")
 			}
-			checkBugTask(t, bug, main[len(main)-1].Shown)
+			told := main[len(main)-1].Shown.At
+			if s.ID == "hdds-16810" { // released links play its task on the ticket's second schedule
+				_, events, _ := s.Preset("closed")
+				told = address.Of(s, bug.Setup, events)
+			}
+			checkBugTask(t, bug, told)
 			if presses, isKnown := challenge.FewestPresses(patched, startOf(t, patched)); presses >= 0 || !isKnown {
 				t.Errorf("with the patch the goal takes %d presses; the search has ended: %v", presses, isKnown)
 			}
@@ -40,13 +45,13 @@ func TestTasks(t *testing.T) {
 }
 
 // checkBugTask compares a task with the run that the summary of its lesson shows.
-func checkBugTask(t *testing.T, task engine.Posed, summary walk.Part) {
+func checkBugTask(t *testing.T, task engine.Posed, told address.Address) {
 	t.Helper()
-	s, run := task.Setup.Scenario(), summary.At.Schedule[:summary.At.Step]
-	if task.Setup != summary.At.Setup || !slices.Equal(task.Events, run[:min(len(run), len(task.Events))]) {
-		t.Errorf("the task does not begin inside the lesson's run: %s", summary.At)
+	s, run := task.Setup.Scenario(), told.Schedule[:told.Step]
+	if task.Setup != told.Setup || !slices.Equal(task.Events, run[:min(len(run), len(task.Events))]) {
+		t.Errorf("the task does not begin inside the lesson's run: %s", told)
 	}
-	if !challenge.Judge(task, task.Setup, summary.Trace(), challenge.Taken{}).Solved {
+	if !challenge.Judge(task, task.Setup, engine.Replay(told.Setup.Machine(), run), challenge.Taken{}).Solved {
 		t.Error("the lesson's run does not reach the goal of the task")
 	}
 	solution, _ := s.Schedule(task.Solution)

@@ -15,7 +15,7 @@ func TestQualifiedStatements(t *testing.T) {
 	for _, c := range []struct{ id, says, because string }{
 		{"hdds-16810", "SCM can copy from it", "the report reads the copy from the code, and has not run it"},
 		{"hdds-16810", "or because a call fails", "the bug needs no corrupt data"},
-		{"hdds-16810", "SCM believes in three complete replicas", "only d1 had chunk 2 from the start"},
+		{"hdds-16810", "the false BCSID hides that loss", "the chunk was corrupt before the bug"},
 		{"hdds-16804", "a command to replicate or reconstruct is still lost", "a reconciliation never expires"},
 		{"hdds-16804", "one task waits in its queue", "one waiting task is enough"},
 		{"hdds-16804", "starts no task of an old term", "running tasks of that term are finished"},

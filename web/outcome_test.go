@@ -16,11 +16,11 @@ func TestLinksLeadToTheirOutcome(t *testing.T) {
 	for _, c := range []struct {
 		page, label string
 	}{
-		{"/", "Watch it fail"},
-		{"/s/hdds-16832/about", "(?i:with or without the patch)"},
-		{"/s/hdds-16810/about", "(?i:a false BCSID from|a complete replica|the healthy replicas|despite|adding)"},
+		{"/", `>[^<]{0,4}Watch it fail`},
+		{"/s/hdds-16832/about", "See run: (?i:patched or not|an unpatched original)"},
+		{"/s/hdds-16810/about", "See run: (?i:a false BCSID from|complete replicas|all healthy replicas|even patched|with HDDS)"},
 	} {
-		links := regexp.MustCompile(`<a [^>]*href="(/s/[^"#]*)[^"]*"[^>]*>(?:[^<]{0,4})`+c.label).FindAllStringSubmatch(read(t, c.page), -1)
+		links := regexp.MustCompile(`<a [^>]*href="(/s/[^"#]*)[^"]*"[^>]*`+c.label).FindAllStringSubmatch(read(t, c.page), -1)
 		if len(links) < 2 {
 			t.Errorf("%s has %d links %q", c.page, len(links), c.label)
 		}

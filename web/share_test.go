@@ -71,11 +71,12 @@ func TestLinksOfTheAnswerOpen(t *testing.T) {
 	for _, s := range listed() {
 		_, markdown, _ := strings.Cut(shareMenu(read(t, "/s/"+s.ID+"/about")), `id="markdown"`)
 		links := regexp.MustCompile(`\]\(http://[^/]*([^)]*)\)`).FindAllStringSubmatch(markdown, -1)
+		links = append(links, regexp.MustCompile(`href="([^"]*)" aria-label="See run`).FindAllStringSubmatch(read(t, "/s/"+s.ID+"/about"), -1)...)
 		if len(links) < 4 && !s.Draft {
 			t.Errorf("%s has %d links", s.ID, len(links))
 		}
 		for _, link := range links {
-			if r := get(reading(), link[1]); r.StatusCode != 200 {
+			if r := get(reading(), link[1]); r.StatusCode >= 400 { // a link into a tail redirects
 				t.Errorf("%s answers %d", link[1], r.StatusCode)
 			}
 		}

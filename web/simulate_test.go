@@ -24,7 +24,7 @@ func section(page, id string) string {
 func TestReportSetupInTheAnswer(t *testing.T) {
 	h := serve(t, "")
 	for id, want := range map[string]string{
-		"hdds-16804": "20,000 random runs with the patch has the bug, which is no proof",
+		"hdds-16804": "57,379 states of an abstraction",
 		"hdds-17579": "2,921,136 states with the patch has the bug, by an earlier search",
 	} {
 		if got := section(body(t, get(h, "/s/"+id+"/about")), "answer"); !strings.Contains(got, want) {

@@ -31,7 +31,7 @@ func TestStaticLinks(t *testing.T) {
 			t.Errorf("the entry of a report lacks %s", part)
 		}
 	}
-	if share := shareMenu(string(files.Pages["/s/hdds-17458/about"])); !strings.Contains(share, "|https://example.org/bugs/s/hdds-17458?k=15&p=report]") {
+	if share := shareMenu(string(files.Pages["/s/hdds-17458/about"])); !strings.Contains(share, "|https://example.org/bugs/s/hdds-17458/about]") {
 		t.Errorf("the written Report has no answer for Jira with the site's links: %s", share)
 	}
 	written := maps.Clone(files.Pages)

@@ -14,6 +14,7 @@ var judging = []string{"Predict", "Counterpart", "PatchedCounterpart", "Searched
 var mayJudge = map[string]string{
 	"web/internal/replays/forecasts.go Predict": "it caches the forecasts behind accounts",
 	"engine/enginetest/ending.go Why":           "the lint calls each function of a scenario",
+	"web/internal/answer/plan.go Continue":      "it only builds links to where a run comes to rest",
 	"engine/fix/run.go Continue":                "its exported function gets a trace without a setup",
 }
 

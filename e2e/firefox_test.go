@@ -1,5 +1,7 @@
 //go:build browser
 
+//lint:file-ignore SA1019 the module that web/internal/live uses, and says why
+
 package e2e_test
 
 import (

@@ -1,5 +1,7 @@
 //go:build long
 
+//lint:file-ignore SA1019 the module that web/internal/live uses, and says why
+
 package web_test
 
 import (

@@ -78,10 +78,18 @@ function begin() {
 // pace is the time for which a step is shown, at the chosen speed.
 const pace = (step) => (restAt(step, goal) * (+value("pace") || 1000)) / 1000;
 
-// show goes to a step, and on from there when its time is over.
-function show(step, isFirst) {
+const shortestFrame = 150; // milliseconds; a slow machine would fall behind if it drew more
+
+// show goes to a step, and on from there when its time is over. On a long way to a failure, routine
+// steps share a frame.
+function show(first, isFirst) {
+  let step = first, time = pace(step);
+  while (step < goal && time < shortestFrame) {
+    step = Math.min(stepPast(step, 1, skips()), goal);
+    time += pace(step);
+  }
   moves.to(step, isFirst);
-  timer = setTimeout(next, step < (goal || moves.at().length) ? pace(step) : 0);
+  timer = setTimeout(next, step < (goal || moves.at().length) ? time : 0);
 }
 
 // ends is the step to which it jumps: the next key event, or that to which it would play.

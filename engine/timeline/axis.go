@@ -43,7 +43,7 @@ type spacing struct {
 
 // spacings are tried in this order, until the run fits.
 var spacings = []spacing{
-	{5, 1, 48}, {2.5, 1, 48}, {1.5, 1, 56},
+	{5, 1, 48}, {2.5, 1, 48}, {1.5, 1, 56}, {0.9, 1, 56}, {0.5, 1, 56},
 	{0.9, 1, designWidth}, {0.7, 0.8, designWidth}, {0.55, 0.6, designWidth}, {0.45, 0.4, designWidth}, {0.35, 0.2, designWidth},
 }
 

@@ -27,9 +27,13 @@ type name struct {
 }
 
 func newName(e Event, lane int) *name {
-	const padding = 0.9
+	const padding, regularType = 0.9, 0.93 // stage.TextWidth allows for bold type
 	text := e.Text()
-	return &name{Event: e, text: text, lane: lane, width: float64(stage.TextWidth(text)) + padding, tier: -1}
+	width := float64(stage.TextWidth(text))
+	if e.look != failure {
+		width *= regularType
+	}
+	return &name{Event: e, text: text, lane: lane, width: width + padding, tier: -1}
 }
 
 // slot returns the room for the name at index i of a lane. A cause that stands next to its failure

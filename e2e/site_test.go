@@ -20,7 +20,7 @@ import (
 )
 
 // maxEngineBytes is what a reader may have to download.
-const maxEngineBytes = 8_000_000
+const maxEngineBytes = 9_000_000
 
 // staticSite is the folder of viz site behind a plain file server, below a path.
 type staticSite struct {

@@ -95,10 +95,10 @@ func diagramStepRange(r *Run) (from, to int) {
 // minPartSteps is the minimum number of steps in a part of the overview.
 const minPartSteps = 5
 
-// overviewPartStarts divides the run into at most 20 ranges of steps, for the links in its small
+// overviewPartStarts divides the run into at most 14 ranges of steps, for the links in its small
 // overview drawing. It returns the first step of each range, followed by the run's length plus one.
 func overviewPartStarts(r *Run) []int {
-	const most = 20
+	const most = 14 // each is then wide enough for a finger on a phone
 	last := r.trace.Len()
 	n := min(most, last/minPartSteps)
 	parts := []int{1}

@@ -16,6 +16,7 @@ var mayJudge = map[string]string{
 	"engine/enginetest/ending.go Why":           "the lint calls each function of a scenario",
 	"web/internal/answer/plan.go Continue":      "it only builds links to where a run comes to rest",
 	"engine/fix/run.go Continue":                "its exported function gets a trace without a setup",
+	"web/internal/reorder/reorder.go Predict":   "it tests another order, and an account would also start a search",
 }
 
 // TestOutputsOnlyPrintTheAccount keeps the judging of runs in package analysis.

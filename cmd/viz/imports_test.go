@@ -46,7 +46,7 @@ func TestImports(t *testing.T) {
 		}
 	}
 	// Not the whole clone: git changes its folder all the time, so Go would never keep the result.
-	for _, folder := range []string{"cmd", "engine", "internal", "scenarios", "static", "store", "web"} {
+	for _, folder := range []string{"cmd", "engine", "scenarios", "static", "store", "web"} {
 		eachSource(t, folder, parser.ImportsOnly, check)
 	}
 	for _, b := range barred {

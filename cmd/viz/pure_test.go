@@ -33,6 +33,8 @@ var mayHave = map[string][]string{
 	"engine/enginetest":     {"context", "math/rand/v2", "os"},                          // helps tests
 	"web/internal/replays":  {"context"},                                                // to stop waiting for a search
 	"web/internal/page":     {"context"},                                                // templates read the room and the notices from it
+
+	"scenarios/internal/abstractiontest": {"math/rand/v2", "os"}, // helps tests
 }
 
 const goroutines = "goroutines"

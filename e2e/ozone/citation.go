@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/internal/compared"
+	"interleave/engine/compared"
 )
 
 // citableRuns holds the runs in which Ozone agreed with the model to the end, by names such as
@@ -65,4 +65,15 @@ func (c cells) hasAll(pairs []string) bool {
 		got, wasRead := c[key]
 		return !wasRead || got != want
 	})
+}
+
+// listCitations returns what the lines "recorded" and "control" of an answer.txt cite.
+func listCitations(answer string) []string {
+	var all []string
+	for line := range strings.Lines(answer) {
+		if key, citation, _ := strings.Cut(strings.TrimSpace(line), " "); key == "recorded" || key == "control" {
+			all = append(all, citation)
+		}
+	}
+	return all
 }

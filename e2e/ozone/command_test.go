@@ -9,7 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/internal/compared"
+	"interleave/engine/compared"
 )
 
 func TestOptions(t *testing.T) {

@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/compared"
 	"interleave/engine/sentences"
-	"interleave/internal/compared"
 )
 
 // fixedSuffix ends the name of a run that takes a preset of the bug with the patch.
@@ -48,11 +48,11 @@ func (r *report) checkRecordings(folder string) (string, error) {
 		listed = append(listed, s.presetOutcomes(rec, res)...)
 	}
 	text := r.summaryText(total, listed)
-	for _, citation := range compared.Citations(r.scenario.Answer) {
+	for _, citation := range listCitations(r.scenario.Answer) {
 		if cited, err := citable.resolve(citation); err != nil {
 			failures = append(failures, err)
 		} else {
-			text += cited.Line() + "\n"
+			text += formatRecording(cited) + "\n"
 		}
 	}
 	return text, errors.Join(append(failures, r.checkKnownDifferencesOccur(total.known))...)
@@ -98,7 +98,7 @@ func (r *report) summaryText(total recordingTotals, listed []compared.Run) strin
 	for _, k := range r.known {
 		lines = append(lines, fmt.Sprintf("Differs in %s: %s", sentences.Count(total.known[k.reason], "run", "runs"), k.reason))
 	}
-	return strings.Join(append(lines, compared.Lines(listed)...), "\n") + "\n"
+	return strings.Join(append(lines, formatRuns(listed)...), "\n") + "\n"
 }
 
 // presetOutcomes returns what a recording says about the presets. Rules are judged in the model, so

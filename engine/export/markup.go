@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"interleave/internal/wiki"
+	"interleave/engine/wiki"
 )
 
 // markup holds the syntax of one wiki language.

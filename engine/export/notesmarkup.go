@@ -8,7 +8,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/notes"
 	"interleave/engine/sentences"
-	"interleave/internal/wiki"
+	"interleave/engine/wiki"
 )
 
 // noteMarkup holds the syntax with which a wiki language quotes the words of a reader.

@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/compared"
 	"interleave/engine/explore"
-	"interleave/internal/compared"
 )
 
 // Answer is yes, no, or nothing yet.

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/internal/abstraction/abstractiontest"
+	"interleave/scenarios/internal/abstractiontest"
 )
 
 // abstractMachine returns the same setup with one container. README.md says why, and under which

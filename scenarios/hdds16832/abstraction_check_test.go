@@ -10,7 +10,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
-	"interleave/internal/abstraction/abstractiontest"
+	"interleave/scenarios/internal/abstractiontest"
 )
 
 // The report's setup in three versions.

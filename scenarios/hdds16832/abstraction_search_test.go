@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/internal/abstraction/abstractiontest"
+	"interleave/scenarios/internal/abstractiontest"
 )
 
 // TestLargeAbstraction has a build tag of its own, because each of its searches takes 1.5 GB.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/abstraction"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/ask"
@@ -13,7 +14,6 @@ import (
 	"interleave/engine/fix"
 	"interleave/engine/sentences"
 	"interleave/engine/verdicts"
-	"interleave/internal/abstraction"
 )
 
 // text formats the result for a terminal: the verdict of each rule, the counterexamples and a

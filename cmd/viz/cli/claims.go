@@ -7,7 +7,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/ledger"
-	"interleave/internal/shorthand"
+	"interleave/engine/shorthand"
 )
 
 const claimsLong = `Test every claim of a report against the model.

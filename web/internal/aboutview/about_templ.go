@@ -10,9 +10,9 @@ import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
 import (
+	"interleave/engine/compared"
 	"interleave/engine/sentences"
 	"interleave/engine/systems"
-	"interleave/internal/compared"
 	"interleave/web/internal/checkview"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"

@@ -15,7 +15,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/ledger"
 	"interleave/engine/sentences"
-	"interleave/internal/shorthand"
+	"interleave/engine/shorthand"
 )
 
 // claimsSection renders the claims of the report. A link to one of them opens the section.

@@ -10,8 +10,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
+	"interleave/engine/compared"
 	"interleave/engine/fix"
-	"interleave/internal/compared"
 	"interleave/scenarios"
 	"interleave/scenarios/etcd13766"
 	"interleave/scenarios/hdds16804"

@@ -5,10 +5,10 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/abstraction"
 	"interleave/engine/address"
 	"interleave/engine/explore"
 	"interleave/engine/fix"
-	"interleave/internal/abstraction"
 )
 
 const notChecked = "no search has ended yet"

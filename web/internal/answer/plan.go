@@ -10,9 +10,9 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
+	"interleave/engine/compared"
 	"interleave/engine/fix"
 	"interleave/engine/verdicts"
-	"interleave/internal/compared"
 	"interleave/web/internal/places"
 )
 

@@ -7,8 +7,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/compared"
 	"interleave/engine/fix"
-	"interleave/internal/compared"
 )
 
 // RealRun says that a real build has made the run of a point. The zero value says that none has.

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"interleave/engine/sentences"
-	"interleave/internal/wiki"
+	"interleave/engine/wiki"
 )
 
 // Markup is the language of a tracker's comments.

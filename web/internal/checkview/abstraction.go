@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/abstraction"
 	"interleave/engine/explore"
 	"interleave/engine/fix"
-	"interleave/internal/abstraction"
 )
 
 // abstractProof returns the proof on a setup's abstraction. It returns false if the model itself has

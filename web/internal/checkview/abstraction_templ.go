@@ -10,8 +10,8 @@ import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
 import (
+	"interleave/engine/abstraction"
 	"interleave/engine/sentences"
-	"interleave/internal/abstraction"
 )
 
 // abstractionTable renders what is known of each property in a setup that is proved on an abstraction.

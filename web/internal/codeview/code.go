@@ -7,8 +7,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
-	"interleave/internal/pseudocode"
 	"interleave/web/internal/page"
+	"interleave/web/internal/pseudocode"
 )
 
 // Code is a diff that is ready to render. A nil Code renders nothing.

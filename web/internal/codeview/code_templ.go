@@ -13,8 +13,8 @@ import (
 	"fmt"
 
 	"interleave/engine/sentences"
-	"interleave/internal/pseudocode"
 	"interleave/web/internal/page"
+	"interleave/web/internal/pseudocode"
 )
 
 // Render draws the diff, or the description of a version that has none.

@@ -6,8 +6,8 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine/analysis"
-	"interleave/internal/reorder"
 	"interleave/web/internal/page"
+	"interleave/web/internal/reorder"
 )
 
 // orderLine is the row "Order" of an answer.

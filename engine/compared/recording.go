@@ -19,11 +19,6 @@ type Recording struct {
 	Step     int    // the number of events after which the values were read
 }
 
-// Line returns the paragraph that [Parse] reads as the recording.
-func (r Recording) Line() string {
-	return recordingLabel + ": " + strings.Join([]string{r.Citation, r.Build, r.Setup, r.Events, strconv.Itoa(r.Step)}, "\t")
-}
-
 func parseRecording(label, text string) (Recording, bool) {
 	f := strings.Split(text, "\t")
 	if label != recordingLabel || len(f) != 5 {
@@ -41,15 +36,4 @@ func (c Comparison) FindRecording(citation string) (Recording, bool) {
 		}
 	}
 	return Recording{}, false
-}
-
-// Citations returns what the lines "recorded" and "control" of an answer.txt cite.
-func Citations(answer string) []string {
-	var all []string
-	for line := range strings.Lines(answer) {
-		if key, citation, _ := strings.Cut(strings.TrimSpace(line), " "); key == "recorded" || key == "control" {
-			all = append(all, citation)
-		}
-	}
-	return all
 }

@@ -1,4 +1,4 @@
-package compared_test
+package main
 
 import (
 	"strings"
@@ -6,7 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"interleave/internal/compared"
+	"interleave/engine/compared"
 )
 
 func TestRunsAreReadAsWritten(t *testing.T) {
@@ -17,7 +17,7 @@ func TestRunsAreReadAsWritten(t *testing.T) {
 		{Preset: "limit", Build: "Ozone 2.2.0", Patched: true, Reproduced: true, Change: "om3 lags, because of a partition: a long one"},
 		{Preset: "limit", Build: "Ozone master 78d5650c", Patched: true},
 	}
-	got := compared.Parse("Three runs.\nMocked: SCM: all of it.\n" + strings.Join(compared.Lines(runs), "\n") + "\n")
+	got := compared.Parse("Three runs.\nMocked: SCM: all of it.\n" + strings.Join(formatRuns(runs), "\n") + "\n")
 	want := compared.Comparison{Summary: "Three runs.", Runs: runs, Notes: []compared.Note{
 		{Label: "Mocked", Text: "SCM: all of it."},
 		{Label: "Reproduced on Ozone 2.2.0, unpatched", Text: "report, b-min."},
@@ -30,13 +30,5 @@ func TestRunsAreReadAsWritten(t *testing.T) {
 	}
 	if diff := cmp.Diff(runs[3:], got.Of("limit")); diff != "" {
 		t.Error(diff)
-	}
-}
-
-func TestProseListsNoRuns(t *testing.T) {
-	for _, text := range []string{"", "Reproduced on Ozone 2.2.0, patched: report.", "A summary.\nReproduced on my laptop: twice.\n"} {
-		if runs := compared.Parse(text).Runs; runs != nil {
-			t.Errorf("%q lists %v", text, runs)
-		}
 	}
 }

@@ -1,6 +1,7 @@
 package abstractiontest
 
 import (
+	"fmt"
 	"os"
 	"testing"
 
@@ -9,7 +10,6 @@ import (
 	"interleave/engine"
 	"interleave/engine/enginetest"
 	"interleave/engine/explore"
-	"interleave/internal/abstraction"
 )
 
 // Setup returns the setup that words describe.
@@ -32,7 +32,7 @@ func Verdicts(t *testing.T, s *engine.Scenario, abstract func(engine.Setup) engi
 	for _, words := range setups {
 		setup := Setup(t, s, words)
 		result := explore.Search(t.Context(), abstract(setup), explore.Options{MaxStates: 12_000_000, MaxMemory: 3 << 30})
-		block, err := abstraction.Format(setup, result)
+		block, err := formatProof(setup, result)
 		if err != nil {
 			t.Fatalf("%s: %v", words, err)
 		}
@@ -45,4 +45,23 @@ func Verdicts(t *testing.T, s *engine.Scenario, abstract func(engine.Setup) engi
 	} else if diff := cmp.Diff(s.AbstractVerdicts, got); diff != "" {
 		t.Errorf("the results differ from %s (- was, + is): add -update if that is meant\n%s", golden, diff)
 	}
+}
+
+// formatProof returns the block that abstraction.Find reads, given the search of a setup's abstraction. It fails
+// unless every invariant and liveness property holds, since some state the abstraction's assumptions.
+func formatProof(setup engine.Setup, r explore.Result) (string, error) {
+	if !r.Complete {
+		return "", fmt.Errorf("the search is incomplete: %s", r.Summary())
+	}
+	text := fmt.Sprintf("\nsetup %s\n%d states, %d transitions, depth %d\n", setup.Words(), r.States, r.Transitions, r.Depth)
+	for _, a := range r.Answers {
+		if a.Kind == engine.KindReachable {
+			continue
+		}
+		if a.Verdict != engine.Holds {
+			return "", fmt.Errorf("%s is %s in the abstraction: %s", a.Name, a.Verdict, a.Reason)
+		}
+		text += a.Name + " holds\n"
+	}
+	return text, nil
 }

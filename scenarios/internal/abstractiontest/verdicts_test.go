@@ -1,11 +1,11 @@
-package abstraction_test
+package abstractiontest
 
 import (
 	"testing"
 
 	"interleave/engine"
+	"interleave/engine/abstraction"
 	"interleave/engine/explore"
-	"interleave/internal/abstraction"
 	"interleave/scenarios/hdds16804"
 )
 
@@ -13,7 +13,7 @@ func TestOnlyHoldsIsStored(t *testing.T) {
 	s := hdds16804.Scenario()
 	patched, _ := s.Patched()
 	format := func(u engine.Setup, maxStates int) (string, error) {
-		return abstraction.Format(u, explore.Search(t.Context(), u.Machine(), explore.Options{MaxStates: maxStates}))
+		return formatProof(u, explore.Search(t.Context(), u.Machine(), explore.Options{MaxStates: maxStates}))
 	}
 	if text, err := format(s.Default(), 0); err == nil {
 		t.Errorf("a violation is stored as %s", text)

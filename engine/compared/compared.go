@@ -1,4 +1,4 @@
-// Package compared reads and writes compared.txt, in which a scenario says how its model was compared
+// Package compared reads compared.txt, in which a scenario says how its model was compared
 // with running code. The file has one paragraph on a line: a summary, and then notes such as
 //
 //	Mocked: SCM.
@@ -85,37 +85,4 @@ func (c Comparison) NoteText(label string) string {
 // Of returns the runs of a preset.
 func (c Comparison) Of(preset string) []Run {
 	return slices.DeleteFunc(slices.Clone(c.Runs), func(r Run) bool { return r.Preset != preset })
-}
-
-// Lines returns the paragraphs that list some runs, in the order of the first run of each.
-func Lines(runs []Run) []string {
-	var labels []string
-	presets := map[string][]string{}
-	for _, r := range runs {
-		label, entry := r.label(), r.Preset
-		if r.Change != "" {
-			entry += " (" + r.Change + ")"
-		}
-		if presets[label] == nil {
-			labels = append(labels, label)
-		}
-		presets[label] = append(presets[label], entry)
-	}
-	for i, label := range labels {
-		labels[i] += ": " + strings.Join(presets[label], ", ") + "."
-	}
-	return labels
-}
-
-func (r Run) label() string {
-	outcome, code := "Not reproduced", "unpatched"
-	if r.Reproduced {
-		outcome = "Reproduced"
-	} else if r.Fixed {
-		outcome = "Fixed"
-	}
-	if r.Patched {
-		code = "patched"
-	}
-	return outcome + " on " + r.Build + ", " + code
 }

@@ -1,4 +1,4 @@
-// Package abstraction reads and writes the proofs for setups that are too large to search.
+// Package abstraction reads the stored proofs for setups that are too large to search.
 //
 // An abstraction is a machine with fewer states that can follow every run of a setup. An invariant
 // or a liveness property that holds in it holds in the setup. It may have runs that the model lacks,
@@ -34,7 +34,7 @@ func Find(setup engine.Setup) (Proof, bool) {
 	if s.AbstractVerdicts == "" || s.Draft {
 		return Proof{}, false
 	}
-	_, block, _ := strings.Cut(s.AbstractVerdicts, heading(setup))
+	_, block, _ := strings.Cut(s.AbstractVerdicts, "\nsetup "+setup.Words()+"\n")
 	block, _, _ = strings.Cut(block, "\n\n")
 	var p Proof
 	if _, err := fmt.Sscanf(block, "%d states", &p.States); err != nil {
@@ -47,24 +47,3 @@ func Find(setup engine.Setup) (Proof, bool) {
 	}
 	return p, true
 }
-
-// Format returns the block that [Find] reads, given the search of a setup's abstraction. It fails
-// unless every invariant and liveness property holds, since some state the abstraction's assumptions.
-func Format(setup engine.Setup, r explore.Result) (string, error) {
-	if !r.Complete {
-		return "", fmt.Errorf("the search is incomplete: %s", r.Summary())
-	}
-	text := heading(setup) + fmt.Sprintf("%d states, %d transitions, depth %d\n", r.States, r.Transitions, r.Depth)
-	for _, a := range r.Answers {
-		if a.Kind == engine.KindReachable {
-			continue
-		}
-		if a.Verdict != engine.Holds {
-			return "", fmt.Errorf("%s is %s in the abstraction: %s", a.Name, a.Verdict, a.Reason)
-		}
-		text += a.Name + " holds\n"
-	}
-	return text, nil
-}
-
-func heading(setup engine.Setup) string { return "\nsetup " + setup.Words() + "\n" }

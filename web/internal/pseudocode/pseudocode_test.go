@@ -9,8 +9,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
-	"interleave/internal/pseudocode"
 	"interleave/scenarios"
+	"interleave/web/internal/pseudocode"
 )
 
 // TestCallsAgreeWithStates checks on random runs and versions that each line that ran exists in its

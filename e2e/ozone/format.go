@@ -1,0 +1,46 @@
+package main
+
+import (
+	"strconv"
+	"strings"
+
+	"interleave/engine/compared"
+)
+
+// formatRuns returns the lines of compared.txt that list some runs, in the order of the first run of each.
+func formatRuns(runs []compared.Run) []string {
+	var labels []string
+	presets := map[string][]string{}
+	for _, r := range runs {
+		label, entry := runLabel(r), r.Preset
+		if r.Change != "" {
+			entry += " (" + r.Change + ")"
+		}
+		if presets[label] == nil {
+			labels = append(labels, label)
+		}
+		presets[label] = append(presets[label], entry)
+	}
+	for i, label := range labels {
+		labels[i] += ": " + strings.Join(presets[label], ", ") + "."
+	}
+	return labels
+}
+
+func runLabel(r compared.Run) string {
+	outcome, code := "Not reproduced", "unpatched"
+	if r.Reproduced {
+		outcome = "Reproduced"
+	} else if r.Fixed {
+		outcome = "Fixed"
+	}
+	if r.Patched {
+		code = "patched"
+	}
+	return outcome + " on " + r.Build + ", " + code
+}
+
+// formatRecording returns the paragraph that [compared.Parse] reads as the recording.
+func formatRecording(r compared.Recording) string {
+	return "Recording: " + strings.Join([]string{r.Citation, r.Build, r.Setup, r.Events, strconv.Itoa(r.Step)}, "\t")
+}

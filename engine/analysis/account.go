@@ -31,18 +31,26 @@ type Account struct {
 
 // An accountCache is shared by the accounts of one run under different versions.
 type accountCache struct {
-	source    Source
-	accounts  []*Account
-	isPending bool
+	source     Source
+	accounts   []*Account
+	isPending  bool
+	isForPages bool
 }
 
 // NewAccount returns the [Account] of the run, setup and step in the given address. The source
 // performs and may cache its replays and searches. If it is nil, searches run without a time limit.
-func NewAccount(source Source, at address.Address) *Account {
+func NewAccount(source Source, at address.Address) *Account { return newAccount(source, at, false) }
+
+// NewPageAccount is like [NewAccount], but its explanations, flags and lines say "failure" and
+// "property" as pages do, and may be reworded in any release. [Conclusion.String] words its endings
+// and outlooks.
+func NewPageAccount(source Source, at address.Address) *Account { return newAccount(source, at, true) }
+
+func newAccount(source Source, at address.Address, isForPages bool) *Account {
 	if source == nil {
 		source = Searching(context.Background())
 	}
-	c := &accountCache{source: source}
+	c := &accountCache{source: source, isForPages: isForPages}
 	a := c.getOrCreate(at.Alone(false)).ensureDecidedSteps()
 	if at.Compares() {
 		a.Second = c.getOrCreate(at.Alone(true)).ensureDecidedSteps()
@@ -62,17 +70,22 @@ func (c *accountCache) getOrCreate(at address.Address) *Account {
 	}
 	a := &Account{At: at, accountCache: c}
 	if !at.Scenario.FromFile() {
-		a.Forecast = c.source.Predict(at.Setup, at.Schedule)
+		a.Forecast = c.predict(at.Setup, at.Schedule)
 	}
 	c.accounts = append(c.accounts, a)
 	return a
+}
+
+// predict returns the source's forecast of a run in the wording of these accounts.
+func (c *accountCache) predict(setup engine.Setup, schedule engine.Schedule) *Forecast {
+	return c.source.Predict(setup, schedule).withWording(c.isForPages)
 }
 
 // ensureDecidedSteps has the [Source] run [Forecast.Search] on a's forecast if that is still due.
 // If the source declines, [Account.IsPending] becomes true. It returns a.
 func (a *Account) ensureDecidedSteps() *Account {
 	if a.Forecast != nil && a.Forecast.IsPending {
-		a.Forecast = a.source.Decide(a.Forecast)
+		a.Forecast = a.source.Decide(a.Forecast).withWording(a.isForPages)
 		a.isPending = a.isPending || a.Forecast.IsPending
 	}
 	return a

@@ -45,7 +45,7 @@ func (a *Account) rankOutlook(o *Outlook) ranking {
 
 // predictWay returns the forecast of the run up to the step shown, followed by some events.
 func (a *Account) predictWay(events engine.Schedule) *Forecast {
-	return a.source.Predict(a.At.Setup, slices.Concat(a.Forecast.Schedule[:a.shownStep()], events))
+	return a.predict(a.At.Setup, slices.Concat(a.Forecast.Schedule[:a.shownStep()], events))
 }
 
 // tryWay replays events after the step shown. If they do harm that tells more than the outlook o, it

@@ -16,6 +16,15 @@ type declarations struct {
 	declared engine.Ending
 	rules    []engine.Verdict // at the initial state
 	roles    []ruleRole       // in the same order
+
+	isForPages bool // selects the wording
+}
+
+func (d *declarations) wording() *wording {
+	if d.isForPages {
+		return &pageWording
+	}
+	return &releasedWording
 }
 
 func newDeclarations(setup engine.Setup, rules []engine.Verdict) declarations {
@@ -164,12 +173,12 @@ func (d *declarations) describeRisk(rule string) string {
 	if i := d.ruleIndex(rule); i >= 0 {
 		title = d.rules[i].Title
 	}
-	return cmp.Or(d.ruleDeclaration(rule).Risk, fmt.Sprintf(sayRuleCanBreak, title))
+	return cmp.Or(d.ruleDeclaration(rule).Risk, fmt.Sprintf(d.wording().ruleCanBreak, title))
 }
 
 func (d *declarations) ruleHoldsText(rule string) string {
 	if i := d.ruleIndex(rule); i >= 0 {
-		return fmt.Sprintf(sayRuleHolds, d.rules[i].Title)
+		return fmt.Sprintf(d.wording().ruleHolds, d.rules[i].Title)
 	}
-	return sayNoHarm
+	return d.wording().noHarm
 }

@@ -77,7 +77,7 @@ func (a *Account) explainRun(rule string, own int) Explanation {
 	if f.ruleDeclaration(e.Rule).Cause == nil { // a declared Cause that returns "" does not apply to this run
 		cause = a.reportedCauseText(e.Rule)
 	}
-	e.Lines = []Point{{OfCause, "", -1, cmp.Or(cause, fmt.Sprintf(sayRuleBreaks, e.Title))}, f.harmPoint(e, own)}
+	e.Lines = []Point{{OfCause, "", -1, cmp.Or(cause, fmt.Sprintf(f.wording().ruleBreaks, e.Title))}, f.harmPoint(e, own)}
 	if patched := a.UnderRole(engine.SetupPatched); patched != nil {
 		text := patched.describePatch(e)
 		e.tellsRemainingHarm = of == patched
@@ -119,7 +119,7 @@ func (a *Account) reportPresetForecast() *Forecast {
 	if err != nil {
 		return nil
 	}
-	return resultOrZero(func() *Forecast { return a.source.Predict(setup, schedule) })
+	return resultOrZero(func() *Forecast { return a.predict(setup, schedule) })
 }
 
 // reportedCauseText returns the scenario's summary of the bug's cause (Scenario.Mechanic) if rule
@@ -160,7 +160,7 @@ func (f *Forecast) harmPoint(e Explanation, own int) Point {
 	case e.HarmStep > own && own == f.Own:
 		return Point{OfHarm, fmt.Sprintf(sayLeftAloneAt, at), e.HarmStep, ". " + e.Harm}
 	case e.HarmStep > own:
-		return Point{OfHarm, fmt.Sprintf(sayInOneOrderAt, at), e.HarmStep, ". " + e.Harm}
+		return Point{OfHarm, fmt.Sprintf(f.wording().inOneOrderAt, at), e.HarmStep, ". " + e.Harm}
 	case e.HarmStep >= 0:
 		return Point{OfHarm, sentences.Capitalize(at) + " ", e.HarmStep, ". " + e.Harm}
 	case f.Marks.Harm < 0 && e.Deciding > own:

@@ -207,7 +207,7 @@ func (g *Guide) explainBoxes() (Explanation, bool) {
 			}
 			if f := b.Of.Forecast; f.End == Open && e.HarmStep >= 0 && !isPrefix(way.At.Schedule, f.Schedule) && f.endingStep() >= 0 {
 				alone := f.describeViolation(f.momentAt(f.endingStep(), f.endingStep()))
-				e.Lines[1].Text += " " + fmt.Sprintf(sayAloneToo, alone) // or else the way would seem to be the only danger
+				e.Lines[1].Text += " " + fmt.Sprintf(f.wording().aloneToo, alone) // or else the way would seem to be the only danger
 			}
 		}
 		if b.Of != g.of {

@@ -51,7 +51,12 @@ func (f *Forecast) DiffersRightly(step int) bool {
 
 // ActsLine returns a clause that says what this version does at the first step where it differs
 // from the shipped one (Marks.Acts), or "" if there is no such step.
-func (f *Forecast) ActsLine() string { return f.actsLine }
+func (f *Forecast) ActsLine() string {
+	if f.actsLine != "" && f.declared.Acts == nil && f.Marks.Acts > 0 && f.Trace.Steps[f.Marks.Acts].Happened() {
+		return f.actsLine + " " + f.wording().unpatched(f.Setup.Scenario())
+	}
+	return f.actsLine
+}
 
 // HarmLabel names the first harm in a few words, or returns "" if there is none.
 func (f *Forecast) HarmLabel() string {
@@ -62,7 +67,7 @@ func (f *Forecast) HarmLabel() string {
 }
 
 func (f *Forecast) labelOfHarm(step int) string {
-	return cmp.Or(f.ruleDeclaration(f.brokenHarmRule(step)).Label, flagHarm)
+	return cmp.Or(f.ruleDeclaration(f.brokenHarmRule(step)).Label, f.wording().flagHarm)
 }
 
 // breaks reports whether the run or its tail breaks the named rule.

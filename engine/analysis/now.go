@@ -65,8 +65,7 @@ func (f *Forecast) Line(step int) string {
 
 // describeHealing returns sentences on what went wrong before a step at which the data is right again.
 func (f *Forecast) describeHealing(step int) string {
-	harm := f.steps[step].harm
-	return cmp.Or(callDeclared(f.declared.Healed, f.momentAt(step, harm)), fmt.Sprintf(sayDataRight, harm, f.describeViolation(f.momentAt(harm, harm))))
+	return cmp.Or(callDeclared(f.declared.Healed, f.momentAt(step, f.steps[step].harm)), f.describePastHarm(step)+" "+f.wording().dataRight)
 }
 
 // describeHarmlessStep returns what there is to say about a step that breaks no rule, or "".
@@ -92,7 +91,7 @@ func (f *Forecast) describeFaultLoop(step int) string {
 	if len(broken) == 0 {
 		return ""
 	}
-	return fmt.Sprintf(sayFaultLoop, broken[0].Title)
+	return fmt.Sprintf(f.wording().faultLoop, broken[0].Title)
 }
 
 func (f *Forecast) describeHarmStep(step int) string {
@@ -105,7 +104,7 @@ func (f *Forecast) describeHarmStep(step int) string {
 
 func (f *Forecast) describePastHarm(step int) string {
 	harm := f.steps[step].harm
-	return fmt.Sprintf(sayHarmDone, harm, f.describeViolation(f.momentAt(harm, harm)))
+	return fmt.Sprintf(f.wording().harmDone, harm, f.describeViolation(f.momentAt(harm, harm)))
 }
 
 // describeDecision returns the line of the deciding step, and otherwise "". Only one step is called
@@ -114,7 +113,7 @@ func (f *Forecast) describeDecision(step int) string {
 	if step > 0 && step == f.firstHarmDecision() {
 		at := f.momentAt(step, f.Marks.Harm)
 		if held := callDeclared(f.ruleDeclaration(at.Rule).Held, at); !f.decisions[f.ruleIndex(at.Rule)].mayBeEarlier {
-			return fmt.Sprintf(sayDeciding, strings.TrimSuffix(", "+held, ", "))
+			return fmt.Sprintf(f.wording().deciding, strings.TrimSuffix(", "+held, ", "))
 		}
 	}
 	return ""
@@ -131,7 +130,7 @@ func (f *Forecast) describeDefect(step int) string {
 // describeThreat returns which harm follows a decided step if the system is left alone. isCertain
 // means that every order breaks the rule of the moment, and not just some rule.
 func (f *Forecast) describeThreat(at engine.Moment, isCertain bool) string {
-	threat := sayEveryOrder
+	threat := f.wording().everyOrder
 	if at.Rule != "" {
 		threat += ": " + f.describeRisk(at.Rule)
 	}
@@ -166,9 +165,9 @@ func (f *Forecast) describeActs() string {
 	if f.actsLine == "" {
 		return ""
 	}
-	line := f.actsLine
+	line := f.ActsLine()
 	if !isPatched(f.Setup) && strings.Contains(line, "where it would") { // the box beside it has the patch
-		line += " " + f.Setup.Scenario().ShippedName()
+		line += " " + f.wording().unpatched(f.Setup.Scenario())
 	}
 	return fmt.Sprintf(sayActs, f.actingVersion, line)
 }
@@ -179,12 +178,14 @@ func (f *Forecast) StopLine() string {
 	switch {
 	case f.Stop == AtRest:
 		return engine.Standstill.Says(0, 0)
+	case f.Stop == InLoop && f.loopStart > 0 && f.loopStart == f.Trace.Len():
+		return fmt.Sprintf(f.wording().stepLoops, f.loopStart)
 	case f.Stop == InLoop && f.loopStart > 0:
-		return engine.Loop.Says(f.loopStart, f.Trace.Len())
+		return fmt.Sprintf(f.wording().stepsLoop, f.loopStart, f.Trace.Len())
 	case f.Stop == InLoop:
 		return sayRepeats
 	case f.Stop == OutOfBudget:
-		return fmt.Sprintf(sayOutOfBudget, f.usedUp)
+		return fmt.Sprintf(f.wording().outOfBudget, f.usedUp)
 	case f.Stop == AtBound:
 		return fmt.Sprintf(sayRestless, maxFairEvents)
 	}

@@ -104,6 +104,19 @@ func Predict(replay Replayer, setup engine.Setup, schedule engine.Schedule) *For
 	return f
 }
 
+// ForPages returns f with the wording of pages, as [NewPageAccount] describes it. f may be nil.
+func (f *Forecast) ForPages() *Forecast { return f.withWording(true) }
+
+// withWording returns f itself if it has that wording already, so that caches still recognize it.
+func (f *Forecast) withWording(isForPages bool) *Forecast {
+	if f == nil || f.isForPages == isForPages {
+		return f
+	}
+	reworded := *f
+	reworded.isForPages = isForPages
+	return &reworded
+}
+
 // Enter returns a copy of f in which the first steps of the tail count as the run's own, without a
 // new replay or search. It returns nil unless schedule is the run followed by those steps, and also
 // if the tail was cut at its length limit.

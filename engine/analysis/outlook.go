@@ -69,12 +69,6 @@ const (
 	BeginsWay                     // the first event of Outlook.Way, if it has no other label
 )
 
-// String returns the label in words. A reader meets three: an event does the harm, leads towards
-// it, or rules it out.
-func (l Label) String() string {
-	return [...]string{"", labelDoesHarm, labelTowards, labelRulesOut, labelRulesOut, labelTowards}[l]
-}
-
 // Outlook returns whether any events can still do harm after the step shown. It returns nil for an
 // opened file, and if the step or the run is [Unfit]: it has an event that no version can take.
 func (a *Account) Outlook() *Outlook {

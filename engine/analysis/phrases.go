@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"interleave/engine"
 	"interleave/engine/sentences"
 )
 
@@ -15,108 +16,138 @@ const saySkipped = "Skipped: %s (%s)"
 
 // The line under it: what is true now?
 const (
-	sayHarmDone  = "Harm at step %d: %s."
-	sayDataRight = sayHarmDone + " The data is right again."
-	sayDeciding  = "This step decided the harm%s."
-	sayActs      = "With %s, %s."
-	sayUnfit     = "step %d cannot happen at that point"
-	sayFaultLoop = "The run is back in an earlier state. Repeated for ever, that would break the rule “%s”."
+	sayActs  = "With %s, %s."
+	sayUnfit = "step %d cannot happen at that point"
 )
 
 // Why a tail ends, if it neither rests nor shows its loop.
 const (
-	sayRepeats     = "From here on the run only repeats itself"
-	sayOutOfBudget = "The model's budget ends this run: %s"
-	sayRestless    = "The run has not come to rest after %d more steps"
-	sayModelFails  = "The model fails at a later step"
+	sayRepeats    = "From here on the run only repeats itself"
+	sayRestless   = "The run has not come to rest after %d more steps"
+	sayModelFails = "The model fails at a later step"
 )
 
 // Endings and outlooks.
 const (
 	sayLookingAhead = "Looking ahead…"
-	sayNoHarm       = "No harm in this run"
 	sayLeftAlone    = "Left alone, %s"
 	sayOnlyPatched  = "Only with the patch: %s"
 )
 
-// text words c for the terminal, /danger and the fields named Text. Programs read those, so the
-// wording stays as released. Pages are free to word c differently.
-func (c Conclusion) text() string {
-	text := c.Detail
-	wrap := func(applies bool, format string) {
-		if applies {
-			text = fmt.Sprintf(format, text)
-		}
-	}
-	wrap(c.Caveat == LatentDefect || c.Caveat == HaltsInTheEnd, "in the end %s")
-	wrap(c.Caveat == VersionRejected, "the report rejects “%s”")
-	switch {
-	case c.Kind == SearchPending:
-		return sayLookingAhead
-	case c.Kind == SearchIncomplete:
-		return cmp.Or(text, "Not known: no harm found, but too many orders to try")
-	case c.Kind == CannotFail && (c.Caveat == 0 || c.Caveat == SetupTooSmall):
-		text = "No order does harm from here"
-	case c.Kind == CannotFail:
-		wrap(c.Caveat == BoundReached, "No order does harm within the model's budget of %s")
-		wrap(c.Caveat != BoundReached, "No order does harm, but %s")
-	case c.Kind == CanFail && c.Steps >= 0:
-		text += " in " + sentences.Count(c.Steps, "step", "steps")
-	case c.Kind == RunFails:
-		text = cmp.Or(text, sayEveryOrder)
-	case c.Caveat == InfeasibleStep:
-		return fmt.Sprintf("No harm, but "+sayUnfit, c.Steps)
-	case c.Kind == RunPasses:
-		wrap(c.Caveat == BoundReached, sentences.Uncapitalize(sayOutOfBudget))
-		wrap(c.Caveat != 0, "No harm, but %s")
-		text = cmp.Or(text, sayNoHarm)
-	}
-	wrap(c.Kind == TailFails, "left alone, %s")
-	wrap(c.Recovers, "%s, healed later")
-	wrap(c.IsOneOfSeveral, "left alone, every order does harm; in one, %s")
-	wrap(c.IsOtherProblem, "Not this bug: %s")
-	wrap(c.IsRegression && !c.IsOtherProblem, sayOnlyPatched)
-	wrap(c.IsAbstract, "%s (checked on an abstraction)")
-	return sentences.Capitalize(text)
-}
-
 // "Why?": the cause, the harm and the patch.
 const (
 	sayLeftAloneAt   = "Left alone, %s "
-	sayInOneOrderAt  = "In one order, %s "
 	sayNone          = "None in this run."
 	sayPasses        = "In this run the defect goes away."
-	sayAloneToo      = "Left alone, this run does harm too: %s."
 	sayWouldHelp     = "An event from outside would help: %s."
 	sayPatchedHarm   = "What can go wrong with the patch: %s."
 	sayOtherRemains  = "Another problem has nothing to do with the patch: %s."
 	sayPatchNotAbout = "This is another problem, which the patch is not about."
+	sayPatchedToo    = "The same run goes wrong with the patch too."
+	sayMayBeEarlier  = "That may have been certain long before: the search of earlier steps was too large."
 )
 
-// The flags of the timeline: when?
-const (
-	flagActs        = "%s acts"
-	flagDecided     = "decided"
-	sayMayBeEarlier = "That may have been certain long before: the search of earlier steps was too large."
-	flagHealed      = "healed"
-	flagDataRight   = "data right again"
-	flagAgree       = "agree again"
-)
+// A wording has the phrases that differ between pages and the outputs that programs read.
+type wording struct {
+	harmDone, dataRight, deciding, faultLoop  string // under the headline
+	outOfBudget, stepLoops, stepsLoop, noHarm string // how a run ends
+	inOneOrderAt, aloneToo                    string // in "Why?"
 
-// The labels of events.
-const (
-	labelDoesHarm = "does the harm"
-	labelTowards  = "towards harm"
-	labelRulesOut = "rules it out"
-)
+	flagActs, flagDecided, flagHarm, flagHealed, flagDataRight, flagAgree string
 
-// What stands in where a model has no words of its own.
-const (
-	flagHarm        = "harm"
-	sayEveryOrder   = "every order of events does harm"
-	sayRuleHolds    = "the rule “%s” holds"
-	sayRuleCanBreak = "the rule “%s” can break"
-	sayRuleBreaks   = "The rule “%s” breaks."
-	sayHarmless     = "This alone harms nobody."
-	sayPatchedToo   = "The same run goes wrong with the patch too."
-)
+	// These stand in where a model has no words of its own.
+	everyOrder, ruleHolds, ruleCanBreak, ruleBreaks, harmless string
+
+	unpatched func(*engine.Scenario) string // follows "which cannot happen"
+}
+
+var pageWording = wording{
+	harmDone:      "Failure at step %d: %s.",
+	dataRight:     "The data has recovered since.",
+	deciding:      "This step made the failure inevitable%s.",
+	faultLoop:     "The run is back in an earlier state. Repeating this loop forever would violate the liveness property “%s”.",
+	outOfBudget:   "This run stops at a bound of the model: %s",
+	stepLoops:     "Step %d repeats forever",
+	stepsLoop:     "Steps %d to %d repeat forever",
+	noHarm:        "No failure in this run",
+	inOneOrderAt:  "In one interleaving, %s ",
+	aloneToo:      "This run also fails if it is left alone: %s.",
+	flagActs:      "%s takes effect",
+	flagDecided:   "inevitable",
+	flagHarm:      "failure",
+	flagHealed:    "recovered",
+	flagDataRight: "recovered",
+	flagAgree:     "converged",
+	everyOrder:    "every interleaving fails",
+	ruleHolds:     "the property “%s” holds",
+	ruleCanBreak:  "the property “%s” can be violated",
+	ruleBreaks:    "The property “%s” is violated.",
+	harmless:      "By itself, this defect causes no failure.",
+	unpatched:     func(*engine.Scenario) string { return "in the unpatched version" },
+}
+
+// String words c as pages do, without a full stop. The wording may change between releases.
+func (c Conclusion) String() string {
+	text := c.Detail
+	switch {
+	case c.Kind == SearchPending:
+		return sayLookingAhead
+	case c.Kind == SearchIncomplete:
+		return cmp.Or(text, "No failure was found, but not all interleavings were checked")
+	case c.Kind == CannotFail || c.Kind == RunPasses:
+		text = c.describeNoFailure()
+	case c.Kind == CanFail && c.Steps >= 0:
+		text += " in " + sentences.Count(c.Steps, "step", "steps")
+	case c.Kind == RunFails:
+		text = cmp.Or(text, pageWording.everyOrder)
+	case c.Kind == TailFails:
+		text = "left alone, " + text
+	}
+	if c.Recovers {
+		text += ", but the data recovers"
+	}
+	if c.IsOneOfSeveral {
+		text = "a failure is inevitable; for example, " + text
+	}
+	if c.IsOtherProblem {
+		text = "Not this bug: " + text
+	} else if c.IsRegression {
+		text = fmt.Sprintf(sayOnlyPatched, text)
+	}
+	if c.IsAbstract {
+		text += " (checked on an abstraction)"
+	}
+	return sentences.Capitalize(text)
+}
+
+// describeNoFailure words [CannotFail] or [RunPasses] with its caveat.
+func (c Conclusion) describeNoFailure() string {
+	claim, isOutlook := "No failure", c.Kind == CannotFail
+	if isOutlook {
+		claim = "No interleaving fails"
+	}
+	switch c.Caveat {
+	case LatentDefect:
+		return "A defect remains: " + c.Detail
+	case InfeasibleStep:
+		return fmt.Sprintf(sayUnfit, c.Steps)
+	case BoundReached, SetupTooSmall:
+		if isOutlook {
+			return claim + " within the model's bound on " + c.Detail
+		}
+		return claim + " up to a bound of the model: " + c.Detail
+	case VersionRejected:
+		return claim + ", but the report rejects “" + c.Detail + "”"
+	case HaltedNow:
+		return claim + ", but " + c.Detail
+	case HaltsInTheEnd:
+		if isOutlook {
+			return claim + ", but in the end " + c.Detail
+		}
+		return "Inconclusive: in the end " + c.Detail
+	}
+	if isOutlook {
+		return claim + " from here"
+	}
+	return cmp.Or(c.Detail, pageWording.noHarm)
+}

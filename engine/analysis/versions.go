@@ -2,7 +2,6 @@ package analysis
 
 import (
 	"slices"
-	"strings"
 
 	"interleave/engine"
 	"interleave/engine/compare"
@@ -18,23 +17,6 @@ func isPatched(setup engine.Setup) bool {
 func isShipped(setup engine.Setup) bool {
 	shipped, ok := compare.WithRole(setup, engine.SetupShipped)
 	return !ok || shipped == setup
-}
-
-// versionName returns a phrase for the versions of a setup, such as "as shipped".
-func versionName(setup engine.Setup) string {
-	switch shipped, ok := compare.WithRole(setup, engine.SetupShipped); {
-	case ok && shipped == setup:
-		return setup.Scenario().ShippedName()
-	case isPatched(setup):
-		return "with the patch"
-	case ok:
-		var changed []string
-		for _, a := range setup.Against(shipped) {
-			changed = append(changed, a.Key+"="+a.Choice)
-		}
-		return "with " + strings.Join(changed, " ")
-	}
-	return "in this setup"
 }
 
 // MayUpgrade reports whether a component can get another version during the run.
@@ -182,8 +164,8 @@ func nameVersions(setup engine.Setup, choices []engine.Assignment) (names []stri
 }
 
 // describeDifferenceFromShipped returns a clause on how f differs at a step from the given trace of
-// the same events as shipped, such as "…, which cannot happen as shipped". It returns "" if it does
-// not.
+// the same events as shipped, or "" if it does not. [Forecast.ActsLine] completes a clause such as
+// "…, which cannot happen" with the name of that version.
 func (f *Forecast) describeDifferenceFromShipped(step int, shipped engine.Trace) string {
 	if f.declared.Acts != nil {
 		return f.declared.Acts(f.momentAt(step, -1), shipped)
@@ -195,9 +177,9 @@ func (f *Forecast) describeDifferenceFromShipped(step int, shipped engine.Trace)
 	case !here.Happened():
 		return "this step cannot happen: " + here.Reason
 	case !there.Happened():
-		return f.Trace.Words(step).Sentence + ", which cannot happen " + f.Setup.Scenario().ShippedName()
+		return f.Trace.Words(step).Sentence + ", which cannot happen"
 	}
-	return f.Trace.Words(step).Sentence + ", with another result than " + f.Setup.Scenario().ShippedName()
+	return f.Trace.Words(step).Sentence + ", with another result than"
 }
 
 // markReplicasAgreeAgain sets Marks.Agree to the step from which the replicas agree again.

@@ -58,7 +58,7 @@ func (f *Forecast) Why(rule string) Why {
 	why.Rule, why.Title, why.Deciding = rule, v.Title, step
 	why.Cause, why.Patch, why.Harm = callDeclared(declared.Cause, at), callDeclared(declared.Patch, at), callDeclared(declared.Effect, at)
 	if f.roles[i] == cause {
-		why.Harm = cmp.Or(why.Harm, sayHarmless)
+		why.Harm = cmp.Or(why.Harm, f.wording().harmless)
 	} else {
 		why.HarmStep = step
 		if why.Harm == "" {

@@ -11,6 +11,8 @@ type Ending struct {
 	Outcome analysis.Outcome
 	Sign    analysis.Sign // of its last step
 	Says    string        // in words, without a full stop
+	// Conclusion holds the facts that Says states.
+	Conclusion analysis.Conclusion
 }
 
 // IsHarmless reports whether nobody is harmed, although a defect may lie dormant.
@@ -25,5 +27,6 @@ func playToEnd(setup engine.Setup, schedule engine.Schedule) (Part, Ending) {
 	if f.Marks.Harm >= 0 {
 		end = max(len(schedule), f.Marks.Harm)
 	}
-	return NewPart(address.Of(setup.Scenario(), setup, f.Schedule[:end]), ""), Ending{f.End, f.Sign(end), account.RunEnding().Text}
+	e := account.RunEnding()
+	return NewPart(address.Of(setup.Scenario(), setup, f.Schedule[:end]), ""), Ending{f.End, f.Sign(end), e.Text, e.Conclusion}
 }

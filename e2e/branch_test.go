@@ -19,7 +19,7 @@ func TestBranches(t *testing.T) {
 		settled(tb, s)
 		tb.click("#on-a2")
 		tb.awaitsAddress(base + "/s/hdds-17458?e=a1.a1.a2&b=2.a1.s1.f1")
-		says(t, tb, "#tree", "This run: 3 steps", "from step 2: om1 apply 3, om1 start flush, om1 flush 1", "3 events", "No rule is broken.")
+		says(t, tb, "#tree", "This run: 3 steps", "from step 2: om1 apply 3, om1 start flush, om1 flush 1", "3 events", "No property is violated.")
 		tb.unfold("steps")
 		tb.click("#branch-0")
 		tb.awaitsAddress(base + "/s/hdds-17458?e=a1.a1.a1.s1.f1&k=3&b=2.a2")
@@ -37,12 +37,12 @@ func TestBranches(t *testing.T) {
 
 		tb.open(base + "/s/hdds-17458?k=15&p=report")
 		settled(tb, s)
-		says(t, tb, ".edits li:first-child", "Then this rule is not broken: “The replicas agree”. These steps can then not happen: 22, 26.")
+		says(t, tb, ".edits li:first-child", "This property is then no longer violated: “The replicas agree”. These steps can then no longer happen: 22, 26.")
 		tb.unfold("steps")
 		tb.click(".edits li:first-child .btn")
 		tb.wait("#view[data-step='14'][data-length='26']")
 		want(t, "the status without that step", tb.attr("#view", "data-status"), "clean")
-		says(t, tb, "#tree", "from step 14: om2 apply 4", "13 events", "Step 15 breaks a rule: “The replicas agree”.")
+		says(t, tb, "#tree", "from step 14: om2 apply 4", "13 events", "Step 15 violates “The replicas agree”.")
 	})
 }
 
@@ -144,7 +144,7 @@ func TestRunMenu(t *testing.T) {
 		tb.awaitsAddress(base + "/s/hdds-17458?k=5&p=report")
 		tb.open(base + "/s/hdds-17458?k=5&p=report&x=key.s1") // older links have this filter
 		settled(tb, s)
-		says(t, tb, ".following", "Following s1:")
+		says(t, tb, ".following", "Filtered by s1:")
 		tb.unfold("still")
 		for _, row := range tb.texts(".board tbody tr:not(.group)") {
 			if !strings.Contains(row, "s1") {

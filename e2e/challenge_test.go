@@ -30,7 +30,7 @@ func TestNewcomer(t *testing.T) {
 	tb.wait(".posed")
 	settled(tb, scriptOn)
 	task, _ := s.Challenge("lesson")
-	says(t, tb, ".verdict", task.Goal, "Press the buttons")
+	says(t, tb, ".verdict", task.Goal, "Click the events")
 	tb.click("#hint")
 	tb.wait(".hints li")
 	for code := range strings.SplitSeq(task.Solution, ".") {
@@ -38,7 +38,7 @@ func TestNewcomer(t *testing.T) {
 		tb.press(tb.attr(`.ev[data-event="`+code+`"]`, "data-number"))
 		tb.awaits("the event "+code, func() bool { return tb.attr("#view", "data-length") != length })
 	}
-	const solved = "Solved in 8 events and 1 hint. No order is shorter. With 2 for hints and wrong answers this counts as 10."
+	const solved = "Solved in 8 events and 1 hint. No counterexample is shorter. With 2 for hints and wrong answers this counts as 10."
 	says(t, tb, ".verdict", solved)
 	axe(t, tb)
 	tb.dark(true)

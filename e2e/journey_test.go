@@ -20,8 +20,8 @@ func TestToTheViolation(t *testing.T) {
 		settled(tb, s)
 		want(t, "the address of the violation", tb.location(), base+"/s/hdds-17458?k=15&p=report#watch")
 		says(t, tb, ".verdict.bad", "The replicas have diverged: om1 deleted the bucket, om2 refused")
-		says(t, tb, `[data-key="om2/answer/4"] .cell`, "✕", "broken:", "CONTAINS_SNAPSHOT")
-		says(t, tb, "#ending-second", "With the patch", "om2 waits for its flush")
+		says(t, tb, `[data-key="om2/answer/4"] .cell`, "✕", "violated:", "CONTAINS_SNAPSHOT")
+		says(t, tb, "#ending-second", "Patched", "om2 waits for its flush")
 		says(t, tb, `[data-key="om2/answer/4"]`, "CONTAINS_SNAPSHOT")
 		want(t, "whether the answers are marked", tb.exists(`tr:has([data-key="om1/answer/4"]) .ne b`), true)
 

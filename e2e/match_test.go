@@ -33,7 +33,7 @@ func TestMatched(t *testing.T) {
 		const line = "om2:1 Created snapshot 'nightly'"
 		says(t, tb, ".matched ol", line, "om2:3 Delete bucket failed for bucket:orders in volume:sales")
 		if s != scriptOn {
-			says(t, tb, ".matched", "Without a script the lines of the log stay on this page")
+			says(t, tb, ".matched", "Without JavaScript the lines of the log stay on this page")
 			tb.click(".matched li:first-child a")
 			tb.wait("#view[data-step='1']")
 			return

@@ -45,7 +45,7 @@ func TestOpenYourOwn(t *testing.T) {
 		settled(tb, s)
 		says(t, tb, "#verdict", "Invariant Agreement is violated in step 7.")
 		says(t, tb, ".stage", "n1", "n2", "committed", "aborted")
-		says(t, tb, "#steps", "Recorded by TLC: other orders are not in this file.")
+		says(t, tb, "#steps", "Recorded by TLC: the file has no other interleavings.")
 		tb.click("#go-back")
 		tb.wait(`#view[data-step="6"]`)
 		says(t, tb, ".steplist .fut", "TimeOut(n2)")

@@ -22,8 +22,8 @@ func TestCompare(t *testing.T) {
 		tb.click(".endings a[href*='w=']")
 		settled(tb, s)
 		want(t, "the report beside its patch", tb.location(), base+"/s/hdds-17458?k=15&w=patched&p=report")
-		says(t, tb, "#verdict", "With the patch, om2 · response to DeleteBucket b: CONTAINS_SNAPSHOT → waiting.")
-		says(t, tb, ".pair h2", "As shipped", "OMs diverge", "With the patch", "the patch acts")
+		says(t, tb, "#verdict", "Patched, om2 · response to DeleteBucket b: CONTAINS_SNAPSHOT → waiting.")
+		says(t, tb, ".pair h2", "Unpatched", "OMs diverge", "Patched", "the patch takes effect")
 		says(t, tb, ".pair>:first-child [data-node=om2] .apart", "CONTAINS_SNAPSHOT")
 		says(t, tb, ".pair>:last-child [data-node=om2] .apart", "waits")
 		tb.click("#go-forward")
@@ -52,7 +52,7 @@ func TestCompareKeys(t *testing.T) {
 	tb.awaitsAddress(base + "/s/hdds-16810?k=11&w=patched&p=report")
 	tb.press("1")
 	tb.wait("#view[data-length='12']")
-	if say := tb.text("#say"); !strings.Contains(say, "ith the patch") {
+	if say := tb.text("#say"); !strings.Contains(say, "Patched") {
 		t.Errorf("announced is %q", say)
 	}
 }

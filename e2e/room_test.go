@@ -92,7 +92,7 @@ func TestClass(t *testing.T) {
 		phone.size(390, 844)
 		phone.open(c.line.base + "/open?link=" + strings.ToUpper(path.Base(room))) // as the start page does
 		phone.shows("16")
-		presenter.awaits("both are counted", func() bool { return presenter.text("#present-now") == "2 followers" })
+		presenter.awaits("both are counted", func() bool { return presenter.text("#present-now") == "2 students" })
 	})
 	c.part("votes", func(t *testing.T) {
 		c.openVote()
@@ -114,7 +114,7 @@ func TestClass(t *testing.T) {
 		presenter.press(kb.ArrowRight)
 		phone.shows("17")
 		follower.awaits("the class has gone on", func() bool {
-			return follower.text("#along") == "The class has gone on. You look around on your own."
+			return follower.text("#along") == "The class has moved on. You are exploring on your own."
 		})
 		follower.shows("15")
 		follower.press("r")
@@ -217,14 +217,14 @@ func TestClass(t *testing.T) {
 		follower.open(room)
 		phone.open(c.line.base + "/open?link=" + path.Base(room))
 		presenter.awaits("both play", func() bool {
-			return presenter.text("#present-now") == "Everybody plays alone. 0 of 2 are done."
+			return presenter.text("#present-now") == "Everybody is working on their own. 0 of 2 are done."
 		})
 		for i, event := range strings.Split("a1 a1 a1 a1 a2 a2 a2 s2 f2 f2 f2 e2 e2 e2 a2", " ") {
 			follower.press(follower.attr(`.ev[data-event="`+event+`"]`, "data-number"))
 			follower.shows(strconv.Itoa(i + 1))
 		}
 		presenter.awaits("one is done", func() bool {
-			return presenter.text("#present-now") == "Everybody plays alone. 1 of 2 are done."
+			return presenter.text("#present-now") == "Everybody is working on their own. 1 of 2 are done."
 		})
 		phone.shows("0")
 	})

@@ -41,7 +41,7 @@ func TestServersOfAClass(t *testing.T) {
 	all("14")
 	presenter.press(kb.ArrowRight)
 	all("15")
-	presenter.awaits("both are counted", func() bool { return presenter.text("#present-now") == "2 followers" })
+	presenter.awaits("both are counted", func() bool { return presenter.text("#present-now") == "2 students" })
 
 	// It may be back at the other before anybody looks.
 	eval[int](presenter, `(new MutationObserver(() => window.left = true).observe(document.documentElement, {attributes: true, attributeFilter: ["data-live"]}), 0)`)
@@ -51,5 +51,5 @@ func TestServersOfAClass(t *testing.T) {
 	all("15")
 	presenter.press(kb.ArrowRight)
 	all("16")
-	presenter.awaits("both are counted", func() bool { return presenter.text("#present-now") == "2 followers" })
+	presenter.awaits("both are counted", func() bool { return presenter.text("#present-now") == "2 students" })
 }

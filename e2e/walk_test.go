@@ -95,7 +95,7 @@ func takeTurn(t *testing.T, tb *tab, c walk.Chapter) {
 	}
 	tb.wait(fmt.Sprintf(`#view[data-step="%d"] #outcome`, c.Shown.At.Step))
 	if c.Move.Rival() != nil {
-		says(t, tb, "#outcome", "leads to the harm")
+		says(t, tb, "#outcome", "leads to the failure")
 	}
 	if c.Ask != nil {
 		says(t, tb, "#outcome", map[bool]string{true: "Right.", false: "No."}[isRight])

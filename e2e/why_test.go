@@ -62,10 +62,10 @@ func TestSwitchIsAnnounced(t *testing.T) {
 	openLive(tb, at(base, "v=om1.wait&k=15&p=report"))
 	tb.click("#patch-om2")
 	tb.wait("#view:not([data-pending]) #ending-second[aria-current]")
-	says(t, tb, "#say", "Step 15 of", tb.text("#verdict"), "With the patch, it ends: ✓")
+	says(t, tb, "#say", "Step 15 of", tb.text("#verdict"), "Patched, this run: ✓")
 	tb.click("#go-forward")
 	tb.wait("#view[data-step='16']")
-	if said := tb.text("#say"); strings.Contains(said, "With the patch:") {
+	if said := tb.text("#say"); strings.Contains(said, "Patched:") {
 		t.Errorf("a step announces %q", said)
 	}
 }

@@ -52,7 +52,7 @@ type EventInfo struct {
 	Component string `json:"-"`                               // where it is shown: Action.Component, or else the first argument
 	Label     string `json:"label" says:"the event in words"` // without current values: "om2 flushes a batch"
 	Brief     string `json:"-"`                               // see Action.Brief
-	Fair      bool   `json:"fair" says:"it cannot be left out for ever while it stays possible"`
+	Fair      bool   `json:"fair" says:"it must eventually happen if it stays possible"`
 	Function  string `json:"-"` // see Action.Function
 	Ozone     string `json:"-"` // see Action.Ozone
 	Source    string `json:"-"` // see Action.Source

@@ -65,7 +65,7 @@ export async function outlast() {
   let wasAway = false;
   while (!(await there())) {
     set(true);
-    if (!wasAway) say("Reconnecting. This page stays, and goes on when the server is back.");
+    if (!wasAway) say("Reconnecting. This page resumes when the server is back.");
     wasAway = true;
     await wait(1000);
   }

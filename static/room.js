@@ -153,7 +153,7 @@ export function heard({ room, url }, html) {
   root.dataset.socket = root.dataset.socket.replace(/\d*$/, revision);
   if (room.own) gone(); // who presses quickly is further on already
   else if (presents || along()) page.take(url, html);
-  else say("The class has gone on. You look around on your own.");
+  else say("The class has moved on. You are exploring on your own.");
 }
 
 // keepsVote takes a press while a vote is open, and reports whether it has. The teacher's Back, Next
@@ -194,10 +194,10 @@ function count() {
   const of = Math.max(followers, all); // who has voted may be gone
   write("present-now",
     lost() ? "Not connected. The class sees your next step when the server is back."
-    : away ? "The class does not see this step yet: the store of this server cannot be reached. It is tried again."
-    : playing() ? `Everybody plays alone. ${all} of ${of} ${of === 1 ? "is" : "are"} done.`
+    : away ? "The class does not see this step yet: the store of this server cannot be reached. Retrying."
+    : playing() ? `Everybody is working on their own. ${all} of ${of} ${of === 1 ? "is" : "are"} done.`
     : all || isOpen ? `${all} of ${of} ${of === 1 ? "has" : "have"} voted`
-    : `${followers} ${followers === 1 ? "follower" : "followers"}`);
+    : `${followers} ${followers === 1 ? "student" : "students"}`);
   button.hidden = !isStep();
   button.disabled = !isOpen && !offered().length;
   document.querySelector("#room .d").hidden = playing();
@@ -211,12 +211,12 @@ function say(text) {
   const can = !free && (isStep() ? isVote(shows) : offered().length + orders().length > 0);
   if (!free && !playing()) mark(mine() || (isStep() ? was : 0));
   write("along", text
-    ?? (lost() ? "Not connected. This page goes on by itself when the server is back."
-    : free ? "You look around on your own."
-    : playing() ? (mine() ? "You are done. Wait for the others." : "Everybody plays alone.")
+    ?? (lost() ? "Not connected. This page resumes when the server is back."
+    : free ? "You are exploring on your own."
+    : playing() ? (mine() ? "You are done. Wait for the others." : "Everybody is working on their own.")
     : can && mine() ? "This is your vote. Choose again to change it."
-    : can ? "You follow the class. What you choose is your vote."
-    : "You follow the class."));
+    : can ? "You are following the class. What you choose is your vote."
+    : "You are following the class."));
   root.toggleAttribute("data-free", free || playing()); // who plays has all controls
   document.getElementById("leave").hidden = free || playing() || isVote(shows);
   document.getElementById("return").hidden = !free;

@@ -26,7 +26,7 @@ func TestBoxesKeepTheirQuestion(t *testing.T) {
 			}
 			for _, flipped := range setups {
 				link := failure.Under(flipped).String()
-				if boxes := boxesOf(t, link); strings.Count(boxes, "it ends:") != 2 || strings.Contains(boxes, "data-outlook") {
+				if boxes := boxesOf(t, link); strings.Count(boxes, "this run:") != 2 || strings.Contains(boxes, "data-outlook") {
 					t.Errorf("%s lacks an ending: %s", link, boxes)
 				}
 			}
@@ -58,8 +58,8 @@ func patchCombinations(t *testing.T, unpatched engine.Setup) []engine.Setup {
 func TestBoxesClaimOnlyWhatIsKnown(t *testing.T) {
 	for _, c := range []struct{ link, want, not string }{
 		{"16804?v=containers.11.threads.10.sends.22.net.queue&e=s1-1-r", "Not all interleavings", "Not known"},
-		{"16804?v=kinds.ec&p=report", "cannot happen", "No harm"},
-		{"17458?v=crash.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2.a2.cx1.cx2", "no OM is running", "No harm"},
+		{"16804?v=kinds.ec&p=report", "cannot happen", "No failure"},
+		{"17458?v=crash.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2.a2.cx1.cx2", "no OM is running", "No failure"},
 	} {
 		if boxes := boxesOf(t, "/s/hdds-"+c.link); !strings.Contains(boxes, c.want) || strings.Contains(boxes, c.not) || strings.Contains(boxes, "✓") {
 			t.Errorf("%s has the boxes %s", c.link, boxes)

@@ -114,13 +114,13 @@ func TestRandomWalk(t *testing.T) {
 func TestEdits(t *testing.T) {
 	h := reading()
 	for _, c := range []struct{ target, says string }{
-		{"/s/hdds-17458?k=15&p=report", "Then this rule is not broken: “The replicas agree”. These steps can then not happen: 22, 26."},
-		{"/s/hdds-17458?k=15&p=report", "The same rule is broken at step 16: “The replicas agree”."},
-		{"/s/hdds-17458?e=a1.a2&k=1", "No rule is broken."},
-		{"/s/hdds-17458?v=pause.on&e=a1.s1.a1.p1.s1&k=2", "Leave outNo rule is broken.Earlier"}, // the last event did not happen before, either
+		{"/s/hdds-17458?k=15&p=report", "This property is then no longer violated: “The replicas agree”. These steps can then no longer happen: 22, 26."},
+		{"/s/hdds-17458?k=15&p=report", "The same property is violated at step 16: “The replicas agree”."},
+		{"/s/hdds-17458?e=a1.a2&k=1", "No property is violated."},
+		{"/s/hdds-17458?v=pause.on&e=a1.s1.a1.p1.s1&k=2", "Leave outNo property is violated.Earlier"}, // the last event did not happen before, either
 		{"/s/hdds-17458?k=15&p=report", "1 of them rejected"},
 		{"/s/hdds-17458?k=15&p=report", "trust the marker, IDs from RocksDB ✓"},
-		{"/s/hdds-17458?k=15&p=report&x=key.s1", "Following s1:"},
+		{"/s/hdds-17458?k=15&p=report&x=key.s1", "Filtered by s1:"},
 		{"/s/hdds-17458?x=key.s9", "no value has this name"},
 		{"/s/hdds-17458?e=a1.a1.a1.s1.f1.a2&k=3&b=3.a2.a2", "from step 3: om2 apply 1, om2 apply 2"},
 		{"/s/hdds-17458?e=" + strings.Repeat("a1.s1.f1.e1.", 10) + "a1.s1.f1.e1&k=1", "The link has no room for your next 43 steps."},
@@ -129,7 +129,7 @@ func TestEdits(t *testing.T) {
 			t.Errorf("%s does not say %q", c.target, c.says)
 		}
 	}
-	if page := read(t, "/s/hdds-17458?e=a1.a1.a1.s1.f1.a2&k=3&b=3.a2.a2"); !strings.Contains(page, "This goes on with a kept run of 2 steps.") {
+	if page := read(t, "/s/hdds-17458?e=a1.a1.a1.s1.f1.a2&k=3&b=3.a2.a2"); !strings.Contains(page, "This continues a kept run of 2 steps.") {
 		t.Error("no event says that it goes on with the kept run")
 	}
 	if page := read(t, "/s/hdds-17458?k=8&p=report"); !strings.Contains(page, "Your next 19 steps are kept as a second run.") {

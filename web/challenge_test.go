@@ -15,7 +15,7 @@ import (
 // links of its page lead to none of them either, but for those to the start page and help.
 func TestChallengeKeepsItsAnswer(t *testing.T) {
 	h := reading()
-	telling := []string{"can break", `class="far now"`, `id="presets"`, `id="setups"`, `class="found`, "With the patch", "p=report", "w=patched", "A best answer", "Solved"}
+	telling := []string{"to failure", `class="far now"`, `id="presets"`, `id="setups"`, `class="found`, "Patched", "p=report", "w=patched", "Shortest solution", "Solved"}
 	for _, s := range listed() {
 		for _, c := range s.Challenges {
 			path := "/s/" + s.ID + "/challenge/" + c.Name
@@ -67,8 +67,8 @@ func TestChallengeJudges(t *testing.T) {
 		{answers + "?e=" + solution, "Solved in 15 events. No run is shorter. All were checked."},
 		{answers + "?e=a1." + solution[3:] + "&h=1", "Solved in 15 events and 1 hint."},
 		{answers + "?e=s1." + solution + "&h=1n", "Solved in 16 events and 1 hint. The shortest has 15 events. With 4 for hints and wrong answers this counts as 20."},
-		{answers + "?h=n", "There is a run that does it. 0 events so far."},
-		{waits + "?h=n", "Right: nobody can. All runs were checked, and none does it."},
+		{answers + "?h=n", "A counterexample exists. 0 events so far."},
+		{waits + "?h=n", "Right: nobody can. All interleavings were checked, and none reaches the goal."},
 		{"/s/hdds-17458/challenge/fewest?v=om1.wait", "1 component is changed: “The replicas agree” breaks"},
 		{"/s/hdds-17458/challenge/fewest?v=om2.wait", "Solved with 1 component changed. Fewer are not enough. Every version was tried on every component."},
 		{"/s/hdds-17458/challenge/fewest?v=om1.wait.om2.wait", "Solved with 2 components changed. 1 component is enough."},

@@ -18,9 +18,9 @@ func TestLargeChangeThatMatters(t *testing.T) {
 	h := reading()
 	pages := map[string]string{}
 	for _, c := range []struct{ target, says string }{
-		{"/s/hdds-17458/why?k=15&p=report", "11 pairs of neighbouring events can change places. After 8 of these changes the rule still breaks."},
-		{"/s/hdds-17458/why?k=15&p=report", "om2 with “wait for the flush”: no rule breaks. 2 events cannot happen then. Compare"},
-		{"/s/hdds-17579/why?p=report", "Nobody promises this rule any more."},
+		{"/s/hdds-17458/why?k=15&p=report", "11 pairs of neighbouring events can change places. After 8 of these changes the property is still violated."},
+		{"/s/hdds-17458/why?k=15&p=report", "om2 with “wait for the flush”: no property is violated. 2 events cannot happen then. Compare"},
+		{"/s/hdds-17579/why?p=report", "is not required to satisfy"},
 		{"/s/hdds-17458/why?k=4&e=a1.a1.a1.a1" + strings.Repeat(".s1", 300), "This was not tried, because the run has more than 200 events."},
 	} {
 		if pages[c.target] == "" {

@@ -44,7 +44,7 @@ func await(t *testing.T, h http.Handler, target, says string) string {
 // verdict with its bound and each counterexample as a link to its start.
 func TestCheckPage(t *testing.T) {
 	h := serve(t, "")
-	if page := text(body(t, get(h, "/s/hdds-17458/check?v=om1.wait.om3.wait.oms.3"))); !strings.Contains(page, "Nobody has checked this case yet.") {
+	if page := text(body(t, get(h, "/s/hdds-17458/check?v=om1.wait.om3.wait.oms.3"))); !strings.Contains(page, "This case has not been checked yet.") {
 		t.Errorf("of a setup that nobody declares, and before it is asked for, the page says %s", page)
 	}
 	const at = "/s/hdds-17458/check"
@@ -57,7 +57,7 @@ func TestCheckPage(t *testing.T) {
 	}
 	page := await(t, h, at, "The search is complete.")
 	for _, want := range []string{
-		"The model reproduces the bug.After 15 steps this rule can break: “The replicas agree”.",
+		"The model reproduces the bug.A counterexample of 15 steps violates “The replicas agree”.",
 		"✕fails after 15 steps: The replicas have diverged: om2 deleted the bucket, om1 refused",
 		"always true (all 5,476 states were checked), two OMs, four log entries",
 		"always happens in the end (all 5,476 states were checked), two OMs, four log entries",
@@ -139,7 +139,7 @@ func TestShortenAndWhy(t *testing.T) {
 		t.Errorf("shortening answers %d, %s", r.StatusCode, got)
 	}
 	page := text(body(t, get(h, "/s/hdds-17458/why?e="+longer)))
-	for _, want := range []string{"What it takes to break “The replicas agree”", "15 of 16 are needed."} {
+	for _, want := range []string{"What it takes to violate “The replicas agree”", "15 of 16 are needed."} {
 		if !strings.Contains(page, want) {
 			t.Errorf("why does not say %q: %s", want, page)
 		}
@@ -156,7 +156,7 @@ func TestNothingShorter(t *testing.T) {
 	const shortest, longer = "a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2.e2.a2", "a1.s1.f1.e1.a1.a1.s1.f1.f1.e1.e1.a1.a2.a2.a2.a2"
 	for _, c := range []struct{ target, says, not string }{
 		{"/s/hdds-17458/shorten?e=" + shortest, "All runs with fewer than 15 events were checked.", "You asked for"},
-		{"/s/hdds-17458/shorten?e=" + longer, "It breaks the same rule after 15 events.", "You asked for"},
+		{"/s/hdds-17458/shorten?e=" + longer, "It violates the same property after 15 events.", "You asked for"},
 		{"/s/hdds-17458?k=15&p=report", "Why?", ""},
 		{"/s/hdds-17458?e=" + shortest, "Shorten this run", "are kept as a second run"},
 	} {
@@ -182,9 +182,9 @@ func TestCheckBeginsWithThePatch(t *testing.T) {
 
 // TestCheckBlamesNoVersionForABudget uses schedule B, in which one command is too few for any version.
 func TestCheckBlamesNoVersionForABudget(t *testing.T) {
-	const budget, never = "may need more than the model's budget", "may never happen"
+	const budget, never = "inconclusive within the model's bounds", "may never happen"
 	page := body(t, get(reading(), "/s/hdds-16810/check?v=d1.cap.d2.cap.d3.cap.d1-start.4.d3-start.1.failures.1"))
-	_, rules, _ := strings.Cut(text(page), "The rules of this case")
+	_, rules, _ := strings.Cut(text(page), "The properties of this case")
 	if !strings.Contains(section(page, "answer"), budget) || !strings.Contains(rules, budget) || strings.Contains(rules, never) {
 		t.Errorf("schedule B has: %s", text(page))
 	}

@@ -19,10 +19,10 @@ func TestDetourPages(t *testing.T) {
 	const order, patch = "/s/hdds-17458/walk/om2-asked", "/s/hdds-16810/walk/patch"
 	h := reading()
 	for target, says := range map[string]string{
-		order:                        "Which order does harm?",
-		order + "?answer=rival":      "This order does no harm.",
+		order:                        "Which order fails?",
+		order + "?answer=rival":      "This order does not fail.",
 		order + "?answer=rival&k=16": "om2 flushes entry 1",
-		order + "?answer=shown":      "This order leads to the harm.",
+		order + "?answer=shown":      "This order leads to the failure.",
 		patch + "?answer=onlyf451":   "That is not enough. d3 runs the patch.",
 	} {
 		if r := get(h, target); r.StatusCode != http.StatusOK || !strings.Contains(text(body(t, r)), says) {
@@ -48,8 +48,8 @@ func TestVerdictIsAboutTheAnswer(t *testing.T) {
 	for query, want := range map[string][2]string{
 		"guess=own&answer=shown": {"o", "Right."},
 		"guess=own&answer=rival": {"wrong", "No."},
-		"answer=shown":           {"", "This order leads to the harm."},
-		"answer=rival":           {"", "This order does no harm."},
+		"answer=shown":           {"", "This order leads to the failure."},
+		"answer=rival":           {"", "This order does not fail."},
 	} {
 		page := read(t, "/s/hdds-17458/walk/om2-asked?"+query)
 		if got := verdict.FindStringSubmatch(page); got == nil || [2]string(got[1:]) != want {

@@ -49,7 +49,7 @@ func TestEndingsOnPage(t *testing.T) {
 		if !slices.Equal(got, want) {
 			t.Errorf("%s: tone, endings, signs and landmarks are %q, want %q", c.at, got, want)
 		}
-		if isMarked := strings.Contains(page, `<span class="sr">harm`); isMarked && c.tone != "bad" {
+		if isMarked := strings.Contains(page, `<span class="sr">failure`); isMarked && c.tone != "bad" {
 			t.Errorf("%s: the stage marks harm", c.at)
 		}
 	}
@@ -209,7 +209,7 @@ func TestChallengeKeepsEndings(t *testing.T) {
 	for _, s := range listed() {
 		for _, c := range s.Challenges {
 			page := read(t, "/s/"+s.ID+"/challenge/"+c.Name)
-			if told := captures(page, `(data-outcome|data-tail|id="mark-|id="why"|data-outlook|data-plays-to|harm is certain)`); told != nil {
+			if told := captures(page, `(data-outcome|data-tail|id="mark-|id="why"|data-outlook|data-plays-to|a failure is inevitable)`); told != nil {
 				t.Errorf("%s, %s has %q", s.ID, c.Name, told)
 			}
 		}

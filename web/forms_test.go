@@ -21,10 +21,10 @@ func TestPagesSayOnlyWhatTheFileKnows(t *testing.T) {
 	h := taking(t, nil)
 	for _, c := range []struct{ file, query, says, lacks string }{
 		{"quint-console.txt", "", "Invariant oneHolder is violated in step 3.", "seems to be cut"},
-		{"quint-test-passed.itf.json", "", "The test passed", "broken:"},
+		{"quint-test-passed.itf.json", "", "The test passed", "violated:"},
 		{"eval.out", "", "index 3 of tuple", "unexpected exception"},
 		{"cut.out", "", "States after state 4 may be missing.", "violated in step 3"},
-		{"torn.ndjson", "", "1 line is left out (line 3)", "No rule is broken"},
+		{"torn.ndjson", "", "1 line is left out (line 3)", "No property is violated"},
 		{"continue.out", "-2", "Invariant Shut is violated in step 2.", "This is trace 1"},
 		{"stopped.dot", "?e=s2", "No successor in this file.", "nothing to do"},
 	} {
@@ -43,7 +43,7 @@ func TestCheckPageHasNoVerdictWithoutRules(t *testing.T) {
 	for _, name := range []string{"torn.ndjson", "stopped.dot"} {
 		at := paste(t, h, name) + "/check"
 		post(h, at, url.Values{"do": {"search"}})
-		if page := await(t, h, at, "The search is complete."); !strings.Contains(page, "has no rules to check.") || strings.Contains(page, "No rule breaks") {
+		if page := await(t, h, at, "The search is complete."); !strings.Contains(page, "has no properties to check.") || strings.Contains(page, "Every property holds") {
 			t.Errorf("%s: %s", name, text(page))
 		}
 	}

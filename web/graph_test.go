@@ -17,7 +17,7 @@ func TestOpenGraphs(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, c := range []struct{ query, says string }{
-		{"", "TLC wrote states and the steps between them, and no rules."},
+		{"", "TLC wrote states and transitions, but no properties."},
 		{"", "what cannot happen now"},
 		{"?e=s2.s3.s5.s7.s9.s1.s6", "In patched, n2 · state: aborted → committed."},
 		{"?e=s2.s3.s5.s7.s9.s1.s6&w=version.v2", "With “patched”, n2 · state: aborted → committed."},
@@ -26,7 +26,7 @@ func TestOpenGraphs(t *testing.T) {
 			t.Errorf("%s does not say %q: %s", c.query, c.says, says)
 		}
 		page := body(t, get(h, at+c.query))
-		for _, claims := range []string{"rule is not broken", "breaks no rule", "Nothing is wrong", "No later step", "Search all runs", "About the report"} {
+		for _, claims := range []string{"property is not violated", "violates no property", "Nothing is wrong", "No later step", "Search all runs", "About the report"} {
 			if strings.Contains(page, claims) {
 				t.Errorf("the page of a state graph has %q", claims)
 			}
@@ -60,11 +60,11 @@ func TestGraphPageClaimsOnlyTheFinding(t *testing.T) {
 	}
 	for query, want := range map[string]string{
 		"":        "Invariant Agreement is violated.",
-		"?k=1":    "This run breaks a rule at step 7.",
-		"?b=0.s3": "There are no rules to check.",
-		"/why":    "This file has no rules",
+		"?k=1":    "This run violates a property at step 7.",
+		"?b=0.s3": "There are no properties to check.",
+		"/why":    "This file has no properties",
 	} {
-		if got := text(body(t, get(h, at+query))); !strings.Contains(got, want) || strings.Contains(got, "No rule is broken") {
+		if got := text(body(t, get(h, at+query))); !strings.Contains(got, want) || strings.Contains(got, "No property is violated") {
 			t.Errorf("%q: want %q and no claim that all is well, got %s", query, want, got)
 		}
 	}

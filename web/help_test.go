@@ -76,14 +76,14 @@ func cardDrawing(t *testing.T, h http.Handler, id string) string {
 // TestCardDrawings checks that each card shows the harm, and has it from the report's scene.
 func TestCardDrawings(t *testing.T) {
 	for _, s := range listed() {
-		if got := cardDrawing(t, reading(), s.ID); !s.Draft && !strings.Contains(got, "harm") {
+		if got := cardDrawing(t, reading(), s.ID); !s.Draft && !strings.Contains(got, "failure") {
 			t.Errorf("the card of %s shows no harm: %s", s.ID, got)
 		}
 	}
 	for id, shows := range map[string]string{
-		"hdds-17458": `^om1 .* returns OK .* om2 .*snapshot delete marker deleted, cause .* CONTAINS_SNAPSHOT .* harm$`,
-		"hdds-16804": `^d1 .* reconcile c1 term 2 deleted, harm .* reconcile c1 term 1 deleted, cause .* c1 not reconciled`,
-		"hdds-16810": ` d3 .* 1 block 0 on disk 2 missing not there, harm 3 block 1 on disk 4 block 1 on disk BCSID 4 harm`,
+		"hdds-17458": `^om1 .* returns OK .* om2 .*snapshot delete marker deleted, cause .* CONTAINS_SNAPSHOT .* failure$`,
+		"hdds-16804": `^d1 .* reconcile c1 term 2 deleted, failure .* reconcile c1 term 1 deleted, cause .* c1 not reconciled`,
+		"hdds-16810": ` d3 .* 1 block 0 on disk 2 missing not there, failure 3 block 1 on disk 4 block 1 on disk BCSID 4 failure`,
 	} {
 		if got := cardDrawing(t, reading(), id); !regexp.MustCompile(shows).MatchString(got) {
 			t.Errorf("the card of %s shows %q, want %q", id, got, shows)
@@ -102,7 +102,7 @@ func TestCardsWithoutScene(t *testing.T) {
 	named.Essence = engine.Essence{Run: "preset report at 12", Lines: []engine.EssenceLine{{Title: "leader", Cells: []string{"om1/answer/4"}}}}
 	boxed.Picture = []engine.Holding{{Who: "follower", Cell: "om2/answer/4", Rule: "agreement"}}
 	for shows, model := range map[string]engine.Scenario{
-		`CONTAINS_SNAPSHOT .*harm`: plain, `^leader, .* OK$`: named, `^follower CONTAINS_SNAPSHOT \(wrong\)$`: boxed,
+		`CONTAINS_SNAPSHOT .*failure`: plain, `^leader, .* OK$`: named, `^follower CONTAINS_SNAPSHOT \(wrong\)$`: boxed,
 	} {
 		ready, err := model.Ready()
 		if err != nil {

@@ -24,7 +24,7 @@ func TestVerdictsAtOnce(t *testing.T) {
 		{"/s/hdds-17458/check", "From an earlier search. This server is repeating it."},
 		{"/s/hdds-17458/check", "This server has checked 0 of 41 since its start."},
 		{"/s/hdds-17458/check?v=om1.wait.om2.wait", "“The replicas agree” and “No OM terminates” hold in all 7,396 states. Scope: two OMs"},
-		{"/s/hdds-17579/check", "steps, not promised"},
+		{"/s/hdds-17579/check", "steps, not required"},
 		{"/s/hdds-17458?k=15&p=patched", "always happens in the end (all 7,396 states were checked) (from an earlier search)"},
 	} {
 		if page := text(body(t, get(h, c.target))); !strings.Contains(page, c.says) {
@@ -36,7 +36,7 @@ func TestVerdictsAtOnce(t *testing.T) {
 		{"/s/hdds-17579/check", `href="/s/hdds-17579?k=23&p=report"`},
 		{"/", `href="/s/hdds-17579?k=23&p=report#watch"`},
 		{"/s/hdds-17579", `href="/s/hdds-17579?k=23&p=report"`},
-		{"/s/hdds-17458", `<small class="found x"><span aria-hidden="true">✕</span> 3 rules can break · 5,476 states · from an earlier search</small>`},
+		{"/s/hdds-17458", `<small class="found x"><span aria-hidden="true">✕</span> violates 3 properties · 5,476 states · from an earlier search</small>`},
 	} {
 		if page := body(t, get(h, c.target)); !strings.Contains(page, c.has) {
 			t.Errorf("%s does not have %s", c.target, c.has)
@@ -53,14 +53,14 @@ func TestGuardRemoved(t *testing.T) {
 	build, panics := s.Build, &atomic.Bool{}
 	s.Build = func(u engine.Setup) engine.Machine { return engine.Mutate(build(u), guard, panics) }
 	c := web.Config{Scenarios: []*engine.Scenario{s}}
-	if page := text(body(t, get(start(t, c), check))); !strings.Contains(page, "No rule breaks in this case.All 119 states were checked.") {
+	if page := text(body(t, get(start(t, c), check))); !strings.Contains(page, "Every property holds in this case.All 119 states were checked.") {
 		t.Errorf("before it searches, the check page says %s", page)
 	}
 	h := searching(t, c)
 	if lines := body(t, get(h, "/s/hdds-13086/danger?v=d1.turns")); !strings.Contains(lines, "in 7 steps.") {
 		t.Errorf("beside the step the server says %s", lines)
 	}
-	await(t, h, check, "1 rule breaks in this case.")
+	await(t, h, check, "1 property is violated in this case.")
 	page := text(await(t, h, check, "All of them are checked."))
 	if !strings.Contains(page, "✕failsafter 7 steps") || strings.Contains(page, "earlier") {
 		t.Errorf("after all searches the check page says %s", page)
@@ -120,7 +120,7 @@ func TestPresetsByWhatComesOfThem(t *testing.T) {
 				i := slices.IndexFunc(s.Presets, func(p engine.Preset) bool { return p.Name == preset.Label })
 				broken := fix.Breaks(engine.Replay(setup.Machine(), events), s.Presets[i].Headline) == fix.Yes
 				broken = broken || f.Marks.Harm >= 0 && f.Marks.Harm <= f.Own
-				if says := !strings.HasSuffix(g.Title, "without harm"); says != broken {
+				if says := !strings.HasSuffix(g.Title, "without a failure"); says != broken {
 					t.Errorf("%s: %s stands under %q, and breaks something: %v", s.ID, preset.Label, g.Title, broken)
 				}
 			}

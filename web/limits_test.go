@@ -9,7 +9,7 @@ import (
 // TestBudgetIsNamedOnCheckPage uses schedule B of HDDS-16810, in which one reconcile is too few for any version.
 func TestBudgetIsNamedOnCheckPage(t *testing.T) {
 	page := read(t, "/s/hdds-16810/check?v=d1.cap.d2.cap.d3.cap")
-	if !regexp.MustCompile(`without the patch, too\.[^<]*budget`).MatchString(page) {
+	if !regexp.MustCompile(`unpatched version violates it too\.[^<]*bound`).MatchString(page) {
 		t.Error("the page does not say that the shipped code fails alike, for lack of a budget")
 	}
 }

@@ -61,7 +61,7 @@ func TestSharedNotes(t *testing.T) {
 		note(2, ""):      {"✕", `data-step="15"`, " front", " back"},
 		note(4, ""):      {"Back to step 14, and on in another order."},
 		note(2, "&k=12"): {"Refused", `data-step="12"`},
-		note(3, ""):      {"at step 15, with the patch", "Now with the patch.", `data-first="14" data-last="16"`}, // the fourth note plays from where its run parts
+		note(3, ""):      {"at step 15, patched", "Now patched.", `data-first="14" data-last="16"`}, // the fourth note plays from where its run parts
 	} {
 		page := read(t, at)
 		for _, want := range wants {

@@ -36,7 +36,7 @@ func TestOpenTrace(t *testing.T) {
 	}
 	for _, c := range []struct{ query, says string }{
 		{"", "Steps 7 to 12 repeat for ever. That violates AllDone."},
-		{"?k=3", "Recorded by TLC: other orders are not in this file."},
+		{"?k=3", "Recorded by TLC: the file has no other interleavings."},
 		{"?k=3", "Step 3, state 4 in the file: Take(b)"},
 	} {
 		if says := text(body(t, get(h, at+c.query))); !strings.Contains(says, c.says) {
@@ -49,7 +49,7 @@ func TestOpenTrace(t *testing.T) {
 			t.Errorf("the page lacks %s", has)
 		}
 	}
-	for _, claims := range []string{"No rule can break", "Search all runs", "cannot happen now", "Same run with the patch"} {
+	for _, claims := range []string{"No interleaving fails", "Search all runs", "cannot happen now", "Same run with the patch"} {
 		if strings.Contains(page, claims) {
 			t.Errorf("the page of a recorded run has %q", claims)
 		}

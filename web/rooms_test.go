@@ -199,12 +199,12 @@ func TestRoomAnswers(t *testing.T) {
 	}{
 		{"/room/abcdefgh", 404, "No class has this code"},
 		{"/room/ABCDEFGH/", 404, "No class has this code"},
-		{"/room/abc", 400, "This is no code of a class"},
+		{"/room/abc", 400, "This is not a class code"},
 		{"/room/abcdefgi", 400, "without i, l, o, q and u"},
-		{"/room/%3Cscript%3E", 400, "This is no code of a class"},
+		{"/room/%3Cscript%3E", 400, "This is not a class code"},
 		{"/room/endedabc", 410, "This class has ended"},
 		{"/room/abcdefgh/take?key=x", 404, "No class has this code"},
-		{"/room", 400, "This is no code of a class"},
+		{"/room", 400, "This is not a class code"},
 	} {
 		if r := get(h, c.target); r.StatusCode != c.status || !strings.Contains(text(body(t, r)), c.says) {
 			t.Errorf("%s answers %d, want %d and %q", c.target, r.StatusCode, c.status, c.says)

@@ -46,9 +46,9 @@ func TestLegendOfAStep(t *testing.T) {
 		{"/s/hdds-17458?k=0&p=report", "its cause", false},
 		{"/s/hdds-17458?k=15&p=report", "its cause", true},
 		{"/s/hdds-17458?k=15&p=report", "deleted", true},
-		{"/s/hdds-17458?k=15&p=report", "harm is done", true},
-		{"/s/hdds-17579?k=0&p=report", "a defect", true},
-		{"/s/hdds-17458?p=patched", "a defect", false},
+		{"/s/hdds-17458?k=15&p=report", "failed", true},
+		{"/s/hdds-17579?k=0&p=report", "a latent defect", true},
+		{"/s/hdds-17458?p=patched", "a latent defect", false},
 		{"/s/hdds-17458?k=0&p=report", "damaged", false},
 		{"/s/hdds-16810?k=0&p=report", "damaged", true},
 		{"/s/hdds-16810?k=12&p=report", "differs in the other run", false},
@@ -93,7 +93,7 @@ func TestWayBack(t *testing.T) {
 // TestPairWordsEachSide checks that an event on the patched side says what it does there.
 func TestPairWordsEachSide(t *testing.T) {
 	page := read(t, "/s/hdds-17579?k=23&w=om1.term-check.om2.term-check&p=report")
-	shipped, patched, _ := strings.Cut(page, "the system with the patch")
+	shipped, patched, _ := strings.Cut(page, "the system, patched")
 	patched, _, _ = strings.Cut(patched, `class="tabs"`)
 	const stale, refused = "a default read: w2 not found, w1 blocked", "a default read: not ready, retry"
 	if strings.Contains(shipped, refused) || !strings.Contains(patched, refused) || strings.Contains(patched, stale) || strings.Contains(patched, "event-label harms") {
@@ -107,7 +107,7 @@ func TestFixOfALimitIsGood(t *testing.T) {
 	if first, second := between(page, `id="ending-first"`, "</a>"), between(page, `id="ending-second"`, "</a>"); !strings.Contains(first, "✓") || !strings.Contains(second, "✕") {
 		t.Errorf("KIP-279 ends %q, and KIP-101 %q", first, second)
 	}
-	if why := between(page, `class="answers"`, "</dl>"); !strings.Contains(why, "Impact with the patch") {
+	if why := between(page, `class="answers"`, "</dl>"); !strings.Contains(why, "Impact, patched") {
 		t.Errorf("Why? does not explain the harm of KIP-101: %q", why)
 	}
 }

@@ -41,7 +41,7 @@ func TestStoredRandomRunsAreNeverGood(t *testing.T) {
 	s := hdds16804.Scenario()
 	s.AbstractVerdicts = ""
 	page := body(t, get(start(t, web.Config{Scenarios: []*engine.Scenario{s}}), "/s/hdds-16804/check?v=d1.requeue.containers.11.threads.10.sends.22"))
-	if runs := section(page, "random-runs"); !strings.Contains(page, `<h2 class="dim">No rule breaks in 20,000 random runs.`) || runs == "" || strings.Contains(runs, "✓") {
+	if runs := section(page, "random-runs"); !strings.Contains(page, `<h2 class="dim">No violation in 20,000 random runs.`) || runs == "" || strings.Contains(runs, "✓") {
 		t.Errorf("the page says: %s", text(page))
 	}
 }
@@ -68,7 +68,7 @@ func TestSimulateStoppedSearch(t *testing.T) {
 		t.Error("a stopped search offers no random runs")
 	}
 	post(h, at, url.Values{"do": {"simulate"}})
-	page := await(t, h, at, "Random runs break 3 rules.")
+	page := await(t, h, at, "Random runs violate 3 properties.")
 	if runs := section(page, "random-runs"); strings.Count(runs, "✕") != 3 || strings.Contains(page, button) {
 		t.Errorf("after the runs the page says: %s", text(page))
 	}

@@ -77,9 +77,9 @@ func TestVersionMenu(t *testing.T) {
 // TestPairHeadline checks that two runs at their end are headed by their outcomes.
 func TestPairHeadline(t *testing.T) {
 	for at, want := range map[string]string{
-		"16810?a=4&w=patched&p=report":  "Without the patch: false BCSID. With the patch: no harm. With the patch, d3 · container BCSID: 4 → 0.",
-		"17458?a=5&w=patched&p=report":  "As shipped: OMs diverge. With the patch: no harm.",
-		"17458?k=20&w=patched&p=report": "With the patch: no harm so far. They first differ at step 15",
+		"16810?a=4&w=patched&p=report":  "Unpatched: false BCSID. Patched: no failure. Patched, d3 · container BCSID: 4 → 0.",
+		"17458?a=5&w=patched&p=report":  "Unpatched: OMs diverge. Patched: no failure.",
+		"17458?k=20&w=patched&p=report": "Patched: no failure so far. They first differ at step 15",
 		"17458?w=patched-om1&p=report":  "In both runs: OMs diverge.",
 	} {
 		if said := captures(read(t, "/s/hdds-"+at), `data-say="([^"]*)"`)[0]; !strings.Contains(said, want) {

@@ -16,11 +16,11 @@ func TestVerdictLabels(t *testing.T) {
 	)
 	for _, c := range []struct{ name, target, want string }{
 		{"a rule that cannot fail does not apply", patched16832, "–does not apply"},
-		{"a rule that fails in both rows has its cause", patched16832 + ".crash.on", "because of a known limit. If the leader changes while om3"},
+		{"a rule that fails in both rows has its cause", patched16832 + ".crash.on", "because of a known limitation. If the leader changes while om3"},
 		{"the patch is judged by the harm", patched16832, "catches up, if it can reach the leader” holds in all 480,260 states. Scope: no crash"},
 		{"the version that was asked for has a row", "/s/hdds-16832/check?v=a.null-check.b.null-check.c.null-check", "with “null check”✕"},
 		{"a rejected fix is not green", termInKey, "This version holds here, but fails with other settings."},
-		{"a rejected fix names where it fails", termInKey, "breaks with:Threads: two"},
+		{"a rejected fix names where it fails", termInKey, "is violated with:Threads: two"},
 		{"a rejected fix is compared where it fails", termInKey, "Threads: two version"},
 		{"Check leaves the limits to the Report", patched16832, "The Report lists each case."},
 		{"severity", "/s/hdds-16804/about", "How bad is it?No data is harmed"},
@@ -45,7 +45,7 @@ func TestLimitsAreListedAsBreaking(t *testing.T) {
 				}
 			}
 		}
-		if !strings.HasSuffix(title, "something still breaks") {
+		if !strings.HasSuffix(title, "Other versions, with a violation") {
 			t.Errorf("%s lists %s under %q", id, preset, title)
 		}
 	}

@@ -152,7 +152,7 @@ func TestWorksheet(t *testing.T) {
 		t.Errorf("the worksheet lacks the glossary, the question or the move:\n%s", sheet)
 	}
 	notes := text(body(t, get(h, "/s/hdds-17458/notes")))
-	for _, has := range []string{"4 min", "Usual mistake", why, "Patch om2."} {
+	for _, has := range []string{"4 min", "Common mistake", why, "Patch om2."} {
 		if !strings.Contains(notes, has) {
 			t.Errorf("the speaker's notes lack %q", has)
 		}

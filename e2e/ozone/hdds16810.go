@@ -26,7 +26,7 @@ func hdds16810Report() *report {
 		known:    knownReconcileDifferences(),
 		real: "three replicas on disk, with their reconciliation and their scanner. On master the bug showed as in the report. " +
 			"Release 2.2.0 lacks HDDS-15542, and was compared with the model's version for it. There a datanode also raised its BCSID too far, and served a block that lacks a chunk.",
-		hooks: "They ran on master. The cap prevented the bug, and its known limits showed. So did this model's findings: " +
+		hooks: "They ran on master. The cap prevented the bug, and its known limitations showed. So did this model's findings: " +
 			"despite the cap, a replica claims BCSID 4 without a chunk if the Merkle tree of its peer omits that chunk or its block.",
 		mocked: "the network and the scanner's thread. There is no SCM.",
 		notRun: "the rule of HDDS-16011, a fourth datanode, and what SCM does.",

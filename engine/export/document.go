@@ -13,7 +13,7 @@ type Head struct {
 	Scenario string           `json:"scenario" says:"id of the report"`
 	Setup    runjson.Picks    `json:"setup" says:"an object: every switch and setting, and its choice"`
 	Second   runjson.Picks    `json:"beside,omitempty" says:"setup of the second run, like setup; absent when there is one run"`
-	Status   analysis.Status  `json:"status" says:"of the run: violated, clean, or unchecked if there are no rules"`
+	Status   analysis.Status  `json:"status" says:"of the run: violated, clean, or unchecked if there are no properties"`
 	Outcome  *runjson.Outcome `json:"outcome,omitempty"` // absent for an opened file
 	Warnings []string         `json:"warnings,omitempty" says:"what the reader of a file has skipped or found missing, a sentence each"`
 	Schedule []string         `json:"schedule" says:"codes, from the start of the setup"`

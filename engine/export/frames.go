@@ -35,7 +35,7 @@ type frameDrawer struct {
 }
 
 func newFrameDrawer(account *analysis.Account, band *stage.Band) frameDrawer {
-	return frameDrawer{account.Run(), account.Forecast, band, stage.NewAnnotator(account)}
+	return frameDrawer{account.Run(), account.Forecast.ForPages(), band, stage.NewAnnotator(account)}
 }
 
 // drawFrame returns the stage and the verdict of a step.

@@ -157,7 +157,7 @@ func (t textTable) internAll(lines []string) []int {
 
 // addRun puts a run on the page. A model's view has the same cells at every step.
 func (p *offlinePageData) addRun(t textTable, account *analysis.Account) {
-	r, forecast := account.Run(), account.Forecast
+	r, forecast := account.Run(), account.Forecast.ForPages()
 	s, trace := r.Setup.Scenario(), r.Trace
 	var track timeline.Track
 	if forecast != nil {

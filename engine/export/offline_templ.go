@@ -184,7 +184,7 @@ func offlinePage(p offlinePageData) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 16, "</ol></details><p class=\"facts small dim\"><span>keys: ← → Home End, Shift with ← or →: a key event, v: the next step that breaks a rule</span> ")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 16, "</ol></details><p class=\"facts small dim\"><span>shortcuts: ← → Home End, Shift with ← or →: a key event, v: the next violation</span> ")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -128,15 +128,15 @@ func (j Judgement) Patch() (answer Sign, because string) {
 		answer.Says = sentences.Sentence(answer.Says)
 		return answer, because
 	case No:
-		because = fmt.Sprintf("With the patch this rule still breaks: “%s”.", j.Title)
+		because = fmt.Sprintf("The patched version still violates this property: “%s”.", j.Title)
 		if i := slices.IndexFunc(proofs, func(p Proof) bool { return p.Kept == No }); i > 0 {
-			because = sentences.Capitalize(fmt.Sprintf("%sthe patch breaks another rule: “%s”.", proofs[i].settingsPrefix(), proofs[i].Title))
+			because = sentences.Capitalize(fmt.Sprintf("%sthe patch violates another property: “%s”.", proofs[i].settingsPrefix(), proofs[i].Title))
 		}
 		return Sign{"✕", Bad, "The " + patch + " does not fix it."}, because
 	}
-	because = "No search of the patched version has ended."
+	because = "No search of the patched version has finished."
 	if i := slices.IndexFunc(proofs, func(p Proof) bool { return p.Kept == Unknown }); i > 0 {
-		because = sentences.Capitalize(fmt.Sprintf("%sno search has decided this rule yet: “%s”.", proofs[i].settingsPrefix(), proofs[i].Title))
+		because = sentences.Capitalize(fmt.Sprintf("%sno search has a result for this property yet: “%s”.", proofs[i].settingsPrefix(), proofs[i].Title))
 	}
 	return Sign{"", Neutral, "Nobody knows yet whether the patch fixes it."}, because
 }
@@ -145,9 +145,9 @@ func (j Judgement) Patch() (answer Sign, because string) {
 func (j Judgement) Shipped() (answer Sign, because string) {
 	switch j.Bug {
 	case Yes:
-		return Sign{"✕", Bad, "The model reproduces the bug."}, fmt.Sprintf("After %s this rule can break: “%s”.", explore.Steps(j.Steps), j.Title)
+		return Sign{"✕", Bad, "The model reproduces the bug."}, fmt.Sprintf("A counterexample of %s violates “%s”.", explore.Steps(j.Steps), j.Title)
 	case No:
-		return Sign{"", Neutral, "The bug does not appear."}, fmt.Sprintf("The shipped version always keeps this rule: “%s”.", j.Title)
+		return Sign{"", Neutral, "The bug does not appear."}, fmt.Sprintf("The unpatched version satisfies this property in every interleaving: “%s”.", j.Title)
 	}
-	return Sign{"", Neutral, "Nobody knows yet whether the model reproduces the bug."}, "No search of the shipped version has ended."
+	return Sign{"", Neutral, "Nobody knows yet whether the model reproduces the bug."}, "No search of the unpatched version has finished."
 }

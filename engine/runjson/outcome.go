@@ -11,7 +11,7 @@ import (
 // Outcome says where a step stands, and how its run ends.
 type Outcome struct {
 	Now analysis.Outcome `json:"now" says:"of the step shown: well, dormant, decided, harm, healed or unfit"`
-	End analysis.Outcome `json:"end" says:"of the whole run, if the system is left alone after it: well, dormant, harm, healed, unfit, or open if that depends on the order"`
+	End analysis.Outcome `json:"end" says:"of the whole run, if the system is left alone after it: well, dormant, harm, healed, unfit, or open if that depends on the interleaving"`
 }
 
 // NewOutcome returns the outcome at a step of a searched forecast, or nil for nil.
@@ -24,10 +24,10 @@ func NewOutcome(f *analysis.Forecast, step int) *Outcome {
 
 // Outlook says whether the run can still go wrong after the step shown.
 type Outlook struct {
-	Harm     analysis.Prospect `json:"harm" says:"after the step shown, by any events: done, possible, impossible or unknown"`
-	Steps    *int              `json:"steps,omitempty" says:"with possible: the events from the step shown to the harm"`
-	Shortest *bool             `json:"shortest,omitempty" says:"with possible: whether a search has shown that no way is shorter"`
-	Link     string            `json:"link,omitempty" says:"with possible: the run up to that harm"`
+	Harm     analysis.Prospect `json:"harm" says:"whether a failure can follow the step shown: done, possible, impossible or unknown"`
+	Steps    *int              `json:"steps,omitempty" says:"if possible: the number of events from the step shown to the failure"`
+	Shortest *bool             `json:"shortest,omitempty" says:"if possible: whether a search has shown that no way is shorter"`
+	Link     string            `json:"link,omitempty" says:"if possible: the link to the counterexample"`
 
 	StampedLink string `json:"stampedLink,omitempty" says:"the same link with the revision and the digest, so that its page says if the model has changed"`
 }

@@ -20,7 +20,7 @@ type Run struct {
 	Scenario string          `json:"scenario" says:"id of the report"`
 	Setup    Picks           `json:"setup" says:"an object: every switch and setting, and its choice"`
 	Name     *string         `json:"name" says:"name of the setup; null when it has none"`
-	Status   analysis.Status `json:"status" says:"of the whole run, with the steps ahead: violated, clean, or unchecked if there are no rules"`
+	Status   analysis.Status `json:"status" says:"of the whole run, with the steps ahead: violated, clean, or unchecked if there are no properties"`
 	Outcome  *Outcome        `json:"outcome,omitempty"` // absent for an opened file
 	Outlook  *Outlook        `json:"outlook,omitempty"` // absent for an opened file and an unfit run
 	Warnings []string        `json:"warnings,omitempty" says:"what the reader of a file has skipped or found missing, a sentence each"`
@@ -39,7 +39,7 @@ type Run struct {
 type Second struct {
 	Setup   Picks           `json:"setup" says:"an object: every switch and setting, and its choice"`
 	Name    *string         `json:"name" says:"of the other run's setup; null when it has none"`
-	Status  analysis.Status `json:"status" says:"of the other run, with the steps ahead: violated, clean, or unchecked if there are no rules"`
+	Status  analysis.Status `json:"status" says:"of the other run, with the steps ahead: violated, clean, or unchecked if there are no properties"`
 	Outcome *Outcome        `json:"outcome,omitempty"` // absent for an opened file
 	Outlook *Outlook        `json:"outlook,omitempty"` // absent for an opened file and an unfit run
 	Broken  []Broken        `json:"broken"`            // by the schedule up to the step shown
@@ -51,9 +51,9 @@ type Second struct {
 
 // Broken is a property and the step that breaks it first.
 type Broken struct {
-	Name   string `json:"name" says:"of a property that the other run breaks"`
-	Step   int    `json:"step" says:"the first step at which it is broken there"`
-	Reason string `json:"reason" says:"why it is broken"`
+	Name   string `json:"name" says:"of a property that the other run violates"`
+	Step   int    `json:"step" says:"the first step at which it is violated there"`
+	Reason string `json:"reason" says:"why it is violated"`
 }
 
 // Parting is the first step at which two runs differ.

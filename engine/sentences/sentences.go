@@ -12,8 +12,6 @@ import (
 const (
 	NothingWrong = "Nothing is wrong yet."
 	Choose       = "Choose what happens next."
-	NoRule       = "No rule is broken."
-	BreaksNone   = "This run breaks no rule."
 	Over         = "Nothing more can happen."
 	OnlySearch   = "only a search of all runs decides this"
 	NotAlways    = "it does not happen in every run"
@@ -72,7 +70,7 @@ const (
 
 // Judged returns a sentence that the state graph of the named tool has no rules to check.
 func Judged(tool string) string {
-	return fmt.Sprintf("%s wrote states and the steps between them, and no rules.", tool)
+	return fmt.Sprintf("%s wrote states and transitions, but no properties.", tool)
 }
 
 // Logged returns the sentence for a step that comes from a line of a log.
@@ -81,7 +79,7 @@ func Logged(n, line int, event string) string {
 }
 
 // BreaksAt returns a sentence that the run breaks a rule at the given later step.
-func BreaksAt(step int) string { return fmt.Sprintf("This run breaks a rule at step %d.", step) }
+func BreaksAt(step int) string { return fmt.Sprintf("This run violates a property at step %d.", step) }
 
 // SeeAt returns a sentence that points the reader to the given step.
 func SeeAt(step int) string { return fmt.Sprintf("See it at step %d.", step) }
@@ -93,11 +91,11 @@ func Versions(component, alone, all string) string {
 }
 
 // Broke returns a sentence that a rule, which holds again now, was broken at the given step.
-func Broke(step int) string { return fmt.Sprintf("A rule was broken at step %d.", step) }
+func Broke(step int) string { return fmt.Sprintf("A property was violated at step %d.", step) }
 
 // FirstBroke returns a sentence that names the step which first broke a rule, for a run in which
 // one is still broken.
-func FirstBroke(step int) string { return fmt.Sprintf("Step %d broke a rule.", step) }
+func FirstBroke(step int) string { return fmt.Sprintf("Step %d violated a property.", step) }
 
 // Elsewhere returns a sentence that the same run breaks a rule with other versions. label begins
 // it, as in "As shipped".
@@ -151,9 +149,9 @@ func Nothing(broken []string) string {
 	case 0:
 		return Over
 	case 1:
-		return fmt.Sprintf("%s So this rule stays broken: “%s”.", Over, broken[0])
+		return fmt.Sprintf("%s So this liveness property is violated: “%s”.", Over, broken[0])
 	}
-	return fmt.Sprintf("%s So these rules stay broken: “%s”.", Over, strings.Join(broken, "”, “"))
+	return fmt.Sprintf("%s So these liveness properties are violated: “%s”.", Over, strings.Join(broken, "”, “"))
 }
 
 // Outside returns the label for n events that no component does by itself, such as a crash.
@@ -165,11 +163,11 @@ func Outside(n int) string { return Count(n, "outside event", "outside events") 
 func Rules(broken, all int) string {
 	switch {
 	case broken == 0 && all == 1:
-		return "1 rule is not broken"
+		return "The property is not violated"
 	case broken == 0:
-		return fmt.Sprintf("None of %d rules is broken", all)
+		return fmt.Sprintf("None of %d properties violated", all)
 	}
-	return fmt.Sprintf("%d of %d rules broken", broken, all)
+	return fmt.Sprintf("%d of %d properties violated", broken, all)
 }
 
 // Steps returns the label for the list of all n steps of a run.
@@ -182,12 +180,12 @@ func Steps(n int) string {
 	return fmt.Sprintf("All %d steps", n)
 }
 
-// Breaks returns a phrase for an event that would break n rules, such as "breaks 2 rules".
+// Breaks returns a phrase for an event that would break n rules, such as "violates 2 properties".
 func Breaks(n int) string {
 	if n == 1 {
-		return "breaks a rule"
+		return "violates a property"
 	}
-	return fmt.Sprintf("breaks %d rules", n)
+	return fmt.Sprintf("violates %d properties", n)
 }
 
 // These sentences describe the same run with other versions.
@@ -245,23 +243,25 @@ func BreaksLater(events int, rule string) string {
 
 // Breaking returns a sentence that the given step breaks the named rule.
 func Breaking(step int, rule string) string {
-	return fmt.Sprintf("Step %d breaks a rule: “%s”.", step, rule)
+	return fmt.Sprintf("Step %d violates “%s”.", step, rule)
 }
 
 // StillBreaks returns a sentence that a changed run breaks the same rule, at the given step.
 func StillBreaks(step int, rule string) string {
-	return fmt.Sprintf("The same rule is broken at step %d: “%s”.", step, rule)
+	return fmt.Sprintf("The same property is violated at step %d: “%s”.", step, rule)
 }
 
 // Avoids returns a sentence that a changed run does not break the named rule.
-func Avoids(rule string) string { return fmt.Sprintf("Then this rule is not broken: “%s”.", rule) }
+func Avoids(rule string) string {
+	return fmt.Sprintf("This property is then no longer violated: “%s”.", rule)
+}
 
 // Lost returns a sentence that the given steps of a changed run can no longer happen.
 func Lost(steps []string) string {
 	if len(steps) == 1 {
-		return fmt.Sprintf("Step %s can then not happen.", steps[0])
+		return fmt.Sprintf("Step %s can then no longer happen.", steps[0])
 	}
-	return fmt.Sprintf("These steps can then not happen: %s.", strings.Join(steps, ", "))
+	return fmt.Sprintf("These steps can then no longer happen: %s.", strings.Join(steps, ", "))
 }
 
 // formatStepCount returns a count such as "1 step" or "3 steps".
@@ -278,7 +278,7 @@ func Kept(n int) string {
 
 // GoesOn returns a sentence that an event continues a kept run of n steps.
 func GoesOn(n int) string {
-	return fmt.Sprintf("This goes on with a kept run of %s.", formatStepCount(n))
+	return fmt.Sprintf("This continues a kept run of %s.", formatStepCount(n))
 }
 
 // NoRoom returns a sentence that the n steps ahead do not fit into the link.
@@ -295,6 +295,8 @@ func NoRoomForBranch(n int) string {
 //
 // Deprecated: No output uses these wordings.
 const (
+	NoRule     = "No rule is broken."
+	BreaksNone = "This run breaks no rule."
 	NoneBroken = "No rule is broken at this step."
 	PatchHelps = "With the patch, this run breaks no rule."
 	Why        = "Why did it fail?"

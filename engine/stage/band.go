@@ -137,13 +137,13 @@ func (b *Band) addStep(step int, m mood) {
 }
 
 // Label returns the caption of the timeline's coloured strip: "in sync?" if the run compares
-// replicas, and otherwise "rules". It returns "" instead of "rules" for a blank band from [NewBand].
+// replicas, and otherwise "status". It returns "" instead of "status" for a blank band from [NewBand].
 func (b *Band) Label() string {
 	switch {
 	case b.trace.ComparesReplicas():
 		return "in sync?"
 	case b.hasTail || slices.ContainsFunc(b.stretches, func(s stretch) bool { return s.mood != moodUnknown }):
-		return "rules"
+		return "status"
 	}
 	return ""
 }
@@ -192,14 +192,14 @@ func (b *Band) svgPath(look bandLook) string {
 }
 
 // screenReaderText returns the first few colour ranges of the band as sentences, such as "From step
-// 0 the replicas agree. From step 4 a rule is broken. ".
+// 0 the replicas agree. From step 4 a property is violated. ".
 func (b *Band) screenReaderText() string {
 	const maxStretches = 8
-	words := map[mood]string{moodUnknown: "nothing is checked", moodAgree: "no rule is broken", moodDiffer: "the replicas differ",
-		moodRightly: "the replicas differ, and rightly so", moodBroken: "a rule is broken"}
+	words := map[mood]string{moodUnknown: "nothing is checked", moodAgree: "no property is violated", moodDiffer: "the replicas differ",
+		moodRightly: "the replicas differ, as they may", moodBroken: "a property is violated"}
 	if b.hasTail {
-		words[moodUnknown], words[moodBroken] = "nothing is claimed", "harm is done"
-		words[moodDormant], words[moodDecided], words[moodHealed] = "a defect lies dormant", "harm is certain", "the harm has healed"
+		words[moodUnknown], words[moodBroken] = "nothing is claimed", "the run has failed"
+		words[moodDormant], words[moodDecided], words[moodHealed] = "there is a latent defect", "a failure is inevitable", "the data has recovered"
 	}
 	if b.trace.ComparesReplicas() {
 		words[moodAgree] = "the replicas agree"
@@ -220,7 +220,7 @@ func (b *Band) screenReaderText() string {
 func (b *Band) Agreement(step int, outlook string) (verdict string, differ bool) {
 	switch differ = b.trace.ReplicasDiffer(step); {
 	case !b.trace.ComparesReplicas():
-		verdict = "No rule is broken at this step"
+		verdict = "No property is violated at this step"
 	case differ:
 		verdict = "The replicas differ"
 	default:

@@ -43,7 +43,7 @@ func (r *renderer) newHighlight(at spot, flag scene.Flag, isNew, isApart bool) h
 	}
 	isSaved := m.shippedNote != ""
 	m.class = joinClasses(flagClasses[flag], textIf(isSaved, "patch"), textIf(m.isBadge, "badged"), textIf(isNew, "changed"), textIf(isApart, "apart"))
-	m.note = joinNotes(flagClasses[flag], textIf(isSaved, "saved by the patch, "+m.shippedNote), textIf(isNew, "just changed"), textIf(isApart, "differs in the other run"))
+	m.note = joinNotes(flagNames[flag], textIf(isSaved, "saved by the patch, "+m.shippedNote), textIf(isNew, "just changed"), textIf(isApart, "differs in the other run"))
 	if r.isCompared() {
 		m.shippedNote = "" // its twin shows it
 	}

@@ -21,20 +21,20 @@ func legendEntryForLook(look scene.Look, means string) legendEntry {
 // legend lists the entries that explain items. A flushed log entry looks like anything else on
 // disk, so the two share an entry.
 var legend = []legendEntry{
-	legendEntryForLook(scene.Applied, "a log entry that is carried out. The log is on disk, but the entry’s changes are not in the database yet"),
-	{1<<scene.Disk | 1<<scene.Flushed, looks[scene.Disk].class, looks[scene.Disk].words, "it survives a crash. Of a log entry: its changes are flushed to the database"},
+	legendEntryForLook(scene.Applied, "a log entry that has been applied. The log is on disk, but the entry’s changes are not in the database yet"),
+	{1<<scene.Disk | 1<<scene.Flushed, looks[scene.Disk].class, looks[scene.Disk].words, "it survives a crash. A log entry looks like this once its changes are flushed to the database"},
 	legendEntryForLook(scene.Memory, "cached or queued, and lost in a crash"),
-	{1 << scene.Plain, "plain", "present", "it is there, and the picture does not say more"},
+	{1 << scene.Plain, "plain", "present", "it exists"},
 	{signUncommitted, "uncommitted", uncommittedWords, "a log entry that this replica does not know to be committed"},
 	legendEntryForLook(scene.Absent, "this place does not have it"),
 	legendEntryForLook(scene.Deleted, "deleted, purged or dropped"),
 	legendEntryForLook(scene.Held, "it waits, or is blocked"),
 	legendEntryForLook(scene.Corrupt, "there, but corrupt"),
 	{signChanged, "changed", "just changed", "this step changed it"},
-	{SignHarm, "harm badged", "harm", "it shows the broken rule"},
-	{SignCause, "cause badged", "its cause", "it has led to the harm"},
-	{signInvolved, "harm", "also involved", "a further value that is wrong, or has led to the harm"},
-	{signPatch, "patch", "saved by the patch", "without the patch, the harm or its cause would be here"},
+	{SignHarm, "harm badged", "failure", "this value violates a property"},
+	{SignCause, "cause badged", "its cause", "it led to the failure"},
+	{signInvolved, "harm", "also involved", "another value that is wrong or led to the failure"},
+	{signPatch, "patch", "saved by the patch", "without the patch, the failure or its cause would be here"},
 	{signAgrees, "agrees", "ends well", "this value shows that the run ends well. Replicas with this mark agree on it"},
 }
 
@@ -50,10 +50,10 @@ func (e legendEntry) labelFor(s Signs) string {
 // bandLegend lists the entries that explain the band. Their classes are those of bandLooks.
 var bandLegend = []legendEntry{
 	{sign: signInSync, class: "agree", words: "in sync"},
-	{sign: signUnbroken, class: "agree", words: "no rule is broken"},
+	{sign: signUnbroken, class: "agree", words: "no violation"},
 	{sign: signDiffer, class: "differ", words: "the replicas differ"},
-	{sign: signDefect, class: "defect", words: "a defect, before or after its harm"},
-	{sign: signBroken, class: "broken", words: "harm is done"},
+	{sign: signDefect, class: "defect", words: "a latent defect, or an inevitable or past failure"},
+	{sign: signBroken, class: "broken", words: "failed"},
 }
 
 // UsedLegend returns an HTML legend of only those item styles and highlights, such as "on disk" or

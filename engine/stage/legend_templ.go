@@ -128,7 +128,7 @@ func (s Signs) Legend() templ.Component {
 			}
 		}
 		if s&SignBreaking != 0 {
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, "<li><b class=\"event-label harms\">breaks a rule</b>this event breaks a rule</li>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, "<li><b class=\"event-label harms\">violation</b>this event violates a property</li>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -195,7 +195,7 @@ func (s Signs) Legend() templ.Component {
 			}
 		}
 		if s&signTail != 0 {
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 14, "<li><span class=\"tail-key\"></span>steps after the run's own: the tail, or a way to the harm</li>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 14, "<li><span class=\"tail-key\"></span>steps after the run: how it continues by itself, or a counterexample</li>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -29,6 +29,7 @@ var looks = [...]struct{ class, words string }{
 
 var (
 	flagClasses  = [...]string{scene.NoFlag: "", scene.Harm: "harm", scene.Cause: "cause"}
+	flagNames    = [...]string{scene.NoFlag: "", scene.Harm: "failure", scene.Cause: "cause"}
 	shapeClasses = [...]string{scene.Slots: "slots", scene.Queue: "queue", scene.Value: "value", scene.BigValue: "value big"}
 	sizeClasses  = [...]string{scene.Regular: "", scene.Narrow: "narrow", scene.Outside: "outside", scene.Wide: "wide"}
 )

@@ -35,7 +35,7 @@ func (m *model) scmNode(s *state, sent []sentCommand) scene.Node {
 
 // leaderPlace shows whether the leader of a term is in office. The lead slides on at an election.
 func leaderPlace(s *state, term int8) scene.Place {
-	item := scene.Item{ID: "scm-lead", Text: "LEADER", Sub: "in office", Look: scene.Memory, Sender: term, Cells: []string{"scm/term"}}
+	item := scene.Item{ID: "scm-lead", Text: "LEADER", Sub: "current", Look: scene.Memory, Sender: term, Cells: []string{"scm/term"}}
 	switch {
 	case term < s.term:
 		item.ID, item.Text, item.Sub, item.Look = "", "old leader", "replaced", scene.Plain

@@ -35,15 +35,22 @@ func endingsIn(text string, pattern *regexp.Regexp) (all []string) {
 
 // gistsOf reduces the conclusions that a page words differently from the terminal to what both say.
 func gistsOf(texts []string) (gists []string) {
-	leads := strings.NewReplacer("No harm, but ", "", "Inconclusive: ", "", "A defect remains:", "in the end")
+	synonyms := strings.NewReplacer(
+		"no order does harm, but in the end", "in the end", "no interleaving fails, but in the end", "in the end",
+		"a defect remains:", "in the end", "inconclusive: ", "", "no harm, but ", "", "no failure, but ", "",
+		"no harm", "no failure", "no order does harm", "no interleaving fails",
+		"no failure up to a bound of the model", "the model's budget ends this run",
+		"healed later", "but the data recovers", "every order of events does harm", "every interleaving fails",
+		"left alone, every order does harm; in one", "a failure is inevitable; for example", "the rule", "the property",
+	)
 	for _, text := range texts {
-		switch {
-		case strings.HasPrefix(text, "Not known") || strings.HasSuffix(text, "Not all interleavings were checked"):
+		switch text = synonyms.Replace(strings.ToLower(text)); {
+		case strings.HasPrefix(text, "not known") || strings.HasSuffix(text, "not all interleavings were checked"):
 			text = "unknown"
-		case strings.HasPrefix(text, "No interleaving fails within"):
-			text = "No order does harm from here"
+		case strings.HasPrefix(text, "no interleaving fails within"): // only a page names the bound of a setup that is too small
+			text = "no interleaving fails from here"
 		}
-		gists = append(gists, strings.ToLower(leads.Replace(text)))
+		gists = append(gists, text)
 	}
 	return gists
 }

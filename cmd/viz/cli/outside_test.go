@@ -30,7 +30,7 @@ func TestNothingOfOzone(t *testing.T) {
 	pages := map[string][]string{
 		"/":      {"bugs of etcd", "Bugs of Some system"},
 		"/teach": nil, "/import": nil, "/no-such-page": nil, "/open?link=nonsense": nil,
-		"/help":                      {"Words of etcd", "Consistent index"},
+		"/help":                      {"Terms of etcd", "Consistent index"},
 		"/help/reference":            {`write "go run ."`},
 		"/s/etcd-13766?k=9&p=report": {"In etcd", "backend.run", "go run . step etcd-13766", "a member skips all entries up to it", "on an etcd cluster"},
 		"/s/etcd-13766/about":        {"https://github.com/etcd-io/etcd/issues/13766", "source of etcd", "backend.go#L400", "in etcd's pull request 14685"},

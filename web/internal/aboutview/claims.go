@@ -98,7 +98,7 @@ func (v View) evidenceURL(seen ledger.Sight) string {
 // contradicts a claim.
 func contradictionPrefix(p answer.Point) string {
 	if p.Topic == answer.Leaves {
-		return "But the patch leaves"
+		return "Not fixed by the patch"
 	}
 	return "But"
 }

@@ -48,7 +48,7 @@ func drawFailure(p *places.Places, log *failures.Log, sc *engine.Scenario) (f fa
 
 // drawTrigger returns the timeline of a run up to the step of its address. Each name opens its step.
 func drawTrigger(p *places.Places, at address.Address) templ.Component {
-	run := timeline.OfForecast(analysis.NewAccount(analysis.Replaying(), at).Forecast)
+	run := timeline.OfForecast(analysis.NewPageAccount(analysis.Replaying(), at).Forecast)
 	link := func(step int, class string, attributes templ.Attributes) templ.Component {
 		return page.Control(page.Link{Href: p.Href(at.At(step))}, class, attributes)
 	}

@@ -14,6 +14,7 @@ import (
 	"interleave/engine/systems"
 	"interleave/engine/verdicts"
 	"interleave/web/internal/failures"
+	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 	"interleave/web/internal/results"
 	"interleave/web/internal/setupwords"
@@ -65,7 +66,7 @@ func (j judge) buildAnswer() Answer {
 		if regressions != nil { // They come from setups that a judgement does not search.
 			whole.Open = append(slices.Clip(j.Open), fix.Open{Origin: fix.NewWithPatch})
 		}
-		a.Verdict, _ = whole.Patch()
+		a.Verdict, _ = page.PatchVerdict(whole)
 		j.addReportSetupResult(&a)
 	}
 	for _, topic := range topicOrder {

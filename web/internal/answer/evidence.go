@@ -80,11 +80,11 @@ func (j judge) addFixEvidence(p *Point, e replayedEntry) string {
 	case e.setup != withPatch(e.setup):
 		return "its setup lacks the patch"
 	case e.breaks || with.fails():
-		return "the rule breaks with the patch"
+		return "the patched version violates the property"
 	case p.Method == "" || without.method == "" && !e.breaksUnpatched:
 		return notChecked
 	case !without.fails() && !e.breaksUnpatched:
-		return "the rule holds without the patch, too"
+		return "the property holds without the patch too"
 	}
 	return ""
 }
@@ -111,13 +111,13 @@ func (j judge) addHarmEvidence(p *Point, e replayedEntry) string {
 	case e.cell != "" && !e.isCost:
 		return "the patch does not change " + e.cell + " there"
 	case e.preset != "" && !e.breaks && !isLimit && !isCost:
-		return "its run does not break the rule"
+		return "its run does not violate the property"
 	case e.preset == "" && seen.method == "":
 		return notChecked
 	case e.preset == "" && !seen.fails():
-		return "the rule holds"
+		return "the property holds"
 	case e.unlike != "" && !j.lookUpRule(e.safe, e.rule).isProven():
-		return "no search shows that the rule holds in " + e.unlike
+		return "no search shows that the property holds in " + e.unlike
 	}
 	return ""
 }

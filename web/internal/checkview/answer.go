@@ -9,6 +9,7 @@ import (
 	"interleave/engine/explore"
 	"interleave/engine/fix"
 	"interleave/engine/sentences"
+	"interleave/web/internal/page"
 	"interleave/web/internal/results"
 )
 
@@ -20,7 +21,7 @@ func PatchedSetup(sc *engine.Scenario) engine.Setup {
 	return sc.Default()
 }
 
-// patchVerdict returns [fix.Judgement.Patch], with settings in words in place of their keys.
+// patchVerdict returns [page.PatchVerdict], with settings in words in place of their keys.
 func patchVerdict(j fix.Judgement) (answer fix.Sign, because string) {
 	j.Proofs = slices.Clone(j.Proofs)
 	for i, p := range j.Proofs {
@@ -28,7 +29,7 @@ func patchVerdict(j fix.Judgement) (answer fix.Sign, because string) {
 			j.Proofs[i].Settings = "“" + describeSettings(p.Setup, PatchedSetup(p.Setup.Scenario())) + "”"
 		}
 	}
-	return j.Patch()
+	return page.PatchVerdict(j)
 }
 
 // showsPatchAnswerFirst reports whether the answer about the patch stands above that about the
@@ -40,7 +41,7 @@ func (v View) showsPatchAnswerFirst() bool {
 // isPatchVerdict reports whether the answer about the page's own case is the verdict on the patch.
 func (v View) isPatchVerdict() bool {
 	own, _ := v.headlineAndReason()
-	verdict, _ := v.Judgement.Patch()
+	verdict, _ := page.PatchVerdict(v.Judgement)
 	return v.isPatched() && own == verdict
 }
 
@@ -59,9 +60,9 @@ func (v View) headlineAndReason() (answer fix.Sign, because string) {
 	case own.Result.Failure != nil:
 		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: "The model fails in this case."}, sentences.Capitalize(own.Result.Failure.Error()) + "."
 	case v.Setup.Scenario().Origin == engine.OriginGraph:
-		return fix.Sign{Tone: fix.Neutral, Says: "A state graph has no rules to check."}, sentences.Coverage(v.Setup.Coverage())
+		return fix.Sign{Tone: fix.Neutral, Says: "A state graph has no properties to check."}, sentences.Coverage(v.Setup.Coverage())
 	case v.Setup.Scenario().FromFile() && len(own.Result.Answers) == 0:
-		return fix.Sign{Tone: fix.Neutral, Says: "This file has no rules to check."}, "It has one run, and no other order of events."
+		return fix.Sign{Tone: fix.Neutral, Says: "This file has no properties to check."}, "It records a single run, so there are no other interleavings to search."
 	case v.isPatched() && j.Fixed != fix.Unknown:
 		return patchVerdict(j)
 	case v.Setup == shipped && j.Bug != fix.Unknown:
@@ -87,11 +88,11 @@ func (v View) isPatched() bool {
 
 // pendingAnswer returns the headline while a search has no result.
 func pendingAnswer(own results.Snapshot) (answer fix.Sign, because string) {
-	answer = fix.Sign{Tone: fix.Neutral, Says: "Nobody has checked this case yet."}
-	because = "A check tries every order of events."
+	answer = fix.Sign{Tone: fix.Neutral, Says: "This case has not been checked yet."}
+	because = "A check searches every interleaving."
 	switch own.Stage {
 	case results.Queued:
-		answer.Says, because = "This check has not begun.", "It waits for other searches to end."
+		answer.Says, because = "This check has not begun.", "It is waiting for other searches to finish."
 	case results.Pending, results.Running:
 		answer.Says, because = "This case is being checked.", "The answer comes when the search has ended."
 		if own.Progress.States > 0 {
@@ -109,14 +110,14 @@ func (v View) otherVersionAnswer(r explore.Result) (answer fix.Sign, because str
 	isReal := func(a explore.Answer) bool { return a.Failed() && !a.Unpromised && !v.failsOnlyByBudget(v.Setup, a) }
 	switch {
 	case failed > 0 && !slices.ContainsFunc(r.Answers, isReal):
-		return fix.Sign{Tone: fix.Neutral, Says: "This case may need more than the model's budget."},
-			fmt.Sprintf("The search misses %s about progress, but in the shortest such run %s. A longer one may have another reason.", sentences.Count(failed, "rule", "rules"), v.usedUpBudget(v.Setup, r.Answers[first]))
+		return fix.Sign{Tone: fix.Neutral, Says: "This case is inconclusive within the model's bounds."},
+			fmt.Sprintf("The search found a violation of %s, but its shortest counterexample only reaches a bound: %s. A longer one may be a real failure.", sentences.Count(failed, "liveness property", "liveness properties"), v.usedUpBudget(v.Setup, r.Answers[first]))
 	case failed > 0:
-		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: sentences.Count(failed, "rule breaks", "rules break") + " in this case."}, v.describeBrokenRules(r)
+		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: sentences.Count(failed, "property is violated", "properties are violated") + " in this case."}, v.describeBrokenRules(r)
 	case undecided > 0:
-		return fix.Sign{Tone: fix.Neutral, Says: "There is no answer yet."}, fmt.Sprintf("The search was stopped after %s. No rule had failed by then.", states)
+		return fix.Sign{Tone: fix.Neutral, Says: "There is no answer yet."}, fmt.Sprintf("The search was stopped after %s. It had found no violation by then.", states)
 	case first >= 0:
-		return fix.Sign{Tone: fix.Neutral, Says: "No promised rule breaks in this case."}, fmt.Sprintf("But this one does: “%s”.", r.Answers[first].Title)
+		return fix.Sign{Tone: fix.Neutral, Says: "No required property is violated in this case."}, fmt.Sprintf("This one is violated, but not required: “%s”.", r.Answers[first].Title)
 	}
 	because = fmt.Sprintf("All %s were checked.", states)
 	if scope := fix.Scope(v.Setup); scope != "" {
@@ -125,7 +126,7 @@ func (v View) otherVersionAnswer(r explore.Result) (answer fix.Sign, because str
 	if sign, _ := fix.Summarize(v.Setup, v.searchResultOf); sign.Tone != fix.Good {
 		return fix.Sign{Tone: fix.Neutral, Says: "This version holds here, but fails with other settings."}, because
 	}
-	return fix.Sign{Mark: "✓", Tone: fix.Good, Says: "No rule breaks in this case."}, because
+	return fix.Sign{Mark: "✓", Tone: fix.Good, Says: "Every property holds in this case."}, because
 }
 
 // describeBrokenRules returns a sentence that names the first promised rules that break, beginning
@@ -156,12 +157,11 @@ func (v View) describeBrokenRules(r explore.Result) string {
 // budget of the model stops the run, and what was searched.
 func (v View) describeFailureContext(f fix.Failure) string {
 	var parts []string
-	shipped := f.Setup.Scenario().ShippedName()
-	if says := map[fix.Answer]string{fix.Yes: "It breaks " + shipped + ", too.", fix.No: "It holds " + shipped + "."}[f.AlsoShipped]; says != "" && f.Shipped != f.Setup {
+	if says := map[fix.Answer]string{fix.Yes: "The unpatched version violates it too.", fix.No: "It holds in the unpatched version."}[f.AlsoShipped]; says != "" && f.Shipped != f.Setup {
 		parts = append(parts, says)
 	}
 	if budget := v.usedUpBudget(f.Setup, f.Answer); budget != "" {
-		parts = append(parts, "The shortest such run only uses up a budget of the model: "+budget+".")
+		parts = append(parts, "The shortest counterexample only reaches a bound of the model: "+budget+".")
 	}
 	if scope := fix.Scope(f.Setup); scope != "" {
 		parts = append(parts, "Scope: "+scope+".")

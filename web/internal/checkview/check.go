@@ -138,7 +138,7 @@ func (v View) searchStatistics() []statistic {
 		return []statistic{{explore.Number(p.States), "states"}, {explore.Number(p.Frontier), "still to check"}, {explore.Number(p.Depth), "steps deep"}, {explore.Number(int(p.Rate())), "states a second"}}
 	case own.Stage.HasResult():
 		r := own.Result
-		return []statistic{{explore.Number(r.States), "states"}, {explore.Number(r.Transitions), "steps between them"}, {explore.Number(r.Depth), "steps deep"}}
+		return []statistic{{explore.Number(r.States), "states"}, {explore.Number(r.Transitions), "transitions"}, {explore.Number(r.Depth), "steps deep"}}
 	}
 	return nil
 }
@@ -158,7 +158,7 @@ func (v View) searchEndSentence() string {
 
 // kindDescriptions says what each kind of rule asks for.
 var kindDescriptions = map[engine.Kind]string{
-	engine.KindAlways: "must always be true", engine.KindEventually: "must happen in the end", engine.KindReachable: "must be possible",
+	engine.KindAlways: "invariant: must always hold", engine.KindEventually: "liveness: must eventually happen", engine.KindReachable: "reachability: must be possible",
 }
 
 // explainRuleResult says why a rule has its result.

@@ -111,7 +111,7 @@ func (h *Handler) HandleSearchForm(w http.ResponseWriter, r *http.Request) {
 	const largest = 16 << 10 // bytes of a form
 	r.Body = http.MaxBytesReader(w, r.Body, largest)
 	if err := r.ParseForm(); err != nil {
-		h.RenderProblem(w, r, http.StatusBadRequest, "This form cannot be read", "Open the page again and press its button.")
+		h.RenderProblem(w, r, http.StatusBadRequest, "This form cannot be read", "Reload the page and try again.")
 		return
 	}
 	query := ""

@@ -6,9 +6,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
-	"interleave/engine/fix"
 	"interleave/engine/sentences"
-	"interleave/web/internal/page"
 	"interleave/web/internal/results"
 	"interleave/web/internal/setupwords"
 )
@@ -25,7 +23,7 @@ func (v View) ruleCell(setup engine.Setup, title string) cell {
 	proved, isProved := v.findAbstractCell(setup, title)
 	switch {
 	case now.Stage == results.Running && isBrokenSoFar(setup, title, now.Progress):
-		return cell{mark: "✕", tone: "x", word: "fails", more: "in a search that goes on"}
+		return cell{mark: "✕", tone: "x", word: "fails", more: "and the search is still running"}
 	case now.Stage == results.Running:
 		return cell{mark: "▸", tone: "r", word: "being checked", more: sentences.Count(now.Progress.States, "state", "states")}
 	case isProved:
@@ -73,11 +71,11 @@ func (v View) searchResultCell(setup engine.Setup, r explore.Result, a explore.A
 	if a.Verdict == engine.Broken && a.Kind == engine.KindEventually {
 		c.word, c.more = "may never happen", ""
 		if v.failsOnlyByBudget(setup, a) {
-			c = cell{mark: "?", tone: "q", word: "may need more than the model's budget"}
+			c = cell{mark: "?", tone: "q", word: "inconclusive within the model's bounds"}
 		}
 	}
 	if a.Unpromised && a.Failed() {
-		c.mark, c.tone, c.more = "○", "q", strings.TrimPrefix(c.more+", not promised", ", ")
+		c.mark, c.tone, c.more = "○", "q", strings.TrimPrefix(c.more+", not required", ", ")
 	}
 	if a.Found() {
 		c.link = v.startURL(setup, a.Schedule)
@@ -88,19 +86,4 @@ func (v View) searchResultCell(setup engine.Setup, r explore.Result, a explore.A
 // describeSettings names the settings in which a setup differs from another.
 func describeSettings(setup, base engine.Setup) string {
 	return setupwords.Line(setupwords.Settings(setup, base))
-}
-
-// Summarize returns the newest result of a setup in one line, as [fix.Summarize] words it. It
-// starts no search, and is empty if there is no result.
-func Summarize(rs *results.Results, setup engine.Setup) page.SearchSummary {
-	earlier := false
-	sign, ok := fix.SummarizeIn(describeSettings, setup, func(u engine.Setup) (explore.Result, bool) {
-		r, ok := rs.Latest(u)
-		earlier = earlier || r.Earlier
-		return r.Result, ok
-	})
-	if !ok {
-		return page.SearchSummary{}
-	}
-	return page.SearchSummary{Sign: sign, Earlier: earlier}
 }

@@ -76,7 +76,7 @@ func (v View) comparisons() []comparison {
 func (v View) knownLimitNote(patched engine.Setup) string {
 	for _, o := range v.Judgement.Open {
 		if o.Setup == patched && o.Preset != "" && o.Origin != fix.Cost && o.Rule != v.Judgement.Rule && slices.Contains(v.comparedRuleTitles(), o.Title) {
-			return "With the patch, “" + o.Title + "” fails because of a known limit. " + o.Says
+			return "With the patch, “" + o.Title + "” is violated because of a known limitation. " + o.Says
 		}
 	}
 	return ""
@@ -91,14 +91,14 @@ func (v View) compareVersions(base engine.Setup) comparison {
 		c.caption = sentences.Capitalize(setupwords.Line(settings))
 	}
 	if setup, ok := compare.WithRole(base, engine.SetupShipped); ok {
-		c.rows = append(c.rows, version{sc.ShippedName(), setup})
+		c.rows = append(c.rows, version{setupwords.Unpatched, setup})
 	}
 	if setup, ok := compare.WithRole(base, engine.SetupPatched); ok {
-		c.rows = append(c.rows, version{"with the patch", setup})
+		c.rows = append(c.rows, version{setupwords.Patched, setup})
 		c.note = v.knownLimitNote(setup)
 	}
 	if part, names := v.partlyPatchedSetup(base); names != nil {
-		c.rows = append(c.rows, version{"patch on " + strings.Join(names, " and ") + " only", part})
+		c.rows = append(c.rows, version{"patched on " + strings.Join(names, " and ") + " only", part})
 	}
 	if !slices.ContainsFunc(c.rows, func(row version) bool { return row.setup == base }) {
 		c.rows = append(c.rows, version{setupwords.Versions(base), base})

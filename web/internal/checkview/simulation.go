@@ -47,20 +47,20 @@ func (v View) simulationAnswer() (answer fix.Sign, because string, ok bool) {
 	case !isSimulated || isQueuedOrRunning(v.ownSearch()) || v.ownSearch().Result.Failure != nil || searchFailed > failed:
 		return answer, "", false
 	case fails:
-		answer = fix.Sign{Tone: fix.Neutral, Says: "Random runs break no promised rule."}
+		answer = fix.Sign{Tone: fix.Neutral, Says: "Random runs violate no required property."}
 		if failed > 0 {
-			answer = fix.Sign{Mark: "✕", Tone: fix.Bad, Says: "Random runs break " + sentences.Count(failed, "rule.", "rules.")}
+			answer = fix.Sign{Mark: "✕", Tone: fix.Bad, Says: "Random runs violate " + sentences.Count(failed, "property.", "properties.")}
 		}
-		return answer, fmt.Sprintf("“%s” breaks in %s.", a.Title, describeRunCount(r, a)), true
+		return answer, fmt.Sprintf("“%s” is violated in %s.", a.Title, describeRunCount(r, a)), true
 	}
-	return fix.Sign{Tone: fix.Neutral, Says: "No rule breaks in " + explore.RandomRuns(r.Simulation.Runs) + "."}, "That is no proof: another order of events may break one.", true
+	return fix.Sign{Tone: fix.Neutral, Says: "No violation in " + explore.RandomRuns(r.Simulation.Runs) + "."}, "That is not a proof: another interleaving may still fail.", true
 }
 
 func simulationProgress(runs results.Snapshot) string {
 	p := runs.Progress
 	switch {
 	case runs.Stage == results.Queued:
-		return "They wait for other searches to end."
+		return "They are waiting for other searches to finish."
 	case p.Runs == 0:
 		return "They have just begun."
 	}
@@ -87,10 +87,10 @@ func (v View) findRandomRunsCell(setup engine.Setup, title string) (cell, bool) 
 // tick.
 func (v View) randomRunsCell(setup engine.Setup, r explore.Result, a explore.Answer) cell {
 	share := describeRunCount(r, a)
-	c := cell{mark: "?", tone: "q", word: "breaks in " + share}
+	c := cell{mark: "?", tone: "q", word: "violated in " + share}
 	switch {
 	case a.Verdict == engine.Broken && a.Unpromised:
-		c.mark, c.word = "○", c.word+", not promised"
+		c.mark, c.word = "○", c.word+", not required"
 	case a.Verdict == engine.Broken:
 		c.mark, c.tone = "✕", "x"
 	case a.Verdict == engine.Reached:

@@ -51,7 +51,7 @@ func helpPage(f page.Frame, referenceURL string, glossaries []systems.Group) tem
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, "<main id=\"main\" class=\"calm help\"><h1>Help</h1><p class=\"lead\">Choose what happens next, and see what it changes. Give a component another version, and the same run is replayed with it. Every step has a link that you can share.</p><nav aria-label=\"on this page\"><a href=\"#stage\">The stage</a> <a href=\"#around\">Around it</a> <a href=\"#keys-list\">Keys</a> <a href=\"#words\">Words</a> <a href=\"#reference\">More</a></nav>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, "<main id=\"main\" class=\"calm help\"><h1>Help</h1><p class=\"lead\">Choose what happens next, and see what it changes. Patch a node, and the same events are replayed with the patch. Every step has a link that you can share.</p><nav aria-label=\"on this page\"><a href=\"#stage\">The diagram</a> <a href=\"#around\">Controls</a> <a href=\"#keys-list\">Shortcuts</a> <a href=\"#words\">Glossary</a> <a href=\"#reference\">More</a></nav>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -110,11 +110,11 @@ func labelledStage() templ.Component {
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		sample := sampleStage()
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, "<section aria-labelledby=\"stage\"><h2 id=\"stage\">The stage</h2><div class=\"sample\">")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, "<section aria-labelledby=\"stage\"><h2 id=\"stage\">The diagram</h2><div class=\"sample\">")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = sample.Render(stage.Options{Label: "a sample stage"}).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = sample.Render(stage.Options{Label: "a sample diagram"}).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -186,7 +186,7 @@ func aroundTheStage() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 9, "<section aria-labelledby=\"around\"><h2 id=\"around\">Around the stage</h2><dl class=\"wide\"><dt>Two boxes</dt><dd>What comes of the run without the patch, and with it. Press one to switch the version at the same step. If the run does or decides harm, both say how it ends. Otherwise both say whether it can still go wrong, and Show me plays the way there.</dd><dt>Next</dt><dd>Takes the event that the bar names. At the end of your own run, it follows the way to the harm that the box announces. Leave it alone plays the tail instead.</dd><dt>Events</dt><dd>Press one, and it happens. A label says if it does the harm, leads towards it, or rules it out. A node's menu has all its events, also faults.</dd><dt>Why?</dt><dd>The cause, the harm and what the patch does. Its fold has other orders, each rule and each version.</dd><dt>Values, Steps, Server log</dt><dd>Every value, with a search for the ones that you press. The run as a diagram. What the system would have logged.</dd><dt>Legend</dt><dd>What the looks of this stage and of the band under the timeline mean.</dd></dl></section>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 9, "<section aria-labelledby=\"around\"><h2 id=\"around\">Controls</h2><dl class=\"wide\"><dt>Unpatched, Patched</dt><dd>These two boxes compare the versions. Click one to switch to it at the same step. If the run fails, both say how it ends. Otherwise they say whether it can still fail, and “Show me” plays a counterexample.</dd><dt>Timeline</dt><dd>Each node has a lane with its key events. A blue stretch is the race window, in which the wrong event can trigger the bug. Click a value in the diagram to see its history here.</dd><dt>Next</dt><dd>Goes one step forward. At the end of your own run, it follows the counterexample in the selected box. “Run to the end” lets the system continue by itself instead.</dd><dt>Events</dt><dd>Click an event to make it happen. A label shows whether it causes the failure, leads to it or prevents it. A node's menu lists all its events, including faults.</dd><dt>Why?</dt><dd>Explains the cause and its impact, names the two events that race, and shows the patch as a diff. The collapsed section below lists each property and each version.</dd><dt>Values, Steps, Server log</dt><dd>These tabs list every value, draw the run as a space-time diagram, and show what the real system would have logged.</dd><dt>Legend</dt><dd>Explains the colours and marks of the diagram and the timeline.</dd></dl></section>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -224,7 +224,7 @@ func referenceLinks(href string) templ.Component {
 			var templ_7745c5c3_Var8 string
 			templ_7745c5c3_Var8, templ_7745c5c3_Err = templruntime.NewAttributeExpression(t.id).Resolve(ctx)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/helpview/help.templ`, Line: 76, Col: 17}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/helpview/help.templ`, Line: 78, Col: 17}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ_7745c5c3_Var8)
 			if templ_7745c5c3_Err != nil {
@@ -237,7 +237,7 @@ func referenceLinks(href string) templ.Component {
 			var templ_7745c5c3_Var9 string
 			templ_7745c5c3_Var9, templ_7745c5c3_Err = templruntime.NewAttributeExpression(templ.SafeURL(href + "#" + t.id)).ResolveURL(ctx)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/helpview/help.templ`, Line: 76, Col: 62}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/helpview/help.templ`, Line: 78, Col: 62}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ_7745c5c3_Var9)
 			if templ_7745c5c3_Err != nil {
@@ -250,7 +250,7 @@ func referenceLinks(href string) templ.Component {
 			var templ_7745c5c3_Var10 string
 			templ_7745c5c3_Var10, templ_7745c5c3_Err = templ.JoinStringErrs(t.title)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/helpview/help.templ`, Line: 76, Col: 74}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/helpview/help.templ`, Line: 78, Col: 74}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var10))
 			if templ_7745c5c3_Err != nil {
@@ -287,7 +287,7 @@ func wordsSection(glossaries []systems.Group) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 16, "<section aria-labelledby=\"words\"><h2 id=\"words\">Words</h2><p>Words of this program:</p><dl class=\"wide\"><dt>component, replica</dt><dd>A part of the system, such as a server. Replicas are components of one kind.</dd><dt>event, schedule, step</dt><dd>An event is one thing that can happen. A schedule is a list of events, and a step is one of them.</dd><dt>switch, version, setting</dt><dd>What you can choose. A version is the code that a component runs. A setting is about all of them.</dd><dt>setup, preset</dt><dd>A setup is a choice of all versions and settings. A preset is a run worth looking at.</dd><dt>rule, property</dt><dd>What must always be true, must happen in the end, or must be possible.</dd><dt>harm, cause</dt><dd>Harm is a broken rule about data, answers or progress. A rule about a cause can break without harming anybody yet.</dd><dt>tail</dt><dd>What happens after the last step if the system is left alone: only the events that cannot wait for ever, and no faults. Its band on the timeline is dashed, unless a way to the harm takes its place.</dd><dt>decided</dt><dd>Left alone, every order of events does harm from this step on.</dd><dt>known limit</dt><dd>Harm that remains with the patch, or that the patch adds.</dd><dt>claim</dt><dd>One statement of a report that can be checked.</dd></dl>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 16, "<section aria-labelledby=\"words\"><h2 id=\"words\">Glossary</h2><p>Terms of model checking and of Interleave:</p><dl class=\"wide\"><dt>component, replica</dt><dd>A component is a part of the system, such as a server. Replicas are components that keep the same data.</dd><dt>event, step, run</dt><dd>An event is one thing that can happen, such as a flush. A run is a sequence of steps, each of which is one event.</dd><dt>interleaving</dt><dd>One of the orders in which the events of all components can happen.</dd><dt>property</dt><dd>A requirement that the model is checked against. An invariant must hold in every state. A liveness property must eventually come true. A reachability property must be true in at least one run.</dd><dt>counterexample</dt><dd>A run that violates a property.</dd><dt>fault, failure</dt><dd>A fault is what you inject, such as a crash. A failure is the violation of a property about data, responses or progress.</dd><dt>latent defect</dt><dd>Something is already wrong inside a component, but has not caused a failure.</dd><dt>fair event, tail</dt><dd>A fair event, such as a flush, cannot be put off forever. The tail of a run is how it continues if left alone: with fair events only, and no faults.</dd><dt>point of no return</dt><dd>The step that makes a failure inevitable: from there, every interleaving of fair events fails.</dd><dt>bound</dt><dd>A limit that keeps the model finite, such as the number of crashes. A search proves nothing beyond the bounds.</dd><dt>version, setting, setup</dt><dd>A version is the code that one component runs. A setting, such as the number of replicas, applies to the whole system. Together they form a setup, which the Check page calls a case.</dd><dt>preset</dt><dd>A ready-made run that comes with a report.</dd><dt>known limitation</dt><dd>A failure or a cost that remains with the patch, or that the patch adds.</dd><dt>claim</dt><dd>A statement in a bug report that can be checked.</dd></dl>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -330,9 +330,9 @@ func glossaryList(g systems.Group, position int) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		var templ_7745c5c3_Var13 string
-		templ_7745c5c3_Var13, templ_7745c5c3_Err = templ.JoinStringErrs("Words of " + g.Name + ":")
+		templ_7745c5c3_Var13, templ_7745c5c3_Err = templ.JoinStringErrs("Terms of " + g.Name + ":")
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/helpview/help.templ`, Line: 119, Col: 32}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/helpview/help.templ`, Line: 129, Col: 32}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var13))
 		if templ_7745c5c3_Err != nil {
@@ -350,7 +350,7 @@ func glossaryList(g systems.Group, position int) templ.Component {
 			var templ_7745c5c3_Var14 string
 			templ_7745c5c3_Var14, templ_7745c5c3_Err = templruntime.NewAttributeExpression(termID(t, position)).Resolve(ctx)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/helpview/help.templ`, Line: 122, Col: 31}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/helpview/help.templ`, Line: 132, Col: 31}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ_7745c5c3_Var14)
 			if templ_7745c5c3_Err != nil {
@@ -363,7 +363,7 @@ func glossaryList(g systems.Group, position int) templ.Component {
 			var templ_7745c5c3_Var15 string
 			templ_7745c5c3_Var15, templ_7745c5c3_Err = templ.JoinStringErrs(t.Name)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/helpview/help.templ`, Line: 122, Col: 42}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/helpview/help.templ`, Line: 132, Col: 42}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var15))
 			if templ_7745c5c3_Err != nil {
@@ -376,7 +376,7 @@ func glossaryList(g systems.Group, position int) templ.Component {
 			var templ_7745c5c3_Var16 string
 			templ_7745c5c3_Var16, templ_7745c5c3_Err = templ.JoinStringErrs(t.Means)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/helpview/help.templ`, Line: 124, Col: 13}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/helpview/help.templ`, Line: 134, Col: 13}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var16))
 			if templ_7745c5c3_Err != nil {
@@ -394,7 +394,7 @@ func glossaryList(g systems.Group, position int) templ.Component {
 				var templ_7745c5c3_Var17 string
 				templ_7745c5c3_Var17, templ_7745c5c3_Err = templ.JoinStringErrs(t.Class)
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/helpview/help.templ`, Line: 126, Col: 31}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/helpview/help.templ`, Line: 136, Col: 31}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var17))
 				if templ_7745c5c3_Err != nil {

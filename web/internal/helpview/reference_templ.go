@@ -157,7 +157,7 @@ func labelsSection() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, "<section aria-labelledby=\"labels\"><h2 id=\"labels\">Labels of claims</h2><p>The label names the evidence that the report gives. The result of the model stands next to it. If both agree, nobody has run the real code again.</p><dl class=\"wide\"><dt><span class=\"lbl run\">run</span></dt><dd>The author of the report ran it.</dd><dt><span class=\"lbl read\">read from code</span></dt><dd>The report reads it from the source code.</dd><dt><span class=\"lbl argued\">argued</span></dt><dd>The report concludes it from something else.</dd><dt><span class=\"lbl model\">model alone</span></dt><dd>No report has it. This model found it, and nobody has seen it in the real system.</dd><dt><span class=\"lbl context\">context</span></dt><dd>It is about files, tests or other issues. A model cannot show it.</dd><dt><b class=\"o\"><span aria-hidden=\"true\">✓</span> confirmed</b> <b class=\"x\"><span aria-hidden=\"true\">✕</span> not confirmed</b></dt><dd>The model does, or does not do, what the claim says. Each claim also has a run with another result.</dd><dt>always (N states)</dt><dd>A search has checked all N states of this version. A search that was stopped early says so.</dd></dl></section>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, "<section aria-labelledby=\"labels\"><h2 id=\"labels\">Labels of claims</h2><p>The label names the evidence that the report gives. The result of the model stands next to it. That they agree does not mean that the real code was run again.</p><dl class=\"wide\"><dt><span class=\"lbl run\">run</span></dt><dd>The author of the report ran it.</dd><dt><span class=\"lbl read\">read from code</span></dt><dd>The report reads it from the source code.</dd><dt><span class=\"lbl argued\">argued</span></dt><dd>The report concludes it from something else.</dd><dt><span class=\"lbl model\">model alone</span></dt><dd>No report has it. This model found it, and nobody has seen it in the real system.</dd><dt><span class=\"lbl context\">context</span></dt><dd>It is about files, tests or other issues. A model cannot show it.</dd><dt><b class=\"o\"><span aria-hidden=\"true\">✓</span> confirmed</b> <b class=\"x\"><span aria-hidden=\"true\">✕</span> not confirmed</b></dt><dd>The model does, or does not do, what the claim says. Each claim also has a control run, in which the result must differ.</dd><dt>always (N states)</dt><dd>A search has checked all N states of this version. A search that was stopped early says so.</dd></dl></section>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -244,7 +244,7 @@ func linksSection() templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 15, "</dl><p>You can paste a link on the start page, or give it to <code>viz step</code>, <code>check</code> and <code>link</code>. Quotes and line breaks around it do no harm. A program that asks for <code>application/json</code> gets the same as from <code>viz step --json</code>. <code>/import</code> opens a saved run.</p><p>Other pages: <code>/s/…/about</code> is the report with its claims. <code>/s/…/check</code> says in which cases a rule breaks. <code>/s/…/walk/NAME</code> is a chapter of the walkthrough, and <code>/s/…/walk</code> all of it to print. <code>/s/…/embed</code> is a run for the frame of a wiki. <code>/l/…</code> is a short link, and <code>/room/…</code> is a class.</p></section>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 15, "</dl><p>You can paste a link on the start page, or give it to <code>viz step</code>, <code>check</code> and <code>link</code>. Quotes and line breaks around it are ignored. A program that asks for <code>application/json</code> gets the same as from <code>viz step --json</code>. <code>/import</code> opens a saved run.</p><p>Other pages: <code>/s/…/about</code> is the report with its claims. <code>/s/…/check</code> says in which cases a property is violated. <code>/s/…/walk/NAME</code> is one chapter of the walkthrough, and <code>/s/…/walk</code> is a printable handout. <code>/s/…/embed</code> is a run to embed in a wiki. <code>/l/…</code> is a short link, and <code>/room/…</code> is a class.</p></section>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -270,7 +270,7 @@ func commandLineSection(sections []Section) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 16, "<section aria-labelledby=\"command-line\"><h2 id=\"command-line\">Command line</h2><p>The same in the terminal. An error is one line, and says what to change.</p>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 16, "<section aria-labelledby=\"command-line\"><h2 id=\"command-line\">Command line</h2><p>These commands do the same work in the terminal.</p>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -310,7 +310,7 @@ func commandLineSection(sections []Section) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 20, "<h3>Exit status</h3><dl class=\"wide\"><dt><code>0</code></dt><dd>The command found nothing wrong.</dd><dt><code>1</code></dt><dd>A rule is broken, a claim is not confirmed, or records are damaged. The help of each command says which.</dd><dt><code>2</code></dt><dd>Wrong arguments or an unknown name. This is reported before any other code.</dd><dt><code>3</code></dt><dd>The search was stopped before it had an answer.</dd><dt><code>4</code></dt><dd>The model itself failed. The message says where.</dd></dl></section>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 20, "<h3>Exit status</h3><dl class=\"wide\"><dt><code>0</code></dt><dd>The command found nothing wrong.</dd><dt><code>1</code></dt><dd>A property is violated, a claim is not confirmed, or records are damaged. The help of each command says which.</dd><dt><code>2</code></dt><dd>Wrong arguments or an unknown name. This is reported before any other code.</dd><dt><code>3</code></dt><dd>The search was stopped before it had an answer.</dd><dt><code>4</code></dt><dd>The model itself failed. The message says where.</dd></dl></section>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

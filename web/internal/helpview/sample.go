@@ -9,12 +9,12 @@ import (
 type part struct{ name, says string }
 
 var sampleParts = []part{
-	{"A node", "is a component, with its role. A frame in blue means that it has just acted. On the step page it has its patch switch at the top, and at the bottom a slot for each kind of event."},
-	{"A place", "holds items: a log, a cache or a disk. Their look says where they are, as in the legend."},
-	{"An index", "says how far the node has come in its log."},
+	{"A node", "is one component, such as a server. A blue frame means that it has just acted. On the step page, its patch switch is at the top and its events are at the bottom."},
+	{"A place", "is a log, a cache or a disk. The style of an item shows whether it is in memory or on disk: see the legend."},
+	{"An index", "shows the node's position in its log."},
 	{"A queue", "has its oldest item on the left. A dot marks what the step has changed."},
-	{"The cause", "of a broken rule has a red frame."},
-	{"The harm", "is red. Here two replicas give different answers to one request. With the patch, a green mark shows the value that it has saved."},
+	{"The cause", "of a failure has a red frame."},
+	{"The failure", "is red. Here two replicas respond differently to one request. In a patched run, green marks the value that the patch kept correct."},
 }
 
 // sampleStage returns a small drawing with each part that the reports use.

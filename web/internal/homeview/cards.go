@@ -6,6 +6,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/explore"
 	"interleave/engine/fix"
+	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 	"interleave/web/internal/results"
 )
@@ -47,8 +48,7 @@ func (h *Handler) newCard(sc *engine.Scenario, search fix.Found) reportCard {
 		c.isEarlier = c.isEarlier || snap.Stage == results.Stale
 		return snap.Result, snap.Stage.HasResult()
 	})
-	signs := judgement.Signs()
-	c.signs = signs[:min(2, len(signs))] // The rest counts only presets, and the Report may list more.
+	c.signs = page.CardSigns(judgement)
 	return c
 }
 

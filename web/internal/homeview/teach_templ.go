@@ -105,7 +105,7 @@ func (h *Handler) teachPage(f page.Frame) templ.Component {
 					return templ_7745c5c3_Err
 				}
 			} else {
-				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 7, "<p class=\"lead\">The class follows your steps on their own screens. You get one code for them, which stays the same when you go on to a challenge or to the next lesson. This is the order in which the lessons build on each other.</p><form class=\"sheet\" action=\"")
+				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 7, "<p class=\"lead\">Students follow your steps on their own screens. They join with one code, which stays the same when you move on to a challenge or the next lesson. Each lesson below builds on the ones before it.</p><form class=\"sheet\" action=\"")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -54,7 +54,7 @@ func (h *Handler) ParseShareForm(w http.ResponseWriter, r *http.Request) (target
 		return target, back, h.NoStoreError("Short links are off")
 	}
 	if wait := h.Writes.Take(r); wait > 0 {
-		return target, back, httpx.NewError(http.StatusTooManyRequests, "This was too much at once", fmt.Sprintf("Nothing was saved. Go back, and press the button again in %s.", httpx.RetryAfter(w, wait)))
+		return target, back, httpx.NewError(http.StatusTooManyRequests, "Too many requests", fmt.Sprintf("Nothing was saved. Go back and try again in %s.", httpx.RetryAfter(w, wait)))
 	}
 	r.Body = http.MaxBytesReader(w, r.Body, MaxFormBytes)
 	err = r.ParseForm()
@@ -62,7 +62,7 @@ func (h *Handler) ParseShareForm(w http.ResponseWriter, r *http.Request) (target
 		return target, back, httpx.NewError(http.StatusRequestEntityTooLarge, "This is too much for a short link", fmt.Sprintf("Link, title and note have more than %d KiB together. Shorten the note.", MaxFormBytes>>10))
 	}
 	if err != nil {
-		return target, back, httpx.NewError(http.StatusBadRequest, "This form cannot be read", "Go back, reload the page and press the button again.")
+		return target, back, httpx.NewError(http.StatusBadRequest, "This form cannot be read", "Go back, reload the page and try again.")
 	}
 	target, err = h.ParseLink(r, r.PostForm.Get("link"))
 	switch a := target.State; {
@@ -111,7 +111,7 @@ func (h *Handler) loadLink(w http.ResponseWriter, r *http.Request) (code string,
 	switch {
 	case err == nil:
 	case errors.Is(err, store.ErrMalformed):
-		err = httpx.NewError(http.StatusBadRequest, "This is no short link", "A short link has a code at its end, as in /l/4k0w2m9. Some of this one is missing, or something else stuck to it.")
+		err = httpx.NewError(http.StatusBadRequest, "This is not a short link", "A short link has a code at its end, as in /l/4k0w2m9. This one is cut off or has extra characters.")
 	case errors.Is(err, store.ErrNotFound):
 		h.Guesses.Take(r)
 		err = httpx.NewError(http.StatusNotFound, "There is no such short link", "Ask the sender for the long link.")

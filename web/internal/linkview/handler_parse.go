@@ -44,7 +44,7 @@ func (h *Handler) ParseLink(r *http.Request, text string) (to Target, err error)
 	defer release()
 	p, ok := address.Paste(h.Catalog.Candidates(text), text)
 	if !ok {
-		return to, &address.Fault{Kind: address.Malformed, Sentence: "This is no link of Interleave. A link looks like /s/" + exampleID(h.Catalog.Reports) + "?p=report or /l/4k0w2m9."}
+		return to, &address.Fault{Kind: address.Malformed, Sentence: "This is not an Interleave link. A link looks like /s/" + exampleID(h.Catalog.Reports) + "?p=report or /l/4k0w2m9."}
 	}
 	to.Taken = p.Taken
 	page, isScenario := strings.CutPrefix(p.Path, "/s/")

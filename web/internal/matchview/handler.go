@@ -77,7 +77,7 @@ func (h *Handler) fillResult(w http.ResponseWriter, r *http.Request, v *View) (s
 		return http.StatusRequestTimeout
 	}
 	if err != nil || r.MultipartForm == nil {
-		v.Problem = "This form cannot be read. Press the button again."
+		v.Problem = "This form cannot be read. Try again."
 		return http.StatusBadRequest
 	}
 	v.Form = r.Form

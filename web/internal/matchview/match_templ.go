@@ -159,7 +159,7 @@ func (v View) Document() templ.Component {
 					return templ_7745c5c3_Err
 				}
 			} else {
-				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 10, "<h1>Does the log of your cluster fit?</h1><p class=\"lead\">You learn whether its lines show this bug, and get a run of the model for them. The server keeps no log.</p>")
+				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 10, "<h1>Do your cluster’s logs show this bug?</h1><p class=\"lead\">Interleave looks for the bug in your logs, and finds a run of the model that explains them. The server keeps no log.</p>")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -1062,7 +1062,7 @@ func (v View) fittingRunSection(f match.Fit) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 94, "\">Step through it</a></p><noscript><p>Without a script the lines of the log stay on this page; each event below opens at its step.</p></noscript><ol data-matched=\"")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 94, "\">Step through it</a></p><noscript><p>Without JavaScript the lines of the log stay on this page; each event below opens at its step.</p></noscript><ol data-matched=\"")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -1148,7 +1148,7 @@ func (v View) fittingRunSection(f match.Fit) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if len(f.Broken()) > 0 {
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 104, "<h2>Broken rules</h2><ul>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 104, "<h2>Violated properties</h2><ul>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

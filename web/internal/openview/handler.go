@@ -51,7 +51,7 @@ func (h *Handler) renderForm(w http.ResponseWriter, r *http.Request, status int,
 		form.text = ""
 	}
 	form.acceptsFiles = h.AcceptsFiles(r)
-	h.Render(w, r, status, h.importPage(h.Frame("Open your own run · Interleave", "import.css"), form))
+	h.Render(w, r, status, h.importPage(h.Frame("Open a file · Interleave", "import.css"), form))
 }
 
 // HandleImport redirects to the posted run, or says what is wrong with it.
@@ -59,7 +59,7 @@ func (h *Handler) HandleImport(w http.ResponseWriter, r *http.Request) {
 	u, done, err := h.receiveUpload(w, r)
 	defer done()
 	if errors.Is(err, errUnreadableForm) {
-		h.RenderProblem(w, r, http.StatusBadRequest, "This form cannot be read", "Go back, reload the page and press the button again.")
+		h.RenderProblem(w, r, http.StatusBadRequest, "This form cannot be read", "Go back, reload the page and try again.")
 		return
 	}
 	if err != nil {

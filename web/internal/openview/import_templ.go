@@ -93,7 +93,7 @@ func (h *Handler) importPage(f page.Frame, form importForm) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, "<main id=\"main\" class=\"calm import\"><h1>Open your own run</h1>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, "<main id=\"main\" class=\"calm import\"><h1>Open a file</h1>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -194,7 +194,7 @@ func (h *Handler) importPage(f page.Frame, form importForm) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 15, "</textarea></label> <details><summary>It is a list of events</summary> <label><span>Events do not say which report they belong to.</span> <select name=\"scenario\"><option value=\"\">The text says it</option> ")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 15, "</textarea></label> <details><summary>It is a list of events</summary> <label><span>Events do not say which report they belong to.</span> <select name=\"scenario\"><option value=\"\">As named in the text</option> ")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -284,7 +284,7 @@ func traceInstructions() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 23, "<details class=\"how\"><summary>How do I get a file?</summary><dl><dt>TLC</dt><dd>Save what it prints: <code>java -cp tla2tools.jar tlc2.TLC MC.tla &gt; MC.out</code></dd><dt>TLC, all orders of events</dt><dd>Let it write the state graph: <code>java -cp tla2tools.jar tlc2.TLC -continue -dump dot,actionlabels MC.dot MC.tla &gt; MC.out</code>. Open both files.</dd><dt>Apalache</dt><dd><code>apalache-mc check --inv=Agreement MC.tla</code> writes <code>violation1.itf.json</code>.</dd><dt>Quint</dt><dd><code>quint run --mbt --invariant=agreement --out-itf=t.itf.json spec.qnt</code></dd><dt>Your own program</dt><dd>Write one JSON object a line, such as <code>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 23, "<details class=\"how\"><summary>How do I get a file?</summary><dl><dt>TLC</dt><dd>Save what it prints: <code>java -cp tla2tools.jar tlc2.TLC MC.tla &gt; MC.out</code></dd><dt>TLC, all interleavings</dt><dd>Let it write the state graph: <code>java -cp tla2tools.jar tlc2.TLC -continue -dump dot,actionlabels MC.dot MC.tla &gt; MC.out</code>. Open both files.</dd><dt>Apalache</dt><dd><code>apalache-mc check --inv=Agreement MC.tla</code> writes <code>violation1.itf.json</code>.</dd><dt>Quint</dt><dd><code>quint run --mbt --invariant=agreement --out-itf=t.itf.json spec.qnt</code></dd><dt>Your own program</dt><dd>Write one JSON object a line, such as <code>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

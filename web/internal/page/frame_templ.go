@@ -723,7 +723,7 @@ func skipLinks(class string) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if class == "step" {
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 51, "<a href=\"#board\">To the stage</a> <a href=\"#next\">To the next events</a> <a href=\"#schedule\">To Back and Next</a>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 51, "<a href=\"#board\">To the diagram</a> <a href=\"#next\">To the next events</a> <a href=\"#schedule\">To Back and Next</a>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -39,7 +39,7 @@ func roomBar(r *Room) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if r.Presents {
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "<p><b>A class sees this</b> <span class=\"d\">and each step that you go on to.</span></p><button class=\"btn\" type=\"button\" popovertarget=\"invite\" aria-keyshortcuts=\"j\">Code <code>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "<p><b>Presenting.</b> <span class=\"d\">Your students see every step.</span></p><button class=\"btn\" type=\"button\" popovertarget=\"invite\" aria-keyshortcuts=\"j\">Code <code>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -89,7 +89,7 @@ func roomBar(r *Room) templ.Component {
 					return templ_7745c5c3_Err
 				}
 			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, " <p id=\"present-now\" role=\"status\"></p><button id=\"vote\" class=\"btn\" type=\"button\" hidden>Open a vote</button><noscript><p>Without a script you cannot step for others here.</p></noscript>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, " <p id=\"present-now\" role=\"status\"></p><button id=\"vote\" class=\"btn\" type=\"button\" hidden>Open a vote</button><noscript><p>Presenting needs JavaScript.</p></noscript>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -98,7 +98,7 @@ func roomBar(r *Room) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		} else {
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 9, "<p id=\"along\" role=\"status\">You follow the class.</p><button id=\"leave\" class=\"btn\" type=\"button\" aria-keyshortcuts=\"r\" hidden>Look around <kbd class=\"d\">r</kbd></button> <button id=\"return\" class=\"btn\" type=\"button\" aria-keyshortcuts=\"r\" hidden>Back to the class <kbd class=\"d\">r</kbd></button><noscript><p><a class=\"btn\" href=\"")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 9, "<p id=\"along\" role=\"status\">You are following the class.</p><button id=\"leave\" class=\"btn\" type=\"button\" aria-keyshortcuts=\"r\" hidden>Look around <kbd class=\"d\">r</kbd></button> <button id=\"return\" class=\"btn\" type=\"button\" aria-keyshortcuts=\"r\" hidden>Back to the class <kbd class=\"d\">r</kbd></button><noscript><p><a class=\"btn\" href=\"")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -142,7 +142,7 @@ func inviteMenu(r *Room) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 12, "<section id=\"invite\" class=\"menu\" aria-label=\"invite the class\" popover><h2>To come in, open</h2><p class=\"join\">")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 12, "<section id=\"invite\" class=\"menu\" aria-label=\"invite the class\" popover><h2>To join, open</h2><p class=\"join\">")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -265,7 +265,7 @@ func courseMenu(all []CourseEntry) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 22, "<nav id=\"course\" class=\"menu\" aria-label=\"lessons and challenges\" popover><h2>The class comes along, with the same code</h2><div id=\"course-drafts\"></div><form id=\"course-link\"><input type=\"text\" required autocomplete=\"off\" aria-label=\"link of a walkthrough or a step\" placeholder=\"Link of a walkthrough or a step\"> <button class=\"btn\">Go there</button><p id=\"course-says\" role=\"status\"></p></form><ul>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 22, "<nav id=\"course\" class=\"menu\" aria-label=\"lessons and challenges\" popover><h2>Take the class to another page; its code stays the same</h2><div id=\"course-drafts\"></div><form id=\"course-link\"><input type=\"text\" required autocomplete=\"off\" aria-label=\"link of a walkthrough or a step\" placeholder=\"Link of a walkthrough or a step\"> <button class=\"btn\">Go there</button><p id=\"course-says\" role=\"status\"></p></form><ul>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -14,7 +14,6 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
 	"interleave/engine/fix"
-	"interleave/engine/sentences"
 	"interleave/engine/walk"
 	"interleave/static"
 	"interleave/web/internal/page"
@@ -70,8 +69,7 @@ func (p *Places) presetIndexOf(s *engine.Scenario) presetIndex {
 // in which the model fails at its start.
 func (p *Places) indexPresets(s *engine.Scenario, note func(*engine.Failure)) presetIndex {
 	index := presetIndex{starts: map[string]address.Address{}, harms: map[string]address.Address{}}
-	shipped := sentences.Capitalize(s.ShippedName())
-	all := []page.MenuGroup{{Title: shipped + ", and it breaks"}, {Title: shipped + ", without harm"}, {Title: "With other versions, without harm"}, {Title: "With other versions, and something still breaks"}}
+	all := []page.MenuGroup{{Title: "Unpatched, with a violation"}, {Title: "Unpatched, without a failure"}, {Title: "Other versions, without a failure"}, {Title: "Other versions, with a violation"}}
 	for _, preset := range s.Presets {
 		setup, events, err := s.Preset(preset.Name)
 		if err != nil {

@@ -112,7 +112,7 @@ func (h *Handler) loadRoom(w http.ResponseWriter, r *http.Request) (code string,
 		err = httpx.ErrHandled
 	case err == nil:
 	case errors.Is(err, room.ErrMalformed):
-		err = httpx.NewError(http.StatusBadRequest, "This is no code of a class", "The code of a class has eight letters, without i, l, o, q and u. Compare yours with the one on the screen.")
+		err = httpx.NewError(http.StatusBadRequest, "This is not a class code", "The code of a class has eight letters, without i, l, o, q and u. Compare yours with the one on the screen.")
 	case errors.Is(err, store.ErrNoRoom):
 		h.Guesses.Take(r)
 		err = httpx.NewError(http.StatusNotFound, "No class has this code", "Compare it with the code on the screen.")

@@ -52,7 +52,7 @@ func handoverPage(h handover) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			if h.Link != "" {
-				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "<h1>Hand over the class</h1><p>Open this address on another device within two minutes, and press its button. Then that device presents. It works once.</p><p class=\"line\">")
+				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "<h1>Hand over the class</h1><p>Open this address on another device within two minutes, and click “Take over the class”. That device then presents. The address works once.</p><p class=\"line\">")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

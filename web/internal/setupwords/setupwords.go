@@ -45,12 +45,28 @@ func Case(setup engine.Setup) string {
 // Line joins phrases, which may have commas of their own.
 func Line(phrases []string) string { return strings.Join(phrases, " · ") }
 
-// Versions names the code that the components run: "as shipped", "with the patch", "with the
-// patch on om1 only", or the titles of other versions.
+// The names of the code with the bug, and with its patch.
+const (
+	Unpatched = "unpatched"
+	Patched   = "patched"
+)
+
+// ChoiceTitle returns what pages call a choice with a declared title. A title of the model's own, such
+// as the number of a release, stays.
+func ChoiceTitle(sc *engine.Scenario, declared string) string {
+	if declared == sc.ShippedName() {
+		return Unpatched
+	}
+	return declared
+}
+
+// Versions names the code that the components run: "unpatched", "patched", "patched on om1 only", or
+// the titles of other versions.
 func Versions(setup engine.Setup) string {
 	sc := setup.Scenario()
 	patched, hasPatch := sc.Patched()
 	var names []string
+	var onlyVersion string // the whole phrase, if names has one entry
 	components, asShipped := map[string][]string{}, 0
 	for _, sw := range sc.Switches {
 		switch {
@@ -63,8 +79,9 @@ func Versions(setup engine.Setup) string {
 			continue
 		}
 		name := "“" + Chosen(setup, sw).Title + "”"
+		onlyVersion = "with " + name
 		if hasPatch && isPatchVersion(patched, setup.Get(sw.Key)) {
-			name = "the patch"
+			name, onlyVersion = "the patch", Patched
 		}
 		if !slices.Contains(names, name) {
 			names = append(names, name)
@@ -73,17 +90,17 @@ func Versions(setup engine.Setup) string {
 	}
 	switch {
 	case len(names) == 0:
-		return sc.ShippedName()
+		return Unpatched
 	case len(names) == 1 && asShipped == 0:
-		return "with " + names[0]
+		return onlyVersion
 	case len(names) == 1:
-		return "with " + names[0] + " on " + joinWithAnd(components[names[0]]) + " only"
+		return onlyVersion + " on " + joinWithAnd(components[names[0]]) + " only"
 	}
 	for i, name := range names {
 		names[i] = name + " on " + joinWithAnd(components[name])
 	}
 	if asShipped > 0 {
-		names = append(names, "the rest "+sc.ShippedName())
+		names = append(names, "the rest "+Unpatched)
 	}
 	return "with " + strings.Join(names, ", ")
 }

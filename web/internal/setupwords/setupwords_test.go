@@ -11,14 +11,14 @@ import (
 
 func TestWhole(t *testing.T) {
 	for _, c := range []struct{ report, setup, want string }{
-		{"hdds-17458", "", "as shipped"},
-		{"hdds-17458", "patched", "with the patch"},
-		{"hdds-17458", "oms=3 om*=wait crash=on", "with the patch · replicas: three · crashes"},
-		{"hdds-17458", "oms=3 om1=wait om2=wait", "with the patch on om1 and om2 only · replicas: three"},
+		{"hdds-17458", "", "unpatched"},
+		{"hdds-17458", "patched", "patched"},
+		{"hdds-17458", "oms=3 om*=wait crash=on", "patched · replicas: three · crashes"},
+		{"hdds-17458", "oms=3 om1=wait om2=wait", "patched on om1 and om2 only · replicas: three"},
 		{"hdds-17458", "om1=wait om2=skip-marker", "with the patch on om1, “skip the delete marker” on om2"},
-		{"hdds-17458", "om2-ids=db", "as shipped · bucket lookup during a flush: in RocksDB on om2"},
-		{"hdds-17458", "om1-ids=db om2-ids=db", "as shipped · bucket lookup during a flush: in RocksDB"},
-		{"hdds-16804", "containers=1", "as shipped · containers: one"},
+		{"hdds-17458", "om2-ids=db", "unpatched · bucket lookup during a flush: in RocksDB on om2"},
+		{"hdds-17458", "om1-ids=db om2-ids=db", "unpatched · bucket lookup during a flush: in RocksDB"},
+		{"hdds-16804", "containers=1", "unpatched · containers: one"},
 	} {
 		setup, err := engine.Find(scenarios.All(), c.report).Setup(c.setup)
 		if err != nil {

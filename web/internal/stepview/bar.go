@@ -69,7 +69,7 @@ func newBar(runs []*Run, at position, report page.Report, settings []engine.Swit
 	if s.FromFile() {
 		names := followableNamesIn(r.after)
 		b.canFollow = len(names) > 0
-		b.menus = append(b.menus, menu{"names", "", "follow a name", func() templ.Component { return followNameMenu(names, r.addr.Look.Key) }})
+		b.menus = append(b.menus, menu{"names", "", "filter", func() templ.Component { return followNameMenu(names, r.addr.Look.Key) }})
 	}
 	if b.hasSettings = len(settings) > 0; b.hasSettings {
 		b.changedSettings = setupwords.Settings(r.setup, s.Default())
@@ -87,7 +87,7 @@ type jumpTargets struct {
 func newJumpTargets(r *Run, at position) jumpTargets {
 	t := jumpTargets{values: cellDropDownOptions(r)}
 	if n := nextBreakingStep(r); n > 0 {
-		t.nextBreak = button{label: fmt.Sprintf("step %d, which breaks a rule", n), link: at.link(n)}
+		t.nextBreak = button{label: fmt.Sprintf("step %d, which violates a property", n), link: at.link(n)}
 	}
 	if at.step < at.last && r.forecast != nil {
 		t.end = button{label: "the end of the timeline", link: at.link(at.last), attributes: stepLinkAttributes(at.last)}

@@ -329,7 +329,7 @@ func runOverview(d *diagram) templ.Component {
 					return templ_7745c5c3_Err
 				}
 				if part.breaksRule {
-					templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 28, "(a rule breaks there)")
+					templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 28, "(includes a violation)")
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

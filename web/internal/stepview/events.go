@@ -88,7 +88,7 @@ func (e Event) ariaLabel() string {
 	if e.Lost {
 		warning = e.Leaves
 	}
-	return joinNonEmpty(", ", e.Words.Sentence, e.label.String(), e.Breaks, warning)
+	return joinNonEmpty(", ", e.Words.Sentence, labelStyles[e.label].text, e.Breaks, warning)
 }
 
 // menuNote returns the small text under the event in a menu: its main change and how many rules it

@@ -57,6 +57,6 @@ func reportForkButton(r *Run) button {
 }
 
 func newForkButton(label string, back page.Link, n int) button {
-	title := templ.Attributes{"title": fmt.Sprint("Back to the run that this one leaves after step ", n)}
+	title := templ.Attributes{"title": fmt.Sprint("Back to the run that you left after step ", n)}
 	return button{"mark-fork", label, back, title}
 }

@@ -46,7 +46,8 @@ func (h *Handler) HandleDanger(w http.ResponseWriter, r *http.Request) error {
 	if !a.Scenario.FromFile() {
 		source := h.Replays.Searching(r.Context(), queue.Wait)
 		run := h.newRun(source, a.InTail(0).At(a.Step))
-		run.loadAccount()
+		run.account = analysis.NewAccount(source, run.addr.Alone(run.isSecond)) // not in the wording of pages
+		run.forecast = run.account.Forecast
 		if line, err = json.Marshal(newDangerJSON(run)); err != nil {
 			return err
 		}

@@ -62,7 +62,7 @@ func (h *Handler) QueuedPage(r *http.Request, a address.Address) (p *Page, isPen
 // a.Tail.
 func (h *Handler) resolveTailSteps(a address.Address) address.Address {
 	forecast := func(second bool) *analysis.Forecast {
-		return analysis.NewAccount(h.Replays.Known(), a.Alone(second)).Forecast
+		return analysis.NewPageAccount(h.Replays.Known(), a.Alone(second)).Forecast
 	}
 	switch {
 	case a.Tail == 0:

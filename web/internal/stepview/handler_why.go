@@ -42,7 +42,7 @@ func (h *Handler) parseViolation(r *http.Request) (violation, error) {
 	}
 	if !a.Scenario.Origin.HasRules() {
 		return violation{}, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
-			Sentence: "This file has no rules, so other orders of its events cannot be judged."}
+			Sentence: "This file has no properties, so other interleavings cannot be checked."}
 	}
 	if a.Step > MaxShortenEvents {
 		return violation{}, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
@@ -51,13 +51,13 @@ func (h *Handler) parseViolation(r *http.Request) (violation, error) {
 	run := h.newRun(h.Replays.Known(), a)
 	name, ok := brokenRule(run, property)
 	if title := brokenUnpromisedRule(run); !ok && title != "" {
-		return violation{}, httpx.NewError(http.StatusOK, "This is no bug any more",
-			fmt.Sprintf("Step %d breaks the rule “%s”. Nobody promises this rule any more.", a.Step, title),
+		return violation{}, httpx.NewError(http.StatusOK, "This violation is expected",
+			fmt.Sprintf("Step %d violates “%s”, but this version is not required to satisfy that property.", a.Step, title),
 			page.NavLink{Label: "Back to the step", Href: h.Href(a.At(a.Step))})
 	}
 	if !ok {
 		return violation{at: a}, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
-			Sentence: fmt.Sprintf("No such rule is broken at step %d. Choose a step that breaks a rule.", a.Step)}
+			Sentence: fmt.Sprintf("No such property is violated at step %d. Choose a step with a violation.", a.Step)}
 	}
 	return violation{run, a, name}, nil
 }
@@ -90,12 +90,12 @@ func (h *Handler) alreadyMinimalError(at address.Address, short explore.Shortene
 	ways := []page.NavLink{{Label: "Back to the step", Href: h.Href(at.At(at.Step))}}
 	switch n := len(short.Shortest); {
 	case short.Least:
-		return httpx.NewError(http.StatusOK, "No shorter run breaks this rule", fmt.Sprintf("All runs with fewer than %d events were checked.", at.Step), ways...)
+		return httpx.NewError(http.StatusOK, "There is no shorter counterexample", fmt.Sprintf("All runs with fewer than %d events were checked.", at.Step), ways...)
 	case n > 0:
 		show := page.NavLink{Label: "Show the shorter run", Href: h.Href(at.Onto(short.Shortest, n))}
-		return httpx.NewError(http.StatusOK, "Another run is shorter", fmt.Sprintf("It breaks the same rule after %s.", sentences.Count(n, "event", "events")), append([]page.NavLink{show}, ways...)...)
+		return httpx.NewError(http.StatusOK, "Another run is shorter", fmt.Sprintf("It violates the same property after %s.", sentences.Count(n, "event", "events")), append([]page.NavLink{show}, ways...)...)
 	}
-	return httpx.NewError(http.StatusOK, "This run needs all its events", "Nobody knows yet whether another run is shorter.", ways...)
+	return httpx.NewError(http.StatusOK, "This run needs all its events", "It is not known yet whether another run is shorter.", ways...)
 }
 
 // HandleWhy responds with the step page, and adds to the tab "Why?" which events the violation

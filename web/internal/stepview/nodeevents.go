@@ -267,10 +267,10 @@ var labelsByUrgency = []analysis.Label{analysis.DoesHarm, analysis.DecidesHarm, 
 type labelStyle struct{ class, text, means string }
 
 var (
-	harmLabel       = labelStyle{"harms", analysis.DoesHarm.String(), "this event does it"}
-	towardsLabel    = labelStyle{"towards", analysis.BeginsWay.String(), "it begins a way to the harm, or makes the harm certain"}
-	rulesOutLabel   = labelStyle{"prevents", analysis.PreventsHarm.String(), "no order does harm after it"}
-	breaksRuleLabel = labelStyle{"harms", "breaks a rule", "this event breaks a rule of the file"}
+	harmLabel       = labelStyle{"harms", "causes failure", "the failure happens with this event"}
+	towardsLabel    = labelStyle{"towards", "leads to failure", "it begins a counterexample, or makes the failure inevitable"}
+	rulesOutLabel   = labelStyle{"prevents", "prevents failure", "no interleaving fails after it"}
+	breaksRuleLabel = labelStyle{"harms", "violation", "this event violates a property of the file"}
 )
 
 var labelStyles = map[analysis.Label]labelStyle{

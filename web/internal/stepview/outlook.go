@@ -69,13 +69,13 @@ func playAheadButton(r *Run, id, label string, step int) button {
 	return playButton(r, id, label, to, r.addr.Step)
 }
 
-// leaveAloneButton returns "Leave it alone", which plays r's tail. It is the zero button unless Next
+// leaveAloneButton returns "Run to the end", which plays r's tail. It is the zero button unless Next
 // takes another way than that.
 func leaveAloneButton(r *Run) button {
 	if f := r.forecast; f.Trace.Len() == f.Own || slices.Equal(f.Schedule, r.ahead().Schedule) {
 		return button{}
 	}
-	return playAheadButton(r, "leave-alone", "Leave it alone", lastTailStep(r.forecast))
+	return playAheadButton(r, "leave-alone", "Run to the end", lastTailStep(r.forecast))
 }
 
 // accountFormKey returns the key by which a form command refers to an account: "" for the run

@@ -152,17 +152,17 @@ func (c *Challenge) progressMessage() string {
 	events := sentences.Count(c.events, "event", "events")
 	switch {
 	case c.Mends() && c.Used == 0:
-		return fmt.Sprintf("As it begins%s: %s.", hints, c.Why)
+		return fmt.Sprintf("At the start%s: %s.", hints, c.Why)
 	case c.Mends():
 		return fmt.Sprintf("%s changed%s: %s.", sentences.Count(c.Used, "component is", "components are"), hints, c.Why)
 	case c.urls.start != "":
 		return "This step comes before the task."
 	case c.IsTask() && c.events == 0:
-		return "Press the buttons on the stage. Back undoes a step."
+		return "Click the events on the nodes. Back undoes a step."
 	case c.urls.wayBack != "":
-		return "The goal is out of reach: no order of events leads to it from here."
+		return "The goal is out of reach: no interleaving leads to it from here."
 	case c.taken.None && !c.Solved:
-		return fmt.Sprintf("There is a run that does it. %s so far%s.", events, hints)
+		return fmt.Sprintf("A counterexample exists. %s so far%s.", events, hints)
 	}
 	return fmt.Sprintf("%s so far%s.", events, hints)
 }
@@ -207,11 +207,11 @@ func (c *Challenge) bestScoreMessage() string {
 	}
 	switch {
 	case c.IsTask() && c.Solution == "":
-		return "All orders were checked. " + c.Hints[len(c.Hints)-1]
+		return "All interleavings were checked. " + c.Hints[len(c.Hints)-1]
 	case c.IsTask() && c.Used == c.Best:
-		return "No order is shorter." + extra
+		return "No counterexample is shorter." + extra
 	case c.Solution == "":
-		return "All runs were checked, and none does it."
+		return "All interleavings were checked, and none reaches the goal."
 	case c.Mends() && c.Used == c.Best:
 		return "Fewer are not enough. Every version was tried on every component." + extra
 	case c.Mends():

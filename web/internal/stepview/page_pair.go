@@ -76,7 +76,7 @@ func (rp runPair) newStageSide(i int, next []Event, first string) stageSide {
 	drawn, o := stageCopyAndOptions(r)
 	o.First, o.Twin = first, runs[1-i].Stage().Scene
 	apart := compare.Cells(rp.a.after, rp.b.after)
-	o.Label, o.Apart = "the system "+r.caption, func(key string) bool { return slices.Contains(apart, key) }
+	o.Label, o.Apart = "the system, "+r.caption, func(key string) bool { return slices.Contains(apart, key) }
 	if r.addr.Scenario.Origin.CanBranch() {
 		addEventButtons(r, next, &drawn, &o)
 	}
@@ -88,8 +88,8 @@ func (rp runPair) newStageSide(i int, next []Event, first string) stageSide {
 	return side
 }
 
-// setupCaptions returns captions that tell two setups apart, such as "as shipped" and "with the
-// patch". Equal setups get the suffixes " (first)" and " (second)".
+// setupCaptions returns captions that tell two setups apart, such as "unpatched" and
+// "patched". Equal setups get the suffixes " (first)" and " (second)".
 func setupCaptions(a, b engine.Setup) (first, second string) {
 	first, second = setupwords.Versions(a), setupwords.Versions(b)
 	switch apart := a.Against(b); {
@@ -185,11 +185,11 @@ func eventsOfOneRun(r *Run, enabled []engine.Choice, offset int) []Event {
 }
 
 // runStatusLabel returns the colour and the short status above the stage of r, one of two compared
-// runs, such as "harm is certain" or "breaks a rule at step 4". The status may be "".
+// runs, such as "a failure is inevitable" or "violation at step 4". The status may be "".
 func runStatusLabel(r *Run) (fix.Tone, string) {
 	if r.forecast == nil {
 		if n := r.firstViolationStep(); n >= 0 {
-			return fix.Bad, fmt.Sprintf("breaks a rule at step %d", n)
+			return fix.Bad, fmt.Sprintf("violation at step %d", n)
 		}
 		return "", ""
 	}
@@ -202,7 +202,7 @@ func runStatusLabel(r *Run) (fix.Tone, string) {
 	case f.Marks.Agree >= 0 && n >= f.Marks.Agree:
 		words = "the replicas agree"
 	case f.Sign(n) == analysis.Good:
-		words = "ends without harm"
+		words = "ends without a failure"
 	}
 	return signTones[f.Sign(n)], words
 }

@@ -37,9 +37,9 @@ func describePatch(r *Run, task engine.Posed) string {
 	if acts < 0 || acts > step || acts <= len(task.Events) && !hasPrevented {
 		return ""
 	}
-	says := "The patch has acted: "
+	says := "The patch took effect: "
 	if acts <= len(task.Events) {
-		says = "What failed before has worked. The patch acted before you began: "
+		says = "What failed before now works. The patch took effect before your first move: "
 	}
 	return says + setupwords.Spell(r.addr.Scenario, r.forecast.ActsLine()) + "."
 }

@@ -34,8 +34,8 @@ func (rp runPair) headlineAndVerdict(at position) (headline string, v Verdict) {
 	return rp.eventHeadline(), v
 }
 
-// outcomesText returns the outcomes of both runs at the step shown, such as "In both runs: no harm"
-// or "As shipped: harm is certain. With the patch: no harm so far".
+// outcomesText returns the outcomes of both runs at the step shown, such as "In both runs: no failure"
+// or "Unpatched: a failure is inevitable. Patched: no failure so far".
 func (rp runPair) outcomesText() string {
 	a, b := outcomeLabel(rp.a), outcomeLabel(rp.b)
 	if a == b {
@@ -44,26 +44,26 @@ func (rp runPair) outcomesText() string {
 	return sentences.Capitalize(rp.a.caption) + ": " + a + ". " + sentences.Capitalize(rp.b.caption) + ": " + b
 }
 
-// outcomeLabel returns the outcome of the step shown as a phrase, such as "harm is certain" or "no
-// harm so far".
+// outcomeLabel returns the outcome of the step shown as a phrase, such as "a failure is inevitable" or "no
+// failure so far".
 func outcomeLabel(r *Run) string {
 	f, n := r.forecast, r.addr.Step
 	switch f.At(n) {
 	case analysis.Harm:
 		return f.HarmLabel()
 	case analysis.Healed:
-		return f.HarmLabel() + ", then " + flagLabel(f, analysis.FlagHealed)
+		return f.HarmLabel() + ", then recovered"
 	case analysis.Decided:
-		return "harm is certain"
+		return "a failure is inevitable"
 	case analysis.Dormant:
-		return "a defect lies dormant"
+		return "a latent defect"
 	case analysis.Unfit:
-		return "some events do not fit the settings"
+		return "infeasible with these settings"
 	}
 	if n < f.Trace.Len() || f.Stop == analysis.OutOfBudget {
-		return "no harm so far"
+		return "no failure so far"
 	}
-	return "no harm"
+	return "no failure"
 }
 
 // differenceText returns a sentence about the value that tells the runs apart at the step shown.

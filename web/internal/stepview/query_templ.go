@@ -229,7 +229,7 @@ func queryForm(q *Query) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 17, "<label for=\"question\" class=\"small dim\"><span class=\"scripted\">Press the values that you mean, on the stage or in the table. Press twice for “not”.</span><noscript>Write the values that you mean, or choose them below.</noscript></label><div>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 17, "<label for=\"question\" class=\"small dim\"><span class=\"scripted\">Click the values to search for, in the diagram or the table. Click twice for “not”.</span><noscript>Type the values to search for, or choose them below.</noscript></label><div>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

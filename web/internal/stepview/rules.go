@@ -35,15 +35,15 @@ func newRuleLists(runs []*Run) []ruleList {
 }
 
 // rulesLabel returns the label of the collapsible list of rules: the heading of the only list, or
-// "The rules in both runs".
+// "The properties in both runs".
 func rulesLabel(lists []ruleList) string {
 	if len(lists) == 1 {
 		return lists[0].heading
 	}
-	return "The rules in both runs"
+	return "The properties in both runs"
 }
 
-// rulesHeading returns a heading such as "1 of 3 rules broken", for the step shown. In a comparison
+// rulesHeading returns a heading such as "1 of 3 properties violated", for the step shown. In a comparison
 // it begins with the run's caption.
 func rulesHeading(r *Run) string {
 	count := sentences.Rules(len(r.analysis.Violations(r.addr.Step)), len(r.trace.Steps[r.addr.Step].Verdicts))
@@ -59,7 +59,7 @@ type rule struct {
 	Tone       fix.Tone
 	Mark, Word string
 	Reason     string
-	When       string // "broken first at step 15"
+	When       string // "first violated at step 15"
 	Step       int    // the step that When leads to, or -1
 	link       page.Link
 	Never      string // the URL of a run that breaks this liveness rule; empty if none is known
@@ -67,7 +67,7 @@ type rule struct {
 
 var rulesByOutcome = map[engine.Outcome]rule{
 	engine.Holds:      {Mark: "✓", Tone: fix.Good, Word: "holds"},
-	engine.Broken:     {Mark: "✕", Tone: fix.Bad, Word: "broken"},
+	engine.Broken:     {Mark: "✕", Tone: fix.Bad, Word: "violated"},
 	engine.Reached:    {Mark: "✓", Tone: fix.Good, Word: "reached", When: "it has happened"},
 	engine.NotReached: {Mark: "·", Tone: fix.Neutral, Word: "not reached yet", When: "it has not happened yet"},
 	engine.Unknown:    {Mark: "?", Tone: fix.Neutral, Word: "unknown while stepping"},
@@ -83,11 +83,11 @@ func newRule(run *Run, i int) rule {
 	}
 	r.Reason = v.Reason
 	if v.Unpromised && v.Outcome == engine.Broken {
-		r.Mark, r.Tone, r.Word, r.When = "○", fix.Neutral, "false, and nobody expects it to be true", "False here, and nobody expects it to be true."
+		r.Mark, r.Tone, r.Word, r.When = "○", fix.Neutral, "false, but not required", "False here, but this version is not required to satisfy it."
 		return r
 	}
 	if v.Outcome == engine.Broken && run.forecast != nil && run.forecast.IsCause(v.Property) {
-		r.Mark, r.Tone, r.Word = fix.Warning.Mark(), fix.Warning, "broken, which alone harms nobody"
+		r.Mark, r.Tone, r.Word = fix.Warning.Mark(), fix.Warning, "violated, which is a latent defect"
 	}
 	if v.Kind == engine.KindEventually && v.Outcome != engine.Broken {
 		addLivenessResult(run, v.Property, &r)
@@ -95,11 +95,11 @@ func newRule(run *Run, i int) rule {
 	switch n := firstBrokenStep(run, i); {
 	case n < 0:
 	case n == run.addr.Step:
-		r.When = "broken by this step"
+		r.When = "violated by this step"
 	case n < run.addr.Step:
-		r.When, r.Step = fmt.Sprintf("◂ first broken at step %d", n), n
+		r.When, r.Step = fmt.Sprintf("◂ first violated at step %d", n), n
 	default:
-		r.When, r.Step = fmt.Sprintf("first broken at step %d ▸", n), n
+		r.When, r.Step = fmt.Sprintf("first violated at step %d ▸", n), n
 	}
 	return r
 }
@@ -115,14 +115,14 @@ func firstBrokenStep(r *Run, i int) int {
 // addLivenessResult records in r what the newest search of run's setup has found about property, a
 // rule that something must happen in the end. Without a result, r says that only a search can tell.
 func addLivenessResult(run *Run, property string, r *rule) {
-	r.Reason = sentences.Capitalize(sentences.OnlySearch) + "."
+	r.Reason = "This is a liveness property, so only a search of every interleaving can confirm it."
 	found, _ := run.searches.latest(run.setup)
 	switch a, _ := found.Answer(property); a.Verdict {
 	case engine.Holds:
 		*r = rulesByOutcome[engine.Holds]
 		r.Step, r.When = -1, withEarlierSearchNote(found, found.Sentence(a))
 	case engine.Broken:
-		r.Reason = withEarlierSearchNote(found, sentences.Capitalize(sentences.NotAlways))
+		r.Reason = withEarlierSearchNote(found, "This liveness property is violated in some interleavings")
 		r.Never = run.places.Href(address.Of(run.addr.Scenario, run.setup, a.Schedule).At(0))
 	}
 }

@@ -56,7 +56,7 @@ type Run struct {
 	account       *analysis.Account  // nil for an opened file
 	forecast      *analysis.Forecast // that of the account
 	guide         *analysis.Guide    // nil unless the page shows one run of a model, outside a challenge
-	caption       string             // its name in a comparison, such as "as shipped"; otherwise ""
+	caption       string             // its name in a comparison, such as "unpatched"; otherwise ""
 	isAskable     bool               // a reader can put its values into a question
 	hidesSpoilers bool               // in a challenge or a vote: hide the tail, and cells that reveal a result
 	isVote        bool               // also hide what each next event would do

@@ -119,5 +119,5 @@ func featuredRuns(groups []page.MenuGroup) []page.MenuItem {
 // presetKinds maps each of firstPresets to its heading in the menu.
 var presetKinds = map[string]string{
 	engine.ReportPresetName: "The report’s run", "lesson": "A short run", "shortest": "A short run", "minimal": "A short run",
-	"control": "A run without harm", "patched": "With the patch", "limit": "A known limit",
+	"control": "A run that does not fail", "patched": "Patched", "limit": "A known limitation",
 }

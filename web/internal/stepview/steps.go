@@ -32,7 +32,7 @@ func newSteps(runs []*Run, at position) Steps {
 	first, sc := runs[0], runs[0].addr.Scenario
 	s := Steps{start: at.stepControlFor(0), end: at.stepControlFor(at.last)}
 	if ahead := first.trace.Len() - first.addr.Step; ahead > 0 && !first.hidesSpoilers && sc.Origin.CanBranch() {
-		s.forget = button{label: "Forget " + sentences.Count(ahead, "step", "steps") + " ahead", link: first.link(first.addr.Dropped(), "drop")}
+		s.forget = button{label: "Discard " + sentences.Count(ahead, "later step", "later steps"), link: first.link(first.addr.Dropped(), "drop")}
 	}
 	if !first.hasLongAddress() || first.addr.Look.Diagram { // drawing walks through the whole run, at every step
 		s.diagram = newDiagram(first)
@@ -46,7 +46,7 @@ func newSteps(runs []*Run, at position) Steps {
 		}
 	}
 	if !sc.Origin.CanBranch() {
-		s.recorder = strings.TrimSpace(fmt.Sprintf("Recorded by %s: other orders are not in this file. %s", sc.Recorded, sc.Mechanic))
+		s.recorder = strings.TrimSpace(fmt.Sprintf("Recorded by %s: the file has no other interleavings. %s", sc.Recorded, sc.Mechanic))
 	}
 	return s
 }
@@ -82,7 +82,7 @@ func skippedStepsSentence(r *Run) string {
 	if len(steps) == 0 {
 		return ""
 	}
-	return sentences.MissedSteps(sentences.Capitalize(cmp.Or(r.caption, "here")), len(steps), truncateList(steps, most))
+	return sentences.MissedSteps(sentences.Capitalize(cmp.Or(r.caption, "in this run"))+",", len(steps), truncateList(steps, most))
 }
 
 // skippedSteps returns the numbers, as text, of the steps of t whose event did not happen.

@@ -40,9 +40,9 @@ func (p *Page) valuesTab() tab {
 	return tab{"still", "Values", func() templ.Component { return valuesTab(NewValues(p.Runs...), p.Query) }}
 }
 
-// rulesTab returns the tab "Rules". It is for pages without the tab "Why?", which lists them too.
+// rulesTab returns the tab "Properties". It is for pages without the tab "Why?", which lists them too.
 func (p *Page) rulesTab() tab {
-	return tab{"rules", "Rules", func() templ.Component { return rulesTab(newRuleLists(p.Runs)) }}
+	return tab{"rules", "Properties", func() templ.Component { return rulesTab(newRuleLists(p.Runs)) }}
 }
 
 // stepsTab returns the tab "Steps", which shows the whole run. When the tab is rendered, it calls

@@ -9,7 +9,7 @@ import (
 // loadAccount analyses r, which must be a run of a model. It sets r.account and r.forecast, and
 // marks the findings on r's stage.
 func (r *Run) loadAccount() {
-	r.account = analysis.NewAccount(r.source, r.addr.Alone(r.isSecond))
+	r.account = analysis.NewPageAccount(r.source, r.addr.Alone(r.isSecond))
 	r.forecast = r.account.Forecast
 	markOutcomeOnStage(r)
 }

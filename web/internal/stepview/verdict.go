@@ -8,7 +8,7 @@ import (
 )
 
 // uncheckedRun is what the page says of a run whose status is [analysis.Unchecked].
-const uncheckedRun = "There are no rules to check."
+const uncheckedRun = "There are no properties to check."
 
 // Verdict is the line under the headline.
 type Verdict struct {
@@ -49,7 +49,7 @@ func recordedRunVerdict(r *Run) Verdict {
 	case first >= 0:
 		v.Tone, v.More = fix.Warning, sentences.Broke(first)
 	case r.trace.Len() > 0:
-		v.More = sentences.BreaksNone
+		v.More = "This run violates no property."
 	}
 	if first >= 0 && first != r.addr.Step {
 		v.Step = first

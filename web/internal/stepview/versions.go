@@ -8,6 +8,7 @@ import (
 	"interleave/engine/sentences"
 	"interleave/engine/whatif"
 	"interleave/web/internal/page"
+	"interleave/web/internal/setupwords"
 )
 
 // Version describes the result of the schedule when every component runs the same version.
@@ -21,6 +22,7 @@ type Version struct {
 }
 
 func newVersion(r *Run, version whatif.Version, says string) Version {
+	version.Title = setupwords.ChoiceTitle(r.addr.Scenario, version.Title)
 	return Version{Version: version, Says: says,
 		alone:  r.link(r.addr.With(r.isSecond, version.Setup), r.formCommandPrefix()+"all."+version.Key),
 		beside: r.link(r.addr.Alone(r.isSecond).Beside(version.Setup), "pair."+version.Key)}
@@ -38,7 +40,7 @@ func (nr *narrator) versionEndings() []Version {
 		v.Rejected = version.Setup.Rejected()
 		nr.run.tryModelCall(func() {
 			e := nr.run.account.Under(v.Setup).RunEnding()
-			v.Tone, v.Says = signTones[e.Sign], describeEnding(e)+"."
+			v.Tone, v.Says = signTones[e.Sign], e.Conclusion.String()+"."
 		})
 		all = append(all, v)
 	}
@@ -66,7 +68,7 @@ func describeRunStatus(run *analysis.Run) (tone fix.Tone, says string) {
 		return fix.Bad, sentences.Breaking(v.Step, v.Title)
 	}
 	if run.Status() == analysis.Clean {
-		return fix.Neutral, sentences.NoRule
+		return fix.Neutral, "No property is violated."
 	}
 	return fix.Neutral, uncheckedRun
 }

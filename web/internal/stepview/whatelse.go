@@ -9,6 +9,7 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
 	"interleave/engine/sentences"
+	"interleave/web/internal/setupwords"
 )
 
 // MaxShortenEvents is the longest schedule that is shortened or explained in detail. Both replay it
@@ -108,9 +109,9 @@ func (w WhatElse) neededEventsSummary() string {
 	}
 	switch needed {
 	case 0:
-		return "No event is needed by itself. Without any one of them, the rule still breaks."
+		return "No single event is essential: the property is still violated if any one is left out."
 	case len(w.omissions):
-		return fmt.Sprintf("All %d are needed. Without any one of them, the rule does not break.", needed)
+		return fmt.Sprintf("All %d are needed. Leaving out any one of them avoids the violation.", needed)
 	}
 	return fmt.Sprintf("%d of %d are needed.", needed, len(w.omissions))
 }
@@ -132,13 +133,13 @@ func (p Preventions) reorderingSearchSummary() []string {
 	case !p.MovesWhole:
 		says = append(says, "There was no time to try all moves. Another one may be smaller.")
 	case len(p.Moves) == 0:
-		says = append(says, "Not if only one event moves. Every event was moved to every place.")
+		says = append(says, "Not by moving one event: each was tried at every position.")
 	}
 	swaps := sentences.Count(p.Swaps, "pair", "pairs") + " of neighbouring events can change places."
 	if !p.SwapsWhole {
 		swaps = "There was time to swap " + sentences.Count(p.Swaps, "pair", "pairs") + " of neighbouring events."
 	}
-	return append(says, fmt.Sprintf("%s After %d of these changes the rule still breaks.", swaps, p.Still))
+	return append(says, fmt.Sprintf("%s After %d of these changes the property is still violated.", swaps, p.Still))
 }
 
 // describeMovedEvent returns a phrase such as "Step 4, 2 steps earlier".
@@ -154,9 +155,9 @@ func describeMovedEvent(m compare.Move) string {
 // parameter lost is the number of events that no longer happen. breaks is the step at which another
 // rule breaks, or -1.
 func describePreventionResult(lost, breaks int) string {
-	says := "no rule breaks."
+	says := "no property is violated."
 	if breaks >= 0 {
-		says = fmt.Sprintf("another rule breaks at step %d.", breaks)
+		says = fmt.Sprintf("another property is violated at step %d.", breaks)
 	}
 	if lost > 0 {
 		says += " " + sentences.Count(lost, "event cannot happen then.", "events cannot happen then.")
@@ -176,7 +177,7 @@ func (w WhatElse) preventingVersions() []prevention {
 	r := w.run
 	var all []prevention
 	for _, g := range w.Preventions.Versions {
-		label := fmt.Sprintf("%s with “%s”", r.addr.Scenario.TitleOf(g.Switch.Component), g.Choice.Title)
+		label := fmt.Sprintf("%s with “%s”", r.addr.Scenario.TitleOf(g.Switch.Component), setupwords.ChoiceTitle(r.addr.Scenario, g.Choice.Title))
 		all = append(all, prevention{label, describePreventionResult(g.Lost, g.Breaks), r.places.Href(r.addr.With(r.isSecond, g.Setup)), r.places.Href(r.addr.Alone(r.isSecond).Beside(g.Setup))})
 	}
 	return all

@@ -66,7 +66,7 @@ func (nr *narrator) newWhyAnswer(rule string) *Answer {
 	}
 	if broken, ok := nr.violationAddress(e); ok {
 		a.orders = append(a.orders, button{label: "Shorten this run", link: nr.whyOrShortenLink(broken, "shorten", e.Rule)})
-		a.detailsButton = button{id: "what-it-takes", label: "Which events does it take?", link: nr.whyOrShortenLink(broken, "why", e.Rule)}
+		a.detailsButton = button{id: "what-it-takes", label: "Which events are needed?", link: nr.whyOrShortenLink(broken, "why", e.Rule)}
 		a.detailsButton.link.Href += "#what-else"
 	}
 	if a.isAboutReport && nr.run.addr.Preset != engine.ReportPresetName {
@@ -91,7 +91,10 @@ func (nr *narrator) newRunCode(e analysis.Explanation) (all []runCode) {
 
 // termWithVersion adds to a heading the version that e is about, unless that is the one shown alone.
 func (nr *narrator) termWithVersion(term string, e analysis.Explanation) string {
-	return joinNonEmpty(" ", term, cmp.Or(e.Version, nr.run.caption))
+	if e.Version != "" {
+		return term + ", " + sentences.Uncapitalize(versionTitle(e.Of.At.Setup))
+	}
+	return joinNonEmpty(", ", term, nr.run.caption)
 }
 
 // newAnswerLine returns one point of e with its links.
@@ -108,7 +111,7 @@ func (nr *narrator) newAnswerLine(e analysis.Explanation, point analysis.Point) 
 		line.term = nr.termWithVersion(line.term, e)
 	case point.Topic == analysis.OfPatch && e.Patched != nil:
 		n := e.Patched.Forecast.Marks.Acts
-		line.link = button{id: "see-it-act", label: fmt.Sprint("See the patch act at step ", n), link: nr.stepLink(e.Patched, n)}
+		line.link = button{id: "see-it-act", label: fmt.Sprint("See the patch take effect at step ", n), link: nr.stepLink(e.Patched, n)}
 	}
 	return line
 }
@@ -155,5 +158,5 @@ func (nr *narrator) harmlessOrderButton(id string, account *analysis.Account) bu
 	if !ok || len(to.Schedule) > maxLinkedEvents {
 		return button{}
 	}
-	return button{id: id, label: "See an order without harm", link: page.Link{Href: nr.run.places.Href(to)}}
+	return button{id: id, label: "See how to avoid it", link: page.Link{Href: nr.run.places.Href(to)}}
 }

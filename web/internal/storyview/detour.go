@@ -69,9 +69,9 @@ type orderVerdict struct{ says, more, tone string }
 // orderVerdict returns whether the reader was right, if they have guessed, and then whether the
 // order does harm.
 func (l lessonChapter) orderVerdict() orderVerdict {
-	v := orderVerdict{says: "This order leads to the harm."}
+	v := orderVerdict{says: "This order leads to the failure."}
 	if l.showsHarmlessOrder() {
-		v = orderVerdict{says: "This order does no harm."}
+		v = orderVerdict{says: "This order does not fail."}
 		if l.chosenDetour().Ending.Outcome == analysis.Dormant {
 			v.more = "The defect is there, but only the other order exposes it."
 		}
@@ -162,7 +162,7 @@ func (l lessonChapter) detourVerdict() (sign analysis.Sign, says, tone string) {
 	case !end.IsHarmless():
 		return analysis.Bad, "That is not enough.", "x"
 	case end.Outcome == analysis.Dormant:
-		return end.Sign, end.Says + ".", "dormant"
+		return end.Sign, end.Conclusion.String() + ".", "dormant"
 	}
 	return end.Sign, "That is enough for this run.", "o"
 }
@@ -173,7 +173,7 @@ func (l lessonChapter) describeDetour() string {
 	d := l.chosenDetour()
 	says := l.describeFlippedVersions(d.Components)
 	if !d.Ending.IsHarmless() {
-		says += " " + d.Ending.Says + "."
+		says += " " + d.Ending.Conclusion.String() + "."
 	}
 	if len(d.Components)+1 < len(l.Move.Components()) {
 		return says + " Now flip the other switches."

@@ -36,7 +36,7 @@ func (l lessonChapter) newStage() *stage.Stage {
 		run = d.Trace() // the verdict of a run would mark what only the model's budget leaves undone
 	}
 	st := stage.New(at.Scenario, run, at.Step, since).Cut(l.withoutOmittedParts)
-	if account := analysis.NewAccount(l.Replays.Known(), at); !l.isTurnPending() || !l.Asks() {
+	if account := analysis.NewPageAccount(l.Replays.Known(), at); !l.isTurnPending() || !l.Asks() {
 		stage.NewAnnotator(account).Annotate(st, at.Step)
 	} else if account.Forecast != nil {
 		st.Judge(account.Forecast.At(at.Step)) // a mark of the patch might give the answer away

@@ -144,7 +144,7 @@ func (l lessonChapter) describeFlippedVersions(components []string) string {
 		title := l.at.Scenario.TitleOf(key)
 		switch label := versionLabel(l.Move.At.Setup, key); label {
 		case "":
-			all = append(all, title+" runs the shipped code.")
+			all = append(all, title+" is unpatched.")
 		case patchedLabel:
 			all = append(all, title+" runs the patch.")
 		default:

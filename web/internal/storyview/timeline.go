@@ -27,7 +27,7 @@ func (l lessonChapter) timelines() []timeline.Drawing {
 
 // timelineOf draws the run of a part up to its step. ok is false if the run has no forecast.
 func (l lessonChapter) timelineOf(p walk.Part) (d timeline.Drawing, ok bool) {
-	f := analysis.NewAccount(l.Replays.Known(), p.At).Forecast
+	f := analysis.NewPageAccount(l.Replays.Known(), p.At).Forecast
 	if f == nil {
 		return d, false
 	}

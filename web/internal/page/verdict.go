@@ -1,0 +1,41 @@
+package page
+
+import (
+	"cmp"
+
+	"interleave/engine/fix"
+	"interleave/engine/sentences"
+)
+
+// PatchVerdict returns [fix.Judgement.Patch] in the wording of pages.
+func PatchVerdict(j fix.Judgement) (answer fix.Sign, because string) {
+	answer, because = j.Patch()
+	if doubt := describeDoubtfulFix(j); doubt != "" {
+		answer.Says = sentences.Sentence(doubt)
+	}
+	return answer, because
+}
+
+// CardSigns returns the signs on the bug and on its patch. It leaves out the count of known
+// limitations, which covers only presets while the Report may list more.
+func CardSigns(j fix.Judgement) []fix.Sign {
+	signs := j.Signs()
+	if !j.HasPatch {
+		return signs[:1]
+	}
+	signs[1].Says = cmp.Or(describeDoubtfulFix(j), signs[1].Says)
+	return signs[:2]
+}
+
+// describeDoubtfulFix returns a clause for a patch that satisfies the report's property but is not
+// shown to be a fix, and otherwise "".
+func describeDoubtfulFix(j fix.Judgement) string {
+	const satisfies = "the patch satisfies the report's property, but "
+	switch {
+	case j.Fixed == fix.Yes && len(j.Regressions) > 0:
+		return satisfies + "violates " + fix.QuoteRules(j.Regressions)
+	case j.Fixed == fix.Yes && j.Bug != fix.Yes:
+		return satisfies + "no search shows that the unpatched version violates it"
+	}
+	return ""
+}

@@ -62,7 +62,7 @@ func TestSwitchIsAnnounced(t *testing.T) {
 	openLive(tb, at(base, "v=om1.wait&k=15&p=report"))
 	tb.click("#patch-om2")
 	tb.wait("#view:not([data-pending]) #ending-second[aria-current]")
-	says(t, tb, "#say", "Step 15 of", tb.text("#verdict"), "Patched, this run: ✓")
+	says(t, tb, "#say", "Step 15 of", tb.text("#verdict"), "Patched, this run ends: ✓")
 	tb.click("#go-forward")
 	tb.wait("#view[data-step='16']")
 	if said := tb.text("#say"); strings.Contains(said, "Patched:") {

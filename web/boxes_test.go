@@ -26,7 +26,7 @@ func TestBoxesKeepTheirQuestion(t *testing.T) {
 			}
 			for _, flipped := range setups {
 				link := failure.Under(flipped).String()
-				if boxes := boxesOf(t, link); strings.Count(boxes, "this run:") != 2 || strings.Contains(boxes, "data-outlook") {
+				if boxes := boxesOf(t, link); strings.Count(boxes, "this run ends:") != 2 || strings.Contains(boxes, "data-outlook") {
 					t.Errorf("%s lacks an ending: %s", link, boxes)
 				}
 			}

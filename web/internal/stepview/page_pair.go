@@ -94,7 +94,7 @@ func setupCaptions(a, b engine.Setup) (first, second string) {
 	first, second = setupwords.Versions(a), setupwords.Versions(b)
 	switch apart := a.Against(b); {
 	case first != second && len(setupwords.Settings(b, a)) > 0:
-		return first, second + " and other settings"
+		return first, second + ", with other settings"
 	case first != second:
 		return first, second
 	case len(apart) == 0:

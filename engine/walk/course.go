@@ -13,11 +13,8 @@ import (
 	"interleave/engine/address"
 )
 
-// primerFile is the story that teaches what all lessons take for granted, on a harmless run of its
-// scenario. The names of its chapters begin with primerPrefix, so they share the addresses of the
-// scenario's walkthrough.
 const (
-	// primerFile names the story that teaches the basics of all lessons, on a harmless run of its
+	// primerFile names the story that teaches the basics of all lessons, on a passing run of its
 	// scenario. The names of its chapters begin with primerPrefix, so that they can share the
 	// addresses of the scenario's walkthrough.
 	primerFile   = "primer"
@@ -85,8 +82,9 @@ func (r reader) readLessonNumber() (int, error) {
 	return 0, nil
 }
 
-// summaryLabels begin the lines of a summary.
-var summaryLabels = regexp.MustCompile(`\s+(\*\*(Harm|Cause|Fix|In general):\*\*)`)
+// summaryLabels begin the lines of a summary. "Harm" is the earlier name of "Failure", which
+// walkthroughs in other modules may still use.
+var summaryLabels = regexp.MustCompile(`\s+(\*\*(Failure|Harm|Cause|Fix|In general):\*\*)`)
 
 // splitSummaryIntoParagraphs begins a new paragraph at each label of a summary, such as
 // "**Cause:**".

@@ -1,0 +1,16 @@
+package walk_test
+
+import "testing"
+
+// TestSummaryLabels checks that a summary's first label begins a paragraph under either of its names.
+func TestSummaryLabels(t *testing.T) {
+	for _, label := range []string{"**Failure:**", "**Harm:**"} {
+		w, err := read("## In short\n{{chapter summary summary}}\n\nIn brief.\n" + label + " a.\n**Cause:** b.\n\n> preset report at 15\n")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got, want := w.Chapters[0].Shown.Text, "In brief.\n\n"+label+" a.\n\n**Cause:** b."; got != want {
+			t.Errorf("the summary is %q, want %q", got, want)
+		}
+	}
+}

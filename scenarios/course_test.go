@@ -25,7 +25,7 @@ func TestCourseOrder(t *testing.T) {
 	}
 }
 
-var summaryForm = regexp.MustCompile(`^\*\*Harm:\*\* .+\n\n\*\*Cause:\*\* .+\n\n\*\*Fix:\*\* .+\n\n\*\*In general:\*\* .+$`)
+var summaryForm = regexp.MustCompile(`^\*\*Failure:\*\* .+\n\n\*\*Cause:\*\* .+\n\n\*\*Fix:\*\* .+\n\n\*\*In general:\*\* .+$`)
 
 // TestLessons checks what each lesson of the course has: a choice of order, a patch that is flipped
 // at a step which it changes, no skipped step, and a summary of four lines.
@@ -141,7 +141,7 @@ func eachLesson(t *testing.T, check func(s *engine.Scenario, main []walk.Chapter
 // different BCSIDs, so the lesson must not explain either of them by the gap.
 func TestGapsAreNotChecked(t *testing.T) {
 	text := prose(t, engine.Find(scenarios.All(), "hdds-16810"))
-	if strings.Contains(text, "before the gap") || !strings.Contains(text, "Nobody looked for gaps") {
+	if strings.Contains(text, "before the gap") || !strings.Contains(text, "does not check for gaps") {
 		t.Error("the lesson does not say that nothing looks for gaps")
 	}
 }

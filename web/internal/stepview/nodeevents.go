@@ -269,7 +269,7 @@ type labelStyle struct{ class, text, means string }
 var (
 	harmLabel       = labelStyle{"harms", "causes failure", "the failure happens with this event"}
 	towardsLabel    = labelStyle{"towards", "leads to failure", "it begins a counterexample, or makes the failure inevitable"}
-	rulesOutLabel   = labelStyle{"prevents", "prevents failure", "no interleaving fails after it"}
+	rulesOutLabel   = labelStyle{"prevents", "avoids failure", "no interleaving fails after it"}
 	breaksRuleLabel = labelStyle{"harms", "violation", "this event violates a property of the file"}
 )
 

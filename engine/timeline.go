@@ -28,7 +28,7 @@ type Transition[S comparable] struct {
 
 // KeyEvent is an event that the timeline names.
 type KeyEvent struct {
-	Name string // up to four words, without the node: "Evicts purge"
+	Name string // up to four words, without the node: "Evicts marker"
 	Node string // the component that the event changes, if that is not the one that takes it
 	// IsCause marks an event that plants a defect. One that violates a property with
 	// [RuleEnding.IsCause] does not need it.

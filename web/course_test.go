@@ -23,7 +23,7 @@ func TestDetourPages(t *testing.T) {
 		order + "?answer=rival":      "This order does not fail.",
 		order + "?answer=rival&k=16": "om2 flushes entry 1",
 		order + "?answer=shown":      "This order leads to the failure.",
-		patch + "?answer=onlyf451":   "That is not enough. d3 runs the patch.",
+		patch + "?answer=onlyf451":   "That is not enough. d3 is patched.",
 	} {
 		if r := get(h, target); r.StatusCode != http.StatusOK || !strings.Contains(text(body(t, r)), says) {
 			t.Errorf("%s answers %d, or does not say %q", target, r.StatusCode, says)

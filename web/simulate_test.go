@@ -25,7 +25,7 @@ func TestReportSetupInTheAnswer(t *testing.T) {
 	h := serve(t, "")
 	for id, want := range map[string]string{
 		"hdds-16804": "57,379 states of an abstraction",
-		"hdds-17579": "2,921,136 states with the patch has the bug, by an earlier search",
+		"hdds-17579": "2,921,136 states with the patch has the bug (a stored result)",
 	} {
 		if got := section(body(t, get(h, "/s/"+id+"/about")), "answer"); !strings.Contains(got, want) {
 			t.Errorf("%s says: %s", id, got)

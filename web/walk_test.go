@@ -148,7 +148,7 @@ func TestWorksheet(t *testing.T) {
 	if strings.Contains(sheet, why) || !strings.Contains(answers, why) || !strings.Contains(answers, "B: CONTAINS_SNAPSHOT") {
 		t.Errorf("the worksheet has its answers in another place than the end:\n%s\nand then\n%s", sheet, answers)
 	}
-	if !regexp.MustCompile(`Terms.*Delete marker.*1 · The harm.*What does om2 return\?.*om2 runs the patch\. ?Now om2 waits`).MatchString(sheet) {
+	if !regexp.MustCompile(`Terms.*Delete marker.*1 · The harm.*What does om2 return\?.*om2 is patched\. ?Now om2 waits`).MatchString(sheet) {
 		t.Errorf("the worksheet lacks the glossary, the question or the move:\n%s", sheet)
 	}
 	notes := text(body(t, get(h, "/s/hdds-17458/notes")))

@@ -158,11 +158,11 @@ func (f *Forecast) harmPoint(e Explanation, own int) Point {
 	}
 	switch {
 	case e.HarmStep > own && own == f.Own:
-		return Point{OfHarm, fmt.Sprintf(sayLeftAloneAt, at), e.HarmStep, ". " + e.Harm}
+		return Point{OfHarm, fmt.Sprintf(sayLeftAloneAt, at), e.HarmStep, f.wording().afterStep + e.Harm}
 	case e.HarmStep > own:
-		return Point{OfHarm, fmt.Sprintf(f.wording().inOneOrderAt, at), e.HarmStep, ". " + e.Harm}
+		return Point{OfHarm, fmt.Sprintf(f.wording().inOneOrderAt, at), e.HarmStep, f.wording().afterStep + e.Harm}
 	case e.HarmStep >= 0:
-		return Point{OfHarm, sentences.Capitalize(at) + " ", e.HarmStep, ". " + e.Harm}
+		return Point{OfHarm, sentences.Capitalize(at) + " ", e.HarmStep, f.wording().afterStep + e.Harm}
 	case f.Marks.Harm < 0 && e.Deciding > own:
 		return Point{OfHarm, "", -1, sayNone}
 	case f.Marks.Harm < 0:

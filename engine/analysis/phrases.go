@@ -51,7 +51,7 @@ const (
 type wording struct {
 	harmDone, dataRight, deciding, faultLoop  string // under the headline
 	outOfBudget, stepLoops, stepsLoop, noHarm string // how a run ends
-	inOneOrderAt, aloneToo                    string // in "Why?"
+	inOneOrderAt, afterStep, aloneToo         string // in "Why?"
 
 	flagActs, flagDecided, flagHarm, flagHealed, flagDataRight, flagAgree string
 
@@ -70,8 +70,9 @@ var pageWording = wording{
 	stepLoops:     "Step %d repeats forever",
 	stepsLoop:     "Steps %d to %d repeat forever",
 	noHarm:        "No failure in this run",
-	inOneOrderAt:  "In one interleaving, %s ",
-	aloneToo:      "This run also fails if it is left alone: %s.",
+	inOneOrderAt:  "In a counterexample, %s ",
+	afterStep:     ": ",
+	aloneToo:      "If you just let the system run on, %s.",
 	flagActs:      "%s takes effect",
 	flagDecided:   "inevitable",
 	flagHarm:      "failure",

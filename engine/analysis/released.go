@@ -23,6 +23,7 @@ var releasedWording = wording{
 	stepsLoop:     "Steps %d to %d repeat for ever",
 	noHarm:        "No harm in this run",
 	inOneOrderAt:  "In one order, %s ",
+	afterStep:     ". ",
 	aloneToo:      "Left alone, this run does harm too: %s.",
 	flagActs:      "%s acts",
 	flagDecided:   "decided",

@@ -45,7 +45,7 @@ func Lint(t *testing.T, s *engine.Scenario) {
 	}
 	for _, fault := range slices.Concat(s.Warnings, s.StalePresets(), ModelFaults(s), eventKindFaults(s)) {
 		if s.Draft {
-			t.Log("before it is no draft any more: " + fault)
+			t.Log("to finish the draft: " + fault)
 			continue
 		}
 		t.Errorf("%s: %s", s.ID, fault)

@@ -89,7 +89,7 @@ func (s Stop) Jump(before Stop, name func(engine.Setup) string) string {
 	case shared == s.State.Step:
 		says = append(says, fmt.Sprintf("Back to step %d.", shared))
 	default:
-		says = append(says, fmt.Sprintf("Back to step %d, and on in another order.", shared))
+		says = append(says, fmt.Sprintf("Back to step %d, then a different interleaving.", shared))
 	}
 	return strings.Join(says, " ")
 }

@@ -216,7 +216,7 @@ func (l *layout) caption() string {
 	case l.history != nil:
 		return "≠ the replicas differ"
 	}
-	return "while " + l.Tracks[0].Run.window
+	return "race window: " + l.Tracks[0].Run.window
 }
 
 // spanPath returns the SVG path of a lane's tinted stretches. A state lasts until the next step.

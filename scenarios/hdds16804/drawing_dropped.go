@@ -94,7 +94,7 @@ func (w *nodeDrawing) droppedTasksPlace() scene.Place {
 		case lost:
 			task.Term = w.termOfDroppedTask(c)
 			if w.canDrawLarge() && place.Hint == "" && !w.hasReplicationManager() {
-				place.Hint = "so neither runs"
+				place.Hint = "so no task runs"
 			}
 		}
 		dropped = append(dropped, task)

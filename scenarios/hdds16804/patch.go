@@ -21,7 +21,7 @@ var diffs = map[string][]engine.Hunk{
 		"keep    | + else: keep it as the last duplicate",
 	}}, {Function: runTask, Lines: []string{
 		"stale   |   if expired or of an old term: drop the task",
-		"requeue | +   queue its kept duplicate, if of a newer term",
+		"requeue | +   if its duplicate has a newer term: queue it",
 	}}},
 	"term-in-key": {{Function: addToQueue, Lines: []string{
 		"work  | - equal = same work on the same container",

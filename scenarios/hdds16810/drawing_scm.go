@@ -28,7 +28,7 @@ func (m *model) scmNode(s *state, c scene.Context) scene.Node {
 	closing.Items[0].Flag = scene.Harm.If(stuck || c.IsBroken("closed-complete") && m.anyIncomplete(s, closes))
 	sources.Items[0].Flag = scene.Harm.If(c.IsBroken("source-complete") && closing.Items[0].Flag == scene.NoFlag)
 	if countTrue(closes[:]) == 0 && !m.anyComplete(s) {
-		closing.Hint = "all incomplete"
+		closing.Hint = "none is complete"
 	}
 	node := scene.Node{Key: "scm", Size: scene.Outside}
 	if m.scmActs {

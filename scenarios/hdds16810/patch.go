@@ -21,7 +21,7 @@ var diffs = map[string][]engine.Hunk{
 	"cap": {answerHunk, {Function: advanceBCSID, Lines: []string{
 		"clean   |   if the round was not clean: return",
 		"highest |   bcsid = highest adopted block BCSID",
-		"cap     | + if peer sent one: bcsid = min(bcsid, reply.bcsid)",
+		"cap     | + if reply has bcsid: bcsid = min(bcsid, reply.bcsid)",
 		"raise   |   raise container BCSID to bcsid",
 	}}},
 	"cap-never": {answerHunk, {Function: advanceBCSID, Lines: []string{
@@ -122,7 +122,7 @@ func findRace(at engine.Moment) engine.Race {
 	}
 	fetch := "fetch:" + node + ":" + peers[0]
 	return engine.Race{
-		Step: step, Text: fmt.Sprintf("%s reconciles with %s before %s.", node, first, peers[0]), Label: "Ask " + peers[0] + " first",
+		Step: step, Text: fmt.Sprintf("%s asks %s first, and only then %s.", node, first, peers[0]), Label: "Ask " + peers[0] + " first",
 		First: []string{fetch, "serve:" + peers[0] + ":" + node, "start:" + node + ":" + strings.Join(peers, ":")}, Rival: fetch,
 		Then: kit.EventsOf(node, "repair", "read-chunk", "put-block", "raise", "write-tree", "fetch", "scan"),
 	}

@@ -152,7 +152,7 @@ func TestSceneSaysWhatThePatchAchieves(t *testing.T) {
 	if want := "d2 and d3 lack chunk 2, and their container BCSIDs do not claim it."; drawing.Outlook != want {
 		t.Errorf("the outlook is %q, want %q", drawing.Outlook, want)
 	}
-	if d2, d3 := drawing.Node("d2").Places[0].Hint, drawing.Node("d3").Places[0].Hint; strings.Contains(d2, "capped") || d3 != "capped by d2, so it covers no gap" {
+	if d2, d3 := drawing.Node("d2").Places[0].Hint, drawing.Node("d3").Places[0].Hint; strings.Contains(d2, "capped") || d3 != "capped by d2, so it hides no gap" {
 		t.Errorf("the BCSID of d2 has the hint %q, and that of d3 %q", d2, d3)
 	}
 	asked, _ := run.Scene(9)

@@ -15,7 +15,7 @@ func (m *model) timeline() engine.Timeline[state] {
 			"crash": "Crashes", "restart": "Restarts", "elect": "Elected",
 		},
 		KeyEvent: m.keyEvent,
-		Window:   "the cache has the purge’s delete marker",
+		Window:   "the cache has the delete marker",
 		Nodes:    omArgs[:m.omCount],
 		InWindow: func(s *state, x int8) bool { return slices.ContainsFunc(s.oms[x].Snapshot.Cache[:], om.Cached.Marker) },
 		Values: []engine.MainValue{
@@ -44,7 +44,7 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	case t.Action == "flush" && passesPurge(was.Flushed, is.Flushed):
 		key.Name = "Flushes purge"
 	case t.Action == "evict" && passesPurge(was.Evicted, is.Evicted):
-		key.Name = "Evicts purge"
+		key.Name = "Evicts marker"
 	}
 	return key
 }

@@ -95,7 +95,7 @@ const (
 	severity = "A client can get KEY_NOT_FOUND or an empty listing for an acknowledged write, and nothing corrects that answer. The write itself " +
 		"is not lost: it appears once the new leader has applied its backlog of at most 10,000 entries. Background services can act on the " +
 		"same stale state."
-	releases = "1.4.0 to 2.2.1, as the report lists them. We reproduced it on 2.2.0. The window opened with the move to Ratis 3 (HDDS-9192)."
+	releases = "1.4.0 to 2.2.1, as the report lists them. We reproduced it on 2.2.0. The race was introduced by the move to Ratis 3 (HDDS-9192)."
 )
 
 // describeScope returns which cases a search of a setup covers.

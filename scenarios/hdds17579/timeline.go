@@ -14,7 +14,7 @@ func (m *model) timeline() engine.Timeline[state] {
 			"pause": "Pauses flush", "unpause": "Resumes flush", "cut": "Partitioned", "heal": "Reconnects", "crash": "Crashes", "restart": "Restarts",
 		},
 		KeyEvent: m.keyEvent,
-		Window:   "an acknowledged write is not applied here",
+		Window:   "an acknowledged write is unapplied",
 		Nodes:    omArgs,
 		InWindow: m.lacksAckedWrite,
 		Values: []engine.MainValue{

@@ -14,7 +14,7 @@ func (o *OM) recordSnapshotCheck(r *Rules, e Entry, rec *engine.Recorder) {
 	switch {
 	case call.Tested("live", branch == liveInCache):
 	case r.Version.CountsMarkers && call.Tested("marker", branch == markerInCache):
-		call.Ran("marker", "yes: true")
+		call.Ran("marker", "yes: returns true")
 		call.Decisive = "marker"
 	case r.Version.AwaitFlushes > 0 && call.Tested("await", branch == mustAwaitFlush):
 		call.Ran("await", "yes: waits")

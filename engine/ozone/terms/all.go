@@ -14,7 +14,7 @@ func replicationTerms() []Term {
 		{"Apply", "To execute a committed log entry on one replica, in log order; on an OM this changes the table cache, not yet the disk.", "OzoneManagerStateMachine"},
 		{"Checkpoint", "A copy of a whole RocksDB at one moment, which a replica that is far behind installs in place of the log entries it has missed.", "OmRatisSnapshotProvider"},
 		{"Commit", "To have a log entry on a majority of the replicas, so that no later leader can lose it.", "RaftServerImpl"},
-		{"Configuration entry", "A log entry that lists the members of the ring; a change of members adds one, and so does each new leader, as its startup entry.", ""},
+		{"Configuration entry", "A log entry that lists the members of the Raft group; it is written at each membership change, and by each new leader as its startup entry.", ""},
 		{"Follower", "A replica that receives its log entries from the leader, and applies them as the leader does.", "RaftServerImpl"},
 		{"Leader", "The one replica that, for a term, takes the clients' requests and decides their order in the log.", "LeaderStateImpl"},
 		{"Log", "The numbered list of requests that the replicas have agreed on with Raft; each replica applies all of them in that order.", "RaftLog"},
@@ -22,7 +22,7 @@ func replicationTerms() []Term {
 		{"Majority", "More than half of the replicas of a ring; what it has agreed on survives the loss of the others.", "LeaderStateImpl"},
 		{"Ratis", "The Raft library that Ozone uses: it keeps one log the same on all replicas of a ring and chooses their leader.", "RaftServerImpl"},
 		{"Ratis snapshot", "A record of the log index up to which a replica's state is on disk, so that Ratis may purge the log before it.", "OzoneManagerStateMachine"},
-		{"ReadIndex", "The commit index that Ratis notes for a linearizable read, which then waits until that index counts as applied.", ""},
+		{"ReadIndex", "The last committed log index when a read arrives; a linearizable read, which must see all earlier writes, waits until it counts as applied.", ""},
 		{"Ring", "The replicas of one service that share a Raft log.", "RaftConfiguration"},
 		{"RocksDB", "The database on local disk in which a replica keeps its tables; it survives a restart.", "RDBStore"},
 		{"Term", "The number of a leader's period in office: it rises with each election, and a higher term makes older leaders stale.", "RaftServerImpl"},
@@ -32,7 +32,7 @@ func replicationTerms() []Term {
 // ozoneManagerTerms returns the terms of the Ozone Manager.
 func ozoneManagerTerms() []Term {
 	return []Term{
-		{"Applied index", "The index, kept in memory, through which an OM tells Ratis that it has applied the log; it advances just after each flush.", ""},
+		{"Applied index", "The last entry that an OM reports to Ratis as applied; it is kept in memory and, despite its name, advances only after a flush.", ""},
 		{"Apply queue", "Where committed writes wait for the one thread of an OM that applies them; Ratis counts a write as applied once it is queued.", ""},
 		{"Bootstrap", "To add an Ozone Manager to a ring that is running.", "OzoneManager"},
 		{"Bucket", "A named collection of keys, as in Amazon S3; a key is what Ozone calls a stored file or object.", ""},
@@ -42,7 +42,7 @@ func ozoneManagerTerms() []Term {
 		{"Eviction", "The removal of cache entries, delete markers included, some time after their log entries are flushed.", "PartialTableCache"},
 		{"Flush", "To write applied entries from the double buffer to RocksDB, batch by batch; each OM does this at its own pace.", "OzoneManagerDoubleBuffer"},
 		{"Full cache", "A table cache that holds every key of its table, so that a lookup never reads RocksDB.", "FullTableCache"},
-		{"Leader status", "What an OM says of itself: whether it leads, and whether it is ready; only a ready leader takes writes and default reads.", ""},
+		{"Leader status", "What an OM says of itself: whether it leads, and whether it is ready; only a ready leader accepts writes and, by default, reads.", ""},
 		{"Ozone Manager", "OM for short: the server of Apache Ozone that keeps track of volumes, buckets, keys and snapshots, usually as three replicas.", "OzoneManager"},
 		{"Partial cache", "A table cache that holds only recently written keys, so that a lookup of any other key reads RocksDB.", "PartialTableCache"},
 		{"Peer list", "The addresses that an Ozone Manager has of the other OMs, from which it downloads a checkpoint.", "OMNodeDetails"},
@@ -59,7 +59,7 @@ func ozoneManagerTerms() []Term {
 // Container Manager.
 func datanodeAndSCMTerms() []Term {
 	return []Term{
-		{"BCSID", "Block commit sequence ID: the log index of the newest commit in a block or a container replica, taken to mean that it has all earlier ones.", "BlockData"},
+		{"BCSID", "Block commit sequence ID: the log index of the newest commit in a block or a container replica; Ozone assumes that all earlier commits are there too.", "BlockData"},
 		{"Block", "A part of a key's data, stored in one container as a list of chunks.", "BlockData"},
 		{"Chunk", "A range of bytes of a block, with its checksum; datanodes read, write and reconcile data chunk by chunk.", "ChunkInfo"},
 		{"Command", "A task for a datanode, such as to reconcile or replicate a container, which SCM sends in the response to a heartbeat.", "SCMCommand"},

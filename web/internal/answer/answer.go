@@ -107,7 +107,7 @@ func (p Point) Evidence() string {
 	if p.IsReal() {
 		all = append(all, "real "+p.Real.Build)
 		if p.Run.Step+p.Run.Tail > p.Real.Steps {
-			all[0] += fmt.Sprint(" to step ", p.Real.Steps)
+			all[0] += fmt.Sprintf(" (steps 1–%d)", p.Real.Steps)
 		}
 	}
 	if p.Method != "" && (!p.IsReal() || p.Method != Replay && p.Topic == Fixes) {

@@ -165,13 +165,13 @@ func (j judge) addReportSetupResult(a *Answer) {
 		a.OwnSetup = "the bug still shows with the patch"
 	case seen.method == Abstraction:
 		proof, _ := abstraction.Find(a.Searched)
-		a.OwnSetup = "the patch removes the bug, by " + proof.Evidence()
+		a.OwnSetup = "the patch removes the bug, according to " + proof.Evidence()
 	case seen.method == RandomRuns:
-		a.OwnSetup = "none of " + explore.RandomRuns(r.Simulation.Runs) + " with the patch has the bug, which is no proof"
+		a.OwnSetup = "none of " + explore.RandomRuns(r.Simulation.Runs) + " with the patch has the bug, which is not a proof"
 	case seen.method == Search:
 		a.OwnSetup = "none of the " + explore.States(r.States) + " with the patch has the bug"
 		if r.States > verdicts.MaxStates {
-			a.OwnSetup += ", by an earlier search"
+			a.OwnSetup += " (a stored result)"
 		}
 	}
 }

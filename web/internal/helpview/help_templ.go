@@ -212,7 +212,7 @@ func referenceLinks(href string) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 10, "<section aria-labelledby=\"reference\"><h2 id=\"reference\">More</h2><p>The folder <code>docs</code> of the source has the manual. The reference of this version has:</p><ul>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 10, "<section aria-labelledby=\"reference\"><h2 id=\"reference\">More</h2><p>The manual is in the repository's <code>docs</code> folder. The reference for this version covers:</p><ul>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

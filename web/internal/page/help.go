@@ -10,17 +10,17 @@ type Key struct {
 // Shortcuts lists the keys that the page's script handles.
 func Shortcuts() []Key {
 	return []Key{
-		{[]string{"1", "9"}, true, "choose an event by its number, or an order of events in a walkthrough"},
+		{[]string{"1", "9"}, true, "choose an event by its number; in a walkthrough, choose which event goes first"},
 		{[]string{"←", "→"}, false, "go one step back or forward"},
 		{[]string{"⇧←", "⇧→"}, false, "go to the previous or next key event; in a value's history, to its previous or next change"},
 		{[]string{"Home", "End"}, false, "go to the start or the end of the run"},
 		{[]string{"v"}, false, "go to the first violation"},
-		{[]string{"f"}, false, "present on the full screen, where Page Down and Page Up step, and b blanks the screen"},
+		{[]string{"f"}, false, "start a full-screen presentation; use Page Down and Page Up to step, and b to blank the screen"},
 		{[]string{"g"}, false, "open or close the space-time diagram"},
 		{[]string{"d"}, false, "go to the step at which two runs first differ"},
 		{[]string{"any key"}, false, "pause the playback"},
 		{[]string{"n", "p"}, false, "in a walkthrough, go to the next or previous chapter; → and ← do the same"},
-		{[]string{"m"}, false, "in a walkthrough, make your move"},
+		{[]string{"m"}, false, "in a walkthrough, perform the action that the chapter asks for"},
 		{[]string{"k"}, false, "in a walkthrough, pause, play or replay the steps of the chapter"},
 		{[]string{"a", "d"}, true, "in a walkthrough, choose an answer by its letter"},
 		{[]string{"w"}, false, "return to the chapter that you came from"},

@@ -67,7 +67,7 @@ func (nr *narrator) pointOfNoReturn() []answerLine {
 	for _, flag := range r.forecast.Flags() {
 		if flag.Kind == analysis.FlagDecided && !nr.givesOutlooks() {
 			step := button{id: "no-return", label: fmt.Sprint("Step ", flag.Step), link: nr.position.link(flag.Step)}
-			return []answerLine{{term: joinNonEmpty(", ", "Point of no return", r.caption), step: step, text: ". " + flag.Note}}
+			return []answerLine{{term: joinNonEmpty(", ", "Point of no return", r.caption), step: step, text: ": " + flag.Note}}
 		}
 	}
 	return nil

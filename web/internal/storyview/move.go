@@ -146,7 +146,7 @@ func (l lessonChapter) describeFlippedVersions(components []string) string {
 		case "":
 			all = append(all, title+" is unpatched.")
 		case patchedLabel:
-			all = append(all, title+" runs the patch.")
+			all = append(all, title+" is patched.")
 		default:
 			all = append(all, title+" runs “"+label+"”.")
 		}

@@ -20,13 +20,12 @@ import (
 	"interleave/engine/ozone/terms"
 )
 
-const anchorsLong = `Print which places in the source of Ozone and Ratis the models are based on. Without a
-report it also prints the places of the glossary.
+const anchorsLong = `List the places in the Ozone and Ratis source that the models are based on. Without a
+report, the list includes those that the glossary refers to.
 
-Give a checkout, and the command looks each place up. The place is unchanged, it has
-moved, its text has changed, or it is gone. Comments, white space and annotations do
-not count. A checkout is a clone, or a git directory without files. Exit status 1 means
-that a place is gone.`
+Given a checkout (a clone or a bare repository), the command reports whether each place
+is unchanged, moved, changed or gone. It ignores comments, white space and annotations.
+Exit status 1 means that a place is gone.`
 
 func (p *program) anchorsCommand() *cobra.Command {
 	dirs := map[string]*string{}
@@ -71,18 +70,18 @@ func (p *program) anchorsCommand() *cobra.Command {
 
 // anchorJSON is the JSON output of viz anchors for one use of an anchor.
 type anchorJSON struct {
-	Scenario   string        `json:"scenario" says:"id of the report; empty for the glossary"`
+	Scenario   string        `json:"scenario" says:"ID of the report; empty for the glossary"`
 	Kind       anchor.Kind   `json:"kind" says:"event, guard, rule, log or term"`
-	Use        string        `json:"use" says:"the event's action, the term, the function of the model, or the class that the logger is named for"`
-	Level      string        `json:"level" says:"of a log line: DEBUG, INFO, WARN, ERROR or FATAL; else empty"`
-	Words      string        `json:"words" says:"of a log line, {} for a value; else the file of the function"`
+	Use        string        `json:"use" says:"what refers to the code: an action, a term, a function of the model, or the class of a logger"`
+	Level      string        `json:"level" says:"level of a log line: DEBUG, INFO, WARN, ERROR or FATAL; otherwise empty"`
+	Words      string        `json:"words" says:"text of a log line, with {} for each value; otherwise the file of the model's function"`
 	Repository string        `json:"repository" says:"ozone or ratis"`
-	Place      string        `json:"place" says:"class and method, all overloads of it unless types are given"`
-	File       string        `json:"file" says:"that declares it"`
-	Revision   string        `json:"revision" says:"at which it was read"`
-	Link       string        `json:"link" says:"the file at that revision"`
+	Place      string        `json:"place" says:"class and method; covers all overloads unless parameter types are given"`
+	File       string        `json:"file" says:"source file that declares it"`
+	Revision   string        `json:"revision" says:"commit at which the code was read"`
+	Link       string        `json:"link" says:"URL of the file at that commit"`
 	State      *anchor.State `json:"state" says:"there, changed since, moved or gone; null when it was not looked up"`
-	MovedTo    string        `json:"movedTo" says:"file and place, when it has moved"`
+	MovedTo    string        `json:"movedTo" says:"new file and location, if the code has moved"`
 }
 
 // anchorMarks maps the state of an anchor to its symbol. All other states get an arrow.

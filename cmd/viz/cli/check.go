@@ -39,38 +39,37 @@ const (
 )
 
 const checkExample = `  viz check hdds-17458
-  viz check hdds-17458 --setup patched --set oms=3
+  viz check hdds-17458 --set 'oms=3,om*=patched'
   viz check hdds-17458 --all --json
   viz check '/s/hdds-17458?e=a1.a1.a1' --from
   viz check '/s/hdds-16804?p=report' --simulate 20000
   viz check hdds-17458 --ask 'om1/bucket/b=present om2/bucket/b=absent'`
 
-const checkLong = `Try every order of events, and say which rules can break.
+const checkLong = `Search every interleaving, and print a shortest counterexample for each violated property.
+Press Ctrl-C to stop the search and see the results so far.
 
-Each example is as short as possible. Press Ctrl-C to stop the search and keep what it
-has found.
+Exit status 1 means that a required property is violated, and 3 that the search stopped
+before it had an answer. 4 means an error in the model itself; the message says where.
 
-Exit status 1 means that a promised rule can break. 3 means that the search was stopped
-before it had an answer. 4 means that the model itself failed, and the message says where.
+Use --simulate to try random runs if a setup is too large to search. Each run takes up to
+--max-depth random events. It then continues with fair events (those that cannot be put
+off forever) until it stops or loops. Counterexamples are shortened, but may not be the
+shortest. Passing runs prove nothing, so the exit status is 1 or 3, never 0.
 
-With --simulate it tries random runs, for a setup that is too large to search. Each run
-has up to --max-depth random events, and then its tail: fair events in turn, until it
-rests or repeats itself. Examples are shortened, but need not be the shortest. Random
-runs prove nothing, so the exit status is 1 or 3, and never 0.
+Use --ask to search for a state that meets all the given conditions at once:
+  KEY=VALUE    KEY has this value, as "viz step --json" prints it
+  KEY!=VALUE   KEY has any other value
+  KEY differs  the replicas have different values for KEY
+The exit status is 0 if such a state is reachable, 1 if it is not, and 3 if that is unknown.
 
-With --ask it answers one question: can this happen? All conditions must be true at
-the same time. KEY=VALUE is a value of a component, as "viz step --json" prints it.
-KEY!=VALUE is any other one. "KEY differs" is true when replicas have different values.
-The exit status is 0 when it can happen, 1 when it never does, and 3 when nobody knows.
-
-In place of a report it takes the files that viz open takes. For a state graph, 1 means
+Instead of a report, you can give any files that viz open accepts. For a state graph, 1 means
 "not in this file", and 3 that the graph is also known to be partial.`
 
 func (p *program) checkCommand() *cobra.Command {
 	var o checkOptions
 	cmd := &cobra.Command{
 		Use:               "check REPORT|LINK|FILE…",
-		Short:             "Try every order of events, and say which rules can break",
+		Short:             "Search every interleaving for violated properties",
 		Long:              checkLong,
 		Example:           checkExample,
 		ValidArgsFunction: p.completeReport,
@@ -81,13 +80,13 @@ func (p *program) checkCommand() *cobra.Command {
 	flags := cmd.Flags()
 	flags.StringVar(&o.all, "all", "", "check all declared setups. --all=full checks every combination")
 	flags.Lookup("all").NoOptDefVal = allDeclared
-	flags.BoolVar(&o.from, "from", false, "begin at the state of the link")
-	flags.IntVar(&o.maxStates, "max-states", 0, "stop at `N` states. With 0 only memory is a limit")
+	flags.BoolVar(&o.from, "from", false, "start from the link's state instead of the initial state")
+	flags.IntVar(&o.maxStates, "max-states", 0, "stop after `N` states. With 0, only memory limits the search")
 	flags.IntVar(&o.maxDepth, "max-depth", 0, fmt.Sprintf("try runs of at most `N` events. 0 means no limit, or %d with --simulate", explore.DefaultRunDepth))
-	flags.Float64Var(&o.maxMemory, "max-memory", explore.DefaultMaxMemory>>30, "stop when the search takes `N` GiB of memory")
+	flags.Float64Var(&o.maxMemory, "max-memory", explore.DefaultMaxMemory>>30, "stop when the search uses `N` GiB of memory")
 	flags.DurationVar(&o.timeout, "timeout", 0, "stop the search of each setup after a `DURATION`, such as 30s. 0 means never")
-	flags.IntVar(&o.threads, "threads", 0, "use `N` threads. 0 means one for each processor. The answers are the same")
-	flags.StringVar(&o.ask, "ask", "", "can this happen? `CONDITIONS` like \"om1/bucket/b=present om2/bucket/b=absent\"")
+	flags.IntVar(&o.threads, "threads", 0, "use `N` threads, or one per processor if 0. Does not affect the results")
+	flags.StringVar(&o.ask, "ask", "", "search for a state that meets `CONDITIONS`, such as \"om1/bucket/b=present om2/bucket/b=absent\"")
 	addSimulateFlags(cmd, &o.simulateOptions)
 	mustRegisterCompletion(cmd, "all", cobra.FixedCompletions([]cobra.Completion{
 		allDeclared + "\tthe setups that the report declares", allFull + "\tevery combination",

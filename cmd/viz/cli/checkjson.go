@@ -11,38 +11,38 @@ import (
 
 // checkJSON is the JSON output of viz check for one setup.
 type checkJSON struct {
-	Scenario    string          `json:"scenario" says:"id of the report"`
-	Setup       runjson.Picks   `json:"setup" says:"an object: every switch and setting, and its choice"`
+	Scenario    string          `json:"scenario" says:"ID of the report"`
+	Setup       runjson.Picks   `json:"setup" says:"object with the value of every version switch and setting"`
 	Name        *string         `json:"name" says:"name of the setup; null when it has none"`
-	States      int             `json:"states" says:"that were found; 0 with --simulate, which counts none"`
-	Transitions int             `json:"transitions" says:"between them"`
-	Depth       int             `json:"depth" says:"of the last level, or of the longest random run: events from the start"`
+	States      int             `json:"states" says:"number of states found; 0 with --simulate, which does not count them"`
+	Transitions int             `json:"transitions" says:"number of transitions between those states"`
+	Depth       int             `json:"depth" says:"depth of the search, or length of the longest random run, in events"`
 	Ended       explore.Ending  `json:"ended" says:"exhausted, bound, cancelled or failed"`
 	Bound       *explore.Bound  `json:"bound" says:"the limit that was reached: states, depth, time, memory or runs; null for none"`
-	Failure     string          `json:"failure,omitempty" says:"what failed in the model and behind which events, in a sentence; absent when nothing did"`
-	Warnings    []string        `json:"warnings,omitempty" says:"what the reader of a file has skipped or found missing, or what is amiss in a draft, a sentence each"`
+	Failure     string          `json:"failure,omitempty" says:"the error in the model, and the events that led to it; absent if there was none"`
+	Warnings    []string        `json:"warnings,omitempty" says:"one sentence for each skipped or missing part of a file, or each problem in a draft"`
 	Properties  []answerJSON    `json:"properties"`
-	Ask         string          `json:"ask,omitempty" says:"the question of --ask, as a link has it; absent without one"`
-	Answer      string          `json:"answer,omitempty" says:"to the question, in a sentence"`
+	Ask         string          `json:"ask,omitempty" says:"the conditions of --ask, as written in a link; absent without --ask"`
+	Answer      string          `json:"answer,omitempty" says:"the answer to --ask, as a sentence"`
 	Simulation  *simulationJSON `json:"simulation,omitempty" says:"the random runs of --simulate; absent without it"`
 }
 
 type simulationJSON struct {
-	Runs  int    `json:"runs" says:"that were made"`
-	Steps int    `json:"steps" says:"of all of them, with their tails"`
-	Seed  uint64 `json:"seed" says:"that makes them again"`
+	Runs  int    `json:"runs" says:"number of random runs made"`
+	Steps int    `json:"steps" says:"total number of steps, including the fair events that end each run"`
+	Seed  uint64 `json:"seed" says:"seed that reproduces these runs"`
 }
 
 type answerJSON struct {
-	Name     string         `json:"name" says:"of the property"`
+	Name     string         `json:"name" says:"name of the property"`
 	Kind     engine.Kind    `json:"kind" says:"always, eventually or reachable"`
 	Verdict  engine.Outcome `json:"verdict" says:"holds, broken, reached, not-reached or unknown"`
-	Reason   string         `json:"reason" says:"why not, in words; empty when there is nothing against it"`
-	Schedule []string       `json:"schedule" says:"codes, from the start of the setup"`
-	Loop     *int           `json:"loop" says:"the step that the last one leads back to; null when there is none"`
+	Reason   string         `json:"reason" says:"why the property is not satisfied; otherwise empty"`
+	Schedule []string       `json:"schedule" says:"event codes of the counterexample or example, from the initial state"`
+	Loop     *int           `json:"loop" says:"the step to which the last one loops back; null if there is no loop"`
 	Link     *string        `json:"link" says:"path and query of the page; null when there is none"`
-	Promised bool           `json:"promised" says:"false: nobody says that it holds in this setup, and where it does not, nothing has failed"`
-	Runs     *int           `json:"runs,omitempty" says:"random runs that break it, or reach it; absent without --simulate"`
+	Promised bool           `json:"promised" says:"false if the property is not required in this setup, so that violating it is not a failure"`
+	Runs     *int           `json:"runs,omitempty" says:"number of random runs that violate or reach it; absent without --simulate"`
 }
 
 func (c checkResult) json() any {

@@ -20,8 +20,8 @@ type simulateOptions struct {
 }
 
 func addSimulateFlags(cmd *cobra.Command, o *simulateOptions) {
-	cmd.Flags().IntVar(&o.runs, "simulate", 0, "try `N` random runs in place of every order. They prove nothing")
-	cmd.Flags().Uint64Var(&o.seed, "seed", verdicts.Seed, "choose the runs of --simulate. The same `N` gives the same runs")
+	cmd.Flags().IntVar(&o.runs, "simulate", 0, "try `N` random runs instead of every interleaving. Passing runs prove nothing")
+	cmd.Flags().Uint64Var(&o.seed, "seed", verdicts.Seed, "random seed for --simulate. The same `N` gives the same runs")
 }
 
 // validateSimulation rejects values that are out of range, --seed without --simulate, and flags that

@@ -12,9 +12,9 @@ import (
 
 const claimsLong = `Test every claim of a report against the model.
 
-A claim is tested by a run, or by a search of all runs. Its label says what evidence the
-report gives: the author ran it, read it from the code, or argued it. "model" means that
-no report has the claim. A claim labelled "context" is printed and not tested.
+Each claim is tested by one run, or by a search of every interleaving. Its label gives the
+report's evidence: the author ran it, read it in the code, or argued it. "model" marks a
+finding that is in no report. Claims labelled "context" are printed but not tested.
 
 Exit status 1 means that a claim is not confirmed.`
 
@@ -61,15 +61,15 @@ type claimResult struct {
 
 // claimJSON is the JSON output of viz claims for one claim.
 type claimJSON struct {
-	ID        string       `json:"id" says:"of the claim"`
-	Scenario  string       `json:"scenario" says:"id of the report"`
+	ID        string       `json:"id" says:"ID of the claim"`
+	Scenario  string       `json:"scenario" says:"ID of the report"`
 	Text      string       `json:"text" says:"the claim, in a sentence"`
-	Label     engine.Label `json:"label" says:"the report's own evidence: run, read, argued or context; or model: found here, in no report"`
+	Label     engine.Label `json:"label" says:"the report's evidence: run, read, argued or context; or model for a finding that is in no report"`
 	LabelNote string       `json:"labelNote" says:"the rest of the report's label"`
-	Shown     ledger.Shown `json:"shown" says:"by what it is shown: preset, search or context"`
+	Shown     ledger.Shown `json:"shown" says:"how the model shows the claim: preset, search or context"`
 	Link      *string      `json:"link" says:"path and query of the page; null when there is none"`
-	Expected  string       `json:"expected" says:"what the question must answer; empty for context"`
-	Got       string       `json:"got" says:"what it answered"`
+	Expected  string       `json:"expected" says:"expected result of the claim's test; empty for context"`
+	Got       string       `json:"got" says:"actual result"`
 	Met       *bool        `json:"met" says:"whether the two are equal; null for context"`
 }
 

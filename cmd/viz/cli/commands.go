@@ -27,8 +27,8 @@ func (p *program) rootCommand() *cobra.Command {
 	root.SilenceErrors, root.SilenceUsage = true, true
 	root.SetFlagErrorFunc(flagError)
 	root.CompletionOptions.SetDefaultShellCompDirective(cobra.ShellCompDirectiveNoFileComp)
-	root.PersistentFlags().BoolVar(&p.json, "json", false, "print JSON, one object on each line")
-	root.PersistentFlags().Var(&p.base, "base", "public address of this server, used in links. Set it behind a proxy,\nwhether or not the proxy removes the path")
+	root.PersistentFlags().BoolVar(&p.json, "json", false, "print JSON, one object per line")
+	root.PersistentFlags().Var(&p.base, "base", "public URL of this server, used in links. Set it behind a proxy,\nwhether or not the proxy strips the path")
 	root.AddCommand(p.serveCommand(), p.listCommand(), p.stepCommand(), p.exportCommand(), p.siteCommand(), p.openCommand(), p.checkCommand(), p.claimsCommand(), p.matchCommand(), p.anchorsCommand(), p.mutantsCommand(), p.linkCommand(), p.loadTestCommand(), p.storeCommand(), p.createReportCommand(), p.diffModelCommand(), p.manCommand(), p.versionCommand())
 	makeBuiltinCommandsStrict(root)
 	p.adaptHelpToProgram(root)

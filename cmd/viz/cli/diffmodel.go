@@ -18,19 +18,18 @@ import (
 	"interleave/engine/runjson"
 )
 
-const diffModelLong = `Compare the models of two versions of this program: results, numbers of states, presets
-and links.
+const diffModelLong = `Compare the models in two builds of this program: verdicts, state counts, presets and links.
 
-Each version writes its own file with --write FILE. This searches every declared setup,
-and can take minutes. Exit status 1 means that something differs.`
+First run each build with --write FILE. This searches every declared setup, and can take
+minutes. Then compare the two files. Exit status 1 means that they differ.`
 
 func (p *program) diffModelCommand() *cobra.Command {
 	var file string
 	cmd := &cobra.Command{
 		Use:               "diff-model OLD NEW | --write FILE [REPORT…]",
-		Short:             "Compare the models of two versions of this program",
+		Short:             "Compare the models in two builds of this program",
 		Long:              diffModelLong,
-		Example:           "  viz diff-model --write old.jsonl\n  viz diff-model --write new.jsonl   # by the other build\n  viz diff-model old.jsonl new.jsonl",
+		Example:           "  viz diff-model --write old.jsonl\n  viz diff-model --write new.jsonl   # with the other build\n  viz diff-model old.jsonl new.jsonl",
 		ValidArgsFunction: completeFiles,
 		RunE: cancelOnInterrupt(func(cmd *cobra.Command, args []string) error {
 			switch {
@@ -42,16 +41,16 @@ func (p *program) diffModelCommand() *cobra.Command {
 			return p.diffModelFactFiles(args[0], args[1])
 		}),
 	}
-	cmd.Flags().StringVar(&file, "write", "", "write the results of this version into `FILE`")
+	cmd.Flags().StringVar(&file, "write", "", "write this build's results to `FILE`")
 	mustRegisterCompletion(cmd, "write", completeFiles)
 	return cmd
 }
 
 // factKey identifies a line in a file of diff-model --write.
 type factKey struct {
-	Scenario string `json:"scenario" says:"id of the report"`
+	Scenario string `json:"scenario" says:"ID of the report"`
 	What     string `json:"what" says:"verdict, count, digest or link"`
-	Of       string `json:"of" says:"a setup, with a property or without, or a preset"`
+	Of       string `json:"of" says:"what changed: a setup, a setup and a property, or a preset"`
 }
 
 // modelFact is one line in a file of diff-model --write.
@@ -132,8 +131,8 @@ func (p *program) collectModelFacts(cmd *cobra.Command, s *engine.Scenario, add 
 // changeJSON is the JSON output of viz diff-model for one difference.
 type changeJSON struct {
 	factKey
-	Before string `json:"before" says:"in the old build; empty: it has no such thing"`
-	After  string `json:"after" says:"in the new one"`
+	Before string `json:"before" says:"value in the old build; empty if that build lacks it"`
+	After  string `json:"after" says:"value in the new build"`
 }
 
 // diffModelFactFiles compares two files that writeModelFacts wrote, and prints the entries that

@@ -50,42 +50,42 @@ type scenarioListing struct {
 
 // scenarioJSON is the JSON output of viz list for one report.
 type scenarioJSON struct {
-	Scenario  string             `json:"scenario" says:"id of the report"`
-	Issue     string             `json:"issue" says:"its issue, as the tracker names it"`
-	Title     string             `json:"title" says:"in words"`
-	Impact    string             `json:"impact" says:"what it does to a user, in a sentence"`
-	Standing  string             `json:"standing" says:"open at a commit of its system, or fixed by one, with its date and release"`
-	Revision  int                `json:"revision" says:"of the model; it changes when an old link would show another state"`
+	Scenario  string             `json:"scenario" says:"ID of the report"`
+	Issue     string             `json:"issue" says:"issue key in the project's tracker"`
+	Title     string             `json:"title" says:"title of the report"`
+	Impact    string             `json:"impact" says:"how the bug affects users, in a sentence"`
+	Standing  string             `json:"standing" says:"the commit at which the bug is open, or the commit, date and release of its fix"`
+	Revision  int                `json:"revision" says:"revision of the model; it changes when an old link would show a different state"`
 	Switches  []engine.Switch    `json:"switches"`
 	Settings  []engine.Switch    `json:"settings"`
 	Setups    []setupJSON        `json:"setups"`
 	Presets   []presetJSON       `json:"presets"`
 	Events    []engine.EventInfo `json:"events"`
-	LeavesOut []string           `json:"leavesOut" says:"what the model does not have, a sentence each"`
+	LeavesOut []string           `json:"leavesOut" says:"what the model leaves out, one sentence per item"`
 	Walk      *walkJSON          `json:"walkthrough"` // null when it has none
 	System    string             `json:"system" says:"the software that has the bug"`
 }
 
 type setupJSON struct {
-	Name  string        `json:"name" says:"of the setup"`
-	Setup runjson.Picks `json:"setup" says:"an object: every switch and setting, and its choice"`
+	Name  string        `json:"name" says:"name of the setup"`
+	Setup runjson.Picks `json:"setup" says:"object with the value of every version switch and setting"`
 }
 
 type presetJSON struct {
-	Name      string        `json:"name" says:"of the preset"`
-	Title     string        `json:"title" says:"in words"`
-	Setup     runjson.Picks `json:"setup" says:"an object: every switch and setting, and its choice"`
+	Name      string        `json:"name" says:"name of the preset"`
+	Title     string        `json:"title" says:"title of the preset"`
+	Setup     runjson.Picks `json:"setup" says:"object with the value of every version switch and setting"`
 	SetupName *string       `json:"setupName" says:"name of the setup; null when it has none"`
-	Schedule  []string      `json:"schedule" says:"codes"`
+	Schedule  []string      `json:"schedule" says:"event codes"`
 	Link      string        `json:"link" says:"path and query of the page"`
-	Ours      bool          `json:"ours" says:"true: the schedule is not the report's, it was made here"`
+	Ours      bool          `json:"ours" says:"true if the run is our own finding, not taken from the report"`
 }
 
 type walkJSON struct {
-	Link      string   `json:"link" says:"path of its first chapter"`
-	Title     string   `json:"title" says:"in words"`
-	Chapters  []string `json:"chapters" says:"their titles"`
-	Questions int      `json:"questions" says:"how many chapters ask one"`
+	Link      string   `json:"link" says:"path of the walkthrough's first chapter"`
+	Title     string   `json:"title" says:"title of the walkthrough"`
+	Chapters  []string `json:"chapters" says:"chapter titles"`
+	Questions int      `json:"questions" says:"number of chapters that ask a question"`
 }
 
 // walkthroughJSON returns the link, title and chapters of a scenario's walkthrough, or nil if it

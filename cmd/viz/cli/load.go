@@ -16,11 +16,11 @@ import (
 	"interleave/web/crowd"
 )
 
-const loadLong = `Start classes on a server of this machine, with many followers each, and step through a
-run. Print how many steps the followers got in a second, and how long each step took.
+const loadLong = `Load-test a server on this machine: start classes with many simulated students, and step
+through a run. Print how many steps reach students per second, and with what latency.
 
-Without --server this command starts a server, which shares the processor with the
-followers. For exact numbers start the server yourself:
+Without --server, the command starts its own server, which competes with the students for
+processor time. For accurate numbers, start the server yourself:
 
   viz serve --addr 127.0.0.1:8090 --data /tmp/load --sockets 8000
   viz load --server http://127.0.0.1:8090 --rooms 200 --followers 30`
@@ -29,10 +29,10 @@ func (p *program) loadTestCommand() *cobra.Command {
 	var plan crowd.Plan
 	cmd := &cobra.Command{
 		Use:   "load",
-		Short: "Measure how fast large classes get each step",
+		Short: "Measure how fast steps reach the students of large classes",
 		Long:  loadLong,
 		Example: `  viz load --followers 5000
-  viz load --followers 1000 --every 1s --for 20s   # as a teacher steps`,
+  viz load --followers 1000 --every 1s --for 20s   # at a teacher's pace`,
 		Args: noArgumentsValidator("give the address of a server with --server"),
 		RunE: cancelOnInterrupt(func(cmd *cobra.Command, _ []string) error {
 			if err := validateLoadPlan(plan); err != nil {
@@ -41,11 +41,11 @@ func (p *program) loadTestCommand() *cobra.Command {
 			return p.runLoadTest(cmd, plan)
 		}),
 	}
-	cmd.Flags().StringVar(&plan.Server, "server", "", "`URL` of a server on this machine. Without it the command starts one")
+	cmd.Flags().StringVar(&plan.Server, "server", "", "`URL` of a server on this machine. By default the command starts its own")
 	cmd.Flags().IntVar(&plan.Rooms, "rooms", 1, "number of classes")
-	cmd.Flags().IntVar(&plan.Followers, "followers", 1000, "followers in each class")
-	cmd.Flags().DurationVar(&plan.For, "for", 5*time.Second, "how long to step")
-	cmd.Flags().DurationVar(&plan.Every, "every", 0, "time between steps. With 0 the next step comes when all have this one")
+	cmd.Flags().IntVar(&plan.Followers, "followers", 1000, "number of students in each class")
+	cmd.Flags().DurationVar(&plan.For, "for", 5*time.Second, "duration of the test")
+	cmd.Flags().DurationVar(&plan.Every, "every", 0, "time between steps. With 0, step as soon as every student has the previous step")
 	return cmd
 }
 
@@ -127,16 +127,16 @@ func (p *program) startTempServer(cmd *cobra.Command) (address string, stop func
 
 // loadJSON is the JSON output of viz load.
 type loadJSON struct {
-	Rooms      int     `json:"rooms" says:"that had somebody in them"`
-	Followers  int     `json:"followers" says:"in each room"`
-	Steps      int     `json:"steps" says:"that the presenters took, all together"`
-	Deliveries int     `json:"deliveries" says:"of a step to a follower"`
-	Seconds    float64 `json:"seconds" says:"from the first step to the last delivery"`
-	PerSecond  int     `json:"perSecond" says:"deliveries"`
-	Bytes      int     `json:"bytes" says:"of a delivery, on average"`
-	P50        float64 `json:"p50" says:"milliseconds from the presenter's step that half of the deliveries took at most"`
-	P99        float64 `json:"p99" says:"milliseconds that 99 of 100 took at most"`
-	Max        float64 `json:"max" says:"milliseconds of the slowest delivery"`
+	Rooms      int     `json:"rooms" says:"number of classes with participants"`
+	Followers  int     `json:"followers" says:"number of students in each class"`
+	Steps      int     `json:"steps" says:"total number of steps that the teachers took"`
+	Deliveries int     `json:"deliveries" says:"number of times that a step reached a student"`
+	Seconds    float64 `json:"seconds" says:"time from the first step to the last delivery"`
+	PerSecond  int     `json:"perSecond" says:"deliveries per second"`
+	Bytes      int     `json:"bytes" says:"average size of a delivery"`
+	P50        float64 `json:"p50" says:"median latency from the teacher's step to its delivery, in milliseconds"`
+	P99        float64 `json:"p99" says:"99th percentile of that latency, in milliseconds"`
+	Max        float64 `json:"max" says:"maximum latency, in milliseconds"`
 }
 
 func newLoadJSON(plan crowd.Plan, r crowd.Result) loadJSON {

@@ -13,28 +13,31 @@ import (
 	"interleave/engine/match"
 )
 
-const matchLong = `Say whether the logs of a cluster show the bug of a report, and find a run of its model for them.
+const matchLong = `Look for a report's bug in a cluster's logs, and find a run of the model that explains them.
 
-The first line is the answer:
+The first line of the output is the answer:
   bug      the quoted lines show the report's failure
-  maybe    no line shows how a trigger ended, or a log could not be read; the output says what would tell
-  no-sign  no line shows the trigger, or the lines show a harmless outcome; that is no promise
+  maybe    the logs show a trigger but not its outcome, or are incomplete; the output says what is needed
+  no-sign  the logs show no trigger, or a correct outcome; the cluster may still have the bug
 
-Give a folder, a tar or zip archive, or log files, with the audit log of each OM. They may be
-rotated, packed with gzip, JSON or tables, or as docker, kubectl, journalctl, grep and tail print
-them. A node is known by its host, folder, pod or UUID, and its role by its loggers or the name of
-its file. The one file of a mini cluster is split by its threads. Other files are left out. The
-output lists all this, and --as corrects it. Each node is judged, and the run has those that matter.
+Give a folder, a tar or zip archive, or log files, and include each OM's audit log. Logs may be
+rotated, gzipped, exported as JSON or tables, or printed by docker, kubectl, journalctl, grep or
+tail. Other files are skipped.
 
-The model knows some lines of its system: viz anchors lists them. All others are left out. Names,
-terms and indexes of the cluster stand for those of the model. Known lines that the run does not
-explain are set aside, and listed. Of many buckets or containers the most suspicious one is taken.
-Take another with --about.
+Nodes are identified by host, folder, pod or UUID, and their roles by logger or file name. A mini
+cluster's single log is split by thread. The output lists these assignments; correct them with --as.
+Every node is checked, but the run includes only the relevant ones.
 
-Without --setup, all settings of the report are searched. The exit code is 0 when a run fits, also
-with lines set aside. It is 1 when no run explains a line of the failure, and 2 when no line is
-known, or a log or an archive that you named is damaged. It is 3 when the search was stopped without
-a run, and then there is no answer.`
+The model recognizes the log lines that viz anchors lists, and ignores all others. The cluster's
+names, terms and indexes are mapped to the model's. Recognized lines that the run does not explain
+are listed as "set aside". If there are several buckets or containers, the run is about the most
+suspicious one; choose another with --about. Without --setup, all the report's settings are searched.
+
+Exit status:
+  0  a run matches, even if lines were set aside
+  1  no run explains a line that shows the failure, for example with --setup patched
+  2  no line is recognized, a log or archive that you named is damaged, or the usage is wrong
+  3  the search stopped before it found a run, so there is no answer`
 
 // matchOptions holds the flags of match.
 type matchOptions struct {
@@ -49,7 +52,7 @@ func (p *program) matchCommand() *cobra.Command {
 	var o matchOptions
 	cmd := &cobra.Command{
 		Use:     "match REPORT FOLDER|FILE…",
-		Short:   "Say whether a cluster's logs show a report's bug",
+		Short:   "Look for a report's bug in a cluster's logs",
 		Long:    matchLong,
 		Example: "  viz match hdds-17458 logs/\n  viz match hdds-17458 om1.log om2.log om1-audit.log om2-audit.log\n  docker compose logs | viz match hdds-17458 -\n  viz match hdds-16832 --as om1=first.log,om2=second.log --skew 2s",
 		ValidArgsFunction: func(cmd *cobra.Command, args []string, prefix string) ([]cobra.Completion, cobra.ShellCompDirective) {
@@ -61,9 +64,9 @@ func (p *program) matchCommand() *cobra.Command {
 		RunE: cancelOnInterrupt(func(cmd *cobra.Command, args []string) error { return p.runMatch(cmd, o, args) }),
 	}
 	p.addSetupFlags(cmd, &o.setupOptions)
-	cmd.Flags().StringSliceVar(&o.as, "as", nil, "say which component wrote a log, or the logs in a folder: `COMPONENT=FILE,…`")
+	cmd.Flags().StringSliceVar(&o.as, "as", nil, "assign a log, or a folder of logs, to a component: `COMPONENT=FILE,…`")
 	cmd.Flags().StringSliceVar(&o.about, "about", nil, "read only lines about a bucket, container, snapshot or key: `NAME,…`")
-	cmd.Flags().DurationVar(&o.skew, "skew", time.Second, "by how much the clocks of two components can differ, a `DURATION`")
+	cmd.Flags().DurationVar(&o.skew, "skew", time.Second, "maximum clock skew between two components, as a `DURATION`")
 	cmd.Flags().DurationVar(&o.timeout, "timeout", time.Minute, "stop after a `DURATION`")
 	mustRegisterCompletion(cmd, "as", completeFiles)
 	return cmd

@@ -11,27 +11,27 @@ import (
 
 // matchJSON is the JSON output of viz match.
 type matchJSON struct {
-	Answer     symptom.Answer     `json:"answer,omitempty" says:"bug, maybe or no-sign; absent when the search was stopped without a run"`
-	Reason     string             `json:"reason,omitempty" says:"for the answer, in a sentence"`
+	Answer     symptom.Answer     `json:"answer,omitempty" says:"bug, maybe or no-sign; absent if the search stopped before it found a run"`
+	Reason     string             `json:"reason,omitempty" says:"reason for the answer, in a sentence"`
 	Evidence   []matchQuoteJSON   `json:"evidence"`
-	Advice     string             `json:"advice,omitempty" says:"what would tell more; absent when nothing is needed"`
-	Scenario   string             `json:"scenario" says:"id of the report"`
-	Setup      runjson.Picks      `json:"setup" says:"an object: every switch and setting, and its choice"`
+	Advice     string             `json:"advice,omitempty" says:"what further evidence would help; absent if none is needed"`
+	Scenario   string             `json:"scenario" says:"ID of the report"`
+	Setup      runjson.Picks      `json:"setup" says:"object with the value of every version switch and setting"`
 	Name       *string            `json:"name" says:"name of the setup; null when it has none"`
-	Verdict    match.Verdict      `json:"verdict" says:"fits, also with lines set aside; none: no line is known, or no run explains a line of the failure; or unknown"`
-	Setups     int                `json:"setups" says:"that were searched"`
-	States     int                `json:"states" says:"of the model that were looked at"`
-	Bound      *match.Bound       `json:"bound" says:"the limit that cut a search: time, states or places; null for none"`
+	Verdict    match.Verdict      `json:"verdict" says:"fits (even if lines were set aside), none (no line is recognized, or no run explains a line that shows the failure), or unknown"`
+	Setups     int                `json:"setups" says:"number of setups searched"`
+	States     int                `json:"states" says:"number of model states visited"`
+	Bound      *match.Bound       `json:"bound" says:"the limit that stopped a search: time, states or places; null for none"`
 	Logs       []match.Counts     `json:"logs"`
 	Nodes      []match.Node       `json:"nodes"`
 	LeftOut    []match.LeftOut    `json:"leftOut"`
-	Notes      []string           `json:"notes" says:"a sentence about what is unusual in the logs, such as clocks of two time zones"`
-	Link       *string            `json:"link" says:"of the schedule; null when there is none"`
-	Schedule   []string           `json:"schedule" says:"codes of a shortest schedule that fits"`
-	Missing    int                `json:"missing" says:"lines that it writes and the logs lack"`
-	Unlogged   []string           `json:"unlogged" says:"its nodes of which there is no log"`
-	Every      bool               `json:"every" says:"whether all schedules that fit as well were found"`
-	Only       bool               `json:"only" says:"whether it is the only one"`
+	Notes      []string           `json:"notes" says:"one sentence for each anomaly in the logs, such as clocks in two time zones"`
+	Link       *string            `json:"link" says:"link to the matching run; null if there is none"`
+	Schedule   []string           `json:"schedule" says:"event codes of a shortest matching run"`
+	Missing    int                `json:"missing" says:"number of lines that the run would log, but the logs lack"`
+	Unlogged   []string           `json:"unlogged" says:"nodes of the run that have no log"`
+	Every      bool               `json:"every" says:"whether all equally good runs were found"`
+	Only       bool               `json:"only" says:"whether this is the only such run"`
 	Lines      []matchLineJSON    `json:"lines"`
 	SetAside   []matchQuoteJSON   `json:"setAside"`
 	Values     []match.Value      `json:"values"`
@@ -41,46 +41,46 @@ type matchJSON struct {
 }
 
 type matchQuoteJSON struct {
-	Component string `json:"component" says:"that logs it"`
-	File      string `json:"file,omitempty" says:"that has it; absent when the component has one file"`
-	Line      int    `json:"line" says:"in the log"`
-	Times     int    `json:"times" says:"how many equal lines it stands for"`
-	Text      string `json:"text" says:"of the line"`
+	Component string `json:"component" says:"component that logs the line"`
+	File      string `json:"file,omitempty" says:"file that contains the line; absent if the component has only one file"`
+	Line      int    `json:"line" says:"line number in the log"`
+	Times     int    `json:"times" says:"number of identical lines that it represents"`
+	Text      string `json:"text" says:"text of the line"`
 }
 
 type matchLineJSON struct {
-	Step      int    `json:"step" says:"of the schedule, from 1"`
-	Component string `json:"component" says:"that logs it"`
-	Line      *int   `json:"line" says:"in the log; null: the log lacks it"`
-	Times     int    `json:"times" says:"how many equal lines of the log it stands for"`
-	Text      string `json:"text" says:"of the line, as the model writes it"`
+	Step      int    `json:"step" says:"step of the run, counted from 1"`
+	Component string `json:"component" says:"component that logs the line"`
+	Line      *int   `json:"line" says:"line number in the log; null if the log lacks the line"`
+	Times     int    `json:"times" says:"number of identical log lines that it represents"`
+	Text      string `json:"text" says:"text of the line, as the model writes it"`
 }
 
 type matchVerdictJSON struct {
-	Name   string      `json:"name" says:"of an always-property"`
-	Broken match.Share `json:"broken" says:"all, some or none of the schedules that fit break it, up to the last line that they explain"`
-	Link   *string     `json:"link" says:"of one that fits and differs from the first in this; null when there is none"`
-	Tells  *string     `json:"tells" says:"a line that only one of these two writes; null when there is none"`
+	Name   string      `json:"name" says:"name of an invariant"`
+	Broken match.Share `json:"broken" says:"how many matching runs violate it, up to the last line that they explain: all, some or none"`
+	Link   *string     `json:"link" says:"link to a matching run with the opposite result for this invariant; null if there is none"`
+	Tells  *string     `json:"tells" says:"a log line that tells the two runs apart; null if there is none"`
 }
 
 type matchDangerJSON struct {
-	Name   string `json:"name" says:"of an always-property that no schedule that fits breaks, and that can break after one"`
-	Events int    `json:"events" says:"after its last one, at least"`
-	Link   string `json:"link" says:"of a schedule that breaks it"`
+	Name   string `json:"name" says:"name of an invariant that holds in all matching runs, but can be violated later"`
+	Events int    `json:"events" says:"minimum number of further events until the violation"`
+	Link   string `json:"link" says:"link to a counterexample"`
 }
 
 type matchStopJSON struct {
-	Link    string          `json:"link" says:"of the best schedule that was found"`
-	Read    int             `json:"read" says:"lines that this schedule accounts for"`
-	Missing int             `json:"missing" says:"lines that it writes and the logs lack"`
+	Link    string          `json:"link" says:"link to the best run found"`
+	Read    int             `json:"read" says:"number of lines that this run explains"`
+	Missing int             `json:"missing" says:"number of lines that this run would log, but the logs lack"`
 	Next    []matchNextJSON `json:"next"`
 }
 
 type matchNextJSON struct {
-	Component string   `json:"component" says:"that logs it"`
-	Line      int      `json:"line" says:"in the log, of the failure and not explained"`
-	Text      string   `json:"text" says:"of the line"`
-	Why       []string `json:"why" says:"what keeps it from being written, a sentence each"`
+	Component string   `json:"component" says:"component that logs the line"`
+	Line      int      `json:"line" says:"number of a log line that shows the failure, and that the run does not explain"`
+	Text      string   `json:"text" says:"text of the line"`
+	Why       []string `json:"why" says:"why the model cannot log it, one sentence per reason"`
 }
 
 func (m matchResult) json() any {

@@ -12,20 +12,20 @@ import (
 	"interleave/engine/runjson"
 )
 
-const mutantsLong = `Change a model in one place at a time, and print which claims and rules notice it.
+const mutantsLong = `Mutate a model in one place at a time, and print which claims and properties detect each mutant.
 
-A change removes one reason of a guard, leaves out one effect on a field, or repeats an
-effect. A claim notices it when it is no longer confirmed. A rule notices it when a search
-has another result.
+A mutant removes one condition from a guard, omits the update of one field, or repeats an
+effect. It is detected if a claim is no longer confirmed, or if the search for a property
+gives a different result.
 
-This takes minutes. Exit status 1 means that nothing notices a change and no reason is
-given, or that a rule never fails.`
+This takes minutes. Exit status 1 means that a mutant goes undetected without an explanation
+in mutants.txt, or that a property never fails.`
 
 func (p *program) mutantsCommand() *cobra.Command {
 	threads := 0
 	cmd := &cobra.Command{
 		Use:               "mutants [REPORT]",
-		Short:             "Change the models, and see which claims and rules notice",
+		Short:             "Mutate the models, and see which claims and properties detect it",
 		Long:              mutantsLong,
 		Example:           "  viz mutants hdds-17458",
 		ValidArgsFunction: p.completeReport,
@@ -48,18 +48,18 @@ func (p *program) mutantsCommand() *cobra.Command {
 			return exitErrorFor(unexplained > 0, false)
 		}),
 	}
-	cmd.Flags().IntVar(&threads, "threads", 0, "threads of each search. 0 means one for each processor")
+	cmd.Flags().IntVar(&threads, "threads", 0, "number of threads per search. 0 means one per processor")
 	return cmd
 }
 
 // mutantJSON is the JSON output of viz mutants for one mutant, property or claim.
 type mutantJSON struct {
-	Scenario string   `json:"scenario" says:"id of the report"`
-	Name     string   `json:"name" says:"of the mutant, the property or the claim"`
-	By       string   `json:"by" says:"claim, verdict, panic, length, story or nothing: what notices a mutant; fails or nothing: whether a property or claim can fail"`
-	Where    string   `json:"where" says:"the setup and the verdict, the story, or what makes it fail"`
-	Claims   []string `json:"claims" says:"that are not met any more"`
-	Why      string   `json:"why" says:"of what is not noticed, the scenario's reason; else empty"`
+	Scenario string   `json:"scenario" says:"ID of the report"`
+	Name     string   `json:"name" says:"name of the mutant, property or claim"`
+	By       string   `json:"by" says:"for a mutant, what detects it: claim, verdict, panic, length, story or nothing; for a property or claim, whether it can fail: fails or nothing"`
+	Where    string   `json:"where" says:"the setup and verdict, or the story, that detects the mutant; or what makes the property or claim fail"`
+	Claims   []string `json:"claims" says:"claims that are no longer confirmed"`
+	Why      string   `json:"why" says:"the scenario's explanation of why nothing detects it; otherwise empty"`
 }
 
 // runMutants tries each mutant of s, a deliberately changed copy of its model, and prints whether the

@@ -19,23 +19,23 @@ import (
 	"interleave/scenarios/skeleton"
 )
 
-const newLong = `Write a new report. It has a small model that runs, and each of its sentences says
-what to write in its place. The report is a draft: the pages show it as soon as you build
-the program again. NAME is the key of an issue, or any letters, digits and hyphens.
+const newLong = `Create a draft report with a small working model, and placeholders that tell you what to
+write. The draft appears in the browser once you rebuild the program. NAME is an issue key,
+or any name made of letters, digits and hyphens.
 
-With --module, the report gets a Go module of its own, whose program has all pages and
-commands. That module builds from a clone of Interleave: the one of --source, or else the
-one that you are in.
+With --module, the report gets its own Go module, whose program has all the pages and
+commands of viz. The module builds from a clone of Interleave: the one that you are in,
+unless --source names another.
 
 Without --module, the report is added to the clone or the module that you are in.
 
-docs/adding-a-scenario.md has the next steps.`
+See docs/adding-a-scenario.md for the next steps.`
 
 func (p *program) createReportCommand() *cobra.Command {
 	var dir, source string
 	cmd := &cobra.Command{
 		Use:     "new NAME",
-		Short:   "Begin a new report, here or in a Go module of its own",
+		Short:   "Create a report, here or in its own Go module",
 		Long:    newLong,
 		Example: "  viz new etcd-14370\n  viz new --module ../my-bugs two-phase-commit\n  viz new --module . --source ~/interleave two-phase-commit",
 		Args:    oneArgumentValidator("new takes one name, like etcd-14370 or two-phase-commit"),
@@ -57,8 +57,8 @@ func (p *program) createReportCommand() *cobra.Command {
 			return err
 		},
 	}
-	cmd.Flags().StringVar(&dir, "module", "", "write a Go module with the report into `DIR`")
-	cmd.Flags().StringVar(&source, "source", "", "`DIR` with the clone of Interleave that the module builds from")
+	cmd.Flags().StringVar(&dir, "module", "", "create a Go module for the report in `DIR`")
+	cmd.Flags().StringVar(&source, "source", "", "`DIR` of the Interleave clone that the module builds from")
 	_, _ = cmd.MarkFlagDirname("module"), cmd.MarkFlagDirname("source") // the flags are defined above
 	return cmd
 }

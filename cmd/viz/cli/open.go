@@ -22,22 +22,22 @@ import (
 	"interleave/web"
 )
 
-const openLong = `Open the trace of a model checker in the browser: what TLC, Apalache or Quint print or write
-to a file, also packed with gzip or pasted from a mail, an issue or a CI log. With the
-specification beside it, the text of each action is one click away. A running server takes
-the file; without one, this command serves the pages until interrupted.
+const openLong = `Open a trace from TLC, Apalache or Quint in the browser. It may be console output or a trace
+file, gzipped, or pasted from an email, an issue or a CI log. If the specification is next to
+it, you can also see the source of each action. The file is uploaded to the running server.
+If there is none, this command serves the pages until you interrupt it.
 
-In a state graph of TLC you choose the order of events. TLC stops at the first violation, so
-run it with -continue, and open its output too: that says whether the graph is complete. With
-SYMMETRY, a step of the graph may swap processes. Two graphs are two versions of one scenario.
-With a trace beside its graph, you can leave the trace at any step.
+In a TLC state graph you choose the interleaving. TLC stops at the first violation, so run it
+with -continue. Open its output too, which says whether the graph is complete. With SYMMETRY,
+a step in the graph may swap processes. Two graphs open as two versions of one scenario.
+Open a trace together with its graph to branch off from the trace at any step.
 
-A log of your own program has one JSON object a line, or is one array of objects. Each is an
-event of a process, and its other fields are the values of that process. A line with a sender
-and a receiver, such as src and dest, is a message. Logs of several nodes open as one run,
-merged by their times or clocks.
+A log from your own program must have one JSON object per line, or be an array of objects. Each
+object is an event of one process, and its other fields are that process's values. An object with
+a sender and a receiver, such as src and dest, is a message. Logs from several nodes are merged
+into one run by timestamp or logical clock.
 
-Whatever is skipped or missing in a file is named in a warning.`
+You get a warning for every part of a file that is skipped or missing.`
 
 const openExample = `  java -cp tla2tools.jar tlc2.TLC MC.tla > MC.out;  viz open MC.out
   apalache-mc check --inv=Agreement MC.tla;         viz open _apalache-out/MC.tla/*/violation1.itf.json
@@ -53,7 +53,7 @@ func (p *program) openCommand() *cobra.Command {
 	var noBrowser bool
 	cmd := &cobra.Command{
 		Use:               "open FILE…",
-		Short:             "Open the trace of TLC, Apalache or Quint in the browser",
+		Short:             "Open a TLC, Apalache or Quint trace in the browser",
 		Long:              openLong,
 		Example:           openExample,
 		ValidArgsFunction: completeFiles,
@@ -75,10 +75,10 @@ func (p *program) openCommand() *cobra.Command {
 			return p.runOpen(cmd, o)
 		}),
 	}
-	cmd.Flags().StringVar(&o.addr, "addr", "127.0.0.1:8080", "host and port of the server that takes the file, or that this command starts")
+	cmd.Flags().StringVar(&o.addr, "addr", "127.0.0.1:8080", "host and port of the server to upload to, or to start if none is running")
 	addStorageFlags(cmd, &o.storage)
 	addFileFlags(cmd, &files)
-	cmd.Flags().BoolVar(&noBrowser, "no-browser", false, "print the link, and open no browser")
+	cmd.Flags().BoolVar(&noBrowser, "no-browser", false, "print the link without opening a browser")
 	return cmd
 }
 

@@ -66,17 +66,17 @@ func (p *program) serveCommand() *cobra.Command {
 		}),
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&o.addr, "addr", "127.0.0.1:8080", "host and port to listen on. Port 0 takes a free one")
+	flags.StringVar(&o.addr, "addr", "127.0.0.1:8080", "host and port to listen on. Port 0 picks a free port")
 	addStorageFlags(cmd, &o.storage)
-	flags.StringVar(&o.uploads, "files", "", "`on` or off: visitors may open traces of other tools, and this server keeps them.\nOn by default if only this machine reaches the server, and then only at localhost")
-	flags.Int64Var(&o.fileMiB, "file-memory", web.DefaultFileMemory>>20, "`MiB` of memory for reading and caching opened files. Uploads beyond it wait")
-	flags.BoolVar(&o.open, "open", false, "open the pages in the browser")
-	flags.IntVar(&o.sockets, "sockets", web.UsualSockets, "open pages at once, at most a quarter of them from one address.\nEach takes about 50 KB. A class of 1,000 behind one router needs 4000")
-	flags.Func("trusted-proxy", "address or `NETWORK` of a proxy in front of this server. Its X-Forwarded-For\nheader is believed. Repeat the flag for more", o.addProxies)
-	flags.Var(&o.site, "site", "address at which the folder of viz site is published. Share then offers its links")
-	flags.StringVar(&o.metrics, "metrics", "", "another host and port, for metrics in the format of Prometheus,\nsuch as 127.0.0.1:9464")
+	flags.StringVar(&o.uploads, "files", "", "`on` or off: let visitors upload traces from other tools, which the server stores.\nBy default on only for a server that is private to this machine, and only at localhost")
+	flags.Int64Var(&o.fileMiB, "file-memory", web.DefaultFileMemory>>20, "`MiB` of memory for reading and caching opened files. Uploads wait while it is in use")
+	flags.BoolVar(&o.open, "open", false, "open the start page in the browser")
+	flags.IntVar(&o.sockets, "sockets", web.UsualSockets, "maximum number of connected pages; one IP address may use a quarter of them.\nEach takes about 50 KB. A class of 1,000 behind one router needs 4000")
+	flags.Func("trusted-proxy", "IP address or `NETWORK` of a reverse proxy whose X-Forwarded-For\nheader is trusted. Can be repeated", o.addProxies)
+	flags.Var(&o.site, "site", "URL at which the output of viz site is published. Share then offers links to that site")
+	flags.StringVar(&o.metrics, "metrics", "", "separate host and port for Prometheus metrics, such as 127.0.0.1:9464")
 	flags.BoolVar(&o.verbose, "verbose", false, "log every request")
-	flags.BoolVar(&o.dev, "dev", false, "for authors: read stories, claims, styles and scripts from this clone or module.\nOpen pages show each change")
+	flags.BoolVar(&o.dev, "dev", false, "for authors: read stories, claims, styles and scripts from this clone or module,\nand update open pages when they change")
 	mustRegisterCompletion(cmd, "files", cobra.FixedCompletions([]cobra.Completion{"on", "off"}, cobra.ShellCompDirectiveNoFileComp))
 	return cmd
 }

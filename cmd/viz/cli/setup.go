@@ -18,7 +18,7 @@ type setupOptions struct {
 
 func (p *program) addSetupFlags(cmd *cobra.Command, o *setupOptions) {
 	flags := cmd.Flags()
-	flags.StringVar(&o.setup, "setup", "", "the versions and settings: a `NAME`, or words such as \"wait reader=on\"")
+	flags.StringVar(&o.setup, "setup", "", "versions and settings: a setup's `NAME`, or choices such as \"wait reader=on\"")
 	flags.StringArrayVar(&o.set, "set", nil, "change versions or settings: `KEY=CHOICE,…`, such as om2=patched. om* means every OM")
 	p.registerFlagCompletion(cmd, "setup", func(s *engine.Scenario, _ string) (all []cobra.Completion) {
 		for _, n := range s.Setups {

@@ -13,9 +13,9 @@ import (
 
 // shortLinkJSON is the JSON output of viz link.
 type shortLinkJSON struct {
-	Code    string `json:"code" says:"of the short link"`
+	Code    string `json:"code" says:"code of the short link"`
 	Link    string `json:"link" says:"the short link"`
-	Address string `json:"address" says:"of the state"`
+	Address string `json:"address" says:"long link to the same state"`
 }
 
 func (p *program) linkCommand() *cobra.Command {
@@ -24,8 +24,8 @@ func (p *program) linkCommand() *cobra.Command {
 	var storage storageOptions
 	cmd := &cobra.Command{
 		Use:               "link LINK",
-		Short:             "Make a short link while the server is not running",
-		Example:           "  viz link '/s/hdds-17458?k=15&p=report' --title 'the answers part' --base https://viz.example.org/",
+		Short:             "Create a short link while the server is not running",
+		Example:           "  viz link '/s/hdds-17458?k=15&p=report' --title 'the replicas diverge' --base https://viz.example.org/",
 		Args:              oneArgumentValidator("link needs one link, in quotes: the pages have it in their Share menu"),
 		ValidArgsFunction: p.completeReport,
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
@@ -61,7 +61,7 @@ func (p *program) linkCommand() *cobra.Command {
 	flags := cmd.Flags()
 	flags.StringVar(&l.Title, "title", "", fmt.Sprintf("title, at most %d characters", store.MaxTitle))
 	flags.StringVar(&l.Note, "note", "", fmt.Sprintf("note for the reader, at most %d characters", store.MaxNote))
-	flags.DurationVar(&expires, "expires", 0, "how long the short link works, such as 720h. 0 means for ever")
+	flags.DurationVar(&expires, "expires", 0, "lifetime of the short link, such as 720h. 0 means forever")
 	addStorageFlags(cmd, &storage)
 	return cmd
 }

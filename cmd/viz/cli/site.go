@@ -20,14 +20,14 @@ import (
 	"interleave/web"
 )
 
-const siteLong = `Write a folder for a static host such as GitHub Pages. Its readers install nothing: the
-engine runs in their browser, as WebAssembly. They get all pages but classes and short links.
+const siteLong = `Write a site for a static host such as GitHub Pages. Readers install nothing: the engine
+runs in their browser as WebAssembly. Classes and short links are not available.
 
-The command needs Go, and builds from the clone or module that you stand in. It replaces
-and removes only files that it has written itself.
+The command needs Go, and builds from the clone or module that you are in. It only replaces
+or removes files that it wrote itself.
 
-Each TRACE is published as a run of its own. Join files that belong together with commas.
-Traces that DIR has from earlier runs stay, until you name them with --remove.`
+Each TRACE is published as a separate run. Use commas to join files that belong together.
+Traces already published in DIR stay until you delete them with --remove.`
 
 const siteExample = `  viz site public --base https://example.org/bugs/
   viz site public --base https://example.org/bugs/ MC.out shipped.dot,patched.dot
@@ -78,7 +78,7 @@ func (p *program) siteCommand() *cobra.Command {
 	}
 	cmd.Flags().StringVar(&source, "source", "", "`DIR` of the clone or module to build from; by default the current one")
 	mustRegisterCompletion(cmd, "source", cobra.FixedCompletions(nil, cobra.ShellCompDirectiveFilterDirs))
-	cmd.Flags().StringArrayVar(&remove, "remove", nil, "`ID` or link of a published trace to remove. Its links end. Repeat the flag for more")
+	cmd.Flags().StringArrayVar(&remove, "remove", nil, "`ID` or link of a published trace to remove. Its links stop working. Can be repeated")
 	mustRegisterCompletion(cmd, "remove", cobra.NoFileCompletions)
 	cmd.Flags().BoolVar(&isFresh, "fresh", false, "this program was just built from the source")
 	cmd.Flags().Lookup("fresh").Hidden = true

@@ -24,12 +24,13 @@ type stepOptions struct {
 	file   string // path of a saved run or a list of events; "-" is standard input
 }
 
-const stepLong = `Replay events, and print what each of them changes. Exit status 1 means that a promised
-rule is broken at a step that is printed, or that it can never be kept any more.
-The last lines say how the run ends if the system is left alone, as shipped and with the patch,
-and whether it can still go wrong.
+const stepLong = `Replay events, and print what each of them changes. The last lines say how the run ends if
+the system is left alone, both unpatched ("as shipped") and patched, and whether it can still fail.
 
-In place of a report it takes the files that viz open takes, and replays their run.`
+Exit status 1 means that a required property is violated at one of the printed steps, or can
+no longer be satisfied.
+
+Instead of a report, you can give any files that viz open accepts, to replay their run.`
 
 const stepExample = `  viz step hdds-17458 -p report
   viz step hdds-17458 --set om2=wait a2.a2.a2 a2
@@ -66,7 +67,7 @@ func (p *program) stepCommand() *cobra.Command {
 func (p *program) addRunFlags(cmd *cobra.Command, o *stepOptions) {
 	p.addSetupFlags(cmd, &o.setupOptions)
 	addFileFlags(cmd, &o.fileOptions)
-	cmd.Flags().StringVarP(&o.preset, "preset", "p", "", "begin with a run of the report, such as report or patched")
+	cmd.Flags().StringVarP(&o.preset, "preset", "p", "", "start with one of the report's named runs, such as report or patched")
 	cmd.Flags().StringVarP(&o.file, "file", "f", "", "read a saved run or a list of events from a file. - means standard input")
 	cmd.ValidArgsFunction = p.completeEvents(o)
 	mustRegisterCompletion(cmd, "file", completeFiles)

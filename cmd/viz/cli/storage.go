@@ -24,11 +24,11 @@ type storageOptions struct {
 
 func addStorageFlags(cmd *cobra.Command, s *storageOptions) {
 	addDataFlag(cmd, &s.data)
-	cmd.Flags().StringVar(&s.natsURL, "store", "", "`ADDRESS` of NATS JetStream, if several servers share one store,\nsuch as nats://127.0.0.1:4222. If it has a password, use the variable VIZ_STORE")
+	cmd.Flags().StringVar(&s.natsURL, "store", "", "`ADDRESS` of NATS JetStream, for a store that several servers share,\nsuch as nats://127.0.0.1:4222. If it contains a password, set VIZ_STORE instead")
 }
 
 func addDataFlag(cmd *cobra.Command, data *string) {
-	cmd.Flags().StringVar(data, "data", "", "`FOLDER` for short links and classes. By default it is in your data folder")
+	cmd.Flags().StringVar(data, "data", "", "`FOLDER` for short links, classes and opened files. By default in your user data folder")
 	_ = cmd.MarkFlagDirname("data") // the flag is defined above
 }
 

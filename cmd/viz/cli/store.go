@@ -17,7 +17,7 @@ import (
 func (p *program) storeCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "store",
-		Short: "Check or back up the data of the server, also while it runs",
+		Short: "Check or back up the server's data, even while it runs",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 {
 				return errors.New("store needs a command: check, files, or backup FILE")
@@ -31,10 +31,10 @@ func (p *program) storeCommand() *cobra.Command {
 
 // storeReport is the output of store check and store backup.
 type storeReport struct {
-	Folder string `json:"folder" says:"of the store; empty for a store in NATS"`
-	File   string `json:"file,omitzero" says:"of the backup; absent otherwise"`
+	Folder string `json:"folder" says:"folder of the store; empty for a store in NATS"`
+	File   string `json:"file,omitzero" says:"path of the backup; absent for other commands"`
 	store.Report
-	MissingFiles []string `json:"missingFiles,omitzero" says:"hashes of files that short links lead to and that the store lacks; absent if there are none"`
+	MissingFiles []string `json:"missingFiles,omitzero" says:"hashes of missing files that short links refer to; absent if there are none"`
 
 	UnreadableFiles []unreadableFile `json:"unreadableFiles,omitzero" says:"the files that damagedFiles counts; absent if there are none"`
 }
@@ -43,7 +43,7 @@ func (p *program) storeCheckCommand() *cobra.Command {
 	var storage storageOptions
 	cmd := &cobra.Command{
 		Use:   "check",
-		Short: "Count short links and opened files, and what is damaged or missing",
+		Short: "Count short links and opened files, and report damaged or missing data",
 		Args:  noArgumentsValidator("name the folder with --data"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if storage.natsURL == "" && (storage.data != "" || storage.sharedURL() == "") {
@@ -76,11 +76,15 @@ func (p *program) storeCheckCommand() *cobra.Command {
 	return cmd
 }
 
+const backupLong = `Back up links and classes to a new FILE, which can replace FOLDER/interleave.db.
+Opened files are copied to FILE.files, which can replace FOLDER/files.`
+
 func (p *program) storeBackupCommand() *cobra.Command {
 	var storage storageOptions
 	cmd := &cobra.Command{
 		Use:               "backup FILE",
-		Short:             "Copy links, classes and files to a new file, which can replace FOLDER/interleave.db",
+		Short:             "Back up links and classes to FILE, and opened files to FILE.files",
+		Long:              backupLong,
 		Args:              oneArgumentValidator("store backup needs one FILE, which is not there yet"),
 		ValidArgsFunction: completeFiles,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -171,7 +175,7 @@ func (p *program) storeFilesCommand() *cobra.Command {
 	var remove []string
 	cmd := &cobra.Command{
 		Use:   "files",
-		Short: "List the opened files in the store, and remove some",
+		Short: "List or remove the opened files in the store",
 		Example: `  viz store files
   viz store files --remove 6bc27c124e1b447fe550`,
 		Args: noArgumentsValidator("leave it out"),
@@ -213,6 +217,6 @@ func (p *program) storeFilesCommand() *cobra.Command {
 		},
 	}
 	addStorageFlags(cmd, &storage)
-	cmd.Flags().StringArrayVar(&remove, "remove", nil, "`HASH` of a file to delete. Its links stop working. Repeat the flag for more")
+	cmd.Flags().StringArrayVar(&remove, "remove", nil, "`HASH` of a file to delete. Its links stop working. Can be repeated")
 	return cmd
 }

@@ -13,8 +13,8 @@ import (
 
 // unreadableFile is a stored upload that can no longer be opened.
 type unreadableFile struct {
-	ID     string   `json:"id" says:"the hash in its links"`
-	Names  []string `json:"names,omitzero" says:"of the files that were opened together; absent if they are lost too"`
+	ID     string   `json:"id" says:"hash that identifies the file in links"`
+	Names  []string `json:"names,omitzero" says:"names of the files that were opened together; absent if the names are lost too"`
 	Reason string   `json:"reason" says:"why it cannot be opened"`
 }
 

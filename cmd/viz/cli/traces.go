@@ -27,12 +27,12 @@ type fileOptions struct {
 }
 
 func addFileFlags(cmd *cobra.Command, o *fileOptions) {
-	cmd.Flags().StringVar(&o.fields.Process, "process", "", "`field` of a log that names the process, like event.nid; by default the likeliest")
-	cmd.Flags().StringVar(&o.fields.Event, "event", "", "`field` of a log that names the event, like event.name; by default the likeliest")
-	cmd.Flags().StringVar(&o.fields.Time, "time", "", "`field` of a log with the time or the clock that sorts its lines; none keeps their order")
-	cmd.Flags().StringVar(&o.fields.Sender, "sender", "", "`field` of a message that names its sender, like snd; by default the likeliest")
-	cmd.Flags().StringVar(&o.fields.Receiver, "receiver", "", "`field` of a message that names its receiver, like rcv; by default the likeliest")
-	cmd.Flags().IntVar(&o.trace, "trace", 0, "take trace `N` of a file that has several, as TLC writes with -continue")
+	cmd.Flags().StringVar(&o.fields.Process, "process", "", "log `field` that names the process, such as event.nid; guessed by default")
+	cmd.Flags().StringVar(&o.fields.Event, "event", "", "log `field` that names the event, such as event.name; guessed by default")
+	cmd.Flags().StringVar(&o.fields.Time, "time", "", "log `field` with the time or logical clock to sort by; \"none\" keeps the file's order")
+	cmd.Flags().StringVar(&o.fields.Sender, "sender", "", "message `field` that names the sender, such as snd; guessed by default")
+	cmd.Flags().StringVar(&o.fields.Receiver, "receiver", "", "message `field` that names the receiver, such as rcv; guessed by default")
+	cmd.Flags().IntVar(&o.trace, "trace", 0, "use trace `N` of a file with several, such as the output of TLC with -continue")
 }
 
 // traceFiles holds files of other tools that were opened together, and the resulting scenario.

@@ -15,10 +15,10 @@ import (
 
 // buildInfo describes the source and the Go version that the program was built from.
 type buildInfo struct {
-	Version  string `json:"version" says:"of the module; (devel) when it has none"`
-	Revision string `json:"revision" says:"of the version control; empty when not known"`
-	Dirty    bool   `json:"dirty" says:"there were changes that were not committed"`
-	Go       string `json:"go" says:"that built it"`
+	Version  string `json:"version" says:"module version; (devel) if it has none"`
+	Revision string `json:"revision" says:"commit that was built; empty if unknown"`
+	Dirty    bool   `json:"dirty" says:"whether the build had uncommitted changes"`
+	Go       string `json:"go" says:"Go version used for the build"`
 }
 
 // readBuildInfo returns this binary's version, Go version and revision, and whether it was built with

@@ -239,7 +239,7 @@ func TestBackToTheNote(t *testing.T) {
 	tb.size(1280, 720)
 	openLive(tb, common(t)+sharedLink(t, "Theirs"))
 	tb.click("#turn-next")
-	awaitText(tb, "#leap", "Back to step 1, and on in another order.")
+	awaitText(tb, "#leap", "Back to step 1, then a different interleaving.")
 	want(t, "whether a long note leaves the stage in sight", eval[bool](tb, `document.querySelector(".stage").getBoundingClientRect().bottom < innerHeight`), true)
 	tb.click("#look")
 	tb.click("#go-back")

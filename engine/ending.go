@@ -4,6 +4,7 @@ package engine
 // Every field is optional, and every function that returns text may return "" to get the default.
 //
 // A clause has no full stop, and begins in lower case unless it begins with a name like SCM.
+// As in the names of the fields, a rule is a property, harm is a failure, and a budget is a bound.
 type Ending struct {
 	// Rules describes the rules, the most serious first. If several are broken, the first one is
 	// reported. Breaking a rule that is not listed counts as harm.

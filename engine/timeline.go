@@ -9,7 +9,7 @@ type Timeline[S comparable] struct {
 	// the zero KeyEvent for a routine step.
 	KeyEvent func(Transition[S]) KeyEvent
 
-	// Window states the fact that holds during the race window, as a clause that can follow "while".
+	// Window states the fact that holds during the race window, as a clause without a full stop.
 	// InWindow reports whether it holds on one of Nodes, which it gets as its [Arg.N].
 	Window   string
 	InWindow func(s *S, node int8) bool

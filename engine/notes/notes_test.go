@@ -166,7 +166,7 @@ func TestJump(t *testing.T) {
 	for at, want := range map[string]string{
 		"e=a1.a1.a2":                  "",
 		"e=a1":                        "Back to step 1.",
-		"e=a1.a2":                     "Back to step 1, and on in another order.",
+		"e=a1.a2":                     "Back to step 1, then a different interleaving.",
 		"v=om1.wait.om2.wait&e=a1.a1": "Now patched.",
 	} {
 		stops := notes.Draft{Notes: []notes.Note{{At: "e=a1.a1"}, {At: at}}}.Stops(hdds17458.Scenario())

@@ -157,7 +157,7 @@ func TestRealPointsLinkTheirRecording(t *testing.T) {
 			if !ok || p.Real.Build != rec.Build || p.Run.Setup.Words() != rec.Setup || s.Codes(p.Run.Schedule) != rec.Events {
 				t.Errorf("%q links %s, but the recording is %+v", p.Says, p.Run, rec)
 			}
-			if goesOn := p.Run.Tail > 0; goesOn != strings.Contains(p.Evidence(), "to step") {
+			if goesOn := p.Run.Tail > 0; goesOn != strings.Contains(p.Evidence(), "(steps 1–") {
 				t.Errorf("%q links %s under the label %q", p.Says, p.Run, p.Evidence())
 			}
 		}

@@ -27,8 +27,14 @@ func (v View) claimsSummary() string {
 		return "The claims of this report are not in the model yet"
 	}
 	says := sentences.Count(n, "claim of the report", "claims of the report")
-	if !v.More {
-		says += ": " + ledger.Count(v.Rows).String()
+	if v.More {
+		return says
+	}
+	tested := ledger.Count(v.Rows)
+	background := tested.Context
+	tested.Context = 0
+	if says += ": " + tested.String(); background > 0 {
+		says += ", " + sentences.Count(background, "gives", "give") + " only background"
 	}
 	return says
 }

@@ -94,7 +94,7 @@ func (w *nodeDrawing) droppedTasksPlace() scene.Place {
 		case lost:
 			task.Term = w.termOfDroppedTask(c)
 			if w.canDrawLarge() && place.Hint == "" && !w.hasReplicationManager() {
-				place.Hint = "so no task runs"
+				place.Hint = "so both are lost"
 			}
 		}
 		dropped = append(dropped, task)

@@ -163,7 +163,7 @@ func (s *staticSite) testWrittenPages(t *testing.T) {
 	tb := newTab(t, scriptOff)
 	tb.open(s.base + "/")
 	want(t, "whether classes are offered", tb.exists(`a[href$="/teach"]`), false)
-	says(t, tb, "main", "earlier searches")
+	says(t, tb, "main", "stored model-checking results")
 	tb.click(`main a[href*="/walk/"]`)
 	want(t, "whether the chapter has a stage", tb.exists("#chapter") && tb.exists(".stage"), true)
 	tb.open(s.base + "/s/hdds-17458/about")

@@ -63,7 +63,7 @@ type wording struct {
 
 var pageWording = wording{
 	harmDone:      "Failure at step %d: %s.",
-	dataRight:     "The data has recovered since.",
+	dataRight:     "The system has recovered since.",
 	deciding:      "This step made the failure inevitable%s.",
 	faultLoop:     "The run is back in an earlier state. Repeating this loop forever would violate the liveness property “%s”.",
 	outOfBudget:   "This run stops at a bound of the model: %s",
@@ -105,7 +105,7 @@ func (c Conclusion) String() string {
 		text = "left alone, " + text
 	}
 	if c.Recovers {
-		text += ", but the data recovers"
+		text += " (recovered later)"
 	}
 	if c.IsOneOfSeveral {
 		text = "a failure is inevitable; for example, " + text

@@ -199,7 +199,7 @@ func (b *Band) screenReaderText() string {
 		moodRightly: "the replicas differ, as they may", moodBroken: "a property is violated"}
 	if b.hasTail {
 		words[moodUnknown], words[moodBroken] = "nothing is claimed", "the run has failed"
-		words[moodDormant], words[moodDecided], words[moodHealed] = "there is a latent defect", "a failure is inevitable", "the data has recovered"
+		words[moodDormant], words[moodDecided], words[moodHealed] = "there is a latent defect", "a failure is inevitable", "the system has recovered"
 	}
 	if b.trace.ComparesReplicas() {
 		words[moodAgree] = "the replicas agree"

@@ -40,7 +40,7 @@ func gistsOf(texts []string) (gists []string) {
 		"a defect remains:", "in the end", "inconclusive: ", "", "no harm, but ", "", "no failure, but ", "",
 		"no harm", "no failure", "no order does harm", "no interleaving fails",
 		"no failure up to a bound of the model", "the model's budget ends this run",
-		"healed later", "but the data recovers", "every order of events does harm", "every interleaving fails",
+		", healed later", " (recovered later)", "every order of events does harm", "every interleaving fails",
 		"left alone, every order does harm; in one", "a failure is inevitable; for example", "the rule", "the property",
 	)
 	for _, text := range texts {

@@ -28,7 +28,7 @@ var uncheckedScripts = []string{
 var uncheckedSheets = []string{
 	"about.css", "ask.css", "calm.css", "challenge.css", "chapter.css", "check.css", "diagram.css", "draft.css",
 	"ending.css", "file.css", "help.css", "import.css", "layout.css", "match.css", "menus.css", "narrow.css",
-	"print.css", "room.css", "site.css", "stage/widths.css", "step.css", "tabs.css",
+	"print.css", "room.css", "site.css", "css/stage/widths.css", "step.css", "tabs.css",
 	"tokens.css", "tree.css", "walk.css",
 }
 
@@ -65,7 +65,7 @@ export function hasTitle(title) {
 			t.Fatal(err)
 		}
 	}
-	for file, sheet := range map[string]string{"stage/typo.css": "a {\n  colour: red;\n}\n", "dense.css": "a{top:0;left:0}\n"} {
+	for file, sheet := range map[string]string{"css/stage/typo.css": "a {\n  colour: red;\n}\n", "dense.css": "a{top:0;left:0}\n"} {
 		if err := os.WriteFile(filepath.Join(folder, "static", file), []byte(sheet), 0o644); err != nil {
 			t.Fatal(err)
 		}

@@ -1,11 +1,12 @@
-// Package static has the files that pages load: style sheets, scripts and an icon. The name of
-// each file has a hash of its content, so a browser may keep it for ever.
+// Package static has the files that pages load: style sheets, scripts, a typeface and an icon.
+// The name of each file has a hash of its content, so a browser may keep it forever.
 package static
 
 import (
 	"bytes"
 	"crypto/sha256"
 	"embed"
+	"encoding/base64"
 	"encoding/hex"
 	"errors"
 	"fmt"
@@ -16,7 +17,7 @@ import (
 	"strings"
 )
 
-//go:embed *.css *.svg *.js stage/*.css
+//go:embed *.css *.svg *.js *.woff2 css
 var files embed.FS
 
 // Assets are the files by their hashed names.
@@ -30,7 +31,12 @@ type asset struct {
 	content []byte
 }
 
-var kinds = map[string]string{".css": "text/css; charset=utf-8", ".svg": "image/svg+xml", ".js": "text/javascript; charset=utf-8"}
+var kinds = map[string]string{
+	".css": "text/css; charset=utf-8", ".svg": "image/svg+xml", ".js": "text/javascript; charset=utf-8", ".woff2": "font/woff2",
+}
+
+// typeface is the file of the font that all pages use.
+const typeface = "inter.woff2"
 
 // Load reads the embedded files.
 func Load() Assets {
@@ -56,11 +62,11 @@ func From(place fs.FS) (Assets, error) {
 	return a, nil
 }
 
-// reference matches the name of another file in a script, as in an import.
+// reference matches the name of another file in a script or a style sheet, as in an import.
 var reference = regexp.MustCompile(`"\./([^"/]+)"`)
 
-// addFile reads a file and gives it its hashed name. It first adds the files that a script imports,
-// because their hashed names become part of the script. An import that closes a cycle, or names no
+// addFile reads a file and gives it its hashed name. It first adds the files that it refers to,
+// because their hashed names become part of it. An import that closes a cycle, or names no
 // embedded file, stays as it is.
 func (a Assets) addFile(place fs.FS, name string) error {
 	_, visited := a.paths[name]
@@ -73,8 +79,13 @@ func (a Assets) addFile(place fs.FS, name string) error {
 		return err
 	}
 	ext := path.Ext(name)
-	switch ext {
-	case ".js":
+	if ext == ".css" {
+		if content, err = inlineImports(place, content); err != nil {
+			return err
+		}
+		content = addCSSFallbacks(content)
+	}
+	if ext == ".css" || ext == ".js" {
 		for _, match := range reference.FindAllSubmatch(content, -1) {
 			if err := a.addFile(place, string(match[1])); err != nil {
 				return err
@@ -83,11 +94,6 @@ func (a Assets) addFile(place fs.FS, name string) error {
 				content = bytes.ReplaceAll(content, match[0], []byte(`"./`+path.Base(address)+`"`))
 			}
 		}
-	case ".css":
-		if content, err = inlineImports(place, content); err != nil {
-			return err
-		}
-		content = addCSSFallbacks(content)
 	}
 	sum := sha256.Sum256(content)
 	hashed := strings.TrimSuffix(name, ext) + "." + hex.EncodeToString(sum[:4]) + ext
@@ -99,10 +105,13 @@ func (a Assets) addFile(place fs.FS, name string) error {
 // Tokens returns the style sheet of tokens, for a page that is saved and has no server.
 func Tokens() string { return Content("tokens.css") }
 
-// Content returns an embedded file as it is served, for a page that is saved and has no server.
+// Content returns an embedded file as it is served, for a page that is saved and has no server. A
+// style sheet has the typeface in it, as a data URL.
 func Content(name string) string {
 	a := Load()
-	return string(a.files[path.Base(a.Path(name))].content)
+	font := path.Base(a.Path(typeface))
+	content := string(a.files[path.Base(a.Path(name))].content)
+	return strings.ReplaceAll(content, "./"+font, "data:font/woff2;base64,"+base64.StdEncoding.EncodeToString(a.files[font].content))
 }
 
 var (

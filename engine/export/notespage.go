@@ -29,7 +29,7 @@ type notesPage struct {
 }
 
 func (p notesPage) contentSecurityPolicy() string {
-	return fmt.Sprintf("default-src 'none'; style-src '%s'; script-src '%s'", contentHash(p.style), contentHash(p.script))
+	return fmt.Sprintf("default-src 'none'; font-src data:; style-src '%s'; script-src '%s'", contentHash(p.style), contentHash(p.script))
 }
 
 func (w walkthrough) formatHTML() string {

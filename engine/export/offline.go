@@ -102,7 +102,7 @@ func newOfflinePageData(r *replayedRun) offlinePageData {
 	if r.at.Scenario.FromFile() {
 		p.Style += static.Content("tree.css")
 	}
-	p.Policy = fmt.Sprintf("default-src 'none'; style-src '%s'; script-src '%s'", contentHash(p.Style), contentHash(p.Script))
+	p.Policy = fmt.Sprintf("default-src 'none'; font-src data:; style-src '%s'; script-src '%s'", contentHash(p.Style), contentHash(p.Script))
 	texts := textTable{&p.Data, map[shownText]int{}}
 	p.addRun(texts, r.account)
 	if r.Second != nil {

@@ -5,12 +5,13 @@ import (
 	"embed"
 	"fmt"
 	"io/fs"
+	"path"
 	"regexp"
-	"slices"
 	"strings"
 
 	"interleave/engine"
 	"interleave/engine/ozone"
+	"interleave/engine/verdicts"
 )
 
 // reportSource has the Go files that the models were compiled from. A pattern cannot exclude a
@@ -39,7 +40,8 @@ func Verified() []*engine.Scenario { return verifyStored(modelSource{}, All()) }
 func verifyStored(source fs.FS, reports []*engine.Scenario) []*engine.Scenario {
 	tree := newSourceTree(source)
 	for _, s := range reports {
-		s.VerdictsAreCurrent = tree.isRecorded("scenarios/" + strings.ReplaceAll(s.ID, "-", ""))
+		recorded, _ := tree.recorded(s)
+		s.VerdictsAreCurrent = recorded == tree.fingerprint(s)
 		if !s.VerdictsAreCurrent {
 			s.Verdicts, s.ReportVerdicts, s.AbstractVerdicts = "", "", ""
 		}
@@ -47,43 +49,87 @@ func verifyStored(source fs.FS, reports []*engine.Scenario) []*engine.Scenario {
 	return reports
 }
 
-// A sourceTree computes the fingerprints of a module's packages, each once.
+func folderOf(s *engine.Scenario) string { return "scenarios/" + strings.ReplaceAll(s.ID, "-", "") }
+
+// A sourceTree hashes the rules of a module's packages, each once.
 type sourceTree struct {
-	files        fs.FS
-	fingerprints map[string]string // by folder
+	files  fs.FS
+	hashes map[string]string // by folder
 }
 
 func newSourceTree(files fs.FS) sourceTree { return sourceTree{files, map[string]string{}} }
 
-// isRecorded reports whether fingerprintsFile has the fingerprint of the package in a folder.
-func (t sourceTree) isRecorded(folder string) bool {
-	recorded, _ := fs.ReadFile(t.files, fingerprintsFile)
-	return slices.Contains(strings.Split(string(recorded), "\n"), t.line(folder))
+// recorded returns what fingerprintsFile has for a report: its fingerprint, and the hash of sample
+// results, which only tests compute.
+func (t sourceTree) recorded(s *engine.Scenario) (fingerprint, sample string) {
+	text, _ := fs.ReadFile(t.files, fingerprintsFile)
+	for line := range strings.Lines(string(text)) {
+		if fields := strings.Fields(line); len(fields) == 3 && fields[0] == folderOf(s) {
+			return fields[1], fields[2]
+		}
+	}
+	return "", ""
 }
 
-func (t sourceTree) line(folder string) string { return folder + " " + t.fingerprint(folder) }
+// fingerprint hashes the rules of a report, and the choices of each setup that has a stored result.
+// Those are hashed as values, because the files that declare them are mostly words.
+func (t sourceTree) fingerprint(s *engine.Scenario) string {
+	hash := sha256.New()
+	fmt.Fprintln(hash, t.hashRules(folderOf(s)))
+	for _, setup := range storedSetups(s) {
+		fmt.Fprintln(hash, setup.Name())
+		for _, a := range setup.All() {
+			fmt.Fprintln(hash, a.Key, a.Choice)
+		}
+	}
+	return fmt.Sprintf("%.12x", hash.Sum(nil))
+}
 
-// fingerprint hashes the source of a package without its tests, and of the shared rules that it
-// imports. A hash of sampled behaviour would survive more edits, but miss one of a rare branch.
-func (t sourceTree) fingerprint(folder string) string {
-	if known, ok := t.fingerprints[folder]; ok {
+// storedSetups returns the setups whose results a report stores.
+func storedSetups(s *engine.Scenario) []engine.Setup {
+	setups := verdicts.ReportSetups(s)
+	for _, n := range s.Setups {
+		setup, _ := s.Named(n.Name)
+		setups = append(setups, setup)
+	}
+	return setups
+}
+
+// hashRules hashes the rule files of a package, and of the shared packages that those import.
+// Sampled behaviour alone would miss an edit of a rare branch.
+func (t sourceTree) hashRules(folder string) string {
+	if known, ok := t.hashes[folder]; ok {
 		return known
 	}
-	t.fingerprints[folder] = "" // a comment may name its own package
+	t.hashes[folder] = "" // a comment may name its own package
 	hash := sha256.New()
 	names, _ := fs.Glob(t.files, folder+"/*.go")
 	for _, name := range names {
-		if strings.HasSuffix(name, "_test.go") {
+		text, _ := fs.ReadFile(t.files, name) // an unreadable file changes the hash
+		if !hasRules(name, text) {
 			continue
 		}
-		text, _ := fs.ReadFile(t.files, name) // an unreadable file changes the hash
 		hash.Write(text)
 		for _, shared := range sharedImports(text) {
-			hash.Write([]byte(t.fingerprint(shared)))
+			hash.Write([]byte(t.hashRules(shared)))
 		}
 	}
-	t.fingerprints[folder] = fmt.Sprintf("%.12x", hash.Sum(nil))
-	return t.fingerprints[folder]
+	t.hashes[folder] = fmt.Sprintf("%x", hash.Sum(nil))
+	return t.hashes[folder]
+}
+
+// wordFile matches the names of files that describe, draw or teach a model. The second line has
+// those of shared packages.
+var wordFile = regexp.MustCompile(`^(scenario|system|switches|setups|presets|challenges|lesson|drawing|wording|timeline|patch|symptoms|invariants_ending|` +
+	`doc|anchors|code|scene|view|places|card|show|says|tell|serverlog|reconcilelog|ending|race|tasks)[._]`)
+
+// ruleCode matches what makes a rule file of any file: a guard, an effect, a property, the arguments
+// of an event, or the compilation of a model.
+var ruleCode = regexp.MustCompile(`\b(Unless|Do)(:| =) |\bengine\.(Always|Eventually|AlwaysEventually|Reachable)\(|\bengine\.Arg\{\s*\{?Name|\.Compile\(`)
+
+// hasRules reports whether a Go file can change the result of a search.
+func hasRules(name string, text []byte) bool {
+	return !strings.HasSuffix(name, "_test.go") && (!wordFile.MatchString(path.Base(name)) || ruleCode.Match(text))
 }
 
 // sharedImport matches the path of a package with shared rules. Package go/parser would be more exact,

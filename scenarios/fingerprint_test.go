@@ -1,7 +1,9 @@
 package scenarios
 
 import (
+	"crypto/sha256"
 	"flag"
+	"fmt"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -12,33 +14,54 @@ import (
 	"testing/fstest"
 
 	"interleave/engine"
+	"interleave/engine/explore"
+	"interleave/scenarios/hdds13086"
 )
 
 var sameRules = flag.Bool("same-rules", false, "with -update: repeat no search, because the edits change no behaviour")
 
-// reportFolders returns the folders of the reports that have stored results.
-func reportFolders(t *testing.T) []string {
-	folders, err := fs.Glob(os.DirFS(".."), "scenarios/*/verdicts.txt")
-	if err != nil || len(folders) == 0 {
-		t.Fatalf("found no report: %v", err)
+// reportsWithResults returns the reports that have stored results.
+func reportsWithResults(t *testing.T) []*engine.Scenario {
+	reports := slices.DeleteFunc(All(), func(s *engine.Scenario) bool { return s.Verdicts == "" })
+	if len(reports) == 0 {
+		t.Fatal("no report has stored results")
 	}
-	for i, file := range folders {
-		folders[i] = path.Dir(file)
-	}
-	return folders
+	return reports
 }
 
-// With -update, TestFingerprints repeats the stored searches of each edited model, and records its fingerprint.
+// sampleResults hashes the beginning of each stored search, and a few random runs of its setup. It
+// notices edits that no fingerprint covers, such as those of package engine.
+func sampleResults(t *testing.T, s *engine.Scenario) string {
+	const states, runs = 8_000, 40
+	hash := sha256.New()
+	for _, setup := range storedSetups(s) {
+		m := setup.Machine()
+		searched := explore.Search(t.Context(), m, explore.Options{MaxStates: states, Threads: 1})
+		simulated := explore.Simulate(t.Context(), m, explore.SimulationOptions{Runs: runs, Seed: 1, Threads: 1, UsedUp: explore.UsedUp(setup)})
+		fmt.Fprintln(hash, searched.States, searched.Transitions, searched.Depth, searched.Ends, simulated.Simulation.Steps)
+		for _, a := range slices.Concat(searched.Answers, simulated.Answers) {
+			fmt.Fprintln(hash, a.Name, a.Verdict, a.States, a.Runs, a.Finish, s.Codes(a.Schedule))
+		}
+	}
+	return fmt.Sprintf("%.12x", hash.Sum(nil))
+}
+
+// With -update, TestFingerprints repeats the stored searches of each changed model, and records its fingerprint.
 func TestFingerprints(t *testing.T) {
+	const command = "go test ./scenarios -run Fingerprints -update"
 	update := flag.Lookup("update").Value.String() == "true" // package enginetest declares it
 	tree := newSourceTree(modelSource{})
-	text := "# A hash of the source from which the stored results of each report come. Written by: go test ./scenarios -run Fingerprints -update\n"
-	for _, folder := range reportFolders(t) {
-		text += tree.line(folder) + "\n"
+	text := "# For the stored results of each report: a hash of its rules, and one of sample results. Written by: " + command + "\n"
+	for _, s := range reportsWithResults(t) {
+		folder, fingerprint, sample := folderOf(s), tree.fingerprint(s), sampleResults(t, s)
+		text += fmt.Sprintln(folder, fingerprint, sample)
+		oldFingerprint, oldSample := tree.recorded(s)
 		switch {
-		case tree.isRecorded(folder):
+		case fingerprint == oldFingerprint && sample == oldSample:
+		case sample != oldSample && (!update || *sameRules && oldSample != ""):
+			t.Errorf("searches of %s now give other results than the stored ones: if that is meant, run %s, without -same-rules", folder, command)
 		case !update:
-			t.Errorf("the model in %s was edited, so viz ignores its stored results: run go test ./scenarios -run Fingerprints -update, with -same-rules if no behaviour has changed", folder)
+			t.Errorf("the rules in %s were edited, so viz ignores its stored results: run %s, with -same-rules if no behaviour has changed", folder, command)
 		case !*sameRules:
 			search := exec.CommandContext(t.Context(), "go", "test", "-tags", "long,proofs", "../"+folder, "-run", "^TestLarge(Matrix|ReportSetup|Abstraction.*)$", "-update")
 			if output, err := search.CombinedOutput(); err != nil {
@@ -46,7 +69,7 @@ func TestFingerprints(t *testing.T) {
 			}
 		}
 	}
-	if update {
+	if update && !t.Failed() {
 		if err := os.WriteFile("../"+fingerprintsFile, []byte(text), 0o644); err != nil {
 			t.Fatal(err)
 		}
@@ -55,20 +78,50 @@ func TestFingerprints(t *testing.T) {
 
 func TestAllSourceIsEmbedded(t *testing.T) {
 	embedded, onDisk := newSourceTree(modelSource{}), newSourceTree(os.DirFS(".."))
-	for _, folder := range reportFolders(t) {
-		if embedded.fingerprint(folder) != onDisk.fingerprint(folder) {
-			t.Errorf("modelSource lacks a file of %s or of its imports: add a pattern", folder)
+	for _, s := range reportsWithResults(t) {
+		if embedded.fingerprint(s) != onDisk.fingerprint(s) {
+			t.Errorf("modelSource lacks a file of %s or of its imports: add a pattern", folderOf(s))
 		}
 	}
 }
 
-func TestEditedModelLosesStoredResults(t *testing.T) {
-	for edited, want := range map[string][]string{
-		"scenarios/a1/rules_test.go": {"a-1", "b-2"},
-		"scenarios/a1/rules.go":      {"b-2"},
-		"scenarios/b2/new.go":        {"a-1"},
-		"engine/ozone/raft/log.go":   {"b-2"},
-		fingerprintsFile:             nil,
+// A rule in a file of words would make each edit of those words ask for a fingerprint.
+func TestWordFilesHaveNoRules(t *testing.T) {
+	module := os.DirFS("..")
+	folders := []string{"engine/ozone/*", "scenarios/kit", "scenarios/kit/*"}
+	for _, s := range reportsWithResults(t) {
+		folders = append(folders, folderOf(s))
+	}
+	for _, folder := range folders {
+		names, _ := fs.Glob(module, folder+"/*.go") // the pattern is sound
+		for _, name := range names {
+			if text, _ := fs.ReadFile(module, name); wordFile.MatchString(path.Base(name)) && hasRules(name, text) {
+				t.Errorf("%s has %q: move it to a file of rules, such as actions.go or machine.go", name, ruleCode.Find(text))
+			}
+		}
+	}
+}
+
+func TestOnlyEditedRulesLoseStoredResults(t *testing.T) {
+	const words, rule = "package edited", "package edited; var a = action{Do: flush}"
+	report := func(id string) *engine.Scenario {
+		s := hdds13086.Scenario()
+		s.ID, s.Verdicts, s.ReportVerdicts, s.AbstractVerdicts = id, "x", "y", "z"
+		return s
+	}
+	for _, c := range []struct {
+		file, text string
+		current    []string
+	}{
+		{"scenarios/a1/rules_test.go", rule, []string{"a-1", "b-2"}},
+		{"scenarios/a1/drawing_cells.go", words, []string{"a-1", "b-2"}},
+		{"scenarios/a1/lesson.go", words, []string{"a-1", "b-2"}},
+		{"engine/ozone/raft/wording.go", words, []string{"a-1", "b-2"}},
+		{"scenarios/a1/lesson.go", rule, []string{"b-2"}},
+		{"scenarios/a1/rules.go", words, []string{"b-2"}},
+		{"scenarios/b2/new.go", words, []string{"a-1"}},
+		{"engine/ozone/raft/log.go", words, []string{"b-2"}},
+		{fingerprintsFile, words, nil},
 	} {
 		files := fstest.MapFS{
 			"scenarios/a1/rules.go":    {Data: []byte(`package a1; import "interleave/engine/ozone/ha"`)},
@@ -76,16 +129,33 @@ func TestEditedModelLosesStoredResults(t *testing.T) {
 			"engine/ozone/ha/peers.go": {Data: []byte(`package ha; import "interleave/engine/ozone/raft"`)},
 			"engine/ozone/raft/log.go": {Data: []byte(`package raft`)},
 		}
-		tree := newSourceTree(files)
-		files[fingerprintsFile] = &fstest.MapFile{Data: []byte(tree.line("scenarios/a1") + "\n" + tree.line("scenarios/b2"))}
-		files[edited] = &fstest.MapFile{Data: []byte("package edited")}
+		recorded := ""
+		for _, s := range []*engine.Scenario{report("a-1"), report("b-2")} {
+			recorded += fmt.Sprintln(folderOf(s), newSourceTree(files).fingerprint(s), "sample")
+		}
+		files[fingerprintsFile] = &fstest.MapFile{Data: []byte(recorded)}
+		files[c.file] = &fstest.MapFile{Data: []byte(c.text)}
 		for id := range strings.FieldsSeq("a-1 b-2 unlisted-3") {
-			s := &engine.Scenario{ID: id, Verdicts: "x", ReportVerdicts: "y", AbstractVerdicts: "z"}
+			s := report(id)
 			verifyStored(files, []*engine.Scenario{s})
-			isCurrent, kept := slices.Contains(want, id), s.Verdicts+s.ReportVerdicts+s.AbstractVerdicts
+			isCurrent, kept := slices.Contains(c.current, id), s.Verdicts+s.ReportVerdicts+s.AbstractVerdicts
 			if s.VerdictsAreCurrent != isCurrent || isCurrent && kept != "xyz" || !isCurrent && kept != "" {
-				t.Errorf("after an edit of %s, %s is current: %v, and keeps %q", edited, id, s.VerdictsAreCurrent, kept)
+				t.Errorf("after an edit of %s, %s is current: %v, and keeps %q", c.file, id, s.VerdictsAreCurrent, kept)
 			}
 		}
+	}
+}
+
+func TestFingerprintCoversSetups(t *testing.T) {
+	tree, s := newSourceTree(modelSource{}), hdds13086.Scenario()
+	edited := *s
+	edited.Setups = slices.Clone(s.Setups)
+	edited.Setups[len(s.Setups)-1].Set = s.Setups[0].Set
+	ready, err := edited.Ready()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if tree.fingerprint(ready) == tree.fingerprint(s) {
+		t.Error("a setup has other choices, and the fingerprint is the same")
 	}
 }

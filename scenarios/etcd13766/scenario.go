@@ -102,18 +102,3 @@ var challenges = []engine.Challenge{
 		Goal: "In this run m2 writes entry 1 twice. Change as few members as you can, so that it does not.", Allows: "The order of events stays. An event that cannot happen is left out.",
 		Hints: [3]string{"Look at the disk of m2 after the defragmentation.", "The write is there, but the index is not.", "One version stores the index in a defragmentation."}},
 }
-
-// buildMachine compiles the model of a setup.
-func buildMachine(setup engine.Setup) engine.Machine {
-	m := newModel(setup)
-	differs := m.compareMembers
-	if m.memberCount == 1 {
-		differs = nil
-	}
-	return engine.Compile(engine.Model[state]{
-		Actions:    withWording(m.actions(setup)),
-		Properties: m.properties(),
-		Names:      engine.Names{"key": keys},
-		View:       m.buildView, Scene: m.drawScene, Timeline: m.timeline(), Differs: differs,
-	})
-}

@@ -89,17 +89,3 @@ var eventKinds = []engine.EventKind{
 	{Actions: []string{"finish"}, Idle: "finish", Widest: "finish with d3"},
 	{Actions: []string{"give-up"}, Idle: "give up"},
 }
-
-// buildMachine returns the state machine of a setup.
-func buildMachine(u engine.Setup) engine.Machine {
-	m := newModel(u)
-	return engine.Compile(engine.Model[state]{
-		Init:       initialState(),
-		Actions:    m.actions(),
-		Properties: properties(),
-		Panels:     m.panels(),
-		Scene:      m.drawScene,
-		Timeline:   timeline(),
-		Names:      engine.Names{"peer": peerNames},
-	})
-}

@@ -120,24 +120,6 @@ var eventKinds = []engine.EventKind{
 	{Actions: []string{"damage"}, Idle: "damage", Widest: "damage chunk 2"},
 }
 
-// buildMachine returns the state machine of a setup.
-func buildMachine(u engine.Setup) engine.Machine {
-	m := newModel(u)
-	if m.unpatchedTwin != nil {
-		return m.lockstepMachine()
-	}
-	return engine.Compile(engine.Model[state]{
-		Init:       m.init,
-		Actions:    m.actions(),
-		Properties: m.properties(),
-		Panels:     m.panels(),
-		Names:      reasonNames(),
-		Scene:      m.drawScene,
-		Timeline:   m.timeline(),
-		Differs:    m.firstDifference,
-	})
-}
-
 // describeBounds returns the size of a setup in words.
 func describeBounds(u engine.Setup) string {
 	nodes := map[string]string{"off": "three", "on": "four"}[u.Get("spare")]

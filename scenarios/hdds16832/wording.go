@@ -7,16 +7,6 @@ import (
 	"interleave/engine/ozone/raft"
 )
 
-var (
-	omKeys   = []string{"a", "b", "c"}       // in keys and links
-	omTitles = []string{"om1", "om2", "om3"} // in words
-	omArgs   = []engine.Arg{
-		{Name: "a", Title: "om1", Short: "1", N: om1},
-		{Name: "b", Title: "om2", Short: "2", N: om2},
-		{Name: "c", Title: "om3", Short: "3", N: om3},
-	}
-)
-
 // reasonNames returns what reasons print for the number of an OM: its title, or its key in that of a cell.
 func reasonNames() engine.Names { return engine.Names{"om": omTitles, "key": omKeys} }
 
@@ -49,9 +39,6 @@ func (m *model) withWording(actions []action) []action {
 	for i := range actions {
 		a, w := &actions[i], wording[actions[i].Name]
 		a.Label, a.Brief, a.Says = w.Label, w.Brief, w.Says
-		if m.indexesPerWrite > 1 {
-			a.Unless = m.withLogIndexes(a.Name, a.Unless)
-		}
 	}
 	return actions
 }

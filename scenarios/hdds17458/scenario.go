@@ -113,22 +113,3 @@ func questions() []engine.Question {
 		{Words: "With the patch, can the bucket still stay in only one RocksDB?", Ask: "om1/flushed=4 om2/flushed=4 bucket/b differs", Setup: "patched"},
 	}
 }
-
-// buildMachine compiles the model of a setup.
-func buildMachine(setup engine.Setup) engine.Machine {
-	return engine.Compile(newModel(setup).engineModel())
-}
-
-// engineModel returns the model in the form that [engine.Compile] takes.
-func (m *model) engineModel() engine.Model[state] {
-	return engine.Model[state]{
-		Init:       m.initialState(),
-		Actions:    m.withWording(m.actions()),
-		Properties: m.properties(),
-		Panels:     m.panels(),
-		Scene:      m.drawScene,
-		Timeline:   m.timeline(),
-		Differs:    m.compareReplicas,
-		Names:      engine.Names{"answer": om.AnswerNames()},
-	}
-}

@@ -107,14 +107,3 @@ var challenges = []engine.Challenge{
 		Goal: "In this run m2 is lost. Change as few brokers as you can, so that it is not.", Allows: "The order of events stays. An event that cannot happen is left out.",
 		Hints: [3]string{"Find the step in which m2 leaves a log.", "The leader does nothing wrong.", "Only the broker that restarts needs the patch."}},
 }
-
-// buildMachine compiles the model of a setup.
-func buildMachine(setup engine.Setup) engine.Machine {
-	m := newModel(setup)
-	return cluster.Spec[broker, message, shared]{
-		Nodes: brokers, Size: kit.NumberOf(setup, "brokers"), Connections: true, LinkCapacity: 1, Init: initBroker,
-		Steps: withWording(m.steps()), Receive: m.receive, Survives: keepOnCrash, Restart: m.makeFollower,
-		Rules: properties(), Differs: firstDifference, Names: names, Functions: functions, Timeline: timeline(),
-		Show: showBroker, Outside: []cluster.Outside[broker, message, shared]{{Key: "producer", Show: showProducer}},
-	}.Compile(setup)
-}

@@ -12,7 +12,7 @@ func openFile(t *testing.T, s scripting, name string) *tab {
 	tb := newTab(t, s)
 	tb.open(common(t) + "/import")
 	tb.choose("[type=file]", name)
-	tb.click("button.main")
+	tb.click("button.primary")
 	tb.wait(".file")
 	settled(tb, s)
 	return tb

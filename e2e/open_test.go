@@ -41,7 +41,7 @@ func TestOpenYourOwn(t *testing.T) {
 		tb.open(base + "/")
 		tb.click(`.bar a[href$="/import"]`)
 		tb.choose("[type=file]", "commit-shipped.out", "Commit.tla")
-		tb.click("button.main")
+		tb.click("button.primary")
 		settled(tb, s)
 		says(t, tb, "#verdict", "Invariant Agreement is violated in step 7.")
 		says(t, tb, ".stage", "n1", "n2", "committed", "aborted")
@@ -54,7 +54,7 @@ func TestOpenYourOwn(t *testing.T) {
 
 		path, digest := makeShort(tb, state, "Too late", "")
 		tb.open(base + path)
-		tb.click("main .btn.main")
+		tb.click("main .btn.primary")
 		want(t, "the digest behind the short link", tb.attr("#view", "data-digest"), digest)
 
 		file, _, _ := strings.Cut(state, "?")
@@ -81,11 +81,11 @@ func TestOpenPasted(t *testing.T) {
 	tb.allowConsole("400 (Bad Request)")
 	tb.open(base + "/import")
 	tb.fill("textarea", "State 1 of nothing")
-	tb.click("button.main")
+	tb.click("button.primary")
 	says(t, tb, "[role=alert]", "is")
 	want(t, "the text in the form", eval[string](tb, "document.querySelector('textarea').value"), "State 1 of nothing")
 	tb.fill("textarea", string(text))
-	tb.click("button.main")
+	tb.click("button.primary")
 	says(t, tb, "#verdict", "Steps 7 to 12 repeat for ever. That violates AllDone.")
 	want(t, "whether the picture is drawn", eval[bool](tb, "document.querySelector('.portrait').naturalWidth > 0"), true)
 }

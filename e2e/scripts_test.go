@@ -26,10 +26,10 @@ var uncheckedScripts = []string{
 // uncheckedSheets are the style sheets of static that are older than the linter and the formatter.
 // This list only shrinks.
 var uncheckedSheets = []string{
-	"about.css", "ask.css", "calm.css", "challenge.css", "chapter.css", "check.css", "diagram.css", "draft.css",
-	"ending.css", "file.css", "help.css", "import.css", "layout.css", "match.css", "menus.css", "narrow.css",
-	"print.css", "room.css", "site.css", "css/stage/widths.css", "step.css", "tabs.css",
-	"tokens.css", "tree.css", "walk.css",
+	"ask.css", "challenge.css", "chapter.css", "diagram.css", "draft.css",
+	"file.css", "menus.css",
+	"print.css", "room.css", "css/stage/widths.css", "step.css", "tabs.css",
+	"tree.css", "walk.css",
 }
 
 // TestScripts runs the linter and the type checker on the scripts of static, and the linter and the

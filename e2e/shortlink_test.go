@@ -58,7 +58,7 @@ func TestShortLinkSurvives(t *testing.T) {
 			says(t, tb, ".said", note)
 			says(t, tb, "main", "The author of the link wrote this.", "It leads to step 15 of 27 of HDDS-17458")
 			tb.reload()
-			tb.click("main .btn.main")
+			tb.click("main .btn.primary")
 			want(t, "the digest", tb.attr("#view", "data-digest"), digest)
 			want(t, "whether there is a notice", tb.exists(".notices"), false)
 			says(t, tb, ".verdict.bad", "The replicas have diverged: om1 deleted the bucket, om2 refused")

@@ -212,7 +212,7 @@ func (s *staticSite) testSearches(t *testing.T, tb *tab) {
 func (s *staticSite) testFiles(t *testing.T, tb *tab) {
 	tb.open(s.base + "/import")
 	tb.choose("[type=file]", "commit-shipped.out", "Commit.tla")
-	tb.click("button.main")
+	tb.click("button.primary")
 	says(t, tb, "#view", "TimeOut(n2)")
 	tb.stopWorker()
 	tb.reload()

@@ -4,6 +4,7 @@ package static
 
 import (
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"embed"
 	"encoding/base64"
@@ -143,8 +144,9 @@ func addCSSFallbacks(sheet []byte) []byte {
 	return colours.ReplaceAll(sheet, []byte(`var(--light,$1) var(--dark,$2)`))
 }
 
-// Path returns the address of a file, with the hash in its name.
-func (a Assets) Path(name string) string { return a.paths[name] }
+// Path returns the address of a file, with the hash in its name. A name from an earlier release
+// leads to the file that took over from it.
+func (a Assets) Path(name string) string { return cmp.Or(a.paths[name], a.paths[successors[name]]) }
 
 // All returns the content of every file, by its address.
 func (a Assets) All() map[string][]byte {

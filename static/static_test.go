@@ -68,7 +68,7 @@ var newer = regexp.MustCompile(`\((width|height)[<>]|[<>]=?(width|height)\b|ligh
 // TestSheets: browsers of early 2023 read each rule, or skip it alone.
 func TestSheets(t *testing.T) {
 	names, err := fs.Glob(files, "*.css")
-	if err != nil || len(names) < 10 {
+	if err != nil || len(names) < 4 {
 		t.Fatalf("%d sheets, %v", len(names), err)
 	}
 	served := Load()

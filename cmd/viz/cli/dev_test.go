@@ -72,11 +72,11 @@ func TestDevServerReloads(t *testing.T) {
 		}
 	}
 	sheet := func(page string) string {
-		_, rest, _ := strings.Cut(page, "/static/about.")
+		_, rest, _ := strings.Cut(page, "/static/pages.")
 		return rest[:8]
 	}
-	edit("static/about.css", "{", "{color:red;")
-	if !w.reload() || sheet(page(about)) == sheet(before) || !strings.Contains(page("/static/about."+sheet(page(about))+".css"), "{color:red;") {
+	edit("static/css/pages/report.css", "{", "{color:red;")
+	if !w.reload() || sheet(page(about)) == sheet(before) || !strings.Contains(page("/static/pages."+sheet(page(about))+".css"), "{color:red;") {
 		t.Error("a style sheet was saved, and the pages load the old one")
 	}
 	edit("scenarios/hdds13086/stories/walk.txt", "{{claims 13086-04}}", "{{claims 13086-77}}")

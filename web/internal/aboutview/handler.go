@@ -23,7 +23,7 @@ func (h *Handler) AboutPage() http.HandlerFunc {
 	about := func(r *http.Request, sc *engine.Scenario) View {
 		rows, more := h.Results.Claims(sc)
 		v := View{
-			Frame:  h.Frame(sc.Issue+": "+sc.Title+" · Interleave", "check.css", "about.css", "answer.css", "code.css"),
+			Frame:  h.Frame(sc.Issue+": "+sc.Title+" · Interleave", "pages.css"),
 			Places: h.Places, Scenario: sc, Answer: h.Answers.Of(sc), Rows: rows, More: more,
 			failure: drawFailure(h.Places, h.Failures, sc),
 		}

@@ -54,7 +54,7 @@ func (h *Handler) newView(r *http.Request, setup engine.Setup) View {
 		return known[u].Result, known[u].Stage.HasResult()
 	})
 	v := View{
-		Frame:  h.Frame(sc.Issue+", does the patch fix it? · Interleave", "check.css"),
+		Frame:  h.Frame(sc.Issue+", does the patch fix it? · Interleave", "pages.css"),
 		Places: h.Places, Setup: setup, Searches: known, Judgement: judged,
 		Columns: h.columns.Get(sc, func(sc *engine.Scenario) []string { return Columns(sc, h.Failures.Record) }),
 		UsedUp:  h.usedUpBudget, OnFailure: h.Failures.Record,

@@ -35,14 +35,14 @@ var referenceTopics = []struct{ id, title string }{
 
 // HandleHelp responds with the help page.
 func (h *Handler) HandleHelp(w http.ResponseWriter, r *http.Request) {
-	f := h.Frame("Help · Interleave", "help.css")
+	f := h.Frame("Help · Interleave", "pages.css")
 	f.Here = h.PrintedURL(r, h.Path("/help"))
 	h.Render(w, r, http.StatusOK, helpPage(f, h.Path(ReferencePath), systems.Groups(h.Catalog.Reports)))
 }
 
 // HandleReference responds with the reference.
 func (h *Handler) HandleReference(w http.ResponseWriter, r *http.Request) {
-	f := h.Frame("Reference · Interleave", "help.css")
+	f := h.Frame("Reference · Interleave", "pages.css")
 	f.Here = h.PrintedURL(r, h.Path(ReferencePath))
 	h.Render(w, r, http.StatusOK, referencePage(f, h.Commands, h.JSONKeys))
 }

@@ -17,10 +17,10 @@ func (h *Handler) Entry(sc *engine.Scenario) templ.Component {
 	if !sc.FromFile() {
 		s.Ways = append(s.Ways, page.NavLink{Label: "Read the report", Href: h.About(sc)})
 	}
-	return page.EntryPage(h.Frame(sc.Issue+": "+sc.Title+" · Interleave", "start.css", "cards.css"), s)
+	return page.EntryPage(h.Frame(sc.Issue+": "+sc.Title+" · Interleave", "pages.css"), s)
 }
 
 // PlainEntry is like Entry for a link whose subject is not known.
 func (h *Handler) PlainEntry() templ.Component {
-	return page.EntryPage(h.Frame("Interleave", "start.css", "cards.css"), page.Subject{Title: "Bug reports, step by step"})
+	return page.EntryPage(h.Frame("Interleave", "pages.css"), page.Subject{Title: "Bug reports, step by step"})
 }

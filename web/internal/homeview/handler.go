@@ -58,7 +58,7 @@ func (h *Handler) HandleHome(w http.ResponseWriter, r *http.Request) {
 
 // HandleTeach responds with the page that begins a class.
 func (h *Handler) HandleTeach(w http.ResponseWriter, r *http.Request) {
-	h.Render(w, r, http.StatusOK, h.teachPage(h.Frame("Teach a class · Interleave", "teach.css")))
+	h.Render(w, r, http.StatusOK, h.teachPage(h.Frame("Teach a class · Interleave", "pages.css")))
 }
 
 // prerender renders a component once, for all requests.

@@ -107,7 +107,7 @@ func (e *Env) restartLinks(sc *engine.Scenario) []page.NavLink {
 // RenderProblem responds with a page that says what is wrong and how to go on.
 func (e *Env) RenderProblem(w http.ResponseWriter, r *http.Request, status int, heading, sentence string, ways ...page.NavLink) {
 	p := page.Problem{
-		Frame: e.Frame(heading + " · Interleave"), Heading: heading, Sentence: sentence,
+		Frame: e.Frame(heading+" · Interleave", "pages.css"), Heading: heading, Sentence: sentence,
 		Ways: append(ways, page.NavLink{Label: "All reports", Href: e.Path("/")}),
 	}
 	if status == http.StatusOK {

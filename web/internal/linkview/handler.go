@@ -142,7 +142,7 @@ type shortLinkView struct {
 // newView returns the page of a short link, with the heading for its author.
 func (h *Handler) newView(r *http.Request, code string, l store.Link) shortLinkView {
 	p := shortLinkView{
-		Frame: h.Frame("Short link · Interleave"), Heading: "Short link", Title: l.Title, Note: l.Note,
+		Frame: h.Frame("Short link · Interleave", "pages.css"), Heading: "Short link", Title: l.Title, Note: l.Note,
 		State: h.describeLink(r, l.Address), Open: h.Path(l.Address),
 		Short: h.FullURL(r, h.Path("/l/"+code)), Long: h.FullURL(r, h.Path(l.Address)),
 		Home: page.NavLink{Label: "All reports", Href: h.Path("/")},

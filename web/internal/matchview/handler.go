@@ -55,7 +55,7 @@ func (h *Handler) HandleMatch(w http.ResponseWriter, r *http.Request) {
 		h.RenderProblem(w, r, http.StatusNotFound, "There is nothing to match", sentences.Sentence(err.Error()))
 		return
 	}
-	v := View{Frame: h.Frame("Match a log · "+sc.Issue+" · Interleave", "match.css"), Places: h.Places, Scenario: sc, MaxSize: fmt.Sprintf("%d MiB", maxLogBytes>>20)}
+	v := View{Frame: h.Frame("Match a log · "+sc.Issue+" · Interleave", "pages.css"), Places: h.Places, Scenario: sc, MaxSize: fmt.Sprintf("%d MiB", maxLogBytes>>20)}
 	v.Script, v.DropScript = h.Path(h.Assets().Path("matched.js")), h.Path(h.Assets().Path("folders.js"))
 	status := http.StatusOK
 	if r.Method == http.MethodPost {

@@ -51,7 +51,7 @@ func (h *Handler) renderForm(w http.ResponseWriter, r *http.Request, status int,
 		form.text = ""
 	}
 	form.acceptsFiles = h.AcceptsFiles(r)
-	h.Render(w, r, status, h.importPage(h.Frame("Open a file · Interleave", "import.css"), form))
+	h.Render(w, r, status, h.importPage(h.Frame("Open a file · Interleave", "pages.css"), form))
 }
 
 // HandleImport redirects to the posted run, or says what is wrong with it.

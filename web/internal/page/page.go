@@ -9,10 +9,8 @@ type Preview struct{ Title, Says, Link, Picture string }
 type Frame struct {
 	Title  string
 	Home   string   // address of the start page
-	Tokens string   // address of the style sheet of tokens
-	Layout string   // address of the style sheet of layout
+	Tokens string   // address of the style sheet of the design system
 	Sheets []string // addresses of style sheets that only this page has
-	Narrow string   // address of the style sheet of small windows, which comes after the others
 	Print  string   // address of the style sheet of paper
 	Here   string   // where the page is, for paper: its whole address; empty: the page says so itself
 	Icon   string   // address of the icon

@@ -59,7 +59,7 @@ func loadingNotice() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "<section id=\"loading\" class=\"calm\" aria-label=\"loading\"><p role=\"status\">Loading the engine…</p><progress aria-label=\"download\"></progress> <small></small><div><a class=\"btn main\" target=\"_blank\" hidden>Open in a new tab</a> <button class=\"btn\" type=\"button\">Try again</button></div></section>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "<section id=\"loading\" class=\"panel\" aria-label=\"loading\"><p role=\"status\">Loading the engine…</p><progress aria-label=\"download\"></progress> <small></small><div><a class=\"btn primary\" target=\"_blank\" hidden>Open in a new tab</a> <button class=\"btn\" type=\"button\">Try again</button></div></section>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -107,7 +107,7 @@ func EntryPage(f Frame, s Subject) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 4, "<main id=\"main\" class=\"home\"><article class=\"report\"><h1>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 4, "<main id=\"main\"><article><h1>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -171,7 +171,7 @@ func EntryPage(f Frame, s Subject) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			if s.Picture != nil {
-				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 11, "<figure class=\"sheet\">")
+				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 11, "<figure class=\"panel\">")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -261,14 +261,14 @@ func (p *Places) Asking(a address.Address, question string) string {
 func (p *Places) Frame(title string, sheets ...string) page.Frame {
 	f := page.Frame{
 		Title: title, Home: p.Path("/"),
-		Tokens: p.assetURL("tokens.css"), Layout: p.assetURL("layout.css"), Narrow: p.assetURL("narrow.css"), Print: p.assetURL("print.css"), Icon: p.assetURL("icon.svg"), Theme: p.assetURL("theme.js"),
+		Tokens: p.assetURL("tokens.css"), Print: p.assetURL("print.css"), Icon: p.assetURL("icon.svg"), Theme: p.assetURL("theme.js"),
 		Hosting: p.Hosting, SiteScript: p.assetURL("site.js"),
 		Build: p.Build, Script: p.assetURL("app.js"), Socket: p.Path("/ws"), Keys: strings.Join(address.Moving(), " "), Help: p.Path("/help"),
 	}
 	if p.Hosting == page.Written {
 		sheets = append(slices.Clip(sheets), "site.css")
 	}
-	for _, sheet := range append([]string{"calm.css", "stage.css"}, sheets...) {
+	for _, sheet := range append([]string{"stage.css"}, sheets...) {
 		f.Sheets = append(f.Sheets, p.assetURL(sheet))
 	}
 	return f

@@ -60,7 +60,7 @@ func (h *Handler) HandleTake(w http.ResponseWriter, r *http.Request, code string
 }
 
 func (h *Handler) newHandover(code, label string) handover {
-	return handover{Frame: h.Frame("Hand over the class · Interleave", "room.css"), Room: page.NavLink{Label: label, Href: h.roomPath(code)}}
+	return handover{Frame: h.Frame("Hand over the class · Interleave", "pages.css"), Room: page.NavLink{Label: label, Href: h.roomPath(code)}}
 }
 
 // handoverError returns the error page for a failed handover. why is for visitors who may not do

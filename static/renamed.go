@@ -1,0 +1,17 @@
+package static
+
+// successors has the files that took over from those of earlier releases, by the earlier name.
+// Programs may still ask for those.
+var successors = map[string]string{
+	"calm.css": "tokens.css", "layout.css": "tokens.css", "narrow.css": "tokens.css",
+
+	"about.css": "pages.css", "answer.css": "pages.css", "check.css": "pages.css", "help.css": "pages.css",
+	"import.css": "pages.css", "match.css": "pages.css", "teach.css": "pages.css",
+	"cards.css": "pages.css", "start.css": "pages.css",
+
+	"ask.css": "step.css", "challenge.css": "step.css", "chapter.css": "step.css", "code.css": "step.css",
+	"controls.css": "step.css", "diagram.css": "step.css", "draft.css": "step.css", "file.css": "step.css",
+	"menus.css": "step.css", "moves.css": "step.css", "present.css": "step.css", "room.css": "step.css",
+	"storyline.css": "step.css", "tabs.css": "step.css", "task.css": "step.css", "timeline.css": "step.css",
+	"verdict.css": "step.css", "walk.css": "step.css", "why.css": "step.css",
+}

@@ -128,12 +128,16 @@ func (d *devServer) loadAssets() (*static.Assets, error) {
 // hashFiles returns a hash of the names, sizes and modification times of the watched files.
 func (d *devServer) hashFiles() string {
 	sum := sha256.New()
-	for _, pattern := range []string{"scenarios/*/stories/*.txt", "scenarios/*/claims.txt", "scenarios/*/answer.txt", "static/*.*"} {
-		files, _ := filepath.Glob(filepath.Join(d.root, pattern)) // the patterns are valid
-		for _, file := range files {
-			if info, err := os.Stat(file); err == nil {
-				fmt.Fprintln(sum, file, info.Size(), info.ModTime().UnixNano())
-			}
+	add := func(file string, _ fs.DirEntry, _ error) error {
+		if info, err := os.Stat(file); err == nil && !info.IsDir() { // a file may be gone already
+			fmt.Fprintln(sum, file, info.Size(), info.ModTime().UnixNano())
+		}
+		return nil
+	}
+	for _, pattern := range []string{"scenarios/*/stories/*.txt", "scenarios/*/claims.txt", "scenarios/*/answer.txt", "static/*"} {
+		matches, _ := filepath.Glob(filepath.Join(d.root, pattern)) // the patterns are valid
+		for _, match := range matches {
+			_ = filepath.WalkDir(match, add) // add returns no error
 		}
 	}
 	return fmt.Sprintf("%x", sum.Sum(nil)[:4])

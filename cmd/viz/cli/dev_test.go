@@ -94,3 +94,22 @@ func TestDevServerReloads(t *testing.T) {
 		t.Errorf("claims that cannot be read: the log has\n%s", &log)
 	}
 }
+
+func TestDevServerWatchesSubfolders(t *testing.T) {
+	d := &devServer{root: t.TempDir()}
+	for _, name := range []string{"static/stage/nodes.css", "static/pages/step/rows/head.css"} {
+		file := filepath.Join(d.root, name)
+		if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
+			t.Fatal(err)
+		}
+		for _, text := range []string{"a{}", "a{color:red}"} {
+			before := d.hashFiles()
+			if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
+				t.Fatal(err)
+			}
+			if d.hashFiles() == before {
+				t.Errorf("%s was saved with %q, and nothing is reloaded", name, text)
+			}
+		}
+	}
+}

@@ -17,10 +17,14 @@
 //	links.jsonl        links, and what each one showed
 //	runs/              saved runs; runs.jsonl lists their setups and events
 //	rules.jsonl        the rules of each declared setup, in their order
+//	assets.txt         the names that package static knows
+//	places.jsonl       the places that a note can point at, in the runs of each report
+//	outside.zip        a module of its own with a finished report
 //	flags.txt          commands and flags
 //	commands.jsonl     more command lines, with exit codes and JSON keys
 //
-// The tests of cmd/viz/cli read the last two. The program of the release produced all results.
+// The tests of cmd/viz/cli read the last two. Early releases lack some of the files.
+// The code of the release produced all results.
 // A class expires, so its end was moved far ahead with the store package of the release.
 //
 // A release is never recorded anew: a corrected result goes into accepted.txt. (Some records of
@@ -28,5 +32,5 @@
 // They take the absolute paths of a clean checkout of the release, and of its program:
 //
 //	go test ./e2e/compat -run '^TestAPI$' -record CHECKOUT
-//	go test ./e2e/compat -run '^TestAnswers$' -program 0.7=PROGRAM
+//	go test ./e2e/compat -run '^TestAnswers$' -program 0.8=PROGRAM
 package compat

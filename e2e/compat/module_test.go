@@ -31,6 +31,27 @@ func TestModules(t *testing.T) {
 	}
 }
 
+// TestOutsideModules runs the tests and the program of a module that was written against a release.
+func TestOutsideModules(t *testing.T) {
+	dependOnSources(t)
+	root, err := filepath.Abs(moduleRoot)
+	must(t, err)
+	sums, err := os.ReadFile(filepath.Join(root, "go.sum"))
+	must(t, err)
+	archives, _ := filepath.Glob("testdata/*/outside.zip") // the pattern is valid
+	if len(archives) == 0 {
+		t.Fatal("no release has a module")
+	}
+	for _, archive := range archives {
+		dir := t.TempDir()
+		unpack(t, archive, dir)
+		must(t, os.WriteFile(filepath.Join(dir, "go.sum"), sums, 0o644))
+		runCommand(t, dir, "go", "mod", "edit", "-replace", "interleave="+root)
+		runCommand(t, dir, "go", "test", "-mod=mod", "-vet=off", "-tags", "long", "./...") // -mod=mod follows newer dependencies
+		runCommand(t, dir, "go", "run", "-mod=mod", ".", "step", "zookeeper-4643", "-p", "patched")
+	}
+}
+
 // unpack copies the files of an archive into a folder.
 func unpack(t *testing.T, file, dir string) {
 	t.Helper()

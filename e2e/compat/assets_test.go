@@ -1,0 +1,61 @@
+package compat
+
+import (
+	"net/http"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"interleave/static"
+)
+
+var (
+	blockComment = regexp.MustCompile(`(?s)/\*.*?\*/`)
+	scriptImport = regexp.MustCompile(`\b(?:from|import)[ (]*["'](\.[^"']+)`)
+)
+
+// assetKinds has the media type for each extension, and something that no working file of it lacks.
+var assetKinds = map[string]struct {
+	mediaType string
+	content   *regexp.Regexp
+}{
+	".css": {"text/css", regexp.MustCompile(`\{[^{}]*:[^{}]*\}`)},
+	".js":  {"text/javascript", regexp.MustCompile(`(?m)^\s*[^/\s]`)},
+	".svg": {"image/svg+xml", regexp.MustCompile(`<svg\b`)},
+}
+
+// TestAssetNames checks that static.Content and Assets.Path still know each name of a release. Both
+// answer an unknown name with "", so no compiler would tell another module that one is gone.
+func TestAssetNames(t *testing.T) {
+	site, assets, checked := newSite(t, nil), static.Load(), map[string]bool{}
+	for _, r := range releases(t)[releaseIndex(t, "0.8"):] {
+		names, err := os.ReadFile(filepath.Join(r.dir, "assets.txt"))
+		must(t, err)
+		for name := range strings.FieldsSeq(string(names)) {
+			if checked[name] {
+				continue
+			}
+			checked[name] = true
+			address, content, kind := assets.Path(name), static.Content(name), assetKinds[path.Ext(name)]
+			code := blockComment.ReplaceAllString(content, "")
+			if address == "" || !kind.content.MatchString(code) {
+				t.Errorf("%s of release %s is gone or empty: keep the name for the file that replaces it", name, r.name)
+				continue
+			}
+			if status, mediaType, served := fetch(t, site, address, "*/*"); status != http.StatusOK || mediaType != kind.mediaType || served != content {
+				t.Errorf("%s answers %d with %s, and not with the content of %s", address, status, mediaType, name)
+			}
+			if path.Ext(name) == ".css" && strings.Contains(code, "@import") {
+				t.Errorf("%s has an @import, which a saved page cannot load", name)
+			}
+			for _, m := range scriptImport.FindAllStringSubmatch(code, -1) {
+				if status, _, _ := fetch(t, site, path.Join(path.Dir(address), m[1]), "*/*"); status != http.StatusOK {
+					t.Errorf("%s imports %s, which answers %d", name, m[1], status)
+				}
+			}
+		}
+	}
+}

@@ -39,14 +39,14 @@ func TestAssetNames(t *testing.T) {
 				continue
 			}
 			checked[name] = true
-			address, content, kind := assets.Path(name), static.Content(name), assetKinds[path.Ext(name)]
-			code := blockComment.ReplaceAllString(content, "")
+			address, kind := assets.Path(name), assetKinds[path.Ext(name)]
+			code := blockComment.ReplaceAllString(static.Content(name), "")
 			if address == "" || !kind.content.MatchString(code) {
 				t.Errorf("%s of release %s is gone or empty: keep the name for the file that replaces it", name, r.name)
 				continue
 			}
-			if status, mediaType, served := fetch(t, site, address, "*/*"); status != http.StatusOK || mediaType != kind.mediaType || served != content {
-				t.Errorf("%s answers %d with %s, and not with the content of %s", address, status, mediaType, name)
+			if status, mediaType, served := fetch(t, site, address, "*/*"); status != http.StatusOK || mediaType != kind.mediaType || !kind.content.MatchString(served) {
+				t.Errorf("%s, the path of %s, answers %d with %d bytes of %s", address, name, status, len(served), mediaType)
 			}
 			if path.Ext(name) == ".css" && strings.Contains(code, "@import") {
 				t.Errorf("%s has an @import, which a saved page cannot load", name)

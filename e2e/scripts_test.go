@@ -18,19 +18,14 @@ import (
 // uncheckedScripts are the scripts of static that are older than the linter and the type
 // checker. This list only shrinks.
 var uncheckedScripts = []string{
-	"app.js", "ask.js", "beside.js", "build.js", "copy.js", "details.js", "history.js", "idiomorph.js",
+	"app.js", "ask.js", "beside.js", "build.js", "copy.js", "history.js", "idiomorph.js",
 	"keys.js", "left.js", "lost.js", "matched.js", "notes.js", "older.js", "page.js",
 	"player.js", "present.js", "results.js", "room.js", "scroll.js", "theme.js", "votes.js",
 }
 
 // uncheckedSheets are the style sheets of static that are older than the linter and the formatter.
 // This list only shrinks.
-var uncheckedSheets = []string{
-	"ask.css", "challenge.css", "chapter.css", "diagram.css", "draft.css",
-	"file.css", "menus.css",
-	"print.css", "room.css", "css/stage/widths.css", "step.css", "tabs.css",
-	"tree.css", "walk.css",
-}
+var uncheckedSheets = []string{"css/stage/widths.css", "tree.css"}
 
 // TestScripts runs the linter and the type checker on the scripts of static, and the linter and the
 // formatter on its style sheets. It needs no browser.

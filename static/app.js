@@ -14,7 +14,7 @@ import { result } from "./results.js";
 import { presented, presenting } from "./present.js";
 import { alone, drop, leaving, load, press, write } from "./history.js";
 import { another } from "./build.js";
-import { bring } from "./scroll.js";
+import { bring, showCurrentRows } from "./scroll.js";
 import { found, guard, holds, outlast, seek } from "./lost.js";
 import { alive, along, gone, heard, inRoom, joined, keepsVote, room, unpack, vote } from "./room.js";
 import { closedParts, showsStale, watchParts } from "./parts.js";
@@ -270,8 +270,9 @@ function requestEndings() {
   if (open() && stepping() && !classSearches && (!along() || isPending())) awaitEnding(shown.run, () => !want && go({ ...shown, url: shown.run, fills: true }, "keep"));
 }
 
-// follow moves the slider and the diagram to the step that is shown.
+// follow moves the slider, the lists and the diagram to the step that is shown.
 function follow() {
+  showCurrentRows();
   const slider = document.getElementById("slider");
   if (!slider) return;
   slider.max = shown.length;
@@ -288,6 +289,7 @@ addEventListener("toggle", ({ target: part }) => {
   follow();
   if (part.open && part.matches(":hover,:focus-within")) part.firstElementChild.scrollIntoView({ block: "nearest" });
 }, true);
+addEventListener("change", (e) => e.target.matches(".side-open,.side-wide") && follow());
 
 /* What is pressed. */
 

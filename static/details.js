@@ -1,41 +1,66 @@
-// The tabs under the stage, of which one is open at a time.
-import { view } from "./page.js";
+// The panel beside the stage, and its tabs, of which one is open at a time.
 
-let asked = view().dataset.tab; // the tab, or the fold in a tab, that the address is about
+/** @returns {HTMLDetailsElement[]} */
+const tabs = () => [...document.querySelectorAll("details.tab")].filter((tab) => tab instanceof HTMLDetailsElement);
+const wanted = () => document.getElementById("view")?.dataset.tab ?? "";
+
+let asked = wanted(); // the tab, or the fold in a tab, that the address is about
+let first = tabs()[0]?.id;
+
+/** Returns the ID of the open tab. */
+export const openTabID = () => tabs().find((tab) => tab.open)?.id;
+
+/**
+ * Opens a tab, or a fold and its tab, if the page has it.
+ * @param {string} id
+ */
+export function openTab(id) {
+  const part = document.getElementById(id);
+  const tab = part?.closest(".tab");
+  if (part instanceof HTMLDetailsElement && tab instanceof HTMLDetailsElement) part.open = tab.open = true;
+}
+
+/**
+ * Opens or closes the panel.
+ * @param {boolean} isOpen
+ */
+export function showPanel(isOpen) {
+  const box = document.querySelector(".side-open");
+  if (box instanceof HTMLInputElement) box.checked = isOpen;
+}
+
+/** Opens the tab that a new address is about. The reader's tab stays if that is only the usual one. */
+export function unfold() {
+  const id = wanted();
+  if ((id !== asked && id !== first) || !openTabID()) openTab(id);
+  asked = id;
+  first = tabs()[0]?.id;
+}
 
 addEventListener("click", (e) => {
-  if (e.target.matches?.(".explained[popover]")) e.target.hidePopover();
-  const link = e.target.closest?.("a.opens");
-  if (!link) return;
-  e.preventDefault();
-  const tab = view().querySelector(link.getAttribute("href")).parentElement;
-  tab.open = true;
-  const answers = tab.querySelector(".explained");
-  if (answers && answers.querySelectorAll(".pseudocode").length < 2 && !isInSight(answers) && "popover" in answers && matchMedia("(min-width:1001px) and (min-height:481px)").matches) return lift(answers, link);
-  tab.firstElementChild.focus({ preventScroll: true });
-  (answers ?? tab.lastElementChild).scrollIntoView({ block: "nearest" });
+  if (!(e.target instanceof Element)) return;
+  const tab = e.target.closest(".tab>summary")?.parentElement;
+  if (tab instanceof HTMLDetailsElement) {
+    // A key clicks a tab in order to toggle it. It also reaches one in a closed panel.
+    if (tab.open && (e.isTrusted || !e.target.getClientRects().length)) e.preventDefault();
+    showPanel(true);
+  } else if (e.target.closest("a.opens")) {
+    e.preventDefault();
+    showPanel(true);
+    openTab("why");
+    const name = document.querySelector("#why>summary");
+    if (name instanceof HTMLElement) name.focus({ preventScroll: true });
+    document.getElementById("side")?.scrollIntoView({ block: "start" });
+  }
 });
 
-const isInSight = (part) => part.getBoundingClientRect().bottom <= document.getElementById("board").getBoundingClientRect().bottom + 1;
-
-// lift shows the answer in place of the bar and the headline, so that the stage need not scroll away.
-function lift(answers, link) {
-  document.documentElement.style.setProperty("--above", `${document.getElementById("board").getBoundingClientRect().top}px`);
-  answers.popover = "auto";
-  answers.tabIndex = -1;
-  answers.showPopover();
-  answers.focus({ preventScroll: true });
-  answers.addEventListener("toggle", function lower({ newState }) {
-    if (newState === "open") return;
-    answers.removeEventListener("toggle", lower);
-    if (document.activeElement === document.body || answers.contains(document.activeElement)) link.focus({ preventScroll: true });
-    answers.removeAttribute("popover");
-  });
-}
-
-// unfold opens the tab that a new address is about.
-export function unfold() {
-  const id = view().dataset.tab, part = id !== asked && id !== view().querySelector(".tab")?.id && document.getElementById(id);
-  if (part) part.open = part.closest(".tab").open = true;
-  asked = id;
-}
+addEventListener(
+  "toggle",
+  ({ target }) => {
+    if (!(target instanceof HTMLDetailsElement) || !target.matches(".tab")) return;
+    // Browsers before 2024 do not close the others by themselves.
+    if (target.open) for (const tab of tabs()) tab.open = tab === target;
+    else if (!openTabID()) openTab(tabs()[0].id);
+  },
+  true,
+);

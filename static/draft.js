@@ -176,10 +176,12 @@ function drawShelf(shelf) {
   }));
 }
 
-/** Puts the editor beside the stage, or under it: into the margin that draft.css gives the stage. */
+/** Puts the editor over the tabs of the panel, or into the margin that a narrow window has above the timeline. */
 function dock() {
-  const { top, bottom, height } = part("board").getBoundingClientRect();
-  for (const [name, pixels] of Object.entries({ top, bottom, height })) part("my-notes").style.setProperty(`--board-${name}`, `${pixels}px`);
+  if (!part("tabs")) return; // a chapter has taken the place of the step
+  const { top, width, height } = part("tabs").getBoundingClientRect();
+  const bottom = part("schedule").getBoundingClientRect().top;
+  for (const [name, pixels] of Object.entries({ top, width, height, bottom })) part("my-notes").style.setProperty(`--dock-${name}`, `${pixels}px`);
 }
 const docking = new ResizeObserver(dock);
 
@@ -196,7 +198,7 @@ function draw() {
   drawPlaces(notes[i]?.places ?? []);
   if (!isOpen()) return;
   dock();
-  docking.observe(part("board"));
+  for (const id of ["tabs", "schedule", "view"]) docking.observe(part(id));
   for (const name of /** @type {const} */ (["title", "text"])) {
     const field = part(`note-${name}`), value = notes[i]?.[name] ?? "";
     field.readOnly = !canWrite;

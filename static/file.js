@@ -1,5 +1,5 @@
-// The page of an opened file: the filter applies while it is typed, the list of steps follows the
-// step, and a value that the reader has unfolded stays open.
+// The page of an opened file: the filter applies while it is typed, and a value that the reader has
+// unfolded stays open.
 import { setBusy } from "./busy.js";
 
 const typingPause = 200; // milliseconds
@@ -16,15 +16,10 @@ let timer = 0;
  */
 export const keepsOpen = (details, change) => !details.matches(".branch") || (change === "remove" && unfolded.has(details));
 
-/** Brings the filter box and the list of steps in line with the page. */
+/** Brings the filter box in line with the page. */
 export function syncFile() {
   const input = document.getElementById("filter");
   if (input instanceof HTMLInputElement && input !== document.activeElement && !timer) input.value = input.form?.dataset.filter ?? "";
-  const current = document.querySelector(".steplist .cur");
-  const list = current?.parentElement;
-  if (!(current instanceof HTMLElement) || !list) return;
-  const margin = current.offsetHeight;
-  list.scrollTop = Math.min(Math.max(list.scrollTop, current.offsetTop + 2 * margin - list.clientHeight), current.offsetTop - margin);
 }
 
 addEventListener("click", ({ target }) => {

@@ -32,7 +32,7 @@ const callbacks = {
   /** @type {(old: Element, now: Element) => boolean} */
   beforeNodeMorphed: (old, now) => !keepsStale(old, now) && !old.isEqualNode(now) && !isEdited(old) && !isCopyStatus(old),
   /** @type {(name: string, old: Element, how: string) => boolean} */
-  beforeAttributeUpdated: (name, old, how) => !(name === "open" && old instanceof HTMLDetailsElement && keepsOpen(old, how)) && !(name === "popover" && old.matches(popped)),
+  beforeAttributeUpdated: (name, old, how) => !(name === "open" && old instanceof HTMLDetailsElement && keepsOpen(old, how)),
   /** @param {Node} old */
   afterNodeMorphed(old) {
     for (const o of optionsOf(old)) o.selected = o.defaultSelected;
@@ -69,7 +69,7 @@ export function morph(html, fills) {
   const answer = find("#outcome");
   if (shown().dataset.chapter && shown().dataset.chapter !== chapter) {
     // A new chapter is read from its beginning.
-    for (const box of [shown(), window]) box.scrollTo(0, 0);
+    for (const box of [...shown().querySelectorAll(".panes,.telling,.mid"), window]) box.scrollTo(0, 0);
     find("#chapter")?.focus({ preventScroll: true });
   } else if (answer && (!wasAnswered || focus === wasAnswered)) (focus.matches(".your-move.switch") ? focus : answer).focus();
   else if (focus.matches("a.choice") && find(".due")) find(".due")?.focus(); // after a guess

@@ -1,5 +1,6 @@
 // Presenting: the state alone, large enough for the last row, and the keys of a remote control.
 // A second window of this browser has the whole page, and follows.
+import { showPanel } from "./details.js";
 import { recall, remember, root, view } from "./page.js";
 
 const key = "viz.present", notes = "viz-notes";
@@ -32,48 +33,53 @@ export function presenting(follow) {
 function toggle() {
   const on = root.toggleAttribute("data-present");
   root.removeAttribute("data-blank");
+  panel = null;
+  if (!on) showPanel(!view().querySelector(".pair"));
   if (on) root.requestFullscreen?.().catch(() => {}); // a window does, too
   else if (document.fullscreenElement) document.exitFullscreen();
   remember(key, on ? 1 : 0, "sessionStorage");
   presented();
 }
 
-const smallestType = 13; // pixels
-const leastStage = 68, leastNode = 25; // em; in less width, long values are cut
+const smallestType = 14; // pixels
+const leastStage = 66; // em; in less width, long values are cut
 let fitted = ""; // the sizes for which the type was chosen
+let panel = null; // the switch of the panel that presenting has closed
 
-// fit gives the stage the largest type with which it stays in its box, and then spreads its rows over
-// the height that is left. Its height is the same in every step, so this happens once for a setup.
+// fit gives the stage the largest type with which it stays in its box. Its height is the same in every
+// step, so this happens once for a setup.
 function fit() {
-  const box = view().querySelector(".mid"), stages = [...(box?.querySelectorAll(".stage") ?? [])];
+  const box = view().querySelector(".page .mid"), stages = [...(box?.querySelectorAll(".stage") ?? [])];
   if (!presents() || !stages.length) return;
   const bottom = () => Math.max(...stages.map((stage) => stage.getBoundingClientRect().bottom)) + box.scrollTop;
   const floor = box.getBoundingClientRect().bottom - 16;
   const sizes = () => [box.clientWidth, floor, bottom(), stages[0].querySelectorAll(".place").length].join();
   if (sizes() === fitted) return;
-  const grow = (property, least, most) => {
-    while (most - least > 0.2) {
-      const middle = (least + most) / 2;
-      root.style.setProperty(property, `${middle}px`);
-      if (bottom() <= floor) least = middle;
-      else most = middle;
-    }
-    root.style.setProperty(property, `${least}px`);
-    return least;
-  };
-  const nodes = [...(stages[0].querySelector(".tier")?.querySelectorAll(".node") ?? [])];
-  const width = nodes.reduce((sum, node) => sum + (node.matches(".narrow") ? leastNode / 2 : leastNode), 0);
-  const largestType = box.clientWidth / Math.max(leastStage, width);
-  root.style.setProperty("--spread", "0px");
-  grow("--spread", 0, 1.5 * grow("--fit", smallestType, largestType));
+  let least = smallestType, most = box.clientWidth / leastStage;
+  while (most - least > 0.2) {
+    const middle = (least + most) / 2;
+    root.style.setProperty("--fit", `${middle}px`);
+    if (bottom() <= floor) least = middle;
+    else most = middle;
+  }
+  root.style.setProperty("--fit", `${least}px`);
   fitted = sizes();
 }
+
+// closePanel has a step begin without its panel. A challenge needs it, for its buttons.
+function closePanel() {
+  const now = view().querySelector(".posed") ? null : view().querySelector(".side-open");
+  if (now !== panel) showPanel(!now);
+  panel = now;
+}
+addEventListener("change", fit);
 addEventListener("resize", fit);
 
 // presented tells the other windows what is shown.
 export function presented() {
   if (view().dataset.chapter) speaker.postMessage(view().dataset.chapter);
   if (!presents()) return;
+  closePanel();
   fit();
   if (!("at" in root.dataset)) channel.postMessage(location.pathname + location.search); // a room tells its windows
 }

@@ -9,9 +9,11 @@ var successors = map[string]string{
 	"import.css": "pages.css", "match.css": "pages.css", "teach.css": "pages.css",
 	"cards.css": "pages.css", "start.css": "pages.css",
 
-	"ask.css": "step.css", "challenge.css": "step.css", "chapter.css": "step.css", "code.css": "step.css",
-	"controls.css": "step.css", "diagram.css": "step.css", "draft.css": "step.css", "file.css": "step.css",
-	"menus.css": "step.css", "moves.css": "step.css", "present.css": "step.css", "room.css": "step.css",
-	"storyline.css": "step.css", "tabs.css": "step.css", "task.css": "step.css", "timeline.css": "step.css",
-	"verdict.css": "step.css", "walk.css": "step.css", "why.css": "step.css",
+	"ask.css": "step.css", "code.css": "step.css", "controls.css": "step.css", "diagram.css": "step.css",
+	"file.css": "step.css", "menus.css": "step.css", "tabs.css": "step.css", "timeline.css": "step.css",
+	"verdict.css": "step.css", "why.css": "step.css",
+
+	"challenge.css": "teaching.css", "chapter.css": "teaching.css", "draft.css": "teaching.css", "moves.css": "teaching.css",
+	"present.css": "teaching.css", "room.css": "teaching.css", "storyline.css": "teaching.css", "task.css": "teaching.css",
+	"walk.css": "teaching.css",
 }

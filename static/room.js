@@ -2,8 +2,9 @@
 // follow until their reader looks around. What a follower chooses is a vote, in a chapter or
 // while the teacher has opened one. In a challenge everybody plays alone, and the vote says that
 // somebody is done. The address of such a page is that of the class, so a reload leads back to it.
-import { changed, draw, judge, mark, offered, orders, sum } from "./votes.js";
+import { changed, draw, judge, mark, offered, orders, sum, votedWords } from "./votes.js";
 import { needsLoading, stayInClass } from "./course.js";
+import { openTab, openTabID } from "./details.js";
 import { lost, watch } from "./lost.js";
 import { recall, remember, root, view } from "./page.js";
 
@@ -19,6 +20,8 @@ let tally = {}; // who is there, and what they have chosen
 let chosen = null; // the reader's vote
 let was = 0; // the reader's vote on the question whose answer is shown
 let silence; // ends when the server is heard, which is every 20 seconds
+let tab; // the ID of the presenter's open tab, as far as the room knows
+let followed; // the element of that tab, once this page has opened it
 let page; // what the page can do: at, waits, go, take, tell and connect
 
 const path = (url) => url.split("?")[0];
@@ -43,6 +46,7 @@ export function room(can) {
   watch(gone, page.connect);
   stayInClass(page.go);
   keepPlace();
+  addEventListener("toggle", tellTab, true);
   // A phone that was locked may hold a socket on which nothing comes any more.
   document.addEventListener("visibilitychange", () => document.visibilityState === "visible" && page.connect());
   addEventListener("click", (e) => {
@@ -77,7 +81,21 @@ export function gone() {
   free ||= page.at() !== shows && !playing();
   if (!free && playing() && !mine() && view().querySelector("#outcome[data-result]")) choose(1);
   if (along()) judge(was);
+  followTab();
   say();
+}
+
+// tellTab has the class open the presenter's tab.
+function tellTab() {
+  const id = openTabID();
+  if (presents && id && id !== tab && page.tell({ tab: id })) tab = id;
+}
+
+// followTab opens the presenter's tab, once. A follower may then choose another one.
+function followTab() {
+  const now = along() && !playing() && tab ? document.getElementById(tab) : null;
+  if (now && now !== followed) openTab(tab);
+  followed = now;
 }
 
 // mine is the reader's vote on what the class sees.
@@ -92,7 +110,11 @@ function choose(vote) {
 // that was started again knows no votes.
 export function joined() {
   sent = null;
-  if (inRoom && presents) tell();
+  if (inRoom && presents) {
+    tab = null;
+    tell();
+    tellTab();
+  }
   if (mine()) page.tell(chosen);
   else if (was) page.tell({ seen: revision, was });
 }
@@ -122,6 +144,10 @@ export function alive() {
 export function heard({ room, url }, html) {
   if (!Object.keys(room).length) return; // the server is there
   if (room.ended || room.taken) return location.reload(); // the page says which
+  if (room.tab) {
+    tab = room.tab;
+    return followTab();
+  }
   if (room.mine || room.was) { // the reader's votes, after a reload
     if (room.revision !== revision) return;
     was = room.was ?? was;
@@ -217,6 +243,9 @@ function say(text) {
     : can && mine() ? "This is your vote. Choose again to change it."
     : can ? "You are following the class. What you choose is your vote."
     : "You are following the class."));
+  const words = can && mine() ? votedWords() : "";
+  write("my-vote", words);
+  document.getElementById("my-vote").hidden = !words;
   root.toggleAttribute("data-free", free || playing()); // who plays has all controls
   document.getElementById("leave").hidden = free || playing() || isVote(shows);
   document.getElementById("return").hidden = !free;

@@ -7,3 +7,13 @@ export function bring(box, what) {
   if (cell.offsetLeft < box.scrollLeft + lanes) box.scrollLeft = whole(cell.offsetLeft - lanes);
   else if (cell.offsetLeft + wide > box.scrollLeft + box.clientWidth) box.scrollLeft = Math.min(whole(cell.offsetLeft - box.clientWidth / 2), cell.offsetLeft - lanes);
 }
+
+// showCurrentRows scrolls each list of steps until its current row is in sight, with its neighbours.
+export function showCurrentRows() {
+  for (const list of document.querySelectorAll(".step-rows")) {
+    const row = list.querySelector("[aria-current]")?.closest("li");
+    if (!row?.offsetHeight) continue;
+    const margin = Math.max(0, Math.min(row.offsetHeight, (list.clientHeight - row.offsetHeight) / 2));
+    list.scrollTop = Math.min(Math.max(list.scrollTop, row.offsetTop + row.offsetHeight + margin - list.clientHeight), row.offsetTop - margin);
+  }
+}

@@ -26,9 +26,9 @@ func TestAnswerLinks(t *testing.T) {
 		}
 		got := "ignored"
 		switch page := read(t, link); {
-		case strings.Contains(page, `class="outcome o"`):
+		case strings.Contains(page, `class="panel sunk outcome o"`):
 			got = "right"
-		case strings.Contains(page, `class="outcome wrong"`):
+		case strings.Contains(page, `class="panel sunk outcome wrong"`):
 			got = "wrong"
 		case strings.Contains(page, "The question has changed"):
 			got = "changed"

@@ -36,7 +36,7 @@ func TestBoxesKeepTheirQuestion(t *testing.T) {
 
 func boxesOf(t *testing.T, link string) string {
 	t.Helper()
-	return between(read(t, link), `class="endings"`, "</nav>")
+	return between(read(t, link), `class="panel endings"`, "</nav>")
 }
 
 // patchCombinations returns an unpatched setup with each subset of its components patched.

@@ -44,7 +44,7 @@ func TestDetourPages(t *testing.T) {
 // TestVerdictIsAboutTheAnswer checks that a reader who chooses an order is told whether that was
 // right, without the signs for harm, and that one who only looks at it is not judged.
 func TestVerdictIsAboutTheAnswer(t *testing.T) {
-	verdict := regexp.MustCompile(`id="outcome" class="outcome ?([a-z]*)"[^>]*><p><b>([^<]*)`)
+	verdict := regexp.MustCompile(`id="outcome" class="panel sunk outcome ?([a-z]*)"[^>]*><p><b>([^<]*)`)
 	for query, want := range map[string][2]string{
 		"guess=own&answer=shown": {"o", "Right."},
 		"guess=own&answer=rival": {"wrong", "No."},

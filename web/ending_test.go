@@ -40,7 +40,7 @@ func TestEndingsOnPage(t *testing.T) {
 	} {
 		page := read(t, "/s/hdds-"+c.at)
 		got := []string{
-			strings.TrimSpace(captures(page, `<section class="verdict([a-z ]*) ends"`)[0]),
+			strings.TrimSpace(captures(page, `<section class="verdict([a-z ]*)"`)[0]),
 			strings.Join(captures(page, `data-outcome="(\w+)"`), " "),
 			strings.Join(captures(page, `<span><i class="\w">([✓✕])</i>`), " "),
 			strings.Join(captures(page, `id="mark-(\w+)"`), " "),

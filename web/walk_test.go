@@ -113,7 +113,7 @@ func TestChapters(t *testing.T) {
 			if cells, _ := c.First().Told(); len(cells) > 0 && !regexp.MustCompile(`class="place [^"]*front|class="undrawn"`).MatchString(page) {
 				t.Errorf("%s shows none of %v", target, cells)
 			}
-			if hasControl := strings.Contains(page, `class="your-move`); hasControl != (c.Move != nil) {
+			if hasControl := strings.Contains(page, `your-move`); hasControl != (c.Move != nil) {
 				t.Errorf("%s has a control on its stage: %v", target, hasControl)
 			}
 			if c.Ask == nil {

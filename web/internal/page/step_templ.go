@@ -316,7 +316,7 @@ func MenuEnd() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 24, "<button class=\"btn\" type=\"button\" popovertarget=\"keys\">Help and shortcuts</button> <span class=\"themes\">Colours ")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 24, "<button class=\"item\" type=\"button\" popovertarget=\"keys\">Help and shortcuts</button> <span class=\"themes\">Colours ")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -34,6 +34,8 @@ type room struct {
 	localCount    serverCount      // as it was last counted
 	countTimer    <-chan time.Time // says when to count again; nil: the count is up to date
 	peers         peerCounts
+	tab           string // the ID of the presenter's open tab; empty: unknown
+	ownTab        string // the same, if it was opened at this server
 
 	remoteAddr string             // the last presenter's; the searches for followers count against it
 	stopSearch context.CancelFunc // nil if the step has needed none
@@ -114,6 +116,8 @@ type roomHeader struct {
 	Before    []int `json:"before,omitempty"` // the same for the question whose answer is shown
 	Mine      int   `json:"mine,omitzero"`    // the place that the follower has chosen
 	Was       int   `json:"was,omitzero"`     // the place that the follower chose for the question whose answer is shown
+
+	Tab string `json:"tab,omitzero"` // the ID of the presenter's open tab
 }
 
 // encodeRoomMessage returns a message in the form that the page's script reads.

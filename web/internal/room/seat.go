@@ -21,6 +21,7 @@ type Visitor struct {
 type Seat struct {
 	Steps   live.Mailbox // what is shown
 	Tallies live.Mailbox // for the presenter, who is there and what was chosen
+	Tabs    live.Mailbox // for a follower, the presenter's tab
 
 	room    *room
 	visitor Visitor
@@ -30,7 +31,7 @@ type Seat struct {
 // Join takes a seat until Leave. If the page shows another revision, it gets the current step at
 // once. The errors are those of Lookup.
 func (rs *Rooms) Join(text string, who Visitor) (*Seat, error) {
-	s := &Seat{Steps: live.NewMailbox(), Tallies: live.NewMailbox(), visitor: who, name: voterName(who.Voter)}
+	s := &Seat{Steps: live.NewMailbox(), Tallies: live.NewMailbox(), Tabs: live.NewMailbox(), visitor: who, name: voterName(who.Voter)}
 	err := rs.withRoom(text, func(r *room) error {
 		s.room = r
 		r.seats[s] = secretMatches(r.current.Secret, who.Secret)
@@ -38,6 +39,7 @@ func (rs *Rooms) Join(text string, who Visitor) (*Seat, error) {
 		if who.Seen != r.current.Revision {
 			s.Steps.Put(r.stepMessage(r.seats[s]))
 		}
+		r.sendTab(s)
 		if mine, was := r.votesOf(s); !r.seats[s] && mine+was > 0 {
 			s.Tallies.Put(encodeRoomMessage(roomHeader{Revision: r.current.Revision, Mine: mine, Was: was}, Page{}))
 		}

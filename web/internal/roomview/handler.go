@@ -150,10 +150,11 @@ func (h *Handler) HandleSocket(w http.ResponseWriter, r *http.Request) error {
 		return h.StoreError(w, "Nobody can enter this room now", err)
 	}
 	defer seat.Leave()
-	h.sockets.Serve(w, r, live.Subscription{Steps: seat.Steps, Tallies: seat.Tallies, OnMessage: func(said json.RawMessage) {
+	h.sockets.Serve(w, r, live.Subscription{Steps: seat.Steps, Tallies: seat.Tallies, Tabs: seat.Tabs, OnMessage: func(said json.RawMessage) {
 		var q struct {
 			Seen int    // revision that the page shows
 			Step string // address that it has gone to; empty: it votes
+			Tab  string // ID of the tab that a presenter has opened
 			Vote int    // place of what is chosen, from 1; 0: nothing
 			Was  int    // place of what was chosen for the question whose answer is shown
 		}
@@ -161,6 +162,8 @@ func (h *Handler) HandleSocket(w http.ResponseWriter, r *http.Request) error {
 		case json.Unmarshal(said, &q) != nil:
 		case q.Step != "":
 			seat.Step(q.Seen, strings.TrimPrefix(q.Step, h.Path("")))
+		case q.Tab != "":
+			seat.OpenTab(q.Tab)
 		case q.Was > 0:
 			seat.Recall(q.Seen, q.Was)
 		default:

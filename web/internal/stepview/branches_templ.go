@@ -105,7 +105,7 @@ func branchListView(list *branchList) templ.Component {
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = page.Control(b.open, "way", templ.Attributes{"id": fmt.Sprintf("branch-%d", i)}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = page.Control(b.open, "quietlink way", templ.Attributes{"id": fmt.Sprintf("branch-%d", i)}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

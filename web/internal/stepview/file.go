@@ -16,26 +16,25 @@ type File struct {
 	step      int
 	violates  bool            // the step breaks a rule
 	edits     templ.Component // what the step has changed
-	steps     stepList
 	variables variableBar
 	picture   string // a data URL of the specification's own drawing of the state, or ""
 }
 
 func newFile(r *Run) *File {
-	f := &File{step: r.addr.Step, violates: len(r.analysis.NewViolations(r.addr.Step)) > 0, edits: stage.Edits(r.Stage().Scene.Edits), steps: newStepList(r), variables: newVariableBar(r)}
+	f := &File{step: r.addr.Step, violates: len(r.analysis.NewViolations(r.addr.Step)) > 0, edits: stage.Edits(r.Stage().Scene.Edits), variables: newVariableBar(r)}
 	if r.after.Picture != "" { // as an image, in which nothing can run
 		f.picture = "data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString([]byte(r.after.Picture))
 	}
 	return f
 }
 
-// The list beside the stage shows a window of listedSteps steps, which advances by listedStride.
+// The list of steps shows a window of listedSteps steps, which advances by listedStride.
 const (
 	listedSteps  = 60
 	listedStride = 20
 )
 
-// stepList holds the steps around the one shown, for the list beside the stage.
+// stepList holds the steps around the one shown.
 type stepList struct {
 	earlier, later button
 	steps          []listedStep

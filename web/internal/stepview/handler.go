@@ -145,7 +145,7 @@ func (h *Handler) ChallengesPage() http.HandlerFunc {
 		},
 		Canonical: h.Challenges,
 		Document: func(r *http.Request, sc *engine.Scenario) templ.Component {
-			f := h.Frame(sc.Issue+", challenges · Interleave", "challenge.css")
+			f := h.Frame(sc.Issue+", challenges · Interleave", "teaching.css")
 			f.Here = h.PrintedURL(r, h.Challenges(sc))
 			return Challenges(f, h.Places, sc, h.Path(h.Assets().Path("results.js")))
 		},

@@ -18,7 +18,7 @@ type Headline struct {
 	Text       string
 	SkipReason string // why that could not happen; empty: it did
 	Verdict    Verdict
-	Endings    *Endings // if nil, Buttons are shown in their place
+	Endings    *Endings // for the panel; nil for an opened file and in a challenge
 	Buttons    []button
 
 	terms       glossary

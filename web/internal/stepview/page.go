@@ -15,7 +15,7 @@ import (
 
 // steppingSheets are the style sheets of step, chapter and challenge pages. They share one list
 // because moving between them replaces only the content.
-var steppingSheets = []string{"chapter.css", "diagram.css", "ask.css", "moves.css", "challenge.css", "step.css", "task.css", "verdict.css", "why.css", "code.css", "controls.css", "menus.css", "tabs.css", "timeline.css", "present.css", "storyline.css", "room.css", "draft.css"}
+var steppingSheets = []string{"step.css", "teaching.css"}
 
 // Page holds everything that the step page shows. One of the build methods fills it, and the
 // templates only render it.
@@ -108,10 +108,10 @@ func (p *Page) hasPendingSearch() bool {
 	return p.narrator != nil && slices.ContainsFunc(p.Runs, func(r *Run) bool { return r.account.IsPending() })
 }
 
-// styleSheets returns the file names of the CSS that r's page needs. An opened file needs two more.
+// styleSheets returns the file names of the CSS that r's page needs. An opened file needs one more.
 func styleSheets(r *Run) []string {
 	if r.addr.Scenario.FromFile() {
-		return append(slices.Clip(steppingSheets), "tree.css", "file.css")
+		return append(slices.Clip(steppingSheets), "tree.css")
 	}
 	return steppingSheets
 }

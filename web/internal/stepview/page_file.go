@@ -22,6 +22,7 @@ func (p *Page) buildFile() {
 	p.position = newPosition(r)
 	p.buildFileBar(s.Switches) // its other settings stand above the stage
 	p.Query, p.Next = newQuery(r), newNextEvents(r, fillEventEffects)
+	p.Tabs.add(tab{"listed", "Steps", func() templ.Component { return stepListView(newStepList(r)) }})
 
 	drawn, o := stageCopyAndOptions(r)
 	o.OmitsEdits, o.Since = true, func(n int) templ.Component { return lastChangeLink(r.addr.Step, n) }
@@ -72,24 +73,28 @@ func (p *Page) buildGraph() {
 	p.Announcement = page.Announcement(stepSentence(r), changeSummary(r), p.Headline.Verdict.Key)
 	p.Tabs.add(p.valuesTab(), p.fileStepsTab())
 	if len(versions) > 0 {
-		p.Tabs.add(tab{"why", "Other versions", func() templ.Component { return versionList(versions) }})
+		p.Tabs.add(tab{"why", "Versions", func() templ.Component { return versionList(versions) }})
 	}
 }
 
+// fileStepsTab returns the tab with the diagram of an opened file's run. The name "Steps" belongs to
+// the list.
 func (p *Page) fileStepsTab() tab {
-	return p.stepsTab(func(s *Steps) {
+	t := p.stepsTab(func(s *Steps) {
 		r := p.Run
 		if s.branches = newBranchList(r); r.addr.Step > 0 {
 			s.action = new(r.trace.Event(r.addr.Step).Source)
 		}
 	})
+	t.label = "Details"
+	return t
 }
 
-// buildFileBar sets p's heading and top bar for one or two runs of an opened file, and makes
-// "Steps" the default tab. settings are the switches for the bar's settings menu.
+// buildFileBar sets p's heading and top bar for one or two runs of an opened file.
+// settings are the switches for the bar's settings menu.
 func (p *Page) buildFileBar(settings []engine.Switch) {
 	p.Heading = p.Run.addr.Scenario.Issue
-	p.Bar, p.Tabs.open = newBar(p.Runs, p.position, page.Report{Title: p.Heading}, settings), "steps"
+	p.Bar = newBar(p.Runs, p.position, page.Report{Title: p.Heading}, settings)
 }
 
 // fileHeadline returns the headline for the step shown of an opened file.

@@ -16,7 +16,7 @@ func (p *Page) buildModel() {
 	p.position = newPosition(r)
 	p.buildBarAndNarrator()
 	if r.isVote { // concealOutlook words the rest
-		p.Headline = Headline{Text: modelStepHeadline(r), Endings: &Endings{}}
+		p.Headline = Headline{Text: modelStepHeadline(r)}
 	} else {
 		p.setHeadline(modelStepHeadline(r), p.narrator.outcomeVerdict())
 		p.Headline.Endings, p.Why = p.narrator.singleRunEndings(), p.narrator.newWhyAnswer("")

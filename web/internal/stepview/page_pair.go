@@ -65,6 +65,7 @@ func (p *Page) buildModelPair() {
 	text, v := pair.headlineAndVerdict(p.position)
 	p.setHeadline(text, v)
 	p.Headline.Endings, p.Why = p.narrator.pairEndings(), p.narrator.newWhyAnswer("")
+	p.Headline.addButton("side-by-side", "One at a time", p.Headline.Endings.list[0].link)
 }
 
 // newStageSide returns the stage of run i (0 or 1), with its differences from the other run marked,

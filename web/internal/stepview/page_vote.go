@@ -11,11 +11,8 @@ import (
 // concealOutlook takes from a page all that tells where the next events lead. The tail, the guide and
 // the effects of each event are left out while it is built: see Run.hidesSpoilers and Run.isVote.
 func (p *Page) concealOutlook() {
-	hadEndings := p.Headline.Endings != nil
 	p.setHeadline(p.Headline.Text, newVerdict(fix.Question, "The vote is open: which event do you choose?"))
-	if p.Headline.walkthrough = ""; hadEndings {
-		p.Headline.Endings = &Endings{} // the empty box keeps the stage in its place
-	}
+	p.Headline.walkthrough = ""
 	p.narrator, p.Why, p.Query, p.Preview = nil, nil, nil, nil
 	p.Timeline.fork, p.Timeline.runLength = button{}, p.Timeline.last // no part is dashed
 	for i := range p.Stage.sides {

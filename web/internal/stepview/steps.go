@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/a-h/templ"
+
 	"interleave/engine"
 	"interleave/engine/sentences"
 	"interleave/engine/timeline"
@@ -62,6 +64,7 @@ func newKeyEventList(r *Run, at position) keyEventList {
 	const eachSide = 25
 	list, all := keyEventList{title: joinNonEmpty(", ", "Key events", r.caption)}, r.timeline().Events
 	i, _ := slices.BinarySearchFunc(all, at.step, func(e timeline.Event, step int) int { return e.Step - step })
+	var reached templ.Attributes // of the last event up to the step shown
 	for _, e := range all[max(0, i-eachSide):min(len(all), i+eachSide)] {
 		if e.Step <= at.last && !r.hidesSpoilers {
 			label := fmt.Sprintf("%d. %s", e.Step, joinNonEmpty(": ", r.addr.Scenario.TitleOf(e.Node), e.Text()))
@@ -70,7 +73,13 @@ func newKeyEventList(r *Run, at position) keyEventList {
 				link = at.link(e.Step)
 			}
 			list.events = append(list.events, button{label: label, link: link, attributes: stepLinkAttributes(e.Step)})
+			if e.Step <= at.step {
+				reached = list.events[len(list.events)-1].attributes
+			}
 		}
+	}
+	if reached != nil {
+		reached["aria-current"] = "true"
 	}
 	return list
 }

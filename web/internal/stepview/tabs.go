@@ -9,13 +9,13 @@ import (
 // queryDetailsID is the ID of "Can this happen?" in the tab "Values".
 const queryDetailsID = "asks"
 
-// Tabs holds the panels under the stage.
+// Tabs holds the tabs of the panel beside the stage.
 type Tabs struct {
 	all  []tab
 	open string // the ID of the open tab, or queryDetailsID
 }
 
-// tab is one panel. Its content is built only when it is sent.
+// tab is one of them. Its content is built only when it is sent.
 type tab struct {
 	id, label string
 	content   func() templ.Component
@@ -33,7 +33,7 @@ func (p *Page) whyTab() tab {
 }
 
 func (p *Page) logTab() tab {
-	return tab{"log", "Server log", func() templ.Component { return logTab(newServerLogs(p.Runs)) }}
+	return tab{"log", "Log", func() templ.Component { return logTab(newServerLogs(p.Runs)) }}
 }
 
 func (p *Page) valuesTab() tab {

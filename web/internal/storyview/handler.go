@@ -150,7 +150,7 @@ func (h *Handler) handoutPage(name string, at func(resolvedChapter) string, rend
 		Canonical: at,
 		Document: func(r *http.Request, c resolvedChapter) templ.Component {
 			sheet := Handout{View: h.view, Scenario: c.at.Scenario, Whole: c.whole}
-			sheet.Frame = h.Frame(sheet.issueLabel()+", "+name+" · Interleave", "chapter.css", "code.css", "walk.css")
+			sheet.Frame = h.Frame(sheet.issueLabel()+", "+name+" · Interleave", "step.css", "teaching.css")
 			sheet.Here = h.PrintedURL(r, at(c))
 			return render(sheet)
 		},

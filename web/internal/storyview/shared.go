@@ -2,7 +2,6 @@ package storyview
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/a-h/templ"
@@ -53,7 +52,6 @@ type notePage struct {
 	verdict stepview.Verdict
 	jump    string // says how the note's run differs from that of the previous note
 
-	hasLongNote bool // some note of the link would push the stage out of sight
 }
 
 func (v View) buildNotePage(c resolvedChapter, link func(string) string, short page.ShortForm) notePage {
@@ -69,7 +67,7 @@ func (v View) buildNotePage(c resolvedChapter, link func(string) string, short p
 	if stop.Problem != "" {
 		p.Notices = append(p.Notices, page.Notice{Text: stop.Problem})
 	}
-	if p.hasLongNote = slices.ContainsFunc(c.stops, isLongNote); i > 0 {
+	if i > 0 {
 		p.jump = stop.Jump(c.stops[i-1], setupwords.Whole)
 		p.Say = strings.TrimSpace(p.Say + " " + p.jump)
 	}
@@ -77,16 +75,6 @@ func (v View) buildNotePage(c resolvedChapter, link func(string) string, short p
 	p.Title = fmt.Sprintf("%s · a reader’s note on %s · Interleave", stop.PlainTitle(), p.Issue)
 	p.Summary = notes.Credit + " " + strings.Join(strings.Fields(stop.PlainTitle()+": "+stop.Text), " ")
 	return p
-}
-
-// isLongNote reports whether a note needs more lines than there are above the stage.
-func isLongNote(stop notes.Stop) bool {
-	const mostLines, lineLength = 4, 70
-	lines := 0
-	for line := range strings.Lines(stop.Text) {
-		lines += 1 + len(line)/lineLength
-	}
-	return lines > mostLines
 }
 
 // stageLegend returns the legend of the marks on the stage.

@@ -3,6 +3,7 @@
 package e2e_test
 
 import (
+	"fmt"
 	"strings"
 	"sync"
 	"testing"
@@ -86,13 +87,36 @@ func TestStartControls(t *testing.T) {
 	base, tb := common(t), newTab(t, scriptOff)
 	tb.size(390, 844)
 	tb.open(base + "/")
-	for _, s := range scenarios.All() {
+	for _, s := range scenarios.All()[:5] {
 		links := "[...document.querySelectorAll(" + quote("#"+s.ID+" :is(a, button, summary)") + ")]"
-		want(t, "the ways into "+s.ID, eval[string](tb, links+".map((a) => a.className).join()"), "btn watch,walkthrough,about")
+		want(t, "the ways into "+s.ID, eval[string](tb, links+".map((a) => [...a.classList].pop()).join()"), "watch,walkthrough,about")
 		want(t, "their lines", eval[int](tb, "new Set("+links+".map((a) => a.offsetTop)).size"), 1)
 	}
 	tb.click(`.bar a[href$="/teach"]`)
 	says(t, tb, "h1", "Which lesson do you want to teach?")
+}
+
+// TestStartPageFits checks that the start page is at most two windows of a laptop long, that no text
+// of a card is cut, and that nothing moves while the demonstration plays.
+func TestStartPageFits(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOff)
+	for _, size := range [][2]int{{1440, 780}, {1366, 650}, {820, 1180}, {390, 844}} {
+		tb.size(size[0], size[1])
+		tb.open(base + "/")
+		if height := eval[int](tb, "document.documentElement.scrollHeight"); size[0] == 1440 && height > 2*780 {
+			t.Errorf("the start page is %d pixels long", height)
+		}
+		cut := eval[string](tb, `[...document.querySelectorAll("main *:not(.sr, .sr *)")]
+			.filter((e) => getComputedStyle(e).overflowX !== "visible" && getComputedStyle(e).clipPath === "none")
+			.filter((e) => e.scrollWidth > e.clientWidth + 1).map((e) => e.textContent).join()`)
+		want(t, fmt.Sprint("what is cut at ", size), cut, "")
+		heights := eval[int](tb, `new Set([...document.querySelectorAll("#demo template")].map((frame) => {
+			document.querySelector("#demo-frame").replaceChildren(frame.content.cloneNode(true));
+			return document.querySelector("#demo").offsetHeight;
+		})).size`)
+		want(t, fmt.Sprint("the number of heights of the demonstration at ", size), heights, 1)
+	}
 }
 
 // TestDemo checks that the start page plays a run to its failure, pauses, and leads to the step

@@ -25,7 +25,7 @@ func turnPage(tb *tab, w *walk.Walk, c walk.Chapter) {
 	}
 }
 
-// TestNewHere follows "New here?" through its walkthrough without a script.
+// TestNewHere follows "Start with one bug" through its walkthrough without a script.
 func TestNewHere(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOff)

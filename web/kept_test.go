@@ -19,8 +19,6 @@ import (
 func TestVerdictsAtOnce(t *testing.T) {
 	h := reading()
 	for _, c := range []struct{ target, says string }{
-		{"/", "fixes the reported case"},
-		{"/", "The verdicts above come from stored model-checking results."},
 		{"/s/hdds-17458/check", "From an earlier search. This server is repeating it."},
 		{"/s/hdds-17458/check", "This server has checked 0 of 41 since its start."},
 		{"/s/hdds-17458/check?v=om1.wait.om2.wait", "“The replicas agree” and “No OM terminates” hold in all 7,396 states. Scope: two OMs"},

@@ -62,7 +62,7 @@ func (s *site) newHandlers() handlers {
 	links := &linkview.Handler{Env: env, Stories: stories, Replays: cache}
 	answers := &answer.Source{Places: env.Places, Results: s.results, Failures: env.Failures}
 	return handlers{
-		home:    homeview.NewHandler(env, s.results),
+		home:    homeview.NewHandler(env),
 		help:    newHelpHandler(env, s.Manual),
 		about:   &aboutview.Handler{Env: env, Results: s.results, Answers: answers},
 		checks:  &checkview.Handler{Env: env, Results: s.results, Answers: answers},

@@ -55,9 +55,6 @@ func TestNothingOfOzone(t *testing.T) {
 				t.Errorf("%s does not say %q", path, want)
 			}
 		}
-		if path == "/" && strings.Contains(page, "not checked yet") {
-			t.Error("the start page has not waited for the search of a small draft")
-		}
 	}
 	for _, c := range p.rootCommand().Commands() {
 		if found := ofOzone.FindString(c.Long + c.Short + c.UsageString()); found != "" && !c.Hidden {

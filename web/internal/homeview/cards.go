@@ -4,29 +4,52 @@ import (
 	"slices"
 
 	"interleave/engine"
-	"interleave/engine/explore"
-	"interleave/engine/fix"
-	"interleave/web/internal/page"
+	"interleave/engine/systems"
 	"interleave/web/internal/places"
-	"interleave/web/internal/results"
 )
+
+// listedReports are the IDs of the built-in reports that stand in a list beside the cards of the
+// Ozone tickets. Every other report has a card, such as a draft or one of another module.
+var listedReports = []string{"hdds-13086", "hdds-16092", "etcd-13766", "kafka-kip-101"}
 
 // reportCard is a report on the start page.
 type reportCard struct {
 	*engine.Scenario
-	picture   cardPicture
-	signs     []fix.Sign
-	isEarlier bool // a result is from an earlier search
+	picture cardPicture
 }
 
-// section has the cards of one system.
+// section has the cards of one system, and the reports that are listed after them.
 type section struct {
 	engine.System
-	cards []reportCard
+	cards  []reportCard
+	listed []*engine.Scenario
 }
 
-func (s section) hasEarlierResult() bool {
-	return slices.ContainsFunc(s.cards, func(c reportCard) bool { return c.isEarlier })
+// sections returns the reports by system. Without a card of Ozone to stand beside, no report is listed.
+func (h *Handler) sections() []section {
+	var withCard, listed []*engine.Scenario
+	for _, sc := range h.Catalog.Reports {
+		if slices.Contains(listedReports, sc.ID) && h.drawings().cards[sc.ID].failed == "" {
+			listed = append(listed, sc)
+		} else {
+			withCard = append(withCard, sc)
+		}
+	}
+	if !slices.ContainsFunc(withCard, systems.IsOzone) {
+		withCard, listed = h.Catalog.Reports, nil
+	}
+	var all []section
+	for _, g := range systems.Groups(withCard) {
+		s := section{System: g.System}
+		for _, sc := range g.Reports {
+			s.cards = append(s.cards, reportCard{sc, h.drawings().cards[sc.ID]})
+		}
+		if systems.IsOzone(g.Reports[0]) {
+			s.listed = listed
+		}
+		all = append(all, s)
+	}
+	return all
 }
 
 // pageTitle names the first system.
@@ -37,35 +60,20 @@ func pageTitle(sections []section) string {
 	return "Interleave: bugs of " + sections[0].Title + ", one step at a time"
 }
 
-// newCard returns the card of a report. It calls search for a setup without a result.
-func (h *Handler) newCard(sc *engine.Scenario, search fix.Found) reportCard {
-	c := reportCard{Scenario: sc, picture: h.drawings().cards[sc.ID]}
-	judgement := h.Results.JudgePatch(sc, func(u engine.Setup) (explore.Result, bool) {
-		snap := h.Results.SearchStatus(u)
-		if snap.Stage == results.Pending {
-			return search(u)
-		}
-		c.isEarlier = c.isEarlier || snap.Stage == results.Stale
-		return snap.Result, snap.Stage.HasResult()
-	})
-	c.signs = page.CardSigns(judgement)
-	return c
-}
-
 // cardLink is a link from a card into its report.
 type cardLink struct{ class, label, href string }
 
 // cardLinks returns the links of a report's card, the main one first.
 func (h *Handler) cardLinks(sc *engine.Scenario) []cardLink {
-	steps := cardLink{"steps", "Step through it", h.Href(places.FirstRun(h.Places, sc))}
-	report := cardLink{"about", "Report", h.About(sc)}
+	steps := cardLink{"btn quiet steps", "Step through it", h.Href(places.FirstRun(h.Places, sc))}
+	report := cardLink{"btn quiet about", "Report", h.About(sc)}
 	ways := []cardLink{steps, report}
 	if h.HasWalk(sc) {
-		ways = []cardLink{{"walkthrough", "Walkthrough", h.Tour(sc, false)}, report}
+		ways = []cardLink{{"btn quiet walkthrough", "Walkthrough", h.Tour(sc, false)}, report}
 	}
-	first := cardLink{"btn watch", "Watch it fail", h.Watch(sc)}
+	first := cardLink{"btn accent watch", "Watch it fail", h.Watch(sc)}
 	if first.href == "" {
-		first, ways = cardLink{"btn steps", steps.label, steps.href}, slices.DeleteFunc(ways, func(w cardLink) bool { return w == steps })
+		first, ways = cardLink{"btn accent steps", steps.label, steps.href}, slices.DeleteFunc(ways, func(w cardLink) bool { return w == steps })
 	}
 	return append([]cardLink{first}, ways...)
 }

@@ -8,7 +8,6 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
-	"interleave/engine/scene"
 	"interleave/engine/sentences"
 	"interleave/engine/stage"
 	"interleave/web/internal/places"
@@ -77,12 +76,17 @@ func (h *Handler) drawCard(sc *engine.Scenario) templ.Component {
 	case !hasRun:
 		return nil
 	}
-	actor := ""
-	if at.Step > 0 {
-		actor = trace.Event(at.Step).Component
-	}
-	st := stage.New(sc, trace, at.Step, at.Step).Cut(func(drawing scene.Scene) scene.Scene { return failureExcerpt(drawing, actor) })
+	st := stage.New(sc, trace, at.Step, at.Step).Cut(failureExcerpt(sc, trace, at.Step, maxCardPlaces).cut)
 	return prerender(st.Render(stage.Options{ID: sc.ID, Label: "the system when it fails", Compact: true}))
+}
+
+// failureExcerpt chooses the part of the stage that explains the failure at a step.
+func failureExcerpt(sc *engine.Scenario, trace engine.Trace, step, maxPlaces int) excerpt {
+	actor := ""
+	if step > 0 {
+		actor = trace.Event(step).Component
+	}
+	return chooseExcerpt(stage.New(sc, trace, step, step).Scene, actor, maxPlaces)
 }
 
 // drawDemoFrames draws the steps of the report's run up to its failure.
@@ -92,9 +96,10 @@ func (h *Handler) drawDemoFrames(sc *engine.Scenario) []frame {
 		return nil
 	}
 	run := analysis.Replay(at)
+	part := failureExcerpt(sc, run.Trace, at.Step, maxDemoPlaces)
 	var all []frame
 	for n := max(0, at.Step-maxDemoSteps); n <= at.Step; n++ {
-		st := stage.New(sc, run.Trace, n, max(0, n-1)).Cut(withAllPlacesEssential)
+		st := stage.New(sc, run.Trace, n, max(0, n-1)).Cut(part.cut)
 		f := frame{
 			drawing:  prerender(st.Render(stage.Options{ID: "demo", Compact: true})),
 			href:     h.Href(at.At(n)),

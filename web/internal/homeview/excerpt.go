@@ -6,76 +6,83 @@ import (
 	"interleave/engine/scene"
 )
 
-// These limits keep an excerpt within its card.
+// These limits keep an excerpt small enough to take in at a glance.
 const (
-	maxCardNodes  = 2 // side by side
-	maxCardBoxes  = 2 // places with slots or a queue, in each node
-	maxCardValues = 1
-	maxRowLetters = 40 // in the second lines of a row of slots
+	maxExcerptNodes = 2
+	maxCardPlaces   = 2
+	maxDemoPlaces   = 3
+	maxRowLetters   = 40 // in the second lines of a row of slots
 )
 
-// failureExcerpt cuts a scene down to its failure: the places with the harm and its cause, beside
-// the same places of a replica without them. Essential places fill the room that is left. If only
-// an outside component shows the harm, the node whose step has done it comes first.
-func failureExcerpt(drawing scene.Scene, actor string) scene.Scene {
+// excerpt names the part of a scene that explains its failure.
+type excerpt struct {
+	nodes  []string // keys
+	places []string // titles
+}
+
+// chooseExcerpt selects the place with the failure, and then slots or queues that are flagged too.
+// Essential places fill the room that is left. A replica without the failure is added for
+// comparison. If only an outside component shows the failure, the actor's node stands beside it.
+func chooseExcerpt(drawing scene.Scene, actor string, maxPlaces int) excerpt {
 	inside := slices.DeleteFunc(slices.Clone(drawing.Nodes), isOutside)
-	keys := flaggedNodes(inside)
-	if len(keys) == 0 && len(inside) > 0 {
-		keys = []string{inside[max(0, slices.IndexFunc(inside, func(n scene.Node) bool { return n.Key == actor }))].Key}
+	e := excerpt{nodes: flaggedNodes(inside)}
+	if len(e.nodes) == 0 && len(inside) > 0 {
+		e.nodes = []string{inside[max(0, slices.IndexFunc(inside, func(n scene.Node) bool { return n.Key == actor }))].Key}
 	}
-	var titles []string
-	room := map[bool]int{false: maxCardBoxes, true: maxCardValues}
-	if _, hasPeer := findOtherDrawnNode(inside, keys, firstPlaceTitles(drawing, keys)); len(keys) == 1 && !hasPeer {
-		room[false]++ // a lone node tells the whole story
-	}
-	for _, matters := range []func(scene.Place) bool{hasHarm, hasCause, isEssentialAndFilled} {
+	add := func(keys []string, matters func(scene.Place) bool, limit int) {
 		for _, key := range keys {
 			for _, p := range drawing.Node(key).Places {
-				if matters(p) && !slices.Contains(titles, p.Title) && room[isValue(p)] > 0 {
-					titles = append(titles, p.Title)
-					room[isValue(p)]--
+				if len(e.places) < limit && matters(p) && !slices.Contains(e.places, p.Title) {
+					e.places = append(e.places, p.Title)
 				}
 			}
 		}
 	}
-	if peer, ok := findOtherDrawnNode(inside, keys, titles); ok && len(keys) < maxCardNodes {
-		keys = append(keys, peer)
+	add(e.nodes, func(p scene.Place) bool { return p.Main && hasHarm(p) }, 1)
+	add(e.nodes, hasHarm, 1)
+	var witness []string
+	if len(e.places) == 0 {
+		witness = flaggedNodes(slices.DeleteFunc(slices.Clone(drawing.Nodes), func(n scene.Node) bool { return !isOutside(n) }))
+		add(witness, hasHarm, 1)
 	}
-	cut := scene.Scene{Arrows: drawing.Arrows}
-	for _, node := range drawing.Nodes {
-		switch {
-		case slices.Contains(keys, node.Key):
-			node.Size = scene.Regular
-			cut.Nodes = append(cut.Nodes, keepPlaces(node, func(p scene.Place) bool { return slices.Contains(titles, p.Title) }))
-		case isOutside(node) && slices.ContainsFunc(node.Places, hasHarm):
-			cut.Nodes = append(cut.Nodes, keepPlaces(node, hasHarm))
-		}
+	outsidePlaces := len(e.places) * min(len(witness), 1)
+	for _, matters := range []func(scene.Place) bool{isFlaggedBox, isFlagged, isEssentialAndFilled} {
+		add(e.nodes, matters, maxPlaces)
 	}
-	return cut
+	if peer, ok := findOtherDrawnNode(inside, e.nodes, e.places[outsidePlaces:]); ok && len(e.nodes) < maxExcerptNodes {
+		e.nodes = append(e.nodes, peer)
+	}
+	e.nodes = append(e.nodes, witness...)
+	return e
 }
 
-// firstPlaceTitles returns the title of the first place of some nodes, which all their replicas
-// have.
-func firstPlaceTitles(drawing scene.Scene, keys []string) (titles []string) {
-	for _, key := range keys {
-		if places := drawing.Node(key).Places; len(places) > 0 {
-			titles = append(titles, places[0].Title)
+// cut returns the part of a scene that the excerpt names. It suits every state of the same setup.
+func (e excerpt) cut(drawing scene.Scene) scene.Scene {
+	part := scene.Scene{Arrows: drawing.Arrows}
+	for _, node := range drawing.Nodes {
+		node = keepPlaces(node, func(p scene.Place) bool { return slices.Contains(e.places, p.Title) })
+		if !slices.Contains(e.nodes, node.Key) || len(node.Places) == 0 {
+			continue
 		}
+		if !isOutside(node) {
+			node.Size = scene.Regular
+		}
+		part.Nodes = append(part.Nodes, node)
 	}
-	return titles
+	return part
 }
 
 // flaggedNodes returns the keys of the first nodes with the harm, and then with its cause.
 func flaggedNodes(nodes []scene.Node) []string {
 	var keys []string
-	for _, isFlagged := range []func(scene.Place) bool{hasHarm, hasCause} {
+	for _, hasFlag := range []func(scene.Place) bool{hasHarm, hasCause} {
 		for _, node := range nodes {
-			if slices.ContainsFunc(node.Places, isFlagged) && !slices.Contains(keys, node.Key) {
+			if slices.ContainsFunc(node.Places, hasFlag) && !slices.Contains(keys, node.Key) {
 				keys = append(keys, node.Key)
 			}
 		}
 	}
-	return keys[:min(len(keys), maxCardNodes)]
+	return keys[:min(len(keys), maxExcerptNodes)]
 }
 
 // findOtherDrawnNode returns a node that is not among keys and has a place for each title. It prefers a leader.
@@ -113,6 +120,10 @@ func hasHarm(p scene.Place) bool { return p.HasFlag(scene.Harm) }
 
 func hasCause(p scene.Place) bool { return p.HasFlag(scene.Cause) }
 
+func isFlagged(p scene.Place) bool { return hasHarm(p) || hasCause(p) }
+
+func isFlaggedBox(p scene.Place) bool { return isFlagged(p) && !isValue(p) }
+
 func isEssentialAndFilled(p scene.Place) bool {
 	return p.Essential && (len(p.Items) > 0 || p.Tree != nil)
 }
@@ -120,15 +131,3 @@ func isEssentialAndFilled(p scene.Place) bool {
 func isOutside(n scene.Node) bool { return n.Size == scene.Outside }
 
 func isValue(p scene.Place) bool { return p.Shape == scene.Value || p.Shape == scene.BigValue }
-
-// withAllPlacesEssential makes every place essential, so that a compact stage shows it.
-func withAllPlacesEssential(drawing scene.Scene) scene.Scene {
-	drawing.Nodes = slices.Clone(drawing.Nodes)
-	for i, node := range drawing.Nodes {
-		drawing.Nodes[i].Places = slices.Clone(node.Places)
-		for j := range node.Places {
-			drawing.Nodes[i].Places[j].Essential = true
-		}
-	}
-	return drawing
-}

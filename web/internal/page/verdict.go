@@ -1,8 +1,6 @@
 package page
 
 import (
-	"cmp"
-
 	"interleave/engine/fix"
 	"interleave/engine/sentences"
 )
@@ -14,17 +12,6 @@ func PatchVerdict(j fix.Judgement) (answer fix.Sign, because string) {
 		answer.Says = sentences.Sentence(doubt)
 	}
 	return answer, because
-}
-
-// CardSigns returns the signs on the bug and on its patch. It leaves out the count of known
-// limitations, which covers only presets while the Report may list more.
-func CardSigns(j fix.Judgement) []fix.Sign {
-	signs := j.Signs()
-	if !j.HasPatch {
-		return signs[:1]
-	}
-	signs[1].Says = cmp.Or(describeDoubtfulFix(j), signs[1].Says)
-	return signs[:2]
 }
 
 // describeDoubtfulFix returns a clause for a patch that satisfies the report's property but is not

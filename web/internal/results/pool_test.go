@@ -153,17 +153,16 @@ func TestOldResultsAreEvicted(t *testing.T) {
 	key, _ := setups(t, nil)
 	p := newPool(func(*engine.Failure) {})
 	defer p.Close()
-	quick := func(words string) Key { return Key{Setup: key(words).Setup, Kind: Quick} }
 	for _, words := range []string{"", "om1=wait", "om2=wait"} {
-		if r, ok := p.Wait(t.Context(), quick(words)); !ok || !r.Complete {
+		if r, ok := p.Wait(t.Context(), key(words)); !ok || !r.Complete {
 			t.Fatalf("%q has no result", words)
 		}
 	}
-	p.Poll(quick("")) // now the second is the least recently used
+	p.Poll(key("")) // now the second is the least recently used
 	p.mu.Lock()
 	p.evictOldResults(3)
 	p.mu.Unlock()
-	if p.Poll(quick("om1=wait")).Stage != Unknown || p.Poll(quick("")).Stage != Done {
+	if p.Poll(key("om1=wait")).Stage != Unknown || p.Poll(key("")).Stage != Done {
 		t.Error("another than the least recently used result was forgotten")
 	}
 }

@@ -71,9 +71,6 @@ type Finding struct {
 // FullKey identifies the search that the check page starts.
 func FullKey(setup engine.Setup) Key { return Key{Setup: setup, Kind: Full} }
 
-// QuickKey identifies the bounded search of a draft's card on the start page.
-func QuickKey(setup engine.Setup) Key { return Key{Setup: setup, Kind: Quick} }
-
 // Latest returns the newest result of a setup, and starts no search.
 func (rs *Results) Latest(setup engine.Setup) (Finding, bool) {
 	if r, ok := rs.confirmed(setup); ok {

@@ -14,16 +14,12 @@ import (
 	"interleave/engine/verdicts"
 )
 
-// MaxQuickStates is how many states a setup may have for a quick search.
-const MaxQuickStates = 600_000
-
 // Kind says what a search is for.
 type Kind int
 
 // The kinds.
 const (
 	Full       Kind = iota // the check page
-	Quick                  // the start page
 	Query                  // the answer to a question
 	Background             // checks the stored result of a declared setup
 	Claim                  // tests a claim of a report
@@ -36,8 +32,6 @@ func (k Kind) isForPages() bool { return k < Background }
 // searchOptions returns the limits of a kind of search.
 func (k Kind) searchOptions() explore.Options {
 	switch k {
-	case Quick:
-		return explore.Options{MaxStates: MaxQuickStates, Timeout: 5 * time.Second, MaxMemory: 128 << 20}
 	case Query:
 		return explore.Options{MaxStates: 2_000_000, Timeout: 2 * time.Minute, MaxMemory: 512 << 20}
 	case Background: // it pauses, so it has no limit on time

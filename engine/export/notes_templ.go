@@ -115,7 +115,7 @@ func notesDocument(p notesPage) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, "</main><nav class=\"ctl\" aria-label=\"notes\"><button id=\"back\" class=\"btn\" type=\"button\">◀ Back</button> <button id=\"next\" class=\"btn primary\" type=\"button\">Next ▶</button> <button id=\"replay\" class=\"btn\" type=\"button\">Replay</button> <output id=\"n\">")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, "</main><nav class=\"ctl\" aria-label=\"notes\"><button id=\"back\" class=\"btn large\" type=\"button\">◀ Back</button> <button id=\"next\" class=\"btn large primary\" type=\"button\">Next ▶</button> <button id=\"replay\" class=\"btn large\" type=\"button\">Replay</button> <output id=\"n\">")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

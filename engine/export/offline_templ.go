@@ -99,7 +99,7 @@ func offlinePage(p offlinePageData) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 7, "</div><details id=\"schedule\"><summary>Steps</summary><ol class=\"steps\"><li id=\"s0\"><a href=\"#s0\"><span>0</span> the start</a></li>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 7, "</div><details id=\"schedule\"><summary>Steps</summary><ol class=\"panel steps\"><li id=\"s0\"><a href=\"#s0\"><span>0</span> the start</a></li>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -253,7 +253,7 @@ func offlinePage(p offlinePageData) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 23, "</p></main><nav class=\"ctl\" aria-label=\"steps\"><button class=\"btn\" type=\"button\" data-move=\"start\" aria-label=\"to the start\">|◀</button> <button class=\"btn\" type=\"button\" data-move=\"back\">◀ Back</button> <button class=\"btn primary\" type=\"button\" data-move=\"forward\">Next ▶</button> <button id=\"play\" class=\"btn\" type=\"button\">Play</button>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 23, "</p></main><nav class=\"ctl\" aria-label=\"steps\"><button class=\"btn large\" type=\"button\" data-move=\"start\" aria-label=\"to the start\">|◀</button> <button class=\"btn large\" type=\"button\" data-move=\"back\">◀ Back</button> <button class=\"btn large primary\" type=\"button\" data-move=\"forward\">Next ▶</button> <button id=\"play\" class=\"btn large\" type=\"button\">Play</button>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

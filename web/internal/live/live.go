@@ -31,6 +31,7 @@ const (
 	maxMessage        = 16 << 10 // bytes; an address has at most 12,000 characters
 	messagesPerSecond = 20       // messages that are answered; more have to wait
 	messageBurst      = 40
+	maxQueued         = 8        // messages that are read while an answer is made; a page asks one at a time
 	stepBufferSize    = 16 << 10 // bytes of a compressed step that are sent in one piece
 )
 
@@ -169,14 +170,19 @@ func (s *Sockets) Serve(w http.ResponseWriter, r *http.Request, a Subscription) 
 	if s.build != "" {
 		p.replies.Put(p.encode(responseHeader{Build: s.build}, nil))
 	}
-	var writer sync.WaitGroup
-	writer.Go(func() {
+	requests := make(chan request, maxQueued)
+	var loops sync.WaitGroup
+	loops.Go(func() {
 		defer cancel()
 		s.writeLoop(ctx, p)
 	})
-	s.readLoop(ctx, p)
-	cancel()
-	writer.Wait()
+	loops.Go(func() {
+		defer close(requests)
+		defer cancel()
+		readLoop(ctx, p, requests)
+	})
+	s.answerLoop(ctx, p, requests)
+	loops.Wait()
 }
 
 func (s *Sockets) acquireSlot(host string) bool {
@@ -234,8 +240,9 @@ type responseHeader struct {
 	Build  string `json:"build,omitempty"` // of the server
 }
 
-// readLoop answers the messages in their order until the socket is closed.
-func (s *Sockets) readLoop(ctx context.Context, p *socket) {
+// readLoop queues the messages of the page until the socket is closed. It answers none, because
+// only a read receives a pong, or notices that the page has left.
+func readLoop(ctx context.Context, p *socket, requests chan<- request) {
 	limit := rate.NewLimiter(messagesPerSecond, messageBurst)
 	for {
 		kind, text, err := p.ws.Read(ctx)
@@ -250,12 +257,24 @@ func (s *Sockets) readLoop(ctx context.Context, p *socket) {
 		if limit.Wait(ctx) != nil {
 			return
 		}
+		select {
+		case requests <- q:
+		case <-ctx.Done():
+			return
+		}
+	}
+}
+
+// answerLoop handles the requests in their order. After ctx has ended, it only passes on what the
+// page has told its room.
+func (s *Sockets) answerLoop(ctx context.Context, p *socket, requests <-chan request) {
+	for q := range requests {
 		if q.URL == "" {
 			p.subscription.OnMessage(q.Room)
-			continue
+		} else if ctx.Err() == nil {
+			a := s.respond(context.WithValue(ctx, closedKey{}, q.Closed), p.page, q.URL)
+			p.replies.Put(p.encode(responseHeader{q.ID, a.URL, a.Status, s.build}, a.HTML))
 		}
-		a := s.respond(context.WithValue(ctx, closedKey{}, q.Closed), p.page, q.URL)
-		p.replies.Put(p.encode(responseHeader{q.ID, a.URL, a.Status, s.build}, a.HTML))
 	}
 }
 

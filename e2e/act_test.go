@@ -187,7 +187,11 @@ func (tb *tab) screenshot(name string) {
 // for any reason, shows where the tab was.
 func (tb *tab) report() {
 	tb.t.Helper()
-	ctx, cancel := context.WithTimeout(tb.ctx, tb.timeout)
+	timeout := tb.timeout
+	if tb.t.Failed() { // during a navigation that hangs, the page never answers
+		timeout /= 10
+	}
+	ctx, cancel := context.WithTimeout(tb.ctx, timeout)
 	defer cancel()
 	// After an answer of the page, all that came before it is known. A tab
 	// that cannot answer has failed the test already.

@@ -90,7 +90,6 @@ func (tb *tab) stopWorker() {
 func newReader(t *testing.T, link string) *tab {
 	t.Helper()
 	tb := newTab(t, scriptOn)
-	tb.timeout = 10 * stepTimeout // the browser compiles the engine
 	openLive(tb, link)
 	return tb
 }
@@ -138,6 +137,7 @@ func TestStaticSite(t *testing.T) {
 		s.testDamagedCache(t, tb)
 		s.testOffline(t, tb)
 	})
+	t.Run("hangs", s.testHangs)
 	t.Run("notes", s.testNotes)
 	t.Run("first visit to a step of a chapter", func(t *testing.T) {
 		tb := newReader(t, s.base+"/s/hdds-17458/walk/2?k=0")

@@ -28,9 +28,9 @@ func (s *staticSite) testCutDownload(t *testing.T) {
 		t.Fatal(err)
 	}
 	tb := newTab(t, scriptOn)
-	tb.timeout = 10 * stepTimeout
 	tb.allowConsole("Failed to load resource")
 	tb.allowConsole("ERR_CONTENT_LENGTH_MISMATCH")
+	tb.before(timersAtOnce("attemptIsDue"))
 	s.downloads.Store(0)
 	for try, length := range []int{len(content), len(content) / 2} {
 		s.interceptWith(t, func(w http.ResponseWriter, r *http.Request) bool {
@@ -56,7 +56,7 @@ func (s *staticSite) testCutDownload(t *testing.T) {
 	s.intercept.Store(nil)
 	tb.click("#loading button")
 	tb.wait("html[data-live]")
-	want(t, "downloads, of which only the cut part is repeated", int(s.downloads.Load()), len(s.parts)+2)
+	want(t, "downloads, of which only the cut part is repeated", int(s.downloads.Load()), len(s.parts)+2*siteAttempts)
 }
 
 func (s *staticSite) testDamagedCache(t *testing.T, tb *tab) {
@@ -85,7 +85,6 @@ func (s *staticSite) testBrokenRelease(t *testing.T) {
 		return true
 	})
 	tb := newTab(t, scriptOn)
-	tb.timeout = 10 * stepTimeout
 	tb.allowConsole("Failed to load resource")
 	tb.open(s.base + "/worker.js")
 	awaitScript(tb, "the old worker", `await navigator.serviceWorker.register("worker.js"); return !!(await navigator.serviceWorker.ready);`)
@@ -106,6 +105,7 @@ func (s *staticSite) testPublishingTwice(t *testing.T, tb *tab) {
 		}
 		return false
 	})
+	tb.before(`timers.held.add("updateIsLate")`)
 	tb.open(second + "-2?k=1")
 	awaitText(tb, "#loading p", "updated")
 	release()

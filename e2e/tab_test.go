@@ -222,6 +222,9 @@ func (tb *tab) step(what string, do func(context.Context) error) {
 			err = context.Cause(ctx)
 		}
 		now, _ := tb.watch.at()
+		if now.loading && now.loaded {
+			err = fmt.Errorf("a navigation is pending: %w", err)
+		}
 		tb.t.Fatalf("%s, at %s: %v", what, now.url, err)
 	}
 }

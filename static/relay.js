@@ -8,6 +8,8 @@ export const engineReady = () => new Promise((resolve) => {
   else addEventListener("engine", resolve, { once: true });
 });
 
+const maxSilence = 30000; // milliseconds; a worker that stops may leave a request without an answer
+
 export class Relay {
   /** @type {number} */
   readyState = WebSocket.CONNECTING;
@@ -18,7 +20,7 @@ export class Relay {
 
   /** @param {string} address of the socket; the worker answers it when the engine has started */
   constructor(address) {
-    engineReady().then(() => fetch(address)).then((answer) => {
+    engineReady().then(() => fetch(address, { signal: AbortSignal.timeout(maxSilence) })).then((answer) => {
       if (!answer.ok || this.readyState === WebSocket.CLOSED) return this.close();
       this.readyState = WebSocket.OPEN;
       this.onopen();

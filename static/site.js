@@ -16,25 +16,49 @@
   const root = document.documentElement, home = root.dataset.home, workers = navigator.serviceWorker;
   const isWritten = root.dataset.site === "written";
   const isWaiting = isWritten && (root.classList.contains("entry") || location.search !== "");
-  const keepAlive = 20000; // milliseconds; browsers stop a worker that is idle for 30 seconds
-  const maxSilence = 30000; // milliseconds without a byte, after which a download has failed
+  // Each wait has a limit, in milliseconds: a stopped worker or a stalled host reports no error.
+  const keepAlive = 20000; // browsers stop a worker that is idle for 30 seconds
+  const maxSilence = 30000; // of the worker, the cache, or a download
+  const maxUpdateCheck = 3000; // after which the installed version is used
+  const maxFirstReload = 10000; // doubles with each reload
+  const firstPause = 500; // before another attempt; doubles with each one
+  const maxAttempts = 3, maxReloads = 3; // in a row, until the reader is asked
   const sentences = {
     loading: "Loading the engine, which runs this page in your browser. It is loaded once.",
     updating: "This site has been updated. Loading the new version…",
     starting: "Starting the engine…",
+    opening: "Opening the page…",
+    saving: "Your browser is saving the file.",
+    silent: "The site does not answer. Check the connection.",
     interrupted: "The download was interrupted. Check the connection, and it goes on from here.",
     full: "This browser has no room for the engine. Free some space, or allow this site to store data.",
     refused: "This browser refuses the site's service worker. Allow this site to store data, and open it over https and outside of private windows.",
     framed: "This browser does not run the engine inside another page.",
-    stuck: "The engine is ready, but the host keeps sending this page. It may be in the middle of an update.",
+    stuck: "The engine is ready, but this page does not open. The site may be in the middle of an update.",
   };
   root.toggleAttribute("data-waiting", isWaiting);
   if (isWritten && location.pathname !== home) { // hosts add a slash to the name of a folder
-    history.replaceState(null, "", location.pathname.replace(/\/(index\.html)?$/, "") + location.search + location.hash);
+    history.replaceState(history.state, "", location.pathname.replace(/\/(index\.html)?$/, "") + location.search + location.hash);
   }
 
-  /** An error whose message is for the reader. */
+  if (!isWaiting && history.state?.reloads) history.replaceState(null, "");
+
+  /** An error whose message is for the reader, and that another attempt will not cure. */
   class Problem extends Error {}
+
+  /** The error of a wait that has reached its limit. */
+  class Silence extends Error {}
+
+  /**
+   * Returns the result of a promise, or rejects after maxSilence.
+   * @template T
+   * @param {Promise<T>} promise
+   * @returns {Promise<T>}
+   */
+  const limited = (promise) => new Promise((resolve, reject) => {
+    const silenceIsLong = () => reject(new Silence()), timer = setTimeout(silenceIsLong, maxSilence);
+    promise.then(resolve, reject).finally(() => clearTimeout(timer));
+  });
 
   const shown = { sentence: sentences.loading, hasFailed: false, loaded: 0, total: 0 };
 
@@ -59,17 +83,16 @@
    */
   async function download({ path, hash }) {
     const control = new AbortController(), chunks = [];
-    let silence = setTimeout(() => control.abort(), maxSilence);
     try {
-      const reader = (await fetch(home + path, { cache: "no-store", signal: control.signal })).body?.getReader();
-      for (let next = await reader?.read(); next?.value; next = await reader?.read()) {
-        clearTimeout(silence);
-        silence = setTimeout(() => control.abort(), maxSilence);
-        chunks.push(next.value);
-        show({ loaded: shown.loaded + next.value.length });
+      const reader = (await limited(fetch(home + path, { cache: "no-store", signal: control.signal }))).body?.getReader();
+      while (reader) {
+        const { value } = await limited(reader.read());
+        if (!value) break;
+        chunks.push(value);
+        show({ loaded: shown.loaded + value.length });
       }
     } finally {
-      clearTimeout(silence);
+      control.abort();
     }
     const content = await new Blob(chunks).arrayBuffer(), digest = new Uint8Array(await crypto.subtle.digest("SHA-256", content));
     if (Array.from(digest, (byte) => byte.toString(16).padStart(2, "0")).join("") !== hash) throw new Error(`${path} has another hash`);
@@ -80,31 +103,35 @@
    * Asks the worker what this page lacks. If that is nothing, the worker starts the engine first.
    * @returns {Promise<EngineStatus>}
    */
-  const askWorker = async () => (await fetch(`${home}ws?status=${encodeURIComponent(location.href)}`)).json();
+  const askWorker = () => limited(fetch(`${home}ws?status=${encodeURIComponent(location.href)}`).then((answer) => answer.json()));
 
-  /** Whether this page has changed anything, so that loading it again can give another result. */
-  let hasProgressed = false;
+  /** The attempts that have failed since something last succeeded. */
+  let failures = 0;
 
   /** Downloads what is missing, and returns the build of the running engine. */
   async function completeEngine() {
+    show({ sentence: sentences.starting });
     let status = await askWorker();
+    const { build } = status;
     if (status.missing.length > 0) {
-      const cache = await caches.open(status.cache);
-      show({ total: status.bytes, loaded: status.missing.reduce((rest, file) => rest - file.bytes, status.bytes) });
+      const cache = await limited(caches.open(status.cache));
+      show({ sentence: sentences.loading, total: status.bytes, loaded: status.missing.reduce((rest, file) => rest - file.bytes, status.bytes) });
       for (const file of status.missing) {
         const content = await download(file);
-        await cache.put(home + file.path, new Response(content)).catch(() => Promise.reject(new Problem(sentences.full)));
+        await limited(cache.put(home + file.path, new Response(content)).catch(() => Promise.reject(new Problem(sentences.full))));
+        failures = 0;
       }
-      hasProgressed = true;
       show({ sentence: sentences.starting });
       status = await askWorker();
     }
-    if (status.missing.length > 0) throw new Error("the cache has lost a download");
+    if (status.missing.length > 0 && status.build !== build) throw new Error("the site has been updated meanwhile");
+    if (status.missing.length > 0) throw new Problem(sentences.full);
     if (status.failure) throw new Problem(`The engine does not start in this browser: ${status.failure}`);
     return status.build;
   }
 
-  const isControlled = () => workers.controller?.scriptURL === `${location.origin}${home}worker.js`; // the host may have other workers
+  const scriptURL = `${location.origin}${home}worker.js`; // the host may have other workers
+  const isControlled = () => workers.controller?.scriptURL === scriptURL;
 
   /**
    * Resolves when a worker has taken over, and rejects if its installation fails.
@@ -117,42 +144,60 @@
     });
   });
 
-  /** Registers the worker, or finds it. The page's policy accepts only a trusted address. */
+  /** Finds the worker, or registers it. The page's policy accepts only a trusted address. */
   async function register() {
     try {
-      if (!isWritten) return await workers.ready;
-      return await workers.register(workerAddress);
+      const found = await workers.getRegistration(home); // unlike register, it does not wait for a stalled update
+      if (found?.active?.scriptURL === scriptURL) return found;
+      return await (isWritten ? workers.register(workerAddress) : workers.ready);
     } catch (error) {
       if (workers && error instanceof TypeError) throw error; // the script has not arrived
       throw new Problem(top === self ? sentences.refused : sentences.framed);
     }
   }
 
-  /** Makes a worker control this page. A page that is waiting gets the newest one. */
-  async function installWorker() {
-    const registration = await register();
-    if (!registration.installing) {
-      const update = registration.update().catch(() => {}); // offline, the installed version stays
-      if (isWaiting) await update;
-    }
+  /**
+   * Looks for a newer worker. A waiting page waits for it, unless the host is offline or stalls.
+   * @param {ServiceWorkerRegistration} registration
+   */
+  async function update(registration) {
+    const check = registration.installing ? undefined : registration.update().catch(() => {});
+    if (!isWaiting) return;
+    await Promise.race([check, new Promise((resolve) => setTimeout(function updateIsLate() { resolve(undefined); }, maxUpdateCheck))]);
     const next = registration.installing ?? registration.waiting;
-    if (next && (isWaiting || !registration.active)) {
-      if (registration.active) show({ sentence: sentences.updating });
-      await activated(next);
-      hasProgressed = true;
-    }
+    if (!next) return;
+    show({ sentence: sentences.updating });
+    await limited(activated(next)).catch(() => {});
+  }
+
+  /** Makes a worker control this page. */
+  async function installWorker() {
+    const registration = await limited(register()), first = registration.installing ?? registration.waiting;
+    if (registration.active) await update(registration);
+    else if (first) await limited(activated(first));
     while (!isControlled()) { // a forced reload bypasses the worker
       registration.active?.postMessage("claim");
-      await new Promise((resolve) => workers.addEventListener("controllerchange", resolve, { once: true }));
-      hasProgressed = true;
+      await limited(new Promise((resolve) => workers.addEventListener("controllerchange", resolve, { once: true })));
     }
   }
 
-  /** Loads the address again, from the engine. A page that has just done so in vain would never stop. */
+  /**
+   * Loads the address again, from the worker. If the worker stops meanwhile, the browser waits forever,
+   * so it is repeated. The history counts the reloads, since they may also bring this page back.
+   */
   function handOver() {
-    const [navigation] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
-    if (!hasProgressed && navigation?.type === "reload" && navigation.workerStart > 0) throw new Problem(sentences.stuck);
+    const reloads = history.state?.reloads ?? 0;
+    history.replaceState(reloads < maxReloads ? { reloads: reloads + 1 } : null, "");
+    if (reloads >= maxReloads) return show({ hasFailed: true, sentence: sentences.stuck });
+    const isFile = location.pathname.endsWith("/export"); // this page stays when the file has arrived
+    show({ sentence: isFile ? sentences.saving : sentences.opening });
+    if (!isFile) setTimeout(reloadIsLate, maxFirstReload * 2 ** reloads);
     location.reload();
+  }
+
+  function reloadIsLate() {
+    stop(); // Chromium ignores a navigation that repeats the pending one
+    handOver();
   }
 
   /** @param {boolean} isNewWorker the worker has changed since the page was loaded */
@@ -164,12 +209,28 @@
     dispatchEvent(new Event("engine"));
   }
 
+  /**
+   * Runs a task until it succeeds, or until the reader has to be asked.
+   * @param {() => Promise<void>} task
+   */
+  async function persist(task) {
+    for (failures = 0; ; ) {
+      try {
+        return await task();
+      } catch (error) {
+        if (error instanceof Problem) return show({ hasFailed: true, sentence: error.message });
+        if (++failures >= maxAttempts) return show({ hasFailed: true, sentence: error instanceof Silence ? sentences.silent : sentences.interrupted });
+        await new Promise((resolve) => setTimeout(function attemptIsDue() { resolve(undefined); }, firstPause * 2 ** (failures - 1)));
+      }
+    }
+  }
+
   /** The tasks under way, which take turns. */
   let work = Promise.resolve();
 
   /** @param {() => Promise<void>} task */
   function enqueue(task) {
-    work = work.then(task).catch((error) => show({ hasFailed: true, sentence: error instanceof Problem ? error.message : sentences.interrupted }));
+    work = work.then(() => persist(task));
   }
 
   const start = () => enqueue(async () => {
@@ -177,11 +238,6 @@
     await installWorker();
     await runEngine(false);
   });
-
-  function retry() {
-    hasProgressed = true;
-    start();
-  }
 
   /** Keeps the engine running. With an update on its way it does not: that waits until the old worker is idle. */
   async function stayAwake() {
@@ -196,9 +252,9 @@
 
   addEventListener("DOMContentLoaded", () => {
     show({});
-    document.querySelector("#loading button")?.addEventListener("click", retry);
+    document.querySelector("#loading button")?.addEventListener("click", start);
   });
-  addEventListener("online", () => shown.hasFailed && retry());
+  addEventListener("online", () => shown.hasFailed && start());
   start();
   if (!workers) return;
   workers.addEventListener("controllerchange", () => isWaiting || enqueue(() => runEngine(true)));

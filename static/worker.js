@@ -23,13 +23,14 @@
  * @property {(bytes: Uint8Array) => void} write
  * @property {() => void} end
  *
- * @typedef {(exchange: Exchange) => void} Engine
+ * @typedef {(exchange: Exchange) => void} Handler
+ * @typedef {{serve: Handler, exit: AbortSignal}} Engine The signal aborts when the program has ended.
  * @typedef {Event & {request: Request, clientId: string, waitUntil(work: Promise<unknown>): void, respondWith(answer: Promise<Response>): void}} WorkerEvent
  * @typedef {{argv: string[], importObject: WebAssembly.Imports, run(instance: WebAssembly.Instance): Promise<void>}} Go
  * @typedef {object} Scope
  * @property {Settings} site
  * @property {new () => Go} Go
- * @property {(engine: Engine) => void} engineStarted
+ * @property {(serve: Handler) => void} engineStarted
  * @property {{claim(): Promise<void>, matchAll(): Promise<{url: string, navigate(url: string): Promise<unknown>}[]>}} clients
  * @property {() => Promise<void>} skipWaiting
  * @property {(type: string, listener: (event: WorkerEvent) => void) => void} addEventListener
@@ -40,6 +41,7 @@ const site = scope.site, home = new URL(".", location.href).href;
 // The names of the caches. Downloads outlast a version, because the next one may have the same.
 const versions = `viz ${home} build `, version = versions + site.build, downloads = `viz ${home} downloads`, uploads = `viz ${home} uploads`;
 const maxUploads = 20;
+const maxDownloadTime = 10000, maxInstallTime = 120000; // milliseconds; a stalled host reports no error
 const ownRoutes = /^(s|open|import|files|help|ws)(\/|$)|^$/;
 const fileID = /file-[0-9a-f]{20}/;
 
@@ -51,9 +53,9 @@ const isOwnRoute = (url) => url.startsWith(home) && ownRoutes.test(pathOf(url));
 
 /** @param {string} path */
 async function download(path) {
-  const answer = await fetch(home + path, { cache: "no-cache" });
+  const answer = await fetch(home + path, { cache: "no-cache", signal: AbortSignal.timeout(maxDownloadTime) });
   if (!answer.ok) throw new Error(`${path} has the status ${answer.status}`);
-  return answer;
+  return answer.blob();
 }
 
 /** An error about parts that a page has to download first. */
@@ -94,7 +96,8 @@ async function instantiate(go) {
 }
 
 async function install() {
-  await (await caches.open(version)).addAll([...site.assets, "404.html"].map((path) => new Request(home + path, { cache: path === "404.html" ? "no-cache" : "default" })));
+  const signal = AbortSignal.timeout(maxInstallTime);
+  await (await caches.open(version)).addAll([...site.assets, "404.html"].map((path) => new Request(home + path, { cache: path === "404.html" ? "no-cache" : "default", signal })));
   await scope.skipWaiting();
 }
 
@@ -119,11 +122,12 @@ const unfinished = new Map();
 /** Returns the engine. It starts one at first, and after a crash. */
 function engine() {
   running ??= new Promise((resolve, reject) => {
-    const go = new scope.Go();
+    const go = new scope.Go(), exit = new AbortController();
     go.argv = ["viz", site.base, site.build];
-    scope.engineStarted = resolve;
+    scope.engineStarted = (serve) => resolve({ serve, exit: exit.signal });
     instantiate(go).then(({ instance }) => go.run(instance)).then(() => new Error("the engine has ended"), (error) => error).then((error) => {
       running = undefined;
+      exit.abort(error);
       reject(error);
     });
   });
@@ -131,20 +135,26 @@ function engine() {
 }
 
 /**
- * Returns the response of the handler. Its body is a stream.
+ * Returns the response of the handler. Its body is a stream. Both fail if the engine exits.
  * @param {Request} request
  * @param {AbortController} control ends the request
  * @returns {Promise<Response>}
  */
 async function handle(request, control = new AbortController()) {
-  const body = new Uint8Array(request.method === "POST" ? await request.arrayBuffer() : new ArrayBuffer(0)), serve = await engine();
-  return new Promise((resolve) => {
+  const body = new Uint8Array(request.method === "POST" ? await request.arrayBuffer() : new ArrayBuffer(0)), { serve, exit } = await engine();
+  return new Promise((resolve, reject) => {
     /** @type {ReadableStreamDefaultController | undefined} */
     let out;
     const stream = new ReadableStream({
       start(controller) { out = controller; },
       cancel() { out = undefined; control.abort(); },
     });
+    const fail = () => {
+      out?.error(exit.reason);
+      reject(exit.reason);
+    };
+    if (exit.aborted) return fail();
+    exit.addEventListener("abort", fail);
     serve({
       method: request.method, url: request.url, headers: JSON.stringify(Object.fromEntries(request.headers)), body, signal: control.signal,
       head(status, text) {
@@ -152,7 +162,10 @@ async function handle(request, control = new AbortController()) {
         resolve(to ? Response.redirect(new URL(to, request.url), status) : new Response(stream, { status, headers }));
       },
       write: (bytes) => out?.enqueue(bytes),
-      end: () => out?.close(),
+      end() {
+        exit.removeEventListener("abort", fail);
+        out?.close();
+      },
     });
   });
 }
@@ -189,7 +202,10 @@ async function openStored(id, form) {
 async function reopen(url) {
   const id = url.match(fileID)?.[0];
   if (!id) return false;
-  if (site.traces[id]) return openStored(id, new Response(await readParts([site.traces[id]])));
+  if (site.traces[id]) {
+    if (await openStored(id, new Response(await readParts([site.traces[id]])))) return true;
+    throw new Error("the engine has not opened a published trace"); // it may be busy, and "not found" would be wrong
+  }
   const cache = await caches.open(uploads), own = await cache.match(home + id);
   if (own) return openStored(id, own);
   // An earlier release may have given this ID to files that were opened here under another one.
@@ -211,15 +227,15 @@ async function statusOf(url) {
   };
 }
 
-/** @param {Response} file */
-const asPage = (file) => new Response(file.body, { headers: { "Content-Type": "text/html; charset=utf-8" } }); // a navigation refuses a redirected response
+/** @param {Blob} file */
+const asPage = (file) => new Response(file, { headers: { "Content-Type": "text/html; charset=utf-8" } }); // a navigation refuses a redirected response
 
 /**
  * Returns the host's page for a path, on which site.js downloads what is missing.
  * @param {string} path
  */
 async function waitingPage(path) {
-  const file = await download(path && `${path}/`).catch(() => caches.match(`${home}404.html`, { cacheName: version }));
+  const file = await download(path && `${path}/`).catch(() => caches.match(`${home}404.html`, { cacheName: version }).then((copy) => copy?.blob()));
   return asPage(file ?? (await download("404.html")));
 }
 

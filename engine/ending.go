@@ -23,6 +23,9 @@ type Ending struct {
 	// Halted returns a clause, such as "every OM is down", if a fault or a budget has left a state
 	// with all replicas down, or without a leader that it needs. A run that ends there gets no ✓.
 	Halted func(State) string
+	// Stalled returns a clause, such as "om3 waits in vain", if a node makes no progress in a state for
+	// a reason that no property covers. A page gives no ✓ to a run that ends there, or that still can.
+	Stalled func(State) string
 	// IsOtherProblem reports whether the harm at Moment.Harm has nothing to do with the report's bug
 	// and its patch, as with a disk fault.
 	IsOtherProblem func(Moment) bool

@@ -35,7 +35,7 @@ func TestEndingsOnPage(t *testing.T) {
 		{rejected, "", "harm well", "✕ ✓", "fork effect failure"},
 		{"16804?k=55&p=report", "warn", "harm well", "✕ ✓", "cause failure"},
 		{"16804?v=kinds.ec&p=report", "", "unfit unfit", "", ""},
-		{"16832?k=7&p=control", "warn", "dormant well", "✓", "cause"},
+		{"16832?k=7&p=control", "warn", "dormant well", "", "cause"},
 		{"13086?p=report", "bad", "harm harm", "✕ ✕", "cause failure"},
 	} {
 		page := read(t, "/s/hdds-"+c.at)

@@ -13,6 +13,7 @@ type Conclusion struct {
 	IsRegression   bool // the same run has no such failure unpatched
 	IsOneOfSeveral bool // some failure is inevitable, but not this one
 	Recovers       bool // the data is correct again in the end
+	MayStall       bool // the model has stalls that its properties do not cover
 	IsAbstract     bool // only the search of an abstraction has ruled failures out
 }
 
@@ -44,6 +45,7 @@ const (
 	VersionRejected                   // by the report
 	HaltedNow                         // at the step
 	HaltsInTheEnd                     // at the end of the tail
+	Stalls                            // a node does at the end of the tail, or else can: see [engine.Ending.Stalled]
 )
 
 // A ranking holds what makes one violation more worth naming than another.

@@ -91,6 +91,8 @@ func (f *Forecast) concludeWithoutFailure(other *Forecast) (Conclusion, Sign) {
 		return Conclusion{Kind: TailCutShort, Detail: f.StopLine()}, NoSign
 	case halted.holds:
 		return Conclusion{Kind: RunPasses, Caveat: HaltsInTheEnd, Detail: halted.words}, NoSign
+	case f.finalStall().holds:
+		return Conclusion{Kind: RunPasses, Caveat: Stalls, Detail: f.finalStall().words}, NoSign
 	case other == nil || !other.endsBadly():
 		return Conclusion{Kind: RunPasses}, NoSign
 	case f.Setup.Rejected() != "":

@@ -200,9 +200,12 @@ func (a *Account) safeOutlook(seen *Sighting) *Outlook {
 		return start != nil && start.isSafe
 	}
 	o, c := Outlook{Harm: HarmImpossible}, Conclusion{Kind: CannotFail, IsAbstract: seen.isAbstract}
+	c.MayStall = f.isForPages && f.declared.Stalled != nil
 	switch now, end, shipped := f.haltedAt(step), f.haltedAt(f.Trace.Len()), a.UnderRole(engine.SetupShipped); {
 	case spent.holds && !seen.isSetupSafe && !isSetupSafe(a):
 		c.Caveat, c.Detail, o.Spent = BoundReached, spent.words, spent.words
+	case step >= f.Own && f.finalStall().holds:
+		c.Caveat, c.Detail = Stalls, f.finalStall().words
 	case now.holds && end.holds && spent.holds: // as in a version that is not safe, which has halted just the same
 		c.Caveat, c.Detail = BoundReached, spent.words
 	case now.holds && end.holds:
@@ -213,6 +216,8 @@ func (a *Account) safeOutlook(seen *Sighting) *Outlook {
 		c.Caveat, c.Detail = VersionRejected, rejectedTitle(f.Setup)
 	case spent.holds && !seen.isSetupSafe && shipped != nil && isSetupSafe(shipped):
 		c.Caveat, c.Detail = SetupTooSmall, spent.words
+	case c.MayStall && (seen.canStall || f.finalStall().holds):
+		c.Caveat = Stalls
 	case f.End == Well && f.endsAlive():
 		o.Sign = Good
 	}

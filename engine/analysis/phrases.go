@@ -31,6 +31,7 @@ const (
 const (
 	sayLookingAhead = "Looking ahead…"
 	sayLeftAlone    = "Left alone, %s"
+	sayAbstract     = " (checked on an abstraction)"
 	sayOnlyPatched  = "Only with the patch: %s"
 )
 
@@ -115,8 +116,8 @@ func (c Conclusion) String() string {
 	} else if c.IsRegression {
 		text = fmt.Sprintf(sayOnlyPatched, text)
 	}
-	if c.IsAbstract {
-		text += " (checked on an abstraction)"
+	if c.IsAbstract && c.Caveat != Stalls {
+		text += sayAbstract
 	}
 	return sentences.Capitalize(text)
 }
@@ -127,7 +128,12 @@ func (c Conclusion) describeNoFailure() string {
 	if isOutlook {
 		claim = "No interleaving fails"
 	}
+	if isOutlook && c.MayStall {
+		claim = "This bug cannot happen"
+	}
 	switch c.Caveat {
+	case Stalls:
+		return c.describeStall()
 	case LatentDefect:
 		return "A defect remains: " + c.Detail
 	case InfeasibleStep:
@@ -151,4 +157,19 @@ func (c Conclusion) describeNoFailure() string {
 		return claim + " from here"
 	}
 	return cmp.Or(c.Detail, pageWording.noHarm)
+}
+
+// describeStall words a conclusion with the caveat [Stalls].
+func (c Conclusion) describeStall() string {
+	claim := "This bug does not happen"
+	if c.Kind == CannotFail {
+		claim = "This bug cannot happen from here"
+	}
+	if c.IsAbstract {
+		claim += sayAbstract
+	}
+	if c.Detail == "" {
+		return claim + "; a separate stall can"
+	}
+	return claim + ", but " + c.Detail
 }

@@ -54,7 +54,7 @@ func (c Conclusion) text() string {
 		return sayLookingAhead
 	case c.Kind == SearchIncomplete:
 		return cmp.Or(text, "Not known: no harm found, but too many orders to try")
-	case c.Kind == CannotFail && (c.Caveat == 0 || c.Caveat == SetupTooSmall):
+	case c.Kind == CannotFail && (c.Caveat == 0 || c.Caveat == Stalls || c.Caveat == SetupTooSmall):
 		text = "No order does harm from here"
 	case c.Kind == CannotFail:
 		wrap(c.Caveat == BoundReached, "No order does harm within the model's budget of %s")

@@ -34,6 +34,20 @@ func (n narrator) knownLimit(at engine.Moment) string {
 // isOtherProblem reports whether a failure is a known limitation, both of which are in Ratis.
 func (n narrator) isOtherProblem(at engine.Moment) bool { return n.knownLimit(at) != "" }
 
+// describeStall names an OM that rejects entries until a notification that its leader does not send.
+// No property fails for that alone: the OM is not behind the purged log, and the others may commit.
+func (n narrator) describeStall(at engine.State) string {
+	s := at.(state)
+	l := s.leader()
+	x := firstOM(func(x int8) bool {
+		return l >= 0 && s.oms[x].process == up && !s.partitioned.Has(x) && !s.partitioned.Has(l) && n.waitsInVain(&s, l, x)
+	})
+	if x < 0 {
+		return ""
+	}
+	return omTitles[x] + " is stuck in a separate stall"
+}
+
 // victim returns the OM that the rule of a moment is about, or -1. If nothing commits, that is the
 // follower which is up and lacks entries.
 func victim(at engine.Moment) int8 {

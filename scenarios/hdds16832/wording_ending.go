@@ -36,7 +36,7 @@ func ending(u engine.Setup) engine.Ending {
 				Effect: missingPeerEffect},
 		},
 		IsRestored: n.isRestored, Well: n.describeGoodEnd, Healed: n.describeHealing, Acts: n.describePatchEffect, Instead: n.describeSkippedEvent, Limit: n.knownLimit,
-		Spent: n.spentBudgets, Halted: n.whyHalted,
+		Spent: n.spentBudgets, Halted: n.whyHalted, Stalled: n.describeStall,
 		IsOtherProblem: n.isOtherProblem,
 	}
 }

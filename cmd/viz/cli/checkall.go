@@ -102,7 +102,7 @@ func (c checkResult) tableRow(rules []string) string {
 		cell := "·"
 		if a, ok := c.result.Answer(rule); ok {
 			sign, _ := verdictSignAndWord(a.Verdict, a.Unpromised)
-			cell = strings.TrimSpace(sign)
+			cell = strings.TrimSpace(signIfApplicable(sign, a.Inapplicable))
 			if failsPromisedRule(a) {
 				cell = "✕"
 			}

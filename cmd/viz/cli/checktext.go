@@ -49,6 +49,7 @@ func (c checkResult) text() string {
 		if r.Simulation != nil && a.Verdict == engine.Reached {
 			sign = "· " // a tick would make random runs look like a proof
 		}
+		sign = signIfApplicable(sign, a.Inapplicable)
 		rows = append(rows, []string{sign + a.Name, word, r.Sentence(a)})
 	}
 	out.writeTable(rows)

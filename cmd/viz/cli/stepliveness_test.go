@@ -27,7 +27,7 @@ func TestLivenessOfDeclaredSetupNeedsNoSearch(t *testing.T) {
 }
 
 func TestRuleSaysWhereItDoesNotApply(t *testing.T) {
-	says := regexp.MustCompile(`one-failure-tolerated .*does not apply`)
+	says := regexp.MustCompile(`– one-failure-tolerated .*does not apply`)
 	for setup, want := range map[string]bool{"patched": true, "add-always-crash": false} {
 		out := runViz("step", "hdds-16832", "--setup", setup).stdout
 		if !strings.Contains(out, "one-failure-tolerated") || says.MatchString(out) != want {

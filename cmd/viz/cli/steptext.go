@@ -144,6 +144,14 @@ func verdictSignAndWord(o engine.Outcome, unpromised bool) (sign, word string) {
 	return "? ", string(o)
 }
 
+// signIfApplicable returns sign, or a dash if there is a reason why the property does not apply.
+func signIfApplicable(sign, inapplicable string) string {
+	if inapplicable != "" {
+		return "– "
+	}
+	return sign
+}
+
 func (r stepResult) writeProperties(out *textBuilder) {
 	verdicts := r.run.Trace.Steps[r.at.Step].Verdicts
 	if len(verdicts) == 0 {
@@ -156,7 +164,7 @@ func (r stepResult) writeProperties(out *textBuilder) {
 			v.Outcome, v.Reason = r.liveness.verdictAndReason(v)
 		}
 		sign, word := verdictSignAndWord(v.Outcome, v.Unpromised)
-		rows = append(rows, []string{sign + v.Property, word, v.Reason})
+		rows = append(rows, []string{signIfApplicable(sign, v.Inapplicable) + v.Property, word, v.Reason})
 	}
 	out.writeTable(rows)
 }

@@ -34,7 +34,7 @@ func (v View) ruleCell(setup engine.Setup, title string) cell {
 		return cell{mark: "·", tone: "q", word: "not checked yet"}
 	case i < 0 && r.Failure != nil:
 		return cell{mark: "✕", tone: "x", word: "no answer", more: "the model failed"}
-	case i < 0:
+	case i < 0 || r.Answers[i].Inapplicable != "":
 		return cell{mark: "–", tone: "q", word: "does not apply"}
 	}
 	return v.searchResultCell(setup, r, r.Answers[i])

@@ -78,6 +78,9 @@ func newRule(run *Run, i int) rule {
 	v := run.trace.Steps[run.addr.Step].Verdicts[i]
 	r := rulesByOutcome[v.Outcome]
 	r.Step = -1
+	if v.Inapplicable != "" { // its title says why
+		return rule{Mark: "–", Tone: fix.Neutral, Word: "does not apply", Step: -1}
+	}
 	if v.Kind == engine.KindReachable {
 		return r
 	}

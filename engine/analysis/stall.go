@@ -1,0 +1,82 @@
+package analysis
+
+import (
+	"slices"
+
+	"interleave/engine"
+)
+
+// A stall is a failure that no property of a model covers: see [engine.Ending.Stalled]. Only pages
+// tell of it, because the results that programs read are about the properties.
+
+// stallIn tells whether a state has a stall, if the system stays in it.
+func (d *declarations) stallIn(s engine.State) condition {
+	if !d.isForPages {
+		return condition{}
+	}
+	return stated(callDeclared(d.declared.Stalled, s))
+}
+
+// finalStall tells whether the tail ends in a stall.
+func (f *Forecast) finalStall() condition { return f.stallIn(f.Trace.Steps[f.Trace.Len()].State) }
+
+// canStall reports whether a stall is known to be possible after a state. It searches maxBudgetStates
+// states, from that one and from those close to a stall that the presets lead to.
+func (f *Forecast) canStall(w *walker, from engine.State) bool {
+	if f.declared.Stalled == nil {
+		return false
+	}
+	isStalled := func(s engine.State) bool { return callDeclared(f.declared.Stalled, s) != "" }
+	queue, seen := []engine.State{from}, map[engine.State]bool{from: true}
+	for _, run := range limitRuns(f.Setup.Scenario(), w) {
+		for start := range run {
+			if s, ok := w.followUntil(from, run[start:], isStalled); ok && !seen[s] {
+				queue, seen[s] = append(queue, s), true
+			}
+		}
+	}
+	events := w.allEvents()
+	for i := 0; i < min(len(queue), maxBudgetStates); i++ {
+		for _, m := range w.successors(queue[i], events) {
+			if seen[m.state] {
+				continue
+			}
+			if queue, seen[m.state] = append(queue, m.state), true; isStalled(m.state) {
+				if tail, _, _ := w.extendFairly([]move{m}); len(tail) == 0 || isStalled(tail[len(tail)-1].state) {
+					return true
+				}
+			}
+		}
+	}
+	return false
+}
+
+// followUntil takes those of the events that can happen, and returns the first state that passes a test.
+func (w *walker) followUntil(state engine.State, events []int, passes func(engine.State) bool) (engine.State, bool) {
+	for i := range events {
+		if next := w.successors(state, events[i:i+1]); len(next) > 0 {
+			if state = next[0].state; passes(state) {
+				return state, true
+			}
+		}
+	}
+	return nil, false
+}
+
+// limitRuns returns the events of each preset that shows a known limit, as indexes into w's events.
+func limitRuns(s *engine.Scenario, w *walker) (runs [][]int) {
+	for _, p := range s.Presets {
+		_, schedule, err := s.Preset(p.Name)
+		if err != nil || !p.IsLimit() {
+			continue
+		}
+		var run []int
+		for _, event := range schedule {
+			if i := slices.IndexFunc(w.events, func(e engine.EventInfo) bool { return e.Event == event }); i >= 0 {
+				run = append(run, i)
+			}
+		}
+		runs = append(runs, run)
+	}
+	return runs
+}

@@ -93,7 +93,7 @@ func readRecords[T any](t *testing.T, dir, name string) []T {
 	return all
 }
 
-var testScenarios = sync.OnceValue(func() []*engine.Scenario { return enginetest.ReuseMachines(scenarios.All()) })
+var testScenarios = sync.OnceValue(func() []*engine.Scenario { return enginetest.ReuseMachines(scenarios.Verified()) })
 
 var discardLogger = slog.New(slog.NewTextHandler(io.Discard, nil))
 

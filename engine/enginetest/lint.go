@@ -5,6 +5,8 @@ package enginetest
 import (
 	"cmp"
 	"fmt"
+	"io/fs"
+	"os"
 	"reflect"
 	"regexp"
 	"slices"
@@ -32,6 +34,9 @@ func Lint(t *testing.T, s *engine.Scenario) {
 	defer failTestOnModelPanic(t)
 	requireReady(t, s)
 	lintKeys(t, s)
+	for _, name := range unembeddedFiles(os.DirFS("."), s) {
+		t.Errorf("%s: the program does not have %s: change the directive in scenario.go to //go:embed *.txt stories", s.ID, name)
+	}
 	for _, u := range declaredSetups(s) {
 		if fault := stateTypeFault(reflect.TypeOf(u.Machine().Start()), "state"); fault != "" {
 			t.Fatalf("%s: %s", s.ID, fault)
@@ -276,4 +281,18 @@ func lintViolationCells(t *testing.T, p engine.Preset, trace engine.Trace) {
 			}
 		}
 	}
+}
+
+// unembeddedFiles returns the files of a report's folder whose text the scenario lacks.
+func unembeddedFiles(folder fs.FS, s *engine.Scenario) (names []string) {
+	for name, text := range map[string]string{
+		"answer.txt": s.Answer, "claims.txt": s.Ledger, "compared.txt": s.Compared, "mutants.txt": s.Mutants,
+		"verdicts.txt": s.Verdicts, "verdicts-report.txt": s.ReportVerdicts, "verdicts-abstract.txt": s.AbstractVerdicts,
+	} {
+		if onDisk, _ := fs.ReadFile(folder, name); len(onDisk) > 0 && text == "" {
+			names = append(names, name)
+		}
+	}
+	slices.Sort(names)
+	return names
 }

@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"net/url"
 
+	"interleave/cmd/viz/internal/stored"
 	"interleave/engine"
 	"interleave/web"
 )
@@ -28,7 +29,13 @@ func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []strin
 	if err != nil {
 		return exitUsage
 	}
-	c := Config(scenarios(), base, args[1], slog.Default())
+	all, searched := stored.DropUntrusted(scenarios()), searchedResults()
+	for _, s := range all {
+		if results, ok := searched[s.ID]; ok {
+			results.Apply(s)
+		}
+	}
+	c := Config(all, base, args[1], slog.Default())
 	c.InBrowser = true
 	serve(ctx, web.New(c))
 	return 0

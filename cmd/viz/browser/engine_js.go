@@ -7,7 +7,19 @@ import (
 	"net/http"
 	"strings"
 	"syscall/js"
+
+	"interleave/cmd/viz/internal/stored"
 )
+
+// searchedResults returns what viz site has found for the scenarios without current results. It is in
+// the settings of the worker, because the arguments of a program are limited to a few kilobytes.
+func searchedResults() (all map[string]stored.Results) {
+	if site := js.Global().Get("site"); site.Truthy() && site.Get("searched").Truthy() {
+		text := js.Global().Get("JSON").Call("stringify", site.Get("searched")).String()
+		_ = json.Unmarshal([]byte(text), &all) // without them, pages say "not checked"
+	}
+	return all
+}
 
 // serve answers the requests of static/worker.js until ctx ends.
 func serve(ctx context.Context, site http.Handler) {

@@ -22,6 +22,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/cmd/viz/browser"
+	"interleave/cmd/viz/internal/stored"
 	"interleave/engine"
 	"interleave/engine/sentences"
 )
@@ -63,13 +64,15 @@ type program struct {
 	json      bool
 	base      baseURL
 	out       outputWriter
+	searched  map[string]stored.Results // by scenario: what viz site has found itself
 }
 
 // Main runs the command line args, which excludes the program's name, and returns the exit
 // code. Cancelling ctx stops a server or a search as an interrupt does.
 //
 // Main calls scenarios once. Each one must have passed [engine.Scenario.Ready]. A panic in that
-// call is reported like any other failure of a model: with one line and exit code 4.
+// call is reported like any other failure of a model: with one line and exit code 4. Main removes the
+// stored results of each scenario that lacks [engine.Scenario.VerdictsAreCurrent].
 func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 	if runtime.GOOS == "js" { // the build overlay of viz site could not swap this package for browser
 		return browser.Main(ctx, scenarios, args, stdin, stdout, stderr)
@@ -79,7 +82,7 @@ func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []strin
 	p := &program{name: programName(), out: outputWriter{Writer: stdout, stop: stop}}
 	var err error
 	failure := engine.Contain(func() {
-		p.scenarios = scenarios()
+		p.scenarios = stored.DropUntrusted(scenarios())
 		root := p.rootCommand()
 		root.SetArgs(append([]string{}, args...)) // cobra takes nil for os.Args
 		root.SetIn(stdin)

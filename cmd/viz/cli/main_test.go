@@ -37,7 +37,7 @@ func runViz(args ...string) commandResult { return runVizWithStdin("", args...) 
 
 // testScenarios builds the scenarios once. Under the race detector each build takes a fifth of a
 // second.
-var testScenarios = sync.OnceValue(func() []*engine.Scenario { return enginetest.ReuseMachines(scenarios.All()) })
+var testScenarios = sync.OnceValue(func() []*engine.Scenario { return enginetest.ReuseMachines(scenarios.Verified()) })
 
 func runVizWithStdin(stdin string, args ...string) commandResult {
 	ctx, cancel := context.WithTimeout(context.Background(), testTimeout) // ends a server

@@ -15,6 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/cmd/viz/browser"
+	"interleave/cmd/viz/internal/stored"
 	"interleave/engine"
 	"interleave/static"
 	"interleave/web"
@@ -104,6 +105,9 @@ func (p *program) buildAndWriteSite(cmd *cobra.Command, src sourceModule, dir st
 	if err != nil {
 		return err
 	}
+	if err := p.searchForSite(cmd.Context(), cmd.ErrOrStderr()); err != nil {
+		return err
+	}
 	files, err := p.renderSite(cmd.Context(), wasm, loader, traces, newLogger(cmd, slog.LevelWarn), func(sc *engine.Scenario) {
 		cmd.PrintErrln("Testing the claims of " + sc.ID)
 	})
@@ -139,20 +143,21 @@ func (files siteFiles) addHashedFile(name string, content []byte) sitePart {
 
 // workerSettings mirrors the type Settings in static/worker.js.
 type workerSettings struct {
-	Build     string              `json:"build"`
-	Base      string              `json:"base"`
-	Engine    []sitePart          `json:"engine"`
-	Assets    []string            `json:"assets"`
-	Pages     []string            `json:"pages"`
-	Traces    map[string]sitePart `json:"traces"`
-	TraceType string              `json:"traceType"`
+	Build     string                    `json:"build"`
+	Base      string                    `json:"base"`
+	Engine    []sitePart                `json:"engine"`
+	Assets    []string                  `json:"assets"`
+	Pages     []string                  `json:"pages"`
+	Traces    map[string]sitePart       `json:"traces"`
+	TraceType string                    `json:"traceType"`
+	Searched  map[string]stored.Results `json:"searched,omitempty"` // package browser reads it
 }
 
 // renderSite returns all files of a static site that also publishes the given traces. wasm is the
 // gzipped WebAssembly program, and loader is Go's wasm_exec.js. It calls progress for each scenario
 // whose claims it tests.
 func (p *program) renderSite(ctx context.Context, wasm, loader []byte, traces []siteTrace, log *slog.Logger, progress func(*engine.Scenario)) (siteFiles, error) {
-	w := workerSettings{Base: p.base.String(), Traces: map[string]sitePart{}, TraceType: "multipart/form-data; boundary=" + traceBoundary}
+	w := workerSettings{Searched: p.searched, Base: p.base.String(), Traces: map[string]sitePart{}, TraceType: "multipart/form-data; boundary=" + traceBoundary}
 	files := siteFiles{}
 	for part := range slices.Chunk(wasm, enginePartSize) {
 		// Not .gz: some hosts would declare that as an encoding, and others would not.

@@ -1,0 +1,32 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+
+	"interleave/cmd/viz/internal/stored"
+	"interleave/engine/verdicts"
+)
+
+// searchForSite repeats the searches of each scenario that has no current results, so that a site
+// publishes only what its own model gives. It writes its progress and its warnings to w.
+func (p *program) searchForSite(ctx context.Context, w io.Writer) error {
+	p.searched = map[string]stored.Results{}
+	for _, s := range p.scenarios {
+		if s.VerdictsAreCurrent {
+			continue
+		}
+		fmt.Fprintln(w, "Searching the setups of "+s.ID)
+		results, warnings, err := stored.Search(ctx, s, verdicts.MaxStates)
+		if err != nil {
+			return errors.New("site was interrupted, and has written nothing")
+		}
+		for _, warning := range warnings {
+			fmt.Fprintf(w, "warning: %s: %s\n", s.ID, escapeToOneLine(warning))
+		}
+		p.searched[s.ID] = results
+	}
+	return nil
+}

@@ -1,0 +1,44 @@
+package cli
+
+import (
+	"io"
+	"log/slog"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/scenarios/hdds13086"
+	"interleave/scenarios/skeleton"
+)
+
+func TestSiteSearchesWhatItLacks(t *testing.T) {
+	p := &program{scenarios: []*engine.Scenario{skeleton.Scenario()}}
+	if err := p.base.Set("https://example.org/bugs/"); err != nil {
+		t.Fatal(err)
+	}
+	if err := p.searchForSite(t.Context(), io.Discard); err != nil {
+		t.Fatal(err)
+	}
+	files, err := p.renderSite(t.Context(), []byte("engine"), nil, nil, slog.New(slog.DiscardHandler), func(*engine.Scenario) {})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if report := string(files["s/draft-0/about/index.html"]); !strings.Contains(report, `id="verdict" class="mark ok"`) {
+		t.Errorf("the Report has no verdict:\n%s", report)
+	}
+	if !strings.Contains(string(files[workerName]), `"searched":{"draft-0":`) {
+		t.Error("the engine does not get the results")
+	}
+}
+
+func TestCommandsIgnoreUntrustedResults(t *testing.T) {
+	for _, isCurrent := range []bool{false, true} {
+		s := hdds13086.Scenario()
+		s.VerdictsAreCurrent = isCurrent
+		var out strings.Builder
+		Main(t.Context(), func() []*engine.Scenario { return []*engine.Scenario{s} }, strings.Fields("step hdds-13086 --setup turns"), nil, &out, &out)
+		if strings.Contains(out.String(), "earlier search") != isCurrent {
+			t.Errorf("with VerdictsAreCurrent %v:\n%s", isCurrent, &out)
+		}
+	}
+}

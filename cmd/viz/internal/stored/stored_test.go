@@ -1,0 +1,54 @@
+package stored_test
+
+import (
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"interleave/cmd/viz/internal/stored"
+	"interleave/engine"
+	"interleave/engine/verdicts"
+	"interleave/scenarios/hdds13086"
+)
+
+func TestDropUntrusted(t *testing.T) {
+	current, unknown := hdds13086.Scenario(), hdds13086.Scenario()
+	current.VerdictsAreCurrent, unknown.AbstractVerdicts = true, "x"
+	stored.DropUntrusted([]*engine.Scenario{current, unknown})
+	if current.Verdicts == "" || unknown.Verdicts+unknown.AbstractVerdicts != "" {
+		t.Errorf("the current report keeps %d bytes, and the other one %d", len(current.Verdicts), len(unknown.Verdicts+unknown.AbstractVerdicts))
+	}
+}
+
+func TestSearchFindsWhatIsStored(t *testing.T) {
+	s := hdds13086.Scenario()
+	want := s.Verdicts
+	if r, warnings, err := stored.Search(t.Context(), s, verdicts.MaxStates); r.Declared != want || warnings != nil || err != nil {
+		t.Errorf("warnings %q, error %v, results:\n%s", warnings, err, r.Declared)
+	}
+}
+
+func TestSearchReplacesAnOldProof(t *testing.T) {
+	s := hdds13086.Scenario()
+	guard := engine.Mutation{Kind: engine.Unguarded, Action: "pick", What: "the next task waits until c1 is reconciled"}
+	build := s.Build
+	s.Build = func(u engine.Setup) engine.Machine { return engine.Mutate(build(u), guard, new(atomic.Bool)) }
+	turns, _ := s.Named("turns")
+	if verdicts.Read(s)[turns].Failed() {
+		t.Fatal("the stored result is no proof")
+	}
+	if _, _, err := stored.Search(t.Context(), s, verdicts.MaxStates); err != nil || !verdicts.Read(s)[turns].Failed() {
+		t.Errorf("the old proof is kept: %v", err)
+	}
+}
+
+func TestTooLargeSetupIsLeftOutWithAWarning(t *testing.T) {
+	const states = 130 // the unpatched version has 156, and the others 119
+	s := hdds13086.Scenario()
+	_, warnings, err := stored.Search(t.Context(), s, states)
+	known := verdicts.Read(s)
+	patched, _ := s.Patched()
+	if _, isKnown := known[s.Default()]; isKnown || !known[patched].Complete || err != nil || len(warnings) != 1 || !strings.Contains(warnings[0], "shipped") {
+		t.Errorf("%d results, warnings %q, error %v", len(known), warnings, err)
+	}
+}

@@ -15,7 +15,7 @@ func TestAbout(t *testing.T) {
 		tb.open(base + "/")
 		tb.click("#hdds-17458 .about")
 		want(t, "the address", tb.location(), base+"/s/hdds-17458/about")
-		says(t, tb, "main", "A deleted bucket comes back", "When does it happen?", "fixes the reported case", "Regressions")
+		says(t, tb, "main", "A deleted bucket comes back", "When does it happen?", "fixes the reported divergence", "Gaps")
 		awaitText(tb, "#claims>summary", "44 confirmed")
 		if visible(tb, ".ledger") {
 			t.Error("the claims are open")

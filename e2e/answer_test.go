@@ -21,8 +21,8 @@ func TestAnswerInTwoClicks(t *testing.T) {
 		base, tb := common(t), newTab(t, s)
 		tb.open(base + "/")
 		tb.click("#hdds-17458 .about")
-		says(t, tb, "#answer", "fixes the reported case", "Not fixed", "Regressions")
-		tb.click("#worsens a")
+		says(t, tb, "#answer", "fixes the reported divergence", "Gaps", "Stated limits")
+		tb.click("#gaps a")
 		if at := tb.location(); !strings.Contains(at, "v=om1.wait&") {
 			t.Errorf("what the patch makes worse leads to %s", at)
 		}
@@ -51,7 +51,7 @@ func TestCopyAnswer(t *testing.T) {
 	tb.wait("#jira small:not(:empty)")
 	says(t, tb, "#jira small", "Copied.")
 	selected := eval[string](tb, "(f => f.value.slice(f.selectionStart, f.selectionEnd))(document.activeElement)")
-	if !strings.HasPrefix(selected, "h3. HDDS-17458") || !strings.Contains(selected, "\n* *Regressions:*") {
+	if !strings.HasPrefix(selected, "h3. HDDS-17458") || !strings.Contains(selected, "\n*Not in the ticket:*") {
 		t.Errorf("the copy is %q", selected)
 	}
 	axe(t, tb)

@@ -81,7 +81,7 @@ func TestAboutPage(t *testing.T) {
 func TestAboutTells(t *testing.T) {
 	page := read(t, aboutPath)
 	for _, want := range []string{
-		"When does it happen?", "The last snapshot of a bucket is deleted, and then purged.", "fixes the reported case", "Regressions", "if the flush never does",
+		"When does it happen?", "The last snapshot of a bucket is deleted, and then purged.", "fixes the reported divergence", "Gaps", "if the flush never does",
 		"Version of om1, om2, om3", "Fixes: the replicas agree, and no OM terminates", "Does not fix: while an OM waits, it applies no other entry",
 		"om1 flushes the bucket and its snapshot in one batch", "The Raft protocol: the log is fixed",
 	} {

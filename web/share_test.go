@@ -23,7 +23,7 @@ func TestShareLeadsWithWhatOthersCanOpen(t *testing.T) {
 	for _, path := range []string{"/s/hdds-17458/about", "/s/hdds-17458/check"} {
 		local := shareMenu(body(t, get(h, "http://127.0.0.1:8080"+path)))
 		first, _, _ := strings.Cut(local, "Copy link")
-		if !strings.Contains(first, "`viz serve`") || !strings.Contains(first, "{{viz serve") || strings.Contains(first, "127.0.0.1") {
+		if !strings.Contains(first, "### HDDS-17458") || !strings.Contains(first, "h3. HDDS-17458") || strings.Contains(first, "127.0.0.1") {
 			t.Errorf("on loopback, Share of %s begins with %s", path, first)
 		}
 		saved := regexp.MustCompile(`id="save-page"[^>]*href="([^"]*)"`).FindStringSubmatch(first)
@@ -32,7 +32,7 @@ func TestShareLeadsWithWhatOthersCanOpen(t *testing.T) {
 		}
 		public := shareMenu(body(t, get(h, "http://example.org"+path)))
 		_, texts, _ := strings.Cut(public, "Copy link")
-		if !strings.Contains(texts, "|http://example.org/s/hdds-17458/about]") || strings.Contains(public, "{{viz") || strings.Contains(public, "save-page") {
+		if !strings.Contains(texts, "|http://example.org/s/hdds-17458/about]") || strings.Contains(public, "save-page") {
 			t.Errorf("for others, Share of %s has %s", path, public)
 		}
 	}

@@ -16,7 +16,7 @@ func TestVerdictLabels(t *testing.T) {
 	)
 	for _, c := range []struct{ name, target, want string }{
 		{"a rule that cannot fail does not apply", patched16832, "–does not apply"},
-		{"a rule that fails in both rows has its cause", patched16832 + ".crash.on", "because of a known limitation. If the leader changes while om3"},
+		{"a rule that fails in both rows has its cause", patched16832 + ".crash.on", "because of another bug. If the leader changes while om3"},
 		{"the patch is judged by the harm", patched16832, "catches up, if it can reach the leader” holds in all 480,260 states. Scope: no crash"},
 		{"the version that was asked for has a row", "/s/hdds-16832/check?v=a.null-check.b.null-check.c.null-check", "with “null check”✕"},
 		{"a rejected fix is not green", termInKey, "This version holds here, but fails with other settings."},

@@ -41,7 +41,7 @@ func hdds16832Report() *report {
 			"After a leader change during an install, and with the old leader stopped, no write succeeded. In the model the new leader then purges its log, which ends that; Ozone did not.",
 		hooks: "With the patch om1 caught up. It stayed behind with a null check, and if only om2 and om3 had the patch. " +
 			"With the patch, too, no write succeeded after the leader had changed during an install.",
-		mocked: "SCM, and partitions (exceptions in Ratis calls). Leadership is transferred, and log segments hold one entry. The 180-second runs and the control have Ozone's default timeouts; other runs have none.",
+		mocked: "SCM, and partitions (exceptions in Ratis calls). Leadership is transferred, and log segments hold one entry. The timed runs have Ozone's default timeouts; other runs have none.",
 		notRun: "the two fixes that are not in the report, and Ratis master.",
 	}
 	return r.withSuites(&suite{planRuns: planInstallRuns}, &suite{planRuns: planPatchedInstallRuns, isPatched: true})

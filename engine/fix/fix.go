@@ -5,10 +5,8 @@ package fix
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"interleave/engine"
-	"interleave/engine/compared"
 	"interleave/engine/explore"
 )
 
@@ -56,18 +54,6 @@ type Judgement struct {
 	stated stated
 }
 
-// stated holds what the files of a report say about its patch. A limitation in answer.txt needs no
-// preset, and no verdict may be better than the lines below it.
-type stated struct{ leaves, worsens, wasRun bool }
-
-func readStated(s *engine.Scenario) stated {
-	hasTopic := func(topic string) bool { return strings.Contains("\n"+s.Answer, "\n"+topic+": ") }
-	return stated{
-		leaves: hasTopic("leaves"), worsens: hasTopic("worsens"),
-		wasRun: slices.ContainsFunc(compared.Parse(s.Compared).Runs, func(r compared.Run) bool { return r.Patched }),
-	}
-}
-
 // New replays the presets that show the bug of a scenario and the limits of its patch. It panics
 // if the model does.
 func New(s *engine.Scenario) *Case {
@@ -89,7 +75,7 @@ func New(s *engine.Scenario) *Case {
 			c.rule = cmp.Or(c.rule, p.Headline)
 			c.title = ruleTitle(setup, c.rule)
 		} else {
-			c.limits = append(c.limits, newLimit(p, setup, events))
+			c.limits = append(c.limits, newLimit(p, KindOfPreset(s.Answer, p.Name), setup, events))
 		}
 	}
 	if c.hasPatch {

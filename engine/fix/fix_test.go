@@ -39,33 +39,33 @@ func TestReports(t *testing.T) {
 	const (
 		old, oldOurs = ": as before, in the report", ": as before, this model's finding"
 		added        = ": new with the patch, in the report"
-		remain, both = "but failures remain.", "but failures remain and some cases get worse."
 	)
 	for id, want := range map[string]struct {
-		answer, rule, scope string
+		tone                fix.Tone
+		ending, rule, scope string
 		limits              []string
 	}{
-		"hdds-17458": {both, "agreement", "every flush finishes", []string{
+		"hdds-17458": {fix.Warning, "states 1 cost.", "agreement", "every flush finishes", []string{
 			"limit: a cost of the patch, which breaks no rule, in the report", "limit-paused: new with the patch, this model's finding",
 		}},
-		"hdds-17579": {both, "fresh-default", "default reads only", []string{
+		"hdds-17579": {fix.Warning, "states 4 limits and 1 cost.", "fresh-default", "default reads only", []string{
 			"surviving-run" + old, "limit" + old, "limit-lease" + old, "limit-follower" + old, "limit-single" + oldOurs, "limit-terms" + oldOurs, "limit-no-hint" + oldOurs,
 		}},
-		"hdds-16832": {remain, "catch-up", "Ratis 3.2.1 without its bug RATIS-2487", []string{"limit-waiting" + oldOurs, "limit-already" + oldOurs}},
-		"hdds-16804": {remain, "no-lost-command", "reconcile commands only, 1 thread, no deadlines", []string{"limit" + old}},
-		"hdds-16810": {both, "bcsid-held", "no failed call", []string{
+		"hdds-16832": {fix.Good, "No gap found.", "catch-up", "Ratis 3.2.1 without its bug RATIS-2487", []string{"limit-waiting" + oldOurs, "limit-already" + oldOurs}},
+		"hdds-16804": {fix.Good, "states 1 limit.", "no-lost-command", "reconcile commands only, 1 thread, no deadlines", []string{"limit" + old}},
+		"hdds-16810": {fix.Warning, "states 3 limits.", "bcsid-held", "no failed call", []string{
 			"mixed" + old, "limit-order: worse with the patch, in the report", "limit" + added, "limit-tree-race" + old, "missing" + oldOurs, "gone" + oldOurs,
 		}},
-		"hdds-13086": {remain, "one-at-a-time", "two threads", []string{"limit: rule broke before too, in another run, this model's finding"}},
-		"hdds-16092": {remain, "no-termination", "no crash", []string{"limit" + oldOurs}},
+		"hdds-13086": {fix.Warning, "may not be asked.", "one-at-a-time", "two threads", []string{"limit: rule broke before too, in another run, this model's finding"}},
+		"hdds-16092": {fix.Good, "No gap found.", "no-termination", "no crash", []string{"limit" + oldOurs}},
 	} {
 		s := engine.Find(scenarios.All(), id)
 		j := fix.New(s).Judge(stored(s))
 		answer, because := j.Patch()
-		if j.Bug != fix.Yes || j.Unsure > 0 || j.Rule != want.rule || !strings.HasSuffix(answer.Says, want.answer) || !strings.Contains(because, want.scope) {
+		if j.Bug != fix.Yes || j.Unsure > 0 || j.Rule != want.rule || !strings.HasSuffix(answer.Says, want.ending) || !strings.Contains(because, want.scope) {
 			t.Errorf("%s, rule %s: %s. %s %s", id, j.Rule, says(j), answer.Says, because)
 		}
-		if card := j.Signs()[1]; answer.Tone != fix.Warning || card.Tone != answer.Tone || !strings.EqualFold(card.Says+".", answer.Says) {
+		if card := j.Signs()[1]; answer.Tone != want.tone || card.Tone != answer.Tone || !strings.EqualFold(card.Says+".", answer.Says) {
 			t.Errorf("%s has the verdict %+v, and %+v on its card", id, answer, card)
 		}
 		var limits []string
@@ -81,11 +81,28 @@ func TestReports(t *testing.T) {
 	}
 }
 
-func TestGreenNeedsNoOtherCase(t *testing.T) {
-	for answer, want := range map[string]fix.Tone{"fixes: x\n": fix.Good, "leaves: x\n": fix.Warning, "fixes: x\nworsens: y\n": fix.Warning} {
+func TestOnlyGapsAndFailuresWithoutAKindWarn(t *testing.T) {
+	for answer, want := range map[string]fix.Tone{
+		"fixes: x\n": fix.Good, "leaves: x\n": fix.Warning, "fixes: x\nworsens: y\n": fix.Warning,
+		"finds: x\n kind gap\n": fix.Warning, "finds: x\n kind gap\n short -\n": fix.Warning, "leaves: x\n kind limt\n": fix.Warning,
+		"leaves: x\n kind limit\n": fix.Good, "worsens: x\n kind cost\n": fix.Good, "leaves: x\n kind other\n": fix.Good, "leaves: x\n kind note\n": fix.Good,
+		"leaves: x\n kind note\nleaves: y\n": fix.Warning,
+	} {
 		s := engine.Find(scenarios.All(), "hdds-17458")
 		s.Answer, s.Presets = answer, slices.DeleteFunc(slices.Clone(s.Presets), engine.Preset.IsLimit)
 		if got, _ := fix.New(s).Judge(stored(s)).Patch(); got.Tone != want {
+			t.Errorf("with %q the verdict is %+v", answer, got)
+		}
+	}
+}
+
+func TestLimitPresetWithoutAKindWarns(t *testing.T) {
+	for answer, want := range map[string]fix.Tone{
+		"": fix.Warning, "leaves: x\n kind note\n": fix.Warning, "fixes: x\n preset limit\n kind note\n": fix.Warning, "leaves: x\n preset limit\n kind limit\n": fix.Good,
+	} {
+		s := engine.Find(scenarios.All(), "hdds-16804")
+		s.Answer = answer
+		if got, _ := fix.New(s).Judge(stored(s)).Patch(); got.Tone != want || strings.Contains(got.Says, "New") {
 			t.Errorf("with %q the verdict is %+v", answer, got)
 		}
 	}

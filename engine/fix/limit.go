@@ -21,6 +21,7 @@ type Open struct {
 	Step     int             // of the preset that shows a [Cost]
 	Shipped  engine.Setup    // the same settings without the patch
 	Origin   Origin
+	Kind     Kind   // that answer.txt gives its preset
 	Ours     bool   // the model found it, and the report does not have it
 	FoundIn  string // where it is described, if not in the report
 }
@@ -61,6 +62,7 @@ func (o Open) Source() string {
 // its replays.
 type limitPreset struct {
 	preset         engine.Preset
+	kind           Kind
 	setup, shipped engine.Setup
 	title          string // of its rule
 	breaks         Answer // whether its run breaks the rule
@@ -68,9 +70,9 @@ type limitPreset struct {
 	isWorse        bool   // with the patch the rule names more cells
 }
 
-func newLimit(p engine.Preset, setup engine.Setup, events engine.Schedule) limitPreset {
+func newLimit(p engine.Preset, kind Kind, setup engine.Setup, events engine.Schedule) limitPreset {
 	shipped := withoutPatch(setup)
-	l := limitPreset{preset: p, setup: setup, shipped: shipped, title: ruleTitle(setup, p.Headline)}
+	l := limitPreset{preset: p, kind: kind, setup: setup, shipped: shipped, title: ruleTitle(setup, p.Headline)}
 	var with, without []string
 	l.breaks, with = findViolation(engine.Replay(setup.Machine(), events), p.Headline)
 	l.breaksShipped, without = findViolation(engine.Replay(shipped.Machine(), events), p.Headline)
@@ -102,7 +104,7 @@ func (l limitPreset) isConfirmed(found Found) Answer {
 func (l limitPreset) toOpenLimit(found Found) Open {
 	o := Open{
 		Says: sentences.Sentence(l.preset.Title), Rule: l.preset.Headline, Title: l.title, Setup: l.setup, Preset: l.preset.Name,
-		Step: l.preset.CostAt, Shipped: l.shipped, Ours: l.preset.Ours, FoundIn: l.preset.FoundIn,
+		Step: l.preset.CostAt, Shipped: l.shipped, Kind: l.kind, Ours: l.preset.Ours, FoundIn: l.preset.FoundIn,
 	}
 	switch {
 	case l.preset.CostAt > 0:

@@ -15,8 +15,8 @@ type Sign struct {
 	Says string
 }
 
-// Signs returns the answers in a line: "✕ bug reproduced", "▲ our model of the patch fixes the
-// reported case, but failures remain", "2 known limits".
+// Signs returns the answers in a line: "✕ bug reproduced", "✓ our model of the patch fixes the
+// reported case", "2 known limits".
 func (j Judgement) Signs() []Sign {
 	signs := []Sign{map[Answer]Sign{
 		Yes: {"✕", Bad, "bug reproduced"}, No: {"", Neutral, "bug not reproduced"}, Unknown: {"", Neutral, "bug not checked yet"},
@@ -41,32 +41,6 @@ func (j Judgement) Signs() []Sign {
 		signs = append(signs, Sign{"", Neutral, fmt.Sprintf("%d not checked yet", j.Unsure)})
 	}
 	return signs
-}
-
-// fixedSign returns the verdict on a patch that fixes the reported case. It is good only if no
-// other case remains, gets worse or is undecided.
-func (j Judgement) fixedSign() Sign {
-	says := "our model of the patch fixes the reported case"
-	if j.stated.wasRun {
-		says = "our implementation of the patch fixes the reported case"
-	}
-	leaves, worsens := j.stated.leaves, j.stated.worsens
-	for _, o := range j.Open {
-		leaves, worsens = leaves || !o.Origin.IsAdded(), worsens || o.Origin.IsAdded()
-	}
-	switch {
-	case leaves && worsens:
-		says += ", but failures remain and some cases get worse"
-	case leaves:
-		says += ", but failures remain"
-	case worsens:
-		says += ", but some cases get worse"
-	case j.Unsure > 0:
-		return Sign{"", Neutral, says + "; other cases are not checked yet"}
-	default:
-		return Sign{Good.Mark(), Good, says}
-	}
-	return Sign{Warning.Mark(), Warning, says}
 }
 
 func (j Judgement) patchName() string {

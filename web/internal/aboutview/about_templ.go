@@ -55,7 +55,7 @@ func (v View) Document() templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = page.PollingDocument(v.Frame, "about", v.More).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = page.PollingDocument(v.Frame, "about", v.More || v.Answer.IsPending).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -371,7 +371,7 @@ func (v View) Fragment() templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = page.PollingView(v.Frame, v.claimsSummary(), v.More && !v.IsStatic()).Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = page.PollingView(v.Frame, v.claimsSummary(), (v.More || v.Answer.IsPending) && !v.IsStatic()).Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

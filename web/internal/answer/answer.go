@@ -1,11 +1,12 @@
-// Package answer makes the five lines with which the page of a report begins: where the bug was
-// reproduced, what the patch fixes, leaves and makes worse, and what the report lacks.
+// Package answer makes the lines with which the page of a report begins: the gaps of the patch,
+// where the bug was reproduced, what the patch fixes, and what else remains with it.
 //
 // A scenario gives the words in answer.txt. The evidence comes from replays, from results of
 // searches and from compared.txt, and a point that they do not support says so.
 package answer
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -28,13 +29,22 @@ const (
 	Finds      Topic = "finds"
 )
 
-// topicOrder lists the topics in the order of the answer's lines.
-var topicOrder = []Topic{Reproduced, Fixes, Leaves, Worsens, Finds}
+// The lines of the points that have a kind. A point without one stands in the line of its topic.
+const (
+	Gaps      Topic = "gaps"
+	Stated    Topic = "stated"
+	OtherBugs Topic = "other-bugs"
+	Notes     Topic = "notes"
+)
+
+// lineOrder lists the lines in the order of a page.
+var lineOrder = []Topic{Gaps, Reproduced, Fixes, Leaves, Worsens, Stated, OtherBugs, Finds, Notes}
 
 // Label returns the words with which the line begins.
 func (t Topic) Label() string {
 	return map[Topic]string{
-		Reproduced: "Reproduced", Fixes: "Fixed", Leaves: "Not fixed", Worsens: "Regressions", Finds: "New findings",
+		Gaps: "Gaps", Reproduced: "Reproduced", Fixes: "Fixed", Leaves: "Not fixed", Worsens: "Regressions",
+		Stated: "Stated limits", OtherBugs: "Other bugs", Finds: "New findings", Notes: "Notes",
 	}[t]
 }
 
@@ -45,9 +55,11 @@ type Answer struct {
 	Lines    []Line
 	// OwnSetup says what becomes of the bug with the patch in the setup of the report's run, which is
 	// Searched. It is empty if that is not known.
-	OwnSetup string
-	Searched engine.Setup
-	Caveat   string // sentences on what the evidence is not
+	OwnSetup  string
+	Searched  engine.Setup
+	SetupName string // of Searched, such as "the ticket's setup"
+	IsPending bool   // a search that it needs has not ended
+	Caveat    string // sentences on what the evidence is not
 
 	ran string // the parts of the real system that were run, or ""
 }
@@ -61,6 +73,7 @@ type Line struct {
 // Point is one statement.
 type Point struct {
 	Topic  Topic
+	Kind   fix.Kind
 	Says   string          // a clause
 	Run    address.Address // the run that shows it; it has no scenario if there is none
 	Method Method          // how the model shows it
@@ -83,6 +96,12 @@ const (
 	Abstraction Method = "search of an abstraction"
 )
 
+// line returns the topic of the line in which the point stands.
+func (p Point) line() Topic {
+	lines := map[fix.Kind]Topic{fix.Gap: Gaps, fix.StatedLimit: Stated, fix.StatedCost: Stated, fix.OtherBug: OtherBugs, fix.Note: Notes}
+	return cmp.Or(lines[p.Kind], p.Topic)
+}
+
 // HasRun reports whether the point leads to a run.
 func (p Point) HasRun() bool { return p.Run.Scenario != nil }
 
@@ -91,10 +110,16 @@ func (p Point) IsReal() bool { return p.Real.Build != "" }
 
 // Sentence returns the words of the point as they stand on a page.
 func (p Point) Sentence() string {
-	if p.IsNew && p.Topic != Finds {
-		return sentences.Sentence(p.Says + " (not in the ticket)")
+	says := p.Says
+	if p.Topic == Worsens && p.Kind == fix.StatedCost {
+		says = "cost: " + says
+	} else if p.Topic == Worsens && p.Kind != "" && p.Kind != fix.Note {
+		says = "regression: " + says
 	}
-	return sentences.Sentence(p.Says)
+	if line := p.line(); p.IsNew && line != Finds && line != Gaps && line != OtherBugs {
+		says += " (not in the ticket)"
+	}
+	return sentences.Sentence(says)
 }
 
 // Evidence names the evidence for the point. A failure on a real build is enough by itself, but

@@ -1,6 +1,7 @@
 package answer
 
 import (
+	"context"
 	"log/slog"
 	"slices"
 	"strings"
@@ -9,9 +10,11 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/compared"
 	"interleave/engine/fix"
+	"interleave/engine/verdicts"
 	"interleave/scenarios"
 	"interleave/scenarios/etcd13766"
 	"interleave/scenarios/hdds16804"
@@ -61,8 +64,8 @@ func TestAnswersAreSupported(t *testing.T) {
 			continue
 		}
 		a := answerOf(t, s)
-		if !slices.Equal(topicsOf(a), topicOrder) || a.OwnSetup == "" {
-			t.Errorf("%s has the lines %q, and says %q about its own setup", s.ID, topicsOf(a), a.OwnSetup)
+		if topics := topicsOf(a); !slices.Contains(topics, Reproduced) || !slices.Contains(topics, Fixes) || a.OwnSetup == "" {
+			t.Errorf("%s has the lines %q, and says %q about its own setup", s.ID, topics, a.OwnSetup)
 		}
 		for _, p := range a.Points() {
 			if p.Doubt != "" {
@@ -77,14 +80,16 @@ func TestAnswersAreSupported(t *testing.T) {
 				t.Errorf("%s, %s: names a real run: %v, but compared.txt has %d bytes", s.ID, topic, isReal, len(s.Compared))
 			}
 		}
-		if words := len(strings.Fields(a.Text(Jira(), Ways{Executable: "viz"}))); words > 250 {
+		if words := len(strings.Fields(a.Text(Jira(), ""))); words > 300 {
 			t.Errorf("%s: the text for the ticket has %d words", s.ID, words)
 		}
-		hasRun := func(topic Topic) bool {
-			return slices.ContainsFunc(a.Points(), func(p Point) bool { return p.Topic == topic && p.HasRun() })
+		for _, p := range a.Points() {
+			if p.Topic != Reproduced && p.Topic != Fixes && p.HasRun() && p.Kind == "" {
+				t.Errorf("%s: %q has no kind", s.ID, p.Says)
+			}
 		}
-		if hasRun(Leaves) && !strings.Contains(a.Verdict.Says, "remain") || hasRun(Worsens) != strings.Contains(a.Verdict.Says, "worse") {
-			t.Errorf("%s: %q does not sum up its lines", s.ID, a.Verdict.Says)
+		if beginsWithGaps := a.Lines[0].Topic == Gaps; beginsWithGaps != (a.Verdict.Tone == fix.Warning) || !beginsWithGaps && a.Verdict.Tone != fix.Good {
+			t.Errorf("%s has the verdict %+v above the lines %q", s.ID, a.Verdict, topicsOf(a))
 		}
 	}
 }
@@ -111,6 +116,12 @@ func TestUnsupportedPointsAreDoubted(t *testing.T) {
 		"finds: x; preset missing; claim 99":                     "no claim",
 		"finds: x; preset missing; colour red":                   "colour red",
 		"finds: x":                                               "no preset and no search",
+		"leaves: x; preset mixed; kind small":                    "none of gap",
+		"finds: x; preset missing; kind limit":                   "both new and stated",
+		"fixes: x; preset patched; kind gap":                     "only be of the kind note",
+		"fixes: x; preset patched; then zz9":                     "no event",
+		"fixes: x; preset patched; set colour=red":               "colour",
+		"leaves: x; preset mixed; then wt3":                      "only for a point about a fix",
 		"proves: x; preset report":                               "begins with",
 	} {
 		if p := pointOf(t, hdds16810.Scenario(), text); !strings.Contains(p.Doubt, want) || (want == "") != (p.Doubt == "") || (want == "") != (p.Method != "") {
@@ -164,16 +175,68 @@ func TestRealPointsLinkTheirRecording(t *testing.T) {
 	}
 }
 
-func TestFixOpensWithoutAViolationOrASkippedEvent(t *testing.T) {
+// boxesAt returns the boxes of the step page at an address.
+func boxesAt(at address.Address) []analysis.Box {
+	return analysis.NewPageAccount(analysis.Searching(context.Background()), at).Guide().Boxes
+}
+
+func TestFixedLinksShowTheFix(t *testing.T) {
 	for _, s := range scenarios.All() {
 		for _, p := range answerOf(t, s).Points() {
-			if p.Topic != Fixes || !p.HasRun() {
+			if p.line() != Fixes || !p.HasRun() {
 				continue
 			}
 			trace, _ := analysis.Continue(engine.Replay(p.Run.Setup.Machine(), p.Run.Schedule))
 			if step := p.Run.Step + p.Run.Tail; len(trace.Broken(step)) > 0 || !trace.Steps[step].Happened() {
 				t.Errorf("%q opens at %s", p.Says, p.Run)
 			}
+			// Schedule B of HDDS-16810 leaves a BCSID too low, as the ticket says, and so earns no ✓.
+			boxes, endsAtBound := boxesAt(p.Run), s.ID == "hdds-16810" && p.Run.Preset == "patched-b"
+			if unpatched, patched := boxes[0].Ending, boxes[1].Ending; unpatched.Sign != analysis.Bad ||
+				patched.Sign != analysis.Good && !(endsAtBound && patched.Conclusion.Caveat == analysis.BoundReached) {
+				t.Errorf("%q opens %s, which says %q and %q", p.Says, p.Run, unpatched, patched)
+			}
+		}
+	}
+}
+
+// TestNoRegressionsAgreesWithStepPages opens each preset and each stored counterexample with the patch.
+func TestNoRegressionsAgreesWithStepPages(t *testing.T) {
+	checked := 0
+	for _, s := range scenarios.All() {
+		if !slices.ContainsFunc(answerOf(t, s).Points(), func(p Point) bool { return p.Topic == Worsens && !p.HasRun() }) {
+			continue
+		}
+		var runs []address.Address
+		for _, p := range s.Presets {
+			setup, events, _ := s.Preset(p.Name)
+			runs = append(runs, address.Of(s, withPatch(setup), events))
+		}
+		for setup, r := range verdicts.Read(s) {
+			for _, a := range r.Answers {
+				if a.Failed() && a.Found() && setup == withPatch(setup) {
+					runs = append(runs, address.Of(s, setup, a.Schedule))
+				}
+			}
+		}
+		for _, run := range runs {
+			checked++
+			if c := analysis.NewPageAccount(analysis.Replaying(), run).RunEnding().Conclusion; c.IsRegression && !c.IsOtherProblem {
+				t.Errorf("%s finds no regression, but %s says %q", s.ID, run, c)
+			}
+		}
+	}
+	if checked == 0 {
+		t.Error("no report says that it has no regression")
+	}
+}
+
+func TestOnlyTheAuthorCallsAPointNew(t *testing.T) {
+	for text, want := range map[string]bool{
+		"leaves: x; preset mixed": false, "leaves: x; preset mixed; kind gap": false, "leaves: x; preset mixed; new": true, "finds: x; preset missing": true,
+	} {
+		if got := pointOf(t, hdds16810.Scenario(), text).IsNew; got != want {
+			t.Errorf("%q is new: %v", text, got)
 		}
 	}
 }
@@ -240,31 +303,33 @@ func TestUndeclaredRegressionIsTold(t *testing.T) {
 }
 
 func TestAnswerWithoutItsFile(t *testing.T) {
-	a := answerOf(t, etcd13766.Scenario())
-	if a.Scenario.Answer != "" || a.Verdict.Tone != fix.Warning || !strings.Contains(a.Caveat, "Nothing here was run on real etcd") {
+	s := etcd13766.Scenario()
+	s.Answer = ""
+	a := answerOf(t, s)
+	if a.Verdict.Tone != fix.Warning || a.Caveat != "Nothing here was run on real etcd." || strings.Contains(a.SetupName, "ticket") {
 		t.Errorf("etcd has the verdict %+v and the caveat %q", a.Verdict, a.Caveat)
 	}
 	draft := answerOf(t, skeleton.Scenario())
 	if draft.Verdict.Tone == fix.Good || slices.ContainsFunc(draft.Points(), func(p Point) bool { return p.Method == Search }) {
-		t.Errorf("a draft that nobody has searched says:\n%s", draft.Text(Markdown(), Ways{}))
+		t.Errorf("a draft that nobody has searched says:\n%s", draft.Text(Markdown(), ""))
 	}
 }
 
 func TestText(t *testing.T) {
 	s := hdds17458.Scenario()
 	s.Compared, s.Answer = "", "reproduced: a [b|c] *d*\n  preset report\nfixes: e\n  preset reverse\n"
-	a, site := answerOf(t, s), Ways{URL: func(path string) string { return "https://example.org" + path }}
+	a := answerOf(t, s)
+	const site = "https://example.org/s/hdds-17458/about"
 	for _, c := range []struct {
-		markup Markup
-		ways   Ways
-		want   string
+		markup    Markup
+		url, want string
 	}{
 		{Jira(), site, `* *Reproduced:* a \[b\|c\] \*d\*.`},
 		{Markdown(), site, `- **Reproduced:** a \[b\|c\] \*d\*.`},
-		{Markdown(), site, `(https://example.org/s/hdds-17458/about)`},
-		{Jira(), Ways{Executable: "viz"}, `{{viz serve}}`},
+		{Markdown(), site, "(" + site + ")"},
+		{Jira(), "", "h3. HDDS-17458"},
 	} {
-		if got := a.Text(c.markup, c.ways); !strings.Contains(got, c.want) || strings.Contains(got, "https:") != (c.ways.URL != nil) {
+		if got := a.Text(c.markup, c.url); !strings.Contains(got, c.want) || strings.Contains(got, "Interleave") != (c.url != "") {
 			t.Errorf("the text lacks %s:\n%s", c.want, got)
 		}
 	}

@@ -1,6 +1,7 @@
 package answer
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -34,10 +35,19 @@ func (src *Source) Of(s *engine.Scenario) (a Answer) {
 	if s.FromFile() {
 		return a
 	}
+	isPending := false
+	search := func(setup engine.Setup) (explore.Result, bool) {
+		snap := src.Results.SearchStatus(setup)
+		isPending = isPending || snap.Stage == results.Pending
+		return snap.Result, snap.Stage.HasResult()
+	}
 	src.Failures.Contain(s, func() {
-		j := src.Results.JudgePatch(s, src.Results.Lookup)
+		j := src.Results.JudgePatch(s, search)
 		pl := src.plans.Get(s, func(s *engine.Scenario) *plan { return newPlan(src.Places, s, j) })
-		a = judge{pl, j, src.findSearchResult}.buildAnswer()
+		for _, setup := range pl.searchedSetups() {
+			search(setup)
+		}
+		a = judge{pl, j, src.findSearchResult}.buildAnswer(isPending)
 	})
 	return a
 }
@@ -51,14 +61,14 @@ func (src *Source) findSearchResult(setup engine.Setup) (explore.Result, bool) {
 	return runs.Result, runs.Stage.HasResult() && runs.Result.Simulation != nil && runs.Result.Simulation.Runs > 0
 }
 
-func (j judge) buildAnswer() Answer {
+func (j judge) buildAnswer(isPending bool) Answer {
 	var points []Point
 	for _, e := range j.entries {
 		points = append(points, j.pointWithEvidence(e))
 	}
 	regressions := j.regressionPoints()
 	points = slices.Concat(points, j.unlistedLimits(), regressions)
-	a := Answer{Scenario: j.scenario, Caveat: j.evidenceCaveat()}
+	a := Answer{Scenario: j.scenario, IsPending: isPending, Caveat: j.evidenceCaveat(), SetupName: cmp.Or(j.setupName, "the setup of the report's run")}
 	a.ran, _, _ = strings.Cut(j.compared.NoteText("Real")+" ", ". ")
 	a.ran = strings.TrimSpace(a.ran)
 	if a.Verdict, _ = j.Shipped(); j.HasPatch {
@@ -66,12 +76,15 @@ func (j judge) buildAnswer() Answer {
 		if regressions != nil { // They come from setups that a judgement does not search.
 			whole.Open = append(slices.Clip(j.Open), fix.Open{Origin: fix.NewWithPatch})
 		}
+		if isPending { // a regression may still turn up
+			whole.Unsure++
+		}
 		a.Verdict, _ = page.PatchVerdict(whole)
 		j.addReportSetupResult(&a)
 	}
-	for _, topic := range topicOrder {
-		own := slices.DeleteFunc(slices.Clone(points), func(p Point) bool { return p.Topic != topic })
-		if len(own) == 0 && j.HasPatch {
+	for _, topic := range lineOrder {
+		own := slices.DeleteFunc(slices.Clone(points), func(p Point) bool { return p.line() != topic })
+		if len(own) == 0 && j.needsPlaceholder(topic, points) {
 			own = []Point{j.placeholderPoint(topic)}
 		}
 		if len(own) > 0 {
@@ -97,7 +110,7 @@ func (j judge) unlistedLimits() []Point {
 		case o.Origin.IsAdded():
 			e.topic = Worsens
 		case o.Ours:
-			e.topic = Finds
+			e.topic, e.isNew = Finds, true
 		}
 		if o.FoundIn != "" || o.Ours && e.topic != Finds {
 			e.says += " (" + o.Source() + ")"
@@ -131,6 +144,20 @@ func (j judge) regressionPoints() []Point {
 		}
 	}
 	return all
+}
+
+// needsPlaceholder reports whether a line without points says so. Once points have kinds, they stand
+// in other lines than those of their topics, so "nothing" would be false.
+func (j judge) needsPlaceholder(topic Topic, points []Point) bool {
+	switch topic {
+	case Reproduced, Fixes:
+		return j.HasPatch
+	case Leaves, Finds:
+		return j.HasPatch && !slices.ContainsFunc(points, func(p Point) bool { return p.Kind != "" })
+	case Worsens:
+		return j.HasPatch && len(j.regressions) == 0 && !slices.ContainsFunc(points, func(p Point) bool { return p.Topic == Worsens })
+	}
+	return false
 }
 
 // placeholderPoint returns the point that a line shows if it has no other.
@@ -180,11 +207,8 @@ func (j judge) addReportSetupResult(a *Answer) {
 // system were mocked.
 func (j judge) evidenceCaveat() string {
 	var all []string
-	switch {
-	case j.HasPatch && j.Merged:
-		all = append(all, "We modelled the fix, and did not run its code.")
-	case j.HasPatch:
-		all = append(all, "We wrote the patch from the ticket's description, and did not run the attached one.")
+	if j.caveat != "" {
+		all = append(all, j.caveat)
 	}
 	switch system := systems.Of(j.scenario).Name; {
 	case j.compared.Summary == "":

@@ -14,11 +14,14 @@ import (
 type entry struct {
 	topic      Topic
 	says       string
+	kind       fix.Kind
 	short      string // fewer words, for a ticket
 	recorded   string // the citation of the run on a real build that shows it
 	control    string // and of one in which the rule holds
-	isNew      bool   // the ticket lacks it, although its topic is not Finds
+	isNew      bool   // the ticket lacks it
 	preset     string // the preset whose run shows it
+	set        string // settings that replace those of the preset
+	then       string // events that follow those of the preset
 	search     string // the setup whose search shows it, if that is not the preset's
 	rule       string // empty: the preset's rule, or else the one by which the patch is judged
 	unlike     string // a setup in which the rule holds
@@ -28,34 +31,33 @@ type entry struct {
 	parseError string // what is wrong with the entry's text
 }
 
-// parseEntries reads answer.txt:
-//
-//	fixes: a default read after a restart
-//	  preset patched-restart
-//	  search term-check-restart
-//
-// A mistake stays with its entry, so that the others are still shown.
-func parseEntries(text string) []entry {
-	var all []entry
-	for line := range strings.Lines(text) {
-		words := strings.TrimSpace(line)
-		switch {
-		case words == "" || words[0] == '#':
-		case strings.HasPrefix(line, words) || all == nil:
-			all = append(all, newEntry(words))
+// parseEntries reads answer.txt. Beside its points, it returns the sentences on the evidence, and the
+// author's name for the setup of the report's run. A mistake stays with its entry, so that the others
+// are still shown.
+func parseEntries(text string) (all []entry, caveat, setupName string) {
+	for _, s := range fix.ParseAnswer(text) {
+		switch s.Topic {
+		case "caveat":
+			caveat = s.Says
+		case "setup":
+			setupName = s.Says
 		default:
-			all[len(all)-1].parseAttribute(words)
+			all = append(all, newEntry(s))
 		}
 	}
-	return all
+	return all, caveat, setupName
 }
 
-func newEntry(line string) entry {
-	topic, says, _ := strings.Cut(line, ": ")
-	if !slices.Contains(topicOrder, Topic(topic)) || says == "" {
-		return entry{topic: Reproduced, says: line, parseError: "a point begins with reproduced:, fixes:, leaves:, worsens: or finds:"}
+func newEntry(s fix.Statement) entry {
+	e := entry{topic: Topic(s.Topic), says: s.Says, kind: s.Kind(), isNew: s.IsNew()}
+	if !slices.Contains([]Topic{Reproduced, Fixes, Leaves, Worsens, Finds}, e.topic) || e.says == "" {
+		line := strings.TrimSuffix(s.Topic+": "+s.Says, ": ")
+		e = entry{topic: Reproduced, says: line, parseError: "a point begins with reproduced:, fixes:, leaves:, worsens: or finds:"}
 	}
-	return entry{topic: Topic(topic), says: says}
+	for _, line := range s.Lines {
+		e.parseAttribute(line)
+	}
+	return e
 }
 
 // parseAttribute reads an indented line of answer.txt into the entry.
@@ -63,20 +65,26 @@ func (e *entry) parseAttribute(line string) {
 	key, value, _ := strings.Cut(line, " ")
 	fields := map[string]*string{
 		"preset": &e.preset, "search": &e.search, "rule": &e.rule, "unlike": &e.unlike, "cell": &e.cell,
-		"short": &e.short, "recorded": &e.recorded, "control": &e.control,
+		"short": &e.short, "recorded": &e.recorded, "control": &e.control, "then": &e.then, "set": &e.set,
 	}
 	step, err := strconv.Atoi(value)
 	switch {
 	case fields[key] != nil:
 		*fields[key] = value
-	case line == "new":
-		e.isNew = true
+	case line == "new" || key == "headline": // package fix reads these
+	case key == "kind" && e.kind == "":
+		e.parseError = fmt.Sprintf("the kind %q is none of gap, limit, cost, other and note", value)
+	case key == "kind" && e.kind != fix.Note && (e.topic == Reproduced || e.topic == Fixes):
+		e.parseError = fmt.Sprintf("a point of %s: can only be of the kind note", e.topic)
+	case key == "kind" && e.isNew && (e.kind == fix.StatedLimit || e.kind == fix.StatedCost):
+		e.parseError = "it cannot be both new and stated in the ticket"
+	case key == "kind":
 	case key == "claim":
 		e.claims = append(e.claims, value)
 	case key == "step" && err == nil:
 		e.step = step
 	default:
-		e.parseError = fmt.Sprintf("%q is none of preset, search, rule, unlike, cell, step, claim, short, recorded and control with its value, nor new", line)
+		e.parseError = fmt.Sprintf("%q is none of kind, preset, set, then, search, rule, unlike, cell, step, claim, headline, short, recorded and control with its value, nor new", line)
 	}
 }
 
@@ -96,7 +104,7 @@ func defaultEntries(s *engine.Scenario, j fix.Judgement) []entry {
 	for _, p := range s.Presets {
 		setup, events, _ := s.Preset(p.Name)
 		if p.Ours && !p.IsLimit() && fix.Breaks(engine.Replay(setup.Machine(), events), p.Headline) == fix.Yes {
-			all = append(all, entry{topic: Finds, says: p.Title, preset: p.Name})
+			all = append(all, entry{topic: Finds, isNew: true, says: p.Title, preset: p.Name})
 		}
 	}
 	return all

@@ -51,8 +51,8 @@ func (o ruleResult) isProven() bool { return o.method == Search && !o.Failed() }
 
 // pointWithEvidence turns an entry into a point, with its evidence or the reason to doubt it.
 func (j judge) pointWithEvidence(e replayedEntry) Point {
-	p := Point{Topic: e.topic, Says: e.says, Run: e.run, Claims: e.claims, Doubt: e.parseError, Real: e.real}
-	p.Short, p.IsNew = e.short, e.isNew || e.topic == Finds
+	p := Point{Topic: e.topic, Kind: e.kind, Says: e.says, Run: e.run, Claims: e.claims, Doubt: e.parseError, Real: e.real}
+	p.Short, p.IsNew = e.short, e.isNew
 	switch {
 	case p.Doubt != "":
 	case e.topic == Fixes:
@@ -135,7 +135,7 @@ func (j judge) wrongTopicReason(e replayedEntry) string {
 		return "its setup lacks the patch"
 	case e.topic == Leaves && isAdded:
 		return "the patch adds it"
-	case e.topic == Worsens && !isAdded:
+	case e.topic == Worsens && !isAdded && !j.regressions[e.preset]:
 		return "nothing shows that the patch adds it"
 	case e.topic == Finds && isLimit && !limit.Ours:
 		return "it is no finding of the model"

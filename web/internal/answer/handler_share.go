@@ -14,12 +14,12 @@ func (a Answer) Share(e *httpx.Env, r *http.Request, href string) page.ReportSha
 	if a.Lines == nil {
 		return share
 	}
-	ways := Ways{Executable: e.Executable}
+	url := ""
 	if share.Alone == "" || e.PublicSite != nil {
-		ways.URL = func(path string) string { return e.LinkForOthers(r, e.FullURL(r, e.Path(path))) }
+		url = e.LinkForOthers(r, e.FullURL(r, e.About(a.Scenario)))
 	} else if report, ok := e.ReportRun(a.Scenario); ok {
 		share.SavedPage = e.Beside(report, "export") + "&format=html"
 	}
-	share.Jira, share.Markdown = a.Text(Jira(), ways), a.Text(Markdown(), ways)
+	share.Jira, share.Markdown = a.Text(Jira(), url), a.Text(Markdown(), url)
 	return share
 }

@@ -18,12 +18,14 @@ import (
 
 // plan is the part of an answer that needs no search, so a server makes it once.
 type plan struct {
-	scenario     *engine.Scenario
-	entries      []replayedEntry
-	limits       map[string]address.Address // where the preset of each known limit shows it
-	compared     compared.Comparison
-	patched      []engine.Setup // the declared setups in which all components have the patch
-	reportSetups []engine.Setup // the setup of the report's run, without and with the patch
+	scenario          *engine.Scenario
+	entries           []replayedEntry
+	limits            map[string]address.Address // where the preset of each known limit shows it
+	regressions       map[string]bool            // the presets whose step page says that they fail only with the patch
+	caveat, setupName string                     // as the author has written them
+	compared          compared.Comparison
+	patched           []engine.Setup // the declared setups in which all components have the patch
+	reportSetups      []engine.Setup // the setup of the report's run, without and with the patch
 }
 
 // replayedEntry is an entry with the results of replaying its preset.
@@ -43,8 +45,8 @@ type replayedEntry struct {
 // newPlan replays the presets of the entries. It panics if the model does.
 func newPlan(p *places.Places, s *engine.Scenario, j fix.Judgement) *plan {
 	pl := &plan{scenario: s, compared: compared.Parse(s.Compared), reportSetups: verdicts.ReportSetups(s), limits: map[string]address.Address{}}
-	entries := parseEntries(s.Answer)
-	if entries == nil {
+	var entries []entry
+	if entries, pl.caveat, pl.setupName = parseEntries(s.Answer); entries == nil {
 		entries = defaultEntries(s, j)
 	}
 	for _, e := range entries {
@@ -60,9 +62,13 @@ func newPlan(p *places.Places, s *engine.Scenario, j fix.Judgement) *plan {
 		}
 		pl.entries = append(pl.entries, r)
 	}
+	pl.regressions = map[string]bool{}
 	for _, preset := range s.Presets {
 		if preset.IsLimit() {
 			pl.limits[preset.Name] = harmAddress(p, s, preset)
+		}
+		if setup, events, _ := s.Preset(preset.Name); isRegression(setup, events) {
+			pl.regressions[preset.Name] = true
 		}
 	}
 	for _, n := range s.Setups {
@@ -73,13 +79,24 @@ func newPlan(p *places.Places, s *engine.Scenario, j fix.Judgement) *plan {
 	return pl
 }
 
+// isRegression reports whether a run has a failure with the patch that it lacks without.
+func isRegression(setup engine.Setup, events engine.Schedule) bool {
+	if setup != withPatch(setup) || setup == withoutPatch(setup) {
+		return false
+	}
+	c := analysis.NewPageAccount(analysis.Replaying(), address.Of(setup.Scenario(), setup, events)).RunEnding().Conclusion
+	return c.IsRegression && !c.IsOtherProblem
+}
+
 // resolveAndReplay looks up what the entry names, and replays its preset.
 func (r *replayedEntry) resolveAndReplay(p *places.Places, s *engine.Scenario, fixRule string) (err error) {
 	i := slices.IndexFunc(s.Presets, func(p engine.Preset) bool { return p.Name == r.preset })
 	switch {
 	case i >= 0:
 		r.rule = cmp.Or(r.rule, s.Presets[i].Headline)
-		r.replayPreset(p, s, s.Presets[i])
+		if err := r.replayPreset(p, s, s.Presets[i]); err != nil {
+			return err
+		}
 	case r.preset != "":
 		return fmt.Errorf("there is no preset %q", r.preset)
 	case r.search == "":
@@ -104,13 +121,20 @@ func (r *replayedEntry) resolveAndReplay(p *places.Places, s *engine.Scenario, f
 	return nil
 }
 
-func (r *replayedEntry) replayPreset(p *places.Places, s *engine.Scenario, preset engine.Preset) {
+func (r *replayedEntry) replayPreset(p *places.Places, s *engine.Scenario, preset engine.Preset) error {
 	own, events, _ := s.Preset(preset.Name)
 	r.setup, r.run = own, harmAddress(p, s, preset)
 	if r.topic == Fixes {
+		var err error
+		if own, events, err = r.adjustRun(s, preset, events); err != nil {
+			return err
+		}
 		r.setup = withPatch(own)
-		r.run, r.isRerun = address.Of(s, r.setup, events), r.setup != own
-		r.run.Preset = preset.Name
+		if r.run, r.isRerun = address.Of(s, r.setup, events), r.setup != own; r.set+r.then == "" {
+			r.run.Preset = preset.Name
+		}
+	} else if r.set+r.then != "" {
+		return errors.New("set and then are only for a point about a fix")
 	}
 	with, without := engine.Replay(r.setup.Machine(), events), engine.Replay(withoutPatch(own).Machine(), events)
 	r.breaks, r.breaksUnpatched = fix.Breaks(with, r.rule) == fix.Yes, fix.Breaks(without, r.rule) == fix.Yes
@@ -118,6 +142,17 @@ func (r *replayedEntry) replayPreset(p *places.Places, s *engine.Scenario, prese
 		r.run = r.run.At(r.step).Beside(withoutPatch(own))
 		r.isCost = slices.Contains(compare.Cells(with.View(r.step), without.View(r.step)), r.cell)
 	}
+	return nil
+}
+
+// adjustRun returns the setup and the events of a preset, with the entry's set and then.
+func (r *replayedEntry) adjustRun(s *engine.Scenario, preset engine.Preset, events engine.Schedule) (engine.Setup, engine.Schedule, error) {
+	setup, err := s.Setup(preset.Setup + " " + r.set)
+	more, unknown := s.Schedule(r.then)
+	if len(unknown) > 0 {
+		err = fmt.Errorf("no event is called %s", engine.Quote(unknown[0]))
+	}
+	return setup, slices.Concat(events, more), err
 }
 
 // openingStep returns the address at which the entry's link opens.
@@ -183,4 +218,21 @@ func withRole(u engine.Setup, role engine.SetupRole) engine.Setup {
 		return other
 	}
 	return u
+}
+
+// searchedSetups returns the setups whose searches are evidence for a point or for a regression.
+func (pl *plan) searchedSetups() []engine.Setup {
+	all := slices.Clone(pl.patched)
+	for _, e := range pl.entries {
+		if e.parseError == "" {
+			all = append(all, e.setup)
+		}
+		if e.parseError == "" && e.unlike != "" {
+			all = append(all, e.safe)
+		}
+	}
+	for _, setup := range all {
+		all = append(all, withoutPatch(setup))
+	}
+	return all
 }

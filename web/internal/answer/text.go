@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"interleave/engine/fix"
 	"interleave/engine/sentences"
 	"interleave/engine/wiki"
 )
@@ -13,7 +14,6 @@ type Markup struct {
 	heading, bullet, strong string
 	escape                  func(text string) string
 	link                    func(escaped, url string) string
-	code                    func(text string) string
 }
 
 // Jira returns the markup of Jira.
@@ -21,7 +21,6 @@ func Jira() Markup {
 	return Markup{
 		heading: "h3. ", bullet: "* ", strong: "*", escape: wiki.EscapeJira,
 		link: func(text, url string) string { return "[" + text + "|" + url + "]" },
-		code: func(text string) string { return "{{" + wiki.EscapeJira(text) + "}}" },
 	}
 }
 
@@ -30,45 +29,51 @@ func Markdown() Markup {
 	return Markup{
 		heading: "### ", bullet: "- ", strong: "**", escape: wiki.EscapeMarkdown,
 		link: func(text, url string) string { return "[" + text + "](" + url + ")" },
-		code: func(text string) string { return "`" + text + "`" },
 	}
 }
 
-// Ways says how the reader of a text gets to a run.
-type Ways struct {
-	// URL returns the link of a path. If it is nil, the text has a command in place of a link.
-	URL        func(path string) string
-	Executable string // the program name with which a command begins
-}
-
-// Text returns the answer as a short comment for a tracker: what was run, the result, what is new
-// to the ticket, and one way to see it.
-func (a Answer) Text(m Markup, w Ways) string {
-	build, scope := a.mainBuild(), a.Caveat
-	if build != "" {
-		scope = strings.TrimSuffix("Run on "+build+" unless marked: "+a.ran, ": ") + ". " + scope
-	}
-	var known, news strings.Builder
+// Text returns the answer as a short comment for a tracker: the verdict, what is new to the ticket,
+// what was confirmed, and how. If url is not empty, it links to the Report there.
+func (a Answer) Text(m Markup, url string) string {
+	build := a.mainBuild()
+	var news, known strings.Builder
 	for _, line := range a.Lines {
 		var clauses []string
 		for _, p := range line.Points {
 			switch {
-			case p.Short == "-": // too slight for a ticket
-			case p.IsNew:
+			case p.Short == "-" || p.Kind == fix.Note && p.Short == "":
+			case p.IsNew && p.Kind != fix.OtherBug:
 				news.WriteString(m.bullet + m.escape(sentences.Sentence(p.ticketClause(build))) + "\n")
 			case p.HasRun() || p.Doubt != "":
 				clauses = append(clauses, p.ticketClause(build))
 			}
 		}
 		if clauses != nil {
-			known.WriteString(m.bullet + m.formatLabel(line.Topic.Label()) + " " + m.escape(strings.Join(clauses, "; ")) + ".\n")
+			label := cmp.Or(ticketLabels[line.Topic], line.Topic.Label())
+			known.WriteString(m.bullet + m.formatLabel(label) + " " + m.escape(strings.Join(clauses, "; ")) + ".\n")
 		}
 	}
-	parts := []string{m.heading + m.escape(a.Scenario.Issue+": "+a.Verdict.Says) + "\n", m.escape(scope) + "\n", known.String()}
+	parts := []string{m.heading + m.escape(a.Scenario.Issue+": "+a.Verdict.Says) + "\n"}
 	if news.Len() > 0 {
 		parts = append(parts, m.formatLabel("Not in the ticket")+"\n"+news.String())
 	}
-	return strings.Join(append(parts, a.formatWayToRuns(m, w)), "\n")
+	parts = append(parts, m.formatLabel("Checked")+"\n"+known.String(), m.escape(a.describeMethod(build))+"\n")
+	if url != "" {
+		parts = append(parts, "Step through each run in "+m.link("Interleave", url)+".\n")
+	}
+	return strings.Join(parts, "\n")
+}
+
+// ticketLabels has the labels that differ from a page's, for a reader who has the ticket at hand.
+var ticketLabels = map[Topic]string{Stated: "Remains, as the ticket states", OtherBugs: "Separate from this bug"}
+
+// describeMethod returns the sentences on what was run.
+func (a Answer) describeMethod(build string) string {
+	if build == "" {
+		return "All of this comes from an executable model. " + a.Caveat
+	}
+	ran := strings.TrimSuffix(". Real: "+a.ran, ". Real: ")
+	return "Unless marked, each result is from our executable model and from a run on " + build + ran + ". " + a.Caveat
 }
 
 func (m Markup) formatLabel(label string) string { return m.strong + label + ":" + m.strong }
@@ -95,13 +100,4 @@ func (p Point) ticketClause(mainBuild string) string {
 		return says + " (on " + p.Real.Build + ")"
 	}
 	return says + " (model only)"
-}
-
-// formatWayToRuns returns the sentence that leads to the Report, which links each run.
-func (a Answer) formatWayToRuns(m Markup, w Ways) string {
-	path := "/s/" + a.Scenario.ID + "/about"
-	if w.URL != nil {
-		return "Step through each run in " + m.link("Interleave", w.URL(path)) + ".\n"
-	}
-	return "To step through each run, start " + m.code(w.Executable+" serve") + " from Interleave's source and open " + m.code(path) + ".\n"
 }

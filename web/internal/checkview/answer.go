@@ -1,6 +1,7 @@
 package checkview
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -21,15 +22,17 @@ func PatchedSetup(sc *engine.Scenario) engine.Setup {
 	return sc.Default()
 }
 
-// patchVerdict returns [page.PatchVerdict], with settings in words in place of their keys.
-func patchVerdict(j fix.Judgement) (answer fix.Sign, because string) {
+// patchVerdict returns the Report's verdict on the patch, and its evidence with settings in words.
+func (v View) patchVerdict() (answer fix.Sign, because string) {
+	j := v.Judgement
 	j.Proofs = slices.Clone(j.Proofs)
 	for i, p := range j.Proofs {
 		if p.Settings != "" {
 			j.Proofs[i].Settings = "“" + describeSettings(p.Setup, PatchedSetup(p.Setup.Scenario())) + "”"
 		}
 	}
-	return page.PatchVerdict(j)
+	answer, because = page.PatchVerdict(j)
+	return cmp.Or(v.Verdict, answer), because
 }
 
 // showsPatchAnswerFirst reports whether the answer about the patch stands above that about the
@@ -41,7 +44,7 @@ func (v View) showsPatchAnswerFirst() bool {
 // isPatchVerdict reports whether the answer about the page's own case is the verdict on the patch.
 func (v View) isPatchVerdict() bool {
 	own, _ := v.headlineAndReason()
-	verdict, _ := page.PatchVerdict(v.Judgement)
+	verdict, _ := v.patchVerdict()
 	return v.isPatched() && own == verdict
 }
 
@@ -64,7 +67,7 @@ func (v View) headlineAndReason() (answer fix.Sign, because string) {
 	case v.Setup.Scenario().FromFile() && len(own.Result.Answers) == 0:
 		return fix.Sign{Tone: fix.Neutral, Says: "This file has no properties to check."}, "It records a single run, so there are no other interleavings to search."
 	case v.isPatched() && j.Fixed != fix.Unknown:
-		return patchVerdict(j)
+		return v.patchVerdict()
 	case v.Setup == shipped && j.Bug != fix.Unknown:
 		return j.Shipped()
 	default:

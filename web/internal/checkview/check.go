@@ -24,6 +24,7 @@ type View struct {
 	Searches    map[engine.Setup]results.Snapshot // for the page's setup and the declared ones
 	Simulations map[engine.Setup]results.Snapshot // of the setup and of those that it is compared with
 	Judgement   fix.Judgement
+	Verdict     fix.Sign                                   // on the patch, as on the Report; it also covers the other setups
 	Columns     []string                                   // rule titles for the table of all versions
 	UsedUp      func(engine.Setup, engine.Schedule) string // returns the budget that a run uses up, or ""
 	OnFailure   func(*engine.Failure)                      // is called if the model fails in a part of the page

@@ -41,6 +41,7 @@ func (h *Handler) CheckPage() http.HandlerFunc {
 
 func (h *Handler) newView(r *http.Request, setup engine.Setup) View {
 	sc := setup.Scenario()
+	report := h.Answers.Of(sc) // first, so that its verdict rests on nothing newer than the tables
 	known := map[engine.Setup]results.Snapshot{}
 	for _, n := range slices.Backward(sc.Setups) { // the last one is searched first
 		u, _ := sc.Named(n.Name)
@@ -55,10 +56,10 @@ func (h *Handler) newView(r *http.Request, setup engine.Setup) View {
 	})
 	v := View{
 		Frame:  h.Frame(sc.Issue+", does the patch fix it? · Interleave", "pages.css"),
-		Places: h.Places, Setup: setup, Searches: known, Judgement: judged,
+		Places: h.Places, Setup: setup, Searches: known, Judgement: judged, Verdict: report.Verdict,
 		Columns: h.columns.Get(sc, func(sc *engine.Scenario) []string { return Columns(sc, h.Failures.Record) }),
 		UsedUp:  h.usedUpBudget, OnFailure: h.Failures.Record,
-		Share: h.Answers.Of(sc).Share(h.Env, r, h.Check(setup)),
+		Share: report.Share(h.Env, r, h.Check(setup)),
 	}
 	for _, c := range v.comparisons() {
 		for _, row := range c.rows {

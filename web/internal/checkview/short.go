@@ -1,6 +1,7 @@
 package checkview
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -76,7 +77,8 @@ func (v View) comparisons() []comparison {
 func (v View) knownLimitNote(patched engine.Setup) string {
 	for _, o := range v.Judgement.Open {
 		if o.Setup == patched && o.Preset != "" && o.Origin != fix.Cost && o.Rule != v.Judgement.Rule && slices.Contains(v.comparedRuleTitles(), o.Title) {
-			return "With the patch, “" + o.Title + "” is violated because of a known limitation. " + o.Says
+			cause := cmp.Or(map[fix.Kind]string{fix.Gap: "a gap in it", fix.OtherBug: "another bug"}[o.Kind], "a known limitation")
+			return "With the patch, “" + o.Title + "” is violated because of " + cause + ". " + o.Says
 		}
 	}
 	return ""

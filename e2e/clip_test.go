@@ -14,7 +14,7 @@ import (
 // those that touch each other in a header.
 const clipped = `(() => {
 	const out = new Set();
-	const unseen = (e) => e.matches(".calm *, .handout *") && (getComputedStyle(e).clipPath !== "none" || unseen(e.parentElement)); // for whoever listens
+	const unseen = (e) => e.matches("body *") && (getComputedStyle(e).clipPath !== "none" || unseen(e.parentElement)); // for whoever listens
 	const shown = (e) => e.checkVisibility({visibilityProperty: true, opacityProperty: true}) && !e.closest(".sr, .track .tells, .paper, [popover]:not(:popover-open)") && !unseen(e);
 	const styles = new Map(), style = (e) => styles.get(e) ?? styles.set(e, (({position, overflowX, overflowY}) => ({position, overflowX, overflowY}))(getComputedStyle(e))).get(e);
 	const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);

@@ -117,17 +117,17 @@ func Content(name string) string {
 
 var (
 	cssImport = regexp.MustCompile(`@import "\./([^"]+)";`)
-	indent    = regexp.MustCompile(`(?m)^ +`)
+	filler    = regexp.MustCompile(`(?ms)^ */\*.*?\*/\n?|^ +|^\n`)
 )
 
-// inlineImports replaces each @import of a style sheet with that file, without its indentation. So a
-// page needs one request, and a saved page has all rules.
+// inlineImports replaces each @import of a style sheet with that file, without its indentation and
+// comments. So a page needs one request, and a saved page has all rules.
 func inlineImports(place fs.FS, sheet []byte) ([]byte, error) {
 	var err error
 	sheet = cssImport.ReplaceAllFunc(sheet, func(rule []byte) []byte {
 		imported, readErr := fs.ReadFile(place, string(cssImport.FindSubmatch(rule)[1]))
 		err = errors.Join(err, readErr)
-		return indent.ReplaceAll(imported, nil)
+		return filler.ReplaceAll(imported, nil)
 	})
 	return sheet, err
 }

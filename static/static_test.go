@@ -84,6 +84,32 @@ func TestSheets(t *testing.T) {
 	}
 }
 
+// TestSheetsKeepToTheDesignSystem looks for text sizes and colours that are no tokens, and for window
+// widths other than the three that all pages share. The stage scales its text and has its own colours.
+func TestSheetsKeepToTheDesignSystem(t *testing.T) {
+	names, err := fs.Glob(files, "css/*/*.css")
+	if err != nil || len(names) == 0 {
+		t.Fatalf("%d sheets, %v", len(names), err)
+	}
+	literal := regexp.MustCompile(`font(-size)?:[^;/]*\dpx|(?m)^ +[a-z][a-z-]*: [^;{}]*#[0-9a-f]{3,8}\b[^{};]*;`)
+	width := regexp.MustCompile(`(?:@media|and|,) \(((?:min|max)-width: \w+)\)`)
+	shared := regexp.MustCompile(`^(max-width: (700|1099|1599)|min-width: (701|1100|1600))px$`)
+	for _, name := range names {
+		if strings.HasPrefix(name, "css/stage/") {
+			continue
+		}
+		sheet, _ := files.ReadFile(name) // Glob has found it
+		if found := literal.Find(sheet); found != nil {
+			t.Errorf("%s has %q in place of a token", name, found)
+		}
+		for _, m := range width.FindAllSubmatch(sheet, -1) {
+			if !shared.Match(m[1]) {
+				t.Errorf("%s asks for %s", name, m[1])
+			}
+		}
+	}
+}
+
 // faults looks for rules in rules, and for lists that a browser without :has or popovers drops as
 // a whole.
 func faults(sheet string) (all []string) {

@@ -305,7 +305,7 @@ func (w WhatElse) neededEventList() templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 25, "</p><div class=\"sheet rows\" tabindex=\"0\" role=\"group\" aria-label=\"each event, and the run without it\"><table><thead><tr><th scope=\"col\">step</th><th scope=\"col\">event</th><th scope=\"col\">without it</th></tr></thead> <tbody>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 25, "</p><div class=\"rows\" tabindex=\"0\" role=\"group\" aria-label=\"each event, and the run without it\"><table><thead><tr><th scope=\"col\">step</th><th scope=\"col\">event</th><th scope=\"col\">without it</th></tr></thead> <tbody>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

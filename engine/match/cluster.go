@@ -20,6 +20,8 @@ type cluster struct {
 	notes   []string
 	unread  []string            // titles of the files that could have shown the bug, and were not read whole
 	absent  map[string][]string // by role: the nodes that the files name, and that have no log
+
+	logFiles map[string][]*logs.Log // by component: the files that its log was joined from
 }
 
 // Node says which files are taken for the log of a component.
@@ -63,7 +65,7 @@ func (e *AdviceError) Error() string {
 
 // findCluster finds the nodes of the collection. With an error, it has those that are known.
 func (c *Collection) findCluster() (cluster, error) {
-	found := cluster{leftOut: slices.Clone(c.leftOut), notes: slices.Clone(c.notes), unread: slices.Clone(c.unread)}
+	found := cluster{leftOut: slices.Clone(c.leftOut), notes: slices.Clone(c.notes), unread: slices.Clone(c.unread), logFiles: map[string][]*logs.Log{}}
 	sources, err := c.sourcesWithOwners()
 	separateDownloads(sources)
 	nodes, ambiguous := c.model.groupIntoNodes(slices.DeleteFunc(slices.Clone(sources), func(s source) bool { return !c.model.hasRole(s.role) }))
@@ -72,6 +74,7 @@ func (c *Collection) findCluster() (cluster, error) {
 	for _, n := range nodes {
 		log, one := n.joinedLog(), Node{Component: n.name.key, Role: n.role, Name: n.namesInLogs()}
 		for _, s := range n.sources {
+			found.logFiles[n.name.key] = append(found.logFiles[n.name.key], s.log)
 			log.Odd.Unowned += unowned[s.file]
 			delete(unowned, s.file)
 			if s.log.Odd.Hole > 0 || s.log.Odd.Bundle > 0 {

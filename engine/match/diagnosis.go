@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"interleave/engine/logs"
 	"interleave/engine/sentences"
 	"interleave/engine/symptom"
 )
@@ -48,7 +49,8 @@ func (l *Lines) nodesWithoutAnswer(r symptom.Request) (silent, absent []string) 
 	asked, _ := l.model.findByName(r.Line.Component)
 	for _, w := range l.written {
 		c, _ := l.model.findByName(w.Component)
-		if (c == asked || c.role == asked.role && !r.Local) && !slices.Contains(r.Answered, w.Component) {
+		hasAnswered := slices.Contains(r.Answered, w.Component) || slices.Contains(r.Quiet, w.Component) && l.logSpans(w, r.Line.At)
+		if (c == asked || c.role == asked.role && !r.Local) && !hasAnswered {
 			silent = append(silent, c.title)
 		}
 	}
@@ -56,6 +58,22 @@ func (l *Lines) nodesWithoutAnswer(r symptom.Request) (silent, absent []string) 
 		return silent, nil
 	}
 	return silent, l.absent[asked.role]
+}
+
+// logSpans reports whether a node's log begins by a time, and goes on past it by more than the skew
+// of the clocks. Audit logs do not count: they are rotated and copied apart from the log.
+func (l *Lines) logSpans(w Written, at int64) bool {
+	files, hasFiles := l.logFiles[w.Component]
+	if !hasFiles {
+		files = []*logs.Log{&w.Log}
+	}
+	beginsBefore, endsAfter := false, false
+	for _, log := range files {
+		if !log.AuditOnly() && len(log.Entries)+log.Others > 0 {
+			beginsBefore, endsAfter = beginsBefore || log.First <= at, endsAfter || log.Last-at > l.skew
+		}
+	}
+	return beginsBefore && endsAfter
 }
 
 // gravestDiagnosis returns the gravest of the report's answers, and the subject that it is about.

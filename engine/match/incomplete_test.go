@@ -51,26 +51,34 @@ func TestNoSignNeedsEvidence(t *testing.T) {
 	const object = `{"log": "2026-12-26 06:04:47,000 [main] INFO om.OzoneManager: Stopping"}`
 	two, three := healthyOMs(t, "om1", "om2"), healthyOMs(t, "om1", "om2", "om3")
 	beforePurge, _, _ := strings.Cut(two["om2.log"], "2026-12-26 06:04:42")
+	beforeShutdown, _, _ := strings.Cut(two["om2.log"], "2026-12-26 06:04:46")
+	const later = "2026-12-26 07:00:00,000 [om2-OMDoubleBufferFlushThread] INFO org.apache.hadoop.ozone.om.ratis.OzoneManagerDoubleBuffer: Stopping OMDoubleBuffer flush thread\n"
+	const laterAudit = `2026-12-26 07:00:00,000 | INFO  | OMAudit | user=u | ip=127.0.0.1 | op=READ_VOLUME {"volume":"vol1"} | ret=SUCCESS |` + "\n"
 	for name, c := range map[string]struct {
 		files   map[string]string
 		missing string // that the reason names; "": the answer is no-sign
 	}{
-		"two OMs":              {two, ""},
-		"no audit logs":        {with(two, "om1-audit.log", "", "om2-audit.log", ""), ""},
-		"all peers":            {with(three, "om1.log", two["om1.log"]+peers), ""},
-		"a peer has left":      {with(two, "om1.log", two["om1.log"]+peers+strings.Replace(peers, ", om3|c:1", "", 1)), ""},
-		"foreign files":        {with(two, "heap.hprof.gz", cut, "scm.log.gz", cut, "om-gc.log.gz", cut, "om.db/000012.log", "a\x01\x00", "om1.out", "", "x.jar", "PK\x03\x04"), ""},
-		"a peer without a log": {with(two, "om1.log", two["om1.log"]+peers), "om3"},
-		"a skipped number":     {healthyOMs(t, "om1", "om3"), "om2"},
-		"an empty log":         {with(two, "om3.log", ""), "om3"},
-		"one audit log less":   {with(three, "om3-audit.log", ""), "om3"},
-		"an end before purge":  {with(nil, "om1.log", two["om1.log"], "om2.log", beforePurge), "om2"},
-		"a cut file":           {with(two, "om2.log.1.gz", cut), "om2.log.1.gz"},
-		"an empty gzip file":   {with(two, "om2.log.1.gz", ""), "om2.log.1.gz"},
-		"xz":                   {with(two, "om2.log.1.xz", "\xfd7zXZ\x00"), "om2.log.1.xz"},
-		"only zero bytes":      {with(two, "om2.log.1", strings.Repeat("\x00", 5000)), "om2.log.1"},
-		"an array on one line": {with(two, "om2.log", two["om2.log"]+"["+object+", "+object+"]\n"), "om2.log"},
-		"a hole":               {with(two, "om2.log", strings.Replace(two["om2.log"], "Stopping", strings.Repeat("\x00", 4096), 1)), "om2.log"},
+		"two OMs":                   {two, ""},
+		"no audit logs":             {with(two, "om1-audit.log", "", "om2-audit.log", ""), ""},
+		"all peers":                 {with(three, "om1.log", two["om1.log"]+peers), ""},
+		"a peer has left":           {with(two, "om1.log", two["om1.log"]+peers+strings.Replace(peers, ", om3|c:1", "", 1)), ""},
+		"foreign files":             {with(two, "heap.hprof.gz", cut, "scm.log.gz", cut, "om-gc.log.gz", cut, "om.db/000012.log", "a\x01\x00", "om1.out", "", "x.jar", "PK\x03\x04"), ""},
+		"a peer without a log":      {with(two, "om1.log", two["om1.log"]+peers), "om3"},
+		"a skipped number":          {healthyOMs(t, "om1", "om3"), "om2"},
+		"an empty log":              {with(two, "om3.log", ""), "om3"},
+		"one audit log less":        {with(three, "om3-audit.log", ""), ""},
+		"an end at the request":     {with(two, "om2-audit.log", "", "om2.log", beforeShutdown), "om2"},
+		"a start after it":          {with(three, "om3-audit.log", "", "om3.log", strings.ReplaceAll(later, "om2", "om3")), "om3"},
+		"only a later audit log":    {with(two, "om2-audit.log", laterAudit, "om2.log", beforeShutdown), "om2"},
+		"only an earlier audit log": {with(three, "om3-audit.log", strings.Replace(laterAudit, " 07:", " 05:", 1), "om3.log", strings.ReplaceAll(later, "om2", "om3")), "om3"},
+		"a follower that lags":      {with(two, "om2-audit.log", "", "om2.log", beforePurge+later), "om2"},
+		"an end before purge":       {with(nil, "om1.log", two["om1.log"], "om2.log", beforePurge), "om2"},
+		"a cut file":                {with(two, "om2.log.1.gz", cut), "om2.log.1.gz"},
+		"an empty gzip file":        {with(two, "om2.log.1.gz", ""), "om2.log.1.gz"},
+		"xz":                        {with(two, "om2.log.1.xz", "\xfd7zXZ\x00"), "om2.log.1.xz"},
+		"only zero bytes":           {with(two, "om2.log.1", strings.Repeat("\x00", 5000)), "om2.log.1"},
+		"an array on one line":      {with(two, "om2.log", two["om2.log"]+"["+object+", "+object+"]\n"), "om2.log"},
+		"a hole":                    {with(two, "om2.log", strings.Replace(two["om2.log"], "Stopping", strings.Repeat("\x00", 4096), 1)), "om2.log"},
 	} {
 		d := match.Diagnosis(mustReadFolder(t, "17458", c.files))
 		if d.Answer == symptom.Bug || (d.Answer == symptom.NoSign) != (c.missing == "") || !strings.Contains(d.Reason, c.missing) {
@@ -161,6 +169,20 @@ func TestMembersAreLeftOutWithTheirReason(t *testing.T) {
 		lines := mustReadFolder(t, "17458", with(healthy, "archive", c.archive))
 		if out, got := lines.LeftOut(), match.Diagnosis(lines).Answer; len(out) != 1 || !strings.Contains(out[0].Reason, c.reason) || got != c.want {
 			t.Errorf("%s: got %s and %v, want %s", c.reason, got, out, c.want)
+		}
+	}
+}
+
+// TestRefusalIsNeverMissed cuts the log of the OM that refused after each of its lines. Without its
+// audit log, no part of it may pass for a log that goes on without a refusal.
+func TestRefusalIsNeverMissed(t *testing.T) {
+	files, cut := with(realLogs(t, "17458-report/*"), "om2-audit.log", ""), ""
+	for line := range strings.Lines(files["om2.log"]) {
+		if cut += line; !strings.Contains(line, "Request") && !strings.Contains(line, "06:04:4") {
+			continue
+		}
+		if d := match.Diagnosis(mustReadFolder(t, "17458", with(files, "om2.log", cut))); d.Answer == symptom.NoSign {
+			t.Fatalf("no-sign for a log that ends with %s", line)
 		}
 	}
 }

@@ -27,6 +27,9 @@ type Request struct {
 	Local    bool     // only the node of Line must answer
 	Answered []string // keys of the components whose logs have an answer
 	Advice   string   // where the missing answers are
+	// Quiet has the keys of the components that would have logged a failure, but need not log a
+	// success. Such a component has answered if its log spans the time of Line.
+	Quiet []string
 }
 
 // Line is a kind of log line that tells something about a bug. The model need not write it.

@@ -107,8 +107,9 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 }
 
 // decidingRequests returns the requests to delete the bucket that an OM has answered without a live
-// snapshot. At INFO only the audit log shows a deletion. So if no line has an answer, each OM's log
-// must at least reach the purge of the last snapshot.
+// snapshot. At INFO only the audit log shows a deletion, but every log shows a refusal. So a log that
+// goes on without one has an answer too. If no line has an answer, each OM's log must at least reach
+// the purge of the last snapshot.
 func decidingRequests(e symptom.Evidence) (all []symptom.Request) {
 	const advice = "Give the log and the audit log of each OM, up to a time after this line."
 	logs := map[string]symptom.Evidence{}
@@ -117,7 +118,7 @@ func decidingRequests(e symptom.Evidence) (all []symptom.Request) {
 	}
 	add := func(name string, line symptom.Seen, hasAnswer func(symptom.Evidence) bool) {
 		answered := slices.DeleteFunc(slices.Clone(e.Logs), func(om string) bool { return om != line.Component && !hasAnswer(logs[om]) })
-		all = append(all, symptom.Request{Name: name + " the bucket " + e.Subject, Line: line, Answered: answered, Advice: advice})
+		all = append(all, symptom.Request{Name: name + " the bucket " + e.Subject, Line: line, Answered: answered, Advice: advice, Quiet: quietOMs(logs, line)})
 	}
 	hadSnapshot := e.Find(snapshotCreated, snapshotDeleted, snapshotPurged) != nil
 	for _, om := range e.Logs {
@@ -139,6 +140,26 @@ func decidingRequests(e symptom.Evidence) (all []symptom.Request) {
 		}
 	}
 	return all
+}
+
+// quietOMs returns the OMs whose lines do not speak against a deletion that another OM has logged.
+// They have refused no more often than that one, and are not still short of a purge that preceded it.
+func quietOMs(logs map[string]symptom.Evidence, deletion symptom.Seen) (quiet []string) {
+	if deletion.Name != bucketDeleted {
+		return nil
+	}
+	deleter := logs[deletion.Component]
+	for _, om := range slices.Sorted(maps.Keys(logs)) {
+		known, purged := snapshotNames(logs[om].Find(snapshotCreated, snapshotDeleted)), snapshotNames(logs[om].Find(snapshotPurged))
+		lags := slices.ContainsFunc(deleter.Find(snapshotPurged), func(purge symptom.Seen) bool {
+			name := purge.Values["snapshot"]
+			return purge.At <= deletion.At && slices.Contains(known, name) && !slices.Contains(purged, name)
+		})
+		if !lags && countRefusals(logs[om]) <= countRefusals(deleter) {
+			quiet = append(quiet, om)
+		}
+	}
+	return quiet
 }
 
 // firstAndLastDeletion returns the lines that another OM's log must span, preferably from the audit log.

@@ -21,6 +21,7 @@ type History struct {
 	waves   []wave
 	differs []span // the steps at which two components of one kind have different values
 	changes []int  // the steps that change it anywhere
+	omitted int    // components that count in differs and changes, but have no wave
 }
 
 // A wave is the history on one component.
@@ -40,7 +41,7 @@ type segment struct {
 func (r *Run) History(key string) *History {
 	h, index := &History{}, map[string]int{}
 	for c := range r.trace.View(r.trace.Len()).Cells() {
-		if c.Row() == key && len(h.waves) < maxWaves {
+		if c.Row() == key {
 			h.label, index[c.Full()] = valueLabel(c), len(h.waves)
 			h.waves = append(h.waves, wave{node: c.Panel.Key, title: c.Panel.Title, kind: c.Panel.Kind})
 		}
@@ -53,25 +54,59 @@ func (r *Run) History(key string) *History {
 			h.label = v.Label
 		}
 	}
-	values, differs := make([]string, len(h.waves)), false
+	values := newReplicaValues(h.waves)
 	for n := range r.trace.Steps {
 		hasChanged := false
 		r.visitCells(n, index, func(i int, c engine.Cell) {
 			w, text := &h.waves[i], r.cellText(c)
-			if n == 0 || c.Value != values[i] || text != w.segments[len(w.segments)-1].text {
-				values[i], hasChanged = c.Value, true
-				w.segments = append(w.segments, segment{n, text})
+			if n == 0 || c.Value != values.now[i] || text != w.segments[len(w.segments)-1].text {
+				values.set(i, w.kind, c.Value)
+				w.segments, hasChanged = append(w.segments, segment{n, text}), true
 			}
 		})
 		if hasChanged {
-			h.changes, differs = append(h.changes, n), h.differAmong(values)
+			h.changes = append(h.changes, n)
 		}
-		if differs {
+		if values.differ() {
 			h.differs = extendSpans(h.differs, n)
 		}
 	}
+	h.omitWaves()
 	return h
 }
+
+// omitWaves keeps at most maxWaves, in their order. It prefers one of each sequence of values, the
+// rarest first, so that the component that stands out has a lane.
+func (h *History) omitWaves() {
+	if h.omitted = max(0, len(h.waves)-maxWaves); h.omitted == 0 {
+		return
+	}
+	alike := map[string][]int{}
+	for i, w := range h.waves {
+		var sequence strings.Builder
+		for _, s := range w.segments {
+			sequence.WriteString(s.text + "\x00")
+		}
+		alike[sequence.String()] = append(alike[sequence.String()], i)
+	}
+	type rank struct{ turn, alike, wave int }
+	var ranks []rank
+	for _, group := range alike {
+		for turn, i := range group {
+			ranks = append(ranks, rank{turn, len(group), i})
+		}
+	}
+	slices.SortFunc(ranks, func(a, b rank) int { return cmp.Or(a.turn-b.turn, a.alike-b.alike, a.wave-b.wave) })
+	slices.SortFunc(ranks[:maxWaves], func(a, b rank) int { return a.wave - b.wave })
+	kept := make([]wave, maxWaves)
+	for i := range kept {
+		kept[i] = h.waves[ranks[i].wave]
+	}
+	h.waves = kept
+}
+
+// OmittedLanes returns the number of components that have the value, but no lane.
+func (h *History) OmittedLanes() int { return h.omitted }
 
 // cellText returns a value as a history shows it. That of a file is canonical, as its changes have it.
 func (r *Run) cellText(c engine.Cell) string {
@@ -98,16 +133,34 @@ func (r *Run) visitCells(n int, index map[string]int, visit func(wave int, c eng
 	}
 }
 
-func (h *History) differAmong(values []string) bool {
-	firstOfKind := map[string]string{}
-	for i, w := range h.waves {
-		if first, ok := firstOfKind[w.kind]; ok && first != values[i] {
-			return true
-		}
-		firstOfKind[w.kind] = values[i]
-	}
-	return false
+// replicaValues holds the current value of each wave. It counts the holders of each value, so that a
+// step costs the same with any number of components.
+type replicaValues struct {
+	now     []string
+	holders map[[2]string]int // by kind and value
+	kinds   int
 }
+
+func newReplicaValues(waves []wave) *replicaValues {
+	v := &replicaValues{now: make([]string, len(waves)), holders: map[[2]string]int{}}
+	for _, w := range waves {
+		v.holders[[2]string{w.kind, ""}]++
+	}
+	v.kinds = len(v.holders)
+	return v
+}
+
+func (v *replicaValues) set(wave int, kind, value string) {
+	old := [2]string{kind, v.now[wave]}
+	if v.holders[old]--; v.holders[old] == 0 {
+		delete(v.holders, old)
+	}
+	v.now[wave] = value
+	v.holders[[2]string{kind, value}]++
+}
+
+// differ reports whether two components of one kind have different values.
+func (v *replicaValues) differ() bool { return len(v.holders) > v.kinds }
 
 // LastChange returns the latest step up to the given one that changes the value, or 0.
 func (h *History) LastChange(step int) int {

@@ -14,6 +14,7 @@ import (
 type historyMenu struct {
 	values     []engine.MainValue
 	shown      string // the key of the value whose history is drawn, or ""
+	omitted    int    // lanes of that history
 	lastChange button
 	close      button
 }
@@ -24,7 +25,7 @@ func newHistoryMenu(at position, shown *timeline.History) *historyMenu {
 	if shown == nil {
 		return m
 	}
-	m.shown = r.addr.Look.History
+	m.shown, m.omitted = r.addr.Look.History, shown.OmittedLanes()
 	m.close = button{"show-events", "Show events", historyLink(""), templ.Attributes{"data-replaces": m.shown}}
 	if n := shown.LastChange(at.step); n > 0 && n < at.step {
 		m.lastChange = button{"last-change", fmt.Sprint("Last changed at step ", n), at.link(n), stepLinkAttributes(n)}
@@ -44,11 +45,15 @@ func (r *Run) history() (h *timeline.History) {
 	return h
 }
 
-// unknownHistoryNotices says so if the address asks for the history of a value that the run lacks.
-func (p *Page) unknownHistoryNotices() []page.Notice {
-	key, menu := p.Run.addr.Look.History, p.Timeline.histories
-	if menu == nil || menu.shown == key {
-		return nil
+// historyNotices says so if the timeline lacks the history that the address asks for, or some of its
+// lanes.
+func (p *Page) historyNotices() []page.Notice {
+	switch key, menu := p.Run.addr.Look.History, p.Timeline.histories; {
+	case menu == nil:
+	case menu.shown != key:
+		return []page.Notice{{Text: fmt.Sprintf("This run has no value %s, so the timeline shows its events.", engine.Quote(key))}}
+	case menu.omitted > 0:
+		return []page.Notice{{Text: fmt.Sprintf("History omits %d of its lanes. The tint and the changes cover all of them.", menu.omitted)}}
 	}
-	return []page.Notice{{Text: fmt.Sprintf("This run has no value %s, so the timeline shows its events.", engine.Quote(key))}}
+	return nil
 }

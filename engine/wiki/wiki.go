@@ -12,11 +12,11 @@ func EscapeJira(text string) string {
 	return strings.ReplaceAll(escape(jiraEntities.Replace(text), jiraSigns, "_+-"), ";)", ";&#41;")
 }
 
-// EscapeMarkdown returns Markdown that is shown as the text, without links or mentions.
+// EscapeMarkdown returns Markdown that is shown as the text, without links, mentions or emoji.
 func EscapeMarkdown(text string) string { return EscapeMarkdownWith(text, MarkdownCode) }
 
 // EscapeMarkdownWith is like [EscapeMarkdown], and calls code for each word that only a code span
-// can keep from becoming a link.
+// can keep from becoming a link or an emoji.
 func EscapeMarkdownWith(text string, code func(word string) string) string {
 	var b strings.Builder
 	from := 0
@@ -38,9 +38,9 @@ func MarkdownCode(text string) string {
 }
 
 var (
-	// linkLike matches words that GitHub makes a link of, however they are escaped. A word ends at a
-	// backtick or a bar, which would end its span or its table cell.
-	linkLike = regexp.MustCompile(`[!-_a-{}~]*(?:://|(?i:www)\.|@[\w.-]|#\d)[!-_a-{}~]*`)
+	// linkLike matches words that GitHub makes a link or an emoji of, however they are escaped. A word
+	// ends at a backtick or a bar, which would end its span or its table cell.
+	linkLike = regexp.MustCompile(`[!-_a-{}~]*(?:://|(?i:www)\.|@[\w.-]|#\d|\b(?i:gh)-\d|:(?:[\w+-]*[A-Za-z][\w+-]*|[+-]1|100|1234):)[!-_a-{}~]*`)
 	// valueAtIndex matches a value such as marker@3, which is neither a mention nor an address.
 	valueAtIndex = regexp.MustCompile(`^[A-Za-z]+@\d{1,6}[.,;]?$`)
 	// jiraEntities replaces the signs that no backslash escapes. A colon before a space means nothing.

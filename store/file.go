@@ -69,7 +69,8 @@ type fileRecords struct {
 	retryFrom  int64 // size from which a failed compaction is tried again
 	failed     error // why nothing can be read or written any more
 
-	probe writeProbe
+	probe     writeProbe
+	lastWrite writeResult
 }
 
 // Open opens the store in a folder, and creates the folder, for its owner only, if it is missing.

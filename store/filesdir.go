@@ -18,6 +18,8 @@ const filesFolderName = "files"
 type folderArchives struct {
 	dir string
 	mu  sync.Mutex // one writer counts and saves at a time
+
+	lastWrite writeResult
 }
 
 // newFolderArchives returns the archives of the store in dir.
@@ -41,7 +43,7 @@ func (f *folderArchives) save(_ context.Context, id string, packed []byte, withi
 	if !hasRoomForArchive(all, id, len(packed), within) {
 		return ErrFilesFull
 	}
-	if err := f.writeFile(f.archivePath(id), packed); err != nil {
+	if err := f.lastWrite.record(f.writeFile(f.archivePath(id), packed)); err != nil {
 		return err
 	}
 	if err := os.Remove(f.removalMarkPath(id)); !errors.Is(err, os.ErrNotExist) {

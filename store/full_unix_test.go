@@ -35,7 +35,9 @@ func fillUp(dir string, from int) error {
 		l.Note = strings.Repeat("x", 1000-3*n)
 		before := info(dir)
 		code, err := s.PutLink(context.Background(), l)
-		switch {
+		switch trouble := s.Trouble(); {
+		case (trouble == nil) != (err == nil):
+			return fmt.Errorf("link %d is answered with %v, and the trouble is %v", n, err, trouble)
 		case err == nil && info(dir) <= before:
 			return fmt.Errorf("link %d was stored in no bytes", n)
 		case err == nil:

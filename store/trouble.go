@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -9,6 +10,10 @@ import (
 	"syscall"
 	"time"
 )
+
+// ErrFilesNotStored means that the last attempt to store an opened file has failed. Links may still
+// be stored.
+var ErrFilesNotStored = errors.New("opened files are not stored")
 
 // These errors, like ErrFull and ErrAway, mean that nothing can be stored.
 var (
@@ -20,8 +25,43 @@ var (
 )
 
 // Trouble returns the reason why nothing can be stored now, or nil. It writes to the disk to find
-// out, at most once in probeInterval.
-func (s *Store) Trouble() error { return s.records.checkWritable() }
+// out, at most once in probeInterval. A failed write counts until one of its kind succeeds.
+func (s *Store) Trouble() error {
+	err := s.records.checkWritable()
+	if folder, ok := s.files.(*folderArchives); ok && err == nil {
+		if cause := folder.lastWrite.failure(); cause != nil {
+			return fmt.Errorf("%w: %w", ErrFilesNotStored, cause)
+		}
+	}
+	return err
+}
+
+// writeResult holds the result of the last real write, which can fail where a probe succeeds: at a
+// limit on the size of a file, for example.
+type writeResult struct {
+	mu  sync.Mutex
+	at  time.Time
+	err error
+}
+
+// record remembers the result of a write, and returns it.
+func (w *writeResult) record(err error) error {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.at, w.err = time.Now(), err
+	return err
+}
+
+// failure returns the error of the last write. A full disk counts only until the next probe, which
+// sees when there is room again.
+func (w *writeResult) failure() error {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if errors.Is(w.err, ErrDiskFull) && time.Since(w.at) >= probeInterval {
+		return nil
+	}
+	return w.err
+}
 
 const probeInterval = 3 * time.Second
 
@@ -41,7 +81,7 @@ func (s *fileRecords) checkWritable() error {
 	if err := s.checkNotReplaced(); err != nil {
 		return err
 	}
-	return s.probe.tryWrite(filepath.Join(s.dir, probeName))
+	return cmp.Or(s.probe.tryWrite(filepath.Join(s.dir, probeName)), s.lastWrite.failure())
 }
 
 // checkNotReplaced returns ErrReplaced if the path leads to another file, or to one of another

@@ -109,8 +109,8 @@ func (s *fileRecords) writeRecord(key string, e envelope) error {
 	if s.failed != nil {
 		return s.failed
 	}
-	if err != nil {
-		return errors.Join(fmt.Errorf("nothing was stored: %w", wrapIfDiskFull(err)), s.checkFileSize(s.size))
+	if err := s.lastWrite.record(wrapIfDiskFull(err)); err != nil {
+		return errors.Join(fmt.Errorf("nothing was stored: %w", err), s.checkFileSize(s.size))
 	}
 	if err := s.checkFileSize(s.size + size); err != nil {
 		return err

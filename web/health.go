@@ -30,6 +30,8 @@ func (s *site) handleReady(w http.ResponseWriter, r *http.Request) {
 		line = "degraded: the disk is full; short links and rooms are not stored"
 	case errors.Is(err, store.ErrNoSpace):
 		line = "degraded: NATS has no space for opened files; the log says how much it needs"
+	case errors.Is(err, store.ErrFilesNotStored):
+		line = "degraded: opened files are not stored; the log says why"
 	case errors.Is(err, store.ErrReplaced):
 		line = "degraded: the file of the store was removed or replaced; start the server again"
 	default:

@@ -1,6 +1,8 @@
 package compare
 
 import (
+	"slices"
+
 	"interleave/engine"
 	"interleave/engine/sentences"
 )
@@ -103,6 +105,22 @@ func Versions(named, in engine.Setup) []engine.Assignment {
 		all = append(all, engine.Assignment{Key: sw.Key, Choice: choice})
 	}
 	return all
+}
+
+// Joining returns the patch for each component that the setup to has and from lacks. It returns nil
+// unless all components of from are patched.
+func Joining(from, to engine.Setup) (joining []engine.Assignment) {
+	if patched, ok := WithRole(from, engine.SetupPatched); !ok || patched != from {
+		return nil
+	}
+	named, _ := from.Scenario().Named(string(engine.SetupPatched))
+	present := Versions(named, from)
+	for _, a := range Versions(named, to) {
+		if !slices.ContainsFunc(present, func(old engine.Assignment) bool { return old.Key == a.Key }) {
+			joining = append(joining, a)
+		}
+	}
+	return joining
 }
 
 // Version is one version for every component that may run it.

@@ -135,7 +135,7 @@ func (p *program) runCheck(cmd *cobra.Command, o checkOptions, args []string) er
 	if len(rest) > 0 {
 		return extraArgumentError(start.at.Scenario, rest[0])
 	}
-	setup, err := o.applyTo(start.at)
+	setup, err := o.applyTo(cmd, start.at)
 	if err != nil {
 		return err
 	}

@@ -89,7 +89,7 @@ func (p *program) runMatch(cmd *cobra.Command, o matchOptions, args []string) er
 	}
 	setups := match.Setups(s)
 	if o.setup != "" || o.set != nil {
-		setup, err := o.applyTo(address.Of(s, s.Default(), nil))
+		setup, err := o.applyTo(cmd, address.Of(s, s.Default(), nil))
 		if err != nil {
 			return err
 		}

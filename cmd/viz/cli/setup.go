@@ -2,12 +2,14 @@ package cli
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/compare"
 )
 
 // setupOptions holds the flags that choose a setup.
@@ -38,12 +40,12 @@ func (p *program) addSetupFlags(cmd *cobra.Command, o *setupOptions) {
 }
 
 // applyTo returns the setup that --setup names, or else at.Setup, with the choices of --set applied.
-func (o setupOptions) applyTo(at address.Address) (engine.Setup, error) {
-	s, setup := at.Scenario, at.Setup
+// It warns of each node that joins a patched setup without the patch.
+func (o setupOptions) applyTo(cmd *cobra.Command, at address.Address) (setup engine.Setup, err error) {
+	s, base := at.Scenario, at.Setup
 	if o.setup != "" {
-		var err error
-		if setup, err = parseSetup(s, o.setup); err != nil {
-			return setup, err
+		if base, err = parseSetup(s, o.setup); err != nil {
+			return base, err
 		}
 	}
 	var pairs []engine.Assignment
@@ -51,12 +53,43 @@ func (o setupOptions) applyTo(at address.Address) (engine.Setup, error) {
 		for _, word := range splitChoices(s, value) {
 			key, choice, ok := strings.Cut(word, "=")
 			if !ok {
-				return setup, fmt.Errorf("--set needs a key and its choice, as in om1=wait, not %.40q", word)
+				return base, fmt.Errorf("--set needs a key and its choice, as in om1=wait, not %.40q", word)
 			}
 			pairs = append(pairs, resolveChoice(s, key, choice)...)
 		}
 	}
-	return setup.With(pairs...)
+	if setup, err = base.With(pairs...); err != nil {
+		return setup, err
+	}
+	named, inSetup := o.namedSetup(base)
+	unpatched := slices.Concat(unchosen(compare.Joining(named, base), inSetup), compare.Joining(base, setup))
+	for _, a := range unchosen(unpatched, pairs) {
+		if patched, err := setup.With(a); err == nil && patched != setup { // --set may have removed the node again
+			cmd.PrintErrf("viz: %s is unpatched, because a setting added it to the setup. To patch it, add --set %[1]s=%s\n", a.Key, a.Choice)
+		}
+	}
+	return setup, nil
+}
+
+// namedSetup returns the declared setup that --setup begins with, or else the given one, and the
+// choices in --setup.
+func (o setupOptions) namedSetup(setup engine.Setup) (named engine.Setup, choices []engine.Assignment) {
+	s := setup.Scenario()
+	for _, word := range splitChoices(s, o.setup) {
+		if key, choice, isPair := strings.Cut(word, "="); isPair {
+			choices = append(choices, resolveChoice(s, key, choice)...)
+		} else if declared, ok := s.Named(word); ok {
+			setup = declared
+		}
+	}
+	return setup, choices
+}
+
+// unchosen returns the assignments to switches that none of the choices names.
+func unchosen(all, choices []engine.Assignment) []engine.Assignment {
+	return slices.DeleteFunc(all, func(a engine.Assignment) bool {
+		return slices.ContainsFunc(choices, func(c engine.Assignment) bool { return matchesPattern(c.Key, a.Key) })
+	})
 }
 
 // parseSetup parses the value of --setup.

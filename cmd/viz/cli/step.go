@@ -142,7 +142,7 @@ func (p *program) parseRunArgs(cmd *cobra.Command, o stepOptions, args []string)
 			}
 		}
 	}
-	setup, err := o.applyTo(start.at)
+	setup, err := o.applyTo(cmd, start.at)
 	if err != nil {
 		return at, err
 	}

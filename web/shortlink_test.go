@@ -60,9 +60,11 @@ func TestShortChapter(t *testing.T) {
 	h, _, _ := keeping(t, "")
 	chapter := "/s/hdds-17458/walk/om2-asked?answer=rival"
 	link := shared(t, h, chapter)
-	if link != "http://example.com"+chapter {
+	digest, ok := strings.CutPrefix(link, "http://example.com"+chapter+"&d=")
+	if !ok || len(digest) != 4 || get(h, link).Header.Get("Location") != chapter {
 		t.Fatalf("the chapter shares %s", link)
 	}
+	chapter += "&d=" + digest
 	short := made(t, h, url.Values{"link": {link}, "title": {"look"}})
 	if page := body(t, get(h, short)); !strings.Contains(text(page), "It leads to “om2 has not flushed yet” in the walkthrough of HDDS-17458") || !strings.Contains(page, `href="`+chapter+`"`) {
 		t.Errorf("the page of the short link does not lead to the chapter")

@@ -158,7 +158,7 @@ func TestAnswers(t *testing.T) {
 		{"/static/layout.css", 404, "no such file"},
 		{"/s/hdds-17458?e=" + strings.Repeat("x", 100_000), 414, "The limit is 12000"},
 		{"/open?link=" + url.QueryEscape("http://example.org:1/class/viz/s/hdds-17458?e=a1&k=0"), 302, "/s/hdds-17458?e=a1&k=0"},
-		{"/open?link=" + url.QueryEscape("http://example.org/s/hdds-17458/walk/08?answer=5653"), 302, "/s/hdds-17458/walk/om2-asked?answer=shown"},
+		{"/open?link=" + url.QueryEscape("http://example.org/s/hdds-17458/walk/OM2-asked?answer=5653"), 302, "/s/hdds-17458/walk/om2-asked?answer=shown"},
 		{"/open?link=" + url.QueryEscape("http://example.org/s/hdds-17458/walk/99"), 302, "/s/hdds-17458/walk/99"},
 		{"/open?link=" + url.QueryEscape("javascript:alert(1)"), 400, "This is not an Interleave link"},
 		{"/s/hdds-17458/go?e=a1.a2&to=k.1", 302, "/s/hdds-17458?e=a1.a2&k=1"},

@@ -1,6 +1,7 @@
 package compat
 
 import (
+	"html"
 	"net/http"
 	"regexp"
 	"slices"
@@ -9,6 +10,7 @@ import (
 	"testing"
 
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/walk"
 )
 
@@ -82,4 +84,53 @@ func chapterForName(t *testing.T, link, name string) string {
 		}
 	}
 	return name
+}
+
+// chapterRecord is a link into a lesson, and what it showed in its release.
+type chapterRecord struct {
+	Link   string `json:"link"`
+	Digest string `json:"digest"` // of the state
+	Open   bool   `json:"open"`   // it has a guess, and the answer was not shown yet
+}
+
+var (
+	runAttribute = regexp.MustCompile(`data-run="([^"]*)"`)
+	changeNotice = regexp.MustCompile(`has changed since this link was made|of an older walkthrough`)
+)
+
+// TestChapterStates checks that a link into a lesson shows the state that it showed in its release,
+// or says that the lesson has changed. A guess never leads to the state behind the question.
+func TestChapterStates(t *testing.T) {
+	type shown struct {
+		digest    string
+		hasNotice bool
+	}
+	site, pages := newSite(t, nil), map[string]shown{}
+	open := func(link string) shown {
+		if _, isKnown := pages[link]; !isKnown {
+			_, _, page := fetch(t, site, link, "text/html")
+			m := runAttribute.FindStringSubmatch(page)
+			if m == nil {
+				t.Fatalf("%s shows no chapter", link)
+			}
+			path, query, _ := strings.Cut(html.UnescapeString(m[1]), "?")
+			at, err := address.Parse(testScenarios(), path, query)
+			must(t, err)
+			pages[link] = shown{engine.Replay(at.Setup.Machine(), at.Schedule[:at.Step]).View(at.Step).Digest(), changeNotice.MatchString(page)}
+		}
+		return pages[link]
+	}
+	var found []difference
+	for _, r := range releases(t)[releaseIndex(t, "0.7"):] {
+		for _, was := range readRecords[chapterRecord](t, r.dir, "chapters.jsonl") {
+			now := open(was.Link)
+			if chapter, _, _ := strings.Cut(was.Link, "?"); was.Open && now.digest != open(chapter).digest {
+				t.Errorf("%s does not show the state before the answer", was.Link)
+			}
+			if now.digest != was.Digest && !now.hasNotice {
+				found = append(found, difference{r.name, "chapter " + was.Link, "digest", was.Digest, now.digest})
+			}
+		}
+	}
+	checkAccepted(t, found, "chapter")
 }

@@ -15,6 +15,7 @@
 //	site/              the published files of a static site; site.jsonl lists their steps
 //	module.zip         a report that "viz new" wrote, with a story of each command
 //	links.jsonl        links, and what each one showed
+//	chapters.jsonl     links into the lessons, and the digest of the state that each one showed
 //	runs/              saved runs; runs.jsonl lists their setups and events
 //	rules.jsonl        the rules of each declared setup, in their order
 //	assets.txt         the names that package static knows

@@ -20,7 +20,7 @@ const ShortVersion = "short"
 
 // Chapter is the address of a chapter of a walkthrough:
 //
-//	/s/ID/walk/NAME [?] answer= k= | guess=
+//	/s/ID/walk/NAME [?] answer= k= | guess= [d=]
 //	/s/ID/walk/short/NAME …
 //	/s/ID/walk/N …
 //
@@ -38,17 +38,18 @@ type Chapter struct {
 	Way      bool // it is on the way, at Step
 	Step     int
 	Text     string // the packed notes of a walkthrough that is in the link; see [SharedNotes]
+	Digest   string // of the state that a shared link was made for; empty: it has none
 }
 
 // On returns the address of a step on the way to the chapter.
 func (c Chapter) On(step int) Chapter {
-	c.Answer, c.Guess, c.Way, c.Step = "", "", true, step
+	c.Answer, c.Guess, c.Way, c.Step, c.Digest = "", "", true, step, ""
 	return c
 }
 
 // Plain returns the chapter without an answer, and at its own step.
 func (c Chapter) Plain() Chapter {
-	c.Answer, c.Guess, c.Way, c.Step = "", "", false, 0
+	c.Answer, c.Guess, c.Way, c.Step, c.Digest = "", "", false, 0, ""
 	return c
 }
 
@@ -140,7 +141,7 @@ func (c *Chapter) readQuery(query string) error {
 }
 
 func (c *Chapter) unreadableQueryError(query string) error {
-	return malformedLinkError(c.Scenario, "The link of a chapter can end with answer=, guess= or k=, but not with %s.", engine.Quote(query))
+	return malformedLinkError(c.Scenario, "The link of a chapter can end with answer=, guess=, k= or d=, but not with %s.", engine.Quote(query))
 }
 
 // readStep sets the step on the way to the chapter from the value of k.
@@ -151,6 +152,14 @@ func (c *Chapter) readStep(k string) error {
 	}
 	c.Way, c.Step = true, n
 	return nil
+}
+
+// readDigest reads d as the link of a step does.
+func (c *Chapter) readDigest(d string) error {
+	state := Address{Scenario: c.Scenario}
+	err := state.readDigest(d)
+	c.Digest = state.Digest
+	return err
 }
 
 // formatStep returns the value of k, or "" if the chapter is at its own step.

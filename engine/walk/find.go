@@ -32,6 +32,15 @@ func Find(all []About, at address.Chapter) (i int, exact bool) {
 	return nearest, distance == 0
 }
 
+// Replaces reports whether an address has a former name or number of the chapter. It was made for an
+// older walkthrough then, in which it may have shown another state.
+func (a About) Replaces(at address.Chapter) bool {
+	if at.Name == "" {
+		return slices.Contains(a.Was, at.N)
+	}
+	return at.Name != a.Name && slices.Contains(a.WasNamed, at.Name)
+}
+
 // Abouts returns the name and the flags of each chapter.
 func (w *Walk) Abouts() []About {
 	all := make([]About, len(w.Chapters))

@@ -128,11 +128,16 @@ func (p *program) parseChapterLink(l address.Pasted) (at address.Address, err er
 	if err != nil {
 		return at, err
 	}
-	i, _ := walk.Find(whole.Abouts(), c)
+	i, exact := walk.Find(whole.Abouts(), c)
 	if i < 0 {
 		return at, fmt.Errorf("the walkthrough of %s has no chapter %s: viz list %s prints them", c.Scenario.ID, engine.Quote(c.Name), c.Scenario.ID)
 	}
-	return whole.Chapters[i].First().At, nil
+	first := whole.Chapters[i].First()
+	isStale := c.Digest != "" && c.Answer == "" && !c.Way && c.Digest != first.Trace().View(first.At.Step).Digest()
+	if at = first.At; !exact || isStale || whole.Chapters[i].Replaces(c) {
+		at.Notes = []string{"The lesson has changed since this link was made."}
+	}
+	return at, nil
 }
 
 // resolveShortLink returns the path and query behind a short link's code. It reads the user's default

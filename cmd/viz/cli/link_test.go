@@ -202,9 +202,11 @@ func TestPastedLinks(t *testing.T) {
 			t.Errorf("%s is not the start", given)
 		}
 	}
-	chapter := runViz("step", "--json", "http://h/s/hdds-17458/walk/3")
-	if chapter.code == exitUsage || chapter.stderr != "" || !strings.Contains(chapter.stdout, `{"scenario":"hdds-17458"`) {
-		t.Errorf("a chapter ends with %d and says %q", chapter.code, chapter.stderr)
+	for name, warns := range map[string]bool{"note": false, "3": true, "snapshots": true, "note?d=0000": true} {
+		chapter := runViz("step", "--json", "http://h/s/hdds-17458/walk/"+name)
+		if chapter.code == exitUsage || (chapter.stderr != "") != warns || !strings.Contains(chapter.stdout, `{"scenario":"hdds-17458"`) {
+			t.Errorf("the chapter %s ends with %d and says %q", name, chapter.code, chapter.stderr)
+		}
 	}
 }
 

@@ -215,11 +215,12 @@ func (h *Handler) presenterAndFollowerAddresses(r *http.Request, at string) (pre
 		return at, at // which has no page, or says what is wrong with it
 	}
 	if c := target.Chapter; c.Is() {
-		c.Guess = ""
+		c.Digest = "" // a class shows today's lesson
+		presenter, c.Guess = c.String(), ""
 		if c.Answer != "" && !walk.IsDetourKey(c.Answer) {
 			c.Answer = address.Revealed
 		}
-		return target.Path(), c.String()
+		return presenter, c.String()
 	}
 	a := target.State
 	if posed, ok := a.Plays(); ok {

@@ -42,7 +42,11 @@ func (v View) Chapter(whole *walk.Walk, at address.Chapter, link func(string) st
 	state := l.shownState()
 	state.Left = l.returnAddress()
 	run := stepview.NewRun(v.Places, v.Replays, state, v.OnFailure)
-	p := Page{Chapter: run.Chapter(link(l.addressURL(at)), short), lesson: l, stage: l.newStage()}
+	shared := at
+	if !l.isReaderNote() { // each note has a digest of its own
+		shared.Digest = l.digest()
+	}
+	p := Page{Chapter: run.Chapter(link(l.addressURL(shared)), short), lesson: l, stage: l.newStage()}
 	p.Stepping = v.Places.Href(state)
 	p.Report = places.Report(v.Places, state.Setup, page.SectionWalk, map[page.Section]string{page.SectionStep: p.Stepping})
 	alone := run.Stamped()

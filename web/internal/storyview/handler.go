@@ -41,13 +41,14 @@ func NewHandler(env *httpx.Env, cache *replays.Cache) *Handler {
 	return h
 }
 
-// CanonicalChapter returns the current address of a chapter. It leaves an older link unchanged if
-// that now leads to another chapter, so that the page can say so.
+// CanonicalChapter returns the current address of a chapter, with the digest that it came with. It
+// leaves an older link unchanged if the lesson has changed, so that the page can say so.
 func (h *Handler) CanonicalChapter(at address.Chapter) (address.Chapter, error) {
 	found, err := h.resolveChapter(at)
 	if err != nil || found.warning != "" {
 		return at, err
 	}
+	found.at.Digest = at.Digest
 	return found.at, nil
 }
 

@@ -31,8 +31,8 @@ func (v View) newLessonChapter(whole *walk.Walk, at address.Chapter) lessonChapt
 }
 
 // Resolve returns the canonical address of the chapter that at refers to, with the chapter's name.
-// It drops an answer or a step that the chapter no longer has. note is a warning if an older link
-// now leads to another chapter or question. ok is false for an unknown name.
+// It drops the digest, and an answer or a step that the chapter no longer has. note is a warning if
+// an older link may have shown another state or question. ok is false for an unknown name.
 func Resolve(at address.Chapter, whole *walk.Walk) (to address.Chapter, note string, ok bool) {
 	version := whole.Version(at.Short)
 	i, exact := walk.Find(version.Abouts(), at)
@@ -46,6 +46,8 @@ func Resolve(at address.Chapter, whole *walk.Walk) (to address.Chapter, note str
 	if !exact {
 		note = fmt.Sprintf("This link is for chapter %d of an older walkthrough, so you see the nearest one.", at.N)
 	}
+	digest, isFormer := at.Digest, version.Chapters[i].Replaces(at)
+	at.Digest = ""
 	if answersOtherQuestion(at, version.Chapters[i]) {
 		at, note = at.Plain(), strings.TrimSpace(note+" The question has changed since this link was made.")
 	}
@@ -58,8 +60,6 @@ func Resolve(at address.Chapter, whole *walk.Walk) (to address.Chapter, note str
 		if l.at.Answer != "" && !walk.IsDetourKey(l.at.Answer) {
 			l.at.Answer = address.Revealed
 		}
-	} else if l.Ask != nil && l.Move == nil { // an older link may have a guess before a move
-		l.at.Answer, l.at.Guess = cmp.Or(at.Answer, at.Guess), ""
 	} else if l.isTurnDone() {
 		l.at.Guess = "" // the chapter's form always submits the guess
 	}
@@ -69,11 +69,20 @@ func Resolve(at address.Chapter, whole *walk.Walk) (to address.Chapter, note str
 	if !l.hasValidAddress() {
 		l.at = at.Plain()
 	}
+	if note == "" && (isFormer || digest != "" && digest != l.digest()) {
+		note = "The lesson has changed since this link was made."
+	}
 	return l.at, note, true
 }
 
+// digest returns that of the state shown.
+func (l lessonChapter) digest() string {
+	return l.shownPart().Trace().View(l.shownState().Step).Digest()
+}
+
 // answersOtherQuestion reports whether an address that leads to c has a choice which c's question
-// lacks, or an order that was chosen in a chapter which c has replaced.
+// lacks, a guess before a move that c lacks, or an order that was chosen in a chapter which c has
+// replaced.
 func answersOtherQuestion(at address.Chapter, c walk.Chapter) bool {
 	if at.Guess == ownOrderGuess || at.Answer == walk.RivalKey {
 		return slices.Contains(c.WasNamed, at.Name)
@@ -83,7 +92,7 @@ func answersOtherQuestion(at address.Chapter, c walk.Chapter) bool {
 		return false
 	}
 	_, isOffered := c.Ask.Choose(key)
-	return !isOffered
+	return !isOffered || c.Move == nil && at.Answer == ""
 }
 
 // hasValidAddress reports whether the chapter has the answer, the guess and the step that its

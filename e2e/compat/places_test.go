@@ -31,6 +31,9 @@ func TestNotePlaces(t *testing.T) {
 			must(t, err)
 			drawing := stage.New(s, engine.Replay(at.Setup.Machine(), at.Schedule), at.Step, at.Step).Scene
 			unmarked := notePage(t, site, s, notes.Note{At: was.At, Places: []notes.Place{{Node: "none", Key: "none"}}})
+			if unmarked != notePage(t, site, s, notes.Note{At: was.At}) {
+				t.Fatalf("%s?%s: two notes that point at nothing have different pages, so a difference shows nothing", s.ID, was.At)
+			}
 			for _, place := range was.Places {
 				note := notes.Note{At: was.At, Places: []notes.Place{place}}
 				found := note.PlacesIn(drawing)

@@ -18,7 +18,7 @@ func TestDiagram(t *testing.T) {
 		base, tb := common(t), newTab(t, s)
 		tb.open(base + "/s/hdds-17579?k=23&p=report&x=diagram")
 		settled(tb, s)
-		says(t, tb, ".shown", "Step 23", "client → om2: submitRequest", "om2 → client: answer", "✕ Stale read")
+		says(t, tb, ".shown", "Step 23", "client → om2: submitRequest", "om2 → client: answer")
 		tb.click("#column-20")
 		tb.awaitsAddress(base + "/s/hdds-17579?k=20&p=report&x=diagram")
 		tb.wait("#column-20[aria-current]")

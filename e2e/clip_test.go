@@ -141,6 +141,6 @@ func TestLongValues(t *testing.T) {
 	tb.size(1440, 900)
 	tb.open(base + path)
 	tb.unfold("still")
-	says(t, tb, ".mid", strings.Repeat("abcdefghij", 40))
+	says(t, tb, "#still", strings.Repeat("abcdefghij", 40))
 	fits(t, tb, path)
 }

@@ -66,7 +66,7 @@ var controls = []struct {
 	{"version of a component", "#switch-om1 button", []string{"[popovertarget=switch-om1]"}},
 	{"one version on all components", "#switch-om1 [value='all.wait']", []string{"[popovertarget=switch-om1]"}},
 	{"history of any value", ".board th>button", []string{"#still>summary"}},
-	{"history of a main value", "#histories .btn", []string{"#open-histories"}},
+	{"history of a main value", "#histories .item", []string{"#open-histories"}},
 	{"can this happen", "#question", []string{"#still>summary", "#asks>summary"}},
 	{"all values", "#still .board", []string{"#still>summary"}},
 	{"run with another version", "#other-versions a", []string{"#why>summary", "#rules>summary"}},

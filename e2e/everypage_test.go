@@ -94,7 +94,7 @@ func inView(t *testing.T, tb *tab) {
 func stays(t *testing.T, tb *tab) {
 	t.Helper()
 	gone := eval[bool](tb, `(() => {
-		const all = [document.scrollingElement, ...document.querySelectorAll(".mid, .side")];
+		const all = [document.scrollingElement, ...document.querySelectorAll(".panes, .mid, .telling")];
 		for (const e of all) e.scrollTop = e.scrollHeight;
 		const seen = [...document.querySelectorAll(":is(.time, .turns) :is([aria-label='back one step'], #go-forward, #turn-next)")].some(e => {
 			const r = e.getBoundingClientRect();

@@ -106,27 +106,19 @@ func TestTakeOver(t *testing.T) {
 	tb.awaitsAddress(walk + "harm")
 }
 
-// TestChaptersInSight checks on two laptops that the fullest chapters have their nodes in one row, and
-// what they point at above the bar.
+// TestChaptersInSight checks on two laptops that the fullest chapters show what they point at.
 func TestChaptersInSight(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOff)
-	const hidden = `(() => {
-		const boxes = (selector) => [...document.querySelectorAll(selector)].map((e) => e.getBoundingClientRect());
-		const bar = Math.min(...boxes(".turns, .story-line").map((r) => r.top)), nodes = boxes(".tier>.node");
-		return boxes(".stage :is(.front, .harm, .cause), .pseudocode").filter((r) => r.bottom > bar).length + nodes.filter((r) => r.top !== nodes[0].top).length;
-	})()`
 	for _, chapter := range []string{
 		"16810/walk/d3-claims?answer=7c72", "16810/walk/hole-copied", "16810/walk/which-peer?answer=rival",
 		"16810/walk/patch", "17579/walk/patch?answer=shown", "16832/walk/om1-misses-writes?answer=shown",
 	} {
 		tb.open(base + "/s/hdds-" + chapter)
 		tb.wait(".story-line .key-event")
-		for _, size := range [][2]int{{1440, 900}, {1280, 720}} {
+		for _, size := range [][2]int{{1440, 780}, {1366, 650}} {
 			tb.size(size[0], size[1])
-			if n := eval[int](tb, hidden); n > 0 {
-				t.Errorf("%s at %v: %d parts are out of sight or in a second row", chapter, size, n)
-			}
+			wantInSight(t, tb, ".stage :is(.name, .harm, .cause)", ".tale", ".story-line .lines", "#turn-next")
 		}
 	}
 }

@@ -178,7 +178,7 @@ func TestWhatSurvives(t *testing.T) {
 	tb := newTab(t, scriptOn)
 	tb.size(1280, 720)
 	openLive(tb, at(site.base, "k=0&p=report"))
-	eval[int](tb, `(document.getElementById("still").open = true, document.querySelector(".mid").scrollTop = 90,
+	eval[int](tb, `(document.getElementById("still").open = true, document.getElementById("still-panel").scrollTop = 90,
 		document.querySelector("[name='set.log']").value = "two",
 		document.querySelector("[name='set.log']").dispatchEvent(new Event("change", {bubbles: true})),
 		document.querySelector("[data-move=forward]").focus(), 0)`)
@@ -188,7 +188,7 @@ func TestWhatSurvives(t *testing.T) {
 	}
 	for what, source := range map[string]string{
 		"the opened rows are open":       `document.getElementById("still").open`,
-		"the board has kept its place":   `document.querySelector(".mid").scrollTop > 40`,
+		"the table has kept its place":   `document.getElementById("still-panel").scrollTop > 40`,
 		"the chosen log is still chosen": `document.querySelector("[name='set.log']").value === "two"`,
 		"the focus is still on forward":  `document.activeElement.dataset.move === "forward"`,
 		"the slider has followed":        `document.getElementById("slider").value === "20"`,

@@ -45,11 +45,12 @@ func TestOpenYourOwn(t *testing.T) {
 		settled(tb, s)
 		says(t, tb, "#verdict", "Invariant Agreement is violated in step 7.")
 		says(t, tb, ".stage", "n1", "n2", "committed", "aborted")
-		says(t, tb, "#steps", "Recorded by TLC: the file has no other interleavings.")
 		tb.click("#go-back")
 		tb.wait(`#view[data-step="6"]`)
 		says(t, tb, ".steplist .fut", "TimeOut(n2)")
-		says(t, tb, "#view", "Receive(n) ==") // as the specification has it
+		tb.unfold("steps")
+		says(t, tb, "#steps", "Recorded by TLC: the file has no other interleavings.")
+		says(t, tb, "#steps", "Receive(n) ==") // as the specification has it
 		state := tb.location()
 
 		path, digest := makeShort(tb, state, "Too late", "")
@@ -65,7 +66,7 @@ func TestOpenYourOwn(t *testing.T) {
 			}
 		}
 		tb.open(state + "&x=diagram")
-		says(t, tb, "main", "TimeOut(n2)")
+		says(t, tb, "#steps", "TimeOut(n2)")
 	})
 }
 

@@ -19,7 +19,7 @@ func TestCompare(t *testing.T) {
 		base, tb := common(t), newTab(t, s)
 		tb.open(base + "/s/hdds-17458?k=15&p=report")
 		settled(tb, s)
-		tb.click(".endings a[href*='w=']")
+		tb.click("#side-by-side")
 		settled(tb, s)
 		want(t, "the report beside its patch", tb.location(), base+"/s/hdds-17458?k=15&w=patched&p=report")
 		says(t, tb, "#verdict", "Patched, om2 · response to DeleteBucket b: CONTAINS_SNAPSHOT → waiting.")

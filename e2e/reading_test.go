@@ -75,10 +75,9 @@ func read(t *testing.T, base string, s *engine.Scenario, open func(*engine.Scena
 const outOfSight = `(() => {
 	scrollTo(0, 0);
 	if (document.documentElement.scrollWidth > innerWidth) return "the page is too wide";
-	const low = document.querySelector(".turns").getBoundingClientRect().top;
-	return [...document.querySelectorAll(".telling, .due, .stage .harm")]
-		.filter((e) => innerWidth > 820 && e.getBoundingClientRect().bottom > low + 1)
-		.map((e) => e.textContent.trim().slice(0, 40) + ": " + Math.round(e.getBoundingClientRect().bottom - low) + " pixels too low").join("\n");
+	const overhang = (e) => Math.round(e.getBoundingClientRect().bottom - e.closest(".telling, .mid").getBoundingClientRect().bottom);
+	return [...document.querySelectorAll(".tale, .turn, .due, .stage .harm")].filter((e) => innerWidth > 820 && overhang(e) > 1)
+		.map((e) => e.textContent.trim().slice(0, 40) + ": " + overhang(e) + " pixels too low").join("\n");
 })()`
 
 // inSight checks a chapter on a phone and at 1280 by 720 pixels.

@@ -122,7 +122,7 @@ func TestMenuBeforeTheSocket(t *testing.T) {
 	close(g.gate)
 	tb.open(at(g.base, "k=0&p=report"))
 	tb.click(more)
-	const places = `[...document.querySelectorAll("#more .btn")].map((e) => e.offsetTop).join()`
+	const places = `[...document.querySelectorAll("#more .item")].map((e) => e.offsetTop).join()`
 	before := eval[string](tb, places)
 	g.open.Store(true)
 	tb.wait("html[data-live]")

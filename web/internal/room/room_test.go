@@ -80,6 +80,7 @@ func (c *class) tally() heard {
 type heard struct {
 	URL  string
 	Room struct {
+		Tab                            string
 		Revision, Followers, Mine, Was int
 		Votes, Before                  []int
 		Own, Away, Ended, Taken        bool

@@ -154,3 +154,12 @@ func TestStoreAway(t *testing.T) {
 	}
 	await(t, "the class has the step", follower.Steps, shows("/s/1"))
 }
+
+func TestTabReachesOtherServers(t *testing.T) {
+	s := inTwoServers(t)
+	far := s.two.join(room.Visitor{Voter: "a", Seen: 1})
+	for _, id := range []string{"log", "why"} {
+		s.presenter.OpenTab(id)
+		await(t, "the tab is "+id, far.Tabs, func(h heard) bool { return h.Room.Tab == id })
+	}
+}

@@ -79,7 +79,7 @@ func pointed(tb *tab) {
 	tb.click(deleting + ">.pick")
 	tb.click(refusing + ">.pick")
 	for _, value := range []string{"om1/applied=4", "om1/applied≠4", ""} {
-		tb.click(`#board [data-ask="om1/applied=4"]>.pick`)
+		tb.click(`.board [data-ask="om1/applied=4"]>.pick`)
 		tb.awaits("the field", func() bool {
 			all := "om1/answer/4=OK om2/answer/4=CONTAINS_SNAPSHOT"
 			if value != "" {

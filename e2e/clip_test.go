@@ -37,7 +37,7 @@ const clipped = `(() => {
 					if (r.top + b.scrollTop < c.top - 1) out.add(text.slice(0, 40) + " (above ." + b.className + ")");
 					break;
 				}
-				if (b.matches(".ttl, .chosen-run span") || b.closest(".thing[title], .lane-titles, .wave") || innerWidth < 1280 && b.closest(".stage, .verdict, .happened")) break; // it ends in an ellipsis, and a tab has all of it
+				if (b.matches(".ttl, .brand, .chosen-run span") || b.closest(".thing[title], .lane-titles, .wave") || innerWidth < 1280 && b.closest(".stage, .verdict, .happened")) break; // it ends in an ellipsis, and a tab has all of it
 				if (cutsX && (r.left < c.left - 1 || r.right > c.right + 1) || cutsY && (r.top < c.top - 2 || r.bottom > c.bottom + 2)) { out.add(text.slice(0, 40) + " (in ." + b.className + ")"); break; }
 			}
 		}

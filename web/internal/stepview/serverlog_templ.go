@@ -11,7 +11,7 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import "fmt"
 
-// logTab renders the tab "Server log", with the lines of each run. It also has a hidden section,
+// logTab renders the tab "Log", with the lines of each run. It also has a hidden section,
 // which a script fills with the matching lines of a real cluster's log.
 //
 //go:noinline

@@ -40,7 +40,7 @@ export function marks() {
 // pick adds the button of a value. It is called "answer to “delete bucket”: OK".
 function pick(cell) {
   const button = document.createElement("button"), place = cell.closest(".place");
-  const row = place ? `${place.closest(".node").getAttribute("aria-label")}, ${place.querySelector(".caption>*").textContent}` : cell.closest("tr").querySelector("th")?.textContent.trim() ?? "";
+  const row = place ? `${place.closest("[data-node]").getAttribute("aria-label")}, ${(place.closest(".column") ?? place).querySelector(".caption>*").textContent}` : cell.closest("tr").querySelector("th")?.textContent.trim() ?? "";
   button.type = "button";
   button.className = "pick";
   button.setAttribute("aria-label", cell.matches("th") ? `${row} differs` : `${row}: ${cell.textContent.trim()}`);

@@ -136,7 +136,7 @@ function drawPlaces(places) {
   const isShown = !part("my-notes").hidden && here() !== undefined;
   for (const old of document.querySelectorAll(".pointer")) old.remove();
   for (const box of document.querySelectorAll("#view .stage .place")) {
-    const node = box.closest("[data-node]"), place = { node: node?.getAttribute("data-node") ?? "", title: box.querySelector(".caption>*")?.textContent ?? "", key: box.getAttribute("data-place") ?? "" };
+    const node = box.closest("[data-node]"), place = { node: node?.getAttribute("data-node") ?? "", title: (box.closest(".column") ?? box).querySelector(".caption>*")?.textContent ?? "", key: box.getAttribute("data-place") ?? "" };
     const isChosen = places.some((p) => isSame(p, place));
     box.classList.toggle("pointed", isShown && isChosen);
     const label = `${node?.getAttribute("aria-label")}: ${place.title}`;

@@ -36,7 +36,7 @@ const stageFrames = () => `${scrollY} ${measure(".stage").map(([, box]) => [box.
  */
 export function slide(change) {
   if (matchMedia("(prefers-reduced-motion: reduce)").matches || document.hidden) return change();
-  const before = new Map(measure(".stage [data-id], .stage [data-node]").map(([element, box]) => [nameOf(element, element.dataset.id ?? element.dataset.node), box]));
+  const before = new Map(measure(".stage [data-id], .stage .node").map(([element, box]) => [nameOf(element, element.dataset.id ?? element.dataset.node), box]));
   for (const animation of running.splice(0)) animation?.cancel();
   const frame = stageFrames();
   change();
@@ -48,8 +48,11 @@ export function slide(change) {
     const was = own ?? source;
     const dx = was ? was.left + was.width / 2 - now.left - now.width / 2 : 0;
     const dy = was ? was.top + was.height / 2 - now.top - now.height / 2 : 0;
-    if (Math.hypot(dx, dy) > 1) running.push(thing.animate({ translate: [`${dx}px ${dy}px`, "0 0"], zIndex: [5, 5] }, { duration, easing }));
+    // A log is one bar, so its entries fill where they are.
+    if (thing.closest(".entries")) {
+      if (isNew) running.push(thing.animate({ clipPath: ["inset(-1em 100% -1em -9em)", "inset(-1em -1px -1em -9em)"] }, { duration, easing }));
+    } else if (Math.hypot(dx, dy) > 1) running.push(thing.animate({ translate: [`${dx}px ${dy}px`, "0 0"], zIndex: [5, 5] }, { duration, easing }));
     else if (isNew) running.push(thing.animate({ scale: [0.9, 1] }, { duration, easing }));
   }
-  for (const wire of document.querySelectorAll(".stage .wires>g")) wire.animate({ opacity: [0, 1] }, { duration, easing });
+  for (const wire of document.querySelectorAll(".stage :is(.wires>g, .wire, .received)")) wire.animate({ opacity: [0, 1] }, { duration, easing });
 }

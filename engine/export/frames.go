@@ -16,7 +16,7 @@ import (
 
 // pieceStart matches where the markup of a stage is cut. Pieces repeat from step to step, and
 // between replicas, so the page stores each only once.
-var pieceStart = regexp.MustCompile(`<(?:div class="(?:node|place|index|tier)|li |svg class="wires")`)
+var pieceStart = regexp.MustCompile(`<(?:div class="(?:node|place|reach|tier|row|column|label)|li |b class="word|p class="(?:heads|sent|received)|span class="(?:sr|index)|svg class="(?:wires|pin))`)
 
 // frame is one step of a run as the page shows it.
 type frame struct {

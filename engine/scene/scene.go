@@ -3,6 +3,11 @@
 //
 // Within one setup, every state must have the same nodes, places, slots and marks in the same
 // order. Only their contents may change, so that nothing moves while a reader steps.
+//
+// If the model has Differs, nodes that share a place are replicas, unless they are outside or wide.
+// Each replica is a row, and each place a column. The essential places stand beside the nodes, in
+// their order and as far as they fit. Slots whose texts count from 1 are a log, which is drawn as a
+// bar. All other nodes are cards.
 package scene
 
 import "slices"
@@ -31,7 +36,7 @@ type Scene struct {
 // step takes the same way.
 //
 // With the IDs of two items, it shows where a wrong value has come from. It then leads from a cause
-// at the right end of its row to an item at the left end of one. A stage draws one such arrow, without its text.
+// on a replica to an item in the next column. A stage draws one such arrow, without its text.
 type Arrow struct {
 	From, To, Text string
 	Fails          bool // it is drawn as harm
@@ -70,6 +75,9 @@ type Node struct {
 	Condition Condition
 	Size      Size
 	Places    []Place
+
+	// Uncompared leaves a replica out when places are compared, such as one that only votes.
+	Uncompared bool
 }
 
 // Condition says why a node does not take part. Its text is shown on the node.
@@ -91,7 +99,7 @@ type Size int8
 // The sizes of a node.
 const (
 	Regular Size = iota
-	Narrow       // half as wide, for a replica of which little is shown
+	Narrow       // a lower row or a card of half the width, for a node of which little is shown
 	Outside      // a strip above the others, for a client or a manager; its places must be values
 	Wide         // a row of its own under the others, for what they share
 )
@@ -102,11 +110,11 @@ type Place struct {
 	Hint      string // a few words beside the title, which may change
 	Term      string // the glossary's name for the title, if it needs an explanation
 	Shape     Shape
-	Span      int  // its width, of [Columns]; 0: all
+	Span      int  // its width in a card, of [Columns]; 0: all. A column of values or queues follows it.
 	Rows      int  // the lines of items that it has room for; 0: one
 	Flows     bool // an arrow leads to the place on its right
 	Descends  bool // an arrow leads to the place below it
-	Essential bool // a small screen shows it at once
+	Essential bool // it comes first, and replicas are compared in it
 	Main      bool // its harm or cause gets the badge, if other places have one too
 	Recalls   bool // it shows the past of the run, so its cells do not decide its items
 	Large     bool // its items are taller and share its width, for a scene with few of them
@@ -119,7 +127,7 @@ type Place struct {
 	// Only its Label and Through count. It takes no room, so it may come and go.
 	Cover Mark
 	// Ticked gives the place a tick when the run ends well, if most replicas have the same in it.
-	// In a scene without such a place, each essential one on which they agree again gets a tick.
+	// Replicas are compared in it, too.
 	Ticked bool
 
 	// Key names the place in links of notes and in walkthroughs. Without one, that is [KeyOf] the
@@ -128,7 +136,23 @@ type Place struct {
 	// Was has the keys of places that are gone, and whose links lead here. One of another node is
 	// written "node/key".
 	Was []string
+
+	// Compare overrides whether the caption says how the replicas compare here.
+	Compare Compare
+	// Heads names each slot above its column, such as "block 0". It is needed only if neither the texts
+	// nor the second lines of the items do that in the first state. Slots with Heads are no log.
+	Heads []string
 }
+
+// Compare says whether replicas are compared in a place. They never are in a queue.
+type Compare int8
+
+// The choices for comparing a place.
+const (
+	CompareIfEssential Compare = iota // if it is essential or ticked on some replica
+	CompareAlways
+	CompareNever // for what rightly differs, such as a list of peers
+)
 
 // Shape says how a place arranges its items.
 type Shape int8
@@ -195,7 +219,7 @@ func (f Flag) If(condition bool) Flag {
 	return NoFlag
 }
 
-// Mark is an index under slots, drawn as a line from the first slot.
+// Mark is an index of slots, drawn as a labelled pointer behind the last one that it covers.
 type Mark struct {
 	Label   string // with its number: "applied 3"
 	Term    string // the glossary's name for the label, if it needs an explanation

@@ -15,7 +15,7 @@ type Annotator struct {
 	forecast *analysis.Forecast
 	shipped  *analysis.Forecast // the same schedule as shipped; nil unless the run has the patch
 	focus    initialFocus
-	earlier  []scene.Scene // cached by scenesBeforeAgreement
+	differed []string // cached by placesThatDiffered
 }
 
 // An initialFocus says what a small screen shows first. It is the same for all steps of a run, so
@@ -52,20 +52,18 @@ func (a *Annotator) Annotate(s *Stage, step int) {
 	}
 	s.Judge(a.forecast.At(step))
 	s.initialFocus = a.focus
-	if a.forecast.End != analysis.Well || a.forecast.Sign(a.forecast.Trace.Len()) != analysis.Good {
+	if !endsWell(a.forecast) {
 		return
 	}
 	if a.shipped != nil {
 		s.patchEffects, s.unpatched = a.patchEffectsAt(s.Scene, step)
 	}
-	from := stepWhereReplicasAgree(a.forecast)
-	if from < 0 || step < from {
-		return
+	converged := hasConverged(a.forecast, step)
+	if converged {
+		s.sameAgain = a.placesThatDiffered(s)
 	}
-	if hasPlaceForTick(s.Scene) {
-		s.agreeing = tickedPlaces(s.Scene)
-	} else {
-		s.agreeing = placesAgreeingAgain(s.Scene, a.scenesBeforeAgreement(from), a.forecast.DiffersRightly(step))
+	if converged || a.forecast.Marks.Agree < 0 && step == a.forecast.Trace.Len() && a.forecast.DiffersRightly(step) {
+		s.ticked = tickedPlaces(s.Scene)
 	}
 }
 

@@ -1,8 +1,10 @@
 package stage
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"interleave/engine"
 	"interleave/engine/analysis"
@@ -11,110 +13,119 @@ import (
 // TimelineWidth is the width of a band in SVG units. The browser stretches it to fit.
 const TimelineWidth = 1000
 
-// A mood is what the band says of a step. Several share a look.
+// A mood is what the band says of a step. It is also a CSS class.
 type mood string
 
 const (
-	moodUnknown mood = ""
-	moodAgree   mood = "agree"   // or, without replicas to compare: no rule is broken
-	moodRightly mood = "rightly" // the replicas differ, but harmlessly
-	moodDiffer  mood = "differ"
-	moodDormant mood = "dormant"
-	moodDecided mood = "decided"
-	moodHealed  mood = "healed"
-	moodBroken  mood = "broken"
+	moodUnknown   mood = ""
+	moodAgree     mood = "agree"
+	moodDiffer    mood = "differ"
+	moodConverged mood = "converged"
+	moodRecovered mood = "recovered"
+	moodBroken    mood = "broken"
 )
 
-// A bandLook is one of the four ways in which the band draws a step.
+// A bandLook is one of the ways in which the band draws a step.
 type bandLook struct {
-	class string
-	moods []mood
+	mood       mood
+	legendSign Signs
+	sign, word string
+	means      string // it continues "From step 4"
 }
 
 // bandLooks lists the looks. Later ones are drawn over earlier ones.
 var bandLooks = []bandLook{
-	{"agree", []mood{moodAgree}},
-	{"differ", []mood{moodRightly, moodDiffer}},
-	{"defect", []mood{moodDormant, moodDecided, moodHealed}},
-	{"broken", []mood{moodBroken}},
+	{moodAgree, signInSync, "", "agree", "the replicas agree"},
+	{moodDiffer, signDiffer, "≠", "differ", "the replicas differ"},
+	{moodConverged, signConverged, "✓", "converged", "the replicas have converged"},
+	{moodRecovered, signRecovered, "↺", "recovered", "the system has recovered"},
+	{moodBroken, signBroken, "✕", "failure", "the run has failed"},
+}
+
+func lookOf(m mood) bandLook {
+	if i := slices.IndexFunc(bandLooks, func(l bandLook) bool { return l.mood == m }); i >= 0 {
+		return bandLooks[i]
+	}
+	return bandLook{}
 }
 
 // A stretch is a range of consecutive steps with the same mood.
 type stretch struct {
 	mood        mood
 	first, last int
+	failure     string // its name, if the model has one
 }
 
-// Band is the coloured strip of a timeline. For each step it shows whether the replicas agree,
-// differ, or a rule is broken.
+// Band is the last lane of a timeline. It says for each step whether the replicas agree or differ,
+// and where the run fails, recovers or converges.
 type Band struct {
 	trace     engine.Trace
 	stretches []stretch
 	lastStep  int  // the step at the right end
 	ownSteps  int  // the number of steps before the tail
 	hasTail   bool // the trace includes the tail
+	isChecked bool // there are rules that could be broken
 
 	startOf func(step int) int // see Along; nil: the steps are evenly spaced
 }
 
-// NewBand returns the coloured strip of a timeline for t, without a tail. It shows for each step
-// whether a rule is broken and, if not, whether the replicas differ. If there are no rules to check
-// and no replicas to compare, the steps stay blank.
+// NewBand returns the band of t, without a tail. It shows for each step whether a rule is broken
+// and, if not, whether the replicas differ. Without replicas to compare, the other steps stay blank.
 func NewBand(s *engine.Scenario, t engine.Trace) *Band {
-	isChecked := t.ComparesReplicas() || analysis.IsChecked(s, t)
-	b := &Band{trace: t, lastStep: t.Len()}
+	b := &Band{trace: t, lastStep: t.Len(), isChecked: analysis.IsChecked(s, t)}
 	for n := range t.Steps {
-		m := moodUnknown
-		switch {
-		case t.Steps[n].HasDefect():
-			m = moodBroken
-		case t.ReplicasDiffer(n):
-			m = moodDiffer
-		case isChecked:
-			m = moodAgree
+		if t.Steps[n].HasDefect() {
+			b.addStep(n, moodBroken, "")
+		} else {
+			b.addStep(n, replicaMood(t, n), "")
 		}
-		b.addStep(n, m)
 	}
 	return b
 }
 
-// NewOutcomeBand returns the coloured strip of a timeline that shows the outcome of each step of f,
-// up to the step last. If that lies beyond the tail, the last colour extends to it. A step at which
-// all seems well stays blank until its outcome is final.
+// NewOutcomeBand returns the band that shows the outcome of each step of f, up to the step last. If
+// that lies beyond the tail, the last stretch extends to it.
 func NewOutcomeBand(f *analysis.Forecast, last int) *Band {
-	b := &Band{trace: f.Trace, lastStep: last, hasTail: true, ownSteps: f.Own}
-	isChecked := f.Trace.ComparesReplicas() || analysis.IsChecked(f.Setup.Scenario(), f.Trace)
+	b := &Band{trace: f.Trace, lastStep: last, hasTail: true, isChecked: true, ownSteps: f.Own}
+	failure := ""
 	for n := range min(last, f.Trace.Len()) + 1 {
-		m := moodUnknown
 		switch outcome := f.At(n); {
-		case outcome != analysis.Well:
-			m = outcomeMoods[outcome]
-		case f.Trace.ReplicasDiffer(n) && !f.DiffersRightly(n):
-			m = moodDiffer
-		case f.Trace.ReplicasDiffer(n):
-			m = moodRightly
-		case isChecked && f.IsKnown(n):
-			m = moodAgree
+		case outcome == analysis.Harm:
+			if n == f.Marks.Harm {
+				failure = f.HarmLabel()
+			}
+			b.addStep(n, moodBroken, failure)
+		case outcome == analysis.Healed:
+			b.addStep(n, moodRecovered, "")
+			failure = "" // a later one may be of another kind
+		case hasConverged(f, n) && f.Trace.ComparesReplicas():
+			b.addStep(n, moodConverged, "")
+		default:
+			b.addStep(n, replicaMood(f.Trace, n), "")
 		}
-		b.addStep(n, m)
 	}
 	b.stretches[len(b.stretches)-1].last = last // after its tail a run stays as it is
 	return b
 }
 
-var outcomeMoods = map[analysis.Outcome]mood{
-	analysis.Dormant: moodDormant, analysis.Decided: moodDecided, analysis.Healed: moodHealed, analysis.Harm: moodBroken,
+func replicaMood(t engine.Trace, step int) mood {
+	switch {
+	case !t.ComparesReplicas():
+		return moodUnknown
+	case t.ReplicasDiffer(step):
+		return moodDiffer
+	}
+	return moodAgree
 }
 
-// Blind returns a copy of the band that leaves two kinds of step blank: those where all is well and
-// no replicas differ, and those where harm is certain but not yet done. Only a search tells them
-// apart, and the player of a challenge should find that out unaided.
+// Blind returns a copy of the band that does not tell how the run will end: replicas that have
+// converged only agree. The player of a challenge should find that out unaided.
 func (b *Band) Blind() *Band {
 	blind := *b
 	blind.stretches = slices.Clone(b.stretches)
 	for i, s := range blind.stretches {
-		if s.mood == moodDecided || s.mood == moodAgree {
-			blind.stretches[i].mood = moodUnknown
+		if s.mood == moodConverged {
+			blind.stretches[i].mood = moodAgree
 		}
 	}
 	return &blind
@@ -128,37 +139,29 @@ func (b *Band) Along(startOf func(step int) int) *Band {
 	return &along
 }
 
-func (b *Band) addStep(step int, m mood) {
+func (b *Band) addStep(step int, m mood, failure string) {
 	if end := len(b.stretches) - 1; end >= 0 && b.stretches[end].mood == m {
 		b.stretches[end].last = step
 	} else {
-		b.stretches = append(b.stretches, stretch{m, step, step})
+		b.stretches = append(b.stretches, stretch{m, step, step, failure})
 	}
 }
 
-// Label returns the caption of the timeline's coloured strip: "in sync?" if the run compares
-// replicas, and otherwise "status". It returns "" instead of "status" for a blank band from [NewBand].
+// Label returns the caption of the band: "replicas" if the run compares replicas, and otherwise
+// "status". It returns "" for a run without rules and replicas.
 func (b *Band) Label() string {
-	switch {
-	case b.trace.ComparesReplicas():
-		return "in sync?"
-	case b.hasTail || slices.ContainsFunc(b.stretches, func(s stretch) bool { return s.mood != moodUnknown }):
-		return "status"
+	if b.trace.ComparesReplicas() {
+		return "replicas"
 	}
-	return ""
+	return textIf(b.isChecked || slices.ContainsFunc(b.stretches, func(s stretch) bool { return s.mood != moodUnknown }), "status")
 }
 
 // Signs returns the legend entries that the band needs: one for each look in it, and
 // one for the tail if the band reaches into it.
 func (b *Band) Signs() Signs {
-	byMood := map[mood]Signs{moodAgree: signUnbroken, moodRightly: signDiffer, moodDiffer: signDiffer,
-		moodDormant: signDefect, moodDecided: signDefect, moodHealed: signDefect, moodBroken: signBroken}
-	if b.trace.ComparesReplicas() {
-		byMood[moodAgree] = signInSync
-	}
 	signs := signTail.onlyIf(b.hasTail && b.ownSteps < b.lastStep)
 	for _, s := range b.stretches {
-		signs |= byMood[s.mood]
+		signs |= lookOf(s.mood).legendSign
 	}
 	return signs
 }
@@ -172,46 +175,71 @@ func (b *Band) halfStepX(halves int) int {
 	return min(max(0, halves*TimelineWidth/max(1, 2*b.lastStep)), TimelineWidth)
 }
 
-// svgPath returns the SVG path data, such as "M0 5H250M750 5H1000", for all steps that have the
-// look, or "" if none has. One path for each look keeps a long run small.
-func (b *Band) svgPath(look bandLook) string {
+// edges returns where a stretch begins and ends, from 0 to [TimelineWidth].
+func (b *Band) edges(s stretch) (left, right int) {
+	left, right = b.halfStepX(2*s.first-1), b.halfStepX(2*s.last+1)
+	if b.startOf != nil {
+		left, right = b.startOf(s.first), b.startOf(s.last+1)
+	}
+	if s.mood == moodBroken {
+		left = min(left, right-2) // one step of a long run must stay visible
+	}
+	return left, right
+}
+
+// svgPath returns the SVG path data, such as "M0 5H250M750 5H1000", for all steps that have a
+// mood, or "" if none has. One path for each mood keeps a long run small.
+func (b *Band) svgPath(m mood) string {
 	var path []byte
 	for _, s := range b.stretches {
-		left, right := b.halfStepX(2*s.first-1), b.halfStepX(2*s.last+1)
-		if b.startOf != nil {
-			left, right = b.startOf(s.first), b.startOf(s.last+1)
-		}
-		if s.mood == moodBroken {
-			left = min(left, right-2) // one step of a long run must stay visible
-		}
-		if slices.Contains(look.moods, s.mood) && right > left {
+		if left, right := b.edges(s); s.mood == m && right > left {
 			path = fmt.Appendf(path, "M%d 5H%d", left, right)
 		}
 	}
 	return string(path)
 }
 
-// screenReaderText returns the first few colour ranges of the band as sentences, such as "From step
-// 0 the replicas agree. From step 4 a property is violated. ".
+// A bandWord stands in the middle of a stretch.
+type bandWord struct {
+	text, class string
+	x           float64 // in percent
+}
+
+// words returns the word of each stretch that can have room for it, and its sign for a narrower band.
+func (b *Band) words() (all []bandWord) {
+	for _, s := range b.stretches {
+		look := lookOf(s.mood)
+		left, right := b.edges(s)
+		longer := widest + 1 // the width from which a longer text shows
+		for _, text := range []string{strings.TrimSpace(look.sign + " " + cmp.Or(s.failure, look.word)), look.sign} {
+			need := (TextWidth(text) + 0.2) * TimelineWidth / Em(max(1, right-left))
+			if text != "" && need <= widest {
+				class := joinClasses(string(s.mood), need.From(), textIf(longer <= widest, longer.Below()))
+				all, longer = append(all, bandWord{text, class, float64(left+right) * 50 / TimelineWidth}), need
+			}
+		}
+	}
+	return all
+}
+
+// screenReaderText returns the first few stretches of the band as sentences, such as "From step
+// 0 the replicas agree. From step 4 the run has failed.".
 func (b *Band) screenReaderText() string {
 	const maxStretches = 8
-	words := map[mood]string{moodUnknown: "nothing is checked", moodAgree: "no property is violated", moodDiffer: "the replicas differ",
-		moodRightly: "the replicas differ, as they may", moodBroken: "a property is violated"}
-	if b.hasTail {
-		words[moodUnknown], words[moodBroken] = "nothing is claimed", "the run has failed"
-		words[moodDormant], words[moodDecided], words[moodHealed] = "there is a latent defect", "a failure is inevitable", "the system has recovered"
-	}
-	if b.trace.ComparesReplicas() {
-		words[moodAgree] = "the replicas agree"
-	}
-	summary := ""
-	for i, s := range b.stretches {
-		if i == maxStretches {
-			return summary + "And so on."
+	var sentences []string
+	for _, s := range b.stretches {
+		if len(sentences) == maxStretches {
+			sentences = append(sentences, "And so on.")
+			break
 		}
-		summary += fmt.Sprintf("From step %d %s. ", s.first, words[s.mood])
+		if s.mood != moodUnknown {
+			sentences = append(sentences, fmt.Sprintf("From step %d %s.", s.first, lookOf(s.mood).means))
+		}
 	}
-	return summary
+	if sentences == nil {
+		return cmp.Or(textIf(b.isChecked, "No step shows a failure."), "Nothing is checked.")
+	}
+	return strings.Join(sentences, " ")
 }
 
 // Agreement returns a text such as "The replicas agree." for a step that breaks no rule, and

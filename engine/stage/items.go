@@ -1,7 +1,6 @@
 package stage
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -22,7 +21,9 @@ type highlight struct {
 type shownItem struct {
 	scene.Item
 	highlight
-	noteMinWidth Em // the node width at which shippedNote fits beside the value; 0: never
+	isHidden bool
+	slotName string  // the head above it, for a screen reader
+	word     barWord // in a log, if it is the middle of a stretch
 }
 
 // A shownMark is a mark that is ready to be rendered.
@@ -30,7 +31,6 @@ type shownMark struct {
 	scene.Mark
 	highlight
 	width float64 // in percent of the slots
-	reach float64 // the width that it would have without the patch, if that is drawn
 }
 
 // newHighlight returns the CSS classes, screen reader text and legend entries that emphasize the
@@ -70,15 +70,14 @@ func holdsSameItem(p scene.Place, i int, item scene.Item) bool {
 // relative to old, which is the same place at the earlier step.
 func (r *renderer) newShownItems(n scene.Node, p, old scene.Place) []shownItem {
 	items := p.Items
-	hidesAll := selectsAny(r.Hide, p.Cells)
-	if hidesAll && p.Shape == scene.Queue {
+	if selectsAny(r.Hide, p.Cells) && p.Shape == scene.Queue {
 		items = []scene.Item{{}}
 	}
 	twin, hasTwin := r.placeInOtherRun(n, p)
 	shown := make([]shownItem, len(items))
 	for i, item := range items {
-		if hidesAll || selectsAny(r.Hide, item.Cells) {
-			shown[i] = shownItem{Item: scene.Item{Text: "?"}, highlight: highlight{class: "thing unknown", note: "hidden until you answer"}}
+		if r.hidesItem(p, item) {
+			shown[i] = shownItem{Item: scene.Item{Text: "?"}, highlight: highlight{class: "thing unknown", note: "hidden until you answer"}, isHidden: true}
 			continue
 		}
 		isApart := hasTwin && !holdsSameItem(twin, i, item) || !hasTwin && selectsAny(r.Apart, item.Cells)
@@ -87,9 +86,6 @@ func (r *renderer) newShownItems(n scene.Node, p, old scene.Place) []shownItem {
 		m.note = joinNotes(looks[item.Look].words, m.note)
 		m.signs |= itemLegendSign(p, item)
 		shown[i] = shownItem{Item: item, highlight: r.addShapeClasses(m, p, i)}
-		if m.shippedNote != "" && isValuePlace(p) {
-			shown[i].noteMinWidth = widthWithShippedNote(n, p, m)
-		}
 	}
 	return shown
 }
@@ -122,15 +118,13 @@ func (r *renderer) newShownMark(n scene.Node, p, old scene.Place, i int) shownMa
 		return shownMark{highlight: highlight{class: "index unseen"}}
 	}
 	if selectsAny(r.Hide, mark.Cells) {
-		return shownMark{Mark: scene.Mark{Label: "?"}, highlight: highlight{class: "index short"}}
+		return shownMark{Mark: scene.Mark{Label: "?"}, highlight: highlight{class: "index"}}
 	}
 	differsIn := func(other scene.Place) bool { return i < len(other.Marks) && other.Marks[i].Label != mark.Label }
 	twin, hasTwin := r.placeInOtherRun(n, p)
 	m := r.newHighlight(spot{placeKeyOf(n, p), i, true}, mark.Flag, differsIn(old), differsIn(twin) || !hasTwin && selectsAny(r.Apart, mark.Cells))
-	const shortest = 50 // percent; a shorter line has its label after it
-	width := widthPercentOfSlots(p, mark.Through)
-	m.class = joinClasses("index", textIf(width < shortest, "short"), m.class)
-	return shownMark{Mark: mark, highlight: m, width: width, reach: r.unpatchedMarkPercent(n, p, i)}
+	m.class = joinClasses("index", m.class)
+	return shownMark{Mark: mark, highlight: m, width: widthPercentOfSlots(p, mark.Through)}
 }
 
 // tooltip returns the item's texts and what it would be without the patch, such as "5, unpatched: 4". It
@@ -141,23 +135,6 @@ func (item shownItem) tooltip() string {
 		return joinNotes(item.Text, item.Sub, item.shippedNote)
 	}
 	return ""
-}
-
-// widthWithShippedNote returns the width that node n needs to show the value of p side by side with
-// m.shippedNote, which says what the value would be without the patch, such as "unpatched: 4".
-func widthWithShippedNote(n scene.Node, p scene.Place, m highlight) Em {
-	const monoLetter, chrome, regular = 0.58, 1.8, 0.9 // TextWidth is for bold text
-	if p.Shape == scene.BigValue {                     // its caption gives way
-		return smallText * TextWidth(m.shippedNote)
-	}
-	// A caption may take two lines.
-	value, caption := monoLetter*Em(len([]rune(p.Items[0].Text))), longestWordWidth(p.Title)
-	width := value + regular*smallText*TextWidth(m.shippedNote) + chrome
-	if n.Size == scene.Outside {
-		return stripChrome + (width+1)*Em(len(n.Places))
-	}
-	share := Em(cmp.Or(p.Span, scene.Columns)) / scene.Columns
-	return (width+smallText*caption+placeGap)/share - placeGap + nodePadding
 }
 
 func joinNotes(notes ...string) string {

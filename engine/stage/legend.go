@@ -35,7 +35,7 @@ var legend = []legendEntry{
 	{SignCause, "cause badged", "its cause", "it led to the failure"},
 	{signInvolved, "harm", "also involved", "another value that is wrong or led to the failure"},
 	{signPatch, "patch", "saved by the patch", "without the patch, the failure or its cause would be here"},
-	{signAgrees, "agrees", "ends well", "this value shows that the run ends well. Replicas with this mark agree on it"},
+	{signAgrees, "agrees", "ends well", "this value shows that the run ends well"},
 }
 
 // labelFor returns the label of e in a legend of the signs s. It appends ", flushed" to "on disk" if
@@ -47,13 +47,15 @@ func (e legendEntry) labelFor(s Signs) string {
 	return e.words
 }
 
-// bandLegend lists the entries that explain the band. Their classes are those of bandLooks.
-var bandLegend = []legendEntry{
-	{sign: signInSync, class: "agree", words: "in sync"},
-	{sign: signUnbroken, class: "agree", words: "no violation"},
-	{sign: signDiffer, class: "differ", words: "the replicas differ"},
-	{sign: signDefect, class: "defect", words: "a latent defect, or an inevitable or past failure"},
-	{sign: signBroken, class: "broken", words: "failed"},
+// signLegend lists the signs in the captions of a table, with their meanings.
+var signLegend = []struct {
+	sign
+	means string
+}{
+	{signOfSame, "all replicas have the same here"},
+	{signOfDiffers, "they do not. It is grey while the replicas count as agreeing"},
+	{signOfDiverged, "they differ, and the failure is here"},
+	{signOfAgain, "they differed earlier, and the run has converged"},
 }
 
 // UsedLegend returns an HTML legend of only those item styles and highlights, such as "on disk" or
@@ -64,6 +66,7 @@ func (s *Stage) UsedLegend(o Options) templ.Component { return s.UsedSigns(o).Le
 // the stage shows when it is rendered with o.
 func (s *Stage) UsedSigns(o Options) (signs Signs) {
 	r := newRenderer(s, o)
+	signs = signCompared.onlyIf(s.replicas != nil)
 	for _, n := range s.Scene.Nodes {
 		for _, p := range r.shownPlaces(n) {
 			if r.isBlankedByOptions(n, p.Place) {

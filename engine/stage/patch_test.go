@@ -43,7 +43,7 @@ func annotated(t *testing.T, link string, role engine.SetupRole, step int) (*sta
 }
 
 var (
-	element = regexp.MustCompile(`<(?:div|li) class="([^"]*)"(?: data-(node|place)="([^"]*)")?`)
+	element = regexp.MustCompile(`<(?:div|li|span) class="([^"]*)"(?: data-(node|place)="([^"]*)")?`)
 	instead = regexp.MustCompile(`saved by the patch, (.*?)(?:, just changed)?</span>`)
 )
 
@@ -133,7 +133,7 @@ func TestNothingIsGreenByMistake(t *testing.T) {
 		for step := range f.Trace.Len() + 1 {
 			drawn, _ := annotated(t, link, "", step)
 			markup := render(t, drawn.Render(stage.Options{}))
-			if green := append(marked(markup, "patch"), marked(markup, "agrees")...); green != nil {
+			if green := slices.Concat(marked(markup, "patch"), marked(markup, "agrees"), marked(markup, "again")); green != nil {
 				t.Errorf("%s: step %d of %s marks %q", why, step, link, green)
 			}
 		}
@@ -143,34 +143,25 @@ func TestNothingIsGreenByMistake(t *testing.T) {
 	}
 }
 
-func TestValuesAgreeAgain(t *testing.T) {
+func TestValuesThatEndWell(t *testing.T) {
 	for id, want := range map[string][]string{
-		"hdds-17458": {"om1/rocksdb", "om2/rocksdb"},
-		"hdds-17579": {"client/read", "om1/rocksdb", "om2/rocksdb"},
-		"hdds-16832": {"a/writes-here", "b/writes-here", "c/writes-here"},
+		"hdds-17458": nil, // its captions say "same again"
+		"hdds-17579": {"client/read"},
 		"hdds-16810": {"d2/container-bcsid", "d3/container-bcsid"}, // d1 stays corrupt
 	} {
 		drawn, _ := annotated(t, id+"?p=report", engine.SetupPatched, end)
 		if got := marked(render(t, drawn.Render(stage.Options{})), "agrees"); !slices.Equal(got, want) {
-			t.Errorf("%s: %q agree again, want %q", id, got, want)
+			t.Errorf("%s: %q have a tick, want %q", id, got, want)
 		}
 	}
 }
 
-func TestBandIsInSyncOnlyOfEqualReplicas(t *testing.T) {
-	_, f := annotated(t, "hdds-16810?p=report", engine.SetupPatched, 0)
-	band := stage.NewOutcomeBand(f, f.Trace.Len())
-	if legend := render(t, band.Signs().Legend()); strings.Contains(render(t, band.Render()), `class="agree"`) || strings.Contains(legend, "in sync") || !strings.Contains(legend, "differ") {
-		t.Errorf("d1 is corrupt throughout, but the band is %s with the legend %s", render(t, band.Render()), legend)
-	}
-}
-
-// TestTwinsDifferByWhatTheyShow takes two runs whose third OM has the same writes in other cells.
+// TestTwinsDifferByWhatTheyShow takes two runs whose second OM shows the same, although all cells are said to differ.
 func TestTwinsDifferByWhatTheyShow(t *testing.T) {
 	shipped, _ := annotated(t, "hdds-16832?p=report", "", 56)
 	patched, _ := annotated(t, "hdds-16832?p=report", engine.SetupPatched, end)
 	apart := marked(render(t, shipped.Render(stage.Options{Twin: patched.Scene, Apart: func(string) bool { return true }})), "place apart")
-	if !slices.Contains(apart, "a/writes-here") || slices.Contains(apart, "c/writes-here") {
+	if !slices.Contains(apart, "a/raft-log") || slices.Contains(apart, "b/checkpoint-install") {
 		t.Errorf("the places that differ are %q", apart)
 	}
 }
@@ -183,7 +174,7 @@ func TestFailedMessageIsHarm(t *testing.T) {
 		want int
 	}{{"hdds-16832", "", 52, 1}, {"hdds-16832", engine.SetupPatched, 52, 0}, {"hdds-17579", "", 23, 1}, {"hdds-17579", engine.SetupPatched, 23, 0}} {
 		drawn, _ := annotated(t, c.id+"?p=report", c.role, c.step)
-		if got := len(regexp.MustCompile(`<g class="[^"]*fails`).FindAllString(render(t, drawn.Render(stage.Options{})), -1)); got != c.want {
+		if got := len(regexp.MustCompile(`class="received[^"]*fails`).FindAllString(render(t, drawn.Render(stage.Options{})), -1)); got != c.want {
 			t.Errorf("%s %s at %d has %d red arrows, want %d", c.id, c.role, c.step, got, c.want)
 		}
 	}

@@ -10,10 +10,10 @@ import (
 
 // These widths of queue items must match stage.css.
 const (
-	leastQueued  Em = 2.2
-	queuedChrome Em = 0.55 // the border of an item, and the gap beside it
+	leastQueued  Em = 1.4
+	queuedChrome Em = 0.4 // the border of an item, and the gap beside it
 	senderEdge   Em = 0.3
-	restWidth    Em = 4.2 // of "10 more"
+	restWidth    Em = 3.8 // of "10 more"
 )
 
 // fitQueue returns the items of a queue with the given number of rows, with CSS classes that hide
@@ -72,7 +72,7 @@ func queueItemBreakpoints(items []shownItem, order []int, rows int) []Em {
 	needs := make([]Em, len(order))
 	var sum, longest Em
 	for rank, i := range order {
-		width := max(leastQueued, TextWidth(items[i].Text)+0.3, smallText*(TextWidth(items[i].Sub)+0.6)) + queuedChrome
+		width := max(leastQueued, TextWidth(items[i].Text)+0.3, smallText*TextWidth(items[i].Sub)+0.3) + queuedChrome
 		if items[i].Sender > 0 {
 			width += senderEdge
 		}

@@ -40,7 +40,7 @@ type renderer struct {
 	Options
 	explained map[string]bool // the terms that already have a tab stop
 	badges    []spot          // where the badges go: one harm, one cause and one patch effect
-	link      itemArrow
+	link      itemArrow       // only a table draws it
 }
 
 func newRenderer(s *Stage, o Options) *renderer {
@@ -67,19 +67,19 @@ func (r *renderer) nodeTitle(key string) string {
 }
 
 func (r *renderer) nodeClass(n scene.Node) string {
-	isDown := n.Condition != scene.Running && n.Condition != scene.Partitioned
-	return joinClasses("node", sizeClasses[n.Size], textIf(n.Size == scene.Outside && len(n.Places) > 2, "full"), textIf(n.Key == r.actor, "acting"),
-		textIf(n.Key == cmp.Or(r.First, r.firstNode), "first"), textIf(n.Key == r.topNodeWhenComparing(), "foremost"),
-		textIf(isDown, "down"), textIf(n.Condition == scene.Partitioned, "cut-off"))
+	return joinClasses("node", sizeClasses[n.Size], textIf(n.Key == r.actor, "acting"), textIf(n.Key == cmp.Or(r.First, r.firstNode), "first"), conditionClass(n))
 }
 
-// topNodeWhenComparing returns the key of the node that a phone shows at the top when it compares two
-// runs: the one with the harm or its cause, or else [Options.First], which may be "".
-func (r *renderer) topNodeWhenComparing() string {
-	if len(r.harmPlaces) > 0 {
-		return r.harmPlaces[0].node
+func conditionClass(n scene.Node) string {
+	if n.Condition == scene.Partitioned {
+		return "cut-off"
 	}
-	return r.First
+	return textIf(n.Condition != scene.Running, "down")
+}
+
+// cards returns the nodes that have no row in the table of the replicas.
+func (r *renderer) cards() []scene.Node {
+	return slices.DeleteFunc(slices.Clone(r.Scene.Nodes), func(n scene.Node) bool { return slices.Contains(r.replicas, n.Key) })
 }
 
 // nodeControlOrEmpty returns control(n), or an empty component if control or its result is nil.
@@ -125,21 +125,20 @@ type shownPlace struct {
 // shownPlaces returns the places of n to render: all, or on a compact stage the essential ones.
 func (r *renderer) shownPlaces(n scene.Node) []shownPlace {
 	var all []shownPlace
-	before := r.before.Node(n.Key).Places
-	for i, p := range n.Places {
-		if r.Compact && !isEssential(n, p) {
-			continue
+	for _, p := range n.Places {
+		if !r.Compact || isEssential(n, p) {
+			all = append(all, r.newShownPlace(n, p, true))
 		}
-		old := p
-		if i < len(before) {
-			old = before[i]
-		}
-		all = append(all, r.newShownPlace(n, p, old))
 	}
 	return all
 }
 
-func (r *renderer) newShownPlace(n scene.Node, p, old scene.Place) shownPlace {
+// newShownPlace prepares a place of n. With mayTick, it has a tick if it ends well.
+func (r *renderer) newShownPlace(n scene.Node, p scene.Place, mayTick bool) shownPlace {
+	old, ok := placeAt(r.before, placeKeyOf(n, p))
+	if !ok {
+		old = p
+	}
 	rows := min(max(1, p.Rows), maxRows)
 	shown := shownPlace{Place: p, hasHintLast: p.Shape == scene.Value && n.Size != scene.Outside}
 	items := r.newShownItems(n, p, old)
@@ -154,7 +153,7 @@ func (r *renderer) newShownPlace(n scene.Node, p, old scene.Place) shownPlace {
 	for i := range p.Marks {
 		shown.marks = append(shown.marks, r.newShownMark(n, p, old, i))
 	}
-	agrees, isApart := slices.Contains(r.agreeing, placeKeyOf(n, p)) && !selectsAny(r.Hide, p.AllCells()), r.differsInOtherRun(n, p)
+	agrees, isApart := mayTick && slices.Contains(r.ticked, placeKeyOf(n, p)) && !selectsAny(r.Hide, p.AllCells()), r.differsInOtherRun(n, p)
 	shown.signs = signAgrees.onlyIf(agrees) | SignApart.onlyIf(isApart)
 	focus := ""
 	if r.Focus != nil {
@@ -169,9 +168,9 @@ func (r *renderer) newShownPlace(n scene.Node, p, old scene.Place) shownPlace {
 		shown.Hint = ""
 	}
 	shown.class = joinClasses("place", shapeClasses[p.Shape], textIf(p.Span > 0 && p.Span < scene.Columns, "span"+strconv.Itoa(p.Span)),
-		textIf(rows > 1, "rows"+strconv.Itoa(rows)), textIf(p.Shape == scene.Slots && len(shown.rows[0]) > maxRowSlots, longSlotRowClass(p)),
+		textIf(rows > 1, "rows"+strconv.Itoa(rows)), textIf(p.Shape == scene.Slots && len(shown.rows[0]) > maxRowSlots && len(p.Marks) == 0, "many"),
 		textIf(p.Flows, "flows"), textIf(p.Descends, "descends"), textIf(p.Large, "large"), textIf(p.Essential || r.isHarmOrCausePlace(n, p), "essential"), focus, textIf(r.isBlankedByOptions(n, p), "unseen"),
-		textIf(p.Shape == scene.Queue && len(p.Items) < len(old.Items), "shrunk"), textIf(isApart, "apart"), textIf(agrees, "agrees"))
+		textIf(isApart, "apart"), textIf(agrees, "agrees"))
 	return shown
 }
 
@@ -179,13 +178,13 @@ func (r *renderer) isBlankedByOptions(n scene.Node, p scene.Place) bool {
 	return r.Blank != nil && r.Blank(n, p)
 }
 
-// longSlotRowClass returns the CSS class for p, a place with a long row of slots: "many", which lets
-// the row wrap, or "long" if there are marks under the row, so that it must not.
-func longSlotRowClass(p scene.Place) string {
-	if len(p.Marks) > 0 {
-		return "long"
+// placeAttributes returns the attributes by which scripts find a place and its value.
+func placeAttributes(p scene.Place) templ.OrderedAttributes {
+	attributes := templ.OrderedAttributes{{Key: "data-place", Value: p.ID()}}
+	if len(p.Cells) > 0 {
+		attributes = append(attributes, templ.KeyValue[string, any]{Key: "data-value", Value: p.Cells[0]})
 	}
-	return "many"
+	return attributes
 }
 
 func (r *renderer) itemAttrs(item scene.Item) templ.Attributes {
@@ -219,9 +218,13 @@ func (r *renderer) termDefinition(term string) string {
 func (r *renderer) messagesText() string {
 	var all []string
 	for _, route := range r.routes {
-		all = append(all, r.nodeTitle(route.from)+" → "+r.nodeTitle(route.to)+": "+strings.Join(route.texts, ", "))
+		all = append(all, r.routeText(route))
 	}
 	return strings.Join(all, "; ")
+}
+
+func (r *renderer) routeText(route route) string {
+	return r.nodeTitle(route.from) + " → " + r.nodeTitle(route.to) + ": " + strings.Join(route.texts, ", ")
 }
 
 // withBreakPoints renders text with <wbr> tags, so that it can wrap inside identifiers.

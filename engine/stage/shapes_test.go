@@ -17,13 +17,8 @@ func TestShapes(t *testing.T) {
 		class string
 		want  []string
 	}{
-		{"hdds-16810?p=report", "", 12, "link-start", []string{"d2/block-bcsids"}},
-		{"hdds-16810?p=report", "", 12, "link-end", []string{"d3/container-bcsid"}},
 		{"hdds-16810?p=report", "", 12, "hole", []string{"d2/chunks-on-disk", "d3/chunks-on-disk"}},
 		{"hdds-16810?p=report", "", 0, "hole", nil},
-		{"hdds-16810?p=report", "", 12, "reach", nil},
-		{"hdds-16810?p=report", engine.SetupPatched, 12, "reach", []string{"d3/chunks-on-disk"}},
-		{"hdds-16810?p=report", engine.SetupPatched, 12, "item-link", nil},
 		{"hdds-16832?p=report", engine.SetupPatched, end, "cover", []string{"a/raft-log"}},
 		{"hdds-16832?p=report", "", end, "cover", nil},
 		{"hdds-17579?p=report", "", 23, "uncommitted", []string{"om1/raft-log"}},
@@ -41,7 +36,7 @@ func TestShapesGiveNoAnswerAway(t *testing.T) {
 		link, hidden, shape string
 		step                int
 	}{
-		{"hdds-16810?p=report", "d3/container/bcsid", `"item-link to-next"`, 12},
+		{"hdds-16810?p=report", "d3/container/bcsid", `"item-link downward arrives"`, 12},
 		{"hdds-16832?p=patched", "a/last", "checkpoint from om2", 53},
 	} {
 		drawn, _ := annotated(t, c.link, "", c.step)

@@ -21,13 +21,14 @@ const (
 
 	// The signs of a band:
 	signInSync
-	signUnbroken
+	signConverged
 	signDiffer
-	signDefect
+	signRecovered
 	signBroken
 	signTail
 
 	signUncommitted
+	signCompared // the signs in the captions of a table
 )
 
 // onlyIf returns s if the condition holds, and otherwise the empty set.
@@ -39,7 +40,7 @@ func (s Signs) onlyIf(condition bool) Signs {
 }
 
 // allSigns holds the signs of the general legend: all looks, and the highlights of a single run.
-const allSigns = (SignHarm - 1) | SignHarm | SignCause | signChanged | signInvolved | signPatch | signAgrees | signUncommitted
+const allSigns = (SignHarm - 1) | SignHarm | SignCause | signChanged | signInvolved | signPatch | signAgrees | signUncommitted | signCompared
 
 // Signs returns the legend entries for the item styles and flags in the scene, and always the one
 // for "just changed".

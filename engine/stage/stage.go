@@ -1,8 +1,9 @@
 // Package stage renders the drawing of a state as HTML, for pages, lessons and exports.
 //
 // Begin with [New], which takes the [scene.Scene] that a model declares for one step of a run, and
-// [Stage.Render], which turns it into markup. An [Annotator] adds the highlights that need the whole
-// run, and a [Band] is the coloured strip of a timeline.
+// [Stage.Render], which turns it into markup. Replicas become the rows of a table, and all other nodes
+// cards. An [Annotator] adds the highlights that need the whole run, and a [Band] is the last lane of
+// a timeline.
 //
 // The markup goes with stage.css of package static. It has no inline styles and needs no script.
 package stage
@@ -28,10 +29,15 @@ type Stage struct {
 	actor    string      // the component of the step's event
 	routes   []route
 
+	replicas      []string     // the keys of the nodes that are rows
+	view          *engine.View // the cells by which they are compared; nil: by what they show
+	replicasAgree bool         // the model finds no difference between them
+
 	// Set by an Annotator:
 	patchEffects []patchEffect // the most important first
 	unpatched    scene.Scene   // the scene that they were compared with
-	agreeing     []placeKey    // the places on which the replicas agree again
+	ticked       []placeKey    // the places that show that the run ends well
+	sameAgain    []string      // the keys of the places that have differed in a run that has converged
 	initialFocus
 }
 
@@ -50,12 +56,13 @@ type Options struct {
 	// Blank and BlankMark select places and marks that are invisible but still take up space.
 	Blank     func(scene.Node, scene.Place) bool
 	BlankMark func(scene.Mark) bool
-	// First is the key of the node that a small screen shows before the others. Without one, that
-	// is the node with the harm. See [Annotator].
+	// First is the key of the card that a small screen shows before the others. Without one, that
+	// is the card with the harm. See [Annotator].
 	First string
 	// Apart selects the cells that have a different value in the run that is compared.
 	Apart func(key string) bool
 	// Twin is the scene of that run. For the places that it has, comparing with it overrides Apart.
+	// With either, a table of replicas has only its first band.
 	Twin scene.Scene
 
 	// Head and Foot return the controls at the top and the bottom of a node. They may return nil.
@@ -85,14 +92,21 @@ func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
 	if now := t.Steps[step]; step > since && step > 0 && now.Happened() {
 		st.actor, st.routes = t.Event(step).Component, groupMessagesByRoute(t.Passages(step))
 	}
+	if t.ComparesReplicas() {
+		st.replicas = replicaKeys(st.initial)
+	}
+	if st.replicas != nil {
+		// A panic here costs only the precision of the signs. The page reports it where it needs the values.
+		_ = engine.Contain(func() { st.view, st.replicasAgree = new(t.View(step)), !t.ReplicasDiffer(step) })
+	}
 	st.addSceneArrows()
 	return st
 }
 
 // Sample returns a stage for two scenes that belong to no run. It shows the scene after, and
-// highlights the actor's node and what differs from the scene before.
+// highlights the actor's node and what differs from the scene before. Nodes that share a place are replicas.
 func Sample(before, after scene.Scene, actor string) *Stage {
-	return &Stage{Scene: after, before: before, initial: before, actor: actor, scenario: &engine.Scenario{}}
+	return &Stage{Scene: after, before: before, initial: before, actor: actor, scenario: &engine.Scenario{}, replicas: replicaKeys(before)}
 }
 
 // sceneAt returns the scene that the model declares for a step. If it declares none, sceneAt
@@ -154,7 +168,8 @@ func (s *Stage) Cut(cut func(scene.Scene) scene.Scene) *Stage {
 
 // Render returns the stage as HTML.
 func (s *Stage) Render(o Options) templ.Component {
-	return newRenderer(s, o).stage(newLayout(s.Scene.Nodes))
+	r := newRenderer(s, o)
+	return r.stage(r.newShownTable(), newLayout(r.cards()))
 }
 
 // Define returns the definition of a term from the scenario's glossary, or "" if there is none.

@@ -113,7 +113,9 @@ func TestDefaultScene(t *testing.T) {
 		{"another run", nil, stage.Options{Apart: isB}, "1 absent; 1 absent apart"},
 	} {
 		n := len(c.events)
-		markup := render(t, stage.New(&engine.Scenario{}, replay(relayModel(), c.events...), n, max(0, n-1)).Render(c.options))
+		cards := relayModel()
+		cards.Differs = nil
+		markup := render(t, stage.New(&engine.Scenario{}, replay(cards, c.events...), n, max(0, n-1)).Render(c.options))
 		if got := things(markup); got != c.want {
 			t.Errorf("%s: the items are %q, want %q", c.name, got, c.want)
 		}
@@ -171,7 +173,7 @@ func TestBand(t *testing.T) {
 	unchecked.Properties, unchecked.Differs = nil, nil
 	path := regexp.MustCompile(`class="(\w+)" d="([^"]*)"`)
 	for want, m := range map[string]engine.Model[relay]{
-		"in sync?: agree M0 5H250, differ M250 5H750, broken M750 5H1000": relayModel(),
+		"replicas: agree M0 5H250, differ M250 5H750, broken M750 5H1000": relayModel(),
 		": ": unchecked,
 	} {
 		band := stage.NewBand(&engine.Scenario{}, replay(m, "send:a", "lose:b"))

@@ -93,7 +93,7 @@ func (d Drawing) layOut() *layout {
 		} else {
 			l.addLanes(t.Run, i > 0)
 		}
-		band := t.Run.Band(d.Last)
+		band := t.Run.Band(d.lastVisible())
 		if d.Conceals {
 			band = band.Blind()
 		}

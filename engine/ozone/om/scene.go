@@ -102,11 +102,7 @@ func (o *OM) TablePlaces(r *Rules) (cache, db scene.Place) {
 	cache, db = d.Cache(), d.DB()
 	add := func(key tableKey, t *Table, position int) {
 		cache.Items = append(cache.Items, key.cacheItem(d, t.Cache[position]))
-		stored := key.dbItem(d, t.DB[position])
-		if t.Cache[position].Marker() && stored.Look == scene.Disk {
-			stored.Sub, stored.Cells = "to be deleted", append(stored.Cells, cache.Items[len(cache.Items)-1].Cells...)
-		}
-		db.Items = append(db.Items, stored)
+		db.Items = append(db.Items, key.dbItem(d, t.DB[position]))
 	}
 	for s, name := range Snapshots {
 		if r.Log.hasSnapshotRequest(CreateSnapshot, int8(s)) {

@@ -107,7 +107,7 @@ type Place struct {
 	place scene.Place
 }
 
-// Mark shows an index under slots, as a line below the first n of them. It is a cell, too.
+// Mark shows an index under slots, as a pointer behind the first n of them. It is a cell, too.
 func (p *Place) Mark(key, label string, n int8) *Place {
 	p.place.Marks = append(p.place.Marks, scene.Mark{Label: fmt.Sprint(label, " ", n), Through: int(n), Cells: p.card.addCell(key, label, n)})
 	return p
@@ -119,6 +119,14 @@ func (p *Place) Term(name string) *Place {
 		p.place.Marks[n-1].Term = name
 	} else {
 		p.place.Term = name
+	}
+	return p
+}
+
+// Numbered names the slots above their columns by a word and their position: "offset 0".
+func (p *Place) Numbered(word string) *Place {
+	for i := range p.place.Items {
+		p.place.Heads = append(p.place.Heads, fmt.Sprint(word, " ", i))
 	}
 	return p
 }

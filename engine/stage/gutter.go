@@ -1,0 +1,85 @@
+package stage
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/engine/scene"
+)
+
+// gutterLanes is the number of arrows that can run side by side at the left of a table.
+const gutterLanes = 2
+
+// topRow stands for the nodes above a table.
+const topRow = -1
+
+// arrowPiece returns the CSS classes of the part that a row has of an arrow between two rows, or ""
+// if the arrow does not touch it.
+func arrowPiece(row, from, to int) string {
+	if row < min(from, to) || row > max(from, to) {
+		return ""
+	}
+	return joinClasses(textIf(from < to, "downward"), textIf(from > to, "upward"), textIf(row == from, "leaves"), textIf(row == to, "arrives"))
+}
+
+// rowMessages holds what one row shows of the messages of a step.
+type rowMessages struct {
+	pieces []string // the CSS classes of each part of an arrow
+	words  string   // the messages that it receives
+	class  string
+}
+
+// messagesInRow returns the arrows that touch a row. Those of one sender share a lane, so that a
+// broadcast is one arrow with several heads. A message to or from a card has only its words.
+func (r *renderer) messagesInRow(t *table, row int) (m rowMessages) {
+	var senders, texts []string
+	for _, route := range r.routes {
+		if !slices.Contains(senders, route.from) {
+			senders = append(senders, route.from)
+		}
+		from, to := t.rowOf(route.from), t.rowOf(route.to)
+		isDrawn := func(key string) bool { return t.rowOf(key) != topRow || r.Scene.Node(key).Size == scene.Outside }
+		class := joinClasses(deliveryClasses[route.delivery], textIf(r.isHarmfulRoute(route), "fails"))
+		if piece := arrowPiece(row, from, to); piece != "" && from != to && isDrawn(route.from) && isDrawn(route.to) {
+			lane := "lane" + strconv.Itoa(slices.Index(senders, route.from)%gutterLanes)
+			m.pieces = append(m.pieces, joinClasses("wire", lane, piece, class))
+		}
+		if row == to {
+			texts, m.class = append(texts, r.routeText(route)), joinClasses(m.class, class)
+		}
+	}
+	m.words = strings.Join(texts, "; ")
+	return m
+}
+
+// An itemArrow leads from a cause to the value that has come from it. The zero value draws nothing.
+type itemArrow struct{ from, to placeKey }
+
+// arrowStartsAtItem reports whether an arrow begins at an item, and not at a node.
+func (s *Stage) arrowStartsAtItem(a scene.Arrow) bool {
+	_, _, from := findItem(s.Scene, a.From)
+	return from.ID != "" && s.Scene.Node(a.From).Key == ""
+}
+
+// findItemArrow returns the first arrow of the scene that begins at a cause and has both ends in sight.
+func (r *renderer) findItemArrow() itemArrow {
+	for _, a := range r.Scene.Arrows {
+		from, _, source := findItem(r.Scene, a.From)
+		to, _, _ := findItem(r.Scene, a.To)
+		if source.Flag == scene.Cause && r.isVisible(from) && r.isVisible(to) {
+			return itemArrow{from.placeKey, to.placeKey}
+		}
+	}
+	return itemArrow{}
+}
+
+// pieceBetween returns the CSS classes of the part of the arrow that a row has between two columns,
+// or "" if it does not run there.
+func (a itemArrow) pieceBetween(t *table, left, right *column, row int) string {
+	from, to := t.rowOf(a.from.node), t.rowOf(a.to.node)
+	if left == nil || left.ID() != a.from.place || right.ID() != a.to.place || from == topRow || to == topRow {
+		return ""
+	}
+	return arrowPiece(row, from, to)
+}

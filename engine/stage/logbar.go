@@ -1,0 +1,91 @@
+package stage
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/engine/scene"
+)
+
+// entryWords has the word on a stretch of a log's bar, by the look of its entries.
+var entryWords = [len(looks)]string{
+	scene.Plain: "stored", scene.Memory: "in memory", scene.Disk: "on disk", scene.Absent: "missing", scene.Deleted: "purged",
+	scene.Held: "waits", scene.Corrupt: "damaged", scene.Applied: "applied", scene.Flushed: "flushed",
+}
+
+// namesBarEdge reports whether a mark, such as "applied 3", only says where a stretch of the bar ends.
+func namesBarEdge(m scene.Mark) bool {
+	name, _ := cutNumber(m.Label)
+	return name == entryWords[scene.Applied] || name == entryWords[scene.Flushed]
+}
+
+// repeatsAppliedEdge reports whether a mark, such as "OM applied 3", stands where the applied entries
+// of a log end.
+func repeatsAppliedEdge(m scene.Mark, entries []scene.Item) bool {
+	name, _ := cutNumber(m.Label)
+	applied := slices.IndexFunc(entries, func(e scene.Item) bool { return !isApplied(e) })
+	return strings.HasSuffix(name, " "+entryWords[scene.Applied]) && (m.Through == applied || applied < 0 && m.Through == len(entries))
+}
+
+// cutNumber divides a label such as "applied 3" before its number. The number is "" if it has none.
+func cutNumber(label string) (name, number string) {
+	name = strings.TrimRight(label, " 0123456789")
+	return name, strings.TrimSpace(label[len(name):])
+}
+
+// entryWord returns what the bar says of entry i: how far it has come, or else what it is if its head
+// cannot say that. An entry that no replica has is not missing, and has no word.
+func (c *column) entryWord(i int, entry scene.Item, h head) string {
+	isHeld := func(p *scene.Place) bool { return p != nil && i < len(p.Items) && !isAbsent(p.Items[i]) }
+	if isAbsent(entry) {
+		return textIf(entry.Flag != scene.NoFlag || slices.ContainsFunc(c.places, isHeld), entryWords[scene.Absent])
+	}
+	if own := (head{textIf(entry.Text != h.number, entry.Text), textIf(entry.Sub != h.name, entry.Sub)}).String(); own != "" {
+		return own
+	}
+	return entryWords[entry.Look]
+}
+
+// joinEntries turns the entries of a log, in place, into a bar. Neighbours in the same state form one
+// stretch, whose word stands in its middle. What has just changed makes no difference to that.
+func (c *column) joinEntries(entries []shownItem, heads []head, covered int) {
+	type state struct {
+		word          string
+		look          scene.Look
+		flag          scene.Flag
+		isUncommitted bool
+		isOutstanding bool
+	}
+	states := make([]state, len(entries))
+	for i, e := range entries {
+		if states[i] = (state{word: e.Text, isOutstanding: true}); !e.isHidden && i < len(heads) {
+			states[i] = state{c.entryWord(i, e.Item, heads[i]), e.Look, e.Flag, e.Uncommitted && e.Look == scene.Plain, e.isBadge || e.shippedNote != ""}
+			entries[i].slotName = heads[i].String()
+		}
+		entries[i].Text, entries[i].Sub, entries[i].Term = "", "", ""
+		entries[i].note = joinNotes(textIf(states[i].word != looks[e.Look].words && !e.isHidden, states[i].word), e.note)
+	}
+	for first := 0; first < len(entries); {
+		end := first + 1
+		for end < len(entries) && states[end] == states[first] && !states[first].isOutstanding {
+			end++
+		}
+		for i := first; i < end; i++ {
+			isGap := states[i].look == scene.Absent && states[i].word != ""
+			entries[i].class = joinClasses(entries[i].class, textIf(i > first, "joins"), textIf(i < end-1, "goes-on"), textIf(isGap, "lacking"))
+		}
+		if from := max(first, covered); from < end && states[first].word != "" {
+			entries[(from+end)/2].word = newBarWord(states[first].word, end-from, len(entries))
+		}
+		first = end
+	}
+}
+
+// A barWord stands on the middle entry of a stretch.
+type barWord struct{ text, class string }
+
+// newBarWord returns the word for a stretch of some entries. A bar that is too narrow for it leaves it out.
+func newBarWord(text string, stretch, entries int) barWord {
+	need := 0.92 * TextWidth(text) * Em(entries) / Em(stretch)
+	return barWord{text, joinClasses("word", textIf(stretch%2 == 0, "between"), need.From())}
+}

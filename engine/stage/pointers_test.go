@@ -1,0 +1,59 @@
+package stage
+
+import (
+	"slices"
+	"testing"
+
+	"interleave/engine/scene"
+)
+
+func TestLabelsNeverOverlap(t *testing.T) {
+	const slots, width = 5, 28
+	for reaches := range (slots + 1) * (slots + 1) * (slots + 1) {
+		var marks []shownMark
+		for _, label := range []string{"committed 1", "Ratis applied 2", "OM applied 3"} {
+			marks, reaches = append(marks, shownMark{Mark: scene.Mark{Label: label}, width: float64(reaches%(slots+1)) * 100 / slots}), reaches/(slots+1)
+		}
+		pointers, end := groupMarks(marks), 0.0
+		placeLabels(pointers, "", width)
+		for _, p := range pointers {
+			left, own := p.label.at, float64(100*p.labelWidth()/width)
+			if p.label.isEnd {
+				left -= own
+			}
+			if left < end-0.01 || left+own > 100.01 {
+				t.Fatalf("the labels of %+v overlap, or leave their column", pointers)
+			}
+			end = left + own
+		}
+	}
+}
+
+func TestEqualMarksShareANumber(t *testing.T) {
+	mark := func(label string, at float64) shownMark { return shownMark{Mark: scene.Mark{Label: label}, width: at} }
+	var got []string
+	for _, p := range groupMarks([]shownMark{mark("committed 4", 80), mark("applied 4", 80), mark("flushed 1", 20)}) {
+		for _, m := range p.marks {
+			got = append(got, m.Label)
+		}
+	}
+	if want := []string{"flushed 1", "committed", "applied 4"}; !slices.Equal(got, want) {
+		t.Errorf("the labels are %q, want %q", got, want)
+	}
+}
+
+func TestBroadcastIsOneArrow(t *testing.T) {
+	nodes := []scene.Node{{Key: "a", Title: "a"}, {Key: "b", Title: "b"}, {Key: "c", Title: "c"}}
+	routes := []route{{from: "b", to: "a", texts: []string{"append"}}, {from: "b", to: "c", texts: []string{"append"}}, {from: "c", to: "b", texts: []string{"ack"}}}
+	drawn := Sample(scene.Scene{}, scene.Scene{Nodes: nodes}, "")
+	drawn.routes = routes
+	for row, want := range []rowMessages{
+		{pieces: []string{"wire lane0 upward arrives"}, words: "b → a: append"},
+		{pieces: []string{"wire lane0 upward leaves", "wire lane0 downward leaves", "wire lane1 upward arrives"}, words: "c → b: ack"},
+		{pieces: []string{"wire lane0 downward arrives", "wire lane1 upward leaves"}, words: "b → c: append"},
+	} {
+		if got := newRenderer(drawn, Options{}).messagesInRow(&table{replicas: nodes}, row); !slices.Equal(got.pieces, want.pieces) || got.words != want.words {
+			t.Errorf("row %d has %+v, want %+v", row, got, want)
+		}
+	}
+}

@@ -1,0 +1,269 @@
+package stage_test
+
+import (
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/enginetest"
+	"interleave/engine/scene"
+	"interleave/engine/stage"
+)
+
+// comparedCells has, for each place that must be compared, the cells of a replica that decide its sign.
+// It is written from the models' views, and not from their scenes.
+var comparedCells = map[string]map[string]string{
+	"hdds-17458": {"raft-log": `log/\d+`, "table-cache": `[a-z-]+-cache/.*`, "rocksdb": `(snapshot-info|bucket|volume|key)/.*`},
+	"hdds-17579": {"raft-log": `(log|state)/\d+|commit|ratis-applied`, "table-cache": `key-cache/.*`, "rocksdb": `key/.*`},
+	"hdds-16832": {"raft-log": `log/\d+|commit|applied`},
+	"hdds-16810": {"chunks-on-disk": `chunk/.*`, "block-bcsids": `block/.*`, "container-bcsid": `container/bcsid`},
+	"hdds-16092": {"raft-log": `log/\d+|rows`, "rocksdb": `key/.*`},
+	"etcd-13766": {"wal": `passed`, "backend-in-memory": `memory-.*`, "backend-on-disk": `disk-.*`, "revision": `revision`},
+
+	"kafka-kip-101": {"log": `log/\d+|watermark`},
+}
+
+// cellsDiffer reports whether two replicas that count have different values in some cells.
+func cellsDiffer(view engine.View, replicas []scene.Node, rows *regexp.Regexp) (differs, isCompared bool) {
+	values, counted := map[string][]string{}, map[string]bool{}
+	for cell := range view.Cells() {
+		i := slices.IndexFunc(replicas, func(n scene.Node) bool { return n.Key == cell.Panel.Key })
+		if i < 0 || cell.Panel.Kind == "voter" || replicas[i].Uncompared || replicas[i].Condition == scene.NotStarted || !rows.MatchString(cell.Row()) {
+			continue
+		}
+		values[cell.Row()], counted[cell.Panel.Key] = append(values[cell.Row()], cell.Value), true
+	}
+	for _, all := range values {
+		if slices.Contains(all, "purged") { // it equals any entry that is held
+			differs = differs || slices.Contains(all, "-")
+			all = slices.DeleteFunc(all, func(value string) bool { return value == "purged" })
+		}
+		differs = differs || len(slices.Compact(all)) > 1
+	}
+	return differs, len(counted) > 1
+}
+
+// eachRandomRun calls check with seeded random runs of each report, and with its patched run.
+func eachRandomRun(t *testing.T, check func(t *testing.T, account *analysis.Account)) {
+	for _, s := range reports() {
+		t.Run(s.ID, func(t *testing.T) {
+			t.Parallel()
+			setup, schedule, _ := s.Preset("patched")
+			check(t, analysis.NewAccount(analysis.Replaying(), address.Of(s, setup, schedule)))
+			random := rand.New(rand.NewPCG(7, 6))
+			for range 10 {
+				check(t, analysis.NewAccount(analysis.Replaying(), enginetest.RandomRun(s, random)))
+			}
+		})
+	}
+}
+
+// frameElement matches the elements that give the stage its shape, and movingClass those of their
+// classes that only colour them.
+var (
+	frameElement = regexp.MustCompile(`<div class="((?:replicas|rows|column|row|spare|node|place|tier)\b[^"]*)"( data-\w+="[^"]*")?`)
+	movingClass  = regexp.MustCompile(` (same|again|differs|harmless|diverged|down|cut-off|acting|agrees)\b`)
+)
+
+func shapeOf(markup string) string {
+	return movingClass.ReplaceAllString(strings.Join(frameElement.FindAllString(markup, -1), "\n"), "")
+}
+
+func TestSignsFollowTheCells(t *testing.T) {
+	eachRandomRun(t, func(t *testing.T, account *analysis.Account) {
+		f, annotator := account.Forecast, stage.NewAnnotator(account)
+		s, differed, firstShape := f.Setup.Scenario(), map[string]bool{}, ""
+		for step := range f.Trace.Steps {
+			drawn := stage.New(s, f.Trace, step, max(0, step-1))
+			annotator.Annotate(drawn, step)
+			markup := render(t, drawn.Render(stage.Options{}))
+			if shape := shapeOf(markup); step == 0 {
+				firstShape = shape
+			} else if shape != firstShape {
+				t.Fatalf("%s: at step %d the stage has changed its shape from\n%s\nto\n%s", account.At, step, firstShape, shape)
+			}
+			replicas, columns := drawn.Table()
+			if (replicas != nil) != f.Trace.ComparesReplicas() {
+				t.Fatalf("%s has %d rows", account.At, len(replicas))
+			}
+			for key, rows := range comparedCells[s.ID] {
+				i := slices.IndexFunc(columns, func(c stage.Column) bool { return c.Key == key })
+				if i < 0 && replicas != nil {
+					t.Fatalf("%s has no column %s", account.At, key)
+				}
+				isLost := key == "table-cache" && slices.ContainsFunc(replicas, func(n scene.Node) bool { return n.Condition == scene.Crashed })
+				if i < 0 || isLost { // The cells of a lost cache have what a restart will load.
+					differed[key] = true
+					continue
+				}
+				differs, isCompared := cellsDiffer(f.Trace.View(step), replicas, regexp.MustCompile("^(?:"+rows+")$"))
+				allowed := map[string]bool{
+					"":  !isCompared,
+					"=": isCompared && !differs,
+					"≠": isCompared && differs,
+					"✕": isCompared && differs && f.At(step) == analysis.Harm,
+					"✓": isCompared && !differs && differed[key] && f.End == analysis.Well && !f.Trace.ReplicasDiffer(step),
+				}
+				if sign, _, _ := strings.Cut(columns[i].Sign, " "); !allowed[sign] {
+					t.Errorf("%s, step %d: %s has the sign %q, and its cells differ: %t", account.At, step, key, columns[i].Sign, differs)
+					return
+				}
+				differed[key] = differed[key] || differs
+			}
+		}
+	})
+}
+
+var bandPath = regexp.MustCompile(`<path class="(\w+)" d="([^"]*)"`)
+
+func TestLaneFollowsTheRun(t *testing.T) {
+	eachRandomRun(t, func(t *testing.T, account *analysis.Account) {
+		f := account.Forecast
+		for step := range f.Trace.Steps {
+			// Only this step has a width.
+			band := stage.NewOutcomeBand(f, f.Trace.Len()).Along(func(n int) int { return stage.TimelineWidth * min(max(n-step, 0), 1) })
+			got := ""
+			for _, path := range bandPath.FindAllStringSubmatch(render(t, band.Render()), -1) {
+				if strings.Contains(path[2], "M0 5H1000") {
+					got = path[1]
+				}
+			}
+			want := []string{"agree"}
+			switch {
+			case f.At(step) == analysis.Harm:
+				want = []string{"broken"}
+			case f.At(step) == analysis.Healed:
+				want = []string{"recovered"}
+			case !f.Trace.ComparesReplicas():
+				want = []string{""}
+			case f.Trace.ReplicasDiffer(step):
+				want = []string{"differ"}
+			case f.End == analysis.Well && f.Marks.Agree >= 0 && step >= f.Marks.Agree:
+				want = append(want, "converged")
+			}
+			if !slices.Contains(want, got) {
+				t.Fatalf("%s: the lane says %q of step %d, want one of %q", account.At, got, step, want)
+			}
+		}
+	})
+}
+
+func columnOf(t *testing.T, drawn *stage.Stage, key string) stage.Column {
+	t.Helper()
+	_, columns := drawn.Table()
+	i := slices.IndexFunc(columns, func(c stage.Column) bool { return c.Key == key })
+	if i < 0 {
+		t.Fatalf("there is no column %s", key)
+	}
+	return columns[i]
+}
+
+func TestSigns(t *testing.T) {
+	for _, c := range []struct {
+		link      string
+		step      int
+		key, want string
+	}{
+		{"hdds-17458?p=report", 0, "raft-log", "= same"},
+		{"hdds-17458?p=report", 15, "raft-log", "≠ om2 is behind"},
+		{"hdds-17458?p=report", 15, "deletebucket-returns", "✕ diverged"},
+		{"hdds-17458?p=report", 15, "rocksdb", "= same"},
+		{"hdds-17458?p=report", 15, "double-buffer", ""},
+		{"hdds-17458?p=patched", 21, "deletebucket-returns", "= same"}, // the logs will differ once more
+		{"hdds-17458?p=patched", 25, "rocksdb", "✓ same again"},
+		{"hdds-17579?p=report", 23, "raft-log", "≠ differs"},
+		{"hdds-17579?p=report", end, "rocksdb", "= same"}, // it has recovered, but it has failed
+		{"hdds-16832?p=report", 0, "raft-log", ""},        // no OM has started
+		{"hdds-16832?p=report", 52, "raft-log", "≠ om1 and om3 are behind"},
+		{"hdds-16832?p=report", 52, "peers", ""},
+		{"hdds-16832?p=patched", end, "raft-log", "✓ same again"}, // om3 has purged nothing
+		{"hdds-16810?p=report", 12, "container-bcsid", "✕ diverged"},
+		{"hdds-16810?p=report", 12, "chunks-on-disk", "≠ differs"},
+		{"kafka-kip-101?p=report", 10, "log", "✕ diverged"},
+	} {
+		drawn, _ := annotated(t, c.link, "", c.step)
+		if got := columnOf(t, drawn, c.key).Sign; got != c.want {
+			t.Errorf("%s at %d: %s has the sign %q, want %q", c.link, c.step, c.key, got, c.want)
+		}
+	}
+}
+
+var barWord = regexp.MustCompile(`<b class="word[^"]*" aria-hidden="true">([^<]*)</b>`)
+
+func barWords(markup string) (words []string) {
+	for _, match := range barWord.FindAllStringSubmatch(markup, -1) {
+		words = append(words, match[1])
+	}
+	return words
+}
+
+func TestNeighboursInALogMerge(t *testing.T) {
+	for step, want := range map[int][]string{0: {"stored", "stored"}, 2: {"applied", "stored", "stored"}, 15: {"flushed", "applied", "applied"}} {
+		drawn, _ := annotated(t, "hdds-17458?p=report", "", step)
+		if got := barWords(render(t, drawn.Render(stage.Options{}))); !slices.Equal(got, want) {
+			t.Errorf("at step %d the bars say %q, want %q", step, got, want)
+		}
+	}
+}
+
+// TestTableGivesNoAnswerAway hides the last entry and the response of om2.
+func TestTableGivesNoAnswerAway(t *testing.T) {
+	drawn, _ := annotated(t, "hdds-17458?p=report", "", 15)
+	hide := func(key string) bool { return key == "om2/log/4" || key == "om2/answer/4" }
+	open, hidden := render(t, drawn.Render(stage.Options{})), render(t, drawn.Render(stage.Options{Hide: hide}))
+	for _, hint := range []string{"is behind", "diverged", "keeps the bucket"} {
+		if !strings.Contains(open, hint) || strings.Contains(hidden, hint) {
+			t.Errorf("%q does not go with the values", hint)
+		}
+	}
+	if got, want := barWords(hidden), []string{"flushed", "applied", "applied", "?"}; !slices.Equal(got, want) {
+		t.Errorf("the bars say %q, want %q", got, want)
+	}
+}
+
+func TestLayoutFollowsFromTheScene(t *testing.T) {
+	node := func(key string, size scene.Size, titles ...string) scene.Node {
+		n := scene.Node{Key: key, Size: size}
+		for _, title := range titles {
+			n.Places = append(n.Places, scene.ValuePlace(title, scene.Item{Text: "1"}))
+		}
+		return n
+	}
+	for _, c := range []struct {
+		name    string
+		nodes   []scene.Node
+		differs bool
+		want    string
+	}{
+		{"shared places", []scene.Node{node("a", scene.Regular, "x", "z"), node("b", scene.Narrow, "x", "y", "z")}, true, "a b: x y z"},
+		{"a node apart", []scene.Node{node("a", scene.Regular, "x"), node("c", scene.Regular, "y"), node("b", scene.Regular, "x")}, true, "a b: x"},
+		{"without Differs", []scene.Node{node("a", scene.Regular, "x"), node("b", scene.Regular, "x")}, false, ": "},
+		{"nothing shared", []scene.Node{node("a", scene.Regular, "x"), node("b", scene.Regular, "y")}, true, ": "},
+		{"outside and wide", []scene.Node{node("a", scene.Regular, "x"), node("b", scene.Outside, "x"), node("c", scene.Wide, "x")}, true, ": "},
+	} {
+		m := relayModel()
+		if m.Scene = func(*relay, scene.Context) scene.Scene { return scene.Scene{Nodes: c.nodes} }; !c.differs {
+			m.Differs = nil
+		}
+		drawn := stage.New(&engine.Scenario{}, replay(m), 0, 0)
+		var rows, keys []string
+		replicas, columns := drawn.Table()
+		for _, n := range replicas {
+			rows = append(rows, n.Key)
+		}
+		for _, column := range columns {
+			keys = append(keys, column.Key)
+		}
+		if got := strings.Join(rows, " ") + ": " + strings.Join(keys, " "); got != c.want {
+			t.Errorf("%s: the table is %q, want %q", c.name, got, c.want)
+		}
+		if boxes := marked(render(t, drawn.Render(stage.Options{})), "node"); len(boxes) != len(c.nodes) {
+			t.Errorf("%s: only %q are drawn", c.name, boxes)
+		}
+	}
+}

@@ -63,13 +63,13 @@ func (m *model) drawScene(s *state, c scene.Context) scene.Scene {
 	return drawing
 }
 
-// memberNode draws the WAL, the memory and the disk of a member, with each entry in one column.
+// memberNode draws the WAL, the memory and the disk of a member.
 func (m *model) memberNode(name string, r *member, c scene.Context) scene.Node {
 	cell := func(key string) []string { return []string{name + "/" + key} }
 	index := func(b backend, key string) []scene.Mark {
 		return []scene.Mark{{Label: fmt.Sprint("consistent index ", b.consistentIndex), Term: "Consistent index", Through: int(b.consistentIndex), Cells: cell(key)}}
 	}
-	wal := scene.Place{Title: "WAL", Term: "WAL", Hint: "the same on every member", Cells: cell("loop"),
+	wal := scene.Place{Title: "WAL", Term: "WAL", Compare: scene.CompareAlways, Cells: cell("loop"),
 		Marks: []scene.Mark{{Label: fmt.Sprint("applied or skipped ", r.appliedIndex), Term: "Apply", Through: int(r.appliedIndex), Cells: cell("passed")}}}
 	memory := scene.Place{Title: "Backend in memory", Term: "Backend", Essential: true, Marks: index(r.memory, "memory-index")}
 	disk := scene.Place{Title: "Backend on disk", Term: "Backend", Essential: true, Marks: index(r.disk, "disk-index")}
@@ -77,7 +77,7 @@ func (m *model) memberNode(name string, r *member, c scene.Context) scene.Node {
 	for e, key := range keys[:m.entryCount] {
 		entry := scene.Item{ID: name + "-wal-" + key, Text: fmt.Sprint(e + 1), Sub: "put " + key, Look: scene.Disk}
 		if e == int(r.appliedIndex) && r.phase != idle {
-			entry.Sub += ": " + r.activityText()
+			wal.Hint = r.activityText() + " " + key
 		}
 		inMemory, onDisk := keyItem(name, "memory", "wal", key, r.memory.writes[e], scene.Memory), keyItem(name, "disk", "memory", key, r.disk.writes[e], scene.Disk)
 		isSkipped, isRepeated := c.IsBroken("no-skip") && r.hasSkipped(e), c.IsBroken("no-repeat") && r.hasRepeated(e)
@@ -93,7 +93,7 @@ func (m *model) memberNode(name string, r *member, c scene.Context) scene.Node {
 		wal.Items, memory.Items, disk.Items = append(wal.Items, entry), append(memory.Items, inMemory), append(disk.Items, onDisk)
 	}
 	node := scene.Node{Key: name, Role: "MEMBER", Places: []scene.Place{wal, memory, disk,
-		{Title: "Revision", Term: "Revision", Shape: scene.Value, Essential: true, Items: []scene.Item{revision}}}}
+		{Title: "Revision", Term: "Revision", Shape: scene.Value, Span: scene.Columns / 3, Essential: true, Items: []scene.Item{revision}}}}
 	if r.isDown {
 		node.Condition = scene.Crashed
 	}

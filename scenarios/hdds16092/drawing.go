@@ -48,13 +48,12 @@ func (v omScene) drawNode() scene.Node {
 		node.Condition = scene.Terminated
 	}
 	if v.canStop(v.x) {
-		node.Places = slices.Concat([]scene.Place{v.logPlace()}, v.storagePlaces(), v.indexPlaces())
+		node.Places = slices.Concat([]scene.Place{v.logPlace(), v.responsePlace()}, v.storagePlaces(), v.indexPlaces())
 	} else {
-		log, db := v.logPlace(), v.d.DB(v.keyItems(&v.o.db, true)...)
-		log.Essential, db.Span = false, 0
-		node.Size, node.Places = scene.Narrow, append([]scene.Place{log, db}, v.deletedTablePlaces()...)
+		db := v.d.DB(v.keyItems(&v.o.db, true)...)
+		db.Heads, node.Size = v.keyHeads(), scene.Narrow
+		node.Places = append([]scene.Place{v.logPlace(), v.responsePlace(), db}, v.deletedTablePlaces()...)
 	}
-	node.Places = append(node.Places, v.responsePlace())
 	return node
 }
 
@@ -76,9 +75,6 @@ func (v omScene) logPlace() scene.Place {
 	for i := int8(1); i <= v.lastEntry(); i++ {
 		r := v.requests[i-1]
 		entry := v.d.LogEntry(i, opNames[r.op], scene.Plain)
-		if !v.canStop(v.x) || v.setup.Is("stops", "all") {
-			entry.Sub = briefOps[r.op]
-		}
 		switch {
 		case r.op == conf && i <= v.o.Handed, r.op != conf && i <= v.o.Rows:
 			entry.Look = scene.Flushed
@@ -93,9 +89,6 @@ func (v omScene) logPlace() scene.Place {
 	return v.d.Log(entries, v.d.Mark("flushed", "Flush", v.o.Rows, "rows"), index)
 }
 
-// briefOps name the requests where a slot is narrow.
-var briefOps = [...]string{conf: "CONF", createKey: "create", commitKey: "commit", deleteKey: "delete", renameKey: "rename", setTimes: "set times"}
-
 // indexFlag marks a wrong transaction index: as the harm at first, and as the cause of what follows.
 func (v omScene) indexFlag() scene.Flag {
 	switch {
@@ -109,23 +102,15 @@ func (v omScene) indexFlag() scene.Flag {
 	return scene.Harm
 }
 
-// storagePlaces draws the way of a key from the cache through the double buffer into RocksDB, in one row
-// if there is only one key.
+// storagePlaces draws the way of a key from the cache through the double buffer into RocksDB.
 func (v omScene) storagePlaces() []scene.Place {
 	cache := v.d.LoseCache(v.d.Cache(v.keyItems(&v.o.cache, false)...), !v.o.isRunning())
 	db := v.d.DB(v.keyItems(&v.o.db, true)...)
 	buffer := v.d.Buffer("buffer", v.bufferedEntries(v.o))
 	cache.Essential, buffer.Essential, db.Essential = true, true, true
-	deleted := v.deletedTablePlaces()
-	if len(db.Items) == 1 {
-		const third = scene.Columns / 3
-		cache.Span, buffer.Span, db.Span, buffer.Flows = third, third, third, true
-		return append([]scene.Place{cache, buffer, db}, deleted...)
-	}
-	if len(deleted) > 0 { // It stands beside the buffer, which saves a row.
-		deleted[0].Shape, deleted[0].Span, buffer.Span = scene.Slots, scene.Columns/2, scene.Columns/2
-	}
-	return append([]scene.Place{cache, db, buffer}, deleted...)
+	cache.Flows, buffer.Flows, buffer.Span = true, true, scene.Columns/3
+	cache.Heads, db.Heads = v.keyHeads(), v.keyHeads()
+	return append([]scene.Place{cache, buffer, db}, v.deletedTablePlaces()...)
 }
 
 // indexPlaces draws the way of an index from memory through a Ratis snapshot into RocksDB.
@@ -151,7 +136,22 @@ func (v omScene) indexPlaces() []scene.Place {
 	}
 	index := place("Transaction index", stored, false)
 	index.Main = stored.Flag == scene.Cause // the row that it misses is only involved
-	return []scene.Place{place("Applied index", applied, true), place("Ratis snapshot", taken, true), index}
+	snapshot := place("Ratis snapshot", taken, true)
+	snapshot.Compare = scene.CompareNever
+	return []scene.Place{place("Applied index", applied, true), snapshot, index}
+}
+
+func (v omScene) namesKey(k int) bool {
+	return slices.ContainsFunc(v.requests, func(r request) bool { return r.op == renameKey || r.op != conf && int(r.key) == k })
+}
+
+func (v omScene) keyHeads() (heads []string) {
+	for k, name := range keyNames {
+		if v.namesKey(k) {
+			heads = append(heads, "key "+name)
+		}
+	}
+	return heads
 }
 
 // keyItems draws the keys that the log names, as RocksDB has them or as a lookup finds them.
@@ -162,7 +162,7 @@ func (v omScene) keyItems(t *tables, isDB bool) []scene.Item {
 	}
 	var items []scene.Item
 	for k, name := range keyNames {
-		if !slices.ContainsFunc(v.requests, func(r request) bool { return r.op == renameKey || r.op != conf && int(r.key) == k }) {
+		if !v.namesKey(k) {
 			continue
 		}
 		item := scene.Item{Text: "key " + name, Sub: "absent", Look: scene.Absent, Cells: v.d.Cells(table+name, table+name+"-update", table+"open")}
@@ -170,7 +170,7 @@ func (v omScene) keyItems(t *tables, isDB bool) []scene.Item {
 		case row.blocks != noBlocks:
 			item.Sub, item.Term, item.Look = "updateID "+indexText(row.updateID), "UpdateID", look
 			if v.setup.Is("log", "replace") || v.setup.Is("log", "publish") {
-				item.Text = name + ": " + blockNames[row.blocks] + " blocks"
+				item.Text = blockNames[row.blocks] + " blocks"
 			}
 		case t.openKeyTable[k]:
 			item.Sub, item.Look = "open", look
@@ -204,7 +204,7 @@ func (v omScene) deletedTablePlaces() []scene.Place {
 	}
 	item.Flag = scene.Harm.If(v.c.IsBroken("blocks-kept", "state-agreement") && !deletedTable.isSubsetOf(v.expected.deletedTable))
 	place := scene.ValuePlace("To be deleted", item)
-	place.Essential = v.canStop(v.x)
+	place.Essential, place.Span = v.canStop(v.x), scene.Columns/2
 	return []scene.Place{place}
 }
 

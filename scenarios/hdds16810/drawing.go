@@ -30,7 +30,7 @@ func (m *model) drawLockstepScene(p *statePair, c scene.Context) scene.Scene {
 	datanodes := drawing.Nodes[len(drawing.Nodes)-m.nodeCount:]
 	for i := range datanodes {
 		here, shipped := &p.here.nodes[i].replica, &p.shipped.nodes[i].replica
-		bcsid := &datanodes[i].Places[0]
+		bcsid := &datanodes[i].Places[2] // after the chunks and blocks
 		bcsid.Hint = "unpatched: " + numberOrDash(shipped.BCSID, shipped.State != datanode.NoReplica)
 		if c.IsBroken("patch-only-lowers") && *here != *shipped && here.BCSID >= shipped.BCSID {
 			bcsid.Items[0].Flag = scene.Harm
@@ -57,7 +57,7 @@ func (m *model) datanodeNode(s *state, i int8, flags replicaFlags) scene.Node {
 	if n.upgraded {
 		role += " · upgraded"
 	}
-	places := []scene.Place{m.bcsidPlace(s, i, flags), m.chunkPlace(s, i, flags), m.blockPlace(s, i, flags), m.treePlace(s, i, flags), scanPlace(s, i)}
+	places := []scene.Place{m.chunkPlace(s, i, flags), m.blockPlace(s, i, flags), m.bcsidPlace(s, i, flags), m.treePlace(s, i, flags), scanPlace(s, i)}
 	if m.grain != grainRound {
 		places = append(places, m.peerPlaces(s, i)...)
 	}
@@ -84,8 +84,22 @@ func numberOrDash(n int8, there bool) string {
 
 func (m *model) bcsidPlace(s *state, i int8, f replicaFlags) scene.Place {
 	r := &s.nodes[i].replica
-	return scene.Place{Title: "Container BCSID", Hint: cmp.Or(f.origin, "“I have every commit up to here”"), Term: "BCSID", Shape: scene.BigValue, Ticked: true,
+	return scene.Place{Title: "Container BCSID", Hint: cmp.Or(f.origin, m.claimText(r)), Term: "BCSID", Shape: scene.BigValue, Ticked: true,
 		Items: []scene.Item{{ID: bcsidID(i), Text: numberOrDash(r.BCSID, r.State != datanode.NoReplica), Flag: cmp.Or(scene.Cause.If(f.misleads), f.bcsid), Cells: []string{nodeName(i) + "/container/bcsid"}}}}
+}
+
+// claimText says which chunks the container BCSID of a replica stands for.
+func (m *model) claimText(r *datanode.Replica) string {
+	switch claimed := r.Claimed(m.layout); {
+	case r.State == datanode.NoReplica:
+		return ""
+	case claimed == 0:
+		return "claims nothing"
+	case claimed == 1:
+		return "claims chunk 1"
+	default:
+		return fmt.Sprintf("claims chunks 1 to %d", claimed)
+	}
 }
 
 func bcsidID(node int8) string { return nodeName(node) + "-bcsid" }
@@ -97,15 +111,13 @@ func chunkID(node, chunk int8) string { return nodeName(node) + "-" + datanode.C
 func (m *model) chunkPlace(s *state, i int8, f replicaFlags) scene.Place {
 	n := &s.nodes[i]
 	r := &n.replica
-	place := scene.Place{Title: "Chunks on disk", Hint: "one for each commit", Term: "Chunk", Essential: true}
-	if m.isSuiteLayout {
-		place.Hint = "commit n wrote block n"
-	}
+	place := scene.Place{Title: "Chunks on disk", Term: "Chunk", Essential: true}
 	for c := range m.layout.Chunks() {
 		item := scene.Item{Text: strconv.Itoa(datanode.ChunkNumber(c)), Sub: "missing", Look: scene.Absent, Flag: f.chunks[c], Cells: []string{nodeName(i) + "/chunk/" + datanode.ChunkName(c)}}
+		place.Heads = append(place.Heads, "chunk "+item.Text)
 		switch r.Chunks[c] {
 		case datanode.ChunkGood:
-			item.ID, item.Sub, item.Look = chunkID(i, c), fmt.Sprintf("block %d", c/datanode.ChunksPerBlock), scene.Disk
+			item.ID, item.Sub, item.Look = chunkID(i, c), "intact", scene.Disk
 			if peer := n.task.Peer(); peer > 0 {
 				item.From = chunkID(peer-1, c)
 			}
@@ -123,13 +135,13 @@ func (m *model) chunkPlace(s *state, i int8, f replicaFlags) scene.Place {
 
 func (m *model) blockPlace(s *state, i int8, f replicaFlags) scene.Place {
 	r := &s.nodes[i].replica
-	place := scene.Place{Title: "Block BCSIDs", Term: "Block"}
+	place := scene.Place{Title: "Block BCSIDs", Term: "Block", Compare: scene.CompareAlways}
 	for b := range m.layout.Blocks {
 		item := scene.Item{ID: blockID(i, b), Text: numberOrDash(r.Blocks[b], r.HasBlock(b)), Sub: fmt.Sprintf("block %d", b), Flag: f.blocks[b], Cells: []string{nodeName(i) + "/block/" + datanode.BlockName(b)}}
 		if !r.HasBlock(b) {
 			item.Look = scene.Absent
 		}
-		place.Items = append(place.Items, item)
+		place.Items, place.Heads = append(place.Items, item), append(place.Heads, item.Sub)
 	}
 	return place
 }

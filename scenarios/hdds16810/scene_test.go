@@ -72,9 +72,9 @@ func replay(t *testing.T, preset string) engine.Trace {
 
 func TestSceneMarksHarm(t *testing.T) {
 	for preset, want := range map[string][]string{
-		"report":  {"scm Would close: d3", "d3 Container BCSID: 4", "d3 Chunks on disk: 2, missing", "d3 Chunks on disk: BCSID 4"},
-		"release": {"scm Would close: d2", "client Reads block 0 from: d1 d2", "d2 Container BCSID: 4", "d2 Chunks on disk: 2, missing", "d2 Chunks on disk: BCSID 4"},
-		"limit":   {"scm Would close: none", "d2 Chunks on disk: BCSID 2", "d3 Container BCSID: 2", "d3 Chunks on disk: BCSID 2"},
+		"report":  {"scm Would close: d3", "d3 Chunks on disk: 2, missing", "d3 Chunks on disk: BCSID 4", "d3 Container BCSID: 4"},
+		"release": {"scm Would close: d2", "client Reads block 0 from: d1 d2", "d2 Chunks on disk: 2, missing", "d2 Chunks on disk: BCSID 4", "d2 Container BCSID: 4"},
+		"limit":   {"scm Would close: none", "d2 Chunks on disk: BCSID 2", "d3 Chunks on disk: BCSID 2", "d3 Container BCSID: 2"},
 		"patched": nil,
 	} {
 		run := replay(t, preset)
@@ -99,8 +99,8 @@ func TestSceneMarksCause(t *testing.T) {
 		{preset: "gone", victim: "d2", origin: "the tree of d1 omitted chunk 1", cause: []string{"d1 Merkle tree: 3 4"}},
 		{preset: "limit-tree-race", victim: "d3", origin: "the tree of d2 omitted chunk 1", cause: []string{"d2 Merkle tree: 3 4"}},
 		{preset: "over-claim-adopt", victim: "d2", origin: "taken over from d3", cause: []string{"d2" + block1, "d3 Container BCSID: 4"}},
-		{preset: "closed", victim: "d4", origin: "copied from d3", cause: []string{"d3 Container BCSID: 4", "d3" + block1}},
-		{preset: "limit", victim: "d3", origin: "the patch capped it at d2's 2", cause: []string{"scm Close blocked by: d1 UNHEALTHY", "d2 Container BCSID: 2", "d2" + block1}},
+		{preset: "closed", victim: "d4", origin: "copied from d3", cause: []string{"d3" + block1, "d3 Container BCSID: 4"}},
+		{preset: "limit", victim: "d3", origin: "the patch capped it at d2's 2", cause: []string{"scm Close blocked by: d1 UNHEALTHY", "d2" + block1, "d2 Container BCSID: 2"}},
 		{preset: "limit-order", victim: "d3", origin: "the patch capped it at d2's 0", cause: []string{"d2" + block1, "d3" + block1}},
 		{set: "grain=round", events: "rn2-1.rn3-2", victim: "d3", origin: "copied from block 1 of d2", cause: []string{"d2" + block1}},
 	} {
@@ -152,7 +152,7 @@ func TestSceneSaysWhatThePatchAchieves(t *testing.T) {
 	if want := "d2 and d3 lack chunk 2, and their container BCSIDs do not claim it."; drawing.Outlook != want {
 		t.Errorf("the outlook is %q, want %q", drawing.Outlook, want)
 	}
-	if d2, d3 := drawing.Node("d2").Places[0].Hint, drawing.Node("d3").Places[0].Hint; strings.Contains(d2, "capped") || d3 != "capped by d2, so it hides no gap" {
+	if d2, d3 := drawing.Node("d2").Place("Container BCSID").Hint, drawing.Node("d3").Place("Container BCSID").Hint; strings.Contains(d2, "capped") || d3 != "capped by d2, so it hides no gap" {
 		t.Errorf("the BCSID of d2 has the hint %q, and that of d3 %q", d2, d3)
 	}
 	asked, _ := run.Scene(9)

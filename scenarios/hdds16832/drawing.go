@@ -83,6 +83,7 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 	if o.process != up {
 		node.Role, node.Leads = "", false
 	}
+	node.Uncompared = node.Condition == scene.Stopped // it has left the ring
 	blame := m.harmAndCauseFlags(s, x, c)
 	peers, provider := o.members.DrawPeers(&m.rules[x], func(peer int8) scene.Flag {
 		if blame.strandedByProvider && peer == s.leader() {
@@ -95,13 +96,14 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 	install.Cells = []string{key + "/database", key + "/last"}
 	errors := scene.ValuePlace("ERROR lines", scene.Item{Text: strconv.Itoa(c.Tallies[key+"/error-lines"]), Cells: []string{key + "/error-lines"}})
 
-	// Only the OM that started alone can lack a peer, so a small screen leaves out those of the others.
-	peers.Essential, provider.Essential, install.Essential = x == om1, x == om1, x == om1
+	for _, p := range []*scene.Place{&peers, &provider, &install} {
+		p.Essential, p.Compare = true, scene.CompareNever
+	}
 	provider.Main = blame.strandedByProvider
 	log := m.drawLog(s, x, blame)
 	log.Cover = lastCheckpointMark(s, x, c)
 	writes := drawWrites(s, x, log, blame.writes)
-	writes.Span, errors.Span = scene.Columns/2, scene.Columns/2
+	writes.Span, errors.Span = scene.Columns/2, scene.Columns/3
 	node.Places = []scene.Place{log, peers, provider, install, writes, errors}
 	return node
 }
@@ -174,7 +176,7 @@ func (m *model) harmAndCauseFlags(s *state, x int8, c scene.Context) omFlags {
 func (m *model) drawLog(s *state, x int8, b omFlags) scene.Place {
 	n, o, key := &s.ring[x], &s.oms[x], omKeys[x]
 	log := s.ring.DrawLog(omKeys, x, m.maxEntries)
-	log.Essential, log.Hint = x != om3, m.logHint(s, x)
+	log.Essential, log.Hint = true, m.logHint(s, x)
 	log.Cells = []string{key + "/last", key + "/purged", key + "/log-start", key + "/database"}
 	for _, leader := range omKeys {
 		log.Cells = append(log.Cells, leader+"/match/"+key)
@@ -247,7 +249,7 @@ func (s *state) entryLabel(x, i int8) string {
 	return "start"
 }
 
-// logHint says why a log has a gap, why it is not applied, or where it begins.
+// logHint says why a log has a gap, why it is not applied, or where its snapshot is.
 func (m *model) logHint(s *state, x int8) string {
 	n, l := &s.ring[x], s.leader()
 	switch {
@@ -259,8 +261,6 @@ func (m *model) logHint(s *state, x int8) string {
 		return "complete, awaits the commit index"
 	case n.Snapshot > n.Purged:
 		return fmt.Sprintf("Ratis snapshot at %d", m.logIndex(n, n.Snapshot))
-	case n.Purged > 0:
-		return fmt.Sprintf("purged up to %d", m.logIndex(n, n.Purged))
 	}
 	return ""
 }

@@ -9,7 +9,7 @@ import (
 	"interleave/engine/scene"
 )
 
-// drawScene draws the OMs side by side. With the setting leader-change on, it also draws the client
+// drawScene draws the OMs. With the setting leader-change on, it also draws the client
 // above them.
 func (m *model) drawScene(s *state, c scene.Context) scene.Scene {
 	drawing := scene.Scene{Outlook: m.deleteBucketWaitText(s)}
@@ -28,35 +28,27 @@ func (m *model) omNode(s *state, k int, c scene.Context) scene.Node {
 	if int(s.leader) == k {
 		node.Role, node.Leads = "LEADER", true
 	}
-	// With three OMs a node is too narrow for the full names of requests, and for long queues.
-	perRow := 5
-	if m.omCount > 2 {
-		perRow = 3
-	}
-	log := o.LogPlace(r, s.lastSubmitted, m.omCount > 2 || len(m.log) > 5 || m.setup.Is("log", "two"))
-	log.Hint = "on disk, the same on every OM"
+	// A long log has no room for the full names of requests.
+	log := o.LogPlace(r, s.lastSubmitted, len(m.log) > 4 || m.setup.Is("log", "two"))
 	if m.setup.Is("log", "other-bucket") {
 		log.Hint = "the snapshot is of bucket c"
 	}
 	cache, db := o.TablePlaces(r)
 	cache.Essential, db.Essential, db.Ticked = true, true, true
-	if len(cache.Items) > 2 || m.omCount > 2 {
-		cache.Span, db.Span = 0, 0
-	}
-	node.Places = slices.Concat([]scene.Place{log}, o.QueuePlaces(r, (len(m.log)+perRow-1)/perRow), []scene.Place{cache, db})
-	node.Places = append(node.Places, m.drawFlushBlockers(o, r)...)
+	node.Places = []scene.Place{log}
 	for _, i := range m.entriesThatCanDiverge() {
 		node.Places = append(node.Places, m.responsePlace(o, r, i))
 	}
+	const perRow = 5
+	node.Places = slices.Concat(node.Places, o.QueuePlaces(r, (len(m.log)+perRow-1)/perRow), []scene.Place{cache, db}, m.drawFlushBlockers(o, r))
 	m.markViolation(node, s, k, c)
 	return node
 }
 
-// responsePlace draws what an OM has returned for an entry. A single response of two OMs has room for
-// a box that says what it means.
+// responsePlace draws what an OM has returned for an entry. A single response also says what it means.
 func (m *model) responsePlace(o *om.OM, r *om.Rules, i int8) scene.Place {
 	place := o.ResponsePlace(r, i)
-	if m.omCount > 2 || len(m.entriesThatCanDiverge()) > 1 {
+	if len(m.entriesThatCanDiverge()) > 1 {
 		return place
 	}
 	place.Shape = scene.Slots
@@ -88,7 +80,9 @@ func (m *model) drawFlushBlockers(o *om.OM, r *om.Rules) []scene.Place {
 		if holds {
 			item.Text, item.Look = holding, scene.Held
 		}
-		places = append(places, scene.ValuePlace(title, item))
+		place := scene.ValuePlace(title, item)
+		place.Span = scene.Columns / 2
+		places = append(places, place)
 	}
 	if m.setup.Is("pause", "on") {
 		add("Flush thread", "buffer/paused", o.Paused, "paused", "running")

@@ -108,9 +108,9 @@ func TestHarmAndCause(t *testing.T) {
 		{"report", 15, []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"}, []string{"om2 Table cache: snapshot, delete marker"}},
 		{"report", 27, []string{"om2 RocksDB: bucket b, exists"}, []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"}},
 		{"visible-again", 29, []string{"client om2 says: b exists", "om2 RocksDB: bucket b, exists"}, []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"}},
-		{"half-step", 10, []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"}, []string{"om2 RocksDB: snapshot, to be deleted"}},
+		{"half-step", 10, []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"}, []string{"om2 RocksDB: snapshot, active"}},
 		{"naive", 6, []string{"om2 Raft log: 1, CreateSnapshot"}, []string{"om2 Table cache: bucket b, delete marker"}},
-		{"no-split", 4, []string{"om1 Raft log: 2, CreateSnapshot"}, []string{"om1 RocksDB: bucket b, no row"}},
+		{"no-split", 4, []string{"om1 Raft log: 2, create s1"}, []string{"om1 RocksDB: bucket b, no row"}},
 	} {
 		drawing, _ := replay(t, tt.preset).Scene(tt.step)
 		if got := enginetest.Flagged(drawing, scene.Harm); !slices.Equal(got, tt.harm) {

@@ -35,13 +35,13 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 		node.Condition = scene.Partitioned
 	}
 	if !m.applying.Has(x) {
-		if !d.om.down { // a narrow node has no room for more, and a voter never leads
-			node.Role = fmt.Sprintf("term %d", d.log.Term)
+		node.Size, node.Uncompared, node.Places = scene.Narrow, true, []scene.Place{d.drawVoterLog()}
+		if !d.om.down {
+			node.Role = fmt.Sprintf("only votes · term %d", d.log.Term)
 		}
-		node.Size, node.Places = scene.Narrow, []scene.Place{d.drawVoterLog()}
 		return node
 	}
-	node.Places = slices.Concat([]scene.Place{d.drawRaftLog()}, d.drawQueues(), d.drawTables(), d.drawValues())
+	node.Places = slices.Concat([]scene.Place{d.drawRaftLog(), d.drawStatus()}, d.drawQueues(), d.drawTables(), d.drawValues())
 	return node
 }
 
@@ -95,9 +95,9 @@ func (d omDrawing) lastEntryMissedByRead() int8 {
 
 // drawLabelledLog returns the log with the name of each entry.
 func (d omDrawing) drawLabelledLog() scene.Place {
-	const roomForWords = 15 // slots on the stage
+	const roomForWords = 6 // slots
 	log := d.s.ring.DrawLog(omNames, d.x, d.logSlots())
-	hasRoom := d.applying.Has(d.x) && int(d.logSlots())*d.applying.Len() <= roomForWords
+	hasRoom := d.logSlots() <= roomForWords
 	for i := int8(1); i <= min(d.log.Last, d.logSlots()); i++ {
 		switch item, w := &log.Items[i-1], d.writeAt(d.log, i); {
 		case w > 0 && hasRoom:
@@ -143,6 +143,8 @@ func (d omDrawing) drawRaftLog() scene.Place {
 			item.Look = scene.Flushed
 		case i <= o.Executed || !isWrite:
 			item.Look = scene.Applied
+		default:
+			item.Look = scene.Held // in the apply queue
 		}
 	}
 	mark := func(label, term string, through int8, cells ...string) scene.Mark {
@@ -194,7 +196,10 @@ func (d omDrawing) drawQueue(title, term, cell string, after, through int8) scen
 	if permits := d.flows[om2].Permits; d.members.Len() > 1 {
 		capacity = min(capacity, max(permits, 3))
 	}
-	perRow := [...]int{1: 8, 2: 3, 3: 2}[d.applying.Len()]
+	perRow := 3
+	if d.members.Len() == 1 { // its card has the whole width
+		perRow = 8
+	}
 	place := scene.Place{
 		Title: title, Term: term, Shape: scene.Queue, Span: scene.Columns / 3, Rows: max(1, (capacity+perRow-1)/perRow),
 		Essential: d.isNewLeader() || d.x == om3, Cells: d.places.Cells(cell),
@@ -202,7 +207,7 @@ func (d omDrawing) drawQueue(title, term, cell string, after, through int8) scen
 	for i := after + 1; i <= through; i++ {
 		if w := d.writeAt(d.log, i); w > 0 {
 			place.Items = append(place.Items, scene.Item{
-				ID: d.key + "/" + writeName(w), From: d.log.EntryID(d.key, i), Text: writeName(w), Sub: d.bucketLabel(w), Look: scene.Memory,
+				ID: d.key + "/" + writeName(w), From: d.log.EntryID(d.key, i), Text: writeName(w), Look: scene.Memory,
 				Flag: scene.Cause.If(i > d.om.Executed && d.isMissed(i)), Cells: d.places.Cells("log/" + strconv.Itoa(int(i))),
 			})
 		}
@@ -214,7 +219,7 @@ func (d omDrawing) drawQueue(title, term, cell string, after, through int8) scen
 func (d omDrawing) drawTables() []scene.Place {
 	cache := d.places.Cache(d.drawKeys("key-cache", d.om.Flushed, d.om.Executed, scene.Memory)...)
 	db := d.places.DB(d.drawKeys("key", 0, d.om.Flushed, scene.Disk)...)
-	db.Ticked = true
+	cache.Compare, db.Ticked, cache.Hint, db.Hint = scene.CompareAlways, true, "", ""
 	db.Essential = d.x == om1 && !d.mayTakeOver() && !d.applying.Has(om3)
 	return []scene.Place{cache, db}
 }
@@ -228,21 +233,17 @@ func (d omDrawing) drawKeys(cell string, after, through int8, look scene.Look) [
 		if i := d.indexOfWrite(d.log, w); i > after && i <= through {
 			item.ID, item.From, item.Sub, item.Look = key, d.key+"/"+writeName(w), "present", look
 		}
-		if int(d.maxWrites())*d.applying.Len() > 7 { // no room for a second line
-			item.Sub = ""
-		}
 		items = append(items, item)
 	}
 	return items
 }
 
-// drawValues returns the leader status, the index that the patch looks at, and what the setup adds.
-func (d omDrawing) drawValues() []scene.Place {
+func (d omDrawing) drawStatus() scene.Place {
 	o := d.om
 	status := scene.ValuePlace("Leader status", scene.Item{
 		Text: d.leaderStatus(d.s, d.x).String(), Flag: d.statusFlag(), Cells: d.places.Cells("status"),
 	})
-	status.Term, status.Essential = "Leader status", d.mayTakeOver()
+	status.Term, status.Essential, status.Compare = "Leader status", d.mayTakeOver(), scene.CompareNever
 	if d.leaderStatus(d.s, d.x) == om.LeaderNotReady {
 		status.Items[0].Look = scene.Held
 	}
@@ -252,11 +253,17 @@ func (d omDrawing) drawValues() []scene.Place {
 	case d.isReadyTooEarly():
 		status.Hint = "before its writes are applied"
 	}
+	return status
+}
+
+// drawValues returns the index that the patch looks at, and what the setup adds.
+func (d omDrawing) drawValues() []scene.Place {
+	o := d.om
 	index := scene.ValuePlace("Last applied index", scene.Item{
 		Text: fmt.Sprintf("%d, term %d", o.Applied, d.log.At(o.Applied).Term), Flag: scene.Cause.If(d.isNeverReady()), Cells: d.places.Cells("applied"),
 	})
-	index.Term = "Applied index"
-	places := []scene.Place{status}
+	index.Term, index.Span = "Applied index", scene.Columns/2
+	var places []scene.Place
 	if d.service != noService {
 		places = append(places, d.drawService())
 	}
@@ -267,9 +274,7 @@ func (d omDrawing) drawValues() []scene.Place {
 	if o.lockedBuckets != 0 {
 		lock.Items[0].Text, lock.Items[0].Look = lockedBucketList(o.lockedBuckets), scene.Held
 	}
-	if d.applying.Len() < oms { // there is room for both in one row
-		index.Span, lock.Span = 4, 2
-	}
+	lock.Span = scene.Columns / 2
 	return append(places, index, lock)
 }
 
@@ -283,6 +288,6 @@ func (d omDrawing) drawService() scene.Place {
 		item.Text, item.Flag = verb+viewWords(r.sawThrough), scene.Harm.If(d.context.IsBroken("service-gate", "service-run"))
 	}
 	place := scene.ValuePlace("Background service", item)
-	place.Essential = d.mayTakeOver()
+	place.Essential, place.Compare = d.mayTakeOver(), scene.CompareNever
 	return place
 }

@@ -85,7 +85,7 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 	}{
 		{"report", 21, nil, nil},
 		{"report", 22, []string{ready}, nil},
-		{"report", 23, []string{"client Read: KEY_NOT_FOUND"}, []string{"om2 Raft log: OM applied 1", "om2 Apply queue: w2, in b1", ready}},
+		{"report", 23, []string{"client Read: KEY_NOT_FOUND"}, []string{"om2 Raft log: OM applied 1", ready, "om2 Apply queue: w2"}},
 		{"patched", 23, nil, nil},
 		{"admission", 11, []string{"client Writes: w2 BUCKET_NOT_FOUND"}, []string{ready}},
 		{"service", 11, []string{"om2 Background service: running, sees no write"}, []string{ready}},

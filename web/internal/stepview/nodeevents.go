@@ -48,10 +48,14 @@ func addEventButtons(r *Run, next []Event, drawn *stage.Stage, o *stage.Options)
 		own.isFirst = !r.isSecond && n.Key == drawn.Scene.Nodes[first].Key
 		own.blocked = func() []blockedEvents { return blockedEventsAtNode(r, n.Key) }
 		posed, plays := r.addr.Plays()
-		if own.showsAll = plays; posed.IsTask() {
+		switch own.showsAll = plays; {
+		case posed.IsTask():
 			own.fillSlots(planTaskSlots(posed, r.addr.Scenario.EventKinds, byNode[n.Key]))
-		} else {
+		case plays || own.isFromFile:
 			own.fillSlots(planSlots(r.addr.Scenario.EventKinds, byNode[n.Key]))
+		default:
+			isInBox := n.Size != scene.Outside && r.trace.ComparesReplicas()
+			own.fillSlots(planSlots(r.addr.Scenario.EventKinds, byNode[n.Key]).limited(isInBox))
 		}
 		return nodeEventsView(own)
 	}
@@ -109,6 +113,7 @@ type nodeEvents struct {
 	isFirst    bool // the link "To the next events" leads here
 	isFromFile bool
 	showsAll   bool // each enabled event gets a button, since no label tells which one matters
+	isFixed    bool // its slots keep their number and their widths
 	enabled    []Event
 	blocked    func() []blockedEvents // lazy, since a step leaves closed menus out
 
@@ -122,7 +127,6 @@ type eventSlot struct {
 	event   *Event // nil: the slot is blank
 	command string
 	widest  string // the slot keeps room for this text
-	isLent  bool   // its event is of another kind, and must not widen it
 }
 
 func (s eventSlot) isBlank() bool { return s.event == nil }
@@ -132,36 +136,38 @@ func (s eventSlot) hasOptionalFault() bool {
 }
 
 // fillSlots puts n's enabled events into the slots of plan, and the rest into n.overflow. An event
-// whose slot is occupied borrows a blank one if its action has no button yet, unless it is a fault,
-// or if it is next or has a label. If no slot is blank, a fault gives way or the row grows, but never
-// for a label: that may arrive after the page is shown, and must move nothing.
+// without a slot of its own borrows a blank one, or that of a fault, if it is next, if its action has no
+// button yet, or if it is the second of two choices. Without one, the row grows if it may, and else
+// only the next event displaces another. A label never does: it may arrive after the page is shown.
 func (n *nodeEvents) fillSlots(plan slotPlan) {
-	n.overflow = slices.Clone(n.enabled)
-	n.slots = make([]eventSlot, plan.size())
-	spare := len(plan.slots)
+	n.overflow, n.slots, n.isFixed = slices.Clone(n.enabled), make([]eventSlot, plan.size()), plan.limit > 0
 	if plan.hasSpare() {
-		n.slots[spare].widest = plan.widestSpareCommand()
+		n.slots[len(plan.slots)].widest = plan.widestSpareCommand()
 	}
-	var alternative *Event // the second of two choices, for the spare slot
+	var alternative *Event
 	for i, planned := range plan.slots {
 		n.slots[i].widest = planned.widest
 		switch own := planned.matchingEvents(n.enabled); {
-		case plan.hasSpare() && alternative == nil && len(own) == 2 && !own[1].isFault() && n.command(own[0]) != n.command(own[1]):
+		case alternative == nil && len(own) == 2 && own[0].Event.Action == own[1].Event.Action && !own[1].isFault() && n.command(own[0]) != n.command(own[1]):
 			n.place(i, own[0])
 			alternative = &own[1]
 		case len(own) > 0:
 			n.place(i, own[max(0, slices.IndexFunc(own, Event.comesNextInRun))])
 		}
 	}
-	for _, e := range slices.Clone(n.overflow) {
+	for _, e := range moveToEnd(n.overflow, func(e Event) bool { return !e.comesNextInRun() }) {
 		needsButton := n.showsAll || e.comesNextInRun() || !e.isFault() && !n.showsAction(e.Event.Action)
-		if needsButton && !n.lendSlot(e, eventSlot.isBlank) && (n.showsAll || !n.lendSlot(e, eventSlot.hasOptionalFault)) {
+		switch {
+		case !needsButton || n.lendSlot(e, eventSlot.isBlank) || !n.showsAll && n.lendSlot(e, eventSlot.hasOptionalFault):
+		case !n.isFixed:
 			n.slots = append(n.slots, eventSlot{})
+			n.place(len(n.slots)-1, e)
+		case e.comesNextInRun():
 			n.place(len(n.slots)-1, e)
 		}
 	}
-	if alternative != nil && n.slots[spare].isBlank() {
-		n.place(spare, *alternative)
+	if alternative != nil && slices.ContainsFunc(n.overflow, func(e Event) bool { return e.Event.Code == alternative.Event.Code }) {
+		_ = n.lendSlot(*alternative, eventSlot.isBlank) || n.lendSlot(*alternative, eventSlot.hasOptionalFault)
 	}
 	if e := mostUrgentEvent(n.overflow); e != nil && !n.lendSlot(*e, eventSlot.isBlank) {
 		n.menuLabel = e.label
@@ -182,14 +188,11 @@ func (n *nodeEvents) showsAction(action string) bool {
 	return slices.ContainsFunc(n.slots, func(s eventSlot) bool { return s.event != nil && s.event.Event.Action == action })
 }
 
-// lendSlot puts e into the last free slot that is wide enough, and reports whether there is one.
+// lendSlot puts e into the last free slot, and reports whether there is one.
 func (n *nodeEvents) lendSlot(e Event, isFree func(eventSlot) bool) bool {
-	// These widths follow events.css: the text of the narrowest slot, and the padding that it can spare.
-	const narrowest, slack stage.Em = 4.8, 0.5
 	for i, slot := range slices.Backward(n.slots) {
-		if isFree(slot) && stage.TextWidth(n.command(e)) <= max(narrowest, stage.TextWidth(slot.widest))+slack {
+		if isFree(slot) {
 			n.place(i, e)
-			n.slots[i].isLent = true
 			return true
 		}
 	}
@@ -217,7 +220,6 @@ func (n *nodeEvents) setButtonTexts() {
 		command := n.command(*slot.event)
 		if taken[command] {
 			command = commandWithArguments(command, slot.event.Event)
-			n.slots[i].isLent = false // it needs more room than was measured
 		}
 		n.slots[i].command, taken[command] = command, true
 	}

@@ -5,19 +5,24 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/stage"
 )
 
 const (
-	// maxSlots limits the regular slots of a node. The last one takes all remaining kinds of event.
+	// maxSlots limits the slots of a node in a challenge or an opened file. The last one takes all
+	// remaining kinds of event.
 	maxSlots = 12
-	// fewSlots is the number of slots that fit one row of almost every node.
-	fewSlots = 4
+	// fewSlots limits the slots of any other node. The rest of its events are under More.
+	fewSlots = 3
+	// boxRoom is the width that the box of a replica has for the texts of three buttons.
+	boxRoom stage.Em = 16.5
 )
 
 // slotPlan assigns the events of one node to slots. It is the same in all states of a setup.
 type slotPlan struct {
 	slots  []plannedSlot
 	faults []engine.EventInfo // those that get no slot
+	limit  int                // the most slots that there are; 0: more are added as needed
 }
 
 // plannedSlot lists the events that share one slot.
@@ -59,6 +64,21 @@ func planSlots(kinds []engine.EventKind, events []engine.EventInfo) slotPlan {
 	return plan
 }
 
+// limited returns a copy of p with at most fewSlots, or one less in the box of a replica that has no
+// room for so many. Kinds of event that lose their slot borrow a blank one.
+func (p slotPlan) limited(isInBox bool) slotPlan {
+	p.limit = fewSlots
+	width := stage.TextWidth(p.widestSpareCommand()) * stage.Em(max(0, min(p.size(), fewSlots)-len(p.slots)))
+	for _, slot := range p.slots[:min(len(p.slots), fewSlots)] {
+		width += stage.TextWidth(slot.widest)
+	}
+	if isInBox && width > boxRoom {
+		p.limit--
+	}
+	p.slots = p.slots[:min(len(p.slots), p.limit)]
+	return p
+}
+
 // newPlannedSlot returns the slot that the events share. Their names decide its width, unless
 // kind does.
 func newPlannedSlot(kind engine.EventKind, events []engine.EventInfo) plannedSlot {
@@ -94,11 +114,9 @@ func (p slotPlan) mayOverflow() bool {
 	return len(p.faults) > 0 || slices.ContainsFunc(p.slots, plannedSlot.mayOverflow)
 }
 
-// hasSpare reports whether p ends in a slot for events that find their own occupied. Slots that just
-// fill one row do without it, since it would begin a second row that is mostly blank.
+// hasSpare reports whether p ends in a slot for events that find their own occupied.
 func (p slotPlan) hasSpare() bool {
-	fillsRow := len(p.slots) == fewSlots-1 || len(p.slots) == fewSlots
-	return len(p.faults) > 0 || p.mayOverflow() && !fillsRow
+	return p.mayOverflow() && (p.limit == 0 || len(p.slots) < p.limit)
 }
 
 // size returns the number of slots in p, including the spare one.

@@ -30,8 +30,7 @@ func TestPlanSlots(t *testing.T) {
 	}{
 		{"declared kinds come first", "a s f", "f s | a", []engine.EventKind{{Actions: []string{"other"}}, flush}, 2},
 		{"by actions", "a1 a2 a3 b1 b2", "a1 a2 a3 | b1 b2", nil, 3},
-		{"few events stand apart", "a1 a2 b1 b2", "a1 | a2 | b1 | b2", nil, 4},
-		{"a full row has no spare slot", "a1 a2 b c d", "a1 a2 | b | c | d", nil, 4},
+		{"few events stand apart", "a1 a2 b", "a1 | a2 | b", nil, 3},
 		{"faults fold", "a x1 x2", "a", nil, 2},
 		{"a declared fault has a slot", "a x", "x | a", []engine.EventKind{{Actions: []string{"x"}}}, 2},
 		{"the last slot takes the rest", "a b c d e f g h i j k l m", "a | b | c | d | e | f | g | h | i | j | k | l m", nil, maxSlots + 1},
@@ -51,9 +50,22 @@ func TestPlanSlots(t *testing.T) {
 	}
 }
 
+func TestLimitedSlots(t *testing.T) {
+	long := []engine.EventKind{{Actions: []string{"a"}, Widest: "receive an empty response"}}
+	for _, c := range []struct {
+		kinds   []engine.EventKind
+		isInBox bool
+		want    int
+	}{{nil, true, 3}, {long, false, 3}, {long, true, 2}} {
+		if got := planSlots(c.kinds, eventInfos("a b c d e x")).limited(c.isInBox).size(); got != c.want {
+			t.Errorf("%+v has %d slots", c, got)
+		}
+	}
+}
+
 func TestFillSlots(t *testing.T) {
 	type labels = map[string]analysis.Label
-	plan := planSlots([]engine.EventKind{{Actions: []string{"a"}}, {Actions: []string{"b", "c", "d"}}}, eventInfos("a1 a2 a3 b1 b2 c d x"))
+	plan := planSlots([]engine.EventKind{{Actions: []string{"a"}}, {Actions: []string{"b", "c", "d"}}}, eventInfos("a1 a2 a3 b1 b2 c d x")).limited(false)
 	for _, c := range []struct {
 		name, can, planned string
 		labels             labels
@@ -69,7 +81,8 @@ func TestFillSlots(t *testing.T) {
 		{"a folded label takes the spare slot", "a1 a2 a3 x", "", labels{"a2": analysis.PreventsHarm, "x": analysis.BeginsWay}, "a1 - x"},
 		{"another action takes the spare slot", "b1 b2 c", "", nil, "- b1 c"},
 		{"or a blank one", "b1 c d", "", nil, "d b1 c"},
-		{"no action is folded", "a1 b1 c d", "", nil, "a1 b1 c d"},
+		{"a fourth action is folded", "a1 b1 c d", "", nil, "a1 b1 c"},
+		{"but the next one is never", "a1 b1 c x", "x", nil, "a1 b1 x"},
 		{"a label without room is on the menu", "a1 a2 b1 c", "", labels{"a2": analysis.DoesHarm}, "a1 b1 c menu"},
 		{"a label replaces nothing", "a1 a2 x", "x", labels{"a2": analysis.DoesHarm}, "a1 a2 x"},
 	} {

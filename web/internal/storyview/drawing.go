@@ -41,8 +41,8 @@ func (l lessonChapter) newStage() *stage.Stage {
 	} else if account.Forecast != nil {
 		st.Judge(account.Forecast.At(at.Step)) // a mark of the patch might give the answer away
 	}
-	if l.isOpeningHarm() {
-		st = st.Cut(l.withoutBlankPlaces)
+	if !l.isReaderNote() {
+		st = st.Cut(l.placesToShow(st.Scene).cut)
 	}
 	if l.isTurnPending() && l.Asks() || l.isOpeningHarm() {
 		return st.Cut(withoutCauseFlags) // the reader is still to find it
@@ -56,26 +56,6 @@ func (l lessonChapter) isOpeningHarm() bool { return l.index == 0 && l.beginsWit
 // beginsWithHarm reports whether the walkthrough begins with its harm, as those with a summary do.
 func (l lessonChapter) beginsWithHarm() bool {
 	return l.version.Chapters[max(0, l.version.Main()-1)].Summary
-}
-
-// withoutBlankPlaces returns the scene without the empty places that it reserves for later
-// chapters.
-func (l lessonChapter) withoutBlankPlaces(drawing scene.Scene) scene.Scene {
-	var nodes []scene.Node
-	for _, node := range drawing.Nodes {
-		all := node.Places
-		node.Places = slices.DeleteFunc(slices.Clone(all), func(p scene.Place) bool { return l.Shown.IsBlank(node, p) })
-		for i := range node.Places {
-			if p := &node.Places[i]; len(node.Places) < len(all) {
-				p.Span, p.Flows = 0, false
-			}
-		}
-		if len(node.Places) > 0 || len(all) == 0 {
-			nodes = append(nodes, node)
-		}
-	}
-	drawing.Nodes = nodes
-	return drawing
 }
 
 // withoutOmittedParts returns the scene without the nodes and places that the walkthrough omits.
@@ -132,7 +112,7 @@ func (l lessonChapter) renderStage(st *stage.Stage, id string) templ.Component {
 func (l lessonChapter) stageOptions(st *stage.Stage, id string) stage.Options {
 	hidden, part := l.spoilerCells(), l.shownPart()
 	o := stage.Options{
-		ID: id, Head: l.nodeHeaderControls, Foot: l.nodeFooterButton, First: l.actingComponent(), Blank: part.IsBlank, BlankMark: part.IsBlankMark,
+		ID: id, Head: l.nodeHeaderControls, Foot: l.nodeFooterButton, First: l.actingComponent(), BlankMark: part.IsBlankMark,
 		Hide: func(key string) bool { return slices.Contains(hidden, key) },
 	}
 	told := l.mentionedCells()

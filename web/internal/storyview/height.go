@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"fmt"
 	"math"
+	"slices"
 
 	"interleave/engine/scene"
+	"interleave/engine/stage"
 )
 
 // The heights of the parts of a stage in stage.css, in units of its font size.
@@ -19,23 +21,43 @@ const (
 	valueHeight   = 1.9
 	bigHeight     = 2.7
 	gapHeight     = 0.55
+
+	bandHeight     = 4.2 // its captions and heads, and its padding
+	boxedRowHeight = 6.1
+	laterRowHeight = 3.3
+	laterBandWidth = 68
 )
 
 // stageHeightClass returns the CSS class for the estimated height of a stage, from which
-// chapter.css takes the font size that fills the window. A script could measure it, but the stage
+// lesson.css takes the font size that fills the window. A script could measure it, but the stage
 // would jump when the page loads.
-func stageHeightClass(drawing scene.Scene) string {
+func stageHeightClass(st *stage.Stage) string {
 	const least, most, step = 28, 40, 2
+	replicas, columns := st.Table()
 	var strip, tallest float64
-	for _, node := range drawing.Nodes {
+	for _, node := range st.Scene.Nodes {
 		if node.Size == scene.Outside {
-			strip += stripHeight // several may stand under each other
-		} else {
-			tallest = max(tallest, placesHeight(node.Places))
+			strip += stripHeight
+		} else if !slices.ContainsFunc(replicas, func(n scene.Node) bool { return n.Key == node.Key }) {
+			tallest = max(tallest, nodeHeight+placesHeight(node.Places))
 		}
 	}
-	height := step * int(math.Ceil((strip+nodeHeight+tallest)/step))
+	height := step * int(math.Ceil((strip+tableHeight(len(replicas), columns)+tallest)/step))
 	return fmt.Sprintf("em%d", min(max(height, least), most))
+}
+
+// tableHeight returns the height of a table with some rows.
+func tableHeight(rows int, columns []stage.Column) float64 {
+	if rows == 0 {
+		return 0
+	}
+	var later float64
+	for _, c := range columns {
+		if !c.IsFirst {
+			later += float64(c.Width)
+		}
+	}
+	return bandHeight + boxedRowHeight*float64(rows) + math.Ceil(later/laterBandWidth)*(bandHeight+laterRowHeight*float64(rows))
 }
 
 // placesHeight returns the height of places that fill the rows of a node in their order.

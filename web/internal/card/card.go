@@ -28,10 +28,14 @@ var (
 	paper = color.RGBA{245, 246, 248, 255}
 	ink   = color.RGBA{23, 28, 35, 255}
 	dim   = color.RGBA{84, 93, 107, 255}
-	line  = color.RGBA{130, 140, 154, 255}
-	fill  = color.RGBA{211, 218, 230, 255}
+	line  = color.RGBA{195, 202, 212, 255}
+	fill  = color.RGBA{223, 230, 244, 255}
 	red   = color.RGBA{163, 36, 26, 255}
 	blush = color.RGBA{253, 236, 234, 255}
+
+	strongFill = color.RGBA{184, 199, 230, 255}
+	violet     = color.RGBA{100, 50, 173, 255}
+	green      = color.RGBA{10, 100, 64, 255}
 )
 
 // verdictColours maps the tone of a verdict to its text colour and its background.
@@ -39,7 +43,7 @@ var verdictColours = map[fix.Tone][2]color.RGBA{
 	"":           {ink, fill},
 	fix.Bad:      {red, blush},
 	fix.Warning:  {{125, 81, 0, 255}, {255, 245, 223, 255}},
-	fix.Good:     {{10, 100, 71, 255}, {232, 246, 240, 255}},
+	fix.Good:     {green, {232, 246, 240, 255}},
 	fix.Question: {{43, 85, 207, 255}, {233, 239, 254, 255}},
 }
 
@@ -53,7 +57,11 @@ func Draw(s *stepview.Page) ([]byte, error) {
 		p.drawText(x, 50, Width-margin-x, regular, 28, dim, s.Heading)
 	}
 	y := p.drawVerdict(76, s.Headline.Verdict)
-	p.drawScene(y+16, s.Run.Setup().Scenario(), s.Run.Stage().Scene)
+	if replicas, columns := s.Run.Stage().Table(); len(columns) > 0 {
+		p.drawTable(y+16, s.Run.Setup().Scenario(), replicas, columns)
+	} else {
+		p.drawScene(y+16, s.Run.Setup().Scenario(), s.Run.Stage().Scene)
+	}
 	var b bytes.Buffer
 	err := png.Encode(&b, p.img)
 	return b.Bytes(), err

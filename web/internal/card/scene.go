@@ -24,17 +24,17 @@ const (
 // itemColours has the edge, the inside and the letters of each look.
 var itemColours = map[scene.Look][3]color.RGBA{
 	scene.Plain:   {line, white, ink},
-	scene.Memory:  {{43, 85, 207, 255}, {224, 233, 255, 255}, ink},
-	scene.Disk:    {{43, 61, 107, 255}, {43, 61, 107, 255}, white},
-	scene.Applied: {{43, 61, 107, 255}, fill, ink},
-	scene.Flushed: {{43, 61, 107, 255}, {43, 61, 107, 255}, white},
-	scene.Absent:  {fill, white, dim},
-	scene.Deleted: {line, fill, dim},
-	scene.Held:    {{125, 81, 0, 255}, {255, 239, 201, 255}, ink},
-	scene.Corrupt: {{125, 81, 0, 255}, {255, 239, 201, 255}, ink},
+	scene.Memory:  {fill, fill, ink},
+	scene.Applied: {fill, fill, ink},
+	scene.Disk:    {strongFill, strongFill, ink},
+	scene.Flushed: {strongFill, strongFill, ink},
+	scene.Absent:  {paper, paper, dim},
+	scene.Deleted: {line, paper, dim},
+	scene.Held:    {{207, 159, 50, 255}, {255, 243, 212, 255}, ink},
+	scene.Corrupt: {{207, 159, 50, 255}, {255, 243, 212, 255}, ink},
 }
 
-// drawScene draws the first nodes side by side, each with as many of its essential or flagged
+// drawScene draws the first nodes as cards, each with as many of its essential or flagged
 // places as fit.
 func (p *pen) drawScene(top int, s *engine.Scenario, drawing scene.Scene) {
 	nodes := slices.DeleteFunc(slices.Clone(drawing.Nodes), func(n scene.Node) bool { return n.Size == scene.Outside })
@@ -62,22 +62,14 @@ func (p *pen) drawScene(top int, s *engine.Scenario, drawing scene.Scene) {
 }
 
 func (p *pen) drawPlace(x, y, width int, place scene.Place) {
-	const queueSlots = 5
 	p.drawText(x, y+18, width, bold, 17, ink, place.Title)
 	y += titleHeight
-	slots := max(1, len(place.Items))
 	if place.Shape == scene.Queue {
-		slots = max(slots, queueSlots)
 		p.fillRect(x, y, width, itemHeight, paper)
 	}
-	each := (width + gap/2) / slots
+	each := (width + gap/2) / slotCount(place)
 	for i, item := range place.Items {
 		p.drawItem(x+i*each, y, each-gap/2, item)
-	}
-	if covered := place.Cover.Through*each - gap/2; covered > 0 {
-		colours := itemColours[scene.Disk]
-		p.fillRect(x, y+itemHeight/2+2, covered, itemHeight/2-2, colours[1])
-		p.drawText(x+gap, y+itemHeight-7, covered-gap, bold, 15, colours[2], place.Cover.Label)
 	}
 	y += itemHeight
 	for _, mark := range place.Marks {
@@ -91,13 +83,22 @@ func (p *pen) drawPlace(x, y, width int, place scene.Place) {
 	}
 }
 
+// slotCount returns the number of items that share the width of a place.
+func slotCount(place scene.Place) int {
+	const queueSlots = 3
+	if place.Shape == scene.Queue {
+		return max(len(place.Items), queueSlots)
+	}
+	return max(len(place.Items), 1)
+}
+
 func (p *pen) drawItem(x, y, width int, item scene.Item) {
 	colours, text := itemColours[item.Look], item.Text
 	switch item.Flag {
 	case scene.Harm:
-		colours, text = [3]color.RGBA{red, blush, red}, "✕ "+text
+		colours, text = [3]color.RGBA{red, red, white}, "✕ "+text
 	case scene.Cause:
-		colours[0] = red
+		colours = [3]color.RGBA{red, white, red}
 	}
 	p.drawFrame(x, y, width, itemHeight, 2, colours[0], colours[1])
 	if strings.TrimSpace(item.Sub) == "" {

@@ -11,7 +11,6 @@ const (
 	maxExcerptNodes = 2
 	maxCardPlaces   = 2
 	maxDemoPlaces   = 3
-	maxRowLetters   = 40 // in the second lines of a row of slots
 )
 
 // excerpt names the part of a scene that explains its failure.
@@ -39,6 +38,7 @@ func chooseExcerpt(drawing scene.Scene, actor string, maxPlaces int) excerpt {
 		}
 	}
 	add(e.nodes, func(p scene.Place) bool { return p.Main && hasHarm(p) }, 1)
+	add(e.nodes, func(p scene.Place) bool { return isValue(p) && hasHarm(p) }, 1)
 	add(e.nodes, hasHarm, 1)
 	var witness []string
 	if len(e.places) == 0 {
@@ -102,12 +102,8 @@ func keepPlaces(node scene.Node, keep func(scene.Place) bool) scene.Node {
 	for _, p := range node.Places {
 		if keep(p) {
 			p.Span, p.Flows, p.Descends, p.Essential = 0, false, false, true
-			isCut := func(item scene.Item) bool { return len(item.Sub)*len(p.Items) > maxRowLetters }
-			if len(p.Items) > 2 && slices.ContainsFunc(p.Items, isCut) {
-				p.Items = slices.Clone(p.Items)
-				for i := range p.Items {
-					p.Items[i].Sub = ""
-				}
+			if len(p.Marks) > 1 { // too much to take in at a glance
+				p.Marks, p.Hint = nil, ""
 			}
 			places = append(places, p)
 		}

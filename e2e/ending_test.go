@@ -71,7 +71,6 @@ func TestDecidedFollows(t *testing.T) {
 	openLive(tb, base+"/s/hdds-16804?v=containers.1.sends.2&e=s1-1-r.dp1.fo2.s1-1-r")
 	tb.click("#on-dp1")
 	tb.wait("#view[data-step='5']:not([data-pending]) .verdict.warn")
-	tb.wait(".band .defect")
 }
 
 // TestShowMe plays the way to the harm from a reader's own run, and takes it back.

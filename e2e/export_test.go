@@ -172,7 +172,7 @@ func TestOffline(t *testing.T) {
 			return
 		}
 		bcsid := func(lane int) string {
-			return tb.text(fmt.Sprintf(".lane:nth-child(%d) [data-node=d3] .index p>:first-child", lane))
+			return tb.text(fmt.Sprintf(".lane:nth-child(%d) [data-node=d3] .index>:first-child", lane))
 		}
 		tb.press(kb.ArrowRight)
 		want(t, "the step", tb.text("#n"), "12 / 15")

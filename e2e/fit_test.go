@@ -7,32 +7,31 @@ import (
 	"testing"
 )
 
-// stageFaults lists what the stage cuts, shrinks, covers or cannot tell apart.
+// stageFaults lists the texts of a stage that are cut, small, outside their box, or on top of each other.
 const stageFaults = `(() => {
-	const out = [], all = (selector, root = document) => [...root.querySelectorAll(selector)].filter((e) => e.checkVisibility() && e.getBoundingClientRect().height > 1.5);
-	const text = (e) => e.innerText.trim();
-	for (const e of all(".stage :is(.thing>b, .thing>small, .role, .name, .other>span, .command):not(.sr)")) {
-		if (e.scrollWidth > e.clientWidth + 1 || e.scrollHeight > e.clientHeight + 3) out.push("cut: " + text(e));
-		if (parseFloat(getComputedStyle(e).fontSize) < 12) out.push("small: " + text(e));
+	const out = [], texts = [], all = (selector, root = document) => [...root.querySelectorAll(selector)].filter((e) => e.checkVisibility());
+	const isClipped = (e) => e && (getComputedStyle(e).clipPath !== "none" || isClipped(e.parentElement));
+	const exceeds = (r, box, slack) => r.left < box.left - 1 || r.right > box.right + 1 || r.top < box.top - slack || r.bottom > box.bottom + slack;
+	for (const stage of all(".stage")) for (const w = document.createTreeWalker(stage, NodeFilter.SHOW_TEXT); w.nextNode();) {
+		const e = w.currentNode.parentElement, text = w.currentNode.textContent.trim(), range = document.createRange();
+		if (!text || !e.checkVisibility({visibilityProperty: true}) || isClipped(e) || e.closest("svg, .sent, .var, .across, .places .caption, .places .hint")) continue;
+		if (parseFloat(getComputedStyle(e).fontSize) < 12) out.push("small: " + text);
+		range.selectNodeContents(w.currentNode);
+		const box = (e.closest(".word, .edge, .event-label") ? stage : e.closest(".thing, .event, .heads > *, .caption i, .node") ?? stage).getBoundingClientRect();
+		for (const r of range.getClientRects()) {
+			if (r.width < 1) continue;
+			if (exceeds(r, box, 3)) out.push("outside its box: " + text);
+			for (const other of texts) if (other.e !== e && r.left < other.r.right - 1 && other.r.left < r.right - 1 && r.top < other.r.bottom - 4 && other.r.top < r.bottom - 4) out.push(text + " lies on " + other.text);
+			texts.push({e, r, text});
+		}
 	}
 	for (const node of all(".stage .node")) {
-		for (const e of all(".thing, .head>*, .event-slot, .events>.more", node)) if (e.getBoundingClientRect().right > node.getBoundingClientRect().right + 1) out.push("outside its node: " + text(e));
-		for (const e of all(".command", node)) if (e.getClientRects().length > 1 || e.offsetWidth > e.closest(".event-slot").offsetWidth - 8) out.push("not whole: " + text(e));
-		const labels = all(".event-slot>.event>.command", node).map(text);
+		for (const e of all(".head > *, .switch, .ver, .event-slot, .events > .more", node)) if (e.offsetWidth && exceeds(e.getBoundingClientRect(), node.getBoundingClientRect(), 1)) out.push("outside its node: " + e.textContent);
+		const labels = all(".event-slot>.event>.command", node).map((e) => e.textContent);
 		if (new Set(labels).size < labels.length) out.push("alike: " + labels);
 	}
-	for (const e of all(".stage .value .badged:is(.harm, .cause)")) if (getComputedStyle(e, "::after").position !== "static") out.push("a badge lies on " + text(e));
-	const badges = all(".stage .edge").map((e) => e.getBoundingClientRect());
-	for (const [selector, part] of [[".stage .place:not(.value) .thing.badged:not(.patch)", "::after"], [".stage .agrees>ul:last-of-type", "::before"]]) for (const e of all(selector)) {
-		const s = getComputedStyle(e, part), r = e.getBoundingClientRect(), [width, height] = [s.width, s.height].map(parseFloat);
-		badges.push(new DOMRect(r.right - parseFloat(s.right) - width, r.bottom - parseFloat(getComputedStyle(e).borderBottomWidth) - parseFloat(s.bottom) - height, width, height));
-	}
-	for (const e of all(".stage .caption>*")) {
-		const r = e.getBoundingClientRect();
-		if (badges.some((b) => r.left < b.right && b.left < r.right && r.top + 1 < b.bottom && b.top < r.bottom - 1)) out.push("a badge touches " + text(e));
-	}
-	for (const e of all(".verdict>div, .ending")) if (e.scrollHeight > e.clientHeight + 1) out.push("cut: " + text(e));
-	if (board.scrollWidth > board.clientWidth) out.push("the stage scrolls sideways");
+	for (const e of all(".verdict>div, .ending")) if (e.scrollHeight > e.clientHeight + 1) out.push("cut: " + e.innerText);
+	for (const e of all(".mid")) if (e.scrollWidth > e.clientWidth) out.push("the stage scrolls sideways");
 	return out.join("; ");
 })()`
 
@@ -48,7 +47,7 @@ func TestStageFits(t *testing.T) {
 		"17458?k=15&p=patched", "16832?p=patched", "16804?k=67&p=patched", "16804?p=patched", "16810?p=patched",
 	} {
 		tb.open(base + "/s/hdds-" + state)
-		for _, size := range [][2]int{{1920, 1080}, {1440, 900}, {1280, 720}, {1024, 768}, {820, 1180}, {390, 844}} {
+		for _, size := range [][2]int{{1920, 950}, {1440, 780}, {1366, 650}, {1280, 720}, {1024, 768}, {820, 1180}, {390, 844}} {
 			tb.size(size[0], size[1])
 			if faults := eval[string](tb, stageFaults); faults != "" {
 				t.Errorf("%s at %v: %s", state, size, faults)
@@ -61,16 +60,20 @@ func TestStageFits(t *testing.T) {
 	}
 }
 
-// TestNodesWrap counts the rows of nodes: a laptop has room for one, and a tablet has not.
-func TestNodesWrap(t *testing.T) {
+// TestEqualPlacesLineUp checks that each slot stands under the same slot of the other replicas, in every window.
+func TestEqualPlacesLineUp(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOff)
-	const rows = `new Set([...document.querySelectorAll(".tier>.node")].map((e) => e.offsetTop)).size`
-	for _, report := range []string{"17579", "16832", "16810"} {
-		tb.open(base + "/s/hdds-" + report + "?k=0&p=report")
-		for width, wanted := range map[int]int{1280: 1, 820: 2, 390: 3} {
+	const askew = `[...document.querySelectorAll(".column")].filter((column) => {
+		const middles = [...column.querySelectorAll(".place:not(.queue)")].map((place) => [...place.querySelectorAll(".thing")].map((e) => e.getBoundingClientRect()).map((r) => r.left + r.width / 2));
+		return middles.some((row) => row.some((x, i) => Math.abs(x - middles[0][i]) > 4));
+	}).map((column) => column.dataset.column).join()`
+	for _, state := range []string{"17579?k=23", "16832?k=52", "16810?k=12"} {
+		tb.open(base + "/s/hdds-" + state + "&p=report")
+		tb.wait(".column")
+		for _, width := range []int{1366, 820, 390} {
 			tb.size(width, 900)
-			want(t, fmt.Sprint("the rows of ", report, " at ", width), eval[int](tb, rows), wanted)
+			want(t, fmt.Sprint("the columns that are askew in ", state, " at ", width), eval[string](tb, askew), "")
 		}
 	}
 }

@@ -92,7 +92,7 @@ func readFourNotes(t *testing.T, tb *tab) {
 		tb.wait(fmt.Sprintf(`#view[data-chapter="note-%d"][data-step="%d"]`, i+2, step))
 		switch i + 2 {
 		case 2:
-			want(t, "the places in front", strings.Join(tb.texts(".place.front .caption>:first-child"), ", "), "Table cache")
+			want(t, "the places in front", strings.Join(tb.texts(".column:has(.place.front) .caption>:first-child"), ", "), "Table cache")
 		case 3:
 			says(t, tb, "#model-says", "✕")
 		}

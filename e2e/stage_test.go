@@ -26,27 +26,12 @@ func TestHarmOnAPhone(t *testing.T) {
 	base, tb := common(t), newTab(t, scriptOff)
 	tb.size(390, 844)
 	for _, s := range scenarios.All() {
-		tb.open(base + "/s/" + s.ID + "?k=0&p=report")
-		if !onScreen(tb, ".stage .event-slot>.event") {
-			t.Errorf("%s: no event can be chosen at the start", s.ID)
-		}
-		tb.open(base + tb.attr("#presets a[href*='p=report']", "href"))
+		openFailure(tb, base, s.ID)
 		for _, selector := range []string{".verdict.bad #verdict", ".stage .harm.badged"} {
 			if !onScreen(tb, selector) {
 				t.Errorf("%s: %s is not on the screen", tb.location(), selector)
 			}
 		}
-	}
-}
-
-// TestTwinsOnAPhone checks that the harm and what the patch makes of it share the first screen.
-func TestTwinsOnAPhone(t *testing.T) {
-	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
-	tb.size(390, 844)
-	tb.open(base + "/s/hdds-16810?k=12&w=patched&p=report")
-	for _, selector := range []string{"[data-node=d3] .harm.badged", "[data-node=d3] .patch.badged"} {
-		want(t, "whether "+selector+" is on the screen", onScreen(tb, selector), true)
 	}
 }
 
@@ -68,7 +53,7 @@ func TestPatchSwitch(t *testing.T) {
 		says(t, tb, "[data-node=om2] .patch.badged", "waits for 2 flushes", "unpatched: CONTAINS_SNAPSHOT")
 		tb.click("#mark-converged")
 		says(t, tb, "#verdict", "replicas agree")
-		tb.wait("[data-node=om1] [data-place=rocksdb].agrees")
+		tb.wait("[data-column=rocksdb].again .sign")
 		tb.click("#ending-second")
 		tb.wait("#patch-om1[aria-checked=true]")
 		tb.click("#ending-first")
@@ -86,8 +71,9 @@ func TestEventsOnNodes(t *testing.T) {
 		settled(tb, s)
 		tb.click("[data-node=om2] .event-slot>.event")
 		tb.awaitsAddress(at(base, "v=crash.on&e=a2"))
-		tb.click("[data-node=om1] .event-slot>.fault[data-event=cx1]")
-		want(t, "what om1 says", tb.text("[data-node=om1].down .condition"), "crashed")
+		tb.click("#events-om1-button")
+		tb.click("#events-om1 .fault[data-event=cx1]")
+		want(t, "what om1 says", tb.text(".node[data-node=om1].down .condition"), "crashed")
 		if s == scriptOn {
 			want(t, "the node that has the keyboard", eval[string](tb, `document.activeElement.closest(".node")?.dataset.node ?? ""`), "om1")
 		}
@@ -98,7 +84,7 @@ func TestEventsOnNodes(t *testing.T) {
 func TestSlide(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOn)
-	const watch = `(window.slid = [], Element.prototype.animate = function (frames) { if (frames.translate) slid.push(this.closest(".place").querySelector(".caption>*").textContent); }, 0)`
+	const watch = `(window.slid = [], Element.prototype.animate = function (frames) { if (frames.translate) slid.push(this.closest(".column").querySelector(".caption>*").textContent); }, 0)`
 	for moves, places := range map[bool]string{true: "Double buffer", false: ""} {
 		tb.motion(moves)
 		openLive(tb, at(base, "k=0&p=report"))

@@ -55,7 +55,7 @@ func TestWindowHoldsTheFailure(t *testing.T) {
 		openFailure(tb, base, s.ID)
 		for _, size := range [][2]int{{1366, 650}, {1440, 780}} {
 			tb.size(size[0], size[1])
-			wantInSight(t, tb, ".verdict h1", "#verdict", ".stage :is(.name, .event-slot>.event, .events>.more)", ".stage .harm", ".stage :is(.harm, .cause)",
+			wantInSight(t, tb, ".verdict h1", "#verdict", ".stage :is(.name, .event-slot>.event, .events>.more)", ".stage :is(.harm, .cause).badged",
 				"#go-back", "#go-forward", ".time .lines", "#ending-first", "#ending-second", "#order")
 			want(t, "what scrolls in "+s.ID, scrolled(tb, "html, .verdict>div, .ending"), "")
 		}

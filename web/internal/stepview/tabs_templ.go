@@ -230,7 +230,7 @@ func tabsView(tabs Tabs, links []button) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = page.Part(t.id+"-panel").Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = page.Part(t.id+"-panel", templ.Attributes{"tabindex": "0", "role": "group", "aria-label": t.label}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -96,12 +96,16 @@ func (h *Handler) drawDemoFrames(sc *engine.Scenario) []frame {
 		return nil
 	}
 	run := analysis.Replay(at)
-	part := failureExcerpt(sc, run.Trace, at.Step, maxDemoPlaces)
+	bands := failureExcerpt(sc, run.Trace, at.Step, maxDemoPlaces).bands()
 	var all []frame
 	for n := max(0, at.Step-maxDemoSteps); n <= at.Step; n++ {
-		st := stage.New(sc, run.Trace, n, max(0, n-1)).Cut(part.cut)
+		st := stage.New(sc, run.Trace, n, max(0, n-1))
+		var drawn []templ.Component
+		for i, band := range bands {
+			drawn = append(drawn, st.Cut(band.cut).Render(stage.Options{ID: fmt.Sprint("demo", i), Compact: true}))
+		}
 		f := frame{
-			drawing:  prerender(st.Render(stage.Options{ID: "demo", Compact: true})),
+			drawing:  prerender(templ.Join(drawn...)),
 			href:     h.Href(at.At(n)),
 			position: fmt.Sprintf("Step %d of %d", n, at.Step),
 			caption:  "The start",

@@ -17,11 +17,14 @@ const (
 type excerpt struct {
 	nodes  []string // keys
 	places []string // titles
+
+	hasMarks bool // no item shows the failure, so a mark must
 }
 
-// chooseExcerpt selects the place with the failure, and then slots or queues that are flagged too.
-// Essential places fill the room that is left. A replica without the failure is added for
-// comparison. If only an outside component shows the failure, the actor's node stands beside it.
+// chooseExcerpt selects the place with the failure, and then other flagged places. A failure that is
+// only a value says little, so it gets an essential row of slots first, such as a log. A replica without
+// the failure is added for comparison. If only an outside component shows the failure, the actor's
+// node stands beside it.
 func chooseExcerpt(drawing scene.Scene, actor string, maxPlaces int) excerpt {
 	inside := slices.DeleteFunc(slices.Clone(drawing.Nodes), isOutside)
 	e := excerpt{nodes: flaggedNodes(inside)}
@@ -46,6 +49,9 @@ func chooseExcerpt(drawing scene.Scene, actor string, maxPlaces int) excerpt {
 		add(witness, hasHarm, 1)
 	}
 	outsidePlaces := len(e.places) * min(len(witness), 1)
+	if len(e.places) > 0 && isValue(drawing.Node(slices.Concat(witness, e.nodes)[0]).Place(e.places[0])) {
+		add(e.nodes, func(p scene.Place) bool { return p.Shape == scene.Slots && isEssentialAndFilled(p) }, len(e.places)+1)
+	}
 	for _, matters := range []func(scene.Place) bool{isFlaggedBox, isFlagged, isEssentialAndFilled} {
 		add(e.nodes, matters, maxPlaces)
 	}
@@ -53,14 +59,25 @@ func chooseExcerpt(drawing scene.Scene, actor string, maxPlaces int) excerpt {
 		e.nodes = append(e.nodes, peer)
 	}
 	e.nodes = append(e.nodes, witness...)
+	e.hasMarks = !e.cut(drawing).HasFlag(scene.Harm)
 	return e
+}
+
+// bands divides the excerpt into stages that stand under each other. If replicas have more places than
+// a card would show, the last one, which gives the context, has the whole width above the others.
+func (e excerpt) bands() []excerpt {
+	if len(e.nodes) < 2 || len(e.places) <= maxCardPlaces {
+		return []excerpt{e}
+	}
+	last := len(e.places) - 1
+	return []excerpt{{e.nodes, e.places[last:], e.hasMarks}, {e.nodes, e.places[:last], e.hasMarks}}
 }
 
 // cut returns the part of a scene that the excerpt names. It suits every state of the same setup.
 func (e excerpt) cut(drawing scene.Scene) scene.Scene {
 	part := scene.Scene{Arrows: drawing.Arrows}
 	for _, node := range drawing.Nodes {
-		node = keepPlaces(node, func(p scene.Place) bool { return slices.Contains(e.places, p.Title) })
+		node = keepPlaces(node, e.hasMarks, func(p scene.Place) bool { return slices.Contains(e.places, p.Title) })
 		if !slices.Contains(e.nodes, node.Key) || len(node.Places) == 0 {
 			continue
 		}
@@ -96,14 +113,19 @@ func findOtherDrawnNode(nodes []scene.Node, keys, titles []string) (key string, 
 	return key, ok
 }
 
-// keepPlaces returns the node with some of its places, each as wide as the node.
-func keepPlaces(node scene.Node, keep func(scene.Place) bool) scene.Node {
+// keepPlaces returns the node with some of its places. So that they can be taken in at a glance, they
+// lose their hints, and a single slot loses its second line.
+func keepPlaces(node scene.Node, keepsMarks bool, keep func(scene.Place) bool) scene.Node {
 	var places []scene.Place
 	for _, p := range node.Places {
 		if keep(p) {
 			p.Span, p.Flows, p.Descends, p.Essential = 0, false, false, true
-			if len(p.Marks) > 1 { // too much to take in at a glance
-				p.Marks, p.Hint = nil, ""
+			if p.Hint = ""; !keepsMarks {
+				p.Marks = nil
+			}
+			if p.Shape == scene.Slots && len(p.Items) == 1 {
+				p.Items = slices.Clone(p.Items)
+				p.Items[0].Sub = ""
 			}
 			places = append(places, p)
 		}

@@ -76,7 +76,7 @@ func (h *Handler) drawCard(sc *engine.Scenario) templ.Component {
 	case !hasRun:
 		return nil
 	}
-	st := stage.New(sc, trace, at.Step, at.Step).Cut(failureExcerpt(sc, trace, at.Step, maxCardPlaces).cut)
+	st := stage.New(sc, trace, at.Step, at.Step).Cut(failureExcerpt(sc, trace, at.Step, maxCardPlaces).cut).Cut(shortenLogs)
 	return prerender(st.Render(stage.Options{ID: sc.ID, Label: "the system when it fails", Compact: true}))
 }
 

@@ -11,6 +11,7 @@ const (
 	maxExcerptNodes = 2
 	maxCardPlaces   = 2
 	maxDemoPlaces   = 3
+	maxNamedEntries = 5 // of a log on a card
 )
 
 // excerpt names the part of a scene that explains its failure.
@@ -89,6 +90,39 @@ func (e excerpt) cut(drawing scene.Scene) scene.Scene {
 	return part
 }
 
+// shortenLogs drops the empty slots at the end of a log that no replica uses, and the names of its
+// entries if it is still long. It changes the nodes in place, and suits only a picture of one state.
+func shortenLogs(drawing scene.Scene) scene.Scene {
+	used := map[string]int{} // by the title of a place
+	for _, node := range drawing.Nodes {
+		for _, p := range node.Places {
+			for i, item := range p.Items {
+				if item.Look != scene.Absent || item.Sub != "" || item.Flag != scene.NoFlag {
+					used[p.Title] = max(used[p.Title], i+1)
+				}
+			}
+		}
+	}
+	for _, node := range drawing.Nodes {
+		for i, p := range node.Places {
+			if !isLog(p) || len(p.Marks) > 0 || used[p.Title] < 2 {
+				continue
+			}
+			items := slices.Clone(p.Items[:min(len(p.Items), used[p.Title])])
+			for j := 0; len(items) > maxNamedEntries && j < len(items); j++ {
+				items[j].Sub = ""
+			}
+			node.Places[i].Items = items
+		}
+	}
+	return drawing
+}
+
+// isLog reports whether the slots of a place count from 1, and have no other heads.
+func isLog(p scene.Place) bool {
+	return p.Shape == scene.Slots && len(p.Heads) == 0 && len(p.Items) > 1 && p.Items[0].Text == "1" && p.Items[1].Text == "2"
+}
+
 // flaggedNodes returns the keys of the first nodes with the harm, and then with its cause.
 func flaggedNodes(nodes []scene.Node) []string {
 	var keys []string
@@ -120,7 +154,10 @@ func keepPlaces(node scene.Node, keepsMarks bool, keep func(scene.Place) bool) s
 	for _, p := range node.Places {
 		if keep(p) {
 			p.Span, p.Flows, p.Descends, p.Essential = 0, false, false, true
-			if p.Hint = ""; !keepsMarks {
+			if !isOutside(node) {
+				p.Hint = ""
+			}
+			if !keepsMarks {
 				p.Marks = nil
 			}
 			if p.Shape == scene.Slots && len(p.Items) == 1 {

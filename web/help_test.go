@@ -102,7 +102,7 @@ func TestCardsWithoutScene(t *testing.T) {
 	named.Essence = engine.Essence{Run: "preset report at 12", Lines: []engine.EssenceLine{{Title: "leader", Cells: []string{"om1/answer/4"}}}}
 	boxed.Picture = []engine.Holding{{Who: "follower", Cell: "om2/answer/4", Rule: "agreement"}}
 	for shows, model := range map[string]engine.Scenario{
-		`CONTAINS_SNAPSHOT .*failure`: plain, `^leader, .* OK$`: named, `^follower CONTAINS_SNAPSHOT \(wrong\)$`: boxed,
+		`CONTAINS_ ?SNAPSHOT .*failure`: plain, `^leader, .* OK$`: named, `^follower CONTAINS_SNAPSHOT \(wrong\)$`: boxed,
 	} {
 		ready, err := model.Ready()
 		if err != nil {

@@ -109,7 +109,8 @@ type stepCall struct {
 
 // At returns the diff to show at a step of a run, or false if the patch has none. failure is the step
 // of the failure to explain, or -1. The listing has the latest decisive call up to both steps, or else
-// the latest call, and in its other hunks the calls that belong to that one.
+// the latest call, and in its other hunks the calls that belong to that one. From the failure on, that is
+// a call of a component with a part in the failure, or there is none.
 func At(setup engine.Setup, trace engine.Trace, step, failure int) (Listing, bool) {
 	s := setup.Scenario()
 	patch, ok := Patch(s)
@@ -117,10 +118,15 @@ func At(setup engine.Setup, trace engine.Trace, step, failure int) (Listing, boo
 		return Listing{}, false
 	}
 	calls := collectCalls(setup, trace.Steps[:step+1], patch)
-	if calls == nil {
+	candidates := calls
+	if failure >= 0 && failure <= step {
+		involved := involvedComponents(trace, failure)
+		candidates = slices.DeleteFunc(slices.Clone(calls), func(c stepCall) bool { return c.step > failure || !involved[c.Component] })
+	}
+	if len(candidates) == 0 {
 		return Plain(s, chosenVersion(setup, patch)), true
 	}
-	main := mainCall(calls, failure)
+	main := slices.Index(calls, candidates[mainCall(candidates, failure)])
 	listing := Plain(s, calls[main].version)
 	direction := -1 // the hunks are in the order in which they run
 	for i := range listing.Hunks {
@@ -138,6 +144,22 @@ func At(setup engine.Setup, trace engine.Trace, step, failure int) (Listing, boo
 		}
 	}
 	return listing, true
+}
+
+// involvedComponents returns those whose values violate a property at the step of a failure, and
+// those that call a function in that step.
+func involvedComponents(trace engine.Trace, failure int) map[string]bool {
+	involved := map[string]bool{}
+	for _, v := range trace.Broken(failure) {
+		for _, cell := range v.Cells {
+			component, _, _ := strings.Cut(cell, "/")
+			involved[component] = true
+		}
+	}
+	for _, call := range trace.Steps[failure].Effects.Calls {
+		involved[call.Component] = true
+	}
+	return involved
 }
 
 // mainCall returns the index of the latest decisive call up to the failure, or else of the latest in

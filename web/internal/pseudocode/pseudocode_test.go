@@ -171,3 +171,18 @@ func TestBlamedCall(t *testing.T) {
 		}
 	}
 }
+
+// TestNoCallOfBystander checks that the later reads of om1 are not shown beside the stale read of om2.
+func TestNoCallOfBystander(t *testing.T) {
+	s := engine.Find(reports, "hdds-17579")
+	setup, _ := s.Setup("om2=term-check lease=on reads=no-hint permits=3")
+	schedule, _ := s.Schedule("w1.r1-2.c1.h1.a1.el2.r2-3.rd1-n.rd2-n.rd1-n.rd1-n.r2-3")
+	f := analysis.Predict(nil, setup, schedule)
+	if f.Marks.Harm != 9 {
+		t.Fatalf("the run fails at step %d", f.Marks.Harm)
+	}
+	listing, _ := pseudocode.At(setup, f.Trace, f.Own, f.Marks.Harm)
+	if hunk := listing.Hunks[0]; hunk.Call != nil && (hunk.Call.Component != "om2" || hunk.Step > 9) {
+		t.Errorf("the code is that of %s at step %d", hunk.Call.Component, hunk.Step)
+	}
+}

@@ -78,5 +78,8 @@ func presets() []engine.Preset {
 			Title: "the BCSID of d3 was too high before the upgrade, and d4 takes it over"},
 		{Name: "over-claim-adopt", Headline: "bcsid-held", Setup: "upgrade=adopt-any commands=2", Events: report + ".up1.up2.up3.st2-3-1.f2-3.ra2", Ours: true,
 			Title: "if replicas with equal trees adopt the higher BCSID, d2 adopts the wrong one of d3"},
+		{Name: "converges", Headline: "bcsid-held", Setup: "d*=cap layout=suite d1-start=4 failures=2", Ours: true,
+			Events: "st2-1-3.f2-1.fr2-1-0.rp2-1-1.fr2-1-2.wt2.st3-2-1.f3-2.rp3-2-1.wt3.f3-1.rp3-1-0.rp3-1-2.ra3.wt3.f2-3.rp2-3-0.rp2-3-2.ra2",
+			Title:  "with the patch the BCSIDs converge after two failed calls. Unpatched, d3 has a false BCSID on the way, but recovers"},
 	}
 }

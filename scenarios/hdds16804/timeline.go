@@ -31,11 +31,13 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	case "send":
 		if container, kind, _ := taskOf(t.At); awaitsThread(&t.Before.nodes[t.At[0]], container, kind) {
 			key.Name = fmt.Sprintf("Sends c%d again", container)
+			key.Caption = fmt.Sprintf("The leader of term %d sends the command for c%d again", t.After.term, container)
 		}
 	case "dispatch":
 		return m.dispatchKeyEvent(t)
 	case "pick":
 		key.Name = m.pickName(t, datanode.Global)
+		key.Caption = m.lastThreadCaption(t)
 	case "pick-volume":
 		key.Name = m.pickName(t, datanode.Volume)
 	case "cleanup":
@@ -92,4 +94,15 @@ func (m *model) pickName(t engine.Transition[state], pool datanode.Pool) string 
 		return "All threads busy"
 	}
 	return ""
+}
+
+// lastThreadCaption returns a caption if a task takes the last free thread in the first term, or "".
+func (m *model) lastThreadCaption(t engine.Transition[state]) string {
+	d, rules := m.datanodeOf(t.Before, t.At)
+	task, _ := d.Picked(rules, datanode.Global, t.Before.now)
+	running := len(t.After.nodes[t.At[0]].In(datanode.Running))
+	if t.Before.term > 1 || m.setup.Is("pools", "per-volume") || running != int(rules.Threads) || running == len(d.In(datanode.Running)) {
+		return ""
+	}
+	return fmt.Sprintf("%s starts the task for c%d, and now has no free thread", nodeArgs[t.At[0]].Name, task.Container)
 }

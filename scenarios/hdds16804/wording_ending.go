@@ -183,7 +183,7 @@ func (n narrator) lossPatch(at engine.Moment) string {
 	case task.Term == lostRequest(at).term:
 		return "The patch queues a duplicate only if its term is newer. It does not cover one of the same term."
 	}
-	return kit.Only(!n.rules[lostRequest(at).node-1].Version.KeepsEqual, "The datanode remembers a duplicate of a newer term, and queues it when it drops the old task."+
+	return kit.Only(!n.rules[lostRequest(at).node-1].Version.KeepsEqual, "The datanode remembers a duplicate of a newer term, and queues it when it drops the old task. So the new leader’s command is not lost with that task."+
 		kit.Only(n.timePasses && lostRequest(at).work.FromManager(), " A duplicate that is past its own deadline still does not run, which counts as a timeout."))
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/ozone/datanode"
+	"interleave/scenarios/kit"
 )
 
 // timeline shows whether a replica reconciles with a peer that is only partly repaired.
@@ -50,11 +51,11 @@ func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	case t.Action == "fail-rpc":
 		key.Name = "Call to " + nodeArgs[t.At[1]].Name + " fails"
 	case t.Action == "fetch" && (is.task.Pending() || lacksChunkOf(&is.replica, &t.Before.nodes[t.At[1]].replica)):
-		key.Name = "Asks " + nodeArgs[t.At[1]].Name
+		key.Name, key.Caption = "Asks "+nodeName(t.At[1]), nodeName(t.At[0])+" asks "+nodeName(t.At[1])+" for the chunks that it lacks"
 	case t.Action == "round" && is.replica.Chunks != was.replica.Chunks:
 		key.Name = "Pulls from " + nodeArgs[t.At[1]].Name
 	case t.Action == "repair" || t.Action == "put-block":
-		key.Name = repairName(&was.replica, &is.replica, &t.Before.nodes[t.At[1]].replica, t.At[2])
+		return repairKeyEvent(t)
 	case t.Action == "write-tree" && hasBlockAboveBCSID(&is.replica):
 		key.Name = fmt.Sprint("BCSID stays ", is.replica.BCSID)
 	}
@@ -71,16 +72,22 @@ func lacksChunkOf(own, peer *datanode.Replica) bool {
 	return false
 }
 
-// repairName names a repair that gives a block a higher BCSID, or fails to get a chunk that the peer
-// lists. It returns "" for any other.
-func repairName(was, is, peer *datanode.Replica, block int8) string {
+// repairKeyEvent names a repair that gives a block a higher BCSID, or fails to get a chunk that the
+// peer lists. Any other is routine.
+func repairKeyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
+	own, peer, block := t.At[0], t.At[1], t.At[2]
+	was, is, theirs := &t.Before.nodes[own].replica, &t.After.nodes[own].replica, &t.Before.nodes[peer].replica
 	if is.Blocks[block] > was.Blocks[block] {
-		return fmt.Sprint("Pulls block ", block)
+		key.Name = fmt.Sprint("Pulls block ", block)
+		key.Caption = fmt.Sprintf("%s pulls block %d from %s, with its block BCSID %d", nodeName(own), block, nodeName(peer), is.Blocks[block])
+		return key
 	}
 	for chunk := block * datanode.ChunksPerBlock; chunk < (block+1)*datanode.ChunksPerBlock; chunk++ {
-		if peer.Chunks[chunk].Listed() && is.Chunks[chunk] != datanode.ChunkGood {
-			return fmt.Sprint("Misses chunk ", chunk+1)
+		if theirs.Chunks[chunk].Listed() && is.Chunks[chunk] != datanode.ChunkGood {
+			key.Name = fmt.Sprint("Misses chunk ", chunk+1)
+			key.Caption = fmt.Sprintf("%s does not get chunk %d", nodeName(own), chunk+1) + kit.Only(theirs.Chunks[chunk] == datanode.ChunkCorrupt, ", which is corrupt on "+nodeName(peer))
+			break
 		}
 	}
-	return ""
+	return key
 }

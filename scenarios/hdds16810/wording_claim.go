@@ -114,7 +114,7 @@ func (n narrator) claimPatch(at engine.Moment) string {
 		byDamage:     "A disk fault can do this in every version. The patch is about what a reconciliation claims.",
 		byCommitZero: "This comes from the layout, and is the same in every version.",
 		byEachBlock:  "Since HDDS-15542 the container BCSID rises only after a clean round, which does not prevent every false claim. The patch also caps it at the peer's container BCSID.",
-		byPeerBlock:  caps + " Both datanodes need the patch before that round.",
+		byPeerBlock:  "The peer sends its container BCSID, and no raise goes above it, so a partly repaired peer passes on no more than it claims. Both datanodes need the patch before that round.",
 		byPeerClaim:  inVain, byOmission: inVain, byOlderTree: inVain,
 	}[n.claimOf(at).kind]
 }

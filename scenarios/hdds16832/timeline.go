@@ -26,19 +26,30 @@ func (m *model) timeline() engine.Timeline[state] {
 func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	x := t.At[0]
 	was, is := &t.Before.oms[x], &t.After.oms[x]
+	name := omTitles[x]
 	switch key.Node = omArgs[x].Name; {
 	case t.Action == "start" && m.startsAlone:
-		key.Name = "Starts alone"
+		key.Name, key.Caption = "Starts alone", name+" starts as the only OM"
 	case t.Action == "conf" && x == om1: // only om1 can have started without a snapshot provider
 		for _, peer := range omArgs {
 			if is.members.Nodes.Has(peer.N) && !was.members.Nodes.Has(peer.N) {
-				key.Name = "Adds " + peer.Title
+				key.Name, key.Caption = "Adds "+peer.Title, name+" adds "+peer.Title+" as a peer"
+				if !is.members.Provider.Has(peer.N) {
+					key.Caption += ", but not to its snapshot provider"
+				}
 			}
 		}
 	case t.Action == "snapshot" && t.After.ring[x].Purged > t.Before.ring[x].Purged:
 		key.Name = "Purges log"
+		for _, peer := range omArgs {
+			if t.After.oms[peer.N].process == up && t.After.ring.Behind(x, peer.N) {
+				key.Caption = name + " purges log entries that " + peer.Title + " has not got"
+			}
+		}
+	case t.Action == "heal" && t.After.needsCheckpoint(x):
+		key.Caption = name + " reconnects, and needs a checkpoint from " + omTitles[t.After.leader()]
 	case t.Action == "install" && is.install.Status == ha.Downloaded:
-		key.Name = "Downloads"
+		key.Name, key.Caption = "Downloads", name+" finds the leader in its snapshot provider, and downloads"
 	case t.Action == "install":
 		key.Name, key.NamesFailure = "Install fails", true
 	}

@@ -134,7 +134,7 @@ func (n narrator) whyStuck(at engine.Moment) string {
 
 func (n narrator) describePatch(at engine.Moment) string {
 	if s := stateAt(at, at.Harm); lacksLeader(s, victim(at)) {
-		return addsAlways
+		return addsAlways + " So an OM that falls behind can download the checkpoint of that OM, too."
 	}
 	return kit.Only(victim(at) >= 0, "The patch only completes the snapshot provider, which is not the cause here.")
 }

@@ -5,6 +5,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/ozone/om"
+	"interleave/scenarios/kit"
 )
 
 // timeline shows whether DeleteBucket falls between an OM's purge and its eviction.
@@ -17,7 +18,7 @@ func (m *model) timeline() engine.Timeline[state] {
 		KeyEvent: m.keyEvent,
 		Window:   "the cache has the delete marker",
 		Nodes:    omArgs[:m.omCount],
-		InWindow: func(s *state, x int8) bool { return slices.ContainsFunc(s.oms[x].Snapshot.Cache[:], om.Cached.Marker) },
+		InWindow: func(s *state, x int8) bool { return hasMarker(&s.oms[x]) },
 		Values: []engine.MainValue{
 			{Key: "snapshot-info-cache/s1", Label: "Snapshot in the cache"}, {Key: "bucket/b", Label: "Bucket b in RocksDB"},
 			{Key: "applied", Label: "Applied index"}, {Key: "flushed", Label: "Flushed index"},
@@ -25,8 +26,14 @@ func (m *model) timeline() engine.Timeline[state] {
 	}
 }
 
+// hasMarker reports whether an OM is running, and has a snapshot's delete marker in its cache.
+func hasMarker(o *om.OM) bool {
+	return o.Process == om.Up && slices.ContainsFunc(o.Snapshot.Cache[:], om.Cached.Marker)
+}
+
 func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	was, is := &t.Before.oms[t.At[0]], &t.After.oms[t.At[0]]
+	name := omArgs[t.At[0]].Name
 	passesPurge := func(from, to int8) bool { return from < m.gate.purge && m.gate.purge <= to }
 	switch {
 	case t.Action == "install":
@@ -40,23 +47,25 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	case is.Waiting && !was.Waiting:
 		key.Name = "DeleteBucket waits"
 	case is.Applied > was.Applied:
-		return m.appliedKeyEvent(is)
+		return m.appliedKeyEvent(name, was, is)
 	case t.Action == "flush" && passesPurge(was.Flushed, is.Flushed):
-		key.Name = "Flushes purge"
+		key.Name, key.Caption = "Flushes purge", name+" flushes the purge to RocksDB"
 	case t.Action == "evict" && passesPurge(was.Evicted, is.Evicted):
-		key.Name = "Evicts marker"
+		key.Name, key.Caption = "Evicts marker", kit.Only(hasMarker(was) && !hasMarker(is), name+" evicts the delete marker from its cache")
 	}
 	return key
 }
 
 // appliedKeyEvent names the entry that an OM has just applied, if it is the purge or deletes a bucket.
-func (m *model) appliedKeyEvent(o *om.OM) (key engine.KeyEvent) {
+func (m *model) appliedKeyEvent(name string, was, o *om.OM) (key engine.KeyEvent) {
 	switch op, answer := m.log.At(o.Applied).Op, o.Answers[o.Applied]; {
 	case op == om.SnapshotPurge:
-		key.Name = "Applies purge"
+		key.Name, key.Caption = "Applies purge", kit.Only(hasMarker(o), name+" purges the snapshot, which puts a delete marker in its cache")
 	case op != om.DeleteBucket:
+	case answer == om.OK && was.Waiting:
+		key.Name, key.Caption = "DeleteBucket: OK", "After its flush, "+name+" finds no snapshot, and deletes the bucket"
 	case answer == om.OK:
-		key.Name = "DeleteBucket: OK"
+		key.Name, key.Caption = "DeleteBucket: OK", name+" applies DeleteBucket, finds no snapshot, and deletes the bucket"
 	default:
 		key.Name, key.NamesFailure = "DeleteBucket: refused", answer != m.expected[o.Applied]
 	}

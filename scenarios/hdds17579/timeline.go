@@ -4,6 +4,8 @@ import (
 	"fmt"
 
 	"interleave/engine"
+	"interleave/engine/ozone/om"
+	"interleave/scenarios/kit"
 )
 
 // timeline shows whether a leader reports ready and serves a read before it has applied its backlog.
@@ -30,22 +32,28 @@ func (m *model) lacksAckedWrite(s *state, x int8) bool {
 
 func (m *model) keyEvent(t engine.Transition[state]) engine.KeyEvent {
 	x, was, is := t.At[0], t.Before, t.After
-	key := engine.KeyEvent{Node: omArgs[x].Name}
+	name := omArgs[x].Name
+	key := engine.KeyEvent{Node: name}
 	switch {
 	case t.Action == "read", (t.Action == "index" || t.Action == "serve" || t.Action == "timeout") && !is.client.read.isOpen():
 		return m.readKeyEvent(is)
 	case t.Action == "stall":
 		key.Name = fmt.Sprint("Locks b", t.At[1]+1)
+		key.Caption = fmt.Sprintf("Bucket b%d is locked on %s, so %[2]s cannot apply writes to it", t.At[1]+1, name)
 	case t.Action == "write" && !was.hasAppliedEarlierTerms(x):
 		key.Name = "Admits write"
 	case is.client.acked != was.client.acked:
-		key.Name = fmt.Sprint("Acks w", m.writeAt(&is.ring[x], (is.client.acked&^was.client.acked).last()))
+		write := m.writeAt(&is.ring[x], (is.client.acked &^ was.client.acked).last())
+		key.Name, key.Caption = fmt.Sprint("Acks w", write), fmt.Sprintf("%s acknowledges write w%d to the client", name, write)
+	case m.reportsReady(is, x) && !m.reportsReady(was, x) && m.lacksAckedWrite(is, x):
+		key.Name, key.Caption = "Reports ready", name+" reports ready, but has not applied all acknowledged writes"
 	case m.reportsReady(is, x) && !m.reportsReady(was, x):
-		key.Name = "Reports ready"
+		key.Name, key.Caption = "Reports ready", name+kit.Only(t.Action == "flush", " has flushed, and now")+" reports ready"
 	case t.Action == "conf" && is.leader() == x && is.oms[x].Handed == is.ring[x].StartIndex() && !m.reportsReady(is, x):
 		key.Name = "Not ready yet"
 	case t.Action == "apply" && m.lacksAckedWrite(was, x) && !m.lacksAckedWrite(is, x):
-		key.Name = fmt.Sprint("Applies w", m.writeAt(&is.ring[x], is.oms[x].Executed))
+		write := m.writeAt(&is.ring[x], is.oms[x].Executed)
+		key.Name, key.Caption = fmt.Sprint("Applies w", write), fmt.Sprintf("%s applies w%d, the last write that it lacked", name, write)
 	}
 	return key
 }
@@ -58,7 +66,7 @@ func (m *model) readKeyEvent(s *state) engine.KeyEvent {
 	case r.isOpen():
 		key.Name = "Read waits"
 	case r.phase == rejected:
-		key.Name = "Read: refused"
+		key.Name, key.Caption = "Read: refused", kit.Only(m.leaderStatus(s, r.om) != om.NotLeader && !m.reportsReady(s, r.om), key.Node+" is not ready, and refuses the client’s read")
 	case missed.len() == 1:
 		write, _ := missed.bounds()
 		key.Name, key.NamesFailure = fmt.Sprintf("Read: w%d missing", write), true

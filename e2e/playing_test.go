@@ -3,9 +3,13 @@
 package e2e_test
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
+
+	"interleave/scenarios"
 )
 
 // TestWatch: a run that is watched plays to its failure and stops there. Moving the focus does
@@ -20,7 +24,7 @@ func TestWatch(t *testing.T) {
 	tb.nextStep()
 	tb.wait("html[data-watch=now] #view[data-step='1']")
 	tb.press(kb.Tab)
-	for range 7 { // the last one finds the failure, and stops
+	for range 6 {
 		tb.nextStep()
 	}
 	tb.wait("#view[data-step='7'] #play[aria-pressed=false]")
@@ -41,4 +45,107 @@ func TestWatch(t *testing.T) {
 		settled(still, s)
 		want(t, "the step", still.attr("#view", "data-step"), "15")
 	}
+}
+
+// recordPlay is a script that cuts each wait of Play short, and notes what the page shows at its end.
+const recordPlay = `(() => {
+	const set = setTimeout, text = (selector) => document.querySelector(selector).textContent;
+	window.played = [];
+	window.setTimeout = (f, ms, ...args) => {
+		if (f.name !== "next") return set(f, ms, ...args);
+		return set(() => {
+			const step = +document.getElementById("view").dataset.step, passes = "passing" in document.documentElement.dataset;
+			played.push({step, passes, ms: ms > 15 ? ms : 0, caption: text(".verdict h1")});
+			f();
+		});
+	};
+})()`
+
+// A playedWait is one that recordPlay has noted.
+type playedWait struct {
+	Step    int
+	Passes  bool
+	MS      float64
+	Caption string
+}
+
+// awaitPlay waits until Play has stopped at a step, and returns the steps at which it has rested. It
+// checks that each caption could be read and held still, and that all took less than 25 seconds.
+func awaitPlay(tb *tab, last string) (rests []int) {
+	tb.t.Helper()
+	tb.wait("#view[data-step='" + last + "'] #play[aria-pressed=false]")
+	var seconds float64
+	var rest playedWait
+	for _, w := range eval[[]playedWait](tb, "played.splice(0)") {
+		switch seconds += w.MS / 1000; {
+		case w.MS == 0: // it only waits for an answer
+		case w.Passes && len(rests) > 0 && w.Caption != rest.Caption:
+			tb.t.Errorf("%s: the caption of step %d changes at step %d", tb.location(), rest.Step, w.Step)
+		case !w.Passes:
+			if rest, rests = w, append(rests, w.Step); w.Step > 0 && w.MS < 40*float64(len([]rune(w.Caption))) {
+				tb.t.Errorf("%s: %q is shown for %.0f ms", tb.location(), w.Caption, w.MS)
+			}
+		}
+	}
+	if seconds > 24 { // the rest is for the network
+		tb.t.Errorf("%s is reached after %.1f s", tb.location(), seconds)
+	}
+	return rests
+}
+
+// TestPlayTellsTheStory watches each report fail, and goes on with the patch by keyboard.
+func TestPlayTellsTheStory(t *testing.T) {
+	t.Parallel()
+	wantRests := map[string][2][]int{
+		"hdds-17458": {{3, 7, 10, 11, 14}, {14, 15, 29, 31}},
+		"hdds-16832": {{1, 7, 18, 23, 32, 49, 50}, {6, 7, 52, 57}},
+	}
+	base, tb := common(t), newTab(t, scriptOn)
+	tb.motion(true)
+	tb.before(recordPlay)
+	for _, s := range scenarios.All() {
+		openLive(tb, base+"/s/"+s.ID+"?k=0&p=report")
+		failure := tb.attr("#mark-failure", "data-step")
+		tb.click("#play")
+		unpatched := awaitPlay(tb, failure)
+		tb.wait("#with-patch:focus")
+		end := tb.attr("#with-patch", "data-plays-to")
+		tb.press(kb.Enter)
+		tb.wait("#ending-second[aria-current]")
+		patched := awaitPlay(tb, end)
+		if rests, ok := wantRests[s.ID]; ok && !(slices.Equal(unpatched, rests[0]) && slices.Equal(patched, rests[1])) {
+			t.Errorf("%s rests at %v, and with the patch at %v", s.ID, unpatched, patched)
+		}
+		tb.wait("#view:not([data-pending])")
+		want(t, "whether "+s.ID+" ends green", tb.exists(".verdict.ok"), tb.attr("#ending-second", "data-outcome") == "well")
+	}
+}
+
+// TestRoutineStepsAreSilent checks that the caption, the panel and a class hold still while routine
+// steps pass, and that a pause brings all of them to the step on the stage.
+func TestRoutineStepsAreSilent(t *testing.T) {
+	t.Parallel()
+	teacher, room := startClass(t, at(common(t), "k=15&p=report"))
+	student := newTab(t, scriptOn)
+	student.open(room)
+	student.shows("15")
+	teacher.motion(true)
+	eval[bool](teacher, holdSteps)
+	teacher.click("#with-patch")
+	student.wait("#view[data-step='14'] #ending-second[aria-current]")
+	teacher.nextStep()
+	student.shows("15")
+	caption, panel := teacher.text(".verdict h1"), teacher.text("#why-panel")
+	want(t, "the caption", caption, teacher.attr("#play", "data-caption"))
+
+	eval[bool](teacher, `(document.getElementById("pace").value = "2000", true)`) // so that a slow machine still draws one
+	teacher.nextStep()
+	teacher.wait("html[data-passing] #view:not([data-step='15'])")
+	want(t, "the caption of a routine step", teacher.text(".verdict h1"), caption)
+	want(t, "its panel", teacher.text("#why-panel"), panel)
+	want(t, "the step of the class", student.attr("#view", "data-step"), "15")
+
+	teacher.press("x")
+	student.shows(teacher.attr("#view", "data-step"))
+	teacher.awaits("the headline of that step", func() bool { return strings.TrimSpace(teacher.text(".verdict h1")) != caption })
 }

@@ -20,7 +20,7 @@ import (
 var uncheckedScripts = []string{
 	"app.js", "ask.js", "beside.js", "build.js", "copy.js", "history.js", "idiomorph.js",
 	"keys.js", "left.js", "lost.js", "matched.js", "notes.js", "older.js", "page.js",
-	"player.js", "present.js", "results.js", "room.js", "scroll.js", "theme.js", "votes.js",
+	"present.js", "results.js", "room.js", "scroll.js", "theme.js", "votes.js",
 }
 
 // uncheckedSheets are the style sheets of static that are older than the linter and the formatter.

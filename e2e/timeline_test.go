@@ -18,20 +18,11 @@ const misplacedNames = `(() => {
 	return names.length ? names.filter(([, a]) => a.left < lanes.left - 1 || a.right > lanes.right + 1 || names.some(([, b]) => overlap(a, b))).map(([text]) => text).join() : "no name";
 })()`
 
-// watchSeconds adds up for how long "Watch it fail" shows the steps before the failure.
-const watchSeconds = `import(performance.getEntriesByType("resource").find((r) => /timeline[^/]*\.js/.test(r.name)).name).then(({ restAt }) => {
-	const goal = +document.getElementById("mark-failure").dataset.step;
-	return [...Array(goal).keys()].reduce((sum, step) => sum + restAt(step, goal), 0) / 1000;
-})`
-
 func TestTimelineOfEachReport(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOn)
 	for _, s := range scenarios.All() {
 		openLive(tb, base+"/s/"+s.ID+"?k=5&p=report")
-		if seconds := eval[float64](tb, watchSeconds); seconds < 5 || seconds > 17 {
-			t.Errorf("%s plans %.1f s to its failure: that must be readable, and stay below 20 s with the network", s.ID, seconds)
-		}
 		for _, size := range [][2]int{{390, 844}, {820, 1180}, {1280, 720}, {1440, 900}} {
 			tb.size(size[0], size[1])
 			want(t, "the misplaced names of "+s.ID, eval[string](tb, misplacedNames), "")

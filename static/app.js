@@ -7,7 +7,8 @@ import { play, played, stop } from "./play.js";
 import { unfold } from "./details.js";
 import { syncFile } from "./file.js";
 import { marks } from "./ask.js";
-import { halt, mark, player, watched } from "./player.js";
+import { isPassing } from "./caption.js";
+import { arrived, halt, player } from "./player.js";
 import { leave, list } from "./left.js";
 import { logged } from "./matched.js";
 import { result } from "./results.js";
@@ -239,9 +240,9 @@ function again() {
 
 function settle() {
   document.title = view().dataset.title;
-  watched();
+  arrived();
   played();
-  mark();
+  if (isPassing()) return follow(); // a class, a second window and a screen reader wait for the next key event
   refresh();
   announce(shown.run);
 }
@@ -379,6 +380,7 @@ room({
 player({
   at: () => ({ ...newest(), waits: !!want }),
   to: (step, first) => newest().length !== null && must(at(newest(), step), first ? "push" : "replace", first ? alone() : 0),
+  redraw: () => go({ ...shown, fills: true }, "keep"),
 });
 keyboard((step, held) => move(step, press(held)));
 presenting((url) => url !== shown.url && (go(to(url), "replace") || location.replace(url)));

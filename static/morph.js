@@ -1,5 +1,6 @@
 // Morphs the HTML of another step into the page, and keeps what the reader has typed, opened or focused.
 import { unpreview } from "./beside.js";
+import { isHeld } from "./caption.js";
 import { keepsOpen } from "./file.js";
 import { Idiomorph } from "./idiomorph.js";
 import { popped } from "./keys.js";
@@ -30,7 +31,7 @@ const isCopyStatus = (node) => node instanceof Element && node.matches(".copylin
 
 const callbacks = {
   /** @type {(old: Element, now: Element) => boolean} */
-  beforeNodeMorphed: (old, now) => !keepsStale(old, now) && !old.isEqualNode(now) && !isEdited(old) && !isCopyStatus(old),
+  beforeNodeMorphed: (old, now) => !isHeld(old) && !keepsStale(old, now) && !old.isEqualNode(now) && !isEdited(old) && !isCopyStatus(old),
   /** @type {(name: string, old: Element, how: string) => boolean} */
   beforeAttributeUpdated: (name, old, how) => !(name === "open" && old instanceof HTMLDetailsElement && keepsOpen(old, how)),
   /** @param {Node} old */

@@ -1,4 +1,5 @@
-// "Show me" plays the way to the harm. For as long as the page stays on that way, one press takes it back.
+// Links that play a way, such as "Show me" and "Now with the patch". For as long as the page stays on
+// that way, one press takes it back.
 import { playTo } from "./player.js";
 
 /** @type {{ back: string, way: string } | null} The address before the way, and the way without a step. */
@@ -16,13 +17,13 @@ const withoutStep = (address) => address.replace(/([?&])k=\d+&?/, "$1").replace(
  * @returns {boolean} whether it has dealt with the press
  */
 export function showWay(link, harm, here, go) {
-  const { playsFrom, playsTo } = link.dataset;
+  const { playsFrom, playsTo, opening } = link.dataset;
   if (!playsFrom || !playsTo) return false;
   const way = withoutStep(harm);
   const plays = +playsTo > +playsFrom && !matchMedia("(prefers-reduced-motion: reduce)").matches;
   if (!go(plays ? `${way}${way.includes("?") ? "&" : "?"}k=${playsFrom}` : harm)) return false;
   detour = { back: here, way };
-  if (plays) playTo(+playsTo);
+  if (plays) playTo(+playsTo, opening);
   return true;
 }
 

@@ -2,9 +2,9 @@
 // file too, so it imports nothing.
 
 /** Milliseconds for which Play rests at a step, at the normal speed. */
-const rests = { plain: 1000, key: 1700, shortestKey: 1000, routine: 220 };
-/** Milliseconds that "Watch it fail" may spend on all steps of a kind. */
-const watchTimes = { plain: 16000, key: 10500, routine: 4000 };
+const rests = { plain: 1000, key: 1700, routine: 220, shortest: 40 };
+/** Milliseconds that Play may spend on all steps of a kind on the way to a goal. */
+const totals = { plain: 16000, routine: 3200 };
 
 /** @returns {DOMStringMap} */
 function timelineData() {
@@ -41,17 +41,32 @@ export function stopPast(step, direction, last) {
   return direction > 0 ? (stops.find((n) => n > step) ?? last) : (stops.filter((n) => n < step).pop() ?? 0);
 }
 
+/** Reports whether the model names its key events, so that all other steps are routine. */
+export const hasRoutine = () => "hurries" in timelineData();
+
 /**
- * Returns for how many milliseconds Play shows a step.
+ * Reports whether the timeline names a step, or the value whose history it shows changes there.
  * @param {number} step
- * @param {number} goal the failure that somebody is waiting for, or 0
+ */
+export const isKeyEvent = (step) => stepsIn(timelineData().stops).includes(step);
+
+/**
+ * Returns for how many milliseconds Play shows a step that is no key event.
+ * @param {number} goal the step that somebody is waiting for, or 0
+ */
+export function passingTime(goal) {
+  const kind = hasRoutine() ? "routine" : "plain";
+  return Math.max(rests.shortest, Math.min(rests[kind], totals[kind] / goal));
+}
+
+/**
+ * Returns for how many milliseconds Play shows a step that has no caption.
+ * @param {number} step
+ * @param {number} goal as for passingTime
  */
 export function restAt(step, goal) {
-  const stops = stepsIn(timelineData().stops);
   if (step === 0) return rests.plain;
-  if (stops.includes(step)) return Math.max(rests.shortestKey, Math.min(rests.key, watchTimes.key / stops.filter((n) => n < goal).length));
-  const kind = "hurries" in timelineData() ? "routine" : "plain";
-  return Math.min(rests[kind], watchTimes[kind] / goal);
+  return isKeyEvent(step) ? rests.key : passingTime(goal);
 }
 
 /**

@@ -107,7 +107,7 @@ func TestFixOfALimitIsGood(t *testing.T) {
 	if first, second := between(page, `id="ending-first"`, "</a>"), between(page, `id="ending-second"`, "</a>"); !strings.Contains(first, "✓") || !strings.Contains(second, "✕") {
 		t.Errorf("KIP-279 ends %q, and KIP-101 %q", first, second)
 	}
-	if why := between(page, `class="answers"`, "</dl>"); !strings.Contains(why, "Impact, patched") {
+	if why := between(page, `class="answers"`, "</dl>"); !strings.Contains(why, "What can happen, patched") {
 		t.Errorf("Why? does not explain the harm of KIP-101: %q", why)
 	}
 }

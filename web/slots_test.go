@@ -14,7 +14,7 @@ var slotButton = regexp.MustCompile(`(?s)class="event-slot[^>]*><a class="([^"]*
 // advisedPress returns where the slot leads that a reader would press to cause the harm.
 func advisedPress(page string) string {
 	buttons := slotButton.FindAllStringSubmatch(page, -1)
-	for _, sign := range []string{"event-label harms", "event-label towards", "planned"} {
+	for _, sign := range []string{"event-label harms", "event-label towards", "event-label example", "planned"} {
 		for _, b := range buttons {
 			if strings.Contains(b[1]+b[3], sign) {
 				return b[2]

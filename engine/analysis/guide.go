@@ -16,7 +16,7 @@ type Guide struct {
 	// has that already. Without a patch there is one box.
 	Boxes []Box
 	// GivesEndings is true if each box says how the run ends. Otherwise each gives its outlook, or
-	// all are pending.
+	// all are pending. On pages, a possible failure replaces an inconclusive ending in any case.
 	GivesEndings bool
 	// Way is the run followed by the way to the harm that the box of its own versions announces, at
 	// the step shown. It is nil if Next follows the run and its tail.
@@ -113,7 +113,13 @@ func (a *Account) isSettled() (isSettled, isPending bool) {
 func (g *Guide) answer(a *Account, isOpen bool) Ending {
 	switch {
 	case g.GivesEndings:
-		return g.endingBesideOther(a)
+		e := g.endingBesideOther(a)
+		if e.Conclusion.Caveat == HaltsInTheEnd && a.isForPages { // such an ending would hide a failure that is still possible
+			if o := a.Outlook(); o != nil && (o.Harm == HarmPossible || o.IsPending) {
+				return a.outlookAsEnding(o)
+			}
+		}
+		return e
 	case isOpen:
 		return Ending{Outcome: a.Forecast.End, Text: sayLookingAhead, Conclusion: Conclusion{Kind: SearchPending}, IsPending: true, Rejected: a.At.Setup.Rejected()}
 	}

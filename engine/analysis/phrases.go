@@ -135,7 +135,7 @@ func (c Conclusion) describeNoFailure() string {
 	case Stalls:
 		return c.describeStall()
 	case LatentDefect:
-		return "A defect remains: " + c.Detail
+		return "Left alone, a defect remains: " + c.Detail
 	case InfeasibleStep:
 		return fmt.Sprintf(sayUnfit, c.Steps)
 	case BoundReached, SetupTooSmall:

@@ -12,6 +12,7 @@ import (
 // not declare them.
 type Why struct {
 	Rule, Title string
+	Risk        string // what can happen, as a clause: "a read can be stale"
 	Cause       string // sentences
 	Deciding    int    // the step after which the rule had to break, or -1; final once the forecast is searched
 	Held        string // what held at the deciding step, as a clause that follows "At step 55, "
@@ -55,7 +56,7 @@ func (f *Forecast) Why(rule string) Why {
 	declared := f.ruleDeclaration(rule)
 	at := f.ruleMoment(rule)
 	v := f.verdictAt(at)
-	why.Rule, why.Title, why.Deciding = rule, v.Title, step
+	why.Rule, why.Title, why.Risk, why.Deciding = rule, v.Title, f.describeRisk(rule), step
 	why.Cause, why.Patch, why.Harm = callDeclared(declared.Cause, at), callDeclared(declared.Patch, at), callDeclared(declared.Effect, at)
 	if f.roles[i] == cause {
 		why.Harm = cmp.Or(why.Harm, f.wording().harmless)

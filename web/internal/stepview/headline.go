@@ -21,6 +21,7 @@ type Headline struct {
 	Endings    *Endings // for the panel; nil for an opened file and in a challenge
 	Buttons    []button
 
+	sequel      button // plays what follows the failure or the end of the run
 	terms       glossary
 	jump        page.Link // to the step that the verdict names
 	walkthrough string    // the URL of the chapter from which the reader came, or ""

@@ -270,14 +270,15 @@ type labelStyle struct{ class, text, means string }
 
 var (
 	harmLabel       = labelStyle{"harms", "causes failure", "the failure happens with this event"}
-	towardsLabel    = labelStyle{"towards", "leads to failure", "it begins a counterexample, or makes the failure inevitable"}
+	towardsLabel    = labelStyle{"towards", "leads to failure", "it makes the failure inevitable"}
+	exampleLabel    = labelStyle{"example", "next in example", "it begins one counterexample, but runs without a failure may have it too"}
 	rulesOutLabel   = labelStyle{"prevents", "avoids failure", "no interleaving fails after it"}
 	breaksRuleLabel = labelStyle{"harms", "violation", "this event violates a property of the file"}
 )
 
 var labelStyles = map[analysis.Label]labelStyle{
 	analysis.DoesHarm:    harmLabel,
-	analysis.DecidesHarm: towardsLabel, analysis.BeginsWay: towardsLabel,
+	analysis.DecidesHarm: towardsLabel, analysis.BeginsWay: exampleLabel,
 	analysis.PreventsHarm: rulesOutLabel, analysis.EndsWell: rulesOutLabel,
 }
 

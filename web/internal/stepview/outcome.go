@@ -48,6 +48,10 @@ func stepVerdict(r *Run) Verdict {
 			v.Tone, v.Mark = "", "≠"
 		} else if caption != "" && r.trace.ComparesReplicas() && v.Mark == "" { // it says more, but may not say what a ✓ is for
 			v.Key = caption
+		} else if caption != "" && !r.trace.ComparesReplicas() && v.Tone == fix.Good {
+			v.Key = caption
+		} else if f.Marks.Acts >= 0 && f.Marks.Acts < f.Marks.Agree && hasFlagAt(f, analysis.FlagAgree, min(n, f.Marks.Agree)) {
+			v.Key = joinNonEmpty(" ", convergedSentence, caption)
 		}
 	}
 	return v
@@ -67,6 +71,8 @@ func (nr *narrator) outcomeVerdict() Verdict {
 		v.HasWhy = true
 	case hasFlagAt(f, analysis.FlagDecided, n):
 		v.Next = nr.harmlessOrderButton("escape-here", r.account)
+	case endsApart(r):
+		v.More = "So the replicas cannot converge in this run."
 	case now != analysis.Unfit && n > 0 && n == nr.position.last && f.Stop != analysis.OutOfBudget:
 		v.More = f.StopLine() + "."
 	}

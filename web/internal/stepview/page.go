@@ -84,6 +84,7 @@ func (r *Run) Page(link string, short page.ShortForm) *Page {
 		p.Share.NoteAt = notesview.NoteQuery(addressForNote(r))
 	}
 	p.Timeline, p.Tabs.open = newTimeline(p.position, p.Runs), p.initialTab()
+	p.Timeline.yieldsToHeadline = p.Headline.sequel.link.IsSet()
 	p.Notices = append(p.Notices, p.historyNotices()...)
 	return p
 }

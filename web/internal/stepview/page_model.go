@@ -21,6 +21,7 @@ func (p *Page) buildModel() {
 		p.setHeadline(modelStepHeadline(r), p.narrator.outcomeVerdict())
 		p.Headline.Endings, p.Why = p.narrator.singleRunEndings(), p.narrator.newWhyAnswer("")
 		p.offerOrderInHeadline()
+		p.Headline.sequel = sequelButton(r)
 	}
 	p.Query, p.Next = newQuery(r), newNextEvents(r, fillEventEffects)
 

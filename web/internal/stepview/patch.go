@@ -29,8 +29,7 @@ func newPatchSwitch(r *Run, component string) (patchSwitch, bool) {
 	return patchSwitch{}, false
 }
 
-// missingPatchSentence returns a sentence such as "om2 needs the patch too, from the start." It
-// returns "" if no
+// missingPatchSentence returns a sentence such as "om2 needs the patch too." It returns "" if no
 // component does, or if the run is too long to find out.
 func missingPatchSentence(r *Run) string {
 	var names []string
@@ -45,12 +44,16 @@ func missingPatchSentence(r *Run) string {
 	for i, component := range names {
 		names[i] = r.addr.Scenario.TitleOf(component)
 	}
+	end := " the patch too."
+	if r.forecast.MayUpgrade() { // an upgrade during the run may have come too late
+		end = " the patch too, from the start."
+	}
 	switch last := len(names) - 1; last {
 	case -1:
 		return ""
 	case 0:
-		return names[0] + " needs the patch too, from the start."
+		return names[0] + " needs" + end
 	default:
-		return strings.Join(names[:last], ", ") + " and " + names[last] + " need the patch too, from the start."
+		return strings.Join(names[:last], ", ") + " and " + names[last] + " need" + end
 	}
 }

@@ -29,7 +29,7 @@ func playUntilMenu(t jumpTargets) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, "<div class=\"livebox\"><h2>Play</h2><label><span>until</span> <select id=\"until\"><option value=\"end\">the end of the run</option> <option value=\"broken\">a property is violated</option> <option value=\"cell\">the value below changes</option></select></label><p class=\"small dim\">Any key pauses. With reduced motion it jumps there.</p></div><h2>Jump to</h2><p class=\"act\">")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, "<div class=\"livebox\"><h2>Play</h2><label><span>until</span> <select id=\"until\"><option value=\"broken\">a property is violated</option> <option value=\"end\">the end of the run</option> <option value=\"cell\">the value below changes</option></select></label><p class=\"small dim\">Any key pauses. With reduced motion it jumps to the next key event.</p></div><h2>Jump to</h2><p class=\"act\">")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -46,11 +46,28 @@ func rulesLabel(lists []ruleList) string {
 // rulesHeading returns a heading such as "1 of 3 properties violated", for the step shown. In a comparison
 // it begins with the run's caption.
 func rulesHeading(r *Run) string {
-	count := sentences.Rules(len(r.analysis.Violations(r.addr.Step)), len(r.trace.Steps[r.addr.Step].Verdicts))
+	now := len(r.analysis.Violations(r.addr.Step))
+	count := sentences.Rules(now, len(r.trace.Steps[r.addr.Step].Verdicts))
+	if earlier := countEarlierViolations(r); now == 0 && earlier > 0 {
+		count = fmt.Sprintf("No property violated now; %d earlier", earlier)
+	}
 	if r.caption == "" {
 		return count
 	}
 	return sentences.Capitalize(r.caption) + ": " + sentences.Uncapitalize(count)
+}
+
+// countEarlierViolations returns how many promised properties a step before the one shown violates.
+func countEarlierViolations(r *Run) (count int) {
+	if first := r.firstViolationStep(); first < 0 || first >= r.addr.Step {
+		return 0
+	}
+	for i := range r.trace.Steps[0].Verdicts {
+		if slices.ContainsFunc(r.trace.Steps[:r.addr.Step], func(s engine.Step) bool { return s.Verdicts[i].Defect() }) {
+			count++
+		}
+	}
+	return count
 }
 
 // rule is an entry of the list of rules: the status of a property at the step shown.

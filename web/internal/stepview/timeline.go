@@ -2,7 +2,6 @@ package stepview
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/a-h/templ"
 
@@ -22,15 +21,10 @@ type Timeline struct {
 	back, next            stepControl
 	nextEvent             string  // what Next does, in words; "" unless the page has a guide
 	player                *player // nil: the run cannot be played
+	yieldsToHeadline      bool    // the headline has the button to press next
 	fork                  button
 	histories             *historyMenu // nil in a challenge and a vote
 	drawing               timeline.Drawing
-}
-
-// player is what the script needs to play a run.
-type player struct {
-	nextBreak int    // the next step that breaks a rule; 0: none does
-	changed   string // the keys of the cells that this step has changed
 }
 
 // nextEventText returns the words for the event that Next takes to reach a step.
@@ -56,7 +50,7 @@ func newTimeline(at position, runs []*Run) Timeline {
 		t.nextEvent = setupwords.Spell(first.addr.Scenario, nextEventText(first.ahead(), next))
 	}
 	if !first.hidesSpoilers {
-		t.player, t.histories = &player{nextBreakingStep(first), changedCellKeys(first)}, newHistoryMenu(at, t.drawing.Tracks[0].History)
+		t.player, t.histories = newPlayer(runs), newHistoryMenu(at, t.drawing.Tracks[0].History)
 		t.drawing.Control = func(step int, class string, attributes templ.Attributes) templ.Component {
 			return page.Control(at.link(step), class, attributes)
 		}
@@ -90,6 +84,14 @@ func stepPast(skips []int, step, direction int) int {
 	return step
 }
 
+// nextClass returns the CSS classes of Next.
+func (t Timeline) nextClass() string {
+	if t.yieldsToHeadline {
+		return "btn large accent"
+	}
+	return "btn large primary"
+}
+
 // lanes returns the drawing with the page's controls in it.
 func (t Timeline) lanes() templ.Component {
 	d := t.drawing
@@ -118,25 +120,6 @@ func summarize[T any](r *Run, topic string, compute func() T) T {
 
 // timelineBand returns the timeline's coloured strip up to the step that is shown.
 func (r *Run) timelineBand() *stage.Band { return r.timeline().Band(r.addr.Step) }
-
-// nextBreakingStep returns the next step that breaks a rule, or 0 if none does.
-func nextBreakingStep(r *Run) int {
-	for _, n := range r.timeline().Violations {
-		if n > r.addr.Step && !r.hidesSpoilers {
-			return n
-		}
-	}
-	return 0
-}
-
-// changedCellKeys returns the keys of the cells that the step has changed, separated by spaces.
-func changedCellKeys(r *Run) string {
-	var keys []string
-	for _, c := range r.trace.Changes(r.addr.Step) {
-		keys = append(keys, c.Key)
-	}
-	return strings.Join(keys, " ")
-}
 
 // hasFlagAt reports whether f has a flag of some kind at step n.
 func hasFlagAt(f *analysis.Forecast, kind analysis.FlagKind, n int) bool {

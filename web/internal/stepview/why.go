@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"net/url"
+	"slices"
 
 	"github.com/a-h/templ"
 
@@ -17,15 +18,14 @@ import (
 
 // Answer is the tab "Why?" of a model.
 type Answer struct {
+	lines         []answerLine
 	order         *orderLine      // nil if no other order is known to avoid the failure
-	lines         []answerLine    // cause and impact, and the patch of a model without code
 	code          []runCode       // for each run, if the model has it
+	afterLines    button          // to the other order, if no line has a place for it
 	folded        []answerLine    // the patch in words, and the point of no return
 	orders        []button        // to other orders of the run's events
-	report        button          // to the report's run, if the lines are about that
 	detailsButton button          // to the page with details
 	details       templ.Component // nil: nobody has asked for them
-	isAboutReport bool            // this run shows no bug in any version, so the report's is explained
 	versions      []Version       // how the run ends with each
 }
 
@@ -35,31 +35,55 @@ type runCode struct {
 	caption string
 }
 
-// answerLine is one line of an answer. It may begin with a step: "At step 55. …".
+// A topic says what a line of an answer is about.
+type topic string
+
+const (
+	ofOrigin topic = "origin" // the run is ours
+	ofRun    topic = "run"    // it has no failure
+	ofRisk   topic = "risk"
+	ofOrder  topic = "order"
+	ofCause  topic = "cause"
+	ofCure   topic = "cure"
+	ofPatch  topic = "patch"
+	ofImpact topic = "impact"
+)
+
+var topicTerms = map[topic]string{
+	ofOrigin: "About this run", ofRun: "In this run", ofRisk: "What can happen", ofOrder: "The order",
+	ofCause: "The cause", ofCure: "Why it works", ofPatch: "The patch", ofImpact: "The impact",
+}
+
+// answerLine is one line of an answer. It may begin with a step: "At step 55: …".
 type answerLine struct {
-	term string
-	lead string // before the step
-	step button
-	text string
-	link button
+	topic topic
+	term  string
+	lead  string // before the step
+	step  button
+	text  string
+	link  button
+	code  []runCode
+	marks string // the steps that the timeline marks while the pointer is on the line: "15 24"
+}
+
+func newLine(t topic, text string) answerLine {
+	return answerLine{topic: t, term: topicTerms[t], text: text}
 }
 
 // newWhyAnswer returns the content of the tab "Why?" for a rule, or for the rule of the step shown
 // if rule is empty.
 func (nr *narrator) newWhyAnswer(rule string) *Answer {
-	explain := nr.run.account.Explain
-	if nr.run.guide != nil {
-		explain = nr.run.guide.Explain
+	e := nr.explain(rule)
+	a := &Answer{versions: nr.versionEndings(), order: nr.newOrderLine(e), code: nr.newRunCode(e), lines: nr.originLines()}
+	switch {
+	case nr.showsFailure(e) || rule != "" && e.Of != nil:
+		nr.tellFailure(a, e)
+	case nr.showsCure(e):
+		nr.tellCure(a, e)
+	default:
+		nr.tellRisk(a, e)
 	}
-	e := explain(rule)
-	a := &Answer{isAboutReport: e.Of == nil, versions: nr.versionEndings(), order: nr.newOrderLine(e), code: nr.newRunCode(e)}
-	for _, point := range e.Lines {
-		if line := nr.newAnswerLine(e, point); point.Topic == analysis.OfPatch && a.code != nil {
-			a.folded = append(a.folded, line)
-		} else {
-			a.lines = append(a.lines, line)
-		}
-	}
+	a.lines = slices.DeleteFunc(a.lines, func(l answerLine) bool { return l.text == "" && l.code == nil })
 	a.folded = append(a.folded, nr.pointOfNoReturn()...)
 	if e.HarmStep >= 0 && a.order == nil {
 		a.orders = append(a.orders, nr.harmlessOrderButton("escape", e.Of))
@@ -69,10 +93,21 @@ func (nr *narrator) newWhyAnswer(rule string) *Answer {
 		a.detailsButton = button{id: "what-it-takes", label: "Which events are needed?", link: nr.whyOrShortenLink(broken, "why", e.Rule)}
 		a.detailsButton.link.Href += "#what-else"
 	}
-	if a.isAboutReport && nr.run.addr.Preset != engine.ReportPresetName {
-		a.report = nr.run.presetButton("Open the report’s run", engine.ReportPresetName)
-	}
 	return a
+}
+
+// explain returns the explanation of a rule, or of the rule of the step shown. A failure that has
+// happened goes before one that may still follow.
+func (nr *narrator) explain(rule string) analysis.Explanation {
+	r := nr.run
+	if r.guide == nil {
+		return r.account.Explain(rule)
+	}
+	e := r.guide.Explain(rule)
+	if rule == "" && hasFailed(r) && !nr.showsFailure(e) {
+		return r.guide.Explain(r.forecast.RuleAt(r.addr.Step))
+	}
+	return e
 }
 
 // newRunCode returns the code of each run at the step shown, or nil if the model has none.
@@ -95,25 +130,6 @@ func (nr *narrator) termWithVersion(term string, e analysis.Explanation) string 
 		return term + ", " + sentences.Uncapitalize(versionTitle(e.Of.At.Setup))
 	}
 	return joinNonEmpty(", ", term, nr.run.caption)
-}
-
-// newAnswerLine returns one point of e with its links.
-func (nr *narrator) newAnswerLine(e analysis.Explanation, point analysis.Point) answerLine {
-	line := answerLine{term: string(point.Topic), lead: point.Lead, text: point.Text}
-	if point.Topic == analysis.OfHarm {
-		line.term = "Impact"
-	}
-	if point.Step >= 0 {
-		line.step = button{label: fmt.Sprint("step ", point.Step), link: nr.stepLink(e.Of, point.Step)}
-	}
-	switch {
-	case point.Topic != analysis.OfPatch && e.Of != nil:
-		line.term = nr.termWithVersion(line.term, e)
-	case point.Topic == analysis.OfPatch && e.Patched != nil:
-		n := e.Patched.Forecast.Marks.Acts
-		line.link = button{id: "see-it-act", label: fmt.Sprint("See the patch take effect at step ", n), link: nr.stepLink(e.Patched, n)}
-	}
-	return line
 }
 
 // stepLink returns the link to step n of account's run. account must be that of the page's run, of

@@ -3,18 +3,16 @@ package stepview
 import (
 	"fmt"
 
-	"github.com/a-h/templ"
-
 	"interleave/engine/analysis"
-	"interleave/web/internal/page"
+	"interleave/engine/sentences"
 	"interleave/web/internal/reorder"
 )
 
-// orderLine is the row "Order" of an answer.
+// orderLine is the race behind a failure.
 type orderLine struct {
-	term, text string
-	steps      string // those of the two events, which the timeline marks: "15 24"
-	play       button
+	text  string
+	steps string // those of the two events, which the timeline marks: "15 24"
+	play  button
 }
 
 // newOrderLine returns the race behind the failure that e explains, or nil if no replay shows that
@@ -36,10 +34,8 @@ func (nr *narrator) newOrderLine(e analysis.Explanation) *orderLine {
 		return nil
 	}
 	to := e.Of.At.Onto(other.Schedule, len(other.Schedule))
-	line := &orderLine{term: nr.termWithVersion("Order", e), text: other.Text, play: button{
-		id: "other-order", label: other.Label, link: page.Link{Href: r.places.Href(to)},
-		attributes: templ.Attributes{"data-plays-from": fmt.Sprint(other.Step - 1), "data-plays-to": fmt.Sprint(to.Step)},
-	}}
+	label := nr.termWithVersion("Try the other order", e) + ": " + sentences.Uncapitalize(other.Label)
+	line := &orderLine{text: other.Text, play: playButton(r, "other-order", label, to, other.Step-1)}
 	for _, step := range []int{keyStep, other.RivalStep} {
 		// Another version has another tail.
 		if shown := r.forecast.Schedule; step > 0 && step <= len(shown) && shown[step-1] == e.Of.Forecast.Schedule[step-1] {
@@ -47,6 +43,14 @@ func (nr *narrator) newOrderLine(e analysis.Explanation) *orderLine {
 		}
 	}
 	return line
+}
+
+// button returns the button that plays the other order, or the zero button if o is nil.
+func (o *orderLine) button() button {
+	if o == nil {
+		return button{}
+	}
+	return o.play
 }
 
 // firstKeyStep returns the first step from the given one on that the timeline names on the same node,
@@ -77,6 +81,6 @@ func (nr *narrator) pointOfNoReturn() []answerLine {
 func (p *Page) offerOrderInHeadline() {
 	if next := &p.Headline.Verdict.Next; next.id == "escape-here" && p.Why.order != nil {
 		play := p.Why.order.play
-		next.label, next.link, next.attributes = play.label, play.link, play.attributes
+		next.label, next.link, next.attributes = "Try the other order", play.link, play.attributes
 	}
 }

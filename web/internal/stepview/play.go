@@ -1,0 +1,167 @@
+package stepview
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+	"interleave/engine/compare"
+	"interleave/engine/timeline"
+	"interleave/web/internal/setupwords"
+)
+
+const convergedSentence = "The replicas have converged."
+
+// player is what the script needs to play a run.
+type player struct {
+	nextBreak int    // the next step that breaks a rule; 0: none does
+	changed   string // the keys of the cells that this step has changed
+	caption   string // what Play says at this step; "" unless that is a key event of a single run
+	known     []int  // the key events that tell nothing new to a reader who has seen the run unpatched
+}
+
+func newPlayer(runs []*Run) *player {
+	r := runs[0]
+	p := &player{nextBreak: nextBreakingStep(r), changed: changedCellKeys(r)}
+	if r.guide != nil {
+		r.tryModelCall(func() {
+			p.caption = playCaption(r)
+			p.known = summarize(r, "known", func() []int { return knownKeyEvents(r) })
+		})
+	}
+	return p
+}
+
+func (p *player) attributes() templ.Attributes {
+	a := templ.Attributes{"data-breaks": fmt.Sprint(p.nextBreak), "data-changed": p.changed}
+	if p.caption != "" {
+		a["data-caption"] = p.caption
+	}
+	if p.known != nil {
+		a["data-known"] = strings.Trim(fmt.Sprint(p.known), "[]")
+	}
+	return a
+}
+
+// playCaption returns the one sentence that Play says at the step shown, or "" for a routine step.
+func playCaption(r *Run) string {
+	f, n := r.forecast, r.addr.Step
+	if n == 0 || !slices.ContainsFunc(r.timeline().Events, func(e timeline.Event) bool { return e.Step == n }) {
+		return ""
+	}
+	text := cmp.Or(f.Trace.KeyEvent(n).Caption, f.Headline(n))
+	switch {
+	case slices.Contains(r.timeline().Violations, n), n == f.Marks.Acts:
+		text = cmp.Or(strings.TrimSuffix(f.Now(n), "."), text)
+	case hasFlagAt(f, analysis.FlagAgree, n):
+		text += ". " + convergedSentence
+	}
+	return setupwords.Spell(r.addr.Scenario, r.capitalize(text))
+}
+
+// knownKeyEvents returns the key events after the patch has taken effect that the unpatched run has
+// at the same step, or that only repeat an earlier one. The turns of the run are never among them.
+func knownKeyEvents(r *Run) (known []int) {
+	f, unpatched := r.ahead(), r.account.UnderRole(engine.SetupShipped)
+	if f != r.forecast || f.Marks.Acts < 0 || unpatched == nil {
+		return nil
+	}
+	other, told := unpatched.Forecast, map[string]bool{}
+	for _, e := range r.timeline().Events {
+		n, key := e.Step, f.Trace.KeyEvent(e.Step)
+		if n <= f.Marks.Acts || slices.ContainsFunc(f.Flags(), func(flag analysis.Flag) bool { return flag.Step == n }) {
+			continue
+		}
+		isShared := n <= other.Trace.Len() && other.Schedule[n-1] == f.Schedule[n-1] && other.Trace.Steps[n].Happened() && other.Trace.KeyEvent(n).Name == key.Name
+		if isShared || told[e.Name] {
+			known = append(known, n)
+		} else {
+			told[e.Name] = true
+		}
+	}
+	return known
+}
+
+// sequelButton returns the button that goes on with the story at the step shown, or the zero button.
+func sequelButton(r *Run) button {
+	switch {
+	case r.hasLongAddress():
+		return button{}
+	case hasFailed(r):
+		return withPatchButton(r)
+	case endsApart(r):
+		return convergingRunButton(r)
+	}
+	return button{}
+}
+
+// withPatchButton returns "Now with the patch". It leads to the step before the patch takes effect,
+// and with JavaScript plays from there to the end of the tail, or to a failure that remains. It is
+// the zero button if the run has the patch, or if that changes nothing up to the step shown.
+func withPatchButton(r *Run) button {
+	patched := r.account.UnderRole(engine.SetupPatched)
+	if patched == nil || patched == r.account {
+		return button{}
+	}
+	f := patched.Forecast
+	if f.Marks.Acts <= 0 || f.Marks.Acts > r.addr.Step || f.Marks.Harm >= 0 && f.Marks.Harm < f.Marks.Acts {
+		return button{}
+	}
+	last, start := lastTailStep(f), f.StepInto(patched.At, f.Marks.Acts-1)
+	if f.Marks.Harm >= 0 {
+		last = min(last, f.Marks.Harm)
+	}
+	b := playButton(r, "with-patch", "Now with the patch", start, start.Step)
+	b.attributes["data-plays-to"] = fmt.Sprint(last)
+	b.attributes["data-opening"] = fmt.Sprintf("Back to step %d, now with the patch", start.Step)
+	return b
+}
+
+// convergingPreset names the run that a page offers where the replicas of a patched run cannot converge.
+const convergingPreset = "converges"
+
+// endsApart reports whether the step shown ends a run with the patch in which the replicas rightly
+// stay different, as when their data is lost.
+func endsApart(r *Run) bool {
+	f, n := r.forecast, r.addr.Step
+	patched, _ := compare.WithRole(r.setup, engine.SetupPatched)
+	return n > 0 && n == f.Trace.Len() && f.Stop == analysis.AtRest && patched == r.setup && f.DiffersRightly(n)
+}
+
+// convergingRunButton returns the button that plays the report's [convergingPreset] to the end of its
+// tail, or the zero button if it has none.
+func convergingRunButton(r *Run) button {
+	at, ok := r.places.Preset(r.addr.Scenario, convergingPreset)
+	if !ok {
+		return button{}
+	}
+	b := playButton(r, "converging-run", "See a run that converges", at.At(0), 0)
+	r.tryModelCall(func() {
+		b.attributes["data-plays-to"] = fmt.Sprint(lastTailStep(r.source.Predict(at.Setup, at.Schedule)))
+	})
+	return b
+}
+
+// nextBreakingStep returns the next step that breaks a rule, or 0 if none does.
+func nextBreakingStep(r *Run) int {
+	for _, n := range r.timeline().Violations {
+		if n > r.addr.Step && !r.hidesSpoilers {
+			return n
+		}
+	}
+	return 0
+}
+
+// changedCellKeys returns the keys of the cells that the step has changed, separated by spaces.
+func changedCellKeys(r *Run) string {
+	var keys []string
+	for _, c := range r.trace.Changes(r.addr.Step) {
+		keys = append(keys, c.Key)
+	}
+	return strings.Join(keys, " ")
+}

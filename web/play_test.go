@@ -1,0 +1,68 @@
+package web_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+// attributeOf returns an attribute of the element with an ID, or "".
+func attributeOf(page, id, name string) string {
+	tag := strings.Join(captures(page, `<(\w+ [^>]*\bid="`+id+`"[^>]*)>`), "")
+	return strings.Join(captures(tag, ` `+name+`="([^"]*)"`), "")
+}
+
+// TestNowWithThePatch follows the button from the failure of each ticket to the end of the patched run.
+func TestNowWithThePatch(t *testing.T) {
+	for _, c := range []struct {
+		run           string
+		failure, acts int
+		known         string // the key events at which Play does not rest again
+	}{
+		{"17458?k=%d&p=report", 15, 15, "22 26"},
+		{"17579?k=%d&p=report", 23, 22, "27 32"},
+		{"16832?k=%d&p=report", 52, 7, "18 23 32 49 50"},
+		{"16804?k=%d&p=lesson", 11, 8, "10"},
+		{"16810?k=%d&p=report", 12, 12, "14"},
+	} {
+		at := func(step int) string {
+			return strings.Replace(fmt.Sprintf("/s/hdds-"+c.run, step), "k=11&p=lesson", "p=lesson", 1)
+		}
+		if link := hrefOf(read(t, at(c.failure-1)), "with-patch"); link != "" {
+			t.Errorf("%s offers the patch before the failure", c.run)
+		}
+		failed := read(t, at(c.failure))
+		patched := read(t, hrefOf(failed, "with-patch"))
+		got := []string{attributeOf(patched, "view", "data-step"), attributeOf(patched, "ending-second", "aria-current"), attributeOf(patched, "play", "data-known"), attributeOf(failed, "with-patch", "data-plays-to")}
+		want := []string{fmt.Sprint(c.acts - 1), "true", c.known, attributeOf(patched, "slider", "max")}
+		if fmt.Sprintf("%q", got) != fmt.Sprintf("%q", want) {
+			t.Errorf("%s: the step, the choice of the patch, the known events and the end are %q, want %q", c.run, got, want)
+		}
+	}
+	if link := hrefOf(read(t, "/s/hdds-16810?p=missing"), "with-patch"); link != "" {
+		t.Errorf("a run that has the patch offers it: %s", link)
+	}
+}
+
+// TestBCSIDsConverge goes from the end of the ticket's patched run to one that converges.
+func TestBCSIDsConverge(t *testing.T) {
+	page := read(t, "/s/hdds-16810?p=patched")
+	for hrefOf(page, "go-forward") != "" {
+		if hrefOf(page, "converging-run") != "" {
+			t.Fatal("the other run is offered before the end of this one")
+		}
+		page = read(t, hrefOf(page, "go-forward"))
+	}
+	page = read(t, hrefOf(page, "converging-run"))
+	if ends := strings.Join(captures(page, `data-outcome="(\w+)"`), " "); ends != "healed well" || attributeOf(page, "mark-converged", "data-step") != "19" {
+		t.Errorf("the run ends %q, and converges at step %q", ends, attributeOf(page, "mark-converged", "data-step"))
+	}
+}
+
+func TestCaptionsAreAtKeyEvents(t *testing.T) {
+	for step, isKey := range map[int]bool{0: false, 2: false, 3: true, 4: false, 14: true} {
+		if caption := attributeOf(read(t, fmt.Sprintf("/s/hdds-17458?k=%d&p=report", step)), "play", "data-caption"); (caption != "") != isKey {
+			t.Errorf("step %d has the caption %q", step, caption)
+		}
+	}
+}

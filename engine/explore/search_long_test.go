@@ -1,6 +1,6 @@
 //go:build long
 
-package explore
+package explore_test
 
 import "testing"
 

@@ -4,36 +4,15 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"testing"
 
 	"pgregory.net/rapid"
 
 	"interleave/engine"
-	"interleave/scenarios"
 )
 
-// TestAgainstBruteForce searches setups of some reports, with one thread and with two: the
-// states, their order, every verdict and every length are those of the brute force, and the
-// schedules hold good. TestDrawnModels has more cases, and this one has real states.
-func TestAgainstBruteForce(t *testing.T) {
-	setups := []string{"hdds-13086 shipped", "hdds-17458 shipped-live", "hdds-16092 shipped-delete", "hdds-17579 shipped-bound"}
-	if testing.Short() {
-		setups = setups[:2]
-	}
-	againstBruteForce(t, setups)
-}
-
-func againstBruteForce(t *testing.T, setups []string) {
-	for _, name := range setups {
-		id, setup, _ := strings.Cut(name, " ")
-		u, ok := engine.Find(scenarios.All(), id).Named(setup)
-		if !ok {
-			t.Fatalf("there is no setup %s", name)
-		}
-		compareAll(t, name, u.Machine())
-	}
-}
+// CompareAll is for the tests that import the reports, which import this package.
+var CompareAll = compareAll
 
 func compareAll(t reporter, name string, m engine.Machine) {
 	t.Helper()

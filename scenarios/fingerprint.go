@@ -121,7 +121,7 @@ func (t sourceTree) hashRules(folder string) string {
 // wordFile matches the names of files that describe, draw or teach a model. The second line has
 // those of shared packages.
 var wordFile = regexp.MustCompile(`^(scenario|system|switches|setups|presets|challenges|lesson|drawing|wording|timeline|patch|symptoms|invariants_ending|` +
-	`doc|anchors|code|scene|view|places|card|show|says|tell|serverlog|reconcilelog|ending|race|tasks)[._]`)
+	`doc|deprecated|draft|anchors|scene|view|places|card|show|says|tell|serverlog|reconcilelog|ending|race|tasks)[._]`)
 
 // ruleCode matches what makes a rule file of any file: a guard, an effect, a property, the arguments
 // of an event, or the compilation of a model.

@@ -4,12 +4,11 @@ import (
 	"bytes"
 	"context"
 	"fmt"
+	"github.com/a-h/templ"
 	"net/http"
 	"path"
 	"slices"
 	"strings"
-
-	"github.com/a-h/templ"
 
 	"interleave/engine"
 	"interleave/engine/address"
@@ -151,18 +150,6 @@ func chapterRoutes(sc *engine.Scenario, n int, about walk.About) (routes []strin
 	}
 	for _, number := range append([]int{n}, about.Was...) {
 		routes = append(routes, address.Chapter{Scenario: sc, N: number}.String())
-	}
-	return routes
-}
-
-// StepRoutes returns the route of a step page, such as /s/hdds-17458, and the routes below it
-// that only the engine of a static site can answer.
-//
-// Deprecated: RenderStaticTraces lists the routes of opened files too.
-func StepRoutes(root string) []string {
-	routes := []string{root}
-	for _, name := range []string{"go", "challenge", "export", "embed", "shorten", "why", "check", "match"} {
-		routes = append(routes, root+"/"+name)
 	}
 	return routes
 }

@@ -56,14 +56,6 @@ func Baseline(of engine.Setup) Alternative {
 	return Alternative{}
 }
 
-// Patch returns the setup and the label of [Counterpart]. The label is empty if there is none.
-//
-// Deprecated: Use [Counterpart], which says by a type which setup it is.
-func Patch(of engine.Setup) (other engine.Setup, label string) {
-	a := Counterpart(of)
-	return a.Setup, a.Label
-}
-
 // WithRole returns a setup with the versions of the declared setup that has a role. Its settings
 // stay. ok is false if the scenario declares no such setup.
 func WithRole(of engine.Setup, role engine.SetupRole) (setup engine.Setup, ok bool) {

@@ -7,28 +7,6 @@ import (
 	"interleave/engine/internal/yield"
 )
 
-// Distances say how far each state of a complete search is from the nearest
-// violation of an always-property.
-//
-// Deprecated: Use [FindHarm], which searches from one state.
-type Distances struct {
-	space engine.Space
-	steps []int32 // the distance of each state; -1: no violation is reachable
-}
-
-// Of returns the number of events from s to the nearest violation, or -1 if none is reachable.
-// known is false if the search did not reach s.
-func (d *Distances) Of(s engine.State) (steps int, known bool) {
-	n, known := d.space.Find(s)
-	if !known {
-		return 0, false
-	}
-	return int(d.steps[n]), true
-}
-
-// Bytes returns the memory that the distances and their states take.
-func (d *Distances) Bytes() int64 { return d.space.Bytes() + 4*int64(len(d.steps)) }
-
 // computeDistances returns each state's distance to the nearest violation. If ctx ends or the
 // memory limit is too low, it records that in r and returns nil.
 func (s *search) computeDistances(ctx context.Context, r *Result) *Distances {

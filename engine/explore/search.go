@@ -232,3 +232,7 @@ func (s *search) addDiagnostics(r *Result) {
 		r.Widest = widest
 	}
 }
+
+// Half returns half the number of processors, but at least 1. It is a thread count for searches
+// that should leave room for other work.
+func Half() int { return max(1, runtime.GOMAXPROCS(0)/2) }

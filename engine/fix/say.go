@@ -71,11 +71,6 @@ func (j Judgement) CountLimits() string {
 
 func formatLimitCount(n int) string { return sentences.Count(n, "known limit", "known limits") }
 
-// Stay returns a phrase that says how many known limits a patch has.
-//
-// Deprecated: Use [Judgement.CountLimits], which also says how many of them are new.
-func Stay(n int) string { return formatLimitCount(n) }
-
 // Patch answers "does the patch fix it?", and gives the evidence with its scope.
 func (j Judgement) Patch() (answer Sign, because string) {
 	proofs := j.Proofs

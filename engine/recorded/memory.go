@@ -100,13 +100,6 @@ func (c *textCounts) Write(text []byte) (int, error) {
 
 type memoryCheckKey struct{}
 
-// WithMemoryCheck returns a context from which [OpenContext] takes [Options.CheckMemory].
-//
-// Deprecated: Use [OpenWith].
-func WithMemoryCheck(ctx context.Context, check func(more Memory) error) context.Context {
-	return context.WithValue(ctx, memoryCheckKey{}, check)
-}
-
 // memoryCheckOf returns the check of [WithMemoryCheck], or nil.
 func memoryCheckOf(ctx context.Context) func(Memory) error {
 	check, _ := ctx.Value(memoryCheckKey{}).(func(Memory) error)

@@ -97,21 +97,6 @@ func Broke(step int) string { return fmt.Sprintf("A property was violated at ste
 // one is still broken.
 func FirstBroke(step int) string { return fmt.Sprintf("Step %d violated a property.", step) }
 
-// Elsewhere returns a sentence that the same run breaks a rule with other versions. label begins
-// it, as in "As shipped".
-//
-// Deprecated: No output uses this wording.
-func Elsewhere(label string, step int) string {
-	return fmt.Sprintf("%s, the same run breaks a rule at step %d.", label, step)
-}
-
-// Missed returns a sentence that n events of the run cannot happen.
-//
-// Deprecated: No output uses this wording.
-func Missed(n int) string {
-	return Count(n, "event of this run cannot happen here.", "events of this run cannot happen here.")
-}
-
 // MissedSteps returns a sentence that n steps of a run cannot happen, and lists the given ones.
 // where begins it, as in "Here" or "With the patch".
 func MissedSteps(where string, n int, steps []string) string {
@@ -127,21 +112,6 @@ func CannotHappen(who string, step int, reason string) string {
 	return fmt.Sprintf("%s, step %d cannot happen: %s.", who, step, reason)
 }
 
-// More returns the label for n values that are folded away.
-//
-// Deprecated: No output uses this wording.
-func More(n int, equal bool) string {
-	if equal {
-		return Count(n, "more value is equal", "more values are equal")
-	}
-	return Count(n, "more value", "more values")
-}
-
-// Blocked returns the label for n events that cannot happen.
-//
-// Deprecated: No output uses this wording.
-func Blocked(n int) string { return Count(n, "event cannot happen now", "events cannot happen now") }
-
 // Nothing returns a sentence that no event can happen any more, and one that names the rules which
 // therefore stay broken, if there are any.
 func Nothing(broken []string) string {
@@ -154,11 +124,6 @@ func Nothing(broken []string) string {
 	return fmt.Sprintf("%s So these liveness properties are violated: “%s”.", Over, strings.Join(broken, "”, “"))
 }
 
-// Outside returns the label for n events that no component does by itself, such as a crash.
-//
-// Deprecated: No output uses this wording.
-func Outside(n int) string { return Count(n, "outside event", "outside events") }
-
 // Rules returns a label that says how many of all rules are broken.
 func Rules(broken, all int) string {
 	switch {
@@ -168,16 +133,6 @@ func Rules(broken, all int) string {
 		return fmt.Sprintf("None of %d properties violated", all)
 	}
 	return fmt.Sprintf("%d of %d properties violated", broken, all)
-}
-
-// Steps returns the label for the list of all n steps of a run.
-//
-// Deprecated: No output uses this wording.
-func Steps(n int) string {
-	if n < 2 {
-		return "More about this run"
-	}
-	return fmt.Sprintf("All %d steps", n)
 }
 
 // Breaks returns a phrase for an event that would break n rules, such as "violates 2 properties".
@@ -199,16 +154,6 @@ func HappensOnly(who string, step int) string {
 	return fmt.Sprintf("%s, step %d can happen.", who, step)
 }
 
-// At names a step at the beginning of a sentence.
-//
-// Deprecated: No output uses this wording.
-func At(step int) string {
-	if step == 0 {
-		return "From the start"
-	}
-	return fmt.Sprintf("At step %d", step)
-}
-
 // Instead compares a value of another run with that of this one. where begins the sentence, as in
 // "At step 15" or "With the patch".
 func Instead(where, component, label, there, here string) string {
@@ -216,29 +161,6 @@ func Instead(where, component, label, there, here string) string {
 		there, here = "“"+there+"”", "“"+here+"”"
 	}
 	return fmt.Sprintf("%s, %s's %s is %s, not %s.", where, component, label, there, here)
-}
-
-// InTheEnd returns a sentence with the last value of a cell in the other run.
-//
-// Deprecated: No output uses this wording.
-func InTheEnd(value string) string { return fmt.Sprintf("In the end it is %s.", value) }
-
-// BreaksAnother returns a sentence that the other run breaks a different rule, which it names.
-//
-// Deprecated: No output uses this wording.
-func BreaksAnother(rule string) string {
-	return fmt.Sprintf("Another rule is broken there: “%s”.", rule)
-}
-
-// BreaksLater returns a sentence that the other run breaks a rule after the given number of further
-// events.
-//
-// Deprecated: No output uses this wording.
-func BreaksLater(events int, rule string) string {
-	if events == 1 {
-		return fmt.Sprintf("But the next event breaks a rule there: “%s”.", rule)
-	}
-	return fmt.Sprintf("But %d events later a rule is broken there: “%s”.", events, rule)
 }
 
 // Breaking returns a sentence that the given step breaks the named rule.
@@ -290,18 +212,3 @@ func NoRoom(n int) string {
 func NoRoomForBranch(n int) string {
 	return fmt.Sprintf("The link has no room for one of the kept runs, of %s.", formatStepCount(n))
 }
-
-// These sentences are from earlier releases.
-//
-// Deprecated: No output uses these wordings.
-const (
-	NoRule     = "No rule is broken."
-	BreaksNone = "This run breaks no rule."
-	NoneBroken = "No rule is broken at this step."
-	PatchHelps = "With the patch, this run breaks no rule."
-	Why        = "Why did it fail?"
-	WithOthers = "The same run with other versions"
-	NoneBreaks = "No rule is broken there."
-	BreaksToo  = "The same rule is broken there too."
-	Same       = "The result is the same there."
-)

@@ -262,18 +262,3 @@ func (b *Band) Agreement(step int, outlook string) (verdict string, differ bool)
 	}
 	return verdict + ".", differ
 }
-
-// HasWork reports whether a fair event would change the state at a step. It ignores events in which
-// the model panics.
-//
-// Deprecated: No output forecasts whether replicas will agree.
-func HasWork(t engine.Trace, step int) bool {
-	state := t.Steps[step].State
-	return slices.ContainsFunc(engine.Fair(t.Machine.Events()), func(event int) (changes bool) {
-		_ = engine.Contain(func() { // the panic is reported when the event is really taken
-			next, _, _ := t.Machine.Step(state, event)
-			changes = next != state
-		})
-		return changes
-	})
-}

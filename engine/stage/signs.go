@@ -1,9 +1,6 @@
 package stage
 
-import (
-	"interleave/engine"
-	"interleave/engine/scene"
-)
+import "interleave/engine/scene"
 
 // Signs is a set of the looks and symbols that a legend explains.
 type Signs uint32
@@ -42,12 +39,6 @@ func (s Signs) onlyIf(condition bool) Signs {
 // allSigns holds the signs of the general legend: all looks, and the highlights of a single run.
 const allSigns = (SignHarm - 1) | SignHarm | SignCause | signChanged | signInvolved | signPatch | signAgrees | signUncommitted | signCompared
 
-// Signs returns the legend entries for the item styles and flags in the scene, and always the one
-// for "just changed".
-//
-// Deprecated: Use [Stage.UsedSigns], which knows the badges and what the options leave out.
-func (s *Stage) Signs() Signs { return sceneLegendSigns(s.Scene) | signChanged }
-
 // itemLegendSign returns the legend entry for item.Look, such as "on disk". It returns the empty set
 // for a plain or absent item if p shows a single value, since that is drawn as bare text.
 func itemLegendSign(p scene.Place, item scene.Item) Signs {
@@ -67,37 +58,6 @@ func sceneLegendSigns(drawing scene.Scene) (signs Signs) {
 	}
 	if drawing.HasFlag(scene.Cause) {
 		signs |= SignCause
-	}
-	return signs
-}
-
-// SurveySigns returns the legend entries that a setup needs in the run of its report and in a few
-// seeded random runs. It may miss a rare one, so a legend should add those of the drawing beside it.
-//
-// Deprecated: Use [Stage.UsedSigns]. A legend lists what its stage shows.
-func SurveySigns(setup engine.Setup) (signs Signs) {
-	const walks, steps = 4, 40
-	m := setup.Machine()
-	var traces []engine.Trace
-	if _, events, err := setup.Scenario().Preset(engine.ReportPresetName); err == nil {
-		traces = append(traces, engine.Replay(m, events))
-	}
-	for seed := range uint64(walks) {
-		random, t := seed, engine.Replay(m, nil)
-		for t.Len() < steps {
-			can, _ := t.Next(t.Len())
-			if len(can) == 0 {
-				break
-			}
-			random = random*6364136223846793005 + 1442695040888963407 // a linear congruential generator
-			t = t.Further(engine.Schedule{can[(random>>33)%uint64(len(can))].Event.Event})
-		}
-		traces = append(traces, t)
-	}
-	for _, t := range traces {
-		for step := 0; step <= t.Len(); step++ {
-			signs |= sceneLegendSigns(sceneAt(t, step))
-		}
 	}
 	return signs
 }

@@ -20,11 +20,6 @@ var (
 	errTraceGraph = errors.New("this graph of -dumpTrace dot does not name its variables: open what TLC prints, or run it again with -dumpTrace json FILE")
 )
 
-// ErrUnlabelled was the error about a graph whose edges have no names.
-//
-// Deprecated: Read accepts such a graph, and sets [Graph.Unlabelled].
-var ErrUnlabelled = errors.New("this state graph does not say which events lead on: run TLC again with -dump dot,actionlabels FILE")
-
 // LargeError is the error about a graph that needs more memory than there is.
 type LargeError struct{ Needs, Most int64 }
 

@@ -7,8 +7,6 @@ import (
 	"slices"
 
 	"interleave/engine"
-	"interleave/engine/address"
-	"interleave/engine/analysis"
 	"interleave/engine/compare"
 )
 
@@ -34,13 +32,6 @@ func Patches(setup engine.Setup) []Patch {
 		}
 	}
 	return all
-}
-
-// MissingPatches returns the components that also need the patch for a schedule to do no harm.
-//
-// Deprecated: Use [analysis.Account.MissingPatches].
-func MissingPatches(run *analysis.Run, schedule engine.Schedule) (components []string) {
-	return analysis.NewAccount(analysis.Replaying(), address.Of(run.Setup.Scenario(), run.Setup, schedule)).MissingPatches()
 }
 
 // Version is a setup in which all components run one version.

@@ -7,11 +7,6 @@ import (
 	"interleave/engine"
 )
 
-// Components is [ComponentsOf] with a note that nothing shows.
-//
-// Deprecated: use ComponentsOf.
-func Components(replicas []engine.Arg, _ string) []engine.Component { return ComponentsOf(replicas) }
-
 // ComponentsOf returns a component for each replica.
 func ComponentsOf(replicas []engine.Arg) []engine.Component {
 	var all []engine.Component

@@ -8,16 +8,6 @@ import (
 	"interleave/engine"
 )
 
-// Note is one line about the datanode: its term, and how busy its threads are.
-//
-// Deprecated: nothing shows the note of a panel.
-func (d *Datanode) Note(r *Rules) string {
-	if d.Term == 0 {
-		return "term unknown · " + d.describeBusyThreads(r)
-	}
-	return fmt.Sprintf("term %d · %s", d.Term, d.describeBusyThreads(r))
-}
-
 // PlaceCells show the term and where the commands are. now is the minute of the
 // clock, or -1 where no time passes.
 func (d *Datanode) PlaceCells(now int16) []engine.Cell {

@@ -17,3 +17,8 @@ func (i *Install) Refuse(r *Rules, rec *engine.Recorder) {
 		r.addToTallies(rec, "attempts")
 	}
 }
+
+// Code returns an empty Source.
+//
+// Deprecated: no source is read any more.
+func Code() engine.Source { return engine.Source{} }

@@ -8,54 +8,6 @@ import (
 	"interleave/engine/internal/yield"
 )
 
-// Turn is the last step from which a run can still avoid breaking an always-property. From there,
-// some fair schedule stops or loops without breaking it, and meets the remaining
-// reachable-properties.
-//
-// Deprecated: The forecast of package analysis has the step that decides a run.
-type Turn struct {
-	Step      int             // -1: none is known
-	Schedule  engine.Schedule // a shortest such schedule from Step, up to where it stops or enters its loop
-	Round     bool            // Schedule enters a loop, and does not stop
-	Undecided []int           // later steps whose search reached a limit without an answer
-	States    int             // the size of the largest search
-	Bound     Bound           // the limit that such a search reached, or NoBound
-	Cancelled bool            // the context ended before all steps were looked at
-	Failure   *engine.Failure
-}
-
-// PointOfNoReturn returns the last step of t from which the named always-property can still be
-// kept. broken is the first step that breaks it; a search runs from each earlier step, latest
-// first. The limits of o hold for each search, and its Timeout for all.
-//
-// Deprecated: The forecast of package analysis has the step that decides a run.
-func PointOfNoReturn(ctx context.Context, t engine.Trace, broken int, property string, o Options) (turn Turn) {
-	if o.Timeout > 0 {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeoutCause(ctx, o.Timeout, errTimeout)
-		defer cancel()
-	}
-	turn.Step = -1
-	for n := broken - 1; n >= 0; n-- {
-		way, round, ok, r := findSafeContinuation(ctx, t, n, property, o)
-		turn.States = max(turn.States, r.States)
-		switch {
-		case r.Failure != nil:
-			turn.Failure = r.Failure
-			return turn
-		case ok:
-			turn.Step, turn.Schedule, turn.Round = n, way, round
-			return turn
-		case !r.Complete:
-			turn.Undecided, turn.Bound = append(turn.Undecided, n), r.Bound
-			if turn.Cancelled = ctx.Err() != nil; turn.Cancelled {
-				return turn
-			}
-		}
-	}
-	return turn
-}
-
 // findSafeContinuation returns a schedule from step n of t that keeps property, meets the
 // reachable-properties not yet met, and ends at rest or, if round is true, at the start of a fair
 // loop. ok is false if none was found. r says how much was searched.
@@ -84,12 +36,6 @@ func findSafeContinuation(ctx context.Context, t engine.Trace, n int, property s
 	s.space.Free()
 	return way, round, ok, r
 }
-
-// MostOpen is the greatest number of reachable-properties that [PointOfNoReturn] tracks. It
-// ignores any further ones.
-//
-// Deprecated: No other search has this limit.
-const MostOpen = 4
 
 // A continuationSearch explores the schedules that keep a property, and tracks which
 // reachable-properties each has met.

@@ -2,76 +2,9 @@ package explore
 
 import (
 	"context"
-	"runtime"
 
 	"interleave/engine"
 )
-
-// Ahead holds the results of [LookAhead] so far on later violations of promised always-properties.
-// Properties that the first state already breaks are ignored.
-//
-// Deprecated: Use [HarmResult].
-type Ahead struct {
-	Within   int  // every schedule of up to this many events has been checked
-	States   int  // the number of states on those schedules
-	Complete bool // all reachable states have been checked
-	Nearest  int  // events to the nearest violation, or -1
-	// After maps the number of each enabled event to the distance from the state after it to the
-	// nearest violation, or to -1.
-	After   map[int]int
-	Ended   Ending // empty while the search goes on
-	Bound   Bound
-	Failure *engine.Failure
-}
-
-// LookAhead finds how many events away the nearest violation of a promised always-property is, from
-// o.From and after each event enabled there. It searches breadth first, passes interim results to
-// report after each depth, and returns once all distances are known, or at a limit.
-//
-// Deprecated: Use [FindHarm], which also finds the states that miss a progress rule.
-func LookAhead(ctx context.Context, m engine.Machine, o Options, report func(Ahead)) (now Ahead) {
-	if o.Timeout > 0 {
-		var cancel context.CancelFunc
-		ctx, cancel = context.WithTimeoutCause(ctx, o.Timeout, errTimeout)
-		defer cancel()
-	}
-	var l lookAhead
-	defer func() {
-		if f := engine.Failed(recover()); f != nil {
-			now = Ahead{Nearest: -1, Ended: Failed, Failure: l.failedResult(f, m, o).Failure}
-		} else {
-			l.space.Free()
-		}
-	}()
-	o.Distances = true // Distances makes the search store edges
-	l.search = newSearch(m, o)
-	l.selectProperties()
-	now = Ahead{Nearest: -1, After: map[int]int{}}
-	first, end := 0, 1
-	for {
-		if !l.expandLevel(ctx, first, end) {
-			return l.withStopReason(ctx, now)
-		}
-		if l.depth == 0 {
-			l.events = l.space.Enabled(0, nil)
-		}
-		first, end = end, l.space.Len()
-		next, ok := l.summarizeLevel(ctx, first == end)
-		if !ok {
-			return l.withStopReason(ctx, now)
-		}
-		if now = next; now.Complete || l.hasAllDistances(now) {
-			now.Ended = Exhausted
-			return now
-		}
-		report(now)
-		if o.MaxDepth > 0 && l.depth == o.MaxDepth {
-			now.Ended, now.Bound = Bounded, BoundDepth
-			return now
-		}
-		l.depth++
-	}
-}
 
 type lookAhead struct {
 	*search
@@ -158,7 +91,3 @@ func (l *lookAhead) withStopReason(ctx context.Context, now Ahead) Ahead {
 	now.Ended, now.Bound = r.Ended, r.Bound
 	return now
 }
-
-// Half returns half the number of processors, but at least 1. It is a thread count for searches
-// that should leave room for other work.
-func Half() int { return max(1, runtime.GOMAXPROCS(0)/2) }

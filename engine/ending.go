@@ -75,16 +75,16 @@ type RuleEnding struct {
 	Risk string
 
 	// Cause returns a sentence or two on how the rule gets broken, and Patch on how the patch
-	// prevents that.
+	// prevents that. In a patched run, Patch says why it works.
 	Cause, Patch func(Moment) string
 	// Broken returns a clause of about 60 characters on what is wrong at Moment.Step, where the
 	// rule is broken.
 	Broken func(Moment) string
-	// Threat returns a clause on what will happen at Moment.Harm: "d1 will lose this command".
+	// Threat returns what will happen at Moment.Harm, to follow "Left alone,": "d1 will lose this command".
 	// Moment.Step is an earlier step, at which the harm is already decided.
 	Threat func(Moment) string
 	// Held returns the condition that was true at Moment.Step, the step that decided the harm:
-	// "while the old task still waited".
+	// "while the old task still waited". It follows "This step made the failure inevitable,".
 	Held func(Moment) string
 	// Effect returns a sentence on what the harm at Moment.Step means for users.
 	Effect func(Moment) string

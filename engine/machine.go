@@ -78,6 +78,8 @@ type Model[S comparable] struct {
 	// Parameters is optional. It must hold everything besides the state that guards, effects and
 	// rules read, so that setups with equal parameters can share a search. See [SameSearch].
 	Parameters any
+	// Components stands in for [Scenario.Components] if that is empty.
+	Components []Component
 }
 
 // Action is a family of events that differ only in their arguments. They share a guard, Unless, and
@@ -89,7 +91,7 @@ type Action[S comparable] struct {
 	Sign  Sign // how diagrams highlight the events; it may be empty
 	Fair  bool
 	Each  [][]Arg // one event for each tuple; the same in every setup
-	Label string  // "{0} flushes a batch": arguments by position
+	Label string  // "{0} flushes a batch": arguments by position; if empty, pages say "om1: flush"
 	Brief string  // "send to {1}": a short command, with arguments as in Label; it may be empty
 	// Function is what the action stands for in the system's source, with " → " between the
 	// functions of a call chain: "backend.run → batchTxBuffered.commit".
@@ -110,6 +112,8 @@ type Action[S comparable] struct {
 	// Says describes the event, using the values of the state before it. It is called only if the
 	// event can happen. If it is nil, Label is used, and Brief or else Name.
 	Says func(s *S, at At) Words
+	// PageSays replaces Says on pages, but not in JSON, stories or the terminal. It may be nil.
+	PageSays func(s *S, at At) Words
 }
 
 // Before reports whether m.Start is only a placeholder before the real initial state, which the
@@ -162,8 +166,8 @@ func Compile[S comparable](m Model[S]) Machine {
 			mistakes = append(mistakes, fmt.Sprintf("compile: the action %s needs a guard, Unless, and an effect, Do", a.Name))
 		}
 		for _, args := range a.Each {
-			if taken := c.addEvent(a, args); taken != "" {
-				mistakes = append(mistakes, fmt.Sprintf("compile: two events are called %q", taken))
+			if mistake := c.addEvent(a, args); mistake != "" {
+				mistakes = append(mistakes, "compile: "+mistake)
 				break
 			}
 		}
@@ -188,8 +192,15 @@ func (c *compiled[S]) describeMissingFields() (all []string) {
 }
 
 // addEvent adds the event of action a with the arguments args to the machine, and returns "". If
-// another event has its name or code, it returns that name or code instead.
-func (c *compiled[S]) addEvent(a *Action[S], args []Arg) (taken string) {
+// another event has its name or code, or a label lacks an argument, it describes that instead.
+func (c *compiled[S]) addEvent(a *Action[S], args []Arg) (mistake string) {
+	for _, label := range []string{a.Label, a.Brief} {
+		for i := range len(label) {
+			if isPlaceholderAt(label, i) && int(label[i+1]-'0') >= len(args) {
+				return fmt.Sprintf("the action %s has %s in %q, and its last argument is {%d}: remove it, or add the argument", a.Name, label[i:i+3], label, len(args)-1)
+			}
+		}
+	}
 	var at At
 	for i, arg := range args {
 		at[i] = arg.N
@@ -209,11 +220,11 @@ func (c *compiled[S]) addEvent(a *Action[S], args []Arg) (taken string) {
 		info.Absent = a.Absent(at)
 	}
 	for _, name := range []string{string(info.Event), info.Code} {
-		if _, ok := c.byName[name]; ok {
-			return name
+		if other, ok := c.byName[name]; ok {
+			return fmt.Sprintf("two events are called %q, %s and %s: give one another Key or Name", name, c.events[other].Event, info.Event)
 		}
-		c.byName[name] = len(c.events)
 	}
+	c.byName[string(info.Event)], c.byName[info.Code] = len(c.events), len(c.events)
 	c.events = append(c.events, info)
 	c.steps = append(c.steps, boundAction[S]{a, at})
 	return ""
@@ -223,7 +234,7 @@ func (c *compiled[S]) addEvent(a *Action[S], args []Arg) (taken string) {
 func expandLabel(label string, args []Arg) string {
 	out := make([]byte, 0, nameBufferSize)
 	for i := 0; i < len(label); i++ {
-		if label[i] == '{' && i+2 < len(label) && label[i+2] == '}' {
+		if isPlaceholderAt(label, i) {
 			arg := args[label[i+1]-'0']
 			out = append(out, cmp.Or(arg.Title, arg.Name)...)
 			i += 2
@@ -233,6 +244,12 @@ func expandLabel(label string, args []Arg) string {
 	}
 	return string(out)
 }
+
+func isPlaceholderAt(label string, i int) bool {
+	return label[i] == '{' && i+2 < len(label) && label[i+2] == '}'
+}
+
+func (c *compiled[S]) components() []Component { return c.model.Components }
 
 func (c *compiled[S]) Start() State        { return c.model.Init }
 func (c *compiled[S]) Events() []EventInfo { return c.events }

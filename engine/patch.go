@@ -21,6 +21,7 @@ type Call struct {
 	Version string
 	Values  map[string]string // for the key of each line that ran
 	// Decisive is the key of the line in which the bug or its fix takes effect, or "" for a routine call.
+	// The page keeps showing a call that has one.
 	Decisive string
 }
 

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 )
 
 // preparedData holds what [Scenario.Ready] derives from a scenario's fields.
@@ -19,6 +20,7 @@ type preparedData struct {
 
 	challenges map[string]Posed
 	auditCache auditCache
+	writers    func() map[string]bool // see HasLog
 }
 
 // A parsedRun is the setup and the schedule of a preset or a challenge.
@@ -96,7 +98,7 @@ func (s *Scenario) prepare() error {
 		return err
 	}
 	r := &preparedData{byName: map[string]int{}, presets: map[string]parsedRun{}, choosable: s.Choosable(), positions: map[string]int{}}
-	s.ready = r
+	s.ready, r.writers = r, sync.OnceValue(s.findWriters)
 	for i, sw := range slices.Backward(r.choosable) { // backward, so that the first of two equal keys wins
 		r.positions[sw.Key] = i
 	}
@@ -109,6 +111,9 @@ func (s *Scenario) prepare() error {
 	}
 	if s.Draft && s.Origin == OriginModel {
 		auditDraft(m)
+	}
+	if c, ok := m.(interface{ components() []Component }); ok && len(s.Components) == 0 {
+		s.Components = c.components()
 	}
 	r.events = m.Events()
 	for i, e := range r.events {
@@ -242,6 +247,8 @@ func (s *Scenario) StalePresets() []string {
 		}
 		if n := slices.IndexFunc(run.Steps, func(step Step) bool { return !step.Happened() }); n >= 0 {
 			stale = append(stale, fmt.Sprintf("In the preset %s, step %d (%s) cannot happen: %s.", p.Name, n, run.Event(n).Code, run.Steps[n].Reason))
+		} else if p.IsReport() && p.Headline == "" {
+			stale = append(stale, "The preset report has no Headline: set it to the name of the property that the run violates.")
 		} else if p.IsReport() && !slices.ContainsFunc(run.Steps, breaks) {
 			stale = append(stale, fmt.Sprintf("The preset report does not break its rule %s: correct the model, or give it the events of a run that check prints.", Quote(p.Headline)))
 		}

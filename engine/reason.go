@@ -27,7 +27,8 @@ const numberPresentBit = 1 << 15
 
 // Because returns a Reason whose text may refer to up to eight numbers n: {0} prints the first one,
 // {1|flush|flushes} prints "1 flush" or "2 flushes", {2:answer} prints its name in the model's list
-// "answer". Formatting the Reason panics if the text refers to a number that was not given.
+// "answer". Formatting the Reason panics if the text refers to a number that was not given. Convert an
+// int8 with int(n).
 func Because(text string, n ...int) Reason {
 	r := Reason{Text: text}
 	if len(n) > 0 { // the common case; len(n) is a constant once this is inlined

@@ -40,3 +40,12 @@ func prose(t *testing.T, s *engine.Scenario) string {
 	}
 	return strings.Join(texts, "\n")
 }
+
+// Lint only warns of these, for the sake of other modules.
+func TestNoOversights(t *testing.T) {
+	for _, s := range scenarios.All() {
+		if all := s.Oversights(); all != nil && !s.Draft {
+			t.Errorf("%s: %s", s.ID, strings.Join(all, "\n"))
+		}
+	}
+}

@@ -34,6 +34,7 @@ var mayHave = map[string][]string{
 	"web/internal/replays":  {"context"},                                                // to stop waiting for a search
 	"web/internal/page":     {"context"},                                                // templates read the room and the notices from it
 
+	"scenarios/kit":                      {"context"},            // for the search of a draft's run
 	"scenarios/internal/abstractiontest": {"math/rand/v2", "os"}, // helps tests
 }
 

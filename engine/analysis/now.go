@@ -13,17 +13,20 @@ import (
 // applies entry 4, DeleteBucket b". If the event cannot happen, it says why, or what this version
 // does instead. If it does harm, the scenario may leave its result to [Forecast.Now].
 func (f *Forecast) Headline(step int) string {
-	reason := f.Trace.Steps[step].Reason
+	reason, words, label := f.Trace.Steps[step].Reason, f.Trace.Words, f.Trace.Event(step).Label
+	if f.isForPages {
+		words, label = f.Trace.PageWords, f.Trace.Event(step).PageLabel()
+	}
 	if reason == "" && f.doesHarm(step) {
-		return cmp.Or(callDeclared(f.declared.Attempt, f.momentAt(step, step)), f.Trace.Words(step).Sentence)
+		return cmp.Or(callDeclared(f.declared.Attempt, f.momentAt(step, step)), words(step).Sentence)
 	}
 	if reason == "" {
-		return f.Trace.Words(step).Sentence
+		return words(step).Sentence
 	}
-	if words := callDeclared(f.declared.Instead, f.momentAt(step, -1)); words != "" {
-		return words
+	if instead := callDeclared(f.declared.Instead, f.momentAt(step, -1)); instead != "" {
+		return instead
 	}
-	return fmt.Sprintf(saySkipped, f.Trace.Event(step).Label, reason)
+	return fmt.Sprintf(saySkipped, label, reason)
 }
 
 // Now is like [Forecast.Line], but says only what is true at the step: neither which harm will

@@ -5,7 +5,6 @@ package enginetest
 import (
 	"cmp"
 	"fmt"
-	"io/fs"
 	"os"
 	"reflect"
 	"regexp"
@@ -29,14 +28,14 @@ var (
 // happen, states of integers, views whose cells are unique and aligned, and what
 // ModelFaults says of the model. It refuses a model that is no function of its state, and names of
 // rules and components that do not exist. For a draft, stale presets are only logged.
+//
+// It prints a warning for each of [engine.Scenario.Oversights], each action that no test tries, and each
+// file that is not embedded.
 func Lint(t *testing.T, s *engine.Scenario) {
 	t.Helper()
 	defer failTestOnModelPanic(t)
 	requireReady(t, s)
 	lintKeys(t, s)
-	for _, name := range unembeddedFiles(os.DirFS("."), s) {
-		t.Errorf("%s: the program does not have %s: change the directive in scenario.go to //go:embed *.txt stories", s.ID, name)
-	}
 	for _, u := range declaredSetups(s) {
 		if fault := stateTypeFault(reflect.TypeOf(u.Machine().Start()), "state"); fault != "" {
 			t.Fatalf("%s: %s", s.ID, fault)
@@ -44,6 +43,9 @@ func Lint(t *testing.T, s *engine.Scenario) {
 	}
 	if f := findModelFailure(s); f != nil {
 		panic(f)
+	}
+	for _, warning := range lintWarnings(os.DirFS("."), s) {
+		fmt.Printf("warning: %s: %s\n", s.ID, warning) // go test hides the log of a test that passes
 	}
 	for _, fault := range unknownNameFaults(s) {
 		t.Errorf("%s: %s", s.ID, fault)
@@ -271,7 +273,7 @@ func lintViolationCells(t *testing.T, p engine.Preset, trace engine.Trace) {
 	for n := range trace.Steps {
 		for _, v := range trace.Broken(n) {
 			if len(v.Cells) == 0 {
-				t.Errorf("preset %s, step %d: no cell shows that %s is broken", p.Name, n, v.Property)
+				t.Errorf("preset %s, step %d: no cell shows that %s is broken: end its reason with \" @ \" and the key of a cell", p.Name, n, v.Property)
 			}
 			view := trace.View(n)
 			for _, key := range v.Cells {
@@ -281,18 +283,4 @@ func lintViolationCells(t *testing.T, p engine.Preset, trace engine.Trace) {
 			}
 		}
 	}
-}
-
-// unembeddedFiles returns the files of a report's folder whose text the scenario lacks.
-func unembeddedFiles(folder fs.FS, s *engine.Scenario) (names []string) {
-	for name, text := range map[string]string{
-		"answer.txt": s.Answer, "claims.txt": s.Ledger, "compared.txt": s.Compared, "mutants.txt": s.Mutants,
-		"verdicts.txt": s.Verdicts, "verdicts-report.txt": s.ReportVerdicts, "verdicts-abstract.txt": s.AbstractVerdicts,
-	} {
-		if onDisk, _ := fs.ReadFile(folder, name); len(onDisk) > 0 && text == "" {
-			names = append(names, name)
-		}
-	}
-	slices.Sort(names)
-	return names
 }

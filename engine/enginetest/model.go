@@ -69,8 +69,9 @@ func duplicateKeyFaults(s *engine.Scenario) []string {
 func missingLabelFaults(m engine.Machine) []string {
 	var faults []string
 	for _, e := range m.Events() {
-		if strings.TrimSpace(e.Label) == "" {
-			faults = append(faults, fmt.Sprintf("the event %s has no label: give its action a Label, a sentence with {0} for its first argument", e.Event))
+		fault := fmt.Sprintf("the action %s has no label, so the terminal shows only its code: give it a Label, a sentence with {0} for its first argument", e.Action)
+		if strings.TrimSpace(e.Label) == "" && !slices.Contains(faults, fault) {
+			faults = append(faults, fault)
 		}
 	}
 	return faults
@@ -129,13 +130,14 @@ func describePathTo(m engine.Machine, space engine.Space, n int) string {
 // bugAndFixFaults returns a fault unless one declared setup breaks the report's property, and
 // another keeps it and makes progress. A search that was stopped is no evidence of a fault.
 func bugAndFixFaults(s *engine.Scenario) []string {
-	found := declaredSetupResults(s)
-	broken := ""
-	for _, p := range s.Presets {
-		if p.IsReport() {
-			broken = p.Headline
-		}
+	report, ok := s.ReportPreset()
+	if !ok {
+		return []string{`no preset is called "report": add one with the failing run. In a draft, {Name: "report"} finds the shortest`}
 	}
+	if report.Headline == "" {
+		return []string{"the preset report has no Headline, so no property judges the patch: set it"}
+	}
+	found, broken := declaredSetupResults(s), report.Headline
 	has := func(verdict engine.Outcome) bool {
 		return slices.ContainsFunc(found, func(r explore.Result) bool {
 			a, ok := r.Answer(broken)

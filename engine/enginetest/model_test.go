@@ -83,7 +83,7 @@ func TestModelFaults(t *testing.T) {
 				return build(u)
 			}
 		}, "durable holds in patched, and so it would if nothing happened there: add an eventually- or a reachable-property that the fix meets"},
-		{"a label", words("label"), "the event flush:n1 has no label: give its action a Label, a sentence with {0} for its first argument"},
+		{"a label", words("label"), "the action flush has no label, so the terminal shows only its code: give it a Label, a sentence with {0} for its first argument"},
 		{"the reason of a guard", words("guard"), "w1 cannot happen and does not say why: give the guard of write a reason with words, after w1"},
 		{"the reason of a property", words("property"), "durable is broken and does not say how: name the component and the values, after w1.d2-1.a2.d1-2.a1.x1"},
 		{"a key of its own, a cell", words("cell"), "two cells are called proxy/counter: rename one"},

@@ -48,7 +48,7 @@ func Mutants(t *testing.T, s *engine.Scenario) {
 			t.Fatal(err)
 		}
 		if n.String() != lines[i] {
-			t.Errorf("%s says\n%s\nand it is\n%s", mutantFile, lines[i], n)
+			t.Errorf("%s says\n%s\nand it is\n%s\n%s", mutantFile, lines[i], n, refreshAdvice())
 		}
 	}
 }
@@ -74,16 +74,16 @@ func checkMutants(t *testing.T, lab *mutants.Lab, lines []string) {
 		}
 		why, ok := lab.Notes().For(what)
 		if !ok {
-			t.Errorf("nothing notices %q, and mutants.txt does not say why", what)
+			t.Errorf("nothing notices %q, and mutants.txt does not say why: add a claim that does, or the line \"%[1]s | REASON\"", what)
 		}
 		used[why] = true
 	}
 	if diff := cmp.Diff(made, tried); diff != "" {
-		t.Errorf("other mutants are possible than %s has (+ has): go test -tags long . -run TestLargeMutants -update\n%s", mutantFile, diff)
+		t.Errorf("other mutants are possible than %s has (+ has): %s\n%s", mutantFile, refreshAdvice(), diff)
 	}
 	for _, why := range lab.Notes().Why {
 		if !used[why.Because] {
-			t.Errorf("mutants.txt has a reason for nothing: %s", why.What)
+			t.Errorf("mutants.txt has a reason for nothing: remove the line of %s", why.What)
 		}
 	}
 }

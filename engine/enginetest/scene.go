@@ -90,7 +90,7 @@ func randomSchedule(m engine.Machine, random *rand.Rand) engine.Schedule {
 type sceneChecker struct {
 	setup  engine.Setup
 	agree  func(engine.Setup, engine.View, scene.Scene) error
-	layout string
+	layout []layoutPart
 	drawn  map[string]string // the contents of a place, by its name and the values of its cells
 }
 
@@ -99,9 +99,9 @@ func (c *sceneChecker) check(run engine.Trace, n int) error {
 	if !ok {
 		return fmt.Errorf("the model has no Scene")
 	}
-	layout := layoutFingerprint(drawing)
-	if c.layout != "" && layout != c.layout {
-		return fmt.Errorf("the layout has changed from\n%s\nto\n%s", c.layout, layout)
+	layout := layoutOf(drawing)
+	if c.layout != nil && !slices.Equal(layout, c.layout) {
+		return fmt.Errorf("the layout has changed: %s. Draw the same places in every state of a setup, also empty ones", describeLayoutChange(c.layout, layout))
 	}
 	c.layout = layout
 	view := run.View(n)
@@ -154,22 +154,45 @@ func checkTerms(s *engine.Scenario, place scene.Place) error {
 	return nil
 }
 
-// layoutFingerprint returns a text that describes everything which takes room in a scene, for
-// comparison.
-func layoutFingerprint(drawing scene.Scene) string {
-	var b strings.Builder
+// A layoutPart is a node or a place, with everything that decides how much room it takes.
+type layoutPart struct{ name, size string }
+
+func layoutOf(drawing scene.Scene) []layoutPart {
+	parts := []layoutPart{}
 	for _, node := range drawing.Nodes {
-		fmt.Fprintf(&b, "%s (size %d):", node.Key, node.Size)
+		parts = append(parts, layoutPart{"the node " + node.Key, fmt.Sprint("size ", node.Size)})
 		for _, p := range node.Places {
 			slots := len(p.Items)
 			if p.Shape == scene.Queue {
 				slots = 0
 			}
-			fmt.Fprintf(&b, " %q %v", p.Title, []any{p.Shape, p.Span, p.Rows, p.Essential, p.Large, slots, len(p.Marks)})
+			parts = append(parts, layoutPart{
+				fmt.Sprintf("the place %q of %s", p.Title, node.Key),
+				fmt.Sprintf("(slots %d, marks %d, shape %v, span %d, rows %d, essential %v, large %v)", slots, len(p.Marks), p.Shape, p.Span, p.Rows, p.Essential, p.Large),
+			})
 		}
-		b.WriteString("\n")
 	}
-	return b.String()
+	return parts
+}
+
+// describeLayoutChange names one difference between two layouts.
+func describeLayoutChange(before, after []layoutPart) string {
+	find := func(parts []layoutPart, name string) int {
+		return slices.IndexFunc(parts, func(p layoutPart) bool { return p.name == name })
+	}
+	for _, was := range before {
+		if i := find(after, was.name); i < 0 {
+			return was.name + " has gone"
+		} else if !slices.Contains(after, was) {
+			return fmt.Sprintf("%s had %s, and has %s", was.name, was.size, after[i].size)
+		}
+	}
+	for _, is := range after {
+		if find(before, is.name) < 0 {
+			return is.name + " has appeared"
+		}
+	}
+	return "the places are in another order"
 }
 
 // checkHarmMatchesVerdicts returns an error if a scene marks a harm or a cause while no rule is

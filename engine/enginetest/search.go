@@ -63,7 +63,7 @@ func Verdicts(t *testing.T, s *engine.Scenario) []explore.Result {
 		return results
 	}
 	if diff := cmp.Diff(verdictLines(s.Verdicts), verdictLines(got)); diff != "" {
-		t.Errorf("the searches find something else than %s (- was, + is): go test -tags long . -run TestLargeMatrix -update if that is meant\n%s", golden, diff)
+		t.Errorf("the searches find something else than %s (- was, + is): %s\n%s", golden, refreshAdvice(), diff)
 		return results
 	}
 	known := verdicts.Read(s)

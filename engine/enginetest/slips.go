@@ -116,10 +116,16 @@ func (used usedNames) collectFromRun(run engine.Trace) {
 	}
 }
 
+var declaredWith = map[string]string{"component": " in Components, as with kit.ComponentsOf(nodes)", "rule": " with engine.Always"}
+
 // undeclaredNameFaults describes the used names that are not among the known ones.
 func undeclaredNameFaults(kind string, used map[string]string, known []string) (faults []string) {
 	for _, name := range slices.Sorted(maps.Keys(used)) {
-		if name != "" && !slices.Contains(known, name) {
+		switch {
+		case name == "" || slices.Contains(known, name):
+		case len(known) == 0:
+			faults = append(faults, fmt.Sprintf("%s names the %s %q, and the scenario has none: declare it%s", used[name], kind, name, declaredWith[kind]))
+		default:
 			faults = append(faults, fmt.Sprintf("%s names the %s %q, and there is none: it is one of %s", used[name], kind, name, strings.Join(known, ", ")))
 		}
 	}
@@ -158,6 +164,9 @@ func headlineFault(p engine.Preset, rules []engine.Verdict) string {
 	}
 	if slices.Contains(names, p.Headline) {
 		return ""
+	}
+	if p.Headline == "" {
+		return fmt.Sprintf("the preset %s has no Headline: set it to one of %s", p.Name, strings.Join(names, ", "))
 	}
 	return fmt.Sprintf("the Headline of the preset %s is %q, and its setup has no such rule: it is one of %s", p.Name, p.Headline, strings.Join(names, ", "))
 }

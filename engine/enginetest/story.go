@@ -19,6 +19,15 @@ var update = flag.Bool("update", false, "rewrite golden files and stories with w
 // Update reports whether golden files are to be rewritten.
 func Update() bool { return *update }
 
+// refreshAdvice names the command that writes the stored results of a report again. A clone of
+// Interleave has one that also records their fingerprints.
+func refreshAdvice() string {
+	if _, err := os.Stat("../fingerprints.txt"); err == nil {
+		return "if that is meant, run go test ./scenarios -run Fingerprints -update"
+	}
+	return "if that is meant, run go test -tags long ./scenarios/... -run TestLarge -update"
+}
+
 // Stories plays every story of a scenario and compares what its commands print
 // with what the file says. dir is the folder of the files: with -update they
 // are rewritten. Each preset must be run to its end in some story.
@@ -99,7 +108,7 @@ func checkPresetsHaveStories(t *testing.T, s *engine.Scenario, scenes []engine.S
 			return c.Setup == setup && c.Step >= len(schedule) && slices.Equal(c.Schedule[:len(schedule)], schedule)
 		})
 		if !told {
-			t.Errorf("preset %s of %s is run to its end in no story", p.Name, s.ID)
+			t.Errorf("preset %s of %s is run to its end in no story: add \"> preset %[1]s\" to one, and run go test -update", p.Name, s.ID)
 		}
 	}
 }

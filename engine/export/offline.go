@@ -211,9 +211,9 @@ func stepSentence(t engine.Trace, n int) string {
 	case n == 0:
 		return "the start"
 	case !t.Steps[n].Happened():
-		return sentences.Escape(t.Words(n).Sentence + ": " + didNotHappen + t.Steps[n].Reason)
+		return sentences.Escape(t.PageWords(n).Sentence + ": " + didNotHappen + t.Steps[n].Reason)
 	}
-	return sentences.Escape(t.Words(n).Sentence)
+	return sentences.Escape(t.PageWords(n).Sentence)
 }
 
 func violationLines(r *analysis.Run, n int) []string {

@@ -60,11 +60,11 @@ func Of(components []engine.Component, t engine.Trace, at, from, to int, forks m
 	d := Diagram{Lanes: laneComponents(components, t), At: at, Loop: findLoopStart(t), Last: t.Len()}
 	for n := max(1, from); n <= to; n++ {
 		e, s := t.Event(n), t.Steps[n]
-		step := Step{N: n, Lane: slices.Index(d.Lanes, e.Component), Brief: t.Words(n).Brief, Sign: e.Sign, Missed: !s.Happened(), Forks: forks[n]}
+		step := Step{N: n, Lane: slices.Index(d.Lanes, e.Component), Brief: t.PageWords(n).Brief, Sign: e.Sign, Missed: !s.Happened(), Forks: forks[n]}
 		step.Breaking = slices.ContainsFunc(t.Breaks(n), engine.Verdict.Defect)
 		for _, p := range t.Passages(n) {
 			if p.Phase == engine.Delivered && p.From != "" && p.To != "" {
-				step.addMessage(slices.Index(d.Lanes, p.From), slices.Index(d.Lanes, p.To), p.Label)
+				step.addMessage(slices.Index(d.Lanes, p.From), slices.Index(d.Lanes, p.To), p.PageLabel())
 			}
 		}
 		d.Steps = append(d.Steps, step)

@@ -29,7 +29,7 @@ type route struct {
 func groupMessagesByRoute(passages []engine.Passage) []route {
 	var routes []route
 	for _, p := range passages {
-		ends, text, delivery := p.Named(), p.Label, pending
+		ends, text, delivery := p.Named(), p.PageLabel(), pending
 		if p.Phase != engine.Delivered {
 			text += " " + p.Phase.String()
 		}

@@ -172,7 +172,7 @@ func (r *Run) versionNoun() string {
 // briefName returns the text of the button for step n.
 func (r *Run) briefName(n int) string {
 	name := r.trace.Event(n).Action
-	_ = engine.Contain(func() { name = r.trace.Words(n).Brief })
+	_ = engine.Contain(func() { name = r.trace.PageWords(n).Brief })
 	return sentences.Capitalize(name)
 }
 

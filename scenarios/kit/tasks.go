@@ -4,6 +4,15 @@ import "interleave/engine"
 
 // Tasks returns the two challenges with which a lesson ends, and names them. The first is bug. The
 // second has the same start, buttons and goal in the setup patched, where nobody can reach that goal.
+//
+// These fields of bug make it a task:
+//
+//   - Setup and Property are those of the run that the lesson's summary shows.
+//   - Start has the first events of that run, so that at most twelve are left.
+//   - Buttons has the faults that the bug needs, and harmless events. They may lead to at most 5,000
+//     states, in each of the two setups. "*" is a wildcard.
+//   - While has the values that the failure needs besides the violated property.
+//   - Solution is a shortest counterexample from Start.
 func Tasks(bug engine.Challenge, patched string, hints [3]string) []engine.Challenge {
 	again := bug
 	bug.Name, again.Name = "lesson", "lesson-patched"

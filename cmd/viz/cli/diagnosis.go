@@ -38,7 +38,7 @@ func (c checkResult) writeModelWarnings(out *textBuilder) {
 	if text := describeMostVariedField(c.result.Widest); text != "" {
 		out.writeLine("\n", text)
 	}
-	for _, w := range append(stalePresetWarnings(c.at.Scenario), c.unusedActionWarnings()...) {
+	for _, w := range slices.Concat(stalePresetWarnings(c.at.Scenario), c.unusedActionWarnings(), draftOversights(c.at.Scenario)) {
 		out.writeEscaped("warning: ", w)
 	}
 }
@@ -61,6 +61,15 @@ func stalePresetWarnings(s *engine.Scenario) []string {
 		return nil
 	}
 	return s.StalePresets()
+}
+
+// draftOversights returns what a draft declares without effect. A model that panics has none, since
+// its search reports that.
+func draftOversights(s *engine.Scenario) (all []string) {
+	if s.Draft {
+		_ = engine.Contain(func() { all = s.Oversights() })
+	}
+	return all
 }
 
 // unusedActionWarnings returns a warning if a search of a draft has shown that some actions never
@@ -109,7 +118,7 @@ func (w *setupWarnings) add(setup string, c checkResult) {
 func (w *setupWarnings) text(s *engine.Scenario) string {
 	const maxNamed = 4
 	var out textBuilder
-	for _, text := range slices.Concat(s.Warnings, stalePresetWarnings(s)) {
+	for _, text := range slices.Concat(s.Warnings, stalePresetWarnings(s), draftOversights(s)) {
 		out.writeEscaped("warning: ", text)
 	}
 	for _, text := range w.texts {

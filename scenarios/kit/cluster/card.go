@@ -21,6 +21,8 @@ type Card struct {
 	own    []engine.Cell  // with the keys "component/key"
 	tables []engine.Table // with the keys "component/key/position"
 	blamed []blame
+
+	isDrawn bool // only then are the texts of places needed
 }
 
 type blame struct{ rule, key string }
@@ -28,6 +30,7 @@ type blame struct{ rule, key string }
 // Collection is a [List] or a [Set].
 type Collection interface {
 	texts() []string
+	pageTexts() []string
 	capacity() int
 }
 
@@ -38,10 +41,15 @@ func (c *Card) Role(role string, leads bool) {
 	c.node.Role, c.node.Leads = role, leads
 }
 
-// Value shows one value beside its title. A bool is "yes" or "no".
+// Value shows one value beside its title. A bool is "yes" or "no". Pages show a struct without a
+// String method with the names of its fields.
 func (c *Card) Value(key, title string, value any) *Place {
 	cells := c.addCell(key, title, value)
-	return c.addPlace(scene.ValuePlace(title, scene.Item{Text: c.own[len(c.own)-1].Value, Cells: cells}))
+	text := c.own[len(c.own)-1].Value
+	if _, isBool := value.(bool); c.isDrawn && !isBool {
+		text = pageText(value)
+	}
+	return c.addPlace(scene.ValuePlace(title, scene.Item{Text: text, Cells: cells}))
 }
 
 // Slots shows a list or a set as a row of boxes, as many as it has room for. Each box is a cell,
@@ -50,11 +58,15 @@ func (c *Card) Value(key, title string, value any) *Place {
 func (c *Card) Slots(key, title string, items Collection, look scene.Look) *Place {
 	place, table := scene.Place{Title: title}, engine.Table{Key: key, Title: title}
 	texts := items.texts()
+	shown := texts
+	if c.isDrawn {
+		shown = items.pageTexts()
+	}
 	for i := range items.capacity() {
 		item, value := scene.Item{Text: engine.Empty, Look: scene.Absent}, engine.Empty
 		if i < len(texts) {
 			value, item.Look = texts[i], look
-			item.Text, item.Sub = splitDetail(value)
+			item.Text, item.Sub = splitDetail(shown[i])
 			c.assignItemID(&item, value, place.Items)
 		}
 		item.Cells = []string{fmt.Sprint(c.node.Key, "/", key, "/", i)}

@@ -10,15 +10,15 @@ import (
 )
 
 // buildCards returns what all components show: those outside first, then the nodes.
-func (c *builder[N, M, G]) buildCards(s *State[N, M, G]) []*Card {
+func (c *builder[N, M, G]) buildCards(s *State[N, M, G], isDrawn bool) []*Card {
 	var cards []*Card
 	for _, o := range c.Outside {
-		card := &Card{node: scene.Node{Key: o.Key, Size: scene.Outside}}
+		card := &Card{node: scene.Node{Key: o.Key, Size: scene.Outside}, isDrawn: isDrawn}
 		o.Show(s, card)
 		cards = append(cards, card)
 	}
 	for i := range s.size {
-		card := &Card{node: scene.Node{Key: c.Nodes[i].Name}}
+		card := &Card{node: scene.Node{Key: c.Nodes[i].Name}, isDrawn: isDrawn}
 		c.Show(c.newTurn(s, engine.At{i}, nil), card)
 		if c.budgets.has(crashes) {
 			card.addCell("running", "running", !s.down[i])
@@ -45,7 +45,9 @@ func (c *builder[N, M, G]) showInbox(s *State[N, M, G], to int8, card *Card) {
 		sender := c.Nodes[e.link.from()].Name
 		text := fmt.Sprint(sender, ": ", e.message)
 		item := scene.Item{From: sender, Look: scene.Held}
-		item.Text, item.Sub = splitDetail(fmt.Sprint(e.message))
+		if card.isDrawn {
+			item.Text, item.Sub = splitDetail(pageText(e.message))
+		}
 		if s.size > 2 {
 			item.Text = sender + ": " + item.Text
 		}
@@ -58,7 +60,7 @@ func (c *builder[N, M, G]) showInbox(s *State[N, M, G], to int8, card *Card) {
 
 func (c *builder[N, M, G]) buildView(s *State[N, M, G], _ engine.Tallies) (v engine.View) {
 	kinds := map[string]string{} // by the keys of the cells: nodes with the same ones share a table
-	for _, card := range c.buildCards(s) {
+	for _, card := range c.buildCards(s, false) {
 		p := engine.Panel{Key: card.node.Key, Kind: card.node.Key, Title: card.node.Key, Tables: append(card.tables, engine.Table{Cells: card.own})}
 		if card.node.Size != scene.Outside {
 			var keys string
@@ -85,7 +87,7 @@ func (c *builder[N, M, G]) drawScene(s *State[N, M, G], context scene.Context) (
 			harmed = append(harmed, rule.Fails(s).Cells(c.Names)...)
 		}
 	}
-	for i, card := range c.buildCards(s) {
+	for i, card := range c.buildCards(s, true) {
 		node := card.drawNode(context, harmed)
 		if n, last := i-len(c.Outside), len(node.Places)-1; n >= 0 && c.Receive != nil && len(node.Places[last].Items) == 0 && !c.receivers()[n] {
 			node.Places = node.Places[:last] // an inbox that stays empty

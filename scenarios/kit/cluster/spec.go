@@ -54,7 +54,7 @@ type Spec[N, M, G comparable] struct {
 type Step[N, M, G comparable] struct {
 	Name  string // "flush"
 	Key   string // "f"; the generated events have d, l, u, o, x and r
-	Label string // "{0} flushes its buffer": {0} is the node, and {1} the argument
+	Label string // "{0} flushes its buffer": {0} is the node, and {1} the argument; if empty, pages say "n1: flush"
 	Fair  bool   // it cannot be put off for ever
 	Group engine.Group
 	Sign  engine.Sign
@@ -71,6 +71,9 @@ type Step[N, M, G comparable] struct {
 	// Says words the event with the values before it, without the node's name: "appends m2". If it
 	// is nil, Label does.
 	Says func(Turn[N, M, G]) string
+	// Brief is the command on its button, with arguments as in Label: "follow {1}". If it is empty, the
+	// button has Name and the argument.
+	Brief string
 }
 
 // Outside is a component that is no node, such as a client. It shows values of the shared state,
@@ -108,8 +111,17 @@ func (spec Spec[N, M, G]) Model(u engine.Setup) engine.Model[State[N, M, G]] {
 	c.receivers = sync.OnceValue(func() [MaxNodes]bool { return c.findReceivers(start) })
 	return engine.Model[State[N, M, G]]{
 		Init: start, InFlight: c.initialTransits, Actions: c.actions, Properties: spec.Rules, Differs: spec.Differs, Names: spec.Names, View: c.buildView, Scene: c.drawScene,
-		Timeline: spec.Timeline, Filter: engine.Filter[State[N, M, G]]{Facts: c.filterFacts, Needs: c.factsNeededBy},
+		Timeline: spec.Timeline, Filter: engine.Filter[State[N, M, G]]{Facts: c.filterFacts, Needs: c.factsNeededBy}, Components: c.components(),
 	}
+}
+
+// components returns the nodes of the largest setup, and then what is outside.
+func (c *builder[N, M, G]) components() []engine.Component {
+	all := kit.ComponentsOf(c.Nodes)
+	for _, o := range c.Outside {
+		all = append(all, engine.Component{Key: o.Key, Title: o.Key})
+	}
+	return all
 }
 
 // builder makes the model of a Spec.
@@ -184,12 +196,12 @@ func (c *builder[N, M, G]) addStep(step Step[N, M, G]) {
 	var says func(*State[N, M, G], engine.At) engine.Words
 	if step.Says != nil {
 		says = func(s *State[N, M, G], at engine.At) engine.Words {
-			return engine.Words{Sentence: c.Nodes[at[0]].Name + " " + step.Says(c.newTurn(s, at, nil)), Brief: step.Name}
+			return engine.Words{Sentence: c.Nodes[at[0]].Name + " " + step.Says(c.newTurn(s, at, nil)), Brief: cmp.Or(expandLabel(step.Brief, each, at), step.Name)}
 		}
 	}
 	unless := step.Unless
 	c.addAction(engine.Action[State[N, M, G]]{
-		Name: step.Name, Key: step.Key, Label: step.Label, Fair: step.Fair, Group: cmp.Or(step.Group, engine.GroupLog), Sign: step.Sign, Each: each, Says: says,
+		Name: step.Name, Key: step.Key, Label: step.Label, Brief: step.Brief, Fair: step.Fair, Group: cmp.Or(step.Group, engine.GroupLog), Sign: step.Sign, Each: each, Says: says,
 		Absent: absent,
 		Unless: func(s *State[N, M, G], at engine.At) engine.Reason {
 			if s.down[at[0]] || unless == nil {
@@ -229,30 +241,34 @@ func (c *builder[N, M, G]) addAction(a engine.Action[State[N, M, G]], do func(Tu
 			defer c.repanicWithListName(s)
 			do(c.newTurn(s, at, r))
 		}
-		begin := a.Says
-		if begin == nil {
-			begin = func(_ *State[N, M, G], at engine.At) engine.Words { return labelWords(&a, at) }
+		if a.Says == nil {
+			a.Says = func(_ *State[N, M, G], at engine.At) engine.Words {
+				return engine.Words{Sentence: expandLabel(a.Label, a.Each, at), Brief: cmp.Or(expandLabel(a.Brief, a.Each, at), a.Name)}
+			}
 		}
-		a.Says = func(s *State[N, M, G], at engine.At) engine.Words {
-			return c.appendEffectClauses(begin(s, at), *s, at, do)
+		for _, says := range []*func(*State[N, M, G], engine.At) engine.Words{&a.Says, &a.PageSays} {
+			if begin := *says; begin != nil {
+				*says = func(s *State[N, M, G], at engine.At) engine.Words {
+					return c.appendEffectClauses(begin(s, at), *s, at, do)
+				}
+			}
 		}
 	}
 	a.Function = c.Functions[a.Name]
 	c.actions, c.needs[a.Name] = append(c.actions, a), needs
 }
 
-// labelWords returns the label of an action with the names of an event's arguments.
-func labelWords[S comparable](a *engine.Action[S], at engine.At) engine.Words {
-	words := engine.Words{Sentence: a.Label, Brief: a.Name}
-	for _, args := range a.Each {
+// expandLabel returns a label with the names of an event's arguments, which are one tuple of each.
+func expandLabel(label string, each [][]engine.Arg, at engine.At) string {
+	for _, args := range each {
 		if args[0].N != at[0] || len(args) > 1 && args[1].N != at[1] {
 			continue
 		}
 		for i, arg := range args {
-			words.Sentence = strings.ReplaceAll(words.Sentence, fmt.Sprintf("{%d}", i), cmp.Or(arg.Title, arg.Name))
+			label = strings.ReplaceAll(label, fmt.Sprintf("{%d}", i), cmp.Or(arg.Title, arg.Name))
 		}
 	}
-	return words
+	return label
 }
 
 // appendEffectClauses tries an effect on a copy of the state, and adds its clauses to the words.

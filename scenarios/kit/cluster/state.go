@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"fmt"
+	"reflect"
 	"strings"
 
 	"interleave/engine"
@@ -184,7 +185,11 @@ func (e envelope[M]) toTransit(nodes []engine.Arg, phase engine.Phase) engine.Tr
 	text := fmt.Sprint(e.message)
 	label, _ := splitDetail(text)
 	m := engine.Message{From: nodes[e.link.from()].Name, To: nodes[e.link.to()].Name, Text: text}
-	return engine.Transit{Message: m, Phase: phase, Label: label}
+	transit := engine.Transit{Message: m, Phase: phase, Label: label}
+	if hasBareStruct(reflect.TypeFor[M]()) {
+		transit.Shown, _ = splitDetail(pageText(e.message))
+	}
+	return transit
 }
 
 // splitDetail splits "fetch (from offset 1)" into "fetch" and "from offset 1".

@@ -195,7 +195,7 @@ func (v View) counterexample() (a explore.Answer, events []counterexampleStep) {
 	v.containFailure(func() {
 		t := engine.Replay(v.Setup.Machine(), all[i].Schedule)
 		for n := 1; n <= t.Len(); n++ {
-			events = append(events, counterexampleStep{v.Setup.Scenario().TitleOf(t.Event(n).Component), t.Words(n).Brief})
+			events = append(events, counterexampleStep{v.Setup.Scenario().TitleOf(t.Event(n).Component), t.PageWords(n).Brief})
 		}
 	})
 	return all[i], events

@@ -113,7 +113,7 @@ func (h *Handler) drawDemoFrames(sc *engine.Scenario) []frame {
 		if v, isBroken := run.ViolationAt(n); isBroken {
 			f.caption, f.isBroken = sentences.Headline(v.Reason, v.Title), true
 		} else if n > 0 {
-			f.caption = run.Trace.Words(n).Sentence
+			f.caption = run.Trace.PageWords(n).Sentence
 		}
 		all = append(all, f)
 	}

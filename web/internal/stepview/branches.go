@@ -49,7 +49,7 @@ func newBranch(r *Run, b address.Branch) (row branch) {
 		const most = 3 // events that are named
 		var names []string
 		for n := b.Step + 1; n <= min(t.Len(), b.Step+most); n++ {
-			names = append(names, r.addr.Scenario.TitleOf(t.Event(n).Component)+" "+t.Words(n).Brief)
+			names = append(names, r.addr.Scenario.TitleOf(t.Event(n).Component)+" "+t.PageWords(n).Brief)
 		}
 		row.Begins = strings.Join(names, ", ")
 		if len(b.Events) > most {

@@ -71,7 +71,7 @@ func newDiagram(r *Run) *diagram {
 }
 
 func newDiagramColumn(r *Run, lanes []string, s spacetime.Step) column {
-	c := column{step: s.N, isShown: s.N == r.addr.Step, link: r.stepLink(s.N), sentence: r.trace.Words(s.N).Sentence, skipReason: setupwords.Spell(r.addr.Scenario, r.trace.Steps[s.N].Reason), forks: s.Forks}
+	c := column{step: s.N, isShown: s.N == r.addr.Step, link: r.stepLink(s.N), sentence: r.trace.PageWords(s.N).Sentence, skipReason: setupwords.Spell(r.addr.Scenario, r.trace.Steps[s.N].Reason), forks: s.Forks}
 	for _, a := range s.Arrows {
 		c.messages = append(c.messages, fmt.Sprintf("%s → %s: %s", lanes[a.From], lanes[a.To], strings.Join(a.Texts, ", ")))
 	}
@@ -137,7 +137,7 @@ func networkMessageLines(r *Run, n int) []string {
 	var lines []string
 	for _, p := range r.trace.Passages(n) {
 		if ends, title := p.Named(), r.addr.Scenario.TitleOf; p.Phase != engine.Delivered {
-			lines = append(lines, title(ends.From)+" → "+title(ends.To)+": "+p.Label+deliveryNote(p))
+			lines = append(lines, title(ends.From)+" → "+title(ends.To)+": "+p.PageLabel()+deliveryNote(p))
 		}
 	}
 	if more := len(lines) - maxLines; more > 1 {

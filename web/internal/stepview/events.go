@@ -119,7 +119,7 @@ func (e Event) class() string {
 // newNextEvents returns the events that can happen after the step shown, for a page with one run.
 // It calls describe on each, to fill in what choosing it would do.
 func newNextEvents(r *Run, describe eventDescriber) []Event {
-	can, _ := r.trace.Next(r.addr.Step)
+	can, _ := r.trace.PageNext(r.addr.Step)
 	return newEvents(r, can, describe)
 }
 

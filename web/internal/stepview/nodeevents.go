@@ -92,7 +92,7 @@ type blockedEvents struct {
 // blockedEventsAtNode returns the events of a node that cannot happen now, grouped by reason. Those
 // that can never happen in this setup come last.
 func blockedEventsAtNode(r *Run, node string) (all []blockedEvents) {
-	_, cannot := r.trace.Next(r.addr.Step)
+	_, cannot := r.trace.PageNext(r.addr.Step)
 	cannot = slices.DeleteFunc(cannot, func(c engine.Choice) bool { return nodeForEvent(r, c.Event) != node || !r.offersEvent(c.Event) })
 	cannot = moveToEnd(cannot, func(c engine.Choice) bool { return c.Event.Absent != "" })
 	groups := groupBy(cannot, func(c engine.Choice) string { return c.Reason })

@@ -146,8 +146,8 @@ func (rp runPair) firstDifference() (compare.Difference, bool) {
 
 // nextEvents returns the events that can happen in at least one of the runs.
 func (rp runPair) nextEvents() []Event {
-	inA, _ := rp.a.trace.Next(rp.a.addr.Step)
-	inB, _ := rp.b.trace.Next(rp.b.addr.Step)
+	inA, _ := rp.a.trace.PageNext(rp.a.addr.Step)
+	inB, _ := rp.b.trace.PageNext(rp.b.addr.Step)
 	if !slices.Equal(rp.a.addr.Schedule, rp.b.addr.Schedule) { // each is in its own tail
 		return slices.Concat(eventsOfOneRun(rp.a, inA, 0), eventsOfOneRun(rp.b, inB, len(inA)))
 	}

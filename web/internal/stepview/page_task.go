@@ -24,7 +24,7 @@ func (c *Challenge) fillTaskTexts(r *Run) {
 	case step < start:
 		c.urls.start = r.places.Href(r.addr.At(start))
 	case step > start && r.trace.Steps[step].Happened():
-		c.happened = setupwords.Spell(r.addr.Scenario, r.trace.Words(step).Sentence) + "."
+		c.happened = setupwords.Spell(r.addr.Scenario, r.trace.PageWords(step).Sentence) + "."
 	}
 }
 
@@ -66,7 +66,7 @@ func offeredChoices(r *Run, c engine.Posed) []engine.Choice {
 	if r.addr.Step < len(c.Events) {
 		return nil
 	}
-	can, _ := r.trace.Next(r.addr.Step)
+	can, _ := r.trace.PageNext(r.addr.Step)
 	return slices.DeleteFunc(can, func(choice engine.Choice) bool { return !r.offersEvent(choice.Event) })
 }
 

@@ -111,7 +111,7 @@ func (r *Run) Sentence() string {
 	if r.addr.Step == 0 {
 		return "The start"
 	}
-	return r.trace.Words(r.addr.Step).Sentence
+	return r.trace.PageWords(r.addr.Step).Sentence
 }
 
 // firstRunView returns the view of the address's first run at the step shown, even if r is the

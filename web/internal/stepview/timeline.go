@@ -30,7 +30,7 @@ type Timeline struct {
 // nextEventText returns the words for the event that Next takes to reach a step.
 func nextEventText(f *analysis.Forecast, step int) string {
 	if !f.Trace.Steps[step].Happened() {
-		return "skip “" + f.Trace.Event(step).Label + "”"
+		return "skip “" + f.Trace.Event(step).PageLabel() + "”"
 	}
 	return f.Headline(step)
 }

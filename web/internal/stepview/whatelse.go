@@ -86,7 +86,7 @@ func NewWhatElse(r *Run, property string) WhatElse {
 	w := WhatElse{run: r, rule: findVerdict(r.trace.Broken(r.addr.Step), property)}
 	for n := 1; n <= r.addr.Step; n++ {
 		events := append(r.addr.Schedule[:n-1:n-1], r.addr.Schedule[n:r.addr.Step]...)
-		o := omission{sentence: r.trace.Words(n).Sentence, href: r.places.Href(r.addr.Onto(events, len(events)))}
+		o := omission{sentence: r.trace.PageWords(n).Sentence, href: r.places.Href(r.addr.Onto(events, len(events)))}
 		t := engine.Replay(r.machine, events)
 		o.skipped = len(skippedSteps(t))
 		if isLiveness(r, property) {
@@ -189,7 +189,7 @@ func (w WhatElse) preventingReorderings() []prevention {
 	r, moves := w.run, w.Preventions.Moves
 	var all []prevention
 	for _, m := range moves[:min(maxListedMoves, len(moves))] {
-		outcome := r.trace.Words(m.From).Sentence + ". " + sentences.Capitalize(describePreventionResult(m.Lost, m.Breaks))
+		outcome := r.trace.PageWords(m.From).Sentence + ". " + sentences.Capitalize(describePreventionResult(m.Lost, m.Breaks))
 		all = append(all, prevention{label: describeMovedEvent(m), outcome: outcome, href: r.places.Href(r.addr.Onto(m.Schedule, m.To))})
 	}
 	return all

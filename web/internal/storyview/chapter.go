@@ -106,9 +106,9 @@ func (l lessonChapter) stepSentence(step int) string {
 	}
 	run := l.shownPart().Trace()
 	if reason := run.Steps[step].Reason; reason != "" {
-		return "Skipped: " + run.Words(step).Sentence + ". " + reason
+		return "Skipped: " + run.PageWords(step).Sentence + ". " + reason
 	}
-	return run.Words(step).Sentence
+	return run.PageWords(step).Sentence
 }
 
 // showsLastEvent reports whether the stage draws the node on which the last event has happened.

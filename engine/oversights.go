@@ -1,0 +1,78 @@
+package engine
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+)
+
+// Oversights describes what a model declares without effect, each with its remedy: a name in its
+// [Timeline] that stands for nothing, and versions without the setup "patched".
+// Neither is an error. A panic of the model is passed on.
+func (s *Scenario) Oversights() (all []string) {
+	if s.FromFile() {
+		return nil
+	}
+	machines := []Machine{s.Default().Machine()}
+	for _, setup := range s.declaredSetups() {
+		machines = append(machines, setup.Machine())
+	}
+	var actions, cells []string
+	for _, m := range machines {
+		for _, e := range m.Events() {
+			actions = appendNew(actions, e.Action)
+		}
+		for c := range m.View(m.Start(), nil).Cells() {
+			cells = appendNew(cells, c.Row())
+		}
+	}
+	for _, m := range machines {
+		if c, ok := m.(interface{ timelineOversights(_, _ []string) []string }); ok {
+			all = appendNew(all, c.timelineOversights(actions, cells)...)
+		}
+	}
+	if _, ok := s.Patched(); !ok && slices.ContainsFunc(s.Switches, func(sw Switch) bool { return sw.Version }) {
+		all = append(all, `No setup is called "patched", so the pages have no patch switch: give that name to the setup with the fix.`)
+	}
+	return all
+}
+
+func (c *compiled[S]) timelineOversights(actions, cells []string) (all []string) {
+	declared := &c.model.Timeline
+	for _, name := range slices.Sorted(maps.Keys(declared.Names)) {
+		if !slices.Contains(actions, name) {
+			all = append(all, fmt.Sprintf("Timeline.Names has the action %q, and there is none: use one of %s.", name, strings.Join(actions, ", ")))
+		}
+	}
+	for _, v := range declared.Values {
+		if !slices.Contains(cells, v.Key) {
+			all = append(all, fmt.Sprintf("Timeline.Values has the cell %q, and no component shows it: use one of %s.", v.Key, strings.Join(cells, ", ")))
+		}
+	}
+	if hasWindow := declared.Window != ""; hasWindow != (declared.InWindow != nil) || hasWindow && len(declared.Nodes) == 0 {
+		all = append(all, "The Timeline shows no race window: give it all of Window, InWindow and Nodes.")
+	}
+	return all
+}
+
+// declaredSetups returns the named setups and those of the presets, each once.
+func (s *Scenario) declaredSetups() []Setup {
+	all := appendNew(nil, s.ready.setups...)
+	for _, p := range s.Presets {
+		if run, ok := s.ready.presets[p.Name]; ok {
+			all = appendNew(all, run.setup)
+		}
+	}
+	return all
+}
+
+// appendNew appends the items that a list does not have yet.
+func appendNew[T comparable](list []T, items ...T) []T {
+	for _, item := range items {
+		if !slices.Contains(list, item) {
+			list = append(list, item)
+		}
+	}
+	return list
+}

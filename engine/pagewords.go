@@ -1,0 +1,76 @@
+package engine
+
+import (
+	"cmp"
+	"strings"
+)
+
+// Pages fill in words that a model has left out. JSON, stories and the terminal do not, since
+// programs and tests compare them.
+
+// PageWords is like [Trace.Words], for a page: it prefers [Action.PageSays], and makes up a missing
+// label from the event's name, as in "s2: elect s1".
+func (t Trace) PageWords(n int) Words {
+	defer repanicWithEvents(t.lazyEventCodes(n - 1))
+	state, event := t.Steps[n-1].State, t.Steps[n].Event
+	return wordsForPage(t.Machine, state, event, t.Machine.Words(state, event))
+}
+
+// PageNext is like [Trace.Next], with the words of [Trace.PageWords].
+func (t Trace) PageNext(n int) (can, cannot []Choice) {
+	can, cannot = t.Next(n)
+	defer repanicWithEvents(t.lazyEventCodes(n))
+	for _, choices := range [][]Choice{can, cannot} {
+		for i := range choices {
+			c := &choices[i]
+			event, _ := t.Machine.Find(c.Event.Code)
+			c.Words, c.Event.Label = wordsForPage(t.Machine, t.Steps[n].State, event, c.Words), c.Event.PageLabel()
+		}
+	}
+	return can, cannot
+}
+
+// PageLabel returns e.Label, or else one that is made up from the event's name.
+func (e EventInfo) PageLabel() string {
+	if e.Label != "" {
+		return e.Label
+	}
+	names := strings.Split(string(e.Event), ":")
+	if len(names) < 2 {
+		return e.Action
+	}
+	subject := names[1]
+	names[1] = strings.ReplaceAll(e.Action, "-", " ")
+	return subject + ": " + strings.Join(names[1:], " ")
+}
+
+// PageLabel returns the text of the message's arrow on a page.
+func (t Transit) PageLabel() string { return cmp.Or(t.Shown, t.Label) }
+
+func wordsForPage(m Machine, s State, event int, words Words) Words {
+	if c, ok := m.(interface {
+		pageSays(State, int) (Words, bool)
+	}); ok {
+		if own, ok := c.pageSays(s, event); ok {
+			words = own
+		}
+	}
+	// An effect may have added clauses to the empty label: ", and truncates its log".
+	if e := m.Events()[event]; e.Label == "" && (words.Sentence == "" || strings.ContainsAny(words.Sentence[:1], ",;")) {
+		words.Sentence = e.PageLabel() + words.Sentence
+	}
+	return words
+}
+
+func (c *compiled[S]) pageSays(state State, event int) (Words, bool) {
+	step := c.steps[event]
+	if step.action.PageSays == nil || c.events[event].Absent != "" {
+		return Words{}, false
+	}
+	s := state.(S)
+	if !c.isEnabled(&s, event) {
+		return Words{}, false
+	}
+	defer repanicWithName(func() string { return c.wordsFuncName(event) })
+	return step.action.PageSays(&s, step.at), true
+}

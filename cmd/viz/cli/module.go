@@ -133,7 +133,10 @@ func createModule(dir, source string, d draftNames) (string, error) {
 	if err := writeNewFiles(dir, files); err != nil {
 		return "", err
 	}
-	next := fmt.Sprintf("go run . --open\ngo run . check %s\ngo test ./...\n", d.id)
+	next := fmt.Sprintf("go run . --open\ngo run . check %s\n", d.id)
+	if !d.isOneFile {
+		next += "go test ./...\n"
+	}
 	if filepath.Clean(dir) != "." {
 		next = "cd " + modfile.AutoQuote(dir) + "\n" + next
 	}

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"embed"
 	"errors"
 	"fmt"
 	"go/format"
@@ -23,6 +24,9 @@ const newLong = `Create a draft report with a small working model, and placehold
 write. The draft appears in the browser once you rebuild the program. NAME is an issue key,
 or any name made of letters, digits and hyphens.
 
+With --one-file, the draft is one Go file with three replicas, which is the quickest start.
+Otherwise it has the files of a finished report, a story and tests.
+
 With --module, the report gets its own Go module, whose program has all the pages and
 commands of viz. The module builds from a clone of Interleave: the one that you are in,
 unless --source names another.
@@ -33,14 +37,16 @@ See docs/adding-a-scenario.md for the next steps.`
 
 func (p *program) createReportCommand() *cobra.Command {
 	var dir, source string
+	var isOneFile bool
 	cmd := &cobra.Command{
 		Use:     "new NAME",
 		Short:   "Create a report, here or in its own Go module",
 		Long:    newLong,
-		Example: "  viz new etcd-14370\n  viz new --module ../my-bugs two-phase-commit\n  viz new --module . --source ~/interleave two-phase-commit",
+		Example: "  viz new etcd-14370\n  viz new --one-file --module ../my-bugs two-phase-commit\n  viz new --module . --source ~/interleave two-phase-commit",
 		Args:    oneArgumentValidator("new takes one name, like etcd-14370 or two-phase-commit"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			d, err := parseDraftName(args[0])
+			d.isOneFile = isOneFile
 			var text string
 			switch {
 			case err != nil:
@@ -57,17 +63,20 @@ func (p *program) createReportCommand() *cobra.Command {
 			return err
 		},
 	}
+	cmd.Flags().BoolVar(&isOneFile, "one-file", false, "write a draft of one file")
 	cmd.Flags().StringVar(&dir, "module", "", "create a Go module for the report in `DIR`")
 	cmd.Flags().StringVar(&source, "source", "", "`DIR` of the Interleave clone that the module builds from")
 	_, _ = cmd.MarkFlagDirname("module"), cmd.MarkFlagDirname("source") // the flags are defined above
 	return cmd
 }
 
-// draftNames holds the three spellings of a new report's name.
+// draftNames holds the three spellings of a new report's name, and which draft it gets.
 type draftNames struct {
 	folder string // hdds13086, also its Go package
 	id     string // hdds-13086, in links
 	issue  string // HDDS-13086, on the pages
+
+	isOneFile bool
 }
 
 var (
@@ -126,7 +135,11 @@ func addDraft(d draftNames) (string, error) {
 	if m.isClone() {
 		program = "./cmd/viz"
 	}
-	return fmt.Sprintf("%s\n\ngo test ./scenarios/%s\ngo run %s --open\n", describeDraftFiles(d, files), d.folder, program), nil
+	check := "go test ./scenarios/" + d.folder
+	if d.isOneFile {
+		check = "go run " + program + " check " + d.id
+	}
+	return fmt.Sprintf("%s\n\n%s\ngo run %s --open\n", describeDraftFiles(d, files), check, program), nil
 }
 
 // scenarioListFile is the file of a module that lists its reports.
@@ -160,8 +173,13 @@ func describeDraftFiles(d draftNames, files []newFile) string {
 	return fmt.Sprintf("scenarios/%s has %s\n%s lists it", d.folder, strings.Join(names, ", "), scenarioListFile)
 }
 
-// draftFiles returns the files of the new report d in the module modulePath, copied from the template
-// in scenarios/skeleton. The string list is the current text of scenarios.go. The last file returned
+// oneFileDraft is the template of --one-file. It has the placeholders of scenarios/skeleton.
+//
+//go:embed internal/onefile/scenario.go
+var oneFileDraft embed.FS
+
+// draftFiles returns the files of the new report d in the module modulePath, copied from its
+// template. The string list is the current text of scenarios.go. The last file returned
 // is that text with the report added.
 func draftFiles(modulePath string, d draftNames, list string) ([]newFile, error) {
 	list, err := addToScenarioList(list, modulePath, d.folder)
@@ -170,11 +188,15 @@ func draftFiles(modulePath string, d draftNames, list string) ([]newFile, error)
 	}
 	var files []newFile
 	words := d.skeletonReplacer(modulePath)
-	err = fs.WalkDir(skeleton.Template, ".", func(name string, entry fs.DirEntry, err error) error {
+	var template fs.FS = skeleton.Template
+	if d.isOneFile {
+		template, _ = fs.Sub(oneFileDraft, "internal/onefile") // the name is valid
+	}
+	err = fs.WalkDir(template, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
 			return err
 		}
-		text, err := skeleton.Template.ReadFile(name)
+		text, err := fs.ReadFile(template, name)
 		text = []byte(words.Replace(string(text)))
 		if err == nil && path.Ext(name) == ".go" {
 			text, err = format.Source(text) // which puts the imports in order
@@ -196,12 +218,15 @@ func (d draftNames) skeletonReplacer(modulePath string) *strings.Replacer {
 	}
 	var pairs []string
 	if isOzoneProject(system) {
-		const next = "\"interleave/scenarios/kit/cluster\"\n)\n\n//go:embed"
+		next := "\"interleave/scenarios/kit/cluster\"\n)\n\n//go:embed"
+		if d.isOneFile {
+			next = "\"interleave/scenarios/kit/cluster\"\n"
+		}
 		pairs = []string{fmt.Sprintf("engine.System{Name: %q}", s.System.Name), "systems.Ozone()", next, "\"interleave/engine/systems\"\n" + next}
 	}
 	return strings.NewReplacer(append(pairs,
 		"interleave/scenarios/skeleton", modulePath+"/scenarios/"+d.folder,
-		"skeleton", d.folder, s.ID, d.id, s.Issue, d.issue, s.System.Name, system)...)
+		"skeleton", d.folder, "onefile", d.folder, s.ID, d.id, s.Issue, d.issue, s.System.Name, system)...)
 }
 
 // isOzoneProject reports whether key is a Jira project whose issues count as Ozone bugs.

@@ -34,11 +34,23 @@ func TestDraftNamesItsSystem(t *testing.T) {
 		"etcd-14370": `engine.System{Name: "etcd"}`, "two-phase-commit": `engine.System{Name: "two-phase-commit"}`,
 	} {
 		d, _ := parseDraftName(name)
-		files, err := draftFiles("example.com/mine", d, emptyScenarioList)
-		all := fmt.Sprint(files)
-		if err != nil || !strings.Contains(all, want) || strings.Contains(all, "Ozone") != strings.Contains(want, "Ozone") || strings.Contains(all, "https:") {
-			t.Errorf("%s: %v, want %s and no link in\n%s", name, err, want, all)
+		for _, d.isOneFile = range []bool{false, true} {
+			files, err := draftFiles("example.com/mine", d, emptyScenarioList)
+			all, isOzone := fmt.Sprint(files), strings.Contains(want, "Ozone")
+			if err != nil || !strings.Contains(all, want) || strings.Contains(all, "Ozone") != isOzone || strings.Contains(all, "engine/systems") != isOzone || strings.Contains(all, "https:") {
+				t.Errorf("%s: %v, want %s and no link in\n%s", name, err, want, all)
+			}
 		}
+	}
+}
+
+func TestNewOneFile(t *testing.T) {
+	t.Chdir(copyModuleFiles(t))
+	wantLines(t, mustRun(t, exitOK, "new", "--one-file", "--module", "mine", "late-write"), "scenarios/latewrite has scenario.go", "go run . check late-write")
+	files, _ := filepath.Glob("mine/scenarios/latewrite/*")
+	text, _ := os.ReadFile("mine/scenarios/latewrite/scenario.go")
+	if len(files) != 1 || !strings.Contains(string(text), "\npackage latewrite\n") || !strings.Contains(string(text), `ID: "late-write", Issue: "late-write"`) {
+		t.Errorf("the draft has %v, with\n%s", files, text)
 	}
 }
 
@@ -83,12 +95,12 @@ func TestModuleNamesItsCloneRelatively(t *testing.T) {
 
 func TestParseDraftName(t *testing.T) {
 	for name, want := range map[string]draftNames{
-		"13086":            {"hdds13086", "hdds-13086", "HDDS-13086"},
-		"hdds13086":        {"hdds13086", "hdds-13086", "HDDS-13086"},
-		"HDDS-13086":       {"hdds13086", "hdds-13086", "HDDS-13086"},
-		"ratis-7":          {"ratis7", "ratis-7", "RATIS-7"},
-		"etcd-14370":       {"etcd14370", "etcd-14370", "etcd-14370"},
-		"Two-Phase-Commit": {"twophasecommit", "two-phase-commit", "Two-Phase-Commit"},
+		"13086":            {folder: "hdds13086", id: "hdds-13086", issue: "HDDS-13086"},
+		"hdds13086":        {folder: "hdds13086", id: "hdds-13086", issue: "HDDS-13086"},
+		"HDDS-13086":       {folder: "hdds13086", id: "hdds-13086", issue: "HDDS-13086"},
+		"ratis-7":          {folder: "ratis7", id: "ratis-7", issue: "RATIS-7"},
+		"etcd-14370":       {folder: "etcd14370", id: "etcd-14370", issue: "etcd-14370"},
+		"Two-Phase-Commit": {folder: "twophasecommit", id: "two-phase-commit", issue: "Two-Phase-Commit"},
 	} {
 		if got, err := parseDraftName(name); err != nil || got != want {
 			t.Errorf("%s is %+v, %v; want %+v", name, got, err, want)

@@ -31,6 +31,7 @@ func TestLargeOutsideModule(t *testing.T) {
 		}
 		return string(out)
 	}
+	mustRun(t, exitOK, "new", "--one-file", "HDDS-8")
 	mustRun(t, exitOK, "new", "HDDS-7")             // a second report joins the module
 	run(0, "go", "list", "-deps", "-test", "./...") // fails if go.mod or go.sum lacks anything
 	deps := run(0, "go", "list", "-deps")
@@ -49,6 +50,7 @@ func TestLargeOutsideModule(t *testing.T) {
 	run(0, "go", "build", "-ldflags=-s -w", "-o", binary)
 	wantLines(t, run(exitBroken, binary, "check", "two-phase-commit"), "failed: durable")
 	run(exitOK, binary, "check", "two-phase-commit", "--setup", "patched")
+	run(exitBroken, binary, "step", "hdds-8", "-p", "report")
 	wantLines(t, run(exitOK, binary, "step", "two-phase-commit", "w1"), "1  w1  n1 receives the write")
 	wantLines(t, run(exitOK, binary, "list"), "  not looked up in two-phase-commit yet", "  not looked up in Ozone yet")
 	if out := run(exitUsage, binary, "step", "two-phase-commit", "-p", "none"); !strings.Contains(out, "mine.exe list two-phase-commit") {

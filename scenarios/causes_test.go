@@ -139,7 +139,7 @@ func TestEachHarmHasARisk(t *testing.T) {
 			for _, v := range m.Check(m.Start()) {
 				r := declared[v.Property]
 				if !r.IsCause && v.Kind != engine.KindReachable && (r.Risk == "" || utf8.RuneCountInString(r.Risk) > longest) {
-					t.Fatalf("%s: the risk of %s is %q", s.ID, v.Property, r.Risk)
+					t.Fatalf("%s: the Risk of %s is %q: give its RuleEnding one of 1 to %d characters, such as \"a read can be stale\"", s.ID, v.Property, r.Risk, longest)
 				}
 			}
 		}

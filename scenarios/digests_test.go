@@ -13,10 +13,10 @@ import (
 
 const golden = "testdata/digests.txt"
 
-// TestDigests: a link that was made with a revision of a model must show the
+// TestFingerprintsOfPresets: a link that was made with a revision of a model must show the
 // same states for as long as the revision stays. Whoever changes a state that
 // a preset shows raises the scenario's Revision; then -update takes it over.
-func TestDigests(t *testing.T) {
+func TestFingerprintsOfPresets(t *testing.T) {
 	before := map[string]string{} // scenario and preset → revision and digests
 	if text, err := os.ReadFile(golden); err == nil {
 		for line := range strings.Lines(string(text)) {
@@ -38,16 +38,16 @@ func TestDigests(t *testing.T) {
 			revision, _, _ := strings.Cut(old, " ")
 			switch {
 			case known && old != digests && revision == fmt.Sprint(s.Revision):
-				t.Errorf("%s shows other states than revision %s did, %s: raise Revision and run go test ./scenarios -update", key, revision, firstDifference(old, digests))
+				t.Errorf("%s shows other states than revision %s did, %s: raise Revision, and run %s", key, revision, firstDifference(old, digests), scenarios.RefreshCommand)
 			case old != digests && !enginetest.Update():
-				t.Errorf("%s is not in %s as it is now: run go test ./scenarios -update", key, golden)
+				t.Errorf("%s is not in %s as it is now: run %s", key, golden, scenarios.RefreshCommand)
 			}
 			delete(before, key)
 		}
 	}
 	for key := range before {
 		if !enginetest.Update() {
-			t.Errorf("%s is in %s and is no preset: its links are dead; run go test ./scenarios -update if that is meant", key, golden)
+			t.Errorf("%s is in %s and is no preset: its links are dead; if that is meant, run %s", key, golden, scenarios.RefreshCommand)
 		}
 	}
 	if enginetest.Update() && !t.Failed() {

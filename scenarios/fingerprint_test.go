@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"flag"
 	"fmt"
@@ -15,6 +16,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
+	"interleave/engine/verdicts"
 	"interleave/scenarios/hdds13086"
 )
 
@@ -46,31 +48,74 @@ func sampleResults(t *testing.T, s *engine.Scenario) string {
 	return fmt.Sprintf("%.12x", hash.Sum(nil))
 }
 
-// With -update, TestFingerprints repeats the stored searches of each changed model, and records its fingerprint.
+// RefreshCommand writes all stored results again. Every test of them names it.
+const RefreshCommand = "go test ./scenarios -run Fingerprints -update"
+
+// With -update, TestFingerprints repeats the stored searches of each model that has changed or lacks a
+// result, and records its fingerprint.
 func TestFingerprints(t *testing.T) {
-	const command = "go test ./scenarios -run Fingerprints -update"
 	update := flag.Lookup("update").Value.String() == "true" // package enginetest declares it
 	tree := newSourceTree(modelSource{})
-	text := "# For the stored results of each report: a hash of its rules, and one of sample results. Written by: " + command + "\n"
-	for _, s := range reportsWithResults(t) {
+	text := "# For the stored results of each report: a hash of its rules, and one of sample results. Written by: " + RefreshCommand + "\n"
+	for _, s := range All() {
+		if s.Draft && s.Verdicts == "" {
+			continue
+		}
 		folder, fingerprint, sample := folderOf(s), tree.fingerprint(s), sampleResults(t, s)
 		text += fmt.Sprintln(folder, fingerprint, sample)
 		oldFingerprint, oldSample := tree.recorded(s)
+		missing := setupsWithoutResults(s)
 		switch {
-		case fingerprint == oldFingerprint && sample == oldSample:
-		case sample != oldSample && (!update || *sameRules && oldSample != ""):
-			t.Errorf("searches of %s now give other results than the stored ones: if that is meant, run %s, without -same-rules", folder, command)
+		case fingerprint == oldFingerprint && sample == oldSample && missing == nil:
+		case update && !*sameRules:
+			refreshResults(t, folder)
+		case missing != nil:
+			t.Errorf("%s has no stored result of %q that fits its model: run %s", folder, missing, RefreshCommand)
+		case sample != oldSample && (!update || oldSample != ""):
+			t.Errorf("searches of %s now give other results than the stored ones: if that is meant, run %s, without -same-rules", folder, RefreshCommand)
 		case !update:
-			t.Errorf("the rules in %s were edited, so viz ignores its stored results: run %s, with -same-rules if no behaviour has changed", folder, command)
-		case !*sameRules:
-			search := exec.CommandContext(t.Context(), "go", "test", "-tags", "long,proofs", "../"+folder, "-run", "^TestLarge(Matrix|ReportSetup|Abstraction.*)$", "-update")
-			if output, err := search.CombinedOutput(); err != nil {
-				t.Fatalf("%s: %v\n%s", search, err, output)
-			}
+			t.Errorf("the rules in %s were edited, so viz ignores its stored results: run %s, with -same-rules if no behaviour has changed", folder, RefreshCommand)
 		}
 	}
 	if update && !t.Failed() {
 		if err := os.WriteFile("../"+fingerprintsFile, []byte(text), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+}
+
+// setupsWithoutResults returns the setups of a finished report for which a page would say "not searched".
+func setupsWithoutResults(s *engine.Scenario) (names []string) {
+	searched, simulated := verdicts.Read(s), verdicts.ReadSimulations(s)
+	for _, setup := range storedSetups(s) {
+		_, isSearched := searched[setup]
+		_, isSimulated := simulated[setup]
+		if isSearched == isSimulated && !s.Draft {
+			names = append(names, cmp.Or(setup.Name(), setup.Words()))
+		}
+	}
+	return names
+}
+
+// refreshResults runs the long tests of a report that write its stored results.
+func refreshResults(t *testing.T, folder string) {
+	run := func(args ...string) error {
+		cmd := exec.CommandContext(t.Context(), "go", append([]string{"test", "-tags", "long,proofs", "../" + folder, "-run"}, args...)...)
+		output, err := cmd.CombinedOutput()
+		if err != nil {
+			return fmt.Errorf("%s: %w\n%s", cmd, err, output)
+		}
+		return nil
+	}
+	if err := run("^TestLarge(Matrix|ReportSetup|Abstraction.*)$", "-update"); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := os.Stat("../" + folder + "/verdicts.txt"); err != nil {
+		t.Fatalf("%s has no TestLargeMatrix, which writes its results: add it, as in scenarios/etcd13766/long_test.go", folder)
+	}
+	// To try all mutants can take minutes, so that happens only if their list is out of date.
+	if run("^TestLargeMutants$") != nil {
+		if err := run("^TestLargeMutants$", "-update"); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -18,17 +18,13 @@ var harms = map[string]string{
 	"hdds-16810": "closed-complete",
 }
 
-// TestResultsOfReportSetups checks that the pages have a result of each report's own setup, and
-// that random runs break no patch.
+// TestResultsOfReportSetups checks that the stored random runs of each report's own setup fail
+// unpatched, and only then.
 func TestResultsOfReportSetups(t *testing.T) {
 	for _, s := range scenarios.All() {
-		searched, simulated := verdicts.Read(s), verdicts.ReadSimulations(s)
+		simulated := verdicts.ReadSimulations(s)
 		for i, setup := range verdicts.ReportSetups(s) {
-			_, isSearched := searched[setup]
 			r, isSimulated := simulated[setup]
-			if isSearched == isSimulated && !s.Draft {
-				t.Errorf("%s has no result of %s that fits the model: go test -tags long ./scenarios/%s -run TestLargeReportSetup -update", s.ID, setup.Words(), folder(s))
-			}
 			if isShipped := i == 0; isSimulated && r.Failed() != isShipped {
 				t.Errorf("%s, %s: random runs break a rule: %v. With the patch, that is a known limit or a fault of the model", s.ID, setup.Words(), r.Failed())
 			}

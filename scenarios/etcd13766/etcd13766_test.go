@@ -19,7 +19,8 @@ func TestStories(t *testing.T) { enginetest.Stories(t, etcd13766.Scenario(), "st
 func TestWalkthrough(t *testing.T) { enginetest.Walkthrough(t, etcd13766.Scenario()) }
 
 // TestAgainstDraft compares verdicts.txt with the results of an earlier, separately written model.
-// Each row has the states, and for each rule the steps of the shortest violation, or 0.
+// Each row has the states, and for each of that model's four properties the steps of the shortest
+// violation, or 0.
 func TestAgainstDraft(t *testing.T) {
 	s := etcd13766.Scenario()
 	known := verdicts.Read(s)
@@ -37,12 +38,17 @@ func TestAgainstDraft(t *testing.T) {
 		"patched-large":   {32448, 0, 0, 0, 0},
 	} {
 		setup, _ := s.Named(name)
-		got := []int{known[setup].States}
-		for _, a := range known[setup].Answers {
+		result, ok := known[setup]
+		if !ok {
+			t.Fatalf("%s has no stored result that fits the model: run go test ./scenarios -run Fingerprints -update", name)
+		}
+		got := []int{result.States}
+		for _, property := range []string{"no-skip", "no-repeat", "atomic", "all-committed"} {
+			a, _ := result.Answer(property)
 			got = append(got, len(a.Schedule))
 		}
 		if !slices.Equal(got, want) {
-			t.Errorf("%s: got %v, want %v", name, got, want)
+			t.Errorf("%s has the states and steps %v, and the other model %v: if the rules were meant to change, correct this row", name, got, want)
 		}
 	}
 }

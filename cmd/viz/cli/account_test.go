@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"html"
@@ -13,6 +14,8 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/engine/address"
+	"interleave/engine/analysis"
 	"interleave/engine/enginetest"
 	"interleave/web"
 )
@@ -21,7 +24,6 @@ var (
 	endingOnPage   = regexp.MustCompile(`(?s)data-outcome="\w+"[^>]*>.*?</b> ?<span[^>]*>(.*?)</span></`)
 	endingInStep   = regexp.MustCompile(`(?m) it ends: (.*)$`)
 	outlookOnPage  = regexp.MustCompile(`(?s)aria-current="true" data-outcome="\w+" data-outlook[^>]*>.*?</b> ?<span[^>]*>(.*?)</span></`)
-	outlookInStep  = regexp.MustCompile(`(?m)^outlook at step \d+: \w+\. (.*?)(?:: [a-z]+\d\S*)?$`)
 	endingInExport = regexp.MustCompile(`(?m)^ending [^:]*: +(.*)$`)
 	anyTag         = regexp.MustCompile(`<[^>]*>`)
 )
@@ -33,26 +35,39 @@ func endingsIn(text string, pattern *regexp.Regexp) (all []string) {
 	return all
 }
 
-// gistsOf reduces the conclusions that a page words differently from the terminal to what both say.
-func gistsOf(texts []string) (gists []string) {
-	synonyms := strings.NewReplacer(
-		"no order does harm, but in the end", "in the end", "no interleaving fails, but in the end", "in the end",
-		"a defect remains:", "in the end", "inconclusive: ", "", "no harm, but ", "", "no failure, but ", "",
-		"no harm", "no failure", "no order does harm", "no interleaving fails",
-		"no failure up to a bound of the model", "the model's budget ends this run",
-		", healed later", " (recovered later)", "every order of events does harm", "every interleaving fails",
-		"left alone, every order does harm; in one", "a failure is inevitable; for example", "the rule", "the property",
-	)
-	for _, text := range texts {
-		switch text = synonyms.Replace(strings.ToLower(text)); {
-		case strings.HasPrefix(text, "not known") || strings.HasSuffix(text, "not all interleavings were checked"):
-			text = "unknown"
-		case strings.HasPrefix(text, "no interleaving fails within"): // only a page names the bound of a setup that is too small
-			text = "no interleaving fails from here"
-		}
-		gists = append(gists, text)
+// A conclusion is an ending or an outlook, apart from its wording.
+type conclusion struct {
+	sign analysis.Sign
+	analysis.Conclusion
+}
+
+// conclusionsOf returns the endings of an account, and last its outlook, which may be the zero value.
+func conclusionsOf(account *analysis.Account) (all []conclusion) {
+	for _, e := range account.Endings() {
+		all = append(all, conclusion{e.Sign, e.Conclusion})
 	}
-	return gists
+	o := cmp.Or(account.Outlook(), &analysis.Outlook{})
+	return append(all, conclusion{o.Sign, o.Conclusion})
+}
+
+// wantedOnPage checks that pages and the terminal draw the same conclusions from a link, and returns
+// them in the words of a page. So no test of the terminal depends on those words.
+func wantedOnPage(t *testing.T, link string) (endings []string, outlook string) {
+	t.Helper()
+	path, query, _ := strings.Cut(link, "?")
+	at, err := address.Parse(testScenarios(), path, query)
+	if err != nil {
+		t.Fatal(err)
+	}
+	terminal := newStepResult(at, "").account
+	inTerminal, onPage := conclusionsOf(terminal), conclusionsOf(analysis.NewPageAccount(nil, terminal.At))
+	for i, c := range onPage {
+		endings = append(endings, strings.TrimSpace(string(c.sign)+" "+c.String()))
+		if c.MayStall = false; c != inTerminal[i] && c.Caveat != analysis.Stalls { // only pages tell of stalls
+			t.Errorf("%s has %#v on a page, and %#v in the terminal", link, c, inTerminal[i])
+		}
+	}
+	return endings[:len(endings)-1], endings[len(endings)-1]
 }
 
 // TestOutputsAgreeOnRandomRuns compares the page, the terminal, both kinds of JSON and an export.
@@ -85,14 +100,14 @@ func compareOutputsOfRandomRuns(t *testing.T, runs int) {
 		if export := endingsIn(get(path+"/export?"+query, "text/plain"), endingInExport); !slices.Equal(export, terminal) {
 			t.Errorf("%s ends\n%q in the terminal,\n%q in the export", link, terminal, export)
 		}
-		terminal, page = gistsOf(terminal), gistsOf(page)
-		isMissing := func(ending string) bool { return !slices.Contains(terminal, ending) }
-		if outlook := endingsIn(served, outlookOnPage); outlook != nil {
-			if want := endingsIn(printed, outlookInStep); !slices.Equal(gistsOf(outlook), gistsOf(want)) {
-				t.Errorf("%s has the outlook\n%q on the page,\n%q in the terminal", link, outlook, want)
+		endings, outlook := wantedOnPage(t, link)
+		isMissing := func(ending string) bool { return !slices.Contains(endings, ending) }
+		if shown := endingsIn(served, outlookOnPage); shown != nil {
+			if !slices.Equal(shown, []string{outlook}) {
+				t.Errorf("%s has the outlook\n%q on the page,\n%q in its account", link, shown, outlook)
 			}
-		} else if len(page) != 2 || slices.ContainsFunc(page, isMissing) || !slices.Contains(page, terminal[0]) {
-			t.Errorf("%s ends\n%q on the page,\n%q in the terminal", link, page, terminal)
+		} else if len(page) != 2 || slices.ContainsFunc(page, isMissing) || !slices.Contains(page, endings[0]) {
+			t.Errorf("%s ends\n%q on the page,\n%q in its account", link, page, endings)
 		}
 		if printed, served := judgementOf(t, runViz("step", link, "--json").stdout), judgementOf(t, get(link, "application/json")); printed != served {
 			t.Errorf("%s has %+v in the terminal, and %+v on the server", link, printed, served)

@@ -15,7 +15,14 @@ import (
 // links of its page lead to none of them either, but for those to the start page and help.
 func TestChallengeKeepsItsAnswer(t *testing.T) {
 	h := reading()
-	telling := []string{"to failure", `class="far now"`, `id="presets"`, `id="setups"`, `class="found`, "Patched", "p=report", "w=patched", "Shortest solution", "Solved"}
+	telling := []string{"to failure", "data-outcome=", `class="found`, "Patched", "p=report", "w=patched", "Shortest solution", "Solved"}
+	first := engine.Find(listed(), "hdds-17458").Challenges[0]
+	controls := read(t, "/s/hdds-17458?k=13&p=report") + read(t, "/s/hdds-17458/check") + read(t, "/s/hdds-17458/challenge/"+first.Name+"?e=s1."+first.Solution)
+	for _, tell := range telling {
+		if !strings.Contains(controls, tell) {
+			t.Errorf("no page has %q, so its absence shows nothing: name what has replaced it", tell)
+		}
+	}
 	for _, s := range listed() {
 		for _, c := range s.Challenges {
 			path := "/s/" + s.ID + "/challenge/" + c.Name

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"interleave/engine/recorded"
+	"interleave/engine/sentences"
 )
 
 // TestOpenGraphs: two state graphs are two versions. The page says where they differ, and claims
@@ -26,9 +27,10 @@ func TestOpenGraphs(t *testing.T) {
 			t.Errorf("%s does not say %q: %s", c.query, c.says, says)
 		}
 		page := body(t, get(h, at+c.query))
-		for _, claims := range []string{"property is not violated", "violates no property", "Nothing is wrong", "No later step", "Search all runs", "About the report"} {
-			if strings.Contains(page, claims) {
-				t.Errorf("the page of a state graph has %q", claims)
+		wantNoClaims(t, page)
+		for _, claim := range []string{sentences.NothingWrong, sentences.Rules(0, 1)} {
+			if strings.Contains(page, claim) {
+				t.Errorf("the page of a state graph says %q", claim)
 			}
 		}
 	}

@@ -45,7 +45,7 @@ func TestVerdictsAtOnce(t *testing.T) {
 // TestGuardRemoved: the pages of a setup turn red by themselves when a guard of its model
 // is removed and verdicts.txt still says that every rule holds.
 func TestGuardRemoved(t *testing.T) {
-	const check, step = "/s/hdds-13086/check?v=d1.turns", "/s/hdds-13086?v=d1.turns"
+	const check = "/s/hdds-13086/check?v=d1.turns"
 	s := hdds13086.Scenario()
 	guard := engine.Mutation{Kind: engine.Unguarded, Action: "pick", What: "the next task waits until c1 is reconciled"}
 	build, panics := s.Build, &atomic.Bool{}
@@ -62,9 +62,6 @@ func TestGuardRemoved(t *testing.T) {
 	page := text(await(t, h, check, "All of them are checked."))
 	if !strings.Contains(page, "✕failsafter 7 steps") || strings.Contains(page, "earlier") {
 		t.Errorf("after all searches the check page says %s", page)
-	}
-	if page := text(body(t, get(h, step))); strings.Contains(page, "no schedule breaks any") {
-		t.Errorf("the step page says %s", page)
 	}
 }
 

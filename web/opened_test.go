@@ -26,6 +26,21 @@ func trace(t *testing.T, name string) string {
 	return string(content)
 }
 
+// wantNoClaims checks that the page of a file has none of the parts with which a model's page judges
+// a run. A model's page is the control.
+func wantNoClaims(t *testing.T, page string) {
+	t.Helper()
+	control := read(t, "/s/hdds-17458?e=a1")
+	for _, claim := range []string{"data-outcome=", "w=patched", `/about`} {
+		if !strings.Contains(control, claim) {
+			t.Errorf("a model's page has no %s, so its absence shows nothing: name what has replaced it", claim)
+		}
+		if strings.Contains(page, claim) {
+			t.Errorf("the page of a file has %s", claim)
+		}
+	}
+}
+
 // TestOpenTrace: a trace leads to its run, whose page says what is known and no more.
 func TestOpenTrace(t *testing.T) {
 	h := taking(t, nil)
@@ -49,11 +64,7 @@ func TestOpenTrace(t *testing.T) {
 			t.Errorf("the page lacks %s", has)
 		}
 	}
-	for _, claims := range []string{"No interleaving fails", "Search all runs", "cannot happen now", "Same run with the patch"} {
-		if strings.Contains(page, claims) {
-			t.Errorf("the page of a recorded run has %q", claims)
-		}
-	}
+	wantNoClaims(t, page)
 	for _, path := range []string{"/export?format=html", "/danger", "/embed", "/picture.png"} {
 		if r := get(h, at+path); r.StatusCode != http.StatusOK {
 			t.Errorf("%s answers %d", path, r.StatusCode)

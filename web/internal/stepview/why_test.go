@@ -13,13 +13,22 @@ import (
 // nothing about changes that would help.
 func TestChangesThatFail(t *testing.T) {
 	u, _ := runAt(t, "/s/hdds-17458?k=15&p=report")
-	w := stepview.NewWhatElse(u, "agreement")
-	w.Preventions = &stepview.Preventions{Failure: engine.Contain(func() { panic(errors.New("no such entry")) })}
-	var page strings.Builder
-	if err := w.Details().Render(t.Context(), &page); err != nil {
-		t.Fatal(err)
+	render := func(p *stepview.Preventions) string {
+		w := stepview.NewWhatElse(u, "agreement")
+		w.Preventions = p
+		var page strings.Builder
+		if err := w.Details().Render(t.Context(), &page); err != nil {
+			t.Fatal(err)
+		}
+		return page.String()
 	}
-	if text := page.String(); !strings.Contains(text, "no such entry") || strings.Contains(text, "Not on one component alone.") || strings.Contains(text, "could still end well") {
-		t.Errorf("the page says %s", text)
+	failed := render(&stepview.Preventions{Failure: engine.Contain(func() { panic(errors.New("no such entry")) })})
+	if !strings.Contains(failed, "no such entry") {
+		t.Errorf("the page lacks the error: %s", failed)
+	}
+	for _, section := range []string{`id="versions"`, `id="moves"`} {
+		if control := render(&stepview.Preventions{}); !strings.Contains(control, section) || strings.Contains(failed, section) {
+			t.Errorf("only the first page must have %s:\n%s\n%s", section, control, failed)
+		}
 	}
 }

@@ -1,5 +1,3 @@
-// Package anchor knows which places of Ozone's and Ratis' source a model names,
-// and says of a checkout whether they are there as they were read.
 package anchor
 
 import (

@@ -1,5 +1,3 @@
-// Package fix answers what readers ask about a report: does the model reproduce the bug, does the
-// patch fix it, and what are its known limits? Each answer rests on a search or on a replay.
 package fix
 
 import (

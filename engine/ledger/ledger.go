@@ -1,5 +1,3 @@
-// Package ledger executes the claims of a report: it replays or searches what a
-// claim names and compares what comes out with what the claim expects.
 package ledger
 
 import (

@@ -1,0 +1,22 @@
+// Package anchor knows which places of Ozone's and Ratis' source a model names, and says of a
+// checkout whether they are there as they were read.
+//
+// # anchors.txt
+//
+// The file lists each method that a model names, with the commit at which it was read. Write only the
+// log lines by hand:
+//
+//	ozone AbstractContainerReportHandler.updateContainerState
+//	  log INFO ContainerReportHandler: FORCE_CLOSE for {}
+//	  by IncrementalContainerReportHandler
+//	  form FORCE_CLOSE for Container #{container} {}
+//	  in 2.0
+//
+// "form" names the values, so that viz match can compare them. "by" lists other loggers that write the
+// same line. "in" gives the line's text in other releases; no text means that they do not log it.
+//
+// These tests generate the rest, including "reach" lines, which list the shared code that the model uses:
+//
+//	go test ./scenarios -run TestReached -update
+//	go test ./scenarios -run TestAnchors -update -ozone DIR -ratis DIR -read REVISION,REVISION
+package anchor

@@ -1,0 +1,51 @@
+// Package fix answers what readers ask about a report: does the model reproduce the bug, does the
+// patch fix it, and what are its known limitations? Each answer rests on a search or on a replay.
+//
+// # answer.txt
+//
+// A report may word the answer itself, with one point for each trigger:
+//
+//	caveat: We wrote the patch from the ticket's description.
+//	setup: the ticket's setup
+//	fixes: default reads after a restart
+//	  headline stale default reads
+//	  preset patched-restart
+//	finds: with the local lease on, a read without a hint can be stale
+//	  kind gap
+//	  preset limit-no-hint
+//
+// "caveat" says where the patch comes from, and "setup" names the setup of the preset "report". Both
+// are optional. A point begins with "reproduced", "fixes", "leaves", "worsens" or "finds". Indented
+// lines give its kind and its evidence:
+//
+//   - kind KIND: what a failure means for the patch; see [Kind]. The verdict is amber for a gap, and for
+//     a remaining failure without a kind.
+//   - headline WORDS: the words in the verdict, for a gap or for what is fixed.
+//   - preset NAME: the run. For "fixes" it may be a failing run, which is then replayed with the patch.
+//   - set SETTINGS, then EVENTS: for "fixes", other settings for that run and events to append, so that
+//     no other failure hides the fix.
+//   - search SETUP: the setup whose stored result applies, if that is not the preset's. Without a
+//     preset, its counterexample is the run.
+//   - rule NAME: the property. The default is the preset's Headline, or else the property by which the
+//     patch is judged.
+//   - unlike SETUP: a setup in which that property must hold.
+//   - cell KEY, with step N: a cost that is not a known limitation. The patch must change that cell at
+//     that step.
+//   - step N, alone: the step at which the link opens. The default is the failure, or for "fixes" where
+//     the run comes to rest.
+//   - claim ID: a claim that the point contradicts.
+//   - recorded RUN CELL=VALUE…: a recording of Ozone, and the values observed in it. It becomes the
+//     point's run. See e2e/ozone/README.md.
+//   - control RUN CELL=VALUE…: a recording in which the property holds. An unpatched one can show that a
+//     failure is a regression.
+//   - short WORDS: shorter wording for the ticket summary. "short -" omits the point there, and from the
+//     verdict's words and counts. A note is in the summary only if it has this line.
+//   - new: the point is not in the ticket, which "finds" already implies.
+//
+// The page says "not confirmed", with the reason, if the evidence does not support a point. It adds
+// each known limitation that the file omits, and each property that fails only with the patch in a
+// declared setup.
+//
+// In a report without recordings, a point counts as confirmed on the real system if compared.txt
+// lists its preset without a remark: see package [interleave/engine/compared].
+package fix

@@ -1,0 +1,103 @@
+// Package walk reads the walkthrough of a scenario: a story, stories/walk.txt, that is told chapter
+// by chapter. The model fills in what the text says of a state, and decides which answer is right.
+//
+// # Chapters
+//
+// The file begins with a line "# Title". A chapter shows the state after its last command, and the
+// diagram animates the steps between chapters. Each must play a step or let the reader act.
+//
+//	## A commit stores data and index
+//	{{chapter commit short}}
+//
+//	A [[backend commit]] puts the writes of {{m1}} on disk.
+//	{{claims 13766-02}}
+//
+//	> run to 5
+//
+//	> show m1/disk-index
+//
+// "run" continues the previous chapter's run. "show" highlights the places that display its cells,
+// on every replica. Without it, nothing is dimmed.
+//
+// {{chapter NAME}} gives the chapter's name in links. These options may follow it:
+//
+//   - short: the chapter is part of the short version.
+//   - summary: it ends the main part, with four lines: **Failure:** (or **Harm:**), **Cause:**,
+//     **Fix:** and **In general:**. It leads to the lesson's tasks. Without those, it leads to the first
+//     challenge that has a Solution, and then to the first one in the setup "patched".
+//   - maintainers: it is for people who work on the code, and must follow a summary.
+//   - unchecked: its numbers and values are not checked. Saved notes use this; only a draft may.
+//   - was 2 moved: old links to chapter 2 and to the chapter "moved" lead here, and say that the
+//     lesson has changed. Write it last.
+//
+// # Text
+//
+// The text is Markdown. It may mention only numbers and values from the diagram, the cells of
+// "show", or the titles of versions. Each of these marks stands on one line:
+//
+//   - {{m1}} is a component, and {{cell m1/revision}} the value of a cell.
+//   - {{prose Kafka 0.10}} is text whose numbers are not checked.
+//   - [[WAL]] and [[member|members]] are terms of the glossary, the second with other display text.
+//   - {{claims …}} lists the claims that the chapter shows. Either all chapters have some, or none.
+//   - {{introduces WAL, m2}} leaves parts of the diagram out until this chapter or, below a question,
+//     until that is answered. Give titles or keys of places, labels of marks without their number, or
+//     keys of components. A later chapter may reintroduce a part from the first.
+//   - {{omits Revision}}, in the first chapter, lists the places and components that the main part leaves out.
+//   - {{lesson 2}}, in the first chapter, is the position in the course. Lessons without one come last.
+//
+// # Questions
+//
+// A line that begins with "?" asks a question, with the choices below it. After "=" comes the value
+// that a choice stands for, and after "|" why it is wrong. The chapter first shows the state before the
+// question's command. The right answer is what the next command that looks at a state prints.
+//
+//	? What does {{m2}} do with entry 2?
+//	- It skips that entry, too. = absent
+//	- It writes the missing key. = written | Only the index decides.
+//
+//	> run to 13
+//
+//	This text appears once the reader has answered.
+//
+//	> show m2/memory-b
+//
+// # Moves
+//
+// A line that begins with "!" hands the next command to the reader. If that continues the run, its
+// first event becomes a button on its node, labelled with its Brief. If it changes a version, the
+// reader flips the patch switch. The text below the command appears after the move.
+//
+//	! Switch on the patch of {{m2}}.
+//
+//	> under m2=v3-5-3
+//
+// A chapter has at most one move and one question. With both, write the "!" line first: the reader
+// guesses, and then moves to find out.
+//
+// A line that begins with "~" stands next to a move, and declares a [Detour]: the label of another
+// order, its events, and a sentence on the result. The reader is asked which order fails, and both
+// labels become buttons, in the file's order. This counts as a question.
+//
+//	! {{m2}} commits first
+//	~ {{m2}} writes entry 2 first | w2.c2 | The disk gets index {{cell m2/disk-index}} together with key b.
+//
+// Give both orders the same faults, and stop at visibly different states in which the sentence is
+// true. An order is rejected if it fails, or makes a failure inevitable.
+//
+// If "under" changes several components, the reader flips each switch, and the model says whether that
+// is enough. "~ d2 | A sentence." explains the result of flipping only d2.
+//
+// # Keeping links
+//
+//   - A link identifies an answer by a hash of its text: answer=7c72. If you reword it, write
+//     {{was 7c72}} after the new text. Otherwise old links say that the question has changed.
+//   - A link from "Share" has a digest of the state, d=5f0c, and says so if its chapter shows another
+//     one. A link without a digest can say so only if you rename the chapter.
+//   - Shared notes refer to places by key. When you rename a place, set its Key to the old title in
+//     lower case, with hyphens.
+//
+// # The primer
+//
+// stories/primer.txt has the same format, and comes before all lessons. The names of its chapters
+// begin with "primer-". A chapter with the option "overview" shows Ozone's components instead of the diagram.
+package walk

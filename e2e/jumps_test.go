@@ -12,10 +12,10 @@ import (
 	"interleave/scenarios"
 )
 
-// boxes lists the position and the size of all that must stand still.
+// boxes lists the position and the size of all that must stand still. A switch may lose its word.
 const boxes = `[...document.querySelectorAll(".stage .node, .stage .place, .stage .switch, .stage .event-slot, .stage .column-head, .time>.btn, #side-by-side")].map((e) => {
 	const r = e.getBoundingClientRect();
-	return [e.id || e.dataset.node || e.dataset.place || e.className, r.left, r.top, r.width, r.height].join(" ");
+	return [e.id || e.dataset.node || e.dataset.place || e.className, r.right, r.top, e.matches(".switch") || r.width, r.height].join(" ");
 })`
 
 // pressNext presses Next, and waits for the step without polling.

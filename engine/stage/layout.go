@@ -61,12 +61,20 @@ func (l *layout) addTiers(nodes []scene.Node, perTier int) {
 	}
 }
 
-// widthShare returns the width of a node relative to a regular one. It must match stage.css.
-func widthShare(n scene.Node) float64 {
-	if n.Size == scene.Narrow {
-		return 0.5
+// isCrowded reports whether a tier has several narrow nodes, which then get still less room.
+func (t tier) isCrowded() bool {
+	return len(slices.DeleteFunc(slices.Clone(t.nodes), func(n scene.Node) bool { return n.Size != scene.Narrow })) > 1
+}
+
+// widthShare returns the width of a node relative to a regular one. It must match nodes.css.
+func (t tier) widthShare(n scene.Node) float64 {
+	switch {
+	case n.Size != scene.Narrow:
+		return 1
+	case t.isCrowded():
+		return 0.3
 	}
-	return 1
+	return 0.5
 }
 
 // recordSpans stores in l.spans the left and right edge of each node of the row t, together with the
@@ -74,10 +82,10 @@ func widthShare(n scene.Node) float64 {
 func (l layout) recordSpans(index int, t tier) {
 	total, left := float64(t.blanks), 0.0
 	for _, node := range t.nodes {
-		total += widthShare(node)
+		total += t.widthShare(node)
 	}
 	for _, node := range t.nodes {
-		right := left + 100*widthShare(node)/total
+		right := left + 100*t.widthShare(node)/total
 		l.spans[node.Key], left = span{index, left, right}, right
 	}
 }

@@ -19,7 +19,7 @@ const (
 	tablePadding Em = 3
 	namesWidth   Em = 3.5
 	boxWidth     Em = 21.5
-	flatBoxWidth Em = 40
+	flatBoxWidth Em = 48 // more than it takes, since it cannot be squeezed
 	bareBoxWidth Em = 13 // without buttons
 	columnGap    Em = 1
 )

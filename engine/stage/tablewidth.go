@@ -28,7 +28,7 @@ const (
 const (
 	leastEntry   Em = 3.3
 	roomyEntry   Em = 5.4 // in a log that is short enough
-	leastSlot    Em = 4.6
+	leastSlot    Em = 4.4
 	leastValue   Em = 2 // for each of [scene.Columns] that the place spans
 	signWidth    Em = 6.6
 	markNoteRoom Em = 4 // for "cause"
@@ -70,7 +70,7 @@ func (c *column) itemsWidth() Em {
 	slot := leastSlot
 	switch {
 	case c.Shape == scene.Queue:
-		return 3.2 + 2*span + 2*Em(min(max(c.Rows, 1), 2)-1)
+		return min(3.2+2*span, 12) + 2*Em(min(max(c.Rows, 1), 2)-1)
 	case count == 1:
 		slot = max(slot, leastValue*span)
 	case c.isLog:
@@ -84,7 +84,7 @@ func (c *column) itemsWidth() Em {
 			}
 			slot = max(slot, smallText*unbreakableWidth(item.Text+" "+item.Sub)+0.8)
 			if i < len(c.slotNames) {
-				slot = max(slot, smallText*TextWidth(c.slotNames[i])+0.6)
+				slot = max(slot, smallText*TextWidth(c.slotNames[i])+1)
 			}
 		}
 	}

@@ -17,6 +17,7 @@ import (
 	"io"
 	"os"
 	"runtime"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -67,12 +68,17 @@ type program struct {
 	searched  map[string]stored.Results // by scenario: what viz site has found itself
 }
 
+// keepsStoredResults lists the commands whose released output includes stored results, also of a model
+// that does not vouch for them. They call each an earlier search.
+var keepsStoredResults = []string{"step", "check", "list"}
+
 // Main runs the command line args, which excludes the program's name, and returns the exit
 // code. Cancelling ctx stops a server or a search as an interrupt does.
 //
 // Main calls scenarios once. Each one must have passed [engine.Scenario.Ready]. A panic in that
-// call is reported like any other failure of a model: with one line and exit code 4. Main removes the
-// stored results of each scenario that lacks [engine.Scenario.VerdictsAreCurrent].
+// call is reported like any other failure of a model: with one line and exit code 4. Before it serves,
+// publishes or exports, Main removes the stored results of each scenario that lacks
+// [engine.Scenario.VerdictsAreCurrent].
 func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 	if runtime.GOOS == "js" { // the build overlay of viz site could not swap this package for browser
 		return browser.Main(ctx, scenarios, args, stdin, stdout, stderr)
@@ -82,8 +88,11 @@ func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []strin
 	p := &program{name: programName(), out: outputWriter{Writer: stdout, stop: stop}}
 	var err error
 	failure := engine.Contain(func() {
-		p.scenarios = stored.DropUntrusted(scenarios())
+		p.scenarios = scenarios()
 		root := p.rootCommand()
+		if cmd, _, _ := root.Find(args); !slices.Contains(keepsStoredResults, cmd.Name()) {
+			stored.DropUntrusted(p.scenarios)
+		}
 		root.SetArgs(append([]string{}, args...)) // cobra takes nil for os.Args
 		root.SetIn(stdin)
 		root.SetErr(stderr)

@@ -31,14 +31,20 @@ func TestSiteSearchesWhatItLacks(t *testing.T) {
 	}
 }
 
-func TestCommandsIgnoreUntrustedResults(t *testing.T) {
-	for _, isCurrent := range []bool{false, true} {
+func TestOnlyTheTerminalKeepsUntrustedResults(t *testing.T) {
+	for _, c := range []struct {
+		command         string
+		isCurrent, want bool
+	}{
+		{"step hdds-13086 --setup turns", false, true},
+		{"export hdds-13086 -p report", false, false},
+		{"export hdds-13086 -p report", true, true},
+	} {
 		s := hdds13086.Scenario()
-		s.VerdictsAreCurrent = isCurrent
-		var out strings.Builder
-		Main(t.Context(), func() []*engine.Scenario { return []*engine.Scenario{s} }, strings.Fields("step hdds-13086 --setup turns"), nil, &out, &out)
-		if strings.Contains(out.String(), "earlier search") != isCurrent {
-			t.Errorf("with VerdictsAreCurrent %v:\n%s", isCurrent, &out)
+		s.VerdictsAreCurrent = c.isCurrent
+		Main(t.Context(), func() []*engine.Scenario { return []*engine.Scenario{s} }, strings.Fields(c.command), nil, io.Discard, io.Discard)
+		if got := s.Verdicts != ""; got != c.want {
+			t.Errorf("%+v: the stored results are kept: %t", c, got)
 		}
 	}
 }

@@ -65,7 +65,7 @@ func (a Answer) Text(m Markup, url string) string {
 }
 
 // ticketLabels has the labels that differ from a page's, for a reader who has the ticket at hand.
-var ticketLabels = map[Topic]string{Stated: "Remains, as the ticket states", OtherBugs: "Separate from this bug"}
+var ticketLabels = map[Topic]string{Stated: "Limits and costs that the ticket states", OtherBugs: "Separate from this bug"}
 
 // describeMethod returns the sentences on what was run.
 func (a Answer) describeMethod(build string) string {

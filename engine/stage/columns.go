@@ -1,6 +1,10 @@
 package stage
 
-import "interleave/engine/scene"
+import (
+	"slices"
+
+	"interleave/engine/scene"
+)
 
 // A Column is one place on all replicas, as a stage shows it. It serves renderers other than HTML.
 type Column struct {
@@ -12,7 +16,8 @@ type Column struct {
 	IsFirst    bool     // it stands in the first band
 
 	// Places has the place of each replica, or the zero Place if one lacks it. Its items have only the
-	// texts that the heads do not say, and its marks are those that need a label.
+	// texts that the heads do not say, and its marks are those that need a label. Among slots, only the
+	// one failure and its cause have a flag.
 	Places []scene.Place
 }
 
@@ -44,7 +49,7 @@ func (c shownColumn) wordedPlace(row int) (p scene.Place) {
 		return p
 	}
 	p = cell.place.Place
-	p.Items, p.Marks = append([]scene.Item(nil), p.Items...), nil
+	p.Items, p.Marks = slices.Clone(p.Items), nil
 	for i, item := range p.Items {
 		switch {
 		case i >= len(c.heads):
@@ -52,6 +57,11 @@ func (c shownColumn) wordedPlace(row int) (p scene.Place) {
 			p.Items[i].Text, p.Items[i].Sub = c.entryWord(i, item, c.heads[i]), ""
 		default:
 			p.Items[i] = withoutHead(item, c.heads[i].name)
+		}
+	}
+	for i, shown := range slices.Concat(cell.place.rows...) {
+		if p.Shape != scene.Queue && !shown.isBadge {
+			p.Items[i].Flag = scene.NoFlag
 		}
 	}
 	for _, pointer := range cell.pointers {

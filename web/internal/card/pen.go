@@ -79,6 +79,15 @@ func (p *pen) drawText(x, y, room int, f face, size int, c color.Color, text str
 	return d.Dot.X.Ceil() - x
 }
 
+// drawFitted is like drawText, but uses smaller type before it cuts a line.
+func (p *pen) drawFitted(x, y, room int, f face, size int, c color.Color, text string) int {
+	const smallest = 13
+	for size > smallest && font.MeasureString(p.fontFace(f, size), glyphFallbacks.Replace(text)).Ceil() > room {
+		size--
+	}
+	return p.drawText(x, y, room, f, size, c, text)
+}
+
 // wrapText breaks a text between its words.
 func (p *pen) wrapText(text string, room int, f face, size int) []string {
 	var all []string

@@ -102,9 +102,9 @@ func (p *pen) drawItem(x, y, width int, item scene.Item) {
 	}
 	p.drawFrame(x, y, width, itemHeight, 2, colours[0], colours[1])
 	if strings.TrimSpace(item.Sub) == "" {
-		p.drawText(x+gap, y+33, width-2*gap, bold, 20, colours[2], text)
+		p.drawFitted(x+gap, y+33, width-2*gap, bold, 20, colours[2], text)
 		return
 	}
-	p.drawText(x+gap, y+23, width-2*gap, bold, 19, colours[2], text)
-	p.drawText(x+gap, y+43, width-2*gap, regular, 15, colours[2], item.Sub)
+	p.drawFitted(x+gap, y+23, width-2*gap, bold, 19, colours[2], text)
+	p.drawFitted(x+gap, y+43, width-2*gap, regular, 15, colours[2], item.Sub)
 }

@@ -30,9 +30,9 @@ func (p *pen) drawTable(top int, s *engine.Scenario, replicas []scene.Node, colu
 	pitch := min((Height-padding-gap-top-captionHeight)/len(replicas), 2*itemHeight+gap)
 	rowTop := func(row int) int { return top + captionHeight + gap + row*pitch }
 	for row, n := range replicas {
-		p.drawText(margin+padding, rowTop(row)+24, nameWidth-gap, bold, 26, ink, cmp.Or(n.Title, s.TitleOf(n.Key)))
+		p.drawFitted(margin+padding, rowTop(row)+24, nameWidth-gap, bold, 26, ink, cmp.Or(n.Title, s.TitleOf(n.Key)))
 		role, _, _ := strings.Cut(n.Role, " · ")
-		p.drawText(margin+padding, rowTop(row)+46, nameWidth-gap, regular, 17, dim, cmp.Or(string(n.Condition), role))
+		p.drawFitted(margin+padding, rowTop(row)+46, nameWidth-gap, regular, 17, dim, cmp.Or(string(n.Condition), role))
 	}
 	columns, total := chooseColumns(columns, room/leastEm)
 	x := left
@@ -65,15 +65,15 @@ func chooseColumns(columns []stage.Column, room stage.Em) (chosen []stage.Column
 }
 
 func (p *pen) drawCaption(x, top, width int, c stage.Column) {
-	signX, signY := x+p.drawText(x, top+32, width, bold, 19, ink, c.Title)+gap, top+32
+	signX, signY := x+p.drawFitted(x, top+32, width, bold, 19, ink, c.Title)+gap, top+32
 	if c.Heads == nil {
 		signX, signY = x, top+58
 	}
 	if sign := []rune(c.Sign); len(sign) > 0 {
-		p.drawText(signX, signY, x+width-signX, bold, 17, signColours[sign[0]], c.Sign)
+		p.drawFitted(signX, signY, x+width-signX, bold, 17, signColours[sign[0]], c.Sign)
 	}
 	for i, head := range c.Heads {
-		p.drawText(x+i*width/len(c.Heads)+gap/2, top+58, width/len(c.Heads), regular, 15, dim, head)
+		p.drawFitted(x+i*width/len(c.Heads)+gap/2, top+58, width/len(c.Heads), regular, 15, dim, head)
 	}
 }
 
@@ -104,6 +104,6 @@ func (p *pen) drawRow(x, y, width int, hasRoomForMarks bool, c stage.Column, pla
 		}
 	}
 	if hasRoomForMarks {
-		p.drawText(x, y+itemHeight+19, width, regular, 15, colour, strings.Join(labels, ", "))
+		p.drawFitted(x, y+itemHeight+19, width, regular, 15, colour, strings.Join(labels, ", "))
 	}
 }

@@ -3,7 +3,6 @@ package stage
 import (
 	"slices"
 	"strconv"
-	"strings"
 
 	"interleave/engine/scene"
 )
@@ -26,14 +25,16 @@ func arrowPiece(row, from, to int) string {
 // rowMessages holds what one row shows of the messages of a step.
 type rowMessages struct {
 	pieces []string // the CSS classes of each part of an arrow
-	words  string   // the messages that it receives
-	class  string
+	words  []messageWords
 }
 
+type messageWords struct{ text, class string }
+
 // messagesInRow returns the arrows that touch a row. Those of one sender share a lane, so that a
-// broadcast is one arrow with several heads. A message to or from a card has only its words.
+// broadcast is one arrow with several heads. The words of a message stand at its receiver, or at its
+// sender if only that is a replica. A message to or from a card has no arrow.
 func (r *renderer) messagesInRow(t *table, row int) (m rowMessages) {
-	var senders, texts []string
+	var senders []string
 	for _, route := range r.routes {
 		if !slices.Contains(senders, route.from) {
 			senders = append(senders, route.from)
@@ -45,11 +46,10 @@ func (r *renderer) messagesInRow(t *table, row int) (m rowMessages) {
 			lane := "lane" + strconv.Itoa(slices.Index(senders, route.from)%gutterLanes)
 			m.pieces = append(m.pieces, joinClasses("wire", lane, piece, class))
 		}
-		if row == to {
-			texts, m.class = append(texts, r.routeText(route)), joinClasses(m.class, class)
+		if to == row && to != topRow || to == topRow && from == row {
+			m.words = append(m.words, messageWords{r.routeText(route), joinClasses("message", class)})
 		}
 	}
-	m.words = strings.Join(texts, "; ")
 	return m
 }
 

@@ -174,7 +174,7 @@ func TestFailedMessageIsHarm(t *testing.T) {
 		want int
 	}{{"hdds-16832", "", 52, 1}, {"hdds-16832", engine.SetupPatched, 52, 0}, {"hdds-17579", "", 23, 1}, {"hdds-17579", engine.SetupPatched, 23, 0}} {
 		drawn, _ := annotated(t, c.id+"?p=report", c.role, c.step)
-		if got := len(regexp.MustCompile(`class="received[^"]*fails`).FindAllString(render(t, drawn.Render(stage.Options{})), -1)); got != c.want {
+		if got := len(regexp.MustCompile(`class="message[^"]*fails`).FindAllString(render(t, drawn.Render(stage.Options{})), -1)); got != c.want {
 			t.Errorf("%s %s at %d has %d red arrows, want %d", c.id, c.role, c.step, got, c.want)
 		}
 	}

@@ -48,11 +48,11 @@ func TestBroadcastIsOneArrow(t *testing.T) {
 	drawn := Sample(scene.Scene{}, scene.Scene{Nodes: nodes}, "")
 	drawn.routes = routes
 	for row, want := range []rowMessages{
-		{pieces: []string{"wire lane0 upward arrives"}, words: "b → a: append"},
-		{pieces: []string{"wire lane0 upward leaves", "wire lane0 downward leaves", "wire lane1 upward arrives"}, words: "c → b: ack"},
-		{pieces: []string{"wire lane0 downward arrives", "wire lane1 upward leaves"}, words: "b → c: append"},
+		{pieces: []string{"wire lane0 upward arrives"}, words: []messageWords{{"b → a: append", "message"}}},
+		{pieces: []string{"wire lane0 upward leaves", "wire lane0 downward leaves", "wire lane1 upward arrives"}, words: []messageWords{{"c → b: ack", "message"}}},
+		{pieces: []string{"wire lane0 downward arrives", "wire lane1 upward leaves"}, words: []messageWords{{"b → c: append", "message"}}},
 	} {
-		if got := newRenderer(drawn, Options{}).messagesInRow(&table{replicas: nodes}, row); !slices.Equal(got.pieces, want.pieces) || got.words != want.words {
+		if got := newRenderer(drawn, Options{}).messagesInRow(&table{replicas: nodes}, row); !slices.Equal(got.pieces, want.pieces) || !slices.Equal(got.words, want.words) {
 			t.Errorf("row %d has %+v, want %+v", row, got, want)
 		}
 	}

@@ -1,6 +1,7 @@
 package stage
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/a-h/templ"
@@ -158,6 +159,9 @@ func (r *renderer) fillCell(cell *shownCell, c shownColumn, p scene.Place) {
 	shown := r.newShownPlace(cell.node, p, c.sign != signOfAgain)
 	shown.class = joinClasses(shown.class, textIf(len(p.Marks) > 0, "has-marks"))
 	cell.place, cell.hint = &shown, textIf(shown.Hint != c.hint, shown.Hint)
+	if cell.node.Uncompared && c.sign.text != "" && !isValuePlace(p) {
+		cell.hint = cmp.Or(cell.hint, "not compared")
+	}
 	switch items := shown.rows[0]; {
 	case c.isLog:
 		c.joinEntries(items, c.heads, p.Cover.Through)

@@ -16,9 +16,9 @@ const (
 	flatBandRoom   Em = 58 // the same beside boxes of one line
 	laterBandRoom  Em = 69
 
-	tablePadding Em = 3
+	tablePadding Em = 3.5
 	namesWidth   Em = 3.5
-	boxWidth     Em = 21.5
+	boxWidth     Em = 21
 	flatBoxWidth Em = 48 // more than it takes, since it cannot be squeezed
 	bareBoxWidth Em = 13 // without buttons
 	columnGap    Em = 1

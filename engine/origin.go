@@ -28,6 +28,16 @@ type Finding struct {
 	Property string
 }
 
+// A Definition holds the text of a property in the specification that was opened with its
+// counterexample. The text is searched for names, and never evaluated.
+type Definition struct {
+	Name      string
+	Text      string   // if that only renames an operator, followed by the text of that one
+	Operators []string // the definitions that it uses, directly or not
+	Variables []string // that occur in Text or Operators, those of Text first
+	Lacks     []string // the modules that the specification builds on, and that were not opened
+}
+
 // Coverage says how much of a model's state space a state graph has.
 type Coverage int
 

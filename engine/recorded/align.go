@@ -47,7 +47,23 @@ func (m memberPair) summarizeBothSides(limit int) (before, after string) {
 	if before == after && !m.before.HasMembers() && m.before.Kind != m.after.Kind { // 1 and "1"
 		return m.before.String(), m.after.String()
 	}
+	if before == after && m.before.Text != m.after.Text {
+		was, is := []rune(m.before.Text), []rune(m.after.Text)
+		at := 0
+		for at < min(len(was), len(is)) && was[at] == is[at] {
+			at++
+		}
+		return cutAround(was, at, max(limit, maxSummary)), cutAround(is, at, max(limit, maxSummary))
+	}
 	return before, after
+}
+
+// summarizeKey returns the key of a member for a path. A name, such as that of a process, stays whole.
+func summarizeKey(key value.Value) string {
+	if key.HasMembers() {
+		return summarizeMembers(key, maxSummary)
+	}
+	return summarizeValue(key, maxEditText)
 }
 
 // areComparable reports whether two values can be compared member by member. TLC prints a function
@@ -140,7 +156,7 @@ func (c *processLayout) pathSelector(parent value.Value, m memberPair) string {
 	case parent.Kind == value.Record && !c.isKeyedByProcesses(parent):
 		return "." + m.key.Text
 	}
-	return "[" + summarizeMembers(m.key, maxSummary) + "]"
+	return "[" + summarizeKey(m.key) + "]"
 }
 
 // appendEdits appends the smallest changes inside a value, each with its path.

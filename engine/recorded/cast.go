@@ -33,14 +33,14 @@ type processLayout struct {
 	indexes         map[string]bool         // the variables whose keys are slots or rounds
 	promoted        map[string]bool         // the processes of a second kind, which up to revision 3 were keys of shared cells
 	channels        map[string]*channel     // by variable
-	tables          map[string]bool         // the variables with two keys that release 0.7 took for channels
+	candidates      map[string]bool         // the variables that have the shape of a channel
 	forms           func() map[string]*form // by variable; computed when the first state is drawn
 }
 
-// newProcessLayout finds the processes of a trace. chosen is the variable whose keys a reader has
-// made the processes, "none", or empty.
-func newProcessLayout(t *Trace, chosen string) *processLayout {
-	c := &processLayout{wrappers: findWrappers(t, chosen), ends: t.endFields(), channels: map[string]*channel{}, tables: map[string]bool{}}
+// newProcessLayout finds the processes and the messages of a trace.
+func newProcessLayout(t *Trace, choice layoutChoice) *processLayout {
+	chosen := choice.processes
+	c := &processLayout{wrappers: findWrappers(t, chosen), ends: t.endFields(), channels: map[string]*channel{}, candidates: map[string]bool{}}
 	c.trace = c.wrappers.unpackTrace(t)
 	switch {
 	case chosen == "none" || t.namesProcesses():
@@ -57,7 +57,7 @@ func newProcessLayout(t *Trace, chosen string) *processLayout {
 		if c.findProcessVariables(); !c.ends.isNamed {
 			c.guessEndFields()
 		}
-		c.findChannels()
+		c.findChannels(choice.messages)
 	}
 	c.legacyProcesses = c.legacyProcessSet(t, chosen)
 	c.forms, c.svgFrame = sync.OnceValue(c.measureForms), sync.OnceValue(c.trace.measureSVGFrame)
@@ -94,14 +94,14 @@ func (c *processLayout) findProcessVariables() {
 
 // newProcessLayoutFinder returns a function that finds the process layout for a choice of the
 // reader. It remembers the guess.
-func newProcessLayoutFinder(t *Trace) func(chosen string) *processLayout {
-	guess := newProcessLayout(t, "")
+func newProcessLayoutFinder(t *Trace) func(layoutChoice) *processLayout {
+	guess := newProcessLayout(t, layoutChoice{})
 	guess.naming = newNaming(t, guess)
-	return func(chosen string) *processLayout {
-		if chosen == "" {
+	return func(choice layoutChoice) *processLayout {
+		if choice.processes == "" && len(choice.messages) == 0 {
 			return guess
 		}
-		c := newProcessLayout(t, chosen)
+		c := newProcessLayout(t, choice)
 		c.naming = guess.naming
 		return c
 	}

@@ -16,17 +16,14 @@ var (
 	typeFields     = []string{"type", "mtype", "typ", "mtyp", "msgtype", "msg_type", "messagetype", "message_type", "kind", "tag", "op", "cmd"} // the likeliest first
 )
 
-// Names that specifications give the variables that hold messages.
-var (
-	networkName = regexp.MustCompile(`(?i)msgs?\b|msgs|messages|mail|^net$|network|packets|soup|in_?transit`)
-	queueName   = regexp.MustCompile(`(?i)box|chan|queue|pipe|^links?$|^wires?$|^q$`)
-	outboxName  = regexp.MustCompile(`(?i)out(box|going)|^sent`)
-)
+var outboxName = regexp.MustCompile(`(?i)out(box|going)|^sent`)
 
 // channel is a variable that holds messages, in a set, a sequence or a bag.
 type channel struct {
 	keys     int  // the processes that lead to such a collection: none, the receiver, or sender and receiver
 	reversed bool // the one key is the sender, or the first of two is the receiver
+
+	channelSigns
 
 	role    channelRole
 	isStore bool // its role follows from where its messages come from, and not from its name
@@ -40,11 +37,12 @@ type channel struct {
 // A channelMessage is a message in a channel. Its sender or receiver is empty if the value does not
 // name it.
 type channelMessage struct {
-	from, to string
-	body     value.Value
-	copies   int
-	selector string // the path to its collection: "[s1][s2]"
-	mark     string // of an entry of a bag that stands for no message in it
+	from, to   string
+	body       value.Value
+	comparable value.Value // see comparableBody
+	copies     int
+	selector   string // the path to its collection: "[s1][s2]"
+	mark       string // of an entry of a bag that stands for no message in it
 }
 
 // The marks of entries. A bag has a lost message with a negative count.
@@ -59,7 +57,7 @@ func removeNonMessages(entries []channelMessage) []channelMessage {
 }
 
 // id returns a text that is the same for equal messages, in any channel.
-func (l channelMessage) id() string { return l.from + "\n" + l.to + "\n" + l.body.String() }
+func (l channelMessage) id() string { return l.from + "\n" + l.to + "\n" + l.comparable.String() }
 
 // findMessageField returns the first field of a message that has one of the names, where a usual
 // name of an end beats a guessed one. It also looks into the content of a variant and into a
@@ -93,7 +91,7 @@ func findMessageField(message value.Value, names []string) (value.Value, bool) {
 func (t *Trace) senderAndReceiverNames() map[string]bool {
 	ends, names := map[string]bool{}, t.endFields()
 	for i, v := range t.States[0].Vars {
-		isNamed := networkName.MatchString(v.Name) || queueName.MatchString(v.Name)
+		isNamed := looseChannelName.MatchString(v.Name)
 		t.eachValue(i, func(now value.Value) {
 			if now.Equal(v.Value) && !isNamed { // a constant, such as the edges of a graph
 				return
@@ -126,15 +124,25 @@ func visitRecords(v value.Value, depth int, visit func(value.Value)) {
 	}
 }
 
-// findChannels finds the variables that hold messages.
-func (c *processLayout) findChannels() {
+// findChannels finds the variables that hold messages. The reader's choices win over the guess.
+func (c *processLayout) findChannels(chosen map[string]bool) {
 	for i, v := range c.trace.States[0].Vars {
 		for keys := 2; keys >= 0; keys-- {
-			ch := &channel{keys: keys, holders: map[string]bool{}}
-			ch.reversed = keys == 1 && outboxName.MatchString(v.Name) || keys == 2 && strings.Contains(strings.ToLower(v.Name), "inbox")
 			hasPairs := keys == 2 && len(v.Value.Keys) > 0 && v.Value.Keys[0].Kind == value.Sequence
-			if (keys > 0) == (c.isPerProcess[v.Name] || hasPairs) && c.holdsMessagesThroughout(ch, i) {
-				c.channels[v.Name] = ch
+			if (keys > 0) != (c.isPerProcess[v.Name] || hasPairs) {
+				continue
+			}
+			ch := &channel{keys: keys, holders: map[string]bool{}}
+			ch.isNamed = hasNetworkName(v.Name) || keys > 0 && hasQueueName(v.Name)
+			ch.isMailbox = ch.isNamed && !strings.Contains(strings.ToLower(v.Name), "queue")
+			ch.reversed = keys == 1 && outboxName.MatchString(v.Name) || keys == 2 && strings.Contains(strings.ToLower(v.Name), "inbox")
+			fits, isLikely := c.surveyChannel(ch, i)
+			if !fits || !ch.changes && !isLikely {
+				continue
+			}
+			c.candidates[v.Name] = true
+			if isOn, isChosen := chosen[v.Name]; isOn || isLikely && !isChosen {
+				c.channels[v.Name], ch.isChosen = ch, ch.isChosen || isOn
 				break
 			}
 		}
@@ -142,41 +150,48 @@ func (c *processLayout) findChannels() {
 	if !c.trace.sampled {
 		c.orientTwoKeyChannels()
 	}
-	c.assignChannelRoles()
+	withoutRoles := map[*channel]channel{}
+	for _, ch := range c.channels {
+		withoutRoles[ch] = *ch
+	}
+	if c.assignChannelRoles(); c.removeUnprovenChannels() {
+		for ch, saved := range withoutRoles {
+			*ch = saved
+		}
+		c.assignChannelRoles()
+	}
 }
 
-// holdsMessagesThroughout reports whether a variable has the shape of a channel in every state, and
-// holds messages. It records in ch who holds them and whether any is ever taken.
-func (c *processLayout) holdsMessagesThroughout(ch *channel, variable int) bool {
-	first := c.trace.States[0].Vars[variable]
-	isNamed := networkName.MatchString(first.Name) || ch.keys > 0 && queueName.MatchString(first.Name)
-	fits, holdsMessages, changes := true, false, false
+// surveyChannel reports whether a variable has the shape of a channel in every state and members in
+// some, and whether its name or its values suggest messages. It records in ch what it has seen.
+func (c *processLayout) surveyChannel(ch *channel, variable int) (fits, isLikely bool) {
+	first := c.trace.States[0].Vars[variable].Value
+	fits = true
 	hasTypes, amongPeers := false, true
 	var last []channelMessage
-	ch.keepsAll, ch.hasSets = true, ch.keys == 0 && (first.Value.Kind == value.Set || hasRecordSetPerKey(first.Value))
+	ch.keepsAll, ch.hasSets = true, ch.keys == 0 && (first.Kind == value.Set || c.hasRecordSetPerKey(first))
 	c.trace.eachValue(variable, func(v value.Value) {
 		var letters []channelMessage
 		if fits {
 			letters, fits = c.entriesInChannel(ch, v)
 		}
 		for _, l := range letters {
-			_, hasType := findMessageField(l.body, typeFields)
-			hasEnd := len(c.processesInFields(l.body, c.ends.receivers)) > 0 || ch.keys > 0 && len(c.processesInFields(l.body, c.ends.senders)) > 0
-			holdsMessages = holdsMessages || isNamed || hasEnd
-			if hasType && ch.keys == 2 {
+			ch.hasEntries = true
+			ch.hasReceiver = ch.hasReceiver || len(c.processesInFields(l.body, c.ends.receivers)) > 0
+			ch.hasSender = ch.hasSender || len(c.processesInFields(l.body, c.ends.senders)) > 0
+			if _, hasType := findMessageField(l.body, typeFields); hasType && ch.keys == 2 {
 				hasTypes, amongPeers = true, amongPeers && c.arePeers(l.from, l.to)
 			}
 			ch.holders[ch.holdingProcess(l)], ch.marksLosses = true, ch.marksLosses || l.mark == lostMark
 		}
 		letters = removeNonMessages(letters)
 		ch.keepsAll = ch.keepsAll && (c.trace.sampled || len(subtractMessages(last, letters)) == 0)
-		changes, last = changes || !v.Equal(first.Value), letters
+		ch.changes, last = ch.changes || !v.Equal(first), letters
 	})
-	if fits && hasTypes && !holdsMessages { // The rows of a table have types too.
-		holdsMessages = amongPeers && (!ch.keepsAll || c.trace.sampled)
-		c.tables[first.Name] = !holdsMessages
-	}
-	return fits && holdsMessages && (changes || isNamed)
+	ch.isChosen = ch.isChosen || ch.hasSender && c.ends.isNamed && !slices.Equal(c.ends.senders, senderFields)
+	isTypedQueue := hasTypes && amongPeers && (!ch.keepsAll || c.trace.sampled) // The rows of a table have types too.
+	hasSigns := ch.isChosen || ch.hasReceiver || ch.keys > 0 && ch.hasSender || isTypedQueue
+	return fits && ch.hasEntries, ch.isNamed || hasSigns && ch.changes
 }
 
 // arePeers reports whether two processes have a variable in common, so that they are of one kind.
@@ -210,7 +225,7 @@ func (c *processLayout) orientTwoKeyChannels() {
 	for i, v := range c.trace.States[0].Vars {
 		if ch := c.channels[v.Name]; votes[ch] > 0 {
 			ch.reversed, ch.holders = !ch.reversed, map[string]bool{}
-			c.holdsMessagesThroughout(ch, i)
+			c.surveyChannel(ch, i)
 		}
 	}
 }
@@ -236,10 +251,15 @@ func (c *processLayout) entriesInChannel(ch *channel, v value.Value) ([]channelM
 
 // hasRecordSetPerKey reports whether a value has a set of records for each of some keys, such as
 // rounds.
-func hasRecordSetPerKey(v value.Value) bool {
+func (c *processLayout) hasRecordSetPerKey(v value.Value) bool {
 	return v.Kind != value.Set && len(v.Items) > 0 && !slices.ContainsFunc(v.Items, func(item value.Value) bool {
-		return !hasRecordSetPerKey(item) && (item.Kind != value.Set || len(item.Items) > 0 && item.Items[0].Kind != value.Record)
+		return !c.hasRecordSetPerKey(item) && (!c.mayBeSet(item) || len(item.Items) > 0 && item.Items[0].Kind != value.Record)
 	})
+}
+
+// mayBeSet reports whether a value is a set, or what TLC's JSON makes of one.
+func (c *processLayout) mayBeSet(v value.Value) bool {
+	return v.Kind == value.Set || v.Kind == value.Sequence && c.trace.lacksSets
 }
 
 // collectMessages appends to all the messages in v, which is reached through keys. It returns false
@@ -266,7 +286,7 @@ func (c *processLayout) collectMessages(ch *channel, v value.Value, keys []strin
 }
 
 func (c *processLayout) collectMessagesOfRoute(ch *channel, v value.Value, route channelMessage, all *[]channelMessage) bool {
-	if hasRecordSetPerKey(v) && !c.isKeyedByProcesses(v) && (v.Kind != value.Map || isNumber(v.PartName(0)) || !c.has(v.PartName(0))) {
+	if c.hasRecordSetPerKey(v) && !c.isKeyedByProcesses(v) && (v.Kind != value.Map || isNumber(v.PartName(0)) || !c.has(v.PartName(0))) {
 		for i, item := range v.Items {
 			inner := route
 			inner.selector += v.Selector(i)
@@ -275,7 +295,7 @@ func (c *processLayout) collectMessagesOfRoute(ch *channel, v value.Value, route
 		return true
 	}
 	if v.Kind != value.Set && v.Kind != value.Sequence && v.Kind != value.Map {
-		return false
+		return c.trace.lacksSets && v.Kind == value.Record && len(v.Items) == 0 // an empty bag
 	}
 	for i, body := range v.Items {
 		l := route
@@ -292,6 +312,7 @@ func (c *processLayout) collectMessagesOfRoute(ch *channel, v value.Value, route
 				l.mark, l.copies = spentMark, 1
 			}
 		}
+		l.comparable = c.comparableBody(l.body)
 		if from := c.processesInFields(l.body, c.ends.senders); len(from) == 1 {
 			l.from = from[0]
 		}
@@ -323,7 +344,7 @@ func (ch *channel) routeFromKeys(keys []string) channelMessage {
 func (c *processLayout) processesInFields(message value.Value, fields []string) []string {
 	field, ok := findMessageField(message, fields)
 	members := field.Items
-	if ok && field.Kind != value.Set {
+	if ok && !c.mayBeSet(field) {
 		members = []value.Value{field}
 	}
 	var names []string

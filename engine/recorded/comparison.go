@@ -12,10 +12,11 @@ import (
 const (
 	roomyLines      = 16 // of nodes that surely fit a window
 	nodesInRow      = 4
-	maxCompared     = 6  // processes
-	maxComparedRows = 40 // in all
-	maxVariableRows = 6  // of one variable
-	maxComparedText = 36 // letters of a value
+	maxCompared     = 6   // processes
+	maxComparedRows = 40  // in all
+	maxVariableRows = 6   // of one variable
+	maxComparedText = 36  // letters of a value
+	maxReadText     = 160 // of one that the violated property reads
 )
 
 // mayOverflowWindow reports whether the nodes may be higher than a window in some step.
@@ -50,21 +51,22 @@ func (f *form) estimateLines() int {
 	return 1 + min(f.longest, maxOpenLines)
 }
 
-// comparisonTable returns the values that the step changes, each for all processes. It returns nil
-// if the nodes themselves show that at a glance.
+// comparisonTable returns the values that the step changes, each for all processes. If the
+// variables of the violated property are known, it has those instead. It returns nil if the nodes
+// themselves show that at a glance.
 func (d *drawing) comparisonTable(changes []change) *scene.Comparison {
 	if len(d.names) == 0 || !d.mayOverflowWindow() {
 		return nil
 	}
 	columns := d.comparedProcesses(changes)
-	table := &scene.Comparison{Grows: d.isLast}
+	table := &scene.Comparison{Grows: d.isLast, IsOfProperty: slices.ContainsFunc(d.after, func(v Var) bool { return d.isRead(v.Name) && d.isDrawn(v) })}
 	for _, at := range columns {
 		table.Processes = append(table.Processes, d.names[at])
 	}
 	var shared []scene.ComparedRow
 	for _, i := range d.variableOrder() {
 		name, before, after := d.after[i].Name, d.before[i].Value, d.after[i].Value
-		if before.Equal(after) || !d.belongsInComparison(name) {
+		if table.IsOfProperty != d.isRead(name) || !table.IsOfProperty && (before.Equal(after) || !d.belongsInComparison(name)) {
 			continue
 		}
 		parts := []memberPair{{before: before, after: after}}
@@ -75,7 +77,12 @@ func (d *drawing) comparisonTable(changes []change) *scene.Comparison {
 				parts = append(parts, memberPair{before: was[at], after: is[at]})
 			}
 		}
-		rows := d.appendComparedRows(nil, name, parts)
+		var rows []scene.ComparedRow
+		if table.IsOfProperty {
+			rows = append(rows, comparedRow(name, parts, maxReadText))
+		} else {
+			rows = d.appendComparedRows(nil, name, parts)
+		}
 		table.More += max(0, len(rows)-maxVariableRows)
 		for _, row := range rows[:min(len(rows), maxVariableRows)] {
 			if row.Shared = !d.isPerProcess[name]; row.Shared {
@@ -121,7 +128,7 @@ func (d *drawing) appendComparedRows(rows []scene.ComparedRow, path string, part
 		switch change := m.changeKind(); {
 		case change == scene.Unchanged, change == scene.Removed && d.trace.Log: // a line only lacks it
 		case change != scene.ChangedInside || !isComparedByMember(m):
-			return append(rows, comparedRow(path, parts))
+			return append(rows, comparedRow(path, parts, maxComparedText))
 		default:
 			parent = m.after
 			for _, inner := range pairMembers(m.before, m.after) {
@@ -154,12 +161,13 @@ func isComparedByMember(m memberPair) bool {
 	return m.after.Kind != value.Sequence || len(summarizeValue(m.before, short)) > short || len(summarizeValue(m.after, short)) > short
 }
 
-func comparedRow(path string, parts []memberPair) scene.ComparedRow {
+func comparedRow(path string, parts []memberPair, limit int) scene.ComparedRow {
 	row := scene.ComparedRow{Path: path}
 	for _, m := range parts {
 		v := scene.ComparedValue{Changed: m.changeKind() != scene.Unchanged}
-		was, is := m.summarizeBothSides(maxComparedText)
+		was, is := m.summarizeBothSides(limit)
 		switch v.Text = is; {
+		case limit > maxComparedText && len(was) > maxComparedText: // no room for both
 		case m.changeKind() == scene.ChangedInside && m.after.Kind == value.Set && strings.Contains(was+is, "…"):
 			v.Text = describeSetDifference(m)
 		case v.Changed && m.before.Kind != value.None:

@@ -20,7 +20,8 @@ const (
 type drawing struct {
 	*processLayout
 	hidden           map[string]bool
-	before, after    []Var // unpacked
+	reads            []string // the variables that the violated property reads
+	before, after    []Var    // unpacked
 	step             int
 	log              changeLog
 	state            int    // of a trace or a log
@@ -76,8 +77,9 @@ func (d *drawing) isDrawn(v Var) bool {
 	return !d.hidden[d.wrappers.originalVariable(v.Name)] && !isPicture(v.Value)
 }
 
-// variableOrder returns the positions of the variables that are drawn: what a process is doing,
-// plain values, sequences, messages, other collections, and last what never changes.
+// variableOrder returns the positions of the variables that are drawn: those that the violated
+// property reads, what a process is doing, plain values, sequences, messages, other collections, and
+// last what never changes.
 func (d *drawing) variableOrder() []int {
 	var positions []int
 	ranks := make([]int, len(d.after))
@@ -85,6 +87,8 @@ func (d *drawing) variableOrder() []int {
 		switch f := d.forms()[v.Name]; {
 		case !d.isDrawn(v):
 			continue
+		case d.isRead(v.Name):
+			ranks[i] = slices.Index(d.reads, d.wrappers.originalVariable(v.Name)) - len(d.reads)
 		case d.channels[v.Name] != nil:
 			ranks[i] = 3
 		case f.isConstant:
@@ -103,6 +107,11 @@ func (d *drawing) variableOrder() []int {
 		return cmp.Or(ranks[a]-ranks[b], strings.Compare(strings.ToLower(d.after[a].Name), strings.ToLower(d.after[b].Name)))
 	})
 	return positions
+}
+
+// isRead reports whether the violated property reads a variable.
+func (d *drawing) isRead(variable string) bool {
+	return slices.Contains(d.reads, d.wrappers.originalVariable(variable))
 }
 
 func isRoleVariable(variable string) bool { return variable == "role" || variable == "state" }
@@ -189,16 +198,16 @@ func (d *drawing) addPlace(node *scene.Node, s trackedValue, tree scene.Tree) {
 	}
 	node.Places = append(node.Places, scene.Place{
 		Title: s.variable, Tree: &tree, Cells: d.cellKeys(s.variable, s.process), Was: d.formerPlaces(s),
-		Essential: tree.Change != scene.Unchanged || showsOnSmallScreen(node.Places, tree.Layout),
+		Essential: tree.Change != scene.Unchanged || d.isRead(s.variable) || showsOnSmallScreen(node.Places, tree.Layout),
 	})
 }
 
 // formerPlaces returns where earlier releases may have drawn a part of a variable, so
-// that their notes still point at it: in the shared node, or as messages at the second key of a table.
+// that their notes still point at it: in the shared node, or as messages at another process.
 func (d *drawing) formerPlaces(s trackedValue) (was []string) {
 	key := "/" + scene.KeyOf(s.variable)
 	for _, node := range d.nodes {
-		if d.tables[s.variable] && !d.hasValueForProcess(s.variable, node.Title) {
+		if d.candidates[s.variable] && d.channels[s.variable] == nil && !d.hasValueForProcess(s.variable, node.Title) {
 			was = append(was, node.Key+key)
 		}
 	}

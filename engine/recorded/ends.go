@@ -208,7 +208,7 @@ func (r *messageFinder) guessEndFields(lines []logLine) (best fieldPair, isDirec
 func (c *processLayout) guessEndFields() {
 	subjects := map[string]bool{}
 	for i, v := range c.trace.States[0].Vars {
-		if !networkName.MatchString(v.Name) && !queueName.MatchString(v.Name) {
+		if !hasNetworkName(v.Name) && !hasQueueName(v.Name) {
 			continue
 		}
 		counts, records, areKnown := map[fieldPair]int{}, 0, false

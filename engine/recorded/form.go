@@ -198,13 +198,38 @@ func summarizeValue(v value.Value, limit int) string {
 	if v.Text == "" {
 		return `""`
 	}
+	return shortenText(v.Text, max(limit, maxSummary))
+}
+
+// shortenText cuts a text to a number of letters. A name keeps its last number, in which the names
+// of hosts differ.
+func shortenText(text string, limit int) string {
 	letters := 0
-	for i := range v.Text {
-		if letters++; letters > max(limit, maxSummary) {
-			return v.Text[:i] + "…"
+	for i := range text {
+		if letters++; letters <= limit {
+			continue
 		}
+		if digit := strings.LastIndexAny(text, "0123456789"); digit >= i && len(text) <= maxLeaf && !strings.Contains(text, " ") {
+			return cutAround([]rune(text), utf8.RuneCountInString(text[:digit]), limit)
+		}
+		return text[:i] + "…"
 	}
-	return v.Text
+	return text
+}
+
+// cutAround cuts a text to about a number of letters: its beginning, and the part around a position.
+func cutAround(text []rune, at, limit int) string {
+	const after = 4
+	end, head := min(len(text), at+after), limit/2
+	start := max(head, end-(limit-head-1))
+	if len(text) <= limit || start >= end {
+		return string(text[:min(len(text), limit)])
+	}
+	short := string(text[:head]) + "…" + string(text[start:end])
+	if end < len(text) {
+		short += "…"
+	}
+	return short
 }
 
 // summarizeMembers is like [summarizeValue], but leaves out the outer brackets.

@@ -18,10 +18,11 @@ type graphSet struct {
 	versions          []version
 	sample            *Trace     // some states of all versions: they show which processes there are
 	lanes             processSet // by which events are told apart
-	layoutFor         func(chosen string) *processLayout
+	layoutFor         func(layoutChoice) *processLayout
 	events            []graphEvent
 	choosesFirstState bool // the first event chooses the first state
 	texts             specSources
+	reads             []string // the variables that the violated property reads
 	finding           *finding // what the checker found, in the trace beside the graphs
 	isTooLargeToKeep  bool     // a graph is too large to be kept
 	warnings          []string

@@ -27,7 +27,7 @@ type graphMachine struct {
 }
 
 // newMachine makes the machine of a version.
-func (a *graphSet) newMachine(in *version, chosen string, hidden map[string]bool, source *nameSource) engine.Machine {
+func (a *graphSet) newMachine(in *version, chosen layoutChoice, hidden map[string]bool, source *nameSource) engine.Machine {
 	s := &graphMachine{graphSet: a, shownVersion: in, layout: a.layoutFor(chosen), hidden: hidden, source: source}
 	start := position{-1}
 	if !a.choosesFirstState {

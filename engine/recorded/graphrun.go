@@ -170,7 +170,7 @@ func (a *graphSet) recordFinding(t *Trace, last int) {
 // scheduleOfSteps returns the events that take the given steps in a version.
 func (a *graphSet) scheduleOfSteps(v *version, way []graphStep) engine.Schedule {
 	s := &graphMachine{graphSet: a, shownVersion: v}
-	events := a.newMachine(v, "", nil, nil).Events()
+	events := a.newMachine(v, layoutChoice{}, nil, nil).Events()
 	at := position{-1}
 	if !a.choosesFirstState {
 		at.At, way = int32(way[0].to), way[1:]

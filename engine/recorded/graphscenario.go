@@ -15,7 +15,8 @@ import (
 func (a *graphSet) buildScenario(id string, run *Trace) (*engine.Scenario, error) {
 	own := *a
 	a, own.versions = &own, slices.Clone(a.versions)
-	s := engine.Scenario{ID: Prefix + id, Revision: a.layoutFor("").cellRevision(a.sample), Issue: a.title, Area: "TLC", Origin: engine.OriginGraph, Graph: "TLC", Fleeting: a.isTooLargeToKeep, Warnings: slices.Clone(a.warnings)}
+	guess := a.layoutFor(layoutChoice{})
+	s := engine.Scenario{ID: Prefix + id, Revision: guess.cellRevision(a.sample), Issue: a.title, Area: "TLC", Origin: engine.OriginGraph, Graph: "TLC", Fleeting: a.isTooLargeToKeep, Warnings: slices.Clone(a.warnings)}
 	if run != nil {
 		if err := a.addRun(&s, *run); err != nil {
 			return nil, err
@@ -44,8 +45,11 @@ func (a *graphSet) buildScenario(id string, run *Trace) (*engine.Scenario, error
 			s.Warnings[i] = strings.Replace(warning, namedByChanges, "", 1)
 		}
 	}
-	s.Settings, s.Mechanic = append(a.sample.displaySettings(a.layoutFor("")), sources.settings()...), sources.describeGuess()
-	s.Components = a.layoutFor("").components
+	s.Settings, s.Mechanic = slices.Concat(a.sample.displaySettings(guess), sources.settings(), guess.messageSettings()), sources.describeGuess()
+	s.Components = guess.components
+	if s.Definition = a.texts.definitionOfProperty(run); s.Definition != nil {
+		a.reads = s.Definition.Variables
+	}
 	s.Build = a.machineBuilder(sources)
 	s.Bounds = func(u engine.Setup) string { return formatStateCount(a.chosenVersion(u).Graph.Len()) + " in the file" }
 	return s.Ready()

@@ -36,7 +36,7 @@ func (s *graphMachine) processOfEvent(h *graphEvent) string {
 }
 
 func (s *graphMachine) drawScene(p *position, c scene.Context) scene.Scene {
-	d := drawing{processLayout: s.layout, hidden: s.hidden, after: s.varsWithoutWrappers(int(p.At)), step: c.Step, log: recentChangeLog(s.layout, c, s.changesBetween)}
+	d := drawing{processLayout: s.layout, hidden: s.hidden, reads: s.reads, after: s.varsWithoutWrappers(int(p.At)), step: c.Step, log: recentChangeLog(s.layout, c, s.changesBetween)}
 	d.before = d.after
 	if from := previousStateIndex(p, c); from >= 0 && from != int(p.At) {
 		d.before = s.varsWithoutWrappers(from)

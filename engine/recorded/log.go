@@ -69,6 +69,14 @@ func (r *logReader) readEvents(ctx context.Context, files []logFile) ([]logLine,
 		return nil, err
 	}
 	best, first, err := r.fields.findLayouts(all)
+	if err == nil && r.edition == currentEdition && hasThreads(all, best) {
+		if best.Process == "" {
+			fields := r.fields
+			fields.Process, r.trace.reading = threadField, "threads, "
+			best, first, err = fields.findLayouts(all)
+		}
+		best.hasThreads, r.trace.hasThreads = true, true
+	}
 	if len(files) > 1 && (err == nil && best.Process == "" || err != nil && r.fields.Process == fileField) {
 		r.trace.reading = nameProcessesByFile(all)
 		fields := r.fields
@@ -129,6 +137,19 @@ func (r *logReader) scanFiles(ctx context.Context, files []logFile) (all []logLi
 		r.trace.warn(warnings...)
 	}
 	return all, nil
+}
+
+// The fields of a log that has a line for each operation of a thread.
+const (
+	threadField     = "tid"
+	threadTimeField = "start"
+)
+
+// hasThreads reports whether most lines have those fields, and no other field names their process.
+// Alone, tid may as well be a transaction.
+func hasThreads(lines []logLine, y logLayout) bool {
+	isCommon := func(path string) bool { return 2*countLinesWithField(lines, path) > len(lines) }
+	return isCommon(threadField) && isCommon(threadTimeField) && (y.Process == threadField || y.Process == "" && !looksLikeRequestID(lines, threadField))
 }
 
 // fileField is the field that lines get if only the name of their file tells their process.

@@ -78,6 +78,11 @@ func findClocks(lines []logLine, streams [][]int, layout logLayout) (clocks []*l
 		n := len(c.linesWhereClockGoesBack(streams))
 		return c.kind != wallTime && !c.isExact && (n > 2 && 4*n > len(lines) || n > 0 && c.kind == vectorClock && strings.Contains(c.name, "."))
 	})
+	if layout.hasThreads && len(clocks) == 0 {
+		if c := readClock(threadTimeField, lines, streams, func(l logLine) value.Value { return nestedField(l.object, threadTimeField) }); c != nil {
+			return []*logClock{c}
+		}
+	}
 	slices.SortStableFunc(clocks, func(a, b *logClock) int { return int(a.kind - b.kind) })
 	return clocks
 }

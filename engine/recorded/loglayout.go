@@ -16,6 +16,7 @@ type logLayout struct {
 	receiver             string
 	fallbackProcessField string // the field for the process of a line that is no message
 	hasReceipts          bool   // a message has one line for its sending, and one for its receipt
+	hasThreads           bool   // start is the time of a line, unless another field is
 	isGuessed            bool   // a receipt then belongs to its receiver
 }
 

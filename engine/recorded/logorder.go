@@ -78,7 +78,9 @@ func (r *logReader) mergeFiles(ctx context.Context, o *logOrder) ([]int, error) 
 	if err != nil {
 		return nil, err
 	}
-	r.trace.reading += "merged logs"
+	if r.trace.reading += "merged logs"; o.clock != nil && o.clock.name == threadTimeField && r.fields.Time == "" {
+		r.trace.reading += " by start"
+	}
 	if r.trace.warn(warnings...); o.clock == nil {
 		r.trace.warn("The logs are merged without a time or a clock. Only their messages order the lines of different processes: name a field with --time.")
 	} else {
@@ -116,7 +118,7 @@ func (r *logReader) orderFile(ctx context.Context, o *logOrder) ([]int, error) {
 		if len(back) > 0 && o.clock.kind != logicalTime {
 			r.trace.warn(fault + " The lines keep the order of the file." + o.timeFlagHint())
 		}
-	case r.edition != currentEdition:
+	case !r.edition.sortsLogs():
 		r.trace.warn(fault + " The lines keep the order in which they were stored, so that links stay. Open the file again to sort them.")
 	default:
 		r.trace.reading += "sorted lines"

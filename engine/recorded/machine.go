@@ -87,6 +87,7 @@ type traceMachine struct {
 	trace  *Trace
 	hidden map[string]bool
 	layout *processLayout
+	reads  []string         // the variables that the violated property reads
 	source *nameSource      // of the names of steps, or nil
 	log    func() changeLog // of the recorded run; computed when the first state is drawn
 }
@@ -104,7 +105,7 @@ func (r *traceMachine) compile() engine.Machine {
 	})
 	initial := sync.OnceValue(func() []engine.Transit { return c.messagesInFlight(c.trace.States[0].Vars) })
 	return engine.Compile(engine.Model[position]{
-		Actions: r.actionsOfEvents(), Properties: t.properties(), View: r.view, Changed: r.changedViews, Scene: r.drawScene,
+		Actions: r.actionsOfEvents(), Properties: t.properties(), View: r.view, Changed: r.changedViews, Scene: r.drawScene, Timeline: r.timeline(),
 		InFlight: func(*position) []engine.Transit { return initial() },
 		Names:    engine.Names{"finding": {strings.TrimSuffix(t.Sentence(), "."), t.Sentence()}},
 	})
@@ -173,7 +174,7 @@ func (r *traceMachine) interpretStep(from int) (actor string, transits []engine.
 
 func (r *traceMachine) drawScene(s *position, c scene.Context) scene.Scene {
 	t, from := r.layout.trace, previousStateIndex(s, c)
-	d := drawing{processLayout: r.layout, hidden: r.hidden, before: t.varsAt(from), after: t.varsAt(int(s.At)), step: c.Step, log: r.log()}
+	d := drawing{processLayout: r.layout, hidden: r.hidden, reads: r.reads, before: t.varsAt(from), after: t.varsAt(int(s.At)), step: c.Step, log: r.log()}
 	d.state, d.isLast = int(s.At), int(s.At) == len(t.States)-1
 	if r.source != nil {
 		d.stepNameVariable = r.source.variableName()

@@ -1,9 +1,7 @@
 package recorded
 
 import (
-	"cmp"
 	"slices"
-	"strings"
 
 	"interleave/engine"
 	"interleave/engine/value"
@@ -47,12 +45,36 @@ func (c *processLayout) findActor(m stateStep, came, went []channelMessage) stri
 	}
 	sender, receiver := commonSenderOrReceiver(came, func(l channelMessage) string { return l.from }), commonSenderOrReceiver(went, func(l channelMessage) string { return l.to })
 	switch {
-	case receiver != "" && receivingName.MatchString(m.action.Name) && !losingName.MatchString(m.action.Name):
+	case slices.Equal(changed, []string{receiver}) && !faultName.MatchString(m.action.Name):
+		return receiver
+	case receiver != "" && isReceiving(m.action.Name) && c.isReceiverCertain(went[0], changed, m.action):
 		return receiver
 	case sender != "" && !faultName.MatchString(m.action.Name):
 		return sender
 	}
 	return c.actingProcess(own, m.action)
+}
+
+func isReceiving(action string) bool {
+	return receivingName.MatchString(action) && !losingName.MatchString(action)
+}
+
+// isReceiverCertain reports whether the receiver of a message that leaves the network is known well
+// enough to be blamed for the step. changed are the processes whose own values change.
+func (c *processLayout) isReceiverCertain(l channelMessage, changed []string, a Action) bool {
+	switch {
+	case len(c.processesInFields(l.body, c.trace.endFields().receivers)) > 0, slices.Contains(changed, l.to):
+		return true
+	case len(changed) > 0:
+		return false
+	}
+	return !c.hasGuessedReceiver(l) || slices.Contains(a.argumentsAndPicks(), l.to) // without a field, it leaves the receiver's own collection
+}
+
+// hasGuessedReceiver reports whether the receiver of a message is in a field that neither has a usual
+// name nor was given.
+func (c *processLayout) hasGuessedReceiver(l channelMessage) bool {
+	return len(c.processesInFields(l.body, c.ends.receivers)) > 0 && len(c.processesInFields(l.body, c.trace.endFields().receivers)) == 0
 }
 
 // findActorByPC returns the only process whose pc moves, or else the only one whose pc has the name
@@ -83,31 +105,6 @@ func commonSenderOrReceiver(letters []channelMessage, end func(channelMessage) s
 		return ""
 	}
 	return end(letters[0])
-}
-
-// messagesReadInPlace returns the messages that stay in their channel, and that the action has as
-// an argument.
-func (c *processLayout) messagesReadInPlace(m stateStep, actor string, moved []channelMessage) []channelMessage {
-	var read []channelMessage
-	for _, arg := range m.action.argumentsAndPicks() {
-		if actor == noProcess || len(c.channels) == 0 || !strings.HasPrefix(arg, "[") {
-			continue
-		}
-		body := parseOrOpaque(arg)
-		if slices.ContainsFunc(moved, func(l channelMessage) bool { return l.body.Equal(body) }) {
-			continue
-		}
-		for _, v := range m.before() {
-			if ch := c.channels[v.Name]; ch != nil && ch.role == inNetwork {
-				letters, _ := c.messagesInChannel(ch, v.Value)
-				if i := slices.IndexFunc(letters, func(l channelMessage) bool { return l.body.Equal(body) && cmp.Or(l.to, actor) == actor }); i >= 0 {
-					letters[i].copies = 1
-					read = append(read, letters[i])
-				}
-			}
-		}
-	}
-	return read
 }
 
 // addedAndRemovedMessages returns the messages that a step adds to a channel, and those that it
@@ -157,5 +154,5 @@ func subtractMessages(letters, others []channelMessage) []channelMessage {
 // identityValue returns the message and its ends as one value, which is equal whatever the order of
 // its fields.
 func (l channelMessage) identityValue() value.Value {
-	return value.List(value.Sequence, value.Of(value.Text, l.from+l.mark), value.Of(value.Text, l.to), l.body)
+	return value.List(value.Sequence, value.Of(value.Text, l.from+l.mark), value.Of(value.Text, l.to), l.comparable)
 }

@@ -51,7 +51,7 @@ func OpenWith(ctx context.Context, files []File, o Options) (*engine.Scenario, e
 	if err != nil {
 		return nil, err
 	}
-	c.noteEarlierHashes(files, o.NoteEarlierHash)
+	c.noteEarlierHashes(ctx, files, o.NoteEarlierHash)
 	return c.openFirstScenario(ctx)
 }
 
@@ -139,7 +139,7 @@ func (c *fileCollection) addAnyFile(ctx context.Context, f File) error {
 	case c.fields.hasLogOnlyField():
 		kind = programLog
 	}
-	if kind == programLog && c.edition == currentEdition {
+	if kind == programLog && c.edition.sortsLogs() {
 		if !slices.ContainsFunc(c.logs, func(other logFile) bool { return other.decoded == d.decoded }) {
 			c.logs = append(c.logs, logFile{f.Name, d})
 		}

@@ -1,6 +1,7 @@
 package recorded
 
 import (
+	"context"
 	"regexp"
 	"slices"
 	"strings"
@@ -14,10 +15,14 @@ type edition int8
 
 // The editions, the newest first.
 const (
-	currentEdition  edition = iota // logs are merged and put in order, and traces must agree in their values
-	unsortedEdition                // the name of a file may decide its status, and no single line the fields of a log
-	firstEdition                   // only the bytes of the files count
+	currentEdition    edition = iota // tid and start are the process and the time of a log
+	unthreadedEdition                // logs are merged and put in order, and traces must agree in their values
+	unsortedEdition                  // the name of a file may decide its status, and no single line the fields of a log
+	firstEdition                     // only the bytes of the files count
 )
+
+// sortsLogs reports whether an edition merges logs and puts their lines in order.
+func (e edition) sortsLogs() bool { return e <= unthreadedEdition }
 
 // filesToHash returns the files whose hash is the ID: those given, and one that names what else has
 // decided their reading.
@@ -39,9 +44,16 @@ func appendEditionMarker(files []File, reading string) []File {
 
 // noteEarlierHashes calls note, unless it is nil, with each other hash that the files have in an
 // earlier edition.
-func (c *fileCollection) noteEarlierHashes(files []File, note func(hash string)) {
+func (c *fileCollection) noteEarlierHashes(ctx context.Context, files []File, note func(hash string)) {
 	if note == nil || len(c.traces) == 0 {
 		return
+	}
+	if c.traces[0].hasThreads {
+		if earlier, err := readCollection(ctx, files, nil, readOptions{edition: unthreadedEdition, checkMemory: c.checkMemory}); err == nil && earlier.hash != c.hash {
+			note(earlier.hash)
+			earlier.noteEarlierHashes(ctx, files, note)
+			return
+		}
 	}
 	for _, reading := range slices.Compact([]string{c.traces[0].unsortedReading, ""}) {
 		if reading != c.traces[0].reading {

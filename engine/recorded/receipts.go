@@ -67,7 +67,7 @@ func (r receiptEvidence) receiversOf(l channelMessage, byActor bool) []string {
 		all = append(all, r.actor)
 	}
 	for _, name := range r.changed {
-		isBroadcast := l.to == "" && (r.isForAll || r.containsAnyValue(l.body, r.gained[name]) || r.gained[name][l.from])
+		isBroadcast := l.to == "" && (r.isForAll || r.countValues(l.body, r.gained[name]) > 0 || r.gained[name][l.from])
 		if name != r.actor && (l.to == name || isBroadcast) {
 			all = append(all, name)
 		}
@@ -75,12 +75,15 @@ func (r receiptEvidence) receiversOf(l channelMessage, byActor bool) []string {
 	return all
 }
 
-// containsAnyValue reports whether a message has one of some plain values, other than as an end.
-func (r receiptEvidence) containsAnyValue(v value.Value, values map[string]bool) bool {
+// countValues returns how often a message has one of some plain values, other than as an end.
+func (r receiptEvidence) countValues(v value.Value, values map[string]bool) (n int) {
 	for i, item := range v.Items {
-		if (v.Kind != value.Record || !containsFold(r.endFields, v.Keys[i].Text)) && r.containsAnyValue(item, values) {
-			return true
+		if v.Kind != value.Record || !containsFold(r.endFields, v.Keys[i].Text) {
+			n += r.countValues(item, values)
 		}
 	}
-	return !v.HasMembers() && values[v.Text]
+	if !v.HasMembers() && values[v.Text] {
+		n++
+	}
+	return n
 }

@@ -33,6 +33,8 @@ func (c *processLayout) cellRevision(t *Trace) int {
 		return c.needsLegacyCellAlias(v) || c.legacyProcesses.isPerProcess[v.Name] && !c.isPerProcess[v.Name]
 	}
 	switch {
+	case t.isCorrected:
+		return 5
 	case len(c.promoted) > 0:
 		return 4
 	case slices.ContainsFunc(t.States[0].Vars, hasMoved) || !slices.Equal(c.legacyProcesses.names, slices.DeleteFunc(slices.Clone(c.names), c.isSilentProcess)):

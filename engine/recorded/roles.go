@@ -64,14 +64,14 @@ func (c *processLayout) assignChannelRoles() {
 		}
 	}
 	hasNetwork := slices.ContainsFunc(vars, func(v Var) bool {
-		ch, isUnused := c.channels[v.Name], networkName.MatchString(v.Name) && v.Value.HasMembers() && len(v.Value.Items) == 0
+		ch, isUnused := c.channels[v.Name], hasNetworkName(v.Name) && v.Value.HasMembers() && len(v.Value.Items) == 0
 		return (ch == nil && isUnused || ch != nil && ch.role == inNetwork) && !bufferName.MatchString(v.Name)
 	})
 	for i, v := range vars {
 		ch := c.channels[v.Name]
 		if ch != nil && ch.role == inNetwork && !takes[ch] && (forwards[ch] || hasNetwork && bufferName.MatchString(v.Name)) {
 			ch.role, ch.holders = inBuffer, map[string]bool{}
-			c.holdsMessagesThroughout(ch, i)
+			c.surveyChannel(ch, i)
 		}
 	}
 	c.markReceiverStores()

@@ -15,24 +15,32 @@ import (
 func (t *Trace) buildScenario(hash, file string, texts specSources) (*engine.Scenario, error) {
 	last, events := t.States[len(t.States)-1], newTraceEvents(t, texts)
 	layoutFor := newProcessLayoutFinder(t)
-	sources := layoutFor("").findNameSources()
+	guess, definition := layoutFor(layoutChoice{}), texts.definitionOfProperty(t)
+	sources := guess.findNameSources()
 	build := cacheMachines(func(u engine.Setup) engine.Machine {
 		chosen, hidden := t.displayChoices(u)
 		r := &traceMachine{traceEvents: events, trace: t, hidden: hidden, layout: layoutFor(chosen), source: sources.chosenSource(u)}
+		if definition != nil {
+			r.reads = definition.Variables
+		}
 		return r.compile()
 	})
 	title := cmp.Or(t.Module, strings.TrimSuffix(file, ".out"), "A recorded run")
 	s := engine.Scenario{
-		ID: Prefix + hash, Issue: title, Revision: layoutFor("").cellRevision(t), Title: t.Sentence(), Area: t.Tool, Recorded: t.Tool, Ends: t.Ends == Deadlocked,
-		Impact:   fmt.Sprintf("%s has recorded this run. Other orders of events are not in the file.", t.Tool),
-		Origin:   engine.OriginTrace,
-		Mechanic: strings.TrimSpace(t.Note + " " + sources.describeGuess()),
-		Settings: append(t.displaySettings(layoutFor("")), sources.settings()...),
-		Build:    build,
-		Bounds:   func(engine.Setup) string { return fmt.Sprintf("state %d of %s", last.Number, cmp.Or(file, "the file")) },
+		ID: Prefix + hash, Issue: title, Revision: guess.cellRevision(t), Title: t.Sentence(), Area: t.Tool, Recorded: t.Tool, Ends: t.Ends == Deadlocked,
+		Impact:     fmt.Sprintf("%s has recorded this run. Other orders of events are not in the file.", t.Tool),
+		Origin:     engine.OriginTrace,
+		Mechanic:   strings.TrimSpace(t.Note + " " + sources.describeGuess()),
+		Settings:   slices.Concat(t.displaySettings(guess), sources.settings(), guess.messageSettings()),
+		Definition: definition,
+		Build:      build,
+		Bounds:     func(engine.Setup) string { return fmt.Sprintf("state %d of %s", last.Number, cmp.Or(file, "the file")) },
 	}
 	if t.Log {
 		s.Origin = engine.OriginLog
+	}
+	if t.journal != nil {
+		s.Causes = t.journal.newCauseFinder()
 	}
 	for i := range t.stepCount() + 1 {
 		if i == len(t.States) { // back in the state that repeats
@@ -40,7 +48,7 @@ func (t *Trace) buildScenario(hash, file string, texts specSources) (*engine.Sce
 		}
 		s.Numbers = append(s.Numbers, t.States[i].Number)
 	}
-	s.Components = layoutFor("").components
+	s.Components = guess.components
 	ready, err := s.Ready()
 	if err != nil {
 		return nil, err
@@ -75,10 +83,10 @@ func cacheMachines(build func(engine.Setup) engine.Machine) func(engine.Setup) e
 	}
 }
 
-// displayChoices returns what a setup chooses: the variable whose keys are the processes, and the
-// variables that are hidden.
-func (t *Trace) displayChoices(u engine.Setup) (columns string, hidden map[string]bool) {
-	hidden = map[string]bool{}
+// displayChoices returns what a setup chooses: the processes, the messages, and the variables that
+// are hidden.
+func (t *Trace) displayChoices(u engine.Setup) (choice layoutChoice, hidden map[string]bool) {
+	choice.messages, hidden = chosenMessages(u), map[string]bool{}
 	choices := map[string]string{}
 	for _, a := range u.All() {
 		choices[a.Key] = a.Choice
@@ -88,13 +96,13 @@ func (t *Trace) displayChoices(u engine.Setup) (columns string, hidden map[strin
 			hidden[v.Name] = true
 		}
 		if choices["lanes"] == processChoiceKey(i, v.Name) {
-			columns = v.Name
+			choice.processes = v.Name
 		}
 	}
 	if choices["lanes"] == "none" {
-		columns = "none"
+		choice.processes = "none"
 	}
-	return columns, hidden
+	return choice, hidden
 }
 
 // displaySettings returns the settings with which a reader chooses the processes and hides

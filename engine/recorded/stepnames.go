@@ -212,7 +212,7 @@ func (a *graphSet) findNameSources() nameSources {
 			return nil
 		}
 	}
-	return a.layoutFor("").findNameSources()
+	return a.layoutFor(layoutChoice{}).findNameSources()
 }
 
 // namedAction returns the action of an event that leads to a state, with the name that the setup

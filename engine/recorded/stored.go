@@ -21,7 +21,7 @@ func OpenStored(ctx context.Context, hash string, files []File) (*engine.Scenari
 // openStored finds the edition in which files have their stored ID. An earlier release may have
 // taken what is refused today, so it also tries without the limits on size, in each format that fits.
 func openStored(ctx context.Context, files []File, o Options) (*engine.Scenario, error) {
-	editions := []edition{currentEdition, unsortedEdition}
+	editions := []edition{currentEdition, unthreadedEdition, unsortedEdition}
 	if o.StoredAs == Hash(files) {
 		editions = []edition{firstEdition}
 	}
@@ -37,7 +37,7 @@ func openStored(ctx context.Context, files []File, o Options) (*engine.Scenario,
 				break
 			}
 			if err == nil {
-				c.noteEarlierHashes(files, o.NoteEarlierHash)
+				c.noteEarlierHashes(ctx, files, o.NoteEarlierHash)
 				return c.openFirstScenario(ctx)
 			}
 		}

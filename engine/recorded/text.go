@@ -21,8 +21,9 @@ var errTooLarge = fmt.Errorf("this file has more than %d MiB: leave out states",
 
 // document is a file after the cleaning step that all formats share. Its lines keep their numbers.
 type document struct {
-	decoded  string // UTF-8 without compression, colours and the line ends of Windows
-	text     string // also without code fences, and without what stands in front of each line
+	decoded  string       // UTF-8 without compression, colours and the line ends of Windows
+	text     string       // also without code fences, and without what stands in front of each line
+	fences   map[int]bool // the numbers of the lines that were fences
 	warnings []string
 }
 
@@ -80,7 +81,8 @@ func cleanText(text string) document {
 	if !strings.HasPrefix(strings.TrimSpace(text), "{") { // in JSON a no-break space is meant
 		text = strings.ReplaceAll(text, "\u00a0", " ")
 	}
-	d.decoded, d.text = text, removeFences(removeLinePrefix(text))
+	d.decoded = text
+	d.text, d.fences = removeFences(removeLinePrefix(text))
 	return d
 }
 
@@ -102,8 +104,8 @@ func decodeLatin1(text string) string {
 // fence matches a line that opens or closes a block of code in Markdown, Jira or HTML.
 var fence = regexp.MustCompile("^(?:(?:```+|~~~+) ?[\\w+-]*|\\{(?:code(?::\\w+)?|noformat)\\}|(?:</?(?:pre|code|details)>)+)$")
 
-// removeFences empties the lines that are fences.
-func removeFences(text string) string {
+// removeFences empties the lines that are fences, and returns their numbers.
+func removeFences(text string) (string, map[int]bool) {
 	isFence := func(line string) bool {
 		line = strings.TrimSpace(line)
 		return len(line) >= 3 && len(line) < 40 && strings.IndexByte("`~{<", line[0]) >= 0 && fence.MatchString(line)
@@ -112,14 +114,16 @@ func removeFences(text string) string {
 		if !isFence(line) {
 			continue
 		}
+		fences, n := map[int]bool{}, 0
 		return mapLines(text, func(line string) string {
-			if isFence(line) {
+			if n++; isFence(line) {
+				fences[n] = true
 				return ""
 			}
 			return line
-		})
+		}), fences
 	}
-	return text
+	return text, nil
 }
 
 func mapLines(text string, mapping func(string) string) string {

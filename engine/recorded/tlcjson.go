@@ -18,8 +18,54 @@ var tlcJSON = newJSONFormat("JSON of TLC", func(fields map[string]string) bool {
 	if inner := nestedField(document, "counterexample"); inner.Kind != value.None {
 		document = inner
 	}
-	return readCounterexample(document)
+	hasParsedKeys := parseKeys(&document)
+	t, err := readCounterexample(document)
+	if err == nil {
+		t.lacksSets, t.isCorrected = true, hasParsedKeys
+	}
+	return t, err
 })
+
+// parseKeys turns each object whose keys are records, tuples or sets back into a function, such as a
+// bag of messages. JSON has those keys as text. It reports whether there was any.
+func parseKeys(v *value.Value) (found bool) {
+	for i := range v.Items {
+		found = parseKeys(&v.Items[i]) || found
+	}
+	var keys []value.Value
+	for _, key := range v.Keys {
+		if !hasAnyPrefix(key.Text, []string{"[", "<<", "{", "("}) {
+			return found
+		}
+		parsed, err := value.Parse(key.Text)
+		if err != nil || !parsed.HasMembers() {
+			return found
+		}
+		keys = append(keys, parsed)
+	}
+	if keys != nil {
+		v.Kind, v.Keys = value.Map, keys
+	}
+	return found || keys != nil
+}
+
+// asInJSON returns a value as TLC's JSON has it outside of keys: with strings for model values,
+// sequences for sets, and records for functions.
+func asInJSON(v value.Value) value.Value {
+	switch {
+	case v.Kind == value.Word && v.Text != "TRUE" && v.Text != "FALSE":
+		return value.Of(value.Text, v.Text)
+	case !v.HasMembers():
+		return v
+	}
+	plain := value.Value{Kind: value.Sequence, Items: make([]value.Value, len(v.Items))}
+	for i, item := range v.Items {
+		if plain.Items[i] = asInJSON(item); len(v.Keys) > 0 {
+			plain.Kind, plain.Keys = value.Record, append(plain.Keys, value.Of(value.Text, v.Keys[i].Name()))
+		}
+	}
+	return plain
+}
 
 // readCounterexample reads the record of -dumpTrace, which has a set of numbered states and a set
 // of actions between them.

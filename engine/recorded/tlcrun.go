@@ -198,6 +198,7 @@ func (r *tlcReader) finishTraces(o readOptions) ([]*Trace, error) {
 		if t.search = r.messages.search; r.messages.byApalache {
 			t.Tool = "Apalache"
 		}
+		t.isCorrected = r.wasCutAtFence
 		t.warn(warnings...)
 	}
 	return traces, nil

@@ -55,6 +55,7 @@ func readTLCText(ctx context.Context, in source) ([]*Trace, error) {
 		if r.line++; r.line%1024 == 0 && ctx.Err() != nil {
 			return nil, ctx.Err()
 		}
+		r.afterFence = r.afterFence || in.fences[r.line]
 		r.readLine(strings.TrimSpace(line))
 	}
 	return r.finishTraces(in.readOptions)
@@ -78,10 +79,12 @@ type tlcReader struct {
 	messages tlcMessages
 	values   map[string]value.Value // by their text: most values are those of the state before
 
-	heading    *heading // which still waits for its first assignment
-	inEnvelope bool
-	afterBlank bool
-	prose      []int // lines of other text since the last assignment
+	heading       *heading // which still waits for its first assignment
+	inEnvelope    bool
+	afterBlank    bool
+	afterFence    bool  // a fence stands after the last assignment
+	wasCutAtFence bool  // some assignment has joined no state for that reason alone
+	prose         []int // lines of other text since the last assignment
 
 	block    *assignmentBlock
 	blocks   int            // counts them
@@ -158,8 +161,11 @@ func (r *tlcReader) expectsBareAssignment(name string) bool {
 // variable.
 func (r *tlcReader) beginAssignment(name, text string) {
 	last, known := r.blockOf[name]
-	if r.block == nil || last == r.blocks || len(r.prose) > 0 && (!known || r.block.heading == nil) {
-		adjacent := r.block != nil && len(r.prose) == 0
+	begins := r.block == nil || last == r.blocks || len(r.prose) > 0 && (!known || r.block.heading == nil)
+	isQuoted := !begins && r.afterFence && r.block.heading != nil && !r.continuesStateAfterFence(name)
+	r.afterFence, r.wasCutAtFence = false, r.wasCutAtFence || isQuoted
+	if begins || isQuoted {
+		adjacent := r.block != nil && len(r.prose) == 0 && !isQuoted
 		r.endBlock()
 		if r.heading != nil && r.heading.ends != Stopped {
 			r.endHeading()
@@ -180,6 +186,21 @@ func (r *tlcReader) beginAssignment(name, text string) {
 	r.blockOf[name] = r.blocks
 	r.block.names, r.block.lines = append(r.block.names, name), append(r.block.lines, r.line)
 	r.addToValue(text)
+}
+
+// continuesStateAfterFence reports whether a variable belongs to the state before a fence, as in a
+// trace that was pasted in pieces. Otherwise it is part of a quoted formula.
+func (r *tlcReader) continuesStateAfterFence(name string) bool {
+	run := r.currentRun()
+	if run == nil {
+		_, isQuotedBefore := r.blockOf[name]
+		return !isQuotedBefore
+	}
+	printsAll := run.repeats // unlike -difftrace, whose states are complete with any variables
+	for i, text := range r.block.texts {
+		printsAll = printsAll || run.printed[r.block.names[i]] == text
+	}
+	return run.printed[name] != "" && (len(r.prose) == 0 || printsAll)
 }
 
 func (r *tlcReader) endValue() {

@@ -41,6 +41,9 @@ type Trace struct {
 	lacksStatus bool          // it is ITF of Apalache, which says only in the name of the file whether a rule is broken
 	reading     string        // what goes into the ID beside the bytes; see edition
 	isRevised   bool          // its cells or events are not those of revision 1
+	isCorrected bool          // its values are not those of revision 4
+	lacksSets   bool          // it is JSON of TLC, which has sequences for them
+	hasThreads  bool          // it is a log that is read otherwise than in unthreadedEdition
 	ends        endFieldNames // of its messages, as the user has named them
 
 	unsortedReading string // the reading of a log in unsortedEdition

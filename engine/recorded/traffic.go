@@ -13,6 +13,8 @@ import (
 // Names of actions that tell what becomes of a message.
 var (
 	receivingName   = regexp.MustCompile(`(?i)rec(ei)?v|rcv|handle|deliver|take|consume|process`)
+	receivingWord   = regexp.MustCompile(`\b(?:receives?|recv|rcv|handle|deliver|consume|on)\b`) // of [spaceWords]
+	sendingWord     = regexp.MustCompile(`\b(?:send|notify|tell|post|dispatch)\b`)
 	faultName       = regexp.MustCompile(`(?i:drop|lost|loss|discard|duplicat|restart|crash|reset|partition|disconnect)|\blose|_lose|Lose`)
 	discardingName  = regexp.MustCompile(`(?i)discard|stale|ignore`)
 	duplicatingName = regexp.MustCompile(`(?i)duplicat`)
@@ -115,9 +117,12 @@ func (c *processLayout) interpretStep(m stateStep) (actor string, transits []eng
 		transits = append(transits, slices.Repeat([]engine.Transit{transit}, min(l.copies, maxCopies))...)
 	}
 	noted, receipts := slices.Concat(t.lost, t.read), sync.OnceValue(func() receiptEvidence { return c.newReceiptEvidence(m, actor) })
-	for _, l := range slices.Concat(subtractMessages(t.went, withNetworkReceivers(noted, wasSent)), c.messagesReadInPlace(m, actor, slices.Concat(t.came, t.went, t.queued, noted))) {
+	for _, l := range slices.Concat(subtractMessages(t.went, withNetworkReceivers(noted, wasSent)), c.messagesReadInPlace(m, actor, t)) {
 		id, phase := l.id(), phaseOfRemovedMessage(l, actor, m.action.Name)
 		takers := receipts().receiversOf(l, phase == engine.Received)
+		if len(takers) == 0 && actor == noProcess && isReceiving(m.action.Name) && !discardingName.MatchString(m.action.Name) && c.hasGuessedReceiver(l) {
+			phase = engine.Received
+		}
 		if len(takers) == 0 {
 			add(l, phase, id)
 		}

@@ -62,6 +62,8 @@ type Comparison struct {
 	Rows      []ComparedRow
 	More      int  // the rows that are left out
 	Grows     bool // it takes the room that its rows need, as the run ends here
+	// IsOfProperty means that its rows are the variables that the violated property reads, in every step.
+	IsOfProperty bool
 }
 
 // ComparedRow is the value at one path: one for each process, or a single one that they share.

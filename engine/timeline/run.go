@@ -93,7 +93,7 @@ func (r *Run) scanSteps() {
 	}
 	declared := map[int]engine.KeyEvent{}
 	_ = engine.Contain(func() { // the rest is drawn all the same, and the scenario's lint reports the panic
-		for n := 0; n <= t.Len() && r.forecast != nil; n++ {
+		for n := 0; n <= t.Len(); n++ {
 			key := t.KeyEvent(n)
 			if r.nodes[n] = cmp.Or(key.Node, r.nodes[n]); key.Name != "" {
 				declared[n] = key
@@ -105,7 +105,7 @@ func (r *Run) scanSteps() {
 			}
 		}
 	})
-	r.HasRoutine = len(declared) > 0
+	r.HasRoutine = len(declared) > 0 && r.forecast != nil
 	r.nameEvents(declared)
 	r.chooseLanes()
 }

@@ -1,0 +1,237 @@
+package recorded
+
+import (
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+)
+
+// maxOperators is the number of definitions through which a property's variables are looked for.
+const maxOperators = 200
+
+// operator is a definition at the top level of a module.
+type operator struct {
+	name string
+	text string // as the module has it
+	code string // without comments and strings
+}
+
+var (
+	tlaHead = regexp.MustCompile(`\A[ \t]*(?:LOCAL\s+)?([\pL\pN_]+)\s*(?:\((?:[^()]|\([^()]*\))*\)|\[[^\]]*\]|[^\s=\pL\pN_][^\s=]*[ \t]+[\pL\pN_]+)?\s*(?:==(?:[^=]|\z)|≜)`)
+	// tlaOtherUnit begins a part of a module that is no definition.
+	tlaOtherUnit = regexp.MustCompile(`\A(?:[ \t]*(?:----|====|(?:VARIABLES?|CONSTANTS?|ASSUME|ASSUMPTION|AXIOM|THEOREM|LEMMA|RECURSIVE|USE)\b)|(?:LOCAL\s+)?INSTANCE\b)`)
+	letOrIn      = regexp.MustCompile(`\b(?:LET|IN)\b`)
+	quintUnit    = regexp.MustCompile(`\A[ \t]*(?:pure[ \t]+)?(?:val|def|temporal)[ \t]+([\pL\pN_]+)`)
+
+	// nameInCode matches a name with what makes it a field, a keyword or a substituted symbol.
+	nameInCode = regexp.MustCompile(`(\.\.|[.\\]|[\[,]\s*)?([\pL\pN_]+)(\s*(?:\|->|<-|:[^>=:]))?`)
+	aliasBody  = regexp.MustCompile(`==\s*(?:[\pL\pN_]+!)?([\pL\pN_]+)\s*\z`)
+)
+
+// definitionOfProperty returns the definition of the property that a trace violates, or nil if the
+// specifications lack it.
+func (s specSources) definitionOfProperty(t *Trace) *engine.Definition {
+	if t == nil || t.Finding.Rule == "" || !t.hasViolation() {
+		return nil
+	}
+	operators := s.findOperators(t.Module)
+	first, ok := operators[t.Finding.Rule]
+	if !ok {
+		return nil
+	}
+	d, used := &engine.Definition{Name: first.name}, []operator{first}
+	for i := 0; i < len(used) && i < maxOperators; i++ {
+		for _, name := range used[i].freeNames() {
+			isUsed := func(o operator) bool { return o.name == name }
+			if slices.ContainsFunc(t.States[0].Vars, func(v Var) bool { return v.Name == name }) {
+				if !slices.Contains(d.Variables, name) {
+					d.Variables = append(d.Variables, name)
+				}
+			} else if o, ok := operators[name]; ok && !slices.ContainsFunc(used, isUsed) {
+				used = append(used, o)
+			}
+		}
+	}
+	d.Text, used = first.text, used[1:min(len(used), maxOperators)]
+	for last := first; len(used) > 0 && last.isAliasOf(used[0]); last, used = used[0], used[1:] {
+		d.Text += "\n" + used[0].text
+	}
+	for _, o := range used {
+		d.Operators = append(d.Operators, o.text)
+	}
+	d.Lacks = s.missingModules()
+	return d
+}
+
+// isAliasOf reports whether a definition only gives another one a second name.
+func (o operator) isAliasOf(other operator) bool {
+	m := aliasBody.FindStringSubmatch(o.code)
+	return m != nil && m[1] == other.name
+}
+
+// freeNames returns the names in a definition that may be variables or operators, in their order.
+func (o operator) freeNames() (names []string) {
+	head, body, _ := strings.Cut(strings.Replace(o.code, "≜", "==", 1), "=")
+	if params, domain, isFunction := strings.Cut(head, `\in`); isFunction {
+		head, body = params, domain+" "+body
+	}
+	isBound := map[string]bool{}
+	for _, m := range nameInCode.FindAllStringSubmatch(head, -1) {
+		isBound[m[2]] = true
+	}
+	for _, m := range nameInCode.FindAllStringSubmatch(body, -1) {
+		before, after := strings.TrimSpace(m[1]), strings.TrimSpace(m[3])
+		isField := before == "." || after == "|->" || strings.HasPrefix(after, ":") && (before == "[" || before == ",")
+		if !isField && before != `\` && after != "<-" && !isBound[m[2]] {
+			isBound[m[2]], names = true, append(names, m[2])
+		}
+	}
+	return names
+}
+
+// findOperators returns the definitions of all modules by name. Of several with one name, that of
+// the given module wins.
+func (s specSources) findOperators(module string) map[string]operator {
+	all := map[string]operator{}
+	for _, name := range slices.Compact(append([]string{module}, slices.Sorted(maps.Keys(s.modules))...)) {
+		text := strings.Join(s.modules[name], "\n")
+		split := splitQuint
+		if start := moduleHead.FindStringIndex(text); start != nil {
+			text, split = text[start[0]:], splitTLA
+		}
+		for _, o := range split(text) {
+			if _, known := all[o.name]; !known {
+				all[o.name] = o
+			}
+		}
+	}
+	return all
+}
+
+// splitTLA returns the definitions of a module in TLA+. One that stands between LET and IN is a part
+// of the definition around it.
+func splitTLA(text string) []operator {
+	code, depth := blankComments(text, `\*`, "(*", "*)"), 0
+	return splitDefinitions(text, code, func(line, rest string) (name string, begins bool) {
+		if depth == 0 {
+			if m := tlaHead.FindStringSubmatch(rest); m != nil && !tlaOtherUnit.MatchString(line) {
+				name = m[1]
+			}
+			begins = name != "" || tlaOtherUnit.MatchString(line)
+		}
+		for _, word := range letOrIn.FindAllString(line, -1) {
+			depth = max(0, depth+voteForOrAgainst(word == "LET", word == "IN"))
+		}
+		return name, begins
+	})
+}
+
+// splitQuint returns the values and functions of a module in Quint, by their indentation.
+func splitQuint(text string) []operator {
+	indent := -1
+	return splitDefinitions(text, blankComments(text, "//", "/*", "*/"), func(line, _ string) (name string, begins bool) {
+		width := indentWidth(line)
+		if indent >= 0 && (width > indent || width == indent && strings.Trim(line, " \t\n)}],") == "") {
+			return "", false
+		}
+		if indent = width; quintHead.MatchString(line) {
+			indent = -1
+		} else if m := quintUnit.FindStringSubmatch(line); m != nil {
+			name = m[1]
+		}
+		return name, true
+	})
+}
+
+// splitDefinitions cuts a module at the lines that begin a unit, and returns the units with a name.
+// classify gets each line of code that is not blank, and the code from there on.
+func splitDefinitions(text, code string, classify func(line, rest string) (name string, begins bool)) (all []operator) {
+	const maxHead = 500
+	var name string
+	var start, end, offset int
+	finish := func() {
+		if name != "" {
+			all = append(all, operator{name, removeIndent(strings.TrimRight(text[start:end], " \t\n")), code[start:end]})
+		}
+	}
+	for line := range strings.Lines(code) {
+		if strings.TrimSpace(line) != "" {
+			if next, begins := classify(line, code[offset:min(len(code), offset+maxHead)]); begins {
+				finish()
+				name, start = next, offset
+			}
+			end = offset + len(line)
+		}
+		offset += len(line)
+	}
+	finish()
+	return all
+}
+
+// removeIndent removes the indentation of the first line from all lines.
+func removeIndent(text string) string {
+	width := indentWidth(text)
+	return mapLines(text, func(line string) string { return line[min(width, indentWidth(line)):] })
+}
+
+// blankComments replaces comments and the content of strings by spaces, so that offsets stay.
+func blankComments(text, toLineEnd, open, shut string) string {
+	code, depth := []byte(text), 0
+	for i := 0; i < len(text); {
+		n, isBlanked := 1, true
+		switch rest := text[i:]; {
+		case strings.HasPrefix(rest, open):
+			n, depth = len(open), depth+1
+		case depth > 0 && strings.HasPrefix(rest, shut):
+			n, depth = len(shut), depth-1
+		case depth > 0:
+		case strings.HasPrefix(rest, toLineEnd):
+			line, _, _ := strings.Cut(rest, "\n")
+			n = len(line)
+		case rest[0] == '"':
+			for n < len(rest) && rest[n] != '"' && rest[n] != '\n' {
+				if rest[n] == '\\' {
+					n++
+				}
+				n++
+			}
+			for at := i + 1; at < min(i+n, len(text)); at++ {
+				code[at] = ' '
+			}
+			n, isBlanked = n+1, false
+		default:
+			isBlanked = false
+		}
+		for at := i; isBlanked && at < i+n; at++ {
+			if code[at] != '\n' {
+				code[at] = ' '
+			}
+		}
+		i += n
+	}
+	return string(code)
+}
+
+var (
+	importedModules = regexp.MustCompile(`\b(?:EXTENDS|INSTANCE)\s+([\pL\pN_]+(?:\s*,\s*[\pL\pN_]+)*)`)
+	// libraryModule matches the modules that come with the tools. They have no variables.
+	libraryModule = regexp.MustCompile(`^(?:Naturals|Integers|Reals|Sequences|FiniteSets|Bags|TLC|TLAPS|Toolbox|Randomization|Json|CSV|SVG|IOUtils|Functions|Folds|Graphs|Relation|Bitwise|Combinatorics|Apalache|Variants|\w+Ext|\w+Theorems|\w+Induction)$`)
+)
+
+// missingModules returns the modules that the specifications build on, and that were not opened.
+func (s specSources) missingModules() (names []string) {
+	for _, lines := range s.modules {
+		for _, m := range importedModules.FindAllStringSubmatch(blankComments(strings.Join(lines, "\n"), `\*`, "(*", "*)"), -1) {
+			for name := range strings.SplitSeq(m[1], ",") {
+				if name = strings.TrimSpace(name); s.modules[name] == nil && !libraryModule.MatchString(name) {
+					names = append(names, name)
+				}
+			}
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}

@@ -1,0 +1,116 @@
+package recorded_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/recorded"
+	"interleave/engine/timeline"
+)
+
+// withSpecs opens a trace with modules, each given as its name and its body.
+func withSpecs(t *testing.T, trace string, namesAndBodies ...string) *engine.Scenario {
+	t.Helper()
+	files := []recorded.File{{Content: []byte(trace)}}
+	for pair := range slices.Chunk(namesAndBodies, 2) {
+		files = append(files, recorded.File{Name: pair[0] + ".tla", Content: fmt.Appendf(nil, "---- MODULE %s ----\n%s\n====\n", pair[0], pair[1])})
+	}
+	s, err := recorded.Open(files)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+func TestVariablesThatAPropertyReads(t *testing.T) {
+	trace := tlcTrace(": x = 0; y = 0; z = 0; in = 0", "Go: x = 1")
+	for _, c := range []struct{ name, spec, want string }{
+		{"in their order", "Safe == y > x", "y x"},
+		{"through operators", "Deep == z\nHalf(n) == n + Deep\nSafe == Half(1) > x\nOther == y", "x z"},
+		{"through a recursive one", "RECURSIVE Sum(_)\nSum(n) == IF n = 0 THEN y ELSE Sum(n - 1)\nSafe == Sum(2) = 0", "y"},
+		{"through a function", "f[i \\in 1..z] == y\nSafe == f[1] = 0", "z y"},
+		{"not in comments or strings", "Safe == \\* y\n  (* y (* y *)\n y == *) x # \"y \\\" (* y\" /\\ z", "x z"},
+		{"not as fields", "Safe == x.y = [y |-> 1] /\\ x \\in [y : {1}, in : {2}]", "x"},
+		{"as a bound or a domain", "Safe == \\A i \\in 1..y, j \\in z : {x : k \\in {}} = {}", "y z x"},
+		{"not as parameters", "Twice(y) == y + y\nVARIABLE y\nSafe == Twice(x) = 0", "x"},
+		{"in LET", "Safe ==\nLET a == x\nb == y\nIN a = b\nOther == z", "x y"},
+		{"up to an indented definition", "Safe == x\n  Other == z", "x"},
+		{"up to a theorem", "Safe == x\nTHEOREM y => z", "x"},
+		{"up to an infix operator", "Safe == x\na ++ b == z", "x"},
+		{"with a head of two lines", "Both(a,\n     F(_)) == z\nSafe == Both(x, Id)", "x z"},
+		{"not in the subscript", "vars == <<x, y, z>>\nSafe == [][x' > x]_vars", "x"},
+		{"not in PlusCal", "(* --algorithm a\ndefine\n Safe == y\nend define *)\nSafe == x", "x"},
+	} {
+		d := withSpecs(t, trace, "M", c.spec).Definition
+		if d == nil || strings.Join(d.Variables, " ") != c.want {
+			t.Errorf("%s: got %+v, want %s", c.name, d, c.want)
+		}
+	}
+}
+
+func TestDefinitionAcrossModules(t *testing.T) {
+	trace := tlcTrace(": x = 0; y = 0", "Go: x = 1")
+	const model, base = "EXTENDS Base, Naturals\n\\* why\nSafe == Inv\n\n\\* the next one\nOther == 1", "  Low == y\n  Inv ==\n    x < Low \\* at most"
+	d := withSpecs(t, trace, "M", model, "Base", base).Definition
+	if d.Text != "Safe == Inv\nInv ==\n  x < Low \\* at most" || !slices.Equal(d.Operators, []string{"Low == y"}) || !slices.Equal(d.Variables, []string{"x", "y"}) || d.Lacks != nil {
+		t.Errorf("got %+v", d)
+	}
+	if d := withSpecs(t, trace, "M", model).Definition; d.Variables != nil || !slices.Equal(d.Lacks, []string{"Base"}) {
+		t.Errorf("without Base, got %+v", d)
+	}
+	for _, s := range []*engine.Scenario{withSpecs(t, trace), withSpecs(t, trace, "M", "Other == x"), opened(t, "commit-dead.out", "Commit.tla")} {
+		if s.Definition != nil {
+			t.Errorf("%s has %+v", s.Title, s.Definition)
+		}
+	}
+	if d := opened(t, "commit-shipped.out", "commit-shipped.dot", "Commit.tla").Definition; d == nil || !slices.Equal(d.Variables, []string{"state"}) {
+		t.Errorf("beside a state graph, got %+v", d)
+	}
+}
+
+func TestDefinitionInQuint(t *testing.T) {
+	const (
+		trace = "[State 0] { x: 0, y: 0, z: 0 }\n[State 1] { x: 1, y: 0, z: 0 }\n[violation] Found an issue (3ms).\n  ❌ safe\nerror: Invariant violated\n"
+		spec  = "module m {\n  var x: int\n  def low = y // z\n  val safe = all {\n    x <= low,\n  }\n  action step = z' = 1\n}\n"
+	)
+	s, err := recorded.Open([]recorded.File{{Content: []byte(trace)}, {Name: "m.qnt", Content: []byte(spec)}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if d := s.Definition; d == nil || d.Text != "val safe = all {\n  x <= low,\n}" || !slices.Equal(d.Variables, []string{"x", "y"}) {
+		t.Errorf("got %+v", d)
+	}
+}
+
+func TestPropertyLeadsStageAndTimeline(t *testing.T) {
+	each := func(name, a, b string) string { return name + " = (a :> " + a + " @@ b :> " + b + ")" }
+	many := repeat(20, "; ", func(i int) string { return each(fmt.Sprint("extra", i), "0", "0") })
+	trace := tlcTrace(": "+each("state", "0", "0")+"; "+each("lease", "0", "0")+"; "+each("imported", "FALSE", "FALSE")+"; term = 0; "+many,
+		"Lease(a): "+each("lease", "1", "0"), "Lease(b): "+each("lease", "1", "1")+"; term = 1", "Other(a): "+each("extra0", "1", "0"), "Commit(a): "+each("state", "1", "0"))
+	plain, s := withSpecs(t, trace), withSpecs(t, trace, "M", "Safe == imported /\\ lease /\\ term /\\ state")
+	run := replayed(s)
+	drawn := sceneAt(t, run, 3)
+	if got := outline(drawn); !strings.HasPrefix(got, "a(imported lease state extra0 ") {
+		t.Errorf("the stage has %s", got)
+	}
+	rows := drawn.Comparison.Rows
+	if got := repeat(len(rows), " ", func(i int) string { return rows[i].Path }); got != "imported lease state term" {
+		t.Errorf("the table has %s", got)
+	}
+	named := func(s *engine.Scenario) string {
+		events := timeline.OfTrace(s, replayed(s)).Events
+		return repeat(len(events), "; ", func(i int) string { return fmt.Sprint(events[i].Step, " ", events[i].Node, " ", events[i].Name) })
+	}
+	if got := named(s); got != "2 b Writes lease, term; 4 a Safe" {
+		t.Errorf("the timeline has %s", got)
+	}
+	if got := named(plain); got != "4 a Safe" || sceneAt(t, replayed(plain), 3).Comparison.IsOfProperty {
+		t.Errorf("without the specification, the timeline has %s", got)
+	}
+	if s.Codes(s.Run) != plain.Codes(plain.Run) || run.View(4).Digest() != replayed(plain).View(4).Digest() {
+		t.Error("the specification changes the steps or the cells")
+	}
+}

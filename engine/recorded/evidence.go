@@ -1,0 +1,103 @@
+package recorded
+
+import "slices"
+
+// channelSigns holds what the name and the values of a variable say about its being a channel.
+type channelSigns struct {
+	isNamed     bool
+	isMailbox   bool // its name says that, and not merely "queue"
+	isChosen    bool // by the reader, or by a field given with --sender or --receiver
+	hasReceiver bool // a field of some message names a process as such
+	hasSender   bool
+	hasEntries  bool
+	changes     bool
+}
+
+// fillers says in whose steps the collections of a channel grow. An inbox is filled by others. A
+// tally of votes or a queue of work is filled by its owner.
+type fillers struct {
+	owner, other bool
+	unknown      bool // somebody who has no values of their own seems to act
+	fromNetwork  bool // a new member was in another channel before
+}
+
+// removeUnprovenChannels removes the collections for each process whose values do not show that they
+// hold messages. It reports whether there were any.
+func (c *processLayout) removeUnprovenChannels() bool {
+	doubtful, hasSharedNetwork := map[*channel]*fillers{}, false
+	for _, ch := range c.channels {
+		hasSharedNetwork = hasSharedNetwork || ch.keys == 0 && ch.role == inNetwork
+		if ch.keys > 0 && !ch.isChosen && !ch.hasReceiver && !ch.isStore && (ch.role == inNetwork || ch.role == wasRead) {
+			doubtful[ch] = &fillers{}
+		}
+	}
+	for i := 1; i < len(c.trace.States) && len(doubtful) > 0 && !c.trace.sampled; i++ {
+		c.observeFillers(i, doubtful)
+	}
+	count := len(c.channels)
+	for name, ch := range c.channels {
+		if f := doubtful[ch]; f != nil && !c.isProven(ch, *f, hasSharedNetwork) {
+			delete(c.channels, name)
+		}
+	}
+	return len(c.channels) < count
+}
+
+func (c *processLayout) isProven(ch *channel, f fillers, hasSharedNetwork bool) bool {
+	switch {
+	case ch.role == wasRead:
+		return f.fromNetwork || c.trace.sampled || !hasSharedNetwork
+	case c.trace.sampled: // it has no steps to look at
+		return !hasSharedNetwork || ch.keys == 2
+	case f.other:
+		return true
+	case f.owner:
+		return false
+	}
+	return !ch.keepsAll || ch.isNamed && (f.unknown || ch.hasSender && !hasSharedNetwork)
+}
+
+// observeFillers notes who adds to the doubtful channels in the step that leads to a state.
+func (c *processLayout) observeFillers(state int, doubtful map[*channel]*fillers) {
+	changes := c.trace.changesBetween(state-1, state)
+	came, takers := map[*channel][]channelMessage{}, map[string]bool{}
+	for _, change := range changes {
+		switch ch := c.channels[change.name]; {
+		case doubtful[ch] != nil:
+			came[ch], _ = c.addedAndRemovedMessages(ch, change)
+		case ch != nil && ch.role == inNetwork:
+			_, went := c.addedAndRemovedMessages(ch, change)
+			for _, l := range went {
+				takers[l.to] = l.to != ""
+			}
+		}
+	}
+	own := c.withoutChannelChanges(changes)
+	actor := c.actingProcess(own, c.trace.States[state].Action)
+	changed := c.changedProcesses(own)
+	if len(changed) == 1 { // as in Count(sender, receiver)
+		actor = changed[0]
+	}
+	isSending := sendingWord.MatchString(spaceWords(c.trace.States[state].Action.Name))
+	for ch, letters := range came {
+		f := doubtful[ch]
+		if ch.role == wasRead && !f.fromNetwork {
+			find := c.newNetworkLookup(c.trace.varsAt(state - 1))
+			f.fromNetwork = slices.ContainsFunc(letters, func(l channelMessage) bool { _, ok := find(l); return ok })
+		}
+		for _, l := range letters {
+			switch {
+			case takers[l.to]:
+				f.owner = true
+			case l.to == actor && (isSending || l.from != "" && c.isSilentProcess(l.from)), l.to == actor && l.from == "" && len(changed) == 0 && len(own) > 0:
+				f.unknown = true // the argument names the receiver, as in Notify(n)
+			case l.to == actor:
+				f.owner = f.owner || l.from != "" || len(changed) > 0 || !ch.isMailbox
+			case actor == noProcess:
+				f.unknown = f.unknown || len(own) > 0
+			case l.from == "" || l.from == actor || ch.isNamed && ch.keys == 1:
+				f.other = true
+			}
+		}
+	}
+}

@@ -1,0 +1,257 @@
+package recorded_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/notes"
+	"interleave/engine/recorded"
+)
+
+func actors(run engine.Trace) string {
+	return repeat(run.Len(), " ", func(i int) string { return run.Steps[i+1].Effects.Actor })
+}
+
+const (
+	twoAtRest = ": n = (a :> 0 @@ b :> 0); "
+	aActs     = "n = (a :> 1 @@ b :> 0); "
+	yes       = `[type |-> "yes", src |-> a, dst |-> b]`
+)
+
+// atB returns a collection for each of two processes, of which only b's has members.
+func atB(name, members string) string { return name + " = (a :> {} @@ b :> {" + members + "})" }
+
+func TestMessagesNeedEvidence(t *testing.T) {
+	const note = "[sender |-> a, round |-> 1]"
+	for _, c := range []struct{ name, input, want string }{
+		{"counted votes", "misread/tally.out", "a>c Yes 1-3; b>c Yes 2-4"},
+		{"part of a word", "misread/pipelines.out", ""},
+		{"chan in changes", tlcTrace(twoAtRest+atB("unsavedChanges", ""), "Edit(a): "+atB("unsavedChanges", "7"), "Save(b): "+atB("unsavedChanges", "")), ""},
+		{"mail in email", tlcTrace(twoAtRest+"emails = {}", `Join(a): emails = {"a@x"}`), ""},
+		{"a partition of the network", tlcTrace(twoAtRest+"networkPartition = {}", "Cut: networkPartition = {<<a, b>>}"), ""},
+		{"words without a gap", tlcTrace(twoAtRest+"allmsgs = {}", "S(a): allmsgs = {7}"), "a> 7 1"},
+		{"votes that a new round clears", tlcTrace(twoAtRest+"msgs = {}; "+atB("yesMessages", ""), "S(a): msgs = {"+yes+"}",
+			"Next: msgs = {}; "+atB("yesMessages", note), "Round(b): "+atB("yesMessages", "")), "a>b yes 1-2"},
+		{"votes named as received", tlcTrace(twoAtRest+"msgs = {}; "+atB("rcvd", ""), "S(a): msgs = {"+yes+"}", "Next: msgs = {}; "+atB("rcvd", note)), "a>b yes 1-2"},
+		{"a queue of one's own work", tlcTrace(twoAtRest+atB("queue", ""), "Plan(b): "+atB("queue", "7"), "Work(b): "+atB("queue", "")), ""},
+		{"a queue that another fills", tlcTrace(twoAtRest+atB("workQueue", ""), "Next: "+aActs+atB("workQueue", "7")), "a>b 7 1"},
+		{"a queue that is emptied", tlcTrace(twoAtRest+atB("inbox", ""), "Next: "+atB("inbox", "7"), "Recv: "+atB("inbox", "")), ">b 7 1-2"},
+		{"an argument that names the receiver", tlcTrace(twoAtRest+atB("queue", ""), "Send(b): "+atB("queue", "7")), ">b 7 1"},
+		{"an inbox that is emptied", tlcTrace(twoAtRest+atB("inbox", ""), "Order(b): "+atB("inbox", "7"), "Obey(b): "+atB("inbox", "")), ">b 7 1-2"},
+		{"in Quint", "quint-commit.itf.json", ">n2 commit, 1 4-5"},
+		{"a queue with only a name", tlcTrace(twoAtRest+atB("inbox", ""), "Next: "+atB("inbox", "7")), ""},
+		{"a receiver in the values", tlcTrace(twoAtRest+atB("held", ""), "Next: "+atB("held", yes)), "a>b yes 1"},
+	} {
+		if got := flights(replayed(openInput(t, c.input))); got != c.want {
+			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+		}
+	}
+}
+
+func TestGuessedReceiverIsNotBlamed(t *testing.T) {
+	const guessed = `msgs = {[type |-> "hi", snd |-> a, rcv |-> b]}`
+	for input, want := range map[string]string{
+		"misread/tally.out": "a b c c",
+		tlcTrace(twoAtRest+"msgs = {}", "S(a): "+guessed, "Handle: "+aActs+"msgs = {}"):                       "a a",
+		tlcTrace(twoAtRest+"msgs = {}", "S(a): "+guessed, "Handle: msgs = {}"):                                "a shared",
+		tlcTrace(twoAtRest+"msgs = {}", "S(a): "+guessed, "Handle(a,b): msgs = {}"):                           "a b",
+		tlcTrace(twoAtRest+atB("inbox", ""), "S(a): "+atB("inbox", "7"), "TakeBack: "+aActs+atB("inbox", "")): "a a",
+	} {
+		if got := actors(replayed(openInput(t, input))); got != want {
+			t.Errorf("got the actors %q, want %q in\n%s", got, want, input)
+		}
+	}
+}
+
+func TestMessageThatStaysIsReceived(t *testing.T) {
+	const (
+		start       = ": v = (a :> Nil @@ b :> Nil); w = (a :> Nil @@ b :> Nil); msgs = {}"
+		red, blue   = `[type |-> "Pick", value |-> red]`, `[type |-> "Pick", value |-> blue]`
+		sure        = `[type |-> "SureMsg", value |-> red]`
+		bRed, bSure = "v = (a :> Nil @@ b :> red)", "w = (a :> Nil @@ b :> red)"
+	)
+	for _, c := range []struct{ name, input, want string }{
+		{"by each reader", "misread/broadcast-stays.out", "a>b Pick 1-2; a>c Pick 1-3"},
+		{"the one whose value is copied", tlcTrace(start, "S(a): msgs = {"+red+", "+blue+"}", "Next: "+bRed), "a>b Pick 1-2; a> Pick 1"},
+		{"the one whose type is named", tlcTrace(start, "S(a): msgs = {"+red+", "+sure+"}", "ReceiveSure(b): "+bRed), "a> Pick 1; a>b SureMsg 1-2"},
+		{"none if two fit", tlcTrace(start, "S(a): msgs = {"+red+", "+sure+"}", "Next: "+bRed), "a> Pick 1; a> SureMsg 1"},
+		{"not for a value that it had", tlcTrace(start, "S(a): msgs = {"+red+"}", "Next: "+bRed, "Next: "+bSure), "a>b Pick 1-2"},
+		{"not for a value that it chooses", tlcTrace(start, "S(a): msgs = {"+red+"}", "Choose(b,red): "+bRed), "a> Pick 1"},
+		{"not for a number alone", tlcTrace(twoAtRest+"msgs = {}", `S(a): msgs = {[type |-> "hi", term |-> 1]}`, "Timeout(b): n = (a :> 0 @@ b :> 1)"), "a> hi 1"},
+	} {
+		if got := flights(replayed(openInput(t, c.input))); got != c.want {
+			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+		}
+	}
+}
+
+// tlcJSONTrace returns TLC's JSON of a run whose steps are all called Next.
+func tlcJSONTrace(states ...string) string {
+	return `{"action":[],"state":[` + repeat(len(states), ",", func(i int) string { return "[" + string(rune('1'+i)) + ",{" + states[i] + "}]" }) + "]}\n"
+}
+
+func TestJSONHasTheMessagesOfTheText(t *testing.T) {
+	const (
+		rest, moved = `"n":{"n1":0,"n2":0},`, `"n":{"n1":1,"n2":0},`
+		start       = ": n = (n1 :> 0 @@ n2 :> 0); "
+		first       = "Next: n = (n1 :> 1 @@ n2 :> 0); "
+		hi          = `[type |-> "hi", src |-> n1, dst |-> n2]`
+		hiAsKey     = `{"[type |-> \"hi\", src |-> n1, dst |-> n2]":1}`
+		hiAsObject  = `{"type":"hi","src":"n1","dst":"n2"}`
+	)
+	for _, c := range []struct{ name, text, json, want string }{
+		{"bag", "misread/bag-as-text.out", "misread/bag.json", "a>b Ping 1-3; a>b Ping 2"},
+		{"pairs as keys", tlcTrace(start+"chan = (<<n1, n2>> :> <<>>)", first+"chan = (<<n1, n2>> :> <<7>>)"),
+			tlcJSONTrace(rest+`"chan":{"<<n1, n2>>":[]}`, moved+`"chan":{"<<n1, n2>>":[7]}`), "n1>n2 7 1"},
+		{"several receivers", tlcTrace(start+"s = {}", first+`s = {[type |-> "hi", to |-> {n1, n2}]}`),
+			tlcJSONTrace(rest+`"s":[]`, moved+`"s":[{"type":"hi","to":["n1","n2"]}]`), ">n1 hi 1; n1>n2 hi 1"},
+		{"a set for each round", tlcTrace(start+"msgs = (0 :> {} @@ 1 :> {})", first+"msgs = (0 :> {} @@ 1 :> {"+hi+"})"),
+			tlcJSONTrace(rest+`"msgs":{"0":[],"1":[]}`, moved+`"msgs":{"0":[],"1":[`+hiAsObject+`]}`), "n1>n2 hi 1"},
+		{"from a bag into a set", tlcTrace(start+"msgs = <<>>; got = (n1 :> {} @@ n2 :> {})", first+"msgs = ("+hi+" :> 1)", "Next: msgs = <<>>; got = (n1 :> {} @@ n2 :> {"+hi+"})"),
+			tlcJSONTrace(rest+`"msgs":[],"got":{"n1":[],"n2":[]}`, moved+`"msgs":`+hiAsKey+`,"got":{"n1":[],"n2":[]}`, moved+`"msgs":[],"got":{"n1":[],"n2":[`+hiAsObject+`]}`), "n1>n2 hi 1-2"},
+	} {
+		for _, input := range []string{c.text, c.json} {
+			if got := flights(replayed(openInput(t, input))); got != c.want {
+				t.Errorf("%s: got %q, want %q in\n%s", c.name, got, c.want, input)
+			}
+		}
+	}
+}
+
+func TestReaderChoosesMessages(t *testing.T) {
+	input := tlcTrace(twoAtRest+"msgs = {}; "+atB("todo", ""), "S(a): msgs = {"+yes+"}; "+atB("todo", "7"), "Do(b): "+atB("todo", ""))
+	s := openText(t, input)
+	for choice, want := range map[string]string{
+		"":                                     "a>b yes 1",
+		"messages2-msgs=off":                   "",
+		"messages3-todo=on":                    "a>b yes 1; a>b 7 1-2",
+		"messages2-msgs=off messages3-todo=on": "a>b 7 1-2",
+	} {
+		setup, err := s.Setup(choice)
+		if err != nil {
+			t.Fatal(err)
+		}
+		run := engine.Replay(setup.Machine(), s.Run)
+		if got := flights(run); got != want || run.View(2).Digest() != replayed(s).View(2).Digest() {
+			t.Errorf("%q: got %q, want %q and the same cells", choice, got, want)
+		}
+	}
+}
+
+func TestNamedEndsWin(t *testing.T) {
+	text := tlcTrace(twoAtRest+atB("notes", ""), "Note(b): "+atB("notes", "[by |-> a, n |-> 1]"))
+	s, err := recorded.Open([]recorded.File{{Content: []byte(text)}, recorded.Fields{Sender: "by"}.File()})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := flights(replayed(s)); !strings.HasPrefix(got, "a>b ") {
+		t.Errorf("got %q, want a message from a to b", got)
+	}
+}
+
+func TestCorrectedFilesKeepTheirLinksAndNotes(t *testing.T) {
+	for _, c := range []struct {
+		name, id, codes string // as in release 0.8
+		node, variable  string // of a note
+		places          []string
+	}{
+		{"misread/bag.json", "file-c9f2c6b5dbb7b7d5d581", "s1.s1.s2", "shared", "messages", []string{"a", "b"}},
+		{"misread/ticket.md", "file-a04038aee0ecafa05f62", "s1", "shared", "valve", []string{"shared"}},
+	} {
+		s := opened(t, c.name)
+		if s.ID != c.id || s.Codes(s.Run) != c.codes || s.Revision == 1 {
+			t.Errorf("%s is %s with %s in revision %d", c.name, s.ID, s.Codes(s.Run), s.Revision)
+		}
+		var nodes []string
+		for _, p := range (notes.Note{Places: []notes.Place{{Node: c.node, Title: c.variable}}}).PlacesIn(sceneAt(t, replayed(s), 1)) {
+			nodes = append(nodes, p.Node)
+		}
+		if !slices.Equal(nodes, c.places) {
+			t.Errorf("%s: the note is at %v, want %v", c.name, nodes, c.places)
+		}
+	}
+}
+
+func TestTraceEndsAtItsFence(t *testing.T) {
+	const (
+		head  = "```\nState 1: <Initial predicate>\n/\\ x = 0\n/\\ y = 0\n/\\ z = 0\n\nState 2: <Go line 1, col 1 to line 1, col 9 of module M>\n"
+		quote = "```\n/\\ x' = x\n```\n"
+	)
+	for input, want := range map[string]string{
+		"misread/ticket.md":                                                  "level = 5; valve = open",
+		head + "/\\ x = 1\n```\n" + quote:                                    "x = 1; y = 0; z = 0",
+		head + "/\\ x = 1\n```\nIt needs\n```\n/\\ y = 9\n```\n":             "x = 1; y = 0; z = 0",
+		head + "/\\ x = 0\n/\\ y = 1\n```\nThe rest:\n```\n/\\ z = 2\n```\n": "x = 0; y = 1; z = 2",
+	} {
+		if got := valuesAt(t, openInput(t, input), 1); got != want {
+			t.Errorf("got %q, want %q in\n%s", got, want, input)
+		}
+	}
+}
+
+func TestThreadsAreProcesses(t *testing.T) {
+	for _, c := range []struct {
+		names           []string
+		oldID, oldSteps string // in release 0.8
+	}{
+		{[]string{"threads.ndjson"}, "37a62094e82f20ecebaa", "Claim Fill Claim Fill"},
+		{[]string{"thread-0.ndjson", "thread-1.ndjson"}, "117793fd1bec6d535d11", "Claim(0) Fill(0) Claim(1) Fill(1)"},
+	} {
+		var files []recorded.File
+		for _, name := range c.names {
+			files = append(files, recorded.File{Name: name, Content: file(t, "misread/"+name).Content})
+		}
+		var earlier []string
+		s, err := recorded.OpenWith(t.Context(), files, recorded.Options{NoteEarlierHash: func(hash string) { earlier = append(earlier, hash) }})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if !slices.Contains(earlier, c.oldID) {
+			t.Errorf("%v: the earlier IDs %v lack %s", c.names, earlier, c.oldID)
+		}
+		for id, want := range map[string]string{strings.TrimPrefix(s.ID, recorded.Prefix): "Claim(0) Claim(1) Fill(1) Fill(0)", c.oldID: c.oldSteps} {
+			if stored, err := recorded.OpenStored(t.Context(), id, files); err != nil {
+				t.Errorf("%v, stored as %s: %v", c.names, id, err)
+			} else if got := labels(replayed(stored)); got != want {
+				t.Errorf("%v, stored as %s, has %q, want %q", c.names, id, got, want)
+			}
+		}
+	}
+	transactions := `{"event":"begin","tid":1}` + "\n" + `{"event":"begin","tid":2}` + "\n" + `{"event":"end","tid":1}`
+	if got := labels(replayed(openText(t, transactions))); got != "begin begin end" {
+		t.Errorf("without start, tid names no thread, but got %q", got)
+	}
+}
+
+func TestShiVizKeepsTheClocksOfALog(t *testing.T) {
+	const ping = `,"m":{"type":"ping","from":"a","to":"b"}}` + "\n"
+	for input, want := range map[string]string{
+		"misread/clocks.ndjson": `{"ash":1} {"elm":1} {"ash":2} {"ash":1,"elm":2}`,
+		`{"node":"a","event":"x"}` + "\n" + `{"node":"b","event":"y"}`:                                                                                               `{"a":1} {"b":1}`,
+		`{"node":"0","event":"x","clock":[1,0]}` + "\n" + `{"node":"0","event":"x","clock":[2,0]}` + "\n" + `{"node":"1","event":"y","clock":[1,1]}`:                 `{"0":1} {"0":2} {"0":1,"1":1}`,
+		`{"node":"a","event":"send","vc":{"a":1}` + ping + `{"node":"a","event":"send","vc":{"a":2}` + ping + `{"node":"b","event":"recv","vc":{"a":2,"b":1}` + ping: `{"a":1} {"a":2} {"a":2,"b":1}`,
+	} {
+		lines := strings.Split(strings.TrimSpace(exported(t, "shiviz", openInput(t, input))), "\n")[2:]
+		if got := repeat(len(lines), " ", func(i int) string { return strings.Fields(lines[i])[1] }); got != want {
+			t.Errorf("got %s, want %s for\n%s", got, want, input)
+		}
+	}
+}
+
+func TestShortenedNamesDiffer(t *testing.T) {
+	run := replayed(opened(t, "misread/long-names.ndjson"))
+	for step, end := range []string{"west-0]", "west-1]", "west-2]"} {
+		if path := sceneAt(t, run, step+1).Edits[0].Path; !strings.HasSuffix(path, end) {
+			t.Errorf("step %d changes %s", step+1, path)
+		}
+	}
+	const host = "ozone-datanode-storage-pool-west-"
+	for _, ends := range [][2]string{{"0.svc.cluster.local", "1.svc.cluster.local"}, {"alpha", "beta"}} {
+		run = replayed(openText(t, tlcTrace(`: x = <<"`+host+ends[0]+`">>`, `Next: x = <<"`+host+ends[1]+`">>`)))
+		if m := sceneAt(t, run, 1).Nodes[0].Places[0].Tree.Members[0]; !strings.Contains(m.Was, "west-"+ends[0][:1]) {
+			t.Errorf("%s is shown as %s", host+ends[0], m.Was)
+		}
+	}
+}

@@ -1,0 +1,39 @@
+package recorded
+
+import (
+	"strings"
+
+	"interleave/engine"
+)
+
+// timeline names the steps that last wrote the variables which the violated property reads. The
+// violating step has the name of the property, so it looks before that one.
+func (r *traceMachine) timeline() engine.Timeline[position] {
+	if len(r.reads) == 0 {
+		return engine.Timeline[position]{}
+	}
+	written := map[int32][]string{} // by the state before the step
+	for _, name := range r.reads {
+		if step := r.trace.lastWrite(name); step > 0 && !r.hidden[name] {
+			written[int32(step-1)] = append(written[int32(step-1)], name)
+		}
+	}
+	return engine.Timeline[position]{KeyEvent: func(t engine.Transition[position]) engine.KeyEvent {
+		if names := written[t.Before.At]; names != nil {
+			return engine.KeyEvent{Name: "Writes " + strings.Join(names, ", ")}
+		}
+		return engine.KeyEvent{}
+	}}
+}
+
+// lastWrite returns the last step before the end of a trace that changes a variable, or 0.
+func (t *Trace) lastWrite(variable string) int {
+	for i, v := range t.States[0].Vars {
+		for step := t.stepCount() - 1; step > 0 && v.Name == variable; step-- {
+			if !t.States[step].Vars[i].Value.Equal(t.States[step-1].Vars[i].Value) {
+				return step
+			}
+		}
+	}
+	return 0
+}

@@ -1,0 +1,92 @@
+package recorded
+
+import (
+	"sort"
+	"strconv"
+	"sync"
+
+	"interleave/engine/value"
+)
+
+// lineClock is the vector clock of a line: the count for each process or position.
+type lineClock map[string]int64
+
+// precedes reports whether a clock is behind another one, and ahead of it nowhere.
+func (c lineClock) precedes(other lineClock) bool {
+	var sum, otherSum int64
+	for key, n := range c {
+		if sum += n; n > other[key] {
+			return false
+		}
+	}
+	for _, n := range other {
+		otherSum += n
+	}
+	return sum < otherSum
+}
+
+// parseLineClock returns nil unless v is a field with the name and the shape of a vector clock.
+func parseLineClock(name string, v value.Value) lineClock {
+	if !containsFold(vectorNames, lastPathElement(name)) || len(v.Items) == 0 {
+		return nil
+	}
+	c := lineClock{}
+	for i, entry := range v.Items {
+		n, err := strconv.ParseInt(entry.Text, 10, 64)
+		if err != nil {
+			return nil
+		}
+		c[v.PartName(i)] = n
+	}
+	return c
+}
+
+// clockOfLine returns the vector clock that a line has for itself, or nil. That of a message is the
+// sender's, and does not count.
+func (j *journal) clockOfLine(state int) (found lineClock) {
+	line := j.lines[state]
+	for _, field := range line.written {
+		name, v := j.fields[field], j.readField(journalSlot{int(field), line.process}, state)
+		if c := parseLineClock(name, v); c != nil {
+			return c
+		}
+		_, isMessage := findMessageField(v, receiverFields)
+		for i := 0; i < len(v.Keys) && found == nil && !isMessage && !containsFold(payloadFields, name); i++ {
+			found = parseLineClock(v.Keys[i].Text, v.Items[i])
+		}
+	}
+	return found
+}
+
+// newCauseFinder returns the function for [engine.Scenario.Causes].
+func (j *journal) newCauseFinder() func(step int) ([]int, bool) {
+	type stampedLine struct {
+		state int
+		clock lineClock
+	}
+	byProcess := sync.OnceValue(func() [][]stampedLine {
+		all := make([][]stampedLine, max(1, len(j.processes)))
+		for state := 1; state < len(j.lines); state++ {
+			if c := j.clockOfLine(state); c != nil {
+				all[j.lines[state].process] = append(all[j.lines[state].process], stampedLine{state, c})
+			}
+		}
+		return all
+	})
+	return func(step int) (causes []int, ok bool) {
+		if step < 1 || step >= len(j.lines) {
+			return nil, false
+		}
+		clock := j.clockOfLine(step)
+		if clock == nil {
+			return nil, false
+		}
+		for process, lines := range byProcess() {
+			n := sort.Search(len(lines), func(i int) bool { return lines[i].state >= step || !lines[i].clock.precedes(clock) })
+			if n > 0 && process != j.lines[step].process {
+				causes = append(causes, lines[n-1].state)
+			}
+		}
+		return causes, true
+	}
+}

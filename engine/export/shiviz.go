@@ -21,7 +21,8 @@ const (
 
 // formatShiViz writes a run as a log with vector clocks. They follow the messages, from the step
 // that sends one to the step that receives it. In a run without a network they also follow the
-// steps that need one another. Two runs are two executions.
+// steps that need one another. A line of a log that has a vector clock follows that alone. Two runs
+// are two executions.
 func formatShiViz(r *replayedRun) string {
 	var b strings.Builder
 	b.WriteString(shivizLine + "\n")
@@ -47,16 +48,33 @@ func writeExecution(b *strings.Builder, r *analysis.Run, statusLines []string) {
 		b.WriteString(`start {"start":1} step 0 the start` + status + "\n")
 	}
 	c, needs, sent := hostClocks{}, make([][]int, t.Len()+1), sendingClocks{}
-	if !slices.ContainsFunc(t.Steps, func(s engine.Step) bool { return len(s.Effects.Transits) > 0 }) {
+	if s.Origin != engine.OriginLog && !slices.ContainsFunc(t.Steps, func(s engine.Step) bool { return len(s.Effects.Transits) > 0 }) {
 		needs = findDependencies(t) // with a network, the loss of a message would need its sending
 	}
 	after := make([]vectorClock, t.Len()+1) // what the component of a step knew behind it
+	happened := []int{0}                    // the steps that are those of a log's own run
 	for n := 1; n <= t.Len(); n++ {
 		at := shivizHost(s, t.Event(n).Component)
+		var ownClock bool
+		if s.Causes != nil && t.Steps[n].Happened() {
+			var causes []int
+			causes, ownClock = s.Causes(len(happened))
+			for _, cause := range causes {
+				needs[n] = append(needs[n], happened[cause])
+			}
+			happened = append(happened, n)
+		}
 		for _, needed := range needs[n] {
 			c.mergeClock(at, after[needed])
 		}
-		lines := c.eventsOfStep(s, t, n, sent)
+		paired := sent
+		if ownClock { // the pairing of messages is a guess
+			paired = sendingClocks{}
+		}
+		lines := c.eventsOfStep(s, t, n, paired)
+		if ownClock {
+			maps.Copy(sent, paired)
+		}
 		if n == t.Len() {
 			lines[len(lines)-1].says += status
 		}

@@ -3,15 +3,18 @@
 package e2e_test
 
 import (
+	"strconv"
 	"testing"
+
+	"github.com/chromedp/chromedp/kb"
 )
 
-// openFile opens a file of testdata from the page that takes files.
-func openFile(t *testing.T, s scripting, name string) *tab {
+// openFile opens files of testdata from the page that takes files.
+func openFile(t *testing.T, s scripting, names ...string) *tab {
 	t.Helper()
 	tb := newTab(t, s)
 	tb.open(common(t) + "/import")
-	tb.choose("[type=file]", name)
+	tb.choose("[type=file]", names...)
 	tb.click("button.primary")
 	tb.wait(".file")
 	settled(tb, s)
@@ -62,7 +65,7 @@ func TestChooseVariables(t *testing.T) {
 	eachScripting(t, func(t *testing.T, s scripting) {
 		tb := openFile(t, s, "drawn/raft-handwritten.out")
 		const places = `[...document.querySelectorAll("[data-node=s1] .var")].map((place) => place.dataset.variable).join()`
-		tb.click("#variables summary")
+		tb.click("[popovertarget=variables]")
 		tb.click(`#variables [aria-label="pin commitIndex"]`)
 		tb.wait(`#variables [aria-label="pin commitIndex"][aria-pressed=true]`)
 		tb.fill("#filter", "votedFor")
@@ -111,4 +114,82 @@ func TestCorrectTheNamesOfSteps(t *testing.T) {
 		tb.wait(`#step-names li:nth-child(2) [aria-current]`)
 		want(t, "the name of the last step", eval[string](tb, `document.querySelector(".steplist .cur b+span").textContent`), "step")
 	})
+}
+
+// isInView is a script that reports whether nothing covers the middle of each element of a selector.
+func isInView(selector string) string {
+	return `((all) => all.length > 0 && all.every((e) => {
+		const box = e.getBoundingClientRect();
+		return e.contains(document.elementFromPoint(box.left + box.width / 2, box.top + box.height / 2));
+	}))([...document.querySelectorAll(` + strconv.Quote(selector) + `)])`
+}
+
+func TestPropertyLeadsThePage(t *testing.T) {
+	t.Parallel()
+	eachScripting(t, func(t *testing.T, s scripting) {
+		tb := openFile(t, s, "misread/tally.out", "misread/Tally.tla")
+		tb.size(1440, 780)
+		want(t, "the variables that it reads", tb.attr("#property", "data-reads"), "yesMessages phase")
+		says(t, tb, "#property pre", "Undecided ==", "~HasDecided(n)")
+		want(t, "the first variable of c", tb.attr("[data-node=c] .var", "data-variable"), "yesMessages")
+		want(t, "whether they are in view", eval[bool](tb, isInView("#property > pre, .var:is([data-variable=yesMessages], [data-variable=phase])")), true)
+		says(t, tb, ".timeline", "Writes yesMessages")
+		if s == scriptOn {
+			axe(t, tb)
+		}
+	})
+}
+
+func TestChooseMessages(t *testing.T) {
+	t.Parallel()
+	eachScripting(t, func(t *testing.T, s scripting) {
+		tb := openFile(t, s, "misread/tally.out")
+		const drawn = `[...new Set([...document.querySelectorAll(".var .mail")].map((m) => m.closest(".var").dataset.variable))].sort().join()`
+		want(t, "whether a property is shown without its specification", tb.exists("#property"), false)
+		says(t, tb, "#show-messages", "Messages: messages")
+		want(t, "the variables with messages", eval[string](tb, drawn), "messages")
+		tb.click("#show-messages")
+		tb.click("#messages [data-variable=yesMessages]")
+		tb.wait("#show-messages[title*=yesMessages]")
+		if s == scriptOff {
+			tb.click("#show-messages")
+		}
+		tb.click("#messages [data-variable=messages]")
+		tb.wait(`#show-messages[title="Messages: yesMessages"]`)
+		tb.reload()
+		want(t, "the variables with messages behind the link", eval[string](tb, drawn), "yesMessages")
+	})
+}
+
+func TestMenusOfAFileCloseOnEscape(t *testing.T) {
+	t.Parallel()
+	tb := openFile(t, scriptOn, "misread/tally.out")
+	for _, id := range []string{"processes", "messages", "variables"} {
+		isOpen := `document.getElementById("` + id + `").checkVisibility()`
+		tb.click("[popovertarget=" + id + "]")
+		want(t, "whether "+id+" opens", eval[bool](tb, isOpen), true)
+		axe(t, tb)
+		tb.press(kb.Escape)
+		want(t, "whether "+id+" stays open", eval[bool](tb, isOpen), false)
+	}
+}
+
+func TestLongNamesDiffer(t *testing.T) {
+	t.Parallel()
+	tb := openFile(t, scriptOn, "misread/long-names.ndjson")
+	const cut = `[...document.querySelectorAll(".stage .name, .lane-titles > span")].filter((e) => e.scrollWidth > e.clientWidth).map((e) => e.textContent).join()`
+	for _, size := range [][2]int{{1440, 780}, {390, 844}} {
+		tb.size(size[0], size[1])
+		want(t, "the names whose end is cut", eval[string](tb, cut), "")
+	}
+}
+
+func TestViolatingStepIsInView(t *testing.T) {
+	t.Parallel()
+	tb := openFile(t, scriptOn, "misread/last-step.out")
+	for _, size := range [][2]int{{1366, 768}, {1440, 900}, {1920, 1080}} {
+		tb.size(size[0], size[1])
+		tb.reload()
+		want(t, "whether the last step is in view", eval[bool](tb, isInView(".steplist .cur")), true)
+	}
 }

@@ -64,7 +64,7 @@ export function morph(html, fills) {
   const change = () => Idiomorph.morph(shown(), template.content.firstElementChild, { morphStyle: "outerHTML", restoreFocus: true, callbacks });
   if (fills) change();
   else {
-    for (const menu of document.querySelectorAll(popped)) /** @type {HTMLElement} */ (menu).hidePopover();
+    for (const menu of document.querySelectorAll(`${popped}:not([data-stays])`)) /** @type {HTMLElement} */ (menu).hidePopover();
     slide(change);
   }
   const answer = find("#outcome");

@@ -6,6 +6,7 @@ import (
 
 	"github.com/a-h/templ"
 
+	"interleave/engine"
 	"interleave/engine/recorded"
 	"interleave/engine/stage"
 	"interleave/web/internal/page"
@@ -14,14 +15,15 @@ import (
 // File holds the parts around the stage of an opened file.
 type File struct {
 	step      int
-	violates  bool            // the step breaks a rule
-	edits     templ.Component // what the step has changed
+	property  *engine.Definition // of the one that the file violates, or nil
+	violates  bool               // the step breaks a rule
+	edits     templ.Component    // what the step has changed
 	variables variableBar
 	picture   string // a data URL of the specification's own drawing of the state, or ""
 }
 
 func newFile(r *Run) *File {
-	f := &File{step: r.addr.Step, violates: len(r.analysis.NewViolations(r.addr.Step)) > 0, edits: stage.Edits(r.Stage().Scene.Edits), variables: newVariableBar(r)}
+	f := &File{step: r.addr.Step, property: r.addr.Scenario.Definition, violates: len(r.analysis.NewViolations(r.addr.Step)) > 0, edits: stage.Edits(r.Stage().Scene.Edits), variables: newVariableBar(r)}
 	if r.after.Picture != "" { // as an image, in which nothing can run
 		f.picture = "data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString([]byte(r.after.Picture))
 	}

@@ -46,12 +46,13 @@ type variableBar struct {
 	form      page.AddressForm
 	look      address.Look
 	processes []menuItem
+	messages  messageMenu
 	variables []variable
 }
 
 func newVariableBar(r *Run) variableBar {
 	choices, current := processChoices(r)
-	return variableBar{r.addressForm(), r.addr.Look, settingItems(processSetting, choices, current), fileVariables(r)}
+	return variableBar{r.addressForm(), r.addr.Look, settingItems(processSetting, choices, current), newMessageMenu(r), fileVariables(r)}
 }
 
 // settingItems returns a menu item for each of choices, which sets the setting named key to it.

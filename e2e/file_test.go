@@ -149,12 +149,12 @@ func TestChooseMessages(t *testing.T) {
 		says(t, tb, "#show-messages", "Messages: messages")
 		want(t, "the variables with messages", eval[string](tb, drawn), "messages")
 		tb.click("#show-messages")
-		tb.click("#messages [data-variable=yesMessages]")
+		tb.click("#messages [data-name=yesMessages]")
 		tb.wait("#show-messages[title*=yesMessages]")
 		if s == scriptOff {
 			tb.click("#show-messages")
 		}
-		tb.click("#messages [data-variable=messages]")
+		tb.click("#messages [data-name=messages]")
 		tb.wait(`#show-messages[title="Messages: yesMessages"]`)
 		tb.reload()
 		want(t, "the variables with messages behind the link", eval[string](tb, drawn), "yesMessages")

@@ -41,7 +41,7 @@ function toggle() {
   presented();
 }
 
-const smallestType = 14; // pixels
+const smallestType = 13; // pixels
 const leastStage = 66; // em; in less width, long values are cut
 let fitted = ""; // the sizes for which the type was chosen
 let panel = null; // the switch of the panel that presenting has closed

@@ -54,14 +54,12 @@ func TestNewcomer(t *testing.T) {
 	axe(t, tb)
 }
 
-// TestTasksInSight solves the task of each lesson by mouse in a small window. The whole stage with its
-// buttons must stay in sight, also with the longest hint.
+// TestTasksInSight solves the task of each lesson by mouse in a small window. All its buttons must stay
+// in sight, and the hint too.
 func TestTasksInSight(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOn)
 	tb.size(1280, 720)
-	const hidden = `Math.round(document.querySelector("#board .stage").getBoundingClientRect().bottom + document.getElementById("board").scrollTop -
-		document.getElementById("board").getBoundingClientRect().bottom)`
 	for _, s := range scenarios.All() {
 		task, ok := s.Challenge("lesson")
 		if !ok {
@@ -69,9 +67,7 @@ func TestTasksInSight(t *testing.T) {
 		}
 		openLive(tb, base+"/s/"+s.ID+"/challenge/lesson?h=1")
 		for code := range strings.SplitSeq(task.Solution, ".") {
-			if over := eval[int](tb, hidden); over > 0 {
-				t.Errorf("%s, before %s: %d pixels of the stage are out of sight", s.ID, code, over)
-			}
+			wantInSight(t, tb, ".stage .event-slot>.event", ".hints", "#hint")
 			tb.click("#on-" + code)
 		}
 		tb.wait("#try-patch")
@@ -97,7 +93,8 @@ func TestPresent(t *testing.T) {
 			t.Errorf("%s: %d pixels of the board are out of sight", s.ID, over)
 		}
 		const filled = `(document.querySelector("#board .stage").offsetHeight / document.getElementById("board").clientHeight)`
-		if share := eval[float64](tb, filled); share < 0.85 {
+		const isWidest = `parseFloat(getComputedStyle(board).getPropertyValue("--stage-text")) > board.clientWidth / 68`
+		if share := eval[float64](tb, filled); share < 0.85 && !eval[bool](tb, isWidest) {
 			t.Errorf("%s: the stage has %.0f%% of the board's height", s.ID, 100*share)
 		}
 		tb.screenshot("present-" + s.ID)

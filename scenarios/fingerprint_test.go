@@ -64,12 +64,12 @@ func TestFingerprints(t *testing.T) {
 		folder, fingerprint, sample := folderOf(s), tree.fingerprint(s), sampleResults(t, s)
 		text += fmt.Sprintln(folder, fingerprint, sample)
 		oldFingerprint, oldSample := tree.recorded(s)
-		missing := setupsWithoutResults(s)
+		missing := setupWithoutResult(s)
 		switch {
-		case fingerprint == oldFingerprint && sample == oldSample && missing == nil:
+		case fingerprint == oldFingerprint && sample == oldSample && missing == "":
 		case update && !*sameRules:
 			refreshResults(t, folder)
-		case missing != nil:
+		case missing != "":
 			t.Errorf("%s has no stored result of %q that fits its model: run %s", folder, missing, RefreshCommand)
 		case sample != oldSample && (!update || oldSample != ""):
 			t.Errorf("searches of %s now give other results than the stored ones: if that is meant, run %s, without -same-rules", folder, RefreshCommand)
@@ -84,17 +84,18 @@ func TestFingerprints(t *testing.T) {
 	}
 }
 
-// setupsWithoutResults returns the setups of a finished report for which a page would say "not searched".
-func setupsWithoutResults(s *engine.Scenario) (names []string) {
+// setupWithoutResult names a setup of a finished report for which a page would say "not searched", or
+// returns "".
+func setupWithoutResult(s *engine.Scenario) string {
 	searched, simulated := verdicts.Read(s), verdicts.ReadSimulations(s)
 	for _, setup := range storedSetups(s) {
 		_, isSearched := searched[setup]
 		_, isSimulated := simulated[setup]
 		if isSearched == isSimulated && !s.Draft {
-			names = append(names, cmp.Or(setup.Name(), setup.Words()))
+			return cmp.Or(setup.Name(), setup.Words(), "the default")
 		}
 	}
-	return names
+	return ""
 }
 
 // refreshResults runs the long tests of a report that write its stored results.

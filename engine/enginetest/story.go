@@ -20,10 +20,10 @@ var update = flag.Bool("update", false, "rewrite golden files and stories with w
 func Update() bool { return *update }
 
 // refreshAdvice names the command that writes the stored results of a report again. A clone of
-// Interleave has one that also records their fingerprints.
+// Interleave has one that also records their fingerprints, and skips a report whose fingerprint is current.
 func refreshAdvice() string {
 	if _, err := os.Stat("../fingerprints.txt"); err == nil {
-		return "if that is meant, run go test ./scenarios -run Fingerprints -update"
+		return "if that is meant, delete this report's line in scenarios/fingerprints.txt, and run go test ./scenarios -run Fingerprints -update"
 	}
 	return "if that is meant, run go test -tags long ./scenarios/... -run TestLarge -update"
 }

@@ -43,7 +43,7 @@ func Verdicts(t *testing.T, s *engine.Scenario, abstract func(engine.Setup) engi
 			t.Fatal(err)
 		}
 	} else if diff := cmp.Diff(s.AbstractVerdicts, got); diff != "" {
-		t.Errorf("the results differ from %s (- was, + is): if that is meant, run go test ./scenarios -run Fingerprints -update\n%s", golden, diff)
+		t.Errorf("the results differ from %s (- was, + is): if that is meant, delete this report's line in scenarios/fingerprints.txt, and run go test ./scenarios -run Fingerprints -update\n%s", golden, diff)
 	}
 }
 

@@ -25,7 +25,7 @@ func newEnding(setup engine.Setup) engine.Ending {
 				Effect: kit.Text("The member's revision is higher than its WAL implies.")},
 			{Name: "all-committed", Label: "key missing", Risk: "a member can miss a key", Threat: kit.Text("a member will never get a key")},
 			{Name: "atomic", IsCause: true, Broken: n.severalTornText, Cause: n.causeText, Held: n.timingText, Patch: n.patchText,
-				Effect: kit.Text("That can do harm if the member crashes before a commit has corrected its disk.")},
+				Effect: kit.Text("That can cause a failure if the member crashes before a commit has corrected its disk.")},
 		},
 		IsRestored: n.isRestored, Spent: n.spentBudgets, Well: n.goodEndingText, Acts: n.describeChangeFromShipped, Instead: n.describeBlockedEvent,
 	}

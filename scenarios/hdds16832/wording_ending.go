@@ -13,7 +13,7 @@ type narrator struct{ *model }
 
 const (
 	lacksFirstPeer = "An OM that started alone copies its peers into the snapshot provider before it adds the first new OM. So it cannot download from that one."
-	addsAlways     = "The new OM is always added to the snapshot provider, even if that was just created."
+	addsAlways     = "The new OM is always added to the snapshot provider, even if that was just created. So an OM that falls behind can download the checkpoint of that OM, too."
 )
 
 func ending(u engine.Setup) engine.Ending {
@@ -55,7 +55,7 @@ func missingPeerEffect(at engine.Moment) string {
 	if first := kit.FirstStep(at.Trace, func(s *state) bool { return s.leader() >= 0 && lacksLeader(s, om1) }); first >= 0 {
 		return fmt.Sprintf("At step %d om1 needs that peer's checkpoint, and cannot download it.", first)
 	}
-	return kit.Only(isFirstPeerLeftOut(at), "That can do harm if the missing peer leads, and om1 needs its checkpoint.")
+	return kit.Only(isFirstPeerLeftOut(at), "That can cause a failure if the missing peer leads, and om1 needs its checkpoint.")
 }
 
 func isRingOfThree(at engine.Moment) bool {
@@ -134,7 +134,7 @@ func (n narrator) whyStuck(at engine.Moment) string {
 
 func (n narrator) describePatch(at engine.Moment) string {
 	if s := stateAt(at, at.Harm); lacksLeader(s, victim(at)) {
-		return addsAlways + " So an OM that falls behind can download the checkpoint of that OM, too."
+		return addsAlways
 	}
 	return kit.Only(victim(at) >= 0, "The patch only completes the snapshot provider, which is not the cause here.")
 }

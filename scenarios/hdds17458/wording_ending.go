@@ -31,7 +31,7 @@ func newEnding(setup engine.Setup) engine.Ending {
 				Threat: kit.TextIf(n.noOMTerminated, "the OMs will flush different data"), Held: n.refusalTimingText, Effect: n.divergenceEffect, Patch: patch},
 			n.progressRuleEnding(),
 			{Name: "log-function", IsCause: true, Cause: n.divergenceCause, Broken: n.wrongRefusalText, Held: n.refusalTimingText, Patch: patch,
-				Effect: kit.TextIf(n.isCausedByRefusal, "That can do harm if another OM deletes the bucket.")},
+				Effect: kit.TextIf(n.isCausedByRefusal, "That can cause a failure if another OM deletes the bucket.")},
 		},
 		IsRestored: n.isRestored, Well: n.goodEndingText, Acts: n.describeChangeFromShipped, Instead: n.describeBlockedEvent, Limit: n.knownLimitPreset,
 		Halted: n.describeHalt, IsOtherProblem: n.waitsForLeadersFlush,

@@ -23,7 +23,7 @@ func newEnding(setup engine.Setup) engine.Ending {
 			{Name: "converges", Label: "logs stay apart", Risk: "the logs can stay apart", Cause: n.causeText, Patch: n.patchText,
 				Threat: kit.Text("the logs will differ for good")},
 			{Name: "in-sync", IsCause: true, Cause: n.causeText, Patch: n.patchText, Held: timingText,
-				Effect: kit.TextIf(leaderHasAllAcked, "That can do harm if it is elected before it has fetched the record.")},
+				Effect: kit.TextIf(leaderHasAllAcked, "That can cause a failure if it is elected before it has fetched the record.")},
 		},
 		Well: goodEndingText, Acts: n.describeChangeFromShipped, Instead: describeBlockedEvent, Spent: n.spentBudgets(setup), Halted: describeHalt,
 		Healed: kit.TextIf(func(at engine.Moment) bool { return at.Rule == "durable" && leaderHasAllAcked(at) },

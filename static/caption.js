@@ -31,5 +31,5 @@ export function showCaption(caption) {
   const headline = document.querySelector(".verdict h1");
   if (!headline) return;
   headline.textContent = caption;
-  headline.className = caption.length > 80 ? "caption long" : "caption";
+  headline.className = caption.length > 80 ? "long" : "";
 }

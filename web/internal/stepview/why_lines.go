@@ -75,8 +75,8 @@ func (nr *narrator) tellRisk(a *Answer, e analysis.Explanation) {
 	r, own := nr.run, nr.ownBox()
 	canFail := own.Outlook != nil && own.Outlook.Harm == analysis.HarmPossible
 	verdict := "No failure so far."
-	if f := r.forecast; f.Own > 0 && f.Marks.Harm < 0 && (f.End == analysis.Well || f.End == analysis.Dormant) && !canFail && !own.IsPending {
-		verdict = "This order of events avoids the failure."
+	if avoidsFailure(r, own) {
+		verdict = "This order of events avoids the reported failure."
 	}
 	cause := nr.pointLine(e, analysis.OfCause, ofCause)
 	switch {
@@ -99,6 +99,16 @@ func (nr *narrator) tellRisk(a *Answer, e analysis.Explanation) {
 	}
 	a.lines = append(a.lines, cause)
 	nr.addPatch(a, e)
+}
+
+// avoidsFailure reports whether r and its tail end without a failure, and no interleaving is known to
+// have one. If the search is incomplete, that is worth saying only to a reader who has left another run.
+func avoidsFailure(r *Run, own analysis.Box) bool {
+	f, o := r.forecast, own.Outlook
+	if f.Own == 0 || f.Marks.Harm >= 0 || f.End != analysis.Well && f.End != analysis.Dormant || own.IsPending {
+		return false
+	}
+	return o == nil || o.Harm == analysis.HarmImpossible || o.Harm == analysis.HarmUnknown && len(r.addr.Branches) > 0
 }
 
 // addPatch adds the line on the patch to a. Its words go into the fold if the code can speak for it,

@@ -51,6 +51,7 @@ func (v View) Chapter(whole *walk.Walk, at address.Chapter, link func(string) st
 	p.Report = places.Report(v.Places, state.Setup, page.SectionWalk, map[page.Section]string{page.SectionStep: p.Stepping})
 	alone := run.Stamped()
 	alone.Left = address.Chapter{}
+	alone = alone.Stamped(alone.Digest) // a stamp has the length of the link
 	p.Share.What, p.Share.State = "This chapter", link(v.Places.Href(alone))
 	p.Summary = l.plainNarration() // for link previews
 	if whole.IsPrimer {

@@ -6,7 +6,6 @@ import (
 	"context"
 	"net/http"
 	"net/http/httptest"
-	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
@@ -21,6 +20,9 @@ import (
 
 // maxEngineBytes is what a reader may have to download.
 const maxEngineBytes = 9_000_000
+
+// maxLinkedBytes is what the pages of links may add to a site.
+const maxLinkedBytes = 30_000_000
 
 // staticSite is the folder of viz site behind a plain file server, below a path.
 type staticSite struct {
@@ -119,7 +121,7 @@ func clickToChange(tb *tab, selector string) {
 func TestStaticSite(t *testing.T) {
 	t.Parallel()
 	s := buildSite(t)
-	t.Run("size", s.testEngineSize)
+	t.Run("size", s.testSizes)
 	t.Run("without JavaScript", s.testWrittenPages)
 	t.Run("cut download", s.testCutDownload)
 	t.Run("broken worker of release 0.4", s.testBrokenRelease)
@@ -137,6 +139,8 @@ func TestStaticSite(t *testing.T) {
 		s.testDamagedCache(t, tb)
 		s.testOffline(t, tb)
 	})
+	t.Run("links without the engine", s.testLinksWithoutEngine)
+	t.Run("second visit", s.testSecondVisit)
 	t.Run("hangs", s.testHangs)
 	t.Run("notes", s.testNotes)
 	t.Run("first visit to a step of a chapter", func(t *testing.T) {
@@ -145,17 +149,16 @@ func TestStaticSite(t *testing.T) {
 	})
 }
 
-func (s *staticSite) testEngineSize(t *testing.T) {
-	var size int64
-	for _, part := range s.parts {
-		info, err := os.Stat(part)
-		if err != nil {
-			t.Fatal(err)
+func (s *staticSite) testSizes(t *testing.T) {
+	for pattern, limit := range map[string]int{"engine.*.bin": maxEngineBytes, "page.*.bin": maxLinkedBytes} {
+		names, _ := filepath.Glob(filepath.Join(s.dir, "static", pattern))
+		size := 0
+		for _, name := range names {
+			size += len(fileText(t, name))
 		}
-		size += info.Size()
-	}
-	if t.Logf("the engine has %d bytes", size); size == 0 || size > maxEngineBytes {
-		t.Error("that is none, or too many")
+		if t.Logf("%d files %s have %d bytes", len(names), pattern, size); size == 0 || size > limit {
+			t.Error("that is none, or too many")
+		}
 	}
 }
 
@@ -216,6 +219,7 @@ func (s *staticSite) testFiles(t *testing.T, tb *tab) {
 	says(t, tb, "#view", "TimeOut(n2)")
 	tb.stopWorker()
 	tb.reload()
+	tb.wait("html[data-live]")
 	says(t, tb, "#view", "TimeOut(n2)")
 	openLive(tb, s.trace+"?k=1")
 	want(t, "step of the published trace", tb.attr("#view", "data-step"), "1")

@@ -93,7 +93,7 @@ func (f *faults) intercept(worker string) func(http.ResponseWriter, *http.Reques
 func (s *staticSite) testHangs(t *testing.T) {
 	f := &faults{hanging: make(chan struct{}, siteAttempts), late: make(chan struct{}, siteAttempts)}
 	s.interceptWith(t, f.intercept(fileText(t, filepath.Join(s.dir, "worker.js"))))
-	reader := newReader(t, at(s.base, "e=a1"))
+	reader := newReader(t, s.base+"/s/hdds-17458/walk/is-back")
 	reader.allowConsole("status of 503")
 	reader.before(hostTimesReloads)
 	reader.before(timersAtOnce("attemptIsDue"))

@@ -42,7 +42,7 @@ func (s *staticSite) testCutDownload(t *testing.T) {
 			return true
 		})
 		if before := s.downloads.Load(); try == 0 {
-			tb.open(at(s.base, "p=report"))
+			tb.open(at(s.base, "e=a1.a2"))
 		} else {
 			tb.click("#loading button")
 			tb.awaits("another download", func() bool { return s.downloads.Load() > before })
@@ -51,7 +51,6 @@ func (s *staticSite) testCutDownload(t *testing.T) {
 		awaitScript(tb, "a cache without the cut part", `return !(await caches.match("`+s.base+"/static/"+filepath.Base(cut)+`"))`)
 	}
 	says(t, tb, "main h1", "HDDS-17458")
-	want(t, "whether the failure is drawn", tb.exists("main .stage .harm"), true)
 	want(t, "whether there is progress", eval[bool](tb, `document.querySelector("progress").value > 0`), true)
 	s.intercept.Store(nil)
 	tb.click("#loading button")

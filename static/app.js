@@ -22,7 +22,7 @@ import { closedParts, showsStale, watchParts } from "./parts.js";
 import { awaitEnding, isPending } from "./ending.js";
 import { drafting, showDraft } from "./draft.js";
 import { morph } from "./morph.js";
-import { Relay } from "./relay.js";
+import { awaitsEngine, Relay, reportEarlyPress } from "./relay.js";
 import { announce } from "./announce.js";
 import { setBusy } from "./busy.js";
 import { afterPress } from "./press.js";
@@ -162,7 +162,7 @@ function loadNewest() {
 }
 
 const open = () => socket?.readyState === WebSocket.OPEN;
-const waits = () => (inRoom ? holds() : seeking); // for a socket, as long as it takes
+const waits = () => (inRoom ? holds() : seeking || awaitsEngine()); // for a socket, as long as it takes
 
 // go asks for an address; how says what the history does with it: "push",
 // "replace" or "keep", and of which run of presses it is. It reports whether the socket
@@ -172,6 +172,7 @@ function go(target, how = "push", of = 0) {
   setWanted({ ...target, how, of });
   if (leaving) loadNewest();
   else if (!asked && open()) send();
+  else reportEarlyPress();
   return true;
 }
 
@@ -326,7 +327,9 @@ addEventListener("click", (e) => {
   const a = e.target.closest("#view a[href*='/s/']:not([href$='#watch']), #presets a"), url = a?.getAttribute("href").split("#")[0];
   if (!a || !stepping() || !/\/s\/[^/?]+(\/walk\/[\w/-]+|\/challenge\/[\w-]+|\/vote)?(\?.*)?$/.test(url)) return; // no step page on both sides
   if (e.defaultPrevented || e.button || e.metaKey || e.ctrlKey || e.shiftKey || e.altKey) return;
+  if (awaitsEngine() && !/\?(?!back=)/.test(url)) return; // a static host has that page
   if (pressed(a, url)) e.preventDefault();
+  if (e.defaultPrevented) reportEarlyPress(a.href);
 });
 
 addEventListener("submit", (e) => {

@@ -1,12 +1,25 @@
 // Takes the place of the WebSocket on a static site. It asks the service worker for the changing
 // part of a page, and delivers it as the server's socket does.
 
-/** Resolves when the engine answers the requests of this page. site.js downloads it for a written one. */
+const { dataset } = document.documentElement;
+
+/** Reports whether this is a written page whose engine site.js is still loading. */
+export const awaitsEngine = () => Boolean(dataset.site) && dataset.site !== "engine" && !dataset.engine;
+
+/** Resolves when the engine answers the requests of this page. */
 export const engineReady = () => new Promise((resolve) => {
-  const { site, engine } = document.documentElement.dataset;
-  if (site === "engine" || engine) resolve(undefined);
-  else addEventListener("engine", resolve, { once: true });
+  if (awaitsEngine()) addEventListener("engine", resolve, { once: true });
+  else resolve(undefined);
 });
+
+/**
+ * Tells site.js of a press that has to wait for the engine. It says so, or goes to the link if that
+ * has a written page.
+ * @param {string} [link]
+ */
+export function reportEarlyPress(link = "") {
+  if (awaitsEngine() && dataset.waiting !== "page") dispatchEvent(new CustomEvent("early-press", { detail: link }));
+}
 
 const maxSilence = 30000; // milliseconds; a worker that stops may leave a request without an answer
 

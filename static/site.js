@@ -1,7 +1,7 @@
 // Installs the service worker of a static site, and downloads the engine that it runs. The page does
 // the download, because browsers end a worker after a minute. A static host ignores the query of a
-// link, so a written page with one waits for the engine. That must show at first paint, so this is
-// no module.
+// link, so a written page with one waits for the worker, which has the pages of some links, or else for
+// the engine. That must show at first paint, so this is no module.
 
 /**
  * @typedef {{path: string, hash: string, bytes: number}} Download
@@ -14,8 +14,9 @@
  */
 (() => {
   const root = document.documentElement, home = root.dataset.home, workers = navigator.serviceWorker;
-  const isWritten = root.dataset.site === "written";
-  const isWaiting = isWritten && (root.classList.contains("entry") || location.search !== "");
+  const isWritten = root.dataset.site !== "engine";
+  const hasOtherState = !/^(\?back=[^&]*)?$/.test(location.search); // the way back changes only a link
+  const isWaiting = root.dataset.site === "written" && (root.classList.contains("entry") || hasOtherState);
   // Each wait has a limit, in milliseconds: a stopped worker or a stalled host reports no error.
   const keepAlive = 20000; // browsers stop a worker that is idle for 30 seconds
   const maxSilence = 30000; // of the worker, the cache, or a download
@@ -25,6 +26,7 @@
   const maxAttempts = 3, maxReloads = 3; // in a row, until the reader is asked
   const sentences = {
     loading: "Loading the engine, which runs this page in your browser. It is loaded once.",
+    kept: "Waiting for the engine, which is loaded once. Then this page goes on by itself.",
     updating: "This site has been updated. Loading the new version…",
     starting: "Starting the engine…",
     opening: "Opening the page…",
@@ -36,11 +38,10 @@
     framed: "This browser does not run the engine inside another page.",
     stuck: "The engine is ready, but this page does not open. The site may be in the middle of an update.",
   };
-  root.toggleAttribute("data-waiting", isWaiting);
+  if (isWaiting) root.dataset.waiting = "page";
   if (isWritten && location.pathname !== home) { // hosts add a slash to the name of a folder
     history.replaceState(history.state, "", location.pathname.replace(/\/(index\.html)?$/, "") + location.search + location.hash);
   }
-
   if (!isWaiting && history.state?.reloads) history.replaceState(null, "");
 
   /** An error whose message is for the reader, and that another attempt will not cure. */
@@ -68,7 +69,8 @@
     const box = document.getElementById("loading"), link = box?.querySelector("a");
     const says = box?.querySelector("p"), bar = box?.querySelector("progress"), size = box?.querySelector("small");
     if (!box || !link || !says || !bar || !size) return;
-    if (says.textContent !== sentence) says.textContent = sentence;
+    const text = root.dataset.waiting === "press" && sentence === sentences.loading ? sentences.kept : sentence;
+    if (says.textContent !== text) says.textContent = text;
     box.classList.toggle("failed", hasFailed);
     link.href = location.href;
     link.hidden = top === self;
@@ -104,6 +106,12 @@
    * @returns {Promise<EngineStatus>}
    */
   const askWorker = () => limited(fetch(`${home}ws?status=${encodeURIComponent(location.href)}`).then((answer) => answer.json()));
+
+  /**
+   * Reports whether the worker has the page of an address, which then needs no engine.
+   * @param {string} url
+   */
+  const isLinked = async (url) => (await limited(fetch(`${home}ws?linked=${encodeURIComponent(url)}`))).status === 200;
 
   /** The attempts that have failed since something last succeeded. */
   let failures = 0;
@@ -206,7 +214,47 @@
     if (isWaiting) return handOver();
     if (build !== root.dataset.build && (isNewWorker || !isWritten)) return location.reload();
     root.dataset.engine = "ready";
+    delete root.dataset.waiting;
     dispatchEvent(new Event("engine"));
+    kept?.();
+    kept = undefined;
+  }
+
+  /** What the reader has asked for too early. app.js keeps steps itself. @type {(() => void) | undefined} */
+  let kept;
+  /** Where the newest early press leads, if that is known. */
+  let wanted = "";
+
+  /** Goes to the wanted address at once if its page is written. */
+  async function followIfLinked() {
+    const url = wanted;
+    if (url && isControlled() && (await isLinked(url).catch(() => false)) && url === wanted && !root.dataset.engine) location.assign(url);
+  }
+
+  /**
+   * Says that a press waits for the engine.
+   * @param {string} url where it leads, or ""
+   * @param {() => void} [action] repeats it
+   */
+  function keepPress(url, action) {
+    [wanted, kept] = [url, action];
+    root.dataset.waiting = "press";
+    show({});
+    followIfLinked();
+  }
+
+  function keepEarlyPresses() {
+    addEventListener("early-press", (event) => keepPress(/** @type {CustomEvent<string>} */ (event).detail));
+    addEventListener("submit", (event) => {
+      const form = /** @type {HTMLFormElement} */ (event.target);
+      if (root.dataset.engine || form.getAttribute("method") !== "post") return; // a GET leads to a waiting page
+      event.preventDefault();
+      event.stopImmediatePropagation();
+      keepPress("", () => form.requestSubmit(event.submitter));
+    }, true);
+    if (!root.dataset.watch) return;
+    delete root.dataset.watch; // until it can play, the run stands at its failure
+    keepPress("", () => location.reload());
   }
 
   /**
@@ -236,6 +284,8 @@
   const start = () => enqueue(async () => {
     show({ hasFailed: false, sentence: sentences.loading });
     await installWorker();
+    if (isWaiting && !history.state?.reloads && (await isLinked(location.href))) return handOver();
+    followIfLinked();
     await runEngine(false);
   });
 
@@ -255,6 +305,7 @@
     document.querySelector("#loading button")?.addEventListener("click", start);
   });
   addEventListener("online", () => shown.hasFailed && start());
+  if (isWritten && !isWaiting) keepEarlyPresses();
   start();
   if (!workers) return;
   workers.addEventListener("controllerchange", () => isWaiting || enqueue(() => runEngine(true)));

@@ -10,6 +10,8 @@
  * @property {Part[]} engine the compressed WebAssembly, in parts so that a download can go on where it has stopped
  * @property {string[]} assets scripts and style sheets
  * @property {string[]} pages routes whose pages are written as files
+ * @property {Record<string, string>} linked the ID of the compressed page of each link that the site hands out
+ * @property {Record<string, string>} redirects the canonical spelling of such links; both tables have a leading slash
  * @property {Record<string, Part>} traces the form that opens each published trace, by ID
  * @property {string} traceType the content type of those forms
  *
@@ -32,6 +34,7 @@
  * @property {new () => Go} Go
  * @property {(serve: Handler) => void} engineStarted
  * @property {{claim(): Promise<void>, matchAll(): Promise<{url: string, navigate(url: string): Promise<unknown>}[]>}} clients
+ * @property {ServiceWorkerRegistration} registration
  * @property {() => Promise<void>} skipWaiting
  * @property {(type: string, listener: (event: WorkerEvent) => void) => void} addEventListener
  */
@@ -50,6 +53,15 @@ const pathOf = (url) => url.slice(home.length).split(/[?#]/)[0];
 
 /** @param {string} url */
 const isOwnRoute = (url) => url.startsWith(home) && ownRoutes.test(pathOf(url));
+
+/** @param {string} url */
+const linkOf = (url) => url.slice(home.length - 1).split("#")[0];
+
+/**
+ * Reports whether the page of an address needs no engine, although its query counts.
+ * @param {string} url
+ */
+const isLinked = (url) => url.startsWith(home) && (site.redirects[linkOf(url)] ?? linkOf(url)) in site.linked;
 
 /** @param {string} path */
 async function download(path) {
@@ -95,9 +107,28 @@ async function instantiate(go) {
   return WebAssembly.instantiateStreaming(new Response(unpacked, { headers: { "Content-Type": "application/wasm" } }), go.importObject);
 }
 
+/** Caches the scripts and style sheets that no page has needed yet, so that all pages work offline. */
+async function cacheAssets() {
+  const cache = await caches.open(version), cached = new Set((await cache.keys()).map((request) => request.url));
+  const signal = AbortSignal.timeout(maxInstallTime), missing = [...site.assets, "404.html"].filter((path) => !cached.has(home + path));
+  await cache.addAll(missing.map((path) => new Request(home + path, { cache: path === "404.html" ? "no-cache" : "default", signal })));
+}
+
+/**
+ * Returns a file that never changes, and keeps it for as long as this version is installed.
+ * @param {Request} request
+ */
+async function readAsset(request) {
+  const cache = await caches.open(version), cached = await cache.match(request.url);
+  if (cached) return cached;
+  const answer = await fetch(request);
+  if (answer.ok && request.method === "GET") cache.put(request.url, answer.clone()).catch(console.warn);
+  return answer;
+}
+
+/** An update replaces a worker only when it is complete. The first worker is awaited by a reader, so it caches later. */
 async function install() {
-  const signal = AbortSignal.timeout(maxInstallTime);
-  await (await caches.open(version)).addAll([...site.assets, "404.html"].map((path) => new Request(home + path, { cache: path === "404.html" ? "no-cache" : "default", signal })));
+  if (scope.registration.active) await cacheAssets();
   await scope.skipWaiting();
 }
 
@@ -116,6 +147,8 @@ async function activate() {
 
 /** @type {Promise<Engine> | undefined} */
 let running;
+/** Whether the engine answers at once. */
+let hasStarted = false;
 /** The latest request of each page for the searches behind its endings. @type {Map<string, AbortController>} */
 const unfinished = new Map();
 
@@ -124,9 +157,13 @@ function engine() {
   running ??= new Promise((resolve, reject) => {
     const go = new scope.Go(), exit = new AbortController();
     go.argv = ["viz", site.base, site.build];
-    scope.engineStarted = (serve) => resolve({ serve, exit: exit.signal });
+    scope.engineStarted = (serve) => {
+      hasStarted = true;
+      resolve({ serve, exit: exit.signal });
+    };
     instantiate(go).then(({ instance }) => go.run(instance)).then(() => new Error("the engine has ended"), (error) => error).then((error) => {
       running = undefined;
+      hasStarted = false;
       exit.abort(error);
       reject(error);
     });
@@ -235,8 +272,27 @@ const asPage = (file) => new Response(file, { headers: { "Content-Type": "text/h
  * @param {string} path
  */
 async function waitingPage(path) {
-  const file = await download(path && `${path}/`).catch(() => caches.match(`${home}404.html`, { cacheName: version }).then((copy) => copy?.blob()));
-  return asPage(file ?? (await download("404.html")));
+  const id = path.match(fileID)?.[0], isPrivate = id && (await caches.match(home + id, { cacheName: uploads })); // the host must not learn of it
+  const file = isPrivate ? undefined : await download(path && `${path}/`).catch(() => undefined);
+  return asPage(file ?? (await (await caches.match(`${home}404.html`, { cacheName: version }))?.blob()) ?? (await download("404.html")));
+}
+
+/**
+ * Returns the written page of a link, a redirect to it, or undefined.
+ * @param {string} url
+ */
+async function linkedPage(url) {
+  if (!isLinked(url)) return undefined;
+  const link = linkOf(url), canonical = site.redirects[link];
+  if (canonical) return Response.redirect(home + canonical.slice(1));
+  const address = `${home}static/page.${site.linked[link]}.bin`;
+  try {
+    const file = await readAsset(new Request(address, { signal: AbortSignal.timeout(maxDownloadTime) }));
+    return asPage(await new Response(file.body?.pipeThrough(new DecompressionStream("gzip"))).blob());
+  } catch { // the host has another version or is away, or the checksum is wrong
+    await (await caches.open(version)).delete(address);
+    return undefined;
+  }
 }
 
 /** Reports whether the host has another version of the site, which may have what this one lacks. */
@@ -259,13 +315,19 @@ async function render({ request, clientId }, path) {
 
 /**
  * Answers a navigation: with a written page, with a page of the engine, or with one that waits for it.
+ * Only a file to save waits for the engine's start, during which nothing would be painted.
  * @param {WorkerEvent} event
  * @param {string} path
  */
 async function navigate(event, path) {
-  if (!new URL(event.request.url).search && site.pages.includes(path)) {
+  const { url } = event.request;
+  if (!new URL(url).search && site.pages.includes(path)) {
     const file = await download(path && `${path}/`).catch(() => undefined); // offline, the engine renders it
     if (file) return asPage(file);
+  }
+  if (!hasStarted && !path.endsWith("/export")) {
+    const early = (await linkedPage(url)) ?? (await waitingPage(path).catch(() => undefined));
+    if (early) return early;
   }
   const answer = await render(event, path).catch(() => undefined); // the waiting page learns the reason
   return !answer || (answer.status >= 400 && (await isOutdated())) ? waitingPage(path) : answer;
@@ -278,7 +340,12 @@ async function navigate(event, path) {
  */
 async function route(event, path) {
   const { request } = event, { search, searchParams } = new URL(request.url);
-  if (path === "ws" && searchParams.has("status")) return new Response(JSON.stringify(await statusOf(search)));
+  if (path === "ws" && searchParams.has("linked")) return new Response(null, { status: isLinked(searchParams.get("linked") ?? "") ? 200 : 204 });
+  if (path === "ws" && searchParams.has("status")) {
+    const status = await statusOf(searchParams.get("status") ?? "");
+    if (hasStarted) event.waitUntil(cacheAssets().catch(console.warn));
+    return new Response(JSON.stringify(status));
+  }
   if (path === "ws") return engine().then(() => new Response(null, { status: 204, headers: { "X-Build": site.build } }));
   if (path.endsWith("/")) return Response.redirect(home + path.slice(0, -1) + search);
   if (request.method === "POST") return path === "import" ? upload(request) : handle(request);
@@ -294,7 +361,7 @@ scope.addEventListener("message", (event) => event.waitUntil(scope.clients.claim
 scope.addEventListener("fetch", (event) => {
   const { request } = event, path = pathOf(request.url);
   if (!request.url.startsWith(home)) return;
-  if (site.assets.includes(path)) event.respondWith(caches.match(request.url).then((cached) => cached ?? fetch(request)));
+  if (site.assets.includes(path)) event.respondWith(readAsset(request));
   else if (isOwnRoute(request.url)) event.respondWith(route(event, path).catch(failure));
   else if (request.mode === "navigate" && request.method === "GET") { // the folder may have other pages, too
     event.respondWith(fetch(request).then((answer) => (answer.status === 404 ? handle(request).catch(() => answer) : answer)));

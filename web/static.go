@@ -28,6 +28,12 @@ type StaticFiles struct {
 	// Subjects has, for most routes of Entries, a page that can take the place of Entry and also
 	// shows what the link is about.
 	Subjects map[string][]byte
+
+	// Linked has the pages behind the links that the site hands out, by path and query. A static
+	// host ignores the query, so the service worker delivers them.
+	Linked map[string][]byte
+	// Redirects has the canonical address of each such link that is spelled otherwise.
+	Redirects map[string]string
 }
 
 // RenderStatic renders the files of a static site. It tests the claims of each report, and calls
@@ -41,13 +47,14 @@ func RenderStaticTraces(ctx context.Context, c Config, opened []*engine.Scenario
 	s := newSite(c, page.Written)
 	defer s.Shutdown(ctx) // it has no sockets that could be late
 	files := StaticFiles{Pages: map[string][]byte{}, Subjects: map[string][]byte{}, Assets: s.Assets().All(), Entries: []string{"/open", "/import"}}
-	routes := []string{"/", "/help", helpview.ReferencePath}
 	for _, sc := range c.Scenarios {
 		progress(sc)
 		s.results.AwaitClaims(ctx, sc)
 		pages, entries := s.staticRoutes(sc)
-		routes = append(routes, pages...)
 		if err := files.addEntries(ctx, s.home.Entry(sc), entries); err != nil {
+			return files, err
+		}
+		if err := s.addPages(page.WithReportTitle(ctx, sc.Issue+": "+sc.Title), &files, pages...); err != nil {
 			return files, err
 		}
 	}
@@ -56,20 +63,31 @@ func RenderStaticTraces(ctx context.Context, c Config, opened []*engine.Scenario
 			return files, err
 		}
 	}
-	for _, route := range routes {
-		if err := ctx.Err(); err != nil {
-			return files, err
-		}
-		w, _ := s.env.Fetch(ctx, new(http.Request), s.Path(route), http.Header{})
-		if w.Status != http.StatusOK {
-			return files, fmt.Errorf("the page %s has the status %d: open it with viz serve to see why", route, w.Status)
-		}
-		files.Pages[route] = w.Body.Bytes()
+	if err := s.addPages(ctx, &files, "/", "/help", helpview.ReferencePath); err != nil {
+		return files, err
+	}
+	if err := s.addLinkedPages(ctx, &files); err != nil {
+		return files, err
 	}
 	var entry bytes.Buffer
 	err := s.home.PlainEntry().Render(ctx, &entry)
 	files.Entry = entry.Bytes()
 	return files, err
+}
+
+// addPages renders routes with the handlers of a server.
+func (s *site) addPages(ctx context.Context, files *StaticFiles, routes ...string) error {
+	for _, route := range routes {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		w, _ := s.env.Fetch(ctx, new(http.Request), s.Path(route), http.Header{})
+		if w.Status != http.StatusOK {
+			return fmt.Errorf("the page %s has the status %d: open it with viz serve to see why", route, w.Status)
+		}
+		files.Pages[route] = w.Body.Bytes()
+	}
+	return nil
 }
 
 func (files *StaticFiles) addEntries(ctx context.Context, entry templ.Component, routes []string) error {

@@ -2,6 +2,8 @@ package web_test
 
 import (
 	"bytes"
+	"cmp"
+	"html"
 	"maps"
 	"path"
 	"regexp"
@@ -26,11 +28,15 @@ func TestStaticLinks(t *testing.T) {
 		}
 	}
 	entry := string(files.Subjects["/s/hdds-17458"])
-	for _, part := range []string{c.Scenarios[0].Title, `class="stage`, `href="/bugs/s/hdds-17458/about"`, `href="/bugs/s/hdds-17458/walk/`, "<progress"} {
+	for _, part := range []string{c.Scenarios[0].Title, `href="/bugs/s/hdds-17458/about"`, `href="/bugs/s/hdds-17458/walk/`, "<progress"} {
 		if !strings.Contains(entry, part) {
 			t.Errorf("the entry of a report lacks %s", part)
 		}
 	}
+	if strings.Contains(entry, `class="stage`) {
+		t.Error("the entry of a report shows a state, which need not be that of the link")
+	}
+	t.Run("linked pages", func(t *testing.T) { testLinkedPages(t, c, files) })
 	if share := shareMenu(string(files.Pages["/s/hdds-17458/about"])); !strings.Contains(share, "|https://example.org/bugs/s/hdds-17458/about]") {
 		t.Errorf("the written Report has no answer for Jira with the site's links: %s", share)
 	}
@@ -48,6 +54,49 @@ func TestStaticLinks(t *testing.T) {
 		}
 		if text := string(page); strings.Contains(text, "data-again") || strings.Contains(text, "not checked yet") {
 			t.Errorf("%s waits for a search", route)
+		}
+	}
+}
+
+// testLinkedPages checks that each link which a site hands out has a page, and that it is the server's.
+func testLinkedPages(t *testing.T, c web.Config, files web.StaticFiles) {
+	server := start(t, c)
+	links := func(pattern, document string) (all []string) {
+		for _, m := range regexp.MustCompile(pattern).FindAllStringSubmatch(html.UnescapeString(document), -1) {
+			all = append(all, m[1])
+		}
+		if all == nil {
+			t.Fatalf("no link matches %s", pattern)
+		}
+		return all
+	}
+	const step = `/bugs(/s/hdds-17458\?[\w.=&-]*\w)`
+	wanted := slices.Concat(
+		links(step, string(files.Pages["/"])),
+		links(step, string(files.Pages["/s/hdds-17458/about"])),
+		links(step, body(t, get(server, "/bugs/s/hdds-17458/export?k=15&p=report&format=jira"))),
+		[]string{"/s/hdds-17458/walk/is-back?answer=shown", "/s/hdds-17458?v=om1.wait.om2.wait&k=0&p=report"},
+	)
+	state := regexp.MustCompile(`data-(step|digest|title)="[^"]*"|(?s:<h1.*?</h1>)`)
+	for link, document := range files.Linked {
+		page := string(document)
+		wanted = append(wanted, links(`value="https://example.org/bugs(/s/[^"]*)"`, page)...)
+		if !strings.Contains(page, `data-site="linked"`) || strings.Contains(page, "data-pending") || strings.Contains(page, "data-again") {
+			t.Errorf("%s waits for the engine or for a search", link)
+		}
+		if strings.Contains(page, `aria-label="about this address"`) {
+			t.Errorf("the site hands out %s, whose page has a warning", link)
+		}
+		if !strings.Contains(page, "data-digest") {
+			continue
+		}
+		if got, want := state.FindAllString(page, -1), state.FindAllString(body(t, get(server, "/bugs"+link)), -1); !slices.Equal(got, want) {
+			t.Errorf("%s shows %q, and on a server %q", link, got, want)
+		}
+	}
+	for _, link := range wanted {
+		if files.Linked[cmp.Or(files.Redirects[link], link)] == nil && files.Pages[link] == nil {
+			t.Errorf("%s has no page", link)
 		}
 	}
 }

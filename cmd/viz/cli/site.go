@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"bytes"
 	"context"
 	"crypto/sha256"
 	"encoding/json"
@@ -141,6 +142,19 @@ func (files siteFiles) addHashedFile(name string, content []byte) sitePart {
 	return sitePart{name, sha256Hex(content), len(content)}
 }
 
+// addLinkedPages adds each page as a compressed file, and returns the files' IDs by address. Links
+// with the same page share a file.
+func (files siteFiles) addLinkedPages(pages map[string][]byte) map[string]string {
+	ids := map[string]string{}
+	for link, document := range pages {
+		ids[link] = sha256Hex(document)[:12]
+		if name := "static/page." + ids[link] + ".bin"; files[name] == nil {
+			files[name] = compress(document)
+		}
+	}
+	return ids
+}
+
 // workerSettings mirrors the type Settings in static/worker.js.
 type workerSettings struct {
 	Build     string                    `json:"build"`
@@ -148,6 +162,8 @@ type workerSettings struct {
 	Engine    []sitePart                `json:"engine"`
 	Assets    []string                  `json:"assets"`
 	Pages     []string                  `json:"pages"`
+	Linked    map[string]string         `json:"linked"`
+	Redirects map[string]string         `json:"redirects"`
 	Traces    map[string]sitePart       `json:"traces"`
 	TraceType string                    `json:"traceType"`
 	Searched  map[string]stored.Results `json:"searched,omitempty"` // package browser reads it
@@ -195,8 +211,12 @@ func (p *program) renderSite(ctx context.Context, wasm, loader []byte, traces []
 	for _, name := range slices.Sorted(maps.Keys(site.Assets)) {
 		files[name[1:]], w.Assets = site.Assets[name], append(w.Assets, name[1:])
 	}
-	settings, err := json.Marshal(w)
-	files[workerName] = fmt.Appendf(nil, "%s\nself.site = %s;\n\n%s", loader, settings, static.Content("worker.js"))
+	w.Linked, w.Redirects = files.addLinkedPages(site.Linked), site.Redirects
+	var settings bytes.Buffer
+	encoder := json.NewEncoder(&settings)
+	encoder.SetEscapeHTML(false) // links are full of &
+	err = encoder.Encode(w)
+	files[workerName] = fmt.Appendf(nil, "%s\nself.site = %s;\n\n%s", loader, bytes.TrimSpace(settings.Bytes()), static.Content("worker.js"))
 	return files, err
 }
 

@@ -153,12 +153,19 @@ func (s sourceModule) buildWasmEngine(ctx context.Context) (wasm, loader []byte,
 	if err != nil {
 		return nil, nil, err
 	}
-	var packed bytes.Buffer
 	err = s.build(ctx, "js", "wasm", []string{"-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-overlay", overlay, noInlineWebFlag}, func(file string) error {
 		content, err := os.ReadFile(file)
-		w, _ := gzip.NewWriterLevel(&packed, gzip.BestCompression) // the level is valid
-		_, _ = w.Write(content)                                    // writing to a Buffer cannot fail
-		return errors.Join(err, w.Close())
+		wasm = compress(content)
+		return err
 	})
-	return packed.Bytes(), loader, err
+	return wasm, loader, err
+}
+
+// compress returns content in gzip's format.
+func compress(content []byte) []byte {
+	var packed bytes.Buffer
+	w, _ := gzip.NewWriterLevel(&packed, gzip.BestCompression) // the level is valid
+	_, _ = w.Write(content)                                    // writing to a Buffer cannot fail
+	_ = w.Close()
+	return packed.Bytes()
 }

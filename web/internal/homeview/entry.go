@@ -8,9 +8,9 @@ import (
 )
 
 // Entry returns the page that a static site shows for a link to a scenario until its engine has
-// arrived. A report has the picture of its card there.
+// arrived. It has no picture, because the link may be to any state.
 func (h *Handler) Entry(sc *engine.Scenario) templ.Component {
-	s := page.Subject{Issue: sc.Issue, Title: sc.Title, Impact: sc.Impact, Picture: h.drawings().cards[sc.ID].drawing}
+	s := page.Subject{Issue: sc.Issue, Title: sc.Title, Impact: sc.Impact}
 	if h.HasWalk(sc) {
 		s.Ways = append(s.Ways, page.NavLink{Label: "Walkthrough", Href: h.Tour(sc, false)})
 	}

@@ -1,6 +1,7 @@
 package page
 
 import (
+	"bytes"
 	"context"
 
 	"github.com/a-h/templ"
@@ -27,8 +28,24 @@ const writtenPolicy = ContentPolicy + " viz-worker"
 // Subject holds what an entry page shows about a link before the engine has arrived.
 type Subject struct {
 	Issue, Title, Impact string
-	Picture              templ.Component // of the failure; may be nil
-	Ways                 []NavLink       // to pages that need no engine
+	Ways                 []NavLink // to pages that need no engine
+}
+
+// MarkLinked returns a written page that tells its scripts that it belongs to the query, too.
+func MarkLinked(document []byte) []byte {
+	return bytes.Replace(document, []byte(`data-site="`+Written+`"`), []byte(`data-site="linked"`), 1)
+}
+
+type reportTitleKey struct{}
+
+// WithReportTitle gives a written page the title to show while it waits for another state.
+func WithReportTitle(ctx context.Context, title string) context.Context {
+	return context.WithValue(ctx, reportTitleKey{}, title)
+}
+
+func reportTitle(ctx context.Context) string {
+	title, _ := ctx.Value(reportTitleKey{}).(string)
+	return title
 }
 
 // IsStatic reports whether the page belongs to a static site.

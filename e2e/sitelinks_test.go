@@ -1,0 +1,113 @@
+//go:build browser
+
+package e2e_test
+
+import (
+	"net/http"
+	"regexp"
+	"strings"
+	"sync"
+	"testing"
+)
+
+// withholdEngine makes the host keep back the engine until release is called.
+func (s *staticSite) withholdEngine(t *testing.T) (release func()) {
+	held := make(chan struct{})
+	release = sync.OnceFunc(func() { close(held) })
+	t.Cleanup(release)
+	s.interceptWith(t, func(_ http.ResponseWriter, r *http.Request) bool {
+		if strings.Contains(r.URL.Path, "/engine.") {
+			select {
+			case <-held:
+			case <-r.Context().Done():
+			}
+		}
+		return false
+	})
+	return release
+}
+
+// shownState is a script for the digest and the headline of a page.
+const shownState = `document.querySelector("#view").dataset.digest + " " + document.querySelector("#view h1").textContent`
+
+// testLinksWithoutEngine opens links while the engine does not arrive, and then lets it take over.
+func (s *staticSite) testLinksWithoutEngine(t *testing.T) {
+	release := s.withholdEngine(t)
+	serverTab := newTab(t, scriptOn)
+	wantServerPage := func(t *testing.T, tb *tab) {
+		t.Helper()
+		server := serverTab.of(t)
+		tb.wait(`html[data-site="linked"]:not([data-waiting]) #view`)
+		server.open(common(t) + strings.TrimPrefix(tb.location(), s.base))
+		want(t, "state at "+tb.location(), eval[string](tb, shownState), eval[string](server, shownState))
+	}
+	failure := at(s.base, "k=15&p=report")
+	exported := s.base + regexp.MustCompile(`/s/hdds-17458\?[\w.=&-]*\w`).FindString(get(t, common(t)+"/s/hdds-17458/export?k=15&p=report&format=markdown"))
+	for name, link := range map[string]string{"export": exported, "patched": at(s.base, "v=om1.wait.om2.wait&k=15&p=report"), "tail": at(s.base, "a=5&p=patched")} {
+		t.Run(name, func(t *testing.T) {
+			before, tb := s.downloads.Load(), newTab(t, scriptOn)
+			tb.open(link)
+			wantServerPage(t, tb)
+			tb.awaits("a request for the engine", func() bool { return s.downloads.Load() > before })
+		})
+	}
+	tb := newTab(t, scriptOn)
+	tb.open(failure)
+	wantServerPage(t, tb)
+	shared := tb.attr("#share .copy[value]", "value")
+	tb.open(shared)
+	wantServerPage(t, tb)
+
+	chapter := s.base + "/s/hdds-17458/walk/is-back"
+	tb.open(chapter)
+	tb.hurries = true // a press that waits for the engine keeps the page busy
+	tb.click(`#view a[href*="answer="]`)
+	wantServerPage(t, tb)
+
+	otherDigest := regexp.MustCompile(`d=\w+`).ReplaceAllString(shared, "d=0000")
+	for _, link := range []string{otherDigest, at(s.base, "e=a1.a2.a1"), chapter + "?k=1"} {
+		tb.open(link)
+		tb.wait(`html[data-waiting="page"] #loading progress[value]`)
+		want(t, "whether "+link+" shows a state", eval[bool](tb, `[...document.querySelectorAll(".stage")].some((stage) => stage.checkVisibility())`), false)
+		says(t, tb, "body", "HDDS-17458")
+	}
+
+	tb.open(failure)
+	tb.wait(`html[data-site="linked"] #view`)
+	eval[bool](tb, "self.isSamePage = true")
+	tb.presses(2)
+	tb.wait(`html[data-waiting="press"] #view[data-step="15"]`)
+	says(t, tb, "#loading p", "Waiting for the engine")
+	release()
+	tb.hurries = false
+	tb.wait(`html[data-live]:not([data-waiting]) #view[data-step="17"]`)
+	want(t, "whether the engine has taken over in the same page", eval[bool](tb, "self.isSamePage === true"), true)
+	s.wantServerState(t, tb)
+}
+
+// neverStarts goes before worker.js. The engine of a worker that is started with the cache "slow" never answers.
+const neverStarts = `{
+	const instantiate = WebAssembly.instantiateStreaming;
+	WebAssembly.instantiateStreaming = async (...args) => ((await caches.has("slow")) ? new Promise(() => {}) : instantiate(...args));
+}
+`
+
+// testSecondVisit checks that pages are painted while a cached engine is still starting.
+func (s *staticSite) testSecondVisit(t *testing.T) {
+	worker := neverStarts + fileText(t, s.dir+"/worker.js")
+	s.interceptWith(t, func(w http.ResponseWriter, r *http.Request) bool {
+		if !strings.HasSuffix(r.URL.Path, "/worker.js") {
+			return false
+		}
+		w.Header().Set("Content-Type", "text/javascript")
+		_, _ = w.Write([]byte(worker))
+		return true
+	})
+	tb := newReader(t, s.base+"/s/hdds-17458/walk/is-back")
+	awaitScript(tb, "the cache", `return !!(await caches.open("slow"))`)
+	tb.stopWorker()
+	tb.open(at(s.base, "k=15&p=report"))
+	tb.wait(`html[data-site="linked"] #view[data-step="15"]`)
+	tb.open(at(s.base, "e=a1.a2"))
+	says(t, tb, "main h1", "HDDS-17458")
+}

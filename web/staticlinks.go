@@ -1,0 +1,151 @@
+package web
+
+import (
+	"context"
+	"maps"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/compare"
+	"interleave/engine/export"
+	"interleave/engine/timeline"
+	"interleave/web/internal/page"
+	"interleave/web/internal/places"
+)
+
+// linkWriter renders the pages behind the links that a static site hands out, so that they need no
+// engine. All addresses are below the base path.
+type linkWriter struct {
+	*site
+	files  *StaticFiles
+	origin string
+	link   *regexp.Regexp // captures the address of a link
+	isSeen map[string]bool
+}
+
+// linkedRoute matches the paths of the pages that are written: steps, chapters and results. The
+// others are forms and files, or search on request.
+var linkedRoute = regexp.MustCompile(`^/s/[^/]+(/walk/.+|/check|/challenge(/[^/]+)?)?$`)
+
+// addLinkedPages fills files.Linked and files.Redirects. It reads the links of files.Pages.
+func (s *site) addLinkedPages(ctx context.Context, files *StaticFiles) error {
+	w := linkWriter{site: s, files: files, origin: s.env.FullURL(new(http.Request), ""), isSeen: map[string]bool{}}
+	w.link = regexp.MustCompile(regexp.QuoteMeta(s.prefix) + `(/s/[\w/-]+(?:\?[\w.=&%+-]*\w)?)`)
+	files.Linked, files.Redirects = map[string][]byte{}, map[string]string{}
+	for _, route := range slices.Sorted(maps.Keys(files.Pages)) {
+		if document := files.Pages[route]; route == "/" || strings.HasSuffix(route, "/about") {
+			w.addAll(ctx, w.linksOf(document, func(string, bool) bool { return true }))
+		} else {
+			w.addAll(ctx, w.linksOf(document, w.isSharedOrAnswer))
+		}
+	}
+	for _, sc := range s.Scenarios {
+		for _, run := range w.mainRuns(sc) {
+			w.addAll(ctx, keyEventLinks(run))
+			for _, format := range export.Formats() {
+				file, _ := s.env.Fetch(ctx, new(http.Request), address.With(s.Beside(run, "export"), "format="+format.Name), http.Header{})
+				w.addAll(ctx, w.linksOf(file.Body.Bytes(), w.isSharedOrAnswer))
+			}
+		}
+	}
+	return ctx.Err()
+}
+
+// linksOf returns the wanted links of a page or an export.
+func (w linkWriter) linksOf(document []byte, isWanted func(link string, hasOrigin bool) bool) (links []string) {
+	text := strings.ReplaceAll(string(document), "&amp;", "&")
+	for _, m := range w.link.FindAllStringSubmatchIndex(text, -1) {
+		if link := text[m[2]:m[3]]; isWanted(link, strings.HasSuffix(text[:m[0]], w.origin)) {
+			links = append(links, strings.Clone(link))
+		}
+	}
+	return links
+}
+
+// withoutStamp returns the link of a step without its revision and digest, and any other link as it is.
+func (w linkWriter) withoutStamp(path, query string) string {
+	if a, err := address.Parse(w.Scenarios, path, query); err == nil && a.Digest != "" {
+		return a.At(a.Step).String()
+	}
+	return address.With(path, query)
+}
+
+// isSharedOrAnswer reports whether a link is meant for others, or answers a chapter's question.
+func (w linkWriter) isSharedOrAnswer(link string, hasOrigin bool) bool {
+	path, query, _ := strings.Cut(link, "?")
+	if hasOrigin || !strings.Contains(path, "/walk/") {
+		return hasOrigin
+	}
+	chapter, err := address.ParseChapter(w.Scenarios, path, query)
+	return err == nil && !chapter.Way && (chapter.Answer != "" || chapter.Guess != "")
+}
+
+func (w linkWriter) addAll(ctx context.Context, links []string) {
+	for _, link := range links {
+		w.add(ctx, link)
+	}
+}
+
+// add renders the page of a link, and then those of the links that this page shares. A link that
+// gives no page is left to the engine.
+func (w linkWriter) add(ctx context.Context, link string) {
+	path, query, _ := strings.Cut(link, "?")
+	if w.isSeen[link] || w.files.Pages[link] != nil || !linkedRoute.MatchString(path) || ctx.Err() != nil {
+		return
+	}
+	w.isSeen[link] = true
+	if plain := w.withoutStamp(path, query); plain != link {
+		w.add(ctx, plain)
+		if document := w.files.Linked[plain]; slices.Contains(w.linksOf(document, w.isSharedOrAnswer), link) {
+			w.files.Linked[link] = document // Share gives this link there, so it has the same digest
+			return
+		}
+	}
+	if strings.Count(path, "/") == 2 { // a step page shows the searches that have been made
+		w.env.Fetch(ctx, new(http.Request), w.Path(path+"/ending?"+query), http.Header{"Prefer": {"return=minimal"}})
+	}
+	answer, at := w.env.Fetch(ctx, new(http.Request), w.Path(link), http.Header{})
+	switch canonical, _ := w.Trimmed(at); {
+	case answer.Status != http.StatusOK:
+	case canonical != link:
+		w.files.Redirects[link] = canonical
+		w.add(ctx, canonical)
+	default:
+		w.files.Linked[link] = page.MarkLinked(answer.Body.Bytes())
+		w.addAll(ctx, w.linksOf(answer.Body.Bytes(), w.isSharedOrAnswer))
+	}
+}
+
+// mainRuns returns the report's run and the run for a first look, each unpatched and patched.
+func (w linkWriter) mainRuns(sc *engine.Scenario) (runs []address.Address) {
+	add := func(run address.Address, ok bool) {
+		if ok && !slices.ContainsFunc(runs, func(a address.Address) bool { return a.String() == run.String() }) {
+			runs = append(runs, run)
+		}
+	}
+	add(w.ReportRun(sc))
+	add(places.PictureRun(w.Places, sc))
+	for _, run := range slices.Clone(runs) {
+		other := compare.Counterpart(run.Setup)
+		add(run.Under(other.Setup), other.Exists())
+	}
+	add(w.Preset(sc, "patched"))
+	return runs
+}
+
+// keyEventLinks returns the link of a run, and those of its start, its key events and its end.
+func keyEventLinks(run address.Address) []string {
+	all := []string{run.String(), run.At(0).String(), run.At(len(run.Schedule)).String()}
+	_ = engine.Contain(func() { // the page of the run reports a model that panics
+		forecast := analysis.NewPageAccount(analysis.Replaying(), run).Forecast
+		for _, event := range timeline.OfForecast(forecast).Events {
+			all = append(all, forecast.StepInto(run, event.Step).String())
+		}
+	})
+	return all
+}

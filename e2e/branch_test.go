@@ -99,11 +99,11 @@ func TestAutoplay(t *testing.T) {
 		hide("false")
 		tb.click("#play")
 	})
-	tb.wait("#view[data-step='14']")
+	tb.wait("#view[data-step='15']") // at this speed, each press goes straight to a key event
 	tb.press("x")
 	tb.wait("#play[aria-pressed=false]")
 	tb.press(kb.ArrowRight) // a key is the page's again
-	tb.wait("#view[data-step='15']")
+	tb.wait("#view[data-step='16']")
 
 	tb.open(base + "/s/hdds-17458?k=2&p=report")
 	tb.wait("html[data-live]")

@@ -9,7 +9,8 @@ import (
 
 // The outlook of an [Account] names the nearest harm that its own search has found. Side by side, two
 // of those can suggest a difference between the versions that is none. This file chooses what a box
-// announces instead.
+// announces instead. Each box replays the other's counterexample, and uses it if its own is missing or
+// is a longer way to the same failure. A box also prefers the reported bug to an unrelated failure.
 
 // preferReportsHarm returns the outlook of the step shown, or one with a longer way to the report's
 // harm if that outlook may hide it.

@@ -1,5 +1,6 @@
 // Package anchor knows which places of Ozone's and Ratis' source a model names, and says of a
-// checkout whether they are there as they were read.
+// checkout whether they are there as they were read. It compares a hash of each method's text,
+// because line numbers change every week, and a name stays when the code behind it changes.
 //
 // # anchors.txt
 //

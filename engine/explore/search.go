@@ -6,7 +6,16 @@
 //
 // A search handles states by their numbers in an [engine.Space]. Its result depends only on the
 // machine and on the limits for states, depth and memory, unless it times out or is cancelled. It
-// never depends on the number of threads.
+// never depends on the number of threads: they expand the states of one level side by side, and add
+// new states in turns. Afterwards [engine.Audit] repeats a sample of the events. If a result differs,
+// the model keeps state elsewhere, and this and all later searches of the scenario fail.
+//
+// # Random runs
+//
+// The seed and the number of a run decide its events, so threads do not affect these results either.
+// A quarter of the runs weigh all events equally. The others draw weights for each event, for each
+// action, or for both, and half of all runs stop early. Only counts are kept, and for each property the
+// numbers of the eight runs that violate it soonest. Those are made again and shortened.
 package explore
 
 import (

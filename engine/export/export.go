@@ -1,6 +1,18 @@
 // Package export writes a run in the forms in which it leaves: for people, for other
 // tools, and for the way back. Every form says which scenario, setup and schedule it has,
-// so that it can be read without what it came with.
+// so that it can be read without what it came with. A saved run is replayed and compared with its
+// file when it is opened, because models change and people edit files.
+//
+// # Messages
+//
+// All forms take their messages from [engine.Trace.Passages], so they agree on who got what.
+//
+//   - One that is received, or arrives in the step that sends it, is a solid arrow, and an edge in ShiViz.
+//   - One that is lost or discarded is a dashed arrow with ✕, and one that is still in flight at the end
+//     is a dashed arrow that reaches nobody. Neither is an edge in ShiViz.
+//   - Mermaid draws the arrow at the receiving step, and has a note for the sending and for each copy.
+//
+// ShiViz keeps the order of a log's vector clocks. Without those, only messages link its processes.
 package export
 
 import (

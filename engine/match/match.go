@@ -1,12 +1,3 @@
-// Package match says whether the logs of a cluster show the bug of a report, and finds a run of
-// the report's model for them.
-//
-// The answer comes from the lines alone: see package symptom. The run is an alignment, as in
-// conformance checking. A model's events write lines in Ozone's words, and the forms beside a
-// scenario's anchors say which of their values mean what. A run explains lines of each log in their
-// order, and between logs in an order that the clocks allow. A line that it does not explain is set
-// aside, and one that it writes and no log has is missing. Both have a cost, and the cheapest run is
-// the best. Values of a cluster stand for those of the model by maps that are found on the way.
 package match
 
 import (

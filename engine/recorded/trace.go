@@ -1,10 +1,3 @@
-// Package recorded opens what other tools have written: traces of TLC, Apalache and Quint, state
-// graphs of TLC, and logs of programs. A reader never drops a part of a file without a warning.
-//
-// The package has three parts. Readers turn the text of each format into a [Trace], and use neither
-// package engine nor scene. A processLayout finds its processes and messages, for the cells and the
-// drawing alike. Only a log has its messages found earlier, because they decide the order of its lines.
-// Machines make a trace or a graph steppable.
 package recorded
 
 import (

@@ -1,6 +1,7 @@
 // Package spacetime draws a run: a lane for each component, a column for each step,
 // an arrow for whatever goes from one component to another, and under them a row for
-// each property. Pages and exports draw the same diagram.
+// each property. Pages and exports draw the same diagram. On a page it lies under a list of
+// links, which takes the keyboard and which a screen reader can read.
 package spacetime
 
 import (

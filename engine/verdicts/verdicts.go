@@ -1,6 +1,11 @@
 // Package verdicts reads and writes the results of searches of a scenario's declared
 // setups, and of the setup of its report. The text is part of the program, so a page can
 // show a result before the server has searched. A test compares it with new searches.
+//
+// verdicts.txt has the declared setups. verdicts-report.txt has the setup of the report's own run, or
+// 20,000 random runs if that is too large. A stored search of the patch may have twice as many states as
+// a server searches, and only the tests repeat such a search. Package abstraction reads
+// verdicts-abstract.txt, for still larger setups.
 package verdicts
 
 import (

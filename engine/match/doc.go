@@ -1,0 +1,62 @@
+// Package match says whether the logs of a cluster show the bug of a report, and finds a run of
+// the report's model for them.
+//
+// The answer comes from the lines alone: see package symptom. A model leaves out much of a cluster, so
+// the best run may pass where the cluster failed.
+//
+// # The run
+//
+// The run is an alignment, as in conformance checking, which a beam search finds in bounded time. A
+// model's events write lines in Ozone's words, and the forms beside a scenario's anchors say which of
+// their values mean what. A run explains lines of each log in their order, and between logs in an order
+// that the clocks allow. A line that it does not explain is set aside, and one that it writes and no
+// log has is missing. Both have a cost, and the cheapest run is the best. Values of a cluster stand for
+// those of the model by maps that are found on the way.
+//
+// The run ends at the last line that it explains. It includes the nodes that support the answer, then
+// those with the most lines, and others only if those lines require them. In a long log, only the 60
+// lines nearest the quoted evidence are matched. Each bucket, container and purged snapshot is checked,
+// and the run is about the most suspicious one.
+//
+// # Which files and lines are read
+//
+// A folder or an archive may have up to 5,000 files. Hidden files are skipped, and links are not
+// followed. An archive is read to its end marker and checksum. Archives in xz, zstd or 7z, and nested
+// zip archives, must be unpacked first. Files that are not logs, are damaged, or come from an
+// irrelevant role are listed as left out.
+//
+// A line needs a date, a level and a logger. One that is repeated in two files of a node counts once.
+// Mixed time zones, reversed order and duplicate lines are reported.
+//
+// # Which node wrote a log
+//
+// The role comes from the loggers, or else from the name of the file. All SCMs count as one, and nodes
+// beyond the model's get names such as d5 or om4. A node is identified by:
+//
+//   - its number: om2.log, om2/ozone.log, docker-ozone-ha-om2-1.log, or the prefix "datanode-3 |". In a
+//     Kubernetes set, om-0 is om1.
+//   - its host: ozone-USER-om-HOST.log, om-audit-HOST.log, HOST/ozone-om.log, the prefix of journalctl
+//     and pdsh, a heading of Ansible, or a field or column such as host and host.name.
+//   - its ID at the start of a thread's name: om2, omNode-2, or the UUID of a datanode.
+//
+// An audit log belongs to the OM with the same number, host or folder, or as a guess with the same
+// download number, as in "om-audit (1).log". A concatenated file is split by line prefixes, by headings
+// such as "==> om1.log <==" and "### om1", or by the file name above a block in a ticket. A stack trace
+// belongs to the entry with the same line prefix.
+//
+// In the log of a mini cluster, a line belongs to the ID in its thread or its first word, or else to
+// the one that its thread named last. Datanodes without an ID cannot be told apart, and are not read.
+//
+// # Incomplete logs
+//
+// These turn the answer no-sign into maybe:
+//
+//   - A file that could show the bug is truncated, fails its checksum, has NUL bytes between lines, is
+//     password-protected or xz-compressed, or links to an unread file.
+//   - A node's response to the critical request is missing. In HDDS-17458, one OM answered DeleteBucket
+//     after the last snapshot, and another's log ends before that or begins after it. A log that goes on
+//     without a refusal counts as an answer. Without audit logs, each log must reach the last purge. In
+//     HDDS-16810, a log ends during a reconciliation.
+//   - An OM that must answer has no log: Ratis names it as a peer, its file is empty, or the numbering
+//     skips it.
+package match

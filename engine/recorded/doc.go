@@ -1,0 +1,63 @@
+// Package recorded opens what other tools have written: traces of TLC, Apalache and Quint, state
+// graphs of TLC, and logs of programs. A reader never drops a part of a file without a warning.
+//
+// The package has three parts. Readers turn the text of each format into a [Trace], and use neither
+// package engine nor scene. A processLayout finds its processes and messages, for the cells and the
+// drawing alike, so that all outputs agree. Only a log has its messages found earlier, because they
+// decide the order of its lines. Machines make a trace or a graph steppable.
+//
+// # Traces
+//
+// Two traces open together only if they are the same run, such as TLC's output and its JSON.
+// Apalache's loops are recognized, and its internal variables are hidden by default. A picture that
+// the specification draws in SVG appears above the nodes.
+//
+// Each process is a node. So are other participants, such as clients, if a variable has one record
+// for each. If all steps are unlabelled or called step or Next, their names come from a variable such
+// as action, step_name, recorder.pc or the last entry of trace. In a state graph, that variable must
+// hold the last action. Links do not depend on these names.
+//
+// A set, sequence, bag or per-round set is taken for messages if any of these applies:
+//
+//   - Its records name a receiver in a field such as to, dst or mdest.
+//   - It is shared, and its name has a whole word such as msgs or network.
+//   - Each process or pair has one, and somebody other than the receiver fills it, or the receiver
+//     empties it. It also needs a sender field, or a word such as inbox, chan or queue in its name. What
+//     a process adds to its own collection, such as a counted vote, is no message.
+//   - It holds typed records for each pair of processes of one kind, and some step removes records.
+//
+// Such a message is:
+//
+//   - received if its receiver removes it or has it as an action's argument, if it enters a variable such
+//     as received, or if it moves from the network into any variable of its receiver. One that stays in
+//     the network is received by each process that copies some of its content, unless another message
+//     fits as well. Equal numbers count only in an action such as Receive.
+//   - lost if an action such as Drop or Crash removes it, a counter such as drops changes with it, its
+//     count in a bag is negative, or it enters a variable such as lost.
+//   - not sent yet while it is in a variable such as pendingMessages, from which its sender moves it to
+//     the network.
+//
+// # Logs
+//
+// A log has one JSON object per line, or is an array of objects. If its lines name no process, tid
+// does if they also have start, and otherwise the file's name. A field that a line omits keeps its
+// previous value, except for error, result, and a message's sender and receiver.
+//
+// A message is an object with a sender and a receiver, or a line with fields such as from, to or
+// to_node_id. Other fields, such as snd and rcv, are guessed from values that name processes, unless a
+// field such as to exists. Both ends may be in the same field, such as peer. Each receive is paired with
+// the oldest send whose ends and common fields match. A line with src and dest but no node is a message
+// that arrives at once.
+//
+// Logs of several nodes are merged into one run. A single log whose timestamps jump backwards, as after
+// cat, is sorted the same way, with a warning:
+//
+//   - The timestamp is a date or a number, before the object or in a field such as ts, time, timestamp,
+//     or start beside tid. The fields lamport and clock work too, and so does a vector clock in vc,
+//     which can even sort a shuffled log.
+//   - Each process's lines stay in order, and sends precede their receives, with a warning if that
+//     overrides a timestamp. Ties are broken by the name of the process.
+//   - A single log is not sorted if time goes backwards within one process, or if clock skew explains
+//     the jumps. A warning names the line.
+//   - Files of the same process must be consecutive in time, like rotated logs.
+package recorded

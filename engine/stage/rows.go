@@ -157,7 +157,7 @@ func (r *renderer) fillCell(cell *shownCell, c shownColumn, p scene.Place) {
 		p.Rows = 1
 	}
 	shown := r.newShownPlace(cell.node, p, c.sign != signOfAgain)
-	shown.class = joinClasses(shown.class, textIf(len(p.Marks) > 0, "has-marks"))
+	shown.class = joinClasses(shown.class, textIf(len(p.Marks) > 0 || cell.node.Uncompared, "has-marks"))
 	cell.place, cell.hint = &shown, textIf(shown.Hint != c.hint, shown.Hint)
 	if cell.node.Uncompared && c.sign.text != "" && !isValuePlace(p) {
 		cell.hint = cmp.Or(cell.hint, "not compared")

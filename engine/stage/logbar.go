@@ -63,6 +63,9 @@ func (c *column) joinEntries(entries []shownItem, heads []head, covered int) {
 			entries[i].slotName = heads[i].String()
 		}
 		entries[i].Text, entries[i].Sub, entries[i].Term = "", "", ""
+		if e.signs&signChanged != 0 && e.Flag == scene.NoFlag && !isAbsent(e.Item) && i >= covered {
+			entries[i].Sub = entries[i].slotName // Its head may be several rows away.
+		}
 		entries[i].note = joinNotes(textIf(states[i].word != looks[e.Look].words && !e.isHidden, states[i].word), e.note)
 	}
 	for first := 0; first < len(entries); {

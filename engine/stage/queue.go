@@ -11,7 +11,7 @@ import (
 // These widths of queue items must match stage.css.
 const (
 	leastQueued  Em = 1.4
-	queuedChrome Em = 0.4 // the border of an item, and the gap beside it
+	queuedChrome Em = 0.35 // the border of an item, and the gap beside it
 	senderEdge   Em = 0.3
 	restWidth    Em = 3.8 // of "10 more"
 )

@@ -70,7 +70,7 @@ func (c *column) itemsWidth() Em {
 	slot := leastSlot
 	switch {
 	case c.Shape == scene.Queue:
-		return min(3.2+2*span, 12) + 2*Em(min(max(c.Rows, 1), 2)-1)
+		return min(3.6+2*span, 12) + 2*Em(min(max(c.Rows, 1), 2)-1)
 	case count == 1:
 		slot = max(slot, leastValue*span)
 	case c.isLog:

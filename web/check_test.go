@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"interleave/engine/address"
-	"interleave/web/internal/checkview"
+	"interleave/web/internal/reportview"
 )
 
 func post(h http.Handler, target string, form url.Values, headers ...string) *http.Response {
@@ -195,7 +195,7 @@ func TestCheckBlamesNoVersionForABudget(t *testing.T) {
 
 func TestAnswerAboutThePatchHasNoKeys(t *testing.T) {
 	for _, s := range listed() {
-		patched := address.Of(s, checkview.PatchedSetup(s), nil).Query()
+		patched := address.Of(s, reportview.PatchedSetup(s), nil).Query()
 		if got := section(body(t, get(reading(), "/s/"+s.ID+"/check?"+patched)), "cases"); !s.Draft && (got == "" || strings.Contains(got, "=")) {
 			t.Errorf("%s: %q", s.ID, got)
 		}

@@ -10,7 +10,7 @@ import (
 
 	"interleave/engine/recorded"
 	"interleave/web/internal/live"
-	"interleave/web/internal/queue"
+	"interleave/web/internal/searches"
 )
 
 // Answer is what the site would answer on a socket.
@@ -46,7 +46,7 @@ func (s *Site) EvictUploads(t *testing.T) {
 func (s *Site) HoldSearchSlot(t *testing.T, host string) {
 	begun := make(chan struct{})
 	go func() {
-		_, _ = queue.Do(queue.WithVisitor(t.Context(), netip.MustParsePrefix(host+"/32")), s.queue, queue.Wait, host, func(ctx context.Context) (any, error) {
+		_, _ = searches.Do(searches.WithVisitor(t.Context(), netip.MustParsePrefix(host+"/32")), s.queue, searches.Wait, host, func(ctx context.Context) (any, error) {
 			close(begun)
 			<-ctx.Done()
 			return nil, nil

@@ -1,7 +1,7 @@
 package web
 
 import (
-	"interleave/web/internal/helpview"
+	"interleave/web/internal/homeview"
 	"interleave/web/internal/httpx"
 )
 
@@ -27,19 +27,19 @@ type Answered struct {
 	Keys    []Flag // each named by its path: "steps[].changes[].key"
 }
 
-func newHelpHandler(env *httpx.Env, m Manual) *helpview.Handler {
-	entries := func(flags []Flag) (all []helpview.Entry) {
+func newHelpHandler(env *httpx.Env, m Manual) *homeview.HelpHandler {
+	entries := func(flags []Flag) (all []homeview.ReferenceEntry) {
 		for _, f := range flags {
-			all = append(all, helpview.Entry(f))
+			all = append(all, homeview.ReferenceEntry(f))
 		}
 		return all
 	}
-	h := &helpview.Handler{Env: env}
+	h := &homeview.HelpHandler{Env: env}
 	for _, c := range m.Commands {
-		h.Commands = append(h.Commands, helpview.Section{Title: c.Use, Text: c.Says, Entries: entries(c.Flags)})
+		h.Commands = append(h.Commands, homeview.ReferenceSection{Title: c.Use, Text: c.Says, Entries: entries(c.Flags)})
 	}
 	for _, a := range m.JSON {
-		h.JSONKeys = append(h.JSONKeys, helpview.Section{Title: a.Command, Entries: entries(a.Keys)})
+		h.JSONKeys = append(h.JSONKeys, homeview.ReferenceSection{Title: a.Command, Entries: entries(a.Keys)})
 	}
 	return h
 }

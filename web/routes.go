@@ -6,18 +6,13 @@ import (
 	"github.com/go-chi/chi/v5"
 
 	"interleave/engine"
-	"interleave/web/internal/aboutview"
-	"interleave/web/internal/answer"
-	"interleave/web/internal/checkview"
-	"interleave/web/internal/helpview"
 	"interleave/web/internal/homeview"
 	"interleave/web/internal/httpx"
-	"interleave/web/internal/linkview"
-	"interleave/web/internal/matchview"
 	"interleave/web/internal/notesview"
 	"interleave/web/internal/openview"
 	"interleave/web/internal/page"
 	"interleave/web/internal/replays"
+	"interleave/web/internal/reportview"
 	"interleave/web/internal/roomview"
 	"interleave/web/internal/stepview"
 	"interleave/web/internal/storyview"
@@ -38,14 +33,14 @@ func setSecurityHeaders(next http.Handler) http.Handler {
 // handlers holds the handler of each package of pages.
 type handlers struct {
 	home    *homeview.Handler
-	help    *helpview.Handler
-	about   *aboutview.Handler
-	checks  *checkview.Handler
-	matches *matchview.Handler
+	help    *homeview.HelpHandler
+	about   *reportview.AboutHandler
+	checks  *reportview.CheckHandler
+	matches *openview.MatchHandler
 	steps   *stepview.Handler
 	stories *storyview.Handler
 	notes   *notesview.Handler
-	links   *linkview.Handler
+	links   *openview.LinkHandler
 	classes *roomview.Handler
 	imports *openview.Handler
 }
@@ -59,14 +54,14 @@ func (s *site) newHandlers() handlers {
 	})
 	steps := &stepview.Handler{Env: env, Results: s.results, Replays: cache}
 	stories := storyview.NewHandler(env, cache)
-	links := &linkview.Handler{Env: env, Stories: stories, Replays: cache}
-	answers := &answer.Source{Places: env.Places, Results: s.results, Failures: env.Failures}
+	links := &openview.LinkHandler{Env: env, Stories: stories, Replays: cache}
+	answers := &reportview.Answers{Places: env.Places, Results: s.results, Failures: env.Failures}
 	return handlers{
 		home:    homeview.NewHandler(env),
 		help:    newHelpHandler(env, s.Manual),
-		about:   &aboutview.Handler{Env: env, Results: s.results, Answers: answers},
-		checks:  &checkview.Handler{Env: env, Results: s.results, Answers: answers},
-		matches: matchview.NewHandler(env),
+		about:   &reportview.AboutHandler{Env: env, Results: s.results, Answers: answers},
+		checks:  &reportview.CheckHandler{Env: env, Results: s.results, Answers: answers},
+		matches: openview.NewMatchHandler(env),
 		steps:   steps,
 		stories: stories,
 		notes:   &notesview.Handler{Env: env, Replays: cache},
@@ -94,7 +89,7 @@ func (s *site) newRouter() *chi.Mux {
 	forms.Post("/files", s.imports.HandleUpload)
 	r.Get("/teach", s.home.HandleTeach)
 	r.Get("/help", s.help.HandleHelp)
-	r.Get(helpview.ReferencePath, s.help.HandleReference)
+	r.Get(homeview.ReferencePath, s.help.HandleReference)
 	r.Get("/healthz", s.handleHealth)
 	r.Get("/readyz", s.handleReady)
 	r.Get("/s/{id}", s.steps.StepPage())

@@ -13,7 +13,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/walk"
-	"interleave/web/internal/helpview"
+	"interleave/web/internal/homeview"
 	"interleave/web/internal/page"
 )
 
@@ -63,7 +63,7 @@ func RenderStaticTraces(ctx context.Context, c Config, opened []*engine.Scenario
 			return files, err
 		}
 	}
-	if err := s.addPages(ctx, &files, "/", "/help", helpview.ReferencePath); err != nil {
+	if err := s.addPages(ctx, &files, "/", "/help", homeview.ReferencePath); err != nil {
 		return files, err
 	}
 	if err := s.addLinkedPages(ctx, &files); err != nil {

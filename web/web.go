@@ -26,8 +26,7 @@ import (
 	"interleave/web/internal/live"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
-	"interleave/web/internal/queue"
-	"interleave/web/internal/results"
+	"interleave/web/internal/searches"
 )
 
 // UsualSockets is the default of Config.Sockets.
@@ -88,8 +87,8 @@ type site struct {
 
 	prefix       string // the path of Base without its last slash
 	env          *httpx.Env
-	results      *results.Results
-	queue        *queue.Queue
+	results      *searches.Results
+	queue        *searches.Queue
 	memory       *idlememory.Releaser
 	sockets      *live.Sockets
 	metrics      *metricSet
@@ -137,7 +136,7 @@ func New(c Config) *Site {
 
 func newSite(c Config, hosting page.Hosting) *Site {
 	failureLog := failures.New(c.Log)
-	s := &site{Config: c, Files: c.Files, results: results.New(failureLog), metrics: newMetricSet()}
+	s := &site{Config: c, Files: c.Files, results: searches.NewResults(failureLog), metrics: newMetricSet()}
 	s.memory = idlememory.New()
 	s.results.ReleaseWith(s.memory)
 	if c.TrustVerdicts {

@@ -12,11 +12,11 @@ var judging = []string{"Predict", "Counterpart", "PatchedCounterpart", "Searched
 
 // mayJudge lists who else may call one of them, and why.
 var mayJudge = map[string]string{
-	"web/internal/replays/forecasts.go Predict": "it caches the forecasts behind accounts",
-	"engine/enginetest/ending.go Why":           "the lint calls each function of a scenario",
-	"web/internal/answer/plan.go Continue":      "it only builds links to where a run comes to rest",
-	"engine/fix/run.go Continue":                "its exported function gets a trace without a setup",
-	"web/internal/reorder/reorder.go Predict":   "it tests another order, and an account would also start a search",
+	"web/internal/replays/forecasts.go Predict":       "it caches the forecasts behind accounts",
+	"engine/enginetest/ending.go Why":                 "the lint calls each function of a scenario",
+	"web/internal/reportview/answer_plan.go Continue": "it only builds links to where a run comes to rest",
+	"engine/fix/run.go Continue":                      "its exported function gets a trace without a setup",
+	"web/internal/reorder/reorder.go Predict":         "it tests another order, and an account would also start a search",
 }
 
 // TestOutputsOnlyPrintTheAccount keeps the judging of runs in package analysis.

@@ -67,7 +67,7 @@ func TestMustNotImport(t *testing.T) {
 		{"engine/explore", "engine", false},
 		{"web/internal/page", "engine/address", true},
 		{"web", "engine/address", false},
-		{"web/internal/results", "web/internal/stepview", true},
+		{"web/internal/searches", "web/internal/stepview", true},
 		{"web/internal/storyview", "web/internal/stepview", false},
 		{"cmd/viz/cli", "scenarios", true},
 		{"scenarios/hdds13086", "scenarios/hdds16092", true},

@@ -1,5 +1,6 @@
 // Package codeview draws a patch as a diff of pseudocode, with the lines that ran and their values.
-// A page that shows one needs the style sheet code.css.
+// listing.go joins the diffs of a scenario with the calls that a run has recorded.
+// A page that shows a diff needs the style sheet code.css.
 package codeview
 
 import (
@@ -8,12 +9,11 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/web/internal/page"
-	"interleave/web/internal/pseudocode"
 )
 
 // Code is a diff that is ready to render. A nil Code renders nothing.
 type Code struct {
-	listing  pseudocode.Listing
+	listing  codeListing
 	scenario *engine.Scenario
 	stepLink func(int) page.Link
 	hasFault bool // the run violates a property, so no value is green
@@ -31,7 +31,7 @@ func Explaining(f *analysis.Forecast, step, failure int, stepLink func(int) page
 }
 
 func newCode(setup engine.Setup, trace engine.Trace, step, failure int, stepLink func(int) page.Link) *Code {
-	listing, ok := pseudocode.At(setup, trace, min(step, trace.Len()), failure)
+	listing, ok := listingAt(setup, trace, min(step, trace.Len()), failure)
 	if !ok {
 		return nil
 	}
@@ -40,21 +40,21 @@ func newCode(setup engine.Setup, trace engine.Trace, step, failure int, stepLink
 
 // Plain returns the diff of the scenario's patch without a run, or nil if it has none.
 func Plain(s *engine.Scenario) *Code {
-	patch, ok := pseudocode.Patch(s)
+	patch, ok := patchListing(s)
 	if !ok {
 		return nil
 	}
-	return &Code{listing: pseudocode.Plain(s, patch), scenario: s}
+	return &Code{listing: plainListing(s, patch), scenario: s}
 }
 
 // OtherFixes returns the diffs of the versions besides the patch.
 func OtherFixes(s *engine.Scenario) (all []*Code) {
-	patch, _ := pseudocode.Patch(s)
+	patch, _ := patchListing(s)
 	seen := map[string]bool{patch.Key: true}
 	for _, sw := range s.Switches {
 		for _, version := range sw.Choices {
 			if s.Diffs[version.Key] != nil && !seen[version.Key] {
-				all, seen[version.Key] = append(all, &Code{listing: pseudocode.Plain(s, version), scenario: s}), true
+				all, seen[version.Key] = append(all, &Code{listing: plainListing(s, version), scenario: s}), true
 			}
 		}
 	}
@@ -86,7 +86,7 @@ func (c *Code) note(i int) string {
 	return note
 }
 
-func callName(h pseudocode.Hunk) string {
+func callName(h codeHunk) string {
 	if h.Call == nil || h.Call.Argument == "" {
 		return h.Function
 	}
@@ -95,7 +95,7 @@ func callName(h pseudocode.Hunk) string {
 
 // valueClass returns the colour of a line's value: red where the bug takes effect, and green where the
 // patch does.
-func (c *Code) valueClass(h pseudocode.Hunk, line pseudocode.Line) string {
+func (c *Code) valueClass(h codeHunk, line codeLine) string {
 	switch {
 	case line.IsDecisive && c.hasFault && !h.IsOn:
 		return "by-bug"
@@ -105,4 +105,4 @@ func (c *Code) valueClass(h pseudocode.Hunk, line pseudocode.Line) string {
 	return ""
 }
 
-var changeNames = map[pseudocode.Change]string{pseudocode.Added: "added", pseudocode.Removed: "removed", pseudocode.Kept: "unchanged"}
+var changeNames = map[lineChange]string{lineAdded: "added", lineRemoved: "removed", lineKept: "unchanged"}

@@ -1,4 +1,5 @@
-// Package homeview has the start page and the page that begins a class.
+// Package homeview has the pages that belong to no report: the start page, the page that begins a
+// class, the help page, and the reference of links, commands and JSON.
 package homeview
 
 import (
@@ -12,7 +13,7 @@ import (
 	"interleave/web/internal/httpx"
 )
 
-// Handler serves both pages.
+// Handler serves the start page and the page that begins a class.
 type Handler struct {
 	*httpx.Env
 	drawings func() drawings

@@ -15,7 +15,7 @@ import (
 	"interleave/engine/address"
 	"interleave/web/internal/catalog"
 	"interleave/web/internal/page"
-	"interleave/web/internal/queue"
+	"interleave/web/internal/searches"
 )
 
 // Error is an error with the status and the page to respond with.
@@ -84,7 +84,7 @@ func (e *Env) toHTTPError(err error) *Error {
 	if p, ok := errors.AsType[*Error](err); ok {
 		return p
 	}
-	if errors.Is(err, queue.ErrBusy) || errors.Is(err, context.Canceled) {
+	if errors.Is(err, searches.ErrBusy) || errors.Is(err, context.Canceled) {
 		return errBusy
 	}
 	f, ok := errors.AsType[*address.Fault](err)

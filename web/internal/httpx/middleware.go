@@ -11,7 +11,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
-	"interleave/web/internal/queue"
+	"interleave/web/internal/searches"
 )
 
 // Recover turns a panic into an error page, and logs its cause.
@@ -59,7 +59,7 @@ func DecodePath(next http.Handler) http.Handler {
 // IdentifyVisitor lets the searches of a request count for the host that sent it.
 func IdentifyVisitor(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		next.ServeHTTP(w, r.WithContext(queue.WithVisitor(r.Context(), remoteHost(r))))
+		next.ServeHTTP(w, r.WithContext(searches.WithVisitor(r.Context(), remoteHost(r))))
 	})
 }
 

@@ -1,7 +1,6 @@
 package httpx
 
 import (
-	"io"
 	"mime"
 	"net/http"
 	"slices"
@@ -56,30 +55,6 @@ func RequestNotices(r *http.Request) (all []page.Notice) {
 		all = append(all, page.Notice{Text: n})
 	}
 	return all
-}
-
-// EachFile calls read for each file in a form field, and returns their number. It skips empty
-// files, which browsers send if none was chosen.
-func EachFile(r *http.Request, field string, read func(name string, file io.Reader) error) (n int, err error) {
-	if r.MultipartForm == nil {
-		return 0, nil
-	}
-	for _, head := range r.MultipartForm.File[field] {
-		if head.Size == 0 {
-			continue
-		}
-		n++
-		file, err := head.Open()
-		if err != nil {
-			return n, err
-		}
-		err = read(head.Filename, file)
-		_ = file.Close() // it was read
-		if err != nil {
-			return n, err
-		}
-	}
-	return n, nil
 }
 
 // wantsJSON reports whether a request accepts JSON at least as much as HTML.

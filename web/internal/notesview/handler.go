@@ -16,8 +16,8 @@ import (
 	"interleave/engine/notes"
 	"interleave/engine/sentences"
 	"interleave/web/internal/httpx"
-	"interleave/web/internal/queue"
 	"interleave/web/internal/replays"
+	"interleave/web/internal/searches"
 	"interleave/web/internal/setupwords"
 )
 
@@ -88,13 +88,13 @@ func (h *Handler) HandleExport(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return Refusal(err)
 	}
-	searches := h.Replays.Searching(r.Context(), queue.Wait)
-	source := export.Source{At: run, Searches: searches, Base: h.FullURL(r, h.Path("")), Made: time.Now().Format(time.RFC3339)}
+	searching := h.Replays.Searching(r.Context(), searches.Wait)
+	source := export.Source{At: run, Searches: searching, Base: h.FullURL(r, h.Path("")), Made: time.Now().Format(time.RFC3339)}
 	format, file, err := export.WriteNotes(r.Form.Get("format"), draft, source)
 	if err != nil {
 		return Refusal(err)
 	}
-	if err := searches.Err(); err != nil {
+	if err := searching.Err(); err != nil {
 		return err
 	}
 	w.Header().Set("Content-Disposition", `attachment; filename="`+file.Name+`"`)

@@ -1,4 +1,6 @@
-// Package openview opens what a visitor brings: a link, a saved run or the files of another tool.
+// Package openview opens what a visitor brings. [Handler] takes a saved run or the files of another
+// tool. [LinkHandler] parses pasted links, and creates and shows short links. [MatchHandler] says
+// whether a cluster's logs show a bug, and finds a run for them.
 package openview
 
 import (
@@ -12,14 +14,13 @@ import (
 	"interleave/engine/export"
 	"interleave/engine/sentences"
 	"interleave/web/internal/httpx"
-	"interleave/web/internal/linkview"
 	"interleave/web/internal/room"
 )
 
 // Handler serves the import page and uploads.
 type Handler struct {
 	*httpx.Env
-	Links *linkview.Handler
+	Links *LinkHandler
 
 	gate httpx.UploadGate
 }

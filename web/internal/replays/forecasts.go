@@ -8,7 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
-	"interleave/web/internal/queue"
+	"interleave/web/internal/searches"
 )
 
 // maxForecasts is the number of runs whose forecast is kept.
@@ -37,8 +37,8 @@ func (r *Cache) knownForecast(setup engine.Setup, schedule engine.Schedule) *ana
 }
 
 // searchForecast returns the searched forecast of a run, or nil for an opened file. It searches in
-// the cache's queue, and its errors are those of [queue.Do].
-func (r *Cache) searchForecast(ctx context.Context, mode queue.Mode, setup engine.Setup, schedule engine.Schedule) (*analysis.Forecast, error) {
+// the cache's queue, and its errors are those of [searches.Do].
+func (r *Cache) searchForecast(ctx context.Context, mode searches.Mode, setup engine.Setup, schedule engine.Schedule) (*analysis.Forecast, error) {
 	if setup.Scenario().FromFile() {
 		return nil, nil
 	}
@@ -46,7 +46,7 @@ func (r *Cache) searchForecast(ctx context.Context, mode queue.Mode, setup engin
 	if f := c.forecastOf(e); !f.IsPending {
 		return f, nil
 	}
-	return queue.Do(ctx, r.Queue, mode, e, func(ctx context.Context) (*analysis.Forecast, error) {
+	return searches.Do(ctx, r.Queue, mode, e, func(ctx context.Context) (*analysis.Forecast, error) {
 		searched, err := c.forecastOf(e).Search(ctx)
 		if err != nil {
 			return nil, err

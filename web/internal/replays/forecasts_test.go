@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"interleave/engine/analysis"
-	"interleave/web/internal/queue"
 	"interleave/web/internal/replays"
+	"interleave/web/internal/searches"
 )
 
 func TestForecastIsSearchedOnce(t *testing.T) {
@@ -21,14 +21,14 @@ func TestForecastIsSearchedOnce(t *testing.T) {
 
 	stopped, stop := context.WithCancel(t.Context())
 	stop()
-	if _, err := replays.SearchForecast(cache, stopped, queue.Wait, setup, schedule); !errors.Is(err, context.Canceled) || replays.Forecast(cache, setup, schedule) != cheap {
+	if _, err := replays.SearchForecast(cache, stopped, searches.Wait, setup, schedule); !errors.Is(err, context.Canceled) || replays.Forecast(cache, setup, schedule) != cheap {
 		t.Fatalf("a search that was given up returns %v, or has left a result", err)
 	}
 
 	var askers sync.WaitGroup
 	results := make([]*analysis.Forecast, 8)
 	for i := range results {
-		askers.Go(func() { results[i], _ = replays.SearchForecast(cache, t.Context(), queue.Wait, setup, schedule) })
+		askers.Go(func() { results[i], _ = replays.SearchForecast(cache, t.Context(), searches.Wait, setup, schedule) })
 	}
 	askers.Wait()
 	searched := replays.Forecast(cache, setup, schedule)
@@ -60,7 +60,7 @@ func TestForecastsAreEvicted(t *testing.T) {
 func TestSteppingIntoTheTailKeepsTheSearch(t *testing.T) {
 	setup, schedule, _ := reports()[0].Preset("limit-paused")
 	cache := replays.New()
-	first, _ := replays.SearchForecast(cache, t.Context(), queue.Wait, setup, schedule)
+	first, _ := replays.SearchForecast(cache, t.Context(), searches.Wait, setup, schedule)
 	for own := first.Own + 1; own <= first.Trace.Len(); own++ {
 		got, want := replays.Forecast(cache, setup, first.Schedule[:own]), analysis.Searching(t.Context()).Decide(analysis.Predict(nil, setup, first.Schedule[:own]))
 		if got.IsPending || got.Own != own || got.Marks != want.Marks || got.Ending(nil) != want.Ending(nil) {

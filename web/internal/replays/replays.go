@@ -9,7 +9,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
-	"interleave/web/internal/queue"
+	"interleave/web/internal/searches"
 )
 
 // Limits of what is kept. A step takes about 2 KB, most of them its verdicts.
@@ -21,12 +21,12 @@ const (
 // Cache holds recent replays. It is safe for concurrent use.
 type Cache struct {
 	// Queue runs all searches behind pages and exports.
-	Queue *queue.Queue
+	Queue *searches.Queue
 
 	steps prefixCache[engine.Setup, engine.Step]
 	alike prefixCache[[2]engine.Setup, bool]
 
-	sightings *queue.Cache[analysis.Lookout, *analysis.Sighting]
+	sightings *searches.QueueCache[analysis.Lookout, *analysis.Sighting]
 	forecasts forecastCache
 
 	mu        sync.Mutex
@@ -38,10 +38,10 @@ type Cache struct {
 func New() *Cache { return newCacheWithStepLimit(maxSteps) }
 
 func newCacheWithStepLimit(steps int) *Cache {
-	q := queue.New()
+	q := searches.NewQueue()
 	return &Cache{
 		Queue:     q,
-		sightings: queue.NewCache[analysis.Lookout, *analysis.Sighting](q, maxSightings),
+		sightings: searches.NewQueueCache[analysis.Lookout, *analysis.Sighting](q, maxSightings),
 		steps:     prefixCache[engine.Setup, engine.Step]{maxValues: steps},
 		alike:     prefixCache[[2]engine.Setup, bool]{maxValues: steps},
 		machines:  map[engine.Setup]engine.Machine{},

@@ -5,7 +5,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
-	"interleave/web/internal/queue"
+	"interleave/web/internal/searches"
 )
 
 // maxSightings is the number of states whose outlook is kept. Each takes a few hundred bytes.
@@ -15,7 +15,7 @@ const maxSightings = 8192
 type Source struct {
 	cache *Cache
 	ctx   context.Context // nil: it never searches
-	mode  queue.Mode
+	mode  searches.Mode
 	err   error
 }
 
@@ -23,11 +23,11 @@ type Source struct {
 func (r *Cache) Known() *Source { return &Source{cache: r} }
 
 // Searching returns a source that searches in the cache's queue until ctx ends.
-func (r *Cache) Searching(ctx context.Context, mode queue.Mode) *Source {
+func (r *Cache) Searching(ctx context.Context, mode searches.Mode) *Source {
 	return &Source{cache: r, ctx: ctx, mode: mode}
 }
 
-// Err returns the first error of a search, which is one of [queue.Do]. No search follows it.
+// Err returns the first error of a search, which is one of [searches.Do]. No search follows it.
 func (s *Source) Err() error { return s.err }
 
 func (s *Source) maySearch() bool { return s.ctx != nil && s.err == nil }

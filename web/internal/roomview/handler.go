@@ -19,8 +19,8 @@ import (
 	"interleave/engine/walk"
 	"interleave/store"
 	"interleave/web/internal/httpx"
-	"interleave/web/internal/linkview"
 	"interleave/web/internal/live"
+	"interleave/web/internal/openview"
 	"interleave/web/internal/page"
 	"interleave/web/internal/room"
 )
@@ -30,13 +30,13 @@ type Handler struct {
 	*httpx.Env
 	Rooms *room.Rooms // nil without a store
 
-	links   *linkview.Handler
+	links   *openview.LinkHandler
 	sockets *live.Sockets
 	course  []page.CourseEntry
 }
 
 // NewHandler returns a Handler. The caller must close its Rooms, if it has any.
-func NewHandler(env *httpx.Env, links *linkview.Handler, sockets *live.Sockets) *Handler {
+func NewHandler(env *httpx.Env, links *openview.LinkHandler, sockets *live.Sockets) *Handler {
 	h := &Handler{Env: env, links: links, sockets: sockets}
 	if env.Store != nil {
 		h.Rooms = room.New(env.Store, h.renderStep, env.Log)

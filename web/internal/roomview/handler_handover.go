@@ -7,7 +7,7 @@ import (
 
 	"interleave/store"
 	"interleave/web/internal/httpx"
-	"interleave/web/internal/linkview"
+	"interleave/web/internal/openview"
 	"interleave/web/internal/page"
 	"interleave/web/internal/room"
 )
@@ -49,7 +49,7 @@ func (h *Handler) HandleTakeForm(w http.ResponseWriter, r *http.Request, code st
 
 // HandleTake makes the visitor the presenter.
 func (h *Handler) HandleTake(w http.ResponseWriter, r *http.Request, code string, _ store.Room) error {
-	r.Body = http.MaxBytesReader(w, r.Body, linkview.MaxFormBytes)
+	r.Body = http.MaxBytesReader(w, r.Body, openview.MaxShareFormBytes)
 	secret, err := h.Rooms.Take(code, r.PostFormValue("key"))
 	if err != nil {
 		return h.handoverError(w, code, err, "The address works once, for two minutes. Ask the presenter for a new one.")

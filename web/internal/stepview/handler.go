@@ -11,19 +11,18 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/runjson"
 	"interleave/engine/walk"
-	"interleave/web/internal/checkview"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
-	"interleave/web/internal/queue"
 	"interleave/web/internal/replays"
-	"interleave/web/internal/results"
+	"interleave/web/internal/reportview"
+	"interleave/web/internal/searches"
 )
 
 // Handler serves the step page, and the pages and files that derive from its address.
 type Handler struct {
 	*httpx.Env
-	Results *results.Results
+	Results *searches.Results
 	Replays *replays.Cache
 }
 
@@ -56,7 +55,7 @@ func (h *Handler) StepPage() http.HandlerFunc {
 		},
 		Fragment: func(r *http.Request, a address.Address) templ.Component { return View(h.NewPage(r, a)) },
 		JSON: func(r *http.Request, a address.Address) any {
-			at, source := a.At(a.Step), h.Replays.Searching(r.Context(), queue.Wait)
+			at, source := a.At(a.Step), h.Replays.Searching(r.Context(), searches.Wait)
 			account := analysis.NewAccount(source, at.InTail(0).At(at.Step))
 			j := runjson.FromAccount(at, account, h.FullURL(r, h.Href(at.Stamped(at.DigestOf(account.Run().Trace.View(a.Step))))))
 			if err := source.Err(); err != nil {
@@ -101,7 +100,7 @@ func (h *Handler) searchSummaryFunc() func(engine.Setup) page.SearchSummary {
 	known := map[engine.Setup]page.SearchSummary{}
 	return func(setup engine.Setup) page.SearchSummary {
 		if _, ok := known[setup]; !ok {
-			known[setup] = checkview.Summarize(h.Results, setup)
+			known[setup] = reportview.Summarize(h.Results, setup)
 		}
 		return known[setup]
 	}

@@ -11,7 +11,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/ask"
 	"interleave/engine/explore"
-	"interleave/web/internal/results"
+	"interleave/web/internal/searches"
 )
 
 // answerWait is how long a request waits for the answer to a question. After that, the page says
@@ -58,8 +58,8 @@ func (h *Handler) askQuestion(ctx context.Context, a address.Address, from strin
 
 // questionKey returns the key under which h.Results keeps the search for question b, in a's setup
 // and from step a.AskFrom on.
-func (h *Handler) questionKey(a address.Address, b *ask.Bound) results.Key {
-	k := results.QuestionKey(a.Setup, b)
+func (h *Handler) questionKey(a address.Address, b *ask.Bound) searches.Key {
+	k := searches.QuestionKey(a.Setup, b)
 	if a.AskFrom > 0 {
 		k.From = h.Replays.Replay(a.Setup, a.Schedule[:a.AskFrom]).Steps[a.AskFrom].State
 	}
@@ -75,6 +75,6 @@ func (h *Handler) queryStatusFunc(a address.Address) func(b *ask.Bound, start bo
 			return QueryStatus{Full: true}
 		}
 		now := h.Results.Poll(k)
-		return QueryStatus{Result: now.Result, Known: now.Stage == results.Done && now.Result.Ended != explore.Cancelled, States: now.Progress.States}
+		return QueryStatus{Result: now.Result, Known: now.Stage == searches.Done && now.Result.Ended != explore.Cancelled, States: now.Progress.States}
 	}
 }

@@ -7,7 +7,7 @@ import (
 
 	"interleave/engine/analysis"
 	"interleave/engine/sentences"
-	"interleave/web/internal/queue"
+	"interleave/web/internal/searches"
 )
 
 // dangerJSON is the outlook of a step, as /danger returns it.
@@ -44,7 +44,7 @@ func (h *Handler) HandleDanger(w http.ResponseWriter, r *http.Request) error {
 	}
 	var line []byte
 	if !a.Scenario.FromFile() {
-		source := h.Replays.Searching(r.Context(), queue.Wait)
+		source := h.Replays.Searching(r.Context(), searches.Wait)
 		run := h.newRun(source, a.InTail(0).At(a.Step))
 		run.account = analysis.NewAccount(source, run.addr.Alone(run.isSecond)) // not in the wording of pages
 		run.forecast = run.account.Forecast

@@ -8,7 +8,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/web/internal/httpx"
-	"interleave/web/internal/queue"
+	"interleave/web/internal/searches"
 )
 
 // pageSearchWait is how long a whole page waits for the searches behind its endings. It may be read
@@ -24,7 +24,7 @@ func (h *Handler) HandleEnding(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	a = h.resolveTailSteps(a)
-	source := h.Replays.Searching(r.Context(), queue.Wait)
+	source := h.Replays.Searching(r.Context(), searches.Wait)
 	if h.newPage(r, source, a); source.Err() != nil { // building the page caches its searches
 		return source.Err()
 	}
@@ -44,7 +44,7 @@ func (h *Handler) SettledPage(r *http.Request, a address.Address) *Page {
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), h.ScaleTimeout(pageSearchWait))
 	defer cancel()
-	return h.newPage(r, h.Replays.Searching(ctx, queue.Now), a) // if it stays pending, it asks for /ending
+	return h.newPage(r, h.Replays.Searching(ctx, searches.Now), a) // if it stays pending, it asks for /ending
 }
 
 // QueuedPage is like [Handler.SettledPage], but also waits for its turn in the queue. It is for an
@@ -52,7 +52,7 @@ func (h *Handler) SettledPage(r *http.Request, a address.Address) *Page {
 func (h *Handler) QueuedPage(r *http.Request, a address.Address) (p *Page, isPending bool) {
 	ctx, cancel := context.WithTimeout(r.Context(), h.ScaleTimeout(pageSearchWait))
 	defer cancel()
-	p = h.newPage(r, h.Replays.Searching(ctx, queue.Wait), a)
+	p = h.newPage(r, h.Replays.Searching(ctx, searches.Wait), a)
 	return p, p.hasPendingSearch()
 }
 

@@ -11,7 +11,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/export"
 	"interleave/engine/sentences"
-	"interleave/web/internal/queue"
+	"interleave/web/internal/searches"
 )
 
 // HandleExport responds with the requested run as a download. The parameter "format" chooses the
@@ -54,7 +54,7 @@ func (h *Handler) buildExportFile(r *http.Request, format string) (f export.Form
 	if f, err = export.Find(format); err != nil {
 		return f, file, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario, Sentence: sentences.Sentence(err.Error())}
 	}
-	searches := h.Replays.Searching(r.Context(), queue.Wait)
-	file = f.Write(export.Source{At: a.At(a.Step), Base: h.FullURL(r, h.Path("")), Made: time.Now().Format(time.RFC3339), Searches: searches})
-	return f, file, searches.Err()
+	searching := h.Replays.Searching(r.Context(), searches.Wait)
+	file = f.Write(export.Source{At: a.At(a.Step), Base: h.FullURL(r, h.Path("")), Made: time.Now().Format(time.RFC3339), Searches: searching})
+	return f, file, searching.Err()
 }

@@ -9,7 +9,7 @@ import (
 	"interleave/engine/fix"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
-	"interleave/web/internal/results"
+	"interleave/web/internal/searches"
 )
 
 // ruleList holds the status of each rule in one run.
@@ -149,7 +149,7 @@ func addLivenessResult(run *Run, property string, r *rule) {
 
 // withEarlierSearchNote returns sentence, followed by "(from an earlier search)" if f was stored
 // with the report, and not computed by this server.
-func withEarlierSearchNote(f results.Finding, sentence string) string {
+func withEarlierSearchNote(f searches.Finding, sentence string) string {
 	if f.Earlier {
 		return sentence + " (" + page.Earlier + ")"
 	}

@@ -20,7 +20,7 @@ import (
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 	"interleave/web/internal/replays"
-	"interleave/web/internal/results"
+	"interleave/web/internal/searches"
 )
 
 // maxLinkedEvents is the longest run in which each link repeats the address. In a longer one the
@@ -65,7 +65,7 @@ type Run struct {
 // searchResults looks up the search results of setups. The zero value knows none.
 type searchResults struct {
 	summarize func(engine.Setup) page.SearchSummary
-	lookup    func(engine.Setup) (r results.Finding, ok bool)
+	lookup    func(engine.Setup) (r searches.Finding, ok bool)
 }
 
 // summary returns a one-line summary of the newest search of setup, or the zero value if s knows none.
@@ -77,9 +77,9 @@ func (s searchResults) summary(setup engine.Setup) page.SearchSummary {
 }
 
 // latest returns the result of the newest search of setup, or false if s knows none.
-func (s searchResults) latest(setup engine.Setup) (results.Finding, bool) {
+func (s searchResults) latest(setup engine.Setup) (searches.Finding, bool) {
 	if s.lookup == nil {
-		return results.Finding{}, false
+		return searches.Finding{}, false
 	}
 	return s.lookup(setup)
 }

@@ -1,0 +1,221 @@
+package codeview
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+)
+
+// lineChange says what a version does to a line.
+type lineChange string
+
+// The changes, as the first column of a diff has them.
+const (
+	lineKept    lineChange = " "
+	lineAdded   lineChange = "+"
+	lineRemoved lineChange = "-"
+)
+
+// codeLine is a line of a diff, and what it did in a call.
+type codeLine struct {
+	Key, Text  string
+	Change     lineChange
+	Ran        bool
+	Value      string
+	IsDecisive bool
+}
+
+// codeHunk is a function of a diff, with one of its calls.
+type codeHunk struct {
+	Function string
+	Lines    []codeLine
+	Call     *engine.Call // nil if the run has none to show
+	Step     int          // of Call
+	IsOn     bool         // Call ran the changed code
+}
+
+// codeListing is the diff of one version.
+type codeListing struct {
+	Version engine.Option
+	IsPatch bool
+	Hunks   []codeHunk // nil if the version has no diff
+}
+
+// patchListing returns the version of the scenario's patch, or false if that has no diff.
+func patchListing(s *engine.Scenario) (engine.Option, bool) {
+	if patched, ok := s.Patched(); ok {
+		for _, sw := range s.Switches {
+			if key := patched.Get(sw.Key); sw.Version && s.Diffs[key] != nil {
+				return findChoice(sw, key), true
+			}
+		}
+	}
+	return engine.Option{}, false
+}
+
+func findChoice(sw engine.Switch, key string) engine.Option {
+	return sw.Choices[max(0, slices.IndexFunc(sw.Choices, func(o engine.Option) bool { return o.Key == key }))]
+}
+
+// versionOf returns the version that made a call, and false if that is the unpatched code.
+func versionOf(setup engine.Setup, call *engine.Call) (version engine.Option, isChanged bool) {
+	for _, sw := range setup.Scenario().Switches {
+		if sw.Version && sw.Component == call.Component {
+			version = findChoice(sw, cmp.Or(call.Version, setup.Get(sw.Key)))
+			return version, version.Key != sw.Choices[0].Key
+		}
+	}
+	return version, false
+}
+
+// plainListing returns the diff of a version, without calls.
+func plainListing(s *engine.Scenario, version engine.Option) codeListing {
+	patch, _ := patchListing(s)
+	listing := codeListing{Version: version, IsPatch: version.Key == patch.Key}
+	for _, declared := range s.Diffs[version.Key] {
+		hunk := codeHunk{Function: declared.Function}
+		for _, line := range declared.Lines {
+			hunk.Lines = append(hunk.Lines, parseLine(line))
+		}
+		listing.Hunks = append(listing.Hunks, hunk)
+	}
+	return listing
+}
+
+func parseLine(declared string) codeLine {
+	key, text, hasKey := strings.Cut(declared, "| ")
+	if !hasKey {
+		key, text = "", declared
+	}
+	line := codeLine{Key: strings.TrimSpace(key), Text: text, Change: lineKept}
+	for _, change := range []lineChange{lineKept, lineAdded, lineRemoved} {
+		if rest, ok := strings.CutPrefix(text, string(change)+" "); ok {
+			line.Text, line.Change = rest, change
+		}
+	}
+	return line
+}
+
+// stepCall is a call with its step, and the diff that shows it.
+type stepCall struct {
+	*engine.Call
+	step    int
+	version engine.Option // the patch, if the call ran the unpatched code
+	isOn    bool
+}
+
+// listingAt returns the diff to show at a step of a run, or false if the patch has none. failure is the step
+// of the failure to explain, or -1. The listing has the latest decisive call up to both steps, or else
+// the latest call, and in its other hunks the calls that belong to that one. From the failure on, that is
+// a call of a component with a part in the failure, or there is none.
+func listingAt(setup engine.Setup, trace engine.Trace, step, failure int) (codeListing, bool) {
+	s := setup.Scenario()
+	patch, ok := patchListing(s)
+	if !ok {
+		return codeListing{}, false
+	}
+	calls := collectCalls(setup, trace.Steps[:step+1], patch)
+	candidates := calls
+	if failure >= 0 && failure <= step {
+		involved := involvedComponents(trace, failure)
+		candidates = slices.DeleteFunc(slices.Clone(calls), func(c stepCall) bool { return c.step > failure || !involved[c.Component] })
+	}
+	if len(candidates) == 0 {
+		return plainListing(s, chosenVersion(setup, patch)), true
+	}
+	main := slices.Index(calls, candidates[mainCall(candidates, failure)])
+	listing := plainListing(s, calls[main].version)
+	direction := -1 // the hunks are in the order in which they run
+	for i := range listing.Hunks {
+		hunk := &listing.Hunks[i]
+		for n := main; n >= 0 && n < len(calls); n += direction {
+			if call := calls[n]; call.Function == hunk.Function && call.Subject == calls[main].Subject {
+				if !call.isOn || call.version.Key == listing.Version.Key {
+					hunk.mark(call)
+				}
+				break
+			}
+		}
+		if hunk.Function == calls[main].Function {
+			direction = 1
+		}
+	}
+	return listing, true
+}
+
+// involvedComponents returns those whose values violate a property at the step of a failure, and
+// those that call a function in that step.
+func involvedComponents(trace engine.Trace, failure int) map[string]bool {
+	involved := map[string]bool{}
+	for _, v := range trace.Broken(failure) {
+		for _, cell := range v.Cells {
+			component, _, _ := strings.Cut(cell, "/")
+			involved[component] = true
+		}
+	}
+	for _, call := range trace.Steps[failure].Effects.Calls {
+		involved[call.Component] = true
+	}
+	return involved
+}
+
+// mainCall returns the index of the latest decisive call up to the failure, or else of the latest in
+// which a line ran. It blames unpatched code first, and then the subject of a call in the failing step.
+func mainCall(calls []stepCall, failure int) int {
+	main, best := len(calls)-1, 0
+	for main > 0 && len(calls[main].Values) == 0 {
+		main--
+	}
+	failing := slices.IndexFunc(calls, func(c stepCall) bool { return c.step == failure })
+	for i, call := range calls {
+		rank := 0
+		if failure >= 0 && !call.isOn {
+			rank += 2
+		}
+		if failing >= 0 && call.Subject == calls[failing].Subject {
+			rank++
+		}
+		if call.Decisive != "" && (failure < 0 || call.step <= failure) && rank >= best {
+			main, best = i, rank
+		}
+	}
+	return main
+}
+
+// collectCalls returns the calls of some steps, without those that the diff of their version leaves out.
+func collectCalls(setup engine.Setup, steps []engine.Step, patch engine.Option) (calls []stepCall) {
+	for n := range steps {
+		for _, call := range steps[n].Effects.Calls {
+			version, isOn := versionOf(setup, call)
+			if !isOn {
+				version = patch
+			}
+			hunks := setup.Scenario().Diffs[version.Key]
+			if hunks == nil || slices.ContainsFunc(hunks, func(h engine.Hunk) bool { return h.Function == call.Function }) {
+				calls = append(calls, stepCall{call, n, version, isOn})
+			}
+		}
+	}
+	return calls
+}
+
+// chosenVersion returns the first version of a setup that is not the unpatched code, or else patch.
+func chosenVersion(setup engine.Setup, patch engine.Option) engine.Option {
+	for _, sw := range setup.Scenario().Switches {
+		if key := setup.Get(sw.Key); sw.Version && key != sw.Choices[0].Key {
+			return findChoice(sw, key)
+		}
+	}
+	return patch
+}
+
+func (h *codeHunk) mark(call stepCall) {
+	h.Call, h.Step, h.IsOn = call.Call, call.step, call.isOn
+	for i := range h.Lines {
+		line := &h.Lines[i]
+		line.Value, line.Ran = call.Values[line.Key]
+		line.IsDecisive = line.Ran && line.Key == call.Decisive
+	}
+}

@@ -1,0 +1,51 @@
+package homeview
+
+import (
+	"interleave/engine/scene"
+	"interleave/engine/stage"
+)
+
+// part is a part of the sample stage. help.css numbers them in the order in which they are drawn.
+type part struct{ name, says string }
+
+var sampleParts = []part{
+	{"A replica", "is a row. A dark outline marks what has just acted or changed. On the step page, its box has the patch switch and its next events."},
+	{"A place", "is a column, such as a log, a cache or a disk. A log is a bar that fills as its entries are applied and flushed."},
+	{"A sign", "says whether the replicas have the same in a place. A line marks the slots that differ."},
+	{"A pointer", "shows an index of the log, such as the commit index."},
+	{"The failure", "is solid red. Here two replicas respond differently to one request. In a patched run, green marks the value that the patch kept correct."},
+	{"Its cause", "has a red outline."},
+}
+
+// sampleStage returns a small drawing with each part that the reports use.
+func sampleStage() *stage.Stage {
+	return stage.Sample(sampleScene(false), sampleScene(true), "b")
+}
+
+// sampleScene draws two replicas before and after the second one has applied its last entry.
+func sampleScene(isAfter bool) scene.Scene {
+	entry := func(number, request string, look scene.Look) scene.Item {
+		return scene.Item{Text: number, Sub: request, Look: look}
+	}
+	replica := func(key, title, role string, log []scene.Item, queue []scene.Item, cached, answer scene.Item) scene.Node {
+		return scene.Node{Key: key, Title: title, Role: role, Leads: role == "LEADER", Places: []scene.Place{
+			{Title: "Log", Essential: true, Items: log, Marks: []scene.Mark{{Label: "committed 3", Through: 3}}},
+			{Title: "Entry 3 returns", Essential: true, Shape: scene.Value, Span: 4, Items: []scene.Item{answer}},
+			{Title: "To flush", Essential: true, Shape: scene.Queue, Span: 2, Items: queue},
+			{Title: "Cache", Essential: true, Heads: []string{"key"}, Items: []scene.Item{cached}},
+		}}
+	}
+	first := replica("a", "n1", "LEADER",
+		[]scene.Item{entry("1", "create", scene.Flushed), entry("2", "write", scene.Flushed), entry("3", "delete", scene.Flushed)},
+		nil, entry("key", "not cached", scene.Absent), scene.Item{Text: "OK"})
+
+	log := []scene.Item{entry("1", "create", scene.Flushed), entry("2", "write", scene.Applied), entry("3", "delete", scene.Plain)}
+	queue := []scene.Item{{Text: "2", Look: scene.Memory}}
+	cached, answer := entry("key", "delete marker", scene.Deleted), scene.Item{Text: "–"}
+	if isAfter {
+		log[2].Look, queue = scene.Applied, append(queue, scene.Item{Text: "3", Look: scene.Memory})
+		cached.Flag, answer = scene.Cause, scene.Item{Text: "NOT_FOUND", Flag: scene.Harm}
+	}
+	second := replica("b", "n2", "FOLLOWER", log, queue, cached, answer)
+	return scene.Scene{Nodes: []scene.Node{first, second}}
+}

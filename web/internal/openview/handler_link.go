@@ -1,0 +1,83 @@
+package openview
+
+import (
+	"fmt"
+	"net/http"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/address"
+)
+
+// LinkTarget describes where a pasted link leads.
+type LinkTarget struct {
+	State   address.Address // set for the link of a step
+	Chapter address.Chapter // set for the link of a chapter
+	Taken   []address.Taken // what was trimmed from around the link
+
+	other string // the path of any other page, or of a step whose address needs a warning
+}
+
+// Path returns the canonical path and query.
+func (p LinkTarget) Path() string {
+	switch {
+	case p.other != "":
+		return p.other
+	case p.Chapter.Is():
+		return p.Chapter.String()
+	}
+	return p.State.String()
+}
+
+// IsState reports whether the link leads to a step or a chapter without any warning.
+func (p LinkTarget) IsState() bool { return p.other == "" }
+
+// ParseLink parses a link in any of the forms in which people paste it.
+func (h *LinkHandler) ParseLink(r *http.Request, text string) (to LinkTarget, err error) {
+	if len(text) > address.MaxPasted {
+		return to, &address.Fault{Kind: address.TooLong, Sentence: fmt.Sprintf("This has %d characters. A link has at most %d.", len(text), address.MaxLength)}
+	}
+	release, err := h.HoldUpload(r, text)
+	if err != nil {
+		return to, err
+	}
+	defer release()
+	p, ok := address.Paste(h.Catalog.Candidates(text), text)
+	if !ok {
+		return to, &address.Fault{Kind: address.Malformed, Sentence: "This is not an Interleave link. A link looks like /s/" + exampleID(h.Catalog.Reports) + "?p=report or /l/4k0w2m9."}
+	}
+	to.Taken = p.Taken
+	page, isScenario := strings.CutPrefix(p.Path, "/s/")
+	_, name, _ := strings.Cut(page, "/")
+	switch {
+	case !isScenario: // a short link or a room
+		to.other = p.Path
+		return to, nil
+	case strings.HasPrefix(name, "walk/"):
+		if to.Chapter, err = address.ParseChapter(h.Catalog.Candidates(p.Path), p.Path, p.Query); err != nil {
+			return to, err
+		}
+		to.Chapter, err = h.Stories.CanonicalChapter(to.Chapter)
+		return to, err
+	}
+	to.State, err = p.State(h.Catalog.Candidates(p.Path))
+	switch a := to.State; {
+	case err != nil:
+	case name != "" && a.Play.Name == "":
+		to.other = address.With(p.Path, p.Query)
+	case a.Unknown != nil || a.Lost != "" || a.Notes != nil || a.LeftOut() != nil:
+		to.other = address.With(a.Page(), p.Query)
+	}
+	if to.other != "" && p.Fragment != "" {
+		to.other += "#" + p.Fragment
+	}
+	return to, err
+}
+
+// exampleID returns the ID of a report, for an example of a link.
+func exampleID(reports []*engine.Scenario) string {
+	if len(reports) == 0 {
+		return "REPORT"
+	}
+	return reports[0].ID
+}

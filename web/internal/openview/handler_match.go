@@ -1,0 +1,207 @@
+package openview
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"math"
+	"mime"
+	"mime/multipart"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"golang.org/x/sync/semaphore"
+
+	"interleave/engine"
+	"interleave/engine/match"
+	"interleave/engine/sentences"
+	"interleave/web/internal/httpx"
+)
+
+// Limits of a log that is matched for a page.
+const (
+	maxLogBytes  = 1 << 20  // bytes of all logs together, packed or not
+	maxTextBytes = 64 << 20 // bytes of the text in one of them
+	matchTimeout = 10 * time.Second
+	maxSkew      = 86400 // seconds
+)
+
+var matchLimits = match.Limits{States: 60_000, Places: 250_000}
+
+// MatchHandler serves the page that matches the logs of a cluster.
+type MatchHandler struct {
+	*httpx.Env
+	queue matchQueue
+}
+
+// NewMatchHandler returns a MatchHandler with an empty queue.
+func NewMatchHandler(env *httpx.Env) *MatchHandler {
+	return &MatchHandler{Env: env, queue: matchQueue{slots: semaphore.NewWeighted(maxSearches)}}
+}
+
+// HandleMatch shows the form for the logs, and after a POST their result. It stores nothing.
+func (h *MatchHandler) HandleMatch(w http.ResponseWriter, r *http.Request) {
+	sc := h.RouteScenario(r)
+	if sc == nil {
+		h.NotFound(w, r)
+		return
+	}
+	if err := match.CanMatch(sc); err != nil {
+		h.RenderProblem(w, r, http.StatusNotFound, "There is nothing to match", sentences.Sentence(err.Error()))
+		return
+	}
+	v := matchView{Frame: h.Frame("Match a log · "+sc.Issue+" · Interleave", "pages.css"), Places: h.Places, Scenario: sc, MaxSize: fmt.Sprintf("%d MiB", maxLogBytes>>20)}
+	v.Script, v.DropScript = h.Path(h.Assets().Path("matched.js")), h.Path(h.Assets().Path("folders.js"))
+	status := http.StatusOK
+	if r.Method == http.MethodPost {
+		status = h.fillResult(w, r, &v)
+	}
+	h.Render(w, r, status, v.Document())
+}
+
+// fillResult adds to v the run that fits the posted logs, or what is wrong with the form.
+func (h *MatchHandler) fillResult(w http.ResponseWriter, r *http.Request, v *matchView) (status int) {
+	const formOverhead = 64 << 10 // of the form, beside the logs
+	err := httpx.ParseUpload(w, r, maxLogBytes+formOverhead, maxLogBytes+formOverhead)
+	if _, ok := errors.AsType[*http.MaxBytesError](err); ok {
+		v.Problem = fmt.Sprintf("These logs are more than %s; cut out the time that matters, or use viz match on the command line.", v.MaxSize)
+		return http.StatusRequestEntityTooLarge
+	}
+	if errors.Is(err, httpx.ErrStalled) {
+		v.Problem = err.Error()
+		return http.StatusRequestTimeout
+	}
+	if err != nil || r.MultipartForm == nil {
+		v.Problem = "This form cannot be read. Try again."
+		return http.StatusBadRequest
+	}
+	v.Form = r.Form
+	v.Result, err = h.matchLogs(r, v.Scenario)
+	switch {
+	case err == nil:
+		return http.StatusOK
+	case errors.Is(err, errBusy):
+		w.Header().Set("Retry-After", "10")
+		status = http.StatusServiceUnavailable
+	default:
+		status = http.StatusBadRequest
+	}
+	v.Problem = sentences.Sentence(err.Error())
+	if advice, ok := errors.AsType[*match.AdviceError](err); ok {
+		v.Problem, v.NeedsOwners = sentences.Sentence(advice.Problem)+" Give each file under “One log for each component”.", true
+	}
+	return status
+}
+
+// matchLogs reads the form and searches.
+func (h *MatchHandler) matchLogs(r *http.Request, sc *engine.Scenario) (*matchResult, error) {
+	skew, err := strconv.ParseFloat(r.FormValue("skew"), 64)
+	if err != nil || !(skew >= 0 && skew <= maxSkew) {
+		return nil, fmt.Errorf("the clocks differ by a number of seconds from 0 to %d", maxSkew)
+	}
+	setups := match.Setups(sc)
+	if name := r.FormValue("setup"); name != "" {
+		u, ok := sc.Named(name)
+		if !ok {
+			return nil, fmt.Errorf("%s has no setup %s: choose one of the list", sc.ID, engine.Quote(name))
+		}
+		setups = []engine.Setup{u}
+	}
+	timeout := h.ScaleTimeout(matchTimeout)
+	leave, err := h.queue.awaitSlot(r.Context()) // before the logs are unpacked
+	if err != nil {
+		return nil, err
+	}
+	defer leave()
+	logs, err := readLogs(r, sc)
+	if err != nil {
+		return nil, err
+	}
+	lines, err := logs.Lines(int64(math.Round(skew*1000)), slices.DeleteFunc(r.Form["about"], func(name string) bool { return name == "" })...)
+	if err != nil {
+		return nil, err
+	}
+	ctx, cancel := context.WithTimeout(r.Context(), 2*timeout) // with the turns of others
+	defer cancel()
+	searching, stopSearch := context.WithCancel(ctx)
+	defer stopSearch()
+	turn := h.queue.awaitTurn(timeout*4/5, stopSearch)
+	defer turn.leave()
+	lines.Yield = turn.yield
+	found := &matchResult{Lines: lines, Found: lines.Best(searching, setups, matchLimits), Setups: len(setups)}
+	if found.Found.Fit != nil { // leave time to search for what can follow
+		after, end := context.WithTimeout(ctx, timeout/5)
+		defer end()
+		found.Ahead = found.Found.Fit.Follow(after)
+	}
+	return found, nil
+}
+
+// readLogs reads the logs of the form. A component's file takes precedence over its pasted text.
+func readLogs(r *http.Request, sc *engine.Scenario) (*match.Collection, error) {
+	all, err := match.Collect(sc, maxTextBytes)
+	if err != nil {
+		return nil, err
+	}
+	given, owned := false, map[uploadedLog]bool{}
+	for _, component := range append(all.Components(), "") {
+		field, hasFile := strings.TrimSuffix("-"+component, "-"), false
+		for _, head := range r.MultipartForm.File["file"+field] {
+			if head.Size == 0 && component != "" { // Among all files, an empty one still names its node.
+				continue
+			}
+			if err := addUploadedLog(r.Context(), all, component, head, owned); err != nil {
+				return nil, err
+			}
+			hasFile = true
+		}
+		text := r.FormValue("text" + field)
+		given = given || hasFile || text != ""
+		if text != "" && !hasFile {
+			name := "the text"
+			if component != "" {
+				name += " of " + sc.TitleOf(component)
+			}
+			if err := all.AddContext(r.Context(), name, component, strings.NewReader(text)); err != nil {
+				return nil, err
+			}
+		}
+	}
+	if !given {
+		return nil, errors.New("no log was given: paste one, or choose a file")
+	}
+	return all, nil
+}
+
+// uploadedLog identifies a file that is given for a component, and again among all.
+type uploadedLog struct{ name, content string }
+
+// addUploadedLog adds an uploaded file under its path in the folder that was chosen, unless it is
+// one of those that a component owns. The path is only a name.
+func addUploadedLog(ctx context.Context, all *match.Collection, component string, head *multipart.FileHeader, owned map[uploadedLog]bool) error {
+	file, err := head.Open()
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	content, err := io.ReadAll(file)
+	if err != nil {
+		return err
+	}
+	key := uploadedLog{head.Filename, string(content)}
+	if component == "" && owned[key] {
+		return nil
+	}
+	owned[key] = component != ""
+	_, params, _ := mime.ParseMediaType(head.Header.Get("Content-Disposition")) // Filename lacks the folders
+	name := cmp.Or(params["filename"], head.Filename)
+	if component == "" || strings.Contains(name, "/") {
+		return all.Offer(ctx, name, component, strings.NewReader(key.content))
+	}
+	return all.AddContext(ctx, name, component, strings.NewReader(key.content))
+}

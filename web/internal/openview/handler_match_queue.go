@@ -1,0 +1,64 @@
+package openview
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"time"
+
+	"golang.org/x/sync/semaphore"
+)
+
+// Limits of the searches that match logs.
+const (
+	maxSearches = 4                // at once; each can need a hundred megabytes
+	maxWait     = 12 * time.Second // for a slot among them
+)
+
+var errBusy = errors.New("too many logs are being matched right now: try again in ten seconds")
+
+// matchQueue lets several searches take turns, so a short one does not wait for a long one.
+type matchQueue struct {
+	slots *semaphore.Weighted
+	turn  sync.Mutex
+}
+
+// matchTurn is a search's place in the queue.
+type matchTurn struct {
+	queue  *matchQueue
+	since  time.Time          // when this turn began
+	budget time.Duration      // for all further turns
+	stop   context.CancelFunc // ends the search when nothing is left
+}
+
+// awaitSlot waits until fewer than maxSearches visitors read or match logs.
+func (q *matchQueue) awaitSlot(ctx context.Context) (leave func(), err error) {
+	ctx, cancel := context.WithTimeout(ctx, maxWait)
+	defer cancel()
+	if q.slots.Acquire(ctx, 1) != nil {
+		return nil, errBusy
+	}
+	return func() { q.slots.Release(1) }, nil
+}
+
+// awaitTurn waits for the first turn of a search. The caller has a slot.
+func (q *matchQueue) awaitTurn(budget time.Duration, stop context.CancelFunc) *matchTurn {
+	q.turn.Lock()
+	return &matchTurn{q, time.Now(), budget, stop}
+}
+
+// yield lets the others have their turn.
+func (t *matchTurn) yield() {
+	took := time.Since(t.since)
+	if took < 50*time.Millisecond {
+		return
+	}
+	t.queue.turn.Unlock()
+	if t.budget -= took; t.budget < 0 {
+		t.stop()
+	}
+	t.queue.turn.Lock()
+	t.since = time.Now()
+}
+
+func (t *matchTurn) leave() { t.queue.turn.Unlock() }

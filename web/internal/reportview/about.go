@@ -1,0 +1,125 @@
+package reportview
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/anchor"
+	"interleave/engine/ledger"
+	"interleave/engine/sentences"
+	"interleave/web/internal/page"
+	"interleave/web/internal/places"
+)
+
+// aboutView holds the data of a report's page.
+type aboutView struct {
+	page.Frame
+	Places   *places.Places
+	Scenario *engine.Scenario
+	Answer   reportAnswer
+	Rows     []ledger.Row // of the report's claims, in order, as far as they are tested
+	More     bool         // others are being tested
+	Share    page.ReportShare
+
+	failure failurePicture
+}
+
+// questionURL returns the address of the answer to a question.
+func (v aboutView) questionURL(q engine.Question) string {
+	setup, err := v.Scenario.Setup(q.Setup)
+	if err != nil {
+		panic(err) // a test of the questions reads it
+	}
+	return v.Places.Asking(address.Of(v.Scenario, setup, nil), q.Ask)
+}
+
+// otherSizeRunLink returns a link that plays the bug at another size than "Watch it fail": the
+// report's run if that plays a shorter one, or else the preset "minimal" if it has at most half as
+// many steps.
+func (v aboutView) otherSizeRunLink() (link page.NavLink, ok bool) {
+	report, hasReport := v.Places.ReportRun(v.Scenario)
+	if !hasReport {
+		return link, false
+	}
+	if watched, _ := places.PictureRun(v.Places, v.Scenario); watched.Preset != report.Preset {
+		return page.NavLink{Label: "Watch the report’s run of " + sentences.Count(report.Step, "step", "steps"), Href: v.Places.Href(report) + places.WatchFragment}, true
+	}
+	own, _ := v.Scenario.ReportPreset()
+	short, _ := v.Places.Preset(v.Scenario, "minimal")
+	if !slices.ContainsFunc(v.Scenario.Presets, func(p engine.Preset) bool { return p.Name == "minimal" && p.Headline == own.Headline }) || 2*short.Step > report.Step {
+		return link, false
+	}
+	return page.NavLink{Label: "Watch it in " + sentences.Count(short.Step, "step", "steps"), Href: v.Places.Href(short) + places.WatchFragment}, true
+}
+
+// evidenceClass returns the CSS class that sets real evidence and doubt apart from the model's.
+func evidenceClass(p answerPoint) string {
+	switch {
+	case p.Doubt != "":
+		return "w"
+	case p.IsReal():
+		return "real"
+	}
+	return "dim"
+}
+
+// sourceAnchors returns the places in the source of Ozone that the model names.
+func (v aboutView) sourceAnchors() []anchor.Anchor {
+	all, err := anchor.Of(v.Scenario.Anchors)
+	if err != nil {
+		panic(err) // a test of the scenario reads them
+	}
+	return all
+}
+
+// sourceFunction is a place in the source, with the actions that stand for it.
+type sourceFunction struct {
+	name    string
+	actions []string
+}
+
+// sourceFunctions returns the places in the source that the actions name, in their order.
+func (v aboutView) sourceFunctions() []sourceFunction {
+	var all []sourceFunction
+	for _, e := range v.Scenario.Events() {
+		if e.Function == "" {
+			continue
+		}
+		for name := range strings.SplitSeq(e.Function, " → ") {
+			i := slices.IndexFunc(all, func(f sourceFunction) bool { return f.name == name })
+			if i < 0 {
+				all = append(all, sourceFunction{name, []string{e.Action}})
+			} else if !slices.Contains(all[i].actions, e.Action) {
+				all[i].actions = append(all[i].actions, e.Action)
+			}
+		}
+	}
+	return all
+}
+
+// sourceLabel returns the repository and the revision of a place: "Ozone 78d5650c313f".
+func sourceLabel(a anchor.Anchor) string {
+	all := anchor.Repositories()
+	i := slices.IndexFunc(all, func(r anchor.Repository) bool { return r.Key == a.Repository })
+	return all[i].Title + " " + a.Revision
+}
+
+// mergedSwitches returns the versions and settings of a report. One that several components have is
+// there once, with all of them as its component.
+func (v aboutView) mergedSwitches() []engine.Switch {
+	var all []engine.Switch
+	for _, sw := range slices.Concat(v.Scenario.Switches, v.Scenario.Settings) {
+		i := slices.IndexFunc(all, func(o engine.Switch) bool { return o.Title == sw.Title && slices.Equal(o.Choices, sw.Choices) })
+		if sw.Component != "" {
+			sw.Component = v.Scenario.TitleOf(sw.Component)
+		}
+		if i >= 0 && sw.Component != "" {
+			all[i].Component += ", " + sw.Component
+		} else {
+			all = append(all, sw)
+		}
+	}
+	return all
+}

@@ -1,0 +1,109 @@
+package reportview
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/ledger"
+	"interleave/engine/sentences"
+)
+
+// filterLabels lists the evidence labels of claims in the order of the filter.
+var filterLabels = []engine.Label{engine.LabelRun, engine.LabelRead, engine.LabelArgued, engine.LabelModel, engine.LabelContext}
+
+var labelWords = map[engine.Label]string{
+	engine.LabelRun: "run", engine.LabelRead: "read from code", engine.LabelArgued: "argued", engine.LabelModel: "model alone", engine.LabelContext: "context",
+}
+
+func (v aboutView) hasLabel(label engine.Label) bool {
+	return slices.ContainsFunc(v.Scenario.Claims, func(c engine.Claim) bool { return c.Label == label })
+}
+
+// claimsSummary says how many claims there are, and how many are confirmed.
+func (v aboutView) claimsSummary() string {
+	n := len(v.Scenario.Claims)
+	if n == 0 {
+		return "The claims of this report are not in the model yet"
+	}
+	says := sentences.Count(n, "claim of the report", "claims of the report")
+	if v.More {
+		return says
+	}
+	tested := ledger.Count(v.Rows)
+	background := tested.Context
+	tested.Context = 0
+	if says += ": " + tested.String(); background > 0 {
+		says += ", " + sentences.Count(background, "gives", "give") + " only background"
+	}
+	return says
+}
+
+// claimRow returns the result of a claim, which is empty until the claim is tested.
+func (v aboutView) claimRow(i int) ledger.Row {
+	if i < len(v.Rows) {
+		return v.Rows[i]
+	}
+	return ledger.Row{}
+}
+
+// claimResult holds the symbol, the CSS class and the word for the result of a claim.
+type claimResult struct{ mark, tone, word string }
+
+// describeClaimResult words the result of a claim. hasLimit says that another setup contradicts it.
+func describeClaimResult(c engine.Claim, r ledger.Row, hasLimit bool) claimResult {
+	switch {
+	case c.Context():
+		return claimResult{"–", "q", "not in the model"}
+	case r.Shown == "":
+		return claimResult{"·", "q", "not checked yet"}
+	case r.Err != nil:
+		return claimResult{"?", "q", "no answer"}
+	case r.Met && hasLimit:
+		return claimResult{"▲", "w", "confirmed, but not in every setup"}
+	case r.Met:
+		return claimResult{"✓", "o", "confirmed"}
+	}
+	return claimResult{"✕", "x", "not confirmed"}
+}
+
+// describeMethod says how a claim is tested, or why it has no result.
+func describeMethod(c engine.Claim, r ledger.Row) string {
+	switch {
+	case r.Err != nil && !c.Context():
+		return r.Err.Error()
+	case c.Why != "":
+		return c.How + " Without a search: " + c.Why
+	}
+	return c.How
+}
+
+// evidenceLinkLabel returns the label of the link to the run or search behind a claim's result.
+func evidenceLinkLabel(r ledger.Row) string {
+	switch {
+	case r.Shown == ledger.BySearch && r.Seen.Every:
+		return "search"
+	case r.Shown == ledger.ByContext:
+		return "see"
+	}
+	return "open"
+}
+
+// evidenceURL returns the URL of the run or search behind a result, or "".
+func (v aboutView) evidenceURL(seen ledger.Sight) string {
+	switch {
+	case !seen.Is():
+		return ""
+	case seen.Every:
+		return v.Places.Path(seen.At.Check())
+	}
+	return v.Places.Href(seen.At)
+}
+
+// contradictionPrefix returns the first words of the sentence in which a point of the answer
+// contradicts a claim.
+func contradictionPrefix(p answerPoint) string {
+	if p.Topic == topicLeaves {
+		return "Not fixed by the patch"
+	}
+	return "But"
+}

@@ -1,0 +1,75 @@
+package reportview
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/scene"
+	"interleave/engine/stage"
+	"interleave/engine/timeline"
+	"interleave/web/internal/failures"
+	"interleave/web/internal/page"
+	"interleave/web/internal/places"
+)
+
+// failurePicture is the drawing of the step at which a report's run goes wrong. Its stage is nil if
+// the report has no such run, or if the model fails.
+type failurePicture struct {
+	stage   templ.Component
+	caption string
+	trigger templ.Component // the timeline of the run up to that step
+}
+
+func drawFailure(p *places.Places, log *failures.Log, sc *engine.Scenario) (f failurePicture) {
+	at, ok := places.PictureRun(p, sc)
+	if !ok {
+		return f
+	}
+	log.Contain(sc, func() {
+		run := analysis.Replay(at)
+		caption := fmt.Sprintf("Step %d of the report's run.", at.Step)
+		if at.Preset != engine.ReportPresetName {
+			caption = fmt.Sprintf("Step %d of a short run.", at.Step)
+		}
+		if v, ok := run.ViolationAt(at.Step); ok && v.Reason != "" {
+			caption = strings.TrimSuffix(v.Reason, ".") + ". " + caption
+		}
+		drawing := stage.New(sc, run.Trace, at.Step, at.Step).Cut(withFlaggedPlaces)
+		f = failurePicture{drawing.Render(stage.Options{ID: "failure", Label: "the system when it fails", Compact: true}), caption, drawTrigger(p, at)}
+	})
+	return f
+}
+
+// drawTrigger returns the timeline of a run up to the step of its address. Each name opens its step.
+func drawTrigger(p *places.Places, at address.Address) templ.Component {
+	run := timeline.OfForecast(analysis.NewPageAccount(analysis.Replaying(), at).Forecast)
+	link := func(step int, class string, attributes templ.Attributes) templ.Component {
+		return page.Control(page.Link{Href: p.Href(at.At(step))}, class, attributes)
+	}
+	return timeline.Drawing{Tracks: []timeline.Track{{Run: run}}, Step: -1, Last: at.Step, Control: link}.Render()
+}
+
+// withFlaggedPlaces makes a compact stage show the harm and its cause too, and the same places on all
+// replicas, so that their rows line up.
+func withFlaggedPlaces(drawing scene.Scene) scene.Scene {
+	isShown := map[string]bool{}
+	for _, n := range drawing.Nodes {
+		for _, p := range n.Places {
+			isShown[p.ID()] = isShown[p.ID()] || p.Essential || p.HasFlag(scene.Harm) || p.HasFlag(scene.Cause)
+		}
+	}
+	drawing.Nodes = slices.Clone(drawing.Nodes)
+	for i, n := range drawing.Nodes {
+		drawing.Nodes[i].Places = slices.Clone(n.Places)
+		for j, p := range n.Places {
+			drawing.Nodes[i].Places[j].Essential = p.Essential || isShown[p.ID()] && n.Size != scene.Outside
+		}
+	}
+	return drawing
+}

@@ -1,0 +1,154 @@
+package reportview
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/fix"
+	"interleave/engine/sentences"
+)
+
+// answerTopic names the subject of a line, as answer.txt spells it.
+type answerTopic string
+
+// The topics.
+const (
+	topicReproduced answerTopic = "reproduced"
+	topicFixes      answerTopic = "fixes"
+	topicLeaves     answerTopic = "leaves"
+	topicWorsens    answerTopic = "worsens"
+	topicFinds      answerTopic = "finds"
+)
+
+// The lines of the points that have a kind. A point without one stands in the line of its topic.
+const (
+	topicGaps      answerTopic = "gaps"
+	topicStated    answerTopic = "stated"
+	topicOtherBugs answerTopic = "other-bugs"
+	topicNotes     answerTopic = "notes"
+)
+
+// lineOrder lists the lines in the order of a page.
+var lineOrder = []answerTopic{topicGaps, topicReproduced, topicFixes, topicLeaves, topicWorsens, topicStated, topicOtherBugs, topicFinds, topicNotes}
+
+// Label returns the words with which the line begins.
+func (t answerTopic) Label() string {
+	return map[answerTopic]string{
+		topicGaps: "Gaps", topicReproduced: "Reproduced", topicFixes: "Fixed", topicLeaves: "Not fixed", topicWorsens: "Regressions",
+		topicStated: "Stated limits", topicOtherBugs: "Other bugs", topicFinds: "New findings", topicNotes: "Notes",
+	}[t]
+}
+
+// reportAnswer holds the findings about a report at one moment. The zero value has no lines.
+type reportAnswer struct {
+	Scenario *engine.Scenario
+	Verdict  fix.Sign // on the patch, or on the bug if there is no patch
+	Lines    []answerLine
+	// OwnSetup says what becomes of the bug with the patch in the setup of the report's run, which is
+	// Searched. It is empty if that is not known.
+	OwnSetup  string
+	Searched  engine.Setup
+	SetupName string // of Searched, such as "the ticket's setup"
+	IsPending bool   // a search that it needs has not ended
+	Caveat    string // sentences on what the evidence is not
+
+	ran string // the parts of the real system that were run, or ""
+}
+
+// answerLine has the points of one topic.
+type answerLine struct {
+	Topic  answerTopic
+	Points []answerPoint
+}
+
+// answerPoint is one statement.
+type answerPoint struct {
+	Topic  answerTopic
+	Kind   fix.Kind
+	Says   string          // a clause
+	Run    address.Address // the run that shows it; it has no scenario if there is none
+	Method answerMethod    // how the model shows it
+	Short  string          // fewer words for a ticket, or ""
+	IsNew  bool            // the ticket lacks it
+	Real   realRun
+	Missed string   // a real build on which it did not show, or ""
+	Doubt  string   // why the evidence does not support it, or ""
+	Claims []string // the IDs of the report's claims that it restricts
+}
+
+// answerMethod is a way in which a model shows something.
+type answerMethod string
+
+// The methods, in the words of a page.
+const (
+	byReplay      answerMethod = "one run"
+	byRandomRuns  answerMethod = "random runs"
+	bySearch      answerMethod = "search"
+	byAbstraction answerMethod = "search of an abstraction"
+)
+
+// line returns the topic of the line in which the point stands.
+func (p answerPoint) line() answerTopic {
+	lines := map[fix.Kind]answerTopic{fix.Gap: topicGaps, fix.StatedLimit: topicStated, fix.StatedCost: topicStated, fix.OtherBug: topicOtherBugs, fix.Note: topicNotes}
+	return cmp.Or(lines[p.Kind], p.Topic)
+}
+
+// HasRun reports whether the point leads to a run.
+func (p answerPoint) HasRun() bool { return p.Run.Scenario != nil }
+
+// IsReal reports whether a real build has made the point's run.
+func (p answerPoint) IsReal() bool { return p.Real.Build != "" }
+
+// Sentence returns the words of the point as they stand on a page.
+func (p answerPoint) Sentence() string {
+	says := p.Says
+	if p.Topic == topicWorsens && p.Kind == fix.StatedCost {
+		says = "cost: " + says
+	} else if p.Topic == topicWorsens && p.Kind != "" && p.Kind != fix.Note {
+		says = "regression: " + says
+	}
+	if line := p.line(); p.IsNew && line != topicFinds && line != topicGaps && line != topicOtherBugs {
+		says += " (not in the ticket)"
+	}
+	return sentences.Sentence(says)
+}
+
+// Evidence names the evidence for the point. A failure on a real build is enough by itself, but
+// one real run cannot show that a failure is gone.
+func (p answerPoint) Evidence() string {
+	if p.Doubt != "" {
+		return "Not confirmed: " + p.Doubt
+	}
+	var all []string
+	if p.IsReal() {
+		all = append(all, "real "+p.Real.Build)
+		if p.Run.Step+p.Run.Tail > p.Real.Steps {
+			all[0] += fmt.Sprintf(" (steps 1–%d)", p.Real.Steps)
+		}
+	}
+	if p.Method != "" && (!p.IsReal() || p.Method != byReplay && p.Topic == topicFixes) {
+		all = append(all, "model: "+string(p.Method))
+	}
+	if p.Missed != "" {
+		all = append(all, "did not show on "+p.Missed)
+	}
+	return sentences.Capitalize(strings.Join(all, " · "))
+}
+
+// Points returns the points of all lines.
+func (a reportAnswer) Points() []answerPoint {
+	var all []answerPoint
+	for _, line := range a.Lines {
+		all = append(all, line.Points...)
+	}
+	return all
+}
+
+// Against returns the points that restrict a claim of the report.
+func (a reportAnswer) Against(c engine.Claim) []answerPoint {
+	return slices.DeleteFunc(a.Points(), func(p answerPoint) bool { return p.Doubt != "" || !slices.Contains(p.Claims, c.ID) })
+}

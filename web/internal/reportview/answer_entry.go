@@ -1,0 +1,111 @@
+package reportview
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/fix"
+)
+
+// entry is a point as its author has written it.
+type entry struct {
+	topic      answerTopic
+	says       string
+	kind       fix.Kind
+	short      string // fewer words, for a ticket
+	recorded   string // the citation of the run on a real build that shows it
+	control    string // and of one in which the rule holds
+	isNew      bool   // the ticket lacks it
+	preset     string // the preset whose run shows it
+	set        string // settings that replace those of the preset
+	then       string // events that follow those of the preset
+	search     string // the setup whose search shows it, if that is not the preset's
+	rule       string // empty: the preset's rule, or else the one by which the patch is judged
+	unlike     string // a setup in which the rule holds
+	cell       string // for a cost: the cell that the patch changes
+	step       int    // and the step of the preset at which it differs
+	claims     []string
+	parseError string // what is wrong with the entry's text
+}
+
+// parseEntries reads answer.txt. Beside its points, it returns the sentences on the evidence, and the
+// author's name for the setup of the report's run. A mistake stays with its entry, so that the others
+// are still shown.
+func parseEntries(text string) (all []entry, caveat, setupName string) {
+	for _, s := range fix.ParseAnswer(text) {
+		switch s.Topic {
+		case "caveat":
+			caveat = s.Says
+		case "setup":
+			setupName = s.Says
+		default:
+			all = append(all, newEntry(s))
+		}
+	}
+	return all, caveat, setupName
+}
+
+func newEntry(s fix.Statement) entry {
+	e := entry{topic: answerTopic(s.Topic), says: s.Says, kind: s.Kind(), isNew: s.IsNew()}
+	if !slices.Contains([]answerTopic{topicReproduced, topicFixes, topicLeaves, topicWorsens, topicFinds}, e.topic) || e.says == "" {
+		line := strings.TrimSuffix(s.Topic+": "+s.Says, ": ")
+		e = entry{topic: topicReproduced, says: line, parseError: "a point begins with reproduced:, fixes:, leaves:, worsens: or finds:"}
+	}
+	for _, line := range s.Lines {
+		e.parseAttribute(line)
+	}
+	return e
+}
+
+// parseAttribute reads an indented line of answer.txt into the entry.
+func (e *entry) parseAttribute(line string) {
+	key, value, _ := strings.Cut(line, " ")
+	fields := map[string]*string{
+		"preset": &e.preset, "search": &e.search, "rule": &e.rule, "unlike": &e.unlike, "cell": &e.cell,
+		"short": &e.short, "recorded": &e.recorded, "control": &e.control, "then": &e.then, "set": &e.set,
+	}
+	step, err := strconv.Atoi(value)
+	switch {
+	case fields[key] != nil:
+		*fields[key] = value
+	case line == "new" || key == "headline": // package fix reads these
+	case key == "kind" && e.kind == "":
+		e.parseError = fmt.Sprintf("the kind %q is none of gap, limit, cost, other and note", value)
+	case key == "kind" && e.kind != fix.Note && (e.topic == topicReproduced || e.topic == topicFixes):
+		e.parseError = fmt.Sprintf("a point of %s: can only be of the kind note", e.topic)
+	case key == "kind" && e.isNew && (e.kind == fix.StatedLimit || e.kind == fix.StatedCost):
+		e.parseError = "it cannot be both new and stated in the ticket"
+	case key == "kind":
+	case key == "claim":
+		e.claims = append(e.claims, value)
+	case key == "step" && err == nil:
+		e.step = step
+	default:
+		e.parseError = fmt.Sprintf("%q is none of kind, preset, set, then, search, rule, unlike, cell, step, claim, headline, short, recorded and control with its value, nor new", line)
+	}
+}
+
+// defaultEntries returns the points of a scenario without answer.txt. Its known limits are added later.
+func defaultEntries(s *engine.Scenario, j fix.Judgement) []entry {
+	var all []entry
+	if report, ok := s.ReportPreset(); ok && report.Headline != "" {
+		all = append(all, entry{topic: topicReproduced, says: report.Title, preset: report.Name})
+	}
+	if patched, ok := s.Patched(); ok && j.Rule != "" {
+		says := "“" + j.Title + "” holds"
+		if scope := fix.Scope(patched); scope != "" {
+			says += " (" + scope + ")"
+		}
+		all = append(all, entry{topic: topicFixes, says: says, search: patched.Name()})
+	}
+	for _, p := range s.Presets {
+		setup, events, _ := s.Preset(p.Name)
+		if p.Ours && !p.IsLimit() && fix.Breaks(engine.Replay(setup.Machine(), events), p.Headline) == fix.Yes {
+			all = append(all, entry{topic: topicFinds, isNew: true, says: p.Title, preset: p.Name})
+		}
+	}
+	return all
+}

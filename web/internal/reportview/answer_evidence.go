@@ -1,0 +1,152 @@
+package reportview
+
+import (
+	"cmp"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/abstraction"
+	"interleave/engine/address"
+	"interleave/engine/explore"
+	"interleave/engine/fix"
+)
+
+const notChecked = "no search has ended yet"
+
+// judge weighs the entries of a plan against the results of one moment.
+type judge struct {
+	*plan
+	fix.Judgement
+	found fix.Found // a complete search, or else random runs
+}
+
+// ruleResult holds the result of a rule in a setup. Its method is empty if the result is unknown.
+type ruleResult struct {
+	explore.Answer
+	method answerMethod
+}
+
+// lookUpRule returns the result of a rule in a setup, from a complete search or from random runs.
+func (j judge) lookUpRule(setup engine.Setup, rule string) ruleResult {
+	r, isKnown := j.found(setup)
+	a, hasRule := r.Answer(rule)
+	proof, _ := abstraction.Find(setup)
+	switch {
+	case proof.Proves(rule) && !a.Failed() && (!isKnown || r.Simulation != nil):
+		return ruleResult{a, byAbstraction}
+	case !isKnown || !hasRule || a.Inapplicable != "":
+		return ruleResult{}
+	case r.Simulation != nil:
+		return ruleResult{a, byRandomRuns}
+	case a.Verdict == engine.Unknown:
+		return ruleResult{}
+	}
+	return ruleResult{a, bySearch}
+}
+
+func (o ruleResult) fails() bool { return o.method != "" && o.Failed() }
+
+// isProven reports whether the rule holds in all states.
+func (o ruleResult) isProven() bool { return o.method == bySearch && !o.Failed() }
+
+// pointWithEvidence turns an entry into a point, with its evidence or the reason to doubt it.
+func (j judge) pointWithEvidence(e replayedEntry) answerPoint {
+	p := answerPoint{Topic: e.topic, Kind: e.kind, Says: e.says, Run: e.run, Claims: e.claims, Doubt: e.parseError, Real: e.real}
+	p.Short, p.IsNew = e.short, e.isNew
+	switch {
+	case p.Doubt != "":
+	case e.topic == topicFixes:
+		p.Doubt = j.addFixEvidence(&p, e)
+	default:
+		p.Doubt = cmp.Or(j.addHarmEvidence(&p, e), j.wrongTopicReason(e))
+	}
+	if p.Doubt != "" {
+		p.Method, p.Real, p.Missed = "", realRun{}, ""
+	}
+	return p
+}
+
+// addFixEvidence adds to p the evidence that a rule breaks without the patch and not with it. It
+// returns a reason to doubt that, or "".
+func (j judge) addFixEvidence(p *answerPoint, e replayedEntry) string {
+	with, without := j.lookUpRule(e.setup, e.rule), j.lookUpRule(withoutPatch(e.setup), e.rule)
+	if !p.HasRun() && without.fails() && without.Found() {
+		p.Run = continueToEnd(address.Of(j.scenario, e.setup, without.Schedule))
+	}
+	if p.Method = with.method; p.Method == "" && e.search == "" && e.setup.Name() == "" {
+		p.Method = byReplay // nobody searches that setup
+	}
+	switch {
+	case e.setup != withPatch(e.setup):
+		return "its setup lacks the patch"
+	case e.breaks || with.fails():
+		return "the patched version violates the property"
+	case p.Method == "" || without.method == "" && !e.breaksUnpatched:
+		return notChecked
+	case !without.fails() && !e.breaksUnpatched:
+		return "the property holds without the patch too"
+	}
+	return ""
+}
+
+// addHarmEvidence adds to p the evidence for a broken rule or a cost. It returns a reason to doubt
+// that, or "".
+func (j judge) addHarmEvidence(p *answerPoint, e replayedEntry) string {
+	seen := j.lookUpRule(e.setup, e.rule)
+	limit, isLimit := j.findKnownLimit(e.preset)
+	isCost := e.isCost || isLimit && limit.Origin == fix.Cost
+	p.Method = byReplay
+	if seen.fails() && !isCost {
+		p.Method = seen.method
+	}
+	if !p.HasRun() && seen.fails() && seen.Found() {
+		p.Run = address.Of(j.scenario, e.setup, seen.Schedule)
+	}
+	for _, r := range j.compared.Of(e.preset) {
+		if !r.Reproduced && !r.Fixed {
+			p.Missed = r.Build
+		}
+	}
+	switch {
+	case e.cell != "" && !e.isCost:
+		return "the patch does not change " + e.cell + " there"
+	case e.preset != "" && !e.breaks && !isLimit && !isCost:
+		return "its run does not violate the property"
+	case e.preset == "" && seen.method == "":
+		return notChecked
+	case e.preset == "" && !seen.fails():
+		return "the property holds"
+	case e.unlike != "" && !j.lookUpRule(e.safe, e.rule).isProven():
+		return "no search shows that the property holds in " + e.unlike
+	}
+	return ""
+}
+
+// wrongTopicReason returns why an entry about harm does not belong to the topic that its author has
+// chosen, or "".
+func (j judge) wrongTopicReason(e replayedEntry) string {
+	limit, isLimit := j.findKnownLimit(e.preset)
+	isAdded := e.isCost || e.isSafeUnpatched || j.lookUpRule(withoutPatch(e.setup), e.rule).isProven()
+	if isLimit {
+		isAdded = limit.Origin.IsAdded()
+	}
+	switch {
+	case (e.topic == topicLeaves || e.topic == topicWorsens) && e.setup == withoutPatch(e.setup):
+		return "its setup lacks the patch"
+	case e.topic == topicLeaves && isAdded:
+		return "the patch adds it"
+	case e.topic == topicWorsens && !isAdded && !j.regressions[e.preset]:
+		return "nothing shows that the patch adds it"
+	case e.topic == topicFinds && isLimit && !limit.Ours:
+		return "it is no finding of the model"
+	}
+	return ""
+}
+
+// findKnownLimit returns the known limit that a preset shows.
+func (j judge) findKnownLimit(preset string) (fix.Open, bool) {
+	if i := slices.IndexFunc(j.Open, func(o fix.Open) bool { return o.Preset == preset }); i >= 0 && preset != "" {
+		return j.Open[i], true
+	}
+	return fix.Open{}, false
+}

@@ -1,0 +1,238 @@
+package reportview
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/compare"
+	"interleave/engine/compared"
+	"interleave/engine/fix"
+	"interleave/engine/verdicts"
+	"interleave/web/internal/places"
+)
+
+// plan is the part of an answer that needs no search, so a server makes it once.
+type plan struct {
+	scenario          *engine.Scenario
+	entries           []replayedEntry
+	limits            map[string]address.Address // where the preset of each known limit shows it
+	regressions       map[string]bool            // the presets whose step page says that they fail only with the patch
+	caveat, setupName string                     // as the author has written them
+	compared          compared.Comparison
+	patched           []engine.Setup // the declared setups in which all components have the patch
+	reportSetups      []engine.Setup // the setup of the report's run, without and with the patch
+}
+
+// replayedEntry is an entry with the results of replaying its preset.
+type replayedEntry struct {
+	entry
+	setup           engine.Setup    // the setup whose search is the evidence
+	safe            engine.Setup    // the setup that unlike names
+	run             address.Address // the preset's run; for a fix, with the patch
+	isRerun         bool            // the preset itself lacks that patch
+	breaks          bool            // the run breaks the rule
+	breaksUnpatched bool            // the same events do so without the patch
+	isCost          bool            // the patch changes the cell at the step
+	real            realRun
+	isSafeUnpatched bool // the recorded events violate nothing without the patch, as a control shows
+}
+
+// newPlan replays the presets of the entries. It panics if the model does.
+func newPlan(p *places.Places, s *engine.Scenario, j fix.Judgement) *plan {
+	pl := &plan{scenario: s, compared: compared.Parse(s.Compared), reportSetups: verdicts.ReportSetups(s), limits: map[string]address.Address{}}
+	var entries []entry
+	if entries, pl.caveat, pl.setupName = parseEntries(s.Answer); entries == nil {
+		entries = defaultEntries(s, j)
+	}
+	for _, e := range entries {
+		r := replayedEntry{entry: e}
+		err := r.resolveAndReplay(p, s, j.Rule)
+		if err == nil {
+			err = r.useRecording(s, pl.compared)
+		}
+		if err != nil {
+			r.parseError = cmp.Or(r.parseError, err.Error())
+		} else if r.run.Scenario != nil {
+			r.run = r.openingStep()
+		}
+		pl.entries = append(pl.entries, r)
+	}
+	pl.regressions = map[string]bool{}
+	for _, preset := range s.Presets {
+		if preset.IsLimit() {
+			pl.limits[preset.Name] = harmAddress(p, s, preset)
+		}
+		if setup, events, _ := s.Preset(preset.Name); isRegression(setup, events) {
+			pl.regressions[preset.Name] = true
+		}
+	}
+	for _, n := range s.Setups {
+		if u, _ := s.Named(n.Name); u == withPatch(u) && u != withoutPatch(u) && !slices.Contains(pl.patched, u) {
+			pl.patched = append(pl.patched, u)
+		}
+	}
+	return pl
+}
+
+// isRegression reports whether a run has a failure with the patch that it lacks without.
+func isRegression(setup engine.Setup, events engine.Schedule) bool {
+	if setup != withPatch(setup) || setup == withoutPatch(setup) {
+		return false
+	}
+	c := analysis.NewPageAccount(analysis.Replaying(), address.Of(setup.Scenario(), setup, events)).RunEnding().Conclusion
+	return c.IsRegression && !c.IsOtherProblem
+}
+
+// resolveAndReplay looks up what the entry names, and replays its preset.
+func (r *replayedEntry) resolveAndReplay(p *places.Places, s *engine.Scenario, fixRule string) (err error) {
+	i := slices.IndexFunc(s.Presets, func(p engine.Preset) bool { return p.Name == r.preset })
+	switch {
+	case i >= 0:
+		r.rule = cmp.Or(r.rule, s.Presets[i].Headline)
+		if err := r.replayPreset(p, s, s.Presets[i]); err != nil {
+			return err
+		}
+	case r.preset != "":
+		return fmt.Errorf("there is no preset %q", r.preset)
+	case r.search == "":
+		return errors.New("it names no preset and no search")
+	}
+	r.rule = cmp.Or(r.rule, fixRule)
+	if r.search != "" {
+		if r.setup, err = s.Setup(r.search); err != nil {
+			return err
+		}
+	}
+	if r.unlike != "" {
+		if r.safe, err = s.Setup(r.unlike); err != nil {
+			return err
+		}
+	}
+	for _, id := range r.claims {
+		if !slices.ContainsFunc(s.Claims, func(c engine.Claim) bool { return c.ID == id }) {
+			return fmt.Errorf("there is no claim %q", id)
+		}
+	}
+	return nil
+}
+
+func (r *replayedEntry) replayPreset(p *places.Places, s *engine.Scenario, preset engine.Preset) error {
+	own, events, _ := s.Preset(preset.Name)
+	r.setup, r.run = own, harmAddress(p, s, preset)
+	if r.topic == topicFixes {
+		var err error
+		if own, events, err = r.adjustRun(s, preset, events); err != nil {
+			return err
+		}
+		r.setup = withPatch(own)
+		if r.run, r.isRerun = address.Of(s, r.setup, events), r.setup != own; r.set+r.then == "" {
+			r.run.Preset = preset.Name
+		}
+	} else if r.set+r.then != "" {
+		return errors.New("set and then are only for a point about a fix")
+	}
+	with, without := engine.Replay(r.setup.Machine(), events), engine.Replay(withoutPatch(own).Machine(), events)
+	r.breaks, r.breaksUnpatched = fix.Breaks(with, r.rule) == fix.Yes, fix.Breaks(without, r.rule) == fix.Yes
+	if r.cell != "" && r.step > 0 && r.step <= with.Len() {
+		r.run = r.run.At(r.step).Beside(withoutPatch(own))
+		r.isCost = slices.Contains(compare.Cells(with.View(r.step), without.View(r.step)), r.cell)
+	}
+	return nil
+}
+
+// adjustRun returns the setup and the events of a preset, with the entry's set and then.
+func (r *replayedEntry) adjustRun(s *engine.Scenario, preset engine.Preset, events engine.Schedule) (engine.Setup, engine.Schedule, error) {
+	setup, err := s.Setup(preset.Setup + " " + r.set)
+	more, unknown := s.Schedule(r.then)
+	if len(unknown) > 0 {
+		err = fmt.Errorf("no event is called %s", engine.Quote(unknown[0]))
+	}
+	return setup, slices.Concat(events, more), err
+}
+
+// openingStep returns the address at which the entry's link opens.
+func (r *replayedEntry) openingStep() address.Address {
+	switch {
+	case r.step > 0 && r.cell == "":
+		return r.run.At(min(r.step, len(r.run.Schedule)))
+	case r.topic != topicFixes:
+		return r.run
+	case r.real.Build == "":
+		return continueToEnd(retrySkippedEnd(r.run))
+	}
+	return continueToEnd(r.run)
+}
+
+// retrySkippedEnd returns a run in which the last events, which the patch has put off, happen once
+// the system has come to rest. It returns any other run as it is.
+func retrySkippedEnd(run address.Address) address.Address {
+	trace := engine.Replay(run.Setup.Machine(), run.Schedule)
+	last := trace.Len()
+	for last > 0 && !trace.Steps[last].Happened() {
+		last--
+	}
+	if last == trace.Len() {
+		return run
+	}
+	events := slices.Clone(run.Schedule)
+	continued, settled := analysis.Continue(trace)
+	for step := trace.Len() + 1; step <= settled; step++ {
+		events = append(events, continued.Event(step).Event)
+	}
+	events = append(events, run.Schedule[last:]...)
+	if !engine.Replay(run.Setup.Machine(), events).Steps[len(events)].Happened() {
+		return run
+	}
+	return address.Of(run.Scenario, run.Setup, events)
+}
+
+// continueToEnd returns the address of the step at which a run comes to rest. A fix shows only
+// there: before it, the replicas may still differ or a request may wait.
+func continueToEnd(run address.Address) address.Address {
+	run = run.At(len(run.Schedule))
+	_, settled := analysis.Continue(engine.Replay(run.Setup.Machine(), run.Schedule))
+	run.Tail = max(0, settled-run.Step)
+	return run
+}
+
+// harmAddress returns the address of the step at which a preset shows its harm or its cost.
+func harmAddress(p *places.Places, s *engine.Scenario, preset engine.Preset) address.Address {
+	at, _ := places.LimitRun(p, s, preset.Name)
+	if preset.CostAt > 0 {
+		return at.At(preset.CostAt)
+	}
+	return at
+}
+
+func withPatch(u engine.Setup) engine.Setup { return withRole(u, engine.SetupPatched) }
+
+func withoutPatch(u engine.Setup) engine.Setup { return withRole(u, engine.SetupShipped) }
+
+func withRole(u engine.Setup, role engine.SetupRole) engine.Setup {
+	if other, ok := compare.WithRole(u, role); ok {
+		return other
+	}
+	return u
+}
+
+// searchedSetups returns the setups whose searches are evidence for a point or for a regression.
+func (pl *plan) searchedSetups() []engine.Setup {
+	all := slices.Clone(pl.patched)
+	for _, e := range pl.entries {
+		if e.parseError == "" {
+			all = append(all, e.setup)
+		}
+		if e.parseError == "" && e.unlike != "" {
+			all = append(all, e.safe)
+		}
+	}
+	for _, setup := range all {
+		all = append(all, withoutPatch(setup))
+	}
+	return all
+}

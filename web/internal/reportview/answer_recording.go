@@ -1,0 +1,104 @@
+package reportview
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/compared"
+	"interleave/engine/fix"
+)
+
+// realRun says that a real build has made the run of a point. The zero value says that none has.
+type realRun struct {
+	Build    string
+	Steps    int    // how many steps of the point's run it took
+	Citation string // the recording and the values that were read; empty for a listed preset
+}
+
+// useRecording makes the recording that an entry cites its run. It fails unless that has the
+// entry's versions and ends as the entry says.
+func (r *replayedEntry) useRecording(s *engine.Scenario, c compared.Comparison) error {
+	if r.recorded == "" {
+		r.useListedPreset(c)
+		return nil
+	}
+	run, build, err := findRecordedRun(s, c, r.recorded)
+	if err != nil {
+		return err
+	}
+	isCost := r.isCost || slices.ContainsFunc(s.Presets, func(p engine.Preset) bool { return p.Name == r.preset && p.CostAt > 0 })
+	// The model may end a stall by a fair event that the build did not take. A control then shows
+	// that the stall was not just a moment's.
+	isStalled := r.control != "" && isUnmet(run, r.rule)
+	switch {
+	case slices.ContainsFunc(s.Switches, func(sw engine.Switch) bool { return sw.Version && run.Setup.Get(sw.Key) != r.setup.Get(sw.Key) }):
+		return errors.New("its recording has other versions")
+	case r.topic == topicFixes && violates(run.Setup, run.Schedule, r.rule):
+		return errors.New("its recording violates the property")
+	case r.topic != topicFixes && !isCost && !isStalled && !violates(run.Setup, run.Schedule[:run.Step], r.rule):
+		return errors.New("its recording does not violate the property")
+	}
+	if r.control != "" {
+		control, controlBuild, err := findRecordedRun(s, c, r.control)
+		if err != nil {
+			return err
+		}
+		if controlBuild != build || isUnmet(control, r.rule) || violates(control.Setup, control.Schedule, r.rule) {
+			return errors.New("its control violates the property too, or is of another build")
+		}
+		r.isSafeUnpatched = control.Setup == withoutPatch(run.Setup) && !violates(control.Setup, run.Schedule, r.rule)
+	}
+	if slices.Equal(run.Schedule, r.run.Schedule) {
+		run.Preset = r.run.Preset // which gives a shorter link, and the run its title
+	}
+	r.run, r.real = run, realRun{Build: build, Steps: len(run.Schedule), Citation: r.recorded}
+	return nil
+}
+
+// useListedPreset takes an author's word that a build went through the entry's preset unchanged,
+// if compared.txt has no recordings that could be cited.
+func (r *replayedEntry) useListedPreset(c compared.Comparison) {
+	if c.Recordings != nil {
+		return
+	}
+	listed := c.Of(r.preset)
+	for _, run := range listed {
+		isShown := slices.ContainsFunc(listed, func(other compared.Run) bool {
+			return other.Reproduced && other.Change == "" && other.Build == run.Build
+		})
+		if isShown && run.Fixed == r.isRerun {
+			r.real = realRun{Build: run.Build, Steps: len(r.run.Schedule)}
+		}
+	}
+}
+
+// findRecordedRun returns the address of the step at which the values of a citation were read.
+func findRecordedRun(s *engine.Scenario, c compared.Comparison, citation string) (run address.Address, build string, err error) {
+	rec, ok := c.FindRecording(citation)
+	if !ok {
+		return run, "", fmt.Errorf("compared.txt has no recording %q", citation)
+	}
+	setup, err := s.Setup(rec.Setup)
+	if err != nil {
+		return run, "", err
+	}
+	events, unknown := s.Schedule(rec.Events)
+	if len(unknown) > 0 || rec.Step > len(events) {
+		return run, "", errors.New("its recording does not fit the model's events")
+	}
+	return address.Of(s, setup, events).At(rec.Step), rec.Build, nil
+}
+
+// isUnmet reports whether a liveness property still awaits its goal at the step of an address.
+func isUnmet(run address.Address, rule string) bool {
+	return slices.ContainsFunc(engine.Replay(run.Setup.Machine(), run.Schedule).Steps[run.Step].Verdicts, func(v engine.Verdict) bool {
+		return v.Property == rule && v.Kind == engine.KindEventually && v.Reason != ""
+	})
+}
+
+func violates(setup engine.Setup, events engine.Schedule, rule string) bool {
+	return fix.Breaks(engine.Replay(setup.Machine(), events), rule) == fix.Yes
+}

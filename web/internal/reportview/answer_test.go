@@ -1,0 +1,349 @@
+package reportview
+
+import (
+	"context"
+	"log/slog"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/compared"
+	"interleave/engine/fix"
+	"interleave/engine/verdicts"
+	"interleave/scenarios"
+	"interleave/scenarios/etcd13766"
+	"interleave/scenarios/hdds16804"
+	"interleave/scenarios/hdds16810"
+	"interleave/scenarios/hdds17458"
+	"interleave/scenarios/hdds17579"
+	"interleave/scenarios/skeleton"
+	"interleave/web/internal/failures"
+	"interleave/web/internal/places"
+	"interleave/web/internal/searches"
+)
+
+// answerOf returns the answer from the stored results alone.
+func answerOf(t *testing.T, s *engine.Scenario) reportAnswer {
+	t.Helper()
+	log := failures.New(slog.New(slog.NewTextHandler(t.Output(), nil)))
+	rs := searches.NewResults(log)
+	t.Cleanup(rs.Close)
+	rs.KeepStored()
+	p := places.New("", []*engine.Scenario{s}, func(f *engine.Failure) { t.Error(f) })
+	return (&Answers{Places: p, Results: rs, Failures: log}).Of(s)
+}
+
+// pointOf returns the point that some lines of answer.txt make.
+func pointOf(t *testing.T, s *engine.Scenario, text string) answerPoint {
+	t.Helper()
+	s.Answer = strings.ReplaceAll(text, "; ", "\n  ")
+	points := answerOf(t, s).Points()
+	i := slices.IndexFunc(points, func(p answerPoint) bool { return strings.HasSuffix(p.Says, "x") })
+	if i < 0 {
+		t.Fatalf("%q makes no point", text)
+	}
+	return points[i]
+}
+
+func topicsOf(a reportAnswer) (all []answerTopic) {
+	for _, line := range a.Lines {
+		all = append(all, line.Topic)
+	}
+	return all
+}
+
+// TestAnswersAreSupported fails if a model, a search or a recording no longer shows what a line says.
+func TestAnswersAreSupported(t *testing.T) {
+	for _, s := range scenarios.All() {
+		if s.Draft {
+			continue
+		}
+		a := answerOf(t, s)
+		if topics := topicsOf(a); !slices.Contains(topics, topicReproduced) || !slices.Contains(topics, topicFixes) || a.OwnSetup == "" {
+			t.Errorf("%s has the lines %q, and says %q about its own setup", s.ID, topics, a.OwnSetup)
+		}
+		for _, p := range a.Points() {
+			if p.Doubt != "" {
+				t.Errorf("%s, %s: %s: %s", s.ID, p.Topic, p.Says, p.Doubt)
+			} else if (p.Topic == topicReproduced || p.Topic == topicFixes) && !p.HasRun() {
+				t.Errorf("%s, %s: %s leads to no run", s.ID, p.Topic, p.Says)
+			}
+		}
+		for _, topic := range []answerTopic{topicReproduced, topicFixes} {
+			isReal := slices.ContainsFunc(a.Points(), func(p answerPoint) bool { return p.Topic == topic && p.IsReal() })
+			if isReal != (s.Compared != "") {
+				t.Errorf("%s, %s: names a real run: %v, but compared.txt has %d bytes", s.ID, topic, isReal, len(s.Compared))
+			}
+		}
+		if words := len(strings.Fields(a.Text(jiraMarkup(), ""))); words > 300 {
+			t.Errorf("%s: the text for the ticket has %d words", s.ID, words)
+		}
+		for _, p := range a.Points() {
+			if p.Topic != topicReproduced && p.Topic != topicFixes && p.HasRun() && p.Kind == "" {
+				t.Errorf("%s: %q has no kind", s.ID, p.Says)
+			}
+		}
+		if beginsWithGaps := a.Lines[0].Topic == topicGaps; beginsWithGaps != (a.Verdict.Tone == fix.Warning) || !beginsWithGaps && a.Verdict.Tone != fix.Good {
+			t.Errorf("%s has the verdict %+v above the lines %q", s.ID, a.Verdict, topicsOf(a))
+		}
+	}
+}
+
+func TestUnsupportedPointsAreDoubted(t *testing.T) {
+	for text, want := range map[string]string{
+		"fixes: x; preset patched":                               "",
+		"fixes: x; preset missing":                               "patched version violates",
+		"fixes: x; search cap-race":                              "patched version violates",
+		"fixes: x; search cap-healthy":                           "holds without the patch",
+		"fixes: x; search adopt-any":                             "lacks the patch",
+		"fixes: x; search patched commands=4":                    notChecked,
+		"reproduced: x; preset control":                          "does not violate",
+		"leaves: x; preset report":                               "lacks the patch",
+		"leaves: x; preset limit":                                "the patch adds it",
+		"leaves: x; search patched":                              "the property holds",
+		"worsens: x; preset mixed":                               "nothing shows that the patch adds it",
+		"worsens: x; preset patched; step 1; cell d2/task/peers": "does not change",
+		"finds: x; preset mixed":                                 "no finding",
+		"finds: x; search adopt-any-b; unlike cap-b":             "",
+		"finds: x; search adopt-any-missing; unlike cap-missing": "holds in cap-missing",
+		"finds: x; preset nothing":                               "no preset",
+		"finds: x; search nothing":                               "nothing",
+		"finds: x; preset missing; claim 99":                     "no claim",
+		"finds: x; preset missing; colour red":                   "colour red",
+		"finds: x":                                               "no preset and no search",
+		"leaves: x; preset mixed; kind small":                    "none of gap",
+		"finds: x; preset missing; kind limit":                   "both new and stated",
+		"fixes: x; preset patched; kind gap":                     "only be of the kind note",
+		"fixes: x; preset patched; then zz9":                     "no event",
+		"fixes: x; preset patched; set colour=red":               "colour",
+		"leaves: x; preset mixed; then wt3":                      "only for a point about a fix",
+		"proves: x; preset report":                               "begins with",
+	} {
+		if p := pointOf(t, hdds16810.Scenario(), text); !strings.Contains(p.Doubt, want) || (want == "") != (p.Doubt == "") || (want == "") != (p.Method != "") {
+			t.Errorf("%q has the doubt %q and the method %q, want %q", text, p.Doubt, p.Method, want)
+		}
+	}
+}
+
+func TestListedPresetIsRealOnlyIfUnchanged(t *testing.T) {
+	const on, hasBug = " on Ozone 9, patched: ", "Reproduced on Ozone 9, unpatched: report-ec."
+	for _, c := range []struct {
+		point, recorded string
+		want            bool
+	}{
+		{"leaves: x; preset limit", "Reproduced" + on + "limit.", true},
+		{"leaves: x; preset limit", "Reproduced" + on + "patched.", false},
+		{"leaves: x; preset limit", "Not reproduced" + on + "limit.", false},
+		{"leaves: x; search patched-d1", "Reproduced" + on + "patched-d1.", false},
+		{"leaves: x; preset limit", "Reproduced" + on + "limit (in another order).", false},
+		{"fixes: x; preset patched", "Reproduced" + on + "patched.", true},
+		{"fixes: x; preset report-ec; search requeue-ec", "Fixed" + on + "report-ec.\n" + hasBug, true},
+		{"fixes: x; preset report-ec; search requeue-ec", "Fixed" + on + "report-ec.\nNot r" + hasBug[1:], false},
+		{"fixes: x; preset report-ec; search requeue-ec", hasBug, false},
+		{"fixes: x; search patched", "Reproduced" + on + "patched.", false},
+		{"reproduced: x; preset report-ec", "Fixed" + on + "report-ec.", false},
+	} {
+		s := hdds16804.Scenario()
+		s.Compared = "Some runs.\n" + c.recorded + "\n"
+		if p := pointOf(t, s, c.point); p.Doubt != "" || p.IsReal() != c.want {
+			t.Errorf("with %q, %q has the evidence %q", c.recorded, c.point, p.Evidence())
+		}
+	}
+}
+
+// TestRealPointsLinkTheirRecording relies on the tests of e2e/ozone, which check compared.txt
+// against what was read from Ozone.
+func TestRealPointsLinkTheirRecording(t *testing.T) {
+	for _, s := range scenarios.All() {
+		for _, p := range answerOf(t, s).Points() {
+			if !p.IsReal() {
+				continue
+			}
+			rec, ok := compared.Parse(s.Compared).FindRecording(p.Real.Citation)
+			if !ok || p.Real.Build != rec.Build || p.Run.Setup.Words() != rec.Setup || s.Codes(p.Run.Schedule) != rec.Events {
+				t.Errorf("%q links %s, but the recording is %+v", p.Says, p.Run, rec)
+			}
+			if goesOn := p.Run.Tail > 0; goesOn != strings.Contains(p.Evidence(), "(steps 1–") {
+				t.Errorf("%q links %s under the label %q", p.Says, p.Run, p.Evidence())
+			}
+		}
+	}
+}
+
+// boxesAt returns the boxes of the step page at an address.
+func boxesAt(at address.Address) []analysis.Box {
+	return analysis.NewPageAccount(analysis.Searching(context.Background()), at).Guide().Boxes
+}
+
+func TestFixedLinksShowTheFix(t *testing.T) {
+	for _, s := range scenarios.All() {
+		for _, p := range answerOf(t, s).Points() {
+			if p.line() != topicFixes || !p.HasRun() {
+				continue
+			}
+			trace, _ := analysis.Continue(engine.Replay(p.Run.Setup.Machine(), p.Run.Schedule))
+			if step := p.Run.Step + p.Run.Tail; len(trace.Broken(step)) > 0 || !trace.Steps[step].Happened() {
+				t.Errorf("%q opens at %s", p.Says, p.Run)
+			}
+			// Schedule B of HDDS-16810 leaves a BCSID too low, as the ticket says, and so earns no ✓.
+			boxes, endsAtBound := boxesAt(p.Run), s.ID == "hdds-16810" && p.Run.Preset == "patched-b"
+			if unpatched, patched := boxes[0].Ending, boxes[1].Ending; unpatched.Sign != analysis.Bad ||
+				patched.Sign != analysis.Good && !(endsAtBound && patched.Conclusion.Caveat == analysis.BoundReached) {
+				t.Errorf("%q opens %s, which says %q and %q", p.Says, p.Run, unpatched, patched)
+			}
+		}
+	}
+}
+
+// TestNoRegressionsAgreesWithStepPages opens each preset and each stored counterexample with the patch.
+func TestNoRegressionsAgreesWithStepPages(t *testing.T) {
+	checked := 0
+	for _, s := range scenarios.All() {
+		if !slices.ContainsFunc(answerOf(t, s).Points(), func(p answerPoint) bool { return p.Topic == topicWorsens && !p.HasRun() }) {
+			continue
+		}
+		var runs []address.Address
+		for _, p := range s.Presets {
+			setup, events, _ := s.Preset(p.Name)
+			runs = append(runs, address.Of(s, withPatch(setup), events))
+		}
+		for setup, r := range verdicts.Read(s) {
+			for _, a := range r.Answers {
+				if a.Failed() && a.Found() && setup == withPatch(setup) {
+					runs = append(runs, address.Of(s, setup, a.Schedule))
+				}
+			}
+		}
+		for _, run := range runs {
+			checked++
+			if c := analysis.NewPageAccount(analysis.Replaying(), run).RunEnding().Conclusion; c.IsRegression && !c.IsOtherProblem {
+				t.Errorf("%s finds no regression, but %s says %q", s.ID, run, c)
+			}
+		}
+	}
+	if checked == 0 {
+		t.Error("no report says that it has no regression")
+	}
+}
+
+func TestOnlyTheAuthorCallsAPointNew(t *testing.T) {
+	for text, want := range map[string]bool{
+		"leaves: x; preset mixed": false, "leaves: x; preset mixed; kind gap": false, "leaves: x; preset mixed; new": true, "finds: x; preset missing": true,
+	} {
+		if got := pointOf(t, hdds16810.Scenario(), text).IsNew; got != want {
+			t.Errorf("%q is new: %v", text, got)
+		}
+	}
+}
+
+func TestRelabelledPointIsNotReal(t *testing.T) {
+	const diverged = " om1/answer/4=OK om2/answer/4=CONTAINS_SNAPSHOT"
+	for text, doubt := range map[string]string{
+		"leaves: x; search patched-om1":                                                              "",
+		"reproduced: x; preset report":                                                               "",
+		"reproduced: x; preset report; recorded report om2/answer/4=OK":                              "no recording",
+		"leaves: x; search patched-om1; recorded report" + diverged:                                  "other versions",
+		"worsens: x; search patched-om1; recorded patched/patched-om1" + diverged:                    "nothing shows",
+		"finds: x; preset limit-paused; recorded patched/patched om1/answer/4=OK om2/answer/4=OK":    "does not violate",
+		"reproduced: x; preset report; recorded report" + diverged + "; control catch-up" + diverged: "its control",
+	} {
+		if p := pointOf(t, hdds17458.Scenario(), text); p.IsReal() || !strings.Contains(p.Doubt, doubt) {
+			t.Errorf("%q has the evidence %q, want the doubt %q", text, p.Evidence(), doubt)
+		}
+	}
+}
+
+func TestMethodIsThatOfTheStoredResult(t *testing.T) {
+	for text, want := range map[string]answerMethod{
+		"fixes: x; preset patched":                 byAbstraction,
+		"fixes: x; preset patched; search patched": bySearch,
+		"reproduced: x; preset report":             byRandomRuns,
+		"fixes: x; preset report-ec":               byReplay,
+		"reproduced: x; preset report-ec":          byReplay,
+	} {
+		if got := pointOf(t, hdds16804.Scenario(), text).Method; got != want {
+			t.Errorf("%q rests on %q, want %q", text, got, want)
+		}
+	}
+	if got := pointOf(t, hdds17579.Scenario(), "fixes: x; preset patched").Method; got != bySearch {
+		t.Errorf("the patch of HDDS-17579 rests on %q in the report's setup", got)
+	}
+}
+
+func TestLimitsCannotBeOmitted(t *testing.T) {
+	s := hdds16810.Scenario()
+	s.Answer = "fixes: x\n  preset patched\n"
+	got := map[string]answerTopic{}
+	for _, p := range answerOf(t, s).Points() {
+		if p.HasRun() && p.Doubt == "" {
+			got[p.Run.Preset] = p.Topic
+		}
+	}
+	want := map[string]answerTopic{
+		"patched": topicFixes, "mixed": topicLeaves, "limit-tree-race": topicLeaves, "limit-order": topicWorsens, "limit": topicWorsens, "missing": topicFinds, "gone": topicFinds,
+	}
+	if diff := cmp.Diff(want, got); diff != "" {
+		t.Error(diff)
+	}
+}
+
+func TestUndeclaredRegressionIsTold(t *testing.T) {
+	s := hdds17458.Scenario()
+	s.Answer = "fixes: x\n  preset patched\n"
+	s.Presets = slices.DeleteFunc(slices.Clone(s.Presets), engine.Preset.IsLimit)
+	paused, _ := s.Named("wait-paused")
+	if !slices.ContainsFunc(answerOf(t, s).Points(), func(p answerPoint) bool { return p.Topic == topicWorsens && p.Run.Setup == paused }) {
+		t.Error("no line says that DeleteBucket can wait for ever only with the patch")
+	}
+}
+
+func TestAnswerWithoutItsFile(t *testing.T) {
+	s := etcd13766.Scenario()
+	s.Answer = ""
+	a := answerOf(t, s)
+	if a.Verdict.Tone != fix.Warning || a.Caveat != "Nothing here was run on real etcd." || strings.Contains(a.SetupName, "ticket") {
+		t.Errorf("etcd has the verdict %+v and the caveat %q", a.Verdict, a.Caveat)
+	}
+	draft := answerOf(t, skeleton.Scenario())
+	if draft.Verdict.Tone == fix.Good || slices.ContainsFunc(draft.Points(), func(p answerPoint) bool { return p.Method == bySearch }) {
+		t.Errorf("a draft that nobody has searched says:\n%s", draft.Text(markdownMarkup(), ""))
+	}
+}
+
+func TestText(t *testing.T) {
+	s := hdds17458.Scenario()
+	s.Compared, s.Answer = "", "reproduced: a [b|c] *d*\n  preset report\nfixes: e\n  preset reverse\n"
+	a := answerOf(t, s)
+	const site = "https://example.org/s/hdds-17458/about"
+	for _, c := range []struct {
+		markup    ticketMarkup
+		url, want string
+	}{
+		{jiraMarkup(), site, `* *Reproduced:* a \[b\|c\] \*d\*.`},
+		{markdownMarkup(), site, `- **Reproduced:** a \[b\|c\] \*d\*.`},
+		{markdownMarkup(), site, "(" + site + ")"},
+		{jiraMarkup(), "", "h3. HDDS-17458"},
+	} {
+		if got := a.Text(c.markup, c.url); !strings.Contains(got, c.want) || strings.Contains(got, "Interleave") != (c.url != "") {
+			t.Errorf("the text lacks %s:\n%s", c.want, got)
+		}
+	}
+}
+
+func TestTextMarksOtherEvidence(t *testing.T) {
+	for want, p := range map[string]answerPoint{
+		"x":                 {Says: "long", Short: "x", Real: realRun{Build: "Ozone 9"}},
+		"x (on Ozone 8)":    {Says: "x", Real: realRun{Build: "Ozone 8"}},
+		"x (model only)":    {Says: "x"},
+		"x (not confirmed)": {Says: "x", Doubt: notChecked},
+	} {
+		if got := p.ticketClause("Ozone 9"); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

@@ -1,0 +1,103 @@
+package reportview
+
+import (
+	"cmp"
+	"strings"
+
+	"interleave/engine/fix"
+	"interleave/engine/sentences"
+	"interleave/engine/wiki"
+)
+
+// ticketMarkup is the language of a tracker's comments.
+type ticketMarkup struct {
+	heading, bullet, strong string
+	escape                  func(text string) string
+	link                    func(escaped, url string) string
+}
+
+// jiraMarkup returns the markup of Jira.
+func jiraMarkup() ticketMarkup {
+	return ticketMarkup{
+		heading: "h3. ", bullet: "* ", strong: "*", escape: wiki.EscapeJira,
+		link: func(text, url string) string { return "[" + text + "|" + url + "]" },
+	}
+}
+
+// markdownMarkup returns the markup of GitHub.
+func markdownMarkup() ticketMarkup {
+	return ticketMarkup{
+		heading: "### ", bullet: "- ", strong: "**", escape: wiki.EscapeMarkdown,
+		link: func(text, url string) string { return "[" + text + "](" + url + ")" },
+	}
+}
+
+// Text returns the answer as a short comment for a tracker: the verdict, what is new to the ticket,
+// what was confirmed, and how. If url is not empty, it links to the Report there.
+func (a reportAnswer) Text(m ticketMarkup, url string) string {
+	build := a.mainBuild()
+	var news, known strings.Builder
+	for _, line := range a.Lines {
+		var clauses []string
+		for _, p := range line.Points {
+			switch {
+			case p.Short == "-" || p.Kind == fix.Note && p.Short == "":
+			case p.IsNew && p.Kind != fix.OtherBug:
+				news.WriteString(m.bullet + m.escape(sentences.Sentence(p.ticketClause(build))) + "\n")
+			case p.HasRun() || p.Doubt != "":
+				clauses = append(clauses, p.ticketClause(build))
+			}
+		}
+		if clauses != nil {
+			label := cmp.Or(ticketLabels[line.Topic], line.Topic.Label())
+			known.WriteString(m.bullet + m.formatLabel(label) + " " + m.escape(strings.Join(clauses, "; ")) + ".\n")
+		}
+	}
+	parts := []string{m.heading + m.escape(a.Scenario.Issue+": "+a.Verdict.Says) + "\n"}
+	if news.Len() > 0 {
+		parts = append(parts, m.formatLabel("Not in the ticket")+"\n"+news.String())
+	}
+	parts = append(parts, m.formatLabel("Checked")+"\n"+known.String(), m.escape(a.describeMethod(build))+"\n")
+	if url != "" {
+		parts = append(parts, "Step through each run in "+m.link("Interleave", url)+".\n")
+	}
+	return strings.Join(parts, "\n")
+}
+
+// ticketLabels has the labels that differ from a page's, for a reader who has the ticket at hand.
+var ticketLabels = map[answerTopic]string{topicStated: "Limits and costs that the ticket states", topicOtherBugs: "Separate from this bug"}
+
+// describeMethod returns the sentences on what was run.
+func (a reportAnswer) describeMethod(build string) string {
+	if build == "" {
+		return "All of this comes from an executable model. " + a.Caveat
+	}
+	ran := strings.TrimSuffix(". Real: "+a.ran, ". Real: ")
+	return "Unless marked, each result is from our executable model and from a run on " + build + ran + ". " + a.Caveat
+}
+
+func (m ticketMarkup) formatLabel(label string) string { return m.strong + label + ":" + m.strong }
+
+// mainBuild returns the build of the first point that a real one has shown, or "".
+func (a reportAnswer) mainBuild() string {
+	for _, p := range a.Points() {
+		if p.IsReal() {
+			return p.Real.Build
+		}
+	}
+	return ""
+}
+
+// ticketClause returns the words of a point, and its evidence unless that is a run on the main build.
+func (p answerPoint) ticketClause(mainBuild string) string {
+	says := cmp.Or(p.Short, p.Says)
+	switch {
+	case p.Doubt != "":
+		return says + " (not confirmed)"
+	case p.Real.Build == mainBuild:
+		return says
+	case p.IsReal():
+		return says + " (on " + p.Real.Build + ")"
+	}
+	return says + " (model only)"
+}

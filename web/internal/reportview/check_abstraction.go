@@ -1,0 +1,48 @@
+package reportview
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/abstraction"
+	"interleave/engine/explore"
+	"interleave/engine/fix"
+)
+
+// abstractProof returns the proof on a setup's abstraction. It returns false if the model itself has
+// a complete search, or has contradicted the proof.
+func (v checkView) abstractProof(setup engine.Setup) (abstraction.Proof, bool) {
+	isBroken := func(a explore.Answer) bool { return a.Verdict == engine.Broken }
+	for _, r := range []explore.Result{v.Searches[setup].Result, v.Simulations[setup].Result} {
+		if r.Complete || r.Failure != nil || slices.ContainsFunc(r.Answers, isBroken) {
+			return abstraction.Proof{}, false
+		}
+	}
+	return abstraction.Find(setup)
+}
+
+// abstractAnswer returns the headline of a setup that is proved on an abstraction, unless the reader
+// is waiting for a search or for random runs.
+func (v checkView) abstractAnswer() (answer fix.Sign, because string, ok bool) {
+	_, ok = v.abstractProof(v.Setup)
+	if !ok || isQueuedOrRunning(v.ownSearch()) || isQueuedOrRunning(v.ownSimulation()) {
+		return answer, "", false
+	}
+	return fix.Sign{Mark: "✓", Tone: fix.Good, Says: "Every invariant and liveness property holds, proved on an abstraction."},
+		"This case is too large to search. The abstraction is a smaller model that can follow each of its runs.", true
+}
+
+// findAbstractCell returns the table cell of the property with a title, if an abstraction proves it.
+func (v checkView) findAbstractCell(setup engine.Setup, title string) (cell, bool) {
+	proof, ok := v.abstractProof(setup)
+	if !ok {
+		return cell{}, false
+	}
+	isProved := func(p engine.Verdict) bool { return p.Title == title && proof.Proves(p.Property) }
+	return cell{mark: "✓", tone: "o", word: "holds in an abstraction"}, slices.ContainsFunc(applicableProperties(setup), isProved)
+}
+
+func applicableProperties(setup engine.Setup) []engine.Verdict {
+	m := setup.Machine()
+	return slices.DeleteFunc(slices.Clone(m.Check(m.Start())), func(p engine.Verdict) bool { return p.Inapplicable != "" })
+}

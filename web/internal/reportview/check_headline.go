@@ -1,0 +1,194 @@
+package reportview
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+	"interleave/engine/fix"
+	"interleave/engine/sentences"
+	"interleave/web/internal/page"
+	"interleave/web/internal/searches"
+)
+
+// PatchedSetup returns the version whose page says whether the patch of a report fixes it.
+func PatchedSetup(sc *engine.Scenario) engine.Setup {
+	if u, ok := sc.Patched(); ok {
+		return u
+	}
+	return sc.Default()
+}
+
+// patchVerdict returns the Report's verdict on the patch, and its evidence with settings in words.
+func (v checkView) patchVerdict() (answer fix.Sign, because string) {
+	j := v.Judgement
+	j.Proofs = slices.Clone(j.Proofs)
+	for i, p := range j.Proofs {
+		if p.Settings != "" {
+			j.Proofs[i].Settings = "“" + describeSettings(p.Setup, PatchedSetup(p.Setup.Scenario())) + "”"
+		}
+	}
+	answer, because = page.PatchVerdict(j)
+	return cmp.Or(v.Verdict, answer), because
+}
+
+// showsPatchAnswerFirst reports whether the answer about the patch stands above that about the
+// page's own case.
+func (v checkView) showsPatchAnswerFirst() bool {
+	return v.Judgement.HasPatch && !v.isPatched() && !v.Setup.Scenario().FromFile()
+}
+
+// isPatchVerdict reports whether the answer about the page's own case is the verdict on the patch.
+func (v checkView) isPatchVerdict() bool {
+	own, _ := v.headlineAndReason()
+	verdict, _ := v.patchVerdict()
+	return v.isPatched() && own == verdict
+}
+
+// headlineAndReason returns the two sentences about the page's own case.
+func (v checkView) headlineAndReason() (answer fix.Sign, because string) {
+	if answer, because, ok := v.abstractAnswer(); ok {
+		return answer, because
+	}
+	if answer, because, ok := v.simulationAnswer(); ok {
+		return answer, because
+	}
+	shipped, _ := v.Setup.Scenario().Shipped()
+	switch own, j := v.ownSearch(), v.Judgement; {
+	case !own.Stage.HasResult():
+		return pendingAnswer(own)
+	case own.Result.Failure != nil:
+		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: "The model fails in this case."}, sentences.Capitalize(own.Result.Failure.Error()) + "."
+	case v.Setup.Scenario().Origin == engine.OriginGraph:
+		return fix.Sign{Tone: fix.Neutral, Says: "A state graph has no properties to check."}, sentences.Coverage(v.Setup.Coverage())
+	case v.Setup.Scenario().FromFile() && len(own.Result.Answers) == 0:
+		return fix.Sign{Tone: fix.Neutral, Says: "This file has no properties to check."}, "It records a single run, so there are no other interleavings to search."
+	case v.isPatched() && j.Fixed != fix.Unknown:
+		return v.patchVerdict()
+	case v.Setup == shipped && j.Bug != fix.Unknown:
+		return j.Shipped()
+	default:
+		return v.otherVersionAnswer(own.Result)
+	}
+}
+
+// failuresElsewhere returns the declared setups in which the page's version fails, if the
+// headline does not already say that it fails.
+func (v checkView) failuresElsewhere() []fix.Failure {
+	if answer, _ := v.headlineAndReason(); answer.Tone == fix.Bad || !v.ownSearch().Stage.HasResult() {
+		return nil
+	}
+	return fix.FailuresElsewhere(v.Setup, v.searchResultOf)
+}
+
+// isPatched reports whether the page is the one that judges the patch.
+func (v checkView) isPatched() bool {
+	return v.Judgement.HasPatch && v.Setup == PatchedSetup(v.Setup.Scenario())
+}
+
+// pendingAnswer returns the headline while a search has no result.
+func pendingAnswer(own searches.Snapshot) (answer fix.Sign, because string) {
+	answer = fix.Sign{Tone: fix.Neutral, Says: "This case has not been checked yet."}
+	because = "A check searches every interleaving."
+	switch own.Stage {
+	case searches.Queued:
+		answer.Says, because = "This check has not begun.", "It is waiting for other searches to finish."
+	case searches.Pending, searches.Running:
+		answer.Says, because = "This case is being checked.", "The answer comes when the search has ended."
+		if own.Progress.States > 0 {
+			because = sentences.Capitalize(own.Progress.Outlook()) + "."
+		}
+	}
+	return answer, because
+}
+
+// otherVersionAnswer returns the headline for a version that is neither shipped nor patched.
+func (v checkView) otherVersionAnswer(r explore.Result) (answer fix.Sign, because string) {
+	failed, undecided := fix.CountFailures(r)
+	states := explore.States(r.States)
+	first := slices.IndexFunc(r.Answers, func(a explore.Answer) bool { return a.Failed() && a.Unpromised == (failed == 0) })
+	isReal := func(a explore.Answer) bool { return a.Failed() && !a.Unpromised && !v.failsOnlyByBudget(v.Setup, a) }
+	switch {
+	case failed > 0 && !slices.ContainsFunc(r.Answers, isReal):
+		return fix.Sign{Tone: fix.Neutral, Says: "This case is inconclusive within the model's bounds."},
+			fmt.Sprintf("The search found a violation of %s, but its shortest counterexample only reaches a bound: %s. A longer one may be a real failure.", sentences.Count(failed, "liveness property", "liveness properties"), v.usedUpBudget(v.Setup, r.Answers[first]))
+	case failed > 0:
+		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: sentences.Count(failed, "property is violated", "properties are violated") + " in this case."}, v.describeBrokenRules(r)
+	case undecided > 0:
+		return fix.Sign{Tone: fix.Neutral, Says: "There is no answer yet."}, fmt.Sprintf("The search was stopped after %s. It had found no violation by then.", states)
+	case first >= 0:
+		return fix.Sign{Tone: fix.Neutral, Says: "No required property is violated in this case."}, fmt.Sprintf("This one is violated, but not required: “%s”.", r.Answers[first].Title)
+	}
+	because = fmt.Sprintf("All %s were checked.", states)
+	if scope := fix.Scope(v.Setup); scope != "" {
+		because += " Scope: " + scope + "."
+	}
+	if sign, _ := fix.Summarize(v.Setup, v.searchResultOf); sign.Tone != fix.Good {
+		return fix.Sign{Tone: fix.Neutral, Says: "This version holds here, but fails with other settings."}, because
+	}
+	return fix.Sign{Mark: "✓", Tone: fix.Good, Says: "Every property holds in this case."}, because
+}
+
+// describeBrokenRules returns a sentence that names the first promised rules that break, beginning
+// with those that the patch must keep.
+func (v checkView) describeBrokenRules(r explore.Result) string {
+	const most = 3
+	var judged, others []string
+	for _, a := range r.Answers {
+		switch {
+		case !a.Failed() || a.Unpromised:
+		case slices.ContainsFunc(v.Judgement.Proofs, func(p fix.Proof) bool { return p.Rule == a.Name }):
+			judged = append(judged, a.Title)
+		default:
+			others = append(others, a.Title)
+		}
+	}
+	switch titles := append(judged, others...); {
+	case len(titles) == 1:
+		return "It is " + fix.QuoteRules(titles) + "."
+	case len(titles) <= most:
+		return "They are " + fix.QuoteRules(titles) + "."
+	default:
+		return "Among them are " + fix.QuoteRules(titles[:most-1]) + "."
+	}
+}
+
+// describeFailureContext returns sentences on whether the shipped version fails too, whether only a
+// budget of the model stops the run, and what was searched.
+func (v checkView) describeFailureContext(f fix.Failure) string {
+	var parts []string
+	if says := map[fix.Answer]string{fix.Yes: "The unpatched version violates it too.", fix.No: "It holds in the unpatched version."}[f.AlsoShipped]; says != "" && f.Shipped != f.Setup {
+		parts = append(parts, says)
+	}
+	if budget := v.usedUpBudget(f.Setup, f.Answer); budget != "" {
+		parts = append(parts, "The shortest counterexample only reaches a bound of the model: "+budget+".")
+	}
+	if scope := fix.Scope(f.Setup); scope != "" {
+		parts = append(parts, "Scope: "+scope+".")
+	}
+	return strings.Join(parts, " ")
+}
+
+// usedUpBudget returns the budget of the model that the counterexample of a progress rule uses up,
+// or "".
+func (v checkView) usedUpBudget(setup engine.Setup, a explore.Answer) (budget string) {
+	if a.Kind == engine.KindEventually && a.Verdict == engine.Broken && v.UsedUp != nil {
+		v.containFailure(func() { budget = v.UsedUp(setup, a.Schedule) })
+	}
+	return budget
+}
+
+// failsOnlyByBudget reports whether the counterexample of a rule uses up a budget of the model, and
+// is no known limit. A longer run may still fail the rule for another reason.
+func (v checkView) failsOnlyByBudget(setup engine.Setup, a explore.Answer) bool {
+	isLimit := slices.ContainsFunc(v.Judgement.Open, func(o fix.Open) bool { return o.Setup == setup && o.Rule == a.Name })
+	return !isLimit && v.usedUpBudget(setup, a) != ""
+}
+
+// searchResultOf returns the result that the page has for a setup.
+func (v checkView) searchResultOf(u engine.Setup) (explore.Result, bool) {
+	return v.Searches[u].Result, v.Searches[u].Stage.HasResult()
+}

@@ -1,0 +1,21 @@
+package reportview
+
+import (
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+	"interleave/scenarios/hdds17458"
+	"interleave/web/internal/searches"
+)
+
+func TestRunningSearchShowsBrokenRule(t *testing.T) {
+	setup := hdds17458.Scenario().Default()
+	v := checkView{Searches: map[engine.Setup]searches.Snapshot{setup: {Stage: searches.Running, Progress: explore.Progress{Broken: "agreement"}}}}
+	m := setup.Machine()
+	for _, rule := range m.Check(m.Start()) {
+		if c := v.ruleCell(setup, rule.Title); (c.word == "fails") != (rule.Property == "agreement") {
+			t.Errorf("the cell of %s says %q", rule.Property, c.word)
+		}
+	}
+}

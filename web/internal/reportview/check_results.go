@@ -1,0 +1,89 @@
+package reportview
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+	"interleave/engine/sentences"
+	"interleave/web/internal/searches"
+	"interleave/web/internal/setupwords"
+)
+
+// cell holds the result of one rule in one version, as a table shows it.
+type cell struct{ mark, tone, word, more, link string }
+
+// ruleCell returns the cell of the table for a setup and the title of a rule.
+func (v checkView) ruleCell(setup engine.Setup, title string) cell {
+	now := v.Searches[setup]
+	r := now.Result
+	i := slices.IndexFunc(r.Answers, func(a explore.Answer) bool { return a.Title == title })
+	simulated, isSimulated := v.findRandomRunsCell(setup, title)
+	proved, isProved := v.findAbstractCell(setup, title)
+	switch {
+	case now.Stage == searches.Running && isBrokenSoFar(setup, title, now.Progress):
+		return cell{mark: "✕", tone: "x", word: "fails", more: "and the search is still running"}
+	case now.Stage == searches.Running:
+		return cell{mark: "▸", tone: "r", word: "being checked", more: sentences.Count(now.Progress.States, "state", "states")}
+	case isProved:
+		return proved
+	case isSimulated:
+		return simulated
+	case !now.Stage.HasResult():
+		return cell{mark: "·", tone: "q", word: "not checked yet"}
+	case i < 0 && r.Failure != nil:
+		return cell{mark: "✕", tone: "x", word: "no answer", more: "the model failed"}
+	case i < 0 || r.Answers[i].Inapplicable != "":
+		return cell{mark: "–", tone: "q", word: "does not apply"}
+	}
+	return v.searchResultCell(setup, r, r.Answers[i])
+}
+
+// isBrokenSoFar reports whether a running search has found a state that breaks the rule with a title.
+func isBrokenSoFar(setup engine.Setup, title string, now explore.Progress) bool {
+	if now.Broken == "" {
+		return false
+	}
+	m, names := setup.Machine(), strings.Split(now.Broken, ", ")
+	return slices.ContainsFunc(m.Check(m.Start()), func(v engine.Verdict) bool { return v.Title == title && slices.Contains(names, v.Property) })
+}
+
+// onOneLine returns the cell without its second line. A failure keeps its number of steps.
+func (c cell) onOneLine() cell {
+	if c.word == "fails" {
+		c.word += " " + c.more
+	}
+	c.more = ""
+	return c
+}
+
+// searchResultCell returns the table cell for a search's answer about a rule.
+func (v checkView) searchResultCell(setup engine.Setup, r explore.Result, a explore.Answer) cell {
+	all, steps := "in "+explore.Number(r.States)+" states", sentences.Count(len(a.Schedule), "step", "steps")
+	c := map[engine.Outcome]cell{
+		engine.Holds:      {mark: "✓", tone: "o", word: "always", more: all},
+		engine.Broken:     {mark: "✕", tone: "x", word: "fails", more: "after " + steps},
+		engine.Reached:    {mark: "✓", tone: "o", word: "can happen", more: "in " + steps},
+		engine.NotReached: {mark: "✕", tone: "x", word: "cannot happen", more: all},
+		engine.Unknown:    {mark: "?", tone: "q", word: "no answer yet", more: string(r.Ended)},
+	}[a.Verdict]
+	if a.Verdict == engine.Broken && a.Kind == engine.KindEventually {
+		c.word, c.more = "may never happen", ""
+		if v.failsOnlyByBudget(setup, a) {
+			c = cell{mark: "?", tone: "q", word: "inconclusive within the model's bounds"}
+		}
+	}
+	if a.Unpromised && a.Failed() {
+		c.mark, c.tone, c.more = "○", "q", strings.TrimPrefix(c.more+", not required", ", ")
+	}
+	if a.Found() {
+		c.link = v.startURL(setup, a.Schedule)
+	}
+	return c
+}
+
+// describeSettings names the settings in which a setup differs from another.
+func describeSettings(setup, base engine.Setup) string {
+	return setupwords.Line(setupwords.Settings(setup, base))
+}

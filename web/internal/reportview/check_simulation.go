@@ -1,0 +1,145 @@
+package reportview
+
+import (
+	"fmt"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+	"interleave/engine/fix"
+	"interleave/engine/sentences"
+	"interleave/engine/verdicts"
+	"interleave/web/internal/searches"
+)
+
+// ownSimulation returns the status of the random runs of the page's setup.
+func (v checkView) ownSimulation() searches.Snapshot { return v.Simulations[v.Setup] }
+
+// canSimulate reports whether to offer random runs: the search was stopped without all its answers,
+// and no simulation has made all its runs.
+func (v checkView) canSimulate() bool {
+	search, runs := v.ownSearch(), v.ownSimulation()
+	isStopped := search.Stage.HasResult() && search.Result.Failure == nil && search.Result.Unknown()
+	return isStopped && !v.Setup.Scenario().FromFile() && (runs.Stage == searches.Unknown || runs.Result.Ended == explore.Cancelled)
+}
+
+func simulateLabel() string { return "Try " + explore.RandomRuns(verdicts.Runs) }
+
+// simulationResult returns the random runs of a setup, unless a search has all the answers.
+func (v checkView) simulationResult(setup engine.Setup) (explore.Result, bool) {
+	search, runs := v.Searches[setup], v.Simulations[setup]
+	isSettled := search.Stage.HasResult() && search.Result.Ended == explore.Exhausted
+	return runs.Result, runs.Stage.HasResult() && runs.Result.Simulation != nil && runs.Result.Simulation.Runs > 0 && !isSettled
+}
+
+// simulationAnswer returns the headline if random runs know more than the search does.
+func (v checkView) simulationAnswer() (answer fix.Sign, because string, ok bool) {
+	runs := v.ownSimulation()
+	r, isSimulated := v.simulationResult(v.Setup)
+	failed, _ := fix.CountFailures(r)
+	searchFailed, _ := fix.CountFailures(v.ownSearch().Result)
+	a, fails := worstFailure(v.Setup, r)
+	switch {
+	case isQueuedOrRunning(runs):
+		return fix.Sign{Tone: fix.Neutral, Says: "Random runs are being tried."}, simulationProgress(runs), true
+	case r.Failure != nil:
+		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: "The model fails in this case."}, sentences.Capitalize(r.Failure.Error()) + ".", true
+	case !isSimulated || isQueuedOrRunning(v.ownSearch()) || v.ownSearch().Result.Failure != nil || searchFailed > failed:
+		return answer, "", false
+	case fails:
+		answer = fix.Sign{Tone: fix.Neutral, Says: "Random runs violate no required property."}
+		if failed > 0 {
+			answer = fix.Sign{Mark: "✕", Tone: fix.Bad, Says: "Random runs violate " + sentences.Count(failed, "property.", "properties.")}
+		}
+		return answer, fmt.Sprintf("“%s” is violated in %s.", a.Title, describeRunCount(r, a)), true
+	}
+	return fix.Sign{Tone: fix.Neutral, Says: "No violation in " + explore.RandomRuns(r.Simulation.Runs) + "."}, "That is not a proof: another interleaving may still fail.", true
+}
+
+func simulationProgress(runs searches.Snapshot) string {
+	p := runs.Progress
+	switch {
+	case runs.Stage == searches.Queued:
+		return "They are waiting for other searches to finish."
+	case p.Runs == 0:
+		return "They have just begun."
+	}
+	return fmt.Sprintf("%s of %s are done, %s.", explore.Number(p.Runs), explore.Number(p.Runs+p.RunsLeft), p.Outlook())
+}
+
+// findRandomRunsCell returns the table cell of random runs for the rule with a title. It returns
+// false if a search has decided the rule, or if there are no random runs.
+func (v checkView) findRandomRunsCell(setup engine.Setup, title string) (cell, bool) {
+	hasTitle := func(a explore.Answer) bool { return a.Title == title }
+	searched := v.Searches[setup].Result.Answers
+	r, ok := v.simulationResult(setup)
+	if i := slices.IndexFunc(searched, hasTitle); !ok || i >= 0 && searched[i].Verdict != engine.Unknown {
+		return cell{}, false
+	}
+	i := slices.IndexFunc(r.Answers, hasTitle)
+	if i < 0 {
+		return cell{mark: "–", tone: "q", word: "does not apply"}, true
+	}
+	return v.randomRunsCell(setup, r, r.Answers[i]), true
+}
+
+// randomRunsCell returns the table cell for the answer of random runs about a rule. It never has a
+// tick.
+func (v checkView) randomRunsCell(setup engine.Setup, r explore.Result, a explore.Answer) cell {
+	share := describeRunCount(r, a)
+	c := cell{mark: "?", tone: "q", word: "violated in " + share}
+	switch {
+	case a.Verdict == engine.Broken && a.Unpromised:
+		c.mark, c.word = "○", c.word+", not required"
+	case a.Verdict == engine.Broken:
+		c.mark, c.tone = "✕", "x"
+	case a.Verdict == engine.Reached:
+		c.mark, c.word = "·", "happens in "+share
+	case a.Inapplicable != "":
+		c.mark, c.word = "–", "does not apply"
+	case a.Kind == engine.KindReachable:
+		c.word = "happens in " + share
+	case a.Kind == engine.KindEventually && r.Simulation.Unsettled+r.Simulation.OutOfBudget > 0:
+		c.word = r.Sentence(a)
+	}
+	if a.Found() {
+		c.link = v.startURL(setup, a.Schedule)
+	}
+	return c
+}
+
+// describeRunCount says how many random runs decide a rule: "143 of 20,000 random runs". It counts
+// them, because a percentage would be read as a probability.
+func describeRunCount(r explore.Result, a explore.Answer) string {
+	count := "none"
+	if a.Runs > 0 {
+		count = explore.Number(a.Runs)
+	}
+	return count + " of " + explore.RandomRuns(r.Simulation.Runs)
+}
+
+// worstFailure returns the failed rule that says most: a promised one before others, one about harm
+// before one about a cause, and then the one by which the patch is judged.
+func worstFailure(setup engine.Setup, r explore.Result) (explore.Answer, bool) {
+	failed := slices.DeleteFunc(slices.Clone(r.Answers), func(a explore.Answer) bool { return !a.Failed() })
+	if len(failed) == 0 {
+		return explore.Answer{}, false
+	}
+	sc := setup.Scenario()
+	var rules []engine.RuleEnding
+	if sc.Ending != nil {
+		rules = sc.Ending(setup).Rules
+	}
+	rank := func(a explore.Answer) int {
+		switch {
+		case a.Unpromised:
+			return 3
+		case slices.ContainsFunc(rules, func(rule engine.RuleEnding) bool { return rule.Name == a.Name && rule.IsCause }):
+			return 2
+		case a.Name != sc.FixRule:
+			return 1
+		}
+		return 0
+	}
+	return slices.MinFunc(failed, func(a, b explore.Answer) int { return rank(a) - rank(b) }), true
+}

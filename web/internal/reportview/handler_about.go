@@ -1,0 +1,43 @@
+package reportview
+
+import (
+	"net/http"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/web/internal/httpx"
+	"interleave/web/internal/searches"
+)
+
+// AboutHandler serves the page of a report.
+type AboutHandler struct {
+	*httpx.Env
+	Results *searches.Results
+	Answers *Answers
+}
+
+// AboutPage returns the handler of the page. It shows the claims with their results so far.
+func (h *AboutHandler) AboutPage() http.HandlerFunc {
+	about := func(r *http.Request, sc *engine.Scenario) aboutView {
+		rows, more := h.Results.Claims(sc)
+		v := aboutView{
+			Frame:  h.Frame(sc.Issue+": "+sc.Title+" · Interleave", "pages.css"),
+			Places: h.Places, Scenario: sc, Answer: h.Answers.Of(sc), Rows: rows, More: more,
+			failure: drawFailure(h.Places, h.Failures, sc),
+		}
+		v.Share = v.Answer.Share(h.Env, r, h.About(sc))
+		v.Here = h.PrintedURL(r, h.About(sc))
+		return v
+	}
+	return httpx.PageHandler(h.Env, httpx.Page[*engine.Scenario]{
+		Parse: func(r *http.Request) (*engine.Scenario, error) {
+			a, err := h.ParseAddress(r, "")
+			return a.Scenario, err
+		},
+		Canonical: h.About,
+		LeadsBack: true,
+		Document:  func(r *http.Request, sc *engine.Scenario) templ.Component { return about(r, sc).Document() },
+		Fragment:  func(r *http.Request, sc *engine.Scenario) templ.Component { return about(r, sc).Fragment() },
+	})
+}

@@ -1,0 +1,156 @@
+package reportview
+
+import (
+	"net/http"
+	"slices"
+	"sync"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+	"interleave/web/internal/httpx"
+	"interleave/web/internal/page"
+	"interleave/web/internal/searches"
+)
+
+// CheckHandler serves the check page and its form.
+type CheckHandler struct {
+	*httpx.Env
+	Results *searches.Results
+	Answers *Answers
+
+	columns searches.ReportCache[[]string]
+	budgets searches.ReportCache[*sync.Map] // from a declaredRun to the budget that it uses up
+}
+
+// CheckPage returns the handler of the page that shows what is known of a setup's search.
+func (h *CheckHandler) CheckPage() http.HandlerFunc {
+	return httpx.PageHandler(h.Env, httpx.Page[engine.Setup]{
+		Parse: func(r *http.Request) (engine.Setup, error) {
+			a, err := h.ParseAddress(r, r.URL.RawQuery)
+			return a.Setup, err
+		},
+		Canonical: h.Check,
+		LeadsBack: true,
+		Document:  func(r *http.Request, u engine.Setup) templ.Component { return h.newView(r, u).Document() },
+		Fragment:  func(r *http.Request, u engine.Setup) templ.Component { return h.newView(r, u).Fragment() },
+	})
+}
+
+func (h *CheckHandler) newView(r *http.Request, setup engine.Setup) checkView {
+	sc := setup.Scenario()
+	report := h.Answers.Of(sc) // first, so that its verdict rests on nothing newer than the tables
+	known := map[engine.Setup]searches.Snapshot{}
+	for _, n := range slices.Backward(sc.Setups) { // the last one is searched first
+		u, _ := sc.Named(n.Name)
+		known[u] = h.Results.SearchStatus(u)
+	}
+	known[setup] = h.Results.SearchStatus(setup)
+	judged := h.Results.JudgePatch(sc, func(u engine.Setup) (explore.Result, bool) {
+		if _, ok := known[u]; !ok {
+			known[u] = h.Results.SearchStatus(u)
+		}
+		return known[u].Result, known[u].Stage.HasResult()
+	})
+	v := checkView{
+		Frame:  h.Frame(sc.Issue+", does the patch fix it? · Interleave", "pages.css"),
+		Places: h.Places, Setup: setup, Searches: known, Judgement: judged, Verdict: report.Verdict,
+		Columns: h.columns.Get(sc, func(sc *engine.Scenario) []string { return tableColumns(sc, h.Failures.Record) }),
+		UsedUp:  h.usedUpBudget, OnFailure: h.Failures.Record,
+		Share: report.Share(h.Env, r, h.Check(setup)),
+	}
+	for _, c := range v.comparisons() {
+		for _, row := range c.rows {
+			if _, ok := known[row.setup]; !ok {
+				known[row.setup] = h.Results.SearchStatus(row.setup)
+			}
+		}
+	}
+	h.addSimulations(&v)
+	v.Back = page.ReturnFrom(r.Context())
+	v.Here = h.PrintedURL(r, h.Check(setup))
+	return v
+}
+
+// declaredRun is a counterexample in a declared setup. A report has few of them.
+type declaredRun struct {
+	setup  engine.Setup
+	events string
+}
+
+// usedUpBudget returns the budget of the model that is used up at the end of a run, or "". Machines
+// are costly, so it remembers the answers about declared setups.
+func (h *CheckHandler) usedUpBudget(setup engine.Setup, run engine.Schedule) string {
+	sc := setup.Scenario()
+	known, key := h.budgets.Get(sc, func(*engine.Scenario) *sync.Map { return new(sync.Map) }), declaredRun{setup, sc.Codes(run)}
+	if budget, ok := known.Load(key); ok {
+		return budget.(string)
+	}
+	budget := ""
+	if usedUp := explore.UsedUp(setup); usedUp != nil {
+		trace := engine.Replay(setup.Machine(), run)
+		budget = usedUp(trace.Steps[trace.Len()].State)
+	}
+	if setup.Name() != "" {
+		known.Store(key, budget)
+	}
+	return budget
+}
+
+// addSimulations adds the status of the random runs to v.
+func (h *CheckHandler) addSimulations(v *checkView) {
+	v.Simulations = map[engine.Setup]searches.Snapshot{}
+	for _, row := range v.compareVersions(v.Setup).rows {
+		v.Simulations[row.setup] = h.Results.SimulationStatus(row.setup)
+	}
+}
+
+// HandleSearchForm starts or cancels searches, and redirects back to the page.
+func (h *CheckHandler) HandleSearchForm(w http.ResponseWriter, r *http.Request) {
+	const largest = 16 << 10 // bytes of a form
+	r.Body = http.MaxBytesReader(w, r.Body, largest)
+	if err := r.ParseForm(); err != nil {
+		h.RenderProblem(w, r, http.StatusBadRequest, "This form cannot be read", "Reload the page and try again.")
+		return
+	}
+	query := ""
+	if v := r.PostForm.Get("v"); v != "" {
+		query = "v=" + v
+	}
+	a, err := h.ParseAddress(r, query)
+	if err != nil {
+		h.Fail(w, r, err)
+		return
+	}
+	var back page.Return
+	if r.PostForm.Has(page.ReturnKey) {
+		back = h.ParseReturn(r, r.PostForm.Get(page.ReturnKey))
+	}
+	taken := true
+	switch r.PostForm.Get("do") {
+	case "search":
+		taken = h.Results.Start(searches.FullKey(a.Setup))
+	case "simulate":
+		taken = a.Scenario.FromFile() || h.Results.Start(searches.SimulationKey(a.Setup)) // a file has no rules
+	case "cancel":
+		h.Results.Cancel(searches.SimulationKey(a.Setup))
+		h.Results.Cancel(searches.FullKey(a.Setup))
+		for _, n := range a.Scenario.Setups {
+			setup, _ := a.Scenario.Named(n.Name)
+			h.Results.Cancel(searches.FullKey(setup))
+		}
+	case "all":
+		for _, n := range a.Scenario.Setups {
+			setup, _ := a.Scenario.Named(n.Name)
+			taken = h.Results.Start(searches.FullKey(setup)) && taken
+		}
+	}
+	if !taken {
+		w.Header().Set("Retry-After", "10")
+		h.RenderProblem(w, r, http.StatusServiceUnavailable, "Too many searches wait", "Try again in a minute.",
+			page.NavLink{Label: "Back to the check page", Href: back.Carry(h.Check(a.Setup))})
+		return
+	}
+	http.Redirect(w, r, back.Carry(h.Check(a.Setup)), http.StatusSeeOther)
+}

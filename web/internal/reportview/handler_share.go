@@ -1,0 +1,25 @@
+package reportview
+
+import (
+	"net/http"
+
+	"interleave/web/internal/httpx"
+	"interleave/web/internal/page"
+)
+
+// Share returns the Share menu of the page at href, with the answer as text. The text has links only
+// if others can open them.
+func (a reportAnswer) Share(e *httpx.Env, r *http.Request, href string) page.ReportShare {
+	share := page.ReportShare{Link: e.FullURL(r, href), Alone: e.ShareCommand(r)}
+	if a.Lines == nil {
+		return share
+	}
+	url := ""
+	if share.Alone == "" || e.PublicSite != nil {
+		url = e.LinkForOthers(r, e.FullURL(r, e.About(a.Scenario)))
+	} else if report, ok := e.ReportRun(a.Scenario); ok {
+		share.SavedPage = e.Beside(report, "export") + "&format=html"
+	}
+	share.Jira, share.Markdown = a.Text(jiraMarkup(), url), a.Text(markdownMarkup(), url)
+	return share
+}

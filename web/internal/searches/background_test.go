@@ -1,0 +1,50 @@
+package searches
+
+import (
+	"testing"
+	"testing/synctest"
+
+	"interleave/engine"
+)
+
+// TestBackground: while somebody's search runs, nothing is searched in the background.
+// Then each setup is searched once, the one that was asked for last first.
+func TestBackground(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		gate := make(chan struct{})
+		key, built := setups(t, gate)
+		p := newPool(func(f *engine.Failure) { t.Error(f) })
+		declared := func(words string) Key { return Key{Setup: key(words).Setup, Kind: Background} }
+		asked, one, two := declared(""), declared("om1=wait"), declared("om2=wait")
+		p.Start(key(""))
+		for _, k := range []Key{asked, one, two, one} {
+			p.Start(k)
+		}
+		synctest.Wait()
+		if n := built.Load(); n != 1 {
+			t.Errorf("%d searches run beside one that somebody has asked for", n-1)
+		}
+		p.mu.Lock()
+		for i, k := range []Key{one, two, asked} {
+			if p.queue[i].key != k {
+				t.Errorf("%s waits as number %d", p.queue[i].key.Setup.Words(), i)
+			}
+		}
+		p.mu.Unlock()
+		close(gate)
+		for k, states := range map[Key]int{asked: 5476, one: 6364, two: 6364} {
+			if r, ok := p.Wait(t.Context(), k); !ok || !r.Complete || r.States != states {
+				t.Errorf("%s has %d states, %v", k.Setup.Words(), r.States, ok)
+			}
+		}
+		p.Start(one)
+		synctest.Wait()
+		if n := built.Load(); n != 3 {
+			t.Errorf("%d searches for 3 setups", n)
+		}
+		p.Close()
+		if _, ok := p.Wait(t.Context(), declared("oms=3")); ok {
+			t.Error("it searches after Close")
+		}
+	})
+}

@@ -1,0 +1,275 @@
+package searches
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/netip"
+	"runtime/debug"
+	"slices"
+	"sync"
+	"time"
+
+	"interleave/engine"
+)
+
+// Limits of a queue. A search takes up to a second and some dozen megabytes.
+const (
+	maxRunning        = 2 // of which each visitor has at most one
+	maxWaiting        = 256
+	maxVisitorWaiting = 64 // a class may share one address
+	maxWait           = 20 * time.Second
+)
+
+// ErrBusy means that a search could not begin: the queue is full, the wait was too long, or the
+// caller did not want to wait.
+var ErrBusy = errors.New("too many searches")
+
+// errPanicked is returned to the callers of a search whose panic another caller has received.
+var errPanicked = errors.New("the search failed")
+
+// Mode says what a caller does if its search cannot begin at once.
+type Mode int
+
+const (
+	// Wait waits for a turn. It is for JSON, exports and scripts.
+	Wait Mode = iota
+	// Now fails with [ErrBusy]. It is for whole pages, which never wait behind other searches.
+	Now
+)
+
+type (
+	visitorKey struct{}
+	slotKey    struct{} // marks the context of a running search
+)
+
+// WithVisitor returns a context whose searches count for a host. All contexts without one count as
+// a single visitor.
+func WithVisitor(ctx context.Context, host netip.Prefix) context.Context {
+	return context.WithValue(ctx, visitorKey{}, host)
+}
+
+// Queue decides which searches run. It is safe for concurrent use.
+type Queue struct {
+	ctx    context.Context
+	cancel context.CancelFunc
+	closed <-chan struct{} // ctx.Done, made at once: a synctest bubble would own it if it asked first
+
+	mu        sync.Mutex
+	slotFreed sync.Cond
+	jobs      map[any]*queuedJob // those that somebody still wants
+	waiting   []*queuedJob       // in the order of their turns
+	running   map[netip.Prefix]bool
+	finished  int
+}
+
+// queuedJob is one search and its callers. The queue's mutex guards its fields until done is closed.
+type queuedJob struct {
+	key     any
+	search  func(context.Context) (any, error)
+	callers map[netip.Prefix]int
+	stop    context.CancelFunc // nil while the job waits
+	done    chan struct{}
+
+	value any
+	err   error
+	panic chan any // has the cause of a panic, for one caller
+}
+
+// NewQueue returns an empty queue. Call [Queue.Close] to end its searches.
+func NewQueue() *Queue {
+	q := &Queue{jobs: map[any]*queuedJob{}, running: map[netip.Prefix]bool{}}
+	q.ctx, q.cancel = context.WithCancel(context.Background())
+	q.closed, q.slotFreed.L = q.ctx.Done(), &q.mu
+	return q
+}
+
+// Close stops all searches, and waits until they have returned. Later ones fail with [ErrBusy].
+func (q *Queue) Close() {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	q.cancel()
+	for len(q.running) > 0 {
+		q.slotFreed.Wait()
+	}
+}
+
+// Stats returns how many searches wait, run and have ended.
+func (q *Queue) Stats() (waiting, running, ended int) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	return len(q.waiting), len(q.running), q.finished
+}
+
+// Do returns the result of search, which it runs once for all concurrent callers with an equal key.
+// The context of search ends when those of all its callers have. If search calls Do with that
+// context, the inner search runs in the slot of the outer one. A panic of search is repeated in one
+// caller. The error is that of search or ctx, or [ErrBusy].
+func Do[K comparable, V any](ctx context.Context, q *Queue, mode Mode, key K, search func(context.Context) (V, error)) (V, error) {
+	if ctx.Value(slotKey{}) == q {
+		return search(ctx)
+	}
+	value, err := q.joinAndWait(ctx, mode, key, func(ctx context.Context) (any, error) { return search(ctx) })
+	typed, _ := value.(V)
+	return typed, err
+}
+
+func (q *Queue) joinAndWait(ctx context.Context, mode Mode, key any, search func(context.Context) (any, error)) (any, error) {
+	if err := ctx.Err(); err != nil {
+		return nil, err
+	}
+	visitor, _ := ctx.Value(visitorKey{}).(netip.Prefix)
+	j := q.joinJob(visitor, mode, key, search)
+	if j == nil {
+		return nil, ErrBusy
+	}
+	defer q.leaveJob(j, visitor)
+	timeout := time.NewTimer(maxWait)
+	defer timeout.Stop()
+	for {
+		select {
+		case <-j.done:
+			return j.resultOrPanic()
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		case <-q.closed:
+			return nil, ErrBusy
+		case <-timeout.C:
+			if !q.hasBegun(j) {
+				return nil, ErrBusy
+			}
+		}
+	}
+}
+
+// joinJob adds a caller to the job of a key, which it creates if there is none. It returns nil if
+// the caller would have to wait and may not.
+func (q *Queue) joinJob(visitor netip.Prefix, mode Mode, key any, search func(context.Context) (any, error)) *queuedJob {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	j := q.jobs[key]
+	mustWait := (j == nil || j.stop == nil) && !q.hasSlot(visitor)
+	if mustWait && (mode == Now || j == nil && q.isFull(visitor)) {
+		return nil
+	}
+	if j == nil {
+		j = &queuedJob{key: key, search: search, callers: map[netip.Prefix]int{}, done: make(chan struct{}), panic: make(chan any, 1)}
+		q.jobs[key], q.waiting = j, append(q.waiting, j)
+	}
+	j.callers[visitor]++
+	q.startWaitingJobs()
+	return j
+}
+
+// leaveJob removes a caller from a job, and ends the job if that was the last one.
+func (q *Queue) leaveJob(j *queuedJob, visitor netip.Prefix) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	if j.callers[visitor]--; j.callers[visitor] == 0 {
+		delete(j.callers, visitor)
+	}
+	if len(j.callers) > 0 {
+		return
+	}
+	q.unlistJob(j)
+	if j.stop != nil {
+		j.stop()
+	} else {
+		q.waiting = slices.DeleteFunc(q.waiting, func(w *queuedJob) bool { return w == j })
+	}
+}
+
+// unlistJob keeps later callers from joining a job.
+func (q *Queue) unlistJob(j *queuedJob) {
+	if q.jobs[j.key] == j {
+		delete(q.jobs, j.key)
+	}
+}
+
+func (q *Queue) hasBegun(j *queuedJob) bool {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	return j.stop != nil
+}
+
+func (q *Queue) hasSlot(visitor netip.Prefix) bool {
+	return len(q.running) < maxRunning && !q.running[visitor] && q.ctx.Err() == nil
+}
+
+func (q *Queue) isFull(visitor netip.Prefix) bool {
+	own := 0
+	for _, j := range q.waiting {
+		own += min(1, j.callers[visitor])
+	}
+	return len(q.waiting) >= maxWaiting || own >= maxVisitorWaiting
+}
+
+// startWaitingJobs starts each waiting job that has a caller with a free slot.
+func (q *Queue) startWaitingJobs() {
+	q.waiting = slices.DeleteFunc(q.waiting, func(j *queuedJob) bool {
+		for visitor := range j.callers {
+			if q.hasSlot(visitor) {
+				q.startJob(j, visitor)
+				return true
+			}
+		}
+		return false
+	})
+}
+
+// startJob runs a job in the slot of a visitor.
+func (q *Queue) startJob(j *queuedJob, visitor netip.Prefix) {
+	ctx, stop := context.WithCancel(context.WithValue(q.ctx, slotKey{}, q))
+	j.stop, q.running[visitor] = stop, true
+	go func() {
+		j.run(ctx)
+		stop()
+		q.finishJob(j, visitor)
+	}()
+}
+
+// finishJob frees the slot of a job. The visitor's other jobs go behind those of everybody else.
+func (q *Queue) finishJob(j *queuedJob, visitor netip.Prefix) {
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	q.unlistJob(j)
+	delete(q.running, visitor)
+	q.finished++
+	q.slotFreed.Broadcast()
+	close(j.done)
+	var others, own []*queuedJob
+	for _, w := range q.waiting {
+		if len(w.callers) == 1 && w.callers[visitor] > 0 {
+			own = append(own, w)
+		} else {
+			others = append(others, w)
+		}
+	}
+	q.waiting = append(others, own...)
+	q.startWaitingJobs()
+}
+
+// run calls the search of a job. A panic on this goroutine would end the server.
+func (j *queuedJob) run(ctx context.Context) {
+	defer func() {
+		cause := recover()
+		if cause == nil {
+			return
+		}
+		if _, isOfModel := cause.(*engine.Failure); !isOfModel {
+			cause = fmt.Sprintf("%v\n%s", cause, debug.Stack())
+		}
+		j.err = errPanicked
+		j.panic <- cause
+	}()
+	j.value, j.err = j.search(ctx)
+}
+
+func (j *queuedJob) resultOrPanic() (any, error) {
+	select {
+	case cause := <-j.panic:
+		panic(cause)
+	default:
+		return j.value, j.err
+	}
+}

@@ -1,0 +1,79 @@
+package searches
+
+import (
+	"container/list"
+	"context"
+	"sync"
+)
+
+// QueueCache holds the most recently used results of one kind of search. It is safe for concurrent use.
+// Results are shared, so callers must not modify them.
+type QueueCache[K comparable, V any] struct {
+	queue *Queue
+	size  int
+
+	mu      sync.Mutex
+	entries map[K]*list.Element
+	order   list.List // of cacheEntry[K, V]; the most recently used is first
+}
+
+type cacheEntry[K comparable, V any] struct {
+	key   K
+	value V
+}
+
+// cacheKey keeps the keys of two caches apart in their queue.
+type cacheKey[K comparable, V any] struct {
+	cache *QueueCache[K, V]
+	key   K
+}
+
+// NewQueueCache returns a cache with room for size results, whose searches run in q.
+func NewQueueCache[K comparable, V any](q *Queue, size int) *QueueCache[K, V] {
+	return &QueueCache[K, V]{queue: q, size: size, entries: map[K]*list.Element{}}
+}
+
+// Peek returns the cached result for a key. It never searches or waits.
+func (c *QueueCache[K, V]) Peek(key K) (value V, ok bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	e, ok := c.entries[key]
+	if !ok {
+		return value, false
+	}
+	c.order.MoveToFront(e)
+	return e.Value.(cacheEntry[K, V]).value, true
+}
+
+// Get returns the cached result for a key, or runs search as [Do] does. It does not cache the result
+// of a search that has failed or was stopped.
+func (c *QueueCache[K, V]) Get(ctx context.Context, mode Mode, key K, search func(context.Context) (V, error)) (V, error) {
+	if value, ok := c.Peek(key); ok {
+		return value, nil
+	}
+	return Do(ctx, c.queue, mode, cacheKey[K, V]{c, key}, func(ctx context.Context) (V, error) {
+		if value, ok := c.Peek(key); ok { // an equal search has ended meanwhile
+			return value, nil
+		}
+		value, err := search(ctx)
+		if err == nil {
+			err = ctx.Err()
+		}
+		if err == nil {
+			c.add(key, value)
+		}
+		return value, err
+	})
+}
+
+func (c *QueueCache[K, V]) add(key K, value V) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if _, ok := c.entries[key]; ok {
+		return
+	}
+	c.entries[key] = c.order.PushFront(cacheEntry[K, V]{key, value})
+	if c.order.Len() > c.size {
+		delete(c.entries, c.order.Remove(c.order.Back()).(cacheEntry[K, V]).key)
+	}
+}

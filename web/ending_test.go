@@ -118,12 +118,13 @@ func TestStepDoesNotWait(t *testing.T) {
 	fragment := func() string {
 		return string(h.Answer(httptest.NewRequest(http.MethodGet, "/ws", nil), "/s/hdds-16804"+query).HTML)
 	}
+	const warning = `class="verdict warn`
 	before := fragment()
-	if !strings.Contains(before, "data-pending") || strings.Contains(before, `<path class="defect"`) || strings.Contains(before, `class="agree"`) || strings.Contains(before, `<i class="o">`) {
+	if !strings.Contains(before, "data-pending") || strings.Contains(before, warning) || strings.Contains(before, `<i class="o">`) {
 		t.Errorf("before the search, the step claims something, or is not pending: %.2000s", before)
 	}
 	get(h, "/s/hdds-16804/ending"+query)
-	if after := fragment(); strings.Contains(after, "data-pending") || !strings.Contains(after, `<path class="defect"`) {
+	if after := fragment(); strings.Contains(after, "data-pending") || !strings.Contains(after, warning) {
 		t.Errorf("after the search, the step is pending, or nothing is decided: %.2000s", after)
 	}
 }

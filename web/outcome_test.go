@@ -17,7 +17,7 @@ func TestLinksLeadToTheirOutcome(t *testing.T) {
 		page, label string
 	}{
 		{"/", `>[^<]{0,4}Watch it fail`},
-		{"/s/hdds-16832/about", "See run: (?i:patched or not|an unpatched original)"},
+		{"/s/hdds-16832/about", "See run: (?i:patched or not, a 3|an unpatched original)"},
 		{"/s/hdds-16810/about", "See run: (?i:a false BCSID from|complete replicas|all healthy replicas|even patched|with HDDS)"},
 	} {
 		links := regexp.MustCompile(`<a [^>]*href="(/s/[^"#]*)[^"]*"[^>]*`+c.label).FindAllStringSubmatch(read(t, c.page), -1)

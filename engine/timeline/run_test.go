@@ -107,7 +107,7 @@ var termOfTask = regexp.MustCompile(`\bt\d`)
 // windowsByCells states each caption once more, in terms of the cells that a reader sees.
 var windowsByCells = map[string]func(c cells, node string) bool{
 	"hdds-17458": func(c cells, om string) bool {
-		return c.any(om+"/snapshot-info-cache/", func(_, v string) bool { return strings.HasPrefix(v, "marker") })
+		return c[om+"/state"] == "UP" && c.any(om+"/snapshot-info-cache/", func(_, v string) bool { return strings.HasPrefix(v, "marker") })
 	},
 	"hdds-17579": func(c cells, om string) bool {
 		return slices.ContainsFunc(c.members("client/acked"), func(w string) bool {

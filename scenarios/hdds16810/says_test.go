@@ -36,7 +36,7 @@ func TestGapIsShown(t *testing.T) {
 	for _, item := range drawing.Node("d3").Place("Chunks on disk").Items {
 		chunks = append(chunks, item.Text+" "+item.Sub)
 	}
-	if got, want := strings.Join(chunks, ", "), "1 block 0, 2 missing, 3 block 1, 4 block 1"; got != want {
+	if got, want := strings.Join(chunks, ", "), "1 intact, 2 missing, 3 intact, 4 intact"; got != want {
 		t.Errorf("d3 is drawn with %q, want %q", got, want)
 	}
 }

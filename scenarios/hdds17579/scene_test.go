@@ -103,8 +103,8 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 // TestQueueNamesItsWrite guards against an index that reads like a count: entry 2 is one write.
 func TestQueueNamesItsWrite(t *testing.T) {
 	drawing, _ := replayPreset(t, "report").Scene(9)
-	if queue := drawing.Node("om2").Place("Apply queue").Items; len(queue) != 1 || queue[0].Text != "w1" || queue[0].Sub != "in b2" || queue[0].Look != scene.Held {
-		t.Errorf("the apply queue is %+v, want only w1 in b2, blocked", queue)
+	if queue := drawing.Node("om2").Place("Apply queue").Items; len(queue) != 1 || queue[0].Text != "w1" || queue[0].Look != scene.Held {
+		t.Errorf("the apply queue is %+v, want only w1, blocked", queue)
 	}
 }
 

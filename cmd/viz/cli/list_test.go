@@ -129,7 +129,7 @@ func TestListMarksOwnPresets(t *testing.T) {
 			ours = append(ours, p.Name)
 		}
 	}
-	if want := []string{"b-min", "missing", "gone", "over-claim", "over-claim-adopt"}; !slices.Equal(ours, want) {
+	if want := []string{"b-min", "missing", "gone", "over-claim", "over-claim-adopt", "converges"}; !slices.Equal(ours, want) {
 		t.Errorf("the presets %v are ours, want %v", ours, want)
 	}
 	const mark = "\n      this model's finding, not the report's\n"

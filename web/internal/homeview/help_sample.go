@@ -9,11 +9,11 @@ import (
 type part struct{ name, says string }
 
 var sampleParts = []part{
-	{"A replica", "is a row. A dark outline marks what has just acted or changed. On the step page, its box has the patch switch and its next events."},
+	{"A replica", "is a row. Its box has the patch switch and its next events. A dark outline marks what has just changed."},
 	{"A place", "is a column, such as a log, a cache or a disk. A log is a bar that fills as its entries are applied and flushed."},
 	{"A sign", "says whether the replicas have the same in a place. A line marks the slots that differ."},
 	{"A pointer", "shows an index of the log, such as the commit index."},
-	{"The failure", "is solid red. Here two replicas respond differently to one request. In a patched run, green marks the value that the patch kept correct."},
+	{"The failure", "is solid red. In a patched run, green marks what the patch kept correct."},
 	{"Its cause", "has a red outline."},
 }
 

@@ -142,7 +142,7 @@ func convergingRunButton(r *Run) button {
 	}
 	b := playButton(r, "converging-run", "See a run that converges", at.At(0), 0)
 	r.tryModelCall(func() {
-		b.attributes["data-plays-to"] = fmt.Sprint(lastTailStep(r.source.Predict(at.Setup, at.Schedule)))
+		b.attributes["data-plays-to"] = fmt.Sprint(lastTailStep(analysis.NewPageAccount(r.source, at).Forecast))
 	})
 	return b
 }

@@ -25,7 +25,7 @@ var uncheckedScripts = []string{
 
 // uncheckedSheets are the style sheets of static that are older than the linter and the formatter.
 // This list only shrinks.
-var uncheckedSheets = []string{"css/stage/widths.css", "tree.css"}
+var uncheckedSheets = []string{"css/stage/widths.css"}
 
 // TestScripts runs the linter and the type checker on the scripts of static, and the linter and the
 // formatter on its style sheets. It needs no browser.

@@ -52,7 +52,7 @@ func TestPatchSwitch(t *testing.T) {
 		want(t, "whether anything is marked", tb.exists(".stage :is(.harm,.cause), .band .broken"), false)
 		says(t, tb, "[data-node=om2] .patch.badged", "waits for 2 flushes", "unpatched: CONTAINS_SNAPSHOT")
 		tb.click("#mark-converged")
-		says(t, tb, "#verdict", "replicas agree")
+		says(t, tb, "#verdict", "converged")
 		tb.wait("[data-column=rocksdb].again .sign")
 		tb.click("#ending-second")
 		tb.wait("#patch-om1[aria-checked=true]")

@@ -17,7 +17,7 @@ import (
 )
 
 // The size of a picture, in pixels.
-const width, height = 1280, 880
+const width, height = 1366, 720
 
 const (
 	waitTimeout  = time.Minute // for one thing to happen on a page

@@ -34,8 +34,8 @@ const holdAnimations = `(() => {
 	window.seek = (ms) => document.getAnimations().forEach((a) => (ms < Infinity ? (a.pause(), (a.currentTime = ms)) : a.finish()));
 })()`
 
-// filmBugAndPatch returns the frames of the animated picture. It steps to the bug, switches to the
-// ending with the patch, and steps on until the replicas agree.
+// filmBugAndPatch returns the frames of the animated picture. It steps to the failure, goes back with
+// the patch, and steps on until the replicas have converged.
 func filmBugAndPatch(t tab) []frame {
 	var movie []frame
 	show := func(lasts time.Duration) {
@@ -65,14 +65,18 @@ func filmBugAndPatch(t tab) []frame {
 	t.waitForElement(".stage .harm")
 	show(readTime)
 
-	t.evalString(querySelectorJS("#ending-second") + ".focus({focusVisible: true})")
+	withPatch := querySelectorJS("#with-patch")
+	t.evalString(withPatch + ".focus({focusVisible: true})")
 	show(2 * stepTime)
-	t.click("#ending-second")
-	t.waitForElement("#ending-second[aria-current]")
+	last, _ := strconv.Atoi(t.evalString(withPatch + ".dataset.playsTo"))
+	t.openPage(t.evalString(withPatch+".getAttribute('href')"), liveViewSelector) // a click would play by the clock
+	t.evalString(holdAnimations)
+	show(2 * stepTime)
+	stepTo(failure)
 	show(readTime)
 
-	stepTo(number("length") + number("tail"))
-	t.waitUntilTrue(querySelectorJS("#verdict") + ".textContent.includes('✓')")
+	stepTo(last)
+	t.waitForElement(".stage .again")
 	show(2 * readTime)
 	return movie
 }

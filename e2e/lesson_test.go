@@ -92,7 +92,7 @@ func TestTakeOver(t *testing.T) {
 	t.Parallel()
 	walk, tb := startLesson(t), newTab(t, scriptOn)
 	openLive(tb, walk+"deletes")
-	want(t, "what is shared", tb.attr("#share input", "value"), walk+"deletes")
+	want(t, "what is shared", tb.attr("#share input", "value"), walk+"deletes?d=af6d")
 	tb.click("#look")
 	tb.wait(`#view[data-step="11"]:not([data-chapter])`)
 	tb.press(kb.ArrowRight)

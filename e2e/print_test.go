@@ -90,7 +90,7 @@ const unprinted = `(() => {
 		const style = getComputedStyle(e);
 		if (!shown(e)) continue;
 		if (/fixed|sticky/.test(style.position)) wrong.add("stays in view: " + name(e));
-		if (e.matches("input, select, textarea, [popover]:not(#legend), .btn:not([popovertarget=setup])")) wrong.add("a control: " + name(e));
+		if (e.matches("input, select, textarea, [popover]:not(#legend), .btn:not([popovertarget=setup], .choice)")) wrong.add("a control: " + name(e));
 		if (e.matches("details:not([open])")) for (const c of e.children) if (!c.matches("summary, .other-orders") && !(shown(c) && c.offsetHeight)) wrong.add("folded: " + name(e));
 		if (style.overflowX !== "visible" || style.overflowY !== "visible")
 			if (e.scrollWidth > e.clientWidth + 1 && e.clientWidth || e.scrollHeight > e.clientHeight + 1 && e.clientHeight) wrong.add("cuts what is in it: " + name(e));

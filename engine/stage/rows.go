@@ -146,6 +146,7 @@ func (r *renderer) newShownColumn(t *table, left, c *column) shownColumn {
 	}
 	shown.class = joinClasses("column", numberClass(c.width), shown.sign.class, textIf(c.isLog, "entries"), textIf(!c.hasHeads(), "headless"),
 		textIf(left != nil && left.Flows, "fed"), textIf(isBlank, "unseen"), textIf(c.hasTightCaption(), "tight"),
+		textIf(c.isCompared, "compared"), textIf(len(c.Items) > maxRoomyEntries, "lengthy"),
 		[]string{"", "labelled", "labelled twice"}[min(2, len(c.labelledMarks()))])
 	return shown
 }

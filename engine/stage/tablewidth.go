@@ -34,6 +34,9 @@ const (
 	markNoteRoom Em = 4 // for "cause"
 )
 
+// maxRoomyEntries is the number of entries up to which a phone has room for a name beside each number.
+const maxRoomyEntries = 6
+
 // plannedWidth returns the width that a column needs, with the gap before it.
 func (c *column) plannedWidth() Em {
 	width := max(c.captionWidth(), c.itemsWidth(), c.markLabelsWidth())

@@ -196,12 +196,12 @@ func (d omDrawing) drawQueue(title, term, cell string, after, through int8) scen
 	if permits := d.flows[om2].Permits; d.members.Len() > 1 {
 		capacity = min(capacity, max(permits, 3))
 	}
-	perRow := 3
+	span, perRow := 1, 3
 	if d.members.Len() == 1 { // its card has the whole width
-		perRow = 8
+		span, perRow = scene.Columns/3, 8
 	}
 	place := scene.Place{
-		Title: title, Term: term, Shape: scene.Queue, Span: scene.Columns / 3, Rows: max(1, (capacity+perRow-1)/perRow),
+		Title: title, Term: term, Shape: scene.Queue, Span: span, Rows: max(1, (capacity+perRow-1)/perRow),
 		Essential: d.isNewLeader() || d.x == om3, Cells: d.places.Cells(cell),
 	}
 	for i := after + 1; i <= through; i++ {

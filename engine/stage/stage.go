@@ -10,6 +10,8 @@ package stage
 
 import (
 	"cmp"
+	"context"
+	"io"
 	"slices"
 
 	"github.com/a-h/templ"
@@ -166,10 +168,12 @@ func (s *Stage) Cut(cut func(scene.Scene) scene.Scene) *Stage {
 	return &part
 }
 
-// Render returns the stage as HTML.
+// Render returns the stage as HTML. The functions in o are not called until the HTML is written.
 func (s *Stage) Render(o Options) templ.Component {
 	r := newRenderer(s, o)
-	return r.stage(r.newShownTable(), newLayout(r.cards()))
+	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
+		return r.stage(r.newShownTable(), newLayout(r.cards())).Render(ctx, w)
+	})
 }
 
 // Define returns the definition of a term from the scenario's glossary, or "" if there is none.

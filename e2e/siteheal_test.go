@@ -94,7 +94,7 @@ func (s *staticSite) testBrokenRelease(t *testing.T) {
 
 // testPublishingTwice opens a new trace with the old worker, and holds the new one up meanwhile.
 func (s *staticSite) testPublishingTwice(t *testing.T, tb *tab) {
-	second := s.publish(t, "--fresh", traces+"forms/continue.out")
+	second := s.publish(t, traces+"forms/continue.out")
 	held := make(chan struct{})
 	release := sync.OnceFunc(func() { close(held) })
 	defer release()

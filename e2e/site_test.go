@@ -140,6 +140,7 @@ func TestStaticSite(t *testing.T) {
 		s.testOffline(t, tb)
 	})
 	t.Run("links without the engine", s.testLinksWithoutEngine)
+	t.Run("frames", s.testFrames)
 	t.Run("second visit", s.testSecondVisit)
 	t.Run("hangs", s.testHangs)
 	t.Run("notes", s.testNotes)

@@ -17,6 +17,8 @@
   const isWritten = root.dataset.site !== "engine";
   const hasOtherState = !/^(\?back=[^&]*)?$/.test(location.search); // the way back changes only a link
   const isWaiting = root.dataset.site === "written" && (root.classList.contains("entry") || hasOtherState);
+  // A static host cannot forbid frames. So the engine stays out of them, unless it is to replace this page with /embed.
+  const isReadOnly = top !== self && !(isWaiting && /\/embed\/?$/.test(location.pathname));
   // Each wait has a limit, in milliseconds: a stopped worker or a stalled host reports no error.
   const keepAlive = 20000; // browsers stop a worker that is idle for 30 seconds
   const maxSilence = 30000; // of the worker, the cache, or a download
@@ -36,6 +38,7 @@
     full: "This browser has no room for the engine. Free some space, or allow this site to store data.",
     refused: "This browser refuses the site's service worker. Allow this site to store data, and open it over https and outside of private windows.",
     framed: "This browser does not run the engine inside another page.",
+    readOnly: "This page does not run inside another page.",
     stuck: "The engine is ready, but this page does not open. The site may be in the middle of an update.",
   };
   if (isWaiting) root.dataset.waiting = "page";
@@ -228,7 +231,7 @@
   /** Goes to the wanted address at once if its page is written. */
   async function followIfLinked() {
     const url = wanted;
-    if (url && isControlled() && (await isLinked(url).catch(() => false)) && url === wanted && !root.dataset.engine) location.assign(url);
+    if (url && !isReadOnly && isControlled() && (await isLinked(url).catch(() => false)) && url === wanted && !root.dataset.engine) location.assign(url);
   }
 
   /**
@@ -300,12 +303,19 @@
   const policies = Reflect.get(self, "trustedTypes"), address = `${home}worker.js`;
   const workerAddress = isWritten && policies ? policies.createPolicy("viz-worker", { createScriptURL: () => address }).createScriptURL(address) : address;
 
+  if (isWritten && !isWaiting) keepEarlyPresses();
+  if (isReadOnly) {
+    addEventListener("DOMContentLoaded", () => {
+      show({ hasFailed: true, sentence: sentences.readOnly });
+      document.querySelector("#loading button")?.remove();
+    });
+    return;
+  }
   addEventListener("DOMContentLoaded", () => {
     show({});
     document.querySelector("#loading button")?.addEventListener("click", start);
   });
   addEventListener("online", () => shown.hasFailed && start());
-  if (isWritten && !isWaiting) keepEarlyPresses();
   start();
   if (!workers) return;
   workers.addEventListener("controllerchange", () => isWaiting || enqueue(() => runEngine(true)));

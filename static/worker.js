@@ -264,8 +264,12 @@ async function statusOf(url) {
   };
 }
 
-/** @param {Blob} file */
-const asPage = (file) => new Response(file, { headers: { "Content-Type": "text/html; charset=utf-8" } }); // a navigation refuses a redirected response
+/**
+ * Returns a new response, because a navigation refuses a redirected one.
+ * @param {Blob} file
+ * @param {Record<string, string>} [headers]
+ */
+const asPage = (file, headers) => new Response(file, { headers: { "Content-Type": "text/html; charset=utf-8", ...headers } });
 
 /**
  * Returns the host's page for a path, on which site.js downloads what is missing.
@@ -278,7 +282,7 @@ async function waitingPage(path) {
 }
 
 /**
- * Returns the written page of a link, a redirect to it, or undefined.
+ * Returns the written page of a link, a redirect to it, or undefined. Like the engine's page, it cannot be framed.
  * @param {string} url
  */
 async function linkedPage(url) {
@@ -288,7 +292,7 @@ async function linkedPage(url) {
   const address = `${home}static/page.${site.linked[link]}.bin`;
   try {
     const file = await readAsset(new Request(address, { signal: AbortSignal.timeout(maxDownloadTime) }));
-    return asPage(await new Response(file.body?.pipeThrough(new DecompressionStream("gzip"))).blob());
+    return asPage(await new Response(file.body?.pipeThrough(new DecompressionStream("gzip"))).blob(), { "Content-Security-Policy": "frame-ancestors 'none'" });
   } catch { // the host has another version or is away, or the checksum is wrong
     await (await caches.open(version)).delete(address);
     return undefined;

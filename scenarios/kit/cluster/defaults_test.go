@@ -38,7 +38,7 @@ func bare(change func(*bareSpec)) engine.Scenario {
 		Steps: []cluster.Step[bareNode, bareNote, bool]{{Name: "catch-up", Key: "c", WithPeer: true, Do: func(t bareTurn) {
 			t.Me.last = bareEntry{3, 4}
 			t.Me.log.Add(t.Me.last)
-			t.Send(t.Arg, bareNote{log: t.Me.log})
+			t.Send(t.Arg, bareNote{kind: 0, log: t.Me.log, isLast: false})
 			t.Say("appends")
 		}}},
 		Receive: func(bareTurn, int8, bareNote) {},

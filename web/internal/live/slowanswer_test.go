@@ -1,5 +1,7 @@
 package live
 
+//lint:file-ignore SA1019 the module that this package uses, and says why
+
 import (
 	"context"
 	"encoding/json"

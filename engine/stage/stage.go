@@ -10,8 +10,6 @@ package stage
 
 import (
 	"cmp"
-	"context"
-	"io"
 	"slices"
 
 	"github.com/a-h/templ"
@@ -170,10 +168,7 @@ func (s *Stage) Cut(cut func(scene.Scene) scene.Scene) *Stage {
 
 // Render returns the stage as HTML. The functions in o are not called until the HTML is written.
 func (s *Stage) Render(o Options) templ.Component {
-	r := newRenderer(s, o)
-	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
-		return r.stage(r.newShownTable(), newLayout(r.cards())).Render(ctx, w)
-	})
+	return newRenderer(s, o).stage()
 }
 
 // Define returns the definition of a term from the scenario's glossary, or "" if there is none.

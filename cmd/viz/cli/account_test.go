@@ -103,7 +103,10 @@ func compareOutputsOfRandomRuns(t *testing.T, runs int) {
 		endings, outlook := wantedOnPage(t, link)
 		isMissing := func(ending string) bool { return !slices.Contains(endings, ending) }
 		if shown := endingsIn(served, outlookOnPage); shown != nil {
-			if !slices.Equal(shown, []string{outlook}) {
+			// If the search was incomplete, a page first says how the run itself ends.
+			const incomplete = "all interleavings were checked"
+			areIncomplete := strings.HasSuffix(outlook, incomplete) && strings.HasSuffix(shown[0], incomplete)
+			if !areIncomplete && !slices.Equal(shown, []string{outlook}) {
 				t.Errorf("%s has the outlook\n%q on the page,\n%q in its account", link, shown, outlook)
 			}
 		} else if len(page) != 2 || slices.ContainsFunc(page, isMissing) || !slices.Contains(page, endings[0]) {

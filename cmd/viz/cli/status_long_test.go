@@ -142,8 +142,8 @@ func (c statusCase) outputs(t *testing.T, nth int) map[string]string {
 	if c.want == analysis.Violated {
 		stepCode = exitBroken
 		shows := func(sign string) bool { return strings.Contains(all["page"], sign) }
-		// A dormant defect that has passed is only in the band.
-		if !shows(`"verdict bad`) && !shows(`"verdict warn`) && !shows(`<path class="defect"`) && !shows("budget ends this run") {
+		// A defect or failure that has passed is only on the timeline.
+		if !shows(`"verdict bad`) && !shows(`"verdict warn`) && !shows(`<path class="broken"`) && !shows("key-event is-cause") {
 			t.Error("the page shows neither harm nor a warning")
 		}
 	}

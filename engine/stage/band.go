@@ -205,13 +205,28 @@ type bandWord struct {
 	x           float64 // in percent
 }
 
+// word returns what the band says of a stretch, such as "✓ converged".
+func (s stretch) word() string {
+	look := lookOf(s.mood)
+	return strings.TrimSpace(look.sign + " " + cmp.Or(s.failure, look.word))
+}
+
+// Outcome returns the first step and the word of the band's last stretch, if the run has failed,
+// recovered or converged there. Otherwise the word is "".
+func (b *Band) Outcome() (step int, word string) {
+	if len(b.stretches) == 0 {
+		return 0, ""
+	}
+	last := b.stretches[len(b.stretches)-1]
+	return last.first, textIf(last.mood == moodBroken || last.mood == moodRecovered || last.mood == moodConverged, last.word())
+}
+
 // words returns the word of each stretch that can have room for it, and its sign for a narrower band.
 func (b *Band) words() (all []bandWord) {
 	for _, s := range b.stretches {
-		look := lookOf(s.mood)
 		left, right := b.edges(s)
 		longer := widest + 1 // the width from which a longer text shows
-		for _, text := range []string{strings.TrimSpace(look.sign + " " + cmp.Or(s.failure, look.word)), look.sign} {
+		for _, text := range []string{s.word(), lookOf(s.mood).sign} {
 			need := (TextWidth(text) + 0.2) * TimelineWidth / Em(max(1, right-left))
 			if text != "" && need <= widest {
 				class := joinClasses(string(s.mood), need.From(), textIf(longer <= widest, longer.Below()))

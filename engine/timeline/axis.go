@@ -23,6 +23,7 @@ type slot struct {
 	// hasDotBefore and hasDotAfter say whether the lane has a routine step there, which the text must not cover.
 	hasDotBefore, hasDotAfter bool
 	isOptional                bool // it gets no room if the others need it
+	isOnBand                  bool // the steps of the lanes go on above it
 }
 
 // An axis maps steps to positions from 0 to 1. It is linear between its knots, and has one more step
@@ -110,7 +111,9 @@ func (s spacing) pack(slots []slot, last int) axis {
 		step, count, left, right, x := slots[0].step, 0, 0.0, 0.0, 0.0
 		for ; count < len(slots) && slots[count].step == step; count++ {
 			own := slots[count]
-			left, right = max(left, s.clearance(own.left, own.hasDotBefore)), max(right, s.clearance(own.right, own.hasDotAfter))
+			if !own.isOnBand {
+				left, right = max(left, s.clearance(own.left, own.hasDotBefore)), max(right, s.clearance(own.right, own.hasDotAfter))
+			}
 			x = max(x, laneEnds[own.lane]+own.left)
 		}
 		if x = max(x, earliest(step)+left); step == 0 {

@@ -108,6 +108,9 @@ func (d Drawing) layOut() *layout {
 		for _, s := range r.segments[:min(len(r.segments), maxSlots+1)] {
 			slots = append(slots, s.slot(lane))
 		}
+		if r.band != nil && len(slots) > 0 {
+			slots = append(slots, outcomeSlots(r.band, lane)...)
+		}
 	}
 	if l.slots, l.axis = slots, newAxis(slices.Clone(slots), d.Last); d.sharedAxis != nil {
 		l.axis = *d.sharedAxis
@@ -124,6 +127,17 @@ func (d Drawing) layOut() *layout {
 	}
 	assignTiers(names, d.Step)
 	return l
+}
+
+// outcomeSlots returns the room for the word with which a band ends, if it has one. Without that, a
+// run that converges in its last step would show only a sign.
+func outcomeSlots(band *stage.Band, lane int) []slot {
+	const padding = 1.5 // also for the steps in which the band's container queries go
+	step, word := band.Outcome()
+	if word == "" {
+		return nil
+	}
+	return []slot{{step: step, lane: lane, right: float64(stage.TextWidth(word)) + padding, isOnBand: true}}
 }
 
 // addLanes adds the lanes of a run. Those of a second run begin where it departs from the first, and

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/engine/stage"
 	"interleave/static"
 )
 
@@ -50,6 +51,21 @@ func TestTriggersFitALaptop(t *testing.T) {
 		for _, n := range namesOf(drawingOf(r.forecast.Marks.Harm, r).layOut()) {
 			if n.Step <= r.forecast.Marks.Harm && (n.tier < 0 || widthTiers[n.tier] > designWidth) {
 				t.Errorf("%s has no room for %q", s.ID, n.text)
+			}
+		}
+	}
+}
+
+func TestOutcomeHasRoomForItsWord(t *testing.T) {
+	for _, s := range reports() {
+		for _, preset := range []string{"report", "patched"} {
+			l := drawingOf(0, runAt(t, s.ID+"?p="+preset)).layOut()
+			step, word := l.rows[len(l.rows)-1].band.Outcome()
+			if word == "" && preset == "report" {
+				t.Errorf("%s: the run of the report has no outcome", s.ID)
+			}
+			if room := (1 - l.axis.x(step)) * designWidth; room < float64(stage.TextWidth(word)) {
+				t.Errorf("%s, %s: %q has only %.1f em", s.ID, preset, word, room)
 			}
 		}
 	}

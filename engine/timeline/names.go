@@ -44,7 +44,7 @@ func (r *row) slot(i int) slot {
 		return r.node == "" || slices.Contains(r.run.nodes[max(0, from):min(to, len(r.run.nodes))], r.node)
 	}
 	const near = 6 // steps; a name is too short to reach further
-	s := slot{n.Step, n.lane, n.width / 2, n.width / 2, hasDot(n.Step-near, n.Step), hasDot(n.Step+1, n.Step+1+near), n.isAftermath}
+	s := slot{n.Step, n.lane, n.width / 2, n.width / 2, hasDot(n.Step-near, n.Step), hasDot(n.Step+1, n.Step+1+near), n.isAftermath, false}
 	if n.look == cause && i+1 < len(r.names) && r.names[i+1].look == failure {
 		s.right *= 1.8
 	}

@@ -169,7 +169,7 @@ func (v omScene) keyItems(t *tables, isDB bool) []scene.Item {
 		switch row := t.keyTable[k]; {
 		case row.blocks != noBlocks:
 			item.Sub, item.Term, item.Look = "updateID "+indexText(row.updateID), "UpdateID", look
-			if v.setup.Is("log", "replace") || v.setup.Is("log", "publish") {
+			if (isDB || v.o.isRunning()) && (v.setup.Is("log", "replace") || v.setup.Is("log", "publish")) {
 				item.Text = blockNames[row.blocks] + " blocks"
 			}
 		case t.openKeyTable[k]:

@@ -88,6 +88,27 @@ func TestHarmAndCause(t *testing.T) {
 	}
 }
 
+func TestStoppedOMCachesNoBlocks(t *testing.T) {
+	run, running, stopped := replay(t, "lost-blocks"), 0, 0
+	for step := range run.Steps {
+		drawing, _ := run.Scene(step)
+		om1 := drawing.Node("om1")
+		for _, item := range om1.Place("Table cache").Items {
+			switch hasBlocks := strings.HasSuffix(item.Text, "blocks"); {
+			case om1.Condition != scene.Running && hasBlocks:
+				t.Errorf("at step %d om1 is %s, but its cache shows %q", step, om1.Condition, item.Text)
+			case om1.Condition != scene.Running:
+				stopped++
+			case hasBlocks:
+				running++
+			}
+		}
+	}
+	if running == 0 || stopped == 0 {
+		t.Errorf("the run has %d slots with blocks, and %d of a stopped OM; want some of each", running, stopped)
+	}
+}
+
 func TestPatchedRestartRepeatsNothing(t *testing.T) {
 	run := replay(t, "patched")
 	last := len(run.Steps) - 1

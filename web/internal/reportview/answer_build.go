@@ -31,13 +31,18 @@ type Answers struct {
 }
 
 // Of returns the answer about a report. It has no lines for an opened file, or if the model fails.
-func (src *Answers) Of(s *engine.Scenario) (a reportAnswer) {
+func (src *Answers) Of(s *engine.Scenario) reportAnswer {
+	return src.answerAt(s, src.Results.SearchStatus)
+}
+
+// answerAt is like Of, for a page that also shows the searches and must agree with itself.
+func (src *Answers) answerAt(s *engine.Scenario, status func(engine.Setup) searches.Snapshot) (a reportAnswer) {
 	if s.FromFile() {
 		return a
 	}
 	isPending := false
 	search := func(setup engine.Setup) (explore.Result, bool) {
-		snap := src.Results.SearchStatus(setup)
+		snap := status(setup)
 		isPending = isPending || snap.Stage == searches.Pending
 		return snap.Result, snap.Stage.HasResult()
 	}

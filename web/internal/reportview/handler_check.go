@@ -40,18 +40,22 @@ func (h *CheckHandler) CheckPage() http.HandlerFunc {
 
 func (h *CheckHandler) newView(r *http.Request, setup engine.Setup) checkView {
 	sc := setup.Scenario()
-	report := h.Answers.Of(sc) // first, so that its verdict rests on nothing newer than the tables
 	known := map[engine.Setup]searches.Snapshot{}
-	for _, n := range slices.Backward(sc.Setups) { // the last one is searched first
-		u, _ := sc.Named(n.Name)
-		known[u] = h.Results.SearchStatus(u)
-	}
-	known[setup] = h.Results.SearchStatus(setup)
-	judged := h.Results.JudgePatch(sc, func(u engine.Setup) (explore.Result, bool) {
+	status := func(u engine.Setup) searches.Snapshot { // asks once: a search may end while the page is made
 		if _, ok := known[u]; !ok {
 			known[u] = h.Results.SearchStatus(u)
 		}
-		return known[u].Result, known[u].Stage.HasResult()
+		return known[u]
+	}
+	report := h.Answers.answerAt(sc, status)
+	for _, n := range slices.Backward(sc.Setups) { // the last one is searched first
+		u, _ := sc.Named(n.Name)
+		status(u)
+	}
+	status(setup)
+	judged := h.Results.JudgePatch(sc, func(u engine.Setup) (explore.Result, bool) {
+		snap := status(u)
+		return snap.Result, snap.Stage.HasResult()
 	})
 	v := checkView{
 		Frame:  h.Frame(sc.Issue+", does the patch fix it? · Interleave", "pages.css"),
@@ -62,9 +66,7 @@ func (h *CheckHandler) newView(r *http.Request, setup engine.Setup) checkView {
 	}
 	for _, c := range v.comparisons() {
 		for _, row := range c.rows {
-			if _, ok := known[row.setup]; !ok {
-				known[row.setup] = h.Results.SearchStatus(row.setup)
-			}
+			status(row.setup)
 		}
 	}
 	h.addSimulations(&v)

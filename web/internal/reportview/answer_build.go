@@ -43,6 +43,10 @@ func (src *Answers) answerAt(s *engine.Scenario, status func(engine.Setup) searc
 	isPending := false
 	search := func(setup engine.Setup) (explore.Result, bool) {
 		snap := status(setup)
+		if isQueuedOrRunning(snap) { // an earlier result stands until its search has been repeated
+			earlier, ok := src.Results.Latest(setup)
+			return earlier.Result, ok
+		}
 		isPending = isPending || snap.Stage == searches.Pending
 		return snap.Result, snap.Stage.HasResult()
 	}

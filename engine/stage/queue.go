@@ -32,9 +32,13 @@ func fitQueue(items []shownItem, rows int) []shownItem {
 	counts := map[int][]shownItem{} // by the position of the first item that each stands for
 	for shown := 1; shown < len(items) && needs[shown-1] <= widest; shown++ {
 		if least, most := needs[shown-1], needs[shown]; least < most {
-			at := slices.Min(order[shown:])
+			at, count := slices.Min(order[shown:]), strconv.Itoa(len(items)-shown)
+			text := count + " more"
+			if least == 0 { // the queue may be too narrow even for its one item
+				text = "+" + count
+			}
 			counts[at] = append(counts[at], shownItem{
-				Item:      scene.Item{Text: strconv.Itoa(len(items)-shown) + " more"},
+				Item:      scene.Item{Text: text},
 				highlight: highlight{class: joinClasses("thing rest", textIf(least > 0, least.From()), textIf(most <= widest, most.Below()))},
 			})
 		}

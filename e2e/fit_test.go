@@ -27,6 +27,7 @@ const stageFaults = `(() => {
 	}
 	for (const node of all(".stage .node")) {
 		for (const e of all(".head > *, .switch, .ver, .event-slot, .events > .more", node)) if (e.offsetWidth && exceeds(e.getBoundingClientRect(), node.getBoundingClientRect(), 1)) out.push("outside its node: " + e.textContent);
+		for (const e of all(".event-label", node)) if (exceeds(e.getBoundingClientRect(), node.getBoundingClientRect(), 30)) out.push("label outside its node: " + e.textContent);
 		const labels = all(".event-slot>.event>.command", node).map((e) => e.textContent);
 		if (new Set(labels).size < labels.length) out.push("alike: " + labels);
 	}
@@ -39,6 +40,10 @@ const stageFaults = `(() => {
 func TestStageFits(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOff)
+	states := []string{
+		"hdds-17458?v=oms.3.entry5.delete-volume&e=a1.a1.a1.s1.f1.f1.f1.e1.e1",
+		"hdds-17458?v=om1.cache-over-db.om2.cache-over-db.install.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2.s2",
+	}
 	for _, state := range []string{
 		"17458?p=delete-volume", "17458?v=om1.cache-over-db-ids&k=15&p=report", "17458?k=15&w=patched&p=report",
 		"17579?k=23&p=report", "17579?p=follower-read", "16832?k=52&p=report", "16804?k=55&p=report",
@@ -46,7 +51,10 @@ func TestStageFits(t *testing.T) {
 		"17458?p=naive", "17458?p=limit-paused", "17579?p=admission", "17579?p=limit", "16804?k=4&p=before-13086",
 		"17458?k=15&p=patched", "16832?p=patched", "16804?k=67&p=patched", "16804?p=patched", "16810?p=patched",
 	} {
-		tb.open(base + "/s/hdds-" + state)
+		states = append(states, "hdds-"+state)
+	}
+	for _, state := range states {
+		tb.open(base + "/s/" + state)
 		for _, size := range [][2]int{{1920, 950}, {1440, 780}, {1366, 650}, {1280, 720}, {1024, 768}, {820, 1180}, {390, 844}} {
 			tb.size(size[0], size[1])
 			if faults := eval[string](tb, stageFaults); faults != "" {
@@ -78,6 +86,24 @@ func TestEqualPlacesLineUp(t *testing.T) {
 	}
 }
 
+// TestLabelStaysAtItsPointer checks that a narrow window does not move a label to another entry of its log.
+func TestLabelStaysAtItsPointer(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOff)
+	const astray = `[...document.querySelectorAll(".labelled .place")].flatMap((place) => [...place.querySelectorAll(".pin")].filter((pin, i, pins) => {
+		const x = pin.getBoundingClientRect().right, label = place.querySelectorAll(".label > p")[i];
+		return pins.length === 1 && (label.firstElementChild.getBoundingClientRect().left > x + 12 || label.lastElementChild.getBoundingClientRect().right < x - 12);
+	}).map(() => place.querySelector(".labels").innerText)).join()`
+	for _, state := range []string{"kafka-kip-101?k=10", "hdds-16092?k=9", "hdds-17579?k=23"} {
+		tb.open(base + "/s/" + state + "&p=report")
+		tb.wait(".labelled .pin")
+		for _, width := range []int{1366, 820, 390} {
+			tb.size(width, 900)
+			want(t, fmt.Sprint("the labels that are astray in ", state, " at ", width), eval[string](tb, astray), "")
+		}
+	}
+}
+
 // TestLongQueue checks that a queue shows its ends, and counts exactly what it leaves out.
 func TestLongQueue(t *testing.T) {
 	t.Parallel()
@@ -89,7 +115,7 @@ func TestLongQueue(t *testing.T) {
 		shown, total := eval[[]string](tb, queue), 0
 		for _, text := range shown {
 			rest := 1
-			_, _ = fmt.Sscanf(text, "%d more", &rest) // an item counts as one
+			_, _ = fmt.Sscanf(text, "%d", &rest) // an item counts as one
 			total += rest
 		}
 		if total != 11 || shown[len(shown)-1] != "c11" || width == 1920 && len(shown) < 6 || width == 390 && len(shown) > 4 {

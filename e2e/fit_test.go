@@ -40,21 +40,16 @@ const stageFaults = `(() => {
 func TestStageFits(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOff)
-	states := []string{
-		"hdds-17458?v=oms.3.entry5.delete-volume&e=a1.a1.a1.s1.f1.f1.f1.e1.e1",
-		"hdds-17458?v=om1.cache-over-db.om2.cache-over-db.install.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2.s2",
-	}
 	for _, state := range []string{
 		"17458?p=delete-volume", "17458?v=om1.cache-over-db-ids&k=15&p=report", "17458?k=15&w=patched&p=report",
 		"17579?k=23&p=report", "17579?p=follower-read", "16832?k=52&p=report", "16804?k=55&p=report",
 		"16810?k=0&p=closed", "16810?k=12&w=patched&p=report", "16092?p=rolling",
 		"17458?p=naive", "17458?p=limit-paused", "17579?p=admission", "17579?p=limit", "16804?k=4&p=before-13086",
 		"17458?k=15&p=patched", "16832?p=patched", "16804?k=67&p=patched", "16804?p=patched", "16810?p=patched",
+		"17458?v=oms.3.entry5.delete-volume&e=a1.a1.a1.s1.f1.f1.f1.e1.e1",
+		"17458?v=om1.cache-over-db.om2.cache-over-db.install.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2.s2",
 	} {
-		states = append(states, "hdds-"+state)
-	}
-	for _, state := range states {
-		tb.open(base + "/s/" + state)
+		tb.open(base + "/s/hdds-" + state)
 		for _, size := range [][2]int{{1920, 950}, {1440, 780}, {1366, 650}, {1280, 720}, {1024, 768}, {820, 1180}, {390, 844}} {
 			tb.size(size[0], size[1])
 			if faults := eval[string](tb, stageFaults); faults != "" {

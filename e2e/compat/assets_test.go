@@ -22,9 +22,10 @@ var assetKinds = map[string]struct {
 	mediaType string
 	content   *regexp.Regexp
 }{
-	".css": {"text/css", regexp.MustCompile(`\{[^{}]*:[^{}]*\}`)},
-	".js":  {"text/javascript", regexp.MustCompile(`(?m)^\s*[^/\s]`)},
-	".svg": {"image/svg+xml", regexp.MustCompile(`<svg\b`)},
+	".css":   {"text/css", regexp.MustCompile(`\{[^{}]*:[^{}]*\}`)},
+	".js":    {"text/javascript", regexp.MustCompile(`(?m)^\s*[^/\s]`)},
+	".svg":   {"image/svg+xml", regexp.MustCompile(`<svg\b`)},
+	".woff2": {"font/woff2", regexp.MustCompile(`^wOF2`)},
 }
 
 // TestAssetNames checks that static.Content and Assets.Path still know each name of a release. Both

@@ -25,7 +25,7 @@
 //	commands.jsonl     more command lines, with exit codes and JSON keys
 //
 // The tests of cmd/viz/cli read the last two. Early releases lack some of the files.
-// The code of the release produced all results.
+// The code of the release produced all results. A link that an earlier record has is not repeated.
 // A class expires, so its end was moved far ahead with the store package of the release.
 //
 // A release is never recorded anew: a corrected result goes into accepted.txt. (Some records of
@@ -33,5 +33,5 @@
 // They take the absolute paths of a clean checkout of the release, and of its program:
 //
 //	go test ./e2e/compat -run '^TestAPI$' -record CHECKOUT
-//	go test ./e2e/compat -run '^TestAnswers$' -program 0.8=PROGRAM
+//	go test ./e2e/compat -run '^TestAnswers$' -program 0.9=PROGRAM
 package compat

@@ -16,6 +16,7 @@ import (
 	"path"
 	"regexp"
 	"strings"
+	"sync"
 )
 
 //go:embed *.css *.svg *.js *.woff2 css
@@ -39,14 +40,16 @@ var kinds = map[string]string{
 // typeface is the file of the font that all pages use.
 const typeface = "inter.woff2"
 
-// Load reads the embedded files.
-func Load() Assets {
+// Load returns the embedded files. Only the first call bundles and hashes them.
+func Load() Assets { return embedded() }
+
+var embedded = sync.OnceValue(func() Assets {
 	a, err := From(files)
 	if err != nil {
 		panic(err) // they are embedded above
 	}
 	return a
-}
+})
 
 // From reads the same files from another place, such as a clone that somebody works on.
 func From(place fs.FS) (Assets, error) {
@@ -148,11 +151,11 @@ func addCSSFallbacks(sheet []byte) []byte {
 // leads to the file that took over from it.
 func (a Assets) Path(name string) string { return cmp.Or(a.paths[name], a.paths[successors[name]]) }
 
-// All returns the content of every file, by its address.
+// All returns a copy of every file, by its address.
 func (a Assets) All() map[string][]byte {
 	all := map[string][]byte{}
 	for _, address := range a.paths {
-		all[address] = a.files[path.Base(address)].content
+		all[address] = bytes.Clone(a.files[path.Base(address)].content)
 	}
 	return all
 }

@@ -159,3 +159,13 @@ func selectors(list string) (all []string) {
 	}
 	return all
 }
+
+func TestAssetsAreLoadedOnce(t *testing.T) {
+	if n := testing.AllocsPerRun(1, func() { Load() }); n > 0 {
+		t.Errorf("a second Load allocates %v times", n)
+	}
+	clear(Load().All()[Load().Path("icon.svg")])
+	if !strings.Contains(Content("icon.svg"), "<svg") {
+		t.Error("a caller of All has changed the file for everybody")
+	}
+}

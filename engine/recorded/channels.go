@@ -20,6 +20,7 @@ var outboxName = regexp.MustCompile(`(?i)out(box|going)|^sent`)
 
 // channel is a variable that holds messages, in a set, a sequence or a bag.
 type channel struct {
+	name     string
 	keys     int  // the processes that lead to such a collection: none, the receiver, or sender and receiver
 	reversed bool // the one key is the sender, or the first of two is the receiver
 
@@ -38,6 +39,7 @@ type channel struct {
 // name it.
 type channelMessage struct {
 	from, to   string
+	variable   string // of its channel
 	body       value.Value
 	comparable value.Value // see comparableBody
 	copies     int
@@ -132,7 +134,7 @@ func (c *processLayout) findChannels(chosen map[string]bool) {
 			if (keys > 0) != (c.isPerProcess[v.Name] || hasPairs) {
 				continue
 			}
-			ch := &channel{keys: keys, holders: map[string]bool{}}
+			ch := &channel{name: v.Name, keys: keys, holders: map[string]bool{}}
 			ch.isNamed = hasNetworkName(v.Name) || keys > 0 && hasQueueName(v.Name)
 			ch.isMailbox = ch.isNamed && !strings.Contains(strings.ToLower(v.Name), "queue")
 			ch.reversed = keys == 1 && outboxName.MatchString(v.Name) || keys == 2 && strings.Contains(strings.ToLower(v.Name), "inbox")
@@ -154,11 +156,14 @@ func (c *processLayout) findChannels(chosen map[string]bool) {
 	for _, ch := range c.channels {
 		withoutRoles[ch] = *ch
 	}
-	if c.assignChannelRoles(); c.removeUnprovenChannels() {
-		for ch, saved := range withoutRoles {
-			*ch = saved
+	c.assignChannelRoles()
+	for _, removeSome := range []func() bool{c.removeUnprovenChannels, c.removeArchives} {
+		if removeSome() {
+			for ch, saved := range withoutRoles {
+				*ch = saved
+			}
+			c.assignChannelRoles()
 		}
-		c.assignChannelRoles()
 	}
 }
 
@@ -330,7 +335,7 @@ func (c *processLayout) collectMessagesOfRoute(ch *channel, v value.Value, route
 // routeFromKeys returns a message without content, whose sender and receiver come from the keys of
 // its collection.
 func (ch *channel) routeFromKeys(keys []string) channelMessage {
-	var l channelMessage
+	l := channelMessage{variable: ch.name}
 	for _, name := range keys {
 		l.from, l.to, l.selector = l.to, name, l.selector+"["+name+"]"
 	}

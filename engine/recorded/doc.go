@@ -26,14 +26,20 @@
 //     a process adds to its own collection, such as a counted vote, is no message.
 //   - It holds typed records for each pair of processes of one kind, and some step removes records.
 //
-// Such a message is:
+// Beside a network that shrinks, a shared collection that only grows with it is an archive, if its
+// members come from that network or have no receiver. It holds no messages.
+//
+// A message is:
 //
 //   - received if its receiver removes it or has it as an action's argument, if it enters a variable such
 //     as received, or if it moves from the network into any variable of its receiver. One that stays in
 //     the network is received by each process that copies some of its content, unless another message
-//     fits as well. Equal numbers count only in an action such as Receive.
+//     fits as well. Equal numbers count only in an action such as Receive. One that leaves the network
+//     is also received if its receiver answers, an action such as ReceiveJoin names its type, or a
+//     step of no process copies some of its content into a shared variable.
 //   - lost if an action such as Drop or Crash removes it, a counter such as drops changes with it, its
 //     count in a bag is negative, or it enters a variable such as lost.
+//   - discarded if it leaves the network without a sign of either.
 //   - not sent yet while it is in a variable such as pendingMessages, from which its sender moves it to
 //     the network.
 //

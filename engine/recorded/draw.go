@@ -175,12 +175,21 @@ func (d *drawing) addChannel(name string, before, after map[string][]channelMess
 		}
 	}
 	hint, isAddressed := ch.describeRole(), len(ch.holders) > 1 || !ch.holders[""]
+	var holders []*scene.Node
+	var former []string // where it was drawn if an earlier release took it for a buffer
 	for i := range d.nodes {
 		node := &d.nodes[i]
 		isPeer := isAddressed && len(node.Places) > 0 && (ch.keys == 0 || d.hasValueForProcess(name, node.Title))
 		if isPeer || ch.holders[node.Title] || len(after[node.Title]) > 0 {
 			add(node, node.Title, hint)
+			holders = append(holders, node)
+		} else {
+			former = append(former, node.Key+"/"+scene.KeyOf(name))
 		}
+	}
+	for _, node := range holders {
+		place := &node.Places[len(node.Places)-1]
+		place.Was = append(place.Was, former...)
 	}
 	if ch.holders[""] || len(after[""]) > 0 {
 		add(&d.sharedNode, "", hint+", to no receiver in particular")

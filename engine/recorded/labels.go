@@ -25,8 +25,30 @@ func isTagged(message value.Value) bool {
 	return message.Kind == value.Record && len(message.Keys) == 1 && (message.Notation == value.Variant || message.Items[0].HasMembers())
 }
 
-// messageLabel returns a short name for a message: its type, the tag of a variant, or its content.
+// messageLabel returns a short name for a message: its type, or else its content.
 func messageLabel(message value.Value) string {
+	if kind := messageType(message); kind != "" {
+		return kind
+	}
+	return cmp.Or(summarizeMembers(messageContent(message), maxSummary), "message")
+}
+
+// labelFromVariable returns the variable of a record without a type. It returns "" for other messages,
+// and for a variable such as msgs, whose name says less than their content.
+func (l channelMessage) labelFromVariable() string {
+	if l.body.Kind != value.Record || messageType(l.body) != "" {
+		return ""
+	}
+	name := lastPathElement(l.variable)
+	rest := networkWords.ReplaceAllString(spaceWords(name), "")
+	if strings.TrimSpace(queueWords.ReplaceAllString(rest, "")) == "" {
+		return ""
+	}
+	return shortenText(name, maxSummary)
+}
+
+// messageType returns the type of a message or the tag of a variant, or "" if it has neither.
+func messageType(message value.Value) string {
 	if isTagged(message) {
 		return message.Keys[0].Text
 	}
@@ -39,7 +61,7 @@ func messageLabel(message value.Value) string {
 			return messageLabel(inner)
 		}
 	}
-	return cmp.Or(summarizeMembers(messageContent(message), maxSummary), "message")
+	return ""
 }
 
 // messageContent returns a message without the fields that its route and its label show.

@@ -27,7 +27,8 @@ func (n *naming) recordStep(actor string, transits []engine.Transit, r *engine.R
 }
 
 func newTransit(l channelMessage, phase engine.Phase) engine.Transit {
-	return engine.Transit{Message: engine.Message{From: l.from, To: l.to, Text: l.body.String()}, Phase: phase, Label: messageLabel(l.body)}
+	message := engine.Message{From: l.from, To: l.to, Text: l.body.String()}
+	return engine.Transit{Message: message, Phase: phase, Label: messageLabel(l.body), Shown: l.labelFromVariable()}
 }
 
 // findActor returns the process that takes a step. The best evidence is PlusCal's pc, then an

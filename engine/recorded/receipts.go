@@ -3,6 +3,7 @@ package recorded
 import (
 	"regexp"
 	"slices"
+	"strings"
 
 	"interleave/engine/value"
 )
@@ -13,15 +14,18 @@ var exchangingName = regexp.MustCompile(`(?i)rec(ei)?v|rcv|deliver|exchange|hear
 // receiptEvidence holds the evidence of who has taken the messages that leave the network in one
 // step. Rounds of synchronous protocols deliver to many processes at once.
 type receiptEvidence struct {
-	actor     string
-	changed   []string                   // the processes whose own values change
-	gained    map[string]map[string]bool // the plain values that are new in each
-	isForAll  bool                       // the action says that it delivers
-	endFields []string
+	layout      *processLayout
+	action      string
+	actor       string
+	changed     []string                   // the processes whose own values change
+	gained      map[string]map[string]bool // the plain values that are new in each
+	sharedGains map[string]bool            // those that are new in shared variables, apart from counters
+	isForAll    bool                       // the action says that it delivers
+	endFields   []string
 }
 
 func (c *processLayout) newReceiptEvidence(m stateStep, actor string) receiptEvidence {
-	r := receiptEvidence{actor: actor, gained: map[string]map[string]bool{}, endFields: slices.Concat(c.ends.senders, c.ends.receivers)}
+	r := receiptEvidence{layout: c, action: m.action.Name, actor: actor, sharedGains: map[string]bool{}, gained: map[string]map[string]bool{}, endFields: slices.Concat(c.ends.senders, c.ends.receivers)}
 	if faultName.MatchString(m.action.Name) || discardingName.MatchString(m.action.Name) {
 		return r
 	}
@@ -30,6 +34,7 @@ func (c *processLayout) newReceiptEvidence(m stateStep, actor string) receiptEvi
 	r.changed = r.changed[:min(len(r.changed), maxGuessedProcesses)]
 	for _, change := range own {
 		if !c.isPerProcess[change.name] {
+			r.noteSharedGains(change)
 			continue
 		}
 		for _, part := range changedParts(change.before, change.after) {
@@ -40,6 +45,35 @@ func (c *processLayout) newReceiptEvidence(m stateStep, actor string) receiptEvi
 		}
 	}
 	return r
+}
+
+func (r receiptEvidence) noteSharedGains(c change) {
+	if lostName.MatchString(c.name) {
+		return
+	}
+	for _, d := range value.Inside(c.before, c.after) {
+		if d.Old.Kind != value.Number {
+			collectGainedValues(r.sharedGains, memberPair{before: d.Old, after: d.Now})
+		}
+	}
+}
+
+// isHandled reports whether a step shows that a message has arrived, although no value of its
+// receiver changes. sent has the messages that the step sends.
+func (r receiptEvidence) isHandled(l channelMessage, sent []channelMessage) bool {
+	switch words := spaceWords(r.action); {
+	case l.to == "" || discardingName.MatchString(r.action):
+		return false
+	case r.actor == noProcess && isReceiving(r.action) && r.layout.hasGuessedReceiver(l):
+		return true
+	case faultName.MatchString(r.action):
+		return false
+	case slices.ContainsFunc(sent, func(answer channelMessage) bool { return answer.from == l.to }):
+		return true
+	case receivingWord.MatchString(words) && namesTypeOf(words, l) && !strings.Contains(words, "timeout"):
+		return true
+	}
+	return r.actor == noProcess && r.countValues(l.body, r.sharedGains) > 0
 }
 
 // collectGainedValues adds the plain values that a member has gained.

@@ -120,7 +120,7 @@ func (c *processLayout) interpretStep(m stateStep) (actor string, transits []eng
 	for _, l := range slices.Concat(subtractMessages(t.went, withNetworkReceivers(noted, wasSent)), c.messagesReadInPlace(m, actor, t)) {
 		id, phase := l.id(), phaseOfRemovedMessage(l, actor, m.action.Name)
 		takers := receipts().receiversOf(l, phase == engine.Received)
-		if len(takers) == 0 && actor == noProcess && isReceiving(m.action.Name) && !discardingName.MatchString(m.action.Name) && c.hasGuessedReceiver(l) {
+		if len(takers) == 0 && phase == engine.Discarded && receipts().isHandled(l, t.came) {
 			phase = engine.Received
 		}
 		if len(takers) == 0 {

@@ -1,0 +1,53 @@
+package recorded
+
+import "slices"
+
+// removeArchives removes the channels that only record past messages, and reports whether there were
+// any. An archive is shared, never shrinks, and stands beside a network that does.
+func (c *processLayout) removeArchives() bool {
+	count := len(c.channels)
+	for name, ch := range c.channels {
+		mayBeArchive := ch.keys == 0 && ch.keepsAll && ch.role == inNetwork && !ch.isChosen
+		if mayBeArchive && count > 1 && !c.trace.sampled && c.recordsNetwork(name) {
+			delete(c.channels, name)
+		}
+	}
+	return len(c.channels) < count
+}
+
+// recordsNetwork reports whether a channel grows as messages enter or leave a network, and gains no
+// other message with a receiver.
+func (c *processLayout) recordsNetwork(variable string) bool {
+	records := false
+	for i := 1; i < len(c.trace.States); i++ {
+		changes, action := c.trace.changesBetween(i-1, i), c.trace.States[i].Action
+		var added, sent, taken []channelMessage
+		for _, change := range changes {
+			if change.name == variable {
+				added, _ = c.addedAndRemovedMessages(c.channels[variable], change)
+			} else if c.mayBeShrinkingNetwork(change.name) {
+				came, went := c.addedAndRemovedMessages(c.channels[change.name], change)
+				sent, taken = append(sent, came...), append(taken, went...)
+			}
+		}
+		unexplained := subtractMessages(added, slices.Concat(sent, taken))
+		if slices.ContainsFunc(unexplained, func(l channelMessage) bool { return l.to != "" }) {
+			return false
+		}
+		actor := c.actingProcess(c.withoutChannelChanges(changes), action)
+		// What its sender moves may as well go from a buffer to the network.
+		isHandled := func(l channelMessage) bool { return l.from != actor || isReceiving(action.Name) }
+		notMoved := subtractMessages(added, taken)
+		recordsReceipt := slices.ContainsFunc(subtractMessages(added, notMoved), isHandled)
+		recordsSending := len(notMoved) > 0 && len(sent) > 0
+		records = records || recordsReceipt || recordsSending
+	}
+	return records
+}
+
+// mayBeShrinkingNetwork reports whether messages leave a variable that may be a network. Beside an
+// archive, a network looks like a buffer.
+func (c *processLayout) mayBeShrinkingNetwork(variable string) bool {
+	ch := c.channels[variable]
+	return ch != nil && !ch.keepsAll && !ch.isStore && !bufferName.MatchString(variable)
+}

@@ -34,6 +34,7 @@ type processLayout struct {
 	promoted        map[string]bool         // the processes of a second kind, which up to revision 3 were keys of shared cells
 	channels        map[string]*channel     // by variable
 	candidates      map[string]bool         // the variables that have the shape of a channel
+	reordered       map[string]bool         // see findReorderedVariables
 	forms           func() map[string]*form // by variable; computed when the first state is drawn
 }
 
@@ -59,6 +60,7 @@ func newProcessLayout(t *Trace, choice layoutChoice) *processLayout {
 		}
 		c.findChannels(choice.messages)
 	}
+	c.reordered = c.findReorderedVariables()
 	c.legacyProcesses = c.legacyProcessSet(t, chosen)
 	c.forms, c.svgFrame = sync.OnceValue(c.measureForms), sync.OnceValue(c.trace.measureSVGFrame)
 	return c

@@ -59,7 +59,9 @@ func removeNonMessages(entries []channelMessage) []channelMessage {
 }
 
 // id returns a text that is the same for equal messages, in any channel.
-func (l channelMessage) id() string { return l.from + "\n" + l.to + "\n" + l.comparable.String() }
+func (l channelMessage) id() string {
+	return l.from + "\n" + l.to + "\n" + sortMembers(l.comparable).String()
+}
 
 // findMessageField returns the first field of a message that has one of the names, where a usual
 // name of an end beats a guessed one. It also looks into the content of a variant and into a

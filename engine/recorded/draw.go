@@ -140,7 +140,7 @@ func (d *drawing) addVariable(before, after Var) {
 	was, is := d.splitByProcess(before.Value), d.splitByProcess(after.Value)
 	for i := range d.nodes {
 		node, at := &d.nodes[i], d.first+i
-		s, m := trackedValue{variable: name, process: node.Title}, memberPair{before: was[at], after: is[at]}
+		s, m := trackedValue{variable: name, process: node.Title}, memberPair{before: d.spell(name, was[at]), after: d.spell(name, is[at])}
 		if !d.hasValueForProcess(name, node.Title) {
 			continue
 		}

@@ -33,6 +33,8 @@ func (c *processLayout) cellRevision(t *Trace) int {
 		return c.needsLegacyCellAlias(v) || c.legacyProcesses.isPerProcess[v.Name] && !c.isPerProcess[v.Name]
 	}
 	switch {
+	case len(c.reordered) > 0:
+		return 6
 	case t.isCorrected:
 		return 5
 	case len(c.promoted) > 0:

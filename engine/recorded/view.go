@@ -23,7 +23,7 @@ func (c *processLayout) buildView(vars []Var, hidden map[string]bool) engine.Vie
 		case c.isPerProcess[v.Name]:
 			for i, part := range c.splitByProcess(v.Value) {
 				if c.hasCell(v.Name, c.names[i]) {
-					c.addCell(view.Panels[i], v.Name, part)
+					c.addCell(view.Panels[i], v.Name, c.spell(v.Name, part))
 				}
 			}
 		case !isPicture(v.Value):
@@ -102,8 +102,8 @@ func (c *processLayout) changedViews(changes []change, hidden map[string]bool) (
 		case c.isPerProcess[change.name]:
 			for _, part := range changedParts(change.before, change.after) {
 				p := pair(c.positions[part.name], part.name)
-				c.addCell(p[0], change.name, part.before)
-				c.addCell(p[1], change.name, part.after)
+				c.addCell(p[0], change.name, c.spell(change.name, part.before))
+				c.addCell(p[1], change.name, c.spell(change.name, part.after))
 			}
 		default:
 			for i, v := range []value.Value{change.before, change.after} {

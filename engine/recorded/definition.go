@@ -12,6 +12,9 @@ import (
 // maxOperators is the number of definitions through which a property's variables are looked for.
 const maxOperators = 200
 
+// maxHead is the number of bytes that a name may have with its parameters.
+const maxHead = 500
+
 // operator is a definition at the top level of a module.
 type operator struct {
 	name string
@@ -37,25 +40,12 @@ func (s specSources) definitionOfProperty(t *Trace) *engine.Definition {
 	if t == nil || t.Finding.Rule == "" || !t.hasViolation() {
 		return nil
 	}
-	operators := s.findOperators(t.Module)
-	first, ok := operators[t.Finding.Rule]
-	if !ok {
+	variables, used := s.followProperty(t)
+	if len(used) == 0 {
 		return nil
 	}
-	d, used := &engine.Definition{Name: first.name}, []operator{first}
-	for i := 0; i < len(used) && i < maxOperators; i++ {
-		for _, name := range used[i].freeNames() {
-			isUsed := func(o operator) bool { return o.name == name }
-			if slices.ContainsFunc(t.States[0].Vars, func(v Var) bool { return v.Name == name }) {
-				if !slices.Contains(d.Variables, name) {
-					d.Variables = append(d.Variables, name)
-				}
-			} else if o, ok := operators[name]; ok && !slices.ContainsFunc(used, isUsed) {
-				used = append(used, o)
-			}
-		}
-	}
-	d.Text, used = first.text, used[1:min(len(used), maxOperators)]
+	first, used := used[0], used[1:]
+	d := &engine.Definition{Name: first.name, Text: first.text, Variables: variables}
 	for last := first; len(used) > 0 && last.isAliasOf(used[0]); last, used = used[0], used[1:] {
 		d.Text += "\n" + used[0].text
 	}
@@ -73,6 +63,7 @@ func (o operator) isAliasOf(other operator) bool {
 }
 
 // freeNames returns the names in a definition that may be variables or operators, in their order.
+// An operator of an instance is named like "T!Range".
 func (o operator) freeNames() (names []string) {
 	head, body, _ := strings.Cut(strings.Replace(o.code, "≜", "==", 1), "=")
 	if params, domain, isFunction := strings.Cut(head, `\in`); isFunction {
@@ -82,11 +73,18 @@ func (o operator) freeNames() (names []string) {
 	for _, m := range nameInCode.FindAllStringSubmatch(head, -1) {
 		isBound[m[2]] = true
 	}
-	for _, m := range nameInCode.FindAllStringSubmatch(body, -1) {
-		before, after := strings.TrimSpace(m[1]), strings.TrimSpace(m[3])
+	qualifiers := map[int]string{} // by the offset of the name that follows
+	for _, m := range nameInCode.FindAllStringSubmatchIndex(body, -1) {
+		start, end := m[4], m[5]
+		name := qualifiers[start] + body[start:end]
+		if gap := qualifierEnd.FindStringSubmatch(body[end:min(len(body), end+maxHead)]); gap != nil && len(name) < maxHead {
+			qualifiers[end+len(gap[1])] = name + "!"
+			continue
+		}
+		before, after := strings.TrimSpace(body[m[0]:start]), strings.TrimSpace(body[end:m[1]])
 		isField := before == "." || after == "|->" || strings.HasPrefix(after, ":") && (before == "[" || before == ",")
-		if !isField && before != `\` && after != "<-" && !isBound[m[2]] {
-			isBound[m[2]], names = true, append(names, m[2])
+		if !isField && before != `\` && after != "<-" && !isBound[name] {
+			isBound[name], names = true, append(names, name)
 		}
 	}
 	return names
@@ -149,7 +147,6 @@ func splitQuint(text string) []operator {
 // splitDefinitions cuts a module at the lines that begin a unit, and returns the units with a name.
 // classify gets each line of code that is not blank, and the code from there on.
 func splitDefinitions(text, code string, classify func(line, rest string) (name string, begins bool)) (all []operator) {
-	const maxHead = 500
 	var name string
 	var start, end, offset int
 	finish := func() {

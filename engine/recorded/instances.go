@@ -1,0 +1,116 @@
+package recorded
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+var (
+	instanceBody = regexp.MustCompile(`\A([^=≜]*)(?:==|≜)\s*INSTANCE\s+([\pL\pN_]+)`)
+	substitution = regexp.MustCompile(`(?:\bWITH|,)\s*([\pL\pN_]+)\s*<-`)
+	// qualifierEnd matches what stands between the name of an instance and that of its operator.
+	qualifierEnd = regexp.MustCompile(`\A(\s*(?:\((?:[^()]|\([^()]*\))*\))?\s*!\s*)[\pL\pN_]`)
+)
+
+// A scope says what names mean in the checked module, or in an instance of a module.
+type scope struct {
+	operators     map[string]operator
+	outer         *scope              // the one that defines the instance, or nil
+	substitutions map[string][]string // for each name that WITH replaces, those that it uses of outer
+	instances     map[string]*scope
+	followed      map[string]bool
+}
+
+// A nameWalk follows the names in a property to the variables that it reads.
+type nameWalk struct {
+	sources   specSources
+	state     []Var
+	operators map[string]map[string]operator // by the module that sees them
+	queue     []scopedOperator
+
+	variables []string
+	used      []operator
+}
+
+type scopedOperator struct {
+	operator
+	scope *scope
+}
+
+// followProperty returns the variables that the violated property of a trace reads, and the
+// definitions through which it does, its own first. There are none if no module defines it.
+func (s specSources) followProperty(t *Trace) (variables []string, used []operator) {
+	w := nameWalk{sources: s, state: t.States[0].Vars, operators: map[string]map[string]operator{}}
+	w.follow(w.newScope(t.Module, nil), t.Finding.Rule)
+	for i := 0; i < min(len(w.queue), maxOperators); i++ {
+		for _, name := range w.queue[i].freeNames() {
+			w.follow(w.queue[i].scope, name)
+		}
+	}
+	return w.variables, w.used
+}
+
+func (w *nameWalk) newScope(module string, outer *scope) *scope {
+	if w.operators[module] == nil {
+		w.operators[module] = w.sources.findOperators(module)
+	}
+	return &scope{operators: w.operators[module], outer: outer, substitutions: map[string][]string{}, instances: map[string]*scope{}, followed: map[string]bool{}}
+}
+
+// follow notes what a name, such as "log" or "T!Range", stands for in a scope.
+func (w *nameWalk) follow(in *scope, name string) {
+	if in == nil || in.followed[name] {
+		return
+	}
+	in.followed[name] = true
+	instance, member, isQualified := strings.Cut(name, "!")
+	replacements, isReplaced := in.substitutions[name]
+	o, isOperator := in.operators[name]
+	isVariable := slices.ContainsFunc(w.state, func(v Var) bool { return v.Name == name })
+	switch {
+	case isQualified:
+		w.follow(w.enterInstance(in, instance), member)
+	case isReplaced:
+		for _, replacement := range replacements {
+			w.follow(in.outer, replacement)
+		}
+	case isOperator && !isVariable:
+		w.noteUse(o)
+		w.queue = append(w.queue, scopedOperator{o, in})
+	case in.outer != nil: // WITH may leave out "x <- x"
+		w.follow(in.outer, name)
+	case isVariable:
+		w.variables = append(w.variables, name)
+	}
+}
+
+func (w *nameWalk) noteUse(o operator) {
+	if len(w.used) < maxOperators && !slices.Contains(w.used, o) {
+		w.used = append(w.used, o)
+	}
+}
+
+// enterInstance returns the scope of a named instance, or nil if the opened modules lack it.
+func (w *nameWalk) enterInstance(outer *scope, name string) *scope {
+	if inner, ok := outer.instances[name]; ok {
+		return inner
+	}
+	o := outer.operators[name]
+	m := instanceBody.FindStringSubmatch(o.code)
+	if m == nil { // "Inv!2" is a part of an operator
+		w.follow(outer, name)
+		return nil
+	}
+	w.noteUse(o)
+	head, module := m[1], m[2]
+	if w.sources.modules[module] == nil {
+		return nil
+	}
+	inner, expressions := w.newScope(module, outer), substitution.Split(o.code, -1)[1:]
+	for i, replaced := range substitution.FindAllStringSubmatch(o.code, -1) {
+		inner.substitutions[replaced[1]] = operator{code: head + "== " + expressions[i]}.freeNames()
+	}
+	outer.instances[name] = inner
+	return inner
+}

@@ -45,6 +45,14 @@ type Board struct {
 
 func (b Board) hasSeveralPanels() bool { return len(b.Panels) > 1 }
 
+// needsStacking reports whether a row has a value of an opened file that is too long for a column of
+// the panel, so that each value gets the whole width.
+func (b Board) needsStacking(r Row) bool {
+	const lettersInRow = 42
+	room := lettersInRow / min(len(b.Panels), 3) // with more, the table scrolls
+	return b.Captions == nil && slices.ContainsFunc(r.Cells, func(c engine.Cell) bool { return c.Data != nil && len(c.Value) > room })
+}
+
 // ariaLabel returns the table's name for a screen reader, such as "values of om1, om2".
 func (b Board) ariaLabel() string {
 	var names []string

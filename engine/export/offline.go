@@ -25,6 +25,7 @@ type offlinePageData struct {
 	Lanes         []lane
 	Data          scriptData
 	At, Len       int
+	Property      *engine.Definition // that an opened trace violates, or nil
 }
 
 // lane is one run of the page: the only one, or one of two.
@@ -101,6 +102,7 @@ func newOfflinePageData(r *replayedRun) offlinePageData {
 	p := offlinePageData{sheet: r.buildSheet(), Style: static.Tokens() + static.Content("stage.css") + offlineStyle, Script: static.Content("stage.js") + static.Content("timeline.js") + offlineScript, At: r.at.Step, Len: r.Trace.Len()}
 	if r.at.Scenario.FromFile() {
 		p.Style += static.Content("tree.css")
+		p.Property = r.at.Scenario.Definition
 	}
 	p.Policy = fmt.Sprintf("default-src 'none'; font-src data:; style-src '%s'; script-src '%s'", contentHash(p.Style), contentHash(p.Script))
 	texts := textTable{&p.Data, map[shownText]int{}}

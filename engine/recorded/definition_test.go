@@ -114,3 +114,9 @@ func TestPropertyLeadsStageAndTimeline(t *testing.T) {
 		t.Error("the specification changes the steps or the cells")
 	}
 }
+
+func TestSavedPageHasTheDefinition(t *testing.T) {
+	if page := exported(t, "html", opened(t, "rows/logs.out", "rows/Ledger.tla")); !strings.Contains(page, "SealedAgree ==") {
+		t.Error("the page lacks the definition")
+	}
+}

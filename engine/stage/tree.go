@@ -60,12 +60,12 @@ func memberClass(parent scene.Layout, t scene.Tree) string {
 	return joinClasses(textIf(isBox, "thing"), textIf(isBox && isNew, "changed"), textIf(!isBox && isInline(t), "inline"), changeMarks[t.Change].class)
 }
 
-// breakablePath renders the path of a nested value. A long one may wrap before a "." or a "[".
+// breakablePath renders a path or a formula. A long one may wrap before a "." or a "[", and after a "(".
 func breakablePath(text string) templ.Component {
 	const surelyFits = 28
 	html := templ.EscapeString(text)
 	if len(text) > surelyFits {
-		html = strings.NewReplacer(".", "<wbr>.", "[", "<wbr>[").Replace(html)
+		html = strings.NewReplacer("..", "..", ".", "<wbr>.", "[", "<wbr>[", "(", "(<wbr>").Replace(html)
 	}
 	return templ.Raw(html)
 }

@@ -19,11 +19,13 @@ type File struct {
 	violates  bool               // the step breaks a rule
 	edits     templ.Component    // what the step has changed
 	variables variableBar
+	unmatched string // see describeUnmatchedFilter
 	picture   string // a data URL of the specification's own drawing of the state, or ""
 }
 
 func newFile(r *Run) *File {
 	f := &File{step: r.addr.Step, property: r.addr.Scenario.Definition, violates: len(r.analysis.NewViolations(r.addr.Step)) > 0, edits: stage.Edits(r.Stage().Scene.Edits), variables: newVariableBar(r)}
+	f.unmatched = describeUnmatchedFilter(r.Stage().Scene, r.addr.Look, f.variables.variables)
 	if r.after.Picture != "" { // as an image, in which nothing can run
 		f.picture = "data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString([]byte(r.after.Picture))
 	}

@@ -35,6 +35,26 @@ func (p *Page) buildFile() {
 	o.Tools = filterVariables(r, &drawn)
 	p.Stage, p.File = singleStage(drawn.Render(o), stage.TreeLegend(true)), newFile(r)
 	p.Headline.SkipReason = skipReason(r)
+	if name := undefinedProperty(r); name != "" && p.Headline.Verdict.More == "" {
+		p.Headline.Verdict.More = "No opened module defines " + name + "."
+	}
+}
+
+// undefinedProperty returns the name of the property that the step shown violates, if the opened
+// files lack its definition. Otherwise it returns "".
+func undefinedProperty(r *Run) string {
+	s := r.addr.Scenario
+	v, isViolated := r.analysis.ViolationAt(r.addr.Step)
+	if !isViolated || s.Definition != nil {
+		return ""
+	}
+	if s.Finding != nil {
+		v.Title = s.Finding.Rule
+	}
+	if strings.Contains(v.Title, " ") { // a description, since the file names no property
+		return ""
+	}
+	return v.Title
 }
 
 // buildRecording adds the headline and the tabs of a trace or a log, which has only one run.

@@ -167,6 +167,29 @@ func filterVariables(r *Run, drawn *stage.Stage) (tools func(scene.Place) templ.
 	return func(place scene.Place) templ.Component { return variableTools(byName[place.Tree.Key], "-1") }
 }
 
+// describeUnmatchedFilter says why the reader's filter leaves nothing of a scene. It returns "" if it
+// leaves something.
+func describeUnmatchedFilter(drawing scene.Scene, look address.Look, variables []variable) string {
+	hasMatch := func(look address.Look) bool {
+		return slices.ContainsFunc(drawing.Nodes, func(n scene.Node) bool {
+			return len(filterPlaces(n.Places, look, func(string) bool { return false })) > 0
+		})
+	}
+	words := strings.Fields(strings.ToLower(look.Filter))
+	if len(words) == 0 || hasMatch(look) {
+		return ""
+	}
+	if look.OnlyChanged = false; hasMatch(look) {
+		return fmt.Sprintf("Nothing that matches “%s” changes in this step.", look.Filter)
+	}
+	for _, v := range variables {
+		if v.isHidden && containsAny(v.Name, words) {
+			return v.Name + " matches, but is hidden. Show it under Variables."
+		}
+	}
+	return fmt.Sprintf("No name in the diagram matches “%s”. The filter does not search values.", look.Filter)
+}
+
 // filterPlaces returns the places (the variables of a node) to show: first the pinned ones, whole,
 // then the others, cut down by the reader's filter text and "only what changed".
 func filterPlaces(places []scene.Place, look address.Look, isPinned func(variable string) bool) []scene.Place {

@@ -23,6 +23,9 @@ type Call struct {
 	// Decisive is the key of the line in which the bug or its fix takes effect, or "" for a routine call.
 	// The page keeps showing a call that has one.
 	Decisive string
+	// Postpones marks a decisive call in which a fix only puts the work off, as by refusing a read. The
+	// page moves on once the component runs that line again, with the same Argument.
+	Postpones bool
 }
 
 // Call records that a component calls a function in this step, and returns the record to fill in.

@@ -46,7 +46,7 @@ func recordOvertakenApply(x int8, r *member, rec *engine.Recorder) {
 	if rec != nil && r.phase == begun {
 		call := recordApply(x, r, r, rec)
 		call.Ran("lock", "waits: a commit stores index %d", r.disk.consistentIndex)
-		call.Decisive = "lock"
+		call.Decisive, call.Postpones = "lock", r.memory.consistentIndex != r.nextEntry()
 	}
 }
 

@@ -83,7 +83,7 @@ func (m *model) recordRaise(s *state, i int8, r *engine.Recorder) {
 		return
 	case task.PeerKnown:
 		if call.Ran("cap", "min(%d, %d)", task.Adopted, task.PeerBCSID); task.Adopted > max(task.PeerBCSID, own.BCSID) {
-			call.Decisive = "cap"
+			call.Decisive, call.Postpones = "cap", true
 		}
 	case v.SendsBCSID:
 		call.Ran("cap", "none sent")
@@ -95,7 +95,7 @@ func (m *model) recordRaise(s *state, i int8, r *engine.Recorder) {
 	}
 	call.Ran("raise", "%d → %d", own.BCSID, value)
 	if value > s.nodes[task.Peer()-1].replica.BCSID || m.lacksChunkUpTo(own, value) {
-		call.Decisive = "raise"
+		call.Decisive, call.Postpones = "raise", false
 	}
 }
 

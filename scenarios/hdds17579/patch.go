@@ -51,7 +51,7 @@ func (m *model) recordStatusCall(s *state, x int8, rec *engine.Recorder) {
 		call.Ran(line, "%t", isReady)
 	}
 	if hasReachedStartup && !(isReady && o.CaughtUp(n)) {
-		call.Decisive = line
+		call.Decisive, call.Postpones = line, !isReady
 	}
 }
 

@@ -21,16 +21,17 @@ type Code struct {
 
 // At returns the code at a step of a run, or nil if the scenario has none. stepLink may be nil.
 func At(setup engine.Setup, trace engine.Trace, step int, stepLink func(int) page.Link) *Code {
-	return newCode(setup, trace, step, -1, stepLink)
+	return newCode(setup, trace, step, runFailure{step: -1}, stepLink)
 }
 
-// Explaining is like [At], but stays with the call behind a failure once the run has passed that. If
+// Explaining is like [At], but stays with the call behind a failure once that is inevitable. If
 // failure is -1, that is the run's first.
 func Explaining(f *analysis.Forecast, step, failure int, stepLink func(int) page.Link) *Code {
-	return newCode(f.Setup, f.Trace, step, max(failure, f.Marks.Harm), stepLink)
+	isInevitable := f.At(min(step, f.Trace.Len())) == analysis.Decided
+	return newCode(f.Setup, f.Trace, step, runFailure{max(failure, f.Marks.Harm), isInevitable}, stepLink)
 }
 
-func newCode(setup engine.Setup, trace engine.Trace, step, failure int, stepLink func(int) page.Link) *Code {
+func newCode(setup engine.Setup, trace engine.Trace, step int, failure runFailure, stepLink func(int) page.Link) *Code {
 	listing, ok := listingAt(setup, trace, min(step, trace.Len()), failure)
 	if !ok {
 		return nil

@@ -106,26 +106,29 @@ type stepCall struct {
 	isOn    bool
 }
 
-// listingAt returns the diff to show at a step of a run, or false if the patch has none. failure is the step
-// of the failure to explain, or -1. The listing has the latest decisive call up to both steps, or else
-// the latest call, and in its other hunks the calls that belong to that one. From the failure on, that is
-// a call of a component with a part in the failure, or there is none.
-func listingAt(setup engine.Setup, trace engine.Trace, step, failure int) (codeListing, bool) {
+// A runFailure is the failure that a listing explains.
+type runFailure struct {
+	step         int  // -1: the run has none
+	isInevitable bool // at the step shown
+}
+
+// listingAt returns the diff to show at a step of a run, or false if the patch has none. The listing has
+// the main call among the candidates, and in its other hunks the calls that belong to that one.
+func listingAt(setup engine.Setup, trace engine.Trace, step int, failure runFailure) (codeListing, bool) {
 	s := setup.Scenario()
 	patch, ok := patchListing(s)
 	if !ok {
 		return codeListing{}, false
 	}
 	calls := collectCalls(setup, trace.Steps[:step+1], patch)
-	candidates := calls
-	if failure >= 0 && failure <= step {
-		involved := involvedComponents(trace, failure)
-		candidates = slices.DeleteFunc(slices.Clone(calls), func(c stepCall) bool { return c.step > failure || !involved[c.Component] })
+	if failure.step < 0 {
+		markRetries(calls)
 	}
+	candidates := candidateCalls(calls, trace, step, failure)
 	if len(candidates) == 0 {
 		return plainListing(s, chosenVersion(setup, patch)), true
 	}
-	main := slices.Index(calls, candidates[mainCall(candidates, failure)])
+	main := slices.Index(calls, candidates[mainCall(candidates, failure.step)])
 	listing := plainListing(s, calls[main].version)
 	direction := -1 // the hunks are in the order in which they run
 	for i := range listing.Hunks {
@@ -143,6 +146,36 @@ func listingAt(setup engine.Setup, trace engine.Trace, step, failure int) (codeL
 		}
 	}
 	return listing, true
+}
+
+// markRetries replaces each call that takes up postponed work by a copy in which the same line is decisive.
+func markRetries(calls []stepCall) {
+	type work struct{ component, function, argument string }
+	postponedAt := map[work]string{}
+	for i, call := range calls {
+		w := work{call.Component, call.Function, call.Argument}
+		if call.Postpones {
+			postponedAt[w] = call.Decisive
+		}
+		if _, ran := call.Values[postponedAt[w]]; ran && call.Decisive == "" {
+			retry := *call.Call
+			retry.Decisive = postponedAt[w]
+			calls[i].Call = &retry
+		}
+	}
+}
+
+// candidateCalls returns the calls that a step may show. Once the failure has happened, those are the
+// calls up to it of the components with a part in it. While it is inevitable, they must be decisive too.
+func candidateCalls(calls []stepCall, trace engine.Trace, step int, failure runFailure) []stepCall {
+	isAhead := step < failure.step
+	if failure.step < 0 || isAhead && !failure.isInevitable {
+		return calls
+	}
+	involved := involvedComponents(trace, failure.step)
+	return slices.DeleteFunc(slices.Clone(calls), func(c stepCall) bool {
+		return c.step > failure.step || !involved[c.Component] || isAhead && c.Decisive == ""
+	})
 }
 
 // involvedComponents returns those whose values violate a property at the step of a failure, and

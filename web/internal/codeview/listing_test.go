@@ -9,6 +9,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
+	"interleave/engine/compare"
 	"interleave/scenarios"
 )
 
@@ -125,15 +126,63 @@ func TestShownCall(t *testing.T) {
 			t.Fatal(err)
 		}
 		f := analysis.Predict(nil, setup, schedule)
-		listing, _ := listingAt(setup, f.Trace, c.step, f.Marks.Harm)
-		var got []string
-		for _, h := range listing.Hunks {
-			if h.Call != nil {
-				got = append(got, fmt.Sprintf("%s@%d:%s", h.Call.Component, h.Step, h.Call.Decisive))
+		if got := shownCalls(Explaining(f, c.step, -1, nil)); got != c.want {
+			t.Errorf("%+v: got %q", c, got)
+		}
+	}
+}
+
+// shownCalls returns "component@step:decisive line" for each hunk with a call.
+func shownCalls(code *Code) string {
+	var all []string
+	for _, h := range code.listing.Hunks {
+		if h.Call != nil {
+			all = append(all, fmt.Sprintf("%s@%d:%s", h.Call.Component, h.Step, h.Call.Decisive))
+		}
+	}
+	return strings.Join(all, " ")
+}
+
+// TestCallAtGoodEnd checks that a patched run ends beside the call that has let it end well, on the
+// step page and in a lesson.
+func TestCallAtGoodEnd(t *testing.T) {
+	for _, c := range []struct{ id, preset, want string }{
+		{"hdds-17458", "report", "om2@29:await"},
+		{"hdds-17579", "report", "om2@33:term"},
+		{"hdds-17579", "patched", "om2@29:term"},
+		{"hdds-17579", "restart", "om1@26:term"},
+		{"hdds-16832", "report", "a@7:always"},
+		{"hdds-16804", "report", "d1@55:keep d1@67:requeue"},
+		{"hdds-16810", "report", "d2@9: d3@11:cap"},
+		{"hdds-16810", "b", "d2@13: d3@14:cap"},
+		{"hdds-16810", "converges", "d1@11: d3@14:cap"},
+		{"hdds-13086", "patched", "d1@5:drop"},
+		{"hdds-16092", "report", "om1@12:compare"},
+		{"etcd-13766", "report", "m2@15:lock"},
+		{"kafka-kip-101", "report", "b2@8:ask"},
+	} {
+		setup, schedule, err := engine.Find(reports, c.id).Preset(c.preset)
+		if err != nil {
+			t.Fatal(err)
+		}
+		setup, _ = compare.WithRole(setup, engine.SetupPatched)
+		f := analysis.Predict(nil, setup, schedule)
+		for _, code := range []*Code{Explaining(f, f.Trace.Len(), -1, nil), At(setup, f.Trace, f.Trace.Len(), nil)} {
+			if got := shownCalls(code); got != c.want {
+				t.Errorf("%+v: got %q", c, got)
 			}
 		}
-		if strings.Join(got, " ") != c.want {
-			t.Errorf("%+v: got %q", c, got)
+	}
+}
+
+// TestCallsOnceFailureIsInevitable checks that the round of d2 is not shown beside the cause on d3,
+// which "Why?" tells from step 8 on.
+func TestCallsOnceFailureIsInevitable(t *testing.T) {
+	setup, schedule, _ := engine.Find(reports, "hdds-16810").Preset("report")
+	f := analysis.Searching(t.Context()).Decide(analysis.Predict(nil, setup, schedule))
+	for step, want := range map[int]string{7: "d1@2: d2@4:", 8: "", 11: "", 12: "d2@9: d3@12:raise"} {
+		if got := shownCalls(Explaining(f, step, -1, nil)); got != want {
+			t.Errorf("step %d shows %q, want %q", step, got, want)
 		}
 	}
 }
@@ -165,7 +214,7 @@ func TestBlamedCall(t *testing.T) {
 		setup, _ := s.Setup(c.setup)
 		schedule, _ := s.Schedule(c.events)
 		f := analysis.Predict(nil, setup, schedule)
-		if listing, _ := listingAt(setup, f.Trace, f.Own, f.Own); listing.Hunks[0].Step != c.want {
+		if listing := Explaining(f, f.Own, f.Own, nil).listing; listing.Hunks[0].Step != c.want {
 			t.Errorf("%+v: got step %d", c, listing.Hunks[0].Step)
 		}
 	}
@@ -180,7 +229,7 @@ func TestNoCallOfBystander(t *testing.T) {
 	if f.Marks.Harm != 9 {
 		t.Fatalf("the run fails at step %d", f.Marks.Harm)
 	}
-	listing, _ := listingAt(setup, f.Trace, f.Own, f.Marks.Harm)
+	listing := Explaining(f, f.Own, -1, nil).listing
 	if hunk := listing.Hunks[0]; hunk.Call != nil && (hunk.Call.Component != "om2" || hunk.Step > 9) {
 		t.Errorf("the code is that of %s at step %d", hunk.Call.Component, hunk.Step)
 	}

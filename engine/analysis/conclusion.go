@@ -9,6 +9,9 @@ type Conclusion struct {
 	Detail string // the model's words for the caveat, or else for the failure or what happens instead
 	Steps  int    // until a possible violation of an invariant, or -1 for liveness; or the infeasible step
 
+	// Achieved says what happens instead of the unpatched failure, in a run that stops at a bound.
+	Achieved string
+
 	IsOtherProblem bool // the failure has nothing to do with the report's bug
 	IsRegression   bool // the same run has no such failure unpatched
 	IsOneOfSeveral bool // some failure is inevitable, but not this one

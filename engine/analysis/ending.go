@@ -86,7 +86,7 @@ func (f *Forecast) concludeWithoutFailure(other *Forecast) (Conclusion, Sign) {
 	at := f.momentAt(f.Trace.Len(), -1)
 	switch halted := f.haltedAt(at.Step); {
 	case f.Stop == OutOfBudget:
-		return Conclusion{Kind: RunPasses, Caveat: BoundReached, Detail: f.usedUp}, NoSign
+		return Conclusion{Kind: RunPasses, Caveat: BoundReached, Detail: f.usedUp, Achieved: f.describeAchievement(other)}, NoSign
 	case !f.isTailComplete():
 		return Conclusion{Kind: TailCutShort, Detail: f.StopLine()}, NoSign
 	case halted.holds:
@@ -104,6 +104,23 @@ func (f *Forecast) concludeWithoutFailure(other *Forecast) (Conclusion, Sign) {
 		return Conclusion{Kind: RunPasses, Detail: instead}, NoSign
 	}
 	return Conclusion{Kind: RunAvoidsBug, Detail: instead}, Good
+}
+
+// describeAchievement returns what a run that stops at a bound has in place of other's failure. It
+// returns "" unless a fix has acted, and that failure violates an invariant: the bound may hide any other.
+func (f *Forecast) describeAchievement(other *Forecast) string {
+	if other == nil || !other.endsBadly() || f.Marks.Acts < 0 || f.Setup.Rejected() != "" {
+		return ""
+	}
+	at := f.momentAt(f.Trace.Len(), -1)
+	at.Rule = other.mainBrokenRule()
+	if i := f.ruleIndex(at.Rule); i < 0 || f.roles[i] == progress {
+		return ""
+	}
+	if f.haltedAt(at.Step).holds || callDeclared(f.declared.IsInconclusive, at) {
+		return ""
+	}
+	return cmp.Or(callDeclared(f.declared.Well, at), f.ruleHoldsText(at.Rule))
 }
 
 // endingStep returns the step of the harm that the ending names, or -1. Of the first harm and the

@@ -3,6 +3,7 @@ package analysis
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"interleave/engine"
@@ -179,6 +180,8 @@ func (f *Forecast) describeActs() string {
 // without a full stop.
 func (f *Forecast) StopLine() string {
 	switch {
+	case f.Stop == AtRest && f.isForPages && f.awaitsElection():
+		return sayNoElection
 	case f.Stop == AtRest:
 		return engine.Standstill.Says(0, 0)
 	case f.Stop == InLoop && f.loopStart > 0 && f.loopStart == f.Trace.Len():
@@ -193,4 +196,18 @@ func (f *Forecast) StopLine() string {
 		return fmt.Sprintf(sayRestless, maxFairEvents)
 	}
 	return sayModelFails
+}
+
+// awaitsElection reports whether the tail ends in a halt that an election would end.
+func (f *Forecast) awaitsElection() bool {
+	end := f.Trace.Len()
+	endsHalt := func(e engine.EventInfo) bool {
+		if e.Sign != engine.Election {
+			return false
+		}
+		after := *f
+		after.Trace = f.Trace.Further(engine.Schedule{e.Event})
+		return !after.haltedAt(end + 1).holds
+	}
+	return f.haltedAt(end).holds && resultOrZero(func() bool { return slices.ContainsFunc(f.Trace.Machine.Events(), endsHalt) })
 }

@@ -20,10 +20,11 @@ const (
 	sayUnfit = "step %d cannot happen at that point"
 )
 
-// Why a tail ends, if it neither rests nor shows its loop.
+// Why a tail ends, if it does not simply rest or show its loop.
 const (
 	sayRepeats    = "From here on the run only repeats itself"
 	sayRestless   = "The run has not come to rest after %d more steps"
+	sayNoElection = "In this model, you start the elections"
 	sayModelFails = "The model fails at a later step"
 )
 
@@ -96,6 +97,8 @@ func (c Conclusion) String() string {
 		return sayLookingAhead
 	case c.Kind == SearchIncomplete:
 		return cmp.Or(text, "No failure was found, but not all interleavings were checked")
+	case c.Achieved != "":
+		text = c.Achieved + " (up to a bound of the model)"
 	case c.Kind == CannotFail || c.Kind == RunPasses:
 		text = c.describeNoFailure()
 	case c.Kind == CanFail && c.Steps >= 0:

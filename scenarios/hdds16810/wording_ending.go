@@ -92,12 +92,26 @@ func (n narrator) goodEnding(at engine.Moment) string {
 	switch s, skipped := stateAt(at, at.Step), firstSkippedComparison(at.Trace); {
 	case skipped >= 0 && at.Acts < 0: // a patched peer answers in two steps, so it is another run
 		return fmt.Sprintf("no harm, but in another run: this version skips step %d", skipped)
+	case n.keepsBCSIDUntilBound(at):
+		name := at.Trace.Event(at.Acts).Component
+		return fmt.Sprintf("%s keeps BCSID %d, and claims no missing chunk", name, s.nodes[kit.IndexOf(nodeArgs, name)].replica.BCSID)
 	case n.lostChunk(s) >= 0:
 		return "no healthy replica raises its BCSID past the lost chunk"
 	case !slices.ContainsFunc(s.nodes[:n.nodeCount], func(d node) bool { return !n.isIntact(&d.replica) || d.replica.BCSID < n.layout.Last() }):
 		return fmt.Sprintf("every replica gets all chunks, and BCSID %d", n.layout.Last())
 	}
 	return "no BCSID covers a chunk that its replica lacks"
+}
+
+// keepsBCSIDUntilBound reports whether the run lacks the commands to converge, and the datanode on
+// which the patch has acted still has the container BCSID that it had before.
+func (n narrator) keepsBCSIDUntilBound(at engine.Moment) bool {
+	end := stateAt(at, at.Step)
+	if at.Acts < 0 || n.bcsidConverges(end).Well() || n.missingCommands(*end) == "" {
+		return false
+	}
+	i := kit.IndexOf(nodeArgs, at.Trace.Event(at.Acts).Component)
+	return end.nodes[i].replica.BCSID == stateAt(at, at.Acts-1).nodes[i].replica.BCSID
 }
 
 // firstSkippedComparison returns the first step at which a datanode cannot compare Merkle trees, or -1.

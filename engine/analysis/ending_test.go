@@ -1,0 +1,29 @@
+package analysis_test
+
+import (
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/scenarios"
+)
+
+// TestAchievementAtBound uses schedule B of HDDS-16810, whose commands end before the replicas converge.
+func TestAchievementAtBound(t *testing.T) {
+	s := engine.Find(scenarios.All(), "hdds-16810")
+	unpatched, schedule, _ := s.Preset("b")
+	for versions, want := range map[string]string{
+		"d*=cap":       "d3 keeps BCSID 1, and claims no missing chunk",
+		"d*=cap-never": "", // the ticket rejects it
+	} {
+		setup, err := unpatched.Read(versions)
+		if err != nil {
+			t.Fatal(err)
+		}
+		e := analysis.NewPageAccount(nil, address.Of(s, setup, schedule)).RunEnding()
+		if e.Conclusion.Achieved != want || e.Conclusion.Caveat != analysis.BoundReached || e.Sign != analysis.NoSign {
+			t.Errorf("with %s the ending is %+v, want the achievement %q at a bound, without a sign", versions, e, want)
+		}
+	}
+}

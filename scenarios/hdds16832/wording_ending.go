@@ -33,7 +33,7 @@ func ending(u engine.Setup) engine.Ending {
 			{Name: "provider-mirrors-peers", IsCause: true, Broken: n.describeMissingPeer,
 				Cause: kit.TextIf(isFirstPeerLeftOut, lacksFirstPeer), Patch: kit.TextIf(isFirstPeerLeftOut, addsAlways),
 				Held:   kit.TextIf(isFirstPeerLeftOut, "when the snapshot provider was created"),
-				Effect: missingPeerEffect},
+				Effect: n.missingPeerEffect},
 		},
 		IsRestored: n.isRestored, Well: n.describeGoodEnd, Healed: n.describeHealing, Acts: n.describePatchEffect, Instead: n.describeSkippedEvent, Limit: n.knownLimit,
 		Spent: n.spentBudgets, Halted: n.whyHalted, Stalled: n.describeStall,
@@ -51,11 +51,30 @@ func isFirstPeerLeftOut(at engine.Moment) bool {
 }
 
 // missingPeerEffect says when the missing peer matters, and whether it comes to that in this run.
-func missingPeerEffect(at engine.Moment) string {
+func (n narrator) missingPeerEffect(at engine.Moment) string {
 	if first := kit.FirstStep(at.Trace, func(s *state) bool { return s.leader() >= 0 && lacksLeader(s, om1) }); first >= 0 {
 		return fmt.Sprintf("At step %d om1 needs that peer's checkpoint, and cannot download it.", first)
 	}
-	return kit.Only(isFirstPeerLeftOut(at), "That can cause a failure if the missing peer leads, and om1 needs its checkpoint.")
+	if !isFirstPeerLeftOut(at) {
+		return ""
+	}
+	// Unless the ring halts, package analysis says itself that the defect goes away.
+	if step := repairingRestart(at); step >= 0 && n.whyHalted(*stateAt(at, at.Trace.Len())) != "" {
+		return fmt.Sprintf("Its restart at step %d repairs that.", step)
+	}
+	return "That can cause a failure if the missing peer leads, and om1 needs its checkpoint."
+}
+
+// repairingRestart returns the first step after at.Harm at which om1 restarts with all its peers in
+// its snapshot provider, or -1.
+func repairingRestart(at engine.Moment) int {
+	for step := at.Harm + 1; step <= at.Trace.Len(); step++ {
+		was, is := &stateAt(at, step-1).oms[om1], &stateAt(at, step).oms[om1]
+		if was.process != up && is.process == up && is.members.Mirrored(om1) {
+			return step
+		}
+	}
+	return -1
 }
 
 func isRingOfThree(at engine.Moment) bool {

@@ -122,11 +122,16 @@ func (n narrator) findDivergedOMs(s *state) (keeper, deleter string) {
 	return "", ""
 }
 
+// divergenceText names the OM that keeps the bucket only if it does so to the end, since the clause
+// describes both the failing step and the whole run.
 func (n narrator) divergenceText(at engine.Moment) string {
 	end := at
 	end.Step = at.Trace.Len()
-	keeperAtEnd, _ := n.findDivergedOMs(stateAt(at, end.Step))
-	if keeper, deleter := n.findDivergedOMs(stateAt(at, at.Step)); keeper != "" && keeperAtEnd != "" && !n.isRestored(end) {
+	last := stateAt(at, end.Step)
+	keeper, deleter := n.findDivergedOMs(stateAt(at, at.Step))
+	keeperAtEnd, _ := n.findDivergedOMs(last)
+	staysDiverged := keeper != "" && keeperAtEnd != "" && !n.isRestored(end)
+	if staysDiverged && last.oms[kit.IndexOf(omArgs, keeper)].HasBucket(om.BucketB) {
 		return keeper + " keeps a bucket that " + deleter + " has deleted"
 	}
 	return "the OMs give different responses to one entry"

@@ -36,7 +36,8 @@ func (nr *narrator) showsCure(e analysis.Explanation) bool {
 	}
 	patched, _ := compare.WithRole(r.setup, engine.SetupPatched)
 	hasOtherVersion := slices.ContainsFunc(r.setup.Against(e.Of.At.Setup), func(a engine.Assignment) bool { return !patched.Is(a.Key, a.Choice) })
-	return !hasOtherVersion && nr.ownBox().Sign == analysis.Good
+	own := nr.ownBox()
+	return !hasOtherVersion && (own.Sign == analysis.Good || own.Conclusion.Achieved != "")
 }
 
 // ownBox returns the box of the run's own versions, or the zero value beside a second run.
@@ -76,7 +77,7 @@ func (nr *narrator) tellRisk(a *Answer, e analysis.Explanation) {
 	canFail := own.Outlook != nil && own.Outlook.Harm == analysis.HarmPossible
 	verdict := "No failure so far."
 	if avoidsFailure(r, own) {
-		verdict = "This order of events avoids the reported failure."
+		verdict = joinNonEmpty(": ", "This run avoids the reported failure", ticketRunTitle(r)) + "."
 	}
 	cause := nr.pointLine(e, analysis.OfCause, ofCause)
 	switch {
@@ -109,6 +110,20 @@ func avoidsFailure(r *Run, own analysis.Box) bool {
 		return false
 	}
 	return o == nil || o.Harm == analysis.HarmImpossible || o.Harm == analysis.HarmUnknown && len(r.addr.Branches) > 0
+}
+
+// ticketRunTitle returns the title of r's preset if r is that run unchanged, and otherwise "". It also
+// does for a preset of ours, whose title the line on its origin has.
+func ticketRunTitle(r *Run) string {
+	preset, isPreset := matchingPreset(r)
+	if !isPreset || preset.Ours {
+		return ""
+	}
+	at, _ := r.places.Preset(r.addr.Scenario, preset.Name)
+	if at.Setup != r.setup || !slices.Equal(at.Schedule, r.account.WithoutTail().Schedule) {
+		return ""
+	}
+	return preset.Title
 }
 
 // addPatch adds the line on the patch to a. Its words go into the fold if the code can speak for it,

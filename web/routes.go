@@ -55,12 +55,12 @@ func (s *site) newHandlers() handlers {
 	steps := &stepview.Handler{Env: env, Results: s.results, Replays: cache}
 	stories := storyview.NewHandler(env, cache)
 	links := &openview.LinkHandler{Env: env, Stories: stories, Replays: cache}
-	answers := &reportview.Answers{Places: env.Places, Results: s.results, Failures: env.Failures}
+	answers := &reportview.Answers{Places: env.Places, Failures: env.Failures}
 	return handlers{
 		home:    homeview.NewHandler(env),
 		help:    newHelpHandler(env, s.Manual),
-		about:   &reportview.AboutHandler{Env: env, Results: s.results, Answers: answers},
-		checks:  &reportview.CheckHandler{Env: env, Results: s.results, Answers: answers},
+		about:   &reportview.AboutHandler{Env: env, Pool: s.results.Pool, Snapshot: s.results.Snapshot, Answers: answers},
+		checks:  &reportview.CheckHandler{Env: env, Pool: s.results.Pool, Snapshot: s.results.Snapshot, Answers: answers},
 		matches: openview.NewMatchHandler(env),
 		steps:   steps,
 		stories: stories,

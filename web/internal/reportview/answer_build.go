@@ -21,53 +21,34 @@ import (
 	"interleave/web/internal/setupwords"
 )
 
-// Answers makes the answers of a server from its newest results.
+// Answers makes the answers of a server from snapshots of its searches.
 type Answers struct {
 	Places   *places.Places
-	Results  *searches.Results
 	Failures *failures.Log
 
 	plans searches.ReportCache[*plan]
 }
 
 // Of returns the answer about a report. It has no lines for an opened file, or if the model fails.
-func (src *Answers) Of(s *engine.Scenario) reportAnswer {
-	return src.answerAt(s, src.Results.SearchStatus)
-}
-
-// answerAt is like Of, for a page that also shows the searches and must agree with itself.
-func (src *Answers) answerAt(s *engine.Scenario, status func(engine.Setup) searches.Snapshot) (a reportAnswer) {
+func (src *Answers) Of(s *engine.Scenario, snap *searches.Snapshot) (a reportAnswer) {
 	if s.FromFile() {
 		return a
 	}
 	isPending := false
 	search := func(setup engine.Setup) (explore.Result, bool) {
-		snap := status(setup)
-		if isQueuedOrRunning(snap) { // an earlier result stands until its search has been repeated
-			earlier, ok := src.Results.Latest(setup)
-			return earlier.Result, ok
-		}
-		isPending = isPending || snap.Stage == searches.Pending
-		return snap.Result, snap.Stage.HasResult()
+		status := snap.Watch(setup)
+		isPending = isPending || status.IsPending
+		return status.Result, status.HasResult
 	}
 	src.Failures.Contain(s, func() {
-		j := src.Results.JudgePatch(s, search)
+		j := snap.JudgePatch(search)
 		pl := src.plans.Get(s, func(s *engine.Scenario) *plan { return newPlan(src.Places, s, j) })
 		for _, setup := range pl.searchedSetups() {
 			search(setup)
 		}
-		a = judge{pl, j, src.findSearchResult}.buildAnswer(isPending)
+		a = judge{pl, j, snap}.buildAnswer(isPending)
 	})
 	return a
-}
-
-// findSearchResult returns the result of a setup's complete search, or else of its random runs.
-func (src *Answers) findSearchResult(setup engine.Setup) (explore.Result, bool) {
-	if r, ok := src.Results.Latest(setup); ok && r.Complete {
-		return r.Result, true
-	}
-	runs := src.Results.SimulationStatus(setup)
-	return runs.Result, runs.Stage.HasResult() && runs.Result.Simulation != nil && runs.Result.Simulation.Runs > 0
 }
 
 func (j judge) buildAnswer(isPending bool) reportAnswer {

@@ -9,6 +9,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/explore"
 	"interleave/engine/fix"
+	"interleave/web/internal/searches"
 )
 
 const notChecked = "no search has ended yet"
@@ -17,7 +18,16 @@ const notChecked = "no search has ended yet"
 type judge struct {
 	*plan
 	fix.Judgement
-	found fix.Found // a complete search, or else random runs
+	snapshot *searches.Snapshot
+}
+
+// found returns the result of a setup's complete search, or else of its random runs.
+func (j judge) found(setup engine.Setup) (explore.Result, bool) {
+	if r := j.snapshot.Search(setup).Result; r.Complete {
+		return r, true
+	}
+	runs := j.snapshot.WatchSimulation(setup).Result
+	return runs, runs.Simulation != nil && runs.Simulation.Runs > 0
 }
 
 // ruleResult holds the result of a rule in a setup. Its method is empty if the result is unknown.

@@ -30,29 +30,12 @@ import (
 // answerOf returns the answer from the stored results alone.
 func answerOf(t *testing.T, s *engine.Scenario) reportAnswer {
 	t.Helper()
-	return storedAnswers(t, s).Of(s)
-}
-
-func storedAnswers(t *testing.T, s *engine.Scenario) *Answers {
-	t.Helper()
 	log := failures.New(slog.New(slog.NewTextHandler(t.Output(), nil)))
 	rs := searches.NewResults(log)
 	t.Cleanup(rs.Close)
 	rs.KeepStored()
 	p := places.New("", []*engine.Scenario{s}, func(f *engine.Failure) { t.Error(f) })
-	return &Answers{Places: p, Results: rs, Failures: log}
-}
-
-// TestVerdictStandsWhileSearchesAreRepeated checks that one reader's search takes no result from the others.
-func TestVerdictStandsWhileSearchesAreRepeated(t *testing.T) {
-	s := hdds17458.Scenario()
-	answers := storedAnswers(t, s)
-	for _, stage := range []searches.Stage{searches.Queued, searches.Running} {
-		got := answers.answerAt(s, func(engine.Setup) searches.Snapshot { return searches.Snapshot{Stage: stage} })
-		if want := answers.Of(s).Verdict; got.Verdict != want {
-			t.Errorf("at stage %v the verdict is %v, want %v", stage, got.Verdict, want)
-		}
-	}
+	return (&Answers{Places: p, Failures: log}).Of(s, rs.Snapshot(s))
 }
 
 // pointOf returns the point that some lines of answer.txt make.

@@ -19,8 +19,8 @@ type checkView struct {
 	page.Frame
 	Places      *places.Places
 	Setup       engine.Setup
-	Searches    map[engine.Setup]searches.Snapshot // for the page's setup and the declared ones
-	Simulations map[engine.Setup]searches.Snapshot // of the setup and of those that it is compared with
+	Search      func(engine.Setup) searches.Status // reads the page's snapshot
+	Simulations map[engine.Setup]searches.Status   // of the setup and of those that it is compared with
 	Judgement   fix.Judgement
 	Verdict     fix.Sign                                   // on the patch, as on the Report; it also covers the other setups
 	Columns     []string                                   // rule titles for the table of all versions
@@ -31,33 +31,23 @@ type checkView struct {
 }
 
 // ownSearch returns the status of the search of the page's setup.
-func (v checkView) ownSearch() searches.Snapshot { return v.Searches[v.Setup] }
-
-// isQueuedOrRunning reports whether a search that somebody asked for waits or runs.
-func isQueuedOrRunning(s searches.Snapshot) bool {
-	return s.Stage == searches.Queued || s.Stage == searches.Running
-}
-
-// isBackgroundSearch reports whether the server searches a setup in the background, without being
-// asked.
-func isBackgroundSearch(s searches.Snapshot) bool {
-	return s.Stage == searches.Stale && !s.IsTooLarge && !s.IsCurrent || s.Stage == searches.Pending
-}
+func (v checkView) ownSearch() searches.Status { return v.Search(v.Setup) }
 
 // anySearch reports whether a condition holds for the page's search, its random runs, or the search
 // of a declared setup.
-func (v checkView) anySearch(is func(searches.Snapshot) bool) bool {
-	return is(v.ownSearch()) || is(v.ownSimulation()) || slices.ContainsFunc(v.declaredSetups(), func(u engine.Setup) bool { return is(v.Searches[u]) })
+func (v checkView) anySearch(is func(searches.Status) bool) bool {
+	return is(v.ownSearch()) || is(v.ownSimulation()) || slices.ContainsFunc(v.declaredSetups(), func(u engine.Setup) bool { return is(v.Search(u)) })
 }
 
 func (v checkView) awaitsSearchResult() bool {
-	return v.anySearch(isQueuedOrRunning) || !v.IsStatic() && v.anySearch(isBackgroundSearch)
+	return v.anySearch(searches.Status.IsActive) || !v.IsStatic() && v.anySearch(searches.Status.NeedsRefresh)
 }
 
 // lacksSomeResults reports whether the table of all versions lacks results of this server.
 func (v checkView) lacksSomeResults() bool {
 	return slices.ContainsFunc(v.declaredSetups(), func(u engine.Setup) bool {
-		return v.Searches[u].Stage == searches.Unknown || v.Searches[u].IsCurrent || isBackgroundSearch(v.Searches[u])
+		s := v.Search(u)
+		return !s.IsActive() && (!s.HasResult || s.IsCurrent || s.NeedsRefresh())
 	})
 }
 
@@ -99,7 +89,7 @@ func (v checkView) containFailure(part func()) {
 // progressSentence says how many versions the server has searched since its start.
 func (v checkView) progressSentence() string {
 	all := v.distinctSetups()
-	n := len(slices.DeleteFunc(slices.Clone(all), func(u engine.Setup) bool { return v.Searches[u].Stage != searches.Done }))
+	n := len(slices.DeleteFunc(slices.Clone(all), func(u engine.Setup) bool { return !v.Search(u).HasResult || v.Search(u).IsStored }))
 	if n == len(all) {
 		return "All of them are checked."
 	}
@@ -110,6 +100,19 @@ func (v checkView) progressSentence() string {
 		return fmt.Sprintf("Your browser has checked %d of %d.", n, len(all))
 	}
 	return fmt.Sprintf("This server has checked %d of %d since its start.", n, len(all))
+}
+
+// searchLabel returns the label of the button that searches the page's setup, or "" if it has none.
+func (v checkView) searchLabel() string {
+	switch own := v.ownSearch(); {
+	case own.IsPending || own.IsTooLarge:
+		return ""
+	case !own.HasResult || own.Result.Ended == explore.Cancelled || own.IsStored && v.IsStatic():
+		return "Check this case"
+	case own.IsCurrent:
+		return "Search again"
+	}
+	return ""
 }
 
 // versionParam returns the part of an address that names the setup, as a form sends it.
@@ -135,15 +138,18 @@ func (v checkView) searchStatistics() []statistic {
 	case own.Stage == searches.Running:
 		p := own.Progress
 		return []statistic{{explore.Number(p.States), "states"}, {explore.Number(p.Frontier), "still to check"}, {explore.Number(p.Depth), "steps deep"}, {explore.Number(int(p.Rate())), "states a second"}}
-	case own.Stage.HasResult():
+	case own.HasResult:
 		r := own.Result
 		return []statistic{{explore.Number(r.States), "states"}, {explore.Number(r.Transitions), "transitions"}, {explore.Number(r.Depth), "steps deep"}}
 	}
 	return nil
 }
 
-// searchEndSentence says how the search ended.
+// searchEndSentence says how the search ended, unless it is being repeated.
 func (v checkView) searchEndSentence() string {
+	if v.ownSearch().Stage == searches.Running {
+		return ""
+	}
 	switch r := v.ownSearch().Result; r.Ended {
 	case explore.Exhausted:
 		return "The search is complete."

@@ -12,8 +12,11 @@ import (
 // abstractProof returns the proof on a setup's abstraction. It returns false if the model itself has
 // a complete search, or has contradicted the proof.
 func (v checkView) abstractProof(setup engine.Setup) (abstraction.Proof, bool) {
+	if v.Search(setup).Progress.Broken != "" {
+		return abstraction.Proof{}, false
+	}
 	isBroken := func(a explore.Answer) bool { return a.Verdict == engine.Broken }
-	for _, r := range []explore.Result{v.Searches[setup].Result, v.Simulations[setup].Result} {
+	for _, r := range []explore.Result{v.Search(setup).Result, v.Simulations[setup].Result} {
 		if r.Complete || r.Failure != nil || slices.ContainsFunc(r.Answers, isBroken) {
 			return abstraction.Proof{}, false
 		}
@@ -21,11 +24,10 @@ func (v checkView) abstractProof(setup engine.Setup) (abstraction.Proof, bool) {
 	return abstraction.Find(setup)
 }
 
-// abstractAnswer returns the headline of a setup that is proved on an abstraction, unless the reader
-// is waiting for a search or for random runs.
+// abstractAnswer returns the headline of a setup that is proved on an abstraction.
 func (v checkView) abstractAnswer() (answer fix.Sign, because string, ok bool) {
 	_, ok = v.abstractProof(v.Setup)
-	if !ok || isQueuedOrRunning(v.ownSearch()) || isQueuedOrRunning(v.ownSimulation()) {
+	if !ok {
 		return answer, "", false
 	}
 	return fix.Sign{Mark: "✓", Tone: fix.Good, Says: "Every invariant and liveness property holds, proved on an abstraction."},

@@ -13,7 +13,7 @@ import (
 // otherPassingSetups returns the other declared setups with the page's code in which a complete
 // search has broken no rule.
 func (v checkView) otherPassingSetups() []engine.Setup {
-	if answer, _ := v.headlineAndReason(); answer.Tone == fix.Bad || !v.ownSearch().Stage.HasResult() {
+	if answer, _ := v.headlineAndReason(); answer.Tone == fix.Bad || !v.ownSearch().HasResult {
 		return nil
 	}
 	var all []engine.Setup

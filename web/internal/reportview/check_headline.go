@@ -58,7 +58,7 @@ func (v checkView) headlineAndReason() (answer fix.Sign, because string) {
 	}
 	shipped, _ := v.Setup.Scenario().Shipped()
 	switch own, j := v.ownSearch(), v.Judgement; {
-	case !own.Stage.HasResult():
+	case !own.HasResult:
 		return pendingAnswer(own)
 	case own.Result.Failure != nil:
 		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: "The model fails in this case."}, sentences.Capitalize(own.Result.Failure.Error()) + "."
@@ -78,7 +78,7 @@ func (v checkView) headlineAndReason() (answer fix.Sign, because string) {
 // failuresElsewhere returns the declared setups in which the page's version fails, if the
 // headline does not already say that it fails.
 func (v checkView) failuresElsewhere() []fix.Failure {
-	if answer, _ := v.headlineAndReason(); answer.Tone == fix.Bad || !v.ownSearch().Stage.HasResult() {
+	if answer, _ := v.headlineAndReason(); answer.Tone == fix.Bad || !v.ownSearch().HasResult {
 		return nil
 	}
 	return fix.FailuresElsewhere(v.Setup, v.searchResultOf)
@@ -90,19 +90,38 @@ func (v checkView) isPatched() bool {
 }
 
 // pendingAnswer returns the headline while a search has no result.
-func pendingAnswer(own searches.Snapshot) (answer fix.Sign, because string) {
+func pendingAnswer(own searches.Status) (answer fix.Sign, because string) {
 	answer = fix.Sign{Tone: fix.Neutral, Says: "This case has not been checked yet."}
 	because = "A check searches every interleaving."
-	switch own.Stage {
-	case searches.Queued:
+	switch {
+	case own.Stage == searches.Queued:
 		answer.Says, because = "This check has not begun.", "It is waiting for other searches to finish."
-	case searches.Pending, searches.Running:
+	case own.Stage == searches.Running || own.IsPending:
 		answer.Says, because = "This case is being checked.", "The answer comes when the search has ended."
 		if own.Progress.States > 0 {
 			because = sentences.Capitalize(own.Progress.Outlook()) + "."
 		}
 	}
 	return answer, because
+}
+
+// ownProgress says how far a reader's search or random runs of the page's setup have come. It returns
+// "" if there are none, or if the headline says so for lack of an earlier result.
+func (v checkView) ownProgress() string {
+	own, runs := v.ownSearch(), v.ownSimulation()
+	headline, _ := v.headlineAndReason()
+	pending, _ := pendingAnswer(own)
+	switch {
+	case headline == pending || headline.Says == simulationIsActive:
+		return ""
+	case runs.IsActive():
+		return simulationIsActive + " " + simulationProgress(runs)
+	case own.Stage == searches.Queued:
+		return "A new search is waiting for others to finish."
+	case own.Stage == searches.Running:
+		return "A new search is running: " + explore.States(own.Progress.States) + " so far."
+	}
+	return ""
 }
 
 // otherVersionAnswer returns the headline for a version that is neither shipped nor patched.
@@ -190,5 +209,5 @@ func (v checkView) failsOnlyByBudget(setup engine.Setup, a explore.Answer) bool 
 
 // searchResultOf returns the result that the page has for a setup.
 func (v checkView) searchResultOf(u engine.Setup) (explore.Result, bool) {
-	return v.Searches[u].Result, v.Searches[u].Stage.HasResult()
+	return v.Search(u).Result, v.Search(u).HasResult
 }

@@ -11,7 +11,9 @@ import (
 
 func TestRunningSearchShowsBrokenRule(t *testing.T) {
 	setup := hdds17458.Scenario().Default()
-	v := checkView{Searches: map[engine.Setup]searches.Snapshot{setup: {Stage: searches.Running, Progress: explore.Progress{Broken: "agreement"}}}}
+	v := checkView{Search: func(engine.Setup) searches.Status {
+		return searches.Status{Stage: searches.Running, Progress: explore.Progress{Broken: "agreement"}}
+	}}
 	m := setup.Machine()
 	for _, rule := range m.Check(m.Start()) {
 		if c := v.ruleCell(setup, rule.Title); (c.word == "fails") != (rule.Property == "agreement") {

@@ -16,21 +16,22 @@ type cell struct{ mark, tone, word, more, link string }
 
 // ruleCell returns the cell of the table for a setup and the title of a rule.
 func (v checkView) ruleCell(setup engine.Setup, title string) cell {
-	now := v.Searches[setup]
+	now := v.Search(setup)
 	r := now.Result
 	i := slices.IndexFunc(r.Answers, func(a explore.Answer) bool { return a.Title == title })
 	simulated, isSimulated := v.findRandomRunsCell(setup, title)
 	proved, isProved := v.findAbstractCell(setup, title)
+	hasFailed := i >= 0 && r.Answers[i].Failed()
 	switch {
-	case now.Stage == searches.Running && isBrokenSoFar(setup, title, now.Progress):
+	case !hasFailed && isBrokenSoFar(setup, title, now.Progress):
 		return cell{mark: "✕", tone: "x", word: "fails", more: "and the search is still running"}
-	case now.Stage == searches.Running:
-		return cell{mark: "▸", tone: "r", word: "being checked", more: sentences.Count(now.Progress.States, "state", "states")}
 	case isProved:
 		return proved
 	case isSimulated:
 		return simulated
-	case !now.Stage.HasResult():
+	case !now.HasResult && now.Stage == searches.Running:
+		return cell{mark: "▸", tone: "r", word: "being checked", more: sentences.Count(now.Progress.States, "state", "states")}
+	case !now.HasResult:
 		return cell{mark: "·", tone: "q", word: "not checked yet"}
 	case i < 0 && r.Failure != nil:
 		return cell{mark: "✕", tone: "x", word: "no answer", more: "the model failed"}

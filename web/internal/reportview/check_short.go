@@ -124,7 +124,7 @@ func (v checkView) partlyPatchedSetup(base engine.Setup) (found engine.Setup, na
 		if !ok || fix.Settings(u, base) != "" {
 			continue
 		}
-		if a, _ := v.Searches[u].Result.Answer(v.Judgement.Rule); a.Failed() {
+		if a, _ := v.Search(u).Result.Answer(v.Judgement.Rule); a.Failed() {
 			return u, with
 		}
 		if names == nil {

@@ -12,24 +12,26 @@ import (
 	"interleave/web/internal/searches"
 )
 
+const simulationIsActive = "Random runs are being tried."
+
 // ownSimulation returns the status of the random runs of the page's setup.
-func (v checkView) ownSimulation() searches.Snapshot { return v.Simulations[v.Setup] }
+func (v checkView) ownSimulation() searches.Status { return v.Simulations[v.Setup] }
 
 // canSimulate reports whether to offer random runs: the search was stopped without all its answers,
 // and no simulation has made all its runs.
 func (v checkView) canSimulate() bool {
 	search, runs := v.ownSearch(), v.ownSimulation()
-	isStopped := search.Stage.HasResult() && search.Result.Failure == nil && search.Result.Unknown()
-	return isStopped && !v.Setup.Scenario().FromFile() && (runs.Stage == searches.Unknown || runs.Result.Ended == explore.Cancelled)
+	isStopped := search.HasResult && search.Result.Failure == nil && search.Result.Unknown()
+	return isStopped && !v.Setup.Scenario().FromFile() && !runs.IsActive() && (!runs.HasResult || runs.Result.Ended == explore.Cancelled)
 }
 
 func simulateLabel() string { return "Try " + explore.RandomRuns(verdicts.Runs) }
 
 // simulationResult returns the random runs of a setup, unless a search has all the answers.
 func (v checkView) simulationResult(setup engine.Setup) (explore.Result, bool) {
-	search, runs := v.Searches[setup], v.Simulations[setup]
-	isSettled := search.Stage.HasResult() && search.Result.Ended == explore.Exhausted
-	return runs.Result, runs.Stage.HasResult() && runs.Result.Simulation != nil && runs.Result.Simulation.Runs > 0 && !isSettled
+	search, runs := v.Search(setup), v.Simulations[setup]
+	isSettled := search.HasResult && search.Result.Ended == explore.Exhausted
+	return runs.Result, runs.HasResult && runs.Result.Simulation != nil && runs.Result.Simulation.Runs > 0 && !isSettled
 }
 
 // simulationAnswer returns the headline if random runs know more than the search does.
@@ -40,11 +42,13 @@ func (v checkView) simulationAnswer() (answer fix.Sign, because string, ok bool)
 	searchFailed, _ := fix.CountFailures(v.ownSearch().Result)
 	a, fails := worstFailure(v.Setup, r)
 	switch {
-	case isQueuedOrRunning(runs):
-		return fix.Sign{Tone: fix.Neutral, Says: "Random runs are being tried."}, simulationProgress(runs), true
+	case runs.IsActive() && !isSimulated && searchFailed == 0:
+		return fix.Sign{Tone: fix.Neutral, Says: simulationIsActive}, simulationProgress(runs), true
 	case r.Failure != nil:
 		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: "The model fails in this case."}, sentences.Capitalize(r.Failure.Error()) + ".", true
-	case !isSimulated || isQueuedOrRunning(v.ownSearch()) || v.ownSearch().Result.Failure != nil || searchFailed > failed:
+	case !isSimulated || v.ownSearch().Result.Failure != nil || searchFailed > failed:
+		return answer, "", false
+	case !fails && v.ownSearch().Progress.Broken != "":
 		return answer, "", false
 	case fails:
 		answer = fix.Sign{Tone: fix.Neutral, Says: "Random runs violate no required property."}
@@ -56,7 +60,7 @@ func (v checkView) simulationAnswer() (answer fix.Sign, because string, ok bool)
 	return fix.Sign{Tone: fix.Neutral, Says: "No violation in " + explore.RandomRuns(r.Simulation.Runs) + "."}, "That is not a proof: another interleaving may still fail.", true
 }
 
-func simulationProgress(runs searches.Snapshot) string {
+func simulationProgress(runs searches.Status) string {
 	p := runs.Progress
 	switch {
 	case runs.Stage == searches.Queued:
@@ -71,7 +75,7 @@ func simulationProgress(runs searches.Snapshot) string {
 // false if a search has decided the rule, or if there are no random runs.
 func (v checkView) findRandomRunsCell(setup engine.Setup, title string) (cell, bool) {
 	hasTitle := func(a explore.Answer) bool { return a.Title == title }
-	searched := v.Searches[setup].Result.Answers
+	searched := v.Search(setup).Result.Answers
 	r, ok := v.simulationResult(setup)
 	if i := slices.IndexFunc(searched, hasTitle); !ok || i >= 0 && searched[i].Verdict != engine.Unknown {
 		return cell{}, false

@@ -13,18 +13,15 @@ import (
 
 // Summarize returns the newest result of a setup in one line, as [fix.Summarize] judges it. It
 // starts no search, and is empty if there is no result.
-func Summarize(rs *searches.Results, setup engine.Setup) (summary page.SearchSummary) {
-	own, ok := rs.Latest(setup)
-	if !ok {
+func Summarize(snap *searches.Snapshot, setup engine.Setup) (summary page.SearchSummary) {
+	own := snap.Search(setup)
+	if !own.HasResult {
 		return summary
 	}
 	found := func(u engine.Setup) (explore.Result, bool) {
-		r, ok := own, true
-		if u != setup {
-			r, ok = rs.Latest(u)
-		}
-		summary.Earlier = summary.Earlier || r.Earlier
-		return r.Result, ok
+		status := snap.Search(u)
+		summary.Earlier = summary.Earlier || status.IsStored
+		return status.Result, status.HasResult
 	}
 	if summary.Sign, _ = fix.Summarize(setup, found); own.Result.Failure == nil {
 		summary.Says = describeResult(setup, own.Result, found)

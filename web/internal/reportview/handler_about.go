@@ -13,17 +13,18 @@ import (
 // AboutHandler serves the page of a report.
 type AboutHandler struct {
 	*httpx.Env
-	Results *searches.Results
-	Answers *Answers
+	Pool     *searches.Pool
+	Snapshot func(*engine.Scenario) *searches.Snapshot // is called once for each page
+	Answers  *Answers
 }
 
 // AboutPage returns the handler of the page. It shows the claims with their results so far.
 func (h *AboutHandler) AboutPage() http.HandlerFunc {
 	about := func(r *http.Request, sc *engine.Scenario) aboutView {
-		rows, more := h.Results.Claims(sc)
+		rows, more := h.Pool.Claims(sc)
 		v := aboutView{
 			Frame:  h.Frame(sc.Issue+": "+sc.Title+" · Interleave", "pages.css"),
-			Places: h.Places, Scenario: sc, Answer: h.Answers.Of(sc), Rows: rows, More: more,
+			Places: h.Places, Scenario: sc, Answer: h.Answers.Of(sc, h.Snapshot(sc)), Rows: rows, More: more,
 			failure: drawFailure(h.Places, h.Failures, sc),
 		}
 		v.Share = v.Answer.Share(h.Env, r, h.About(sc))

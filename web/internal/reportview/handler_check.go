@@ -17,8 +17,9 @@ import (
 // CheckHandler serves the check page and its form.
 type CheckHandler struct {
 	*httpx.Env
-	Results *searches.Results
-	Answers *Answers
+	Pool     *searches.Pool
+	Snapshot func(*engine.Scenario) *searches.Snapshot // is called once for each page
+	Answers  *Answers
 
 	columns searches.ReportCache[[]string]
 	budgets searches.ReportCache[*sync.Map] // from a declaredRun to the budget that it uses up
@@ -40,36 +41,33 @@ func (h *CheckHandler) CheckPage() http.HandlerFunc {
 
 func (h *CheckHandler) newView(r *http.Request, setup engine.Setup) checkView {
 	sc := setup.Scenario()
-	known := map[engine.Setup]searches.Snapshot{}
-	status := func(u engine.Setup) searches.Snapshot { // asks once: a search may end while the page is made
-		if _, ok := known[u]; !ok {
-			known[u] = h.Results.SearchStatus(u)
-		}
-		return known[u]
-	}
-	report := h.Answers.answerAt(sc, status)
+	snap := h.Snapshot(sc)
+	report := h.Answers.Of(sc, snap)
 	for _, n := range slices.Backward(sc.Setups) { // the last one is searched first
 		u, _ := sc.Named(n.Name)
-		status(u)
+		snap.Watch(u)
 	}
-	status(setup)
-	judged := h.Results.JudgePatch(sc, func(u engine.Setup) (explore.Result, bool) {
-		snap := status(u)
-		return snap.Result, snap.Stage.HasResult()
+	snap.Watch(setup)
+	judged := snap.JudgePatch(func(u engine.Setup) (explore.Result, bool) {
+		status := snap.Watch(u)
+		return status.Result, status.HasResult
 	})
 	v := checkView{
 		Frame:  h.Frame(sc.Issue+", does the patch fix it? · Interleave", "pages.css"),
-		Places: h.Places, Setup: setup, Searches: known, Judgement: judged, Verdict: report.Verdict,
+		Places: h.Places, Setup: setup, Search: snap.Search, Judgement: judged, Verdict: report.Verdict,
 		Columns: h.columns.Get(sc, func(sc *engine.Scenario) []string { return tableColumns(sc, h.Failures.Record) }),
 		UsedUp:  h.usedUpBudget, OnFailure: h.Failures.Record,
 		Share: report.Share(h.Env, r, h.Check(setup)),
 	}
 	for _, c := range v.comparisons() {
 		for _, row := range c.rows {
-			status(row.setup)
+			snap.Watch(row.setup)
 		}
 	}
-	h.addSimulations(&v)
+	v.Simulations = map[engine.Setup]searches.Status{}
+	for _, row := range v.compareVersions(setup).rows {
+		v.Simulations[row.setup] = snap.WatchSimulation(row.setup)
+	}
 	v.Back = page.ReturnFrom(r.Context())
 	v.Here = h.PrintedURL(r, h.Check(setup))
 	return v
@@ -100,14 +98,6 @@ func (h *CheckHandler) usedUpBudget(setup engine.Setup, run engine.Schedule) str
 	return budget
 }
 
-// addSimulations adds the status of the random runs to v.
-func (h *CheckHandler) addSimulations(v *checkView) {
-	v.Simulations = map[engine.Setup]searches.Snapshot{}
-	for _, row := range v.compareVersions(v.Setup).rows {
-		v.Simulations[row.setup] = h.Results.SimulationStatus(row.setup)
-	}
-}
-
 // HandleSearchForm starts or cancels searches, and redirects back to the page.
 func (h *CheckHandler) HandleSearchForm(w http.ResponseWriter, r *http.Request) {
 	const largest = 16 << 10 // bytes of a form
@@ -132,20 +122,20 @@ func (h *CheckHandler) HandleSearchForm(w http.ResponseWriter, r *http.Request) 
 	taken := true
 	switch r.PostForm.Get("do") {
 	case "search":
-		taken = h.Results.Start(searches.FullKey(a.Setup))
+		taken = h.Pool.Start(searches.FullKey(a.Setup))
 	case "simulate":
-		taken = a.Scenario.FromFile() || h.Results.Start(searches.SimulationKey(a.Setup)) // a file has no rules
+		taken = a.Scenario.FromFile() || h.Pool.Start(searches.SimulationKey(a.Setup)) // a file has no rules
 	case "cancel":
-		h.Results.Cancel(searches.SimulationKey(a.Setup))
-		h.Results.Cancel(searches.FullKey(a.Setup))
+		h.Pool.Cancel(searches.SimulationKey(a.Setup))
+		h.Pool.Cancel(searches.FullKey(a.Setup))
 		for _, n := range a.Scenario.Setups {
 			setup, _ := a.Scenario.Named(n.Name)
-			h.Results.Cancel(searches.FullKey(setup))
+			h.Pool.Cancel(searches.FullKey(setup))
 		}
 	case "all":
 		for _, n := range a.Scenario.Setups {
 			setup, _ := a.Scenario.Named(n.Name)
-			taken = h.Results.Start(searches.FullKey(setup)) && taken
+			taken = h.Pool.Start(searches.FullKey(setup)) && taken
 		}
 	}
 	if !taken {

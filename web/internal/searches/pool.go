@@ -35,27 +35,21 @@ const (
 	Queued
 	Running
 	Done
-	Stale   // the result is from an earlier search, and was stored with the report
-	Pending // there is no result yet, and the setup is searched
 )
 
-// HasResult reports whether there is a result.
-func (s Stage) HasResult() bool { return s == Done || s == Stale }
-
-// Snapshot holds the state of a search at one moment.
-type Snapshot struct {
+// JobState holds the state of one search at one moment.
+type JobState struct {
 	Stage    Stage
 	Progress explore.Progress
-	Result   explore.Result // when Done or Stale
-	// IsTooLarge says that a Stale result stays, because a server cannot repeat its search.
-	IsTooLarge bool
-	// IsCurrent says that a Stale result stays, because the model has not changed since.
-	IsCurrent bool
+	Result   explore.Result // when Done
 }
+
+// isFinal reports whether the search has ended with a result that repeating it would not improve.
+func (j JobState) isFinal() bool { return j.Result.Complete || j.Result.Failure != nil }
 
 // job is one search. The lock of the pool guards its fields.
 type job struct {
-	Snapshot
+	JobState
 	key        Key
 	claim      ledger.Row // the result of a Claim
 	lastUsed   time.Time  // when it was asked for or done
@@ -102,25 +96,28 @@ func newPool(failed func(*engine.Failure)) *Pool {
 }
 
 // Poll returns the state of a search and renews its lease. It starts none.
-func (p *Pool) Poll(k Key) Snapshot {
+func (p *Pool) Poll(k Key) JobState {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	j := p.jobs[k]
 	if j == nil {
-		return Snapshot{}
+		return JobState{}
 	}
 	j.renewLease()
-	return j.Snapshot
+	return j.JobState
 }
 
-// completeResult returns the result of a search that has visited every state. It renews no lease.
-func (p *Pool) completeResult(k Key) (explore.Result, bool) {
+// statesOf returns the states of a scenario's searches and random runs. It renews no lease.
+func (p *Pool) statesOf(sc *engine.Scenario) map[Key]JobState {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	if j := p.jobs[k]; j != nil && j.Result.Complete {
-		return j.Result, true
+	states := map[Key]JobState{}
+	for k, j := range p.jobs {
+		if (k.Kind == Full || k.Kind == Background) && k.Setup.Scenario().ID == sc.ID {
+			states[k] = j.JobState
+		}
 	}
-	return explore.Result{}, false
+	return states
 }
 
 // renewLease records that a page still wants the search.

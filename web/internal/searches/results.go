@@ -1,8 +1,6 @@
 package searches
 
 import (
-	"slices"
-
 	"interleave/engine"
 	"interleave/engine/explore"
 	"interleave/engine/fix"
@@ -11,8 +9,8 @@ import (
 	"interleave/web/internal/idlememory"
 )
 
-// Results picks the newest result of a setup, from this server's searches or from those stored
-// with a report.
+// Results holds this server's searches and those stored with the reports. Pages read them through
+// a [Snapshot].
 type Results struct {
 	*Pool
 	log    *failures.Log
@@ -62,77 +60,5 @@ func (rs *Results) confirmedResult(setup engine.Setup) (explore.Result, bool) {
 	return rs.storedResult(setup)
 }
 
-// Finding is the newest result of a setup.
-type Finding struct {
-	explore.Result
-	Earlier bool // it was stored with the report, and this server has not repeated its search
-}
-
 // FullKey identifies the search that the check page starts.
 func FullKey(setup engine.Setup) Key { return Key{Setup: setup, Kind: Full} }
-
-// Latest returns the newest result of a setup, and starts no search.
-func (rs *Results) Latest(setup engine.Setup) (Finding, bool) {
-	if r, ok := rs.confirmed(setup); ok {
-		if again, ok := rs.completeResult(FullKey(setup)); ok {
-			return Finding{Result: again}, true
-		}
-		return Finding{Result: r, Earlier: !rs.isTrusted}, true
-	}
-	if now := rs.Poll(Key{Setup: setup, Kind: Background}); now.Stage == Done {
-		return Finding{Result: now.Result}, true
-	}
-	r, ok := rs.storedResult(setup)
-	return Finding{Result: r, Earlier: ok}, ok
-}
-
-// LatestAndRefresh is like Latest. It also has a declared or stored setup searched in the background,
-// once per process, because the stored result may be out of date. It repeats no search that is
-// confirmed, or too large for a server.
-func (rs *Results) LatestAndRefresh(setup engine.Setup) (Finding, bool) {
-	if _, ok := rs.confirmed(setup); ok {
-		return rs.Latest(setup)
-	}
-	if r, isStored := rs.storedResult(setup); isStored && !isTooLargeToRepeat(r) || setup.Name() != "" {
-		rs.Start(Key{Setup: setup, Kind: Background})
-	}
-	return rs.Latest(setup)
-}
-
-// isTooLargeToRepeat reports whether a stored result has more states than a search of a server may
-// visit.
-func isTooLargeToRepeat(r explore.Result) bool { return r.States > verdicts.MaxStates }
-
-// SearchStatus returns the search that somebody has started, or else the newest result. A search
-// that was cut short never hides a complete result.
-func (rs *Results) SearchStatus(setup engine.Setup) Snapshot {
-	snap := rs.Poll(FullKey(setup))
-	cut := snap.Stage == Done && !snap.Result.Complete && snap.Result.Failure == nil
-	if snap.Stage != Unknown && !cut {
-		return snap
-	}
-	switch r, ok := rs.LatestAndRefresh(setup); {
-	case ok && r.Earlier:
-		return Snapshot{Stage: Stale, Result: r.Result, IsTooLarge: isTooLargeToRepeat(r.Result), IsCurrent: setup.Scenario().VerdictsAreCurrent}
-	case ok:
-		return Snapshot{Stage: Done, Result: r.Result}
-	case !cut && setup.Name() != "" && !slices.Contains(rs.refused, Background):
-		return Snapshot{Stage: Pending}
-	}
-	return snap
-}
-
-// Lookup returns the result of SearchStatus, if it has one.
-func (rs *Results) Lookup(setup engine.Setup) (explore.Result, bool) {
-	snap := rs.SearchStatus(setup)
-	return snap.Result, snap.Stage.HasResult()
-}
-
-// JudgePatch says whether the patch of a report fixes it, given the results that found returns. If
-// the model fails, the judgement is empty.
-func (rs *Results) JudgePatch(sc *engine.Scenario, found fix.Found) (j fix.Judgement) {
-	rs.log.Contain(sc, func() {
-		j = rs.cases.Get(sc, fix.New).Judge(found)
-	})
-	return j
-}

@@ -92,7 +92,7 @@ func (p *Pool) runJob(j *job) {
 // that panics in it.
 func (p *Pool) searchOrSimulate(j *job) (r explore.Result) {
 	repeats := j.key.Kind == Background && !j.key.isSimulation()
-	if full := p.Poll(Key{Setup: j.key.Setup}); repeats && full.Stage == Done && (full.Result.Complete || full.Result.Failure != nil) {
+	if full := p.Poll(Key{Setup: j.key.Setup}); repeats && full.isFinal() {
 		return full.Result
 	}
 	if r, ok := p.confirmed(j.key.Setup); ok && repeats {

@@ -24,24 +24,21 @@ func simulationOptions(setup engine.Setup, o explore.Options) explore.Simulation
 	}
 }
 
-// SimulationStatus returns the random runs of a setup: those stored with its report, or else those
-// that somebody has started. It has stored ones repeated in the background, once per process,
-// unless they are current.
-func (rs *Results) SimulationStatus(setup engine.Setup) Snapshot {
-	stored, ok := rs.simulations.Get(setup.Scenario(), verdicts.ReadSimulations)[setup]
-	if !ok {
-		return rs.Poll(SimulationKey(setup))
-	}
-	if rs.isTrusted {
-		return Snapshot{Stage: Done, Result: stored}
-	}
-	if setup.Scenario().VerdictsAreCurrent {
-		return Snapshot{Stage: Stale, Result: stored, IsCurrent: true}
-	}
+// WatchSimulation is like [Snapshot.Watch] for the random runs of a setup: those stored with its report,
+// or else those that a reader has started.
+func (s *Snapshot) WatchSimulation(setup engine.Setup) Status {
+	s.results.Poll(SimulationKey(setup))
+	status := s.jobs[SimulationKey(setup)].status()
 	again := Key{Setup: setup, Kind: Background, Subject: randomRuns}
-	rs.Start(again)
-	if now := rs.Poll(again); now.Stage == Done {
-		return now
+	stored, isStored := s.results.simulations.Get(setup.Scenario(), verdicts.ReadSimulations)[setup]
+	switch {
+	case s.jobs[again].Stage == Done:
+		status.Result, status.HasResult = s.jobs[again].Result, true
+	case isStored:
+		s.useStored(&status, stored)
 	}
-	return Snapshot{Stage: Stale, Result: stored}
+	if status.NeedsRefresh() {
+		s.results.Start(again)
+	}
+	return status
 }

@@ -21,21 +21,21 @@ func TestStoredSimulationIsRepeated(t *testing.T) {
 	}, "\n")
 	setup := s.Default()
 	for name, c := range map[string]struct {
-		prepare func(*Results)
-		stage   Stage
-		runs    int
+		prepare  func(*Results)
+		isStored bool
+		runs     int
 	}{
-		"server":      {func(*Results) {}, Done, verdicts.Runs},
-		"release":     {(*Results).TrustStored, Done, 9},
-		"static site": {(*Results).KeepStored, Stale, 9},
+		"server":      {func(*Results) {}, false, verdicts.Runs},
+		"release":     {(*Results).TrustStored, false, 9},
+		"static site": {(*Results).KeepStored, true, 9},
 	} {
 		rs := NewResults(failures.New(slog.New(slog.DiscardHandler)))
 		defer rs.Close()
 		c.prepare(rs)
-		rs.SimulationStatus(setup)
+		rs.Snapshot(setup.Scenario()).WatchSimulation(setup)
 		rs.wg.Wait()
-		if got := rs.SimulationStatus(setup); got.Stage != c.stage || got.Result.Simulation.Runs != c.runs || got.Result.Failed() != (c.runs > 9) {
-			t.Errorf("%s: stage %d, %s", name, got.Stage, got.Result.Summary())
+		if got := rs.Snapshot(setup.Scenario()).WatchSimulation(setup); got.IsStored != c.isStored || got.Result.Simulation.Runs != c.runs || got.Result.Failed() != (c.runs > 9) {
+			t.Errorf("%s: stored %v, %s", name, got.IsStored, got.Result.Summary())
 		}
 	}
 }
@@ -45,10 +45,10 @@ func TestSimulationIsNoSearch(t *testing.T) {
 	defer rs.Close()
 	setup := hdds13086.Scenario().Default()
 	r, ok := rs.Wait(t.Context(), SimulationKey(setup))
-	if diff := cmp.Diff(r, rs.SimulationStatus(setup).Result); !ok || diff != "" || r.Simulation.Runs != verdicts.Runs {
+	if diff := cmp.Diff(r, rs.Snapshot(setup.Scenario()).WatchSimulation(setup).Result); !ok || diff != "" || r.Simulation.Runs != verdicts.Runs {
 		t.Errorf("%s, and its status differs:\n%s", r.Summary(), diff)
 	}
-	if searched, _ := rs.Lookup(setup); !searched.Complete {
+	if searched := rs.Snapshot(setup.Scenario()).Watch(setup).Result; !searched.Complete {
 		t.Errorf("the search of the setup is now: %s", searched.Summary())
 	}
 }

@@ -34,8 +34,8 @@ func TestOnlyUntrustedResultsAreSearchedAgain(t *testing.T) {
 		if trusted {
 			rs.TrustStored()
 		}
-		if found, ok := rs.Latest(s.Default()); !ok || found.Earlier == trusted {
-			t.Errorf("trusted %v: there is a result: %v, and it is an earlier one: %v", trusted, ok, found.Earlier)
+		if found := rs.Snapshot(s).Search(s.Default()); !found.HasResult || found.IsStored == trusted {
+			t.Errorf("trusted %v: there is a result: %v, and it is an earlier one: %v", trusted, found.HasResult, found.IsStored)
 		}
 		r, _ := rs.Wait(t.Context(), Key{Setup: s.Default(), Kind: Background})
 		if r.States != 5476 || searches.Load() != want {
@@ -49,11 +49,11 @@ func TestCurrentResultsAreSearchedOnlyOnRequest(t *testing.T) {
 	s.VerdictsAreCurrent = true
 	rs := NewResults(failures.New(slog.New(slog.DiscardHandler)))
 	defer rs.Close()
-	if got := rs.SearchStatus(s.Default()); got.Stage != Stale || !got.IsCurrent || !got.Result.Complete || len(rs.jobs) > 0 {
+	if got := rs.Snapshot(s).Watch(s.Default()); !got.IsStored || !got.IsCurrent || !got.Result.Complete || len(rs.jobs) > 0 {
 		t.Errorf("with %d searches, the status is %+v", len(rs.jobs), got)
 	}
 	rs.Wait(t.Context(), FullKey(s.Default()))
-	if found, ok := rs.Latest(s.Default()); !ok || found.Earlier || rs.SearchStatus(s.Default()).Stage != Done {
+	if found := rs.Snapshot(s).Search(s.Default()); !found.HasResult || found.IsStored || found.Stage != Done {
 		t.Errorf("after a new search the result is %+v", found)
 	}
 }
@@ -62,8 +62,8 @@ func TestTooLargeSearchIsNotRepeated(t *testing.T) {
 	rs := NewResults(failures.New(slog.New(slog.DiscardHandler)))
 	defer rs.Close()
 	patched := verdicts.ReportSetups(hdds17579.Scenario())[1]
-	got := rs.SearchStatus(patched)
-	if got.Stage != Stale || !got.IsTooLarge || !got.Result.Complete || got.Result.Failed() {
+	got := rs.Snapshot(patched.Scenario()).Watch(patched)
+	if !got.IsStored || !got.IsTooLarge || !got.Result.Complete || got.Result.Failed() {
 		t.Errorf("the stored search is %+v", got)
 	}
 	if again := rs.Poll(Key{Setup: patched, Kind: Background}); again.Stage != Unknown {

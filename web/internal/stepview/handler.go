@@ -12,10 +12,8 @@ import (
 	"interleave/engine/runjson"
 	"interleave/engine/walk"
 	"interleave/web/internal/httpx"
-	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 	"interleave/web/internal/replays"
-	"interleave/web/internal/reportview"
 	"interleave/web/internal/searches"
 )
 
@@ -90,20 +88,8 @@ func (h *Handler) pageOfRun(r *http.Request, run *Run) *Page {
 
 func (h *Handler) newRun(source analysis.Source, a address.Address) *Run {
 	run := NewRun(h.Places, h.Replays, a, h.Failures.Record)
-	run.source, run.searches = source, searchResults{h.searchSummaryFunc(), h.Results.LatestAndRefresh}
+	run.source, run.searches = source, newSearchResults(h.Results.Snapshot(a.Scenario))
 	return run
-}
-
-// searchSummaryFunc returns a function that summarizes the newest search result of a setup. It
-// caches its answers, because the menus of one page ask for the same setups.
-func (h *Handler) searchSummaryFunc() func(engine.Setup) page.SearchSummary {
-	known := map[engine.Setup]page.SearchSummary{}
-	return func(setup engine.Setup) page.SearchSummary {
-		if _, ok := known[setup]; !ok {
-			known[setup] = reportview.Summarize(h.Results, setup)
-		}
-		return known[setup]
-	}
 }
 
 // resolveReturnChapter returns the address a with a.Left set to the walkthrough chapter from which

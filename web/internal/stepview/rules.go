@@ -136,11 +136,11 @@ func firstBrokenStep(r *Run, i int) int {
 // rule that something must happen in the end. Without a result, r says that only a search can tell.
 func addLivenessResult(run *Run, property string, r *rule) {
 	r.Reason = "This is a liveness property, so only a search of every interleaving can confirm it."
-	found, _ := run.searches.latest(run.setup)
-	switch a, _ := found.Answer(property); a.Verdict {
+	found := run.searches.latest(run.setup)
+	switch a, _ := found.Result.Answer(property); a.Verdict {
 	case engine.Holds:
 		*r = rulesByOutcome[engine.Holds]
-		r.Step, r.When = -1, withEarlierSearchNote(found, found.Sentence(a))
+		r.Step, r.When = -1, withEarlierSearchNote(found, found.Result.Sentence(a))
 	case engine.Broken:
 		r.Reason = withEarlierSearchNote(found, "This liveness property is violated in some interleavings")
 		r.Never = run.places.Href(address.Of(run.addr.Scenario, run.setup, a.Schedule).At(0))
@@ -149,8 +149,8 @@ func addLivenessResult(run *Run, property string, r *rule) {
 
 // withEarlierSearchNote returns sentence, followed by "(from an earlier search)" if f was stored
 // with the report, and not computed by this server.
-func withEarlierSearchNote(f searches.Finding, sentence string) string {
-	if f.Earlier {
+func withEarlierSearchNote(f searches.Status, sentence string) string {
+	if f.IsStored {
 		return sentence + " (" + page.Earlier + ")"
 	}
 	return sentence

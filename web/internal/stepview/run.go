@@ -20,7 +20,6 @@ import (
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 	"interleave/web/internal/replays"
-	"interleave/web/internal/searches"
 )
 
 // maxLinkedEvents is the longest run in which each link repeats the address. In a longer one the
@@ -60,28 +59,6 @@ type Run struct {
 	isAskable     bool               // a reader can put its values into a question
 	hidesSpoilers bool               // in a challenge or a vote: hide the tail, and cells that reveal a result
 	isVote        bool               // also hide what each next event would do
-}
-
-// searchResults looks up the search results of setups. The zero value knows none.
-type searchResults struct {
-	summarize func(engine.Setup) page.SearchSummary
-	lookup    func(engine.Setup) (r searches.Finding, ok bool)
-}
-
-// summary returns a one-line summary of the newest search of setup, or the zero value if s knows none.
-func (s searchResults) summary(setup engine.Setup) page.SearchSummary {
-	if s.summarize == nil {
-		return page.SearchSummary{}
-	}
-	return s.summarize(setup)
-}
-
-// latest returns the result of the newest search of setup, or false if s knows none.
-func (s searchResults) latest(setup engine.Setup) (searches.Finding, bool) {
-	if s.lookup == nil {
-		return searches.Finding{}, false
-	}
-	return s.lookup(setup)
 }
 
 // NewRun replays the run that an address shows, or the first of two that it shows side by side.

@@ -1,0 +1,85 @@
+package reportview
+
+import (
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"sync"
+	"testing"
+
+	"interleave/engine"
+	"interleave/scenarios/hdds13086"
+	"interleave/web/internal/failures"
+	"interleave/web/internal/httpx"
+	"interleave/web/internal/places"
+	"interleave/web/internal/searches"
+)
+
+// unsearchedHandler returns the handler of a report without stored results. It searches nothing unasked.
+func unsearchedHandler(t *testing.T, s *engine.Scenario) *CheckHandler {
+	s.Verdicts = ""
+	log := failures.New(slog.New(slog.NewTextHandler(t.Output(), nil)))
+	rs := searches.NewResults(log)
+	t.Cleanup(rs.Close)
+	rs.PagesOnly = true
+	p := places.New("", []*engine.Scenario{s}, func(f *engine.Failure) { t.Error(f) })
+	return &CheckHandler{
+		Env: &httpx.Env{Places: p, Failures: log}, Pool: rs.Pool, Snapshot: rs.Snapshot, Answers: &Answers{Places: p, Failures: log},
+	}
+}
+
+// searchAll returns when each declared setup has been searched.
+func searchAll(t *testing.T, h *CheckHandler, s *engine.Scenario) {
+	for _, n := range s.Setups {
+		setup, _ := s.Named(n.Name)
+		h.Pool.Wait(t.Context(), searches.FullKey(setup))
+	}
+}
+
+func renderCheck(t *testing.T, h *CheckHandler, s *engine.Scenario) string {
+	var page strings.Builder
+	v := h.newView(httptest.NewRequest(http.MethodGet, "/", nil), PatchedSetup(s))
+	if err := v.Fragment().Render(t.Context(), &page); err != nil {
+		t.Error(err)
+	}
+	return page.String()
+}
+
+// TestCheckPageReadsOneSnapshot lets all searches end right after the page's first look at them.
+func TestCheckPageReadsOneSnapshot(t *testing.T) {
+	s := hdds13086.Scenario()
+	h := unsearchedHandler(t, s)
+	before, snapshot := renderCheck(t, h, s), h.Snapshot
+	h.Snapshot = func(s *engine.Scenario) *searches.Snapshot {
+		defer searchAll(t, h, s)
+		return snapshot(s)
+	}
+	if renderCheck(t, h, s) != before {
+		t.Error("a part of the page shows a search that ended while the page was made")
+	}
+	if renderCheck(t, h, s) == before {
+		t.Error("the next page does not show the results")
+	}
+}
+
+// TestPagesBesideSearches is for the race detector: readers fill the handler's caches while searches end.
+func TestPagesBesideSearches(t *testing.T) {
+	s := hdds13086.Scenario()
+	h := unsearchedHandler(t, s)
+	var readers sync.WaitGroup
+	pages := make([]string, 4)
+	for i := range pages {
+		readers.Go(func() {
+			renderCheck(t, h, s)
+			searchAll(t, h, s)
+			pages[i] = renderCheck(t, h, s)
+		})
+	}
+	readers.Wait()
+	for i, page := range pages {
+		if page != pages[0] {
+			t.Errorf("after the searches, reader %d has another page than the first", i)
+		}
+	}
+}

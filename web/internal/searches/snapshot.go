@@ -1,0 +1,120 @@
+package searches
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+	"interleave/engine/fix"
+	"interleave/engine/verdicts"
+)
+
+// Snapshot holds the searches of one scenario at one moment. A page reads only one, so it agrees with
+// itself even if a search ends while it is made. A Snapshot is not safe for concurrent use.
+type Snapshot struct {
+	results  *Results
+	scenario *engine.Scenario
+	jobs     map[Key]JobState
+	statuses map[engine.Setup]Status // caches Search
+}
+
+// Status holds the last result of a setup's search or random runs, and the progress of the next.
+type Status struct {
+	Result     explore.Result
+	HasResult  bool
+	IsStored   bool // the result came with the report, and this server has not repeated its search
+	IsTooLarge bool // the stored result stays, because a server cannot repeat its search
+	IsCurrent  bool // the stored result stays, because the model has not changed since
+	IsPending  bool // there is no result yet, and the server looks for one unasked
+
+	Stage    Stage            // of the search that a reader has started
+	Progress explore.Progress // of that search, while it runs
+}
+
+// IsActive reports whether a search that a reader has started waits or runs.
+func (s Status) IsActive() bool { return s.Stage == Queued || s.Stage == Running }
+
+// Snapshot returns the present state of a scenario's searches.
+func (rs *Results) Snapshot(sc *engine.Scenario) *Snapshot {
+	return &Snapshot{results: rs, scenario: sc, jobs: rs.statesOf(sc), statuses: map[engine.Setup]Status{}}
+}
+
+// Search returns the status of a setup's search, and starts none. A search that waits, runs or was
+// cut short never hides an earlier result.
+func (s *Snapshot) Search(setup engine.Setup) Status {
+	status, ok := s.statuses[setup]
+	if !ok {
+		status = s.newSearchStatus(setup)
+		s.statuses[setup] = status
+	}
+	return status
+}
+
+func (s *Snapshot) newSearchStatus(setup engine.Setup) Status {
+	asked, background := s.jobs[FullKey(setup)], s.jobs[Key{Setup: setup, Kind: Background}]
+	stored, isStored := s.results.storedResult(setup)
+	status := asked.status()
+	switch {
+	case asked.isFinal():
+	case background.Stage == Done:
+		status.Result, status.HasResult = background.Result, true
+	case isStored:
+		s.useStored(&status, stored)
+	case !status.HasResult:
+		status.IsPending = setup.Name() != "" && !slices.Contains(s.results.refused, Background)
+	}
+	return status
+}
+
+// status returns the status of a setup about which nothing but this job is known.
+func (j JobState) status() Status {
+	status := Status{Result: j.Result, HasResult: j.Stage == Done, Stage: j.Stage}
+	if j.Stage == Running {
+		status.Progress = j.Progress
+	}
+	return status
+}
+
+// useStored gives status a result that came with the report. A trusted one counts as the server's own.
+func (s *Snapshot) useStored(status *Status, stored explore.Result) {
+	status.Result, status.HasResult = stored, true
+	if s.results.isTrusted {
+		return
+	}
+	status.IsStored = true
+	status.IsTooLarge = stored.States > verdicts.MaxStates
+	status.IsCurrent = s.scenario.VerdictsAreCurrent
+}
+
+// NeedsRefresh reports whether the result is missing or may be out of date, so that a server searches
+// the setup unasked.
+func (s Status) NeedsRefresh() bool {
+	return s.IsPending || s.IsStored && !s.IsTooLarge && !s.IsCurrent
+}
+
+// Refresh is like Search. If the status needs it, it also has the setup searched in the background,
+// once per process. Only later snapshots show that search.
+func (s *Snapshot) Refresh(setup engine.Setup) Status {
+	status := s.Search(setup)
+	isCutShort := status.HasResult && !status.Result.Complete && setup.Name() != ""
+	if status.NeedsRefresh() || isCutShort {
+		s.results.Start(Key{Setup: setup, Kind: Background})
+	}
+	return status
+}
+
+// Watch is like Refresh, for a page that follows the searches. It also renews the lease of a search
+// that a reader has started.
+func (s *Snapshot) Watch(setup engine.Setup) Status {
+	s.results.Poll(FullKey(setup))
+	return s.Refresh(setup)
+}
+
+// JudgePatch says whether the patch of the report fixes it, given the results that found returns. If
+// the model fails, the judgement is empty.
+func (s *Snapshot) JudgePatch(found fix.Found) (j fix.Judgement) {
+	s.results.log.Contain(s.scenario, func() {
+		j = s.results.cases.Get(s.scenario, fix.New).Judge(found)
+	})
+	return j
+}

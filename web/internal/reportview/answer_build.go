@@ -56,8 +56,11 @@ func (j judge) buildAnswer(isPending bool) reportAnswer {
 	for _, e := range j.entries {
 		points = append(points, j.pointWithEvidence(e))
 	}
+	if j.Fixed == fix.No { // refutedProofs says so under "Not fixed"
+		points = slices.DeleteFunc(points, func(p answerPoint) bool { return p.Doubt == patchViolates })
+	}
 	regressions := j.regressionPoints()
-	points = slices.Concat(points, j.unlistedLimits(), regressions)
+	points = slices.Concat(j.refutedProofs(), points, j.unlistedLimits(), regressions)
 	a := reportAnswer{Scenario: j.scenario, IsPending: isPending, Caveat: j.evidenceCaveat(), SetupName: cmp.Or(j.setupName, "the setup of the report's run")}
 	a.ran, _, _ = strings.Cut(j.compared.NoteText("Real")+" ", ". ")
 	a.ran = strings.TrimSpace(a.ran)
@@ -82,6 +85,25 @@ func (j judge) buildAnswer(isPending bool) reportAnswer {
 		}
 	}
 	return a
+}
+
+// refutedProofs returns a point for each property that the patch must keep and does not.
+func (j judge) refutedProofs() []answerPoint {
+	var all []answerPoint
+	for _, proof := range j.Proofs {
+		if proof.Kept != fix.No {
+			continue
+		}
+		p := answerPoint{Topic: topicLeaves, Says: "“" + proof.Title + "” is violated", Method: bySearch}
+		if proof.Settings != "" {
+			p.Says += " (" + setupwords.Case(proof.Setup) + ")"
+		}
+		if a, _ := j.snapshot.Search(proof.Setup).Result.Answer(proof.Rule); a.Found() {
+			p.Run = address.Of(j.scenario, proof.Setup, a.Schedule)
+		}
+		all = append(all, p)
+	}
+	return all
 }
 
 // unlistedLimits returns the known limits that no entry names, so that an author cannot omit one.
@@ -140,8 +162,10 @@ func (j judge) regressionPoints() []answerPoint {
 // in other lines than those of their topics, so "nothing" would be false.
 func (j judge) needsPlaceholder(topic answerTopic, points []answerPoint) bool {
 	switch topic {
-	case topicReproduced, topicFixes:
+	case topicReproduced:
 		return j.HasPatch
+	case topicFixes:
+		return j.HasPatch && j.Fixed != fix.No
 	case topicLeaves, topicFinds:
 		return j.HasPatch && !slices.ContainsFunc(points, func(p answerPoint) bool { return p.Kind != "" })
 	case topicWorsens:

@@ -12,7 +12,11 @@ import (
 	"interleave/web/internal/searches"
 )
 
-const notChecked = "no search has ended yet"
+// Reasons to doubt a point.
+const (
+	notChecked    = "no search has ended yet"
+	patchViolates = "the patched version violates the property"
+)
 
 // judge weighs the entries of a plan against the results of one moment.
 type judge struct {
@@ -90,7 +94,7 @@ func (j judge) addFixEvidence(p *answerPoint, e replayedEntry) string {
 	case e.setup != withPatch(e.setup):
 		return "its setup lacks the patch"
 	case e.breaks || with.fails():
-		return "the patched version violates the property"
+		return patchViolates
 	case p.Method == "" || without.method == "" && !e.breaksUnpatched:
 		return notChecked
 	case !without.fails() && !e.breaksUnpatched:

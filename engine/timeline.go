@@ -39,6 +39,9 @@ type KeyEvent struct {
 	// NamesFailure means that Name alone says what is wrong, if the event turns out to be a failure.
 	// Otherwise the timeline adds [RuleEnding.Label].
 	NamesFailure bool
+	// Subject is the full key of the cell or the component that the caption is about, which the diagram
+	// marks. By default that is the first value that the event changes on its node.
+	Subject string
 }
 
 // MainValue is a value that is worth watching over a whole run.

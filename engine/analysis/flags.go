@@ -55,6 +55,8 @@ func (f *Forecast) Flags() []Flag {
 		}
 	case step >= 0:
 		all = append(all, Flag{FlagHealed, step, f.wording().flagHealed, f.describeHealing(step)})
+	case f.isForPages && f.Replicas().HasData():
+		all = append(all, Flag{FlagAgree, f.Convergence(), f.wording().flagAgree, ""})
 	case f.At(f.Trace.Len()) == Well && !f.haltedAt(f.Trace.Len()).holds:
 		all = append(all, Flag{FlagAgree, f.Marks.Agree, f.wording().flagAgree, ""})
 	}

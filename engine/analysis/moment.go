@@ -66,6 +66,22 @@ func (f *Forecast) HarmLabel() string {
 	return f.labelOfHarm(f.Marks.Harm)
 }
 
+// HarmLabels names the harm of each step in a few words, with "" where there is none. A harm keeps its
+// name until it is over and another is done.
+func (f *Forecast) HarmLabels() []string {
+	labels, named := make([]string, len(f.steps)), -1
+	for n, step := range f.steps {
+		if step.outcome != Harm {
+			continue
+		}
+		if named < step.harm || f.doesHarm(n) && !f.isBroken(n, f.ruleIndex(f.brokenHarmRule(named))) {
+			named = n
+		}
+		labels[n] = f.labelOfHarm(named)
+	}
+	return labels
+}
+
 func (f *Forecast) labelOfHarm(step int) string {
 	return cmp.Or(f.ruleDeclaration(f.brokenHarmRule(step)).Label, f.wording().flagHarm)
 }

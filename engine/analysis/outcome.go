@@ -2,9 +2,11 @@ package analysis
 
 import (
 	"slices"
+	"sync"
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/internal/replicas"
 )
 
 // Outcome says where a step stands, or how a run ends.
@@ -67,6 +69,8 @@ type Forecast struct {
 	// decisions maps the index of each broken rule that does harm to its deciding step. Search sets
 	// it.
 	decisions map[int]decision
+	// compareReplicas computes its result once for all copies of the forecast.
+	compareReplicas func() *replicas.Run
 }
 
 // fate says whether harm can be avoided from a step, if only fair events follow.
@@ -99,6 +103,7 @@ func Predict(replay Replayer, setup engine.Setup, schedule engine.Schedule) *For
 	f.markImpossibleInEveryVersion(replay)
 	f.markDifferenceFromShipped(replay)
 	f.markReplicasAgreeAgain()
+	f.compareReplicas = sync.OnceValue(func() *replicas.Run { return replicas.OfTrace(setup.Scenario(), f.Trace) })
 	f.setEndOutcome()
 	f.IsPending = f.Marks.Harm > 0 || slices.ContainsFunc(f.steps, func(s stepState) bool { return !s.isOutcomeFinal() })
 	return f

@@ -139,6 +139,8 @@ type Place struct {
 
 	// Compare overrides whether the caption says how the replicas compare here.
 	Compare Compare
+	// Data lets that caption tell lag from divergence. Without it, the replicas are "same" or "differ".
+	Data *Data
 	// Heads names each slot above its column, such as "block 0". It is needed only if neither the texts
 	// nor the second lines of the items do that in the first state. Slots with Heads are no log.
 	Heads []string
@@ -149,7 +151,7 @@ type Compare int8
 
 // The choices for comparing a place.
 const (
-	CompareIfEssential Compare = iota // if it is essential or ticked on some replica
+	CompareIfEssential Compare = iota // if it is essential, ticked or has Data on some replica
 	CompareAlways
 	CompareNever // for what rightly differs, such as a list of peers
 )

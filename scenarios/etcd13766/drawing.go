@@ -69,7 +69,7 @@ func (m *model) memberNode(name string, r *member, c scene.Context) scene.Node {
 	index := func(b backend, key string) []scene.Mark {
 		return []scene.Mark{{Label: fmt.Sprint("consistent index ", b.consistentIndex), Term: "Consistent index", Through: int(b.consistentIndex), Cells: cell(key)}}
 	}
-	wal := scene.Place{Title: "WAL", Term: "WAL", Compare: scene.CompareAlways, Cells: cell("loop"),
+	wal := scene.Place{Title: "WAL", Term: "WAL", Cells: cell("loop"),
 		Marks: []scene.Mark{{Label: fmt.Sprint("applied or skipped ", r.appliedIndex), Term: "Apply", Through: int(r.appliedIndex), Cells: cell("passed")}}}
 	memory := scene.Place{Title: "Backend in memory", Term: "Backend", Essential: true, Marks: index(r.memory, "memory-index")}
 	disk := scene.Place{Title: "Backend on disk", Term: "Backend", Essential: true, Marks: index(r.disk, "disk-index")}
@@ -92,12 +92,23 @@ func (m *model) memberNode(name string, r *member, c scene.Context) scene.Node {
 		}
 		wal.Items, memory.Items, disk.Items = append(wal.Items, entry), append(memory.Items, inMemory), append(disk.Items, onDisk)
 	}
+	wal.Data = &scene.Data{Content: scene.Contents(wal.Items), Unit: [2]string{"entry", "entries"},
+		Progress: []scene.Progress{{Index: int(r.appliedIndex), Behind: "applied fewer", Volatile: true}}}
+	memory.Data = r.memoryData(memory.Items...)
+	disk.Data = &scene.Data{Kind: scene.Store, Content: scene.Contents(disk.Items), Position: int(r.disk.consistentIndex)}
 	node := scene.Node{Key: name, Role: "MEMBER", Places: []scene.Place{wal, memory, disk,
-		{Title: "Revision", Term: "Revision", Shape: scene.Value, Span: scene.Columns / 3, Essential: true, Items: []scene.Item{revision}}}}
+		{Title: "Revision", Term: "Revision", Shape: scene.Value, Span: scene.Columns / 3, Essential: true, Items: []scene.Item{revision}, Data: r.memoryData(revision)}}}
 	if r.isDown {
 		node.Condition = scene.Crashed
 	}
 	return node
+}
+
+// memoryData returns the data of items in memory. Their position is the consistent index, except within
+// an apply, where that index is raised before or after the write.
+func (r *member) memoryData(items ...scene.Item) *scene.Data {
+	position := [...]int8{idle: r.memory.consistentIndex, begun: r.appliedIndex, written: r.nextEntry()}[r.phase]
+	return &scene.Data{Kind: scene.Store, Content: scene.Contents(items), Position: int(position), Volatile: true}
 }
 
 // keyItem draws a key in a place, to which it slides from another one.

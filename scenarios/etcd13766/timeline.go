@@ -31,7 +31,7 @@ func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	case t.Action == "write":
 		key.Name = fmt.Sprint("Writes ", entry)
 	case t.Action == "commit":
-		key.Name = fmt.Sprint("Commits index ", is.disk.consistentIndex)
+		key.Name, key.Subject = fmt.Sprint("Commits index ", is.disk.consistentIndex), members[t.At[0]].Name+"/disk-index"
 	case t.Action == "skip" && is.hasSkipped(int(entry)-1):
 		key.Name, key.NamesFailure = fmt.Sprint("Skips unwritten ", entry), true
 	}

@@ -50,9 +50,8 @@ func (v omScene) drawNode() scene.Node {
 	if v.canStop(v.x) {
 		node.Places = slices.Concat([]scene.Place{v.logPlace(), v.responsePlace()}, v.storagePlaces(), v.indexPlaces())
 	} else {
-		db := v.d.DB(v.keyItems(&v.o.db, true)...)
-		db.Heads, node.Size = v.keyHeads(), scene.Narrow
-		node.Places = append([]scene.Place{v.logPlace(), v.responsePlace(), db}, v.deletedTablePlaces()...)
+		node.Size = scene.Narrow
+		node.Places = append([]scene.Place{v.logPlace(), v.responsePlace(), v.dbPlace()}, v.deletedTablePlaces()...)
 	}
 	return node
 }
@@ -86,7 +85,12 @@ func (v omScene) logPlace() scene.Place {
 	}
 	index := v.d.Mark("transaction index", "Transaction index", v.o.Index, "index")
 	index.Flag = v.indexFlag()
-	return v.d.Log(entries, v.d.Mark("flushed", "Flush", v.o.Rows, "rows"), index)
+	log := v.d.Log(entries, v.d.Mark("flushed", "Flush", v.o.Rows, "rows"), index)
+	log.Data = v.raftLog.LogData(v.lastEntry(),
+		scene.Progress{Index: int(max(v.o.Handed, v.o.Rows)), Behind: "applied fewer", Volatile: true},
+		scene.Progress{Index: int(v.o.Rows), Behind: "flushed fewer"},
+		scene.Progress{Index: v.coveredTransaction(), Behind: "a lower index"})
+	return log
 }
 
 // indexFlag marks a wrong transaction index: as the harm at first, and as the cause of what follows.
@@ -105,13 +109,29 @@ func (v omScene) indexFlag() scene.Flag {
 // storagePlaces draws the way of a key from the cache through the double buffer into RocksDB.
 func (v omScene) storagePlaces() []scene.Place {
 	cache := v.d.LoseCache(v.d.Cache(v.keyItems(&v.o.cache, false)...), !v.o.isRunning())
-	db := v.d.DB(v.keyItems(&v.o.db, true)...)
+	cache.Data = &scene.Data{Kind: scene.Store, Content: scene.Contents(cache.Items), Position: int(max(v.o.Executed, v.o.Rows)), Volatile: true}
+	db := v.dbPlace()
 	buffer := v.d.Buffer("buffer", v.bufferedEntries(v.o))
 	cache.Essential, buffer.Essential, db.Essential = true, true, true
 	cache.Flows, buffer.Flows, buffer.Span = true, true, scene.Columns/3
-	cache.Heads, db.Heads = v.keyHeads(), v.keyHeads()
+	cache.Heads = v.keyHeads()
 	return append([]scene.Place{cache, buffer, db}, v.deletedTablePlaces()...)
 }
+
+func (v omScene) dbPlace() scene.Place {
+	db := v.d.DB(v.keyItems(&v.o.db, true)...)
+	db.Heads, db.Data = v.keyHeads(), v.storedData(db)
+	return db
+}
+
+// storedData returns the data of a table in RocksDB.
+func (v omScene) storedData(table scene.Place) *scene.Data {
+	return &scene.Data{Kind: scene.Store, Content: scene.Contents(table.Items), Position: int(v.o.Rows)}
+}
+
+// coveredTransaction returns the last transaction that the transaction index covers. Only a snapshot
+// records a CONF entry there, so an OM without one does not lag.
+func (v omScene) coveredTransaction() int { return int(v.raftLog.Transaction(v.o.Index)) }
 
 // indexPlaces draws the way of an index from memory through a Ratis snapshot into RocksDB.
 func (v omScene) indexPlaces() []scene.Place {
@@ -138,7 +158,10 @@ func (v omScene) indexPlaces() []scene.Place {
 	index.Main = stored.Flag == scene.Cause // the row that it misses is only involved
 	snapshot := place("Ratis snapshot", taken, true)
 	snapshot.Compare = scene.CompareNever
-	return []scene.Place{place("Applied index", applied, true), snapshot, index}
+	inMemory := place("Applied index", applied, true)
+	inMemory.Data = &scene.Data{Kind: scene.Counters, Counts: []int{int(o.Applied)}, Volatile: true}
+	index.Data = &scene.Data{Kind: scene.Counters, Counts: []int{v.coveredTransaction()}}
+	return []scene.Place{inMemory, snapshot, index}
 }
 
 func (v omScene) namesKey(k int) bool {
@@ -204,7 +227,7 @@ func (v omScene) deletedTablePlaces() []scene.Place {
 	}
 	item.Flag = scene.Harm.If(v.c.IsBroken("blocks-kept", "state-agreement") && !deletedTable.isSubsetOf(v.expected.deletedTable))
 	place := scene.ValuePlace("To be deleted", item)
-	place.Essential, place.Span = v.canStop(v.x), scene.Columns/2
+	place.Essential, place.Span, place.Data = v.canStop(v.x), scene.Columns/2, v.storedData(place)
 	return []scene.Place{place}
 }
 
@@ -248,8 +271,24 @@ func (v omScene) responsePlace() scene.Place {
 		item.Text, item.Look, item.Flag = "IllegalArgumentException", scene.Plain, scene.Harm.If(v.c.IsBroken("no-termination"))
 	}
 	place := scene.ValuePlace("Result", item)
-	place.Essential = true
+	place.Essential, place.Data = true, v.responseData()
 	return place
+}
+
+// responseData has the response to each request. An OM that has terminated shows its exception instead.
+func (v omScene) responseData() *scene.Data {
+	data := &scene.Data{Unknown: v.o.phase == terminated}
+	for i, r := range v.requests {
+		switch a := v.o.answers[i+1]; {
+		case r.op == conf:
+		case a == noAnswer:
+			data.Content = append(data.Content, "")
+		default:
+			data.Content = append(data.Content, answerNames[a])
+			data.Position++
+		}
+	}
+	return data
 }
 
 // outlookText returns a sentence on the first OM that is between a flush and the advance of its

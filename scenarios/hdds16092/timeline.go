@@ -22,15 +22,16 @@ func timeline() engine.Timeline[state] {
 
 func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	was, is := &t.Before.oms[t.At[0]], &t.After.oms[t.At[0]]
+	index := omArgs[t.At[0]].Name + "/index"
 	switch {
 	case t.Action == "commit":
 		key.Name = fmt.Sprint("Flushes up to ", is.Flushed)
 	case t.Action == "advance":
 		key.Name = fmt.Sprint("Advances to ", is.Applied)
 	case t.Action == "write" && is.Index == was.Index:
-		key.Name = fmt.Sprint("Keeps index ", is.Index)
+		key.Name, key.Subject = fmt.Sprint("Keeps index ", is.Index), index
 	case t.Action == "write":
-		key.Name = fmt.Sprint("Stores index ", is.Index)
+		key.Name, key.Subject = fmt.Sprint("Stores index ", is.Index), index
 	case t.Action == "restart":
 		key.Name = fmt.Sprint("Restarts from ", is.Index)
 	case t.Action == "apply" && is.phase == terminated:

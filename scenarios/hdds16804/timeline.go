@@ -28,6 +28,8 @@ func (m *model) timeline() engine.Timeline[state] {
 
 func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	switch t.Action {
+	case "failover":
+		key.Subject = "scm"
 	case "send":
 		if container, kind, _ := taskOf(t.At); awaitsThread(&t.Before.nodes[t.At[0]], container, kind) {
 			key.Name = fmt.Sprintf("Sends c%d again", container)

@@ -9,6 +9,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/ozone/datanode"
 	"interleave/engine/scene"
+	"interleave/scenarios/kit"
 )
 
 // drawScene draws SCM above the datanodes, and the client where a version lets it read a hole.
@@ -61,7 +62,7 @@ func (m *model) datanodeNode(s *state, i int8, flags replicaFlags) scene.Node {
 	if m.grain != grainRound {
 		places = append(places, m.peerPlaces(s, i)...)
 	}
-	return scene.Node{Key: nodeName(i), Role: role, Places: places}
+	return scene.Node{Key: nodeName(i), Role: role, Places: places, Uncompared: n.replica.State == datanode.NoReplica}
 }
 
 // isObtainable reports whether some replica has a chunk intact, and those before it in its block.
@@ -85,6 +86,7 @@ func numberOrDash(n int8, there bool) string {
 func (m *model) bcsidPlace(s *state, i int8, f replicaFlags) scene.Place {
 	r := &s.nodes[i].replica
 	return scene.Place{Title: "Container BCSID", Hint: cmp.Or(f.origin, m.claimText(r)), Term: "BCSID", Shape: scene.BigValue, Ticked: true,
+		Data:  &scene.Data{Kind: scene.Counters, Counts: []int{int(r.BCSID)}, Overstates: m.firstClaimedChunkNotHeld(r) != noChunk},
 		Items: []scene.Item{{ID: bcsidID(i), Text: numberOrDash(r.BCSID, r.State != datanode.NoReplica), Flag: cmp.Or(scene.Cause.If(f.misleads), f.bcsid), Cells: []string{nodeName(i) + "/container/bcsid"}}}}
 }
 
@@ -111,7 +113,7 @@ func chunkID(node, chunk int8) string { return nodeName(node) + "-" + datanode.C
 func (m *model) chunkPlace(s *state, i int8, f replicaFlags) scene.Place {
 	n := &s.nodes[i]
 	r := &n.replica
-	place := scene.Place{Title: "Chunks on disk", Term: "Chunk", Essential: true}
+	place := scene.Place{Title: "Chunks on disk", Term: "Chunk", Essential: true, Data: m.chunkData(r)}
 	for c := range m.layout.Chunks() {
 		item := scene.Item{Text: strconv.Itoa(datanode.ChunkNumber(c)), Sub: "missing", Look: scene.Absent, Flag: f.chunks[c], Cells: []string{nodeName(i) + "/chunk/" + datanode.ChunkName(c)}}
 		place.Heads = append(place.Heads, "chunk "+item.Text)
@@ -133,15 +135,36 @@ func (m *model) chunkPlace(s *state, i int8, f replicaFlags) scene.Place {
 	return place
 }
 
+// chunkData has the chunks that a replica has got. Its position is what its container BCSID claims.
+func (m *model) chunkData(r *datanode.Replica) *scene.Data {
+	data := &scene.Data{Position: int(r.Claimed(m.layout)), Unit: [2]string{"chunk", "chunks"}}
+	for c, chunk := range r.Chunks[:m.layout.Chunks()] {
+		data.Content = append(data.Content, kit.Only(chunk.Listed(), "held"))
+		if chunk.Listed() && chunk != datanode.ChunkGood {
+			data.Damaged = append(data.Damaged, c)
+		}
+	}
+	return data
+}
+
+// blockProgress returns the BCSID of a block, or -1 if the replica lacks it.
+func blockProgress(r *datanode.Replica, block int8) int {
+	if !r.HasBlock(block) {
+		return -1
+	}
+	return int(r.Blocks[block])
+}
+
 func (m *model) blockPlace(s *state, i int8, f replicaFlags) scene.Place {
 	r := &s.nodes[i].replica
-	place := scene.Place{Title: "Block BCSIDs", Term: "Block", Compare: scene.CompareAlways}
+	place := scene.Place{Title: "Block BCSIDs", Term: "Block", Data: &scene.Data{Kind: scene.Counters}}
 	for b := range m.layout.Blocks {
 		item := scene.Item{ID: blockID(i, b), Text: numberOrDash(r.Blocks[b], r.HasBlock(b)), Sub: fmt.Sprintf("block %d", b), Flag: f.blocks[b], Cells: []string{nodeName(i) + "/block/" + datanode.BlockName(b)}}
 		if !r.HasBlock(b) {
 			item.Look = scene.Absent
 		}
 		place.Items, place.Heads = append(place.Items, item), append(place.Heads, item.Sub)
+		place.Data.Counts = append(place.Data.Counts, blockProgress(r, b))
 	}
 	return place
 }

@@ -3,7 +3,6 @@ package hdds16810
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"interleave/engine/ozone/datanode"
@@ -27,9 +26,6 @@ func (m *model) scmNode(s *state, c scene.Context) scene.Node {
 	stuck := c.IsBroken("closable") && m.dataConverges(s).Well()
 	closing.Items[0].Flag = scene.Harm.If(stuck || c.IsBroken("closed-complete") && m.anyIncomplete(s, closes))
 	sources.Items[0].Flag = scene.Harm.If(c.IsBroken("source-complete") && closing.Items[0].Flag == scene.NoFlag)
-	if countTrue(closes[:]) == 0 && !m.anyComplete(s) {
-		closing.Hint = "none is complete"
-	}
 	node := scene.Node{Key: "scm", Size: scene.Outside}
 	if m.scmActs {
 		node.Role, closing.Title, closing.Cells = "container "+known.containerState.String(), "Force close", []string{"scm/closing"}
@@ -95,17 +91,6 @@ func (m *model) closedIncomplete(s *state) (closed nodeSet) {
 		closed[i] = r.State == datanode.Closed && m.firstClaimedChunkNotIntact(r) != noChunk
 	}
 	return closed
-}
-
-// anyComplete reports whether some replica has all chunks intact.
-func (m *model) anyComplete(s *state) bool {
-	for i := range m.nodeCount {
-		chunks := s.nodes[i].replica.Chunks[:m.layout.Chunks()]
-		if !slices.ContainsFunc(chunks, func(c datanode.Chunk) bool { return c != datanode.ChunkGood }) {
-			return true
-		}
-	}
-	return false
 }
 
 // clientNode shows for each block which replicas would serve a read of it.

@@ -122,6 +122,7 @@ func drawWrites(s *state, x int8, log scene.Place, flag scene.Flag) scene.Place 
 	}
 	place := scene.ValuePlace("Has writes", item)
 	place.Key, place.Essential, place.Ticked = "writes-here", true, true
+	place.Data = &scene.Data{Kind: scene.Counters, Counts: []int{count}}
 	return place
 }
 
@@ -177,6 +178,7 @@ func (m *model) drawLog(s *state, x int8, b omFlags) scene.Place {
 	n, o, key := &s.ring[x], &s.oms[x], omKeys[x]
 	log := s.ring.DrawLog(omKeys, x, m.maxEntries)
 	log.Essential, log.Hint = true, m.logHint(s, x)
+	log.Data = n.LogData(m.maxEntries, scene.Progress{Index: int(o.applied), Behind: "applied fewer", Volatile: true})
 	log.Cells = []string{key + "/last", key + "/purged", key + "/log-start", key + "/database"}
 	for _, leader := range omKeys {
 		log.Cells = append(log.Cells, leader+"/match/"+key)

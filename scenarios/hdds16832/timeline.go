@@ -34,6 +34,7 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 		for _, peer := range omArgs {
 			if is.members.Nodes.Has(peer.N) && !was.members.Nodes.Has(peer.N) {
 				key.Name, key.Caption = "Adds "+peer.Title, name+" adds "+peer.Title+" as a peer"
+				key.Subject = key.Node + "/provider"
 				if !is.members.Provider.Has(peer.N) {
 					key.Caption += ", but not to its snapshot provider"
 				}
@@ -50,6 +51,7 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 		key.Caption = name + " reconnects, and needs a checkpoint from " + omTitles[t.After.leader()]
 	case t.Action == "install" && is.install.Status == ha.Downloaded:
 		key.Name, key.Caption = "Downloads", name+" finds the leader in its snapshot provider, and downloads"
+		key.Subject = key.Node + "/install"
 	case t.Action == "install":
 		key.Name, key.NamesFailure = "Install fails", true
 	}

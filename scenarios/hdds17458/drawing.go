@@ -35,6 +35,7 @@ func (m *model) omNode(s *state, k int, c scene.Context) scene.Node {
 	}
 	cache, db := o.TablePlaces(r)
 	cache.Essential, db.Essential, db.Ticked = true, true, true
+	log.Data, cache.Data, db.Data = logData(o, log), cacheData(o, cache, db), dbData(o, db)
 	node.Places = []scene.Place{log}
 	for _, i := range m.entriesThatCanDiverge() {
 		node.Places = append(node.Places, m.responsePlace(o, r, i))
@@ -48,6 +49,7 @@ func (m *model) omNode(s *state, k int, c scene.Context) scene.Node {
 // responsePlace draws what an OM has returned for an entry. A single response also says what it means.
 func (m *model) responsePlace(o *om.OM, r *om.Rules, i int8) scene.Place {
 	place := o.ResponsePlace(r, i)
+	place.Data = responseData(o, i)
 	if len(m.entriesThatCanDiverge()) > 1 {
 		return place
 	}

@@ -45,22 +45,26 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	case is.Process == om.Terminated && was.Process != om.Terminated:
 		key.Name, key.NamesFailure = "Terminates", true
 	case is.Waiting && !was.Waiting:
-		key.Name = "DeleteBucket waits"
+		key.Name, key.Subject = "DeleteBucket waits", name+"/"+answerCellKey(int(is.Applied)+1)
 	case is.Applied > was.Applied:
 		return m.appliedKeyEvent(name, was, is)
 	case t.Action == "flush" && passesPurge(was.Flushed, is.Flushed):
 		key.Name, key.Caption = "Flushes purge", name+" flushes the purge to RocksDB"
+		key.Subject = name + "/snapshot-info/s1"
 	case t.Action == "evict" && passesPurge(was.Evicted, is.Evicted):
 		key.Name, key.Caption = "Evicts marker", kit.Only(hasMarker(was) && !hasMarker(is), name+" evicts the delete marker from its cache")
+		key.Subject = name + "/snapshot-info-cache/s1"
 	}
 	return key
 }
 
 // appliedKeyEvent names the entry that an OM has just applied, if it is the purge or deletes a bucket.
 func (m *model) appliedKeyEvent(name string, was, o *om.OM) (key engine.KeyEvent) {
+	key.Subject = name + "/" + answerCellKey(int(o.Applied))
 	switch op, answer := m.log.At(o.Applied).Op, o.Answers[o.Applied]; {
 	case op == om.SnapshotPurge:
 		key.Name, key.Caption = "Applies purge", kit.Only(hasMarker(o), name+" purges the snapshot, which puts a delete marker in its cache")
+		key.Subject = name + "/snapshot-info-cache/" + om.Snapshots[m.log.At(o.Applied).Snapshot]
 	case op != om.DeleteBucket:
 	case answer == om.OK && was.Waiting:
 		key.Name, key.Caption = "DeleteBucket: OK", "After its flush, "+name+" finds no snapshot, and deletes the bucket"

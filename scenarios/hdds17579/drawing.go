@@ -1,7 +1,6 @@
 package hdds17579
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -21,7 +20,7 @@ func (m *model) drawScene(s *state, c scene.Context) scene.Scene {
 			nodes = append(nodes, m.drawOM(s, x, c))
 		}
 	}
-	return scene.Scene{Nodes: nodes, Outlook: cmp.Or(m.sceneCaption(s), m.agreementCaption(s))}
+	return scene.Scene{Nodes: nodes, Outlook: m.sceneCaption(s)}
 }
 
 // isStaleRead reports whether a rule about the freshness of reads is broken.
@@ -112,25 +111,6 @@ func (m *model) readResult(s *state) (result, about string) {
 		return "blocked by the lock", writeList(locked)
 	}
 	return "no keys yet", where
-}
-
-// agreementCaption says in what the OMs agree, if they do, or that one is down. Their logs may still differ.
-func (m *model) agreementCaption(s *state) string {
-	if m.members.Len() == 1 || !m.compareApplied(s).Well() {
-		return ""
-	}
-	for x := range int8(oms) {
-		if m.members.Has(x) && !s.running().Has(x) {
-			return omNames[x] + " is down."
-		}
-	}
-	switch {
-	case s.ring[om1].Between(0, s.oms[om1].Executed) == 0:
-		return "No OM has applied a write."
-	case m.applying.Len() == oms:
-		return "All three OMs have applied the same writes."
-	}
-	return "om1 and om2 have applied the same writes."
 }
 
 // sceneCaption says what a leader that is not ready waits for, and whether the last read was fresh.

@@ -132,6 +132,10 @@ func (d omDrawing) drawRaftLog() scene.Place {
 		log.Hint = fmt.Sprintf("term %d starts at entry %d", d.log.Term, start)
 	}
 	log.Cells = d.places.Cells("start-index")
+	log.Data = d.log.LogData(d.logSlots(),
+		scene.Progress{Index: int(o.Level(d.log, true)), Behind: "applied fewer", Volatile: true},
+		scene.Progress{Index: int(o.Flushed), Behind: "flushed fewer"})
+	log.Data.Progress = append(log.Data.Progress, scene.Progress{Index: int(o.Handed), Behind: "queued fewer", Volatile: true})
 	for i := int8(1); i <= d.logSlots(); i++ {
 		item := &log.Items[i-1]
 		item.Cells = append(item.Cells, d.key+"/state/"+item.Text)
@@ -219,7 +223,10 @@ func (d omDrawing) drawQueue(title, term, cell string, after, through int8) scen
 func (d omDrawing) drawTables() []scene.Place {
 	cache := d.places.Cache(d.drawKeys("key-cache", d.om.Flushed, d.om.Executed, scene.Memory)...)
 	db := d.places.DB(d.drawKeys("key", 0, d.om.Flushed, scene.Disk)...)
-	cache.Compare, db.Ticked, cache.Hint, db.Hint = scene.CompareAlways, true, "", ""
+	db.Ticked, cache.Hint, db.Hint = true, "", ""
+	reads := d.drawKeys("key", 0, d.om.Executed, scene.Memory)
+	cache.Data = &scene.Data{Kind: scene.Store, Content: scene.Contents(reads), Position: int(d.om.Executed), Volatile: true}
+	db.Data = &scene.Data{Kind: scene.Store, Content: scene.Contents(db.Items), Position: int(d.om.Flushed)}
 	db.Essential = d.x == om1 && !d.mayTakeOver() && !d.applying.Has(om3)
 	return []scene.Place{cache, db}
 }

@@ -44,13 +44,16 @@ func (m *model) keyEvent(t engine.Transition[state]) engine.KeyEvent {
 		key.Name = "Admits write"
 	case is.client.acked != was.client.acked:
 		write := m.writeAt(&is.ring[x], (is.client.acked &^ was.client.acked).last())
-		key.Name, key.Caption = fmt.Sprint("Acks w", write), fmt.Sprintf("%s acknowledges write w%d to the client", name, write)
+		key.Name, key.Caption = fmt.Sprint("Acks w", write), fmt.Sprintf("%s applies entry %d, and acknowledges write w%d", name, is.oms[x].Executed, write)
+		key.Subject = "client/acked"
 	case m.reportsReady(is, x) && !m.reportsReady(was, x) && m.lacksAckedWrite(is, x):
 		key.Name, key.Caption = "Reports ready", name+" reports ready, but has not applied all acknowledged writes"
+		key.Subject = name + "/status"
 	case m.reportsReady(is, x) && !m.reportsReady(was, x):
 		key.Name, key.Caption = "Reports ready", name+kit.Only(t.Action == "flush", " has flushed, and now")+" reports ready"
+		key.Subject = name + "/status"
 	case t.Action == "conf" && is.leader() == x && is.oms[x].Handed == is.ring[x].StartIndex() && !m.reportsReady(is, x):
-		key.Name = "Not ready yet"
+		key.Name, key.Subject = "Not ready yet", name+"/status"
 	case t.Action == "apply" && m.lacksAckedWrite(was, x) && !m.lacksAckedWrite(is, x):
 		write := m.writeAt(&is.ring[x], is.oms[x].Executed)
 		key.Name, key.Caption = fmt.Sprint("Applies w", write), fmt.Sprintf("%s applies w%d, the last write that it lacked", name, write)
@@ -61,7 +64,7 @@ func (m *model) keyEvent(t engine.Transition[state]) engine.KeyEvent {
 // readKeyEvent names what has become of the client's read, on the OM that it was sent to.
 func (m *model) readKeyEvent(s *state) engine.KeyEvent {
 	r := &s.client.read
-	key := engine.KeyEvent{Name: "Read: answered", Node: omArgs[r.om].Name}
+	key := engine.KeyEvent{Name: "Read: answered", Node: omArgs[r.om].Name, Subject: "client/read"}
 	switch missed := m.answeredWrites(s, r, r.foundThrough, s.client.acked.last()); {
 	case r.isOpen():
 		key.Name = "Read waits"

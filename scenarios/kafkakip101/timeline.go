@@ -25,14 +25,15 @@ func timeline() engine.Timeline[state] {
 
 func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	was, is := t.Before.Node(t.At[0]), t.After.Node(t.At[0])
+	logEnd := fmt.Sprint(brokers[t.At[0]].Name, "/log/", is.log.Len())
 	switch end := is.log.Len(); {
 	case t.Action == "elect":
 	case end < was.log.Len() && t.Action == "restart":
-		key.Name = fmt.Sprint("Restarts, truncates m", was.log.At(end).value)
+		key.Name, key.Subject = fmt.Sprint("Restarts, truncates m", was.log.At(end).value), logEnd
 	case end < was.log.Len():
-		key.Name = fmt.Sprint("Truncates m", was.log.At(end).value)
+		key.Name, key.Subject = fmt.Sprint("Truncates m", was.log.At(end).value), logEnd
 	case t.After.Shared.acked != t.Before.Shared.acked:
-		key.Name = fmt.Sprint("Acks m", is.log.At(is.highWatermark-1).value)
+		key.Name, key.Subject = fmt.Sprint("Acks m", is.log.At(is.highWatermark-1).value), "producer/acked"
 	case t.Action == "produce":
 		key.Name = fmt.Sprint("Appends m", is.log.Last().value)
 	case end > was.log.Len():

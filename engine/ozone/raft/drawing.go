@@ -57,3 +57,14 @@ func (n *Node) DrawCommit(key string, crashed bool, index Numbering) scene.Mark 
 	}
 	return mark
 }
+
+// LogData returns the data of a log with some slots. Two entries are equal if their terms are, and a
+// purged one counts as held. The commit index follows the given progress.
+func (n *Node) LogData(slots int8, progress ...scene.Progress) *scene.Data {
+	terms := make([]string, slots)
+	for i := range min(slots, n.Last) {
+		terms[i] = strconv.Itoa(int(n.At(i + 1).Term))
+	}
+	commit := scene.Progress{Index: int(n.Commit), Behind: "committed fewer", Volatile: true}
+	return &scene.Data{Content: terms, Position: int(n.Commit), Unit: [2]string{"entry", "entries"}, Progress: append(progress, commit)}
+}

@@ -143,6 +143,16 @@ func (p *Place) Numbered(word string) *Place {
 	return p
 }
 
+// Holds says how the replicas are compared in the place, so that pages tell lag from divergence. By
+// default, the content is what its items show.
+func (p *Place) Holds(data scene.Data) *Place {
+	if data.Content == nil && data.Kind != scene.Counters {
+		data.Content = scene.Contents(p.place.Items)
+	}
+	p.place.Data = &data
+	return p
+}
+
 // Hint puts a few words beside the title.
 func (p *Place) Hint(words string) *Place {
 	p.place.Hint = words

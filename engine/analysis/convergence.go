@@ -1,0 +1,34 @@
+package analysis
+
+import "interleave/engine/internal/replicas"
+
+// Replicas returns the comparison of the replicas at each step. It is made at the first call.
+func (f *Forecast) Replicas() *replicas.Run {
+	if f.compareReplicas == nil {
+		return replicas.OfTrace(f.Setup.Scenario(), f.Trace)
+	}
+	return f.compareReplicas()
+}
+
+// Convergence returns the step at which pages announce that the replicas have converged, or -1. The run
+// must end well. From that step on the patch has acted, if it does, all replicas are up, and no place
+// differs again. For a model without [interleave/engine/scene.Data] it is Marks.Agree.
+func (f *Forecast) Convergence() int {
+	if f.End != Well || f.Sign(f.Trace.Len()) != Good {
+		return -1
+	}
+	if !f.Replicas().HasData() {
+		return f.Marks.Agree
+	}
+	settled := f.Replicas().SettledFrom()
+	if settled < 0 {
+		return -1
+	}
+	return max(settled, f.Marks.Acts)
+}
+
+// HasConverged reports whether a step is that of [Forecast.Convergence], or a later one.
+func (f *Forecast) HasConverged(step int) bool {
+	from := f.Convergence()
+	return from >= 0 && step >= from
+}

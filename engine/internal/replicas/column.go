@@ -1,0 +1,212 @@
+package replicas
+
+import (
+	"slices"
+
+	"interleave/engine/scene"
+)
+
+// Relation says how replicas compare. A greater one is graver.
+type Relation int8
+
+// The relations.
+const (
+	Uncompared Relation = iota // fewer than two replicas count
+	Same
+	SameData // they hold the same data in different ways, such as cached and not cached
+	Differs  // the model does not say whether that is lag or divergence
+	Lags     // the content agrees as far as both have come
+	Damaged  // by a fault
+	Conflict // uncommitted entries differ, which the protocol may still repair
+	Diverged // the content differs at a position that both have reached
+)
+
+// Agrees reports whether no replica is known to hold other data than the rest.
+func (r Relation) Agrees() bool { return r <= SameData }
+
+// Column is the comparison of one place.
+type Column struct {
+	Key, Title string
+	Relation   Relation   // the gravest one among the slots and the indexes
+	Slots      []Relation // by item; Uncompared where there is nothing to mark
+
+	names   []string // of the replicas that lag, are damaged or overstate, whichever Relation is about
+	leftOut []string // the names of those whose memory is gone
+	unit    [2]string
+	lacking int    // the number of entries that all who lag lack together
+	behind  string // the [scene.Progress] in which they lag, if they lack nothing
+}
+
+// noSlot stands for a finding about a place as a whole.
+const noSlot = -1
+
+// note records a relation in a slot. name is the replica concerned, or "".
+func (c *Column) note(relation Relation, slot int, name string) {
+	if slot != noSlot && slot < len(c.Slots) {
+		c.Slots[slot] = max(c.Slots[slot], relation)
+	}
+	if relation > c.Relation {
+		c.Relation, c.names = relation, nil
+	}
+	if relation == c.Relation && name != "" && !slices.Contains(c.names, name) {
+		c.names = append(c.names, name)
+	}
+}
+
+func compareColumn(all []member, diverged []divergence) Column {
+	c := Column{Key: all[0].ID(), Title: all[0].Title}
+	var members []member
+	for _, m := range all {
+		if m.isLeftOut() {
+			c.leftOut = append(c.leftOut, m.name)
+		} else {
+			members = append(members, m)
+		}
+	}
+	if len(members) < 2 {
+		return c
+	}
+	c.Relation, c.Slots = Same, make([]Relation, len(members[0].Items))
+	if slices.ContainsFunc(members, func(m member) bool { return m.Data == nil }) {
+		c.noteUnlikeItems(members, Differs)
+		c.noteUnlikeMarks(members, Differs)
+		return c
+	}
+	c.unit = members[0].Data.Unit
+	for _, m := range members {
+		c.compareContent(m, members)
+	}
+	if c.Relation == Same {
+		c.compareProgress(members)
+	}
+	if c.Relation == Same {
+		c.noteUnlikeItems(members, SameData)
+		c.noteUnlikeMarks(members, SameData)
+	}
+	counts := func(node string) bool {
+		return slices.ContainsFunc(members, func(m member) bool { return m.node == node })
+	}
+	for _, d := range diverged {
+		if d.place == c.Key && counts(d.a) && counts(d.b) {
+			c.note(Diverged, d.slot, "")
+		}
+	}
+	if members[0].Data.Kind == scene.Store {
+		c.noteUnlikeItems(members, SameData)
+	}
+	return c
+}
+
+// compareContent notes in what m falls short of the other members.
+func (c *Column) compareContent(m member, members []member) {
+	switch m.Data.Kind {
+	case scene.Entries:
+		c.compareEntries(m, members)
+	case scene.Store:
+		c.compareStore(m, members)
+	case scene.Counters:
+		c.compareCounters(m, members)
+	}
+	for _, slot := range m.Data.Damaged {
+		c.note(Damaged, slot, m.name)
+	}
+}
+
+func (c *Column) compareEntries(m member, members []member) {
+	for slot, own := range m.Data.Content {
+		holdsAnother := func(other member) bool {
+			theirs := valueAt(other.Data.Content, slot)
+			return theirs != "" && theirs != own
+		}
+		switch {
+		case !slices.ContainsFunc(members, holdsAnother):
+		case own == "":
+			c.note(Lags, slot, m.name)
+			c.lacking++
+		default:
+			c.note(Conflict, slot, "")
+		}
+	}
+}
+
+// compareStore notes no lag in slots that look alike: two empty caches are the same, whatever lies behind them.
+func (c *Column) compareStore(m member, members []member) {
+	for _, other := range members {
+		if m.Data.Position >= other.Data.Position {
+			continue
+		}
+		for slot, own := range m.Data.Content {
+			if own != valueAt(other.Data.Content, slot) && !lookAlike(m, other, slot) {
+				c.note(Lags, slot, m.name)
+			}
+		}
+	}
+}
+
+func (c *Column) compareCounters(m member, members []member) {
+	for _, other := range members {
+		for slot, own := range m.Data.Counts {
+			if own < valueAt(other.Data.Counts, slot) {
+				c.note(Lags, slot, m.name)
+			}
+		}
+		if m.Data.Overstates && !other.Data.Overstates {
+			c.note(Diverged, noSlot, m.name)
+		}
+	}
+}
+
+// compareProgress notes who lags in the first index that differs.
+func (c *Column) compareProgress(members []member) {
+	for i, progress := range members[0].Data.Progress {
+		counted := slices.DeleteFunc(slices.Clone(members), func(m member) bool { return progress.Volatile && m.isDown })
+		furthest := 0
+		for _, m := range counted {
+			furthest = max(furthest, valueAt(m.Data.Progress, i).Index)
+		}
+		for _, m := range counted {
+			for slot := valueAt(m.Data.Progress, i).Index; slot < furthest; slot++ {
+				c.note(Lags, slot, m.name)
+			}
+		}
+		if c.Relation == Lags {
+			c.behind = progress.Behind
+			return
+		}
+	}
+}
+
+// noteUnlikeItems gives a relation to the slots that do not look alike on all members.
+func (c *Column) noteUnlikeItems(members []member, relation Relation) {
+	for _, m := range members[1:] {
+		for slot := range max(len(m.Items), len(members[0].Items)) {
+			if !lookAlike(members[0], m, slot) {
+				c.note(relation, slot, "")
+			}
+		}
+	}
+}
+
+func (c *Column) noteUnlikeMarks(members []member, relation Relation) {
+	for _, m := range members[1:] {
+		if !slices.EqualFunc(m.Marks, members[0].Marks, func(a, b scene.Mark) bool { return a.Through == b.Through }) {
+			c.note(relation, noSlot, "")
+		}
+	}
+}
+
+func lookAlike(a, b member, slot int) bool {
+	x, y := valueAt(a.Items, slot), valueAt(b.Items, slot)
+	if x.Look == scene.Absent {
+		return y.Look == scene.Absent
+	}
+	return x.Look == y.Look && x.Text == y.Text && x.Sub == y.Sub
+}
+
+// valueAt returns the zero value beyond the end of a list.
+func valueAt[T any](list []T, i int) (value T) {
+	if i < len(list) {
+		return list[i]
+	}
+	return value
+}

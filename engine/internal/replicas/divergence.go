@@ -1,0 +1,79 @@
+package replicas
+
+import (
+	"maps"
+	"slices"
+
+	"interleave/engine/scene"
+)
+
+// A divergence is a slot of a place in which two nodes have diverged.
+type divergence struct {
+	place, a, b string
+	slot        int
+}
+
+// A history follows a run. A slot that has diverged stays so until its contents are equal again, or one
+// of them is gone, even while the positions differ.
+type history struct {
+	diverged []divergence
+	stores   map[storeKey]map[int][]string // the content at each position that a store has had
+}
+
+type storeKey struct{ place, node string }
+
+// advance moves the history on to the next state.
+func (h *history) advance(shot snapshot) {
+	var diverged []divergence
+	for _, members := range shot.columns {
+		place := members[0].ID()
+		members = slices.DeleteFunc(slices.Clone(members), func(m member) bool { return m.Data == nil || m.isLeftOut() })
+		for i, b := range members {
+			h.recordStore(storeKey{place, b.node}, b.Data)
+			for _, a := range members[:i] {
+				for slot := range min(len(a.Data.Content), len(b.Data.Content)) {
+					if d := (divergence{place, a.node, b.node, slot}); h.hasDiverged(d, a.Data, b.Data) {
+						diverged = append(diverged, d)
+					}
+				}
+			}
+		}
+	}
+	h.diverged = diverged
+}
+
+// recordStore remembers the content of a store, and forgets the positions that a crash has undone.
+func (h *history) recordStore(key storeKey, data *scene.Data) {
+	if data.Kind != scene.Store {
+		return
+	}
+	if h.stores == nil {
+		h.stores = map[storeKey]map[int][]string{}
+	}
+	if h.stores[key] == nil {
+		h.stores[key] = map[int][]string{}
+	}
+	maps.DeleteFunc(h.stores[key], func(position int, _ []string) bool { return position > data.Position })
+	h.stores[key][data.Position] = data.Content
+}
+
+func (h *history) hasDiverged(d divergence, a, b *scene.Data) bool {
+	x, y, reached := a.Content[d.slot], b.Content[d.slot], min(a.Position, b.Position)
+	switch {
+	case a.Kind == scene.Entries && (x == "" || y == ""):
+		return hasHole(a, d.slot) != hasHole(b, d.slot)
+	case x == y:
+		return false
+	case slices.Contains(h.diverged, d):
+		return true
+	case a.Kind == scene.Entries:
+		return d.slot < reached
+	}
+	thenA, thenB := h.stores[storeKey{d.place, d.a}][reached], h.stores[storeKey{d.place, d.b}][reached]
+	return d.slot < min(len(thenA), len(thenB)) && thenA[d.slot] != thenB[d.slot]
+}
+
+// hasHole reports whether a replica lacks an entry that its own position covers.
+func hasHole(entries *scene.Data, slot int) bool {
+	return entries.Content[slot] == "" && slot < entries.Position
+}

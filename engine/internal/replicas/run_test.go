@@ -1,0 +1,173 @@
+package replicas_test
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/compare"
+	"interleave/engine/enginetest"
+	"interleave/engine/internal/replicas"
+	"interleave/engine/scene"
+	"interleave/scenarios"
+)
+
+var reports = sync.OnceValue(scenarios.All)
+
+// forecastOf replays a link. One that ends in " patched" gets the patch on all nodes.
+func forecastOf(t *testing.T, link string) *analysis.Forecast {
+	t.Helper()
+	link, isPatched := strings.CutSuffix(link, " patched")
+	id, query, _ := strings.Cut(link, "?")
+	at, err := address.Parse(reports(), "/s/"+id, query)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if isPatched {
+		at.Setup, _ = compare.WithRole(at.Setup, engine.SetupPatched)
+	}
+	return analysis.Predict(nil, at.Setup, at.Schedule).ForPages()
+}
+
+// spans has, by place, the first and the last step of each stretch with some relation.
+type spans map[string][]int
+
+func spansOf(f *analysis.Forecast, relation replicas.Relation) spans {
+	all := spans{}
+	for n := range f.Trace.Steps {
+		for _, c := range f.Replicas().At(n).Columns {
+			switch own := all[c.Key]; {
+			case c.Relation != relation:
+			case len(own) > 0 && own[len(own)-1] == n-1:
+				own[len(own)-1] = n
+			default:
+				all[c.Key] = append(own, n, n)
+			}
+		}
+	}
+	return all
+}
+
+// TestDivergenceAndConvergence has steps that were worked out from the events of each run. A place that
+// is not listed never diverges.
+func TestDivergenceAndConvergence(t *testing.T) {
+	const never = -1
+	for _, c := range []struct {
+		link               string
+		diverged, conflict spans
+		converges          int
+	}{
+		// om2 refuses entry 4 at step 15, and flushes it at 23.
+		{"hdds-17458?p=report", spans{"deletebucket-returns": {15, 27}, "table-cache": {15, 27}, "rocksdb": {23, 27}}, nil, never},
+		{"hdds-17458?p=report patched", nil, nil, 31},
+		{"hdds-17458?p=control", nil, nil, 13},
+		// One OM is ahead by entry 5 for a while.
+		{"hdds-17458?v=entry5.other-bucket&p=report&e=a1.s1.f1.a2.s2.f2", spans{"deletebucket-returns": {15, 35}, "table-cache": {15, 35}, "rocksdb": {23, 35}}, nil, never},
+		// The retry deletes the bucket on om1 at step 25. om2 flushes entries 4 and 5 in one batch.
+		{"hdds-17458?p=reverse", spans{"entry-4-returns": {15, 32}, "entry-5-returns": {26, 32}, "table-cache": {15, 24}}, nil, never},
+		// The checkpoint repairs the data, but not a reply that was given.
+		{"hdds-17458?p=install", spans{"deletebucket-returns": {15, 28}, "table-cache": {15, 27}, "rocksdb": {23, 27}}, nil, never},
+		// om1 has applied entry 5 already when om2 refuses entry 4.
+		{"hdds-17458?v=entry5.other-bucket&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.a1.a2.a2.a2.a2.a2.s1.f1.e1.s2.f2.f2.f2.f2.e2.e2.e2.e2",
+			spans{"deletebucket-returns": {16, 29}, "table-cache": {16, 29}, "rocksdb": {25, 29}}, nil, never},
+		{"hdds-17579?p=report", nil, nil, never},
+		{"hdds-17579?p=report patched", nil, nil, 31},
+		{"hdds-16832?p=report", nil, nil, never},
+		{"hdds-16832?p=report patched", nil, nil, 63},
+		{"hdds-16810?p=report", spans{"chunks-on-disk": {12, 19}, "container-bcsid": {12, 19}}, nil, never},
+		{"hdds-16810?p=report patched", nil, nil, never}, // chunk 2 is lost
+		{"hdds-16810?p=closed", spans{"chunks-on-disk": {15, 37}, "container-bcsid": {15, 37}}, nil, never},
+		{"hdds-16810?p=converges", nil, nil, 19},
+		{"hdds-16092?p=report", nil, nil, never},
+		{"hdds-16092?p=report patched", nil, nil, 15}, // om1 is up again
+		{"etcd-13766?p=report", spans{"backend-on-disk": {9, 13}, "backend-in-memory": {11, 13}, "revision": {11, 13}}, nil, never},
+		{"etcd-13766?p=report patched", nil, nil, 16},
+		{"kafka-kip-101?p=report", nil, nil, never}, // both brokers lose the record
+		{"kafka-kip-101?p=report patched", nil, nil, 11},
+		{"kafka-kip-101?p=diverge", spans{"log": {11, 15}}, nil, never}, // b1 is down at step 11
+		{"kafka-kip-101?p=limit", spans{"log": {17, 30}}, spans{"log": {7, 16}}, never},
+		{"kafka-kip-101?p=kip-279", nil, spans{"log": {7, 13}}, 30},
+	} {
+		f := forecastOf(t, c.link)
+		if got := spansOf(f, replicas.Diverged); !maps.EqualFunc(got, c.diverged, slices.Equal) {
+			t.Errorf("%s diverges in %v, want %v", c.link, got, c.diverged)
+		}
+		if got := spansOf(f, replicas.Conflict); !maps.EqualFunc(got, c.conflict, slices.Equal) {
+			t.Errorf("%s conflicts in %v, want %v", c.link, got, c.conflict)
+		}
+		if got := f.Convergence(); got != c.converges {
+			t.Errorf("%s converges at step %d, want %d", c.link, got, c.converges)
+		}
+	}
+}
+
+// describePlace returns the values, positions and members of a place.
+func describePlace(drawing scene.Scene, key string) string {
+	var b strings.Builder
+	for _, n := range drawing.Nodes {
+		for _, p := range n.Places {
+			if p.ID() == key {
+				fmt.Fprintln(&b, n.Condition, n.Uncompared, p.Data, scene.Contents(p.Items))
+				for _, mark := range p.Marks {
+					fmt.Fprint(&b, mark.Through)
+				}
+				for _, item := range p.Items {
+					fmt.Fprint(&b, item.Look)
+				}
+			}
+		}
+	}
+	return b.String()
+}
+
+// TestRandomRuns checks, with faults and mixed versions, that signs follow the data, and agree with the
+// properties and with each model's own comparison.
+func TestRandomRuns(t *testing.T) {
+	for _, s := range reports() {
+		t.Run(s.ID, func(t *testing.T) {
+			t.Parallel()
+			random := rand.New(rand.NewPCG(8, 4))
+			for range 60 {
+				at := enginetest.RandomRun(s, random)
+				if err := checkSigns(analysis.Predict(nil, at.Setup, at.Schedule)); err != nil {
+					t.Errorf("%s: %v", at, err)
+				}
+			}
+		})
+	}
+}
+
+func checkSigns(f *analysis.Forecast) error {
+	signs, places, isViolated := map[string]string{}, map[string]string{}, false
+	for n, step := range f.Trace.Steps {
+		isViolated = isViolated || step.HasDefect()
+		drawing, _ := f.Trace.Scene(n)
+		now := f.Replicas().At(n)
+		if f.HasConverged(n) && (f.Trace.ReplicasDiffer(n) || n < f.Marks.Acts) {
+			return fmt.Errorf("step %d has converged too early", n)
+		}
+		saysAgree := f.HasConverged(n) || strings.Contains(now.Sentence(), "agree")
+		for _, c := range now.Columns {
+			place := describePlace(drawing, c.Key)
+			switch {
+			case c.Relation == replicas.Differs:
+				return fmt.Errorf("step %d: %s has no Data", n, c.Key)
+			case place == places[c.Key] && c.Sign() != signs[c.Key]:
+				return fmt.Errorf("step %d: %s goes from %q to %q over unchanged values", n, c.Key, signs[c.Key], c.Sign())
+			case saysAgree && !c.Relation.Agrees():
+				return fmt.Errorf("step %d agrees, but %s says %q", n, c.Key, c.Sign())
+			case c.Relation == replicas.Diverged && !isViolated:
+				return fmt.Errorf("step %d: %s has diverged without a violation", n, c.Key)
+			}
+			signs[c.Key], places[c.Key] = c.Sign(), place
+		}
+	}
+	return nil
+}

@@ -1,0 +1,107 @@
+package replicas
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+)
+
+// Sign returns the words beside the title of a column, such as "om2 lags". It is "" if nothing is compared.
+func (c Column) Sign() string {
+	switch c.Relation {
+	case Same, SameData:
+		return "= " + c.Equality()
+	case Differs:
+		return "≠ differs"
+	case Lags:
+		return c.lagSign()
+	case Damaged:
+		return clause(c.names, "is damaged", "are damaged")
+	case Conflict:
+		return "≠ conflict"
+	case Diverged:
+		return "✕ " + cmp.Or(clause(c.names, "claims too much", "claim too much"), "diverged")
+	}
+	return ""
+}
+
+// Equality says in what the replicas of a column that agrees are equal: "same", or "same data".
+func (c Column) Equality() string {
+	switch {
+	case c.leftOut != nil:
+		return "others same"
+	case c.Relation == SameData:
+		return "same " + cmp.Or(c.unit[1], "data")
+	}
+	return "same"
+}
+
+func (c Column) lagSign() string {
+	switch {
+	case c.unit[1] == "":
+		return clause(c.names, "lags", "lag")
+	case c.behind != "":
+		return "same " + c.unit[1] + " · " + c.progressClause()
+	case len(c.names) > 1:
+		return clause(c.names, "", "lack "+c.unit[1])
+	}
+	return fmt.Sprintf("%s lacks %d %s", c.names[0], c.lacking, c.unit[min(c.lacking, 2)-1])
+}
+
+func (c Column) progressClause() string { return clause(c.names, "has "+c.behind, "have "+c.behind) }
+
+// clause joins names and the form of a verb that suits their number. It is "" without names.
+func clause(names []string, singular, plural string) string {
+	switch last := len(names) - 1; last {
+	case -1:
+		return ""
+	case 0:
+		return names[0] + " " + singular
+	default:
+		return strings.Join(names[:last], ", ") + " and " + names[last] + " " + plural
+	}
+}
+
+// Summary returns a few words on who lags, is damaged or is down, such as "om2 lags". It is "" if the
+// relation concerns no replica in particular.
+func (s *Step) Summary() string {
+	switch c := s.decidingColumn(); c.Relation {
+	case Lags:
+		return clause(c.names, "lags", "lag")
+	case Damaged:
+		return c.Sign()
+	case Same, SameData:
+		return clause(s.shot.down, "is down", "are down")
+	}
+	return ""
+}
+
+// Sentence says how the replicas compare, and who lags in what. It is "" if nothing is compared.
+func (s *Step) Sentence() string {
+	switch c := s.decidingColumn(); c.Relation {
+	case Same, SameData, Damaged:
+		return cmp.Or(s.Summary(), "The replicas agree") + "."
+	case Differs:
+		return "The replicas differ in “" + c.Title + "”."
+	case Lags:
+		if damaged, ok := s.firstColumn(Damaged); ok {
+			return damaged.Sign() + ". " + c.lagSentence()
+		}
+		return c.lagSentence()
+	case Conflict:
+		return "Uncommitted " + cmp.Or(c.unit[1], "entries") + " conflict."
+	case Diverged:
+		return "The replicas have diverged in “" + c.Title + "”."
+	}
+	return ""
+}
+
+func (c Column) lagSentence() string {
+	switch {
+	case c.unit[1] == "":
+		return c.lagSign() + " in “" + c.Title + "”."
+	case c.behind != "":
+		return "The replicas have the same " + c.unit[1] + ", but " + c.progressClause() + "."
+	}
+	return c.lagSign() + "."
+}

@@ -49,6 +49,7 @@ func (fr frameDrawer) drawFrame(id string, step int) frame {
 	switch {
 	case forecast != nil && r.Status() != analysis.Unchecked:
 		agreement, differ := band.Agreement(step, drawn.Scene.Outlook)
+		agreement = strings.TrimSpace(band.DifferenceMark(step) + " " + agreement)
 		f.Tone, f.Verdict = toneAndVerdictOfStep(forecast, step, agreement, differ)
 	case isBroken:
 		f.Tone, f.Verdict = "bad", "✕ "+sentences.Headline(v.Reason, v.Title)
@@ -66,10 +67,7 @@ func (fr frameDrawer) drawFrame(id string, step int) frame {
 // if the forecast has nothing to say of the step.
 func toneAndVerdictOfStep(f *analysis.Forecast, step int, agreement string, differ bool) (tone, verdict string) {
 	sign, line := f.Sign(step), f.Now(step)
-	if line == "" && differ {
-		return "", "≠ " + agreement
-	}
-	if line == "" && f.At(step) == analysis.Decided {
+	if line == "" && (differ || f.At(step) == analysis.Decided) {
 		return "", agreement
 	}
 	tone = map[analysis.Sign]string{analysis.Good: "ok", analysis.Warning: "warn", analysis.Bad: "bad"}[sign]

@@ -2,49 +2,16 @@ package stage
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"interleave/engine/analysis"
+	"interleave/engine/internal/replicas"
 	"interleave/engine/scene"
 )
-
-// agreementSamples limits how many earlier steps are searched for differences between replicas. A
-// place that differed only between two sampled steps is "same", and not "same again".
-const agreementSamples = 24
 
 // endsWell reports whether a replay has shown that the run ends without a failure.
 func endsWell(f *analysis.Forecast) bool {
 	return f.End == analysis.Well && f.Sign(f.Trace.Len()) == analysis.Good
-}
-
-// hasConverged reports whether the replicas of a run that ends well have differed, and agree from
-// the given step on.
-func hasConverged(f *analysis.Forecast, step int) bool {
-	return f.Marks.Agree >= 0 && step >= f.Marks.Agree && endsWell(f)
-}
-
-// placesThatDiffered returns the keys of the compared places in which the replicas of s have differed
-// before they converged. It caches the result, which is the same for all steps.
-func (a *Annotator) placesThatDiffered(s *Stage) []string {
-	if a.differed != nil {
-		return a.differed
-	}
-	a.differed = []string{}
-	t, agreement := a.forecast.Trace, a.forecast.Marks.Agree
-	open := slices.DeleteFunc(s.newColumns(s.replicasOf(s.initial)), func(c *column) bool { return !c.isCompared })
-	for n := agreement - 1; n >= 0 && len(open) > 0; n -= ceilDiv(agreement, agreementSamples) {
-		replicas := s.replicasOf(sceneAt(t, n))
-		open = slices.DeleteFunc(open, func(c *column) bool {
-			// A view costs more than a scene, so it only confirms what the scene shows.
-			differs := comparer{c, nil}.compare(replicas).differs && comparer{c, new(t.View(n))}.compare(replicas).differs
-			if differs {
-				a.differed = append(a.differed, c.ID())
-			}
-			return differs
-		})
-	}
-	return a.differed
 }
 
 // tickedPlaces returns the places with [scene.Place.Ticked] that have the same contents as most of
@@ -79,4 +46,40 @@ func placeFingerprint(p scene.Place) string {
 		fmt.Fprintln(&b, mark.Label)
 	}
 	return b.String()
+}
+
+// Agreement returns a text such as "The replicas agree." for a step that breaks no rule, and
+// whether the replicas differ there, if only by lag. The text ends with outlook, the model's own
+// sentence about the step ([scene.Scene.Outlook]). If outlook is "", it says how the replicas differ.
+func (b *Band) Agreement(step int, outlook string) (verdict string, differ bool) {
+	relation, compared := b.relation(step), b.replicas.At(step)
+	switch {
+	case relation == replicas.Uncompared:
+		verdict = "No property is violated at this step."
+	case b.moodAt(step) == moodConverged:
+		verdict = "The replicas have converged."
+	case relation == replicas.Lags && outlook != "":
+		verdict = compared.Summary() + "."
+	case b.replicas.HasData():
+		verdict = compared.Sentence()
+	case relation == replicas.Same:
+		verdict = "The replicas agree."
+	case outlook != "":
+		verdict = "The replicas differ."
+	default:
+		verdict = "The replicas differ: " + b.trace.ReplicaDifference(step) + "."
+	}
+	return strings.TrimSpace(verdict + " " + strings.TrimPrefix(outlook, verdict)), !relation.Agrees()
+}
+
+// DifferenceMark returns the symbol before the text of [Band.Agreement], if the replicas differ. Lag has none.
+func (b *Band) DifferenceMark(step int) string { return lookOf(relationMoods[b.relation(step)]).sign }
+
+func (b *Band) moodAt(step int) mood {
+	for _, s := range b.stretches {
+		if step <= s.last {
+			return s.mood
+		}
+	}
+	return moodUnknown
 }

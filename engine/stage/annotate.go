@@ -6,6 +6,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
+	"interleave/engine/internal/replicas"
 	"interleave/engine/scene"
 )
 
@@ -15,7 +16,6 @@ type Annotator struct {
 	forecast *analysis.Forecast
 	shipped  *analysis.Forecast // the same schedule as shipped; nil unless the run has the patch
 	focus    initialFocus
-	differed []string // cached by placesThatDiffered
 }
 
 // An initialFocus says what a small screen shows first. It is the same for all steps of a run, so
@@ -52,17 +52,26 @@ func (a *Annotator) Annotate(s *Stage, step int) {
 	}
 	s.Judge(a.forecast.At(step))
 	s.initialFocus = a.focus
+	if run := a.forecast.Replicas(); run.HasData() {
+		s.comparison = func() *replicas.Step { return run.At(step) }
+	}
+	if a.forecast.At(step) == analysis.Harm && len(a.forecast.Trace.Breaks(step)) > 0 {
+		s.subject = spot{} // the badge of the failure is the strong mark
+	}
 	if !endsWell(a.forecast) {
 		return
 	}
 	if a.shipped != nil {
 		s.patchEffects, s.unpatched = a.patchEffectsAt(s.Scene, step)
 	}
-	converged := hasConverged(a.forecast, step)
-	if converged {
-		s.sameAgain = a.placesThatDiffered(s)
+	if step == a.forecast.Marks.Acts && s.subject == (spot{}) && s.patchEffects != nil {
+		s.subject = s.patchEffects[0].spot
 	}
-	if converged || a.forecast.Marks.Agree < 0 && step == a.forecast.Trace.Len() && a.forecast.DiffersRightly(step) {
+	s.hasConverged = a.forecast.HasConverged(step)
+	if s.hasConverged { // equal state looks equal, except for the one value that names what the patch has saved
+		s.patchEffects = s.patchEffects[:min(1, len(s.patchEffects))]
+	}
+	if s.hasConverged || a.forecast.Marks.Agree < 0 && step == a.forecast.Trace.Len() && a.forecast.DiffersRightly(step) {
 		s.ticked = tickedPlaces(s.Scene)
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
+	"interleave/engine/internal/replicas"
 )
 
 // TimelineWidth is the width of a band in SVG units. The browser stretches it to fit.
@@ -20,7 +21,11 @@ const (
 	moodUnknown   mood = ""
 	moodAgree     mood = "agree"
 	moodDiffer    mood = "differ"
+	moodLag       mood = "lag"
+	moodDamage    mood = "damage"
+	moodDiverged  mood = "diverged"
 	moodConverged mood = "converged"
+	moodEndsWell  mood = "ends-well"
 	moodRecovered mood = "recovered"
 	moodBroken    mood = "broken"
 )
@@ -35,9 +40,13 @@ type bandLook struct {
 
 // bandLooks lists the looks. Later ones are drawn over earlier ones.
 var bandLooks = []bandLook{
-	{moodAgree, signInSync, "", "agree", "the replicas agree"},
+	{moodAgree, signInSync, "", "same", "the replicas agree"},
+	{moodLag, signLag, "", "lag", "a replica lags"},
+	{moodDamage, signDamage, "", "damage", "a replica is damaged"},
+	{moodDiverged, signDiverged, "✕", "diverged", "the replicas have diverged"},
 	{moodDiffer, signDiffer, "≠", "differ", "the replicas differ"},
 	{moodConverged, signConverged, "✓", "converged", "the replicas have converged"},
+	{moodEndsWell, signEndsWell, "✓", "ends well", "the run has ended without a failure"},
 	{moodRecovered, signRecovered, "↺", "recovered", "the system has recovered"},
 	{moodBroken, signBroken, "✕", "failure", "the run has failed"},
 }
@@ -49,17 +58,18 @@ func lookOf(m mood) bandLook {
 	return bandLook{}
 }
 
-// A stretch is a range of consecutive steps with the same mood.
+// A stretch is a range of consecutive steps with the same mood and label.
 type stretch struct {
 	mood        mood
 	first, last int
-	failure     string // its name, if the model has one
+	label       string // the name of the failure, or who lags; "": the word of the mood
 }
 
-// Band is the last lane of a timeline. It says for each step whether the replicas agree or differ,
+// Band is the last lane of a timeline. It says for each step how the replicas compare,
 // and where the run fails, recovers or converges.
 type Band struct {
 	trace     engine.Trace
+	replicas  *replicas.Run
 	stretches []stretch
 	lastStep  int  // the step at the right end
 	ownSteps  int  // the number of steps before the tail
@@ -72,12 +82,12 @@ type Band struct {
 // NewBand returns the band of t, without a tail. It shows for each step whether a rule is broken
 // and, if not, whether the replicas differ. Without replicas to compare, the other steps stay blank.
 func NewBand(s *engine.Scenario, t engine.Trace) *Band {
-	b := &Band{trace: t, lastStep: t.Len(), isChecked: analysis.IsChecked(s, t)}
+	b := &Band{trace: t, replicas: replicas.OfTrace(s, t), lastStep: t.Len(), isChecked: analysis.IsChecked(s, t)}
 	for n := range t.Steps {
 		if t.Steps[n].HasDefect() {
 			b.addStep(n, moodBroken, "")
 		} else {
-			b.addStep(n, replicaMood(t, n), "")
+			b.addComparedStep(n)
 		}
 	}
 	return b
@@ -86,36 +96,47 @@ func NewBand(s *engine.Scenario, t engine.Trace) *Band {
 // NewOutcomeBand returns the band that shows the outcome of each step of f, up to the step last. If
 // that lies beyond the tail, the last stretch extends to it.
 func NewOutcomeBand(f *analysis.Forecast, last int) *Band {
-	b := &Band{trace: f.Trace, lastStep: last, hasTail: true, isChecked: true, ownSteps: f.Own}
-	failure := ""
+	b := &Band{trace: f.Trace, replicas: f.Replicas(), lastStep: last, hasTail: true, isChecked: true, ownSteps: f.Own}
+	failures, convergence := f.HarmLabels(), f.Convergence()
 	for n := range min(last, f.Trace.Len()) + 1 {
 		switch outcome := f.At(n); {
 		case outcome == analysis.Harm:
-			if n == f.Marks.Harm {
-				failure = f.HarmLabel()
-			}
-			b.addStep(n, moodBroken, failure)
+			b.addStep(n, moodBroken, failures[n])
 		case outcome == analysis.Healed:
 			b.addStep(n, moodRecovered, "")
-			failure = "" // a later one may be of another kind
-		case hasConverged(f, n) && f.Trace.ComparesReplicas():
+		case convergence >= 0 && n >= convergence:
 			b.addStep(n, moodConverged, "")
+		case n == f.Trace.Len() && !f.Trace.ComparesReplicas() && f.Marks.Acts >= 0 && endsWell(f):
+			b.addStep(n, moodEndsWell, "")
 		default:
-			b.addStep(n, replicaMood(f.Trace, n), "")
+			b.addComparedStep(n)
 		}
 	}
 	b.stretches[len(b.stretches)-1].last = last // after its tail a run stays as it is
 	return b
 }
 
-func replicaMood(t engine.Trace, step int) mood {
+var relationMoods = [...]mood{
+	replicas.Same: moodAgree, replicas.SameData: moodAgree, replicas.Differs: moodDiffer, replicas.Lags: moodLag,
+	replicas.Damaged: moodDamage, replicas.Conflict: moodDiffer, replicas.Diverged: moodDiverged,
+}
+
+// relation returns how the replicas compare at a step. For a model without [scene.Data], its Differs decides.
+func (b *Band) relation(step int) replicas.Relation {
 	switch {
-	case !t.ComparesReplicas():
-		return moodUnknown
-	case t.ReplicasDiffer(step):
-		return moodDiffer
+	case b.replicas.HasData():
+		return b.replicas.At(step).Relation()
+	case !b.trace.ComparesReplicas():
+		return replicas.Uncompared
+	case b.trace.ReplicasDiffer(step):
+		return replicas.Differs
 	}
-	return moodAgree
+	return replicas.Same
+}
+
+func (b *Band) addComparedStep(step int) {
+	relation := b.relation(step)
+	b.addStep(step, relationMoods[relation], cmp.Or(textIf(relation == replicas.Conflict, "conflict"), b.replicas.At(step).Summary()))
 }
 
 // Blind returns a copy of the band that does not tell how the run will end: replicas that have
@@ -124,8 +145,11 @@ func (b *Band) Blind() *Band {
 	blind := *b
 	blind.stretches = slices.Clone(b.stretches)
 	for i, s := range blind.stretches {
-		if s.mood == moodConverged {
+		switch s.mood {
+		case moodConverged:
 			blind.stretches[i].mood = moodAgree
+		case moodEndsWell:
+			blind.stretches[i].mood = moodUnknown
 		}
 	}
 	return &blind
@@ -139,11 +163,11 @@ func (b *Band) Along(startOf func(step int) int) *Band {
 	return &along
 }
 
-func (b *Band) addStep(step int, m mood, failure string) {
-	if end := len(b.stretches) - 1; end >= 0 && b.stretches[end].mood == m {
+func (b *Band) addStep(step int, m mood, label string) {
+	if end := len(b.stretches) - 1; end >= 0 && b.stretches[end].mood == m && b.stretches[end].label == label {
 		b.stretches[end].last = step
 	} else {
-		b.stretches = append(b.stretches, stretch{m, step, step, failure})
+		b.stretches = append(b.stretches, stretch{m, step, step, label})
 	}
 }
 
@@ -191,8 +215,12 @@ func (b *Band) edges(s stretch) (left, right int) {
 // mood, or "" if none has. One path for each mood keeps a long run small.
 func (b *Band) svgPath(m mood) string {
 	var path []byte
-	for _, s := range b.stretches {
-		if left, right := b.edges(s); s.mood == m && right > left {
+	for i, s := range b.stretches {
+		left, right := b.edges(s)
+		if i > 0 && b.stretches[i-1].mood == m && right-left > TimelineWidth/20 {
+			left++ // a gap shows where the label changes
+		}
+		if s.mood == m && right > left {
 			path = fmt.Appendf(path, "M%d 5H%d", left, right)
 		}
 	}
@@ -208,7 +236,7 @@ type bandWord struct {
 // word returns what the band says of a stretch, such as "✓ converged".
 func (s stretch) word() string {
 	look := lookOf(s.mood)
-	return strings.TrimSpace(look.sign + " " + cmp.Or(s.failure, look.word))
+	return strings.TrimSpace(look.sign + " " + cmp.Or(s.label, look.word))
 }
 
 // Outcome returns the first step and the word of the band's last stretch, if the run has failed,
@@ -218,7 +246,7 @@ func (b *Band) Outcome() (step int, word string) {
 		return 0, ""
 	}
 	last := b.stretches[len(b.stretches)-1]
-	return last.first, textIf(last.mood == moodBroken || last.mood == moodRecovered || last.mood == moodConverged, last.word())
+	return last.first, textIf(slices.Contains([]mood{moodBroken, moodRecovered, moodConverged, moodEndsWell}, last.mood), last.word())
 }
 
 // words returns the word of each stretch that can have room for it, and its sign for a narrower band.
@@ -242,7 +270,7 @@ func (b *Band) words() (all []bandWord) {
 func (b *Band) screenReaderText() string {
 	const maxStretches = 8
 	var sentences []string
-	for _, s := range b.stretches {
+	for _, s := range slices.CompactFunc(slices.Clone(b.stretches), func(a, b stretch) bool { return a.mood == b.mood }) {
 		if len(sentences) == maxStretches {
 			sentences = append(sentences, "And so on.")
 			break
@@ -255,25 +283,4 @@ func (b *Band) screenReaderText() string {
 		return cmp.Or(textIf(b.isChecked, "No step shows a failure."), "Nothing is checked.")
 	}
 	return strings.Join(sentences, " ")
-}
-
-// Agreement returns a text such as "The replicas agree." for a step that breaks no rule, and
-// whether the replicas differ there. The text ends with outlook, the model's own sentence about the
-// step ([scene.Scene.Outlook]). If outlook is "", it ends with how the replicas differ, if they do.
-func (b *Band) Agreement(step int, outlook string) (verdict string, differ bool) {
-	switch differ = b.trace.ReplicasDiffer(step); {
-	case !b.trace.ComparesReplicas():
-		verdict = "No property is violated at this step"
-	case differ:
-		verdict = "The replicas differ"
-	default:
-		verdict = "The replicas agree"
-	}
-	switch {
-	case outlook != "":
-		return verdict + ". " + outlook, differ
-	case differ:
-		return verdict + ": " + b.trace.ReplicaDifference(step) + ".", differ
-	}
-	return verdict + ".", differ
 }

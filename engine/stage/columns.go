@@ -9,7 +9,7 @@ import (
 // A Column is one place on all replicas, as a stage shows it. It serves renderers other than HTML.
 type Column struct {
 	Key, Title string
-	Sign       string   // how the replicas compare here, such as "≠ om2 is behind"; empty: they are not compared
+	Sign       string   // how the replicas compare here, such as "om2 lags"; empty: they are not compared
 	Heads      []string // the names of its slots, if they have any
 	Width      Em       // the least that it needs
 	IsLog      bool     // neighbours with the same look and text form one stretch of a bar

@@ -42,7 +42,8 @@ func (r *renderer) newHighlight(at spot, flag scene.Flag, isNew, isApart bool) h
 		m.shippedNote = r.shippedNoteAt(at)
 	}
 	isSaved := m.shippedNote != ""
-	m.class = joinClasses(flagClasses[flag], textIf(isSaved, "patch"), textIf(m.isBadge, "badged"), textIf(isNew, "changed"), textIf(isApart, "apart"))
+	m.class = joinClasses(flagClasses[flag], textIf(isSaved, "patch"), textIf(m.isBadge, "badged"), textIf(isNew, "changed"), textIf(isApart, "apart"),
+		textIf(r.isSubject(at), "subject"))
 	m.note = joinNotes(flagNames[flag], textIf(isSaved, "saved by the patch, "+m.shippedNote), textIf(isNew, "just changed"), textIf(isApart, "differs in the other run"))
 	if r.isCompared() {
 		m.shippedNote = "" // its twin shows it

@@ -52,10 +52,12 @@ var signLegend = []struct {
 	sign
 	means string
 }{
-	{signOfSame, "all replicas have the same here"},
-	{signOfDiffers, "they do not. It is grey while the replicas count as agreeing"},
-	{signOfDiverged, "they differ, and the failure is here"},
-	{signOfAgain, "they differed earlier, and the run has converged"},
+	{sign{"same", "= same"}, "all replicas have the same here. Caches with the “same data” give equal reads"},
+	{sign{"lags", "lags"}, "a replica has come less far, and agrees up to there"},
+	{sign{"differs", "≠ conflict"}, "uncommitted entries differ, which the protocol may still repair"},
+	{sign{"is-damaged", "is damaged"}, "a fault has damaged a replica’s data"},
+	{sign{"diverged", "✕ diverged"}, "the content differs at a position that both replicas have reached"},
+	{sign{convergedClass, "✓ same"}, "the run has converged"},
 }
 
 // UsedLegend returns an HTML legend of only those item styles and highlights, such as "on disk" or

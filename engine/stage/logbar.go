@@ -1,9 +1,11 @@
 package stage
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
+	"interleave/engine/internal/replicas"
 	"interleave/engine/scene"
 )
 
@@ -91,4 +93,33 @@ type barWord struct{ text, class string }
 func newBarWord(text string, stretch, entries int) barWord {
 	need := 0.92 * TextWidth(text) * Em(entries) / Em(stretch)
 	return barWord{text, joinClasses("word", textIf(stretch%2 == 0, "between"), need.From())}
+}
+
+func isApplied(entry scene.Item) bool {
+	return entry.Look == scene.Applied || entry.Look == scene.Flushed
+}
+
+// showsSharedState reports whether logs that have converged are drawn as the state that they share,
+// because a purge or a checkpoint makes their bars unlike.
+func (c shownColumn) showsSharedState() bool {
+	return c.isLog && c.sign.class == convergedClass && c.comparison.Relation == replicas.SameData
+}
+
+// levelLog gives all entries of a log one look, and moves its checkpoint or its purge into the hint.
+func (p *shownPlace) levelLog() {
+	isPurged := slices.ContainsFunc(p.Items, func(e scene.Item) bool { return e.Look == scene.Deleted })
+	p.Hint, p.Cover = cmp.Or(p.Cover.Label, textIf(isPurged, "log purged"), p.Hint), scene.Mark{}
+	for i := range p.rows[0] {
+		if e := &p.rows[0][i]; !isAbsent(e.Item) {
+			e.Look, e.highlight = scene.Applied, highlight{class: "thing " + looks[scene.Applied].class}
+		}
+	}
+}
+
+// nameSharedState rewords the bar of a levelled log.
+func nameSharedState(entries []shownItem, heads []head) {
+	held := len(slices.DeleteFunc(slices.Clone(entries), func(e shownItem) bool { return isAbsent(e.Item) }))
+	if held > 0 {
+		entries[held/2].word = newBarWord("state up to entry "+heads[held-1].number, held, len(entries))
+	}
 }

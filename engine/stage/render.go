@@ -67,7 +67,8 @@ func (r *renderer) nodeTitle(key string) string {
 }
 
 func (r *renderer) nodeClass(n scene.Node) string {
-	return joinClasses("node", sizeClasses[n.Size], textIf(n.Key == r.actor, "acting"), textIf(n.Key == cmp.Or(r.First, r.firstNode), "first"), conditionClass(n))
+	return joinClasses("node", sizeClasses[n.Size], textIf(n.Key == r.actor, "acting"), textIf(n.Key == cmp.Or(r.First, r.firstNode), "first"), conditionClass(n),
+		textIf(r.isSubject(spot{placeKey: placeKey{node: n.Key}}), "subject"))
 }
 
 func conditionClass(n scene.Node) string {

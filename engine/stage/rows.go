@@ -6,6 +6,7 @@ import (
 
 	"github.com/a-h/templ"
 
+	"interleave/engine/internal/replicas"
 	"interleave/engine/scene"
 )
 
@@ -28,12 +29,12 @@ type shownBand struct {
 
 type shownColumn struct {
 	*column
-	class string
-	hint  string // that of all replicas
-	sign  sign
-	heads []head
-	apart []bool // by slot: the replicas differ there
-	cells []shownCell
+	class      string
+	hint       string // that of all replicas
+	sign       sign
+	heads      []head
+	comparison replicas.Column
+	cells      []shownCell
 }
 
 // A shownCell is a column's place on one replica.
@@ -132,8 +133,8 @@ func (r *renderer) newShownColumn(t *table, left, c *column) shownColumn {
 	}
 	// A sign or a hint could give a hidden value away.
 	if !slices.ContainsFunc(places, func(p scene.Place) bool { return selectsAny(r.Hide, p.AllCells()) }) {
-		result := comparer{c, r.view}.compare(t.replicas)
-		shown.sign, shown.apart, shown.hint = r.signOf(c, result), result.slots, textIf(!isValuePlace(c.Place), commonHint(places))
+		shown.comparison = r.compareColumn(t, c)
+		shown.sign, shown.hint = r.signOf(shown.comparison), textIf(!isValuePlace(c.Place), commonHint(places))
 	}
 	isBlank := true
 	for row, n := range t.replicas {
@@ -157,7 +158,10 @@ func (r *renderer) fillCell(cell *shownCell, c shownColumn, p scene.Place) {
 	if p.Shape == scene.Queue {
 		p.Rows = 1
 	}
-	shown := r.newShownPlace(cell.node, p, c.sign != signOfAgain)
+	shown := r.newShownPlace(cell.node, p, c.sign.class != convergedClass)
+	if c.showsSharedState() {
+		shown.levelLog()
+	}
 	shown.class = joinClasses(shown.class, textIf(len(p.Marks) > 0 || cell.node.Uncompared, "has-marks"))
 	cell.place, cell.hint = &shown, textIf(shown.Hint != c.hint, shown.Hint)
 	if cell.node.Uncompared && c.sign.text != "" && !isValuePlace(p) {
@@ -165,7 +169,10 @@ func (r *renderer) fillCell(cell *shownCell, c shownColumn, p scene.Place) {
 	}
 	switch items := shown.rows[0]; {
 	case c.isLog:
-		c.joinEntries(items, c.heads, p.Cover.Through)
+		c.joinEntries(items, c.heads, shown.Cover.Through)
+		if c.showsSharedState() {
+			nameSharedState(items, c.heads)
+		}
 	case c.isSingleValue() && len(items) == 1 && items[0].Sub == "" && !items[0].isHidden:
 		items[0].Sub, items[0].Term, cell.hint = cell.hint, "", ""
 	case len(c.heads) == len(items):

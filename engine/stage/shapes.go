@@ -27,15 +27,6 @@ func isGap(p scene.Place, i int) bool {
 		slices.ContainsFunc(p.Items[i:], func(later scene.Item) bool { return later.Look != scene.Absent })
 }
 
-func hasGap(p scene.Place) bool {
-	for i := range p.Items {
-		if isGap(p, i) {
-			return true
-		}
-	}
-	return false
-}
-
 // widthPercentOfSlots returns the percentage of the width of p that the given number of slots take.
 func widthPercentOfSlots(p scene.Place, slots int) float64 {
 	return 100 * float64(min(slots, len(p.Items))) / float64(max(1, len(p.Items)))

@@ -19,7 +19,7 @@ func TestShapes(t *testing.T) {
 	}{
 		{"hdds-16810?p=report", "", 12, "hole", []string{"d2/chunks-on-disk", "d3/chunks-on-disk"}},
 		{"hdds-16810?p=report", "", 0, "hole", nil},
-		{"hdds-16832?p=report", engine.SetupPatched, end, "cover", []string{"a/raft-log"}},
+		{"hdds-16832?p=report", engine.SetupPatched, 57, "cover", []string{"a/raft-log"}},
 		{"hdds-16832?p=report", "", end, "cover", nil},
 		{"hdds-17579?p=report", "", 23, "uncommitted", []string{"om1/raft-log"}},
 	} {

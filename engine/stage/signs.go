@@ -20,6 +20,10 @@ const (
 	signInSync
 	signConverged
 	signDiffer
+	signLag
+	signEndsWell
+	signDamage
+	signDiverged
 	signRecovered
 	signBroken
 	signTail

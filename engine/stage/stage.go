@@ -11,10 +11,12 @@ package stage
 import (
 	"cmp"
 	"slices"
+	"sync"
 
 	"github.com/a-h/templ"
 
 	"interleave/engine"
+	"interleave/engine/internal/replicas"
 	"interleave/engine/scene"
 	"interleave/engine/systems"
 )
@@ -28,16 +30,17 @@ type Stage struct {
 	initial  scene.Scene // the scene of step 0, whose texts set the widths at every step
 	actor    string      // the component of the step's event
 	routes   []route
+	subject  spot // see findSubject
 
-	replicas      []string     // the keys of the nodes that are rows
-	view          *engine.View // the cells by which they are compared; nil: by what they show
-	replicasAgree bool         // the model finds no difference between them
+	replicas      []string              // the keys of the nodes that are rows
+	comparison    func() *replicas.Step // lazy, since it needs all earlier steps and an Annotator has it already
+	replicasAgree bool                  // the model finds no difference between them
 
 	// Set by an Annotator:
 	patchEffects []patchEffect // the most important first
 	unpatched    scene.Scene   // the scene that they were compared with
 	ticked       []placeKey    // the places that show that the run ends well
-	sameAgain    []string      // the keys of the places that have differed in a run that has converged
+	hasConverged bool
 	initialFocus
 }
 
@@ -91,13 +94,17 @@ func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
 	}
 	if now := t.Steps[step]; step > since && step > 0 && now.Happened() {
 		st.actor, st.routes = t.Event(step).Component, groupMessagesByRoute(t.Passages(step))
+		if since == step-1 {
+			_ = engine.Contain(func() { st.subject = st.findSubject(t.KeyEvent(step)) }) // the scenario's lint reports a panic
+		}
 	}
 	if t.ComparesReplicas() {
 		st.replicas = replicaKeys(st.initial)
 	}
 	if st.replicas != nil {
 		// A panic here costs only the precision of the signs. The page reports it where it needs the values.
-		_ = engine.Contain(func() { st.view, st.replicasAgree = new(t.View(step)), !t.ReplicasDiffer(step) })
+		_ = engine.Contain(func() { st.replicasAgree = !t.ReplicasDiffer(step) })
+		st.comparison = sync.OnceValue(func() *replicas.Step { return compareReplicas(s, t, step) })
 	}
 	st.addSceneArrows()
 	return st
@@ -106,7 +113,9 @@ func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
 // Sample returns a stage for two scenes that belong to no run. It shows the scene after, and
 // highlights the actor's node and what differs from the scene before. Nodes that share a place are replicas.
 func Sample(before, after scene.Scene, actor string) *Stage {
-	return &Stage{Scene: after, before: before, initial: before, actor: actor, scenario: &engine.Scenario{}, replicas: replicaKeys(before)}
+	s := &Stage{Scene: after, before: before, initial: before, actor: actor, scenario: &engine.Scenario{}, replicas: replicaKeys(before)}
+	s.comparison = func() *replicas.Step { return replicas.OfScene(s.scenario, after) }
+	return s
 }
 
 // sceneAt returns the scene that the model declares for a step. If it declares none, sceneAt

@@ -3,6 +3,7 @@ package stage
 import (
 	"slices"
 
+	"interleave/engine/internal/replicas"
 	"interleave/engine/scene"
 )
 
@@ -19,45 +20,19 @@ type column struct {
 	places      []*scene.Place // by replica; nil if it lacks the place
 	initial     []scene.Place  // the same places at step 0
 
-	isLog          bool
-	isEssential    bool
-	isCompared     bool
-	isMarkCompared []bool   // by mark; one whose value has a place of its own is compared there
-	slotNames      []string // nil for a log, whose entries get their names later
-	width          Em
+	isLog       bool
+	isEssential bool
+	isCompared  bool
+	slotNames   []string // nil for a log, whose entries get their names later
+	width       Em
 }
 
-// linesUp reports whether two places belong into one column.
-func linesUp(a, b scene.Place) bool {
-	return a.ID() == b.ID() && (a.Shape == scene.Queue) == (b.Shape == scene.Queue)
-}
-
-// replicaKeys returns the keys of the nodes that share a place with another one, apart from outside
-// and wide nodes. A scene with trees has no such nodes.
-func replicaKeys(drawing scene.Scene) (keys []string) {
+// replicaKeys returns the keys of the nodes that are rows. A scene with trees has none.
+func replicaKeys(drawing scene.Scene) []string {
 	if hasTrees(drawing) {
 		return nil
 	}
-	inside := slices.DeleteFunc(slices.Clone(drawing.Nodes), func(n scene.Node) bool { return n.Size == scene.Outside || n.Size == scene.Wide })
-	for _, n := range inside {
-		sharesPlace := func(other scene.Node) bool {
-			return other.Key != n.Key && slices.ContainsFunc(n.Places, func(p scene.Place) bool { return placeInColumn(other, p) != nil })
-		}
-		if slices.ContainsFunc(inside, sharesPlace) {
-			keys = append(keys, n.Key)
-		}
-	}
-	return keys
-}
-
-// placeInColumn returns the place of n that lines up with p, or nil.
-func placeInColumn(n scene.Node, p scene.Place) *scene.Place {
-	for i := range n.Places {
-		if linesUp(n.Places[i], p) {
-			return &n.Places[i]
-		}
-	}
-	return nil
+	return replicas.Keys(drawing)
 }
 
 // replicasOf returns the nodes of a scene that the stage draws as rows.
@@ -66,13 +41,13 @@ func (s *Stage) replicasOf(drawing scene.Scene) []scene.Node {
 }
 
 // newColumns returns the columns of some replicas, in the order of their places.
-func (s *Stage) newColumns(replicas []scene.Node) (columns []*column) {
-	for _, n := range replicas {
+func (s *Stage) newColumns(nodes []scene.Node) (columns []*column) {
+	for _, n := range nodes {
 		next := len(columns) // a place that earlier replicas lack follows its neighbour
 		for _, p := range n.Places {
-			i := slices.IndexFunc(columns, func(c *column) bool { return linesUp(c.Place, p) })
+			i := slices.IndexFunc(columns, func(c *column) bool { return replicas.LineUp(c.Place, p) })
 			if i < 0 {
-				i, columns = next, slices.Insert(columns, next, s.newColumn(replicas, p))
+				i, columns = next, slices.Insert(columns, next, s.newColumn(nodes, p))
 			}
 			next = i + 1
 		}
@@ -80,24 +55,22 @@ func (s *Stage) newColumns(replicas []scene.Node) (columns []*column) {
 	return columns
 }
 
-func (s *Stage) newColumn(replicas []scene.Node, first scene.Place) *column {
+func (s *Stage) newColumn(nodes []scene.Node, first scene.Place) *column {
 	c := &column{Place: first}
-	for _, n := range replicas {
-		p := placeInColumn(n, first)
+	for _, n := range nodes {
+		p := replicas.Counterpart(n, first)
 		c.places = append(c.places, p)
 		c.isEssential = c.isEssential || p != nil && p.Essential
 	}
 	for _, n := range s.replicasOf(s.initial) {
-		if p := placeInColumn(n, first); p != nil {
+		if p := replicas.Counterpart(n, first); p != nil {
 			c.initial = append(c.initial, *p)
-			c.noteComparedMarks(n, *p)
-			c.isCompared = c.isCompared || p.Essential || p.Ticked || p.Compare == scene.CompareAlways
 		}
 	}
 	if c.initial == nil { // a cut has added the place
 		c.initial = []scene.Place{first}
 	}
-	c.isCompared = c.isCompared && len(c.initial) > 1 && c.Shape != scene.Queue && c.Compare != scene.CompareNever
+	c.isCompared = replicas.AreCompared(c.initial)
 	if c.isLog, c.slotNames = nameSlots(c.initial); c.isCompared && !c.hasHeads() && len(c.Items) > 1 && c.Rows <= 1 {
 		c.slotNames = make([]string, len(c.Items)) // A blank head still marks a slot that differs.
 	}

@@ -11,6 +11,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/enginetest"
+	"interleave/engine/internal/replicas"
 	"interleave/engine/scene"
 	"interleave/engine/stage"
 )
@@ -67,17 +68,33 @@ func eachRandomRun(t *testing.T, check func(t *testing.T, account *analysis.Acco
 // classes that only colour them.
 var (
 	frameElement = regexp.MustCompile(`<div class="((?:replicas|rows|column|row|spare|node|place|tier)\b[^"]*)"( data-\w+="[^"]*")?`)
-	movingClass  = regexp.MustCompile(` (same|again|differs|harmless|diverged|down|cut-off|acting|agrees)\b`)
+	movingClass  = regexp.MustCompile(` (same|again|differs|lags|is-damaged|subject|has-marks|harmless|diverged|down|cut-off|acting|agrees)\b`)
 )
 
 func shapeOf(markup string) string {
 	return movingClass.ReplaceAllString(strings.Join(frameElement.FindAllString(markup, -1), "\n"), "")
 }
 
+// inMemory lists the places that are not compared on a node that is down.
+var inMemory = []string{"table-cache", "backend-in-memory", "revision"}
+
+// signFits reports whether a sign can stand over cells that differ, or that do not.
+func signFits(sign string, differs, isCompared bool) bool {
+	switch {
+	case sign == "" || !isCompared:
+		return sign == "" && !isCompared
+	case strings.HasSuffix(sign, " same"):
+		return !differs
+	case strings.HasSuffix(sign, " same entries"), strings.HasSuffix(sign, "damaged"), strings.HasSuffix(sign, "too much"):
+		return true // these are about more than the cells
+	}
+	return differs
+}
+
 func TestSignsFollowTheCells(t *testing.T) {
 	eachRandomRun(t, func(t *testing.T, account *analysis.Account) {
 		f, annotator := account.Forecast, stage.NewAnnotator(account)
-		s, differed, firstShape := f.Setup.Scenario(), map[string]bool{}, ""
+		s, firstShape := f.Setup.Scenario(), ""
 		for step := range f.Trace.Steps {
 			drawn := stage.New(s, f.Trace, step, max(0, step-1))
 			annotator.Annotate(drawn, step)
@@ -96,32 +113,28 @@ func TestSignsFollowTheCells(t *testing.T) {
 				if i < 0 && replicas != nil {
 					t.Fatalf("%s has no column %s", account.At, key)
 				}
-				isLost := key == "table-cache" && slices.ContainsFunc(replicas, func(n scene.Node) bool { return n.Condition == scene.Crashed })
-				if i < 0 || isLost { // The cells of a lost cache have what a restart will load.
-					differed[key] = true
+				if i < 0 {
 					continue
 				}
-				differs, isCompared := cellsDiffer(f.Trace.View(step), replicas, regexp.MustCompile("^(?:"+rows+")$"))
-				allowed := map[string]bool{
-					"":  !isCompared,
-					"=": isCompared && !differs,
-					"≠": isCompared && differs,
-					"✕": isCompared && differs && f.At(step) == analysis.Harm,
-					"✓": isCompared && !differs && differed[key] && f.End == analysis.Well && !f.Trace.ReplicasDiffer(step),
-				}
-				if sign, _, _ := strings.Cut(columns[i].Sign, " "); !allowed[sign] {
-					t.Errorf("%s, step %d: %s has the sign %q, and its cells differ: %t", account.At, step, key, columns[i].Sign, differs)
+				counted := slices.DeleteFunc(slices.Clone(replicas), func(n scene.Node) bool {
+					isDown := n.Condition != scene.Running && n.Condition != scene.Partitioned
+					return isDown && slices.Contains(inMemory, key)
+				})
+				differs, isCompared := cellsDiffer(f.Trace.View(step), counted, regexp.MustCompile("^(?:"+rows+")$"))
+				if sign := columns[i].Sign; !signFits(sign, differs, isCompared) || strings.HasPrefix(sign, "✓") != f.HasConverged(step) {
+					t.Errorf("%s, step %d: %s has the sign %q, and its cells differ: %t", account.At, step, key, sign, differs)
 					return
 				}
-				differed[key] = differed[key] || differs
 			}
 		}
 	})
 }
 
-var bandPath = regexp.MustCompile(`<path class="(\w+)" d="([^"]*)"`)
+var bandPath = regexp.MustCompile(`<path class="([\w-]+)" d="([^"]*)"`)
 
 func TestLaneFollowsTheRun(t *testing.T) {
+	moods := map[replicas.Relation]string{replicas.Same: "agree", replicas.SameData: "agree", replicas.Lags: "lag",
+		replicas.Damaged: "damage", replicas.Conflict: "differ", replicas.Diverged: "diverged"}
 	eachRandomRun(t, func(t *testing.T, account *analysis.Account) {
 		f := account.Forecast
 		for step := range f.Trace.Steps {
@@ -129,22 +142,20 @@ func TestLaneFollowsTheRun(t *testing.T) {
 			band := stage.NewOutcomeBand(f, f.Trace.Len()).Along(func(n int) int { return stage.TimelineWidth * min(max(n-step, 0), 1) })
 			got := ""
 			for _, path := range bandPath.FindAllStringSubmatch(render(t, band.Render()), -1) {
-				if strings.Contains(path[2], "M0 5H1000") {
+				if strings.Contains(path[2], "M0 5H1000") || strings.Contains(path[2], "M1 5H1000") {
 					got = path[1]
 				}
 			}
-			want := []string{"agree"}
+			want := []string{moods[f.Replicas().At(step).Relation()]}
 			switch {
 			case f.At(step) == analysis.Harm:
 				want = []string{"broken"}
 			case f.At(step) == analysis.Healed:
 				want = []string{"recovered"}
-			case !f.Trace.ComparesReplicas():
-				want = []string{""}
-			case f.Trace.ReplicasDiffer(step):
-				want = []string{"differ"}
-			case f.End == analysis.Well && f.Marks.Agree >= 0 && step >= f.Marks.Agree:
-				want = append(want, "converged")
+			case !f.Trace.ComparesReplicas() && f.Sign(step) == analysis.Good && f.Marks.Acts >= 0:
+				want = []string{"ends-well"}
+			case f.HasConverged(step):
+				want = []string{"converged"}
 			}
 			if !slices.Contains(want, got) {
 				t.Fatalf("%s: the lane says %q of step %d, want one of %q", account.At, got, step, want)
@@ -170,26 +181,54 @@ func TestSigns(t *testing.T) {
 		key, want string
 	}{
 		{"hdds-17458?p=report", 0, "raft-log", "= same"},
-		{"hdds-17458?p=report", 15, "raft-log", "≠ om2 is behind"},
+		{"hdds-17458?p=report", 15, "raft-log", "same entries · om2 has flushed fewer"},
 		{"hdds-17458?p=report", 15, "deletebucket-returns", "✕ diverged"},
 		{"hdds-17458?p=report", 15, "rocksdb", "= same"},
 		{"hdds-17458?p=report", 15, "double-buffer", ""},
 		{"hdds-17458?p=patched", 21, "deletebucket-returns", "= same"}, // the logs will differ once more
-		{"hdds-17458?p=patched", 25, "rocksdb", "✓ same again"},
-		{"hdds-17579?p=report", 23, "raft-log", "≠ differs"},
+		{"hdds-17458?p=patched", 25, "rocksdb", "✓ same"},
+		{"hdds-17579?p=report", 23, "raft-log", "same entries · om2 has applied fewer"},
 		{"hdds-17579?p=report", end, "rocksdb", "= same"}, // it has recovered, but it has failed
 		{"hdds-16832?p=report", 0, "raft-log", ""},        // no OM has started
-		{"hdds-16832?p=report", 52, "raft-log", "≠ om1 and om3 are behind"},
+		{"hdds-16832?p=report", 52, "raft-log", "om1 lacks 5 entries"},
 		{"hdds-16832?p=report", 52, "peers", ""},
-		{"hdds-16832?p=patched", end, "raft-log", "✓ same again"}, // om3 has purged nothing
-		{"hdds-16810?p=report", 12, "container-bcsid", "✕ diverged"},
-		{"hdds-16810?p=report", 12, "chunks-on-disk", "≠ differs"},
-		{"kafka-kip-101?p=report", 10, "log", "✕ diverged"},
+		{"hdds-16832?p=patched", end, "raft-log", "✓ same entries"}, // om3 has purged nothing
+		{"hdds-16810?p=report", 12, "container-bcsid", "✕ d3 claims too much"},
+		{"hdds-16810?p=report", 12, "chunks-on-disk", "✕ diverged"},
+		{"hdds-16810?p=report", 11, "chunks-on-disk", "d1 is damaged"},
+		{"hdds-16810?p=report", 11, "container-bcsid", "d2 and d3 lag"},
+		{"hdds-16810?p=closed", end, "block-bcsids", "d3 lags"}, // d2 has no replica
+		{"hdds-17458?p=patched", 25, "table-cache", "✓ same data"},
+		{"hdds-16832?v=peers.config&e=st1.st2.st3.el1.el2.r2-3", 6, "raft-log", "≠ conflict"},
+		{"hdds-16092?p=report", 16, "result", "= others same"},
+		{"etcd-13766?p=report", 10, "backend-in-memory", ""}, // m2 is down
+		{"kafka-kip-101?p=report", 6, "log", "same records · b2 has committed fewer"},
+		{"kafka-kip-101?p=report", end, "log", "= same"},
+		{"kafka-kip-101?p=report", 10, "log", "b2 lacks 1 record"},
 	} {
 		drawn, _ := annotated(t, c.link, "", c.step)
 		if got := columnOf(t, drawn, c.key).Sign; got != c.want {
 			t.Errorf("%s at %d: %s has the sign %q, want %q", c.link, c.step, c.key, got, c.want)
 		}
+	}
+}
+
+func TestUnlikeSlotsAreMarked(t *testing.T) {
+	drawn, _ := annotated(t, "hdds-17458?p=report", "", 15)
+	markup := strings.NewReplacer("<b>", "", "</b>", "", "<wbr>", "").Replace(render(t, drawn.Render(stage.Options{})))
+	var got []string
+	for _, match := range regexp.MustCompile(`<span class="unlike (\w+)">(\w+)`).FindAllStringSubmatch(markup, -1) {
+		got = append(got, match[2]+" "+match[1])
+	}
+	if want := []string{"1 lags", "2 lags", "3 lags", "snapshot lags", "bucket diverged"}; !slices.Equal(got, want) {
+		t.Errorf("the marked slots are %q, want %q", got, want)
+	}
+}
+
+func TestLaneNamesEachFailure(t *testing.T) {
+	_, f := annotated(t, "hdds-16810?v=d1-start.4.d2-start.b1-only&e=st3-2-1.f3-2.rp3-2-1.ra3", "", 0)
+	if step, word := stage.NewOutcomeBand(f, f.Trace.Len()).Outcome(); step != 20 || word != "✕ stays behind" {
+		t.Errorf("the lane ends with %q from step %d", word, step)
 	}
 }
 
@@ -216,7 +255,7 @@ func TestTableGivesNoAnswerAway(t *testing.T) {
 	drawn, _ := annotated(t, "hdds-17458?p=report", "", 15)
 	hide := func(key string) bool { return key == "om2/log/4" || key == "om2/answer/4" }
 	open, hidden := render(t, drawn.Render(stage.Options{})), render(t, drawn.Render(stage.Options{Hide: hide}))
-	for _, hint := range []string{"is behind", "diverged", "keeps the bucket"} {
+	for _, hint := range []string{"flushed fewer", "diverged", "keeps the bucket"} {
 		if !strings.Contains(open, hint) || strings.Contains(hidden, hint) {
 			t.Errorf("%q does not go with the values", hint)
 		}

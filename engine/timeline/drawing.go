@@ -228,7 +228,7 @@ func (l *layout) caption() string {
 	case !slices.ContainsFunc(l.rows, func(r *row) bool { return len(r.spans) > 0 && r.spans[0].first <= l.Last }):
 		return ""
 	case l.history != nil:
-		return "≠ the replicas differ"
+		return "the values differ"
 	}
 	return "race window: " + l.Tracks[0].Run.window
 }

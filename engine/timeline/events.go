@@ -37,7 +37,7 @@ const (
 	converged look = "converged"
 )
 
-var signs = map[look]string{failure: "✕ ", cause: "▲ ", effect: "+ ", recovered: "↺ ", converged: "= "}
+var signs = map[look]string{failure: "✕ ", cause: "▲ ", effect: "+ ", recovered: "↺ ", converged: "✓ "}
 
 // Text returns the name with its sign and its count: "▲ Drops duplicate ×2". A failure has no count,
 // because it may repeat forever.

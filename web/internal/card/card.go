@@ -35,6 +35,7 @@ var (
 
 	strongFill = color.RGBA{184, 199, 230, 255}
 	violet     = color.RGBA{100, 50, 173, 255}
+	amber      = color.RGBA{125, 81, 0, 255}
 	green      = color.RGBA{10, 100, 64, 255}
 )
 

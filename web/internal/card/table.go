@@ -18,8 +18,20 @@ const (
 	leastEm       = 15 // for each em that a column needs
 )
 
-// signColours has the colour of a caption's sign, by its first letter.
-var signColours = map[rune]color.RGBA{'=': dim, '≠': violet, '✕': red, '✓': green}
+// signColour returns the colour of a caption's sign.
+func signColour(sign string) color.RGBA {
+	switch {
+	case strings.HasPrefix(sign, "="):
+		return dim
+	case strings.HasPrefix(sign, "✕"):
+		return red
+	case strings.HasPrefix(sign, "✓"):
+		return green
+	case strings.HasSuffix(sign, "damaged"):
+		return amber
+	}
+	return violet
+}
 
 // drawTable draws the first replicas as rows, with the columns of the first band and, as far as
 // they fit, those with the failure or its cause.
@@ -69,8 +81,8 @@ func (p *pen) drawCaption(x, top, width int, c stage.Column) {
 	if c.Heads == nil {
 		signX, signY = x, top+58
 	}
-	if sign := []rune(c.Sign); len(sign) > 0 {
-		p.drawFitted(signX, signY, x+width-signX, bold, 17, signColours[sign[0]], c.Sign)
+	if c.Sign != "" {
+		p.drawFitted(signX, signY, x+width-signX, bold, 17, signColour(c.Sign), c.Sign)
 	}
 	for i, head := range c.Heads {
 		p.drawFitted(x+i*width/len(c.Heads)+gap/2, top+58, width/len(c.Heads), regular, 15, dim, head)

@@ -11,7 +11,7 @@ type part struct{ name, says string }
 var sampleParts = []part{
 	{"A replica", "is a row. Its box has the patch switch and its next events. A dark outline marks what has just changed."},
 	{"A place", "is a column, such as a log, a cache or a disk. A log is a bar that fills as its entries are applied and flushed."},
-	{"A sign", "says whether the replicas have the same in a place. A line marks the slots that differ."},
+	{"A sign", "says whether the replicas are the same in a place, or one lags, or they have diverged. A line marks the slots that differ."},
 	{"A pointer", "shows an index of the log, such as the commit index."},
 	{"The failure", "is solid red. In a patched run, green marks what the patch kept correct."},
 	{"Its cause", "has a red outline."},
@@ -28,11 +28,13 @@ func sampleScene(isAfter bool) scene.Scene {
 		return scene.Item{Text: number, Sub: request, Look: look}
 	}
 	replica := func(key, title, role string, log []scene.Item, queue []scene.Item, cached, answer scene.Item) scene.Node {
+		flushed := scene.Progress{Index: len(log) - len(queue), Behind: "flushed fewer"}
+		entries := &scene.Data{Content: scene.Contents(log), Unit: [2]string{"entry", "entries"}, Progress: []scene.Progress{flushed}}
 		return scene.Node{Key: key, Title: title, Role: role, Leads: role == "LEADER", Places: []scene.Place{
-			{Title: "Log", Essential: true, Items: log, Marks: []scene.Mark{{Label: "committed 3", Through: 3}}},
-			{Title: "Entry 3 returns", Essential: true, Shape: scene.Value, Span: 4, Items: []scene.Item{answer}},
+			{Title: "Log", Essential: true, Items: log, Data: entries, Marks: []scene.Mark{{Label: "committed 3", Through: 3}}},
+			{Title: "Entry 3 returns", Essential: true, Shape: scene.Value, Span: 4, Items: []scene.Item{answer}, Data: &scene.Data{Content: []string{answer.Text}, Position: 1}},
 			{Title: "To flush", Essential: true, Shape: scene.Queue, Span: 2, Items: queue},
-			{Title: "Cache", Essential: true, Heads: []string{"key"}, Items: []scene.Item{cached}},
+			{Title: "Cache", Essential: true, Heads: []string{"key"}, Items: []scene.Item{cached}, Data: &scene.Data{Kind: scene.Store}},
 		}}
 	}
 	first := replica("a", "n1", "LEADER",

@@ -1,0 +1,80 @@
+package stage
+
+import (
+	"cmp"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/scene"
+)
+
+// findSubject returns what the caption of a key event names, which gets the one strong mark of its step.
+// A spot without a place stands for a whole node. It is the zero spot for a routine step.
+func (s *Stage) findSubject(key engine.KeyEvent) spot {
+	if key.Name == "" {
+		return spot{}
+	}
+	showsSubject := func(p scene.Place, at spot) bool {
+		return slices.Index(cellsAt(p, at), key.Subject) == 0 || slices.Index(p.Cells, key.Subject) == 0
+	}
+	changesSubject := func(p scene.Place, at spot) bool { return showsSubject(p, at) && s.isNewAt(p, at) }
+	if s.Scene.Node(key.Subject).Key != "" {
+		return spot{placeKey: placeKey{node: key.Subject}}
+	}
+	for _, matches := range []func(scene.Place, spot) bool{changesSubject, showsSubject} {
+		if at, ok := findSpot(s.Scene.Nodes, matches); ok {
+			return at
+		}
+	}
+	node := s.Scene.Node(cmp.Or(key.Node, s.actor))
+	whole := spot{placeKey: placeKey{node: node.Key}}
+	if was := s.before.Node(node.Key); was.Condition != node.Condition || was.Leads != node.Leads {
+		return whole
+	}
+	if at, ok := findSpot(append([]scene.Node{node}, s.Scene.Nodes...), s.isNewAt); ok {
+		return at
+	}
+	return whole
+}
+
+// isNewAt reports whether the step has put something into a spot of p.
+func (s *Stage) isNewAt(p scene.Place, at spot) bool {
+	old, _ := placeAt(s.before, at.placeKey)
+	if at.isMark {
+		return at.index < len(old.Marks) && old.Marks[at.index].Label != p.Marks[at.index].Label
+	}
+	item := p.Items[at.index]
+	return (!isAbsent(item) || item.Flag != scene.NoFlag) && !holdsSameItem(old, at.index, item)
+}
+
+// findSpot returns an item that matches, or else a mark, on the first node that has one. Within a place it
+// prefers the last, which is the newest.
+func findSpot(nodes []scene.Node, matches func(scene.Place, spot) bool) (spot, bool) {
+	for _, n := range nodes {
+		for _, p := range n.Places {
+			for i := range slices.Backward(p.Items) {
+				if at := (spot{placeKeyOf(n, p), i, false}); matches(p, at) {
+					return at, true
+				}
+			}
+		}
+		for _, p := range n.Places {
+			for i := range p.Marks {
+				if at := (spot{placeKeyOf(n, p), i, true}); matches(p, at) {
+					return at, true
+				}
+			}
+		}
+	}
+	return spot{}, false
+}
+
+func cellsAt(p scene.Place, at spot) []string {
+	if at.isMark {
+		return p.Marks[at.index].Cells
+	}
+	return p.Items[at.index].Cells
+}
+
+// isSubject reports whether a spot has the strong mark. A chapter or a note sets its own focus instead.
+func (r *renderer) isSubject(at spot) bool { return at == r.subject && r.Focus == nil }

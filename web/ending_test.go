@@ -65,7 +65,7 @@ func TestWaysThroughEndings(t *testing.T) {
 		{patched + "e=i2.r2&p=report", "ending-first", "17458?p=report"},
 		{"17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2", "go-forward", "17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2.e2.a2&k=14"},
 		{patched + "p=report", "see-it-act", patched + "k=15&p=report"},
-		{"17458?p=report", "cause-it", "17458/challenge"},
+		{"17458?p=report", "try-it", "17458"},
 		{patched + "p=report", "go-forward", patched + "e=i2&p=report"},
 		{patched + "e=i2.r2&p=report", "side-by-side", "17458?a=2&w=patched&p=report"},
 		{"17458?w=patched&p=report", "go-forward", "17458?a=1&w=patched&p=report"},

@@ -42,3 +42,15 @@ func NextLesson(p *Places, s *engine.Scenario) string {
 	}
 	return p.Path(p.course[i+1].First.String())
 }
+
+// NextBug returns the URL that plays the report after s, or the first one after the last. It returns ""
+// if there is no other.
+func NextBug(p *Places, s *engine.Scenario) string {
+	i := slices.Index(p.reports, s)
+	for _, next := range slices.Concat(p.reports[i+1:], p.reports[:max(0, i)]) {
+		if url := p.Watch(next); url != "" {
+			return url
+		}
+	}
+	return ""
+}

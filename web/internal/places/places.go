@@ -33,13 +33,14 @@ type Places struct {
 	presets map[string]func() presetIndex // by scenario id; each is built at its first use
 	walks   map[string]walk.Contents      // by scenario id; without chapters: its file cannot be read
 	course  []walk.Lesson
+	reports []*engine.Scenario
 }
 
 // New returns the URLs of the scenarios below prefix. The first page of a scenario replays its
 // presets, and calls note if the model fails.
 func New(prefix string, scenarios []*engine.Scenario, note func(*engine.Failure)) *Places {
 	p := &Places{prefix: prefix, Executable: "viz", Files: static.Load(), presets: map[string]func() presetIndex{}, walks: map[string]walk.Contents{}}
-	p.course = walk.Course(scenarios)
+	p.course, p.reports = walk.Course(scenarios), scenarios
 	for _, s := range scenarios {
 		if walk.Has(s) {
 			p.walks[s.ID], _ = walk.Open(s) // the page of a chapter has the error

@@ -22,6 +22,8 @@ type Headline struct {
 	Buttons    []button
 
 	sequel      button // plays what follows the failure or the end of the run
+	sideStep    button // a second way on, as a link
+	isOutcome   bool   // Text says how the run has ended, and has the tone of the verdict
 	terms       glossary
 	jump        page.Link // to the step that the verdict names
 	walkthrough string    // the URL of the chapter from which the reader came, or ""

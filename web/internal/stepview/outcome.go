@@ -4,7 +4,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/fix"
-	"interleave/web/internal/page"
+	"interleave/engine/stage"
 	"interleave/web/internal/places"
 )
 
@@ -42,19 +42,25 @@ func stepVerdict(r *Run) Verdict {
 		if f.At(n) == analysis.Decided { // the boxes say what follows
 			v.Tone, v.Mark = "", ""
 		}
-		caption := r.Stage().Scene.Outlook
-		var differ bool
-		if v.Key, differ = r.timelineBand().Agreement(n, caption); differ {
-			v.Tone, v.Mark = "", "≠"
-		} else if caption != "" && r.trace.ComparesReplicas() && v.Mark == "" { // it says more, but may not say what a ✓ is for
-			v.Key = caption
-		} else if caption != "" && !r.trace.ComparesReplicas() && v.Tone == fix.Good {
-			v.Key = caption
-		} else if f.Marks.Acts >= 0 && f.Marks.Acts < f.Marks.Agree && hasFlagAt(f, analysis.FlagAgree, min(n, f.Marks.Agree)) {
-			v.Key = joinNonEmpty(" ", convergedSentence, caption)
-		}
+		v.describeReplicas(r)
 	}
 	return v
+}
+
+// describeReplicas words v for a step of which the forecast says nothing.
+func (v *Verdict) describeReplicas(r *Run) {
+	n, outlook := r.addr.Step, r.Stage().Scene.Outlook
+	band := stage.NewOutcomeBand(r.forecast, n)
+	var differ bool
+	switch v.Key, differ = band.Agreement(n, outlook); {
+	case differ:
+		v.Tone, v.Mark = "", band.DifferenceMark(n)
+	case outlook == "" || r.forecast.HasConverged(n):
+	case r.trace.ComparesReplicas() && v.Mark == "": // it says more, but may not say what a ✓ is for
+		v.Key = outlook
+	case !r.trace.ComparesReplicas() && v.Tone == fix.Good:
+		v.Key = outlook
+	}
 }
 
 // outcomeVerdict returns the line under the headline, with its links.
@@ -76,23 +82,23 @@ func (nr *narrator) outcomeVerdict() Verdict {
 	case now != analysis.Unfit && n > 0 && n == nr.position.last && f.Stop != analysis.OutOfBudget:
 		v.More = f.StopLine() + "."
 	}
-	if !v.Next.link.IsSet() {
-		v.Next = causeItButton(r)
+	if !v.Next.link.IsSet() && hasWatchedMainRun(r) {
+		v.Next = tryItButton(r)
 	}
 	return v
 }
 
-// causeItButton returns "Cause the bug yourself" from the end of the report's own run on, or of the
-// shorter one that the start page plays. Otherwise it returns the zero button.
-func causeItButton(r *Run) button {
+// hasWatchedMainRun reports whether the step shown is at or after the end of the report's own run, or of
+// the shorter one that the start page plays.
+func hasWatchedMainRun(r *Run) bool {
 	s := r.addr.Scenario
 	report, _ := r.places.ReportRun(s)
 	short, _ := places.PictureRun(r.places, s)
 	preset, isPreset := matchingPreset(r)
 	for _, run := range []address.Address{report, short} {
 		if isPreset && preset.Name == run.Preset && r.setup == run.Setup && r.addr.Step >= len(run.Schedule) {
-			return button{id: "cause-it", label: "Cause the bug yourself", link: page.Link{Href: places.CauseURL(r.places, s)}}
+			return true
 		}
 	}
-	return button{}
+	return false
 }

@@ -18,10 +18,9 @@ func (p *Page) buildModel() {
 	if r.isVote { // concealOutlook words the rest
 		p.Headline = Headline{Text: modelStepHeadline(r)}
 	} else {
-		p.setHeadline(modelStepHeadline(r), p.narrator.outcomeVerdict())
+		p.setModelHeadline()
 		p.Headline.Endings, p.Why = p.narrator.singleRunEndings(), p.narrator.newWhyAnswer("")
 		p.offerOrderInHeadline()
-		p.Headline.sequel = sequelButton(r)
 	}
 	p.Query, p.Next = newQuery(r), newNextEvents(r, fillEventEffects)
 

@@ -200,8 +200,8 @@ func runStatusLabel(r *Run) (fix.Tone, string) {
 		words = outcomeLabel(r)
 	case n == f.Marks.Acts:
 		words = "here " + flagLabel(f, analysis.FlagActs)
-	case f.Marks.Agree >= 0 && n >= f.Marks.Agree:
-		words = "the replicas agree"
+	case f.HasConverged(n):
+		words = "the replicas have converged"
 	case f.Sign(n) == analysis.Good:
 		words = "ends without a failure"
 	}

@@ -15,8 +15,6 @@ import (
 	"interleave/web/internal/setupwords"
 )
 
-const convergedSentence = "The replicas have converged."
-
 // player is what the script needs to play a run.
 type player struct {
 	nextBreak int    // the next step that breaks a rule; 0: none does
@@ -55,11 +53,11 @@ func playCaption(r *Run) string {
 		return ""
 	}
 	text := cmp.Or(f.Trace.KeyEvent(n).Caption, f.Headline(n))
-	switch {
-	case slices.Contains(r.timeline().Violations, n), n == f.Marks.Acts:
+	if slices.Contains(r.timeline().Violations, n) || n == f.Marks.Acts && f.At(n) != analysis.Decided {
 		text = cmp.Or(strings.TrimSuffix(f.Now(n), "."), text)
-	case hasFlagAt(f, analysis.FlagAgree, n):
-		text += ". " + convergedSentence
+	}
+	if hasFlagAt(f, analysis.FlagAgree, n) {
+		text += ". " + convergedHeadline + "."
 	}
 	return setupwords.Spell(r.addr.Scenario, r.capitalize(text))
 }
@@ -94,10 +92,8 @@ func sequelButton(r *Run) button {
 		return button{}
 	case hasFailed(r):
 		return withPatchButton(r)
-	case endsApart(r):
-		return convergingRunButton(r)
 	}
-	return button{}
+	return convergingRunButton(r)
 }
 
 // withPatchButton returns "Now with the patch". It leads to the step before the patch takes effect,
@@ -134,10 +130,10 @@ func endsApart(r *Run) bool {
 }
 
 // convergingRunButton returns the button that plays the report's [convergingPreset] to the end of its
-// tail, or the zero button if it has none.
+// tail, or the zero button unless r [endsApart] and there is one.
 func convergingRunButton(r *Run) button {
 	at, ok := r.places.Preset(r.addr.Scenario, convergingPreset)
-	if !ok {
+	if !ok || !endsApart(r) {
 		return button{}
 	}
 	b := playButton(r, "converging-run", "See a run that converges", at.At(0), 0)

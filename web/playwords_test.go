@@ -1,0 +1,99 @@
+package web_test
+
+import (
+	"fmt"
+	"html"
+	"math"
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"interleave/engine/enginetest"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+// strongMarks returns "node/place" for each strong mark of a page's diagram.
+func strongMarks(page string) (marks []string) {
+	var node, place string
+	for _, tag := range captures(page, `<(?:div|li|span) (class="[^>]*)>`) {
+		if _, rest, ok := strings.Cut(tag, ` data-node="`); ok {
+			node, place = rest[:strings.IndexByte(rest, '"')], ""
+		}
+		if _, rest, ok := strings.Cut(tag, ` data-place="`); ok {
+			place = rest[:strings.IndexByte(rest, '"')]
+		}
+		if slices.Contains(strings.Fields(strings.Split(tag, `"`)[1]), "subject") {
+			marks = append(marks, node+"/"+place)
+		}
+	}
+	return marks
+}
+
+// nextKeyEvent returns the link to the next name on the timeline, or else that of Next.
+func nextKeyEvent(page string) string {
+	link, nearest := hrefOf(page, "go-forward"), math.MaxInt
+	for _, tag := range captures(page, `<a ([^>]*key-event[^>]*is-ahead[^>]*)>`) {
+		if step, _ := strconv.Atoi(captures(tag, `data-step="(\d+)"`)[0]); step < nearest {
+			link, nearest = html.UnescapeString(captures(tag, `href="([^"]*)"`)[0]), step
+		}
+	}
+	return link
+}
+
+// transcribePlay follows a run up to a step, writes what Play says and marks on the way, and returns the last page.
+func transcribePlay(t *testing.T, out *strings.Builder, page string, goal string) string {
+	t.Helper()
+	for attributeOf(page, "view", "data-step") != goal {
+		page = read(t, nextKeyEvent(page))
+		step, caption := attributeOf(page, "view", "data-step"), attributeOf(page, "play", "data-caption")
+		if caption != "" && !slices.Contains(strings.Fields(attributeOf(page, "play", "data-known")), step) {
+			fmt.Fprintf(out, "%3s %s %v\n", step, html.UnescapeString(caption), strongMarks(page))
+		}
+	}
+	fmt.Fprintf(out, "stops: %s\n", html.UnescapeString(attributeOf(page, "view", "data-say")))
+	return page
+}
+
+// TestWhatPlaySays plays each main run to its failure, and then with the patch to its end, from where it
+// takes the next bug.
+func TestWhatPlaySays(t *testing.T) {
+	t.Parallel()
+	const first = "/s/hdds-17458?k=15&p=report"
+	var out strings.Builder
+	for link := first; out.Len() == 0 || link != first; {
+		fmt.Fprintf(&out, "\n# %s\n", link)
+		path, _, _ := strings.Cut(link, "?")
+		start := read(t, path+"?k=0&p="+captures(link, `\bp=([\w-]+)`)[0])
+		failure := attributeOf(read(t, link), "view", "data-step")
+		failed := transcribePlay(t, &out, start, failure)
+		ended := transcribePlay(t, &out, read(t, hrefOf(failed, "with-patch")), attributeOf(failed, "with-patch", "data-plays-to"))
+		fmt.Fprintf(&out, "try it: %s\n", hrefOf(ended, "try-it"))
+		link = strings.TrimSuffix(hrefOf(ended, "next-bug"), "#watch")
+		if link == "" {
+			t.Fatalf("no next bug follows%s", &out)
+		}
+	}
+	const golden = "testdata/play.txt"
+	if enginetest.Update() {
+		if err := os.WriteFile(golden, []byte(out.String()), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	want, _ := os.ReadFile(golden)
+	if diff := cmp.Diff(string(want), out.String()); diff != "" {
+		t.Errorf("Play differs from %s, which -update writes again:\n%s", golden, diff)
+	}
+}
+
+// TestPatchedPlayStopsAtAFailureThatRemains uses a known limit of the patch, whose tail goes on after it.
+func TestPatchedPlayStopsAtAFailureThatRemains(t *testing.T) {
+	failed := read(t, "/s/kafka-kip-101?v=b1.watermark.b2.watermark.b3.watermark&p=limit-fallback")
+	patched := read(t, hrefOf(failed, "with-patch"))
+	goal, failure := attributeOf(failed, "with-patch", "data-plays-to"), attributeOf(patched, "mark-failure", "data-step")
+	if end := attributeOf(patched, "slider", "max"); goal != failure || goal == end {
+		t.Errorf("Play goes to step %s of %s, and the failure is at %s", goal, end, failure)
+	}
+}

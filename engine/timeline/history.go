@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/scene"
 )
 
 // Limits of a history and of the menu that offers them.
@@ -40,9 +41,10 @@ type segment struct {
 // its cell without the component, such as "container/bcsid".
 func (r *Run) History(key string) *History {
 	h, index := &History{}, map[string]int{}
+	drawn := diagram{now: r.declaredScene(r.trace.Len()), initial: r.declaredScene(0)}
 	for c := range r.trace.View(r.trace.Len()).Cells() {
 		if c.Row() == key {
-			h.label, index[c.Full()] = valueLabel(c), len(h.waves)
+			h.label, index[c.Full()] = drawn.label(c.Full(), valueLabel(c)), len(h.waves)
 			h.waves = append(h.waves, wave{node: c.Panel.Key, title: c.Panel.Title, kind: c.Panel.Kind})
 		}
 	}
@@ -57,8 +59,10 @@ func (r *Run) History(key string) *History {
 	values := newReplicaValues(h.waves)
 	for n := range r.trace.Steps {
 		hasChanged := false
+		drawn.now = r.declaredScene(n)
 		r.visitCells(n, index, func(i int, c engine.Cell) {
-			w, text := &h.waves[i], r.cellText(c)
+			w := &h.waves[i]
+			text := r.cellText(drawn, w.node+"/"+key, c)
 			if n == 0 || c.Value != values.now[i] || text != w.segments[len(w.segments)-1].text {
 				values.set(i, w.kind, c.Value)
 				w.segments, hasChanged = append(w.segments, segment{n, text}), true
@@ -108,12 +112,21 @@ func (h *History) omitWaves() {
 // OmittedLanes returns the number of components that have the value, but no lane.
 func (h *History) OmittedLanes() int { return h.omitted }
 
-// cellText returns a value as a history shows it. That of a file is canonical, as its changes have it.
-func (r *Run) cellText(c engine.Cell) string {
+// declaredScene returns the scene that a model declares for a step. It is empty for a file.
+func (r *Run) declaredScene(step int) (declared scene.Scene) {
+	if r.forecast != nil {
+		declared, _ = r.trace.Scene(step)
+	}
+	return declared
+}
+
+// cellText returns the value of the cell with a full key in the diagram's words. That of a file is
+// canonical, as its changes have it.
+func (r *Run) cellText(drawn diagram, key string, c engine.Cell) string {
 	if r.forecast == nil {
 		c.Says = ""
 	}
-	return shorten(c.Said(), maxValueLength)
+	return shorten(drawn.text(key, c.Said()), maxValueLength)
 }
 
 // visitCells calls visit for at least those cells of index that step n has changed.

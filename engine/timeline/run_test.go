@@ -181,14 +181,13 @@ func checkHistories(t *testing.T, link string, r *Run) {
 		t.Fatalf("%s has no main value, or the history of an unknown one", link)
 	}
 	for n := range r.trace.Steps {
-		view := r.trace.View(n)
+		view, drawn := r.trace.View(n), diagram{r.declaredScene(n), r.declaredScene(0)}
 		for key, h := range histories {
 			kinds, values := map[string]bool{}, map[[2]string]bool{}
 			for _, w := range h.waves {
 				cell, _ := view.Cell(w.node + "/" + key)
 				kinds[w.kind], values[[2]string{w.kind, cell.Value}] = true, true
-				after, _ := slices.BinarySearchFunc(w.segments, n+1, func(s segment, n int) int { return s.first - n })
-				if got, want := w.segments[after-1].text, r.cellText(cell); got != want {
+				if got, want := textAt(w, n), r.cellText(drawn, w.node+"/"+key, cell); got != want {
 					t.Fatalf("%s, step %d: the history of %s/%s has %q, and the cell %q", link, n, w.node, key, got, want)
 				}
 			}

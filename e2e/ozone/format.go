@@ -29,9 +29,12 @@ func formatRuns(runs []compared.Run) []string {
 
 func runLabel(r compared.Run) string {
 	outcome, code := "Not reproduced", "unpatched"
-	if r.Reproduced {
+	switch {
+	case r.Reproduced && r.Patched:
+		outcome = "Replayed"
+	case r.Reproduced:
 		outcome = "Reproduced"
-	} else if r.Fixed {
+	case r.Fixed:
 		outcome = "Fixed"
 	}
 	if r.Patched {

@@ -22,7 +22,7 @@ func TestRunsAreReadAsWritten(t *testing.T) {
 		{Label: "Mocked", Text: "SCM: all of it."},
 		{Label: "Reproduced on Ozone 2.2.0, unpatched", Text: "report, b-min."},
 		{Label: "Fixed on Ozone 2.2.0, patched", Text: "report."},
-		{Label: "Reproduced on Ozone 2.2.0, patched", Text: "limit (om3 lags, because of a partition: a long one)."},
+		{Label: "Replayed on Ozone 2.2.0, patched", Text: "limit (om3 lags, because of a partition: a long one)."},
 		{Label: "Not reproduced on Ozone master 78d5650c, patched", Text: "limit."},
 	}}
 	if diff := cmp.Diff(want, got); diff != "" {

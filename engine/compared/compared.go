@@ -3,11 +3,12 @@
 //
 //	Mocked: SCM.
 //	Reproduced on Ozone 2.2.0, unpatched: report, control.
-//	Reproduced on Ozone 2.2.0, patched: patched, limit (the read arrives earlier).
+//	Replayed on Ozone 2.2.0, patched: patched, limit (the read arrives earlier).
 //	Not reproduced on Ozone master 78d5650c, patched: stuck.
 //	Fixed on Ozone 2.2.0, patched: report.
 //
 // Notes of the last four forms list presets. A preset that is in none of them was not run.
+// "Replayed" means the same as "Reproduced", but does not suggest that the bug has survived the patch.
 package compared
 
 import (
@@ -45,7 +46,7 @@ type Run struct {
 }
 
 var (
-	runsLabel = regexp.MustCompile(`^(Reproduced|Not reproduced|Fixed) on (.+), (patched|unpatched)$`)
+	runsLabel = regexp.MustCompile(`^(Reproduced|Replayed|Not reproduced|Fixed) on (.+), (patched|unpatched)$`)
 	listedRun = regexp.MustCompile(`([\w-]+)(?: \(([^)]*)\))?`)
 )
 
@@ -67,7 +68,7 @@ func Parse(text string) Comparison {
 		for _, listed := range listedRun.FindAllStringSubmatch(text, -1) {
 			c.Runs = append(c.Runs, Run{
 				Preset: listed[1], Change: listed[2], Build: head[2], Patched: head[3] == "patched",
-				Reproduced: head[1] == "Reproduced", Fixed: head[1] == "Fixed",
+				Reproduced: head[1] == "Reproduced" || head[1] == "Replayed", Fixed: head[1] == "Fixed",
 			})
 		}
 	}

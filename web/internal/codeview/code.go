@@ -69,8 +69,6 @@ func (c *Code) note(i int) string {
 	note := "other fix (+)"
 	if c.listing.IsPatch {
 		note = "patch (+)"
-	} else if c.listing.Version.Rejected != "" {
-		note = "rejected fix (+)"
 	}
 	switch {
 	case hunk.IsOn:

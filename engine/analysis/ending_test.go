@@ -14,7 +14,7 @@ func TestAchievementAtBound(t *testing.T) {
 	s := engine.Find(scenarios.All(), "hdds-16810")
 	unpatched, schedule, _ := s.Preset("b")
 	for versions, want := range map[string]string{
-		"d*=cap":       "d3 keeps BCSID 1, and claims no missing chunk",
+		"d*=cap":       "d3 keeps BCSID 1, and claims only chunks that it has",
 		"d*=cap-never": "", // the ticket rejects it
 	} {
 		setup, err := unpatched.Read(versions)

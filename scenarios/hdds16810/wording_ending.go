@@ -94,7 +94,7 @@ func (n narrator) goodEnding(at engine.Moment) string {
 		return fmt.Sprintf("no harm, but in another run: this version skips step %d", skipped)
 	case n.keepsBCSIDUntilBound(at):
 		name := at.Trace.Event(at.Acts).Component
-		return fmt.Sprintf("%s keeps BCSID %d, and claims no missing chunk", name, s.nodes[kit.IndexOf(nodeArgs, name)].replica.BCSID)
+		return fmt.Sprintf("%s keeps BCSID %d, and claims only chunks that it has", name, s.nodes[kit.IndexOf(nodeArgs, name)].replica.BCSID)
 	case n.lostChunk(s) >= 0:
 		return "no healthy replica raises its BCSID past the lost chunk"
 	case !slices.ContainsFunc(s.nodes[:n.nodeCount], func(d node) bool { return !n.isIntact(&d.replica) || d.replica.BCSID < n.layout.Last() }):

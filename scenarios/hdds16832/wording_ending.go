@@ -60,7 +60,7 @@ func (n narrator) missingPeerEffect(at engine.Moment) string {
 	}
 	// Unless the ring halts, package analysis says itself that the defect goes away.
 	if step := repairingRestart(at); step >= 0 && n.whyHalted(*stateAt(at, at.Trace.Len())) != "" {
-		return fmt.Sprintf("Its restart at step %d repairs that.", step)
+		return fmt.Sprintf("The restart of om1 at step %d repairs that.", step)
 	}
 	return "That can cause a failure if the missing peer leads, and om1 needs its checkpoint."
 }

@@ -4,6 +4,7 @@
 FROM scratch
 ARG TARGETARCH=amd64
 COPY dist/viz-linux-$TARGETARCH /viz
+COPY dist/LICENSE dist/LICENSES-OF-OTHERS /
 COPY --chown=65532:65532 dist/data /data
 USER 65532:65532
 VOLUME /data

@@ -174,6 +174,7 @@ func (s *staticSite) testWrittenPages(t *testing.T) {
 	says(t, tb, "#claims>summary", "confirmed")
 	tb.open(at(s.base, "e=a1.a2"))
 	says(t, tb, "main .no-script", "needs JavaScript")
+	want(t, "whether the font has its licence", strings.Contains(get(t, s.base+"/static/LICENSES.txt"), "Open Font License"), true)
 }
 
 func (s *staticSite) testStepping(t *testing.T, tb *tab) {

@@ -115,6 +115,10 @@ func (p *program) buildAndWriteSite(cmd *cobra.Command, src sourceModule, dir st
 	if err != nil {
 		return err
 	}
+	files[licencesName], err = src.readLicences(cmd.Context())
+	if err != nil {
+		return fmt.Errorf("cannot read the licences: %w", err)
+	}
 	removed, err := writeSiteFolder(dir, files)
 	if err != nil {
 		return err

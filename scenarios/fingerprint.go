@@ -37,11 +37,14 @@ const fingerprintsFile = "scenarios/fingerprints.txt"
 // fingerprint, and removes the stored results of the others.
 func Verified() []*engine.Scenario { return verifyStored(modelSource{}, All()) }
 
+// MatchesFingerprint reports whether s has the rules and setups that its stored results came from. s must
+// be a report of [All] with its own Build, because the rules are looked up by its ID.
+func MatchesFingerprint(s *engine.Scenario) bool { return newSourceTree(modelSource{}).matches(s) }
+
 func verifyStored(source fs.FS, reports []*engine.Scenario) []*engine.Scenario {
 	tree := newSourceTree(source)
 	for _, s := range reports {
-		recorded, _ := tree.recorded(s)
-		s.VerdictsAreCurrent = recorded == tree.fingerprint(s)
+		s.VerdictsAreCurrent = tree.matches(s)
 		if !s.VerdictsAreCurrent {
 			s.Verdicts, s.ReportVerdicts, s.AbstractVerdicts = "", "", ""
 		}
@@ -69,6 +72,12 @@ func (t sourceTree) recorded(s *engine.Scenario) (fingerprint, sample string) {
 		}
 	}
 	return "", ""
+}
+
+// matches reports whether a report has its recorded fingerprint.
+func (t sourceTree) matches(s *engine.Scenario) bool {
+	recorded, _ := t.recorded(s)
+	return recorded == t.fingerprint(s)
 }
 
 // fingerprint hashes the rules of a report, and the choices of each setup that has a stored result.

@@ -103,6 +103,8 @@ func (a *Account) findOutlook() *Outlook {
 		return f.harmPossibleOutlook(step, own, seen)
 	case seen.way.events != nil && step+len(seen.way.events) <= address.MaxEvents:
 		return f.harmPossibleOutlook(step, a.replayWay(seen.way), seen)
+	case seen.isUnrepeated:
+		return unrepeatedOutlook(seen)
 	case seen.isSafe:
 		return a.safeOutlook(seen)
 	case seen.failure != nil:
@@ -113,6 +115,14 @@ func (a *Account) findOutlook() *Outlook {
 
 func pendingOutlook() *Outlook {
 	return Outlook{Harm: HarmUnknown, IsPending: true}.worded(Conclusion{Kind: SearchPending})
+}
+
+// unrepeatedOutlook returns an outlook that rests on a stored search alone, for which nobody vouches.
+func unrepeatedOutlook(seen *Sighting) *Outlook {
+	return &Outlook{
+		Harm: HarmImpossible, Conclusion: Conclusion{Kind: CannotFail, IsAbstract: seen.isAbstract},
+		Text: "An earlier search found no failure, but is too large and was not repeated: viz check",
+	}
 }
 
 // worded returns a copy of o with a conclusion and its text.
@@ -197,7 +207,7 @@ func (a *Account) safeOutlook(seen *Sighting) *Outlook {
 	isSetupSafe := func(of *Account) bool {
 		start := a.source.LookAhead(of.Forecast.outlookQueryAt(0, false))
 		isPending = isPending || start == nil
-		return start != nil && start.isSafe
+		return start != nil && start.isSafe && !start.isUnrepeated
 	}
 	o, c := Outlook{Harm: HarmImpossible}, Conclusion{Kind: CannotFail, IsAbstract: seen.isAbstract}
 	c.MayStall = f.isForPages && f.declared.Stalled != nil

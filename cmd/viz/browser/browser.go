@@ -29,7 +29,9 @@ func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []strin
 	if err != nil {
 		return exitUsage
 	}
-	all, searched := stored.DropUntrusted(scenarios()), searchedResults()
+	all, searched := scenarios(), searchedResults()
+	stored.TrustBuiltIn(all)
+	stored.DropUntrusted(all) // viz site has printed the warnings
 	for _, s := range all {
 		if results, ok := searched[s.ID]; ok {
 			results.Apply(s)

@@ -37,6 +37,7 @@ func (p *program) exportCommand() *cobra.Command {
 			if p.json && f.Name != "json" {
 				return fmt.Errorf("--json does not go with --format %s: leave one of them out", f.Name)
 			}
+			p.warnOfLostProofs(cmd.ErrOrStderr())
 			at, err := p.parseRunArgs(cmd, o, args)
 			if err != nil {
 				return err

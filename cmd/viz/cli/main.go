@@ -66,10 +66,12 @@ type program struct {
 	base      baseURL
 	out       outputWriter
 	searched  map[string]stored.Results // by scenario: what viz site has found itself
+
+	lostProofs []string // a warning about each ignored proof that no search replaces
 }
 
 // keepsStoredResults lists the commands whose released output includes stored results, also of a model
-// that does not vouch for them. They call each an earlier search.
+// that does not vouch for them. They repeat each, or call it an earlier search.
 var keepsStoredResults = []string{"step", "check", "list"}
 
 // Main runs the command line args, which excludes the program's name, and returns the exit
@@ -78,7 +80,7 @@ var keepsStoredResults = []string{"step", "check", "list"}
 // Main calls scenarios once. Each one must have passed [engine.Scenario.Ready]. A panic in that
 // call is reported like any other failure of a model: with one line and exit code 4. Before it serves,
 // publishes or exports, Main removes the stored results of each scenario that lacks
-// [engine.Scenario.VerdictsAreCurrent].
+// [engine.Scenario.VerdictsAreCurrent]. It sets that field in each built-in report that is unchanged.
 func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 	if runtime.GOOS == "js" { // the build overlay of viz site could not swap this package for browser
 		return browser.Main(ctx, scenarios, args, stdin, stdout, stderr)
@@ -89,9 +91,10 @@ func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []strin
 	var err error
 	failure := engine.Contain(func() {
 		p.scenarios = scenarios()
+		stored.TrustBuiltIn(p.scenarios)
 		root := p.rootCommand()
 		if cmd, _, _ := root.Find(args); !slices.Contains(keepsStoredResults, cmd.Name()) {
-			stored.DropUntrusted(p.scenarios)
+			p.lostProofs = stored.DropUntrusted(p.scenarios)
 		}
 		root.SetArgs(append([]string{}, args...)) // cobra takes nil for os.Args
 		root.SetIn(stdin)
@@ -115,6 +118,13 @@ func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []strin
 	}
 	fmt.Fprintln(stderr, "viz: "+p.withProgramName(escapeToOneLine(hideSecrets(err.Error(), args))))
 	return exitUsage
+}
+
+// warnOfLostProofs writes a line about each stored proof that the command ignores and cannot repeat.
+func (p *program) warnOfLostProofs(w io.Writer) {
+	for _, warning := range p.lostProofs {
+		fmt.Fprintln(w, "warning: "+warning)
+	}
 }
 
 // escapeToOneLine joins the lines of a text, and escapes its control characters.

@@ -130,6 +130,9 @@ func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, r
 		return err
 	}
 	defer closeStore(db, log) // runs after the server and its goroutines have ended
+	for _, warning := range p.lostProofs {
+		log.Warn(warning)
+	}
 	if o.dev {
 		for _, s := range p.scenarios {
 			s.VerdictsAreCurrent = false // an author may also edit what no fingerprint covers

@@ -40,9 +40,9 @@ func TestOnlyTheTerminalKeepsUntrustedResults(t *testing.T) {
 		{"export hdds-13086 -p report", false, false},
 		{"export hdds-13086 -p report", true, true},
 	} {
-		s := hdds13086.Scenario()
+		s := asOutsideModel(hdds13086.Scenario())
 		s.VerdictsAreCurrent = c.isCurrent
-		Main(t.Context(), func() []*engine.Scenario { return []*engine.Scenario{s} }, strings.Fields(c.command), nil, io.Discard, io.Discard)
+		runProgram(t, s, c.command)
 		if got := s.Verdicts != ""; got != c.want {
 			t.Errorf("%+v: the stored results are kept: %t", c, got)
 		}

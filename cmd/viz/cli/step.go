@@ -50,9 +50,10 @@ func (p *program) stepCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			r := newStepResult(at, p.base.String())
+			search := newStepSearch(cmd.Context())
+			r := newStepResultFrom(analysis.Rechecking(cmd.Context(), search), at, p.base.String())
 			if !p.json {
-				r.liveness = findLivenessResult(cmd.Context(), at.Setup)
+				r.liveness = findLivenessResult(at.Setup, search)
 			}
 			p.printResult(r)
 			first, violated := r.run.FirstViolation()
@@ -91,7 +92,12 @@ type stepResult struct {
 }
 
 func newStepResult(at address.Address, base string) stepResult {
-	r := stepResult{at: at, account: analysis.NewAccount(nil, at.InTail(0).At(at.Step)), run: analysis.Replay(at)}
+	return newStepResultFrom(nil, at, base)
+}
+
+// newStepResultFrom takes the searches of the account from source, as [analysis.NewAccount] does.
+func newStepResultFrom(source analysis.Source, at address.Address, base string) stepResult {
+	r := stepResult{at: at, account: analysis.NewAccount(source, at.InTail(0).At(at.Step)), run: analysis.Replay(at)}
 	r.view = r.run.Trace.View(at.Step)
 	r.link = base + at.Stamped(at.DigestOf(r.view)).String()
 	return r

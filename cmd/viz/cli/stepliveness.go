@@ -10,27 +10,40 @@ import (
 	"interleave/engine/verdicts"
 )
 
-// maxLivenessStates limits the liveness search of viz step. A time limit would make the output depend
-// on the machine.
-const maxLivenessStates = 500_000
+// maxStepStates limits each search of a whole setup by viz step. A time limit would make the output
+// depend on the machine.
+const maxStepStates = 500_000
+
+// newStepSearch returns a function that searches each setup once, up to maxStepStates states.
+func newStepSearch(ctx context.Context) func(engine.Setup) explore.Result {
+	results := map[engine.Setup]explore.Result{}
+	return func(setup engine.Setup) explore.Result {
+		if _, ok := results[setup]; !ok {
+			results[setup] = explore.Search(ctx, setup.Machine(), explore.Options{MaxStates: maxStepStates})
+		}
+		return results[setup]
+	}
+}
 
 // livenessResult is the search result for a setup's liveness rules, which one run cannot prove.
 type livenessResult struct {
 	explore.Result
-	isStored bool
+	isStored  bool
+	untrusted explore.Result // a stored result that may be of another model
 }
 
-// findLivenessResult returns the stored search result for setup, or else searches up to
-// maxLivenessStates states. It returns the zero value if no rule says what must happen in the end.
-func findLivenessResult(ctx context.Context, setup engine.Setup) livenessResult {
+// findLivenessResult returns the stored result of setup if that is current, or else that of search.
+// It returns the zero value if no rule says what must happen in the end.
+func findLivenessResult(setup engine.Setup, search func(engine.Setup) explore.Result) livenessResult {
 	m := setup.Machine()
 	if !slices.ContainsFunc(m.Check(m.Start()), func(v engine.Verdict) bool { return v.Kind == engine.KindEventually }) {
 		return livenessResult{}
 	}
-	if stored, ok := verdicts.Read(setup.Scenario())[setup]; ok {
-		return livenessResult{stored, true}
+	stored, ok := verdicts.Read(setup.Scenario())[setup]
+	if ok && setup.Scenario().VerdictsAreCurrent {
+		return livenessResult{Result: stored, isStored: true}
 	}
-	return livenessResult{Result: explore.Search(ctx, m, explore.Options{MaxStates: maxLivenessStates})}
+	return livenessResult{Result: search(setup), untrusted: stored}
 }
 
 // verdictAndReason returns the result and the reason to print for v's rule, which says what must
@@ -38,6 +51,7 @@ func findLivenessResult(ctx context.Context, setup engine.Setup) livenessResult 
 // v.Outcome.
 func (l livenessResult) verdictAndReason(v engine.Verdict) (engine.Outcome, string) {
 	why := sentences.OnlySearch + ": viz check"
+	earlier, _ := l.untrusted.Answer(v.Property)
 	switch a, _ := l.Answer(v.Property); {
 	case v.Inapplicable != "":
 		return engine.Holds, "does not apply: " + v.Inapplicable
@@ -45,8 +59,10 @@ func (l livenessResult) verdictAndReason(v engine.Verdict) (engine.Outcome, stri
 		return engine.Holds, l.Sentence(a) + ", by an earlier search"
 	case a.Verdict == engine.Holds:
 		return engine.Holds, l.Sentence(a)
-	case a.Verdict == engine.Broken:
+	case a.Verdict == engine.Broken || earlier.Verdict == engine.Broken: // a stored counterexample has been replayed
 		why = sentences.NotAlways + ": viz check shows one"
+	case earlier.Verdict == engine.Holds:
+		why = "an earlier search found no violation, but is too large and was not repeated: viz check"
 	}
 	if v.Reason != "" {
 		why = v.Reason + "; " + why

@@ -13,15 +13,17 @@ import (
 func TestLivenessOfDeclaredSetupNeedsNoSearch(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	patched, _ := hdds16832.Scenario().Named("patched")
-	if a, _ := findLivenessResult(ctx, patched).Answer("catch-up"); a.Verdict != engine.Holds {
+	s := hdds16832.Scenario()
+	s.VerdictsAreCurrent = true
+	patched, _ := s.Named("patched")
+	if a, _ := findLivenessResult(patched, newStepSearch(ctx)).Answer("catch-up"); a.Verdict != engine.Holds {
 		t.Errorf("catch-up is %q in the patched setup", a.Verdict)
 	}
-	other, err := hdds16832.Scenario().Setup("patched cut=on")
+	other, err := s.Setup("patched cut=on")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if l := findLivenessResult(ctx, other); l.isStored || l.Complete || l.States >= maxLivenessStates {
+	if l := findLivenessResult(other, newStepSearch(ctx)); l.isStored || l.Complete || l.States >= maxStepStates {
 		t.Errorf("a cancelled search has seen %d states", l.States)
 	}
 }

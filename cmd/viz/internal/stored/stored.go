@@ -5,20 +5,52 @@ package stored
 import (
 	"context"
 	"fmt"
+	"reflect"
+	"runtime"
+	"strings"
 
 	"interleave/engine"
 	"interleave/engine/explore"
 	"interleave/engine/verdicts"
+	"interleave/scenarios"
 )
 
-// DropUntrusted removes the stored results of each scenario whose model may have changed since.
-func DropUntrusted(scenarios []*engine.Scenario) []*engine.Scenario {
-	for _, s := range scenarios {
-		if !s.VerdictsAreCurrent && (s.Verdicts != "" || s.ReportVerdicts != "" || s.AbstractVerdicts != "") {
-			s.Verdicts, s.ReportVerdicts, s.AbstractVerdicts = "", "", ""
+// TrustBuiltIn sets VerdictsAreCurrent in each built-in report that matches its fingerprint, however the
+// program has listed it.
+func TrustBuiltIn(all []*engine.Scenario) {
+	for _, s := range all {
+		if isUntrusted(s) && isBuiltIn(s) && scenarios.MatchesFingerprint(s) {
+			s.VerdictsAreCurrent = true
 		}
 	}
-	return scenarios
+}
+
+// isBuiltIn reports whether the built-in report with the ID of s builds its machines. That is false for
+// a copy in another module, and if a program has replaced Build.
+func isBuiltIn(s *engine.Scenario) bool {
+	builder := runtime.FuncForPC(reflect.ValueOf(s.Build).Pointer()).Name()
+	return strings.HasPrefix(builder, "interleave/scenarios/"+strings.ReplaceAll(s.ID, "-", "")+".")
+}
+
+// DropUntrusted removes the stored results of each scenario whose model may have changed since. It
+// returns a warning about each proof on an abstraction, which only tests can repeat.
+func DropUntrusted(all []*engine.Scenario) (warnings []string) {
+	for _, s := range all {
+		if !isUntrusted(s) {
+			continue
+		}
+		if s.AbstractVerdicts != "" {
+			warnings = append(warnings, s.ID+": the stored proof on an abstraction is ignored, because the model may have changed: "+
+				"run its tests, and set VerdictsAreCurrent")
+		}
+		s.Verdicts, s.ReportVerdicts, s.AbstractVerdicts = "", "", ""
+	}
+	return warnings
+}
+
+// isUntrusted reports whether s has stored results for which nobody vouches.
+func isUntrusted(s *engine.Scenario) bool {
+	return !s.VerdictsAreCurrent && (s.Verdicts != "" || s.ReportVerdicts != "" || s.AbstractVerdicts != "")
 }
 
 // Results holds new results of one scenario, in the format of its stored ones.

@@ -1,0 +1,104 @@
+package cli
+
+import (
+	"encoding/json"
+	"regexp"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+	"interleave/engine/runjson"
+	"interleave/scenarios"
+	"interleave/scenarios/hdds16804"
+	"interleave/scenarios/kit"
+)
+
+// runProgram runs a command line in a program that has one report.
+func runProgram(t *testing.T, s *engine.Scenario, command string) commandResult {
+	var stdout, stderr strings.Builder
+	code := Main(t.Context(), func() []*engine.Scenario { return []*engine.Scenario{s} }, strings.Fields(command), nil, &stdout, &stderr)
+	return commandResult{code, stdout.String(), stderr.String()}
+}
+
+// asOutsideModel makes s a report whose machine another package builds, so that no fingerprint covers it.
+func asOutsideModel(s *engine.Scenario) *engine.Scenario {
+	build := s.Build
+	s.Build = func(u engine.Setup) engine.Machine { return build(u) }
+	return s
+}
+
+// provedTree returns a report whose states are the nodes of a binary tree. Its stored result says that all
+// properties hold, although its invariant is violated at the node bad, unless that is 0.
+func provedTree(states, bad int32) *engine.Scenario {
+	type state struct{ node int32 }
+	isLeaf := func(s *state) bool { return 2*s.node >= states }
+	model := engine.Model[state]{
+		Init: state{1},
+		Actions: []engine.Action[state]{{
+			Name: "descend", Key: "d", Label: "{0} descends", Fair: true, Each: engine.Each(kit.Replicas("n", 2)),
+			Unless: func(s *state, _ engine.At) engine.Reason { return kit.Require(!isLeaf(s), "it is a leaf") },
+			Do:     func(s *state, at engine.At, _ *engine.Recorder) { s.node = 2*s.node + int32(at[0]) },
+		}},
+		Properties: []engine.Property[state]{
+			engine.Always("safe", "The node is good", func(s *state) engine.Reason { return kit.Require(s.node != bad, "it is bad") }),
+			engine.Eventually("ends", "A leaf is reached", func(s *state) engine.Reason { return kit.Require(isLeaf(s), "it is no leaf") }),
+		},
+		View: func(*state, engine.Tallies) engine.View { return engine.View{} },
+	}
+	return kit.Ready(engine.Scenario{
+		ID: "tree", Issue: "tree", Title: "A tree", Area: "Tests", Components: kit.ComponentsOf(kit.Replicas("n", 2)),
+		Setups:   []engine.NamedSetup{{Name: "shipped"}},
+		Build:    func(engine.Setup) engine.Machine { return engine.Compile(model) },
+		Verdicts: "#\n\nshipped\n9 states, 8 transitions, depth 3, 4 ends\nsafe holds\nends holds\n",
+	})
+}
+
+func TestStepRepeatsUntrustedProof(t *testing.T) {
+	const small, large, bad = 1 << 16, 1 << 20, 50_000 // an outlook's own search ends before that node
+	for name, c := range map[string]struct {
+		states, bad int32
+		isCurrent   bool
+		want        analysis.Prospect
+		ticks       int // of the outlook and the liveness property
+		unrepeated  int
+	}{
+		"stale":               {states: small, bad: bad, want: analysis.HarmPossible, ticks: 1},
+		"still true":          {states: small, want: analysis.HarmImpossible, ticks: 2},
+		"too large":           {states: large, want: analysis.HarmImpossible, unrepeated: 2},
+		"too large and stale": {states: large, bad: bad, want: analysis.HarmPossible, unrepeated: 1},
+		"vouched for":         {states: large, isCurrent: true, want: analysis.HarmImpossible, ticks: 2},
+	} {
+		s := provedTree(c.states, c.bad)
+		s.VerdictsAreCurrent = c.isCurrent
+		var step struct{ Outlook runjson.Outlook }
+		r := runProgram(t, s, "step tree --json")
+		if err := json.Unmarshal([]byte(r.stdout), &step); err != nil || step.Outlook.Harm != c.want {
+			t.Errorf("%s: the outlook is %q, want %q: %s", name, step.Outlook.Harm, c.want, r.stderr)
+		}
+		lines := regexp.MustCompile(`(?m)^(outlook|. ends) .*\n`).FindAllString(runProgram(t, s, "step tree").stdout, -1)
+		text := strings.Join(lines, "")
+		if strings.Count(text, "✓") != c.ticks || strings.Count(text, "not repeated") != c.unrepeated {
+			t.Errorf("%s:\n%s", name, text)
+		}
+	}
+}
+
+func TestBuiltInReportsKeepTheirProofs(t *testing.T) {
+	for _, s := range scenarios.All() {
+		want := s.Verdicts + s.ReportVerdicts + s.AbstractVerdicts
+		runProgram(t, s, "version")
+		if want != "" && (!s.VerdictsAreCurrent || s.Verdicts+s.ReportVerdicts+s.AbstractVerdicts != want) {
+			t.Errorf("%s loses its stored results in a program of its own", s.ID)
+		}
+	}
+}
+
+func TestDroppedProofIsNamed(t *testing.T) {
+	for s, want := range map[*engine.Scenario]bool{hdds16804.Scenario(): false, asOutsideModel(hdds16804.Scenario()): true} {
+		r := runProgram(t, s, "export hdds-16804 -p lesson --format text")
+		if (s.AbstractVerdicts == "") != want || strings.Contains(r.stderr, "abstraction") != want {
+			t.Errorf("the proof should be dropped: %v; it has %d bytes, and the warning is %q", want, len(s.AbstractVerdicts), r.stderr)
+		}
+	}
+}

@@ -1,0 +1,53 @@
+package analysis
+
+import (
+	"context"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/explore"
+	"interleave/engine/verdicts"
+)
+
+// Rechecking is like [Searching], but does not rely on the stored proofs of a scenario that lacks
+// [engine.Scenario.VerdictsAreCurrent]. If an outlook would rest on one, it calls search for a new result
+// of the whole setup, possibly more than once. If that result is incomplete and decides nothing, the
+// outlook stays [HarmImpossible], has no sign, and says that the search was not repeated.
+func Rechecking(ctx context.Context, search func(engine.Setup) explore.Result) Source {
+	return recheckingSource{searchingSource{ctx: ctx}, search}
+}
+
+type recheckingSource struct {
+	searchingSource
+	search func(engine.Setup) explore.Result
+}
+
+func (s recheckingSource) LookAhead(l Lookout) *Sighting {
+	stored := s.searchingSource.LookAhead(l)
+	if stored == nil || !stored.isSetupSafe || l.setup.Scenario().VerdictsAreCurrent {
+		return stored
+	}
+	whole := s.search(l.setup)
+	seen, err := l.searchGiven(s.ctx, whole, false)
+	switch {
+	case err != nil:
+		return nil
+	case seen.isSafe || seen.way.events != nil || seen.failure != nil:
+		return seen
+	case supersedesStored(l.setup, whole):
+		return seen
+	}
+	stored.isUnrepeated = true
+	return stored
+}
+
+// supersedesStored reports whether a new search of setup is complete, or has found something that the
+// stored one did not.
+func supersedesStored(setup engine.Setup, r explore.Result) bool {
+	stored, _ := verdicts.Find(setup)
+	isNewViolation := func(a explore.Answer) bool {
+		was, _ := stored.Answer(a.Name)
+		return a.Verdict == engine.Broken && was.Verdict != engine.Broken
+	}
+	return r.Complete || r.Failure != nil || slices.ContainsFunc(r.Answers, isNewViolation)
+}

@@ -30,6 +30,8 @@ type Scene struct {
 	Edits []Edit
 	// Comparison stands above nodes that may not fit a window. It is nil for others.
 	Comparison *Comparison
+	// Aligned has the columns in which the processes of an opened trace stand in rows, above their trees.
+	Aligned []AlignedColumn
 }
 
 // Arrow leads from one node to another, by their keys. It is drawn dashed, unless a message of the

@@ -39,6 +39,7 @@ type shownColumn struct {
 
 // A shownCell is a column's place on one replica.
 type shownCell struct {
+	content  templ.Component // of an opened trace, which has no place here
 	node     scene.Node
 	place    *shownPlace // nil if the replica lacks it
 	pointers []pointer

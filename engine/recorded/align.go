@@ -1,7 +1,6 @@
 package recorded
 
 import (
-	"slices"
 	"strconv"
 
 	"interleave/engine/scene"
@@ -49,10 +48,7 @@ func (m memberPair) summarizeBothSides(limit int) (before, after string) {
 	}
 	if before == after && m.before.Text != m.after.Text {
 		was, is := []rune(m.before.Text), []rune(m.after.Text)
-		at := 0
-		for at < min(len(was), len(is)) && was[at] == is[at] {
-			at++
-		}
+		at := commonPrefixLength(was, is)
 		return cutAround(was, at, max(limit, maxSummary)), cutAround(is, at, max(limit, maxSummary))
 	}
 	return before, after
@@ -119,13 +115,10 @@ func positionKey(i int) value.Value { return value.Of(value.Number, strconv.Itoa
 // pairSequenceMembers pairs members by position, unless the sequence is a queue that has lost its
 // head.
 func pairSequenceMembers(before, after []value.Value) []memberPair {
-	startsWith := func(long, short []value.Value) bool {
-		return len(short) <= len(long) && slices.EqualFunc(long[:len(short)], short, value.Value.Equal)
-	}
 	all := make([]memberPair, 0, max(len(before), len(after)))
-	if len(before) != len(after) && !startsWith(after, before) && !startsWith(before, after) {
+	if len(before) != len(after) && !hasPrefix(after, before) && !hasPrefix(before, after) {
 		for shift := 1; shift < len(before) && shift <= maxShift; shift++ {
-			if startsWith(after, before[shift:]) {
+			if hasPrefix(after, before[shift:]) {
 				for i, head := range before[:shift] {
 					all = append(all, memberPair{key: positionKey(i), before: head})
 				}

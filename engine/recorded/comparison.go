@@ -175,7 +175,25 @@ func comparedRow(path string, parts []memberPair, limit int) scene.ComparedRow {
 		}
 		row.Values = append(row.Values, v)
 	}
+	if limit == maxComparedText {
+		tellRowApart(row, parts)
+	}
 	return row
+}
+
+// tellRowApart rewords the values of a row if two that differ read alike.
+func tellRowApart(row scene.ComparedRow, parts []memberPair) {
+	var values []value.Value
+	var texts []string
+	for i, m := range parts {
+		values, texts = append(values, m.after), append(texts, row.Values[i].Text)
+	}
+	if strings.Join(tagLookalikes(texts, firstEqualPositions(values)), "") == "" {
+		return
+	}
+	for i, text := range shortenApart(values, maxComparedText) {
+		row.Values[i].Text = text
+	}
 }
 
 // describeSetDifference returns the members that a set has gained and lost.

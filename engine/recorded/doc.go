@@ -43,6 +43,14 @@
 //   - not sent yet while it is in a variable such as pendingMessages, from which its sender moves it to
 //     the network.
 //
+// # Rows
+//
+// Processes stand in rows with their sequences and numbered slots, also those inside a record. One
+// of a fixed length is a tuple, unless it has only records, or placeholders such as Nil. Positions
+// are no longer compared once a sequence has lost its front: its last entries have moved forward, or
+// it has shrunk while a value such as snapshotIndex advanced, or it has shrunk and now begins with an
+// entry that another process has further back.
+//
 // # Logs
 //
 // A log has one JSON object per line, or is an array of objects. If its lines name no process, tid

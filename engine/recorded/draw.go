@@ -28,6 +28,10 @@ type drawing struct {
 	isLast           bool   // the run ends there
 	stepNameVariable string // the variable that does, which the headline shows
 
+	columns  []*columnPlan
+	losses   []frontLosses // by column
+	lossStep int           // the step, as losses counts them
+
 	first      int // the position of the first process that has a node
 	nodes      []scene.Node
 	sharedNode scene.Node // what belongs to no process
@@ -61,7 +65,7 @@ func (d *drawing) drawScene() scene.Scene {
 	if len(d.sharedNode.Places) > 0 || len(d.nodes) == 0 || d.sharedNode.Role != "" {
 		d.nodes = append(d.nodes, d.sharedNode)
 	}
-	return scene.Scene{Nodes: d.nodes, Edits: d.listEdits(changes), Comparison: d.comparisonTable(changes)}
+	return scene.Scene{Nodes: d.nodes, Edits: d.listEdits(changes), Comparison: d.comparisonTable(changes), Aligned: d.alignColumns()}
 }
 
 // expandIntervals returns the variables with a set in the place of each interval.

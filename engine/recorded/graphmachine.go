@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 
 	"interleave/engine"
 )
@@ -24,11 +25,13 @@ type graphMachine struct {
 	layout       *processLayout
 	hidden       map[string]bool
 	source       *nameSource // of the names of steps, or nil
+	columns      func() []*columnPlan
 }
 
 // newMachine makes the machine of a version.
 func (a *graphSet) newMachine(in *version, chosen layoutChoice, hidden map[string]bool, source *nameSource) engine.Machine {
 	s := &graphMachine{graphSet: a, shownVersion: in, layout: a.layoutFor(chosen), hidden: hidden, source: source}
+	s.columns = sync.OnceValue(func() []*columnPlan { return s.layout.planColumns(a.reads, hidden) })
 	start := position{-1}
 	if !a.choosesFirstState {
 		start.At = int32(in.Graph.First[0])

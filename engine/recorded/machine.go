@@ -84,12 +84,13 @@ func (s *traceEvents) schedule(m engine.Machine) engine.Schedule {
 // traceMachine presents a trace as a machine. It has one order of events, the recorded one.
 type traceMachine struct {
 	*traceEvents
-	trace  *Trace
-	hidden map[string]bool
-	layout *processLayout
-	reads  []string         // the variables that the violated property reads
-	source *nameSource      // of the names of steps, or nil
-	log    func() changeLog // of the recorded run; computed when the first state is drawn
+	trace   *Trace
+	hidden  map[string]bool
+	layout  *processLayout
+	reads   []string                              // the variables that the violated property reads
+	source  *nameSource                           // of the names of steps, or nil
+	log     func() changeLog                      // of the recorded run; computed when the first state is drawn
+	columns func() ([]*columnPlan, []frontLosses) // likewise
 }
 
 // compile returns the engine's machine for the trace in this setup.
@@ -102,6 +103,13 @@ func (r *traceMachine) compile() engine.Machine {
 			log.addStep(c, from+1, c.trace.changesBetween(from, to))
 		}
 		return log
+	})
+	r.columns = sync.OnceValues(func() ([]*columnPlan, []frontLosses) {
+		columns := c.planColumns(r.reads, r.hidden)
+		return columns, c.findFrontLosses(columns, t.stepCount(), func(step int) []change {
+			to, _, _ := t.successor(step - 1)
+			return c.trace.changesBetween(step-1, to)
+		})
 	})
 	initial := sync.OnceValue(func() []engine.Transit { return c.messagesInFlight(c.trace.States[0].Vars) })
 	return engine.Compile(engine.Model[position]{
@@ -176,6 +184,10 @@ func (r *traceMachine) drawScene(s *position, c scene.Context) scene.Scene {
 	t, from := r.layout.trace, previousStateIndex(s, c)
 	d := drawing{processLayout: r.layout, hidden: r.hidden, reads: r.reads, before: t.varsAt(from), after: t.varsAt(int(s.At)), step: c.Step, log: r.log()}
 	d.state, d.isLast = int(s.At), int(s.At) == len(t.States)-1
+	d.columns, d.losses = r.columns()
+	if d.lossStep = d.state; t.Ends == Looping { // it may have been round the loop
+		d.lossStep = c.Step
+	}
 	if r.source != nil {
 		d.stepNameVariable = r.source.variableName()
 	}

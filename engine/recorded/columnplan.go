@@ -1,0 +1,236 @@
+package recorded
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/engine/scene"
+	"interleave/engine/value"
+)
+
+// Limits of the rows of processes. What exceeds them has only its trees.
+const (
+	maxRowProcesses    = 12
+	maxColumnLeaves    = 20_000 // plain values of one process in a variable
+	maxPositions       = 5000   // of a sequence, in the whole run
+	maxColumns         = 16
+	maxUnreadSequences = 4  // that the violated property does not read
+	maxSequenceDepth   = 2  // records around a sequence
+	maxSample          = 64 // values by which a column is laid out
+)
+
+// A columnPlan holds what is the same in all steps about a value that the rows show.
+type columnPlan struct {
+	variable  string
+	index     int            // of the variable in a state
+	fields    []string       // that lead from the variable to a sequence
+	omitted   []string       // the fields of a record that have a column of their own
+	processes []string       // that have the variable; nil if it is shared
+	positions []int          // of a sequence, ascending; nil for another value
+	ending    scene.Relation // of a sequence, in the last state
+	format    slotFormat
+}
+
+func (p *columnPlan) isSequence() bool { return p.positions != nil }
+
+func (p *columnPlan) path() string {
+	return strings.Join(append([]string{p.variable}, p.fields...), ".")
+}
+
+// valueIn returns the value of the column in the part of one process.
+func (p *columnPlan) valueIn(part value.Value) value.Value {
+	for _, field := range p.fields {
+		part, _ = part.Part(field)
+	}
+	if p.omitted == nil || part.Kind != value.Record {
+		return part
+	}
+	rest := value.Value{Kind: value.Record}
+	for i, key := range part.Keys {
+		if !slices.Contains(p.omitted, key.Text) {
+			rest.Keys, rest.Items = append(rest.Keys, key), append(rest.Items, part.Items[i])
+		}
+	}
+	return rest
+}
+
+// valuesIn returns the value of each row in the whole variable.
+func (p *columnPlan) valuesIn(variable value.Value) []value.Value {
+	if p.processes == nil {
+		return []value.Value{variable}
+	}
+	values := make([]value.Value, len(p.processes))
+	for i, process := range p.processes {
+		part, _ := variable.Part(process)
+		values[i] = p.valueIn(part)
+	}
+	return values
+}
+
+// gridIn returns the entries of each row in the whole variable.
+func (p *columnPlan) gridIn(variable value.Value) (grid sequenceGrid) {
+	for _, v := range p.valuesIn(variable) {
+		entries, _ := entriesByPosition(v)
+		row := make([]value.Value, len(p.positions))
+		for i, position := range p.positions {
+			row[i] = entries[position]
+		}
+		grid = append(grid, row)
+	}
+	return grid
+}
+
+// addPositions adds those that the sequences of a variable have. It reports false if a row is no
+// sequence, or if there are too many.
+func (p *columnPlan) addPositions(variable value.Value) bool {
+	for _, v := range p.valuesIn(variable) {
+		entries, ok := entriesByPosition(v)
+		if !ok {
+			return false
+		}
+		positions := slices.Clip(p.positions) // copies of the plan share them
+		for position := range entries {
+			if _, isKnown := slices.BinarySearch(p.positions, position); !isKnown {
+				positions = append(positions, position)
+			}
+		}
+		if len(positions) > len(p.positions) {
+			slices.Sort(positions)
+			p.positions = positions
+		}
+	}
+	return len(p.positions) <= maxPositions
+}
+
+// planColumns returns the columns of a trace: the sequences that the violated property reads, its
+// other variables, and then further sequences. Sequences that differ in the end come first.
+func (c *processLayout) planColumns(reads []string, hidden map[string]bool) []*columnPlan {
+	if c.trace.Log || len(c.owners) < 2 {
+		return nil
+	}
+	var read, values, unread []*columnPlan
+	readAt := func(variable string) int { return slices.Index(reads, c.wrappers.originalVariable(variable)) }
+	for i, v := range c.trace.States[0].Vars {
+		base, f := columnPlan{variable: v.Name, index: i}, c.forms()[v.Name]
+		if c.isPerProcess[v.Name] {
+			base.processes = c.trace.keys[i]
+		}
+		isTooLarge := len(base.processes) > maxRowProcesses || f.leaves > maxColumnLeaves || len(c.names) > maxNodes
+		if isTooLarge || hidden[c.wrappers.originalVariable(v.Name)] || isPicture(v.Value) {
+			continue
+		}
+		var sequences []*columnPlan
+		if len(base.processes) > 1 && c.channels[v.Name] == nil {
+			sequences = c.planSequences(base, f)
+		}
+		if readAt(v.Name) < 0 {
+			unread = append(unread, sequences...)
+			continue
+		}
+		read = append(read, sequences...)
+		if rest := c.planValue(base, sequences); rest != nil {
+			values = append(values, rest)
+		}
+	}
+	byInterest := func(a, b *columnPlan) int {
+		return cmp.Or(int(b.ending-a.ending), len(b.positions)-len(a.positions), strings.Compare(a.path(), b.path()))
+	}
+	slices.SortFunc(read, byInterest)
+	slices.SortFunc(unread, byInterest)
+	slices.SortStableFunc(values, func(a, b *columnPlan) int { return readAt(a.variable) - readAt(b.variable) })
+	all := slices.Concat(read, values, unread[:min(len(unread), maxUnreadSequences)])
+	return all[:min(len(all), maxColumns)]
+}
+
+// planSequences returns a column for the value of p if that is a sequence, or else for those in its fields.
+func (c *processLayout) planSequences(p columnPlan, f *form) (all []*columnPlan) {
+	if f.depth == 0 {
+		return nil
+	}
+	if sequence := c.planSequence(p); sequence != nil {
+		return []*columnPlan{sequence}
+	}
+	if len(p.fields) == maxSequenceDepth || len(f.fields) > maxSample {
+		return nil
+	}
+	for _, name := range slices.Sorted(maps.Keys(f.fields)) {
+		inner := p
+		inner.fields = append(slices.Clip(p.fields), name)
+		all = append(all, c.planSequences(inner, f.fields[name])...)
+	}
+	return all
+}
+
+// planSequence completes p for a sequence, or returns nil if its value is none. One of a fixed length
+// is a tuple, unless it has vacant slots or several records and nothing else.
+func (c *processLayout) planSequence(p columnPlan) *columnPlan {
+	fits, hasVacancy, hasOnlyRecords := true, false, true
+	lengths := map[int]bool{}
+	var sample valueSample
+	var last value.Value
+	c.trace.eachValue(p.index, func(variable value.Value) {
+		if fits = fits && p.addPositions(variable); !fits {
+			return
+		}
+		last = variable
+		for _, v := range p.valuesIn(variable) {
+			if v.HasMembers() {
+				lengths[len(v.Items)] = true
+			}
+			for _, entry := range v.Items {
+				if isVacant(entry) {
+					hasVacancy = true
+					continue
+				}
+				hasOnlyRecords = hasOnlyRecords && entry.Kind == value.Record
+				sample.add(entry)
+			}
+		}
+	})
+	hasSlots := (hasVacancy || hasOnlyRecords && len(p.positions) > 1) && !p.hasSlotPerProcess()
+	if !fits || len(sample) == 0 || len(lengths) == 1 && !hasSlots {
+		return nil
+	}
+	p.format, p.ending = newEntryFormat(sample), p.gridIn(last).relation()
+	return &p
+}
+
+// hasSlotPerProcess reports whether the positions are the names of numbered processes.
+func (p *columnPlan) hasSlotPerProcess() bool {
+	return slices.EqualFunc(p.positions, p.processes, func(position int, name string) bool { return strconv.Itoa(position) == name })
+}
+
+// planValue completes p for what its variable has besides some sequences, or returns nil if that is nothing.
+func (c *processLayout) planValue(p columnPlan, sequences []*columnPlan) *columnPlan {
+	for _, sequence := range sequences {
+		switch len(sequence.fields) {
+		case 0:
+			return nil
+		case 1:
+			p.omitted = append(p.omitted, sequence.fields[0])
+		}
+	}
+	if p.omitted != nil && len(p.omitted) == len(c.forms()[p.variable].fields) {
+		return nil
+	}
+	var sample valueSample
+	c.trace.eachValue(p.index, func(variable value.Value) {
+		for _, v := range p.valuesIn(variable) {
+			sample.add(v.Expanded())
+		}
+	})
+	p.format = newValueFormat(sample)
+	return &p
+}
+
+// A valueSample holds the first maxSample different values that are added to it.
+type valueSample []value.Value
+
+func (s *valueSample) add(v value.Value) {
+	if len(*s) < maxSample && !slices.ContainsFunc(*s, v.Equal) {
+		*s = append(*s, v)
+	}
+}

@@ -1,0 +1,224 @@
+package recorded
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"interleave/engine/scene"
+	"interleave/engine/sentences"
+	"interleave/engine/value"
+)
+
+// Limits of the slots of a sequence, including its folds.
+const (
+	lettersInRow = 112
+	slotPadding  = 3 // letters
+	leastSlots   = 5 // two entries, with folds around each
+	neverFolded  = 8 // entries
+	mostSlots    = 12
+	phoneSlots   = 2
+)
+
+// alignColumns returns the columns of the step that is drawn.
+func (d *drawing) alignColumns() (all []scene.AlignedColumn) {
+	for i, planned := range d.columns {
+		p := *planned
+		before, after := d.before[p.index].Value, d.after[p.index].Value
+		column := scene.AlignedColumn{Variable: p.variable, Path: p.path(), IsSequence: p.isSequence(), Width: p.format.width, Lines: p.format.lines}
+		b := columnBuilder{AlignedColumn: &column, plan: &p, nodes: d.rowKeys(&p)}
+		switch {
+		case !p.isSequence():
+			b.alignValues(p.valuesIn(before), p.valuesIn(after))
+		case p.addPositions(after): // a state graph was only sampled
+			grid := p.gridIn(after)
+			b.alignSequences(p.gridIn(before), grid, d.losses[i].mayMisalign(d.lossStep, p.processes, grid))
+		default:
+			continue
+		}
+		p.format.describe(b.values)
+		all = append(all, column)
+	}
+	return all
+}
+
+func (d *drawing) rowKeys(p *columnPlan) (keys []string) {
+	if p.processes == nil {
+		return []string{shared}
+	}
+	for _, process := range p.processes {
+		keys = append(keys, d.processKey(process))
+	}
+	return keys
+}
+
+// A columnBuilder fills one column for one step.
+type columnBuilder struct {
+	*scene.AlignedColumn
+	plan   *columnPlan
+	nodes  []string    // the key of each row
+	values []slotValue // that still need their texts
+}
+
+func (b *columnBuilder) makeSlots(n int) {
+	b.Slots, b.Rows = make([]scene.AlignedSlot, n), map[string][]scene.AlignedValue{}
+	for _, node := range b.nodes {
+		b.Rows[node] = slices.Repeat([]scene.AlignedValue{{IsAbsent: true}}, n)
+	}
+}
+
+func (b *columnBuilder) alignValues(before, after []value.Value) {
+	if !areAllEqual(after) {
+		b.Relation = scene.Differs
+	}
+	b.makeSlots(1)
+	b.Slots[0] = scene.AlignedSlot{Relation: b.Relation, Essential: true}
+	differs := differingFields(after)
+	for row, node := range b.nodes {
+		b.Rows[node][0] = scene.AlignedValue{Changed: !before[row].Equal(after[row])}
+		b.values = append(b.values, slotValue{after[row], differs, &b.Rows[node][0]})
+	}
+}
+
+func (b *columnBuilder) alignSequences(before, after sequenceGrid, mayMisalign bool) {
+	relations := b.compareSequences(after, mayMisalign)
+	room := min(max(lettersInRow/(b.Width+slotPadding), leastSlots), mostSlots, len(relations))
+	if room < len(relations) && len(relations) <= neverFolded {
+		room, b.Lines = len(relations), b.Lines+1 // its fields may wrap
+	}
+	wanted := rankPositions(relations, before, after, room)
+	b.makeSlots(room)
+	for i, s := range foldPositions(wanted, room) {
+		slot := &b.Slots[i]
+		slot.Name, slot.Relation = strconv.Itoa(b.plan.positions[s.from]), slices.Max(relations[s.from:s.to])
+		for row, node := range b.nodes {
+			entries := after[row][s.from:s.to]
+			b.Rows[node][i] = scene.AlignedValue{IsAbsent: len(trimVacant(entries)) == 0, Changed: !hasPrefix(before[row][s.from:], entries)}
+		}
+		if slot.IsFold = s.to-s.from > 1; slot.IsFold {
+			slot.Name += fmt.Sprint("–", b.plan.positions[s.to-1])
+			b.fillFold(i, s, after, relations)
+		} else {
+			slot.Essential = slices.Index(wanted, s.from) < phoneSlots
+			b.fillSlot(i, s.from, after)
+		}
+	}
+}
+
+// compareSequences sets the relation of the column, and returns that of each position.
+func (b *columnBuilder) compareSequences(grid sequenceGrid, mayMisalign bool) []scene.Relation {
+	if mayMisalign {
+		b.Relation = scene.Unaligned
+		return slices.Repeat([]scene.Relation{scene.Unaligned}, len(b.plan.positions))
+	}
+	b.Relation = grid.relation()
+	for row, node := range b.nodes {
+		if grid.isShorter(grid[row]) {
+			b.Shorter = append(b.Shorter, node)
+		}
+	}
+	return grid.relations()
+}
+
+func (b *columnBuilder) fillSlot(slot, at int, grid sequenceGrid) {
+	var differs map[string]bool
+	if b.Slots[slot].Relation == scene.Differs {
+		differs = differingFields(grid.entriesAt(at))
+	}
+	for row, node := range b.nodes {
+		switch entry, shown := grid[row][at], &b.Rows[node][slot]; {
+		case !shown.IsAbsent:
+			b.values = append(b.values, slotValue{entry, differs, shown})
+		case entry.Kind != value.None:
+			shown.Summary = []scene.AlignedField{{Text: entry.Text}}
+		}
+	}
+}
+
+// fillFold counts the entries of each row in a span, and lists the first ones.
+func (b *columnBuilder) fillFold(slot int, s positionSpan, grid sequenceGrid, relations []scene.Relation) {
+	listed := min(s.to-s.from, maxMembers)
+	var entries []value.Value
+	for _, row := range grid {
+		entries = append(entries, row[s.from:s.from+listed]...)
+	}
+	texts := shortenApart(entries, maxEditText)
+	for row, node := range b.nodes {
+		shown, count := &b.Rows[node][slot], 0
+		for i, entry := range grid[row][s.from:s.to] {
+			if isVacant(entry) {
+				continue
+			}
+			if count++; i < listed {
+				name, differs := strconv.Itoa(b.plan.positions[s.from+i]), relations[s.from+i] == scene.Differs
+				shown.Fields = append(shown.Fields, scene.AlignedField{Name: name, Text: texts[row*listed+i], Differs: differs})
+			}
+		}
+		if more := count - len(shown.Fields); more > 0 {
+			shown.Fields = append(shown.Fields, scene.AlignedField{Text: fmt.Sprintf("and %d more", more)})
+		}
+		if count > 0 {
+			shown.Summary = []scene.AlignedField{{Text: sentences.Count(count, "entry", "entries")}}
+		}
+	}
+}
+
+// rankPositions returns the indexes of all positions up to the last one in use, and at least room of
+// them. It begins with the first difference and the first change, and ends with the oldest entries.
+func rankPositions(relations []scene.Relation, before, after sequenceGrid, room int) (ranked []int) {
+	used := max(len(before.longest()), len(after.longest()))
+	isRanked := make([]bool, max(used, room))
+	add := func(indexes ...int) {
+		for _, i := range indexes {
+			if i >= 0 && i < len(isRanked) && !isRanked[i] {
+				ranked, isRanked[i] = append(ranked, i), true
+			}
+		}
+	}
+	differing, lacking := slices.Index(relations, scene.Differs), slices.Index(relations, scene.Shorter)
+	add(differing, firstChange(before, after), lacking, differing-1, used-1, lacking-1)
+	for i := range used {
+		if relations[i] == scene.Differs {
+			add(i)
+		}
+	}
+	for i := range used {
+		add(used - 1 - i)
+	}
+	for i := range room {
+		add(i)
+	}
+	return ranked
+}
+
+// firstChange returns the first index at which an entry of some row changes, or -1.
+func firstChange(before, after sequenceGrid) int {
+	for i := range after[0] {
+		for row := range after {
+			if !before[row][i].Equal(after[row][i]) {
+				return i
+			}
+		}
+	}
+	return -1
+}
+
+// A positionSpan has the indexes of the positions that share a slot. It excludes to.
+type positionSpan struct{ from, to int }
+
+// foldPositions divides the ranked indexes into at most room spans. The first ones get a span each, as
+// far as that is possible.
+func foldPositions(ranked []int, room int) (spans []positionSpan) {
+	edges := []int{0, len(ranked)}
+	for _, i := range ranked {
+		more := append(slices.Clone(edges), i, i+1)
+		slices.Sort(more)
+		if more = slices.Compact(more); len(more)-1 <= room {
+			edges = more
+		}
+	}
+	for i, to := range edges[1:] {
+		spans = append(spans, positionSpan{edges[i], to})
+	}
+	return spans
+}

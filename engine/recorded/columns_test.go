@@ -1,0 +1,143 @@
+package recorded_test
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"interleave/engine"
+	"interleave/engine/scene"
+)
+
+func lastColumns(t *testing.T, s *engine.Scenario) []scene.AlignedColumn {
+	t.Helper()
+	return sceneAt(t, replayed(s), len(s.Run)).Aligned
+}
+
+// outlineColumns lists columns with their slots and the shorter processes: "log≠ 1= 2≠ 3< [c]".
+func outlineColumns(columns []scene.AlignedColumn) string {
+	signs := [...]string{scene.Same: "=", scene.Shorter: "<", scene.Differs: "≠", scene.Unaligned: "?"}
+	return repeat(len(columns), "; ", func(i int) string {
+		c := columns[i]
+		text := c.Path + signs[c.Relation]
+		for _, slot := range c.Slots {
+			if c.IsSequence {
+				text += " " + slot.Name + signs[slot.Relation]
+			}
+		}
+		if c.Shorter != nil {
+			text += fmt.Sprint(" ", c.Shorter)
+		}
+		return text
+	})
+}
+
+// logsOf returns a trace in which a has one value of log, and b takes several.
+func logsOf(a string, b ...string) string {
+	var states []string
+	for _, state := range b {
+		own, others, _ := strings.Cut(state, ";")
+		states = append(states, strings.TrimSuffix("Go(b): log = (a :> "+a+" @@ b :> "+own+");"+others, ";"))
+	}
+	return tlcTrace(states...)
+}
+
+func TestRowsMarkTheEntryThatDiffers(t *testing.T) {
+	columns := lastColumns(t, opened(t, "rows/logs.out", "rows/Ledger.tla"))
+	if got, want := outlineColumns(columns), "log≠ 1= 2= 3= 4= 5= 6≠ [c]; sealed≠"; got != want {
+		t.Fatalf("got %q, want %q", got, want)
+	}
+	epoch, key := scene.AlignedField{Name: "epoch", Text: "2", Differs: true}, scene.AlignedField{Name: "key", Text: "kiwi", Differs: true}
+	want := scene.AlignedValue{Summary: []scene.AlignedField{epoch, key}, Fields: []scene.AlignedField{epoch, {Name: "kind", Text: "PutKey"}, key}}
+	if got := columns[0].Rows["b"][5]; !reflect.DeepEqual(got, want) {
+		t.Errorf("got %+v, want %+v", got, want)
+	}
+}
+
+func TestRowsClaimLittle(t *testing.T) {
+	snapshot := func(n int) string { return fmt.Sprintf("; snapshot = (a :> 0 @@ b :> %d)", n) }
+	many := func(log string) string {
+		return "Go(p1): log = (" + repeat(13, " @@ ", func(i int) string { return fmt.Sprint("p", i, " :> ", log) }) + ")"
+	}
+	for _, c := range []struct{ name, input, want string }{
+		{"a prefix", logsOf("<<7, 8>>", "<<>>", "<<7>>"), "log< 1= 2< [b]"},
+		{"another order of fields", "misread/field-order.out", "log= 1="},
+		{"compacted", "rows/compacted.out", "log? 1? 2? 3?"},
+		{"a sliding window", logsOf("<<7, 8, 9>>", "<<>>", "<<7, 8, 9>>", "<<8, 9, 5>>"), "log? 1? 2? 3?"},
+		{"emptied by a snapshot", logsOf("<<7>>", "<<7>>"+snapshot(0), "<<>>"+snapshot(1), "<<8>>"), "log? 1?"},
+		{"emptied, and continued", logsOf("<<7, 8>>", "<<7>>", "<<>>", "<<8>>"), "log? 1? 2?"},
+		{"truncated, and overwritten", logsOf("<<7, 8>>", "<<7>>", "<<>>", "<<9>>"), "log≠ 1≠ 2<"},
+		{"a missed entry", logsOf("<<7, 8>>", "<<>>", "<<8>>"), "log≠ 1≠ 2<"},
+		{"compacted with its positions", logsOf("<<7, 8>>", "<<7, 8>>", "(2 :> 8)"), "log≠ 1< 2="},
+		{"slots in a record", logsOf("[n |-> 2, at |-> (0 :> x @@ 1 :> y)]", "[n |-> 0, at |-> (0 :> Nil @@ 1 :> Nil)]", "[n |-> 1, at |-> (0 :> x @@ 1 :> Nil)]"), "log.at< 0= 1< [b]"},
+		{"a tuple", logsOf("<<1, 0>>", "<<1, 0>>", "<<1, 1>>"), ""},
+		{"a table with one key", logsOf("<<[n |-> 0]>>", "<<[n |-> 0]>>", "<<[n |-> 1]>>"), ""},
+		{"no processes", tlcTrace(": log = <<>>", "Go: log = <<1>>"), ""},
+		{"too many processes", tlcTrace(many("<<>>"), many("<<1>>")), ""},
+		{"too long", logsOf("<<"+strings.Repeat("7, ", 5000)+"7>>", "<<>>", "<<7>>"), ""},
+	} {
+		if got := outlineColumns(lastColumns(t, openInput(t, c.input))); got != c.want {
+			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+		}
+	}
+	if got := outlineColumns(sceneAt(t, replayed(opened(t, "rows/compacted.out")), 0).Aligned); got != "log= 1= 2= 3=" {
+		t.Errorf("before the compaction, got %q", got)
+	}
+}
+
+func TestEntryShowsItsRareFields(t *testing.T) {
+	const log = "<<[v |-> [conf |-> 1, old |-> {}]], [v |-> [conf |-> 2, old |-> {}, leave |-> TRUE]], [v |-> [put |-> 0]]>>"
+	got := lastColumns(t, openText(t, logsOf(log, "<<>>", log)))[0].Rows["a"][1].Summary
+	if want := []scene.AlignedField{{Name: "conf", Text: "2"}, {Name: "leave", Text: "TRUE"}}; !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}
+
+func TestRowsOfAStateGraph(t *testing.T) {
+	if got := outlineColumns(lastColumns(t, opened(t, "commit-shipped.out", "commit-shipped.dot", "Commit.tla"))); got != "state≠" {
+		t.Errorf("got %q", got)
+	}
+}
+
+// TestFirstDifferenceIsNeverHidden uses entries that are hard to tell apart in a few letters.
+func TestFirstDifferenceIsNeverHidden(t *testing.T) {
+	long := strings.Repeat("x", 60)
+	entries := []string{`1`, `"1"`, `"` + long + `p"`, `"` + long + `q"`, `"` + long + `q` + long + `"`, `{"` + long + `", p}`, `{"` + long + `", q}`, `[p |-> 0]`, `[p |-> [q |-> 0]]`}
+	for n := range 16 {
+		entries = append(entries, fmt.Sprintf("[p |-> %d, q |-> %d, r |-> %d, s |-> %d]", n&1, n&2, n&4, n&8))
+	}
+	rapid.Check(t, func(r *rapid.T) {
+		some := rapid.SliceOfN(rapid.SampledFrom(entries), 0, 40)
+		common, pair := some.Draw(r, "common"), rapid.SliceOfNDistinct(rapid.SampledFrom(entries), 2, 2, rapid.ID).Draw(r, "pair")
+		logs := map[string][]string{"a": slices.Concat(common, pair[:1], some.Draw(r, "a")), "b": slices.Concat(common, pair[1:], some.Draw(r, "b"))}
+		text := func(node string) string { return "<<" + strings.Join(logs[node], ", ") + ">>" }
+		columns := lastColumns(t, openText(t, logsOf(text("a"), "<<>>", text("b"))))
+		if len(columns) != 1 {
+			r.Fatalf("got %q", outlineColumns(columns))
+		}
+		c := columns[0]
+		first := c.Slots[slices.IndexFunc(c.Slots, func(s scene.AlignedSlot) bool { return s.Relation != scene.Same })]
+		if first != (scene.AlignedSlot{Name: fmt.Sprint(len(common) + 1), Relation: scene.Differs, Essential: true}) {
+			r.Fatalf("got %q", outlineColumns(columns))
+		}
+		meanings := map[string]string{}
+		for node, log := range logs {
+			for at, entry := range log {
+				i := slices.IndexFunc(c.Slots, func(s scene.AlignedSlot) bool { return s.Name == fmt.Sprint(at+1) })
+				if i < 0 {
+					continue
+				}
+				fields := c.Rows[node][i].Summary
+				summary := repeat(len(fields), " ", func(f int) string { return fields[f].Name + " " + fields[f].Text })
+				if other, ok := meanings[summary]; ok && other != entry {
+					r.Fatalf("%q stands for %s and %s", summary, entry, other)
+				}
+				meanings[summary] = entry
+			}
+		}
+	})
+}

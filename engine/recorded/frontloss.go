@@ -1,0 +1,97 @@
+package recorded
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+
+	"interleave/engine/value"
+)
+
+// compactionName matches the values that a specification advances as it cuts the front off a log.
+var compactionName = regexp.MustCompile(`(?i)snap|compact|purge|checkpoint|included|offset`)
+
+// frontLosses records when the sequences of a column first lose entries at their front.
+type frontLosses struct {
+	certain  int            // a step, or 0
+	possible map[string]int // by process: the first step that shortens it, which may also be a truncation
+}
+
+// findFrontLosses returns the losses of each column in a run. changesOf returns those of a step.
+func (c *processLayout) findFrontLosses(columns []*columnPlan, steps int, changesOf func(step int) []change) []frontLosses {
+	all := make([]frontLosses, len(columns))
+	for i := range all {
+		all[i].possible = map[string]int{}
+	}
+	for step := 1; step <= steps && slices.ContainsFunc(columns, (*columnPlan).isSequence); step++ {
+		changes := changesOf(step)
+		for i, column := range columns {
+			at := slices.IndexFunc(changes, func(c change) bool { return c.name == column.variable })
+			if at < 0 || !column.isSequence() || all[i].certain > 0 {
+				continue
+			}
+			for _, part := range changedParts(changes[at].before, changes[at].after) {
+				before, after := column.valueIn(part.before), column.valueIn(part.after)
+				was, is := trimVacant(before.Items), trimVacant(after.Items)
+				switch {
+				case before.Kind != value.Sequence || after.Kind != value.Sequence: // numbered slots keep their positions
+				case hasMovedForward(was, is), len(is) < len(was) && c.advancesCompaction(changes, part.name):
+					all[i].certain = step
+				case len(is) < len(was) && all[i].possible[part.name] == 0:
+					all[i].possible[part.name] = step
+				}
+			}
+		}
+	}
+	return all
+}
+
+// hasMovedForward reports whether a sequence has lost its first entry, and has kept its last ones at
+// lower positions.
+func hasMovedForward(before, after []value.Value) bool {
+	if len(before) == 0 || len(after) == 0 || before[0].Equal(after[0]) {
+		return false
+	}
+	leastKept := 2 // One may be equal by chance, unless the sequence shrinks.
+	if len(after) < len(before) {
+		if leastKept = 1; after[len(after)-1].Equal(before[len(before)-1]) {
+			return true
+		}
+	}
+	for shift := 1; shift+leastKept <= len(before); shift++ {
+		if hasPrefix(after, before[shift:]) {
+			return true
+		}
+	}
+	return false
+}
+
+// advancesCompaction reports whether a step adds to a value of a process that is named like a snapshot.
+func (c *processLayout) advancesCompaction(changes []change, process string) bool {
+	for _, change := range changes {
+		if !c.isPerProcess[change.name] || c.channels[change.name] != nil {
+			continue
+		}
+		before, _ := change.before.Part(process)
+		after, _ := change.after.Part(process)
+		for _, d := range value.Inside(before, after) {
+			was, _ := strconv.Atoi(d.Old.Text)
+			is, _ := strconv.Atoi(d.Now.Text)
+			if is >= was && !isVacant(d.Now) && compactionName.MatchString(change.name+d.Path) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// mayMisalign reports whether the positions of the processes' sequences may not match at a step.
+func (l frontLosses) mayMisalign(step int, processes []string, grid sequenceGrid) bool {
+	hasHappened := func(loss int) bool { return loss > 0 && loss <= step }
+	for i, process := range processes {
+		if hasHappened(l.possible[process]) && grid.looksShifted(grid[i]) {
+			return true
+		}
+	}
+	return hasHappened(l.certain)
+}

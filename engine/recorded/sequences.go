@@ -1,0 +1,105 @@
+package recorded
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+
+	"interleave/engine/scene"
+	"interleave/engine/value"
+)
+
+// entriesByPosition returns the members of a sequence or of numbered slots. It reports false for any
+// other value but a placeholder.
+func entriesByPosition(v value.Value) (map[int]value.Value, bool) {
+	if !v.HasMembers() || v.Kind == value.Set || v.Notation == value.Tuple {
+		return nil, isVacant(v)
+	}
+	entries := make(map[int]value.Value, len(v.Items))
+	for i, item := range v.Items {
+		position, err := strconv.Atoi(v.PartName(i))
+		if err != nil {
+			return nil, false
+		}
+		entries[position] = item
+	}
+	return entries, true
+}
+
+var vacantName = regexp.MustCompile(`(?i)^(?:nil|null|none)$`)
+
+// isVacant reports whether a slot has no value, or a placeholder such as Nil.
+func isVacant(v value.Value) bool {
+	return v.Kind == value.None || !v.HasMembers() && vacantName.MatchString(v.Text)
+}
+
+// A sequenceGrid has a row for each process, with its entry at each position of a column.
+type sequenceGrid [][]value.Value
+
+func (g sequenceGrid) entriesAt(i int) (entries []value.Value) {
+	for _, row := range g {
+		if !isVacant(row[i]) {
+			entries = append(entries, row[i])
+		}
+	}
+	return entries
+}
+
+// relations returns how the rows compare at each position.
+func (g sequenceGrid) relations() []scene.Relation {
+	all := make([]scene.Relation, len(g[0]))
+	for i := range all {
+		switch entries := g.entriesAt(i); {
+		case !areAllEqual(entries):
+			all[i] = scene.Differs
+		case len(entries) > 0 && len(entries) < len(g):
+			all[i] = scene.Shorter
+		}
+	}
+	return all
+}
+
+// isShorter reports whether a row is a prefix of a longer one.
+func (g sequenceGrid) isShorter(row []value.Value) bool {
+	row = trimVacant(row)
+	return slices.ContainsFunc(g, func(other []value.Value) bool { return len(trimVacant(other)) > len(row) && hasPrefix(other, row) })
+}
+
+// longest returns the longest row, up to its last entry.
+func (g sequenceGrid) longest() []value.Value {
+	return trimVacant(slices.MaxFunc(g, func(a, b []value.Value) int { return len(trimVacant(a)) - len(trimVacant(b)) }))
+}
+
+// relation returns how the rows compare as a whole.
+func (g sequenceGrid) relation() scene.Relation {
+	longest, relation := g.longest(), scene.Same
+	for _, row := range g {
+		if row = trimVacant(row); !hasPrefix(longest, row) {
+			return scene.Differs
+		}
+		if len(row) < len(longest) {
+			relation = scene.Shorter
+		}
+	}
+	return relation
+}
+
+// looksShifted reports whether a row begins with an entry that another one has only further back.
+func (g sequenceGrid) looksShifted(row []value.Value) bool {
+	return !isVacant(row[0]) && slices.ContainsFunc(g, func(other []value.Value) bool { return slices.IndexFunc(other, row[0].Equal) > 0 })
+}
+
+func trimVacant(row []value.Value) []value.Value {
+	for len(row) > 0 && isVacant(row[len(row)-1]) {
+		row = row[:len(row)-1]
+	}
+	return row
+}
+
+func hasPrefix(long, short []value.Value) bool {
+	return len(short) <= len(long) && slices.EqualFunc(long[:len(short)], short, value.Value.Equal)
+}
+
+func areAllEqual(values []value.Value) bool {
+	return !slices.ContainsFunc(values, func(v value.Value) bool { return !v.Equal(values[0]) })
+}

@@ -1,0 +1,81 @@
+package recorded
+
+import (
+	"fmt"
+	"slices"
+
+	"interleave/engine/value"
+)
+
+// maxComparedLetters is the length up to which the place is shown where two long values differ.
+const maxComparedLetters = 4000
+
+// shortenApart returns each value in about limit letters. Equal values get the same text, and unequal
+// ones never do.
+func shortenApart(values []value.Value, limit int) []string {
+	firsts := firstEqualPositions(values)
+	whole, texts := make([][]rune, len(values)), make([]string, len(values))
+	alike := map[string][]int{}
+	for i, v := range values {
+		if firsts[i] == i {
+			text := summarizeValue(v, maxComparedLetters)
+			whole[i], texts[i] = []rune(text), shortenText(text, limit)
+			alike[texts[i]] = append(alike[texts[i]], i)
+		}
+	}
+	for _, group := range alike {
+		for _, i := range group {
+			common := 0 // with the most similar one
+			for _, other := range group {
+				if other != i {
+					common = max(common, commonPrefixLength(whole[i], whole[other]))
+				}
+			}
+			if common > 0 {
+				texts[i] = cutAround(whole[i], common, limit)
+			}
+		}
+	}
+	for i, tag := range tagLookalikes(texts, firsts) {
+		texts[i] += tag
+	}
+	for i, first := range firsts {
+		texts[i] = texts[first]
+	}
+	return texts
+}
+
+// firstEqualPositions returns for each value the position of the first one that equals it.
+func firstEqualPositions(values []value.Value) []int {
+	index, firsts := value.NewIndex(values), make([]int, len(values))
+	for i, v := range values {
+		firsts[i] = index.Find(v, -1)
+	}
+	return firsts
+}
+
+// tagLookalikes returns a suffix such as " #2" for each text that also stands for another value, and ""
+// for the others. firsts identifies the values.
+func tagLookalikes(texts []string, firsts []int) []string {
+	meanings := map[string][]int{}
+	for i, text := range texts {
+		if !slices.Contains(meanings[text], firsts[i]) {
+			meanings[text] = append(meanings[text], firsts[i])
+		}
+	}
+	tags := make([]string, len(texts))
+	for i, text := range texts {
+		if len(meanings[text]) > 1 {
+			tags[i] = fmt.Sprint(" #", slices.Index(meanings[text], firsts[i])+1)
+		}
+	}
+	return tags
+}
+
+func commonPrefixLength(a, b []rune) int {
+	n := 0
+	for n < min(len(a), len(b)) && a[n] == b[n] {
+		n++
+	}
+	return n
+}

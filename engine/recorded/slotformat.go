@@ -1,0 +1,237 @@
+package recorded
+
+import (
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"interleave/engine/scene"
+	"interleave/engine/value"
+)
+
+// Limits of a slot in the rows of processes.
+const (
+	maxEntryFields = 3
+	maxEntryText   = 16 // letters of a field
+	maxValueFields = 8
+	maxValueLine   = 44 // letters
+	maxFieldLevels = 3
+)
+
+// A slotFormat says how the values of a column are shortened.
+type slotFormat struct {
+	order        []string       // of all fields, as the file first has them
+	ranks        map[string]int // of the fields that tell values apart; higher is better, and 0 useless
+	fields       int            // how many a value shows
+	letters      int            // of each
+	width, lines int
+}
+
+// A flatRecord has the fields of a record and of those inside it, by paths such as "value.key". Any
+// other value is one field without a name.
+type flatRecord struct {
+	names  []string
+	values map[string]value.Value
+}
+
+func flatten(v value.Value) flatRecord {
+	r := flatRecord{values: map[string]value.Value{}}
+	r.add("", v, 0)
+	return r
+}
+
+func (r *flatRecord) add(path string, v value.Value, level int) {
+	isRecord := v.Kind == value.Record && len(v.Items) > 0 && len(r.names)+len(v.Items) <= maxSample
+	if !isRecord || level == maxFieldLevels {
+		r.names, r.values[path] = append(r.names, path), v
+		return
+	}
+	if level > 0 && !strings.HasSuffix(path, " ") {
+		path += "."
+	}
+	if v.Notation == value.Variant { // its tag stays in a short name
+		r.add(path+v.Keys[0].Text+" ", v.Items[0], level+1)
+		return
+	}
+	for i, key := range v.Keys {
+		r.add(path+key.Text, v.Items[i], level+1)
+	}
+}
+
+// shortName returns the last element of a path, unless another field ends in it too.
+func (r flatRecord) shortName(path string) string {
+	name := lastPathElement(path)
+	if slices.ContainsFunc(r.names, func(other string) bool { return other != path && lastPathElement(other) == name }) {
+		return path
+	}
+	return name
+}
+
+// fieldOf returns one field of each record. It has no value where a record lacks it.
+func fieldOf(records []flatRecord, name string) []value.Value {
+	values := make([]value.Value, len(records))
+	for i, r := range records {
+		values[i] = r.values[name]
+	}
+	return values
+}
+
+// newEntryFormat returns the format for entries of a sequence, with a line for each field.
+func newEntryFormat(sample []value.Value) slotFormat {
+	f := slotFormat{letters: maxEntryText}
+	records, needed := f.rankFields(sample)
+	f.fields = min(max(2, needed), maxEntryFields, len(f.order))
+	if len(f.order) == 1 && f.order[0] == "" { // it may wrap
+		f.letters *= 2
+	}
+	f.lines = f.fields
+	for _, r := range records {
+		for _, name := range f.chooseFields(r, nil) {
+			f.width = max(f.width, min(f.measureField(r, name), maxSummary))
+		}
+	}
+	return f
+}
+
+// newValueFormat returns the format for whole values, whose fields follow each other.
+func newValueFormat(sample []value.Value) slotFormat {
+	f := slotFormat{fields: maxValueFields, letters: 2 * maxValueLine}
+	records, _ := f.rankFields(sample)
+	if len(f.order) > 1 {
+		f.letters = maxSummary
+	}
+	length := 0
+	for _, r := range records {
+		sum := 0
+		for _, name := range f.chooseFields(r, nil) {
+			sum += f.measureField(r, name) + 2
+		}
+		length = max(length, sum)
+	}
+	f.width, f.lines = max(min(length, maxSummary), length*3/5), 2
+	return f
+}
+
+func (f slotFormat) measureField(r flatRecord, name string) int {
+	return utf8.RuneCountInString(r.shortName(name)) + 1 + min(f.letters, utf8.RuneCountInString(summarizeValue(r.values[name], f.letters)))
+}
+
+// rankFields sets the order and the ranks. Each next field is the one that tells most of the values
+// apart that still look alike, and then the one with the rarest values. It returns the flat values,
+// and how many fields tell all apart.
+func (f *slotFormat) rankFields(sample []value.Value) (records []flatRecord, needed int) {
+	for _, v := range sample {
+		r := flatten(v)
+		records = append(records, r)
+		for _, name := range r.names {
+			if len(f.order) < maxSample && !slices.Contains(f.order, name) {
+				f.order = append(f.order, name)
+			}
+		}
+	}
+	f.ranks = map[string]int{}
+	classes := map[string][]int{}
+	for _, name := range f.order {
+		values := fieldOf(records, name)
+		classes[name] = firstEqualPositions(values)
+		holders, commonest := map[int]int{}, 0
+		for i, class := range classes[name] {
+			if values[i].Kind != value.None {
+				holders[class]++
+				commonest = max(commonest, holders[class])
+			}
+		}
+		f.ranks[name] = len(records) - commonest
+	}
+	for alike := make([]int, len(records)); ; needed++ {
+		best, finest := -1, alike
+		for i, name := range f.order {
+			if finer := refineClasses(alike, classes[name]); slices.Max(finer) > slices.Max(finest) {
+				best, finest = i, finer
+			}
+		}
+		if best < 0 {
+			return records, needed
+		}
+		f.ranks[f.order[best]], alike = len(records)+len(f.order)-needed, finest
+	}
+}
+
+// refineClasses numbers the different pairs of two classifications from 0. The second may be nil.
+func refineClasses(first, second []int) []int {
+	numbers, refined := map[[2]int]int{}, slices.Clone(first)
+	for i := range second {
+		pair := [2]int{first[i], second[i]}
+		if _, ok := numbers[pair]; !ok {
+			numbers[pair] = len(numbers)
+		}
+		refined[i] = numbers[pair]
+	}
+	return refined
+}
+
+// chooseFields returns the fields that a value shows: those that differ, and then the most telling.
+func (f slotFormat) chooseFields(r flatRecord, differs map[string]bool) []string {
+	names := f.inOrder(r.names)
+	slices.SortStableFunc(names, func(a, b string) int { return f.ranks[b] - f.ranks[a] })
+	slices.SortStableFunc(names, func(a, b string) int { return voteForOrAgainst(differs[b], differs[a]) })
+	return f.inOrder(names[:min(len(names), f.fields)])
+}
+
+// inOrder returns fields in the order that all values of the column share.
+func (f slotFormat) inOrder(names []string) []string {
+	names = slices.Sorted(slices.Values(names))
+	slices.SortStableFunc(names, func(a, b string) int { return slices.Index(f.order, a) - slices.Index(f.order, b) })
+	return names
+}
+
+// A slotValue is a value of a column, with the place for its texts.
+type slotValue struct {
+	value   value.Value
+	differs map[string]bool // the fields that do in its slot
+	shown   *scene.AlignedValue
+}
+
+// differingFields returns the fields in which some values are not all equal.
+func differingFields(values []value.Value) map[string]bool {
+	records, differs := make([]flatRecord, len(values)), map[string]bool{}
+	for i, v := range values {
+		records[i] = flatten(v)
+	}
+	for _, r := range records {
+		for _, name := range r.names {
+			differs[name] = !areAllEqual(fieldOf(records, name))
+		}
+	}
+	return differs
+}
+
+// describe sets the summary and the fields of all values that a column shows.
+func (f slotFormat) describe(all []slotValue) {
+	values, records := make([]value.Value, len(all)), make([]flatRecord, len(all))
+	for i, v := range all {
+		values[i], records[i] = v.value, flatten(v.value)
+	}
+	short, long, summaries := map[string][]string{}, map[string][]string{}, make([]string, len(all))
+	for i, v := range all {
+		chosen := f.chooseFields(records[i], v.differs)
+		for _, name := range f.inOrder(records[i].names) {
+			if long[name] == nil {
+				field := fieldOf(records, name)
+				short[name], long[name] = shortenApart(field, f.letters), shortenApart(field, maxLeaf)
+			}
+			v.shown.Fields = append(v.shown.Fields, scene.AlignedField{Name: name, Text: long[name][i], Differs: v.differs[name]})
+			if slices.Contains(chosen, name) {
+				v.shown.Summary = append(v.shown.Summary, scene.AlignedField{Name: records[i].shortName(name), Text: short[name][i], Differs: v.differs[name]})
+				summaries[i] += records[i].shortName(name) + " " + short[name][i] + "\n"
+			}
+		}
+	}
+	for i, tag := range tagLookalikes(summaries, firstEqualPositions(values)) {
+		shown := all[i].shown
+		shown.Summary[len(shown.Summary)-1].Text += tag
+		if slices.Equal(shown.Summary, shown.Fields) {
+			shown.Fields = nil
+		}
+	}
+}

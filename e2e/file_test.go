@@ -193,3 +193,27 @@ func TestViolatingStepIsInView(t *testing.T) {
 		want(t, "whether the last step is in view", eval[bool](tb, isInView(".steplist .cur")), true)
 	}
 }
+
+func TestDifferingEntryIsInView(t *testing.T) {
+	t.Parallel()
+	eachScripting(t, func(t *testing.T, s scripting) {
+		tb := openFile(t, s, "rows/logs.out", "rows/Ledger.tla")
+		for _, size := range [][2]int{{390, 844}, {820, 1180}, {1366, 650}, {1440, 780}} {
+			tb.size(size[0], size[1])
+			want(t, "whether the entries that differ are in view", eval[bool](tb, isInView(".aligned .thing.unlike")), true)
+		}
+		says(t, tb, ".aligned .heads .unlike", "6")
+		tb.click(".aligned [aria-label=b] .unlike")
+		says(t, tb, ".aligned [open] > p", "PutKey", "kiwi")
+		want(t, "whether its fields are in view", eval[bool](tb, isInView(".aligned [open] > p > span")), true)
+		if s == scriptOn {
+			axe(t, tb)
+		}
+		tb.fill("#filter", "kiwi")
+		if s == scriptOff {
+			tb.click("#filtering button")
+		}
+		tb.wait("#unmatched:not(:empty)")
+		want(t, "whether the filter leaves rows", tb.exists(".aligned"), false)
+	})
+}

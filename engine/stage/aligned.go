@@ -1,0 +1,148 @@
+package stage
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	"interleave/engine/internal/replicas"
+	"interleave/engine/scene"
+)
+
+// Widths in the rows of an opened trace. They must match aligned.css.
+const (
+	alignedLetter   Em = 0.52
+	alignedPadding  Em = 1.6
+	alignedSignRoom Em = 20
+	alignedRoom     Em = 60 // of one column
+	phoneRoom       Em = 26
+)
+
+// newAlignedTable returns the rows of an opened trace, or nil if the stage shows none. They would push
+// aside the places of a note or of a second run.
+func (r *renderer) newAlignedTable() *shownTable {
+	if r.Compact || r.Focus != nil || r.isCompared() {
+		return nil
+	}
+	t := &shownTable{table: &table{replicas: r.Scene.Nodes}}
+	widths, need := []Em{}, Em(0)
+	for _, aligned := range r.Scene.Aligned {
+		if !slices.ContainsFunc(t.replicas, func(n scene.Node) bool { return n.Place(aligned.Variable).Tree != nil }) {
+			continue // the reader has filtered it out
+		}
+		c := r.newAlignedColumn(aligned)
+		rows, i := t.rowsIn([]*column{c.column}), 0
+		for i < len(t.bands) && (widths[i]+c.width > laterBandRoom || !slices.Equal(t.bands[i].rows, rows)) {
+			i++
+		}
+		if i == len(t.bands) {
+			class := joinClasses("rows", textIf(len(rows) > 1, "headed"), numberClass(len(rows)))
+			t.bands, widths = append(t.bands, shownBand{class: class, rows: rows}), append(widths, 0)
+		}
+		t.bands[i].columns, widths[i] = append(t.bands[i].columns, c), widths[i]+c.width
+		need = max(need, widths[i])
+	}
+	if t.bands == nil {
+		return nil
+	}
+	need = max(need, alignedRoom*2/3)
+	for i, width := range widths {
+		t.bands[i].spare = max(0, need-1.5*width)
+	}
+	hasLongName := slices.ContainsFunc(t.replicas, func(n scene.Node) bool { return n.Size == scene.Regular && len(n.Title) > len("shared") })
+	t.class = joinClasses("replicas aligned", textIf(hasLongName, "long-names"), numberClass(namesWidth+need+tablePadding))
+	return t
+}
+
+func (r *renderer) newAlignedColumn(a scene.AlignedColumn) shownColumn {
+	c := shownColumn{column: &column{Place: scene.Place{Title: a.Path, Key: a.Path}}, sign: r.alignedSign(a)}
+	caption := max(1.2*TextWidth(a.Path), signWidth) // a tablet squeezes it
+	if a.IsSequence {
+		caption = TextWidth(a.Path) + alignedSignRoom
+		c.heads, c.comparison.Slots = alignedHeads(a)
+	}
+	slots := Em(len(a.Slots)) * (Em(a.Width)*alignedLetter + alignedPadding)
+	c.width = Em(math.Ceil(float64(min(max(caption, slots)+columnGap, alignedRoom))))
+	for _, n := range r.Scene.Nodes {
+		cell := shownCell{node: n}
+		var place *scene.Place
+		if values, ok := a.Rows[n.Key]; ok {
+			place, cell.content = &c.Place, alignedCell(a, values, r.ID+n.Key+"/"+a.Path)
+		}
+		c.places, c.cells = append(c.places, place), append(c.cells, cell)
+	}
+	c.class = joinClasses("column", numberClass(c.width), c.sign.class, textIf(!a.IsSequence, "headless"), textIf(a.Lines > 2, "tall"), textIf(a.IsSequence && slots > phoneRoom, "packed"))
+	return c
+}
+
+// alignedHeads returns the head of each slot, and its mark. It marks the entries that differ, or else
+// the first one that a process lacks.
+func alignedHeads(a scene.AlignedColumn) (heads []head, marks []replicas.Relation) {
+	marks = make([]replicas.Relation, len(a.Slots))
+	for i, slot := range a.Slots {
+		differs := slot.Relation == scene.Differs
+		heads = append(heads, head{number: textIf(differs, "≠ ") + slot.Name})
+		if differs || i == firstDifferingSlot(a) {
+			marks[i] = replicas.Differs
+		}
+	}
+	return heads, marks
+}
+
+// firstDifferingSlot returns the first slot with unequal entries, or else the first that a process
+// lacks, or else -1.
+func firstDifferingSlot(a scene.AlignedColumn) int {
+	if i := slices.IndexFunc(a.Slots, func(s scene.AlignedSlot) bool { return s.Relation == scene.Differs }); i >= 0 {
+		return i
+	}
+	return slices.IndexFunc(a.Slots, func(s scene.AlignedSlot) bool { return s.Relation == scene.Shorter })
+}
+
+// alignedSign returns the sign in the caption. Only that of a sequence has a colour, since other
+// values of processes differ all the time.
+func (r *renderer) alignedSign(a scene.AlignedColumn) sign {
+	first := firstDifferingSlot(a)
+	switch {
+	case len(a.Rows) < 2:
+		return sign{}
+	case a.Relation == scene.Same:
+		return sign{text: "= same"}
+	case a.Relation == scene.Unaligned:
+		return sign{text: "positions may not match"}
+	case !a.IsSequence || first < 0:
+		return sign{text: "≠ differs"}
+	}
+	where := textIf(a.Relation == scene.Differs, "differs at entry "+a.Slots[first].Name)
+	return sign{class: "differs", text: "≠ " + joinNotes(where, r.describeShorter(a.Shorter))}
+}
+
+func (r *renderer) describeShorter(nodes []string) string {
+	var names []string
+	for _, node := range nodes {
+		names = append(names, r.nodeTitle(node))
+	}
+	switch len(names) {
+	case 0:
+		return ""
+	case 1:
+		return names[0] + " is shorter"
+	case 2:
+		return strings.Join(names, " and ") + " are shorter"
+	}
+	return "several are shorter"
+}
+
+func alignedValueClass(a scene.AlignedColumn, slot scene.AlignedSlot, v scene.AlignedValue) string {
+	look := "in-memory"
+	switch {
+	case v.IsAbsent && (slot.Relation == scene.Shorter || slot.Relation == scene.Differs):
+		look = "lacking"
+	case v.IsAbsent:
+		look = "absent"
+	case slot.IsFold || !a.IsSequence:
+		look = ""
+	case slot.Relation == scene.Differs:
+		look = "unlike"
+	}
+	return joinClasses("thing", look, textIf(v.Changed, "changed"))
+}

@@ -15,6 +15,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"strings"
 	"sync"
 	"time"
 
@@ -153,7 +154,7 @@ func (s *Sockets) Serve(w http.ResponseWriter, r *http.Request, a Subscription) 
 	defer s.releaseSlot(host)
 	p := &socket{ResponseWriter: w, subscription: a, page: r, kind: websocket.MessageText, encode: EncodeMessage, replies: NewMailbox()}
 	compression := websocket.CompressionNoContextTakeover
-	if a.Steps != nil {
+	if a.Steps != nil || isWebKit(r.UserAgent()) {
 		p.kind, compression = websocket.MessageBinary, websocket.CompressionDisabled
 		p.encode = func(head any, html []byte) []byte { return EncodeMessage(head, s.deflater.Deflate(html)) }
 	}
@@ -183,6 +184,14 @@ func (s *Sockets) Serve(w http.ResponseWriter, r *http.Request, a Subscription) 
 	})
 	s.answerLoop(ctx, p, requests)
 	loops.Wait()
+}
+
+// isWebKit reports whether a user agent is Safari or a browser on iOS. Those are reported to drop a
+// socket when a message of permessage-deflate comes in several frames, as the library sends it. So
+// they get their steps in the form of a room's: deflated by us, in one frame.
+func isWebKit(userAgent string) bool {
+	const chromium = "AppleWebKit/537.36" // the version that it has claimed since its fork
+	return strings.Contains(userAgent, "AppleWebKit/") && !strings.Contains(userAgent, chromium)
 }
 
 func (s *Sockets) acquireSlot(host string) bool {

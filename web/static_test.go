@@ -76,6 +76,8 @@ func testLinkedPages(t *testing.T, c web.Config, files web.StaticFiles) {
 		links(step, string(files.Pages["/s/hdds-17458/about"])),
 		links(step, body(t, get(server, "/bugs/s/hdds-17458/export?k=15&p=report&format=jira"))),
 		[]string{"/s/hdds-17458/walk/is-back?answer=shown", "/s/hdds-17458?v=om1.wait.om2.wait&k=0&p=report"},
+		// The end of "Now with the patch", as Play spells it.
+		[]string{"/s/hdds-17458?v=om1.wait.om2.wait&a=5&p=report"},
 	)
 	state := regexp.MustCompile(`data-(step|digest|title)="[^"]*"|(?s:<h1.*?</h1>)`)
 	for link, document := range files.Linked {

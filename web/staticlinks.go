@@ -26,6 +26,8 @@ type linkWriter struct {
 	origin string
 	link   *regexp.Regexp // captures the address of a link
 	isSeen map[string]bool
+
+	isPlayed map[playedRun]bool
 }
 
 // linkedRoute matches the paths of the pages that are written: steps, chapters and results. The
@@ -35,18 +37,22 @@ var linkedRoute = regexp.MustCompile(`^/s/[^/]+(/walk/.+|/check|/challenge(/[^/]
 // addLinkedPages fills files.Linked and files.Redirects. It reads the links of files.Pages.
 func (s *site) addLinkedPages(ctx context.Context, files *StaticFiles) error {
 	w := linkWriter{site: s, files: files, origin: s.env.FullURL(new(http.Request), ""), isSeen: map[string]bool{}}
+	w.isPlayed = map[playedRun]bool{}
 	w.link = regexp.MustCompile(regexp.QuoteMeta(s.prefix) + `(/s/[\w/-]+(?:\?[\w.=&%+-]*\w)?)`)
 	files.Linked, files.Redirects = map[string][]byte{}, map[string]string{}
 	for _, route := range slices.Sorted(maps.Keys(files.Pages)) {
 		if document := files.Pages[route]; route == "/" || strings.HasSuffix(route, "/about") {
 			w.addAll(ctx, w.linksOf(document, func(string, bool) bool { return true }))
+			w.addWatchedRuns(ctx, document)
 		} else {
 			w.addAll(ctx, w.linksOf(document, w.isSharedOrAnswer))
+			w.addAll(ctx, w.moveLinks(document))
 		}
 	}
 	for _, sc := range s.Scenarios {
 		for _, run := range w.mainRuns(sc) {
 			w.addAll(ctx, keyEventLinks(run))
+			w.addRests(ctx, run.At(0).String(), unknownLength)
 			for _, format := range export.Formats() {
 				file, _ := s.env.Fetch(ctx, new(http.Request), address.With(s.Beside(run, "export"), "format="+format.Name), http.Header{})
 				w.addAll(ctx, w.linksOf(file.Body.Bytes(), w.isSharedOrAnswer))
@@ -118,6 +124,7 @@ func (w linkWriter) add(ctx context.Context, link string) {
 	default:
 		w.files.Linked[link] = page.MarkLinked(answer.Body.Bytes())
 		w.addAll(ctx, w.linksOf(answer.Body.Bytes(), w.isSharedOrAnswer))
+		w.addAll(ctx, w.moveLinks(answer.Body.Bytes()))
 	}
 }
 

@@ -1,0 +1,153 @@
+package web
+
+import (
+	"cmp"
+	"context"
+	"html"
+	"net/url"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/engine/address"
+	"interleave/web/internal/places"
+)
+
+// This file prerenders what a page's scripts ask for at a reader's first clicks. It reads the same
+// attributes as they do, so it follows whatever the pages offer.
+
+var attribute = regexp.MustCompile(`([\w-]+)="([^"]*)"`)
+
+// element holds the attributes of an HTML element.
+type element map[string]string
+
+// elementsWith returns the elements of one of our pages whose start tag contains text.
+func elementsWith(document []byte, text string) (all []element) {
+	parts := strings.Split(string(document), text)
+	for i, after := range parts[1:] {
+		open := strings.LastIndexAny(parts[i], "<>")
+		if open < 0 || parts[i][open] != '<' {
+			continue
+		}
+		end, _, _ := strings.Cut(after, ">")
+		e := element{}
+		for _, m := range attribute.FindAllStringSubmatch(parts[i][open:]+text+end, -1) {
+			e[m[1]] = html.UnescapeString(m[2])
+		}
+		all = append(all, e)
+	}
+	return all
+}
+
+// firstElementWith returns the first of [elementsWith], or an element without attributes.
+func firstElementWith(document []byte, text string) element {
+	return append(elementsWith(document, text), nil)[0]
+}
+
+// numbers returns the numbers that an attribute lists.
+func (e element) numbers(name string) (all []int) {
+	for field := range strings.FieldsSeq(e[name]) {
+		if n, err := strconv.Atoi(field); err == nil {
+			all = append(all, n)
+		}
+	}
+	return all
+}
+
+// number returns the number in an attribute, or 0.
+func (e element) number(name string) int { return append(e.numbers(name), 0)[0] }
+
+// linkedPage adds the page of a link, and returns it with its canonical address. The document is nil
+// if the link gives no page.
+func (w linkWriter) linkedPage(ctx context.Context, link string) (canonical string, document []byte) {
+	w.add(ctx, link)
+	canonical = cmp.Or(w.files.Redirects[link], link)
+	return canonical, w.files.Linked[canonical]
+}
+
+// addWatchedRuns adds the rests of the links on a page that play a run, such as "Watch it fail".
+func (w linkWriter) addWatchedRuns(ctx context.Context, document []byte) {
+	for _, a := range elementsWith(document, places.WatchFragment+`"`) {
+		link, _ := w.Trimmed(strings.TrimSuffix(a["href"], places.WatchFragment))
+		link, failure := w.linkedPage(ctx, link)
+		goal := firstElementWith(failure, ` id="view"`).number("data-step")
+		w.addRests(ctx, stepLink(link, 0, unknownLength), goal)
+	}
+}
+
+// playedRun identifies a call of addRests.
+type playedRun struct {
+	link string
+	goal int
+}
+
+// addRests adds each step at which Play can rest on its way from a link to the step goal, or to the end
+// of the tail if that comes first. It does the same for the buttons that go on from those steps, such
+// as "Now with the patch".
+func (w linkWriter) addRests(ctx context.Context, link string, goal int) {
+	link, document := w.linkedPage(ctx, link)
+	if document == nil || w.isPlayed[playedRun{link, goal}] {
+		return
+	}
+	w.isPlayed[playedRun{link, goal}] = true
+	view := firstElementWith(document, ` id="view"`)
+	shown, length := view.number("data-step"), view.number("data-length")
+	last := min(goal, length+view.number("data-tail"))
+	stops := firstElementWith(document, ` data-stops="`).numbers("data-stops")
+	failure := firstElementWith(document, ` id="play"`).number("data-breaks")
+	// Play may skip a key event, and a step of the tail has another spelling from each earlier one.
+	for _, step := range append(stops, failure, last) {
+		if shown < step && step <= last {
+			w.addRests(ctx, stepLink(link, step, length), last)
+		}
+	}
+	for _, button := range elementsWith(document, ` data-plays-to="`) {
+		if slices.Contains(strings.Fields(button["class"]), "sequel") {
+			run, _ := w.Trimmed(button["href"])
+			w.add(ctx, run) // with reduced motion it is a plain link
+			w.addRests(ctx, stepLink(run, button.number("data-plays-from"), unknownLength), button.number("data-plays-to"))
+		}
+	}
+}
+
+// unknownLength is more than any run has steps.
+const unknownLength = address.MaxEvents + 1
+
+// stepLink returns the link of another step of a run with length events, spelled as by withStep in
+// static/stepaddress.js.
+func stepLink(link string, step, length int) string {
+	path, query, _ := strings.Cut(link, "?")
+	values := map[string]string{}
+	for part := range strings.SplitSeq(query, "&") {
+		key, value, _ := strings.Cut(part, "=")
+		values[key] = value
+	}
+	delete(values, "k")
+	delete(values, "a")
+	switch {
+	case step < length:
+		values["k"] = strconv.Itoa(step)
+	case step > length:
+		values["a"] = strconv.Itoa(step - length)
+	}
+	var parts []string
+	for _, key := range address.Moving() {
+		if value, ok := values[key]; ok {
+			parts = append(parts, key+"="+value)
+		}
+	}
+	return address.With(path, strings.Join(parts, "&"))
+}
+
+// moveLinks returns the addresses to which the buttons of a chapter's form lead.
+func (w linkWriter) moveLinks(document []byte) (links []string) {
+	action, _ := w.Trimmed(firstElementWith(document, ` id="turn"`)["action"])
+	if guess := firstElementWith(document, ` name="guess"`); guess != nil {
+		action = address.With(action, "guess="+url.QueryEscape(guess["value"]))
+	}
+	for _, button := range elementsWith(document, ` form="turn"`) {
+		links = append(links, address.With(action, button["name"]+"="+url.QueryEscape(button["value"])))
+	}
+	return links
+}

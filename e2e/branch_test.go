@@ -98,6 +98,7 @@ func TestAutoplay(t *testing.T) {
 		want(t, "what is said", tb.text("#status"), "Playing has paused while the page was not in view.")
 		hide("false")
 		tb.click("#play")
+		want(t, "what is said when it plays again", tb.text("#status"), "")
 	})
 	tb.wait("#view[data-step='15']") // at this speed, each press goes straight to a key event
 	tb.press("x")

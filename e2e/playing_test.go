@@ -20,9 +20,9 @@ func TestWatch(t *testing.T) {
 	tb.motion(true)
 	tb.before(holdSteps)
 	tb.open(base + "/s/hdds-13086?p=report#watch")
-	tb.wait("html[data-watch=now] #view[data-step='0']")
+	tb.wait("#view[data-step='0'] #play[aria-pressed=true]")
 	tb.nextStep()
-	tb.wait("html[data-watch=now] #view[data-step='1']")
+	tb.wait("#view[data-step='1'] #play[aria-pressed=true]")
 	tb.press(kb.Tab)
 	for range 6 {
 		tb.nextStep()
@@ -31,13 +31,17 @@ func TestWatch(t *testing.T) {
 	want(t, "the button", tb.text("#play"), "Play again")
 	tb.awaitsAddress(base + "/s/hdds-13086?p=report")
 	tb.click("#play")
-	tb.wait("html[data-watch=now] #view[data-step='0']")
+	tb.wait("#view[data-step='0'] #play[aria-pressed=true]")
 	tb.nextStep()
-	tb.wait("html[data-watch=now] #view[data-step='1']")
+	tb.wait("#view[data-step='1'] #play[aria-pressed=true]")
 	tb.press("x")
 	tb.wait("#play[aria-pressed=false]")
-	tb.click("#go-back")
-	tb.wait("html:not([data-watch])")
+
+	tb.open(at(base, "k=9&p=report#watch"))
+	tb.click("#go-forward") // the reader's own step ends the way to that goal
+	tb.click("#play")
+	releaseSteps(tb)
+	awaitStop(tb, "15")
 
 	for _, s := range []scripting{scriptOn, scriptOff} {
 		still := newTab(t, s)

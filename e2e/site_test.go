@@ -101,9 +101,15 @@ var digestAttribute = regexp.MustCompile(`data-digest="(\w+)"`)
 // wantServerState fails unless a tab shows the state that the server has at the same address.
 func (s *staticSite) wantServerState(t *testing.T, tb *tab) {
 	t.Helper()
+	awaitAddressOfState(t, tb, s.base)
+}
+
+// awaitAddressOfState waits until a tab's address, below base, is one at which the server shows the tab's state.
+func awaitAddressOfState(t *testing.T, tb *tab, base string) {
+	t.Helper()
 	shown := tb.attr("#view", "data-digest")
 	tb.awaits("the address of the state "+shown, func() bool {
-		served := digestAttribute.FindStringSubmatch(get(t, common(t)+strings.TrimPrefix(tb.location(), s.base)))
+		served := digestAttribute.FindStringSubmatch(get(t, common(t)+strings.TrimPrefix(tb.location(), base)))
 		return served != nil && served[1] == shown
 	})
 }
@@ -140,6 +146,9 @@ func TestStaticSite(t *testing.T) {
 		s.testOffline(t, tb)
 	})
 	t.Run("links without the engine", s.testLinksWithoutEngine)
+	t.Run("first clicks", s.testFirstClicks)
+	t.Run("engine joins Play", s.testEngineJoinsPlay)
+	t.Run("Play with a broken engine", s.testPlayWithBrokenEngine)
 	t.Run("frames", s.testFrames)
 	t.Run("second visit", s.testSecondVisit)
 	t.Run("hangs", s.testHangs)

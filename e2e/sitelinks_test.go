@@ -60,10 +60,14 @@ func (s *staticSite) testLinksWithoutEngine(t *testing.T) {
 
 	chapter := s.base + "/s/hdds-17458/walk/is-back"
 	tb.open(chapter)
-	tb.hurries = true // a press that waits for the engine keeps the page busy
 	tb.click(`#view a[href*="answer="]`)
+	tb.awaitsAddress(chapter + "?answer=shown")
+	answer := eval[string](tb, shownState)
+	tb.reload()
 	wantServerPage(t, tb)
+	want(t, "the answer before the reload", answer, eval[string](tb, shownState))
 
+	tb.hurries = true // a press that waits for the engine keeps the page busy
 	otherDigest := regexp.MustCompile(`d=\w+`).ReplaceAllString(shared, "d=0000")
 	for _, link := range []string{otherDigest, at(s.base, "e=a1.a2.a1"), chapter + "?k=1"} {
 		tb.open(link)

@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
@@ -103,7 +104,7 @@ func TestPressesBeforeTheSocket(t *testing.T) {
 	tb.open(at(g.base, "k=0&p=report"))
 	tb.presses(5)
 	tb.wait(`#view[data-step="5"]`)
-	want(t, "the address", tb.location(), at(g.base, "k=5&p=report"))
+	tb.awaitsAddress(at(g.base, "k=5&p=report"))
 
 	g.open.Store(true)
 	tb.before(`document.addEventListener("readystatechange", () => ` + forward + `, {once: true})`) // no module is there yet
@@ -136,8 +137,8 @@ func TestMenuBeforeTheSocket(t *testing.T) {
 	tb.wait(`html[data-present] #view[data-step="1"]`)
 }
 
-// TestNoAnswer: a press that nobody answers is said after two seconds, and then its page
-// is loaded. What is pressed while it loads counts, too.
+// TestNoAnswer: a press that nobody answers is said after two seconds, and then asked
+// again over HTTP. What is pressed meanwhile counts, too.
 func TestNoAnswer(t *testing.T) {
 	t.Parallel()
 	var hold atomic.Bool
@@ -149,19 +150,34 @@ func TestNoAnswer(t *testing.T) {
 	})
 	t.Cleanup(func() { close(released) })
 	tb := newTab(t, scriptOn)
-	tb.before(`addEventListener("DOMContentLoaded", () => new MutationObserver(() => (sessionStorage.setItem("said", document.getElementById("status").textContent), ` + forward + `))
-		.observe(document.getElementById("status"), {childList: true}))`)
 	openLive(tb, at(site.base, "k=3&p=report"))
 	eval[int](tb, `(window.mine = 1, 0)`)
 	hold.Store(true)
 	tb.hurries = true
 	tb.press(kb.ArrowRight)
 	tb.awaits("the server to take the request", func() bool { return !hold.Load() })
-	eval[bool](tb, `timers.fire("answerIsLate")`)
+	said := eval[string](tb, `timers.fire("answerIsLate"), `+forward+`, document.getElementById("status").textContent`)
+	want(t, "what is said", said, "The server is slow to answer. This page waits.")
 	tb.wait(`#view[data-step="5"]`)
-	want(t, "whether the page was loaded", eval[bool](tb, `window.mine === undefined`), true)
-	want(t, "what was said", eval[string](tb, `sessionStorage.getItem("said")`), "The server has not answered for 2 seconds; the page is loaded instead.")
-	want(t, "the address", tb.location(), at(site.base, "k=5&p=report"))
+	want(t, "whether the page was loaded", eval[bool](tb, `window.mine === undefined`), false)
+	want(t, "what is said then", tb.text("#status"), "")
+	tb.awaitsAddress(at(site.base, "k=5&p=report"))
+}
+
+// TestSafariSteps has the script read the form in which Safari gets its steps.
+func TestSafariSteps(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	tb.step("posing as Safari", func(ctx context.Context) error {
+		agent := emulation.SetUserAgentOverrideParams{UserAgent: "Mozilla/5.0 AppleWebKit/605.1.15 Version/16.5 Safari/605.1.15"}
+		_, err := chromedp.Call(ctx, emulation.SetUserAgentOverride, agent)
+		return err
+	})
+	tb.before(`{ const p = WebSocket.prototype, send = p.send; p.send = function (m) { self.used = this; send.call(this, m); } }`)
+	openLive(tb, at(common(t), "k=3&p=report"))
+	tb.press(kb.ArrowRight)
+	tb.shows("4")
+	want(t, "the extensions of the socket", eval[string](tb, "used.extensions"), "")
 }
 
 // builds are two servers of different builds behind one address.
@@ -218,6 +234,14 @@ func TestAnotherBuild(t *testing.T) {
 	tb.press(kb.ArrowRight)
 	tb.wait(`#view[data-step="4"]`)
 	want(t, "the build of the page", eval[string](tb, `document.documentElement.dataset.build`), "one")
+
+	b = startBuilds(t)
+	tb = newTab(t, scriptOn)
+	tb.before("delete self.DecompressionStream") // such a browser opens no socket
+	tb.open(at(b.base, "k=3&p=report"))
+	b.pages.Store(1)
+	tb.press(kb.ArrowRight)
+	tb.wait(`html[data-build="another"] #view[data-step="4"]`)
 }
 
 // TestRunOfPresses: presses that follow each other at once are one entry of the history,

@@ -1,10 +1,10 @@
 // What an event would change, shown in its place.
-import { root, view } from "./page.js";
+import { view } from "./page.js";
 
 function preview(e) {
   const el = e.target.closest?.(".event[data-preview]");
   unpreview();
-  if (!el || !root.dataset.live) return;
+  if (!el) return;
   for (const [key, value] of JSON.parse(el.dataset.preview)) {
     for (const thing of el.closest(".stage").querySelectorAll(`[data-cell="${CSS.escape(key)}"]`)) thing.classList.add("soon");
     const cell = view().querySelector(`[data-key="${CSS.escape(key)}"]`);

@@ -1,21 +1,35 @@
 // What the page says while a run plays: one caption at a key event, in the place of the headline.
 // Between two of them only the stage and the timeline move.
 
-const root = document.documentElement;
 const reading = { shortest: 1500, perCharacter: 46 }; // milliseconds; subtitles take about as long
 const heldParts = ".verdict, .endings, #why-panel, #upcoming";
+const controls = "a[href], button[value]";
+const destination = ["href", "value", "data-step", "data-plays-from", "data-plays-to", "data-opening"];
 
-/** Reports whether the step that is shown, or about to be, passes without a word. */
-export const isPassing = () => "passing" in root.dataset;
-
-/** @param {boolean} passes */
-export const setPassing = (passes) => root.toggleAttribute("data-passing", passes);
+/** @param {Element} control */
+const nameOf = (control) => control.id || control.textContent;
 
 /**
- * Reports whether a part of the page keeps what it said at the last key event.
+ * Reports whether a part of the page keeps its words while routine steps pass. If so, its links
+ * are made to lead where those of the new step do.
  * @param {Node} part
+ * @param {Element} now that part of the new step
  */
-export const isHeld = (part) => isPassing() && part instanceof Element && part.matches(heldParts);
+export function holdWords(part, now) {
+  if (!(part instanceof Element && part.matches(heldParts))) return false;
+  const successors = [...now.querySelectorAll(controls)];
+  for (const control of part.querySelectorAll(controls)) {
+    const index = successors.findIndex((other) => nameOf(other) === nameOf(control));
+    if (index < 0) continue;
+    const [successor] = successors.splice(index, 1);
+    for (const name of destination) {
+      const value = successor.getAttribute(name);
+      if (value === null) control.removeAttribute(name);
+      else control.setAttribute(name, value);
+    }
+  }
+  return true;
+}
 
 /**
  * Returns for how many milliseconds a caption is shown, at the normal speed.

@@ -1,8 +1,9 @@
 // A step never waits for the searches behind its endings and its outlook. The page asks for them
 // afterwards, and then for the same step again.
 import { setBusy, whileBusy } from "./busy.js";
-import { root, say, view } from "./page.js";
-import { engineReady } from "./relay.js";
+import { isTransient } from "./connection.js";
+import { lost } from "./lost.js";
+import { say, unsay, view } from "./page.js";
 
 const firstPause = 1000; // milliseconds until a busy server is asked again
 const longestPause = 8000;
@@ -32,9 +33,8 @@ function abortSearch() {
  */
 async function search(address, signal) {
   const [path, query = ""] = address.split("?");
-  if (root.dataset.site) await engineReady();
   const answer = await fetch(`${path}/ending?${query}`, { signal, redirect: "manual", headers: { Prefer: "return=minimal" } }).catch(() => null);
-  return answer !== null && ![429, 502, 503, 504].includes(answer.status);
+  return answer !== null && !isTransient(answer.status);
 }
 
 /**
@@ -44,7 +44,7 @@ async function search(address, signal) {
  * @param {AbortSignal} signal
  */
 async function searchUntilAnswered(address, signal) {
-  const isWanted = () => !signal.aborted && isPending() && "live" in root.dataset;
+  const isWanted = () => !signal.aborted && isPending() && !lost();
   for (let pause = firstPause; isWanted(); pause = Math.min(2 * pause, longestPause)) {
     if (await search(address, signal)) return true;
     if (isWanted() && pause > firstPause) say(busySentence);
@@ -70,7 +70,7 @@ export async function awaitEnding(address, reload) {
   const run = address.replace(/([?&])[ka]=\d+&?/, "$1");
   if (!isPending()) {
     repeated = "";
-    if (document.getElementById("status")?.textContent === busySentence) say("");
+    unsay(busySentence);
     prepareNext();
   } else if (run !== awaited && address !== repeated) {
     const signal = abortSearch();

@@ -30,7 +30,7 @@ addEventListener("click", ({ target }) => {
 });
 
 addEventListener("input", ({ target }) => {
-  if (!(target instanceof HTMLInputElement) || target.id !== "filter" || !("live" in document.documentElement.dataset)) return;
+  if (!(target instanceof HTMLInputElement) || target.id !== "filter") return;
   clearTimeout(timer);
   setBusy("filter", true);
   timer = setTimeout(() => {

@@ -14,9 +14,36 @@ let wanted = null, since = 0, timer; // what the address is to be, and since whe
 // leaving is set while another page is on its way. What is pressed then must be loaded, too.
 export let leaving = false;
 
+const carriers = [];
+
+// carryOver registers a function that returns a fragment for the page that load brings, or "".
+export const carryOver = (fragment) => carriers.push(fragment);
+
+// load has the browser load an address.
 export function load(url) {
+  const fragment = carriers.map((carrier) => carrier()).find(Boolean) ?? "";
   leaving = true;
-  location.assign(url);
+  if (!fragment || url !== address()) return location.assign(url + fragment);
+  drop();
+  replace(url + fragment); // to assign only a fragment loads nothing
+  location.reload();
+}
+
+// takeFragment returns the parameters of the fragment if it has a key, and otherwise null. It
+// removes such a fragment, so that the address opens at rest when it is shared or reloaded.
+export function takeFragment(key) {
+  const parameters = new URLSearchParams(location.hash.slice(1));
+  if (!parameters.has(key)) return null;
+  replace(address());
+  return parameters;
+}
+
+function replace(url) {
+  try {
+    history.replaceState(null, "", url);
+  } catch {
+    // refused, and not worth another attempt
+  }
 }
 
 // press counts a press, and gives the number of its run.
@@ -77,9 +104,5 @@ function attempt() {
 // A page that is left takes its newest address along.
 addEventListener("pagehide", () => {
   leaving = false; // a browser may show this page again
-  try {
-    if (wanted) history.replaceState(null, "", wanted.url);
-  } catch {
-    // refused, and nobody is left to try again
-  }
+  if (wanted) replace(wanted.url);
 });

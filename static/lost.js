@@ -11,9 +11,6 @@ let changed = () => {};
 
 export const lost = () => away;
 
-// holds reports whether a press waits for the next socket.
-export const holds = () => !refused;
-
 // watch tells a page in a room of each change.
 export function watch(tell, connect) {
   changed = tell;
@@ -59,7 +56,7 @@ export async function seek(connect) {
   connect();
 }
 
-// outlast is seek for a page outside of a room, whose links work without a socket. It resolves
+// outlast is seek for a page outside of a room, which works without a socket. It resolves
 // when the server answers, and reports whether it was away.
 export async function outlast() {
   let wasAway = false;
@@ -81,7 +78,8 @@ function set(is) {
   afterPress(changed);
 }
 
-const wait = (ms) => new Promise((done) => setTimeout(done, ms * (0.7 + 0.6 * Math.random())));
+// wait resolves after about so many milliseconds, so that pages do not all ask at once.
+export const wait = (ms) => new Promise((done) => setTimeout(done, ms * (0.7 + 0.6 * Math.random())));
 
 async function there() {
   try {

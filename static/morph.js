@@ -1,6 +1,6 @@
 // Morphs the HTML of another step into the page, and keeps what the reader has typed, opened or focused.
 import { unpreview } from "./beside.js";
-import { isHeld } from "./caption.js";
+import { holdWords } from "./caption.js";
 import { keepsOpen } from "./file.js";
 import { Idiomorph } from "./idiomorph.js";
 import { popped } from "./keys.js";
@@ -31,13 +31,19 @@ const isCopyStatus = (node) => node instanceof Element && node.matches(".copylin
 
 const callbacks = {
   /** @type {(old: Element, now: Element) => boolean} */
-  beforeNodeMorphed: (old, now) => !isHeld(old) && !keepsStale(old, now) && !old.isEqualNode(now) && !isEdited(old) && !isCopyStatus(old),
+  beforeNodeMorphed: (old, now) => !keepsStale(old, now) && !old.isEqualNode(now) && !isEdited(old) && !isCopyStatus(old),
   /** @type {(name: string, old: Element, how: string) => boolean} */
   beforeAttributeUpdated: (name, old, how) => !(name === "open" && old instanceof HTMLDetailsElement && keepsOpen(old, how)),
   /** @param {Node} old */
   afterNodeMorphed(old) {
     for (const o of optionsOf(old)) o.selected = o.defaultSelected;
   },
+};
+
+const passingCallbacks = {
+  ...callbacks,
+  /** @type {(old: Element, now: Element) => boolean} */
+  beforeNodeMorphed: (old, now) => !holdWords(old, now) && callbacks.beforeNodeMorphed(old, now),
 };
 
 const shown = () => /** @type {HTMLElement} */ (view());
@@ -49,19 +55,23 @@ const focused = () => /** @type {HTMLElement} */ (document.activeElement ?? docu
 
 /**
  * Shows another step. If it only fills the parts of the same one, menus stay and nothing slides.
- * @param {string} html
+ * @param {string} html a fragment or a whole page
  * @param {boolean} [fills]
+ * @param {boolean} [passes] Play passes this step without a word
  */
-export function morph(html, fills) {
+export function morph(html, fills, passes) {
   const template = document.createElement("template");
   template.innerHTML = policy.createHTML(html);
+  const incoming = /** @type {Element} */ (template.content.getElementById("view"));
+  template.content.replaceChildren(incoming);
   unpreview();
   const focus = focused();
   const slot = focus.closest(".event-slot")?.id;
   const node = focus.closest("[data-node]")?.getAttribute("data-node");
   const chapter = shown().dataset.chapter;
   const wasAnswered = find("#outcome");
-  const change = () => Idiomorph.morph(shown(), template.content.firstElementChild, { morphStyle: "outerHTML", restoreFocus: true, callbacks });
+  const options = { morphStyle: "outerHTML", restoreFocus: true, callbacks: passes ? passingCallbacks : callbacks };
+  const change = () => Idiomorph.morph(shown(), incoming, options);
   if (fills) change();
   else {
     for (const menu of document.querySelectorAll(`${popped}:not([data-stays])`)) /** @type {HTMLElement} */ (menu).hidePopover();

@@ -8,6 +8,11 @@ export function say(text) {
   if (el) el.textContent = text;
 }
 
+// unsay takes a sentence back, unless another one has replaced it.
+export function unsay(text) {
+  if (document.getElementById("status")?.textContent === text) say("");
+}
+
 // recall returns what remember has kept. It is null if there is nothing, or no storage.
 export function recall(key, store = "localStorage") {
   let text = null;

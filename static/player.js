@@ -1,94 +1,141 @@
 // Play: the run goes on by itself. It rests at each key event for as long as its caption takes to
-// read, and hurries through the routine steps in between. Any key and any press pause it, except
-// those that move to a link or button and use it. If the system asks for less motion, the next
-// key event is shown at once.
-import { isPassing, readingTime, setPassing, showCaption } from "./caption.js";
-import { say } from "./page.js";
+// read, and hurries through the routine steps in between. If the system asks for less motion, the
+// next key event is shown at once.
+//
+// All state of Play is in this file. It asks for one step at a time and waits for it however long that
+// takes, so it knows nothing of connections. It keeps its goal until the reader goes somewhere else.
+import { readingTime, showCaption } from "./caption.js";
+import { carryOver, takeFragment } from "./history.js";
+import { root, say, unsay } from "./page.js";
+import { awaitsEngine } from "./prerendered.js";
 import { hasRoutine, isKeyEvent, passingTime, restAt, skips, stepPast, stopPast } from "./timeline.js";
 
 /**
  * @typedef {object} Moves What Play can do with the page.
- * @property {() => {url: string, step: number, length: number, waits: boolean}} at gives the step that was asked
- *   for last and the length of its run, which are null until an answer has them, and whether one is still to come
+ * @property {() => {step: number, length: number, waits: boolean}} at gives the step that was asked for last and
+ *   the length of its run, which are null until an answer has them, and whether one is still to come
  * @property {(step: number, isFirst: boolean) => void} to goes to a step. Only the first adds to the history.
  * @property {() => void} redraw asks for the step that is shown once more
  */
 
-const root = document.documentElement;
 const shortestFrame = 150; // milliseconds
+const settings = ["pace", "until", "cell"]; // the IDs of the reader's choices
+const hiddenSentence = "Playing has paused while the page was not in view.";
 
 /** @type {Moves} */
 let moves;
+let isPlaying = false;
+let passes = false; // the step that is shown, or about to be, is a routine one
+let goal = 0; // the step to which a link plays, such as "Watch it fail"; 0 if the settings decide
+let skipsKnown = false; // the reader has just seen the run unpatched
+let caption = ""; // what stands in the place of the headline
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let timer;
-let isPlaying = false;
+/** @type {(() => void) | null} What follows when the step that was asked for has arrived. */
+let onArrival = null;
 let askedAt = 0; // when the last step was asked for
 let lag = 0; // how many milliseconds it took to arrive
-let goal = 0; // the step to which a link plays, such as "Watch it fail"
-let pausedAt = ""; // the address at which Play has stopped, and from which it can go on to the goal
-let skipsKnown = false; // the reader has just seen the run unpatched
-/** @type {{caption?: string} | null} The rest that begins when its step has arrived. */
-let dueRest = null;
-/** @type {{url: string, caption: string} | null} What is said at the step that is shown. */
-let said = null;
 
 const button = () => document.getElementById("play");
 const reduced = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
 /** @param {string} id */
-const choice = (id) => /** @type {HTMLSelectElement | null} */ (document.getElementById(id))?.value ?? "";
+const select = (id) => /** @type {HTMLSelectElement | null} */ (document.getElementById(id));
+
+/** @param {string} id */
+const choice = (id) => select(id)?.value ?? "";
 
 /** @param {Event} event @param {string} selector */
 const isWithin = ({ target }, selector) => target instanceof Element && target.closest(selector) !== null;
 
+/** Reports whether the step that is shown, or about to be, passes without a word. */
+export const isPassing = () => passes;
+
 /**
- * Listens for what starts and pauses Play.
+ * Listens for what starts and pauses Play, and starts it if the fragment of the address says so.
  * @param {Moves} all
  */
 export function player(all) {
   moves = all;
+  addEventListener("click", dropSecondClick, true);
   addEventListener("click", (e) => isWithin(e, "#play") && toggle());
   addEventListener("keydown", pauseByKey, true);
-  addEventListener("pointerdown", (e) => isPlaying && !isWithin(e, "#play,#pace") && pause(), true);
+  addEventListener("mousedown", (e) => e.detail < 2 && !isWithin(e, "#play,#pace") && pause(), true);
   document.addEventListener("visibilitychange", () => {
     if (!isPlaying || !document.hidden) return;
     pause();
-    say("Playing has paused while the page was not in view.");
+    say(hiddenSentence);
   });
-  if (root.dataset.watch) watch(1400);
+  carryOver(() => (isPlaying ? encodeState() : ""));
+  if (button() && !reduced()) startFromFragment();
+  if (!isPlaying) delete root.dataset.watch;
 }
 
-/** @param {KeyboardEvent} e */
+/** Returns the fragment with which Play goes on after a page load. */
+function encodeState() {
+  const state = new URLSearchParams({ play: `${goal}`, skipsKnown: `${skipsKnown}` });
+  for (const id of settings) state.set(id, choice(id));
+  return `#${state}`;
+}
+
+function startFromFragment() {
+  if (takeFragment("watch")) {
+    goal = moves.at().step;
+    resume();
+  }
+  const state = takeFragment("play");
+  if (!state) return;
+  for (const id of settings) {
+    const option = [...(select(id)?.options ?? [])].find(({ value }) => value === state.get(id));
+    if (option) option.selected = true;
+  }
+  goal = Math.max(0, Math.trunc(Number(state.get("play"))) || 0);
+  skipsKnown = state.get("skipsKnown") === "true";
+  setPlaying(true);
+  rest();
+}
+
+/**
+ * The second click of a double click neither undoes the first, nor hits what has come under the pointer.
+ * @param {MouseEvent} e
+ */
+function dropSecondClick(e) {
+  if (e.detail < 2 || reduced()) return;
+  if (!isPlaying && !isWithin(e, "#play")) return;
+  e.preventDefault();
+  e.stopPropagation();
+}
+
+/**
+ * Any key pauses, except those that move to a control and use it. The browser still gets the key, but
+ * the page's shortcuts do not.
+ * @param {KeyboardEvent} e
+ */
 function pauseByKey(e) {
   if (!isPlaying || isWithin(e, "#pace") || /^(Tab|Shift|Control|Alt|Meta)$/.test(e.key)) return;
   if (/^(Enter| )$/.test(e.key) && isWithin(e, "a, button, summary")) return;
-  e.preventDefault();
+  if (e.key === " ") e.preventDefault(); // it would scroll the step away
   e.stopPropagation();
   pause();
 }
 
 function toggle() {
   if (isPlaying) pause();
-  else if (goal) resume();
-  else begin();
+  else start();
 }
 
-/**
- * Plays a run from its start to the step of the address, once there is a socket.
- * @param {number} patience for how many more milliseconds it waits for that
- */
-function watch(patience) {
-  if ("live" in root.dataset) {
-    history.replaceState(null, "", location.pathname + location.search);
-    goal = moves.at().step;
-    resume();
-  } else if (patience > 0) setTimeout(watch, 50, patience - 50);
-  else delete root.dataset.watch; // it stands at the failure
+function start() {
+  if (moves.at().length === null) { // the page that was asked for will say it
+    setPlaying(true);
+    onArrival = () => {
+      timer = setTimeout(start);
+    };
+  } else if (goal) resume();
+  else begin();
 }
 
 /** Plays on to the goal, or from the start. */
 function resume() {
-  root.dataset.watch = "now";
   setPlaying(true);
   if (moves.at().step < goal) return next();
   skipsKnown = false;
@@ -101,20 +148,16 @@ function resume() {
  * @param {string} [opening] the caption of that page. Play then rests only where the patch changes the run.
  */
 export function playTo(step, opening) {
-  halt();
   goal = step;
   skipsKnown = !!opening;
   setPlaying(true);
-  if (opening) dueRest = { caption: opening };
-  else wait(restAt(0, goal) / 2);
+  onArrival = () => (opening ? narrate(opening) : wait(restAt(0, goal) / 2));
 }
 
 function begin() {
   const { step, length } = moves.at();
-  skipsKnown = false;
-  setPlaying(length === null || !reduced());
-  if (length === null) timer = setTimeout(begin, 50); // the page that was asked for will say it
-  else if (!reduced()) show(step >= length ? 0 : stepPast(step, 1, skips()), true);
+  setPlaying(!reduced());
+  if (!reduced()) show(step >= length ? 0 : stepPast(step, 1, skips()), true);
   else if (choice("until") === "cell") /** @type {HTMLElement} */ (document.querySelector("#running [value=until]")).click();
   else moves.to(Math.min(stopPast(step >= length ? 0 : step, 1, length), lastStep()), true);
 }
@@ -136,24 +179,48 @@ const isRest = (step) => step === 0 || step >= lastStep() || (isKeyEvent(step) &
 const lists = (name, value) => button()?.dataset[name]?.split(" ").includes(`${value}`) ?? false;
 
 /**
- * Goes to a step, and on from there when its time is over. Routine steps share a frame if each would
- * be too short to draw, so that a slow machine does not fall behind.
+ * Returns for how many milliseconds a routine step must be shown to be worth drawing. Shorter ones share
+ * a frame, so that a slow machine does not fall behind.
+ */
+function frameTime() {
+  if (!goal && choice("until") === "cell") return 0; // each step may be the last
+  if (awaitsEngine()) return Infinity; // only the rests are prerendered
+  return Math.max(shortestFrame, hasRoutine() ? lag : 0);
+}
+
+/**
+ * Goes to a step or to the end of its frame, and on from there when its time is over.
  * @param {number} first
  * @param {boolean} isFirst
  */
 function show(first, isFirst) {
-  const each = passingTime(hasRoutine() ? lastStep() : goal), needsEach = !goal && choice("until") === "cell";
+  const each = passingTime(hasRoutine() ? lastStep() : goal);
   let step = first, time = each;
-  while (!isRest(step) && !needsEach && scaled(time) < Math.max(shortestFrame, hasRoutine() ? lag : 0)) {
+  while (!isRest(step) && scaled(time) < frameTime()) {
     step = Math.min(stepPast(step, 1, skips()), lastStep());
     time += each;
   }
-  const rests = isRest(step);
-  dueRest = rests ? {} : null;
-  setPassing(!rests && hasRoutine());
+  passes = !isRest(step) && hasRoutine();
+  if (!passes) caption = "";
+  if (isRest(step)) onArrival = rest; // so a slow network takes nothing of it
+  else wait(time);
   askedAt = performance.now();
   moves.to(step, isFirst);
-  if (!rests) wait(time);
+  mark();
+}
+
+function rest() {
+  const text = button()?.dataset.caption;
+  if (isFinished()) finish(); // the page itself says more than a caption
+  else if (text) narrate(text);
+  else wait(restAt(moves.at().step, goal));
+}
+
+/** @param {string} text */
+function narrate(text) {
+  caption = text;
+  showCaption(caption);
+  wait(readingTime(caption));
 }
 
 /** @param {number} time milliseconds at the normal speed */
@@ -166,8 +233,8 @@ function wait(time) {
 
 function next() {
   const { step, waits } = moves.at();
-  if (!button()) halt(); // it is another page
-  else if (waits) timer = setTimeout(next, 15); // what the network is too slow for is waited for
+  if (!button()) endPlay(); // it is another page
+  else if (waits) onArrival = () => wait(0);
   else if (isFinished()) finish();
   else show(Math.min(stepPast(step, 1, skips()), lastStep()), false);
 }
@@ -180,66 +247,64 @@ function isFinished() {
   return choice("until") === "cell" ? lists("changed", choice("cell")) : choice("until") === "broken" && !!document.querySelector("#view .lines .at-violation");
 }
 
-/** Stops, and gives the keyboard to the button that goes on with the story. */
+/** Stops at the server's own page, and gives the keyboard to the button that goes on with the story. */
 function finish() {
+  if (caption) moves.redraw();
   pause();
   const sequel = document.querySelector(".sequel"), focus = document.activeElement;
   if (sequel instanceof HTMLElement && (focus === document.body || focus?.closest("#schedule"))) sequel.focus({ preventScroll: true });
 }
 
-/** Is called when a page has arrived. A rest begins only now, so a slow network takes nothing of it. */
+/** Is called when a page has been morphed in. */
 export function arrived() {
-  const { url, step, waits } = moves.at();
-  if (askedAt && !waits) [lag, askedAt] = [performance.now() - askedAt, 0];
-  if (dueRest && !waits) {
-    const isLast = !dueRest.caption && isFinished(); // the page itself says more than a caption
-    const caption = isLast ? "" : (dueRest.caption ?? button()?.dataset.caption);
-    dueRest = null;
-    said = caption ? { url, caption } : null;
-    if (isLast) finish();
-    else wait(caption ? readingTime(caption) : restAt(step, goal));
-  } else if (said?.url !== url) {
-    said = null;
-    if (!isPlaying) forgetGoal();
-  }
-  if (said) showCaption(said.caption);
+  if (caption) showCaption(caption);
   mark();
+  if (moves.at().waits) return;
+  delete root.dataset.watch; // theme.js has hidden the end of the run
+  if (askedAt) lag = performance.now() - askedAt;
+  askedAt = 0;
+  const due = onArrival;
+  onArrival = null;
+  due?.();
 }
 
-/** Ends the way of a link when the reader has gone somewhere else. */
-function forgetGoal() {
-  if (moves.at().url === pausedAt) return;
-  goal = 0;
-  delete root.dataset.watch;
-}
-
-/** Stops where it is. If a part of the page was held, it catches up. */
-function pause() {
-  const wasPassing = isPassing();
-  halt();
-  pausedAt = moves.at().url;
-  if (wasPassing && !moves.at().waits) moves.redraw();
-}
-
-/** Is pause for whoever leaves the run. */
-export function halt() {
-  clearTimeout(timer);
-  dueRest = null;
-  setPassing(false);
+/** Stops where it is, and keeps the goal. A caption stays only at its own step. */
+export function pause() {
+  if (!isPlaying) return;
+  if (passes && !moves.at().waits) moves.redraw();
+  if (moves.at().waits) caption = "";
   setPlaying(false);
 }
 
-/** @param {boolean} plays */
+/** Stops and forgets the goal. The caller is about to show another page. */
+export function endPlay() {
+  goal = 0;
+  skipsKnown = false;
+  caption = "";
+  setPlaying(false);
+}
+
+/**
+ * Starts or stops, and drops whatever was due.
+ * @param {boolean} plays
+ */
 function setPlaying(plays) {
+  clearTimeout(timer);
+  onArrival = null;
+  passes = false;
   isPlaying = plays;
+  unsay(hiddenSentence);
   mark();
 }
 
-/** Has the button say what pressing it does. The page that comes in says nothing of that. */
+/** Shows the state of Play, of which the page that comes in says nothing. */
 function mark() {
   const play = button(), { step, length } = moves.at();
   root.toggleAttribute("data-narrates", isPlaying && hasRoutine());
+  root.toggleAttribute("data-passing", passes);
   if (!play) return;
-  play.textContent = isPlaying ? "Pause" : step && step >= (goal || length) ? "Play again" : "Play";
+  const offer = step && step >= (goal || length) ? "Play again" : "Play";
+  const label = isPlaying ? "Pause" : offer;
+  if (play.textContent !== label) play.textContent = label; // the button may be held down
   play.setAttribute("aria-pressed", `${isPlaying}`);
 }

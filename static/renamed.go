@@ -16,4 +16,6 @@ var successors = map[string]string{
 	"challenge.css": "teaching.css", "chapter.css": "teaching.css", "draft.css": "teaching.css", "moves.css": "teaching.css",
 	"present.css": "teaching.css", "room.css": "teaching.css", "storyline.css": "teaching.css", "task.css": "teaching.css",
 	"walk.css": "teaching.css",
+
+	"play.js": "chapter.js", "relay.js": "connection.js",
 }

@@ -1,6 +1,7 @@
 // Links that play a way, such as "Show me" and "Now with the patch". For as long as the page stays on
 // that way, one press takes it back.
 import { playTo } from "./player.js";
+import { withStep } from "./stepaddress.js";
 
 /** @type {{ back: string, way: string } | null} The address before the way, and the way without a step. */
 let detour = null;
@@ -13,7 +14,7 @@ const withoutStep = (address) => address.replace(/([?&])k=\d+&?/, "$1").replace(
  * @param {HTMLElement} link
  * @param {string} harm the address to which it leads
  * @param {string} here the address that is shown
- * @param {(address: string) => boolean} go asks for an address, and reports whether it could
+ * @param {(address: string) => void} go asks for an address
  * @returns {boolean} whether it has dealt with the press
  */
 export function showWay(link, harm, here, go) {
@@ -21,7 +22,7 @@ export function showWay(link, harm, here, go) {
   if (!playsFrom || !playsTo) return false;
   const way = withoutStep(harm);
   const plays = +playsTo > +playsFrom && !matchMedia("(prefers-reduced-motion: reduce)").matches;
-  if (!go(plays ? `${way}${way.includes("?") ? "&" : "?"}k=${playsFrom}` : harm)) return false;
+  go(plays ? withStep(harm, +playsFrom) : harm);
   detour = { back: here, way };
   if (plays) playTo(+playsTo, opening);
   return true;

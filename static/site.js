@@ -211,11 +211,17 @@
     handOver();
   }
 
+  /** On a step page app.js takes this over, because it knows what is wanted and what is playing. */
+  function loadNewVersion() {
+    const isUnhandled = dispatchEvent(new Event("outdated", { cancelable: true }));
+    if (isUnhandled) location.reload();
+  }
+
   /** @param {boolean} isNewWorker the worker has changed since the page was loaded */
   async function runEngine(isNewWorker) {
     const build = await completeEngine();
     if (isWaiting) return handOver();
-    if (build !== root.dataset.build && (isNewWorker || !isWritten)) return location.reload();
+    if (build !== root.dataset.build && (isNewWorker || !isWritten)) return loadNewVersion();
     root.dataset.engine = "ready";
     delete root.dataset.waiting;
     dispatchEvent(new Event("engine"));
@@ -225,39 +231,28 @@
 
   /** What the reader has asked for too early. app.js keeps steps itself. @type {(() => void) | undefined} */
   let kept;
-  /** Where the newest early press leads, if that is known. */
-  let wanted = "";
-
-  /** Goes to the wanted address at once if its page is written. */
-  async function followIfLinked() {
-    const url = wanted;
-    if (url && !isReadOnly && isControlled() && (await isLinked(url).catch(() => false)) && url === wanted && !root.dataset.engine) location.assign(url);
-  }
 
   /**
-   * Says that a press waits for the engine.
-   * @param {string} url where it leads, or ""
+   * Says whether the newest press waits for the engine.
+   * @param {boolean} waits
    * @param {() => void} [action] repeats it
    */
-  function keepPress(url, action) {
-    [wanted, kept] = [url, action];
-    root.dataset.waiting = "press";
+  function keepPress(waits, action) {
+    kept = action;
+    if (waits) root.dataset.waiting = "press";
+    else delete root.dataset.waiting;
     show({});
-    followIfLinked();
   }
 
   function keepEarlyPresses() {
-    addEventListener("early-press", (event) => keepPress(/** @type {CustomEvent<string>} */ (event).detail));
+    addEventListener("early-press", (event) => keepPress(/** @type {CustomEvent<boolean>} */ (event).detail));
     addEventListener("submit", (event) => {
       const form = /** @type {HTMLFormElement} */ (event.target);
       if (root.dataset.engine || form.getAttribute("method") !== "post") return; // a GET leads to a waiting page
       event.preventDefault();
       event.stopImmediatePropagation();
-      keepPress("", () => form.requestSubmit(event.submitter));
+      keepPress(true, () => form.requestSubmit(event.submitter));
     }, true);
-    if (!root.dataset.watch) return;
-    delete root.dataset.watch; // until it can play, the run stands at its failure
-    keepPress("", () => location.reload());
   }
 
   /**
@@ -288,7 +283,10 @@
     show({ hasFailed: false, sentence: sentences.loading });
     await installWorker();
     if (isWaiting && !history.state?.reloads && (await isLinked(location.href))) return handOver();
-    followIfLinked();
+    if (!isWaiting) {
+      root.dataset.worker = "ready";
+      dispatchEvent(new Event("worker"));
+    }
     await runEngine(false);
   });
 

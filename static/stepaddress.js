@@ -12,8 +12,7 @@ import { stepPast, stopPast } from "./timeline.js";
  */
 
 /**
- * Returns the same run at another step. The server says which parts of an address belong to a run,
- * and in which order it writes them.
+ * Returns the same run at another step.
  * @param {Run} run
  * @param {number} wanted
  * @returns {Run & {step: number}}
@@ -21,14 +20,26 @@ import { stepPast, stopPast } from "./timeline.js";
 export function at(run, wanted) {
   const step = Math.max(0, Math.min(run.length, wanted));
   if (run.way && step > run.own) return at({ ...run.way, length: run.length, skips: run.skips }, step);
-  const [path, query = ""] = (run.run ?? run.url).split("?");
+  const url = withStep(run.run ?? run.url, step, run.own);
+  return { url, step, own: run.own, length: run.length, skips: run.skips, way: run.way };
+}
+
+/**
+ * Returns the address of a step. The server says which parts of an address belong to a run, and in
+ * which order it writes them. web/staticplay.go prerenders these spellings.
+ * @param {string} address
+ * @param {number} step
+ * @param {number} [own] the number of the run's own steps, if that is known
+ */
+export function withStep(address, step, own = Infinity) {
+  const [path, query = ""] = address.split("?");
   const parts = new Map(query.split("&").filter(Boolean).map((p) => /** @type {[string, string]} */ (p.split(/=(.*)/s))));
-  parts.set("k", `${step}`).set("a", `${step - run.own}`);
-  if (step >= run.own) parts.delete("k");
-  if (step <= run.own) parts.delete("a");
+  parts.set("k", `${step}`).set("a", `${step - own}`);
+  if (step >= own) parts.delete("k");
+  if (step <= own) parts.delete("a");
   const keys = document.documentElement.dataset.keys?.split(" ") ?? [];
   const text = keys.filter((p) => parts.has(p)).map((p) => `${p}=${parts.get(p)}`).join("&");
-  return { url: text ? `${path}?${text}` : path, step, own: run.own, length: run.length, skips: run.skips, way: run.way };
+  return text ? `${path}?${text}` : path;
 }
 
 /** @type {Record<string, (run: Run & {step: number}) => number>} The step to which each move leads. */

@@ -299,6 +299,28 @@ async function linkedPage(url) {
   }
 }
 
+/**
+ * Returns the written page of an address without a query, or undefined.
+ * @param {string} url
+ */
+async function writtenPage(url) {
+  const path = pathOf(url);
+  if (new URL(url).search || !site.pages.includes(path)) return undefined;
+  return download(path && `${path}/`).then(asPage, () => undefined); // offline, the engine renders it
+}
+
+/**
+ * Answers prerendered.js with the page of an address and its canonical spelling, or with no content.
+ * @param {string} url
+ */
+async function prerenderedPage(url) {
+  const link = linkOf(url), canonical = home + (site.redirects[link] ?? link).slice(1);
+  const page = (await writtenPage(canonical)) ?? (await linkedPage(canonical));
+  if (!page) return new Response(null, { status: 204 });
+  const headers = { "Content-Type": "text/plain; charset=utf-8", "Content-Location": canonical.slice(location.origin.length), "X-Build": site.build };
+  return new Response(page.body, { headers });
+}
+
 /** Reports whether the host has another version of the site, which may have what this one lacks. */
 const isOutdated = () => download("worker.js").then(async (file) => !(await file.text()).includes(`"build":"${site.build}"`)).catch(() => false);
 
@@ -325,10 +347,8 @@ async function render({ request, clientId }, path) {
  */
 async function navigate(event, path) {
   const { url } = event.request;
-  if (!new URL(url).search && site.pages.includes(path)) {
-    const file = await download(path && `${path}/`).catch(() => undefined); // offline, the engine renders it
-    if (file) return asPage(file);
-  }
+  const written = await writtenPage(url);
+  if (written) return written;
   if (!hasStarted && !path.endsWith("/export")) {
     const early = (await linkedPage(url)) ?? (await waitingPage(path).catch(() => undefined));
     if (early) return early;
@@ -350,7 +370,7 @@ async function route(event, path) {
     if (hasStarted) event.waitUntil(cacheAssets().catch(console.warn));
     return new Response(JSON.stringify(status));
   }
-  if (path === "ws") return engine().then(() => new Response(null, { status: 204, headers: { "X-Build": site.build } }));
+  if (path === "ws") return prerenderedPage(searchParams.get("page") ?? "");
   if (path.endsWith("/")) return Response.redirect(home + path.slice(0, -1) + search);
   if (request.method === "POST") return path === "import" ? upload(request) : handle(request);
   return request.mode === "navigate" ? navigate(event, path) : render(event, path);

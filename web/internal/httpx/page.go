@@ -74,6 +74,7 @@ func PageHandler[A any](e *Env, p Page[A]) http.HandlerFunc {
 			w.Header().Add("Vary", fragmentHeader)
 			if r.Header.Get(fragmentHeader) != "" {
 				w.Header().Set(fragmentHeader, "1")
+				w.Header().Set(buildHeader, e.Build)
 				view = p.Fragment
 				if closed := r.Header.Get(closedHeader); closed != "" {
 					w.Header().Add("Vary", closedHeader)

@@ -15,6 +15,9 @@ import (
 // fragmentHeader asks for only the changing part of a page, and marks such a response.
 const fragmentHeader = "X-Fragment"
 
+// buildHeader names the build that has made a fragment, so that a page of another one can reload.
+const buildHeader = "X-Build"
+
 // closedHeader lists the parts that a fragment may leave out, with spaces between them.
 const closedHeader = "X-Closed"
 

@@ -1,5 +1,7 @@
 // Plays the steps of a chapter on the stage while its text stays. Each step is an address of its
 // own, so a class sees it too, and a pause is just the page of that step.
+import { carryOver, takeFragment } from "./history.js";
+import { awaitsEngine, isPlaceholder } from "./prerendered.js";
 
 const longest = 10000; // milliseconds for all steps of a way
 const slowest = 900; // for one step
@@ -7,7 +9,7 @@ const fastest = 300;
 
 const root = document.documentElement;
 
-/** @typedef {(url: string, how: string) => boolean} Show goes to an address, and reports whether it does */
+/** @typedef {(url: string, how: string) => void} Show goes to an address */
 
 /** @type {{ step: number, last: number, end: string, pace: number, show: Show } | null} */
 let way = null;
@@ -17,7 +19,7 @@ let takesBack = false; // the press may remove the control that has the keyboard
 
 /**
  * Handles a press on a control of a chapter, and reports whether it has. Any press stops the way.
- * Steps play by themselves only if the system allows motion.
+ * Steps play by themselves only if the system allows motion, and on a static site only with the engine.
  * @param {HTMLElement} control
  * @param {string} url where the control leads without a script
  * @param {Show} show
@@ -29,14 +31,22 @@ export function play(control, url, show) {
   takesBack = !!control.closest(".undo");
   if (isPlayer && wasPlaying) return true;
   // A teacher's guess would end the vote of the class, so it shows the answer at once.
-  if ("presents" in root.dataset && url.includes("?guess=")) return show(url.replace("?guess=", "?answer="), "push");
+  if ("presents" in root.dataset && url.includes("?guess=")) {
+    show(url.replace("?guess=", "?answer="), "push");
+    return true;
+  }
   const { first, last, end } = control.dataset;
-  if (!first || !last || !end) return isPlayer && show(url, "replace");
-  if (!isPlayer && matchMedia("(prefers-reduced-motion: reduce)").matches) return false;
+  if (!first || !last || !end) {
+    if (isPlayer) show(url, "replace");
+    return isPlayer;
+  }
+  const jumps = awaitsEngine() || matchMedia("(prefers-reduced-motion: reduce)").matches;
+  if (jumps && !isPlayer) return false;
   const pace = Math.max(fastest, Math.min(slowest, longest / (+last - +first)));
   way = { step: +first, last: +last, end, pace, show };
   root.toggleAttribute("data-playing", true);
-  return advance(isPlayer ? "replace" : "push");
+  advance(isPlayer ? "replace" : "push");
+  return true;
 }
 
 /**
@@ -44,11 +54,10 @@ export function play(control, url, show) {
  * @param {string} how what the history does with it
  */
 function advance(how) {
-  if (!way) return false;
+  if (!way) return;
   const { step, last, end, show } = way;
-  const isShown = show(step < last ? `${end}${end.includes("?") ? "&" : "?"}k=${step}` : end, how);
-  if (!isShown || step === last) stop();
-  return isShown;
+  show(step < last ? `${end}${end.includes("?") ? "&" : "?"}k=${step}` : end, how);
+  if (step === last) stop();
 }
 
 /** Is called when a page has arrived. The next step waits for it, so a slow network loses none. */
@@ -67,3 +76,12 @@ export function stop() {
   way = null;
   root.removeAttribute("data-playing");
 }
+
+/** Goes on with a way that a page load has interrupted. */
+export function resumeChapter() {
+  carryOver(() => (way ? "#resume" : ""));
+  if (!isPlaceholder() && takeFragment("resume")) document.getElementById("replay")?.click();
+}
+
+// The second click of a double click must not undo the first.
+addEventListener("click", (e) => e.detail > 1 && e.target instanceof Element && e.target.closest("#replay") && e.preventDefault(), true);

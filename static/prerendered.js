@@ -1,0 +1,56 @@
+// Answers the presses on a static site while site.js is still loading the engine.
+
+/**
+ * @typedef {object} Answer
+ * @property {string} url the canonical address
+ * @property {string} html has the element #view; "" if the address has to be loaded as a page
+ * @property {string | null} build of the program that has answered
+ */
+
+const { dataset } = document.documentElement;
+const maxSilence = 30000; // milliseconds; a worker that stops may leave a request without an answer
+
+/** Reports whether this is a written page whose engine is still loading. */
+export const awaitsEngine = () => Boolean(dataset.site) && dataset.site !== "engine" && !dataset.engine;
+
+/** Reports whether this page only stands in for that of its address, which site.js is going to load. */
+export const isPlaceholder = () => dataset.waiting === "page";
+
+/** @param {"worker" | "engine"} type what site.js announces when it is ready */
+const announced = (type) => new Promise((resolve) => addEventListener(type, resolve, { once: true }));
+
+/** Resolves when the engine answers the requests of this page. */
+export async function engineReady() {
+  if (awaitsEngine()) await announced("engine");
+}
+
+/**
+ * Has site.js show or hide its notice, which has the progress of the download, or why it has failed.
+ * @param {boolean} waits
+ */
+const reportWaiting = (waits) => dispatchEvent(new CustomEvent("early-press", { detail: waits }));
+
+/**
+ * Returns the prerendered page of an address. Without one, it returns null when the engine is ready.
+ * @param {string} url
+ * @param {AbortSignal} signal
+ * @returns {Promise<Answer | null>}
+ */
+export async function askBeforeEngine(url, signal) {
+  if (!awaitsEngine()) return null;
+  if (!dataset.worker) {
+    reportWaiting(true);
+    await announced("worker");
+  }
+  const answer = await fetchPrerendered(url).catch(() => null);
+  if (!signal.aborted && awaitsEngine()) reportWaiting(!answer);
+  if (!answer) await engineReady();
+  return answer;
+}
+
+/** @param {string} url */
+async function fetchPrerendered(url) {
+  const response = await fetch(`${dataset.socket}?page=${encodeURIComponent(location.origin + url)}`, { signal: AbortSignal.timeout(maxSilence) });
+  const canonical = response.headers.get("Content-Location");
+  return canonical ? { url: canonical, html: await response.text(), build: response.headers.get("X-Build") } : null;
+}

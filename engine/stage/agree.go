@@ -59,7 +59,9 @@ func (b *Band) Agreement(step int, outlook string) (verdict string, differ bool)
 	case b.moodAt(step) == moodConverged:
 		verdict = "The replicas have converged."
 	case relation == replicas.Lags && outlook != "":
-		verdict = compared.Summary() + "."
+		if who := compared.Summary(); who != "" {
+			verdict = who + "."
+		}
 	case b.replicas.HasData():
 		verdict = compared.Sentence()
 	case relation == replicas.Same:

@@ -83,7 +83,7 @@ func signFits(sign string, differs, isCompared bool) bool {
 	switch {
 	case sign == "" || !isCompared:
 		return sign == "" && !isCompared
-	case strings.HasSuffix(sign, " same"):
+	case strings.HasSuffix(sign, " same"), strings.HasSuffix(sign, " same chunks"):
 		return !differs
 	case strings.HasSuffix(sign, " same entries"), strings.HasSuffix(sign, "damaged"), strings.HasSuffix(sign, "too much"):
 		return true // these are about more than the cells
@@ -132,20 +132,27 @@ func TestSignsFollowTheCells(t *testing.T) {
 
 var bandPath = regexp.MustCompile(`<path class="([\w-]+)" d="([^"]*)"`)
 
+// laneAt returns the CSS class of the lane at a step.
+func laneAt(t *testing.T, f *analysis.Forecast, step int) string {
+	t.Helper()
+	// Only this step has a width.
+	band := stage.NewOutcomeBand(f, f.Trace.Len()).Along(func(n int) int { return stage.TimelineWidth * min(max(n-step, 0), 1) })
+	got := ""
+	for _, path := range bandPath.FindAllStringSubmatch(render(t, band.Render()), -1) {
+		if strings.Contains(path[2], "M0 5H1000") || strings.Contains(path[2], "M1 5H1000") {
+			got = path[1]
+		}
+	}
+	return got
+}
+
 func TestLaneFollowsTheRun(t *testing.T) {
 	moods := map[replicas.Relation]string{replicas.Same: "agree", replicas.SameData: "agree", replicas.Lags: "lag",
 		replicas.Damaged: "damage", replicas.Conflict: "differ", replicas.Diverged: "diverged"}
 	eachRandomRun(t, func(t *testing.T, account *analysis.Account) {
 		f := account.Forecast
 		for step := range f.Trace.Steps {
-			// Only this step has a width.
-			band := stage.NewOutcomeBand(f, f.Trace.Len()).Along(func(n int) int { return stage.TimelineWidth * min(max(n-step, 0), 1) })
-			got := ""
-			for _, path := range bandPath.FindAllStringSubmatch(render(t, band.Render()), -1) {
-				if strings.Contains(path[2], "M0 5H1000") || strings.Contains(path[2], "M1 5H1000") {
-					got = path[1]
-				}
-			}
+			got := laneAt(t, f, step)
 			want := []string{moods[f.Replicas().At(step).Relation()]}
 			switch {
 			case f.At(step) == analysis.Harm:

@@ -3,6 +3,7 @@ package replicas
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 )
 
@@ -63,17 +64,25 @@ func clause(names []string, singular, plural string) string {
 }
 
 // Summary returns a few words on who lags, is damaged or is down, such as "om2 lags". It is "" if the
-// relation concerns no replica in particular.
+// relation concerns no replica in particular, as when each lags in another place.
 func (s *Step) Summary() string {
 	switch c := s.decidingColumn(); c.Relation {
 	case Lags:
-		return clause(c.names, "lags", "lag")
+		if s.lagsOnlyOn(c.names) {
+			return clause(c.names, "lags", "lag")
+		}
 	case Damaged:
 		return c.Sign()
 	case Same, SameData:
 		return clause(s.shot.down, "is down", "are down")
 	}
 	return ""
+}
+
+// lagsOnlyOn reports whether no column says that a replica other than the named ones lags.
+func (s *Step) lagsOnlyOn(names []string) bool {
+	isOther := func(name string) bool { return !slices.Contains(names, name) }
+	return !slices.ContainsFunc(s.Columns, func(c Column) bool { return c.Relation == Lags && slices.ContainsFunc(c.names, isOther) })
 }
 
 // Sentence says how the replicas compare, and who lags in what. It is "" if nothing is compared.
@@ -84,8 +93,8 @@ func (s *Step) Sentence() string {
 	case Differs:
 		return "The replicas differ in “" + c.Title + "”."
 	case Lags:
-		if damaged, ok := s.firstColumn(Damaged); ok {
-			return damaged.Sign() + ". " + c.lagSentence()
+		if damaged, ok := s.firstColumn(Damaged); ok { // they may lag in that place too, so none is named
+			return damaged.Sign() + ". " + clause(c.names, "lags", "lag") + "."
 		}
 		return c.lagSentence()
 	case Conflict:

@@ -1,0 +1,51 @@
+package replicas_test
+
+import (
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/internal/replicas"
+	"interleave/engine/scene"
+)
+
+// compareTwo compares the nodes a and b, which have a place for each pair of data.
+func compareTwo(pairs ...[2]scene.Data) *replicas.Step {
+	nodes := []scene.Node{{Key: "a", Title: "a"}, {Key: "b", Title: "b"}}
+	for column, pair := range pairs {
+		for i := range nodes {
+			nodes[i].Places = append(nodes[i].Places, scene.Place{Title: string(rune('X' + column)), Data: &pair[i]})
+		}
+	}
+	return replicas.OfScene(&engine.Scenario{}, scene.Scene{Nodes: nodes})
+}
+
+func TestEachIndexCanLag(t *testing.T) {
+	const indexes = 3
+	for index := range indexes {
+		for ahead, want := range []string{"b lags", "a lags"} {
+			pair := [2]scene.Data{{Progress: make([]scene.Progress, indexes)}, {Progress: make([]scene.Progress, indexes)}}
+			pair[ahead].Progress[index].Index = 1
+			if got := compareTwo(pair).Summary(); got != want {
+				t.Errorf("index %d: got %q, want %q", index, got, want)
+			}
+		}
+	}
+}
+
+func TestWordsForSeveralPlaces(t *testing.T) {
+	full, empty := scene.Data{Content: []string{"x"}}, scene.Data{Content: []string{""}}
+	damaged := scene.Data{Content: full.Content, Damaged: []int{0}}
+	for _, c := range []struct {
+		name              string
+		places            [][2]scene.Data
+		summary, sentence string
+	}{
+		{"one lags in both", [][2]scene.Data{{full, empty}, {full, empty}}, "b lags", "b lags in “X”."},
+		{"each lags in one", [][2]scene.Data{{full, empty}, {empty, full}}, "", "b lags in “X”."},
+		{"damage hides a lag", [][2]scene.Data{{damaged, empty}, {full, empty}}, "b lags", "a is damaged. b lags."},
+	} {
+		if got := compareTwo(c.places...); got.Summary() != c.summary || got.Sentence() != c.sentence {
+			t.Errorf("%s: got %q and %q, want %q and %q", c.name, got.Summary(), got.Sentence(), c.summary, c.sentence)
+		}
+	}
+}

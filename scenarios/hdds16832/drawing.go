@@ -83,7 +83,7 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 	if o.process != up {
 		node.Role, node.Leads = "", false
 	}
-	node.Uncompared = node.Condition == scene.Stopped // it has left the ring
+	node.Uncompared = node.Condition == scene.Stopped || node.Condition == scene.NotStarted // it is not in the ring
 	blame := m.harmAndCauseFlags(s, x, c)
 	peers, provider := o.members.DrawPeers(&m.rules[x], func(peer int8) scene.Flag {
 		if blame.strandedByProvider && peer == s.leader() {

@@ -233,10 +233,14 @@ func (d omDrawing) drawTables() []scene.Place {
 
 // drawKeys returns a slot for each key of a table that has the writes in (after, through] of the log.
 func (d omDrawing) drawKeys(cell string, after, through int8, look scene.Look) []scene.Item {
+	missing := "absent"
+	if look == scene.Memory {
+		missing = "–" // a key that is not cached may still exist
+	}
 	var items []scene.Item
 	for w := int8(1); w <= d.maxWrites(); w++ {
 		key := d.key + "/" + cell + "/" + writeName(w)
-		item := scene.Item{Text: writeName(w), Sub: "absent", Look: scene.Absent, Cells: []string{key}}
+		item := scene.Item{Text: writeName(w), Sub: missing, Look: scene.Absent, Cells: []string{key}}
 		if i := d.indexOfWrite(d.log, w); i > after && i <= through {
 			item.ID, item.From, item.Sub, item.Look = key, d.key+"/"+writeName(w), "present", look
 		}

@@ -22,7 +22,7 @@ const (
 // Scenes checks the declared drawing on every preset and on random runs of every declared setup.
 // Its layout must be the same in all states of a setup. Each place must follow from the cells that
 // it names, unless it recalls the run. The harm must be marked while a rule is broken, and nothing otherwise.
-// Each term must be in the glossary. A draft may have no Scene.
+// Each term must be in the glossary, and the subject of each key event must be drawn. A draft may have no Scene.
 //
 // If agree is not nil, it gets each state and returns an error where drawing and cells disagree.
 func Scenes(t *testing.T, s *engine.Scenario, agree func(engine.Setup, engine.View, scene.Scene) error) {
@@ -108,6 +108,9 @@ func (c *sceneChecker) check(run engine.Trace, n int) error {
 	if err := cmp.Or(checkHarmMatchesVerdicts(drawing, run.Steps[n].Verdicts), checkTimeline(c.setup.Scenario(), run, n)); err != nil {
 		return err
 	}
+	if err := checkSubject(drawing, run.KeyEvent(n).Subject); err != nil {
+		return err
+	}
 	ids := map[string]bool{}
 	for _, node := range drawing.Nodes {
 		for _, place := range node.Places {
@@ -134,6 +137,26 @@ func checkTimeline(s *engine.Scenario, run engine.Trace, n int) error {
 		}
 	}
 	return nil
+}
+
+// checkSubject returns an error if a key event's subject is not drawn. The stage would silently mark
+// something else.
+func checkSubject(drawing scene.Scene, subject string) error {
+	if subject == "" {
+		return nil
+	}
+	isFirstOf := func(cells []string) bool { return slices.Index(cells, subject) == 0 }
+	shows := func(p scene.Place) bool {
+		return isFirstOf(p.Cells) ||
+			slices.ContainsFunc(p.Items, func(item scene.Item) bool { return isFirstOf(item.Cells) }) ||
+			slices.ContainsFunc(p.Marks, func(mark scene.Mark) bool { return isFirstOf(mark.Cells) })
+	}
+	for _, node := range drawing.Nodes {
+		if node.Key == subject || slices.ContainsFunc(node.Places, shows) {
+			return nil
+		}
+	}
+	return fmt.Errorf("the Subject %q of a key event is not drawn: name a node, or the first cell of a place, an item or a mark", subject)
 }
 
 // checkTerms returns an error if a place names a term that the glossary lacks. The stage would

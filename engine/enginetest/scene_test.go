@@ -23,3 +23,19 @@ func TestLayoutChangeNamesItsPlace(t *testing.T) {
 		}
 	}
 }
+
+func TestSubjectMustBeDrawn(t *testing.T) {
+	drawing := scene.Scene{Nodes: []scene.Node{{Key: "n1", Places: []scene.Place{{
+		Cells: []string{"n1/log"},
+		Items: []scene.Item{{Cells: []string{"n1/log/1", "n1/term"}}},
+		Marks: []scene.Mark{{Cells: []string{"n1/commit"}}},
+	}}}}}
+	for subject, isValid := range map[string]bool{
+		"": true, "n1": true, "n1/log": true, "n1/log/1": true, "n1/commit": true,
+		"n2": false, "n1/log/2": false, "n1/term": false,
+	} {
+		if err := checkSubject(drawing, subject); (err == nil) != isValid {
+			t.Errorf("subject %q: got %v", subject, err)
+		}
+	}
+}

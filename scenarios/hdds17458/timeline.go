@@ -66,6 +66,7 @@ func (m *model) appliedKeyEvent(name string, was, o *om.OM) (key engine.KeyEvent
 		key.Name, key.Caption = "Applies purge", kit.Only(hasMarker(o), name+" purges the snapshot, which puts a delete marker in its cache")
 		key.Subject = name + "/snapshot-info-cache/" + om.Snapshots[m.log.At(o.Applied).Snapshot]
 	case op != om.DeleteBucket:
+		return engine.KeyEvent{}
 	case answer == om.OK && was.Waiting:
 		key.Name, key.Caption = "DeleteBucket: OK", "After its flush, "+name+" finds no snapshot, and deletes the bucket"
 	case answer == om.OK:

@@ -99,7 +99,7 @@ func (w walkthrough) judgedNotes(yield func(int, judgedNote) bool) {
 			}
 			account := analysis.NewAccount(source, at)
 			r = account.Run()
-			frames = newFrameDrawer(account, stage.NewBand(at.Scenario, r.Trace))
+			frames = newFrameDrawer(account, bandOf(account))
 		}
 		where := strings.TrimSuffix(fmt.Sprintf("Step %d, %s", at.Step, stop.Version()), ", ")
 		if revision, state := at.Stale(r.Trace.View(at.Step)); revision || state || stop.Problem != "" || at.Unknown != nil {
@@ -124,3 +124,11 @@ func (w walkthrough) title() string {
 }
 
 func setupPhrase(setup engine.Setup) string { return "with the setup " + setup.Words() }
+
+// bandOf returns the band of a run's own steps. That of a model knows whether the run converges.
+func bandOf(account *analysis.Account) *stage.Band {
+	if f := account.Forecast; f != nil {
+		return stage.NewOutcomeBand(f, f.Own)
+	}
+	return stage.NewBand(account.At.Scenario, account.Run().Trace)
+}

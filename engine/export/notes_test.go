@@ -126,3 +126,10 @@ func TestLegendOfNotesHasOnlyWhatTheyUse(t *testing.T) {
 		t.Errorf("the legend of the start is %s, and that of the harm %s", start, harm)
 	}
 }
+
+func TestNoteAnnouncesConvergence(t *testing.T) {
+	d := notes.Draft{Notes: []notes.Note{{Title: "x", Text: "x", At: "p=patched"}}}
+	if file := writeNotes(t, "html", d); !strings.Contains(file, "The replicas have converged.") {
+		t.Error("the note on the last step of the patched run does not say that it has converged")
+	}
+}

@@ -51,6 +51,7 @@ func TestLegendOfAStep(t *testing.T) {
 		{"/s/hdds-17458?p=patched", "has recovered", false},
 		{"/s/hdds-17458?k=0&p=report", "damaged", false},
 		{"/s/hdds-16810?k=0&p=report", "damaged", true},
+		{"/s/hdds-16810?v=d1-start.gone-b0", "is damaged", true},
 		{"/s/hdds-16810?k=12&p=report", "differs in the other run", false},
 		{"/s/hdds-16810?k=12&w=patched&p=report", "differs in the other run", true},
 	} {

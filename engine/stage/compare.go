@@ -14,10 +14,13 @@ type sign struct{ class, text string }
 // relationClasses has the CSS class that colours a sign, or the head of a slot.
 var relationClasses = [...]string{
 	replicas.Same: "same", replicas.SameData: "same", replicas.Differs: "differs", replicas.Lags: "lags",
-	replicas.Damaged: "is-damaged", replicas.Conflict: "differs", replicas.Diverged: "diverged",
+	replicas.Damaged: damagedClass, replicas.Conflict: "differs", replicas.Diverged: "diverged",
 }
 
-const convergedClass = "again"
+const (
+	convergedClass = "again"
+	damagedClass   = "is-damaged"
+)
 
 // compareReplicas returns the comparison at one step of t.
 func compareReplicas(s *engine.Scenario, t engine.Trace, step int) *replicas.Step {

@@ -55,7 +55,7 @@ var signLegend = []struct {
 	{sign{"same", "= same"}, "all replicas have the same here. Caches with the “same data” give equal reads"},
 	{sign{"lags", "lags"}, "a replica has come less far, and agrees up to there"},
 	{sign{"differs", "≠ conflict"}, "uncommitted entries differ, which the protocol may still repair"},
-	{sign{"is-damaged", "is damaged"}, "a fault has damaged a replica’s data"},
+	{sign{damagedClass, "is damaged"}, "a fault has damaged a replica’s data"},
 	{sign{"diverged", "✕ diverged"}, "the content differs at a position that both replicas have reached"},
 	{sign{convergedClass, "✓ same"}, "the run has converged"},
 }
@@ -74,7 +74,7 @@ func (s *Stage) UsedSigns(o Options) (signs Signs) {
 			if r.isBlankedByOptions(n, p.Place) {
 				continue
 			}
-			signs |= p.signs
+			signs |= p.signs | signDamaged.onlyIf(p.Data != nil && len(p.Data.Damaged) > 0)
 			for _, item := range slices.Concat(p.rows...) {
 				signs |= item.signs
 			}

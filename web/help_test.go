@@ -78,9 +78,9 @@ func TestCardDrawings(t *testing.T) {
 	for id, shows := range map[string]string{
 		"hdds-17458": `returns ✕ diverged om1 OK om2 CONTAINS_ SNAPSHOT failure .* om2 delete marker snapshot, deleted, cause`,
 		"hdds-17579": `KEY_NOT_FOUND .*failure .* om2 .* waits`,
-		"hdds-16832": `om1 is behind .* Exception failure`,
+		"hdds-16832": `om1 lacks 5 entries .* Exception failure`,
 		"hdds-16804": `^d1 .* reconcile c1 term 2 deleted, failure .* reconcile c1 term 1 deleted, cause`,
-		"hdds-16810": ` d3 intact .* missing chunk 2, not there, failure .* BCSID ✕ diverged d2 0 d3 4 failure`,
+		"hdds-16810": ` d3 intact .* missing chunk 2, not there, failure .* BCSID ✕ d3 claims too much d2 0 d3 4 failure`,
 	} {
 		if got := cardDrawing(t, reading(), id); !regexp.MustCompile(shows).MatchString(got) {
 			t.Errorf("the card of %s shows %q, want %q", id, got, shows)

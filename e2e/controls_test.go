@@ -62,7 +62,7 @@ var controls = []struct {
 	{"next event", ".stage .event", nil},
 	{"server log", ".logged", []string{"#log>summary"}},
 	{"legend", "#legend li", []string{"#show-legend"}},
-	{"why an event cannot happen", "#events-om2 .off", []string{"[data-node=om2] .events>.more"}},
+	{"why an event cannot happen", "#events-om2 .off", []string{"[data-node=om2] .node-menu"}},
 	{"version of a component", "#switch-om1 button", []string{"[popovertarget=switch-om1]"}},
 	{"one version on all components", "#switch-om1 [value='all.wait']", []string{"[popovertarget=switch-om1]"}},
 	{"history of any value", ".board th>button", []string{"#still>summary"}},

@@ -7,33 +7,49 @@ import (
 	"testing"
 )
 
-// stageFaults lists the texts of a stage that are cut, small, outside their box, or on top of each other.
+// stageFaults lists the texts of a stage that are cut, small, outside their box, on top of each other or
+// crossed by a border, and a failure that is out of sight.
 const stageFaults = `(() => {
 	const out = [], texts = [], all = (selector, root = document) => [...root.querySelectorAll(selector)].filter((e) => e.checkVisibility());
 	const isClipped = (e) => e && (getComputedStyle(e).clipPath !== "none" || isClipped(e.parentElement));
 	const exceeds = (r, box, slack) => r.left < box.left - 1 || r.right > box.right + 1 || r.top < box.top - slack || r.bottom > box.bottom + slack;
+	const meets = (a, b) => a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom - 4 && b.top < a.bottom - 4;
+	const layer = (e) => (dock => dock && getComputedStyle(dock).position === "sticky" ? dock : null)(e.closest(".dock")); // it floats over the rest
+	const outlines = all(".stage :is(.thing, .node, .event, .idle[data-tip], .message)").flatMap((e) => {
+		const continues = (next) => next?.matches(".joins") && next.matches(".changed") === next.previousElementSibling.matches(".changed");
+		if (continues(e)) return [];
+		let last = e;
+		while (continues(last.nextElementSibling)) last = last.nextElementSibling;
+		return [{e, r: {...e.getBoundingClientRect().toJSON(), right: last.getBoundingClientRect().right}}];
+	});
+	for (const e of all(".stage .thing.cause.badged")) {
+		const tag = getComputedStyle(e, "::after"), box = e.getBoundingClientRect(), [left, top, width, height] = [tag.left, tag.top, tag.width, tag.height].map(parseFloat);
+		if (tag.position === "absolute") texts.push({e, text: "the tag", r: new DOMRect(box.left + left, box.top + top, width, height)});
+	}
 	for (const stage of all(".stage")) for (const w = document.createTreeWalker(stage, NodeFilter.SHOW_TEXT); w.nextNode();) {
 		const e = w.currentNode.parentElement, text = w.currentNode.textContent.trim(), range = document.createRange();
-		if (!text || !e.checkVisibility({visibilityProperty: true}) || isClipped(e) || e.closest("svg, .sent, .var, .across, .places .caption, .places .hint")) continue;
+		if (!text || !e.checkVisibility({visibilityProperty: true}) || isClipped(e) || e.closest("title, .covered, .var, .across")) continue;
 		if (parseFloat(getComputedStyle(e).fontSize) < 12) out.push("small: " + text);
 		range.selectNodeContents(w.currentNode);
-		const box = (e.closest(".word, .edge, .event-label") ? stage : e.closest(".thing, .event, .heads > *, .caption i, .node") ?? stage).getBoundingClientRect();
+		const box = (e.closest(".word") ? stage : e.closest(".event-label")?.closest(".node") ?? e.closest(".thing, .event, .idle, .heads > *, .caption, .sent, .places .hint, .node") ?? stage).getBoundingClientRect();
 		for (const r of range.getClientRects()) {
 			if (r.width < 1) continue;
 			if (exceeds(r, box, 3)) out.push("outside its box: " + text);
-			for (const other of texts) if (other.e !== e && r.left < other.r.right - 1 && other.r.left < r.right - 1 && r.top < other.r.bottom - 4 && other.r.top < r.bottom - 4) out.push(text + " lies on " + other.text);
+			for (const other of texts) if (other.e !== e && meets(r, other.r) && layer(e) === layer(other.e)) out.push(text + " lies on " + other.text);
+			if (!e.closest(".cover") && outlines.some((o) => meets(r, o.r) && exceeds(r, o.r, 3) && layer(e) === layer(o.e))) out.push("a border crosses " + text);
 			texts.push({e, r, text});
 		}
 	}
 	for (const node of all(".stage .node")) {
-		for (const e of all(".head > *, .switch, .ver, .event-slot, .events > .more", node)) if (e.offsetWidth && exceeds(e.getBoundingClientRect(), node.getBoundingClientRect(), 1)) out.push("outside its node: " + e.textContent);
-		for (const e of all(".event-label", node)) if (exceeds(e.getBoundingClientRect(), node.getBoundingClientRect(), 30)) out.push("label outside its node: " + e.textContent);
+		for (const e of all(".head > *, .switch, .ver, .event-slot, .node-menu", node)) if (e.offsetWidth && exceeds(e.getBoundingClientRect(), node.getBoundingClientRect(), 1)) out.push("outside its node: " + e.textContent);
 		const labels = all(".event-slot>.event>.command", node).map((e) => e.textContent);
 		if (new Set(labels).size < labels.length) out.push("alike: " + labels);
 	}
+	const failure = document.querySelector(".page .mid .harm.badged"), floor = failure && (all(".dock").find(layer) ?? document.querySelector(".time")).getBoundingClientRect().top;
+	if (failure && (!failure.checkVisibility() || failure.getBoundingClientRect().bottom > floor + 1)) out.push("the failure is out of sight");
 	for (const e of all(".verdict>div, .ending")) if (e.scrollHeight > e.clientHeight + 1) out.push("cut: " + e.innerText);
 	for (const e of all(".mid")) if (e.scrollWidth > e.clientWidth) out.push("the stage scrolls sideways");
-	return out.join("; ");
+	return [...new Set(out)].join("; ");
 })()`
 
 // TestStageFits measures states that have many nodes, long values and full queues in each window.
@@ -48,8 +64,13 @@ func TestStageFits(t *testing.T) {
 		"17458?k=15&p=patched", "16832?p=patched", "16804?k=67&p=patched", "16804?p=patched", "16810?p=patched",
 		"17458?v=oms.3.entry5.delete-volume&e=a1.a1.a1.s1.f1.f1.f1.e1.e1",
 		"17458?v=om1.cache-over-db.om2.cache-over-db.install.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2.s2",
+		"16092?k=23&p=lost-blocks", "17458?k=13&p=report", "16810?v=layout.suite.spare.on.scm.on&k=12&p=report", "17579?k=8&p=minimal-no-backlog",
+		"etcd-13766?p=limit", "kafka-kip-101?p=kip-279",
 	} {
-		tb.open(base + "/s/hdds-" + state)
+		if state[0] == '1' {
+			state = "hdds-" + state
+		}
+		tb.open(base + "/s/" + state)
 		for _, size := range [][2]int{{1920, 950}, {1440, 780}, {1366, 650}, {1280, 720}, {1024, 768}, {820, 1180}, {390, 844}} {
 			tb.size(size[0], size[1])
 			if faults := eval[string](tb, stageFaults); faults != "" {

@@ -6,14 +6,41 @@ import (
 	"fmt"
 	"testing"
 
+	"interleave/scenarios"
+
 	"github.com/chromedp/chromedp/kb"
 )
 
-// slotBoxes lists where each slot and each menu button stands in its node.
-const slotBoxes = `[...document.querySelectorAll(".stage :is(.event-slot, .event-slot>*, .events>.more)")].map((e) => {
+// slotBoxes lists where each slot stands in its node.
+const slotBoxes = `[...document.querySelectorAll(".stage :is(.event-slot, .event-slot>*)")].map((e) => {
 	const box = e.getBoundingClientRect(), foot = e.closest(".events").getBoundingClientRect(), node = e.closest(".node").getBoundingClientRect();
 	return [box.left - node.left, box.top - foot.top, box.width, box.height].map(Math.round).join(" ");
 }).join("; ")`
+
+// TestSlotsHoldStill checks that the slots have the same boxes all along the run of each report.
+func TestSlotsHoldStill(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOn)
+	for _, s := range scenarios.All() {
+		_, schedule, _ := s.Preset("report")
+		first := map[[2]int]string{}
+		for _, step := range []int{0, len(schedule) / 2, len(schedule) - 1} {
+			tb.open(fmt.Sprintf("%s/s/%s?k=%d&p=report", base, s.ID, step))
+			tb.wait(".event-slot>.planned")
+			for _, size := range [][2]int{{1280, 720}, {390, 844}} {
+				tb.size(size[0], size[1])
+				if size[0] == 1280 && !eval[bool](tb, `document.querySelector(".stage").getBoundingClientRect().bottom <= document.getElementById("schedule").getBoundingClientRect().top`) {
+					t.Errorf("%s: the timeline covers the stage at step %d", s.ID, step)
+				}
+				if boxes := eval[string](tb, slotBoxes); step == 0 {
+					first[size] = boxes
+				} else if boxes != first[size] {
+					t.Errorf("%s at %v: the slots have moved at step %d:\n%s\n%s", s.ID, size, step, first[size], boxes)
+				}
+			}
+		}
+	}
+}
 
 // TestSlotKeepsItsKind presses one slot until it is empty, by mouse and by keyboard.
 func TestSlotKeepsItsKind(t *testing.T) {
@@ -34,7 +61,7 @@ func TestSlotKeepsItsKind(t *testing.T) {
 		if s == scriptOn {
 			want(t, "the slot that has the keyboard", eval[string](tb, `document.activeElement.parentElement.id`), "slot-om2-1")
 		}
-		want(t, "the text of a blank slot", eval[string](tb, `document.getElementById("slot-om2-1").textContent.trim()`), "")
+		want(t, "the text of an idle slot", tb.text("#slot-om2-1>[aria-disabled][data-tip]"), "Apply")
 		tb.click("#events-om2-button")
 		tb.wait("#events-om2:popover-open .off")
 		says(t, tb, "#events-om2 .off", "om2 applies the next entry")

@@ -53,11 +53,11 @@ func TestWindowHoldsTheFailure(t *testing.T) {
 	base, tb := common(t), newTab(t, scriptOff)
 	for _, s := range scenarios.All() {
 		openFailure(tb, base, s.ID)
-		for _, size := range [][2]int{{1366, 650}, {1440, 780}} {
+		for _, size := range [][2]int{{1366, 650}, {1280, 720}, {1440, 780}} {
 			tb.size(size[0], size[1])
-			wantInSight(t, tb, ".verdict h1", "#verdict", ".stage :is(.name, .event-slot>.event, .events>.more)", ".stage :is(.harm, .cause).badged",
+			wantInSight(t, tb, ".verdict h1", "#verdict", ".stage :is(.name, .event-slot>.event, .node-menu)", ".stage :is(.harm, .cause).badged",
 				"#go-back", "#go-forward", ".time .lines", "#ending-first", "#ending-second", "#order")
-			want(t, "what scrolls in "+s.ID, scrolled(tb, "html, .verdict>div, .ending"), "")
+			want(t, "what scrolls in "+s.ID, scrolled(tb, "html, .mid, .verdict>div, .ending"), "")
 		}
 		tb.size(1440, 900)
 		want(t, "what scrolls in a large window in "+s.ID, scrolled(tb, ".mid"), "")
@@ -68,13 +68,15 @@ func TestWindowHoldsTheFailure(t *testing.T) {
 func TestWindowHoldsBothVersions(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOff)
-	tb.size(1440, 780)
 	for _, s := range scenarios.All() {
+		tb.size(1440, 780)
 		openFailure(tb, base, s.ID)
 		tb.click("#side-by-side")
 		want(t, "whether the panel is open", visible(tb, "#side"), false)
 		wantInSight(t, tb, ".pair h2", ".pair .stage", "#side-by-side", ".time .lines")
 		want(t, "what scrolls in "+s.ID, scrolled(tb, "html, .verdict>div"), "")
+		tb.size(1366, 650)
+		wantInSight(t, tb, ".pair h2", ".pair :is(.column .place, .badged)")
 	}
 }
 

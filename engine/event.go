@@ -110,7 +110,7 @@ func eventCode(key string, args []Arg) string {
 // action are in the node's menu.
 type EventKind struct {
 	Actions []string // by name; the slot shows an event of the first one that can happen
-	Idle    string   // the kind in one verb, such as "flush"; pages do not show it
+	Idle    string   // the kind in one verb, such as "flush", for its button while none can happen
 	// Widest is the longest [Words.Brief] of this kind, such as "flush 1–3". The slot keeps room for
 	// it, so that its neighbours hold still. If it is empty, the names of the actions decide.
 	Widest string

@@ -6,6 +6,7 @@ import { Idiomorph } from "./idiomorph.js";
 import { popped } from "./keys.js";
 import { view } from "./page.js";
 import { keepsStale } from "./parts.js";
+import { pointToChanges } from "./offscreen.js";
 import { slide } from "./stage.js";
 
 /** @typedef {{createHTML: (html: string) => string}} Policy */
@@ -71,7 +72,10 @@ export function morph(html, fills, passes) {
   const chapter = shown().dataset.chapter;
   const wasAnswered = find("#outcome");
   const options = { morphStyle: "outerHTML", restoreFocus: true, callbacks: passes ? passingCallbacks : callbacks };
-  const change = () => Idiomorph.morph(shown(), incoming, options);
+  const change = () => {
+    Idiomorph.morph(shown(), incoming, options);
+    pointToChanges();
+  };
   if (fills) change();
   else {
     for (const menu of document.querySelectorAll(`${popped}:not([data-stays])`)) /** @type {HTMLElement} */ (menu).hidePopover();

@@ -35,3 +35,13 @@ function markPointedEvents({ target }) {
 
 addEventListener("pointerover", markPointedEvents);
 addEventListener("focusin", markPointedEvents);
+
+/** @param {Event} event */
+function markPointedNode({ target }) {
+  const node = target instanceof Element ? target.closest(".replicas [data-node]")?.getAttribute("data-node") : null;
+  for (const part of document.querySelectorAll(".replicas [data-node]")) {
+    part.classList.toggle("is-pointed-at", part.getAttribute("data-node") === node);
+  }
+}
+
+addEventListener("pointerover", markPointedNode);

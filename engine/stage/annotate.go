@@ -51,7 +51,9 @@ func (a *Annotator) Annotate(s *Stage, step int) {
 		return
 	}
 	s.Judge(a.forecast.At(step))
-	s.initialFocus = a.focus
+	setup := a.forecast.Setup
+	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
+	s.initialFocus, s.hasOtherVersions = a.focus, setup != unpatched && a.shipped == nil
 	if run := a.forecast.Replicas(); run.HasData() {
 		s.comparison = func() *replicas.Step { return run.At(step) }
 	}

@@ -1,6 +1,7 @@
 package stage
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 	"unicode"
@@ -12,12 +13,9 @@ import (
 // Em is a width in units of the stage's font size.
 type Em float64
 
-// smallText is the size of second lines, heads and labels. It must match stage.css.
-const smallText Em = 0.92
-
 // longName is the length beyond which a value may wrap inside an identifier, such as the name of an
 // exception.
-const longName = 14
+const longName = 8
 
 // maxRowSlots is the number of slots beyond which a row without marks may wrap.
 const maxRowSlots = 4
@@ -65,21 +63,44 @@ func (w Em) From() string { return w.breakpointClass("from") }
 // Below returns the CSS class that shows an element only if its container is narrower than w.
 func (w Em) Below() string { return w.breakpointClass("below") }
 
-// unbreakableWidth returns the width of the longest part of a text that no line break can divide.
-func unbreakableWidth(text string) Em {
-	var longest Em
-	for _, piece := range splitIdentifiers(text) {
-		longest = max(longest, longestWordWidth(piece))
+// wrappedWidth returns the least width in which some texts, each on lines of its own, take at most so many lines.
+func wrappedWidth(lines int, texts ...string) Em {
+	var paragraphs [][]Em
+	var width Em
+	for _, text := range texts {
+		if words := wordWidths(text); words != nil {
+			paragraphs, width = append(paragraphs, words), max(width, slices.Max(words))
+		}
 	}
-	return longest
+	for countLines(paragraphs, width) > max(lines, len(paragraphs)) {
+		width += 0.25
+	}
+	return width
 }
 
-func longestWordWidth(text string) Em {
-	var longest Em
-	for word := range strings.FieldsSeq(text) {
-		longest = max(longest, TextWidth(word))
+// wordWidths returns the widths of the parts of a text that no line break can divide.
+func wordWidths(text string) (widths []Em) {
+	for _, piece := range splitIdentifiers(text) {
+		for word := range strings.SplitAfterSeq(piece, " ") {
+			if word != "" {
+				widths = append(widths, TextWidth(word))
+			}
+		}
 	}
-	return longest
+	return widths
+}
+
+func countLines(paragraphs [][]Em, width Em) (lines int) {
+	for _, words := range paragraphs {
+		var free Em
+		for _, word := range words {
+			if word > free {
+				lines, free = lines+1, width
+			}
+			free -= word
+		}
+	}
+	return lines
 }
 
 // splitIdentifiers splits text where a line may break inside an identifier: after an underscore,

@@ -1,6 +1,7 @@
 package stage
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -28,11 +29,11 @@ type rowMessages struct {
 	words  []messageWords
 }
 
-type messageWords struct{ text, class string }
+type messageWords struct{ text, class, sender string }
 
 // messagesInRow returns the arrows that touch a row. Those of one sender share a lane, so that a
-// broadcast is one arrow with several heads. The words of a message stand at its receiver, or at its
-// sender if only that is a replica. A message to or from a card has no arrow.
+// broadcast is one arrow with several heads. The words of a message stand on its arrow. A message
+// to or from a card has no arrow.
 func (r *renderer) messagesInRow(t *table, row int) (m rowMessages) {
 	var senders []string
 	for _, route := range r.routes {
@@ -42,15 +43,30 @@ func (r *renderer) messagesInRow(t *table, row int) (m rowMessages) {
 		from, to := t.rowOf(route.from), t.rowOf(route.to)
 		isDrawn := func(key string) bool { return t.rowOf(key) != topRow || r.Scene.Node(key).Size == scene.Outside }
 		class := joinClasses(deliveryClasses[route.delivery], textIf(r.isHarmfulRoute(route), "fails"))
+		if route.delivery == unsent { // it stops at its words
+			to = from + cmp.Compare(to, from)
+		}
 		if piece := arrowPiece(row, from, to); piece != "" && from != to && isDrawn(route.from) && isDrawn(route.to) {
 			lane := "lane" + strconv.Itoa(slices.Index(senders, route.from)%gutterLanes)
 			m.pieces = append(m.pieces, joinClasses("wire", lane, piece, class))
 		}
-		if to == row && to != topRow || to == topRow && from == row {
-			m.words = append(m.words, messageWords{r.routeText(route), joinClasses("message", class)})
+		if row == wordsRow(from, to) {
+			m.words = append(m.words, messageWords{r.routeText(route), joinClasses("message", class), route.from})
 		}
 	}
 	return m
+}
+
+// wordsRow returns the row above which the words of a message stand: in the last gap that it crosses,
+// or at its sender if only that is a replica.
+func wordsRow(from, to int) int {
+	switch {
+	case to == topRow:
+		return max(from, 0)
+	case to < from:
+		return to + 1
+	}
+	return to
 }
 
 // An itemArrow leads from a cause to the value that has come from it. The zero value draws nothing.

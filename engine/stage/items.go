@@ -21,9 +21,10 @@ type highlight struct {
 type shownItem struct {
 	scene.Item
 	highlight
-	isHidden bool
-	slotName string  // the head above it, for a screen reader
-	word     barWord // in a log, if it is the middle of a stretch
+	isHidden  bool
+	noteClass string  // of its shippedNote
+	slotName  string  // the head above it, for a screen reader
+	word      barWord // in a log, if it is the middle of a stretch
 }
 
 // A shownMark is a mark that is ready to be rendered.

@@ -49,7 +49,7 @@ func (c *column) entryWord(i int, entry scene.Item, h head) string {
 }
 
 // joinEntries turns the entries of a log, in place, into a bar. Neighbours in the same state form one
-// stretch, whose word stands in its middle. What has just changed makes no difference to that.
+// stretch, whose word stands in its middle.
 func (c *column) joinEntries(entries []shownItem, heads []head, covered int) {
 	type state struct {
 		word          string
@@ -65,9 +65,6 @@ func (c *column) joinEntries(entries []shownItem, heads []head, covered int) {
 			entries[i].slotName = heads[i].String()
 		}
 		entries[i].Text, entries[i].Sub, entries[i].Term = "", "", ""
-		if e.signs&signChanged != 0 && e.Flag == scene.NoFlag && !isAbsent(e.Item) && i >= covered {
-			entries[i].Sub = entries[i].slotName // Its head may be several rows away.
-		}
 		entries[i].note = joinNotes(textIf(states[i].word != looks[e.Look].words && !e.isHidden, states[i].word), e.note)
 	}
 	for first := 0; first < len(entries); {
@@ -80,10 +77,25 @@ func (c *column) joinEntries(entries []shownItem, heads []head, covered int) {
 			entries[i].class = joinClasses(entries[i].class, textIf(i > first, "joins"), textIf(i < end-1, "goes-on"), textIf(isGap, "lacking"))
 		}
 		if from := max(first, covered); from < end && states[first].word != "" {
-			entries[(from+end)/2].word = newBarWord(states[first].word, end-from, len(entries))
+			part := longestUncutPart(entries[from:end])
+			part[len(part)/2].word = newBarWord(states[first].word, len(part), len(entries))
 		}
 		first = end
 	}
+}
+
+// longestUncutPart returns the longest part of a stretch through which no outline of a change runs.
+func longestUncutPart(stretch []shownItem) (longest []shownItem) {
+	first := 0
+	for i, e := range stretch {
+		if e.signs&signChanged != stretch[first].signs&signChanged {
+			first = i
+		}
+		if i+1-first > len(longest) {
+			longest = stretch[first : i+1]
+		}
+	}
+	return longest
 }
 
 // A barWord stands on the middle entry of a stretch.
@@ -91,7 +103,7 @@ type barWord struct{ text, class string }
 
 // newBarWord returns the word for a stretch of some entries. A bar that is too narrow for it leaves it out.
 func newBarWord(text string, stretch, entries int) barWord {
-	need := 0.92 * TextWidth(text) * Em(entries) / Em(stretch)
+	need := (TextWidth(text) + 0.3) * Em(entries) / Em(stretch)
 	return barWord{text, joinClasses("word", textIf(stretch%2 == 0, "between"), need.From())}
 }
 

@@ -3,8 +3,6 @@ package stage
 import (
 	"cmp"
 	"slices"
-
-	"interleave/engine/scene"
 )
 
 // A pointer stands between two slots, for all marks that end there.
@@ -12,21 +10,7 @@ type pointer struct {
 	at    float64 // in percent of the slots
 	marks []shownMark
 	class string
-	label labelPosition
 }
-
-// A labelPosition is where a text begins or ends, in percent of the slots.
-type labelPosition struct {
-	at     float64
-	isEnd  bool
-	isDown bool // it has found no room, and stands a line lower
-}
-
-func (l labelPosition) class() string {
-	return joinClasses("label", textIf(l.isEnd, "ends"), textIf(l.isDown, "lower"))
-}
-
-func labelWidth(text string) Em { return 0.9*TextWidth(text) + 0.6 }
 
 // groupMarks returns a pointer for each position at which marks end, from left to right. Marks with
 // the same number say it once: "committed, applied 4".
@@ -50,42 +34,10 @@ func groupMarks(marks []shownMark) (pointers []pointer) {
 	return pointers
 }
 
-func (p pointer) labelWidth() (sum Em) {
-	for _, m := range p.marks {
-		sum += labelWidth(m.Label + textIf(m.isBadge && m.Flag != scene.NoFlag, " cause ") + m.shippedNote)
-	}
-	return sum
-}
+// reachClass returns the CSS classes of the box that ends at the pointer, and holds the labels up to it.
+func (p pointer) reachClass() string { return "label " + numberClass(int(p.at)) }
 
-// placeLabels positions the labels of pointers in a column of some width, so that none overlaps
-// another. A label begins at its pointer if there is room, or else ends there, or else moves aside.
-// The result is the position of a hint, which takes the largest gap.
-func placeLabels(pointers []pointer, hint string, width Em) labelPosition {
-	percent := func(w Em) float64 { return float64(100 * w / width) }
-	var free, later float64 // where the last label ends, and what the remaining ones need
-	for _, p := range pointers {
-		later += percent(p.labelWidth())
-	}
-	var gap struct{ left, right float64 }
-	for i, p := range pointers {
-		own, next := percent(p.labelWidth()), 100.0
-		if later -= own; i+1 < len(pointers) {
-			next = pointers[i+1].at
-		}
-		left := max(free, min(p.at, 100-later-own))
-		if pointers[i].label.at = left; (left != p.at || p.at+own > next) && p.at-own >= free && p.at+later <= 100 {
-			left, pointers[i].label = p.at-own, labelPosition{at: p.at, isEnd: true}
-		}
-		if left-free > gap.right-gap.left {
-			gap.left, gap.right = free, left
-		}
-		free = left + own
-	}
-	switch need := percent(labelWidth(hint) + 0.3); {
-	case 100-free >= need:
-		return labelPosition{at: 100, isEnd: true}
-	case gap.right-gap.left >= need:
-		return labelPosition{at: gap.left + min(gap.left, percent(1))}
-	}
-	return labelPosition{at: 100, isEnd: true, isDown: true}
+// hintComesFirst reports whether the hint of a cell has more room before its labels than after them.
+func (cell shownCell) hintComesFirst() bool {
+	return len(cell.pointers) > 0 && cell.pointers[0].at > 60
 }

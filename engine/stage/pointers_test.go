@@ -7,28 +7,6 @@ import (
 	"interleave/engine/scene"
 )
 
-func TestLabelsNeverOverlap(t *testing.T) {
-	const slots, width = 5, 28
-	for reaches := range (slots + 1) * (slots + 1) * (slots + 1) {
-		var marks []shownMark
-		for _, label := range []string{"committed 1", "Ratis applied 2", "OM applied 3"} {
-			marks, reaches = append(marks, shownMark{Mark: scene.Mark{Label: label}, width: float64(reaches%(slots+1)) * 100 / slots}), reaches/(slots+1)
-		}
-		pointers, end := groupMarks(marks), 0.0
-		placeLabels(pointers, "", width)
-		for _, p := range pointers {
-			left, own := p.label.at, float64(100*p.labelWidth()/width)
-			if p.label.isEnd {
-				left -= own
-			}
-			if left < end-0.01 || left+own > 100.01 {
-				t.Fatalf("the labels of %+v overlap, or leave their column", pointers)
-			}
-			end = left + own
-		}
-	}
-}
-
 func TestEqualMarksShareANumber(t *testing.T) {
 	mark := func(label string, at float64) shownMark { return shownMark{Mark: scene.Mark{Label: label}, width: at} }
 	var got []string

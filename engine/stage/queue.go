@@ -13,11 +13,11 @@ const (
 	leastQueued  Em = 1.4
 	queuedChrome Em = 0.35 // the border of an item, and the gap beside it
 	senderEdge   Em = 0.3
-	restWidth    Em = 3.8 // of "10 more"
+	restWidth    Em = 2.4 // of "+10"
 )
 
 // fitQueue returns the items of a queue with the given number of rows, with CSS classes that hide
-// the less important ones as it gets narrower, and with counters such as "3 more" for the hidden ones.
+// the less important ones as it gets narrower, and with counters such as "+3" for the hidden ones.
 // Items that never fit are left out.
 func fitQueue(items []shownItem, rows int) []shownItem {
 	if len(items) < 2 {
@@ -33,12 +33,8 @@ func fitQueue(items []shownItem, rows int) []shownItem {
 	for shown := 1; shown < len(items) && needs[shown-1] <= widest; shown++ {
 		if least, most := needs[shown-1], needs[shown]; least < most {
 			at, count := slices.Min(order[shown:]), strconv.Itoa(len(items)-shown)
-			text := count + " more"
-			if least == 0 { // the queue may be too narrow even for its one item
-				text = "+" + count
-			}
 			counts[at] = append(counts[at], shownItem{
-				Item:      scene.Item{Text: text},
+				Item:      scene.Item{Text: "+" + count},
 				highlight: highlight{class: joinClasses("thing rest", textIf(least > 0, least.From()), textIf(most <= widest, most.Below()))},
 			})
 		}
@@ -76,10 +72,7 @@ func queueItemBreakpoints(items []shownItem, order []int, rows int) []Em {
 	needs := make([]Em, len(order))
 	var sum, longest Em
 	for rank, i := range order {
-		width := max(leastQueued, TextWidth(items[i].Text)+0.3, smallText*TextWidth(items[i].Sub)+0.3) + queuedChrome
-		if items[i].Sender > 0 {
-			width += senderEdge
-		}
+		width := queuedWidth(items[i].Item)
 		sum, longest = sum+width, max(longest, width)
 		need := sum
 		if rank < len(order)-1 {
@@ -97,4 +90,13 @@ func queueItemBreakpoints(items []shownItem, order []int, rows int) []Em {
 	}
 	needs[0] = 0
 	return needs
+}
+
+// queuedWidth returns the width of an item in a queue, with the gap beside it.
+func queuedWidth(item scene.Item) Em {
+	width := max(leastQueued, TextWidth(textIf(item.Flag == scene.Harm, "✕ ")+item.Text)+0.3, TextWidth(item.Sub)+0.3) + queuedChrome
+	if item.Sender > 0 {
+		width += senderEdge
+	}
+	return width
 }

@@ -141,7 +141,7 @@ func (r *renderer) newShownPlace(n scene.Node, p scene.Place, mayTick bool) show
 		old = p
 	}
 	rows := min(max(1, p.Rows), maxRows)
-	shown := shownPlace{Place: p, hasHintLast: p.Shape == scene.Value && n.Size != scene.Outside}
+	shown := shownPlace{Place: p, hasHintLast: p.Shape == scene.Value}
 	items := r.newShownItems(n, p, old)
 	if p.Shape == scene.Queue {
 		items = fitQueue(items, rows)
@@ -172,6 +172,10 @@ func (r *renderer) newShownPlace(n scene.Node, p scene.Place, mayTick bool) show
 		textIf(rows > 1, "rows"+strconv.Itoa(rows)), textIf(p.Shape == scene.Slots && len(shown.rows[0]) > maxRowSlots && len(p.Marks) == 0, "many"),
 		textIf(p.Flows, "flows"), textIf(p.Descends, "descends"), textIf(p.Large, "large"), textIf(p.Essential || r.isHarmOrCausePlace(n, p), "essential"), focus, textIf(r.isBlankedByOptions(n, p), "unseen"),
 		textIf(isApart, "apart"), textIf(agrees, "agrees"))
+	if n.Size == scene.Outside {
+		initial, _ := placeAt(r.initial, placeKeyOf(n, p))
+		shown.class += " " + numberClass(max(r.survey.strips[placeKeyOf(n, p)], stripWidth(initial)))
+	}
 	return shown
 }
 

@@ -14,9 +14,10 @@ const (
 	arrived deliveryState = iota
 	pending
 	vanished
+	unsent // the sender could not even send it
 )
 
-var deliveryClasses = [...]string{pending: "pending", vanished: "pending lost"}
+var deliveryClasses = [...]string{pending: "pending", vanished: "pending lost", unsent: "pending unsent"}
 
 // A route holds all messages of one step from one node to another. It is drawn as an arrow.
 type route struct {
@@ -61,7 +62,11 @@ func (s *Stage) addSceneArrows() {
 		if i := slices.IndexFunc(s.routes, func(r route) bool { return r.from == a.From && r.to == a.To }); i >= 0 {
 			s.routes[i].fails = s.routes[i].fails || a.Fails
 		} else {
-			s.routes = append(s.routes, route{from: a.From, to: a.To, texts: []string{a.Text}, delivery: pending, fails: a.Fails})
+			delivery := pending
+			if a.Fails && a.From == s.actor {
+				delivery = unsent
+			}
+			s.routes = append(s.routes, route{from: a.From, to: a.To, texts: []string{a.Text}, delivery: delivery, fails: a.Fails})
 		}
 	}
 }

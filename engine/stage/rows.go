@@ -13,15 +13,18 @@ import (
 // A shownTable is a table that is ready to be rendered.
 type shownTable struct {
 	*table
-	class  string
-	feet   []templ.Component // the buttons of each replica
-	bands  []shownBand
-	folded int // the columns that a phone shows only on request
+	class      string
+	bandsClass string
+	feet       []templ.Component // the buttons of each replica
+	bands      []shownBand
+	folds      []*column // what a low window shows only on request
+	minors     int       // the number of columns that a phone does
 }
 
 type shownBand struct {
 	class    string
 	hasBoxes bool
+	wraps    bool
 	rows     []int // a later band has only the replicas with a place in it
 	columns  []shownColumn
 	spare    Em // the width that stays blank, since a few narrow columns should not fill a band
@@ -45,40 +48,37 @@ type shownCell struct {
 	pointers []pointer
 	unsaid   []shownMark // marks that only repeat an edge of the bar
 	hint     string      // if it differs between the replicas
-	hintAt   labelPosition
-	link     string // the CSS classes of its part of the arrow between two items
+	link     string      // the CSS classes of its part of the arrow between two items
 }
 
 // newShownTable returns the table of the replicas, or nil if the stage has only cards.
 func (r *renderer) newShownTable() *shownTable {
-	// Two runs with three replicas fit a laptop only if each box is one line.
-	room, isFlat := firstBandRoom, r.isCompared() && len(r.replicas) > 2 && r.Foot != nil
-	if isFlat {
-		room = flatBandRoom
-	} else if r.isCompared() {
-		room = pairedBandRoom
-	}
-	layout := r.newTable(r.Compact, room)
+	layout := r.newTable()
 	if layout == nil {
 		return nil
 	}
-	if r.isCompared() {
-		layout.bands = layout.bands[:1]
-	}
-	t := &shownTable{table: layout}
+	t := &shownTable{table: layout, folds: r.chooseFolds(layout)}
 	box, kind := r.addButtons(t)
-	if isFlat && box == boxWidth {
+	if r.hasFlatBoxes() && box == boxWidth {
 		box, kind = flatBoxWidth, "flat"
 	}
-	need := box + widthOf(layout.bands[0])
-	for _, band := range layout.bands[1:] {
-		need = max(need, namesWidth+widthOf(band))
+	t.bands = []shownBand{r.newShownBand(t, t.first, true)}
+	need := box + widthOf(t.first)
+	if t.later != nil {
+		t.bands = append(t.bands, r.newShownBand(t, t.later, false))
 	}
-	for i, band := range layout.bands {
-		t.bands = append(t.bands, r.newShownBand(t, band, i == 0, need))
-	}
-	t.class = joinClasses("replicas", kind, textIf(r.isCompared(), "paired"), textIf(len(t.replicas) <= 2, "few"), numberClass(need+tablePadding))
+	t.class = joinClasses("replicas", kind, textIf(r.isCompared(), "paired"), textIf(t.folds != nil, "has-folds"), numberClass(need+tablePadding))
+	t.bandsClass = joinClasses("bands", numberClass(max(need, namesWidth+min(widthOf(t.later), laterBandRoom))+tablePadding))
 	return t
+}
+
+// stageClass returns the CSS classes of the stage, whose number is its height. t may be nil.
+func (r *renderer) stageClass(t *shownTable) string {
+	var layout *table
+	if t != nil {
+		layout = t.table
+	}
+	return joinClasses("stage", textIf(r.Compact, "compact"), numberClass(r.height(layout)))
 }
 
 // addButtons sets t.feet, and returns the width and the CSS class of the boxes of the nodes.
@@ -96,31 +96,36 @@ func (r *renderer) addButtons(t *shownTable) (width Em, class string) {
 	return width, class
 }
 
-func (r *renderer) newShownBand(t *shownTable, columns []*column, isFirst bool, tableWidth Em) shownBand {
-	const mostStretch = 1.7
-	band := shownBand{hasBoxes: isFirst && !r.Compact}
+func (r *renderer) newShownBand(t *shownTable, columns []*column, isFirst bool) shownBand {
+	band := shownBand{hasBoxes: isFirst && !r.Compact, wraps: !isFirst}
 	for row := range t.replicas {
-		band.rows = append(band.rows, row)
-	}
-	if !isFirst {
-		band.rows, band.spare = t.rowsIn(columns), max(0, tableWidth-namesWidth-mostStretch*widthOf(columns))
+		if isFirst || slices.Contains(t.rowsIn(columns), row) {
+			band.rows = append(band.rows, row)
+		}
 	}
 	var left *column
+	labelLines := 0
 	for _, c := range columns {
 		shown := r.newShownColumn(t.table, left, c)
-		switch harm := slices.IndexFunc(r.harmPlaces, func(key placeKey) bool { return key.place == c.ID() }); {
-		case harm == 0:
-			shown.class += " foremost"
-		case !isFirst && harm < 0 && !r.Compact && r.Focus == nil:
-			shown.class, t.folded = shown.class+" minor", t.folded+1
+		isFlagged := slices.Contains(r.survey.flagged[r.layout], c.ID())
+		if !isFirst && !isFlagged && !c.isCompared && !r.Compact && r.Focus == nil {
+			shown.class, t.minors = shown.class+" minor", t.minors+1
 		}
-		band.columns, left = append(band.columns, shown), c
+		shown.class = joinClasses(shown.class, textIf(slices.Contains(t.folds, c), "folded"), textIf(c.ID() == t.failing || isFlagged && c.isCompared && c.isSingleValue(), "foremost"))
+		band.columns, left, labelLines = append(band.columns, shown), c, max(labelLines, c.labelLines())
 	}
-	has := func(feature func(*column) bool) bool { return slices.ContainsFunc(columns, feature) }
-	band.class = joinClasses("rows", textIf(band.hasBoxes, "boxed"), numberClass(len(band.rows)),
-		textIf(has(func(c *column) bool { return c.hasHeads() || c.isCompared }), "headed"),
-		textIf(has(func(c *column) bool { return len(c.labelledMarks()) > 0 }), "marked"))
+	band.class = joinClasses("rows", textIf(band.hasBoxes, "boxed"), textIf(band.wraps, "later"), numberClass(len(band.rows)),
+		textIf(slices.ContainsFunc(columns, (*column).hasSecondHeadLine), "headed"), []string{"", "marked", "marked twice"}[labelLines])
 	return band
+}
+
+// rowsOf returns the rows that a column of the band draws. In a band that wraps, it ends with its last place.
+func (b shownBand) rowsOf(c shownColumn) []int {
+	rows := b.rows
+	for b.wraps && c.places[rows[len(rows)-1]] == nil {
+		rows = rows[:len(rows)-1]
+	}
+	return rows
 }
 
 // newShownColumn prepares a column. left is its neighbour in the band, or nil.
@@ -135,7 +140,7 @@ func (r *renderer) newShownColumn(t *table, left, c *column) shownColumn {
 	// A sign or a hint could give a hidden value away.
 	if !slices.ContainsFunc(places, func(p scene.Place) bool { return selectsAny(r.Hide, p.AllCells()) }) {
 		shown.comparison = r.compareColumn(t, c)
-		shown.sign, shown.hint = r.signOf(shown.comparison), textIf(!isValuePlace(c.Place), commonHint(places))
+		shown.sign, shown.hint = r.signOf(shown.comparison), textIf(commonHint(places) == c.fixedHint(), c.fixedHint())
 	}
 	isBlank := true
 	for row, n := range t.replicas {
@@ -147,9 +152,9 @@ func (r *renderer) newShownColumn(t *table, left, c *column) shownColumn {
 		shown.cells = append(shown.cells, cell)
 	}
 	shown.class = joinClasses("column", numberClass(c.width), shown.sign.class, textIf(c.isLog, "entries"), textIf(!c.hasHeads(), "headless"),
-		textIf(left != nil && left.Flows, "fed"), textIf(isBlank, "unseen"), textIf(c.hasTightCaption(), "tight"),
+		textIf(left != nil && left.Flows, "fed"), textIf(isBlank, "unseen"),
 		textIf(c.isCompared, "compared"), textIf(len(c.Items) > maxRoomyEntries, "lengthy"),
-		[]string{"", "labelled", "labelled twice"}[min(2, len(c.labelledMarks()))])
+		[]string{"", "labelled", "labelled twice"}[c.labelLines()])
 	return shown
 }
 
@@ -163,9 +168,8 @@ func (r *renderer) fillCell(cell *shownCell, c shownColumn, p scene.Place) {
 	if c.showsSharedState() {
 		shown.levelLog()
 	}
-	shown.class = joinClasses(shown.class, textIf(len(p.Marks) > 0 || cell.node.Uncompared, "has-marks"))
 	cell.place, cell.hint = &shown, textIf(shown.Hint != c.hint, shown.Hint)
-	if cell.node.Uncompared && c.sign.text != "" && !isValuePlace(p) {
+	if cell.node.Uncompared && c.sign.text != "" && c.labelLines() > 0 {
 		cell.hint = cmp.Or(cell.hint, "not compared")
 	}
 	switch items := shown.rows[0]; {
@@ -181,6 +185,9 @@ func (r *renderer) fillCell(cell *shownCell, c shownColumn, p scene.Place) {
 			items[i].Item, items[i].slotName = withoutHead(item.Item, c.heads[i].name), c.heads[i].name
 		}
 	}
+	for i, item := range shown.rows[0] {
+		shown.rows[0][i].noteClass = c.noteClass(item)
+	}
 	var labelled []shownMark
 	for _, m := range shown.marks {
 		isEdge := namesBarEdge(m.Mark) || repeatsAppliedEdge(m.Mark, p.Items) && !selectsAny(r.Focus, m.Cells)
@@ -193,10 +200,36 @@ func (r *renderer) fillCell(cell *shownCell, c shownColumn, p scene.Place) {
 		}
 	}
 	cell.pointers = groupMarks(labelled)
-	cell.hintAt = placeLabels(cell.pointers, cell.hint, c.width-columnGap)
+}
+
+// noteClass returns the CSS class that shows what an item would be unpatched, if its cell has room for that.
+// Its tooltip has it in any case.
+func (c *column) noteClass(item shownItem) string {
+	switch {
+	case item.shippedNote == "":
+		return ""
+	case c.isLog, c.Shape == scene.Queue, c.Shape == scene.BigValue, item.Sub != "" && c.lines < firstBandLines:
+		return "sr"
+	}
+	return (0.92 * wrappedWidth(c.lines, item.Text, item.Sub, item.shippedNote)).From()
+}
+
+// signForms returns the sign of a column, and a short form for a window in which it has no room.
+func (c shownColumn) signForms() []sign {
+	need, short := 0.95*TextWidth(c.sign.text), c.comparison.ShortSign()
+	if !c.hasSignBelow {
+		need += c.titleWidth()
+	}
+	if c.sign.class == convergedClass {
+		short = "✓ same"
+	}
+	if short == "" || short == c.sign.text {
+		return []sign{{"sign", c.sign.text}}
+	}
+	return []sign{{"sign " + need.From(), c.sign.text}, {"sign " + need.Below(), short}}
 }
 
 // rowClass returns the CSS classes that a replica has along its whole row.
-func rowClass(n scene.Node) string {
-	return joinClasses("row", textIf(n.Size == scene.Narrow, "low"), conditionClass(n))
+func (r *renderer) rowClass(n scene.Node) string {
+	return joinClasses("row", textIf(n.Size == scene.Narrow, "low"), textIf(n.Key == r.actor, "acts"), conditionClass(n))
 }

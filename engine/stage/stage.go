@@ -27,8 +27,10 @@ type Stage struct {
 
 	scenario *engine.Scenario
 	before   scene.Scene // the earlier scene, against which changes are highlighted
-	initial  scene.Scene // the scene of step 0, whose texts set the widths at every step
-	actor    string      // the component of the step's event
+	initial  scene.Scene // the scene of step 0, which names the slots
+	layout   string      // see layoutKey
+	survey   *survey
+	actor    string // the component of the step's event
 	routes   []route
 	subject  spot // see findSubject
 
@@ -37,10 +39,11 @@ type Stage struct {
 	replicasAgree bool                  // the model finds no difference between them
 
 	// Set by an Annotator:
-	patchEffects []patchEffect // the most important first
-	unpatched    scene.Scene   // the scene that they were compared with
-	ticked       []placeKey    // the places that show that the run ends well
-	hasConverged bool
+	patchEffects     []patchEffect // the most important first
+	unpatched        scene.Scene   // the scene that they were compared with
+	ticked           []placeKey    // the places that show that the run ends well
+	hasConverged     bool
+	hasOtherVersions bool // than the patch, so that a node needs a line to name its own
 	initialFocus
 }
 
@@ -84,7 +87,7 @@ type Options struct {
 // New returns the stage for a step of a run, and highlights what has changed after the step since.
 // Pass a trace from [interleave/engine/analysis], so that the flagged harm matches the verdict.
 func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
-	st := &Stage{Scene: flaggedSceneAt(t, step), scenario: s}
+	st := &Stage{Scene: flaggedSceneAt(t, step), scenario: s, survey: surveyOf(s)}
 	st.before = st.Scene
 	if since != step {
 		st.before = sceneAt(t, since)
@@ -102,6 +105,7 @@ func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
 		st.replicas = replicaKeys(st.initial)
 	}
 	if st.replicas != nil {
+		st.layout = layoutKey(st.initial)
 		// A panic here costs only the precision of the signs. The page reports it where it needs the values.
 		_ = engine.Contain(func() { st.replicasAgree = !t.ReplicasDiffer(step) })
 		st.comparison = sync.OnceValue(func() *replicas.Step { return compareReplicas(s, t, step) })
@@ -113,7 +117,7 @@ func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
 // Sample returns a stage for two scenes that belong to no run. It shows the scene after, and
 // highlights the actor's node and what differs from the scene before. Nodes that share a place are replicas.
 func Sample(before, after scene.Scene, actor string) *Stage {
-	s := &Stage{Scene: after, before: before, initial: before, actor: actor, scenario: &engine.Scenario{}, replicas: replicaKeys(before)}
+	s := &Stage{Scene: after, before: before, initial: before, actor: actor, scenario: &engine.Scenario{}, survey: &survey{}, replicas: replicaKeys(before)}
 	s.comparison = func() *replicas.Step { return replicas.OfScene(s.scenario, after) }
 	return s
 }

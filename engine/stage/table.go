@@ -1,6 +1,7 @@
 package stage
 
 import (
+	"cmp"
 	"slices"
 
 	"interleave/engine/internal/replicas"
@@ -11,7 +12,9 @@ import (
 // what all states of a setup share, so nothing moves while one steps.
 type table struct {
 	replicas []scene.Node
-	bands    [][]*column // the first one stands beside the boxes of the nodes
+	failing  string    // the key of the place that fails in the presets
+	first    []*column // the band beside the boxes of the nodes
+	later    []*column // the band below, which the browser wraps
 }
 
 // A column is one place on all replicas.
@@ -20,11 +23,14 @@ type column struct {
 	places      []*scene.Place // by replica; nil if it lacks the place
 	initial     []scene.Place  // the same places at step 0
 
-	isLog       bool
-	isEssential bool
-	isCompared  bool
-	slotNames   []string // nil for a log, whose entries get their names later
-	width       Em
+	isLog        bool
+	isEssential  bool
+	isCompared   bool
+	slotNames    []string // nil for a log, whose entries get their names later
+	hasSignBelow bool     // the title, in the line that other columns have for heads
+	extent       extent
+	lines        int // of text in a cell
+	width        Em
 }
 
 // replicaKeys returns the keys of the nodes that are rows. A scene with trees has none.
@@ -62,11 +68,7 @@ func (s *Stage) newColumn(nodes []scene.Node, first scene.Place) *column {
 		c.places = append(c.places, p)
 		c.isEssential = c.isEssential || p != nil && p.Essential
 	}
-	for _, n := range s.replicasOf(s.initial) {
-		if p := replicas.Counterpart(n, first); p != nil {
-			c.initial = append(c.initial, *p)
-		}
-	}
+	c.initial = s.placesIn(s.initial, first)
 	if c.initial == nil { // a cut has added the place
 		c.initial = []scene.Place{first}
 	}
@@ -74,21 +76,55 @@ func (s *Stage) newColumn(nodes []scene.Node, first scene.Place) *column {
 	if c.isLog, c.slotNames = nameSlots(c.initial); c.isCompared && !c.hasHeads() && len(c.Items) > 1 && c.Rows <= 1 {
 		c.slotNames = make([]string, len(c.Items)) // A blank head still marks a slot that differs.
 	}
-	c.width = c.plannedWidth()
+	c.extent = s.survey.extents[c.surveyKey()].holding(c, c.initial)
 	return c
 }
 
-// newTable returns the table of the stage's replicas, or nil if it has only cards. With onlyEssential
-// it leaves out the other places. room is the width of the first band, without the boxes of the nodes.
-func (s *Stage) newTable(onlyEssential bool, room Em) *table {
-	t := &table{replicas: s.replicasOf(s.Scene)}
+// placesIn returns the places of the replicas of a scene that line up with p.
+func (s *Stage) placesIn(drawing scene.Scene, p scene.Place) (places []scene.Place) {
+	for _, key := range s.replicas {
+		if own := replicas.Counterpart(drawing.Node(key), p); own != nil {
+			places = append(places, *own)
+		}
+	}
+	return places
+}
+
+// newTable returns the table of the stage's replicas, or nil if it has only cards.
+func (r *renderer) newTable() *table {
+	t := &table{replicas: r.replicasOf(r.Scene)}
 	if len(t.replicas) == 0 {
 		return nil
 	}
-	columns := slices.DeleteFunc(s.newColumns(t.replicas), func(c *column) bool { return onlyEssential && !c.isEssential })
-	first, rest := chooseFirstBand(groupPipelines(columns), room)
-	t.bands = append([][]*column{first}, fillBands(rest)...)
+	columns := slices.DeleteFunc(r.newColumns(t.replicas), func(c *column) bool { return r.Compact && !c.isEssential })
+	t.failing = cmp.Or(r.survey.failing[r.layout], r.survey.failing[""])
+	if r.isCompared() {
+		planWidths(columns, laterBandLines)
+		room := pairedBandRoom
+		if r.hasFlatBoxes() {
+			room = flatBandRoom
+		}
+		t.first, _ = chooseFirstBand(groupPipelines(columns), t.failing, room)
+		return t
+	}
+	planWidths(columns, firstBandLines)
+	t.first, t.later = chooseFirstBand(groupPipelines(columns), t.failing, firstBandRoom)
+	planWidths(t.later, laterBandLines)
+	if r.Compact {
+		planWidths(t.first, laterBandLines)
+	}
 	return t
+}
+
+// hasFlatBoxes reports whether each box is one line, so that two runs with three replicas fit a laptop.
+func (r *renderer) hasFlatBoxes() bool { return r.isCompared() && len(r.replicas) > 2 }
+
+func planWidths(columns []*column, lines int) {
+	hasTwoLines := lines == firstBandLines || slices.ContainsFunc(columns, (*column).hasHeads)
+	for _, c := range columns {
+		c.hasSignBelow = hasTwoLines && c.isCompared && !c.hasHeads()
+		c.lines, c.width = lines, c.plannedWidth(lines)
+	}
 }
 
 // groupPipelines returns the columns in groups that must stay together, because arrows lead through them.
@@ -102,36 +138,35 @@ func groupPipelines(columns []*column) (groups [][]*column) {
 	return groups
 }
 
-// chooseFirstBand takes all groups if they fit the room. Otherwise it takes those with an essential
-// or compared place, as far as they fit, and at least one.
-func chooseFirstBand(groups [][]*column, room Em) (first []*column, rest [][]*column) {
-	if all := slices.Concat(groups...); widthOf(all) <= room {
+// chooseFirstBand takes all groups if they fit the room. Otherwise it takes the first group and that of the
+// failing place, and as far as they fit those with a compared place, and then those with an essential one.
+func chooseFirstBand(groups [][]*column, failing string, room Em) (first, later []*column) {
+	all := slices.Concat(groups...)
+	if widthOf(all) <= room {
 		return all, nil
 	}
-	for _, group := range groups {
-		matters := slices.ContainsFunc(group, func(c *column) bool { return c.isEssential || c.isCompared })
-		if matters && widthOf(first)+widthOf(group) <= room {
-			first = append(first, group...)
+	var chosen []*column
+	take := func(room Em, matters func(*column) bool) {
+		for _, group := range groups {
+			fits := chosen == nil || widthOf(chosen)+widthOf(group) <= room
+			if fits && !slices.Contains(chosen, group[0]) && slices.ContainsFunc(group, matters) {
+				chosen = append(chosen, group...)
+			}
+		}
+	}
+	const squeeze = 1.15
+	take(room, func(c *column) bool { return c == all[0] })
+	take(room*squeeze, func(c *column) bool { return c.ID() == failing })
+	take(room, func(c *column) bool { return c.isCompared })
+	take(room, func(c *column) bool { return c.isEssential })
+	for _, c := range all {
+		if slices.Contains(chosen, c) {
+			first = append(first, c)
 		} else {
-			rest = append(rest, group)
+			later = append(later, c)
 		}
 	}
-	if first == nil {
-		return rest[0], rest[1:]
-	}
-	return first, rest
-}
-
-// fillBands puts each group into the first band that has room for it.
-func fillBands(groups [][]*column) (bands [][]*column) {
-	for _, group := range groups {
-		i := slices.IndexFunc(bands, func(band []*column) bool { return widthOf(band)+widthOf(group) <= laterBandRoom })
-		if i < 0 {
-			i, bands = len(bands), append(bands, nil)
-		}
-		bands[i] = append(bands[i], group...)
-	}
-	return bands
+	return first, later
 }
 
 func widthOf(columns []*column) (sum Em) {

@@ -1,7 +1,6 @@
 package stage
 
 import (
-	"cmp"
 	"math"
 	"slices"
 	"strconv"
@@ -9,90 +8,130 @@ import (
 	"interleave/engine/scene"
 )
 
-// A table is planned for a stage of 930 pixels with type of 13 pixels. These widths must match table.css.
+// A table is planned for a stage of 930 pixels with type of 12 pixels. These widths must match table.css.
 const (
 	firstBandRoom  Em = 48
 	pairedBandRoom Em = 76 // two runs together have the whole window
-	flatBandRoom   Em = 58 // the same beside boxes of one line
-	laterBandRoom  Em = 69
+	flatBandRoom   Em = 57 // the same beside boxes of one line
+	laterBandRoom  Em = 71
 
-	tablePadding Em = 3.5
+	tablePadding Em = 3
 	namesWidth   Em = 3.5
-	boxWidth     Em = 21
-	flatBoxWidth Em = 48 // more than it takes, since it cannot be squeezed
+	boxWidth     Em = 23
+	flatBoxWidth Em = 42
 	bareBoxWidth Em = 13 // without buttons
 	columnGap    Em = 1
-)
-
-// The least widths of what a column holds. Later states may have longer texts than step 0.
-const (
-	leastEntry   Em = 3.3
-	roomyEntry   Em = 5.4 // in a log that is short enough
-	leastSlot    Em = 4.4
-	leastValue   Em = 2 // for each of [scene.Columns] that the place spans
-	signWidth    Em = 6.6
-	markNoteRoom Em = 4 // for "cause"
+	cellPadding  Em = 0.6
+	signWidth    Em = 6 // of "✕ diverged"; a longer sign has a short form
 )
 
 // maxRoomyEntries is the number of entries up to which a phone has room for a name beside each number.
 const maxRoomyEntries = 6
 
-// plannedWidth returns the width that a column needs, with the gap before it.
-func (c *column) plannedWidth() Em {
-	width := max(c.captionWidth(), c.itemsWidth(), c.markLabelsWidth())
-	if c.isCompared {
-		width = max(width, signWidth)
-	}
-	return Em(math.Round(float64(min(width+columnGap, firstBandRoom))))
+// The lines of text that a cell has room for.
+const (
+	firstBandLines = 3
+	laterBandLines = 2
+)
+
+// An extent is the room that the contents of a column need.
+type extent struct {
+	slot    [firstBandLines + 1]Em // the width of one slot, or of a whole queue, by the lines that it has
+	ownHint Em                     // the longest hint that stands under the slots of one replica
 }
 
-func (c *column) captionWidth() Em {
-	width := TextWidth(c.Title)
-	if hint := commonHint(c.initial); !isValuePlace(c.Place) && hint != "" {
-		width += 0.5 + smallText*TextWidth(hint)
+// holding returns e with room for the places that a column has in one state.
+func (e extent) holding(c *column, places []scene.Place) extent {
+	for _, p := range places {
+		if p.Hint != c.fixedHint() && c.Shape == scene.Slots && !c.isSingleValue() {
+			e.ownHint = max(e.ownHint, TextWidth(p.Hint))
+		}
+		for _, lines := range []int{laterBandLines, firstBandLines} {
+			if c.Shape == scene.Queue {
+				e.slot[lines] = max(e.slot[lines], queueWidth(p))
+				continue
+			}
+			for i := range p.Items {
+				e.slot[lines] = max(e.slot[lines], c.slotWidth(p, i, lines))
+			}
+		}
 	}
-	if c.isCompared && c.hasHeads() {
-		width += signWidth
+	return e
+}
+
+// slotWidth returns the least width in which item i of p, and its head, take some lines.
+func (c *column) slotWidth(p scene.Place, i, lines int) Em {
+	const leastEntry, leastSlot, bigNumber Em = 3.1, 3.6, 3.6
+	item, least := p.Items[i], leastSlot
+	switch {
+	case c.isLog:
+		return max(leastEntry, 0.93*TextWidth(strconv.Itoa(i%10)+" "+item.Sub)) // heads are set tightly
+	case i < len(c.slotNames):
+		item, least = withoutHead(item, c.slotNames[i]), max(least, TextWidth(c.slotNames[i])+cellPadding)
+	case c.isSingleValue() && item.Sub == "":
+		item.Sub = p.Hint
+	}
+	if c.Shape == scene.BigValue {
+		return bigNumber + wrappedWidth(lines, item.Sub) + cellPadding
+	}
+	return max(least, wrappedWidth(lines, textIf(item.Flag == scene.Harm, "✕ ")+item.Text, item.Sub)+cellPadding)
+}
+
+// queueWidth returns the width for a short queue with its hint, or for one item and the count of the rest.
+func queueWidth(p scene.Place) Em {
+	const short, count Em = 5, 2
+	var all, widest Em
+	for _, item := range p.Items {
+		all, widest = all+queuedWidth(item), max(widest, queuedWidth(item))
+	}
+	return min(all+1, max(short, widest+count)) + TextWidth(p.Hint) + cellPadding
+}
+
+// stripWidth returns the width of a place in a strip, where its title, its hint and its value form one line.
+func stripWidth(p scene.Place) Em {
+	const padding, badge Em = 1.2, 1.2
+	width := 0.9*TextWidth(p.Title+" "+p.Hint) + padding
+	for _, item := range p.Items {
+		width += TextWidth(item.Text + item.Sub)
+		if item.Flag == scene.Harm {
+			width += badge
+		}
 	}
 	return width
 }
 
-// hasTightCaption reports whether the caption needs a second line when the table is squeezed.
-func (c *column) hasTightCaption() bool {
-	return c.hasHeads() && c.captionWidth() > 0.9*(c.width-columnGap)
+// plannedWidth returns the width of a column whose cells have some lines, with the gap before it.
+func (c *column) plannedWidth(lines int) Em {
+	items := c.extent.slot[lines]
+	if c.Shape != scene.Queue {
+		items *= Em(ceilDiv(len(c.Items), max(1, c.Rows)))
+	}
+	caption := c.titleWidth()
+	switch {
+	case c.isCompared && !c.hasSignBelow:
+		caption += signWidth
+	case c.isCompared:
+		caption = max(caption, signWidth)
+	}
+	return Em(math.Ceil(float64(min(max(caption, items, c.labelsWidth())+columnGap, firstBandRoom))))
 }
+
+// titleWidth returns the width of a caption without its sign.
+func (c *column) titleWidth() Em {
+	if hint := c.fixedHint(); hint != "" {
+		return TextWidth(c.Title + " " + hint)
+	}
+	return 1.05 * TextWidth(c.Title)
+}
+
+// fixedHint returns the hint that all replicas begin with, which stands in the caption.
+func (c *column) fixedHint() string { return textIf(!isValuePlace(c.Place), commonHint(c.initial)) }
 
 func (c *column) isSingleValue() bool {
 	return c.Shape != scene.Queue && len(c.Items) == 1 && !c.hasHeads()
 }
 
 func (c *column) hasHeads() bool { return c.isLog || c.slotNames != nil }
-
-func (c *column) itemsWidth() Em {
-	span, count := Em(cmp.Or(c.Span, scene.Columns)), Em(ceilDiv(len(c.Items), max(1, c.Rows)))
-	slot := leastSlot
-	switch {
-	case c.Shape == scene.Queue:
-		return min(3.6+2*span, 12) + 2*Em(min(max(c.Rows, 1), 2)-1)
-	case count == 1:
-		slot = max(slot, leastValue*span)
-	case c.isLog:
-		slot = min(roomyEntry, max(leastEntry, 30/count))
-	}
-	for _, p := range c.initial {
-		for i, item := range p.Items {
-			if c.isLog {
-				slot = max(slot, smallText*TextWidth(item.Text+" "+item.Sub)+0.3)
-				continue
-			}
-			slot = max(slot, smallText*unbreakableWidth(item.Text+" "+item.Sub)+0.8)
-			if i < len(c.slotNames) {
-				slot = max(slot, smallText*TextWidth(c.slotNames[i])+1)
-			}
-		}
-	}
-	return slot * count
-}
 
 // labelledMarks returns the marks that keep a line under the slots for their labels.
 func (c *column) labelledMarks() (most []scene.Mark) {
@@ -105,11 +144,21 @@ func (c *column) labelledMarks() (most []scene.Mark) {
 	return most
 }
 
-func (c *column) markLabelsWidth() (sum Em) {
-	for _, m := range c.labelledMarks() {
-		sum = cmp.Or(sum, markNoteRoom) + labelWidth(m.Label)
+// labelLines returns the lines that a column keeps under its slots, for marks and hints.
+func (c *column) labelLines() int {
+	lines := min(2, len(c.labelledMarks()))
+	if c.extent.ownHint > 0 {
+		return max(1, lines)
 	}
-	return sum
+	return lines
+}
+
+func (c *column) labelsWidth() (sum Em) {
+	const causeTag, most Em = 3.5, 30
+	for _, m := range c.labelledMarks() {
+		sum = max(sum, causeTag) + TextWidth(m.Label)
+	}
+	return min(max(sum, sum-causeTag+c.extent.ownHint), most)
 }
 
 // numberClass returns the CSS classes that set the variable --n to a number below 128, as the sum of

@@ -56,7 +56,7 @@ func (n *name) centre(width float64) float64 { return max(n.width/2, min(n.x*wid
 
 // collidesWith reports whether two names overlap, or are too close for a finger on adjacent lanes.
 func (n *name) collidesWith(other *name, width float64) bool {
-	const fingerGap = 1.3
+	const fingerGap = 1.45
 	switch distance := math.Abs(n.centre(width) - other.centre(width)); n.lane - other.lane {
 	case 0:
 		return distance < (n.width+other.width)/2

@@ -15,7 +15,7 @@ func (w *nodeDrawing) duplicatesPlace() scene.Place {
 	var dropped []droppedCommand
 	keeps := w.rules[w.node].Version.KeepsEqual
 	if keeps {
-		place.Title, place.Hint = "Duplicates", "the patch keeps one of a newer term"
+		place.Title, place.Hint = "Duplicates", "a newer one is kept"
 		for container := int8(1); int(container) <= w.containerCount; container++ {
 			place.Cells = append(place.Cells, w.name+"/last-equal/"+containerName(container))
 			for _, c := range w.s.nodes[w.node].KeptCommands(container) {

@@ -1,6 +1,7 @@
 package hdds16832
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -91,6 +92,8 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 		}
 		return scene.Harm.If(c.IsBroken("provider-mirrors-peers"))
 	})
+	namePeersInOneLine(&peers)
+	namePeersInOneLine(&provider)
 	install := o.install.Draw(&m.rules[x], blame.install)
 	// The cell of the install does not tell whether the checkpoint has arrived. These two do.
 	install.Cells = []string{key + "/database", key + "/last"}
@@ -106,6 +109,18 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 	writes.Span, errors.Span = scene.Columns/2, scene.Columns/3
 	node.Places = []scene.Place{log, peers, provider, install, writes, errors}
 	return node
+}
+
+// namePeersInOneLine rewords a list of peers. The slot of one that is not known yet stays empty.
+func namePeersInOneLine(list *scene.Place) {
+	list.Hint = ""
+	for i := range list.Items {
+		item := &list.Items[i]
+		if item.Look == scene.Absent {
+			item.Text = cmp.Or(kit.Only(item.Sub != "", "no "+item.Text), "–")
+		}
+		item.Sub = ""
+	}
 }
 
 // drawWrites names the writes that an OM has, in its log or by a checkpoint. They are the same on

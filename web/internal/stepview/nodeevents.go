@@ -19,7 +19,7 @@ const otherNode = "other-events"
 // maxReasons limits how many reasons a node lists for events that cannot happen.
 const maxReasons = 30
 
-// addEventButtons sets o.Foot, so that each node of the given stage gets buttons for its next
+// addEventButtons sets o.Head and o.Foot, so that each node of the given stage gets buttons for its next
 // events. If some events belong to no node, it adds a node "Other events" to the stage.
 func addEventButtons(r *Run, next []Event, drawn *stage.Stage, o *stage.Options) {
 	byNode := map[string][]engine.EventInfo{}
@@ -36,29 +36,62 @@ func addEventButtons(r *Run, next []Event, drawn *stage.Stage, o *stage.Options)
 		drawn.Scene.Nodes = append(slices.Clip(drawn.Scene.Nodes), scene.Node{Key: otherNode, Title: "Other events", Size: scene.Outside})
 	}
 	first := slices.IndexFunc(drawn.Scene.Nodes, func(n scene.Node) bool { return len(byNode[n.Key]) > 0 })
+	nodes := map[string]*nodeEvents{}
+	for i, n := range drawn.Scene.Nodes {
+		if len(byNode[n.Key]) > 0 {
+			nodes[n.Key] = newNodeEvents(r, n, byNode[n.Key], next)
+			nodes[n.Key].id, nodes[n.Key].isFirst = o.ID, i == first && !r.isSecond
+		}
+	}
+	offersVersions := o.Head != nil
+	o.Head = func(n scene.Node) templ.Component {
+		if !offersVersions {
+			return nodeControls(versionControls{}, nodes[n.Key])
+		}
+		return nodeControls(newVersionControls(r, n.Key), nodes[n.Key])
+	}
 	o.Foot = func(n scene.Node) templ.Component {
-		if len(byNode[n.Key]) == 0 {
+		if nodes[n.Key] == nil {
 			return nil
 		}
-		own := nodeEvents{id: o.ID, key: n.Key, title: r.addr.Scenario.TitleOf(n.Key), enabled: eventsAtNode(r, next, n.Key)}
-		if n.Key == otherNode {
-			own.title = n.Title
-		}
-		own.isFromFile = r.addr.Scenario.FromFile()
-		own.isFirst = !r.isSecond && n.Key == drawn.Scene.Nodes[first].Key
-		own.blocked = func() []blockedEvents { return blockedEventsAtNode(r, n.Key) }
-		posed, plays := r.addr.Plays()
-		switch own.showsAll = plays; {
-		case posed.IsTask():
-			own.fillSlots(planTaskSlots(posed, r.addr.Scenario.EventKinds, byNode[n.Key]))
-		case plays || own.isFromFile:
-			own.fillSlots(planSlots(r.addr.Scenario.EventKinds, byNode[n.Key]))
-		default:
-			isInBox := n.Size != scene.Outside && r.trace.ComparesReplicas()
-			own.fillSlots(planSlots(r.addr.Scenario.EventKinds, byNode[n.Key]).limited(isInBox))
-		}
-		return nodeEventsView(own)
+		return nodeEventsView(*nodes[n.Key])
 	}
+}
+
+// newNodeEvents returns the buttons of a node. all has the events that it has in this setup.
+func newNodeEvents(r *Run, n scene.Node, all []engine.EventInfo, next []Event) *nodeEvents {
+	s := r.addr.Scenario
+	posed, plays := r.addr.Plays()
+	own := &nodeEvents{key: n.Key, title: s.TitleOf(n.Key), enabled: eventsAtNode(r, next, n.Key), isFromFile: s.FromFile(), showsAll: plays}
+	if n.Key == otherNode {
+		own.title = n.Title
+	}
+	own.blocked = func() []blockedEvents { return blockedEventsAtNode(r, n.Key) }
+	plan := planSlots(s.EventKinds, all)
+	switch {
+	case posed.IsTask():
+		plan = planTaskSlots(posed, s.EventKinds, all)
+	case !plays && !own.isFromFile:
+		plan = plan.limited(n.Size != scene.Outside && r.trace.ComparesReplicas())
+	}
+	own.fillSlots(plan)
+	for i, planned := range plan.slots {
+		if slot := &own.slots[i]; slot.isBlank() && !own.isFromFile {
+			slot.command, slot.idleReason = planned.idle, whyImpossible(r, planned.mainEvent())
+		}
+	}
+	return own
+}
+
+// whyImpossible returns the tip of an idle button: its event, and why that cannot happen now.
+func whyImpossible(r *Run, e engine.EventInfo) (tip string) {
+	number, _ := r.machine.Find(e.Code)
+	r.tryModelCall(func() {
+		if _, _, reason := r.machine.Step(r.State(), number); reason != "" {
+			tip = setupwords.Spell(r.addr.Scenario, e.PageLabel()+"\nNot now: "+reason)
+		}
+	})
+	return tip
 }
 
 // nodeForEvent returns the key of the stage node that lists e: that of e's component, or otherNode
@@ -124,9 +157,10 @@ type nodeEvents struct {
 
 // eventSlot is a fixed position for an event's button, so that buttons do not move between steps.
 type eventSlot struct {
-	event   *Event // nil: the slot is blank
-	command string
-	widest  string // the slot keeps room for this text
+	event      *Event // nil: the slot is blank
+	command    string
+	idleReason string // why a blank slot cannot be used
+	widest     string // the slot keeps room for this text
 }
 
 func (s eventSlot) isBlank() bool { return s.event == nil }

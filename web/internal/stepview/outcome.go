@@ -55,6 +55,8 @@ func (v *Verdict) describeReplicas(r *Run) {
 	switch v.Key, differ = band.Agreement(n, outlook); {
 	case differ:
 		v.Tone, v.Mark = "", band.DifferenceMark(n)
+	case r.forecast.HasConverged(n) && r.guide.GivesEndings:
+		v.Tone, v.Mark = fix.Good, string(analysis.Good)
 	case outlook == "" || r.forecast.HasConverged(n):
 	case r.trace.ComparesReplicas() && v.Mark == "": // it says more, but may not say what a ✓ is for
 		v.Key = outlook

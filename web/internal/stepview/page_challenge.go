@@ -124,7 +124,8 @@ func (p *Page) buildChallenge(posed engine.Posed) {
 	}
 	p.Tabs.add(p.rulesTab(), p.valuesTab(), p.stepsTab(func(s *Steps) { s.effects = newEffects(r) }), p.logTab())
 	if c.IsTask() {
-		o.Head = func(n scene.Node) templ.Component { return patchedTag(isPatched(r, n.Key)) }
+		menu := o.Head
+		o.Head = func(n scene.Node) templ.Component { return templ.Join(patchedTag(isPatched(r, n.Key)), menu(n)) }
 	} else {
 		p.Tabs.open = "log"
 	}

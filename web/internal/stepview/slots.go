@@ -1,6 +1,7 @@
 package stepview
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -12,10 +13,10 @@ const (
 	// maxSlots limits the slots of a node in a challenge or an opened file. The last one takes all
 	// remaining kinds of event.
 	maxSlots = 12
-	// fewSlots limits the slots of any other node. The rest of its events are under More.
+	// fewSlots limits the slots of any other node. The rest of its events are in its menu.
 	fewSlots = 3
-	// boxRoom is the width that the box of a replica has for the texts of three buttons.
-	boxRoom stage.Em = 16.5
+	// buttonRoom is the width that the box of a replica has for the text of one of three buttons.
+	buttonRoom stage.Em = 6.5
 )
 
 // slotPlan assigns the events of one node to slots. It is the same in all states of a setup.
@@ -29,6 +30,7 @@ type slotPlan struct {
 type plannedSlot struct {
 	events     []engine.EventInfo // in order of preference
 	widest     string             // the longest command that it expects
+	idle       string             // the text of its button while none of them can happen
 	oneAtATime bool
 }
 
@@ -68,11 +70,8 @@ func planSlots(kinds []engine.EventKind, events []engine.EventInfo) slotPlan {
 // room for so many. Kinds of event that lose their slot borrow a blank one.
 func (p slotPlan) limited(isInBox bool) slotPlan {
 	p.limit = fewSlots
-	width := stage.TextWidth(p.widestSpareCommand()) * stage.Em(max(0, min(p.size(), fewSlots)-len(p.slots)))
-	for _, slot := range p.slots[:min(len(p.slots), fewSlots)] {
-		width += stage.TextWidth(slot.widest)
-	}
-	if isInBox && width > boxRoom {
+	isWide := func(slot plannedSlot) bool { return stage.TextWidth(slot.widest) > buttonRoom }
+	if isInBox && slices.ContainsFunc(p.slots[:min(len(p.slots), fewSlots)], isWide) {
 		p.limit--
 	}
 	p.slots = p.slots[:min(len(p.slots), p.limit)]
@@ -88,6 +87,9 @@ func newPlannedSlot(kind engine.EventKind, events []engine.EventInfo) plannedSlo
 			slot.widest = widerText(slot.widest, stateIndependentCommand(e))
 		}
 	}
+	if len(events) > 0 {
+		slot.idle = capitalizeAndTruncate(cmp.Or(kind.Idle, actionNameInWords(events[0])))
+	}
 	return slot
 }
 
@@ -101,10 +103,15 @@ func (p slotPlan) withSlotPerChoice() slotPlan {
 			continue
 		}
 		for i := range slot.events {
-			apart.slots = append(apart.slots, plannedSlot{events: slot.events[i : i+1], widest: slot.widest})
+			apart.slots = append(apart.slots, plannedSlot{events: slot.events[i : i+1], widest: slot.widest, idle: slot.idle})
 		}
 	}
 	return apart
+}
+
+// mainEvent returns the event after which the idle button is named, or else the first.
+func (s plannedSlot) mainEvent() engine.EventInfo {
+	return s.events[max(0, slices.IndexFunc(s.events, func(e engine.EventInfo) bool { return strings.EqualFold(e.Action, s.idle) }))]
 }
 
 func (s plannedSlot) mayOverflow() bool { return len(s.events) > 1 && !s.oneAtATime }

@@ -43,7 +43,7 @@ func (r *Run) Stage() *stage.Stage {
 // that add the version controls to its nodes.
 func stageCopyAndOptions(r *Run) (stage.Stage, stage.Options) {
 	o := stage.Options{ID: strings.ReplaceAll(r.formCommandPrefix(), ".", "-")}
-	o.Head = func(n scene.Node) templ.Component { return newVersionControls(r, n.Key).render() }
+	o.Head = func(n scene.Node) templ.Component { return nodeControls(newVersionControls(r, n.Key), nil) }
 	o.Attrs = func(item scene.Item) templ.Attributes { return itemConditionAttributes(r, item) }
 	if r.addr.Look.Key != "" {
 		o.Focus = func(key string) bool {

@@ -1,0 +1,104 @@
+//go:build browser
+
+package e2e_test
+
+import (
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/enginetest"
+	"interleave/scenarios"
+)
+
+// presetState returns the link to the failure of a preset, or else to its last step.
+func presetState(s *engine.Scenario, name string) string {
+	setup, schedule, _ := s.Preset(name)
+	if failure, ok := analysis.Predict(nil, setup, schedule).Failure(); ok {
+		return failure.String()
+	}
+	return address.Of(s, setup, schedule).String()
+}
+
+// TestEveryPresetFits visits all presets on a small laptop. Those that readers meet first must not
+// scroll, and most of the others.
+func TestEveryPresetFits(t *testing.T) {
+	t.Parallel()
+	const mostScrolling = 25
+	base, tb := common(t), newTab(t, scriptOff)
+	tb.size(1366, 650)
+	var scrolling []string
+	for _, s := range scenarios.All() {
+		for _, preset := range s.Presets {
+			name := s.ID + "?p=" + preset.Name
+			tb.open(base + presetState(s, preset.Name))
+			want(t, "the faults of "+name, eval[string](tb, stageFaults), "")
+			if scrolled(tb, ".mid") == "" {
+				continue
+			}
+			scrolling = append(scrolling, name)
+			if slices.Contains([]string{"report", "lesson", "patched", "converges"}, preset.Name) {
+				t.Errorf("%s scrolls", name)
+			}
+		}
+	}
+	t.Logf("%d presets scroll: %q", len(scrolling), scrolling)
+	if len(scrolling) > mostScrolling {
+		t.Errorf("more than %d presets scroll", mostScrolling)
+	}
+}
+
+func TestTasksAndEmbedNeedNoScrolling(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOff)
+	check := func(path string) {
+		tb.open(base + path)
+		want(t, "the faults of "+path, eval[string](tb, stageFaults), "")
+		wantInSight(t, tb, ".stage")
+	}
+	tb.size(1366, 650)
+	for _, s := range scenarios.All() {
+		for _, c := range s.Challenges {
+			if c.IsTask() {
+				check("/s/" + s.ID + "/challenge/" + c.Name)
+			}
+		}
+	}
+	tb.size(1000, 600)
+	check("/s/hdds-17458/embed?k=15&p=report")
+}
+
+// TestRandomStatesFit draws seeded states with faults and mixed versions.
+func TestRandomStatesFit(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOff)
+	for _, s := range scenarios.All() {
+		random := rand.New(rand.NewPCG(8, 5))
+		for range 6 {
+			link := enginetest.RandomRun(s, random).String()
+			tb.open(base + link)
+			for _, size := range [][2]int{{1280, 720}, {1920, 950}, {820, 1180}, {390, 844}} {
+				tb.size(size[0], size[1])
+				if faults := eval[string](tb, stageFaults); faults != "" {
+					t.Errorf("%s at %v: %s", link, size, faults)
+				}
+			}
+		}
+	}
+}
+
+// TestPhonePointsToAChange takes a step that changes only a folded place, and follows the pointer to it.
+func TestPhonePointsToAChange(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	tb.size(390, 844)
+	openLive(tb, common(t)+"/s/hdds-16810?k=12&p=report")
+	wantInSight(t, tb, ".dock [data-node=d1] .event-slot > .event", ".harm.badged")
+	tb.click("#go-forward")
+	awaitText(tb, "#offscreen", "Merkle tree")
+	tb.click("#offscreen")
+	wantInSight(t, tb, "[data-place=merkle-tree] .changed")
+}

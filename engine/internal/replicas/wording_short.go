@@ -1,0 +1,24 @@
+package replicas
+
+import "strconv"
+
+// ShortSign returns [Column.Sign] in at most about ten letters.
+func (c Column) ShortSign() string {
+	switch c.Relation {
+	case Same, SameData:
+		if c.leftOut != nil {
+			return "= others"
+		}
+		return "= same"
+	case Lags:
+		if len(c.names) > 1 {
+			return strconv.Itoa(len(c.names)) + " lag"
+		}
+		return c.names[0] + " lags"
+	case Damaged:
+		return "damaged"
+	case Diverged:
+		return "✕ diverged"
+	}
+	return c.Sign()
+}

@@ -1,0 +1,108 @@
+package stage
+
+import (
+	"cmp"
+	"slices"
+
+	"interleave/engine/scene"
+)
+
+// The heights of the parts of a stage at its tightest. They must match stage.css, which spreads the room
+// that a window has beyond their sum.
+const (
+	stripHeight    Em = 3.8
+	captionHeight  Em = 1.9
+	headsHeight    Em = 1.5
+	boxedRowHeight Em = 6.7
+	laterRowHeight Em = 2.55
+	lineHeight     Em = 1.1
+	cardHeight     Em = 8.2 // without its places
+	slotsHeight    Em = 2.5
+	largeHeight    Em = 3.6
+
+	laptopHeight Em = 37 // what a window of 650 pixels leaves for a stage
+)
+
+// height returns the least height of the stage with a table, which may be nil.
+func (r *renderer) height(t *table) Em {
+	l := newLayout(r.cards())
+	sum := stripHeight * Em(len(l.strip))
+	for _, tier := range l.tiers {
+		var tallest Em
+		for _, n := range tier.nodes {
+			tallest = max(tallest, cardHeight+placesHeight(n.Places))
+		}
+		sum += tallest
+	}
+	if t == nil {
+		return sum
+	}
+	row := boxedRowHeight
+	if r.hasOtherVersions {
+		row += lineHeight
+	}
+	return sum + captionHeight + lineHeight + row*Em(len(t.replicas)) + t.wrappedHeight(t.later)
+}
+
+// wrappedHeight returns the height of the later band on a laptop, where its columns wrap into lines.
+func (t *table) wrappedHeight(columns []*column) (sum Em) {
+	head := captionHeight
+	if slices.ContainsFunc(columns, (*column).hasSecondHeadLine) {
+		head += headsHeight
+	}
+	for len(columns) > 0 {
+		count := 1
+		for count < len(columns) && widthOf(columns[:count+1]) <= laterBandRoom {
+			count++
+		}
+		sum += head + laterRowHeight*Em(len(t.rowsIn(columns[:count])))
+		columns = columns[count:]
+	}
+	return sum
+}
+
+func (c *column) hasSecondHeadLine() bool { return c.hasHeads() || c.hasSignBelow }
+
+// placesHeight returns the height of places that fill the rows of a card in their order.
+func placesHeight(places []scene.Place) Em {
+	var above, row Em
+	used := 0
+	for _, p := range places {
+		span := cmp.Or(p.Span, scene.Columns)
+		if used += span; used > scene.Columns {
+			above, row, used = above+row, 0, span
+		}
+		switch {
+		case p.Large:
+			row = max(row, captionHeight+largeHeight)
+		case isValuePlace(p):
+			row = max(row, slotsHeight)
+		default:
+			row = max(row, captionHeight+slotsHeight*Em(max(1, p.Rows))+headsHeight*Em(len(p.Marks)))
+		}
+	}
+	return above + row
+}
+
+// chooseFolds returns the columns that a low window shows only on request: the last ones that are neither
+// compared, nor a failure or a cause in a preset, as far as that helps the stage to fit.
+func (r *renderer) chooseFolds(t *table) (folds []*column) {
+	if r.Focus != nil || r.Compact {
+		return nil
+	}
+	rest, lowest := *t, r.height(t)
+	var tried []*column
+	for i, c := range slices.Backward(t.later) {
+		if lowest <= laptopHeight {
+			break
+		}
+		if c.isCompared || slices.Contains(r.survey.flagged[r.layout], c.ID()) {
+			continue
+		}
+		rest.later, tried = slices.Delete(slices.Clone(rest.later), i, i+1), append(tried, c)
+		if height := r.height(&rest) + headsHeight; height < lowest {
+			folds, lowest = tried, height
+		}
+	}
+	return folds
+}

@@ -1,0 +1,111 @@
+package stage
+
+import (
+	"fmt"
+	"runtime"
+	"slices"
+	"strings"
+	"sync"
+	"weak"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+	"interleave/engine/scene"
+)
+
+// A survey has what the presets of a report draw in any of their steps. A stage plans its room from
+// that, so it needs neither its own step nor its own run, and nothing moves. A survey is immutable.
+type survey struct {
+	extents map[string]extent   // by column.surveyKey
+	strips  map[placeKey]Em     // the longest line of each place of an outside node
+	failing map[string]string   // the place that fails, by layoutKey; under "" that of the first preset
+	flagged map[string][]string // the places of the failures and their causes, by layoutKey
+}
+
+// surveys caches a func() *survey for each scenario, for as long as that lives.
+var surveys sync.Map
+
+func surveyOf(s *engine.Scenario) *survey {
+	if s.FromFile() || len(s.Presets) == 0 {
+		return &survey{}
+	}
+	key := weak.Make(s)
+	cached, ok := surveys.LoadOrStore(key, sync.OnceValue(func() *survey { return newSurvey(key.Value()) }))
+	if !ok {
+		runtime.AddCleanup(s, surveys.Delete, any(key))
+	}
+	defer runtime.KeepAlive(s)
+	return cached.(func() *survey)()
+}
+
+func newSurvey(s *engine.Scenario) *survey {
+	v := &survey{map[string]extent{}, map[placeKey]Em{}, map[string]string{}, map[string][]string{}}
+	for _, preset := range s.Presets {
+		if setup, schedule, err := s.Preset(preset.Name); err == nil {
+			_ = engine.Contain(func() { v.addRun(analysis.Predict(nil, setup, schedule)) }) // the page of that preset reports a panic
+		}
+	}
+	return v
+}
+
+func (v *survey) addRun(f *analysis.Forecast) {
+	start := Sample(sceneAt(f.Trace, 0), scene.Scene{}, "")
+	columns := start.newColumns(start.replicasOf(start.initial))
+	for step := range f.Trace.Steps {
+		drawing := flaggedSceneAt(f.Trace, step)
+		for _, c := range columns {
+			v.extents[c.surveyKey()] = v.extents[c.surveyKey()].holding(c, start.placesIn(drawing, c.Place))
+		}
+		v.addStrips(drawing)
+	}
+	if f.Marks.Harm >= 0 {
+		v.addFailure(f, start)
+	}
+}
+
+func (v *survey) addStrips(drawing scene.Scene) {
+	for _, n := range drawing.Nodes {
+		if n.Size != scene.Outside {
+			continue
+		}
+		for _, p := range n.Places {
+			v.strips[placeKeyOf(n, p)] = max(v.strips[placeKeyOf(n, p)], stripWidth(p))
+		}
+	}
+}
+
+func (v *survey) addFailure(f *analysis.Forecast, start *Stage) {
+	drawing := sceneFlaggedByOutcome(f, f.Marks.Harm)
+	spots := slices.Concat(flaggedSpots(drawing, scene.Harm), flaggedSpots(drawing, scene.Cause))
+	layout := layoutKey(start.initial)
+	for _, at := range spots {
+		v.flagged[layout] = append(v.flagged[layout], at.place)
+		if !slices.Contains(start.replicas, at.node) {
+			continue
+		}
+		for _, key := range []string{layout, ""} {
+			if v.failing[key] == "" {
+				v.failing[key] = at.place
+			}
+		}
+	}
+}
+
+// layoutKey returns a text that is equal for scenes with the same places and slots.
+func layoutKey(initial scene.Scene) string {
+	var b strings.Builder
+	for _, n := range initial.Nodes {
+		for _, p := range n.Places {
+			fmt.Fprint(&b, p.Title, len(p.Items))
+		}
+	}
+	return b.String()
+}
+
+// surveyKey tells logs with other entries apart, since their heads need other widths.
+func (c *column) surveyKey() string {
+	if c.isLog {
+		return c.ID() + "/" + c.initial[0].Items[0].Sub
+	}
+	return c.ID()
+}

@@ -1,0 +1,65 @@
+// Points to what a step has changed, if none of that is in sight.
+
+const pointer = Object.assign(document.createElement("button"), { type: "button", id: "offscreen", className: "btn" });
+
+/**
+ * Returns the vertical range of the window in which the diagram can be seen.
+ * @param {Element} board
+ */
+function visibleRange(board) {
+  const panes = (board.closest(".panes") ?? board).getBoundingClientRect();
+  const dock = board.querySelector(".dock");
+  const isDocked = dock && getComputedStyle(dock).position === "sticky";
+  return {
+    top: document.querySelector(".verdict")?.getBoundingClientRect().bottom ?? panes.top,
+    bottom: Math.min(innerHeight, isDocked ? dock.getBoundingClientRect().top : panes.bottom),
+  };
+}
+
+/**
+ * Returns the values of which one should be in sight: a new failure, or else all that have changed.
+ * @param {Element} board
+ */
+function changedValues(board) {
+  for (const selector of [".harm.badged.changed", ".subject", ".changed"]) {
+    const values = board.querySelectorAll(`.place :is(.thing, .index)${selector}`);
+    if (values.length) return [...values];
+  }
+  return [];
+}
+
+/** @param {Element} value */
+function describe(value) {
+  const node = value.closest("[data-node]")?.getAttribute("aria-label");
+  const place = value.closest(".place")?.querySelector("ul")?.getAttribute("aria-label");
+  return `${node} · ${place}: ${value.querySelector("b, dfn, span:not(.sr)")?.textContent ?? "changed"}`;
+}
+
+/** @param {Element} value */
+function reveal(value) {
+  const fold = value.closest(".bands, .node")?.querySelector("input.unfold");
+  if (fold instanceof HTMLInputElement && !value.getClientRects().length) fold.checked = true;
+  value.scrollIntoView({ block: "center" });
+  document.getElementById("board")?.focus({ preventScroll: true });
+  pointer.remove();
+}
+
+/** Shows or removes the pointer. */
+export function pointToChanges() {
+  const board = document.getElementById("board");
+  if (!board) return pointer.remove();
+  const { top, bottom } = visibleRange(board);
+  const values = changedValues(board);
+  const boxes = values.map((value) => value.getBoundingClientRect());
+  const isInSight = boxes.some((box) => box.height && box.top >= top - 2 && box.bottom <= bottom + 2);
+  const hasLeftDiagram = board.getBoundingClientRect().bottom < (top + bottom) / 2 || bottom < top + 100;
+  if (!values.length || isInSight || hasLeftDiagram) return pointer.remove();
+  pointer.textContent = `${boxes[0].height && boxes[0].top < top ? "↑" : "↓"} ${describe(values[0])}`;
+  pointer.onclick = () => reveal(values[0]);
+  pointer.style.bottom = `${innerHeight - bottom}px`;
+  pointer.style.right = `${innerWidth - board.getBoundingClientRect().right}px`;
+  if (!pointer.isConnected) board.append(pointer);
+}
+
+for (const type of ["scroll", "resize", "change"]) addEventListener(type, pointToChanges, { capture: true, passive: true });
+document.fonts.ready.then(pointToChanges);

@@ -47,6 +47,28 @@ func (e EventInfo) PageLabel() string {
 // PageLabel returns the text of the message's arrow on a page.
 func (t Transit) PageLabel() string { return cmp.Or(t.Shown, t.Label) }
 
+// messageLabel returns the [Timeline.MessageLabel] of a message of step n, or "".
+func (t Trace) messageLabel(n int, m Message) string {
+	c, ok := t.Machine.(interface {
+		messageLabel(event int, before, after State, m Message) string
+	})
+	if !ok || n == 0 {
+		return ""
+	}
+	defer repanicWithEvents(t.lazyEventCodes(n))
+	return c.messageLabel(t.Steps[n].Event, t.Steps[n-1].State, t.Steps[n].State, m)
+}
+
+func (c *compiled[S]) messageLabel(event int, before, after State, m Message) string {
+	label := c.model.Timeline.MessageLabel
+	if label == nil {
+		return ""
+	}
+	defer repanicWithName(func() string { return "the label of a message" })
+	step := c.steps[event]
+	return label(Transition[S]{step.action.Name, step.at, new(before.(S)), new(after.(S))}, m)
+}
+
 func wordsForPage(m Machine, s State, event int, words Words) Words {
 	if c, ok := m.(interface {
 		pageSays(State, int) (Words, bool)

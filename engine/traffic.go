@@ -39,6 +39,7 @@ func (t Trace) Passages(n int) []Passage {
 	var all []Passage
 	add := func(transit Transit) {
 		transit.Label = cmp.Or(transit.Label, transit.Text)
+		transit.Shown = cmp.Or(t.messageLabel(n, transit.Message), transit.Shown)
 		all = append(all, Passage{transit, n, int(transit.start)})
 	}
 	next := 0

@@ -53,11 +53,11 @@ func TestWhoToldWhom(t *testing.T) {
 	}
 	want := []string{
 		"18 om2 elect election",
-		"19 om2 send 4 to om1, om2>om1 appendEntries",
-		"20 om2 send 4 to om3, om2>om3 appendEntries",
+		"19 om2 send 4 to om1, om2>om1 entry 4: startup",
+		"20 om2 send 4 to om3, om2>om3 entry 4: startup",
 		"21 om2 commit 4",
 		"22 om2 reach 4 !",
-		"23 client read from om2, client>om2 submitRequest, om2>client answer !",
+		"23 client read from om2, client>om2 read w1, w2, om2>client KEY_NOT_FOUND !",
 		"24 om2 unlock b2",
 	}
 	if got := told(d); !slices.Equal(got, want) {
@@ -85,7 +85,7 @@ func TestFaults(t *testing.T) {
 	for n, want := range map[int]string{
 		1:  "1 om2 lock b2 fault",
 		7:  "7 om2 elect election",
-		13: "13 client read om2: leader, client>om2 submitRequest, om2>client OMLeaderNotReadyException",
+		13: "13 client read om2: leader, client>om2 read w1, om2>client not ready",
 	} {
 		if all[n-1] != want {
 			t.Errorf("step %d is drawn as %q, want %q", n, all[n-1], want)

@@ -12,9 +12,9 @@ import (
 func (m *model) timeline() engine.Timeline[state] {
 	return engine.Timeline[state]{
 		Names:    map[string]string{"failover": "New leader", "heartbeat": "Learns new term", "send-old": "Old leader sends"},
-		KeyEvent: m.keyEvent,
-		Window:   "a task of an older term is queued or being dropped",
-		Nodes:    nodeArgs[:m.nodeCount],
+		KeyEvent: m.keyEvent, MessageLabel: messageLabel,
+		Window: "a task of an older term is queued or being dropped",
+		Nodes:  nodeArgs[:m.nodeCount],
 		InWindow: func(s *state, x int8) bool {
 			isOld := func(c datanode.Command) bool { return c.Term < s.term && !c.Has(datanode.Remembered) }
 			return slices.ContainsFunc(s.nodes[x].In(datanode.Waiting), isOld) || slices.ContainsFunc(s.nodes[x].In(datanode.Dropping), isOld)

@@ -16,7 +16,7 @@ func (m *model) timeline() engine.Timeline[state] {
 			"force-close": "Force close", "close": "Closes", "delete-stale": "Replica deleted", "place": "Gets empty replica",
 			"damage": "Disk fault", "upgrade": "Upgraded",
 		},
-		KeyEvent: keyEvent,
+		KeyEvent: keyEvent, MessageLabel: messageLabel,
 		Window:   "a replica has a block above its container BCSID",
 		Nodes:    nodeArgs[:m.nodeCount],
 		InWindow: func(s *state, x int8) bool { return hasBlockAboveBCSID(&s.nodes[x].replica) },
@@ -30,11 +30,17 @@ func (m *model) timeline() engine.Timeline[state] {
 // lockstepTimeline is the timeline of this setup, without its unpatched twin.
 func (m *model) lockstepTimeline() engine.Timeline[statePair] {
 	own := m.timeline()
+	here := func(t engine.Transition[statePair]) engine.Transition[state] {
+		return engine.Transition[state]{Action: t.Action, At: t.At, Before: &t.Before.here, After: &t.After.here}
+	}
 	return engine.Timeline[statePair]{
 		Names: own.Names, Window: own.Window, Nodes: own.Nodes, Values: own.Values,
 		InWindow: func(p *statePair, x int8) bool { return own.InWindow(&p.here, x) },
 		KeyEvent: func(t engine.Transition[statePair]) engine.KeyEvent {
-			return own.KeyEvent(engine.Transition[state]{Action: t.Action, At: t.At, Before: &t.Before.here, After: &t.After.here})
+			return own.KeyEvent(here(t))
+		},
+		MessageLabel: func(t engine.Transition[statePair], message engine.Message) string {
+			return own.MessageLabel(here(t), message)
 		},
 	}
 }

@@ -12,7 +12,7 @@ func (m *model) timeline() engine.Timeline[state] {
 			"start": "Starts", "decommission": "Decommissioned", "elect": "Elected", "step-down": "Steps down", "reload": "Installs checkpoint",
 			"cut": "Partitioned", "heal": "Reconnects", "crash": "Crashes", "restart": "Restarts",
 		},
-		KeyEvent: m.keyEvent,
+		KeyEvent: m.keyEvent, MessageLabel: m.messageLabel,
 		Window:   "the snapshot provider lacks a peer",
 		Nodes:    omArgs,
 		InWindow: func(s *state, x int8) bool { return s.oms[x].members.Nodes&^s.oms[x].members.Provider != 0 },

@@ -15,7 +15,7 @@ func (m *model) timeline() engine.Timeline[state] {
 			"elect": "Elected", "step-down": "Steps down", "service-start": "Starts service", "service-submit": "Service submits",
 			"pause": "Pauses flush", "unpause": "Resumes flush", "cut": "Partitioned", "heal": "Reconnects", "crash": "Crashes", "restart": "Restarts",
 		},
-		KeyEvent: m.keyEvent,
+		KeyEvent: m.keyEvent, MessageLabel: m.messageLabel,
 		Window:   "an acknowledged write is unapplied",
 		Nodes:    omArgs,
 		InWindow: m.lacksAckedWrite,

@@ -11,9 +11,9 @@ import (
 func timeline() engine.Timeline[state] {
 	return engine.Timeline[state]{
 		Names:    map[string]string{"elect": "Elected", "shrink": "Shrinks ISR", "crash": "Crashes", "restart": "Restarts", "lose": "Message lost"},
-		KeyEvent: keyEvent,
-		Window:   "an acknowledged record is above the high watermark",
-		Nodes:    brokers,
+		KeyEvent: keyEvent, MessageLabel: messageLabel,
+		Window: "an acknowledged record is above the high watermark",
+		Nodes:  brokers,
 		InWindow: func(s *state, i int8) bool {
 			return i < s.Size() && slices.ContainsFunc(s.Shared.acked.Members(), func(a ack) bool {
 				return hasRecord(s, i, a) && a.offset >= s.Node(i).highWatermark

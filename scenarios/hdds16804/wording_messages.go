@@ -1,0 +1,15 @@
+package hdds16804
+
+import (
+	"strings"
+
+	"interleave/engine"
+)
+
+// messageLabel says what a message carries, or returns "" if its recorded label does.
+func messageLabel(_ engine.Transition[state], message engine.Message) string {
+	if term, ok := strings.CutPrefix(message.Text, "heartbeat response, "); ok {
+		return "leader of " + term
+	}
+	return ""
+}

@@ -1,0 +1,25 @@
+package hdds16810
+
+import (
+	"fmt"
+
+	"interleave/engine"
+)
+
+// messageLabel says what a message carries, or returns "" if its recorded label does.
+func messageLabel(t engine.Transition[state], message engine.Message) string {
+	n := &t.After.nodes[t.At[0]]
+	switch message.Text {
+	case "Merkle tree and BCSID":
+		if n.task.PeerKnown { // the peer may have read it in an earlier step
+			return fmt.Sprint("Merkle tree, BCSID ", n.task.PeerBCSID)
+		}
+	case "container report":
+		return fmt.Sprint("report: BCSID ", n.replica.BCSID)
+	case "replica":
+		return fmt.Sprint("replica at BCSID ", n.replica.BCSID)
+	case "delete":
+		return "delete the replica"
+	}
+	return ""
+}

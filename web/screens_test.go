@@ -19,8 +19,8 @@ func TestBarNamesTheRun(t *testing.T) {
 	for target, want := range map[string]string{
 		"/s/hdds-17458?k=3&p=report":               "The report’s run",
 		"/s/hdds-17458?v=om2.wait&k=3&p=report":    "The report’s run",
-		"/s/hdds-17458?p=control-plain":            "Without a snapshot both OMs delete the bucket",
-		"/s/hdds-17458?v=om2.wait&p=control-plain": "Based on “Without a snapshot both OMs delete the bucket”",
+		"/s/hdds-17458?p=control-plain":            "No snapshot",
+		"/s/hdds-17458?v=om2.wait&p=control-plain": "Like “No snapshot”",
 		"/s/hdds-17458?e=a2":                       "Your run",
 		"/s/hdds-17458":                            "Your run",
 	} {

@@ -15,9 +15,9 @@ func presets() []engine.Preset {
 			Title: "only the dropped command lists the new replica on d4, so d1 may not ask it"},
 		{Name: "asked-again", Headline: "no-lost-peer", Setup: "patched", Events: "rq1.dp1.mv4.rq1.dp1.p1.f3.rq1.dp1.p1.f4", Ours: true,
 			Title: "a third command lists d4 again, and d1 asks it"},
-		{Name: "turns", Headline: "no-lost-peer", Setup: "turns", Events: "rq1.dp1.mv4.rq1.dp1.p1.f3.p1.f4", Ours: true,
+		{Name: "turns", Label: "Tasks take turns", Headline: "no-lost-peer", Setup: "turns", Events: "rq1.dp1.mv4.rq1.dp1.p1.f3.p1.f4", Ours: true,
 			Title: "if the second task waits for the first, d1 asks all of them"},
-		{Name: "gives-up", Headline: "no-lost-peer", Events: "rq1.dp1.mv4.p1.x3", Ours: true,
+		{Name: "gives-up", Label: "d1 gives up", Headline: "no-lost-peer", Events: "rq1.dp1.mv4.p1.x3", Ours: true,
 			Title: "before the fix d1 ends a reconciliation where it finds no replica, and may not ask d2"},
 	}
 }

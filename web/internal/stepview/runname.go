@@ -1,7 +1,9 @@
 package stepview
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"interleave/engine"
 	"interleave/engine/address"
@@ -10,9 +12,8 @@ import (
 	"interleave/web/internal/page"
 )
 
-// runName returns the name of r for the top bar: "Your run" if no preset matches, a short name
-// for the presets that most readers meet, and otherwise the preset's title. A title describes
-// how the preset ends, so with other versions or settings the name is "Based on “TITLE”".
+// runName returns the short name of r for the top bar: "Your run" if no preset matches, and otherwise
+// the preset's label. A label may tell how the preset ends, so in another setup it is "Like “LABEL”".
 func runName(r *Run) string {
 	preset, ok := matchingPreset(r)
 	if !ok {
@@ -20,20 +21,26 @@ func runName(r *Run) string {
 	}
 	at, _ := r.places.Preset(r.addr.Scenario, preset.Name)
 	report, _ := r.places.Preset(r.addr.Scenario, engine.ReportPresetName)
-	switch title := sentences.Capitalize(preset.Title); {
-	case preset.Name == "lesson" && fix.Settings(at.Setup, r.setup) == "":
-		return "The lesson’s run"
-	case preset.Name == "shortest" && fix.Settings(at.Setup, r.setup) == "":
-		return "The shortest run"
-	case preset.Name == "patched" && at.Setup == r.setup:
-		return "The patched run"
-	case at.Setup == r.setup && !preset.IsReport():
-		return title
+	fitsAnyVersion := preset.Name == "lesson" || preset.Name == "shortest"
+	switch label := presetLabel(preset); {
+	case at.Setup == r.setup, fitsAnyVersion && fix.Settings(at.Setup, r.setup) == "":
+		return label
 	case slices.Equal(at.Schedule, report.Schedule) && fix.Settings(at.Setup, report.Setup) == "":
-		return "The report’s run"
+		return commonLabels[engine.ReportPresetName]
 	default:
-		return "Based on “" + title + "”"
+		return "Like “" + label + "”"
 	}
+}
+
+// presetLabel returns p.Label, or else one that is made from the preset's name.
+func presetLabel(p engine.Preset) string {
+	return cmp.Or(p.Label, commonLabels[p.Name], sentences.Capitalize(strings.ReplaceAll(p.Name, "-", " ")))
+}
+
+// commonLabels has the labels of the presets that most reports have.
+var commonLabels = map[string]string{
+	engine.ReportPresetName: "The report’s run", "lesson": "The lesson’s run", "shortest": "The shortest run",
+	"minimal": "A short run", "control": "The control run", "patched": "The patched run", "limit": "A limitation",
 }
 
 // matchingPreset returns the preset that r's address names. Otherwise it returns the longest preset

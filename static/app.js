@@ -30,6 +30,7 @@ import { at, moves } from "./stepaddress.js";
 import { skips } from "./timeline.js";
 import "./copy.js";
 import "./pointing.js";
+import "./tips.js";
 
 /* What is shown, what was requested, and what is wanted: the newest that anybody pressed. There is
    one request at a time, so an answer is never older than what is shown. */

@@ -57,7 +57,7 @@ func TestWindowHoldsTheFailure(t *testing.T) {
 			tb.size(size[0], size[1])
 			wantInSight(t, tb, ".verdict h1", "#verdict", ".stage :is(.name, .event-slot>.event, .node-menu)", ".stage :is(.harm, .cause).badged",
 				"#go-back", "#go-forward", ".time .lines", "#ending-first", "#ending-second", "#order")
-			want(t, "what scrolls in "+s.ID, scrolled(tb, "html, .mid, .verdict>div, .ending"), "")
+			want(t, "what scrolls in "+s.ID, scrolled(tb, "html, .mid, .verdict>div, .endings, .ending"), "")
 		}
 		tb.size(1440, 900)
 		want(t, "what scrolls in a large window in "+s.ID, scrolled(tb, ".mid"), "")

@@ -1,0 +1,78 @@
+//go:build browser
+
+package e2e_test
+
+import (
+	"context"
+	"fmt"
+	"testing"
+
+	"interleave/scenarios"
+)
+
+// codeLinesWhere lists the lines of code that meet a condition on rows, the rectangles of their text,
+// and result, that of their value.
+func codeLinesWhere(tb *tab, condition string) string {
+	return eval[string](tb, `[...document.querySelectorAll(".pseudocode li")].filter((line) => {
+		const range = document.createRange();
+		range.selectNodeContents(line.querySelector("code"));
+		const rows = [...range.getClientRects()], result = line.querySelector("b:not(:empty)")?.getBoundingClientRect();
+		return `+condition+`;
+	}).map((line) => line.textContent).join()`)
+}
+
+// TestPanelShowsTheDecidingLine reads the code at each report's failure, without a script.
+func TestPanelShowsTheDecidingLine(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOff)
+	for _, s := range scenarios.All() {
+		openFailure(tb, base, s.ID)
+		for _, size := range [][2]int{{1366, 650}, {1440, 780}} {
+			tb.size(size[0], size[1])
+			wantInSight(t, tb, ".pseudocode li:has(.by-bug)")
+			want(t, "the lines that their result interrupts", codeLinesWhere(tb, "result?.top < rows.at(-1).top - 6"), "")
+		}
+		tb.size(2560, 1300)
+		want(t, "the lines that wrap in a very large window", codeLinesWhere(tb, "rows.at(-1).top > rows[0].top"), "")
+	}
+	const areInside = `[...document.querySelectorAll(".side>label")].every((e) => e.offsetLeft >= 0 && e.offsetLeft + e.offsetWidth <= e.parentNode.offsetWidth)`
+	want(t, "whether the open panel holds its buttons", eval[bool](tb, areInside), true)
+	tb.click("[for=side-open]")
+	want(t, "whether the closed panel holds its button", eval[bool](tb, areInside), true)
+}
+
+// TestBarIsNotCut opens the longest titles and names of runs.
+func TestBarIsNotCut(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOff)
+	for _, run := range []string{
+		"kafka-kip-101?p=limit", "hdds-13086?p=turns", "hdds-16804?p=before-13086", "hdds-17579?p=linearizable-laf",
+		"hdds-17458?v=om2.wait&p=control-together",
+	} {
+		tb.open(base + "/s/" + run)
+		for _, width := range []int{1366, 820, 390} {
+			tb.size(width, 844)
+			want(t, fmt.Sprint("what is cut in ", run, " at ", width), scrolled(tb, ".bar.frame, .ttl, #run-name>span:not(.sr)"), "")
+		}
+	}
+}
+
+func TestTipWaitsForThePointer(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	tb.size(1366, 650)
+	openLive(tb, at(common(t), "e=a1"))
+	const isHeldBack = `getComputedStyle(document.querySelector(".event:hover"), "::after").display === "none"`
+	tb.click(".stage .event[data-tip]")
+	tb.wait("#view[data-step='2'] .event:hover")
+	want(t, "whether the tip is held back after a click", eval[bool](tb, isHeldBack), true)
+	tb.step("move the pointer", func(ctx context.Context) error {
+		to, err := tb.aim(ctx, ".event:hover")
+		if err != nil {
+			return err
+		}
+		to.X += 10
+		return to.send(ctx, "mouseMoved")
+	})
+	want(t, "whether the tip is held back after a move", eval[bool](tb, isHeldBack), false)
+}

@@ -9,13 +9,14 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
+	"interleave/web/internal/faults"
 	"interleave/web/internal/searches"
 )
 
 // Limits of what is kept. A step takes about 2 KB, most of them its verdicts.
 const (
 	maxSteps    = 20_000 // of all schedules; the longest has 2,000
-	maxMachines = 100
+	maxMachines = 300
 )
 
 // Cache holds recent replays. It is safe for concurrent use.
@@ -29,9 +30,10 @@ type Cache struct {
 	sightings *searches.QueueCache[analysis.Lookout, *analysis.Sighting]
 	forecasts forecastCache
 
-	mu        sync.Mutex
-	machines  map[engine.Setup]engine.Machine
-	summaries []summary // the newest last
+	mu            sync.Mutex
+	machines      map[engine.Setup]engine.Machine
+	faultSettings sync.Map  // a func() []engine.Switch for each report
+	summaries     []summary // the newest last
 }
 
 // New returns an empty cache.
@@ -76,6 +78,13 @@ func (r *Cache) cachedMachine(setup engine.Setup) engine.Machine {
 	}
 	r.machines[setup] = m
 	return m
+}
+
+// Injections is like [faults.Find], with cached settings and machines.
+func (r *Cache) Injections(setup engine.Setup, run engine.Trace) []faults.Injection {
+	s := setup.Scenario()
+	settings, _ := r.faultSettings.LoadOrStore(s.ID, sync.OnceValue(func() []engine.Switch { return faults.Settings(s) }))
+	return faults.Find(setup, run, settings.(func() []engine.Switch)(), r.cachedMachine)
 }
 
 // Pair replays a schedule in two setups, and records for how many steps both show the same.

@@ -1,0 +1,156 @@
+// Package faults finds the faults that a run can have next if one setting is changed for them. It derives
+// them from the model's events, so a model declares nothing for it.
+package faults
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"interleave/engine"
+	"interleave/engine/scene"
+)
+
+// Injection is a fault that the setup of a run does not allow now.
+type Injection struct {
+	engine.Choice // with a Reason if no change of one setting helps
+	// Change gives one setting its smallest sufficient value. The run then has the same start, and the
+	// same events happen in it.
+	Change engine.Assignment
+	Setup  engine.Setup // with that change
+}
+
+// Settings returns the settings of s that may allow a fault: those that add or remove one, and numbers,
+// which may bound them. It builds a machine for each choice, so callers should cache the result.
+func Settings(s *engine.Scenario) (all []engine.Switch) {
+	base := s.Default().Machine().Events()
+	if !slices.ContainsFunc(base, isFault) {
+		return nil
+	}
+	for _, sw := range s.Settings {
+		matters := func(o engine.Option) bool {
+			other, err := s.Default().With(engine.Assignment{Key: sw.Key, Choice: o.Key})
+			return err != nil || !slices.EqualFunc(base, other.Machine().Events(), hasSameFault)
+		}
+		if isNumeric(sw) || slices.ContainsFunc(sw.Choices[1:], matters) {
+			all = append(all, sw)
+		}
+	}
+	return all
+}
+
+func isFault(e engine.EventInfo) bool { return e.Sign == engine.Fault }
+
+func hasSameFault(a, b engine.EventInfo) bool { return !isFault(a) || a.Absent == b.Absent }
+
+func isNumeric(sw engine.Switch) bool {
+	return !slices.ContainsFunc(sw.Choices, func(o engine.Option) bool { return number(o.Key) < 0 })
+}
+
+// number returns -1 for a choice that is none.
+func number(choice string) int {
+	if n, err := strconv.Atoi(choice); err == nil {
+		return n
+	}
+	return -1
+}
+
+// changesOf returns the other choices of a setting. Of a number, those are the higher ones, in ascending order.
+func changesOf(setup engine.Setup, sw engine.Switch) (all []engine.Assignment) {
+	now := setup.Get(sw.Key)
+	for _, o := range sw.Choices {
+		if o.Key != now && (!isNumeric(sw) || number(o.Key) > number(now)) {
+			all = append(all, engine.Assignment{Key: sw.Key, Choice: o.Key})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b engine.Assignment) int { return number(a.Choice) - number(b.Choice) })
+	return all
+}
+
+// Find returns each fault that cannot follow run, a trace of setup, in the order of the model's events.
+// settings are those of [Settings], and machineOf may cache.
+func Find(setup engine.Setup, run engine.Trace, settings []engine.Switch, machineOf func(engine.Setup) engine.Machine) (all []Injection) {
+	for number, e := range run.Machine.Events() {
+		if !isFault(e) {
+			continue
+		}
+		e.Label = e.PageLabel()
+		if _, _, reason := run.Machine.Step(run.Steps[run.Len()].State, number); reason != "" {
+			all = append(all, Injection{Choice: engine.Choice{Event: e, Reason: reason}})
+		}
+	}
+	for _, sw := range settings {
+		for _, change := range changesOf(setup, sw) {
+			other, err := setup.With(change)
+			if err != nil {
+				continue
+			}
+			t := replayOn(machineOf(other), run)
+			t.setting, t.change, t.setup = sw.Title, change, other
+			for i := range all {
+				t.try(&all[i])
+			}
+		}
+	}
+	return all
+}
+
+// A trial is the run with one setting changed.
+type trial struct {
+	setting string // its title
+	change  engine.Assignment
+	setup   engine.Setup
+
+	original, machine engine.Machine
+	state             engine.State // after the run
+	changedStep       int          // the first whose event happens in only one of the two, or 0
+}
+
+func replayOn(m engine.Machine, run engine.Trace) trial {
+	t, quiet := trial{original: run.Machine, machine: m, state: m.Start()}, engine.NewQuiet(m)
+	for n := 1; n <= run.Len(); n++ {
+		var happens bool
+		t.state, happens = quiet.Next(t.state, run.Steps[n].Event)
+		if happens != run.Steps[n].Happened() && t.changedStep == 0 {
+			t.changedStep = n
+		}
+	}
+	return t
+}
+
+// try lets f use the trial's setting if that makes it possible, or else takes a closer reason from it.
+func (t trial) try(f *Injection) {
+	event, _ := t.machine.Find(f.Event.Code)
+	if f.Reason == "" || t.machine.Events()[event].Absent != "" {
+		return
+	}
+	_, happens := engine.NewQuiet(t.machine).Next(t.state, event)
+	if !happens && f.Event.Absent == "" || !startAlike(t.original, t.machine) {
+		return
+	}
+	f.Event.Absent = ""
+	if t.changedStep > 0 {
+		f.Reason = fmt.Sprintf("it needs the setting “%s”, which would change step %d", t.setting, t.changedStep)
+		return
+	}
+	_, _, f.Reason = t.machine.Step(t.state, event)
+	f.Change, f.Setup = t.change, t.setup
+}
+
+// startAlike reports whether two machines begin with the same nodes, and the same slots filled. Their
+// states differ anyway, by the bounds that they count.
+func startAlike(a, b engine.Machine) bool {
+	first, _ := engine.Replay(a, nil).Scene(0)
+	second, _ := engine.Replay(b, nil).Scene(0)
+	return slices.EqualFunc(first.Nodes, second.Nodes, func(x, y scene.Node) bool {
+		for _, p := range x.Places {
+			theirs := y.Place(p.Title).Items
+			for i, item := range p.Items[:min(len(p.Items), len(theirs))] {
+				if item.Look != theirs[i].Look {
+					return false
+				}
+			}
+		}
+		return x.Size == y.Size
+	})
+}

@@ -50,7 +50,7 @@ const stepping = () => "step" in view().dataset;
 const to = (url) => ({ url, step: null, length: null });
 function read(url = here()) {
   const d = view().dataset;
-  return { url, run: d.run ?? url, step: +d.step, own: +d.length, length: +d.length + +(d.tail ?? 0), skips: skips(), way: d.harmWay && { url: d.harmWay, own: +d.harmSteps } };
+  return { url, run: d.run ?? url, step: +d.step, own: +d.length, length: +d.length + +(d.tail ?? 0), skips: skips(), way: d.wayAhead && { url: d.wayAhead, own: +d.waySteps } };
 }
 
 const newest = () => want ?? shown;
@@ -110,6 +110,7 @@ function answered(done, { url, html, build }) {
   if (done.how === "push" && url !== shown.url) write(url, "push", done.of);
   else if (done.how !== "keep" || url !== done.url) write(url, "replace");
   shown = read(url);
+  if (done.way && isPending()) shown = { ...shown, way: done.way, length: done.length }; // Next keeps to its counterexample meanwhile
   if (want.url === done.url) setWanted(null);
   settle();
   if (want && !asking) request();
@@ -184,7 +185,7 @@ function follow() {
   showCurrentRows();
   const slider = document.getElementById("slider");
   if (!slider) return;
-  slider.max = shown.length;
+  slider.max = view().dataset.drawn;
   slider.value = newest().step ?? shown.step;
   const box = view().querySelector("[open] .track"), now = box?.querySelector("[aria-current=step]");
   if (!now) return;
@@ -232,7 +233,7 @@ function pressed(el, url) {
 }
 
 addEventListener("click", (e) => {
-  const a = e.target.closest("#view a[href*='/s/']:not([href$='#watch']), #presets a"), url = a?.getAttribute("href").split("#")[0];
+  const a = e.target.closest("#view a[href*='/s/']:not([href$='#watch'])"), url = a?.getAttribute("href").split("#")[0];
   if (!a || !stepping() || !/\/s\/[^/?]+(\/walk\/[\w/-]+|\/challenge\/[\w-]+|\/vote)?(\?.*)?$/.test(url)) return; // no step page on both sides
   if (e.defaultPrevented || e.button || e.metaKey || e.ctrlKey || e.shiftKey || e.altKey) return;
   if (awaitsEngine() && !/\?(?!back=)/.test(url)) return; // a static host has that page
@@ -275,7 +276,7 @@ addEventListener("outdated", (e) => {
 root.dataset.scripted = "1";
 player({
   at: () => ({ ...newest(), waits: !!want }),
-  to: (step, first) => go(at(newest(), step), first ? "push" : "replace", first ? alone() : 0),
+  to: (step, first) => go(at(newest(), step, true), first ? "push" : "replace", first ? alone() : 0),
   redraw,
 });
 room({

@@ -22,7 +22,7 @@ export function showWay(link, harm, here, go) {
   if (!playsFrom || !playsTo) return false;
   const way = withoutStep(harm);
   const plays = +playsTo > +playsFrom && !matchMedia("(prefers-reduced-motion: reduce)").matches;
-  go(plays ? withStep(harm, +playsFrom) : harm);
+  go(plays ? withStep(harm, +playsFrom) + (harm.match(/&dropped=\d+/) ?? "") : harm);
   detour = { back: here, way };
   if (plays) playTo(+playsTo, opening);
   return true;

@@ -8,21 +8,30 @@ import { stepPast, stopPast } from "./timeline.js";
  * @property {number} own the number of its own steps
  * @property {number} length includes the tail, which follows those
  * @property {number[]} [skips] the steps that Next and Back pass over
- * @property {{url: string, own: number}} [way] the run with a way to harm, which takes the tail's place
+ * @property {{url: string, own: number}} [way] the run with the events along which Next leads, if the timeline does not draw them
  */
 
 /**
  * Returns the same run at another step.
  * @param {Run} run
  * @param {number} wanted
+ * @param {boolean} [drawsWay] whether all events of the way join the run, and not only those up to the step
  * @returns {Run & {step: number}}
  */
-export function at(run, wanted) {
+export function at(run, wanted, drawsWay) {
   const step = Math.max(0, Math.min(run.length, wanted));
-  if (run.way && step > run.own) return at({ ...run.way, length: run.length, skips: run.skips }, step);
+  const { way, length, skips } = run;
+  if (way && (drawsWay || step >= way.own)) return at({ ...way, length, skips }, step);
+  if (way && step > run.own) return { url: withoutLastEvents(way.url, way.own - step), step, own: step, length, skips, way };
   const url = withStep(run.run ?? run.url, step, run.own);
-  return { url, step, own: run.own, length: run.length, skips: run.skips, way: run.way };
+  return { url, step, own: run.own, length, skips, way };
 }
+
+/**
+ * @param {string} address
+ * @param {number} count
+ */
+const withoutLastEvents = (address, count) => address.replace(/[?&]e=[^&]*/, (events) => events.split(".").slice(0, -count).join("."));
 
 /**
  * Returns the address of a step. The server says which parts of an address belong to a run, and in
@@ -48,6 +57,6 @@ export const moves = {
   back: (run) => stepPast(run.step, -1, run.skips),
   forward: (run) => stepPast(run.step, 1, run.skips),
   "key-back": (run) => stopPast(run.step, -1, run.length),
-  "key-forward": (run) => stopPast(run.step, 1, run.length),
-  end: (run) => run.length,
+  "key-forward": (run) => stopPast(run.step, 1, moves.end(run)),
+  end: (run) => (run.way ? run.own : run.length),
 };

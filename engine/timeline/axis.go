@@ -62,7 +62,21 @@ func newAxis(slots []slot, last int) (a axis) {
 		}
 		slots = slices.Delete(slots, i, i+1)
 	}
-	width := a.width()
+	return a.dividedBy(a.width())
+}
+
+// newGrowingAxis is like newAxis, but leaves room at its end. While there is enough of that, a new step
+// hardly moves the earlier ones.
+func newGrowingAxis(slots []slot, last int) axis {
+	const room = 1.06
+	slices.SortStableFunc(slots, func(a, b slot) int { return cmp.Compare(a.step, b.step) })
+	if a := (spacing{dot: 1.2, reserved: 1}).pack(slots, last); a.width()*room <= designWidth {
+		return a.dividedBy(designWidth)
+	}
+	return newAxis(slots, last).dividedBy(room)
+}
+
+func (a axis) dividedBy(width float64) axis {
 	for i := range a {
 		a[i].x /= width
 	}

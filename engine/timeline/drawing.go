@@ -18,9 +18,11 @@ const maxLanes = 5
 // Drawing is the timeline of one run, or of two on one axis.
 type Drawing struct {
 	Tracks []Track
-	Step   int // the one that is shown; -1 for a picture without a cursor
-	Last   int // the one at the right end
-	Tail   int // how many steps at the end are not the run's own
+	Step   int   // the one that is shown; -1 for a picture without a cursor
+	Last   int   // the one at the right end
+	Tail   int   // how many steps at the end are not the run's own
+	Grows  bool  // it keeps room after Last, for the events that a reader adds
+	Forks  []int // the steps after which another run branches off
 	// Conceals leaves out what would give a question away: the window, causes, and all names after Step.
 	Conceals bool
 	// ID, if it is set, begins the IDs of the first failure, cause and so on: "mark-" gives "mark-failure".
@@ -112,8 +114,13 @@ func (d Drawing) layOut() *layout {
 			slots = append(slots, outcomeSlots(r.band, lane)...)
 		}
 	}
-	if l.slots, l.axis = slots, newAxis(slices.Clone(slots), d.Last); d.sharedAxis != nil {
+	switch l.slots = slots; {
+	case d.sharedAxis != nil:
 		l.axis = *d.sharedAxis
+	case d.Grows:
+		l.axis = newGrowingAxis(slices.Clone(slots), d.Last)
+	default:
+		l.axis = newAxis(slices.Clone(slots), d.Last)
 	}
 	slices.SortStableFunc(names, func(a, b *name) int { return a.Step - b.Step })
 	hasID := map[look]bool{plain: true}

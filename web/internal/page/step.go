@@ -2,8 +2,6 @@ package page
 
 import (
 	"strings"
-
-	"github.com/a-h/templ"
 )
 
 // Chapter is the page of a chapter of a walkthrough.
@@ -17,8 +15,7 @@ type Chapter struct {
 	Form           AddressForm
 	Notices        []Notice
 	Share          Share
-	Step, Length   int             // of the run
-	Menus          templ.Component // those that are the same at every step
+	Step, Length   int // of the run
 }
 
 // AddressForm is the address of a page as a form. Its buttons lead to other states.

@@ -16,8 +16,7 @@ import (
 
 // branchList holds the runs that branch off the one shown.
 type branchList struct {
-	length int // of the run shown
-	rows   []branch
+	rows []branch
 }
 
 // branch describes a run that branches off the one shown.
@@ -30,11 +29,11 @@ type branch struct {
 }
 
 func newBranchList(r *Run) *branchList {
-	list := &branchList{length: r.trace.Len()}
+	list := &branchList{}
 	for i, b := range r.addr.Branches {
 		row := newBranch(r, b)
 		row.step, row.events = b.Step, len(b.Events)
-		row.open, row.forget = r.link(r.addr.Turn(b), fmt.Sprint("b.", i)), r.link(r.addr.Without(b), fmt.Sprint("forget.", i))
+		row.open, row.forget = r.linkAway(branchEnd(r.addr, b), fmt.Sprint("branch.", i)), r.link(r.addr.Without(b), fmt.Sprint("forget.", i))
 		list.rows = append(list.rows, row)
 	}
 	return list
@@ -56,11 +55,34 @@ func newBranch(r *Run, b address.Branch) (row branch) {
 			row.Begins += " …"
 		}
 		row.Tone, row.Says = describeRunStatus(run)
+		if !r.addr.Scenario.FromFile() {
+			row.Tone, row.Says = describeOwnSteps(r.source.Predict(r.setup, r.addr.Path(b)).ForPages())
+		}
 	})
 	if !ok {
 		row.Says = sentences.Fails
 	}
 	return row
+}
+
+// branchEnd returns the address of the last step of a branch, where it differs most from the run.
+func branchEnd(a address.Address, b address.Branch) address.Address {
+	return a.Turn(b).At(b.Step + len(b.Events))
+}
+
+// describeOwnSteps says what has come of a run by its last event, without its tail.
+func describeOwnSteps(f *analysis.Forecast) (fix.Tone, string) {
+	switch outcome := f.At(f.Own); {
+	case outcome == analysis.Harm:
+		return fix.Bad, "✕ " + sentences.Capitalize(f.HarmLabels()[f.Own])
+	case outcome == analysis.Healed:
+		return fix.Warning, "↺ " + sentences.Capitalize(f.HarmLabel()) + ", then recovered"
+	case f.Trace.Steps[f.Own].HasDefect():
+		return fix.Warning, "▲ A latent defect"
+	case f.HasConverged(f.Own):
+		return fix.Good, "✓ Converged"
+	}
+	return fix.Neutral, "No failure so far"
 }
 
 // branchCountsByStep returns how many branches leave the run at each step.
@@ -116,7 +138,7 @@ func stepEditOptions(r *Run) []edit {
 		if verb == "mute" { // what is taken out is not lost
 			before.Steps = slices.Concat(before.Steps[:r.addr.Step], before.Steps[r.addr.Step+1:])
 		}
-		e := edit{Label: labels[verb], Link: r.link(to, verb)}
+		e := edit{Label: labels[verb], Link: r.linkAway(to, verb)}
 		if !r.tryModelCall(func() { e.Tone, e.Says = describeEditResult(r, before, to.Schedule) }) {
 			e.Says, e.Tone = sentences.Fails, fix.Neutral
 		}

@@ -19,13 +19,14 @@ import (
 // Event is an event that can happen next.
 type Event struct {
 	engine.Choice
-	Number     int    // its place in the list, from 1
+	Number     int    // its place in the list, from 1; 0 for a fault that needs another setting
 	Hint       string // the first thing that it would change
 	Breaks     string // "breaks 2 properties"; empty when it breaks none
 	Breaking   string // the titles of the rules that it breaks
 	label      analysis.Label
 	Ahead      bool   // it is the next event of the schedule
 	startsTail bool   // Next takes it after the run's last step
+	revives    bool   // it restarts or reconnects its node
 	Leaves     string // what happens to the steps ahead when it is chosen; empty: there are none
 	Lost       bool   // the URL is too long to keep those steps, or another branch
 	Length     int    // the length of the branch that continues with it; 0 if none does
@@ -151,7 +152,7 @@ func newEvents(r *Run, enabled []engine.Choice, describe eventDescriber) []Event
 // its effects. If the model fails in describe, it calls r.onFailure and marks the event as failing.
 func newEvent(r *Run, number int, c engine.Choice, describe eventDescriber) Event {
 	to := r.addr.Then(c.Event.Event)
-	e := Event{Choice: c, Number: number, Preview: "[]", Link: r.link(to, "e."+c.Event.Code)}
+	e := Event{Choice: c, Number: number, Preview: "[]", Link: r.linkAway(to, "e."+c.Event.Code)}
 	if r.isVote {
 		return e
 	}

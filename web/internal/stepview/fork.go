@@ -12,13 +12,13 @@ import (
 	"interleave/web/internal/page"
 )
 
-// forkButton returns the link back to the run that r branches off, or the zero button. Of several, it
-// prefers the report's run, then another preset, then the longest.
+// forkButton returns the link back to the preset that r branches off, or the zero button. Of several, it
+// prefers the report's run.
 func forkButton(r *Run) (fork button) {
 	s, best := r.addr.Scenario, 0
 	for i, other := range r.addr.Branches {
 		path := r.addr.Path(other)
-		back, label, rank := r.addr.Onto(path, other.Step), "↩ other run", len(path)
+		back, label, rank := r.addr.Onto(path, other.Step), "↩ original run", 0
 		for _, preset := range s.Presets {
 			at, _ := r.places.Preset(s, preset.Name)
 			if n := len(at.Schedule); n > other.Step && n <= len(path) && slices.Equal(at.Schedule, path[:n]) && (preset.IsReport() || back.Preset == "" && at.Setup == r.addr.Setup) {
@@ -59,4 +59,11 @@ func reportForkButton(r *Run) button {
 func newForkButton(label string, back page.Link, n int) button {
 	title := templ.Attributes{"title": fmt.Sprint("Back to the run that you left after step ", n)}
 	return button{"mark-fork", label, back, title}
+}
+
+// followsPreset reports whether r is a preset, or has gone on from one only by fair events.
+func followsPreset(r *Run) bool {
+	preset, ok := matchingPreset(r)
+	at, _ := r.places.Preset(r.addr.Scenario, preset.Name)
+	return ok && onlyFairEventsAfter(r, len(at.Schedule))
 }

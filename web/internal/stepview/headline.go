@@ -56,7 +56,7 @@ func (h *Headline) addButton(id, label string, link page.Link) {
 // announcement returns the event and the verdict as text for a screen reader. For an opened file,
 // whose events have only names, it also counts the changes.
 func (h Headline) announcement(r *Run, at position) string {
-	v, step := h.Verdict, fmt.Sprintf("Step %d of %d.", at.step, at.last)
+	v, step := h.Verdict, fmt.Sprintf("Step %d of %d.", at.step, at.lastDrawn())
 	if r.addr.Step == 0 {
 		return page.Announcement(step, v.Key, v.More)
 	}

@@ -53,7 +53,7 @@ func (p *Page) historyNotices() []page.Notice {
 	case menu.shown != key:
 		return []page.Notice{{Text: fmt.Sprintf("This run has no value %s, so the timeline shows its events.", engine.Quote(key))}}
 	case menu.omitted > 0:
-		return []page.Notice{{Text: fmt.Sprintf("History omits %d of its lanes. The tint and the changes cover all of them.", menu.omitted)}}
+		return []page.Notice{{Text: fmt.Sprintf("The timeline omits %d of its lanes. The tint and the changes cover all of them.", menu.omitted)}}
 	}
 	return nil
 }

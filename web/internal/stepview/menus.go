@@ -116,7 +116,7 @@ func switchMenuItems(r *Run, sw engine.Switch) []menuItem {
 		if err != nil {
 			continue
 		}
-		item := menuItem{Label: setupwords.ChoiceTitle(r.addr.Scenario, o.Title), Note: o.Note, Current: setup == r.setup, isMinor: isMinorVersion(r, sw, o), Link: page.Link{Go: r.formCommandPrefix() + "v." + sw.Key + "." + o.Key}, Found: r.searches.summary(setup)}
+		item := menuItem{Label: setupwords.ChoiceTitle(r.addr.Scenario, o.Title), Note: o.Note, Current: setup == r.setup, isMinor: isMinorVersion(r, sw, o), Link: page.Link{Go: r.formCommandPrefix() + "switch." + sw.Key + "." + o.Key}, Found: r.searches.summary(setup)}
 		if says := describeAloneVersusAll(r, sw, versions, o.Key, setup); says != "" {
 			item.Found = page.SearchSummary{Sign: fix.Sign{Tone: fix.Neutral, Says: says}}
 		}

@@ -16,9 +16,6 @@ import (
 // otherNode is the key of the node that lists the events of components without a node.
 const otherNode = "other-events"
 
-// maxReasons limits how many reasons a node lists for events that cannot happen.
-const maxReasons = 30
-
 // addEventButtons sets o.Head and o.Foot, so that each node of the given stage gets buttons for its next
 // events. If some events belong to no node, it adds a node "Other events" to the stage.
 func addEventButtons(r *Run, next []Event, drawn *stage.Stage, o *stage.Options) {
@@ -38,7 +35,8 @@ func addEventButtons(r *Run, next []Event, drawn *stage.Stage, o *stage.Options)
 	first := slices.IndexFunc(drawn.Scene.Nodes, func(n scene.Node) bool { return len(byNode[n.Key]) > 0 })
 	nodes := map[string]*nodeEvents{}
 	for i, n := range drawn.Scene.Nodes {
-		if len(byNode[n.Key]) > 0 {
+		isOwnFault := func(e engine.EventInfo) bool { return e.Sign == engine.Fault && e.Component == n.Key }
+		if len(byNode[n.Key]) > 0 || r.mayInject() && slices.ContainsFunc(r.machine.Events(), isOwnFault) {
 			nodes[n.Key] = newNodeEvents(r, n, byNode[n.Key], next)
 			nodes[n.Key].id, nodes[n.Key].isFirst = o.ID, i == first && !r.isSecond
 		}
@@ -51,7 +49,7 @@ func addEventButtons(r *Run, next []Event, drawn *stage.Stage, o *stage.Options)
 		return nodeControls(newVersionControls(r, n.Key), nodes[n.Key])
 	}
 	o.Foot = func(n scene.Node) templ.Component {
-		if nodes[n.Key] == nil {
+		if len(byNode[n.Key]) == 0 {
 			return nil
 		}
 		return nodeEventsView(*nodes[n.Key])
@@ -66,7 +64,10 @@ func newNodeEvents(r *Run, n scene.Node, all []engine.EventInfo, next []Event) *
 	if n.Key == otherNode {
 		own.title = n.Title
 	}
-	own.blocked = func() []blockedEvents { return blockedEventsAtNode(r, n.Key) }
+	own.sections = func() []menuSection { return newMenuSections(r, n.Key, own.enabled) }
+	for i, e := range own.enabled {
+		own.enabled[i].revives = n.Condition != scene.Running && isRunningAfter(r, n.Key, e)
+	}
 	plan := planSlots(s.EventKinds, all)
 	switch {
 	case posed.IsTask():
@@ -81,6 +82,16 @@ func newNodeEvents(r *Run, n scene.Node, all []engine.EventInfo, next []Event) *
 		}
 	}
 	return own
+}
+
+// isRunningAfter reports whether a node is up and connected after an event.
+func isRunningAfter(r *Run, node string, e Event) (isRunning bool) {
+	_ = engine.Contain(func() { // the event's own button reports a panic
+		next := engine.Trace{Machine: r.machine, Steps: []engine.Step{r.analysis.Peek(r.addr.Step, e.Event.Event)}}
+		drawing, _ := next.Scene(0)
+		isRunning = drawing.Node(node).Condition == scene.Running
+	})
+	return isRunning
 }
 
 // whyImpossible returns the tip of an idle button: its event, and why that cannot happen now.
@@ -116,28 +127,6 @@ func eventsAtNode(r *Run, next []Event, node string) (own []Event) {
 	return own
 }
 
-// blockedEvents holds the events that cannot happen for one reason.
-type blockedEvents struct {
-	lines  []string
-	reason string
-}
-
-// blockedEventsAtNode returns the events of a node that cannot happen now, grouped by reason. Those
-// that can never happen in this setup come last.
-func blockedEventsAtNode(r *Run, node string) (all []blockedEvents) {
-	_, cannot := r.trace.PageNext(r.addr.Step)
-	cannot = slices.DeleteFunc(cannot, func(c engine.Choice) bool { return nodeForEvent(r, c.Event) != node || !r.offersEvent(c.Event) })
-	cannot = moveToEnd(cannot, func(c engine.Choice) bool { return c.Event.Absent != "" })
-	groups := groupBy(cannot, func(c engine.Choice) string { return c.Reason })
-	for _, group := range groups[:min(len(groups), maxReasons)] {
-		all = append(all, blockedEvents{blockedEventLines(r, group), setupwords.Spell(r.addr.Scenario, group[0].Reason)})
-	}
-	if len(groups) > maxReasons {
-		all = append(all, blockedEvents{reason: "Further events are not listed."})
-	}
-	return all
-}
-
 // nodeEvents holds the event buttons and the event menu of one node.
 type nodeEvents struct {
 	id         string // the prefix of the IDs of its elements
@@ -148,7 +137,7 @@ type nodeEvents struct {
 	showsAll   bool // each enabled event gets a button, since no label tells which one matters
 	isFixed    bool // its slots keep their number and their widths
 	enabled    []Event
-	blocked    func() []blockedEvents // lazy, since a step leaves closed menus out
+	sections   func() []menuSection // lazy, since a step leaves closed menus out
 
 	slots     []eventSlot
 	overflow  []Event        // enabled events that are only in the menu
@@ -172,7 +161,7 @@ func (s eventSlot) hasOptionalFault() bool {
 // fillSlots puts n's enabled events into the slots of plan, and the rest into n.overflow. An event
 // without a slot of its own borrows a blank one, or that of a fault, if it is next, if its action has no
 // button yet, or if it is the second of two choices. Without one, the row grows if it may, and else
-// only the next event displaces another. A label never does: it may arrive after the page is shown.
+// only the next event, a restart or a reconnect displaces another. A label never does: it may arrive after the page is shown.
 func (n *nodeEvents) fillSlots(plan slotPlan) {
 	n.overflow, n.slots, n.isFixed = slices.Clone(n.enabled), make([]eventSlot, plan.size()), plan.limit > 0
 	if plan.hasSpare() {
@@ -199,6 +188,9 @@ func (n *nodeEvents) fillSlots(plan slotPlan) {
 		case e.comesNextInRun():
 			n.place(len(n.slots)-1, e)
 		}
+	}
+	if i := slices.IndexFunc(n.overflow, func(e Event) bool { return e.revives }); i >= 0 {
+		n.lendSlot(n.overflow[i], func(s eventSlot) bool { return s.isBlank() || !s.event.comesNextInRun() && !s.event.revives })
 	}
 	if alternative != nil && slices.ContainsFunc(n.overflow, func(e Event) bool { return e.Event.Code == alternative.Event.Code }) {
 		_ = n.lendSlot(*alternative, eventSlot.isBlank) || n.lendSlot(*alternative, eventSlot.hasOptionalFault)
@@ -297,7 +289,7 @@ func moveToEnd[T any](all []T, matches func(T) bool) []T {
 	return append(first, last...)
 }
 
-var labelsByUrgency = []analysis.Label{analysis.DoesHarm, analysis.DecidesHarm, analysis.BeginsWay, analysis.PreventsHarm, analysis.EndsWell}
+var labelsByUrgency = []analysis.Label{analysis.DoesHarm, analysis.DecidesHarm, analysis.PreventsHarm, analysis.EndsWell}
 
 // A labelStyle is how an event's button shows a label.
 type labelStyle struct{ class, text, means string }
@@ -305,14 +297,13 @@ type labelStyle struct{ class, text, means string }
 var (
 	harmLabel       = labelStyle{"harms", "causes failure", "the failure happens with this event"}
 	towardsLabel    = labelStyle{"towards", "leads to failure", "it makes the failure inevitable"}
-	exampleLabel    = labelStyle{"example", "next in example", "it begins one counterexample, but runs without a failure may have it too"}
 	rulesOutLabel   = labelStyle{"prevents", "avoids failure", "no interleaving fails after it"}
 	breaksRuleLabel = labelStyle{"harms", "violation", "this event violates a property of the file"}
 )
 
 var labelStyles = map[analysis.Label]labelStyle{
-	analysis.DoesHarm:    harmLabel,
-	analysis.DecidesHarm: towardsLabel, analysis.BeginsWay: exampleLabel,
+	analysis.DoesHarm:     harmLabel,
+	analysis.DecidesHarm:  towardsLabel,
 	analysis.PreventsHarm: rulesOutLabel, analysis.EndsWell: rulesOutLabel,
 }
 

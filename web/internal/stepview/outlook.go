@@ -55,7 +55,11 @@ func showHarmButton(r *Run, box analysis.Box, id string) button {
 // playButton returns a button that leads to an address. With JavaScript it plays the steps of that
 // run from a given one on.
 func playButton(r *Run, id, label string, to address.Address, from int) button {
-	return button{id: id, label: label, link: page.Link{Href: r.places.Href(to)}, attributes: templ.Attributes{
+	href := r.places.Href(to)
+	if len(to.Branches) == address.MaxBranches {
+		href = address.With(href, r.addr.DroppedNote(to))
+	}
+	return button{id: id, label: label, link: page.Link{Href: href}, attributes: templ.Attributes{
 		"data-plays-from": fmt.Sprint(from), "data-plays-to": fmt.Sprint(to.Step),
 	}}
 }

@@ -85,6 +85,7 @@ func (r *Run) Page(link string, short page.ShortForm) *Page {
 	}
 	p.Timeline, p.Tabs.open = newTimeline(p.position, p.Runs), p.initialTab()
 	p.Timeline.yieldsToHeadline = p.Headline.sequel.link.IsSet()
+	p.Timeline.listsBranches = p.Bar.runName != ""
 	p.Notices = append(p.Notices, p.historyNotices()...)
 	return p
 }
@@ -136,7 +137,7 @@ func (r *Run) addressForm() page.AddressForm {
 // where to poll for the answer to a question, that a search is pending, the length of the tail, the
 // way to harm in its place, and p.StepURL.
 func (p *Page) scriptAttributes() templ.Attributes {
-	a := templ.Attributes{}
+	a := templ.Attributes{"data-drawn": fmt.Sprint(p.position.lastDrawn())}
 	if p.Query != nil && p.Query.Again != "" {
 		a["data-again"], a["data-asks-at"] = "300", p.Query.Again
 	}
@@ -146,8 +147,8 @@ func (p *Page) scriptAttributes() templ.Attributes {
 	if tail := p.Timeline.last - p.Timeline.runLength; tail > 0 {
 		a["data-tail"] = fmt.Sprint(tail)
 	}
-	if way := p.Run.wayToHarm(); way != nil {
-		a["data-harm-way"], a["data-harm-steps"] = p.Run.wayToHarmStepURL(way.Forecast.Own), fmt.Sprint(way.Forecast.Own)
+	if way, ok := p.Run.wayAhead(p.position.last); ok {
+		a["data-way-ahead"], a["data-way-steps"] = p.Run.places.Href(way), fmt.Sprint(way.Step)
 	}
 	if p.StepURL != "" {
 		a["data-run"] = p.StepURL
@@ -180,6 +181,6 @@ func (r *Run) Chapter(link string, short page.ShortForm) page.Chapter {
 	s := r.addr.Scenario
 	return page.Chapter{
 		Frame: r.places.Frame(pageTitle(r), steppingSheets...), Issue: s.Issue, Heading: s.Title,
-		Form: r.addressForm(), Share: r.Share(link, short), Step: r.addr.Step, Length: r.trace.Len(), Menus: runsMenu(newRunList(r)),
+		Form: r.addressForm(), Share: r.Share(link, short), Step: r.addr.Step, Length: r.trace.Len(),
 	}
 }

@@ -11,7 +11,7 @@ func (p *Page) buildModel() {
 	r.isAskable = !r.addr.Compares()
 	r.loadAccount()
 	if !r.isVote {
-		r.guide = r.account.Guide()
+		r.guide, r.isOwn = r.account.Guide(), !followsPreset(r)
 	}
 	p.position = newPosition(r)
 	p.buildBarAndNarrator()
@@ -28,7 +28,7 @@ func (p *Page) buildModel() {
 	addEventButtons(r, p.Next, &drawn, &o)
 	p.Stage = singleStage(drawn.Render(o), p.legend(drawn.UsedSigns(o)))
 	p.Tabs.add(p.whyTab(), p.valuesTab(), p.stepsTab(func(s *Steps) {
-		s.branches, s.effects, s.edits = newBranchList(r), newEffects(r), stepEditOptions(r)
+		s.effects, s.edits = newEffects(r), stepEditOptions(r)
 	}), p.logTab())
 }
 

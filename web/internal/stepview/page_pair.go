@@ -36,7 +36,11 @@ func (p *Page) buildPair() {
 	if !s.FromFile() {
 		p.Stage.legend = p.legend(p.Stage.sides[0].signs | p.Stage.sides[1].signs)
 	}
-	steps := p.stepsTab(func(s *Steps) { s.branches = newBranchList(pair.a) })
+	steps := p.stepsTab(func(steps *Steps) {
+		if s.FromFile() { // it has no menu of runs
+			steps.branches = newBranchList(pair.a)
+		}
+	})
 	switch {
 	case !s.FromFile():
 		p.Tabs.add(p.whyTab(), p.valuesTab(), steps, p.logTab())

@@ -24,7 +24,7 @@ func newPatchSwitch(r *Run, component string) (patchSwitch, bool) {
 		if p.IsOn {
 			to = p.Switch.Choices[0].Key
 		}
-		return patchSwitch{p.IsOn, r.formCommandPrefix() + "v." + p.Switch.Key + "." + to}, true
+		return patchSwitch{p.IsOn, r.formCommandPrefix() + "switch." + p.Switch.Key + "." + to}, true
 	}
 	return patchSwitch{}, false
 }

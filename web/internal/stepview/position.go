@@ -27,6 +27,14 @@ func newPosition(runs ...*Run) position {
 	return p
 }
 
+// lastDrawn returns the step at which the timeline and its count end.
+func (p position) lastDrawn() int {
+	if p.run.isOwn {
+		return p.runLength
+	}
+	return p.last
+}
+
 // link returns the link to a step of the run, of its tail, or of the way to harm in its place.
 func (p position) link(n int) page.Link {
 	r := p.run
@@ -34,7 +42,7 @@ func (p position) link(n int) page.Link {
 	switch {
 	case n <= p.runLength:
 	case r.wayToHarm() != nil:
-		return page.Link{Href: r.wayToHarmStepURL(n)}
+		return page.Link{Href: r.places.Href(r.ahead().StepInto(to, n))}
 	case r.caption != "": // each of two runs has its own tail
 		to = to.InTail(n - p.runLength)
 	default:

@@ -17,6 +17,7 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/stage"
 	"interleave/engine/timeline"
+	"interleave/web/internal/faults"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 	"interleave/web/internal/replays"
@@ -47,6 +48,7 @@ type Run struct {
 	before, after           engine.View
 	beforeCells, afterCells cellIndex
 	cachedStage             *stage.Stage       // see Stage
+	cachedInjections        []faults.Injection // see injections
 	cachedTimeline          *timeline.Run      // see timeline
 	timelineOf              *analysis.Forecast // from which cachedTimeline was made
 
@@ -56,6 +58,7 @@ type Run struct {
 	forecast      *analysis.Forecast // that of the account
 	guide         *analysis.Guide    // nil unless the page shows one run of a model, outside a challenge
 	caption       string             // its name in a comparison, such as "unpatched"; otherwise ""
+	isOwn         bool               // it has a guide and is no preset, so nothing is drawn after its last event
 	isAskable     bool               // a reader can put its values into a question
 	hidesSpoilers bool               // in a challenge or a vote: hide the tail, and cells that reveal a result
 	isVote        bool               // also hide what each next event would do
@@ -131,6 +134,15 @@ func (r *Run) link(a address.Address, command string) page.Link {
 		return page.Link{Go: command}
 	}
 	return page.Link{Href: r.places.Href(a)}
+}
+
+// linkAway is like link for another run. If that has no room for a branch of r, its page says so.
+func (r *Run) linkAway(a address.Address, command string) page.Link {
+	link := r.link(a, command)
+	if link.Href != "" {
+		link.Href = address.With(link.Href, r.addr.DroppedNote(a))
+	}
+	return link
 }
 
 // stepLink returns the link to step n of the run.

@@ -91,7 +91,7 @@ type runList struct {
 
 func newRunList(r *Run) runList {
 	s := r.addr.Scenario
-	list := runList{emptyRunURL: r.places.Href(address.Of(s, s.Default(), nil)), featured: featuredRuns(r.places.Runs(s))}
+	list := runList{emptyRunURL: r.places.Href(address.Of(s, r.setup, nil)), featured: featuredRuns(r.places.Runs(s))}
 	for _, g := range r.places.Runs(s) {
 		g.Items = slices.DeleteFunc(slices.Clone(g.Items), func(item page.MenuItem) bool {
 			return slices.ContainsFunc(list.featured, func(first page.MenuItem) bool { return first.Label == item.Label })

@@ -156,12 +156,3 @@ func extractEvents(all *[]engine.EventInfo, matches func(engine.EventInfo) bool)
 	})
 	return taken
 }
-
-// withoutSubject removes a leading nodeTitle, or "a " and nodeTitle, from sentence: "om1 flushes"
-// becomes "flushes". Any other sentence is returned unchanged.
-func withoutSubject(sentence, nodeTitle string) string {
-	if rest, ok := strings.CutPrefix(strings.TrimPrefix(sentence, "a "), nodeTitle+" "); ok {
-		return rest
-	}
-	return sentence
-}

@@ -78,7 +78,7 @@ func itemConditionAttributes(r *Run, item scene.Item) templ.Attributes {
 func (p *Page) legend(drawn stage.Signs) templ.Component {
 	signs := drawn
 	for _, r := range p.Runs {
-		band := r.timeline().Band(p.position.last)
+		band := r.timeline().Band(p.position.lastDrawn())
 		if r.hidesSpoilers {
 			band = band.Blind()
 		}

@@ -61,11 +61,16 @@ func (r *Run) ahead() *analysis.Forecast {
 	return r.forecast
 }
 
-// wayToHarmStepURL returns the URL of step n of r's way to harm. It has the whole way, so that Next
-// keeps to it from there on, and needs no search.
-func (r *Run) wayToHarmStepURL(n int) string {
-	way := r.wayToHarm()
-	return r.places.Href(way.Forecast.StepInto(r.addr.Onto(way.At.Schedule, r.addr.Step), n))
+// wayAhead returns the address of r with the events that Play adds to it at once, so that the timeline
+// draws them: the way to harm, or else the tail of a reader's own run. ok is false if there are none.
+func (r *Run) wayAhead(last int) (whole address.Address, ok bool) {
+	if way := r.wayToHarm(); way != nil {
+		return way.Forecast.StepInto(r.addr, way.Forecast.Own), true
+	}
+	if !r.isOwn || r.hasLongAddress() || last == r.trace.Len() {
+		return whole, false
+	}
+	return r.forecast.StepInto(r.addr, last), true
 }
 
 // skipsTailForWayToHarm reports whether the tail of a reader's own run does harm in only one order,

@@ -2,6 +2,7 @@ package stepview
 
 import (
 	"slices"
+	"strconv"
 
 	"github.com/a-h/templ"
 
@@ -22,6 +23,7 @@ type Timeline struct {
 	nextEvent             string  // what Next does, in words; "" unless the page has a guide
 	player                *player // nil: the run cannot be played
 	yieldsToHeadline      bool    // the headline has the button to press next
+	listsBranches         bool    // the page has a menu of runs
 	fork                  button
 	histories             *historyMenu // nil in a challenge and a vote
 	drawing               timeline.Drawing
@@ -38,10 +40,16 @@ func nextEventText(f *analysis.Forecast, step int) string {
 func newTimeline(at position, runs []*Run) Timeline {
 	first := runs[0]
 	t := Timeline{step: at.step, runLength: at.runLength, last: at.last, fork: forkButton(at.run)}
-	t.drawing = timeline.Drawing{Step: at.step, Last: at.last, Conceals: first.hidesSpoilers, ID: "mark-"}
+	t.drawing = timeline.Drawing{Step: at.step, Last: at.lastDrawn(), Grows: at.run.isOwn, Conceals: first.hidesSpoilers, ID: "mark-"}
+	for _, b := range at.run.addr.Branches {
+		t.drawing.Forks = append(t.drawing.Forks, b.Step)
+	}
 	captions := trackCaptions(runs)
 	for i, r := range runs {
 		t.drawing.Tracks = append(t.drawing.Tracks, timeline.Track{Run: r.timeline(), Caption: captions[i], History: r.history()})
+	}
+	if first.isOwn && first.wayToHarm() != nil { // that future must not colour the past
+		t.drawing.Tracks[0].Run = summarize(first, "own "+strconv.Itoa(at.runLength), func() *timeline.Run { return timeline.OfForecast(first.forecast) })
 	}
 	skips := t.drawing.Skips()
 	next := stepPast(skips, at.step, +1)
@@ -95,7 +103,7 @@ func (t Timeline) nextClass() string {
 // lanes returns the drawing with the page's controls in it.
 func (t Timeline) lanes() templ.Component {
 	d := t.drawing
-	d.Tail, d.Tools, d.Slider = t.last-t.runLength, timelineTools(t), slider(t)
+	d.Tail, d.Tools, d.Slider = d.Last-t.runLength, timelineTools(t), slider(t)
 	return d.Render()
 }
 

@@ -1,0 +1,40 @@
+package address
+
+import (
+	"fmt"
+	"strconv"
+)
+
+// The keys of the notes on what a click has done besides leading to an address.
+const (
+	droppedKey  = "dropped"
+	replayedKey = "replayed"
+)
+
+// DroppedNote returns the part of a query that makes the page of to say that it has no room for a branch
+// of a. It is "" if all are kept, and in a challenge, which has no branches.
+func (a Address) DroppedNote(to Address) string {
+	lost := a.Loses(to)
+	if len(lost) == 0 || a.Play.Name != "" {
+		return ""
+	}
+	return droppedKey + "=" + strconv.Itoa(len(lost[0]))
+}
+
+func describeDroppedBranch(value string) string {
+	if steps, _ := strconv.Atoi(value); steps > 0 {
+		return fmt.Sprintf("The branch that ended at step %d was dropped: a link keeps %d branches of up to %d events.", steps, MaxBranches, MaxBranch)
+	}
+	return ""
+}
+
+// ReplayedNote returns the part of a query that makes the page say that another version has changed the run
+// from a step on.
+func ReplayedNote(step int) string { return replayedKey + "=" + strconv.Itoa(step) }
+
+func describeReplay(value string) string {
+	if step, _ := strconv.Atoi(value); step > 0 {
+		return fmt.Sprintf("Replayed from the start with this version. The run has changed from step %d on.", step)
+	}
+	return ""
+}

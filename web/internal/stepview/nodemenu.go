@@ -1,0 +1,115 @@
+package stepview
+
+import (
+	"fmt"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/sentences"
+	"interleave/web/internal/faults"
+	"interleave/web/internal/setupwords"
+)
+
+const (
+	maxReasons     = 30 // that a section lists for events which cannot happen
+	maxUnfoldedKin = 3  // faults of one kind
+)
+
+// A menuSection lists the faults of a node, or its other events.
+type menuSection struct {
+	title        string
+	kinds        []eventKind
+	blocked      []blockedEvents
+	blockedCount int
+}
+
+// An eventKind has the possible events of one action.
+type eventKind struct {
+	foldedAs string // "" unless they are so many that they open on request
+	events   []Event
+}
+
+// blockedEvents holds the events that cannot happen for one reason.
+type blockedEvents struct {
+	lines  []string
+	reason string
+}
+
+// newMenuSections returns the faults of a node, whether or not their setting is on, and then its other events.
+func newMenuSections(r *Run, node string, enabled []Event) []menuSection {
+	_, cannot := r.trace.PageNext(r.addr.Step)
+	cannot = slices.DeleteFunc(cannot, func(c engine.Choice) bool { return nodeForEvent(r, c.Event) != node || !r.offersEvent(c.Event) })
+	enabled = slices.Clone(enabled)
+	for _, f := range r.injections() {
+		if f.Event.Component != node {
+			continue
+		}
+		cannot = slices.DeleteFunc(cannot, func(c engine.Choice) bool { return c.Event.Code == f.Event.Code })
+		if f.Reason == "" {
+			enabled = append(enabled, injectedEvent(r, f))
+		} else {
+			cannot = append(cannot, f.Choice)
+		}
+	}
+	ofFaults, others := newMenuSection(r, true, enabled, cannot), newMenuSection(r, false, enabled, cannot)
+	ofFaults.title, others.title = "Inject a fault", "Other events"
+	if ofFaults.isEmpty() {
+		others.title = "Events"
+	}
+	return slices.DeleteFunc([]menuSection{ofFaults, others}, menuSection.isEmpty)
+}
+
+func (s menuSection) isEmpty() bool { return s.kinds == nil && s.blocked == nil }
+
+func newMenuSection(r *Run, ofFaults bool, enabled []Event, cannot []engine.Choice) (s menuSection) {
+	enabled = slices.DeleteFunc(slices.Clone(enabled), func(e Event) bool { return e.isFault() != ofFaults })
+	for _, same := range groupBy(enabled, func(e Event) string { return e.Event.Action }) {
+		kind := eventKind{events: same}
+		if ofFaults && len(same) > maxUnfoldedKin {
+			kind.foldedAs = fmt.Sprintf("%s (%d ways)", sentences.Capitalize(actionNameInWords(same[0].Event)), len(same))
+		}
+		s.kinds = append(s.kinds, kind)
+	}
+	cannot = slices.DeleteFunc(slices.Clone(cannot), func(c engine.Choice) bool { return (c.Event.Sign == engine.Fault) != ofFaults })
+	s.blocked, s.blockedCount = groupByReason(r, cannot), len(cannot)
+	return s
+}
+
+// groupByReason puts the events that can never happen in this setup last.
+func groupByReason(r *Run, cannot []engine.Choice) (all []blockedEvents) {
+	cannot = moveToEnd(cannot, func(c engine.Choice) bool { return c.Event.Absent != "" })
+	groups := groupBy(cannot, func(c engine.Choice) string { return c.Reason })
+	for _, group := range groups[:min(len(groups), maxReasons)] {
+		all = append(all, blockedEvents{blockedEventLines(r, group), setupwords.Spell(r.addr.Scenario, group[0].Reason)})
+	}
+	if len(groups) > maxReasons {
+		all = append(all, blockedEvents{reason: "Further events are not listed."})
+	}
+	return all
+}
+
+// mayInject reports whether a fault may change a setting. It may not in a challenge, a vote, a comparison or a file.
+func (r *Run) mayInject() bool { return r.guide != nil && !r.addr.Compares() }
+
+// injections returns the faults of all nodes that need another setting after the step shown.
+func (r *Run) injections() []faults.Injection {
+	if r.cachedInjections == nil && r.mayInject() {
+		past := engine.Trace{Machine: r.machine, Steps: r.trace.Steps[:r.addr.Step+1]}
+		_ = engine.Contain(func() { r.cachedInjections = r.replays.Injections(r.setup, past) }) // the page of that setup reports a panic
+	}
+	return r.cachedInjections
+}
+
+// injectedEvent returns the menu item that changes a setting, and takes the fault.
+func injectedEvent(r *Run, f faults.Injection) Event {
+	to := r.addr.Under(f.Setup).Then(f.Event.Event)
+	e := Event{Choice: f.Choice, Preview: "[]", Link: r.linkAway(to, "inject."+f.Change.Key+"."+f.Change.Choice+"."+f.Event.Code)}
+	e.Words.Sentence = f.Event.Label
+	for _, sw := range r.addr.Scenario.Settings {
+		if sw.Key == f.Change.Key {
+			e.Hint = "sets “" + sentences.Capitalize(sw.Title) + "” to " + setupwords.Chosen(f.Setup, sw).Title
+		}
+	}
+	_, e.Lost = describeDisplacedSteps(r, to)
+	return e
+}

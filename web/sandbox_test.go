@@ -1,0 +1,61 @@
+package web_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+)
+
+func TestSandboxLinks(t *testing.T) {
+	const branched = "17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.s1&b=9.f2.f2.e2.e2.a2.9.f2.f2.e2.e2.e2.a2"
+	for _, c := range []struct{ what, page, id, want string }{
+		{"a crash turns its setting on", "17458?e=a1.a2", "in-cx2", "17458?v=crash.on&e=a1.a2.cx2"},
+		{"a node without buttons has faults", "17579", "in-ct3", "17579?v=cut.on&e=ct3"},
+		{"a challenge has no more faults", "17458/challenge/lesson", "in-cx2", ""},
+		{"a comparison has none", "17458?e=a1.a2&w=patched", "in-cx2", ""},
+		{"Restart is a button", "17458?v=crash.on&e=a1.a2.cx2", "on-rs2", "17458?v=crash.on&e=a1.a2.cx2.rs2"},
+		{"Reconnect is a button", "17579?v=cut.on&e=w1.ct1", "on-hl1", "17579?v=cut.on&e=w1.ct1.hl1"},
+		{"Next adds one event", "17458", "go-forward", "17458?e=a1"},
+		{"a branch opens at its end", branched, "branch-1", "17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2.e2.a2&b=9.s1.13.a2"},
+	} {
+		if got := strings.TrimPrefix(hrefOf(read(t, "/s/hdds-"+c.page), c.id), "/s/hdds-"); got != c.want {
+			t.Errorf("%s: the link is %q, want %q", c.what, got, c.want)
+		}
+	}
+	outcomes := captures(read(t, "/s/hdds-"+branched), `id="branch-\d"[^>]*><b class="(\w*)"`)
+	if !slices.Equal(outcomes, []string{"w", "x"}) {
+		t.Errorf("the branches have the tones %q", outcomes)
+	}
+}
+
+func TestOwnRunKeepsTheSetup(t *testing.T) {
+	got := captures(read(t, "/s/hdds-16832?v=a.add-always&k=52&p=report"), `class="item own" href="([^"]*)"`)
+	if want := "/s/hdds-16832?v=a.add-always.cut.on"; !slices.Equal(got, []string{want}) {
+		t.Errorf("a run of one's own is %q, want %s", got, want)
+	}
+}
+
+func TestOwnTimelineEndsAtTheLastEvent(t *testing.T) {
+	own := read(t, "/s/hdds-17458?e=a1.a1.a1")
+	if end, failure := attributeOf(own, "slider", "max"), hrefOf(own, "mark-failure"); end != "3" || failure != "" {
+		t.Errorf("the timeline ends at step %s, and has the failure %q", end, failure)
+	}
+	if hrefOf(read(t, hrefOf(own, "ending-first-show")), "mark-failure") == "" {
+		t.Error("Show me does not draw the failure")
+	}
+}
+
+func TestPageSaysWhatAClickHasChanged(t *testing.T) {
+	for query, want := range map[string]string{
+		"e=a1.a1.a1.a1.a2&to=switch.om1.wait":     "from step 4 on",
+		"e=a1.a1.a1.a1.a2&to=switch.om2.wait":     "",
+		"e=a1.a1.a1&k=2&b=0.a2.1.a2.1.s1&to=e.a2": "was dropped",
+		"e=a1.a1.a1&k=2&b=0.a2.1.a2&to=e.a2":      "",
+	} {
+		page := read(t, get(reading(), "/s/hdds-17458/go?"+query).Header.Get("Location"))
+		notice := strings.Join(captures(page, `<div class="passing">(.*?)</div>`), "")
+		if !strings.Contains(notice, want) || (notice == "") != (want == "") {
+			t.Errorf("%s has the notice %q, want %q", query, notice, want)
+		}
+	}
+}

@@ -85,7 +85,7 @@ func placesHeight(places []scene.Place) Em {
 }
 
 // chooseFolds returns the columns that a low window shows only on request: the last ones that are neither
-// compared, nor a failure or a cause in a preset, as far as that helps the stage to fit.
+// compared, nor a failure or a cause in a preset, nor named by a caption, as far as that helps the stage to fit.
 func (r *renderer) chooseFolds(t *table) (folds []*column) {
 	if r.Focus != nil || r.Compact {
 		return nil
@@ -96,7 +96,7 @@ func (r *renderer) chooseFolds(t *table) (folds []*column) {
 		if lowest <= laptopHeight {
 			break
 		}
-		if c.isCompared || slices.Contains(r.survey.flagged[r.layout], c.ID()) {
+		if c.isCompared || slices.Contains(r.survey.flagged[r.layout], c.ID()) || slices.Contains(r.survey.named, c.ID()) {
 			continue
 		}
 		rest.later, tried = slices.Delete(slices.Clone(rest.later), i, i+1), append(tried, c)

@@ -20,6 +20,7 @@ type survey struct {
 	strips  map[placeKey]Em     // the longest line of each place of an outside node
 	failing map[string]string   // the place that fails, by layoutKey; under "" that of the first preset
 	flagged map[string][]string // the places of the failures and their causes, by layoutKey
+	named   []string            // the places that the captions of the first preset name
 }
 
 // surveys caches a func() *survey for each scenario, for as long as that lives.
@@ -39,11 +40,19 @@ func surveyOf(s *engine.Scenario) *survey {
 }
 
 func newSurvey(s *engine.Scenario) *survey {
-	v := &survey{map[string]extent{}, map[placeKey]Em{}, map[string]string{}, map[string][]string{}}
-	for _, preset := range s.Presets {
-		if setup, schedule, err := s.Preset(preset.Name); err == nil {
-			_ = engine.Contain(func() { v.addRun(analysis.Predict(nil, setup, schedule)) }) // the page of that preset reports a panic
+	v := &survey{map[string]extent{}, map[placeKey]Em{}, map[string]string{}, map[string][]string{}, nil}
+	for i, preset := range s.Presets {
+		setup, schedule, err := s.Preset(preset.Name)
+		if err != nil {
+			continue
 		}
+		_ = engine.Contain(func() { // the page of that preset reports a panic
+			f := analysis.Predict(nil, setup, schedule)
+			v.addRun(f)
+			if i == 0 {
+				v.addSubjects(f.Trace)
+			}
+		})
 	}
 	return v
 }
@@ -60,6 +69,15 @@ func (v *survey) addRun(f *analysis.Forecast) {
 	}
 	if f.Marks.Harm >= 0 {
 		v.addFailure(f, start)
+	}
+}
+
+func (v *survey) addSubjects(t engine.Trace) {
+	for step := 1; step < len(t.Steps); step++ {
+		if key := t.KeyEvent(step); key.Name != "" {
+			drawn := Sample(sceneAt(t, step-1), flaggedSceneAt(t, step), t.Event(step).Component)
+			v.named = append(v.named, drawn.findSubject(key).place)
+		}
 	}
 }
 

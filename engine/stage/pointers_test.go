@@ -26,9 +26,9 @@ func TestBroadcastIsOneArrow(t *testing.T) {
 	drawn := Sample(scene.Scene{}, scene.Scene{Nodes: nodes}, "")
 	drawn.routes = routes
 	for row, want := range []rowMessages{
-		{pieces: []string{"wire lane0 upward arrives"}, words: []messageWords{{"b → a: append", "message"}}},
-		{pieces: []string{"wire lane0 upward leaves", "wire lane0 downward leaves", "wire lane1 upward arrives"}, words: []messageWords{{"c → b: ack", "message"}}},
-		{pieces: []string{"wire lane0 downward arrives", "wire lane1 upward leaves"}, words: []messageWords{{"b → c: append", "message"}}},
+		{pieces: []string{"wire lane0 upward arrives"}},
+		{pieces: []string{"wire lane0 upward leaves", "wire lane0 downward leaves", "wire lane1 upward arrives"}, words: []messageWords{{"b → a: append", "message", "b"}}},
+		{pieces: []string{"wire lane0 downward arrives", "wire lane1 upward leaves"}, words: []messageWords{{"b → c: append", "message", "b"}, {"c → b: ack", "message", "c"}}},
 	} {
 		if got := newRenderer(drawn, Options{}).messagesInRow(&table{replicas: nodes}, row); !slices.Equal(got.pieces, want.pieces) || !slices.Equal(got.words, want.words) {
 			t.Errorf("row %d has %+v, want %+v", row, got, want)

@@ -216,15 +216,16 @@ func (c *column) noteClass(item shownItem) string {
 
 // signForms returns the sign of a column, and a short form for a window in which it has no room.
 func (c shownColumn) signForms() []sign {
-	need, short := 0.95*TextWidth(c.sign.text), c.comparison.ShortSign()
-	if !c.hasSignBelow {
-		need += c.titleWidth()
-	}
+	short := c.comparison.ShortSign()
 	if c.sign.class == convergedClass {
 		short = "✓ same"
 	}
 	if short == "" || short == c.sign.text {
 		return []sign{{"sign", c.sign.text}}
+	}
+	need := 0.95 * TextWidth(c.sign.text)
+	if !c.hasSignBelow {
+		need += c.titleWidth()
 	}
 	return []sign{{"sign " + need.From(), c.sign.text}, {"sign " + need.Below(), short}}
 }

@@ -4,6 +4,7 @@ package e2e_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 )
 
@@ -51,6 +52,19 @@ const stageFaults = `(() => {
 	for (const e of all(".mid")) if (e.scrollWidth > e.clientWidth) out.push("the stage scrolls sideways");
 	return [...new Set(out)].join("; ");
 })()`
+
+// TestStageFaultsSeesABorder is the control of stageFaults: it moves the heads of the slots onto their outlines.
+func TestStageFaultsSeesABorder(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOff)
+	tb.size(1366, 650)
+	tb.open(common(t) + "/s/hdds-16810?k=12&p=report")
+	want(t, "the faults before", eval[string](tb, stageFaults), "")
+	const plant = `document.querySelector(".stage .heads").style.translate = "0 1em", `
+	if faults := eval[string](tb, plant+stageFaults); !strings.Contains(faults, "a border crosses") {
+		t.Errorf("the faults are %q, want a border through a word", faults)
+	}
+}
 
 // TestStageFits measures states that have many nodes, long values and full queues in each window.
 func TestStageFits(t *testing.T) {

@@ -37,7 +37,7 @@ func TestToTheViolation(t *testing.T) {
 		tb.wait(`#view[data-step="15"]`)
 		says(t, tb, ".verdict.bad", "om2 refused")
 
-		tb.click("[popovertarget=switch-om2]")
+		tb.click("#events-om2-button")
 		tb.click("#switch-om2 [value='v.om2.wait']")
 		tb.wait("#patch-om2[aria-checked=true]")
 		want(t, "the address with the patch on om2", tb.location(), base+"/s/hdds-17458?v=om2.wait&k=15&p=report")

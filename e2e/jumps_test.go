@@ -24,6 +24,10 @@ const pressNext = `new Promise((done) => {
 	document.getElementById("go-forward").click();
 })`
 
+// belowTheBar is by how many pixels the stage reaches under the timeline, or the page under the window.
+const belowTheBar = `Math.ceil(Math.max(document.querySelector(".stage").getBoundingClientRect().bottom - document.querySelector(".time").getBoundingClientRect().top,
+	document.documentElement.scrollHeight - innerHeight))`
+
 // TestNothingJumps steps through the run of each report, and through a random one, on a laptop and on a phone.
 func TestNothingJumps(t *testing.T) {
 	t.Parallel()
@@ -31,6 +35,11 @@ func TestNothingJumps(t *testing.T) {
 	for _, s := range scenarios.All() {
 		t.Run(s.ID, func(t *testing.T) {
 			tb := newTab(t, scriptOn)
+			tb.size(1280, 720)
+			openLive(tb, base+"/s/"+s.ID+"?k=0&p=report")
+			if over := eval[int](tb, belowTheBar); over > 0 {
+				t.Errorf("at 1280 by 720 the stage is %d pixels too high", over)
+			}
 			random := enginetest.RandomRun(s, rand.New(rand.NewPCG(7, 6)))
 			for _, start := range []string{"/s/" + s.ID + "?k=0&p=report", random.At(0).String()} {
 				for _, size := range [][2]int{{1366, 650}, {390, 844}} {

@@ -58,9 +58,9 @@ func TestClosedPartsFollow(t *testing.T) {
 
 	tb.click("#patch-om1")
 	tb.wait("#patch-om1[aria-checked=true]")
-	tb.click("[popovertarget=switch-om1]")
+	tb.click("#events-om1-button")
 	tb.wait("#switch-om1-part:not([data-stale])")
-	says(t, tb, "#switch-om1:popover-open .item.on", "wait for the flush")
+	says(t, tb, "#events-om1:popover-open .item.on", "wait for the flush")
 	tb.press(kb.Escape)
 
 	eval[bool](tb, `dispatchEvent(new Event("beforeprint"))`)

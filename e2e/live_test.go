@@ -200,10 +200,10 @@ func TestWhatSurvives(t *testing.T) {
 			t.Errorf("not so: %s", what)
 		}
 	}
-	tb.click("[popovertarget=switch-om1]")
+	tb.click("#events-om1-button")
 	tb.click("#switch-om1 [value='v.om1.wait']")
 	tb.wait("#patch-om1[aria-checked=true]")
-	want(t, "whether the menu is closed", tb.exists("#switch-om1:popover-open"), false)
+	want(t, "whether the menu is closed", tb.exists("#events-om1:popover-open"), false)
 	eval[int](tb, `(s => (s.value = 3, s.dispatchEvent(new Event("input", {bubbles: true})), 0))(document.getElementById("slider"))`)
 	tb.wait(`#view[data-step="3"]`)
 	tb.click(`[data-key="om1/answer/1"]`)

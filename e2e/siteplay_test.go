@@ -45,6 +45,13 @@ func (s *staticSite) testFirstClicks(t *testing.T) {
 		tb.back()
 		tb.wait("#move")
 		want(t, "the state after going back", eval[string](tb, shownState), before)
+
+		tb.open(s.base + "/s/hdds-17458/walk/same-list")
+		tb.hurries = true
+		tb.click("#replay") // its steps need the engine
+		tb.wait(`html[data-waiting="press"]`)
+		tb.click("#turn-next") // the notice does not cover it
+		tb.wait("html:not([data-waiting]) #view:not(:has(#move))")
 	})
 }
 

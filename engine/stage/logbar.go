@@ -77,25 +77,23 @@ func (c *column) joinEntries(entries []shownItem, heads []head, covered int) {
 			entries[i].class = joinClasses(entries[i].class, textIf(i > first, "joins"), textIf(i < end-1, "goes-on"), textIf(isGap, "lacking"))
 		}
 		if from := max(first, covered); from < end && states[first].word != "" {
-			part := longestUncutPart(entries[from:end])
-			part[len(part)/2].word = newBarWord(states[first].word, len(part), len(entries))
+			for _, part := range uncutParts(entries[from:end]) {
+				part[len(part)/2].word = newBarWord(states[first].word, len(part), len(entries))
+			}
 		}
 		first = end
 	}
 }
 
-// longestUncutPart returns the longest part of a stretch through which no outline of a change runs.
-func longestUncutPart(stretch []shownItem) (longest []shownItem) {
+// uncutParts splits a stretch where the outline of a change runs through it.
+func uncutParts(stretch []shownItem) (parts [][]shownItem) {
 	first := 0
 	for i, e := range stretch {
 		if e.signs&signChanged != stretch[first].signs&signChanged {
-			first = i
-		}
-		if i+1-first > len(longest) {
-			longest = stretch[first : i+1]
+			parts, first = append(parts, stretch[first:i]), i
 		}
 	}
-	return longest
+	return append(parts, stretch[first:])
 }
 
 // A barWord stands on the middle entry of a stretch.

@@ -84,8 +84,13 @@ func placesHeight(places []scene.Place) Em {
 	return above + row
 }
 
-// chooseFolds returns the columns that a low window shows only on request: the last ones that are neither
-// compared, nor a failure or a cause in a preset, nor named by a caption, as far as that helps the stage to fit.
+// mayFold reports whether a column is neither compared, nor a failure or a cause in a preset, nor named by a caption.
+func (r *renderer) mayFold(c *column) bool {
+	return !c.isCompared && !slices.Contains(r.survey.flagged[r.layout], c.ID()) && !slices.Contains(r.survey.named[r.layout], c.ID())
+}
+
+// chooseFolds returns the columns that a low window shows only on request: the last ones that may fold,
+// as far as that helps the stage to fit.
 func (r *renderer) chooseFolds(t *table) (folds []*column) {
 	if r.Focus != nil || r.Compact {
 		return nil
@@ -96,7 +101,7 @@ func (r *renderer) chooseFolds(t *table) (folds []*column) {
 		if lowest <= laptopHeight {
 			break
 		}
-		if c.isCompared || slices.Contains(r.survey.flagged[r.layout], c.ID()) || slices.Contains(r.survey.named, c.ID()) {
+		if !r.mayFold(c) {
 			continue
 		}
 		rest.later, tried = slices.Delete(slices.Clone(rest.later), i, i+1), append(tried, c)

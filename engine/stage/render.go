@@ -174,7 +174,7 @@ func (r *renderer) newShownPlace(n scene.Node, p scene.Place, mayTick bool) show
 		textIf(isApart, "apart"), textIf(agrees, "agrees"))
 	if n.Size == scene.Outside {
 		initial, _ := placeAt(r.initial, placeKeyOf(n, p))
-		shown.class += " " + numberClass(max(r.survey.strips[placeKeyOf(n, p)], stripWidth(initial)))
+		shown.class += " " + numberClass(max(r.survey.strips[stripKey(n, p)], stripWidth(initial)))
 	}
 	return shown
 }

@@ -67,8 +67,12 @@ func (r *renderer) newShownTable() *shownTable {
 	if t.later != nil {
 		t.bands = append(t.bands, r.newShownBand(t, t.later, false))
 	}
-	t.class = joinClasses("replicas", kind, textIf(r.isCompared(), "paired"), textIf(t.folds != nil, "has-folds"), numberClass(need+tablePadding))
-	t.bandsClass = joinClasses("bands", numberClass(max(need, namesWidth+min(widthOf(t.later), laterBandRoom))+tablePadding))
+	line := widthOf(t.later)
+	if line > widerBandRoom {
+		line = laterBandRoom
+	}
+	t.class = joinClasses("replicas", kind, textIf(line > laterBandRoom, "unwraps"), textIf(r.isCompared(), "paired"), textIf(t.folds != nil, "has-folds"), numberClass(need+tablePadding))
+	t.bandsClass = joinClasses("bands", numberClass(max(need, namesWidth+line)+tablePadding))
 	return t
 }
 
@@ -108,7 +112,7 @@ func (r *renderer) newShownBand(t *shownTable, columns []*column, isFirst bool) 
 	for _, c := range columns {
 		shown := r.newShownColumn(t.table, left, c)
 		isFlagged := slices.Contains(r.survey.flagged[r.layout], c.ID())
-		if !isFirst && !isFlagged && !c.isCompared && !r.Compact && r.Focus == nil {
+		if !isFirst && r.mayFold(c) && !r.Compact && r.Focus == nil {
 			shown.class, t.minors = shown.class+" minor", t.minors+1
 		}
 		shown.class = joinClasses(shown.class, textIf(slices.Contains(t.folds, c), "folded"), textIf(c.ID() == t.failing || isFlagged && c.isCompared && c.isSingleValue(), "foremost"))

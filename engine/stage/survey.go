@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"unicode"
 	"weak"
 
 	"interleave/engine"
@@ -17,10 +18,10 @@ import (
 // that, so it needs neither its own step nor its own run, and nothing moves. A survey is immutable.
 type survey struct {
 	extents map[string]extent   // by column.surveyKey
-	strips  map[placeKey]Em     // the longest line of each place of an outside node
+	strips  map[placeKey]Em     // the longest line of each place of an outside node, by stripKey
 	failing map[string]string   // the place that fails, by layoutKey; under "" that of the first preset
 	flagged map[string][]string // the places of the failures and their causes, by layoutKey
-	named   []string            // the places that the captions of the first preset name
+	named   map[string][]string // the places that the captions of the first preset name, by layoutKey
 }
 
 // surveys caches a func() *survey for each scenario, for as long as that lives.
@@ -40,7 +41,7 @@ func surveyOf(s *engine.Scenario) *survey {
 }
 
 func newSurvey(s *engine.Scenario) *survey {
-	v := &survey{map[string]extent{}, map[placeKey]Em{}, map[string]string{}, map[string][]string{}, nil}
+	v := &survey{map[string]extent{}, map[placeKey]Em{}, map[string]string{}, map[string][]string{}, map[string][]string{}}
 	for i, preset := range s.Presets {
 		setup, schedule, err := s.Preset(preset.Name)
 		if err != nil {
@@ -73,10 +74,11 @@ func (v *survey) addRun(f *analysis.Forecast) {
 }
 
 func (v *survey) addSubjects(t engine.Trace) {
+	layout := layoutKey(sceneAt(t, 0))
 	for step := 1; step < len(t.Steps); step++ {
 		if key := t.KeyEvent(step); key.Name != "" {
 			drawn := Sample(sceneAt(t, step-1), flaggedSceneAt(t, step), t.Event(step).Component)
-			v.named = append(v.named, drawn.findSubject(key).place)
+			v.named[layout] = append(v.named[layout], drawn.findSubject(key).place)
 		}
 	}
 }
@@ -87,7 +89,7 @@ func (v *survey) addStrips(drawing scene.Scene) {
 			continue
 		}
 		for _, p := range n.Places {
-			v.strips[placeKeyOf(n, p)] = max(v.strips[placeKeyOf(n, p)], stripWidth(p))
+			v.strips[stripKey(n, p)] = max(v.strips[stripKey(n, p)], stripWidth(p))
 		}
 	}
 }
@@ -107,6 +109,12 @@ func (v *survey) addFailure(f *analysis.Forecast, start *Stage) {
 			}
 		}
 	}
+}
+
+// stripKey is equal for places that differ only in a number, such as "om1 says" and "om2 says". The
+// presets may fill only one of them.
+func stripKey(n scene.Node, p scene.Place) placeKey {
+	return placeKey{n.Key, strings.Join(strings.FieldsFunc(p.ID(), unicode.IsDigit), "")}
 }
 
 // layoutKey returns a text that is equal for scenes with the same places and slots.

@@ -59,7 +59,7 @@ func TestClosedPartsFollow(t *testing.T) {
 	tb.click("#patch-om1")
 	tb.wait("#patch-om1[aria-checked=true]")
 	tb.click("#events-om1-button")
-	tb.wait("#switch-om1-part:not([data-stale])")
+	tb.wait("#events-om1-part:not([data-stale])")
 	says(t, tb, "#events-om1:popover-open .item.on", "wait for the flush")
 	tb.press(kb.Escape)
 

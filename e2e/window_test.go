@@ -18,7 +18,7 @@ func covered(tb *tab, selectors ...string) []string {
 		all = append(all, eval[[]string](tb, `(() => {
 			const shown = [...document.querySelectorAll(`+quote(selector)+`)].filter((e) => e.checkVisibility() && e.getBoundingClientRect().height > 1.5);
 			return shown.length ? shown.filter((e) => {
-				const r = e.getBoundingClientRect(), pane = e.closest(".step-rows, .tab>div, .ending, .verdict>div, .verdict, .mid, .telling, .turns, .time, .story-line, .side");
+				const r = e.getBoundingClientRect(), pane = e.closest(".step-rows, .tab>div, .ending, .verdict>div, .verdict, .mid, .telling, .turns, .time, .story-line, .side") ?? e;
 				const corners = [[r.left + 3, r.top + 3], [r.right - 3, r.bottom - 3]];
 				return !corners.every(([x, y]) => pane.contains(document.elementFromPoint(x, y)));
 			}).map((e) => e.className + " " + e.textContent.trim().slice(0, 40)) : ["no " + `+quote(selector)+`];

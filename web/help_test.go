@@ -70,6 +70,8 @@ func cardDrawing(t *testing.T, h http.Handler, id string) string {
 	_, card, _ := strings.Cut(body(t, get(h, "/")), `id="`+id+`"`)
 	_, card, _ = strings.Cut(card, "<figure>")
 	card, _, _ = strings.Cut(card, "</figure>")
+	card = regexp.MustCompile(`<b class="of" data-name="([^"]*)"[^>]*>`).ReplaceAllString(card, "<b>$1") // a style draws it
+	card = regexp.MustCompile(`<b class="sign below\d+">[^<]*</b>`).ReplaceAllString(card, "")           // a sign's short form
 	return strings.Join(strings.Fields(text(strings.ReplaceAll(card, "<", " <"))), " ")
 }
 
@@ -77,7 +79,7 @@ func cardDrawing(t *testing.T, h http.Handler, id string) string {
 func TestCardDrawings(t *testing.T) {
 	for id, shows := range map[string]string{
 		"hdds-17458": `returns ✕ diverged om1 OK om2 CONTAINS_ SNAPSHOT failure .* om2 delete marker snapshot, deleted, cause`,
-		"hdds-17579": `KEY_NOT_FOUND .*failure .* om2 .* waits`,
+		"hdds-17579": `KEY_ NOT_ FOUND .*failure .* om2 .* waits`,
 		"hdds-16832": `om1 lacks 5 entries .* Exception failure`,
 		"hdds-16804": `^d1 .* reconcile c1 term 2 deleted, failure .* reconcile c1 term 1 deleted, cause`,
 		"hdds-16810": ` d3 intact .* missing chunk 2, not there, failure .* BCSID ✕ d3 claims too much d2 0 d3 4 failure`,

@@ -73,7 +73,7 @@ func replayPreset(t *testing.T, name string) engine.Trace {
 }
 
 func TestSceneMarksHarmAndCause(t *testing.T) {
-	const missingPeer = "a Snapshot provider: om2, missing"
+	const missingPeer = "a Snapshot provider: no om2"
 	for _, test := range []struct {
 		preset      string
 		step        int

@@ -249,7 +249,12 @@ func barWords(markup string) (words []string) {
 }
 
 func TestNeighboursInALogMerge(t *testing.T) {
-	for step, want := range map[int][]string{0: {"stored", "stored"}, 2: {"applied", "stored", "stored"}, 15: {"flushed", "applied", "applied"}} {
+	for step, want := range map[int][]string{
+		0:  {"stored", "stored"},
+		2:  {"applied", "applied", "stored", "stored"},
+		3:  {"applied", "applied", "stored", "stored"}, // entries 1 and 2, and the one that has just changed
+		15: {"flushed", "applied", "applied", "applied"},
+	} {
 		drawn, _ := annotated(t, "hdds-17458?p=report", "", step)
 		if got := barWords(render(t, drawn.Render(stage.Options{}))); !slices.Equal(got, want) {
 			t.Errorf("at step %d the bars say %q, want %q", step, got, want)

@@ -12,6 +12,9 @@ func (p *Page) buildModel() {
 	r.loadAccount()
 	if !r.isVote {
 		r.guide, r.isOwn = r.account.Guide(), !followsPreset(r)
+		if way := r.shortcutToDecidedHarm(); way != nil {
+			r.guide.Way = way
+		}
 	}
 	p.position = newPosition(r)
 	p.buildBarAndNarrator()

@@ -53,6 +53,25 @@ func (r *Run) wayToHarm() *analysis.Account {
 	return r.guide.Way
 }
 
+// shortcutToDecidedHarm returns the account of a reader's own run followed by a way to its inevitable
+// failure, or nil unless that way is shorter than the tail. With it, Next keeps to the announced number of
+// steps after the point of no return, where the boxes stop giving outlooks.
+func (r *Run) shortcutToDecidedHarm() *analysis.Account {
+	f, step := r.account.Forecast, r.addr.Step
+	if !r.isOwn || step != f.Own || f.At(step) != analysis.Decided {
+		return nil
+	}
+	harm, ok := r.account.WayToHarm()
+	if !ok || harm.Step <= step || harm.Step >= f.Marks.Harm {
+		return nil
+	}
+	way := analysis.NewPageAccount(r.source, harm.At(step))
+	if way.Forecast.HarmLabel() != f.HarmLabel() {
+		return nil
+	}
+	return way
+}
+
 // ahead returns the forecast that the timeline shows, and along which Next leads.
 func (r *Run) ahead() *analysis.Forecast {
 	if way := r.wayToHarm(); way != nil {

@@ -15,13 +15,13 @@ import { stepPast, stopPast } from "./timeline.js";
  * Returns the same run at another step.
  * @param {Run} run
  * @param {number} wanted
- * @param {boolean} [drawsWay] whether all events of the way join the run, and not only those up to the step
+ * @param {boolean} [drawsWay] whether a step into the way adds all of its events, and not only those up to the step
  * @returns {Run & {step: number}}
  */
 export function at(run, wanted, drawsWay) {
   const step = Math.max(0, Math.min(run.length, wanted));
   const { way, length, skips } = run;
-  if (way && (drawsWay || step >= way.own)) return at({ ...way, length, skips }, step);
+  if (way && step >= (drawsWay ? run.own + 1 : way.own)) return at({ ...way, length, skips }, step);
   if (way && step > run.own) return { url: withoutLastEvents(way.url, way.own - step), step, own: step, length, skips, way };
   const url = withStep(run.run ?? run.url, step, run.own);
   return { url, step, own: run.own, length, skips, way };

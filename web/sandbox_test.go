@@ -59,3 +59,20 @@ func TestPageSaysWhatAClickHasChanged(t *testing.T) {
 		}
 	}
 }
+
+func TestHintIsAboutTheActingNode(t *testing.T) {
+	got := captures(read(t, "/s/hdds-17579"), `id="in-el2".*?<small>(.*?)</small>`)
+	if want := "leader status: not ready yet"; !slices.Equal(got, []string{want}) {
+		t.Errorf("the election of om2 has the hint %q, want %q", got, want)
+	}
+}
+
+func TestIdleNodeSaysWhy(t *testing.T) {
+	page := read(t, "/s/hdds-16832?e=st1.bs2")
+	for node, want := range map[string]int{"a": 0, "c": 1} {
+		menu := htmlBetween(page, `id="events-`+node+`"`, "</section>")
+		if got := strings.Count(menu, `<div class="impossible"`); got != want {
+			t.Errorf("the menu of %s has %d open lists of reasons, want %d", node, got, want)
+		}
+	}
+}

@@ -190,7 +190,8 @@ func fillEventEffects(r *Run, e *Event, to address.Address) {
 	if err != nil {
 		panic(err) // encoding strings cannot fail
 	}
-	e.Hint, e.Preview = mainChangeText(changes, then), string(text)
+	ownFirst := moveToEnd(changes, func(c engine.Change) bool { return !strings.HasPrefix(c.Key, e.Event.Component+"/") })
+	e.Hint, e.Preview = mainChangeText(ownFirst, then), string(text)
 	var titles []string
 	for i, v := range next.Verdicts {
 		if v.Defect() && now.Verdicts[i].Outcome != engine.Broken {

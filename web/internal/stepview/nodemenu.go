@@ -21,6 +21,7 @@ type menuSection struct {
 	kinds        []eventKind
 	blocked      []blockedEvents
 	blockedCount int
+	showsReasons bool // they are not folded, since the node has nothing else to offer
 }
 
 // An eventKind has the possible events of one action.
@@ -53,7 +54,10 @@ func newMenuSections(r *Run, node string, enabled []Event) []menuSection {
 	}
 	ofFaults, others := newMenuSection(r, true, enabled, cannot), newMenuSection(r, false, enabled, cannot)
 	ofFaults.title, others.title = "Inject a fault", "Other events"
-	if ofFaults.isEmpty() {
+	switch {
+	case len(enabled) == 0:
+		others.title, others.showsReasons = "No event can happen now", true
+	case ofFaults.isEmpty():
 		others.title = "Events"
 	}
 	return slices.DeleteFunc([]menuSection{ofFaults, others}, menuSection.isEmpty)

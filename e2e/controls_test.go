@@ -59,12 +59,12 @@ var controls = []struct {
 	{"command", "#command .copy", []string{"[popovertarget=share]", "#command>summary"}},
 	{"same run with the patch", "a[href*='v=om1.wait.om2.wait']", nil},
 	{"patch of a component", "#patch-om1", nil},
-	{"next event", ".stage .event", nil},
+	{"next event", ".stage .event-slot>.event", nil},
 	{"server log", ".logged", []string{"#log>summary"}},
 	{"legend", "#legend li", []string{"#show-legend"}},
-	{"why an event cannot happen", "#events-om2 .off", []string{"[data-node=om2] .node-menu"}},
-	{"version of a component", "#switch-om1 button", []string{"#events-om1-button"}},
-	{"one version on all components", "#switch-om1 [value='all.wait']", []string{"#events-om1-button"}},
+	{"why an event cannot happen", "#events-om2 .off", []string{"[data-node=om2] .node-menu", "#events-om2 .impossible>summary"}},
+	{"version of a component", "#switch-om1 button", []string{"#events-om1-button", "#switch-om1>summary"}},
+	{"one version on all components", "#switch-om1 [value='all.wait']", []string{"#events-om1-button", "#switch-om1>summary"}},
 	{"history of any value", ".board th>button", []string{"#still>summary"}},
 	{"history of a main value", "#histories .item", []string{"#open-histories"}},
 	{"can this happen", "#question", []string{"#still>summary", "#asks>summary"}},
@@ -85,8 +85,8 @@ var controls = []struct {
 	{"run until a value changes", "#running [value=until]", []string{more, "#more [popovertarget=running]"}},
 	{"random events", "#random [value=walk]", []string{more, "#more [popovertarget=random]"}},
 	{"forget the steps ahead", ".forgets", []string{"#steps>summary"}},
-	{"open a branch", "#branch-0", []string{"#steps>summary"}},
-	{"forget a branch", "#forget-0", []string{"#steps>summary"}},
+	{"open a branch", "#branch-0", []string{"#run-name"}},
+	{"forget a branch", "#forget-0", []string{"#run-name"}},
 }
 
 // scripted are the controls that need a script.

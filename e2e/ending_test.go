@@ -94,13 +94,13 @@ func TestNextFollowsTheWay(t *testing.T) {
 	const own = "e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2"
 	base, tb := common(t), newTab(t, scriptOn)
 	openLive(tb, at(base, own))
-	tb.wait("#view[data-harm-way] #on-e2.planned")
+	tb.wait("#view[data-way-ahead]:not([data-pending]) #on-e2.planned")
 	tb.press(kb.ArrowRight + kb.ArrowRight)
 	tb.awaitsAddress(at(base, own+".e2.a2"))
 	tb.wait(".verdict.bad")
 
 	openLive(tb, at(base, own))
 	tb.motion(false)
-	tb.click("#view[data-harm-way] #leave-alone")
+	tb.click("#view[data-way-ahead]:not([data-pending]) #leave-alone")
 	tb.wait("#ending-first[data-outlook=impossible]")
 }

@@ -38,9 +38,10 @@ func TestToTheViolation(t *testing.T) {
 		says(t, tb, ".verdict.bad", "om2 refused")
 
 		tb.click("#events-om2-button")
-		tb.click("#switch-om2 [value='v.om2.wait']")
+		tb.click("#switch-om2>summary")
+		tb.click("#switch-om2 [value='switch.om2.wait']")
 		tb.wait("#patch-om2[aria-checked=true]")
-		want(t, "the address with the patch on om2", tb.location(), base+"/s/hdds-17458?v=om2.wait&k=15&p=report")
+		want(t, "the address with the patch on om2", tb.location(), base+"/s/hdds-17458?v=om2.wait&k=15&p=report&replayed=15")
 		says(t, tb, `[data-key="om2/answer/4"]`, "waiting")
 		says(t, tb, `[data-key="om2/wait"]`, "2")
 		says(t, tb, "[data-node=om2] .events", "starts to flush entries 1 to 3")
@@ -84,7 +85,7 @@ func TestOwnSchedule(t *testing.T) {
 	base, tb := common(t), newTab(t, scriptOff)
 	tb.open(base + "/s/hdds-17458")
 	for range 3 {
-		tb.click(".stage .event")
+		tb.click(".stage .event-slot>.event")
 	}
 	want(t, "three first events", tb.location(), base+"/s/hdds-17458?e=a1.a1.a1")
 	tb.unfold("steps")
@@ -150,7 +151,7 @@ func behindPrefix(t *testing.T, strips bool) {
 	tb.open(base + "/")
 	tb.click("#hdds-17458 .btn")
 	want(t, "the violation", tb.location(), base+"/s/hdds-17458?k=15&p=report#watch")
-	tb.click(".stage .event")
+	tb.click(".stage .event-slot>.event")
 	tb.menu("presets")
 	tb.click("#presets a[href$='?p=patched']")
 	want(t, "a preset", tb.location(), base+"/s/hdds-17458?p=patched")

@@ -201,7 +201,8 @@ func TestWhatSurvives(t *testing.T) {
 		}
 	}
 	tb.click("#events-om1-button")
-	tb.click("#switch-om1 [value='v.om1.wait']")
+	tb.click("#switch-om1>summary")
+	tb.click("#switch-om1 [value='switch.om1.wait']")
 	tb.wait("#patch-om1[aria-checked=true]")
 	want(t, "whether the menu is closed", tb.exists("#events-om1:popover-open"), false)
 	eval[int](tb, `(s => (s.value = 3, s.dispatchEvent(new Event("input", {bubbles: true})), 0))(document.getElementById("slider"))`)
@@ -234,7 +235,7 @@ func TestHistory(t *testing.T) {
 	openLive(tb, base+"/s/hdds-17458")
 	for n := 1; n <= 3; n++ {
 		tb.later()
-		tb.click(".stage .event")
+		tb.click(".stage .event-slot>.event")
 		tb.wait(fmt.Sprintf(`#view[data-step="%d"]`, n))
 	}
 	digest := tb.attr("#view", "data-digest")

@@ -121,10 +121,10 @@ func TestClass(t *testing.T) {
 		follower.shows("17")
 	})
 	c.part("a_step_leaves_the_keyboard_where_it_was", func(t *testing.T) {
-		eval[bool](follower, `(document.querySelector("[data-node=om2] .event").focus(), true)`)
+		eval[bool](follower, `(document.querySelector("[data-node=om2] .event-slot>.event").focus(), true)`)
 		presenter.press(kb.ArrowLeft)
 		c.all("16")
-		want(t, "whether an event has the keyboard", eval[bool](follower, `document.activeElement.matches("[data-node=om2] .event")`), true)
+		want(t, "whether an event has the keyboard", eval[bool](follower, `document.activeElement.matches("[data-node=om2] .event-slot>.event")`), true)
 	})
 	c.part("a_proxy_cuts_what_is_idle", func(t *testing.T) {
 		c.line.cut()

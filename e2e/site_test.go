@@ -191,7 +191,7 @@ func (s *staticSite) testStepping(t *testing.T, tb *tab) {
 	s.wantServerState(t, tb)
 	want(t, "link to share", strings.HasPrefix(tb.attr("#share .copy[value]", "value"), at(s.base, "")), true)
 	want(t, "whether short links are offered", strings.Contains(eval[string](tb, `document.getElementById("share").textContent`), "short link"), false)
-	clickToChange(tb, `.stage .event[data-event="a1"]`)
+	clickToChange(tb, `.stage .event-slot>.event[data-event="a1"]`)
 	want(t, "whether the event has replaced the second one", strings.HasPrefix(tb.location(), at(s.base, "e=a1.a1")), true)
 	s.wantServerState(t, tb)
 

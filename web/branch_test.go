@@ -122,7 +122,7 @@ func TestEdits(t *testing.T) {
 		{"/s/hdds-17458?k=15&p=report", "trust the marker, IDs from RocksDB ✓"},
 		{"/s/hdds-17458?k=15&p=report&x=key.s1", "Filtered by s1:"},
 		{"/s/hdds-17458?x=key.s9", "no value has this name"},
-		{"/s/hdds-17458?e=a1.a1.a1.s1.f1.a2&k=3&b=3.a2.a2", "from step 3: om2 apply 1, om2 apply 2"},
+		{"/s/hdds-17458?e=a1.a1.a1.s1.f1.a2&k=3&b=3.a2.a2", "2 events after step 3: om2 apply 1, om2 apply 2"},
 		{"/s/hdds-17458?e=" + strings.Repeat("a1.s1.f1.e1.", 10) + "a1.s1.f1.e1&k=1", "The link has no room for your next 43 steps."},
 	} {
 		if page := text(body(t, get(h, c.target))); !strings.Contains(page, c.says) {

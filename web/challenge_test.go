@@ -17,7 +17,7 @@ func TestChallengeKeepsItsAnswer(t *testing.T) {
 	h := reading()
 	telling := []string{`class="event-label`, "data-outcome=", `class="found`, "Patched", "p=report", "w=patched", "Shortest solution", "Solved"}
 	first := engine.Find(listed(), "hdds-17458").Challenges[0]
-	controls := read(t, "/s/hdds-17458?k=13&p=report") + read(t, "/s/hdds-17458/check") + read(t, "/s/hdds-17458/challenge/"+first.Name+"?e=s1."+first.Solution)
+	controls := read(t, "/s/hdds-17458?k=14&p=report") + read(t, "/s/hdds-17458/check") + read(t, "/s/hdds-17458/challenge/"+first.Name+"?e=s1."+first.Solution)
 	for _, tell := range telling {
 		if !strings.Contains(controls, tell) {
 			t.Errorf("no page has %q, so its absence shows nothing: name what has replaced it", tell)

@@ -27,12 +27,12 @@ func hrefOf(page, id string) string {
 func TestEndingsOnPage(t *testing.T) {
 	const rejected = "17458?v=om1.cache-over-db.om2.cache-over-db&e=a1.a1.a1.a1.a2.a2.a2.a2"
 	for _, c := range []struct{ at, tone, endings, signs, landmarks string }{
-		{"17458", "", "well well", "✓", "cause failure"},
+		{"17458", "", "well well", "✓", ""},
 		{"17458?k=14&p=report", "", "harm well", "✕ ✓", "failure"},
 		{"17458?k=15&p=report", "bad", "harm well", "✕ ✓", "failure"},
 		{"17458?v=om1.wait.om2.wait&k=15&p=report", "", "harm well", "✕ ✓", "effect converged"},
 		{"17458?p=reverse", "warn", "healed well", "✕ ✓", "cause failure recovered"},
-		{rejected, "", "harm well", "✕ ✓", "fork effect failure"},
+		{rejected, "", "harm well", "✕ ✓", "fork effect"},
 		{"16804?k=55&p=report", "warn", "harm well", "✕ ✓", "cause failure"},
 		{"16804?v=kinds.ec&p=report", "", "unfit unfit", "", ""},
 		{"16832?k=7&p=control", "warn", "dormant well", "", "cause"},
@@ -63,7 +63,7 @@ func TestWaysThroughEndings(t *testing.T) {
 		{"17458?p=report", "ending-second", patched + "p=report"},
 		{"17458?k=3&p=report", "ending-first", "17458?k=3&p=report"},
 		{patched + "e=i2.r2&p=report", "ending-first", "17458?p=report"},
-		{"17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2", "go-forward", "17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2.e2.a2&k=14"},
+		{"17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2", "go-forward", "17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2.e2"},
 		{patched + "p=report", "see-it-act", patched + "k=15&p=report"},
 		{"17458?p=report", "try-it", "17458"},
 		{patched + "p=report", "go-forward", patched + "e=i2&p=report"},
@@ -178,7 +178,8 @@ func TestNextKeepsToTheWay(t *testing.T) {
 // TestTimelineHasNoSecondForecast has a run whose tail does harm, but later than the announced way.
 func TestTimelineHasNoSecondForecast(t *testing.T) {
 	const own = "/s/hdds-17458?e=a2.a2.a2.a2"
-	for at, want := range map[string][]string{own + "&k=2": nil, own: {"15"}} {
+	shown := hrefOf(read(t, own), "ending-first-show")
+	for at, want := range map[string][]string{own + "&k=2": nil, own: nil, shown: {"15"}} {
 		if got := captures(read(t, at), `data-step="(\d+)" id="mark-failure"`); !slices.Equal(got, want) {
 			t.Errorf("%s flags harm at step %s, want %s", at, got, want)
 		}

@@ -29,7 +29,7 @@ func TestHistoryCountsOmittedLanes(t *testing.T) {
 	for text, want := range map[string]string{log: "[1]", strings.ReplaceAll(log, "n64", "n63"): "[]"} {
 		link, _, _ := strings.Cut(give(t, h, "/import", "", "", text).Header.Get("Location"), "?")
 		page := body(t, get(h, link+"?g=term"))
-		if got := fmt.Sprint(captures(page, `History omits (\d+)`)); got != want || !strings.Contains(page, "From step 66: 777") {
+		if got := fmt.Sprint(captures(page, `The timeline omits (\d+)`)); got != want || !strings.Contains(page, "From step 66: 777") {
 			t.Errorf("%s omits %s lanes, want %s and a lane with 777", link, got, want)
 		}
 	}

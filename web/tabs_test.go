@@ -39,7 +39,7 @@ func TestTabs(t *testing.T) {
 // TestRunsMenu checks that the menu is short, and still leads to each preset once.
 func TestRunsMenu(t *testing.T) {
 	for _, s := range scenarios.All() {
-		menu := htmlBetween(read(t, "/s/"+s.ID), `<nav id="presets"`, "</nav>")
+		menu := htmlBetween(read(t, "/s/"+s.ID), `<section id="presets"`, "</section>")
 		first, _, _ := strings.Cut(menu, "<details")
 		if shown := captures(first, `p=([\w-]+)"`); len(shown) > 5 || shown[0] != "report" {
 			t.Errorf("%s shows the runs %q", s.ID, shown)
@@ -66,7 +66,7 @@ func TestVersionMenu(t *testing.T) {
 				if o.Rejected != "" || patched.Is(sw.Key, o.Key) {
 					part = first
 				}
-				if !strings.Contains(part, `value="v.`+sw.Key+"."+o.Key+`"`) {
+				if !strings.Contains(part, `value="switch.`+sw.Key+"."+o.Key+`"`) {
 					t.Errorf("%s: %s of %s is on the wrong side of the fold, or missing", s.ID, o.Key, sw.Key)
 				}
 			}

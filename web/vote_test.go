@@ -11,7 +11,7 @@ import (
 // TestVotePageHasNoHint compares the page of a vote with that of its step, along the run of each
 // report. Both must offer the same events under the same numbers, since a vote is a number.
 func TestVotePageHasNoHint(t *testing.T) {
-	const hints = `(data-outlook|data-outcome|data-tail|data-harm-way|id="upcoming"|data-pending|data-ahead|data-plays-to|data-preview="\[[^\]]|id="why"|id="mark-|class="event[^"]* (?:planned|harms|towards|example|prevents))`
+	const hints = `(data-outlook|data-outcome|data-tail|data-way-ahead|id="upcoming"|data-pending|data-ahead|data-plays-to|data-preview="\[[^\]]|id="why"|id="mark-|class="event[^"]* (?:planned|harms|towards|example|prevents))`
 	const events = `data-event="([^"]+)"[^>]* data-number=`
 	h := reading()
 	for _, s := range scenarios.All() {

@@ -78,7 +78,7 @@ func TestFillSlots(t *testing.T) {
 		{"the run's next event is in sight", "a1 a2 a3", "a3", nil, "a3 - -"},
 		{"also a fault", "a1 x", "x", nil, "a1 - x"},
 		{"a label in sight needs no spare slot", "a1 a2 a3", "", labels{"a1": analysis.DoesHarm}, "a1 - -"},
-		{"a folded label takes the spare slot", "a1 a2 a3 x", "", labels{"a2": analysis.PreventsHarm, "x": analysis.BeginsWay}, "a1 - x"},
+		{"a folded label takes the spare slot", "a1 a2 a3 x", "", labels{"a2": analysis.PreventsHarm, "x": analysis.DecidesHarm}, "a1 - x"},
 		{"another action takes the spare slot", "b1 b2 c", "", nil, "- b1 c"},
 		{"or a blank one", "b1 c d", "", nil, "d b1 c"},
 		{"a fourth action is folded", "a1 b1 c d", "", nil, "a1 b1 c"},

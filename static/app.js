@@ -173,11 +173,14 @@ function refresh() {
   logged(shown.run, shown.step);
 }
 
+// searched is the address whose searches the page needs. Strips stay open when their results come.
+const searched = () => (view().querySelector(".moments") ? shown.url : shown.run);
+
 // requestEndings asks for the searches that the page owes.
 function requestEndings() {
   const classSearches = along() && isFromClass;
   setBusy("class", classSearches && isPending());
-  if (!awaitsEngine() && stepping() && !classSearches && (!along() || isPending())) awaitEnding(shown.run, () => redraw(shown.run));
+  if (!awaitsEngine() && stepping() && !classSearches && (!along() || isPending())) awaitEnding(searched(), () => redraw(searched()));
 }
 
 // follow moves the slider, the lists and the diagram to the step that is shown.
@@ -222,7 +225,8 @@ function pressed(el, url) {
   if (play(el, url, (url, how) => visit(to(url), how, of))) return true;
   if (showWay(el, url, shown.run, (url) => visit(to(url), "push", alone()))) return true;
   if (el.dataset.move) return move(el.dataset.move, of);
-  if (el.dataset.step) visit(at(shown, +el.dataset.step), "push", of);
+  if (el.dataset.moment) visit(to(url), "replace");
+  else if (el.dataset.step) visit(at(shown, +el.dataset.step), "push", of);
   else if (el.classList.contains("ev") || el.dataset.event) {
     if (want?.adds) return true; // counted once
     const length = "ahead" in el.dataset ? shown.length : +(el.dataset.length ?? shown.step + 1);

@@ -1,6 +1,7 @@
 // The keyboard: moves along the run, events by their numbers, and controls with a key of their
 // own. A reader may switch it off.
 import { recall, remember, view } from "./page.js";
+import { moveByKey } from "./strips.js";
 
 // popped is a menu that is open. :is() lets browsers without popovers read it.
 export const popped = ":is(:popover-open,.popped)";
@@ -24,6 +25,7 @@ export function keyboard(move) {
     if (!keysOn.checked || e.defaultPrevented || e.ctrlKey || e.metaKey || e.altKey) return;
     if (e.target.closest?.("input,select,textarea,[contenteditable]")) return;
     if (e.key !== "?" && document.querySelector(popped)) return;
+    if (moveByKey(e.key)) return e.preventDefault();
     const key = CSS.escape(e.key);
     const control = document.querySelector(`#view .ev[data-number="${key}"]:not([data-stale] *),:is(#view,#room) :not([hidden])[aria-keyshortcuts~="${key}"]`);
     if (control) control.click();

@@ -2,8 +2,8 @@
 // redraw that an answer or a timer starts goes through afterPress.
 import { setBusy } from "./busy.js";
 
-// The slider is left out, because the page follows it while it is held.
-const controls = "a,button,summary,label,textarea,input:not([type=range])";
+// The slider and the strips are left out, because the page follows them while they are held.
+const controls = "a:not([data-moment]),button,summary,label,textarea,input:not([type=range])";
 const tapDelay = 400; // milliseconds that a browser may take from a lifted finger to its click
 
 /** @type {(() => unknown)[]} */

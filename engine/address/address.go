@@ -1,9 +1,9 @@
 // Package address reads and prints the one form in which a state is kept,
 // shared and sent: a setup, a schedule and the step that is shown.
 //
-//	/s/ID [?] v= e= k= a= w= p= b= t= x= g= n= o= q= f=
+//	/s/ID [?] v= e= k= a= w= p= b= t= x= g= i= n= o= q= f=
 //	/s/ID/challenge/NAME [?] v= e= k= x= h=
-//	/s/ID [?] m=REVISION.LENGTH d=DIGEST v= e= k= a= w= p= b= t= x= g= n= o= q= f=
+//	/s/ID [?] m=REVISION.LENGTH d=DIGEST v= e= k= a= w= p= b= t= x= g= i= n= o= q= f=
 //
 // in this order, each absent at its default, of [A-Za-z0-9.-] only. The second form
 // is that of a link which somebody is given: programs on its way may cut it, anywhere,
@@ -37,6 +37,7 @@ type Address struct {
 	Schedule engine.Schedule // whole, with the preset's events; nil: the scenario's own run, if it has one
 	Branches []Branch        // futures that were left
 	Look     Look            // how it is shown
+	Move     Move            // the event of the step shown, at another moment
 	Unknown  []string        // what follows the schedule, from the first unknown event on
 	Step     int             // shown; 0 is the start
 	Tail     int             // steps shown after the last one, of what happens if the system is left alone
@@ -127,7 +128,7 @@ func (a Address) Stamped(digest string) Address {
 // revision, the digest and the notes of the original link, and a preset, a tail or a question's
 // step that no longer fits the run.
 func (a Address) withoutStaleParts() Address {
-	a.Revision, a.Digest, a.Unknown = 0, "", nil
+	a.Revision, a.Digest, a.Unknown, a.Move = 0, "", nil, Move{}
 	a.Sized, a.Length, a.Lost, a.Foreign, a.Newer, a.Notes = false, 0, "", nil, nil, nil
 	if a.AskFrom > len(a.Schedule) {
 		a.AskFrom = 0

@@ -64,6 +64,8 @@ var partTable = []queryPart{
 		read: (*Address).readLook, write: func(r relativeAddress) string { return r.Look.String() }},
 	{Key: Key{"g", "the value whose history the timeline shows: the key of its cell, without the component", "g=applied"},
 		runs: true, read: (*Address).readHistory, write: func(r relativeAddress) string { return encodeForLink(r.Look.History) }},
+	{Key: Key{moveKey, "the step to which the event of step k moves, with .patched for the second strip", "i=26"},
+		runs: true, read: (*Address).readMove, write: relativeAddress.formatMove},
 	{Key: Key{"n", "in an opened file: only the variables and fields with one of these words in their name", "n=log-and-term"},
 		runs: true, read: (*Address).readFilter, write: func(r relativeAddress) string { return encodeForLink(r.Look.Filter) }},
 	{Key: Key{"o", "in an opened file: changed shows only what has changed, and numbers pin those variables", "o=changed.2.5"},
@@ -85,7 +87,7 @@ var partTable = []queryPart{
 	{Key: Key{Key: fileMismatchKey}, note: func(value string) string { return parseOtherwise(value).String() }},
 }
 
-const presetKey = "p"
+const presetKey, moveKey = "p", "i"
 
 // findQueryPart finds a part by its key.
 func findQueryPart(key string) (queryPart, bool) {
@@ -130,7 +132,7 @@ func Keys() []Key {
 func Moving() []string {
 	var all []string
 	for _, p := range partTable {
-		if p.read != nil && !p.stamp {
+		if p.read != nil && !p.stamp && p.Key.Key != moveKey {
 			all = append(all, p.Key.Key)
 		}
 	}

@@ -38,8 +38,13 @@ type Box struct {
 // The boxes give the endings if the run's own steps do or decide harm unpatched or in the version of
 // either box, if the run does not fit its settings, and from a preset's last step on. Otherwise they
 // give the outlooks.
-func (a *Account) Guide() *Guide {
-	g, isOpen := &Guide{of: a, GivesEndings: a.hasFinishedPreset()}, false
+func (a *Account) Guide() *Guide { return a.newGuide(a.hasFinishedPreset()) }
+
+// GuideToEndings is like [Account.Guide], but its boxes give the endings in any case.
+func (a *Account) GuideToEndings() *Guide { return a.newGuide(true) }
+
+func (a *Account) newGuide(givesEndings bool) *Guide {
+	g, isOpen := &Guide{of: a, GivesEndings: givesEndings}, false
 	consider := func(of *Account) *Account {
 		isSettled, isPending := of.isSettled()
 		g.GivesEndings, isOpen = g.GivesEndings || isSettled, isOpen || isPending

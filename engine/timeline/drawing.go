@@ -18,11 +18,12 @@ const maxLanes = 5
 // Drawing is the timeline of one run, or of two on one axis.
 type Drawing struct {
 	Tracks []Track
-	Step   int   // the one that is shown; -1 for a picture without a cursor
-	Last   int   // the one at the right end
-	Tail   int   // how many steps at the end are not the run's own
-	Grows  bool  // it keeps room after Last, for the events that a reader adds
-	Forks  []int // the steps after which another run branches off
+	Step   int     // the one that is shown; -1 for a picture without a cursor
+	Last   int     // the one at the right end
+	Tail   int     // how many steps at the end are not the run's own
+	Grows  bool    // it keeps room after Last, for the events that a reader adds
+	Forks  []int   // the steps after which another run branches off
+	Strips []Strip // only with one track
 	// Conceals leaves out what would give a question away: the window, causes, and all names after Step.
 	Conceals bool
 	// ID, if it is set, begins the IDs of the first failure, cause and so on: "mark-" gives "mark-failure".
@@ -44,10 +45,11 @@ type Track struct {
 	History *History // if it is set, it takes the place of the names and the window
 }
 
-// A row is a lane or a band.
+// A row is a lane, a band or a strip.
 type row struct {
 	title string
 	band  *stage.Band
+	strip *Strip
 
 	run      *Run
 	node     string // "" for a lane that all components share
@@ -101,6 +103,12 @@ func (d Drawing) layOut() *layout {
 		}
 		l.rows = append(l.rows, &row{title: cmp.Or(t.Caption, band.Label()), band: band})
 	}
+	if d.Strips != nil {
+		l.rows = l.rows[:len(l.rows)-1]
+	}
+	for i, s := range d.Strips {
+		l.rows = append(l.rows, &row{title: s.Title, strip: &d.Strips[i]})
+	}
 	var names []*name
 	var slots []slot
 	for lane, r := range l.rows {
@@ -109,6 +117,9 @@ func (d Drawing) layOut() *layout {
 		}
 		for _, s := range r.segments[:min(len(r.segments), maxSlots+1)] {
 			slots = append(slots, s.slot(lane))
+		}
+		if r.strip != nil {
+			slots = append(slots, d.stripSlots(r.strip, lane)...)
 		}
 		if r.band != nil && len(slots) > 0 {
 			slots = append(slots, outcomeSlots(r.band, lane)...)
@@ -167,7 +178,7 @@ func (l *layout) addLanes(r *Run, isSecond bool) {
 	}
 	for i, node := range lanes {
 		lane := &row{title: r.scenario.TitleOf(node), run: r, node: node, from: from}
-		if !l.Conceals {
+		if !l.Conceals && l.Strips == nil {
 			lane.spans = r.windows[node]
 		}
 		for _, e := range events {
@@ -176,7 +187,7 @@ func (l *layout) addLanes(r *Run, isSecond bool) {
 			}
 			if e.Node == node || i == 0 && !slices.Contains(lanes, e.Node) {
 				n := newName(e, len(l.rows))
-				n.isAftermath = e.look == plain && turn >= 0 && e.Step > events[turn].Step+1
+				n.isAftermath = e.look == plain && turn >= 0 && e.Step > events[turn].Step+1 && l.Strips == nil
 				lane.names = append(lane.names, n)
 			}
 		}

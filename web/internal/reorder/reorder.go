@@ -1,4 +1,5 @@
-// Package reorder replays a failing run with the two events of its race in the other order.
+// Package reorder replays a run in another order: with the two events of its race swapped, or with one
+// event at each moment.
 package reorder
 
 import (
@@ -55,8 +56,8 @@ func avoids(f *analysis.Forecast, property string) bool {
 // swap returns the run up to its failure with the rival before the race's step, without the events
 // that are no longer possible. It returns false if the rival cannot come first.
 func swap(f *analysis.Forecast, race engine.Race, failure int) (engine.Schedule, bool) {
-	m, start := f.Trace.Machine, race.Step-1
-	b := builder{engine.NewQuiet(m), m.Events(), f.Trace.Steps[start].State, slices.Clone(f.Schedule[:start])}
+	start := race.Step - 1
+	b := newBuilder(f, start)
 	if !b.takeUntil(race.First, func(e *engine.EventInfo) bool { return isRival(race, e, b.state) }) {
 		return nil, false
 	}
@@ -87,6 +88,12 @@ type builder struct {
 	events   []engine.EventInfo
 	state    engine.State
 	schedule engine.Schedule
+}
+
+// newBuilder returns a builder that goes on from a step of f.
+func newBuilder(f *analysis.Forecast, step int) builder {
+	m := f.Trace.Machine
+	return builder{engine.NewQuiet(m), m.Events(), f.Trace.Steps[step].State, slices.Clone(f.Schedule[:step])}
 }
 
 func (b *builder) take(event int) (ok bool) {

@@ -70,12 +70,20 @@ func (h *Handler) NewPage(r *http.Request, a address.Address) *Page {
 }
 
 func (h *Handler) newPage(r *http.Request, source analysis.Source, a address.Address) *Page {
+	if a.Move.To > 0 {
+		return h.movedPage(r, h.newRun(source, a))
+	}
 	return h.pageOfRun(r, h.newRun(source, a))
 }
 
 func (h *Handler) pageOfRun(r *http.Request, run *Run) *Page {
+	return h.pageWithLink(r, run, run.Stamped())
+}
+
+// pageWithLink builds the page of a run, whose menu "Share" hands out the given address.
+func (h *Handler) pageWithLink(r *http.Request, run *Run, shared address.Address) *Page {
 	a := run.addr
-	link := h.FullURL(r, h.Href(run.Stamped()))
+	link := h.FullURL(r, h.Href(shared))
 	p := run.Page(link, h.ShortLinkForm())
 	p.requestNotices = httpx.RequestNotices(r)
 	p.Query.fillAnswer(run, h.queryStatusFunc(a))

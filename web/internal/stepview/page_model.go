@@ -10,7 +10,10 @@ func (p *Page) buildModel() {
 	r := p.Run
 	r.isAskable = !r.addr.Compares()
 	r.loadAccount()
-	if !r.isVote {
+	switch {
+	case r.isMoved:
+		r.guide = r.account.GuideToEndings()
+	case !r.isVote:
 		r.guide, r.isOwn = r.account.Guide(), !followsPreset(r)
 		if way := r.shortcutToDecidedHarm(); way != nil {
 			r.guide.Way = way

@@ -59,6 +59,7 @@ type Run struct {
 	guide         *analysis.Guide    // nil unless the page shows one run of a model, outside a challenge
 	caption       string             // its name in a comparison, such as "unpatched"; otherwise ""
 	isOwn         bool               // it has a guide and is no preset, so nothing is drawn after its last event
+	isMoved       bool               // it results from moving an event, so its boxes say how it ends
 	isAskable     bool               // a reader can put its values into a question
 	hidesSpoilers bool               // in a challenge or a vote: hide the tail, and cells that reveal a result
 	isVote        bool               // also hide what each next event would do

@@ -20,11 +20,12 @@ import (
 type Timeline struct {
 	step, runLength, last int // see position
 	back, next            stepControl
-	nextEvent             string  // what Next does, in words; "" unless the page has a guide
-	player                *player // nil: the run cannot be played
-	yieldsToHeadline      bool    // the headline has the button to press next
-	listsBranches         bool    // the page has a menu of runs
-	fork                  button
+	nextEvent             string      // what Next does, in words; "" unless the page has a guide
+	player                *player     // nil: the run cannot be played
+	yieldsToHeadline      bool        // the headline has the button to press next
+	listsBranches         bool        // the page has a menu of runs
+	moved                 *movedEvent // if it is set, its strips are drawn
+	fork, move            button
 	histories             *historyMenu // nil in a challenge and a vote
 	drawing               timeline.Drawing
 }
@@ -51,6 +52,7 @@ func newTimeline(at position, runs []*Run) Timeline {
 	if first.isOwn && first.wayToHarm() != nil { // that future must not colour the past
 		t.drawing.Tracks[0].Run = summarize(first, "own "+strconv.Itoa(at.runLength), func() *timeline.Run { return timeline.OfForecast(first.forecast) })
 	}
+	t.move = moveButton(first, t.drawing.Tracks[0].Run.Events)
 	skips := t.drawing.Skips()
 	next := stepPast(skips, at.step, +1)
 	t.back, t.next = at.stepControlFor(stepPast(skips, at.step, -1)), at.stepControlFor(next)
@@ -72,16 +74,25 @@ func trackCaptions(runs []*Run) (captions [2]string) {
 		return captions
 	}
 	for i, r := range runs {
-		for role, word := range map[engine.SetupRole]string{engine.SetupShipped: "unpatched", engine.SetupPatched: "patched"} {
-			if setup, ok := compare.WithRole(r.setup, role); ok && setup == r.setup {
-				captions[i] = word
-			}
-		}
+		captions[i] = roleWord(r.setup)
 	}
 	if captions[0] == captions[1] || captions[0] == "" || captions[1] == "" {
 		return [2]string{"first run", "second run"}
 	}
 	return captions
+}
+
+const patchedWord = "patched"
+
+// roleWord returns "unpatched" or "patched" if all components of a setup are so, and otherwise "".
+func roleWord(setup engine.Setup) string {
+	if unpatched, ok := compare.WithRole(setup, engine.SetupShipped); ok && unpatched == setup {
+		return "unpatched"
+	}
+	if patched, ok := compare.WithRole(setup, engine.SetupPatched); ok && patched == setup {
+		return patchedWord
+	}
+	return ""
 }
 
 // stepPast returns the step after or before the given one, passing over those in skips.
@@ -102,6 +113,9 @@ func (t Timeline) nextClass() string {
 
 // lanes returns the drawing with the page's controls in it.
 func (t Timeline) lanes() templ.Component {
+	if t.moved != nil {
+		return t.moved.drawing().Render()
+	}
 	d := t.drawing
 	d.Tail, d.Tools, d.Slider = d.Last-t.runLength, timelineTools(t), slider(t)
 	return d.Render()

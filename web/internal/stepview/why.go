@@ -62,6 +62,7 @@ type answerLine struct {
 	step  button
 	text  string
 	link  button
+	move  button // follows the link
 	code  []runCode
 	marks string // the steps that the timeline marks while the pointer is on the line: "15 24"
 }
@@ -84,6 +85,10 @@ func (nr *narrator) newWhyAnswer(rule string) *Answer {
 		nr.tellRisk(a, e)
 	}
 	a.lines = slices.DeleteFunc(a.lines, func(l answerLine) bool { return l.text == "" && l.code == nil })
+	if len(a.lines) > 0 {
+		ofRace := slices.IndexFunc(a.lines, func(l answerLine) bool { return l.link.id == "other-order" })
+		a.lines[max(0, ofRace)].move = nr.helpfulMoveButton(e)
+	}
 	a.folded = append(a.folded, nr.pointOfNoReturn()...)
 	if e.HarmStep >= 0 && a.order == nil {
 		a.orders = append(a.orders, nr.harmlessOrderButton("escape", e.Of))

@@ -1,0 +1,47 @@
+package address
+
+import (
+	"strconv"
+	"strings"
+
+	"interleave/engine"
+)
+
+// Move asks the page for the strips of the event at the step shown, and for the run with that event at
+// another moment. It is i in an address. The zero Move asks for nothing, and every link that leads on drops it.
+type Move struct {
+	To        int  // the step of the run or its tail whose place the event takes
+	IsPatched bool // the run of the second strip is shown
+}
+
+const patchedSuffix = ".patched"
+
+// Moved returns the address that moves the event of the step shown.
+func (a Address) Moved(m Move) Address {
+	a = a.withoutStaleParts()
+	a.Move = m
+	return a
+}
+
+func (a *Address) readMove(value string) error {
+	if value == "" {
+		return nil
+	}
+	moment, isPatched := strings.CutSuffix(value, patchedSuffix)
+	to, err := strconv.Atoi(moment)
+	if err != nil || to < 1 || to > MaxEvents {
+		return malformedLinkError(a.Scenario, "i is the step to which an event moves, as in 12 or 12.patched, not %s.", engine.Quote(value))
+	}
+	a.Move = Move{to, isPatched}
+	return nil
+}
+
+func (r relativeAddress) formatMove() string {
+	switch {
+	case r.Move.To == 0:
+		return ""
+	case r.Move.IsPatched:
+		return strconv.Itoa(r.Move.To) + patchedSuffix
+	}
+	return strconv.Itoa(r.Move.To)
+}

@@ -1,0 +1,63 @@
+// Dragging along the strips of a moved event, and the arrow keys. Both only choose among the links of the moments.
+
+/** @type {Element | null} The strip on which the pointer went down. */
+let dragged = null;
+/** The link that was chosen last, while its page has not arrived. */
+let chosen = "";
+
+/** @param {Element | null | undefined} strip */
+const momentsOf = (strip) => [...(strip?.querySelectorAll("[data-moment]") ?? [])];
+
+/** @param {Element | undefined} link */
+const hrefOf = (link) => link?.getAttribute("href") ?? "";
+
+function currentMoment() {
+  const all = momentsOf(document.getElementById("schedule"));
+  const isUnderWay = document.documentElement.dataset.busy?.includes("step");
+  return all.find((link) => isUnderWay && hrefOf(link) === chosen) ?? all.find((link) => link.hasAttribute("aria-current"));
+}
+
+/** @param {Element | undefined} link */
+function choose(link) {
+  if (!link || hrefOf(link) === hrefOf(currentMoment())) return;
+  chosen = hrefOf(link);
+  link.dispatchEvent(new MouseEvent("click", { bubbles: true, cancelable: true }));
+}
+
+/**
+ * Returns the moment of a strip that is nearest to a position in the window.
+ * @param {Element | null | undefined} strip
+ * @param {number} x
+ */
+function momentAt(strip, x) {
+  /** @param {Element} link */
+  const distance = (link) => {
+    const { left, right } = link.getBoundingClientRect();
+    return Math.max(left - x, x - right);
+  };
+  return momentsOf(strip).sort((a, b) => distance(a) - distance(b))[0];
+}
+
+/**
+ * Moves the event by an arrow key, and reports whether the page has strips for that.
+ * @param {string} key
+ */
+export function moveByKey(key) {
+  const current = currentMoment();
+  if (!current || !key.startsWith("Arrow")) return false;
+  const strip = current.closest(".moments");
+  if (key === "ArrowUp" || key === "ArrowDown") {
+    const { left, width } = current.getBoundingClientRect();
+    choose(momentAt(key === "ArrowUp" ? strip?.previousElementSibling : strip?.nextElementSibling, left + width / 2));
+    return true;
+  }
+  const ahead = key === "ArrowLeft" ? momentsOf(strip).reverse() : momentsOf(strip);
+  choose(ahead.slice(ahead.indexOf(current)).find((link) => hrefOf(link) !== hrefOf(current)));
+  return true;
+}
+
+addEventListener("pointerdown", ({ target, button }) => {
+  dragged = !button && target instanceof Element ? target.closest(".moments") : null;
+});
+addEventListener("pointermove", ({ buttons, clientX }) => buttons && choose(momentAt(dragged, clientX)));
+addEventListener("dragstart", (event) => dragged && event.preventDefault());

@@ -1,0 +1,81 @@
+package reorder
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+)
+
+// A moved run has one event of a run and its tail at another step.
+type moved struct {
+	schedule engine.Schedule
+	step     int // of that event
+	leftOut  int // the events that could not happen any more
+}
+
+// lastStep returns the end of the tail, as far as a link has room for it.
+func lastStep(f *analysis.Forecast) int { return min(f.Trace.Len(), address.MaxEvents) }
+
+// move takes the event of the step from out of f, and puts it in the place of the step to. An event that
+// then cannot happen waits until it can, and equal events keep their order. It returns false if the event
+// cannot happen there, or if the step to has to wait for it.
+func move(f *analysis.Forecast, from, to int) (moved, bool) {
+	if from == to {
+		return moved{schedule: f.Schedule[:max(f.Own, from)], step: from}, true
+	}
+	start, event := min(from, to)-1, f.Trace.Steps[from].Event
+	q := queue{builder: newBuilder(f, start), held: event}
+	isLastTaken := true
+	for n := from + 1; n <= to; n++ {
+		isLastTaken = q.offer(f.Trace.Steps[n])
+	}
+	overtakesItsEqual := slices.Contains(f.Schedule[start:from-1], f.Schedule[from-1])
+	if !isLastTaken || overtakesItsEqual || !q.take(event) {
+		return moved{}, false
+	}
+	m := moved{step: len(q.schedule)}
+	q.held = -1
+	q.takeWaiting()
+	for n := start + 1; n <= lastStep(f); n++ {
+		if n < from || n > max(from, to) {
+			q.offer(f.Trace.Steps[n])
+		}
+	}
+	m.schedule, m.leftOut = slices.Clip(q.schedule), len(q.waiting)
+	return m, true
+}
+
+// A queue is a builder in which events wait until they are possible.
+type queue struct {
+	builder
+	waiting []int
+	held    int // the event that waits in any case, or -1
+}
+
+// offer takes the event of a step, or lets it wait, and reports whether it has taken it. It ignores a step
+// that did not happen in its own run.
+func (q *queue) offer(step engine.Step) bool {
+	if !step.Happened() {
+		return false
+	}
+	if !q.takeUnlessHeld(step.Event) {
+		q.waiting = append(q.waiting, step.Event)
+		return false
+	}
+	q.takeWaiting()
+	return true
+}
+
+func (q *queue) takeUnlessHeld(event int) bool { return event != q.held && q.take(event) }
+
+func (q *queue) takeWaiting() {
+	for {
+		i := slices.IndexFunc(q.waiting, q.takeUnlessHeld)
+		if i < 0 {
+			return
+		}
+		q.waiting = slices.Delete(q.waiting, i, i+1)
+	}
+}

@@ -1,0 +1,75 @@
+package reorder_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/compare"
+	"interleave/scenarios"
+	"interleave/web/internal/reorder"
+)
+
+func stripsOf(t *testing.T, link string) (address.Address, []reorder.Strip) {
+	t.Helper()
+	id, query, _ := strings.Cut(link, "?")
+	at, err := address.Parse(scenarios.All(), "/s/"+id, query)
+	if err != nil {
+		t.Fatal(err)
+	}
+	patched, _ := compare.WithRole(at.Setup, engine.SetupPatched)
+	return at, reorder.Strips(analysis.Predict(nil, at.Setup, at.Schedule), at.Step, at.Setup, patched)
+}
+
+// letters has one for each moment: X fails, x recovers, d has a latent defect, o ends well, and . is impossible.
+func letters(s reorder.Strip) (row string) {
+	for _, m := range s.Moments {
+		row += map[analysis.Outcome]string{analysis.Harm: "X", analysis.Healed: "x", analysis.Dormant: "d", analysis.Well: "o", "": "."}[m.Outcome]
+	}
+	return row
+}
+
+func TestStrips(t *testing.T) {
+	for link, want := range map[string]string{
+		"hdds-17458?k=15&p=report": "..............XXXXXXXX.XXo.",
+		"hdds-17458?k=11&p=report": "...dddddddXXXXX...XXXXXXXXX",
+		"hdds-17579?k=23&p=report": "ooooooooooooooooooooooxxxo.oooo",
+		"hdds-16804?k=6&p=lesson":  "ooooXXoooo.",
+		"hdds-16804?k=8&p=lesson":  ".......XXXo",
+		"hdds-16810?k=2&p=report":  ".X.....Xo....o.oooo",
+		"etcd-13766?k=10&p=report": "oooooooooX...",
+	} {
+		at, strips := stripsOf(t, link)
+		wantPatched := strings.NewReplacer("X", "o", "x", "o", "d", "o").Replace(want)
+		if got, patched := letters(strips[0]), letters(strips[1]); got != want || patched != wantPatched {
+			t.Errorf("%s:\n got %s, patched %s\nwant %s, patched %s", link, got, patched, want, wantPatched)
+		}
+		if own := strips[0].Moments[at.Step-1]; !slices.Equal(own.Schedule, at.Schedule) || own.LeftOut > 0 {
+			t.Errorf("%s: in its own place, the event gives %v", link, own.Schedule)
+		}
+	}
+}
+
+func TestMovingThePartitionDoesNotHelp(t *testing.T) {
+	if _, strips := stripsOf(t, "hdds-16832?k=32&p=report"); strips[0].Helps() || !strips[1].Helps() {
+		t.Errorf("the strips are %s and %s", letters(strips[0]), letters(strips[1]))
+	}
+}
+
+// TestImpossibleEventsAreCounted lets d2 ask last, so d3 finds nothing on it to pull.
+func TestImpossibleEventsAreCounted(t *testing.T) {
+	_, strips := stripsOf(t, "hdds-16810?k=2&p=report")
+	if m := strips[0].Moments[18]; m.LeftOut == 0 || len(m.Schedule)+m.LeftOut != 19 {
+		t.Errorf("of 19 events, %d stay and %d are left out", len(m.Schedule), m.LeftOut)
+	}
+}
+
+func TestLongRunGetsTheNearMoments(t *testing.T) {
+	_, strips := stripsOf(t, "hdds-17458?v=pause.on&k=501&e="+strings.Repeat("p1.u1.", 500)+"a1")
+	if all := strips[0].Moments; len(all) > 10 || all[0].To >= 501 || all[len(all)-1].To <= 501 {
+		t.Errorf("the moments go from %d to %d", all[0].To, all[len(all)-1].To)
+	}
+}

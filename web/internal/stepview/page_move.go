@@ -1,0 +1,140 @@
+package stepview
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/sentences"
+	"interleave/engine/timeline"
+	"interleave/web/internal/page"
+	"interleave/web/internal/reorder"
+)
+
+// maxTriedEvents bounds the key events among which "Why?" looks for one whose move helps.
+const maxTriedEvents = 8
+
+// A movedEvent is the event of a run at another moment, with its strips. Those depend only on the original
+// run and the event, so they hold still while the moment changes.
+type movedEvent struct {
+	original   *Run // at the step of the event
+	strips     []reorder.Strip
+	shownStrip int
+	moment     reorder.Moment // it is possible
+}
+
+// canMove reports whether the event of a step of r or of its tail can be moved. r must have its account.
+func canMove(r *Run, step int) bool {
+	return step > 0 && step <= lastTailStep(r.forecast) && r.forecast.Trace.Steps[step].Happened()
+}
+
+// hasStrips reports whether the page of an address can move events.
+func hasStrips(a address.Address) bool {
+	return !a.Scenario.FromFile() && !a.Compares() && a.Play.Name == ""
+}
+
+// newMovedEvent returns what the address of r asks to move, or else a sentence on why that is not possible.
+func newMovedEvent(r *Run) (*movedEvent, string) {
+	if !hasStrips(r.addr) {
+		return nil, "Only an event of a single run of a model can be moved."
+	}
+	r.loadAccount()
+	step, want := r.addr.Step, r.addr.Move
+	if !canMove(r, step) {
+		return nil, fmt.Sprintf("No event happens at step %d, so none is moved.", step)
+	}
+	m := &movedEvent{original: r}
+	m.strips = summarize(r, fmt.Sprint("strips ", step), func() []reorder.Strip {
+		var setups []engine.Setup
+		for _, box := range r.account.GuideToEndings().Boxes {
+			setups = append(setups, box.Setup)
+		}
+		return reorder.Strips(r.forecast, step, setups...)
+	})
+	if want.IsPatched {
+		m.shownStrip = len(m.strips) - 1
+	}
+	for _, m.moment = range m.strips[m.shownStrip].Moments {
+		if m.moment.To == want.To && m.moment.IsPossible() {
+			return m, ""
+		}
+	}
+	return nil, fmt.Sprintf("The event of step %d cannot be moved to step %d, so this is the original run.", step, want.To)
+}
+
+// result returns the ordinary address of the new run, at the moved event.
+func (m *movedEvent) result() address.Address {
+	at := m.original.addr
+	to := address.Of(at.Scenario, m.strips[m.shownStrip].Setup, m.moment.Schedule)
+	to.Preset, to.Left = at.Preset, at.Left
+	return to.At(m.moment.Step)
+}
+
+// stripsAddress returns the address that opens the strips for a step of r or of its tail.
+func stripsAddress(r *Run, step int) address.Address {
+	return r.forecast.StepInto(r.addr, step).Moved(address.Move{To: step, IsPatched: roleWord(r.setup) == patchedWord})
+}
+
+// moveButton returns the link that opens the strips, or the zero button unless the step shown is a key event.
+func moveButton(r *Run, events []timeline.Event) button {
+	isKey := slices.ContainsFunc(events, func(e timeline.Event) bool { return e.Step == r.addr.Step })
+	if !isKey || r.guide == nil || !hasStrips(r.addr) || !canMove(r, r.addr.Step) {
+		return button{}
+	}
+	return button{id: "move-event", label: "Move this event", link: page.Link{Href: r.places.Href(stripsAddress(r, r.addr.Step))}}
+}
+
+// helpfulMove returns the strips of the event that fails at a step if some moment ends well, or else those
+// of the nearest earlier key event with such a moment, or else those of the failing one.
+func helpfulMove(r *Run, failure int) address.Address {
+	candidates := []int{failure}
+	for _, e := range slices.Backward(r.timeline().Events) {
+		if e.Step < failure && len(candidates) < maxTriedEvents {
+			candidates = append(candidates, e.Step)
+		}
+	}
+	helps := func(step int) bool { return canMove(r, step) && reorder.Strips(r.forecast, step, r.setup)[0].Helps() }
+	return stripsAddress(r, candidates[max(0, slices.IndexFunc(candidates, helps))])
+}
+
+// helpfulMoveButton returns the offer of "Why?". The event is chosen only when it is pressed, since that takes many replays.
+func (nr *narrator) helpfulMoveButton(e analysis.Explanation) button {
+	r := nr.run
+	if e.Of != r.account || e.HarmStep <= 0 || nr.givesOutlooks() || !hasStrips(r.addr) || r.isMoved {
+		return button{}
+	}
+	return button{id: "move-failure", label: "Move an event", link: page.Link{Go: fmt.Sprint("move.", e.HarmStep)}}
+}
+
+// drawing returns the timeline of the original run with the strips. Its names pick another event.
+func (m *movedEvent) drawing() timeline.Drawing {
+	r := m.original
+	d := timeline.Drawing{Tracks: []timeline.Track{{Run: r.timeline()}}, Step: r.addr.Step, Last: lastTailStep(r.forecast), Tools: stripTools(m)}
+	for i := range m.strips {
+		d.Strips = append(d.Strips, m.drawStrip(i))
+	}
+	d.Control = func(step int, class string, attributes templ.Attributes) templ.Component {
+		delete(attributes, "data-step") // it is no step of the run that is shown
+		return page.Control(page.Link{Href: r.places.Href(stripsAddress(r, step))}, class, attributes)
+	}
+	return d
+}
+
+// caption says what the move has done, and that it proves nothing about other orders.
+func (m *movedEvent) caption() (result, caveat string) {
+	result, caveat = "What if this event came earlier or later?", "Click or drag a strip."
+	if m.moment.To != m.original.addr.Step {
+		result, caveat = "Moved: "+m.stretchOf(m.moment).Text+".", "This is one run; Check tries all."
+	}
+	switch {
+	case m.moment.LeftOut > 0:
+		caveat = sentences.Count(m.moment.LeftOut, "event", "events") + " became impossible."
+	case !m.strips[m.shownStrip].Helps():
+		caveat = "Moving it alone does not help."
+	}
+	return result, caveat
+}

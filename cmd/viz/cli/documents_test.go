@@ -102,12 +102,18 @@ func commandLines(text string) [][]string {
 	return all
 }
 
-// TestDocumentCommands parses each call of viz in all documents. It runs those that need no
-// file and no server, and ends searches early.
+// TestDocumentCommands parses each call of viz in all documents and in the Pages workflow. It runs
+// those that need no file and no server, and ends searches early.
 func TestDocumentCommands(t *testing.T) {
 	short := map[string][]string{"viz step": {"--json"}, "viz list": nil, "viz check": {"--max-states", "200"}}
 	ran := map[string]bool{}
-	for file, text := range readDocuments(t) {
+	workflow, err := os.ReadFile("../../../.github/workflows/pages.yml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	documents := readDocuments(t)
+	documents["pages.yml"] = "```yaml\n" + strings.ReplaceAll(string(workflow), "$ADDRESS", "https://example.org/fork") + "```"
+	for file, text := range documents {
 		for _, args := range commandLines(text) {
 			root := (&program{scenarios: testScenarios()}).rootCommand()
 			root.InitDefaultHelpCmd()

@@ -89,6 +89,9 @@ func (a Assets) addFile(place fs.FS, name string) error {
 		}
 		content = addCSSFallbacks(content)
 	}
+	if ext == ".js" {
+		content = stripScript(content)
+	}
 	if ext == ".css" || ext == ".js" {
 		for _, match := range reference.FindAllSubmatch(content, -1) {
 			if err := a.addFile(place, string(match[1])); err != nil {
@@ -133,6 +136,15 @@ func inlineImports(place fs.FS, sheet []byte) ([]byte, error) {
 		return filler.ReplaceAll(imported, nil)
 	})
 	return sheet, err
+}
+
+var scriptFiller = regexp.MustCompile(`(?m)^ *(//.*|/\*\*([^*]|\*[^/])*\*/)$|^ +`)
+
+// stripScript removes the indentation of a script, and the comments that have lines of their own. It
+// keeps the line breaks, so an error has the line number of the source.
+func stripScript(script []byte) []byte {
+	newline := []byte("\n")
+	return scriptFiller.ReplaceAllFunc(script, func(filler []byte) []byte { return bytes.Repeat(newline, bytes.Count(filler, newline)) })
 }
 
 var (

@@ -169,3 +169,11 @@ func TestAssetsAreLoadedOnce(t *testing.T) {
 		t.Error("a caller of All has changed the file for everybody")
 	}
 }
+
+func TestStripScript(t *testing.T) {
+	const script = "// About.\n/**\n * @param {string} a\n */\nfunction f(a) {\n  /** @type {URL} */ (a).href = \"//host\"; // stays\n}\n"
+	const want = "\n\n\n\nfunction f(a) {\n/** @type {URL} */ (a).href = \"//host\"; // stays\n}\n"
+	if got := string(stripScript([]byte(script))); got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

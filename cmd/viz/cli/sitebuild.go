@@ -133,9 +133,15 @@ func (s sourceModule) buildAndRun(ctx context.Context, args []string, stdout io.
 	})
 }
 
-// noInlineWebFlag turns off inlining in the web packages, which makes the engine smaller. Only
-// searches need the speed.
-const noInlineWebFlag = "-gcflags=" + ownModulePath + "/web/...=-l"
+// noInlineFlags turn off inlining in libraries and in the packages that draw, which makes the engine
+// smaller. Only searches need the speed.
+func noInlineFlags() []string {
+	flags := []string{"-gcflags=github.com/yuin/...=-l", "-gcflags=github.com/tidwall/...=-l"}
+	for _, pattern := range []string{"web/...", "engine/stage", "engine/timeline", "engine/spacetime", "engine/export", "engine/fix", "engine/analysis"} {
+		flags = append(flags, "-gcflags="+ownModulePath+"/"+pattern+"=-l")
+	}
+	return flags
+}
 
 // buildWasmEngine compiles the program to WebAssembly. It returns the gzipped binary, and Go's
 // wasm_exec.js, which loads it.
@@ -153,7 +159,7 @@ func (s sourceModule) buildWasmEngine(ctx context.Context) (wasm, loader []byte,
 	if err != nil {
 		return nil, nil, err
 	}
-	err = s.build(ctx, "js", "wasm", []string{"-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-overlay", overlay, noInlineWebFlag}, func(file string) error {
+	err = s.build(ctx, "js", "wasm", append(noInlineFlags(), "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-overlay", overlay), func(file string) error {
 		content, err := os.ReadFile(file)
 		wasm = compress(content)
 		return err

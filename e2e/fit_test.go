@@ -48,7 +48,7 @@ const stageFaults = `(() => {
 	}
 	const failure = document.querySelector(".page .mid .harm.badged"), floor = failure && (all(".dock").find(layer) ?? document.querySelector(".time")).getBoundingClientRect().top;
 	if (failure && (!failure.checkVisibility() || failure.getBoundingClientRect().bottom > floor + 1)) out.push("the failure is out of sight");
-	for (const e of all(".verdict>div, .ending")) if (e.scrollHeight > e.clientHeight + 1) out.push("cut: " + e.innerText);
+	for (const e of all(".verdict>div, .ending, .endings")) if (e.scrollHeight > e.clientHeight + 1) out.push("cut: " + e.innerText);
 	for (const e of all(".mid")) if (e.scrollWidth > e.clientWidth) out.push("the stage scrolls sideways");
 	return [...new Set(out)].join("; ");
 })()`

@@ -137,6 +137,7 @@ func TestStaticSite(t *testing.T) {
 		tb.wait("#view:not([data-pending])") // the first page gets its endings without a step
 		s.testStepping(t, tb)
 		s.testSearches(t, tb)
+		moveTheRead(t, tb, s.base)
 		s.testFiles(t, tb)
 		s.testReleasedTraces(t, tb)
 		s.testReleasedUploads(t, tb)

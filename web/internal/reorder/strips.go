@@ -50,11 +50,12 @@ func Strips(f *analysis.Forecast, step int, setups ...engine.Setup) []Strip {
 		var account *analysis.Account
 		if ok {
 			account = analysis.NewPageAccount(source, address.Of(f.Setup.Scenario(), f.Setup, run.schedule).At(run.step))
+			account = withFailingTail(source, account.Under(setups[0]))
 		}
 		for i, setup := range setups {
 			var m Moment
 			if ok {
-				m = judge(source, account.Under(setup))
+				m = judge(withFailingTail(source, account.Under(setup)))
 			}
 			m.To, m.LeftOut = to, run.leftOut
 			all[i].Setup, all[i].Moments = setup, append(all[i].Moments, m)
@@ -63,15 +64,20 @@ func Strips(f *analysis.Forecast, step int, setups ...engine.Setup) []Strip {
 	return all
 }
 
+// withFailingTail makes a tail that fails part of the run, so that its outcome needs no search.
+func withFailingTail(source analysis.Source, account *analysis.Account) *analysis.Account {
+	f := account.Forecast
+	if f.End != analysis.Open {
+		return account
+	}
+	return analysis.NewPageAccount(source, f.StepInto(account.At, f.Trace.Len()).At(account.At.Step))
+}
+
 // judge returns the moment of a run whose address shows the moved event.
-func judge(source analysis.Source, account *analysis.Account) Moment {
+func judge(account *analysis.Account) Moment {
 	f, step := account.Forecast, account.At.Step
 	if !f.Trace.Steps[step].Happened() {
 		return Moment{}
-	}
-	if f.End == analysis.Open {
-		account = analysis.NewPageAccount(source, f.StepInto(account.At, f.Trace.Len()).At(step))
-		f = account.Forecast
 	}
 	m := Moment{Schedule: account.At.Schedule, Step: step, Outcome: f.End, Name: f.Trace.KeyEvent(step).Name, Failure: f.HarmLabel()}
 	for _, box := range account.GuideToEndings().Boxes {

@@ -1,6 +1,7 @@
 package reorder_test
 
 import (
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
@@ -9,6 +10,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
+	"interleave/engine/enginetest"
 	"interleave/scenarios"
 	"interleave/web/internal/reorder"
 )
@@ -71,5 +73,24 @@ func TestLongRunGetsTheNearMoments(t *testing.T) {
 	_, strips := stripsOf(t, "hdds-17458?v=pause.on&k=501&e="+strings.Repeat("p1.u1.", 500)+"a1")
 	if all := strips[0].Moments; len(all) > 10 || all[0].To >= 501 || all[len(all)-1].To <= 501 {
 		t.Errorf("the moments go from %d to %d", all[0].To, all[len(all)-1].To)
+	}
+}
+
+// TestOwnPlaceChangesNothing allows the schedule to grow by a tail that fails.
+func TestOwnPlaceChangesNothing(t *testing.T) {
+	for _, s := range scenarios.All() {
+		random := rand.New(rand.NewPCG(87, 1))
+		for range 3 {
+			at := enginetest.RandomRun(s, random)
+			f, step := analysis.Predict(nil, at.Setup, at.Schedule), random.IntN(len(at.Schedule)+1)
+			if step == 0 || !f.Trace.Steps[step].Happened() {
+				continue
+			}
+			moments := reorder.Strips(f, step, at.Setup)[0].Moments
+			own := moments[step-moments[0].To]
+			if own.Step != step || own.LeftOut > 0 || !slices.Equal(own.Schedule[:len(at.Schedule)], at.Schedule) {
+				t.Errorf("%s becomes %v", at.At(step), own)
+			}
+		}
 	}
 }

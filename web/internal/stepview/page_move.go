@@ -107,7 +107,7 @@ func (nr *narrator) helpfulMoveButton(e analysis.Explanation) button {
 	if e.Of != r.account || e.HarmStep <= 0 || nr.givesOutlooks() || !hasStrips(r.addr) || r.isMoved {
 		return button{}
 	}
-	return button{id: "move-failure", label: "Move an event", link: page.Link{Go: fmt.Sprint("move.", e.HarmStep)}}
+	return button{id: "move-failure", label: "↔ Move an event", link: page.Link{Go: fmt.Sprint("move.", e.HarmStep)}}
 }
 
 // drawing returns the timeline of the original run with the strips. Its names pick another event.

@@ -10,6 +10,7 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/challenge"
 	"interleave/engine/walk"
+	"interleave/scenarios"
 )
 
 // mostPresses is the longest way that the task of a lesson may have.
@@ -108,4 +109,24 @@ func checkSharedButtons(t *testing.T, task engine.Posed) {
 		}
 	}
 	t.Logf("%s has %d states", task.Name, len(seen))
+}
+
+// TestTaskAcceptsEachOrder checks that a failed download counts even after om1 has logged the error.
+func TestTaskAcceptsEachOrder(t *testing.T) {
+	s := engine.Find(scenarios.All(), "hdds-16832")
+	task, _ := s.Challenge("lesson")
+	for codes, want := range map[string]int{ // the events that solve it, or 0
+		"sn2.hl1.n2-1.in1.cx3.w2":     6,
+		"cx3.w2.sn2.hl1.n2-1.in1":     6,
+		"sn2.hl1.n2-1.in1.if1.cx3.w2": 7,
+		"w2.sn2.hl1.n2-1.in1.if1.cx3": 7,
+		"sn2.hl1.n2-1.in1.if1.w2":     0,
+		"cx3.w2":                      0,
+	} {
+		events, _ := s.Schedule(codes)
+		run := engine.Replay(task.Setup.Machine(), slices.Concat(task.Events, events))
+		if got := challenge.Judge(task, task.Setup, run, challenge.Taken{}); got.Used != want {
+			t.Errorf("%s comes to %+v, want %d events", codes, got, want)
+		}
+	}
 }

@@ -3,7 +3,6 @@
 package challenge
 
 import (
-	"slices"
 	"strings"
 
 	"interleave/engine"
@@ -58,26 +57,14 @@ func Judge(c engine.Posed, setup engine.Setup, t engine.Trace, taken Taken) Scor
 	if taken.None {
 		s.Cost += Price
 	}
+	var p progress
 	for n := len(c.Events); n <= t.Len() && !s.Solved; n++ {
-		if meetsChallengeGoal(c, t.Machine, t.Steps[n].State, t.Steps[n].Verdicts) {
+		p = p.advance(c, t.Steps[n].State, t.Steps[n].Verdicts)
+		if p.meetsGoal(c, t.Machine) {
 			s.Solved, s.Used = true, n-len(c.Events)
 		}
 	}
 	return s
-}
-
-// meetsChallengeGoal reports whether a state with its verdicts is one that the challenge asks for.
-func meetsChallengeGoal(c engine.Posed, m engine.Machine, state engine.State, verdicts []engine.Verdict) bool {
-	if !slices.ContainsFunc(verdicts, func(v engine.Verdict) bool { return v.Defect() && v.Property == c.Property }) {
-		return false
-	}
-	for condition := range strings.FieldsSeq(c.While) {
-		key, value, _ := strings.Cut(condition, "=")
-		if cell, _ := m.View(state, nil).Cell(key); cell.Value != value {
-			return false
-		}
-	}
-	return true
 }
 
 // Best returns how many events the solution has or, if the challenge is to mend a run, how many

@@ -20,7 +20,7 @@ func DeadEnd(c engine.Posed, t engine.Trace, step int) (since int, ok bool) {
 	}
 	isDead := func(n int) bool {
 		if c.IsTask() {
-			presses, isKnown := FewestPresses(c, t.Steps[n].State)
+			presses, isKnown := searchGoal(c, progressAt(c, t, n))
 			return isKnown && presses < 0
 		}
 		r := explore.Search(context.Background(), t.Machine, explore.Options{From: t.Steps[n].State, MaxStates: reachStates, Threads: 1})
@@ -38,6 +38,11 @@ func DeadEnd(c engine.Posed, t engine.Trace, step int) (since int, ok bool) {
 // FewestPresses returns how many presses on the buttons of a task lead from a state to its goal, or
 // -1 if no order of them does. isKnown is false if there are too many states to tell.
 func FewestPresses(c engine.Posed, from engine.State) (presses int, isKnown bool) {
+	return searchGoal(c, progress{}.advance(c, from, c.Setup.Machine().Check(from)))
+}
+
+// searchGoal is like [FewestPresses], but also counts what a run has achieved before its last state.
+func searchGoal(c engine.Posed, from progress) (presses int, isKnown bool) {
 	m := c.Setup.Machine()
 	var buttons []int
 	for i, e := range m.Events() {
@@ -45,19 +50,23 @@ func FewestPresses(c engine.Posed, from engine.State) (presses int, isKnown bool
 			buttons = append(buttons, i)
 		}
 	}
-	distance := map[engine.State]int{from: 0}
-	for queue := []engine.State{from}; len(queue) > 0; queue = queue[1:] {
-		state := queue[0]
-		if meetsChallengeGoal(c, m, state, m.Check(state)) {
-			return distance[state], true
+	distance := map[progress]int{from: 0}
+	for queue := []progress{from}; len(queue) > 0; queue = queue[1:] {
+		p := queue[0]
+		if p.meetsGoal(c, m) {
+			return distance[p], true
 		}
 		if len(distance) > reachStates {
 			return -1, false
 		}
 		for _, event := range buttons {
-			next, _, reason := m.Step(state, event)
-			if _, isSeen := distance[next]; reason == "" && !isSeen {
-				distance[next], queue = distance[state]+1, append(queue, next)
+			state, _, reason := m.Step(p.state, event)
+			if reason != "" {
+				continue
+			}
+			next := p.advance(c, state, m.Check(state))
+			if _, isSeen := distance[next]; !isSeen {
+				distance[next], queue = distance[p]+1, append(queue, next)
 			}
 		}
 	}

@@ -14,12 +14,12 @@ func lessonChallenges() []engine.Challenge {
 		Start:    ring + leadB + "ct1." + write5 + "l3.a3.a3.a3.a3.a3",
 		Buttons:  "w2 hl1 in1/if1/rl1 sn2 n2-1 r2-1 r2-3 c2 a2 cx3",
 		Property: "no-unhandled-error",
-		While:    "c/state=DOWN c/last=9 client/write/6=pending",
+		While:    "then c/state=DOWN c/last=9 client/write/6=pending",
 		Solution: "sn2.hl1.n2-1.in1.cx3.w2",
 		Hints: [3]string{
 			"om1 needs a checkpoint only if om2 takes a snapshot, which purges its log. Then let om1 try the download, crash om3, and write.",
 			"After the snapshot, reconnect om1. om2 must notify it before it downloads.",
-			"Leave the failed install as it is. Crash om3, and send a write that om3 never gets.",
+			"Once the download has failed, crash om3, and send a write that om3 never gets.",
 		},
 	}
 	return kit.Tasks(bug, "patched cut=on crash=on", [3]string{

@@ -71,10 +71,24 @@ func newChallenge(r *Run, posed engine.Posed) *Challenge {
 	} else if !c.Mends() {
 		c.urls.outlook = c.urls.stepPage
 	}
-	if !c.Mends() && !taken.None && !(c.IsTask() && c.Solution != "") {
+	if c.offersNobody() {
 		c.urls.nobody = href(r.addr.Having(taken.Hints, true))
 	}
 	return c
+}
+
+// offersNobody reports whether the player may answer "Nobody can". The task with the patch first
+// wants a run in which the patch acts, or all hints taken.
+func (c *Challenge) offersNobody() bool {
+	switch {
+	case c.Mends(), c.taken.None:
+		return false
+	case !c.IsTask():
+		return true
+	case c.Solution != "":
+		return false
+	}
+	return c.patchActs != "" || c.taken.Hints == challenge.Hints
 }
 
 // listedChallenges returns the challenges of a scenario without the tasks of its lesson.

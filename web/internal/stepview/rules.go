@@ -22,7 +22,14 @@ func newRuleLists(runs []*Run) []ruleList {
 	var all []ruleList
 	for _, run := range runs {
 		list := ruleList{heading: rulesHeading(run)}
+		task, _ := run.addr.Plays()
+		if task.IsTask() {
+			list.heading = "The property to violate"
+		}
 		for i, v := range run.trace.Steps[run.addr.Step].Verdicts {
+			if task.IsTask() && v.Property != task.Property {
+				continue
+			}
 			r := newRule(run, i)
 			if r.Title = v.Title; r.Step >= 0 {
 				r.link = run.stepLink(r.Step)

@@ -46,10 +46,13 @@ func Resolve(at address.Chapter, whole *walk.Walk) (to address.Chapter, note str
 	if !exact {
 		note = fmt.Sprintf("This link is for chapter %d of an older walkthrough, so you see the nearest one.", at.N)
 	}
+	if name, isMoved := movedAnswer(at, whole); isMoved {
+		return address.Chapter{Scenario: at.Scenario, Name: name}, questionChanged, true
+	}
 	digest, isFormer := at.Digest, version.Chapters[i].Replaces(at)
 	at.Digest = ""
 	if answersOtherQuestion(at, version.Chapters[i]) {
-		at, note = at.Plain(), strings.TrimSpace(note+" The question has changed since this link was made.")
+		at, note = withoutChoice(at, version.Chapters[i]), strings.TrimSpace(note+" "+questionChanged)
 	}
 	at.N, at.Name, at.Short = 0, version.Chapters[i].Name, at.Short && version != whole
 	l := lessonChapter{Chapter: version.Chapters[i], version: version, index: i, at: at}

@@ -7,7 +7,7 @@ import (
 )
 
 // TestAnswerLinks opens the link of each answer of release 0.7. It is judged as it was then, or the
-// page asks anew and says that the question has changed. A line of the file has a link, whether its
+// page says that the question has changed. A line of the file has a link, whether its
 // answer was right, and the answer's text.
 func TestAnswerLinks(t *testing.T) {
 	recorded, err := os.ReadFile("testdata/answers-0.7.txt")
@@ -17,6 +17,7 @@ func TestAnswerLinks(t *testing.T) {
 	changed := map[string]bool{
 		"/s/hdds-16810/walk/copies": true, "/s/hdds-16810/walk/who-first": true,
 		"/s/hdds-16810/walk/d2-repairs": true, "/s/hdds-16810/walk/scm-believes": true,
+		"/s/hdds-16832/walk/om3-stops": true,
 	}
 	for line := range strings.Lines(string(recorded)) {
 		fields := strings.Fields(line)

@@ -44,6 +44,9 @@
 //     keys of components. A later chapter may reintroduce a part from the first.
 //   - {{omits Revision}}, in the first chapter, lists the places and components that the main part leaves out.
 //   - {{lesson 2}}, in the first chapter, is the position in the course. Lessons without one come last.
+//   - {{elsewhere Question | Answer}}, in the summary, asks about another system. The answer is folded.
+//     Both are Markdown without marks, and nothing checks them.
+//   - {{strips report 15 | Label}}, in the summary, links to all timings of that step of a preset.
 //
 // # Questions
 //
@@ -90,7 +93,8 @@
 // # Keeping links
 //
 //   - A link identifies an answer by a hash of its text: answer=7c72. If you reword it, write
-//     {{was 7c72}} after the new text. Otherwise old links say that the question has changed.
+//     {{was 7c72}} after the new text. Otherwise old links keep their state, and say that the question has changed.
+//   - If you remove the question of the chapter NAME, "was NAME-answered" leads its answers to another chapter.
 //   - A link from "Share" has a digest of the state, d=5f0c, and says so if its chapter shows another
 //     one. A link without a digest can say so only if you rename the chapter.
 //   - Shared notes refer to places by key. When you rename a place, set its Key to the old title in

@@ -190,6 +190,10 @@ func (r reader) extractClaimsAndNarration(c *Chapter, from, to int) (map[int]str
 			case from+i == 0 && (strings.HasPrefix(line, lessonMark) || strings.HasPrefix(line, omitMark)):
 			case strings.HasPrefix(line, aboutMark):
 				return nil, r.errorAtLine(from+i, from+i+1, line, errors.New("write this line right below the title of the chapter"))
+			case isTakeawayLine(line):
+				if err := r.readTakeawayLine(c, line); err != nil {
+					return nil, r.errorAtLine(from+i, from+i+1, line, err)
+				}
 			case !found:
 				kept = append(kept, line)
 			default:

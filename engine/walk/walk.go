@@ -30,6 +30,8 @@ type Chapter struct {
 	Move   *Move          // nil: the reader makes none
 	Before Part           // what stands beside the question or the move; empty without them
 	Shown  Part
+
+	Takeaway Takeaway // empty outside a summary
 }
 
 // Waits reports whether the chapter has a question or a move.

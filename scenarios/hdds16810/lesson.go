@@ -9,7 +9,7 @@ import (
 func lessonChallenges() []engine.Challenge {
 	bug := engine.Challenge{
 		Goal:     "Make SCM close a replica as complete, although it lacks chunk 2.",
-		Allows:   "This time d1 is intact, and a failed call has left the gap on d2. One call of d3 may fail, too. d3 closes when it has reported and SCM has sent a force close.",
+		Allows:   "This time d1 is intact, and a failed call has left the gap on d2. One call of d3 may fail, too: it then asks its other peer. d3 closes when it has reported and SCM has sent a force close.",
 		Setup:    "shipped-b failures=2 scm=on spare=on",
 		Start:    d2Failed + "f2-3.rp2-3-0.ra2.wt2.sc2",
 		Buttons:  "fc0 cl1 rt2 st3-1-2/f3-[12]/rp3-[12]-*/ra3/wt3 fr3-1-i rt3 cl3",

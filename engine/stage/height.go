@@ -38,7 +38,9 @@ func (r *renderer) height(t *table) Em {
 		return sum
 	}
 	row := boxedRowHeight
-	if r.hasOtherVersions {
+	if r.isNarrated() {
+		row = narratedRowHeight
+	} else if r.hasOtherVersions {
 		row += lineHeight
 	}
 	return sum + captionHeight + lineHeight + row*Em(len(t.replicas)) + t.wrappedHeight(t.later)
@@ -92,7 +94,7 @@ func (r *renderer) mayFold(c *column) bool {
 // chooseFolds returns the columns that a low window shows only on request: the last ones that may fold,
 // as far as that helps the stage to fit.
 func (r *renderer) chooseFolds(t *table) (folds []*column) {
-	if r.Focus != nil || r.Compact {
+	if r.Focus != nil || r.Compact || r.isNarrated() {
 		return nil
 	}
 	rest, lowest := *t, r.height(t)

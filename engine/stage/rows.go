@@ -82,7 +82,7 @@ func (r *renderer) stageClass(t *shownTable) string {
 	if t != nil {
 		layout = t.table
 	}
-	return joinClasses("stage", textIf(r.Compact, "compact"), numberClass(r.height(layout)))
+	return joinClasses("stage", textIf(r.Compact, "compact"), textIf(r.isNarrated(), "narrated"), numberClass(r.height(layout)))
 }
 
 // addButtons sets t.feet, and returns the width and the CSS class of the boxes of the nodes.
@@ -112,7 +112,7 @@ func (r *renderer) newShownBand(t *shownTable, columns []*column, isFirst bool) 
 	for _, c := range columns {
 		shown := r.newShownColumn(t.table, left, c)
 		isFlagged := slices.Contains(r.survey.flagged[r.layout], c.ID())
-		if !isFirst && r.mayFold(c) && !r.Compact && r.Focus == nil {
+		if r.isMinor(t.table, c) {
 			shown.class, t.minors = shown.class+" minor", t.minors+1
 		}
 		shown.class = joinClasses(shown.class, textIf(slices.Contains(t.folds, c), "folded"), textIf(c.ID() == t.failing || isFlagged && c.isCompared && c.isSingleValue(), "foremost"))
@@ -121,6 +121,14 @@ func (r *renderer) newShownBand(t *shownTable, columns []*column, isFirst bool) 
 	band.class = joinClasses("rows", textIf(band.hasBoxes, "boxed"), textIf(band.wraps, "later"), numberClass(len(band.rows)),
 		textIf(slices.ContainsFunc(columns, (*column).hasSecondHeadLine), "headed"), []string{"", "marked", "marked twice"}[labelLines])
 	return band
+}
+
+// isMinor reports whether a phone shows a column only on request.
+func (r *renderer) isMinor(t *table, c *column) bool {
+	if r.isNarrated() {
+		return r.columnNarrationClass(t, c) == recededClass
+	}
+	return slices.Contains(t.later, c) && r.mayFold(c) && !r.Compact && r.Focus == nil
 }
 
 // rowsOf returns the rows that a column of the band draws. In a band that wraps, it ends with its last place.
@@ -156,7 +164,7 @@ func (r *renderer) newShownColumn(t *table, left, c *column) shownColumn {
 		shown.cells = append(shown.cells, cell)
 	}
 	shown.class = joinClasses("column", numberClass(c.width), shown.sign.class, textIf(c.isLog, "entries"), textIf(!c.hasHeads(), "headless"),
-		textIf(left != nil && left.Flows, "fed"), textIf(isBlank, "unseen"),
+		textIf(left != nil && left.Flows, "fed"), textIf(isBlank, "unseen"), r.columnNarrationClass(t, c),
 		textIf(c.isCompared, "compared"), textIf(len(c.Items) > maxRoomyEntries, "lengthy"),
 		[]string{"", "labelled", "labelled twice"}[c.labelLines()])
 	return shown

@@ -62,6 +62,9 @@ type Options struct {
 	// Blank and BlankMark select places and marks that are invisible but still take up space.
 	Blank     func(scene.Node, scene.Place) bool
 	BlankMark func(scene.Mark) bool
+	// Discussed selects the places that a chapter speaks of, and the others recede. With it, the rows
+	// of replicas are low, and have no room for a Foot.
+	Discussed func(scene.Place) bool
 	// First is the key of the card that a small screen shows before the others. Without one, that
 	// is the card with the harm. See [Annotator].
 	First string

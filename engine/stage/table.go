@@ -108,7 +108,11 @@ func (r *renderer) newTable() *table {
 		return t
 	}
 	planWidths(columns, firstBandLines)
-	t.first, t.later = chooseFirstBand(groupPipelines(columns), t.failing, firstBandRoom)
+	room := firstBandRoom
+	if r.isNarrated() {
+		room = narratedBandRoom
+	}
+	t.first, t.later = chooseFirstBand(groupPipelines(columns), t.failing, room)
 	planWidths(t.later, laterBandLines)
 	if r.Compact {
 		planWidths(t.first, laterBandLines)

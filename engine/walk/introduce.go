@@ -66,6 +66,11 @@ func (p Part) IsBlank(n scene.Node, place scene.Place) bool {
 	return slices.Contains(p.blank, n.Key) || slices.Contains(p.blank, placePrefix+place.ID())
 }
 
+// Introduces reports whether the part names a place among those that it introduces.
+func (p Part) Introduces(place scene.Place) bool {
+	return slices.Contains(p.introduces, placePrefix+place.ID())
+}
+
 // IsBlankMark reports whether a mark under a place has not been introduced yet.
 func (p Part) IsBlankMark(m scene.Mark) bool { return slices.Contains(p.blank, labelWithoutNumber(m)) }
 

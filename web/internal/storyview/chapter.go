@@ -112,8 +112,12 @@ func (l lessonChapter) stepSentence(step int) string {
 	return run.PageWords(step).Sentence
 }
 
-// showsLastEvent reports whether the stage draws the node on which the last event has happened.
+// showsLastEvent reports whether the last event is the headline of the stage. In a lesson it is only
+// while steps play, and if the stage draws its node.
 func (l lessonChapter) showsLastEvent() bool {
+	if !l.at.Way && !l.isReaderNote() {
+		return false
+	}
 	step := l.shownState().Step
 	return !l.Overview && (step == 0 || !l.shownPart().OmitsNode(scene.Node{Key: l.shownPart().Trace().Event(step).Component}))
 }

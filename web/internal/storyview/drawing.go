@@ -42,7 +42,7 @@ func (l lessonChapter) newStage() *stage.Stage {
 		st.Judge(account.Forecast.At(at.Step)) // a mark of the patch might give the answer away
 	}
 	if !l.isReaderNote() {
-		st = st.Cut(l.placesToShow(st.Scene).cut)
+		st = st.Cut(l.picture().cut)
 	}
 	if l.isTurnPending() && l.Asks() || l.isOpeningHarm() {
 		return st.Cut(withoutCauseFlags) // the reader is still to find it
@@ -114,6 +114,10 @@ func (l lessonChapter) stageOptions(st *stage.Stage, id string) stage.Options {
 	o := stage.Options{
 		ID: id, Head: l.nodeHeaderControls, Foot: l.nodeFooterButton, First: l.actingComponent(), BlankMark: part.IsBlankMark,
 		Hide: func(key string) bool { return slices.Contains(hidden, key) },
+	}
+	if !l.isReaderNote() {
+		discussed := discussedPlaces(l.Chapter)
+		o.Blank, o.Discussed = part.IsBlank, func(p scene.Place) bool { return discussed[p.ID()] }
 	}
 	told := l.mentionedCells()
 	if peers := drawnCellsWithPeers(st.Scene, told); len(peers) > 0 {

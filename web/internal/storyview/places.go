@@ -1,71 +1,149 @@
 package storyview
 
 import (
+	"maps"
 	"slices"
 
+	"interleave/engine"
 	"interleave/engine/scene"
+	"interleave/engine/stage"
+	"interleave/engine/walk"
 )
 
-// shownPlaces says for each node of a chapter's stage which places it shows.
-type shownPlaces struct {
-	keeps func(scene.Node, scene.Place) bool
-	actor string // the node of the reader's move, which stays even without places
+// A picture is the part of a scene that some chapters draw. They all lay it out alike, and leave
+// blank what they have not introduced yet.
+type picture struct {
+	places map[string]bool // by their keys, which replicas share
+	actors map[string]bool // the nodes of the reader's moves, which stay even without places
 }
 
-// placesToShow chooses the places that the chapter speaks of, before or after the reader's turn, and
-// those that it flags. They are the same throughout a chapter, so nothing moves when
-// the reader answers. A chapter that speaks of none shows all that the lesson has introduced.
-func (l lessonChapter) placesToShow(drawing scene.Scene) shownPlaces {
-	told, _ := l.First().Told()
-	later, _ := l.Shown.Told()
-	told = slices.Concat(told, later, l.mentionedCells())
+// picture returns that of the main chapters with as many servers as this one. The opening and a
+// printed chapter have their own. So have the maintainers' chapters of one setup,
+// unless the main part has that setup and their places.
+func (l lessonChapter) picture() picture {
+	if l.isOpeningHarm() || l.isPrinted {
+		return pictureOf(l.Chapter)
+	}
+	main, rest := l.whole.Chapters[:l.whole.Main()], l.whole.Chapters[l.whole.Main():]
+	if l.beginsWithHarm() {
+		main = main[1:]
+	}
+	if !l.Maintainers {
+		servers := countServers(l.Chapter)
+		return pictureOf(slices.DeleteFunc(slices.Clone(main), func(c walk.Chapter) bool { return countServers(c) != servers })...)
+	}
+	shared := pictureOf(main...)
+	own := pictureOf(slices.DeleteFunc(slices.Clone(rest), func(c walk.Chapter) bool { return !l.sharesSetupWith(c) })...)
+	if slices.ContainsFunc(main, l.sharesSetupWith) && shared.includes(own) {
+		return shared
+	}
+	return own
+}
+
+// sharesSetupWith reports whether both chapters show one setup, before or after the reader's turn.
+func (l lessonChapter) sharesSetupWith(c walk.Chapter) bool {
+	own := []engine.Setup{l.First().At.Setup, l.Shown.At.Setup}
+	return slices.Contains(own, c.First().At.Setup) || slices.Contains(own, c.Shown.At.Setup)
+}
+
+// countServers returns how many nodes are rows or cards when a chapter begins.
+func countServers(c walk.Chapter) (count int) {
+	for _, n := range finalScene(c.First()).Nodes {
+		if n.Size != scene.Outside && !c.First().OmitsNode(n) {
+			count++
+		}
+	}
+	return count
+}
+
+// pictureOf returns the places that the chapters discuss, and each replica's first place, which is
+// the one to find one's way by.
+func pictureOf(chapters ...walk.Chapter) picture {
+	pic := picture{map[string]bool{}, map[string]bool{}}
+	for _, c := range chapters {
+		maps.Copy(pic.places, discussedPlaces(c))
+		for _, n := range finalScene(c.Shown).Nodes {
+			if n.Size != scene.Outside && len(n.Places) > 0 && isDrawn(c.Shown, n, n.Places[0]) {
+				pic.places[n.Places[0].ID()] = true
+			}
+		}
+		if c.Move != nil && !c.Move.IsFlip() {
+			pic.actors[c.Move.Event.Component] = true
+		}
+	}
+	return pic
+}
+
+// discussedPlaces returns the keys of the places that a chapter introduces or speaks of, before or after
+// the reader's turn, and of those that it flags. A chapter that names none discusses all that it may draw.
+func discussedPlaces(c walk.Chapter) map[string]bool {
+	parts := []walk.Part{c.First(), c.Shown}
+	var told []string
+	if c.Ask != nil {
+		told = slices.Clone(c.Ask.Cells)
+	}
+	if c.Move != nil {
+		for _, d := range c.Move.Detours {
+			parts = append(parts, d.Part)
+		}
+	}
+	for _, part := range parts {
+		cells, _ := part.Told()
+		told = append(told, cells...)
+	}
 	isTold := func(key string) bool { return slices.Contains(told, key) }
-	isSpokenOf := map[string]bool{}
-	for _, n := range drawing.Nodes {
-		for _, p := range n.Places {
-			if !l.Shown.IsBlank(n, p) && slices.ContainsFunc(p.AllCells(), isTold) {
-				isSpokenOf[p.ID()] = true
-			}
-		}
+	keys := map[string]bool{}
+	for _, part := range parts {
+		addPlaces(keys, part, func(p scene.Place) bool { return part.Introduces(p) || slices.ContainsFunc(p.AllCells(), isTold) })
 	}
-	showsAll := len(isSpokenOf) == 0
-	for _, key := range l.landmarkPlaces() {
-		isSpokenOf[key] = true
-	}
-	shown := shownPlaces{keeps: func(n scene.Node, p scene.Place) bool {
-		return !l.Shown.IsBlank(n, p) && (showsAll || isSpokenOf[p.ID()])
-	}}
-	if l.Move != nil && !l.Move.IsFlip() {
-		shown.actor = l.Move.Event.Component
-	}
-	return shown
-}
-
-// landmarkPlaces returns the keys of the places that are flagged at the end of the chapter, and of
-// each replica's first place, which is the one to find one's way by.
-func (l lessonChapter) landmarkPlaces() (keys []string) {
-	end, _ := l.Shown.Trace().Scene(l.Shown.At.Step)
-	for _, n := range end.Nodes {
-		for i, p := range n.Places {
-			if i == 0 && n.Size != scene.Outside || p.HasFlag(scene.Harm) || p.HasFlag(scene.Cause) {
-				keys = append(keys, p.ID())
-			}
-		}
-	}
+	namesNone := len(keys) == 0
+	addPlaces(keys, c.Shown, func(p scene.Place) bool { return namesNone || p.HasFlag(scene.Harm) || p.HasFlag(scene.Cause) })
 	return keys
 }
 
-// cut returns the scene with only the chosen places, and without the nodes that this leaves empty.
-func (s shownPlaces) cut(drawing scene.Scene) scene.Scene {
+// addPlaces adds to keys the selected places that a part may draw.
+func addPlaces(keys map[string]bool, part walk.Part, selects func(scene.Place) bool) {
+	for _, n := range finalScene(part).Nodes {
+		for _, p := range n.Places {
+			if isDrawn(part, n, p) && selects(p) {
+				keys[p.ID()] = true
+			}
+		}
+	}
+}
+
+// finalScene returns the scene of a part once its steps have played.
+func finalScene(part walk.Part) scene.Scene {
+	if drawing, ok := part.Trace().Scene(part.At.Step); ok {
+		return drawing
+	}
+	return stage.New(part.At.Scenario, part.Trace(), part.At.Step, part.At.Step).Scene
+}
+
+func isDrawn(part walk.Part, n scene.Node, p scene.Place) bool {
+	return !part.IsBlank(n, p) && !part.Omits(p) && !part.OmitsNode(n)
+}
+
+func (pic picture) includes(other picture) bool {
+	for key := range other.places {
+		if !pic.places[key] {
+			return false
+		}
+	}
+	return true
+}
+
+// cut returns the scene with only the picture's places, and without the nodes that this leaves empty.
+func (pic picture) cut(drawing scene.Scene) scene.Scene {
 	var nodes []scene.Node
 	for _, node := range drawing.Nodes {
 		all := node.Places
 		node.Places = nil
 		for i, p := range all {
-			if !s.keeps(node, p) {
+			if !pic.places[p.ID()] {
 				continue
 			}
-			p.Essential, p.Flows = true, p.Flows && i+1 < len(all) && s.keeps(node, all[i+1])
+			p.Essential, p.Flows = true, p.Flows && i+1 < len(all) && pic.places[all[i+1].ID()]
 			node.Places = append(node.Places, p)
 		}
 		if len(node.Places) < len(all) {
@@ -73,7 +151,7 @@ func (s shownPlaces) cut(drawing scene.Scene) scene.Scene {
 				node.Places[i].Descends = false
 			}
 		}
-		if len(node.Places) > 0 || len(all) == 0 || node.Key == s.actor {
+		if len(node.Places) > 0 || len(all) == 0 || pic.actors[node.Key] {
 			nodes = append(nodes, node)
 		}
 	}

@@ -1,0 +1,46 @@
+package stage
+
+import "interleave/engine/scene"
+
+// The sizes of a narrated stage, whose boxes have at most one button. They must match picture.css.
+const (
+	narratedBandRoom  Em = firstBandRoom + boxWidth - bareBoxWidth
+	narratedRowHeight Em = 5.4
+)
+
+// The CSS classes of what a chapter does not discuss, and of what its lesson has not come to yet.
+const (
+	recededClass      = "is-receded"
+	unintroducedClass = "is-unintroduced"
+)
+
+// isNarrated reports whether the stage is the picture of a lesson.
+func (r *renderer) isNarrated() bool { return r.Discussed != nil }
+
+// narrationClass returns the CSS class that some places of n have together. It is "" if one of them is discussed.
+func (r *renderer) narrationClass(n scene.Node, places ...scene.Place) string {
+	if !r.isNarrated() || len(places) == 0 {
+		return ""
+	}
+	class := unintroducedClass
+	for _, p := range places {
+		if r.isBlankedByOptions(n, p) {
+			continue
+		}
+		if r.Discussed(p) {
+			return ""
+		}
+		class = recededClass
+	}
+	return class
+}
+
+// columnNarrationClass returns the CSS class that the places of a column have together.
+func (r *renderer) columnNarrationClass(t *table, c *column) string {
+	for _, row := range t.rowsIn([]*column{c}) {
+		if class := r.narrationClass(t.replicas[row], *c.places[row]); class != unintroducedClass {
+			return class
+		}
+	}
+	return unintroducedClass
+}

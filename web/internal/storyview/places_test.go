@@ -1,0 +1,114 @@
+package storyview
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/walk"
+	"interleave/scenarios"
+	"interleave/web/internal/places"
+	"interleave/web/internal/replays"
+)
+
+// chaptersOf returns the chapters of a walkthrough that have a stage, before and after the reader's turn.
+func chaptersOf(t *testing.T, s *engine.Scenario, whole *walk.Walk) (all []lessonChapter) {
+	fail := func(f *engine.Failure) { t.Error(f) }
+	view := View{Places: places.New("", []*engine.Scenario{s}, fail), Replays: replays.New(), OnFailure: fail}
+	for _, c := range whole.Chapters {
+		if c.Overview {
+			continue
+		}
+		answers := []string{""}
+		if c.Waits() {
+			answers = append(answers, address.Revealed)
+		}
+		if c.Move.Rival() != nil {
+			answers = append(answers, walk.RivalKey)
+		}
+		for _, answer := range answers {
+			all = append(all, view.newLessonChapter(whole, address.Chapter{Scenario: s, Name: c.Name, Answer: answer}))
+		}
+	}
+	return all
+}
+
+// placePattern matches the classes and the key of a rendered place, or the start of a later band.
+var placePattern = regexp.MustCompile(`class="(place [^"]*)" data-place="([^"]*)"|class="rows later`)
+
+// renderedPlaces returns the keys of all places in their order, with "" between bands, and of the visible ones.
+func renderedPlaces(t *testing.T, l lessonChapter) (all, visible []string) {
+	t.Helper()
+	var html strings.Builder
+	if err := l.renderStage(l.newStage(), "").Render(t.Context(), &html); err != nil {
+		t.Fatal(err)
+	}
+	for _, m := range placePattern.FindAllStringSubmatch(html.String(), -1) {
+		all = append(all, m[2])
+		if !slices.Contains(strings.Fields(m[1]), "unseen") {
+			visible = append(visible, m[2])
+		}
+	}
+	if visible == nil {
+		t.Errorf("%s draws nothing", l.at)
+	}
+	return all, visible
+}
+
+// checkOnePicture checks that the chapters of one setup have the same places in the same order, and
+// that each shows what it mentions and nothing that a later part introduces.
+func checkOnePicture(t *testing.T, s *engine.Scenario, read func(*engine.Scenario) (*walk.Walk, error)) {
+	whole, err := read(s)
+	if err != nil {
+		t.Fatal(err)
+	}
+	layouts := map[engine.Setup][]string{}
+	for _, l := range chaptersOf(t, s, whole) {
+		all, visible := renderedPlaces(t, l)
+		part := l.shownPart()
+		drawing, _ := part.Trace().Scene(part.At.Step)
+		for _, n := range drawing.Nodes {
+			for _, p := range n.Places {
+				if part.IsBlank(n, p) && slices.Contains(visible, p.ID()) {
+					t.Errorf("%s shows %s of %s too early", l.at, p.ID(), n.Key)
+				}
+			}
+		}
+		if got, want := l.undrawnValues(l.newStage().Scene), l.undrawnValues(drawing); !slices.Equal(got, want) {
+			t.Errorf("%s does not draw %v", l.at, got)
+		}
+		if l.isOpeningHarm() {
+			continue
+		}
+		if earlier, ok := layouts[part.At.Setup]; ok && !slices.Equal(all, earlier) {
+			t.Errorf("%s has the places\n%q, after\n%q", l.at, slices.Compact(slices.Clone(all)), slices.Compact(earlier))
+		}
+		layouts[part.At.Setup] = all
+	}
+}
+
+func TestOnePicture(t *testing.T) {
+	for _, s := range scenarios.All() {
+		t.Run(s.ID, func(t *testing.T) {
+			t.Parallel()
+			if walk.Has(s) {
+				checkOnePicture(t, s, walk.Read)
+			}
+			if walk.HasPrimer(s) {
+				checkOnePicture(t, s, walk.ReadPrimer)
+			}
+		})
+	}
+}
+
+func TestEventIsHeadlineOnlyInPlayback(t *testing.T) {
+	open := lessons(t)
+	for chapter, want := range map[string]bool{"deletes?k=3": true, "deletes": false, "decides?answer=shown": false} {
+		if got := open(chapter).showsLastEvent(); got != want {
+			t.Errorf("%s is headed by its last event: %v", chapter, got)
+		}
+	}
+}

@@ -126,7 +126,7 @@ func (m *movedEvent) drawing() timeline.Drawing {
 
 // caption says what the move has done, and that it proves nothing about other orders.
 func (m *movedEvent) caption() (result, caveat string) {
-	result, caveat = "What if this event came earlier or later?", "Click or drag a strip."
+	result, caveat = "What if this event came earlier or later?", "Click a strip to see that run."
 	if m.moment.To != m.original.addr.Step {
 		result, caveat = "Moved: "+m.stretchOf(m.moment).Text+".", "This is one run; Check tries all."
 	}

@@ -116,3 +116,15 @@ func TestArrowsLeadToTheReceiver(t *testing.T) {
 		t.Error("a question shows the messages ahead")
 	}
 }
+
+func TestMessageInFlightHasNoArrow(t *testing.T) {
+	r := runAt(t, "kafka-kip-101?p=report")
+	if len(r.deliveries) == 0 {
+		t.Fatal("no message arrives")
+	}
+	for _, d := range r.deliveries {
+		if d.to != r.nodes[d.step] {
+			t.Errorf("step %d of %s has an arrow to %s", d.step, r.nodes[d.step], d.to)
+		}
+	}
+}

@@ -28,6 +28,7 @@ func TestSmallestSufficientSetting(t *testing.T) {
 		{"hdds-17579?k=23&p=report", "cx2", "crash=on"},
 		{"hdds-16832?k=52&p=report", "cx3", "crash=on"},
 		{"hdds-16832?", "cx1", ""}, // it has not started
+		{"etcd-13766?", "x3", ""},  // a third member would make it another run
 		{"etcd-13766?v=crashes.0", "x1", "crashes=1"},
 		{"etcd-13766?v=crashes.1&e=x2", "x1", "crashes=2"},
 		{"etcd-13766?v=crashes.1&e=x2", "x2", ""}, // it is down

@@ -94,3 +94,11 @@ func TestOwnPlaceChangesNothing(t *testing.T) {
 		}
 	}
 }
+
+// TestFailingTailJoinsTheRun has a run that ends with the crash, so only its tail shows the loss.
+func TestFailingTailJoinsTheRun(t *testing.T) {
+	_, strips := stripsOf(t, "etcd-13766?e=t1.w1.t1.w1.c1.t2.w2.t2.c2.x2&k=10")
+	if unpatched, patched := strips[0].Moments[9], strips[1].Moments[9]; unpatched.Outcome != analysis.Harm || patched.Sign != analysis.Good {
+		t.Errorf("the moments are %+v and %+v", unpatched, patched)
+	}
+}

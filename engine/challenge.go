@@ -32,7 +32,7 @@ type Challenge struct {
 	Buttons string
 	// Start is the part of the lesson's run that a task has behind it. Solution goes on from there.
 	Start string
-	// While lists what cells must hold when Property is broken, as in "c/last=9 client/write/6=pending".
+	// While lists what cells must hold when Property is broken: "a/last=4 c/last=9". After a leading "then", a later step will do.
 	While string
 }
 

@@ -278,3 +278,15 @@ func TestSavedNotes(t *testing.T) {
 	want(t, "whether the note is cut", eval[bool](tb, `[...document.querySelectorAll(".words, .words *")].some((e) => e.scrollHeight > e.clientHeight + 2 && e.clientHeight > 0)`), false)
 	want(t, "whether there is another note", tb.exists("#next:enabled"), false)
 }
+
+func TestEditorKeepsItsButtonsInSight(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	tb.size(1366, 650)
+	openLive(tb, at(common(t), "k=10&p=report"))
+	openEditor(tb)
+	writeNote(tb, 1, "Evicted", "The marker is gone.")
+	wantInSight(t, tb, "#note-read", "#note-copy")
+	tb.click("#note-read")
+	tb.wait(".story-line .key-event")
+}

@@ -47,7 +47,7 @@ func Editor(s *engine.Scenario) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, "<aside id=\"my-notes\" class=\"writer\" aria-labelledby=\"note-heading\" hidden><header class=\"row\"><h2 id=\"note-heading\">Your walkthrough</h2><button id=\"note-undo\" class=\"btn\" type=\"button\">Undo</button> <button id=\"note-close\" class=\"btn icon quiet\" type=\"button\" aria-label=\"Close the editor\">✕</button></header><input id=\"note-title\" type=\"text\" dir=\"auto\" autocomplete=\"off\" aria-label=\"title of the note\"> <textarea id=\"note-text\" rows=\"5\" dir=\"auto\" aria-label=\"text of the note\" placeholder=\"What should a reader see here? Put `code` between backticks, and a block between lines of ```.\"></textarea><div class=\"row\"><button id=\"note-point\" class=\"btn\" type=\"button\" aria-pressed=\"false\">Point at places</button> <button id=\"note-another\" class=\"btn\" type=\"button\">Another note here</button></div><ul id=\"note-places\" aria-label=\"places that the note highlights\"></ul><p class=\"small dim fullness\"><meter id=\"note-meter\" max=\"100\" aria-label=\"how full the link is\" hidden></meter><span id=\"note-room\"></span></p><ol id=\"note-list\" aria-label=\"your notes\"></ol><p id=\"note-empty\" class=\"dim\">Write a note on each step that matters. Together they become a walkthrough with one link.</p><div id=\"note-ways\"><div class=\"row\"><button id=\"note-read\" class=\"btn primary\" type=\"button\">Read it</button> <button id=\"note-copy\" class=\"btn\" type=\"button\">Copy its link</button></div><input id=\"note-link\" type=\"text\" readonly hidden aria-label=\"link of the walkthrough\"><p id=\"note-says\" class=\"small\" role=\"status\"></p><form id=\"note-export\" class=\"row\" method=\"post\"><input id=\"note-draft\" type=\"hidden\" name=\"draft\">")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, "<aside id=\"my-notes\" class=\"writer\" aria-labelledby=\"note-heading\" hidden><header class=\"row\"><h2 id=\"note-heading\">Your walkthrough</h2><button id=\"note-undo\" class=\"btn\" type=\"button\">Undo</button> <button id=\"note-close\" class=\"btn icon quiet\" type=\"button\" aria-label=\"Close the editor\">✕</button></header><input id=\"note-title\" type=\"text\" dir=\"auto\" autocomplete=\"off\" aria-label=\"title of the note\"> <textarea id=\"note-text\" rows=\"5\" dir=\"auto\" aria-label=\"text of the note\" placeholder=\"What should a reader see here? Put `code` between backticks, and a block between lines of ```.\"></textarea><div class=\"row\"><button id=\"note-point\" class=\"btn\" type=\"button\" aria-pressed=\"false\">Point at places</button> <button id=\"note-another\" class=\"btn\" type=\"button\">Another note here</button></div><ul id=\"note-places\" aria-label=\"places that the note highlights\"></ul><p class=\"small dim fullness\"><meter id=\"note-meter\" max=\"100\" aria-label=\"how full the link is\" hidden></meter><span id=\"note-room\"></span></p><ol id=\"note-list\" aria-label=\"your notes\"></ol><p id=\"note-empty\" class=\"dim\">Write a note on each step that matters. Together they become a walkthrough with one link.</p><div id=\"note-ways\"><div class=\"note-actions\"><div class=\"row\"><button id=\"note-read\" class=\"btn primary\" type=\"button\">Read it</button> <button id=\"note-copy\" class=\"btn\" type=\"button\">Copy its link</button></div><input id=\"note-link\" type=\"text\" readonly hidden aria-label=\"link of the walkthrough\"><p id=\"note-says\" class=\"small\" role=\"status\"></p></div><form id=\"note-export\" class=\"row\" method=\"post\"><input id=\"note-draft\" type=\"hidden\" name=\"draft\">")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -119,7 +119,7 @@ func Formats(s *engine.Scenario) templ.Component {
 			var templ_7745c5c3_Var4 string
 			templ_7745c5c3_Var4, templ_7745c5c3_Err = templruntime.NewAttributeExpression(f.Name).Resolve(ctx)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/notesview/panel.templ`, Line: 74, Col: 25}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/notesview/panel.templ`, Line: 76, Col: 25}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ_7745c5c3_Var4)
 			if templ_7745c5c3_Err != nil {
@@ -132,7 +132,7 @@ func Formats(s *engine.Scenario) templ.Component {
 			var templ_7745c5c3_Var5 string
 			templ_7745c5c3_Var5, templ_7745c5c3_Err = templ.JoinStringErrs(f.Title)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/notesview/panel.templ`, Line: 74, Col: 37}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/notesview/panel.templ`, Line: 76, Col: 37}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var5))
 			if templ_7745c5c3_Err != nil {

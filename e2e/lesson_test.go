@@ -122,3 +122,38 @@ func TestChaptersInSight(t *testing.T) {
 		}
 	}
 }
+
+// TestWordsPoint points at a node and a place in the text, before and after the reader's turn.
+func TestWordsPoint(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	openLive(tb, common(t)+"/s/hdds-17458/walk/om2-asked")
+	premise := tb.text(".says")
+	tb.click(".says [data-names-node=om2]")
+	tb.wait(".is-mentioned[data-node=om2]")
+	want(t, "whether another node is marked", tb.exists(".is-mentioned:not([data-node=om2])"), false)
+
+	tb.click("#move")
+	tb.wait("#outcome")
+	want(t, "the premise", tb.text("#premise"), premise)
+	tb.click("#premise [data-names-place=table-cache]")
+	tb.wait(".is-mentioned[data-column=table-cache]")
+	tb.click("#chapter")
+	tb.wait("#view:not(:has(.is-mentioned))")
+}
+
+// TestMoveOnAPhone makes the move with the button beside its text.
+func TestMoveOnAPhone(t *testing.T) {
+	t.Parallel()
+	base := common(t)
+	eachScripting(t, func(t *testing.T, s scripting) {
+		tb := newTab(t, s)
+		tb.size(390, 844)
+		tb.open(base + "/s/hdds-17458/walk/om1-deletes")
+		settled(tb, s)
+		wantInSight(t, tb, ".says", "#move-here")
+		tb.click("#move-here")
+		tb.wait("#outcome")
+		wantInSight(t, tb, "#outcome")
+	})
+}

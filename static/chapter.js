@@ -60,8 +60,15 @@ function advance(how) {
   if (step === last) stop();
 }
 
+/** Loads the script that only a chapter's text needs. Without it the text is still whole. */
+function loadMentions() {
+  if (document.querySelector(".mention")) import("./mentions.js").catch(() => {});
+}
+loadMentions();
+
 /** Is called when a page has arrived. The next step waits for it, so a slow network loses none. */
 export function played() {
+  loadMentions();
   const due = document.querySelector(".due");
   if (takesBack && due instanceof HTMLElement) due.focus();
   takesBack = false;

@@ -71,6 +71,7 @@ export function morph(html, fills, passes) {
   const node = focus.closest("[data-node]")?.getAttribute("data-node");
   const chapter = shown().dataset.chapter;
   const wasAnswered = find("#outcome");
+  const order = wasAnswered?.dataset.order;
   const options = { morphStyle: "outerHTML", restoreFocus: true, callbacks: passes ? passingCallbacks : callbacks };
   const change = () => {
     Idiomorph.morph(shown(), incoming, options);
@@ -86,10 +87,23 @@ export function morph(html, fills, passes) {
     // A new chapter is read from its beginning.
     for (const box of [...shown().querySelectorAll(".panes,.telling,.mid"), window]) box.scrollTo(0, 0);
     find("#chapter")?.focus({ preventScroll: true });
-  } else if (answer && (!wasAnswered || focus === wasAnswered)) (focus.matches(".your-move.switch") ? focus : answer).focus();
-  else if (focus.matches("a.choice") && find(".due")) find(".due")?.focus(); // after a guess
+  } else if (answer && (!wasAnswered || focus === wasAnswered)) showAnswer(answer, focus);
+  else if (answer && answer.dataset.order !== order) showAnswer(answer, focus);
+  else if (focus.matches("a.choice") && find(".due")) find(find("#move-here")?.offsetWidth ? "#move-here" : ".due")?.focus(); // after a guess
   else if (slot && document.getElementById(slot)) find(`#${CSS.escape(slot)}>*`)?.focus({ preventScroll: true });
   else refocus(focus, node);
+}
+
+/**
+ * Brings the result of the reader's turn into sight, with its text. A switch keeps the keyboard.
+ * @param {HTMLElement} answer
+ * @param {HTMLElement} focus
+ */
+function showAnswer(answer, focus) {
+  const isAboveDiagram = matchMedia("(max-width: 1099px)").matches;
+  if (!isAboveDiagram) answer.scrollIntoView({ block: "nearest" });
+  find(".premise+.says")?.scrollIntoView({ block: isAboveDiagram ? "start" : "nearest" });
+  (focus.matches(".your-move.switch") ? focus : answer).focus();
 }
 
 /**

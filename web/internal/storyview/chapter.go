@@ -47,6 +47,7 @@ func (v View) Chapter(whole *walk.Walk, at address.Chapter, link func(string) st
 		shared.Digest = l.digest()
 	}
 	p := Page{Chapter: run.Chapter(link(l.addressURL(shared)), short), lesson: l, stage: l.newStage()}
+	p.lesson.names = l.drawnNames(p.stage.Scene)
 	p.Stepping = v.Places.Href(state)
 	p.Report = places.Report(v.Places, state.Setup, page.SectionWalk, map[page.Section]string{page.SectionStep: p.Stepping})
 	alone := run.Stamped()

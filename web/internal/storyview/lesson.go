@@ -22,6 +22,7 @@ type lessonChapter struct {
 	index          int        // position in version.Chapters
 	at             address.Chapter
 	isPrinted      bool
+	names          diagramNames // what the text can point at; nil in a handout
 }
 
 func (v View) newLessonChapter(whole *walk.Walk, at address.Chapter) lessonChapter {
@@ -138,6 +139,15 @@ func (l lessonChapter) narrationHTML() string {
 		return l.renderNarration(l.Before.Text, l.Before)
 	}
 	return l.renderNarration(l.shownPart().Text, l.shownPart())
+}
+
+// premiseHTML returns the text from before the reader's turn, once its result has another text.
+// Until then it is empty.
+func (l lessonChapter) premiseHTML() string {
+	if l.isPlayingChoice() || l.shownPart().Text == l.First().Text {
+		return ""
+	}
+	return l.renderNarration(l.First().Text, l.First())
 }
 
 // waitsForReader reports whether the reader can answer or move now: the turn is pending, and no

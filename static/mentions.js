@@ -1,0 +1,30 @@
+// Marks in the diagram the node or place that the reader points at in a chapter's text.
+
+/**
+ * Returns the parts of the diagram that an element of the text names.
+ * @param {EventTarget | null} target
+ */
+function referents(target) {
+  if (!(target instanceof Element)) return [];
+  const mention = target.closest(".mention") ?? target.closest("dfn")?.querySelector(".mention");
+  if (!(mention instanceof HTMLElement)) return [];
+  const { namesNode, namesPlace = "" } = mention.dataset;
+  const selector = namesNode ? `[data-node="${CSS.escape(namesNode)}"]` : `[data-column="${CSS.escape(namesPlace)}"],[data-place="${CSS.escape(namesPlace)}"]:not([data-column] *)`;
+  return [...document.querySelectorAll(`.stage :is(${selector})`)];
+}
+
+/**
+ * Marks what the target names, or else what the word with the focus names.
+ * @param {EventTarget | null} target
+ */
+function mark(target) {
+  for (const part of document.querySelectorAll(".is-mentioned")) part.classList.remove("is-mentioned");
+  const named = referents(target);
+  for (const part of named.length ? named : referents(document.activeElement)) part.classList.add("is-mentioned");
+}
+
+addEventListener("pointerover", ({ target }) => mark(target));
+addEventListener("focusin", ({ target }) => mark(target));
+addEventListener("focusout", () => mark(null));
+addEventListener("click", ({ target }) => referents(target).find((part) => part.clientHeight)?.scrollIntoView({ block: "nearest" }));
+mark(document.querySelector(".mention:hover")); // the reader may have pointed before this script was there

@@ -44,6 +44,7 @@ func TestPrint(t *testing.T) {
 		{"handout of another", "/s/hdds-16810/walk"},
 		{"chapter", "/s/hdds-17458/walk/is-back"},
 		{"question", "/s/hdds-17458/walk/after-wait"},
+		{"orders", "/s/hdds-17458/walk/om2-asked"},
 		{"revealed", "/s/hdds-17458/walk/after-wait?answer=shown"},
 	}
 	for _, s := range scenarios.All() {

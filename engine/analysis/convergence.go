@@ -11,8 +11,8 @@ func (f *Forecast) Replicas() *replicas.Run {
 }
 
 // Convergence returns the step at which pages announce that the replicas have converged, or -1. The run
-// must end well. From that step on the patch has acted, if it does, all replicas are up, and no place
-// differs again. For a model without [interleave/engine/scene.Data] it is Marks.Agree.
+// must end well. From that step on the patch has acted, if it does, all replicas are up, and neither a place
+// nor the model finds a difference again. For a model without [interleave/engine/scene.Data] it is Marks.Agree.
 func (f *Forecast) Convergence() int {
 	if f.End != Well || f.Sign(f.Trace.Len()) != Good {
 		return -1
@@ -21,10 +21,11 @@ func (f *Forecast) Convergence() int {
 		return f.Marks.Agree
 	}
 	settled := f.Replicas().SettledFrom()
-	if settled < 0 {
+	differsAtEnd := resultOrZero(func() bool { return f.Trace.ReplicasDiffer(f.Trace.Len()) })
+	if settled < 0 || differsAtEnd {
 		return -1
 	}
-	return max(settled, f.Marks.Acts)
+	return max(settled, f.Marks.Acts, f.Marks.Agree)
 }
 
 // HasConverged reports whether a step is that of [Forecast.Convergence], or a later one.

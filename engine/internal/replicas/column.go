@@ -24,7 +24,7 @@ const (
 // Agrees reports whether no replica is known to hold other data than the rest.
 func (r Relation) Agrees() bool { return r <= SameData }
 
-// Column is the comparison of one place.
+// Column is the comparison of one place. Steps share columns, so callers must not modify one.
 type Column struct {
 	Key, Title string
 	Relation   Relation   // the gravest one among the slots and the indexes
@@ -113,7 +113,8 @@ func (c *Column) compareContent(m member, members []member) {
 }
 
 func (c *Column) compareEntries(m member, members []member) {
-	for slot, own := range m.Data.Content {
+	for slot := range slotCount(members) {
+		own := valueAt(m.Data.Content, slot)
 		holdsAnother := func(other member) bool {
 			theirs := valueAt(other.Data.Content, slot)
 			return theirs != "" && theirs != own
@@ -135,8 +136,8 @@ func (c *Column) compareStore(m member, members []member) {
 		if m.Data.Position >= other.Data.Position {
 			continue
 		}
-		for slot, own := range m.Data.Content {
-			if own != valueAt(other.Data.Content, slot) && !lookAlike(m, other, slot) {
+		for slot := range slotCount(members) {
+			if valueAt(m.Data.Content, slot) != valueAt(other.Data.Content, slot) && !lookAlike(m, other, slot) {
 				c.note(Lags, slot, m.name)
 			}
 		}
@@ -145,8 +146,8 @@ func (c *Column) compareStore(m member, members []member) {
 
 func (c *Column) compareCounters(m member, members []member) {
 	for _, other := range members {
-		for slot, own := range m.Data.Counts {
-			if own < valueAt(other.Data.Counts, slot) {
+		for slot := range slotCount(members) {
+			if valueAt(m.Data.Counts, slot) < valueAt(other.Data.Counts, slot) {
 				c.note(Lags, slot, m.name)
 			}
 		}
@@ -201,6 +202,14 @@ func lookAlike(a, b member, slot int) bool {
 		return y.Look == scene.Absent
 	}
 	return x.Look == y.Look && x.Text == y.Text && x.Sub == y.Sub
+}
+
+// slotCount returns the length of the longest data. A shorter list has nothing in the remaining slots.
+func slotCount(members []member) (count int) {
+	for _, m := range members {
+		count = max(count, len(m.Data.Content), len(m.Data.Counts))
+	}
+	return count
 }
 
 // valueAt returns the zero value beyond the end of a list.

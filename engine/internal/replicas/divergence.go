@@ -31,7 +31,7 @@ func (h *history) advance(shot snapshot) {
 		for i, b := range members {
 			h.recordStore(storeKey{place, b.node}, b.Data)
 			for _, a := range members[:i] {
-				for slot := range min(len(a.Data.Content), len(b.Data.Content)) {
+				for slot := range max(len(a.Data.Content), len(b.Data.Content)) {
 					if d := (divergence{place, a.node, b.node, slot}); h.hasDiverged(d, a.Data, b.Data) {
 						diverged = append(diverged, d)
 					}
@@ -58,7 +58,8 @@ func (h *history) recordStore(key storeKey, data *scene.Data) {
 }
 
 func (h *history) hasDiverged(d divergence, a, b *scene.Data) bool {
-	x, y, reached := a.Content[d.slot], b.Content[d.slot], min(a.Position, b.Position)
+	x, y := valueAt(a.Content, d.slot), valueAt(b.Content, d.slot)
+	reached := min(a.Position, b.Position)
 	switch {
 	case a.Kind == scene.Entries && (x == "" || y == ""):
 		return hasHole(a, d.slot) != hasHole(b, d.slot)
@@ -69,11 +70,12 @@ func (h *history) hasDiverged(d divergence, a, b *scene.Data) bool {
 	case a.Kind == scene.Entries:
 		return d.slot < reached
 	}
-	thenA, thenB := h.stores[storeKey{d.place, d.a}][reached], h.stores[storeKey{d.place, d.b}][reached]
-	return d.slot < min(len(thenA), len(thenB)) && thenA[d.slot] != thenB[d.slot]
+	thenA, isKnownOfA := h.stores[storeKey{d.place, d.a}][reached]
+	thenB, isKnownOfB := h.stores[storeKey{d.place, d.b}][reached]
+	return isKnownOfA && isKnownOfB && valueAt(thenA, d.slot) != valueAt(thenB, d.slot)
 }
 
 // hasHole reports whether a replica lacks an entry that its own position covers.
 func hasHole(entries *scene.Data, slot int) bool {
-	return entries.Content[slot] == "" && slot < entries.Position
+	return valueAt(entries.Content, slot) == "" && slot < entries.Position
 }

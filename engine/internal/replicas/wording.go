@@ -37,9 +37,12 @@ func (c Column) Equality() string {
 	return "same"
 }
 
+// isLagInUnits reports whether a lag can be told in the column's unit: as missing entries, or as a named index.
+func (c Column) isLagInUnits() bool { return c.unit[1] != "" && (c.lacking > 0 || c.behind != "") }
+
 func (c Column) lagSign() string {
 	switch {
-	case c.unit[1] == "":
+	case !c.isLagInUnits():
 		return clause(c.names, "lags", "lag")
 	case c.behind != "":
 		return "same " + c.unit[1] + " · " + c.progressClause()
@@ -107,7 +110,7 @@ func (s *Step) Sentence() string {
 
 func (c Column) lagSentence() string {
 	switch {
-	case c.unit[1] == "":
+	case !c.isLagInUnits():
 		return c.lagSign() + " in “" + c.Title + "”."
 	case c.behind != "":
 		return "The replicas have the same " + c.unit[1] + ", but " + c.progressClause() + "."

@@ -49,3 +49,26 @@ func TestWordsForSeveralPlaces(t *testing.T) {
 		}
 	}
 }
+
+// TestDataOfOtherModels has valid data of forms that no built-in report uses.
+func TestDataOfOtherModels(t *testing.T) {
+	unit, one, two := [2]string{"write", "writes"}, []string{"x"}, []string{"x", "y"}
+	for _, c := range []struct {
+		name string
+		a, b scene.Data
+		want replicas.Relation
+	}{
+		{"a shorter log", scene.Data{Content: two}, scene.Data{Content: one}, replicas.Lags},
+		{"a shorter log that claims more", scene.Data{Content: two, Position: 2}, scene.Data{Content: one, Position: 2}, replicas.Diverged},
+		{"a smaller store", scene.Data{Kind: scene.Store, Content: one}, scene.Data{Kind: scene.Store}, replicas.Diverged},
+		{"fewer counters", scene.Data{Kind: scene.Counters, Counts: []int{1}}, scene.Data{Kind: scene.Counters}, replicas.Lags},
+		{"counters with a unit", scene.Data{Kind: scene.Counters, Counts: []int{1}, Unit: unit}, scene.Data{Kind: scene.Counters, Counts: []int{0}, Unit: unit}, replicas.Lags},
+		{"an index without words", scene.Data{Progress: []scene.Progress{{Index: 1}}, Unit: unit}, scene.Data{Progress: []scene.Progress{{}}, Unit: unit}, replicas.Lags},
+	} {
+		for _, pair := range [][2]scene.Data{{c.a, c.b}, {c.b, c.a}} {
+			if got := compareTwo(pair); got.Relation() != c.want || got.Sentence() == "" {
+				t.Errorf("%s: got the relation %d, want %d", c.name, got.Relation(), c.want)
+			}
+		}
+	}
+}

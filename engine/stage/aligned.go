@@ -54,6 +54,15 @@ func (r *renderer) newAlignedTable() *shownTable {
 	return t
 }
 
+// showsComparison reports whether the scene's table of values is drawn. That of the violated property
+// stands in for the rows of a trace that is too large for them.
+func (r *renderer) showsComparison() bool {
+	if r.Scene.Comparison == nil || r.Compact || !r.OmitsEdits {
+		return false
+	}
+	return !r.Scene.Comparison.IsOfProperty || r.Scene.Aligned == nil
+}
+
 func (r *renderer) newAlignedColumn(a scene.AlignedColumn) shownColumn {
 	c := shownColumn{column: &column{Place: scene.Place{Title: a.Path, Key: a.Path}}, sign: r.alignedSign(a)}
 	caption := max(1.2*TextWidth(a.Path), signWidth) // a tablet squeezes it

@@ -37,8 +37,8 @@ func (r *renderer) recordedOverview() templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		if c := r.Scene.Comparison; c != nil && !c.IsOfProperty && !r.Compact && r.OmitsEdits {
-			templ_7745c5c3_Err = changedValuesTable(c).Render(ctx, templ_7745c5c3_Buffer)
+		if r.showsComparison() {
+			templ_7745c5c3_Err = changedValuesTable(r.Scene.Comparison).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

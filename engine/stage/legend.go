@@ -55,6 +55,7 @@ var signLegend = []struct {
 	{sign{"same", "= same"}, "all replicas have the same here. Caches with the “same data” give equal reads"},
 	{sign{"lags", "lags"}, "a replica has come less far, and agrees up to there"},
 	{sign{"differs", "≠ conflict"}, "uncommitted entries differ, which the protocol may still repair"},
+	{sign{"differs", "≠ differs"}, "the model does not tell lag from divergence here"},
 	{sign{damagedClass, "is damaged"}, "a fault has damaged a replica’s data"},
 	{sign{"diverged", "✕ diverged"}, "the content differs at a position that both replicas have reached"},
 	{sign{convergedClass, "✓ same"}, "the run has converged"},

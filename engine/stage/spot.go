@@ -88,14 +88,6 @@ func (r *renderer) isVisible(at spot) bool {
 	return !r.hidesItem(p, p.Items[at.index])
 }
 
-// flagAt returns the flag of the item or mark at a spot of p.
-func flagAt(p scene.Place, at spot) scene.Flag {
-	if at.isMark {
-		return p.Marks[at.index].Flag
-	}
-	return p.Items[at.index].Flag
-}
-
 // hidesItem reports whether the options replace an item of p by "?".
 func (r *renderer) hidesItem(p scene.Place, item scene.Item) bool {
 	return selectsAny(r.Hide, p.Cells) || selectsAny(r.Hide, item.Cells)

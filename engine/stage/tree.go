@@ -119,8 +119,17 @@ func groupMembers(t scene.Tree) []memberGroup {
 	return groups
 }
 
+func comparisonTitle(c *scene.Comparison) string {
+	if c.IsOfProperty {
+		return "read by the property"
+	}
+	return "changed in this step"
+}
+
 func changedValuesNote(c *scene.Comparison) string {
 	switch {
+	case c.More > 0 && c.IsOfProperty:
+		return "and more, in the nodes"
 	case c.More > 0:
 		return "and more, in the list of changes"
 	case len(c.Rows) == 0:

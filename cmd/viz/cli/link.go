@@ -75,8 +75,13 @@ func (p *program) parseLink(text string) (startState, error) {
 	}
 	view := engine.Replay(at.Setup.Machine(), at.Schedule[:at.Step]).View(at.Step)
 	warnings := slices.Concat([]string{address.TakenOff(l.Taken)}, at.LeftOut(), at.Notes, []string{at.Lost}, at.Staleness(view))
+	if at.Move.To > 0 {
+		warnings = append(warnings, moveIgnored)
+	}
 	return startState{at: at, warnings: slices.DeleteFunc(warnings, func(w string) bool { return w == "" }), notes: shared}, nil
 }
+
+const moveIgnored = "The link moves an event, but this is the original run. For the new one, click “Keep this run” on its page."
 
 // sharedNotes is a walkthrough whose notes are encoded in a link.
 type sharedNotes struct {

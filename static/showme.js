@@ -6,8 +6,10 @@ import { withStep } from "./stepaddress.js";
 /** @type {{ back: string, way: string } | null} The address before the way, and the way without a step. */
 let detour = null;
 
+const droppedNote = /&dropped=\d+/; // only the first step of a way has it
+
 /** @param {string} address */
-const withoutStep = (address) => address.replace(/([?&])k=\d+&?/, "$1").replace(/[?&]$/, "");
+const withoutStep = (address) => address.replace(droppedNote, "").replace(/([?&])k=\d+&?/, "$1").replace(/[?&]$/, "");
 
 /**
  * Plays the way of a pressed link, if it has one.
@@ -22,7 +24,7 @@ export function showWay(link, harm, here, go) {
   if (!playsFrom || !playsTo) return false;
   const way = withoutStep(harm);
   const plays = +playsTo > +playsFrom && !matchMedia("(prefers-reduced-motion: reduce)").matches;
-  go(plays ? withStep(harm, +playsFrom) + (harm.match(/&dropped=\d+/) ?? "") : harm);
+  go(plays ? withStep(harm, +playsFrom) + (harm.match(droppedNote) ?? "") : harm);
   detour = { back: here, way };
   if (plays) playTo(+playsTo, opening);
   return true;

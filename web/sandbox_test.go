@@ -50,6 +50,7 @@ func TestPageSaysWhatAClickHasChanged(t *testing.T) {
 		"e=a1.a1.a1.a1.a2&to=switch.om1.wait":     "from step 4 on",
 		"e=a1.a1.a1.a1.a2&to=switch.om2.wait":     "",
 		"e=a1.a1.a1&k=2&b=0.a2.1.a2.1.s1&to=e.a2": "was dropped",
+		"e=a1.a1.a2&k=2&b=0.a2.1.s1.2.s1&to=mute": "was dropped",
 		"e=a1.a1.a1&k=2&b=0.a2.1.a2&to=e.a2":      "",
 	} {
 		page := read(t, get(reading(), "/s/hdds-17458/go?"+query).Header.Get("Location"))

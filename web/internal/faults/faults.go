@@ -70,12 +70,12 @@ func changesOf(setup engine.Setup, sw engine.Switch) (all []engine.Assignment) {
 // Find returns each fault that cannot follow run, a trace of setup, in the order of the model's events.
 // settings are those of [Settings], and machineOf may cache.
 func Find(setup engine.Setup, run engine.Trace, settings []engine.Switch, machineOf func(engine.Setup) engine.Machine) (all []Injection) {
-	for number, e := range run.Machine.Events() {
+	for event, e := range run.Machine.Events() {
 		if !isFault(e) {
 			continue
 		}
 		e.Label = e.PageLabel()
-		if _, _, reason := run.Machine.Step(run.Steps[run.Len()].State, number); reason != "" {
+		if _, _, reason := run.Machine.Step(run.Steps[run.Len()].State, event); reason != "" {
 			all = append(all, Injection{Choice: engine.Choice{Event: e, Reason: reason}})
 		}
 	}
@@ -125,7 +125,11 @@ func (t trial) try(f *Injection) {
 		return
 	}
 	_, happens := engine.NewQuiet(t.machine).Next(t.state, event)
-	if !happens && f.Event.Absent == "" || !startAlike(t.original, t.machine) {
+	addsEvent := f.Event.Absent != ""
+	if !happens && !addsEvent {
+		return
+	}
+	if !startAlike(t.original, t.machine) {
 		return
 	}
 	f.Event.Absent = ""

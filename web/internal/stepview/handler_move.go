@@ -25,17 +25,6 @@ func (h *Handler) movedPage(r *http.Request, original *Run) *Page {
 	return p
 }
 
-// MovedRun returns the ordinary address of the run that the page of an address shows.
-func (h *Handler) MovedRun(a address.Address) address.Address {
-	if a.Move.To == 0 {
-		return a
-	}
-	if m, _ := newMovedEvent(h.newRun(h.Replays.Known(), a)); m != nil {
-		return m.result()
-	}
-	return a.At(a.Step)
-}
-
 // helpfulMoveAddress answers the command "move.STEP", in which the step is that of a failure.
 func (h *Handler) helpfulMoveAddress(a address.Address, step string) (address.Address, error) {
 	if failure, _ := strconv.Atoi(step); hasStrips(a) && failure > 0 {

@@ -11,8 +11,8 @@ import (
 )
 
 const (
-	maxReasons     = 30 // that a section lists for events which cannot happen
-	maxUnfoldedKin = 3  // faults of one kind
+	maxReasons        = 30 // that a section lists for events which cannot happen
+	maxUnfoldedFaults = 3  // of one kind
 )
 
 // A menuSection lists the faults of a node, or its other events.
@@ -69,7 +69,7 @@ func newMenuSection(r *Run, ofFaults bool, enabled []Event, cannot []engine.Choi
 	enabled = slices.DeleteFunc(slices.Clone(enabled), func(e Event) bool { return e.isFault() != ofFaults })
 	for _, same := range groupBy(enabled, func(e Event) string { return e.Event.Action }) {
 		kind := eventKind{events: same}
-		if ofFaults && len(same) > maxUnfoldedKin {
+		if ofFaults && len(same) > maxUnfoldedFaults {
 			kind.foldedAs = fmt.Sprintf("%s (%d ways)", sentences.Capitalize(actionNameInWords(same[0].Event)), len(same))
 		}
 		s.kinds = append(s.kinds, kind)

@@ -52,7 +52,8 @@ func (v *Verdict) describeReplicas(r *Run) {
 	n, outlook := r.addr.Step, r.Stage().Scene.Outlook
 	band := stage.NewOutcomeBand(r.forecast, n)
 	var differ bool
-	switch v.Key, differ = band.Agreement(n, outlook); {
+	v.Key, differ = band.Agreement(n, outlook)
+	switch {
 	case differ:
 		v.Tone, v.Mark = "", band.DifferenceMark(n)
 	case r.forecast.HasConverged(n) && r.guide.GivesEndings:

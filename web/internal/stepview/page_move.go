@@ -58,8 +58,9 @@ func newMovedEvent(r *Run) (*movedEvent, string) {
 	if want.IsPatched {
 		m.shownStrip = len(m.strips) - 1
 	}
-	for _, m.moment = range m.strips[m.shownStrip].Moments {
-		if m.moment.To == want.To && m.moment.IsPossible() {
+	for _, moment := range m.strips[m.shownStrip].Moments {
+		if moment.To == want.To && moment.IsPossible() {
+			m.moment = moment
 			return m, ""
 		}
 	}
@@ -134,7 +135,7 @@ func (m *movedEvent) caption() (result, caveat string) {
 	case m.moment.LeftOut > 0:
 		caveat = sentences.Count(m.moment.LeftOut, "event", "events") + " became impossible."
 	case !m.strips[m.shownStrip].Helps():
-		caveat = "Moving it alone does not help."
+		caveat = "No position shown ends well."
 	}
 	return result, caveat
 }

@@ -179,7 +179,8 @@ func describeUnmatchedFilter(drawing scene.Scene, look address.Look, variables [
 	if len(words) == 0 || hasMatch(look) {
 		return ""
 	}
-	if look.OnlyChanged = false; hasMatch(look) {
+	look.OnlyChanged = false
+	if hasMatch(look) {
 		return fmt.Sprintf("Nothing that matches “%s” changes in this step.", look.Filter)
 	}
 	for _, v := range variables {

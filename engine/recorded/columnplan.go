@@ -172,7 +172,8 @@ func (c *processLayout) planSequence(p columnPlan) *columnPlan {
 	var sample valueSample
 	var last value.Value
 	c.trace.eachValue(p.index, func(variable value.Value) {
-		if fits = fits && p.addPositions(variable); !fits {
+		fits = fits && p.addPositions(variable)
+		if !fits {
 			return
 		}
 		last = variable

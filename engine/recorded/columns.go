@@ -95,7 +95,8 @@ func (b *columnBuilder) alignSequences(before, after sequenceGrid, mayMisalign b
 			entries := after[row][s.from:s.to]
 			b.Rows[node][i] = scene.AlignedValue{IsAbsent: len(trimVacant(entries)) == 0, Changed: !hasPrefix(before[row][s.from:], entries)}
 		}
-		if slot.IsFold = s.to-s.from > 1; slot.IsFold {
+		slot.IsFold = s.to-s.from > 1
+		if slot.IsFold {
 			slot.Name += fmt.Sprint("–", b.plan.positions[s.to-1])
 			b.fillFold(i, s, after, relations)
 		} else {
@@ -149,7 +150,8 @@ func (b *columnBuilder) fillFold(slot int, s positionSpan, grid sequenceGrid, re
 			if isVacant(entry) {
 				continue
 			}
-			if count++; i < listed {
+			count++
+			if i < listed {
 				name, differs := strconv.Itoa(b.plan.positions[s.from+i]), relations[s.from+i] == scene.Differs
 				shown.Fields = append(shown.Fields, scene.AlignedField{Name: name, Text: texts[row*listed+i], Differs: differs})
 			}
@@ -213,7 +215,8 @@ func foldPositions(ranked []int, room int) (spans []positionSpan) {
 	for _, i := range ranked {
 		more := append(slices.Clone(edges), i, i+1)
 		slices.Sort(more)
-		if more = slices.Compact(more); len(more)-1 <= room {
+		more = slices.Compact(more)
+		if len(more)-1 <= room {
 			edges = more
 		}
 	}

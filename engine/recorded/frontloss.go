@@ -54,7 +54,8 @@ func hasMovedForward(before, after []value.Value) bool {
 	}
 	leastKept := 2 // One may be equal by chance, unless the sequence shrinks.
 	if len(after) < len(before) {
-		if leastKept = 1; after[len(after)-1].Equal(before[len(before)-1]) {
+		leastKept = 1
+		if after[len(after)-1].Equal(before[len(before)-1]) {
 			return true
 		}
 	}

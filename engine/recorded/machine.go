@@ -185,7 +185,8 @@ func (r *traceMachine) drawScene(s *position, c scene.Context) scene.Scene {
 	d := drawing{processLayout: r.layout, hidden: r.hidden, reads: r.reads, before: t.varsAt(from), after: t.varsAt(int(s.At)), step: c.Step, log: r.log()}
 	d.state, d.isLast = int(s.At), int(s.At) == len(t.States)-1
 	d.columns, d.losses = r.columns()
-	if d.lossStep = d.state; t.Ends == Looping { // it may have been round the loop
+	d.lossStep = d.state
+	if t.Ends == Looping { // it may have been round the loop
 		d.lossStep = c.Step
 	}
 	if r.source != nil {

@@ -74,7 +74,8 @@ func (g sequenceGrid) longest() []value.Value {
 func (g sequenceGrid) relation() scene.Relation {
 	longest, relation := g.longest(), scene.Same
 	for _, row := range g {
-		if row = trimVacant(row); !hasPrefix(longest, row) {
+		row = trimVacant(row)
+		if !hasPrefix(longest, row) {
 			return scene.Differs
 		}
 		if len(row) < len(longest) {

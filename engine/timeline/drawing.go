@@ -125,7 +125,8 @@ func (d Drawing) layOut() *layout {
 			slots = append(slots, outcomeSlots(r.band, lane)...)
 		}
 	}
-	switch l.slots = slots; {
+	l.slots = slots
+	switch {
 	case d.sharedAxis != nil:
 		l.axis = *d.sharedAxis
 	case d.Grows:

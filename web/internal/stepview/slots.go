@@ -102,8 +102,12 @@ func (p slotPlan) withSlotPerChoice() slotPlan {
 			apart.slots = append(apart.slots, slot)
 			continue
 		}
-		for i := range slot.events {
-			apart.slots = append(apart.slots, plannedSlot{events: slot.events[i : i+1], widest: slot.widest, idle: slot.idle})
+		for i, e := range slot.events {
+			own := plannedSlot{events: slot.events[i : i+1], widest: slot.widest, idle: stateIndependentCommand(e)}
+			if stage.TextWidth(own.idle) > stage.TextWidth(own.widest) {
+				own.idle = slot.idle
+			}
+			apart.slots = append(apart.slots, own)
 		}
 	}
 	return apart

@@ -97,3 +97,11 @@ func TestPatchedPlayStopsAtAFailureThatRemains(t *testing.T) {
 		t.Errorf("Play goes to step %s of %s, and the failure is at %s", goal, end, failure)
 	}
 }
+
+func TestCaptionsAreAtKeyEvents(t *testing.T) {
+	for step, isKey := range map[int]bool{0: false, 2: false, 3: true, 4: false, 14: true} {
+		if caption := attributeOf(read(t, fmt.Sprintf("/s/hdds-17458?k=%d&p=report", step)), "play", "data-caption"); (caption != "") != isKey {
+			t.Errorf("step %d has the caption %q", step, caption)
+		}
+	}
+}

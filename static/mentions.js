@@ -23,8 +23,19 @@ function mark(target) {
   for (const part of named.length ? named : referents(document.activeElement)) part.classList.add("is-mentioned");
 }
 
+/**
+ * Scrolls to the first part that is drawn. If all are folded away, as on a phone, it unfolds them.
+ * @param {Element[]} parts
+ */
+function reveal(parts) {
+  const firstDrawn = () => parts.find((part) => part.clientHeight > 1);
+  const fold = parts[0]?.closest(".replicas,[data-node]")?.querySelector(".unfold");
+  if (!firstDrawn() && fold instanceof HTMLInputElement) fold.checked = true;
+  firstDrawn()?.scrollIntoView({ block: "nearest" });
+}
+
 addEventListener("pointerover", ({ target }) => mark(target));
 addEventListener("focusin", ({ target }) => mark(target));
 addEventListener("focusout", () => mark(null));
-addEventListener("click", ({ target }) => referents(target).find((part) => part.clientHeight)?.scrollIntoView({ block: "nearest" }));
+addEventListener("click", ({ target }) => reveal(referents(target)));
 mark(document.querySelector(".mention:hover")); // the reader may have pointed before this script was there

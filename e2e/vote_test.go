@@ -42,7 +42,8 @@ func TestVoteGivesNothingAway(t *testing.T) {
 		t.Helper()
 		for _, tb := range []*tab{teacher, c.follower, c.phone} {
 			for name, selector := range hints {
-				if name == "the way ahead" && tb == teacher && areShown {
+				if name == "the way ahead" && areShown {
+					want(t, "whether the page has the teacher's way ahead", tb.exists(selector), teacher.exists(selector))
 					continue // the report's run may end where nothing more happens
 				}
 				want(t, "whether the page has "+name, tb.exists(selector), areShown)
@@ -68,6 +69,7 @@ func TestVoteGivesNothingAway(t *testing.T) {
 	teacher.reload()
 	awaitText(teacher, "#present-now", "2 of 2 have voted")
 	wantHints(false)
+	want(t, "whether the phone folds places away", c.phone.exists(".stage .unfold:not(:checked)"), false)
 	want(t, "whether a count is shown", teacher.exists(".votes"), false)
 	want(t, "the top of the stage", eval[float64](teacher, stageTop), top)
 	teacher.screenshot("vote-open")
@@ -82,4 +84,53 @@ func TestVoteGivesNothingAway(t *testing.T) {
 	teacher.press(kb.ArrowRight)
 	c.all("15")
 	want(t, "whether the teacher is still on the report's run", strings.HasSuffix(teacher.attr("html", "data-at"), "k=15&p=report"), true)
+}
+
+// TestClassSharesFutureAndCaptions starts at a step from which the shortest counterexample is not the report's.
+func TestClassSharesFutureAndCaptions(t *testing.T) {
+	t.Parallel()
+	teacher, room := startClass(t, at(common(t), "k=7&p=report"))
+	student := newTab(t, scriptOn)
+	openLive(student, room)
+	want(t, "the student's next event", student.text("#upcoming"), teacher.text("#upcoming"))
+
+	teacher.motion(true)
+	// Play rests at its first caption for good.
+	eval[bool](teacher, `(window.later = setTimeout, window.setTimeout = (f, ms) => f.name === "next" && ms >= 1500 ? 0 : later(f, ms), true)`)
+	teacher.click("#play")
+	const showsCaption = `view.dataset.step > 7 && document.querySelector(".verdict h1").textContent === play.dataset.caption`
+	teacher.awaits("a caption", func() bool { return eval[bool](teacher, showsCaption) })
+	caption := teacher.text(".verdict h1")
+	awaitText(student, ".verdict h1", caption)
+	student.reload()
+	awaitText(student, ".verdict h1", caption)
+
+	teacher.reload()
+	headline := teacher.text(".verdict h1")
+	want(t, "whether the headline is the caption", headline == caption, false)
+	student.awaits("the headline", func() bool { return student.text(".verdict h1") == headline })
+}
+
+// TestClassFollowsAMovedEvent holds a vote on the run that results from a move along the strips.
+func TestClassFollowsAMovedEvent(t *testing.T) {
+	t.Parallel()
+	teacher, room := startClass(t, at(common(t), "k=15&p=report"))
+	student := newTab(t, scriptOn)
+	openLive(student, room)
+	teacher.click("#move-event")
+	teacher.click(`[data-moment][href$="i=9"]`)
+	teacher.wait(`html[data-at$="i=9"]`)
+	run, step := teacher.attr("#view", "data-run"), teacher.attr("#view", "data-step")
+	student.awaits("the resulting run", func() bool { return student.attr("html", "data-at") == run })
+
+	teacher.click("#vote")
+	for _, tb := range []*tab{teacher, student} {
+		awaitText(tb, "#verdict", "The vote is open")
+		want(t, "the step of the vote", tb.attr("#view", "data-step"), step)
+	}
+	student.click("#on-a2")
+	awaitText(teacher, "#present-now", "1 of 1 has voted")
+	teacher.click("#vote")
+	awaitText(teacher, "#on-a2 .votes", "1 of 1")
+	student.wait("#on-a2.voted")
 }

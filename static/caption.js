@@ -47,3 +47,23 @@ export function showCaption(caption) {
   headline.textContent = caption;
   headline.className = caption.length > 80 ? "long" : "";
 }
+
+/** @type {{caption: string, headline: HTMLElement} | null} What the teacher's caption has replaced. */
+let replaced = null;
+
+/**
+ * Shows a student the caption of the step, if it has one, or else its own headline.
+ * @param {boolean} narrates whether the teacher sees captions
+ */
+export function followCaption(narrates) {
+  const headline = document.querySelector(".verdict h1"), caption = document.getElementById("play")?.dataset.caption;
+  if (!headline || !caption) return;
+  const isShown = headline.textContent === caption;
+  if (narrates && !isShown) {
+    replaced = { caption, headline: /** @type {HTMLElement} */ (headline.cloneNode(true)) };
+    showCaption(caption);
+  } else if (!narrates && isShown && replaced?.caption === caption) {
+    headline.replaceWith(replaced.headline);
+    replaced = null;
+  }
+}

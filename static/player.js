@@ -51,6 +51,9 @@ const isWithin = ({ target }, selector) => target instanceof Element && target.c
 /** Reports whether the step that is shown, or about to be, passes without a word. */
 export const isPassing = () => passes;
 
+/** Reports whether a caption stands in the place of the headline. */
+export const hasCaption = () => caption !== "";
+
 /**
  * Listens for what starts and pauses Play, and starts it if the fragment of the address says so.
  * @param {Moves} all

@@ -95,7 +95,10 @@ export function draw(votes, isOnEvents) {
   if (isOnEvents) return beside(offered(), votes);
   const outcome = document.getElementById("outcome"), all = document.createElement("ul");
   const byOrder = split(votes, orderOf), played = +outcome?.dataset.order;
-  if (played) all.append(...tallyRows([["This order"], ["The other order"]], [byOrder[played - 1], byOrder[2 - played]]));
+  if (played) {
+    const names = outcome.dataset.orders.split("\n");
+    all.append(...tallyRows([[names[played - 1]], [names[2 - played]]], [byOrder[played - 1], byOrder[2 - played]]));
+  }
   const rows = tallyRows(answers().map(said), split(votes, answerOf));
   for (const [i, row] of rows.entries()) row.classList.toggle("right", answers()[i].classList.contains("right"));
   all.append(...rows);

@@ -21,7 +21,7 @@ import (
 // TestMetrics: what was asked for and what is open can be read, by whatever way it came.
 func TestMetrics(t *testing.T) {
 	h, _, _ := keeping(t, "")
-	searchAhead(t, h, seenNext)
+	searchAhead(t, h, shownNext)
 	server := httptest.NewServer(h)
 	defer server.Close()
 	presenter := newVisitor(t, server.URL)

@@ -111,12 +111,10 @@ func hears(t *testing.T, c *websocket.Conn) (revision int, at, html string) {
 	}
 }
 
-// What a presenter has gone to, and what followers see of it.
+// What a presenter has gone to.
 const (
 	shownFirst = "/s/hdds-17458?k=5&p=report"
 	shownNext  = "/s/hdds-17458?k=6&p=report"
-	seenFirst  = "/s/hdds-17458?e=a1.a1.a1.s1.f1"
-	seenNext   = "/s/hdds-17458?e=a1.a1.a1.s1.f1.f1"
 )
 
 // searchAhead runs the searches behind steps, so that a class sends each of them only once.
@@ -133,7 +131,7 @@ func searchAhead(t *testing.T, h http.Handler, steps ...string) {
 func opened(t *testing.T) (presenter *visitor, room string) {
 	t.Helper()
 	h, _, _ := keeping(t, "/class")
-	searchAhead(t, h, shownFirst, seenFirst, shownNext, seenNext)
+	searchAhead(t, h, shownFirst, shownNext)
 	server := httptest.NewServer(h)
 	t.Cleanup(server.Close)
 	presenter = newVisitor(t, server.URL)
@@ -145,21 +143,22 @@ func opened(t *testing.T) (presenter *visitor, room string) {
 }
 
 // TestRoomShows: what the presenter steps to is, byte for byte, what GET gives as a
-// fragment, for everybody, without what lies ahead for followers; a page that is opened
+// fragment, for everybody; a page that is opened
 // later has it, and nobody else can step.
 func TestRoomShows(t *testing.T) {
 	presenter, room := opened(t)
 	follower := newVisitor(t, presenter.base)
 	p, other, f := presenter.enters(room), presenter.enters(room), follower.enters(room)
 	says(t, f, `{"seen":1,"step":"/class`+shownNext+`"}`)
-	if revision, at, _ := hears(t, f); revision != 1 || at != "/class"+seenFirst {
+	if revision, at, _ := hears(t, f); revision != 1 || at != "/class"+shownFirst {
 		t.Errorf("a follower who steps is brought to revision %d, %s", revision, at)
 	}
 	says(t, p, `{"seen":1,"step":"/class`+shownNext+`"}`)
 	if revision, at, html := hears(t, p); revision != 2 || at != "" || html != "" {
 		t.Errorf("whoever has stepped hears revision %d, %s, with %d bytes; want 2 alone", revision, at, len(html))
 	}
-	for wantAt, c := range map[string]*websocket.Conn{"/class" + shownNext: other, "/class" + seenNext: f} {
+	const wantAt = "/class" + shownNext
+	for _, c := range []*websocket.Conn{other, f} {
 		_, _, want := fragment(t, presenter.base, wantAt)
 		if revision, at, html := hears(t, c); revision != 2 || at != wantAt || html != want {
 			t.Errorf("the room shows revision %d, %s, in %d bytes; want 2, %s, %d bytes", revision, at, len(html), wantAt, len(want))
@@ -177,8 +176,8 @@ func TestRoomShows(t *testing.T) {
 	if !strings.Contains(page, `data-step="6"`) || !strings.Contains(page, `data-revision="2"`) || strings.Contains(page, "data-presents") {
 		t.Error("who comes late does not see the newest step as a follower")
 	}
-	if strings.Contains(page, "data-ahead") || strings.Contains(page, "p=report&amp;") {
-		t.Error("a follower's page has what the presenter steps to next")
+	if !strings.Contains(page, "data-ahead") {
+		t.Error("a follower's page lacks what the presenter steps to next")
 	}
 	if _, _, page := presenter.opens(room, nil); !strings.Contains(page, "data-presents") {
 		t.Error("a reload loses the presenter")

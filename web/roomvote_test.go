@@ -13,8 +13,8 @@ import (
 
 var offeredOf = regexp.MustCompile(`id="ev-([^"]+)"`)
 
-// TestRoomOffersAlike: a vote is the place of an event on the follower's page, and the
-// presenter's, which has the rest of the run ahead, counts it at the same place.
+// TestRoomOffersAlike: a vote is the place of an event on a page that ends at its step, and the
+// revealed one, which has the rest of the run ahead, counts it at the same place.
 func TestRoomOffersAlike(t *testing.T) {
 	h := reading()
 	from := httptest.NewRequest(http.MethodGet, "/ws", nil)

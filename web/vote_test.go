@@ -3,6 +3,7 @@ package web_test
 import (
 	"net/http"
 	"slices"
+	"strings"
 	"testing"
 
 	"interleave/scenarios"
@@ -24,6 +25,11 @@ func TestVotePageHasNoHint(t *testing.T) {
 			vote := body(t, answer)
 			if told := captures(vote, hints); answer.StatusCode != http.StatusOK || told != nil {
 				t.Errorf("%s%s answers %d, and has %q", s.ID, query, answer.StatusCode, told)
+			}
+			for _, tag := range captures(vote, `(<a [^>]*data-event=[^>]*>)`) {
+				if !strings.Contains(tag, "/vote?") && !strings.HasPrefix(query, "?a=") { // two tails have no common next step
+					t.Errorf("%s%s: an event leaves the vote: %s", s.ID, query, tag)
+				}
 			}
 			page := body(t, step)
 			if got, want := captures(vote, events), captures(page, events); !slices.Equal(got, want) || captures(page, hints) == nil || query == "?k=0&p=report" && got == nil {

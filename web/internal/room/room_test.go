@@ -81,6 +81,7 @@ type heard struct {
 	URL  string
 	Room struct {
 		Tab                            string
+		Narrates                       bool
 		Revision, Followers, Mine, Was int
 		Votes, Before                  []int
 		Own, Away, Ended, Taken        bool

@@ -29,9 +29,11 @@ func (r *room) showTab(id string) {
 	}
 }
 
+// sendTab tells a follower both the tab and whether captions are shown, since a mailbox keeps only its
+// newest message.
 func (r *room) sendTab(s *Seat) {
-	if r.tab != "" && !r.seats[s] {
-		s.Tabs.Put(encodeRoomMessage(roomHeader{Tab: r.tab}, Page{}))
+	if !r.seats[s] {
+		s.Tabs.Put(encodeRoomMessage(roomHeader{Tab: r.tab, Narrates: &r.narrates}, Page{}))
 	}
 }
 

@@ -8,7 +8,6 @@ import (
 	"encoding/json"
 	"errors"
 	"net/http"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -33,11 +32,14 @@ type Handler struct {
 	links   *openview.LinkHandler
 	sockets *live.Sockets
 	course  []page.CourseEntry
+
+	movedRun func(address.Address) address.Address
 }
 
-// NewHandler returns a Handler. The caller must close its Rooms, if it has any.
-func NewHandler(env *httpx.Env, links *openview.LinkHandler, sockets *live.Sockets) *Handler {
-	h := &Handler{Env: env, links: links, sockets: sockets}
+// NewHandler returns a Handler. movedRun gives the run that results if an address moves an event.
+// The caller must close its Rooms, if it has any.
+func NewHandler(env *httpx.Env, links *openview.LinkHandler, sockets *live.Sockets, movedRun func(address.Address) address.Address) *Handler {
+	h := &Handler{Env: env, links: links, sockets: sockets, movedRun: movedRun}
 	if env.Store != nil {
 		h.Rooms = room.New(env.Store, h.renderStep, env.Log)
 		h.course = courseEntries(env)
@@ -152,11 +154,12 @@ func (h *Handler) HandleSocket(w http.ResponseWriter, r *http.Request) error {
 	defer seat.Leave()
 	h.sockets.Serve(w, r, live.Subscription{Steps: seat.Steps, Tallies: seat.Tallies, Tabs: seat.Tabs, OnMessage: func(said json.RawMessage) {
 		var q struct {
-			Seen int    // revision that the page shows
-			Step string // address that it has gone to; empty: it votes
-			Tab  string // ID of the tab that a presenter has opened
-			Vote int    // place of what is chosen, from 1; 0: nothing
-			Was  int    // place of what was chosen for the question whose answer is shown
+			Seen     int    // revision that the page shows
+			Step     string // address that it has gone to; empty: it votes
+			Tab      string // ID of the tab that a presenter has opened
+			Narrates *bool  // whether the presenter's page shows the captions of Play
+			Vote     int    // place of what is chosen, from 1; 0: nothing
+			Was      int    // place of what was chosen for the question whose answer is shown
 		}
 		switch {
 		case json.Unmarshal(said, &q) != nil:
@@ -164,6 +167,8 @@ func (h *Handler) HandleSocket(w http.ResponseWriter, r *http.Request) error {
 			seat.Step(q.Seen, strings.TrimPrefix(q.Step, h.Path("")))
 		case q.Tab != "":
 			seat.OpenTab(q.Tab)
+		case q.Narrates != nil:
+			seat.Narrate(*q.Narrates)
 		case q.Was > 0:
 			seat.Recall(q.Seen, q.Was)
 		default:
@@ -203,8 +208,9 @@ func (h *Handler) awaitSearches(ctx context.Context, remoteAddr, step string) bo
 }
 
 // presenterAndFollowerAddresses returns the canonical address for the presenter and the one for
-// followers. Followers are asked what happens next, so they get neither the steps ahead nor the
-// presenter's answer. A challenge starts over for each of them.
+// followers. Followers get the presenter's whole run, since a page would continue a part of it in its
+// own way. They get neither the strips of a moved event nor the presenter's answer, and a challenge
+// starts over for each of them.
 func (h *Handler) presenterAndFollowerAddresses(r *http.Request, at string) (presenter, followers string) {
 	if step, isVote := room.CutVote(at); isVote {
 		presenter, followers = h.presenterAndFollowerAddresses(r, step)
@@ -226,8 +232,8 @@ func (h *Handler) presenterAndFollowerAddresses(r *http.Request, at string) (pre
 	if posed, ok := a.Plays(); ok {
 		return target.Path(), address.Playing(a.Scenario, posed).String()
 	}
-	a.Branches = slices.DeleteFunc(slices.Clone(a.Branches), func(b address.Branch) bool { return b.Step == a.Step })
-	return target.Path(), a.Dropped().String()
+	a = h.movedRun(a)
+	return target.Path(), a.At(a.Step).String()
 }
 
 func (h *Handler) roomPath(code string) string { return h.Path("/room/" + code) }

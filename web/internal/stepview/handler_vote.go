@@ -15,6 +15,7 @@ func (h *Handler) VotePage() http.HandlerFunc {
 	build := func(r *http.Request, a address.Address) *Page {
 		run := h.newRun(h.Replays.Known(), a.Dropped())
 		run.searches, run.hidesSpoilers, run.isVote = searchResults{}, true, true
+		run.wholeRun = &a
 		p := h.pageOfRun(r, run)
 		p.concealOutlook()
 		p.linkControlsToVotes(h.newRun(h.Replays.Known(), a))
@@ -26,7 +27,7 @@ func (h *Handler) VotePage() http.HandlerFunc {
 			if err != nil {
 				return a, err
 			}
-			return h.resolveTailSteps(a), nil
+			return h.MovedRun(h.resolveTailSteps(a)), nil
 		},
 		Canonical: func(address.Address) string { return "" },
 		Document:  func(r *http.Request, a address.Address) templ.Component { return Document(build(r, a)) },

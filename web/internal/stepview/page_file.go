@@ -22,6 +22,7 @@ func (p *Page) buildFile() {
 	p.position = newPosition(r)
 	p.buildFileBar(s.Switches) // its other settings stand above the stage
 	p.Query, p.Next = newQuery(r), newNextEvents(r, fillEventEffects)
+	p.linkEventsToVotes()
 	p.Tabs.add(tab{"listed", "Steps", func() templ.Component { return stepListView(newStepList(r)) }})
 
 	drawn, o := stageCopyAndOptions(r)

@@ -29,6 +29,7 @@ func (p *Page) buildModel() {
 		p.offerOrderInHeadline()
 	}
 	p.Query, p.Next = newQuery(r), newNextEvents(r, fillEventEffects)
+	p.linkEventsToVotes()
 
 	drawn, o := stageCopyAndOptions(r)
 	addEventButtons(r, p.Next, &drawn, &o)

@@ -32,6 +32,7 @@ func (p *Page) buildPair() {
 	}
 	pair := runPair{p.Runs[0], p.Runs[1]}
 	p.Next = pair.nextEvents()
+	p.linkEventsToVotes()
 	p.Stage.sides = []stageSide{pair.newStageSide(0, p.Next, first), pair.newStageSide(1, p.Next, first)}
 	if !s.FromFile() {
 		p.Stage.legend = p.legend(p.Stage.sides[0].signs | p.Stage.sides[1].signs)

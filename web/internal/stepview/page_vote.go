@@ -19,10 +19,10 @@ func (p *Page) concealOutlook() {
 		p.Stage.sides[i].tone, p.Stage.sides[i].status = "", ""
 	}
 	p.Tabs.all = slices.DeleteFunc(p.Tabs.all, func(t tab) bool { return t.id == "why" || t.id == "steps" })
-	p.Tabs.open = p.Tabs.all[len(p.Tabs.all)-1].id
+	p.Tabs.open = p.valuesTab().id
 }
 
-// linkControlsToVotes lets Back, Next and the events lead to the vote on their step of the whole
+// linkControlsToVotes lets Back and Next lead to the vote on their step of the whole
 // run. So a teacher can reach a step without ever showing its ordinary page.
 func (p *Page) linkControlsToVotes(whole *Run) {
 	a := whole.addr
@@ -40,8 +40,18 @@ func (p *Page) linkControlsToVotes(whole *Run) {
 	if a.Step < len(a.Schedule) {
 		p.Timeline.next.link = voteOn(a.At(a.Step + 1))
 	}
+}
+
+// linkEventsToVotes does the same for the events of a vote. It must be called before the stage is built,
+// whose buttons copy the links.
+func (p *Page) linkEventsToVotes() {
+	whole := p.Run.wholeRun
+	if whole == nil {
+		return
+	}
 	for i, e := range p.Next {
-		if p.Next[i].Link = voteOn(a.Then(e.Event.Event)); e.Second != nil {
+		p.Next[i].Link = page.Link{Href: p.Run.places.Beside(whole.Then(e.Event.Event), "vote")}
+		if e.Second != nil {
 			e.Second.Link = p.Next[i].Link
 		}
 	}

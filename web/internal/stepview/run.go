@@ -63,6 +63,7 @@ type Run struct {
 	isAskable     bool               // a reader can put its values into a question
 	hidesSpoilers bool               // in a challenge or a vote: hide the tail, and cells that reveal a result
 	isVote        bool               // also hide what each next event would do
+	wholeRun      *address.Address   // in a vote outside a tail: with the steps ahead
 }
 
 // NewRun replays the run that an address shows, or the first of two that it shows side by side.

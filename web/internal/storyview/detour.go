@@ -129,6 +129,12 @@ func (l lessonChapter) shownOrderNumber() string {
 	return "2"
 }
 
+// orderNames returns the labels of the two orders, one on each line, for the tally of a class.
+func (l lessonChapter) orderNames() string {
+	all := l.offeredOrders()
+	return stripTags(l.renderInline(all[0].label, l.Before)) + "\n" + stripTags(l.renderInline(all[1].label, l.Before))
+}
+
 // flippedComponents returns the keys of the components whose switches the reader has flipped.
 func (l lessonChapter) flippedComponents() []string {
 	switch {

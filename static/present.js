@@ -1,6 +1,7 @@
 // Presenting: the state alone, large enough for the last row, and the keys of a remote control.
 // A second window of this browser has the whole page, and follows.
 import { showPanel } from "./details.js";
+import { fit } from "./fit.js";
 import { recall, remember, root, view } from "./page.js";
 
 const key = "viz.present", notes = "viz-notes";
@@ -41,30 +42,7 @@ function toggle() {
   presented();
 }
 
-const smallestType = 13; // pixels
-const leastStage = 66; // em; in less width, long values are cut
-let fitted = ""; // the sizes for which the type was chosen
 let panel = null; // the switch of the panel that presenting has closed
-
-// fit gives the stage the largest type with which it stays in its box. Its height is the same in every
-// step, so this happens once for a setup.
-function fit() {
-  const box = view().querySelector(".page .mid"), stages = [...(box?.querySelectorAll(".stage") ?? [])];
-  if (!presents() || !stages.length) return;
-  const bottom = () => Math.max(...stages.map((stage) => stage.getBoundingClientRect().bottom)) + box.scrollTop;
-  const floor = box.getBoundingClientRect().bottom - 16;
-  const sizes = () => [box.clientWidth, floor, bottom(), stages[0].querySelectorAll(".place").length].join();
-  if (sizes() === fitted) return;
-  let least = smallestType, most = box.clientWidth / leastStage;
-  while (most - least > 0.2) {
-    const middle = (least + most) / 2;
-    root.style.setProperty("--fit", `${middle}px`);
-    if (bottom() <= floor) least = middle;
-    else most = middle;
-  }
-  root.style.setProperty("--fit", `${least}px`);
-  fitted = sizes();
-}
 
 // closePanel has a step begin without its panel. A challenge needs it, for its buttons.
 function closePanel() {
@@ -74,6 +52,7 @@ function closePanel() {
 }
 addEventListener("change", fit);
 addEventListener("resize", fit);
+document.fonts.ready.then(fit);
 
 // presented tells the other windows what is shown.
 export function presented() {

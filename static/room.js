@@ -6,6 +6,7 @@ import { changed, draw, judge, mark, offered, orders, sum, votedWords } from "./
 import { followCaption } from "./caption.js";
 import { needsLoading, stayInClass } from "./course.js";
 import { openTab, openTabID } from "./details.js";
+import { fit } from "./fit.js";
 import { lost, watch } from "./lost.js";
 import { recall, remember, root, view } from "./page.js";
 import { hasCaption } from "./player.js";
@@ -244,6 +245,7 @@ function count() {
   write("vote", isOpen ? "Reveal" : "Open a vote");
   write("came-in", `${followers} ${followers === 1 ? "has" : "have"} joined`);
   draw(now ? before : [], isStep());
+  if (document.getElementById("tally")) fit();
 }
 
 // say tells a follower where the page is, and marks the vote.

@@ -118,8 +118,8 @@ func TestClassFollowsAMovedEvent(t *testing.T) {
 	student := newTab(t, scriptOn)
 	openLive(student, room)
 	teacher.click("#move-event")
-	teacher.click(`[data-moment][href$="i=9"]`)
-	teacher.wait(`html[data-at$="i=9"]`)
+	teacher.click(`[data-moment][href$="i=22"]`)
+	teacher.wait(`html[data-at$="i=22"]`)
 	run, step := teacher.attr("#view", "data-run"), teacher.attr("#view", "data-step")
 	student.awaits("the resulting run", func() bool { return student.attr("html", "data-at") == run })
 
@@ -128,9 +128,9 @@ func TestClassFollowsAMovedEvent(t *testing.T) {
 		awaitText(tb, "#verdict", "The vote is open")
 		want(t, "the step of the vote", tb.attr("#view", "data-step"), step)
 	}
-	student.click("#on-a2")
+	student.click("#on-e2")
 	awaitText(teacher, "#present-now", "1 of 1 has voted")
 	teacher.click("#vote")
-	awaitText(teacher, "#on-a2 .votes", "1 of 1")
-	student.wait("#on-a2.voted")
+	awaitText(teacher, "#on-e2 .votes", "1 of 1")
+	student.wait("#on-e2.voted")
 }

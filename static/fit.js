@@ -4,7 +4,8 @@ import { root } from "./page.js";
 const smallestType = 12; // pixels
 const goalLines = 45; // the height of the window, in em of a diagram that the last row can read
 const textLines = 32.5; // the height of the window, in em of the largest text
-const stageWidths = { step: 66, stepCards: 84, chapter: 42, chapterCards: 50, card: 20 }; // em; in less, long values are cut
+const stageWidths = { step: 66, stepCards: 78, chapter: 42, chapterCards: 60, card: 20 }; // em; in less, long values are cut
+const smallPrint = 0.93; // of the widest type; larger headings would touch
 const namesWidth = 7; // em, left of a column in a later band
 
 /** @type {string | undefined} */
@@ -67,13 +68,13 @@ function fitDiagram(box) {
   const table = Math.max(0, ...all(box, ".replicas").map(tableWidth));
   root.style.setProperty("--table-width", `${table}px`);
   if (!box.matches(".fitted")) {
-    root.style.setProperty("--small-fit", `${width / (table || stageWidths.stepCards)}px`);
+    root.style.setProperty("--small-fit", `${(smallPrint * width) / (table || stageWidths.stepCards)}px`);
     return enlarge("--fit", box.clientWidth / stageWidths.step, box);
   }
   const cards = Math.max(0, ...all(box, ".tier").map((tier) => tier.children.length));
   const least = cards ? Math.max(stageWidths.chapterCards, cards * stageWidths.card) : stageWidths.chapter;
   const most = width / Math.max(least, table);
-  root.style.setProperty("--small-fit", `${cards ? 0.88 * most : most}px`);
+  root.style.setProperty("--small-fit", `${smallPrint * most}px`);
   return enlarge("--fit", most, box);
 }
 

@@ -51,6 +51,7 @@ function closePanel() {
   panel = now;
 }
 addEventListener("change", fit);
+addEventListener("toggle", fit, true);
 addEventListener("resize", refit);
 document.fonts.ready.then(refit);
 

@@ -21,4 +21,6 @@ func TestPresentedChapterIsLarge(t *testing.T) {
 		}
 		wantInSight(t, tb, ".mid .stage", ".tale", ".turn", ".turns")
 	}
+	openLive(tb, common(t)+"/s/hdds-17458/walk/tidies-up") // its text speaks of the timeline
+	wantInSight(t, tb, ".story-line")
 }

@@ -95,6 +95,7 @@ function fitChapter(text, diagram) {
   const mayGoBelow = chapter !== lastChapter || "textBelow" in root.dataset; // within a chapter, only lack of room moves the text
   const gain = chapter === lastChapter ? 0 : 1; // pixels
   lastChapter = chapter;
+  root.toggleAttribute("data-needs-timeline", /timeline/i.test(text.querySelector(".says")?.textContent ?? ""));
   const beside = layOut(false);
   if (!mayGoBelow || beside >= height / goalLines) return;
   if (layOut(true) <= Math.max(beside, smallestType) + gain) layOut(false);

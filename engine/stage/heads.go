@@ -20,7 +20,11 @@ func nameSlots(places []scene.Place) (isLog bool, names []string) {
 	case first.Shape != scene.Slots || first.Rows > 1 || slices.ContainsFunc(places, hasOtherLength):
 		return false, nil
 	case len(first.Heads) == len(first.Items):
-		return false, first.Heads
+		for _, h := range first.Heads {
+			_, name := cutGroup(h)
+			names = append(names, name)
+		}
+		return false, names
 	case len(first.Items) < 2:
 		return false, nil
 	case !slices.ContainsFunc(places, isUnnumbered):
@@ -30,6 +34,35 @@ func nameSlots(places []scene.Place) (isLog bool, names []string) {
 		names = sharedNames(places, func(item scene.Item) string { return item.Sub })
 	}
 	return false, names
+}
+
+// cutGroup divides one of a place's Heads. If it has two lines, the first names the group of its slot.
+func cutGroup(text string) (group, name string) {
+	if group, name, ok := strings.Cut(text, "\n"); ok {
+		return group, name
+	}
+	return "", text
+}
+
+// A slotGroup is some neighbouring slots under one name, such as the chunks of a block.
+type slotGroup struct {
+	name  string
+	slots int
+}
+
+// slotGroups returns the groups of a column, or nil unless each slot has one.
+func (c *column) slotGroups() (groups []slotGroup) {
+	for _, h := range c.Heads {
+		name, _ := cutGroup(h)
+		if name == "" {
+			return nil
+		}
+		if groups == nil || groups[len(groups)-1].name != name {
+			groups = append(groups, slotGroup{name: name})
+		}
+		groups[len(groups)-1].slots++
+	}
+	return groups
 }
 
 // isUnnumbered reports whether a slot has another text than its position. An empty slot may have none.

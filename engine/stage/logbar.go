@@ -49,8 +49,8 @@ func (c *column) entryWord(i int, entry scene.Item, h head) string {
 }
 
 // joinEntries turns the entries of a log, in place, into a bar. Neighbours in the same state form one
-// stretch, whose word stands in its middle.
-func (c *column) joinEntries(entries []shownItem, heads []head, covered int) {
+// stretch, whose word stands in its middle. Stored entries up to committed say that they are.
+func (c *column) joinEntries(entries []shownItem, heads []head, covered, committed int) {
 	type state struct {
 		word          string
 		look          scene.Look
@@ -63,6 +63,9 @@ func (c *column) joinEntries(entries []shownItem, heads []head, covered int) {
 		if states[i] = (state{word: e.Text, isOutstanding: true}); !e.isHidden && i < len(heads) {
 			states[i] = state{c.entryWord(i, e.Item, heads[i]), e.Look, e.Flag, e.Uncommitted && e.Look == scene.Plain, e.isBadge || e.shippedNote != ""}
 			entries[i].slotName = heads[i].String()
+		}
+		if i < committed && states[i].word == entryWords[scene.Plain] {
+			states[i].word = committedWord
 		}
 		entries[i].Text, entries[i].Sub, entries[i].Term = "", "", ""
 		entries[i].note = joinNotes(textIf(states[i].word != looks[e.Look].words && !e.isHidden, states[i].word), e.note)

@@ -186,7 +186,7 @@ func (r *renderer) fillCell(cell *shownCell, c shownColumn, p scene.Place) {
 	}
 	switch items := shown.rows[0]; {
 	case c.isLog:
-		c.joinEntries(items, c.heads, shown.Cover.Through)
+		c.joinEntries(items, c.heads, shown.Cover.Through, r.namedCommitIndex(shown))
 		if c.showsSharedState() {
 			nameSharedState(items, c.heads)
 		}

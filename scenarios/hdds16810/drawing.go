@@ -116,7 +116,7 @@ func (m *model) chunkPlace(s *state, i int8, f replicaFlags) scene.Place {
 	place := scene.Place{Title: "Chunks on disk", Term: "Chunk", Essential: true, Data: m.chunkData(r)}
 	for c := range m.layout.Chunks() {
 		item := scene.Item{Text: strconv.Itoa(datanode.ChunkNumber(c)), Sub: "missing", Look: scene.Absent, Flag: f.chunks[c], Cells: []string{nodeName(i) + "/chunk/" + datanode.ChunkName(c)}}
-		place.Heads = append(place.Heads, "chunk "+item.Text)
+		place.Heads = append(place.Heads, fmt.Sprintf("block %d\nchunk %s", c/datanode.ChunksPerBlock, item.Text))
 		switch r.Chunks[c] {
 		case datanode.ChunkGood:
 			item.ID, item.Sub, item.Look = chunkID(i, c), "intact", scene.Disk
@@ -225,7 +225,7 @@ func (m *model) peerPlaces(s *state, i int8) []scene.Place {
 		}
 	}
 	for _, p := range []*scene.Place{&left, &current} {
-		p.Cells = append(p.Cells, nodeName(i)+"/commands", nodeName(i)+"/container/bcsid")
+		p.Cells = append(p.Cells, nodeName(i)+"/commands", nodeName(i)+"/container/state")
 	}
 	return []scene.Place{left, current}
 }

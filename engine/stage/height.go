@@ -27,10 +27,14 @@ const (
 func (r *renderer) height(t *table) Em {
 	l := newLayout(r.cards())
 	sum := stripHeight * Em(len(l.strip))
+	card := cardHeight
+	if r.isNarrated() {
+		card = narratedCardHeight
+	}
 	for _, tier := range l.tiers {
 		var tallest Em
 		for _, n := range tier.nodes {
-			tallest = max(tallest, cardHeight+placesHeight(n.Places))
+			tallest = max(tallest, card+placesHeight(n.Places))
 		}
 		sum += tallest
 	}

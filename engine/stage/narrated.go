@@ -4,8 +4,9 @@ import "interleave/engine/scene"
 
 // The sizes of a narrated stage, whose boxes have at most one button. They must match picture.css.
 const (
-	narratedBandRoom  Em = firstBandRoom + boxWidth - bareBoxWidth
-	narratedRowHeight Em = 5.4
+	narratedBandRoom   Em = firstBandRoom + boxWidth - bareBoxWidth
+	narratedRowHeight  Em = 5.4
+	narratedCardHeight Em = 5 // without its places
 )
 
 // The CSS classes of what a chapter does not discuss, and of what its lesson has not come to yet.

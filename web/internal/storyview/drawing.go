@@ -117,7 +117,7 @@ func (l lessonChapter) stageOptions(st *stage.Stage, id string) stage.Options {
 	}
 	if !l.isReaderNote() {
 		discussed := discussedPlaces(l.Chapter)
-		o.Blank, o.Discussed = part.IsBlank, func(p scene.Place) bool { return discussed[p.ID()] }
+		o.Blank, o.Discussed = part.IsBlank, func(p scene.Place) bool { return discussed[p.ID()] || l.namesTitleOf(p) }
 	}
 	told := l.mentionedCells()
 	if peers := drawnCellsWithPeers(st.Scene, told); len(peers) > 0 {

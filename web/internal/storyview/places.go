@@ -3,6 +3,8 @@ package storyview
 import (
 	"maps"
 	"slices"
+	"strings"
+	"unicode"
 
 	"interleave/engine"
 	"interleave/engine/scene"
@@ -99,6 +101,17 @@ func discussedPlaces(c walk.Chapter) map[string]bool {
 	namesNone := len(keys) == 0
 	addPlaces(keys, c.Shown, func(p scene.Place) bool { return namesNone || p.HasFlag(scene.Harm) || p.HasFlag(scene.Cause) })
 	return keys
+}
+
+// namesTitleOf reports whether the chapter's text has the title of a place, even without one of its values.
+func (l lessonChapter) namesTitleOf(p scene.Place) bool {
+	return strings.Contains(spacedWords(l.Before.Text+" "+l.Shown.Text), spacedWords(p.Title))
+}
+
+// spacedWords returns the words of a text in lower case, each between spaces.
+func spacedWords(text string) string {
+	isGap := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
+	return " " + strings.Join(strings.FieldsFunc(strings.ToLower(text), isGap), " ") + " "
 }
 
 // addPlaces adds to keys the selected places that a part may draw.

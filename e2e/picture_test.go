@@ -1,0 +1,30 @@
+//go:build browser
+
+package e2e_test
+
+import "testing"
+
+// TestPictureStays checks on a laptop that no place moves when a chapter adds a button, a second
+// timeline or another place. TestOnePicture of package storyview compares the markup of all chapters.
+func TestPictureStays(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOff)
+	tb.size(1366, 650)
+	for ticket, chapters := range map[string][]string{
+		"17458": {"same-list", "tidies-up", "om2-asked?answer=shown", "patch"},
+		"16832": {"om1-starts", "om2-leads?answer=shown", "download-fails", "patched-install"},
+		"16804": {"order", "old-order", "nothing-left"},
+	} {
+		first := ""
+		for _, chapter := range chapters {
+			tb.open(base + "/s/hdds-" + ticket + "/walk/" + chapter)
+			tb.wait(".stage .front")
+			corners := eval[string](tb, `[...document.querySelectorAll(".stage .place")]
+				.map(p => p.getBoundingClientRect()).map(r => [r.left, r.top].map(Math.round)).join(" ")`)
+			if first == "" {
+				first = corners
+			}
+			want(t, "the places of "+ticket+"/"+chapter, corners, first)
+		}
+	}
+}

@@ -147,7 +147,7 @@ func (v omScene) indexPlaces() []scene.Place {
 		taken.Sub, taken.Look = "writes nothing", scene.Plain
 	case o.Taking:
 		taken.ID, taken.From = v.d.ID("index", "read"), applied.ID
-		taken.Text, taken.Sub, taken.Look = indexText(o.Read), "to be written", scene.Held
+		taken.Text, taken.Sub, taken.Look = indexText(o.Read), "was read", scene.Held
 	}
 	stored := scene.Item{ID: v.d.ID("index", indexText(o.Index)), From: v.d.ID("index", "read"), Text: indexText(o.Index), Sub: "in RocksDB",
 		Look: scene.Disk, Flag: v.indexFlag(), Cells: v.d.Cells("index")}

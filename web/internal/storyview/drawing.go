@@ -212,7 +212,8 @@ func (l lessonChapter) spoilerCells() []string {
 	for _, c := range l.version.Chapters[1:max(1, l.version.Main())] {
 		for _, key := range answerCells(c) {
 			now := cellValue(l.Shown, key)
-			if now == cellValue(c.Shown, key) && now != cellValue(c.Before, key) && !slices.Contains(told, key) {
+			isAnswer := c.Ask != nil || now != cellValue(c.Before, key)
+			if isAnswer && now == cellValue(c.Shown, key) && !slices.Contains(told, key) {
 				hidden = append(hidden, key)
 			}
 		}

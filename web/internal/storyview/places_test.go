@@ -112,3 +112,23 @@ func TestEventIsHeadlineOnlyInPlayback(t *testing.T) {
 		}
 	}
 }
+
+func TestOpeningShowsItsFailure(t *testing.T) {
+	for _, s := range scenarios.All() {
+		if !walk.Has(s) {
+			continue
+		}
+		whole, err := walk.Read(s)
+		if err != nil {
+			t.Fatal(err)
+		}
+		l := chaptersOf(t, s, whole)[0]
+		var html strings.Builder
+		if err := l.renderStage(l.newStage(), "").Render(t.Context(), &html); err != nil {
+			t.Fatal(err)
+		}
+		if !strings.Contains(html.String(), "harm badged") {
+			t.Errorf("%s hides the failure", l.at)
+		}
+	}
+}

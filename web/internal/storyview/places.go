@@ -58,15 +58,16 @@ func countServers(c walk.Chapter) (count int) {
 	return count
 }
 
-// pictureOf returns the places that the chapters discuss, and each replica's first place, which is
-// the one to find one's way by.
+// pictureOf returns the places that the chapters discuss, and their landmarks.
 func pictureOf(chapters ...walk.Chapter) picture {
 	pic := picture{map[string]bool{}, map[string]bool{}}
 	for _, c := range chapters {
 		maps.Copy(pic.places, discussedPlaces(c))
 		for _, n := range finalScene(c.Shown).Nodes {
-			if n.Size != scene.Outside && len(n.Places) > 0 && isDrawn(c.Shown, n, n.Places[0]) {
-				pic.places[n.Places[0].ID()] = true
+			for _, p := range n.Places {
+				if isLandmark(n, p) && isDrawn(c.Shown, n, p) {
+					pic.places[p.ID()] = true
+				}
 			}
 		}
 		if c.Move != nil && !c.Move.IsFlip() {
@@ -74,6 +75,13 @@ func pictureOf(chapters ...walk.Chapter) picture {
 		}
 	}
 	return pic
+}
+
+// isLandmark reports whether p is a place to find one's way by: the first of a server, or one that
+// differs from it only in its number, as "Term 2" does from "Term 1".
+func isLandmark(n scene.Node, p scene.Place) bool {
+	stem := func(p scene.Place) string { return strings.TrimRightFunc(p.ID(), unicode.IsDigit) }
+	return n.Size != scene.Outside && stem(p) == stem(n.Places[0])
 }
 
 // discussedPlaces returns the keys of the places that a chapter introduces or speaks of, before or after

@@ -2,7 +2,6 @@ package stage
 
 import (
 	"fmt"
-	"runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -10,6 +9,7 @@ import (
 	"weak"
 
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/scene"
 )
@@ -24,20 +24,26 @@ type survey struct {
 	named   map[string][]string // the places that the captions of the first preset name, by layoutKey
 }
 
-// surveys caches a func() *survey for each scenario, for as long as that lives.
+// surveys caches a func() *survey for each scenario, and does not keep that alive.
 var surveys sync.Map
 
 func surveyOf(s *engine.Scenario) *survey {
 	if s.FromFile() || len(s.Presets) == 0 {
 		return &survey{}
 	}
-	key := weak.Make(s)
-	cached, ok := surveys.LoadOrStore(key, sync.OnceValue(func() *survey { return newSurvey(key.Value()) }))
-	if !ok {
-		runtime.AddCleanup(s, surveys.Delete, any(key))
+	cached, isKnown := surveys.LoadOrStore(weak.Make(s), sync.OnceValue(func() *survey { return newSurvey(s) }))
+	if !isKnown {
+		dropUnusedSurveys()
 	}
-	defer runtime.KeepAlive(s)
 	return cached.(func() *survey)()
+}
+
+func dropUnusedSurveys() {
+	for key := range surveys.Range {
+		if key.(weak.Pointer[engine.Scenario]).Value() == nil {
+			surveys.Delete(key)
+		}
+	}
 }
 
 func newSurvey(s *engine.Scenario) *survey {
@@ -48,7 +54,7 @@ func newSurvey(s *engine.Scenario) *survey {
 			continue
 		}
 		_ = engine.Contain(func() { // the page of that preset reports a panic
-			f := analysis.Predict(nil, setup, schedule)
+			f := analysis.NewAccount(analysis.Replaying(), address.Of(s, setup, schedule)).Forecast
 			v.addRun(f)
 			if i == 0 {
 				v.addSubjects(f.Trace)

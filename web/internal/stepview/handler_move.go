@@ -35,3 +35,14 @@ func (h *Handler) helpfulMoveAddress(a address.Address, step string) (address.Ad
 	return a, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
 		Sentence: fmt.Sprintf("move needs a single run of a model and a step, as in move.15, not %s.", engine.Quote(step))}
 }
+
+// MovedRun returns the ordinary address of the run that the page of an address shows.
+func (h *Handler) MovedRun(a address.Address) address.Address {
+	if a.Move.To == 0 {
+		return a
+	}
+	if m, _ := newMovedEvent(h.newRun(h.Replays.Known(), a)); m != nil {
+		return m.result()
+	}
+	return a.At(a.Step)
+}

@@ -16,6 +16,9 @@ func (l lessonChapter) patchCode() *codeview.Code {
 	if l.isTurnPending() && len(l.Move.Components()) > 1 {
 		return codeview.Plain(l.at.Scenario) // the latest calls may be between other nodes than these
 	}
+	if l.isTurnPending() && l.Move.At.Setup.Rejected() != "" {
+		return nil // the run has not used that version yet, so the diff would be the patch's
+	}
 	at := l.shownState()
 	return codeview.At(at.Setup, l.shownPart().Trace(), at.Step, nil)
 }

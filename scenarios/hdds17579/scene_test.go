@@ -138,7 +138,7 @@ func TestStaleReadNamesWrites(t *testing.T) {
 func TestPatchedRunConverges(t *testing.T) {
 	run := replayPreset(t, "patched")
 	for step, want := range map[int][2]string{
-		1:  {"", "No OM has applied a write."},
+		1:  {"", ""}, // the page words the comparison itself
 		23: {"om1 has applied 2 writes, om2 none", "om2 is not ready: it has not applied the writes of earlier terms."},
 		25: {"om1 has applied 2 writes, om2 only 1", "om2 is not ready: it has not applied the writes of earlier terms."},
 		26: {"", "om2 is not ready: it has not flushed the writes of earlier terms."},

@@ -125,11 +125,13 @@ func (m *movedEvent) drawing() timeline.Drawing {
 	return d
 }
 
+func (m *movedEvent) hasMoved() bool { return m.moment.To != m.original.addr.Step }
+
 // caption says what the move has done, and that it proves nothing about other orders.
 func (m *movedEvent) caption() (result, caveat string) {
 	result, caveat = "What if this event came earlier or later?", "Click a strip to see that run."
-	if m.moment.To != m.original.addr.Step {
-		result, caveat = "Moved: "+m.stretchOf(m.moment).Text+".", "This is one run; Check tries all."
+	if m.hasMoved() {
+		result, caveat = fmt.Sprintf("Moved from step %d to %d: %s.", m.original.addr.Step, m.moment.Step, m.stretchOf(m.moment).Text), "This is one run; Check tries all."
 	}
 	switch {
 	case m.moment.LeftOut > 0:

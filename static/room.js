@@ -232,12 +232,13 @@ function count() {
   const { followers = 0, votes = [], before = [] } = tally;
   const now = tally.revision === revision && (page.at() === shows || playing()), all = now ? sum(votes) : 0;
   const isOpen = isVote(page.at()), button = document.getElementById("vote");
+  const isAsking = followers > 0 && view().querySelector("#ask, #orders");
   const of = Math.max(followers, all); // who has voted may be gone
   write("present-now",
     lost() ? "Not connected. The class sees your next step when the server is back."
     : away ? "The class does not see this step yet: the store of this server cannot be reached. Retrying."
     : playing() ? `Everybody is working on their own. ${all} of ${of} ${of === 1 ? "is" : "are"} done.`
-    : all || isOpen ? `${all} of ${of} ${of === 1 ? "has" : "have"} voted`
+    : all || isOpen || isAsking ? `${all} of ${of} ${of === 1 ? "has" : "have"} voted`
     : `${followers} ${followers === 1 ? "student" : "students"}`);
   button.hidden = !isStep();
   button.disabled = !isOpen && !offered().length;

@@ -68,7 +68,8 @@ function judgeOrder(order) {
   const result = view().querySelector("#outcome[data-order]");
   if (!order || !result || result.querySelector(".why")) return;
   const isRight = (order === +result.dataset.order) === ("harms" in result.dataset);
-  const verdict = line(isRight ? "Your vote was right." : "Your vote was wrong.");
+  const shown = result.dataset.orders.split("\n")[result.dataset.order - 1];
+  const verdict = line(isRight ? "Your vote was right." : "Your vote was wrong.", ` You see: ${shown}.`);
   result.classList.add(isRight ? "o" : "wrong");
   result.prepend(verdict);
 }
@@ -98,6 +99,7 @@ export function draw(votes, isOnEvents) {
   if (played) {
     const names = outcome.dataset.orders.split("\n");
     all.append(...tallyRows([[names[played - 1]], [names[2 - played]]], [byOrder[played - 1], byOrder[2 - played]]));
+    all.children["harms" in outcome.dataset ? 0 : 1]?.classList.add("right");
   }
   const rows = tallyRows(answers().map(said), split(votes, answerOf));
   for (const [i, row] of rows.entries()) row.classList.toggle("right", answers()[i].classList.contains("right"));

@@ -262,7 +262,7 @@ func (d omDrawing) drawStatus() scene.Place {
 	case o.Calling:
 		status.Hint = "in notifyLeaderReady"
 	case d.isReadyTooEarly():
-		status.Hint = "before its writes are applied"
+		status.Hint = "with writes unapplied"
 	}
 	return status
 }

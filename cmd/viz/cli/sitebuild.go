@@ -133,12 +133,15 @@ func (s sourceModule) buildAndRun(ctx context.Context, args []string, stdout io.
 	})
 }
 
-// noInlineFlags turn off inlining in libraries and in the packages that draw, which makes the engine
+// noInlineFlags turn off inlining in libraries and in the packages that read and draw, which makes the engine
 // smaller. Only searches need the speed.
-func noInlineFlags() []string {
-	flags := []string{"-gcflags=github.com/yuin/...=-l", "-gcflags=github.com/tidwall/...=-l"}
-	for _, pattern := range []string{"web/...", "engine/stage", "engine/timeline", "engine/spacetime", "engine/export", "engine/fix", "engine/analysis"} {
-		flags = append(flags, "-gcflags="+ownModulePath+"/"+pattern+"=-l")
+func noInlineFlags() (flags []string) {
+	patterns := []string{"github.com/yuin/...", "github.com/tidwall/...", ownModulePath + "/web/...", ownModulePath + "/store"}
+	for _, name := range strings.Fields("address analysis anchor export fix logs notes recorded spacetime stage timeline walk") {
+		patterns = append(patterns, ownModulePath+"/engine/"+name)
+	}
+	for _, pattern := range patterns {
+		flags = append(flags, "-gcflags="+pattern+"=-l")
 	}
 	return flags
 }

@@ -95,7 +95,7 @@ function row(note, i, isCurrent) {
   const button = (action, sign, label) => element("button", { type: "button", "data-note": `${i}`, "data-does": action, title: label, "aria-label": `${label}: ${title}` }, sign);
   const link = element("a", { "data-note": `${i}`, "data-does": "choose", ...(stop && { href: stop.href }), ...(isCurrent && { "aria-current": "true" }) },
     element("b", {}, `${i + 1}`), element("bdi", {}, title), element("small", {}, stop ? `step ${stop.step}${stop.version && ` · ${stop.version}`}` : ""));
-  const move = button("here", "here", "Move here, to this step");
+  const move = button("here", "move", "Move here, to this step");
   move.toggleAttribute("disabled", isHere(note) || here() === undefined);
   return element("li", {}, link, move, button("up", "↑", "Earlier"), button("down", "↓", "Later"), button("delete", "✕", "Delete"));
 }

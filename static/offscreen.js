@@ -17,10 +17,13 @@ function visibleRange(board) {
 }
 
 /**
- * Returns the values of which one should be in sight: a new failure, or else all that have changed.
+ * Returns the values of which one should be in sight: what a text points at, a new failure, or else all
+ * that have changed.
  * @param {Element} board
  */
 function changedValues(board) {
+  const pointedAt = board.querySelectorAll(".place.front:not([data-way] *) .thing");
+  if (pointedAt.length) return [...pointedAt];
   for (const selector of [".harm.badged.changed", ".subject", ".changed"]) {
     const values = board.querySelectorAll(`.place :is(.thing, .index)${selector}`);
     if (values.length) return [...values];

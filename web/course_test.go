@@ -94,7 +94,7 @@ func TestTasksNeedNoMenu(t *testing.T) {
 // TestVerdictComesLast checks that no step on the way tells how an order or a question ends.
 func TestVerdictComesLast(t *testing.T) {
 	const walk = "/s/hdds-17458/walk/"
-	for chapter, result := range map[string]string{"om2-asked?answer=rival": "gone before DeleteBucket looks", "after-wait?answer=shown": "finds no snapshot in RocksDB"} {
+	for chapter, result := range map[string]string{"om2-asked?answer=rival": "gone before DeleteBucket looks", "after-wait?answer=shown": "finds no snapshot in"} {
 		for step, isTold := range map[string]bool{"": true, "&k=17": false} {
 			page := body(t, get(reading(), walk+chapter+step))
 			if strings.Contains(page, result) != isTold || strings.Contains(page, `id="outcome"`) != isTold {

@@ -232,6 +232,9 @@ func TestEveryControlLeads(t *testing.T) {
 		seen := map[string]bool{}
 		for _, start := range []string{"/", "/s/hdds-17458", "/s/hdds-17458?k=14&p=report", "/s/hdds-17458?v=om1.wait.oms.3&e=a3.a1", "/s/hdds-17458/walk/om2-asked", "/help"} {
 			for _, m := range addresses.FindAllStringSubmatch(body(t, get(h, prefix+start)), -1) {
+				if strings.Contains(m[1], "/embed") { // the code for other pages names the host
+					m[1] = regexp.MustCompile(`^http://example\.\w+`).ReplaceAllString(html.UnescapeString(m[1]), "")
+				}
 				if strings.HasPrefix(m[1], "#") || strings.HasSuffix(m[1], "/go") || seen[m[1]] {
 					continue
 				}

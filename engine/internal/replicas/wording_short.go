@@ -9,6 +9,9 @@ func (c Column) ShortSign() string {
 		if c.leftOut != nil {
 			return "= others"
 		}
+		if c.Relation == SameData {
+			return "same data" // the slots look different
+		}
 		return "= same"
 	case Lags:
 		if len(c.names) > 1 {

@@ -223,7 +223,7 @@ func (c *column) noteClass(item shownItem) string {
 	case c.isLog, c.Shape == scene.Queue, c.Shape == scene.BigValue, item.Sub != "" && c.lines < firstBandLines:
 		return "sr"
 	}
-	return (0.92 * wrappedWidth(c.lines, item.Text, item.Sub, item.shippedNote)).From()
+	return (0.95 * wrappedWidth(c.lines, item.Text, item.Sub, item.shippedNote)).From()
 }
 
 // signForms returns the sign of a column, and a short form for a window in which it has no room.

@@ -46,8 +46,7 @@ export function mark(vote) {
 // votedWords is the vote that mark has marked, in words. Its button may be in a closed menu.
 export function votedWords() {
   const event = view().querySelector(".menu .voted"), chosen = event ? [event] : [...view().querySelectorAll(".voted:is(.choice,.order)")];
-  const words = chosen.map((o) => (o.querySelector("span") ? [...said(o)].map((part) => part.textContent).join("") : o.textContent).trim()).join("; ");
-  return event ? `${event.closest(".menu").getAttribute("aria-label").replace("Events of ", "")} ${words}` : words;
+  return chosen.map((o) => (o.querySelector("span") ? [...said(o)].map((part) => part.textContent).join("") : o.textContent).trim()).join("; ");
 }
 
 // judge says whether a follower's own vote was right. The page of the class says only what the

@@ -50,7 +50,7 @@ function reveal(value) {
 /** Shows or removes the pointer. */
 export function pointToChanges() {
   const board = document.getElementById("board");
-  if (!board) return pointer.remove();
+  if (!board || board.querySelector(".var")) return pointer.remove(); // an opened file lists its changes
   const { top, bottom } = visibleRange(board);
   const values = changedValues(board);
   const boxes = values.map((value) => value.getBoundingClientRect());

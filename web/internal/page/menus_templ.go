@@ -487,7 +487,7 @@ func shareLinkField(link, alone, what string, more templ.Attributes) templ.Compo
 				return templ_7745c5c3_Err
 			}
 			if alone != "" {
-				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 43, "<p class=\"small dim\">This link works only on this machine. For others, start the server with:</p><p class=\"line\">")
+				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 43, "<p class=\"small dim\">Links to this server work only on this machine. For others, start the server with:</p><p class=\"line\">")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -6,6 +6,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/yuin/goldmark"
@@ -25,7 +26,7 @@ var noteSteps = []string{"k=10&p=report", "k=15&p=report", "v=om1.wait.om2.wait&
 
 func writeNotes(t *testing.T, format string, d notes.Draft) string {
 	t.Helper()
-	s := hdds17458.Scenario()
+	s := notedReport()
 	_, file, err := export.WriteNotes(format, d, export.Source{At: address.Of(s, s.Default(), nil)})
 	if err != nil {
 		t.Fatal(err)
@@ -104,7 +105,7 @@ func TestNotesKeepTheirCode(t *testing.T) {
 
 // TestNoteHasTheHeadlineOfItsStep writes a note on a step whose event the patch prevents.
 func TestNoteHasTheHeadlineOfItsStep(t *testing.T) {
-	s := hdds17458.Scenario()
+	s := notedReport()
 	d := notes.Draft{Notes: []notes.Note{{Title: "Waits", At: noteSteps[2]}}}
 	at := d.Stops(s)[0].State
 	want := analysis.NewAccount(analysis.Replaying(), at).Forecast.Headline(at.Step)
@@ -133,3 +134,6 @@ func TestNoteAnnouncesConvergence(t *testing.T) {
 		t.Error("the note on the last step of the patched run does not say that it has converged")
 	}
 }
+
+// notedReport is shared, because the first stage of a scenario surveys all its presets.
+var notedReport = sync.OnceValue(hdds17458.Scenario)

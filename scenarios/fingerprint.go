@@ -37,9 +37,9 @@ const fingerprintsFile = "scenarios/fingerprints.txt"
 // fingerprint, and removes the stored results of the others.
 func Verified() []*engine.Scenario { return verifyStored(modelSource{}, All()) }
 
-// MatchesFingerprint reports whether s has the rules and setups that its stored results came from. s must
-// be a report of [All] with its own Build, because the rules are looked up by its ID.
-func MatchesFingerprint(s *engine.Scenario) bool { return newSourceTree(modelSource{}).matches(s) }
+func init() {
+	verdicts.MatchesFingerprint = func(s *engine.Scenario) bool { return newSourceTree(modelSource{}).matches(s) }
+}
 
 func verifyStored(source fs.FS, reports []*engine.Scenario) []*engine.Scenario {
 	tree := newSourceTree(source)

@@ -12,14 +12,13 @@ import (
 	"interleave/engine"
 	"interleave/engine/explore"
 	"interleave/engine/verdicts"
-	"interleave/scenarios"
 )
 
-// TrustBuiltIn sets VerdictsAreCurrent in each built-in report that matches its fingerprint, however the
-// program has listed it.
+// TrustBuiltIn sets VerdictsAreCurrent in each built-in report that matches its fingerprint. Only a
+// program that imports package scenarios has the fingerprints.
 func TrustBuiltIn(all []*engine.Scenario) {
 	for _, s := range all {
-		if isUntrusted(s) && isBuiltIn(s) && scenarios.MatchesFingerprint(s) {
+		if isUntrusted(s) && isBuiltIn(s) && verdicts.MatchesFingerprint(s) {
 			s.VerdictsAreCurrent = true
 		}
 	}

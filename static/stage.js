@@ -54,8 +54,8 @@ export function slide(change) {
     } else if (Math.hypot(dx, dy) > 1) running.push(thing.animate({ translate: [`${dx}px ${dy}px`, "0 0"], zIndex: [5, 5] }, { duration, easing }));
     else if (isNew) running.push(thing.animate({ scale: [0.9, 1] }, { duration, easing }));
   }
-  for (const wire of document.querySelectorAll(".stage :is(.wires>g, .wire)")) wire.animate({ opacity: [0, 1] }, { duration, easing });
-  for (const [message, now] of measure(".stage .message")) {
+  for (const wire of document.querySelectorAll(".stage :is(.wires>g, .wire):not(.earlier)")) wire.animate({ opacity: [0, 1] }, { duration, easing });
+  for (const [message, now] of measure(".stage .message:not(.earlier)")) {
     const sender = before.get(nameOf(message, message.dataset.sender)) ?? now;
     const dy = sender.top + sender.height / 2 - now.top - now.height / 2;
     running.push(message.animate({ translate: [`0 ${dy}px`, "0 0"] }, { duration: 1.5 * duration, easing: "ease-in-out" }));

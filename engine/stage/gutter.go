@@ -36,13 +36,14 @@ type messageWords struct{ text, class, sender string }
 // to or from a card has no arrow.
 func (r *renderer) messagesInRow(t *table, row int) (m rowMessages) {
 	var senders []string
-	for _, route := range r.routes {
+	routes, prefix := r.drawnRoutes()
+	for _, route := range routes {
 		if !slices.Contains(senders, route.from) {
 			senders = append(senders, route.from)
 		}
 		from, to := t.rowOf(route.from), t.rowOf(route.to)
 		isDrawn := func(key string) bool { return t.rowOf(key) != topRow || r.Scene.Node(key).Size == scene.Outside }
-		class := joinClasses(deliveryClasses[route.delivery], textIf(r.isHarmfulRoute(route), "fails"))
+		class := r.routeClass(route)
 		if route.delivery == unsent { // it stops at its words
 			to = from + cmp.Compare(to, from)
 		}
@@ -51,7 +52,7 @@ func (r *renderer) messagesInRow(t *table, row int) (m rowMessages) {
 			m.pieces = append(m.pieces, joinClasses("wire", lane, piece, class))
 		}
 		if row == wordsRow(from, to) {
-			m.words = append(m.words, messageWords{r.routeText(route), joinClasses("message", class), route.from})
+			m.words = append(m.words, messageWords{textIf(m.words == nil, prefix) + r.routeText(route), joinClasses("message", class), route.from})
 		}
 	}
 	return m

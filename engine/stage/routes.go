@@ -2,6 +2,7 @@ package stage
 
 import (
 	"slices"
+	"strconv"
 
 	"interleave/engine"
 	"interleave/engine/scene"
@@ -25,6 +26,42 @@ type route struct {
 	texts    []string
 	delivery deliveryState // the state of the message that gets the farthest
 	fails    bool
+}
+
+// An exchange is the messages of one step. The zero value has none.
+type exchange struct {
+	step   int
+	routes []route
+}
+
+// lastExchange returns the latest messages before a step. Most steps only work on what those have brought.
+func lastExchange(t engine.Trace, step int) exchange {
+	for n := step - 1; n > 0; n-- {
+		if routes := groupMessagesByRoute(t.Passages(n)); routes != nil {
+			return exchange{n, routes}
+		}
+	}
+	return exchange{}
+}
+
+// showsEarlierMessages is false where they could answer a question, distract from a chapter, or have no room for their step.
+func (r *renderer) showsEarlierMessages() bool {
+	return r.earlier.step > 0 && r.Hide == nil && !r.isNarrated() && !r.isCompared() && !r.Compact
+}
+
+// drawnRoutes returns the routes that get an arrow, and what their words begin with.
+func (r *renderer) drawnRoutes() (routes []route, prefix string) {
+	if r.showsEarlierMessages() {
+		return r.earlier.routes, "step " + strconv.Itoa(r.earlier.step) + " · "
+	}
+	return r.routes, ""
+}
+
+func (r *renderer) routeClass(route route) string {
+	if r.showsEarlierMessages() {
+		return joinClasses(deliveryClasses[route.delivery], "earlier")
+	}
+	return joinClasses(deliveryClasses[route.delivery], textIf(r.isHarmfulRoute(route), "fails"))
 }
 
 func groupMessagesByRoute(passages []engine.Passage) []route {

@@ -32,7 +32,8 @@ type Stage struct {
 	survey   *survey
 	actor    string // the component of the step's event
 	routes   []route
-	subject  spot // see findSubject
+	earlier  exchange // set only if the step has no routes
+	subject  spot     // see findSubject
 
 	replicas      []string              // the keys of the nodes that are rows
 	comparison    func() *replicas.Step // lazy, since it needs all earlier steps and an Annotator has it already
@@ -114,6 +115,9 @@ func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
 		st.comparison = sync.OnceValue(func() *replicas.Step { return compareReplicas(s, t, step) })
 	}
 	st.addSceneArrows()
+	if st.routes == nil && step > since && !s.FromFile() {
+		st.earlier = lastExchange(t, step)
+	}
 	return st
 }
 

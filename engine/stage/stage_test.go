@@ -154,6 +154,24 @@ func TestArrows(t *testing.T) {
 	}
 }
 
+func TestLatestMessageStays(t *testing.T) {
+	cards := relayModel()
+	cards.Differs = nil
+	earlier := regexp.MustCompile(`earlier"[^>]*>(<title>)?step 1 · [^<]*append`)
+	question := stage.Options{Hide: func(string) bool { return false }}
+	for layout, m := range map[string]engine.Model[relay]{"rows": relayModel(), "cards": cards} {
+		for step, want := range []bool{false, false, true} {
+			drawn := stage.New(&engine.Scenario{}, replay(m, "send:a", "write:b"), step, max(0, step-1))
+			if got := earlier.MatchString(render(t, drawn.Render(stage.Options{}))); got != want {
+				t.Errorf("%s, step %d: an earlier message shows: %v", layout, step, got)
+			}
+			if earlier.MatchString(render(t, drawn.Render(question))) {
+				t.Errorf("%s, step %d: a question shows an earlier message", layout, step)
+			}
+		}
+	}
+}
+
 func TestAgreement(t *testing.T) {
 	band := stage.NewBand(&engine.Scenario{}, replay(relayModel(), "send:a", "write:b"))
 	for step, want := range []string{"The replicas agree.", "The replicas differ: b lacks the entry.", "The replicas agree."} {

@@ -24,7 +24,7 @@ type wire struct {
 	label                string
 	anchor               string // of the label: "start", "middle" or "end"
 	delivery             deliveryState
-	fails                bool
+	class                string
 	sender               string     // the title of the sending node
 	shared               *laneLabel // replaces the label on a lane with other arrows
 }
@@ -35,7 +35,8 @@ type wire struct {
 func (r *renderer) wiresAboveTier(l layout, tier int) []wire {
 	var all []wire
 	lanes := 0
-	for _, route := range r.routes {
+	routes, prefix := r.drawnRoutes()
+	for _, route := range routes {
 		from, hasSender := l.spans[route.from]
 		to, hasReceiver := l.spans[route.to]
 		touches := func(s span, exists bool) bool { return exists && max(s.tier, 0) == tier }
@@ -55,7 +56,8 @@ func (r *renderer) wiresAboveTier(l layout, tier int) []wire {
 			all = append(all, verticalWire(to.center()-wireShift, gutterTop, "from "+r.nodeTitle(route.from)+": "+text).withLabelInward())
 		}
 		if len(all) > drawn {
-			all[drawn].delivery, all[drawn].fails = route.delivery, r.isHarmfulRoute(route)
+			w := &all[drawn]
+			w.delivery, w.class, w.label = route.delivery, r.routeClass(route), textIf(drawn == 0, prefix)+w.label
 		}
 	}
 	if lanes > len(laneHeights) {

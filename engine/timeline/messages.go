@@ -41,15 +41,23 @@ func (l *layout) messagePath(r *row) (path []byte) {
 		from, to, x := laneOf(d.from), laneOf(d.to), l.axis.units(d.step)
 		hasTwoLanes := min(from, to) >= 0 && from != to
 		if hasTwoLanes && max(from, to) == own && x >= free {
-			path, free = appendArrow(path, x, from-own, to-own), x+apart
+			path, free = appendArrow(path, x, from-own, to-own, r.run.tipGap(d)), x+apart
 		}
 	}
 	return path
 }
 
+// tipGap returns how far before the middle of its receiver's lane an arrow ends, so that no name covers its head.
+func (r *Run) tipGap(d delivery) int {
+	if slices.ContainsFunc(r.Events, func(e Event) bool { return e.Step == d.step && e.Node == d.to }) {
+		return laneHeight / 2
+	}
+	return 1
+}
+
 // appendArrow adds a vertical arrow between two lanes, which are counted from that of the picture.
-func appendArrow(path []byte, x, from, to int) []byte {
+func appendArrow(path []byte, x, from, to, gap int) []byte {
 	direction := max(-1, min(to-from, 1))
-	tip := to*laneHeight + laneHeight/2 - direction
+	tip := to*laneHeight + laneHeight/2 - gap*direction
 	return fmt.Appendf(path, "M%d %dV%dl-2 %dh4l-2 %d", x, from*laneHeight+laneHeight/2, tip, -2*direction, 2*direction)
 }

@@ -117,4 +117,6 @@ type EventKind struct {
 	// OneAtATime promises that at most one event of this kind is possible on a node at any time. A
 	// node that has only such kinds needs no room for the others.
 	OneAtATime bool
+	// IdleByAction replaces Idle on a button that a task has for only some of Actions, by the first of those.
+	IdleByAction map[string]string
 }

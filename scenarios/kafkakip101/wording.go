@@ -23,7 +23,8 @@ func withWording(steps []step) []step {
 
 // eventKinds are the slots for events on a node.
 var eventKinds = []engine.EventKind{
-	{Actions: []string{"produce", "request"}, Idle: "produce"},
+	{Actions: []string{"produce", "request"}, Idle: "produce",
+		IdleByAction: map[string]string{"request": "fetch"}},
 	{Actions: []string{"receive"}, Idle: "receive", Widest: "receive empty response (b2)"},
 	{Actions: []string{"elect", "shrink"}, Idle: "elect", OneAtATime: true},
 	{Actions: []string{"crash", "restart"}, Idle: "crash", OneAtATime: true},

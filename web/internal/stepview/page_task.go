@@ -1,6 +1,7 @@
 package stepview
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 
@@ -86,6 +87,7 @@ func planTaskSlots(task engine.Posed, kinds []engine.EventKind, events []engine.
 			kind = kinds[i]
 		}
 		kind.OneAtATime = true
+		kind.Idle = cmp.Or(kind.IdleByAction[own[0].Action], kind.Idle)
 		plan.slots = append(plan.slots, newPlannedSlot(kind, own))
 	}
 	return plan

@@ -1,11 +1,13 @@
 package stepview
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	"interleave/engine"
 	"interleave/engine/analysis"
+	"interleave/scenarios"
 )
 
 // eventInfos returns an event for each code. Its action is the code without digits, and "x" is a fault.
@@ -120,6 +122,25 @@ func TestCommands(t *testing.T) {
 	} {
 		if got != want {
 			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestTaskButtonsOfOtherActionsHaveOtherNames(t *testing.T) {
+	for _, s := range scenarios.All() {
+		task, ok := s.Challenge("lesson")
+		if !ok {
+			t.Fatalf("%s has no task", s.ID)
+		}
+		offered := slices.DeleteFunc(slices.Clone(task.Setup.Machine().Events()), func(e engine.EventInfo) bool { return task.Button(e.Code) < 0 })
+		actions := map[string]string{}
+		for _, slot := range planTaskSlots(task, s.EventKinds, offered).slots {
+			e := slot.events[0]
+			name := e.Component + ": " + slot.idle
+			if other, isTaken := actions[name]; isTaken && other != e.Action {
+				t.Errorf("%s: %q stands for both %s and %s", s.ID, name, other, e.Action)
+			}
+			actions[name] = e.Action
 		}
 	}
 }

@@ -5,6 +5,8 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+
+	"interleave/engine/address"
 )
 
 func TestWhyOffersAMoveThatHelps(t *testing.T) {
@@ -33,5 +35,21 @@ func TestRefusedMoves(t *testing.T) {
 		if page := body(t, answer); answer.StatusCode != status || strings.Contains(page, "data-moment") {
 			t.Errorf("%s has the status %d, want %d and no strips", link, answer.StatusCode, status)
 		}
+	}
+}
+
+func TestKeepingAMoveLosesNoRun(t *testing.T) {
+	const original = "/s/hdds-17458?k=15&p=report&b=1.a2"
+	kept := attributeOf(read(t, original+"&i=18"), "keep-move", "href")
+	var runs [2]address.Address
+	for i, link := range []string{original, kept} {
+		path, query, _ := strings.Cut(link, "?")
+		var err error
+		if runs[i], err = address.Parse(listed(), path, query); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if lost := runs[0].Loses(runs[1]); lost != nil || len(runs[0].Branches) != 1 {
+		t.Errorf("%s loses %v", kept, lost)
 	}
 }

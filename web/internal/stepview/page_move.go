@@ -75,6 +75,13 @@ func (m *movedEvent) result() address.Address {
 	return to.At(m.moment.Step)
 }
 
+// kept is like result, and has the original run and its branches as branches.
+func (m *movedEvent) kept() address.Address {
+	to := m.result()
+	to.Branches = m.original.addr.Onto(to.Schedule, to.Step).Branches
+	return to
+}
+
 // stripsAddress returns the address that opens the strips for a step of r or of its tail.
 func stripsAddress(r *Run, step int) address.Address {
 	return r.forecast.StepInto(r.addr, step).Moved(address.Move{To: step, IsPatched: roleWord(r.setup) == patchedWord})

@@ -62,15 +62,17 @@ export function judge(vote) {
   view().dataset.say = result.textContent.replace(/\s+/g, " ").trim();
 }
 
-// judgeOrder says whether the order that has played is the one that a follower took for harmful.
+// judgeOrder names the order that has played, and says whether it is the one that a follower took for harmful.
 function judgeOrder(order) {
   const result = view().querySelector("#outcome[data-order]");
-  if (!order || !result || result.querySelector(".why")) return;
+  if (!result || result.matches(".o,.wrong") && result.querySelector(".why")) return;
+  result.querySelector(".why")?.remove(); // the page may come before the vote
+  const shown = line(`You see: ${result.dataset.orders.split("\n")[result.dataset.order - 1]}.`);
+  result.prepend(shown);
+  if (!order) return;
   const isRight = (order === +result.dataset.order) === ("harms" in result.dataset);
-  const shown = result.dataset.orders.split("\n")[result.dataset.order - 1];
-  const verdict = line(isRight ? "Your vote was right." : "Your vote was wrong.", ` You see: ${shown}.`);
+  shown.prepend(isRight ? "Your vote was right. " : "Your vote was wrong. ");
   result.classList.add(isRight ? "o" : "wrong");
-  result.prepend(verdict);
 }
 
 function line(...parts) {

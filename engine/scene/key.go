@@ -3,10 +3,23 @@ package scene
 import (
 	"slices"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 )
 
 // KeyOf returns the key that a title stands for: "Table cache" becomes "table-cache".
-func KeyOf(title string) string { return strings.ToLower(strings.Join(strings.Fields(title), "-")) }
+func KeyOf(title string) string {
+	key := make([]byte, 0, 64) // on the stack: a stage asks for hundreds of keys
+	for word := range strings.FieldsSeq(title) {
+		if len(key) > 0 {
+			key = append(key, '-')
+		}
+		for _, r := range word {
+			key = utf8.AppendRune(key, unicode.ToLower(r))
+		}
+	}
+	return string(key)
+}
 
 // ID returns the key that names the place in links and stories. That of a tree is its variable.
 func (p Place) ID() string {

@@ -145,6 +145,7 @@ type Place struct {
 	Data *Data
 	// Heads names each slot above its column, such as "block 0". It is needed only if neither the texts
 	// nor the second lines of the items do that in the first state. Slots with Heads are no log.
+	// In a head of two lines, the first names a group of neighbouring slots.
 	Heads []string
 }
 

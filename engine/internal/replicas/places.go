@@ -29,6 +29,7 @@ func LineUp(a, b scene.Place) bool {
 
 // Counterpart returns the place of n that lines up with p, or nil.
 func Counterpart(n scene.Node, p scene.Place) *scene.Place {
+	p.Key = p.ID() // derived once
 	for i := range n.Places {
 		if LineUp(n.Places[i], p) {
 			return &n.Places[i]

@@ -2,13 +2,17 @@ package web_test
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
 )
 
 // attributeOf returns an attribute of the element with an ID, or "".
 func attributeOf(page, id, name string) string {
-	tag := strings.Join(captures(page, `<(\w+ [^>]*\bid="`+id+`"[^>]*)>`), "")
+	var tag string
+	for _, at := range regexp.MustCompile(` id="`+id+`"[^>]*`).FindAllStringIndex(page, -1) {
+		tag += page[strings.LastIndexByte(page[:at[0]], '<'):at[1]]
+	}
 	return strings.Join(captures(tag, ` `+name+`="([^"]*)"`), "")
 }
 

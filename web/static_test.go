@@ -79,7 +79,9 @@ func testLinkedPages(t *testing.T, c web.Config, files web.StaticFiles) {
 		// The end of "Now with the patch", as Play spells it.
 		[]string{"/s/hdds-17458?v=om1.wait.om2.wait&a=5&p=report"},
 	)
-	state := regexp.MustCompile(`data-(step|digest|title)="[^"]*"|(?s:<h1.*?</h1>)`)
+	state := func(page string) []string { // one pattern for both has no literal prefix, and is far slower
+		return append(captures(page, `(data-(?:step|digest|title)="[^"]*")`), captures(page, `(?s)(<h1.*?</h1>)`)...)
+	}
 	for link, document := range files.Linked {
 		page := string(document)
 		wanted = append(wanted, links(`value="https://example.org/bugs(/s/[^"]*)"`, page)...)
@@ -92,7 +94,7 @@ func testLinkedPages(t *testing.T, c web.Config, files web.StaticFiles) {
 		if !strings.Contains(page, "data-digest") {
 			continue
 		}
-		if got, want := state.FindAllString(page, -1), state.FindAllString(body(t, get(server, "/bugs"+link)), -1); !slices.Equal(got, want) {
+		if got, want := state(page), state(body(t, get(server, "/bugs"+link))); !slices.Equal(got, want) {
 			t.Errorf("%s shows %q, and on a server %q", link, got, want)
 		}
 	}

@@ -95,6 +95,7 @@ func TestAnswersAreSupported(t *testing.T) {
 }
 
 func TestUnsupportedPointsAreDoubted(t *testing.T) {
+	s := hdds16810.Scenario()
 	for text, want := range map[string]string{
 		"fixes: x; preset patched":                               "",
 		"fixes: x; preset missing":                               "patched version violates",
@@ -124,7 +125,7 @@ func TestUnsupportedPointsAreDoubted(t *testing.T) {
 		"leaves: x; preset mixed; then wt3":                      "only for a point about a fix",
 		"proves: x; preset report":                               "begins with",
 	} {
-		if p := pointOf(t, hdds16810.Scenario(), text); !strings.Contains(p.Doubt, want) || (want == "") != (p.Doubt == "") || (want == "") != (p.Method != "") {
+		if p := pointOf(t, s, text); !strings.Contains(p.Doubt, want) || (want == "") != (p.Doubt == "") || (want == "") != (p.Method != "") {
 			t.Errorf("%q has the doubt %q and the method %q, want %q", text, p.Doubt, p.Method, want)
 		}
 	}
@@ -132,6 +133,7 @@ func TestUnsupportedPointsAreDoubted(t *testing.T) {
 
 func TestListedPresetIsRealOnlyIfUnchanged(t *testing.T) {
 	const on, hasBug = " on Ozone 9, patched: ", "Reproduced on Ozone 9, unpatched: report-ec."
+	s := hdds16804.Scenario()
 	for _, c := range []struct {
 		point, recorded string
 		want            bool
@@ -148,7 +150,6 @@ func TestListedPresetIsRealOnlyIfUnchanged(t *testing.T) {
 		{"fixes: x; search patched", "Reproduced" + on + "patched.", false},
 		{"reproduced: x; preset report-ec", "Fixed" + on + "report-ec.", false},
 	} {
-		s := hdds16804.Scenario()
 		s.Compared = "Some runs.\n" + c.recorded + "\n"
 		if p := pointOf(t, s, c.point); p.Doubt != "" || p.IsReal() != c.want {
 			t.Errorf("with %q, %q has the evidence %q", c.recorded, c.point, p.Evidence())

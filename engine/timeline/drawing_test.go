@@ -106,10 +106,11 @@ func TestConcealedDrawingGivesNothingAway(t *testing.T) {
 }
 
 // TestArrowsLeadToTheReceiver looks at a run in which d2 first gets the tree of d1, whose lane is above its own.
+// That event has a name, so the arrow ends at the edge of the lane.
 func TestArrowsLeadToTheReceiver(t *testing.T) {
 	d := drawingOf(0, runAt(t, "hdds-16810?p=report"))
 	l := d.layOut()
-	if got, want := string(l.messagePath(l.rows[1])), fmt.Sprintf("M%d -5V4", l.axis.units(2)); !strings.HasPrefix(got, want) {
+	if got, want := string(l.messagePath(l.rows[1])), fmt.Sprintf("M%d -5V0", l.axis.units(2)); !strings.HasPrefix(got, want) {
 		t.Errorf("the arrows are %q, want %q first", got, want)
 	}
 	if l.Conceals = true; l.messagePath(l.rows[1]) != nil {

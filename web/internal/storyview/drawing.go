@@ -111,9 +111,10 @@ func (l lessonChapter) renderStage(st *stage.Stage, id string) templ.Component {
 
 func (l lessonChapter) stageOptions(st *stage.Stage, id string) stage.Options {
 	hidden, part := l.spoilerCells(), l.shownPart()
+	isHidden := func(key string) bool { return slices.Contains(hidden, key) }
 	o := stage.Options{
-		ID: id, Head: l.nodeHeaderControls, Foot: l.nodeFooterButton, First: l.actingComponent(), BlankMark: part.IsBlankMark,
-		Hide: func(key string) bool { return slices.Contains(hidden, key) },
+		ID: id, Head: l.nodeHeaderControls, Foot: l.nodeFooterButton, First: l.actingComponent(), Hide: isHidden,
+		BlankMark: func(m scene.Mark) bool { return part.IsBlankMark(m) || slices.ContainsFunc(m.Cells, isHidden) },
 	}
 	if !l.isReaderNote() {
 		discussed := discussedPlaces(l.Chapter)

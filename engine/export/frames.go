@@ -5,11 +5,13 @@ import (
 	"context"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/a-h/templ"
 
 	"interleave/engine/analysis"
+	"interleave/engine/notes"
 	"interleave/engine/sentences"
 	"interleave/engine/stage"
 )
@@ -38,12 +40,16 @@ func newFrameDrawer(account *analysis.Account, band *stage.Band) frameDrawer {
 	return frameDrawer{account.Run(), account.Forecast.ForPages(), band, stage.NewAnnotator(account)}
 }
 
-// drawFrame returns the stage and the verdict of a step.
-func (fr frameDrawer) drawFrame(id string, step int) frame {
+// drawFrame returns the stage and the verdict of a step. It outlines the places that a note points at.
+func (fr frameDrawer) drawFrame(id string, step int, pointedAt ...notes.Place) frame {
 	r, forecast, band := fr.run, fr.forecast, fr.band
 	drawn := stage.New(r.Setup.Scenario(), r.Trace, step, max(0, step-1))
 	fr.annotator.Annotate(drawn, step)
 	o := stage.Options{ID: id, Label: "the system: " + r.Setup.Words()}
+	if len(pointedAt) > 0 {
+		cells := notes.Note{Places: pointedAt}.Cells(drawn.Scene)
+		o.Focus = func(key string) bool { return slices.Contains(cells, key) }
+	}
 	f := frame{Stage: drawn.Render(o), signs: drawn.UsedSigns(o)}
 	v, isBroken := r.ViolationAt(step)
 	switch {

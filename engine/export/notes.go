@@ -81,6 +81,20 @@ type judgedNote struct {
 // headline returns the headline of the step page for a step of the note's run.
 func (n judgedNote) headline(step int) string { return stepHeadline(n.trace, n.forecast, step) }
 
+// stepsLike returns the number of steps that have the same event and headline in the run of another note.
+func (n judgedNote) stepsLike(other judgedNote) int {
+	shared := notes.SharedSteps(other.State, n.State)
+	if n.State.Setup == other.State.Setup {
+		return shared
+	}
+	for step := range shared {
+		if n.headline(step+1) != other.headline(step+1) {
+			return step
+		}
+	}
+	return shared
+}
+
 // maxSearchedRuns bounds the searches of one export. The verdicts on further runs rest on a replay alone.
 const maxSearchedRuns = 8
 
@@ -89,6 +103,7 @@ const maxSearchedRuns = 8
 func (w walkthrough) judgedNotes(yield func(int, judgedNote) bool) {
 	var r *analysis.Run
 	var frames frameDrawer
+	var before judgedNote
 	runs := 0
 	for i, stop := range w.stops {
 		at := stop.State
@@ -106,12 +121,13 @@ func (w walkthrough) judgedNotes(yield func(int, judgedNote) bool) {
 			where += " (the model has changed since this note was written)"
 		}
 		n := judgedNote{Stop: stop, Where: where, trace: r.Trace, forecast: frames.forecast}
-		own := frames
-		n.draw = func(step int) frame { return own.drawFrame(fmt.Sprintf("note%d-", i), step) }
-		n.Frame = n.draw(at.Step)
+		own, id := frames, fmt.Sprintf("note%d-", i)
+		n.draw = func(step int) frame { return own.drawFrame(id, step) }
+		n.Frame = own.drawFrame(id, at.Step, stop.Places...)
 		if i > 0 {
-			n.Jump, n.from = stop.Jump(w.stops[i-1], setupPhrase), notes.SharedSteps(w.stops[i-1].State, at)
+			n.Jump, n.from = stop.Jump(w.stops[i-1], setupPhrase), n.stepsLike(before)
 		}
+		before = n
 		if !yield(i, n) {
 			return
 		}

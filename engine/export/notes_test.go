@@ -39,7 +39,7 @@ func TestNotesStandAtTheirSteps(t *testing.T) {
 		{Title: "Evicted", Text: "first `a1`", At: noteSteps[0]}, {Title: "Refused", Text: "second", At: noteSteps[1]}, {Title: "Waits", Text: "third", At: noteSteps[2]},
 	}}
 	for format, inOrder := range map[string][]string{
-		"markdown": {notes.Credit, "Evicted", "| 10 |", "Step 10.", "> first `a1`", "Refused", "| 11 |", "| 15 |", "✕", "second", "Waits", "Now with the setup patched.", "Step 15, patched.", "third"},
+		"markdown": {notes.Credit, "Evicted", "| 10 |", "Step 10.", "> first `a1`", "Refused", "| 11 |", "| 15 |", "✕", "second", "Waits", "Now with the setup patched.", "| 15 |", "Step 15, patched.", "third"},
 		"jira":     {notes.Credit, "Evicted", "| 10 |", "first {{a1}}", "Refused", "| 15 |", "✕", "second", "Waits", "Step 15, patched.", "third"},
 		"html":     {"first <code>a1</code>", notes.Credit, "Step 10", "data-stage", "second", "Step 15", "✕", "data-stage", "Now with the setup patched.", "third", "data-stage", "waits for"},
 	} {
@@ -137,3 +137,11 @@ func TestNoteAnnouncesConvergence(t *testing.T) {
 
 // notedReport is shared, because the first stage of a scenario surveys all its presets.
 var notedReport = sync.OnceValue(hdds17458.Scenario)
+
+func TestSavedNoteOutlinesItsPlace(t *testing.T) {
+	note := notes.Note{Title: "x", At: noteSteps[0], Places: []notes.Place{{Node: "om2", Title: "Table cache"}}}
+	page := writeNotes(t, "html", notes.Draft{Notes: []notes.Note{note}})
+	if got := regexp.MustCompile(` front"[^>]*`).FindAllString(page, -1); len(got) != 1 || !strings.Contains(got[0], "cache") {
+		t.Errorf("the outlined places are %q", got)
+	}
+}

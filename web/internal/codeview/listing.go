@@ -129,6 +129,9 @@ func listingAt(setup engine.Setup, trace engine.Trace, step int, failure runFail
 		return plainListing(s, chosenVersion(setup, patch)), true
 	}
 	main := slices.Index(calls, candidates[mainCall(candidates, failure.step)])
+	if !calls[main].bearsOn(trace, step, failure) {
+		return plainListing(s, chosenVersion(setup, patch)), true
+	}
 	listing := plainListing(s, calls[main].version)
 	direction := -1 // the hunks are in the order in which they run
 	for i := range listing.Hunks {
@@ -146,6 +149,12 @@ func listingAt(setup engine.Setup, trace engine.Trace, step int, failure runFail
 		}
 	}
 	return listing, true
+}
+
+// bearsOn is false for an old routine call of another node, whose values would read as the result of this step.
+func (c stepCall) bearsOn(trace engine.Trace, step int, failure runFailure) bool {
+	hasFailed := failure.step >= 0 && step >= failure.step
+	return c.Decisive != "" || hasFailed || c.step == step || c.Component == trace.Event(step).Component
 }
 
 // markRetries replaces each call that takes up postponed work by a copy in which the same line is decisive.

@@ -100,7 +100,10 @@ func TestShownCall(t *testing.T) {
 		want                 string // component@step:decisive line, for each hunk with a call
 	}{
 		{"hdds-17458", "report", "", 10, ""},
-		{"hdds-17458", "report", "", 14, "om1@11:"},
+		{"hdds-17458", "report", "", 11, "om1@11:"},
+		{"hdds-17458", "report", "", 14, ""}, // a step of om2
+		{"hdds-17579", "report", "", 11, "om1@10:"},
+		{"hdds-17579", "report", "", 22, ""},
 		{"hdds-17458", "report", "", 27, "om2@15:marker"},
 		{"hdds-17458", "report", "om1=wait", 15, "om2@15:marker"},
 		{"hdds-17458", "report", "om2=wait", 15, "om2@15:await"},

@@ -1,5 +1,6 @@
 // Package faults finds the faults that a run can have next if one setting is changed for them. It derives
-// them from the model's events, so a model declares nothing for it.
+// them from the model's events, so a model declares nothing for it. Elections count as faults here: after the
+// crash of a leader, the bound on terms would otherwise end the run.
 package faults
 
 import (
@@ -71,7 +72,7 @@ func changesOf(setup engine.Setup, sw engine.Switch) (all []engine.Assignment) {
 // settings are those of [Settings], and machineOf may cache.
 func Find(setup engine.Setup, run engine.Trace, settings []engine.Switch, machineOf func(engine.Setup) engine.Machine) (all []Injection) {
 	for event, e := range run.Machine.Events() {
-		if !isFault(e) {
+		if !isFault(e) && e.Sign != engine.Election {
 			continue
 		}
 		e.Label = e.PageLabel()

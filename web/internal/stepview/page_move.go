@@ -67,19 +67,13 @@ func newMovedEvent(r *Run) (*movedEvent, string) {
 	return nil, fmt.Sprintf("The event of step %d cannot be moved to step %d, so this is the original run.", step, want.To)
 }
 
-// result returns the ordinary address of the new run, at the moved event.
+// result returns the ordinary address of the new run, at the moved event. The original run is a branch of it.
 func (m *movedEvent) result() address.Address {
 	at := m.original.addr
 	to := address.Of(at.Scenario, m.strips[m.shownStrip].Setup, m.moment.Schedule)
 	to.Preset, to.Left = at.Preset, at.Left
+	to.Branches = at.Onto(to.Schedule, to.Step).Branches
 	return to.At(m.moment.Step)
-}
-
-// kept is like result, and has the original run and its branches as branches.
-func (m *movedEvent) kept() address.Address {
-	to := m.result()
-	to.Branches = m.original.addr.Onto(to.Schedule, to.Step).Branches
-	return to
 }
 
 // stripsAddress returns the address that opens the strips for a step of r or of its tail.

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"interleave/engine/address"
 )
 
 func TestSandboxLinks(t *testing.T) {
@@ -11,6 +13,7 @@ func TestSandboxLinks(t *testing.T) {
 	for _, c := range []struct{ what, page, id, want string }{
 		{"a crash turns its setting on", "17458?e=a1.a2", "in-cx2", "17458?v=crash.on&e=a1.a2.cx2"},
 		{"a node without buttons has faults", "17579", "in-ct3", "17579?v=cut.on&e=ct3"},
+		{"an election raises the bound on terms", "17579?v=crash.on&e=el2.cx2", "in-el1-3", "17579?v=terms.3.crash.on&e=el2.cx2.el1-3"},
 		{"a challenge has no more faults", "17458/challenge/lesson", "in-cx2", ""},
 		{"a comparison has none", "17458?e=a1.a2&w=patched", "in-cx2", ""},
 		{"Restart is a button", "17458?v=crash.on&e=a1.a2.cx2", "on-rs2", "17458?v=crash.on&e=a1.a2.cx2.rs2"},
@@ -58,6 +61,13 @@ func TestPageSaysWhatAClickHasChanged(t *testing.T) {
 		if !strings.Contains(notice, want) || (notice == "") != (want == "") {
 			t.Errorf("%s has the notice %q, want %q", query, notice, want)
 		}
+	}
+}
+
+func TestNoticeCountsAStatusThatOnlyTheVersionChanges(t *testing.T) {
+	to := get(reading(), "/s/hdds-17579/go?k=23&p=report&to=switch.om2.term-check").Header.Get("Location")
+	if !strings.HasSuffix(to, address.ReplayedNote(22)) {
+		t.Errorf("%s does not name the step at which om2 is no longer ready", to)
 	}
 }
 

@@ -3,7 +3,10 @@
 package e2e_test
 
 import (
+	"fmt"
 	"math/rand/v2"
+	"os"
+	"path/filepath"
 	"slices"
 	"testing"
 
@@ -11,6 +14,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/enginetest"
+	"interleave/engine/walk"
 	"interleave/scenarios"
 )
 
@@ -69,6 +73,46 @@ func TestTasksAndEmbedNeedNoScrolling(t *testing.T) {
 	}
 	tb.size(1000, 600)
 	check("/s/hdds-17458/embed?k=15&p=report")
+}
+
+// TestChaptersFit visits the main chapters of all lessons, before and after the reader's turn.
+func TestChaptersFit(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOff)
+	check := func(path string) {
+		tb.open(base + path)
+		for _, size := range [][2]int{{1366, 650}, {820, 1180}, {390, 844}} {
+			tb.size(size[0], size[1])
+			want(t, fmt.Sprint("the faults of ", path, size), eval[string](tb, stageFaults), "")
+		}
+	}
+	for _, s := range scenarios.All() {
+		w, err := walk.Read(s)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, c := range w.Chapters[:w.Main()] {
+			path := "/s/" + s.ID + "/walk/" + c.Name
+			check(path)
+			if c.Waits() {
+				check(path + "?answer=" + address.Revealed)
+			}
+		}
+	}
+}
+
+func TestSavedPagesFit(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOn)
+	tb.size(1366, 650)
+	for _, s := range scenarios.All() {
+		name := filepath.Join(t.TempDir(), "run.html")
+		if err := os.WriteFile(name, []byte(saved(t, base, s.ID, "html", "")), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		tb.open("file://" + name)
+		wantInSight(t, tb, ".stage")
+	}
 }
 
 // TestRandomStatesFit draws seeded states with faults and mixed versions.

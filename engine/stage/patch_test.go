@@ -103,7 +103,7 @@ func TestPatchMark(t *testing.T) {
 		{"hdds-16832?p=report", 52, "a/snapshot-provider", "unpatched: no om2"},
 		{"hdds-16804?p=report", 55, "d1/duplicates", "unpatched: dropped"},
 		{"hdds-16804?p=report", 67, "d1/supervisor-queue", "unpatched: dropped"},
-		{"hdds-16804?p=shortest", end, "d1/containers", "unpatched: not reconciled"},
+		{"hdds-16804?p=shortest", end, "d1/containers", "unpatched: not done"},
 		{"hdds-16810?p=report", 12, "d3/container-bcsid", "unpatched: 4"},
 		{"hdds-16810?p=patched", 12, "d3/container-bcsid", "unpatched: 4"},
 		{"etcd-13766?p=report", 13, "m2/backend-on-disk", "unpatched: 2"},

@@ -64,6 +64,9 @@ func (r *renderer) newShownTable() *shownTable {
 	}
 	t.bands = []shownBand{r.newShownBand(t, t.first, true)}
 	need := box + widthOf(t.first)
+	if !r.Compact {
+		need = max(need, leastBoxedWidth)
+	}
 	if t.later != nil {
 		t.bands = append(t.bands, r.newShownBand(t, t.later, false))
 	}
@@ -128,7 +131,16 @@ func (r *renderer) isMinor(t *table, c *column) bool {
 	if r.isNarrated() {
 		return r.columnNarrationClass(t, c) == recededClass
 	}
-	return slices.Contains(t.later, c) && r.mayFold(c) && !r.Compact && r.Focus == nil
+	return slices.Contains(t.later, c) && r.mayFold(c) && !r.Compact && !r.hasFocusIn(t, c)
+}
+
+func (r *renderer) hasFocusIn(t *table, c *column) bool {
+	for row, p := range c.places {
+		if r.Focus != nil && p != nil && selectsAny(r.Focus, append(p.AllCells(), t.replicas[row].Key)) {
+			return true
+		}
+	}
+	return false
 }
 
 // rowsOf returns the rows that a column of the band draws. In a band that wraps, it ends with its last place.

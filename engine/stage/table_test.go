@@ -164,6 +164,9 @@ func TestLaneFollowsTheRun(t *testing.T) {
 			case f.HasConverged(step):
 				want = []string{"converged"}
 			}
+			if (got == "agree" || got == "converged") && f.Trace.ReplicasDiffer(step) && allAreRunning(f.Trace, step) {
+				t.Fatalf("%s: the lane says %q of step %d, where the model finds a difference", account.At, got, step)
+			}
 			if !slices.Contains(want, got) {
 				t.Fatalf("%s: the lane says %q of step %d, want one of %q", account.At, got, step, want)
 			}
@@ -317,4 +320,9 @@ func TestLayoutFollowsFromTheScene(t *testing.T) {
 			t.Errorf("%s: only %q are drawn", c.name, boxes)
 		}
 	}
+}
+
+func allAreRunning(t engine.Trace, step int) bool {
+	drawing, _ := t.Scene(step)
+	return !slices.ContainsFunc(drawing.Nodes, func(n scene.Node) bool { return n.Condition != scene.Running })
 }

@@ -16,14 +16,15 @@ const (
 	laterBandRoom  Em = 71
 	widerBandRoom  Em = 76 // the same in a stage of 996 pixels
 
-	tablePadding Em = 3
-	namesWidth   Em = 3.5
-	boxWidth     Em = 23
-	flatBoxWidth Em = 42
-	bareBoxWidth Em = 13 // without buttons
-	columnGap    Em = 1
-	cellPadding  Em = 0.6
-	signWidth    Em = 6 // of "✕ diverged"; a longer sign has a short form
+	tablePadding    Em = 3
+	namesWidth      Em = 3.5
+	boxWidth        Em = 23
+	flatBoxWidth    Em = 42
+	bareBoxWidth    Em = 13 // without buttons
+	leastBoxedWidth Em = 38 // so that a phone stacks even one column, which the boxes would squeeze
+	columnGap       Em = 1
+	cellPadding     Em = 0.6
+	signWidth       Em = 6 // of "✕ diverged"; a longer sign has a short form
 )
 
 // maxRoomyEntries is the number of entries up to which a phone has room for a name beside each number.

@@ -186,7 +186,7 @@ func (w *nodeDrawing) containerRow(work datanode.Kind) scene.Place {
 		case done:
 			item.Sub, item.Look = result, scene.Disk
 		default:
-			item.Sub = "not " + result
+			item.Sub = "not done"
 		}
 		place.Items = append(place.Items, item)
 	}

@@ -48,8 +48,13 @@ func TestSearchTakesNoVerdictFromOthers(t *testing.T) {
 				s.VerdictsAreCurrent = true
 				h, at := start(t, web.Config{Scenarios: []*engine.Scenario{s}}), "/s/"+s.ID+"/check"
 				before := verdictParts.FindAllString(body(t, get(h, at+"?v="+c.setup)), -1)
+				report := func() string { return section(body(t, get(h, "/s/"+s.ID+"/about")), "answer") }
+				reported := report()
 				post(h, at, url.Values{"do": {c.do}, "v": {c.setup}})
 				synctest.Wait()
+				if during := report(); reported == "" || during != reported {
+					t.Errorf("before the search Report has %.300s\nand during it %.300s", reported, during)
+				}
 				page := body(t, get(h, at+"?v="+c.setup))
 				if during := verdictParts.FindAllString(page, -1); len(before) == 0 || !slices.Equal(before, during) {
 					t.Errorf("before the search the page has %.300s\nand during it %.300s", strings.Join(before, ""), strings.Join(during, ""))

@@ -49,6 +49,11 @@ func TestPlay(t *testing.T) {
 	tb.press("n")
 	tb.wait(`html:not([data-playing]) #view[data-step="14"] #ask`)
 
+	tb.click("#replay")
+	tb.wait(`[data-playing] #view[data-step="11"]`)
+	tb.click("[popovertarget=share]")
+	want(t, "whether a step is due while a menu is open", eval[bool](tb, "nextStep()"), false)
+
 	openLive(tb, walk+"deletes")
 	tb.motion(false)
 	tb.press("n")

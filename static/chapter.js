@@ -92,3 +92,6 @@ export function resumeChapter() {
 
 // The second click of a double click must not undo the first.
 addEventListener("click", (e) => e.detail > 1 && e.target instanceof Element && e.target.closest("#replay") && e.preventDefault(), true);
+
+// The next step would close a menu that opens.
+addEventListener("click", (e) => e.target instanceof Element && e.target.closest("[popovertarget]") && stop());

@@ -27,7 +27,7 @@
   const firstPause = 500; // before another attempt; doubles with each one
   const maxAttempts = 3, maxReloads = 3; // in a row, until the reader is asked
   const sentences = {
-    loading: `Loading the engine, which ${location.pathname.endsWith("/shared-notes") ? "opens the shared notes" : "runs this page"} in your browser. It is loaded once.`,
+    loading: `Loading the engine, which ${/\/shared-notes\/?$/.test(location.pathname) ? "opens the shared notes" : "runs this page"} in your browser. It is loaded once.`,
     kept: "Waiting for the engine, which is loaded once. Then this page goes on by itself.",
     updating: "This site has been updated. Loading the new version…",
     starting: "Starting the engine…",

@@ -341,5 +341,6 @@ addEventListener("submit", ({ target }) => {
   part("note-export").setAttribute("action", `${home()}/draft/export`);
   part("note-draft").value = JSON.stringify({ notes: load().notes });
 });
+addEventListener("keydown", ({ key }) => key === "Escape" && isPointing && part("note-point").click());
 addEventListener("focusout", () => { isTyping = false; });
 addEventListener("storage", () => afterPress(showDraft));

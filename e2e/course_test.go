@@ -56,6 +56,9 @@ func TestClassStaysTogether(t *testing.T) {
 	teacher.open(base + "/teach")
 	teacher.click(".teach button:nth-child(2)")
 	room := teacher.location()
+	teacher.back()
+	teacher.click("#own-class a")
+	teacher.awaitsAddress(room)
 	follower.open(room)
 	phone.size(390, 844)
 	phone.open(base + "/open?link=" + strings.ReplaceAll(strings.ToUpper(teacher.text("[popovertarget=invite] code")), " ", "+"))
@@ -82,6 +85,10 @@ func TestClassStaysTogether(t *testing.T) {
 	})
 	c.part("a_follower_goes_back_in_a_challenge", func(t *testing.T) {
 		goTo("summary")
+		teacher.click("#onward")
+		everybody(".posed")
+		teacher.click("#to-lesson")
+		everybody(`#view[data-chapter="summary"]`)
 		teacher.click("#onward")
 		everybody(".posed")
 		for i, event := range strings.Fields("a1 a2 a2 a2 a2") {

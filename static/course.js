@@ -31,3 +31,19 @@ export function stayInClass(go) {
     else go(first);
   });
 }
+
+let lastChapter = "";
+
+/**
+ * Gives the teacher a way from a challenge back to the chapter before it. The challenge's own page has
+ * none, since the lesson gives its solution away.
+ * @param {string} url the address that is shown
+ * @param {(url: string) => void} go
+ */
+export function offerLesson(url, go) {
+  if (url.includes("/walk/")) lastChapter = url;
+  const button = document.getElementById("to-lesson");
+  if (!button) return;
+  button.hidden = !lastChapter || !url.includes("/challenge/");
+  button.onclick = () => go(lastChapter);
+}

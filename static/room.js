@@ -4,7 +4,7 @@
 // somebody is done. The address of such a page is that of the class, so a reload leads back to it.
 import { changed, draw, judge, mark, offered, orders, sum, votedWords } from "./votes.js";
 import { followCaption } from "./caption.js";
-import { needsLoading, stayInClass } from "./course.js";
+import { needsLoading, offerLesson, stayInClass } from "./course.js";
 import { openTab, openTabID } from "./details.js";
 import { fit } from "./fit.js";
 import { lost, watch } from "./lost.js";
@@ -50,6 +50,7 @@ export function room(can) {
   watch(gone, page.connect);
   stayInClass(page.go);
   keepPlace();
+  if (presents) remember("viz.class", location.pathname, "sessionStorage"); // for teach.js
   addEventListener("toggle", tellTab, true);
   // A phone that was locked may hold a socket on which nothing comes any more.
   document.addEventListener("visibilitychange", () => document.visibilityState === "visible" && page.connect());
@@ -79,6 +80,7 @@ export function gone() {
   if (needsLoading(page.at()) && (!inRoom || page.at() === shows)) return location.reload();
   if (!inRoom) return;
   if (presents) {
+    offerLesson(page.at(), page.go);
     tellCaptions();
     tell();
     return count();

@@ -65,13 +65,13 @@ export function judge(vote) {
 // judgeOrder names the order that has played, and says whether it is the one that a follower took for harmful.
 function judgeOrder(order) {
   const result = view().querySelector("#outcome[data-order]");
-  if (!result || result.matches(".o,.wrong") && result.querySelector(".why")) return;
-  result.querySelector(".why")?.remove(); // the page may come before the vote
-  const shown = line(`You see: ${result.dataset.orders.split("\n")[result.dataset.order - 1]}.`);
-  result.prepend(shown);
+  if (!result) return;
+  const names = result.dataset.orders.split("\n");
+  for (const old of result.querySelectorAll(".why")) old.remove();
+  result.prepend(line(`You see: ${names[result.dataset.order - 1]}.`));
   if (!order) return;
   const isRight = (order === +result.dataset.order) === ("harms" in result.dataset);
-  shown.prepend(isRight ? "Your vote was right. " : "Your vote was wrong. ");
+  result.append(line(`You said that “${names[order - 1]}” fails. Your vote was ${isRight ? "right" : "wrong"}.`));
   result.classList.add(isRight ? "o" : "wrong");
 }
 
@@ -130,7 +130,7 @@ function beside(choices, votes) {
   for (const [i, choice] of choices.entries()) {
     const v = document.createElement("span");
     v.className = "votes";
-    v.textContent = `${votes[i] ?? 0} of ${all}`;
+    v.append(`${votes[i] ?? 0}`, Object.assign(document.createElement("span"), { textContent: ` of ${all}` }));
     choice.append(v);
     if (choice.dataset.event) for (const twin of view().querySelectorAll(`.stage [data-event="${CSS.escape(choice.dataset.event)}"]`)) twin.append(v.cloneNode(true));
   }

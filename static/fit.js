@@ -97,7 +97,6 @@ function fitChapter(text, diagram) {
   lastChapter = chapter;
   root.toggleAttribute("data-needs-timeline", /timeline/i.test(text.querySelector(".says")?.textContent ?? ""));
   const beside = layOut(false);
-  if (text.hasAttribute("data-has-orders")) return; // their timelines are going to need the height
   if (!mayGoBelow || beside >= height / goalLines) return;
   if (layOut(true) <= Math.max(beside, smallestType) + gain) layOut(false);
 }

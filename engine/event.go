@@ -117,6 +117,7 @@ type EventKind struct {
 	// OneAtATime promises that at most one event of this kind is possible on a node at any time. A
 	// node that has only such kinds needs no room for the others.
 	OneAtATime bool
-	// IdleByAction replaces Idle on a button that a task has for only some of Actions, by the first of those.
+	// IdleByAction replaces Idle if a task gives some of Actions a button of their own. The key is the
+	// action of that button's first event.
 	IdleByAction map[string]string
 }

@@ -81,8 +81,8 @@ type judgedNote struct {
 // headline returns the headline of the step page for a step of the note's run.
 func (n judgedNote) headline(step int) string { return stepHeadline(n.trace, n.forecast, step) }
 
-// stepsLike returns the number of steps that have the same event and headline in the run of another note.
-func (n judgedNote) stepsLike(other judgedNote) int {
+// countCommonSteps returns the number of steps that have the same event and headline in the run of another note.
+func (n judgedNote) countCommonSteps(other judgedNote) int {
 	shared := notes.SharedSteps(other.State, n.State)
 	if n.State.Setup == other.State.Setup {
 		return shared
@@ -125,7 +125,7 @@ func (w walkthrough) judgedNotes(yield func(int, judgedNote) bool) {
 		n.draw = func(step int) frame { return own.drawFrame(id, step) }
 		n.Frame = own.drawFrame(id, at.Step, stop.Places...)
 		if i > 0 {
-			n.Jump, n.from = stop.Jump(w.stops[i-1], setupPhrase), n.stepsLike(before)
+			n.Jump, n.from = stop.Jump(w.stops[i-1], setupPhrase), n.countCommonSteps(before)
 		}
 		before = n
 		if !yield(i, n) {

@@ -129,7 +129,7 @@ func listingAt(setup engine.Setup, trace engine.Trace, step int, failure runFail
 		return plainListing(s, chosenVersion(setup, patch)), true
 	}
 	main := slices.Index(calls, candidates[mainCall(candidates, failure.step)])
-	if !calls[main].bearsOn(trace, step, failure) {
+	if !calls[main].isRelevantAt(trace, step, failure) {
 		return plainListing(s, chosenVersion(setup, patch)), true
 	}
 	listing := plainListing(s, calls[main].version)
@@ -151,8 +151,8 @@ func listingAt(setup engine.Setup, trace engine.Trace, step int, failure runFail
 	return listing, true
 }
 
-// bearsOn is false for an old routine call of another node, whose values would read as the result of this step.
-func (c stepCall) bearsOn(trace engine.Trace, step int, failure runFailure) bool {
+// isRelevantAt is false for an old routine call of another node, whose values would read as the result of this step.
+func (c stepCall) isRelevantAt(trace engine.Trace, step int, failure runFailure) bool {
 	hasFailed := failure.step >= 0 && step >= failure.step
 	return c.Decisive != "" || hasFailed || c.step == step || c.Component == trace.Event(step).Component
 }

@@ -26,7 +26,7 @@ func TestBoxesKeepTheirQuestion(t *testing.T) {
 			}
 			for _, flipped := range setups {
 				link := failure.Under(flipped).String()
-				if boxes := boxesOf(t, link); strings.Count(boxes, "this run ends:") != 2 || strings.Contains(boxes, "data-outlook") {
+				if boxes := boxesOf(t, link); strings.Count(boxes, "this run ends:") != 2 {
 					t.Errorf("%s lacks an ending: %s", link, boxes)
 				}
 			}
@@ -64,5 +64,13 @@ func TestBoxesClaimOnlyWhatIsKnown(t *testing.T) {
 		if boxes := boxesOf(t, "/s/hdds-"+c.link); !strings.Contains(boxes, c.want) || strings.Contains(boxes, c.not) || strings.Contains(boxes, "✓") {
 			t.Errorf("%s has the boxes %s", c.link, boxes)
 		}
+	}
+}
+
+// TestSafeOutlookNamesItsScope matters since a node's menu offers faults that the search has left out.
+func TestSafeOutlookNamesItsScope(t *testing.T) {
+	failing, safe, _ := strings.Cut(boxesOf(t, "/s/hdds-17458?e=a1"), "Patched")
+	if strings.Contains(failing, "these settings") || !strings.Contains(safe, "these settings") {
+		t.Errorf("the failing box is %s\nand the safe one %s", failing, safe)
 	}
 }

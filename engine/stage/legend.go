@@ -47,6 +47,9 @@ func (e legendEntry) labelFor(s Signs) string {
 	return e.words
 }
 
+// sameDataMeaning explains why a column whose cells look different has an equals sign.
+const sameDataMeaning = "In this column, the replicas differ only in how they hold the data, such as cached or not."
+
 // signLegend lists the signs in the captions of a table, with their meanings.
 var signLegend = []struct {
 	sign

@@ -326,3 +326,12 @@ func allAreRunning(t engine.Trace, step int) bool {
 	drawing, _ := t.Scene(step)
 	return !slices.ContainsFunc(drawing.Nodes, func(n scene.Node) bool { return n.Condition != scene.Running })
 }
+
+func TestOnlySameDataExplainsItself(t *testing.T) {
+	drawn, _ := annotated(t, "hdds-17458?p=patched", "", 25)
+	explained := regexp.MustCompile(`<b class="sign( from\d+)?"><dfn [^>]*>([^<]*)`)
+	found := explained.FindAllStringSubmatch(render(t, drawn.Render(stage.Options{})), -1)
+	if len(found) != 1 || found[0][2] != "✓ same data" {
+		t.Errorf("the signs with a definition are %q", found)
+	}
+}

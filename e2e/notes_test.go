@@ -9,8 +9,11 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
+
+	"github.com/chromedp/chromedp/kb"
 
 	"interleave/engine/notes"
 )
@@ -249,6 +252,52 @@ func TestBackToTheNote(t *testing.T) {
 	awaitText(tb, "#to-note", "Back to note 2")
 	tb.click("#to-note")
 	tb.wait(`#view[data-chapter="note-2"] .says pre`)
+
+	openLive(tb, common(t)+"/s/hdds-13086/about")
+	want(t, "whether another bug's Report leads to the note", tb.exists("#to-note"), false)
+	openLive(tb, common(t)+"/s/hdds-17458/about")
+	tb.click("#to-note")
+	tb.wait(`#view[data-chapter="note-2"] .says pre`)
+}
+
+func TestEscapeEndsPointing(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	openLive(tb, at(common(t), "k=10&p=report"))
+	openEditor(tb)
+	writeNote(tb, 1, "Evicted", "The marker is gone.")
+	tb.click("#note-point")
+	tb.wait(".stage .pointer")
+	tb.press(kb.Escape)
+	tb.wait("#my-notes:not([hidden]) #note-point[aria-pressed=false]")
+	want(t, "whether places are still offered", tb.exists(".stage .pointer"), false)
+}
+
+// TestNoteHoldsStillOnAPhone plays the steps between two notes, whose verdicts differ in length.
+func TestNoteHoldsStillOnAPhone(t *testing.T) {
+	t.Parallel()
+	packed, err := notes.Draft{Notes: []notes.Note{
+		{Title: "Before", Text: "First.", At: "k=8&p=report"},
+		{Title: "After", Text: "Second.", At: "k=17&p=report"},
+	}}.Pack()
+	if err != nil {
+		t.Fatal(err)
+	}
+	tb := newTab(t, scriptOn)
+	tb.size(390, 844)
+	tb.motion(true)
+	openLive(tb, common(t)+"/s/hdds-17458/walk/shared-notes?text="+packed)
+	eval[bool](tb, holdSteps)
+	tb.click("#turn-next")
+	var tops []int
+	for step := 9; step < 17; step++ {
+		tb.wait(fmt.Sprintf(`html[data-playing] #view[data-step="%d"]`, step))
+		tops = append(tops, eval[int](tb, `Math.round(document.querySelector(".stage").getBoundingClientRect().top + scrollY)`))
+		tb.nextStep()
+	}
+	if slices.Min(tops) != slices.Max(tops) {
+		t.Errorf("the top of the diagram is at %v px", tops)
+	}
 }
 
 // TestSavedNotes plays the HTML export to its last note, which is on another run.

@@ -35,6 +35,12 @@ func (s *staticSite) testFirstClicks(t *testing.T) {
 		awaitStop(tb, "12")
 		playSequel(tb, "#with-patch")
 	})
+	t.Run("shared notes", func(t *testing.T) {
+		tb := newViewer(t, "")
+		tb.hurries = true
+		tb.open(s.base + sharedLink(t, "Theirs"))
+		awaitText(tb, "#loading", "shared notes")
+	})
 	t.Run("chapter", func(t *testing.T) {
 		tb := newViewer(t, "")
 		tb.open(s.base + "/s/hdds-17458/walk/is-back")

@@ -222,11 +222,11 @@ function refocus(action, note) {
 
 /** Shows the draft on a page that has just arrived, or whose server is back. */
 export function showDraft() {
+  if (document.querySelector("#my-notes, main.answer")) offerWayBack();
   if (!part("my-notes")) return;
   const at = `${run()} ${step()}`;
   if (at !== shownAt && chosen === load().notes.length) chosen = -1;
   [isTyping, shownAt] = [isTyping && at === shownAt, at];
-  offerWayBack();
   draw();
   if (part("share-notes")) refresh();
 }

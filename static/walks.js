@@ -15,7 +15,7 @@ const packedNotes = () => /** @type {HTMLInputElement | null} */ (document.query
 /** Returns the number of the note that is shown. */
 const shownNote = () => Number(part("view").dataset.chapter?.replace("note-", ""));
 
-/** Keeps the note that is shown, and offers the way back to it on the step pages that follow. */
+/** Keeps the note that is shown, and offers the way back to it on the steps and the Report of its bug. */
 export function offerWayBack() {
   const text = packedNotes();
   if (part("view").dataset.chapter) {
@@ -23,9 +23,10 @@ export function offerWayBack() {
     return remember(leftKey, text ? { home: home(), note: shownNote(), url } : null, "sessionStorage");
   }
   const left = recall(leftKey, "sessionStorage");
-  if (left?.home !== home() || part("to-note")) return;
+  if (!left || part("to-note")) return;
   const link = element("a", { id: "to-note", class: "away", href: left.url, "aria-keyshortcuts": "w" }, `↩ Back to note ${left.note}`);
-  part("verdict")?.before(link);
+  if (left.home === home()) part("verdict")?.before(link);
+  else if (location.pathname === `${left.home}/about`) document.querySelector(".opening .lead")?.append(" ", link);
 }
 
 /**

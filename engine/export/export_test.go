@@ -21,6 +21,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/enginetest"
 	"interleave/engine/export"
 	"interleave/scenarios"
 )
@@ -30,7 +31,7 @@ import (
 const made = "2026-12-17T07:30:00+01:00"
 
 // shared are the scenarios, made once.
-var shared = sync.OnceValue(scenarios.All)
+var shared = sync.OnceValue(func() []*engine.Scenario { return enginetest.ReuseMachines(scenarios.All()) })
 
 // at is the address of a query of a scenario.
 func at(t testing.TB, id, query string) address.Address {

@@ -12,11 +12,12 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
+	"interleave/engine/enginetest"
 	"interleave/engine/stage"
 	"interleave/scenarios"
 )
 
-var reports = sync.OnceValue(scenarios.All)
+var reports = sync.OnceValue(func() []*engine.Scenario { return enginetest.ReuseMachines(scenarios.All()) })
 
 // end stands for the last step of a run's tail.
 const end = -1

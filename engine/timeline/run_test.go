@@ -19,7 +19,7 @@ import (
 	"interleave/scenarios"
 )
 
-var reports = sync.OnceValue(scenarios.All)
+var reports = sync.OnceValue(func() []*engine.Scenario { return enginetest.ReuseMachines(scenarios.All()) })
 
 func runAt(t *testing.T, link string) *Run {
 	t.Helper()

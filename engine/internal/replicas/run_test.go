@@ -19,7 +19,7 @@ import (
 	"interleave/scenarios"
 )
 
-var reports = sync.OnceValue(scenarios.All)
+var reports = sync.OnceValue(func() []*engine.Scenario { return enginetest.ReuseMachines(scenarios.All()) })
 
 // forecastOf replays a link. One that ends in " patched" gets the patch on all nodes.
 func forecastOf(t *testing.T, link string) *analysis.Forecast {

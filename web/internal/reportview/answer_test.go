@@ -13,6 +13,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/compared"
+	"interleave/engine/enginetest"
 	"interleave/engine/fix"
 	"interleave/engine/verdicts"
 	"interleave/scenarios"
@@ -34,7 +35,7 @@ func answerOf(t *testing.T, s *engine.Scenario) reportAnswer {
 	rs := searches.NewResults(log)
 	t.Cleanup(rs.Close)
 	rs.KeepStored()
-	p := places.New("", []*engine.Scenario{s}, func(f *engine.Failure) { t.Error(f) })
+	p := places.New("", enginetest.ReuseMachines([]*engine.Scenario{s}), func(f *engine.Failure) { t.Error(f) })
 	return (&Answers{Places: p, Failures: log}).Of(s, rs.Snapshot(s))
 }
 

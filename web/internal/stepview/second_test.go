@@ -12,6 +12,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/compare"
+	"interleave/engine/enginetest"
 	"interleave/scenarios"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
@@ -22,7 +23,7 @@ import (
 // TestSecondRun: beside its patch, a report offers the events that can happen in either run,
 // and its board leaves no difference between the runs out.
 func TestSecondRun(t *testing.T) {
-	all := scenarios.All()
+	all := enginetest.ReuseMachines(scenarios.All())
 	p := places.New("", all, func(*engine.Failure) {})
 	for _, s := range all {
 		for _, preset := range s.Presets {

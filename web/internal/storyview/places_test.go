@@ -8,11 +8,14 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/enginetest"
 	"interleave/engine/walk"
 	"interleave/scenarios"
 	"interleave/web/internal/places"
 	"interleave/web/internal/replays"
 )
+
+var reports = enginetest.ReuseMachines(scenarios.All())
 
 // chaptersOf returns the chapters of a walkthrough that have a stage, before and after the reader's turn.
 func chaptersOf(t *testing.T, s *engine.Scenario, whole *walk.Walk) (all []lessonChapter) {
@@ -91,7 +94,7 @@ func checkOnePicture(t *testing.T, s *engine.Scenario, read func(*engine.Scenari
 }
 
 func TestOnePicture(t *testing.T) {
-	for _, s := range scenarios.All() {
+	for _, s := range reports {
 		t.Run(s.ID, func(t *testing.T) {
 			t.Parallel()
 			if walk.Has(s) {
@@ -114,7 +117,7 @@ func TestEventIsHeadlineOnlyInPlayback(t *testing.T) {
 }
 
 func TestOpeningShowsItsFailure(t *testing.T) {
-	for _, s := range scenarios.All() {
+	for _, s := range reports {
 		if !walk.Has(s) {
 			continue
 		}

@@ -277,8 +277,8 @@ func TestEscapeEndsPointing(t *testing.T) {
 func TestNoteHoldsStillOnAPhone(t *testing.T) {
 	t.Parallel()
 	packed, err := notes.Draft{Notes: []notes.Note{
-		{Title: "Before", Text: "First.", At: "k=8&p=report"},
-		{Title: "After", Text: "Second.", At: "k=17&p=report"},
+		{Title: "Before", Text: "First.", At: "k=19&p=patched"},
+		{Title: "After", Text: "Second.", At: "k=24&p=patched"},
 	}}.Pack()
 	if err != nil {
 		t.Fatal(err)
@@ -290,7 +290,7 @@ func TestNoteHoldsStillOnAPhone(t *testing.T) {
 	eval[bool](tb, holdSteps)
 	tb.click("#turn-next")
 	var tops []int
-	for step := 9; step < 17; step++ {
+	for step := 20; step < 24; step++ {
 		tb.wait(fmt.Sprintf(`html[data-playing] #view[data-step="%d"]`, step))
 		tops = append(tops, eval[int](tb, `Math.round(document.querySelector(".stage").getBoundingClientRect().top + scrollY)`))
 		tb.nextStep()

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"sync"
 
 	"interleave/engine"
 	"interleave/engine/scene"
@@ -102,13 +103,15 @@ type trial struct {
 	change  engine.Assignment
 	setup   engine.Setup
 
-	original, machine engine.Machine
-	state             engine.State // after the run
-	changedStep       int          // the first whose event happens in only one of the two, or 0
+	machine     engine.Machine
+	startsAlike func() bool  // draws both initial states, once for all faults
+	state       engine.State // after the run
+	changedStep int          // the first whose event happens in only one of the two, or 0
 }
 
 func replayOn(m engine.Machine, run engine.Trace) trial {
-	t, quiet := trial{original: run.Machine, machine: m, state: m.Start()}, engine.NewQuiet(m)
+	t, quiet := trial{machine: m, state: m.Start()}, engine.NewQuiet(m)
+	t.startsAlike = sync.OnceValue(func() bool { return startAlike(run.Machine, m) })
 	for n := 1; n <= run.Len(); n++ {
 		var happens bool
 		t.state, happens = quiet.Next(t.state, run.Steps[n].Event)
@@ -130,7 +133,7 @@ func (t trial) try(f *Injection) {
 	if !happens && !addsEvent {
 		return
 	}
-	if !startAlike(t.original, t.machine) {
+	if !t.startsAlike() {
 		return
 	}
 	f.Event.Absent = ""

@@ -3,6 +3,7 @@ package web_test
 import (
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 
@@ -51,5 +52,14 @@ func TestKeepingAMoveLosesNoRun(t *testing.T) {
 	}
 	if lost := runs[0].Loses(runs[1]); lost != nil || len(runs[0].Branches) != 1 {
 		t.Errorf("%s loses %v", kept, lost)
+	}
+}
+
+func TestOnlyAShownFixIsGreen(t *testing.T) {
+	strips := strings.Split(read(t, "/s/hdds-17458?k=15&p=report&i=15"), `class="moments`)[1:]
+	for i, want := range [][]string{{"bad", ""}, {"ok", ""}} { // after the eviction, neither version has anything to fix
+		if got := slices.Compact(captures(strips[i], `<g data-tone="(\w*)">`)); !slices.Equal(got[max(0, len(got)-2):], want) {
+			t.Errorf("strip %d has the tones %q, want them to end in %q", i, got, want)
+		}
 	}
 }

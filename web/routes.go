@@ -66,7 +66,7 @@ func (s *site) newHandlers() handlers {
 		stories: stories,
 		notes:   &notesview.Handler{Env: env, Replays: cache},
 		links:   links,
-		classes: roomview.NewHandler(env, links, s.sockets, steps.MovedRun),
+		classes: roomview.NewHandler(env, links, s.sockets),
 		imports: &openview.Handler{Env: env, Links: links},
 	}
 }

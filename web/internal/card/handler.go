@@ -16,12 +16,12 @@ type Handler struct {
 
 // HandlePicture responds with the step as a PNG.
 func (h *Handler) HandlePicture(w http.ResponseWriter, r *http.Request) {
-	a, err := h.ParseAddress(r, r.URL.RawQuery)
+	a, err := h.Steps.ParseShown(r)
 	if err != nil {
 		h.Fail(w, r, err)
 		return
 	}
-	p, isPending := h.Steps.QueuedPage(r, a.Alone(false).Looking(a.Look))
+	p, isPending := h.Steps.QueuedPage(r, a.Alone(a.Look.Run == "b").Looking(a.Look))
 	var png []byte
 	if f := engine.Contain(func() { png, err = Draw(p) }); f != nil || err != nil {
 		h.Log.Error("a state cannot be drawn", "at", httpx.LogTarget(r), "failure", f, "err", err)

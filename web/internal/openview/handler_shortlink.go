@@ -14,6 +14,7 @@ import (
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/page"
 	"interleave/web/internal/replays"
+	"interleave/web/internal/resolve"
 	"interleave/web/internal/stepview"
 	"interleave/web/internal/storyview"
 )
@@ -35,7 +36,7 @@ func (h *LinkHandler) HandleCreate(w http.ResponseWriter, r *http.Request) error
 		return err
 	}
 	if !target.Chapter.Is() {
-		target.State = stepview.NewRun(h.Places, h.Replays, target.State, h.Failures.Record).Stamped()
+		target.State = stepview.Replay(h.Places, h.Replays, target.State).Stamped()
 	}
 	l := store.Link{Address: target.Path(), Title: r.PostForm.Get("title"), Note: r.PostForm.Get("note")}
 	code, err := h.Store.PutLink(r.Context(), l)
@@ -47,7 +48,7 @@ func (h *LinkHandler) HandleCreate(w http.ResponseWriter, r *http.Request) error
 }
 
 // ParseShareForm parses the link of the Share menu, and counts it against the host's rate limit.
-// back leads to its page.
+// A link that moves an event becomes that of the resulting run. back leads to its page.
 func (h *LinkHandler) ParseShareForm(w http.ResponseWriter, r *http.Request) (target LinkTarget, back page.NavLink, err error) {
 	if h.Store == nil {
 		return target, back, h.NoStoreError("Short links are off")
@@ -72,7 +73,8 @@ func (h *LinkHandler) ParseShareForm(w http.ResponseWriter, r *http.Request) (ta
 	case !target.IsState():
 		return target, back, &address.Fault{Kind: address.Malformed, Sentence: "Give the whole link of a state or a chapter. The Share menu has it."}
 	}
-	target.State = target.State.At(target.State.Step)
+	shown := resolve.Address(h.Replays, target.State).Shown
+	target.State = shown.At(shown.Step)
 	return target, page.NavLink{Label: "Back to the state", Href: h.Path(target.Path())}, nil
 }
 

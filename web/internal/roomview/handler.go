@@ -21,6 +21,7 @@ import (
 	"interleave/web/internal/live"
 	"interleave/web/internal/openview"
 	"interleave/web/internal/page"
+	"interleave/web/internal/resolve"
 	"interleave/web/internal/room"
 )
 
@@ -32,14 +33,11 @@ type Handler struct {
 	links   *openview.LinkHandler
 	sockets *live.Sockets
 	course  []page.CourseEntry
-
-	movedRun func(address.Address) address.Address
 }
 
-// NewHandler returns a Handler. movedRun gives the run that results if an address moves an event.
-// The caller must close its Rooms, if it has any.
-func NewHandler(env *httpx.Env, links *openview.LinkHandler, sockets *live.Sockets, movedRun func(address.Address) address.Address) *Handler {
-	h := &Handler{Env: env, links: links, sockets: sockets, movedRun: movedRun}
+// NewHandler returns a Handler. The caller must close its Rooms, if it has any.
+func NewHandler(env *httpx.Env, links *openview.LinkHandler, sockets *live.Sockets) *Handler {
+	h := &Handler{Env: env, links: links, sockets: sockets}
 	if env.Store != nil {
 		h.Rooms = room.New(env.Store, h.renderStep, env.Log)
 		h.course = courseEntries(env)
@@ -232,7 +230,7 @@ func (h *Handler) presenterAndFollowerAddresses(r *http.Request, at string) (pre
 	if posed, ok := a.Plays(); ok {
 		return target.Path(), address.Playing(a.Scenario, posed).String()
 	}
-	a = h.movedRun(a)
+	a = resolve.Address(h.links.Replays, a).Shown
 	return target.Path(), a.At(a.Step).String()
 }
 

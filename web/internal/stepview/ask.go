@@ -75,9 +75,9 @@ func (r *Run) Question() (*ask.Bound, error) {
 }
 
 // newQuery returns the form "Can this happen?", still without an answer. It returns nil unless
-// r.isAskable is set.
+// the page offers questions.
 func newQuery(r *Run) *Query {
-	if !r.isAskable {
+	if !r.offers(withQuestions) {
 		return nil
 	}
 	q := &Query{Action: r.addressForm().Action, Text: r.addr.Question, Long: r.hasLongAddress()}
@@ -227,7 +227,7 @@ func viewsOfferedAsCheckboxes(r *Run) []engine.View {
 // equalsCondition returns the search condition that cell c, whose full key is key, has its current
 // value: "om1/bucket/b=present". It returns "" if c is a tally or the page takes no questions.
 func (r *Run) equalsCondition(key string, c engine.Cell) string {
-	if !r.isAskable || c.Tally {
+	if !r.offers(withQuestions) || c.Tally {
 		return ""
 	}
 	return ask.Condition{Key: key, Is: ask.Is, Value: c.Value}.String()

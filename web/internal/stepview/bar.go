@@ -54,19 +54,19 @@ func newBar(runs []*Run, at position, report page.Report, settings []engine.Swit
 	r, s := runs[0], runs[0].addr.Scenario
 	settings = panelSettings(r, settings)
 	b := Bar{Report: report, canPresent: len(runs) == 1, canBranch: s.Origin.CanBranch()}
-	if link := compareLink(r); link.IsSet() && s.FromFile() {
+	if link := compareLink(r); link.IsSet() && r.offers(withVariables) {
 		b.compare = button{label: "Compare two versions", link: link}
-	} else if r.addr.Compares() && len(runs) == 1 {
+	} else if r.offers(withWayToPair) {
 		b.compare = button{label: "Show both versions again", link: r.otherPairViewLink("")}
 	}
-	if !s.FromFile() {
+	if r.offers(withAccount) {
 		b.causeURL = places.CauseURL(r.places, s)
 	}
 	b.menus = []menu{{"running", "", "play until", func() templ.Component { return playUntilMenu(newJumpTargets(r, at)) }}}
 	if b.canBranch {
 		b.menus = append(b.menus, menu{"random", "", "random events", func() templ.Component { return randomEventsMenu(cellDropDownOptions(r)) }})
 	}
-	if s.FromFile() {
+	if r.offers(withVariables) {
 		names := followableNamesIn(r.after)
 		b.canFollow = len(names) > 0
 		b.menus = append(b.menus, menu{"names", "", "filter", func() templ.Component { return followNameMenu(names, r.addr.Look.Key) }})
@@ -89,7 +89,7 @@ func newJumpTargets(r *Run, at position) jumpTargets {
 	if n := nextBreakingStep(r); n > 0 {
 		t.nextBreak = button{label: fmt.Sprintf("step %d, which violates a property", n), link: at.link(n)}
 	}
-	if at.step < at.last && r.forecast != nil {
+	if at.step < at.last && r.offers(withAccount) {
 		t.end = button{label: "the end of the timeline", link: at.link(at.last), attributes: stepLinkAttributes(at.last)}
 	}
 	return t

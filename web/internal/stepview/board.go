@@ -23,9 +23,9 @@ type Values struct {
 func NewValues(runs ...*Run) Values {
 	r := runs[0]
 	if len(runs) == 1 {
-		return Values{offersHistory: !r.hidesSpoilers, Boards: newBoards(r, newStepValues(r))}
+		return Values{offersHistory: r.offers(withFuture), Boards: newBoards(r, newStepValues(r))}
 	}
-	v := Values{offersHistory: !r.hidesSpoilers, Boards: newBoards(r, mergePairValues(newStepValues(r), newStepValues(runs[1])))}
+	v := Values{offersHistory: r.offers(withFuture), Boards: newBoards(r, mergePairValues(newStepValues(r), newStepValues(runs[1])))}
 	for i := range v.Boards {
 		v.Boards[i].Captions = []string{r.caption, runs[1].caption}
 	}

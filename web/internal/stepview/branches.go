@@ -55,7 +55,7 @@ func newBranch(r *Run, b address.Branch) (row branch) {
 			row.Begins += " …"
 		}
 		row.Tone, row.Says = describeRunStatus(run)
-		if !r.addr.Scenario.FromFile() {
+		if r.offers(withAccount) {
 			row.Tone, row.Says = describeOwnSteps(r.source.Predict(r.setup, r.addr.Path(b)).ForPages())
 		}
 	})

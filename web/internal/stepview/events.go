@@ -153,7 +153,7 @@ func newEvents(r *Run, enabled []engine.Choice, describe eventDescriber) []Event
 func newEvent(r *Run, number int, c engine.Choice, describe eventDescriber) Event {
 	to := r.addr.Then(c.Event.Event)
 	e := Event{Choice: c, Number: number, Preview: "[]", Link: r.linkAway(to, "e."+c.Event.Code)}
-	if r.isVote {
+	if !r.offers(withEffects) {
 		return e
 	}
 	e.Ahead = r.addr.Step < r.trace.Len() && r.addr.Schedule[r.addr.Step] == c.Event.Event

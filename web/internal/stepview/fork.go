@@ -43,7 +43,7 @@ func forkButton(r *Run) (fork button) {
 // or a comparison.
 func reportForkButton(r *Run) button {
 	report, ok := r.places.ReportRun(r.addr.Scenario)
-	if _, isPreset := matchingPreset(r); !ok || isPreset || r.hidesSpoilers || r.addr.Compares() || fix.Settings(report.Setup, r.setup) != "" {
+	if _, isPreset := matchingPreset(r); !ok || isPreset || !r.offers(withFuture) || r.addr.Compares() || fix.Settings(report.Setup, r.setup) != "" {
 		return button{}
 	}
 	n := 0

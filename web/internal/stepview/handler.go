@@ -12,8 +12,10 @@ import (
 	"interleave/engine/runjson"
 	"interleave/engine/walk"
 	"interleave/web/internal/httpx"
+	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 	"interleave/web/internal/replays"
+	"interleave/web/internal/resolve"
 	"interleave/web/internal/searches"
 )
 
@@ -32,7 +34,7 @@ func (h *Handler) StepPage() http.HandlerFunc {
 			if err != nil {
 				return a, err
 			}
-			return h.resolveReturnChapter(h.resolveTailSteps(a))
+			return h.resolveReturnChapter(h.resolve(a).Asked)
 		},
 		Canonical: func(a address.Address) string {
 			if a.Unknown != nil || a.Lost != "" || a.Notes != nil {
@@ -53,7 +55,7 @@ func (h *Handler) StepPage() http.HandlerFunc {
 		},
 		Fragment: func(r *http.Request, a address.Address) templ.Component { return View(h.NewPage(r, a)) },
 		JSON: func(r *http.Request, a address.Address) any {
-			at, source := a.At(a.Step), h.Replays.Searching(r.Context(), searches.Wait)
+			at, source := resolve.Unmoved(a), h.Replays.Searching(r.Context(), searches.Wait)
 			account := analysis.NewAccount(source, at.InTail(0).At(at.Step))
 			j := runjson.FromAccount(at, account, h.FullURL(r, h.Href(at.Stamped(at.DigestOf(account.Run().Trace.View(a.Step))))))
 			if err := source.Err(); err != nil {
@@ -70,14 +72,27 @@ func (h *Handler) NewPage(r *http.Request, a address.Address) *Page {
 }
 
 func (h *Handler) newPage(r *http.Request, source analysis.Source, a address.Address) *Page {
-	if a.Move.To > 0 {
-		return h.movedPage(r, h.newRun(source, a))
+	meant := h.resolve(a)
+	if meant.Move != nil {
+		return h.newMovedPage(r, source, meant)
 	}
-	return h.pageOfRun(r, h.newRun(source, a))
+	run := h.newRun(source, meant.Shown)
+	p := h.pageWithLink(r, run, run.Stamped())
+	if meant.Refusal != "" {
+		p.requestNotices = append(p.requestNotices, page.Notice{Text: meant.Refusal})
+	}
+	return p
 }
 
-func (h *Handler) pageOfRun(r *http.Request, run *Run) *Page {
-	return h.pageWithLink(r, run, run.Stamped())
+func (h *Handler) resolve(a address.Address) resolve.Run { return resolve.Address(h.Replays, a) }
+
+// ParseShown returns the ordinary address of the run that the step page would show for a request.
+func (h *Handler) ParseShown(r *http.Request) (address.Address, error) {
+	a, err := h.ParseAddress(r, r.URL.RawQuery)
+	if err != nil {
+		return a, err
+	}
+	return h.resolve(a).Shown, nil
 }
 
 // pageWithLink builds the page of a run, whose menu "Share" hands out the given address.
@@ -88,16 +103,19 @@ func (h *Handler) pageWithLink(r *http.Request, run *Run, shared address.Address
 	p.requestNotices = httpx.RequestNotices(r)
 	p.Query.fillAnswer(run, h.queryStatusFunc(a))
 	p.Here, p.Share.Alone = httpx.PrintableLink(link), h.ShareCommand(r)
-	if a.Play.Name == "" {
+	if run.offers(withNotes) {
 		p.Preview = h.LinkPreview(a.Scenario.Issue+": "+p.Heading, p.Headline.Verdict.Key+" "+p.Headline.Verdict.More, h.Href(a))
 	}
 	return p
 }
 
+func (h *Handler) newContext(source analysis.Source, a address.Address) pageContext {
+	return pageContext{places: h.Places, replays: h.Replays, source: source, onFailure: h.Failures.Record,
+		searches: newSearchResults(h.Results.Snapshot(a.Scenario)), kind: kindOf(a)}
+}
+
 func (h *Handler) newRun(source analysis.Source, a address.Address) *Run {
-	run := NewRun(h.Places, h.Replays, a, h.Failures.Record)
-	run.source, run.searches = source, newSearchResults(h.Results.Snapshot(a.Scenario))
-	return run
+	return h.newContext(source, a).shownRun(a)
 }
 
 // resolveReturnChapter returns the address a with a.Left set to the walkthrough chapter from which

@@ -31,10 +31,10 @@ func (h *Handler) askQuestion(ctx context.Context, a address.Address, from strin
 	if len(a.Question) > address.MaxQuestion {
 		a.Question = strings.ToValidUTF8(a.Question[:address.MaxQuestion], "")
 	}
-	if a.Question == "" || a.Compares() || a.Play.Name != "" {
+	if a.Question == "" || !kindOf(a).offers(withQuestions) {
 		return a
 	}
-	run := h.newRun(h.Replays.Known(), a)
+	run := Replay(h.Places, h.Replays, a)
 	b, err := run.Question()
 	if err != nil {
 		return a

@@ -7,6 +7,7 @@ import (
 
 	"interleave/engine/analysis"
 	"interleave/engine/sentences"
+	"interleave/web/internal/resolve"
 	"interleave/web/internal/searches"
 )
 
@@ -43,12 +44,10 @@ func (h *Handler) HandleDanger(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	var line []byte
-	if !a.Scenario.FromFile() {
+	if kindOf(a).offers(withAccount) {
 		source := h.Replays.Searching(r.Context(), searches.Wait)
-		run := h.newRun(source, a.InTail(0).At(a.Step))
-		run.account = analysis.NewAccount(source, run.addr.Alone(run.isSecond)) // not in the wording of pages
-		run.forecast = run.account.Forecast
-		if line, err = json.Marshal(newDangerJSON(run)); err != nil {
+		at := resolve.Unmoved(a).InTail(0).At(a.Step).Alone(a.Look.Run == "b")
+		if line, err = json.Marshal(h.newDangerJSON(analysis.NewAccount(source, at))); err != nil {
 			return err
 		}
 		if err := source.Err(); err != nil {
@@ -61,15 +60,18 @@ func (h *Handler) HandleDanger(w http.ResponseWriter, r *http.Request) error {
 	return nil
 }
 
-func newDangerJSON(r *Run) dangerJSON {
+func (h *Handler) newDangerJSON(account *analysis.Account) dangerJSON {
 	d := dangerJSON{Events: map[string]eventDangerJSON{}}
-	o := cmp.Or(r.outlook(), &analysis.Outlook{})
+	o := cmp.Or(account.Outlook(), &analysis.Outlook{})
+	if o.Failure != nil {
+		h.Failures.Record(o.Failure)
+	}
 	if o.Text != "" {
 		if d.Here = sentences.Sentence(o.Text); o.Failure != nil {
 			d.Note = o.Failure.Error() + "."
 		}
 	}
-	can, _ := r.trace.Next(r.addr.Step)
+	can, _ := account.Run().Trace.Next(account.At.Step)
 	for _, c := range can {
 		danger := dangerAfter[o.After(c.Event.Event)]
 		danger.Text = cmp.Or(dangerLabels[o.Labels[c.Event.Event]], danger.Text)

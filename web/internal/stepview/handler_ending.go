@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"interleave/engine/address"
-	"interleave/engine/analysis"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/searches"
 )
@@ -23,7 +22,7 @@ func (h *Handler) HandleEnding(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	a = h.resolveTailSteps(a)
+	a = h.resolve(a).Asked
 	source := h.Replays.Searching(r.Context(), searches.Wait)
 	if h.newPage(r, source, a); source.Err() != nil { // building the page caches its searches
 		return source.Err()
@@ -54,25 +53,4 @@ func (h *Handler) QueuedPage(r *http.Request, a address.Address) (p *Page, isPen
 	defer cancel()
 	p = h.newPage(r, h.Replays.Searching(ctx, searches.Wait), a)
 	return p, p.hasPendingSearch()
-}
-
-// resolveTailSteps returns the address a with a.Tail, a number of steps into the tail, replaced by
-// the events of those steps, so that each state has one address. Two runs side by side have
-// different tails, so it only limits a.Tail to the longer one. For a file or a challenge it clears
-// a.Tail.
-func (h *Handler) resolveTailSteps(a address.Address) address.Address {
-	forecast := func(second bool) *analysis.Forecast {
-		return analysis.NewPageAccount(h.Replays.Known(), a.Alone(second)).Forecast
-	}
-	switch {
-	case a.Tail == 0:
-		return a
-	case a.Scenario.FromFile() || a.Play.Name != "":
-		return a.InTail(0)
-	case !showsPair(a):
-		return forecast(a.Look.Run == "b").StepInto(a, a.Step+a.Tail)
-	}
-	last := max(lastTailStep(forecast(false)), lastTailStep(forecast(true)))
-	a.Tail = min(a.Tail, last-a.Step)
-	return a
 }

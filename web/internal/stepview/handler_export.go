@@ -11,13 +11,14 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/export"
 	"interleave/engine/sentences"
+	"interleave/web/internal/resolve"
 	"interleave/web/internal/searches"
 )
 
 // HandleExport responds with the requested run as a download. The parameter "format" chooses the
 // kind of file, and defaults to "text".
 func (h *Handler) HandleExport(w http.ResponseWriter, r *http.Request) error {
-	f, file, err := h.buildExportFile(r, cmp.Or(r.URL.Query().Get("format"), "text"))
+	f, file, err := h.buildExportFile(r, cmp.Or(r.URL.Query().Get("format"), "text"), resolve.Unmoved)
 	if err == nil {
 		w.Header().Set("Content-Disposition", `attachment; filename="`+file.Name+`"`)
 		h.Send(w, r, http.StatusOK, f.Type, []byte(file.Content))
@@ -34,7 +35,7 @@ const embedPolicy = "frame-ancestors *; sandbox allow-scripts allow-popups allow
 // because no other page can be framed.
 func (h *Handler) HandleEmbed(w http.ResponseWriter, r *http.Request) error {
 	w.Header().Set("Content-Security-Policy", embedPolicy)
-	f, file, err := h.buildExportFile(r, "html")
+	f, file, err := h.buildExportFile(r, "html", func(a address.Address) address.Address { return h.resolve(a).Shown })
 	if err == nil {
 		h.Send(w, r, http.StatusOK, f.Type, []byte(strings.ReplaceAll(file.Content, `<a href="http`, `<a target="_blank" href="http`)))
 	}
@@ -43,7 +44,7 @@ func (h *Handler) HandleEmbed(w http.ResponseWriter, r *http.Request) error {
 
 // buildExportFile builds, in memory, the export of the run that r addresses. format is the name of
 // an export format, such as "text" or "html", and f is that format.
-func (h *Handler) buildExportFile(r *http.Request, format string) (f export.Format, file export.File, err error) {
+func (h *Handler) buildExportFile(r *http.Request, format string, chooseRun func(address.Address) address.Address) (f export.Format, file export.File, err error) {
 	a, err := h.parseFormAddress(r)
 	if err == nil && a.Unknown != nil {
 		err = &address.Fault{Kind: address.Malformed, Scenario: a.Scenario, Sentence: fmt.Sprintf("%s has no event %s, so this run cannot be saved.", a.Scenario.Issue, engine.Quote(a.Unknown[0]))}
@@ -55,6 +56,6 @@ func (h *Handler) buildExportFile(r *http.Request, format string) (f export.Form
 		return f, file, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario, Sentence: sentences.Sentence(err.Error())}
 	}
 	searching := h.Replays.Searching(r.Context(), searches.Wait)
-	file = f.Write(export.Source{At: a.At(a.Step), Base: h.FullURL(r, h.Path("")), Made: time.Now().Format(time.RFC3339), Searches: searching})
+	file = f.Write(export.Source{At: chooseRun(a), Base: h.FullURL(r, h.Path("")), Made: time.Now().Format(time.RFC3339), Searches: searching})
 	return f, file, searching.Err()
 }

@@ -13,22 +13,16 @@ import (
 // the whole run, so that the teacher can return to it. The page ends at the step shown.
 func (h *Handler) VotePage() http.HandlerFunc {
 	build := func(r *http.Request, a address.Address) *Page {
-		run := h.newRun(h.Replays.Known(), a.Dropped())
-		run.searches, run.hidesSpoilers, run.isVote = searchResults{}, true, true
-		run.wholeRun = &a
-		p := h.pageOfRun(r, run)
+		c := h.newContext(h.Replays.Known(), a)
+		c.votedRun = &a
+		run := c.shownRun(a.Dropped())
+		p := h.pageWithLink(r, run, run.Stamped())
 		p.concealOutlook()
-		p.linkControlsToVotes(h.newRun(h.Replays.Known(), a))
+		p.linkControlsToVotes(Replay(h.Places, h.Replays, a))
 		return p
 	}
 	return httpx.PageHandler(h.Env, httpx.Page[address.Address]{
-		Parse: func(r *http.Request) (address.Address, error) {
-			a, err := h.ParseAddress(r, r.URL.RawQuery)
-			if err != nil {
-				return a, err
-			}
-			return h.MovedRun(h.resolveTailSteps(a)), nil
-		},
+		Parse:     h.ParseShown,
 		Canonical: func(address.Address) string { return "" },
 		Document:  func(r *http.Request, a address.Address) templ.Component { return Document(build(r, a)) },
 		Fragment:  func(r *http.Request, a address.Address) templ.Component { return View(build(r, a)) },

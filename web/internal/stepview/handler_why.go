@@ -40,7 +40,7 @@ func (h *Handler) parseViolation(r *http.Request) (violation, error) {
 	if err != nil {
 		return violation{}, err
 	}
-	if !a.Scenario.Origin.HasRules() {
+	if a = h.resolve(a).Shown; !a.Scenario.Origin.HasRules() {
 		return violation{}, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
 			Sentence: "This file has no properties, so other interleavings cannot be checked."}
 	}

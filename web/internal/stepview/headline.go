@@ -61,7 +61,7 @@ func (h Headline) announcement(r *Run, at position) string {
 		return page.Announcement(step, v.Key, v.More)
 	}
 	changes := ""
-	if r.addr.Scenario.FromFile() {
+	if r.offers(withVariables) {
 		changes = changeSummary(r)
 	}
 	return page.Announcement(step+" "+h.Text+". "+v.Key, v.Hint, v.More, changes)

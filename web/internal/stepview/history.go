@@ -39,7 +39,7 @@ func historyLink(key string) page.Link { return page.Link{Go: "history." + key} 
 // history returns the history that r's address asks for. It is nil if there is none, and if it would
 // give the future away.
 func (r *Run) history() (h *timeline.History) {
-	if key := r.addr.Look.History; key != "" && !r.hidesSpoilers {
+	if key := r.addr.Look.History; key != "" && r.offers(withFuture) {
 		r.tryModelCall(func() { h = summarize(r, key, func() *timeline.History { return r.timeline().History(key) }) })
 	}
 	return h

@@ -58,14 +58,14 @@ func newChoiceGroup(r *Run, title string, sw engine.Switch) choiceGroup {
 // patch, and in a challenge, where it would reveal which one is the patch.
 func isMinorVersion(r *Run, sw engine.Switch, o engine.Option) bool {
 	patched, hasPatch := r.addr.Scenario.Patched()
-	return sw.Version && hasPatch && !r.hidesSpoilers && o.Rejected == "" && o.Key != sw.Choices[0].Key && !patched.Is(sw.Key, o.Key) && !r.setup.Is(sw.Key, o.Key)
+	return sw.Version && hasPatch && r.offers(withFuture) && o.Rejected == "" && o.Key != sw.Choices[0].Key && !patched.Is(sw.Key, o.Key) && !r.setup.Is(sw.Key, o.Key)
 }
 
 // newVersionControls returns the switch "patched" and the menu of versions for a component's node.
 // A challenge gets no such switch, which would give away the answer.
 func newVersionControls(r *Run, component string) versionControls {
 	c := versionControls{id: r.formCommandPrefix() + component, name: r.addr.Scenario.TitleOf(component)}
-	if s, ok := newPatchSwitch(r, component); ok && (!r.hidesSpoilers || r.isVote) {
+	if s, ok := newPatchSwitch(r, component); ok && r.offers(withPatch) {
 		c.patch = &s
 	}
 	if switches := nodeMenuSwitches(r, component); len(switches) > 0 {
@@ -120,7 +120,7 @@ func switchMenuItems(r *Run, sw engine.Switch) []menuItem {
 		if says := describeAloneVersusAll(r, sw, versions, o.Key, setup); says != "" {
 			item.Found = page.SearchSummary{Sign: fix.Sign{Tone: fix.Neutral, Says: says}}
 		}
-		if sw.Version && r.addr.Play.Name == "" {
+		if sw.Version && r.offers(withPatch) {
 			item.OnAll, item.Rejected = applyToAllLink(r, versions, o.Key, setup), o.Rejected
 		}
 		all = append(all, item)

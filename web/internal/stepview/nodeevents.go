@@ -22,7 +22,7 @@ func addEventButtons(r *Run, next []Event, drawn *stage.Stage, o *stage.Options)
 	byNode := map[string][]engine.EventInfo{}
 	for _, e := range r.machine.Events() {
 		if e.Absent == "" && r.offersEvent(e) {
-			if r.addr.Scenario.FromFile() {
+			if r.offers(withVariables) {
 				e = withLabelAsCommand(e)
 			}
 			node := nodeForEvent(r, e)
@@ -36,7 +36,7 @@ func addEventButtons(r *Run, next []Event, drawn *stage.Stage, o *stage.Options)
 	nodes := map[string]*nodeEvents{}
 	for i, n := range drawn.Scene.Nodes {
 		isOwnFault := func(e engine.EventInfo) bool { return e.Sign == engine.Fault && e.Component == n.Key }
-		if len(byNode[n.Key]) > 0 || r.mayInject() && slices.ContainsFunc(r.machine.Events(), isOwnFault) {
+		if len(byNode[n.Key]) > 0 || r.offers(withFaults) && slices.ContainsFunc(r.machine.Events(), isOwnFault) {
 			nodes[n.Key] = newNodeEvents(r, n, byNode[n.Key], next)
 			nodes[n.Key].id, nodes[n.Key].isFirst = o.ID, i == first && !r.isSecond
 		}
@@ -59,8 +59,8 @@ func addEventButtons(r *Run, next []Event, drawn *stage.Stage, o *stage.Options)
 // newNodeEvents returns the buttons of a node. all has the events that it has in this setup.
 func newNodeEvents(r *Run, n scene.Node, all []engine.EventInfo, next []Event) *nodeEvents {
 	s := r.addr.Scenario
-	posed, plays := r.addr.Plays()
-	own := &nodeEvents{key: n.Key, title: s.TitleOf(n.Key), enabled: eventsAtNode(r, next, n.Key), isFromFile: s.FromFile(), showsAll: plays}
+	posed, plays := r.challenge, r.challenge.Name != ""
+	own := &nodeEvents{key: n.Key, title: s.TitleOf(n.Key), enabled: eventsAtNode(r, next, n.Key), isFromFile: r.offers(withVariables), showsAll: plays}
 	if n.Key == otherNode {
 		own.title = n.Title
 	}

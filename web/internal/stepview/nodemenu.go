@@ -92,12 +92,9 @@ func groupByReason(r *Run, cannot []engine.Choice) (all []blockedEvents) {
 	return all
 }
 
-// mayInject reports whether a fault may change a setting. It may not in a challenge, a vote, a comparison or a file.
-func (r *Run) mayInject() bool { return r.guide != nil && !r.addr.Compares() }
-
 // injections returns the faults of all nodes that need another setting after the step shown.
 func (r *Run) injections() []faults.Injection {
-	if r.cachedInjections == nil && r.mayInject() {
+	if r.cachedInjections == nil && r.offers(withFaults) {
 		past := engine.Trace{Machine: r.machine, Steps: r.trace.Steps[:r.addr.Step+1]}
 		_ = engine.Contain(func() { r.cachedInjections = r.replays.Injections(r.setup, past) }) // the page of that setup reports a panic
 	}

@@ -15,7 +15,7 @@ import (
 // outlook returns whether harm can still happen after the step shown. It returns nil if the step
 // has no outlook, for an opened file, and in a challenge.
 func (r *Run) outlook() *analysis.Outlook {
-	if !r.showsTail() {
+	if !r.offers(withAccount | withFuture) {
 		return nil
 	}
 	o := r.account.Outlook()
@@ -31,7 +31,7 @@ func (r *Run) eventHarmLabel(e engine.Event) analysis.Label {
 	switch o := r.outlook(); {
 	case o == nil:
 		return 0
-	case r.guide != nil:
+	case r.offers(withGuide):
 		return r.guide.Label(e)
 	default:
 		return o.Labels[e]
@@ -88,7 +88,7 @@ func accountFormKey(r *Run, account *analysis.Account) string {
 	switch {
 	case account == r.account:
 		return ""
-	case r.caption != "":
+	case r.offers(withSecondRun):
 		return "b"
 	case account == r.account.UnderRole(engine.SetupShipped):
 		return string(engine.SetupShipped)

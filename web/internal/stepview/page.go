@@ -7,7 +7,6 @@ import (
 
 	"github.com/a-h/templ"
 
-	"interleave/engine/address"
 	"interleave/engine/fix"
 	"interleave/web/internal/notesview"
 	"interleave/web/internal/page"
@@ -70,17 +69,17 @@ func (b button) allAttributes() templ.Attributes {
 // short link.
 func (r *Run) Page(link string, short page.ShortForm) *Page {
 	p := &Page{Run: r, Runs: []*Run{r}, Frame: r.places.Frame(pageTitle(r), styleSheets(r)...), Share: r.Share(link, short), Notices: addressNotices(r), Form: r.addressForm()}
-	switch posed, plays := r.addr.Plays(); {
-	case plays:
-		p.buildChallenge(posed)
-	case showsPair(r.addr):
+	switch r.kind {
+	case challengeRun:
+		p.buildChallenge()
+	case modelPair, filePair:
 		p.buildPair()
-	case r.addr.Scenario.FromFile():
+	case fileRun, fileSide:
 		p.buildFile()
 	default:
 		p.buildModel()
 	}
-	if p.Share.HasDraft = p.Challenge == nil; p.Share.HasDraft && len(p.Runs) == 1 {
+	if p.Share.HasDraft = r.offers(withNotes); p.Share.HasDraft && len(p.Runs) == 1 {
 		p.Share.NoteAt = notesview.NoteQuery(addressForNote(r))
 	}
 	p.Timeline, p.Tabs.open = newTimeline(p.position, p.Runs), p.initialTab()
@@ -112,13 +111,11 @@ func (p *Page) hasPendingSearch() bool {
 
 // styleSheets returns the file names of the CSS that r's page needs. An opened file needs one more.
 func styleSheets(r *Run) []string {
-	if r.addr.Scenario.FromFile() {
+	if r.offers(withVariables) {
 		return append(slices.Clip(steppingSheets), "tree.css")
 	}
 	return steppingSheets
 }
-
-func showsPair(a address.Address) bool { return a.Compares() && a.Look.Run != "a" && a.Look.Run != "b" }
 
 func pageTitle(r *Run) string {
 	if r.addr.Step == 0 {

@@ -114,10 +114,8 @@ func (c *Challenge) addFollowUpLinks(r *Run) {
 
 // buildChallenge fills the page of a challenge, without anything that reveals the answer. The
 // player chooses either events or versions.
-func (p *Page) buildChallenge(posed engine.Posed) {
-	r := p.Run
-	r.searches, r.hidesSpoilers = searchResults{}, true
-	r.loadAccount()
+func (p *Page) buildChallenge() {
+	r, posed := p.Run, p.Run.challenge
 	c := newChallenge(r, posed)
 	p.Challenge, p.position = c, newPosition(r)
 	p.Title, p.Heading = fmt.Sprintf("%s, %s · Interleave", r.addr.Scenario.Issue, sentences.Uncapitalize(c.title)), r.addr.Scenario.Title
@@ -128,9 +126,6 @@ func (p *Page) buildChallenge(posed engine.Posed) {
 	}
 	p.Headline.Verdict, p.Announcement = v, page.Announcement(v.Key, joinNonEmpty(" ", c.happened, c.patchActs, v.More))
 
-	if c.IsTask() {
-		prepareTaskStage(r, posed)
-	}
 	drawn, o := stageCopyAndOptions(r)
 	if !c.Mends() {
 		o.Head, p.Next = nil, newEvents(r, offeredChoices(r, posed), fillUndoWarning)
@@ -156,7 +151,7 @@ func fillUndoWarning(r *Run, e *Event, _ address.Address) {
 }
 
 // isSpoiler reports whether a cell would give away the result of an event in a challenge.
-func (r *Run) isSpoiler(c engine.Cell) bool { return r.hidesSpoilers && c.Ahead }
+func (r *Run) isSpoiler(c engine.Cell) bool { return !r.offers(withFuture) && c.Ahead }
 
 // progressMessage returns the status line of an unsolved challenge, such as "3 events so far, 1 hint."
 func (c *Challenge) progressMessage() string {

@@ -18,7 +18,6 @@ import (
 // buildFile fills the page of an opened file: a trace, a log or a state graph.
 func (p *Page) buildFile() {
 	r, s := p.Run, p.Run.addr.Scenario
-	r.isAskable = !r.addr.Compares()
 	p.position = newPosition(r)
 	p.buildFileBar(s.Switches) // its other settings stand above the stage
 	p.Query, p.Next = newQuery(r), newNextEvents(r, fillEventEffects)
@@ -67,7 +66,7 @@ func (p *Page) buildRecording() {
 		p.Tabs.add(p.rulesTab())
 	}
 	switch first := r.firstViolationStep(); {
-	case r.addr.Compares():
+	case r.offers(withWayToPair):
 		p.Headline.addButton("main-button", "Compare both versions", r.otherPairViewLink(""))
 	case first > r.addr.Step:
 		p.Headline.addButton("main-button", "Watch it fail", page.Link{Href: r.places.Href(r.addr.At(first)) + places.WatchFragment})

@@ -8,20 +8,9 @@ import (
 // buildModel fills the page of one run of a model.
 func (p *Page) buildModel() {
 	r := p.Run
-	r.isAskable = !r.addr.Compares()
-	r.loadAccount()
-	switch {
-	case r.isMoved:
-		r.guide = r.account.GuideToEndings()
-	case !r.isVote:
-		r.guide, r.isOwn = r.account.Guide(), !followsPreset(r)
-		if way := r.shortcutToDecidedHarm(); way != nil {
-			r.guide.Way = way
-		}
-	}
 	p.position = newPosition(r)
 	p.buildBarAndNarrator()
-	if r.isVote { // concealOutlook words the rest
+	if !r.offers(withGuide) { // concealOutlook words the rest
 		p.Headline = Headline{Text: modelStepHeadline(r)}
 	} else {
 		p.setModelHeadline()

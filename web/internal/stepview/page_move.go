@@ -6,74 +6,27 @@ import (
 
 	"github.com/a-h/templ"
 
-	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/sentences"
 	"interleave/engine/timeline"
 	"interleave/web/internal/page"
 	"interleave/web/internal/reorder"
+	"interleave/web/internal/resolve"
 )
 
 // maxTriedEvents bounds the key events among which "Why?" looks for one whose move helps.
 const maxTriedEvents = 8
 
-// A movedEvent is the event of a run at another moment, with its strips. Those depend only on the original
-// run and the event, so they hold still while the moment changes.
+// A movedEvent is the event of a run at another moment, with its strips.
 type movedEvent struct {
-	original   *Run // at the step of the event
-	strips     []reorder.Strip
-	shownStrip int
-	moment     reorder.Moment // it is possible
+	*resolve.Move
+	original, result *Run // each at the step of the event
 }
 
-// canMove reports whether the event of a step of r or of its tail can be moved. r must have its account.
+// canMove reports whether the event of a step of r or of its tail can be moved.
 func canMove(r *Run, step int) bool {
 	return step > 0 && step <= lastTailStep(r.forecast) && r.forecast.Trace.Steps[step].Happened()
-}
-
-// hasStrips reports whether the page of an address can move events.
-func hasStrips(a address.Address) bool {
-	return !a.Scenario.FromFile() && !a.Compares() && a.Play.Name == ""
-}
-
-// newMovedEvent returns what the address of r asks to move, or else a sentence on why that is not possible.
-func newMovedEvent(r *Run) (*movedEvent, string) {
-	if !hasStrips(r.addr) {
-		return nil, "Only an event of a single run of a model can be moved."
-	}
-	r.loadAccount()
-	step, want := r.addr.Step, r.addr.Move
-	if !canMove(r, step) {
-		return nil, fmt.Sprintf("No event happens at step %d, so none is moved.", step)
-	}
-	m := &movedEvent{original: r}
-	m.strips = summarize(r, fmt.Sprint("strips ", step), func() []reorder.Strip {
-		var setups []engine.Setup
-		for _, box := range r.account.GuideToEndings().Boxes {
-			setups = append(setups, box.Setup)
-		}
-		return reorder.Strips(r.forecast, step, setups...)
-	})
-	if want.IsPatched {
-		m.shownStrip = len(m.strips) - 1
-	}
-	for _, moment := range m.strips[m.shownStrip].Moments {
-		if moment.To == want.To && moment.IsPossible() {
-			m.moment = moment
-			return m, ""
-		}
-	}
-	return nil, fmt.Sprintf("The event of step %d cannot be moved to step %d, so this is the original run.", step, want.To)
-}
-
-// result returns the ordinary address of the new run, at the moved event. The original run is a branch of it.
-func (m *movedEvent) result() address.Address {
-	at := m.original.addr
-	to := address.Of(at.Scenario, m.strips[m.shownStrip].Setup, m.moment.Schedule)
-	to.Preset, to.Left = at.Preset, at.Left
-	to.Branches = at.Onto(to.Schedule, to.Step).Branches
-	return to.At(m.moment.Step)
 }
 
 // stripsAddress returns the address that opens the strips for a step of r or of its tail.
@@ -84,7 +37,7 @@ func stripsAddress(r *Run, step int) address.Address {
 // moveButton returns the link that opens the strips, or the zero button unless the step shown is a key event.
 func moveButton(r *Run, events []timeline.Event) button {
 	isKey := slices.ContainsFunc(events, func(e timeline.Event) bool { return e.Step == r.addr.Step })
-	if !isKey || r.guide == nil || !hasStrips(r.addr) || !canMove(r, r.addr.Step) {
+	if !isKey || !r.offers(withStrips) || !canMove(r, r.addr.Step) {
 		return button{}
 	}
 	return button{id: "move-event", label: "Move this event", link: page.Link{Href: r.places.Href(stripsAddress(r, r.addr.Step))}}
@@ -106,7 +59,7 @@ func helpfulMove(r *Run, failure int) address.Address {
 // helpfulMoveButton returns the offer of "Why?". The event is chosen only when it is pressed, since that takes many replays.
 func (nr *narrator) helpfulMoveButton(e analysis.Explanation) button {
 	r := nr.run
-	if e.Of != r.account || e.HarmStep <= 0 || nr.givesOutlooks() || !hasStrips(r.addr) || r.isMoved {
+	if e.Of != r.account || e.HarmStep <= 0 || nr.givesOutlooks() || !r.offers(withStrips) {
 		return button{}
 	}
 	return button{id: "move-failure", label: "↔ Move an event", link: page.Link{Go: fmt.Sprint("move.", e.HarmStep)}}
@@ -116,7 +69,7 @@ func (nr *narrator) helpfulMoveButton(e analysis.Explanation) button {
 func (m *movedEvent) drawing() timeline.Drawing {
 	r := m.original
 	d := timeline.Drawing{Tracks: []timeline.Track{{Run: r.timeline()}}, Step: r.addr.Step, Last: lastTailStep(r.forecast), Tools: stripTools(m)}
-	for i := range m.strips {
+	for i := range m.Strips {
 		d.Strips = append(d.Strips, m.drawStrip(i))
 	}
 	d.Control = func(step int, class string, attributes templ.Attributes) templ.Component {
@@ -126,18 +79,18 @@ func (m *movedEvent) drawing() timeline.Drawing {
 	return d
 }
 
-func (m *movedEvent) hasMoved() bool { return m.moment.To != m.original.addr.Step }
+func (m *movedEvent) hasMoved() bool { return m.Moment.To != m.original.addr.Step }
 
 // caption says what the move has done, and that it proves nothing about other orders.
 func (m *movedEvent) caption() (result, caveat string) {
 	result, caveat = "What if this event came earlier or later?", "Click a strip to see that run."
 	if m.hasMoved() {
-		result, caveat = fmt.Sprintf("Moved from step %d to %d: %s.", m.original.addr.Step, m.moment.Step, m.stretchOf(m.moment).Text), "This is one run; Check tries all."
+		result, caveat = fmt.Sprintf("Moved from step %d to %d: %s.", m.original.addr.Step, m.Moment.Step, m.stretchOf(m.Moment).Text), "This is one run; Check tries all."
 	}
 	switch {
-	case m.moment.LeftOut > 0:
-		caveat = sentences.Count(m.moment.LeftOut, "event", "events") + " became impossible."
-	case !m.strips[m.shownStrip].Helps():
+	case m.Moment.LeftOut > 0:
+		caveat = sentences.Count(m.Moment.LeftOut, "event", "events") + " became impossible."
+	case !m.Strips[m.ShownStrip].Helps():
 		caveat = "No position shown ends well."
 	}
 	return result, caveat

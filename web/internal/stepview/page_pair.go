@@ -17,13 +17,11 @@ import (
 // buildPair fills the page of one schedule in two setups, side by side.
 func (p *Page) buildPair() {
 	a, s := p.Run, p.Run.addr.Scenario
-	b := newRun(a.places, a.replays, a.addr, true, a.onFailure)
-	b.searches, b.source, b.hidesSpoilers, b.isVote = a.searches, a.source, a.hidesSpoilers, a.isVote
-	a.caption, b.caption = setupCaptions(a.setup, b.setup)
+	b := a.newRun(a.addr, true)
 	p.Runs = []*Run{a, b}
 	first := runPair{a, b}.firstDifferingNode()
 
-	if s.FromFile() {
+	if a.offers(withVariables) {
 		p.position, p.Stage.legend = newPosition(a, b), stage.TreeLegend(false)
 		p.buildFileBar(s.Choosable())
 		p.setHeadline(fileHeadline(a), runPair{a, b}.firstDifferenceVerdict())
@@ -34,16 +32,16 @@ func (p *Page) buildPair() {
 	p.Next = pair.nextEvents()
 	p.linkEventsToVotes()
 	p.Stage.sides = []stageSide{pair.newStageSide(0, p.Next, first), pair.newStageSide(1, p.Next, first)}
-	if !s.FromFile() {
+	if a.offers(withAccount) {
 		p.Stage.legend = p.legend(p.Stage.sides[0].signs | p.Stage.sides[1].signs)
 	}
 	steps := p.stepsTab(func(steps *Steps) {
-		if s.FromFile() { // it has no menu of runs
+		if a.offers(withVariables) { // it has no menu of runs
 			steps.branches = newBranchList(pair.a)
 		}
 	})
 	switch {
-	case !s.FromFile():
+	case a.offers(withAccount):
 		p.Tabs.add(p.whyTab(), p.valuesTab(), steps, p.logTab())
 	case s.Origin.HasRules():
 		p.Tabs.add(p.valuesTab(), p.rulesTab(), steps)
@@ -57,9 +55,6 @@ func (p *Page) buildPair() {
 // own tail that far.
 func (p *Page) buildModelPair() {
 	at := p.Run.addr
-	for _, r := range p.Runs {
-		r.loadAccount()
-	}
 	p.position = newPosition(p.Runs...)
 	if at.Tail > 0 {
 		p.Runs = []*Run{p.Runs[0].advanceIntoTail(at.Tail), p.Runs[1].advanceIntoTail(at.Tail)}
@@ -86,7 +81,7 @@ func (rp runPair) newStageSide(i int, next []Event, first string) stageSide {
 	if r.addr.Scenario.Origin.CanBranch() {
 		addEventButtons(r, next, &drawn, &o)
 	}
-	if r.addr.Scenario.FromFile() {
+	if r.offers(withVariables) {
 		filterVariables(r, &drawn)
 	}
 	side := stageSide{drawing: drawn.Render(o), signs: drawn.UsedSigns(o), caption: button{label: sentences.Capitalize(r.caption), link: r.otherPairViewLink(singleRunLooks[i])}}
@@ -193,7 +188,7 @@ func eventsOfOneRun(r *Run, enabled []engine.Choice, offset int) []Event {
 // runStatusLabel returns the colour and the short status above the stage of r, one of two compared
 // runs, such as "a failure is inevitable" or "violation at step 4". The status may be "".
 func runStatusLabel(r *Run) (fix.Tone, string) {
-	if r.forecast == nil {
+	if !r.offers(withAccount) {
 		if n := r.firstViolationStep(); n >= 0 {
 			return fix.Bad, fmt.Sprintf("violation at step %d", n)
 		}

@@ -7,8 +7,6 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/compare"
-	"interleave/engine/stage"
-	"interleave/engine/walk"
 	"interleave/web/internal/places"
 	"interleave/web/internal/setupwords"
 )
@@ -45,15 +43,6 @@ func describePatch(r *Run, task engine.Posed) string {
 	return says + setupwords.Spell(r.addr.Scenario, r.forecast.ActsLine()) + "."
 }
 
-// prepareTaskStage leaves out of r's stage what the lesson has left out, and marks the values that
-// the patch has changed.
-func prepareTaskStage(r *Run, task engine.Posed) {
-	if task.Solution == "" {
-		r.tryModelCall(func() { stage.NewAnnotator(r.account).Annotate(r.Stage(), r.addr.Step) })
-	}
-	r.cachedStage = r.Stage().Cut(walk.WithoutOmitted(r.addr.Scenario))
-}
-
 // isPatched reports whether a component runs another version than in the task to cause the bug.
 func isPatched(r *Run, component string) bool {
 	bug, ok := places.BugChallenge(r.addr.Scenario)
@@ -74,8 +63,7 @@ func offeredChoices(r *Run, c engine.Posed) []engine.Choice {
 // offersEvent reports whether the page offers an event. The task of a lesson offers only the events
 // of its buttons.
 func (r *Run) offersEvent(e engine.EventInfo) bool {
-	c, _ := r.addr.Plays()
-	return !c.IsTask() || c.Button(e.Code) >= 0
+	return !r.challenge.IsTask() || r.challenge.Button(e.Code) >= 0
 }
 
 // planTaskSlots gives a node one slot for each button of a task that its events are on.

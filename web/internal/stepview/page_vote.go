@@ -9,7 +9,7 @@ import (
 )
 
 // concealOutlook takes from a page all that tells where the next events lead. The tail, the guide and
-// the effects of each event are left out while it is built: see Run.hidesSpoilers and Run.isVote.
+// the effects of each event are left out while it is built: see hiddenByVote.
 func (p *Page) concealOutlook() {
 	p.setHeadline(p.Headline.Text, newVerdict(fix.Question, "The vote is open: which event do you choose?"))
 	p.Headline.walkthrough = ""
@@ -45,7 +45,7 @@ func (p *Page) linkControlsToVotes(whole *Run) {
 // linkEventsToVotes does the same for the events of a vote. It must be called before the stage is built,
 // whose buttons copy the links.
 func (p *Page) linkEventsToVotes() {
-	whole := p.Run.wholeRun
+	whole := p.Run.votedRun
 	if whole == nil {
 		return
 	}

@@ -26,7 +26,7 @@ type player struct {
 func newPlayer(runs []*Run) *player {
 	r := runs[0]
 	p := &player{nextBreak: nextBreakingStep(r), changed: changedCellKeys(r)}
-	if r.guide != nil {
+	if r.offers(withGuide) {
 		r.tryModelCall(func() {
 			p.caption = playCaption(r)
 			p.known = summarize(r, "known", func() []int { return knownKeyEvents(r) })
@@ -146,7 +146,7 @@ func convergingRunButton(r *Run) button {
 // nextBreakingStep returns the next step that breaks a rule, or 0 if none does.
 func nextBreakingStep(r *Run) int {
 	for _, n := range r.timeline().Violations {
-		if n > r.addr.Step && !r.hidesSpoilers {
+		if n > r.addr.Step && r.offers(withFuture) {
 			return n
 		}
 	}

@@ -20,7 +20,7 @@ func newPosition(runs ...*Run) position {
 	p := position{run: first, step: first.addr.Step + first.addr.Tail, runLength: first.trace.Len(), last: first.trace.Len()}
 	p.last = max(p.last, p.step) // a vote may be opened within a tail
 	for _, r := range runs {
-		if r.showsTail() && !r.skipsTailForWayToHarm() {
+		if r.offers(withAccount|withFuture) && !r.skipsTailForWayToHarm() {
 			p.last = max(p.last, lastTailStep(r.ahead()))
 		}
 	}
@@ -43,7 +43,7 @@ func (p position) link(n int) page.Link {
 	case n <= p.runLength:
 	case r.wayToHarm() != nil:
 		return page.Link{Href: r.places.Href(r.ahead().StepInto(to, n))}
-	case r.caption != "": // each of two runs has its own tail
+	case r.offers(withSecondRun): // each of two runs has its own tail
 		to = to.InTail(n - p.runLength)
 	default:
 		to = r.forecast.StepInto(to, n)
@@ -53,7 +53,7 @@ func (p position) link(n int) page.Link {
 
 // linkIfReachable returns the link to step n. It is unset if n is the step shown or does not exist.
 func (p position) linkIfReachable(n int) page.Link {
-	task, _ := p.run.addr.Plays()
+	task := p.run.challenge
 	if n < 0 || n > p.last || n == p.step || task.IsTask() && n < min(p.step, len(task.Events)) {
 		return page.Link{}
 	}

@@ -22,7 +22,7 @@ func newRuleLists(runs []*Run) []ruleList {
 	var all []ruleList
 	for _, run := range runs {
 		list := ruleList{heading: rulesHeading(run)}
-		task, _ := run.addr.Plays()
+		task := run.challenge
 		if task.IsTask() {
 			list.heading = "The property to violate"
 		}
@@ -113,7 +113,7 @@ func newRule(run *Run, i int) rule {
 		r.Mark, r.Tone, r.Word, r.When = "○", fix.Neutral, "false, but not required", "False here, but this version is not required to satisfy it."
 		return r
 	}
-	if v.Outcome == engine.Broken && run.forecast != nil && run.forecast.IsCause(v.Property) {
+	if v.Outcome == engine.Broken && run.offers(withAccount) && run.forecast.IsCause(v.Property) {
 		r.Mark, r.Tone, r.Word = fix.Warning.Mark(), fix.Warning, "violated, which is a latent defect"
 	}
 	if v.Kind == engine.KindEventually && v.Outcome != engine.Broken {

@@ -1,8 +1,8 @@
 // Package stepview serves the step page, which shows one state of a run.
 //
-// Begin with [Handler.StepPage]. It replays the address as a [Run], and [Run.Page] builds a [Page]
-// from that. There are four kinds of page, each with a builder in page_KIND.go: a model, an opened
-// file, a pair of runs and a challenge.
+// Begin with [Handler.StepPage]. Package resolve says which run the address means. That is replayed
+// as a [Run], and [Run.Page] builds a [Page] from it. kind.go lists what each kind of page offers, and
+// page_*.go have the builders: of a model, an opened file, a pair of runs and a challenge.
 //
 // A page consists of plain values: [Bar], [Headline], [Stage], [Timeline] and one for each tab.
 // X.go makes such a value from a Run, and X.templ renders it. Only handler*.go read requests and
@@ -10,6 +10,7 @@
 package stepview
 
 import (
+	"cmp"
 	"fmt"
 
 	"interleave/engine"
@@ -28,55 +29,90 @@ import (
 // the page of a run of 2,000 events would take megabytes.
 const maxLinkedEvents = 200
 
-// Run is one replay of an address, at the step that the address shows. A comparison has two Runs.
-//
-// trace has all steps, as package analysis judges them. before and after are its views at
-// beforeStep and addr.Step.
-type Run struct {
-	places     *places.Places
-	replays    *replays.Cache
-	source     analysis.Source // supplies the replays and searches for account
-	onFailure  func(*engine.Failure)
-	addr       address.Address
-	isSecond   bool         // it is the second run of the address
-	setup      engine.Setup // in which the schedule is replayed
-	machine    engine.Machine
-	analysis   *analysis.Run
-	trace      engine.Trace
-	beforeStep int // the step with which the one shown is compared
+// A pageContext is what the runs of one page have in common.
+type pageContext struct {
+	places    *places.Places
+	replays   *replays.Cache
+	source    analysis.Source // supplies replays and searches
+	searches  searchResults   // looks up the results of earlier searches
+	onFailure func(*engine.Failure)
+	kind      kind
+	votedRun  *address.Address // while a vote is open: the run with its steps ahead
+}
 
-	before, after           engine.View
+// Run is one replay of an address, at the step that the address shows. A comparison has two Runs.
+// It is complete when it is made: only its caches change later.
+type Run struct {
+	pageContext
+	addr     address.Address
+	isSecond bool         // it is the second run of the address
+	setup    engine.Setup // in which the schedule is replayed
+	machine  engine.Machine
+	analysis *analysis.Run
+	trace    engine.Trace // all steps, as package analysis judges them
+
+	beforeStep    int         // the step with which the one shown is compared
+	before, after engine.View // at beforeStep and addr.Step
+
+	account   *analysis.Account  // see withAccount
+	forecast  *analysis.Forecast // that of the account
+	guide     *analysis.Guide    // see withGuide
+	challenge engine.Posed       // the zero value outside a challenge
+	caption   string             // its name beside a second run, such as "unpatched"; otherwise ""
+	isOwn     bool               // it has outlooks and is no preset, so nothing is drawn after its last event
+
 	beforeCells, afterCells cellIndex
 	cachedStage             *stage.Stage       // see Stage
 	cachedInjections        []faults.Injection // see injections
 	cachedTimeline          *timeline.Run      // see timeline
-	timelineOf              *analysis.Forecast // from which cachedTimeline was made
-
-	// Set according to the kind of page, before any part of it is built:
-	searches      searchResults      // looks up the results of earlier searches
-	account       *analysis.Account  // nil for an opened file
-	forecast      *analysis.Forecast // that of the account
-	guide         *analysis.Guide    // nil unless the page shows one run of a model, outside a challenge
-	caption       string             // its name in a comparison, such as "unpatched"; otherwise ""
-	isOwn         bool               // it has a guide and is no preset, so nothing is drawn after its last event
-	isMoved       bool               // it results from moving an event, so its boxes say how it ends
-	isAskable     bool               // a reader can put its values into a question
-	hidesSpoilers bool               // in a challenge or a vote: hide the tail, and cells that reveal a result
-	isVote        bool               // also hide what each next event would do
-	wholeRun      *address.Address   // in a vote outside a tail: with the steps ahead
 }
 
-// NewRun replays the run that an address shows, or the first of two that it shows side by side.
+// NewRun replays and judges the run that an address shows, or the first of two that it shows side by side.
 // onFailure is called when the model fails in one part of the page; the rest is still built.
 func NewRun(p *places.Places, r *replays.Cache, a address.Address, onFailure func(*engine.Failure)) *Run {
-	return newRun(p, r, a, a.Look.Run == "b", onFailure)
+	return pageContext{places: p, replays: r, source: r.Known(), onFailure: onFailure, kind: kindOf(a)}.shownRun(a)
 }
 
-func newRun(p *places.Places, r *replays.Cache, a address.Address, second bool, onFailure func(*engine.Failure)) *Run {
-	run := analysis.ReplayWith(r.Replay, a.Alone(second))
+// Replay is like [NewRun], but judges nothing, so the result has no [Run.Page].
+func Replay(p *places.Places, r *replays.Cache, a address.Address) *Run {
+	return pageContext{places: p, replays: r, kind: bareReplay}.shownRun(a)
+}
+
+func (c pageContext) shownRun(a address.Address) *Run { return c.newRun(a, a.Look.Run == "b") }
+
+func (c pageContext) newRun(a address.Address, isSecond bool) *Run {
+	r := c.replay(a, isSecond)
+	if r.offers(withAccount) {
+		r.account = analysis.NewPageAccount(r.source, a.Alone(isSecond))
+		r.forecast = r.account.Forecast
+	}
+	switch {
+	case r.offers(withOutlooks):
+		r.guide, r.isOwn = r.account.Guide(), !followsPreset(r)
+		r.guide.Way = cmp.Or(r.shortcutToDecidedHarm(), r.guide.Way)
+	case r.offers(withGuide):
+		r.guide = r.account.GuideToEndings()
+	}
+	return r
+}
+
+// replay returns a Run without its account and its guide.
+func (c pageContext) replay(a address.Address, isSecond bool) *Run {
+	run := analysis.ReplayWith(c.replays.Replay, a.Alone(isSecond))
 	t, from := run.Trace, max(0, a.Step-1)
-	return &Run{places: p, replays: r, source: r.Known(), onFailure: onFailure, addr: a, isSecond: second, setup: run.Setup, machine: t.Machine,
+	r := &Run{pageContext: c, addr: a, isSecond: isSecond, setup: run.Setup, machine: t.Machine,
 		analysis: run, trace: t, beforeStep: from, before: t.View(from), after: t.View(a.Step)}
+	r.challenge, _ = a.Plays()
+	if !r.offers(withFuture) {
+		r.searches = searchResults{}
+	}
+	if r.offers(withSecondRun) {
+		first, second := setupCaptions(a.Setup, a.Second)
+		if r.caption = first; isSecond {
+			r.caption = second
+		}
+	}
+	return r
 }
 
 // Trace returns the replayed run.

@@ -9,6 +9,7 @@ import (
 	"interleave/engine/fix"
 	"interleave/engine/scene"
 	"interleave/engine/stage"
+	"interleave/engine/walk"
 )
 
 // Stage is the drawing of one run, or of two side by side.
@@ -31,12 +32,23 @@ func singleStage(drawing, legend templ.Component) Stage {
 	return Stage{sides: []stageSide{{drawing: drawing}}, legend: legend}
 }
 
-// Stage returns the drawing of the step that is shown.
+// Stage returns the drawing of the step that is shown, with its outcome.
 func (r *Run) Stage() *stage.Stage {
-	if r.cachedStage == nil {
-		r.cachedStage = stage.New(r.addr.Scenario, r.trace, r.addr.Step, r.beforeStep)
+	if r.cachedStage != nil {
+		return r.cachedStage
 	}
-	return r.cachedStage
+	drawn := stage.New(r.addr.Scenario, r.trace, r.addr.Step, r.beforeStep)
+	switch isTaskWithPatch := r.challenge.IsTask() && r.challenge.Solution == ""; {
+	case r.offers(withAccount|withFuture) || isTaskWithPatch:
+		r.tryModelCall(func() { stage.NewAnnotator(r.account).Annotate(drawn, r.addr.Step) })
+	case r.offers(withAccount):
+		drawn.Judge(r.forecast.At(r.addr.Step))
+	}
+	if r.challenge.IsTask() {
+		drawn = drawn.Cut(walk.WithoutOmitted(r.addr.Scenario))
+	}
+	r.cachedStage = drawn
+	return drawn
 }
 
 // stageCopyAndOptions returns a copy of the stage that the caller may change, and render options
@@ -51,7 +63,7 @@ func stageCopyAndOptions(r *Run) (stage.Stage, stage.Options) {
 			return r.isCellFollowed(cell)
 		}
 	}
-	if r.hidesSpoilers {
+	if !r.offers(withFuture) {
 		o.Hide = func(key string) bool {
 			cell, _ := r.cellAfter(key)
 			return r.isSpoiler(cell)
@@ -79,7 +91,7 @@ func (p *Page) legend(drawn stage.Signs) templ.Component {
 	signs := drawn
 	for _, r := range p.Runs {
 		band := r.timeline().Band(p.position.lastDrawn())
-		if r.hidesSpoilers {
+		if !r.offers(withFuture) {
 			band = band.Blind()
 		}
 		signs |= band.Signs()
@@ -90,7 +102,7 @@ func (p *Page) legend(drawn stage.Signs) templ.Component {
 			if e == nil {
 				continue
 			}
-			if style, ok := e.labelStyle(p.Run.addr.Scenario.FromFile()); ok && !slices.Contains(used, style) {
+			if style, ok := e.labelStyle(p.Run.offers(withVariables)); ok && !slices.Contains(used, style) {
 				used = append(used, style)
 			}
 		}

@@ -33,7 +33,7 @@ type Steps struct {
 func newSteps(runs []*Run, at position) Steps {
 	first, sc := runs[0], runs[0].addr.Scenario
 	s := Steps{start: at.stepControlFor(0), end: at.stepControlFor(at.last)}
-	if ahead := first.trace.Len() - first.addr.Step; ahead > 0 && !first.hidesSpoilers && sc.Origin.CanBranch() {
+	if ahead := first.trace.Len() - first.addr.Step; ahead > 0 && first.offers(withFuture) && sc.Origin.CanBranch() {
 		s.forget = button{label: "Discard " + sentences.Count(ahead, "later step", "later steps"), link: first.link(first.addr.Dropped(), "drop")}
 	}
 	if !first.hasLongAddress() || first.addr.Look.Diagram { // drawing walks through the whole run, at every step
@@ -66,7 +66,7 @@ func newKeyEventList(r *Run, at position) keyEventList {
 	i, _ := slices.BinarySearchFunc(all, at.step, func(e timeline.Event, step int) int { return e.Step - step })
 	var reached templ.Attributes // of the last event up to the step shown
 	for _, e := range all[max(0, i-eachSide):min(len(all), i+eachSide)] {
-		if e.Step <= at.last && !r.hidesSpoilers {
+		if e.Step <= at.last && r.offers(withFuture) {
 			label := fmt.Sprintf("%d. %s", e.Step, joinNonEmpty(": ", r.addr.Scenario.TitleOf(e.Node), e.Text()))
 			link := page.Link{Go: fmt.Sprint("k.", e.Step)} // shorter than the address
 			if e.Step > at.runLength {

@@ -14,10 +14,10 @@ import (
 
 // drawStrip joins the moments of a strip that have the same result.
 func (m *movedEvent) drawStrip(i int) timeline.Strip {
-	strip := m.strips[i]
+	strip := m.Strips[i]
 	drawn := timeline.Strip{Title: cmp.Or(roleWord(strip.Setup), "this version")}
-	if i == m.shownStrip {
-		drawn.Shown = m.moment.To
+	if i == m.ShownStrip {
+		drawn.Shown = m.Moment.To
 	}
 	for _, moment := range strip.Moments {
 		part := m.stretchOf(moment)
@@ -65,7 +65,7 @@ func (m *movedEvent) stretchOf(moment reorder.Moment) timeline.Stretch {
 // resultOf says what the event does at a moment, such as "refused". It is "" if it does the same at all.
 func (m *movedEvent) resultOf(moment reorder.Moment) string {
 	doesOther := func(other reorder.Moment) bool { return other.Name != "" && other.Name != moment.Name }
-	if !slices.ContainsFunc(m.strips, func(s reorder.Strip) bool { return slices.ContainsFunc(s.Moments, doesOther) }) {
+	if !slices.ContainsFunc(m.Strips, func(s reorder.Strip) bool { return slices.ContainsFunc(s.Moments, doesOther) }) {
 		return ""
 	}
 	_, result, _ := strings.Cut(moment.Name, ": ")

@@ -41,7 +41,7 @@ func nextEventText(f *analysis.Forecast, step int) string {
 func newTimeline(at position, runs []*Run) Timeline {
 	first := runs[0]
 	t := Timeline{step: at.step, runLength: at.runLength, last: at.last, fork: forkButton(at.run)}
-	t.drawing = timeline.Drawing{Step: at.step, Last: at.lastDrawn(), Grows: at.run.isOwn, Conceals: first.hidesSpoilers, ID: "mark-"}
+	t.drawing = timeline.Drawing{Step: at.step, Last: at.lastDrawn(), Grows: at.run.isOwn, Conceals: !first.offers(withFuture), ID: "mark-"}
 	for _, b := range at.run.addr.Branches {
 		t.drawing.Forks = append(t.drawing.Forks, b.Step)
 	}
@@ -56,10 +56,10 @@ func newTimeline(at position, runs []*Run) Timeline {
 	skips := t.drawing.Skips()
 	next := stepPast(skips, at.step, +1)
 	t.back, t.next = at.stepControlFor(stepPast(skips, at.step, -1)), at.stepControlFor(next)
-	if first.guide != nil && at.step < at.last {
+	if first.offers(withGuide) && at.step < at.last {
 		t.nextEvent = setupwords.Spell(first.addr.Scenario, nextEventText(first.ahead(), next))
 	}
-	if !first.hidesSpoilers {
+	if first.offers(withFuture) {
 		t.player, t.histories = newPlayer(runs), newHistoryMenu(at, t.drawing.Tracks[0].History)
 		t.drawing.Control = func(step int, class string, attributes templ.Attributes) templ.Component {
 			return page.Control(at.link(step), class, attributes)
@@ -123,9 +123,9 @@ func (t Timeline) lanes() templ.Component {
 
 // timeline returns the key events and windows of r and of what follows it.
 func (r *Run) timeline() *timeline.Run {
-	if r.cachedTimeline == nil || r.timelineOf != r.ahead() {
-		r.timelineOf, r.cachedTimeline = r.ahead(), summarize(r, "", func() *timeline.Run {
-			if r.forecast == nil {
+	if r.cachedTimeline == nil {
+		r.cachedTimeline = summarize(r, "", func() *timeline.Run {
+			if !r.offers(withAccount) {
 				return timeline.OfTrace(r.addr.Scenario, r.trace)
 			}
 			return timeline.OfForecast(r.ahead())

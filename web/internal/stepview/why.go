@@ -105,7 +105,7 @@ func (nr *narrator) newWhyAnswer(rule string) *Answer {
 // happened goes before one that may still follow.
 func (nr *narrator) explain(rule string) analysis.Explanation {
 	r := nr.run
-	if r.guide == nil {
+	if !r.offers(withGuide) {
 		return r.account.Explain(rule)
 	}
 	e := r.guide.Explain(rule)
@@ -153,7 +153,9 @@ func (nr *narrator) stepLink(account *analysis.Account, n int) page.Link {
 }
 
 // givesOutlooks reports whether the boxes give outlooks, so that harm is at most possible.
-func (nr *narrator) givesOutlooks() bool { return nr.run.guide != nil && !nr.run.guide.GivesEndings }
+func (nr *narrator) givesOutlooks() bool {
+	return nr.run.offers(withGuide) && !nr.run.guide.GivesEndings
+}
 
 // violationAddress returns the address of e's harmful step, or else of the step that decides the
 // harm. ok is false if there is no such step, if the reader has not chosen its way, or if the run is

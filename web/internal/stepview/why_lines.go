@@ -31,7 +31,7 @@ func (nr *narrator) showsFailure(e analysis.Explanation) bool {
 // or all components have the patch.
 func (nr *narrator) showsCure(e analysis.Explanation) bool {
 	r := nr.run
-	if r.guide == nil || r.forecast.End != analysis.Well || r.forecast.Marks.Acts < 0 || e.Of == nil || e.Of != r.account.UnderRole(engine.SetupShipped) {
+	if !r.offers(withGuide) || r.forecast.End != analysis.Well || r.forecast.Marks.Acts < 0 || e.Of == nil || e.Of != r.account.UnderRole(engine.SetupShipped) {
 		return false
 	}
 	patched, _ := compare.WithRole(r.setup, engine.SetupPatched)

@@ -19,7 +19,7 @@ type orderLine struct {
 // the other order avoids it.
 func (nr *narrator) newOrderLine(e analysis.Explanation) *orderLine {
 	r := nr.run
-	if e.Of == nil || nr.givesOutlooks() || r.hidesSpoilers || e.HarmStep > maxVariantEvents || r.hasLongAddress() {
+	if e.Of == nil || nr.givesOutlooks() || !r.offers(withFuture) || e.HarmStep > maxVariantEvents || r.hasLongAddress() {
 		return nil
 	}
 	var other reorder.Alternative

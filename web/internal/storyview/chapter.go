@@ -41,7 +41,7 @@ func (v View) Chapter(whole *walk.Walk, at address.Chapter, link func(string) st
 	l := v.newLessonChapter(whole, at)
 	state := l.shownState()
 	state.Left = l.returnAddress()
-	run := stepview.NewRun(v.Places, v.Replays, state, v.OnFailure)
+	run := stepview.Replay(v.Places, v.Replays, state)
 	shared := at
 	if !l.isReaderNote() { // each note has a digest of its own
 		shared.Digest = l.digest()

@@ -1,0 +1,105 @@
+// Package resolve decides which run an address means. An address may count steps into the tail, and may move
+// an event. Every output of the server asks this package, so that none of them reads those parts itself.
+package resolve
+
+import (
+	"fmt"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/web/internal/reorder"
+	"interleave/web/internal/replays"
+)
+
+// Run is what an address means.
+type Run struct {
+	// Asked is the canonical spelling of the address. It still has the move.
+	Asked address.Address
+	// Shown is the ordinary address of the run on the screen. Only two compared runs still count steps into
+	// the tail, since each has its own.
+	Shown address.Address
+
+	Move    *Move  // nil unless an event has been moved
+	Refusal string // why the event that Asked names has not been moved, or ""
+}
+
+// Move is an event at another moment. Its strips depend only on the original run and the event, so they hold
+// still while the moment changes.
+type Move struct {
+	Strips     []reorder.Strip
+	ShownStrip int
+	Moment     reorder.Moment // it is possible
+}
+
+// Address applies the tail and the move of a. It replays, but never searches.
+func Address(cache *replays.Cache, a address.Address) Run {
+	a = enterTail(cache, a)
+	run := Run{Asked: a, Shown: a}
+	if a.Move.To == 0 {
+		return run
+	}
+	if run.Move, run.Refusal = findMove(cache, a); run.Move == nil {
+		run.Shown = Unmoved(a)
+		return run
+	}
+	moment := run.Move.Moment
+	to := address.Of(a.Scenario, run.Move.Strips[run.Move.ShownStrip].Setup, moment.Schedule)
+	to.Preset, to.Left, to.Branches = a.Preset, a.Left, a.Onto(to.Schedule, to.Step).Branches
+	run.Shown = to.At(moment.Step)
+	return run
+}
+
+// Unmoved returns the run whose events a lists. It is for the outputs that programs read, which are
+// documented to ignore a move.
+func Unmoved(a address.Address) address.Address { return a.At(a.Step) }
+
+// ShowsPair reports whether an address shows two runs side by side, and not one of them alone.
+func ShowsPair(a address.Address) bool { return a.Compares() && a.Look.Run != "a" && a.Look.Run != "b" }
+
+// enterTail replaces a.Tail by the events of those steps. For two runs it only limits a.Tail to the longer tail.
+func enterTail(cache *replays.Cache, a address.Address) address.Address {
+	forecast := func(second bool) *analysis.Forecast {
+		return analysis.NewPageAccount(cache.Known(), a.Alone(second)).Forecast
+	}
+	switch {
+	case a.Tail == 0:
+		return a
+	case a.Scenario.FromFile() || a.Play.Name != "":
+		return a.InTail(0)
+	case !ShowsPair(a):
+		return forecast(a.Look.Run == "b").StepInto(a, a.Step+a.Tail)
+	}
+	last := max(forecast(false).Trace.Len(), forecast(true).Trace.Len())
+	a.Tail = min(a.Tail, min(last, address.MaxEvents)-a.Step)
+	return a
+}
+
+// findMove returns the move that a asks for, or else a sentence on why there is none.
+func findMove(cache *replays.Cache, a address.Address) (*Move, string) {
+	if a.Scenario.FromFile() || a.Compares() || a.Play.Name != "" {
+		return nil, "Only an event of a single run of a model can be moved."
+	}
+	account := analysis.NewPageAccount(cache.Known(), a)
+	f := account.Forecast
+	if a.Step == 0 || !f.Trace.Steps[a.Step].Happened() {
+		return nil, fmt.Sprintf("No event happens at step %d, so none is moved.", a.Step)
+	}
+	subject := replays.Subject{Setup: a.Setup, Forecast: f, Topic: fmt.Sprint("strips ", a.Step)}
+	m := &Move{Strips: replays.Summary(cache, subject, a.Schedule, func() []reorder.Strip {
+		var setups []engine.Setup
+		for _, box := range account.GuideToEndings().Boxes {
+			setups = append(setups, box.Setup)
+		}
+		return reorder.Strips(f, a.Step, setups...)
+	})}
+	if a.Move.IsPatched {
+		m.ShownStrip = len(m.Strips) - 1
+	}
+	for _, m.Moment = range m.Strips[m.ShownStrip].Moments {
+		if m.Moment.To == a.Move.To && m.Moment.IsPossible() {
+			return m, ""
+		}
+	}
+	return nil, fmt.Sprintf("Step %d is not offered for the event of step %d, so this is the original run.", a.Move.To, a.Step)
+}

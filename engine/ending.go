@@ -59,6 +59,22 @@ type Ending struct {
 	// Limit returns the name of the preset that shows this harm as a known limit, or "". If it is
 	// nil, the known limit about the same rule with the most similar settings is used.
 	Limit func(Moment) string
+
+	// Synopsis returns the short words with which a page tells of the violation of Moment.Rule at
+	// Moment.Harm. If that is -1, it tells of a run that has avoided the failure, as Well does.
+	Synopsis func(Moment) Synopsis
+}
+
+// Synopsis has the words for the story of a run. No JSON has them. An empty field gets the longer text
+// of the [RuleEnding] or the [Scenario], if there is one.
+type Synopsis struct {
+	Outcome string // up to 24 characters, for the box of the version: "stale read", "om1 catches up"
+	Failure string // a clause for the failing row, on what went wrong: "om2 answers that w2 does not exist"
+	Impact  string // a sentence on what the failure means for users
+	Why     string // a sentence or two that name the false assumption
+	// Patch follows "The patch:" at a failure: "wait for the flush, then ask RocksDB." At a good end it has
+	// sentences on what the patch did, and on what it has not put right.
+	Patch string
 }
 
 // RuleEnding describes one rule for endings and for "Why?".

@@ -57,6 +57,8 @@ type Race struct {
 	Step  int    // of the event
 	Text  string // "om2 applies DeleteBucket before it has evicted the purge."
 	Label string // of the button that plays the other order: "Evict first"
+	// Question takes the place of Label in the story: "What if om2 evicts first?"
+	Question string
 
 	// First lists the events that may go before Step. The first one that is possible is taken, again
 	// and again, until the rival has happened.

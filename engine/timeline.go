@@ -33,8 +33,8 @@ type Transition[S comparable] struct {
 type KeyEvent struct {
 	Name string // up to four words, without the node: "Evicts marker"
 	Node string // the component that the event changes, if that is not the one that takes it
-	// Caption is what Play says at the event, in up to 60 characters without a full stop: "om1 evicts
-	// the delete marker from its cache". By default that is the event's sentence.
+	// Caption is the event's headline and its row in the story, in about 60 characters without a full stop:
+	// "om1 evicts the delete marker". By default that is the event's sentence.
 	Caption string
 	// IsCause marks an event that plants a defect. One that violates a property with
 	// [RuleEnding.IsCause] does not need it.

@@ -4,7 +4,7 @@ import { view } from "./page.js";
 const ending = () => view()?.querySelector(".ending.selected>:first-child");
 
 /** @param {string} address */
-const versionsAt = (address) => `${new URLSearchParams(address.split("?")[1]).get("v")}${ending()?.firstElementChild?.textContent?.split(",")[0]}`;
+const versionsAt = (address) => `${new URLSearchParams(address.split("?")[1]).get("v")}${ending()?.firstElementChild?.textContent}`;
 
 let announced = versionsAt(view()?.dataset.run ?? document.documentElement.dataset.at ?? location.search);
 let switchedAt = "";
@@ -14,7 +14,7 @@ export function announce(address) {
   const say = document.getElementById("say"), parts = [view()?.dataset.say], end = ending();
   // The same step comes again when its searches have ended, and only then has its real ending.
   switchedAt = announced !== versionsAt(address) || switchedAt === address ? address : "";
-  if (end && switchedAt) parts.push(`${[...end.children].map((part) => part.textContent?.trim().replace(/:$/, "")).join(": ")}.`);
+  if (end && switchedAt) parts.push(`${end.querySelector("[title]")?.getAttribute("title")}.`);
   announced = versionsAt(address);
   if (say && say.textContent !== parts.join(" ")) say.textContent = parts.join(" ");
 }

@@ -1,7 +1,7 @@
-// What the page says while a run plays: one caption at a key event, in the place of the headline.
-// Between two of them only the stage and the timeline move.
+// How long the words of a page stay while a run plays. They change at key events.
+// Between two of those only the stage and the timeline move.
 
-const reading = { shortest: 1500, perCharacter: 46 }; // milliseconds; subtitles take about as long
+const reading = { shortest: 1500, perCharacter: 46, perCharacterOfPremise: 30 }; // milliseconds; subtitles take about as long
 const heldParts = ".verdict, .endings, #why-panel, #upcoming";
 const controls = "a[href], button[value]";
 const destination = ["href", "value", "data-step", "data-plays-from", "data-plays-to", "data-opening"];
@@ -31,39 +31,19 @@ export function holdWords(part, now) {
   return true;
 }
 
-/**
- * Returns for how many milliseconds a caption is shown, at the normal speed.
- * @param {string} caption
- */
-export const readingTime = (caption) => Math.max(reading.shortest, caption.length * reading.perCharacter);
+/** Returns for how many milliseconds Play shows the headline of a key event, at the normal speed. */
+export const headlineTime = () => Math.max(reading.shortest, lengthOf(".verdict h1") * reading.perCharacter);
+
+/** Returns for how many milliseconds a run waits at its start, so that its premise can be read. */
+export const premiseTime = () => lengthOf(".prologue") * reading.perCharacterOfPremise;
+
+/** @param {string} selector */
+const lengthOf = (selector) => document.querySelector(selector)?.textContent?.length ?? 0;
 
 /**
- * Shows a caption until the next step is morphed in.
- * @param {string} caption
+ * Says below the headline why Play has gone back, until the next key event is morphed in.
+ * @param {string} text
  */
-export function showCaption(caption) {
-  const headline = document.querySelector(".verdict h1");
-  if (!headline) return;
-  headline.textContent = caption;
-  headline.className = caption.length > 80 ? "long" : "";
-}
-
-/** @type {{caption: string, headline: HTMLElement} | null} What the teacher's caption has replaced. */
-let replaced = null;
-
-/**
- * Shows a student the caption of the step, if it has one, or else its own headline.
- * @param {boolean} narrates whether the teacher sees captions
- */
-export function followCaption(narrates) {
-  const headline = document.querySelector(".verdict h1"), caption = document.getElementById("play")?.dataset.caption;
-  if (!headline || !caption) return;
-  const isShown = headline.textContent === caption;
-  if (narrates && !isShown) {
-    replaced = { caption, headline: /** @type {HTMLElement} */ (headline.cloneNode(true)) };
-    showCaption(caption);
-  } else if (!narrates && isShown && replaced?.caption === caption) {
-    headline.replaceWith(replaced.headline);
-    replaced = null;
-  }
+export function showOpening(text) {
+  document.querySelector(".verdict .lead")?.setAttribute("data-opening", text);
 }

@@ -4,7 +4,7 @@
 //
 // All state of Play is in this file. It asks for one step at a time and waits for it however long that
 // takes, so it knows nothing of connections. It keeps its goal until the reader goes somewhere else.
-import { readingTime, showCaption } from "./caption.js";
+import { headlineTime, premiseTime, showOpening } from "./caption.js";
 import { carryOver, takeFragment } from "./history.js";
 import { root, say, unsay } from "./page.js";
 import { awaitsEngine } from "./prerendered.js";
@@ -27,8 +27,8 @@ let moves;
 let isPlaying = false;
 let passes = false; // the step that is shown, or about to be, is a routine one
 let goal = 0; // the step to which a link plays, such as "Watch it fail"; 0 if the settings decide
+let isFirstViewing = false; // "Watch it fail" has opened the page
 let skipsKnown = false; // the reader has just seen the run unpatched
-let caption = ""; // what stands in the place of the headline
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let timer;
 /** @type {(() => void) | null} What follows when the step that was asked for has arrived. */
@@ -44,15 +44,13 @@ const select = (id) => /** @type {HTMLSelectElement | null} */ (document.getElem
 
 /** @param {string} id */
 const choice = (id) => select(id)?.value ?? "";
+const stopsAtFailure = () => ["", "broken"].includes(choice("until")); // only an opened file offers the choice
 
 /** @param {Event} event @param {string} selector */
 const isWithin = ({ target }, selector) => target instanceof Element && target.closest(selector) !== null;
 
 /** Reports whether the step that is shown, or about to be, passes without a word. */
 export const isPassing = () => passes;
-
-/** Reports whether a caption stands in the place of the headline. */
-export const hasCaption = () => caption !== "";
 
 /**
  * Listens for what starts and pauses Play, and starts it if the fragment of the address says so.
@@ -84,6 +82,7 @@ function encodeState() {
 function startFromFragment() {
   if (takeFragment("watch")) {
     goal = moves.at().step;
+    isFirstViewing = true;
     resume();
   }
   const state = takeFragment("play");
@@ -148,13 +147,16 @@ function resume() {
 /**
  * Plays on to a step, once the page that was asked for is there.
  * @param {number} step
- * @param {string} [opening] the caption of that page. Play then rests only where the patch changes the run.
+ * @param {string} [opening] says why that page is shown. Play then rests only where the patch changes the run.
  */
 export function playTo(step, opening) {
   goal = step;
   skipsKnown = !!opening;
   setPlaying(true);
-  onArrival = () => (opening ? narrate(opening) : wait(restAt(0, goal) / 2));
+  onArrival = () => {
+    if (opening) showOpening(opening);
+    wait(opening ? headlineTime() : restAt(0, goal) / 2);
+  };
 }
 
 function begin() {
@@ -167,7 +169,7 @@ function begin() {
 
 /** Returns the step at which Play is going to stop, as far as the page tells. */
 function lastStep() {
-  const failure = choice("until") === "broken" ? Number(button()?.dataset.breaks) : 0;
+  const failure = stopsAtFailure() ? Number(button()?.dataset.breaks) : 0;
   return Math.min(goal || failure || Infinity, moves.at().length);
 }
 
@@ -204,7 +206,6 @@ function show(first, isFirst) {
     time += each;
   }
   passes = !isRest(step) && hasRoutine();
-  if (!passes) caption = "";
   if (isRest(step)) onArrival = rest; // so a slow network takes nothing of it
   else wait(time);
   askedAt = performance.now();
@@ -213,17 +214,11 @@ function show(first, isFirst) {
 }
 
 function rest() {
-  const text = button()?.dataset.caption;
-  if (isFinished()) finish(); // the page itself says more than a caption
-  else if (text) narrate(text);
-  else wait(restAt(moves.at().step, goal));
-}
-
-/** @param {string} text */
-function narrate(text) {
-  caption = text;
-  showCaption(caption);
-  wait(readingTime(caption));
+  const { step } = moves.at();
+  if (isFinished()) finish();
+  else if (isKeyEvent(step) && hasRoutine()) wait(headlineTime());
+  else wait(Math.max(restAt(step, goal), isFirstViewing ? premiseTime() : 0));
+  isFirstViewing = false;
 }
 
 /** @param {number} time milliseconds at the normal speed */
@@ -247,12 +242,11 @@ function isFinished() {
   const { step, length } = moves.at();
   if (step >= Math.min(goal || length, length)) return true;
   if (goal || step === 0) return false;
-  return choice("until") === "cell" ? lists("changed", choice("cell")) : choice("until") === "broken" && !!document.querySelector("#view .lines .at-violation");
+  return choice("until") === "cell" ? lists("changed", choice("cell")) : stopsAtFailure() && !!document.querySelector("#view .lines .at-violation");
 }
 
-/** Stops at the server's own page, and gives the keyboard to the button that goes on with the story. */
+/** Stops, and gives the keyboard to the button that goes on with the story. */
 function finish() {
-  if (caption) moves.redraw();
   pause();
   const sequel = document.querySelector(".sequel"), focus = document.activeElement;
   if (sequel instanceof HTMLElement && (focus === document.body || focus?.closest("#schedule"))) sequel.focus({ preventScroll: true });
@@ -260,7 +254,6 @@ function finish() {
 
 /** Is called when a page has been morphed in. */
 export function arrived() {
-  if (caption) showCaption(caption);
   mark();
   if (moves.at().waits) return;
   delete root.dataset.watch; // theme.js has hidden the end of the run
@@ -271,11 +264,10 @@ export function arrived() {
   due?.();
 }
 
-/** Stops where it is, and keeps the goal. A caption stays only at its own step. */
+/** Stops where it is, and keeps the goal. */
 export function pause() {
   if (!isPlaying) return;
   if (passes && !moves.at().waits) moves.redraw();
-  if (moves.at().waits) caption = "";
   setPlaying(false);
 }
 
@@ -283,7 +275,6 @@ export function pause() {
 export function endPlay() {
   goal = 0;
   skipsKnown = false;
-  caption = "";
   setPlaying(false);
 }
 
@@ -303,6 +294,7 @@ function setPlaying(plays) {
 /** Shows the state of Play, of which the page that comes in says nothing. */
 function mark() {
   const play = button(), { step, length } = moves.at();
+  root.toggleAttribute("data-plays", isPlaying);
   root.toggleAttribute("data-narrates", isPlaying && hasRoutine());
   root.toggleAttribute("data-passing", passes);
   if (!play) return;

@@ -1,5 +1,5 @@
 // Ties the rest of the page to the timeline: a click on a value shows its history there, and pointing
-// at a text about two events marks them.
+// at a row of the story marks its event.
 
 /**
  * Returns the key, without its component, of the value that a click has hit.
@@ -26,15 +26,15 @@ addEventListener("click", ({ target }) => {
 });
 
 /** @param {Event} event */
-function markPointedEvents({ target }) {
-  const steps = target instanceof Element ? target.closest("[data-marks-steps]")?.getAttribute("data-marks-steps")?.split(" ") : [];
+function markPointedEvent({ target }) {
+  const step = target instanceof Element && target.closest(".beat")?.getAttribute("data-step");
   for (const name of document.querySelectorAll(".time .key-event")) {
-    name.classList.toggle("is-pointed-at", !!steps?.includes(name.getAttribute("data-step") ?? ""));
+    name.classList.toggle("is-pointed-at", name.getAttribute("data-step") === step);
   }
 }
 
-addEventListener("pointerover", markPointedEvents);
-addEventListener("focusin", markPointedEvents);
+addEventListener("pointerover", markPointedEvent);
+addEventListener("focusin", markPointedEvent);
 
 /** @param {Event} event */
 function markPointedNode({ target }) {

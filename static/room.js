@@ -3,13 +3,11 @@
 // while the teacher has opened one. In a challenge everybody plays alone, and the vote says that
 // somebody is done. The address of such a page is that of the class, so a reload leads back to it.
 import { changed, draw, judge, mark, offered, orders, sum, votedWords } from "./votes.js";
-import { followCaption } from "./caption.js";
 import { needsLoading, offerLesson, stayInClass } from "./course.js";
 import { openTab, openTabID } from "./details.js";
 import { fit } from "./fit.js";
 import { lost, watch } from "./lost.js";
 import { recall, remember, root, view } from "./page.js";
-import { hasCaption } from "./player.js";
 
 const presents = "presents" in root.dataset;
 
@@ -25,7 +23,6 @@ let was = 0; // the reader's vote on the question whose answer is shown
 let silence; // ends when the server is heard, which is every 20 seconds
 let tab; // the ID of the presenter's open tab, as far as the room knows
 let followed; // the element of that tab, once this page has opened it
-let narrates = false; // the presenter sees the captions of Play, as far as the room knows
 let page; // what the page can do: at, waits, go, take, tell and connect
 
 const path = (url) => url.split("?")[0];
@@ -81,7 +78,6 @@ export function gone() {
   if (!inRoom) return;
   if (presents) {
     offerLesson(page.at(), page.go);
-    tellCaptions();
     tell();
     return count();
   }
@@ -90,7 +86,6 @@ export function gone() {
   if (along()) judge(was);
   if (isVote(page.at())) for (const fold of view().querySelectorAll(".stage .unfold")) fold.checked = true; // any place may decide
   followTab();
-  if (along()) followCaption(narrates);
   say();
 }
 
@@ -98,11 +93,6 @@ export function gone() {
 function tellTab() {
   const id = openTabID();
   if (presents && id && id !== tab && page.tell({ tab: id })) tab = id;
-}
-
-// tellCaptions has the class show captions for as long as the presenter sees them.
-function tellCaptions() {
-  if (hasCaption() !== narrates && page.tell({ narrates: hasCaption() })) narrates = hasCaption();
 }
 
 // followTab opens the presenter's tab, once. A follower may then choose another one.
@@ -124,10 +114,8 @@ function choose(vote) {
 // that was started again knows no votes.
 export function joined() {
   sent = null;
-  narrates = null;
   if (inRoom && presents) {
     tab = null;
-    tellCaptions();
     tell();
     tellTab();
   }
@@ -160,9 +148,8 @@ export function alive() {
 export function heard({ room, url }, html) {
   if (!Object.keys(room).length) return; // the server is there
   if (room.ended || room.taken) return location.reload(); // the page says which
-  if ("narrates" in room) {
-    ({ tab, narrates } = room);
-    if (along()) followCaption(narrates);
+  if (room.tab) {
+    tab = room.tab;
     return followTab();
   }
   if (room.mine || room.was) { // the reader's votes, after a reload

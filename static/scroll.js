@@ -10,7 +10,7 @@ export function bring(box, what) {
 
 // showCurrentRows scrolls each list of steps until its current row is in sight, with its neighbours.
 export function showCurrentRows() {
-  for (const list of document.querySelectorAll(".step-rows")) {
+  for (const list of document.querySelectorAll(".step-rows,.beats")) {
     const row = list.querySelector("[aria-current]")?.closest("li");
     if (!row?.offsetHeight) continue;
     const margin = Math.max(0, Math.min(row.offsetHeight, (list.clientHeight - row.offsetHeight) / 2));

@@ -48,6 +48,13 @@ func (e Event) Text() string {
 	return signs[e.look] + e.Name
 }
 
+// Look says what the event means for its run: "failure", "cause", "effect" of a version, "recovered",
+// "converged", or "" for none of these.
+func (e Event) Look() string { return string(e.look) }
+
+// Steps returns the step of the event, and the later ones that its name stands for.
+func (e Event) Steps() []int { return append([]int{e.Step}, e.repeats...) }
+
 // maxNameLength keeps a name from a file within the width of a phone.
 const maxNameLength = 32
 

@@ -57,7 +57,7 @@ func Draw(s *stepview.Page) ([]byte, error) {
 	if s.Heading != s.Run.Setup().Scenario().Issue {
 		p.drawText(x, 50, Width-margin-x, regular, 28, dim, s.Heading)
 	}
-	y := p.drawVerdict(76, s.Headline.Verdict)
+	y := p.drawVerdict(76, s.Headline.State())
 	if replicas, columns := s.Run.Stage().Table(); len(columns) > 0 {
 		p.drawTable(y+16, s.Run.Setup().Scenario(), replicas, columns)
 	} else {

@@ -9,7 +9,7 @@ package reportview
 import "github.com/a-h/templ"
 import templruntime "github.com/a-h/templ/runtime"
 
-import "interleave/web/internal/codeview"
+import "interleave/engine/export"
 
 // patchSection renders the diffs of the patch and of the fixes that the report rejects.
 func (v aboutView) patchSection() templ.Component {
@@ -29,17 +29,17 @@ func (v aboutView) patchSection() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		if patch := codeview.Plain(v.Scenario); patch != nil {
+		if patch, others := export.Diffs(v.Scenario); patch != nil {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, "<section id=\"patch-code\"><h2>What does the patch change?</h2><div class=\"diffs\">")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = patch.Render().Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = patch.Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			for _, other := range codeview.OtherFixes(v.Scenario) {
-				templ_7745c5c3_Err = other.Render().Render(ctx, templ_7745c5c3_Buffer)
+			for _, other := range others {
+				templ_7745c5c3_Err = other.Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

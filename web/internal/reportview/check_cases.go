@@ -19,7 +19,7 @@ func (v checkView) otherPassingSetups() []engine.Setup {
 	var all []engine.Setup
 	for _, u := range v.declaredSetups() {
 		r, ok := v.searchResultOf(u)
-		if !ok || u == v.Setup || slices.Contains(all, u) || setupwords.Versions(u) != setupwords.Versions(v.Setup) || r.Failure != nil {
+		if !ok || u == v.Setup || slices.Contains(all, u) || sentences.SetupVersions(u) != sentences.SetupVersions(v.Setup) || r.Failure != nil {
 			continue
 		}
 		isOpen := func(a explore.Answer) bool { return a.Verdict == engine.Unknown || a.Failed() }

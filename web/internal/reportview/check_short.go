@@ -103,7 +103,7 @@ func (v checkView) compareVersions(base engine.Setup) comparison {
 		c.rows = append(c.rows, version{"patched on " + strings.Join(names, " and ") + " only", part})
 	}
 	if !slices.ContainsFunc(c.rows, func(row version) bool { return row.setup == base }) {
-		c.rows = append(c.rows, version{setupwords.Versions(base), base})
+		c.rows = append(c.rows, version{sentences.SetupVersions(base), base})
 	}
 	return c
 }

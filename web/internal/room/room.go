@@ -36,8 +36,6 @@ type room struct {
 	peers         peerCounts
 	tab           string // the ID of the presenter's open tab; empty: unknown
 	ownTab        string // the same, if it was opened at this server
-	narrates      bool   // the presenter's page shows the captions of Play
-	ownNarrates   bool   // the same, if that page is at this server
 
 	remoteAddr string             // the last presenter's; the searches for followers count against it
 	stopSearch context.CancelFunc // nil if the step has needed none
@@ -119,8 +117,7 @@ type roomHeader struct {
 	Mine      int   `json:"mine,omitzero"`    // the place that the follower has chosen
 	Was       int   `json:"was,omitzero"`     // the place that the follower chose for the question whose answer is shown
 
-	Tab      string `json:"tab,omitzero"`       // the ID of the presenter's open tab
-	Narrates *bool  `json:"narrates,omitempty"` // whether the presenter's page shows the captions of Play
+	Tab string `json:"tab,omitzero"` // the ID of the presenter's open tab
 }
 
 // encodeRoomMessage returns a message in the form that the page's script reads.

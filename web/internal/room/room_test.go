@@ -81,7 +81,6 @@ type heard struct {
 	URL  string
 	Room struct {
 		Tab                            string
-		Narrates                       bool
 		Revision, Followers, Mine, Was int
 		Votes, Before                  []int
 		Own, Away, Ended, Taken        bool

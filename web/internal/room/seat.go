@@ -21,7 +21,7 @@ type Visitor struct {
 type Seat struct {
 	Steps   live.Mailbox // what is shown
 	Tallies live.Mailbox // for the presenter, who is there and what was chosen
-	Tabs    live.Mailbox // for a follower, the presenter's tab and whether captions are shown
+	Tabs    live.Mailbox // for a follower, the presenter's tab
 
 	room    *room
 	visitor Visitor
@@ -39,7 +39,7 @@ func (rs *Rooms) Join(text string, who Visitor) (*Seat, error) {
 		if who.Seen != r.current.Revision {
 			s.Steps.Put(r.stepMessage(r.seats[s]))
 		}
-		if r.tab != "" || r.narrates {
+		if r.tab != "" {
 			r.sendTab(s)
 		}
 		if mine, was := r.votesOf(s); !r.seats[s] && mine+was > 0 {

@@ -163,12 +163,3 @@ func TestTabReachesOtherServers(t *testing.T) {
 		await(t, "the tab is "+id, far.Tabs, func(h heard) bool { return h.Room.Tab == id })
 	}
 }
-
-func TestCaptionsReachOtherServers(t *testing.T) {
-	s := inTwoServers(t)
-	far := s.two.join(room.Visitor{Voter: "a", Seen: 1})
-	for _, narrates := range []bool{true, false} {
-		s.presenter.Narrate(narrates)
-		await(t, "the captions follow", far.Tabs, func(h heard) bool { return h.Room.Narrates == narrates })
-	}
-}

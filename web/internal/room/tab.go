@@ -29,11 +29,10 @@ func (r *room) showTab(id string) {
 	}
 }
 
-// sendTab tells a follower both the tab and whether captions are shown, since a mailbox keeps only its
-// newest message.
+// sendTab tells a follower the presenter's tab.
 func (r *room) sendTab(s *Seat) {
 	if !r.seats[s] {
-		s.Tabs.Put(encodeRoomMessage(roomHeader{Tab: r.tab, Narrates: &r.narrates}, Page{}))
+		s.Tabs.Put(encodeRoomMessage(roomHeader{Tab: r.tab}, Page{}))
 	}
 }
 

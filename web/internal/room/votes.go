@@ -25,13 +25,12 @@ type ballot map[string]int
 // names, so that one who is at two servers counts once.
 type serverCount struct {
 	Server   string `json:"server"`
-	Revision int    `json:"revision"`          // for which the votes count
-	Here     ballot `json:"here,omitempty"`    // 0: the follower has chosen nothing
-	Left     ballot `json:"left,omitempty"`    // votes of followers who are gone
-	Before   ballot `json:"before,omitempty"`  // votes on the question whose answer is shown
-	New      bool   `json:"new,omitzero"`      // the server has just subscribed, and knows of no others yet
-	Tab      string `json:"tab,omitzero"`      // that a presenter at this server has opened
-	Narrates bool   `json:"narrates,omitzero"` // a presenter at this server shows captions
+	Revision int    `json:"revision"`         // for which the votes count
+	Here     ballot `json:"here,omitempty"`   // 0: the follower has chosen nothing
+	Left     ballot `json:"left,omitempty"`   // votes of followers who are gone
+	Before   ballot `json:"before,omitempty"` // votes on the question whose answer is shown
+	New      bool   `json:"new,omitzero"`     // the server has just subscribed, and knows of no others yet
+	Tab      string `json:"tab,omitzero"`     // that a presenter at this server has opened
 
 	// These repeat the counts as numbers, which is all that older servers send and read.
 	Followers int   `json:"followers"`
@@ -136,7 +135,7 @@ func (r *room) scheduleCount() {
 // recount counts the followers at this server and their votes, and tells the presenter and the
 // other servers.
 func (r *room) recount() {
-	c := serverCount{Server: r.rooms.server, Revision: r.current.Revision, Here: ballot{}, Left: maps.Clone(r.votes), Before: maps.Clone(r.previousVotes), Tab: r.ownTab, Narrates: r.ownNarrates}
+	c := serverCount{Server: r.rooms.server, Revision: r.current.Revision, Here: ballot{}, Left: maps.Clone(r.votes), Before: maps.Clone(r.previousVotes), Tab: r.ownTab}
 	for s, presents := range r.seats {
 		if !presents {
 			c.Here[s.name] = r.votes[s.name]
@@ -250,7 +249,6 @@ func (r *room) receiveCount(text []byte) {
 	}
 	c.receivedAt = time.Now()
 	r.followPeerTab(c)
-	r.followPeerCaptions(c)
 	r.peers[c.Server] = c.withVoterNames()
 	if c.New {
 		r.publishCount(r.localCount)

@@ -152,12 +152,11 @@ func (h *Handler) HandleSocket(w http.ResponseWriter, r *http.Request) error {
 	defer seat.Leave()
 	h.sockets.Serve(w, r, live.Subscription{Steps: seat.Steps, Tallies: seat.Tallies, Tabs: seat.Tabs, OnMessage: func(said json.RawMessage) {
 		var q struct {
-			Seen     int    // revision that the page shows
-			Step     string // address that it has gone to; empty: it votes
-			Tab      string // ID of the tab that a presenter has opened
-			Narrates *bool  // whether the presenter's page shows the captions of Play
-			Vote     int    // place of what is chosen, from 1; 0: nothing
-			Was      int    // place of what was chosen for the question whose answer is shown
+			Seen int    // revision that the page shows
+			Step string // address that it has gone to; empty: it votes
+			Tab  string // ID of the tab that a presenter has opened
+			Vote int    // place of what is chosen, from 1; 0: nothing
+			Was  int    // place of what was chosen for the question whose answer is shown
 		}
 		switch {
 		case json.Unmarshal(said, &q) != nil:
@@ -165,8 +164,6 @@ func (h *Handler) HandleSocket(w http.ResponseWriter, r *http.Request) error {
 			seat.Step(q.Seen, strings.TrimPrefix(q.Step, h.Path("")))
 		case q.Tab != "":
 			seat.OpenTab(q.Tab)
-		case q.Narrates != nil:
-			seat.Narrate(*q.Narrates)
 		case q.Was > 0:
 			seat.Recall(q.Seen, q.Was)
 		default:

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/sentences"
 )
 
 // Settings returns a phrase for each choice other than a version in which setup differs from base,
@@ -25,7 +26,7 @@ func Settings(setup, base engine.Setup) []string {
 		}
 		phrase := settingPhrase(sw.Title, Chosen(setup, sw))
 		if components, isAll := componentsWithSameChoice(setup, sw); !isAll {
-			phrase += " on " + joinWithAnd(components)
+			phrase += " on " + sentences.JoinWithAnd(components)
 		}
 		if !slices.Contains(phrases, phrase) {
 			phrases = append(phrases, phrase)
@@ -60,76 +61,15 @@ func ChoiceTitle(sc *engine.Scenario, declared string) string {
 	return declared
 }
 
-// Versions names the code that the components run: "unpatched", "patched", "patched on om1 only", or
-// the titles of other versions.
-func Versions(setup engine.Setup) string {
-	sc := setup.Scenario()
-	patched, hasPatch := sc.Patched()
-	var names []string
-	var onlyVersion string // the whole phrase, if names has one entry
-	components, asShipped := map[string][]string{}, 0
-	for _, sw := range sc.Switches {
-		switch {
-		case !sw.Version || isAbsent(setup, sw):
-			continue
-		case setup.Is(sw.Key, sw.Choices[0].Key):
-			if !hasPatch || !sc.FromFile() && (isAbsent(patched, sw) || !patched.Is(sw.Key, sw.Choices[0].Key)) {
-				asShipped++
-			}
-			continue
-		}
-		name := "“" + Chosen(setup, sw).Title + "”"
-		onlyVersion = "with " + name
-		if hasPatch && isPatchVersion(patched, setup.Get(sw.Key)) {
-			name, onlyVersion = "the patch", Patched
-		}
-		if !slices.Contains(names, name) {
-			names = append(names, name)
-		}
-		components[name] = append(components[name], sc.TitleOf(sw.Component))
-	}
-	switch {
-	case len(names) == 0:
-		return Unpatched
-	case len(names) == 1 && asShipped == 0:
-		return onlyVersion
-	case len(names) == 1:
-		return onlyVersion + " on " + joinWithAnd(components[names[0]]) + " only"
-	}
-	for i, name := range names {
-		names[i] = name + " on " + joinWithAnd(components[name])
-	}
-	if asShipped > 0 {
-		names = append(names, "the rest "+Unpatched)
-	}
-	return "with " + strings.Join(names, ", ")
-}
-
-// AreMixed reports whether a setup has several versions beside the shipped one.
-func AreMixed(setup engine.Setup) bool {
-	versions := map[string]bool{}
-	for _, sw := range setup.Scenario().Switches {
-		if sw.Version && !isAbsent(setup, sw) && !setup.Is(sw.Key, sw.Choices[0].Key) {
-			versions[setup.Get(sw.Key)] = true
-		}
-	}
-	return len(versions) > 1
-}
-
 // Whole names the versions of a setup, and the settings that differ from the default.
 func Whole(setup engine.Setup) string {
-	return Line(slices.Insert(Settings(setup, setup.Scenario().Default()), 0, Versions(setup)))
+	return Line(slices.Insert(Settings(setup, setup.Scenario().Default()), 0, sentences.SetupVersions(setup)))
 }
 
 // Chosen returns the choice of a switch in a setup.
 func Chosen(setup engine.Setup, sw engine.Switch) engine.Option {
 	key := setup.Get(sw.Key)
 	return sw.Choices[slices.IndexFunc(sw.Choices, func(o engine.Option) bool { return o.Key == key })]
-}
-
-// isPatchVersion reports whether a version is one that the patched setup gives to a component.
-func isPatchVersion(patched engine.Setup, version string) bool {
-	return slices.ContainsFunc(patched.Scenario().Switches, func(sw engine.Switch) bool { return sw.Version && patched.Is(sw.Key, version) })
 }
 
 func isAbsent(setup engine.Setup, sw engine.Switch) bool {
@@ -158,11 +98,4 @@ func componentsWithSameChoice(setup engine.Setup, like engine.Switch) (component
 		}
 	}
 	return components, isAll
-}
-
-func joinWithAnd(names []string) string {
-	if len(names) < 2 {
-		return strings.Join(names, "")
-	}
-	return strings.Join(names[:len(names)-1], ", ") + " and " + names[len(names)-1]
 }

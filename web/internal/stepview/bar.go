@@ -22,6 +22,7 @@ type Bar struct {
 	hasSettings     bool
 	changedSettings []string // those that differ from the default
 	canPresent      bool
+	canPlayUntil    bool
 	canBranch       bool
 	canFollow       bool   // an opened file has a name that can be followed
 	compare         button // to two runs side by side
@@ -62,7 +63,9 @@ func newBar(runs []*Run, at position, report page.Report, settings []engine.Swit
 	if r.offers(withAccount) {
 		b.causeURL = places.CauseURL(r.places, s)
 	}
-	b.menus = []menu{{"running", "", "play until", func() templ.Component { return playUntilMenu(newJumpTargets(r, at)) }}}
+	if b.canPlayUntil = r.offers(withVariables); b.canPlayUntil {
+		b.menus = append(b.menus, menu{"running", "", "play until", func() templ.Component { return playUntilMenu(newJumpTargets(r, at)) }})
+	}
 	if b.canBranch {
 		b.menus = append(b.menus, menu{"random", "", "random events", func() templ.Component { return randomEventsMenu(cellDropDownOptions(r)) }})
 	}
@@ -80,17 +83,14 @@ func newBar(runs []*Run, at position, report page.Report, settings []engine.Swit
 
 // jumpTargets holds the steps to which a reader can jump without playing the run.
 type jumpTargets struct {
-	nextBreak, end button
-	values         []page.Option // whose next change can be found
+	nextBreak button
+	values    []page.Option // whose next change can be found
 }
 
 func newJumpTargets(r *Run, at position) jumpTargets {
 	t := jumpTargets{values: cellDropDownOptions(r)}
 	if n := nextBreakingStep(r); n > 0 {
 		t.nextBreak = button{label: fmt.Sprintf("step %d, which violates a property", n), link: at.link(n)}
-	}
-	if at.step < at.last && r.offers(withAccount) {
-		t.end = button{label: "the end of the timeline", link: at.link(at.last), attributes: stepLinkAttributes(at.last)}
 	}
 	return t
 }

@@ -6,7 +6,6 @@ import (
 	"interleave/engine"
 	"interleave/engine/sentences"
 	"interleave/engine/systems"
-	"interleave/web/internal/setupwords"
 )
 
 // changeSummary returns a sentence about the step shown, such as "3 values change." or "It did not
@@ -79,7 +78,7 @@ func newEffects(r *Run) *effects {
 		return nil
 	}
 	event := r.trace.Event(n)
-	e := &effects{step: n, skipReason: setupwords.Spell(s, r.trace.Steps[n].Reason), changes: changedCells(r), source: event.Source, system: systems.Of(s).Name, function: event.Function}
+	e := &effects{step: n, skipReason: sentences.Spell(s, r.trace.Steps[n].Reason), changes: changedCells(r), source: event.Source, system: systems.Of(s).Name, function: event.Function}
 	for _, m := range r.trace.Passages(n) {
 		e.messages = append(e.messages, message{s.TitleOf(m.Named().From), s.TitleOf(m.Named().To), m.Text + deliveryNote(m)})
 	}

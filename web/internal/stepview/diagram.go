@@ -8,9 +8,9 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine"
+	"interleave/engine/sentences"
 	"interleave/engine/spacetime"
 	"interleave/web/internal/page"
-	"interleave/web/internal/setupwords"
 )
 
 // A diagram shows a window of a long run, with a few steps of context on either side. The window
@@ -71,7 +71,7 @@ func newDiagram(r *Run) *diagram {
 }
 
 func newDiagramColumn(r *Run, lanes []string, s spacetime.Step) column {
-	c := column{step: s.N, isShown: s.N == r.addr.Step, link: r.stepLink(s.N), sentence: r.trace.PageWords(s.N).Sentence, skipReason: setupwords.Spell(r.addr.Scenario, r.trace.Steps[s.N].Reason), forks: s.Forks}
+	c := column{step: s.N, isShown: s.N == r.addr.Step, link: r.stepLink(s.N), sentence: r.trace.PageWords(s.N).Sentence, skipReason: sentences.Spell(r.addr.Scenario, r.trace.Steps[s.N].Reason), forks: s.Forks}
 	for _, a := range s.Arrows {
 		c.messages = append(c.messages, fmt.Sprintf("%s → %s: %s", lanes[a.From], lanes[a.To], strings.Join(a.Texts, ", ")))
 	}
@@ -136,14 +136,19 @@ func networkMessageLines(r *Run, n int) []string {
 	const maxLines = 4
 	var lines []string
 	for _, p := range r.trace.Passages(n) {
-		if ends, title := p.Named(), r.addr.Scenario.TitleOf; p.Phase != engine.Delivered {
-			lines = append(lines, title(ends.From)+" → "+title(ends.To)+": "+p.PageLabel()+deliveryNote(p))
+		if p.Phase != engine.Delivered {
+			lines = append(lines, messageLine(r, p))
 		}
 	}
 	if more := len(lines) - maxLines; more > 1 {
 		return append(lines[:maxLines], fmt.Sprintf("and %d more", more))
 	}
 	return lines
+}
+
+func messageLine(r *Run, p engine.Passage) string {
+	ends, title := p.Named(), r.addr.Scenario.TitleOf
+	return title(ends.From) + " → " + title(ends.To) + ": " + p.PageLabel() + deliveryNote(p)
 }
 
 // deliveryNote returns the note after a message, such as " (lost)". It is "" for a message that

@@ -9,55 +9,53 @@ import (
 	"interleave/web/internal/places"
 )
 
-const convergedHeadline = "The replicas have converged"
-
 // endsPatchedRun reports whether the step shown is the last one of a run in which a patch has acted.
 func endsPatchedRun(r *Run) bool {
 	return r.addr.Step == r.forecast.Trace.Len() && r.forecast.Marks.Acts >= 0
 }
 
-// achievement returns the ending of a run in which a patch has prevented the failure, if the step shown
-// is its last one.
-func achievement(r *Run) (analysis.Ending, bool) {
-	if !endsPatchedRun(r) {
-		return analysis.Ending{}, false
-	}
-	for _, box := range r.guide.Boxes {
-		if box.Setup == r.setup {
-			return box.Ending, box.Conclusion.Kind == analysis.RunAvoidsBug || box.Conclusion.Achieved != ""
-		}
-	}
-	return analysis.Ending{}, false
+// hasFailed reports whether r has had a failure by the step shown.
+func hasFailed(r *Run) bool {
+	return 0 <= r.forecast.Marks.Harm && r.forecast.Marks.Harm <= r.addr.Step
 }
 
 // setModelHeadline sets the headline of one run of a model, with the buttons that lead on from there.
 func (p *Page) setModelHeadline() {
 	r := p.Run
-	if ending, ok := achievement(r); ok {
-		p.setFinale(ending)
-		return
+	told := r.narrative().Headline(r.Stage().Scene)
+	v := Verdict{Tone: told.Tone, Mark: told.Mark, Key: told.Line, Step: -1, HasWhy: hasFailed(r)}
+	sequel, sideStep := sequelButton(r), button{}
+	switch preset, _ := matchingPreset(r); {
+	case r.analysis.Status() == analysis.Unchecked:
+		v = recordedRunVerdict(r)
+	case told.IsFinale && !sequel.link.IsSet():
+		sequel, v.Next = tryItButton(r), nextBugButton(r)
+	case told.IsFinale || preset.IsReport() && endsPatchedRun(r):
+		sideStep, v.Next = tryItButton(r), nextBugButton(r)
+	case hasFlagAt(r.forecast, analysis.FlagDecided, r.addr.Step):
+		v.Next = otherOrderButton(r, r.forecast.Marks.Harm)
+	case hasWatchedMainRun(r):
+		v.Next = tryItButton(r)
+	default:
+		v.More = describeStop(r, p.position)
 	}
-	p.setHeadline(modelStepHeadline(r), p.narrator.outcomeVerdict())
-	h := &p.Headline
-	h.sequel = sequelButton(r)
-	if preset, _ := matchingPreset(r); preset.IsReport() && endsPatchedRun(r) {
-		h.sideStep, h.Verdict.Next, h.Verdict.More = tryItButton(r), nextBugButton(r), ""
+	p.setHeadline(told.Text, v)
+	p.Headline.isOutcome, p.Headline.sequel, p.Headline.sideStep = told.IsOutcome, sequel, sideStep
+	if r.addr.Step == 0 {
+		p.Headline.premise = r.addr.Scenario.Premise
 	}
 }
 
-// setFinale makes the outcome of a patched run the headline, in place of its last event, and offers the next bug.
-func (p *Page) setFinale(ending analysis.Ending) {
-	r := p.Run
-	outcome := r.capitalize(ending.Conclusion.String())
-	v := Verdict{Tone: signTones[ending.Sign], Key: stepVerdict(r).Key, Step: -1, Next: nextBugButton(r)}
-	if r.forecast.HasConverged(r.addr.Step) {
-		outcome, v.Key = convergedHeadline, outcome+"."
+// describeStop says why nothing follows the step shown, or returns "".
+func describeStop(r *Run, at position) string {
+	switch f, n := r.forecast, r.addr.Step; {
+	case hasFailed(r) || n == 0 || n != at.last:
+	case endsApart(r):
+		return "So the replicas cannot converge in this run."
+	case f.At(n) != analysis.Unfit && f.Stop != analysis.OutOfBudget:
+		return f.StopLine() + "."
 	}
-	p.setHeadline(outcome, v)
-	p.Headline.isOutcome, p.Headline.sequel = true, tryItButton(r)
-	if other := convergingRunButton(r); other.link.IsSet() {
-		p.Headline.sequel, p.Headline.sideStep = other, tryItButton(r)
-	}
+	return ""
 }
 
 func nextBugButton(r *Run) button {

@@ -98,7 +98,7 @@ func (h *Handler) alreadyMinimalError(at address.Address, short explore.Shortene
 	return httpx.NewError(http.StatusOK, "This run needs all its events", "It is not known yet whether another run is shorter.", ways...)
 }
 
-// HandleWhy responds with the step page, and adds to the tab "Why?" which events the violation
+// HandleWhy responds with the step page, and adds to the tab "Code" which events the violation
 // needs and which changes prevent it.
 func (h *Handler) HandleWhy(w http.ResponseWriter, r *http.Request) {
 	v, err := h.parseViolation(r)
@@ -111,11 +111,11 @@ func (h *Handler) HandleWhy(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	p := h.SettledPage(r, v.at.Alone(v.run.isSecond))
-	if p.Why != nil {
+	if p.code != nil {
 		details := NewWhatElse(v.run, v.property)
 		details.Preventions = h.findPreventions(r.Context(), v.run, v.property)
-		p.Why, p.Tabs.open, p.StepURL = p.narrator.newWhyAnswer(v.property), "why", h.Href(p.Run.addr)
-		p.Why.details = details.Details()
+		p.code, p.Tabs.open, p.StepURL = newCodeTab(p.Run, v.property), codeTabID, h.Href(p.Run.addr)
+		p.code.details = details.Details()
 	}
 	h.Render(w, r, http.StatusOK, Document(p))
 }

@@ -4,13 +4,11 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode"
 
 	"interleave/engine"
 	"interleave/engine/sentences"
 	"interleave/engine/stage"
 	"interleave/web/internal/page"
-	"interleave/web/internal/setupwords"
 )
 
 // Headline holds the sentence about what has just happened, and the verdict under it.
@@ -21,17 +19,18 @@ type Headline struct {
 	Endings    *Endings // for the panel; nil for an opened file and in a challenge
 	Buttons    []button
 
-	sequel      button // plays what follows the failure or the end of the run
-	sideStep    button // a second way on, as a link
-	isOutcome   bool   // Text says how the run has ended, and has the tone of the verdict
-	terms       glossary
-	jump        page.Link // to the step that the verdict names
-	walkthrough string    // the URL of the chapter from which the reader came, or ""
+	sequel      button       // plays what follows the failure or the end of the run
+	sideStep    button       // a second way on, as a link
+	isOutcome   bool         // Text says what has come of the run, and has the tone and the mark of the verdict
+	stage       *stage.Stage // explains its terms
+	premise     string       // Play begins with it where the story is out of sight
+	jump        page.Link    // to the step that the verdict names
+	walkthrough string       // the URL of the chapter from which the reader came, or ""
 }
 
 func newHeadline(r *Run, at position, text string, v Verdict) Headline {
-	v.Key = setupwords.Spell(r.addr.Scenario, v.Key)
-	h := Headline{Text: setupwords.Spell(r.addr.Scenario, text), Verdict: v, terms: glossary{r.addr.Scenario, stageTerms(r)}}
+	v.Key = sentences.Spell(r.addr.Scenario, v.Key)
+	h := Headline{Text: sentences.Spell(r.addr.Scenario, text), Verdict: v, stage: r.Stage()}
 	if v.Step >= 0 {
 		h.jump = at.link(v.Step)
 	}
@@ -41,11 +40,20 @@ func newHeadline(r *Run, at position, text string, v Verdict) Headline {
 	return h
 }
 
+// State returns what is true at the step, whichever of the two lines says it.
+func (h Headline) State() Verdict {
+	v := h.Verdict
+	if h.isOutcome {
+		v.Key = h.Text + "."
+	}
+	return v
+}
+
 // verdictLengthClass returns the CSS class, such as "long", that makes the line under the headline
 // fit its box, or "" if the line is short.
 func (h Headline) verdictLengthClass() string {
 	v := h.Verdict
-	return textLengthClass((len(h.SkipReason) + len(v.Key) + len(v.Hint) + len(v.More) + len(v.Next.label)) / 2)
+	return textLengthClass((len(h.SkipReason) + len(v.Key) + len(v.More) + len(v.Next.label)) / 2)
 }
 
 // addButton adds a control beside the headline.
@@ -64,7 +72,7 @@ func (h Headline) announcement(r *Run, at position) string {
 	if r.offers(withVariables) {
 		changes = changeSummary(r)
 	}
-	return page.Announcement(step+" "+h.Text+". "+v.Key, v.Hint, v.More, changes)
+	return page.Announcement(step+" "+h.Text+". "+v.Key, v.More, changes)
 }
 
 // eventHeadline returns the event of the step shown as a headline. At step 0 it returns a fixed
@@ -94,72 +102,6 @@ func skipReason(r *Run) string {
 		return "It cannot happen here: " + step.Reason + "."
 	}
 	return ""
-}
-
-// phrase is a part of a sentence. It has a definition if it is a term of the glossary.
-type phrase struct{ text, definition string }
-
-// glossary holds the terms that a stage explains, the longest first.
-type glossary struct {
-	scenario *engine.Scenario
-	terms    []string
-}
-
-// splitAtTerms splits sentence into phrases. The first use of each of g's terms becomes a phrase of
-// its own, with the term's definition. The text between them has none.
-func (g glossary) splitAtTerms(sentence string) []phrase {
-	terms := slices.Clone(g.terms)
-	var all []phrase
-	start := 0
-	for i := 0; i < len(sentence); i++ {
-		if i > 0 && sentence[i-1] != ' ' {
-			continue
-		}
-		for t, term := range terms {
-			if n := termPrefixLength(sentence[i:], term); n > 0 {
-				all = append(all, phrase{text: sentence[start:i]}, phrase{sentence[i : i+n], stage.Define(g.scenario, term)})
-				terms, start, i = slices.Delete(terms, t, t+1), i+n, i+n-1
-				break
-			}
-		}
-	}
-	return append(all, phrase{text: sentence[start:]})
-}
-
-// stageTerms returns the technical terms that r's stage explains, each once, the longest first.
-func stageTerms(r *Run) []string {
-	var terms []string
-	for _, node := range r.Stage().Scene.Nodes {
-		for _, place := range node.Places {
-			terms = append(terms, place.Term)
-			for _, item := range place.Items {
-				terms = append(terms, item.Term)
-			}
-			for _, mark := range place.Marks {
-				terms = append(terms, mark.Term)
-			}
-		}
-	}
-	slices.Sort(terms)
-	terms = slices.DeleteFunc(slices.Compact(terms), func(term string) bool { return term == "" })
-	slices.SortStableFunc(terms, func(a, b string) int { return len(b) - len(a) })
-	return terms
-}
-
-// termPrefixLength returns the length of the term at the start of text, including a plural or
-// past-tense ending. It returns 0 if text does not start with the term.
-func termPrefixLength(text, term string) int {
-	forms := []string{term, term + "s", term + "es", term + "d", term + "ed"}
-	if stem, ok := strings.CutSuffix(term, "y"); ok {
-		forms = append(forms, stem+"ies", stem+"ied")
-	}
-	for _, form := range forms {
-		n := len(form)
-		if len(text) >= n && strings.EqualFold(text[:n], form) && (len(text) == n || !unicode.IsLetter(rune(text[n]))) {
-			return n
-		}
-	}
-	return 0
 }
 
 // walkthroughURL returns the URL of the walkthrough chapter from which the reader came, or else of

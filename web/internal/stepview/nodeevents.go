@@ -9,8 +9,8 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/scene"
+	"interleave/engine/sentences"
 	"interleave/engine/stage"
-	"interleave/web/internal/setupwords"
 )
 
 // otherNode is the key of the node that lists the events of components without a node.
@@ -99,7 +99,7 @@ func whyImpossible(r *Run, e engine.EventInfo) (tip string) {
 	number, _ := r.machine.Find(e.Code)
 	r.tryModelCall(func() {
 		if _, _, reason := r.machine.Step(r.State(), number); reason != "" {
-			tip = setupwords.Spell(r.addr.Scenario, e.PageLabel()+"\nNot now: "+reason)
+			tip = sentences.Spell(r.addr.Scenario, e.PageLabel()+"\nNot now: "+reason)
 		}
 	})
 	return tip

@@ -84,7 +84,7 @@ func groupByReason(r *Run, cannot []engine.Choice) (all []blockedEvents) {
 	cannot = moveToEnd(cannot, func(c engine.Choice) bool { return c.Event.Absent != "" })
 	groups := groupBy(cannot, func(c engine.Choice) string { return c.Reason })
 	for _, group := range groups[:min(len(groups), maxReasons)] {
-		all = append(all, blockedEvents{blockedEventLines(r, group), setupwords.Spell(r.addr.Scenario, group[0].Reason)})
+		all = append(all, blockedEvents{blockedEventLines(r, group), sentences.Spell(r.addr.Scenario, group[0].Reason)})
 	}
 	if len(groups) > maxReasons {
 		all = append(all, blockedEvents{reason: "Further events are not listed."})

@@ -38,18 +38,19 @@ func (r *Run) eventHarmLabel(e engine.Event) analysis.Label {
 	}
 }
 
-// showHarmButton returns the button "Show me", with the element ID id, which leads to the harm that
-// a box announces. With JavaScript it plays the steps up to there, unless the run is
-// long. It returns the zero button if no path to harm is known.
-func showHarmButton(r *Run, box analysis.Box, id string) button {
-	harm, ok := box.WayToHarm()
-	if !ok {
+const showMeID = "show-me"
+
+// showHarmButton returns the button "Show me", which leads to the failure that an outlook announces. With
+// JavaScript it plays the steps up to there, unless the run is long. It is the zero button if no way is known.
+func showHarmButton(r *Run, o *analysis.Outlook) button {
+	harm, ok := analysis.Box{Ending: analysis.Ending{Outlook: o}, Of: r.account}.WayToHarm()
+	switch {
+	case !ok:
 		return button{}
+	case r.hasLongAddress():
+		return button{id: showMeID, label: "Show me", link: page.Link{Go: "harm."}}
 	}
-	if r.hasLongAddress() {
-		return button{id: id, label: "Show me", link: page.Link{Go: "harm." + accountFormKey(r, box.Of)}}
-	}
-	return playButton(r, id, "Show me", harm, harm.Step-len(box.Outlook.Way))
+	return playButton(r, showMeID, "Show me", harm, harm.Step-len(o.Way))
 }
 
 // playButton returns a button that leads to an address. With JavaScript it plays the steps of that
@@ -80,18 +81,4 @@ func leaveAloneButton(r *Run) button {
 		return button{}
 	}
 	return playAheadButton(r, "leave-alone", "Run to the end", lastTailStep(r.forecast))
-}
-
-// accountFormKey returns the key by which a form command refers to an account: "" for the run
-// shown, "b" for the second of two runs, and otherwise the role of its setup.
-func accountFormKey(r *Run, account *analysis.Account) string {
-	switch {
-	case account == r.account:
-		return ""
-	case r.offers(withSecondRun):
-		return "b"
-	case account == r.account.UnderRole(engine.SetupShipped):
-		return string(engine.SetupShipped)
-	}
-	return string(engine.SetupPatched)
 }

@@ -38,15 +38,14 @@ type Page struct {
 	Tabs      Tabs
 	Timeline  Timeline
 	Next      []Event
-	Why       *Answer // nil for an opened file and in a challenge
-	Query     *Query  // nil if no question can be asked
+	code      *codeTab // nil unless the page has that tab
+	Query     *Query   // nil if no question can be asked
 
 	Tone         fix.Tone // of the whole page
 	Announcement string   // the step, for a screen reader
 	StepURL      string   // of the step, if the page has another URL
 
 	position position
-	narrator *narrator // nil for an opened file and in a challenge
 }
 
 // button is a control that leads to another address. The zero value leads nowhere.
@@ -98,7 +97,7 @@ func (p *Page) setHeadline(text string, v Verdict) {
 
 // needsMetaRefresh reports whether a browser without JavaScript should reload the page to get the
 // results of pending searches. It should not in a long run, or if a reload would lose a notice or
-// the details of "Why?".
+// the details of a violation.
 func (p *Page) needsMetaRefresh() bool {
 	return p.hasPendingSearch() && !p.Run.hasLongAddress() && len(p.Notices)+len(p.requestNotices) == 0 && p.StepURL == ""
 }
@@ -106,7 +105,7 @@ func (p *Page) needsMetaRefresh() bool {
 // hasPendingSearch reports whether a search that the account of one of p's runs needs has no result
 // yet. It is always false for an opened file and in a challenge.
 func (p *Page) hasPendingSearch() bool {
-	return p.narrator != nil && slices.ContainsFunc(p.Runs, func(r *Run) bool { return r.account.IsPending() })
+	return p.Run.offers(withAccount|withFuture) && slices.ContainsFunc(p.Runs, func(r *Run) bool { return r.account.IsPending() })
 }
 
 // styleSheets returns the file names of the CSS that r's page needs. An opened file needs one more.

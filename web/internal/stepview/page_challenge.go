@@ -131,7 +131,7 @@ func (p *Page) buildChallenge() {
 		o.Head, p.Next = nil, newEvents(r, offeredChoices(r, posed), fillUndoWarning)
 		addEventButtons(r, p.Next, &drawn, &o)
 	}
-	p.Tabs.add(p.rulesTab(), p.valuesTab(), p.stepsTab(func(s *Steps) { s.effects = newEffects(r) }), p.logTab())
+	p.Tabs.add(p.rulesTab(), p.valuesTab(), p.stepsTab("Steps"), p.logTab())
 	if c.IsTask() {
 		menu := o.Head
 		o.Head = func(n scene.Node) templ.Component { return templ.Join(patchedTag(isPatched(r, n.Key)), menu(n)) }

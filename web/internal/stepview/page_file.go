@@ -71,7 +71,7 @@ func (p *Page) buildRecording() {
 	case first > r.addr.Step:
 		p.Headline.addButton("main-button", "Watch it fail", page.Link{Href: r.places.Href(r.addr.At(first)) + places.WatchFragment})
 	}
-	p.Tabs.add(p.fileStepsTab())
+	p.Tabs.add(p.stepsTab("Details"))
 }
 
 // buildGraph adds the headline and the tabs of a state graph, which has no rules, but may have
@@ -91,23 +91,10 @@ func (p *Page) buildGraph() {
 		}
 	}
 	p.Announcement = page.Announcement(stepSentence(r), changeSummary(r), p.Headline.Verdict.Key)
-	p.Tabs.add(p.valuesTab(), p.fileStepsTab())
+	p.Tabs.add(p.valuesTab(), p.stepsTab("Details"))
 	if len(versions) > 0 {
 		p.Tabs.add(tab{"why", "Versions", func() templ.Component { return versionList(versions) }})
 	}
-}
-
-// fileStepsTab returns the tab with the diagram of an opened file's run. The name "Steps" belongs to
-// the list.
-func (p *Page) fileStepsTab() tab {
-	t := p.stepsTab(func(s *Steps) {
-		r := p.Run
-		if s.branches = newBranchList(r); r.addr.Step > 0 {
-			s.action = new(r.trace.Event(r.addr.Step).Source)
-		}
-	})
-	t.label = "Details"
-	return t
 }
 
 // buildFileBar sets p's heading and top bar for one or two runs of an opened file.

@@ -9,13 +9,12 @@ import (
 func (p *Page) buildModel() {
 	r := p.Run
 	p.position = newPosition(r)
-	p.buildBarAndNarrator()
+	p.buildModelBar()
 	if !r.offers(withGuide) { // concealOutlook words the rest
 		p.Headline = Headline{Text: modelStepHeadline(r)}
 	} else {
 		p.setModelHeadline()
-		p.Headline.Endings, p.Why = p.narrator.singleRunEndings(), p.narrator.newWhyAnswer("")
-		p.offerOrderInHeadline()
+		p.Headline.Endings = singleRunEndings(r, p.position)
 	}
 	p.Query, p.Next = newQuery(r), newNextEvents(r, fillEventEffects)
 	p.linkEventsToVotes()
@@ -23,13 +22,11 @@ func (p *Page) buildModel() {
 	drawn, o := stageCopyAndOptions(r)
 	addEventButtons(r, p.Next, &drawn, &o)
 	p.Stage = singleStage(drawn.Render(o), p.legend(drawn.UsedSigns(o)))
-	p.Tabs.add(p.whyTab(), p.valuesTab(), p.stepsTab(func(s *Steps) {
-		s.effects, s.edits = newEffects(r), stepEditOptions(r)
-	}), p.logTab())
+	p.addModelTabs()
 }
 
-// buildBarAndNarrator sets p's heading, top bar and narrator for one or two runs of a model.
-func (p *Page) buildBarAndNarrator() {
+// buildModelBar sets p's heading and top bar for one or two runs of a model.
+func (p *Page) buildModelBar() {
 	r := p.position.run
 	s := r.addr.Scenario
 	here := map[page.Section]string{page.SectionStep: "#board"}
@@ -42,5 +39,5 @@ func (p *Page) buildBarAndNarrator() {
 	}
 	report := places.Report(r.places, r.setup, page.SectionStep, here).Leaving(page.Return{Href: r.places.Href(r.addr), Query: r.addr.Query()}, leading...)
 	p.Heading, p.Bar = s.Title, newBar(p.Runs, p.position, report, s.Choosable())
-	p.Bar.runName, p.narrator = runName(p.Run), newNarrator(p.position, p.Runs...)
+	p.Bar.runName = runName(p.Run)
 }

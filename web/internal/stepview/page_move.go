@@ -7,7 +7,6 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine/address"
-	"interleave/engine/analysis"
 	"interleave/engine/sentences"
 	"interleave/engine/timeline"
 	"interleave/web/internal/page"
@@ -15,7 +14,7 @@ import (
 	"interleave/web/internal/resolve"
 )
 
-// maxTriedEvents bounds the key events among which "Why?" looks for one whose move helps.
+// maxTriedEvents bounds the key events among which the command "move" looks for one whose move helps.
 const maxTriedEvents = 8
 
 // A movedEvent is the event of a run at another moment, with its strips.
@@ -54,15 +53,6 @@ func helpfulMove(r *Run, failure int) address.Address {
 	}
 	helps := func(step int) bool { return canMove(r, step) && reorder.Strips(r.forecast, step, r.setup)[0].Helps() }
 	return stripsAddress(r, candidates[max(0, slices.IndexFunc(candidates, helps))])
-}
-
-// helpfulMoveButton returns the offer of "Why?". The event is chosen only when it is pressed, since that takes many replays.
-func (nr *narrator) helpfulMoveButton(e analysis.Explanation) button {
-	r := nr.run
-	if e.Of != r.account || e.HarmStep <= 0 || nr.givesOutlooks() || !r.offers(withStrips) {
-		return button{}
-	}
-	return button{id: "move-failure", label: "↔ Move an event", link: page.Link{Go: fmt.Sprint("move.", e.HarmStep)}}
 }
 
 // drawing returns the timeline of the original run with the strips. Its names pick another event.

@@ -35,14 +35,10 @@ func (p *Page) buildPair() {
 	if a.offers(withAccount) {
 		p.Stage.legend = p.legend(p.Stage.sides[0].signs | p.Stage.sides[1].signs)
 	}
-	steps := p.stepsTab(func(steps *Steps) {
-		if a.offers(withVariables) { // it has no menu of runs
-			steps.branches = newBranchList(pair.a)
-		}
-	})
+	steps := p.stepsTab("Steps")
 	switch {
 	case a.offers(withAccount):
-		p.Tabs.add(p.whyTab(), p.valuesTab(), steps, p.logTab())
+		p.addModelTabs()
 	case s.Origin.HasRules():
 		p.Tabs.add(p.valuesTab(), p.rulesTab(), steps)
 	default:
@@ -50,7 +46,7 @@ func (p *Page) buildPair() {
 	}
 }
 
-// buildModelPair adds the top bar, the headline, the endings and "Why?" for two runs of a model. If
+// buildModelPair adds the top bar, the headline and the endings for two runs of a model. If
 // the step shown is in the tail, it replaces p.Run and p.Runs by runs that have each followed their
 // own tail that far.
 func (p *Page) buildModelPair() {
@@ -60,11 +56,14 @@ func (p *Page) buildModelPair() {
 		p.Runs = []*Run{p.Runs[0].advanceIntoTail(at.Tail), p.Runs[1].advanceIntoTail(at.Tail)}
 		p.Run = p.Runs[0]
 	}
-	p.buildBarAndNarrator()
+	p.buildModelBar()
 	pair := runPair{p.Runs[0], p.Runs[1]}
-	text, v := pair.headlineAndVerdict(p.position)
-	p.setHeadline(text, v)
-	p.Headline.Endings, p.Why = p.narrator.pairEndings(), p.narrator.newWhyAnswer("")
+	if !p.Run.offers(withFuture) { // concealOutlook words the rest
+		p.Headline.Text = pair.eventHeadline()
+		return
+	}
+	p.setHeadline(pair.outcomesText(), pair.stepVerdict(p.position))
+	p.Headline.Endings = pairEndings(p.Runs)
 	p.Headline.addButton("side-by-side", "One at a time", p.Headline.Endings.list[0].link)
 }
 
@@ -92,7 +91,7 @@ func (rp runPair) newStageSide(i int, next []Event, first string) stageSide {
 // setupCaptions returns captions that tell two setups apart, such as "unpatched" and
 // "patched". Equal setups get the suffixes " (first)" and " (second)".
 func setupCaptions(a, b engine.Setup) (first, second string) {
-	first, second = setupwords.Versions(a), setupwords.Versions(b)
+	first, second = sentences.SetupVersions(a), sentences.SetupVersions(b)
 	switch apart := a.Against(b); {
 	case first != second && len(setupwords.Settings(b, a)) > 0:
 		return first, second + ", with other settings"

@@ -7,8 +7,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/compare"
+	"interleave/engine/sentences"
 	"interleave/web/internal/places"
-	"interleave/web/internal/setupwords"
 )
 
 // fillTaskTexts fills in what only the task of a lesson says: what has just happened, and what the
@@ -23,7 +23,7 @@ func (c *Challenge) fillTaskTexts(r *Run) {
 	case step < start:
 		c.urls.start = r.places.Href(r.addr.At(start))
 	case step > start && r.trace.Steps[step].Happened():
-		c.happened = setupwords.Spell(r.addr.Scenario, r.trace.PageWords(step).Sentence) + "."
+		c.happened = sentences.Spell(r.addr.Scenario, r.trace.PageWords(step).Sentence) + "."
 	}
 }
 
@@ -40,7 +40,7 @@ func describePatch(r *Run, task engine.Posed) string {
 	if acts <= len(task.Events) {
 		says = "What failed before now works. The patch took effect before your first move: "
 	}
-	return says + setupwords.Spell(r.addr.Scenario, r.forecast.ActsLine()) + "."
+	return says + sentences.Spell(r.addr.Scenario, r.forecast.ActsLine()) + "."
 }
 
 // isPatched reports whether a component runs another version than in the task to cause the bug.

@@ -13,7 +13,7 @@ import (
 func (p *Page) concealOutlook() {
 	p.setHeadline(p.Headline.Text, newVerdict(fix.Question, "The vote is open: which event do you choose?"))
 	p.Headline.walkthrough = ""
-	p.narrator, p.Why, p.Query, p.Preview = nil, nil, nil, nil
+	p.Query, p.Preview = nil, nil
 	p.Timeline.fork, p.Timeline.runLength = button{}, p.Timeline.last // no part is dashed
 	for i := range p.Stage.sides {
 		p.Stage.sides[i].tone, p.Stage.sides[i].status = "", ""

@@ -3,7 +3,6 @@ package stepview
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"interleave/engine"
@@ -12,36 +11,29 @@ import (
 	"interleave/engine/sentences"
 )
 
-// headlineAndVerdict returns the headline of two runs of a model, and the line under it. In the
-// tail and at the last step, the headline compares the outcomes instead of naming an event.
-func (rp runPair) headlineAndVerdict(at position) (headline string, v Verdict) {
-	switch {
-	case at.step == at.last && at.step > 0 && rp.a.setup != rp.b.setup:
-		return rp.outcomesText(), newVerdict("", rp.differenceText())
-	case at.step > at.runLength:
-		return rp.outcomesText(), newVerdict("", describeTailStep(rp.a)+" "+describeTailStep(rp.b))
+// stepVerdict returns the line under the outcomes of two runs of a model: the event, and where the runs first differ.
+func (rp runPair) stepVerdict(at position) Verdict {
+	v := rp.firstDifferenceVerdict()
+	if _, differ := rp.firstDifference(); !differ {
+		return v
 	}
-	v = rp.firstDifferenceVerdict()
-	if v.Step >= 0 && v.Step < at.step { // its values are no longer those on the stage
-		v.Key, v.More = rp.differenceText(), fmt.Sprint("They first differ at step ", v.Step)
-		if outcomeLabel(rp.a) != outcomeLabel(rp.b) {
-			v.Key = rp.outcomesText() + "."
-		}
+	if v.Key = rp.eventHeadline() + "."; at.step > at.runLength {
+		v.Key = describeTailStep(rp.a) + " " + describeTailStep(rp.b)
+	}
+	if v.Step >= 0 {
+		v.More = fmt.Sprint("They first differ at step ", v.Step)
 	}
 	if v.Step <= at.step && at.step < at.last {
 		v.Next = at.mainButton("See how both end", at.last)
 	}
-	return rp.eventHeadline(), v
+	return v
 }
 
-// outcomesText returns the outcomes of both runs at the step shown, such as "In both runs: no failure"
-// or "Unpatched: a failure is inevitable. Patched: no failure so far".
+// outcomesText returns how both runs end: "Unpatched: ✕ stale read. Patched: ✓ client must retry".
 func (rp runPair) outcomesText() string {
-	a, b := outcomeLabel(rp.a), outcomeLabel(rp.b)
-	if a == b {
-		return "In both runs: " + a
-	}
-	return sentences.Capitalize(rp.a.caption) + ": " + a + ". " + sentences.Capitalize(rp.b.caption) + ": " + b
+	a, b := rp.a.narrative().Outcome(), rp.b.narrative().Outcome()
+	a.Title, b.Title = sentences.Capitalize(rp.a.caption), sentences.Capitalize(rp.b.caption)
+	return a.String() + ". " + b.String()
 }
 
 // outcomeLabel returns the outcome of the step shown as a phrase, such as "a failure is inevitable" or "no
@@ -66,17 +58,6 @@ func outcomeLabel(r *Run) string {
 	return "no failure"
 }
 
-// differenceText returns a sentence about the value that tells the runs apart at the step shown.
-func (rp runPair) differenceText() string {
-	d := compare.Difference{Key: rp.mainDifferingCell()}
-	if d.Key == "" {
-		return "Both runs have the same values here."
-	}
-	d.A, _ = rp.a.cellAfter(d.Key)
-	d.B, _ = rp.b.cellAfter(d.Key)
-	return describeDifference(d, rp.a.addr.Scenario, sentences.Capitalize(rp.b.caption))
-}
-
 // describeDifference returns a difference between two runs as "value: old → new". second names the
 // run that has the new value.
 func describeDifference(d compare.Difference, s *engine.Scenario, second string) string {
@@ -91,26 +72,6 @@ func describeDifference(d compare.Difference, s *engine.Scenario, second string)
 	}
 	component, _, _ := strings.Cut(d.Key, "/")
 	return fmt.Sprintf("%s, %s · %s: %s → %s.", second, s.TitleOf(component), cmp.Or(d.B.Label, d.A.Label), value(d.A), value(d.B))
-}
-
-// mainDifferingCell returns the key of a cell that differs between the runs: one of a broken rule,
-// or else a pinned one, or else the first. It is empty if none differs.
-func (rp runPair) mainDifferingCell() string {
-	apart := compare.Cells(rp.a.after, rp.b.after)
-	for _, r := range []*Run{rp.a, rp.b} {
-		v, _ := r.analysis.ViolationAt(r.addr.Step)
-		if i := slices.IndexFunc(v.Cells, func(key string) bool { return slices.Contains(apart, key) }); i >= 0 {
-			return v.Cells[i]
-		}
-	}
-	first := ""
-	for _, key := range apart {
-		if cell, _ := rp.a.cellAfter(key); cell.Pinned {
-			return key
-		}
-		first = cmp.Or(first, key)
-	}
-	return first
 }
 
 // describeTailStep returns a sentence that begins with the caption of r, one of two compared runs,

@@ -1,7 +1,6 @@
 package stepview
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -11,24 +10,23 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
-	"interleave/engine/timeline"
-	"interleave/web/internal/setupwords"
 )
 
 // player is what the script needs to play a run.
 type player struct {
 	nextBreak int    // the next step that breaks a rule; 0: none does
 	changed   string // the keys of the cells that this step has changed
-	caption   string // what Play says at this step; "" unless that is a key event of a single run
 	known     []int  // the key events that tell nothing new to a reader who has seen the run unpatched
 }
 
 func newPlayer(runs []*Run) *player {
 	r := runs[0]
-	p := &player{nextBreak: nextBreakingStep(r), changed: changedCellKeys(r)}
+	p := &player{nextBreak: nextBreakingStep(r)}
+	if r.offers(withVariables) {
+		p.changed = changedCellKeys(r)
+	}
 	if r.offers(withGuide) {
 		r.tryModelCall(func() {
-			p.caption = playCaption(r)
 			p.known = summarize(r, "known", func() []int { return knownKeyEvents(r) })
 		})
 	}
@@ -37,29 +35,10 @@ func newPlayer(runs []*Run) *player {
 
 func (p *player) attributes() templ.Attributes {
 	a := templ.Attributes{"data-breaks": fmt.Sprint(p.nextBreak), "data-changed": p.changed}
-	if p.caption != "" {
-		a["data-caption"] = p.caption
-	}
 	if p.known != nil {
 		a["data-known"] = strings.Trim(fmt.Sprint(p.known), "[]")
 	}
 	return a
-}
-
-// playCaption returns the one sentence that Play says at the step shown, or "" for a routine step.
-func playCaption(r *Run) string {
-	f, n := r.forecast, r.addr.Step
-	if n == 0 || !slices.ContainsFunc(r.timeline().Events, func(e timeline.Event) bool { return e.Step == n }) {
-		return ""
-	}
-	text := cmp.Or(f.Trace.KeyEvent(n).Caption, f.Headline(n))
-	if slices.Contains(r.timeline().Violations, n) || n == f.Marks.Acts && f.At(n) != analysis.Decided {
-		text = cmp.Or(strings.TrimSuffix(f.Now(n), "."), text)
-	}
-	if hasFlagAt(f, analysis.FlagAgree, n) {
-		text += ". " + convergedHeadline + "."
-	}
-	return setupwords.Spell(r.addr.Scenario, r.capitalize(text))
 }
 
 // knownKeyEvents returns the key events after the patch has taken effect that the unpatched run has

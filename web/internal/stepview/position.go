@@ -3,6 +3,8 @@ package stepview
 import (
 	"fmt"
 
+	"github.com/a-h/templ"
+
 	"interleave/web/internal/page"
 )
 
@@ -49,6 +51,11 @@ func (p position) link(n int) page.Link {
 		to = r.forecast.StepInto(to, n)
 	}
 	return r.link(to, fmt.Sprint("k.", n))
+}
+
+// stepControl returns the control that leads to a step, and renders its children.
+func (p position) stepControl(step int, class string, attributes templ.Attributes) templ.Component {
+	return page.Control(p.link(step), class, attributes)
 }
 
 // linkIfReachable returns the link to step n. It is unset if n is the step shown or does not exist.

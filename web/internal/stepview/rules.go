@@ -41,15 +41,6 @@ func newRuleLists(runs []*Run) []ruleList {
 	return all
 }
 
-// rulesLabel returns the label of the collapsible list of rules: the heading of the only list, or
-// "The properties in both runs".
-func rulesLabel(lists []ruleList) string {
-	if len(lists) == 1 {
-		return lists[0].heading
-	}
-	return "The properties in both runs"
-}
-
 // rulesHeading returns a heading such as "1 of 3 properties violated", for the step shown. In a comparison
 // it begins with the run's caption.
 func rulesHeading(r *Run) string {

@@ -16,6 +16,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/export"
 	"interleave/engine/stage"
 	"interleave/engine/timeline"
 	"interleave/web/internal/faults"
@@ -65,6 +66,7 @@ type Run struct {
 	cachedStage             *stage.Stage       // see Stage
 	cachedInjections        []faults.Injection // see injections
 	cachedTimeline          *timeline.Run      // see timeline
+	cachedNarrative         export.Narrative   // see narrative
 }
 
 // NewRun replays and judges the run that an address shows, or the first of two that it shows side by side.

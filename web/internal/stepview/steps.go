@@ -14,20 +14,25 @@ import (
 	"interleave/web/internal/page"
 )
 
-// Steps is the tab with the whole run.
+// Steps shows the whole run: that of a model as a list, and that of a file as a space-time diagram.
 type Steps struct {
 	start, end stepControl
-	forget     button         // drops the steps after the one shown
-	keyEvents  []keyEventList // of each run
-	diagram    *diagram       // nil: the run is long, and nobody has asked for it
-	skipped    []string       // the events that did not happen, in a sentence for each run
-	recorder   string         // for a trace or a log, a sentence on what recorded it
+	forget     button   // drops the steps after the one shown
+	skipped    []string // the events that did not happen, in a sentence for each run
 
-	// Set only by some kinds of page:
-	branches *branchList
-	effects  *effects
-	edits    []edit
-	action   *string // the step's action in the specification of a file; nil at the start
+	// Of a model:
+	toStory button
+	rows    []column
+	effects *effects
+	edits   []edit
+
+	// Of an opened file:
+	diagram   *diagram
+	isTooLong bool           // the diagram is drawn only on request
+	keyEvents []keyEventList // of each run
+	recorder  string         // for a trace or a log, a sentence on what recorded it
+	branches  *branchList
+	action    *string // the step's action in the specification; nil at the start
 }
 
 func newSteps(runs []*Run, at position) Steps {
@@ -36,21 +41,55 @@ func newSteps(runs []*Run, at position) Steps {
 	if ahead := first.trace.Len() - first.addr.Step; ahead > 0 && first.offers(withFuture) && sc.Origin.CanBranch() {
 		s.forget = button{label: "Discard " + sentences.Count(ahead, "later step", "later steps"), link: first.link(first.addr.Dropped(), "drop")}
 	}
-	if !first.hasLongAddress() || first.addr.Look.Diagram { // drawing walks through the whole run, at every step
+	for _, r := range runs {
+		if sentence := skippedStepsSentence(r); sentence != "" {
+			s.skipped = append(s.skipped, sentence)
+		}
+	}
+	if first.offers(withVariables) {
+		s.addFileParts(runs, at)
+		return s
+	}
+	s.rows, s.effects = listAllSteps(first, at), newEffects(first)
+	if first.offers(withGuide) {
+		s.toStory, s.edits = stepsToggle(first), stepEditOptions(first)
+	}
+	return s
+}
+
+// listAllSteps returns the events of a model's run, or of a long one those around the step shown.
+func listAllSteps(r *Run, at position) (rows []column) {
+	const eachSide = 100
+	t := r.forecast.Trace
+	if !r.isOwn {
+		t = r.ahead().Trace
+	}
+	for n := max(1, at.step-eachSide); n <= min(at.lastDrawn(), at.step+eachSide); n++ {
+		row := column{step: n, isShown: n == at.step, link: at.link(n), sentence: t.PageWords(n).Sentence, skipReason: sentences.Spell(r.addr.Scenario, t.Steps[n].Reason)}
+		for _, m := range t.Passages(n) {
+			row.messages = append(row.messages, messageLine(r, m))
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+func (s *Steps) addFileParts(runs []*Run, at position) {
+	first, sc := runs[0], runs[0].addr.Scenario
+	if s.isTooLong = first.hasLongAddress() && !first.addr.Look.Diagram; !s.isTooLong { // drawing walks through the whole run, at every step
 		s.diagram = newDiagram(first)
 	}
 	for _, r := range runs {
 		if list := newKeyEventList(r, at); list.events != nil {
 			s.keyEvents = append(s.keyEvents, list)
 		}
-		if sentence := skippedStepsSentence(r); sentence != "" {
-			s.skipped = append(s.skipped, sentence)
-		}
 	}
 	if !sc.Origin.CanBranch() {
 		s.recorder = strings.TrimSpace(fmt.Sprintf("Recorded by %s: the file has no other interleavings. %s", sc.Recorded, sc.Mechanic))
 	}
-	return s
+	if s.branches = newBranchList(first); first.addr.Step > 0 && len(runs) == 1 {
+		s.action = new(first.trace.Event(first.addr.Step).Source)
+	}
 }
 
 // keyEventList has the key events of a run, including those for which the timeline has no room.
@@ -69,9 +108,6 @@ func newKeyEventList(r *Run, at position) keyEventList {
 		if e.Step <= at.last && r.offers(withFuture) {
 			label := fmt.Sprintf("%d. %s", e.Step, joinNonEmpty(": ", r.addr.Scenario.TitleOf(e.Node), e.Text()))
 			link := page.Link{Go: fmt.Sprint("k.", e.Step)} // shorter than the address
-			if e.Step > at.runLength {
-				link = at.link(e.Step)
-			}
 			list.events = append(list.events, button{label: label, link: link, attributes: stepLinkAttributes(e.Step)})
 			if e.Step <= at.step {
 				reached = list.events[len(list.events)-1].attributes

@@ -6,8 +6,12 @@ import (
 	"github.com/a-h/templ"
 )
 
-// queryDetailsID is the ID of "Can this happen?" in the tab "Values".
-const queryDetailsID = "asks"
+// Links and classes name tabs by their IDs, so those outlive their labels.
+const (
+	storyTabID     = "why"
+	codeTabID      = "code"
+	queryDetailsID = "asks" // "Can this happen?" in the tab "Values"
+)
 
 // Tabs holds the tabs of the panel beside the stage.
 type Tabs struct {
@@ -28,8 +32,13 @@ func (t *Tabs) isOpen(id string) bool {
 	return id == t.open || id == "still" && t.open == queryDetailsID
 }
 
-func (p *Page) whyTab() tab {
-	return tab{"why", "Why?", func() templ.Component { return whyTab(p.Why, newRuleLists(p.Runs)) }}
+// addModelTabs adds the tabs of one or two runs of a model.
+func (p *Page) addModelTabs() {
+	if p.Run.offers(withFuture) {
+		p.code = newCodeTab(p.Run, "")
+		p.Tabs.add(p.storyTab(), tab{codeTabID, "Code", func() templ.Component { return p.code.render(p.Runs, p.position) }})
+	}
+	p.Tabs.add(p.valuesTab(), p.logTab())
 }
 
 func (p *Page) logTab() tab {
@@ -40,19 +49,14 @@ func (p *Page) valuesTab() tab {
 	return tab{"still", "Values", func() templ.Component { return valuesTab(NewValues(p.Runs...), p.Query) }}
 }
 
-// rulesTab returns the tab "Properties". It is for pages without the tab "Why?", which lists them too.
+// rulesTab returns the tab "Properties". It is for pages without the tab "Code", which lists them too.
 func (p *Page) rulesTab() tab {
 	return tab{"rules", "Properties", func() templ.Component { return rulesTab(newRuleLists(p.Runs)) }}
 }
 
-// stepsTab returns the tab "Steps", which shows the whole run. When the tab is rendered, it calls
-// the given function to add the parts that depend on the kind of page.
-func (p *Page) stepsTab(complete func(*Steps)) tab {
-	return tab{"steps", "Steps", func() templ.Component {
-		s := newSteps(p.Runs, p.position)
-		complete(&s)
-		return stepsTab(s)
-	}}
+// stepsTab returns the tab with the whole run, for a page without a story.
+func (p *Page) stepsTab(label string) tab {
+	return tab{"steps", label, func() templ.Component { return stepsTab(newSteps(p.Runs, p.position)) }}
 }
 
 // initialTab returns the ID of the tab, or of the question form, that is open when the page loads.
@@ -60,6 +64,8 @@ func (p *Page) stepsTab(complete func(*Steps)) tab {
 // p.Tabs.open, or else the first tab.
 func (p *Page) initialTab() string {
 	switch look := p.Run.addr.Look; {
+	case look.Diagram && p.code != nil:
+		return storyTabID
 	case look.Diagram:
 		return "steps"
 	case p.Query != nil && p.Query.Text != "":

@@ -9,11 +9,10 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
+	"interleave/engine/sentences"
 	"interleave/engine/stage"
 	"interleave/engine/timeline"
-	"interleave/web/internal/page"
 	"interleave/web/internal/replays"
-	"interleave/web/internal/setupwords"
 )
 
 // Timeline is the bar under the stage. It has Back, Next and Play, and the drawing of the whole run.
@@ -47,23 +46,22 @@ func newTimeline(at position, runs []*Run) Timeline {
 	}
 	captions := trackCaptions(runs)
 	for i, r := range runs {
-		t.drawing.Tracks = append(t.drawing.Tracks, timeline.Track{Run: r.timeline(), Caption: captions[i], History: r.history()})
-	}
-	if first.isOwn && first.wayToHarm() != nil { // that future must not colour the past
-		t.drawing.Tracks[0].Run = summarize(first, "own "+strconv.Itoa(at.runLength), func() *timeline.Run { return timeline.OfForecast(first.forecast) })
+		drawn := r.timeline()
+		if r.isOwn { // a way to a failure must not colour the past
+			drawn = r.ownTimeline()
+		}
+		t.drawing.Tracks = append(t.drawing.Tracks, timeline.Track{Run: drawn, Caption: captions[i], History: r.history()})
 	}
 	t.move = moveButton(first, t.drawing.Tracks[0].Run.Events)
 	skips := t.drawing.Skips()
 	next := stepPast(skips, at.step, +1)
 	t.back, t.next = at.stepControlFor(stepPast(skips, at.step, -1)), at.stepControlFor(next)
 	if first.offers(withGuide) && at.step < at.last {
-		t.nextEvent = setupwords.Spell(first.addr.Scenario, nextEventText(first.ahead(), next))
+		t.nextEvent = sentences.Spell(first.addr.Scenario, nextEventText(first.ahead(), next))
 	}
 	if first.offers(withFuture) {
 		t.player, t.histories = newPlayer(runs), newHistoryMenu(at, t.drawing.Tracks[0].History)
-		t.drawing.Control = func(step int, class string, attributes templ.Attributes) templ.Component {
-			return page.Control(at.link(step), class, attributes)
-		}
+		t.drawing.Control = at.stepControl
 	}
 	return t
 }
@@ -132,6 +130,14 @@ func (r *Run) timeline() *timeline.Run {
 		})
 	}
 	return r.cachedTimeline
+}
+
+// ownTimeline is like timeline, but always goes on with the tail.
+func (r *Run) ownTimeline() *timeline.Run {
+	if r.wayToHarm() == nil {
+		return r.timeline()
+	}
+	return summarize(r, "own "+strconv.Itoa(r.trace.Len()), func() *timeline.Run { return timeline.OfForecast(r.forecast) })
 }
 
 // summarize returns the result of compute, which all steps of r share. The topic tells results of

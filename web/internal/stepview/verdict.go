@@ -15,11 +15,10 @@ type Verdict struct {
 	Tone     fix.Tone
 	Mark     string // a symbol, such as ✓, that repeats the tone
 	Key      string // the verdict itself
-	Hint     string // what a reader can do about a violation
 	More     string // what the rest of the run does
 	Step     int    // the step that More is about, or -1
 	Shortcut string // the keyboard shortcut that leads to Step, or ""
-	HasWhy   bool   // the tab "Why?" explains it
+	HasWhy   bool   // the story explains it
 	Next     button // where a reader may want to go
 }
 

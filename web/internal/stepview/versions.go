@@ -30,21 +30,21 @@ func newVersion(r *Run, version whatif.Version, says string) Version {
 
 // versionEndings returns how the run ends with each version on all components. It returns nil for
 // an empty run, and for one that is too long to replay so often.
-func (nr *narrator) versionEndings() []Version {
-	if nr.run.trace.Len() == 0 || nr.run.trace.Len() > maxVariantEvents {
+func versionEndings(r *Run) []Version {
+	if r.trace.Len() == 0 || r.trace.Len() > maxVariantEvents {
 		return nil
 	}
 	var all []Version
-	for _, version := range whatif.Versions(nr.run.setup) {
-		v := newVersion(nr.run, version, sentences.Fails)
+	for _, version := range whatif.Versions(r.setup) {
+		v := newVersion(r, version, sentences.Fails)
 		v.Rejected = version.Setup.Rejected()
-		nr.run.tryModelCall(func() {
-			e := nr.run.account.Under(v.Setup).RunEnding()
+		r.tryModelCall(func() {
+			e := r.account.Under(v.Setup).RunEnding()
 			v.Tone, v.Says = signTones[e.Sign], e.Conclusion.String()+"."
 		})
 		all = append(all, v)
 	}
-	return all
+	return moveToEnd(all, func(v Version) bool { return v.Rejected == "" }) // readers first ask why the obvious fix is not used
 }
 
 // versionListHeading returns the heading of a list of versions, with the number of rejected ones.

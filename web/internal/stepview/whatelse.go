@@ -21,7 +21,7 @@ const MaxShortenEvents = 300
 const maxVariantEvents = 150
 
 // WhatElse holds what replays of changed runs show about a broken rule. It is a part of the tab
-// "Why?" that is filled only on request, since it replays the run hundreds of times.
+// "Code" that is filled only on request, since it replays the run hundreds of times.
 type WhatElse struct {
 	run         *Run
 	rule        engine.Verdict // the rule that is broken at the step shown

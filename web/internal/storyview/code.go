@@ -3,24 +3,27 @@ package storyview
 import (
 	"slices"
 
+	"github.com/a-h/templ"
+
 	"interleave/engine"
-	"interleave/web/internal/codeview"
+	"interleave/engine/export"
 )
 
 // patchCode returns the diff that a chapter is about, with the lines that ran up to the step shown.
 // It returns nil if there is none, or while a question is open.
-func (l lessonChapter) patchCode() *codeview.Code {
+func (l lessonChapter) patchCode() templ.Component {
 	if !l.isAboutPatch() || l.hasOpenQuestion() {
 		return nil
 	}
 	if l.isTurnPending() && len(l.Move.Components()) > 1 {
-		return codeview.Plain(l.at.Scenario) // the latest calls may be between other nodes than these
+		patch, _ := export.Diffs(l.at.Scenario) // the latest calls may be between other nodes than these
+		return patch
 	}
 	if l.isTurnPending() && l.Move.At.Setup.Rejected() != "" {
 		return nil // the run has not used that version yet, so the diff would be the patch's
 	}
 	at := l.shownState()
-	return codeview.At(at.Setup, l.shownPart().Trace(), at.Step, nil)
+	return export.Pseudocode(at.Setup, l.shownPart().Trace(), at.Step)
 }
 
 // isAboutPatch reports whether the reader flips a switch in the chapter, or it only tells what a

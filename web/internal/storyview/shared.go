@@ -62,7 +62,7 @@ func (v View) buildNotePage(c resolvedChapter, link func(string) string, short p
 
 	p := notePage{Page: v.Chapter(c.whole, c.at, link, short), stop: stop}
 	step := stepview.NewRun(v.Places, v.Replays, p.lesson.shownState(), v.OnFailure).Page("", short)
-	p.verdict, p.Notices, p.Sheets, p.Heading = step.Headline.Verdict, step.Notices, step.Sheets, step.Heading
+	p.verdict, p.Notices, p.Sheets, p.Heading = step.Headline.State(), step.Notices, step.Sheets, step.Heading
 	p.Report = places.Report(v.Places, stop.State.Setup, "", map[page.Section]string{page.SectionStep: p.Stepping}) // it is not the report's walkthrough
 	if stop.Problem != "" {
 		p.Notices = append(p.Notices, page.Notice{Text: stop.Problem})

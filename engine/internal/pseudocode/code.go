@@ -1,42 +1,44 @@
-// Package codeview draws a patch as a diff of pseudocode, with the lines that ran and their values.
+// Package pseudocode draws a patch as a diff of pseudocode, with the lines that ran and their values.
 // listing.go joins the diffs of a scenario with the calls that a run has recorded.
 // A page that shows a diff needs the style sheet code.css.
-package codeview
+package pseudocode
 
 import (
 	"slices"
 
+	"github.com/a-h/templ"
+
 	"interleave/engine"
 	"interleave/engine/analysis"
-	"interleave/web/internal/page"
 )
 
 // Code is a diff that is ready to render. A nil Code renders nothing.
 type Code struct {
 	listing  codeListing
 	scenario *engine.Scenario
-	stepLink func(int) page.Link
+	stepLink func(int) templ.Component
 	hasFault bool // the run violates a property, so no value is green
+	isBrief  bool // it leaves out which lines ran, and their values
 }
 
-// At returns the code at a step of a run, or nil if the scenario has none. stepLink may be nil.
-func At(setup engine.Setup, trace engine.Trace, step int, stepLink func(int) page.Link) *Code {
-	return newCode(setup, trace, step, runFailure{step: -1}, stepLink)
+// At returns the code at a step of a run, or nil if the scenario has none.
+func At(setup engine.Setup, trace engine.Trace, step int) *Code {
+	return newCode(setup, trace, step, runFailure{step: -1}, nil)
 }
 
 // Explaining is like [At], but stays with the call behind a failure once that is inevitable. If
-// failure is -1, that is the run's first.
-func Explaining(f *analysis.Forecast, step, failure int, stepLink func(int) page.Link) *Code {
+// failure is -1, that is the run's first. stepLink returns the control that leads to a step, and may be nil.
+func Explaining(f *analysis.Forecast, step, failure int, stepLink func(int) templ.Component) *Code {
 	isInevitable := f.At(min(step, f.Trace.Len())) == analysis.Decided
 	return newCode(f.Setup, f.Trace, step, runFailure{max(failure, f.Marks.Harm), isInevitable}, stepLink)
 }
 
-func newCode(setup engine.Setup, trace engine.Trace, step int, failure runFailure, stepLink func(int) page.Link) *Code {
+func newCode(setup engine.Setup, trace engine.Trace, step int, failure runFailure, stepLink func(int) templ.Component) *Code {
 	listing, ok := listingAt(setup, trace, min(step, trace.Len()), failure)
 	if !ok {
 		return nil
 	}
-	return &Code{listing, setup.Scenario(), stepLink, slices.ContainsFunc(trace.Steps, engine.Step.HasDefect)}
+	return &Code{listing: listing, scenario: setup.Scenario(), stepLink: stepLink, hasFault: slices.ContainsFunc(trace.Steps, engine.Step.HasDefect)}
 }
 
 // Plain returns the diff of the scenario's patch without a run, or nil if it has none.
@@ -60,6 +62,16 @@ func OtherFixes(s *engine.Scenario) (all []*Code) {
 		}
 	}
 	return all
+}
+
+// WithoutValues returns the same diff without the marks and the values of the lines that ran.
+func (c *Code) WithoutValues() *Code {
+	if c == nil {
+		return nil
+	}
+	brief := *c
+	brief.isBrief = true
+	return &brief
 }
 
 // note returns what the head of hunk i says at its right. A later hunk has a note only if it ran

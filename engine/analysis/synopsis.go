@@ -1,0 +1,102 @@
+package analysis
+
+import (
+	"cmp"
+	"strings"
+
+	"interleave/engine"
+)
+
+// A summary has the short words for a failure or a good end, with the model's longer ones where it has none.
+// A field for which the model has no words at all is empty.
+type summary struct {
+	engine.Synopsis
+	Rule string // the property that is violated; at a good end, the one that the unpatched run violates
+	Step int    // of the failure, or -1
+
+	IsOtherProblem bool // the failure has nothing to do with the report's bug
+	// FailsUnpatched and FailsPatched say that the same events end in such a failure in that version.
+	FailsUnpatched, FailsPatched bool
+	Limit                        string // the preset that shows the patched failure as a known limit, or ""
+}
+
+// Summarize returns the words for the failure that a step causes, or else for the latest one before it. If
+// there is none, they tell how the run has avoided the unpatched failure. The account must have a forecast.
+func (a *Account) Summarize(step int) summary {
+	f := a.Forecast
+	if f.steps[step].harm < 0 {
+		return a.summarizeGoodEnd()
+	}
+	if !f.doesHarm(step) {
+		step = f.worstHarmStep(f.steps[step].harm, step)
+	}
+	at := f.momentAt(step, step)
+	rule := f.ruleDeclaration(at.Rule)
+	s := summary{Synopsis: callDeclared(f.declared.Synopsis, at), Rule: at.Rule, Step: step, IsOtherProblem: f.isOtherProblem(step)}
+	s.Outcome = cmp.Or(s.Outcome, f.labelOfHarm(step))
+	s.Failure = cmp.Or(s.Failure, f.describeViolation(at))
+	s.Why = cmp.Or(s.Why, callDeclared(rule.Cause, at))
+	s.Impact = cmp.Or(s.Impact, callDeclared(rule.Effect, at))
+	s.Patch = cmp.Or(s.Patch, callDeclared(rule.Patch, at))
+	if !s.IsOtherProblem {
+		a.fillFromReport(&s, rule)
+	}
+	if unpatched := a.UnderRole(engine.SetupShipped); unpatched != nil {
+		s.FailsUnpatched = unpatched.Forecast.hasHarmLike(s.Rule)
+	}
+	if patched := a.UnderRole(engine.SetupPatched); patched == a {
+		s.FailsPatched, s.Limit = true, f.knownLimitPreset(at)
+	} else if patched != nil {
+		e := patched.RunEnding()
+		s.Limit = e.Limit
+		s.FailsPatched = e.Sign == Bad && e.Conclusion.IsOtherProblem == s.IsOtherProblem && patched.Forecast.hasHarmLike(s.Rule)
+	}
+	return s
+}
+
+// fillFromReport uses what the scenario says of its bug, if s is about the same property. A declared text
+// that is empty does not apply to this run, so it stays empty.
+func (a *Account) fillFromReport(s *summary, rule engine.RuleEnding) {
+	if rule.Cause != nil && rule.Effect != nil && rule.Patch != nil {
+		return
+	}
+	if report := a.reportPresetForecast(); report != nil && !report.breaks(s.Rule) {
+		return
+	}
+	if rule.Cause == nil {
+		s.Why = cmp.Or(s.Why, a.At.Scenario.Mechanic)
+	}
+	if rule.Effect == nil {
+		s.Impact = cmp.Or(s.Impact, a.At.Scenario.Impact)
+	}
+	if rule.Patch == nil {
+		s.Patch = cmp.Or(s.Patch, patchNote(a.At.Scenario))
+	}
+}
+
+func (a *Account) summarizeGoodEnd() summary {
+	f := a.Forecast
+	at := f.momentAt(f.Trace.Len(), -1)
+	if other := a.baselineForecast(); other != nil {
+		at.Rule = other.mainBrokenRule()
+	}
+	s := summary{Synopsis: callDeclared(f.declared.Synopsis, at), Rule: at.Rule, Step: -1}
+	if s.Patch == "" && f.declared.Acts != nil && f.Marks.Acts >= 0 {
+		s.Patch = f.ActsLine() + "."
+	}
+	s.Patch = cmp.Or(s.Patch, patchNote(a.At.Scenario))
+	return s
+}
+
+// patchNote returns the note of the patched version with a full stop, or "".
+func patchNote(s *engine.Scenario) string {
+	patched, ok := s.Patched()
+	for _, sw := range s.Switches {
+		for _, o := range sw.Choices[1:] {
+			if ok && sw.Version && o.Note != "" && patched.Is(sw.Key, o.Key) {
+				return strings.TrimSuffix(o.Note, ".") + "."
+			}
+		}
+	}
+	return ""
+}

@@ -1,0 +1,37 @@
+package export
+
+import (
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/engine/internal/narrative"
+	"interleave/engine/internal/pseudocode"
+)
+
+// The server's pages tell a run as the saved page does. These names exist for them: models need none, and
+// the words and the markup may change in any release.
+type (
+	// Narrative is the story of a run at one step.
+	Narrative = narrative.Narrative
+	// NarrativeControls are the links that a page adds to a story.
+	NarrativeControls = narrative.Controls
+)
+
+// Pseudocode returns the diff of a run's version with the lines that ran up to a step, or nil if there is none.
+func Pseudocode(setup engine.Setup, t engine.Trace, step int) templ.Component {
+	if code := pseudocode.At(setup, t, step); code != nil {
+		return code.Render()
+	}
+	return nil
+}
+
+// Diffs returns the pseudocode of a scenario's patch, or nil, and that of its other versions.
+func Diffs(s *engine.Scenario) (patch templ.Component, others []templ.Component) {
+	if code := pseudocode.Plain(s); code != nil {
+		patch = code.Render()
+	}
+	for _, code := range pseudocode.OtherFixes(s) {
+		others = append(others, code.Render())
+	}
+	return patch, others
+}

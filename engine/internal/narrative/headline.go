@@ -1,0 +1,117 @@
+package narrative
+
+import (
+	"cmp"
+	"strings"
+
+	"interleave/engine/analysis"
+	"interleave/engine/fix"
+	"interleave/engine/scene"
+	"interleave/engine/sentences"
+	"interleave/engine/stage"
+)
+
+const convergedText = "The replicas have converged"
+
+// Headline is the largest text of a page, and the line below it.
+type Headline struct {
+	Text, Line string
+	// IsOutcome means that Text says what has come of the run, and has the tone and the mark. Otherwise it is
+	// the event, and Line has them.
+	IsOutcome bool
+	Tone      fix.Tone
+	Mark      string
+	IsFinale  bool // the run ends here, and a patch has prevented its failure
+}
+
+// Headline returns the headline of the step. drawn is its scene, which may say what lies ahead.
+func (n Narrative) Headline(drawn scene.Scene) Headline {
+	f, step := n.forecast(), n.Step
+	h := n.describeState(drawn.Outlook)
+	h.Text, h.Line = n.caption(step), sentences.Spell(n.scenario(), h.Line)
+	leadWith := func(outcome, below string) {
+		h.Text, h.Line, h.IsOutcome = strings.TrimSuffix(outcome, "."), below, true
+	}
+
+	isRoutine := f.Trace.KeyEvent(step).Name == ""
+	switch box := n.ownBox(); {
+	case step == f.Trace.Len() && n.showsFix():
+		h.Tone, h.Mark, h.IsFinale = tones[box.Sign], string(box.Sign), true
+		if ending := n.capitalize(box.Conclusion.String()); f.HasConverged(step) {
+			leadWith(convergedText, ending+".")
+		} else {
+			leadWith(ending, h.Line)
+		}
+	case n.failsAt(step):
+		leadWith(h.Line, cmp.Or(n.Account.Summarize(step).Impact, h.Text+"."))
+	case f.At(step) == analysis.Harm && n.isAtEnd():
+		leadWith(h.Line, h.Text+".")
+	case n.Guide.GivesEndings && isRoutine && f.HasConverged(step) && (step == f.Convergence() || n.isAtEnd()):
+		h.Tone, h.Mark = fix.Good, string(analysis.Good)
+		leadWith(convergedText, h.Text+".")
+	}
+	return h
+}
+
+// showsFix reports whether another version has acted, and has prevented the failure that the run has unpatched.
+func (n Narrative) showsFix() bool {
+	c := n.ownBox().Conclusion
+	return n.forecast().Marks.Acts >= 0 && (c.Kind == analysis.RunAvoidsBug || c.Achieved != "")
+}
+
+// failsAt reports whether a failure begins at a step.
+func (n Narrative) failsAt(step int) bool {
+	f := n.forecast()
+	return f.At(step) == analysis.Harm && (hasFlag(f, analysis.FlagHarm, step) || f.At(step-1) != analysis.Harm)
+}
+
+// isAtEnd reports whether the step is the one at which a preset's plain link opens, or the last of the tail.
+// A reader's own last event is never such an end: they want to see what it has done.
+func (n Narrative) isAtEnd() bool {
+	_, events, err := n.scenario().Preset(n.Account.At.Preset)
+	return !n.IsOwn && (n.Step == n.forecast().Trace.Len() || err == nil && n.Step == len(events))
+}
+
+// caption returns the event of a step in the best words that the model has.
+func (n Narrative) caption(step int) string {
+	f := n.forecast()
+	switch {
+	case step == 0 && f.Own == 0:
+		return "Choose what happens first"
+	case step == 0:
+		return "The start: nothing has happened yet"
+	}
+	return n.capitalize(cmp.Or(f.Trace.KeyEvent(step).Caption, f.Headline(step)))
+}
+
+// describeState returns a headline that has only its line: what is true at the step, or else how the replicas compare.
+func (n Narrative) describeState(outlook string) Headline {
+	f, step := n.forecast(), n.Step
+	sign, now := f.Sign(step), f.At(step)
+	h := Headline{Line: f.Now(step), Tone: tones[sign], Mark: string(sign)}
+	switch {
+	case sign == analysis.Good && !n.Guide.GivesEndings, now == analysis.Decided && h.Line == "": // the boxes say what follows
+		h.Tone, h.Mark = "", ""
+	case now == analysis.Decided && f.Marks.Harm < 0: // an event from outside averts it, so the line has only a defect
+		h.Tone, h.Mark = fix.Warning, string(analysis.Warning)
+	case sign == analysis.Bad && now != analysis.Harm: // red is for a failure that lasts
+		h.Tone = fix.Warning
+	}
+	if h.Line != "" {
+		return h
+	}
+	band := stage.NewOutcomeBand(f, step)
+	var differ bool
+	switch h.Line, differ = band.Agreement(step, outlook); {
+	case differ:
+		h.Tone, h.Mark = "", band.DifferenceMark(step)
+	case f.HasConverged(step) && n.Guide.GivesEndings:
+		h.Tone, h.Mark = fix.Good, string(analysis.Good)
+	case outlook == "" || f.HasConverged(step):
+	case f.Trace.ComparesReplicas() && h.Mark == "": // it says more, but may not say what a ✓ is for
+		h.Line = outlook
+	case !f.Trace.ComparesReplicas() && h.Tone == fix.Good:
+		h.Line = outlook
+	}
+	return h
+}

@@ -1,0 +1,72 @@
+// Package narrative tells the story of a model's run at one step: the headline, the outcome in each version,
+// the key events, and at a failure its cause and the patch. The step page, the saved page and the terminal
+// print it. Package analysis has judged the run; this one only chooses the words.
+package narrative
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/fix"
+	"interleave/engine/sentences"
+	"interleave/engine/timeline"
+)
+
+// Narrative is the story of a run at one step. Its wording may change in any release.
+type Narrative struct {
+	Account  *analysis.Account // from [analysis.NewPageAccount], with a forecast
+	Guide    *analysis.Guide   // of that account
+	Timeline *timeline.Run     // of its forecast
+	Step     int               // it may lie in the tail
+	// IsOwn marks a run that a reader is building. Its story ends at its last event, without the tail.
+	IsOwn bool
+}
+
+func (n Narrative) forecast() *analysis.Forecast { return n.Account.Forecast }
+func (n Narrative) scenario() *engine.Scenario   { return n.Account.At.Scenario }
+
+// lastStep returns the step at which the story ends.
+func (n Narrative) lastStep() int {
+	if n.IsOwn {
+		return n.forecast().Own
+	}
+	return min(n.forecast().Trace.Len(), address.MaxEvents)
+}
+
+func (n Narrative) hasFailed() bool {
+	failure := n.forecast().Marks.Harm
+	return 0 <= failure && failure <= n.Step
+}
+
+// ownBox returns the box of the run's own versions.
+func (n Narrative) ownBox() analysis.Box {
+	return n.Guide.Boxes[slices.IndexFunc(n.Guide.Boxes, func(b analysis.Box) bool { return b.Setup == n.forecast().Setup })]
+}
+
+// premise returns what the nodes are for, and what must hold.
+func (n Narrative) premise() (purpose, guarantee string) {
+	text := n.scenario().Premise
+	if end := strings.LastIndex(text, ". "); end >= 0 {
+		return text[:end+1], text[end+2:]
+	}
+	return "", text
+}
+
+// capitalize spells a clause for a page, and begins it with a capital unless it begins with a component.
+func (n Narrative) capitalize(clause string) string {
+	s := n.scenario()
+	clause = sentences.Spell(s, clause)
+	if slices.ContainsFunc(s.Components, func(c engine.Component) bool { return strings.HasPrefix(clause, s.TitleOf(c.Key)) }) {
+		return clause
+	}
+	return sentences.Capitalize(clause)
+}
+
+var tones = map[analysis.Sign]fix.Tone{analysis.Good: fix.Good, analysis.Warning: fix.Warning, analysis.Bad: fix.Bad}
+
+func hasFlag(f *analysis.Forecast, kind analysis.FlagKind, step int) bool {
+	return slices.ContainsFunc(f.Flags(), func(flag analysis.Flag) bool { return flag.Kind == kind && flag.Step == step })
+}

@@ -1,0 +1,139 @@
+package narrative
+
+import (
+	"cmp"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+	"interleave/engine/fix"
+	"interleave/engine/sentences"
+)
+
+// maxTitleLength is the number of characters that fit one line of a box.
+const maxTitleLength = 18
+
+// Outcome says what comes of the run in one version.
+type Outcome struct {
+	Title      string // of the version
+	IsRejected bool   // by the report
+	Sign       analysis.Sign
+	Tone       fix.Tone
+	Label      string // a few words
+	Sentence   string // the same in full, with all that qualifies it
+}
+
+// Outcomes returns an outcome for each box of the guide.
+func (n Narrative) Outcomes() []Outcome {
+	all := make([]Outcome, len(n.Guide.Boxes))
+	for i, box := range n.Guide.Boxes {
+		all[i] = outcomeOf(box)
+	}
+	return all
+}
+
+// Outcome returns that of the run's own versions.
+func (n Narrative) Outcome() Outcome { return outcomeOf(n.ownBox()) }
+
+// String returns the title, the sign and the label: "Unpatched: ✕ stale read".
+func (o Outcome) String() string {
+	return o.Title + ": " + strings.TrimSpace(string(o.Sign)+" "+o.Label)
+}
+
+func outcomeOf(box analysis.Box) Outcome {
+	o := Outcome{Title: versionTitle(box.Setup), Sign: box.Sign, Tone: tones[box.Sign]}
+	if box.Failure != nil {
+		o.Label, o.Sentence = "the model fails", strings.TrimSuffix(sentences.Fails, ".")
+		return o
+	}
+	f, c := box.Of.Forecast, box.Conclusion
+	if f.MayUpgrade() {
+		o.Title = "Starting " + sentences.Uncapitalize(o.Title)
+	}
+	o.IsRejected = box.Rejected != "" && !areMixed(box.Setup) // or else it would seem to be about the last one of the title
+	o.Label, o.Sentence = labelOf(box), c.String()
+	if c.Kind == analysis.SearchIncomplete && box.Outlook.Failure == nil {
+		o.Sentence = f.Ending(nil).Conclusion.String() + ". Not all interleavings were checked"
+	}
+	return o
+}
+
+// labelOf shortens a conclusion. A caveat takes the place of the claim, so that none is lost.
+func labelOf(box analysis.Box) string {
+	switch c := box.Conclusion; {
+	case c.Kind == analysis.SearchPending:
+		return "looking ahead…"
+	case c.Kind == analysis.SearchIncomplete:
+		return "not fully searched"
+	case c.Caveat != 0:
+		return caveatLabels[c.Caveat]
+	case c.Kind == analysis.RunFails:
+		return failureLabel(box)
+	case c.IsOtherProblem:
+		return "can fail: not this bug"
+	case c.Kind == analysis.TailFails:
+		return "fails if left alone"
+	case c.Kind == analysis.CanFail && c.Steps < 0:
+		return "can get stuck"
+	case c.Kind == analysis.CanFail:
+		return "can fail in " + sentences.Count(c.Steps, "step", "steps")
+	case c.Kind == analysis.CannotFail && c.IsAbstract:
+		return "safe on an abstraction"
+	case c.Kind == analysis.CannotFail && c.MayStall:
+		return "safe from this bug"
+	case c.Kind == analysis.CannotFail:
+		return "safe in these settings"
+	case c.Kind == analysis.RunAvoidsBug:
+		return cmp.Or(box.Of.Summarize(box.Of.Forecast.Trace.Len()).Outcome, "avoids the failure")
+	case c.Kind == analysis.RunPasses && c.Detail == "":
+		return "no failure in this run"
+	}
+	return "inconclusive"
+}
+
+var caveatLabels = map[analysis.Caveat]string{
+	analysis.LatentDefect:    "a defect remains",
+	analysis.InfeasibleStep:  "this run is infeasible",
+	analysis.BoundReached:    "no failure up to a bound",
+	analysis.SetupTooSmall:   "no failure up to a bound",
+	analysis.VersionRejected: "passes, but is rejected",
+	analysis.HaltedNow:       "inconclusive",
+	analysis.HaltsInTheEnd:   "inconclusive",
+	analysis.Stalls:          "may stall: not this bug",
+}
+
+func failureLabel(box analysis.Box) string {
+	switch c := box.Conclusion; {
+	case c.IsOtherProblem:
+		return "not this bug"
+	case c.IsOneOfSeveral || box.Of.Forecast.Marks.Harm < 0:
+		return "failure is inevitable"
+	case c.Recovers:
+		return "fails, then recovers"
+	}
+	return box.Of.Summarize(box.Step).Outcome
+}
+
+// versionTitle returns a title for the versions in setup, such as "Unpatched" or "Patched". It
+// does not list them if that would exceed 52 bytes.
+func versionTitle(setup engine.Setup) string {
+	const longest = 52
+	switch words := sentences.SetupVersions(setup); {
+	case len(words) <= longest:
+		return sentences.Capitalize(words)
+	case areMixed(setup):
+		return "With mixed versions"
+	}
+	return "With the chosen versions"
+}
+
+// areMixed reports whether a setup has several versions beside the shipped one.
+func areMixed(setup engine.Setup) bool {
+	versions := map[string]bool{}
+	for _, sw := range setup.Scenario().Switches {
+		if sw.Version && !setup.Is(sw.Key, sw.Choices[0].Key) {
+			versions[setup.Get(sw.Key)] = true
+		}
+	}
+	return len(versions) > 1
+}

@@ -1,0 +1,74 @@
+package narrative
+
+import (
+	"slices"
+	"strconv"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine/analysis"
+	"interleave/engine/internal/pseudocode"
+)
+
+// Controls are what a page adds to the story. Only Step is required.
+type Controls struct {
+	// Step returns the link or button that leads to a step, and renders its children.
+	Step func(step int, class string, attributes templ.Attributes) templ.Component
+
+	AllSteps   templ.Component // stands above the events
+	OtherOrder templ.Component // follows the why
+	Onward     templ.Component // follows the outlook or the ending
+	Report     string          // the URL at which a limit of the patch is described
+}
+
+// story is a [Narrative] with everything in its place.
+type story struct {
+	Narrative
+	controls    Controls
+	lanes       []string
+	told, later []row // the later ones would push the explanation out of sight, so they follow it
+	explanation *explanation
+	hasEnding   bool
+}
+
+// Render returns the story as HTML. It needs the style sheets story.css and code.css.
+func (n Narrative) Render(c Controls) templ.Component {
+	rows := n.rows()
+	s := story{Narrative: n, controls: c, lanes: n.lanes(rows), told: rows, explanation: n.explain()}
+	if next := slices.IndexFunc(rows, func(r row) bool { return r.step > n.Step }); next >= 0 && s.explanation != nil {
+		s.told, s.later = rows[:next], rows[next:]
+	}
+	s.hasEnding = n.Step >= n.lastStep() || n.isAtEnd() || n.ownBox().Outlook != nil
+	return s.render()
+}
+
+// Code returns the pseudocode at the step with its values, or nil if the model has none.
+func (n Narrative) Code(c Controls) templ.Component {
+	if code := n.code(c, n.FailureStep()); code != nil {
+		return code.Render()
+	}
+	return nil
+}
+
+func (n Narrative) code(c Controls, failure int) *pseudocode.Code {
+	return pseudocode.Explaining(n.forecast(), n.Step, failure, func(step int) templ.Component { return c.Step(step, "quietlink", nil) })
+}
+
+// endingTitle says what the full sentence of the run's outcome is about.
+func (s story) endingTitle() string {
+	switch box := s.ownBox(); {
+	case box.Conclusion.Kind == analysis.CannotFail: // a fault that they leave out may still cause a failure
+		return "With these settings:"
+	case box.Outlook != nil || box.IsPending:
+		return "What can happen:"
+	}
+	return "This run ends:"
+}
+
+func (r row) attributes() templ.Attributes {
+	a := templ.Attributes{"data-step": strconv.Itoa(r.step)}
+	if r.isCurrent {
+		a["aria-current"] = "true"
+	}
+	return a
+}

@@ -1,0 +1,117 @@
+package narrative
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+)
+
+const (
+	maxRowsEachSide = 25 // of the step, in a long run
+	maxLanes        = 5
+)
+
+// A row is an event of the story.
+type row struct {
+	step  int
+	node  string // on whose lane it has a dot; "" for a statement about all
+	text  string
+	look  string // see [timeline.Event.Look]
+	count int    // of the events that it stands for
+
+	isCurrent bool // it is the latest up to the step shown
+}
+
+var signs = map[string]string{"failure": "✕ ", "recovered": "↺ ", "converged": "✓ "}
+
+// tags repeat the timeline's marks, with a word.
+var tags = map[string]string{"cause": "▲ cause", "effect": "+ takes effect"}
+
+func (r row) String() string {
+	if r.count > 1 {
+		return fmt.Sprintf("%s%s (×%d)", signs[r.look], r.text, r.count)
+	}
+	return signs[r.look] + r.text
+}
+
+// rows returns the key events around the step.
+func (n Narrative) rows() (all []row) {
+	events := n.keyEvents()
+	next, _ := slices.BinarySearchFunc(events, n.Step+1, func(r row, step int) int { return r.step - step })
+	for _, r := range events[max(0, next-maxRowsEachSide):min(len(events), next+maxRowsEachSide)] {
+		r.text, r.count = n.describeRow(r), 1
+		if last := len(all) - 1; last >= 0 && r.look == "" && all[last].text == r.text {
+			all[last].count++
+		} else {
+			all = append(all, r)
+		}
+	}
+	for i, r := range slices.Backward(all) {
+		if r.step <= n.Step {
+			all[i].isCurrent = true
+			break
+		}
+	}
+	return all
+}
+
+// keyEvents returns all rows of the story, without their words.
+func (n Narrative) keyEvents() (all []row) {
+	t, last, isListed := n.forecast().Trace, n.lastStep(), map[int]bool{}
+	for _, e := range n.Timeline.Events {
+		steps, look := e.Steps(), e.Look()
+		if look == "failure" {
+			steps = steps[:1] // it may repeat forever
+		}
+		for _, step := range steps {
+			isStatement := look == "converged" || look == "recovered"
+			if !isStatement {
+				all = append(all, row{step: step, node: e.Node, look: look})
+			} else if t.KeyEvent(step).Name != "" || n.listsAnyEvent(step) {
+				all = append(all, row{step: step, node: e.Node})
+			}
+			if isStatement {
+				all = append(all, row{step: step, look: look})
+			}
+			isListed[step], look = true, ""
+		}
+	}
+	for step := 1; step <= last; step++ {
+		if !isListed[step] && n.listsAnyEvent(step) {
+			all = append(all, row{step: step, node: cmp.Or(t.Steps[step].Effects.Actor, t.Event(step).Component)})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b row) int { return a.step - b.step })
+	return slices.DeleteFunc(all, func(r row) bool { return r.step > last })
+}
+
+// listsAnyEvent reports whether a step has a row even if it is routine: the last one of a reader's own run
+// does, and all do if the model names no key events.
+func (n Narrative) listsAnyEvent(step int) bool {
+	return n.IsOwn && step == n.lastStep() || !n.Timeline.HasRoutine && n.forecast().Trace.Steps[step].Happened()
+}
+
+func (n Narrative) describeRow(r row) string {
+	switch r.look {
+	case "failure":
+		return n.capitalize(n.Account.Summarize(r.step).Failure)
+	case "converged":
+		return convergedText
+	case "recovered":
+		return "The system has recovered"
+	}
+	return n.caption(r.step)
+}
+
+// lanes returns the components that have a row, or nil if they are too many to draw.
+func (n Narrative) lanes(rows []row) (lanes []string) {
+	for _, c := range n.scenario().Components {
+		if slices.ContainsFunc(rows, func(r row) bool { return r.node == c.Key }) {
+			lanes = append(lanes, c.Key)
+		}
+	}
+	if len(lanes) > maxLanes {
+		return nil
+	}
+	return lanes
+}

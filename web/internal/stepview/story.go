@@ -1,0 +1,106 @@
+package stepview
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine/analysis"
+	"interleave/engine/export"
+	"interleave/engine/sentences"
+	"interleave/web/internal/page"
+	"interleave/web/internal/reorder"
+)
+
+// narrative returns the story of r, which must have an account.
+func (r *Run) narrative() export.Narrative {
+	if r.cachedNarrative.Account == nil {
+		r.cachedNarrative = export.Narrative{Account: r.account, Guide: r.guide, Timeline: r.ownTimeline(), Step: r.addr.Step, IsOwn: r.isOwn}
+		if !r.offers(withGuide) {
+			r.cachedNarrative.Guide = r.account.GuideToEndings()
+		}
+	}
+	return r.cachedNarrative
+}
+
+// storyTab returns the tab with the story of each run, or with all steps if the address asks for them.
+func (p *Page) storyTab() tab {
+	story := tab{id: storyTabID, label: "Story"}
+	if p.Run.addr.Look.Diagram {
+		story.content = func() templ.Component { return stepsTab(newSteps(p.Runs, p.position)) }
+		return story
+	}
+	var parts []templ.Component
+	for _, r := range p.Runs {
+		r.tryModelCall(func() { parts = append(parts, storyOfRun(r, r.narrative().Render(p.controlsOfStory(r)))) })
+	}
+	story.content = func() templ.Component { return templ.Join(parts...) }
+	return story
+}
+
+func (p position) storyControls() export.NarrativeControls {
+	return export.NarrativeControls{Step: p.stepControl, Report: p.run.places.About(p.run.addr.Scenario) + "#answer"}
+}
+
+func (p *Page) controlsOfStory(r *Run) export.NarrativeControls {
+	c := p.position.storyControls()
+	if r.offers(withSecondRun) {
+		return c
+	}
+	c.AllSteps = stepsToggle(r).render("quietlink")
+	c.Onward = onwardLinks(waysOnward(r))
+	if other := otherOrderButton(r, r.narrative().FailureStep()); other.link.IsSet() {
+		c.OtherOrder = other.render("quietlink")
+	}
+	return c
+}
+
+// stepsToggle returns the link from the key events to all steps, or back.
+func stepsToggle(r *Run) button {
+	look, label, command := r.addr.Look, "Key events", "board"
+	if look.Diagram = !look.Diagram; look.Diagram {
+		label, command = "All steps", "diagram"
+	}
+	return button{"all-steps", label, r.link(r.addr.Looking(look), command), templ.Attributes{"aria-keyshortcuts": "g"}}
+}
+
+// waysOnward returns the links that follow the outlook or the ending of r.
+func waysOnward(r *Run) []button {
+	box := r.guide.Boxes[slices.IndexFunc(r.guide.Boxes, func(b analysis.Box) bool { return b.Setup == r.setup })]
+	switch {
+	case box.Fitting != "":
+		return []button{r.presetButton("Open a feasible run", box.Fitting)}
+	case box.Outlook != nil:
+		return []button{showHarmButton(r, box.Outlook), leaveAloneButton(r)}
+	case r.wayToHarm() != nil:
+		return []button{showHarmButton(r, r.outlook())}
+	case !box.IsPending && box.Step > r.addr.Step && box.Step <= lastTailStep(r.forecast):
+		return []button{playAheadButton(r, showMeID, "Show me", box.Step)}
+	}
+	return nil
+}
+
+// otherOrderButton returns the link that plays the race behind a failure the other way round, or else some
+// order without that failure. It is the zero button unless a replay or a search has found one.
+func otherOrderButton(r *Run, failure int) button {
+	if failure <= 0 || r.hasLongAddress() {
+		return button{}
+	}
+	if other := otherOrder(r, failure); other.Schedule != nil {
+		label := cmp.Or(other.Question, "Try the other order: "+sentences.Uncapitalize(other.Label))
+		return playButton(r, "other-order", label, r.account.At.Onto(other.Schedule, len(other.Schedule)), other.Step-1)
+	}
+	if to, ok := r.account.EscapeLink(); ok && len(to.Schedule) <= maxLinkedEvents {
+		return button{id: "escape", label: "See how to avoid it", link: page.Link{Href: r.places.Href(to)}}
+	}
+	return button{}
+}
+
+// otherOrder returns the zero value unless the model names a race whose other order avoids the failure at a step.
+func otherOrder(r *Run, failure int) (other reorder.Alternative) {
+	if failure <= maxVariantEvents {
+		r.tryModelCall(func() { other, _ = reorder.Find(r.source, r.forecast, r.account.Summarize(failure).Rule, failure) })
+	}
+	return other
+}

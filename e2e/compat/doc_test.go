@@ -33,5 +33,5 @@
 // They take the absolute paths of a clean checkout of the release, and of its program:
 //
 //	go test ./e2e/compat -run '^TestAPI$' -record CHECKOUT
-//	go test ./e2e/compat -run '^TestAnswers$' -program 0.9=PROGRAM
+//	go test ./e2e/compat -run '^TestAnswers$' -program 0.10=PROGRAM
 package compat

@@ -5,6 +5,7 @@ import (
 	"html"
 	"net/http"
 	"net/http/httptest"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -20,9 +21,13 @@ type linkRecord struct {
 	Chapter  string `json:"chapter"`  // name of the chapter shown, if recorded
 	Question string `json:"question"` // text of the question field, if recorded
 
-	Says []string `json:"says"` // texts that the link itself holds, such as those of notes
+	Says []string `json:"says"` // texts that follow from the link itself, such as those of notes
 
-	// These fields describe the state shown. Cells is nil for other kinds of page.
+	// Page has data attributes of the page's view, such as its step, digest and tab. They tell the
+	// state of a link with a moved event, which its JSON ignores.
+	Page map[string]string `json:"page"`
+
+	// These fields describe the state in the link's JSON. Cells is nil for other kinds of page.
 	Events string            `json:"events"` // codes up to the step shown
 	Ahead  string            `json:"ahead"`  // codes after it
 	Missed []int             `json:"missed"` // steps that did not happen
@@ -42,6 +47,8 @@ func TestRecentLinksOpen(t *testing.T) {
 	}
 }
 
+var viewTag = regexp.MustCompile(`<div id="view"[^>]*>`)
+
 func (l linkRecord) checkPage(t *testing.T, site *web.Site) {
 	t.Helper()
 	status, mediaType, page := fetch(t, site, l.Link, "text/html")
@@ -54,6 +61,12 @@ func (l linkRecord) checkPage(t *testing.T, site *web.Site) {
 	}
 	if l.Question != "" && !strings.Contains(html.UnescapeString(page), `value="`+l.Question+`"`) {
 		t.Errorf("%s does not show the question %s", l.Link, l.Question)
+	}
+	view := viewTag.FindString(page)
+	for key, was := range l.Page {
+		if !strings.Contains(view, " data-"+key+`="`+was+`"`) {
+			t.Errorf("%s had the %s %q, and now shows %.300s", l.Link, key, was, view)
+		}
 	}
 	for _, text := range l.Says {
 		if !strings.Contains(html.UnescapeString(page), text) {

@@ -41,7 +41,8 @@ func findRace(at engine.Moment) engine.Race {
 	node := call.Component
 	return engine.Race{
 		Step: step, Text: node + " applies DeleteBucket before it has evicted the purged snapshot’s delete marker.", Label: "Evict first",
-		First: kit.EventsOf(node, "unpause", "close-reader", "flush", "swap", "evict"), Rival: "evict:" + node,
+		Question: "What if " + node + " evicts first?",
+		First:    kit.EventsOf(node, "unpause", "close-reader", "flush", "swap", "evict"), Rival: "evict:" + node,
 		Until: func(s engine.State) bool {
 			cache := s.(state).oms[kit.IndexOf(omArgs, node)].Snapshot.Cache
 			return !slices.ContainsFunc(cache[:], om.Cached.Marker)

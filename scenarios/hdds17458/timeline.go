@@ -38,41 +38,69 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	switch {
 	case t.Action == "install":
 		key.Name, key.Node = "Installs checkpoint", omArgs[t.At[1]].Name
+		key.Caption = key.Node + " installs a checkpoint, a copy of " + name + "’s database"
 	case t.Action == "read" && t.After.reads[t.At[0]] == bucketFound:
-		key.Name = "Read: bucket found"
+		key.Name, key.Caption = "Read: bucket found", "A client finds the bucket on "+name
 	case t.Action == "read":
-		key.Name = "Read: no bucket"
+		key.Name, key.Caption = "Read: no bucket", "A client finds no bucket on "+name
 	case is.Process == om.Terminated && was.Process != om.Terminated:
 		key.Name, key.NamesFailure = "Terminates", true
+		key.Caption = name + " finds no bucket while flushing CreateSnapshot, and terminates"
 	case is.Waiting && !was.Waiting:
 		key.Name, key.Subject = "DeleteBucket waits", name+"/"+answerCellKey(int(is.Applied)+1)
+		key.Caption = name + " sees a delete marker, so DeleteBucket waits for a flush"
 	case is.Applied > was.Applied:
-		return m.appliedKeyEvent(name, was, is)
+		return m.appliedKeyEvent(t.At[0], was, is)
 	case t.Action == "flush" && passesPurge(was.Flushed, is.Flushed):
 		key.Name, key.Caption = "Flushes purge", name+" flushes the purge to RocksDB"
 		key.Subject = name + "/snapshot-info/s1"
 	case t.Action == "evict" && passesPurge(was.Evicted, is.Evicted):
-		key.Name, key.Caption = "Evicts marker", kit.Only(hasMarker(was) && !hasMarker(is), name+" evicts the delete marker from its cache")
+		key.Name, key.Caption = "Evicts marker", kit.Only(hasMarker(was) && !hasMarker(is), name+" evicts the delete marker")
 		key.Subject = name + "/snapshot-info-cache/s1"
 	}
 	return key
 }
 
 // appliedKeyEvent names the entry that an OM has just applied, if it is the purge or deletes a bucket.
-func (m *model) appliedKeyEvent(name string, was, o *om.OM) (key engine.KeyEvent) {
+func (m *model) appliedKeyEvent(x int8, was, o *om.OM) (key engine.KeyEvent) {
+	name := omArgs[x].Name
 	key.Subject = name + "/" + answerCellKey(int(o.Applied))
 	switch op, answer := m.log.At(o.Applied).Op, o.Answers[o.Applied]; {
 	case op == om.SnapshotPurge:
-		key.Name, key.Caption = "Applies purge", kit.Only(hasMarker(o), name+" purges the snapshot, which puts a delete marker in its cache")
+		key.Name, key.Caption = "Applies purge", name+" purges "+m.describePurgedSnapshot()+kit.Only(hasMarker(o), ", leaving a delete marker in its cache")
 		key.Subject = name + "/snapshot-info-cache/" + om.Snapshots[m.log.At(o.Applied).Snapshot]
 	case op != om.DeleteBucket:
 		return engine.KeyEvent{}
 	case answer == om.OK && was.Waiting:
-		key.Name, key.Caption = "DeleteBucket: OK", "After its flush, "+name+" finds no snapshot, and deletes the bucket"
+		key.Name, key.Caption = "DeleteBucket: OK", name+" ends its wait, finds no snapshot, and deletes the bucket"
 	case answer == om.OK:
-		key.Name, key.Caption = "DeleteBucket: OK", name+" applies DeleteBucket, finds no snapshot, and deletes the bucket"
+		key.Name, key.Caption = "DeleteBucket: OK", name+" finds no snapshot, and deletes the bucket"
 	default:
 		key.Name, key.NamesFailure = "DeleteBucket: refused", answer != m.expected[o.Applied]
+		key.Caption = name + " " + m.describeRefusal(x, o)
 	}
 	return key
+}
+
+func (m *model) describePurgedSnapshot() string {
+	switch m.setup.Get("log") {
+	case "two":
+		return "one of two snapshots"
+	case "other-bucket":
+		return "another bucket’s snapshot"
+	}
+	return "the bucket’s last snapshot"
+}
+
+// describeRefusal returns a predicate on why o, which is OM x, has just refused DeleteBucket.
+func (m *model) describeRefusal(x int8, o *om.OM) string {
+	switch {
+	case o.Answers[o.Applied] != om.ContainsSnapshot:
+		return "finds no bucket to delete"
+	case m.protected[o.Applied]:
+		return "keeps the bucket, which has an unpurged snapshot"
+	case m.rules[x].Version.CountsMarkers && hasMarker(o):
+		return "mistakes its delete marker for a snapshot, and keeps the bucket"
+	}
+	return "still finds the purged snapshot in RocksDB, and keeps the bucket"
 }

@@ -33,6 +33,7 @@ func newEnding(setup engine.Setup) engine.Ending {
 			{Name: "log-function", IsCause: true, Cause: n.divergenceCause, Broken: n.wrongRefusalText, Held: n.refusalTimingText, Patch: patch,
 				Effect: kit.TextIf(n.isCausedByRefusal, "That can cause a failure if another OM deletes the bucket.")},
 		},
+		Synopsis:   n.summarize,
 		IsRestored: n.isRestored, Well: n.goodEndingText, Acts: n.describeChangeFromShipped, Instead: n.describeBlockedEvent, Limit: n.knownLimitPreset,
 		Halted: n.describeHalt, IsOtherProblem: n.waitsForLeadersFlush,
 		Healed: kit.TextIf(n.omsAgreeAgain, "The OMs answered differently, and have the same data again."),

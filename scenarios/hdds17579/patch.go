@@ -66,7 +66,8 @@ func findRace(at engine.Moment) engine.Race {
 	return engine.Race{
 		Step: kit.LastStep(at.Trace, at.Harm, func(_ int, e engine.EventInfo) bool { return e.Action == "read" }),
 		Text: fmt.Sprintf("%s gets the read before it has applied all acknowledged writes.", node), Label: "Apply first",
-		First: kit.EventsOf(node, "release", "apply", "hand", "learn", "flush", "swap"), Rival: "apply:" + node,
+		Question: "What if " + node + " applies the writes first?",
+		First:    kit.EventsOf(node, "release", "apply", "hand", "learn", "flush", "swap"), Rival: "apply:" + node,
 		Until: func(s engine.State) bool { return s.(state).oms[r.om].Executed >= acked },
 	}
 }

@@ -28,6 +28,7 @@ func Scenario() *engine.Scenario {
 		Standing: engine.Standing{Commit: "78d5650c", Date: "2026-08-23"},
 		Title:    "An acknowledged write is missing",
 		Impact:   "A new leader answers reads before it has applied its log.",
+		Premise:  premise,
 		Rests:    []string{"07", "16", "27"},
 		Mechanic: "An OM puts each committed write into its apply queue, and one thread applies it later. Ratis counts a write as applied as soon as it is queued. " +
 			"It calls a new leader ready when it reaches that leader's startup entry, and the OM then reports LEADER_AND_READY. " +

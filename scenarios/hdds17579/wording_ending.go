@@ -55,6 +55,7 @@ func ending(u engine.Setup) engine.Ending {
 			{Name: "idle-leader-ready", IsCause: true, Cause: n.whyNotReady, Patch: needsIndexFixes,
 				Effect: kit.Text("That can cause a failure if nothing moves its last applied index.")},
 		}...),
+		Synopsis:   n.summarize,
 		IsRestored: n.isRestored, IsRestingPlace: n.isRestingPlace, Spent: n.spentBudgets, Halted: n.whyHalted,
 		Well: n.describeGoodEnd, Healed: n.describeHealing, Acts: n.describePatchEffect, Attempt: describeAttempt, Instead: n.describeSkippedEvent, Limit: n.knownLimit,
 	}

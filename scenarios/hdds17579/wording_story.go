@@ -1,0 +1,75 @@
+package hdds17579
+
+import (
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/ozone/om"
+	"interleave/scenarios/kit"
+)
+
+const (
+	premise = "Ozone Managers (OMs) replicate writes with Ratis, a Raft library. Each applies them in order, from one queue. " +
+		"A read must find every acknowledged write."
+	countsQueuedWrites = "Ratis counts a queued write as applied. So it reaches the new term’s first entry, the startup entry, and calls the leader ready too early."
+	delaysReadiness    = "be ready only once earlier writes are applied and flushed. Until then, clients retry."
+)
+
+// summarize implements [engine.Ending.Synopsis].
+func (n narrator) summarize(at engine.Moment) (words engine.Synopsis) {
+	if at.Harm < 0 {
+		return n.summarizeGoodEnd(at)
+	}
+	if strings.HasPrefix(at.Rule, "fresh-") {
+		return n.summarizeStaleRead(at)
+	}
+	switch at.Rule {
+	case "service-run":
+		return engine.Synopsis{Outcome: "stale request", Impact: "The request ignores what was written since the service started."}
+	case "becomes-ready", "idle-leader-ready", "read-answered":
+		return engine.Synopsis{Outcome: kit.Only(at.Rule == "idle-leader-ready", "not ready"), Impact: "While this lasts, clients wait or retry in vain.",
+			Patch: kit.Only(n.whyNotReady(at) != "", "be ready only once the last applied index is in the current term.")}
+	case "ready-means-flushed":
+		return engine.Synopsis{Outcome: "ready before the flush", Impact: "RocksDB does not have those writes yet.", Patch: delaysReadiness}
+	case "ready-means-applied":
+		words = engine.Synopsis{Outcome: "ready too early", Impact: "Reads, writes and background services can now see stale state."}
+	case "service-gate":
+		words = engine.Synopsis{Outcome: "stale service", Impact: "The service decides what to delete from stale state."}
+	case "write-admission":
+		words = engine.Synopsis{Outcome: "early write", Impact: "A write that depends on an earlier one can fail, or be built wrongly."}
+	}
+	if n.hasEarlyLeader(at) {
+		words.Why, words.Patch = countsQueuedWrites, delaysReadiness
+	}
+	return words
+}
+
+func (n narrator) summarizeStaleRead(at engine.Moment) engine.Synopsis {
+	key := n.readKeyEvent(stateAt(at, at.Harm))
+	return engine.Synopsis{
+		Outcome: "stale read", Failure: kit.Only(key.NamesFailure, key.Caption),
+		Impact: "The data is not lost, but the client never learns that this answer was wrong.",
+		Why: map[readPath]string{
+			byEarlyLeader:  countsQueuedWrites,
+			byStartupEntry: "Ratis holds the read until the new term’s first entry is applied. But it counts that entry as applied at once, while earlier writes are still queued.",
+		}[n.stalePath(at)],
+		Patch: kit.Only(n.findPatchGap(at) == noGap, delaysReadiness),
+	}
+}
+
+func (n narrator) summarizeGoodEnd(at engine.Moment) (words engine.Synopsis) {
+	switch s := stateAt(at, at.Step); {
+	case !kit.Keeps(at.Trace, at.Rule):
+	case strings.HasPrefix(at.Rule, "fresh-") && kit.FirstStep(at.Trace, func(s *state) bool { return s.client.read.rejection == notReady }) >= 0:
+		words.Outcome = "client must retry"
+	case strings.HasPrefix(at.Rule, "fresh-"):
+		words.Outcome = "no stale read"
+	case s.leader() >= 0 && n.reportsReady(s, s.leader()) && kit.Keeps(at.Trace, "ready-means-applied"):
+		words.Outcome = omNames[s.leader()] + " catches up first"
+	}
+	s := stateAt(at, at.Acts)
+	if l := s.leader(); at.Acts >= 0 && l >= 0 && n.versions[l].NeedsTerm && n.leaderStatus(s, l) == om.LeaderNotReady {
+		words.Patch = "it kept " + omNames[l] + " from reporting ready before the earlier writes were applied and flushed."
+	}
+	return words
+}

@@ -34,7 +34,7 @@ func findRace(at engine.Moment) engine.Race {
 		return e.Action == "snapshot" && purgedAt(step) > purgedAt(step-1)
 	})
 	return engine.Race{
-		Step: step, Label: "Catch up first",
+		Step: step, Label: "Catch up first", Question: "What if om1 catches up before the purge?",
 		Text:  fmt.Sprintf("%s purges its log before om1 has caught up. The order only exposes the bug.", omTitles[l]),
 		First: kit.EventsOf(omKeys[om1], "heal", "replicate:"+omKeys[l], "learn", "conf", "apply"),
 		Until: func(s engine.State) bool { return s.(state).oms[om1].applied >= purgedAt(step) },

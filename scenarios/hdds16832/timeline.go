@@ -35,25 +35,40 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 			if is.members.Nodes.Has(peer.N) && !was.members.Nodes.Has(peer.N) {
 				key.Name, key.Caption = "Adds "+peer.Title, name+" adds "+peer.Title+" as a peer"
 				key.Subject = key.Node + "/provider"
-				if !is.members.Provider.Has(peer.N) {
+				switch {
+				case is.members.Provider.Has(peer.N):
+					key.Caption = name + " adds " + peer.Title + " to its peers and its snapshot provider"
+				case is.members.HasProvider && !was.members.HasProvider:
+					key.Caption += ", but creates its snapshot provider without " + peer.Title
+				default:
 					key.Caption += ", but not to its snapshot provider"
 				}
 			}
 		}
 	case t.Action == "snapshot" && t.After.ring[x].Purged > t.Before.ring[x].Purged:
-		key.Name = "Purges log"
+		key.Name, key.Caption = "Purges log", name+" purges old log entries"
 		for _, peer := range omArgs {
 			if t.After.oms[peer.N].process == up && t.After.ring.Behind(x, peer.N) {
-				key.Caption = name + " purges log entries that " + peer.Title + " has not got"
+				key.Caption = name + " purges log entries that " + peer.Title + " lacks"
 			}
 		}
+	case t.Action == "elect":
+		key.Caption = name + " becomes the leader"
+	case t.Action == "reload":
+		key.Caption = name + " installs the checkpoint"
+	case t.Action == "restart" && is.members.HasProvider:
+		key.Caption = name + " restarts, and builds its snapshot provider from the configuration"
 	case t.Action == "heal" && t.After.needsCheckpoint(x):
 		key.Caption = name + " reconnects, and needs a checkpoint from " + omTitles[t.After.leader()]
 	case t.Action == "install" && is.install.Status == ha.Downloaded:
-		key.Name, key.Caption = "Downloads", name+" finds the leader in its snapshot provider, and downloads"
+		key.Name, key.Caption = "Downloads", name+" finds "+omTitles[is.install.From]+"’s address, and downloads the checkpoint"
 		key.Subject = key.Node + "/install"
 	case t.Action == "install":
 		key.Name, key.NamesFailure = "Install fails", true
+		key.Caption = name + " fails to download a checkpoint"
+		if from := was.install.From; !was.members.Provider.Has(from) {
+			key.Caption = name + " has no address for " + omTitles[from] + ", so the download fails"
+		}
 	}
 	return key
 }

@@ -35,6 +35,7 @@ func ending(u engine.Setup) engine.Ending {
 				Held:   kit.TextIf(isFirstPeerLeftOut, "when the snapshot provider was created"),
 				Effect: n.missingPeerEffect},
 		},
+		Synopsis:   n.summarize,
 		IsRestored: n.isRestored, Well: n.describeGoodEnd, Healed: n.describeHealing, Acts: n.describePatchEffect, Instead: n.describeSkippedEvent, Limit: n.knownLimit,
 		Spent: n.spentBudgets, Halted: n.whyHalted, Stalled: n.describeStall,
 		IsOtherProblem: n.isOtherProblem,

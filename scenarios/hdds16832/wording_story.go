@@ -1,0 +1,62 @@
+package hdds16832
+
+import (
+	"interleave/engine"
+	"interleave/engine/ozone/ha"
+	"interleave/scenarios/kit"
+)
+
+const premise = "An Ozone Manager (OM) that falls far behind downloads the leader’s database, a checkpoint. " +
+	"It looks up the leader’s address in its own “snapshot provider”. A lagging OM must catch up."
+
+// summarize implements [engine.Ending.Synopsis].
+func (n narrator) summarize(at engine.Moment) (words engine.Synopsis) {
+	const (
+		copiedTooEarly = "om1 copied its peer list into the snapshot provider while that list was still empty, just before adding its first peer."
+		patch          = "always add a new peer to the snapshot provider."
+	)
+	switch {
+	case at.Harm < 0:
+		return summarizeGoodEnd(at)
+	case at.Rule == "provider-mirrors-peers":
+		return engine.Synopsis{Outcome: "provider lacks a peer", Impact: "Nothing fails until the OM needs a checkpoint from that peer.",
+			Why: kit.Only(isFirstPeerLeftOut(at), copiedTooEarly), Patch: kit.Only(isFirstPeerLeftOut(at), patch)}
+	case at.Rule == "no-lost-entry" || victim(at) < 0:
+		return words
+	}
+	s, x := stateAt(at, at.Harm), victim(at)
+	name := omTitles[x]
+	switch at.Rule {
+	case "no-unhandled-error":
+		words.Outcome, words.Failure = "install fails", at.Trace.KeyEvent(at.Harm).Caption
+		if lacksLeader(s, x) && s.oms[x].install.From == s.leader() {
+			words.Impact = "Every retry fails too. " + name + " stays behind until it restarts, or another OM leads."
+		}
+	case "catch-up":
+		words.Outcome, words.Impact = name+" is stuck", "While it is behind, "+name+" does not count towards a majority."
+	}
+	switch {
+	case x == om1 && lacksLeader(s, x):
+		words.Why, words.Patch = copiedTooEarly+" Falling behind only exposes this.", patch
+	case n.knownLimit(at) == "limit-waiting":
+		words.Why = name + " rejects entries until a leader asks again about its checkpoint install. The new leader still has those entries, so it never asks."
+	case n.knownLimit(at) == "limit-already":
+		words.Why = "The leader has purged " + name + "’s last entry, so it offers only a checkpoint. " + name + " is that far already, and the leader offers it again."
+	}
+	return words
+}
+
+func summarizeGoodEnd(at engine.Moment) (words engine.Synopsis) {
+	s := stateAt(at, at.Step)
+	hasInstalled := kit.FirstStep(at.Trace, func(s *state) bool { return s.oms[om1].install.Status == ha.Installed }) >= 0
+	isComplete := kit.Keeps(at.Trace, "provider-mirrors-peers")
+	if l := s.leader(); hasInstalled && l >= 0 && s.oms[om1].applied >= s.oms[l].applied {
+		words.Outcome = "om1 catches up"
+	} else if isComplete {
+		words.Outcome = "provider has all peers"
+	}
+	if peer := firstOM(stateAt(at, at.Acts).oms[om1].members.Provider.Has); at.Acts >= 0 && isComplete && peer >= 0 {
+		words.Patch = "it put " + omTitles[peer] + " into om1’s new snapshot provider, so that om1 can download from it."
+	}
+	return words
+}

@@ -53,6 +53,7 @@ func findRace(at engine.Moment) engine.Race {
 			return e.Component == node && (e.Action == "snapshot" || e.Action == "stop")
 		}),
 		Text: node + " begins a Ratis snapshot before its applied index has followed the flush.", Label: "Advance first",
-		First: kit.EventsOf(node, "advance", "commit"), Rival: "advance:" + node,
+		Question: "What if " + node + " advances its applied index first?",
+		First:    kit.EventsOf(node, "advance", "commit"), Rival: "advance:" + node,
 	}
 }

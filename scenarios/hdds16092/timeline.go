@@ -4,6 +4,8 @@ import (
 	"fmt"
 
 	"interleave/engine"
+	"interleave/engine/ozone/om"
+	"interleave/scenarios/kit"
 )
 
 // timeline shows whether a Ratis snapshot falls between a flush and the advance of the applied index.
@@ -22,22 +24,49 @@ func timeline() engine.Timeline[state] {
 
 func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	was, is := &t.Before.oms[t.At[0]], &t.After.oms[t.At[0]]
-	index := omArgs[t.At[0]].Name + "/index"
+	name := omArgs[t.At[0]].Name
+	index := name + "/index"
 	switch {
+	case t.Action == "snapshot":
+		key.Caption = name + " begins a snapshot" + describeSnapshotIndex(is)
+	case t.Action == "stop":
+		key.Caption = name + " shuts down" + kit.Only(is.Taking && !was.Taking, ", and begins a snapshot"+describeSnapshotIndex(is))
 	case t.Action == "commit":
 		key.Name = fmt.Sprint("Flushes up to ", is.Flushed)
+		key.Caption = fmt.Sprintf("%s flushes up to entry %d, with transaction index %d", name, is.Flushed, is.Index)
 	case t.Action == "advance":
 		key.Name = fmt.Sprint("Advances to ", is.Applied)
+		key.Caption = fmt.Sprintf("%s advances its applied index to %d, in memory", name, is.Applied)
 	case t.Action == "write" && is.Index == was.Index:
 		key.Name, key.Subject = fmt.Sprint("Keeps index ", is.Index), index
+		key.Caption = fmt.Sprintf("%s’s snapshot leaves the transaction index at %d", name, is.Index)
 	case t.Action == "write":
 		key.Name, key.Subject = fmt.Sprint("Stores index ", is.Index), index
+		verb := "raises"
+		if is.Index < was.Index {
+			verb = "lowers"
+		}
+		key.Caption = fmt.Sprintf("%s’s snapshot %s the transaction index from %d to %d", name, verb, was.Index, is.Index)
 	case t.Action == "restart":
 		key.Name = fmt.Sprint("Restarts from ", is.Index)
+		key.Caption = fmt.Sprintf("%s restarts from index %d", name, is.Index) + kit.Only(is.isIndexTooLow(), fmt.Sprint(", though it has flushed up to ", is.Rows))
 	case t.Action == "apply" && is.phase == terminated:
 		key.Name, key.NamesFailure = fmt.Sprintf("Reapplies %d: terminates", was.Handed+1), true
+		key.Caption = fmt.Sprintf("%s applies entry %d again, finds a newer version of its key, and terminates", name, was.Handed+1)
 	case t.Action == "apply" && is.Handed <= was.Rows:
 		key.Name = fmt.Sprint("Reapplies ", is.Handed)
+		key.Caption = fmt.Sprintf("%s applies entry %d again", name, is.Handed)
 	}
 	return key
+}
+
+// describeSnapshotIndex returns the end of a caption on the index that a new snapshot will write, or "".
+func describeSnapshotIndex(o *replica) string {
+	switch {
+	case o.Read == om.Kept:
+		return ""
+	case o.Read < o.Index:
+		return fmt.Sprint(" while its applied index is still ", o.Applied)
+	}
+	return fmt.Sprint(" at index ", o.Read)
 }

@@ -37,6 +37,7 @@ func newEnding(setup engine.Setup) engine.Ending {
 				Effect: lowIndexEffect},
 			{Name: "index-true", IsCause: true},
 		},
+		Synopsis:   n.summarize,
 		IsRestored: n.isRestored, Spent: n.spentBudgets, Well: n.goodEndingText, Acts: n.describeChangeFromShipped,
 		Healed: kit.TextIf(func(at engine.Moment) bool { return at.Rule == "agreement" && n.isRestored(at) },
 			"An OM responded differently when it applied an entry again. All OMs have the same data."),

@@ -49,6 +49,17 @@ func (h Headline) State() Verdict {
 	return v
 }
 
+// textClass returns the CSS classes that make the headline fit its box. Most failures are just too long
+// for the largest type, and keep nearly that size in a wide window.
+func (h Headline) textClass() string {
+	const nearlyFits = 72
+	class := textLengthClass(len(h.Text))
+	if class != "" && len(h.Text) <= nearlyFits {
+		class += " nearly-fits"
+	}
+	return class
+}
+
 // verdictLengthClass returns the CSS class, such as "long", that makes the line under the headline
 // fit its box, or "" if the line is short.
 func (h Headline) verdictLengthClass() string {

@@ -43,7 +43,7 @@ const (
 func (n Narrative) explain() *explanation {
 	f := n.forecast()
 	switch isOver := n.Step == f.Trace.Len() || f.HasConverged(n.Step); {
-	case n.hasFailed():
+	case n.FailureStep() >= 0:
 		return n.explainFailure()
 	case isOver && n.showsFix() && !n.hasOtherVersion():
 		return &explanation{patchTitle: "What the patch did:", patch: n.Account.Summarize(n.Step).Patch, hasDiff: true, failure: -1}
@@ -51,10 +51,15 @@ func (n Narrative) explain() *explanation {
 	return nil
 }
 
-// FailureStep returns the step of the failure that the story explains: the latest that the timeline names up
-// to the step shown. It returns -1 if there is none.
+// FailureStep returns the step of the failure that the story explains, or -1: the latest that the timeline
+// names up to the step shown. A preset may end just before its failure, which then counts if it is inevitable.
 func (n Narrative) FailureStep() int {
-	failure := -1
+	f := n.forecast()
+	isDue := !n.IsOwn && n.Step >= n.presetEnd() && f.At(n.Step) == analysis.Decided
+	if f.Marks.Harm > n.Step && !isDue {
+		return -1
+	}
+	failure := f.Marks.Harm
 	for _, e := range n.Timeline.Events {
 		if e.Look() == "failure" && e.Step <= n.Step {
 			failure = e.Step
@@ -64,10 +69,13 @@ func (n Narrative) FailureStep() int {
 }
 
 func (n Narrative) explainFailure() *explanation {
-	s := n.Account.Summarize(max(n.FailureStep(), n.forecast().Marks.Harm))
+	s := n.Account.Summarize(n.FailureStep())
 	e := &explanation{why: s.Why, failure: s.Step, limit: limitLabel(n.scenario(), s.Limit)}
 	patched := n.Account.UnderRole(engine.SetupPatched)
 	switch {
+	case s.IsOtherProblem && s.FailsPatched && s.FailsUnpatched:
+		e.scope, e.scopeText = bothVersions, "Not this bug: this run fails in both versions."
+		return e
 	case s.IsOtherProblem:
 		e.scope, e.scopeText = otherProblem, "Not this bug: the patch is not about it."
 		return e

@@ -68,8 +68,15 @@ func (n Narrative) failsAt(step int) bool {
 // isAtEnd reports whether the step is the one at which a preset's plain link opens, or the last of the tail.
 // A reader's own last event is never such an end: they want to see what it has done.
 func (n Narrative) isAtEnd() bool {
-	_, events, err := n.scenario().Preset(n.Account.At.Preset)
-	return !n.IsOwn && (n.Step == n.forecast().Trace.Len() || err == nil && n.Step == len(events))
+	return !n.IsOwn && (n.Step == n.forecast().Trace.Len() || n.Step == n.presetEnd())
+}
+
+// presetEnd returns the last step of the run's preset, or that of the tail if it has none.
+func (n Narrative) presetEnd() int {
+	if _, events, err := n.scenario().Preset(n.Account.At.Preset); err == nil {
+		return len(events)
+	}
+	return n.forecast().Trace.Len()
 }
 
 // caption returns the event of a step in the best words that the model has.

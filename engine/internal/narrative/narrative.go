@@ -36,11 +36,6 @@ func (n Narrative) lastStep() int {
 	return min(n.forecast().Trace.Len(), address.MaxEvents)
 }
 
-func (n Narrative) hasFailed() bool {
-	failure := n.forecast().Marks.Harm
-	return 0 <= failure && failure <= n.Step
-}
-
 // ownBox returns the box of the run's own versions.
 func (n Narrative) ownBox() analysis.Box {
 	return n.Guide.Boxes[slices.IndexFunc(n.Guide.Boxes, func(b analysis.Box) bool { return b.Setup == n.forecast().Setup })]

@@ -35,7 +35,7 @@ type story struct {
 func (n Narrative) Render(c Controls) templ.Component {
 	rows := n.rows()
 	s := story{Narrative: n, controls: c, lanes: n.lanes(rows), told: rows, explanation: n.explain()}
-	if next := slices.IndexFunc(rows, func(r row) bool { return r.step > n.Step }); next >= 0 && s.explanation != nil {
+	if next := slices.IndexFunc(rows, func(r row) bool { return r.step > max(n.Step, n.FailureStep()) }); next >= 0 && s.explanation != nil {
 		s.told, s.later = rows[:next], rows[next:]
 	}
 	s.hasEnding = n.Step >= n.lastStep() || n.isAtEnd() || n.ownBox().Outlook != nil

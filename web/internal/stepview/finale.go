@@ -32,7 +32,7 @@ func (p *Page) setModelHeadline() {
 		sequel, v.Next = tryItButton(r), nextBugButton(r)
 	case told.IsFinale || preset.IsReport() && endsPatchedRun(r):
 		sideStep, v.Next = tryItButton(r), nextBugButton(r)
-	case hasFlagAt(r.forecast, analysis.FlagDecided, r.addr.Step):
+	case hasFlagAt(r.forecast, analysis.FlagDecided, r.addr.Step) && r.narrative().FailureStep() < 0: // or else the story has this link
 		v.Next = otherOrderButton(r, r.forecast.Marks.Harm)
 	case hasWatchedMainRun(r):
 		v.Next = tryItButton(r)

@@ -1,0 +1,170 @@
+package narrative_test
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"unicode/utf8"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/enginetest"
+	"interleave/engine/fix"
+	"interleave/engine/internal/narrative"
+	"interleave/engine/scene"
+	"interleave/engine/timeline"
+	"interleave/scenarios"
+)
+
+var reports = sync.OnceValue(func() []*engine.Scenario { return enginetest.ReuseMachines(scenarios.All()) })
+
+func parse(t *testing.T, link string) address.Address {
+	t.Helper()
+	id, query, _ := strings.Cut(link, "?")
+	at, err := address.Parse(reports(), "/s/"+id, query)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return at
+}
+
+func tell(source analysis.Source, at address.Address) narrative.Narrative {
+	account := analysis.NewPageAccount(source, at)
+	guide, f := account.GuideToEndings(), account.Forecast
+	return narrative.Narrative{Account: account, Guide: guide, Timeline: timeline.OfForecast(f), Step: min(at.Step+at.Tail, f.Trace.Len()), IsOwn: at.Preset == ""}
+}
+
+func TestExplanationBelongsToItsFailure(t *testing.T) {
+	for _, c := range []struct {
+		link, scope, names string
+		hasDiff, hasLimit  bool
+	}{
+		{"hdds-17458?k=15&p=report", "", "", true, false},
+		{"hdds-16832?p=limit-waiting", "both-versions", "Not this bug", false, true},
+		{"hdds-13086?p=patched", "only-patched", "", true, true},
+		{"hdds-17579?p=stuck", "only-patched", "", true, true},
+		{"hdds-16810?p=mixed", "lacks-patch", "d2", true, false},
+		{"hdds-17458?v=om1.wait&k=15&p=report", "lacks-patch", "om2", true, false},
+	} {
+		got := tell(nil, parse(t, c.link)).Facts()
+		if got.Why == "" || got.Scope != c.scope || !strings.HasPrefix(got.ScopeText, c.names) || got.HasDiff != c.hasDiff || (got.Limit != "") != c.hasLimit {
+			t.Errorf("%s: got %+v, want %+v", c.link, got, c)
+		}
+	}
+}
+
+func TestOnlyAFailureOrAFixIsExplained(t *testing.T) {
+	for link, want := range map[string]bool{
+		"hdds-17458?k=14&p=report":                               false,
+		"hdds-17458?v=om1.wait.om2.wait&k=15&p=report":           false,
+		"hdds-17458?v=om1.wait.om2.wait&a=99&p=report":           true,
+		"hdds-17458?v=om1.wait.om2.wait&a=99&p=control-together": false, // the patch has nothing to do
+	} {
+		if got := tell(nil, parse(t, link)).Facts(); got.IsExplained != want {
+			t.Errorf("%s: explained %v, want %v", link, got.IsExplained, want)
+		}
+	}
+}
+
+func TestHeadline(t *testing.T) {
+	for link, tone := range map[string]fix.Tone{ // of an outcome; "" for an event
+		"hdds-16810?k=3&p=report":                      "",
+		"hdds-16810?k=12&p=report":                     fix.Bad,
+		"hdds-16810?k=13&p=report":                     "",
+		"hdds-16810?p=report":                          fix.Bad,
+		"hdds-17579?p=report":                          "", // it has recovered
+		"hdds-17458?a=99&p=control-together":           fix.Good,
+		"hdds-17458?v=om1.wait.om2.wait&a=99&p=report": fix.Good,
+	} {
+		n := tell(nil, parse(t, link))
+		h, f := n.Headline(scene.Scene{}), n.Account.Forecast
+		event := cmp.Or(f.Trace.KeyEvent(n.Step).Caption, f.Headline(n.Step))
+		if h.IsOutcome != (tone != "") || h.IsOutcome && h.Tone != tone || (h.Text == event) == h.IsOutcome {
+			t.Errorf("%s: got %+v, want the outcome %q", link, h, tone)
+		}
+		if n.Step == f.Marks.Harm && h.Line != n.Account.Summarize(n.Step).Impact {
+			t.Errorf("%s: %q is not the impact", link, h.Line)
+		}
+	}
+}
+
+func TestRows(t *testing.T) {
+	for link, want := range map[string][]int{
+		"hdds-17458?k=3&p=report":  {3, 7, 10, 11, 14, 15, 22, 26},
+		"hdds-17458?e=a1.a1.a1.a2": {3, 4}, // a reader's run ends at its last event, though that is routine
+		"hdds-17458":               nil,
+	} {
+		if got := tell(analysis.Replaying(), parse(t, link)).Facts().Steps; !slices.Equal(got, want) {
+			t.Errorf("%s has rows at %v, want %v", link, got, want)
+		}
+	}
+	long := tell(analysis.Replaying(), parse(t, "hdds-17458?v=pause.on&k=200&e=a1"+strings.Repeat(".p1.u1", 200))).Facts().Steps
+	if len(long) > 50 || !slices.Contains(long, 200) {
+		t.Errorf("a long run at step 200 has rows at %v", long)
+	}
+}
+
+// TestStoriesOfAllPresets checks that no failure lacks its words, and that those fit their places.
+func TestStoriesOfAllPresets(t *testing.T) {
+	const maxLabel, maxRow = 25, 90
+	for _, s := range reports() {
+		if s.Premise == "" {
+			t.Errorf("%s has no premise", s.ID)
+		}
+		for _, preset := range s.Presets {
+			link := s.ID + "?a=999&p=" + preset.Name
+			n := tell(analysis.Replaying(), parse(t, link))
+			facts := n.Facts()
+			if fails := n.Account.Forecast.Marks.Harm >= 0; fails != (facts.Why != "") || fails != slices.Contains(facts.Looks, "failure") {
+				t.Errorf("%s: fails %v, but has the why %q and the rows %q", link, fails, facts.Why, facts.Looks)
+			}
+			for _, o := range n.Outcomes() {
+				if o.Label == "" || utf8.RuneCountInString(o.Label) > maxLabel {
+					t.Errorf("%s: the outcome %q does not fit its box", link, o.Label)
+				}
+			}
+			for _, text := range facts.Texts {
+				if utf8.RuneCountInString(text) > maxRow {
+					t.Errorf("%s: the row %q takes more than two lines", link, text)
+				}
+			}
+		}
+	}
+}
+
+func TestShortOutcomeKeepsItsQualification(t *testing.T) {
+	label := func(c analysis.Conclusion) string {
+		return narrative.LabelOf(analysis.Box{Ending: analysis.Ending{Conclusion: c}})
+	}
+	qualified := []analysis.Conclusion{
+		{Kind: analysis.CannotFail, IsAbstract: true}, {Kind: analysis.CannotFail, MayStall: true},
+		{Kind: analysis.RunPasses, Detail: "the work was cancelled"}, {Kind: analysis.CanFail, IsOtherProblem: true},
+	}
+	for caveat := analysis.LatentDefect; caveat <= analysis.Stalls; caveat++ {
+		qualified = append(qualified, analysis.Conclusion{Kind: analysis.CannotFail, Caveat: caveat}, analysis.Conclusion{Kind: analysis.RunPasses, Caveat: caveat})
+	}
+	for _, c := range qualified {
+		if got := label(c); got == "" || got == label(analysis.Conclusion{Kind: c.Kind}) {
+			t.Errorf("%+v is shortened to %q", c, got)
+		}
+	}
+}
+
+func TestStoryHasNoFiller(t *testing.T) {
+	for _, mechanic := range []string{"", "The author's cause."} {
+		s := engine.Find(scenarios.All(), "hdds-17458")
+		s.Ending, s.Mechanic = nil, mechanic
+		at, err := address.Parse([]*engine.Scenario{s}, "/s/"+s.ID, "k=15&p=report")
+		if err != nil {
+			t.Fatal(err)
+		}
+		n := tell(analysis.Replaying(), at)
+		facts, note := n.Facts(), s.Switches[0].Choices[1].Note
+		if facts.Why != mechanic || facts.Patch != note+"." || n.Headline(scene.Scene{}).Line != s.Impact {
+			t.Errorf("got %+v, want only the scenario's mechanic, impact and note", facts)
+		}
+	}
+}

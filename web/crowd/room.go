@@ -92,7 +92,8 @@ func newRoom(p Plan, first int, reading *errgroup.Group) (*room, error) {
 		return nil, fmt.Errorf("%q is no address of a server, like http://127.0.0.1:8080", p.Server)
 	}
 	a, err := visitorClient(server, first).PostForm(server.JoinPath("room").String(), url.Values{"link": {p.Steps[0]}})
-	if errors.Is(err, syscall.ECONNREFUSED) {
+	const windowsRefused = syscall.Errno(10061)
+	if errors.Is(err, syscall.ECONNREFUSED) || errors.Is(err, windowsRefused) {
 		return nil, fmt.Errorf("no server answers at %s: start one, or give the address of another", strings.TrimRight(p.Server, "/"))
 	}
 	if err != nil {

@@ -35,6 +35,9 @@ func listen(ctx context.Context, flag, addr string) (net.Listener, error) {
 	return nil, listenError(flag, addr, err)
 }
 
+// Windows has its own numbers for the errors of sockets, which package syscall does not name.
+const windowsAddrInUse, windowsAddrNotAvailable = syscall.Errno(10048), syscall.Errno(10049)
+
 // listenError explains why the address given in a flag cannot be listened on.
 func listenError(flag, addr string, err error) error {
 	var addrErr *net.AddrError
@@ -42,9 +45,9 @@ func listenError(flag, addr string, err error) error {
 	switch {
 	case errors.As(err, &addrErr):
 		return fmt.Errorf("--%s takes a host and a port, like 127.0.0.1:8080, not %q", flag, addr)
-	case errors.Is(err, syscall.EADDRINUSE):
+	case errors.Is(err, syscall.EADDRINUSE), errors.Is(err, windowsAddrInUse):
 		return fmt.Errorf("%s is in use: choose another with --%s", addr, flag)
-	case errors.Is(err, syscall.EADDRNOTAVAIL), errors.As(err, &dnsErr):
+	case errors.Is(err, syscall.EADDRNOTAVAIL), errors.Is(err, windowsAddrNotAvailable), errors.As(err, &dnsErr):
 		return fmt.Errorf("%s is no address of this machine: choose another with --%s, like 127.0.0.1:8080", addr, flag)
 	}
 	return fmt.Errorf("cannot listen on %s: %w: choose another with --%s, like 127.0.0.1:8080", addr, unwrapOSError(err), flag)

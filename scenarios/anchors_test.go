@@ -34,7 +34,7 @@ func withAnchors(patterns ...string) []string {
 	for _, p := range patterns {
 		files, _ := filepath.Glob(filepath.Join(p, anchorFile)) // the patterns are sound
 		for _, file := range files {
-			all = append(all, filepath.Dir(file))
+			all = append(all, filepath.ToSlash(filepath.Dir(file)))
 		}
 	}
 	return all

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -24,6 +25,9 @@ func TestReplaced(t *testing.T) {
 			return errors.Join(err, os.WriteFile(file, text, 0o600))
 		},
 	} {
+		if runtime.GOOS == "windows" && name != "copied over" {
+			continue // Windows lets nobody rename the open file
+		}
 		dir := memory(t)
 		s := open(t, dir)
 		code := put(t, s, store.Link{Address: "/s/a"})

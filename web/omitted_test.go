@@ -91,11 +91,11 @@ func TestJoiningNodeIsPatched(t *testing.T) {
 	}
 }
 
-// TestReadyAfterFailedUpload puts a file in the place of the folder for uploads.
+// TestReadyAfterFailedUpload puts a folder in the place of an upload's temporary file.
 func TestReadyAfterFailedUpload(t *testing.T) {
 	_, kept, file := keeping(t, "")
 	h, folder := start(t, web.Config{Store: kept}), filepath.Join(filepath.Dir(file), "files")
-	if err := os.Symlink("missing", folder); err != nil {
+	if err := os.MkdirAll(filepath.Join(folder, "0123456789abcdef0123.zip.new"), 0o700); err != nil {
 		t.Fatal(err)
 	}
 	for _, want := range []string{"degraded: opened files are not stored", "ready"} {

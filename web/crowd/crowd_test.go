@@ -5,6 +5,7 @@ import (
 	"errors"
 	"log/slog"
 	"net/http/httptest"
+	"runtime"
 	"testing"
 	"time"
 
@@ -61,7 +62,8 @@ func TestRun(t *testing.T) {
 		if r.Steps < 6 || r.Deliveries != 20*r.Steps || r.Steps > 6*31 {
 			t.Errorf("%d steps come to %d deliveries", r.Steps, r.Deliveries)
 		}
-		if r.Within(0.5) <= 0 || r.Within(0.5) > r.Within(1) || r.Within(1) > r.Elapsed {
+		isTimed := r.Within(0.5) > 0 || runtime.GOOS == "windows" // whose clock may not tick during a step
+		if !isTimed || r.Within(0.5) > r.Within(1) || r.Within(1) > r.Elapsed {
 			t.Errorf("half of them take %v, all of them %v, in %v", r.Within(0.5), r.Within(1), r.Elapsed)
 		}
 		const most = 30_000

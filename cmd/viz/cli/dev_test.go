@@ -81,7 +81,7 @@ func TestDevServerReloads(t *testing.T) {
 	}
 	edit("scenarios/hdds13086/stories/walk.txt", "{{claims 13086-04}}", "{{claims 13086-77}}")
 	const mistake = `: hdds-13086 has no claim`
-	if !w.reload() || !regexp.MustCompile(`stories/walk.txt:\d+`+mistake).MatchString(log.String()) || !strings.Contains(page("/s/hdds-13086/walk/side-by-side"), mistake) {
+	if !w.reload() || !regexp.MustCompile(`stories[/\\]+walk.txt:\d+`+mistake).MatchString(log.String()) || !strings.Contains(page("/s/hdds-13086/walk/side-by-side"), mistake) {
 		t.Errorf("a mistake in a walkthrough: the log has\n%s\nand the page %s", &log, page("/s/hdds-13086/walk/side-by-side"))
 	}
 	edit("scenarios/hdds13086/stories/walk.txt", "# ", "")

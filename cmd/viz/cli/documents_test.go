@@ -24,7 +24,7 @@ func readDocuments(t *testing.T) map[string]string {
 			if err != nil {
 				t.Fatal(err)
 			}
-			all[file] = string(text)
+			all[filepath.ToSlash(file)] = string(text)
 		}
 	}
 	return all
@@ -57,7 +57,7 @@ func TestDocumentLinks(t *testing.T) {
 			target := filepath.Join(filepath.Dir(file), cmp.Or(to, filepath.Base(file)))
 			if _, err := os.Stat(target); err != nil {
 				t.Errorf("%s links to %s: %v", file, to, err)
-			} else if anchor != "" && !slices.Contains(anchors(all[target]), anchor) {
+			} else if anchor != "" && !slices.Contains(anchors(all[filepath.ToSlash(target)]), anchor) {
 				t.Errorf("%s links to %s, which is no heading", file, m[1])
 			}
 		}

@@ -214,8 +214,7 @@ func TestPastedLinks(t *testing.T) {
 // TestShortLinkOnTheCommandLine checks that a short link of this user's store is understood
 // wherever a link is, also in another spelling.
 func TestShortLinkOnTheCommandLine(t *testing.T) {
-	data := t.TempDir()
-	t.Setenv("XDG_DATA_HOME", data)
+	useEmptyHome(t)
 	made := mustRun(t, exitOK, "link", "/s/hdds-17458?k=12&p=report")
 	code := made[strings.LastIndex(made, "/l/")+len("/l/"):]
 	want := mustRun(t, exitOK, "step", "--json", "/s/hdds-17458?k=12&p=report")

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"encoding/json"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -13,7 +14,8 @@ func TestLoad(t *testing.T) {
 	if err := json.Unmarshal([]byte(mustRun(t, exitOK, "load", "--rooms", "2", "--followers", "3", "--for", "100ms", "--json")), &j); err != nil {
 		t.Fatal(err)
 	}
-	if j.Rooms != 2 || j.Followers != 3 || j.Steps < 2 || j.Deliveries != 3*j.Steps || j.PerSecond == 0 || j.P50 <= 0 || j.P50 > j.P99 || j.P99 > j.Max {
+	isTimed := j.P50 > 0 || runtime.GOOS == "windows" // whose clock may not tick during a step
+	if j.Rooms != 2 || j.Followers != 3 || j.Steps < 2 || j.Deliveries != 3*j.Steps || j.PerSecond == 0 || !isTimed || j.P50 > j.P99 || j.P99 > j.Max {
 		t.Errorf("load --json prints %+v", j)
 	}
 	if text := j.text(); !strings.Contains(text, "followers   3 in each\n") || !strings.Contains(text, "from the presenter's step until a follower has it\n") {

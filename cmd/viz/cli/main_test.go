@@ -87,12 +87,23 @@ func wantUsageErrors(t *testing.T, want map[string]string) {
 			if more != "" && strings.HasSuffix(args, "-p") {
 				continue // --json would be the preset
 			}
-			r := runViz(strings.Fields(args + more)...)
+			r := runViz(splitArguments(args + more)...)
 			if r.code != exitUsage || r.stdout != "" || !isLine(r.stderr) || !strings.HasPrefix(r.stderr, "viz: ") || !strings.Contains(r.stderr, words) {
 				t.Errorf("viz %.80s%s ended with %d, printed %q and said\n%s, not one line with\n%s", args, more, r.code, r.stdout, r.stderr, words)
 			}
 		}
 	}
+}
+
+// splitArguments splits a command line at spaces, except those in the name of the temporary folder.
+func splitArguments(line string) []string {
+	const placeholder = "<temp>"
+	temp := filepath.Clean(os.TempDir())
+	args := strings.Fields(strings.ReplaceAll(line, temp, placeholder))
+	for i, arg := range args {
+		args[i] = strings.ReplaceAll(arg, placeholder, temp)
+	}
+	return args
 }
 
 func TestErrors(t *testing.T) {

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
@@ -19,5 +20,6 @@ func TestMan(t *testing.T) {
 			t.Errorf("%s has no %q or another date, %v: %.300s", name, want, err, page)
 		}
 	}
-	wantUsageErrors(t, map[string]string{"man": "man needs one FOLDER", "man " + filepath.Join(dir, "none"): "the manual pages are not all written: no such file or directory: name a folder"})
+	_, missing := os.Create(filepath.Join(dir, "none", "viz.1")) // each system words this differently
+	wantUsageErrors(t, map[string]string{"man": "man needs one FOLDER", "man " + filepath.Join(dir, "none"): "the manual pages are not all written: " + errors.Unwrap(missing).Error() + ": name a folder"})
 }

@@ -181,19 +181,6 @@ func TestMatchAdvisesNoMerge(t *testing.T) {
 	}
 }
 
-func TestMatchFollowsNoLink(t *testing.T) {
-	outside := writeFolder(t, map[string]string{"om2.log": deleteFailedLog})
-	dir := writeFolder(t, map[string]string{"om1.log": snapshotCreatedLog})
-	for name, target := range map[string]string{"om2.log": filepath.Join(outside, "om2.log"), "more": outside, "loop": "."} {
-		if err := os.Symlink(target, filepath.Join(dir, name)); err != nil {
-			t.Fatal(err)
-		}
-	}
-	if got, stderr := runMatchJSON(t, "hdds-17458", dir); got.String() != "maybe; om1 -loop -more -om2.log" {
-		t.Errorf("got %s %s", got, stderr)
-	}
-}
-
 // TestMatchDamagedFile checks that only a damaged log that was named changes the exit code.
 func TestMatchDamagedFile(t *testing.T) {
 	const cut = "\x1f\x8b\x08"

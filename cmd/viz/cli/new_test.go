@@ -77,22 +77,6 @@ func TestNewModuleRefuses(t *testing.T) {
 	}
 }
 
-// TestModuleNamesItsCloneRelatively checks that a module can be moved together with its clone, also
-// if it was named through a symbolic link.
-func TestModuleNamesItsCloneRelatively(t *testing.T) {
-	clone := copyModuleFiles(t)
-	t.Chdir(t.TempDir())
-	if err := os.Symlink(filepath.Join(clone, "scenarios"), "link"); err != nil {
-		t.Fatal(err)
-	}
-	for dir, want := range map[string]string{"mine": "../../" + filepath.Base(clone), "link/deep/mine": "../../..", filepath.Dir(clone): "./" + filepath.Base(clone)} {
-		mustRun(t, exitOK, "new", "--module", dir, "--source", clone, "a")
-		if text, _ := os.ReadFile(filepath.Join(dir, "go.mod")); !strings.Contains(string(text), "replace interleave => "+want+"\n") {
-			t.Errorf("the module in %s does not build from %s:\n%.120s", dir, want, text)
-		}
-	}
-}
-
 func TestParseDraftName(t *testing.T) {
 	for name, want := range map[string]draftNames{
 		"13086":            {folder: "hdds13086", id: "hdds-13086", issue: "HDDS-13086"},

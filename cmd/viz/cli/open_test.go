@@ -59,7 +59,7 @@ func TestTraceInTerminal(t *testing.T) {
 		{"step " + tracesDir + "token.out", 1, "Steps 5 to 10 repeat for ever"},
 		{"step " + tracesDir + "counter-fine.out", 2, "TLC found no error in this run"},
 		{"open --addr 127.0.0.1:0 " + tracesDir + "nothing.out", 2, "there is no file " + tracesDir + "nothing.out"},
-		{"open", 2, "viz open --help shows how to get one"},
+		{"open --addr 127.0.0.1:0", 2, "viz open --help shows how to get one"},
 		{"check " + tracesDir + "commit-shipped.dot", 0, "38 states and 52 events between them."},
 		{"check " + tracesDir + "commit-shipped.dot", 0, "No successor in this file: 8 states. The nearest is after 1 step:\n  1  s1  Stop\n"},
 		{"step " + tracesDir + "token.dot", 0, `Start with holder = "b"`},

@@ -36,7 +36,7 @@ func TestServeOpensBrowser(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	opener := "#!/bin/sh\necho \"$@\" >" + opened + "\nread line <" + closed + "\n"
+	opener := "#!/bin/sh\necho \"$@\" >\"${0%/*}/opened\"\nread line <\"${0%/*}/closed\"\n"
 	if err := os.WriteFile(filepath.Join(folder, "xdg-open"), []byte(opener), 0o700); err != nil {
 		t.Fatal(err)
 	}

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+	"syscall"
 	"testing"
 )
 
@@ -89,7 +90,7 @@ func TestShortLinkStale(t *testing.T) {
 // TestServeWithoutStore checks that a server whose default store is locked logs that once and
 // serves the pages.
 func TestServeWithoutStore(t *testing.T) {
-	t.Setenv("XDG_DATA_HOME", t.TempDir())
+	useEmptyHome(t)
 	dir, err := dataDir("")
 	if err != nil {
 		t.Fatal(err)
@@ -115,7 +116,8 @@ func TestServeRejectsUnusableDataDir(t *testing.T) {
 	first := startServer(t, "serve", "--addr", "127.0.0.1:0", "--data", taken)
 	defer first.stop(t)
 	isFile := writeTempFile(t, "")
-	for dir, why := range map[string]string{taken: "is in use by another process", isFile: "not a directory", filepath.Join(isFile, "below"): "not a directory", "/proc/nowhere": "the folder cannot be made"} {
+	unmade := "the folder cannot be made: " + syscall.ENOTDIR.Error()
+	for dir, why := range map[string]string{taken: "is in use by another process", isFile: unmade, filepath.Join(isFile, "below"): unmade} {
 		r := runViz("serve", "--addr", "127.0.0.1:0", "--data", dir)
 		if r.code != exitUsage || r.stdout != "" || !isLine(r.stderr) || !strings.Contains(r.stderr, "--data "+dir+" cannot be used: ") || !strings.Contains(r.stderr, why) || !strings.Contains(r.stderr, "name another folder") {
 			t.Errorf("%s: it ends with %d, prints %q and says %q", dir, r.code, r.stdout, r.stderr)

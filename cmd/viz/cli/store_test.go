@@ -4,28 +4,27 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"strings"
 	"testing"
 
 	"interleave/store/storetest"
 )
 
 func TestUserDataDir(t *testing.T) {
-	sep := string(filepath.Separator)
+	data := t.TempDir() // an absolute path on any system
 	for want, c := range map[string]struct {
 		goos, home string
 		env        map[string]string
 	}{
 		"/home/x/.local/share":                 {"linux", "/home/x", nil},
-		"/data":                                {"linux", "/home/x", map[string]string{"XDG_DATA_HOME": "/data"}},
+		data:                                   {"linux", "/home/x", map[string]string{"XDG_DATA_HOME": data}},
 		"/home/y/.local/share":                 {"freebsd", "/home/y", map[string]string{"XDG_DATA_HOME": "relative"}},
-		"/Users/x/Library/Application Support": {"darwin", "/Users/x", map[string]string{"XDG_DATA_HOME": "/data"}},
+		"/Users/x/Library/Application Support": {"darwin", "/Users/x", map[string]string{"XDG_DATA_HOME": data}},
 		"/x/AppData/Local":                     {"windows", "/x", nil},
 		`C:\Users\x\AppData\Local`:             {"windows", "/x", map[string]string{"LocalAppData": `C:\Users\x\AppData\Local`}},
 		"":                                     {"linux", "", nil},
 	} {
 		got := userDataDir(c.goos, func(name string) string { return c.env[name] }, c.home)
-		if strings.ReplaceAll(got, sep, "/") != want {
+		if got != filepath.FromSlash(want) {
 			t.Errorf("on %s with %v the data are in %q, not %q", c.goos, c.env, got, want)
 		}
 	}

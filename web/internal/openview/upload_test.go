@@ -14,7 +14,9 @@ import (
 
 // TestUploadRemovesTempFiles uploads a file that does not fit into memory. Nothing of it may stay on the disk.
 func TestUploadRemovesTempFiles(t *testing.T) {
-	t.Setenv("TMPDIR", t.TempDir())
+	temp := t.TempDir()
+	t.Setenv("TMPDIR", temp)
+	t.Setenv("TMP", temp) // on Windows
 	const size = 9 << 20
 	var b bytes.Buffer
 	form := multipart.NewWriter(&b)

@@ -2,7 +2,7 @@
 #
 #   ./release linux/amd64 && podman build -t interleave . && podman run -p 8080:8080 -v interleave:/data interleave
 FROM scratch
-ARG TARGETARCH=amd64
+ARG TARGETARCH
 COPY dist/viz-linux-$TARGETARCH /viz
 COPY dist/LICENSE dist/LICENSES-OF-OTHERS /
 COPY --chown=65532:65532 dist/data /data

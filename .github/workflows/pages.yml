@@ -12,6 +12,8 @@ concurrency: pages
 
 jobs:
   build:
+    # Without Pages, a push skips the job. A manual run fails, and says what to enable.
+    if: github.event.repository.has_pages || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
     timeout-minutes: 30
     permissions:
@@ -25,7 +27,8 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-go@v6
         with:
-          go-version-file: go.mod
+          go-version: "1.26"
+          check-latest: true
       - run: go run ./cmd/viz site _site --base "$ADDRESS/"
         env:
           # The site needs HTTPS, and base_url may begin with http for a custom domain.

@@ -2,6 +2,7 @@ package stage_test
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -37,5 +38,32 @@ func TestMainRunsFoldNoSubject(t *testing.T) {
 	}
 	if folds == 0 || subjects == 0 {
 		t.Errorf("found %d folds and %d subjects, want some of each", folds, subjects)
+	}
+}
+
+// TestComparedColumnsNeverFold checks that neither a low window nor a phone hides a comparison of replicas.
+func TestComparedColumnsNeverFold(t *testing.T) {
+	column := regexp.MustCompile(`<div class="column ([^"]*)"[^>]*`)
+	folds, comparisons := 0, 0
+	for _, s := range reports() {
+		setup, schedule, err := s.Preset("report")
+		if err != nil {
+			t.Fatal(err)
+		}
+		markup := render(t, stage.New(s, analysis.Predict(nil, setup, schedule).Trace, 0, 0).Render(stage.Options{}))
+		for _, m := range column.FindAllStringSubmatch(markup, -1) {
+			has := func(class string) bool { return slices.Contains(strings.Fields(m[1]), class) }
+			switch isFolded := has("folded") || has("minor"); {
+			case isFolded && has("compared"):
+				t.Errorf("%s folds %s", s.ID, m[0])
+			case isFolded:
+				folds++
+			case has("compared"):
+				comparisons++
+			}
+		}
+	}
+	if folds == 0 || comparisons == 0 {
+		t.Errorf("found %d folds and %d comparisons, want some of each", folds, comparisons)
 	}
 }

@@ -145,15 +145,17 @@ func faults(sheet string) (all []string) {
 }
 
 // selectors takes a list apart, without what stands in brackets of :is and :where, which forgive.
-func selectors(list string) (all []string) {
+func selectors(list string) []string { return splitOutsideBrackets(list, ",") }
+
+func splitOutsideBrackets(list, separators string) (all []string) {
 	depth, from := 0, 0
-	for i, c := range list + "," {
+	for i, c := range list + separators[:1] {
 		switch {
-		case c == '(':
+		case c == '(' || c == '[':
 			depth++
-		case c == ')':
+		case c == ')' || c == ']':
 			depth--
-		case c == ',' && depth == 0:
+		case strings.ContainsRune(separators, c) && depth == 0:
 			all, from = append(all, list[from:i]), i+1
 		}
 	}

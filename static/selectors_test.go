@@ -1,0 +1,64 @@
+package static
+
+import (
+	"io/fs"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// TestHasSelectorsNameTheirTarget checks that a selector that goes on after :has() ends in a tag, class,
+// ID or attribute. Otherwise Chromium restyles all descendants of every element that any :has() watches.
+func TestHasSelectorsNameTheirTarget(t *testing.T) {
+	names, err := fs.Glob(files, "*.css")
+	if err != nil || len(names) == 0 {
+		t.Fatalf("%d sheets, %v", len(names), err)
+	}
+	comment, head := regexp.MustCompile(`(?s)/\*.*?\*/`), regexp.MustCompile(`([^{};]*)\{`)
+	for _, name := range names {
+		for _, m := range head.FindAllStringSubmatch(comment.ReplaceAllString(Content(name), ""), -1) {
+			for _, selector := range selectors(strings.TrimSpace(m[1])) {
+				if !strings.HasPrefix(selector, "@") && restylesEverything(selector) {
+					t.Errorf("%s: end %s in a tag, class, ID or attribute", name, selector)
+				}
+			}
+		}
+	}
+}
+
+func TestRestylesEverything(t *testing.T) {
+	for selector, want := range map[string]bool{
+		".a:has(.b) > *":                        true,
+		".a:has(.b) :first-child::before":       true,
+		".a:has(.b) > :not(.c, :is(.d))":        true,
+		".a:not(:has(.b)) :is(td, :last-child)": true,
+		".a:has(.b) > :where(th, td):not(.c)":   false,
+		".a:has(.b) + * [open]":                 false,
+		".a > :has(.b > *)":                     false,
+		".a > *":                                false,
+	} {
+		if got := restylesEverything(selector); got != want {
+			t.Errorf("restylesEverything(%q) = %v, want %v", selector, got, want)
+		}
+	}
+}
+
+func restylesEverything(selector string) bool {
+	compounds := splitOutsideBrackets(strings.TrimSpace(selector), combinators)
+	return strings.Contains(strings.Join(compounds[:len(compounds)-1], " "), ":has(") && hasUnnamedTarget(selector)
+}
+
+const combinators = " \n>+~"
+
+var alternatives = regexp.MustCompile(`(?s)^(?:is|where)\((.*)\)`)
+
+// hasUnnamedTarget reports whether a selector can match an element of any tag, class, ID and attributes.
+func hasUnnamedTarget(selector string) bool {
+	compounds := splitOutsideBrackets(strings.TrimSpace(selector), combinators)
+	parts := splitOutsideBrackets(compounds[len(compounds)-1], ":")
+	return strings.Trim(parts[0], "*") == "" && !slices.ContainsFunc(parts[1:], func(pseudoClass string) bool {
+		m := alternatives.FindStringSubmatch(pseudoClass)
+		return m != nil && !slices.ContainsFunc(selectors(m[1]), hasUnnamedTarget)
+	})
+}

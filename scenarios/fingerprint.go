@@ -134,11 +134,27 @@ var wordFile = regexp.MustCompile(`^(scenario|system|switches|setups|presets|cha
 
 // ruleCode matches what makes a rule file of any file: a guard, an effect, a property, the arguments
 // of an event, or the compilation of a model.
-var ruleCode = regexp.MustCompile(`\b(Unless|Do)(:| =) |\bengine\.(Always|Eventually|AlwaysEventually|Reachable)\(|\bengine\.Arg\{\s*\{?Name|\.Compile\(`)
+// Each pattern begins with a literal, which package regexp finds much faster than an alternation.
+var ruleCode = []*regexp.Regexp{
+	regexp.MustCompile(`Unless(:| =) `),
+	regexp.MustCompile(`Do(:| =) `),
+	regexp.MustCompile(`engine\.((Always|Eventually|AlwaysEventually|Reachable)\(|Arg\{\s*\{?Name)`),
+	regexp.MustCompile(`\.Compile\(`),
+}
+
+// findRuleCode returns a match of ruleCode in a Go file, or nil.
+func findRuleCode(text []byte) []byte {
+	for _, pattern := range ruleCode {
+		if code := pattern.Find(text); code != nil {
+			return code
+		}
+	}
+	return nil
+}
 
 // hasRules reports whether a Go file can change the result of a search.
 func hasRules(name string, text []byte) bool {
-	return !strings.HasSuffix(name, "_test.go") && (!wordFile.MatchString(path.Base(name)) || ruleCode.Match(text))
+	return !strings.HasSuffix(name, "_test.go") && (!wordFile.MatchString(path.Base(name)) || findRuleCode(text) != nil)
 }
 
 // sharedImport matches the path of a package with shared rules. Package go/parser would be more exact,

@@ -142,7 +142,7 @@ func TestWordFilesHaveNoRules(t *testing.T) {
 		names, _ := fs.Glob(module, folder+"/*.go") // the pattern is sound
 		for _, name := range names {
 			if text, _ := fs.ReadFile(module, name); wordFile.MatchString(path.Base(name)) && hasRules(name, text) {
-				t.Errorf("%s has %q: move it to a file of rules, such as actions.go or machine.go", name, ruleCode.Find(text))
+				t.Errorf("%s has %q: move it to a file of rules, such as actions.go or machine.go", name, findRuleCode(text))
 			}
 		}
 	}
@@ -203,5 +203,12 @@ func TestFingerprintCoversSetups(t *testing.T) {
 	}
 	if tree.fingerprint(ready) == tree.fingerprint(s) {
 		t.Error("a setup has other choices, and the fingerprint is the same")
+	}
+}
+
+// BenchmarkVerified measures the loading of the reports, which every start of viz waits for.
+func BenchmarkVerified(b *testing.B) {
+	for b.Loop() {
+		Verified()
 	}
 }

@@ -38,13 +38,14 @@ var (
 type renderer struct {
 	*Stage
 	Options
+	survey    *survey
 	explained map[string]bool // the terms that already have a tab stop
 	badges    []spot          // where the badges go: one harm, one cause and one patch effect
 	link      itemArrow       // only a table draws it
 }
 
 func newRenderer(s *Stage, o Options) *renderer {
-	r := &renderer{Stage: s, Options: o, explained: map[string]bool{}}
+	r := &renderer{Stage: s, Options: o, survey: surveyOf(s.scenario, o.OnlyPreset), explained: map[string]bool{}}
 	r.chooseBadges()
 	r.link = r.findItemArrow()
 	return r

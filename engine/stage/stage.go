@@ -29,8 +29,7 @@ type Stage struct {
 	before   scene.Scene // the earlier scene, against which changes are highlighted
 	initial  scene.Scene // the scene of step 0, which names the slots
 	layout   string      // see layoutKey
-	survey   *survey
-	actor    string // the component of the step's event
+	actor    string      // the component of the step's event
 	routes   []route
 	earlier  exchange // set only if the step has no routes
 	subject  spot     // see findSubject
@@ -53,6 +52,10 @@ type Options struct {
 	ID      string // the prefix of element IDs; each stage of a page needs its own
 	Label   string // its name for a screen reader; empty: "the system"
 	Compact bool   // only the essential places, without messages, as for a card
+
+	// OnlyPreset names the one preset whose steps need room. That is much quicker than planning for
+	// all, and suits a picture that never turns into another run.
+	OnlyPreset string
 
 	// Focus selects cells, or whole nodes by their keys. Places that show none of them are dimmed.
 	Focus func(key string) bool
@@ -91,7 +94,7 @@ type Options struct {
 // New returns the stage for a step of a run, and highlights what has changed after the step since.
 // Pass a trace from [interleave/engine/analysis], so that the flagged harm matches the verdict.
 func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
-	st := &Stage{Scene: flaggedSceneAt(t, step), scenario: s, survey: surveyOf(s)}
+	st := &Stage{Scene: flaggedSceneAt(t, step), scenario: s}
 	st.before = st.Scene
 	if since != step {
 		st.before = sceneAt(t, since)
@@ -124,7 +127,7 @@ func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
 // Sample returns a stage for two scenes that belong to no run. It shows the scene after, and
 // highlights the actor's node and what differs from the scene before. Nodes that share a place are replicas.
 func Sample(before, after scene.Scene, actor string) *Stage {
-	s := &Stage{Scene: after, before: before, initial: before, actor: actor, scenario: &engine.Scenario{}, survey: &survey{}, replicas: replicaKeys(before)}
+	s := &Stage{Scene: after, before: before, initial: before, actor: actor, scenario: &engine.Scenario{}, replicas: replicaKeys(before)}
 	s.comparison = func() *replicas.Step { return replicas.OfScene(s.scenario, after) }
 	return s
 }

@@ -24,14 +24,21 @@ type survey struct {
 	named   map[string][]string // the places that the captions of the first preset name, by layoutKey
 }
 
-// surveys caches a func() *survey for each scenario, and does not keep that alive.
+// A surveyScope names the presets of a survey. It does not keep their scenario alive.
+type surveyScope struct {
+	scenario   weak.Pointer[engine.Scenario]
+	onlyPreset string // empty: all
+}
+
+// surveys caches a func() *survey for each surveyScope.
 var surveys sync.Map
 
-func surveyOf(s *engine.Scenario) *survey {
+func surveyOf(s *engine.Scenario, onlyPreset string) *survey {
 	if s.FromFile() || len(s.Presets) == 0 {
 		return &survey{}
 	}
-	cached, isKnown := surveys.LoadOrStore(weak.Make(s), sync.OnceValue(func() *survey { return newSurvey(s) }))
+	scope := surveyScope{weak.Make(s), onlyPreset}
+	cached, isKnown := surveys.LoadOrStore(scope, sync.OnceValue(func() *survey { return newSurvey(s, onlyPreset) }))
 	if !isKnown {
 		dropUnusedSurveys()
 	}
@@ -40,15 +47,18 @@ func surveyOf(s *engine.Scenario) *survey {
 
 func dropUnusedSurveys() {
 	for key := range surveys.Range {
-		if key.(weak.Pointer[engine.Scenario]).Value() == nil {
+		if key.(surveyScope).scenario.Value() == nil {
 			surveys.Delete(key)
 		}
 	}
 }
 
-func newSurvey(s *engine.Scenario) *survey {
+func newSurvey(s *engine.Scenario, onlyPreset string) *survey {
 	v := &survey{map[string]extent{}, map[placeKey]Em{}, map[string]string{}, map[string][]string{}, map[string][]string{}}
 	for i, preset := range s.Presets {
+		if onlyPreset != "" && preset.Name != onlyPreset {
+			continue
+		}
 		setup, schedule, err := s.Preset(preset.Name)
 		if err != nil {
 			continue

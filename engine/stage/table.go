@@ -76,7 +76,6 @@ func (s *Stage) newColumn(nodes []scene.Node, first scene.Place) *column {
 	if c.isLog, c.slotNames = nameSlots(c.initial); c.isCompared && !c.hasHeads() && len(c.Items) > 1 && c.Rows <= 1 {
 		c.slotNames = make([]string, len(c.Items)) // A blank head still marks a slot that differs.
 	}
-	c.extent = s.survey.extents[c.surveyKey()].holding(c, c.initial)
 	return c
 }
 
@@ -97,6 +96,9 @@ func (r *renderer) newTable() *table {
 		return nil
 	}
 	columns := slices.DeleteFunc(r.newColumns(t.replicas), func(c *column) bool { return r.Compact && !c.isEssential })
+	for _, c := range columns {
+		c.extent = r.survey.extents[c.surveyKey()].holding(c, c.initial)
+	}
 	t.failing = cmp.Or(r.survey.failing[r.layout], r.survey.failing[""])
 	if r.isCompared() {
 		planWidths(columns, laterBandLines)

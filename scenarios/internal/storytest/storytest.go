@@ -1,0 +1,43 @@
+// Package storytest checks the captions and synopses of a report.
+package storytest
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+)
+
+// CheckClause fails unless the story of the preset with has a clause, and that of the preset without lacks it.
+func CheckClause(t *testing.T, s *engine.Scenario, clause, with, without string) {
+	t.Helper()
+	for preset, want := range map[string]bool{with: true, without: false} {
+		if story := tellPreset(t, s, preset); strings.Contains(story, clause) != want {
+			t.Errorf("%s: has %q is %t, want %t:\n%s", preset, clause, !want, want, story)
+		}
+	}
+}
+
+// tellPreset returns the captions of a preset and its tail, and the synopsis of its first failure or good end.
+func tellPreset(t *testing.T, s *engine.Scenario, preset string) (story string) {
+	t.Helper()
+	setup, schedule, err := s.Preset(preset)
+	if err != nil {
+		t.Fatal(err)
+	}
+	replay := func(u engine.Setup, events engine.Schedule) engine.Trace { return engine.Replay(u.Machine(), events) }
+	forecast := analysis.Predict(replay, setup, schedule)
+	trace := forecast.Trace
+	at := engine.Moment{Trace: trace, Step: trace.Len(), Harm: -1, Acts: forecast.Marks.Acts}
+	for n, step := range trace.Steps {
+		story += trace.KeyEvent(n).Caption + "\n"
+		for _, v := range step.Verdicts {
+			if at.Harm < 0 && (v.Defect() || n == trace.Len() && v.Never != "") {
+				at.Step, at.Harm, at.Rule = n, n, v.Property
+			}
+		}
+	}
+	return story + fmt.Sprint(s.Ending(setup).Synopsis(at))
+}

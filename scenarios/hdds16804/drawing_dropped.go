@@ -27,7 +27,7 @@ func (w *nodeDrawing) duplicatesPlace() scene.Place {
 	w.eachFate(func(c datanode.Command, f fate, cell string) {
 		place.Cells = append(place.Cells, cell)
 		if f.merged && !keeps || f.stage == lost || f.stage == lostWithExpired {
-			dropped = append(dropped, droppedCommand{Command: c, flag: scene.Harm.If(w.lossBreaksRule(f))})
+			dropped = append(dropped, droppedCommand{Command: c, flag: scene.Cause.If(w.lossBreaksRule(f))})
 		}
 		if f.stage == lost && w.canDrawLarge() && !keeps {
 			place.Hint = "of the older task"
@@ -87,7 +87,7 @@ func (w *nodeDrawing) droppedTasksPlace() scene.Place {
 		if f.stage < lost {
 			return
 		}
-		task := droppedCommand{Command: c, flag: scene.Cause.If(w.lossBreaksRule(f))}
+		task := droppedCommand{Command: c}
 		switch f.stage {
 		case expiredAlone, lostWithExpired:
 			task.why = "expired"

@@ -117,8 +117,8 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 		preset      string
 		harm, cause []string
 	}{
-		{"report", []string{"d1 Dropped as a duplicate: c11, term 2", "d1 Containers: c11, not done"}, []string{"d1 Dropped for its old term: c11, term 1"}},
-		{"limit", []string{"d1 Duplicates: replicate c1 to d2, term 1", "d1 Containers: c1, not done"}, []string{"d1 Dropped for its old term or deadline: replicate c1 to d2, expired"}},
+		{"report", []string{"d1 Containers: c11, not done"}, []string{"d1 Dropped as a duplicate: c11, term 2"}},
+		{"limit", []string{"d1 Containers: c1, not done"}, []string{"d1 Duplicates: replicate c1 to d2, term 1"}},
 		{"term-in-key", []string{"d1 Running: reconcile c1, term 1", "d1 Running: reconcile c1, term 2"}, nil},
 		{"patched", nil, nil},
 	} {

@@ -33,18 +33,18 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	case "send":
 		if container, kind, _ := taskOf(t.At); awaitsThread(&t.Before.nodes[t.At[0]], container, kind) {
 			key.Name = fmt.Sprintf("Sends c%d again", container)
-			key.Caption = fmt.Sprintf("The leader of term %d sends the command for c%d again", t.After.term, container)
+			key.Caption = fmt.Sprintf("The leader of term %d asks for c%d again", t.After.term, container)
 		}
 	case "dispatch":
 		return m.dispatchKeyEvent(t)
 	case "pick":
-		key.Name = m.pickName(t, datanode.Global)
-		key.Caption = m.lastThreadCaption(t)
+		return m.pickKeyEvent(t, datanode.Global)
 	case "pick-volume":
-		key.Name = m.pickName(t, datanode.Volume)
+		return m.pickKeyEvent(t, datanode.Volume)
 	case "cleanup":
 		if container, _, _ := taskOf(t.At); t.After.nodes[t.At[0]].InFlight() == t.Before.nodes[t.At[0]].InFlight() {
 			key.Name = fmt.Sprint("Requeues c", container)
+			key.Caption = fmt.Sprintf("%s queues the kept duplicate for c%d", nodeArgs[t.At[0]].Name, container)
 		}
 	}
 	return key
@@ -65,13 +65,17 @@ func (m *model) dispatchKeyEvent(t engine.Transition[state]) (key engine.KeyEven
 	switch {
 	case fate == datanode.Outdated:
 		key.Name = "Drops old command"
+		key.Caption = fmt.Sprintf("%s drops a command for c%d: its term is old", rules.Name(), c.Container)
 	case fate == datanode.Queued && (m.containerCount <= fewContainers || d.InFlight() >= int(rules.Threads)):
 		key.Name = fmt.Sprint("Queues c", c.Container)
+		key.Caption = fmt.Sprintf("%s queues a task for container c%d, of term %d", rules.Name(), c.Container, c.Term)
 	case fate == datanode.Queued, fate == datanode.Covered:
 	case slices.ContainsFunc(t.After.nodes[t.At[0]].KeptCommands(c.Container), func(kept datanode.Command) bool { return kept.Term == c.Term }):
 		key.Name = "Keeps duplicate"
+		key.Caption = fmt.Sprintf("%s keeps the duplicate for c%d, of term %d", rules.Name(), c.Container, c.Term)
 	default:
 		key.Name, key.IsCause = "Drops duplicate", task.Term < c.Term && !t.After.requests.isServed(rules.Number, &c)
+		key.Caption = fmt.Sprintf("%s drops the new c%d command as a duplicate", rules.Name(), c.Container)
 	}
 	return key
 }
@@ -82,29 +86,24 @@ func (l *requestList) isServed(node int8, c *datanode.Command) bool {
 	return e != nil && e.has(served)
 }
 
-// pickName names what a thread does with the task that it takes, or returns "" for a routine start.
-func (m *model) pickName(t engine.Transition[state], pool datanode.Pool) string {
+// pickKeyEvent names what a thread does with the task that it takes, unless that is a routine start.
+func (m *model) pickKeyEvent(t engine.Transition[state], pool datanode.Pool) (key engine.KeyEvent) {
 	d, rules := m.datanodeOf(t.Before, t.At)
-	switch task, verdict := d.Picked(rules, pool, t.Before.now); {
+	task, verdict := d.Picked(rules, pool, t.Before.now)
+	named := func(name, caption string) engine.KeyEvent {
+		return engine.KeyEvent{Name: name, Caption: fmt.Sprintf(caption, rules.Name(), task.Container)}
+	}
+	switch takes := fmt.Sprint("Thread takes c", task.Container); {
 	case verdict == datanode.TooLate:
-		return "Drops expired task"
+		return named("Drops expired task", "%s drops the task for c%d: it has expired")
 	case verdict == datanode.TermOver:
-		return "Drops old task"
+		return named("Drops old task", "%s drops the task for c%d: its term is old")
+	case rules.Threads == 1 && rules.VolumeThreads == 0:
+		return named(takes, "%s’s only thread starts on c%d")
 	case t.Before.term > 1 || rules.Threads == 1:
-		return fmt.Sprint("Thread takes c", task.Container)
-	case !m.setup.Is("pools", "per-volume") && len(d.In(datanode.Running))+1 == int(rules.Threads):
-		return "All threads busy"
+		return named(takes, "%s starts a task for c%d")
+	case rules.VolumeThreads == 0 && len(d.In(datanode.Running))+1 == int(rules.Threads):
+		return named("All threads busy", "%s’s last free thread starts on c%d")
 	}
-	return ""
-}
-
-// lastThreadCaption returns a caption if a task takes the last free thread in the first term, or "".
-func (m *model) lastThreadCaption(t engine.Transition[state]) string {
-	d, rules := m.datanodeOf(t.Before, t.At)
-	task, _ := d.Picked(rules, datanode.Global, t.Before.now)
-	running := len(t.After.nodes[t.At[0]].In(datanode.Running))
-	if t.Before.term > 1 || m.setup.Is("pools", "per-volume") || running != int(rules.Threads) || running == len(d.In(datanode.Running)) {
-		return ""
-	}
-	return fmt.Sprintf("%s starts the task for c%d, and now has no free thread", nodeArgs[t.At[0]].Name, task.Container)
+	return key
 }

@@ -18,6 +18,7 @@ func ending(u engine.Setup) engine.Ending {
 			Cause: n.lossCause, Broken: n.lossHeadline, Threat: n.lossThreat, Held: n.heldAtLoss, Effect: n.lossEffect, Patch: n.lossPatch}
 	}
 	return engine.Ending{
+		Synopsis: n.synopsis,
 		Rules: []engine.RuleEnding{
 			lost("no-expired-loss", "a command can be lost"), lost("no-lost-command", "a command can be lost"),
 			lost("processed-in-the-end", "a command can be lost"), lost("repaired-in-the-end", "a repair can get stuck"),

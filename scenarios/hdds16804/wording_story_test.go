@@ -1,0 +1,20 @@
+package hdds16804_test
+
+import (
+	"testing"
+
+	"interleave/scenarios/hdds16804"
+	"interleave/scenarios/internal/storytest"
+)
+
+func TestStoryClauses(t *testing.T) {
+	s := hdds16804.Scenario()
+	storytest.CheckClause(t, s, "only thread", "lesson", "report")
+	storytest.CheckClause(t, s, "last free thread", "report", "lesson")
+	storytest.CheckClause(t, s, "has expired", "limit", "lesson")
+	storytest.CheckClause(t, s, "Neither command", "lesson", "patched")
+	storytest.CheckClause(t, s, "12 minutes", "report-ec", "report")
+	storytest.CheckClause(t, s, "deadline", "resent", "lesson")
+	storytest.CheckClause(t, s, "is reconciled", "patched", "report")
+	storytest.CheckClause(t, s, "different peers", "before-13086", "term-in-key")
+}

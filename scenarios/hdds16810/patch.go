@@ -123,7 +123,8 @@ func findRace(at engine.Moment) engine.Race {
 	fetch := "fetch:" + node + ":" + peers[0]
 	return engine.Race{
 		Step: step, Text: fmt.Sprintf("%s asks %s first, and only then %s.", node, first, peers[0]), Label: "Ask " + peers[0] + " first",
-		First: []string{fetch, "serve:" + peers[0] + ":" + node, "start:" + node + ":" + strings.Join(peers, ":")}, Rival: fetch,
+		Question: fmt.Sprintf("What if %s asks %s first?", node, peers[0]),
+		First:    []string{fetch, "serve:" + peers[0] + ":" + node, "start:" + node + ":" + strings.Join(peers, ":")}, Rival: fetch,
 		Then: kit.EventsOf(node, "repair", "read-chunk", "put-block", "raise", "write-tree", "fetch", "scan"),
 	}
 }

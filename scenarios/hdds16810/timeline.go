@@ -54,16 +54,19 @@ func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 		key.Name, key.Node = "Copied from "+nodeArgs[t.At[0]].Name, nodeArgs[t.At[1]].Name
 	case is.replica.BCSID > was.replica.BCSID:
 		key.Name, key.NamesFailure = fmt.Sprintf("BCSID %d → %d", was.replica.BCSID, is.replica.BCSID), true
+		key.Caption = fmt.Sprintf("%s raises its container BCSID to %d", nodeName(t.At[0]), is.replica.BCSID)
 		key.Subject = nodeName(t.At[0]) + "/container/bcsid"
 	case t.Action == "fail-rpc":
 		key.Name = "Call to " + nodeArgs[t.At[1]].Name + " fails"
 	case t.Action == "fetch" && (is.task.Pending() || lacksChunkOf(&is.replica, &t.Before.nodes[t.At[1]].replica)):
-		key.Name, key.Caption = "Asks "+nodeName(t.At[1]), nodeName(t.At[0])+" asks "+nodeName(t.At[1])+" for the chunks that it lacks"
+		key.Name, key.Caption = "Asks "+nodeName(t.At[1]), describeFetch(t.Before, t.At[0], t.At[1])
 	case t.Action == "round" && is.replica.Chunks != was.replica.Chunks:
 		key.Name = "Pulls from " + nodeArgs[t.At[1]].Name
+		key.Caption = fmt.Sprintf("%s pulls from %s, and keeps container BCSID %d", nodeName(t.At[0]), nodeName(t.At[1]), is.replica.BCSID)
 	case t.Action == "repair" || t.Action == "put-block":
 		return repairKeyEvent(t)
 	case t.Action == "write-tree" && hasBlockAboveBCSID(&is.replica):
+		key.Caption = describeKeptBCSID(nodeName(t.At[0]), was)
 		key.Name, key.Subject = fmt.Sprint("BCSID stays ", is.replica.BCSID), nodeName(t.At[0])+"/container/bcsid"
 	}
 	return key
@@ -86,13 +89,13 @@ func repairKeyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	was, is, theirs := &t.Before.nodes[own].replica, &t.After.nodes[own].replica, &t.Before.nodes[peer].replica
 	if is.Blocks[block] > was.Blocks[block] {
 		key.Name, key.Subject = fmt.Sprint("Pulls block ", block), nodeName(own)+"/block/"+datanode.BlockName(block)
-		key.Caption = fmt.Sprintf("%s pulls block %d from %s, with its block BCSID %d", nodeName(own), block, nodeName(peer), is.Blocks[block])
+		key.Caption = fmt.Sprintf("%s pulls block %d from %s, with block BCSID %d", nodeName(own), block, nodeName(peer), is.Blocks[block])
 		return key
 	}
 	for chunk := block * datanode.ChunksPerBlock; chunk < (block+1)*datanode.ChunksPerBlock; chunk++ {
 		if theirs.Chunks[chunk].Listed() && is.Chunks[chunk] != datanode.ChunkGood {
 			key.Name, key.Subject = fmt.Sprint("Misses chunk ", chunk+1), nodeName(own)+"/chunk/"+datanode.ChunkName(chunk)
-			key.Caption = fmt.Sprintf("%s does not get chunk %d", nodeName(own), chunk+1) + kit.Only(theirs.Chunks[chunk] == datanode.ChunkCorrupt, ", which is corrupt on "+nodeName(peer))
+			key.Caption = fmt.Sprintf("%s does not get chunk %d", nodeName(own), chunk+1) + kit.Only(theirs.Chunks[chunk] == datanode.ChunkCorrupt, ": it is corrupt on "+nodeName(peer))
 			break
 		}
 	}

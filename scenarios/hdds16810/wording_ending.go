@@ -15,6 +15,7 @@ type narrator struct{ *model }
 func ending(u engine.Setup) engine.Ending {
 	n := narrator{newModel(u)}
 	return engine.Ending{
+		Synopsis: n.synopsis,
 		Rules: []engine.RuleEnding{
 			n.claimRule("bcsid-held", "false BCSID", "a replica can claim too much"),
 			n.claimRule("bcsid-good", "false BCSID", "a replica can claim too much"),

@@ -1,0 +1,145 @@
+package hdds16810
+
+import (
+	"fmt"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/ozone/datanode"
+	"interleave/scenarios/kit"
+)
+
+const premise = "Datanodes repair their replicas of a container, which holds blocks of chunks. A BCSID says up to which commit a block or container is complete. " +
+	"No replica may claim data that it never got."
+
+const capPatch = "claim no higher container BCSID than the peer does."
+
+// synopsis returns the words for the story of a failure, or of a run that has avoided it.
+func (n narrator) synopsis(at engine.Moment) engine.Synopsis {
+	switch {
+	case at.Harm < 0:
+		return n.goodSynopsis(at)
+	case at.Rule == "patch-only-lowers":
+		return engine.Synopsis{Outcome: "differs from unpatched", Failure: n.twinHeadline(at), Why: n.twinCause(at), Patch: capPatch,
+			Impact: "This comparison with the unpatched code fails for any higher BCSID, even a right one."}
+	case at.Rule == "bcsid-converges", at.Rule == "closable", at.Rule == "data-converges":
+		return n.stallSynopsis(at)
+	}
+	return n.claimSynopsis(at)
+}
+
+func (n narrator) claimSynopsis(at engine.Moment) engine.Synopsis {
+	c := n.claimOf(at)
+	if c.node < 0 {
+		return engine.Synopsis{}
+	}
+	name, chunk, r := nodeName(c.node), datanode.ChunkNumber(c.chunk), &stateAt(at, at.Harm).nodes[c.node].replica
+	words := engine.Synopsis{Outcome: "false BCSID", Failure: fmt.Sprintf("%s claims container BCSID %d without chunk %d", name, r.BCSID, chunk),
+		Impact: "SCM, the cluster manager, trusts the BCSID when it picks a replica to copy from.", Why: n.explainClaim(at, c), Patch: capPatch}
+	switch {
+	case at.Rule == "closed-complete":
+		words.Outcome, words.Failure = "bad replica accepted", fmt.Sprintf("%s counts as complete, with no intact chunk %d", name, chunk)
+		words.Impact = "SCM, the cluster manager, takes a closed replica for final."
+	case at.Rule == "source-complete":
+		words.Outcome, words.Failure = "bad copy source", fmt.Sprintf("SCM can copy from %s, with no intact chunk %d", name, chunk)
+		words.Impact = "A replica that is copied from " + name + " has the same gap."
+	case at.Rule == "no-read-of-hole":
+		words.Outcome, words.Failure = "read misses a chunk", fmt.Sprintf("%s serves a block without chunk %d", name, chunk)
+		words.Impact = "A read passes the BCSID checks, and gets an incomplete block."
+	case c.kind == byDamage:
+		words.Outcome, words.Failure = "damage goes unnoticed", fmt.Sprintf("%s counts as healthy, but chunk %d is damaged", name, chunk)
+	}
+	if c.isAdopted || c.kind == byEachBlock {
+		words.Patch = "raise the BCSID only after a pull without errors, and no higher than the peer’s."
+	}
+	return words
+}
+
+// explainClaim names the false assumption behind a claim.
+func (n narrator) explainClaim(at engine.Moment, c claim) string {
+	if c.peer < 0 || c.kind == unknownClaim {
+		return n.claimCause(at)
+	}
+	if c.isAdopted {
+		c.kind = byPeerClaim
+	}
+	return fmt.Sprintf(map[claimKind]string{
+		byEachBlock: "%[1]s assumes that pulling one block from %[2]s completes all earlier commits too. But it still lacks chunk %[3]d.",
+		byPeerBlock: "%[1]s assumes that a peer with one block at some BCSID has everything up to it. But %[2]s was only partly repaired.",
+		byPeerClaim: "%[1]s assumes that %[2]s lists every chunk that it claims. But %[2]s claims chunk %[3]d without listing it.",
+		byOmission:  "%[1]s assumes that %[2]s lists every committed chunk. But %[2]s has lost chunk %[3]d, and its list, the Merkle tree, omits it.",
+		byOlderTree: "%[1]s assumes that %[2]s’s list of chunks, its Merkle tree, is as new as its BCSID. But the tree did not have chunk %[3]d yet.",
+	}[c.kind], nodeName(c.node), nodeName(c.peer), datanode.ChunkNumber(c.chunk))
+}
+
+func (n narrator) stallSynopsis(at engine.Moment) engine.Synopsis {
+	s := stateAt(at, at.Harm)
+	stuck := n.strandedReplicas(s)
+	if stuck == nil || at.Rule == "data-converges" || at.Rule == "closable" && !n.isOnHold(s) {
+		return engine.Synopsis{Outcome: "repair is incomplete", Impact: "Only an administrator starts another reconciliation.",
+			Why: kit.Only(n.missingCommands(*s) != "", "A datanode asks each peer once per command, and does not come back for a chunk that it has missed.")}
+	}
+	words := engine.Synopsis{Outcome: "BCSID stays too low", Failure: n.stallHeadline(at), Impact: "A replica rejects reads above its BCSID, even if it has the data.", Patch: capPatch}
+	if n.isOnHold(s) {
+		words.Outcome, words.Impact = "container never closes", "SCM, the cluster manager, waits for a healthy replica with the highest BCSID."
+	}
+	const onlyPulls = "Only pulling a block raises the container BCSID. "
+	capped := slices.IndexFunc(stuck, func(i int8) bool { return n.isCapped(at, i) })
+	switch {
+	case slices.ContainsFunc(stuck, func(i int8) bool { return n.version(s, i).AdoptsEqual }): // the longer text explains these versions
+	case slices.ContainsFunc(stuck, func(i int8) bool { return n.neverRaises(at, i) }):
+		words.Why = onlyPulls + "This version skips that raise if the peer sends no BCSID, and later nothing is left to pull."
+		words.Patch = "raise the BCSID as before if the peer sends none."
+	case capped >= 0:
+		words.Why = onlyPulls + nodeName(stuck[capped]) + " was capped at its peer’s lower BCSID when it pulled the last block, and does not pull it again."
+	default:
+		words.Why = onlyPulls + nodeName(stuck[0]) + " already has the last block, without that raise, and does not pull it again."
+	}
+	return words
+}
+
+func (n narrator) goodSynopsis(at engine.Moment) engine.Synopsis {
+	s, words := stateAt(at, at.Step), engine.Synopsis{Outcome: "no false claim"}
+	if at.Acts < 0 && firstSkippedComparison(at.Trace) >= 0 {
+		return engine.Synopsis{Outcome: "a different run"}
+	}
+	var remains string
+	switch lost := n.lostChunk(s); {
+	case lost >= 0:
+		words.Outcome = "honest BCSID, gap stays"
+		remains = fmt.Sprintf(" Chunk %d stays missing: no replica has it intact, so nothing can repair it.", datanode.ChunkNumber(lost))
+	case slices.ContainsFunc(s.nodes[:n.nodeCount], func(d node) bool { return d.hasReplica() && !n.isIntact(&d.replica) }):
+		words.Outcome, remains = "honest BCSID, gap stays", " Not every replica is repaired yet."
+	case n.bcsidConverges(s).Well():
+		words.Outcome = "all replicas complete"
+	}
+	if at.Acts > 0 {
+		name := at.Trace.Event(at.Acts).Component
+		if r, ok := n.roundAt(at, at.Acts, kit.IndexOf(nodeArgs, name)); ok && r.isSent && !r.hasEqualTree {
+			words.Patch = fmt.Sprintf("%s sent its container BCSID %d, and %s took that as its limit.", nodeName(r.peer), r.bcsid, name) + remains
+		}
+	}
+	return words
+}
+
+// describeFetch names a chunk that a datanode lacks and cannot learn of from its peer, if there is one.
+func describeFetch(s *state, own, peer int8) string {
+	tree := s.nodes[peer].replica.Tree
+	for chunk, listed := int8(0), tree.OK|tree.Bad; listed>>chunk != 0; chunk++ {
+		if listed&(1<<chunk) == 0 && !s.nodes[own].replica.Chunks[chunk].Listed() && s.nodes[own].task.Phase != datanode.ReconcileServed {
+			return fmt.Sprintf("%s asks %s, which does not list chunk %d", nodeName(own), nodeName(peer), chunk+1)
+		}
+	}
+	return nodeName(own) + " asks " + nodeName(peer) + " for the chunks that it lacks"
+}
+
+// describeKeptBCSID says why a round that is about to end leaves the container BCSID below a block's.
+func describeKeptBCSID(name string, d *node) string {
+	switch {
+	case !d.task.RequireCleanRound().Well():
+		return fmt.Sprintf("%s saw a gap, and keeps container BCSID %d", name, d.replica.BCSID)
+	case d.task.PeerKnown && d.task.PeerBCSID <= d.replica.BCSID && d.task.Adopted > d.replica.BCSID:
+		return fmt.Sprintf("%s keeps container BCSID %d: %s claims only %d", name, d.replica.BCSID, nodeName(d.task.Peer()-1), d.task.PeerBCSID)
+	}
+	return fmt.Sprintf("%s still has container BCSID %d", name, d.replica.BCSID)
+}

@@ -48,6 +48,7 @@ func findRace(at engine.Moment) engine.Race {
 	step, _ := kit.LastDecisiveCall(at, addToQueue)
 	return engine.Race{
 		Step: step, Text: "d1 handles the command with the new peers before its earlier task has finished.", Label: "Finish first",
-		First: []string{"finish", "pick"}, Rival: "finish", Then: []string{"pick", "finish"},
+		Question: "What if d1 finishes the earlier task first?",
+		First:    []string{"finish", "pick"}, Rival: "finish", Then: []string{"pick", "finish"},
 	}
 }

@@ -33,8 +33,10 @@ func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 		key.Name = "Drops duplicate"
 	case was.InFlight() > 0:
 		key.Name, key.IsCause = "Queues second task", true
+		key.Caption = "d1 sees no duplicate, and queues a second task"
 	default:
 		key.Name = "Queues task"
+		key.Caption = "d1 queues a task for c1"
 	}
 	return key
 }

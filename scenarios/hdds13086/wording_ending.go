@@ -24,6 +24,7 @@ func ending(u engine.Setup) engine.Ending {
 	askedInTheEnd := lostPeer
 	askedInTheEnd.Name = "asked-in-the-end"
 	return engine.Ending{
+		Synopsis: synopsis,
 		Rules: []engine.RuleEnding{
 			{Name: "one-at-a-time", Label: "runs twice", Risk: "two tasks can run at once",
 				Broken: kit.Text("d1 reconciles c1 twice at once"), Threat: kit.Text("d1 will reconcile c1 twice at once"),

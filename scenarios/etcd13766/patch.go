@@ -58,6 +58,7 @@ func findRace(at engine.Moment) engine.Race {
 			return e.Action == "commit" && e.Component == node && at.Trace.Steps[step].Effects.Calls != nil
 		}),
 		Text: node + " commits before it has written the entry that it has begun.", Label: "Write first",
-		First: kit.EventsOf(node, "write"), Rival: "write:" + node,
+		Question: "What if " + node + " writes before the commit?",
+		First:    kit.EventsOf(node, "write"), Rival: "write:" + node,
 	}
 }

@@ -16,6 +16,7 @@ const underOneLock = "The index rises under the backend lock, together with the 
 func newEnding(setup engine.Setup) engine.Ending {
 	n := narrator{newModel(setup)}
 	return engine.Ending{
+		Synopsis: n.synopsis,
 		Rules: []engine.RuleEnding{
 			{Name: "no-skip", Label: "write lost", Risk: "a member can lose a write", Cause: n.causeText, Held: n.timingText, Patch: n.patchText,
 				Broken: n.harmText("%s skips entry %d, and loses key %s"), Threat: n.threatText("%s will skip entry %d, and lose key %s"),

@@ -66,7 +66,8 @@ func findRace(at engine.Moment) engine.Race {
 	response := fmt.Sprintf("d%d-%d", i+1, leader+1)
 	return engine.Race{
 		Step: step, Text: fmt.Sprintf("%s crashes before %s has learned the new high watermark.", crashed, learner), Label: "Learn it first",
-		First: []string{response}, Rival: response,
+		Question: "What if " + call.Component + " learns the high watermark first?",
+		First:    []string{response}, Rival: response,
 		Until: func(s engine.State) bool { return new(s.(state)).Node(i).highWatermark > before.Node(i).highWatermark },
 	}
 }

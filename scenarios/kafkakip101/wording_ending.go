@@ -13,6 +13,7 @@ type narrator struct{ *model }
 func newEnding(setup engine.Setup) engine.Ending {
 	n := narrator{newModel(setup)}
 	return engine.Ending{
+		Synopsis: n.synopsis,
 		Rules: []engine.RuleEnding{
 			{Name: "durable", Label: "record lost", Risk: "a record can be lost", Cause: n.causeText, Patch: n.patchText, Held: timingText,
 				Broken: lossText("%s leads without the acknowledged %v"), Threat: lossWarningText,

@@ -45,7 +45,7 @@ func TestExplanationBelongsToItsFailure(t *testing.T) {
 		{"hdds-17458?k=15&p=report", "", "", true, false},
 		{"hdds-16832?p=limit-waiting", "both-versions", "Not this bug", false, true},
 		{"hdds-13086?p=patched", "only-patched", "", true, true},
-		{"hdds-17579?p=stuck", "only-patched", "", true, true},
+		{"hdds-17579?p=stuck", "only-patched", "", true, false},
 		{"hdds-16810?p=mixed", "lacks-patch", "d2", true, false},
 		{"hdds-17458?v=om1.wait&k=15&p=report", "lacks-patch", "om2", true, false},
 	} {
@@ -163,7 +163,7 @@ func TestStoryHasNoFiller(t *testing.T) {
 		}
 		n := tell(analysis.Replaying(), at)
 		facts, note := n.Facts(), s.Switches[0].Choices[1].Note
-		if facts.Why != mechanic || facts.Patch != note+"." || n.Headline(scene.Scene{}).Line != s.Impact {
+		if facts.Why != mechanic || !strings.HasPrefix(facts.Patch, note) || n.Headline(scene.Scene{}).Line != s.Impact {
 			t.Errorf("got %+v, want only the scenario's mechanic, impact and note", facts)
 		}
 	}

@@ -96,7 +96,8 @@ func (n Narrative) explainFailure() *explanation {
 // describeRemedy says so if the patch would not save a run that lacks it, or which nodes still need it.
 func (n Narrative) describeRemedy(patched *analysis.Account) (scope, string) {
 	if ending := patched.RunEnding(); ending.Sign == analysis.Bad {
-		return failsAnyway, "Patched, this run fails too. " + n.capitalize(ending.Conclusion.String()) + "."
+		ending.Conclusion.IsRegression = false // the sentence says that
+		return failsAnyway, "With the patch, this run fails in another way. " + n.capitalize(ending.Conclusion.String()) + "."
 	}
 	if n.forecast().Own > maxVariantEvents || n.hasOtherVersion() { // a third version may lack something else than the patch
 		return fixedByPatch, ""

@@ -49,6 +49,8 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 	case n.Guide.GivesEndings && isRoutine && f.HasConverged(step) && (step == f.Convergence() || n.isAtEnd()):
 		h.Tone, h.Mark = fix.Good, string(analysis.Good)
 		leadWith(convergedText, h.Text+".")
+	case n.isUncaptionedEffect(step):
+		h.Line = n.capitalize(f.Headline(step)) + "."
 	}
 	return h
 }
@@ -87,8 +89,17 @@ func (n Narrative) caption(step int) string {
 		return "Choose what happens first"
 	case step == 0:
 		return "The start: nothing has happened yet"
+	case n.isUncaptionedEffect(step):
+		return n.capitalize(f.ActsLine())
 	}
 	return n.capitalize(cmp.Or(f.Trace.KeyEvent(step).Caption, f.Headline(step)))
+}
+
+// isUncaptionedEffect reports whether a version takes effect in an event whose own words would not say so.
+func (n Narrative) isUncaptionedEffect(step int) bool {
+	f := n.forecast()
+	return step == f.Marks.Acts && f.At(step) == analysis.Well && step < f.Trace.Len() && n.Timeline.HasRoutine &&
+		f.Trace.Steps[step].Happened() && f.Trace.KeyEvent(step).Name == ""
 }
 
 // describeState returns a headline that has only its line: what is true at the step, or else how the replicas compare.

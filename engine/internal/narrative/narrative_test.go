@@ -101,9 +101,9 @@ func TestRows(t *testing.T) {
 			t.Errorf("%s has rows at %v, want %v", link, got, want)
 		}
 	}
-	long := tell(analysis.Replaying(), parse(t, "hdds-17458?v=pause.on&k=200&e=a1"+strings.Repeat(".p1.u1", 200))).Facts().Steps
-	if len(long) > 50 || !slices.Contains(long, 200) {
-		t.Errorf("a long run at step 200 has rows at %v", long)
+	long := tell(analysis.Replaying(), parse(t, "hdds-17458?v=pause.on&k=200&p=report&e=p2"+strings.Repeat(".p1.u1", 200))).Facts().Steps
+	if len(long) > 52 || !slices.Contains(long, 15) || !slices.Contains(long, 200) {
+		t.Errorf("a long run at step 200 has rows at %v, want its failure and those nearby", long)
 	}
 }
 

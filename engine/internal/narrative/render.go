@@ -59,7 +59,7 @@ func (s story) endingTitle() string {
 	switch box := s.ownBox(); {
 	case box.Conclusion.Kind == analysis.CannotFail: // a fault that they leave out may still cause a failure
 		return "With these settings:"
-	case box.Outlook != nil || box.IsPending:
+	case box.Conclusion.Kind == analysis.CanFail || box.IsPending:
 		return "What can happen:"
 	}
 	return "This run ends:"

@@ -34,11 +34,14 @@ func (r row) String() string {
 	return signs[r.look] + r.text
 }
 
-// rows returns the key events around the step.
+// rows returns the key events around the step, and the run's turning points wherever they are.
 func (n Narrative) rows() (all []row) {
 	events := n.keyEvents()
 	next, _ := slices.BinarySearchFunc(events, n.Step+1, func(r row, step int) int { return r.step - step })
-	for _, r := range events[max(0, next-maxRowsEachSide):min(len(events), next+maxRowsEachSide)] {
+	for i, r := range events {
+		if r.look == "" && (i < next-maxRowsEachSide || i >= next+maxRowsEachSide) {
+			continue
+		}
 		r.text, r.count = n.describeRow(r), 1
 		if last := len(all) - 1; last >= 0 && r.look == "" && all[last].text == r.text {
 			all[last].count++

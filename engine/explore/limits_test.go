@@ -8,12 +8,11 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/explore"
-	"interleave/scenarios"
 )
 
 func build(t *testing.T, scenario, setup string) engine.Machine {
 	t.Helper()
-	s := engine.Find(scenarios.All(), scenario)
+	s := reports[scenario]()
 	u, err := s.Setup(setup)
 	if err != nil {
 		t.Fatal(err)

@@ -80,7 +80,7 @@ func (n narrator) goodSynopsis(at engine.Moment) (words engine.Synopsis) {
 		words.Outcome = fmt.Sprintf("c%d is %s", kept.container, workResults[kept.work])
 		words.Patch = kit.Only(isPatched, fmt.Sprintf("d%d kept the duplicate for c%d, so that the work was not lost with the old task.", kept.node, kept.container))
 	case slices.ContainsFunc(stateAt(at, at.Step).requests[:], func(e request) bool { return e.has(expired) }):
-		words.Outcome = "a command expires"
+		words.Outcome = "expired, but not lost"
 	default:
 		words.Outcome = "no current command lost"
 	}

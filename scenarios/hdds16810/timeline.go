@@ -60,6 +60,7 @@ func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 		key.Name = "Call to " + nodeArgs[t.At[1]].Name + " fails"
 	case t.Action == "fetch" && (is.task.Pending() || lacksChunkOf(&is.replica, &t.Before.nodes[t.At[1]].replica)):
 		key.Name, key.Caption = "Asks "+nodeName(t.At[1]), describeFetch(t.Before, t.At[0], t.At[1])
+		key.Subject = nodeName(t.At[1]) + "/tree/" + datanode.ChunkName(0)
 	case t.Action == "round" && is.replica.Chunks != was.replica.Chunks:
 		key.Name = "Pulls from " + nodeArgs[t.At[1]].Name
 		key.Caption = fmt.Sprintf("%s pulls from %s, and keeps container BCSID %d", nodeName(t.At[0]), nodeName(t.At[1]), is.replica.BCSID)

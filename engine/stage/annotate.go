@@ -16,6 +16,8 @@ type Annotator struct {
 	forecast *analysis.Forecast
 	shipped  *analysis.Forecast // the same schedule as shipped; nil unless the run has the patch
 	focus    initialFocus
+
+	bookkeeping []string // see findBookkeeping
 }
 
 // An initialFocus says what a small screen shows first. It is the same for all steps of a run, so
@@ -32,6 +34,7 @@ func NewAnnotator(account *analysis.Account) *Annotator {
 	if a.forecast == nil {
 		return a
 	}
+	a.bookkeeping = findBookkeeping(account.At)
 	if differsOnlyByPatch(a.forecast.Setup) {
 		if shipped := account.UnderRole(engine.SetupShipped); shipped != nil {
 			a.shipped = shipped.Forecast
@@ -44,13 +47,15 @@ func NewAnnotator(account *analysis.Account) *Annotator {
 }
 
 // Annotate adds to s, the stage of the given step, what depends on the whole run: it calls
-// [Stage.Judge], and makes a small screen show the harm first. If the run ends well, it also
+// [Stage.Judge], folds the bookkeeping of a preset, and makes a small screen show the harm first.
+// If the run ends well, it also
 // highlights the values that the patch has kept correct and those on which the replicas agree again.
 func (a *Annotator) Annotate(s *Stage, step int) {
 	if a.forecast == nil {
 		return
 	}
 	s.Judge(a.forecast.At(step))
+	s.bookkeeping = a.bookkeeping
 	setup := a.forecast.Setup
 	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
 	s.initialFocus, s.hasOtherVersions = a.focus, setup != unpatched && a.shipped == nil

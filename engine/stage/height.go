@@ -95,15 +95,23 @@ func (r *renderer) mayFold(c *column) bool {
 	return !c.isCompared && !slices.Contains(r.survey.flagged[r.layout], c.ID()) && !slices.Contains(r.survey.named[r.layout], c.ID())
 }
 
-// chooseFolds returns the columns that a low window shows only on request: the last ones that may fold,
-// as far as that helps the stage to fit.
+// chooseFolds returns the columns that a low window shows only on request: the bookkeeping, and then the last
+// ones that may fold, as far as that helps the stage to fit.
 func (r *renderer) chooseFolds(t *table) (folds []*column) {
-	if r.Focus != nil || r.Compact || r.isNarrated() {
-		return nil
+	rest := *t
+	rest.later = nil
+	for _, c := range t.later {
+		if r.isBookkeeping(t, c) {
+			folds = append(folds, c)
+		} else {
+			rest.later = append(rest.later, c)
+		}
 	}
-	rest, lowest := *t, r.height(t)
-	var tried []*column
-	for i, c := range slices.Backward(t.later) {
+	if r.Focus != nil || r.Compact || r.isNarrated() {
+		return folds
+	}
+	lowest, tried := r.height(&rest), folds
+	for i, c := range slices.Backward(rest.later) {
 		if lowest <= laptopHeight {
 			break
 		}

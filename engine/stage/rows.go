@@ -13,12 +13,13 @@ import (
 // A shownTable is a table that is ready to be rendered.
 type shownTable struct {
 	*table
-	class      string
-	bandsClass string
-	feet       []templ.Component // the buttons of each replica
-	bands      []shownBand
-	folds      []*column // what a low window shows only on request
-	minors     int       // the number of columns that a phone does
+	class       string
+	bandsClass  string
+	feet        []templ.Component // the buttons of each replica
+	bands       []shownBand
+	folds       []*column // what a low window shows only on request
+	minors      int       // the number of columns that a phone does
+	bookkeeping int       // the number that every window does
 }
 
 type shownBand struct {
@@ -82,10 +83,14 @@ func (r *renderer) newShownTable() *shownTable {
 // stageClass returns the CSS classes of the stage, whose number is its height. t may be nil.
 func (r *renderer) stageClass(t *shownTable) string {
 	var layout *table
+	var link Em
 	if t != nil {
 		layout = t.table
+		if t.bookkeeping > 0 {
+			link = headsHeight
+		}
 	}
-	return joinClasses("stage", textIf(r.Compact, "compact"), textIf(r.isNarrated(), "narrated"), numberClass(r.height(layout)))
+	return joinClasses("stage", textIf(r.Compact, "compact"), textIf(r.isNarrated(), "narrated"), numberClass(r.height(layout)+link))
 }
 
 // addButtons sets t.feet, and returns the width and the CSS class of the boxes of the nodes.
@@ -115,6 +120,9 @@ func (r *renderer) newShownBand(t *shownTable, columns []*column, isFirst bool) 
 	for _, c := range columns {
 		shown := r.newShownColumn(t.table, left, c)
 		isFlagged := slices.Contains(r.survey.flagged[r.layout], c.ID())
+		if r.isBookkeeping(t.table, c) {
+			shown.class, t.bookkeeping = shown.class+" bookkeeping", t.bookkeeping+1
+		}
 		if r.isMinor(t.table, c) {
 			shown.class, t.minors = shown.class+" minor", t.minors+1
 		}
@@ -131,7 +139,7 @@ func (r *renderer) isMinor(t *table, c *column) bool {
 	if r.isNarrated() {
 		return r.columnNarrationClass(t, c) == recededClass
 	}
-	return slices.Contains(t.later, c) && r.mayFold(c) && !r.Compact && !r.hasFocusIn(t, c)
+	return r.isBookkeeping(t, c) || slices.Contains(t.later, c) && r.mayFold(c) && !r.Compact && !r.hasFocusIn(t, c)
 }
 
 func (r *renderer) hasFocusIn(t *table, c *column) bool {

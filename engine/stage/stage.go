@@ -42,6 +42,7 @@ type Stage struct {
 	patchEffects     []patchEffect // the most important first
 	unpatched        scene.Scene   // the scene that they were compared with
 	ticked           []placeKey    // the places that show that the run ends well
+	bookkeeping      []string      // the keys of the columns that the preset does not need
 	hasConverged     bool
 	hasOtherVersions bool // than the patch, so that a node needs a line to name its own
 	initialFocus

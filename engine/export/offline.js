@@ -38,6 +38,9 @@
     td.title = mark ? `before: ${texts[was]}` : "";
   }
 
+  // The timeline is drawn once, so its arrows would stay at the saved step.
+  for (const arrows of document.querySelectorAll(".timeline .deliveries")) arrows.remove();
+
   let at = -1;
   function show(n) {
     n = Math.max(0, Math.min(last, n));

@@ -108,24 +108,36 @@ func TestConcealedDrawingGivesNothingAway(t *testing.T) {
 // TestArrowsLeadToTheReceiver looks at a run in which d2 first gets the tree of d1, whose lane is above its own.
 // That event has a name, so the arrow ends at the edge of the lane.
 func TestArrowsLeadToTheReceiver(t *testing.T) {
-	d := drawingOf(0, runAt(t, "hdds-16810?p=report"))
+	d := drawingOf(2, runAt(t, "hdds-16810?p=report"))
 	l := d.layOut()
-	if got, want := string(l.messagePath(l.rows[1])), fmt.Sprintf("M%d -5V0", l.axis.units(2)); !strings.HasPrefix(got, want) {
-		t.Errorf("the arrows are %q, want %q first", got, want)
+	if got, want := string(l.messagePath(l.rows[1])), fmt.Sprintf("M%d -5V0", l.axis.units(2)); !strings.HasPrefix(got, want) || strings.Count(got, "M") != 1 {
+		t.Errorf("the arrows are %q, want only %q", got, want)
 	}
-	if l.Conceals = true; l.messagePath(l.rows[1]) != nil {
-		t.Error("a question shows the messages ahead")
+	for _, l.Step = range []int{-1, 0, 12} {
+		if l.messagePath(l.rows[1]) != nil {
+			t.Errorf("step %d shows the messages of another step", l.Step)
+		}
 	}
 }
 
 func TestMessageInFlightHasNoArrow(t *testing.T) {
-	r := runAt(t, "kafka-kip-101?p=report")
-	if len(r.deliveries) == 0 {
-		t.Fatal("no message arrives")
-	}
-	for _, d := range r.deliveries {
-		if d.to != r.nodes[d.step] {
-			t.Errorf("step %d of %s has an arrow to %s", d.step, r.nodes[d.step], d.to)
+	r, arrows := runAt(t, "kafka-kip-101?p=report"), 0
+	for step := 1; step <= r.trace.Len(); step++ {
+		d := drawingOf(step, r)
+		l, received, drawn := d.layOut(), 0, 0
+		for _, p := range r.trace.Passages(step) {
+			if p.To == r.nodes[step] {
+				received++
+			}
 		}
+		for _, row := range l.rows {
+			drawn += strings.Count(string(l.messagePath(row)), "M")
+		}
+		if arrows += drawn; drawn > received {
+			t.Errorf("step %d has %d arrows, but %s receives %d messages", step, drawn, r.nodes[step], received)
+		}
+	}
+	if arrows == 0 {
+		t.Fatal("no message arrives")
 	}
 }

@@ -33,8 +33,6 @@ type Run struct {
 	lanes   []string // the components that have a lane, in the scenario's order
 	window  string   // the fact that holds in the race window
 	windows map[string][]span
-
-	deliveries []delivery // in order; an opened file has none
 }
 
 // A span is a range of steps, with both ends.
@@ -53,7 +51,6 @@ func extendSpans(spans []span, n int) []span {
 func OfForecast(f *analysis.Forecast) *Run {
 	r := &Run{scenario: f.Setup.Scenario(), trace: f.Trace, forecast: f}
 	r.scanSteps()
-	r.findDeliveries()
 	for n := 1; n < f.Trace.Len() && f.Marks.Acts >= 0 && n != f.Marks.Unfit; n++ {
 		if !f.Trace.Steps[n].Happened() && n != f.Marks.Acts {
 			r.Skips = append(r.Skips, n)

@@ -1,6 +1,7 @@
 // Morphs the HTML of another step into the page, and keeps what the reader has typed, opened or focused.
 import { unpreview } from "./beside.js";
 import { holdWords } from "./caption.js";
+import { showNextActor } from "./dock.js";
 import { keepsOpen } from "./file.js";
 import { Idiomorph } from "./idiomorph.js";
 import { popped } from "./keys.js";
@@ -75,6 +76,7 @@ export function morph(html, fills, passes) {
   const options = { morphStyle: "outerHTML", restoreFocus: true, callbacks: passes ? passingCallbacks : callbacks };
   const change = () => {
     Idiomorph.morph(shown(), incoming, options);
+    if (!fills) showNextActor();
     pointToChanges();
   };
   if (fills) change();

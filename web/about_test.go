@@ -46,7 +46,7 @@ func claimed(ids ...string) []engine.Claim {
 func TestAboutPage(t *testing.T) {
 	want := map[string][]string{
 		"17458-10": {`<span class="lbl run">run</span>`, `</b> confirmed</span>`, `href="/s/hdds-17458?k=15&p=report" aria-label="open what shows claim 10">open</a>`,
-			"<code>answer/4: om1 OK ≠ om2 CONTAINS_SNAPSHOT</code>", `href="/s/hdds-17458?p=control-together">preset control-together</a>`, "<code>no difference</code>"},
+			"<code translate=\"no\">answer/4: om1 OK ≠ om2 CONTAINS_SNAPSHOT</code>", `href="/s/hdds-17458?p=control-together">preset control-together</a>`, "<code translate=\"no\">no difference</code>"},
 		"17458-29": {`<span class="lbl run">run</span> on r2`},
 		"17458-30": {`<span class="lbl argued">argued</span>`, `</b> confirmed</span>`, `href="/s/hdds-17458/check" aria-label="search what shows claim 30">search</a>`},
 		"17458-14": {`href="/s/hdds-17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2.e2.a2&k=0"`},

@@ -37,7 +37,7 @@ func TestReference(t *testing.T) {
 		Manual: web.Manual{Commands: []web.Command{{Use: "viz nothing", Says: "Do nothing", Flags: []web.Flag{{Name: "--well", Says: "do it well"}}}}}})
 	page := body(t, get(h, "/help/reference"))
 	for _, p := range address.Keys() {
-		if !strings.Contains(page, "<code>"+p.Key+"=</code>") {
+		if !strings.Contains(page, "<code translate=\"no\">"+p.Key+"=</code>") {
 			t.Errorf("the reference lacks the part %s", p.Key)
 		}
 	}

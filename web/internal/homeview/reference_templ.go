@@ -182,14 +182,14 @@ func linksSection() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 9, "<section class=\"panel\" aria-labelledby=\"links\"><h2 id=\"links\">Links</h2><p>The link of a step is <code>/s/</code>, the report, and these parts. All of them can be left out. ")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 9, "<section class=\"panel\" aria-labelledby=\"links\"><h2 id=\"links\">Links</h2><p>The link of a step is <code translate=\"no\">/s/</code>, the report, and these parts. All of them can be left out. ")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
 		var templ_7745c5c3_Var8 string
 		templ_7745c5c3_Var8, templ_7745c5c3_Err = templ.JoinStringErrs(fmt.Sprintf("A link has at most %d events and %d characters.", address.MaxEvents, address.MaxLength))
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/homeview/reference.templ`, Line: 59, Col: 205}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/homeview/reference.templ`, Line: 59, Col: 220}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var8))
 		if templ_7745c5c3_Err != nil {
@@ -200,14 +200,14 @@ func linksSection() templ.Component {
 			return templ_7745c5c3_Err
 		}
 		for _, p := range address.Keys() {
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 11, "<dt><code>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 11, "<dt><code translate=\"no\">")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 			var templ_7745c5c3_Var9 string
 			templ_7745c5c3_Var9, templ_7745c5c3_Err = templ.JoinStringErrs(p.Key)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/homeview/reference.templ`, Line: 62, Col: 21}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/homeview/reference.templ`, Line: 62, Col: 36}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var9))
 			if templ_7745c5c3_Err != nil {
@@ -226,14 +226,14 @@ func linksSection() templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 13, " <code class=\"eg\">")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 13, " <code class=\"eg\" translate=\"no\">")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 			var templ_7745c5c3_Var11 string
 			templ_7745c5c3_Var11, templ_7745c5c3_Err = templ.JoinStringErrs(p.Example)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/homeview/reference.templ`, Line: 63, Col: 47}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/homeview/reference.templ`, Line: 63, Col: 62}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var11))
 			if templ_7745c5c3_Err != nil {
@@ -244,7 +244,7 @@ func linksSection() templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 15, "</dl><p>You can paste a link on the start page, or give it to <code>viz step</code>, <code>check</code> and <code>link</code>. Quotes and line breaks around it are ignored. A program that asks for <code>application/json</code> gets the same as from <code>viz step --json</code>. <code>/import</code> opens a saved run.</p><p>Other pages: <code>/s/…/about</code> is the report with its claims. <code>/s/…/check</code> says in which cases a property is violated. <code>/s/…/walk/NAME</code> is one chapter of the walkthrough, and <code>/s/…/walk</code> is a printable handout. <code>/s/…/embed</code> is a run to embed in a wiki. <code>/l/…</code> is a short link, and <code>/room/…</code> is a class.</p></section>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 15, "</dl><p>You can paste a link on the start page, or give it to <code translate=\"no\">viz step</code>, <code translate=\"no\">check</code> and <code translate=\"no\">link</code>. Quotes and line breaks around it are ignored. A program that asks for <code translate=\"no\">application/json</code> gets the same as from <code translate=\"no\">viz step --json</code>. <code translate=\"no\">/import</code> opens a saved run.</p><p>Other pages: <code translate=\"no\">/s/…/about</code> is the report with its claims. <code translate=\"no\">/s/…/check</code> says in which cases a property is violated. <code translate=\"no\">/s/…/walk/NAME</code> is one chapter of the walkthrough, and <code translate=\"no\">/s/…/walk</code> is a printable handout. <code translate=\"no\">/s/…/embed</code> is a run to embed in a wiki. <code translate=\"no\">/l/…</code> is a short link, and <code translate=\"no\">/room/…</code> is a class.</p></section>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -275,14 +275,14 @@ func commandLineSection(sections []ReferenceSection) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		for _, c := range sections {
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 17, "<h3><code>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 17, "<h3><code translate=\"no\">")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 			var templ_7745c5c3_Var13 string
 			templ_7745c5c3_Var13, templ_7745c5c3_Err = templ.JoinStringErrs(c.Title)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/homeview/reference.templ`, Line: 77, Col: 22}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/homeview/reference.templ`, Line: 77, Col: 37}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var13))
 			if templ_7745c5c3_Err != nil {
@@ -310,7 +310,7 @@ func commandLineSection(sections []ReferenceSection) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 20, "<h3>Exit status</h3><dl class=\"wide\"><dt><code>0</code></dt><dd>The command found nothing wrong.</dd><dt><code>1</code></dt><dd>A property is violated, a claim is not confirmed, or records are damaged. The help of each command says which.</dd><dt><code>2</code></dt><dd>Wrong arguments or an unknown name. This is reported before any other code.</dd><dt><code>3</code></dt><dd>The search was stopped before it had an answer.</dd><dt><code>4</code></dt><dd>The model itself failed. The message says where.</dd></dl></section>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 20, "<h3>Exit status</h3><dl class=\"wide\"><dt><code translate=\"no\">0</code></dt><dd>The command found nothing wrong.</dd><dt><code translate=\"no\">1</code></dt><dd>A property is violated, a claim is not confirmed, or records are damaged. The help of each command says which.</dd><dt><code translate=\"no\">2</code></dt><dd>Wrong arguments or an unknown name. This is reported before any other code.</dd><dt><code translate=\"no\">3</code></dt><dd>The search was stopped before it had an answer.</dd><dt><code translate=\"no\">4</code></dt><dd>The model itself failed. The message says where.</dd></dl></section>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -341,14 +341,14 @@ func entryList(all []ReferenceEntry) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			for _, f := range all {
-				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 22, "<dt><code>")
+				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 22, "<dt><code translate=\"no\">")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
 				var templ_7745c5c3_Var16 string
 				templ_7745c5c3_Var16, templ_7745c5c3_Err = templ.JoinStringErrs(f.Name)
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/homeview/reference.templ`, Line: 101, Col: 22}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/homeview/reference.templ`, Line: 101, Col: 37}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var16))
 				if templ_7745c5c3_Err != nil {
@@ -398,19 +398,19 @@ func jsonSection(sections []ReferenceSection) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 26, "<section class=\"panel\" aria-labelledby=\"json\"><h2 id=\"json\">JSON</h2><p>With <code>--json</code> a command prints one object on each line. Keys never change their meaning. There may be new ones.</p>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 26, "<section class=\"panel\" aria-labelledby=\"json\"><h2 id=\"json\">JSON</h2><p>With <code translate=\"no\">--json</code> a command prints one object on each line. Keys never change their meaning. There may be new ones.</p>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
 		for _, a := range sections {
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 27, "<details><summary><code>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 27, "<details><summary><code translate=\"no\">")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 			var templ_7745c5c3_Var19 string
 			templ_7745c5c3_Var19, templ_7745c5c3_Err = templ.JoinStringErrs(a.Title)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/homeview/reference.templ`, Line: 114, Col: 28}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/homeview/reference.templ`, Line: 114, Col: 43}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var19))
 			if templ_7745c5c3_Err != nil {

@@ -103,7 +103,7 @@ func (h *Handler) importPage(f page.Frame, form importForm) templ.Component {
 					return templ_7745c5c3_Err
 				}
 			} else if h.TakesFiles {
-				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 5, "<p class=\"lead\">A run that you saved here. Files of other tools need the address localhost, or <code>viz serve --files on</code>.</p>")
+				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 5, "<p class=\"lead\">A run that you saved here. Files of other tools need the address localhost, or <code translate=\"no\">viz serve --files on</code>.</p>")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -284,20 +284,20 @@ func traceInstructions() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 23, "<details class=\"how\"><summary>How do I get a file?</summary><dl><dt>TLC</dt><dd>Save what it prints: <code>java -cp tla2tools.jar tlc2.TLC MC.tla &gt; MC.out</code></dd><dt>TLC, all interleavings</dt><dd>Let it write the state graph: <code>java -cp tla2tools.jar tlc2.TLC -continue -dump dot,actionlabels MC.dot MC.tla &gt; MC.out</code>. Open both files.</dd><dt>Apalache</dt><dd><code>apalache-mc check --inv=Agreement MC.tla</code> writes <code>violation1.itf.json</code>.</dd><dt>Quint</dt><dd><code>quint run --mbt --invariant=agreement --out-itf=t.itf.json spec.qnt</code></dd><dt>Your own program</dt><dd>Write one JSON object a line, such as <code>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 23, "<details class=\"how\"><summary>How do I get a file?</summary><dl><dt>TLC</dt><dd>Save what it prints: <code translate=\"no\">java -cp tla2tools.jar tlc2.TLC MC.tla &gt; MC.out</code></dd><dt>TLC, all interleavings</dt><dd>Let it write the state graph: <code translate=\"no\">java -cp tla2tools.jar tlc2.TLC -continue -dump dot,actionlabels MC.dot MC.tla &gt; MC.out</code>. Open both files.</dd><dt>Apalache</dt><dd><code translate=\"no\">apalache-mc check --inv=Agreement MC.tla</code> writes <code translate=\"no\">violation1.itf.json</code>.</dd><dt>Quint</dt><dd><code translate=\"no\">quint run --mbt --invariant=agreement --out-itf=t.itf.json spec.qnt</code></dd><dt>Your own program</dt><dd>Write one JSON object a line, such as <code translate=\"no\">")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
 		var templ_7745c5c3_Var13 string
 		templ_7745c5c3_Var13, templ_7745c5c3_Err = templ.JoinStringErrs(`{"process": "n1", "event": "vote", "term": 3}`)
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/openview/import.templ`, Line: 88, Col: 100}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/openview/import.templ`, Line: 88, Col: 115}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var13))
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 24, "</code></dd></dl><p>Add the specification to see the text of each action. On your own machine, <code>viz open MC.out</code> does all of this.</p></details>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 24, "</code></dd></dl><p>Add the specification to see the text of each action. On your own machine, <code translate=\"no\">viz open MC.out</code> does all of this.</p></details>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

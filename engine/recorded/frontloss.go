@@ -35,7 +35,7 @@ func (c *processLayout) findFrontLosses(columns []*columnPlan, steps int, change
 				was, is := trimVacant(before.Items), trimVacant(after.Items)
 				switch {
 				case before.Kind != value.Sequence || after.Kind != value.Sequence: // numbered slots keep their positions
-				case hasMovedForward(was, is), len(is) < len(was) && c.advancesCompaction(changes, part.name):
+				case hasMovedForward(was, is), mayHaveLostFront(was, is) && c.advancesCompaction(changes, part.name):
 					all[i].certain = step
 				case len(is) < len(was) && all[i].possible[part.name] == 0:
 					all[i].possible[part.name] = step
@@ -65,6 +65,13 @@ func hasMovedForward(before, after []value.Value) bool {
 		}
 	}
 	return false
+}
+
+// mayHaveLostFront reports whether a sequence has shrunk, and its first entry may be gone: it has
+// changed, or exactly the last entries remain. Only the latter shows a loss among equal entries.
+func mayHaveLostFront(before, after []value.Value) bool {
+	lost := len(before) - len(after)
+	return lost > 0 && (hasPrefix(before[lost:], after) || !before[0].Equal(after[0]))
 }
 
 // advancesCompaction reports whether a step adds to a value of a process that is named like a snapshot.

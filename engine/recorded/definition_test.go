@@ -120,3 +120,21 @@ func TestSavedPageHasTheDefinition(t *testing.T) {
 		t.Error("the page lacks the definition")
 	}
 }
+
+func TestTimelineNamesAFailureWithoutAProperty(t *testing.T) {
+	for file, want := range map[string]string{"forms/assert.out": "✕ TLC stopped", "commit-dead.out": "✕ Deadlock", "commit-shipped.out": "✕ Agreement"} {
+		s := opened(t, file)
+		if events := timeline.OfTrace(s, replayed(s)).Events; len(events) != 1 || events[0].Text() != want {
+			t.Errorf("%s: got %v, want %q", file, events, want)
+		}
+	}
+}
+
+func TestDeadlockMarksNoProcess(t *testing.T) {
+	hasMark := func(files ...string) bool {
+		return strings.Contains(exported(t, "html", opened(t, files...)), "acting subject")
+	}
+	if deadlock, write := hasMark("commit-dead.out"), hasMark("commit-shipped.out", "Commit.tla"); deadlock || !write {
+		t.Errorf("a deadlock marks a process: %t; a last write does: %t", deadlock, write)
+	}
+}

@@ -7,9 +7,10 @@ import (
 )
 
 // timeline names the steps that last wrote the variables which the violated property reads. The
-// violating step has the name of the property, so it looks before that one.
+// violating step is named after the failure, so it looks before that one.
 func (r *traceMachine) timeline() engine.Timeline[position] {
-	if len(r.reads) == 0 {
+	failure := r.trace.failureName()
+	if len(r.reads) == 0 && failure == "" {
 		return engine.Timeline[position]{}
 	}
 	written := map[int32][]string{} // by the state before the step
@@ -19,11 +20,25 @@ func (r *traceMachine) timeline() engine.Timeline[position] {
 		}
 	}
 	return engine.Timeline[position]{KeyEvent: func(t engine.Transition[position]) engine.KeyEvent {
+		if failure != "" && int(t.After.At) == len(r.trace.States)-1 {
+			return engine.KeyEvent{Name: failure, NamesFailure: true}
+		}
 		if names := written[t.Before.At]; names != nil {
 			return engine.KeyEvent{Name: "Writes " + strings.Join(names, ", ")}
 		}
 		return engine.KeyEvent{}
 	}}
+}
+
+// failureName returns the label of a failure that violates no property of the specification, or else "".
+func (t *Trace) failureName() string {
+	switch t.Finding.Kind {
+	case Deadlock:
+		return "Deadlock"
+	case Error:
+		return t.Tool + " stopped"
+	}
+	return ""
 }
 
 // lastWrite returns the last step before the end of a trace that changes a variable, or 0.

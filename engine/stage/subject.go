@@ -11,7 +11,7 @@ import (
 // findSubject returns what the caption of a key event names, which gets the one strong mark of its step.
 // A spot without a place stands for a whole node. It is the zero spot for a routine step.
 func (s *Stage) findSubject(key engine.KeyEvent) spot {
-	if key.Name == "" {
+	if key.Name == "" || key.NamesFailure && hasTrees(s.Scene) { // a file blames no process
 		return spot{}
 	}
 	showsSubject := func(p scene.Place, at spot) bool {

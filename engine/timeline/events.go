@@ -96,6 +96,9 @@ func (r *Run) turningPoints(declared map[int]engine.KeyEvent) map[int]Event {
 	if r.forecast == nil {
 		for _, n := range r.Violations {
 			v, _ := r.newViolation(n)
+			if declared[n].NamesFailure {
+				v.Title = declared[n].Name
+			}
 			turns[n] = Event{Name: v.Title, look: failure, note: v.Reason}
 		}
 		return turns

@@ -31,12 +31,16 @@ type columnPlan struct {
 	processes []string       // that have the variable; nil if it is shared
 	positions []int          // of a sequence, ascending; nil for another value
 	ending    scene.Relation // of a sequence, in the last state
+	blank     value.Value    // what unused slots seem to hold; it is compared like any other entry
 	format    slotFormat
 }
 
 func (p *columnPlan) isSequence() bool { return p.positions != nil }
 
 func (p *columnPlan) path() string {
+	if p.omitted != nil {
+		return "rest of " + p.variable
+	}
 	return strings.Join(append([]string{p.variable}, p.fields...), ".")
 }
 
@@ -165,7 +169,7 @@ func (c *processLayout) planSequences(p columnPlan, f *form) (all []*columnPlan)
 }
 
 // planSequence completes p for a sequence, or returns nil if its value is none. One of a fixed length
-// is a tuple, unless it has vacant slots or several records and nothing else.
+// is a tuple, unless it has vacant slots, begins before position 1, or has several records and nothing else.
 func (c *processLayout) planSequence(p columnPlan) *columnPlan {
 	fits, hasVacancy, hasOnlyRecords := true, false, true
 	lengths := map[int]bool{}
@@ -191,11 +195,17 @@ func (c *processLayout) planSequence(p columnPlan) *columnPlan {
 			}
 		}
 	})
-	hasSlots := (hasVacancy || hasOnlyRecords && len(p.positions) > 1) && !p.hasSlotPerProcess()
+	hasSlots := (hasVacancy || len(p.positions) > 1 && (p.positions[0] < 1 || hasOnlyRecords)) && !p.hasSlotPerProcess()
 	if !fits || len(sample) == 0 || len(lengths) == 1 && !hasSlots {
 		return nil
 	}
 	p.format, p.ending = newEntryFormat(sample), p.gridIn(last).relation()
+	if len(lengths) == 1 {
+		initial := p.gridIn(c.trace.States[0].Vars[p.index].Value)
+		if ends := initial.entriesAt(len(p.positions) - 1); len(ends) == len(initial) && areAllEqual(ends) {
+			p.blank = ends[0]
+		}
+	}
 	return &p
 }
 

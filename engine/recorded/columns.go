@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"interleave/engine/scene"
 	"interleave/engine/sentences"
@@ -12,12 +13,13 @@ import (
 
 // Limits of the slots of a sequence, including its folds.
 const (
-	lettersInRow = 112
-	slotPadding  = 3 // letters
-	leastSlots   = 5 // two entries, with folds around each
-	neverFolded  = 8 // entries
-	mostSlots    = 12
-	phoneSlots   = 2
+	lettersInRow    = 112
+	slotPadding     = 3 // letters
+	leastSlots      = 5 // two entries, with folds around each
+	neverFolded     = 8 // entries
+	mostSlots       = 12
+	leastPhoneSlots = 2
+	mostPhoneSlots  = 3 // must match aligned.css
 )
 
 // alignColumns returns the columns of the step that is drawn.
@@ -76,17 +78,25 @@ func (b *columnBuilder) alignValues(before, after []value.Value) {
 	differs := differingFields(after)
 	for row, node := range b.nodes {
 		b.Rows[node][0] = scene.AlignedValue{Changed: !before[row].Equal(after[row])}
-		b.values = append(b.values, slotValue{after[row], differs, &b.Rows[node][0]})
+		b.values = append(b.values, slotValue{value: after[row], differs: differs, shown: &b.Rows[node][0]})
 	}
 }
 
 func (b *columnBuilder) alignSequences(before, after sequenceGrid, mayMisalign bool) {
 	relations := b.compareSequences(after, mayMisalign)
-	room := min(max(lettersInRow/(b.Width+slotPadding), leastSlots), mostSlots, len(relations))
+	firsts := b.plan.findFirstDifferences(after, relations)
+	b.nameDifferences(firsts)
+	needed := firsts.indexes()
+	if i := firstChange(before, after); i >= 0 && firsts[i] == nil {
+		needed = append(needed, i)
+	}
+	neededSlots := 2*(len(firsts)+1) + 1 // with folds; a step without a change keeps the layout
+	phoneSlots := min(max(len(needed), leastPhoneSlots), mostPhoneSlots)
+	room := min(max(lettersInRow/(b.Width+slotPadding), leastSlots, neededSlots), mostSlots, len(relations))
 	if room < len(relations) && len(relations) <= neverFolded {
 		room, b.Lines = len(relations), b.Lines+1 // its fields may wrap
 	}
-	wanted := rankPositions(relations, before, after, room)
+	wanted := b.plan.rankPositions(needed, relations, slices.Concat(before, after), room)
 	b.makeSlots(room)
 	for i, s := range foldPositions(wanted, room) {
 		slot := &b.Slots[i]
@@ -101,7 +111,7 @@ func (b *columnBuilder) alignSequences(before, after sequenceGrid, mayMisalign b
 			b.fillFold(i, s, after, relations)
 		} else {
 			slot.Essential = slices.Index(wanted, s.from) < phoneSlots
-			b.fillSlot(i, s.from, after)
+			b.fillSlot(i, s.from, after, firsts[s.from])
 		}
 	}
 }
@@ -121,7 +131,15 @@ func (b *columnBuilder) compareSequences(grid sequenceGrid, mayMisalign bool) []
 	return grid.relations()
 }
 
-func (b *columnBuilder) fillSlot(slot, at int, grid sequenceGrid) {
+func (b *columnBuilder) nameDifferences(firsts firstDifferences) {
+	for _, i := range firsts.indexes() {
+		for _, name := range b.plan.format.inOrder(firsts[i]) {
+			b.FirstDifferences = append(b.FirstDifferences, scene.AlignedField{Name: strings.TrimSpace(name), Text: strconv.Itoa(b.plan.positions[i]), Differs: true})
+		}
+	}
+}
+
+func (b *columnBuilder) fillSlot(slot, at int, grid sequenceGrid, named []string) {
 	var differs map[string]bool
 	if b.Slots[slot].Relation == scene.Differs {
 		differs = differingFields(grid.entriesAt(at))
@@ -129,7 +147,7 @@ func (b *columnBuilder) fillSlot(slot, at int, grid sequenceGrid) {
 	for row, node := range b.nodes {
 		switch entry, shown := grid[row][at], &b.Rows[node][slot]; {
 		case !shown.IsAbsent:
-			b.values = append(b.values, slotValue{entry, differs, shown})
+			b.values = append(b.values, slotValue{entry, differs, named, shown})
 		case entry.Kind != value.None:
 			shown.Summary = []scene.AlignedField{{Text: entry.Text}}
 		}
@@ -166,10 +184,14 @@ func (b *columnBuilder) fillFold(slot int, s positionSpan, grid sequenceGrid, re
 }
 
 // rankPositions returns the indexes of all positions up to the last one in use, and at least room of
-// them. It begins with the first difference and the first change, and ends with the oldest entries.
-func rankPositions(relations []scene.Relation, before, after sequenceGrid, room int) (ranked []int) {
-	used := max(len(before.longest()), len(after.longest()))
+// them. It begins with the needed ones, and ends with the oldest entries and the blank slots. The grid
+// has the rows before and after the step.
+func (p *columnPlan) rankPositions(needed []int, relations []scene.Relation, grid sequenceGrid, room int) (ranked []int) {
+	used := len(grid.longest())
 	isRanked := make([]bool, max(used, room))
+	for used > 0 && areAllEqual(append(grid.entriesAt(used-1), p.blank)) {
+		used--
+	}
 	add := func(indexes ...int) {
 		for _, i := range indexes {
 			if i >= 0 && i < len(isRanked) && !isRanked[i] {
@@ -178,7 +200,8 @@ func rankPositions(relations []scene.Relation, before, after sequenceGrid, room 
 		}
 	}
 	differing, lacking := slices.Index(relations, scene.Differs), slices.Index(relations, scene.Shorter)
-	add(differing, firstChange(before, after), lacking, differing-1, used-1, lacking-1)
+	add(needed...)
+	add(lacking, differing-1, used-1, lacking-1)
 	for i := range used {
 		if relations[i] == scene.Differs {
 			add(i)
@@ -187,7 +210,7 @@ func rankPositions(relations []scene.Relation, before, after sequenceGrid, room 
 	for i := range used {
 		add(used - 1 - i)
 	}
-	for i := range room {
+	for i := range isRanked {
 		add(i)
 	}
 	return ranked

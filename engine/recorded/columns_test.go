@@ -74,6 +74,9 @@ func TestRowsClaimLittle(t *testing.T) {
 		{"a missed entry", logsOf("<<7, 8>>", "<<>>", "<<8>>"), "log≠ 1≠ 2<"},
 		{"compacted with its positions", logsOf("<<7, 8>>", "<<7, 8>>", "(2 :> 8)"), "log≠ 1< 2="},
 		{"slots in a record", logsOf("[n |-> 2, at |-> (0 :> x @@ 1 :> y)]", "[n |-> 0, at |-> (0 :> Nil @@ 1 :> Nil)]", "[n |-> 1, at |-> (0 :> x @@ 1 :> Nil)]"), "log.at< 0= 1< [b]"},
+		{"slots from 0", "rows/slots.out", "slotEpoch≠ 0= 1= 2≠ 3=; slotType= 0= 1= 2= 3="},
+		{"tuples in slots from 0", logsOf("(0 :> <<1, x>> @@ 1 :> <<1, y>>)", "(0 :> <<1, x>> @@ 1 :> <<0, x>>)", "(0 :> <<1, x>> @@ 1 :> <<2, z>>)"), "log≠ 0= 1≠"},
+		{"a slot for each process from 0", tlcTrace(": seen = (0 :> (0 :> 0 @@ 1 :> 0) @@ 1 :> (0 :> 0 @@ 1 :> 0)); n = (0 :> 0 @@ 1 :> 0)", "Go(1): seen = (0 :> (0 :> 0 @@ 1 :> 0) @@ 1 :> (0 :> 0 @@ 1 :> 1))"), ""},
 		{"a tuple", logsOf("<<1, 0>>", "<<1, 0>>", "<<1, 1>>"), ""},
 		{"a table with one key", logsOf("<<[n |-> 0]>>", "<<[n |-> 0]>>", "<<[n |-> 1]>>"), ""},
 		{"no processes", tlcTrace(": log = <<>>", "Go: log = <<1>>"), ""},
@@ -86,6 +89,12 @@ func TestRowsClaimLittle(t *testing.T) {
 	}
 	if got := outlineColumns(sceneAt(t, replayed(opened(t, "rows/compacted.out")), 0).Aligned); got != "log= 1= 2= 3=" {
 		t.Errorf("before the compaction, got %q", got)
+	}
+}
+
+func TestRestOfARecordIsNotNamedLikeTheWhole(t *testing.T) {
+	if got, want := outlineColumns(lastColumns(t, opened(t, "rows/record.out", "rows/Shelf.tla"))), "log.entries≠ 1= 2≠; rest of log="; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
 

@@ -86,7 +86,7 @@ func newEntryFormat(sample []value.Value) slotFormat {
 	}
 	f.lines = f.fields
 	for _, r := range records {
-		for _, name := range f.chooseFields(r, nil) {
+		for _, name := range f.chooseFields(r, slotValue{}) {
 			f.width = max(f.width, min(f.measureField(r, name), maxSummary))
 		}
 	}
@@ -103,7 +103,7 @@ func newValueFormat(sample []value.Value) slotFormat {
 	length := 0
 	for _, r := range records {
 		sum := 0
-		for _, name := range f.chooseFields(r, nil) {
+		for _, name := range f.chooseFields(r, slotValue{}) {
 			sum += f.measureField(r, name) + 2
 		}
 		length = max(length, sum)
@@ -170,11 +170,15 @@ func refineClasses(first, second []int) []int {
 	return refined
 }
 
-// chooseFields returns the fields that a value shows: those that differ, and then the most telling.
-func (f slotFormat) chooseFields(r flatRecord, differs map[string]bool) []string {
+// chooseFields returns the fields that a value shows: those that the caption names, others that
+// differ, and then the most telling.
+func (f slotFormat) chooseFields(r flatRecord, v slotValue) []string {
 	names := f.inOrder(r.names)
 	slices.SortStableFunc(names, func(a, b string) int { return f.ranks[b] - f.ranks[a] })
-	slices.SortStableFunc(names, func(a, b string) int { return voteForOrAgainst(differs[b], differs[a]) })
+	slices.SortStableFunc(names, func(a, b string) int { return voteForOrAgainst(v.differs[b], v.differs[a]) })
+	slices.SortStableFunc(names, func(a, b string) int {
+		return voteForOrAgainst(slices.Contains(v.named, b), slices.Contains(v.named, a))
+	})
 	return f.inOrder(names[:min(len(names), f.fields)])
 }
 
@@ -189,6 +193,7 @@ func (f slotFormat) inOrder(names []string) []string {
 type slotValue struct {
 	value   value.Value
 	differs map[string]bool // the fields that do in its slot
+	named   []string        // those of them that differ there first
 	shown   *scene.AlignedValue
 }
 
@@ -214,7 +219,7 @@ func (f slotFormat) describe(all []slotValue) {
 	}
 	short, long, summaries := map[string][]string{}, map[string][]string{}, make([]string, len(all))
 	for i, v := range all {
-		chosen := f.chooseFields(records[i], v.differs)
+		chosen := f.chooseFields(records[i], v)
 		for _, name := range f.inOrder(records[i].names) {
 			if long[name] == nil {
 				field := fieldOf(records, name)

@@ -3,7 +3,7 @@ package scene
 // AlignedColumn sets one value of an opened trace beside the same value of the other processes.
 type AlignedColumn struct {
 	Variable   string // the title of the places that have it
-	Path       string // the variable, or a field of it
+	Path       string // the variable, a field of it, or "rest of" it if some fields have their own columns
 	IsSequence bool   // otherwise it has one slot
 	Width      int    // the letters that a line of each slot has room for
 	Lines      int    // of each slot
@@ -11,6 +11,9 @@ type AlignedColumn struct {
 	Rows       map[string][]AlignedValue // a value for each slot, by the key of a node
 	Relation   Relation
 	Shorter    []string // the keys of the nodes whose sequence is a prefix of a longer one
+	// FirstDifferences says where each field of the entries first differs, in the order of the
+	// sequence. Text is the position.
+	FirstDifferences []AlignedField
 }
 
 // Relation says how the processes compare in a column or a slot.

@@ -3,7 +3,6 @@ package stage
 import (
 	"math"
 	"slices"
-	"strings"
 
 	"interleave/engine/internal/replicas"
 	"interleave/engine/scene"
@@ -105,40 +104,6 @@ func firstDifferingSlot(a scene.AlignedColumn) int {
 		return i
 	}
 	return slices.IndexFunc(a.Slots, func(s scene.AlignedSlot) bool { return s.Relation == scene.Shorter })
-}
-
-// alignedSign returns the sign in the caption. Only that of a sequence has a colour, since other
-// values of processes differ all the time.
-func (r *renderer) alignedSign(a scene.AlignedColumn) sign {
-	first := firstDifferingSlot(a)
-	switch {
-	case len(a.Rows) < 2:
-		return sign{}
-	case a.Relation == scene.Same:
-		return sign{text: "= same"}
-	case a.Relation == scene.Unaligned:
-		return sign{text: "positions may not match"}
-	case !a.IsSequence || first < 0:
-		return sign{text: "≠ differs"}
-	}
-	where := textIf(a.Relation == scene.Differs, "differs at entry "+a.Slots[first].Name)
-	return sign{class: "differs", text: "≠ " + joinNotes(where, r.describeShorter(a.Shorter))}
-}
-
-func (r *renderer) describeShorter(nodes []string) string {
-	var names []string
-	for _, node := range nodes {
-		names = append(names, r.nodeTitle(node))
-	}
-	switch len(names) {
-	case 0:
-		return ""
-	case 1:
-		return names[0] + " is shorter"
-	case 2:
-		return strings.Join(names, " and ") + " are shorter"
-	}
-	return "several are shorter"
 }
 
 func alignedValueClass(a scene.AlignedColumn, slot scene.AlignedSlot, v scene.AlignedValue) string {

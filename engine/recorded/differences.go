@@ -1,0 +1,64 @@
+package recorded
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"interleave/engine/scene"
+	"interleave/engine/value"
+)
+
+// firstDifferences has the fields that differ at the index of a position, and at none before it.
+// An empty name stands for the whole entry.
+type firstDifferences map[int][]string
+
+func (d firstDifferences) indexes() []int { return slices.Sorted(maps.Keys(d)) }
+
+// findFirstDifferences returns where each field of the entries first differs, so that bookkeeping
+// hides no conflict. A field that has differed only from a blank slot is listed once more, where two
+// written entries differ.
+func (p *columnPlan) findFirstDifferences(grid sequenceGrid, relations []scene.Relation) firstDifferences {
+	found, hasDiffered, hasConflicted := firstDifferences{}, map[string]bool{}, map[string]bool{}
+	for i, relation := range relations {
+		if relation != scene.Differs {
+			continue
+		}
+		entries := grid.entriesAt(i)
+		fields := listDifferingFields(entries)
+		conflicts := fields
+		if slices.ContainsFunc(entries, p.blank.Equal) {
+			conflicts = listDifferingFields(slices.DeleteFunc(entries, p.blank.Equal))
+		}
+		for _, name := range slices.Concat(conflicts, fields) {
+			isConflict := slices.Contains(conflicts, name)
+			if !hasDiffered[name] || isConflict && !hasConflicted[name] {
+				found[i], hasDiffered[name], hasConflicted[name] = append(found[i], name), true, isConflict
+			}
+		}
+	}
+	return found
+}
+
+// listDifferingFields returns the fields in which records or tuples differ. For other unequal
+// entries, it returns the empty name.
+func listDifferingFields(entries []value.Value) (names []string) {
+	if areAllEqual(entries) {
+		return nil
+	}
+	size := len(entries[0].Items)
+	if size > 1 && size <= maxValueFields && !slices.ContainsFunc(entries, func(v value.Value) bool { return v.Kind != value.Sequence || len(v.Items) != size }) {
+		for i, member := range entries[0].Items {
+			if slices.ContainsFunc(entries, func(v value.Value) bool { return !v.Items[i].Equal(member) }) {
+				names = append(names, fmt.Sprint("field ", i+1))
+			}
+		}
+		return names
+	}
+	differs := differingFields(entries)
+	maps.DeleteFunc(differs, func(_ string, isDifferent bool) bool { return !isDifferent })
+	if differs[""] || len(differs) == 0 {
+		return []string{""}
+	}
+	return slices.Sorted(maps.Keys(differs))
+}

@@ -1,0 +1,86 @@
+package recorded_test
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine/scene"
+)
+
+// longLog returns a sequence of 40 entries.
+func longLog(entry func(position int) string) string {
+	return "<<" + repeat(40, ", ", func(i int) string { return entry(i + 1) }) + ">>"
+}
+
+// numberedSlots returns 40 slots from 0. The first ones hold the digits, and the others 0.
+func numberedSlots(digits string) string {
+	digits += strings.Repeat("0", 40)
+	return "(" + repeat(40, " @@ ", func(i int) string { return fmt.Sprintf("%d :> %c", i, digits[i]) }) + ")"
+}
+
+func TestCaptionsNameEachFirstDifference(t *testing.T) {
+	tuples := func(own string, conflict int) string {
+		return longLog(func(n int) string { return fmt.Sprintf("<<%t, %s>>", n == conflict, own) })
+	}
+	slots := func(a, b, c string) string {
+		return fmt.Sprintf("Go(a): log = (a :> %s @@ b :> %s @@ c :> %s)", numberedSlots(a), numberedSlots(b), numberedSlots(c))
+	}
+	ones := strings.Repeat("1", 20)
+	for _, c := range []struct{ name, input, caption, shown string }{
+		{"bookkeeping", "rows/local-field.out", "seenBy differs at entry 1, op at 10", "1 10"},
+		{"numbered slots", "rows/slots.out", "differs at entry 2", "2"},
+		{"numbered processes", "rows/numbered.out", "differs at entry 1; process 2 is shorter", "1"},
+		{"two fields at once", "rows/logs.out", "epoch and key differ at entry 6; c is shorter", "6"},
+		{"bookkeeping in tuples", logsOf(tuples("p", 0), "<<>>", tuples("q", 30)), "field 2 differs at entry 1, field 1 at 30", "1 30"},
+		{"bookkeeping and a missing entry", logsOf("<<[by |-> p], [by |-> p]>>", "<<>>", "<<[by |-> q]>>"), "by differs at entry 1; b lacks entry 2", "1"},
+		{"unused slots before a conflict", tlcTrace(slots("", "", ""), slots(ones+"1", ones+"2", "1")), "differs at entry 1, and at 20", "1 20"},
+		{"a record and a word", logsOf("<<[op |-> p], [op |-> p]>>", "<<>>", "<<noop, [op |-> q]>>"), "differs at entry 1, op at 2", "1 2"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			s := openInput(t, c.input)
+			captions := regexp.MustCompile(`≠ [^<\\]*at entry[^<\\]*`).FindAllString(exported(t, "html", s), -1)
+			if !slices.Contains(captions, "≠ "+c.caption) {
+				t.Fatalf("got %q, want %q", captions, c.caption)
+			}
+			columns := lastColumns(t, s)
+			for name := range strings.FieldsSeq(c.shown) {
+				if !slices.Contains(columns[0].Slots, scene.AlignedSlot{Name: name, Relation: scene.Differs, Essential: true}) {
+					t.Errorf("entry %s is not shown on all screens: %s", name, outlineColumns(columns))
+				}
+			}
+		})
+	}
+}
+
+// TestEachFieldShowsWhereItFirstDiffers has more such fields than an entry shows, in entries so wide
+// that a row would have room for only two.
+func TestEachFieldShowsWhereItFirstDiffers(t *testing.T) {
+	log := func(own string) string {
+		return longLog(func(n int) string {
+			return "[" + repeat(5, ", ", func(f int) string {
+				if n < 7*(f+1) {
+					return fmt.Sprintf("field%d |-> theSameOnAllNodes", f)
+				}
+				return fmt.Sprintf("field%d |-> %s", f, own)
+			}) + "]"
+		})
+	}
+	columns := lastColumns(t, openText(t, logsOf(log("p"), "<<>>", log("q"))))
+	for f := range 5 {
+		i := slices.IndexFunc(columns[0].Slots, func(s scene.AlignedSlot) bool { return s.Name == fmt.Sprint(7*(f+1)) })
+		isField := func(shown scene.AlignedField) bool { return shown.Differs && shown.Name == fmt.Sprint("field", f) }
+		if i < 0 || !slices.ContainsFunc(columns[0].Rows["b"][i].Summary, isField) {
+			t.Errorf("field%d is hidden in %s", f, outlineColumns(columns))
+		}
+	}
+}
+
+func TestUnusedSlotsFoldFirst(t *testing.T) {
+	got := outlineColumns(lastColumns(t, openText(t, logsOf(numberedSlots("11223"), numberedSlots("1122"), numberedSlots("11223")))))
+	if !strings.HasPrefix(got, "log= 0= 1= 2= 3= 4= ") || !strings.HasSuffix(got, "–39=") {
+		t.Errorf("got %q", got)
+	}
+}

@@ -217,3 +217,12 @@ func TestDifferingEntryIsInView(t *testing.T) {
 		want(t, "whether the filter leaves rows", tb.exists(".aligned"), false)
 	})
 }
+
+func TestRowsOnPaper(t *testing.T) {
+	t.Parallel()
+	tb := openFile(t, scriptOn, "rows/logs.out")
+	tb.click(".aligned [aria-label=b] .unlike")
+	tb.see("print", "prefers-color-scheme", "light")
+	want(t, "how a tall stage breaks", eval[string](tb, `getComputedStyle(document.querySelector(".stage:has(.aligned)")).breakInside`), "auto")
+	want(t, "the entries that take a whole row", eval[int](tb, `[...document.querySelectorAll(".aligned details > p")].filter((p) => p.checkVisibility()).length`), 1)
+}

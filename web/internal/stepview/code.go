@@ -15,6 +15,7 @@ import (
 // codeTab is the tab "Code": the pseudocode with its values, the other versions, and the properties.
 type codeTab struct {
 	patch    string    // what it does, in words
+	defect   string    // what is wrong in a run that does not fail
 	versions []Version // how the run ends with each
 	ways     []button  // to runs and pages that tell more about the failure
 
@@ -22,14 +23,15 @@ type codeTab struct {
 }
 
 // newCodeTab explains a property, or the one of the step shown if that is "".
-func newCodeTab(r *Run, property string) *codeTab {
+func newCodeTab(r *Run, shown position, property string) *codeTab {
 	e := r.narrative().Guide.Explain(property)
-	tab := &codeTab{patch: e.Patch, versions: versionEndings(r)}
+	tab := &codeTab{patch: e.Patch, defect: describeDefect(r, e), versions: versionEndings(r)}
 	if e.Patched != nil && !r.hasLongAddress() {
 		f := e.Patched.Forecast
 		to := page.Link{Href: r.places.Href(f.StepInto(e.Patched.At, f.Marks.Acts))}
 		tab.ways = append(tab.ways, button{id: "see-it-act", label: fmt.Sprint("See the patch take effect at step ", f.Marks.Acts), link: to})
 	}
+	tab.ways = append(tab.ways, noReturnButton(r, shown))
 	if at, ok := violationAddress(r, e); ok {
 		linkTo := func(route, fragment string) page.Link {
 			return page.Link{Href: address.With(r.places.Beside(at, route), "of="+url.QueryEscape(e.Rule)) + fragment}
@@ -40,6 +42,30 @@ func newCodeTab(r *Run, property string) *codeTab {
 		}
 	}
 	return tab
+}
+
+// describeDefect returns e's sentences on a latent defect that r has had by the step shown, or "".
+func describeDefect(r *Run, e analysis.Explanation) string {
+	if e.Of != r.account || e.HarmStep >= 0 || e.Deciding > r.addr.Step {
+		return ""
+	}
+	for _, point := range e.Lines {
+		if point.Topic == analysis.OfHarm && point.Step >= 0 {
+			return fmt.Sprint("At step ", point.Step, point.Text)
+		}
+	}
+	return ""
+}
+
+// noReturnButton returns the link to the step from which r's first failure is inevitable, or the zero button.
+func noReturnButton(r *Run, at position) button {
+	for _, flag := range r.forecast.Flags() {
+		if flag.Kind == analysis.FlagDecided && r.narrative().Guide.GivesEndings {
+			label := fmt.Sprint(joinNonEmpty(", ", "Point of no return", r.caption), ": step ", flag.Step)
+			return button{id: "no-return", label: label, link: at.link(flag.Step), attributes: stepLinkAttributes(flag.Step)}
+		}
+	}
+	return button{}
 }
 
 // violationAddress returns the address of e's harmful step, or else of the step that decides the

@@ -114,7 +114,7 @@ func (h *Handler) HandleWhy(w http.ResponseWriter, r *http.Request) {
 	if p.code != nil {
 		details := NewWhatElse(v.run, v.property)
 		details.Preventions = h.findPreventions(r.Context(), v.run, v.property)
-		p.code, p.Tabs.open, p.StepURL = newCodeTab(p.Run, v.property), codeTabID, h.Href(p.Run.addr)
+		p.code, p.Tabs.open, p.StepURL = newCodeTab(p.Run, p.position, v.property), codeTabID, h.Href(p.Run.addr)
 		p.code.details = details.Details()
 	}
 	h.Render(w, r, http.StatusOK, Document(p))

@@ -76,7 +76,7 @@ func (h *Headline) addButton(id, label string, link page.Link) {
 // whose events have only names, it also counts the changes.
 func (h Headline) announcement(r *Run, at position) string {
 	v, step := h.Verdict, fmt.Sprintf("Step %d of %d.", at.step, at.lastDrawn())
-	if r.addr.Step == 0 {
+	if r.addr.Step == 0 && !r.offers(withAccount|withSecondRun) { // two runs are headed by their outcomes
 		return page.Announcement(step, v.Key, v.More)
 	}
 	changes := ""

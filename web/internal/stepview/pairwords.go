@@ -17,6 +17,7 @@ func (rp runPair) stepVerdict(at position) Verdict {
 	if _, differ := rp.firstDifference(); !differ {
 		return v
 	}
+	v.More = v.Key // the values that differ are on the stage only at their own step
 	if v.Key = rp.eventHeadline() + "."; at.step > at.runLength {
 		v.Key = describeTailStep(rp.a) + " " + describeTailStep(rp.b)
 	}

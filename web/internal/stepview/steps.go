@@ -60,8 +60,8 @@ func newSteps(runs []*Run, at position) Steps {
 // listAllSteps returns the events of a model's run, or of a long one those around the step shown.
 func listAllSteps(r *Run, at position) (rows []column) {
 	const eachSide = 100
-	t := r.forecast.Trace
-	if !r.isOwn {
+	t := r.trace
+	if r.offers(withFuture) && !r.isOwn {
 		t = r.ahead().Trace
 	}
 	for n := max(1, at.step-eachSide); n <= min(at.lastDrawn(), at.step+eachSide); n++ {

@@ -19,10 +19,10 @@ func TestMatrixSaysAll(t *testing.T) {
 // TestQuietStep checks that a step that changes no value says so.
 func TestQuietStep(t *testing.T) {
 	const says = "No value changes."
-	if page := text(read(t, "/s/hdds-17579?k=13&p=patched-linearizable")); !strings.Contains(page, says) {
+	if page := text(read(t, "/s/hdds-17579?k=13&p=patched-linearizable&x=diagram")); !strings.Contains(page, says) {
 		t.Errorf("a step that changes nothing does not say %q", says)
 	}
-	if strings.Contains(read(t, "/s/hdds-17458?k=14&p=report"), says) {
+	if strings.Contains(read(t, "/s/hdds-17458?k=14&p=report&x=diagram"), says) {
 		t.Errorf("a step that changes something says %q", says)
 	}
 }

@@ -26,7 +26,7 @@ func TestBoxesKeepTheirQuestion(t *testing.T) {
 			}
 			for _, flipped := range setups {
 				link := failure.Under(flipped).String()
-				if boxes := boxesOf(t, link); strings.Count(boxes, "this run ends:") != 2 {
+				if boxes := htmlBetween(read(t, link), `class="endings"`, "</nav>"); !givesTwoEndings(boxes) {
 					t.Errorf("%s lacks an ending: %s", link, boxes)
 				}
 			}
@@ -34,9 +34,13 @@ func TestBoxesKeepTheirQuestion(t *testing.T) {
 	}
 }
 
+func givesTwoEndings(boxes string) bool {
+	return strings.Count(boxes, "data-outcome=") == 2 && captures(boxes, `(data-outlook|data-outcome="unfit"| pending")`) == nil
+}
+
 func boxesOf(t *testing.T, link string) string {
 	t.Helper()
-	return between(read(t, link), `class="panel endings"`, "</nav>")
+	return between(read(t, link), `class="endings"`, "</nav>")
 }
 
 // patchCombinations returns an unpatched setup with each subset of its components patched.

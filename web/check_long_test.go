@@ -31,7 +31,7 @@ func TestLargeChangeThatMatters(t *testing.T) {
 		}
 	}
 	for target, step := range map[string]string{"16810/why?k=12&p=report": "8", "16804/why?p=report": "55"} {
-		if got := captures(body(t, get(h, "/s/hdds-"+target)), `id="no-return"[^>]*>Step (\d+)`); len(got) != 1 || got[0] != step {
+		if got := captures(body(t, get(h, "/s/hdds-"+target)), `id="no-return"[^>]*>[^<]*step (\d+)`); len(got) != 1 || got[0] != step {
 			t.Errorf("%s is decided at %q, want step %s", target, got, step)
 		}
 	}

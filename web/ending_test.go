@@ -23,6 +23,11 @@ func hrefOf(page, id string) string {
 	return strings.Join(captures(page, `href="([^"]*)"[^>]* id="`+id+`"`), " ")
 }
 
+// boxSigns returns each ✓ and ✕ of the versions' boxes.
+func boxSigns(page string) []string {
+	return captures(htmlBetween(page, `class="endings"`, "</nav>"), `<i>([✓✕])</i>`)
+}
+
 // TestEndingsOnPage checks the tone of a step, both endings and the landmarks.
 func TestEndingsOnPage(t *testing.T) {
 	const rejected = "17458?v=om1.cache-over-db.om2.cache-over-db&e=a1.a1.a1.a1.a2.a2.a2.a2"
@@ -40,9 +45,9 @@ func TestEndingsOnPage(t *testing.T) {
 	} {
 		page := read(t, "/s/hdds-"+c.at)
 		got := []string{
-			strings.TrimSpace(captures(page, `<section class="verdict([a-z ]*)"`)[0]),
+			strings.TrimSpace(captures(page, `<section class="verdict([a-z ]*?)(?:is-outcome)?"`)[0]),
 			strings.Join(captures(page, `data-outcome="(\w+)"`), " "),
-			strings.Join(captures(page, `<span><i class="\w">([✓✕])</i>`), " "),
+			strings.Join(boxSigns(page), " "),
 			strings.Join(captures(page, `id="mark-(\w+)"`), " "),
 		}
 		want := []string{c.tone, c.endings, c.signs, c.landmarks}
@@ -71,7 +76,7 @@ func TestWaysThroughEndings(t *testing.T) {
 		{"17458?w=patched&p=report", "go-forward", "17458?a=1&w=patched&p=report"},
 		{"17458?a=1&w=patched&p=report", "go-back", "17458?w=patched&p=report"},
 		{"17458?a=2&w=patched&p=report", "ending-second", patched + "e=i2.r2&p=report"},
-		{"16804?k=55&p=report", "ending-first-show", "16804?p=report"},
+		{"16804?k=55&p=report", "mark-failure", "16804?p=report"},
 	} {
 		if got := hrefOf(read(t, "/s/hdds-"+c.at), c.id); got != "/s/hdds-"+c.want {
 			t.Errorf("%s: %s leads to %q, want %s", c.at, c.id, got, c.want)
@@ -120,7 +125,7 @@ func TestStepDoesNotWait(t *testing.T) {
 	}
 	const warning = `class="verdict warn`
 	before := fragment()
-	if !strings.Contains(before, "data-pending") || strings.Contains(before, warning) || strings.Contains(before, `<i class="o">`) {
+	if !strings.Contains(before, "data-pending") || strings.Contains(before, warning) || slices.Contains(boxSigns(before), "✓") {
 		t.Errorf("before the search, the step claims something, or is not pending: %.2000s", before)
 	}
 	get(h, "/s/hdds-16804/ending"+query)
@@ -132,13 +137,13 @@ func TestStepDoesNotWait(t *testing.T) {
 // TestOutlookStandsInOnePlace checks that both boxes give outlooks or neither, and where "Show me" leads.
 func TestOutlookStandsInOnePlace(t *testing.T) {
 	for _, c := range []struct{ at, places, way string }{
-		{"17458", "ending-first possible, ending-second impossible", "ending-first-show"},
+		{"17458", "ending-first possible, ending-second impossible", "show-me"},
 		{"17458?p=control", "", ""},
-		{"17458?k=14&p=report", "", "ending-first-show"},
+		{"17458?k=14&p=report", "", "mark-failure"},
 		{"17458?k=15&p=report", "", ""},
 		{"17458?v=om1.wait.om2.wait&k=15&p=report", "", ""},
-		{"17458?e=a2.a2.a2.a2.a1.a1", "ending-first possible, ending-second impossible", "ending-first-show"},
-		{"17579?v=stall.on&e=w1.r1-2.c1.h1.a1.el2.r2-1.r2-3.c2.r2-3.h2.cf2", "ending-first possible, ending-second impossible", "ending-first-show"},
+		{"17458?e=a2.a2.a2.a2.a1.a1", "ending-first possible, ending-second impossible", "show-me"},
+		{"17579?v=stall.on&e=w1.r1-2.c1.h1.a1.el2.r2-1.r2-3.c2.r2-3.h2.cf2", "ending-first possible, ending-second impossible", "show-me"},
 		{"16804?v=kinds.ec&p=report", "", ""},
 	} {
 		page := read(t, "/s/hdds-"+c.at)
@@ -159,7 +164,7 @@ func TestOutlookStandsInOnePlace(t *testing.T) {
 func TestNextKeepsToTheWay(t *testing.T) {
 	for _, at := range []string{"17458", "17579?v=stall.on", "16832?v=cut.on", "16804", "16810"} {
 		page := read(t, "/s/hdds-"+at)
-		harm := captures(page, `data-plays-to="(\d+)"[^>]* id="ending-first-show"`)
+		harm := captures(page, `data-plays-to="(\d+)"[^>]* id="show-me"`)
 		if len(harm) != 1 {
 			t.Fatalf("%s announces no way to harm", at)
 		}
@@ -178,7 +183,7 @@ func TestNextKeepsToTheWay(t *testing.T) {
 // TestTimelineHasNoSecondForecast has a run whose tail does harm, but later than the announced way.
 func TestTimelineHasNoSecondForecast(t *testing.T) {
 	const own = "/s/hdds-17458?e=a2.a2.a2.a2"
-	shown := hrefOf(read(t, own), "ending-first-show")
+	shown := hrefOf(read(t, own), "show-me")
 	for at, want := range map[string][]string{own + "&k=2": nil, own: nil, shown: {"15"}} {
 		if got := captures(read(t, at), `data-step="(\d+)" id="mark-failure"`); !slices.Equal(got, want) {
 			t.Errorf("%s flags harm at step %s, want %s", at, got, want)
@@ -196,13 +201,16 @@ func TestLeaveItAlone(t *testing.T) {
 
 // TestWayToHarmInALongRun uses the button of the form, which takes the place of a link there.
 func TestWayToHarmInALongRun(t *testing.T) {
-	query := "?v=om1.wait.om2.wait.pause.on&e=a2.a2.a2" + strings.Repeat(".p1.u1", 120)
-	if page := read(t, "/s/hdds-17458"+query); !strings.Contains(page, `value="harm.shipped"`) {
-		t.Fatal("the shipped ending has no button")
+	run := "pause.on&e=a2.a2.a2" + strings.Repeat(".p1.u1", 120)
+	command := attributeOf(read(t, "/s/hdds-17458?v="+run), "show-me", "value")
+	if command == "" {
+		t.Fatal("the outlook has no button")
 	}
-	to := get(reading(), "/s/hdds-17458/go"+query+"&to=harm.shipped").Header.Get("Location")
-	if strings.Contains(to, "wait") || !strings.Contains(read(t, to), `class="verdict bad`) {
-		t.Errorf("it leads to %s", to)
+	for _, query := range []string{run + "&to=" + command, "om1.wait.om2.wait." + run + "&to=harm.shipped"} {
+		to := get(reading(), "/s/hdds-17458/go?v="+query).Header.Get("Location")
+		if strings.Contains(to, "wait") || !strings.Contains(read(t, to), `class="verdict bad`) {
+			t.Errorf("%s leads to %s", query, to)
+		}
 	}
 }
 

@@ -81,7 +81,7 @@ func TestCardDrawings(t *testing.T) {
 		"hdds-17458": `returns ✕ diverged om1 OK om2 CONTAINS_ SNAPSHOT failure .* om2 delete marker snapshot, deleted, cause`,
 		"hdds-17579": `KEY_ NOT_ FOUND .*failure .* om2 .* waits`,
 		"hdds-16832": `om1 lacks 5 entries .* Exception failure`,
-		"hdds-16804": `^d1 .* reconcile c1 term 2 deleted, failure .* reconcile c1 term 1 deleted, cause`,
+		"hdds-16804": `^d1 .* reconcile c1 term 2 deleted, cause Containers c1 .* failure c2`,
 		"hdds-16810": ` d3 intact .* missing chunk 2, not there, failure .* BCSID ✕ d3 claims too much d2 0 d3 4 failure`,
 	} {
 		if got := cardDrawing(t, reading(), id); !regexp.MustCompile(shows).MatchString(got) {

@@ -99,7 +99,7 @@ func FuzzAddressOnSocket(f *testing.F) {
 	})
 }
 
-// TestAnnouncements: a step is said with its event and its verdict.
+// TestAnnouncements: a step is said with its headline and the line below.
 func TestAnnouncements(t *testing.T) {
 	h := reading()
 	for _, target := range []string{"/s/hdds-17458", "/s/hdds-17458?k=15&p=report", "/s/hdds-17458?e=f1", "/s/hdds-17458?p=naive"} {
@@ -109,7 +109,7 @@ func TestAnnouncements(t *testing.T) {
 		if says == "" {
 			t.Errorf("%s announces nothing", target)
 		}
-		if target == "/s/hdds-17458?k=15&p=report" && says != "Step 15 of 27. om2 applies entry 4: DeleteBucket b. The replicas have diverged: om1 deleted the bucket, om2 refused." {
+		if target == "/s/hdds-17458?k=15&p=report" && says != "Step 15 of 27. The replicas have diverged: om1 deleted the bucket, om2 refused. "+between(page, `id="verdict"`, "</strong>") {
 			t.Errorf("%s announces %q", target, says)
 		}
 	}

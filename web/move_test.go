@@ -10,10 +10,10 @@ import (
 	"interleave/engine/address"
 )
 
-func TestWhyOffersAMoveThatHelps(t *testing.T) {
+func TestMoveCommandPicksAnEventThatHelps(t *testing.T) {
 	for run, want := range map[string]int{"17458?k=15&p=report": 15, "17579?k=23&p=report": 23, "16804?k=8&p=lesson": 8} {
 		id, query, _ := strings.Cut(run, "?")
-		command := attributeOf(read(t, "/s/hdds-"+run), "move-failure", "value")
+		command := "move." + attributeOf(read(t, "/s/hdds-"+run), "mark-failure", "data-step")
 		to := get(reading(), "/s/hdds-"+id+"/go?"+query+"&to="+command).Header.Get("Location")
 		if !strings.HasSuffix(to, fmt.Sprint("&i=", want)) {
 			t.Errorf("%s: %q leads to %q, want the strips of step %d", run, command, to, want)

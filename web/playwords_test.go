@@ -43,14 +43,19 @@ func nextKeyEvent(page string) string {
 	return link
 }
 
+// isKeyEvent reports whether the timeline names a step.
+func isKeyEvent(page, step string) bool {
+	return slices.Contains(captures(page, `<a [^>]*key-event[^>]*data-step="(\d+)"`), step)
+}
+
 // transcribePlay follows a run up to a step, writes what Play says and marks on the way, and returns the last page.
 func transcribePlay(t *testing.T, out *strings.Builder, page string, goal string) string {
 	t.Helper()
 	for attributeOf(page, "view", "data-step") != goal {
 		page = read(t, nextKeyEvent(page))
-		step, caption := attributeOf(page, "view", "data-step"), attributeOf(page, "play", "data-caption")
-		if caption != "" && !slices.Contains(strings.Fields(attributeOf(page, "play", "data-known")), step) {
-			fmt.Fprintf(out, "%3s %s %v\n", step, html.UnescapeString(caption), strongMarks(page))
+		step := attributeOf(page, "view", "data-step")
+		if isKeyEvent(page, step) && !slices.Contains(strings.Fields(attributeOf(page, "play", "data-known")), step) {
+			fmt.Fprintf(out, "%3s %s %v\n", step, headlineOf(page), strongMarks(page))
 		}
 	}
 	fmt.Fprintf(out, "stops: %s\n", html.UnescapeString(attributeOf(page, "view", "data-say")))
@@ -100,8 +105,10 @@ func TestPatchedPlayStopsAtAFailureThatRemains(t *testing.T) {
 
 func TestCaptionsAreAtKeyEvents(t *testing.T) {
 	for step, isKey := range map[int]bool{0: false, 2: false, 3: true, 4: false, 14: true} {
-		if caption := attributeOf(read(t, fmt.Sprintf("/s/hdds-17458?k=%d&p=report", step)), "play", "data-caption"); (caption != "") != isKey {
-			t.Errorf("step %d has the caption %q", step, caption)
+		page := read(t, fmt.Sprintf("/s/hdds-17458?k=%d&p=report", step))
+		row := between(panelOf(page, "why"), fmt.Sprintf(`data-step="%d"`, step), "</li>")
+		if (row != "") != isKey || strings.HasPrefix(row, headlineOf(page)) != isKey {
+			t.Errorf("step %d has the row %q and the headline %q", step, row, headlineOf(page))
 		}
 	}
 }

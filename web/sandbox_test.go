@@ -43,7 +43,7 @@ func TestOwnTimelineEndsAtTheLastEvent(t *testing.T) {
 	if end, failure := attributeOf(own, "slider", "max"), hrefOf(own, "mark-failure"); end != "3" || failure != "" {
 		t.Errorf("the timeline ends at step %s, and has the failure %q", end, failure)
 	}
-	if hrefOf(read(t, hrefOf(own, "ending-first-show")), "mark-failure") == "" {
+	if hrefOf(read(t, hrefOf(own, "show-me")), "mark-failure") == "" {
 		t.Error("Show me does not draw the failure")
 	}
 }

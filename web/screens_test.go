@@ -3,6 +3,7 @@ package web_test
 import (
 	"html"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -108,7 +109,10 @@ func TestFixOfALimitIsGood(t *testing.T) {
 	if first, second := between(page, `id="ending-first"`, "</a>"), between(page, `id="ending-second"`, "</a>"); !strings.Contains(first, "✓") || !strings.Contains(second, "✕") {
 		t.Errorf("KIP-279 ends %q, and KIP-101 %q", first, second)
 	}
-	if why := between(page, `class="answers"`, "</dl>"); !strings.Contains(why, "What can happen, patched") {
-		t.Errorf("Why? does not explain the harm of KIP-101: %q", why)
+	if topics := topicsOf(page); slices.Contains(topics, "cause") || slices.Contains(topics, "patch") {
+		t.Errorf("the story of KIP-279 has a failure, or credits the patch: %q", topics)
+	}
+	if topics := topicsOf(readAtEnd(t, hrefOf(page, "ending-second"))); !slices.Contains(topics, "cause") {
+		t.Errorf("the story of KIP-101 does not explain its failure: %q", topics)
 	}
 }

@@ -87,7 +87,7 @@ func TestShortLink(t *testing.T) {
 	if control := "/s/hdds-17458?m=3&d=0000&e=a1"; !strings.Contains(body(t, get(h, control)), stale) {
 		t.Errorf("%s does not say %q, so its absence shows nothing", control, stale)
 	}
-	if page := text(body(t, get(h, long))); strings.Contains(page, stale) || !strings.Contains(page, "The replicas have diverged: om1 deleted the bucket, om2 refused.") {
+	if page := text(body(t, get(h, long))); strings.Contains(page, stale) || !strings.Contains(page, "The replicas have diverged: om1 deleted the bucket, om2 refused") {
 		t.Errorf("%s does not lead to the state", long)
 	}
 	if again := made(t, h, url.Values{"link": {"/s/hdds-17458?p=report&k=15"}, "title": {" "}}); again != bare {

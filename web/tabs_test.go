@@ -19,10 +19,13 @@ func htmlBetween(page, from, to string) string {
 // TestTabs checks which tabs each kind of page has, and that an address opens the one it is about.
 func TestTabs(t *testing.T) {
 	for _, c := range []struct{ at, tabs, open string }{
-		{"17458?p=report", "why still steps log", "why"},
-		{"17458?w=patched&p=report", "why still steps log", "why"},
-		{"17458?w=patched&p=report&x=diff", "why still steps log", "still"},
-		{"17458?e=a1&q=om1.applied-is-1", "why still steps log", "still asks"},
+		{"17458?p=report", "why code still log", "why"},
+		{"17458?w=patched&p=report", "why code still log", "why"},
+		{"17458?w=patched&p=report&x=diff", "why code still log", "still"},
+		{"17458?e=a1&q=om1.applied-is-1", "why code still log", "still asks"},
+		{"17458?p=report&x=diagram", "why code still log", "why"},
+		{"17458/why?k=15&p=report", "why code still log", "code"},
+		{"17458/vote?k=14&p=report&x=diagram", "still log", "still"},
 		{"17458/challenge/two-answers", "rules still steps log", "log"},
 	} {
 		page := read(t, "/s/hdds-"+c.at)
@@ -74,16 +77,28 @@ func TestVersionMenu(t *testing.T) {
 	}
 }
 
-// TestPairHeadline checks that two runs at their end are headed by their outcomes.
+// headlineOf returns the largest text of a step page.
+func headlineOf(page string) string {
+	return between(htmlBetween(page, `<section class="verdict`, "</section>"), "<h1", "</h1>")
+}
+
+// TestPairHeadline checks that two runs are headed by the outcomes in their boxes, at any step.
 func TestPairHeadline(t *testing.T) {
-	for at, want := range map[string]string{
-		"16810?a=4&w=patched&p=report":  "Unpatched: false BCSID. Patched: no failure. Patched, d3 · container BCSID: 4 → 0.",
-		"17458?a=5&w=patched&p=report":  "Unpatched: OMs diverge. Patched: no failure.",
-		"17458?k=20&w=patched&p=report": "Patched: no failure so far. They first differ at step 15",
-		"17458?w=patched-om1&p=report":  "In both runs: OMs diverge.",
+	for _, c := range []struct{ at, signs, below string }{
+		{"16810?a=4&w=patched&p=report", "✕ ✓", "first differ at step"},
+		{"17458?a=5&w=patched&p=report", "✕ ✓", "first differ at step 15"},
+		{"17458?k=0&w=patched&p=report", "✕ ✓", "first differ at step 15"},
+		{"17458?k=15&w=patched&p=report", "✕ ✓", "CONTAINS_SNAPSHOT → waiting"},
+		{"17458?k=20&w=patched&p=report", "✕ ✓", "first differ at step 15"},
+		{"17458?w=patched-om1&p=report", "✕ ✕", ""},
 	} {
-		if said := captures(read(t, "/s/hdds-"+at), `data-say="([^"]*)"`)[0]; !strings.Contains(said, want) {
-			t.Errorf("%s says %q, want %q", at, said, want)
+		page := read(t, "/s/hdds-"+c.at)
+		headline, labels := headlineOf(page), captures(htmlBetween(page, `class="endings"`, "</nav>"), `aria-hidden="true">([^<]+)`)
+		if signs := strings.Join(captures(headline, `([✓✕])`), " "); signs != c.signs || !slices.Equal(captures(headline, `[✓✕] ([^.]+)`), labels) {
+			t.Errorf("%s is headed %q, want the signs %s and the outcomes %q", c.at, headline, c.signs, labels)
+		}
+		if said := attributeOf(page, "view", "data-say"); !strings.Contains(said, headline) || !strings.Contains(said, c.below) {
+			t.Errorf("%s says %q, want its headline and %q", c.at, said, c.below)
 		}
 	}
 }

@@ -64,6 +64,9 @@ func (l linkRecord) checkPage(t *testing.T, site *web.Site) {
 	}
 	view := viewTag.FindString(page)
 	for key, was := range l.Page {
+		if key == "tab" && opensMovedContent(page, was) {
+			continue
+		}
 		if !strings.Contains(view, " data-"+key+`="`+was+`"`) {
 			t.Errorf("%s had the %s %q, and now shows %.300s", l.Link, key, was, view)
 		}
@@ -73,6 +76,19 @@ func (l linkRecord) checkPage(t *testing.T, site *web.Site) {
 			t.Errorf("%s does not say %q", l.Link, text)
 		}
 	}
+}
+
+// movedContent has, for a tab of 0.10, the markup of what links opened it for and another tab now holds.
+var movedContent = map[string]string{"steps": `aria-label="all steps"`, "why": `id="what-else"`}
+
+// opensMovedContent reports whether the open tab of a page has what has moved out of a former tab.
+func opensMovedContent(page, formerTab string) bool {
+	_, open, _ := strings.Cut(viewTag.FindString(page), ` data-tab="`)
+	open, _, _ = strings.Cut(open, `"`)
+	_, panel, _ := strings.Cut(page, `id="`+open+`-panel"`)
+	panel, _, _ = strings.Cut(panel, `<details class="tab"`)
+	content, hasMoved := movedContent[formerTab]
+	return hasMoved && strings.Contains(panel, content)
 }
 
 // fetch follows redirects and returns the last response.

@@ -21,9 +21,9 @@ import (
 )
 
 var (
-	endingOnPage   = regexp.MustCompile(`(?s)data-outcome="\w+"[^>]*>.*?</b> ?<span[^>]*>(.*?)</span></`)
+	endingOnPage   = regexp.MustCompile(`(?s)data-outcome="\w+"[^>]*>.*?</b> ?<small[^>]*>(.*?)</span>`)
 	endingInStep   = regexp.MustCompile(`(?m) it ends: (.*)$`)
-	outlookOnPage  = regexp.MustCompile(`(?s)aria-current="true" data-outcome="\w+" data-outlook[^>]*>.*?</b> ?<span[^>]*>(.*?)</span></`)
+	outlookOnPage  = regexp.MustCompile(`(?s)aria-current="true" data-outcome="\w+" data-outlook[^>]*>.*?</b> ?<small[^>]*>(.*?)</span>`)
 	endingInExport = regexp.MustCompile(`(?m)^ending [^:]*: +(.*)$`)
 	anyTag         = regexp.MustCompile(`<[^>]*>`)
 )

@@ -170,7 +170,7 @@ func TestCallAtGoodEnd(t *testing.T) {
 		}
 		setup, _ = compare.WithRole(setup, engine.SetupPatched)
 		f := analysis.Predict(nil, setup, schedule)
-		for _, code := range []*Code{Explaining(f, f.Trace.Len(), -1, nil), At(setup, f.Trace, f.Trace.Len(), nil)} {
+		for _, code := range []*Code{Explaining(f, f.Trace.Len(), -1, nil), At(setup, f.Trace, f.Trace.Len())} {
 			if got := shownCalls(code); got != c.want {
 				t.Errorf("%+v: got %q", c, got)
 			}
@@ -179,7 +179,7 @@ func TestCallAtGoodEnd(t *testing.T) {
 }
 
 // TestCallsOnceFailureIsInevitable checks that the round of d2 is not shown beside the cause on d3,
-// which "Why?" tells from step 8 on.
+// which is inevitable from step 8 on.
 func TestCallsOnceFailureIsInevitable(t *testing.T) {
 	setup, schedule, _ := engine.Find(reports, "hdds-16810").Preset("report")
 	f := analysis.Searching(t.Context()).Decide(analysis.Predict(nil, setup, schedule))

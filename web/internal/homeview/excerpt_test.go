@@ -20,7 +20,7 @@ func TestExcerptsOfTheTickets(t *testing.T) {
 		"hdds-17458": "om2 om1: DeleteBucket returns, Table cache",
 		"hdds-17579": "om2 om1 client: Read, Raft log",
 		"hdds-16832": "a b: Checkpoint install, Raft log",
-		"hdds-16804": "d1: Dropped as a duplicate, Dropped for its old term",
+		"hdds-16804": "d1: Containers, Dropped as a duplicate",
 		"hdds-16810": "d3 d2: Container BCSID, Chunks on disk",
 	} {
 		sc := engine.Find(reports, id)

@@ -1,0 +1,71 @@
+package web_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// TestAllSteps goes from the key events to all steps and back.
+func TestAllSteps(t *testing.T) {
+	for query, last := range map[string]int{
+		"k=15&p=report":                     27,
+		"v=om1.wait.om2.wait&k=15&p=report": 32, // with the tail
+		"e=a1.a2.a1&k=1":                    3,  // a reader's run has none
+	} {
+		story := "/s/hdds-17458?" + query
+		if link := hrefOf(read(t, story), "all-steps"); link != story+"&x=diagram" {
+			t.Errorf("%s has all steps at %q", story, link)
+		}
+		var want []string
+		for n := range last {
+			want = append(want, fmt.Sprint(n+1))
+		}
+		panel := panelOf(read(t, story+"&x=diagram"), "why")
+		if got := captures(htmlBetween(panel, `aria-label="all steps"`, "</ol>"), `<b>(\d+)</b>`); !slices.Equal(got, want) {
+			t.Errorf("%s lists the steps %s, want 1 to %d", story, got, last)
+		}
+		if back := hrefOf(panel, "all-steps"); back != story {
+			t.Errorf("%s has its key events at %q", story, back)
+		}
+	}
+}
+
+func TestOnlyOpenedFilesKeepTheirPanel(t *testing.T) {
+	h := taking(t, nil)
+	at := give(t, h, "/import", "", "", trace(t, "token-picture.out")).Header.Get("Location")
+	file, report := body(t, get(h, at+"?k=3")), read(t, "/s/hdds-17458?k=3&p=report")+read(t, "/s/hdds-17458?k=3&p=report&x=diagram")
+	for part, isOfFile := range map[string]bool{
+		`aria-label="space-time diagram"`: true, `id="side-wide"`: true, `popovertarget="running"`: true, `id="running"`: true,
+		`class="narrative"`: false, `aria-label="all steps"`: false,
+	} {
+		if inFile, inReport := strings.Contains(file, part), strings.Contains(report, part); inFile != isOfFile || inReport == isOfFile {
+			t.Errorf("%s is on the page of a file: %v, and of a report: %v", part, inFile, inReport)
+		}
+	}
+}
+
+// TestChallengesAndVotesHaveNoStory also asks for all steps, which must not go on with the tail.
+func TestChallengesAndVotesHaveNoStory(t *testing.T) {
+	telling := []string{`class="narrative"`, "data-topic=", "data-scope=", `<li data-look=`, `class="pseudocode`, `class="endings"`, "is-outcome", `id="code"`, `id="other-order"`}
+	control := read(t, "/s/hdds-17458?v=om1.wait&k=15&p=report")
+	for _, tell := range telling {
+		if !strings.Contains(control, tell) {
+			t.Errorf("a step page has no %s, so its absence shows nothing: name what has replaced it", tell)
+		}
+	}
+	for link, steps := range map[string]int{
+		"vote?k=14&p=report": 0, "vote?v=om1.wait&k=15&p=report": 0, "vote?k=14&p=report&x=diagram": 0, "vote?k=14&w=patched&p=report": 0,
+		"challenge/two-answers": 0, "challenge/two-answers?e=a1.a1.a1": 3, "challenge/two-answers?e=a1.a1.a1&x=diagram": 3,
+	} {
+		page := read(t, "/s/hdds-17458/"+link)
+		told, headline := captures(page, "("+strings.Join(telling, "|")+")"), headlineOf(page)
+		if told != nil || headline == "" || strings.ContainsAny(headline, "✓✕") {
+			t.Errorf("%s is headed %q, and has %q", link, headline, told)
+		}
+		if got := strings.Count(htmlBetween(page, `aria-label="all steps"`, "</ol>"), "<li"); got != steps {
+			t.Errorf("%s lists %d steps, want %d", link, got, steps)
+		}
+	}
+}

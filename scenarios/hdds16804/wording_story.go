@@ -8,8 +8,8 @@ import (
 	"interleave/scenarios/kit"
 )
 
-const premise = "SCM, the cluster manager, sends datanodes commands, such as to reconcile (repair) a container of data. They queue each as a task. " +
-	"Dropping a duplicate must not lose its work."
+const premise = "SCM, the cluster manager, tells datanodes to work on containers of data, for example to reconcile (repair) one. " +
+	"Each command becomes a task. Dropping a duplicate must not lose its work."
 
 // synopsis returns the words for the story of a failure, or of a run that has avoided it.
 func (n narrator) synopsis(at engine.Moment) engine.Synopsis {
@@ -42,7 +42,7 @@ func (n narrator) lossSynopsis(at engine.Moment) engine.Synopsis {
 	if !requests.isWorkDone(e) && requests.timesRequested(e) == 2 && n.nodeCount == 1 && len(n.kinds) == 1 && len(lostRequests(at)) == 1 {
 		words.Outcome, words.Failure = fmt.Sprintf("c%d is skipped", e.container), fmt.Sprintf("Neither command for c%d has run", e.container)
 	}
-	words.Impact = "SCM does not repeat a lost reconcile command by itself."
+	words.Impact = "Nothing retries a lost reconcile command: somebody has to ask again."
 	if e.work.FromManager() {
 		words.Impact = "The repair waits until SCM asks again: after 12 minutes by default, or under a new leader."
 	}

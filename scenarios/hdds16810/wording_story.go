@@ -9,10 +9,10 @@ import (
 	"interleave/scenarios/kit"
 )
 
-const premise = "Datanodes repair their replicas of a container, which holds blocks of chunks. A BCSID says up to which commit a block or container is complete. " +
-	"No replica may claim data that it never got."
+const premise = "Datanodes repair their replicas of a container, which holds blocks of chunks. " +
+	"A BCSID (block commit sequence ID) of 4 means “complete up to commit 4”. No replica may claim data that it never got."
 
-const capPatch = "claim no higher container BCSID than the peer does."
+const capPatch = "claim no more than the peer does."
 
 // synopsis returns the words for the story of a failure, or of a run that has avoided it.
 func (n narrator) synopsis(at engine.Moment) engine.Synopsis {
@@ -106,10 +106,10 @@ func (n narrator) goodSynopsis(at engine.Moment) engine.Synopsis {
 	var remains string
 	switch lost := n.lostChunk(s); {
 	case lost >= 0:
-		words.Outcome = "honest BCSID, gap stays"
+		words.Outcome = "no false claim; gap stays"
 		remains = fmt.Sprintf(" Chunk %d stays missing: no replica has it intact, so nothing can repair it.", datanode.ChunkNumber(lost))
 	case slices.ContainsFunc(s.nodes[:n.nodeCount], func(d node) bool { return d.hasReplica() && !n.isIntact(&d.replica) }):
-		words.Outcome, remains = "honest BCSID, gap stays", " Not every replica is repaired yet."
+		words.Outcome, remains = "no false claim; gap stays", " Not every replica is repaired yet."
 	case n.bcsidConverges(s).Well():
 		words.Outcome = "all replicas complete"
 	}

@@ -37,7 +37,7 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 				key.Subject = key.Node + "/provider"
 				switch {
 				case is.members.Provider.Has(peer.N):
-					key.Caption = name + " adds " + peer.Title + " to its peers and its snapshot provider"
+					key.Caption = name + " adds " + peer.Title + " to its peers and its provider"
 				case is.members.HasProvider && !was.members.HasProvider:
 					key.Caption += ", but creates its snapshot provider without " + peer.Title
 				default:
@@ -59,7 +59,7 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	case t.Action == "restart" && is.members.HasProvider:
 		key.Caption = name + " restarts, and builds its snapshot provider from the configuration"
 	case t.Action == "heal" && t.After.needsCheckpoint(x):
-		key.Caption = name + " reconnects, and needs a checkpoint from " + omTitles[t.After.leader()]
+		key.Caption = name + " reconnects, and needs a checkpoint"
 	case t.Action == "install" && is.install.Status == ha.Downloaded:
 		key.Name, key.Caption = "Downloads", name+" finds "+omTitles[is.install.From]+"’s address, and downloads the checkpoint"
 		key.Subject = key.Node + "/install"

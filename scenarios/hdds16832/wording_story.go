@@ -12,8 +12,8 @@ const premise = "An Ozone Manager (OM) that falls far behind downloads the leade
 // summarize implements [engine.Ending.Synopsis].
 func (n narrator) summarize(at engine.Moment) (words engine.Synopsis) {
 	const (
-		copiedTooEarly = "om1 copied its peer list into the snapshot provider while that list was still empty, just before adding its first peer."
-		patch          = "always add a new peer to the snapshot provider."
+		copiedTooEarly = "om1 filled its new provider from its peer list, and only then added the first peer to that list."
+		patch          = "always add a new peer to the provider."
 	)
 	switch {
 	case at.Harm < 0:

@@ -7,7 +7,7 @@ import (
 )
 
 const premise = "Each Ozone Manager (OM) applies the same log to its cache, and flushes to RocksDB when it likes. " +
-	"A bucket cannot be deleted until its snapshots are purged. All OMs must decide alike."
+	"A bucket cannot be deleted while it has a snapshot, a frozen copy. All OMs must decide alike."
 
 // summarize implements [engine.Ending.Synopsis].
 func (n narrator) summarize(at engine.Moment) engine.Synopsis {
@@ -50,7 +50,7 @@ func (n narrator) summarizeDivergence(at engine.Moment) engine.Synopsis {
 		words.Failure = key.Caption
 	}
 	if k, _ := n.findWrongRefusal(s); k >= 0 {
-		words.Why = kit.Only(n.rules[k].Version.CountsMarkers, "DeleteBucket counts a purged snapshot as live until this OM has flushed the purge and evicted the marker. Each OM does that in its own time.")
+		words.Why = kit.Only(n.rules[k].Version.CountsMarkers, "DeleteBucket counts a purged snapshot as live until this OM has flushed and evicted it.")
 		words.Patch = "on a delete marker, wait until the purge is flushed, then ask RocksDB."
 	}
 	return words

@@ -79,6 +79,9 @@ func compareColumn(all []member, diverged []divergence) Column {
 	if c.Relation == Same {
 		c.compareProgress(members)
 	}
+	if data := members[0].Data; c.Relation == Same && data.Kind == scene.Counters && data.Counts == nil {
+		c.noteUnlikeItems(members, Differs) // without numbers, nobody knows who lags
+	}
 	if c.Relation == Same {
 		c.noteUnlikeItems(members, SameData)
 		c.noteUnlikeMarks(members, SameData)
@@ -160,7 +163,7 @@ func (c *Column) compareCounters(m member, members []member) {
 // compareProgress notes who lags in the first index that differs.
 func (c *Column) compareProgress(members []member) {
 	for i, progress := range members[0].Data.Progress {
-		counted := slices.DeleteFunc(slices.Clone(members), func(m member) bool { return progress.Volatile && m.isDown })
+		counted := slices.DeleteFunc(slices.Clone(members), func(m member) bool { return m.isDown && (progress.Volatile || valueAt(m.Data.Progress, i).Volatile) })
 		furthest := 0
 		for _, m := range counted {
 			furthest = max(furthest, valueAt(m.Data.Progress, i).Index)

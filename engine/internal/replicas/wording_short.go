@@ -1,7 +1,5 @@
 package replicas
 
-import "strconv"
-
 // ShortSign returns [Column.Sign] in at most about ten letters.
 func (c Column) ShortSign() string {
 	switch c.Relation {
@@ -15,7 +13,7 @@ func (c Column) ShortSign() string {
 		return "= same"
 	case Lags:
 		if len(c.names) > 1 {
-			return strconv.Itoa(len(c.names)) + " lag"
+			return "some lag" // a number would read as a distance
 		}
 		return c.names[0] + " lags"
 	case Damaged:

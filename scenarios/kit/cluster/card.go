@@ -3,6 +3,7 @@ package cluster
 import (
 	"cmp"
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -32,6 +33,7 @@ type Collection interface {
 	texts() []string
 	pageTexts() []string
 	capacity() int
+	counts() []int
 }
 
 // Role shows a word beside the component's name, such as "FOLLOWER". It stands out if leads is true.
@@ -49,7 +51,7 @@ func (c *Card) Value(key, title string, value any) *Place {
 	if _, isBool := value.(bool); c.isDrawn && !isBool {
 		text = pageText(value)
 	}
-	return c.addPlace(scene.ValuePlace(title, scene.Item{Text: text, Cells: cells}))
+	return c.addPlace(scene.ValuePlace(title, scene.Item{Text: text, Cells: cells}), value)
 }
 
 // Slots shows a list or a set as a row of boxes, as many as it has room for. Each box is a cell,
@@ -74,7 +76,7 @@ func (c *Card) Slots(key, title string, items Collection, look scene.Look) *Plac
 		table.Cells = append(table.Cells, kit.Cell(fmt.Sprint(i), fmt.Sprint(lowerFirst(title), " ", i), value))
 	}
 	c.tables = append(c.tables, table)
-	return c.addPlace(place)
+	return c.addPlace(place, items)
 }
 
 // Blame marks a cell of this component as the cause, for as long as a rule is broken. Call it only
@@ -99,9 +101,9 @@ func (c *Card) addCell(key, title string, value any) []string {
 	return []string{c.node.Key + "/" + key}
 }
 
-func (c *Card) addPlace(place scene.Place) *Place {
+func (c *Card) addPlace(place scene.Place, value any) *Place {
 	place.Essential = true
-	c.places = append(c.places, &Place{c, place})
+	c.places = append(c.places, &Place{c, place, value})
 	return c.places[len(c.places)-1]
 }
 
@@ -117,6 +119,7 @@ func lowerFirst(title string) string {
 type Place struct {
 	card  *Card
 	place scene.Place
+	value any // what it shows
 }
 
 // Mark shows an index under slots, as a pointer behind the first n of them. It is a cell, too.
@@ -144,11 +147,19 @@ func (p *Place) Numbered(word string) *Place {
 }
 
 // Holds says how the replicas are compared in the place, so that pages tell lag from divergence. By
-// default, the content is what its items show.
+// default, the content is what its items show, and counters count by their value. A place or an index
+// is volatile if [Spec.Survives] wipes it in a sample of runs.
 func (p *Place) Holds(data scene.Data) *Place {
 	if data.Content == nil && data.Kind != scene.Counters {
 		data.Content = scene.Contents(p.place.Items)
 	}
+	if data.Counts == nil && data.Kind == scene.Counters {
+		data.Counts = countsOf(reflect.ValueOf(p.value))
+		if items, ok := p.value.(Collection); ok {
+			data.Counts = items.counts()
+		}
+	}
+	data.Progress = slices.Clone(data.Progress) // markWiped changes it
 	p.place.Data = &data
 	return p
 }

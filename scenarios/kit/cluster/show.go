@@ -18,13 +18,13 @@ func (c *builder[N, M, G]) buildCards(s *State[N, M, G], isDrawn bool) []*Card {
 		cards = append(cards, card)
 	}
 	for i := range s.size {
-		card := &Card{node: scene.Node{Key: c.Nodes[i].Name}, isDrawn: isDrawn}
-		c.Show(c.newTurn(s, engine.At{i}, nil), card)
+		card := c.showNode(s, i, isDrawn)
 		if c.budgets.has(crashes) {
 			card.addCell("running", "running", !s.down[i])
 		}
-		if s.down[i] {
+		if s.down[i] && isDrawn {
 			card.node.Condition = scene.Crashed
+			card.markWiped(c.crashEffects())
 		}
 		if c.Receive != nil {
 			c.showInbox(s, i, card)
@@ -32,6 +32,13 @@ func (c *builder[N, M, G]) buildCards(s *State[N, M, G], isDrawn bool) []*Card {
 		cards = append(cards, card)
 	}
 	return cards
+}
+
+// showNode returns what Show declares for a node.
+func (c *builder[N, M, G]) showNode(s *State[N, M, G], i int8, isDrawn bool) *Card {
+	card := &Card{node: scene.Node{Key: c.Nodes[i].Name}, isDrawn: isDrawn}
+	c.Show(c.newTurn(s, engine.At{i}, nil), card)
+	return card
 }
 
 // showInbox shows the messages that are on their way to a node. Each slides out of its sender.
@@ -55,7 +62,7 @@ func (c *builder[N, M, G]) showInbox(s *State[N, M, G], to int8, card *Card) {
 		inbox.Items, texts = append(inbox.Items, item), append(texts, text)
 	}
 	inbox.Cells = card.addCell("inbox", inbox.Title, cmp.Or(strings.Join(texts, " / "), engine.Empty))
-	card.addPlace(inbox)
+	card.addPlace(inbox, nil)
 }
 
 func (c *builder[N, M, G]) buildView(s *State[N, M, G], _ engine.Tallies) (v engine.View) {

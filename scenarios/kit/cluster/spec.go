@@ -37,7 +37,7 @@ type Spec[N, M, G comparable] struct {
 	Connections bool
 
 	Rules   []engine.Property[State[N, M, G]]
-	Differs func(*State[N, M, G]) engine.Reason // see [engine.Model]
+	Differs func(*State[N, M, G]) engine.Reason // see [engine.Model]; optional if Show calls [Place.Holds]
 	Names   engine.Names                        // for the numbers in reasons and in [Turn.Say]
 
 	// Show declares what a node shows, and Outside what the other components do.
@@ -109,6 +109,10 @@ func (spec Spec[N, M, G]) Model(u engine.Setup) engine.Model[State[N, M, G]] {
 	}
 	start := c.initialState()
 	c.receivers = sync.OnceValue(func() [MaxNodes]bool { return c.findReceivers(start) })
+	c.crashEffects = sync.OnceValue(func() crashEffects { return c.findCrashEffects(start) })
+	if spec.Differs == nil && c.holdsData(start) {
+		spec.Differs = c.comparePlaces
+	}
 	return engine.Model[State[N, M, G]]{
 		Init: start, InFlight: c.initialTransits, Actions: c.actions, Properties: spec.Rules, Differs: spec.Differs, Names: spec.Names, View: c.buildView, Scene: c.drawScene,
 		Timeline: spec.Timeline, Filter: engine.Filter[State[N, M, G]]{Facts: c.filterFacts, Needs: c.factsNeededBy}, Components: c.components(),
@@ -132,7 +136,8 @@ type builder[N, M, G comparable] struct {
 	actions []engine.Action[State[N, M, G]]
 	needs   map[string]func(engine.At) engine.Facts // by action
 
-	receivers func() [MaxNodes]bool // see findReceivers
+	receivers    func() [MaxNodes]bool // see findReceivers
+	crashEffects func() crashEffects
 }
 
 // specMistakes lists what is wrong with the Spec.

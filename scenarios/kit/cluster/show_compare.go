@@ -1,0 +1,75 @@
+package cluster
+
+import (
+	"reflect"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/scene"
+)
+
+// countsOf returns the integers that a value consists of, or nil if it has anything else.
+func countsOf(v reflect.Value) (counts []int) {
+	switch {
+	case v.CanInt():
+		return []int{int(v.Int())}
+	case v.CanUint():
+		return []int{int(v.Uint())}
+	case v.Kind() == reflect.Array || v.Kind() == reflect.Slice:
+		for i := range v.Len() {
+			counts = append(counts, countsOf(v.Index(i))...)
+		}
+	}
+	return counts
+}
+
+func (l List[T, A]) counts() []int { return countsOf(reflect.ValueOf(l.items)) }
+func (s Set[T, A]) counts() []int  { return s.members.counts() }
+
+func (p *Place) isCompared() bool { return p.place.Essential || p.place.Data != nil }
+
+// content returns what the place holds, or else what it shows.
+func (p *Place) content() []string {
+	if data := p.place.Data; data != nil && data.Content != nil {
+		return data.Content
+	}
+	return scene.Contents(p.place.Items)
+}
+
+func (p *Place) holdsSameAs(other *Place) bool {
+	if a, b := p.place.Data, other.place.Data; a != nil && b != nil && a.Counts != nil {
+		return slices.Equal(a.Counts, b.Counts)
+	}
+	return slices.Equal(p.content(), other.content())
+}
+
+// holdsData reports whether Show calls [Place.Holds].
+func (c *builder[N, M, G]) holdsData(s State[N, M, G]) (holds bool) {
+	_ = engine.Contain(func() { // the view reports a panic
+		for i := range s.size {
+			holds = holds || slices.ContainsFunc(c.showNode(&s, i, false).places, func(p *Place) bool { return p.place.Data != nil })
+		}
+	})
+	return holds
+}
+
+// comparePlaces is the default of [Spec.Differs].
+func (c *builder[N, M, G]) comparePlaces(s *State[N, M, G]) engine.Reason {
+	firsts := map[string]*Place{} // by title
+	for i := range s.size {
+		card := c.showNode(s, i, false)
+		if s.down[i] {
+			card.markWiped(c.crashEffects())
+		}
+		for _, p := range card.places {
+			switch data, first := p.place.Data, firsts[p.place.Title]; {
+			case !p.isCompared() || data != nil && (data.Unknown || data.Volatile && s.down[i]):
+			case first == nil:
+				firsts[p.place.Title] = p
+			case !p.holdsSameAs(first):
+				return engine.Because(first.card.node.Key + " and " + card.node.Key + " hold different data")
+			}
+		}
+	}
+	return engine.Reason{}
+}

@@ -1,0 +1,98 @@
+package cluster
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/scene"
+)
+
+// A crashEffect is what Survives has been seen to do to a place, or to one of its indexes.
+type crashEffect struct {
+	changes  bool // a crash has changed it
+	survives bool // a crash has left something of it
+}
+
+// A part is a place, by its title, or with index > 0 one of its [scene.Data.Progress].
+type part struct {
+	title string
+	index int
+}
+
+// crashEffects tells memory from what survives a crash, wholly or in part.
+type crashEffects map[part]crashEffect
+
+func (all crashEffects) note(p part, changes, survives bool) {
+	all[p] = crashEffect{all[p].changes || changes, all[p].survives || survives}
+}
+
+func (all crashEffects) wipes(p part) bool { return all[p].changes && !all[p].survives }
+
+// notePlace compares a place before and after a crash. A log that only loses its end survives, and
+// so does whatever the author has drawn on disk.
+func (all crashEffects) notePlace(before, after *Place) {
+	changes, title := !before.holdsSameAs(after), after.place.Title
+	if was, is := before.place.Data, after.place.Data; was != nil && is != nil {
+		changes = changes || is.Kind == scene.Store && was.Position != is.Position
+		for i := range min(len(was.Progress), len(is.Progress)) {
+			all.note(part{title, i + 1}, was.Progress[i].Index != is.Progress[i].Index, is.Progress[i].Index > 0)
+		}
+	}
+	isOnDisk := slices.ContainsFunc(before.place.Items, func(item scene.Item) bool { return item.Look == scene.Disk })
+	keepsItems := after.place.Shape != scene.Value && slices.ContainsFunc(after.place.Items, func(item scene.Item) bool { return item.Look != scene.Absent })
+	all.note(part{title: title}, changes, isOnDisk || keepsItems)
+}
+
+// findCrashEffects tries Survives on the nodes of a fixed sample of runs. The state of a crashed node
+// alone cannot tell a wiped value from one that was zero anyway.
+func (c *builder[N, M, G]) findCrashEffects(start State[N, M, G]) crashEffects {
+	const runs, maxEvents = 50, 80
+	effects, tried, pick := crashEffects{}, map[N]bool{}, uint32(0)
+	for range runs {
+		_ = engine.Contain(func() { // a search reports a panic
+			for n, next := 0, []State[N, M, G]{start}; n <= maxEvents && len(next) > 0; n++ {
+				pick = pick*1664525 + 1013904223 // a linear congruential generator
+				s := next[int(pick>>16)%len(next)]
+				for i := range s.size {
+					if !s.down[i] && !tried[s.nodes[i]] {
+						tried[s.nodes[i]] = true
+						c.tryCrash(s, i, effects)
+					}
+				}
+				next = c.successors(s)
+			}
+		})
+	}
+	return effects
+}
+
+func (c *builder[N, M, G]) tryCrash(s State[N, M, G], i int8, effects crashEffects) {
+	before := c.showNode(&s, i, false)
+	s.nodes[i], s.down[i] = c.Survives(s.nodes[i]), true
+	for n, after := range c.showNode(&s, i, false).places {
+		effects.notePlace(before.places[n], after)
+	}
+}
+
+// markWiped takes the memory of a crashed node out of the comparison, and draws its zeros as empty.
+func (c *Card) markWiped(effects crashEffects) {
+	for _, p := range c.places {
+		place := &p.place
+		for i := 0; place.Data != nil && i < len(place.Data.Progress); i++ {
+			if effects.wipes(part{place.Title, i + 1}) {
+				place.Data.Progress[i].Volatile = true
+			}
+		}
+		if !p.isCompared() || !effects.wipes(part{title: place.Title}) {
+			continue
+		}
+		if place.Data == nil {
+			place.Data = &scene.Data{}
+		}
+		place.Data.Volatile = true
+		if place.Shape == scene.Value && place.Items[0].Text == "0" {
+			item := &place.Items[0]
+			item.Text, item.Look, item.Cells = engine.Empty, scene.Absent, append(item.Cells, c.node.Key+"/running")
+		}
+	}
+}

@@ -2,6 +2,7 @@ package engine
 
 // Ending declares how the runs of one setup are judged and described. Package analysis reads it.
 // Every field is optional, and every function that returns text may return "" to get the default.
+// A panic of a function is reported as an error of the model, and the run gets no ✓.
 //
 // A clause has no full stop, and begins in lower case unless it begins with a name like SCM.
 // As in the names of the fields, a rule is a property, harm is a failure, and a budget is a bound.
@@ -18,7 +19,8 @@ type Ending struct {
 	// there.
 	UsedUp func(State) string
 	// Spent returns a plural, such as "crashes", if that budget of the model alone keeps an event
-	// from happening in a state. Safety that rests on it gets no ✓.
+	// from happening in a state. Safety that rests on it gets no ✓. If it is nil, the faults of
+	// package cluster count, wherever more of them could lead to a failure.
 	Spent func(State) string
 	// Halted returns a clause, such as "every OM is down", if a fault or a budget has left a state
 	// with all replicas down, or without a leader that it needs. A run that ends there gets no ✓.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/explore"
 )
 
 // haltedAt tells whether a fault or a bound has halted the system at a step.
@@ -24,6 +25,32 @@ func (d *declarations) limitsAfter(w *walker, from move) (spent, halted conditio
 		spent = d.spentBounds(path[i].state)
 	}
 	return spent, d.halt(path[len(path)-1].state)
+}
+
+// A refundable state counts the faults of its run, as that of package cluster does.
+type refundable interface {
+	Refund() (state engine.State, bounds string)
+}
+
+// boundsBehindSafety tells whether it may rest on bounds that no failure can follow a node. Unless the
+// scenario declares Spent, it does if a search that gets the run's faults back cannot rule a failure out.
+func (s *search) boundsBehindSafety(f *Forecast, safe node, wantsWidest bool) condition {
+	counted, ok := safe.state.(refundable)
+	if !ok || f.declared.Spent != nil {
+		return f.boundsSpentAhead(s.walker, safe.state, wantsWidest)
+	}
+	refunded, bounds := counted.Refund()
+	if bounds == "" {
+		return condition{}
+	}
+	staysSafe := resultOrZero(func() bool { // beyond its bounds, a model may overflow
+		found, err := explore.FindHarm(s.ctx, f.Trace.Machine, s.newHarmQuery(node{refunded, safe.met}, 0))
+		return err == nil && found.IsSafe
+	})
+	if staysSafe {
+		return condition{}
+	}
+	return stated(bounds)
 }
 
 // boundsSpentAhead tells whether bounds refuse an event in one of the first maxBudgetStates states

@@ -14,6 +14,7 @@ import (
 // text. They are turned into typed results here, so that no other code decides by a sentence.
 type declarations struct {
 	declared engine.Ending
+	panics   *panicLog
 	rules    []engine.Verdict // at the initial state
 	roles    []ruleRole       // in the same order
 
@@ -28,14 +29,16 @@ func (d *declarations) wording() *wording {
 }
 
 func newDeclarations(setup engine.Setup, rules []engine.Verdict) declarations {
-	d := declarations{declared: callDeclared(setup.Scenario().Ending, setup), rules: rules}
+	d := declarations{panics: &panicLog{scenario: setup.Scenario().ID}, rules: rules}
+	d.declared = d.panics.watchEnding(setup)
 	for _, v := range rules {
 		d.roles = append(d.roles, d.classifyRule(v))
 	}
 	return d
 }
 
-// callDeclared returns callback(arg), or the zero value if callback is nil or panics.
+// callDeclared returns callback(arg), or the zero value if callback is nil or panics. The
+// functions of an ending record their own panics: see [Account.Failure].
 func callDeclared[A, R any](callback func(A) R, arg A) (result R) {
 	if callback != nil {
 		_ = engine.Contain(func() { result = callback(arg) })

@@ -100,7 +100,7 @@ func (f *Forecast) concludeWithoutFailure(other *Forecast) (Conclusion, Sign) {
 	}
 	at.Rule = other.mainBrokenRule()
 	instead := cmp.Or(callDeclared(f.declared.Well, at), f.ruleHoldsText(at.Rule))
-	if callDeclared(f.declared.IsInconclusive, at) {
+	if isInconclusive := callDeclared(f.declared.IsInconclusive, at); isInconclusive || f.hasPanicked() || other.hasPanicked() {
 		return Conclusion{Kind: RunPasses, Detail: instead}, NoSign
 	}
 	return Conclusion{Kind: RunAvoidsBug, Detail: instead}, Good

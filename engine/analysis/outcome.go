@@ -105,6 +105,7 @@ func Predict(replay Replayer, setup engine.Setup, schedule engine.Schedule) *For
 	f.markReplicasAgreeAgain()
 	f.compareReplicas = sync.OnceValue(func() *replicas.Run { return replicas.OfTrace(setup.Scenario(), f.Trace) })
 	f.setEndOutcome()
+	f.tryDeclarations()
 	f.IsPending = f.Marks.Harm > 0 || slices.ContainsFunc(f.steps, func(s stepState) bool { return !s.isOutcomeFinal() })
 	return f
 }
@@ -302,7 +303,7 @@ func (f *Forecast) Sign(step int) Sign {
 		return Bad
 	case outcome == Dormant:
 		return Warning
-	case outcome == Well && step > 0 && step == f.Trace.Len() && f.endsAlive() && f.Setup.Rejected() == "":
+	case outcome == Well && step > 0 && step == f.Trace.Len() && f.endsAlive() && f.Setup.Rejected() == "" && !f.hasPanicked():
 		return Good
 	}
 	return NoSign

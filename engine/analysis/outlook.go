@@ -26,7 +26,7 @@ type Outlook struct {
 	IsPending bool // the source has declined the search, so Harm is still unknown
 	Sign      Sign
 	Text      string          // without a full stop; empty if harm is done
-	Failure   *engine.Failure // set if a failure of the model ended the search
+	Failure   *engine.Failure // set if a failure of the model ended the search, or else to [Account.Failure]
 	// Spent names the budget of the model, such as "crashes", on which it rests that harm is
 	// impossible. It is "" if the version is safe in the whole setup.
 	Spent      string
@@ -79,6 +79,12 @@ func (a *Account) Outlook() *Outlook {
 		a.outlook = a.findOutlook()
 		a.isPending = a.isPending || a.outlook.IsPending
 	}
+	if failure := a.Failure(); failure != nil && a.outlook.Failure == nil {
+		if a.outlook.Harm == HarmImpossible {
+			a.outlook = Outlook{Harm: HarmUnknown}.worded(Conclusion{Kind: SearchIncomplete, Detail: sayModelHasError})
+		}
+		a.outlook.Failure, a.outlook.Labels = failure, nil
+	}
 	return a.outlook
 }
 
@@ -93,6 +99,9 @@ func (a *Account) findOutlook() *Outlook {
 	f := a.Forecast
 	own := f.ownPathToHarm(step)
 	seen := a.source.LookAhead(f.outlookQueryAt(step, own.events != nil && f.Marks.Harm <= f.Own))
+	if seen != nil && seen.panicked != nil {
+		f.panics.first.CompareAndSwap(nil, seen.panicked)
+	}
 	switch {
 	case seen == nil:
 		return pendingOutlook()

@@ -18,8 +18,7 @@ const maxLabelWords = 3
 type Run struct{ Setup, Events string }
 
 // EndingFaults returns what is wrong with Scenario.Ending: rules that no setup has, and functions that
-// panic on a preset or on one of more runs, with or without the patch. Pages hide such a panic behind
-// plainer words.
+// panic on a preset or on one of more runs, with or without the patch.
 func EndingFaults(s *engine.Scenario, more []Run) []string {
 	if s.Ending == nil {
 		return nil

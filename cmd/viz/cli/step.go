@@ -56,6 +56,9 @@ func (p *program) stepCommand() *cobra.Command {
 				r.liveness = findLivenessResult(at.Setup, search)
 			}
 			p.printResult(r)
+			if failure := r.account.Failure(); failure != nil {
+				return failure
+			}
 			first, violated := r.run.FirstViolation()
 			return exitErrorFor(violated && first.Step <= at.Step, false)
 		},

@@ -85,6 +85,10 @@ func (r *Run) Page(link string, short page.ShortForm) *Page {
 	p.Timeline.yieldsToHeadline = p.Headline.sequel.link.IsSet()
 	p.Timeline.listsBranches = p.Bar.runName != ""
 	p.Notices = append(p.Notices, p.historyNotices()...)
+	if r.account != nil && r.account.Failure() != nil {
+		r.onFailure(r.account.Failure())
+		p.Notices = append(p.Notices, page.Notice{Text: "The verdicts here are incomplete, because " + r.account.Failure().Error() + "."})
+	}
 	return p
 }
 

@@ -1,0 +1,104 @@
+package analysis
+
+import (
+	"cmp"
+	"slices"
+	"sync/atomic"
+
+	"interleave/engine"
+)
+
+const sayModelHasError = "The model has an error"
+
+// Failure returns a panic of the scenario's [engine.Ending] in what has been asked so far about this
+// run in any version, or nil. Defaults stand in for the function, and the run gets no ✓.
+func (a *Account) Failure() *engine.Failure {
+	for _, other := range a.accounts {
+		if f := other.Forecast; f != nil && f.hasPanicked() {
+			return f.panics.first.Load()
+		}
+	}
+	return nil
+}
+
+// A panicLog holds the first panic of a scenario's declarations. All copies of a forecast share it.
+type panicLog struct {
+	scenario string
+	first    atomic.Pointer[engine.Failure]
+}
+
+func (d *declarations) hasPanicked() bool { return d.panics != nil && d.panics.first.Load() != nil }
+
+// recordAndRepanic must be deferred around a call of the named declaration.
+func (l *panicLog) recordAndRepanic(name string) {
+	if f := engine.Failed(recover()); f != nil {
+		f.What = cmp.Or(f.What, name)
+		l.first.CompareAndSwap(nil, new(*f.In(l.scenario)))
+		panic(f)
+	}
+}
+
+// watch replaces a callback with one that also records its panic.
+func watch[A, R any](l *panicLog, name string, callback *func(A) R) {
+	if call := *callback; call != nil {
+		*callback = func(arg A) R {
+			defer l.recordAndRepanic(name)
+			return call(arg)
+		}
+	}
+}
+
+// watchEnding returns what a setup declares, with functions that record their panics.
+func (l *panicLog) watchEnding(setup engine.Setup) engine.Ending {
+	declare := setup.Scenario().Ending
+	watch(l, "Scenario.Ending", &declare)
+	e := callDeclared(declare, setup)
+	watch(l, "Ending.IsRestored", &e.IsRestored)
+	watch(l, "Ending.UsedUp", &e.UsedUp)
+	watch(l, "Ending.Spent", &e.Spent)
+	watch(l, "Ending.Halted", &e.Halted)
+	watch(l, "Ending.Stalled", &e.Stalled)
+	watch(l, "Ending.IsOtherProblem", &e.IsOtherProblem)
+	watch(l, "Ending.IsInconclusive", &e.IsInconclusive)
+	watch(l, "Ending.RightlyDiffers", &e.RightlyDiffers)
+	watch(l, "Ending.IsRestingPlace", &e.IsRestingPlace)
+	watch(l, "Ending.Well", &e.Well)
+	watch(l, "Ending.Healed", &e.Healed)
+	watch(l, "Ending.Instead", &e.Instead)
+	watch(l, "Ending.Attempt", &e.Attempt)
+	watch(l, "Ending.Limit", &e.Limit)
+	watch(l, "Ending.Synopsis", &e.Synopsis)
+	if acts := e.Acts; acts != nil {
+		e.Acts = func(at engine.Moment, shipped engine.Trace) string {
+			defer l.recordAndRepanic("Ending.Acts")
+			return acts(at, shipped)
+		}
+	}
+	e.Rules = slices.Clone(e.Rules)
+	for i := range e.Rules {
+		r := &e.Rules[i]
+		watch(l, "RuleEnding.Cause", &r.Cause)
+		watch(l, "RuleEnding.Patch", &r.Patch)
+		watch(l, "RuleEnding.Broken", &r.Broken)
+		watch(l, "RuleEnding.Threat", &r.Threat)
+		watch(l, "RuleEnding.Held", &r.Held)
+		watch(l, "RuleEnding.Effect", &r.Effect)
+	}
+	return e
+}
+
+// tryDeclarations calls those on which a ✓ rests, and a draft's explanations too, so that their
+// panics are known before the first sign is given.
+func (f *Forecast) tryDeclarations() {
+	for _, callback := range []func(engine.State) string{f.declared.Spent, f.declared.Halted, f.declared.Stalled} {
+		callDeclared(callback, f.Trace.Steps[f.Trace.Len()].State)
+	}
+	if f.Setup.Scenario().Draft {
+		for _, r := range f.declared.Rules {
+			callDeclared(f.Why, r.Name)
+		}
+		if harm := f.Marks.Harm; harm >= 0 {
+			callDeclared(f.declared.Synopsis, f.momentAt(harm, harm))
+		}
+	}
+}

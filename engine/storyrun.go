@@ -33,7 +33,8 @@ type Scene struct {
 //	can EVENT…                prints whether these can happen, and why not
 //	log [COMPONENT]           prints the log lines of the current step
 //
-// "at K" goes to a step of the run, ahead or back, and prints that one only.
+// "at K" goes to a step of the run, ahead or back, and prints that one only. In WORDS, "patched" and
+// "shipped" also stand for the version that a component has in those setups: om2=patched.
 func (s *Scenario) Play(story Story) ([]Scene, error) {
 	var r storyRunner
 	r.startRun(s, s.Default(), nil)
@@ -84,12 +85,32 @@ func (r *storyRunner) currentScene(lines []string) Scene {
 }
 
 func (r *storyRunner) startSetup(words []string) ([]string, error) {
-	setup, err := r.scenario.Setup(strings.Join(words, " "))
+	setup, err := r.scenario.Setup(r.resolveRoles(words))
 	if err != nil {
 		return nil, err
 	}
 	r.startRun(r.scenario, setup, nil)
 	return r.nonDefaultChoiceLines(), nil
+}
+
+// resolveRoles joins the words of a setup, and turns one such as "om2=patched" into "om2=wait".
+func (r *storyRunner) resolveRoles(words []string) string {
+	s := r.scenario
+	words = strings.Fields(strings.ReplaceAll(strings.Join(words, " "), ",", " "))
+	for i, word := range words {
+		key, role, _ := strings.Cut(word, "=")
+		named, ok := s.Named(role)
+		if !ok || role != string(SetupPatched) && role != string(SetupShipped) {
+			continue
+		}
+		if found, err := s.matchingSwitches(key, named); err == nil {
+			sw := s.Choosable()[found[0]]
+			if _, isChoice := sw.choiceIndex(role); sw.Version && !isChoice && (sw.Absent == nil || sw.Absent(named) == "") {
+				words[i] = key + "=" + named.Get(sw.Key)
+			}
+		}
+	}
+	return strings.Join(words, " ")
 }
 
 // nonDefaultChoiceLines returns a line with the choices that differ from the default setup, or nil.
@@ -146,6 +167,8 @@ func (r *storyRunner) runToStep(args []string, verbose bool) ([]string, error) {
 	}
 	k, err := strconv.Atoi(strings.Join(args[1:], " "))
 	switch {
+	case err == nil && args[0] == "to" && k == r.trace.Len():
+		return nil, nil
 	case err == nil && args[0] == "to":
 		return r.advanceTo(k, verbose)
 	case err == nil && args[0] == "at":
@@ -189,7 +212,7 @@ func (r *storyRunner) takeStep(e Event, verbose bool) []string {
 // replayWithSetup runs the story command "under". It changes the setup by the given words, such as
 // "om2=wait", replays the steps so far, and returns lines on how the run now differs.
 func (r *storyRunner) replayWithSetup(words []string) ([]string, error) {
-	setup, err := r.setup.Read(strings.Join(words, " "))
+	setup, err := r.setup.Read(r.resolveRoles(words))
 	if err != nil {
 		return nil, err
 	}

@@ -183,7 +183,7 @@ func (l *linter) checkChapter(c walk.Chapter) {
 		turn, prompt.Text = "question", c.Ask.Text
 		l.checkNarration(prompt, before)
 	}
-	l.checkPart(c.Before, before, "write above the "+turn+" what the reader sees")
+	l.checkPart(c.Before, before, "") // the question or the move may say it all
 	after := before.mergedWith(newStageVocabulary(c.Shown))
 	l.checkPart(c.Shown, after, "write below the command that follows the "+turn+" what happens, and why")
 	if c.Ask != nil {
@@ -191,9 +191,9 @@ func (l *linter) checkChapter(c walk.Chapter) {
 	}
 }
 
-// checkPart reports the faults of a state and its text.
+// checkPart reports the faults of a state and its text. If it needs a text, missing asks for one.
 func (l *linter) checkPart(p walk.Part, on stageVocabulary, missing string) {
-	if strings.TrimSpace(p.Text) == "" {
+	if missing != "" && strings.TrimSpace(p.Text) == "" {
 		l.addFault("", "a text is missing: %s", missing)
 		return
 	}

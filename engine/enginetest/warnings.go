@@ -13,7 +13,7 @@ func lintWarnings(folder fs.FS, s *engine.Scenario) []string {
 	var warnings []string
 	_ = engine.Contain(func() { warnings = append(s.Oversights(), untriedActionWarnings(s)...) }) // the other checks report a panic
 	for _, name := range unembeddedFiles(folder, s) {
-		warnings = append(warnings, "The program does not have "+name+": embed it with //go:embed *.txt stories, and pass those files to kit.Report.")
+		warnings = append(warnings, "The program does not have "+name+": name it after //go:embed, and pass those files to kit.Report.")
 	}
 	return warnings
 }

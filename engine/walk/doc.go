@@ -16,8 +16,8 @@
 //
 //	> show m1/disk-index
 //
-// "run" continues the previous chapter's run. "show" highlights the places that display its cells,
-// on every replica. Without it, nothing is dimmed.
+// A chapter starts where the previous one ended, and "run" continues from there. "show" highlights
+// the places that display its cells, on every replica. Without it, nothing is dimmed.
 //
 // {{chapter NAME}} gives the chapter's name in links. These options may follow it:
 //
@@ -72,7 +72,7 @@
 //
 //	! Switch on the patch of {{m2}}.
 //
-//	> under m2=v3-5-3
+//	> under m2=patched
 //
 // A chapter has at most one move and one question. With both, write the "!" line first: the reader
 // guesses, and then moves to find out.

@@ -82,10 +82,10 @@ func (r reader) readChapter(from, to int) (c Chapter, err error) {
 		}
 		err = r.readIntroducedAndOmitted(&c.Shown, from, to)
 		return c, errors.Join(err, r.checkPlaceholders(c.Shown, from, to, c.Shown.Text))
-	case turn == 0 && r.blocks[from].Ask != "":
+	case from+turn == 0 && r.blocks[from].Ask != "":
 		return c, r.errorAtLine(from, from+1, "", errors.New("write a command above the question that leads to the state beside it, like \"> preset report at 3\""))
-	case turn == 0:
-		return c, r.errorAtLine(from, from+1, movePrefix, errors.New("write a command above the move that leads to the state before it, like \"> run to 14\""))
+	case from+turn == 0: // any later chapter starts where the last one ended
+		return c, r.errorAtLine(from, from+1, movePrefix, errors.New("write a command above the move that leads to the state before it, like \"> preset report at 3\""))
 	}
 	turn += from
 	if i := slices.IndexFunc(r.blocks[turn+1:to], waitsForReader); i >= 0 {

@@ -1,6 +1,7 @@
 package walk
 
 import (
+	"errors"
 	"fmt"
 	"io/fs"
 	"strings"
@@ -148,7 +149,7 @@ func parseStoryFile(s *engine.Scenario, file string) (r reader, title string, er
 }
 
 // Read plays the walkthrough of a scenario and computes what its questions
-// offer. That takes some hundred replays: a server does it once.
+// offer. That takes some hundred replays: a server does it once. The error has a line for each mistake.
 func Read(s *engine.Scenario) (*Walk, error) { return readAndPlay(s, walkFile) }
 
 func readAndPlay(s *engine.Scenario, file string) (*Walk, error) {
@@ -159,22 +160,21 @@ func readAndPlay(s *engine.Scenario, file string) (*Walk, error) {
 	if _, err := r.readLessonNumber(); err != nil {
 		return nil, err
 	}
-	if r.scenes, err = s.Play(r.story); err != nil {
-		return nil, err
-	}
+	r.scenes, err = s.Play(r.story) // the chapters before a command that fails are still read
 	w := &Walk{Title: title, IsPrimer: file == primerFile}
-	for from := 0; from < len(r.blocks); {
-		to := r.nextChapterStart(from)
+	var mistakes []error
+	for from, to := 0, r.nextChapterStart(0); from < to && to <= len(r.scenes); from, to = to, r.nextChapterStart(to) {
 		c, err := r.readChapter(from, to)
-		if err != nil {
-			return nil, err
-		}
 		c.N = len(w.Chapters) + 1
 		w.Chapters = append(w.Chapters, c)
-		if err := checkLastChapterIsUnique(w.Chapters); err != nil {
-			return nil, r.errorAtLine(from, to, heading, err)
+		if err != nil {
+			mistakes = append(mistakes, err)
+		} else if err := checkLastChapterIsUnique(w.Chapters); err != nil {
+			mistakes = append(mistakes, r.errorAtLine(from, to, heading, err))
 		}
-		from = to
+	}
+	if err := errors.Join(append(mistakes, err)...); err != nil {
+		return nil, err
 	}
 	w.hideUntilIntroduced()
 	return w, nil

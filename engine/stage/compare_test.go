@@ -4,14 +4,51 @@ import (
 	"slices"
 	"testing"
 
+	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/stage"
-	"interleave/scenarios/skeleton"
+	"interleave/scenarios/kit"
+	"interleave/scenarios/kit/cluster"
 )
 
+// modelWithoutData has two nodes that count to 2. Unpatched, the second one overshoots.
+func modelWithoutData() *engine.Scenario {
+	type (
+		state = cluster.State[int8, bool, bool]
+		turn  = cluster.Turn[int8, bool, bool]
+	)
+	const events = "c1.c1.c2.c2"
+	nodes := kit.Replicas("n", 2)
+	build := func(setup engine.Setup) engine.Machine {
+		return cluster.Spec[int8, bool, bool]{
+			Nodes: nodes,
+			Steps: []cluster.Step[int8, bool, bool]{{
+				Name: "count", Key: "c", Fair: true,
+				Unless: func(t turn) string { return kit.Only(*t.Me >= 2, "it is done") },
+				Do: func(t turn) {
+					if *t.Me++; *t.Me == 2 && setup.Is(t.Name(), "shipped") {
+						*t.Me += t.I
+					}
+				},
+			}},
+			Rules: []engine.Property[state]{engine.Always("two", "Nobody passes 2", func(s *state) engine.Reason {
+				return kit.Require(*s.Node(1) <= 2, "n2 has passed 2 @ n2/count")
+			})},
+			Show:    func(t turn, c *cluster.Card) { c.Value("count", "Count", *t.Me) },
+			Differs: func(s *state) engine.Reason { return kit.Require(*s.Node(0) == *s.Node(1), "the counts differ") },
+		}.Compile(setup)
+	}
+	return kit.Ready(engine.Scenario{
+		ID: "count", Issue: "count", Title: "Count", Draft: true, Build: build,
+		Switches: kit.Versions(nodes, engine.Option{Key: "shipped"}, engine.Option{Key: "patched"}),
+		Setups:   []engine.NamedSetup{{Name: "shipped"}, {Name: "patched", Set: "n*=patched"}},
+		Presets:  []engine.Preset{{Name: "report", Events: events}, {Name: "patched", Setup: "patched", Events: events}},
+	})
+}
+
 func TestModelWithoutData(t *testing.T) {
-	s := skeleton.Scenario()
+	s := modelWithoutData()
 	for _, c := range []struct {
 		preset     string
 		step       int

@@ -13,11 +13,12 @@ const (
 )
 
 // showReplica declares what a node shows. Each call makes a cell, such as "n1/must-answer" or
-// "n1/disk/0", and its place on the stage. Make the same calls in every state.
+// "n1/disk/0", and its place on the stage. Make the same calls in every state. With Holds, the page
+// tells a replica that lags from one that has diverged.
 func showReplica(t turn, c *cluster.Card) {
 	c.Role([]string{"PRIMARY", "BACKUP"}[t.I], t.I == primary)
 	c.Slots("buffer", "Buffer", t.Me.buffer, scene.Memory).Term("Buffer").Span(3).Flows()
-	c.Slots("disk", "Disk", t.Me.disk, scene.Disk).Span(3)
+	c.Slots("disk", "Disk", t.Me.disk, scene.Disk).Span(3).Holds(scene.Data{Kind: scene.Entries})
 	c.Value("must-answer", "Must acknowledge", t.Me.mustAnswer).Term("Acknowledgement").Minor()
 }
 

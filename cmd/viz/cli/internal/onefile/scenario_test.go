@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"interleave/engine"
+	"interleave/engine/analysis"
 	"interleave/engine/enginetest"
 	"interleave/engine/explore"
 	"interleave/scenarios/kit"
@@ -28,8 +29,21 @@ func TestOnlyUnpatchedFails(t *testing.T) {
 	}
 }
 
+func TestReplicasDivergeOnlyUnpatched(t *testing.T) {
+	s := Scenario()
+	_, events, _ := s.Preset("report")
+	for name, want := range map[string]string{"shipped": "✕ diverged", "patched": "n2 lags"} {
+		setup, _ := s.Named(name)
+		f := analysis.Predict(nil, setup, events)
+		got := f.Replicas().At(f.Own).Among("cached-balance", []string{"n1", "n2"}).Sign()
+		if got != want || (f.Convergence() >= 0) != (name == "patched") {
+			t.Errorf("%s: the sign is %q, want %q; it converges at step %d", name, got, want, f.Convergence())
+		}
+	}
+}
+
 func TestReportRunIsFound(t *testing.T) {
-	const shortest = "w1.w1.o2-1-2.d2-1.d2-1"
+	const shortest = "p1.p1.p2.p2.a1.a1.a2.f2.x2.r2"
 	for name, c := range map[string]struct {
 		declared         engine.Preset
 		isFinished       bool
@@ -37,8 +51,7 @@ func TestReportRunIsFound(t *testing.T) {
 		warning          string
 	}{
 		"nothing declared": {headline: "agreement", events: shortest},
-		"liveness":         {declared: engine.Preset{Headline: "replicated"}, headline: "replicated", events: "*"},
-		"own events":       {declared: engine.Preset{Events: "w1"}, events: "w1"},
+		"own events":       {declared: engine.Preset{Events: "p1"}, events: "p1"},
 		"finished report":  {isFinished: true},
 		"no bug":           {declared: engine.Preset{Setup: "patched"}, warning: "no property fails"},
 		"misspelt":         {declared: engine.Preset{Headline: "agree"}, warning: `no property "agree" fails`},
@@ -48,9 +61,6 @@ func TestReportRunIsFound(t *testing.T) {
 		draft.Presets, draft.Draft = []engine.Preset{c.declared}, !c.isFinished
 		s := kit.Ready(draft)
 		got, ok := s.ReportPreset()
-		if c.events == "*" && len(s.StalePresets()) == 0 { // any run that violates the property
-			c.events = got.Events
-		}
 		if got.Headline != c.headline || got.Events != c.events || ok != (c.warning == "") || !strings.Contains(strings.Join(s.Warnings, ""), c.warning) {
 			t.Errorf("%s: the preset is %+v, with the warnings %q", name, got, s.Warnings)
 		}

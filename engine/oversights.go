@@ -8,8 +8,9 @@ import (
 )
 
 // Oversights describes what a model declares without effect, each with its remedy: a name in its
-// [Timeline] that stands for nothing, and versions without the setup "patched".
-// Neither is an error. A panic of the model is passed on.
+// [Timeline] that stands for nothing, an incomplete [Race], and versions without the setup "patched".
+// For a draft it adds the unknown names and the panics that drawing its presets and a few other runs shows.
+// None is an error. A panic of the model's rules may be passed on.
 func (s *Scenario) Oversights() (all []string) {
 	if s.FromFile() {
 		return nil
@@ -35,7 +36,18 @@ func (s *Scenario) Oversights() (all []string) {
 	if _, ok := s.Patched(); !ok && slices.ContainsFunc(s.Switches, func(sw Switch) bool { return sw.Version }) {
 		all = append(all, `No setup is called "patched", so the pages have no patch switch: give that name to the setup with the fix.`)
 	}
-	return all
+	if s.Draft {
+		all = append(all, s.runOversights(machines)...)
+	}
+	return append(all, s.raceOversights()...)
+}
+
+// describePanic returns a failure with its position in the model, if that is known.
+func describePanic(f *Failure) string {
+	if where := f.Where(); where != "" {
+		return f.Error() + " (" + where + ")"
+	}
+	return f.Error()
 }
 
 func (c *compiled[S]) timelineOversights(actions, cells []string) (all []string) {

@@ -19,6 +19,7 @@ type preparedData struct {
 	presets   map[string]parsedRun
 
 	challenges map[string]Posed
+	isListed   bool // the declared setups are valid, so "viz list" can print them
 	auditCache auditCache
 	writers    func() map[string]bool // see HasLog
 }
@@ -120,6 +121,7 @@ func (s *Scenario) prepare() error {
 		r.byName[e.Code], r.byName[string(e.Event)] = i, i
 	}
 	err := errors.Join(s.parseSetups(), s.parsePresets())
+	r.isListed = err == nil
 	if err == nil {
 		r.challenges, err = s.parseChallenges()
 	}

@@ -18,12 +18,15 @@ func (c *compiled[S]) Scene(state State, context scene.Context) (scene.Scene, bo
 }
 
 // Scene returns the drawing that the model declares for step n, or false if it declares none.
-func (t Trace) Scene(n int) (scene.Scene, bool) {
+func (t Trace) Scene(n int) (scene.Scene, bool) { return t.drawScene(n, nil) }
+
+// drawScene is Scene with a function for [scene.Context.Asked].
+func (t Trace) drawScene(n int, asked func(rule string)) (scene.Scene, bool) {
 	drawer, ok := t.Machine.(Drawer)
 	if !ok {
 		return scene.Scene{}, false
 	}
-	context := scene.Context{Tallies: t.Steps[n].Tallies, Step: n, StateAt: func(step int) any { return t.Steps[step].State }}
+	context := scene.Context{Tallies: t.Steps[n].Tallies, Step: n, Asked: asked, StateAt: func(step int) any { return t.Steps[step].State }}
 	for _, v := range t.Steps[n].Verdicts {
 		if v.Defect() {
 			context.Broken = append(context.Broken, v.Property)

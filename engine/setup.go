@@ -44,10 +44,7 @@ func (s Setup) Scenario() *Scenario { return s.scenario }
 func (s Setup) Get(key string) string {
 	i := s.scenario.switchIndex(key)
 	if i < 0 {
-		var keys []string
-		for _, sw := range s.scenario.Choosable() {
-			keys = append(keys, sw.Key)
-		}
+		keys := s.scenario.switchKeys()
 		panic(fmt.Sprintf("there is no switch or setting %s: it is one of %s%s", Quote(key), strings.Join(keys, ", "), didYouMean(key, keys)))
 	}
 	return s.scenario.Choosable()[i].Choices[s.picks[i]].Key
@@ -191,7 +188,7 @@ func (s *Scenario) matchingSwitches(key string, setup Setup) ([]int, error) {
 		if i := s.switchIndex(key); i >= 0 {
 			return []int{i}, nil
 		}
-		return nil, fmt.Errorf("%s has no switch or setting %s: viz list %s prints them", s.ID, Quote(key), s.ID)
+		return nil, fmt.Errorf("%s has no switch or setting %s: %s", s.ID, Quote(key), s.hintAtSwitches())
 	}
 	var found []int
 	for i, sw := range s.Switches {
@@ -204,9 +201,25 @@ func (s *Scenario) matchingSwitches(key string, setup Setup) ([]int, error) {
 		}
 	}
 	if found == nil {
-		return nil, fmt.Errorf("%s has no switch %s: viz list %s prints them", s.ID, Quote(key), s.ID)
+		return nil, fmt.Errorf("%s has no switch %s: %s", s.ID, Quote(key), s.hintAtSwitches())
 	}
 	return found, nil
+}
+
+func (s *Scenario) switchKeys() (keys []string) {
+	for _, sw := range s.Choosable() {
+		keys = append(keys, sw.Key)
+	}
+	return keys
+}
+
+// hintAtSwitches ends the error about an unknown key. If the scenario itself has that mistake, "viz
+// list" would only repeat it.
+func (s *Scenario) hintAtSwitches() string {
+	if s.ready != nil && !s.ready.isListed {
+		return "it has " + strings.Join(s.switchKeys(), ", ")
+	}
+	return "viz list " + s.ID + " prints them"
 }
 
 // didYouMean returns the end of an error message, such as "; did you mean reader?", with the first

@@ -33,12 +33,12 @@ func mostVariedFieldSuffix(spread engine.Spread) string {
 }
 
 // writeModelWarnings writes hints for the model's author: the state field with the most distinct
-// values, presets that no longer fit the model, and actions that never happen.
+// values, presets that no longer fit the model, actions that never happen, and oversights.
 func (c checkResult) writeModelWarnings(out *textBuilder) {
 	if text := describeMostVariedField(c.result.Widest); text != "" {
 		out.writeLine("\n", text)
 	}
-	for _, w := range slices.Concat(stalePresetWarnings(c.at.Scenario), c.unusedActionWarnings(), draftOversights(c.at.Scenario)) {
+	for _, w := range slices.Concat(stalePresetWarnings(c.at.Scenario), c.unusedActionWarnings(), c.missingFairWarnings(), draftOversights(c.at.Scenario, c.counterexamples())) {
 		out.writeEscaped("warning: ", w)
 	}
 }
@@ -61,15 +61,6 @@ func stalePresetWarnings(s *engine.Scenario) []string {
 		return nil
 	}
 	return s.StalePresets()
-}
-
-// draftOversights returns what a draft declares without effect. A model that panics has none, since
-// its search reports that.
-func draftOversights(s *engine.Scenario) (all []string) {
-	if s.Draft {
-		_ = engine.Contain(func() { all = s.Oversights() })
-	}
-	return all
 }
 
 // unusedActionWarnings returns a warning if a search of a draft has shown that some actions never
@@ -97,13 +88,20 @@ func joinWithAnd(names []string) string {
 type setupWarnings struct {
 	texts  []string
 	setups map[string][]string
+
+	counterexamples []engine.Preset // the first one of each property
 }
 
 func (w *setupWarnings) add(setup string, c checkResult) {
 	if w.setups == nil {
 		w.setups = map[string][]string{}
 	}
-	for _, text := range append(c.unusedActionWarnings(), describeMostVariedField(c.result.Widest)) {
+	for _, run := range c.counterexamples() {
+		if !slices.ContainsFunc(w.counterexamples, func(p engine.Preset) bool { return p.Name == run.Name }) {
+			w.counterexamples = append(w.counterexamples, run)
+		}
+	}
+	for _, text := range append(slices.Concat(c.unusedActionWarnings(), c.missingFairWarnings()), describeMostVariedField(c.result.Widest)) {
 		if text == "" {
 			continue
 		}
@@ -118,7 +116,7 @@ func (w *setupWarnings) add(setup string, c checkResult) {
 func (w *setupWarnings) text(s *engine.Scenario) string {
 	const maxNamed = 4
 	var out textBuilder
-	for _, text := range slices.Concat(s.Warnings, stalePresetWarnings(s), draftOversights(s)) {
+	for _, text := range slices.Concat(s.Warnings, stalePresetWarnings(s), draftOversights(s, w.counterexamples)) {
 		out.writeEscaped("warning: ", text)
 	}
 	for _, text := range w.texts {

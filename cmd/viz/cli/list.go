@@ -34,6 +34,9 @@ func (p *program) listCommand() *cobra.Command {
 					p.printText("\n")
 				}
 				p.printResult(scenarioListing{s, w, p.base.String(), len(args) == 1})
+				for _, text := range draftWalkthroughErrors(s) {
+					cmd.PrintErrln("viz: warning: " + s.ID + ": " + escapeToOneLine(text))
+				}
 			}
 			return nil
 		},

@@ -1,0 +1,102 @@
+package cli
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+	"interleave/engine/explore"
+	"interleave/engine/walk"
+)
+
+// draftOversights returns the mistakes in what a draft declares for its pages. It looks at the
+// presets, and at some more runs.
+func draftOversights(s *engine.Scenario, more []engine.Preset) (all []string) {
+	if !s.Draft {
+		return nil
+	}
+	extended := *s
+	extended.Presets = slices.Concat(s.Presets, more)
+	if ready, err := extended.Ready(); err == nil {
+		_ = engine.Contain(func() { // a search reports a panic of the rules
+			all = ready.Oversights()
+			all = append(all, endingPanics(ready)...)
+		})
+	}
+	return append(all, draftWalkthroughErrors(s)...)
+}
+
+// counterexamples returns the failing runs of a search as presets.
+func (c checkResult) counterexamples() (all []engine.Preset) {
+	for _, a := range c.result.Answers {
+		if a.Verdict == engine.Broken && a.Found() {
+			at := c.answerEndAddress(a)
+			all = append(all, engine.Preset{Name: "counterexample of " + a.Name, Setup: at.Setup.Words(), Events: at.Scenario.Codes(at.Schedule), Headline: a.Name})
+		}
+	}
+	return all
+}
+
+// endingPanics words each preset, unpatched and patched, and describes the declarations that panic.
+func endingPanics(s *engine.Scenario) (all []string) {
+	if s.Ending == nil {
+		return nil
+	}
+	for _, p := range s.Presets {
+		at, _ := presetAddress(s, p.Name) // the report has it
+		account := analysis.NewAccount(nil, at)
+		account.Endings()
+		for _, a := range []*analysis.Account{account, account.UnderRole(engine.SetupPatched)} {
+			for n := 1; a != nil && n <= a.Forecast.Trace.Len(); n++ {
+				a.Forecast.Line(n)
+				a.Forecast.Headline(n)
+			}
+		}
+		if f := account.Failure(); f != nil {
+			if text := strings.TrimSuffix(fmt.Sprintf("%v (%s)", f, f.Where()), " ()"); !slices.Contains(all, text) {
+				all = append(all, text)
+			}
+		}
+	}
+	return all
+}
+
+// draftWalkthroughErrors returns what keeps the walkthrough of a draft from opening.
+func draftWalkthroughErrors(s *engine.Scenario) (all []string) {
+	if !s.Draft || !walk.Has(s) {
+		return nil
+	}
+	var err error
+	if f := engine.Contain(func() { _, err = walk.Read(s) }); f != nil {
+		err = f
+	}
+	if err != nil {
+		for line := range strings.SplitSeq(err.Error(), "\n") {
+			all = append(all, "The walkthrough does not open: "+line)
+		}
+	}
+	return all
+}
+
+// missingFairWarnings names each action of a draft that is no fault, and is still possible where a
+// counterexample to a liveness property stops or loops without it.
+func (c checkResult) missingFairWarnings() (all []string) {
+	for _, a := range c.result.Answers {
+		if !c.at.Scenario.Draft || !failsPromisedRule(a) || a.Finish != explore.Standstill && a.Finish != explore.Loop {
+			continue
+		}
+		at := c.answerEndAddress(a)
+		possible, _ := engine.Replay(at.Setup.Machine(), at.Schedule).Next(len(at.Schedule))
+		for _, choice := range possible {
+			e := choice.Event
+			isInLoop := a.Finish == explore.Loop && slices.Contains(a.Schedule[a.Loop:], e.Event)
+			text := fmt.Sprintf("The action %s is not Fair, so the run that violates %s puts it off forever. If the real system always gets to it, set Fair: true.", e.Action, a.Name)
+			if !e.Fair && e.Sign != engine.Fault && !isInLoop && !slices.Contains(all, text) {
+				all = append(all, text)
+			}
+		}
+	}
+	return all
+}

@@ -1,0 +1,64 @@
+package engine
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// raceOversights says why the page of the report's run cannot offer the other order of [Scenario.Race].
+func (s *Scenario) raceOversights() []string {
+	report, ok := s.ReportPreset()
+	if !ok || s.Race == nil {
+		return nil
+	}
+	parsed := s.ready.presets[report.Name]
+	run := Replay(parsed.setup.Machine(), parsed.schedule).Ended()
+	failure := slices.IndexFunc(run.Steps, func(step Step) bool {
+		return slices.ContainsFunc(step.Verdicts, func(v Verdict) bool { return v.Property == report.Headline && v.Defect() })
+	})
+	if failure <= 0 {
+		return nil
+	}
+	var race Race
+	if f := Contain(func() {
+		defer repanicWithName(func() string { return "Scenario.Race" })
+		race = s.Race(Moment{Trace: run, Step: failure, Rule: report.Headline, Harm: failure, Acts: -1})
+	}); f != nil {
+		return []string{describePanic(f)}
+	}
+	if race.Step <= 0 || race.Step > failure {
+		return []string{fmt.Sprintf("Race.Step is %d for the preset report, so the page offers no other order: return a step from 1 to %d.", race.Step, failure)}
+	}
+	return race.oversights(run)
+}
+
+func (r Race) oversights(run Trace) (all []string) {
+	events := run.Machine.Events()
+	for _, name := range appendNew(nil, slices.Concat(r.First, r.Then, strings.Fields(r.Rival))...) {
+		if !slices.ContainsFunc(events, func(e EventInfo) bool { return e.isCalled(name) }) {
+			all = append(all, fmt.Sprintf("The Race names the event %q, and there is none: write one such as %s.", name, run.Event(r.Step).Event))
+		}
+	}
+	canBegin, hasRival := false, r.Rival == ""
+	for i, e := range events {
+		if slices.ContainsFunc(r.First, e.isCalled) {
+			_, _, refusal := run.Machine.Step(run.Steps[r.Step-1].State, i)
+			canBegin, hasRival = canBegin || refusal == "", hasRival || e.isCalled(r.Rival)
+		}
+	}
+	if !canBegin {
+		all = append(all, fmt.Sprintf("Race.First has no event that can happen before step %d of the preset report, so the page offers no other order: list the rival, and the events that lead to it.", r.Step))
+	} else if !hasRival {
+		all = append(all, fmt.Sprintf("Race.Rival is %q, which First lacks, so the page offers no other order: add it there.", r.Rival))
+	}
+	if r.Text == "" || r.Label == "" && r.Question == "" {
+		all = append(all, "The Race lacks words: give it a Text and a Label.")
+	}
+	return all
+}
+
+// isCalled reports whether a name in a [Race] stands for the event.
+func (e EventInfo) isCalled(name string) bool {
+	return e.Code == name || strings.HasPrefix(string(e.Event)+":", name+":")
+}

@@ -1,0 +1,143 @@
+package engine
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/engine/scene"
+)
+
+// A runInspector finds the oversights that only a run shows. It keeps the first one on each subject.
+type runInspector struct {
+	rules, components []string // of the scenario
+	subjects, found   []string
+}
+
+// runOversights inspects each preset and a run of each machine. A panic of the rules is left to a search.
+func (s *Scenario) runOversights(machines []Machine) []string {
+	in := runInspector{rules: s.propertyNames()}
+	for _, c := range s.Components {
+		in.components = append(in.components, c.Key)
+	}
+	for _, p := range s.Presets {
+		run := s.ready.presets[p.Name]
+		_ = Contain(func() { in.inspect(Replay(run.setup.Machine(), run.schedule).Ended()) })
+	}
+	for _, m := range machines {
+		_ = Contain(func() { in.inspect(Replay(m, variedSchedule(m))) })
+	}
+	if s.Ending != nil {
+		_ = Contain(func() { // package analysis reports a panic
+			for _, r := range s.Ending(s.Default()).Rules {
+				in.checkName("Ending.Rules", "property", r.Name, in.rules)
+			}
+		})
+	}
+	return in.found
+}
+
+// propertyNames returns the properties of the declared setups, and of those one choice away from the default.
+func (s *Scenario) propertyNames() (names []string) {
+	setups := appendNew(s.declaredSetups(), s.Default())
+	for _, sw := range s.Choosable() {
+		for _, o := range sw.Choices {
+			if setup, err := s.Default().With(Assignment{sw.Key, o.Key}); err == nil {
+				setups = appendNew(setups, setup)
+			}
+		}
+	}
+	for _, setup := range setups {
+		_ = Contain(func() { // a search of that setup reports a panic
+			for _, v := range Replay(setup.Machine(), nil).Steps[0].Verdicts {
+				names = appendNew(names, v.Property)
+			}
+		})
+	}
+	return names
+}
+
+// variedSchedule returns a run that always takes the possible event that it has taken least often.
+func variedSchedule(m Machine) (schedule Schedule) {
+	const maxEvents = 60
+	quiet, state, taken := NewQuiet(m), m.Start(), make([]int, len(m.Events()))
+	for range maxEvents {
+		from, rarest := state, -1
+		for e := range taken {
+			if next, ok := quiet.Next(from, e); ok && (rarest < 0 || taken[e] < taken[rarest]) {
+				state, rarest = next, e
+			}
+		}
+		if rarest < 0 {
+			break
+		}
+		taken[rarest]++
+		schedule = append(schedule, m.Events()[rarest].Event)
+	}
+	return schedule
+}
+
+func (in *runInspector) note(subject, format string, args ...any) {
+	if !slices.Contains(in.subjects, subject) {
+		in.subjects, in.found = append(in.subjects, subject), append(in.found, fmt.Sprintf(format, args...))
+	}
+}
+
+// try notes the panic of a call.
+func (in *runInspector) try(call func()) {
+	if f := Contain(call); f != nil {
+		in.note(fmt.Sprint(f.Cause), "%s", describePanic(f))
+	}
+}
+
+func (in *runInspector) checkName(user, kind, name string, known []string) {
+	if !slices.Contains(known, name) {
+		in.note(user+name, "%s names the %s %q, and there is none: use one of %s.", user, kind, name, strings.Join(known, ", "))
+	}
+}
+
+func (in *runInspector) inspect(run Trace) {
+	for n, step := range run.Steps {
+		in.try(func() { in.inspectCells(run.View(n), step.Verdicts) })
+		in.try(func() { in.inspectScene(run, n) })
+		in.try(func() { run.KeyEvent(n) })
+		in.try(func() { run.RaceWindow(n) })
+		in.try(func() { run.ReplicaDifference(n) })
+		for _, m := range step.Effects.Messages {
+			for _, end := range []string{m.From, m.To} {
+				// Any text that cannot be a key, such as the name of a class, is only a label.
+				if end != "" && strings.Trim(end, "abcdefghijklmnopqrstuvwxyz0123456789-") == "" {
+					in.checkName("A message of "+run.Event(n).Action, "component", end, in.components)
+				}
+			}
+		}
+	}
+}
+
+func (in *runInspector) inspectCells(view View, verdicts []Verdict) {
+	var keys []string
+	for c := range view.Cells() {
+		keys = append(keys, c.Full())
+	}
+	for _, v := range verdicts {
+		for _, key := range v.Cells {
+			if !slices.Contains(keys, key) {
+				remedy := Suggest(key, keys)
+				if component, _, _ := strings.Cut(key, "/"); !slices.Contains(in.components, component) {
+					remedy = ": begin it with one of " + strings.Join(in.components, ", ")
+				}
+				in.note("cell of "+v.Property, "The property %s names the cell %q, and there is none%s.", v.Property, key, remedy)
+			}
+		}
+	}
+}
+
+func (in *runInspector) inspectScene(run Trace, n int) {
+	drawing, ok := run.drawScene(n, func(rule string) { in.checkName("The diagram", "property", rule, in.rules) })
+	hasData := func(node scene.Node) bool {
+		return slices.ContainsFunc(node.Places, func(p scene.Place) bool { return p.Data != nil })
+	}
+	if ok && n == 0 && run.ComparesReplicas() && !slices.ContainsFunc(drawing.Nodes, hasData) {
+		in.note("data", "The diagram cannot tell lag from divergence: give the compared places their scene.Data, on a cluster.Card with Holds.")
+	}
+}

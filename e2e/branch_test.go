@@ -39,8 +39,8 @@ func TestBranches(t *testing.T) {
 
 		tb.open(base + "/s/hdds-17458?k=15&p=report")
 		settled(tb, s)
+		tb.showAllSteps()
 		says(t, tb, ".edits li:first-child", "This property is then no longer violated: “The replicas agree”. These steps can then no longer happen: 22, 26.")
-		tb.unfold("steps")
 		tb.click(".edits li:first-child .btn")
 		tb.wait("#view[data-step='14'][data-length='26']")
 		want(t, "the status without that step", tb.attr("#view", "data-status"), "clean")
@@ -67,19 +67,14 @@ func TestKept(t *testing.T) {
 	tb.awaitsAddress(long)
 }
 
-// TestAutoplay plays a schedule: it stops where it is told to, any key pauses it, and
+// TestAutoplay plays a schedule: it stops at the failure, any key pauses it, and
 // where less motion is wanted it is shown at once.
 func TestAutoplay(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOn)
 	tb.motion(true)
 	openLive(tb, base+"/s/hdds-17458?k=12&p=report")
-	choose := func(id, value string) {
-		tb.wait("html[data-live] #" + id)
-		eval[bool](tb, `(() => { const s = document.getElementById(`+quote(id)+`); s.value = `+quote(value)+`; s.dispatchEvent(new Event("change", {bubbles: true})); return true; })()`)
-	}
-	choose("pace", "250")
-	choose("until", "broken")
+	tb.selectOption("pace", "250")
 	tb.click("#play")
 	tb.wait("#view[data-step='15']")
 	tb.wait("#play[aria-pressed=false]")
@@ -87,7 +82,6 @@ func TestAutoplay(t *testing.T) {
 	tb.back() // playing has one entry in the history
 	tb.awaitsAddress(base + "/s/hdds-17458?k=12&p=report")
 
-	choose("until", "end")
 	eval[bool](tb, holdSteps)
 	tb.click("#play")
 	tb.wait("#play[aria-pressed=true]")
@@ -109,22 +103,8 @@ func TestAutoplay(t *testing.T) {
 	tb.press(kb.ArrowRight) // a key is the page's again
 	tb.wait("#view[data-step='16']")
 
-	tb.open(base + "/s/hdds-17458?k=2&p=report")
-	tb.wait("html[data-live]")
-	choose("pace", "250")
-	choose("until", "cell")
-	cell := func(key string) { eval[bool](tb, `(document.getElementById("cell").value = `+quote(key)+`, true)`) }
-	cell("om1/log/2")
-	tb.click("#play")
-	tb.wait("#view[data-step='6']")
-	tb.wait("#play[aria-pressed=false]")
-	want(t, "the step that changes the cell", tb.attr("#view", "data-step"), "6")
-
+	openLive(tb, base+"/s/hdds-17458?k=7&p=report")
 	tb.motion(false)
-	cell("om1/log/3")
-	tb.click("#play")
-	tb.wait("#view[data-step='7']")
-	choose("until", "end")
 	for _, keyEvent := range []string{"10", "11", "14", "15", "22", "26"} {
 		tb.click("#play")
 		tb.wait("#view[data-step='" + keyEvent + "']")
@@ -134,18 +114,47 @@ func TestAutoplay(t *testing.T) {
 	want(t, "where nothing moves the button says", tb.text("#play"), "Play again")
 }
 
-// TestRunMenu draws events, runs until a cell changes, and follows a name: with a script
-// and without.
+// selectOption chooses the first option of a drop-down list whose value contains a text.
+func (tb *tab) selectOption(id, text string) {
+	tb.t.Helper()
+	value := tb.attr("#"+id+" [value*="+quote(text)+"]", "value")
+	eval[bool](tb, `(s => (s.value = `+quote(value)+`, s.dispatchEvent(new Event("change", {bubbles: true}))))(document.getElementById(`+quote(id)+`))`)
+}
+
+// TestPlayUntil jumps and plays through an opened file until a value changes, and then to its end.
+func TestPlayUntil(t *testing.T) {
+	t.Parallel()
+	eachScripting(t, func(t *testing.T, s scripting) {
+		tb := openFile(t, s, "commit-shipped.out")
+		tb.click(`.steplist [data-step="1"]`)
+		tb.menu("running")
+		tb.selectOption("cell", "n2/state")
+		tb.click("#running [value=until]")
+		tb.wait("#view[data-step='2']")
+		if s == scriptOff {
+			return
+		}
+		tb.selectOption("pace", "250")
+		for _, c := range []struct {
+			until, stop string
+			hasMotion   bool
+		}{{"cell", "4", true}, {"cell", "6", false}, {"end", "7", true}} {
+			tb.motion(c.hasMotion)
+			tb.menu("running")
+			tb.selectOption("until", c.until)
+			tb.selectOption("cell", "n1/inbox")
+			tb.press(kb.Escape)
+			tb.click("#play")
+			awaitStop(tb, c.stop)
+		}
+	})
+}
+
+// TestRunMenu draws events and follows a name: with a script and without.
 func TestRunMenu(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
 		base, tb := common(t), newTab(t, s)
-		tb.open(base + "/s/hdds-17458?k=2&p=report")
-		settled(tb, s)
-		tb.menu("running")
-		eval[string](tb, `document.getElementById("cell").value = "om1/flushed"`)
-		tb.click("#running [value=until]")
-		tb.awaitsAddress(base + "/s/hdds-17458?k=5&p=report")
 		tb.open(base + "/s/hdds-17458?k=5&p=report&x=key.s1") // older links have this filter
 		settled(tb, s)
 		says(t, tb, ".following", "Filtered by s1:")

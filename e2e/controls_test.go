@@ -20,6 +20,13 @@ func (tb *tab) unfold(part string) {
 	tb.wait("#" + part + "[open]:not(:has(>[data-stale]))")
 }
 
+// showAllSteps replaces the story of a model's run by the list of all its steps.
+func (tb *tab) showAllSteps() {
+	tb.t.Helper()
+	tb.click("#all-steps")
+	tb.wait("#why[open] .all-steps")
+}
+
 // menu opens a menu of the bar, or one under "More".
 func (tb *tab) menu(name string) {
 	tb.t.Helper()
@@ -32,6 +39,9 @@ func (tb *tab) menu(name string) {
 	}
 	tb.wait("#" + name + ":not(:has(>[data-stale]))")
 }
+
+// toAllSteps are the clicks that list all steps. A second round would lead back to the story.
+var toAllSteps = []string{"#why>summary", "#all-steps"}
 
 // controls are all that a step page lets a reader do, each with the clicks that make it
 // visible: two at most.
@@ -69,22 +79,21 @@ var controls = []struct {
 	{"history of a main value", "#histories .item", []string{"#open-histories"}},
 	{"can this happen", "#question", []string{"#still>summary", "#asks>summary"}},
 	{"all values", "#still .board", []string{"#still>summary"}},
-	{"run with another version", "#other-versions a", []string{"#why>summary", "#rules>summary"}},
-	{"what the step changed", ".diff", []string{"#steps>summary"}},
-	{"why it failed", "#what-it-takes", []string{"#why>summary", "#rules>summary"}},
-	{"shorter run", "#why a[href*='/shorten']", []string{"#why>summary", "#rules>summary"}},
-	{"rules", ".prop", []string{"#why>summary", "#rules>summary"}},
-	{"step that breaks a rule", ".prop a", []string{"#why>summary", "#rules>summary"}},
-	{"leave this step out", ".edits a", []string{"#steps>summary"}},
-	{"code in Ozone", "#did .wrapany", []string{"#steps>summary"}},
-	{"first step", "#go-start", []string{"#steps>summary"}},
+	{"run with another version", "#other-versions a", []string{"#code>summary"}},
+	{"why it failed", "#what-it-takes", []string{"#code>summary"}},
+	{"shorter run", "#code a[href*='/shorten']", []string{"#code>summary"}},
+	{"rules", ".prop", []string{"#code>summary"}},
+	{"step that breaks a rule", ".prop a", []string{"#code>summary"}},
+	{"what the step changed", ".diff", toAllSteps},
+	{"leave this step out", ".edits a", toAllSteps},
+	{"code in Ozone", "#did .wrapany", toAllSteps},
+	{"first step", "#go-start", toAllSteps},
+	{"last step", "#go-end", toAllSteps},
+	{"any step", "#column-14", toAllSteps},
+	{"forget the steps ahead", ".forgets", toAllSteps},
 	{"back", "#go-back", nil},
 	{"forward", "#go-forward", nil},
-	{"last step", "#go-end", []string{"#steps>summary"}},
-	{"any step", "#column-14", []string{"#steps>summary"}},
-	{"run until a value changes", "#running [value=until]", []string{more, "#more [popovertarget=running]"}},
 	{"random events", "#random [value=walk]", []string{more, "#more [popovertarget=random]"}},
-	{"forget the steps ahead", ".forgets", []string{"#steps>summary"}},
 	{"open a branch", "#branch-0", []string{"#run-name"}},
 	{"forget a branch", "#forget-0", []string{"#run-name"}},
 }

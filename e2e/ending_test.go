@@ -36,10 +36,10 @@ func TestEndingsAndPlay(t *testing.T) {
 		want(t, "the step of "+s.ID+" with the patch", tb.attr("#view", "data-step"), harm)
 		acts, ending := tb.attr("#mark-effect", "data-step"), tb.attr("#ending-second", "data-outcome")
 		switch {
-		case ending != "well": // "Why?" links only to a cure
+		case ending != "well": // "Code" links only to a cure
 			tb.click("#mark-effect")
 		case acts != harm:
-			tb.click("#rules>summary")
+			tb.unfold("code")
 			tb.click("#see-it-act")
 		}
 		tb.wait("#view[data-step='" + acts + "']")
@@ -80,7 +80,7 @@ func TestShowMe(t *testing.T) {
 	own := at(base, "e=a2.a2.a2.a2.a1.a1.a1.s1.f1.f1.f1.e1.e1")
 	openLive(tb, own)
 	tb.motion(true)
-	tb.click("#view:not([data-pending]) #ending-first-show")
+	tb.click("#view:not([data-pending]) #show-me")
 	tb.wait("#view[data-step='15'] .verdict.bad")
 	tb.click("#take-back:not([hidden])")
 	tb.awaitsAddress(own)

@@ -13,7 +13,7 @@ import (
 // codeLinesWhere lists the lines of code that meet a condition on rows, the rectangles of their text,
 // and result, that of their value.
 func codeLinesWhere(tb *tab, condition string) string {
-	return eval[string](tb, `[...document.querySelectorAll(".pseudocode li")].filter((line) => {
+	return eval[string](tb, `[...document.querySelectorAll("#code .pseudocode li")].filter((line) => {
 		const range = document.createRange();
 		range.selectNodeContents(line.querySelector("code"));
 		const rows = [...range.getClientRects()], result = line.querySelector("b:not(:empty)")?.getBoundingClientRect();
@@ -27,9 +27,10 @@ func TestPanelShowsTheDecidingLine(t *testing.T) {
 	base, tb := common(t), newTab(t, scriptOff)
 	for _, s := range scenarios.All() {
 		openFailure(tb, base, s.ID)
+		tb.unfold("code")
 		for _, size := range [][2]int{{1366, 650}, {1440, 780}} {
 			tb.size(size[0], size[1])
-			wantInSight(t, tb, ".pseudocode li:has(.by-bug)")
+			wantInSight(t, tb, "#code .pseudocode li:has(.by-bug)")
 			want(t, "the lines that their result interrupts", codeLinesWhere(tb, "result?.top < rows.at(-1).top - 6"), "")
 		}
 		tb.size(2560, 1300)

@@ -140,7 +140,7 @@ func TestRoutineStepsAreSilent(t *testing.T) {
 	teacher.nextStep()
 	student.shows("15")
 	caption, panel := teacher.text(".verdict h1"), teacher.text("#why-panel")
-	want(t, "the caption", caption, teacher.attr("#play", "data-caption"))
+	want(t, "the caption, beside that of the class", caption, student.text(".verdict h1"))
 
 	eval[bool](teacher, `(document.getElementById("pace").value = "2000", true)`) // so that a slow machine still draws one
 	teacher.nextStep()

@@ -27,7 +27,7 @@ func TestHarmOnAPhone(t *testing.T) {
 	tb.size(390, 844)
 	for _, s := range scenarios.All() {
 		openFailure(tb, base, s.ID)
-		for _, selector := range []string{".verdict.bad #verdict", ".stage .harm.badged"} {
+		for _, selector := range []string{".verdict.bad h1", "#verdict", ".stage .harm.badged"} {
 			if !onScreen(tb, selector) {
 				t.Errorf("%s: %s is not on the screen", tb.location(), selector)
 			}
@@ -52,7 +52,7 @@ func TestPatchSwitch(t *testing.T) {
 		want(t, "whether anything is marked", tb.exists(".stage :is(.harm,.cause), .band .broken"), false)
 		says(t, tb, "[data-node=om2] .patch.badged", "waits for 2 flushes", "unpatched: CONTAINS_SNAPSHOT")
 		tb.click("#mark-converged")
-		says(t, tb, "#verdict", "converged")
+		says(t, tb, ".verdict.ok", "converged")
 		tb.wait("[data-column=rocksdb].again .sign")
 		tb.click("#ending-second")
 		tb.wait("#patch-om1[aria-checked=true]")

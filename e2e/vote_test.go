@@ -19,7 +19,8 @@ var hints = map[string]string{
 	"the way ahead":   ".lines .tail",
 	"the race window": ".lines .window",
 	"names ahead":     ".key-event.is-ahead",
-	"Why?":            "#why",
+	"the story":       "#why",
+	"the code":        "#code",
 }
 
 // openVote has the teacher open a vote, and waits until the followers see it.
@@ -98,17 +99,15 @@ func TestClassSharesFutureAndCaptions(t *testing.T) {
 	// Play rests at its first caption for good.
 	eval[bool](teacher, `(window.later = setTimeout, window.setTimeout = (f, ms) => f.name === "next" && ms >= 1500 ? 0 : later(f, ms), true)`)
 	teacher.click("#play")
-	const showsCaption = `view.dataset.step > 7 && document.querySelector(".verdict h1").textContent === play.dataset.caption`
-	teacher.awaits("a caption", func() bool { return eval[bool](teacher, showsCaption) })
+	teacher.wait("html:not([data-passing]) #view[data-step='10']")
 	caption := teacher.text(".verdict h1")
+	says(t, teacher, ".beat[aria-current]", caption)
 	awaitText(student, ".verdict h1", caption)
 	student.reload()
 	awaitText(student, ".verdict h1", caption)
 
 	teacher.reload()
-	headline := teacher.text(".verdict h1")
-	want(t, "whether the headline is the caption", headline == caption, false)
-	student.awaits("the headline", func() bool { return student.text(".verdict h1") == headline })
+	want(t, "the headline without Play", teacher.text(".verdict h1"), caption)
 }
 
 // TestClassFollowsAMovedEvent holds a vote on the run that results from a move along the strips.

@@ -15,7 +15,7 @@ func TestSwitchIsAnnounced(t *testing.T) {
 	openLive(tb, at(base, "v=om1.wait&k=15&p=report"))
 	tb.click("#patch-om2")
 	tb.wait("#view:not([data-pending]) #ending-second[aria-current]")
-	says(t, tb, "#say", "Step 15 of", tb.text("#verdict"), "Patched, this run ends: ✓")
+	says(t, tb, "#say", "Step 15 of", tb.text("#verdict"), "Patched: "+tb.text("#ending-second .sr"))
 	tb.click("#go-forward")
 	tb.wait("#view[data-step='16']")
 	if said := tb.text("#say"); strings.Contains(said, "Patched:") {
@@ -23,19 +23,23 @@ func TestSwitchIsAnnounced(t *testing.T) {
 	}
 }
 
-// TestOtherOrder flips a node's switch, plays the other order from the patched run, and undoes that.
+// TestOtherOrder flips a node's switch and back, plays the other order from the failure, and undoes that.
 func TestOtherOrder(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOn)
 	tb.size(1440, 900)
 	openLive(tb, at(base, "k=15&p=report"))
 	tb.motion(false)
-	tb.wait(".pseudocode [data-change=removed][data-ran]")
+	tb.unfold("code")
+	tb.wait("#code .pseudocode [data-change=removed][data-ran]")
 	tb.click("#patch-om2")
-	tb.wait("#view:not([data-pending]) .pseudocode [data-change=added][data-ran]")
+	tb.wait("#view:not([data-pending]) #code .pseudocode [data-change=added][data-ran]")
+	tb.click("#patch-om2")
+	tb.unfold("why")
 	tb.click("#other-order")
 	tb.wait("#view[data-step='22']:not([data-pending]) .verdict:not(.bad)")
-	tb.wait(".pseudocode [data-change=removed][data-ran]")
+	tb.unfold("code")
+	tb.wait("#code .pseudocode [data-change=removed][data-ran]")
 	tb.click("#take-back")
-	tb.wait("#view[data-step='15'] .pseudocode [data-change=added][data-ran]")
+	tb.wait("#view[data-step='15'] #code .pseudocode .by-bug")
 }

@@ -18,7 +18,7 @@ func covered(tb *tab, selectors ...string) []string {
 		all = append(all, eval[[]string](tb, `(() => {
 			const shown = [...document.querySelectorAll(`+quote(selector)+`)].filter((e) => e.checkVisibility() && e.getBoundingClientRect().height > 1.5);
 			return shown.length ? shown.filter((e) => {
-				const r = e.getBoundingClientRect(), pane = e.closest(".step-rows, .tab>div, .ending, .verdict>div, .verdict, .mid, .telling, .turns, .time, .story-line, .side") ?? e;
+				const r = e.getBoundingClientRect(), pane = e.closest(".step-rows, .beats, .tab>div, .ending, .verdict>div, .verdict, .mid, .telling, .turns, .time, .story-line, .side") ?? e;
 				const corners = [[r.left + 3, r.top + 3], [r.right - 3, r.bottom - 3]];
 				return !corners.every(([x, y]) => pane.contains(document.elementFromPoint(x, y)));
 			}).map((e) => e.className + " " + e.textContent.trim().slice(0, 40)) : ["no " + `+quote(selector)+`];
@@ -47,7 +47,7 @@ func openFailure(tb *tab, base, id string) {
 }
 
 // TestWindowHoldsTheFailure checks on two laptops that each report shows its failure, the nodes with
-// their buttons, the timeline, both outcomes and the order, without scrolling and without a script.
+// their buttons, the timeline, both outcomes and the why, without scrolling and without a script.
 func TestWindowHoldsTheFailure(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOff)
@@ -56,7 +56,7 @@ func TestWindowHoldsTheFailure(t *testing.T) {
 		for _, size := range [][2]int{{1366, 650}, {1280, 720}, {1440, 780}} {
 			tb.size(size[0], size[1])
 			wantInSight(t, tb, ".verdict h1", "#verdict", ".stage :is(.name, .event-slot>.event, .node-menu)", ".stage :is(.harm, .cause).badged",
-				"#go-back", "#go-forward", ".time .lines", "#ending-first", "#ending-second", "#order")
+				"#go-back", "#go-forward", ".time .lines", "#ending-first", "#ending-second", "[data-topic=cause]")
 			want(t, "what scrolls in "+s.ID, scrolled(tb, "html, .mid, .verdict>div, .endings, .ending"), "")
 		}
 		tb.size(1440, 900)
@@ -82,7 +82,20 @@ func TestWindowHoldsBothVersions(t *testing.T) {
 
 func panelWidth(tb *tab) int { return eval[int](tb, `document.getElementById("side").offsetWidth`) }
 
-// TestPanel widens and closes the panel and changes its tab. With a script, a step keeps all that.
+func TestPanelOfAFileWidens(t *testing.T) {
+	t.Parallel()
+	eachScripting(t, func(t *testing.T, s scripting) {
+		tb := openFile(t, s, "commit-shipped.out")
+		tb.size(1366, 650)
+		usual := panelWidth(tb)
+		tb.click("[for=side-wide]")
+		if wide := panelWidth(tb); wide < usual*3/2 {
+			t.Errorf("the panel has grown from %d to only %d pixels", usual, wide)
+		}
+	})
+}
+
+// TestPanel closes the panel and changes its tab. With a script, a step keeps all that.
 func TestPanel(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
@@ -90,11 +103,6 @@ func TestPanel(t *testing.T) {
 		tb.size(1366, 650)
 		tb.open(at(common(t), "k=15&p=report"))
 		settled(tb, s)
-		usual := panelWidth(tb)
-		tb.click("[for=side-wide]")
-		if wide := panelWidth(tb); wide < usual*3/2 {
-			t.Errorf("the panel has grown from %d to only %d pixels", usual, wide)
-		}
 		tb.unfold("log")
 		wantInSight(t, tb, ".logged .new")
 		tb.click("[for=side-open]")
@@ -109,7 +117,7 @@ func TestPanel(t *testing.T) {
 		tb.click(".verdict a.opens")
 		tb.wait("#why[open]>summary:focus")
 		tb.click("#why>summary")
-		wantInSight(t, tb, "#order")
+		wantInSight(t, tb, "[data-topic=cause]")
 		tb.press("f")
 		want(t, "the width while presenting", panelWidth(tb), 0)
 	})
@@ -123,7 +131,7 @@ func TestPanelUnderTheStage(t *testing.T) {
 	openLive(tb, at(common(t), "k=15&p=report"))
 	want(t, "whether the panel is under the stage", eval[bool](tb, `side.getBoundingClientRect().top >= board.getBoundingClientRect().bottom`), true)
 	tb.click(".verdict a.opens")
-	wantInSight(t, tb, "#verdict", "#order", "#go-forward")
+	wantInSight(t, tb, "#verdict", "[data-topic=cause]", "#go-forward")
 }
 
 // showsCurrentRow reports whether the page is idle, and its list of steps has scrolled to the current one.
@@ -137,7 +145,7 @@ func TestCurrentStepInSight(t *testing.T) {
 	t.Parallel()
 	model, file := newTab(t, scriptOn), openFile(t, scriptOn, "commit-shipped.out")
 	openLive(model, common(t)+"/s/hdds-16832?p=report")
-	model.unfold("steps")
+	model.showAllSteps()
 	for _, tb := range []*tab{model, file} {
 		tb.size(1366, 500)
 		if scrolled(tb, ".step-rows") == "" {

@@ -1,0 +1,76 @@
+//go:build browser
+
+package e2e_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+
+	"interleave/scenarios"
+)
+
+// TestStory reads the story at each failure, while it plays, and by its links.
+func TestStory(t *testing.T) {
+	t.Parallel()
+	base := common(t)
+	t.Run("failures", func(t *testing.T) {
+		tb := newTab(t, scriptOn)
+		tb.size(1366, 650)
+		for _, s := range scenarios.All() {
+			tb.open(base + presetState(s, "report"))
+			tb.screenshot("story-" + s.ID)
+			wantInSight(t, tb, ".beat[aria-current]", "[data-topic=cause]", "[data-topic=patch]")
+			want(t, "the words that "+s.ID+" cuts", scrolled(tb, ".ending :is(b, small), .beats-head>b, .beat, .gist, .verdict>div"), "")
+		}
+	})
+	t.Run("premise", func(t *testing.T) {
+		tb := newViewer(t, holdSteps)
+		for _, s := range scenarios.All() {
+			tb.open(base + presetState(s, "report") + "#watch")
+			tb.wait("html[data-plays] #view[data-step='0']")
+			for premise, size := range map[string][2]int{".purpose": {1366, 650}, ".prologue": {390, 844}} {
+				tb.size(size[0], size[1])
+				tb.screenshot("story-" + s.ID + premise)
+				wantInSight(t, tb, premise)
+			}
+		}
+		tb = newViewer(t, recordPlay)
+		tb.open(at(base, "k=3&p=report#watch"))
+		awaitStop(tb, "3")
+		const msPerWord = 150
+		if first, words := eval[playedWait](tb, "played[0]"), len(strings.Fields(tb.text(".purpose"))); first.Step != 0 || int(first.MS) < words*msPerWord {
+			t.Errorf("Play begins with %+v, and the premise has %d words", first, words)
+		}
+	})
+	t.Run("play", func(t *testing.T) {
+		const lastRow = `+[...document.querySelectorAll(".beat")].findLast((e) => e.checkVisibility({visibilityProperty: true})).dataset.step`
+		tb := newViewer(t, holdSteps)
+		colourOf := func(id string) string {
+			return eval[string](tb, `(e => (e.getAnimations().forEach((a) => a.finish()), getComputedStyle(e).color))(document.getElementById(`+quote(id)+`))`)
+		}
+		openLive(tb, at(base, "k=9&p=report"))
+		primary, plain, last := colourOf("go-forward"), colourOf("play"), eval[int](tb, lastRow)
+		want(t, "whether Next is primary, with rows ahead", primary != plain && last > 10, true)
+		tb.click("#play")
+		tb.wait("#view[data-step='10']")
+		want(t, "the last row during Play", eval[int](tb, lastRow), 10)
+		want(t, "the colour of Pause", colourOf("play"), primary)
+		want(t, "the colour of Next", colourOf("go-forward"), plain)
+		tb.press("x")
+		want(t, "the last row after Play", eval[int](tb, lastRow), last)
+	})
+	eachScripting(t, func(t *testing.T, s scripting) {
+		tb := newTab(t, s)
+		tb.open(at(base, "k=15&p=report"))
+		settled(tb, s)
+		eval[any](tb, `document.getElementById("all-steps").focus()`)
+		tabTo(tb, "a.beat[data-step='10']")
+		tb.press(kb.Enter)
+		tb.wait("#view[data-step='10'] .beat[data-step='10'][aria-current]")
+		if s == scriptOn {
+			want(t, "whether the row keeps the keyboard", tb.exists(".beat[aria-current]:focus"), true)
+		}
+	})
+}

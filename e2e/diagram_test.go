@@ -35,7 +35,9 @@ func TestAllSteps(t *testing.T) {
 		tb.unfold("log")
 		tb.press(kb.ArrowLeft)
 		tb.press("g")
-		want(t, "whether the key lists the steps from another tab", tb.exists("#why[open] #column-18[aria-current]"), true)
+		tb.wait("#why[open]>div:not([data-stale])")
+		tb.press("g")
+		want(t, "whether the key has kept the step", tb.exists("#why[open] #column-18[aria-current]"), true)
 	})
 }
 

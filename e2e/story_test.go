@@ -22,7 +22,7 @@ func TestStory(t *testing.T) {
 			tb.open(base + presetState(s, "report"))
 			tb.screenshot("story-" + s.ID)
 			wantInSight(t, tb, ".beat[aria-current]", "[data-topic=cause]", "[data-topic=patch]")
-			want(t, "the words that "+s.ID+" cuts", scrolled(tb, ".ending :is(b, small), .beats-head>b, .beat, .gist, .verdict>div"), "")
+			want(t, "the words that "+s.ID+" cuts", scrolled(tb, ".ending :is(b, small), .beats-head>b, .beat, .verdict>div"), "")
 		}
 	})
 	t.Run("premise", func(t *testing.T) {

@@ -186,13 +186,12 @@ function requestEndings() {
 // follow moves the slider, the lists and the diagram to the step that is shown.
 function follow() {
   showCurrentRows();
+  document.activeElement.closest(".move,.all-steps")?.querySelector("[aria-current=step]")?.focus({ preventScroll: true }); // who goes along the steps keeps the keyboard on them
   const slider = document.getElementById("slider");
   if (!slider) return;
   slider.max = view().dataset.drawn;
   slider.value = newest().step ?? shown.step;
   const box = view().querySelector("[open] .track"), now = box?.querySelector("[aria-current=step]");
-  if (!now) return;
-  if (document.activeElement.closest(".move")) now.focus({ preventScroll: true }); // who goes along the diagram by its columns
   bring(box, now);
 }
 

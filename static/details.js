@@ -29,6 +29,17 @@ export function showPanel(isOpen) {
   if (box instanceof HTMLInputElement) box.checked = isOpen;
 }
 
+/**
+ * Clicks the control of a key. If that is in a closed tab, it may belong to an earlier step, so the key only opens the tab.
+ * @param {HTMLElement} control
+ */
+export function pressInSight(control) {
+  const tab = control.closest(".tab>div")?.parentElement;
+  if (tab) showPanel(true);
+  if (tab && (tab.id !== openTabID() || control.closest("[data-stale]"))) openTab(tab.id);
+  else control.click();
+}
+
 /** Opens the tab that a new address is about. The reader's tab stays if that is only the usual one. */
 export function unfold() {
   const id = wanted();

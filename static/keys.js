@@ -1,5 +1,6 @@
 // The keyboard: moves along the run, events by their numbers, and controls with a key of their
 // own. A reader may switch it off.
+import { pressInSight } from "./details.js";
 import { recall, remember, view } from "./page.js";
 import { moveByKey } from "./strips.js";
 
@@ -28,7 +29,7 @@ export function keyboard(move) {
     if (moveByKey(e.key)) return e.preventDefault();
     const key = CSS.escape(e.key);
     const control = document.querySelector(`#view .ev[data-number="${key}"]:not([data-stale] *),:is(#view,#room) :not([hidden])[aria-keyshortcuts~="${key}"]`);
-    if (control) control.click();
+    if (control) pressInSight(control);
     else if (!(e.key in keys) || keys[e.key](e.repeat, e.shiftKey) === false) return;
     e.preventDefault();
   };

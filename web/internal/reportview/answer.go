@@ -56,7 +56,8 @@ type reportAnswer struct {
 	IsPending bool   // a search that it needs has not ended
 	Caveat    string // sentences on what the evidence is not
 
-	ran string // the parts of the real system that were run, or ""
+	ran    string // the parts of the real system that were run, or ""
+	bounds string // the size of the setup "patched", or ""
 }
 
 // answerLine has the points of one topic.

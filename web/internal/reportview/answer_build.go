@@ -64,6 +64,9 @@ func (j judge) buildAnswer(isPending bool) reportAnswer {
 	a := reportAnswer{Scenario: j.scenario, IsPending: isPending, Caveat: j.evidenceCaveat(), SetupName: cmp.Or(j.setupName, "the setup of the report's run")}
 	a.ran, _, _ = strings.Cut(j.compared.NoteText("Real")+" ", ". ")
 	a.ran = strings.TrimSpace(a.ran)
+	if patched, ok := j.scenario.Patched(); ok && j.scenario.Bounds != nil {
+		a.bounds = j.scenario.Bounds(patched)
+	}
 	if a.Verdict, _ = j.Shipped(); j.HasPatch {
 		whole := j.Judgement
 		if regressions != nil { // They come from setups that a judgement does not search.

@@ -12,6 +12,7 @@ import (
 // ticketMarkup is the language of a tracker's comments.
 type ticketMarkup struct {
 	heading, bullet, strong string
+	code                    string // encloses a command
 	escape                  func(text string) string
 	link                    func(escaped, url string) string
 }
@@ -19,7 +20,7 @@ type ticketMarkup struct {
 // jiraMarkup returns the markup of Jira.
 func jiraMarkup() ticketMarkup {
 	return ticketMarkup{
-		heading: "h3. ", bullet: "* ", strong: "*", escape: wiki.EscapeJira,
+		heading: "h3. ", bullet: "* ", strong: "*", code: "{noformat}", escape: wiki.EscapeJira,
 		link: func(text, url string) string { return "[" + text + "|" + url + "]" },
 	}
 }
@@ -27,33 +28,42 @@ func jiraMarkup() ticketMarkup {
 // markdownMarkup returns the markup of GitHub.
 func markdownMarkup() ticketMarkup {
 	return ticketMarkup{
-		heading: "### ", bullet: "- ", strong: "**", escape: wiki.EscapeMarkdown,
+		heading: "### ", bullet: "- ", strong: "**", code: "`", escape: wiki.EscapeMarkdown,
 		link: func(text, url string) string { return "[" + text + "](" + url + ")" },
 	}
 }
 
 // Text returns the answer as a short comment for a tracker: the verdict, what is new to the ticket,
-// what was confirmed, and how. If url is not empty, it links to the Report there.
+// what was confirmed, and how. If url is not empty, it links to the Report there. Otherwise each
+// new finding has a command that replays it.
 func (a reportAnswer) Text(m ticketMarkup, url string) string {
 	build := a.mainBuild()
 	var news, known strings.Builder
-	for _, line := range a.Lines {
-		var clauses []string
-		for _, p := range line.Points {
-			switch {
-			case p.Short == "-" || p.Kind == fix.Note && p.Short == "":
-			case p.IsNew && p.Kind != fix.OtherBug:
-				news.WriteString(m.bullet + m.escape(sentences.Sentence(p.ticketClause(build))) + "\n")
-			case p.HasRun() || p.Doubt != "":
-				clauses = append(clauses, p.ticketClause(build))
-			}
+	clauses, commands := map[answerTopic][]string{}, map[answerTopic]string{}
+	for _, p := range a.Points() {
+		line, command := p.ticketLine(), ""
+		if url == "" && p.IsNew && p.HasRun() {
+			command = "  " + m.code + "viz step '" + p.Run.String() + "'" + m.code + "\n"
 		}
-		if clauses != nil {
-			label := cmp.Or(ticketLabels[line.Topic], line.Topic.Label())
-			known.WriteString(m.bullet + m.formatLabel(label) + " " + m.escape(strings.Join(clauses, "; ")) + ".\n")
+		switch {
+		case p.Short == "-" || p.Kind == fix.Note && p.Short == "":
+		case p.IsNew && p.Kind != fix.OtherBug:
+			news.WriteString(m.bullet + m.escape(sentences.Sentence(p.ticketClause(build))) + "\n" + command)
+		case p.HasRun() || p.Doubt != "":
+			clauses[line] = append(clauses[line], p.ticketClause(build))
+			commands[line] += command
+		}
+	}
+	for _, line := range lineOrder {
+		if clauses[line] != nil {
+			label := cmp.Or(ticketLabels[line], line.Label())
+			known.WriteString(m.bullet + m.formatLabel(label) + " " + m.escape(strings.Join(clauses[line], "; ")) + ".\n" + commands[line])
 		}
 	}
 	parts := []string{m.heading + m.escape(a.Scenario.Issue+": "+a.Verdict.Says) + "\n"}
+	if a.Verdict.Tone == fix.Good && a.bounds != "" {
+		parts = append(parts, m.formatLabel("Bounds of the main search")+" "+m.escape(a.bounds)+".\n")
+	}
 	if news.Len() > 0 {
 		parts = append(parts, m.formatLabel("Not in the ticket")+"\n"+news.String())
 	}
@@ -86,6 +96,14 @@ func (a reportAnswer) mainBuild() string {
 		}
 	}
 	return ""
+}
+
+// ticketLine returns the topic of the point's line in a ticket, where a note on a fix counts as fixed.
+func (p answerPoint) ticketLine() answerTopic {
+	if p.Topic == topicFixes {
+		return topicFixes
+	}
+	return p.line()
 }
 
 // ticketClause returns the words of a point, and its evidence unless that is a run on the main build.

@@ -173,7 +173,7 @@ func (m *model) assumptionsHold(s *state) engine.Reason {
 			if behind++; behind > 1 {
 				return engine.Because("two OMs are behind, so partitions may hold them up in turns")
 			}
-			if s.ring[f].Last > 0 && s.ring[f].Members() != s.ring[l].Members() {
+			if ring := s.ring[l].Members(); s.ring[f].Last > 0 && (s.ring[f].Members() != ring || s.oms[f].members.Raft != ring) {
 				return engine.Because("a notification may change the peers of an OM that has entries to apply")
 			}
 		}

@@ -35,13 +35,12 @@ func (m *model) blocksNotifyInstall(s *state, at engine.At) engine.Reason {
 
 // notifyInstall is SnapshotInstallationHandler.notifyStateMachineToInstallSnapshot. It queues an
 // install, unless the follower answers with the result of its last one, or with ALREADY_INSTALLED. The
-// notification also has the leader's members, which the follower applies without a log entry.
+// notification also has the leader's members, which the follower applies without a log entry. It does so
+// even if its log has them: installSnapshotImpl discards that configuration before it compares.
 func (m *model) notifyInstall(s *state, at engine.At, rec *engine.Recorder) {
 	l, f := at[0], at[1]
 	s.ring.Notify(l, f)
-	if ring := s.ring[l].Members(); ring != s.ring[f].Members() {
-		s.oms[f].members.Update(&m.rules[f], ring, s.config, rec)
-	}
+	s.oms[f].members.Update(&m.rules[f], s.ring[l].Members(), s.config, rec)
 	m.recordNotification(s, l, f, rec)
 	switch install := &s.oms[f].install; {
 	case install.Collects(&m.rules[f]): // SNAPSHOT_UNAVAILABLE

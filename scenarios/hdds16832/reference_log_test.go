@@ -47,9 +47,7 @@ func (r *reference) doPair(key, l, f string) bool {
 		to.log = append(to.log[:next-1:next-1], from.log[next-1])
 	case key == "n" && r.lacks(from, to) && (!to.busy() || to.install == "SNAPSHOT_UNAVAILABLE"):
 		to.accept(from.term)
-		if from.ring() != to.ring() {
-			r.update(f, from.ring())
-		}
+		r.update(f, from.ring())
 		switch {
 		case to.busy(): // its result is told now, and forgotten
 			to.install = "idle"

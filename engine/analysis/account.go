@@ -43,7 +43,7 @@ func NewAccount(source Source, at address.Address) *Account { return newAccount(
 
 // NewPageAccount is like [NewAccount], but its explanations, flags and lines say "failure" and
 // "property" as pages do, and may be reworded in any release. [Conclusion.String] words its endings
-// and outlooks.
+// and outlooks. A run that only waits for the end of a fault neither fails nor passes.
 func NewPageAccount(source Source, at address.Address) *Account { return newAccount(source, at, true) }
 
 func newAccount(source Source, at address.Address, isForPages bool) *Account {
@@ -103,6 +103,9 @@ func (a *Account) shownStep() int { return min(a.At.Step+a.At.Tail, a.Forecast.T
 func (a *Account) Run() *Run {
 	if a.run == nil {
 		a.run = ReplayWith(a.source.Replay, a.At)
+		if f := a.Forecast; f != nil && f.isForPages && f.hasRemedies() {
+			f.excuseWaits(a.run)
+		}
 	}
 	return a.run
 }

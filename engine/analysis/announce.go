@@ -82,7 +82,11 @@ func (g *Guide) exchangeWays() {
 
 // outlookAsEnding returns the answer of a box that gives the outlook o.
 func (a *Account) outlookAsEnding(o *Outlook) Ending {
-	return Ending{Outcome: a.Forecast.End, Sign: o.Sign, Text: o.Text, IsPending: o.IsPending, Rejected: a.At.Setup.Rejected(), Outlook: o, Conclusion: o.Conclusion}
+	c := o.Conclusion
+	if f := a.Forecast; a.shownStep() >= f.Own && f.End == Well && o.Failure == nil && (c.Kind == CannotFail || c.Kind == SearchIncomplete) {
+		c.WaitsFor = f.finalWait().words
+	}
+	return Ending{Outcome: a.Forecast.End, Sign: o.Sign, Text: o.Text, IsPending: o.IsPending, Rejected: a.At.Setup.Rejected(), Outlook: o, Conclusion: c}
 }
 
 // announcedWay returns the account of the run up to the step shown, followed by the way to the harm

@@ -7,8 +7,17 @@ import (
 	"interleave/engine/explore"
 )
 
-// haltedAt tells whether a fault or a bound has halted the system at a step.
-func (f *Forecast) haltedAt(step int) condition { return f.halt(f.Trace.Steps[step].State) }
+// haltedAt tells whether a fault or a bound has halted the system at a step. On pages, a final wait counts too.
+func (f *Forecast) haltedAt(step int) condition {
+	switch halt, wait := f.halt(f.Trace.Steps[step].State), f.finalWait(); {
+	case !wait.holds || step < f.Trace.Len():
+		return halt
+	case halt.holds:
+		return stated(halt.words + ", so " + sayWaitsFor + wait.words)
+	default:
+		return stated(sayWaitsFor + wait.words)
+	}
+}
 
 // endsAlive reports whether the tail is complete, and leaves a system that has not halted.
 func (f *Forecast) endsAlive() bool { return f.isTailComplete() && !f.haltedAt(f.Trace.Len()).holds }

@@ -11,6 +11,8 @@ type Conclusion struct {
 
 	// Achieved says what happens instead of the unpatched failure, in a run that stops at a bound.
 	Achieved string
+	// WaitsFor names what a run without a failure needs from the reader, on pages: "om2 to restart".
+	WaitsFor string
 
 	IsOtherProblem bool // the failure has nothing to do with the report's bug
 	IsRegression   bool // the same run has no such failure unpatched

@@ -26,6 +26,18 @@ func (f *Forecast) Search(ctx context.Context) (*Forecast, error) {
 	if !f.IsPending {
 		return f, nil
 	}
+	searched := f.searchSteps(ctx)
+	if f.twin != nil {
+		searched.pairWith(f.twin.searchSteps(ctx))
+	}
+	if err := ctx.Err(); err != nil {
+		return nil, err
+	}
+	return searched, nil
+}
+
+// searchSteps is Search without the twin. Its result is incomplete if ctx has ended.
+func (f *Forecast) searchSteps(ctx context.Context) *Forecast {
 	searched := *f
 	searched.steps, searched.IsPending = slices.Clone(f.steps), false
 	if len(f.roles) <= maxRules {
@@ -36,11 +48,8 @@ func (f *Forecast) Search(ctx context.Context) (*Forecast, error) {
 			searched.findRuleDecidingSteps(ctx)
 		})
 	}
-	if err := ctx.Err(); err != nil {
-		return nil, err
-	}
 	searched.setEndOutcome()
-	return &searched, nil
+	return &searched
 }
 
 // markDecidedSteps marks each step from which every order of fair events does harm, and sets
@@ -301,9 +310,9 @@ func (s *search) mergeCycle(liveIndex, event int) *component {
 
 // isFairAndHarmless reports whether a run can stay in c for ever without starving a fair event or
 // missing an eventually-rule. A missed rule is excused if n, a node of c, has used up a budget of
-// the model, such as its number of commands.
+// the model, such as its number of commands, or only waits for the end of a fault.
 func (s *search) isFairAndHarmless(c *component, n node) bool {
-	return len(c.waiting) == 0 && (c.unmet == 0 || s.model.blockingBound(n.state).holds)
+	return len(c.waiting) == 0 && (c.unmet == 0 || s.isExcused(n.state))
 }
 
 // checkCancelled reports whether the context has ended, which it checks only at intervals. If so,

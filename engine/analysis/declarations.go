@@ -18,7 +18,8 @@ type declarations struct {
 	rules    []engine.Verdict // at the initial state
 	roles    []ruleRole       // in the same order
 
-	isForPages bool // selects the wording
+	isForPages   bool // selects the wording
+	excusesWaits bool // see onlyWaits
 }
 
 func (d *declarations) wording() *wording {
@@ -160,6 +161,9 @@ func (d *declarations) verdictAt(at engine.Moment) engine.Verdict {
 // describeViolation returns a clause that says how the rule at.Rule is broken at step at.Step: the
 // scenario's own words if it has any, or else the verdict's reason without capital and full stop.
 func (d *declarations) describeViolation(at engine.Moment) string {
+	if words := d.summarizeOtherProblem(at).Failure; words != "" {
+		return words
+	}
 	if words := callDeclared(d.ruleDeclaration(at.Rule).Broken, at); words != "" {
 		return words
 	}
@@ -168,6 +172,21 @@ func (d *declarations) describeViolation(at engine.Moment) string {
 		v.Reason = v.Never
 	}
 	return sentences.Uncapitalize(strings.TrimSuffix(v.Reason, "."))
+}
+
+// summarizeOtherProblem returns the words of pages for a wrong answer, or a violation after a fault, that is
+// not the report's bug, as the invariant's own words would suggest. Otherwise it returns the zero value.
+func (d *declarations) summarizeOtherProblem(at engine.Moment) engine.Synopsis {
+	if i := d.ruleIndex(at.Rule); !d.isForPages || at.Harm < 0 || i < 0 || d.roles[i] != harmful || !callDeclared(d.declared.IsOtherProblem, at) {
+		return engine.Synopsis{}
+	}
+	isFault := func(s engine.Step) bool {
+		return s.Happened() && at.Trace.Machine.Events()[s.Event].Sign == engine.Fault
+	}
+	if !d.ruleDeclaration(at.Rule).IsAnswer && !slices.ContainsFunc(at.Trace.Steps[1:at.Harm+1], isFault) {
+		return engine.Synopsis{}
+	}
+	return callDeclared(d.declared.Synopsis, at)
 }
 
 // describeRisk returns a clause that says that the named rule can break.

@@ -90,7 +90,7 @@ func (f *Forecast) concludeWithoutFailure(other *Forecast) (Conclusion, Sign) {
 	case !f.isTailComplete():
 		return Conclusion{Kind: TailCutShort, Detail: f.StopLine()}, NoSign
 	case halted.holds:
-		return Conclusion{Kind: RunPasses, Caveat: HaltsInTheEnd, Detail: halted.words}, NoSign
+		return Conclusion{Kind: RunPasses, Caveat: HaltsInTheEnd, Detail: halted.words, WaitsFor: f.finalWait().words}, NoSign
 	case f.finalStall().holds:
 		return Conclusion{Kind: RunPasses, Caveat: Stalls, Detail: f.finalStall().words}, NoSign
 	case other == nil || !other.endsBadly():

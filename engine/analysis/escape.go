@@ -80,7 +80,7 @@ func (f *Forecast) escapeByReplacingStep(s *search, step int, mustEndWell bool) 
 		return Escape{}
 	}
 	schedule := slices.Concat(f.Schedule[:from], s.toSchedule(moves))
-	ended := newForecast(f.Setup, engine.Replay(f.Trace.Machine, schedule), schedule)
+	ended := newForecast(f.Setup, engine.Replay(f.Trace.Machine, schedule), schedule, f.excusesWaits)
 	if ended.Marks.Harm >= 0 || ended.Trace.Len() > address.MaxEvents {
 		return Escape{}
 	}

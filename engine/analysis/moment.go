@@ -83,7 +83,8 @@ func (f *Forecast) HarmLabels() []string {
 }
 
 func (f *Forecast) labelOfHarm(step int) string {
-	return cmp.Or(f.ruleDeclaration(f.brokenHarmRule(step)).Label, f.wording().flagHarm)
+	at := f.momentAt(step, step)
+	return cmp.Or(f.summarizeOtherProblem(at).Outcome, f.ruleDeclaration(at.Rule).Label, f.wording().flagHarm)
 }
 
 // breaks reports whether the run or its tail breaks the named rule.

@@ -87,7 +87,7 @@ func (f *Forecast) describeHarmlessStep(step int) string {
 // fault, and "" otherwise. A model checker takes that for an endless loop, so the run's status is
 // violated, whereas the forecast continues with fair events.
 func (f *Forecast) describeFaultLoop(step int) string {
-	if step != f.Own || step == f.Trace.Len() {
+	if step != f.Own || step == f.Trace.Len() || f.excusesWaits {
 		return ""
 	}
 	own := engine.Trace{Machine: f.Trace.Machine, Steps: f.Trace.Steps[:step+1]}
@@ -100,6 +100,9 @@ func (f *Forecast) describeFaultLoop(step int) string {
 
 func (f *Forecast) describeHarmStep(step int) string {
 	if at := f.momentAt(step, step); at.Rule != "" {
+		if words := f.summarizeOtherProblem(at).Failure; words != "" {
+			return sentences.Sentence(words)
+		}
 		v := f.verdictAt(at)
 		return sentences.Headline(v.Reason, v.Title)
 	}
@@ -205,9 +208,8 @@ func (f *Forecast) awaitsElection() bool {
 		if e.Sign != engine.Election {
 			return false
 		}
-		after := *f
-		after.Trace = f.Trace.Further(engine.Schedule{e.Event})
-		return !after.haltedAt(end + 1).holds
+		after := f.Trace.Further(engine.Schedule{e.Event})
+		return !f.halt(after.Steps[end+1].State).holds
 	}
-	return f.haltedAt(end).holds && resultOrZero(func() bool { return slices.ContainsFunc(f.Trace.Machine.Events(), endsHalt) })
+	return f.halt(f.Trace.Steps[end].State).holds && resultOrZero(func() bool { return slices.ContainsFunc(f.Trace.Machine.Events(), endsHalt) })
 }

@@ -64,6 +64,9 @@ type Forecast struct {
 	loopStart int    // the first step of the final loop if Stop is InLoop and the trace has all of it, or 0
 	usedUp    string // the name of the budget, if Stop is OutOfBudget
 	actsLine  string // what this version does at Marks.Acts
+	awaited   string // see findAwaited
+	// twin is the same run in the other wording, if pages may judge it differently: see wait.go.
+	twin *Forecast
 	// actingVersion names the version that does it: "the patch", or a title in quotes.
 	actingVersion string
 	// decisions maps the index of each broken rule that does harm to its deciding step. Search sets
@@ -99,11 +102,21 @@ func Predict(replay Replayer, setup engine.Setup, schedule engine.Schedule) *For
 	if replay == nil {
 		replay = replayUncached
 	}
-	f := newForecast(setup, replay(setup, schedule), schedule)
+	own := replay(setup, schedule)
+	f := newForecast(setup, own, schedule, false).complete(replay)
+	if resultOrZero(f.mayWait) {
+		f.pairWith(newForecast(setup, own, schedule, true).complete(replay).ForPages())
+	}
+	return f
+}
+
+// complete adds the comparisons with other versions and the end to a new forecast, and returns it.
+func (f *Forecast) complete(replay Replayer) *Forecast {
+	f.awaited = resultOrZero(func() string { return f.findAwaited(replay) })
 	f.markImpossibleInEveryVersion(replay)
 	f.markDifferenceFromShipped(replay)
 	f.markReplicasAgreeAgain()
-	f.compareReplicas = sync.OnceValue(func() *replicas.Run { return replicas.OfTrace(setup.Scenario(), f.Trace) })
+	f.compareReplicas = sync.OnceValue(func() *replicas.Run { return replicas.OfTrace(f.Setup.Scenario(), f.Trace) })
 	f.setEndOutcome()
 	f.tryDeclarations()
 	f.IsPending = f.Marks.Harm > 0 || slices.ContainsFunc(f.steps, func(s stepState) bool { return !s.isOutcomeFinal() })
@@ -118,6 +131,9 @@ func (f *Forecast) withWording(isForPages bool) *Forecast {
 	if f == nil || f.isForPages == isForPages {
 		return f
 	}
+	if f.twin != nil {
+		return f.twin
+	}
 	reworded := *f
 	reworded.isForPages = isForPages
 	return &reworded
@@ -131,6 +147,14 @@ func (f *Forecast) Enter(schedule engine.Schedule) *Forecast {
 	if own <= f.Own || own > len(f.Schedule) || f.Stop == AtBound || !slices.Equal(schedule, f.Schedule[:own]) {
 		return nil
 	}
+	entered := f.withOwn(own)
+	if f.twin != nil {
+		entered.pairWith(f.twin.withOwn(own))
+	}
+	return entered
+}
+
+func (f *Forecast) withOwn(own int) *Forecast {
 	entered := *f
 	entered.Own = own
 	entered.setEndOutcome()
@@ -139,8 +163,9 @@ func (f *Forecast) Enter(schedule engine.Schedule) *Forecast {
 
 // newForecast returns the forecast of the given trace, a replay of schedule: it adds the tail and
 // judges each step. It does not compare other versions.
-func newForecast(setup engine.Setup, own engine.Trace, schedule engine.Schedule) *Forecast {
+func newForecast(setup engine.Setup, own engine.Trace, schedule engine.Schedule, excusesWaits bool) *Forecast {
 	f := newForecastWithoutTail(setup, own)
+	f.excusesWaits = excusesWaits
 	f.addTail(own, schedule)
 	f.judgeSteps()
 	return f
@@ -156,7 +181,7 @@ func newForecastWithoutTail(setup engine.Setup, own engine.Trace) *Forecast {
 // forecastLeftAloneFrom returns the forecast of the run if the system is left alone from a step on.
 func (f *Forecast) forecastLeftAloneFrom(step int) *Forecast {
 	own := engine.Trace{Machine: f.Trace.Machine, Steps: f.Trace.Steps[:step+1]}
-	return newForecast(f.Setup, own.Further(nil), f.Schedule[:step])
+	return newForecast(f.Setup, own.Further(nil), f.Schedule[:step], f.excusesWaits)
 }
 
 // resultOrZero returns the result of call, or the zero value if it panics. Pages then fall back on

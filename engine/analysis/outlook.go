@@ -184,7 +184,7 @@ func (f *Forecast) tailPathToHarm(step int) harmPath {
 	alone := f.forecastLeftAloneFrom(step)
 	if alone.loopStart > 0 { // the harm may come with the next round
 		again := slices.Concat(alone.Schedule, alone.Schedule[alone.loopStart-1:])
-		alone = newForecast(f.Setup, engine.Replay(f.Trace.Machine, again), again)
+		alone = newForecast(f.Setup, engine.Replay(f.Trace.Machine, again), again, f.excusesWaits)
 	}
 	for n := step + 1; n <= alone.Trace.Len(); n++ {
 		if alone.doesHarm(n) {

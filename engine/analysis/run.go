@@ -31,6 +31,8 @@ type Run struct {
 	presetRule  string       // the property that the address's preset is about
 	replay      Replayer
 	firstBroken int // the first step with a violation, or -1
+
+	goesOn func(engine.Step) bool // reports that a step does not count as an end; it may be nil
 }
 
 // Replayer returns what [engine.Replay] returns for the machine of a setup. A server passes one
@@ -74,7 +76,12 @@ func (r *Run) Variant(setup engine.Setup, schedule engine.Schedule) *Run {
 // Peek returns the step to which an event would lead after step n, judged as the end of a run.
 func (r *Run) Peek(n int, event engine.Event) engine.Step {
 	prefix := engine.Trace{Machine: r.raw.Machine, Steps: r.raw.Steps[:n+1]}
-	return stepWithCheckerFinding(r.Setup, prefix.Further(engine.Schedule{event}).Ended(), n+1)
+	next := prefix.Further(engine.Schedule{event})
+	ended := stepWithCheckerFinding(r.Setup, next.Ended(), n+1)
+	if ended.HasDefect() && callDeclared(r.goesOn, ended) {
+		return next.Steps[n+1]
+	}
+	return ended
 }
 
 // newRunFromTrace returns trace as a [Run], judged as if no event followed it. The run takes from r

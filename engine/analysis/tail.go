@@ -165,6 +165,8 @@ func (f *Forecast) walkTail(own engine.Trace, schedule engine.Schedule) {
 		f.cutAtRestingPlace()
 	} else if bound := f.blockingBound(whole.Steps[whole.Len()].State); bound.holds {
 		f.Trace, f.Stop, f.loopStart, f.usedUp = whole, OutOfBudget, 0, bound.words
+	} else if f.onlyWaits(w, whole.Steps[whole.Len()].State) {
+		f.Trace = whole
 	}
 }
 

@@ -30,7 +30,7 @@ type initialFocus struct {
 // NewAnnotator returns an annotator for the account's run, without starting a search. If the account
 // has no forecast, as for an opened file, the annotator does nothing.
 func NewAnnotator(account *analysis.Account) *Annotator {
-	a := &Annotator{forecast: account.Forecast}
+	a := &Annotator{forecast: account.Forecast.ForPages()}
 	if a.forecast == nil {
 		return a
 	}

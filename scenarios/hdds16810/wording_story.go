@@ -44,10 +44,11 @@ func (n narrator) claimSynopsis(at engine.Moment) engine.Synopsis {
 		words.Outcome, words.Failure = "bad copy source", fmt.Sprintf("SCM can copy from %s, with no intact chunk %d", name, chunk)
 		words.Impact = "A replica that is copied from " + name + " has the same gap."
 	case at.Rule == "no-read-of-hole":
-		words.Outcome, words.Failure = "read misses a chunk", fmt.Sprintf("%s serves a block without chunk %d", name, chunk)
-		words.Impact = "A read passes the BCSID checks, and gets an incomplete block."
+		words.Outcome, words.Failure = "read misses a chunk", fmt.Sprintf("%s would serve a block without chunk %d", name, chunk)
+		words.Impact = "A read would pass the BCSID checks, and get an incomplete block."
 	case c.kind == byDamage:
-		words.Outcome, words.Failure = "damage goes unnoticed", fmt.Sprintf("%s counts as healthy, but chunk %d is damaged", name, chunk)
+		words.Outcome, words.Failure = "disk damage", fmt.Sprintf("%s counts as healthy, but chunk %d is damaged", name, chunk)
+		words.Impact = "Until a scan finds the damage, SCM, the cluster manager, may copy from " + name + "."
 	}
 	if c.isAdopted || c.kind == byEachBlock {
 		words.Patch = "raise the BCSID only after a pull without errors, and no higher than the peer’s."

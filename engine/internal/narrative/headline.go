@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/fix"
 	"interleave/engine/scene"
@@ -59,6 +60,17 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 func (n Narrative) showsFix() bool {
 	c := n.ownBox().Conclusion
 	return n.forecast().Marks.Acts >= 0 && (c.Kind == analysis.RunAvoidsBug || c.Achieved != "")
+}
+
+// hasFault reports whether a fault has happened by the step.
+func (n Narrative) hasFault() bool {
+	t := n.forecast().Trace
+	for step := 1; step <= n.Step; step++ {
+		if t.Steps[step].Happened() && t.Event(step).Sign == engine.Fault {
+			return true
+		}
+	}
+	return false
 }
 
 // failsAt reports whether a failure begins at a step.
@@ -125,6 +137,8 @@ func (n Narrative) describeState(outlook string) Headline {
 		h.Tone, h.Mark = "", band.DifferenceMark(step)
 	case f.HasConverged(step) && n.Guide.GivesEndings:
 		h.Tone, h.Mark = fix.Good, string(analysis.Good)
+	case sign == analysis.Good && n.IsOwn && n.hasFault() && n.ownBox().Sign != analysis.Good: // the line may say that a node is down
+		h.Tone, h.Mark = "", ""
 	case outlook == "" || f.HasConverged(step):
 	case f.Trace.ComparesReplicas() && h.Mark == "": // it says more, but may not say what a ✓ is for
 		h.Line = outlook

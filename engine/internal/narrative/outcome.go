@@ -2,7 +2,9 @@ package narrative
 
 import (
 	"cmp"
+	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"interleave/engine"
 	"interleave/engine/analysis"
@@ -63,6 +65,8 @@ func labelOf(box analysis.Box) string {
 	switch c := box.Conclusion; {
 	case c.Kind == analysis.SearchPending:
 		return "looking ahead…"
+	case c.WaitsFor != "":
+		return firstFitting("waits for "+c.WaitsFor, "needs "+c.WaitsFor, "waits for a fault to end")
 	case c.Kind == analysis.SearchIncomplete:
 		return "not fully searched"
 	case c.Caveat != 0:
@@ -91,6 +95,12 @@ func labelOf(box analysis.Box) string {
 	return "inconclusive"
 }
 
+// firstFitting returns the first label that fits a box. The last one must.
+func firstFitting(labels ...string) string {
+	const maxLength = 25
+	return labels[slices.IndexFunc(labels, func(l string) bool { return utf8.RuneCountInString(l) <= maxLength })]
+}
+
 var caveatLabels = map[analysis.Caveat]string{
 	analysis.LatentDefect:    "a defect remains",
 	analysis.InfeasibleStep:  "this run is infeasible",
@@ -104,6 +114,8 @@ var caveatLabels = map[analysis.Caveat]string{
 
 func failureLabel(box analysis.Box) string {
 	switch c := box.Conclusion; {
+	case c.IsOtherProblem && box.Step > 0 && box.Of.Forecast.Trace.Event(box.Step).Sign == engine.Fault:
+		return firstFitting("not this bug: "+box.Of.Summarize(box.Step).Outcome, "not this bug")
 	case c.IsOtherProblem:
 		return "not this bug"
 	case c.IsOneOfSeveral || box.Of.Forecast.Marks.Harm < 0:

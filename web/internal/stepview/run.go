@@ -87,6 +87,9 @@ func (c pageContext) newRun(a address.Address, isSecond bool) *Run {
 	if r.offers(withAccount) {
 		r.account = analysis.NewPageAccount(r.source, a.Alone(isSecond))
 		r.forecast = r.account.Forecast
+		if r.forecast != nil { // the account knows whether the run only waits
+			r.analysis, r.trace = r.account.Run(), r.account.Run().Trace
+		}
 	}
 	switch {
 	case r.offers(withOutlooks):

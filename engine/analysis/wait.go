@@ -1,0 +1,203 @@
+package analysis
+
+import (
+	"cmp"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/compare"
+)
+
+// Some faults last until the reader ends them. Pages neither blame nor credit a version for a run that
+// only waits for that. Programs read the properties as they are, so such a run has two forecasts.
+
+const (
+	toResume   = "resume"
+	anElection = "an election"
+)
+
+// remedyVerbs has the actions that end a fault, by name. A fair one happens by itself, and is no remedy.
+var remedyVerbs = map[string]string{"unpause": toResume, "restart": "restart", "heal": "reconnect"}
+
+func isRemedy(e engine.EventInfo) bool {
+	return !e.Fair && e.Absent == "" && remedyVerbs[e.Action] != ""
+}
+
+func isElection(e engine.EventInfo) bool { return !e.Fair && e.Sign == engine.Election }
+
+// findRemedies returns the moves that end a fault of a state.
+func (w *walker) findRemedies(s engine.State) []move {
+	var events []int
+	for i := range w.events {
+		if isRemedy(w.events[i]) {
+			events = append(events, i)
+		}
+	}
+	return w.successors(s, events)
+}
+
+// endFaults takes all of some remedies, of which there must be one. It returns the last, followed by its
+// tail, and the length of the tail's loop.
+func (w *walker) endFaults(remedies []move) (path []move, loop int) {
+	last := remedies[0]
+	for _, m := range remedies[1:] {
+		last.state, _ = w.quiet.Next(last.state, m.event)
+	}
+	tail, _, loop := w.extendFairly([]move{last})
+	return slices.Insert(tail, 0, last), loop
+}
+
+// findExcuses returns the remedies that may excuse a state from making progress. A system that has not
+// halted must do without a node that is down or partitioned.
+func (d *declarations) findExcuses(w *walker, s engine.State) []move {
+	return slices.DeleteFunc(w.findRemedies(s), func(m move) bool {
+		return remedyVerbs[w.events[m.event].Action] != toResume && !d.halt(s).holds
+	})
+}
+
+// onlyWaits reports whether a state misses its liveness properties only until its faults end. That excuses
+// no property which the remedies meet at once, since it promises progress during the fault.
+func (d *declarations) onlyWaits(w *walker, s engine.State) bool {
+	if !d.excusesWaits || len(d.findExcuses(w, s)) == 0 {
+		return false
+	}
+	unmet := w.quiet.Failing(s) & d.ruleMasks().progress
+	path, loop := w.endFaults(w.findRemedies(s))
+	if unmet == 0 || unmet&^w.quiet.Failing(path[0].state) != 0 {
+		return false
+	}
+	for _, m := range path[len(path)-max(1, loop):] {
+		unmet &= w.quiet.Failing(m.state)
+	}
+	return unmet == 0
+}
+
+// isExcused reports whether no version is to blame if a state makes no progress.
+func (s *search) isExcused(state engine.State) bool {
+	return s.model.blockingBound(state).holds || s.model.onlyWaits(s.walker, state)
+}
+
+// describeExcuse is isExcused for package explore, which takes any text for true.
+func (s *search) describeExcuse(state engine.State) string {
+	if s.isExcused(state) {
+		return "a bound or a fault"
+	}
+	return ""
+}
+
+// hasRemedies reports whether the setup has faults that only the reader ends.
+func (f *Forecast) hasRemedies() bool { return slices.ContainsFunc(f.Trace.Machine.Events(), isRemedy) }
+
+// mayWait reports whether pages may judge some step differently, because of a fault.
+func (f *Forecast) mayWait() bool {
+	if !f.hasRemedies() || len(f.roles) > maxRules {
+		return false
+	}
+	w := newWalker(f.Trace.Machine)
+	return slices.ContainsFunc(f.Trace.Steps, func(s engine.Step) bool { return len(f.findExcuses(w, s.State)) > 0 })
+}
+
+// pairWith makes two new forecasts of one run each other's twin. A cache holds only one of them, so
+// they are searched together.
+func (f *Forecast) pairWith(twin *Forecast) {
+	f.twin, twin.twin = twin, f
+	f.IsPending = f.IsPending || twin.IsPending
+	twin.IsPending = f.IsPending
+}
+
+// excuseWaits has a new run of f's own steps violate no liveness property where it only waits for the end
+// of a fault, or has just come back from one.
+func (f *Forecast) excuseWaits(r *Run) {
+	if f.excusesWaits && f.isTailComplete() && !f.violatesLiveness() {
+		r.Trace, r.firstBroken = r.raw, compare.Breaks(r.raw, "")
+	}
+	d := f.declarations
+	d.excusesWaits = true
+	r.goesOn = func(s engine.Step) bool {
+		w := newWalker(f.Trace.Machine)
+		return d.onlyWaits(w, s.State) || isRemedy(w.events[s.Event]) && len(w.successors(s.State, w.order.After(-1))) > 0
+	}
+}
+
+// finalWait tells whether pages say that the run waits at the end of its tail, and for what.
+func (f *Forecast) finalWait() condition {
+	if !f.isForPages {
+		return condition{}
+	}
+	return stated(f.awaited)
+}
+
+// findAwaited returns what a run without a failure waits for in the end, such as "om2 to resume", or "".
+// It waits if it has halted, misses a liveness property, or has yet to take the event that fails unpatched.
+func (f *Forecast) findAwaited(replay Replayer) string {
+	if f.Marks.Harm >= 0 || !f.isTailComplete() || !f.hasRemedies() {
+		return ""
+	}
+	w, end := newWalker(f.Trace.Machine), f.Trace.Steps[f.Trace.Len()].State
+	remedies, halt := w.findRemedies(end), f.halt(end)
+	var helps func(move) bool
+	switch {
+	case halt.holds:
+		helps = func(m move) bool { return f.halt(m.state) != halt }
+	case len(remedies) == 0:
+		return ""
+	case f.onlyWaits(w, end):
+		return f.nameRemedy(w.chooseRemedy(f.findExcuses(w, end), f.ruleMasks().progress))
+	default:
+		deciding := f.findUnpatchedFailure(replay)
+		helps = func(m move) bool { // a node may be both down and partitioned
+			isElsewhere := func(other move) bool { return w.events[other.event].Component != w.events[m.event].Component }
+			return w.releases(slices.DeleteFunc(slices.Clone(remedies), isElsewhere), deciding)
+		}
+	}
+	if i := slices.IndexFunc(remedies, helps); i >= 0 {
+		return f.nameRemedy(remedies[i])
+	}
+	if halt.holds && slices.ContainsFunc(w.events, isElection) && (len(remedies) > 0 || f.awaitsElection()) {
+		return anElection
+	}
+	return ""
+}
+
+// chooseRemedy returns the first remedy without which the others do not meet some rules.
+func (w *walker) chooseRemedy(remedies []move, rules uint64) move {
+	last := len(remedies) - 1
+	for i, m := range remedies[:last] {
+		if path, _ := w.endFaults(remedies[i+1:]); w.quiet.Failing(path[len(path)-1].state)&rules != 0 {
+			return m
+		}
+	}
+	return remedies[last]
+}
+
+// releases reports whether some remedies let an event happen. One that then repeats forever, such as a
+// client's poll, is no unfinished work.
+func (w *walker) releases(remedies []move, event int) bool {
+	path, loop := w.endFaults(remedies)
+	isEvent := func(m move) bool { return m.event == event }
+	return slices.ContainsFunc(path, isEvent) && !slices.ContainsFunc(path[len(path)-loop:], isEvent)
+}
+
+// findUnpatchedFailure returns the event at which the same run first fails unpatched, or else that at
+// which the report's run does, or -1.
+func (f *Forecast) findUnpatchedFailure(replay Replayer) int {
+	find := func(setup engine.Setup, schedule engine.Schedule) int {
+		run := newForecast(setup, replay(setup, schedule), schedule, true)
+		return run.Trace.Steps[max(0, run.Marks.Harm)].Event
+	}
+	event, s := -1, f.Setup.Scenario()
+	if setup, ok := compare.WithRole(f.Setup, engine.SetupShipped); ok && setup != f.Setup {
+		event = find(setup, f.Schedule)
+	}
+	if i := slices.IndexFunc(s.Presets, engine.Preset.IsReport); i >= 0 && event < 0 {
+		if setup, schedule, err := s.Preset(s.Presets[i].Name); err == nil {
+			event = find(setup, schedule)
+		}
+	}
+	return event
+}
+
+func (f *Forecast) nameRemedy(m move) string {
+	e := f.Trace.Machine.Events()[m.event]
+	return cmp.Or(f.Setup.Scenario().TitleOf(e.Component), "a node") + " to " + remedyVerbs[e.Action]
+}

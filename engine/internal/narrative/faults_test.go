@@ -1,0 +1,110 @@
+package narrative_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine/analysis"
+	"interleave/engine/scene"
+)
+
+const (
+	pausedWhileWaiting = "hdds-17458?v=om1.wait.om2.wait.pause.on&e=a2.a2.a2.a2.p2"
+	// In this run om1 has deleted the bucket, and om2 waits for its flush.
+	mayCrashWhileWaiting = "hdds-17458?v=om1.wait.om2.wait.crash.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2.a2"
+)
+
+func TestFaultLeavesTheVerdict(t *testing.T) {
+	for link, want := range map[string]analysis.Sign{
+		"hdds-17458?p=as-run&k=19": analysis.Bad,
+		"hdds-17579?v=cut.on&e=w1.r1-2.c1.h1.a1.el2.r2-1.c2.h2.cf2.ct2.rd2-d": analysis.Bad,
+		"hdds-16832?p=report&e=ct1":            analysis.Bad,
+		"hdds-17458?p=report&v=crash.on&e=cx2": analysis.Bad,
+		"hdds-16832?p=pending-write":           analysis.Bad,
+		"hdds-16832?p=limit-waiting":           analysis.Bad,
+		"hdds-17458?p=naive&v=pause.on&e=p1":   analysis.Bad, // resuming would not help
+		"hdds-16832?p=patched":                 analysis.Good,
+		"hdds-16810?p=patched":                 analysis.Good,
+		mayCrashWhileWaiting + ".cx1":          analysis.Good,
+		mayCrashWhileWaiting + ".cx2.rs2":      analysis.Good,
+	} {
+		if got := tell(nil, parse(t, link)).Outcome(); got.Sign != want {
+			t.Errorf("%s: got %v, want %s", link, got, want)
+		}
+	}
+	for _, link := range []string{"hdds-17458?p=install", "hdds-16092?p=answer-only"} {
+		if got := tell(nil, parse(t, link)).Account.Forecast.End; got != analysis.Healed {
+			t.Errorf("%s ends as %s, want a recovery", link, got)
+		}
+	}
+}
+
+func TestRunSaysWhatItWaitsFor(t *testing.T) {
+	for link, want := range map[string]string{
+		pausedWhileWaiting: "om2 to resume",
+		"hdds-17458?v=om1.wait.om2.wait.crash.on&e=a1.cx2": "om2 to restart",
+		"hdds-17458?p=limit-paused":                        "om2 to resume",
+		mayCrashWhileWaiting + ".cx2":                      "om2 to restart",
+		"hdds-17579?p=patched&v=crash.on&e=cx2":            "an election",
+		"hdds-16832?p=patched&v=crash.on&e=cx1":            "an election",
+	} {
+		n := tell(nil, parse(t, link))
+		f := n.Account.Forecast
+		for _, n.Guide = range []*analysis.Guide{n.Account.Guide(), n.Guide} {
+			if got := n.Outcome(); got.Sign != analysis.NoSign || !strings.HasSuffix(got.Label, want) {
+				t.Errorf("%s: got %v, want a wait for %s", link, got, want)
+			}
+		}
+		n.Step = f.Trace.Len()
+		if h := n.Headline(scene.Scene{}); h.Mark != "" || !strings.Contains(h.Line, want) || n.Facts().IsExplained || f.Marks.Harm >= 0 {
+			t.Errorf("%s ends with %+v and %+v, want only a wait for %s", link, h, f.Marks, want)
+		}
+	}
+}
+
+func TestOnlyPagesExcuseAWait(t *testing.T) {
+	at := parse(t, pausedWhileWaiting)
+	end := analysis.NewAccount(nil, at).Forecast.StepInto(at, 99)
+	if a := analysis.NewAccount(nil, end); a.Forecast.End != analysis.Harm || a.Run().Status() != analysis.Violated {
+		t.Errorf("programs read %s and %s", a.Forecast.End, a.Run().Status())
+	}
+	if a := analysis.NewPageAccount(nil, end); a.Forecast.End != analysis.Well || a.Run().Status() != analysis.Clean {
+		t.Errorf("pages read %s and %s", a.Forecast.End, a.Run().Status())
+	}
+	last := len(end.Schedule) - 1
+	if analysis.NewPageAccount(nil, end).Run().Peek(last, end.Schedule[last]).HasDefect() {
+		t.Error("the button of the last event announces a violation")
+	}
+	resumed := parse(t, pausedWhileWaiting+".u2")
+	if got := analysis.NewAccount(nil, resumed).Outlook().Harm; got != analysis.HarmPossible {
+		t.Errorf("after resuming, programs read that a failure is %s", got)
+	}
+	if a := analysis.NewPageAccount(nil, resumed); a.Outlook().Harm != analysis.HarmImpossible || a.Forecast.At(5) != analysis.Well {
+		t.Errorf("after resuming, a failure is %s, and the pause is %s", a.Outlook().Harm, a.Forecast.At(5))
+	}
+}
+
+func TestCrashOfIdleFollowerIsNoTickAndNoWait(t *testing.T) {
+	n := tell(nil, parse(t, "hdds-17579?v=crash.on&e=cx2&a=99"))
+	if h, c := n.Headline(scene.Scene{}), n.Account.RunEnding().Conclusion; h.Mark != "" || c.WaitsFor != "" {
+		t.Errorf("got %+v and %+v", h, c)
+	}
+}
+
+func TestDiskDamageIsCalledDamage(t *testing.T) {
+	n := tell(nil, parse(t, "hdds-16810?v=damage.on&e=dm2-10-x&p=converges"))
+	texts := []string{n.Account.Forecast.HarmLabel(), n.Outcome().Label, n.Outcome().Sentence, n.Headline(scene.Scene{}).Text}
+	if slices.ContainsFunc(texts, func(s string) bool { return !strings.Contains(s, "damage") }) {
+		t.Errorf("got %q", texts)
+	}
+}
+
+func TestReadThatNobodyMakesIsHypothetical(t *testing.T) {
+	n := tell(nil, parse(t, "hdds-16810?v=layout.suite&e=st2-1-3.f2-1.rp2-1-0"))
+	for _, text := range []string{n.Outcome().Sentence, n.Headline(scene.Scene{}).Text, n.Account.Summarize(n.Step).Failure} {
+		if !strings.Contains(text, "would serve") {
+			t.Errorf("got %q", text)
+		}
+	}
+}

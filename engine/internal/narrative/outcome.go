@@ -115,7 +115,7 @@ var caveatLabels = map[analysis.Caveat]string{
 func failureLabel(box analysis.Box) string {
 	switch c := box.Conclusion; {
 	case c.IsOtherProblem && box.Step > 0 && box.Of.Forecast.Trace.Event(box.Step).Sign == engine.Fault:
-		return firstFitting("not this bug: "+box.Of.Summarize(box.Step).Outcome, "not this bug")
+		return firstFitting(box.Of.Summarize(box.Step).Outcome, "not this bug")
 	case c.IsOtherProblem:
 		return "not this bug"
 	case c.IsOneOfSeveral || box.Of.Forecast.Marks.Harm < 0:

@@ -71,6 +71,13 @@ func TestCounterexamplesAreRed(t *testing.T) {
 					continue
 				}
 				page := read(t, at.String())
+				if s.ID == "hdds-17458" && c.setup.Is("pause", "on") && c.setup.Is("om2", "wait") { // it only waits for the reader
+					if strings.Contains(page, `class="verdict bad`) || !strings.Contains(page, "waits for om1 to resume") {
+						t.Errorf("%s does not show a wait", at)
+					}
+					seen[c.property] = false
+					continue
+				}
 				if !strings.Contains(page, `class="verdict bad`) || !strings.Contains(page, broken.Reason) {
 					t.Errorf("%s is broken, and its page is not red: %s", c.property, at)
 				}

@@ -6,6 +6,7 @@ import (
 	"sync"
 	"testing"
 
+	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/web/internal/replays"
 	"interleave/web/internal/searches"
@@ -63,6 +64,10 @@ func TestSteppingIntoTheTailKeepsTheSearch(t *testing.T) {
 	first, _ := replays.SearchForecast(cache, t.Context(), searches.Wait, setup, schedule)
 	for own := first.Own + 1; own <= first.Trace.Len(); own++ {
 		got, want := replays.Forecast(cache, setup, first.Schedule[:own]), analysis.Searching(t.Context()).Decide(analysis.Predict(nil, setup, first.Schedule[:own]))
+		if got.Marks != want.ForPages().Marks {
+			t.Errorf("with %d steps, pages get %+v, want %+v", own, got.Marks, want.ForPages().Marks)
+		}
+		got = analysis.NewAccount(cache.Known(), address.Of(setup.Scenario(), setup, first.Schedule[:own])).Forecast
 		if got.IsPending || got.Own != own || got.Marks != want.Marks || got.Ending(nil) != want.Ending(nil) {
 			t.Errorf("with %d steps: pending %v, %+v, want %+v", own, got.IsPending, got.Marks, want.Marks)
 		}

@@ -27,7 +27,7 @@ func TestToTheViolation(t *testing.T) {
 
 		tb.click("#go-back")
 		tb.wait(`#view[data-step="14"]`)
-		says(t, tb, ".verdict", "the same entries, but om2 has applied fewer")
+		says(t, tb, ".verdict", "om2 has applied fewer entries")
 		says(t, tb, "[data-node=om2] .events", "applies entry 4: DeleteBucket b")
 		digest := tb.attr("#view", "data-digest")
 		tb.reload()

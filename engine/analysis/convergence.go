@@ -5,9 +5,19 @@ import "interleave/engine/internal/replicas"
 // Replicas returns the comparison of the replicas at each step. It is made at the first call.
 func (f *Forecast) Replicas() *replicas.Run {
 	if f.compareReplicas == nil {
-		return replicas.OfTrace(f.Setup.Scenario(), f.Trace)
+		return f.newComparison()
 	}
 	return f.compareReplicas()
+}
+
+func (f *Forecast) newComparison() *replicas.Run {
+	var recovered []int
+	for n, step := range f.steps {
+		if step.outcome == Healed {
+			recovered = append(recovered, n)
+		}
+	}
+	return replicas.OfTrace(f.Setup.Scenario(), f.Trace, recovered...)
 }
 
 // Convergence returns the step at which pages announce that the replicas have converged, or -1. The run

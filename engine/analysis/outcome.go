@@ -116,7 +116,7 @@ func (f *Forecast) complete(replay Replayer) *Forecast {
 	f.markImpossibleInEveryVersion(replay)
 	f.markDifferenceFromShipped(replay)
 	f.markReplicasAgreeAgain()
-	f.compareReplicas = sync.OnceValue(func() *replicas.Run { return replicas.OfTrace(f.Setup.Scenario(), f.Trace) })
+	f.compareReplicas = sync.OnceValue(f.newComparison)
 	f.setEndOutcome()
 	f.tryDeclarations()
 	f.IsPending = f.Marks.Harm > 0 || slices.ContainsFunc(f.steps, func(s stepState) bool { return !s.isOutcomeFinal() })

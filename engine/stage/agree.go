@@ -1,7 +1,6 @@
 package stage
 
 import (
-	"fmt"
 	"strings"
 
 	"interleave/engine/analysis"
@@ -14,38 +13,16 @@ func endsWell(f *analysis.Forecast) bool {
 	return f.End == analysis.Well && f.Sign(f.Trace.Len()) == analysis.Good
 }
 
-// tickedPlaces returns the places with [scene.Place.Ticked] that have the same contents as most of
-// those with their key.
+// tickedPlaces returns the places with [scene.Place.Ticked] that agree with most of their column.
 func tickedPlaces(drawing scene.Scene) (ticked []placeKey) {
-	counts, equals := map[string]int{}, map[[2]string][]placeKey{}
 	for _, n := range drawing.Nodes {
 		for _, p := range n.Places {
-			if p.Ticked && n.Condition != scene.NotStarted {
-				same := [2]string{p.ID(), placeFingerprint(p)}
-				counts[p.ID()], equals[same] = counts[p.ID()]+1, append(equals[same], placeKeyOf(n, p))
+			if p.Ticked && n.Condition != scene.NotStarted && replicas.IsLikeMost(drawing, p) {
+				ticked = append(ticked, placeKeyOf(n, p))
 			}
 		}
 	}
-	for same, keys := range equals {
-		if 2*len(keys) > counts[same[0]] {
-			ticked = append(ticked, keys...)
-		}
-	}
 	return ticked
-}
-
-// placeFingerprint returns a string by which the contents of places can be compared. It ignores
-// whether an item is in memory or on disk.
-func placeFingerprint(p scene.Place) string {
-	var b strings.Builder
-	for _, item := range p.Items {
-		isGone := item.Look == scene.Absent || item.Look == scene.Deleted
-		fmt.Fprintln(&b, item.Text, item.Sub, isGone, item.Look == scene.Corrupt)
-	}
-	for _, mark := range p.Marks {
-		fmt.Fprintln(&b, mark.Label)
-	}
-	return b.String()
 }
 
 // Agreement returns a text such as "The replicas agree." for a step that breaks no rule, and

@@ -40,7 +40,7 @@ type bandLook struct {
 
 // bandLooks lists the looks. Later ones are drawn over earlier ones.
 var bandLooks = []bandLook{
-	{moodAgree, signInSync, "", "same", "the replicas agree"},
+	{moodAgree, signInSync, "", "agree", "the replicas agree"},
 	{moodLag, signLag, "", "lag", "a replica lags"},
 	{moodDamage, signDamage, "", "damage", "a replica is damaged"},
 	{moodDiverged, signDiverged, "✕", "diverged", "the replicas have diverged"},
@@ -97,7 +97,7 @@ func NewBand(s *engine.Scenario, t engine.Trace) *Band {
 // that lies beyond the tail, the last stretch extends to it.
 func NewOutcomeBand(f *analysis.Forecast, last int) *Band {
 	b := &Band{trace: f.Trace, replicas: f.Replicas(), lastStep: last, hasTail: true, isChecked: true, ownSteps: f.Own}
-	failures, convergence := f.HarmLabels(), f.Convergence()
+	failures, convergence := b.nameFailures(f), f.Convergence()
 	for n := range min(last, f.Trace.Len()) + 1 {
 		switch outcome := f.At(n); {
 		case outcome == analysis.Harm:
@@ -114,6 +114,29 @@ func NewOutcomeBand(f *analysis.Forecast, last int) *Band {
 	}
 	b.stretches[len(b.stretches)-1].last = last // after its tail a run stays as it is
 	return b
+}
+
+// nameFailures returns the label of the failure at each step. It speaks of divergence only while a column
+// does, and adds a divergence that begins after the failure.
+func (b *Band) nameFailures(f *analysis.Forecast) []string {
+	declared := f.HarmLabels()
+	if !b.replicas.HasData() {
+		return declared
+	}
+	labels, beganDiverged := slices.Clone(declared), false
+	for n, label := range declared {
+		hasDiverged := b.relation(n) == replicas.Diverged
+		if n == 0 || label != declared[n-1] {
+			beganDiverged = hasDiverged
+		}
+		switch saysDiverged := strings.Contains(label, "diverg"); {
+		case saysDiverged && !hasDiverged:
+			labels[n] = ""
+		case label != "" && !saysDiverged && hasDiverged && !beganDiverged:
+			labels[n] += ", diverged"
+		}
+	}
+	return labels
 }
 
 var relationMoods = [...]mood{
@@ -135,8 +158,7 @@ func (b *Band) relation(step int) replicas.Relation {
 }
 
 func (b *Band) addComparedStep(step int) {
-	relation := b.relation(step)
-	b.addStep(step, relationMoods[relation], cmp.Or(textIf(relation == replicas.Conflict, "conflict"), b.replicas.At(step).Summary()))
+	b.addStep(step, relationMoods[b.relation(step)], b.replicas.At(step).Label())
 }
 
 // Blind returns a copy of the band that does not tell how the run will end: replicas that have

@@ -48,10 +48,10 @@ func (r *renderer) hidesValueOf(n scene.Node) bool {
 	return slices.ContainsFunc(n.Places, func(p scene.Place) bool { return selectsAny(r.Hide, p.AllCells()) })
 }
 
-// signOf returns the sign for the comparison of a column, or the zero sign if none was made.
+// signOf returns the sign for the comparison of a column, or the zero sign if it has none.
 func (s *Stage) signOf(c replicas.Column) sign {
 	switch {
-	case c.Relation == replicas.Uncompared:
+	case c.Sign() == "":
 		return sign{}
 	case c.Relation.Agrees() && s.hasConverged:
 		return sign{convergedClass, "✓ " + c.Equality()}
@@ -70,7 +70,7 @@ func (c shownColumn) headClass(slot int) string {
 	case replicas.Uncompared:
 		return ""
 	case replicas.SameData:
-		return textIf(!c.isLog, "unlike lags") // a purged entry is no difference
+		return textIf(!c.isLog, "unlike harmless") // a purged entry is no difference
 	case replicas.Differs:
 		return "unlike"
 	default:

@@ -2,11 +2,13 @@ package stage_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/scene"
 	"interleave/engine/stage"
 	"interleave/scenarios/kit"
 	"interleave/scenarios/kit/cluster"
@@ -88,5 +90,46 @@ func TestOutlookStandsAloneWhereEachReplicaLags(t *testing.T) {
 	_, f := annotated(t, "hdds-16092?e=a1.a1.a1.a2.a2", "", 0)
 	if got, differ := stage.NewOutcomeBand(f, 5).Agreement(5, "Outlook."); got != "Outlook." || !differ {
 		t.Errorf("got %q, %t", got, differ)
+	}
+}
+
+func TestLaneWords(t *testing.T) {
+	for _, c := range []struct {
+		link string
+		step int
+		want string
+	}{
+		{"hdds-17458?p=report", 15, "✕ OMs diverge"},
+		{"hdds-17458?p=as-run", 19, "✕ OMs diverge"},
+		{"hdds-17458?v=crash.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2.a2.cx2", 16, "✕ failure"},
+		{"hdds-17458?p=install", 28, "↺ recovered"},
+		{"hdds-16810?p=report", 19, "✕ false BCSID"},
+		{"kafka-kip-101?p=diverge", 10, "✕ record lost"},
+		{"kafka-kip-101?p=diverge", 11, "✕ record lost, diverged"},
+		{"hdds-16092?e=a1.a1.a1.a2.a2", 5, "om2 and om3 lag in “Raft log”"},
+	} {
+		_, f := annotated(t, c.link, "", 0)
+		if markup := renderLaneAt(t, f, c.step); !strings.Contains(markup, ">"+c.want+"<") {
+			t.Errorf("%s at %d: the lane lacks %q: %s", c.link, c.step, c.want, markup)
+		}
+	}
+}
+
+func TestFaultClearsTheOldArrow(t *testing.T) {
+	for events, want := range map[string]bool{"c1": true, "cx2": false, "ct2": false, "ct2.c1": false} {
+		drawn, _ := annotated(t, "hdds-17579?v=crash.on.cut.on&e=w1.r1-2."+events, "", 3+strings.Count(events, "."))
+		if got := strings.Contains(render(t, drawn.Render(stage.Options{})), "step 2 · "); got != want {
+			t.Errorf("after %s the old arrow shows: %t", events, got)
+		}
+	}
+}
+
+func TestEqualValueHasNoUnpatchedHint(t *testing.T) {
+	for step, want := range map[int]bool{0: false, 12: true} {
+		drawn, _ := annotated(t, "hdds-16810?v=lockstep.on&p=report", engine.SetupPatched, step)
+		hasHint := func(p scene.Place) bool { return strings.HasPrefix(p.Hint, "unpatched") }
+		if got := slices.ContainsFunc(drawn.Scene.Node("d3").Places, hasHint); got != want {
+			t.Errorf("at step %d the hint shows: %t", step, got)
+		}
 	}
 }

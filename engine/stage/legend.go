@@ -47,17 +47,14 @@ func (e legendEntry) labelFor(s Signs) string {
 	return e.words
 }
 
-// sameDataMeaning explains why a column whose cells look different has an equals sign.
-const sameDataMeaning = "In this column, the replicas differ only in how they hold the data, such as cached or not."
-
 // signLegend lists the signs in the captions of a table, with their meanings.
 var signLegend = []struct {
 	sign
 	means string
 }{
-	{sign{"same", "= same"}, "all replicas have the same here. Caches with the “same data” give equal reads"},
-	{sign{"lags", "lags"}, "a replica has come less far, and agrees up to there"},
-	{sign{"differs", "≠ conflict"}, "uncommitted entries differ, which the protocol may still repair"},
+	{sign{"same", "= same"}, "all replicas have the same here"},
+	{sign{"lags", "lags"}, "a replica is behind, and agrees up to there"},
+	{sign{"differs", "≠ conflict"}, "entries differ, but the protocol may still repair that"},
 	{sign{"differs", "≠ differs"}, "the model does not tell lag from divergence here"},
 	{sign{damagedClass, "is damaged"}, "a fault has damaged a replica’s data"},
 	{sign{"diverged", "✕ diverged"}, "the content differs at a position that both replicas have reached"},

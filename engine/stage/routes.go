@@ -35,13 +35,33 @@ type exchange struct {
 }
 
 // lastExchange returns the latest messages before a step. Most steps only work on what those have brought.
+// It returns none if a node has crashed or been cut off since.
 func lastExchange(t engine.Trace, step int) exchange {
 	for n := step - 1; n > 0; n-- {
 		if routes := groupMessagesByRoute(t.Passages(n)); routes != nil {
+			if losesNode(t, n, step) {
+				break
+			}
 			return exchange{n, routes}
 		}
 	}
 	return exchange{}
+}
+
+// losesNode reports whether a fault takes a node down or cuts it off, after one step and up to another.
+func losesNode(t engine.Trace, after, last int) bool {
+	for n := last; n > after; n-- {
+		if !t.Steps[n].Happened() || t.Event(n).Fair {
+			continue
+		}
+		before := sceneAt(t, n-1)
+		for _, node := range sceneAt(t, n).Nodes {
+			if node.Condition != scene.Running && node.Condition != before.Node(node.Key).Condition {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // showsEarlierMessages is false where they could answer a question, distract from a chapter, or have no room for their step.

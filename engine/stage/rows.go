@@ -1,7 +1,6 @@
 package stage
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/a-h/templ"
@@ -201,9 +200,6 @@ func (r *renderer) fillCell(cell *shownCell, c shownColumn, p scene.Place) {
 		shown.levelLog()
 	}
 	cell.place, cell.hint = &shown, textIf(shown.Hint != c.hint, shown.Hint)
-	if cell.node.Uncompared && c.sign.text != "" && c.labelLines() > 0 {
-		cell.hint = cmp.Or(cell.hint, "not compared")
-	}
 	switch items := shown.rows[0]; {
 	case c.isLog:
 		c.joinEntries(items, c.heads, shown.Cover.Through, r.namedCommitIndex(shown))

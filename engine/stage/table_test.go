@@ -34,7 +34,7 @@ func cellsDiffer(view engine.View, replicas []scene.Node, rows *regexp.Regexp) (
 	values, counted := map[string][]string{}, map[string]bool{}
 	for cell := range view.Cells() {
 		i := slices.IndexFunc(replicas, func(n scene.Node) bool { return n.Key == cell.Panel.Key })
-		if i < 0 || cell.Panel.Kind == "voter" || replicas[i].Uncompared || replicas[i].Condition == scene.NotStarted || !rows.MatchString(cell.Row()) {
+		if i < 0 || replicas[i].Uncompared || replicas[i].Condition == scene.NotStarted || !rows.MatchString(cell.Row()) {
 			continue
 		}
 		values[cell.Row()], counted[cell.Panel.Key] = append(values[cell.Row()], cell.Value), true
@@ -91,6 +91,11 @@ func signFits(sign string, differs, isCompared bool) bool {
 	return differs
 }
 
+// differsOnlyInCells reports whether a place has equal data in unlike cells, and so gets no sign.
+func differsOnlyInCells(f *analysis.Forecast, step int, key string) bool {
+	return slices.ContainsFunc(f.Replicas().At(step).Columns, func(c replicas.Column) bool { return c.Key == key && c.Relation == replicas.SameData })
+}
+
 func TestSignsFollowTheCells(t *testing.T) {
 	eachRandomRun(t, func(t *testing.T, account *analysis.Account) {
 		f, annotator := account.Forecast, stage.NewAnnotator(account)
@@ -121,6 +126,9 @@ func TestSignsFollowTheCells(t *testing.T) {
 					return isDown && slices.Contains(inMemory, key)
 				})
 				differs, isCompared := cellsDiffer(f.Trace.View(step), counted, regexp.MustCompile("^(?:"+rows+")$"))
+				if differs && columns[i].Sign == "" && differsOnlyInCells(f, step, key) {
+					continue
+				}
 				if sign := columns[i].Sign; !signFits(sign, differs, isCompared) || strings.HasPrefix(sign, "✓") != f.HasConverged(step) {
 					t.Errorf("%s, step %d: %s has the sign %q, and its cells differ: %t", account.At, step, key, sign, differs)
 					return
@@ -132,13 +140,18 @@ func TestSignsFollowTheCells(t *testing.T) {
 
 var bandPath = regexp.MustCompile(`<path class="([\w-]+)" d="([^"]*)"`)
 
+// renderLaneAt returns a lane in which only one step has a width.
+func renderLaneAt(t *testing.T, f *analysis.Forecast, step int) string {
+	t.Helper()
+	band := stage.NewOutcomeBand(f, f.Trace.Len()).Along(func(n int) int { return stage.TimelineWidth * min(max(n-step, 0), 1) })
+	return render(t, band.Render())
+}
+
 // laneAt returns the CSS class of the lane at a step.
 func laneAt(t *testing.T, f *analysis.Forecast, step int) string {
 	t.Helper()
-	// Only this step has a width.
-	band := stage.NewOutcomeBand(f, f.Trace.Len()).Along(func(n int) int { return stage.TimelineWidth * min(max(n-step, 0), 1) })
 	got := ""
-	for _, path := range bandPath.FindAllStringSubmatch(render(t, band.Render()), -1) {
+	for _, path := range bandPath.FindAllStringSubmatch(renderLaneAt(t, f, step), -1) {
 		if strings.Contains(path[2], "M0 5H1000") || strings.Contains(path[2], "M1 5H1000") {
 			got = path[1]
 		}
@@ -191,28 +204,36 @@ func TestSigns(t *testing.T) {
 		key, want string
 	}{
 		{"hdds-17458?p=report", 0, "raft-log", "= same"},
-		{"hdds-17458?p=report", 15, "raft-log", "same entries · om2 has flushed fewer"},
+		{"hdds-17458?p=report", 15, "raft-log", "om2 has flushed fewer entries"},
 		{"hdds-17458?p=report", 15, "deletebucket-returns", "✕ diverged"},
 		{"hdds-17458?p=report", 15, "rocksdb", "= same"},
 		{"hdds-17458?p=report", 15, "double-buffer", ""},
 		{"hdds-17458?p=patched", 21, "deletebucket-returns", "= same"}, // the logs will differ once more
 		{"hdds-17458?p=patched", 25, "rocksdb", "✓ same"},
-		{"hdds-17579?p=report", 23, "raft-log", "same entries · om2 has applied fewer"},
+		{"hdds-17579?p=report", 23, "raft-log", "om2 has applied fewer entries"},
 		{"hdds-17579?p=report", end, "rocksdb", "= same"}, // it has recovered, but it has failed
 		{"hdds-16832?p=report", 0, "raft-log", ""},        // no OM has started
 		{"hdds-16832?p=report", 52, "raft-log", "om1 lacks 5 entries"},
 		{"hdds-16832?p=report", 52, "peers", ""},
 		{"hdds-16832?p=patched", end, "raft-log", "✓ same entries"}, // om3 has purged nothing
 		{"hdds-16810?p=report", 12, "container-bcsid", "✕ d3 claims too much"},
-		{"hdds-16810?p=report", 12, "chunks-on-disk", "✕ diverged"},
+		{"hdds-16810?p=report", 12, "chunks-on-disk", "d1 is damaged"},
+		{"hdds-16810?p=closed", end, "chunks-on-disk", "d3 is missing 1 chunk"},
+		{"hdds-16810?p=patched", end, "container-bcsid", "d2 and d3 lag"},
+		{"hdds-16832?p=report-scale", end, "raft-log", "om1 lacks entries"},
+		{"hdds-16092?v=stops.all&e=a2.s2.w2", 3, "transaction-index", ""},
+		{"hdds-17458?p=control-together", 17, "table-cache", ""},
+		{"hdds-17458?v=om1.wait.om2.wait.pause.on&e=a2.a2.a2.a2.p2", 5, "deletebucket-returns", ""},
+		{"hdds-17458?p=install", end, "deletebucket-returns", ""},
+		{"hdds-17579?p=report", 0, "raft-log", "= same"},
 		{"hdds-16810?p=report", 11, "chunks-on-disk", "d1 is damaged"},
 		{"hdds-16810?p=report", 11, "container-bcsid", "d2 and d3 lag"},
 		{"hdds-16810?p=closed", end, "block-bcsids", "d3 lags"}, // d2 has no replica
-		{"hdds-17458?p=patched", 25, "table-cache", "✓ same data"},
+		{"hdds-17458?p=patched", 25, "table-cache", ""},
 		{"hdds-16832?v=peers.config&e=st1.st2.st3.el1.el2.r2-3", 6, "raft-log", "≠ conflict"},
 		{"hdds-16092?p=report", 16, "result", "= others same"},
 		{"etcd-13766?p=report", 10, "backend-in-memory", ""}, // m2 is down
-		{"kafka-kip-101?p=report", 6, "log", "same records · b2 has committed fewer"},
+		{"kafka-kip-101?p=report", 6, "log", "b2 has committed fewer records"},
 		{"kafka-kip-101?p=report", end, "log", "= same"},
 		{"kafka-kip-101?p=report", 10, "log", "b2 lacks 1 record"},
 	} {
@@ -230,7 +251,7 @@ func TestUnlikeSlotsAreMarked(t *testing.T) {
 	for _, match := range regexp.MustCompile(`<span class="unlike (\w+)">(\w+)`).FindAllStringSubmatch(markup, -1) {
 		got = append(got, match[2]+" "+match[1])
 	}
-	if want := []string{"1 lags", "2 lags", "3 lags", "snapshot lags", "bucket diverged"}; !slices.Equal(got, want) {
+	if want := []string{"1 lags", "2 lags", "3 lags", "snapshot harmless", "bucket diverged"}; !slices.Equal(got, want) {
 		t.Errorf("the marked slots are %q, want %q", got, want)
 	}
 }
@@ -325,13 +346,4 @@ func TestLayoutFollowsFromTheScene(t *testing.T) {
 func allAreRunning(t engine.Trace, step int) bool {
 	drawing, _ := t.Scene(step)
 	return !slices.ContainsFunc(drawing.Nodes, func(n scene.Node) bool { return n.Condition != scene.Running })
-}
-
-func TestOnlySameDataExplainsItself(t *testing.T) {
-	drawn, _ := annotated(t, "hdds-17458?p=patched", "", 25)
-	explained := regexp.MustCompile(`<b class="sign( from\d+)?"><dfn [^>]*>([^<]*)`)
-	found := explained.FindAllStringSubmatch(render(t, drawn.Render(stage.Options{})), -1)
-	if len(found) != 1 || found[0][2] != "✓ same data" {
-		t.Errorf("the signs with a definition are %q", found)
-	}
 }

@@ -20,7 +20,7 @@ const (
 type History struct {
 	label   string
 	waves   []wave
-	differs []span // the steps at which two components of one kind have different values
+	differs []span // the steps at which two components of one kind have different values that count
 	changes []int  // the steps that change it anywhere
 	omitted int    // components that count in differs and changes, but have no wave
 }
@@ -71,12 +71,17 @@ func (r *Run) History(key string) *History {
 		if hasChanged {
 			h.changes = append(h.changes, n)
 		}
-		if values.differ() {
+		if values.differ() && !r.isDismissed(n, key) {
 			h.differs = extendSpans(h.differs, n)
 		}
 	}
 	h.omitWaves()
 	return h
+}
+
+// isDismissed reports whether the comparison behind the diagram's signs finds no difference in a value.
+func (r *Run) isDismissed(step int, key string) bool {
+	return r.forecast != nil && r.forecast.Replicas().At(step).Dismisses(key)
 }
 
 // omitWaves keeps at most maxWaves, in their order. It prefers one of each sequence of values, the

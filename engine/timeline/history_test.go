@@ -39,3 +39,10 @@ func TestHistoryOfManyProcesses(t *testing.T) {
 		}
 	}
 }
+
+func TestTintFollowsTheSign(t *testing.T) {
+	h := runAt(t, "hdds-17458?p=install").History("answer/4")
+	if want := []span{{11, 27}}; !slices.Equal(h.differs, want) { // step 28 recovers
+		t.Errorf("the answers are tinted in %v, want %v", h.differs, want)
+	}
+}

@@ -191,7 +191,7 @@ func checkHistories(t *testing.T, link string, r *Run) {
 					t.Fatalf("%s, step %d: the history of %s/%s has %q, and the cell %q", link, n, w.node, key, got, want)
 				}
 			}
-			if isMarked := slices.ContainsFunc(h.differs, func(s span) bool { return s.first <= n && n <= s.last }); isMarked != (len(values) > len(kinds)) {
+			if isMarked := slices.ContainsFunc(h.differs, func(s span) bool { return s.first <= n && n <= s.last }); isMarked != (len(values) > len(kinds) && !r.isDismissed(n, key)) {
 				t.Fatalf("%s, step %d: %s is marked as different: %v, with the values %v", link, n, key, isMarked, values)
 			}
 		}

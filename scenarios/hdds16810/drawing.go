@@ -32,7 +32,9 @@ func (m *model) drawLockstepScene(p *statePair, c scene.Context) scene.Scene {
 	for i := range datanodes {
 		here, shipped := &p.here.nodes[i].replica, &p.shipped.nodes[i].replica
 		bcsid := &datanodes[i].Places[2] // after the chunks and blocks
-		bcsid.Hint = "unpatched: " + numberOrDash(shipped.BCSID, shipped.State != datanode.NoReplica)
+		if other := numberOrDash(shipped.BCSID, shipped.State != datanode.NoReplica); other != bcsid.Items[0].Text {
+			bcsid.Hint = "unpatched: " + other
+		}
 		if c.IsBroken("patch-only-lowers") && *here != *shipped && here.BCSID >= shipped.BCSID {
 			bcsid.Items[0].Flag = scene.Harm
 		}
@@ -135,9 +137,9 @@ func (m *model) chunkPlace(s *state, i int8, f replicaFlags) scene.Place {
 	return place
 }
 
-// chunkData has the chunks that a replica has got. Its position is what its container BCSID claims.
+// chunkData has the chunks that a replica has got. It has no position: a false claim is the BCSID's divergence.
 func (m *model) chunkData(r *datanode.Replica) *scene.Data {
-	data := &scene.Data{Position: int(r.Claimed(m.layout)), Unit: [2]string{"chunk", "chunks"}}
+	data := &scene.Data{Unit: [2]string{"chunk", "chunks"}}
 	for c, chunk := range r.Chunks[:m.layout.Chunks()] {
 		data.Content = append(data.Content, kit.Only(chunk.Listed(), "held"))
 		if chunk.Listed() && chunk != datanode.ChunkGood {

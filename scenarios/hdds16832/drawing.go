@@ -194,6 +194,9 @@ func (m *model) drawLog(s *state, x int8, b omFlags) scene.Place {
 	log := s.ring.DrawLog(omKeys, x, m.maxEntries)
 	log.Essential, log.Hint = true, m.logHint(s, x)
 	log.Data = n.LogData(m.maxEntries, scene.Progress{Index: int(o.applied), Behind: "applied fewer", Volatile: true})
+	if m.indexesPerWrite > 1 || m.indexesPerConf > 1 {
+		log.Data.Unit[0] = "" // A slot stands for several entries.
+	}
 	log.Cells = []string{key + "/last", key + "/purged", key + "/log-start", key + "/database"}
 	for _, leader := range omKeys {
 		log.Cells = append(log.Cells, leader+"/match/"+key)

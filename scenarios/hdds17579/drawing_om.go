@@ -35,7 +35,7 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 		node.Condition = scene.Partitioned
 	}
 	if !m.applying.Has(x) {
-		node.Size, node.Uncompared, node.Places = scene.Narrow, true, []scene.Place{d.drawVoterLog()}
+		node.Size, node.Places = scene.Narrow, []scene.Place{d.drawVoterLog()}
 		if !d.om.down {
 			node.Role = fmt.Sprintf("only votes · term %d", d.log.Term)
 		}
@@ -122,6 +122,8 @@ func (d omDrawing) drawVoterLog() scene.Place {
 	for i := range committed {
 		log.Items[i].Uncommitted = false
 	}
+	log.Data = d.log.LogData(d.logSlots())
+	log.Data.Position, log.Data.Progress = int(committed), nil
 	return log
 }
 

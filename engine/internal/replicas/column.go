@@ -11,13 +11,13 @@ type Relation int8
 
 // The relations.
 const (
-	Uncompared Relation = iota // fewer than two replicas count
+	Uncompared Relation = iota // fewer than two replicas count, or a recovery has made their difference a thing of the past
 	Same
-	SameData // they hold the same data in different ways, such as cached and not cached
+	SameData // only the cells differ, such as cached and not cached; that may or may not matter
 	Differs  // the model does not say whether that is lag or divergence
 	Lags     // the content agrees as far as both have come
 	Damaged  // by a fault
-	Conflict // uncommitted entries differ, which the protocol may still repair
+	Conflict // entries differ that not all have committed, which the protocol may still repair
 	Diverged // the content differs at a position that both have reached
 )
 
@@ -30,11 +30,12 @@ type Column struct {
 	Relation   Relation   // the gravest one among the slots and the indexes
 	Slots      []Relation // by item; Uncompared where there is nothing to mark
 
-	names   []string // of the replicas that lag, are damaged or overstate, whichever Relation is about
-	leftOut []string // the names of those whose memory is gone
-	unit    [2]string
-	lacking int    // the number of entries that all who lag lack together
-	behind  string // the [scene.Progress] in which they lag, if they lack nothing
+	names       []string // of the replicas that lag, are damaged or overstate, whichever Relation is about
+	leftOut     []string // the names of those that do not count
+	unit        [2]string
+	isUnordered bool   // no index runs through the entries, as with chunks
+	lacking     int    // the number of entries that all who lag lack together
+	behind      string // the [scene.Progress] in which they lag, if they lack nothing
 }
 
 // noSlot stands for a finding about a place as a whole.
@@ -63,7 +64,12 @@ func compareColumn(all []member, diverged []divergence) Column {
 			members = append(members, m)
 		}
 	}
-	if len(members) < 2 {
+	counts := func(node string) bool {
+		return slices.ContainsFunc(members, func(m member) bool { return m.node == node })
+	}
+	diverged = slices.DeleteFunc(slices.Clone(diverged), func(d divergence) bool { return d.place != c.Key || !counts(d.a) || !counts(d.b) })
+	isPast := len(diverged) > 0 && !slices.ContainsFunc(diverged, func(d divergence) bool { return !d.isPast })
+	if len(members) < 2 || isPast {
 		return c
 	}
 	c.Relation, c.Slots = Same, make([]Relation, len(members[0].Items))
@@ -72,25 +78,27 @@ func compareColumn(all []member, diverged []divergence) Column {
 		c.noteUnlikeMarks(members, Differs)
 		return c
 	}
-	c.unit = members[0].Data.Unit
+	// Among replicas with indexes, one without them only votes. Just its entries are compared.
+	working := slices.DeleteFunc(slices.Clone(members), func(m member) bool { return len(m.Data.Progress) == 0 })
+	c.unit, c.isUnordered = members[0].Data.Unit, len(working) == 0
+	if c.isUnordered {
+		working = members
+	}
 	for _, m := range members {
 		c.compareContent(m, members)
 	}
 	if c.Relation == Same {
-		c.compareProgress(members)
+		c.compareProgress(working)
 	}
 	if data := members[0].Data; c.Relation == Same && data.Kind == scene.Counters && data.Counts == nil {
 		c.noteUnlikeItems(members, Differs) // without numbers, nobody knows who lags
 	}
 	if c.Relation == Same {
-		c.noteUnlikeItems(members, SameData)
-		c.noteUnlikeMarks(members, SameData)
-	}
-	counts := func(node string) bool {
-		return slices.ContainsFunc(members, func(m member) bool { return m.node == node })
+		c.noteUnlikeItems(working, SameData)
+		c.noteUnlikeMarks(working, SameData)
 	}
 	for _, d := range diverged {
-		if d.place == c.Key && counts(d.a) && counts(d.b) {
+		if !d.isPast {
 			c.note(Diverged, d.slot, "")
 		}
 	}

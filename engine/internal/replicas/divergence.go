@@ -11,13 +11,15 @@ import (
 type divergence struct {
 	place, a, b string
 	slot        int
+	isPast      bool // it is between answers, and the system has recovered since
 }
 
 // A history follows a run. A slot that has diverged stays so until its contents are equal again, or one
 // of them is gone, even while the positions differ.
 type history struct {
-	diverged []divergence
-	stores   map[storeKey]map[int][]string // the content at each position that a store has had
+	hasRecovered bool // in the next state
+	diverged     []divergence
+	stores       map[storeKey]map[int][]string // the content at each position that a store has had
 }
 
 type storeKey struct{ place, node string }
@@ -32,7 +34,9 @@ func (h *history) advance(shot snapshot) {
 			h.recordStore(storeKey{place, b.node}, b.Data)
 			for _, a := range members[:i] {
 				for slot := range max(len(a.Data.Content), len(b.Data.Content)) {
-					if d := (divergence{place, a.node, b.node, slot}); h.hasDiverged(d, a.Data, b.Data) {
+					d := divergence{place: place, a: a.node, b: b.node, slot: slot, isPast: true}
+					d.isPast = h.hasRecovered && a.holdsAnswers() || slices.Contains(h.diverged, d)
+					if h.hasDiverged(d, a.Data, b.Data) {
 						diverged = append(diverged, d)
 					}
 				}

@@ -48,16 +48,40 @@ func AreCompared(places []scene.Place) bool {
 	})
 }
 
+// IsLikeMost reports whether p agrees with most places of its column, itself included.
+func IsLikeMost(drawing scene.Scene, p scene.Place) bool {
+	lead := 0
+	for _, n := range drawing.Nodes {
+		other := Counterpart(n, p)
+		if other == nil || n.Condition == scene.NotStarted {
+			continue
+		}
+		pair := []member{{Place: &p}, {node: n.Key, Place: other}}
+		if compareAlone(snapshot{columns: [][]member{pair}}).Relation().Agrees() {
+			lead++
+		} else {
+			lead--
+		}
+	}
+	return lead > 0
+}
+
 // A member is the place of a column on one replica.
 type member struct {
 	node, name string // its key and its title
 	isDown     bool
+	isExempt   bool // see [scene.Node.Uncompared]
 	*scene.Place
 }
 
 // isLeftOut reports whether the member has nothing that could be compared.
 func (m member) isLeftOut() bool {
-	return m.Data != nil && (m.Data.Unknown || m.Data.Volatile && m.isDown)
+	return m.isExempt || m.Data != nil && (m.Data.Unknown || m.Data.Volatile && m.isDown)
+}
+
+// holdsAnswers reports whether the member's entries are drawn as one value, as answers are. No repair changes those.
+func (m member) holdsAnswers() bool {
+	return m.Data.Kind == scene.Entries && len(m.Items) == 1 && len(m.Data.Progress) == 0
 }
 
 // A snapshot has what a comparison needs of one state.
@@ -109,8 +133,8 @@ func (s schema) snapshot(drawing scene.Scene) *snapshot {
 			shot.down = append(shot.down, name)
 		}
 		for i, column := range s.columns {
-			if p := Counterpart(n, column); p != nil && !n.Uncompared {
-				shot.columns[i] = append(shot.columns[i], member{key, name, isDown, new(*p)})
+			if p := Counterpart(n, column); p != nil {
+				shot.columns[i] = append(shot.columns[i], member{key, name, isDown, n.Uncompared, new(*p)})
 			}
 		}
 	}

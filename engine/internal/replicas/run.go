@@ -1,8 +1,8 @@
-// Package replicas compares the replicas of a run, place by place. It is the one source of every sign
-// and sentence that says whether they are the same, lag, or have diverged.
+// Package replicas compares the replicas of a run, place by place. For a model with [scene.Data],
+// the signs, the lane, the ticks and the tints of pages follow it. JSON and the terminal use Model.Differs.
 //
-// Different content at a position that two replicas have both reached is divergence. A replica that has
-// only come less far lags. A model says what content and position are with [scene.Data].
+// Different content at a position that two replicas have both reached is divergence. A replica that is
+// only behind lags. A model says what content and position are with [scene.Data].
 package replicas
 
 import (
@@ -13,7 +13,7 @@ import (
 )
 
 // Run holds the comparison of each step of a run. That of a step depends only on the states up to it,
-// and never on a verdict. A Run is immutable.
+// and on where they have recovered. A Run is immutable.
 type Run struct{ steps []*Step }
 
 // Step is the comparison of one state. The zero Step compares nothing.
@@ -25,16 +25,16 @@ type Step struct {
 }
 
 // OfTrace compares the replicas at each step of t. If the model declares no [scene.Data], or its drawing
-// panics, all steps are zero.
-func OfTrace(s *engine.Scenario, t engine.Trace) *Run {
+// panics, all steps are zero. recovered lists, in order, the steps at which a failure is over.
+func OfTrace(s *engine.Scenario, t engine.Trace, recovered ...int) *Run {
 	r := &Run{}
 	if drawer, ok := t.Machine.(engine.Drawer); ok && t.ComparesReplicas() {
-		_ = engine.Contain(func() { r.steps = compareSteps(s, drawer, t.Steps) }) // the page that draws that step reports it
+		_ = engine.Contain(func() { r.steps = compareSteps(s, drawer, t.Steps, recovered) }) // the page that draws that step reports it
 	}
 	return r
 }
 
-func compareSteps(s *engine.Scenario, drawer engine.Drawer, steps []engine.Step) (all []*Step) {
+func compareSteps(s *engine.Scenario, drawer engine.Drawer, steps []engine.Step, recovered []int) (all []*Step) {
 	draw := func(state engine.State) scene.Scene {
 		drawing, _ := drawer.Scene(state, scene.Context{})
 		return drawing
@@ -45,11 +45,12 @@ func compareSteps(s *engine.Scenario, drawer engine.Drawer, steps []engine.Step)
 	}
 	var past history
 	seen := map[engine.State]*Step{} // a long run repeats few states
-	for _, step := range steps {
+	for n, step := range steps {
 		now := seen[step.State]
 		if now == nil {
 			now = newStep(*schema.snapshot(draw(step.State)), past.diverged)
 		}
+		_, past.hasRecovered = slices.BinarySearch(recovered, n)
 		past.advance(now.shot)
 		if !slices.Equal(now.diverged, past.diverged) {
 			now = newStep(now.shot, past.diverged)
@@ -61,7 +62,10 @@ func compareSteps(s *engine.Scenario, drawer engine.Drawer, steps []engine.Step)
 
 // OfScene compares the replicas of a scene without its run.
 func OfScene(s *engine.Scenario, drawing scene.Scene) *Step {
-	shot := *newSchema(drawing, s.TitleOf).snapshot(drawing)
+	return compareAlone(*newSchema(drawing, s.TitleOf).snapshot(drawing))
+}
+
+func compareAlone(shot snapshot) *Step {
 	var past history
 	past.advance(shot)
 	return newStep(shot, past.diverged)
@@ -115,6 +119,22 @@ func (s *Step) Among(place string, nodes []string) Column {
 		return Column{}
 	}
 	return compareColumn(shown, s.diverged)
+}
+
+// Dismisses reports whether a value belongs to one compared place, in which no difference counts. The key
+// is that of its cell without the node.
+func (s *Step) Dismisses(key string) bool {
+	shows := func(m member) bool { return slices.Contains(m.AllCells(), m.node+"/"+key) }
+	isItem := func(m member) bool {
+		return slices.ContainsFunc(m.Items, func(item scene.Item) bool { return slices.Contains(item.Cells, m.node+"/"+key) })
+	}
+	places, isDismissed := 0, false
+	for i, members := range s.shot.columns {
+		if slices.ContainsFunc(members, shows) {
+			places, isDismissed = places+1, s.Columns[i].Relation <= Same && slices.ContainsFunc(members, isItem)
+		}
+	}
+	return places == 1 && isDismissed
 }
 
 // Relation returns the relation of the replicas as a whole.

@@ -70,10 +70,10 @@ func TestDivergenceAndConvergence(t *testing.T) {
 		{"hdds-17458?p=control", nil, nil, 13},
 		// One OM is ahead by entry 5 for a while.
 		{"hdds-17458?v=entry5.other-bucket&p=report&e=a1.s1.f1.a2.s2.f2", spans{"deletebucket-returns": {15, 35}, "table-cache": {15, 35}, "rocksdb": {23, 35}}, nil, never},
-		// The retry deletes the bucket on om1 at step 25. om2 flushes entries 4 and 5 in one batch.
-		{"hdds-17458?p=reverse", spans{"entry-4-returns": {15, 32}, "entry-5-returns": {26, 32}, "table-cache": {15, 24}}, nil, never},
-		// The checkpoint repairs the data, but not a reply that was given.
-		{"hdds-17458?p=install", spans{"deletebucket-returns": {15, 28}, "table-cache": {15, 27}, "rocksdb": {23, 27}}, nil, never},
+		// The retry deletes the bucket on om1 at step 25. om2 flushes entries 4 and 5 in one batch, and step 31 recovers.
+		{"hdds-17458?p=reverse", spans{"entry-4-returns": {15, 30}, "entry-5-returns": {26, 30}, "table-cache": {15, 24}}, nil, never},
+		// The checkpoint repairs the data, after which the replies are past.
+		{"hdds-17458?p=install", spans{"deletebucket-returns": {15, 27}, "table-cache": {15, 27}, "rocksdb": {23, 27}}, nil, never},
 		// om1 has applied entry 5 already when om2 refuses entry 4.
 		{"hdds-17458?v=entry5.other-bucket&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.a1.a2.a2.a2.a2.a2.s1.f1.e1.s2.f2.f2.f2.f2.e2.e2.e2.e2",
 			spans{"deletebucket-returns": {16, 29}, "table-cache": {16, 29}, "rocksdb": {25, 29}}, nil, never},
@@ -81,9 +81,9 @@ func TestDivergenceAndConvergence(t *testing.T) {
 		{"hdds-17579?p=report patched", nil, nil, 31},
 		{"hdds-16832?p=report", nil, nil, never},
 		{"hdds-16832?p=report patched", nil, nil, 63},
-		{"hdds-16810?p=report", spans{"chunks-on-disk": {12, 19}, "container-bcsid": {12, 19}}, nil, never},
+		{"hdds-16810?p=report", spans{"container-bcsid": {12, 19}}, nil, never},
 		{"hdds-16810?p=report patched", nil, nil, never}, // chunk 2 is lost
-		{"hdds-16810?p=closed", spans{"chunks-on-disk": {15, 37}, "container-bcsid": {15, 37}}, nil, never},
+		{"hdds-16810?p=closed", spans{"container-bcsid": {15, 37}}, nil, never},
 		{"hdds-16810?p=converges", nil, nil, 19},
 		{"hdds-16092?p=report", nil, nil, never},
 		{"hdds-16092?p=report patched", nil, nil, 15}, // om1 is up again
@@ -159,10 +159,12 @@ func checkSigns(f *analysis.Forecast) error {
 			switch {
 			case c.Relation == replicas.Differs:
 				return fmt.Errorf("step %d: %s has no Data", n, c.Key)
-			case place == places[c.Key] && c.Sign() != signs[c.Key]:
+			case place == places[c.Key] && c.Sign() != signs[c.Key] && (c.Sign() != "" || f.At(n) != analysis.Healed):
 				return fmt.Errorf("step %d: %s goes from %q to %q over unchanged values", n, c.Key, signs[c.Key], c.Sign())
 			case saysAgree && !c.Relation.Agrees():
 				return fmt.Errorf("step %d agrees, but %s says %q", n, c.Key, c.Sign())
+			case c.Relation == replicas.Diverged && (f.At(n) == analysis.Healed || c.Key == "chunks-on-disk"):
+				return fmt.Errorf("step %d: %s must not have diverged", n, c.Key)
 			case c.Relation == replicas.Diverged && !isViolated:
 				return fmt.Errorf("step %d: %s has diverged without a violation", n, c.Key)
 			}

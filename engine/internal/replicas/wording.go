@@ -7,10 +7,14 @@ import (
 	"strings"
 )
 
-// Sign returns the words beside the title of a column, such as "om2 lags". It is "" if nothing is compared.
+// Sign returns the words beside the title of a column, such as "om2 lags". It is "" if nothing is compared,
+// or if the cells differ in a way that has no name.
 func (c Column) Sign() string {
 	switch c.Relation {
 	case Same, SameData:
+		if c.Relation == SameData && c.unit[1] == "" {
+			return ""
+		}
 		return "= " + c.Equality()
 	case Differs:
 		return "≠ differs"
@@ -26,13 +30,13 @@ func (c Column) Sign() string {
 	return ""
 }
 
-// Equality says in what the replicas of a column that agrees are equal: "same", or "same data".
+// Equality says in what the replicas of a column that agrees are equal: "same", or "same entries".
 func (c Column) Equality() string {
 	switch {
 	case c.leftOut != nil:
 		return "others same"
 	case c.Relation == SameData:
-		return "same " + cmp.Or(c.unit[1], "data")
+		return "same " + c.unit[1]
 	}
 	return "same"
 }
@@ -44,15 +48,23 @@ func (c Column) lagSign() string {
 	switch {
 	case !c.isLagInUnits():
 		return clause(c.names, "lags", "lag")
+	case strings.HasSuffix(c.behind, "fewer"):
+		return clause(c.names, "has ", "have ") + c.behind + " " + c.unit[1]
 	case c.behind != "":
-		return "same " + c.unit[1] + " · " + c.progressClause()
-	case len(c.names) > 1:
-		return clause(c.names, "", "lack "+c.unit[1])
+		return clause(c.names, "has ", "have ") + c.behind
+	case c.isUnordered:
+		return clause(c.names, "is missing ", "are missing ") + c.countLacking()
 	}
-	return fmt.Sprintf("%s lacks %d %s", c.names[0], c.lacking, c.unit[min(c.lacking, 2)-1])
+	return clause(c.names, "lacks ", "lack ") + c.countLacking()
 }
 
-func (c Column) progressClause() string { return clause(c.names, "has "+c.behind, "have "+c.behind) }
+// countLacking returns "2 entries", or just "entries" if no one number is true.
+func (c Column) countLacking() string {
+	if len(c.names) > 1 || c.unit[0] == "" {
+		return c.unit[1]
+	}
+	return fmt.Sprintf("%d %s", c.lacking, c.unit[min(c.lacking, 2)-1])
+}
 
 // clause joins names and the form of a verb that suits their number. It is "" without names.
 func clause(names []string, singular, plural string) string {
@@ -82,6 +94,17 @@ func (s *Step) Summary() string {
 	return ""
 }
 
+// Label returns the words for a lane, or "" if the name of the relation says all.
+func (s *Step) Label() string {
+	switch c := s.decidingColumn(); c.Relation {
+	case Conflict:
+		return "conflict"
+	case Lags:
+		return cmp.Or(s.Summary(), c.lagInPlace())
+	}
+	return s.Summary()
+}
+
 // lagsOnlyOn reports whether no column says that a replica other than the named ones lags.
 func (s *Step) lagsOnlyOn(names []string) bool {
 	isOther := func(name string) bool { return !slices.Contains(names, name) }
@@ -101,7 +124,7 @@ func (s *Step) Sentence() string {
 		}
 		return c.lagSentence()
 	case Conflict:
-		return "Uncommitted " + cmp.Or(c.unit[1], "entries") + " conflict."
+		return "The " + cmp.Or(c.unit[1], "entries") + " conflict."
 	case Diverged:
 		return "The replicas have diverged in “" + c.Title + "”."
 	}
@@ -109,11 +132,12 @@ func (s *Step) Sentence() string {
 }
 
 func (c Column) lagSentence() string {
-	switch {
-	case !c.isLagInUnits():
-		return c.lagSign() + " in “" + c.Title + "”."
-	case c.behind != "":
-		return "The replicas have the same " + c.unit[1] + ", but " + c.progressClause() + "."
+	if c.isLagInUnits() {
+		return c.lagSign() + "."
 	}
-	return c.lagSign() + "."
+	return c.lagInPlace() + "."
+}
+
+func (c Column) lagInPlace() string {
+	return clause(c.names, "lags", "lag") + " in “" + c.Title + "”"
 }

@@ -1,25 +1,34 @@
 package replicas
 
-// ShortSign returns [Column.Sign] in at most about ten letters.
+import "strings"
+
+// ShortSign returns a [Column.Sign] that is not empty in at most about ten letters.
 func (c Column) ShortSign() string {
 	switch c.Relation {
 	case Same, SameData:
 		if c.leftOut != nil {
 			return "= others"
 		}
-		if c.Relation == SameData {
-			return "same data" // the slots look different
-		}
 		return "= same"
 	case Lags:
-		if len(c.names) > 1 {
-			return "some lag" // a number would read as a distance
-		}
-		return c.names[0] + " lags"
+		return c.shortLagSign()
 	case Damaged:
 		return "damaged"
 	case Diverged:
 		return "✕ diverged"
 	}
 	return c.Sign()
+}
+
+func (c Column) shortLagSign() string {
+	const roomForNames = 6
+	switch names := strings.Join(c.names, ", "); {
+	case c.isUnordered && c.isLagInUnits():
+		return "missing"
+	case len(c.names) == 1:
+		return names + " lags"
+	case len(names) <= roomForNames:
+		return names + " lag"
+	}
+	return "some lag"
 }

@@ -1,0 +1,65 @@
+package replicas_test
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"interleave/engine/analysis"
+	"interleave/engine/internal/replicas"
+)
+
+// TestPresetsKeepConverging has all presets that converged in 0.10, as declared or with the patch.
+func TestPresetsKeepConverging(t *testing.T) {
+	links, err := os.ReadFile("testdata/converging.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.Lines(string(links)) {
+		link := strings.TrimSpace(line)
+		if f := forecastOf(t, link); f.Convergence() < 0 {
+			t.Errorf("%s does not converge: %s", link, f.Replicas().At(f.Trace.Len()).Sentence())
+		}
+	}
+}
+
+func TestVoterMustHaveTheEntries(t *testing.T) {
+	f := forecastOf(t, "hdds-17579?v=cut.on&e=ct3.w1.r1-2.c1.h1.a1.l2.h2.a2.s2.f2")
+	if last := f.Trace.Len(); f.HasConverged(last) || f.Replicas().At(last).Relation() != replicas.Lags {
+		t.Error("the partitioned voter does not lag")
+	}
+	if forecastOf(t, "hdds-17579?p=report").Replicas().At(3).Relation() != replicas.Lags {
+		t.Error("the voter does not lag at step 3 of the report")
+	}
+}
+
+func TestRecoveryEndsDivergence(t *testing.T) {
+	for _, link := range []string{
+		"hdds-17458?p=install", "hdds-16092?p=answer-only",
+		"hdds-16092?v=log.delete&e=a1.a1.a2.a2.a3.a3.c1.st1.w1.v1.en1.rs1.a1.c1.v1",
+	} {
+		f := forecastOf(t, link)
+		if f.End != analysis.Healed || f.Replicas().At(f.Marks.Harm).Relation() != replicas.Diverged {
+			t.Fatalf("%s does not diverge and recover", link)
+		}
+		for n := f.Marks.Healed; n <= f.Trace.Len(); n++ {
+			if now := f.Replicas().At(n); now.Relation() >= replicas.Conflict {
+				t.Errorf("%s has recovered at step %d, but: %s", link, n, now.Sentence())
+			}
+		}
+	}
+}
+
+func TestConflictMayInvolveACommittedRecord(t *testing.T) {
+	now := forecastOf(t, "kafka-kip-101?p=limit").Replicas().At(14)
+	if got := now.Sentence(); now.Relation() != replicas.Conflict || !strings.HasPrefix(got, "The records") {
+		t.Errorf("got %q", got)
+	}
+}
+
+func TestShortSignNamesWhoLags(t *testing.T) {
+	c := forecastOf(t, "hdds-16810?p=report").Replicas().At(0).Among("container-bcsid", []string{"d1", "d2", "d3"})
+	if got := c.ShortSign(); got != "d2, d3 lag" {
+		t.Errorf("got %q", got)
+	}
+}

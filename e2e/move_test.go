@@ -5,6 +5,9 @@ package e2e_test
 import (
 	"context"
 	"errors"
+	"fmt"
+	"math"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/cdproto/input"
@@ -14,12 +17,12 @@ import (
 
 const staleRead = "/s/hdds-17579?k=23&p=report"
 
-// moveTheRead opens the strips from "Why?", moves the read to where it succeeds, and returns.
+// moveTheRead opens the strips by the link on its label, moves the read to where it succeeds, and returns.
 func moveTheRead(t *testing.T, tb *tab, base string) {
 	const strips = `JSON.stringify([...document.querySelectorAll(".stretch")].map(e => e.getBoundingClientRect()))`
 
 	tb.open(base + staleRead)
-	tb.click("#move-failure")
+	tb.click("#move-event")
 	tb.awaitsAddress(base + staleRead + "&i=23")
 	before := eval[string](tb, strips)
 	tb.click(`[data-moment="29"]`)
@@ -52,4 +55,71 @@ func TestMoveByKeysAndDragging(t *testing.T) {
 		return errors.Join(errFrom, errTo, errPress, errDrag)
 	})
 	tb.awaitsAddress(strips + "5")
+}
+
+// A pointer presses, moves or releases at a place in the window.
+type pointer func(ctx context.Context, phase int, x, y float64) error
+
+const (
+	pointerDown = iota
+	pointerMoves
+	pointerUp
+)
+
+func useMouse(ctx context.Context, phase int, x, y float64) error {
+	event := []input.DispatchMouseEventParams{
+		{Type: chromedp.MousePressed, Buttons: 1, ClickCount: 1}, {Type: chromedp.MouseMoved, Buttons: 1}, {Type: chromedp.MouseReleased, ClickCount: 1},
+	}[phase]
+	event.X, event.Y, event.Button = x, y, input.MouseButtonLeft
+	_, err := chromedp.Call(ctx, input.DispatchMouseEvent, event)
+	return err
+}
+
+func useFinger(ctx context.Context, phase int, x, y float64) error {
+	finger := []*input.TouchPoint{{X: x, Y: y}}
+	_, err := chromedp.Call(ctx, input.DispatchTouchEvent, []input.DispatchTouchEventParams{
+		{Type: "touchStart", TouchPoints: finger}, {Type: "touchMove", TouchPoints: finger}, {Type: "touchEnd", TouchPoints: finger[:0]},
+	}[phase])
+	return err
+}
+
+func TestDragTheLabel(t *testing.T) {
+	t.Parallel()
+	for name, use := range map[string]pointer{"mouse": useMouse, "touch": useFinger} {
+		t.Run(name, func(t *testing.T) {
+			run, tb := common(t)+staleRead, newTab(t, scriptOn)
+			if name == "touch" {
+				tb.touch()
+			}
+			middleOf := func(selector string) [2]float64 {
+				return eval[[2]float64](tb, fmt.Sprintf(`(r => [r.x + r.width/2, r.y + r.height/2])(document.querySelector(%q).getBoundingClientRect())`, selector))
+			}
+			tb.open(run)
+			start := middleOf("#mark-failure")
+			act := func(phase int, x float64) {
+				tb.step("drag the read", func(ctx context.Context) error { return use(ctx, phase, x, start[1]) })
+			}
+			act(pointerDown, start[0])
+			act(pointerMoves, start[0]-40)
+			tb.step("wait for the strips", func(ctx context.Context) error {
+				_, err := tb.aim(ctx, "#moved-event")
+				return err
+			})
+			var x float64
+			for _, c := range []struct{ moment, result, outcome string }{{"19", "refused", "well"}, {"24", "missing", "healed"}, {"26", "found", "well"}} {
+				x = middleOf(`[data-moment="` + c.moment + `"]`)[0]
+				act(pointerMoves, x)
+				tb.awaitsAddress(run + "&i=" + c.moment)
+				want(t, "the outcome", tb.attr(".ending.selected>*", "data-outcome"), c.outcome)
+				if label, at := tb.text("#moved-event"), middleOf("#moved-event")[0]; !strings.HasSuffix(label, c.result) || math.Abs(at-x) > 2 {
+					t.Errorf("the label is %q at %.0f, want %q at %.0f", label, at, c.result, x)
+				}
+			}
+			act(pointerUp, x)
+			tb.click("#undo-move")
+			tb.awaitsAddress(run)
+			tb.click("#mark-cause")
+			tb.awaitsAddress(strings.Replace(run, "k=23", "k=22", 1))
+		})
+	}
 }

@@ -27,6 +27,7 @@ import { announce } from "./announce.js";
 import { setBusy } from "./busy.js";
 import { afterPress } from "./press.js";
 import { at, moves } from "./stepaddress.js";
+import { followDrag } from "./drag.js";
 import { skips } from "./timeline.js";
 import "./copy.js";
 import "./pointing.js";
@@ -116,6 +117,7 @@ function answered(done, { url, html, build }) {
   if (want && !asking) request();
   again();
   fill();
+  followDrag();
 }
 
 // fill asks for the step that is shown once more, if a tab or a menu has opened that it left out.

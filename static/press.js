@@ -25,8 +25,8 @@ function hold() {
   setBusy("press", true);
 }
 
-/** A timer runs only after the click, and after the submission of its form. */
-function release(delay = 0) {
+/** Ends the hold of a press. A timer runs only after the click, and after the submission of its form. */
+export function release(delay = 0) {
   isMouseDown = false;
   if (!isHeld) return;
   clearTimeout(timer);

@@ -18,7 +18,7 @@ function currentMoment() {
 }
 
 /** @param {Element | undefined} link */
-function choose(link) {
+export function choose(link) {
   if (!link || hrefOf(link) === hrefOf(currentMoment())) return;
   chosen = hrefOf(link);
   link.dispatchEvent(new MouseEvent("click", { bubbles: true, cancelable: true }));
@@ -29,7 +29,7 @@ function choose(link) {
  * @param {Element | null | undefined} strip
  * @param {number} x
  */
-function momentAt(strip, x) {
+export function momentAt(strip, x) {
   /** @param {Element} link */
   const distance = (link) => {
     const { left, right } = link.getBoundingClientRect();

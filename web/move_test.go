@@ -63,3 +63,48 @@ func TestOnlyAShownFixIsGreen(t *testing.T) {
 		}
 	}
 }
+
+func TestOtherOrderOpensStripsWhereAMoveIsEnough(t *testing.T) {
+	for run, wantsStrips := range map[string]bool{
+		"hdds-17458?p=report": true, "hdds-17579?p=report": true, "hdds-16804?p=lesson": true, "hdds-13086?p=report": true, "hdds-16092?p=report": true,
+		"hdds-16832?p=report": false, "hdds-16810?p=report": false, "etcd-13766?p=report": false, "kafka-kip-101?p=report": false,
+	} {
+		link := attributeOf(read(t, "/s/"+run), "other-order", "href")
+		if hasStrips := parseLink(t, link).Move.To > 0; hasStrips != wantsStrips {
+			t.Errorf("%s: the other order is %s", run, link)
+		} else if hasStrips && attributeOf(read(t, link), "ending-first", "data-outcome") != "well" {
+			t.Errorf("%s does not end well", link)
+		}
+	}
+}
+
+func TestEachMomentLeadsToItsOwnRun(t *testing.T) {
+	moments := captures(read(t, "/s/hdds-16832?k=23&p=report&i=10"), `&i=(\d+(?:\.patched)?" data-moment="\d+)"`)
+	for _, m := range moments {
+		if link, moment, _ := strings.Cut(m, `" data-moment="`); strings.TrimSuffix(link, ".patched") != moment {
+			t.Errorf("moment %s shows the run of %s", moment, link)
+		}
+	}
+	if moments == nil {
+		t.Error("the page has no moments")
+	}
+}
+
+func TestStripsSayWhatTheyKnow(t *testing.T) {
+	long := "hdds-17458?v=pause.on&e=a1" + strings.Repeat(".p2.u2", 150) + "&k=1&i="
+	for _, c := range []struct {
+		link, says string
+		hasStrips  bool
+	}{
+		{"etcd-13766?p=report&i=13", "can happen only here", false},
+		{"hdds-16810?k=12&p=report&i=12", "the patch removes this event", true},
+		{"kafka-kip-101?k=8&p=report&i=11", "At step 11, unpatched: no failure", true},
+		{"hdds-17579?k=18&p=report&i=1", "lacks: Acks w1 · Acks w2", true},
+		{long + "1", "were tried", true},
+		{long + "70", "is not offered", false},
+	} {
+		if page := read(t, "/s/"+c.link); !strings.Contains(page, c.says) || strings.Contains(page, "data-moment") != c.hasStrips {
+			t.Errorf("%.60s: want %q, and strips %v", c.link, c.says, c.hasStrips)
+		}
+	}
+}

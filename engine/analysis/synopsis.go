@@ -15,6 +15,7 @@ type summary struct {
 	Step int    // of the failure, or -1
 
 	IsOtherProblem bool // the failure has nothing to do with the report's bug
+	IsReported     bool // the report's own run has such a failure
 	// FailsUnpatched and FailsPatched say that the same events end in such a failure in that version.
 	FailsUnpatched, FailsPatched bool
 	Limit                        string // the preset that shows the patched failure as a known limit, or ""
@@ -39,7 +40,10 @@ func (a *Account) Summarize(step int) summary {
 	s.Impact = cmp.Or(s.Impact, callDeclared(rule.Effect, at))
 	s.Patch = cmp.Or(s.Patch, callDeclared(rule.Patch, at))
 	if !s.IsOtherProblem {
-		a.fillFromReport(&s, rule)
+		report := a.reportPresetForecast()
+		if s.IsReported = report != nil && report.hasHarmLike(s.Rule); report == nil || s.IsReported {
+			a.fillFromReport(&s, rule)
+		}
 	}
 	if unpatched := a.UnderRole(engine.SetupShipped); unpatched != nil {
 		s.FailsUnpatched = unpatched.Forecast.hasHarmLike(s.Rule)
@@ -54,15 +58,9 @@ func (a *Account) Summarize(step int) summary {
 	return s
 }
 
-// fillFromReport uses what the scenario says of its bug, if s is about the same property. A declared text
+// fillFromReport uses what the scenario says of its bug. A declared text
 // that is empty does not apply to this run, so it stays empty.
 func (a *Account) fillFromReport(s *summary, rule engine.RuleEnding) {
-	if rule.Cause != nil && rule.Effect != nil && rule.Patch != nil {
-		return
-	}
-	if report := a.reportPresetForecast(); report != nil && !report.breaks(s.Rule) {
-		return
-	}
 	if rule.Cause == nil {
 		s.Why = cmp.Or(s.Why, a.At.Scenario.Mechanic)
 	}

@@ -33,6 +33,7 @@ type Drawing struct {
 	// nil, names lead nowhere.
 	Control func(step int, class string, attributes templ.Attributes) templ.Component
 	Tools   templ.Component // stands beside the caption; it may be nil
+	Handle  templ.Component // stands beside the name at Step; it may be nil
 	Slider  templ.Component // lies over the lanes; it may be nil
 
 	sharedAxis *axis // set by ShareAxis
@@ -57,6 +58,7 @@ type row struct {
 	spans    []span
 	names    []*name
 	segments []segment
+	isMoved  bool // it has only the moved event
 }
 
 // layout is a Drawing with everything in its place.
@@ -145,6 +147,7 @@ func (d Drawing) layOut() *layout {
 		d.Step = d.Last
 	}
 	assignTiers(names, d.Step)
+	l.addMovedLane(names)
 	return l
 }
 
@@ -294,6 +297,9 @@ var dotClasses = [...]string{"dots", "dots is-skipped", "dots is-key", "dots is-
 // dotPaths returns the SVG path for each kind of dot on a lane, without dots that would coincide.
 func (l *layout) dotPaths(r *row) (paths [len(dotClasses)][]byte) {
 	const apart = 3
+	if r.isMoved {
+		return paths
+	}
 	var before [len(dotClasses)]int
 	add := func(kind, n int) {
 		if x := l.axis.units(n); paths[kind] == nil || x >= before[kind]+apart {

@@ -24,6 +24,8 @@ type name struct {
 	tier     int // the first of widthTiers in which it is shown, or -1
 	// isAftermath is true of a plain name well after the failure or the effect of the patch. It gives way first.
 	isAftermath bool
+	// Beside strips, one name stands at its new moment, and those that the new run lacks are traces.
+	isMoved, isTrace bool
 }
 
 func newName(e Event, lane int) *name {
@@ -108,6 +110,9 @@ func (n *name) boxWidth() string { return percent(2 * min(n.x, 1-n.x)) }
 
 func (n *name) class(step int) string {
 	class := "key-event"
+	if n.isTrace {
+		return class + " is-trace"
+	}
 	if n.look != plain {
 		class += " is-" + string(n.look)
 	}

@@ -1,6 +1,7 @@
 package timeline
 
 import (
+	"slices"
 	"strings"
 
 	"interleave/engine/stage"
@@ -12,6 +13,10 @@ type Strip struct {
 	Title     string
 	Stretches []Stretch
 	Shown     int // the moment whose run the page shows, or 0
+
+	// Result is the run of that moment, in which the event is the step ResultStep. It may be nil.
+	Result     *Run
+	ResultStep int
 }
 
 // Stretch is a range of moments with one result. A moment is the step whose place the event takes.
@@ -48,12 +53,48 @@ func (l *layout) cursorX() float64 {
 	return l.axis.x(l.Step)
 }
 
+// addMovedLane draws the moved event above the strips, where it covers none of the events that it passes. The
+// names that the new run lacks remain as traces. The axis must be complete, so that it ignores the moment.
+func (l *layout) addMovedLane(names []*name) {
+	shown := slices.IndexFunc(l.Strips, func(s Strip) bool { return s.Result != nil })
+	if shown < 0 {
+		return
+	}
+	s := l.Strips[shown]
+	e := Event{Name: shorten(s.Result.briefName(s.ResultStep), maxNameLength)}
+	if i := slices.IndexFunc(s.Result.Events, func(e Event) bool { return slices.Contains(e.Steps(), s.ResultStep) }); i >= 0 {
+		e = s.Result.Events[i]
+	}
+	e.Step, e.repeats = s.ResultStep, nil
+	moved := newName(e, 0)
+	moved.x, moved.tier, moved.isMoved = l.cursorX(), 0, true
+	for _, n := range names {
+		remains := func(e Event) bool { return e.Node == n.Node && e.look == n.look && strings.HasSuffix(n.Name, e.Name) }
+		n.isTrace = n.Step == l.Step || !slices.ContainsFunc(s.Result.Events, remains)
+	}
+	original := l.Tracks[0].Run
+	lane := &row{title: original.scenario.TitleOf(original.nodes[l.Step]) + " ↔", run: original, names: []*name{moved}, isMoved: true}
+	l.rows = slices.Insert(l.rows, len(l.rows)-len(l.Strips), lane)
+}
+
+// lastPassed returns the last step that comes before the cursor, or at it.
+func (l *layout) lastPassed() int {
+	for _, s := range l.Strips {
+		if s.Shown > 0 {
+			return l.gapBefore(s.Shown)
+		}
+	}
+	return l.Step
+}
+
 // stripSlots returns the room for the words of a strip's stretches.
 func (d Drawing) stripSlots(s *Strip, lane int) (slots []slot) {
 	const padding, widest = 0.8, 14
+	said := "" // equal results with only impossible moments between them share their words
 	for _, part := range s.Stretches {
 		room := slot{step: d.gapBefore(part.First), lane: lane, isOnBand: true}
-		if part.Links != nil {
+		if part.Links != nil && part.words() != said {
+			said = part.words()
 			room.right = min(float64(stage.TextWidth(part.words()))+padding, widest)
 		}
 		slots = append(slots, room)
@@ -66,10 +107,14 @@ func (s Stretch) words() string { return strings.TrimSpace(s.Sign + " " + s.Text
 // shownWords returns the CSS class and the text of each label of a stretch with some width: its words if they have room,
 // and otherwise its sign.
 func (s Stretch) shownWords(width float64) [][2]string {
-	const widestLanes = 108
+	const widestLanes, twoLetters = 108, 0.04
+	short := s.Sign
+	if short == "" && s.Links != nil && width >= twoLetters {
+		short = "ok"
+	}
 	need := 0.92 * stage.TextWidth(s.words()) / stage.Em(width)
 	if need > widestLanes {
-		return [][2]string{{"", s.Sign}}
+		return [][2]string{{"", short}}
 	}
-	return [][2]string{{need.From(), s.words()}, {need.Below(), s.Sign}}
+	return [][2]string{{need.From(), s.words()}, {need.Below(), short}}
 }

@@ -26,6 +26,7 @@ func Scenario() *engine.Scenario {
 		Title:    "A member skips a write after a crash",
 		Impact:   "One member loses a write that the others have, and goes on serving without it.",
 		Rests:    []string{"01", "04"},
+		Goal:     "Make a member skip an entry that it never wrote.",
 		Premise:  premise,
 		Mechanic: "A member raises its consistent index before it takes the backend lock to write the entry. " +
 			"A periodic commit in between puts the new index on disk without the write. After a crash the member trusts that index, and skips the entry.",

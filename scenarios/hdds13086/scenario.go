@@ -25,6 +25,7 @@ func Scenario() *engine.Scenario {
 		Title:      "One container is reconciled twice at once",
 		Impact:     "Two threads of a datanode work on the same replica.",
 		Rests:      []string{"04", "05"},
+		Goal:       "Make d1 reconcile one container twice at once.",
 		Premise:    premise,
 		Mechanic: "SCM lists the other replicas of a container as peers in each reconcile command, and the list changes when a replica moves. " +
 			"A datanode took two commands with different peers for different tasks, so it ran both at once. " +

@@ -29,6 +29,7 @@ func Scenario() *engine.Scenario {
 		Standing: engine.Standing{Commit: "78d5650c", Date: "2026-08-23", Later: "apache/ozone#10953"},
 		Title:    "An Ozone Manager cannot restart",
 		Impact:   "Shut down right after a flush, it terminates at every start.",
+		Goal:     "Make an OM terminate after its restart.",
 		Premise:  premise,
 		Rests:    []string{"06", "07"},
 		Mechanic: "An OM flushes a batch of entries together with its transaction index, which says how far RocksDB reflects the log. " +

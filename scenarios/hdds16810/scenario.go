@@ -27,6 +27,7 @@ func Scenario() *engine.Scenario {
 		Title:    "A replica claims data that it lacks",
 		Impact:   "Its BCSID counts as complete, so SCM can copy from it.",
 		Rests:    []string{"07", "25", "27"},
+		Goal:     "Make a replica claim a BCSID for a chunk that it lacks.",
 		Premise:  premise,
 		Mechanic: "A datanode reconciles its replica of a container with one peer after another. If a round ends cleanly, it raises its container BCSID to the highest block BCSID that it has adopted. " +
 			"It never reads the container BCSID of the peer. A peer that was only partly repaired holds complete blocks above its own container BCSID. " +

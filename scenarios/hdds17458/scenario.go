@@ -28,6 +28,7 @@ func Scenario() *engine.Scenario {
 		Standing: engine.Standing{Commit: "78d5650c", Date: "2026-08-23"},
 		Title:    "A deleted bucket comes back",
 		Impact:   "One Ozone Manager deletes it, another one keeps it.",
+		Goal:     "Make one OM delete the bucket, and another refuse.",
 		Premise:  premise,
 		Rests:    []string{"10", "18"},
 		Mechanic: "DeleteBucket looks for snapshots of its bucket in a cache and in RocksDB, and both lookups depend on how far this OM has flushed. " +

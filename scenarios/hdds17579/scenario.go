@@ -28,6 +28,7 @@ func Scenario() *engine.Scenario {
 		Standing: engine.Standing{Commit: "78d5650c", Date: "2026-08-23"},
 		Title:    "An acknowledged write is missing",
 		Impact:   "A new leader answers reads before it has applied its log.",
+		Goal:     "Make a new leader miss an acknowledged write.",
 		Premise:  premise,
 		Rests:    []string{"07", "16", "27"},
 		Mechanic: "An OM puts each committed write into its apply queue, and one thread applies it later. Ratis counts a write as applied as soon as it is queued. " +

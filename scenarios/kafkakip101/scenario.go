@@ -28,6 +28,7 @@ func Scenario() *engine.Scenario {
 		Title:    "A follower truncates an acknowledged record",
 		Impact:   "A record that the producer was told is safe is lost.",
 		Rests:    []string{"03", "04"},
+		Goal:     "Make the brokers lose an acknowledged record.",
 		Premise:  premise,
 		Mechanic: "A follower learns the high watermark one response after the leader has acknowledged a record. When it restarts or gets a new leader, it truncates its log to its own, older high watermark. " +
 			"If it is elected before it has fetched again, the record is gone.",

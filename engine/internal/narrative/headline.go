@@ -43,8 +43,10 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 		} else {
 			leadWith(ending, h.Line)
 		}
+	case n.awaitsFirstMove():
+		h = Headline{Text: "Your goal: " + sentences.Uncapitalize(strings.TrimSuffix(n.goal(), ".")), Line: "Click the events on the nodes. Their menus ⋮ have the faults."}
 	case n.failsAt(step):
-		leadWith(h.Line, cmp.Or(n.Account.Summarize(step).Impact, h.Text+"."))
+		leadWith(h.Line, cmp.Or(n.reproduction(), n.Account.Summarize(step).Impact, h.Text+"."))
 	case f.At(step) == analysis.Harm && n.isAtEnd():
 		leadWith(h.Line, h.Text+".")
 	case n.Guide.GivesEndings && isRoutine && f.HasConverged(step) && (step == f.Convergence() || n.isAtEnd()):

@@ -24,8 +24,18 @@ type row struct {
 
 var signs = map[string]string{"failure": "✕ ", "recovered": "↺ ", "converged": "✓ "}
 
-// tags repeat the timeline's marks, with a word.
-var tags = map[string]string{"cause": "▲ cause", "effect": "+ takes effect"}
+// tag repeats the timeline's mark on a row, with a word.
+func (n Narrative) tag(r row) string {
+	switch {
+	case r.look == "effect":
+		return "+ takes effect"
+	case r.look != "cause":
+		return ""
+	case n.forecast().Marks.Harm < 0:
+		return "▲ defect"
+	}
+	return "▲ cause"
+}
 
 func (r row) String() string {
 	if r.count > 1 {

@@ -128,24 +128,6 @@ func (p *Places) ReportRun(s *engine.Scenario) (a address.Address, ok bool) {
 	return p.Preset(s, engine.ReportPresetName)
 }
 
-// EmptyRunURL returns the URL of the run without events, with the settings of the report's run.
-func EmptyRunURL(p *Places, s *engine.Scenario) string {
-	setup := s.Default()
-	if report, ok := p.ReportRun(s); ok {
-		setup = report.Setup
-	}
-	return p.Href(address.Of(s, setup, nil))
-}
-
-// CauseURL returns where a reader causes the bug: the list of challenges, which also offers the
-// empty run, or else that run.
-func CauseURL(p *Places, s *engine.Scenario) string {
-	if len(s.Challenges) > 0 {
-		return p.Challenges(s)
-	}
-	return EmptyRunURL(p, s)
-}
-
 // WatchFragment makes the script play a run from its start to the step of the address.
 const WatchFragment = "#watch"
 

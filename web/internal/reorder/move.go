@@ -12,7 +12,6 @@ import (
 type moved struct {
 	schedule engine.Schedule
 	step     int // of that event
-	leftOut  int // the events that could not happen any more
 }
 
 // lastStep returns the end of the tail, as far as a link has room for it.
@@ -43,7 +42,7 @@ func move(f *analysis.Forecast, from, to int) (moved, bool) {
 			q.offer(f.Trace.Steps[n])
 		}
 	}
-	m.schedule, m.leftOut = slices.Clip(q.schedule), len(q.waiting)
+	m.schedule = slices.Clip(q.schedule)
 	return m, true
 }
 

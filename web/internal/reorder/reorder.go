@@ -16,7 +16,8 @@ const maxInsertedEvents = 60
 // Alternative is an order of a run's events that avoids its failure.
 type Alternative struct {
 	engine.Race
-	Schedule engine.Schedule // it leaves the run before Race.Step
+	RivalStep int             // where the failing run or its tail has the rival, or 0
+	Schedule  engine.Schedule // it leaves the run before Race.Step
 }
 
 // Find returns the other order for the violation of a property at the step failure of f. It returns
@@ -34,7 +35,13 @@ func Find(source analysis.Source, f *analysis.Forecast, property string, failure
 	if !ok || !avoids(source.Predict(f.Setup, schedule), property) {
 		return Alternative{}, false
 	}
-	return Alternative{Race: race, Schedule: schedule}, true
+	other := Alternative{Race: race, Schedule: schedule}
+	for n := race.Step + 1; n <= f.Trace.Len() && other.RivalStep == 0; n++ {
+		if step := &f.Trace.Steps[n]; step.Happened() && isRival(race, &f.Trace.Machine.Events()[step.Event], step.State) {
+			other.RivalStep = n
+		}
+	}
+	return other, true
 }
 
 func avoids(f *analysis.Forecast, property string) bool {

@@ -19,23 +19,23 @@ func find(s *engine.Scenario, preset string) (*analysis.Forecast, reorder.Altern
 	return f, other, ok
 }
 
-// TestRaces checks the step of the race in each main run, how its other order ends, and runs that have none.
+// TestRaces checks the two steps of each main run, how its other order ends, and runs that have none.
 func TestRaces(t *testing.T) {
 	for _, c := range []struct {
-		id, preset string
-		step       int
-		end        analysis.Outcome
+		id, preset  string
+		step, rival int
+		end         analysis.Outcome
 	}{
-		{"hdds-17458", "report", 15, analysis.Well},
-		{"hdds-17579", "report", 23, analysis.Well},
-		{"hdds-16832", "report", 49, analysis.Dormant},
-		{"hdds-16804", "report", 55, analysis.Well},
-		{"hdds-16804", "lesson", 8, analysis.Well},
-		{"hdds-16810", "report", 8, analysis.Well},
-		{"hdds-13086", "report", 5, analysis.Well},
-		{"hdds-16092", "report", 11, analysis.Well},
-		{"etcd-13766", "report", 9, analysis.Well},
-		{"kafka-kip-101", "report", 7, analysis.Well},
+		{"hdds-17458", "report", 15, 26, analysis.Well},
+		{"hdds-17579", "report", 23, 26, analysis.Well},
+		{"hdds-16832", "report", 49, 0, analysis.Dormant},
+		{"hdds-16804", "report", 55, 67, analysis.Well},
+		{"hdds-16804", "lesson", 8, 11, analysis.Well},
+		{"hdds-16810", "report", 8, 14, analysis.Well},
+		{"hdds-13086", "report", 5, 8, analysis.Well},
+		{"hdds-16092", "report", 11, 13, analysis.Well},
+		{"etcd-13766", "report", 9, 0, analysis.Well},
+		{"kafka-kip-101", "report", 7, 0, analysis.Well},
 		{id: "hdds-17458", preset: "control"},
 		{id: "hdds-16810", preset: "gone"}, // d2 raises too far in both orders
 	} {
@@ -44,8 +44,8 @@ func TestRaces(t *testing.T) {
 		if ok {
 			end = analysis.Predict(nil, f.Setup, other.Schedule).End
 		}
-		if other.Step != c.step || end != c.end {
-			t.Errorf("%+v: got step %d and the end %q", c, other.Step, end)
+		if other.Step != c.step || other.RivalStep != c.rival || end != c.end {
+			t.Errorf("%+v: got steps %d and %d, and the end %q", c, other.Step, other.RivalStep, end)
 		}
 	}
 }

@@ -2,6 +2,7 @@ package reorder
 
 import (
 	"slices"
+	"strings"
 
 	"interleave/engine"
 	"interleave/engine/address"
@@ -23,7 +24,6 @@ type Moment struct {
 	To       int             // that step of the original run
 	Schedule engine.Schedule // nil if the event cannot happen there
 	Step     int             // of the event in Schedule
-	LeftOut  int             // the events that the move has made impossible
 
 	Outcome analysis.Outcome // never Open: a tail that fails is part of Schedule
 	Sign    analysis.Sign    // of the run's box
@@ -41,11 +41,63 @@ func (s Strip) Helps() bool {
 
 // Strips moves the event of a step of f, which must have happened, and replays each new schedule in the setups.
 func Strips(f *analysis.Forecast, step int, setups ...engine.Setup) []Strip {
+	first, last := triedMoments(f, step)
+	return stripsBetween(f, step, first, last, setups)
+}
+
+// triedMoments returns the range of the strips of a step.
+func triedMoments(f *analysis.Forecast, step int) (first, last int) {
+	count := maxReplayedSteps / lastStep(f)
+	first = max(1, min(step-count/2, lastStep(f)-count))
+	return first, min(first+count, lastStep(f))
+}
+
+// BehindRival returns the moment at which the race's event follows its rival, if the run then ends well.
+// Otherwise it returns 0.
+func (other Alternative) BehindRival(f *analysis.Forecast) int {
+	if _, last := triedMoments(f, other.Step); other.RivalStep == 0 || other.RivalStep > last {
+		return 0
+	}
+	if !stripsBetween(f, other.Step, other.RivalStep, other.RivalStep, []engine.Setup{f.Setup})[0].Helps() {
+		return 0
+	}
+	return other.RivalStep
+}
+
+// IsFixed reports whether the event of a step has been tried at all other moments of f, and can happen at none.
+func IsFixed(f *analysis.Forecast, step int) bool {
+	first, last := triedMoments(f, step)
+	for to := first; to <= last; to++ {
+		if _, ok := move(f, step, to); ok && to != step {
+			return false
+		}
+	}
+	return first == 1 && last == lastStep(f)
+}
+
+// LostKeyEvents returns the names of the key events of a run that a reordered one lacks. Another result, which
+// follows a colon in a name, makes no other event.
+func LostKeyEvents(original, reordered engine.Trace) (lost []string) {
+	identify := func(t engine.Trace, n int) [2]string {
+		action, _, _ := strings.Cut(t.KeyEvent(n).Name, ": ")
+		return [2]string{action, t.Event(n).Component}
+	}
+	remains := map[[2]string]bool{}
+	for n := 1; n <= reordered.Len(); n++ {
+		remains[identify(reordered, n)] = true
+	}
+	for n := 1; n <= original.Len(); n++ {
+		if event := identify(original, n); event[0] != "" && !remains[event] && !slices.Contains(lost, event[0]) {
+			lost = append(lost, event[0])
+		}
+	}
+	return lost
+}
+
+func stripsBetween(f *analysis.Forecast, step, first, last int, setups []engine.Setup) []Strip {
 	all := make([]Strip, len(setups))
 	source := &replaying{Source: analysis.Replaying(), machines: map[engine.Setup]engine.Machine{f.Setup: f.Trace.Machine}}
-	count := maxReplayedSteps / lastStep(f)
-	first := max(1, min(step-count/2, lastStep(f)-count))
-	for to := first; to <= min(first+count, lastStep(f)); to++ {
+	for to := first; to <= last; to++ {
 		run, ok := move(f, step, to)
 		var account *analysis.Account
 		if ok {
@@ -57,7 +109,7 @@ func Strips(f *analysis.Forecast, step int, setups ...engine.Setup) []Strip {
 			if ok {
 				m = judge(withFailingTail(source, account.Under(setup)))
 			}
-			m.To, m.LeftOut = to, run.leftOut
+			m.To = to
 			all[i].Setup, all[i].Moments = setup, append(all[i].Moments, m)
 		}
 	}

@@ -49,7 +49,7 @@ func TestStrips(t *testing.T) {
 		if got, patched := letters(strips[0]), letters(strips[1]); got != want || patched != wantPatched {
 			t.Errorf("%s:\n got %s, patched %s\nwant %s, patched %s", link, got, patched, want, wantPatched)
 		}
-		if own := strips[0].Moments[at.Step-1]; !slices.Equal(own.Schedule, at.Schedule) || own.LeftOut > 0 {
+		if own := strips[0].Moments[at.Step-1]; !slices.Equal(own.Schedule, at.Schedule) {
 			t.Errorf("%s: in its own place, the event gives %v", link, own.Schedule)
 		}
 	}
@@ -61,11 +61,19 @@ func TestMovingThePartitionDoesNotHelp(t *testing.T) {
 	}
 }
 
-// TestImpossibleEventsAreCounted lets d2 ask last, so d3 finds nothing on it to pull.
-func TestImpossibleEventsAreCounted(t *testing.T) {
-	_, strips := stripsOf(t, "hdds-16810?k=2&p=report")
-	if m := strips[0].Moments[18]; m.LeftOut == 0 || len(m.Schedule)+m.LeftOut != 19 {
-		t.Errorf("of 19 events, %d stay and %d are left out", len(m.Schedule), m.LeftOut)
+func TestLostKeyEventsAreNamed(t *testing.T) {
+	for link, want := range map[string]string{
+		"hdds-16810?k=2&p=report&i=19":    "Pulls block 1", // d2 asks last, so d3 finds nothing on it to pull
+		"hdds-17579?k=18&p=report&i=1":    "Acks w2",
+		"hdds-17458?k=15&p=report&i=26":   "",        // DeleteBucket only has another result
+		"kafka-kip-101?k=6&p=report&i=13": "Acks m2", // the event itself now receives another message
+	} {
+		at, strips := stripsOf(t, link)
+		moved := strips[0].Moments[at.Move.To-1].Schedule
+		lost := reorder.LostKeyEvents(analysis.Predict(nil, at.Setup, at.Schedule).Trace, analysis.Predict(nil, at.Setup, moved).Trace)
+		if want == "" && lost != nil || want != "" && !slices.Contains(lost, want) {
+			t.Errorf("%s loses %q, want %q", link, lost, want)
+		}
 	}
 }
 
@@ -88,7 +96,7 @@ func TestOwnPlaceChangesNothing(t *testing.T) {
 			}
 			moments := reorder.Strips(f, step, at.Setup)[0].Moments
 			own := moments[step-moments[0].To]
-			if own.Step != step || own.LeftOut > 0 || !slices.Equal(own.Schedule[:len(at.Schedule)], at.Schedule) {
+			if own.Step != step || !slices.Equal(own.Schedule[:len(at.Schedule)], at.Schedule) {
 				t.Errorf("%s becomes %v", at.At(step), own)
 			}
 		}

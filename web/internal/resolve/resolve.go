@@ -96,6 +96,9 @@ func findMove(cache *replays.Cache, a address.Address) (*Move, string) {
 	if a.Move.IsPatched {
 		m.ShownStrip = len(m.Strips) - 1
 	}
+	if m.Strips[m.ShownStrip].Setup == a.Setup && reorder.IsFixed(f, a.Step) { // or else the link also changes the version
+		return nil, "This event can happen only here."
+	}
 	for _, m.Moment = range m.Strips[m.ShownStrip].Moments {
 		if m.Moment.To == a.Move.To && m.Moment.IsPossible() {
 			return m, ""

@@ -10,7 +10,6 @@ import (
 	"interleave/engine"
 	"interleave/engine/compare"
 	"interleave/web/internal/page"
-	"interleave/web/internal/places"
 	"interleave/web/internal/setupwords"
 )
 
@@ -26,7 +25,7 @@ type Bar struct {
 	canBranch       bool
 	canFollow       bool   // an opened file has a name that can be followed
 	compare         button // to two runs side by side
-	causeURL        string // the link "Cause the bug yourself"; empty for an opened file
+	challengesURL   string // empty if the scenario has none
 	menus           []menu
 }
 
@@ -60,8 +59,8 @@ func newBar(runs []*Run, at position, report page.Report, settings []engine.Swit
 	} else if r.offers(withWayToPair) {
 		b.compare = button{label: "Show both versions again", link: r.otherPairViewLink("")}
 	}
-	if r.offers(withAccount) {
-		b.causeURL = places.CauseURL(r.places, s)
+	if len(s.Challenges) > 0 {
+		b.challengesURL = r.places.Challenges(s)
 	}
 	if b.canPlayUntil = r.offers(withVariables); b.canPlayUntil {
 		b.menus = append(b.menus, menu{"running", "", "play until", func() templ.Component { return playUntilMenu(newJumpTargets(r, at)) }})

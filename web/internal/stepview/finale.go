@@ -1,6 +1,8 @@
 package stepview
 
 import (
+	"slices"
+
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
@@ -62,8 +64,15 @@ func nextBugButton(r *Run) button {
 	return button{id: "next-bug", label: "Next bug", link: page.Link{Href: places.NextBug(r.places, r.addr.Scenario)}}
 }
 
-// tryItButton returns the button that leads to an empty run with the settings of r, unpatched.
+// tryItButton returns the button that leads to a run of one's own, unpatched and with the settings of r. It
+// keeps the report's prelude if r begins with that.
 func tryItButton(r *Run) button {
+	s := r.addr.Scenario
 	unpatched, _ := compare.WithRole(r.setup, engine.SetupShipped)
-	return button{id: "try-it", label: "Try it yourself", link: page.Link{Href: r.places.Href(address.Of(r.addr.Scenario, unpatched, nil))}}
+	report, _ := r.places.ReportRun(s)
+	var start engine.Schedule
+	if n := s.Prelude; 0 < n && n <= min(len(report.Schedule), len(r.addr.Schedule)) && slices.Equal(report.Schedule[:n], r.addr.Schedule[:n]) {
+		start = report.Schedule[:n:n]
+	}
+	return button{id: "try-it", label: "Try it yourself", link: page.Link{Href: r.places.Href(address.Of(s, unpatched, start))}}
 }

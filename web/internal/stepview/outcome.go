@@ -24,9 +24,8 @@ func hasWatchedMainRun(r *Run) bool {
 	s := r.addr.Scenario
 	report, _ := r.places.ReportRun(s)
 	short, _ := places.PictureRun(r.places, s)
-	preset, isPreset := matchingPreset(r)
 	for _, run := range []address.Address{report, short} {
-		if isPreset && preset.Name == run.Preset && r.setup == run.Setup && r.addr.Step >= len(run.Schedule) {
+		if r.addr.Preset != "" && r.addr.Preset == run.Preset && r.setup == run.Setup && r.addr.Step >= len(run.Schedule) {
 			return true
 		}
 	}

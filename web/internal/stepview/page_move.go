@@ -3,11 +3,11 @@ package stepview
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/a-h/templ"
 
 	"interleave/engine/address"
-	"interleave/engine/sentences"
 	"interleave/engine/timeline"
 	"interleave/web/internal/page"
 	"interleave/web/internal/reorder"
@@ -33,13 +33,21 @@ func stripsAddress(r *Run, step int) address.Address {
 	return r.forecast.StepInto(r.addr, step).Moved(address.Move{To: step, IsPatched: roleWord(r.setup) == patchedWord})
 }
 
-// moveButton returns the link that opens the strips, or the zero button unless the step shown is a key event.
-func moveButton(r *Run, events []timeline.Event) button {
-	isKey := slices.ContainsFunc(events, func(e timeline.Event) bool { return e.Step == r.addr.Step })
-	if !isKey || !r.offers(withStrips) || !canMove(r, r.addr.Step) {
+// moveButton returns the link beside a key event that opens its strips, or the zero button.
+func moveButton(r *Run) button {
+	if !r.offers(withStrips) || !canMove(r, r.addr.Step) {
 		return button{}
 	}
-	return button{id: "move-event", label: "Move this event", link: page.Link{Href: r.places.Href(stripsAddress(r, r.addr.Step))}}
+	const name = "Move this event earlier or later"
+	return button{"move-event", "↔", page.Link{Href: r.places.Href(stripsAddress(r, r.addr.Step))}, templ.Attributes{"aria-label": name, "title": name}}
+}
+
+// dragAttributes tell the script that key events can be dragged, and on which strip r is.
+func dragAttributes(r *Run) templ.Attributes {
+	if !r.offers(withStrips) {
+		return nil
+	}
+	return templ.Attributes{"data-drags": roleWord(r.setup)}
 }
 
 // helpfulMove returns the strips of the event that fails at a step if some moment ends well, or else those
@@ -71,17 +79,24 @@ func (m *movedEvent) drawing() timeline.Drawing {
 
 func (m *movedEvent) hasMoved() bool { return m.Moment.To != m.original.addr.Step }
 
-// caption says what the move has done, and that it proves nothing about other orders.
+// caption says what the move has done, and what else has changed with it.
 func (m *movedEvent) caption() (result, caveat string) {
-	result, caveat = "What if this event came earlier or later?", "Click a strip to see that run."
-	if m.hasMoved() {
-		result, caveat = fmt.Sprintf("Moved from step %d to %d: %s.", m.original.addr.Step, m.Moment.Step, m.stretchOf(m.Moment).Text), "This is one run; Check tries all."
+	const mostNames = 3
+	r, moments := m.original, m.Strips[0].Moments
+	if !m.hasMoved() {
+		caveat = "Drag it, or click a strip."
+		if len(moments) < lastTailStep(r.forecast) {
+			caveat = fmt.Sprintf("Only steps %d to %d were tried.", moments[0].To, moments[len(moments)-1].To)
+		}
+		return "What if this event came earlier or later?", caveat
 	}
-	switch {
-	case m.Moment.LeftOut > 0:
-		caveat = sentences.Count(m.Moment.LeftOut, "event", "events") + " became impossible."
-	case !m.Strips[m.ShownStrip].Helps():
-		caveat = "No position shown ends well."
+	result = fmt.Sprintf("Moved from step %d to %d. %s.", r.addr.Step, m.Moment.Step, r.capitalize(m.stretchOf(m.Moment).Text))
+	var lost []string
+	r.tryModelCall(func() {
+		lost = reorder.LostKeyEvents(r.forecast.Trace, r.source.Predict(r.setup, m.Moment.Schedule).Trace)
+	})
+	if lost == nil {
+		return result, "The other events keep their order."
 	}
-	return result, caveat
+	return result, "This run lacks: " + strings.Join(truncateList(lost, mostNames), " · ") + "."
 }

@@ -2,6 +2,7 @@ package stepview
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/a-h/templ"
@@ -81,14 +82,21 @@ func waysOnward(r *Run) []button {
 	return nil
 }
 
-// otherOrderButton returns the link that plays the race behind a failure the other way round, or else some
-// order without that failure. It is the zero button unless a replay or a search has found one.
+// otherOrderButton returns the link to the race behind a failure the other way round: on the strips if moving one
+// event is enough, and otherwise played. Without a race, it leads to some order that avoids the failure.
+// It is the zero button unless a replay or a search has found one.
 func otherOrderButton(r *Run, failure int) button {
-	if failure <= 0 || r.hasLongAddress() {
+	if failure <= 0 || r.hasLongAddress() || !r.offers(withOutlooks) {
 		return button{}
 	}
 	if other := otherOrder(r, failure); other.Schedule != nil {
 		label := cmp.Or(other.Question, "Try the other order: "+sentences.Uncapitalize(other.Label))
+		to := summarize(r, fmt.Sprint("rival ", failure), func() int { return other.BehindRival(r.forecast) })
+		if to > 0 && r.offers(withStrips) {
+			strips := stripsAddress(r, other.Step)
+			strips.Move.To = to
+			return button{id: "other-order", label: label, link: page.Link{Href: r.places.Href(strips)}}
+		}
 		return playButton(r, "other-order", label, r.account.At.Onto(other.Schedule, len(other.Schedule)), other.Step-1)
 	}
 	if to, ok := r.account.EscapeLink(); ok && len(to.Schedule) <= maxLinkedEvents {

@@ -17,11 +17,12 @@ func (m *movedEvent) drawStrip(i int) timeline.Strip {
 	strip := m.Strips[i]
 	drawn := timeline.Strip{Title: cmp.Or(roleWord(strip.Setup), "this version")}
 	if i == m.ShownStrip {
-		drawn.Shown = m.Moment.To
+		drawn.Shown, drawn.Result, drawn.ResultStep = m.Moment.To, m.result.timeline(), m.Moment.Step
 	}
 	for _, moment := range strip.Moments {
-		part := m.stretchOf(moment)
+		part := timeline.Stretch{First: moment.To, Last: moment.To, Text: m.whyImpossible(i)}
 		if moment.IsPossible() {
+			part = m.stretchOf(moment)
 			part.Links = []string{m.original.places.Href(m.original.addr.Moved(address.Move{To: moment.To, IsPatched: i > 0}))}
 		}
 		drawn.Stretches = appendStretch(drawn.Stretches, part)
@@ -29,33 +30,35 @@ func (m *movedEvent) drawStrip(i int) timeline.Strip {
 	return drawn
 }
 
-// appendStretch adds the stretch of one moment. It bridges impossible moments between two equal results,
-// since those are only steps that wait for the event. They lead to the moment before them.
+// appendStretch adds the stretch of one moment, or lets the last one go on.
 func appendStretch(all []timeline.Stretch, part timeline.Stretch) []timeline.Stretch {
-	continues := func(i int) bool { return i >= 0 && all[i].Sign == part.Sign && all[i].Text == part.Text }
 	last := len(all) - 1
-	if continues(last-1) && all[last].Links == nil {
-		before, gap := &all[last-1], all[last]
-		before.Links = append(before.Links, slices.Repeat(before.Links[len(before.Links)-1:], gap.Last-gap.First+1)...)
-		all, last = all[:last], last-1
-	}
-	if !continues(last) {
+	if last < 0 || all[last].Sign != part.Sign || all[last].Text != part.Text {
 		return append(all, part)
 	}
 	all[last].Last, all[last].Links = part.Last, append(all[last].Links, part.Links...)
 	return all
 }
 
-// stretchOf words a moment. It is green only with the ✓ of its page.
-func (m *movedEvent) stretchOf(moment reorder.Moment) timeline.Stretch {
-	part := timeline.Stretch{First: moment.To, Last: moment.To, Text: cmp.Or(m.resultOf(moment), "no failure")}
+// whyImpossible words the moments at which the event cannot happen in a strip.
+func (m *movedEvent) whyImpossible(strip int) string {
 	switch {
-	case !moment.IsPossible():
-		part.Text = "cannot happen"
+	case slices.ContainsFunc(m.Strips[strip].Moments, reorder.Moment.IsPossible):
+		return "cannot happen"
+	case strip > 0:
+		return "the patch removes this event"
+	}
+	return "only the patched run has this event"
+}
+
+// stretchOf says whether the run of a possible moment fails. It is green only with the ✓ of its page.
+func (m *movedEvent) stretchOf(moment reorder.Moment) timeline.Stretch {
+	part := timeline.Stretch{First: moment.To, Last: moment.To, Text: joinNonEmpty(": ", "no failure", m.resultOf(moment))}
+	switch {
 	case moment.Failure != "":
 		part.Tone, part.Sign, part.Text = string(fix.Bad), string(analysis.Bad), moment.Failure
 	case moment.Outcome == analysis.Dormant:
-		part.Sign, part.Text = string(analysis.Warning), joinNonEmpty(": ", m.resultOf(moment), "latent defect")
+		part.Sign, part.Text = string(analysis.Warning), joinNonEmpty(": ", "latent defect", m.resultOf(moment))
 	case moment.Sign == analysis.Good:
 		part.Tone, part.Sign = string(fix.Good), string(analysis.Good)
 	}
@@ -69,5 +72,5 @@ func (m *movedEvent) resultOf(moment reorder.Moment) string {
 		return ""
 	}
 	_, result, _ := strings.Cut(moment.Name, ": ")
-	return cmp.Or(result, moment.Name)
+	return result
 }

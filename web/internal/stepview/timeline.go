@@ -24,7 +24,8 @@ type Timeline struct {
 	yieldsToHeadline      bool        // the headline has the button to press next
 	listsBranches         bool        // the page has a menu of runs
 	moved                 *movedEvent // if it is set, its strips are drawn
-	fork, move            button
+	attributes            templ.Attributes
+	fork                  button
 	histories             *historyMenu // nil in a challenge and a vote
 	drawing               timeline.Drawing
 }
@@ -52,7 +53,7 @@ func newTimeline(at position, runs []*Run) Timeline {
 		}
 		t.drawing.Tracks = append(t.drawing.Tracks, timeline.Track{Run: drawn, Caption: captions[i], History: r.history()})
 	}
-	t.move = moveButton(first, t.drawing.Tracks[0].Run.Events)
+	t.drawing.Handle, t.attributes = moveButton(first).render("handle"), dragAttributes(first)
 	skips := t.drawing.Skips()
 	next := stepPast(skips, at.step, +1)
 	t.back, t.next = at.stepControlFor(stepPast(skips, at.step, -1)), at.stepControlFor(next)

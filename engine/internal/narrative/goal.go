@@ -1,0 +1,38 @@
+package narrative
+
+import (
+	"slices"
+
+	"interleave/engine"
+)
+
+// isAttempt reports whether the run is a reader's attempt to cause the bug: it is unpatched, and its link names no preset.
+func (n Narrative) isAttempt() bool {
+	return n.Account.At.Preset == "" && n.Account.UnderRole(engine.SetupShipped) == n.Account
+}
+
+// goal returns what a reader is to bring about, or "" if the run has failed or is no attempt. It does not depend
+// on a search: the outlook below it says whether it is still in reach.
+func (n Narrative) goal() string {
+	f := n.forecast()
+	if hasFailed := 0 <= f.Marks.Harm && f.Marks.Harm <= f.Own; !n.IsOwn || hasFailed || !n.isAttempt() {
+		return ""
+	}
+	return n.scenario().Goal
+}
+
+// awaitsFirstMove reports whether a run with a goal is empty, or has only the report's prelude.
+func (n Narrative) awaitsFirstMove() bool {
+	own := n.Account.At.Schedule
+	_, report, _ := n.scenario().Preset(engine.ReportPresetName)
+	isPrelude := slices.Equal(own, report[:min(len(report), n.scenario().Prelude)])
+	return n.Step == len(own) && (len(own) == 0 || isPrelude) && n.goal() != ""
+}
+
+// reproduction returns a sentence that says so if an attempt has had the reported failure by the step, or "".
+func (n Narrative) reproduction() string {
+	if !n.isAttempt() || !n.Account.Summarize(n.Step).IsReported {
+		return ""
+	}
+	return "This run reproduces " + n.scenario().Issue + "."
+}

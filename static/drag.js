@@ -1,0 +1,92 @@
+// Dragging the label of a key event. That opens its strips, and then chooses the moment under the pointer.
+import { release } from "./press.js";
+import { choose, momentAt } from "./strips.js";
+
+const slack = 6; // pixels that the pointer may move within a click
+
+/**
+ * @typedef {object} Drag
+ * @property {HTMLElement} label
+ * @property {number} from where the pointer went down
+ * @property {number} x where it is
+ * @property {"pressed" | "opening" | "moving"} phase
+ * @property {boolean} isReleased
+ */
+
+/** @type {Drag | null} */
+let drag = null;
+let endedAt = -Infinity;
+
+const movedLabel = () => document.getElementById("moved-event");
+
+/**
+ * Asks for the strips of a label. Beside other strips, its link leads there already.
+ * @param {HTMLElement} label
+ */
+function openStrips(label) {
+  const bar = label.closest("#schedule"), link = document.createElement("a");
+  const strip = bar?.getAttribute("data-drags") === "patched" ? ".patched" : "";
+  link.setAttribute("href", label.getAttribute("href") + (movedLabel() ? "" : `&i=${label.dataset.step}${strip}`));
+  bar?.append(link);
+  link.click();
+  link.remove();
+}
+
+/**
+ * Draws a label with its middle at a position in the window, as far as its lane goes.
+ * @param {HTMLElement} label
+ * @param {number} x
+ */
+function drawAt(label, x) {
+  label.style.translate = "";
+  const own = label.getBoundingClientRect(), lane = label.closest(".lines")?.getBoundingClientRect() ?? own;
+  label.style.translate = `${Math.max(lane.left, Math.min(x - own.width / 2, lane.right - own.width)) - own.left}px`;
+}
+
+function end() {
+  for (const label of [drag?.label, movedLabel()]) label?.removeAttribute("style");
+  drag = null;
+}
+
+/** Lets the event follow the pointer. Call it when the pointer has moved, and when a page has been morphed in. */
+export function followDrag() {
+  if (!drag || drag.phase === "pressed") return;
+  if (drag.phase === "opening" && document.documentElement.dataset.busy?.includes("step")) return drawAt(drag.label, drag.x);
+  const label = movedLabel();
+  if (!label) return end(); // the page says why it cannot move
+  drag.phase = "moving";
+  drawAt(label, drag.x);
+  choose(momentAt(document.querySelector("[data-moment][aria-current]")?.closest(".moments"), drag.x));
+  if (drag.isReleased) end();
+}
+
+addEventListener("pointerdown", ({ target, button, clientX }) => {
+  end();
+  const label = target instanceof Element && (target.matches(".handle") ? target.previousElementSibling : target);
+  if (!button && label instanceof HTMLElement && label.matches(":is([data-drags], .has-strips) a.key-event, #moved-event")) {
+    drag = { label, from: clientX, x: clientX, phase: "pressed", isReleased: false };
+  }
+});
+
+addEventListener("pointermove", ({ clientX, pointerId, buttons }) => {
+  if (!drag || drag.isReleased || !buttons) return;
+  drag.x = clientX;
+  if (drag.phase === "pressed" && Math.abs(clientX - drag.from) > slack) {
+    document.getElementById("schedule")?.setPointerCapture(pointerId); // the label itself is about to be replaced
+    drag.phase = drag.label === movedLabel() ? "moving" : "opening";
+    if (drag.phase === "opening") openStrips(drag.label);
+    release();
+  }
+  followDrag();
+});
+
+addEventListener("pointerup", ({ timeStamp }) => {
+  if (!drag || drag.phase === "pressed") return end();
+  drag.isReleased = true;
+  endedAt = timeStamp;
+  followDrag();
+});
+
+addEventListener("pointercancel", end);
+addEventListener("dragstart", (event) => drag && event.preventDefault());
+addEventListener("click", (event) => event.isTrusted && event.timeStamp === endedAt && event.preventDefault(), true);

@@ -56,7 +56,7 @@ func TestPanicInDeclaration(t *testing.T) {
 		if a.RunEnding().Sign == analysis.Good || a.Outlook().Sign == analysis.Good || a.Forecast.Convergence() >= 0 {
 			t.Errorf("%s panics, and the run has a ✓", name)
 		}
-		wantOutput(t, model, "step -p report", 4, name, "mistakes_test.go:")
+		wantOutput(t, model, "step -p report", 1, name, "mistakes_test.go:")
 		wantOutput(t, model, "check", 1, name)
 	}
 }

@@ -57,7 +57,7 @@ func (p *program) stepCommand() *cobra.Command {
 			}
 			p.printResult(r)
 			if failure := r.account.Failure(); failure != nil {
-				return failure
+				cmd.PrintErrln("viz: " + failure.Error()) // the properties alone decide the exit status
 			}
 			first, violated := r.run.FirstViolation()
 			return exitErrorFor(violated && first.Step <= at.Step, false)

@@ -43,17 +43,7 @@ func (p *Place) holdsSameAs(other *Place) bool {
 	return slices.Equal(p.content(), other.content())
 }
 
-// holdsData reports whether Show calls [Place.Holds].
-func (c *builder[N, M, G]) holdsData(s State[N, M, G]) (holds bool) {
-	_ = engine.Contain(func() { // the view reports a panic
-		for i := range s.size {
-			holds = holds || slices.ContainsFunc(c.showNode(&s, i, false).places, func(p *Place) bool { return p.place.Data != nil })
-		}
-	})
-	return holds
-}
-
-// comparePlaces is the default of [Spec.Differs].
+// comparePlaces implements [Spec.ComparesPlaces].
 func (c *builder[N, M, G]) comparePlaces(s *State[N, M, G]) engine.Reason {
 	firsts := map[string]*Place{} // by title
 	for i := range s.size {

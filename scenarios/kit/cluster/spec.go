@@ -37,8 +37,11 @@ type Spec[N, M, G comparable] struct {
 	Connections bool
 
 	Rules   []engine.Property[State[N, M, G]]
-	Differs func(*State[N, M, G]) engine.Reason // see [engine.Model]; optional if Show calls [Place.Holds]
+	Differs func(*State[N, M, G]) engine.Reason // see [engine.Model]
 	Names   engine.Names                        // for the numbers in reasons and in [Turn.Say]
+
+	// ComparesPlaces takes the place of Differs: the replicas differ if a place that they show does.
+	ComparesPlaces bool
 
 	// Show declares what a node shows, and Outside what the other components do.
 	Show    func(Turn[N, M, G], *Card)
@@ -110,7 +113,7 @@ func (spec Spec[N, M, G]) Model(u engine.Setup) engine.Model[State[N, M, G]] {
 	start := c.initialState()
 	c.receivers = sync.OnceValue(func() [MaxNodes]bool { return c.findReceivers(start) })
 	c.crashEffects = sync.OnceValue(func() crashEffects { return c.findCrashEffects(start) })
-	if spec.Differs == nil && c.holdsData(start) {
+	if spec.Differs == nil && spec.ComparesPlaces {
 		spec.Differs = c.comparePlaces
 	}
 	return engine.Model[State[N, M, G]]{

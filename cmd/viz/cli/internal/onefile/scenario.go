@@ -94,6 +94,7 @@ func build(setup engine.Setup) engine.Machine {
 			t.Me.cache, t.Me.applied = t.Me.disk, t.Me.stored
 			t.Say("resumes after index {0}", t.Me.stored)
 		},
+		ComparesPlaces: true,
 		Rules: []engine.Property[state]{
 			engine.Always("agreement", "Replicas at the same applied index cache the same balance", agreement),
 			engine.Eventually("stored", "Every replica stores the last index", allStored),

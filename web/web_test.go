@@ -94,7 +94,8 @@ func TestAnswers(t *testing.T) {
 		says   string // in the page, or the Location of a redirect
 	}{
 		{"/", 200, "Watch it fail"},
-		{"/s/hdds-17458", 200, "The replicas agree."},
+		{"/s/hdds-17458", 200, "Your goal"},
+		{"/s/hdds-17458?k=0&p=report", 200, "The replicas agree."},
 		{"/s/hdds-17458?k=15&p=report", 200, "The replicas have diverged: om1 deleted the bucket, om2 refused"},
 		{"/s/hdds-17458?k=8&p=report&x=diagram", 200, "Discard 19 later steps"},
 		{"/s/hdds-17458?e=a1.a1&k=1&x=diagram", 200, "Discard 1 later step"},

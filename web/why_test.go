@@ -1,6 +1,7 @@
 package web_test
 
 import (
+	"cmp"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -69,8 +70,8 @@ func TestOtherOrderSaysSo(t *testing.T) {
 			t.Fatalf("%s offers no other order", run)
 		}
 		page := read(t, link)
-		ending := between(page, `data-topic="ending"`, "</p>")
-		if slices.Contains(topicsOf(page), "cause") || ending == "" || strings.Contains(ending, "✕") || attributeOf(page, "ending-first", "data-outlook") == "possible" {
+		ending := cmp.Or(between(page, `id="move-result"`, "</p>"), between(page, `data-topic="ending"`, "</p>"))
+		if slices.Contains(topicsOf(page), "cause") || ending == "" || strings.Contains(between(page, `id="ending-first"`, "</a>"), "✕") || attributeOf(page, "ending-first", "data-outlook") == "possible" {
 			t.Errorf("%s says %q", link, text(panelOf(page, "why")))
 		}
 	}

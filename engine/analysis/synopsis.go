@@ -15,6 +15,7 @@ type summary struct {
 	Step int    // of the failure, or -1
 
 	IsOtherProblem bool // the failure has nothing to do with the report's bug
+	TellsEvent     bool // Failure is the model's own row, and not only the state of the property
 	IsReported     bool // the report's own run has such a failure
 	// FailsUnpatched and FailsPatched say that the same events end in such a failure in that version.
 	FailsUnpatched, FailsPatched bool
@@ -35,6 +36,7 @@ func (a *Account) Summarize(step int) summary {
 	rule := f.ruleDeclaration(at.Rule)
 	s := summary{Synopsis: callDeclared(f.declared.Synopsis, at), Rule: at.Rule, Step: step, IsOtherProblem: f.isOtherProblem(step)}
 	s.Outcome = cmp.Or(s.Outcome, f.labelOfHarm(step))
+	s.TellsEvent = s.Failure != ""
 	s.Failure = cmp.Or(s.Failure, f.describeViolation(at))
 	s.Why = cmp.Or(s.Why, callDeclared(rule.Cause, at))
 	s.Impact = cmp.Or(s.Impact, callDeclared(rule.Effect, at))

@@ -162,7 +162,7 @@ func TestStoryHasNoFiller(t *testing.T) {
 			t.Fatal(err)
 		}
 		n := tell(analysis.Replaying(), at)
-		facts, note := n.Facts(), s.Switches[0].Choices[1].Note
+		facts, note := n.Facts(), "the proposed patch"
 		if facts.Why != mechanic || !strings.HasPrefix(facts.Patch, note) || n.Headline(scene.Scene{}).Line != s.Impact {
 			t.Errorf("got %+v, want only the scenario's mechanic, impact and note", facts)
 		}

@@ -77,25 +77,30 @@ func (n Narrative) keyEvents() (all []row) {
 			steps = steps[:1] // it may repeat forever
 		}
 		for _, step := range steps {
-			isStatement := look == "converged" || look == "recovered"
-			if !isStatement {
-				all = append(all, row{step: step, node: e.Node, look: look})
-			} else if t.KeyEvent(step).Name != "" || n.listsAnyEvent(step) {
-				all = append(all, row{step: step, node: e.Node})
+			r, isAboutAll := row{step: step, node: e.Node, look: look}, look == "converged" || look == "recovered"
+			omitsEvent := isAboutAll || look == "failure" && step > 0 && !n.Account.Summarize(step).TellsEvent
+			if omitsEvent && (t.KeyEvent(step).Name != "" || n.listsAnyEvent(step)) {
+				all = append(all, row{step: step, node: cmp.Or(t.KeyEvent(step).Node, n.actor(step))})
 			}
-			if isStatement {
-				all = append(all, row{step: step, look: look})
+			if isAboutAll {
+				r.node = ""
 			}
+			all = append(all, r)
 			isListed[step], look = true, ""
 		}
 	}
 	for step := 1; step <= last; step++ {
 		if !isListed[step] && n.listsAnyEvent(step) {
-			all = append(all, row{step: step, node: cmp.Or(t.Steps[step].Effects.Actor, t.Event(step).Component)})
+			all = append(all, row{step: step, node: n.actor(step)})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b row) int { return a.step - b.step })
 	return slices.DeleteFunc(all, func(r row) bool { return r.step > last })
+}
+
+func (n Narrative) actor(step int) string {
+	t := n.forecast().Trace
+	return cmp.Or(t.Steps[step].Effects.Actor, t.Event(step).Component)
 }
 
 // listsAnyEvent reports whether a step has a row even if it is routine: the last one of a reader's own run

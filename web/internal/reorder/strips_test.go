@@ -63,7 +63,7 @@ func TestMovingThePartitionDoesNotHelp(t *testing.T) {
 
 func TestLostKeyEventsAreNamed(t *testing.T) {
 	for link, want := range map[string]string{
-		"hdds-16810?k=2&p=report&i=19":    "Pulls block 1", // d2 asks last, so d3 finds nothing on it to pull
+		"hdds-16810?k=2&p=report&i=19":    "BCSID 0 → 4", // d2 asks last, so d3 finds nothing on it to pull
 		"hdds-17579?k=18&p=report&i=1":    "Acks w2",
 		"hdds-17458?k=15&p=report&i=26":   "",        // DeleteBucket only has another result
 		"kafka-kip-101?k=6&p=report&i=13": "Acks m2", // the event itself now receives another message

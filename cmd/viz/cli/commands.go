@@ -29,10 +29,24 @@ func (p *program) rootCommand() *cobra.Command {
 	root.CompletionOptions.SetDefaultShellCompDirective(cobra.ShellCompDirectiveNoFileComp)
 	root.PersistentFlags().BoolVar(&p.json, "json", false, "print JSON, one object per line")
 	root.PersistentFlags().Var(&p.base, "base", "public URL of this server, used in links. Set it behind a proxy,\nwhether or not the proxy strips the path")
-	root.AddCommand(p.serveCommand(), p.listCommand(), p.stepCommand(), p.exportCommand(), p.siteCommand(), p.openCommand(), p.checkCommand(), p.claimsCommand(), p.matchCommand(), p.anchorsCommand(), p.mutantsCommand(), p.linkCommand(), p.loadTestCommand(), p.storeCommand(), p.createReportCommand(), p.diffModelCommand(), p.manCommand(), p.versionCommand())
+	addGroup(root, "To look at a bug:", p.serveCommand(), p.listCommand(), p.stepCommand(), p.checkCommand())
+	addGroup(root, "To read your own traces and logs:", p.openCommand(), p.matchCommand())
+	addGroup(root, "To share a run:", p.exportCommand(), p.siteCommand(), p.linkCommand())
+	addGroup(root, "For authors of models:", p.createReportCommand(), p.claimsCommand(), p.mutantsCommand(), p.anchorsCommand(), p.diffModelCommand())
+	addGroup(root, "For operators of a server:", p.storeCommand(), p.loadTestCommand())
+	root.AddCommand(p.manCommand(), p.versionCommand())
 	makeBuiltinCommandsStrict(root)
 	p.adaptHelpToProgram(root)
 	return root
+}
+
+// addGroup adds commands that the help lists under one title.
+func addGroup(root *cobra.Command, title string, commands ...*cobra.Command) {
+	root.AddGroup(&cobra.Group{ID: title, Title: title})
+	for _, cmd := range commands {
+		cmd.GroupID = title
+	}
+	root.AddCommand(commands...)
 }
 
 // makeBuiltinCommandsStrict makes cobra's help and completion commands fail on an unknown name

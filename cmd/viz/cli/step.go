@@ -32,7 +32,8 @@ no longer be satisfied.
 
 Instead of a report, you can give any files that viz open accepts, to replay their run.`
 
-const stepExample = `  viz step hdds-17458 -p report
+const stepExample = `  viz step hdds-17458 -p report --brief
+  viz step hdds-17458 -p report
   viz step hdds-17458 --set om2=wait a2.a2.a2 a2
   viz step '/s/hdds-17458?v=om1.wait&e=a1.a2&k=1' s1
   viz step -f run.json
@@ -40,6 +41,7 @@ const stepExample = `  viz step hdds-17458 -p report
 
 func (p *program) stepCommand() *cobra.Command {
 	var o stepOptions
+	var isBrief bool
 	cmd := &cobra.Command{
 		Use:     "step [REPORT|LINK|FILE…] [EVENT…]",
 		Short:   "Replay events, and print what each of them changes",
@@ -47,15 +49,23 @@ func (p *program) stepCommand() *cobra.Command {
 		Example: stepExample,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			at, err := p.parseRunArgs(cmd, o, args)
+			if err == nil && isBrief {
+				err = p.checkBrief(at)
+			}
 			if err != nil {
 				return err
 			}
 			search := newStepSearch(cmd.Context())
-			r := newStepResultFrom(analysis.Rechecking(cmd.Context(), search), at, p.base.String())
-			if !p.json {
+			source := analysis.Rechecking(cmd.Context(), search)
+			r := newStepResultFrom(source, at, p.base.String())
+			if !p.json && !isBrief {
 				r.liveness = findLivenessResult(at.Setup, search)
 			}
-			p.printResult(r)
+			if isBrief {
+				p.printText(r.story(source))
+			} else {
+				p.printResult(r)
+			}
 			if failure := r.account.Failure(); failure != nil {
 				cmd.PrintErrln("viz: " + failure.Error()) // the properties alone decide the exit status
 			}
@@ -64,6 +74,7 @@ func (p *program) stepCommand() *cobra.Command {
 		},
 	}
 	p.addRunFlags(cmd, &o)
+	cmd.Flags().BoolVar(&isBrief, "brief", false, "print only the story: the key events, the cause, the patch and both outcomes")
 	return cmd
 }
 

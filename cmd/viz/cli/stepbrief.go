@@ -1,0 +1,36 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/export"
+	"interleave/engine/sentences"
+	"interleave/engine/timeline"
+)
+
+// checkBrief returns why --brief does not apply to a run, or nil.
+func (p *program) checkBrief(at address.Address) error {
+	switch {
+	case p.json:
+		return errors.New("--brief prints text for people, and --json data for programs: leave one of them out")
+	case at.Scenario.FromFile():
+		return errors.New("--brief tells the story of a report's run, and an opened file has none: leave it out")
+	}
+	return nil
+}
+
+// story returns the run as its page tells it, and the link to that page.
+func (r stepResult) story(source analysis.Source) string {
+	account := analysis.NewPageAccount(source, r.at.Alone(r.at.Look.Run == "b"))
+	f, s := account.Forecast, r.at.Scenario
+	told := export.Narrative{Account: account, Guide: account.Guide(), Timeline: timeline.OfForecast(f), Step: min(r.at.Step+r.at.Tail, f.Trace.Len())}
+	_, preset, err := s.Preset(r.at.Preset)
+	told.IsOwn = r.at.Tail == 0 && (err != nil || len(account.WithoutTail().Schedule) > len(preset))
+	if !told.IsOwn && told.Step == f.Own && f.Marks.Harm < 0 {
+		told.Step = f.Trace.Len() // a terminal has no Next, and a fix shows only in the tail
+	}
+	return fmt.Sprintf("%s: %s (%s)\n%s\n%s\n", s.Issue, s.Title, sentences.SetupVersions(f.Setup), told.Text(), r.link)
+}

@@ -41,6 +41,9 @@ func (r *renderer) height(t *table) Em {
 	if t == nil {
 		return sum
 	}
+	if !r.isNarrated() && slices.ContainsFunc(t.first, func(c *column) bool { return c.slotGroups() != nil }) {
+		sum += lineHeight
+	}
 	row := boxedRowHeight
 	if r.isNarrated() {
 		row = narratedRowHeight

@@ -55,17 +55,16 @@ func (c *column) joinEntries(entries []shownItem, heads []head, covered, committ
 		word          string
 		look          scene.Look
 		flag          scene.Flag
-		isUncommitted bool
 		isOutstanding bool
 	}
 	states := make([]state, len(entries))
 	for i, e := range entries {
 		if states[i] = (state{word: e.Text, isOutstanding: true}); !e.isHidden && i < len(heads) {
-			states[i] = state{c.entryWord(i, e.Item, heads[i]), e.Look, e.Flag, e.Uncommitted && e.Look == scene.Plain, e.isBadge || e.shippedNote != ""}
+			states[i] = state{c.entryWord(i, e.Item, heads[i]), e.Look, e.Flag, e.isBadge || e.shippedNote != ""}
 			entries[i].slotName = heads[i].String()
 		}
 		if i < committed && states[i].word == entryWords[scene.Plain] {
-			states[i].word = committedWord
+			states[i].word = replicas.CommittedWord
 		}
 		entries[i].Text, entries[i].Sub, entries[i].Term = "", "", ""
 		entries[i].note = joinNotes(textIf(states[i].word != looks[e.Look].words && !e.isHidden, states[i].word), e.note)
@@ -86,6 +85,18 @@ func (c *column) joinEntries(entries []shownItem, heads []head, covered, committ
 		}
 		first = end
 	}
+}
+
+// countCommitted returns how many entries of a log are called committed: none while a lesson conceals
+// the mark that says so.
+func (p shownPlace) countCommitted() int {
+	for i, m := range p.marks {
+		name, _ := cutNumber(p.Marks[i].Label)
+		if m.Label != p.Marks[i].Label && !namesBarEdge(p.Marks[i]) && !strings.HasSuffix(name, entryWords[scene.Applied]) {
+			return 0
+		}
+	}
+	return replicas.CountCommitted(p.Place)
 }
 
 // uncutParts splits a stretch where the outline of a change runs through it.

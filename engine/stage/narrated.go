@@ -45,16 +45,3 @@ func (r *renderer) columnNarrationClass(t *table, c *column) string {
 	}
 	return unintroducedClass
 }
-
-const committedWord = "committed"
-
-// namedCommitIndex returns how many entries of a log are called committed: none, unless a lesson
-// has introduced that mark.
-func (r *renderer) namedCommitIndex(log shownPlace) int {
-	for _, m := range log.marks {
-		if name, _ := cutNumber(m.Label); name == committedWord && r.isNarrated() {
-			return m.Through
-		}
-	}
-	return 0
-}

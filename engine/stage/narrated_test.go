@@ -24,7 +24,7 @@ func TestNarratedLog(t *testing.T) {
 		Marks: []scene.Mark{{Label: "committed 2", Through: 2}},
 	}
 	drawing := scene.Scene{Nodes: []scene.Node{{Key: "a", Places: []scene.Place{log}}, {Key: "b", Places: []scene.Place{log}}}}
-	for isIntroduced, want := range map[bool][]string{true: {"applied", "committed", "stored"}, false: {"applied", "stored", "stored"}} {
+	for isIntroduced, want := range map[bool][]string{true: {"applied", "committed", "stored"}, false: {"applied", "", "stored"}} {
 		o := Options{Discussed: func(scene.Place) bool { return true }, BlankMark: func(scene.Mark) bool { return !isIntroduced }}
 		table := newRenderer(Sample(drawing, drawing, ""), o).newShownTable()
 		var got []string

@@ -34,7 +34,7 @@ func fitQueue(items []shownItem, rows int) []shownItem {
 		if least, most := needs[shown-1], needs[shown]; least < most {
 			at, count := slices.Min(order[shown:]), strconv.Itoa(len(items)-shown)
 			counts[at] = append(counts[at], shownItem{
-				Item:      scene.Item{Text: "+" + count},
+				Item:      scene.Item{Text: nameRest(items[at].Item, count)},
 				highlight: highlight{class: joinClasses("thing rest", textIf(least > 0, least.From()), textIf(most <= widest, most.Below()))},
 			})
 		}
@@ -48,6 +48,14 @@ func fitQueue(items []shownItem, rows int) []shownItem {
 		}
 	}
 	return all
+}
+
+// nameRest returns the text for some hidden items. Among numbers, a count would read like one of them.
+func nameRest(first scene.Item, count string) string {
+	if _, err := strconv.Atoi(first.Text); err == nil {
+		return "…"
+	}
+	return "+" + count
 }
 
 // orderByImportance returns the indexes of a queue's items, the most important first: those with a

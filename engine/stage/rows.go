@@ -202,7 +202,7 @@ func (r *renderer) fillCell(cell *shownCell, c shownColumn, p scene.Place) {
 	cell.place, cell.hint = &shown, textIf(shown.Hint != c.hint, shown.Hint)
 	switch items := shown.rows[0]; {
 	case c.isLog:
-		c.joinEntries(items, c.heads, shown.Cover.Through, r.namedCommitIndex(shown))
+		c.joinEntries(items, c.heads, shown.Cover.Through, shown.countCommitted())
 		if c.showsSharedState() {
 			nameSharedState(items, c.heads)
 		}

@@ -127,7 +127,7 @@ func (v *survey) addFailure(f *analysis.Forecast, start *Stage) {
 	}
 }
 
-// stripKey is equal for places that differ only in a number, such as "om1 says" and "om2 says". The
+// stripKey is equal for places that differ only in a number, such as "om1-says" and "om2-says". The
 // presets may fill only one of them.
 func stripKey(n scene.Node, p scene.Place) placeKey {
 	return placeKey{n.Key, strings.Join(strings.FieldsFunc(p.ID(), unicode.IsDigit), "")}

@@ -28,6 +28,7 @@ type column struct {
 	isCompared   bool
 	slotNames    []string // nil for a log, whose entries get their names later
 	hasSignBelow bool     // the title, in the line that other columns have for heads
+	hasHintBelow bool     // likewise, if it does not fit beside the title
 	extent       extent
 	lines        int // of text in a cell
 	width        Em
@@ -129,6 +130,7 @@ func planWidths(columns []*column, lines int) {
 	hasTwoLines := lines == firstBandLines || slices.ContainsFunc(columns, (*column).hasHeads)
 	for _, c := range columns {
 		c.hasSignBelow = hasTwoLines && c.isCompared && !c.hasHeads()
+		c.hasHintBelow = hasTwoLines && lines == laterBandLines && c.Shape == scene.Queue
 		c.lines, c.width = lines, c.plannedWidth(lines)
 	}
 }

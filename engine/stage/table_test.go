@@ -274,9 +274,9 @@ func barWords(markup string) (words []string) {
 
 func TestNeighboursInALogMerge(t *testing.T) {
 	for step, want := range map[int][]string{
-		0:  {"stored", "stored"},
-		2:  {"applied", "applied", "stored", "stored"},
-		3:  {"applied", "applied", "stored", "stored"}, // entries 1 and 2, and the one that has just changed
+		0:  {"committed", "committed"},
+		2:  {"applied", "applied", "committed", "committed"},
+		3:  {"applied", "applied", "committed", "committed"}, // entries 1 and 2, and the one that has just changed
 		15: {"flushed", "applied", "applied", "applied"},
 	} {
 		drawn, _ := annotated(t, "hdds-17458?p=report", "", step)

@@ -50,7 +50,7 @@ func (e extent) holding(c *column, places []scene.Place) extent {
 		}
 		for _, lines := range []int{laterBandLines, firstBandLines} {
 			if c.Shape == scene.Queue {
-				e.slot[lines] = max(e.slot[lines], queueWidth(p))
+				e.slot[lines] = max(e.slot[lines], queueWidth(p)+TextWidth(textIf(p.Hint != commonHint(places) || p.Hint != c.fixedHint(), p.Hint)))
 				continue
 			}
 			for i := range p.Items {
@@ -79,14 +79,14 @@ func (c *column) slotWidth(p scene.Place, i, lines int) Em {
 	return max(least, wrappedWidth(lines, textIf(item.Flag == scene.Harm, "✕ ")+item.Text, item.Sub)+cellPadding)
 }
 
-// queueWidth returns the width for a short queue with its hint, or for one item and the count of the rest.
+// queueWidth returns the width for a short queue, or for one item and the count of the rest.
 func queueWidth(p scene.Place) Em {
 	const short, count Em = 5, 2
 	var all, widest Em
 	for _, item := range p.Items {
 		all, widest = all+queuedWidth(item), max(widest, queuedWidth(item))
 	}
-	return min(all+1, max(short, widest+count)) + TextWidth(p.Hint) + cellPadding
+	return min(all+1, max(short, widest+count)) + cellPadding
 }
 
 // stripWidth returns the width of a place in a strip, where its title, its hint and its value form one line.
@@ -120,10 +120,10 @@ func (c *column) plannedWidth(lines int) Em {
 
 // titleWidth returns the width of a caption without its sign.
 func (c *column) titleWidth() Em {
-	if hint := c.fixedHint(); hint != "" {
+	if hint := c.fixedHint(); hint != "" && !c.hasHintBelow {
 		return TextWidth(c.Title + " " + hint)
 	}
-	return 1.05 * TextWidth(c.Title)
+	return max(1.05*TextWidth(c.Title), TextWidth(c.fixedHint()))
 }
 
 // fixedHint returns the hint that all replicas begin with, which stands in the caption.

@@ -251,6 +251,8 @@ func (l *layout) caption() string {
 		return ""
 	case l.history != nil:
 		return "the values differ"
+	case strings.HasPrefix(l.Tracks[0].Run.window, "defect: "):
+		return l.Tracks[0].Run.window
 	}
 	return "race window: " + l.Tracks[0].Run.window
 }

@@ -8,6 +8,7 @@ import (
 	"unicode"
 
 	"interleave/engine"
+	"interleave/engine/internal/replicas"
 	"interleave/engine/scene"
 )
 
@@ -187,6 +188,8 @@ func (d diagram) entryText(at spot) string {
 		return engine.Empty
 	case conflicts && entry.Look != scene.Absent && entry.Sub != "":
 		return entry.Sub
+	case entry.Look == scene.Plain && at.index < replicas.CountCommitted(*at.place):
+		return replicas.CommittedWord
 	}
 	return entryWords[entry.Look]
 }

@@ -23,7 +23,7 @@ func waveOf(h *History, node string) wave {
 func TestWordsOfHistories(t *testing.T) {
 	for _, c := range []struct{ id, cell, want string }{
 		{"hdds-17458", "om1/snapshot-info-cache/s1", "not cached; active; awaits purge; delete marker; not cached"},
-		{"hdds-17458", "om2/log/4", "stored; applied; flushed"},
+		{"hdds-17458", "om2/log/4", "committed; applied; flushed"},
 		{"hdds-17458", "om2/answer/4", "not applied yet; CONTAINS_SNAPSHOT"},
 		{"hdds-17458", "om2/applied", "0; 1; 2; 3; 4"},
 		{"hdds-17579", "om2/status", "NOT_LEADER; LEADER_AND_NOT_READY; LEADER_AND_READY"},
@@ -31,7 +31,7 @@ func TestWordsOfHistories(t *testing.T) {
 		{"hdds-16832", "a/provider", "not created yet; empty; om3"},
 		{"hdds-16804", "scm/term", "1; 2"},
 		{"hdds-16810", "d3/block/b1", "–; 4"},
-		{"hdds-16810", "d3/tree/b0c0", "empty (not listed); 1 3 4 (listed)"},
+		{"hdds-16810", "d3/tree/b0c0", "lists no chunks (not listed); lists chunks 1, 3, 4 (listed)"},
 		{"hdds-13086", "scm/left", "0 of 3; 1 of 3; 2 of 3"},
 		{"hdds-16092", "om1/key/data", "absent; updateID 3"},
 		{"etcd-13766", "m1/disk-b", "absent; written"},

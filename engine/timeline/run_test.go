@@ -121,7 +121,12 @@ var windowsByCells = map[string]func(c cells, node string) bool{
 		return slices.ContainsFunc(termOfTask.FindAllString(c[d+"/queue"]+" "+c[d+"/dropping"], -1), func(term string) bool { return term < "t"+c["scm/term"] })
 	},
 	"hdds-16810": func(c cells, d string) bool {
-		return c.any(d+"/block/", func(b, _ string) bool { return c.number(d+"/block/"+b) > c.number(d+"/container/bcsid") })
+		return c.any(d+"/block/", func(b, _ string) bool {
+			bcsid := c.number(d + "/block/" + b)
+			return bcsid > c.number(d+"/container/bcsid") && slices.ContainsFunc([]string{"d1", "d2", "d3", "d4"}, func(peer string) bool {
+				return strings.ContainsAny(c[peer+"/container/bcsid"], "0123456789") && c.number(peer+"/block/"+b) < bcsid
+			})
+		})
 	},
 	"hdds-13086": func(c cells, d string) bool { return len(c.members(d+"/queue"))+len(c.members(d+"/running")) > 0 },
 	"hdds-16092": func(c cells, om string) bool {

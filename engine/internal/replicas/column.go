@@ -212,7 +212,7 @@ func lookAlike(a, b member, slot int) bool {
 	if x.Look == scene.Absent {
 		return y.Look == scene.Absent
 	}
-	return x.Look == y.Look && x.Text == y.Text && x.Sub == y.Sub
+	return x.Look == y.Look && x.Text == y.Text && trimRemark(x.Sub) == trimRemark(y.Sub)
 }
 
 // slotCount returns the length of the longest data. A shorter list has nothing in the remaining slots.

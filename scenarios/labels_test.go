@@ -30,7 +30,7 @@ func TestMessagesSayWhatTheyCarry(t *testing.T) {
 	examples := map[string][]string{
 		"hdds-17579":    {"write w1", "entry 2: w1", "w1 OK", "read w1, w2", "KEY_NOT_FOUND", "not ready"},
 		"hdds-16832":    {"commit index 2", "install a checkpoint"},
-		"hdds-16810":    {"Merkle tree, BCSID 0", "report: BCSID 4"},
+		"hdds-16810":    {"Merkle tree, BCSID 0", "report: BCSID 4", "chunk 1, but not 2"},
 		"hdds-16804":    {"leader of term 2"},
 		"kafka-kip-101": {"produce m2", "ack m2", "m2, high watermark 1"},
 	}

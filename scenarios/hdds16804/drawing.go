@@ -51,7 +51,10 @@ func (m *model) datanodeNode(s *state, n int, c scene.Context, sent []sentComman
 			Descends: true, Items: w.commands.Items(datanode.OnTheWay), Cells: []string{"net/" + w.name}})
 	}
 	arrived, waiting := w.commands.CommandQueue(), w.commands.SupervisorQueue()
-	waiting.Hint = kit.Only(w.isKeptDuplicateQueued(), "has the kept duplicate")
+	waiting.Hint = kit.Only(m.nodeCount == 1, "tasks wait for a thread")
+	if w.isKeptDuplicateQueued() {
+		waiting.Hint = "has the kept duplicate"
+	}
 	for _, p := range []*scene.Place{&arrived, &waiting} {
 		p.Span, p.Flows, p.Descends, p.Essential = scene.Columns/2, true, true, true
 	}
@@ -61,7 +64,7 @@ func (m *model) datanodeNode(s *state, n int, c scene.Context, sent []sentComman
 		running.Span, running.Flows, running.Hint = scene.Columns/2, true, strings.TrimPrefix(running.Hint, "the only ")
 	}
 	if len(d.In(datanode.Dropping)) > 0 { // that task has a thread, but is drawn elsewhere
-		running.Hint = ""
+		running.Hint = "a thread must clean up"
 	}
 	places = append(places, arrived, w.duplicatesPlace(), waiting, w.droppedTasksPlace(), running)
 	for _, work := range m.distinctWorkKinds() {
@@ -195,7 +198,7 @@ func (w *nodeDrawing) containerRow(work datanode.Kind) scene.Place {
 
 // outlookSentence says that a command of the new leader depends on an old task, or that all work is done.
 func (m *model) outlookSentence(s *state) string {
-	allDone := slices.ContainsFunc(s.requests[:], func(e request) bool { return e.isUsed() && s.hasCurrentTerm(&e) })
+	allDone := slices.ContainsFunc(s.requests[:], func(e request) bool { return s.hasCurrentTerm(&e) && e.term == s.term })
 	for i := range s.requests {
 		e := &s.requests[i]
 		if !e.isUsed() {

@@ -78,8 +78,6 @@ func (w *nodeDrawing) droppedTasksPlace() scene.Place {
 	dropping := w.commands.Items(datanode.Dropping)
 	if w.hasReplicationManager() {
 		place.Title = "Dropped for its old term or deadline"
-	} else if len(dropping) > 0 {
-		place.Hint = "still holds its thread"
 	}
 	var dropped []droppedCommand
 	w.eachFate(func(c datanode.Command, f fate, cell string) {
@@ -93,7 +91,7 @@ func (w *nodeDrawing) droppedTasksPlace() scene.Place {
 			task.why = "expired"
 		case lost:
 			task.Term = w.termOfDroppedTask(c)
-			if w.canDrawLarge() && place.Hint == "" && !w.hasReplicationManager() {
+			if w.canDrawLarge() && len(dropping) == 0 && !w.hasReplicationManager() {
 				place.Hint = "so both are lost"
 			}
 		}

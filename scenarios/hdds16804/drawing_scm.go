@@ -23,7 +23,7 @@ func (m *model) scmNode(s *state, sent []sentCommand) scene.Node {
 		}
 		node.Places = append(node.Places, leader, commands)
 	}
-	count := scene.Item{Text: fmt.Sprintf("%d of %d", m.commandCount-int(s.commandsLeft), m.commandCount), Cells: []string{"scm/left"}}
+	count := scene.Item{Text: fmt.Sprintf("%d (limit: %d)", m.commandCount-int(s.commandsLeft), m.commandCount), Cells: []string{"scm/left"}}
 	node.Places = append(node.Places, scene.ValuePlace("Commands sent", count))
 	if m.hasReplicationManager() {
 		manager := scene.ValuePlace("Sends from", scene.Item{Text: fmt.Sprintf("min %d", s.firstManagerPassMinute()), Cells: []string{"scm/manager"}})

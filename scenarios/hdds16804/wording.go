@@ -32,6 +32,11 @@ func (m *model) withWords(actions []action) []action {
 	for i := range actions {
 		a, w := &actions[i], words[actions[i].Name]
 		a.Label, a.Brief, a.Says = w.label, w.brief, w.says
+		if a.Name == "cleanup" { // "Remove c1" would read as if the container went.
+			a.PageSays = func(s *state, at engine.At) engine.Words {
+				return engine.Words{Sentence: w.says(s, at).Sentence, Brief: "clean up"}
+			}
+		}
 	}
 	return actions
 }

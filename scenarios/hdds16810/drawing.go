@@ -32,8 +32,8 @@ func (m *model) drawLockstepScene(p *statePair, c scene.Context) scene.Scene {
 	for i := range datanodes {
 		here, shipped := &p.here.nodes[i].replica, &p.shipped.nodes[i].replica
 		bcsid := &datanodes[i].Places[2] // after the chunks and blocks
-		if other := numberOrDash(shipped.BCSID, shipped.State != datanode.NoReplica); other != bcsid.Items[0].Text {
-			bcsid.Hint = "unpatched: " + other
+		if unpatched := numberOrDash(shipped.BCSID, shipped.State != datanode.NoReplica); unpatched != bcsid.Items[0].Text {
+			bcsid.Hint = "unpatched: " + unpatched
 		}
 		if c.IsBroken("patch-only-lowers") && *here != *shipped && here.BCSID >= shipped.BCSID {
 			bcsid.Items[0].Flag = scene.Harm
@@ -59,6 +59,8 @@ func (m *model) datanodeNode(s *state, i int8, flags replicaFlags) scene.Node {
 	}
 	if n.upgraded {
 		role += " · upgraded"
+	} else if n.replica.State == datanode.QuasiClosed {
+		role += ": not final"
 	}
 	places := []scene.Place{m.chunkPlace(s, i, flags), m.blockPlace(s, i, flags), m.bcsidPlace(s, i, flags), m.treePlace(s, i, flags), scanPlace(s, i)}
 	if m.grain != grainRound {
@@ -159,7 +161,7 @@ func blockProgress(r *datanode.Replica, block int8) int {
 
 func (m *model) blockPlace(s *state, i int8, f replicaFlags) scene.Place {
 	r := &s.nodes[i].replica
-	place := scene.Place{Title: "Block BCSIDs", Term: "Block", Data: &scene.Data{Kind: scene.Counters}}
+	place := scene.Place{Title: "Block BCSIDs", Hint: f.blockScope, Term: "Block", Data: &scene.Data{Kind: scene.Counters}}
 	for b := range m.layout.Blocks {
 		item := scene.Item{ID: blockID(i, b), Text: numberOrDash(r.Blocks[b], r.HasBlock(b)), Sub: fmt.Sprintf("block %d", b), Flag: f.blocks[b], Cells: []string{nodeName(i) + "/block/" + datanode.BlockName(b)}}
 		if !r.HasBlock(b) {
@@ -173,17 +175,25 @@ func (m *model) blockPlace(s *state, i int8, f replicaFlags) scene.Place {
 
 // treePlace shows the chunks that the Merkle tree lists. Peers see nothing else of a replica.
 func (m *model) treePlace(s *state, i int8, f replicaFlags) scene.Place {
-	var listed, cells []string
+	var listed, bad, cells []string
+	r, isStale := &s.nodes[i].replica, false
 	for c := range m.layout.Chunks() {
 		cells = append(cells, nodeName(i)+"/tree/"+datanode.ChunkName(c))
-		switch s.nodes[i].replica.Tree.Leaf(c) {
+		switch number := strconv.Itoa(datanode.ChunkNumber(c)); r.Tree.Leaf(c) {
 		case "ok":
-			listed = append(listed, strconv.Itoa(datanode.ChunkNumber(c)))
+			listed = append(listed, number)
 		case "unhealthy":
-			listed = append(listed, fmt.Sprintf("%d(bad)", datanode.ChunkNumber(c)))
+			listed, bad = append(listed, number), append(bad, number)
+		default:
+			isStale = isStale || r.Chunks[c] == datanode.ChunkGood
 		}
 	}
-	place := scene.ValuePlace("Merkle tree", scene.Item{Text: cmp.Or(strings.Join(listed, " "), "empty"), Flag: f.tree, Cells: cells})
+	text := "lists no chunks"
+	if listed != nil {
+		text = "lists chunk" + kit.Only(len(listed) > 1, "s") + " " + strings.Join(listed, ", ") + kit.Only(bad != nil, " ("+strings.Join(bad, ", ")+" as bad)")
+	}
+	place := scene.ValuePlace("Merkle tree", scene.Item{Text: text, Flag: f.tree, Cells: cells})
+	place.Hint = kit.Only(isStale, "not updated yet")
 	place.Term, place.Span = "Merkle tree", 4
 	return place
 }

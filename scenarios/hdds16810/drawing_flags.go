@@ -15,6 +15,8 @@ type replicaFlags struct {
 	tree     scene.Flag
 	chunks   [datanode.MaxChunks]scene.Flag
 	blocks   [datanode.MaxBlocks]scene.Flag
+
+	blockScope string // why a correct block BCSID has misled a peer
 }
 
 // blame ties the broken rules to the parts of all replicas. A cause lies in the past, and often on
@@ -125,6 +127,7 @@ func (b *blame) blameCopiedBlock(i int8, round pastRound, bcsid int8) bool {
 		return false
 	}
 	b.replicas[round.peer].blocks[block] = scene.Cause
+	b.replicas[round.peer].blockScope = fmt.Sprintf("%d is true only of block %d", bcsid, block)
 	if block < b.layout.Blocks-1 {
 		return false
 	}

@@ -15,19 +15,22 @@ func (m *model) scmNode(s *state, c scene.Context) scene.Node {
 	var names, reported, cells []string
 	for i := range int8(m.nodeCount) {
 		k := known.replicas[i]
-		reported = append(reported, numberOrDash(k.sequenceID, k.state != datanode.NoReplica))
+		reported = append(reported, nodeName(i)+": "+numberOrDash(k.sequenceID, k.state != datanode.NoReplica))
 		names, cells = append(names, nodeName(i)), append(cells, "scm/replica/"+nodeName(i))
 	}
 	closes, _ := known.replicasToForceClose()
-	bcsids := scene.ValuePlace("BCSIDs", scene.Item{Text: strings.Join(reported, "·"), Cells: cells})
-	closing := scene.ValuePlace("Would close", replicaNamesItem(closes, "scm/force-close"))
-	sources := scene.ValuePlace("Copy source", replicaNamesItem(known.copySources(), "scm/sources"))
-	bcsids.Hint, bcsids.Term, closing.Term = strings.Join(names, "·"), "BCSID", "Force close"
+	bcsids := scene.ValuePlace("BCSIDs", scene.Item{Text: strings.Join(reported, ", "), Cells: cells})
+	closing := scene.ValuePlace("Would close as complete", replicaNamesItem(closes, "scm/force-close"))
+	sources := scene.ValuePlace("Would copy from", replicaNamesItem(known.copySources(), "scm/sources"))
+	bcsids.Term, closing.Term = "BCSID", "Force close"
+	closing.Key, closing.Was, sources.Key = "would-close", []string{"close-blocked-by"}, "copy-source"
+	closing.Hint = describeCloseBlocker(&known)
 	stuck := c.IsBroken("closable") && m.dataConverges(s).Well()
 	closing.Items[0].Flag = scene.Harm.If(stuck || c.IsBroken("closed-complete") && m.anyIncomplete(s, closes))
 	sources.Items[0].Flag = scene.Harm.If(c.IsBroken("source-complete") && closing.Items[0].Flag == scene.NoFlag)
 	node := scene.Node{Key: "scm", Size: scene.Outside}
 	if m.scmActs {
+		closing.Key = "force-close"
 		node.Role, closing.Title, closing.Cells = "container "+known.containerState.String(), "Force close", []string{"scm/closing"}
 		for _, name := range names { // it names a replica that has closed with a gap
 			closing.Cells = append(closing.Cells, name+"/container/state")
@@ -42,14 +45,14 @@ func (m *model) scmNode(s *state, c scene.Context) scene.Node {
 		}
 	}
 	bcsids.Essential, closing.Essential, sources.Essential = true, true, true
-	node.Places = []scene.Place{bcsids, closing, sources, closeBlockerPlace(&known, cells, scene.Cause.If(stuck))}
+	node.Places = []scene.Place{bcsids, closing, sources}
 	return node
 }
 
-// closeBlockerPlace names the UNHEALTHY replica whose higher BCSID keeps the container
-// QUASI_CLOSED.
-func closeBlockerPlace(known *scm, cells []string, flag scene.Flag) scene.Place {
-	item, highest := scene.Item{Text: "none", Cells: cells}, int8(-1)
+// describeCloseBlocker names the UNHEALTHY replica whose higher BCSID keeps the container
+// QUASI_CLOSED, or returns "".
+func describeCloseBlocker(known *scm) string {
+	text, highest := "", int8(-1)
 	for _, k := range known.replicas {
 		if k.state != datanode.NoReplica && k.state != datanode.Unhealthy {
 			highest = max(highest, k.sequenceID)
@@ -57,10 +60,10 @@ func closeBlockerPlace(known *scm, cells []string, flag scene.Flag) scene.Place 
 	}
 	for i, k := range known.replicas {
 		if k.state == datanode.Unhealthy && k.sequenceID > highest && known.containerState != datanode.Closed {
-			item.Text, item.Flag, highest = nodeName(int8(i))+" UNHEALTHY", flag, k.sequenceID
+			text, highest = "unhealthy "+nodeName(int8(i))+" is ahead", k.sequenceID
 		}
 	}
-	return scene.ValuePlace("Close blocked by", item)
+	return text
 }
 
 // replicaNamesItem returns an item that names some datanodes.

@@ -72,9 +72,9 @@ func replay(t *testing.T, preset string) engine.Trace {
 
 func TestSceneMarksHarm(t *testing.T) {
 	for preset, want := range map[string][]string{
-		"report":  {"scm Would close: d3", "d3 Chunks on disk: 2, missing", "d3 Chunks on disk: BCSID 4", "d3 Container BCSID: 4"},
-		"release": {"scm Would close: d2", "client Reads block 0 from: d1 d2", "d2 Chunks on disk: 2, missing", "d2 Chunks on disk: BCSID 4", "d2 Container BCSID: 4"},
-		"limit":   {"scm Would close: none", "d2 Chunks on disk: BCSID 2", "d3 Chunks on disk: BCSID 2", "d3 Container BCSID: 2"},
+		"report":  {"scm Would close as complete: d3", "d3 Chunks on disk: 2, missing", "d3 Chunks on disk: BCSID 4", "d3 Container BCSID: 4"},
+		"release": {"scm Would close as complete: d2", "client Reads block 0 from: d1 d2", "d2 Chunks on disk: 2, missing", "d2 Chunks on disk: BCSID 4", "d2 Container BCSID: 4"},
+		"limit":   {"scm Would close as complete: none", "d2 Chunks on disk: BCSID 2", "d3 Chunks on disk: BCSID 2", "d3 Container BCSID: 2"},
 		"patched": nil,
 	} {
 		run := replay(t, preset)
@@ -95,12 +95,12 @@ func TestSceneMarksCause(t *testing.T) {
 	}{
 		{preset: "report", victim: "d3", origin: "copied from block 1 of d2", cause: []string{"d2" + block1}},
 		{preset: "release", victim: "d2", origin: "raised with block 0", cause: []string{"d2 Block BCSIDs: 2, block 0"}},
-		{preset: "missing", victim: "d3", origin: "the tree of d1 omitted chunk 2", cause: []string{"d1 Merkle tree: 1 3 4"}},
-		{preset: "gone", victim: "d2", origin: "the tree of d1 omitted chunk 1", cause: []string{"d1 Merkle tree: 3 4"}},
-		{preset: "limit-tree-race", victim: "d3", origin: "the tree of d2 omitted chunk 1", cause: []string{"d2 Merkle tree: 3 4"}},
+		{preset: "missing", victim: "d3", origin: "the tree of d1 omitted chunk 2", cause: []string{"d1 Merkle tree: lists chunks 1, 3, 4"}},
+		{preset: "gone", victim: "d2", origin: "the tree of d1 omitted chunk 1", cause: []string{"d1 Merkle tree: lists chunks 3, 4"}},
+		{preset: "limit-tree-race", victim: "d3", origin: "the tree of d2 omitted chunk 1", cause: []string{"d2 Merkle tree: lists chunks 3, 4"}},
 		{preset: "over-claim-adopt", victim: "d2", origin: "taken over from d3", cause: []string{"d2" + block1, "d3 Container BCSID: 4"}},
 		{preset: "closed", victim: "d4", origin: "copied from d3", cause: []string{"d3" + block1, "d3 Container BCSID: 4"}},
-		{preset: "limit", victim: "d3", origin: "the patch capped it at d2's 2", cause: []string{"scm Close blocked by: d1 UNHEALTHY", "d2" + block1, "d2 Container BCSID: 2"}},
+		{preset: "limit", victim: "d3", origin: "the patch capped it at d2's 2", cause: []string{"d2" + block1, "d2 Container BCSID: 2"}},
 		{preset: "limit-order", victim: "d3", origin: "the patch capped it at d2's 0", cause: []string{"d2" + block1, "d3" + block1}},
 		{set: "grain=round", events: "rn2-1.rn3-2", victim: "d3", origin: "copied from block 1 of d2", cause: []string{"d2" + block1}},
 	} {

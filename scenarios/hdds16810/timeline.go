@@ -17,9 +17,9 @@ func (m *model) timeline() engine.Timeline[state] {
 			"damage": "Disk fault", "upgrade": "Upgraded",
 		},
 		KeyEvent: keyEvent, MessageLabel: messageLabel,
-		Window:   "a replica has a block above its container BCSID",
+		Window:   "a peer can pull from a partly repaired replica",
 		Nodes:    nodeArgs[:m.nodeCount],
-		InWindow: func(s *state, x int8) bool { return hasBlockAboveBCSID(&s.nodes[x].replica) },
+		InWindow: m.canMisleadPeer,
 		Values: []engine.MainValue{
 			{Key: "container/bcsid", Label: "Container BCSID"}, {Key: "chunk/b0c1", Label: "Chunk 2"},
 			{Key: "block/b1", Label: "BCSID of block 1"}, {Key: "container/state", Label: "Container state"},
@@ -46,6 +46,19 @@ func (m *model) lockstepTimeline() engine.Timeline[statePair] {
 }
 
 func hasBlockAboveBCSID(r *datanode.Replica) bool { return slices.Max(r.Blocks[:]) > r.BCSID }
+
+// canMisleadPeer reports whether a peer has yet to pull a block that is above the container BCSID of x.
+func (m *model) canMisleadPeer(s *state, x int8) bool {
+	own := &s.nodes[x].replica
+	for i := range m.nodeCount {
+		for b, bcsid := range own.Blocks {
+			if peer := &s.nodes[i]; bcsid > own.BCSID && peer.hasReplica() && peer.replica.Blocks[b] < bcsid {
+				return true
+			}
+		}
+	}
+	return false
+}
 
 func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	was, is := &t.Before.nodes[t.At[0]], &t.After.nodes[t.At[0]]

@@ -47,12 +47,24 @@ func (m *model) withWords(actions []action) []action {
 		if a.Name == "start" { // its second argument is the order of peers, such as "d2:d1"
 			peers := strings.Split(a.Each[0][1].Name, ":")
 			a.Label, a.Brief = a.Label+strings.Join(peers, ", then "), startCommand(peers)
+			a.PageSays = saysStart(a.Label, peers)
 		}
 	}
 	return actions
 }
 
-// startCommand returns the button that starts a reconciliation. It tells the orders of peers apart.
+// saysStart returns the words of pages for the start of a reconciliation.
+func saysStart(label string, peers []string) func(*state, engine.At) engine.Words {
+	return func(_ *state, at engine.At) engine.Words {
+		words := engine.Words{Sentence: strings.Replace(label, "{0}", nodeName(at[0]), 1), Brief: "ask " + strings.Join(peers, " ")}
+		if len(peers) == 2 {
+			words.Brief = "ask " + peers[0] + " first"
+		}
+		return words
+	}
+}
+
+// startCommand returns the command that starts a reconciliation. It tells the orders of peers apart.
 func startCommand(peers []string) string {
 	if len(peers) <= 2 {
 		return "start with " + peers[0]

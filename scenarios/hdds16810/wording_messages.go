@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"interleave/engine"
+	"interleave/engine/ozone/datanode"
 )
 
 // messageLabel says what a message carries, or returns "" if its recorded label does.
@@ -20,6 +21,12 @@ func messageLabel(t engine.Transition[state], message engine.Message) string {
 		return fmt.Sprint("replica at BCSID ", n.replica.BCSID)
 	case "delete":
 		return "delete the replica"
+	}
+	if t.Action == "repair" {
+		last := (t.At[2]+1)*datanode.ChunksPerBlock - 1
+		if t.Before.nodes[t.At[1]].replica.Chunks[last].Listed() && n.replica.Chunks[last] != datanode.ChunkGood {
+			return fmt.Sprint(message.Text, ", but not ", datanode.ChunkNumber(last))
+		}
 	}
 	return ""
 }

@@ -97,6 +97,9 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 	install := o.install.Draw(&m.rules[x], blame.install)
 	// The cell of the install does not tell whether the checkpoint has arrived. These two do.
 	install.Cells = []string{key + "/database", key + "/last"}
+	if failures := c.Tallies[key+"/error-lines"]; failures > 0 && o.install.Status == ha.Idle && blame.strandedByProvider {
+		install.Hint = fmt.Sprint("after ", failures, " failure", kit.Only(failures > 1, "s"))
+	}
 	errors := scene.ValuePlace("ERROR lines", scene.Item{Text: strconv.Itoa(c.Tallies[key+"/error-lines"]), Cells: []string{key + "/error-lines"}})
 
 	for _, p := range []*scene.Place{&peers, &provider, &install} {
@@ -126,11 +129,7 @@ func namePeersInOneLine(list *scene.Place) {
 // drawWrites names the writes that an OM has, in its log or by a checkpoint. They are the same on
 // OMs that have purged or applied more or less of them.
 func drawWrites(s *state, x int8, log scene.Place, flag scene.Flag) scene.Place {
-	last := s.ring[x].Last
-	if l := s.leader(); l >= 0 {
-		last = s.ring.Match(l, x) // stale entries do not count
-	}
-	count := max(s.ring[x].Between(0, last), s.ring[s.ring.Newest()].Between(0, s.oms[x].flushed))
+	count := s.countWrites(x)
 	item := scene.Item{Text: formatWriteRange(1, count), Flag: flag, Cells: slices.Clone(log.Cells)}
 	for _, entry := range log.Items {
 		item.Cells = append(item.Cells, entry.Cells...)
@@ -139,6 +138,14 @@ func drawWrites(s *state, x int8, log scene.Place, flag scene.Flag) scene.Place 
 	place.Key, place.Essential, place.Ticked = "writes-here", true, true
 	place.Data = &scene.Data{Kind: scene.Counters, Counts: []int{count}}
 	return place
+}
+
+func (s *state) countWrites(x int8) int {
+	last := s.ring[x].Last
+	if l := s.leader(); l >= 0 {
+		last = s.ring.Match(l, x) // stale entries do not count
+	}
+	return max(s.ring[x].Between(0, last), s.ring[s.ring.Newest()].Between(0, s.oms[x].flushed))
 }
 
 func (s *state) nodeCondition(x int8) scene.Condition {
@@ -163,7 +170,7 @@ func (s *state) wasMember(x int8) bool {
 
 // omFlags says which parts of one OM are drawn as harm or cause.
 type omFlags struct {
-	writes, commit, install scene.Flag
+	writes, log, commit, install scene.Flag
 	// strandedByProvider is true if the OM cannot catch up because its provider lacks the leader.
 	strandedByProvider bool
 }
@@ -182,7 +189,11 @@ func (m *model) harmAndCauseFlags(s *state, x int8, c scene.Context) omFlags {
 	}
 	b.strandedByProvider = s.needsCheckpoint(x) && !o.members.Provider.Has(l) && len(c.Broken) > 0
 	stuck := c.IsBroken("catch-up") && (s.needsCheckpoint(x) || s.ring.Orphan(l, x, m.previousEntry(s, l)))
-	b.writes = scene.Harm.If(stuck || b.strandedByProvider)
+	if harm := scene.Harm.If(stuck || b.strandedByProvider); s.countWrites(x) < s.countWrites(l) {
+		b.writes = harm
+	} else {
+		b.log = harm
+	}
 	if b.install == scene.NoFlag && !b.strandedByProvider {
 		b.install = scene.Cause.If(stuck || hangs && o.install.Busy(&m.rules[x]))
 	}
@@ -203,6 +214,9 @@ func (m *model) drawLog(s *state, x int8, b omFlags) scene.Place {
 	}
 	for i := int8(1); i <= m.maxEntries; i++ {
 		item := &log.Items[i-1]
+		if l := s.leader(); b.log != scene.NoFlag && i == s.ring.Match(l, x)+1 {
+			item.Flag = b.log
+		}
 		if i > n.Last {
 			if m.indexesPerWrite > 1 { // nobody knows yet which index the entry will end at
 				item.Text = ""
@@ -211,11 +225,7 @@ func (m *model) drawLog(s *state, x int8, b omFlags) scene.Place {
 		}
 		item.Text, item.Sub = strconv.Itoa(m.logIndex(n, i)), s.entryLabel(x, i)
 		item.Cells = append(item.Cells, "log/"+strconv.Itoa(int(i)))
-		switch {
-		case i <= n.Purged:
-		case i <= o.flushed:
-			item.Look = scene.Flushed
-		case i <= o.applied:
+		if i > n.Purged && i <= max(o.applied, o.flushed) { // The model flushes a write as it applies it.
 			item.Look = scene.Applied
 		}
 	}
@@ -246,7 +256,9 @@ func lastCheckpointMark(s *state, x int8, c scene.Context) scene.Mark {
 	return cover
 }
 
-// entryLabel says what an entry of an OM's log does: it starts a term, an OM joins or leaves, or it
+const electionLabel = "elect"
+
+// entryLabel says what an entry of an OM's log does: it follows an election, an OM joins or leaves, or it
 // is a write. One that the leader will overwrite is stale.
 func (s *state) entryLabel(x, i int8) string {
 	n, l := &s.ring[x], s.leader()
@@ -266,7 +278,7 @@ func (s *state) entryLabel(x, i int8) string {
 			break
 		}
 	}
-	return "start"
+	return electionLabel
 }
 
 // logHint says why a log has a gap, why it is not applied, or where its snapshot is.

@@ -13,7 +13,7 @@ func (m *model) timeline() engine.Timeline[state] {
 			"cut": "Partitioned", "heal": "Reconnects", "crash": "Crashes", "restart": "Restarts",
 		},
 		KeyEvent: m.keyEvent, MessageLabel: m.messageLabel,
-		Window:   "the snapshot provider lacks a peer",
+		Window:   "defect: the snapshot provider lacks a peer",
 		Nodes:    omArgs,
 		InWindow: func(s *state, x int8) bool { return s.oms[x].members.Nodes&^s.oms[x].members.Provider != 0 },
 		Values: []engine.MainValue{

@@ -2,6 +2,7 @@ package hdds16832
 
 import (
 	"fmt"
+	"strings"
 
 	"interleave/engine"
 	"interleave/engine/ozone/raft"
@@ -39,6 +40,16 @@ func (m *model) withWording(actions []action) []action {
 	for i := range actions {
 		a, w := &actions[i], wording[actions[i].Name]
 		a.Label, a.Brief, a.Says = w.Label, w.Brief, w.Says
+		switch a.Name {
+		case "conf":
+			a.PageSays = func(s *state, at engine.At) engine.Words {
+				return s.nameElection(w.Says(s, at), at[0], s.oms[at[0]].applied+1)
+			}
+		case "replicate":
+			a.PageSays = func(s *state, at engine.At) engine.Words {
+				return s.nameElection(w.Says(s, at), at[0], s.ring.Next(at[0], at[1]))
+			}
+		}
 	}
 	return actions
 }
@@ -52,6 +63,14 @@ func fixedWords(predicate, brief string) func(*state, engine.At) engine.Words {
 
 func describeNotification(_ *state, at engine.At) engine.Words {
 	return engine.Words{Sentence: fmt.Sprintf("%s notifies %s to install a checkpoint", omTitles[at[0]], omTitles[at[1]]), Brief: "notify " + omTitles[at[1]]}
+}
+
+// nameElection rewords a sentence about entry i of OM x if that begins a term, to agree with the diagram.
+func (s *state) nameElection(words engine.Words, x, i int8) engine.Words {
+	if n := &s.ring[x]; s.entryLabel(x, i) == electionLabel {
+		words.Sentence = strings.Replace(words.Sentence, entryWords(n, i), fmt.Sprint("the election of term ", n.At(i).Term), 1)
+	}
+	return words
 }
 
 // entryWords returns entry i of a log in words: "configuration om1 om2" or "write w1".

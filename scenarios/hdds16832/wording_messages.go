@@ -16,7 +16,7 @@ func (m *model) messageLabel(t engine.Transition[state], message engine.Message)
 	case "appendEntries":
 		i := s.ring[t.At[1]].Last
 		if n.At(i).Conf() {
-			return m.indexRange(n, i) + ": peers"
+			return m.indexRange(n, i) + ": " + s.entryLabel(x, i)
 		}
 		return fmt.Sprintf("%s: w%d", m.indexRange(n, i), n.Between(0, i))
 	case "heartbeat":

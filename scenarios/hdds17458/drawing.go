@@ -3,6 +3,7 @@ package hdds17458
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"interleave/engine"
 	"interleave/engine/ozone/om"
@@ -30,12 +31,11 @@ func (m *model) omNode(s *state, k int, c scene.Context) scene.Node {
 	}
 	// A long log has no room for the full names of requests.
 	log := o.LogPlace(r, s.lastSubmitted, len(m.log) > 4 || m.setup.Is("log", "two"))
-	if m.setup.Is("log", "other-bucket") {
-		log.Hint = "the snapshot is of bucket c"
-	}
 	cache, db := o.TablePlaces(r)
 	cache.Essential, db.Essential, db.Ticked = true, true, true
 	log.Data, cache.Data, db.Data = logData(o, log), cacheData(o, cache, db), dbData(o, db)
+	log.Data.Position = int(s.lastSubmitted) // all of them are committed
+	m.rewordRows(cache, db)
 	node.Places = []scene.Place{log}
 	for _, i := range m.entriesThatCanDiverge() {
 		node.Places = append(node.Places, m.responsePlace(o, r, i))
@@ -44,6 +44,22 @@ func (m *model) omNode(s *state, k int, c scene.Context) scene.Node {
 	node.Places = slices.Concat(node.Places, o.QueuePlaces(r, (len(m.log)+perRow-1)/perRow), []scene.Place{cache, db}, m.drawFlushBlockers(o, r))
 	m.markViolation(node, s, k, c)
 	return node
+}
+
+// rewordRows says, in place, whose snapshot a row is, and why a deleted bucket is still in RocksDB.
+func (m *model) rewordRows(cache, db scene.Place) {
+	snapshot := "snapshot of b"
+	if m.setup.Is("log", "other-bucket") {
+		snapshot = "snapshot of c"
+	}
+	for i := range db.Items {
+		switch cached, row := &cache.Items[i], &db.Items[i]; {
+		case row.Text == "snapshot":
+			cached.Text, row.Text = snapshot, snapshot
+		case strings.HasPrefix(row.Text, "bucket") && cached.Look == scene.Deleted && row.Look == scene.Disk:
+			row.Sub, row.Cells = row.Sub+" (until flush)", append(row.Cells, cached.Cells...)
+		}
+	}
 }
 
 // responsePlace draws what an OM has returned for an entry. A single response also says what it means.
@@ -108,14 +124,14 @@ func (m *model) clientNode(s *state, c scene.Context) scene.Node {
 		isBack := s.reads[k] == bucketFound && int(s.leader) == k && o.HasBucket(om.BucketB) &&
 			slices.ContainsFunc(m.deletes, func(i int) bool { return m.refusesWrongly(o, i) })
 		item.Flag = scene.Harm.If(isBack && c.IsBroken("agreement"))
-		place := scene.ValuePlace(name+" says", item)
-		place.Essential = true
+		place := scene.ValuePlace("Reply from "+name, item)
+		place.Key, place.Essential, place.Main = name+"-says", true, true
 		node.Places = append(node.Places, place)
 	}
 	return node
 }
 
-var readTexts = [...]string{notRead: "–", bucketFound: "b exists", bucketNotFound: "b not found"}
+var readTexts = [...]string{notRead: "not asked", bucketFound: "b exists", bucketNotFound: "b not found"}
 
 // deleteBucketWaitText returns a sentence about the first OM that waits for a flush inside DeleteBucket, such
 // as "om2 waits inside DeleteBucket for a flush, but its flush thread is paused.", or "" if none
@@ -185,12 +201,10 @@ func (m *model) markViolation(node scene.Node, s *state, k int, c scene.Context)
 		m.markWrongResponses(mark, o, r)
 	}
 	if c.IsBroken("state-agreement") && m.keepsBucketOthersDeleted(s, k) {
-		// The harm has reached the disk, and the refusal is what has led to it.
+		// The harm has reached the disk, which takes the badge from the refusal.
 		mark(scene.Harm, "bucket/b")
-		for _, i := range m.deletes {
-			if m.refusesWrongly(o, i) {
-				mark(scene.Cause, answerCellKey(i))
-			}
+		for i := range node.Places {
+			node.Places[i].Main = node.Places[i].Title == om.PlaceDB
 		}
 	}
 	if c.IsBroken("no-termination") && o.Process == om.Terminated {

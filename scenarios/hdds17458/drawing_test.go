@@ -105,10 +105,10 @@ func TestHarmAndCause(t *testing.T) {
 		harm, cause []string
 	}{
 		{"report", 14, nil, nil},
-		{"report", 15, []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"}, []string{"om2 Table cache: snapshot, delete marker"}},
-		{"report", 27, []string{"om2 RocksDB: bucket b, exists"}, []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"}},
-		{"visible-again", 29, []string{"client om2 says: b exists", "om2 RocksDB: bucket b, exists"}, []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"}},
-		{"half-step", 10, []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"}, []string{"om2 RocksDB: snapshot, active"}},
+		{"report", 15, []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"}, []string{"om2 Table cache: snapshot of b, delete marker"}},
+		{"report", 27, []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket", "om2 RocksDB: bucket b, exists"}, nil},
+		{"visible-again", 29, []string{"client Reply from om2: b exists", "om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket", "om2 RocksDB: bucket b, exists"}, nil},
+		{"half-step", 10, []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"}, []string{"om2 RocksDB: snapshot of b, active"}},
 		{"naive", 6, []string{"om2 Raft log: 1, CreateSnapshot"}, []string{"om2 Table cache: bucket b, delete marker"}},
 		{"no-split", 4, []string{"om1 Raft log: 2, create s1"}, []string{"om1 RocksDB: bucket b, no row"}},
 	} {

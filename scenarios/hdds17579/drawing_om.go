@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"interleave/engine"
 	"interleave/engine/ozone/om"
@@ -37,7 +36,7 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 	if !m.applying.Has(x) {
 		node.Size, node.Places = scene.Narrow, []scene.Place{d.drawVoterLog()}
 		if !d.om.down {
-			node.Role = fmt.Sprintf("only votes · term %d", d.log.Term)
+			node.Role = fmt.Sprintf("log only · term %d", d.log.Term)
 		}
 		return node
 	}
@@ -80,11 +79,6 @@ func (d omDrawing) isMissed(i int8) bool {
 	return w > 0 && i <= d.lastEntryMissedByRead() && !d.s.client.read.isBlocked(w)
 }
 
-// bucketLabel says in which bucket the key of a write is, if the setup can lock one.
-func (d omDrawing) bucketLabel(write int8) string {
-	return kit.Only(d.setup.Is("stall", "on"), "in "+bucketNames[bucketOf(write)])
-}
-
 // lastEntryMissedByRead returns the last entry that a stale read on the OM should have seen, or 0.
 func (d omDrawing) lastEntryMissedByRead() int8 {
 	if r := &d.s.client.read; isStaleRead(d.context) && r.om == d.x {
@@ -101,7 +95,7 @@ func (d omDrawing) drawLabelledLog() scene.Place {
 	for i := int8(1); i <= min(d.log.Last, d.logSlots()); i++ {
 		switch item, w := &log.Items[i-1], d.writeAt(d.log, i); {
 		case w > 0 && hasRoom:
-			item.Sub = strings.TrimSpace(writeName(w) + " " + d.bucketLabel(w))
+			item.Sub = "write " + writeName(w)
 		case w > 0:
 			item.Sub = writeName(w)
 		case hasRoom:
@@ -130,9 +124,6 @@ func (d omDrawing) drawVoterLog() scene.Place {
 func (d omDrawing) drawRaftLog() scene.Place {
 	log, o := d.drawLabelledLog(), d.om
 	log.Essential = d.isNewLeader()
-	if start := d.log.StartIndex(); start > 0 {
-		log.Hint = fmt.Sprintf("term %d starts at entry %d", d.log.Term, start)
-	}
 	log.Cells = d.places.Cells("start-index")
 	log.Data = d.log.LogData(d.logSlots(),
 		scene.Progress{Index: int(o.Level(d.log, true)), Behind: "applied fewer", Volatile: true},
@@ -141,15 +132,19 @@ func (d omDrawing) drawRaftLog() scene.Place {
 	for i := int8(1); i <= d.logSlots(); i++ {
 		item := &log.Items[i-1]
 		item.Cells = append(item.Cells, d.key+"/state/"+item.Text)
-		switch isWrite := d.writeAt(d.log, i) > 0; {
+		isWrite := d.writeAt(d.log, i) > 0
+		if !isWrite && i <= d.log.Last {
+			item.Cells = append(item.Cells, d.key+"/applied")
+		}
+		switch {
 		case i > d.log.Last:
 		case i > o.Handed:
 			item.Flag = scene.Cause.If(d.isMissed(i))
-		case i <= o.Flushed:
+		case i <= o.Flushed || !isWrite && i <= o.Applied:
 			item.Look = scene.Flushed
-		case i <= o.Executed || !isWrite:
+		case i <= o.Level(d.log, true):
 			item.Look = scene.Applied
-		default:
+		case isWrite:
 			item.Look = scene.Held // in the apply queue
 		}
 	}
@@ -184,9 +179,11 @@ func (d omDrawing) drawQueues() []scene.Place {
 	for k := range apply.Items {
 		apply.Items[k].Look = scene.Plain
 		if isBlocked {
-			apply.Hint, apply.Items[k].Look = "blocked", scene.Held
+			apply.Hint, apply.Items[k].Look = "stuck at "+apply.Items[0].Text, scene.Held
 		}
 	}
+	isAnyPaused := slices.ContainsFunc(d.s.oms[:], func(o ozoneManager) bool { return o.flushPaused })
+	buffer.Hint = kit.Only(!isAnyPaused, "not yet on disk")
 	if o.flushPaused {
 		buffer.Hint = "paused"
 		for k := range buffer.Items {
@@ -286,6 +283,9 @@ func (d omDrawing) drawValues() []scene.Place {
 	lock := scene.ValuePlace("Bucket lock", scene.Item{Text: "none", Cells: d.places.Cells("stalled")})
 	if o.lockedBuckets != 0 {
 		lock.Items[0].Text, lock.Items[0].Look = lockedBucketList(o.lockedBuckets), scene.Held
+	}
+	if queued := d.drawQueues()[0].Items; len(queued) > 0 && queued[0].Look == scene.Held {
+		lock.Hint = "blocks " + queued[0].Text
 	}
 	lock.Span = scene.Columns / 2
 	return append(places, index, lock)

@@ -90,7 +90,7 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 		{"admission", 11, []string{"client Writes: w2 BUCKET_NOT_FOUND"}, []string{ready}},
 		{"service", 11, []string{"om2 Background service: running, sees no write"}, []string{ready}},
 		{"limit", 13, []string{"client Read: KEY_NOT_FOUND"}, []string{"om2 Raft log: ReadIndex passed 3", queued}},
-		{"limit-lease", 7, []string{"client Read: KEY_NOT_FOUND"}, []string{"om2 Raft log: 2, w1"}},
+		{"limit-lease", 7, []string{"client Read: KEY_NOT_FOUND"}, []string{"om2 Raft log: 2, write w1"}},
 		{"stuck", 14, []string{"om2 Leader status: LEADER_AND_NOT_READY"}, []string{"om2 Last applied index: 2, term 1"}},
 	} {
 		drawing, _ := replayPreset(t, test.preset).Scene(test.step)

@@ -1,0 +1,46 @@
+package cli
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+func TestBriefTellsTheStory(t *testing.T) {
+	for _, c := range []struct {
+		args  string
+		code  int
+		parts []string // in this order
+	}{
+		{"hdds-17458 -p report", 1, []string{"\n  15  ✕", "\nWhy?", "\nThe patch:", "\nUnpatched: ✕", "\nPatched: ✓", "p=report\n"}},
+		{"hdds-17458 -p report --set om*=patched", 0, []string{"takes effect", "converged", "\nWhat the patch did:", "\nUnpatched: ✕", "\nPatched: ✓"}},
+		{"hdds-17458 a1", 0, []string{"\n   1  om1", "\nUnpatched: ▲", "e=a1\n"}},
+		{"hdds-16810 -p mixed", 1, []string{"\nd2 needs the patch", "\nPatched on d3 only: ✕"}},
+	} {
+		out := mustRun(t, c.code, strings.Fields("step --brief "+c.args)...)
+		rest, isComplete := out, strings.Count(out, "\n") <= 25
+		for _, part := range c.parts {
+			var isFound bool
+			_, rest, isFound = strings.Cut(rest, part)
+			isComplete = isComplete && isFound
+		}
+		if !isComplete {
+			t.Errorf("%s: want %q in at most 25 lines, got\n%s", c.args, c.parts, out)
+		}
+	}
+}
+
+func TestBriefRefusesWhatHasNoStory(t *testing.T) {
+	wantUsageErrors(t, map[string]string{
+		"step --brief --json hdds-17458":                                    "leave one of them out",
+		"step --brief ../../../engine/recorded/testdata/commit-shipped.out": "an opened file has none",
+	})
+}
+
+func TestHelpBeginsWithTheCommonCommands(t *testing.T) {
+	first := regexp.MustCompile(`(?m)^  [a-z-]+  `).FindAllString(mustRun(t, 0, "--help"), 4)
+	if got := strings.Fields(strings.Join(first, "")); !slices.Equal(got, []string{"check", "list", "serve", "step"}) {
+		t.Errorf("the help begins with %q", got)
+	}
+}

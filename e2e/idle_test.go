@@ -9,6 +9,7 @@ import "context"
 const busyReason = `(() => {
 	const {busy = "", lost} = document.documentElement?.dataset ?? {};
 	if (document.readyState !== "complete") return "its files";
+	if (document.body?.offsetWidth && document.fonts.status === "loading") return "its font"; // a layout starts that download
 	if (document.querySelector("meta[http-equiv=refresh][content*='/ending']")) return "search";
 	return lost === undefined || busy.includes("press") ? busy : "";
 })()`

@@ -23,7 +23,7 @@ func TestSwitchIsAnnounced(t *testing.T) {
 	}
 }
 
-// TestOtherOrder flips a node's switch and back, plays the other order from the failure, and undoes that.
+// TestOtherOrder flips a node's switch and back, opens the other order from the failure, and undoes that.
 func TestOtherOrder(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOn)
@@ -37,9 +37,15 @@ func TestOtherOrder(t *testing.T) {
 	tb.click("#patch-om2")
 	tb.unfold("why")
 	tb.click("#other-order")
-	tb.wait("#view[data-step='22']:not([data-pending]) .verdict:not(.bad)")
+	tb.wait("#view[data-step='26']:not([data-pending]) .verdict:not(.bad)")
 	tb.unfold("code")
 	tb.wait("#code .pseudocode [data-change=removed][data-ran]")
-	tb.click("#take-back")
+	tb.click("#undo-move")
 	tb.wait("#view[data-step='15'] #code .pseudocode .by-bug")
+
+	openLive(tb, base+"/s/hdds-16810?k=12&p=report") // no single move helps here, so the order is played
+	tb.click("#other-order")
+	tb.wait("#view[data-step='14']:not([data-pending]) .verdict:not(.bad)")
+	tb.click("#take-back")
+	tb.wait("#view[data-step='12'] .verdict.bad")
 }

@@ -16,7 +16,7 @@ func Shortcuts() []Key {
 		{[]string{"Home", "End"}, false, "go to the start or the end of the run"},
 		{[]string{"v"}, false, "go to the first violation"},
 		{[]string{"f"}, false, "start a full-screen presentation; use Page Down and Page Up to step, and b to blank the screen"},
-		{[]string{"g"}, false, "open or close the space-time diagram"},
+		{[]string{"g"}, false, "list all steps; for an opened file, show the space-time diagram"},
 		{[]string{"d"}, false, "go to the step at which two runs first differ"},
 		{[]string{"any key"}, false, "pause the playback"},
 		{[]string{"n", "p"}, false, "in a walkthrough, go to the next or previous chapter; → and ← do the same"},

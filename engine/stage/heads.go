@@ -148,3 +148,9 @@ func withoutHead(item scene.Item, name string) scene.Item {
 func commonHint(places []scene.Place) string {
 	return textIf(!slices.ContainsFunc(places, func(p scene.Place) bool { return p.Hint != places[0].Hint }), places[0].Hint)
 }
+
+// findHintedSlot returns the slot that shows the hint of p as its second line, or -1. That is a cause
+// whose own second line only repeats its head.
+func findHintedSlot(p scene.Place) int {
+	return slices.IndexFunc(p.Items, func(item scene.Item) bool { return item.Flag == scene.Cause && slices.Contains(p.Heads, item.Sub) })
+}

@@ -211,6 +211,9 @@ func (r *renderer) fillCell(cell *shownCell, c shownColumn, p scene.Place) {
 	case len(c.heads) == len(items):
 		for i, item := range items {
 			items[i].Item, items[i].slotName = withoutHead(item.Item, c.heads[i].name), c.heads[i].name
+			if i == findHintedSlot(p) && !item.isHidden {
+				items[i].Sub, cell.hint = cell.hint, ""
+			}
 		}
 	}
 	for i, item := range shown.rows[0] {

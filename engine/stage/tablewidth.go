@@ -45,7 +45,7 @@ type extent struct {
 // holding returns e with room for the places that a column has in one state.
 func (e extent) holding(c *column, places []scene.Place) extent {
 	for _, p := range places {
-		if p.Hint != c.fixedHint() && c.Shape == scene.Slots && !c.isSingleValue() {
+		if p.Hint != c.fixedHint() && c.Shape == scene.Slots && !c.isSingleValue() && findHintedSlot(p) < 0 {
 			e.ownHint = max(e.ownHint, TextWidth(p.Hint))
 		}
 		for _, lines := range []int{laterBandLines, firstBandLines} {

@@ -127,7 +127,7 @@ func (b *blame) blameCopiedBlock(i int8, round pastRound, bcsid int8) bool {
 		return false
 	}
 	b.replicas[round.peer].blocks[block] = scene.Cause
-	b.replicas[round.peer].blockScope = fmt.Sprintf("%d is true only of block %d", bcsid, block)
+	b.replicas[round.peer].blockScope = fmt.Sprintf("only for block %d", block)
 	if block < b.layout.Blocks-1 {
 		return false
 	}

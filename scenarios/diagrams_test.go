@@ -42,7 +42,6 @@ func TestHintsNameTheReason(t *testing.T) {
 		step              int
 		node, place, want string
 	}{
-		{"hdds-17579?p=report", 23, "client", "Read", "w1"},
 		{"hdds-17579?p=report", 23, "om2", "Apply queue", "w1"},
 		{"hdds-17579?p=report", 23, "om2", "Bucket lock", "w1"},
 		{"hdds-16810?p=report", 0, "scm", "Would close as complete", "d1"},

@@ -28,7 +28,7 @@ func TestMessagesSayWhatTheyCarry(t *testing.T) {
 	const longest = 29 // "reconcile c1 with d4 (term 1)"
 	namesOnlyTheCall := regexp.MustCompile(`[a-z][A-Z]|^(answer|heartbeat|fetch|ack|produce)$`)
 	examples := map[string][]string{
-		"hdds-17579":    {"write w1", "entry 2: w1", "w1 OK", "read w1, w2", "KEY_NOT_FOUND", "not ready"},
+		"hdds-17579":    {"write w1", "entry 2: w1", "w1 OK", "read w1, w2", "read w2 (w1 locked)", "KEY_NOT_FOUND", "not ready"},
 		"hdds-16832":    {"commit index 2", "install a checkpoint"},
 		"hdds-16810":    {"Merkle tree, BCSID 0", "report: BCSID 4", "chunk 1, but not 2"},
 		"hdds-16804":    {"leader of term 2"},

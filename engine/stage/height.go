@@ -41,7 +41,7 @@ func (r *renderer) height(t *table) Em {
 	if t == nil {
 		return sum
 	}
-	if !r.isNarrated() && slices.ContainsFunc(t.first, func(c *column) bool { return c.slotGroups() != nil }) {
+	if !r.isNarrated() && !r.hasOtherVersions && slices.ContainsFunc(t.first, func(c *column) bool { return c.slotGroups() != nil }) {
 		sum += lineHeight
 	}
 	row := boxedRowHeight

@@ -212,7 +212,7 @@ func (r *renderer) fillCell(cell *shownCell, c shownColumn, p scene.Place) {
 		for i, item := range items {
 			items[i].Item, items[i].slotName = withoutHead(item.Item, c.heads[i].name), c.heads[i].name
 			if i == findHintedSlot(p) && !item.isHidden {
-				items[i].Sub, cell.hint = cell.hint, ""
+				items[i].Sub, cell.hint = textIf(c.lines == firstBandLines, cell.hint), ""
 			}
 		}
 	}

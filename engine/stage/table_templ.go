@@ -880,7 +880,7 @@ func (r *renderer) tableColumn(c shownColumn, rows []int) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if groups := c.slotGroups(); groups != nil && (r.isNarrated() || !r.Compact && !r.isCompared()) {
+		if groups := c.slotGroups(); groups != nil && (r.isNarrated() || !r.Compact && !r.isCompared() && !r.hasOtherVersions) {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 65, "<p class=\"heads slot-groups\" aria-hidden=\"true\">")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

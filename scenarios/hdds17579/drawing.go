@@ -103,8 +103,6 @@ func (m *model) readResult(s *state) (result, about string) {
 		return fmt.Sprintf("waits for index %d", r.readIndex), where
 	}
 	switch found, missed, locked := m.lookupKeys(s, r); {
-	case missed != nil && locked != nil:
-		return "KEY_NOT_FOUND", writeList(missed) + " (" + writeList(locked) + " locked)"
 	case missed != nil:
 		return "KEY_NOT_FOUND", writeList(missed)
 	case found != nil:

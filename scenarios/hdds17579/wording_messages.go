@@ -52,6 +52,10 @@ func (m *model) requestLabel(t engine.Transition[state]) string {
 	case "write":
 		return "write " + writeName(m.nextWriteNumber(&t.Before.ring[t.At[0]]))
 	case "read":
+		r := &t.After.client.read
+		if found, missed, locked := m.lookupKeys(t.After, r); r.phase == answered && found == nil && missed != nil && locked != nil {
+			return "read " + writeList(missed) + " (" + writeList(locked) + " locked)"
+		}
 		return m.readLabel(t.Before)
 	}
 	return "keys to delete"

@@ -17,7 +17,7 @@ func TestAllSteps(t *testing.T) {
 		base, tb := common(t), newTab(t, s)
 		tb.open(base + "/s/hdds-17579?k=23&p=report&x=diagram")
 		settled(tb, s)
-		says(t, tb, "#column-23[aria-current]", "client → om2: read w1, w2", "om2 → client: KEY_NOT_FOUND")
+		says(t, tb, "#column-23[aria-current]", "client → om2: read w2 (w1 locked)", "om2 → client: KEY_NOT_FOUND")
 		tb.click("#column-20")
 		tb.awaitsAddress(base + "/s/hdds-17579?k=20&p=report&x=diagram")
 		tb.wait("#column-20[aria-current]")

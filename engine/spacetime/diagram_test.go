@@ -57,7 +57,7 @@ func TestWhoToldWhom(t *testing.T) {
 		"20 om2 send 4 to om3, om2>om3 entry 4: startup",
 		"21 om2 commit 4",
 		"22 om2 reach 4 !",
-		"23 client read from om2, client>om2 read w1, w2, om2>client KEY_NOT_FOUND !",
+		"23 client read from om2, client>om2 read w2 (w1 locked), om2>client KEY_NOT_FOUND !",
 		"24 om2 unlock b2",
 	}
 	if got := told(d); !slices.Equal(got, want) {

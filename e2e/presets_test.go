@@ -31,7 +31,7 @@ func presetState(s *engine.Scenario, name string) string {
 // scroll, and most of the others.
 func TestEveryPresetFits(t *testing.T) {
 	t.Parallel()
-	const mostScrolling = 25
+	const mostScrolling = 8
 	base, tb := common(t), newTab(t, scriptOff)
 	tb.size(1366, 650)
 	var scrolling []string

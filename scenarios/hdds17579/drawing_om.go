@@ -179,11 +179,11 @@ func (d omDrawing) drawQueues() []scene.Place {
 	for k := range apply.Items {
 		apply.Items[k].Look = scene.Plain
 		if isBlocked {
-			apply.Hint, apply.Items[k].Look = "stuck at "+apply.Items[0].Text, scene.Held
+			apply.Hint, apply.Items[k].Look = apply.Items[0].Text+" stuck", scene.Held
 		}
 	}
 	isAnyPaused := slices.ContainsFunc(d.s.oms[:], func(o ozoneManager) bool { return o.flushPaused })
-	buffer.Hint = kit.Only(!isAnyPaused, "not yet on disk")
+	buffer.Hint = kit.Only(!isAnyPaused, "unflushed")
 	if o.flushPaused {
 		buffer.Hint = "paused"
 		for k := range buffer.Items {

@@ -1,9 +1,10 @@
 // Links that play a way, such as "Show me" and "Now with the patch". For as long as the page stays on
 // that way, one press takes it back.
+import { showOpening } from "./caption.js";
 import { playTo } from "./player.js";
 import { withStep } from "./stepaddress.js";
 
-/** @type {{ back: string, way: string } | null} The address before the way, and the way without a step. */
+/** @type {{ back: string, way: string, start: string, opening?: string } | null} The address before the way, and the way without a step. */
 let detour = null;
 
 const droppedNote = /&dropped=\d+/; // only the first step of a way has it
@@ -25,7 +26,7 @@ export function showWay(link, harm, here, go) {
   const way = withoutStep(harm);
   const plays = +playsTo > +playsFrom && !matchMedia("(prefers-reduced-motion: reduce)").matches;
   go(plays ? withStep(harm, +playsFrom) + (harm.match(droppedNote) ?? "") : harm);
-  detour = { back: here, way };
+  detour = { back: here, way, start: harm, opening };
   if (plays) playTo(+playsTo, opening);
   return true;
 }
@@ -35,6 +36,7 @@ export function showWay(link, harm, here, go) {
  * @param {string} here the address that is shown
  */
 export function offerWayBack(here) {
+  if (detour?.opening && here === detour.start) showOpening(detour.opening); // also with reduced motion
   const link = document.getElementById("take-back");
   if (!(link instanceof HTMLAnchorElement)) return;
   link.hidden = !detour || here === detour.back || withoutStep(here) !== detour.way;

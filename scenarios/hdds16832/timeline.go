@@ -49,7 +49,7 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 		key.Name, key.Caption = "Purges log", name+" purges old log entries"
 		for _, peer := range omArgs {
 			if t.After.oms[peer.N].process == up && t.After.ring.Behind(x, peer.N) {
-				key.Caption = name + " purges log entries that " + peer.Title + " lacks"
+				key.Caption = name + "’s snapshot purges entries that " + peer.Title + " lacks"
 			}
 		}
 	case t.Action == "elect":

@@ -14,7 +14,7 @@ func TestBriefTellsTheStory(t *testing.T) {
 		parts []string // in this order
 	}{
 		{"hdds-17458 -p report", 1, []string{"\n  15  ✕", "\nWhy?", "\nThe patch:", "\nUnpatched: ✕", "\nPatched: ✓", "p=report\n"}},
-		{"hdds-17458 -p report --set om*=patched", 0, []string{"takes effect", "converged", "\nWhat the patch did:", "\nUnpatched: ✕", "\nPatched: ✓"}},
+		{"hdds-17458 -p report --set om*=patched", 0, []string{"+ patch", "converged", "\nWhat the patch did:", "\nUnpatched: ✕", "\nPatched: ✓"}},
 		{"hdds-17458 a1", 0, []string{"\n   1  om1", "\nUnpatched: ▲", "e=a1\n"}},
 		{"hdds-16810 -p mixed", 1, []string{"\nd2 needs the patch", "\nPatched on d3 only: ✕"}},
 	} {

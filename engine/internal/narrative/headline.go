@@ -44,7 +44,7 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 			leadWith(ending, h.Line)
 		}
 	case n.awaitsFirstMove():
-		h = Headline{Text: "Your goal: " + sentences.Uncapitalize(strings.TrimSuffix(n.goal(), ".")), Line: "Click the events on the nodes. Their menus ⋮ have the faults."}
+		h = Headline{Text: "Your goal: " + sentences.Uncapitalize(strings.TrimSuffix(n.goal(), ".")), Line: "Click the events on the nodes. Their menus ⋮ have more."}
 	case n.failsAt(step):
 		leadWith(h.Line, cmp.Or(n.reproduction(), n.Account.Summarize(step).Impact, h.Text+"."))
 	case f.At(step) == analysis.Harm && n.isAtEnd():
@@ -131,6 +131,9 @@ func (n Narrative) describeState(outlook string) Headline {
 	}
 	if h.Line != "" {
 		return h
+	}
+	if now == analysis.Decided && !f.Trace.ComparesReplicas() { // "no property is violated" would sound like a reprieve
+		return Headline{Line: f.Line(step)}
 	}
 	band := stage.NewOutcomeBand(f, step)
 	var differ bool

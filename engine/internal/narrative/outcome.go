@@ -109,7 +109,7 @@ var caveatLabels = map[analysis.Caveat]string{
 	analysis.VersionRejected: "passes, but is rejected",
 	analysis.HaltedNow:       "inconclusive",
 	analysis.HaltsInTheEnd:   "inconclusive",
-	analysis.Stalls:          "may stall: not this bug",
+	analysis.Stalls:          "may stall (another bug)",
 }
 
 func failureLabel(box analysis.Box) string {

@@ -27,8 +27,10 @@ var signs = map[string]string{"failure": "✕ ", "recovered": "↺ ", "converged
 // tag repeats the timeline's mark on a row, with a word.
 func (n Narrative) tag(r row) string {
 	switch {
+	case r.look == "effect" && n.hasOtherVersion():
+		return "+ this version"
 	case r.look == "effect":
-		return "+ takes effect"
+		return "+ patch"
 	case r.look != "cause":
 		return ""
 	case n.forecast().Marks.Harm < 0:

@@ -18,14 +18,14 @@ func modelStepHeadline(r *Run) string {
 	return r.capitalize(r.forecast.Headline(r.addr.Step))
 }
 
-// hasWatchedMainRun reports whether the step shown is at or after the end of the report's own run, or of
+// hasWatchedMainRun reports whether the step shown is at or after the failure or the end of the report's own run, or of
 // the shorter one that the start page plays.
 func hasWatchedMainRun(r *Run) bool {
 	s := r.addr.Scenario
 	report, _ := r.places.ReportRun(s)
 	short, _ := places.PictureRun(r.places, s)
 	for _, run := range []address.Address{report, short} {
-		if r.addr.Preset != "" && r.addr.Preset == run.Preset && r.setup == run.Setup && r.addr.Step >= len(run.Schedule) {
+		if r.addr.Preset != "" && r.addr.Preset == run.Preset && r.setup == run.Setup && (hasFailed(r) || r.addr.Step >= len(run.Schedule)) {
 			return true
 		}
 	}

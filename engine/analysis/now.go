@@ -69,7 +69,11 @@ func (f *Forecast) Line(step int) string {
 
 // describeHealing returns sentences on what went wrong before a step at which the data is right again.
 func (f *Forecast) describeHealing(step int) string {
-	return cmp.Or(callDeclared(f.declared.Healed, f.momentAt(step, f.steps[step].harm)), f.describePastHarm(step)+" "+f.wording().dataRight)
+	recovery := f.wording().dataRight
+	if f.isForPages && f.declared.IsRestored == nil { // nothing has checked the data
+		recovery = "That property holds again."
+	}
+	return cmp.Or(callDeclared(f.declared.Healed, f.momentAt(step, f.steps[step].harm)), f.describePastHarm(step)+" "+recovery)
 }
 
 // describeHarmlessStep returns what there is to say about a step that breaks no rule, or "".

@@ -16,6 +16,7 @@ type summary struct {
 
 	IsOtherProblem bool // the failure has nothing to do with the report's bug
 	TellsEvent     bool // Failure is the model's own row, and not only the state of the property
+	ChecksRecovery bool // the model tests its data for that, and not only the properties
 	IsReported     bool // the report's own run has such a failure
 	// FailsUnpatched and FailsPatched say that the same events end in such a failure in that version.
 	FailsUnpatched, FailsPatched bool
@@ -36,7 +37,7 @@ func (a *Account) Summarize(step int) summary {
 	rule := f.ruleDeclaration(at.Rule)
 	s := summary{Synopsis: callDeclared(f.declared.Synopsis, at), Rule: at.Rule, Step: step, IsOtherProblem: f.isOtherProblem(step)}
 	s.Outcome = cmp.Or(s.Outcome, f.labelOfHarm(step))
-	s.TellsEvent = s.Failure != ""
+	s.TellsEvent, s.ChecksRecovery = s.Failure != "", f.declared.IsRestored != nil
 	s.Failure = cmp.Or(s.Failure, f.describeViolation(at))
 	s.Why = cmp.Or(s.Why, callDeclared(rule.Cause, at))
 	s.Impact = cmp.Or(s.Impact, callDeclared(rule.Effect, at))

@@ -65,7 +65,7 @@ func (r *Run) nameEvents(declared map[int]engine.KeyEvent) {
 	for n := range r.trace.Steps {
 		e, isTurn := turns[n]
 		if step := &r.trace.Steps[n]; !isTurn {
-			if e.Name = declared[n].Name; e.Name == "" && n > 0 && step.Happened() && events[step.Event].Sign == engine.Fault {
+			if e.Name = declared[n].Name; e.Name == "" && n > 0 && step.Happened() && r.beginsOrEndsFault(&events[step.Event]) {
 				e.Name = r.briefName(n)
 			}
 		}
@@ -76,6 +76,10 @@ func (r *Run) nameEvents(declared map[int]engine.KeyEvent) {
 			r.addOrCount(e)
 		}
 	}
+}
+
+func (r *Run) beginsOrEndsFault(e *engine.EventInfo) bool {
+	return e.Sign == engine.Fault || r.forecast != nil && slices.Contains([]string{"restart", "heal", "unpause"}, e.Action)
 }
 
 // addOrCount appends an event, unless it only repeats the previous one on the same side of the window.

@@ -168,3 +168,19 @@ func TestStoryHasNoFiller(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyAModelThatChecksItsDataRecovers(t *testing.T) {
+	const link = "hdds-17579?p=report"
+	unchecked := engine.Find(scenarios.All(), "hdds-17579")
+	unchecked.Ending = nil
+	at, err := address.Parse([]*engine.Scenario{unchecked}, "/s/"+unchecked.ID, "p=report")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for want, at := range map[bool]address.Address{true: parse(t, link), false: at} {
+		facts := tell(analysis.Replaying(), at).Facts()
+		if row := slices.Index(facts.Looks, "recovered"); row < 0 || strings.Contains(facts.Texts[row], "recovered") != want {
+			t.Errorf("the rows are %q, want a recovery: %v", facts.Texts, want)
+		}
+	}
+}

@@ -118,6 +118,9 @@ func (n Narrative) describeRow(r row) string {
 	case "converged":
 		return convergedText
 	case "recovered":
+		if !n.Account.Summarize(r.step).ChecksRecovery {
+			return "The property holds again"
+		}
 		return "The system has recovered"
 	}
 	return n.caption(r.step)

@@ -7,7 +7,7 @@ func (c Column) ShortSign() string {
 	switch c.Relation {
 	case Same, SameData:
 		if c.leftOut != nil {
-			return "= others"
+			return "rest same"
 		}
 		return "= same"
 	case Lags:
@@ -30,5 +30,5 @@ func (c Column) shortLagSign() string {
 	case len(names) <= roomForNames:
 		return names + " lag"
 	}
-	return "some lag"
+	return "several lag"
 }

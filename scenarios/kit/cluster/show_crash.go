@@ -90,7 +90,7 @@ func (c *Card) markWiped(effects crashEffects) {
 			place.Data = &scene.Data{}
 		}
 		place.Data.Volatile = true
-		if place.Shape == scene.Value && place.Items[0].Text == "0" {
+		if place.Shape == scene.Value && (place.Items[0].Text == "0" || place.Items[0].Text == "no") {
 			item := &place.Items[0]
 			item.Text, item.Look, item.Cells = engine.Empty, scene.Absent, append(item.Cells, c.node.Key+"/running")
 		}

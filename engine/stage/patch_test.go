@@ -72,7 +72,7 @@ func TestOneHarmAndOneCauseHaveABadge(t *testing.T) {
 		{"hdds-17458", 15, "om2/deletebucket-returns", "om2/table-cache", "om2"},
 		{"hdds-17579", 23, "client/read", "om2/leader-status", "om2"},
 		{"hdds-16832", 52, "a/checkpoint-install", "a/snapshot-provider", "a"},
-		{"hdds-16804", 67, "d1/dropped-as-a-duplicate", "d1/dropped-for-its-old-term", "d1"},
+		{"hdds-16804", 67, "d1/containers", "d1/dropped-as-a-duplicate", "d1"},
 		{"hdds-16810", 12, "d3/container-bcsid", "d2/block-bcsids", "d3"},
 		{"hdds-16092", 16, "om1/result", "om1/transaction-index", "om1"},
 		{"etcd-13766", 13, "m2/backend-in-memory", "m2/backend-on-disk", "m2"},

@@ -157,7 +157,7 @@ var workResults = map[datanode.Kind]string{
 
 // containerRow shows for each container how far the newest command for a work has come.
 func (w *nodeDrawing) containerRow(work datanode.Kind) scene.Place {
-	place := scene.Place{Title: "Containers", Term: "Container", Essential: w.containerCount <= fewContainers && w.nodeCount == 1,
+	place := scene.Place{Title: "Containers", Term: "Container", Essential: w.nodeCount == 1,
 		Cells: []string{w.name + "/counter/success", w.name + "/counter/failed"}}
 	if len(w.distinctWorkKinds()) > 1 {
 		place.Title = "To " + taskTitles[work]

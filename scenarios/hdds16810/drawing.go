@@ -134,6 +134,7 @@ func (m *model) chunkPlace(s *state, i int8, f replicaFlags) scene.Place {
 		}
 		place.Items = append(place.Items, item)
 	}
+	place.Main = f.damageIsMain
 	place.Marks = []scene.Mark{{Label: "BCSID " + numberOrDash(r.BCSID, r.State != datanode.NoReplica), Term: "BCSID",
 		Through: int(r.Claimed(m.layout)), Flag: f.bcsid, Cells: []string{nodeName(i) + "/container/bcsid"}}}
 	return place

@@ -16,7 +16,8 @@ type replicaFlags struct {
 	chunks   [datanode.MaxChunks]scene.Flag
 	blocks   [datanode.MaxBlocks]scene.Flag
 
-	blockScope string // why a correct block BCSID has misled a peer
+	blockScope   string // why a correct block BCSID has misled a peer
+	damageIsMain bool   // a damaged chunk is the failure, and no BCSID is false
 }
 
 // blame ties the broken rules to the parts of all replicas. A cause lies in the past, and often on
@@ -47,14 +48,20 @@ func (m *model) blameReplicas(s *state, c scene.Context) *blame {
 	return b
 }
 
-// flagBCSIDCoveringHole marks a container BCSID that covers a missing or damaged chunk.
+// flagBCSIDCoveringHole marks a container BCSID that covers a missing chunk. Of a damaged chunk
+// it marks only the chunk, because the BCSID was true.
 func (b *blame) flagBCSIDCoveringHole(i int8) {
 	r, f, c := &b.now.nodes[i].replica, &b.replicas[i], b.context
 	trusted := r.State != datanode.Unhealthy && c.IsBroken("bcsid-good", "closed-complete", "source-complete")
 	for chunk := range r.Claimed(b.layout) {
 		hole := !r.Chunks[chunk].Listed() && c.IsBroken("bcsid-held", "no-read-of-hole")
 		if hole || trusted && r.Chunks[chunk] != datanode.ChunkGood {
-			f.bcsid, f.chunks[chunk] = scene.Harm, scene.Harm
+			f.chunks[chunk] = scene.Harm
+			if r.Chunks[chunk].Listed() {
+				f.damageIsMain = !c.IsBroken("bcsid-held")
+			} else {
+				f.bcsid = scene.Harm
+			}
 		}
 	}
 	if hole := b.firstClaimedChunkNotHeld(r); f.bcsid == scene.Harm && hole >= 0 {

@@ -65,7 +65,7 @@ func (n narrator) explainClaim(at engine.Moment, c claim) string {
 		c.kind = byPeerClaim
 	}
 	return fmt.Sprintf(map[claimKind]string{
-		byEachBlock: "%[1]s assumes that pulling one block from %[2]s completes all earlier commits too. But it still lacks chunk %[3]d.",
+		byEachBlock: "%[1]s assumes that pulling one block from %[2]s completes all earlier commits too. But that pull left out chunk %[3]d.",
 		byPeerBlock: "%[1]s assumes that a peer with one block at some BCSID has everything up to it. But %[2]s was only partly repaired.",
 		byPeerClaim: "%[1]s assumes that %[2]s lists every chunk that it claims. But %[2]s claims chunk %[3]d without listing it.",
 		byOmission:  "%[1]s assumes that %[2]s lists every committed chunk. But %[2]s has lost chunk %[3]d, and its list, the Merkle tree, omits it.",

@@ -14,5 +14,6 @@ func TestStoryClauses(t *testing.T) {
 	storytest.CheckClause(t, s, "claims only 0", "patched", "report")
 	storytest.CheckClause(t, s, "Chunk 2 stays missing", "patched", "converges")
 	storytest.CheckClause(t, s, "partly repaired", "report", "missing")
+	storytest.CheckClause(t, s, "that pull left out", "release", "report")
 	storytest.CheckClause(t, s, "was capped", "limit-order", "limit-failed-once")
 }

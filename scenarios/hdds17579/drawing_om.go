@@ -36,7 +36,7 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 	if !m.applying.Has(x) {
 		node.Size, node.Places = scene.Narrow, []scene.Place{d.drawVoterLog()}
 		if !d.om.down {
-			node.Role = fmt.Sprintf("log only · term %d", d.log.Term)
+			node.Role = fmt.Sprintf("only votes · term %d", d.log.Term)
 		}
 		return node
 	}

@@ -19,3 +19,5 @@ func (n Narrative) Facts() (f Facts) {
 }
 
 var LabelOf = labelOf
+
+var OpenGoal = Narrative.openGoal

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/analysis"
 )
 
 // isAttempt reports whether the run is a reader's attempt to cause the bug: it is unpatched, and its link names no preset.
@@ -12,13 +13,21 @@ func (n Narrative) isAttempt() bool {
 }
 
 // goal returns what a reader is to bring about, or "" if the run has failed or is no attempt. It does not depend
-// on a search: the outlook below it says whether it is still in reach.
+// on a search.
 func (n Narrative) goal() string {
 	f := n.forecast()
 	if hasFailed := 0 <= f.Marks.Harm && f.Marks.Harm <= f.Own; !n.IsOwn || hasFailed || !n.isAttempt() {
 		return ""
 	}
 	return n.scenario().Goal
+}
+
+// openGoal is like goal, but returns "" once a search has shown that the goal is out of reach.
+func (n Narrative) openGoal() string {
+	if goal := n.goal(); goal != "" && n.ownBox().Conclusion.Kind != analysis.CannotFail {
+		return goal
+	}
+	return ""
 }
 
 // awaitsFirstMove reports whether a run with a goal is empty, or has only the report's prelude.

@@ -184,3 +184,12 @@ func TestOnlyAModelThatChecksItsDataRecovers(t *testing.T) {
 		}
 	}
 }
+
+func TestLastingDefectIsNotCalledSafe(t *testing.T) {
+	for end, want := range map[analysis.Outcome]bool{analysis.Well: true, analysis.Dormant: false} {
+		box := analysis.Box{Ending: analysis.Ending{Outcome: end, Conclusion: analysis.Conclusion{Kind: analysis.CannotFail}}}
+		if got := narrative.LabelOf(box); strings.Contains(got, "safe") != want {
+			t.Errorf("a run that ends as %s has the label %q", end, got)
+		}
+	}
+}

@@ -81,6 +81,8 @@ func labelOf(box analysis.Box) string {
 		return "can get stuck"
 	case c.Kind == analysis.CanFail:
 		return "can fail in " + sentences.Count(c.Steps, "step", "steps")
+	case c.Kind == analysis.CannotFail && box.Outcome == analysis.Dormant:
+		return caveatLabels[analysis.LatentDefect]
 	case c.Kind == analysis.CannotFail && c.IsAbstract:
 		return "safe on an abstraction"
 	case c.Kind == analysis.CannotFail && c.MayStall:

@@ -113,7 +113,7 @@ func (s story) render() templ.Component {
 				return templ_7745c5c3_Err
 			}
 		} else {
-			if goal := s.goal(); goal != "" {
+			if goal := s.openGoal(); goal != "" {
 				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 11, "<p data-topic=\"goal\"><b>Your goal:</b> ")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err

@@ -11,8 +11,11 @@ type Data struct {
 	Counts   []int // only for [Counters]: the number in each slot
 
 	// Progress has further indexes in which a replica can lag, the most telling one first.
+	// A replica without any, among others that have some, only votes: just its content is compared.
 	Progress []Progress
-	// Unit names one entry and several, for "om1 lacks 5 entries". Without it, a replica just lags.
+	// Unit names one entry and several, for "om1 lacks 5 entries". Without it, a replica just lags,
+	// and cells that differ over equal Content get no sign. If only the singular is "", no number is
+	// given, as suits a slot that stands for several entries.
 	Unit [2]string
 
 	Damaged    []int // the slots that a fault has damaged; their Content is what they held
@@ -28,6 +31,8 @@ type DataKind int8
 const (
 	// Entries are compared one by one: a log, replies or chunks. The Content of a missing entry is "".
 	// Position counts the entries from the front that the replica takes for committed.
+	// A place with one item and no Progress holds answers. No repair changes those, so answers that
+	// differed are no longer compared once the system has recovered.
 	Entries DataKind = iota
 	// A Store is the result of all entries up to its Position, and is compared at equal positions.
 	Store

@@ -63,3 +63,21 @@ func TestShortSignNamesWhoLags(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestUnlikeCachesAreNotSaidToAgree(t *testing.T) {
+	run := forecastOf(t, "hdds-17458?p=control-together").Replicas()
+	for step, want := range map[int]bool{0: true, 17: false} {
+		if got := run.At(step).Sentence(); strings.Contains(got, "agree") != want {
+			t.Errorf("step %d: got %q", step, got)
+		}
+	}
+}
+
+func TestOnlyAChunkNeverReceivedIsClaimedFalsely(t *testing.T) {
+	run := forecastOf(t, "hdds-16810?p=report").Replicas()
+	for step, want := range map[int]replicas.Relation{0: replicas.Lags, 12: replicas.Diverged} {
+		if got := run.At(step); got.Relation() != want {
+			t.Errorf("step %d: %s", step, got.Sentence())
+		}
+	}
+}

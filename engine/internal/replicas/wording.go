@@ -12,7 +12,7 @@ import (
 func (c Column) Sign() string {
 	switch c.Relation {
 	case Same, SameData:
-		if c.Relation == SameData && c.unit[1] == "" {
+		if c.hasUnnamedDifference() {
 			return ""
 		}
 		return "= " + c.Equality()
@@ -29,6 +29,9 @@ func (c Column) Sign() string {
 	}
 	return ""
 }
+
+// hasUnnamedDifference reports whether the cells differ in a way that may or may not matter, as caches do.
+func (c Column) hasUnnamedDifference() bool { return c.Relation == SameData && c.unit[1] == "" }
 
 // Equality says in what the replicas of a column that agrees are equal: "same", or "same entries".
 func (c Column) Equality() string {
@@ -115,6 +118,9 @@ func (s *Step) lagsOnlyOn(names []string) bool {
 func (s *Step) Sentence() string {
 	switch c := s.decidingColumn(); c.Relation {
 	case Same, SameData, Damaged:
+		if slices.ContainsFunc(s.Columns, Column.hasUnnamedDifference) {
+			return cmp.Or(s.Summary(), "No replica lags") + "."
+		}
 		return cmp.Or(s.Summary(), "The replicas agree") + "."
 	case Differs:
 		return "The replicas differ in “" + c.Title + "”."

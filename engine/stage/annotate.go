@@ -55,6 +55,9 @@ func (a *Annotator) Annotate(s *Stage, step int) {
 		return
 	}
 	s.Judge(a.forecast.At(step))
+	if f := a.forecast; step == f.Trace.Len() && f.End == analysis.Well && f.Stop == analysis.OutOfBudget {
+		s.Judge(analysis.Healed) // What a bound of the model leaves undone gets no flag.
+	}
 	s.bookkeeping = a.bookkeeping
 	setup := a.forecast.Setup
 	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)

@@ -46,7 +46,7 @@ var bandLooks = []bandLook{
 	{moodDiverged, signDiverged, "✕", "diverged", "the replicas have diverged"},
 	{moodDiffer, signDiffer, "≠", "differ", "the replicas differ"},
 	{moodConverged, signConverged, "✓", "converged", "the replicas have converged"},
-	{moodEndsWell, signEndsWell, "✓", "ends well", "the run has ended without a failure"},
+	{moodEndsWell, signEndsWell, "✓", "no failure", "the run has ended without a failure"},
 	{moodRecovered, signRecovered, "↺", "recovered", "the system has recovered"},
 	{moodBroken, signBroken, "✕", "failure", "the run has failed"},
 }

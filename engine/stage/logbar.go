@@ -36,16 +36,33 @@ func cutNumber(label string) (name, number string) {
 }
 
 // entryWord returns what the bar says of entry i: how far it has come, or else what it is if its head
-// cannot say that. An entry that no replica has is not missing, and has no word.
+// cannot say that. An entry that no replica has is not missing, and has no word. Nor has one after a
+// conflict, because the log that has it may be the stale one.
 func (c *column) entryWord(i int, entry scene.Item, h head) string {
 	isHeld := func(p *scene.Place) bool { return p != nil && i < len(p.Items) && !isAbsent(p.Items[i]) }
 	if isAbsent(entry) {
-		return textIf(entry.Flag != scene.NoFlag || slices.ContainsFunc(c.places, isHeld), entryWords[scene.Absent])
+		return textIf(entry.Flag != scene.NoFlag || slices.ContainsFunc(c.places, isHeld) && !c.conflictsBefore(i), entryWords[scene.Absent])
 	}
 	if own := (head{textIf(entry.Text != h.number, entry.Text), textIf(entry.Sub != h.name, entry.Sub)}).String(); own != "" {
 		return own
 	}
 	return entryWords[entry.Look]
+}
+
+// conflictsBefore reports whether two logs hold different entries in a slot before end.
+func (c *column) conflictsBefore(end int) bool {
+	for slot := range end {
+		seen := ""
+		for _, p := range c.places {
+			if p == nil || p.Data == nil || slot >= len(p.Data.Content) || p.Data.Content[slot] == "" {
+				continue
+			}
+			if seen = cmp.Or(seen, p.Data.Content[slot]); seen != p.Data.Content[slot] {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // joinEntries turns the entries of a log, in place, into a bar. Neighbours in the same state form one

@@ -5,6 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
 	"interleave/engine/scene"
 	"interleave/engine/stage"
 )
@@ -20,10 +23,19 @@ func TestDamageIsMarkedOnTheChunk(t *testing.T) {
 }
 
 func TestBoundOfTheModelHasNoCause(t *testing.T) {
-	const link = "hdds-16810?v=d1.adopt-healthy.d2.adopt-healthy.d3.adopt-healthy.d1-start.4.d3-start.1.failures.2" +
+	const query = "v=d1.adopt-healthy.d2.adopt-healthy.d3.adopt-healthy.d1-start.4.d3-start.1.failures.2" +
 		"&e=st2-1-3.f2-1.fr2-1-0.rp2-1-1.wt2.f2-3.rp2-3-0.ra2.wt2.sc2.st3-1-2.fr3-1-i.f3-2.rp3-2-1.ra3.wt3.sc3.st1-2-3.f1-2.f1-3.sc1"
-	if drawn, f := annotated(t, link, "", end); drawn.Scene.HasFlag(scene.Cause) {
-		t.Errorf("a run that ends as %s marks a cause", f.End)
+	at, err := address.Parse(reports(), "/s/hdds-16810", query)
+	if err != nil {
+		t.Fatal(err)
+	}
+	drawn := stage.New(at.Scenario, engine.Replay(at.Setup.Machine(), at.Schedule).Ended(), at.Step, at.Step-1)
+	if !drawn.Scene.HasFlag(scene.Harm) {
+		t.Fatal("the model flags nothing at its bound")
+	}
+	stage.NewAnnotator(analysis.NewPageAccount(nil, at)).Annotate(drawn, at.Step)
+	if drawn.Scene.HasFlag(scene.Cause) || drawn.Scene.HasFlag(scene.Harm) {
+		t.Error("a run without a failure has a flag")
 	}
 }
 

@@ -40,7 +40,7 @@ func TestBoundOfTheModelHasNoCause(t *testing.T) {
 }
 
 func TestNoEntryIsMissingAfterAConflict(t *testing.T) {
-	const link = "hdds-17579?v=before.6.permits.10&e=w1.w1.w1.r1-2.el2"
+	const link = "hdds-17579?v=third.full.before.6.permits.10&e=w1.w1.w1.r1-2.el2-3"
 	for step, want := range map[int]bool{4: true, 5: false} {
 		drawn, _ := annotated(t, link, "", step)
 		lacking := marked(render(t, drawn.Render(stage.Options{})), "lacking")

@@ -165,34 +165,72 @@ func TestOffline(t *testing.T) {
 		tb := newTab(t, s)
 		tb.open("file://" + name)
 		want(t, "the title", tb.text("h1"), "HDDS-16810: A replica claims data that it lacks")
-		says(t, tb, ".lane:nth-child(2) .now", "d3 pulls chunks 3 and 4 of block 1 from d2")
-		want(t, "whether something is broken", tb.exists(".wrong li"), false)
+		says(t, tb, ".lane:nth-child(2) h1", "d3 pulls block 1 from d2")
+		want(t, "whether something is broken", tb.exists(".is-outcome.bad"), false)
 		if s == scriptOff {
-			want(t, "whether there are controls", eval[bool](tb, "document.querySelector('.ctl').checkVisibility()"), false)
+			want(t, "whether there are controls", eval[bool](tb, "document.querySelector('#play').checkVisibility()"), false)
 			return
 		}
 		bcsid := func(lane int) string {
 			return tb.text(fmt.Sprintf(".lane:nth-child(%d) [data-node=d3] .index>:first-child", lane))
 		}
 		tb.press(kb.ArrowRight)
-		want(t, "the step", tb.text("#n"), "12 / 15")
+		want(t, "the step", savedStep(tb), 12)
 		want(t, "d3's BCSID as shipped", bcsid(1), "BCSID 4")
 		want(t, "d3's BCSID with the patch", bcsid(2), "BCSID 0")
-		says(t, tb, ".lane:nth-child(1) .wrong", "d3 reports container BCSID 4, but its chunk 2 is missing")
-		says(t, tb, ".lane:nth-child(2) .now", "d3 ends its round")
-		want(t, "whether the patched run is broken", tb.exists(".lane:nth-child(2) .wrong li"), false)
+		says(t, tb, ".lane:nth-child(1) h1", "d3 reports container BCSID 4, but its chunk 2 is missing")
+		says(t, tb, ".lane:nth-child(2) h1", "d3 keeps")
+		want(t, "whether the patched run is broken", tb.exists(".lane:nth-child(2) .verdict.bad"), false)
 		axe(t, tb)
-		tb.click("[data-move=start]")
-		want(t, "the step", tb.text("#n"), "0 / 15")
+		tb.press(kb.Home)
+		want(t, "the step", savedStep(tb), 0)
 		want(t, "d3's BCSID at the start", bcsid(1), "BCSID 0")
 		tb.press("v")
-		want(t, "the step that breaks something", tb.text("#n"), "12 / 15")
+		want(t, "the step that breaks something", savedStep(tb), 12)
 		tb.unfold("schedule")
 		tb.click("#s3 a")
+		tb.click(".lane:nth-child(1) > details > summary")
 		says(t, tb, ".lane:nth-child(1) .heard", "d1 to d2: ")
 		tb.size(390, 844)
 		tb.reload()
-		want(t, "the step after a reload", tb.text("#n"), "3 / 15")
+		want(t, "the step after a reload", savedStep(tb), 3)
 		want(t, "the width that a phone cannot show", eval[int](tb, "document.documentElement.scrollWidth - innerWidth"), 0)
 	})
+}
+
+func savedStep(tb *tab) int {
+	return eval[int](tb, "+document.getElementById('n').value.split(' ')[1]")
+}
+
+// TestSavedPagePlaysThePatch goes from the failure to the end of the patched run, and switches back.
+func TestSavedPagePlaysThePatch(t *testing.T) {
+	t.Parallel()
+	name, tb := filepath.Join(t.TempDir(), "run.html"), newTab(t, scriptOn)
+	if err := os.WriteFile(name, []byte(saved(t, common(t), "hdds-16810", "html", "")), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	tb.open("file://" + name + "#s11")
+	want(t, "the step whose arrows show", tb.attr(".deliveries:not([data-hidden])", "data-step"), "11")
+	tb.click("#go-forward")
+	axe(t, tb)
+	tb.click("#with-patch")
+	tb.wait("html:not([data-plays]) [data-version=patched] .is-outcome.ok")
+	tb.reload()
+	tb.wait("[data-version=patched] .is-outcome.ok")
+	tb.click(".ending > [value=unpatched]")
+	tb.click("[data-look=failure] > .beat")
+	want(t, "the step of the failure", savedStep(tb), 12)
+}
+
+// TestEmbedsFit opens each main run at the size that Share offers, and at that of earlier releases.
+func TestEmbedsFit(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOn)
+	for _, s := range scenarios.All() {
+		tb.size(1200, 750)
+		tb.open(base + "/s/" + s.ID + "/embed?p=report")
+		wantInSight(t, tb, ".stage")
+		tb.size(1000, 600)
+		wantInSight(t, tb, ".stage")
+	}
 }

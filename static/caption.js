@@ -1,5 +1,5 @@
 // How long the words of a page stay while a run plays. They change at key events.
-// Between two of those only the stage and the timeline move.
+// Between two of those only the stage and the timeline move. The saved page has this file too.
 
 const reading = { shortest: 1500, perCharacter: 46, perCharacterOfPremise: 30 }; // milliseconds; subtitles take about as long
 const heldParts = ".verdict, .endings, #why-panel, #upcoming";
@@ -7,7 +7,7 @@ const controls = "a[href], button[value]";
 const destination = ["href", "value", "data-step", "data-plays-from", "data-plays-to", "data-opening"];
 
 /** @param {Element} control */
-const nameOf = (control) => control.id || control.textContent;
+const controlName = (control) => control.id || control.textContent;
 
 /**
  * Reports whether a part of the page keeps its words while routine steps pass. If so, its links
@@ -19,7 +19,7 @@ export function holdWords(part, now) {
   if (!(part instanceof Element && part.matches(heldParts))) return false;
   const successors = [...now.querySelectorAll(controls)];
   for (const control of part.querySelectorAll(controls)) {
-    const index = successors.findIndex((other) => nameOf(other) === nameOf(control));
+    const index = successors.findIndex((other) => controlName(other) === controlName(control));
     if (index < 0) continue;
     const [successor] = successors.splice(index, 1);
     for (const name of destination) {

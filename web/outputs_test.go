@@ -111,6 +111,11 @@ func TestOutputsShowOneRun(t *testing.T) {
 					t.Errorf("the %s has %v, want %v", output, got, want)
 				}
 			}
+			const headline = `class="verdict[^>]*><div><h1(.*?)</h1>`
+			if got := firstCapture(load(path+"/embed?"+c.query), headline); got == "" || c.kind != "pair" && got != firstCapture(page, headline) {
+				t.Errorf("the embed opens with the headline %q, unlike the page", got)
+			}
+
 			alone := parseLink(t, path+formQuery(page))
 			alone = alone.Alone(alone.Look.Run == "b")
 			if load(path+"/picture.png?"+c.query) != load(path+"/picture.png?"+alone.Query()) {

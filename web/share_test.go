@@ -37,8 +37,8 @@ func TestShareLeadsWithWhatOthersCanOpen(t *testing.T) {
 		}
 	}
 	for host, want := range map[string]bool{"127.0.0.1:8080": true, "example.org": false} {
-		first, _, _ := strings.Cut(shareMenu(body(t, get(h, "http://"+host+"/s/hdds-17458?p=report"))), "Copy link")
-		if strings.Contains(first, "save-page") != want {
+		first, rest, _ := strings.Cut(shareMenu(body(t, get(h, "http://"+host+"/s/hdds-17458?p=report"))), "Copy link")
+		if strings.Contains(first, "save-page") != want || strings.Contains(rest, "save-page") == want {
 			t.Errorf("at %s, Share of a step begins with %s", host, first)
 		}
 	}

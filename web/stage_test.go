@@ -52,7 +52,7 @@ func TestExportOfPresets(t *testing.T) {
 			}
 		}
 		page := read(t, "/s/"+s.ID+"/export?format=html&p="+longest.Name)
-		if len(page) > 375_000 || !strings.Contains(page, `class="stage n `) {
+		if len(page) > 500_000 || !strings.Contains(page, `class="stage n `) {
 			t.Errorf("%s, %s: the page has %d bytes, or no stage", s.ID, longest.Name, len(page))
 		}
 	}

@@ -33,6 +33,7 @@ type Account struct {
 type accountCache struct {
 	source     Source
 	accounts   []*Account
+	presets    []*Forecast // see predictPreset
 	isPending  bool
 	isForPages bool
 }
@@ -79,6 +80,18 @@ func (c *accountCache) getOrCreate(at address.Address) *Account {
 // predict returns the source's forecast of a run in the wording of these accounts.
 func (c *accountCache) predict(setup engine.Setup, schedule engine.Schedule) *Forecast {
 	return c.source.Predict(setup, schedule).withWording(c.isForPages)
+}
+
+// predictPreset is like predict, but keeps the result: a saved page asks for it at every step.
+func (c *accountCache) predictPreset(setup engine.Setup, schedule engine.Schedule) *Forecast {
+	for _, f := range c.presets {
+		if f.Setup == setup && slices.Equal(f.Schedule[:f.Own], schedule) {
+			return f
+		}
+	}
+	f := c.predict(setup, schedule)
+	c.presets = append(c.presets, f)
+	return f
 }
 
 // ensureDecidedSteps has the [Source] run [Forecast.Search] on a's forecast if that is still due.
@@ -142,7 +155,7 @@ func (a *Account) WithoutTail() address.Address {
 	}
 	_, start, err := at.Scenario.Preset(at.Preset)
 	if own := len(start); err == nil && own < len(at.Schedule) && slices.Equal(start, at.Schedule[:own]) {
-		if whole := a.source.Predict(at.Setup, start).Schedule; isPrefix(at.Schedule, whole) {
+		if whole := a.predictPreset(at.Setup, start).Schedule; isPrefix(at.Schedule, whole) {
 			return at.At(own).Dropped().At(min(own, at.Step))
 		}
 	}

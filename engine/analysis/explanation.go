@@ -119,7 +119,7 @@ func (a *Account) reportPresetForecast() *Forecast {
 	if err != nil {
 		return nil
 	}
-	return resultOrZero(func() *Forecast { return a.predict(setup, schedule) })
+	return resultOrZero(func() *Forecast { return a.predictPreset(setup, schedule) })
 }
 
 // reportedCauseText returns the scenario's summary of the bug's cause (Scenario.Mechanic) if rule

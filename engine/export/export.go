@@ -105,11 +105,13 @@ func (f Format) Write(s Source) File {
 // replayedRun is a [Source] after its replay.
 type replayedRun struct {
 	*analysis.Run
-	at     address.Address
-	digest string // of the last state
-	link   string // to the step that is shown
-	base   string
-	made   string
+	at       address.Address
+	digest   string // of the last state
+	link     string // to the step that is shown
+	base     string
+	made     string
+	tail     int // how far the step shown lies in the tail, which only the saved page has
+	searches analysis.Source
 
 	account  *analysis.Account
 	forecast *analysis.Forecast // that of the account
@@ -120,7 +122,7 @@ func replaySource(s Source) *replayedRun {
 	if alone := at.Look.Run; alone == "a" || alone == "b" {
 		at = at.Alone(alone == "b")
 	}
-	r := &replayedRun{Run: analysis.Replay(at), at: at, base: s.Base, made: s.Made}
+	r := &replayedRun{Run: analysis.Replay(at), at: at, base: s.Base, made: s.Made, tail: s.At.Tail, searches: s.Searches}
 	r.account = analysis.NewAccount(s.Searches, at.InTail(0).At(at.Step))
 	r.forecast = r.account.Forecast
 	r.digest = r.Trace.View(r.Trace.Len()).Digest()

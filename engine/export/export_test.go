@@ -307,7 +307,7 @@ func TestOfflineIsSmall(t *testing.T) {
 		}
 		a = a.At(200)
 		page := file(t, "html", a).Content
-		if len(page) > 500_000 {
+		if len(page) > 750_000 {
 			t.Errorf("%s: two runs of 200 steps have %d bytes", s.ID, len(page))
 		}
 		t.Logf("%s: %d bytes", s.ID, len(page))

@@ -18,9 +18,9 @@ import (
 
 // pieceStart matches where the markup of a stage is cut. Pieces repeat from step to step, and
 // between replicas, so the page stores each only once.
-var pieceStart = regexp.MustCompile(`<(?:div class="(?:node|place|reach|tier|row|column|label)|li |b class="word|p class="(?:heads|sent|received)|span class="(?:sr|index)|svg class="(?:wires|pin))`)
+var pieceStart = regexp.MustCompile(`<(?:div class="(?:node|place|reach|tier|row|column|label)|li |h1|strong |figure |p data-|a class="beat|b class="word|p class="(?:heads|sent|received)|span class="(?:sr|index)|svg class="(?:wires|pin))`)
 
-// frame is one step of a run as the page shows it.
+// frame is one step of a run without a story: under a note, or of an opened file.
 type frame struct {
 	Stage   templ.Component
 	Tone    string // "ok", "warn", "bad" or ""
@@ -83,9 +83,8 @@ func toneAndVerdictOfStep(f *analysis.Forecast, step int, agreement string, diff
 	return tone, strings.TrimSpace(string(sign) + " " + cmp.Or(line, agreement))
 }
 
-// markupPieces returns the markup of the frame's stage, cut so that the parts can be shared.
-func (f frame) markupPieces() []string {
-	markup := renderString(f.Stage)
+// markupPieces cuts markup so that the parts can be shared.
+func markupPieces(markup string) []string {
 	var all []string
 	start := 0
 	for _, match := range pieceStart.FindAllStringIndex(markup, -1) {

@@ -15,6 +15,8 @@ type (
 	Narrative = narrative.Narrative
 	// NarrativeControls are the links that a page adds to a story.
 	NarrativeControls = narrative.Controls
+	// NarrativeBanner is the headline of a step, with the links that a page adds.
+	NarrativeBanner = narrative.Banner
 )
 
 // Pseudocode returns the diff of a run's version with the lines that ran up to a step, or nil if there is none.

@@ -10,7 +10,7 @@
   /** The frames of each note. The last one is its own, which the page has. @type {Frame[][]} */
   const frames = notes.map((note, i) => {
     const pieces = [], part = (name) => note.querySelector(`.${name}`);
-    const way = runs[i].steps.map(({ p = [], s, v, t = "" }) => {
+    const way = runs[i].steps.map(({ p = [], s = 0, v = 0, t = "" }) => {
       for (const edit of p) pieces.splice(...edit);
       return { now: texts[s], verdict: texts[v], tone: `verdict ${t}`, drawing: pieces.map((piece) => texts[piece]).join("") };
     });

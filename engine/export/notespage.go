@@ -13,6 +13,9 @@ import (
 //go:embed notes.js
 var notesScript string
 
+//go:embed notes.css
+var notesStyle string
+
 // Limits of the steps that a saved walkthrough plays: before one note, and before all of them.
 const (
 	maxWaySteps  = 100
@@ -36,7 +39,7 @@ func (w walkthrough) formatHTML() string {
 	s := w.source.At.Scenario
 	p := notesPage{
 		title: w.title(),
-		style: static.Tokens() + static.Content("stage.css") + offlineStyle, script: static.Content("stage.js") + notesScript,
+		style: static.Tokens() + static.Content("stage.css") + notesStyle, script: static.Content("stage.js") + notesScript,
 	}
 	if w.source.Base != "" {
 		p.link = w.link
@@ -65,7 +68,7 @@ func drawStepsBeforeNote(t textTable, n judgedNote, from int) (way encodedRun, s
 	var pieces []int
 	for step := from; step < n.State.Step; step++ {
 		f := n.draw(step)
-		next := t.internAll(f.markupPieces())
+		next := t.internAll(markupPieces(renderString(f.Stage)))
 		says := fmt.Sprintf("Step %d: %s", step, n.headline(step))
 		way.Steps = append(way.Steps, encodedStep{Says: t.intern(shownText{Text: says}), Stage: computeSplices(pieces, next), Verdict: t.intern(shownText{Text: f.Verdict}), Tone: f.Tone})
 		pieces, signs = next, signs|f.signs

@@ -5,89 +5,44 @@ import (
 	_ "embed"
 	"encoding/base64"
 	"fmt"
+	"slices"
+	"strings"
 
 	"github.com/a-h/templ"
 
 	"interleave/engine"
 	"interleave/engine/analysis"
-	"interleave/engine/sentences"
-	"interleave/engine/stage"
+	"interleave/engine/compare"
 	"interleave/engine/timeline"
 	"interleave/static"
 )
 
-// offlinePageData holds a run for one page that steps without a server. The shown step is in the
-// markup, so it can be read without the script, and the other steps are data.
+// offlinePageData holds a run for one page that steps without a server. The saved step of the saved
+// version is in the markup, so it can be read without the script, and the other steps are data.
 type offlinePageData struct {
-	sheet
-	Style, Script string
-	Policy        string // lets those two run and nothing be loaded
-	Lanes         []lane
-	Data          scriptData
-	At, Len       int
-	Property      *engine.Definition // that an opened trace violates, or nil
+	title          string
+	notices, facts []fact // the facts are folded
+	Style, Script  string
+	Policy         string // lets those two run and nothing be loaded
+	Versions       []version
+	Data           scriptData
+	At             int
+	Property       *engine.Definition // that an opened trace violates, or nil
 }
 
-// lane is one run of the page: the only one, or one of two.
-type lane struct {
-	Name   string
-	Wrong  []string // what is broken at the step that is shown
-	Now    string   // its event in words
-	Frame  frame
-	Track  timeline.Track
-	Legend templ.Component
-	Parts  []valueTable
+// version is one choice of the page's switch.
+type version struct {
+	Key     string // names it in the fragment of the page's address
+	IsSaved bool
+	Lanes   []lane // one run, or two that are compared
 }
 
-// valueTable shows the values of the components of one kind side by side.
-type valueTable struct {
-	Heads []string
-	Rows  []valueRow
-}
-
-type valueRow struct {
-	Group string // title of the table that it begins; empty: it goes on
-	Label string
-	Cells []valueCell
-}
-
-// valueCell is a value at the step that is shown, with its number in the run.
-type valueCell struct {
-	N    int
-	Word shownText
-}
-
-// shownText is a text that a reader is shown; a bare one stands for no value.
-type shownText struct {
-	Text string
-	Bare bool
-}
-
-// scriptData holds the runs that the page's script steps through. Each text is stored once.
-type scriptData struct {
-	Texts []string     `json:"texts"`
-	Bare  []int        `json:"bare"` // texts that stand for no value
-	Runs  []encodedRun `json:"runs"`
-}
-
-// encodedRun is one run, with numbers in place of its texts.
-type encodedRun struct {
-	Start []int         `json:"start"` // of each cell
-	Steps []encodedStep `json:"steps"` // the start first
-}
-
-// encodedStep describes one step by numbers of texts: its event in words, each cell that it changes
-// followed by the new text, what is broken after it, and what was sent and logged.
-type encodedStep struct {
-	Says  int   `json:"s"`
-	Cells []int `json:"c,omitempty"`
-	Wrong []int `json:"w,omitempty"`
-	Log   []int `json:"l,omitempty"`
-
-	Stage   [][]int `json:"p,omitempty"` // splices of the stage's pieces
-	Verdict int     `json:"v"`
-	Tone    string  `json:"t,omitempty"`
-}
+// The keys of versions.
+const (
+	unpatchedKey = "unpatched"
+	patchedKey   = "patched"
+	otherKey     = "other"
+)
 
 var (
 	//go:embed offline.css
@@ -99,28 +54,120 @@ var (
 func formatHTML(r *replayedRun) string { return renderString(offlinePage(newOfflinePageData(r))) }
 
 func newOfflinePageData(r *replayedRun) offlinePageData {
-	p := offlinePageData{sheet: r.buildSheet(), Style: static.Tokens() + static.Content("stage.css") + offlineStyle, Script: static.Content("stage.js") + static.Content("timeline.js") + offlineScript, At: r.at.Step, Len: r.Trace.Len()}
+	s := r.buildSheet()
+	p := offlinePageData{
+		title: s.title, At: r.at.Step + r.tail,
+		Style:  static.Tokens() + static.Content("stage.css") + static.Content("saved.css") + offlineStyle,
+		Script: static.Content("stage.js") + static.Content("timeline.js") + static.Content("caption.js") + offlineScript,
+	}
 	if r.at.Scenario.FromFile() {
 		p.Style += static.Content("tree.css")
 		p.Property = r.at.Scenario.Definition
 	}
 	p.Policy = fmt.Sprintf("default-src 'none'; font-src data:; style-src '%s'; script-src '%s'", contentHash(p.Style), contentHash(p.Script))
-	texts := textTable{&p.Data, map[shownText]int{}}
-	p.addRun(texts, r.account)
-	if r.Second != nil {
-		p.addRun(texts, r.account.Second)
+	if r.forecast == nil || !p.tryTo(func() { p.addStories(r) }) {
+		p.addPlainRuns(r, s.steps)
+	}
+	for _, f := range s.facts {
+		switch {
+		case f.key == keyLink && p.At > r.at.Step:
+			p.notices = append(p.notices, fact{keyLink, r.base + r.at.InTail(p.At-r.at.Step).String()})
+		case f.key == keyLink || f.key == keyWarning:
+			p.notices = append(p.notices, f)
+		case !strings.HasPrefix(f.key, keyEnding): // the story tells that
+			p.facts = append(p.facts, f)
+		}
 	}
 	return p
 }
 
-// timeline returns the timeline of the page's runs. The script moves its cursor.
-func (p offlinePageData) timeline() templ.Component {
-	d := timeline.Drawing{Step: p.At, Last: p.Len, Control: stepAnchor, Slider: offlineSlider(p.At, p.Len)}
-	for _, l := range p.Lanes {
-		if len(p.Lanes) > 1 {
-			l.Track.Caption = l.Name
+// tryTo calls add, which runs more of a model than the saved steps. If the model fails there, the page says so.
+func (p *offlinePageData) tryTo(add func()) (ok bool) {
+	failure := engine.Contain(add)
+	if failure != nil {
+		p.notices = append(p.notices, fact{keyWarning, "The model fails, so this page lacks a version or its story."})
+	}
+	return failure == nil
+}
+
+// addStories adds the run of a model with its tail, in each version. Two compared runs have no others.
+func (p *offlinePageData) addStories(r *replayedRun) {
+	texts := textTable{&p.Data, map[shownText]int{}}
+	own := analysis.NewPageAccount(r.searches, r.at.InTail(0))
+	unpatched, _ := compare.WithRole(r.at.Setup, engine.SetupShipped)
+	patched, hasPatch := compare.WithRole(r.at.Setup, engine.SetupPatched)
+	saved, offersPatch := version{Key: otherKey, IsSaved: true}, false
+	addOther := func(key string, setup engine.Setup) (ok bool) {
+		if setup == r.at.Setup {
+			saved.Key = key
+			return false
 		}
-		d.Tracks = append(d.Tracks, l.Track)
+		return p.tryTo(func() {
+			account := analysis.NewPageAccount(r.searches, own.WithoutTail().Under(setup))
+			p.Versions = append(p.Versions, version{Key: key, Lanes: []lane{newStoryLane(texts, account, laneOptions{shown: -1, offersPatch: offersPatch})}})
+		})
+	}
+	if own.Second == nil && hasPatch && patched != unpatched {
+		offersPatch = addOther(patchedKey, patched) || patched == r.at.Setup
+		addOther(unpatchedKey, unpatched)
+	}
+	for i, account := range comparedAccounts(own) {
+		saved.Lanes = append(saved.Lanes, newStoryLane(texts, account, laneOptions{index: i, shown: p.At, offersPatch: offersPatch}))
+	}
+	p.Versions, p.At = append(p.Versions, saved), min(p.At, saved.lastStep())
+	order := []string{unpatchedKey, patchedKey, otherKey}
+	slices.SortFunc(p.Versions, func(a, b version) int { return slices.Index(order, a.Key) - slices.Index(order, b.Key) })
+}
+
+// addPlainRuns makes the saved steps the page's only content.
+func (p *offlinePageData) addPlainRuns(r *replayedRun, steps []sheetStep) {
+	p.Data, p.At = scriptData{}, r.at.Step
+	texts, saved := textTable{&p.Data, map[shownText]int{}}, version{Key: otherKey, IsSaved: true}
+	for i, account := range comparedAccounts(r.account) {
+		saved.Lanes = append(saved.Lanes, newPlainLane(texts, account, laneOptions{index: i, shown: p.At}))
+	}
+	saved.Lanes[0].Steps, p.Versions = steps, []version{saved}
+}
+
+func comparedAccounts(first *analysis.Account) []*analysis.Account {
+	if first.Second == nil {
+		return []*analysis.Account{first}
+	}
+	return []*analysis.Account{first, first.Second}
+}
+
+func (v version) isPair() bool { return len(v.Lanes) > 1 }
+
+func (v version) lastStep() int { return max(v.Lanes[0].Last, v.Lanes[len(v.Lanes)-1].Last) }
+
+// laneName returns the shortest name that tells one of two compared runs from the other.
+func (v version) laneName(i int) string {
+	if title := v.Lanes[i].Outcome.Title; title != v.Lanes[1-i].Outcome.Title {
+		return title
+	}
+	return v.Lanes[i].Setup
+}
+
+// violations returns the steps that violate a property in any of the runs, separated by spaces.
+func (v version) violations() string {
+	var steps []int
+	for _, l := range v.Lanes {
+		steps = append(steps, l.Timeline.Violations...)
+	}
+	slices.Sort(steps)
+	return strings.Trim(fmt.Sprint(steps), "[]")
+}
+
+// timeline returns the timeline at a step. The script moves its cursor.
+func (v version) timeline(step int) templ.Component {
+	last := v.lastStep()
+	step = min(step, last)
+	d := timeline.Drawing{Step: step, Last: last, HasAllArrows: true, Control: stepAnchor, Slider: offlineSlider(step, last)}
+	for i, l := range v.Lanes {
+		d.Tracks = append(d.Tracks, timeline.Track{Run: l.Timeline})
+		if v.isPair() {
+			d.Tracks[i].Caption = v.laneName(i)
+		}
 	}
 	return d.Render()
 }
@@ -129,152 +176,4 @@ func (p offlinePageData) timeline() templ.Component {
 func contentHash(text string) string {
 	h := sha256.Sum256([]byte(text))
 	return "sha256-" + base64.StdEncoding.EncodeToString(h[:])
-}
-
-// textTable gives each text one number.
-type textTable struct {
-	data    *scriptData
-	numbers map[shownText]int
-}
-
-func (t textTable) intern(w shownText) int {
-	n, there := t.numbers[w]
-	if !there {
-		n = len(t.data.Texts)
-		t.numbers[w], t.data.Texts = n, append(t.data.Texts, w.Text)
-		if w.Bare {
-			t.data.Bare = append(t.data.Bare, n)
-		}
-	}
-	return n
-}
-
-func (t textTable) internAll(lines []string) []int {
-	var all []int
-	for _, l := range lines {
-		all = append(all, t.intern(shownText{Text: l}))
-	}
-	return all
-}
-
-// addRun puts a run on the page. A model's view has the same cells at every step.
-func (p *offlinePageData) addRun(t textTable, account *analysis.Account) {
-	r, forecast := account.Run(), account.Forecast.ForPages()
-	s, trace := r.Setup.Scenario(), r.Trace
-	var track timeline.Track
-	if forecast != nil {
-		track.Run = timeline.OfForecast(forecast)
-	} else {
-		track.Run = timeline.OfTrace(s, trace)
-	}
-	k, band, id := encodedRun{}, track.Run.Band(trace.Len()), fmt.Sprint("run", len(p.Lanes), "-")
-	var now, pieces []int
-	frames, signs := newFrameDrawer(account, band), band.Signs()
-	for n := range trace.Steps {
-		m := encodedStep{Says: t.intern(shownText{Text: stepHeadline(trace, forecast, n)}), Wrong: t.internAll(violationLines(r, n)), Log: t.internAll(messageAndLogLines(s, trace, n))}
-		f := frames.drawFrame(id, n)
-		signs |= f.signs
-		next := t.internAll(f.markupPieces())
-		m.Stage, m.Verdict, m.Tone, pieces = computeSplices(pieces, next), t.intern(shownText{Text: f.Verdict}), f.Tone, next
-		for i, w := range cellTexts(trace.View(n)) {
-			switch text := t.intern(w); {
-			case n == 0:
-				now = append(now, text)
-			case i < len(now) && now[i] != text:
-				now[i] = text
-				m.Cells = append(m.Cells, i, text)
-			}
-		}
-		if n == 0 {
-			k.Start = append(k.Start, now...)
-		}
-		k.Steps = append(k.Steps, m)
-	}
-	p.Data.Runs = append(p.Data.Runs, k)
-	legend := signs.Legend()
-	if s.FromFile() {
-		legend = stage.TreeLegend(false)
-	}
-	p.Lanes = append(p.Lanes, lane{r.Setup.Words(), violationLines(r, p.At), stepHeadline(trace, forecast, p.At), frames.drawFrame(id, p.At), track, legend, valueTables(trace.View(p.At))})
-}
-
-// stepHeadline is like stepSentence, but says what a model does instead of an event that cannot
-// happen.
-func stepHeadline(t engine.Trace, forecast *analysis.Forecast, n int) string {
-	if forecast == nil || t.Steps[n].Happened() {
-		return stepSentence(t, n)
-	}
-	return sentences.Escape(forecast.Headline(n))
-}
-
-// stepSentence returns step n as a sentence, with the reason if its event did not happen.
-func stepSentence(t engine.Trace, n int) string {
-	switch {
-	case n == 0:
-		return "the start"
-	case !t.Steps[n].Happened():
-		return sentences.Escape(t.PageWords(n).Sentence + ": " + didNotHappen + t.Steps[n].Reason)
-	}
-	return sentences.Escape(t.PageWords(n).Sentence)
-}
-
-func violationLines(r *analysis.Run, n int) []string {
-	var all []string
-	for _, v := range r.Violations(n) {
-		all = append(all, sentences.Escape(v.Title+": "+v.Reason))
-	}
-	return all
-}
-
-// messageAndLogLines returns a line for each message and each log line of step n.
-func messageAndLogLines(s *engine.Scenario, t engine.Trace, n int) []string {
-	var all []string
-	for _, p := range t.Passages(n) {
-		all = append(all, sentences.Escape(s.PassageLine(p)))
-	}
-	for _, l := range t.Steps[n].Effects.Log {
-		all = append(all, s.Written(l))
-	}
-	return all
-}
-
-// cellTexts returns the values of a view in the order of its cells.
-func cellTexts(v engine.View) []shownText {
-	var all []shownText
-	for c := range v.Cells() {
-		all = append(all, cellText(*c.Cell))
-	}
-	return all
-}
-
-func cellText(c engine.Cell) shownText {
-	return shownText{sentences.Escape(c.Said()), c.Value != c.Said() || engine.Bare(c.Value)}
-}
-
-// valueTables returns a table for each kind of component in a view.
-func valueTables(v engine.View) []valueTable {
-	numbers := map[string]int{}
-	for i, c := range v.Values() {
-		numbers[c.Key] = i
-	}
-	var all []valueTable
-	for _, kind := range v.Kinds() {
-		panels, rows := v.Aligned(kind)
-		var p valueTable
-		for _, panel := range panels {
-			p.Heads = append(p.Heads, sentences.Escape(panel.Title))
-		}
-		for n, row := range rows {
-			l := valueRow{Label: sentences.Escape(row.Label())}
-			for i, c := range row.Cells {
-				l.Cells = append(l.Cells, valueCell{numbers[panels[i].Key+"/"+row.Key], cellText(c)})
-			}
-			if n == 0 || row.Table != rows[n-1].Table {
-				l.Group = row.Table
-			}
-			p.Rows = append(p.Rows, l)
-		}
-		all = append(all, p)
-	}
-	return all
 }

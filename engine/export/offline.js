@@ -1,9 +1,11 @@
-// Steps through the data of this page. It asks nobody for anything. It calls stage.js and
-// timeline.js, which stand in front of this file.
+// Steps through the data of this page. It asks nobody for anything. It calls stage.js, timeline.js
+// and caption.js, which stand in front of this file.
 (() => {
   const { texts, bare, runs } = JSON.parse(document.getElementById("data").textContent);
-  const none = new Set(bare), last = runs[0].steps.length - 1;
-  const lanes = [...document.querySelectorAll(".lane")], $ = (id) => document.getElementById(id);
+  const none = new Set(bare), root = document.documentElement;
+  const $ = (id) => document.getElementById(id), each = (selector) => [...document.querySelectorAll(selector)];
+  const saved = document.querySelector(".page");
+  const versions = [saved, ...each("body > template").map((template) => template.content.firstElementChild)];
   const words = { "+": "add", "→": "chg", "−": "del" };
 
   // cells[run][step] are the numbers of all texts of that state.
@@ -16,17 +18,12 @@
     }
     return all;
   });
-  // stages[run][step] are the numbers of the pieces of that step's drawing.
-  const stages = runs.map((run) => {
-    let pieces = [];
-    return run.steps.map(({ p = [] }) => {
-      pieces = pieces.slice();
-      for (const edit of p) pieces.splice(...edit);
-      return pieces;
-    });
-  });
-  const breaks = (n) => runs.some(({ steps }) => steps[n].w?.some((w) => !steps[n - 1]?.w?.includes(w)));
-
+  /** Returns a part of a step as HTML: its headline (h), its drawing (p) or its story (n). */
+  function markup(run, step, part) {
+    const pieces = [];
+    for (const edits of runs[run].steps.slice(0, step + 1)) for (const edit of edits[part] ?? []) pieces.splice(...edit);
+    return pieces.map((piece) => texts[piece]).join("");
+  }
   const element = (name, text, kind = "") => Object.assign(document.createElement(name), { textContent: text, className: kind });
   const list = (el, all = []) => el.replaceChildren(...all.map((t) => element("li", texts[t])));
 
@@ -38,83 +35,153 @@
     td.title = mark ? `before: ${texts[was]}` : "";
   }
 
-  // The timeline is drawn once, so its arrows would stay at the saved step.
-  for (const arrows of document.querySelectorAll(".timeline .deliveries")) arrows.remove();
+  let version = saved, at = -1, timer = 0;
+  const last = () => +$("slider").max;
+  const violations = () => stepsIn(version.dataset.violations);
+  const nextViolation = () => violations().find((n) => n > at);
+  /** Returns the runs on the screen. One of two may have ended before the step. */
+  const lanes = () => each(".lane").map((lane) => ({ lane, run: +lane.dataset.run, step: Math.min(at, runs[lane.dataset.run].steps.length - 1) }));
 
-  let at = -1;
-  function show(n) {
-    n = Math.max(0, Math.min(last, n));
-    if (n === at) return;
-    at = n;
-    slide(() => lanes.forEach((lane, r) => {
-      const unfolded = [...lane.querySelectorAll(".unfold:checked")].map((box) => box.id);
-      lane.querySelector(".drawing").innerHTML = stages[r][n].map((piece) => texts[piece]).join("");
-      for (const id of unfolded) $(id).checked = true;
-    }));
-    lanes.forEach((lane, r) => {
-      const step = runs[r].steps[n], now = cells[r][n], was = cells[r][Math.max(0, n - 1)], other = cells[1 - r]?.[n];
-      lane.querySelector(".now").textContent = `Step ${n}: ${texts[step.s]}`;
-      Object.assign(lane.querySelector(".verdict"), { textContent: texts[step.v], className: `verdict ${step.t ?? ""}` });
-      list(lane.querySelector(".wrong"), step.w);
-      list(lane.querySelector(".heard"), step.l);
-      for (const td of lane.querySelectorAll("[data-n]")) {
-        const c = +td.dataset.n, left = td.previousElementSibling.dataset.n;
-        value(td, now[c], was[c]);
-        td.classList.toggle("unlike", left !== undefined && now[left] !== now[c]); // from the replica before
-        td.classList.toggle("apart", !!other && other[c] !== now[c]); // from the other run
-      }
-    });
-    $("n").textContent = `${n} / ${last}`;
-    $("slider").value = n;
-    document.querySelector(".timeline .cursor").setAttribute("width", `${100 * (1 - positionOf(n))}%`);
-    for (const name of document.querySelectorAll(".key-event")) {
-      name.classList.toggle("is-ahead", +name.dataset.step > n);
-      if (+name.dataset.step === n) name.setAttribute("aria-current", "step");
-      else name.removeAttribute("aria-current");
+  function drawWords({ run, step }, i) {
+    each(".banner")[i].innerHTML = markup(run, step, "h");
+    const story = each(".told")[i];
+    if (!story) return;
+    const hadFocus = story.contains(document.activeElement);
+    story.innerHTML = markup(run, step, "n");
+    const row = story.querySelector(".beat[aria-current]"), rows = row?.closest(".beats");
+    rows?.scrollTo(0, row.offsetTop + row.offsetHeight - rows.clientHeight);
+    if (hadFocus) row?.focus({ preventScroll: true });
+  }
+
+  function drawValues({ lane, run, step }, i, all) {
+    const now = cells[run][step], was = cells[run][Math.max(0, step - 1)], twin = all[1 - i], other = twin && cells[twin.run][twin.step];
+    list(lane.querySelector(".wrong"), runs[run].steps[step].w);
+    list(lane.querySelector(".heard"), runs[run].steps[step].l);
+    for (const td of lane.querySelectorAll("[data-n]")) {
+      const c = +td.dataset.n, left = td.previousElementSibling.dataset.n;
+      value(td, now[c], was[c]);
+      td.classList.toggle("unlike", left !== undefined && now[left] !== now[c]); // from the replica before
+      td.classList.toggle("apart", !!other && other[c] !== now[c]); // from the other run
     }
-    document.querySelector(".steps [aria-current]")?.removeAttribute("aria-current");
-    $(`s${n}`).firstElementChild.setAttribute("aria-current", "step");
   }
 
-  const go = (n) => {
-    show(n);
-    history.replaceState(null, "", `#${at}`); // no element has that name, so nothing scrolls
-  };
-  let timer = 0;
-  function play(on) {
-    clearTimeout(timer);
-    if (on) go(at < last ? moves.forward() : 0);
-    timer = on && setTimeout(() => play(at < last), restAt(at, 0));
-    $("play").textContent = on ? "Pause" : "Play";
+  function drawControls() {
+    $("n").textContent = `Step ${at} of ${last()}`;
+    $("slider").value = at;
+    document.querySelector(".timeline .cursor").setAttribute("width", `${100 * (1 - positionOf(at))}%`);
+    for (const arrows of each(".deliveries")) arrows.toggleAttribute("data-hidden", +arrows.dataset.step !== at);
+    for (const name of each(".key-event")) name.classList.toggle("is-ahead", +name.dataset.step > at);
+    for (const link of each(".key-event[aria-current], .steps [aria-current]")) link.removeAttribute("aria-current");
+    for (const link of each(`.key-event[data-step="${at}"], #s${at} > a`)) link.setAttribute("aria-current", "step");
+    for (const n of violations()) $(`s${n}`)?.classList.add("bad");
+    for (const [id, end] of [["go-back", 0], ["go-forward", last()]]) {
+      $(id).classList.toggle("nowhere", at === end);
+      $(id).setAttribute("aria-disabled", at === end);
+    }
+    $("go-forward").classList.toggle("primary", !$("with-patch"));
+    $("play").disabled = last() === 0;
+    for (const choice of each(".ending > button")) {
+      choice.disabled = false;
+      choice.setAttribute("aria-current", choice.parentElement.classList.toggle("selected", choice.value === version.dataset.version));
+    }
   }
+
+  /** Shows a step of the version with a key. While routine steps play, it keeps the words. */
+  function show(n, { key = version.dataset.version, keepsWords = false } = {}) {
+    const next = versions.find((v) => v.dataset.version === key) ?? saved, unfolded = each(".unfold:checked").map((box) => box.id);
+    n = Math.max(0, Math.min(+next.querySelector("#slider").max, n));
+    if (n !== at || next !== version) {
+      slide(() => {
+        if (next !== version) version.replaceWith(next);
+        [version, at] = [next, n];
+        for (const { lane, run, step } of lanes()) lane.querySelector(".drawing").innerHTML = markup(run, step, "p");
+        for (const box of each(".unfold")) box.checked ||= unfolded.includes(box.id);
+      });
+    }
+    if (!keepsWords) lanes().forEach(drawWords);
+    lanes().forEach(drawValues);
+    drawControls();
+  }
+
+  // No element has such a name, so nothing scrolls.
+  const remember = () => history.replaceState(null, "", version === saved ? `#${at}` : `#${at}-${version.dataset.version}`);
+
+  function go(n, key) {
+    pause();
+    show(n, { key });
+    remember();
+  }
+
+  function markPlaying(plays) {
+    root.toggleAttribute("data-plays", plays);
+    root.toggleAttribute("data-narrates", plays && hasRoutine());
+    $("play").textContent = plays ? "Pause" : "Play";
+  }
+
+  function pause() {
+    if (!timer) return;
+    clearTimeout(timer);
+    timer = 0;
+    markPlaying(false);
+    go(at);
+  }
+
+  /** Plays up to a step, after a rest in milliseconds. */
+  function play(goal, rest) {
+    markPlaying(true);
+    timer = setTimeout(() => {
+      const n = Math.min(goal, moves.forward()), isRoutine = hasRoutine() && !isKeyEvent(n);
+      show(n, { keepsWords: isRoutine });
+      if (at >= goal) pause();
+      else play(goal, hasRoutine() && !isRoutine ? headlineTime() : restAt(at, 0));
+    }, rest);
+  }
+
+  function playToViolation() {
+    const restarts = at === last();
+    if (restarts) go(0);
+    play(Math.min(last(), nextViolation() ?? last()), restarts ? headlineTime() : 0);
+  }
+
+  function playPatched({ playsFrom, playsTo }) {
+    go(+playsFrom, "patched");
+    showOpening(`Back to step ${at}, now with the patch`);
+    $("play").focus();
+    play(+playsTo, headlineTime());
+  }
+
+  function showFragment() {
+    const [, step = document.body.dataset.at, key = saved.dataset.version] = /^#s?(\d+)(?:-(\w+))?$/.exec(location.hash) ?? [];
+    if (timer) go(+step, key);
+    else show(+step, { key });
+  }
+
   const moves = {
     start: () => 0,
     back: () => stepPast(at, -1, skips()),
     forward: () => stepPast(at, 1, skips()),
-    end: () => last,
-    next: () => [...Array(last + 1).keys()].find((n) => n > at && breaks(n)) ?? at,
+    end: last,
+    next: () => nextViolation() ?? at,
   };
   const keys = { ArrowLeft: "back", ArrowRight: "forward", Home: "start", End: "end", v: "next" };
-
   addEventListener("click", (e) => {
-    const button = e.target.closest("[data-move]"), link = e.target.closest(".steps a, .key-event");
-    play(e.target.id === "play" && !timer);
-    if (button) go(moves[button.dataset.move]());
-    if (link) {
-      e.preventDefault();
-      go(+link.hash.slice(2));
-    }
+    const control = e.target.closest('button, a[href^="#s"]');
+    if (control?.hash) e.preventDefault();
+    if (control?.id === "play" && !timer) playToViolation();
+    else if (control?.id === "with-patch") playPatched(control.dataset);
+    else if (control?.hash === "#story") ($("story").querySelector("[data-topic]") ?? $("story")).scrollIntoView();
+    else if (control?.hash) go(+control.hash.slice(2));
+    else if (control?.dataset.move) go(moves[control.dataset.move]());
+    else if (control?.matches(".ending > *")) go(at, control.value);
+    else pause();
   });
   addEventListener("keydown", (e) => {
     if (!keys[e.key] || e.ctrlKey || e.metaKey || e.altKey || e.target.id === "slider") return;
     e.preventDefault();
-    play(false);
-    go(e.shiftKey && e.key.startsWith("Arrow") ? stopPast(at, e.key === "ArrowLeft" ? -1 : 1, last) : moves[keys[e.key]]());
+    go(e.shiftKey && e.key.startsWith("Arrow") ? stopPast(at, e.key === "ArrowLeft" ? -1 : 1, last()) : moves[keys[e.key]]());
   });
-  const named = () => +(/^#s?(\d+)$/.exec(location.hash)?.[1] ?? document.body.dataset.at);
-  addEventListener("hashchange", () => show(named()));
-  $("slider").addEventListener("input", (e) => go(+e.target.value));
-  document.documentElement.dataset.steps = "1";
-  for (let n = 1; n <= last; n++) $(`s${n}`).classList.toggle("bad", breaks(n));
-  show(named());
+  addEventListener("hashchange", showFragment);
+  addEventListener("input", (e) => e.target.id === "slider" && go(+e.target.value));
+  root.dataset.steps = root.dataset.scripted = "1";
+  showFragment();
 })();

@@ -26,6 +26,8 @@ type Drawing struct {
 	Strips []Strip // only with one track
 	// Conceals leaves out what would give a question away: the window, causes, and all names after Step.
 	Conceals bool
+	// HasAllArrows adds the arrows of the other steps, hidden, for a script that steps without a server.
+	HasAllArrows bool
 	// ID, if it is set, begins the IDs of the first failure, cause and so on: "mark-" gives "mark-failure".
 	ID string
 

@@ -110,11 +110,11 @@ func TestConcealedDrawingGivesNothingAway(t *testing.T) {
 func TestArrowsLeadToTheReceiver(t *testing.T) {
 	d := drawingOf(2, runAt(t, "hdds-16810?p=report"))
 	l := d.layOut()
-	if got, want := string(l.messagePath(l.rows[1])), fmt.Sprintf("M%d -5V0", l.axis.units(2)); !strings.HasPrefix(got, want) || strings.Count(got, "M") != 1 {
+	if got, want := string(l.messagePath(l.rows[1], l.Step)), fmt.Sprintf("M%d -5V0", l.axis.units(2)); !strings.HasPrefix(got, want) || strings.Count(got, "M") != 1 {
 		t.Errorf("the arrows are %q, want only %q", got, want)
 	}
 	for _, l.Step = range []int{-1, 0, 12} {
-		if l.messagePath(l.rows[1]) != nil {
+		if l.messagePath(l.rows[1], l.Step) != nil {
 			t.Errorf("step %d shows the messages of another step", l.Step)
 		}
 	}
@@ -131,7 +131,7 @@ func TestMessageInFlightHasNoArrow(t *testing.T) {
 			}
 		}
 		for _, row := range l.rows {
-			drawn += strings.Count(string(l.messagePath(row)), "M")
+			drawn += strings.Count(string(l.messagePath(row, l.Step)), "M")
 		}
 		if arrows += drawn; drawn > received {
 			t.Errorf("step %d has %d arrows, but %s receives %d messages", step, drawn, r.nodes[step], received)

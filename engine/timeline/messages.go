@@ -8,19 +8,19 @@ import (
 // laneHeight is the height of a lane in the units of its picture.
 const laneHeight = 10
 
-// messagePath returns an arrow for each message that arrives in the step shown, between a lane and those
+// messagePath returns an arrow for each message that arrives in a step, between a lane and those
 // above it, which are painted earlier. An opened file has none.
-func (l *layout) messagePath(r *row) (path []byte) {
-	if l.history != nil || r.run != l.Tracks[0].Run || r.run.forecast == nil || l.Step < 1 || l.Step > r.run.trace.Len() {
+func (l *layout) messagePath(r *row, step int) (path []byte) {
+	if l.history != nil || r.run != l.Tracks[0].Run || r.run.forecast == nil || step < 1 || step > r.run.trace.Len() {
 		return nil
 	}
 	laneOf := func(node string) int { return slices.IndexFunc(l.rows, func(r *row) bool { return r.node == node }) }
 	own := slices.Index(l.rows, r)
-	for _, p := range r.run.trace.Passages(l.Step) {
+	for _, p := range r.run.trace.Passages(step) {
 		from, to := laneOf(p.From), laneOf(p.To)
 		hasTwoLanes := min(from, to) >= 0 && from != to
 		if p.Phase.Arrives() && hasTwoLanes && max(from, to) == own {
-			path = appendArrow(path, l.axis.units(l.Step), from-own, to-own, r.run.tipGap(l.Step, p.To))
+			path = appendArrow(path, l.axis.units(step), from-own, to-own, r.run.tipGap(step, p.To))
 		}
 	}
 	return path

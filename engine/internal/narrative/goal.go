@@ -16,7 +16,7 @@ func (n Narrative) isAttempt() bool {
 // on a search.
 func (n Narrative) goal() string {
 	f := n.forecast()
-	if hasFailed := 0 <= f.Marks.Harm && f.Marks.Harm <= f.Own; !n.IsOwn || hasFailed || !n.isAttempt() {
+	if hasFailed := 0 <= f.Marks.Harm && f.Marks.Harm <= f.Own; !n.IsOwn || n.saved != nil || hasFailed || !n.isAttempt() {
 		return ""
 	}
 	return n.scenario().Goal

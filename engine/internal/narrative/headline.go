@@ -9,7 +9,6 @@ import (
 	"interleave/engine/fix"
 	"interleave/engine/scene"
 	"interleave/engine/sentences"
-	"interleave/engine/stage"
 )
 
 const convergedText = "The replicas have converged"
@@ -78,7 +77,7 @@ func (n Narrative) hasFault() bool {
 // failsAt reports whether a failure begins at a step.
 func (n Narrative) failsAt(step int) bool {
 	f := n.forecast()
-	return f.At(step) == analysis.Harm && (hasFlag(f, analysis.FlagHarm, step) || f.At(step-1) != analysis.Harm)
+	return f.At(step) == analysis.Harm && (n.hasFlag(analysis.FlagHarm, step) || f.At(step-1) != analysis.Harm)
 }
 
 // isAtEnd reports whether the step is the one at which a preset's plain link opens, or the last of the tail.
@@ -99,7 +98,7 @@ func (n Narrative) presetEnd() int {
 func (n Narrative) caption(step int) string {
 	f := n.forecast()
 	switch {
-	case step == 0 && f.Own == 0:
+	case step == 0 && f.Own == 0 && n.saved == nil:
 		return "Choose what happens first"
 	case step == 0:
 		return "The start: nothing has happened yet"
@@ -135,7 +134,7 @@ func (n Narrative) describeState(outlook string) Headline {
 	if now == analysis.Decided && !f.Trace.ComparesReplicas() { // "no property is violated" would sound like a reprieve
 		return Headline{Line: f.Line(step)}
 	}
-	band := stage.NewOutcomeBand(f, step)
+	band := n.band()
 	var differ bool
 	switch h.Line, differ = band.Agreement(step, outlook); {
 	case differ:

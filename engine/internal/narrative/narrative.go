@@ -23,6 +23,8 @@ type Narrative struct {
 	Step     int               // it may lie in the tail
 	// IsOwn marks a run that a reader is building. Its story ends at its last event, without the tail.
 	IsOwn bool
+
+	saved *savedRun // see NewSaved
 }
 
 func (n Narrative) forecast() *analysis.Forecast { return n.Account.Forecast }
@@ -30,7 +32,7 @@ func (n Narrative) scenario() *engine.Scenario   { return n.Account.At.Scenario 
 
 // lastStep returns the step at which the story ends.
 func (n Narrative) lastStep() int {
-	if n.IsOwn {
+	if n.IsOwn && n.saved == nil {
 		return n.forecast().Own
 	}
 	return min(n.forecast().Trace.Len(), address.MaxEvents)
@@ -62,6 +64,20 @@ func (n Narrative) capitalize(clause string) string {
 
 var tones = map[analysis.Sign]fix.Tone{analysis.Good: fix.Good, analysis.Warning: fix.Warning, analysis.Bad: fix.Bad}
 
-func hasFlag(f *analysis.Forecast, kind analysis.FlagKind, step int) bool {
-	return slices.ContainsFunc(f.Flags(), func(flag analysis.Flag) bool { return flag.Kind == kind && flag.Step == step })
+// FollowsPreset reports whether the run is a preset, or has gone on from one only by fair events. It needs
+// only the account.
+func (n Narrative) FollowsPreset() bool {
+	at := n.Account.At
+	lastUnfair := len(at.Schedule)
+	for lastUnfair > 0 && n.forecast().Trace.Event(lastUnfair).Fair {
+		lastUnfair--
+	}
+	if _, events, err := at.Scenario.Preset(at.Preset); err == nil {
+		return lastUnfair <= len(events)
+	}
+	return slices.ContainsFunc(at.Scenario.Presets, func(p engine.Preset) bool {
+		setup, events, _ := at.Scenario.Preset(p.Name)
+		isPrefix := slices.Equal(events, at.Schedule[:min(len(events), len(at.Schedule))])
+		return isPrefix && len(events) >= max(1, lastUnfair) && fix.Settings(setup, at.Setup) == ""
+	})
 }

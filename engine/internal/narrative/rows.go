@@ -54,7 +54,9 @@ func (n Narrative) rows() (all []row) {
 		if r.look == "" && (i < next-maxRowsEachSide || i >= next+maxRowsEachSide) {
 			continue
 		}
-		r.text, r.count = n.describeRow(r), 1
+		if r.count = 1; r.text == "" {
+			r.text = n.describeRow(r)
+		}
 		if last := len(all) - 1; last >= 0 && r.look == "" && all[last].text == r.text {
 			all[last].count++
 		} else {
@@ -70,8 +72,11 @@ func (n Narrative) rows() (all []row) {
 	return all
 }
 
-// keyEvents returns all rows of the story, without their words.
+// keyEvents returns all rows of the story, without their words unless the run is saved.
 func (n Narrative) keyEvents() (all []row) {
+	if n.saved != nil && n.saved.rows != nil {
+		return n.saved.rows
+	}
 	t, last, isListed := n.forecast().Trace, n.lastStep(), map[int]bool{}
 	for _, e := range n.Timeline.Events {
 		steps, look := e.Steps(), e.Look()
@@ -108,7 +113,7 @@ func (n Narrative) actor(step int) string {
 // listsAnyEvent reports whether a step has a row even if it is routine: the last one of a reader's own run
 // does, and all do if the model names no key events.
 func (n Narrative) listsAnyEvent(step int) bool {
-	return n.IsOwn && step == n.lastStep() || !n.Timeline.HasRoutine && n.forecast().Trace.Steps[step].Happened()
+	return n.IsOwn && step == n.forecast().Own || !n.Timeline.HasRoutine && n.forecast().Trace.Steps[step].Happened()
 }
 
 func (n Narrative) describeRow(r row) string {

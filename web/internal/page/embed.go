@@ -25,5 +25,5 @@ func (s Share) embedCode(ctx context.Context) string {
 	if m == nil || len(link) > maxEmbeddedLink {
 		return ""
 	}
-	return fmt.Sprintf(`<iframe src="%s" title="Interleave" width="1000" height="600"></iframe>`, html.EscapeString(m[1]+"/embed"+m[2]))
+	return fmt.Sprintf(`<iframe src="%s" title="Interleave" width="1200" height="750"></iframe>`, html.EscapeString(m[1]+"/embed"+m[2]))
 }

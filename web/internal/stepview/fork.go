@@ -60,10 +60,3 @@ func newForkButton(label string, back page.Link, n int) button {
 	title := templ.Attributes{"title": fmt.Sprint("Back to the run that you left after step ", n)}
 	return button{"mark-fork", label, back, title}
 }
-
-// followsPreset reports whether r is a preset, or has gone on from one only by fair events.
-func followsPreset(r *Run) bool {
-	preset, ok := matchingPreset(r)
-	at, _ := r.places.Preset(r.addr.Scenario, preset.Name)
-	return ok && onlyFairEventsAfter(r, len(at.Schedule))
-}

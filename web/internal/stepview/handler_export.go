@@ -18,7 +18,11 @@ import (
 // HandleExport responds with the requested run as a download. The parameter "format" chooses the
 // kind of file, and defaults to "text".
 func (h *Handler) HandleExport(w http.ResponseWriter, r *http.Request) error {
-	f, file, err := h.buildExportFile(r, cmp.Or(r.URL.Query().Get("format"), "text"), resolve.Unmoved)
+	f, file, err := h.buildExportFile(r, cmp.Or(r.URL.Query().Get("format"), "text"), func(a address.Address) address.Address {
+		listed := resolve.Unmoved(a)
+		listed.Tail = a.Tail // only the saved page has the tail
+		return listed
+	})
 	if err == nil {
 		w.Header().Set("Content-Disposition", `attachment; filename="`+file.Name+`"`)
 		h.Send(w, r, http.StatusOK, f.Type, []byte(file.Content))

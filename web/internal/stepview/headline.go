@@ -5,7 +5,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/a-h/templ"
+
 	"interleave/engine"
+	"interleave/engine/export"
 	"interleave/engine/sentences"
 	"interleave/engine/stage"
 	"interleave/web/internal/page"
@@ -49,22 +52,23 @@ func (h Headline) State() Verdict {
 	return v
 }
 
-// textClass returns the CSS classes that make the headline fit its box. Most failures are just too long
-// for the largest type, and keep nearly that size in a wide window.
-func (h Headline) textClass() string {
-	const nearlyFits = 72
-	class := textLengthClass(len(h.Text))
-	if class != "" && len(h.Text) <= nearlyFits {
-		class += " nearly-fits"
+// headline says what has just happened, and under it what is true now.
+func headline(h Headline) templ.Component {
+	v := h.Verdict
+	b := export.NarrativeBanner{Name: "verdict", Stage: h.stage, Premise: h.premise, Skipped: h.SkipReason,
+		Links: headlineLinks(h), LinksLength: len(v.More) + len(v.Next.label), Buttons: headlineButtons(h.Buttons)}
+	b.Text, b.Line, b.IsOutcome, b.Tone, b.Mark = h.Text, v.Key, h.isOutcome, v.Tone, v.Mark
+	if h.sequel.link.IsSet() {
+		b.Sequel = h.sequel.render("btn primary sequel")
 	}
-	return class
+	return b.Render()
 }
 
-// verdictLengthClass returns the CSS class, such as "long", that makes the line under the headline
-// fit its box, or "" if the line is short.
-func (h Headline) verdictLengthClass() string {
-	v := h.Verdict
-	return textLengthClass((len(h.SkipReason) + len(v.Key) + len(v.More) + len(v.Next.label)) / 2)
+// textLengthClass returns the CSS class that fits a text into the box of a headline.
+func textLengthClass(text string) string {
+	var b export.NarrativeBanner
+	b.Text = text
+	return b.LengthClass()
 }
 
 // addButton adds a control beside the headline.

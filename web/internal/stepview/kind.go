@@ -11,7 +11,7 @@ type kind int
 const (
 	bareReplay kind = iota // no step page: a chapter, a short link or a question needs only the states
 	modelRun
-	movedRun // the run that results from moving an event
+	movedRun  // the run that results from moving an event
 	modelSide // one of two compared runs, alone
 	modelPair
 	challengeRun
@@ -47,12 +47,12 @@ const (
 var featuresOf = [...]feature{
 	modelRun:     ofOpenPage | withAccount | withGuide | withOutlooks | withFaults | withStrips | withQuestions,
 	movedRun:     ofOpenPage | withAccount | withGuide | withFaults | withQuestions,
-	modelSide:     ofOpenPage | withAccount | withGuide | withOutlooks | withWayToPair,
-	modelPair:     ofOpenPage | withAccount | withSecondRun,
+	modelSide:    ofOpenPage | withAccount | withGuide | withOutlooks | withWayToPair,
+	modelPair:    ofOpenPage | withAccount | withSecondRun,
 	challengeRun: withEffects | withAccount,
 	fileRun:      ofOpenPage | withVariables | withQuestions,
-	fileSide:      ofOpenPage | withVariables | withWayToPair,
-	filePair:      ofOpenPage | withVariables | withSecondRun,
+	fileSide:     ofOpenPage | withVariables | withWayToPair,
+	filePair:     ofOpenPage | withVariables | withSecondRun,
 }
 
 // kindOf returns the kind of page that an address without a move has.

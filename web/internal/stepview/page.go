@@ -156,12 +156,6 @@ func (p *Page) scriptAttributes() templ.Attributes {
 	return a
 }
 
-// textLengthClass returns the CSS class that fits a text of this length into a box of fixed height:
-// "" up to 60 characters, then "long", "longer" and "longest".
-func textLengthClass(characters int) string {
-	return []string{"", "long", "longer", "longest"}[min(3, max(0, characters-31)/30)]
-}
-
 // stepLinkAttributes returns the attributes of a control that leads to step n of the same run.
 func stepLinkAttributes(n int) templ.Attributes { return templ.Attributes{"data-step": fmt.Sprint(n)} }
 

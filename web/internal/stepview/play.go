@@ -75,22 +75,15 @@ func sequelButton(r *Run) button {
 	return convergingRunButton(r)
 }
 
-// withPatchButton returns "Now with the patch". It leads to the step before the patch takes effect,
-// and with JavaScript plays from there to the end of the tail, or to a failure that remains. It is
-// the zero button if the run has the patch, or if that changes nothing up to the step shown.
+// withPatchButton returns "Now with the patch", or the zero button. It leads to the step before the patch
+// takes effect, and with JavaScript plays from there.
 func withPatchButton(r *Run) button {
+	first, last, ok := r.narrative().PatchedSteps()
+	if !ok {
+		return button{}
+	}
 	patched := r.account.UnderRole(engine.SetupPatched)
-	if patched == nil || patched == r.account {
-		return button{}
-	}
-	f := patched.Forecast
-	if f.Marks.Acts <= 0 || f.Marks.Acts > r.addr.Step || f.Marks.Harm >= 0 && f.Marks.Harm < f.Marks.Acts {
-		return button{}
-	}
-	last, start := lastTailStep(f), f.StepInto(patched.At, f.Marks.Acts-1)
-	if f.Marks.Harm >= 0 {
-		last = min(last, f.Marks.Harm)
-	}
+	start := patched.Forecast.StepInto(patched.At, first)
 	b := playButton(r, "with-patch", "Now with the patch", start, start.Step)
 	b.attributes["data-plays-to"] = fmt.Sprint(last)
 	b.attributes["data-opening"] = fmt.Sprintf("Back to step %d, now with the patch", start.Step)

@@ -93,7 +93,7 @@ func (c pageContext) newRun(a address.Address, isSecond bool) *Run {
 	}
 	switch {
 	case r.offers(withOutlooks):
-		r.guide, r.isOwn = r.account.Guide(), !followsPreset(r)
+		r.guide, r.isOwn = r.account.Guide(), !export.Narrative{Account: r.account}.FollowsPreset()
 		r.guide.Way = cmp.Or(r.shortcutToDecidedHarm(), r.guide.Way)
 	case r.offers(withGuide):
 		r.guide = r.account.GuideToEndings()

@@ -1,0 +1,63 @@
+package export_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/export"
+)
+
+// countingSource counts the searches that it is asked for.
+type countingSource struct {
+	analysis.Source
+	searches *int
+}
+
+func (s countingSource) Decide(f *analysis.Forecast) *analysis.Forecast {
+	*s.searches++
+	return s.Source.Decide(f)
+}
+
+func (s countingSource) LookAhead(l analysis.Lookout) *analysis.Sighting {
+	*s.searches++
+	return s.Source.LookAhead(l)
+}
+
+func TestSavingSearchesForEachVersionNotEachStep(t *testing.T) {
+	format, _ := export.Find("html")
+	source := countingSource{analysis.Searching(t.Context()), new(int)}
+	format.Write(export.Source{At: at(t, "hdds-17458", "p=report"), Searches: source})
+	if *source.searches > 6 {
+		t.Errorf("saving asks for %d searches", *source.searches)
+	}
+}
+
+func TestUnknownEndingIsNotSavedAsGood(t *testing.T) {
+	format, _ := export.Find("html")
+	a := at(t, "hdds-16804", "p=report")
+	for !analysis.NewPageAccount(analysis.Replaying(), a).RunEnding().IsPending {
+		if len(a.Schedule) == 0 {
+			t.Fatal("no beginning of the run needs a search")
+		}
+		a = address.Of(a.Scenario, a.Setup, a.Schedule[:len(a.Schedule)-1])
+	}
+	_, box, ok := strings.Cut(format.Write(export.Source{At: a, Searches: analysis.Replaying()}).Content, `value="unpatched"`)
+	if box, _, _ = strings.Cut(box, "</button>"); !ok || strings.Contains(box, string(analysis.Good)) {
+		t.Errorf("the outcome is %s", box)
+	}
+}
+
+func BenchmarkSaveLongestRun(b *testing.B) {
+	for _, s := range shared() {
+		a := at(b, s.ID, "p=report")
+		a = address.Of(s, a.Setup, slices.Repeat(a.Schedule, address.MaxEvents)[:address.MaxEvents])
+		b.Run(s.ID, func(b *testing.B) {
+			for b.Loop() {
+				b.ReportMetric(float64(len(file(b, "html", a).Content)), "bytes")
+			}
+		})
+	}
+}

@@ -1,0 +1,77 @@
+package export
+
+// shownText is a text that a reader is shown; a bare one stands for no value.
+type shownText struct {
+	Text string
+	Bare bool
+}
+
+// scriptData holds the runs that the page's script steps through. Each text is stored once.
+type scriptData struct {
+	Texts []string     `json:"texts"`
+	Bare  []int        `json:"bare"` // texts that stand for no value
+	Runs  []encodedRun `json:"runs"`
+}
+
+// encodedRun is one run, with numbers in place of its texts.
+type encodedRun struct {
+	Start []int         `json:"start"` // of each cell
+	Steps []encodedStep `json:"steps"` // the start first
+}
+
+// encodedStep describes one step by numbers of texts.
+type encodedStep struct {
+	Cells []int `json:"c,omitempty"` // each cell that it changes, followed by the new text
+	Wrong []int `json:"w,omitempty"` // what is violated after it, in a run without a story
+	Log   []int `json:"l,omitempty"` // what was sent and logged
+
+	// These are splices of the pieces of markup of the step before.
+	Headline [][]int `json:"h,omitempty"`
+	Stage    [][]int `json:"p,omitempty"`
+	Story    [][]int `json:"n,omitempty"`
+
+	// Notes have these in place of a headline.
+	Says    int    `json:"s,omitempty"`
+	Verdict int    `json:"v,omitempty"`
+	Tone    string `json:"t,omitempty"`
+}
+
+// textTable gives each text one number.
+type textTable struct {
+	data    *scriptData
+	numbers map[shownText]int
+}
+
+func (t textTable) intern(w shownText) int {
+	n, there := t.numbers[w]
+	if !there {
+		n = len(t.data.Texts)
+		t.numbers[w], t.data.Texts = n, append(t.data.Texts, w.Text)
+		if w.Bare {
+			t.data.Bare = append(t.data.Bare, n)
+		}
+	}
+	return n
+}
+
+func (t textTable) internAll(lines []string) []int {
+	var all []int
+	for _, l := range lines {
+		all = append(all, t.intern(shownText{Text: l}))
+	}
+	return all
+}
+
+// newSplicer returns a function that encodes each markup as edits of the one before.
+func (t textTable) newSplicer() func(markup string) [][]int {
+	var before string
+	var pieces []int
+	return func(markup string) [][]int {
+		if markup == before {
+			return nil
+		}
+		from := pieces
+		before, pieces = markup, t.internAll(markupPieces(markup))
+		return computeSplices(from, pieces)
+	}
+}

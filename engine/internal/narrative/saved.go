@@ -1,0 +1,56 @@
+package narrative
+
+import (
+	"slices"
+
+	"interleave/engine/analysis"
+	"interleave/engine/stage"
+	"interleave/engine/timeline"
+)
+
+// maxRetoldSteps is the longest saved run whose story is told anew at routine steps.
+const maxRetoldSteps = 150
+
+// savedRun is what all steps of a saved run share. Each part takes a pass over the whole run.
+type savedRun struct {
+	rows  []row
+	band  *stage.Band
+	flags []analysis.Flag
+}
+
+// NewSaved returns the narrative of a run to which the reader cannot add events. It has the tail and no
+// goal. It gives endings, which hold at every step, so a change of Step starts no search.
+func NewSaved(account *analysis.Account) Narrative {
+	n := Narrative{Account: account, Guide: account.GuideToEndings()}
+	f := account.Forecast
+	n.Timeline, n.IsOwn = timeline.OfForecast(f), !n.FollowsPreset()
+	n.saved = &savedRun{band: stage.NewOutcomeBand(f, f.Trace.Len()), flags: f.Flags()}
+	n.saved.rows = n.keyEvents()
+	for i, r := range n.saved.rows {
+		n.saved.rows[i].text = n.describeRow(r)
+	}
+	return n
+}
+
+// KeepsStory reports whether the step is a routine one of a long run, for which the story of the step before will do.
+func (n Narrative) KeepsStory() bool {
+	f, step := n.forecast(), n.Step
+	isAtEdge := slices.Contains([]int{0, n.presetEnd(), n.presetEnd() + 1, n.lastStep()}, step)
+	return n.lastStep() > maxRetoldSteps && !isAtEdge && f.At(step) == f.At(step-1) &&
+		!slices.ContainsFunc(n.keyEvents(), func(r row) bool { return r.step == step })
+}
+
+func (n Narrative) band() *stage.Band {
+	if n.saved != nil {
+		return n.saved.band
+	}
+	return stage.NewOutcomeBand(n.forecast(), n.Step)
+}
+
+func (n Narrative) hasFlag(kind analysis.FlagKind, step int) bool {
+	matches := func(flag analysis.Flag) bool { return flag.Kind == kind && flag.Step == step }
+	if n.saved != nil {
+		return slices.ContainsFunc(n.saved.flags, matches)
+	}
+	return slices.ContainsFunc(n.forecast().Flags(), matches)
+}

@@ -1,0 +1,25 @@
+package narrative
+
+import (
+	"interleave/engine"
+	"interleave/engine/address"
+)
+
+// PatchedSteps returns the steps of the patched run that "Now with the patch" plays: from the one before the
+// patch takes effect to the end of the tail, or to a failure that remains. ok is false unless the run has
+// failed by the step, lacks the patch, and would have gone differently with it.
+func (n Narrative) PatchedSteps() (first, last int, ok bool) {
+	if failure := n.forecast().Marks.Harm; failure < 0 || failure > n.Step {
+		return 0, 0, false
+	}
+	patched := n.Account.UnderRole(engine.SetupPatched)
+	if patched == nil || patched == n.Account {
+		return 0, 0, false
+	}
+	f := patched.Forecast
+	last = min(f.Trace.Len(), address.MaxEvents)
+	if f.Marks.Harm >= 0 {
+		last = min(last, f.Marks.Harm)
+	}
+	return f.Marks.Acts - 1, last, 0 < f.Marks.Acts && f.Marks.Acts <= min(n.Step, last)
+}

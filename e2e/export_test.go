@@ -179,7 +179,7 @@ func TestOffline(t *testing.T) {
 		want(t, "d3's BCSID as shipped", bcsid(1), "BCSID 4")
 		want(t, "d3's BCSID with the patch", bcsid(2), "BCSID 0")
 		says(t, tb, ".lane:nth-child(1) h1", "d3 reports container BCSID 4, but its chunk 2 is missing")
-		says(t, tb, ".lane:nth-child(2) h1", "d3 keeps")
+		says(t, tb, ".lane:nth-child(2) h1", "d3 ends its round")
 		want(t, "whether the patched run is broken", tb.exists(".lane:nth-child(2) .verdict.bad"), false)
 		axe(t, tb)
 		tb.press(kb.Home)
@@ -227,10 +227,11 @@ func TestEmbedsFit(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOn)
 	for _, s := range scenarios.All() {
+		openFailure(tb, base, s.ID)
+		tb.open(strings.Replace(tb.location(), "?", "/embed?", 1))
 		tb.size(1200, 750)
-		tb.open(base + "/s/" + s.ID + "/embed?p=report")
-		wantInSight(t, tb, ".stage")
+		wantInSight(t, tb, ".stage", "[data-topic=cause]")
 		tb.size(1000, 600)
-		wantInSight(t, tb, ".stage")
+		wantInSight(t, tb, ".verdict h1", ".stage .harm.badged", ".endings")
 	}
 }

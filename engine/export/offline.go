@@ -112,7 +112,7 @@ func (p *offlinePageData) addStories(r *replayedRun) {
 		addOther(unpatchedKey, unpatched)
 	}
 	for i, account := range comparedAccounts(own) {
-		saved.Lanes = append(saved.Lanes, newStoryLane(texts, account, laneOptions{index: i, shown: p.At, offersPatch: offersPatch}))
+		saved.Lanes = append(saved.Lanes, newStoryLane(texts, account, laneOptions{isCompared: own.Second != nil, index: i, shown: p.At, offersPatch: offersPatch}))
 	}
 	p.Versions, p.At = append(p.Versions, saved), min(p.At, saved.lastStep())
 	order := []string{unpatchedKey, patchedKey, otherKey}

@@ -38,6 +38,7 @@ type laneStep struct {
 }
 
 type laneOptions struct {
+	isCompared  bool
 	index       int  // 1 for the second of two compared runs
 	shown       int  // the step that is in the markup, or -1
 	offersPatch bool // the page has the patched run
@@ -64,7 +65,7 @@ func newStoryLane(t textTable, account *analysis.Account, o laneOptions) lane {
 		if n == 0 {
 			b.Premise = s.Premise
 		}
-		if 0 <= f.Marks.Harm && f.Marks.Harm <= n {
+		if 0 <= f.Marks.Harm && f.Marks.Harm <= n && !o.isCompared {
 			b.Links = whyLink()
 		}
 		if first, last, ok := told.PatchedSteps(); ok && o.offersPatch {

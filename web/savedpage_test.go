@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"html"
+	"net/http"
 	"regexp"
 	"slices"
 	"strconv"
@@ -13,6 +14,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
+	"interleave/engine/enginetest"
 )
 
 // A savedStep has the HTML that the script of a saved page shows at a step.
@@ -121,6 +123,18 @@ func TestSavedPageOpensWhereItWasSaved(t *testing.T) {
 			if found := firstCapture(file, `(Your goal|Choose what happens|Click the|looking ahead|The replicas agree:)`); found != "" {
 				t.Errorf("%s%s says %q", route, c.query, found)
 			}
+		}
+	}
+}
+
+// TestSavedPageOfADraft saves a model without a patch, which may panic just after the saved step.
+func TestSavedPageOfADraft(t *testing.T) {
+	for _, fault := range []enginetest.Fault{enginetest.NoFault, enginetest.GuardFails, enginetest.EffectFails, enginetest.PropertyFails, enginetest.ViewFails, enginetest.WordsFail} {
+		h, _ := failing(t, fault)
+		r := get(h, "/s/hdds-1/export?format=html&e=a1")
+		file := body(t, r)
+		if hasSwitch := strings.Contains(file, `class="endings"`); r.StatusCode != http.StatusOK || hasSwitch || !strings.Contains(file, "om1 applies entry 1") {
+			t.Errorf("fault %v: status %d, switch %t", fault, r.StatusCode, hasSwitch)
 		}
 	}
 }

@@ -1,4 +1,4 @@
-// Marks in the diagram the node or place that the reader points at in a chapter's text.
+// Marks in the diagram the node, place or cells that the reader points at in a chapter's text.
 
 /**
  * Returns the parts of the diagram that an element of the text names.
@@ -8,8 +8,10 @@ function referents(target) {
   if (!(target instanceof Element)) return [];
   const mention = target.closest(".mention") ?? target.closest("dfn")?.querySelector(".mention");
   if (!(mention instanceof HTMLElement)) return [];
-  const { namesNode, namesPlace = "" } = mention.dataset;
-  const selector = namesNode ? `[data-node="${CSS.escape(namesNode)}"]` : `[data-column="${CSS.escape(namesPlace)}"],[data-place="${CSS.escape(namesPlace)}"]:not([data-column] *)`;
+  const { namesNode, namesPlace, namesCells } = mention.dataset;
+  const node = namesNode ? `[data-node="${CSS.escape(namesNode)}"]` : "";
+  let selector = namesPlace ? `${node} [data-place="${CSS.escape(namesPlace)}"]` : `.node${node},.row${node} .place`;
+  if (namesCells) selector = namesCells.split(" ").map((key) => `[data-shows~="${CSS.escape(key)}"],[data-value="${CSS.escape(key)}"]`).join();
   return [...document.querySelectorAll(`.stage :is(${selector})`)];
 }
 

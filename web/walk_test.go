@@ -112,7 +112,7 @@ func TestChapters(t *testing.T) {
 			if strings.Contains(page, "{{") || regexp.MustCompile(`\[\[[A-Za-z]`).MatchString(page) || !strings.Contains(page, "> "+c.Title+" <") && !strings.Contains(page, ">"+c.Title+"<") {
 				t.Errorf("%s is not filled in, or lacks its title", target)
 			}
-			if cells, _ := c.First().Told(); len(cells) > 0 && !regexp.MustCompile(`class="place [^"]*front|class="undrawn"`).MatchString(page) {
+			if cells, _ := c.First().Told(); len(cells) > 0 && !regexp.MustCompile(`class="place [^"]*(front|in-focus)|class="undrawn"`).MatchString(page) {
 				t.Errorf("%s shows none of %v", target, cells)
 			}
 			if hasControl := strings.Contains(page, `your-move`); hasControl != (c.Move != nil) {

@@ -13,6 +13,7 @@ import (
 var (
 	termForm    = regexp.MustCompile(`\[\[([^\]|]*)(?:\|([^\]]*))?\]\]`)
 	markForm    = regexp.MustCompile(`\{\{([^{}\n]*)\}\}`)
+	pointerForm = regexp.MustCompile(`\{\{at [^{}\n]*?: ([^{}\n]*)\}\}`)
 	sentenceEnd = regexp.MustCompile(`[.!?]["”’')*_]*(\s+|$)|\n\s*\n`)
 	wordForm    = regexp.MustCompile(`\d{1,3}(?:,\d{3})+|[\p{L}\p{N}_]+(?:[-.:][\p{L}\p{N}_]+)*`)
 	digits      = regexp.MustCompile(`[0-9]`)
@@ -79,7 +80,10 @@ func (l *linter) checkNarration(p walk.Part, on stageVocabulary) {
 }
 
 // stripMarks returns a text without its marks and without the brackets of its terms.
-func stripMarks(text string) string { return stripTermBrackets(markForm.ReplaceAllString(text, " ")) }
+// Words that point stay.
+func stripMarks(text string) string {
+	return stripTermBrackets(markForm.ReplaceAllString(pointerForm.ReplaceAllString(text, "$1"), " "))
+}
 
 // checkValuesAreShown reports the numbers and values of a sentence that the stage does not show,
 // and unknown names.

@@ -164,7 +164,7 @@ func (l *linter) checkChapter(c walk.Chapter) {
 	first := c.First()
 	l.checkValuesAreShown("the title", c.Title, newStageVocabulary(first))
 	if !c.Waits() {
-		l.checkPart(c.Shown, newStageVocabulary(c.Shown), "write below the title what happens here")
+		l.checkPart(c.Shown, resultVocabulary(c), "write below the title what happens here")
 		return
 	}
 	turn, before := "question", newStageVocabulary(c.Before)
@@ -184,11 +184,19 @@ func (l *linter) checkChapter(c walk.Chapter) {
 		l.checkNarration(prompt, before)
 	}
 	l.checkPart(c.Before, before, "") // the question or the move may say it all
-	after := before.mergedWith(newStageVocabulary(c.Shown))
+	after := before.mergedWith(resultVocabulary(c))
 	l.checkPart(c.Shown, after, "write below the command that follows the "+turn+" what happens, and why")
 	if c.Ask != nil {
 		l.checkAnswers(c, after)
 	}
+}
+
+// resultVocabulary returns the words of the one or two stages with which a chapter ends.
+func resultVocabulary(c walk.Chapter) stageVocabulary {
+	if c.Versus == nil {
+		return newStageVocabulary(c.Shown)
+	}
+	return newStageVocabulary(c.Versus.Other).mergedWith(newStageVocabulary(c.Shown))
 }
 
 // checkPart reports the faults of a state and its text. If it needs a text, missing asks for one.

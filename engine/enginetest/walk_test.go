@@ -47,6 +47,7 @@ func TestWalkFaults(t *testing.T) {
 		{"> show om1/applied\n\n", "", ""},
 		{"? What", "! Apply entry 4.\n\n? What", ""},
 		{"? What", "! Apply entry 77.\n\n? What", `walk.txt:12: the text has "77"`},
+		{"three requests", "{{at om1/applied: 56 requests}}", `the text has "56"`},
 		{"three requests", "55 requests", `walk.txt:5: the text has "55", but the stage`},
 		{"three requests", "three requests twice, one after the other", ""},
 		{"three requests", "two-phase requests of HDDS-17458", ""},

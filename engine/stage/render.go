@@ -166,6 +166,11 @@ func (r *renderer) newShownPlace(n scene.Node, p scene.Place, mayTick bool) show
 			focus = "peer"
 		}
 	}
+	if r.Outlined != nil && r.Outlined(n, p) {
+		focus = "front"
+	} else if r.Outlined != nil && focus == "front" {
+		focus = "peer in-focus"
+	}
 	if selectsAny(r.Hide, p.Cells) {
 		shown.Hint = ""
 	}

@@ -62,6 +62,8 @@ type Options struct {
 	Focus func(key string) bool
 	// Beside selects cells that are not dimmed either, for comparison, if there is room.
 	Beside func(key string) bool
+	// Outlined selects the places that have an outline. Without it, those of Focus have one.
+	Outlined func(scene.Node, scene.Place) bool
 	// Hide selects the cells whose values are replaced by "?", as in a quiz.
 	Hide func(key string) bool
 	// Blank and BlankMark select places and marks that are invisible but still take up space.

@@ -154,3 +154,10 @@ func contains(sorted []int, n int) bool {
 	_, ok := slices.BinarySearch(sorted, n)
 	return ok
 }
+
+// WithoutWindow returns a copy of the run that is drawn without its race window.
+func (r *Run) WithoutWindow() *Run {
+	plain := *r
+	plain.window, plain.windows = "", nil
+	return &plain
+}

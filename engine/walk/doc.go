@@ -46,7 +46,26 @@
 //   - {{lesson 2}}, in the first chapter, is the position in the course. Lessons without one come last.
 //   - {{elsewhere Question | Answer}}, in the summary, asks about another system. The answer is folded.
 //     Both are Markdown without marks, and nothing checks them.
-//   - {{strips report 15 | Label}}, in the summary, links to all timings of that step of a preset.
+//   - {{strips report 15 | Label}} links to all timings of that step of a preset, with a way back.
+//
+// # Pointing
+//
+// By default "show" outlines its places, and each name of a place in the text points at that place.
+// In a lesson that has a line {{outlines …}}, the author chooses both:
+//
+//   - {{outlines m1 WAL, m2 Revision}} outlines these places, before or after the reader's turn,
+//     depending on where it stands. "show" then only keeps its places from being dimmed.
+//   - {{at m1/disk-*: its disk}} points at cells, {{at m1 WAL: its log}} at a place, and
+//     {{at WAL: the logs}} at that place of all nodes. {{m1}} points at its node.
+//   - The timeline has no race window until a text has the words "race window".
+//
+// # Two runs
+//
+//	{{versus Unpatched | Patched | under patched}}
+//
+// This draws the chapter's run above another one, after the reader's turn, and plays them in step.
+// It has their labels, and the commands that lead from the chapter's last state to the other run,
+// with "; " between them. Only the nodes and places whose cells the chapter then shows are drawn.
 //
 // # Questions
 //

@@ -77,12 +77,17 @@ func (p Part) IsBlankMark(m scene.Mark) bool { return slices.Contains(p.blank, l
 // labelWithoutNumber returns the label of a mark without its number.
 func labelWithoutNumber(m scene.Mark) string { return strings.TrimRight(m.Label, " 0123456789–") }
 
-// readIntroducedAndOmitted records in p the names that the blocks from..to-1 introduce or omit. It
+// readIntroducedAndOmitted records in p the names that the blocks from..to-1 introduce, omit or outline. It
 // is an error if the stage of p lacks one of them.
 func (r reader) readIntroducedAndOmitted(p *Part, from, to int) error {
 	for i := from; i < to; i++ {
 		for line := range strings.Lines(r.blocks[i].Text) {
 			line = strings.TrimSpace(line)
+			if isOutlineLine(line) {
+				if err := p.readOutlines(line); err != nil {
+					return r.errorAtLine(i, i+1, line, err)
+				}
+			}
 			names := &p.introduces
 			list, ok := strings.CutPrefix(line, introduceMark)
 			if !ok && i == 0 {

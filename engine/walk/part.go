@@ -21,6 +21,7 @@ type Part struct {
 	introduces []string // names of what the stage draws from here on
 	blank      []string // names of what a later part introduces
 	omitted    []string // keys of places that are not drawn
+	outlined   []placeName
 	trace      engine.Trace
 	view       engine.View
 }
@@ -86,12 +87,15 @@ type Mark struct {
 	Cell      string       // key of the cell whose value it is; empty for another mark
 	Component string       // key of the component that it names
 	Claim     engine.Claim // that it names
+	Place     string       // key of the place that it points at, in Component or else in all nodes
+	Targets   string       // keys of the cells that it points at, with spaces between them
 }
 
 // Fill gives what stands in place of a mark, written without its braces.
 //
 //	om2               the component
 //	cell KEY          the value of a cell
+//	at TARGET: TEXT   the text, which points at a place or at cells
 //	step, event       the number of the step that is shown, and its event in words
 //	next CODE         an event in words, with the values of this state
 //	verdict PROPERTY  its outcome; "reason PROPERTY" the clause that fails
@@ -124,6 +128,7 @@ var markFillers = map[string]func(p Part, arg string) (Mark, error){
 		}
 		return Mark{Text: c.Said(), Cell: key}, nil
 	},
+	"at":   fillPointer,
 	"step": func(p Part, _ string) (Mark, error) { return Mark{Text: fmt.Sprint(p.At.Step)}, nil },
 	"event": func(p Part, _ string) (Mark, error) {
 		if p.At.Step == 0 {
@@ -219,6 +224,7 @@ func (p Part) Told() (cells, components []string) {
 		if m.Cell != "" {
 			cells = append(cells, m.Cell)
 		}
+		cells = append(cells, strings.Fields(m.Targets)...)
 		if m.Component != "" {
 			components = append(components, m.Component)
 		}

@@ -13,7 +13,7 @@ const (
 	stripsMark    = "{{strips "
 )
 
-// A Takeaway leads from a summary beyond the run that the lesson has shown.
+// A Takeaway leads from a chapter beyond the run that the lesson has shown.
 type Takeaway struct {
 	Question, Answer string // about another system, in Markdown; empty if there is none
 
@@ -25,9 +25,9 @@ func isTakeawayLine(line string) bool {
 	return strings.HasPrefix(line, elsewhereMark) || strings.HasPrefix(line, stripsMark)
 }
 
-// readTakeawayLine adds the question or the link of a line to c, which must be a summary.
+// readTakeawayLine adds the question or the link of a line to c. Only a summary has such a question.
 func (r reader) readTakeawayLine(c *Chapter, line string) (err error) {
-	if !c.Summary {
+	if !c.Summary && strings.HasPrefix(line, elsewhereMark) {
 		return errors.New("only a summary has this mark: move it there")
 	}
 	mark, isClosed := strings.CutSuffix(strings.TrimSpace(line), "}}")

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"slices"
 	"strings"
 
 	"interleave/engine"
@@ -18,6 +19,8 @@ type Walk struct {
 	Title    string
 	Chapters []Chapter
 	IsPrimer bool
+	// IsExplicit says that only what the author has chosen is outlined, or points at the diagram.
+	IsExplicit bool
 }
 
 // A Chapter is a state of the model with its narration. If it waits for the reader, it also has the
@@ -32,7 +35,8 @@ type Chapter struct {
 	Before Part           // what stands beside the question or the move; empty without them
 	Shown  Part
 
-	Takeaway Takeaway // empty outside a summary
+	Takeaway Takeaway
+	Versus   *Versus // nil: it draws one run
 }
 
 // Waits reports whether the chapter has a question or a move.
@@ -161,10 +165,13 @@ func readAndPlay(s *engine.Scenario, file string) (*Walk, error) {
 		return nil, err
 	}
 	r.scenes, err = s.Play(r.story) // the chapters before a command that fails are still read
-	w := &Walk{Title: title, IsPrimer: file == primerFile}
+	w := &Walk{Title: title, IsPrimer: file == primerFile, IsExplicit: slices.ContainsFunc(r.lines, isOutlineLine)}
 	var mistakes []error
 	for from, to := 0, r.nextChapterStart(0); from < to && to <= len(r.scenes); from, to = to, r.nextChapterStart(to) {
 		c, err := r.readChapter(from, to)
+		if err == nil {
+			c.Versus, err = r.readVersus(c.Shown, from, to)
+		}
 		c.N = len(w.Chapters) + 1
 		w.Chapters = append(w.Chapters, c)
 		if err != nil {

@@ -28,7 +28,7 @@ func (l lessonChapter) newStage() *stage.Stage {
 	switch {
 	case l.at.Way:
 		since = max(since, at.Step-1)
-	case l.playbackRange().isOptional:
+	case l.playbackRange().isOptional || l.showsVersus():
 		since = at.Step
 	}
 	run := analysis.ReplayWith(l.Replays.Replay, at).Trace
@@ -40,6 +40,9 @@ func (l lessonChapter) newStage() *stage.Stage {
 		stage.NewAnnotator(account).Annotate(st, at.Step)
 	} else if account.Forecast != nil {
 		st.Judge(account.Forecast.At(at.Step)) // a mark of the patch might give the answer away
+	}
+	if l.showsVersus() {
+		return st.Cut(l.onlyComparedPlaces)
 	}
 	if !l.isReaderNote() {
 		st = st.Cut(l.picture().cut)
@@ -106,6 +109,9 @@ func (l lessonChapter) renderStage(st *stage.Stage, id string) templ.Component {
 	if l.Overview {
 		return ozoneOverview()
 	}
+	if l.showsVersus() {
+		return templ.Join(l.versusStages(st, id), labelledValueList(l.undrawnValues(st.Scene)))
+	}
 	return templ.Join(st.Render(l.stageOptions(st, id)), labelledValueList(l.undrawnValues(st.Scene)))
 }
 
@@ -119,6 +125,15 @@ func (l lessonChapter) stageOptions(st *stage.Stage, id string) stage.Options {
 	if !l.isReaderNote() {
 		discussed := discussedPlaces(l.Chapter)
 		o.Blank, o.Discussed = part.IsBlank, func(p scene.Place) bool { return discussed[p.ID()] || l.namesTitleOf(p) }
+	}
+	if l.Versus != nil && l.Move == nil {
+		o.Head = nil // the reader is still to choose a version
+	}
+	if l.whole.IsExplicit {
+		o.Outlined, o.Attrs = part.Outlines, cellAttributes
+		if l.chosenDetour() != nil { // the same places as after the move, so that one can compare
+			o.Outlined = l.Shown.Outlines
+		}
 	}
 	told := l.mentionedCells()
 	if peers := drawnCellsWithPeers(st.Scene, told); len(peers) > 0 {

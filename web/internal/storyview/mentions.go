@@ -36,7 +36,7 @@ func (names diagramNames) add(name string, r referent) {
 // drawnNames returns the names of the nodes and the introduced places of a scene. A place goes by
 // its title and its short name. Titles take precedence.
 func (l lessonChapter) drawnNames(drawing scene.Scene) diagramNames {
-	if l.Overview {
+	if l.Overview || l.whole.IsExplicit {
 		return nil
 	}
 	names, titles := diagramNames{}, diagramNames{}
@@ -74,7 +74,7 @@ func (l lessonChapter) shortName(title string) string {
 // links and code alone. Only the first mention of a referent is a tab stop.
 func (names diagramNames) markMentions(narration string) string {
 	if len(names) == 0 {
-		return narration
+		return activatePointers(narration)
 	}
 	pattern := names.pattern()
 	isMentioned := map[referent]bool{}

@@ -54,11 +54,13 @@ func (l lessonChapter) fillPlaceholder(mark string, p walk.Part) (says string, i
 	switch {
 	case err != nil:
 		return "<code>" + html.EscapeString("{{"+mark+"}}") + "</code>", true
+	case m.Place != "" || m.Targets != "":
+		return l.renderPointer(m), true
 	case m.Cell != "":
 		const short = 24 // letters that need no second line
 		return `<span class="cell told">` + text + "</span>", len(m.Text) > short
 	case m.Component != "":
-		return `<b class="part">` + text + "</b>", false
+		return `<b class="part">` + l.renderPointer(m) + "</b>", false
 	case m.Claim.ID != "":
 		return fmt.Sprintf(`<a href="%s">%s</a>`, html.EscapeString(l.Places.Claim(p.At.Scenario, m.Claim)), text), false
 	}

@@ -83,7 +83,7 @@ func checkOnePicture(t *testing.T, s *engine.Scenario, read func(*engine.Scenari
 		if got, want := l.undrawnValues(l.newStage().Scene), l.undrawnValues(drawing); !slices.Equal(got, want) {
 			t.Errorf("%s does not draw %v", l.at, got)
 		}
-		if l.isOpeningHarm() {
+		if l.isOpeningHarm() || l.showsVersus() {
 			continue
 		}
 		if earlier, ok := layouts[part.At.Setup]; ok && !slices.Equal(all, earlier) {

@@ -2,6 +2,7 @@ package storyview
 
 import (
 	"slices"
+	"strings"
 
 	"interleave/engine/analysis"
 	"interleave/engine/timeline"
@@ -9,9 +10,9 @@ import (
 )
 
 // timelines returns the run of the chapter so far, or both orders once the reader has seen one of
-// them. The opening failure has none, since it would tell the whole story.
+// them. The opening failure has none, since it would tell the whole story. Two stages need its room.
 func (l lessonChapter) timelines() []timeline.Drawing {
-	if l.Overview || l.isOpeningHarm() {
+	if l.Overview || l.isOpeningHarm() || l.showsVersus() {
 		return nil
 	}
 	if l.Move.Rival() != nil && !l.hasOpenQuestion() {
@@ -31,7 +32,20 @@ func (l lessonChapter) timelineOf(p walk.Part) (d timeline.Drawing, ok bool) {
 	if f == nil {
 		return d, false
 	}
-	return timeline.Drawing{Tracks: []timeline.Track{{Run: timeline.OfForecast(f)}}, Step: -1, Last: p.At.Step}, true
+	run := timeline.OfForecast(f)
+	if l.whole.IsExplicit && !l.hasNamedWindow() {
+		run = run.WithoutWindow()
+	}
+	return timeline.Drawing{Tracks: []timeline.Track{{Run: run}}, Step: -1, Last: p.At.Step}, true
+}
+
+// hasNamedWindow reports whether the lesson has spoken of the race window by now.
+func (l lessonChapter) hasNamedWindow() bool {
+	texts := []string{l.Before.Text, l.shownPart().Text}
+	for _, c := range l.version.Chapters[:l.index] {
+		texts = append(texts, c.Before.Text, c.Shown.Text)
+	}
+	return strings.Contains(spacedWords(strings.Join(texts, " ")), " race window ")
 }
 
 // orderTimelines draws the two orders in the sequence of their buttons. They keep only the lanes that

@@ -39,7 +39,7 @@ func (l lessonChapter) playbackRange() playback {
 	previous := l.Before
 	switch {
 	case l.isTurnDone():
-	case l.Summary:
+	case l.Summary || l.showsVersus():
 		return playback{to: end, isOptional: true}
 	case l.index == 0:
 		return none

@@ -1,0 +1,47 @@
+package storyview
+
+import (
+	"slices"
+
+	"interleave/engine/analysis"
+	"interleave/engine/scene"
+	"interleave/engine/stage"
+)
+
+// showsVersus reports whether the page draws two runs, one above the other.
+func (l lessonChapter) showsVersus() bool { return l.Versus != nil && (!l.Waits() || l.isTurnDone()) }
+
+// newOtherStage draws the lower run. During playback it is at the same step as the upper one.
+func (l lessonChapter) newOtherStage() *stage.Stage {
+	at := l.Versus.Other.At
+	since := at.Step
+	if l.at.Way && l.at.Step <= at.Step {
+		at, since = at.At(l.at.Step), max(l.playbackRange().from, l.at.Step-1)
+	}
+	st := stage.New(at.Scenario, analysis.ReplayWith(l.Replays.Replay, at).Trace, at.Step, since)
+	stage.NewAnnotator(analysis.NewPageAccount(l.Replays.Known(), at)).Annotate(st, at.Step)
+	return st.Cut(l.onlyComparedPlaces)
+}
+
+// onlyComparedPlaces returns the scene with the nodes and places whose cells the chapter shows in the end.
+func (l lessonChapter) onlyComparedPlaces(drawing scene.Scene) scene.Scene {
+	told, _ := l.Shown.Told()
+	isTold := func(key string) bool { return slices.Contains(told, key) }
+	nodes, pic := map[string]bool{}, picture{places: map[string]bool{}}
+	for _, n := range slices.Concat(finalScene(l.Shown).Nodes, finalScene(l.Versus.Other).Nodes) {
+		for _, p := range n.Places {
+			if isDrawn(l.Shown, n, p) && slices.ContainsFunc(p.AllCells(), isTold) {
+				nodes[n.Key], pic.places[p.ID()] = true, true
+			}
+		}
+	}
+	drawing.Nodes = slices.DeleteFunc(slices.Clone(drawing.Nodes), func(n scene.Node) bool { return !nodes[n.Key] })
+	return pic.cut(drawing)
+}
+
+// versusOptions returns the options for one of the two stages. Its label names the version, so it has no switches.
+func (l lessonChapter) versusOptions(st *stage.Stage, id, label string) stage.Options {
+	o := l.stageOptions(st, id)
+	o.Label, o.Head, o.Foot = label, nil, nil
+	return o
+}

@@ -116,7 +116,7 @@ func TestChaptersInSight(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOff)
 	for _, chapter := range []string{
-		"16810/walk/d3-claims?answer=7c72", "16810/walk/hole-copied", "16810/walk/which-peer?answer=rival",
+		"16810/walk/d3-raises?answer=shown", "16810/walk/hole-copied", "16810/walk/first-peer?answer=rival",
 		"16810/walk/patch", "17579/walk/patch?answer=shown", "16832/walk/om1-misses-writes?answer=shown",
 	} {
 		tb.open(base + "/s/hdds-" + chapter)
@@ -136,13 +136,13 @@ func TestWordsPoint(t *testing.T) {
 	premise := tb.text(".says")
 	tb.click(".says [data-names-node=om2]")
 	tb.wait(".is-mentioned[data-node=om2]")
-	want(t, "whether another node is marked", tb.exists(".is-mentioned:not([data-node=om2])"), false)
+	want(t, "whether another node is marked", tb.exists(".is-mentioned:not([data-node=om2], [data-node=om2] *)"), false)
 
 	tb.click("#move")
 	tb.wait("#outcome")
 	want(t, "the premise", tb.text("#premise"), premise)
 	tb.click("#premise [data-names-place=table-cache]")
-	tb.wait(".is-mentioned[data-column=table-cache]")
+	tb.wait(".is-mentioned[data-place=table-cache]")
 	tb.click("#chapter")
 	tb.wait("#view:not(:has(.is-mentioned))")
 }

@@ -1,0 +1,33 @@
+//go:build browser
+
+package e2e_test
+
+import "testing"
+
+// TestChosenWordsMarkCells points at the two kinds of BCSID, whose confusion is the bug.
+func TestChosenWordsMarkCells(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	openLive(tb, common(t)+"/s/hdds-16810/walk/d3-raises")
+	for _, cell := range []string{"d2/block/b1", "d3/container/bcsid"} {
+		tb.click(`.says [data-names-cells="` + cell + `"]`)
+		tb.wait(`.is-mentioned[data-shows="` + cell + `"]`)
+		want(t, "the visibly marked cells", eval[int](tb, `[...document.querySelectorAll(".thing.is-mentioned")]
+			.filter(e => e.clientHeight > 1 && getComputedStyle(e).outlineStyle === "solid").length`), 1)
+	}
+}
+
+// TestClassReturnsFromStrips moves an event of a chapter, and leads the students back to that chapter.
+func TestClassReturnsFromStrips(t *testing.T) {
+	t.Parallel()
+	const chapter = "/s/hdds-16810/walk/summary"
+	teacher, room := startClass(t, common(t)+chapter)
+	student := newTab(t, scriptOn)
+	openLive(student, room)
+	teacher.click("#to-strips")
+	teacher.click(`[data-moment]:not([href*="i=2"])`)
+	teacher.wait(`html[data-at*="i="]:not([data-at*="i=2"])`)
+	student.wait("#view:not([data-chapter])")
+	teacher.click("#go-walk")
+	student.wait("#view[data-chapter=summary]")
+}

@@ -93,6 +93,7 @@ func readFourNotes(t *testing.T, tb *tab) {
 	for i, step := range []int{14, 15, 15} {
 		tb.click("#turn-next")
 		tb.wait(fmt.Sprintf(`#view[data-chapter="note-%d"][data-step="%d"]`, i+2, step))
+		want(t, "whether the credit, the legend or the formats are unfolded", tb.exists(":is(#credit, .telling .legend, .takes):not(details:not([open]) *)"), false)
 		switch i + 2 {
 		case 2:
 			want(t, "the places in front", strings.Join(tb.texts(".column:has(.place.front) .caption>:first-child"), ", "), "Table cache")
@@ -138,6 +139,7 @@ func TestNotes(t *testing.T) {
 		reader.nextStep()
 	}
 	reader.wait(`html:not([data-playing]) #view[data-step="14"]`)
+	reader.click("#about-note summary")
 	reader.click("#edit-copy")
 	reader.wait("#my-notes:not([hidden]) #note-list li:nth-child(2) a[aria-current]")
 	want(t, "the notes of the copy", noteTitles(reader), fourTitles)
@@ -204,6 +206,7 @@ func TestNoDraftIsLost(t *testing.T) {
 	want(t, "whether it has the notes", strings.Contains(eval[string](tb, `document.getElementById("share-link").value`), "/walk/shared-notes?text="), true)
 
 	openLive(tb, base+sharedLink(t, "Theirs"))
+	tb.click("#about-note summary")
 	tb.click("#edit-copy")
 	tb.click("#copy-question[open] #copy-replace")
 	tb.wait("#my-notes:not([hidden]) #note-list li:nth-child(2)")
@@ -215,6 +218,7 @@ func TestNoDraftIsLost(t *testing.T) {
 	says(t, tb, "#note-shelf", "Theirs, 2 notes")
 
 	openLive(tb, base+sharedLink(t, "Added"))
+	tb.click("#about-note summary")
 	tb.click("#edit-copy")
 	tb.click("#copy-question[open] #copy-add")
 	tb.wait("#my-notes:not([hidden]) #note-list li:nth-child(3)")

@@ -137,20 +137,20 @@ func TestChapters(t *testing.T) {
 	}
 }
 
-// TestWorksheet checks that the glossary comes first, and the answers last. The speaker's notes
+// TestWorksheet checks that it has only the questions, and the answers last. The speaker's notes
 // have the answer beside the question, and the moves.
 func TestWorksheet(t *testing.T) {
 	const why = "It takes the marker for a snapshot."
 	h := lessonSite(t)
 	sheet, answers, _ := strings.Cut(body(t, get(h, "/s/hdds-17458/walk")), `id="solutions"`)
-	if n := strings.Count(sheet, "data-stage="); n != 5 {
-		t.Errorf("5 chapters have %d stages", n)
+	if n := strings.Count(sheet, "data-stage="); n != 1 || strings.Contains(answers, "data-stage=") {
+		t.Errorf("one question has %d stages, or its answer has one", n)
 	}
 	sheet, answers = text(sheet), text(answers)
 	if strings.Contains(sheet, why) || !strings.Contains(answers, why) || !strings.Contains(answers, "B: CONTAINS_SNAPSHOT") {
 		t.Errorf("the worksheet has its answers in another place than the end:\n%s\nand then\n%s", sheet, answers)
 	}
-	if !regexp.MustCompile(`Terms.*Delete marker.*1 · The harm.*What does om2 return\?.*om2 is patched\. ?Now om2 waits`).MatchString(sheet) {
+	if !regexp.MustCompile(`4 · om2 has not flushed.*Next: om2.*What does om2 return\?.*Terms.*Delete marker`).MatchString(sheet) {
 		t.Errorf("the worksheet lacks the glossary, the question or the move:\n%s", sheet)
 	}
 	notes := text(body(t, get(h, "/s/hdds-17458/notes")))

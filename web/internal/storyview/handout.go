@@ -43,6 +43,15 @@ func (h Handout) printedChapters() (all []lessonChapter) {
 	return all
 }
 
+// worksheetChapters returns the main chapters that ask a question, or all if none does.
+func (h Handout) worksheetChapters() []lessonChapter {
+	all := h.printedChapters()
+	if !slices.ContainsFunc(all, lessonChapter.Asks) {
+		return all
+	}
+	return slices.DeleteFunc(all, func(l lessonChapter) bool { return !l.Asks() })
+}
+
 // speakingMinutes returns the time that a speaker needs for the chapter.
 func (l lessonChapter) speakingMinutes() int {
 	switch {
@@ -68,9 +77,9 @@ func (h Handout) totalMinutes() int {
 	return n
 }
 
-// glossaryTerms returns the words of the glossary that the chapters use, each once.
+// glossaryTerms returns the words of the glossary that the worksheet uses, each once.
 func (h Handout) glossaryTerms() (all []engine.Term) {
-	for _, l := range h.printedChapters() {
+	for _, l := range h.worksheetChapters() {
 		for _, t := range l.glossaryTerms() {
 			if !slices.Contains(all, t) {
 				all = append(all, t)

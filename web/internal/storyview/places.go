@@ -19,11 +19,11 @@ type picture struct {
 	actors map[string]bool // the nodes of the reader's moves, which stay even without places
 }
 
-// picture returns that of the main chapters with as many servers as this one. The opening and a
-// printed chapter have their own. So have the maintainers' chapters of one setup,
+// picture returns that of the main chapters with as many servers as this one. The opening
+// has its own. So have the maintainers' chapters of one setup,
 // unless the main part has that setup and their places.
 func (l lessonChapter) picture() picture {
-	if l.isOpeningHarm() || l.isPrinted {
+	if l.isOpeningHarm() {
 		return pictureOf(l.Chapter)
 	}
 	main, rest := l.whole.Chapters[:l.whole.Main()], l.whole.Chapters[l.whole.Main():]

@@ -1,7 +1,7 @@
 // Presenting: the state alone, large enough for the last row, and the keys of a remote control.
 // A second window of this browser has the whole page, and follows.
 import { showPanel } from "./details.js";
-import { fit, refit } from "./fit.js";
+import { fit } from "./fit.js";
 import { recall, remember, root, view } from "./page.js";
 
 const key = "viz.present", notes = "viz-notes";
@@ -52,8 +52,8 @@ function closePanel() {
 }
 addEventListener("change", fit);
 addEventListener("toggle", fit, true);
-addEventListener("resize", refit);
-document.fonts.ready.then(refit);
+addEventListener("resize", fit);
+document.fonts.ready.then(fit);
 
 // presented tells the other windows what is shown.
 export function presented() {

@@ -105,8 +105,10 @@ func TestClassStaysTogether(t *testing.T) {
 	c.part("the_next_lesson", func(t *testing.T) {
 		teacher.click("[popovertarget=course]")
 		axe(t, teacher)
-		teacher.click("#course li:nth-child(3) a")
-		everybody(`#view[data-chapter="lacks-a-key"]`)
+		teacher.click("#course li:nth-child(1) a")
+		everybody(".overview")
+		teacher.click(".map-pin#hdds-16810")
+		everybody(`#view[data-chapter][data-run^="/s/hdds-16810"]`)
 		goTo("summary")
 		teacher.click(`.more-ways a[href*="/walk/"]`)
 		everybody(`#view[data-chapter="side-by-side"]`)
@@ -154,5 +156,42 @@ func (c *class) goOnToOwnNotes(base string) {
 		teacher.click("[popovertarget=course]")
 		teacher.click("#course-drafts button")
 		awaitText(follower, "#chapter", "Mine")
+	})
+}
+
+// eachScreen opens the first chapter of a pinned lesson, and calls check for it and after each click
+// on Next, until the summary.
+func eachScreen(t *testing.T, tb *tab, id string, check func()) {
+	t.Helper()
+	tb.open(common(t) + "/lessons")
+	openLive(tb, common(t)+tb.attr("#"+id, "href"))
+	for !tb.exists(".sums-up") {
+		check()
+		before := tb.attr("#turn-next", "href")
+		tb.click("#turn-next")
+		tb.wait(`#view:not([data-way]) .forth:not([href="` + before + `"])`)
+	}
+}
+
+// TestLessonOnAPhone checks that an outlined place follows the text, and that an answered question
+// stays in sight.
+func TestLessonOnAPhone(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	tb.size(390, 664)
+	const topOfOutlines = `Math.min(...[...document.querySelectorAll(".mid .front")].filter((e) => e.offsetWidth).map((e) => e.getBoundingClientRect().top))`
+	wasAsked := false
+	eachScreen(t, tb, "hdds-17579", func() {
+		if wasAsked {
+			wantInSight(t, tb, "#answered-question")
+		}
+		wasAsked = tb.exists("#ask, #orders")
+		if tb.exists(".mid .front") {
+			const captions = 120 // pixels
+			textEnd := eval[float64](tb, `Math.max(...[...document.querySelectorAll(".telling > :not(.afterword)")].map((e) => e.getBoundingClientRect().bottom))`)
+			if gap := eval[float64](tb, topOfOutlines) - textEnd; gap > captions {
+				t.Errorf("%s: the first outline is %.0f px below the text", tb.location(), gap)
+			}
+		}
 	})
 }

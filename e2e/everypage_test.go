@@ -25,6 +25,7 @@ var everyPage = []struct{ name, path string }{
 	{"about", "/s/hdds-17458/about"},
 	{"chapter", "/s/hdds-17458/walk/om2-asked"},
 	{"handout", "/s/hdds-17458/walk"},
+	{"lessons", "/lessons"},
 	{"help", "/help"},
 	{"import", "/import"},
 	{"match", "/s/hdds-17458/match"},
@@ -36,7 +37,7 @@ var everyPage = []struct{ name, path string }{
 // These are pages of everyPage, one of each kind: kinds that differ on a phone, and kinds that have
 // other colours.
 var (
-	onPhones = []string{"home", "broken", "pair", "check", "about", "chapter"}
+	onPhones = []string{"home", "broken", "pair", "check", "about", "chapter", "lessons"}
 	atNight  = append(onPhones, "missed", "handout", "help", "import", "match", "why", "nowhere")
 )
 

@@ -24,3 +24,29 @@ func TestPresentedChapterIsLarge(t *testing.T) {
 	openLive(tb, common(t)+"/s/hdds-17458/walk/tidies-up") // its text speaks of the timeline
 	wantInSight(t, tb, ".story-line")
 }
+
+// TestPresentKeepsItsArrangement checks that the text and the log stay where they are, under one title.
+func TestPresentKeepsItsArrangement(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	tb.size(1280, 720)
+	first := map[string]string{}
+	wantUnmoved := func(selector string) {
+		box := eval[string](tb, `JSON.stringify(document.querySelector(`+quote(selector)+`).getBoundingClientRect(), ["x", "y", "width"])`)
+		if first[selector] == "" {
+			first[selector] = box
+		}
+		want(t, selector+" in "+tb.location(), box, first[selector])
+	}
+	eachScreen(t, tb, "hdds-17458", func() {
+		if !tb.exists("html[data-present]") {
+			tb.press("f")
+		}
+		wantUnmoved(".telling")
+		wantInSight(t, tb, ".chapter-title", ".says", ".mid .stage")
+		want(t, "the clip of the second title", eval[string](tb, `getComputedStyle(document.getElementById("chapter")).clipPath`), "inset(50%)")
+		if tb.exists(".mid:not(.opening) > .stage") {
+			wantUnmoved("[data-column=raft-log] .caption")
+		}
+	})
+}

@@ -104,7 +104,7 @@ export function morph(html, fills, passes) {
 function showAnswer(answer, focus) {
   const isAboveDiagram = matchMedia("(max-width: 1099px)").matches;
   if (!isAboveDiagram) answer.scrollIntoView({ block: "nearest" });
-  find(".premise+.says")?.scrollIntoView({ block: isAboveDiagram ? "start" : "nearest" });
+  find(".premise+*")?.scrollIntoView({ block: isAboveDiagram ? "start" : "nearest" });
   (focus.matches(".your-move.switch") ? focus : answer).focus();
 }
 

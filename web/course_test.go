@@ -161,6 +161,41 @@ func solveTasks(t *testing.T, s *engine.Scenario, page string) string {
 	return body(t, get(reading(), at+"?h=n"))
 }
 
+// TestMapOfTheCourse checks that the course has the order of the reports, that the first five
+// lessons are pinned on both maps, and that each lesson leads to the list of all.
+func TestMapOfTheCourse(t *testing.T) {
+	var pinned []string
+	for i, l := range walk.Course(listed())[1:] {
+		sc, back := l.First.Scenario, "/lessons"
+		if sc.ID != listed()[i].ID {
+			t.Errorf("lesson %d is %s, want %s", l.Number, sc.ID, listed()[i].ID)
+		}
+		if l.Number <= 5 {
+			pinned, back = append(pinned, sc.ID+" "+l.First.String()), back+"#"+sc.ID
+		}
+		if !strings.Contains(read(t, l.First.String()), `id="to-lessons" href="`+back+`"`) {
+			t.Errorf("%s does not lead to %s", l.First, back)
+		}
+		if !strings.Contains(read(t, "/lessons"), `class="item" href="`+l.First.String()+`"`) {
+			t.Errorf("the list lacks %s", l.First)
+		}
+	}
+	pin := regexp.MustCompile(`id="([^"]*)" class="map-pin" href="([^"]*)"`)
+	for _, target := range []string{"/lessons", "/s/hdds-16832/walk/primer-parts"} {
+		var got []string
+		for _, m := range pin.FindAllStringSubmatch(read(t, target), -1) {
+			got = append(got, m[1]+" "+m[2])
+		}
+		if !slices.Equal(got, pinned) {
+			t.Errorf("%s pins %q, want %q", target, got, pinned)
+		}
+	}
+	others := start(t, web.Config{Scenarios: listed()[5:]})
+	if strings.Contains(body(t, get(others, "/lessons")), `class="overview"`) {
+		t.Error("a course without pins has the map")
+	}
+}
+
 func TestPrimerPages(t *testing.T) {
 	h := reading()
 	for target, has := range map[string]string{

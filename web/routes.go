@@ -11,6 +11,7 @@ import (
 	"interleave/web/internal/notesview"
 	"interleave/web/internal/openview"
 	"interleave/web/internal/page"
+	"interleave/web/internal/places"
 	"interleave/web/internal/replays"
 	"interleave/web/internal/reportview"
 	"interleave/web/internal/roomview"
@@ -87,6 +88,7 @@ func (s *site) newRouter() *chi.Mux {
 	forms.Post("/import", s.imports.HandleImport)
 	r.Get("/files", s.imports.HandleServerInfo)
 	forms.Post("/files", s.imports.HandleUpload)
+	r.Get(places.LessonsPath, s.home.HandleLessons)
 	r.Get("/teach", s.home.HandleTeach)
 	r.Get("/help", s.help.HandleHelp)
 	r.Get(homeview.ReferencePath, s.help.HandleReference)

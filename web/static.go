@@ -15,6 +15,7 @@ import (
 	"interleave/engine/walk"
 	"interleave/web/internal/homeview"
 	"interleave/web/internal/page"
+	"interleave/web/internal/places"
 )
 
 // StaticFiles holds the files that a static host needs beside the engine. All keys are paths below
@@ -63,7 +64,7 @@ func RenderStaticTraces(ctx context.Context, c Config, opened []*engine.Scenario
 			return files, err
 		}
 	}
-	if err := s.addPages(ctx, &files, "/", "/help", homeview.ReferencePath); err != nil {
+	if err := s.addPages(ctx, &files, "/", places.LessonsPath, "/help", homeview.ReferencePath); err != nil {
 		return files, err
 	}
 	if err := s.addLinkedPages(ctx, &files); err != nil {

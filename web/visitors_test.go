@@ -56,7 +56,7 @@ func testHundredVisitors(t *testing.T) {
 func TestPagesSideBySide(t *testing.T) {
 	const report, broken = "/s/hdds-17458", "?k=15&p=report"
 	h := searching(t, web.Config{Scenarios: []*engine.Scenario{hdds17458.Scenario()}})
-	targets := []string{"/", "/teach", "/help", "/help/reference", "/import"}
+	targets := []string{"/", "/lessons", "/teach", "/help", "/help/reference", "/import"}
 	for _, page := range []string{
 		"", broken, "?k=15&w=patched&p=report", "?q=om1.bucket.b-is-absent", "/why" + broken, "/shorten" + broken,
 		"/danger?k=13&p=report", "/embed" + broken, "/export" + broken + "&format=html", "/picture.png" + broken,

@@ -29,7 +29,7 @@ func TestNothingOfOzone(t *testing.T) {
 	t.Cleanup(func() { _ = site.Shutdown(t.Context()) })
 	pages := map[string][]string{
 		"/":      {"bugs of etcd", "Bugs of Some system"},
-		"/teach": nil, "/import": nil, "/no-such-page": nil, "/open?link=nonsense": nil,
+		"/lessons": nil, "/teach": nil, "/import": nil, "/no-such-page": nil, "/open?link=nonsense": nil,
 		"/help":                      {"Terms of etcd", "Consistent index"},
 		"/help/reference":            {`write "go run ."`},
 		"/s/etcd-13766?k=9&p=report": {"In etcd", "backend.run", "go run . step etcd-13766", "a member skips all entries up to it", "on an etcd cluster"},

@@ -13,7 +13,7 @@ import (
 	"interleave/web/internal/httpx"
 )
 
-// Handler serves the start page and the page that begins a class.
+// Handler serves the start page, the list of lessons and the page that begins a class.
 type Handler struct {
 	*httpx.Env
 	drawings func() drawings
@@ -33,6 +33,11 @@ func (h *Handler) HandleHome(w http.ResponseWriter, r *http.Request) {
 	f := h.Frame(pageTitle(sections), "pages.css")
 	f.Here = h.PrintedURL(r, h.Path("/"))
 	h.Render(w, r, http.StatusOK, h.startPage(f, sections))
+}
+
+// HandleLessons responds with the list of lessons.
+func (h *Handler) HandleLessons(w http.ResponseWriter, r *http.Request) {
+	h.Render(w, r, http.StatusOK, h.lessonsPage(h.Frame("Lessons · Interleave", "pages.css")))
 }
 
 // HandleTeach responds with the page that begins a class.

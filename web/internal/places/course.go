@@ -5,6 +5,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/walk"
+	"interleave/web/internal/page"
 )
 
 // BugChallenge returns the challenge with which a lesson ends: its task, or else the first in which
@@ -53,4 +54,36 @@ func NextBug(p *Places, s *engine.Scenario) string {
 		}
 	}
 	return ""
+}
+
+// LessonsPath is the route of the list of lessons.
+const LessonsPath = "/lessons"
+
+// pinnedParts says in which part of Ozone the bug of a report happens.
+var pinnedParts = map[string]string{
+	"hdds-17458": page.OzoneManagers,
+	"hdds-17579": page.OzoneManagers,
+	"hdds-16832": page.OzoneManagers,
+	"hdds-16804": page.Datanodes,
+	"hdds-16810": page.Datanodes,
+}
+
+// MapPins returns the lessons of the course that are on the map of Ozone, in their order.
+func MapPins(p *Places) (pins []page.MapPin) {
+	for _, l := range p.course {
+		sc := l.First.Scenario
+		if part, ok := pinnedParts[sc.ID]; ok && !l.IsPrimer {
+			link := page.NavLink{Label: sc.Title, Href: p.Path(l.First.String())}
+			pins = append(pins, page.MapPin{NavLink: link, ID: sc.ID, Part: part, Number: l.Number})
+		}
+	}
+	return pins
+}
+
+// LessonsLink returns the link from a lesson to the list of all, with its pin marked if it has one.
+func LessonsLink(p *Places, l walk.Lesson) page.NavLink {
+	if id := l.First.Scenario.ID; pinnedParts[id] != "" && !l.IsPrimer {
+		return page.NavLink{Label: "Map of Ozone and all lessons", Href: p.Path(LessonsPath) + "#" + id}
+	}
+	return page.NavLink{Label: "All lessons", Href: p.Path(LessonsPath)}
 }

@@ -3,6 +3,8 @@ package storyview
 import (
 	"slices"
 
+	"github.com/a-h/templ"
+
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/systems"
@@ -21,6 +23,17 @@ const primerLabel = "Primer"
 // built at run time.
 func (l lessonChapter) courseIndex() int {
 	return slices.IndexFunc(l.Course, func(c walk.Lesson) bool { return c.First.Scenario == l.at.Scenario && c.Title == l.whole.Title })
+}
+
+// ozoneMap renders the parts of Ozone with the lessons of the course.
+func (v View) ozoneMap() templ.Component { return page.OzoneMap(places.MapPins(v.Places)) }
+
+// courseLink returns the link to the list of lessons, or to the start page if this is none of them.
+func (l lessonChapter) courseLink() page.NavLink {
+	if i := l.courseIndex(); i >= 0 {
+		return places.LessonsLink(l.Places, l.Course[i])
+	}
+	return page.NavLink{Label: "All reports", Href: l.Places.Path("/")}
 }
 
 // nextLesson returns the lesson that follows this one, if there is one.
@@ -79,7 +92,7 @@ func (l lessonChapter) exitLinks() []page.NavLink {
 	if next, hasNext := l.nextLesson(); hasNext && l.linkAfterLastChapter().Href != l.addressURL(next.First) {
 		ways = append(ways, page.NavLink{Label: "Skip to the next lesson", Href: l.addressURL(next.First)})
 	}
-	return append(ways, page.NavLink{Label: "All reports", Href: l.Places.Path("/")})
+	return append(ways, l.courseLink())
 }
 
 // handoutURLs returns the addresses of the worksheet and the speaker's notes of a walkthrough.

@@ -107,7 +107,7 @@ func (l lessonChapter) actingComponent() string {
 // the mentioned values that have no place. id is the prefix of its element IDs.
 func (l lessonChapter) renderStage(st *stage.Stage, id string) templ.Component {
 	if l.Overview {
-		return ozoneOverview()
+		return l.ozoneMap()
 	}
 	if l.showsVersus() {
 		return templ.Join(l.versusStages(st, id), labelledValueList(l.undrawnValues(st.Scene)))

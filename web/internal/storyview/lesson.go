@@ -150,6 +150,17 @@ func (l lessonChapter) premiseHTML() string {
 	return l.renderNarration(l.First().Text, l.First())
 }
 
+// answeredQuestionHTML returns the chapter's question once the reader has answered it, or else "".
+func (l lessonChapter) answeredQuestionHTML() string {
+	switch {
+	case l.isTurnDone() && l.Ask != nil:
+		return l.renderInline(l.Ask.Text, l.Before)
+	case l.showsOrderResult():
+		return "Which order fails?"
+	}
+	return ""
+}
+
 // waitsForReader reports whether the reader can answer or move now: the turn is pending, and no
 // steps are playing.
 func (l lessonChapter) waitsForReader() bool { return l.isTurnPending() && !l.at.Way }
@@ -273,9 +284,9 @@ func (l lessonChapter) menuLinks() []page.NavLink {
 	href, _ := l.handoutURLs(l.at, l.whole)
 	worksheet := page.NavLink{Label: "Worksheet to print", Href: href}
 	if other := l.otherVersionLink(); other.Href != "" {
-		return []page.NavLink{other, worksheet}
+		return []page.NavLink{other, l.courseLink(), worksheet}
 	}
-	return []page.NavLink{worksheet}
+	return []page.NavLink{l.courseLink(), worksheet}
 }
 
 // hasOpenQuestion reports whether the chapter asks something that the page has not answered yet.

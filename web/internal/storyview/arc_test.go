@@ -122,6 +122,26 @@ func TestArcComparedValues(t *testing.T) {
 	})
 }
 
+// eachPointingLesson checks the lessons with an arc, the primer, and the lessons after the five tickets.
+func eachPointingLesson(t *testing.T, check func(t *testing.T, s *engine.Scenario, whole *walk.Walk)) {
+	eachArc(t, check)
+	for _, l := range walk.Course(reports) {
+		read := walk.Read
+		if l.IsPrimer {
+			read = walk.ReadPrimer
+		} else if l.Number <= 5 {
+			continue
+		}
+		t.Run(l.First.Name, func(t *testing.T) {
+			whole, err := read(l.First.Scenario)
+			if err != nil {
+				t.Fatal(err)
+			}
+			check(t, l.First.Scenario, whole)
+		})
+	}
+}
+
 func stageHTML(t *testing.T, l lessonChapter) string {
 	t.Helper()
 	var html strings.Builder
@@ -133,7 +153,7 @@ func stageHTML(t *testing.T, l lessonChapter) string {
 
 func TestArcOutlinesAtMostTwo(t *testing.T) {
 	outline := regexp.MustCompile(`class="place [^"]*\bfront\b`)
-	eachArc(t, func(t *testing.T, s *engine.Scenario, whole *walk.Walk) {
+	eachPointingLesson(t, func(t *testing.T, s *engine.Scenario, whole *walk.Walk) {
 		total := 0
 		for _, l := range chaptersOf(t, s, whole) {
 			n := len(outline.FindAllString(stageHTML(t, l), -1))
@@ -150,7 +170,7 @@ func TestArcOutlinesAtMostTwo(t *testing.T) {
 // TestArcWordsHaveTargets checks that the stage draws all that the text beside it points at.
 func TestArcWordsHaveTargets(t *testing.T) {
 	pointer := regexp.MustCompile(`data-names-(\w+)="([^"]*)"`)
-	eachArc(t, func(t *testing.T, s *engine.Scenario, whole *walk.Walk) {
+	eachPointingLesson(t, func(t *testing.T, s *engine.Scenario, whole *walk.Walk) {
 		total := 0
 		for _, l := range chaptersOf(t, s, whole) {
 			html := stageHTML(t, l)

@@ -9,6 +9,10 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
+
+	"interleave/engine"
+	"interleave/engine/walk"
+	"interleave/scenarios"
 )
 
 // TestOrders takes the harmless order and takes it back, with a script and without.
@@ -159,12 +163,12 @@ func (c *class) goOnToOwnNotes(base string) {
 	})
 }
 
-// eachScreen opens the first chapter of a pinned lesson, and calls check for it and after each click
+// eachScreen opens the first chapter of a lesson, and calls check for it and after each click
 // on Next, until the summary.
 func eachScreen(t *testing.T, tb *tab, id string, check func()) {
 	t.Helper()
-	tb.open(common(t) + "/lessons")
-	openLive(tb, common(t)+tb.attr("#"+id, "href"))
+	lesson := walk.Course([]*engine.Scenario{engine.Find(scenarios.All(), id)})[0]
+	openLive(tb, common(t)+lesson.First.String())
 	for !tb.exists(".sums-up") {
 		check()
 		before := tb.attr("#turn-next", "href")

@@ -46,7 +46,10 @@ func TestPresentKeepsItsArrangement(t *testing.T) {
 		wantInSight(t, tb, ".chapter-title", ".says", ".mid .stage")
 		want(t, "the clip of the second title", eval[string](tb, `getComputedStyle(document.getElementById("chapter")).clipPath`), "inset(50%)")
 		if tb.exists(".mid:not(.opening) > .stage") {
-			wantUnmoved("[data-column=raft-log] .caption")
+			wantInSight(t, tb, "[data-column=raft-log] .caption")
+			if !tb.exists(".strip") { // one setup adds a client above the table
+				wantUnmoved("[data-column=raft-log] .caption")
+			}
 		}
 	})
 }

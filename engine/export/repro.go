@@ -10,6 +10,7 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/anchor"
 	"interleave/engine/compare"
+	"interleave/engine/sentences"
 	"interleave/engine/systems"
 )
 
@@ -34,7 +35,7 @@ func formatTestPlan(r *replayedRun) string {
 	b.WriteString("\n")
 	width := len(fmt.Sprint(end))
 	for n := 1; n <= end; n++ {
-		fmt.Fprintf(&b, "%*d  %s\n%*s%s\n", width, n, stepSentence(r.Trace, n), width+2, "", h.describeTrigger(r.Trace.Event(n), r.at.Scenario.TitleOf(r.Trace.Event(n).Component), r.Trace.Steps[n].Happened()))
+		fmt.Fprintf(&b, "%*d  %s\n%*s%s\n", width, n, plannedSentence(r.Trace, n), width+2, "", h.describeTrigger(r.Trace.Event(n), r.at.Scenario.TitleOf(r.Trace.Event(n).Component), r.Trace.Steps[n].Happened()))
 		for _, line := range h.describeObservations(r.at.Scenario, r.Trace, n) {
 			fmt.Fprintf(&b, "%*sobserve %s\n", width+2, "", line)
 		}
@@ -194,4 +195,13 @@ func (r *replayedRun) formatAssertions(end int) string {
 		}
 	}
 	return b.String()
+}
+
+// plannedSentence is like stepSentence. For an event with a hook, it keeps the words of the system's code
+// where a page has plainer ones.
+func plannedSentence(t engine.Trace, n int) string {
+	if e := t.Event(n); e.Function != "" && e.Label != "" && t.Steps[n].Happened() {
+		return sentences.Escape(t.Words(n).Sentence)
+	}
+	return stepSentence(t, n)
 }

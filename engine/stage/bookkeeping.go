@@ -1,7 +1,6 @@
 package stage
 
 import (
-	"runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -23,12 +22,12 @@ type presetRun struct {
 	bookkeeping []string
 }
 
-// presetRuns caches a []*presetRun for each scenario, and does not keep that alive.
+// presetRuns caches a []*presetRun for the surveyScope of each scenario.
 var presetRuns sync.Map
 
 // loadPresetRuns returns the runs of a scenario's presets, the longest first.
 func loadPresetRuns(s *engine.Scenario) (runs []*presetRun) {
-	key := weak.Make(s)
+	key := surveyScope{scenario: weak.Make(s)}
 	if cached, ok := presetRuns.Load(key); ok {
 		return cached.([]*presetRun)
 	}
@@ -45,7 +44,7 @@ func loadPresetRuns(s *engine.Scenario) (runs []*presetRun) {
 	}
 	slices.SortStableFunc(runs, func(a, b *presetRun) int { return len(b.schedule) - len(a.schedule) })
 	presetRuns.Store(key, runs)
-	runtime.AddCleanup(s, presetRuns.Delete, any(key))
+	dropUnusedScopes(&presetRuns)
 	return runs
 }
 

@@ -40,15 +40,15 @@ func surveyOf(s *engine.Scenario, onlyPreset string) *survey {
 	scope := surveyScope{weak.Make(s), onlyPreset}
 	cached, isKnown := surveys.LoadOrStore(scope, sync.OnceValue(func() *survey { return newSurvey(s, onlyPreset) }))
 	if !isKnown {
-		dropUnusedSurveys()
+		dropUnusedScopes(&surveys)
 	}
 	return cached.(func() *survey)()
 }
 
-func dropUnusedSurveys() {
-	for key := range surveys.Range {
+func dropUnusedScopes(cache *sync.Map) {
+	for key := range cache.Range {
 		if key.(surveyScope).scenario.Value() == nil {
-			surveys.Delete(key)
+			cache.Delete(key)
 		}
 	}
 }

@@ -63,6 +63,9 @@ func wantedOnPage(t *testing.T, link string) (endings []string, outlook string) 
 	inTerminal, onPage := conclusionsOf(terminal), conclusionsOf(analysis.NewPageAccount(nil, terminal.At))
 	for i, c := range onPage {
 		endings = append(endings, strings.TrimSpace(string(c.sign)+" "+c.String()))
+		if c.WaitsFor != "" && c.sign == analysis.NoSign { // only pages excuse a wait for the end of a fault
+			continue
+		}
 		if c.MayStall = false; c != inTerminal[i] && c.Caveat != analysis.Stalls { // only pages tell of stalls
 			t.Errorf("%s has %#v on a page, and %#v in the terminal", link, c, inTerminal[i])
 		}

@@ -28,15 +28,16 @@ func TestNothingOfOzone(t *testing.T) {
 	site := web.New(p.withCommonServerConfig(web.Config{Log: slog.New(slog.DiscardHandler), Patience: 20}))
 	t.Cleanup(func() { _ = site.Shutdown(t.Context()) })
 	pages := map[string][]string{
-		"/":      {"bugs of etcd", "Bugs of Some system"},
+		"/":        {"bugs of etcd", "Bugs of Some system"},
 		"/lessons": nil, "/teach": nil, "/import": nil, "/no-such-page": nil, "/open?link=nonsense": nil,
-		"/help":                      {"Terms of etcd", "Consistent index"},
-		"/help/reference":            {`write "go run ."`},
-		"/s/etcd-13766?k=9&p=report": {"In etcd", "backend.run", "go run . step etcd-13766", "a member skips all entries up to it", "on an etcd cluster"},
-		"/s/etcd-13766/about":        {"https://github.com/etcd-io/etcd/issues/13766", "source of etcd", "backend.go#L400", "in etcd's pull request 14685"},
-		"/s/etcd-13766/walk/commit":  {"In the code: consistentIndex."},
-		"/s/etcd-13766/walk":         {"The write-ahead log"},
-		"/s/etcd-13766/check":        nil, "/s/etcd-13766/match": {"knows no log lines"},
+		"/help":                                {"Terms of etcd", "Consistent index"},
+		"/help/reference":                      {`write "go run ."`},
+		"/s/etcd-13766?k=9&p=report":           {"go run . step etcd-13766", "a member skips all entries up to it", "on an etcd cluster"},
+		"/s/etcd-13766?k=9&p=report&x=diagram": {"In etcd", "backend.run"},
+		"/s/etcd-13766/about":                  {"https://github.com/etcd-io/etcd/issues/13766", "source of etcd", "backend.go#L400", "in etcd's pull request 14685"},
+		"/s/etcd-13766/walk/commit":            {"In the code: consistentIndex."},
+		"/s/etcd-13766/walk":                   {"The write-ahead log"},
+		"/s/etcd-13766/check":                  nil, "/s/etcd-13766/match": {"knows no log lines"},
 		"/s/draft-0?p=report": {"a crash empties it"}, "/s/draft-0/about": nil, "/s/draft-0/check": nil,
 	}
 	for _, f := range export.Formats() {

@@ -93,7 +93,7 @@ func (m *movedEvent) caption() (result, caveat string) {
 	result = fmt.Sprintf("Moved from step %d to %d. %s.", r.addr.Step, m.Moment.Step, r.capitalize(m.stretchOf(m.Moment).Text))
 	var lost []string
 	r.tryModelCall(func() {
-		lost = reorder.LostKeyEvents(r.forecast.Trace, r.source.Predict(r.setup, m.Moment.Schedule).Trace)
+		lost = reorder.LostKeyEvents(r.forecast.Trace, m.result.account.Under(r.setup).Forecast.Trace)
 	})
 	if lost == nil {
 		return result, "The other events keep their order."

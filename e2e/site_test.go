@@ -155,8 +155,8 @@ func TestStaticSite(t *testing.T) {
 	t.Run("hangs", s.testHangs)
 	t.Run("notes", s.testNotes)
 	t.Run("first visit to a step of a chapter", func(t *testing.T) {
-		tb := newReader(t, s.base+"/s/hdds-17458/walk/2?k=0")
-		want(t, "step", tb.attr("#view", "data-step"), "0")
+		tb := newReader(t, s.base+"/s/hdds-17458/walk/5?k=4")
+		want(t, "step", tb.attr("#view", "data-step"), "4")
 	})
 }
 

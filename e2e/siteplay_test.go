@@ -52,7 +52,7 @@ func (s *staticSite) testFirstClicks(t *testing.T) {
 		tb.wait("#move")
 		want(t, "the state after going back", eval[string](tb, shownState), before)
 
-		tb.open(s.base + "/s/hdds-17458/walk/same-list")
+		tb.open(s.base + "/s/hdds-17458/walk/healthy")
 		tb.hurries = true
 		tb.click("#replay") // its steps need the engine
 		tb.wait(`html[data-waiting="press"]`)

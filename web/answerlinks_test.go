@@ -15,6 +15,8 @@ func TestAnswerLinks(t *testing.T) {
 		t.Fatal(err)
 	}
 	changed := map[string]bool{
+		"/s/hdds-17458/walk/same-list": true,
+
 		"/s/hdds-16810/walk/copies": true, "/s/hdds-16810/walk/who-first": true,
 		"/s/hdds-16810/walk/d2-repairs": true, "/s/hdds-16810/walk/scm-believes": true,
 		"/s/hdds-16832/walk/om3-stops": true, "/s/hdds-16810/walk/d3-claims": true,

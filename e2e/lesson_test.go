@@ -117,7 +117,7 @@ func TestChaptersInSight(t *testing.T) {
 	base, tb := common(t), newTab(t, scriptOff)
 	for _, chapter := range []string{
 		"16810/walk/d3-raises?answer=shown", "16810/walk/hole-copied", "16810/walk/first-peer?answer=rival",
-		"16810/walk/patch", "17579/walk/patch?answer=shown", "16832/walk/om1-misses-writes?answer=shown",
+		"16810/walk/patch", "17579/walk/retry", "16832/walk/om1-misses-writes?answer=shown",
 	} {
 		tb.open(base + "/s/hdds-" + chapter)
 		tb.wait(".story-line .key-event")

@@ -14,7 +14,7 @@ func TestMoveKeepsTheAnswer(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	i := slices.IndexFunc(w.Chapters, func(c walk.Chapter) bool { return c.Name == "client-asks" })
+	i := slices.IndexFunc(w.Chapters, func(c walk.Chapter) bool { return c.Name == "when-to-read" })
 	if got, want := w.Chapters[i].Move.Sentence, "client sends om2 a default read"; got != want {
 		t.Errorf("the button says %q, want %q", got, want)
 	}

@@ -12,7 +12,7 @@ func TestPictureStays(t *testing.T) {
 	tb.size(1366, 650)
 	for ticket, chapters := range map[string][]string{
 		"17458": {"same-list", "tidies-up", "om2-asked?answer=shown", "patch"},
-		"16832": {"om1-starts", "om2-leads?answer=shown", "download-fails", "patched-install"},
+		"16832": {"om1-starts", "om2-leads?answer=shown", "download-fails", "patch?answer=shown"},
 		"16804": {"order", "old-order", "nothing-left"},
 	} {
 		first := ""

@@ -18,6 +18,8 @@ func TestAnswerLinks(t *testing.T) {
 		"/s/hdds-17458/walk/same-list": true,
 
 		"/s/hdds-17579/walk/client-asks": true, "/s/hdds-17579/walk/patch": true,
+		"/s/hdds-16804/walk/old-order": true,
+
 		"/s/hdds-16810/walk/copies": true, "/s/hdds-16810/walk/who-first": true,
 		"/s/hdds-16810/walk/d2-repairs": true, "/s/hdds-16810/walk/scm-believes": true,
 		"/s/hdds-16832/walk/om3-stops": true, "/s/hdds-16810/walk/d3-claims": true,

@@ -26,6 +26,7 @@ var arcs = map[string]arc{
 	"hdds-17458": {mostChapters: 12, works: "healthy", decides: "om2-asked", moment: "report 15", chooses: "which-fix", alternative: "cache-over-db"},
 	"hdds-17579": {mostChapters: 12, works: "healthy", decides: "when-to-read", moment: "report 23", chooses: "patch", alternative: "callback-waits"},
 	"hdds-16832": {mostChapters: 13, works: "healthy", decides: "om2-leads", chooses: "which-fix", alternative: "null-check"},
+	"hdds-16804": {mostChapters: 11, works: "task", decides: "same-order", moment: "lesson 8", chooses: "which-fix", alternative: "no-term-check"},
 	"hdds-16810": {mostChapters: 11, works: "healthy", decides: "first-peer", chooses: "old-peer", alternative: "cap-never"},
 }
 
@@ -113,6 +114,7 @@ func TestArcComparedValues(t *testing.T) {
 		"hdds-17458": {{"which-fix", "om2/state", "UP", "TERMINATED"}, {"summary", "om2/answer/4", "CONTAINS_SNAPSHOT", "OK"}},
 		"hdds-17579": {{"patch", "client/answer/w2", "OMLeaderNotReadyException", "KEY_NOT_FOUND"}},
 		"hdds-16832": {{"which-fix", "a/applied", "9", "4"}, {"summary", "client/write/6", "pending", "OK"}},
+		"hdds-16804": {{"which-fix", "d1/running", "c1 reconcile t2", "c1 reconcile t1"}, {"summary", "d1/processed/c1", "0", "1"}},
 		"hdds-16810": {{"old-peer", "d3/container/bcsid", "4", "0"}, {"complete-peer", "d3/container/bcsid", "4", "0"}},
 	}
 	eachArc(t, func(t *testing.T, s *engine.Scenario, whole *walk.Walk) {

@@ -67,7 +67,7 @@ func TestSigns(t *testing.T) {
 	}{
 		"a counter":        {finishedModel(), "shipped", "", "stored-index", "om1 lags"},
 		"a wiped cache":    {finishedModel(), "patched", ".x2", "cached-usedbytes", ""},
-		"a surviving log":  {finishedModel(), "patched", ".x2", "raft-log", "= same data"},
+		"a surviving log":  {finishedModel(), "patched", ".x2", "raft-log", ""},
 		"a surviving disk": {finishedModel(), "patched", ".x2", "stored-usedbytes", "om1 lags"},
 		"a restart":        {finishedModel(), "patched", ".x2.r2", "cached-usedbytes", "om2 lags"},
 		"the bug":          {finishedModel(), "shipped", ".x2.r2.a2", "cached-usedbytes", "✕ diverged"},

@@ -49,8 +49,8 @@ func (p *program) stepCommand() *cobra.Command {
 		Example: stepExample,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			at, err := p.parseRunArgs(cmd, o, args)
-			if err == nil && isBrief {
-				err = p.checkBrief(at)
+			if err == nil && isBrief && at.Scenario.FromFile() {
+				err = errors.New("--brief tells the story of a report's run, and an opened file has none: leave it out")
 			}
 			if err != nil {
 				return err
@@ -61,20 +61,20 @@ func (p *program) stepCommand() *cobra.Command {
 			if !p.json && !isBrief {
 				r.liveness = findLivenessResult(at.Setup, search)
 			}
-			if isBrief {
+			if isBrief && !p.json {
 				p.printText(r.story(source))
 			} else {
 				p.printResult(r)
 			}
 			if failure := r.account.Failure(); failure != nil {
-				cmd.PrintErrln("viz: " + failure.Error()) // the properties alone decide the exit status
+				cmd.PrintErrln("viz: " + describeModelFailure(failure)) // the properties alone decide the exit status
 			}
 			first, violated := r.run.FirstViolation()
 			return exitErrorFor(violated && first.Step <= at.Step, false)
 		},
 	}
 	p.addRunFlags(cmd, &o)
-	cmd.Flags().BoolVar(&isBrief, "brief", false, "print only the story: the key events, the cause, the patch and both outcomes")
+	cmd.Flags().BoolVar(&isBrief, "brief", false, "print only the story: the key events, the cause, the patch and both outcomes.\nIt does not change --json")
 	return cmd
 }
 

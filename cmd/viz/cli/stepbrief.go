@@ -1,26 +1,13 @@
 package cli
 
 import (
-	"errors"
 	"fmt"
 
-	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/export"
 	"interleave/engine/sentences"
 	"interleave/engine/timeline"
 )
-
-// checkBrief returns why --brief does not apply to a run, or nil.
-func (p *program) checkBrief(at address.Address) error {
-	switch {
-	case p.json:
-		return errors.New("--brief prints text for people, and --json data for programs: leave one of them out")
-	case at.Scenario.FromFile():
-		return errors.New("--brief tells the story of a report's run, and an opened file has none: leave it out")
-	}
-	return nil
-}
 
 // story returns the run as its page tells it, and the link to that page.
 func (r stepResult) story(source analysis.Source) string {

@@ -33,7 +33,6 @@ func TestBriefTellsTheStory(t *testing.T) {
 
 func TestBriefRefusesWhatHasNoStory(t *testing.T) {
 	wantUsageErrors(t, map[string]string{
-		"step --brief --json hdds-17458":                                    "leave one of them out",
 		"step --brief ../../../engine/recorded/testdata/commit-shipped.out": "an opened file has none",
 	})
 }

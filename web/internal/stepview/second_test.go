@@ -72,9 +72,10 @@ func possible(t *testing.T, name string, v *stepview.Page, a, b engine.Trace) {
 			t.Errorf("%s: of %s one run alone is named: %v; it can happen in A: %v, in B: %v", name, code, e.Only != nil, inA[code], inB[code])
 		}
 	}
-	for _, c := range b.Choices(b.Len()) {
+	next, _ := b.PageNext(b.Len())
+	for _, c := range next {
 		at := slices.IndexFunc(v.Next, func(e stepview.Event) bool { return e.Event.Code == c.Event.Code })
-		if c.Reason == "" && at >= 0 && cmp.Or(v.Next[at].Second, &v.Next[at]).Words.Sentence != c.Words.Sentence {
+		if at >= 0 && cmp.Or(v.Next[at].Second, &v.Next[at]).Words.Sentence != c.Words.Sentence {
 			t.Errorf("%s: the second run does not offer %q", name, c.Words.Sentence)
 		}
 	}

@@ -2,7 +2,11 @@
 
 package e2e_test
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+)
 
 // TestChosenWordsMarkCells points at the two kinds of BCSID, whose confusion is the bug.
 func TestChosenWordsMarkCells(t *testing.T) {
@@ -30,4 +34,17 @@ func TestClassReturnsFromStrips(t *testing.T) {
 	student.wait("#view:not([data-chapter])")
 	teacher.click("#go-walk")
 	student.wait("#view[data-chapter=summary]")
+}
+
+// TestPhoneLeavesTwoRuns goes from a picture of two runs to one of a single run, which must stay stacked.
+func TestPhoneLeavesTwoRuns(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	tb.size(390, 844)
+	tb.motion(false)
+	openLive(tb, common(t)+"/s/hdds-17579/walk/summary")
+	tb.wait(".two-runs")
+	tb.press(kb.ArrowLeft)
+	tb.wait("#view[data-chapter=retry]")
+	want(t, "the layout of the table", eval[string](tb, `getComputedStyle(document.querySelector(".bands")).display`), "flex")
 }

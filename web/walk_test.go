@@ -192,3 +192,13 @@ func TestMistake(t *testing.T) {
 		t.Errorf("the start page answers %d", r.StatusCode)
 	}
 }
+
+// TestStripsOfALessonKeepTheAnswer checks that the story does not explain what the lesson is about to ask.
+func TestStripsOfALessonKeepTheAnswer(t *testing.T) {
+	for query, explains := range map[string]bool{"&i=15": true, "&t=summary": true, "&t=summary&i=15": false} {
+		page := body(t, get(reading(), "/s/hdds-17458?k=15&p=report"+query))
+		if !strings.Contains(page, `class="beats"`) || strings.Contains(page, `data-topic="patch"`) != explains {
+			t.Errorf("%s: want a story, which explains the patch: %v", query, explains)
+		}
+	}
+}

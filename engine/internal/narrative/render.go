@@ -19,6 +19,8 @@ type Controls struct {
 	OtherOrder templ.Component // follows the why
 	Onward     templ.Component // follows the outlook or the ending
 	Report     string          // the URL at which a limit of the patch is described
+
+	HidesExplanation bool // the reader is to find the cause and the fix
 }
 
 // story is a [Narrative] with everything in its place.
@@ -34,7 +36,10 @@ type story struct {
 // Render returns the story as HTML. It needs the style sheets story.css and code.css.
 func (n Narrative) Render(c Controls) templ.Component {
 	rows := n.rows()
-	s := story{Narrative: n, controls: c, lanes: n.lanes(rows), told: rows, explanation: n.explain()}
+	s := story{Narrative: n, controls: c, lanes: n.lanes(rows), told: rows}
+	if !c.HidesExplanation {
+		s.explanation = n.explain()
+	}
 	if next := slices.IndexFunc(rows, func(r row) bool { return r.step > max(n.Step, n.FailureStep()) }); next >= 0 && s.explanation != nil {
 		s.told, s.later = rows[:next], rows[next:]
 	}

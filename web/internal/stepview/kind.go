@@ -37,6 +37,7 @@ const (
 	withVariables                     // the variables of a file, as trees with filters
 	withSecondRun                     // another run, side by side
 	withWayToPair                     // a link back to both compared runs
+	withExercise                      // a lesson may send its reader here to find the cause
 
 	ofOpenPage = withFuture | withEffects | withPatch | withNotes
 
@@ -46,7 +47,7 @@ const (
 
 var featuresOf = [...]feature{
 	modelRun:     ofOpenPage | withAccount | withGuide | withOutlooks | withFaults | withStrips | withQuestions,
-	movedRun:     ofOpenPage | withAccount | withGuide | withFaults | withQuestions,
+	movedRun:     ofOpenPage | withAccount | withGuide | withFaults | withQuestions | withExercise,
 	modelSide:    ofOpenPage | withAccount | withGuide | withOutlooks | withWayToPair,
 	modelPair:    ofOpenPage | withAccount | withSecondRun,
 	challengeRun: withEffects | withAccount,

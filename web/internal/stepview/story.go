@@ -49,6 +49,7 @@ func (p *Page) controlsOfStory(r *Run) export.NarrativeControls {
 	if r.offers(withSecondRun) {
 		return c
 	}
+	c.HidesExplanation = r.addr.Left.Name != "" && r.offers(withExercise)
 	c.AllSteps = stepsToggle(r).render("quietlink")
 	c.Onward = onwardLinks(waysOnward(r))
 	if other := otherOrderButton(r, r.narrative().FailureStep()); other.link.IsSet() {

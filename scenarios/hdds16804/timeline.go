@@ -13,7 +13,7 @@ func (m *model) timeline() engine.Timeline[state] {
 	return engine.Timeline[state]{
 		Names:    map[string]string{"failover": "New leader", "heartbeat": "Learns new term", "send-old": "Old leader sends"},
 		KeyEvent: m.keyEvent, MessageLabel: messageLabel,
-		Window: "a task of an older term is still in flight",
+		Window: "a task of an older term still waits",
 		Nodes:  nodeArgs[:m.nodeCount],
 		InWindow: func(s *state, x int8) bool {
 			isOld := func(c datanode.Command) bool { return c.Term < s.term && !c.Has(datanode.Remembered) }

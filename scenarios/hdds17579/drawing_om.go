@@ -183,7 +183,8 @@ func (d omDrawing) drawQueues() []scene.Place {
 		}
 	}
 	isAnyPaused := slices.ContainsFunc(d.s.oms[:], func(o ozoneManager) bool { return o.flushPaused })
-	buffer.Hint = kit.Only(!isAnyPaused, "unflushed")
+	hasRoom := d.members.Has(1) // A single OM is drawn as a card, whose queues are narrow.
+	buffer.Hint = kit.Only(hasRoom && !isAnyPaused, "unflushed")
 	if o.flushPaused {
 		buffer.Hint = "paused"
 		for k := range buffer.Items {

@@ -74,8 +74,11 @@ func (l lessonChapter) withoutOmittedParts(drawing scene.Scene) scene.Scene {
 // in place.
 func withoutCauseFlags(drawing scene.Scene) scene.Scene {
 	for _, node := range drawing.Nodes {
-		for _, p := range node.Places {
+		for at, p := range node.Places {
 			for i, item := range p.Items {
+				if item.Flag == scene.Cause && slices.Contains(p.Heads, item.Sub) {
+					node.Places[at].Hint = "" // The stage draws it in this slot, where it explains the cause.
+				}
 				p.Items[i].Flag = item.Flag.If(item.Flag != scene.Cause)
 			}
 			for i, mark := range p.Marks {

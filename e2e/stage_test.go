@@ -88,6 +88,7 @@ func TestSlide(t *testing.T) {
 	for moves, places := range map[bool]string{true: "Double buffer", false: ""} {
 		tb.motion(moves)
 		openLive(tb, at(base, "k=0&p=report"))
+		eval[bool](tb, `document.getElementById("unfold").checked = true`)
 		eval[int](tb, watch)
 		tb.press(kb.ArrowRight)
 		tb.wait("#view[data-step='1']")

@@ -37,7 +37,7 @@ func TestOtherOrder(t *testing.T) {
 	tb.click("#patch-om2")
 	tb.unfold("why")
 	tb.click("#other-order")
-	tb.wait("#view[data-step='26']:not([data-pending]) .verdict:not(.bad)")
+	tb.wait("#view[data-step='25']:not([data-pending]) .verdict:not(.bad)")
 	tb.unfold("code")
 	tb.wait("#code .pseudocode [data-change=removed][data-ran]")
 	tb.click("#undo-move")

@@ -50,3 +50,11 @@ func TestLimitsAreListedAsBreaking(t *testing.T) {
 		}
 	}
 }
+
+// TestComparedRunWaitsInItsTail checks that a wait is no violation beside another run either.
+func TestComparedRunWaitsInItsTail(t *testing.T) {
+	page := text(body(t, get(reading(), "/s/hdds-17458?a=16&w=shipped-paused&p=limit-paused")))
+	if !strings.Contains(page, "Patched: none of 7 properties violated") {
+		t.Errorf("the page counts the wait as a violation: %s", page)
+	}
+}

@@ -22,6 +22,7 @@ func (h *Handler) newMovedPage(r *http.Request, source analysis.Source, meant re
 }
 
 // helpfulMoveAddress answers the command "move.STEP", in which the step is that of a failure.
+// No page offers it, but links of release 0.10 have it.
 func (h *Handler) helpfulMoveAddress(a address.Address, step string) (address.Address, error) {
 	if failure, _ := strconv.Atoi(step); kindOf(a).offers(withStrips) && failure > 0 {
 		run := h.newRun(h.Replays.Known(), a)

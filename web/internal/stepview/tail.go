@@ -12,7 +12,7 @@ func lastTailStep(f *analysis.Forecast) int { return min(f.Trace.Len(), address.
 // advanceIntoTail returns a new Run that is n steps into r's tail, or at its end if the tail is
 // shorter.
 func (r *Run) advanceIntoTail(n int) *Run {
-	later := r.replay(r.forecast.StepInto(r.addr, r.addr.Step+n), r.isSecond)
+	later := r.newRun(r.forecast.StepInto(r.addr, r.addr.Step+n), r.isSecond)
 	later.account, later.forecast = r.account, r.forecast
 	if later.addr.Step < r.addr.Step+n {
 		later.beforeStep, later.before = later.addr.Step, later.after // it has ended, so nothing has just changed

@@ -136,8 +136,10 @@ func (s sourceModule) buildAndRun(ctx context.Context, args []string, stdout io.
 // noInlineFlags turn off inlining in libraries and in the packages that read and draw, which makes the engine
 // smaller. Only searches need the speed.
 func noInlineFlags() (flags []string) {
-	patterns := []string{"github.com/yuin/...", "github.com/tidwall/...", ownModulePath + "/web/...", ownModulePath + "/store"}
-	for _, name := range strings.Fields("address analysis anchor export fix logs notes recorded spacetime stage timeline walk") {
+	patterns := []string{"github.com/yuin/...", "github.com/tidwall/...", "github.com/piglig/...", "github.com/klauspost/...", "github.com/a-h/...",
+		"net/http", "archive/...", "log/slog", ownModulePath + "/web/...", ownModulePath + "/store"}
+	for _, name := range strings.Fields(`address analysis anchor export fix internal/input internal/narrative internal/pseudocode
+		ledger logs match notes recorded runjson shorthand spacetime stage timeline walk wiki`) {
 		patterns = append(patterns, ownModulePath+"/engine/"+name)
 	}
 	for _, pattern := range patterns {

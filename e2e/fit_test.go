@@ -60,7 +60,7 @@ func TestStageFaultsSeesABorder(t *testing.T) {
 	tb.size(1366, 650)
 	tb.open(common(t) + "/s/hdds-16810?k=12&p=report")
 	want(t, "the faults before", eval[string](tb, stageFaults), "")
-	const plant = `document.querySelector(".stage .heads").style.translate = "0 1em", `
+	const plant = `document.querySelector(".stage .heads:not(.slot-groups)").style.translate = "0 1em", `
 	if faults := eval[string](tb, plant+stageFaults); !strings.Contains(faults, "a border crosses") {
 		t.Errorf("the faults are %q, want a border through a word", faults)
 	}

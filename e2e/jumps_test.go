@@ -13,9 +13,10 @@ import (
 )
 
 // boxes lists the position and the size of all that must stand still. A switch may lose its word.
+// A phone's dock scrolls to the node that acts next, so its boxes stand still within it.
 const boxes = `[...document.querySelectorAll(".stage .node, .stage .place, .stage .switch, .stage .event-slot, .stage .column-head, .time>.btn, #side-by-side")].map((e) => {
 	const r = e.getBoundingClientRect();
-	return [e.id || e.dataset.node || e.dataset.place || e.className, r.right, r.top, e.matches(".switch") || r.width, r.height].join(" ");
+	return [e.id || e.dataset.node || e.dataset.place || e.className, r.right + (e.closest(".dock")?.scrollLeft ?? 0), r.top, e.matches(".switch") || r.width, r.height].join(" ");
 })`
 
 // pressNext presses Next, and waits for the step without polling.

@@ -144,5 +144,5 @@ func TestPhonePointsToAChange(t *testing.T) {
 	tb.click("#go-forward")
 	awaitText(tb, "#offscreen", "Merkle tree")
 	tb.click("#offscreen")
-	wantInSight(t, tb, "[data-place=merkle-tree] .changed")
+	wantInSight(t, tb, "[data-place=merkle-tree] .changed", ".dock .planned")
 }

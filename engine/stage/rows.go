@@ -125,12 +125,17 @@ func (r *renderer) newShownBand(t *shownTable, columns []*column, isFirst bool) 
 		if r.isMinor(t.table, c) {
 			shown.class, t.minors = shown.class+" minor", t.minors+1
 		}
-		shown.class = joinClasses(shown.class, textIf(slices.Contains(t.folds, c), "folded"), textIf(c.ID() == t.failing || isFlagged && c.isCompared && c.isSingleValue(), "foremost"))
+		shown.class = joinClasses(shown.class, textIf(slices.Contains(t.folds, c), "folded"), textIf(c.ID() == t.failing || r.failsIn(c) || isFlagged && c.isCompared && c.isSingleValue(), "foremost"))
 		band.columns, left, labelLines = append(band.columns, shown), c, max(labelLines, c.labelLines())
 	}
 	band.class = joinClasses("rows", textIf(band.hasBoxes, "boxed"), textIf(band.wraps, "later"), numberClass(len(band.rows)),
 		textIf(slices.ContainsFunc(columns, (*column).hasSecondHeadLine), "headed"), []string{"", "marked", "marked twice"}[labelLines])
 	return band
+}
+
+// failsIn reports whether this run fails in a column, which need not be where the presets do.
+func (r *renderer) failsIn(c *column) bool {
+	return !r.isNarrated() && len(r.harmPlaces) > 0 && r.harmPlaces[0] == placeKey{r.firstNode, c.ID()}
 }
 
 // isMinor reports whether a phone shows a column only on request.

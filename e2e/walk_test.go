@@ -88,7 +88,7 @@ func takeTurn(t *testing.T, tb *tab, c walk.Chapter) {
 			} else {
 				tb.click("#flip-" + key)
 			}
-			tb.wait("#flip-" + key + ":not(.due)")
+			tb.wait("#flip-" + key + ":not(.due), .two-runs") // two runs have labels in place of switches
 		}
 	default:
 		choose("m", "#move")

@@ -105,7 +105,7 @@ function showAnswer(answer, focus) {
   const isAboveDiagram = matchMedia("(max-width: 1099px)").matches;
   if (!isAboveDiagram) answer.scrollIntoView({ block: "nearest" });
   find(".premise+*")?.scrollIntoView({ block: isAboveDiagram ? "start" : "nearest" });
-  (focus.matches(".your-move.switch") ? focus : answer).focus();
+  (focus.isConnected && focus.matches(".your-move.switch") ? focus : answer).focus();
 }
 
 /**

@@ -49,7 +49,11 @@ func TestMomentsEndAsTheirPages(t *testing.T) {
 			for _, stretch := range stretchMarkup.FindAllStringSubmatch(strips, -1) {
 				for _, link := range slices.Compact(captures(stretch[2], `href="([^"]*)"`)) {
 					tones[stretch[1]]++
-					if got := toneOfRun(read(t, attributeOf(read(t, link), "keep-move", "href"))); got != stretch[1] {
+					page := read(t, link)
+					if !strings.Contains(page, "can happen only here") { // That is the ordinary page already.
+						page = read(t, attributeOf(page, "keep-move", "href"))
+					}
+					if got := toneOfRun(page); got != stretch[1] {
 						t.Errorf("%s: the strip has the tone %q, and the page %q", link, stretch[1], got)
 					}
 				}

@@ -35,16 +35,15 @@ const fingerprintsFile = "scenarios/fingerprints.txt"
 
 // Verified is like [All], but sets VerdictsAreCurrent in each report whose model has the recorded
 // fingerprint, and removes the stored results of the others.
-func Verified() []*engine.Scenario { return verifyStored(modelSource{}, All()) }
+func Verified() []*engine.Scenario { return verifyStored(newMatcher(), All()) }
 
 func init() {
-	verdicts.MatchesFingerprint = func(s *engine.Scenario) bool { return newSourceTree(modelSource{}).matches(s) }
+	verdicts.MatchesFingerprint = func(s *engine.Scenario) bool { return newMatcher()(s) }
 }
 
-func verifyStored(source fs.FS, reports []*engine.Scenario) []*engine.Scenario {
-	tree := newSourceTree(source)
+func verifyStored(matches func(*engine.Scenario) bool, reports []*engine.Scenario) []*engine.Scenario {
 	for _, s := range reports {
-		s.VerdictsAreCurrent = tree.matches(s)
+		s.VerdictsAreCurrent = matches(s)
 		if !s.VerdictsAreCurrent {
 			s.Verdicts, s.ReportVerdicts, s.AbstractVerdicts = "", "", ""
 		}

@@ -183,7 +183,7 @@ func TestOnlyEditedRulesLoseStoredResults(t *testing.T) {
 		files[c.file] = &fstest.MapFile{Data: []byte(c.text)}
 		for id := range strings.FieldsSeq("a-1 b-2 unlisted-3") {
 			s := report(id)
-			verifyStored(files, []*engine.Scenario{s})
+			verifyStored(newSourceTree(files).matches, []*engine.Scenario{s})
 			isCurrent, kept := slices.Contains(c.current, id), s.Verdicts+s.ReportVerdicts+s.AbstractVerdicts
 			if s.VerdictsAreCurrent != isCurrent || isCurrent && kept != "xyz" || !isCurrent && kept != "" {
 				t.Errorf("after an edit of %s, %s is current: %v, and keeps %q", c.file, id, s.VerdictsAreCurrent, kept)

@@ -102,7 +102,7 @@ func checkSiteBase(base baseURL) error {
 // buildAndWriteSite compiles src to WebAssembly, writes the static site with it and the given traces
 // into dir, and prints a summary.
 func (p *program) buildAndWriteSite(cmd *cobra.Command, src sourceModule, dir string, traces []siteTrace) error {
-	wasm, loader, err := src.buildWasmEngine(cmd.Context())
+	wasm, loader, err := src.buildWasmEngine(cmd.Context(), p.scenarios)
 	if err != nil {
 		return err
 	}

@@ -16,6 +16,9 @@ import (
 	"runtime/debug"
 	"slices"
 	"strings"
+
+	"interleave/engine"
+	"interleave/engine/verdicts"
 )
 
 // sourceModule is a Go module with a program that calls Main.
@@ -136,10 +139,8 @@ func (s sourceModule) buildAndRun(ctx context.Context, args []string, stdout io.
 // noInlineFlags turn off inlining in libraries and in the packages that read and draw, which makes the engine
 // smaller. Only searches need the speed.
 func noInlineFlags() (flags []string) {
-	patterns := []string{"github.com/yuin/...", "github.com/tidwall/...", "github.com/piglig/...", "github.com/klauspost/...", "github.com/a-h/...",
-		"net/http", "archive/...", "log/slog", ownModulePath + "/web/...", ownModulePath + "/store"}
-	for _, name := range strings.Fields(`address analysis anchor export fix internal/input internal/narrative internal/pseudocode
-		ledger logs match notes recorded runjson shorthand spacetime stage timeline walk wiki`) {
+	patterns := []string{"github.com/yuin/...", "github.com/tidwall/...", ownModulePath + "/web/...", ownModulePath + "/store"}
+	for _, name := range strings.Fields("address analysis anchor export fix logs notes recorded spacetime stage timeline walk") {
 		patterns = append(patterns, ownModulePath+"/engine/"+name)
 	}
 	for _, pattern := range patterns {
@@ -148,9 +149,20 @@ func noInlineFlags() (flags []string) {
 	return flags
 }
 
+// linkerFlag strips the engine, and tells it which reports match their fingerprints, since it lacks their source.
+func linkerFlag(reports []*engine.Scenario) string {
+	var ids []string
+	for _, s := range reports {
+		if s.VerdictsAreCurrent && verdicts.MatchesFingerprint(s) {
+			ids = append(ids, s.ID)
+		}
+	}
+	return "-ldflags=-s -w -X " + ownModulePath + "/scenarios.matchingIDs=" + strings.Join(ids, ",")
+}
+
 // buildWasmEngine compiles the program to WebAssembly. It returns the gzipped binary, and Go's
 // wasm_exec.js, which loads it.
-func (s sourceModule) buildWasmEngine(ctx context.Context) (wasm, loader []byte, err error) {
+func (s sourceModule) buildWasmEngine(ctx context.Context, reports []*engine.Scenario) (wasm, loader []byte, err error) {
 	if loader, err = os.ReadFile(filepath.Join(s.goroot, "lib", "wasm", "wasm_exec.js")); err != nil {
 		return nil, nil, fmt.Errorf("this installation of Go lacks its WebAssembly loader: %w", err)
 	}
@@ -164,7 +176,7 @@ func (s sourceModule) buildWasmEngine(ctx context.Context) (wasm, loader []byte,
 	if err != nil {
 		return nil, nil, err
 	}
-	err = s.build(ctx, "js", "wasm", append(noInlineFlags(), "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-overlay", overlay), func(file string) error {
+	err = s.build(ctx, "js", "wasm", append(noInlineFlags(), "-trimpath", "-buildvcs=false", linkerFlag(reports), "-overlay", overlay), func(file string) error {
 		content, err := os.ReadFile(file)
 		wasm = compress(content)
 		return err

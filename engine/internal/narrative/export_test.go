@@ -21,3 +21,5 @@ func (n Narrative) Facts() (f Facts) {
 var LabelOf = labelOf
 
 var OpenGoal = Narrative.openGoal
+
+var Reproduction = Narrative.reproduction

@@ -40,17 +40,19 @@ func tell(source analysis.Source, at address.Address) narrative.Narrative {
 func TestExplanationBelongsToItsFailure(t *testing.T) {
 	for _, c := range []struct {
 		link, scope, names string
-		hasDiff, hasLimit  bool
+		hasDiff            bool
+		limit              string
 	}{
-		{"hdds-17458?k=15&p=report", "", "", true, false},
-		{"hdds-16832?p=limit-waiting", "both-versions", "Not this bug", false, true},
-		{"hdds-13086?p=patched", "only-patched", "", true, true},
-		{"hdds-17579?p=stuck", "only-patched", "", true, false},
-		{"hdds-16810?p=mixed", "lacks-patch", "d2", true, false},
-		{"hdds-17458?v=om1.wait&k=15&p=report", "lacks-patch", "om2", true, false},
+		{"hdds-17458?k=15&p=report", "", "", true, ""},
+		{"hdds-16832?p=limit-waiting", "both-versions", "Not this bug", false, "not in the ticket"},
+		{"hdds-16810?p=limit", "both-versions", "", false, "known limitation"},
+		{"hdds-13086?p=patched", "only-patched", "", true, "not in the ticket"},
+		{"hdds-17579?p=stuck", "only-patched", "", true, ""},
+		{"hdds-16810?p=mixed", "lacks-patch", "d2", true, ""},
+		{"hdds-17458?v=om1.wait&k=15&p=report", "lacks-patch", "om2", true, ""},
 	} {
 		got := tell(nil, parse(t, c.link)).Facts()
-		if got.Why == "" || got.Scope != c.scope || !strings.HasPrefix(got.ScopeText, c.names) || got.HasDiff != c.hasDiff || (got.Limit != "") != c.hasLimit {
+		if got.Why == "" || got.Scope != c.scope || !strings.HasPrefix(got.ScopeText, c.names) || got.HasDiff != c.hasDiff || got.Limit != c.limit {
 			t.Errorf("%s: got %+v, want %+v", c.link, got, c)
 		}
 	}

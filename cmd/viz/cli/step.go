@@ -55,6 +55,9 @@ func (p *program) stepCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			if isBrief && !p.json && at.Look.Run == "b" {
+				at = at.Alone(true) // the exit status belongs to the run that is told
+			}
 			search := newStepSearch(cmd.Context())
 			source := analysis.Rechecking(cmd.Context(), search)
 			r := newStepResultFrom(source, at, p.base.String())

@@ -11,7 +11,7 @@ import (
 
 // story returns the run as its page tells it, and the link to that page.
 func (r stepResult) story(source analysis.Source) string {
-	account := analysis.NewPageAccount(source, r.at.Alone(r.at.Look.Run == "b"))
+	account := analysis.NewPageAccount(source, r.at.Alone(false))
 	f, s := account.Forecast, r.at.Scenario
 	told := export.Narrative{Account: account, Guide: account.Guide(), Timeline: timeline.OfForecast(f), Step: min(r.at.Step+r.at.Tail, f.Trace.Len())}
 	_, preset, err := s.Preset(r.at.Preset)
@@ -19,5 +19,9 @@ func (r stepResult) story(source analysis.Source) string {
 	if !told.IsOwn && told.Step == f.Own && f.Marks.Harm < 0 {
 		told.Step = f.Trace.Len() // a terminal has no Next, and a fix shows only in the tail
 	}
-	return fmt.Sprintf("%s: %s (%s)\n%s\n%s\n", s.Issue, s.Title, sentences.SetupVersions(f.Setup), told.Text(), r.link)
+	text := told.Text()
+	if first, violated := r.run.FirstViolation(); violated && first.Step <= r.at.Step && told.FailureStep() < 0 {
+		text += fmt.Sprintf("The exit status is 1 because step %d violates the property %q.\n", first.Step, first.Title)
+	}
+	return fmt.Sprintf("%s: %s (%s)\n%s\n%s\n", s.Issue, s.Title, sentences.SetupVersions(f.Setup), text, r.link)
 }

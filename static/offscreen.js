@@ -57,7 +57,8 @@ export function pointToChanges() {
   const isInSight = boxes.some((box) => box.height && box.top >= top - 2 && box.bottom <= bottom + 2);
   const hasLeftDiagram = board.getBoundingClientRect().bottom < (top + bottom) / 2 || bottom < top + 100;
   if (!values.length || isInSight || hasLeftDiagram) return pointer.remove();
-  pointer.textContent = `${boxes[0].height && boxes[0].top < top ? "↑" : "↓"} ${describe(values[0])}`;
+  const arrow = boxes[0].top < top ? "↑" : "↓";
+  pointer.textContent = `${boxes[0].height ? arrow : "Show"} ${describe(values[0])}`;
   pointer.onclick = () => reveal(values[0]);
   pointer.style.bottom = `${innerHeight - bottom}px`;
   pointer.style.right = `${innerWidth - board.getBoundingClientRect().right}px`;

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"unicode"
 	"weak"
 
 	"interleave/engine"
@@ -75,7 +76,7 @@ func findBookkeeping(at address.Address) []string {
 }
 
 func findUnusedColumns(s *engine.Scenario, presets []string) (unused []string) {
-	refs, seen := references{places: map[string]bool{}}, map[engine.Setup]bool{}
+	refs, seen := references{places: map[string]bool{}, premise: strings.FieldsFunc(s.Premise, isSeparator)}, map[engine.Setup]bool{}
 	for _, name := range presets {
 		setup, schedule, _ := s.Preset(name)
 		own := analysis.NewAccount(analysis.Replaying(), address.Of(s, setup, schedule))
@@ -106,13 +107,16 @@ func findUnusedColumns(s *engine.Scenario, presets []string) (unused []string) {
 	return unused
 }
 
-// references collects what the failures, causes, captions and patches of some runs refer to.
+// references collects what the premise, failures, causes, captions and patches of some runs refer to.
 type references struct {
 	pipelines   [][]*column // all columns; those that arrows join fold only together
 	places      map[string]bool
 	texts       []string // captions and pseudocode, in lower case
+	premise     []string // its words
 	hasCaptions bool
 }
+
+func isSeparator(r rune) bool { return !unicode.IsLetter(r) }
 
 func (refs *references) addRun(t engine.Trace) {
 	before := sceneAt(t, 0)
@@ -148,7 +152,7 @@ func (refs *references) addPatch(hunks []engine.Hunk) {
 func (refs *references) needsColumn(c *column) bool {
 	words := strings.Fields(strings.ToLower(c.Title))
 	words = words[:min(2, len(words))]
-	return c.isLog || c.isCompared || refs.places[c.ID()] || slices.ContainsFunc(refs.texts, func(text string) bool {
+	return c.isLog || c.isCompared || refs.places[c.ID()] || slices.Contains(refs.premise, c.Term) || slices.ContainsFunc(refs.texts, func(text string) bool {
 		return strings.Contains(text, strings.Join(words, " ")) || strings.Contains(text, strings.Join(words, ""))
 	})
 }

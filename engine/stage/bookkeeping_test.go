@@ -42,6 +42,7 @@ func TestBookkeepingSparesTheEvidence(t *testing.T) {
 		"hdds-17579?p=patched":     {"Double buffer"},
 		"hdds-16810?p=report":      {"Merkle tree"},
 		"hdds-16832?p=report":      {"Snapshot provider"},
+		"kafka-kip-101?p=report":   {"In the ISR"}, // the premise names it
 	} {
 		for _, title := range listBookkeeping(t, parseRunLink(t, link)) {
 			if slices.Contains(titles, title) {

@@ -65,8 +65,9 @@ func chooseColumns(columns []stage.Column, room stage.Em) (chosen []stage.Column
 			return slices.ContainsFunc(c.Places, func(p scene.Place) bool { return p.HasFlag(flag) })
 		}
 	}
+	hasDiverged := func(c stage.Column) bool { return signColour(c.Sign) == red }
 	isChosen := map[string]bool{}
-	for _, matters := range []func(stage.Column) bool{has(scene.Harm), has(scene.Cause), func(c stage.Column) bool { return c.IsFirst }} {
+	for _, matters := range []func(stage.Column) bool{has(scene.Harm), has(scene.Cause), hasDiverged, func(c stage.Column) bool { return c.IsFirst }} {
 		for _, c := range columns {
 			if matters(c) && !isChosen[c.Key] && (width == 0 || width+c.Width <= room) {
 				isChosen[c.Key], width = true, width+c.Width

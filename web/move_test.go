@@ -101,7 +101,7 @@ func TestStripsSayWhatTheyKnow(t *testing.T) {
 		{"kafka-kip-101?k=8&p=report&i=11", "At step 11, unpatched: no failure", true},
 		{"hdds-17579?k=18&p=report&i=1", "lacks: Acks w1 · Acks w2", true},
 		{long + "1", "were tried", true},
-		{long + "70", "is not offered", false},
+		{long + "70", "only steps 1 to", false},
 	} {
 		if page := read(t, "/s/"+c.link); !strings.Contains(page, c.says) || strings.Contains(page, "data-moment") != c.hasStrips {
 			t.Errorf("%.60s: want %q, and strips %v", c.link, c.says, c.hasStrips)

@@ -99,7 +99,11 @@ func findMove(cache *replays.Cache, a address.Address) (*Move, string) {
 	if m.Strips[m.ShownStrip].Setup == a.Setup && reorder.IsFixed(f, a.Step) { // or else the link also changes the version
 		return nil, "This event can happen only here."
 	}
-	for _, m.Moment = range m.Strips[m.ShownStrip].Moments {
+	moments := m.Strips[m.ShownStrip].Moments
+	if first, last := moments[0].To, moments[len(moments)-1].To; a.Move.To < first || last < a.Move.To && a.Move.To <= f.Trace.Len() {
+		return nil, fmt.Sprintf("In a run this long, only steps %d to %d are tried, so this is the original run.", first, last)
+	}
+	for _, m.Moment = range moments {
 		if m.Moment.To == a.Move.To && m.Moment.IsPossible() {
 			return m, ""
 		}

@@ -32,6 +32,19 @@ func TestAllSteps(t *testing.T) {
 	}
 }
 
+func TestComparedRunsLeadToAllTheirSteps(t *testing.T) {
+	pair := read(t, "/s/hdds-17458?k=15&w=patched&p=report")
+	for id, want := range map[string]int{"all-steps-a": 27, "all-steps-b": 32} {
+		link := hrefOf(pair, id)
+		if link == "" {
+			t.Fatalf("there is no link %s", id)
+		}
+		if got := strings.Count(htmlBetween(read(t, link), `aria-label="all steps"`, "</ol>"), "<li"); got != want {
+			t.Errorf("%s lists %d steps, want %d", link, got, want)
+		}
+	}
+}
+
 func TestOnlyOpenedFilesKeepTheirPanel(t *testing.T) {
 	h := taking(t, nil)
 	at := give(t, h, "/import", "", "", trace(t, "token-picture.out")).Header.Get("Location")

@@ -46,11 +46,11 @@ func (p position) storyControls() export.NarrativeControls {
 
 func (p *Page) controlsOfStory(r *Run) export.NarrativeControls {
 	c := p.position.storyControls()
+	c.AllSteps = stepsToggle(r).render("quietlink")
 	if r.offers(withSecondRun) {
 		return c
 	}
 	c.HidesExplanation = r.addr.Left.Name != "" && r.offers(withExercise)
-	c.AllSteps = stepsToggle(r).render("quietlink")
 	c.Onward = onwardLinks(waysOnward(r))
 	if other := otherOrderButton(r, r.narrative().FailureStep()); other.link.IsSet() {
 		c.OtherOrder = other.render("quietlink")
@@ -58,11 +58,17 @@ func (p *Page) controlsOfStory(r *Run) export.NarrativeControls {
 	return c
 }
 
-// stepsToggle returns the link from the key events to all steps, or back.
+// stepsToggle returns the link from the key events to all steps, or back. A compared run lists them alone.
 func stepsToggle(r *Run) button {
 	look, label, command := r.addr.Look, "Key events", "board"
 	if look.Diagram = !look.Diagram; look.Diagram {
 		label, command = "All steps", "diagram"
+	}
+	if r.offers(withSecondRun) {
+		if look.Run = "a"; r.isSecond {
+			look.Run = "b"
+		}
+		return button{id: "all-steps-" + look.Run, label: label, link: page.Link{Href: r.places.Href(r.addr.Looking(look))}}
 	}
 	return button{"all-steps", label, r.link(r.addr.Looking(look), command), templ.Attributes{"aria-keyshortcuts": "g"}}
 }

@@ -118,6 +118,7 @@ func (d omDrawing) drawVoterLog() scene.Place {
 	}
 	log.Data = d.log.LogData(d.logSlots())
 	log.Data.Position, log.Data.Progress = int(committed), nil
+	log.Hint = "applies nothing" // or it would seem to lag
 	return log
 }
 

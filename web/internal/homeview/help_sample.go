@@ -10,8 +10,8 @@ type part struct{ name, says string }
 
 var sampleParts = []part{
 	{"A replica", "is a row. Its box has the patch switch and its next events. A dark outline marks what has just changed."},
-	{"A place", "is a column, such as a log, a cache or a disk. A log is a bar that fills as its entries are applied and flushed."},
-	{"A sign", "says whether the replicas are the same in a place, or one lags, or they have diverged. A line marks the slots that differ."},
+	{"A column", "is a log, a queue, a cache or a disk. A log is a bar that fills as its entries are applied and flushed."},
+	{"A sign", "says whether the replicas are the same in a column, or one lags, or they have diverged. A line marks the slots that differ."},
 	{"A pointer", "shows an index of the log, such as the commit index."},
 	{"The failure", "is solid red. In a patched run, green marks what the patch kept correct."},
 	{"Its cause", "has a red outline."},
@@ -38,10 +38,10 @@ func sampleScene(isAfter bool) scene.Scene {
 		}}
 	}
 	first := replica("a", "n1", "LEADER",
-		[]scene.Item{entry("1", "create", scene.Flushed), entry("2", "write", scene.Flushed), entry("3", "delete", scene.Flushed)},
+		[]scene.Item{entry("1", "create key", scene.Flushed), entry("2", "write key", scene.Flushed), entry("3", "delete key", scene.Flushed)},
 		nil, entry("key", "not cached", scene.Absent), scene.Item{Text: "OK"})
 
-	log := []scene.Item{entry("1", "create", scene.Flushed), entry("2", "write", scene.Applied), entry("3", "delete", scene.Plain)}
+	log := []scene.Item{entry("1", "create key", scene.Flushed), entry("2", "write key", scene.Applied), entry("3", "delete key", scene.Plain)}
 	queue := []scene.Item{{Text: "2", Look: scene.Memory}}
 	cached, answer := entry("key", "delete marker", scene.Deleted), scene.Item{Text: "–"}
 	if isAfter {

@@ -1,37 +1,15 @@
-package hdds16832
+package hdds16832_test
 
 import (
-	"strings"
 	"testing"
 
-	"interleave/engine"
+	"interleave/scenarios/hdds16832"
+	"interleave/scenarios/internal/storytest"
 )
 
-// A clause appears in the run in which it is true, and not in a similar one.
-func TestStoryFollowsTheState(t *testing.T) {
-	s := Scenario()
-	tell := func(preset string) (story string) {
-		setup, schedule, err := s.Preset(preset)
-		if err != nil {
-			t.Fatal(err)
-		}
-		run := engine.Replay(setup.Machine(), schedule)
-		for step := range run.Steps {
-			story += run.KeyEvent(step).Caption + "\n"
-			for _, v := range run.Breaks(step) {
-				words := s.Ending(setup).Synopsis(engine.Moment{Trace: run, Step: step, Harm: step, Rule: v.Property, Acts: -1})
-				story += words.Why + words.Impact + "\n"
-			}
-		}
-		return story
-	}
-	for _, tt := range []struct{ clause, with, without string }{
-		{"without om2", "report", "control-peers"},
-		{"no address", "report", "limit-waiting"},
-		{"only exposes", "report", "minimal"},
-	} {
-		if !strings.Contains(tell(tt.with), tt.clause) || strings.Contains(tell(tt.without), tt.clause) {
-			t.Errorf("want %q in %s, and not in %s", tt.clause, tt.with, tt.without)
-		}
-	}
+func TestStoryClauses(t *testing.T) {
+	s := hdds16832.Scenario()
+	storytest.CheckClause(t, s, "without om2", "report", "control-peers")
+	storytest.CheckClause(t, s, "no address", "report", "limit-waiting")
+	storytest.CheckClause(t, s, "only exposes", "report", "minimal")
 }

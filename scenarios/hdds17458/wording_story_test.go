@@ -1,39 +1,17 @@
-package hdds17458
+package hdds17458_test
 
 import (
-	"strings"
 	"testing"
 
-	"interleave/engine"
+	"interleave/scenarios/hdds17458"
+	"interleave/scenarios/internal/storytest"
 )
 
-// A clause appears in the run in which it is true, and not in a similar one.
-func TestStoryFollowsTheState(t *testing.T) {
-	s := Scenario()
-	tell := func(preset string) (story string) {
-		setup, schedule, err := s.Preset(preset)
-		if err != nil {
-			t.Fatal(err)
-		}
-		run := engine.Replay(setup.Machine(), schedule)
-		for step := range run.Steps {
-			story += run.KeyEvent(step).Caption + "\n"
-			for _, v := range run.Breaks(step) {
-				words := s.Ending(setup).Synopsis(engine.Moment{Trace: run, Step: step, Harm: step, Rule: v.Property, Acts: -1})
-				story += words.Why + words.Impact + "\n"
-			}
-		}
-		return story
-	}
-	for _, tt := range []struct{ clause, with, without string }{
-		{"last snapshot", "report", "control-two"},
-		{"mistakes", "report", "half-step"},
-		{"as live", "report", "half-step"},
-		{"unpurged", "control", "report"},
-		{"vanishes", "reverse", "report"},
-	} {
-		if !strings.Contains(tell(tt.with), tt.clause) || strings.Contains(tell(tt.without), tt.clause) {
-			t.Errorf("want %q in %s, and not in %s", tt.clause, tt.with, tt.without)
-		}
-	}
+func TestStoryClauses(t *testing.T) {
+	s := hdds17458.Scenario()
+	storytest.CheckClause(t, s, "last snapshot", "report", "control-two")
+	storytest.CheckClause(t, s, "mistakes", "report", "half-step")
+	storytest.CheckClause(t, s, "as live", "report", "half-step")
+	storytest.CheckClause(t, s, "unpurged", "control", "report")
+	storytest.CheckClause(t, s, "vanishes", "reverse", "report")
 }

@@ -1,38 +1,16 @@
-package hdds17579
+package hdds17579_test
 
 import (
-	"strings"
 	"testing"
 
-	"interleave/engine"
+	"interleave/scenarios/hdds17579"
+	"interleave/scenarios/internal/storytest"
 )
 
-// A clause appears in the run in which it is true, and not in a similar one.
-func TestStoryFollowsTheState(t *testing.T) {
-	s := Scenario()
-	tell := func(preset string) (story string) {
-		setup, schedule, err := s.Preset(preset)
-		if err != nil {
-			t.Fatal(err)
-		}
-		run := engine.Replay(setup.Machine(), schedule)
-		for step := range run.Steps {
-			story += run.KeyEvent(step).Caption + "\n"
-			for _, v := range run.Breaks(step) {
-				words := s.Ending(setup).Synopsis(engine.Moment{Trace: run, Step: step, Harm: step, Rule: v.Property, Acts: -1})
-				story += words.Why + words.Impact + "\n"
-			}
-		}
-		return story
-	}
-	for _, tt := range []struct{ clause, with, without string }{
-		{"behind the lock", "report", "minimal"},
-		{"to bucket", "report", "minimal"},
-		{"still queued", "minimal", "minimal-no-backlog"},
-		{"holds the read", "linearizable", "report"},
-	} {
-		if !strings.Contains(tell(tt.with), tt.clause) || strings.Contains(tell(tt.without), tt.clause) {
-			t.Errorf("want %q in %s, and not in %s", tt.clause, tt.with, tt.without)
-		}
-	}
+func TestStoryClauses(t *testing.T) {
+	s := hdds17579.Scenario()
+	storytest.CheckClause(t, s, "behind the lock", "report", "minimal")
+	storytest.CheckClause(t, s, "to bucket", "report", "minimal")
+	storytest.CheckClause(t, s, "still queued", "minimal", "minimal-no-backlog")
+	storytest.CheckClause(t, s, "holds the read", "linearizable", "report")
 }

@@ -20,7 +20,8 @@ func CheckClause(t *testing.T, s *engine.Scenario, clause, with, without string)
 	}
 }
 
-// tellPreset returns the captions of a preset and its tail, and the synopsis of its first failure or good end.
+// tellPreset returns the captions of a preset and its tail, the cause and impact of each violation in
+// the preset, and the synopsis of its first failure or good end.
 func tellPreset(t *testing.T, s *engine.Scenario, preset string) (story string) {
 	t.Helper()
 	setup, schedule, err := s.Preset(preset)
@@ -33,6 +34,12 @@ func tellPreset(t *testing.T, s *engine.Scenario, preset string) (story string) 
 	at := engine.Moment{Trace: trace, Step: trace.Len(), Harm: -1, Acts: forecast.Marks.Acts}
 	for n, step := range trace.Steps {
 		story += trace.KeyEvent(n).Caption + "\n"
+		for _, v := range trace.Breaks(n) {
+			if n <= forecast.Own {
+				words := s.Ending(setup).Synopsis(engine.Moment{Trace: trace, Step: n, Harm: n, Rule: v.Property, Acts: -1})
+				story += words.Why + words.Impact + "\n"
+			}
+		}
 		for _, v := range step.Verdicts {
 			if at.Harm < 0 && (v.Defect() || n == trace.Len() && v.Never != "") {
 				at.Step, at.Harm, at.Rule = n, n, v.Property

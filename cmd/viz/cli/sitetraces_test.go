@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"interleave/scenarios"
 )
 
 const traceFolder = "../../../engine/recorded/testdata/"
@@ -104,5 +106,23 @@ func TestEngineImportsNothingOfAServer(t *testing.T) {
 		if strings.Contains(string(imports), name) {
 			t.Errorf("readers of a static site download %s", name)
 		}
+	}
+}
+
+// TestLinkerFlagNamesAVariable is needed because the linker silently ignores -X with an unknown name.
+func TestLinkerFlagNamesAVariable(t *testing.T) {
+	dependOnSources(t)
+	reports := scenarios.Verified()[:3]
+	reports[1].VerdictsAreCurrent = false
+	_, assignment, _ := strings.Cut(linkerFlag(reports), " -X ")
+	name, ids, _ := strings.Cut(assignment, "=")
+	if want := reports[0].ID + "," + reports[2].ID; ids != want {
+		t.Errorf("the engine trusts %q, want %q", ids, want)
+	}
+	doc := exec.CommandContext(t.Context(), "go", "doc", "-u", "-c", name)
+	doc.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
+	out, err := doc.CombinedOutput()
+	if _, variable, _ := strings.Cut(name, "."); err != nil || !strings.Contains(string(out), "var "+variable+" string\n") {
+		t.Errorf("the engine has no string variable %s: %v\n%s", name, err, out)
 	}
 }

@@ -52,8 +52,8 @@ func (r Race) oversights(run Trace) (all []string) {
 	} else if !hasRival {
 		all = append(all, fmt.Sprintf("Race.Rival is %q, which First lacks, so the page offers no other order: add it there.", r.Rival))
 	}
-	if r.Text == "" || r.Label == "" && r.Question == "" {
-		all = append(all, "The Race lacks words: give it a Text and a Label.")
+	if r.Label == "" && r.Question == "" {
+		all = append(all, "The Race lacks words: give it a Question or a Label.")
 	}
 	return all
 }

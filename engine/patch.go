@@ -55,7 +55,7 @@ func (c *Call) Tested(key string, result bool) bool {
 // Events are given by their code, their long name, or its first parts: "flush:om2", "flush".
 type Race struct {
 	Step  int    // of the event
-	Text  string // "om2 applies DeleteBucket before it has evicted the purge."
+	Text  string // optional, since no page shows it: "om2 applies DeleteBucket before it has evicted the purge."
 	Label string // of the button that plays the other order: "Evict first"
 	// Question takes the place of Label in the story: "What if om2 evicts first?"
 	Question string

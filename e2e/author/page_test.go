@@ -54,8 +54,7 @@ func race(at engine.Moment) engine.Race {
 	for i, om := range nodes {
 		step := kit.FirstStep(at.Trace, func(s *state) bool { n := s.Node(int8(i)); return n.applied == 2 && n.ready.Last().isLive })
 		if step > 0 {
-			return engine.Race{Step: step, Text: om.Name + " applies CommitKey before it has flushed the repair.",
-				Label: "Flush first", First: []string{"flush:" + om.Name}, Rival: "flush:" + om.Name}
+			return engine.Race{Step: step, Label: "Flush first", First: []string{"flush:" + om.Name}, Rival: "flush:" + om.Name}
 		}
 	}
 	return engine.Race{}

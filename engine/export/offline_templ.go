@@ -568,7 +568,7 @@ func versionView(p offlinePageData, v version) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			var templ_7745c5c3_Var27 = []any{templ.KV("compared", v.isPair())}
+			var templ_7745c5c3_Var27 = []any{templ.KV("compared-runs", v.isPair())}
 			templ_7745c5c3_Err = templ.RenderCSSItems(ctx, templ_7745c5c3_ElementWriter, templ_7745c5c3_Var27...)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

@@ -72,7 +72,7 @@ func (a *Annotator) Annotate(s *Stage, step int) {
 		return
 	}
 	if a.shipped != nil {
-		s.patchEffects, s.unpatched = a.patchEffectsAt(s.Scene, step)
+		s.patchEffects = a.patchEffectsAt(s.Scene, step)
 	}
 	if step == a.forecast.Marks.Acts && s.subject == (spot{}) && s.patchEffects != nil {
 		s.subject = s.patchEffects[0].spot
@@ -106,8 +106,8 @@ func sceneFlaggedByOutcome(f *analysis.Forecast, step int) scene.Scene {
 
 // patchEffectsAt returns the values that the patch has kept correct in patched, the given step's
 // scene. It compares with the same step of the shipped run, or with a later one if the harm is yet
-// to come, and returns that scene too.
-func (a *Annotator) patchEffectsAt(patched scene.Scene, step int) ([]patchEffect, scene.Scene) {
+// to come.
+func (a *Annotator) patchEffectsAt(patched scene.Scene, step int) []patchEffect {
 	end, acts, harm := a.shipped.Trace.Len(), a.forecast.Marks.Acts, a.shipped.Marks.Harm
 	beside := sceneFlaggedByOutcome(a.shipped, min(step, end))
 	switch {
@@ -117,11 +117,11 @@ func (a *Annotator) patchEffectsAt(patched scene.Scene, step int) ([]patchEffect
 	case acts >= 0 && acts <= step && step < harm: // compare the spots that the later harm flags
 		harmed := sceneFlaggedByOutcome(a.shipped, harm)
 		if saved := findPatchEffects(patched, beside, harmed); saved != nil || harm <= a.shipped.Own {
-			return saved, beside
+			return saved
 		}
 		beside = harmed // the shipped code skips events of this run, and does the harm in its tail
 	}
-	return findPatchEffects(patched, beside, beside), beside
+	return findPatchEffects(patched, beside, beside)
 }
 
 // firstHarmFocus returns what a small screen shows first: the places of the run's first harm and of

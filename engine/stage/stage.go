@@ -40,7 +40,6 @@ type Stage struct {
 
 	// Set by an Annotator:
 	patchEffects     []patchEffect // the most important first
-	unpatched        scene.Scene   // the scene that they were compared with
 	ticked           []placeKey    // the places that show that the run ends well
 	bookkeeping      []string      // the keys of the columns that the preset does not need
 	hasConverged     bool

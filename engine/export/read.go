@@ -29,7 +29,7 @@ func (f Found) Start() address.Address {
 	return f.At.At(0)
 }
 
-// Read finds the run in a text. That may be an export as text, Markdown, Jira markup, JSON or ITF,
+// Read finds the run in a text. That may be an export as text, Markdown, Jira markup, HTML, JSON or ITF,
 // the output of viz step --json, or a list of events by code or long name. A text that names no
 // scenario is of the scenario in, which may be nil.
 //
@@ -50,6 +50,8 @@ func Read(all []*engine.Scenario, in *engine.Scenario, text string) (Found, erro
 		return Found{}, errors.New("it is empty: give a saved run, or a list of events")
 	case first[0] == '{':
 		c, err = readJSON(text)
+	case htmlStart.MatchString(first):
+		return readSavedPage(all, text)
 	case isNumberedText(text):
 		c, err = readText(text)
 	default:

@@ -1,6 +1,7 @@
 package export_test
 
 import (
+	"html"
 	"regexp"
 	"slices"
 	"strconv"
@@ -17,6 +18,21 @@ import (
 
 // readable are the formats that come back.
 var readable = []string{"text", "markdown", "jira", "json", "itf"}
+
+func TestSavedPageOpensAgain(t *testing.T) {
+	a := at(t, "hdds-17458", "v=om1.wait.crash.on&e=a1.cx2.a1&k=1")
+	for _, page := range []string{
+		file(t, "html", a).Content,
+		"<!doctype html><span>link:  " + html.EscapeString(a.String()) + "</span>", // 0.10, without a host
+	} {
+		if f, err := export.Read(shared(), nil, page); err != nil || f.At.Setup != a.Setup || !slices.Equal(f.At.Schedule, a.Schedule) {
+			t.Errorf("the page does not come back as %s: %v", a, err)
+		}
+	}
+	if _, err := export.Read(shared(), a.Scenario, "<!DOCTYPE html><p>a1"); err == nil || !strings.Contains(err.Error(), "browser") {
+		t.Errorf("another page is refused with %v", err)
+	}
+}
 
 // TestRoundTrip: what left comes back as the same run, under the same digest, and opens at
 // its start.

@@ -1,6 +1,9 @@
 package export
 
 import (
+	"errors"
+	"html"
+	"regexp"
 	"strings"
 
 	"interleave/engine"
@@ -22,6 +25,21 @@ func findRunLink(all []*engine.Scenario, text string) (a address.Address, found 
 		}
 	}
 	return a, false, nil
+}
+
+var (
+	htmlStart     = regexp.MustCompile(`(?i)^<!doctype html`)
+	savedPageLink = regexp.MustCompile(">" + keyLink + `: +(?:<a href=")?([^"<]+)`)
+)
+
+// readSavedPage returns the run that a saved page links to.
+func readSavedPage(all []*engine.Scenario, page string) (Found, error) {
+	if link := savedPageLink.FindStringSubmatch(page); link != nil {
+		if a, found, err := findRunLink(all, keyLink+" "+html.UnescapeString(link[1])); found && err == nil {
+			return readLink(a.InTail(0)), nil
+		}
+	}
+	return Found{}, errors.New("this page has no single run of a known report: open it in a browser")
 }
 
 // readLink returns the run of a link, up to the first event that this model does not know.

@@ -116,7 +116,7 @@ func (w walkthrough) judgedNotes(yield func(int, judgedNote) bool) {
 			r = account.Run()
 			frames = newFrameDrawer(account, bandOf(account))
 		}
-		where := strings.TrimSuffix(fmt.Sprintf("Step %d, %s", at.Step, stop.Version()), ", ")
+		where := strings.TrimSuffix(fmt.Sprintf("Step %d, %s", at.Step, describeVersion(stop)), ", ")
 		if revision, state := at.Stale(r.Trace.View(at.Step)); revision || state || stop.Problem != "" || at.Unknown != nil {
 			where += " (the model has changed since this note was written)"
 		}
@@ -137,6 +137,15 @@ func (w walkthrough) judgedNotes(yield func(int, judgedNote) bool) {
 func (w walkthrough) title() string {
 	s := w.source.At.Scenario
 	return sentences.Escape("Notes on " + s.Issue + ": " + s.Title)
+}
+
+// describeVersion names the setup of a note in words and as the terminal does, or returns "" for the default.
+func describeVersion(stop notes.Stop) string {
+	written, words := stop.Version(), sentences.SetupVersions(stop.State.Setup)
+	if written == "" || written == words {
+		return written
+	}
+	return words + " (" + written + ")"
 }
 
 func setupPhrase(setup engine.Setup) string { return "with the setup " + setup.Words() }

@@ -54,6 +54,13 @@ func TestNotesStandAtTheirSteps(t *testing.T) {
 	}
 }
 
+func TestNotesNameThePatchedNode(t *testing.T) {
+	d := notes.Draft{Notes: []notes.Note{{Title: "Waits", At: "v=om1.wait.crash.on&e=a1"}}}
+	if got := writeNotes(t, "markdown", d); !strings.Contains(got, "patched on om1 only") || !strings.Contains(got, "crash") {
+		t.Errorf("the versions or the settings are missing in\n%s", got)
+	}
+}
+
 // TestNotesStayText compares the markup of exports with that of notes that have only plain words.
 func TestNotesStayText(t *testing.T) {
 	github := goldmark.New(goldmark.WithExtensions(extension.GFM), goldmark.WithRendererOptions(html.WithUnsafe()))

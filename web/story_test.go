@@ -45,6 +45,13 @@ func TestComparedRunsLeadToAllTheirSteps(t *testing.T) {
 	}
 }
 
+func TestStoryTellsAFailureBeyondItsLastRow(t *testing.T) {
+	page := read(t, "/s/hdds-17458?v=om1.wait&e=a2.a2.a2.a2.s2&k=4")
+	if ending := htmlBetween(page, `data-topic="ending"`, "</p>"); !strings.Contains(ending, "✕") {
+		t.Errorf("the story ends with %q", ending)
+	}
+}
+
 func TestOnlyOpenedFilesKeepTheirPanel(t *testing.T) {
 	h := taking(t, nil)
 	at := give(t, h, "/import", "", "", trace(t, "token-picture.out")).Header.Get("Location")

@@ -154,6 +154,14 @@ func (r *replayedRun) endingFacts() (all []fact) {
 	return all
 }
 
+// describeLateFailure says so if the run fails only in its tail, which a list of its steps lacks. Otherwise it returns "".
+func (r *replayedRun) describeLateFailure() string {
+	if r.forecast == nil || r.forecast.Marks.Harm <= r.Trace.Len() {
+		return ""
+	}
+	return fmt.Sprintf("left alone after the last step here, the run fails at step %d", r.forecast.Marks.Harm)
+}
+
 // statusLines returns the verdict on a run, followed by its ending or the warnings about its file.
 func (r *replayedRun) statusLines() []string {
 	lines := []string{statusLine(r.Run)}

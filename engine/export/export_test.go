@@ -332,3 +332,13 @@ func TestTitles(t *testing.T) {
 		}
 	}
 }
+
+func TestFilesSayThatTheFailureLiesInTheTail(t *testing.T) {
+	for query, want := range map[string]bool{"e=a2.a2.a2": true, "p=report": false, "e=a1": false} {
+		for _, format := range []string{"text", "jira", "markdown", "svg"} {
+			if got := strings.Contains(file(t, format, at(t, "hdds-17458", query)).Content, "after the last step here"); got != want {
+				t.Errorf("%s as %s points to the tail: %v", query, format, got)
+			}
+		}
+	}
+}

@@ -74,7 +74,7 @@ func newOfflinePageData(r *replayedRun) offlinePageData {
 			p.notices = append(p.notices, fact{keyLink, r.base + r.at.InTail(p.At-r.at.Step).String()})
 		case f.key == keyLink || f.key == keyWarning:
 			p.notices = append(p.notices, f)
-		case !strings.HasPrefix(f.key, keyEnding): // the story tells that
+		case !strings.HasPrefix(f.key, keyEnding) && f.key != keyTail: // the story tells that
 			p.facts = append(p.facts, f)
 		}
 	}

@@ -10,7 +10,11 @@ import (
 // formatSVG writes the space-time diagram of the whole run. Of two runs it draws the first.
 func formatSVG(r *replayedRun) string {
 	d := spacetime.Of(r.at.Scenario.Components, r.Trace, r.at.Step, 1, r.Trace.Len(), nil)
-	svg := d.File(r.titleWithSetup(r.title()), strings.Join(append(r.statusLines(), r.link, "made "+r.made), " · "))
+	lines := r.statusLines()
+	if late := r.describeLateFailure(); late != "" {
+		lines = append(lines, late)
+	}
+	svg := d.File(r.titleWithSetup(r.title()), strings.Join(append(lines, r.link, "made "+r.made), " · "))
 	return sentences.Escape(strings.TrimSuffix(svg, "\n")) + "\n"
 }
 

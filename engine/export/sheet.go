@@ -47,6 +47,7 @@ const (
 const (
 	keyStatus  = "status"
 	keyEnding  = "ending"
+	keyTail    = "tail"
 	keyWarning = "warning"
 )
 
@@ -58,6 +59,9 @@ func (r *replayedRun) buildSheet() sheet {
 		{keyStatus, r.Summary()},
 	}}
 	s.facts = append(s.facts, r.endingFacts()...)
+	if late := r.describeLateFailure(); late != "" {
+		s.facts = append(s.facts, fact{keyTail, late})
+	}
 	for _, w := range r.at.Scenario.Warnings {
 		s.facts = append(s.facts, fact{keyWarning, w})
 	}

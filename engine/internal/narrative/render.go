@@ -43,7 +43,8 @@ func (n Narrative) Render(c Controls) templ.Component {
 	if next := slices.IndexFunc(rows, func(r row) bool { return r.step > max(n.Step, n.FailureStep()) }); next >= 0 && s.explanation != nil {
 		s.told, s.later = rows[:next], rows[next:]
 	}
-	s.hasEnding = n.Step >= n.lastStep() || n.isAtEnd() || n.ownBox().Outlook != nil
+	failsAfterLastRow := n.forecast().Marks.Harm > n.lastStep()
+	s.hasEnding = failsAfterLastRow || n.Step >= n.lastStep() || n.isAtEnd() || n.ownBox().Outlook != nil
 	return s.render()
 }
 

@@ -264,7 +264,7 @@ func TestEveryControlLeads(t *testing.T) {
 
 func TestShareIsWhole(t *testing.T) {
 	page := body(t, get(serve(t, "https://viz.example.org/class/"), "/class/s/hdds-17458?e=a1.a2&k=1"))
-	for _, want := range []string{`value="https://viz.example.org/class/s/hdds-17458?m=3.11&d=`, `value="viz step hdds-17458 a1"`,
+	for _, want := range []string{`value="https://viz.example.org/class/s/hdds-17458?m=3.11&d=`, `value="viz step '/s/hdds-17458?e=a1.a2&k=1'"`,
 		`<p class="paper">https://viz.example.org/class/s/hdds-17458?m=3.11&d=`} {
 		if !strings.Contains(page, want) {
 			t.Errorf("the page does not have %s", want)

@@ -79,7 +79,7 @@ func (r *Run) Page(link string, short page.ShortForm) *Page {
 		p.buildModel()
 	}
 	if p.Share.HasDraft = r.offers(withNotes); p.Share.HasDraft && len(p.Runs) == 1 {
-		p.Share.NoteAt = notesview.NoteQuery(addressForNote(r))
+		p.Share.NoteAt = notesview.NoteQuery(bareAddress(r).Stamped(r.after.Digest()))
 	}
 	p.Timeline, p.Tabs.open = newTimeline(p.position, p.Runs), p.initialTab()
 	p.Timeline.yieldsToHeadline = p.Headline.sequel.link.IsSet()

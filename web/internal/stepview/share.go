@@ -29,6 +29,10 @@ func (r *Run) Share(link string, short page.ShortForm) page.Share {
 
 // terminalCommand returns the command line that prints the state in a terminal.
 func terminalCommand(r *Run) string {
+	// Later events decide how the run ends, so they stay unless the page has no room for another copy.
+	if r.addr.Step < len(r.addr.Schedule) && !r.hasLongAddress() {
+		return fmt.Sprintf("%s step '%s'", r.places.Executable, bareAddress(r))
+	}
 	words := []string{r.places.Executable, "step", r.addr.Scenario.ID}
 	events := r.addr.Schedule[:r.addr.Step]
 	preset, _ := r.places.Preset(r.addr.Scenario, r.addr.Preset)
@@ -95,10 +99,9 @@ func otherTracesNotice(r *Run) page.Notice {
 	return choice
 }
 
-// addressForNote returns the address under which a reader's note on the state shown is kept. It has
-// only the run, the step and the digest of the state.
-func addressForNote(r *Run) address.Address {
+// bareAddress returns an address that has only the run and the step.
+func bareAddress(r *Run) address.Address {
 	at := address.Of(r.addr.Scenario, r.setup, r.addr.Schedule)
 	at.Preset = r.addr.Preset
-	return at.At(r.addr.Step).Stamped(r.after.Digest())
+	return at.At(r.addr.Step)
 }

@@ -93,7 +93,7 @@ func readFourNotes(t *testing.T, tb *tab) {
 	for i, step := range []int{14, 15, 15} {
 		tb.click("#turn-next")
 		tb.wait(fmt.Sprintf(`#view[data-chapter="note-%d"][data-step="%d"]`, i+2, step))
-		want(t, "whether the credit, the legend or the formats are unfolded", tb.exists(":is(#credit, .telling .legend, .takes):not(details:not([open]) *)"), false)
+		want(t, "whether the credit, the legend or Edit are unfolded", tb.exists(":is(#credit, .telling .legend, .takes):not(details:not([open]) *)"), false)
 		switch i + 2 {
 		case 2:
 			want(t, "the places in front", strings.Join(tb.texts(".column:has(.place.front) .caption>:first-child"), ", "), "Table cache")
@@ -180,9 +180,11 @@ func TestNoteOnOwnRun(t *testing.T) {
 	writeNote(tb, 1, "Mine", "Both have applied one entry.")
 	const file = `new Promise((done) => addEventListener("submit", (e) => {
 		e.preventDefault();
-		fetch(e.target.action, {method: "POST", body: new URLSearchParams(new FormData(e.target))}).then((r) => r.text()).then(done);
-	}, {once: true}) || document.querySelector("#note-export button").click())`
-	want(t, "whether the file has the note", strings.Contains(eval[string](tb, file), "Both have applied one entry."), true)
+		fetch(e.target.action, {method: "POST", body: new URLSearchParams(new FormData(e.target, e.submitter))}).then((r) => r.text()).then(done);
+	}, {once: true}) || document.querySelector(%q).click())`
+	for _, button := range []string{"#note-export button", "#share-save"} {
+		want(t, "whether the file of "+button+" has the note", strings.Contains(eval[string](tb, fmt.Sprintf(file, button)), "Both have applied one entry."), true)
+	}
 	tb.click("#note-read")
 	tb.wait(`#view[data-chapter="note-1"][data-step="2"][data-length="3"]`)
 	want(t, "whether the page has a notice", tb.exists(".notices"), false)

@@ -3,11 +3,13 @@ package web_test
 import (
 	"encoding/json"
 	"html"
+	"net/url"
 	"regexp"
 	"strings"
 	"testing"
 
 	"interleave/engine/analysis"
+	"interleave/engine/notes"
 	"interleave/engine/runjson"
 )
 
@@ -40,6 +42,29 @@ func TestShareLeadsWithWhatOthersCanOpen(t *testing.T) {
 		first, rest, _ := strings.Cut(shareMenu(body(t, get(h, "http://"+host+"/s/hdds-17458?p=report"))), "Copy link")
 		if strings.Contains(first, "save-page") != want || strings.Contains(rest, "save-page") == want {
 			t.Errorf("at %s, Share of a step begins with %s", host, first)
+		}
+	}
+}
+
+func TestSharedCommandKeepsLaterSteps(t *testing.T) {
+	const link = "/s/hdds-17458?v=om1.wait.crash.on&e=a1.cx2.a1&k=1"
+	command := firstCapture(shareMenu(read(t, link)), `value="(viz step[^"]*)"`)
+	if got := get(reading(), "/open?link="+url.QueryEscape(command)).Header.Get("Location"); got != link {
+		t.Errorf("%s is the run %s", command, got)
+	}
+}
+
+func TestShareOfNotesSavesTheNotes(t *testing.T) {
+	text, err := notes.Draft{Notes: []notes.Note{{Title: "Look here", At: "e=a1"}}}.Pack()
+	if err != nil {
+		t.Fatal(err)
+	}
+	page := read(t, "/s/hdds-17458/walk/shared-notes?text="+text)
+	for _, id := range []string{"save-page", "save"} {
+		form := htmlBetween(page, `<form id="`+attributeOf(page, id, "form")+`"`, "</form>")
+		target := attributeOf(page, id, "formaction") + "?format=html&text=" + firstCapture(form, `name="text" value="([^"]*)"`)
+		if !strings.Contains(body(t, get(reading(), target)), "Look here") {
+			t.Errorf("the file of the button %s lacks the note", id)
 		}
 	}
 }

@@ -47,15 +47,43 @@ func Editor(s *engine.Scenario) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, "<aside id=\"my-notes\" class=\"writer\" aria-labelledby=\"note-heading\" hidden><header class=\"row\"><h2 id=\"note-heading\">Your walkthrough</h2><button id=\"note-undo\" class=\"btn\" type=\"button\">Undo</button> <button id=\"note-close\" class=\"btn icon quiet\" type=\"button\" aria-label=\"Close the editor\">✕</button></header><input id=\"note-title\" type=\"text\" dir=\"auto\" autocomplete=\"off\" aria-label=\"title of the note\"> <textarea id=\"note-text\" rows=\"5\" dir=\"auto\" aria-label=\"text of the note\" placeholder=\"What should a reader see here? Put `code` between backticks, and a block between lines of ```.\"></textarea><div class=\"row\"><button id=\"note-point\" class=\"btn\" type=\"button\" aria-pressed=\"false\">Point at places</button> <button id=\"note-another\" class=\"btn\" type=\"button\">Another note here</button></div><ul id=\"note-places\" aria-label=\"places that the note highlights\"></ul><p class=\"small dim fullness\"><meter id=\"note-meter\" max=\"100\" aria-label=\"how full the link is\" hidden></meter><span id=\"note-room\"></span></p><ol id=\"note-list\" aria-label=\"your notes\"></ol><p id=\"note-empty\" class=\"dim\">Write a note on each step that matters. Together they become a walkthrough with one link.</p><div id=\"note-ways\"><div class=\"note-actions\"><div class=\"row\"><button id=\"note-read\" class=\"btn primary\" type=\"button\">Read it</button> <button id=\"note-copy\" class=\"btn\" type=\"button\">Copy its link</button></div><input id=\"note-link\" type=\"text\" readonly hidden aria-label=\"link of the walkthrough\"><p id=\"note-says\" class=\"small\" role=\"status\"></p></div><form id=\"note-export\" class=\"row\" method=\"post\"><input id=\"note-draft\" type=\"hidden\" name=\"draft\">")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, "<aside id=\"my-notes\" class=\"writer\" aria-labelledby=\"note-heading\" hidden><header class=\"row\"><h2 id=\"note-heading\">Your walkthrough</h2><button id=\"note-undo\" class=\"btn\" type=\"button\">Undo</button> <button id=\"note-close\" class=\"btn icon quiet\" type=\"button\" aria-label=\"Close the editor\">✕</button></header><input id=\"note-title\" type=\"text\" dir=\"auto\" autocomplete=\"off\" aria-label=\"title of the note\"> <textarea id=\"note-text\" rows=\"5\" dir=\"auto\" aria-label=\"text of the note\" placeholder=\"What should a reader see here? Put `code` between backticks, and a block between lines of ```.\"></textarea><div class=\"row\"><button id=\"note-point\" class=\"btn\" type=\"button\" aria-pressed=\"false\">Point at places</button> <button id=\"note-another\" class=\"btn\" type=\"button\">Another note here</button></div><ul id=\"note-places\" aria-label=\"places that the note highlights\"></ul><p class=\"small dim fullness\"><meter id=\"note-meter\" max=\"100\" aria-label=\"how full the link is\" hidden></meter><span id=\"note-room\"></span></p><ol id=\"note-list\" aria-label=\"your notes\"></ol><p id=\"note-empty\" class=\"dim\">Write a note on each step that matters. Together they become a walkthrough with one link.</p><div id=\"note-ways\"><div class=\"note-actions\"><div class=\"row\"><button id=\"note-read\" class=\"btn primary\" type=\"button\">Read it</button> <button id=\"note-copy\" class=\"btn\" type=\"button\">Copy its link</button></div><input id=\"note-link\" type=\"text\" readonly hidden aria-label=\"link of the walkthrough\"><p id=\"note-says\" class=\"small\" role=\"status\"></p></div><form id=\"note-export\" class=\"row\" method=\"post\"><input id=\"note-draft\" type=\"hidden\" name=\"draft\"> <select name=\"format\" aria-label=\"format of the walkthrough\">")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = Formats(s).Render(ctx, templ_7745c5c3_Buffer)
-		if templ_7745c5c3_Err != nil {
-			return templ_7745c5c3_Err
+		for _, f := range export.NoteFormats(s) {
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "<option value=\"")
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+			var templ_7745c5c3_Var2 string
+			templ_7745c5c3_Var2, templ_7745c5c3_Err = templruntime.NewAttributeExpression(f.Name).Resolve(ctx)
+			if templ_7745c5c3_Err != nil {
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/notesview/panel.templ`, Line: 51, Col: 28}
+			}
+			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ_7745c5c3_Var2)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, "\">")
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+			var templ_7745c5c3_Var3 string
+			templ_7745c5c3_Var3, templ_7745c5c3_Err = templ.JoinStringErrs(f.Title)
+			if templ_7745c5c3_Err != nil {
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/notesview/panel.templ`, Line: 51, Col: 40}
+			}
+			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var3))
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 4, "</option>")
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "</form></div><section id=\"note-shelf\" aria-labelledby=\"note-earlier\" hidden><h3 id=\"note-earlier\">Earlier drafts</h3><ul></ul></section></aside>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 5, "</select> <button class=\"btn\">Save as a file</button></form></div><section id=\"note-shelf\" aria-labelledby=\"note-earlier\" hidden><h3 id=\"note-earlier\">Earlier drafts</h3><ul></ul></section></aside>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -81,69 +109,7 @@ func CopyQuestion() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, "<dialog id=\"copy-question\" aria-labelledby=\"copy-asks\"><h2 id=\"copy-asks\">You have a draft of your own</h2><p>It has <span id=\"copy-count\"></span>. If you replace it, it stays in the editor under “Earlier drafts”.</p><form method=\"dialog\"><button id=\"copy-add\" class=\"btn\">Add these notes to it</button> <button id=\"copy-replace\" class=\"btn\">Replace it</button> <button class=\"btn\" autofocus>Cancel</button></form></dialog>")
-		if templ_7745c5c3_Err != nil {
-			return templ_7745c5c3_Err
-		}
-		return nil
-	})
-}
-
-// Formats renders the controls of a form that saves a walkthrough.
-func Formats(s *engine.Scenario) templ.Component {
-	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
-		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
-		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
-			return templ_7745c5c3_CtxErr
-		}
-		templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
-		if !templ_7745c5c3_IsBuffer {
-			defer func() {
-				templ_7745c5c3_BufErr := templruntime.ReleaseBuffer(templ_7745c5c3_Buffer)
-				if templ_7745c5c3_Err == nil {
-					templ_7745c5c3_Err = templ_7745c5c3_BufErr
-				}
-			}()
-		}
-		ctx = templ.InitializeContext(ctx)
-		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 4, "<select name=\"format\" aria-label=\"format of the walkthrough\">")
-		if templ_7745c5c3_Err != nil {
-			return templ_7745c5c3_Err
-		}
-		for _, f := range export.NoteFormats(s) {
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 5, "<option value=\"")
-			if templ_7745c5c3_Err != nil {
-				return templ_7745c5c3_Err
-			}
-			var templ_7745c5c3_Var4 string
-			templ_7745c5c3_Var4, templ_7745c5c3_Err = templruntime.NewAttributeExpression(f.Name).Resolve(ctx)
-			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/notesview/panel.templ`, Line: 76, Col: 25}
-			}
-			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ_7745c5c3_Var4)
-			if templ_7745c5c3_Err != nil {
-				return templ_7745c5c3_Err
-			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 6, "\">")
-			if templ_7745c5c3_Err != nil {
-				return templ_7745c5c3_Err
-			}
-			var templ_7745c5c3_Var5 string
-			templ_7745c5c3_Var5, templ_7745c5c3_Err = templ.JoinStringErrs(f.Title)
-			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `web/internal/notesview/panel.templ`, Line: 76, Col: 37}
-			}
-			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var5))
-			if templ_7745c5c3_Err != nil {
-				return templ_7745c5c3_Err
-			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 7, "</option>")
-			if templ_7745c5c3_Err != nil {
-				return templ_7745c5c3_Err
-			}
-		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, "</select> <button class=\"btn\">Save as a file</button>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 6, "<dialog id=\"copy-question\" aria-labelledby=\"copy-asks\"><h2 id=\"copy-asks\">You have a draft of your own</h2><p>It has <span id=\"copy-count\"></span>. If you replace it, it stays in the editor under “Earlier drafts”.</p><form method=\"dialog\"><button id=\"copy-add\" class=\"btn\">Add these notes to it</button> <button id=\"copy-replace\" class=\"btn\">Replace it</button> <button class=\"btn\" autofocus>Cancel</button></form></dialog>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

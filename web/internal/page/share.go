@@ -8,3 +8,14 @@ type ReportShare struct {
 	Jira, Markdown string
 	SavedPage      string // downloads the report's run; set only if others can open no link
 }
+
+// NotesFormID names the form that has the notes of a link.
+const NotesFormID = "shared-notes"
+
+// saveFormID names the form whose fields say what a file is to have.
+func (s Share) saveFormID() string {
+	if s.OfNotes {
+		return NotesFormID
+	}
+	return "run"
+}

@@ -77,6 +77,7 @@ type Share struct {
 	Save    string   // where the form of the address goes for a file
 	Formats []Option // of that file
 	OfFile  bool     // the run is in a file that this server has
+	OfNotes bool     // the link and the files have a reader's notes
 
 	HasDraft bool   // the page shows the reader's own walkthrough, or offers to write one
 	NoteAt   string // what a note on this step keeps of its address; empty: none can be written here

@@ -7,9 +7,11 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine/address"
+	"interleave/engine/export"
 	"interleave/engine/notes"
 	"interleave/engine/stage"
 	"interleave/engine/walk"
+	"interleave/web/internal/notesview"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 	"interleave/web/internal/setupwords"
@@ -72,6 +74,10 @@ func (v View) buildNotePage(c resolvedChapter, link func(string) string, short p
 		p.Say = strings.TrimSpace(p.Say + " " + p.jump)
 	}
 	p.Share.What = fmt.Sprintf("All notes, beginning at number %d", i+1)
+	p.Share.OfNotes, p.Share.Save, p.Share.Formats = true, v.Places.Path(notesview.DraftPath(c.at.Scenario)+"/export"), nil
+	for _, f := range export.NoteFormats(c.at.Scenario) {
+		p.Share.Formats = append(p.Share.Formats, page.Option{Value: f.Name, Label: f.Title})
+	}
 	p.Title = fmt.Sprintf("%s · a reader’s note on %s · Interleave", stop.PlainTitle(), p.Issue)
 	p.Summary = notes.Credit + " " + strings.Join(strings.Fields(stop.PlainTitle()+": "+stop.Text), " ")
 	return p

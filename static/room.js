@@ -20,6 +20,7 @@ let away = false; // nobody sees where the presenter has gone: the store that se
 let tally = {}; // who is there, and what they have chosen
 let chosen = null; // the reader's vote
 let was = 0; // the reader's vote on the question whose answer is shown
+let ownVotes; // the reader's votes as the room has them; they may arrive before their step
 let silence; // ends when the server is heard, which is every 20 seconds
 let tab; // the ID of the presenter's open tab, as far as the room knows
 let followed; // the element of that tab, once this page has opened it
@@ -110,6 +111,14 @@ function choose(vote) {
   page.tell(chosen); // or with the next socket
 }
 
+// restoreVotes takes over the votes that the room has sent, and reports whether they are for its step.
+function restoreVotes() {
+  if (ownVotes?.revision !== revision) return false;
+  was = ownVotes.was ?? was;
+  if (ownVotes.mine && !mine()) chosen = { seen: revision, vote: ownVotes.mine };
+  return true;
+}
+
 // joined is called for each new socket. What was sent on the one before may be lost, and a server
 // that was started again knows no votes.
 export function joined() {
@@ -152,11 +161,10 @@ export function heard({ room, url }, html) {
     tab = room.tab;
     return followTab();
   }
-  if (room.mine || room.was) { // the reader's votes, after a reload
-    if (room.revision !== revision) return;
-    was = room.was ?? was;
-    if (room.mine) chosen = { seen: revision, vote: room.mine };
-    return gone();
+  if (room.mine || room.was) { // the reader's votes, after a reload or a step
+    ownVotes = room;
+    if (restoreVotes() && along()) gone();
+    return;
   }
   if (room.followers !== undefined) {
     tally = room;
@@ -177,7 +185,7 @@ export function heard({ room, url }, html) {
   const showsResult = isVote(shows) ? to === revealed(shows) : path(to) === path(shows) && to.includes("?answer=");
   was = showsResult ? last : 0;
   revision = room.revision;
-  if (last && to === path(shows) && /\?answer=(rival|only)/.test(shows)) choose(last); // the teacher has taken a detour back
+  restoreVotes();
   shows = to;
   sent = null;
   root.dataset.socket = root.dataset.socket.replace(/\d*$/, revision);

@@ -6,3 +6,6 @@ func (rs *Rooms) Open() int {
 	defer rs.mu.Unlock()
 	return len(rs.open)
 }
+
+// MaxChapterBallots is the number of chapters whose votes a room keeps.
+const MaxChapterBallots = maxBallots

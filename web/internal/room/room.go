@@ -31,6 +31,7 @@ type room struct {
 	seats         map[*Seat]bool   // whether it presents
 	votes         ballot           // votes on the step shown
 	previousVotes ballot           // votes on the question whose answer is shown
+	ballots       []chapterBallot  // the one shown last comes first
 	localCount    serverCount      // as it was last counted
 	countTimer    <-chan time.Time // says when to count again; nil: the count is up to date
 	peers         peerCounts
@@ -43,8 +44,9 @@ type room struct {
 
 func newRoom(rs *Rooms, code string, now store.Room) *room {
 	r := &room{rooms: rs, code: code, requests: make(chan func()), done: make(chan struct{}), stored: now, lastUsed: time.Now(),
-		steps: map[bool][]byte{}, seats: map[*Seat]bool{}, votes: ballot{}, previousVotes: ballot{}, peers: peerCounts{}}
+		steps: map[bool][]byte{}, seats: map[*Seat]bool{}, peers: peerCounts{}}
 	r.setCurrent(now)
+	r.selectBallots("")
 	return r
 }
 
@@ -165,10 +167,11 @@ func (r *room) advanceToAddress(by *Seat, address string) {
 func (r *room) broadcastStep(before string, by *Seat) {
 	clear(r.steps)
 	r.cancelSearch()
-	r.resetVotes(before)
+	r.selectBallots(before)
 	for s, presents := range r.seats {
 		if s != by {
 			s.Steps.Put(r.stepMessage(presents))
+			r.sendOwnVotes(s)
 		}
 	}
 	r.scheduleCount()

@@ -242,11 +242,51 @@ func TestVotesSurviveAnswer(t *testing.T) {
 		a.Recall(4, 3) // the server knows better
 		want(4, 2, 1)
 		c.presenter.Step(4, question)
-		want(5)
+		if got := c.tally().Room; !slices.Equal(got.Votes, []int{2, 1}) || len(got.Before) > 0 {
+			t.Errorf("back at the question the presenter hears %+v; want its votes [2 1]", got)
+		}
 		c.presenter.Step(5, "/s/x/walk/b?answer=shown")
 		a.Recall(5, 0)
 		want(6)
 	})
+}
+
+// TestVotesAwaitTheTeacher leaves a question for other pages, on which the student votes too, and returns.
+func TestVotesAwaitTheTeacher(t *testing.T) {
+	const question = "/s/x/walk/a"
+	var chapters []string
+	for i := range room.MaxChapterBallots {
+		chapters = append(chapters, question+strings.Repeat("b", i+1))
+	}
+	for name, trip := range map[string]struct {
+		over      []string
+		back      string
+		mine, was int
+	}{
+		"strips":            {[]string{"/s/x?k=1&i=2"}, question, 2, 0},
+		"its own steps":     {[]string{question + "?k=1"}, question, 2, 0},
+		"by a shared link":  {nil, question + "?d=1234", 2, 0},
+		"to the answer":     {chapters[:1], question + "?answer=shown", 0, 2},
+		"many chapters":     {chapters[1:], question, 2, 0},
+		"too many chapters": {chapters, question, 0, 0},
+	} {
+		inClass(t, func(t *testing.T, c *class) {
+			student := c.join(room.Visitor{Voter: "a", Seen: 1})
+			c.presenter.Step(1, question)
+			student.Vote(2, 2)
+			for i, address := range trip.over {
+				c.presenter.Step(2+i, address)
+				student.Vote(3+i, 1)
+			}
+			c.presenter.Step(2+len(trip.over), trip.back)
+			if got := c.tally().Room; len(got.Votes) != trip.mine || len(got.Before) != trip.was {
+				t.Errorf("%s: the teacher hears %+v", name, got)
+			}
+			if got := hear(t, student.Tallies).Room; got.Mine != trip.mine || got.Was != trip.was {
+				t.Errorf("%s: the student hears %+v", name, got)
+			}
+		})
+	}
 }
 
 // TestVotesOutlastOnlyTheirReveal opens a vote on a step, and ends it in three ways.

@@ -22,6 +22,7 @@ const (
 	idleTimeout    = 10 * time.Minute // for which votes are kept when everybody has left
 	offerTTL       = 2 * time.Minute  // how long a token for a takeover is valid
 	maxVoters      = 10_000
+	maxBallots     = 32  // chapters whose votes are kept
 	maxCachedPages = 256 // each takes about 10 KB
 	MaxChoices     = 64  // what a page may offer to vote on
 )

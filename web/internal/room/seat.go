@@ -42,9 +42,7 @@ func (rs *Rooms) Join(text string, who Visitor) (*Seat, error) {
 		if r.tab != "" {
 			r.sendTab(s)
 		}
-		if mine, was := r.votesOf(s); !r.seats[s] && mine+was > 0 {
-			s.Tallies.Put(encodeRoomMessage(roomHeader{Revision: r.current.Revision, Mine: mine, Was: was}, Page{}))
-		}
+		r.sendOwnVotes(s)
 		r.scheduleCount()
 		return nil
 	})

@@ -94,20 +94,48 @@ func mayFollowVote(address string) bool {
 	return showsAnswer(address) || strings.Count(path, "/") == 2
 }
 
-// resetVotes begins the votes on a new address. Those on a question stay while its answer is shown,
-// and those on an event when the vote is revealed.
-func (r *room) resetVotes(before string) {
-	was, _, _ := strings.Cut(before, "?")
-	path, _, _ := strings.Cut(r.current.Address, "?")
+// selectBallots finds the votes for a new address. A chapter's question and its answer share theirs,
+// whatever was shown in between. Those on an event stay only when the vote is revealed.
+func (r *room) selectBallots(before string) {
+	path, query, _ := strings.Cut(r.current.Address, "?")
+	last := r.votes
+	r.votes, r.previousVotes = ballot{}, ballot{}
 	switch step, wasVote := CutVote(before); {
 	case wasVote && step == r.current.Address:
-		r.previousVotes = r.votes
-	case path != was || !showsAnswer(r.current.Address):
-		r.previousVotes = ballot{}
-	case !showsAnswer(before):
-		r.previousVotes = r.votes
+		r.previousVotes = last
+	case showsAnswer(r.current.Address):
+		r.previousVotes = r.openBallot(path)
+	case strings.Contains(path, "/walk/") && !strings.Contains("&"+query, "&k="): // the steps on the way ask nothing
+		r.votes = r.openBallot(path)
 	}
-	r.votes = ballot{}
+}
+
+// chapterBallot holds the votes on the question of the chapter at a path.
+type chapterBallot struct {
+	path  string
+	votes ballot
+}
+
+// openBallot returns the votes of a chapter. Beyond maxBallots, the room forgets those that it has
+// not shown for the longest time.
+func (r *room) openBallot(path string) ballot {
+	opened, kept := chapterBallot{path, ballot{}}, []chapterBallot{}
+	for _, b := range r.ballots {
+		if b.path == path {
+			opened = b
+		} else if len(b.votes) > 0 && len(kept) < maxBallots-1 {
+			kept = append(kept, b)
+		}
+	}
+	r.ballots = slices.Insert(kept, 0, opened)
+	return opened.votes
+}
+
+// sendOwnVotes tells a follower who has voted on what is shown what they chose.
+func (r *room) sendOwnVotes(s *Seat) {
+	if mine, was := r.votesOf(s); !r.seats[s] && mine+was > 0 {
+		s.Tallies.Put(encodeRoomMessage(roomHeader{Revision: r.current.Revision, Mine: mine, Was: was}, Page{}))
+	}
 }
 
 // votesOf returns the votes of a follower, also those at another server.

@@ -3,6 +3,7 @@
 // while the teacher has opened one. In a challenge everybody plays alone, and the vote says that
 // somebody is done. The address of such a page is that of the class, so a reload leads back to it.
 import { changed, draw, judge, mark, offered, orders, sum, votedWords } from "./votes.js";
+import { stop } from "./chapter.js";
 import { needsLoading, offerLesson, stayInClass } from "./course.js";
 import { openTab, openTabID } from "./details.js";
 import { fit } from "./fit.js";
@@ -15,6 +16,7 @@ export const inRoom = "at" in root.dataset;
 
 let shows = root.dataset.at, revision = +root.dataset.revision; // of the room
 let free = false; // the reader looks around
+let lastPath; // of what a follower's page showed last
 let sent = null; // where the presenter has gone, while the room has not answered
 let away = false; // nobody sees where the presenter has gone: the store that servers share cannot be asked
 let tally = {}; // who is there, and what they have chosen
@@ -55,11 +57,19 @@ export function room(can) {
   addEventListener("click", (e) => {
     const id = e.target.closest?.("#room button")?.id;
     if (id === "vote") return page.waits() || page.go(isVote(page.at()) ? revealed(page.at()) : voteOn(page.at()));
-    if (id !== "leave" && id !== "return") return;
-    free = id === "leave";
-    if (id === "return" && page.at() !== shows) page.go(shows);
-    else gone();
+    if (id === "return") rejoin();
+    if (id !== "leave") return;
+    free = true;
+    gone();
   });
+}
+
+// rejoin has a reader who has looked around follow the class again.
+function rejoin() {
+  stop();
+  free = false;
+  if (page.at() === shows) gone();
+  else page.go(shows);
 }
 
 // keepPlace has a reload keep what the room does not know: a step that waits for the server,
@@ -82,6 +92,9 @@ export function gone() {
     tell();
     return count();
   }
+  const hasArrived = lastPath !== path(page.at());
+  lastPath = path(page.at());
+  if (free && hasArrived && view().dataset.chapter && lastPath === path(shows)) return rejoin();
   free ||= page.at() !== shows && !playing();
   if (!free && playing() && !mine() && view().querySelector("#outcome[data-result]")) choose(1);
   if (along()) judge(was);

@@ -204,8 +204,7 @@ func (h *Handler) awaitSearches(ctx context.Context, remoteAddr, step string) bo
 
 // presenterAndFollowerAddresses returns the canonical address for the presenter and the one for
 // followers. Followers get the presenter's whole run, since a page would continue a part of it in its
-// own way. They get neither the strips of a moved event nor the presenter's answer, and a challenge
-// starts over for each of them.
+// own way. They do not get the presenter's answer, and a challenge starts over for each of them.
 func (h *Handler) presenterAndFollowerAddresses(r *http.Request, at string) (presenter, followers string) {
 	if step, isVote := room.CutVote(at); isVote {
 		presenter, followers = h.presenterAndFollowerAddresses(r, step)
@@ -227,8 +226,12 @@ func (h *Handler) presenterAndFollowerAddresses(r *http.Request, at string) (pre
 	if posed, ok := a.Plays(); ok {
 		return target.Path(), address.Playing(a.Scenario, posed).String()
 	}
-	a = resolve.Address(h.links.Replays, a).Shown
-	return target.Path(), a.At(a.Step).String()
+	run := resolve.Address(h.links.Replays, a)
+	a = resolve.Unmoved(run.Asked)
+	if run.Move != nil {
+		a.Move = run.Asked.Move
+	}
+	return target.Path(), a.String()
 }
 
 func (h *Handler) roomPath(code string) string { return h.Path("/room/" + code) }

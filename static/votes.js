@@ -99,10 +99,10 @@ export function draw(votes, isOnEvents) {
   const byOrder = split(votes, orderOf), played = +outcome?.dataset.order;
   if (played) {
     const names = outcome.dataset.orders.split("\n");
-    all.append(...tallyRows([[names[played - 1]], [names[2 - played]]], [byOrder[played - 1], byOrder[2 - played]]));
-    all.children["harms" in outcome.dataset ? 0 : 1]?.classList.add("right");
+    all.append(...tallyRows(names.map((name) => [name]), byOrder));
+    all.children["harms" in outcome.dataset ? played - 1 : 2 - played]?.classList.add("right");
   }
-  const rows = tallyRows(answers().map(said), split(votes, answerOf));
+  const rows = tallyRows(answers().map((choice) => [`${choice.querySelector("kbd").textContent}. `, ...said(choice)]), split(votes, answerOf));
   for (const [i, row] of rows.entries()) row.classList.toggle("right", answers()[i].classList.contains("right"));
   all.append(...rows);
   all.id = "tally";

@@ -1,4 +1,5 @@
 // Going on from one report to another without loading a page, which keeps a class together.
+import { recall, remember } from "./page.js";
 
 /** @param {string} url */
 const reportOf = (url) => url.match(/\/s\/([^/?]+)/)?.[1];
@@ -32,7 +33,8 @@ export function stayInClass(go) {
   });
 }
 
-let lastChapter = "";
+const chapterKey = `viz.chapter.${location.pathname}`;
+let lastChapter = recall(chapterKey, "sessionStorage");
 
 /**
  * Gives the teacher a way from a challenge back to the chapter before it. The challenge's own page has
@@ -42,6 +44,7 @@ let lastChapter = "";
  */
 export function offerLesson(url, go) {
   if (url.includes("/walk/")) lastChapter = url;
+  remember(chapterKey, lastChapter, "sessionStorage");
   const button = document.getElementById("to-lesson");
   if (!button) return;
   button.hidden = !lastChapter || !url.includes("/challenge/");

@@ -50,3 +50,17 @@ export function offerLesson(url, go) {
   button.hidden = !lastChapter || !url.includes("/challenge/");
   button.onclick = () => go(lastChapter);
 }
+
+/**
+ * Marks the lesson of an address in the teacher's menu, and unfolds its challenges.
+ * @param {string} url
+ */
+export function markLesson(url) {
+  /** @param {string} at */
+  const isPrimer = (at) => /(\/walk\/|[?&]t=)primer-/.test(at);
+  for (const link of document.querySelectorAll("#course li > a")) {
+    const href = link.getAttribute("href") ?? "", isCurrent = reportOf(href) === reportOf(url) && isPrimer(href) === isPrimer(url);
+    link.setAttribute("aria-current", `${isCurrent}`);
+    link.nextElementSibling?.toggleAttribute("open", isCurrent);
+  }
+}

@@ -4,7 +4,7 @@
 // somebody is done. The address of such a page is that of the class, so a reload leads back to it.
 import { changed, draw, judge, mark, offered, orders, sum, votedWords } from "./votes.js";
 import { stop } from "./chapter.js";
-import { needsLoading, offerLesson, stayInClass } from "./course.js";
+import { markLesson, needsLoading, offerLesson, stayInClass } from "./course.js";
 import { openTab, openTabID } from "./details.js";
 import { fit } from "./fit.js";
 import { lost, watch } from "./lost.js";
@@ -89,6 +89,7 @@ export function gone() {
   if (!inRoom) return;
   if (presents) {
     offerLesson(page.at(), page.go);
+    markLesson(page.at());
     tell();
     return count();
   }

@@ -199,6 +199,7 @@ func TestClass(t *testing.T) {
 			presenter.awaits("the votes", func() bool { return strings.Join(presenter.texts(".votes"), ", ") == "1 of 2, 0 of 2, 1 of 2" })
 		}
 		judged()
+		says(t, presenter, "#tally .right", "C. ")
 		for _, tb := range []*tab{presenter, follower, phone} {
 			tb.reload()
 		}

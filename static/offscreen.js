@@ -8,11 +8,10 @@ const pointer = Object.assign(document.createElement("button"), { type: "button"
  */
 function visibleRange(board) {
   const panes = (board.closest(".panes") ?? board).getBoundingClientRect();
-  const dock = board.querySelector(".dock");
-  const isDocked = dock && getComputedStyle(dock).position === "sticky";
+  const dock = [...board.querySelectorAll(".dock, .turns")].find((bar) => getComputedStyle(bar).position === "sticky");
   return {
     top: document.querySelector(".verdict")?.getBoundingClientRect().bottom ?? panes.top,
-    bottom: Math.min(innerHeight, isDocked ? dock.getBoundingClientRect().top : panes.bottom),
+    bottom: Math.min(innerHeight, dock ? dock.getBoundingClientRect().top : panes.bottom),
   };
 }
 

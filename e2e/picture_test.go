@@ -5,7 +5,8 @@ package e2e_test
 import "testing"
 
 // TestPictureStays checks on a laptop that no place moves when a chapter adds a button, a second
-// timeline or another place. TestOnePicture of package storyview compares the markup of all chapters.
+// timeline or another place, and that a dimmed state keeps its fill.
+// TestOnePicture of package storyview compares the markup of all chapters.
 func TestPictureStays(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOff)
@@ -27,4 +28,9 @@ func TestPictureStays(t *testing.T) {
 			want(t, "the places of "+ticket+"/"+chapter, corners, first)
 		}
 	}
+	fillOf := func(chapter, place string) string {
+		tb.open(base + "/s/hdds-17458/walk/" + chapter)
+		return eval[string](tb, `getComputedStyle(document.querySelector("`+place+` .thing.flushed")).backgroundColor`)
+	}
+	want(t, "the fill of a dimmed entry", fillOf("om1-deletes", ".place.is-receded"), fillOf("tidies-up", ".place:not(.is-receded)"))
 }

@@ -64,7 +64,7 @@ func (m *model) datanodeNode(s *state, n int, c scene.Context, sent []sentComman
 		running.Span, running.Flows, running.Hint = scene.Columns/2, true, strings.TrimPrefix(running.Hint, "the only ")
 	}
 	if len(d.In(datanode.Dropping)) > 0 { // that task has a thread, but is drawn elsewhere
-		running.Hint = "a thread must clean up"
+		running.Hint = "a thread drops a task"
 	}
 	places = append(places, arrived, w.duplicatesPlace(), waiting, w.droppedTasksPlace(), running)
 	for _, work := range m.distinctWorkKinds() {

@@ -164,7 +164,7 @@ func TestDroppedCommandsStayInSight(t *testing.T) {
 }
 
 func TestEmptyRunningPlaceIsNotCalledBusy(t *testing.T) {
-	if running := sceneAt(t, "shortest", 6).Node("d1").Place("Running"); len(running.Items) > 0 || running.Hint != "a thread must clean up" {
+	if running := sceneAt(t, "shortest", 6).Node("d1").Place("Running"); len(running.Items) > 0 || running.Hint != "a thread drops a task" {
 		t.Errorf("while the thread drops a task, %q run, with the hint %q", itemTexts(running.Items), running.Hint)
 	}
 }

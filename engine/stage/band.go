@@ -177,6 +177,20 @@ func (b *Band) Blind() *Band {
 	return &blind
 }
 
+// WithoutNames returns a copy of the band that says only "lag" where it would name one of these replicas.
+func (b *Band) WithoutNames(names []string) *Band {
+	plain := *b
+	plain.stretches = nil
+	for _, s := range b.stretches {
+		if s.mood == moodLag && slices.ContainsFunc(names, func(name string) bool { return strings.Contains(s.label, name) }) {
+			s.label = ""
+		}
+		plain.addStep(s.first, s.mood, s.label)
+		plain.addStep(s.last, s.mood, s.label)
+	}
+	return &plain
+}
+
 // Along returns a copy of the band for a timeline whose steps are not evenly spaced. The colour of a
 // step begins at startOf(step), from 0 to [TimelineWidth], and ends where that of the next one begins.
 func (b *Band) Along(startOf func(step int) int) *Band {

@@ -31,6 +31,7 @@ type Run struct {
 
 	nodes   []string // for each step, the component on whose lane it stands
 	lanes   []string // the components that have a lane, in the scenario's order
+	omitted []string // the titles of the components that the band must not name
 	window  string   // the fact that holds in the race window
 	windows map[string][]span
 }
@@ -71,7 +72,7 @@ func (r *Run) Band(last int) *stage.Band {
 	if r.forecast == nil {
 		return r.fileBand
 	}
-	return stage.NewOutcomeBand(r.forecast, last)
+	return stage.NewOutcomeBand(r.forecast, last).WithoutNames(r.omitted)
 }
 
 // WithLanes returns a copy of r that has only the lanes and key events of the given components.
@@ -80,6 +81,13 @@ func (r *Run) WithLanes(nodes []string) *Run {
 	part.lanes = slices.DeleteFunc(slices.Clone(r.lanes), func(node string) bool { return !slices.Contains(nodes, node) })
 	part.Events = slices.DeleteFunc(slices.Clone(r.Events), func(e Event) bool { return !slices.Contains(nodes, e.Node) })
 	return &part
+}
+
+// WithoutNode returns a copy of r that has no lane for a component, and does not say that it lags.
+func (r *Run) WithoutNode(node string) *Run {
+	part := r.WithLanes(slices.DeleteFunc(slices.Concat(r.lanes, r.nodes), func(other string) bool { return other == node }))
+	part.omitted = append(slices.Clone(r.omitted), r.scenario.TitleOf(node))
+	return part
 }
 
 func (r *Run) scanSteps() {

@@ -78,10 +78,16 @@ func TestArc(t *testing.T) {
 		if whole.Main() > want.mostChapters || !fails(rest[0]) {
 			t.Errorf("the lesson has %d chapters, or does not begin with its failure", whole.Main())
 		}
+		opening := rest[0]
 		if l := skipTo(want.works); fails(l) || !isUnpatched(l.Shown) || l.Shown.At.Step == 0 {
 			t.Errorf("%s does not show the unpatched code working", l.Name)
 		}
 
+		if l := rest[0]; l.index == 1 {
+			if l.timelines() != nil || opening.playbackAttrsFor(l.at.Plain()) != nil {
+				t.Errorf("%s has a timeline, or plays before the reader's move", l.Name)
+			}
+		}
 		l := skipTo(want.decides)
 		strips := fmt.Sprint(l.Takeaway.Strips.Preset, " ", l.Takeaway.Strips.Step)
 		if !l.Asks() || want.moment != "" && strips != want.moment {

@@ -56,6 +56,16 @@ func (l lessonChapter) newStage() *stage.Stage {
 // isOpeningHarm reports whether the chapter shows the harm with which a lesson begins.
 func (l lessonChapter) isOpeningHarm() bool { return l.index == 0 && l.beginsWithHarm() }
 
+// isGoodRun reports whether the chapter follows the opening harm with one move of the reader, in a
+// run that the next chapter leaves. The lesson has not explained that run's steps yet.
+func (l lessonChapter) isGoodRun() bool {
+	if !l.whole.IsExplicit || l.index != 1 || !l.beginsWithHarm() || l.isFinalChapter() || l.Move == nil || l.Asks() {
+		return false
+	}
+	_, fresh, back := l.version.Chapters[2].First().Since(l.Shown)
+	return fresh || back
+}
+
 // beginsWithHarm reports whether the walkthrough begins with its harm, as those with a summary do.
 func (l lessonChapter) beginsWithHarm() bool {
 	return l.version.Chapters[max(0, l.version.Main()-1)].Summary

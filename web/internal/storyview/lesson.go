@@ -56,7 +56,7 @@ func Resolve(at address.Chapter, whole *walk.Walk) (to address.Chapter, note str
 		at, note = withoutChoice(at, version.Chapters[i]), strings.TrimSpace(note+" "+questionChanged)
 	}
 	at.N, at.Name, at.Short = 0, version.Chapters[i].Name, at.Short && version != whole
-	l := lessonChapter{Chapter: version.Chapters[i], version: version, index: i, at: at}
+	l := lessonChapter{Chapter: version.Chapters[i], whole: whole, version: version, index: i, at: at}
 	if l.asksOnlyOrder() { // an older link may answer a question that stood beside the orders
 		if l.at.Guess != ownOrderGuess || l.at.Answer == "" {
 			l.at.Guess = ""

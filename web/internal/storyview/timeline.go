@@ -5,14 +5,16 @@ import (
 	"strings"
 
 	"interleave/engine/analysis"
+	"interleave/engine/scene"
 	"interleave/engine/timeline"
 	"interleave/engine/walk"
 )
 
 // timelines returns the run of the chapter so far, or both orders once the reader has seen one of
-// them. The opening failure has none, since it would tell the whole story. Two stages need its room.
+// them. The opening failure and the good run have none, since it would name what later chapters
+// explain. Two stages need its room.
 func (l lessonChapter) timelines() []timeline.Drawing {
-	if l.Overview || l.isOpeningHarm() || l.showsVersus() {
+	if l.Overview || l.isOpeningHarm() || l.isGoodRun() || l.showsVersus() {
 		return nil
 	}
 	if l.Move.Rival() != nil && !l.hasOpenQuestion() {
@@ -33,6 +35,11 @@ func (l lessonChapter) timelineOf(p walk.Part) (d timeline.Drawing, ok bool) {
 		return d, false
 	}
 	run := timeline.OfForecast(f)
+	for _, c := range p.At.Scenario.Components {
+		if p.OmitsNode(scene.Node{Key: c.Key}) {
+			run = run.WithoutNode(c.Key)
+		}
+	}
 	if l.whole.IsExplicit && !l.hasNamedWindow() {
 		run = run.WithoutWindow()
 	}

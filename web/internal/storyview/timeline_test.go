@@ -1,10 +1,13 @@
 package storyview
 
 import (
+	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	"interleave/engine/address"
+	"interleave/engine/scene"
 	"interleave/engine/timeline"
 	"interleave/engine/walk"
 )
@@ -25,6 +28,18 @@ func TestTimelines(t *testing.T) {
 			if l.index == 0 || d.Conceals != l.Asks() || d.Last != l.First().At.Step {
 				t.Errorf("%s has a timeline up to step %d, concealed: %v", l.at, d.Last, d.Conceals)
 			}
+			if l.Shown.OmitsNode(scene.Node{Key: "om3"}) {
+				var html strings.Builder
+				if err := d.Render().Render(t.Context(), &html); err != nil {
+					t.Fatal(err)
+				}
+				if named := regexp.MustCompile(`\bom[13]\b`).FindAllString(html.String(), -1); slices.Contains(named, "om3") || !slices.Contains(named, "om1") {
+					t.Errorf("%s omits om3 and draws om1, but its timeline names %v", l.at, named)
+				}
+			}
+		}
+		if l.Summary && !l.hasNamedWindow() && !slices.Contains([]string{"hdds-16832", "hdds-16810"}, l.at.Scenario.ID) {
+			t.Errorf("%s never shows its race window, although a moment decides", l.at)
 		}
 		if l.Move.Rival() == nil {
 			return

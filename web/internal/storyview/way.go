@@ -17,8 +17,8 @@ type playback struct {
 }
 
 // playbackRange returns the steps that lead to the part shown: from the reader's turn, or from the
-// previous chapter. The chapter after the opening harm plays from the start, and a summary offers
-// its whole run.
+// previous chapter. The chapter after the opening harm plays from the start. A good run and a
+// summary only offer their steps.
 func (l lessonChapter) playbackRange() playback {
 	if l.isReaderNote() {
 		return l.notePlayback()
@@ -39,7 +39,7 @@ func (l lessonChapter) playbackRange() playback {
 	previous := l.Before
 	switch {
 	case l.isTurnDone():
-	case l.Summary || l.showsVersus():
+	case l.Summary || l.showsVersus() || l.isGoodRun():
 		return playback{to: end, isOptional: true}
 	case l.index == 0:
 		return none

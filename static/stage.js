@@ -56,6 +56,8 @@ export function slide(change) {
   }
   for (const wire of document.querySelectorAll(".stage :is(.wires>g, .wire):not(.earlier)")) wire.animate({ opacity: [0, 1] }, { duration, easing });
   for (const [message, now] of measure(".stage .message:not(.earlier)")) {
+    // A message to a node that is not drawn stands at its sender, whose name it would only cover.
+    if (message.closest(".row")?.querySelector(".node")?.getAttribute("data-node") === message.dataset.sender) continue;
     const sender = before.get(nameOf(message, message.dataset.sender)) ?? now;
     const dy = sender.top + sender.height / 2 - now.top - now.height / 2;
     running.push(message.animate({ translate: [`0 ${dy}px`, "0 0"] }, { duration: 1.5 * duration, easing: "ease-in-out" }));

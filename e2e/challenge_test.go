@@ -72,6 +72,10 @@ func TestTasksInSight(t *testing.T) {
 		}
 		tb.wait("#try-patch")
 	}
+	tb.size(390, 790) // what the bar of a class leaves of a phone
+	openLive(tb, base+"/s/hdds-17579/challenge/lesson")
+	const logsEnd = `Math.max(...[...document.querySelectorAll("[data-column=raft-log] .thing")].map((e) => e.getBoundingClientRect().bottom))`
+	want(t, "whether a phone shows both logs above the buttons", eval[bool](tb, logsEnd+` <= document.querySelector(".boxes > .dock").getBoundingClientRect().top`), true)
 }
 
 // TestPresent shows reports to a class: with the keys of a remote control, large, nothing out

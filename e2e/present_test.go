@@ -2,7 +2,11 @@
 
 package e2e_test
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/chromedp/chromedp/kb"
+)
 
 // TestPresentedChapterIsLarge measures a narrow table, a wide one and cards on a small projector.
 func TestPresentedChapterIsLarge(t *testing.T) {
@@ -51,5 +55,57 @@ func TestPresentKeepsItsArrangement(t *testing.T) {
 				wantUnmoved("[data-column=raft-log] .caption")
 			}
 		}
+		if tb.exists(".telling .pseudocode") {
+			tb.press(kb.PageDown)
+			wantReadable(t, tb, ".pseudocode code")
+		}
 	})
+}
+
+// TestPresentedSummary goes with a remote control through the slides of a summary, to the task and back.
+func TestPresentedSummary(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	tb.size(1366, 650)
+	summary := common(t) + "/s/hdds-17579/walk/summary"
+	openLive(tb, summary)
+	tb.press("f")
+	for _, part := range []string{".says", "#elsewhere:not([open])", "#elsewhere[open] p"} {
+		wantReadable(t, tb, part)
+		tb.press(kb.PageDown)
+	}
+	tb.wait(".posed")
+	tb.press(kb.PageUp)
+	tb.awaitsAddress(summary)
+}
+
+// TestPresentedClass checks that leaving the join screen skips no chapter, and that strips cover no row.
+func TestPresentedClass(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	tb.size(1366, 650)
+	tb.open(common(t) + "/teach")
+	tb.click(`.teach button[value*="hdds-17579"]`)
+	tb.wait("html[data-live]")
+	first := tb.attr("#view", "data-chapter")
+	for _, key := range []string{"f", "j", kb.PageDown} {
+		tb.press(key)
+	}
+	tb.wait("html:not([data-busy]):not(:has(#invite:popover-open))")
+	want(t, "the chapter after the join screen", tb.attr("#view", "data-chapter"), first)
+	tb.click("#schedule")
+	tb.click(`#chapters [href$="when-to-read"]`)
+	tb.click("#to-strips")
+	tb.wait(".has-strips")
+	wantInSight(t, tb, ".stage .thing", "#vote", "#unpresent")
+}
+
+// wantReadable checks that a part of a chapter is in sight, and large enough for a projector.
+func wantReadable(t *testing.T, tb *tab, selector string) {
+	t.Helper()
+	const least = 17 // pixels
+	wantInSight(t, tb, selector)
+	if size := eval[float64](tb, `parseFloat(getComputedStyle(document.querySelector(`+quote(selector)+`)).fontSize)`); size < least {
+		t.Errorf("%s: %s has %.1f px, want at least %d", tb.location(), selector, size, least)
+	}
 }

@@ -2,7 +2,9 @@
 // A second window of this browser has the whole page, and follows.
 import { showPanel } from "./details.js";
 import { fit } from "./fit.js";
+import { popped } from "./keys.js";
 import { recall, remember, root, view } from "./page.js";
+import { showSlide } from "./slides.js";
 
 const key = "viz.present", notes = "viz-notes";
 const channel = new BroadcastChannel(key), speaker = new BroadcastChannel(notes);
@@ -16,10 +18,12 @@ export function presenting(follow) {
     if (e.target.closest?.("#present,#unpresent")) toggle();
     if (e.target.closest?.("#notes")) e.target.closest("#notes").href = location.href;
   });
+  addEventListener("click", uncover, true);
   addEventListener("keydown", (e) => {
-    if (!presents() || e.ctrlKey || e.metaKey || e.altKey || e.target.closest?.("input,select,textarea")) return;
+    if (!presents() || e.ctrlKey || e.metaKey || e.altKey || uncover(e) || e.target.closest?.("input,select,textarea")) return;
     const press = { PageDown: ["[aria-keyshortcuts~=n]", "#go-forward"], PageUp: ["[aria-keyshortcuts~=p]", "#go-back"] }[e.key];
-    if (press) press.some((at) => view().querySelector(at)?.click() ?? !!view().querySelector(at));
+    if (e.key === "PageUp" && view().querySelector(".posed") && view().querySelector("#go-back.nowhere")) returnToLesson(follow);
+    else if (press) press.some((at) => view().querySelector(at)?.click() ?? !!view().querySelector(at));
     else if (e.key === "b" || e.key === ".") root.toggleAttribute("data-blank");
     else return;
     e.preventDefault();
@@ -31,9 +35,29 @@ export function presenting(follow) {
   }
 }
 
+// uncover spends a key or a click on ending the blank or the join screen, and reports whether it has.
+// One can still tab through the join screen, and select its address.
+function uncover(e) {
+  const invite = document.querySelector(`[data-present] #invite${popped}`);
+  const usesInvite = e.key ? ["Tab", "Shift"].includes(e.key) : invite?.contains(getSelection().anchorNode) && !getSelection().isCollapsed;
+  if ("blank" in root.dataset) root.removeAttribute("data-blank");
+  else if (invite && !usesInvite) invite.hidePopover();
+  else return false;
+  e.preventDefault();
+  e.stopPropagation();
+  return true;
+}
+
+let lastChapter = ""; // its address; a class keeps its own
+
+// returnToLesson goes from a challenge to the chapter before it, if there was one.
+function returnToLesson(follow) {
+  if ("at" in root.dataset) document.querySelector("#to-lesson:not([hidden])")?.click();
+  else if (lastChapter) follow(lastChapter);
+}
+
 function toggle() {
   const on = root.toggleAttribute("data-present");
-  root.removeAttribute("data-blank");
   panel = null;
   if (!on) showPanel(!view().querySelector(".pair"));
   if (on) root.requestFullscreen?.().catch(() => {}); // a window does, too
@@ -51,15 +75,16 @@ function closePanel() {
   panel = now;
 }
 addEventListener("change", fit);
-addEventListener("toggle", fit, true);
 addEventListener("resize", fit);
 document.fonts.ready.then(fit);
 
 // presented tells the other windows what is shown.
 export function presented() {
-  if (view().dataset.chapter) speaker.postMessage(view().dataset.chapter);
-  if (!presents()) return;
-  closePanel();
-  fit();
-  if (!("at" in root.dataset)) channel.postMessage(location.pathname + location.search); // a room tells its windows
+  if (view().dataset.chapter) {
+    speaker.postMessage(view().dataset.chapter);
+    lastChapter = location.pathname + location.search;
+  }
+  if (presents()) closePanel();
+  showSlide();
+  if (presents() && !("at" in root.dataset)) channel.postMessage(location.pathname + location.search); // a room tells its windows
 }

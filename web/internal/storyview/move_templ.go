@@ -291,7 +291,7 @@ func (l lessonChapter) moveInstruction() templ.Component {
 		}
 		switch {
 		case l.Ask == nil:
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 17, "<span class=\"of-reader\">Your move:</span><span class=\"of-teacher\">The teacher’s move:</span>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 17, "Your move:")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

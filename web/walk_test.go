@@ -172,7 +172,10 @@ func TestNothingAhead(t *testing.T) {
 		}
 	}
 	answered := body(t, get(h, "/s/hdds-17458/walk/decides?answer=5653"))
-	for _, tells := range []string{"claim 10", "with the setup skip-marker", "you said this"} {
+	if link := firstCapture(answered, `href="([^"]*)"[^>]*>See a run`); !strings.Contains(link, "skip-marker") {
+		t.Errorf("the wrong answer leads to %q, want the version in which it is right", link)
+	}
+	for _, tells := range []string{"claim 10", "you said this"} {
 		if !strings.Contains(answered, tells) {
 			t.Errorf("the page of the answered question lacks %q", tells)
 		}

@@ -1,0 +1,153 @@
+package room_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/web/internal/room"
+)
+
+// TestVotes: a follower has one choice of the step shown, also after a reload, and only
+// the presenter hears how many chose what.
+func TestVotes(t *testing.T) {
+	inClass(t, func(t *testing.T, c *class) {
+		want := func(followers int, votes ...int) {
+			t.Helper()
+			got := c.tally().Room
+			if got.Followers != followers || !slices.Equal(got.Votes, votes) {
+				t.Fatalf("the presenter hears %+v; want %d followers, votes %v", got, followers, votes)
+			}
+		}
+		a, b := c.join(room.Visitor{Voter: "a", Seen: 1}), c.join(room.Visitor{Voter: "b", Seen: 1})
+		want(2)
+		a.Vote(1, 3)
+		b.Vote(1, 1)
+		want(2, 1, 0, 1)
+		a.Leave()
+		a = c.join(room.Visitor{Voter: "a", Seen: 1})
+		if got := hear(t, a.Tallies).Room.Mine; got != 3 {
+			t.Errorf("after a reload the follower has chosen %d, not 3", got)
+		}
+		a.Vote(1, 1)
+		want(2, 2)
+		b.Vote(1, 0)
+		want(2, 1)
+		c.join(room.Visitor{Seen: 1}).Vote(1, 1) // without a cookie
+		a.Vote(1, room.MaxChoices+1)
+		a.Vote(1, -1)
+		c.presenter.Vote(1, 1)
+		want(3, 1)
+		c.presenter.Step(1, "/s/1")
+		a.Vote(1, 2) // for what is not shown any more
+		want(3)
+		if got := hear(t, b.Tallies); got.Room.Followers != 0 {
+			t.Errorf("a follower hears %+v", got)
+		}
+	})
+}
+
+// TestVotesSurviveAnswer: the votes on a question stay while its answer is shown, and each follower hears
+// of the own one after a reload. The next chapter begins without votes.
+func TestVotesSurviveAnswer(t *testing.T) {
+	const question, answer = "/s/x/walk/a", "/s/x/walk/a?answer=shown"
+	inClass(t, func(t *testing.T, c *class) {
+		want := func(revision int, before ...int) {
+			t.Helper()
+			if got := c.tally().Room; got.Revision != revision || !slices.Equal(got.Before, before) || len(got.Votes) > 0 {
+				t.Errorf("the presenter hears %+v; want revision %d, votes before %v", got, revision, before)
+			}
+		}
+		c.presenter.Step(1, question)
+		a, b := c.join(room.Visitor{Voter: "a", Seen: 2}), c.join(room.Visitor{Voter: "b", Seen: 2})
+		a.Vote(2, 2)
+		b.Vote(2, 1)
+		c.presenter.Step(2, answer)
+		want(3, 1, 1)
+		c.presenter.Step(3, question+"?answer=5653") // another way to show it
+		want(4, 1, 1)
+		a.Leave()
+		a = c.join(room.Visitor{Voter: "a", Seen: 4})
+		if got := hear(t, a.Tallies).Room; got.Was != 2 || got.Mine != 0 {
+			t.Errorf("after a reload the follower hears %+v, not that it was 2", got)
+		}
+		late := c.join(room.Visitor{Voter: "late", Seen: 4})
+		late.Recall(4, 1)
+		a.Recall(4, 3) // the server knows better
+		want(4, 2, 1)
+		c.presenter.Step(4, question)
+		if got := c.tally().Room; !slices.Equal(got.Votes, []int{2, 1}) || len(got.Before) > 0 {
+			t.Errorf("back at the question the presenter hears %+v; want its votes [2 1]", got)
+		}
+		c.presenter.Step(5, "/s/x/walk/b?answer=shown")
+		a.Recall(5, 0)
+		want(6)
+	})
+}
+
+// TestVotesAwaitTheTeacher leaves a question for other pages, on which the student votes too, and returns.
+func TestVotesAwaitTheTeacher(t *testing.T) {
+	const question = "/s/x/walk/a"
+	var chapters []string
+	for i := range room.MaxChapterBallots {
+		chapters = append(chapters, question+strings.Repeat("b", i+1))
+	}
+	for name, trip := range map[string]struct {
+		over      []string
+		back      string
+		mine, was int
+	}{
+		"strips":            {[]string{"/s/x?k=1&i=2"}, question, 2, 0},
+		"its own steps":     {[]string{question + "?k=1"}, question, 2, 0},
+		"by a shared link":  {nil, question + "?d=1234", 2, 0},
+		"to the answer":     {chapters[:1], question + "?answer=shown", 0, 2},
+		"many chapters":     {chapters[1:], question, 2, 0},
+		"too many chapters": {chapters, question, 0, 0},
+	} {
+		inClass(t, func(t *testing.T, c *class) {
+			student := c.join(room.Visitor{Voter: "a", Seen: 1})
+			c.presenter.Step(1, question)
+			student.Vote(2, 2)
+			for i, address := range trip.over {
+				c.presenter.Step(2+i, address)
+				student.Vote(3+i, 1)
+			}
+			c.presenter.Step(2+len(trip.over), trip.back)
+			if got := c.tally().Room; len(got.Votes) != trip.mine || len(got.Before) != trip.was {
+				t.Errorf("%s: the teacher hears %+v", name, got)
+			}
+			if got := hear(t, student.Tallies).Room; got.Mine != trip.mine || got.Was != trip.was {
+				t.Errorf("%s: the student hears %+v", name, got)
+			}
+		})
+	}
+}
+
+// TestVotesOutlastOnlyTheirReveal opens a vote on a step, and ends it in three ways.
+func TestVotesOutlastOnlyTheirReveal(t *testing.T) {
+	const step = "/s/x?k=1"
+	for next, want := range map[string]int{step: 1, "/s/x?k=2": 0, room.VoteOn("/s/x?k=2"): 0} {
+		inClass(t, func(t *testing.T, c *class) {
+			follower := c.join(room.Visitor{Voter: "a", Seen: 1})
+			c.presenter.Step(1, room.VoteOn(step))
+			follower.Vote(2, 1)
+			c.presenter.Step(2, next)
+			if got := c.tally().Room; len(got.Before) != want || len(got.Votes) > 0 {
+				t.Errorf("at %s the teacher hears %+v", next, got)
+			}
+		})
+	}
+}
+
+// TestTabsCountAsOneFollower: three pages of one browser are one follower.
+func TestTabsCountAsOneFollower(t *testing.T) {
+	inClass(t, func(t *testing.T, c *class) {
+		for range 3 {
+			c.join(room.Visitor{Voter: "a", Seen: 1}).Vote(1, 1)
+		}
+		c.join(room.Visitor{Voter: "b", Seen: 1}).Leave()
+		if got := c.tally().Room; got.Followers != 1 || !slices.Equal(got.Votes, []int{1}) {
+			t.Errorf("the presenter hears %+v; want 1 follower with 1 vote", got)
+		}
+	})
+}

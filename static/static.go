@@ -138,10 +138,11 @@ func inlineImports(place fs.FS, sheet []byte) ([]byte, error) {
 	return sheet, err
 }
 
-var scriptFiller = regexp.MustCompile(`(?m)^ *(//.*|/\*\*([^*]|\*[^/])*\*/)$|^ +`)
+var scriptFiller = regexp.MustCompile(`(?m)^ *(//.*|/\*\*([^*]|\*[^/])*\*/)$|^ +| // [^"\x60\n]*$`)
 
-// stripScript removes the indentation of a script, and the comments that have lines of their own. It
-// keeps the line breaks, so an error has the line number of the source.
+// stripScript removes the indentation of a script, and the comments that have lines of their own or
+// end one. A quote after the slashes may close a string, so such a line stays whole.
+// It keeps the line breaks, so an error has the line number of the source.
 func stripScript(script []byte) []byte {
 	newline := []byte("\n")
 	return scriptFiller.ReplaceAllFunc(script, func(filler []byte) []byte { return bytes.Repeat(newline, bytes.Count(filler, newline)) })

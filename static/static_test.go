@@ -173,8 +173,8 @@ func TestAssetsAreLoadedOnce(t *testing.T) {
 }
 
 func TestStripScript(t *testing.T) {
-	const script = "// About.\n/**\n * @param {string} a\n */\nfunction f(a) {\n  /** @type {URL} */ (a).href = \"//host\"; // stays\n}\n"
-	const want = "\n\n\n\nfunction f(a) {\n/** @type {URL} */ (a).href = \"//host\"; // stays\n}\n"
+	const script = "// About.\n/**\n * @param {string} a\n */\nfunction f(a) {\n  /** @type {URL} */ (a).href = \"//host\"; // goes\n  a += \" // stays\";\n  a += ` // stays`;\n}\n"
+	const want = "\n\n\n\nfunction f(a) {\n/** @type {URL} */ (a).href = \"//host\";\na += \" // stays\";\na += ` // stays`;\n}\n"
 	if got := string(stripScript([]byte(script))); got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}

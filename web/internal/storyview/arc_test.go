@@ -34,7 +34,7 @@ func eachArc(t *testing.T, check func(t *testing.T, s *engine.Scenario, whole *w
 	for id := range arcs {
 		t.Run(id, func(t *testing.T) {
 			s := engine.Find(reports, id)
-			whole, err := walk.Read(s)
+			whole, err := readLesson(s)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -140,7 +140,7 @@ func TestArcComparedValues(t *testing.T) {
 func eachPointingLesson(t *testing.T, check func(t *testing.T, s *engine.Scenario, whole *walk.Walk)) {
 	eachArc(t, check)
 	for _, l := range walk.Course(reports) {
-		read := walk.Read
+		read := readLesson
 		if l.IsPrimer {
 			read = walk.ReadPrimer
 		} else if l.Number <= 5 {

@@ -5,6 +5,7 @@ package storyview
 import (
 	"fmt"
 	"strings"
+	"sync"
 
 	"github.com/a-h/templ"
 
@@ -25,6 +26,7 @@ type View struct {
 	Replays   *replays.Cache
 	Course    []walk.Lesson         // the lessons in their order
 	OnFailure func(*engine.Failure) // is called if the model fails in a part of a page
+	pictures  *sync.Map             // of the lessons, by pictureKey
 }
 
 // Page is the page of a chapter: before the reader's turn, after it, or while the steps that lead

@@ -25,7 +25,7 @@ func lessons(t *testing.T) func(chapter string) lessonChapter {
 		t.Fatal(err)
 	}
 	all, fail := []*engine.Scenario{&s}, func(f *engine.Failure) { t.Error(f) }
-	view := View{Places: places.New("", all, fail), Replays: replays.New(), OnFailure: fail}
+	view := View{Places: places.New("", all, fail), Replays: replays.New(), OnFailure: fail, pictures: &knownPictures}
 	return func(chapter string) lessonChapter {
 		path, query, _ := strings.Cut(chapter, "?")
 		at, err := address.ParseChapter(all, "/s/hdds-17458/walk/"+path, query)

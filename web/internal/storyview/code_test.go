@@ -5,17 +5,15 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/walk"
-	"interleave/scenarios"
 	"interleave/web/internal/replays"
 )
 
 // eachChapter calls check with each chapter of each report, before the reader's turn.
 func eachChapter(t *testing.T, check func(l lessonChapter)) {
 	t.Helper()
-	view := View{Replays: replays.New(), OnFailure: func(f *engine.Failure) { t.Error(f) }}
-	for _, s := range scenarios.All() {
-		whole, err := walk.Read(s)
+	view := View{Replays: replays.New(), OnFailure: func(f *engine.Failure) { t.Error(f) }, pictures: &knownPictures}
+	for _, s := range reports {
+		whole, err := readLesson(s)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -5,13 +5,10 @@ import (
 	"testing"
 
 	"interleave/engine/address"
-	"interleave/engine/walk"
-	"interleave/scenarios"
 )
 
 // TestChangedQuestionKeepsState opens links of release 0.9 to questions that have changed since.
 func TestChangedQuestionKeepsState(t *testing.T) {
-	all, walks := scenarios.All(), map[string]*walk.Walk{}
 	for link, wantDigest := range map[string]string{
 		"/s/hdds-16832/walk/om3-stops":                "b8b3",
 		"/s/hdds-16832/walk/om3-stops?guess=768b":     "b8b3",
@@ -23,16 +20,14 @@ func TestChangedQuestionKeepsState(t *testing.T) {
 		"/s/hdds-16804/walk/task":                     "f939",
 	} {
 		path, query, _ := strings.Cut(link, "?")
-		at, err := address.ParseChapter(all, path, query)
+		at, err := address.ParseChapter(reports, path, query)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if walks[path] == nil {
-			if walks[path], err = walk.Read(at.Scenario); err != nil {
-				t.Fatal(err)
-			}
+		whole, err := readLesson(at.Scenario)
+		if err != nil {
+			t.Fatal(err)
 		}
-		whole := walks[path]
 		to, note, _ := Resolve(at, whole)
 		if got := (View{}).newLessonChapter(whole, to).digest(); got != wantDigest {
 			t.Errorf("%s leads to %s with the state %s, want %s", link, to, got, wantDigest)

@@ -19,10 +19,28 @@ type picture struct {
 	actors map[string]bool // the nodes of the reader's moves, which stay even without places
 }
 
-// picture returns that of the main chapters with as many servers as this one. The opening
+// A pictureKey names a chapter in the long or the short version of a lesson.
+type pictureKey struct {
+	whole   *walk.Walk
+	name    string
+	isShort bool
+}
+
+// picture returns the chapter's picture. It is kept, since finding it draws the whole lesson.
+func (l lessonChapter) picture() picture {
+	key := pictureKey{l.whole, l.Name, l.at.Short}
+	pic, isKnown := l.pictures.Load(key)
+	if !isKnown {
+		pic = l.findPicture()
+		l.pictures.Store(key, pic)
+	}
+	return pic.(picture)
+}
+
+// findPicture returns that of the main chapters with as many servers as this one. The opening
 // has its own. So have the maintainers' chapters of one setup,
 // unless the main part has that setup and their places.
-func (l lessonChapter) picture() picture {
+func (l lessonChapter) findPicture() picture {
 	if l.isOpeningHarm() {
 		return pictureOf(l.Chapter)
 	}

@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"interleave/engine"
@@ -17,10 +18,19 @@ import (
 
 var reports = enginetest.ReuseMachines(scenarios.All())
 
+// The tests share lessons and their pictures, as the requests to a server do.
+var knownLessons, knownPictures sync.Map
+
+// readLesson is [walk.Read], but plays each lesson only once.
+func readLesson(s *engine.Scenario) (*walk.Walk, error) {
+	read, _ := knownLessons.LoadOrStore(s, sync.OnceValues(func() (*walk.Walk, error) { return walk.Read(s) }))
+	return read.(func() (*walk.Walk, error))()
+}
+
 // chaptersOf returns the chapters of a walkthrough that have a stage, before and after the reader's turn.
 func chaptersOf(t *testing.T, s *engine.Scenario, whole *walk.Walk) (all []lessonChapter) {
 	fail := func(f *engine.Failure) { t.Error(f) }
-	view := View{Places: places.New("", []*engine.Scenario{s}, fail), Replays: replays.New(), OnFailure: fail}
+	view := View{Places: places.New("", []*engine.Scenario{s}, fail), Replays: replays.New(), OnFailure: fail, pictures: &knownPictures}
 	for _, c := range whole.Chapters {
 		if c.Overview {
 			continue
@@ -98,7 +108,7 @@ func TestOnePicture(t *testing.T) {
 		t.Run(s.ID, func(t *testing.T) {
 			t.Parallel()
 			if walk.Has(s) {
-				checkOnePicture(t, s, walk.Read)
+				checkOnePicture(t, s, readLesson)
 			}
 			if walk.HasPrimer(s) {
 				checkOnePicture(t, s, walk.ReadPrimer)
@@ -121,7 +131,7 @@ func TestOpeningShowsItsFailure(t *testing.T) {
 		if !walk.Has(s) {
 			continue
 		}
-		whole, err := walk.Read(s)
+		whole, err := readLesson(s)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -16,9 +15,13 @@ import (
 	"interleave/engine/stage"
 )
 
-// pieceStart matches where the markup of a stage is cut. Pieces repeat from step to step, and
-// between replicas, so the page stores each only once.
-var pieceStart = regexp.MustCompile(`<(?:div class="(?:node|place|reach|tier|row|column|label)|li |h1|strong |figure |p data-|a class="beat|b class="word|p class="(?:heads|sent|received)|span class="(?:sr|index)|svg class="(?:wires|pin))`)
+// pieceStarts are the tags before which the markup of a stage is cut. Pieces repeat from step to
+// step, and between replicas, so the page stores each only once.
+var pieceStarts = []string{
+	`<div class="node`, `<div class="place`, `<div class="reach`, `<div class="tier`, `<div class="row`, `<div class="column`, `<div class="label`,
+	`<li `, `<h1`, `<strong `, `<figure `, `<p data-`, `<a class="beat`, `<b class="word`, `<p class="heads`, `<p class="sent`, `<p class="received`,
+	`<span class="sr`, `<span class="index`, `<svg class="wires`, `<svg class="pin`,
+}
 
 // frame is one step of a run without a story: under a note, or of an opened file.
 type frame struct {
@@ -87,8 +90,10 @@ func toneAndVerdictOfStep(f *analysis.Forecast, step int, agreement string, diff
 func markupPieces(markup string) []string {
 	var all []string
 	start := 0
-	for _, match := range pieceStart.FindAllStringIndex(markup, -1) {
-		all, start = append(all, markup[start:match[0]]), match[0]
+	for i := range len(markup) {
+		if markup[i] == '<' && slices.ContainsFunc(pieceStarts, func(tag string) bool { return strings.HasPrefix(markup[i:], tag) }) {
+			all, start = append(all, markup[start:i]), i
+		}
 	}
 	return append(all, markup[start:])
 }

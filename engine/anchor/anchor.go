@@ -114,6 +114,9 @@ func matchesLogPattern(words, text string) bool {
 				row[j] = j < len(b) && a[i] == b[j] && below[j+1]
 			}
 		}
+		if !slices.Contains(row, true) {
+			return false
+		}
 	}
 	return row[0]
 }

@@ -9,7 +9,6 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/enginetest"
-	"interleave/scenarios"
 )
 
 // budgetGuard is a reason with which a guard refuses an event for lack of a budget.
@@ -45,7 +44,7 @@ var (
 // in the states of random runs.
 func TestSpentFollowsTheGuards(t *testing.T) {
 	const runs = 150
-	for _, s := range scenarios.All() {
+	for _, s := range listed() {
 		random, named := rand.New(rand.NewPCG(91, 1)), map[string]bool{}
 		for n := 0; n < runs && !s.Draft; n++ {
 			run := enginetest.RandomRun(s, random)
@@ -111,7 +110,7 @@ func spentFault(guards []budgetGuard, reasons, spent []string) string {
 // TestHalted has the states at which runs come to rest when they are left alone.
 func TestHalted(t *testing.T) {
 	const ring = "hdds-16832?v=peers.config.cut.on.crash.on&e=st1.st2.st3"
-	reports := scenarios.All()
+	reports := listed()
 	for link, want := range map[string]string{
 		ring:                         "",
 		ring + ".el1.cx2":            "",

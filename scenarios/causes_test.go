@@ -9,7 +9,6 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/explore"
-	"interleave/scenarios"
 )
 
 const (
@@ -31,7 +30,7 @@ func forecastOf(t *testing.T, reports []*engine.Scenario, link string) *analysis
 // TestCauseFollowsThePath has runs that break one rule in different ways. It wants a key word of the
 // cause and of the patch, or no sentence for "".
 func TestCauseFollowsThePath(t *testing.T) {
-	reports := scenarios.All()
+	reports := listed()
 	for _, c := range []struct{ link, rule, cause, patch string }{
 		{"hdds-17579?p=report", "fresh-default", "reports ready", "flushed all writes"},
 		{patched17579 + ".lease.on.reads.no-hint&e=w1.r1-2.c1.h1.a1.el2.rd2-n", "fresh-no-hint", "local lease", "tries its local lease"},
@@ -76,7 +75,7 @@ func TestCauseFollowsThePath(t *testing.T) {
 
 // TestPresetsExplainThemselves wants the model's own cause and patch for the main rule of each preset.
 func TestPresetsExplainThemselves(t *testing.T) {
-	reports := scenarios.All()
+	reports := listed()
 	for _, s := range reports {
 		for _, p := range s.Presets {
 			setup, schedule, _ := s.Preset(p.Name)
@@ -90,21 +89,21 @@ func TestPresetsExplainThemselves(t *testing.T) {
 
 func TestLockstepFollowsAnAnswerInTwoSteps(t *testing.T) {
 	const run = ".d1-start.gone-b0.grain.fine-2&e=st2-1-3.st1-2-3.st3-1-2"
-	alone, paired := forecastOf(t, scenarios.All(), patched16810+run), forecastOf(t, scenarios.All(), patched16810+".lockstep.on"+run)
+	alone, paired := forecastOf(t, listed(), patched16810+run), forecastOf(t, listed(), patched16810+".lockstep.on"+run)
 	if alone.End != analysis.Harm || paired.End != alone.End {
 		t.Errorf("the run ends %s, but %s beside its twin", alone.End, paired.End)
 	}
 }
 
 func TestReadWithoutAHintIsAKnownLimit(t *testing.T) {
-	f := forecastOf(t, scenarios.All(), patched17579+".lease.on.reads.no-hint&e=w1.r1-2.c1.h1.a1.el2.rd2-n")
+	f := forecastOf(t, listed(), patched17579+".lease.on.reads.no-hint&e=w1.r1-2.c1.h1.a1.el2.rd2-n")
 	if got := f.Ending(nil).Limit; got != "limit-no-hint" {
 		t.Errorf("the limit is %q", got)
 	}
 }
 
 func TestRandomRunsBlameNoVersionForABudget(t *testing.T) {
-	setup, _ := engine.Find(scenarios.All(), "hdds-16810").Setup("patched d1-start=4 d2-start=4 failures=2")
+	setup, _ := engine.Find(listed(), "hdds-16810").Setup("patched d1-start=4 d2-start=4 failures=2")
 	for _, usedUp := range []func(engine.State) string{nil, explore.UsedUp(setup)} {
 		r := explore.Simulate(t.Context(), setup.Machine(), explore.SimulationOptions{Runs: 500, Seed: 1, MaxDepth: 20, Threads: 1, UsedUp: usedUp})
 		a, _ := r.Answer("data-converges")
@@ -116,7 +115,7 @@ func TestRandomRunsBlameNoVersionForABudget(t *testing.T) {
 
 // TestStallIsNotBlamedOnALackOfCommands has d3 stuck for good, while d2 has only used up its command.
 func TestStallIsNotBlamedOnALackOfCommands(t *testing.T) {
-	f := forecastOf(t, scenarios.All(), patched16810+".d1-start.4.d3-start.1.failures.2&e=st2-1-3.f2-1.fr2-1-0.rp2-1-1.wt2.f2-3.rp2-3-0.ra2.wt2.sc2."+
+	f := forecastOf(t, listed(), patched16810+".d1-start.4.d3-start.1.failures.2&e=st2-1-3.f2-1.fr2-1-0.rp2-1-1.wt2.f2-3.rp2-3-0.ra2.wt2.sc2."+
 		"st1-2-3.fr1-2-i.st3-2-1.f3-2.rp3-2-1.wt3.f3-1.rp3-1-0.ra3.wt3.sc3.f1-3.sc1")
 	if line := f.Line(f.Trace.Len()); !strings.Contains(line, "d3") || strings.Contains(line, "d2") {
 		t.Errorf("the verdict is %q", line)
@@ -125,7 +124,7 @@ func TestStallIsNotBlamedOnALackOfCommands(t *testing.T) {
 
 func TestEachHarmHasARisk(t *testing.T) {
 	const longest = 32
-	for _, s := range scenarios.All() {
+	for _, s := range listed() {
 		if s.Draft {
 			continue
 		}
@@ -147,7 +146,7 @@ func TestEachHarmHasARisk(t *testing.T) {
 }
 
 func TestTaskWaitsForAThreadOnlyIfAllAreBusy(t *testing.T) {
-	reports := scenarios.All()
+	reports := listed()
 	for link, allBusy := range map[string]bool{"hdds-16804?p=report": true, "hdds-16804?v=threads.10&e=s1-1-r.dp1.fo2.s1-1-r.dp1": false} {
 		if held := forecastOf(t, reports, link).Why("no-lost-command").Held; !strings.Contains(held, "old task") || strings.Contains(held, "for a thread") != allBusy {
 			t.Errorf("%s: %q", link, held)
@@ -157,7 +156,7 @@ func TestTaskWaitsForAThreadOnlyIfAllAreBusy(t *testing.T) {
 
 // TestPatchActsAtTheEndOfItsRound has a datanode that writes its tree before it would raise its BCSID.
 func TestPatchActsAtTheEndOfItsRound(t *testing.T) {
-	f := forecastOf(t, scenarios.All(), patched16810+".d3-raise.tree-first&e=st2-1-3.f2-1.rp2-1-0.rp2-1-1.wt2.st3-2-1.f3-2.rp3-2-0.rp3-2-1.wt3")
+	f := forecastOf(t, listed(), patched16810+".d3-raise.tree-first&e=st2-1-3.f2-1.rp2-1-0.rp2-1-1.wt2.st3-2-1.f3-2.rp3-2-0.rp3-2-1.wt3")
 	if f.Marks.Acts != f.Own {
 		t.Errorf("it acts at step %d, want %d: %s", f.Marks.Acts, f.Own, f.ActsLine())
 	}
@@ -165,7 +164,7 @@ func TestPatchActsAtTheEndOfItsRound(t *testing.T) {
 
 // TestDamageHealsOnlyByARepair has disk faults that a scan finds. That makes every rule hold again.
 func TestDamageHealsOnlyByARepair(t *testing.T) {
-	reports := scenarios.All()
+	reports := listed()
 	for link, want := range map[string]analysis.Outcome{
 		"hdds-16810?v=d1-start.4.damage.on&e=dm1-11-m":                       analysis.Harm, // no other replica has the chunk
 		"hdds-16810?v=d1-start.4.d2-start.4.damage.on&e=dm1-11-m":            analysis.Harm, // d1 has used its command before the scan

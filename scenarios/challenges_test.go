@@ -10,14 +10,13 @@ import (
 	"interleave/engine/compare"
 	"interleave/engine/explore"
 	"interleave/engine/verdicts"
-	"interleave/scenarios"
 )
 
 // TestChallenges holds what each challenge takes for its answer against searches: of all
 // schedules where one is to be found, or none is there; of all versions of all components
 // where a schedule is to be made harmless.
 func TestChallenges(t *testing.T) {
-	for _, s := range scenarios.All() {
+	for _, s := range listed() {
 		known := verdicts.Read(s)
 		kinds := map[string]int{}
 		for _, c := range s.Challenges {

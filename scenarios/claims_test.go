@@ -15,7 +15,6 @@ import (
 	"interleave/engine/explore"
 	"interleave/engine/ledger"
 	"interleave/engine/verdicts"
-	"interleave/scenarios"
 )
 
 // TestClaims executes every claim of every report, and its counter: a claim
@@ -28,7 +27,7 @@ func TestClaims(t *testing.T) {
 
 // claims executes those that are shown in some of the ways.
 func claims(t *testing.T, in func(ledger.Shown) bool) {
-	for _, s := range scenarios.All() {
+	for _, s := range listed() {
 		search := storedOrSearched(s)
 		for _, c := range s.Claims {
 			t.Run(c.ID, func(t *testing.T) {
@@ -69,7 +68,7 @@ var contextClaims = map[string]string{
 // TestClaimsAreComplete checks that each finished report has claims, that their numbers have
 // no gap, and that all but those of contextClaims are executed.
 func TestClaimsAreComplete(t *testing.T) {
-	for _, s := range scenarios.All() {
+	for _, s := range listed() {
 		if s.Draft {
 			continue
 		}
@@ -157,7 +156,7 @@ func TestPresetsPromise(t *testing.T) {
 		"hdds-16832 pending-write": "shipped-crash | one-failure-tolerated broken",
 		"hdds-16832 control-peers": "shipped-peers | provider-mirrors-peers holds",
 	}
-	for _, s := range scenarios.All() {
+	for _, s := range listed() {
 		for _, p := range s.Presets {
 			word := universal.FindString(p.Title)
 			held, ok := searched[s.ID+" "+p.Name]
@@ -190,7 +189,7 @@ func folder(s *engine.Scenario) string { return strings.ReplaceAll(s.ID, "-", ""
 // answer becomes what comes out, and the file is printed anew; -run TestClaimsText/ID
 // does so for one scenario.
 func TestClaimsText(t *testing.T) {
-	for _, s := range scenarios.All() {
+	for _, s := range listed() {
 		t.Run(s.ID, func(t *testing.T) {
 			file := filepath.Join(folder(s), "claims.txt")
 			if enginetest.Update() {

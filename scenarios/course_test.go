@@ -10,11 +10,10 @@ import (
 	"interleave/engine"
 	"interleave/engine/scene"
 	"interleave/engine/walk"
-	"interleave/scenarios"
 )
 
 func TestCourseOrder(t *testing.T) {
-	course := walk.Course(scenarios.All())
+	course := walk.Course(listed())
 	if !course[0].IsPrimer || course[1].First.Scenario.ID != "hdds-17458" {
 		t.Errorf("the course begins with %q and %q", course[0].Title, course[1].Title)
 	}
@@ -105,7 +104,7 @@ func TestSomethingHappens(t *testing.T) {
 
 // TestAppliedComesInTurns checks that no part of HDDS-17579's lesson draws two new meanings of "applied".
 func TestAppliedComesInTurns(t *testing.T) {
-	w, err := walk.Read(engine.Find(scenarios.All(), "hdds-17579"))
+	w, err := walk.Read(engine.Find(listed(), "hdds-17579"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -125,7 +124,7 @@ func TestAppliedComesInTurns(t *testing.T) {
 // eachLesson calls check with the main part of each lesson of the course.
 func eachLesson(t *testing.T, check func(s *engine.Scenario, main []walk.Chapter)) {
 	t.Helper()
-	for _, l := range walk.Course(scenarios.All()) {
+	for _, l := range walk.Course(listed()) {
 		if l.Place == 0 {
 			continue
 		}
@@ -140,7 +139,7 @@ func eachLesson(t *testing.T, check func(s *engine.Scenario, main []walk.Chapter
 // TestGapsAreNotChecked holds the point of HDDS-16810: two replicas with the same chunks end with
 // different BCSIDs, so the lesson must not explain either of them by the gap.
 func TestGapsAreNotChecked(t *testing.T) {
-	text := prose(t, engine.Find(scenarios.All(), "hdds-16810"))
+	text := prose(t, engine.Find(listed(), "hdds-16810"))
 	if strings.Contains(text, "before the gap") || !strings.Contains(text, "does not check for gaps") {
 		t.Error("the lesson does not say that nothing looks for gaps")
 	}

@@ -8,14 +8,13 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/scene"
-	"interleave/scenarios"
 )
 
 // replayLink returns the run of a link such as "hdds-17458?p=report".
 func replayLink(t *testing.T, link string) engine.Trace {
 	t.Helper()
 	id, query, _ := strings.Cut(link, "?")
-	at, err := address.Parse(scenarios.All(), "/s/"+id, query)
+	at, err := address.Parse(listed(), "/s/"+id, query)
 	if err != nil {
 		t.Fatal(err)
 	}

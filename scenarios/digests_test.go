@@ -27,7 +27,7 @@ func TestFingerprintsOfPresets(t *testing.T) {
 		t.Fatal(err)
 	}
 	var now strings.Builder
-	for _, s := range scenarios.All() {
+	for _, s := range listed() {
 		if s.Draft { // nobody has links to it
 			continue
 		}

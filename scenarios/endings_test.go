@@ -8,13 +8,12 @@ import (
 	"interleave/engine"
 	"interleave/engine/challenge"
 	"interleave/engine/enginetest"
-	"interleave/scenarios"
 )
 
 // TestEndingsOfRandomRuns leaves presets at random steps, with any version and one other setting.
 func TestEndingsOfRandomRuns(t *testing.T) {
 	const runs = 12
-	for _, s := range scenarios.All() {
+	for _, s := range listed() {
 		random := rand.New(rand.NewPCG(45, 3))
 		var more []enginetest.Run
 		for range runs {
@@ -30,7 +29,7 @@ func TestEndingsOfRandomRuns(t *testing.T) {
 }
 
 func TestEndingFaults(t *testing.T) {
-	s := *engine.Find(scenarios.All(), "etcd-13766")
+	s := *engine.Find(listed(), "etcd-13766")
 	s.Ending = func(engine.Setup) engine.Ending {
 		return engine.Ending{Rules: []engine.RuleEnding{
 			{Name: "no-skip", Threat: func(engine.Moment) string { panic("no member") }},
@@ -47,7 +46,7 @@ func TestEndingFaults(t *testing.T) {
 
 // TestChallengeIsNotSolvedByLaterHarm stops the rejected fix just before its OM terminates.
 func TestChallengeIsNotSolvedByLaterHarm(t *testing.T) {
-	s := engine.Find(scenarios.All(), "hdds-17458")
+	s := engine.Find(listed(), "hdds-17458")
 	posed, _ := s.Challenge("fewest")
 	events, _ := s.Schedule("a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.s1.f1.a2.a2.a2.a2")
 	for version, want := range map[string]bool{"om2=cache-over-db": false, "om2=wait": true} {

@@ -9,7 +9,6 @@ import (
 	"unicode/utf8"
 
 	"interleave/engine"
-	"interleave/scenarios"
 )
 
 // messageLabels returns the labels that pages give to the messages of a report's presets, sorted.
@@ -34,7 +33,7 @@ func TestMessagesSayWhatTheyCarry(t *testing.T) {
 		"hdds-16804":    {"leader of term 2"},
 		"kafka-kip-101": {"produce m2", "ack m2", "m2, high watermark 1"},
 	}
-	for _, s := range scenarios.All() {
+	for _, s := range listed() {
 		labels := messageLabels(s)
 		for _, label := range labels {
 			if namesOnlyTheCall.MatchString(label) || utf8.RuneCountInString(label) > longest {
@@ -50,7 +49,7 @@ func TestMessagesSayWhatTheyCarry(t *testing.T) {
 }
 
 func TestPresetsHaveShortDistinctLabels(t *testing.T) {
-	for _, s := range scenarios.All() {
+	for _, s := range listed() {
 		isTaken := map[string]bool{}
 		for _, p := range s.Presets {
 			label := cmp.Or(p.Label, p.Name)

@@ -6,14 +6,13 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/explore"
-	"interleave/scenarios"
 )
 
 const patchedRing16832 = "hdds-16832?v=a.add-always.b.add-always.c.add-always.peers.config.cut.on.crash.on&e=st1.st2.st3.el1.ct1.el2"
 
 // TestMissingElectionIsNoHarm has runs whose last leader is down, while an older one may still run.
 func TestMissingElectionIsNoHarm(t *testing.T) {
-	reports := scenarios.All()
+	reports := listed()
 	for _, c := range []struct {
 		link      string
 		stepsDown bool
@@ -40,7 +39,7 @@ func TestMissingElectionIsNoHarm(t *testing.T) {
 
 // TestDeposedLeaderMakesWayForAnElection lets the ring commit again after om1 has stepped down.
 func TestDeposedLeaderMakesWayForAnElection(t *testing.T) {
-	f := forecastOf(t, scenarios.All(), patchedRing16832+".hl1.cx2.sd1.el1.r1-3.r1-3.c1")
+	f := forecastOf(t, listed(), patchedRing16832+".hl1.cx2.sd1.el1.r1-3.r1-3.c1")
 	if last := f.Trace.Steps[f.Own]; !last.Happened() || f.End != analysis.Well {
 		t.Errorf("it ends %s, and the commit is refused with %q", f.End, last.Reason)
 	}
@@ -49,7 +48,7 @@ func TestDeposedLeaderMakesWayForAnElection(t *testing.T) {
 // TestNoEntryIsLost goes on from states with a deposed leader, and from one in which the report's bug
 // keeps a write waiting. The report says that no data is lost.
 func TestNoEntryIsLost(t *testing.T) {
-	reports := scenarios.All()
+	reports := listed()
 	for link, step := range map[string]int{"hdds-16832?p=pending-write": 31, patchedRing16832: 6} {
 		f := forecastOf(t, reports, link)
 		from := explore.SimulationOptions{From: f.Trace.Steps[step].State, Runs: 2000, MaxDepth: 40, Seed: 1, Threads: 1}
@@ -61,7 +60,7 @@ func TestNoEntryIsLost(t *testing.T) {
 
 // TestCrashesBreakNoPromise searches all orders, in which OMs may crash for ever, and a leader may stay down.
 func TestCrashesBreakNoPromise(t *testing.T) {
-	reports := scenarios.All()
+	reports := listed()
 	for _, words := range []string{"shipped crash=on", "patched crash=on", "shipped crash=on guard=on", "patched crash=on guard=on"} {
 		setup, _ := engine.Find(reports, "hdds-17458").Setup(words)
 		if a, _ := explore.Search(t.Context(), setup.Machine(), explore.Options{}).Answer("progress"); a.Verdict != engine.Holds {

@@ -9,7 +9,6 @@ import (
 	"interleave/engine"
 	"interleave/engine/notes"
 	"interleave/engine/scene"
-	"interleave/scenarios"
 )
 
 // startScenes returns the first scene of each declared setup and preset.
@@ -38,7 +37,7 @@ func TestNotesKeepTheirPlaces(t *testing.T) {
 		t.Fatal(err)
 	}
 	scenes := map[string][]scene.Scene{}
-	for _, s := range scenarios.All() {
+	for _, s := range listed() {
 		scenes[s.ID] = startScenes(s)
 	}
 	for line := range strings.Lines(string(text)) {

@@ -8,7 +8,6 @@ import (
 	"interleave/engine"
 	"interleave/engine/ask"
 	"interleave/engine/explore"
-	"interleave/scenarios"
 )
 
 // answers are those to the questions on each report's page, in their order, and to two more.
@@ -32,7 +31,7 @@ var answers = map[string][]struct {
 // the conditions are true at its end, and not before. In small setups a map and a queue must
 // find the same. Questions with a long answer, or none, are in TestLargeQuestions.
 func TestQuestions(t *testing.T) {
-	for _, s := range scenarios.All() {
+	for _, s := range listed() {
 		if len(s.Questions) != 3 && !s.Draft {
 			t.Errorf("the page of %s has %d questions, want 3", s.ID, len(s.Questions))
 		}
@@ -51,7 +50,7 @@ const longest = 8
 // questions checks those whose number of steps is in a range.
 func questions(t *testing.T, in func(steps int) bool) {
 	t.Helper()
-	for _, s := range scenarios.All() {
+	for _, s := range listed() {
 		t.Run(s.ID, func(t *testing.T) {
 			for i, want := range answers[s.ID] {
 				q := engine.Question{Ask: want.ask, Setup: want.setup}

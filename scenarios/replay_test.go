@@ -9,7 +9,6 @@ import (
 	"pgregory.net/rapid"
 
 	"interleave/engine"
-	"interleave/scenarios"
 )
 
 // drawSchedule draws a scenario, a setup and a schedule, in which events may be such as
@@ -49,7 +48,7 @@ func stepText(t engine.Trace, n int) string {
 // TestRuns: a shorter schedule ends as the longer one's step does. An event that did not happen
 // changes nothing, and the changes of a step are exactly the cells that differ.
 func TestRuns(t *testing.T) {
-	reports := scenarios.All()
+	reports := listed()
 	rapid.Check(t, func(t *rapid.T) {
 		m, schedule := drawSchedule(t, reports)
 		whole := engine.Replay(m, schedule)

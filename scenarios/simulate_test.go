@@ -6,7 +6,6 @@ import (
 
 	"interleave/engine/explore"
 	"interleave/engine/verdicts"
-	"interleave/scenarios"
 )
 
 // harms has for each Jira report a rule about the harm of its bug, and not about its cause.
@@ -21,7 +20,7 @@ var harms = map[string]string{
 // TestResultsOfReportSetups checks that the stored random runs of each report's own setup fail
 // unpatched, and only then.
 func TestResultsOfReportSetups(t *testing.T) {
-	for _, s := range scenarios.All() {
+	for _, s := range listed() {
 		simulated := verdicts.ReadSimulations(s)
 		for i, setup := range verdicts.ReportSetups(s) {
 			r, isSimulated := simulated[setup]
@@ -35,7 +34,7 @@ func TestResultsOfReportSetups(t *testing.T) {
 // BenchmarkSimulate compares in each Jira report's own setup the steps a second of random runs
 // with the states a second of a search, both on one thread, and two threads with one.
 func BenchmarkSimulate(b *testing.B) {
-	for _, s := range scenarios.All() {
+	for _, s := range listed() {
 		if harms[s.ID] == "" {
 			continue
 		}

@@ -10,7 +10,6 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/challenge"
 	"interleave/engine/walk"
-	"interleave/scenarios"
 )
 
 // mostPresses is the longest way that the task of a lesson may have.
@@ -113,7 +112,7 @@ func checkSharedButtons(t *testing.T, task engine.Posed) {
 
 // TestTaskAcceptsEachOrder checks that a failed download counts even after om1 has logged the error.
 func TestTaskAcceptsEachOrder(t *testing.T) {
-	s := engine.Find(scenarios.All(), "hdds-16832")
+	s := engine.Find(listed(), "hdds-16832")
 	task, _ := s.Challenge("lesson")
 	for codes, want := range map[string]int{ // the events that solve it, or 0
 		"sn2.hl1.n2-1.in1.cx3.w2":     6,

@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/scenarios"
 )
 
 // TestTitlesNameTheirExceptions has states that a rule excuses, although they look like what it forbids.
@@ -23,7 +22,7 @@ func TestTitlesNameTheirExceptions(t *testing.T) {
 		{"hdds-17579", "patched stall=on", "st2-2.w1.r1-2.c1.h1.a1.el2.r2-1.c2.h2.cf2.rd2-d", "read-answered", "held up"},
 		{"hdds-16832", "shipped", "st1.bs2.r1-2", "catch-up", "behind the purged log"},
 	} {
-		s := engine.Find(scenarios.All(), c.id)
+		s := engine.Find(listed(), c.id)
 		setup, err := s.Setup(c.setup)
 		if err != nil {
 			t.Fatal(err)
@@ -47,7 +46,7 @@ func TestSeverityKeepsConditions(t *testing.T) {
 		"etcd-13766": {"700,000", "right after the crash", "13654"},
 	} {
 		for _, fact := range facts {
-			if !strings.Contains(engine.Find(scenarios.All(), id).Severity, fact) {
+			if !strings.Contains(engine.Find(listed(), id).Severity, fact) {
 				t.Errorf("%s does not say %q", id, fact)
 			}
 		}
@@ -57,7 +56,7 @@ func TestSeverityKeepsConditions(t *testing.T) {
 // TestNoEventLogs keeps the verb "to log" out of headlines, which would explain it as the Raft log.
 func TestNoEventLogs(t *testing.T) {
 	verb := regexp.MustCompile(`^\S+ (logs|logged)\b`)
-	for _, s := range scenarios.All() {
+	for _, s := range listed() {
 		for _, p := range s.Presets {
 			setup, schedule, _ := s.Preset(p.Name)
 			run := engine.Replay(setup.Machine(), schedule)

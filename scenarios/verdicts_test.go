@@ -7,14 +7,13 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/verdicts"
-	"interleave/scenarios"
 )
 
 // TestSharedSearchesAgree compares the results of setups that share a search in viz check --all.
 // Those of verdicts.txt come from separate searches.
 func TestSharedSearchesAgree(t *testing.T) {
 	shared := 0
-	for _, s := range scenarios.All() {
+	for _, s := range listed() {
 		known, machines := verdicts.Read(s), map[engine.Setup]engine.Machine{}
 		for setup, result := range known {
 			m := setup.Machine()

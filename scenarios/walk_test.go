@@ -8,7 +8,6 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/walk"
-	"interleave/scenarios"
 )
 
 // releasedChapters are the names of chapters to which people have links.
@@ -24,7 +23,7 @@ var releasedChapters = map[string]string{
 
 func TestReleasedChaptersOpen(t *testing.T) {
 	for id, names := range releasedChapters {
-		contents, err := walk.Open(engine.Find(scenarios.All(), id))
+		contents, err := walk.Open(engine.Find(listed(), id))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -40,7 +39,7 @@ func TestReleasedChaptersOpen(t *testing.T) {
 // event on the way to the bug, and later flips a switch to the patch.
 func TestReaderMovesAndPatches(t *testing.T) {
 	for id := range releasedChapters {
-		s := engine.Find(scenarios.All(), id)
+		s := engine.Find(listed(), id)
 		w, err := walk.Read(s)
 		if err != nil {
 			t.Fatal(err)

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"interleave/engine"
-	"interleave/scenarios"
 )
 
 // TestQualifiedStatements holds the qualifications without which a short text says more than its
@@ -21,7 +20,7 @@ func TestQualifiedStatements(t *testing.T) {
 		{"hdds-16804", "starts no task of an old term", "running tasks of that term are finished"},
 		{"hdds-17579", "If that is a write, Ratis waits", "Ratis passes only the leader's first entry at once"},
 	} {
-		if !strings.Contains(prose(t, engine.Find(scenarios.All(), c.id)), c.says) {
+		if !strings.Contains(prose(t, engine.Find(listed(), c.id)), c.says) {
 			t.Errorf("%s does not say %q, although %s", c.id, c.says, c.because)
 		}
 	}
@@ -43,7 +42,7 @@ func prose(t *testing.T, s *engine.Scenario) string {
 
 // Lint only warns of these, for the sake of other modules.
 func TestNoOversights(t *testing.T) {
-	for _, s := range scenarios.All() {
+	for _, s := range listed() {
 		if all := s.Oversights(); all != nil && !s.Draft {
 			t.Errorf("%s: %s", s.ID, strings.Join(all, "\n"))
 		}

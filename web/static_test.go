@@ -17,6 +17,7 @@ import (
 
 // TestStaticLinks checks that a plain file server has a file for each link of a written page.
 func TestStaticLinks(t *testing.T) {
+	t.Parallel()
 	c := start(t, web.Config{Scenarios: []*engine.Scenario{engine.Find(listed(), "hdds-17458")}, Base: baseURL(t, "https://example.org/bugs/")}).Config
 	files, err := web.RenderStatic(t.Context(), c, func(*engine.Scenario) {})
 	if err != nil || len(files.Pages) < 10 {

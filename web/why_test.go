@@ -79,6 +79,7 @@ func TestOtherOrderSaysSo(t *testing.T) {
 
 // TestNoCauseWithoutFailure reads seeded random runs, which begin like a preset, in random versions.
 func TestNoCauseWithoutFailure(t *testing.T) {
+	t.Parallel()
 	const runsPerReport = 6
 	random, pages := rand.New(rand.NewPCG(3, 4)), map[bool]int{}
 	for _, s := range listed() {

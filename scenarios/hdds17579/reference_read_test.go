@@ -217,22 +217,28 @@ func (r *reference) event(code string, do bool) bool {
 	if second != "" {
 		y = int(second[0] - '0')
 	}
-	modes := map[string]string{"n": "no-hint", "d": "default", "l": "leader-only", "f": "allow-follower", "s": "local-lease"}
 	switch action {
 	case "r":
 		return r.replicate(x, y, do)
 	case "el":
 		return r.elect(x, y, do)
 	case "rd":
-		return r.arrive(x, modes[second], do)
+		return r.arrive(x, referenceReadModes[second], do)
 	case "st":
 		return r.lock(x, y, true, do)
 	case "rl":
 		return r.lock(x, y, false, do)
 	}
-	return map[string]func(int, bool) bool{
-		"w": r.write, "c": r.commit, "l": r.learn, "sd": r.stepDown, "h": r.hand, "cf": r.conf, "ce": r.confEnd, "a": r.apply, "s": r.swap, "f": r.flush,
-		"ix": r.takeIndex, "sv": r.serve, "to": r.timeout, "ss": r.serviceStart, "sb": r.serviceSubmit,
-		"p": r.pause, "u": r.unpause, "ct": r.cutOff, "hl": r.heal, "cx": r.crash, "rs": r.restart,
-	}[action](x, do)
+	return eventsOfOneNode[action](r, x, do)
+}
+
+var referenceReadModes = map[string]string{"n": "no-hint", "d": "default", "l": "leader-only", "f": "allow-follower", "s": "local-lease"}
+
+var eventsOfOneNode = map[string]func(*reference, int, bool) bool{
+	"w": (*reference).write, "c": (*reference).commit, "l": (*reference).learn, "sd": (*reference).stepDown,
+	"h": (*reference).hand, "cf": (*reference).conf, "ce": (*reference).confEnd, "a": (*reference).apply,
+	"s": (*reference).swap, "f": (*reference).flush, "ix": (*reference).takeIndex, "sv": (*reference).serve,
+	"to": (*reference).timeout, "ss": (*reference).serviceStart, "sb": (*reference).serviceSubmit, "p": (*reference).pause,
+	"u": (*reference).unpause, "ct": (*reference).cutOff, "hl": (*reference).heal, "cx": (*reference).crash,
+	"rs": (*reference).restart,
 }

@@ -74,6 +74,7 @@ func TestClassStaysTogether(t *testing.T) {
 		phone.click("#rival")
 		awaitText(teacher, "#present-now", "2 of 2 have voted")
 		want(t, "whether a count is shown before the move", teacher.exists(".votes"), false)
+		want(t, "whether the strips give the answer away", eval[bool](phone, `document.getElementById("to-strips").checkVisibility()`), false)
 		names := teacher.texts("#orders .order")
 		goTo("summary")
 		phone.reload()
@@ -98,6 +99,19 @@ func TestClassStaysTogether(t *testing.T) {
 		votes("#tally", "1 of 2, 1 of 2")
 		says(t, teacher, "#tally li", names[0])
 	})
+	c.part("a_second_round", func(t *testing.T) {
+		goTo("om2-asked")
+		phone.wait(".voted")
+		teacher.click("#clear-votes")
+		awaitText(teacher, "#present-now", "0 of 2 have voted")
+		phone.wait("#orders:not(:has(.voted))")
+		phone.click("#move")
+		awaitText(teacher, "#present-now", "1 of 2 have voted")
+	})
+	c.part("followers_read_who_moves", func(t *testing.T) {
+		goTo("note")
+		want(t, "whether the move names its node", eval[bool](phone, `document.getElementById("instruction").innerText.includes("om1")`), true)
+	})
 	c.part("a_follower_goes_back_in_a_challenge", func(t *testing.T) {
 		goTo("summary")
 		teacher.click("#onward")
@@ -116,6 +130,10 @@ func TestClassStaysTogether(t *testing.T) {
 		follower.click("#go-back")
 		follower.shows("10")
 		follower.press(kb.ArrowLeft)
+		follower.shows("9")
+		teacher.click("#to-lesson")
+		everybody(`#view[data-chapter="summary"]`)
+		teacher.click("#onward")
 		follower.shows("9")
 	})
 	c.part("the_next_lesson", func(t *testing.T) {

@@ -27,6 +27,7 @@ let silence; // ends when the server is heard, which is every 20 seconds
 let tab; // the ID of the presenter's open tab, as far as the room knows
 let followed; // the element of that tab, once this page has opened it
 let page; // what the page can do: at, waits, go, take, tell and connect
+const attempts = {}; // how far the reader has come in each challenge that the class has left
 
 const path = (url) => url.split("?")[0];
 
@@ -57,6 +58,7 @@ export function room(can) {
   addEventListener("click", (e) => {
     const id = e.target.closest?.("#room button")?.id;
     if (id === "vote") return page.waits() || page.go(isVote(page.at()) ? revealed(page.at()) : voteOn(page.at()));
+    if (id === "clear-votes" && !sent && page.tell({ seen: revision, step: shows })) sent = shows;
     if (id === "return") rejoin();
     if (id !== "leave") return;
     free = true;
@@ -195,6 +197,7 @@ export function heard({ room, url }, html) {
     if (along() && page.at() === shows && !page.waits()) page.take(url, html, true);
     return;
   }
+  if (playing()) attempts[path(shows)] = page.at();
   const to = room.own ? (sent ?? shows) : url, last = mine() || was;
   const showsResult = isVote(shows) ? to === revealed(shows) : path(to) === path(shows) && to.includes("?answer=");
   was = showsResult ? last : 0;
@@ -206,6 +209,7 @@ export function heard({ room, url }, html) {
   if (room.own) gone(); // who presses quickly is further on already
   else if (presents || along()) page.take(url, html);
   else say("The class has moved on. You are exploring on your own.");
+  if (along() && attempts[path(to)]) page.go(attempts[path(to)]);
 }
 
 // keepsVote takes a press while a vote is open, and reports whether it has. The teacher's Back, Next
@@ -251,6 +255,7 @@ function count() {
     : playing() ? `Everybody is working on their own. ${all} of ${of} ${of === 1 ? "is" : "are"} done.`
     : all || isOpen || isAsking ? `${all} of ${of} ${of === 1 ? "has" : "have"} voted`
     : `${followers} ${followers === 1 ? "student" : "students"}`);
+  document.getElementById("clear-votes").hidden = !isAsking;
   button.hidden = !isStep();
   button.disabled = !isOpen && !offered().length;
   document.querySelector("#room .d").hidden = playing();

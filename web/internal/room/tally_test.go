@@ -100,6 +100,7 @@ func TestVotesAwaitTheTeacher(t *testing.T) {
 		"strips":            {[]string{"/s/x?k=1&i=2"}, question, 2, 0},
 		"its own steps":     {[]string{question + "?k=1"}, question, 2, 0},
 		"by a shared link":  {nil, question + "?d=1234", 2, 0},
+		"asked again":       {nil, question, 0, 0},
 		"to the answer":     {chapters[:1], question + "?answer=shown", 0, 2},
 		"many chapters":     {chapters[1:], question, 2, 0},
 		"too many chapters": {chapters, question, 0, 0},
@@ -121,6 +122,20 @@ func TestVotesAwaitTheTeacher(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestSolvedChallengeOutlastsADetour(t *testing.T) {
+	const challenge = "/s/x/challenge/a"
+	inClass(t, func(t *testing.T, c *class) {
+		student := c.join(room.Visitor{Voter: "a", Seen: 1})
+		c.presenter.Step(1, challenge)
+		student.Vote(2, 1)
+		c.presenter.Step(2, "/s/x/walk/summary")
+		c.presenter.Step(3, challenge)
+		if got := c.tally().Room; !slices.Equal(got.Votes, []int{1}) {
+			t.Errorf("the teacher hears %+v; want one student who is done", got)
+		}
+	})
 }
 
 // TestVotesOutlastOnlyTheirReveal opens a vote on a step, and ends it in three ways.

@@ -95,17 +95,22 @@ func mayFollowVote(address string) bool {
 }
 
 // selectBallots finds the votes for a new address. A chapter's question and its answer share theirs,
-// whatever was shown in between. Those on an event stay only when the vote is revealed.
+// whatever was shown in between, and a challenge keeps who is done. Those on an event stay only when
+// the vote is revealed. A step to the same address begins a new round.
 func (r *room) selectBallots(before string) {
 	path, query, _ := strings.Cut(r.current.Address, "?")
 	last := r.votes
+	if before == r.current.Address {
+		clear(last)
+	}
 	r.votes, r.previousVotes = ballot{}, ballot{}
 	switch step, wasVote := CutVote(before); {
 	case wasVote && step == r.current.Address:
 		r.previousVotes = last
 	case showsAnswer(r.current.Address):
 		r.previousVotes = r.openBallot(path)
-	case strings.Contains(path, "/walk/") && !strings.Contains("&"+query, "&k="): // the steps on the way ask nothing
+	case strings.Contains(path, "/challenge/"),
+		strings.Contains(path, "/walk/") && !strings.Contains("&"+query, "&k="): // the steps on the way ask nothing
 		r.votes = r.openBallot(path)
 	}
 }
@@ -265,6 +270,9 @@ func (r *room) applyRemote(now store.Room) {
 		r.demotePresenters()
 	}
 	if now.Revision != before.Revision {
+		if now.Revision > before.Revision+1 && now.Address == before.Address {
+			before.Address = "" // This server has missed a detour.
+		}
 		r.broadcastStep(before.Address, nil)
 	}
 }

@@ -58,6 +58,9 @@ func TestPresentKeepsItsArrangement(t *testing.T) {
 		if tb.exists(".telling .pseudocode") {
 			tb.press(kb.PageDown)
 			wantReadable(t, tb, ".pseudocode code")
+			if tb.exists("#instruction") {
+				wantReadable(t, tb, "#instruction")
+			}
 		}
 	})
 }
@@ -79,6 +82,18 @@ func TestPresentedSummary(t *testing.T) {
 	tb.awaitsAddress(summary)
 }
 
+// TestPageUpRetracesTheSlides goes back from a question over the answer before it.
+func TestPageUpRetracesTheSlides(t *testing.T) {
+	t.Parallel()
+	tb, lesson := newTab(t, scriptOn), common(t)+"/s/hdds-17458/walk/"
+	openLive(tb, lesson+"tidies-up")
+	tb.press("f")
+	for _, slide := range []string{"note?answer=shown", "note"} {
+		tb.press(kb.PageUp)
+		tb.awaitsAddress(lesson + slide)
+	}
+}
+
 // TestPresentedClass checks that leaving the join screen skips no chapter, and that strips cover no row.
 func TestPresentedClass(t *testing.T) {
 	t.Parallel()
@@ -95,6 +110,9 @@ func TestPresentedClass(t *testing.T) {
 	want(t, "the chapter after the join screen", tb.attr("#view", "data-chapter"), first)
 	tb.click("#schedule")
 	tb.click(`#chapters [href$="when-to-read"]`)
+	tb.wait("#view[data-chapter=when-to-read]")
+	tb.press(kb.PageDown)
+	tb.wait("#outcome")
 	tb.click("#to-strips")
 	tb.wait(".has-strips")
 	wantInSight(t, tb, ".stage .thing", "#vote", "#unpresent")

@@ -39,7 +39,7 @@ function turnSlide(e) {
   const isNext = e.target.closest(".turns > .forth");
   if (isNext && isSlideAhead()) turned = text();
   else if (isNext && foldedAnswer()) foldedAnswer()?.setAttribute("open", "");
-  else if (turned && e.target.closest(".turns > .previous")) turned = undefined;
+  else if (turned && e.target.closest(".turns > .previous, #slide-before")) turned = undefined;
   else return;
   e.preventDefault();
   showSlide();

@@ -220,6 +220,21 @@ func (l lessonChapter) addressAfterChoice(key string) address.Chapter {
 	return at
 }
 
+// previousSlide returns where Page Up leads in Present, if not where Back does: from an answer to
+// its question, and from there to the answer before it.
+func (l lessonChapter) previousSlide() (at address.Chapter, ok bool) {
+	if l.at.Answer != "" {
+		return l.at.Plain(), true
+	}
+	if l.index == 0 {
+		return at, false
+	}
+	before := l.version.Chapters[l.index-1]
+	at = l.chapterAddress(before)
+	at.Answer = address.Revealed
+	return at, before.Waits()
+}
+
 // nextButtonTarget returns where the main button leads, and its label. It never skips the result of
 // the reader's turn. ok is false after the last chapter.
 func (l lessonChapter) nextButtonTarget() (at address.Chapter, label string, ok bool) {

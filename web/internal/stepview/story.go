@@ -68,7 +68,7 @@ func stepsToggle(r *Run) button {
 		if look.Run = "a"; r.isSecond {
 			look.Run = "b"
 		}
-		return button{id: "all-steps-" + look.Run, label: label, link: page.Link{Href: r.places.Href(r.addr.Looking(look))}}
+		return button{id: "all-steps-" + look.Run, label: "Show alone, with all steps", link: page.Link{Href: r.places.Href(r.addr.Looking(look))}}
 	}
 	return button{"all-steps", label, r.link(r.addr.Looking(look), command), templ.Attributes{"aria-keyshortcuts": "g"}}
 }

@@ -124,6 +124,9 @@ func (w walkthrough) judgedNotes(yield func(int, judgedNote) bool) {
 		own, id := frames, fmt.Sprintf("note%d-", i)
 		n.draw = func(step int) frame { return own.drawFrame(id, step) }
 		n.Frame = own.drawFrame(id, at.Step, stop.Places...)
+		if f := n.forecast; i == len(w.stops)-1 && f != nil && at.Step < f.Marks.Harm && f.Marks.Harm <= r.Trace.Len() {
+			n.Frame.Verdict += fmt.Sprintf(" This run fails later, at step %d.", f.Marks.Harm)
+		}
 		if i > 0 {
 			n.Jump, n.from = stop.Jump(w.stops[i-1], setupPhrase), n.countCommonSteps(before)
 		}

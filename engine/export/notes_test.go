@@ -61,6 +61,17 @@ func TestNotesNameThePatchedNode(t *testing.T) {
 	}
 }
 
+func TestLastNoteNamesALaterFailure(t *testing.T) {
+	for last, want := range map[string]int{"k=14&p=report": 1, "k=15&p=report": 0, "k=14&v=patched&p=report": 0} {
+		d := notes.Draft{Notes: []notes.Note{{Title: "First", At: "k=13&p=report"}, {Title: "Last", At: last}}}
+		for _, format := range []string{"html", "markdown"} {
+			if got := strings.Count(writeNotes(t, format, d), "fails later, at step 15"); got != want {
+				t.Errorf("%s that ends at %s names the failure %d times, want %d", format, last, got, want)
+			}
+		}
+	}
+}
+
 // TestNotesStayText compares the markup of exports with that of notes that have only plain words.
 func TestNotesStayText(t *testing.T) {
 	github := goldmark.New(goldmark.WithExtensions(extension.GFM), goldmark.WithRendererOptions(html.WithUnsafe()))

@@ -3,6 +3,7 @@ package web_test
 import (
 	"encoding/json"
 	"html"
+	"net/http"
 	"net/url"
 	"regexp"
 	"strings"
@@ -104,6 +105,24 @@ func TestLinksOfTheAnswerOpen(t *testing.T) {
 			if r := get(reading(), link[1]); r.StatusCode >= 400 { // a link into a tail redirects
 				t.Errorf("%s answers %d", link[1], r.StatusCode)
 			}
+		}
+	}
+}
+
+func TestSavedNotesOpenAgain(t *testing.T) {
+	const notesPath = "/s/hdds-17458/walk/shared-notes?text="
+	text, err := notes.Draft{Notes: []notes.Note{{Title: "Look here", Text: "Not `" + notesPath + "1.other`", At: "e=a1"}}}.Pack()
+	if err != nil {
+		t.Fatal(err)
+	}
+	save := attributeOf(read(t, notesPath+text), "save", "formaction")
+	for _, format := range []string{"html", "markdown", "jira"} {
+		file := read(t, save+"?format="+format+"&text="+text)
+		opened := post(reading(), "/import", url.Values{"text": {file}})
+		if opened.StatusCode != http.StatusSeeOther {
+			t.Errorf("opening the %s file answers %d", format, opened.StatusCode)
+		} else if got := get(reading(), opened.Header.Get("Location")).Header.Get("Location"); got != notesPath+text {
+			t.Errorf("the %s file opens %q", format, got)
 		}
 	}
 }

@@ -39,7 +39,7 @@ func readSavedPage(all []*engine.Scenario, page string) (Found, error) {
 			return readLink(a.InTail(0)), nil
 		}
 	}
-	return Found{}, errors.New("this page has no single run of a known report: open it in a browser")
+	return Found{}, errors.New("this page links to no run of a known report: open the file itself in a browser")
 }
 
 // readLink returns the run of a link, up to the first event that this model does not know.

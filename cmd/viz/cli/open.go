@@ -11,6 +11,7 @@ import (
 	"mime/multipart"
 	"net"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -18,6 +19,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/engine"
+	"interleave/engine/export"
 	"interleave/engine/recorded"
 	"interleave/web"
 )
@@ -62,6 +64,9 @@ func (p *program) openCommand() *cobra.Command {
 				return errors.New("open needs the file of a trace: viz open --help shows how to get one from TLC, Apalache and Quint")
 			}
 			t, err := readFilesAsScenario(cmd.Context(), args, files.fields)
+			if errors.Is(err, recorded.ErrOther) && slices.ContainsFunc(t.files, p.isSavedRun) {
+				return errors.New("this is a saved run: drop it on the page “Open a file”, or print it with viz step -f")
+			}
 			if err != nil {
 				return err
 			}
@@ -80,6 +85,11 @@ func (p *program) openCommand() *cobra.Command {
 	addFileFlags(cmd, &files)
 	cmd.Flags().BoolVar(&noBrowser, "no-browser", false, "print the link without opening a browser")
 	return cmd
+}
+
+func (p *program) isSavedRun(file recorded.File) bool {
+	_, err := export.Read(p.scenarios, nil, string(file.Content))
+	return err == nil
 }
 
 // printImportNotes prints to standard error how the files were read: what was guessed or skipped, and

@@ -120,3 +120,11 @@ func TestSetTakesTheNameOfAVariable(t *testing.T) {
 		t.Errorf("%s%s", r.stdout, r.stderr)
 	}
 }
+
+func TestOpenSaysWhereSavedRunsOpen(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("run.txt", []byte(mustRun(t, 0, "export", "hdds-17458", "a1")), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	wantUsageErrors(t, map[string]string{"open --addr 127.0.0.1:0 run.txt": "viz step -f"})
+}

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"net/http"
 	"net/url"
+	"regexp"
 	"strings"
 
 	"interleave/engine"
@@ -72,7 +73,7 @@ func (h *Handler) HandleImport(w http.ResponseWriter, r *http.Request) {
 		h.saveAndRedirectToTrace(w, r, u)
 		return
 	}
-	if link := strings.TrimSpace(text); !strings.Contains(link, "\n") && strings.Contains(link, "/s/") { // a link is one line
+	if link := findLink(text); link != "" {
 		http.Redirect(w, r, h.Path("/open?"+url.Values{"link": {link}}.Encode()), http.StatusSeeOther)
 		return
 	}
@@ -83,6 +84,20 @@ func (h *Handler) HandleImport(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	http.Redirect(w, r, h.Path(address.With(found.Start().String(), found.Otherwise.Part())), http.StatusSeeOther)
+}
+
+// savedNotesLink matches the link with which a file of notes ends, in any of its formats.
+var savedNotesLink = regexp.MustCompile(`(?:<a href="|\nPlay it: )\S*(/s/[\w-]+/walk/shared-notes\?text=[\w.-]+)`)
+
+// findLink returns the link that a text is, or that of the saved notes which it holds, or "".
+func findLink(text string) string {
+	if link := strings.TrimSpace(text); !strings.Contains(link, "\n") && strings.Contains(link, "/s/") {
+		return link
+	}
+	if all := savedNotesLink.FindAllStringSubmatch(text, -1); all != nil {
+		return all[len(all)-1][1]
+	}
+	return ""
 }
 
 // renderRefusal responds with the form, and says why its files were not opened.

@@ -22,7 +22,7 @@ func TestDetourPages(t *testing.T) {
 		order:                        "Which order fails?",
 		order + "?answer=rival":      "This order does not fail.",
 		order + "?answer=rival&k=16": "om2 flushes entry 1",
-		order + "?answer=shown":      "This order leads to the failure.",
+		order + "?answer=shown":      "This order leads to the failure. om2 applies DeleteBucket now.",
 		patch + "?answer=onlyf451":   "That is not enough. d3 is patched.",
 	} {
 		if r := get(h, target); r.StatusCode != http.StatusOK || !strings.Contains(text(body(t, r)), says) {

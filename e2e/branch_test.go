@@ -40,7 +40,7 @@ func TestBranches(t *testing.T) {
 		tb.open(base + "/s/hdds-17458?k=15&p=report")
 		settled(tb, s)
 		tb.showAllSteps()
-		says(t, tb, ".edits li:first-child", "This property is then no longer violated: “The replicas agree”. These steps can then no longer happen: 23, 27.")
+		says(t, tb, ".edits li:first-child", "This property is then no longer violated: “The replicas agree”. 2 events can then no longer happen.")
 		tb.click(".edits li:first-child .btn")
 		tb.wait("#view[data-step='14'][data-length='26']")
 		want(t, "the status without that step", tb.attr("#view", "data-status"), "clean")

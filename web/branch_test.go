@@ -114,9 +114,9 @@ func TestRandomWalk(t *testing.T) {
 func TestEdits(t *testing.T) {
 	h := reading()
 	for _, c := range []struct{ target, says string }{
-		{"/s/hdds-17458?k=15&p=report&x=diagram", "This property is then no longer violated: “The replicas agree”. These steps can then no longer happen: 23, 27."},
+		{"/s/hdds-17458?k=15&p=report&x=diagram", "This property is then no longer violated: “The replicas agree”. 2 events can then no longer happen."},
 		{"/s/hdds-17458?k=15&p=report&x=diagram", "The same property is violated at step 16: “The replicas agree”."},
-		{"/s/hdds-17458?e=a1.s1&x=diagram", "Step 2 can then no longer happen."}, // as numbered in the list beside it
+		{"/s/hdds-17458?e=a1.s1&x=diagram", "1 event can then no longer happen."},
 		{"/s/hdds-17458?e=a1.a2&k=1&x=diagram", "No property is violated."},
 		{"/s/hdds-17458?v=pause.on&e=a1.s1.a1.p1.s1&k=2&x=diagram", "Leave outNo property is violated.Earlier"}, // the last event did not happen before, either
 		{"/s/hdds-17458?k=15&p=report", "1 of them rejected"},

@@ -134,8 +134,12 @@ func stepEditOptions(r *Run) []edit {
 		if !ok || slices.Equal(to.Schedule, r.addr.Schedule) { // its neighbour is the same event
 			continue
 		}
+		before := r.trace
+		if verb == "mute" { // what is taken out is not lost
+			before.Steps = slices.Concat(before.Steps[:r.addr.Step], before.Steps[r.addr.Step+1:])
+		}
 		e := edit{Label: labels[verb], Link: r.linkAway(to, verb)}
-		if !r.tryModelCall(func() { e.Tone, e.Says = describeEditResult(r, verb, to.Schedule) }) {
+		if !r.tryModelCall(func() { e.Tone, e.Says = describeEditResult(r, before, to.Schedule) }) {
 			e.Says, e.Tone = sentences.Fails, fix.Neutral
 		}
 		all = append(all, e)
@@ -168,9 +172,9 @@ func swapSteps(s engine.Schedule, n int) engine.Schedule {
 }
 
 // describeEditResult replays the given events, an edited schedule of r. It returns text, and a tone
-// to colour it, on whether r's main violation remains (or else any rule breaks), and on which
-// steps of r no longer happen.
-func describeEditResult(r *Run, verb string, events engine.Schedule) (tone fix.Tone, says string) {
+// to colour it, on whether r's main violation remains (or else any rule breaks), and on how
+// many events of the given trace no longer happen.
+func describeEditResult(r *Run, before engine.Trace, events engine.Schedule) (tone fix.Tone, says string) {
 	run := r.analysis.Variant(r.setup, events)
 	t := run.Trace
 	about, ok := r.analysis.MainViolation()
@@ -182,33 +186,11 @@ func describeEditResult(r *Run, verb string, events engine.Schedule) (tone fix.T
 	default:
 		tone, says = describeRunStatus(run)
 	}
-	before := r.trace
-	if verb == "mute" { // what is taken out is not lost
-		before.Steps = slices.Concat(before.Steps[:r.addr.Step], before.Steps[r.addr.Step+1:])
-	}
-	var lost []string
-	for _, n := range compare.Lost(before, t) {
-		lost = append(lost, fmt.Sprint(stepBeforeEdit(n, verb, r.addr.Step)))
-	}
-	if len(lost) > 0 {
-		const most = 4
-		says += " " + sentences.Lost(truncateList(lost, most))
+	// Their numbers would mislead: an event such as "takes the next command" does other work after the edit.
+	if lost := len(compare.Lost(before, t)); lost > 0 {
+		says += " " + sentences.Count(lost, "event", "events") + " can then no longer happen."
 	}
 	return tone, says
-}
-
-// stepBeforeEdit returns the number that step n had before the step at was left out or moved.
-func stepBeforeEdit(n int, verb string, at int) int {
-	neighbour := at + map[string]int{"earlier": -1, "later": 1}[verb]
-	switch {
-	case verb == "mute" && n >= at:
-		return n + 1
-	case n == at:
-		return neighbour
-	case n == neighbour:
-		return at
-	}
-	return n
 }
 
 func findVerdict(all []engine.Verdict, property string) engine.Verdict {

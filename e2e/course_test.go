@@ -133,6 +133,8 @@ func TestClassStaysTogether(t *testing.T) {
 		follower.shows("9")
 		teacher.click("#to-lesson")
 		everybody(`#view[data-chapter="summary"]`)
+		follower.reload()
+		follower.wait("html[data-live]")
 		teacher.click("#onward")
 		follower.shows("9")
 	})

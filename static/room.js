@@ -27,9 +27,11 @@ let silence; // ends when the server is heard, which is every 20 seconds
 let tab; // the ID of the presenter's open tab, as far as the room knows
 let followed; // the element of that tab, once this page has opened it
 let page; // what the page can do: at, waits, go, take, tell and connect
-const attempts = {}; // how far the reader has come in each challenge that the class has left
 
 const path = (url) => url.split("?")[0];
+
+// attemptKey names how far the reader had come when the class left the challenge that it shows.
+const attemptKey = () => `viz.attempt.${location.pathname}${path(shows)}`;
 
 // While a vote on the next event is open, the path of its step ends with /vote.
 const isVote = (url) => /\/s\/[^/]+\/vote$/.test(path(url));
@@ -197,7 +199,7 @@ export function heard({ room, url }, html) {
     if (along() && page.at() === shows && !page.waits()) page.take(url, html, true);
     return;
   }
-  if (playing()) attempts[path(shows)] = page.at();
+  if (playing()) remember(attemptKey(), page.at(), "sessionStorage");
   const to = room.own ? (sent ?? shows) : url, last = mine() || was;
   const showsResult = isVote(shows) ? to === revealed(shows) : path(to) === path(shows) && to.includes("?answer=");
   was = showsResult ? last : 0;
@@ -209,7 +211,8 @@ export function heard({ room, url }, html) {
   if (room.own) gone(); // who presses quickly is further on already
   else if (presents || along()) page.take(url, html);
   else say("The class has moved on. You are exploring on your own.");
-  if (along() && attempts[path(to)]) page.go(attempts[path(to)]);
+  const attempt = recall(attemptKey(), "sessionStorage");
+  if (along() && attempt) page.go(attempt);
 }
 
 // keepsVote takes a press while a vote is open, and reports whether it has. The teacher's Back, Next
@@ -255,7 +258,7 @@ function count() {
     : playing() ? `Everybody is working on their own. ${all} of ${of} ${of === 1 ? "is" : "are"} done.`
     : all || isOpen || isAsking ? `${all} of ${of} ${of === 1 ? "has" : "have"} voted`
     : `${followers} ${followers === 1 ? "student" : "students"}`);
-  document.getElementById("clear-votes").hidden = !isAsking;
+  Object.assign(document.getElementById("clear-votes"), { hidden: !view().dataset.chapter, disabled: !isAsking });
   button.hidden = !isStep();
   button.disabled = !isOpen && !offered().length;
   document.querySelector("#room .d").hidden = playing();

@@ -82,15 +82,18 @@ func TestPresentedSummary(t *testing.T) {
 	tb.awaitsAddress(summary)
 }
 
-// TestPageUpRetracesTheSlides goes back from a question over the answer before it.
+// TestPageUpRetracesTheSlides goes back over a chapter that has code before and after its move.
 func TestPageUpRetracesTheSlides(t *testing.T) {
 	t.Parallel()
 	tb, lesson := newTab(t, scriptOn), common(t)+"/s/hdds-17458/walk/"
-	openLive(tb, lesson+"tidies-up")
+	openLive(tb, lesson+"summary")
 	tb.press("f")
-	for _, slide := range []string{"note?answer=shown", "note"} {
-		tb.press(kb.PageUp)
-		tb.awaitsAddress(lesson + slide)
+	for _, chapter := range []string{"patch?answer=shown", "patch"} {
+		for _, slide := range []string{"second", "first"} {
+			tb.press(kb.PageUp)
+			tb.awaitsAddress(lesson + chapter)
+			tb.wait("html[data-slide=" + slide + "]")
+		}
 	}
 }
 

@@ -5,6 +5,8 @@ import { root } from "./page.js";
 
 /** @type {string | undefined} the text that has given way to its second slide */
 let turned;
+/** @type {string | undefined} the text that Page Up is leaving, for the last slide of the one before */
+let retraced;
 
 /** @param {string} selector */
 const find = (selector) => /** @type {HTMLElement | null} */ (document.querySelector(`[data-present] #view ${selector}`));
@@ -16,6 +18,7 @@ const foldedAnswer = () => find("#elsewhere:not([open])");
 
 /** Shows the slide that is due, in the largest type. A student has no Next, and gets the whole chapter. */
 export function showSlide() {
+  if (retraced && retraced !== text()) [turned, retraced] = [text(), undefined];
   if (turned !== text() || !hasSecondSlide()) turned = undefined;
   if (find(".forth")?.offsetWidth) root.dataset.slide = turned ? "second" : "first";
   else delete root.dataset.slide;
@@ -37,6 +40,7 @@ function labelNext() {
 function turnSlide(e) {
   if (!root.dataset.slide || !(e.target instanceof Element)) return;
   const isNext = e.target.closest(".turns > .forth");
+  retraced = !turned && e.target.id === "slide-before" ? text() : undefined;
   if (isNext && isSlideAhead()) turned = text();
   else if (isNext && foldedAnswer()) foldedAnswer()?.setAttribute("open", "");
   else if (turned && e.target.closest(".turns > .previous, #slide-before")) turned = undefined;

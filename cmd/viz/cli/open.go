@@ -64,8 +64,8 @@ func (p *program) openCommand() *cobra.Command {
 				return errors.New("open needs the file of a trace: viz open --help shows how to get one from TLC, Apalache and Quint")
 			}
 			t, err := readFilesAsScenario(cmd.Context(), args, files.fields)
-			if errors.Is(err, recorded.ErrOther) && slices.ContainsFunc(t.files, p.isSavedRun) {
-				return errors.New("this is a saved run: drop it on the page “Open a file”, or print it with viz step -f")
+			if errors.Is(err, recorded.ErrOther) && slices.ContainsFunc(t.files, p.isOwnExport) {
+				return errors.New("this is a saved run or its notes: start viz, and drop the file on “Open a file”")
 			}
 			if err != nil {
 				return err
@@ -87,9 +87,9 @@ func (p *program) openCommand() *cobra.Command {
 	return cmd
 }
 
-func (p *program) isSavedRun(file recorded.File) bool {
+func (p *program) isOwnExport(file recorded.File) bool {
 	_, err := export.Read(p.scenarios, nil, string(file.Content))
-	return err == nil
+	return err == nil || bytes.Contains(file.Content, []byte("/walk/shared-notes?"))
 }
 
 // printImportNotes prints to standard error how the files were read: what was guessed or skipped, and

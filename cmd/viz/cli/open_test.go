@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"interleave/engine/notes"
 	"interleave/engine/recorded"
 )
 
@@ -121,10 +122,17 @@ func TestSetTakesTheNameOfAVariable(t *testing.T) {
 	}
 }
 
-func TestOpenSaysWhereSavedRunsOpen(t *testing.T) {
+func TestOpenSaysWhereExportsOpen(t *testing.T) {
 	t.Chdir(t.TempDir())
-	if err := os.WriteFile("run.txt", []byte(mustRun(t, 0, "export", "hdds-17458", "a1")), 0o644); err != nil {
+	text, err := notes.Draft{Notes: []notes.Note{{Title: "Look here", At: "e=a1"}}}.Pack()
+	if err != nil {
 		t.Fatal(err)
 	}
-	wantUsageErrors(t, map[string]string{"open --addr 127.0.0.1:0 run.txt": "viz step -f"})
+	for _, link := range []string{"?e=a1", "/walk/shared-notes?text=" + text} {
+		saved := mustRun(t, 0, "export", "--base", "https://example.org/", "--format", "markdown", "/s/hdds-17458"+link)
+		if err := os.WriteFile("saved.md", []byte(saved), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		wantUsageErrors(t, map[string]string{"open --addr 127.0.0.1:0 saved.md": "Open a file"})
+	}
 }

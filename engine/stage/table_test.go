@@ -92,8 +92,10 @@ func signFits(sign string, differs, isCompared bool) bool {
 }
 
 // differsOnlyInCells reports whether a place has equal data in unlike cells, and so gets no sign.
+// Only caches and etcd's backends may, so that the comparison cannot excuse every difference.
 func differsOnlyInCells(f *analysis.Forecast, step int, key string) bool {
-	return slices.ContainsFunc(f.Replicas().At(step).Columns, func(c replicas.Column) bool { return c.Key == key && c.Relation == replicas.SameData })
+	return slices.Contains([]string{"table-cache", "backend-in-memory", "backend-on-disk"}, key) &&
+		slices.ContainsFunc(f.Replicas().At(step).Columns, func(c replicas.Column) bool { return c.Key == key && c.Relation == replicas.SameData })
 }
 
 func TestSignsFollowTheCells(t *testing.T) {

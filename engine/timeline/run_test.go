@@ -177,6 +177,9 @@ func TestHistoriesOfFiles(t *testing.T) {
 	}
 }
 
+// dismissibleValues are the only main values that may differ between replicas without a mark.
+var dismissibleValues = []string{"applied", "revision", "snapshot-info-cache/s1"}
+
 func checkHistories(t *testing.T, link string, r *Run) {
 	histories := map[string]*History{}
 	for _, v := range r.MainValues(r.trace.View(0)) {
@@ -196,7 +199,8 @@ func checkHistories(t *testing.T, link string, r *Run) {
 					t.Fatalf("%s, step %d: the history of %s/%s has %q, and the cell %q", link, n, w.node, key, got, want)
 				}
 			}
-			if isMarked := slices.ContainsFunc(h.differs, func(s span) bool { return s.first <= n && n <= s.last }); isMarked != (len(values) > len(kinds) && !r.isDismissed(n, key)) {
+			isExcused := slices.Contains(dismissibleValues, key) && r.isDismissed(n, key)
+			if isMarked := slices.ContainsFunc(h.differs, func(s span) bool { return s.first <= n && n <= s.last }); isMarked != (len(values) > len(kinds) && !isExcused) {
 				t.Fatalf("%s, step %d: %s is marked as different: %v, with the values %v", link, n, key, isMarked, values)
 			}
 		}

@@ -49,6 +49,7 @@ func formQuery(page string) string {
 
 // TestOutputsShowOneRun sends each kind of address to each output.
 func TestOutputsShowOneRun(t *testing.T) {
+	t.Parallel()
 	const (
 		path   = "/s/hdds-17458"
 		past   = "a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2"

@@ -97,7 +97,8 @@ func TestWalkAnswers(t *testing.T) {
 // TestChapters checks that each chapter is filled in, and that its stage has what it speaks of and
 // its move. An answer leads to a page, and its outcome to the state that shows it.
 func TestChapters(t *testing.T) {
-	h := reading()
+	t.Parallel()
+	h := serve(t, "")
 	for _, s := range listed() {
 		if !walk.Has(s) {
 			continue

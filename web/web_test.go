@@ -223,6 +223,7 @@ func shape(at string) string { return regexp.MustCompile(`=[^&]*`).ReplaceAllStr
 
 // TestEveryControlLeads checks that all links lie under the base path. It follows one of each shape.
 func TestEveryControlLeads(t *testing.T) {
+	t.Parallel()
 	followed := map[string]bool{} // by shape, without the base path
 	for _, base := range []string{"", "http://example.org/class/viz/"} {
 		h := serve(t, base)

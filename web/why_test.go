@@ -81,13 +81,14 @@ func TestOtherOrderSaysSo(t *testing.T) {
 func TestNoCauseWithoutFailure(t *testing.T) {
 	t.Parallel()
 	const runsPerReport = 6
+	h := serve(t, "") // On the shared one, a page would find the queue busy with another test.
 	random, pages := rand.New(rand.NewPCG(3, 4)), map[bool]int{}
 	for _, s := range listed() {
 		for range runsPerReport {
 			at := randomAddress(s, random)
 			f := analysis.NewAccount(nil, at).Forecast
 			hasFailed := 0 <= f.Marks.Harm && f.Marks.Harm <= at.Step
-			topics := topicsOf(read(t, at.String()))
+			topics := topicsOf(body(t, get(h, at.String())))
 			hasCause := slices.Contains(topics, "cause")
 			if hasCause && !hasFailed && f.At(at.Step) != analysis.Decided || hasFailed && !hasCause {
 				t.Errorf("%s is %s, and has the lines %q", at, f.At(at.Step), topics)

@@ -236,8 +236,9 @@ func (s *search) exploreNode(n node, failing uint64, entry int) fate {
 	s.statesVisited++
 	liveIndex, moves := len(s.live), s.successors(n.state, s.order.After(entry))
 	c := component{first: liveIndex, entry: entry, unmet: failing & s.progress &^ n.met, mustBreak: math.MaxUint64}
-	for _, m := range moves {
-		c.waiting = append(c.waiting, m.event)
+	c.waiting = make([]int, len(moves))
+	for i, m := range moves {
+		c.waiting[i] = m.event
 	}
 	s.visits[n], s.live, s.components = visit{liveIndex: liveIndex}, append(s.live, n), append(s.components, c)
 	if s.isFairAndHarmless(&c, n) {

@@ -72,7 +72,11 @@ func (w *walker) toSchedule(moves []move) (events engine.Schedule) {
 
 // successors returns a move for each of the given events that is enabled in state.
 func (w *walker) successors(state engine.State, events []int) (all []move) {
+	const usualMoves = 8
 	w.quiet.Successors(state, events, func(event int, next engine.State) bool {
+		if all == nil {
+			all = make([]move, 0, usualMoves)
+		}
 		all = append(all, move{event, next})
 		return true
 	})

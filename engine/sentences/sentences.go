@@ -179,6 +179,8 @@ func Avoids(rule string) string {
 }
 
 // Lost returns a sentence that the given steps of a changed run can no longer happen.
+//
+// Deprecated: an edit renumbers the steps, so count them with [Count].
 func Lost(steps []string) string {
 	if len(steps) == 1 {
 		return fmt.Sprintf("Step %s can then no longer happen.", steps[0])

@@ -19,6 +19,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/export"
 	"interleave/engine/recorded"
 	"interleave/web"
@@ -89,7 +90,7 @@ func (p *program) openCommand() *cobra.Command {
 
 func (p *program) isOwnExport(file recorded.File) bool {
 	_, err := export.Read(p.scenarios, nil, string(file.Content))
-	return err == nil || bytes.Contains(file.Content, []byte("/walk/shared-notes?"))
+	return err == nil || bytes.Contains(file.Content, []byte("/walk/"+address.SharedNotes+"?"))
 }
 
 // printImportNotes prints to standard error how the files were read: what was guessed or skipped, and

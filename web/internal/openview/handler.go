@@ -87,7 +87,7 @@ func (h *Handler) HandleImport(w http.ResponseWriter, r *http.Request) {
 }
 
 // savedNotesLink matches the link with which a file of notes ends, in any of its formats.
-var savedNotesLink = regexp.MustCompile(`(?:<a href="|\nPlay it: )\S*(/s/[\w-]+/walk/shared-notes\?text=[\w.-]+)`)
+var savedNotesLink = regexp.MustCompile(`(?:<a href="|\nPlay it: )\S*(/s/[\w-]+/walk/` + address.SharedNotes + `\?text=[\w.-]+)`)
 
 // findLink returns the link that a text is, or that of the saved notes which it holds, or "".
 func findLink(text string) string {

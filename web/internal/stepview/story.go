@@ -65,7 +65,7 @@ func stepsToggle(r *Run) button {
 		label, command = "All steps", "diagram"
 	}
 	if r.offers(withSecondRun) {
-		if look.Run = "a"; r.isSecond {
+		if look.Diagram, look.Run = true, "a"; r.isSecond {
 			look.Run = "b"
 		}
 		return button{id: "all-steps-" + look.Run, label: "Show alone, with all steps", link: page.Link{Href: r.places.Href(r.addr.Looking(look))}}

@@ -1,6 +1,9 @@
 package sentences
 
-import "fmt"
+import (
+	"fmt"
+	"strings"
+)
 
 // These sentences describe the result of a search of the events ahead.
 //
@@ -146,3 +149,13 @@ const (
 	BreaksToo  = "The same rule is broken there too."
 	Same       = "The result is the same there."
 )
+
+// Lost returns a sentence that the given steps of a changed run can no longer happen.
+//
+// Deprecated: an edit renumbers the steps, so count them with [Count].
+func Lost(steps []string) string {
+	if len(steps) == 1 {
+		return fmt.Sprintf("Step %s can then no longer happen.", steps[0])
+	}
+	return fmt.Sprintf("These steps can then no longer happen: %s.", strings.Join(steps, ", "))
+}

@@ -178,16 +178,6 @@ func Avoids(rule string) string {
 	return fmt.Sprintf("This property is then no longer violated: “%s”.", rule)
 }
 
-// Lost returns a sentence that the given steps of a changed run can no longer happen.
-//
-// Deprecated: an edit renumbers the steps, so count them with [Count].
-func Lost(steps []string) string {
-	if len(steps) == 1 {
-		return fmt.Sprintf("Step %s can then no longer happen.", steps[0])
-	}
-	return fmt.Sprintf("These steps can then no longer happen: %s.", strings.Join(steps, ", "))
-}
-
 // formatStepCount returns a count such as "1 step" or "3 steps".
 func formatStepCount(n int) string { return Count(n, "step", "steps") }
 

@@ -17,6 +17,7 @@
 //	links.jsonl        links, and what each one showed
 //	chapters.jsonl     links into the lessons, and the digest of the state that each one showed
 //	runs/              saved runs; runs.jsonl lists their setups and events
+//	saved.zip          saved pages and notes; saved.jsonl lists what each one reopened as
 //	rules.jsonl        the rules of each declared setup, in their order
 //	assets.txt         the names that package static knows
 //	places.jsonl       the places that a note can point at, in the runs of each report
@@ -33,5 +34,5 @@
 // They take the absolute paths of a clean checkout of the release, and of its program:
 //
 //	go test ./e2e/compat -run '^TestAPI$' -record CHECKOUT
-//	go test ./e2e/compat -run '^TestAnswers$' -program 0.10=PROGRAM
+//	go test ./e2e/compat -run '^TestAnswers$' -program 0.11=PROGRAM
 package compat

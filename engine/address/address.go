@@ -86,7 +86,7 @@ func (a Address) Then(e engine.Event) Address {
 // Dropped returns the run without the steps after the one shown, and without their branches.
 func (a Address) Dropped() Address {
 	a.Branches = slices.DeleteFunc(slices.Clone(a.Branches), func(b Branch) bool { return b.Step > a.Step })
-	a.Schedule = a.Schedule[:a.Step]
+	a.Schedule, a.Look.Ending = a.Schedule[:a.Step], a.Look.Ending && a.Step == len(a.Schedule)
 	return a.withoutStaleParts()
 }
 

@@ -34,7 +34,7 @@ func (a Address) Onto(schedule engine.Schedule, step int) Address {
 		left = append(left, a.Path(b))
 	}
 	newest := a.Schedule
-	a.Schedule, a.Tail = schedule, 0
+	a.Schedule, a.Tail, a.Look.Ending = schedule, 0, a.Look.Ending && startsWith(schedule, newest)
 	all := slices.DeleteFunc(a.branchesFromPaths(left), func(b Branch) bool { return len(b.Events) > MaxBranch })
 	// The one that is left now comes first, then the longest: a short one is soon made again.
 	slices.SortStableFunc(all, func(x, y Branch) int {

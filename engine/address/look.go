@@ -13,6 +13,9 @@ type Look struct {
 	Key string // a name that is followed through all tables, such as s1; empty: none
 	// Diagram shows the run as a space-time diagram with its messages, in place of the board.
 	Diagram bool
+	// Ending marks a run that a page has arranged, as by moving an event. Like a preset, it is judged by how
+	// it ends, until a reader leaves it.
+	Ending bool
 	// History is the value that the timeline draws for each replica, by the key of its cell without
 	// the component: "container/bcsid". It is g in an address.
 	History string
@@ -26,11 +29,11 @@ type Look struct {
 // Looks are the values of Look.Run.
 var Looks = []string{"a", "b", "diff"}
 
-// diagramWord is the word in x for [Look.Diagram].
-const diagramWord = "diagram"
+// The words in x for [Look.Diagram] and [Look.Ending].
+const diagramWord, endingWord = "diagram", "ending"
 
-// readLook reads x, which has up to three parts in this order: a view of two runs, the word
-// diagram, and the word key with a name.
+// readLook reads x, which has up to four parts in this order: a view of two runs, the words
+// diagram and ending, and the word key with a name.
 func (a *Address) readLook(x string) error {
 	if x == "" {
 		return nil
@@ -41,6 +44,9 @@ func (a *Address) readLook(x string) error {
 	}
 	if len(words) > 0 && words[0] == diagramWord {
 		a.Look.Diagram, words = true, words[1:]
+	}
+	if len(words) > 0 && words[0] == endingWord {
+		a.Look.Ending, words = true, words[1:]
 	}
 	if len(words) == 2 && words[0] == "key" && isCellName(words[1]) {
 		a.Look.Key, words = words[1], nil
@@ -85,6 +91,9 @@ func (l Look) String() string {
 	}
 	if l.Diagram {
 		words = append(words, diagramWord)
+	}
+	if l.Ending {
+		words = append(words, endingWord)
 	}
 	if l.Key != "" {
 		words = append(words, "key", l.Key)

@@ -60,7 +60,7 @@ var partTable = []queryPart{
 		runs: true, read: (*Address).readBranches, write: func(r relativeAddress) string { return r.formatBranches() }},
 	{Key: Key{"t", "the chapter to come back to. short. before it means the short version", "t=is-back"},
 		runs: true, read: (*Address).readChapter, write: func(r relativeAddress) string { return r.formatOriginChapter() }},
-	{Key: Key{"x", "how the state is shown: a, b or diff for two runs, diagram, or key and a name to follow", "x=diagram"},
+	{Key: Key{"x", "how the state is shown: a, b or diff for two runs, diagram, ending to judge the whole run, or key and a name to follow", "x=diagram"},
 		read: (*Address).readLook, write: func(r relativeAddress) string { return r.Look.String() }},
 	{Key: Key{"g", "the value whose history the timeline shows: the key of its cell, without the component", "g=applied"},
 		runs: true, read: (*Address).readHistory, write: func(r relativeAddress) string { return encodeForLink(r.Look.History) }},

@@ -26,7 +26,7 @@ func TestBoxesKeepTheirQuestion(t *testing.T) {
 			}
 			for _, flipped := range setups {
 				link := failure.Under(flipped).String()
-				if boxes := htmlBetween(read(t, link), `class="endings"`, "</nav>"); !givesTwoEndings(boxes) {
+				if boxes := htmlBetween(read(t, link), `class="endings"`, "</nav>"); !givesEndings(boxes) || !strings.Contains(boxes, "Unpatched") {
 					t.Errorf("%s lacks an ending: %s", link, boxes)
 				}
 			}
@@ -34,8 +34,8 @@ func TestBoxesKeepTheirQuestion(t *testing.T) {
 	}
 }
 
-func givesTwoEndings(boxes string) bool {
-	return strings.Count(boxes, "data-outcome=") == 2 && captures(boxes, `(data-outlook|data-outcome="unfit"| pending")`) == nil
+func givesEndings(boxes string) bool {
+	return strings.Count(boxes, "data-outcome=") >= 2 && captures(boxes, `(data-outlook|data-outcome="unfit"| pending")`) == nil
 }
 
 func boxesOf(t *testing.T, link string) string {

@@ -37,10 +37,10 @@ func TestEndingsOnPage(t *testing.T) {
 		{"17458?k=15&p=report", "bad", "harm well", "✕ ✓", "failure"},
 		{"17458?v=om1.wait.om2.wait&k=15&p=report", "", "harm well", "✕ ✓", "effect converged"},
 		{"17458?p=reverse", "warn", "healed well", "✕ ✓", "cause failure recovered"},
-		{rejected, "", "harm well", "✕ ✓", "fork effect"},
+		{rejected, "", "dormant well harm", "✓ ✕", "fork effect"},
 		{"16804?k=55&p=report", "warn", "harm well", "✕ ✓", "cause failure"},
 		{"16804?v=kinds.ec&p=report", "", "unfit unfit", "", ""},
-		{"16832?k=7&p=control", "warn", "dormant well", "", "cause"},
+		{"16832?k=7&p=control", "warn", "dormant well", "✓", "cause"},
 		{"13086?p=report", "bad", "harm harm", "✕ ✕", "cause failure"},
 	} {
 		page := read(t, "/s/hdds-"+c.at)

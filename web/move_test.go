@@ -99,7 +99,7 @@ func TestStripsSayWhatTheyKnow(t *testing.T) {
 		{"etcd-13766?p=report&i=13", "can happen only here", false},
 		{"hdds-16810?k=12&p=report&i=12", "the patch removes this event", true},
 		{"kafka-kip-101?k=8&p=report&i=11", "At step 11, unpatched: no failure", true},
-		{"hdds-17579?k=18&p=report&i=1", "lacks: Acks w1 · Acks w2", true},
+		{"hdds-17579?k=18&p=report&i=1", "Moved from step 18 to 1", true},
 		{long + "1", "were tried", true},
 		{long + "70", "only steps 1 to", false},
 	} {

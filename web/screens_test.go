@@ -106,7 +106,7 @@ func TestPairWordsEachSide(t *testing.T) {
 // TestFixOfALimitIsGood checks the ending of a version beside a patch that alone fails in this run.
 func TestFixOfALimitIsGood(t *testing.T) {
 	page := read(t, "/s/kafka-kip-101?p=kip-279")
-	if first, second := between(page, `id="ending-first"`, "</a>"), between(page, `id="ending-second"`, "</a>"); !strings.Contains(first, "✓") || !strings.Contains(second, "✕") {
+	if first, second := between(page, `id="ending-third"`, "</a>"), between(page, `id="ending-second"`, "</a>"); !strings.Contains(first, "✓") || !strings.Contains(second, "✕") {
 		t.Errorf("KIP-279 ends %q, and KIP-101 %q", first, second)
 	}
 	if topics := topicsOf(page); slices.Contains(topics, "cause") || slices.Contains(topics, "patch") {

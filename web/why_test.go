@@ -38,20 +38,20 @@ func TestWhyIsAboutThisRun(t *testing.T) {
 		"17458?k=14&p=report":                     "",
 		"17458?k=15&p=report":                     "cause patch",
 		"17458?v=om1.wait&k=15&p=report":          "cause patch lacks-patch",
-		"17458?v=om2.wait&k=15&p=report":          "",
+		"17458?v=om2.wait&k=15&p=report":          "other-order",
 		"17458?v=om1.wait.om2.wait&k=15&p=report": "",
 		"17458?v=om1.wait.om2.wait&e=a1.a1.a1.s1": "ending",
 		"17458?k=14&w=patched&p=report":           "",
-		"16804?k=7&p=lesson":                      "",
-		"16804?k=8&p=lesson":                      "",
-		"16804?p=lesson":                          "cause patch ending",
+		"16804?k=7&p=lesson":                      "origin",
+		"16804?k=8&p=lesson":                      "origin",
+		"16804?p=lesson":                          "cause patch ending origin",
 	} {
 		if got := strings.Join(topicsOf(read(t, "/s/hdds-"+path)), " "); got != want {
 			t.Errorf("%s has the paragraphs %q, want %q", path, got, want)
 		}
 	}
 	for path, want := range map[string]string{
-		"17458?v=om2.wait&p=report":          "patch ending",
+		"17458?v=om2.wait&p=report":          "patch other-order",
 		"17458?v=om1.wait.om2.wait&p=report": "patch ending",
 		"16810?p=converges":                  "patch ending origin",
 		"16810?v=d1.cap.d2.cap.d3.cap&p=b":   "patch ending",
@@ -130,7 +130,7 @@ func TestOnlyInevitableLeadsToFailure(t *testing.T) {
 
 func TestPageDoesNotContradictItself(t *testing.T) {
 	for _, c := range []struct{ path, want, not string }{
-		{"17579?v=om1.term-check.pause.on&e=w1.r1-2.el2.p2", "Left alone, a defect", "A defect remains"},
+		{"17579?v=om1.term-check.pause.on&e=w1.r1-2.el2.p2", "in the end a defect", "A defect remains"},
 		{"17579?v=om2.term-check.lease.on.reads.no-hint.permits.3&e=w1.r1-2.c1.h1.a1.el2.r2-3.rd1-n.rd2-n.rd1-n.rd1-n.r2-3", " earlier", "None of 9"},
 		{"17458?p=control", `data-topic="origin">The snapshot exists`, "order of events avoids"},
 		{"17458?v=oms.3.entry5.retry&e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2.e2.a2.s1.f1.f1.f1.e1.e1.e1.a1.a3.a3.a3.a3.a3", "different responses to one entry", "om1 keeps a bucket"},
@@ -138,7 +138,7 @@ func TestPageDoesNotContradictItself(t *testing.T) {
 		{"16832?v=crash.on&e=st1.bs2.r1-2.r1-2.l2.c1.cf2.l2.cf2.cf1.cx1.rs1", "you start the elections", "Nothing more happens by itself"},
 		{"17579?p=limit-single", ">known limitation<", ">not in the ticket<"},
 		{"16832?p=limit", "needs the patch too", "too, from the start"},
-		{"17458?v=om1.wait.om2.wait.oms.3.crash.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.s1.f1.a2.a2.a2.a2.cx1.cx2.cx3", `data-outlook="possible"`, `data-topic="cause"`},
+		{"17458?v=om1.wait.om2.wait.oms.3.crash.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.s1.f1.a2.a2.a2.a2.cx1.cx2.cx3", "From here, the OMs can diverge", `data-topic="cause"`},
 	} {
 		if page := read(t, "/s/hdds-"+c.path); !strings.Contains(page, c.want) || strings.Contains(page, c.not) {
 			t.Errorf("%s lacks %q, or has %q", c.path, c.want, c.not)

@@ -71,11 +71,13 @@ func (a *Account) tryWay(o *Outlook, events engine.Schedule) *Outlook {
 	return o
 }
 
-// exchangeWays tries the way of each box in the version of the other.
+// exchangeWays tries the way of each box in the versions of the others.
 func (g *Guide) exchangeWays() {
-	for i, other := range slices.Backward(g.Boxes) {
-		if b := &g.Boxes[len(g.Boxes)-1-i]; b.Of != other.Of && b.Outlook != nil && other.Outlook != nil {
-			_ = engine.Contain(func() { b.Ending = b.Of.outlookAsEnding(b.Of.tryWay(b.Outlook, other.Outlook.Way)) })
+	for i := range g.Boxes {
+		for _, other := range g.Boxes {
+			if b := &g.Boxes[i]; b.Of != other.Of && b.Outlook != nil && other.Outlook != nil {
+				_ = engine.Contain(func() { b.Ending = b.Of.outlookAsEnding(b.Of.tryWay(b.Outlook, other.Outlook.Way)) })
+			}
 		}
 	}
 }
@@ -103,3 +105,15 @@ func (b Box) announcedWay() *Account {
 
 // WayToHarm is like [Account.WayToHarm], for the harm that the box announces.
 func (b Box) WayToHarm() (address.Address, bool) { return b.Of.addressOfHarm(b.Outlook) }
+
+// FailingOrder returns a box with a counterexample from the start of the run's setup, such as a partial upgrade
+// has although this run passes. It is pending until the search has run. ok is false if the search finds no
+// failure, or only one that has nothing to do with the report's bug.
+func (a *Account) FailingOrder() (b Box, ok bool) {
+	b.Setup = a.At.Setup
+	b.Failure = engine.Contain(func() {
+		b.Of = a.getOrCreate(address.Of(a.At.Scenario, b.Setup, nil))
+		b.Ending = b.Of.outlookAsEnding(b.Of.preferReportsHarm())
+	})
+	return b, b.Failure == nil && (b.IsPending || b.Outlook.Harm == HarmPossible && !b.Conclusion.IsOtherProblem)
+}

@@ -80,3 +80,34 @@ const (
 	OfDecision Topic = "Decided"
 	OfDefect   Topic = "Defect"
 )
+
+// Guide is like [Account.Verdict], but has no box for the unpatched version beside mixed ones. Its boxes give
+// the endings only from a preset's last step on, and a possible failure replaces an inconclusive ending.
+//
+// Deprecated: Use [Account.Verdict].
+func (a *Account) Guide() *Guide {
+	_, events, err := a.At.Scenario.Preset(a.At.Preset)
+	return a.guideOfTwo(err == nil && len(events) > 0 && len(a.WithoutTail().Schedule) == len(events) && a.At.Step >= len(events))
+}
+
+// GuideToEndings is like [Account.Guide], but its boxes give the endings in any case.
+//
+// Deprecated: Use [Account.Verdict].
+func (a *Account) GuideToEndings() *Guide { return a.guideOfTwo(true) }
+
+func (a *Account) guideOfTwo(givesEndings bool) *Guide {
+	setups := boxSetups(a.At.Setup)
+	if len(setups) > 2 {
+		setups = []engine.Setup{setups[2], setups[1]}
+	}
+	g, isOpen := a.newGuide(setups, givesEndings)
+	return g.fill(isOpen, func(a *Account) Ending {
+		e := g.endingBesideOther(a)
+		if e.Conclusion.Caveat == HaltsInTheEnd && a.isForPages {
+			if o := a.Outlook(); o != nil && (o.Harm == HarmPossible || o.IsPending) {
+				return a.outlookAsEnding(o)
+			}
+		}
+		return e
+	})
+}

@@ -12,11 +12,11 @@ import (
 
 // Guide is what a page says about the future of one run, and where its Next leads.
 type Guide struct {
-	// Boxes has the run's own versions and the patch, or the shipped ones and the patch if the run
-	// has that already. Without a patch there is one box.
+	// Boxes has the unpatched version, the patch, and then the run's own versions if they are neither. Without
+	// a patch there is one box. [Account.Guide] and [Account.GuideToEndings] have at most two.
 	Boxes []Box
 	// GivesEndings is true if each box says how the run ends. Otherwise each gives its outlook, or
-	// all are pending. On pages, a possible failure replaces an inconclusive ending in any case.
+	// all are pending.
 	GivesEndings bool
 	// Way is the run followed by the way to the harm that the box of its own versions announces, at
 	// the step shown. It is nil if Next follows the run and its tail.
@@ -33,24 +33,26 @@ type Box struct {
 	Failure *engine.Failure // how it fails
 }
 
-// Guide returns the guide of a run that is shown alone. The account must have a forecast.
+// Verdict returns the answer to one question in each version, and is what pages print. The account must have a
+// forecast.
 //
-// The boxes give the endings if the run's own steps do or decide harm unpatched or in the version of
-// either box, if the run does not fit its settings, and from a preset's last step on. Otherwise they
-// give the outlooks.
-func (a *Account) Guide() *Guide { return a.newGuide(a.hasFinishedPreset()) }
+// The question is how the run ends if asksEnding is set, and also if in any box the run's own steps do or decide
+// harm, do not fit the settings, or leave it waiting for the reader. Otherwise it is what can happen after the step shown.
+func (a *Account) Verdict(asksEnding bool) *Guide {
+	g, isOpen := a.newGuide(boxSetups(a.At.Setup), asksEnding)
+	g.GivesEndings = g.GivesEndings || slices.ContainsFunc(g.Boxes, func(b Box) bool { return b.Of != nil && b.Of.isWaiting() })
+	return g.fill(isOpen, g.endingInBox)
+}
 
-// GuideToEndings is like [Account.Guide], but its boxes give the endings in any case.
-func (a *Account) GuideToEndings() *Guide { return a.newGuide(true) }
-
-func (a *Account) newGuide(givesEndings bool) *Guide {
-	g, isOpen := &Guide{of: a, GivesEndings: givesEndings}, false
+// newGuide returns a guide without its answers. isOpen means that a search may still change its question.
+func (a *Account) newGuide(setups []engine.Setup, givesEndings bool) (g *Guide, isOpen bool) {
+	g = &Guide{of: a, GivesEndings: givesEndings}
 	consider := func(of *Account) *Account {
 		isSettled, isPending := of.isSettled()
 		g.GivesEndings, isOpen = g.GivesEndings || isSettled, isOpen || isPending
 		return of
 	}
-	for _, setup := range comparedSetups(a.At.Setup) {
+	for _, setup := range setups {
 		b := Box{Setup: setup}
 		b.Failure = engine.Contain(func() { b.Of = consider(a.Under(setup)) })
 		g.Boxes = append(g.Boxes, b)
@@ -58,16 +60,30 @@ func (a *Account) newGuide(givesEndings bool) *Guide {
 	if shipped := a.UnderRole(engine.SetupShipped); !g.GivesEndings && shipped != nil && shipped != g.Boxes[0].Of {
 		consider(shipped)
 	}
+	return g, isOpen
+}
+
+// fill answers the guide's question in each box, and returns g.
+func (g *Guide) fill(isOpen bool, ending func(*Account) Ending) *Guide {
+	answer := func(a *Account) Ending {
+		switch {
+		case g.GivesEndings:
+			return ending(a)
+		case isOpen:
+			return Ending{Outcome: a.Forecast.End, Text: sayLookingAhead, Conclusion: Conclusion{Kind: SearchPending}, IsPending: true, Rejected: a.At.Setup.Rejected()}
+		}
+		return a.outlookAsEnding(a.preferReportsHarm())
+	}
 	for i := range g.Boxes {
 		if b := &g.Boxes[i]; b.Failure == nil {
-			b.Failure = engine.Contain(func() { b.Ending = g.answer(b.Of, isOpen) })
+			b.Failure = engine.Contain(func() { b.Ending = answer(b.Of) })
 		}
 		if b := &g.Boxes[i]; b.Failure != nil {
 			b.Of = nil
 		}
 	}
 	g.exchangeWays()
-	if a.shownStep() == a.Forecast.Own {
+	if g.of.shownStep() == g.of.Forecast.Own {
 		g.Way = g.ownBox().announcedWay()
 	}
 	return g
@@ -78,23 +94,22 @@ func (g *Guide) ownBox() Box {
 	return g.Boxes[slices.IndexFunc(g.Boxes, func(b Box) bool { return b.Setup == g.of.At.Setup })]
 }
 
-// comparedSetups returns the setups of the boxes of a [Guide].
-func comparedSetups(own engine.Setup) []engine.Setup {
+// boxSetups returns the setups of the boxes of a [Guide].
+func boxSetups(own engine.Setup) []engine.Setup {
 	shipped, _ := compare.WithRole(own, engine.SetupShipped)
 	switch patched, hasPatch := compare.WithRole(own, engine.SetupPatched); {
 	case !hasPatch || patched == shipped:
 		return []engine.Setup{own}
-	case own == patched:
-		return []engine.Setup{shipped, own}
+	case own == shipped || own == patched:
+		return []engine.Setup{shipped, patched}
 	default:
-		return []engine.Setup{own, patched}
+		return []engine.Setup{shipped, patched, own}
 	}
 }
 
-// hasFinishedPreset reports whether the step shown is the last one of a preset, or in its tail.
-func (a *Account) hasFinishedPreset() bool {
-	_, events, err := a.At.Scenario.Preset(a.At.Preset)
-	return err == nil && len(events) > 0 && len(a.WithoutTail().Schedule) == len(events) && a.At.Step >= len(events)
+// isWaiting reports whether no own step follows the one shown, and the run then only waits for the reader.
+func (a *Account) isWaiting() bool {
+	return a.shownStep() >= a.Forecast.Own && a.Forecast.End == Well && a.Forecast.finalWait().holds
 }
 
 // isSettled reports whether the run's own steps do or decide harm, or do not fit the settings.
@@ -113,22 +128,15 @@ func (a *Account) isSettled() (isSettled, isPending bool) {
 	return settled(), !settled() && needsSearch()
 }
 
-// answer returns what the box of an account says. isOpen means that a search may still change the
-// question.
-func (g *Guide) answer(a *Account, isOpen bool) Ending {
-	switch {
-	case g.GivesEndings:
-		e := g.endingBesideOther(a)
-		if e.Conclusion.Caveat == HaltsInTheEnd && a.isForPages { // such an ending would hide a failure that is still possible
-			if o := a.Outlook(); o != nil && (o.Harm == HarmPossible || o.IsPending) {
-				return a.outlookAsEnding(o)
-			}
-		}
-		return e
-	case isOpen:
-		return Ending{Outcome: a.Forecast.End, Text: sayLookingAhead, Conclusion: Conclusion{Kind: SearchPending}, IsPending: true, Rejected: a.At.Setup.Rejected()}
+// endingInBox returns the ending of an account as a [Account.Verdict] has it. Whether a failure is a regression is
+// left to [Account.Contrast]. A bound that ends the run after the patch has prevented the failure costs no ✓.
+func (g *Guide) endingInBox(a *Account) Ending {
+	e := g.endingBesideOther(a)
+	if e.Conclusion.IsRegression = false; e.Conclusion.Achieved != "" && !e.IsPending && a.Failure() == nil {
+		e.Sign = Good
 	}
-	return a.outlookAsEnding(a.preferReportsHarm())
+	e.Text = e.Conclusion.text()
+	return e
 }
 
 // endingBesideOther returns the ending of an account, without blaming its version for what the other
@@ -169,7 +177,7 @@ func (g *Guide) Explain(rule string) Explanation {
 	if !e.patchCures {
 		e.Patched = nil
 	}
-	if last := len(e.Lines) - 1; len(g.Boxes) == 2 && !e.tellsRemainingHarm && last >= 0 && e.Lines[last].Topic == OfPatch {
+	if last := len(e.Lines) - 1; len(g.Boxes) > 1 && !e.tellsRemainingHarm && last >= 0 && e.Lines[last].Topic == OfPatch {
 		e.Lines[last].Text = strings.TrimSpace(e.Lines[last].Text + " " + g.Boxes[1].describeRiskBeside(e))
 	}
 	return e
@@ -197,11 +205,8 @@ func (b Box) describeRiskBeside(e Explanation) string {
 // explainBoxes returns the explanation of the first harm that a box names, beginning with the box of
 // the run's own versions. It returns false if no box names one.
 func (g *Guide) explainBoxes() (Explanation, bool) {
-	boxes := slices.Clone(g.Boxes)
-	if boxes[0].Of != g.of {
-		slices.Reverse(boxes)
-	}
-	for _, b := range boxes {
+	others := slices.DeleteFunc(slices.Clone(g.Boxes), func(b Box) bool { return b.Setup == g.of.At.Setup })
+	for _, b := range slices.Insert(others, 0, g.ownBox()) {
 		var e Explanation
 		switch rule := b.harmRule(); {
 		case rule == "":

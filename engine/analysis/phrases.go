@@ -107,7 +107,7 @@ func (c Conclusion) String() string {
 	case c.Kind == RunFails:
 		text = cmp.Or(text, pageWording.everyOrder)
 	case c.Kind == TailFails:
-		text = "left alone, " + text
+		text = "if left alone, " + text
 	}
 	if c.Recovers {
 		text += " (recovered later)"
@@ -139,7 +139,7 @@ func (c Conclusion) describeNoFailure() string {
 	case Stalls:
 		return c.describeStall()
 	case LatentDefect:
-		return "Left alone, a defect remains: " + c.Detail
+		return "No failure in this run, but in the end a defect remains: " + c.Detail
 	case InfeasibleStep:
 		return fmt.Sprintf(sayUnfit, c.Steps)
 	case BoundReached, SetupTooSmall:

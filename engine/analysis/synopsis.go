@@ -17,8 +17,8 @@ type summary struct {
 	IsOtherProblem bool // the failure has nothing to do with the report's bug
 	TellsEvent     bool // Failure is the model's own row, and not only the state of the property
 	ChecksRecovery bool // the model tests its data for that, and not only the properties
-	IsReported     bool // the report's own run has such a failure
-	// FailsUnpatched and FailsPatched say that the same events end in such a failure in that version.
+	IsReported     bool // the report's own run violates that property too
+	// FailsUnpatched and FailsPatched say that the same events violate that property on the same nodes in that version.
 	FailsUnpatched, FailsPatched bool
 	Limit                        string // the preset that shows the patched failure as a known limit, or ""
 }
@@ -44,19 +44,19 @@ func (a *Account) Summarize(step int) summary {
 	s.Patch = cmp.Or(s.Patch, callDeclared(rule.Patch, at))
 	if !s.IsOtherProblem {
 		report := a.reportPresetForecast()
-		if s.IsReported = report != nil && report.hasHarmLike(s.Rule); report == nil || s.IsReported {
+		if s.IsReported = report != nil && report.breaks(s.Rule); report == nil || report.hasHarmLike(s.Rule) { // the same words fit the same risk
 			a.fillFromReport(&s, rule)
 		}
 	}
 	if unpatched := a.UnderRole(engine.SetupShipped); unpatched != nil {
-		s.FailsUnpatched = unpatched.Forecast.hasHarmLike(s.Rule)
+		s.FailsUnpatched = f.sharesFailure(s.Rule, unpatched.Forecast)
 	}
 	if patched := a.UnderRole(engine.SetupPatched); patched == a {
 		s.FailsPatched, s.Limit = true, f.knownLimitPreset(at)
 	} else if patched != nil {
 		e := patched.RunEnding()
 		s.Limit = e.Limit
-		s.FailsPatched = e.Sign == Bad && e.Conclusion.IsOtherProblem == s.IsOtherProblem && patched.Forecast.hasHarmLike(s.Rule)
+		s.FailsPatched = e.Sign == Bad && f.sharesFailure(s.Rule, patched.Forecast)
 	}
 	return s
 }

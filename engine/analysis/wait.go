@@ -137,6 +137,8 @@ func (f *Forecast) findAwaited(replay Replayer) string {
 	remedies, halt := w.findRemedies(end), f.halt(end)
 	var helps func(move) bool
 	switch {
+	case halt.holds && f.awaitsElection(): // a cluster gets over that fault by itself
+		return anElection
 	case halt.holds:
 		helps = func(m move) bool { return f.halt(m.state) != halt }
 	case len(remedies) == 0:
@@ -153,7 +155,7 @@ func (f *Forecast) findAwaited(replay Replayer) string {
 	if i := slices.IndexFunc(remedies, helps); i >= 0 {
 		return f.nameRemedy(remedies[i])
 	}
-	if halt.holds && slices.ContainsFunc(w.events, isElection) && (len(remedies) > 0 || f.awaitsElection()) {
+	if halt.holds && slices.ContainsFunc(w.events, isElection) && len(remedies) > 0 {
 		return anElection
 	}
 	return ""

@@ -1,6 +1,7 @@
 package export
 
 import (
+	"cmp"
 	"crypto/sha256"
 	_ "embed"
 	"encoding/base64"
@@ -13,6 +14,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
+	"interleave/engine/internal/narrative"
 	"interleave/engine/timeline"
 	"interleave/static"
 )
@@ -115,8 +117,19 @@ func (p *offlinePageData) addStories(r *replayedRun) {
 		saved.Lanes = append(saved.Lanes, newStoryLane(texts, account, laneOptions{isCompared: own.Second != nil, index: i, shown: p.At, offersPatch: offersPatch}))
 	}
 	p.Versions, p.At = append(p.Versions, saved), min(p.At, saved.lastStep())
+	if own.Second == nil {
+		p.stateOutcomes(own)
+	}
 	order := []string{unpatchedKey, patchedKey, otherKey}
 	slices.SortFunc(p.Versions, func(a, b version) int { return slices.Index(order, a.Key) - slices.Index(order, b.Key) })
+}
+
+// stateOutcomes gives each version the words that its box has on the step page.
+func (p *offlinePageData) stateOutcomes(own *analysis.Account) {
+	outcomes := narrative.SavedOutcomes(own)
+	for _, v := range p.Versions {
+		v.Lanes[0].Outcome = cmp.Or(outcomes[v.Lanes[0].setup], v.Lanes[0].Outcome)
+	}
 }
 
 // addPlainRuns makes the saved steps the page's only content.

@@ -26,6 +26,7 @@ type lane struct {
 	Legend   templ.Component
 	Shown    laneStep
 	Values   []valueTable
+	setup    engine.Setup
 }
 
 func (l lane) hasStory() bool { return l.Outcome.Title != "" }
@@ -51,7 +52,7 @@ func (o laneOptions) bannerName() string { return []string{"verdict", "second-ve
 func newStoryLane(t textTable, account *analysis.Account, o laneOptions) lane {
 	told, story := narrative.NewSaved(account), ""
 	f, s, annotator := account.Forecast, account.At.Scenario, stage.NewAnnotator(account)
-	l := lane{Setup: f.Setup.Words(), Last: max(f.Own, min(f.Trace.Len(), address.MaxEvents)), Outcome: told.Outcome(), Timeline: told.Timeline}
+	l := lane{Setup: f.Setup.Words(), Last: max(f.Own, min(f.Trace.Len(), address.MaxEvents)), Outcome: told.Outcome(), Timeline: told.Timeline, setup: f.Setup}
 	options, isUnchecked := stage.Options{ID: o.stageID(), Label: "the system: " + l.Setup}, account.Run().Status() == analysis.Unchecked
 	l.encodeSteps(t, s, f.Trace, o.shown, func(n int) laneStep {
 		told.Step = n

@@ -13,9 +13,7 @@ import (
 func (r stepResult) story(source analysis.Source) string {
 	account := analysis.NewPageAccount(source, r.at.Alone(false))
 	f, s := account.Forecast, r.at.Scenario
-	told := export.Narrative{Account: account, Guide: account.Guide(), Timeline: timeline.OfForecast(f), Step: min(r.at.Step+r.at.Tail, f.Trace.Len())}
-	_, preset, err := s.Preset(r.at.Preset)
-	told.IsOwn = r.at.Tail == 0 && (err != nil || len(account.WithoutTail().Schedule) > len(preset))
+	told := export.Narrative{Account: account, Timeline: timeline.OfForecast(f)}.Judged(false)
 	if !told.IsOwn && told.Step == f.Own && f.Marks.Harm < 0 {
 		told.Step = f.Trace.Len() // a terminal has no Next, and a fix shows only in the tail
 	}

@@ -11,16 +11,14 @@ import (
 	"interleave/engine/sentences"
 )
 
-// maxVariantEvents is the longest run that is replayed with the patch on each node.
-const maxVariantEvents = 150
-
 // An explanation follows the events once the run has failed, or has come to a good end.
 type explanation struct {
 	why string
 
 	scope     scope
 	scopeText string
-	limit     string // who knows of the failure with the patch, or ""
+	contrasts []string // on the failures that only one version has, or both
+	limit     string   // who knows of the failure with the patch, or ""
 
 	patchTitle, patch string
 	hasDiff           bool
@@ -35,6 +33,7 @@ const (
 	otherProblem scope = "other-problem"
 	bothVersions scope = "both-versions"
 	onlyPatched  scope = "only-patched"
+	onlyMixed    scope = "only-mixed"   // it needs mixed versions, or an alternative to the patch
 	lacksPatch   scope = "lacks-patch"  // on some nodes
 	failsAnyway  scope = "fails-anyway" // with the patch, but in another way
 )
@@ -72,51 +71,29 @@ func (n Narrative) explainFailure() *explanation {
 	s := n.Account.Summarize(n.FailureStep())
 	e := &explanation{why: s.Why, failure: s.Step, limit: limitLabel(n.scenario(), s.Limit)}
 	patched := n.Account.UnderRole(engine.SetupPatched)
+	if patched == nil || len(n.Guide.Boxes) == 1 {
+		if s.IsOtherProblem {
+			e.scope, e.scopeText = otherProblem, "Not this bug."
+		}
+		return e
+	}
+	if !s.IsOtherProblem && !n.hasOtherVersion() { // the model's sentence may describe what that version has already
+		e.patchTitle, e.patch = "The patch:", s.Patch
+	}
+	if n.Account.UnderRole(engine.SetupShipped) == n.Account {
+		e.scope, e.scopeText, e.contrasts = n.contrastWithPatch(s.FailsPatched, patched)
+	} else {
+		e.scope, e.scopeText, e.contrasts = n.contrastWithUnpatched(s.FailsUnpatched && s.FailsPatched, patched)
+	}
 	switch {
-	case s.IsOtherProblem && s.FailsPatched && s.FailsUnpatched:
-		e.scope, e.scopeText = bothVersions, "Not this bug: this run fails in both versions."
-		return e
-	case s.IsOtherProblem:
+	case s.IsOtherProblem && e.scope == bothVersions:
+		e.scopeText = "Not this bug: " + sentences.Uncapitalize(e.scopeText)
+	case s.IsOtherProblem && e.scope != onlyPatched && e.scope != onlyMixed:
 		e.scope, e.scopeText = otherProblem, "Not this bug: the patch is not about it."
-		return e
-	case patched == nil || len(n.Guide.Boxes) == 1:
-		return e
-	case s.FailsPatched && s.FailsUnpatched:
-		e.scope, e.scopeText = bothVersions, "This run fails in both versions."
-		return e
-	case patched == n.Account:
-		e.scope, e.scopeText = onlyPatched, "This happens only with the patch."
 	default:
-		e.scope, e.scopeText = n.describeRemedy(patched)
+		e.hasDiff = e.scope != bothVersions && !s.IsOtherProblem
 	}
-	e.patchTitle, e.patch, e.hasDiff = "The patch:", s.Patch, true
 	return e
-}
-
-// describeRemedy says so if the patch would not save a run that lacks it, or which nodes still need it.
-func (n Narrative) describeRemedy(patched *analysis.Account) (scope, string) {
-	if ending := patched.RunEnding(); ending.Sign == analysis.Bad {
-		ending.Conclusion.IsRegression = false // the sentence says that
-		return failsAnyway, "With the patch, this run fails in another way. " + n.capitalize(ending.Conclusion.String()) + "."
-	}
-	if n.forecast().Own > maxVariantEvents || n.hasOtherVersion() { // a third version may lack something else than the patch
-		return fixedByPatch, ""
-	}
-	names := n.Account.MissingPatches()
-	if names == nil {
-		return fixedByPatch, ""
-	}
-	for i, component := range names {
-		names[i] = n.scenario().TitleOf(component)
-	}
-	verb, end := " need", " the patch too."
-	if len(names) == 1 {
-		verb = " needs"
-	}
-	if n.forecast().MayUpgrade() { // an upgrade during the run may have come too late
-		end = " the patch too, from the start."
-	}
-	return lacksPatch, sentences.JoinWithAnd(names) + verb + end
 }
 
 // hasOtherVersion reports whether a component runs neither the patch nor the unpatched code.
@@ -139,7 +116,8 @@ func limitLabel(s *engine.Scenario, preset string) string {
 	return "known limitation"
 }
 
-// origin says so if the run is a preset that the ticket does not have, and gives the title of one that does not fail.
+// origin gives the title of the run's preset, which is its point, and says so if the ticket does not have it. The title
+// of a preset may not be true in another setup.
 func (n Narrative) origin() (text string) {
 	s, f := n.scenario(), n.forecast()
 	i := slices.IndexFunc(s.Presets, func(p engine.Preset) bool { return p.Name == n.Account.At.Preset })
@@ -147,7 +125,7 @@ func (n Narrative) origin() (text string) {
 		return ""
 	}
 	preset := s.Presets[i]
-	if setup, _, _ := s.Preset(preset.Name); setup == f.Setup && f.Marks.Harm < 0 && f.Marks.Acts < 0 && preset.Title != "" {
+	if setup, _, _ := s.Preset(preset.Name); setup == f.Setup && !preset.IsReport() && preset.Title != "" {
 		text = n.capitalize(preset.Title) + ". "
 	}
 	if preset.Ours {

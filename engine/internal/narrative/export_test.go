@@ -1,5 +1,7 @@
 package narrative
 
+import "interleave/engine/analysis"
+
 // Facts are the choices behind a story, without its markup.
 type Facts struct {
 	Scope, ScopeText, Limit, Why, Patch string
@@ -18,7 +20,7 @@ func (n Narrative) Facts() (f Facts) {
 	return f
 }
 
-var LabelOf = labelOf
+func LabelOf(box analysis.Box) string { return labelOf(box, "here") }
 
 var OpenGoal = Narrative.openGoal
 

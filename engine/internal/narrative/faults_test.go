@@ -51,7 +51,7 @@ func TestRunSaysWhatItWaitsFor(t *testing.T) {
 	} {
 		n := tell(nil, parse(t, link))
 		f := n.Account.Forecast
-		for _, n.Guide = range []*analysis.Guide{n.Account.Guide(), n.Guide} {
+		for _, n.Guide = range []*analysis.Guide{n.Account.Verdict(false), n.Guide} {
 			if got := n.Outcome(); got.Sign != analysis.NoSign || !strings.HasSuffix(got.Label, want) {
 				t.Errorf("%s: got %v, want a wait for %s", link, got, want)
 			}

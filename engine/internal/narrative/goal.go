@@ -7,9 +7,9 @@ import (
 	"interleave/engine/analysis"
 )
 
-// isAttempt reports whether the run is a reader's attempt to cause the bug: it is unpatched, and its link names no preset.
+// isAttempt reports whether the run is a reader's attempt to cause the bug: it is unpatched, and neither a preset nor arranged by a page.
 func (n Narrative) isAttempt() bool {
-	return n.Account.At.Preset == "" && n.Account.UnderRole(engine.SetupShipped) == n.Account
+	return n.Account.At.Preset == "" && !n.Account.At.Look.Ending && n.Account.UnderRole(engine.SetupShipped) == n.Account
 }
 
 // goal returns what a reader is to bring about, or "" if the run has failed or is no attempt. It does not depend
@@ -41,6 +41,9 @@ func (n Narrative) awaitsFirstMove() bool {
 // reproduction returns a sentence that says so if an attempt has had the reported failure by the step, or "".
 func (n Narrative) reproduction() string {
 	if !n.isAttempt() || !n.Account.Summarize(n.Step).IsReported {
+		return ""
+	}
+	if patched := n.Account.UnderRole(engine.SetupPatched); patched != n.Account && n.Account.Summarize(n.Step).FailsPatched { // the ticket's patch would avoid the ticket's bug
 		return ""
 	}
 	return "This run reproduces " + n.scenario().Issue + "."

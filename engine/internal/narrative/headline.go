@@ -11,7 +11,10 @@ import (
 	"interleave/engine/sentences"
 )
 
-const convergedText = "The replicas have converged"
+const (
+	convergedText  = "The replicas have converged"
+	otherOrderText = "This order passes, but another one fails"
+)
 
 // Headline is the largest text of a page, and the line below it.
 type Headline struct {
@@ -35,7 +38,10 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 
 	isRoutine := f.Trace.KeyEvent(step).Name == ""
 	switch box := n.ownBox(); {
-	case step == f.Trace.Len() && n.showsFix():
+	case step == f.Trace.Len() && n.describeFailingOrder() != "":
+		h.Tone, h.Mark = fix.Warning, string(analysis.Warning)
+		leadWith(otherOrderText, n.describeFailingOrder())
+	case step == f.Trace.Len() && n.showsFix() && n.failingOrder == nil:
 		h.Tone, h.Mark, h.IsFinale = tones[box.Sign], string(box.Sign), true
 		if ending := n.capitalize(box.Conclusion.String()); f.HasConverged(step) {
 			leadWith(convergedText, ending+".")

@@ -24,7 +24,45 @@ type Narrative struct {
 	// IsOwn marks a run that a reader is building. Its story ends at its last event, without the tail.
 	IsOwn bool
 
-	saved *savedRun // see NewSaved
+	saved        *savedRun     // see NewSaved
+	failingOrder *analysis.Box // see [Narrative.FailingOrder]
+}
+
+// Judged returns the narrative of n's account at the step of its address, with all that needs a search. It keeps
+// n's timeline. Its boxes say how the run ends if asksEnding is set, or if no reader has made the run up.
+func (n Narrative) Judged(asksEnding bool) Narrative {
+	at, f := n.Account.At, n.forecast()
+	n.Step, n.IsOwn = min(at.Step+at.Tail, f.Trace.Len()), !n.FollowsPreset()
+	_, preset, err := at.Scenario.Preset(at.Preset)
+	isOnlySetup := err == nil && len(preset) == 0 || f.Own == 0
+	n.Guide = n.Account.Verdict(asksEnding || !n.IsOwn && !isOnlySetup)
+	if box := n.ownBox(); box.Conclusion.Caveat == analysis.HaltsInTheEnd {
+		n.Account.Outlook() // see describeRisk
+	} else if n.isMixed() && passes(box) {
+		if other, ok := n.Account.FailingOrder(); ok {
+			n.failingOrder = &other
+		}
+	}
+	return n
+}
+
+// isMixed reports whether the run's versions are neither all unpatched nor all patched.
+func (n Narrative) isMixed() bool { return len(n.Guide.Boxes) > 2 }
+
+// passes reports whether a box says that all is well.
+func passes(box analysis.Box) bool {
+	kind := box.Conclusion.Kind
+	return !box.IsPending && box.Conclusion.WaitsFor == "" && box.Conclusion.Caveat != analysis.InfeasibleStep &&
+		(kind == analysis.RunAvoidsBug || kind == analysis.RunPasses || kind == analysis.CannotFail)
+}
+
+// FailingOrder returns the address of a failure with the run's versions. ok is false unless those are mixed or an
+// alternative to the patch, this run passes, and a search has found that another one does not.
+func (n Narrative) FailingOrder() (failure address.Address, ok bool) {
+	if n.failingOrder == nil {
+		return failure, false
+	}
+	return n.failingOrder.WayToHarm()
 }
 
 func (n Narrative) forecast() *analysis.Forecast { return n.Account.Forecast }
@@ -64,10 +102,13 @@ func (n Narrative) capitalize(clause string) string {
 
 var tones = map[analysis.Sign]fix.Tone{analysis.Good: fix.Good, analysis.Warning: fix.Warning, analysis.Bad: fix.Bad}
 
-// FollowsPreset reports whether the run is a preset, or has gone on from one only by fair events. It needs
-// only the account.
+// FollowsPreset reports whether a page has arranged the run, or it is a preset, or has gone on from one only by
+// fair events. It needs only the account.
 func (n Narrative) FollowsPreset() bool {
 	at := n.Account.At
+	if at.Look.Ending {
+		return true
+	}
 	lastUnfair := len(at.Schedule)
 	for lastUnfair > 0 && n.forecast().Trace.Event(lastUnfair).Fair {
 		lastUnfair--

@@ -33,8 +33,9 @@ func parse(t *testing.T, link string) address.Address {
 
 func tell(source analysis.Source, at address.Address) narrative.Narrative {
 	account := analysis.NewPageAccount(source, at)
-	guide, f := account.GuideToEndings(), account.Forecast
-	return narrative.Narrative{Account: account, Guide: guide, Timeline: timeline.OfForecast(f), Step: min(at.Step+at.Tail, f.Trace.Len()), IsOwn: at.Preset == ""}
+	n := narrative.Narrative{Account: account, Timeline: timeline.OfForecast(account.Forecast)}.Judged(true)
+	n.IsOwn = at.Preset == ""
+	return n
 }
 
 func TestExplanationBelongsToItsFailure(t *testing.T) {
@@ -45,7 +46,9 @@ func TestExplanationBelongsToItsFailure(t *testing.T) {
 	}{
 		{"hdds-17458?k=15&p=report", "", "", true, ""},
 		{"hdds-16832?p=limit-waiting", "both-versions", "Not this bug", false, "not in the ticket"},
-		{"hdds-16810?p=limit", "both-versions", "", false, "known limitation"},
+		{"hdds-16810?p=limit", "only-patched", "", true, "known limitation"},
+		{"hdds-16804?p=limit", "both-versions", "", false, "known limitation"},
+		{"hdds-13086?p=report", "fails-anyway", "", true, "not in the ticket"},
 		{"hdds-13086?p=patched", "only-patched", "", true, "not in the ticket"},
 		{"hdds-17579?p=stuck", "only-patched", "", true, ""},
 		{"hdds-16810?p=mixed", "lacks-patch", "d2", true, ""},
@@ -190,7 +193,7 @@ func TestOnlyAModelThatChecksItsDataRecovers(t *testing.T) {
 func TestLastingDefectIsNotCalledSafe(t *testing.T) {
 	for end, want := range map[analysis.Outcome]bool{analysis.Well: true, analysis.Dormant: false} {
 		box := analysis.Box{Ending: analysis.Ending{Outcome: end, Conclusion: analysis.Conclusion{Kind: analysis.CannotFail}}}
-		if got := narrative.LabelOf(box); strings.Contains(got, "safe") != want {
+		if got := narrative.LabelOf(box); strings.Contains(got, "cannot fail") != want {
 			t.Errorf("a run that ends as %s has the label %q", end, got)
 		}
 	}

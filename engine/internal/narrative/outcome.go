@@ -26,23 +26,26 @@ type Outcome struct {
 }
 
 // Outcomes returns an outcome for each box of the guide.
-func (n Narrative) Outcomes() []Outcome {
+func (n Narrative) Outcomes() []Outcome { return n.outcomesFrom("here") }
+
+// Outcome returns that of the run's own versions.
+func (n Narrative) Outcome() Outcome { return n.outcomeOf(n.ownBox(), "here") }
+
+// outcomesFrom is like Outcomes. from names the step of which an outlook speaks.
+func (n Narrative) outcomesFrom(from string) []Outcome {
 	all := make([]Outcome, len(n.Guide.Boxes))
 	for i, box := range n.Guide.Boxes {
-		all[i] = outcomeOf(box)
+		all[i] = n.outcomeOf(box, from)
 	}
 	return all
 }
-
-// Outcome returns that of the run's own versions.
-func (n Narrative) Outcome() Outcome { return outcomeOf(n.ownBox()) }
 
 // String returns the title, the sign and the label: "Unpatched: ✕ stale read".
 func (o Outcome) String() string {
 	return o.Title + ": " + strings.TrimSpace(string(o.Sign)+" "+o.Label)
 }
 
-func outcomeOf(box analysis.Box) Outcome {
+func (n Narrative) outcomeOf(box analysis.Box, from string) Outcome {
 	o := Outcome{Title: versionTitle(box.Setup), Sign: box.Sign, Tone: tones[box.Sign]}
 	if box.Failure != nil {
 		o.Label, o.Sentence = "the model fails", strings.TrimSuffix(sentences.Fails, ".")
@@ -53,15 +56,26 @@ func outcomeOf(box analysis.Box) Outcome {
 		o.Title = "Starting " + sentences.Uncapitalize(o.Title)
 	}
 	o.IsRejected = box.Rejected != "" && !areMixed(box.Setup) // or else it would seem to be about the last one of the title
-	o.Label, o.Sentence = labelOf(box), c.String()
-	if c.Kind == analysis.SearchIncomplete && box.Outlook.Failure == nil {
+	o.Label, o.Sentence = labelOf(box, from), c.String()
+	switch other := n.failingOrder; {
+	case c.Kind == analysis.SearchIncomplete && box.Outlook.Failure == nil:
 		o.Sentence = f.Ending(nil).Conclusion.String() + ". Not all interleavings were checked"
+	case other == nil || other.Setup != box.Setup:
+	case other.IsPending:
+		o.Sign, o.Tone, o.Label = analysis.NoSign, "", labelOf(*other, from)
+	default:
+		o.Sign, o.Tone, o.Label = analysis.Warning, fix.Warning, "another order fails"
+		o.Sentence += ", but another order fails"
 	}
+	if c.Kind == analysis.CannotFail { // a fault that they leave out may still cause a failure
+		o.Sentence = "In these settings, " + sentences.Uncapitalize(o.Sentence)
+	}
+	o.Sentence = strings.ReplaceAll(o.Sentence, "from here", "from "+from)
 	return o
 }
 
 // labelOf shortens a conclusion. A caveat takes the place of the claim, so that none is lost.
-func labelOf(box analysis.Box) string {
+func labelOf(box analysis.Box, from string) string {
 	switch c := box.Conclusion; {
 	case c.Kind == analysis.SearchPending:
 		return "looking ahead…"
@@ -69,28 +83,28 @@ func labelOf(box analysis.Box) string {
 		return firstFitting("waits for "+c.WaitsFor, "needs "+c.WaitsFor, "waits for a fault to end")
 	case c.Kind == analysis.SearchIncomplete:
 		return "not fully searched"
+	case c.Kind == analysis.RunAvoidsBug || c.Achieved != "":
+		return cmp.Or(box.Of.Summarize(box.Of.Forecast.Trace.Len()).Outcome, "avoids the failure")
 	case c.Caveat != 0:
 		return caveatLabels[c.Caveat]
 	case c.Kind == analysis.RunFails:
 		return failureLabel(box)
-	case c.IsOtherProblem:
-		return "can fail: not this bug"
 	case c.Kind == analysis.TailFails:
 		return "fails if left alone"
 	case c.Kind == analysis.CanFail && c.Steps < 0:
-		return "can get stuck"
+		return firstFitting("can get stuck from "+from, "can get stuck")
+	case c.IsOtherProblem:
+		return "can fail: not this bug"
 	case c.Kind == analysis.CanFail:
-		return "can fail in " + sentences.Count(c.Steps, "step", "steps")
+		return "can fail from " + from
 	case c.Kind == analysis.CannotFail && box.Outcome == analysis.Dormant:
 		return caveatLabels[analysis.LatentDefect]
 	case c.Kind == analysis.CannotFail && c.IsAbstract:
-		return "safe on an abstraction"
+		return "cannot fail (abstraction)"
 	case c.Kind == analysis.CannotFail && c.MayStall:
-		return "safe from this bug"
+		return "this bug cannot happen"
 	case c.Kind == analysis.CannotFail:
-		return "safe in these settings"
-	case c.Kind == analysis.RunAvoidsBug:
-		return cmp.Or(box.Of.Summarize(box.Of.Forecast.Trace.Len()).Outcome, "avoids the failure")
+		return "cannot fail from " + from
 	case c.Kind == analysis.RunPasses && c.Detail == "":
 		return "no failure in this run"
 	}
@@ -104,7 +118,7 @@ func firstFitting(labels ...string) string {
 }
 
 var caveatLabels = map[analysis.Caveat]string{
-	analysis.LatentDefect:    "a defect remains",
+	analysis.LatentDefect:    "no failure; latent defect",
 	analysis.InfeasibleStep:  "this run is infeasible",
 	analysis.BoundReached:    "no failure up to a bound",
 	analysis.SetupTooSmall:   "no failure up to a bound",

@@ -6,7 +6,6 @@ import (
 
 	"github.com/a-h/templ"
 
-	"interleave/engine/analysis"
 	"interleave/engine/internal/pseudocode"
 )
 
@@ -18,6 +17,7 @@ type Controls struct {
 	AllSteps   templ.Component // stands above the events
 	OtherOrder templ.Component // follows the why
 	Onward     templ.Component // follows the outlook or the ending
+	Failing    templ.Component // leads to [Narrative.FailingOrder]
 	Report     string          // the URL at which a limit of the patch is described
 
 	HidesExplanation bool // the reader is to find the cause and the fix
@@ -44,7 +44,9 @@ func (n Narrative) Render(c Controls) templ.Component {
 		s.told, s.later = rows[:next], rows[next:]
 	}
 	failsAfterLastRow := n.forecast().Marks.Harm > n.lastStep()
-	s.hasEnding = failsAfterLastRow || n.Step >= n.lastStep() || n.isAtEnd() || n.ownBox().Outlook != nil
+	endsArranged := n.Account.At.Look.Ending && n.Step >= n.forecast().Own
+	s.hasEnding = failsAfterLastRow || endsArranged || n.Step >= n.lastStep() || n.isAtEnd() || !n.Guide.GivesEndings && !n.ownBox().IsPending || n.describeRisk() != ""
+	s.hasEnding = s.hasEnding && (n.failingOrder == nil || !n.Guide.GivesEndings) // the story says more than that
 	return s.render()
 }
 
@@ -62,10 +64,7 @@ func (n Narrative) code(c Controls, failure int) *pseudocode.Code {
 
 // endingTitle says what the full sentence of the run's outcome is about.
 func (s story) endingTitle() string {
-	switch box := s.ownBox(); {
-	case box.Conclusion.Kind == analysis.CannotFail: // a fault that they leave out may still cause a failure
-		return "With these settings:"
-	case box.Conclusion.Kind == analysis.CanFail || box.IsPending:
+	if !s.Guide.GivesEndings {
 		return "What can happen:"
 	}
 	return "This run ends:"

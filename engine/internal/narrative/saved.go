@@ -1,8 +1,10 @@
 package narrative
 
 import (
+	"fmt"
 	"slices"
 
+	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/stage"
 	"interleave/engine/timeline"
@@ -21,15 +23,28 @@ type savedRun struct {
 // NewSaved returns the narrative of a run to which the reader cannot add events. It has the tail and no
 // goal. It gives endings, which hold at every step, so a change of Step starts no search.
 func NewSaved(account *analysis.Account) Narrative {
-	n := Narrative{Account: account, Guide: account.GuideToEndings()}
-	f := account.Forecast
-	n.Timeline, n.IsOwn = timeline.OfForecast(f), !n.FollowsPreset()
+	n, f := Narrative{Account: account}.Judged(true), account.Forecast
+	n.Step, n.Timeline = 0, timeline.OfForecast(f)
 	n.saved = &savedRun{band: stage.NewOutcomeBand(f, f.Trace.Len()), flags: f.Flags()}
 	n.saved.rows = n.keyEvents()
 	for i, r := range n.saved.rows {
 		n.saved.rows[i].text = n.describeRow(r)
 	}
 	return n
+}
+
+// SavedOutcomes returns what the boxes of the step page say at the account's step, by their setups. A file
+// shows them at other steps too, so an outlook names its step. It returns nil if a search is missing.
+func SavedOutcomes(account *analysis.Account) map[engine.Setup]Outcome {
+	n := Narrative{Account: account}.Judged(false)
+	if account.IsPending() {
+		return nil
+	}
+	all := map[engine.Setup]Outcome{}
+	for i, o := range n.outcomesFrom(fmt.Sprint("step ", n.Step)) {
+		all[n.Guide.Boxes[i].Setup] = o
+	}
+	return all
 }
 
 // KeepsStory reports whether the step is a routine one of a long run, for which the story of the step before will do.

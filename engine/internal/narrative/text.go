@@ -30,12 +30,16 @@ func (n Narrative) Text() string {
 		if e.scope != fixedByPatch && e.limit != "" {
 			e.scopeText += " (" + e.limit + ")"
 		}
-		writeParagraph(&b, "", e.scopeText)
+		writeParagraph(&b, "", e.scopeText+" "+strings.Join(e.contrasts, " "))
+	}
+	if failure := n.describeFailingOrder(); failure != "" {
+		writeParagraph(&b, otherOrderText+". ", failure)
 	}
 	writeParagraph(&b, "", n.origin())
 	for _, o := range n.Outcomes() {
 		writeParagraph(&b, o.Title+": ", string(o.Sign)+" "+o.Sentence+".")
 	}
+	writeParagraph(&b, "", n.describeRisk())
 	return strings.ReplaceAll(b.String(), "\n\n\n", "\n\n")
 }
 

@@ -2,11 +2,11 @@ package reorder
 
 import (
 	"slices"
-	"strings"
 
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/export"
 )
 
 // maxReplayedSteps bounds the work for one strip. A longer run gets fewer moments, around its event.
@@ -28,7 +28,7 @@ type Moment struct {
 	Outcome analysis.Outcome // never Open: a tail that fails is part of Schedule
 	Sign    analysis.Sign    // of the run's box
 	Name    string           // what the event does there, if the model names that
-	Failure string           // in a few words, or ""
+	Failure string           // in the words of that box, or ""
 }
 
 // IsPossible reports whether the event can happen at the moment.
@@ -75,25 +75,6 @@ func IsFixed(f *analysis.Forecast, step int) bool {
 	return first == 1 && last == lastStep(f)
 }
 
-// LostKeyEvents returns the names of the key events of a run that a reordered one lacks. Another result, which
-// follows a colon in a name, makes no other event.
-func LostKeyEvents(original, reordered engine.Trace) (lost []string) {
-	identify := func(t engine.Trace, n int) [2]string {
-		action, _, _ := strings.Cut(t.KeyEvent(n).Name, ": ")
-		return [2]string{action, t.Event(n).Component}
-	}
-	remains := map[[2]string]bool{}
-	for n := 1; n <= reordered.Len(); n++ {
-		remains[identify(reordered, n)] = true
-	}
-	for n := 1; n <= original.Len(); n++ {
-		if event := identify(original, n); event[0] != "" && !remains[event] && !slices.Contains(lost, event[0]) {
-			lost = append(lost, event[0])
-		}
-	}
-	return lost
-}
-
 func stripsBetween(f *analysis.Forecast, step, first, last int, setups []engine.Setup) []Strip {
 	all := make([]Strip, len(setups))
 	source := &replaying{Source: analysis.Replaying(), machines: map[engine.Setup]engine.Machine{f.Setup: f.Trace.Machine}}
@@ -131,11 +112,10 @@ func judge(account *analysis.Account) Moment {
 	if !f.Trace.Steps[step].Happened() {
 		return Moment{}
 	}
-	m := Moment{Schedule: account.At.Schedule, Step: step, Outcome: f.End, Name: f.Trace.KeyEvent(step).Name, Failure: f.HarmLabel()}
-	for _, box := range account.GuideToEndings().Boxes {
-		if box.Setup == f.Setup {
-			m.Sign = box.Sign
-		}
+	box := export.Narrative{Account: account, Guide: account.Verdict(true)}.Outcome()
+	m := Moment{Schedule: account.At.Schedule, Step: step, Outcome: f.End, Sign: box.Sign, Name: f.Trace.KeyEvent(step).Name}
+	if box.Sign == analysis.Bad {
+		m.Failure = box.Label
 	}
 	return m
 }
@@ -144,6 +124,7 @@ func judge(account *analysis.Account) Moment {
 type replaying struct {
 	analysis.Source
 	machines map[engine.Setup]engine.Machine
+	report   *analysis.Forecast // of the report's own run, with which each failure is compared
 }
 
 func (r *replaying) Replay(setup engine.Setup, schedule engine.Schedule) engine.Trace {
@@ -154,5 +135,11 @@ func (r *replaying) Replay(setup engine.Setup, schedule engine.Schedule) engine.
 }
 
 func (r *replaying) Predict(setup engine.Setup, schedule engine.Schedule) *analysis.Forecast {
-	return analysis.Predict(r.Replay, setup, schedule)
+	if reported, events, err := setup.Scenario().Preset(engine.ReportPresetName); err != nil || reported != setup || !slices.Equal(events, schedule) {
+		return analysis.Predict(r.Replay, setup, schedule)
+	}
+	if r.report == nil {
+		r.report = analysis.Predict(r.Replay, setup, schedule)
+	}
+	return r.report
 }

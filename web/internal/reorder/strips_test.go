@@ -61,22 +61,6 @@ func TestMovingThePartitionDoesNotHelp(t *testing.T) {
 	}
 }
 
-func TestLostKeyEventsAreNamed(t *testing.T) {
-	for link, want := range map[string]string{
-		"hdds-16810?k=2&p=report&i=19":    "BCSID 0 → 4", // d2 asks last, so d3 finds nothing on it to pull
-		"hdds-17579?k=18&p=report&i=1":    "Acks w2",
-		"hdds-17458?k=15&p=report&i=26":   "",        // DeleteBucket only has another result
-		"kafka-kip-101?k=6&p=report&i=13": "Acks m2", // the event itself now receives another message
-	} {
-		at, strips := stripsOf(t, link)
-		moved := strips[0].Moments[at.Move.To-1].Schedule
-		lost := reorder.LostKeyEvents(analysis.Predict(nil, at.Setup, at.Schedule).Trace, analysis.Predict(nil, at.Setup, moved).Trace)
-		if want == "" && lost != nil || want != "" && !slices.Contains(lost, want) {
-			t.Errorf("%s loses %q, want %q", link, lost, want)
-		}
-	}
-}
-
 func TestLongRunGetsTheNearMoments(t *testing.T) {
 	_, strips := stripsOf(t, "hdds-17458?v=pause.on&k=501&e="+strings.Repeat("p1.u1.", 500)+"a1")
 	if all := strips[0].Moments; len(all) > 10 || all[0].To >= 501 || all[len(all)-1].To <= 501 {

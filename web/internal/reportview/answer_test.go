@@ -179,7 +179,7 @@ func TestRealPointsLinkTheirRecording(t *testing.T) {
 
 // boxesAt returns the boxes of the step page at an address.
 func boxesAt(at address.Address) []analysis.Box {
-	return analysis.NewPageAccount(analysis.Searching(context.Background()), at).Guide().Boxes
+	return analysis.NewPageAccount(analysis.Searching(context.Background()), at).Verdict(true).Boxes
 }
 
 func TestFixedLinksShowTheFix(t *testing.T) {
@@ -192,10 +192,8 @@ func TestFixedLinksShowTheFix(t *testing.T) {
 			if step := p.Run.Step + p.Run.Tail; len(trace.Broken(step)) > 0 || !trace.Steps[step].Happened() {
 				t.Errorf("%q opens at %s", p.Says, p.Run)
 			}
-			// Schedule B of HDDS-16810 leaves a BCSID too low, as the ticket says, and so earns no ✓.
-			boxes, endsAtBound := boxesAt(p.Run), s.ID == "hdds-16810" && p.Run.Preset == "patched-b"
-			if unpatched, patched := boxes[0].Ending, boxes[1].Ending; unpatched.Sign != analysis.Bad ||
-				patched.Sign != analysis.Good && !(endsAtBound && patched.Conclusion.Caveat == analysis.BoundReached) {
+			boxes := boxesAt(p.Run)
+			if unpatched, patched := boxes[0].Ending, boxes[1].Ending; unpatched.Sign != analysis.Bad || patched.Sign != analysis.Good {
 				t.Errorf("%q opens %s, which says %q and %q", p.Says, p.Run, unpatched, patched)
 			}
 		}
@@ -223,8 +221,8 @@ func TestNoRegressionsAgreesWithStepPages(t *testing.T) {
 		}
 		for _, run := range runs {
 			checked++
-			if c := analysis.NewPageAccount(analysis.Replaying(), run).RunEnding().Conclusion; c.IsRegression && !c.IsOtherProblem {
-				t.Errorf("%s finds no regression, but %s says %q", s.ID, run, c)
+			if added := analysis.NewPageAccount(analysis.Replaying(), run).Contrast().Added; added != nil {
+				t.Errorf("%s finds no regression, but %s has %+v", s.ID, run, added)
 			}
 		}
 	}

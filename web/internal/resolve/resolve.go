@@ -47,6 +47,7 @@ func Address(cache *replays.Cache, a address.Address) Run {
 	to := address.Of(a.Scenario, run.Move.Strips[run.Move.ShownStrip].Setup, moment.Schedule)
 	to.Preset, to.Left, to.Branches = a.Preset, a.Left, a.Onto(to.Schedule, to.Step).Branches
 	run.Shown = to.At(moment.Step)
+	run.Shown.Look.Ending = run.Shown.Preset == ""
 	return run
 }
 
@@ -87,9 +88,12 @@ func findMove(cache *replays.Cache, a address.Address) (*Move, string) {
 	}
 	subject := replays.Subject{Setup: a.Setup, Forecast: f, Topic: fmt.Sprint("strips ", a.Step)}
 	m := &Move{Strips: replays.Summary(cache, subject, a.Schedule, func() []reorder.Strip {
-		var setups []engine.Setup
-		for _, box := range account.GuideToEndings().Boxes {
-			setups = append(setups, box.Setup)
+		setups := []engine.Setup{a.Setup}
+		switch boxes := account.Verdict(true).Boxes; len(boxes) {
+		case 2:
+			setups = []engine.Setup{boxes[0].Setup, boxes[1].Setup}
+		case 3:
+			setups = append(setups, boxes[1].Setup)
 		}
 		return reorder.Strips(f, a.Step, setups...)
 	})}

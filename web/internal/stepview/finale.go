@@ -30,6 +30,8 @@ func (p *Page) setModelHeadline() {
 	switch preset, _ := matchingPreset(r); {
 	case r.analysis.Status() == analysis.Unchecked:
 		v = recordedRunVerdict(r)
+	case told.IsOutcome && r.addr.Step == r.forecast.Trace.Len() && failingOrderButton(r, "").link.IsSet():
+		sequel = failingOrderButton(r, "failing-sequel")
 	case told.IsFinale && !sequel.link.IsSet():
 		sequel, v.Next = tryItButton(r), nextBugButton(r)
 	case told.IsFinale || preset.IsReport() && endsPatchedRun(r):

@@ -3,7 +3,6 @@ package stepview
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/a-h/templ"
 
@@ -79,9 +78,8 @@ func (m *movedEvent) drawing() timeline.Drawing {
 
 func (m *movedEvent) hasMoved() bool { return m.Moment.To != m.original.addr.Step }
 
-// caption says what the move has done, and what else has changed with it.
+// caption says what the move has done, or else how to make one.
 func (m *movedEvent) caption() (result, caveat string) {
-	const mostNames = 3
 	r, moments := m.original, m.Strips[0].Moments
 	if !m.hasMoved() {
 		caveat = "Drag it, or click a strip."
@@ -90,13 +88,5 @@ func (m *movedEvent) caption() (result, caveat string) {
 		}
 		return "What if this event came earlier or later?", caveat
 	}
-	result = fmt.Sprintf("Moved from step %d to %d. %s.", r.addr.Step, m.Moment.Step, r.capitalize(m.stretchOf(m.Moment).Text))
-	var lost []string
-	r.tryModelCall(func() {
-		lost = reorder.LostKeyEvents(r.forecast.Trace, m.result.account.Under(r.setup).Forecast.Trace)
-	})
-	if lost == nil {
-		return result, "The other events keep their order."
-	}
-	return result, "This run lacks: " + strings.Join(truncateList(lost, mostNames), " · ") + "."
+	return fmt.Sprintf("Moved from step %d to %d. %s.", r.addr.Step, m.Moment.Step, r.capitalize(m.stretchOf(m.Moment).Text)), ""
 }

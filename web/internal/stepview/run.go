@@ -91,12 +91,10 @@ func (c pageContext) newRun(a address.Address, isSecond bool) *Run {
 			r.analysis, r.trace = r.account.Run(), r.account.Run().Trace
 		}
 	}
-	switch {
-	case r.offers(withOutlooks):
-		r.guide, r.isOwn = r.account.Guide(), !export.Narrative{Account: r.account}.FollowsPreset()
+	if r.offers(withGuide) {
+		r.cachedNarrative = export.Narrative{Account: r.account}.Judged(!r.offers(withOutlooks))
+		r.guide, r.isOwn = r.cachedNarrative.Guide, r.cachedNarrative.IsOwn && r.offers(withOutlooks)
 		r.guide.Way = cmp.Or(r.shortcutToDecidedHarm(), r.guide.Way)
-	case r.offers(withGuide):
-		r.guide = r.account.GuideToEndings()
 	}
 	return r
 }

@@ -16,11 +16,12 @@ import (
 
 // narrative returns the story of r, which must have an account.
 func (r *Run) narrative() export.Narrative {
-	if r.cachedNarrative.Account == nil {
-		r.cachedNarrative = export.Narrative{Account: r.account, Guide: r.guide, Timeline: r.ownTimeline(), Step: r.addr.Step, IsOwn: r.isOwn}
-		if !r.offers(withGuide) {
-			r.cachedNarrative.Guide = r.account.GuideToEndings()
-		}
+	n := &r.cachedNarrative
+	if n.Account == nil {
+		*n = export.Narrative{Account: r.account}.Judged(true)
+	}
+	if n.Timeline == nil {
+		n.Timeline, n.Step, n.IsOwn = r.ownTimeline(), r.addr.Step, r.isOwn
 	}
 	return r.cachedNarrative
 }
@@ -51,7 +52,7 @@ func (p *Page) controlsOfStory(r *Run) export.NarrativeControls {
 		return c
 	}
 	c.HidesExplanation = r.addr.Left.Name != "" && r.offers(withExercise)
-	c.Onward = onwardLinks(waysOnward(r))
+	c.Onward, c.Failing = onwardLinks(waysOnward(r)), failingOrderButton(r, "failing-order").render("quietlink")
 	if other := otherOrderButton(r, r.narrative().FailureStep()); other.link.IsSet() {
 		c.OtherOrder = other.render("quietlink")
 	}
@@ -81,12 +82,21 @@ func waysOnward(r *Run) []button {
 		return []button{r.presetButton("Open a feasible run", box.Fitting)}
 	case box.Outlook != nil:
 		return []button{showHarmButton(r, box.Outlook), leaveAloneButton(r)}
-	case r.wayToHarm() != nil:
+	case r.wayToHarm() != nil, box.Conclusion.Caveat == analysis.HaltsInTheEnd && r.outlook() != nil && !r.outlook().Conclusion.IsOtherProblem:
 		return []button{showHarmButton(r, r.outlook())}
 	case !box.IsPending && box.Step > r.addr.Step && box.Step <= lastTailStep(r.forecast):
 		return []button{playAheadButton(r, showMeID, "Show me", box.Step)}
 	}
 	return nil
+}
+
+// failingOrderButton returns the link that plays a failure of r's versions, or the zero button unless r itself passes.
+func failingOrderButton(r *Run, id string) button {
+	failure, ok := r.narrative().FailingOrder()
+	if !ok {
+		return button{}
+	}
+	return playButton(r, id, "Show that order", failure, 0)
 }
 
 // otherOrderButton returns the link to the race behind a failure the other way round: on the strips if moving one
@@ -104,9 +114,12 @@ func otherOrderButton(r *Run, failure int) button {
 			strips.Move.To = to
 			return button{id: "other-order", label: label, link: page.Link{Href: r.places.Href(strips)}}
 		}
-		return playButton(r, "other-order", label, r.account.At.Onto(other.Schedule, len(other.Schedule)), other.Step-1)
+		arranged := r.account.At.Onto(other.Schedule, len(other.Schedule))
+		arranged.Look.Ending = true
+		return playButton(r, "other-order", label, arranged, other.Step-1)
 	}
 	if to, ok := r.account.EscapeLink(); ok && len(to.Schedule) <= maxLinkedEvents {
+		to.Look.Ending = true
 		return button{id: "escape", label: "See how to avoid it", link: page.Link{Href: r.places.Href(to)}}
 	}
 	return button{}

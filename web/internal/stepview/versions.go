@@ -40,6 +40,7 @@ func versionEndings(r *Run) []Version {
 		v.Rejected = version.Setup.Rejected()
 		r.tryModelCall(func() {
 			e := r.account.Under(v.Setup).RunEnding()
+			e.Conclusion.IsRegression = false // the list shows that
 			v.Tone, v.Says = signTones[e.Sign], e.Conclusion.String()+"."
 		})
 		all = append(all, v)

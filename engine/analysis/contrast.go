@@ -1,0 +1,125 @@
+package analysis
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+)
+
+// Two runs have the same failure if they violate the same property on the same nodes. Their words do not count.
+
+// A failure is a property about data, answers or progress that a run or its tail violates.
+type failure struct {
+	Rule  string
+	Nodes []string // the components whose cells show it, in the scenario's order
+	Step  int      // the first that violates it
+}
+
+// failures returns all failures of the run and its tail, the most serious first.
+func (f *Forecast) failures() (all []failure) {
+	isListed := make([]bool, len(f.roles))
+	for {
+		rule := f.firstMatchingRule(func(i int) bool { return !isListed[i] && f.roles[i] >= harmful })
+		if rule == "" {
+			return all
+		}
+		isListed[f.ruleIndex(rule)] = true
+		if found, ok := f.failureOf(rule); ok {
+			all = append(all, found)
+		}
+	}
+}
+
+// failureOf returns false unless the run or its tail violates the named property.
+func (f *Forecast) failureOf(rule string) (failure, bool) {
+	i := f.ruleIndex(rule)
+	found, isNamed := failure{Rule: rule, Step: f.firstViolationStep(i)}, map[string]bool{}
+	for n := found.Step; 0 <= n && n <= f.Trace.Len(); n++ {
+		if f.isBroken(n, i) {
+			for _, cell := range f.Trace.Steps[n].Verdicts[i].Cells {
+				component, _, _ := strings.Cut(cell, "/")
+				isNamed[component] = true
+			}
+		}
+	}
+	for _, c := range f.Setup.Scenario().Components {
+		if isNamed[c.Key] {
+			found.Nodes = append(found.Nodes, c.Key)
+		}
+	}
+	return found, found.Step >= 0
+}
+
+// nodesBeyond returns the nodes of x that other lacks.
+func (x failure) nodesBeyond(other failure) []string {
+	return slices.DeleteFunc(slices.Clone(x.Nodes), func(node string) bool { return slices.Contains(other.Nodes, node) })
+}
+
+// sharesFailure reports whether another run violates a property on each node on which f does.
+func (f *Forecast) sharesFailure(rule string, other *Forecast) bool {
+	own, _ := f.failureOf(rule)
+	theirs, ok := other.failureOf(rule)
+	return ok && len(own.nodesBeyond(theirs)) == 0
+}
+
+// A contrast says how the failures of a run differ from those of the same run unpatched. Each field has
+// the most serious failure of its kind, or nil.
+type contrast struct {
+	Added   *wordedFailure // only this version has it, and cannot avoid it any more
+	Removed *wordedFailure // only the unpatched run violates its property
+	Shared  *wordedFailure // both runs have it
+}
+
+// A wordedFailure is a failure with the model's words for it.
+type wordedFailure struct {
+	failure
+	engine.Synopsis
+	IsPartial bool // the other run violates the property too, but not on these nodes; Failure speaks of all
+}
+
+// Contrast compares the run with the same one unpatched. It returns the zero value for that run itself.
+// The account must have a forecast.
+func (a *Account) Contrast() (c contrast) {
+	unpatched := a.UnderRole(engine.SetupShipped)
+	if unpatched == nil || unpatched == a {
+		return c
+	}
+	own, base := a.ensureDecidedSteps().Forecast, unpatched.Forecast
+	var partial *wordedFailure
+	for _, x := range own.failures() {
+		theirs, isShared := base.failureOf(x.Rule)
+		switch {
+		case !isShared || c.Shared != nil:
+		case len(x.nodesBeyond(theirs)) == 0:
+			c.Shared = own.wordFailure(x)
+		case len(theirs.nodesBeyond(x)) == 0:
+			c.Shared = base.wordFailure(theirs)
+		}
+		isCertain := x.Step <= own.Own || own.isRuleDecided(x.Rule)
+		if !isCertain || own.sharesFailure(x.Rule, base) || own.sharesFailure(x.Rule, a.predict(base.Setup, own.Schedule)) { // each has its own tail
+			continue
+		}
+		if !isShared {
+			c.Added = cmp.Or(c.Added, own.wordFailure(x))
+		} else if partial == nil {
+			partial = own.wordFailure(x)
+			partial.Nodes, partial.IsPartial = x.nodesBeyond(theirs), true
+		}
+	}
+	c.Added = cmp.Or(c.Added, partial)
+	theirs := base.failures()
+	if i := slices.IndexFunc(theirs, func(x failure) bool { return !own.breaks(x.Rule) }); i >= 0 {
+		c.Removed = base.wordFailure(theirs[i])
+	}
+	return c
+}
+
+func (f *Forecast) wordFailure(x failure) *wordedFailure {
+	at := f.ruleMoment(x.Rule)
+	w := &wordedFailure{failure: x, Synopsis: callDeclared(f.declared.Synopsis, at)}
+	w.Outcome = cmp.Or(w.Outcome, f.ruleDeclaration(x.Rule).Label, f.wording().flagHarm)
+	w.Failure = cmp.Or(w.Failure, f.describeViolation(at))
+	return w
+}

@@ -1,0 +1,136 @@
+package web_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+)
+
+// stallInReport is the run to which the Report of HDDS-16832 links for its stall.
+const stallInReport = "16832?v=a.add-always.b.add-always.c.add-always.cut.on.crash.on&e=" + ringOfThree +
+	".ct3.w1.r1-2.c1.l2.a1.a2.w1.r1-2.c1.l2.a1.a2.w1.r1-2.c1.l2.a1.a2.sn1.hl3.n1-3.in3.el2.r2-1.c2.l1.cf1.cf2.cx1.w2"
+
+// boxLabels returns the sign and the label of each version's box, on a page or in a saved one.
+func boxLabels(page string) (all []string) {
+	for _, box := range captures(htmlBetween(page, `class="endings"`, "</nav>"), `(<i>.*?</small>)`) {
+		all = append(all, strings.TrimSpace(firstCapture(box, `<i>(.*?)</i>`)+" "+firstCapture(box, `aria-hidden="true">(.*?)<`)))
+	}
+	return all
+}
+
+const (
+	noFailure = "no failure in this run"
+	diverge   = "✕ OMs diverge"
+	deletes   = "✓ all delete the bucket"
+)
+
+func TestBoxesAnswerOneQuestion(t *testing.T) {
+	t.Parallel()
+	for link, want := range map[string][]string{
+		"17458":                               {"▲ can fail from here", "✓ cannot fail from here"},
+		"17458?k=15&p=report&i=26":            {noFailure, noFailure},
+		"17458?p=patched&v=crash.on&e=cx2":    {diverge, deletes},
+		"17458?v=om2.wait&k=15&p=report":      {diverge, deletes, "▲ another order fails"},
+		"17458?p=control-together&k=0":        {noFailure, noFailure},
+		"17458?p=control-together&k=17":       {noFailure, noFailure},
+		"17458?p=control-together&k=20":       {noFailure, noFailure},
+		"17458?p=control-together&a=99":       {noFailure, noFailure},
+		"16810?p=patched-b":                   {"✕ false BCSID", "✓ no false claim; gap stays"},
+		"16832?p=control-not-behind&k=44":     {"▲ no failure; latent defect", "✓ provider has all peers"},
+		stallInReport:                         {"▲ can get stuck from here", "▲ can get stuck from here"},
+		"17579?v=cut.on&e=ct1":                {"waits for an election", "waits for an election"},
+		"17458?v=om1.wait&e=" + splitsUpgrade: {"▲ no failure; latent defect", deletes, diverge},
+	} {
+		page := readSettled(t, "/s/hdds-"+link)
+		if got := boxLabels(page); !slices.Equal(got, want) || strings.Contains(text(panelOf(page, "why")), "safe") {
+			t.Errorf("%s has the boxes %q, want %q", link, got, want)
+		}
+	}
+}
+
+// splitsUpgrade makes two OMs diverge only if one of them has the patch.
+const splitsUpgrade = "a1.a1.a1.a1.a2.a2.a2.a2.s1.f1.f1.f1.i1.r1"
+
+// readSettled returns a step page after all of its searches.
+func readSettled(t *testing.T, link string) string {
+	t.Helper()
+	path, query, _ := strings.Cut(link, "?")
+	return read(t, get(reading(), path+"/ending?"+query).Header.Get("Location"))
+}
+
+func TestStoryComparesWithUnpatched(t *testing.T) {
+	t.Parallel()
+	const linearizable = "17579?v=om1.term-check.om2.term-check.om3.term-check&p=linearizable&a=3"
+	for _, c := range []struct {
+		link, scope string
+		says        []string
+	}{
+		{"16810?p=limit", "only-patched", []string{"Only with the patch: SCM never closes the container", "In both versions: d2 .*stays at BCSID 2"}},
+		{"16810?p=limit-order", "only-patched", []string{"Only with the patch: .*too low on d3", "Only unpatched: d3 claims"}},
+		{"17458?v=om1.wait&e=" + splitsUpgrade, "only-mixed", []string{"Unpatched, .*the replicas agree", "om2 needs the patch"}},
+		{"17458?v=om2.wait&k=15&p=report", "other-order", []string{"This order passes, but another one fails"}},
+		{"16804?p=limit", "both-versions", nil},
+		{"13086?p=report", "fails-anyway", []string{"Only with the patch: .*d4"}},
+		{"17579?p=linearizable", "fails-anyway", []string{"If left alone, an allow-follower read"}},
+		{linearizable, "fails-anyway", nil},
+	} {
+		paragraph := htmlBetween(readSettled(t, "/s/hdds-"+c.link), `data-scope=`, "</p>")
+		if !strings.Contains(paragraph, `"`+c.scope+`"`) {
+			t.Errorf("%s has %s, want the scope %s", c.link, paragraph, c.scope)
+		}
+		for _, pattern := range c.says {
+			if captures(text("<"+paragraph), "("+pattern+")") == nil {
+				t.Errorf("%s says %q, want %q", c.link, text("<"+paragraph), pattern)
+			}
+		}
+	}
+}
+
+func TestMixedVersionsLeadToTheirFailure(t *testing.T) {
+	t.Parallel()
+	const mixed = "/s/hdds-17458?v=om2.wait&p=report"
+	for link, id := range map[string]string{mixed + "&k=15": "failing-order", mixed + "&a=99": "failing-sequel"} {
+		page := readSettled(t, link)
+		failure := hrefOf(page, id)
+		if !strings.Contains(failure, "v=om2.wait&") || !strings.Contains(read(t, failure), `class="verdict bad`) || hrefOf(page, "next-bug") != "" {
+			t.Errorf("%s leads to %q, and to the next bug at %q", link, failure, hrefOf(page, "next-bug"))
+		}
+	}
+}
+
+// TestArrangedRunKeepsItsQuestion steps through the "What if" of HDDS-16832, and then leaves it.
+func TestArrangedRunKeepsItsQuestion(t *testing.T) {
+	t.Parallel()
+	whatIf := readSettled(t, hrefOf(read(t, "/s/hdds-16832?k=52&p=report"), "other-order"))
+	moved := readSettled(t, "/s/hdds-17458?k=15&p=report&i=26")
+	for _, page := range []string{whatIf, readSettled(t, hrefOf(whatIf, "go-back")), readSettled(t, hrefOf(moved, "go-back"))} {
+		if boxes := htmlBetween(page, `class="endings"`, "</nav>"); !givesEndings(boxes) || !strings.Contains(boxes, "No failure in this run") {
+			t.Errorf("%s has the boxes %q", formQuery(page), boxLabels(page))
+		}
+	}
+	start := read(t, "/s/hdds-17458?e=a1.a1&k=0&x=ending")
+	if left, kept := hrefOf(start, "on-a2"), hrefOf(start, "on-a1"); strings.Contains(left, "ending") || !strings.Contains(kept, "ending") {
+		t.Errorf("another event leads to %s, and the next one to %s", left, kept)
+	}
+}
+
+func TestSavedOutlookNamesItsStep(t *testing.T) {
+	t.Parallel()
+	got := boxLabels(read(t, "/s/hdds-"+strings.Replace(stallInReport, "?", "/embed?", 1)))
+	if len(got) != 2 || !strings.HasPrefix(got[0], "▲ can get stuck") || got[1] != got[0] || strings.Contains(got[0], "here") {
+		t.Errorf("the saved stall has the boxes %q", got)
+	}
+}
+
+func TestOnlyWhatThePatchAvoidsReproducesTheTicket(t *testing.T) {
+	t.Parallel()
+	for link, want := range map[string]bool{
+		"17458?e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2.a2":        true,
+		"17579?v=lease.on.reads.no-hint&e=w1.r1-2.c1.h1.a1.el2.rd2-n": false,
+		"16810?v=d1-start.gone-b0&e=st2-1-3.f2-1.rp2-1-1.ra2":         false,
+	} {
+		if page := read(t, "/s/hdds-"+link); !strings.Contains(page, `class="verdict bad`) || strings.Contains(page, "This run reproduces") != want {
+			t.Errorf("%s is headed %q", link, headlineOf(page))
+		}
+	}
+}

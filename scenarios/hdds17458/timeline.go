@@ -49,11 +49,16 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	case is.Waiting && !was.Waiting:
 		key.Name, key.Subject = "DeleteBucket waits", name+"/"+answerCellKey(int(is.Applied)+1)
 		key.Caption = name + " sees a delete marker, so DeleteBucket waits for a flush"
+		key.Caption += kit.Only(int(is.Applied)+1 < len(m.log), ", and all later writes wait too")
 	case is.Applied > was.Applied:
 		return m.appliedKeyEvent(t.At[0], was, is)
 	case t.Action == "flush" && passesPurge(was.Flushed, is.Flushed):
 		key.Name, key.Caption = "Flushes purge", name+" flushes the purge to RocksDB"
 		key.Subject = name + "/snapshot-info/s1"
+	case t.Action == "flush" && t.After.lastSubmitted > t.Before.lastSubmitted:
+		key.Name, key.Caption = "Submits purge", name+" flushes DeleteSnapshot, so the purge can enter the log"
+	case t.Action == "close-reader" && passesPurge(was.Flushed, was.Applied):
+		key.Caption = name + "’s reader closes the snapshot, and no longer holds up the flush"
 	case t.Action == "evict" && passesPurge(was.Evicted, is.Evicted):
 		key.Name, key.Caption = "Evicts marker", kit.Only(hasMarker(was) && !hasMarker(is), name+" evicts the delete marker")
 		key.Subject = name + "/snapshot-info-cache/s1"
@@ -61,7 +66,7 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	return key
 }
 
-// appliedKeyEvent names the entry that an OM has just applied, if it is the purge or deletes a bucket.
+// appliedKeyEvent names the entry that an OM has just applied, unless it creates or deletes a snapshot.
 func (m *model) appliedKeyEvent(x int8, was, o *om.OM) (key engine.KeyEvent) {
 	name := omArgs[x].Name
 	key.Subject = name + "/" + answerCellKey(int(o.Applied))
@@ -70,7 +75,7 @@ func (m *model) appliedKeyEvent(x int8, was, o *om.OM) (key engine.KeyEvent) {
 		key.Name, key.Caption = "Applies purge", name+" purges "+m.describePurgedSnapshot()+kit.Only(hasMarker(o), ", leaving a delete marker in its cache")
 		key.Subject = name + "/snapshot-info-cache/" + om.Snapshots[m.log.At(o.Applied).Snapshot]
 	case op != om.DeleteBucket:
-		return engine.KeyEvent{}
+		return m.otherRequestKeyEvent(name, o)
 	case answer == om.OK && was.Waiting:
 		key.Name, key.Caption = "DeleteBucket: OK", name+" ends its wait, finds no snapshot, and deletes the bucket"
 	case answer == om.OK:
@@ -78,6 +83,24 @@ func (m *model) appliedKeyEvent(x int8, was, o *om.OM) (key engine.KeyEvent) {
 	default:
 		key.Name, key.NamesFailure = "DeleteBucket: refused", answer != m.expected[o.Applied]
 		key.Caption = name + " " + m.describeRefusal(x, o)
+	}
+	return key
+}
+
+// otherRequestKeyEvent names a request about the bucket, its volume or a key that o has just applied.
+func (m *model) otherRequestKeyEvent(name string, o *om.OM) (key engine.KeyEvent) {
+	op, answer := m.log.At(o.Applied).Op, o.Answers[o.Applied]
+	switch {
+	case answer != om.OK:
+		reason := map[om.Answer]string{om.BucketAlreadyExists: ": it still has the bucket", om.VolumeNotEmpty: ": the volume still has a bucket"}
+		key.Name, key.Caption = op.String()+": refused", name+" refuses "+op.String()+reason[answer]
+		key.NamesFailure = answer != m.expected[o.Applied]
+	case op == om.CreateBucket:
+		key.Name, key.Caption = "CreateBucket: OK", name+" creates the bucket"+kit.Only(o.Applied > 1, " again")
+	case op == om.DeleteVolume:
+		key.Name, key.Caption = "DeleteVolume: OK", name+" deletes the empty volume"
+	case op == om.CreateKey:
+		key.Name, key.Caption = "Later write", name+" applies a later write, to another bucket"
 	}
 	return key
 }

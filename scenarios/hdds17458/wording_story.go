@@ -26,10 +26,17 @@ func (n narrator) summarize(at engine.Moment) engine.Synopsis {
 			name := omArgs[n.terminatedOM(at)].Name
 			return engine.Synopsis{Outcome: name + " terminates", Failure: n.terminationText(at), Why: n.terminationCause(at),
 				Impact: name + " is down, and no longer counts towards a majority.",
-				Patch:  kit.Only(n.deletedBucketBeforeFlush(at), "wait for the flush, and only then delete the bucket.")}
+				Patch:  n.summarizeTerminationPatch(at)}
 		}
 	}
 	return n.summarizeDivergence(at)
+}
+
+func (n narrator) summarizeTerminationPatch(at engine.Moment) string {
+	if n.deletedBucketBeforeFlush(at) {
+		return "wait for the flush, and only then delete the bucket."
+	}
+	return kit.Only(n.terminationCause(at) != "", "leave that lookup in the cache, which has the new bucket.")
 }
 
 func (n narrator) summarizeDivergence(at engine.Moment) engine.Synopsis {
@@ -44,7 +51,7 @@ func (n narrator) summarizeDivergence(at engine.Moment) engine.Synopsis {
 		}
 	}
 	if at.Rule == "log-function" {
-		words.Outcome, words.Impact = "wrong answer", "The OMs diverge if another one answers as the log implies."
+		words = engine.Synopsis{Outcome: "wrong answer", Impact: "The OMs diverge if another one answers as the log implies."}
 	}
 	if key := at.Trace.KeyEvent(at.Harm); key.NamesFailure {
 		words.Failure = key.Caption

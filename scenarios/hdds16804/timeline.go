@@ -8,6 +8,9 @@ import (
 	"interleave/engine/ozone/datanode"
 )
 
+// maxToldContainers is the largest number of containers whose tasks a story tells in full.
+const maxToldContainers = 3
+
 // timeline shows whether the new leader's command arrives while the old leader's task still waits.
 func (m *model) timeline() engine.Timeline[state] {
 	return engine.Timeline[state]{
@@ -31,7 +34,7 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	case "failover":
 		key.Subject = "scm"
 	case "send":
-		if container, kind, _ := taskOf(t.At); awaitsThread(&t.Before.nodes[t.At[0]], container, kind) {
+		if container, kind, _ := taskOf(t.At); awaitsThread(&t.Before.nodes[t.At[0]], container, kind) || t.Before.requests.isUndone(numberOf(t.At[0]), container, kind) {
 			key.Name = fmt.Sprintf("Sends c%d again", container)
 			key.Caption = fmt.Sprintf("The leader of term %d asks for c%d again", t.After.term, container)
 		}
@@ -56,21 +59,50 @@ func awaitsThread(d *datanode.Datanode, container int8, kind datanode.Kind) bool
 	return slices.ContainsFunc(unstarted, func(c datanode.Command) bool { return c.Container == container && c.Kind.Work() == kind.Work() })
 }
 
-// dispatchKeyEvent names what becomes of a command. With more containers than one can follow, it is
-// routine that a task is queued for a free thread.
+// isUndone reports whether SCM has asked a datanode for some work that has never started.
+func (l *requestList) isUndone(node, container int8, kind datanode.Kind) bool {
+	return slices.ContainsFunc(l[:], func(e request) bool {
+		return e.node == node && e.container == container && e.work == kind.Work() && !l.isWorkDone(&e)
+	})
+}
+
+// hasTaskFor reports whether a task for the work of a command waits or runs.
+func hasTaskFor(d *datanode.Datanode, c *datanode.Command) bool {
+	tasks := slices.Concat(d.In(datanode.Waiting), d.In(datanode.Running))
+	return slices.ContainsFunc(tasks, func(task datanode.Command) bool { return isTaskFor(&task, c.Container, c.Kind.Work()) })
+}
+
+// describeWork returns what follows "a task". Only the usual work, a reconciliation, goes unnamed.
+func describeWork(c *datanode.Command) string {
+	return fmt.Sprintf(map[datanode.Kind]string{
+		datanode.Reconcile: "for container c%d", datanode.EC: "to reconstruct c%d",
+		datanode.ReplicationD2: "to replicate c%d to d2", datanode.ReplicationD3: "to replicate c%d to d3",
+	}[c.Kind.Work()], c.Container)
+}
+
+// dispatchKeyEvent names what becomes of a command. With many containers, it is routine that a task
+// is queued for a free thread, or is running already.
 func (m *model) dispatchKeyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
-	const fewContainers = 3
 	d, rules := m.datanodeOf(t.Before, t.At)
 	c, fate, task := d.Next(rules)
 	switch {
 	case fate == datanode.Outdated:
 		key.Name = "Drops old command"
 		key.Caption = fmt.Sprintf("%s drops a command for c%d: its term is old", rules.Name(), c.Container)
-	case fate == datanode.Queued && (m.containerCount <= fewContainers || d.InFlight() >= int(rules.Threads)):
+	case fate == datanode.Queued && hasTaskFor(d, &c):
+		key.Name = fmt.Sprintf("Queues c%d again", c.Container)
+		key.Caption = fmt.Sprintf("%s sees no duplicate, and queues a second task for c%d, of term %d", rules.Name(), c.Container, c.Term)
+	case fate == datanode.Queued && (m.containerCount <= maxToldContainers || d.InFlight() >= int(rules.Threads)):
 		key.Name = fmt.Sprint("Queues c", c.Container)
-		key.Caption = fmt.Sprintf("%s queues a task for container c%d, of term %d", rules.Name(), c.Container, c.Term)
+		key.Caption = fmt.Sprintf("%s queues a task %s, of term %d", rules.Name(), describeWork(&c), c.Term)
+	case fate == datanode.Covered && m.containerCount <= maxToldContainers:
+		key.Name = fmt.Sprintf("Already runs c%d", c.Container)
+		key.Caption = fmt.Sprintf("%s does not queue the duplicate for c%d: an equal task is running", rules.Name(), c.Container)
 	case fate == datanode.Queued, fate == datanode.Covered:
-	case slices.ContainsFunc(t.After.nodes[t.At[0]].KeptCommands(c.Container), func(kept datanode.Command) bool { return kept.Term == c.Term }):
+	case rules.Version.KeepsEqual && c.Term <= task.Term:
+		key.Name = "Notes duplicate"
+		key.Caption = fmt.Sprintf("%s notes the duplicate for c%d, but will not queue it: its term is not newer", rules.Name(), c.Container)
+	case rules.Version.KeepsEqual:
 		key.Name = "Keeps duplicate"
 		key.Caption = fmt.Sprintf("%s keeps the duplicate for c%d, of term %d", rules.Name(), c.Container, c.Term)
 	default:
@@ -104,6 +136,8 @@ func (m *model) pickKeyEvent(t engine.Transition[state], pool datanode.Pool) (ke
 		return named(takes, "%s starts a task for c%d")
 	case rules.VolumeThreads == 0 && len(d.In(datanode.Running))+1 == int(rules.Threads):
 		return named("All threads busy", "%s’s last free thread starts on c%d")
+	case m.containerCount <= maxToldContainers:
+		return named(takes, "%s starts a task for c%d")
 	}
 	return key
 }

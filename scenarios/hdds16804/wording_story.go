@@ -22,7 +22,7 @@ func (n narrator) synopsis(at engine.Moment) engine.Synopsis {
 			Impact: "Two threads work on one container at the same time.",
 			Why: kit.Only(rules.Version.TermInKey, "This version takes tasks of different terms for different work, so it sees no duplicate.") +
 				kit.Only(rules.Version.PeersInKey, "This version takes tasks with different peers for different work, so it sees no duplicate."),
-			Patch: "compare tasks by their work alone, so that a duplicate does not start."}
+			Patch: "leave task equality as it is unpatched, where such a duplicate does not start."}
 	case "no-stale-start":
 		return engine.Synopsis{Outcome: "old task starts", Failure: rules.Name() + " starts a task of an old term",
 			Impact: "The datanode obeys a deposed leader of SCM.",

@@ -17,4 +17,10 @@ func TestStoryClauses(t *testing.T) {
 	storytest.CheckClause(t, s, "deadline", "resent", "lesson")
 	storytest.CheckClause(t, s, "is reconciled", "patched", "report")
 	storytest.CheckClause(t, s, "different peers", "before-13086", "term-in-key")
+	storytest.CheckClause(t, s, "not queue it: its term is not newer", "limit", "patched")
+	storytest.CheckClause(t, s, "an equal task is running", "patched-running", "patched")
+	storytest.CheckClause(t, s, "leave task equality", "term-in-key", "lesson")
+	storytest.CheckClause(t, s, "a second task", "term-in-key", "other-target")
+	storytest.CheckClause(t, s, "to replicate c1 to d3", "other-target", "resent")
+	storytest.CheckClause(t, s, "to reconstruct", "report-ec", "report")
 }

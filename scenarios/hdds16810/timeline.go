@@ -16,7 +16,7 @@ func (m *model) timeline() engine.Timeline[state] {
 			"force-close": "Force close", "close": "Closes", "delete-stale": "Replica deleted", "place": "Gets empty replica",
 			"damage": "Disk fault", "upgrade": "Upgraded",
 		},
-		KeyEvent: keyEvent, MessageLabel: messageLabel,
+		KeyEvent: m.keyEvent, MessageLabel: messageLabel,
 		Window:   "a peer can pull from a partly repaired replica",
 		Nodes:    nodeArgs[:m.nodeCount],
 		InWindow: m.canMisleadPeer,
@@ -60,14 +60,14 @@ func (m *model) canMisleadPeer(s *state, x int8) bool {
 	return false
 }
 
-func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
+func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	was, is := &t.Before.nodes[t.At[0]], &t.After.nodes[t.At[0]]
 	switch {
 	case t.Action == "copy":
 		key.Name, key.Node = "Copied from "+nodeArgs[t.At[0]].Name, nodeArgs[t.At[1]].Name
 	case is.replica.BCSID > was.replica.BCSID:
 		key.Name, key.NamesFailure = fmt.Sprintf("BCSID %d → %d", was.replica.BCSID, is.replica.BCSID), true
-		key.Caption = fmt.Sprintf("%s raises its container BCSID to %d", nodeName(t.At[0]), is.replica.BCSID)
+		key.Caption = m.raiseCaption(nodeName(t.At[0]), was, is)
 		key.Subject = nodeName(t.At[0]) + "/container/bcsid"
 	case t.Action == "fail-rpc":
 		key.Name = "Call to " + nodeArgs[t.At[1]].Name + " fails"
@@ -80,7 +80,7 @@ func keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	case t.Action == "repair" || t.Action == "put-block":
 		return repairKeyEvent(t)
 	case t.Action == "write-tree" && hasBlockAboveBCSID(&is.replica):
-		key.Caption = describeKeptBCSID(nodeName(t.At[0]), was)
+		key.Caption = describeKeptBCSID(nodeName(t.At[0]), was, m.version(t.Before, t.At[0]))
 		key.Name, key.Subject = fmt.Sprint("BCSID stays ", is.replica.BCSID), nodeName(t.At[0])+"/container/bcsid"
 	}
 	return key

@@ -11,12 +11,18 @@ import (
 
 // This file words the runs in which a replica stays below the full BCSID.
 
-// stallHeadline names the replicas that stay behind.
+// stallHeadline names the worst result of a BCSID that stays too low.
 func (n narrator) stallHeadline(at engine.Moment) string {
 	s := stateAt(at, at.Step)
-	switch stuck := n.strandedReplicas(s); {
-	case n.isOnHold(s):
+	if n.isOnHold(s) {
 		return "BCSIDs stay too low, and SCM never closes the container"
+	}
+	return n.describeStranded(s)
+}
+
+// describeStranded returns a clause on the replicas that stay below the full BCSID, or "".
+func (n narrator) describeStranded(s *state) string {
+	switch stuck := n.strandedReplicas(s); {
 	case slices.ContainsFunc(stuck, func(i int8) bool { return !n.isIntact(&s.nodes[i].replica) }):
 		return fmt.Sprintf("%s can pull nothing more, and will not reach BCSID %d", joinAnd(nodeNames(stuck)), n.layout.Last())
 	case len(stuck) == 1:

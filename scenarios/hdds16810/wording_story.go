@@ -50,10 +50,25 @@ func (n narrator) claimSynopsis(at engine.Moment) engine.Synopsis {
 		words.Outcome, words.Failure = "disk damage", fmt.Sprintf("%s counts as healthy, but chunk %d is damaged", name, chunk)
 		words.Impact = "Until a scan finds the damage, SCM, the cluster manager, may copy from " + name + "."
 	}
-	if c.isAdopted || c.kind == byEachBlock {
+	switch {
+	case c.isAdopted, c.kind == byEachBlock:
 		words.Patch = "raise the BCSID only after a pull without errors, and no higher than the peer’s."
+	case c.kind == byPeerClaim, c.kind == byOmission, c.kind == byOlderTree:
+		words.Patch += fmt.Sprintf(" But %s’s BCSID covers chunk %d too.", nodeName(c.peer), chunk)
+	case c.kind == byDamage, c.kind == byCommitZero:
+		words.Patch = "only cap a raise, which is not the cause here."
+	case c.kind == byPeerBlock && n.lacksPeerBCSID(at, c):
+		words.Why = fmt.Sprintf("%[2]s sends no container BCSID, so %[1]s has nothing to cap at, and trusts the BCSID of one block. But %[2]s was only partly repaired.", name, nodeName(c.peer))
+		words.Patch = "make " + nodeName(c.peer) + " send its container BCSID."
 	}
 	return words
+}
+
+// lacksPeerBCSID reports whether the datanode of a claim has the cap, but its peer sends no BCSID.
+func (n narrator) lacksPeerBCSID(at engine.Moment, c claim) bool {
+	raise := kit.Onset(at.Harm, func(step int) bool { return c.chunk < stateAt(at, step).nodes[c.node].replica.Claimed(n.layout) })
+	r, ok := n.roundAt(at, raise, c.node)
+	return ok && r.version.SendsBCSID && !n.version(stateAt(at, raise), c.peer).SendsBCSID
 }
 
 // explainClaim names the false assumption behind a claim.
@@ -80,12 +95,22 @@ func (n narrator) stallSynopsis(at engine.Moment) engine.Synopsis {
 		return engine.Synopsis{Outcome: "repair is incomplete", Impact: "Only an administrator starts another reconciliation.",
 			Why: kit.Only(n.missingCommands(*s) != "", "A datanode asks each peer once per command, and does not come back for a chunk that it has missed.")}
 	}
-	words := engine.Synopsis{Outcome: "BCSID stays too low", Failure: n.stallHeadline(at), Impact: "A replica rejects reads above its BCSID, even if it has the data.", Patch: capPatch}
+	words := engine.Synopsis{Outcome: "BCSID stays too low", Failure: n.describeStranded(s),
+		Impact: "A replica rejects reads above its BCSID, even if it has the data.", Patch: "only cap a raise, and add no other way to raise a BCSID."}
+	if len(stuck) > 1 {
+		words.Outcome = fmt.Sprint(len(stuck), " BCSIDs stay too low")
+	}
 	if n.isOnHold(s) {
-		words.Outcome, words.Impact = "container never closes", "SCM, the cluster manager, waits for a healthy replica with the highest BCSID."
+		words.Impact = "SCM, the cluster manager, never closes the container: it waits for a healthy replica with the highest BCSID."
+	}
+	if at.Rule == "closable" {
+		words.Outcome, words.Failure = "container never closes", "SCM never closes the container"
 	}
 	const onlyPulls = "Only pulling a block raises the container BCSID. "
 	capped := slices.IndexFunc(stuck, func(i int8) bool { return n.isCapped(at, i) })
+	if capped >= 0 {
+		words.Patch = capPatch + " That cap holds " + nodeName(stuck[capped]) + " back."
+	}
 	switch {
 	case slices.ContainsFunc(stuck, func(i int8) bool { return n.version(s, i).AdoptsEqual }): // the longer text explains these versions
 	case slices.ContainsFunc(stuck, func(i int8) bool { return n.neverRaises(at, i) }):
@@ -125,22 +150,41 @@ func (n narrator) goodSynopsis(at engine.Moment) engine.Synopsis {
 
 // describeFetch names a chunk that a datanode lacks and cannot learn of from its peer, if there is one.
 func describeFetch(s *state, own, peer int8) string {
-	tree := s.nodes[peer].replica.Tree
-	for chunk, listed := int8(0), tree.OK|tree.Bad; listed>>chunk != 0; chunk++ {
-		if listed&(1<<chunk) == 0 && !s.nodes[own].replica.Chunks[chunk].Listed() && s.nodes[own].task.Phase != datanode.ReconcileServed {
+	theirs := &s.nodes[peer].replica
+	listed := theirs.Tree.OK | theirs.Tree.Bad
+	for chunk, mine := range s.nodes[own].replica.Chunks {
+		switch {
+		case listed&(1<<chunk) != 0, mine.Listed(), s.nodes[own].task.Phase == datanode.ReconcileServed:
+		case theirs.Chunks[chunk] == datanode.ChunkGood:
+			return fmt.Sprintf("%s asks %s, whose Merkle tree does not list chunk %d yet", nodeName(own), nodeName(peer), chunk+1)
+		case listed>>chunk != 0:
 			return fmt.Sprintf("%s asks %s, which does not list chunk %d", nodeName(own), nodeName(peer), chunk+1)
 		}
 	}
 	return nodeName(own) + " asks " + nodeName(peer) + " for the chunks that it lacks"
 }
 
+// raiseCaption says where a higher container BCSID comes from, and names a chunk that it wrongly covers.
+func (m *model) raiseCaption(name string, was, is *node) string {
+	caption := fmt.Sprintf("%s raises its container BCSID to %d", name, is.replica.BCSID)
+	if was.task.Equal {
+		caption = fmt.Sprintf("%s has the same tree as %s, and adopts its container BCSID %d", name, nodeName(was.task.Peer()-1), is.replica.BCSID)
+	}
+	if chunk := m.firstClaimedChunkNotHeld(&is.replica); chunk != noChunk {
+		caption += fmt.Sprint(", without chunk ", datanode.ChunkNumber(chunk))
+	}
+	return caption
+}
+
 // describeKeptBCSID says why a round that is about to end leaves the container BCSID below a block's.
-func describeKeptBCSID(name string, d *node) string {
+func describeKeptBCSID(name string, d *node, v *datanode.ReconcileVersion) string {
 	switch {
 	case !d.task.RequireCleanRound().Well():
 		return fmt.Sprintf("%s saw a gap, and keeps container BCSID %d", name, d.replica.BCSID)
 	case d.task.PeerKnown && d.task.PeerBCSID <= d.replica.BCSID && d.task.Adopted > d.replica.BCSID:
 		return fmt.Sprintf("%s keeps container BCSID %d: %s claims only %d", name, d.replica.BCSID, nodeName(d.task.Peer()-1), d.task.PeerBCSID)
+	case v.NeedsBCSID && !d.task.PeerKnown && d.task.Adopted > d.replica.BCSID:
+		return fmt.Sprintf("%s keeps container BCSID %d: %s sends none", name, d.replica.BCSID, nodeName(d.task.Peer()-1))
 	}
 	return fmt.Sprintf("%s still has container BCSID %d", name, d.replica.BCSID)
 }

@@ -5,6 +5,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/ozone/om"
+	"interleave/engine/ozone/raft"
+	"interleave/engine/sentences"
 	"interleave/scenarios/kit"
 )
 
@@ -46,6 +48,8 @@ func (m *model) keyEvent(t engine.Transition[state]) engine.KeyEvent {
 		key.Caption = name + " becomes the leader" + m.describeBacklog(is, x)
 	case t.Action == "write" && !was.hasAppliedEarlierTerms(x):
 		key.Name, key.Caption = "Admits write", name+" takes a new write before applying the earlier ones"
+	case t.Action == "write" && m.writesNeedBucket && lastEarlierWrite(&was.ring[x]) > 0:
+		key.Name, key.Caption = "Admits write", name+" takes a new write after applying the earlier ones"
 	case is.client.acked != was.client.acked:
 		write := m.writeAt(&is.ring[x], (is.client.acked &^ was.client.acked).last())
 		key.Name, key.Caption = fmt.Sprint("Acks w", write), name+" acknowledges write "+writeName(write)
@@ -60,6 +64,9 @@ func (m *model) keyEvent(t engine.Transition[state]) engine.KeyEvent {
 	case t.Action == "conf" && is.leader() == x && is.oms[x].Handed == is.ring[x].StartIndex() && !m.reportsReady(is, x):
 		key.Name, key.Subject = "Not ready yet", name+"/status"
 		key.Caption = name + " does not report ready yet" + m.describeBacklog(is, x)
+	case t.Action == "flush" && m.isIdleNotReady(is, x):
+		key.Name, key.Subject = "Still not ready", name+"/status"
+		key.Caption = name + " has flushed everything, but does not report ready"
 	case t.Action == "apply" && m.lacksAckedWrite(was, x) && !m.lacksAckedWrite(is, x):
 		write := m.writeAt(&is.ring[x], is.oms[x].Executed)
 		key.Name, key.Caption = fmt.Sprint("Applies w", write), fmt.Sprintf("%s applies w%d, the last acknowledged write that it lacked", name, write)
@@ -70,27 +77,37 @@ func (m *model) keyEvent(t engine.Transition[state]) engine.KeyEvent {
 // readKeyEvent names what has become of the client's read, on the OM that it was sent to.
 func (m *model) readKeyEvent(s *state) engine.KeyEvent {
 	r := &s.client.read
-	key := engine.KeyEvent{Name: "Read: answered", Node: omArgs[r.om].Name, Subject: "client/read"}
-	key.Caption = key.Node + " answers the client’s read"
-	switch missed := m.answeredWrites(s, r, r.foundThrough, s.client.acked.last()); {
-	case r.isOpen():
-		key.Name, key.Caption = "Read waits", key.Node+" passes the client’s read to Ratis, where it waits"
-	case r.rejection == notLeader:
-		key.Name, key.Caption = "Read: refused", key.Node+" is not the leader, and refuses the client’s read"
-	case r.phase == rejected:
-		key.Name, key.Caption = "Read: refused", kit.Only(m.leaderStatus(s, r.om) != om.NotLeader && !m.reportsReady(s, r.om), key.Node+" is not ready, and refuses the client’s read")
-	case missed.len() == 1:
-		write, _ := missed.bounds()
-		key.Name, key.NamesFailure = fmt.Sprintf("Read: w%d missing", write), true
-		key.Caption = key.Node + " answers a read: " + listWrites(missed) + " does not exist"
-	case missed.len() > 1:
-		key.Name, key.NamesFailure = fmt.Sprintf("Read: %d writes missing", missed.len()), true
-		key.Caption = key.Node + " answers a read: " + listWrites(missed) + " do not exist"
-	case m.answeredWrites(s, r, 0, r.foundThrough).len() > 0 && r.foundThrough >= s.client.acked.last():
-		key.Name, key.Caption = "Read: found", key.Node+" answers a read, and finds "+listWrites(m.answeredWrites(s, r, 0, r.foundThrough))
+	key := engine.KeyEvent{Node: omArgs[r.om].Name, Subject: "client/read"}
+	label, request, read := "Read", "the client’s read", "a read"
+	if m.namesReadModes() {
+		label, request, read = sentences.Capitalize(modeNames[r.mode]), modeArgs[r.mode].Title, modeArgs[r.mode].Title
 	}
+	server := key.Node + kit.Only(s.ring[r.om].Role != raft.Leader, ", a follower,")
+	missed, found := m.answeredWrites(s, r, r.foundThrough, s.client.acked.last()), m.answeredWrites(s, r, 0, r.foundThrough)
+	result, answers := "answered", server+" answers "+read
+	switch key.Caption = server + " answers " + request; {
+	case r.isOpen():
+		result, key.Caption = "waits", server+" passes "+request+" to Ratis, where it waits"
+	case r.rejection == notLeader:
+		result, key.Caption = "refused", key.Node+" is not the leader, and refuses "+request
+	case r.rejection == notReady:
+		result, key.Caption = "refused", key.Node+" is not ready, and refuses "+request
+	case r.phase == rejected:
+		result, key.Caption = "failed", key.Node+" gives up on "+request+", which has waited in Ratis"
+	case missed.len() == 1:
+		result, key.Caption, key.NamesFailure = listWrites(missed)+" missing", answers+": "+listWrites(missed)+" does not exist", true
+	case missed.len() > 1:
+		result, key.Caption, key.NamesFailure = fmt.Sprint(missed.len(), " writes missing"), answers+": "+listWrites(missed)+" do not exist", true
+	case found.len() > 0 && r.foundThrough >= s.client.acked.last():
+		result, key.Caption = "found", answers+", and finds "+listWrites(found)
+	}
+	key.Name = label + ": " + result
 	return key
 }
+
+// namesReadModes reports whether a client can send another read than the default one. What the patch
+// covers depends on the kind.
+func (m *model) namesReadModes() bool { return m.readModes != [om.Modes]bool{om.DefaultRead: true} }
 
 // unappliedWrites returns the writes of earlier terms that leader x has not applied.
 func (m *model) unappliedWrites(s *state, x int8) (writes writeSet) {

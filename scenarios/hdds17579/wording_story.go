@@ -25,9 +25,11 @@ func (n narrator) summarize(at engine.Moment) (words engine.Synopsis) {
 	}
 	switch at.Rule {
 	case "service-run":
-		return engine.Synopsis{Outcome: "stale request", Impact: "The request ignores what was written since the service started."}
+		return engine.Synopsis{Outcome: "stale request", Impact: "The request ignores what was written since the service started.",
+			Patch: "delay only the start of a service. One that runs already is left to HDDS-16794."}
 	case "becomes-ready", "idle-leader-ready", "read-answered":
-		return engine.Synopsis{Outcome: kit.Only(at.Rule == "idle-leader-ready", "not ready"), Impact: "While this lasts, clients wait or retry in vain.",
+		outcomes := map[string]string{"becomes-ready": "never ready", "idle-leader-ready": "not ready", "read-answered": "no answer"}
+		return engine.Synopsis{Outcome: outcomes[at.Rule], Impact: "While this lasts, clients wait or retry in vain.",
 			Patch: kit.Only(n.whyNotReady(at) != "", "be ready only once the last applied index is in the current term.")}
 	case "ready-means-flushed":
 		return engine.Synopsis{Outcome: "ready before the flush", Impact: "RocksDB does not have those writes yet.", Patch: delaysReadiness}
@@ -45,15 +47,23 @@ func (n narrator) summarize(at engine.Moment) (words engine.Synopsis) {
 }
 
 func (n narrator) summarizeStaleRead(at engine.Moment) engine.Synopsis {
+	const delaysStatus = "keep the leader from reporting ready too early. But "
 	key := n.readKeyEvent(stateAt(at, at.Harm))
 	return engine.Synopsis{
-		Outcome: "stale read", Failure: kit.Only(key.NamesFailure, key.Caption),
-		Impact: "The data is not lost, but the client never learns that this answer was wrong.",
+		Outcome: "stale " + kit.Only(n.namesReadModes(), strings.TrimPrefix(at.Rule, "fresh-")+" ") + "read",
+		Failure: kit.Only(key.NamesFailure, key.Caption),
+		Impact:  "The data is not lost, but the client never learns that this answer was wrong.",
 		Why: map[readPath]string{
 			byEarlyLeader:  countsQueuedWrites,
 			byStartupEntry: "Ratis holds the read until the new term’s first entry is applied. But it counts that entry as applied at once, while earlier writes are still queued.",
 		}[n.stalePath(at)],
-		Patch: kit.Only(n.findPatchGap(at) == noGap, delaysReadiness),
+		Patch: map[patchGap]string{
+			noGap:        delaysReadiness,
+			onFollower:   "make only a new leader wait. That does not cover a read that a follower takes.",
+			underLease:   delaysStatus + "an OM tries its local lease before it checks that.",
+			throughRatis: delaysStatus + "an allow-follower read is then not refused: it goes to Ratis.",
+			wasReady:     "check that the leader is ready when a read arrives, but not again when Ratis lets it go on.",
+		}[n.findPatchGap(at)],
 	}
 }
 

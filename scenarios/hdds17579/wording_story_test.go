@@ -13,4 +13,12 @@ func TestStoryClauses(t *testing.T) {
 	storytest.CheckClause(t, s, "to bucket", "report", "minimal")
 	storytest.CheckClause(t, s, "still queued", "minimal", "minimal-no-backlog")
 	storytest.CheckClause(t, s, "holds the read", "linearizable", "report")
+	storytest.CheckClause(t, s, "om2 is not ready, and refuses a leader-only read", "patched-linearizable", "patched")
+	storytest.CheckClause(t, s, "om2 answers an allow-follower read: w1", "limit", "linearizable")
+	storytest.CheckClause(t, s, "om3, a follower, answers", "limit-follower", "limit")
+	storytest.CheckClause(t, s, "default read", "control-new-write", "report")
+	storytest.CheckClause(t, s, "it goes to Ratis", "limit", "linearizable")
+	storytest.CheckClause(t, s, "gives up on", "limit-single", "limit")
+	storytest.CheckClause(t, s, "has flushed everything", "stuck", "patched")
+	storytest.CheckClause(t, s, "after applying", "admission-no-backlog", "admission")
 }

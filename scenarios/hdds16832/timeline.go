@@ -3,6 +3,7 @@ package hdds16832
 import (
 	"interleave/engine"
 	"interleave/engine/ozone/ha"
+	"interleave/scenarios/kit"
 )
 
 // timeline shows how an OM comes to need a checkpoint from a peer that its snapshot provider lacks.
@@ -56,10 +57,18 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 		key.Caption = name + " becomes the leader"
 	case t.Action == "reload":
 		key.Caption = name + " installs the checkpoint"
-	case t.Action == "restart" && is.members.HasProvider:
-		key.Caption = name + " restarts, and builds its snapshot provider from the configuration"
+	case (t.Action == "start" || t.Action == "restart") && is.members.HasProvider:
+		key.Caption = name + " " + t.Action + "s, and builds its snapshot provider from the configuration"
 	case t.Action == "heal" && t.After.needsCheckpoint(x):
 		key.Caption = name + " reconnects, and needs a checkpoint"
+	case t.Action == "heal" && canCatchUpFromLog(t.After, x):
+		key.Caption = name + " reconnects, and needs no checkpoint"
+	case t.Action == "write" && x == t.After.leader() && !canCommit(t.After):
+		key.Name, key.Caption = "Write waits", name+" takes a write, which waits: too few OMs can store it"
+	case t.Action == "commit" && x == t.After.leader() && !t.After.ring[x].At(t.After.ring[x].Commit).Conf():
+		if behind := firstOM(t.After.needsCheckpoint); behind >= 0 {
+			key.Name, key.Caption = "Commits write", name+" commits a write without "+omTitles[behind]
+		}
 	case t.Action == "install" && is.install.Status == ha.Downloaded:
 		key.Name, key.Caption = "Downloads", name+" finds "+omTitles[is.install.From]+"’s address, and downloads the checkpoint"
 		key.Subject = key.Node + "/install"
@@ -69,6 +78,25 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 		if from := was.install.From; !was.members.Provider.Has(from) {
 			key.Caption = name + " has no address for " + omTitles[from] + ", so the download fails"
 		}
+		key.Caption += kit.Only(is.install.Status != ha.Failed, ", but the error is handled")
 	}
 	return key
+}
+
+// canCatchUpFromLog reports whether a running OM lacks entries, and the leader has purged none of them.
+func canCatchUpFromLog(s *state, x int8) bool {
+	l := s.leader()
+	return l >= 0 && s.oms[x].process == up && s.ring[x].Last < s.ring[l].Last && s.ring.Match(l, x) >= s.ring[l].Purged && !s.needsCheckpoint(x)
+}
+
+// canCommit reports whether a majority is running, connected to the leader, and in no need of a checkpoint.
+func canCommit(s *state) bool {
+	l, count := s.leader(), 0
+	members := s.ring[l].Members()
+	for x := range int8(oms) {
+		if members.Has(x) && (x == l || s.areConnected(l, x)) && s.oms[x].process == up && !s.needsCheckpoint(x) {
+			count++
+		}
+	}
+	return 2*count > members.Len()
 }

@@ -21,9 +21,12 @@ func (n narrator) summarize(at engine.Moment) (words engine.Synopsis) {
 	case at.Rule == "provider-mirrors-peers":
 		return engine.Synopsis{Outcome: "provider lacks a peer", Impact: "Nothing fails until the OM needs a checkpoint from that peer.",
 			Why: kit.Only(isFirstPeerLeftOut(at), copiedTooEarly), Patch: kit.Only(isFirstPeerLeftOut(at), patch)}
-	case at.Rule == "no-lost-entry" || victim(at) < 0:
+	}
+	words.Outcome = map[string]string{"no-lost-entry": "entry lost", "one-failure-tolerated": "nothing commits"}[at.Rule]
+	if at.Rule == "no-lost-entry" || victim(at) < 0 {
 		return words
 	}
+	words.Patch = kit.Only(n.isOtherProblem(at), "only complete the snapshot provider, which is not the cause here.")
 	s, x := stateAt(at, at.Harm), victim(at)
 	name := omTitles[x]
 	switch at.Rule {

@@ -12,4 +12,9 @@ func TestStoryClauses(t *testing.T) {
 	storytest.CheckClause(t, s, "without om2", "report", "control-peers")
 	storytest.CheckClause(t, s, "no address", "report", "limit-waiting")
 	storytest.CheckClause(t, s, "only exposes", "report", "minimal")
+	storytest.CheckClause(t, s, "too few OMs", "pending-write", "all-up")
+	storytest.CheckClause(t, s, "commits a write without om1", "all-up", "report")
+	storytest.CheckClause(t, s, "needs no checkpoint", "control-not-behind", "report")
+	storytest.CheckClause(t, s, "error is handled", "null-check", "report")
+	storytest.CheckClause(t, s, "not the cause here", "limit-waiting", "report")
 }

@@ -41,6 +41,9 @@ func (n narrator) synopsis(at engine.Moment) (words engine.Synopsis) {
 		byDefragmentation: assumption + "a defragmentation commits the writes without the index, until etcd 3.5.6.",
 	}[n.tearCause(at)]
 	words.Patch = "raise the index under the same lock as the write."
+	if cause := n.tearCause(at); cause == byBoth || cause == byDefragmentation {
+		words.Patch += " That does not cover a defragmentation."
+	}
 	return words
 }
 

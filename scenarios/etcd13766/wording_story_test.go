@@ -13,4 +13,5 @@ func TestStoryClauses(t *testing.T) {
 	storytest.CheckClause(t, s, "without entry 2", "report", "control")
 	storytest.CheckClause(t, s, "only index 0", "limit", "defrag-fixed")
 	storytest.CheckClause(t, s, "a defragmentation", "limit", "index-last")
+	storytest.CheckClause(t, s, "not cover a defragmentation", "limit", "report")
 }

@@ -16,11 +16,11 @@ func (n narrator) summarize(at engine.Moment) engine.Synopsis {
 	}
 	caption := at.Trace.KeyEvent(at.Harm).Caption
 	words := map[string]engine.Synopsis{
-		"no-termination":  {Failure: caption, Impact: "It terminates at every start, until an operator raises the transaction index."},
-		"blocks-kept":     {Impact: "If this OM leads, it deletes data that a live key still uses."},
-		"state-agreement": {Impact: "What clients see, or what is deleted, now depends on which OM leads."},
+		"no-termination":  {Outcome: "OM terminates", Failure: caption, Impact: "It terminates at every start, until an operator raises the transaction index."},
+		"blocks-kept":     {Outcome: "blocks at risk", Impact: "If this OM leads, it deletes data that a live key still uses."},
+		"state-agreement": {Outcome: "data differs", Impact: "What clients see, or what is deleted, now depends on which OM leads."},
 		"agreement":       {Outcome: "answers differ", Impact: "One request has had two results. The data may still be the same."},
-		"progress":        {Impact: "The cluster has one working replica fewer."},
+		"progress":        {Outcome: "stays behind", Impact: "The cluster has one working replica fewer."},
 		"index-covers":    {Outcome: "index too low", Failure: caption, Impact: "A restart from this index would apply flushed entries again."},
 		"index-true":      {Outcome: "index too high", Impact: "A restart from this index would skip entries."},
 	}[at.Rule]

@@ -35,6 +35,9 @@ func (n narrator) synopsis(at engine.Moment) (words engine.Synopsis) {
 		byUnseenEpoch: "The follower assumes that the answer is about the epoch that it asked for. But the leader never saw that epoch, and gave the end of an older one.",
 	}[n.harmCause(at)]
 	words.Patch = "ask the leader where the follower’s last epoch ends, and truncate only there."
+	if n.harmCause(at) == byFallback {
+		words.Patch = "ask the leader where the follower’s last epoch ends, but use the high watermark as before if it cannot say."
+	}
 	return words
 }
 

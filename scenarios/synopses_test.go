@@ -1,0 +1,76 @@
+package scenarios_test
+
+import (
+	"math/rand/v2"
+	"testing"
+	"unicode/utf8"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/enginetest"
+)
+
+// synopsesOf returns the words for each property that a run or its tail violates, at the first step that does.
+func synopsesOf(at address.Address) (engine.Trace, map[string]engine.Synopsis) {
+	f, ending := analysis.Predict(nil, at.Setup, at.Schedule), at.Scenario.Ending(at.Setup)
+	all := map[string]engine.Synopsis{}
+	for n, step := range f.Trace.Steps {
+		for _, v := range step.Verdicts {
+			if _, isKnown := all[v.Property]; !isKnown && (v.Defect() || n == f.Trace.Len() && v.Never != "") {
+				all[v.Property] = ending.Synopsis(engine.Moment{Trace: f.Trace, Step: n, Harm: n, Rule: v.Property, Acts: f.Marks.Acts})
+			}
+		}
+	}
+	return f.Trace, all
+}
+
+func presetAddress(t *testing.T, s *engine.Scenario, name string) address.Address {
+	t.Helper()
+	setup, schedule, err := s.Preset(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return address.Of(s, setup, schedule)
+}
+
+// TestEachViolationHasShortWords covers all violated properties, since a story may name any of them.
+func TestEachViolationHasShortWords(t *testing.T) {
+	const randomRuns, maxOutcome, maxRow = 60, 25, 90
+	for _, s := range listed() {
+		if s.Draft {
+			continue
+		}
+		var runs []address.Address
+		for _, p := range s.Presets {
+			runs = append(runs, presetAddress(t, s, p.Name))
+		}
+		random := rand.New(rand.NewPCG(9, 9))
+		for range randomRuns {
+			runs = append(runs, enginetest.RandomRun(s, random))
+		}
+		for _, at := range runs {
+			trace, synopses := synopsesOf(at)
+			for property, words := range synopses {
+				if words.Outcome == "" || utf8.RuneCountInString(words.Outcome) > maxOutcome || utf8.RuneCountInString(words.Failure) > maxRow {
+					t.Errorf("%s: %s has the outcome %q and the row %q", at, property, words.Outcome, words.Failure)
+				}
+			}
+			for n := range trace.Steps {
+				if caption := trace.KeyEvent(n).Caption; utf8.RuneCountInString(caption) > maxRow {
+					t.Errorf("%s: the row %q takes more than two lines", at, caption)
+				}
+			}
+		}
+	}
+}
+
+// TestOpenContainerIsItsOwnFailure uses a run in which only the patch keeps the container open, while
+// a BCSID stays low in both versions.
+func TestOpenContainerIsItsOwnFailure(t *testing.T) {
+	_, synopses := synopsesOf(presetAddress(t, engine.Find(listed(), "hdds-16810"), "limit"))
+	open, low := synopses["closable"], synopses["bcsid-converges"]
+	if open.Failure == "" || low.Failure == "" || open.Failure == low.Failure || open.Outcome == low.Outcome {
+		t.Errorf("closable has %+v, and bcsid-converges %+v: want different words", open, low)
+	}
+}

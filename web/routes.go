@@ -61,7 +61,7 @@ func (s *site) newHandlers() handlers {
 		home:    homeview.NewHandler(env),
 		help:    newHelpHandler(env, s.Manual),
 		about:   &reportview.AboutHandler{Env: env, Pool: s.results.Pool, Snapshot: s.results.Snapshot, Answers: answers},
-		checks:  &reportview.CheckHandler{Env: env, Pool: s.results.Pool, Snapshot: s.results.Snapshot, Answers: answers},
+		checks:  &reportview.CheckHandler{Env: env, Pool: s.results.Pool, Snapshot: s.results.Snapshot, Answers: answers, Replays: cache},
 		matches: openview.NewMatchHandler(env),
 		steps:   steps,
 		stories: stories,

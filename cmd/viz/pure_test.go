@@ -31,6 +31,7 @@ var mayHave = map[string][]string{
 	"engine/recorded":       {"context", "time"},                                        // to stop reading, and to read the times in a log
 	"engine/export":         {"context"},                                                // because a template needs one
 	"engine/enginetest":     {"context", "math/rand/v2", "os"},                          // helps tests
+	"internal/printed":      {"context"},                                                // for the searches that it starts
 	"web/internal/replays":  {"context"},                                                // to stop waiting for a search
 	"web/internal/page":     {"context"},                                                // templates read the room and the notices from it
 
@@ -47,7 +48,7 @@ var services = []string{"catalog", "failures", "httpx", "idlememory", "live", "r
 // goroutine. Packages that build pages have them only in files named handler*.go. mayHave has the
 // exceptions.
 func TestPure(t *testing.T) {
-	for _, root := range []string{"engine", "scenarios", "web/internal"} {
+	for _, root := range []string{"engine", "internal", "scenarios", "web/internal"} {
 		eachSource(t, root, parser.SkipObjectResolution, func(file, folder string, source *ast.File) {
 			if root == "web/internal" && (slices.Contains(services, path.Base(folder)) || strings.HasPrefix(path.Base(file), "handler")) {
 				return

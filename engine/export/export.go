@@ -24,6 +24,7 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/sentences"
 	"interleave/engine/systems"
+	"interleave/internal/printed"
 )
 
 // Source says what to write: the whole schedule of an address, with its step as the one that
@@ -115,6 +116,7 @@ type replayedRun struct {
 
 	account  *analysis.Account
 	forecast *analysis.Forecast // that of the account
+	told     *printed.Account   // for sentences about the run's end
 }
 
 func replaySource(s Source) *replayedRun {
@@ -123,8 +125,8 @@ func replaySource(s Source) *replayedRun {
 		at = at.Alone(alone == "b")
 	}
 	r := &replayedRun{Run: analysis.Replay(at), at: at, base: s.Base, made: s.Made, tail: s.At.Tail, searches: s.Searches}
-	r.account = analysis.NewAccount(s.Searches, at.InTail(0).At(at.Step))
-	r.forecast = r.account.Forecast
+	r.told = printed.NewAccount(s.Searches, at.InTail(0).At(at.Step))
+	r.account, r.forecast = r.told.Released, r.told.Released.Forecast
 	r.digest = r.Trace.View(r.Trace.Len()).Digest()
 	r.link = s.Base + at.Stamped(at.DigestOf(r.Trace.View(at.Step))).String()
 	return r
@@ -148,7 +150,7 @@ func statusLine(r *analysis.Run) string { return keyStatus + ": " + r.Summary() 
 // endingFacts returns how the run ends, and then how it ends with or without the patch. It returns
 // nil for an opened file.
 func (r *replayedRun) endingFacts() (all []fact) {
-	for _, e := range r.account.Endings() {
+	for _, e := range r.told.Endings() {
 		all = append(all, fact{keyEnding + " " + e.Versions, e.String()})
 	}
 	return all
@@ -156,10 +158,11 @@ func (r *replayedRun) endingFacts() (all []fact) {
 
 // describeLateFailure says so if the run fails only in its tail, which a list of its steps lacks. Otherwise it returns "".
 func (r *replayedRun) describeLateFailure() string {
-	if r.forecast == nil || r.forecast.Marks.Harm <= r.Trace.Len() {
+	f := r.told.Forecast()
+	if f == nil || f.Marks.Harm <= r.Trace.Len() {
 		return ""
 	}
-	return fmt.Sprintf("left alone after the last step here, the run fails at step %d", r.forecast.Marks.Harm)
+	return fmt.Sprintf("left alone after the last step here, the run fails at step %d", f.Marks.Harm)
 }
 
 // statusLines returns the verdict on a run, followed by its ending or the warnings about its file.

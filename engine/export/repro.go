@@ -161,9 +161,12 @@ func (h testHooks) describeObservations(s *engine.Scenario, t engine.Trace, n in
 func (r *replayedRun) formatAssertions(end int) string {
 	switch r.Status() {
 	case analysis.Clean:
-		if f := r.forecast; f != nil && f.Marks.Harm > f.Own {
+		if f := r.told.Forecast(); f != nil && f.Marks.Harm > f.Own {
 			return fmt.Sprintf("assert: nothing is broken yet. Release all holds: after %s the rule “%s” breaks\n",
 				r.at.Scenario.Codes(f.Schedule[f.Own:f.Marks.Harm]), r.account.Explain(f.RuleAt(f.Marks.Harm)).Title)
+		}
+		if note := r.describeUnfinishedEnd(); note != "" {
+			return "assert: nothing is broken after this order\n" + note
 		}
 		return "assert: nothing is broken after this order, and it must stay so\n"
 	case analysis.Unchecked:
@@ -178,6 +181,7 @@ func (r *replayedRun) formatAssertions(end int) string {
 			}
 		}
 	}
+	b.WriteString(r.describeUnfinishedEnd())
 	patched := compare.Counterpart(r.Setup)
 	if patched.Relation != compare.Patched {
 		return b.String()
@@ -195,6 +199,16 @@ func (r *replayedRun) formatAssertions(end int) string {
 		}
 	}
 	return b.String()
+}
+
+// describeUnfinishedEnd returns a line with the ending of a run that waits or stalls, which no assertion
+// shows. For any other run it returns "".
+func (r *replayedRun) describeUnfinishedEnd() string {
+	endings := r.told.Endings()
+	if endings == nil || endings[0].Conclusion.WaitsFor == "" && endings[0].Conclusion.Caveat != analysis.Stalls {
+		return ""
+	}
+	return keyEnding + " " + endings[0].Versions + ": " + endings[0].String() + "\n"
 }
 
 // plannedSentence is like stepSentence. For an event with a hook, it keeps the words of the system's code

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"fmt"
 	"html"
 	"log/slog"
 	"math/rand/v2"
@@ -23,6 +24,7 @@ import (
 var (
 	endingOnPage   = regexp.MustCompile(`(?s)data-outcome="\w+"[^>]*>.*?</b> ?<small[^>]*>(.*?)</span>`)
 	endingInStep   = regexp.MustCompile(`(?m) it ends: (.*)$`)
+	outlookInStep  = regexp.MustCompile(`(?m)^outlook at step \d+: (?:possible\. (.*?)(?:: [^ ]+)?|\w+(?:\. (.*))?)$`)
 	outlookOnPage  = regexp.MustCompile(`(?s)aria-current="true" data-outcome="\w+" data-outlook[^>]*>.*?</b> ?<small[^>]*>(.*?)</span>`)
 	endingInExport = regexp.MustCompile(`(?m)^ending [^:]*: +(.*)$`)
 	anyTag         = regexp.MustCompile(`<[^>]*>`)
@@ -30,47 +32,85 @@ var (
 
 func endingsIn(text string, pattern *regexp.Regexp) (all []string) {
 	for _, m := range pattern.FindAllStringSubmatch(text, -1) {
-		all = append(all, strings.Join(strings.Fields(html.UnescapeString(anyTag.ReplaceAllString(m[1], " "))), " "))
+		all = append(all, strings.Join(strings.Fields(html.UnescapeString(anyTag.ReplaceAllString(strings.Join(m[1:], ""), " "))), " "))
 	}
 	return all
 }
 
-// A conclusion is an ending or an outlook, apart from its wording.
+// A conclusion is an ending or an outlook, with its released words.
 type conclusion struct {
 	sign analysis.Sign
 	analysis.Conclusion
+	released string
 }
+
+func (c conclusion) onPage() string { return strings.TrimSpace(string(c.sign) + " " + c.String()) }
 
 // conclusionsOf returns the endings of an account, and last its outlook, which may be the zero value.
 func conclusionsOf(account *analysis.Account) (all []conclusion) {
 	for _, e := range account.Endings() {
-		all = append(all, conclusion{e.Sign, e.Conclusion})
+		all = append(all, conclusion{e.Sign, e.Conclusion, e.String()})
 	}
 	o := cmp.Or(account.Outlook(), &analysis.Outlook{})
-	return append(all, conclusion{o.Sign, o.Conclusion})
+	return append(all, conclusion{o.Sign, o.Conclusion, strings.TrimSpace(string(o.Sign) + " " + o.Text)})
 }
 
-// wantedOnPage checks that pages and the terminal draw the same conclusions from a link, and returns
-// them in the words of a page. So no test of the terminal depends on those words.
-func wantedOnPage(t *testing.T, link string) (endings []string, outlook string) {
+// isToldBy reports whether a printed sentence is that of the page's conclusion c, or else a released one
+// with the same sign, kind, caveat and blame.
+func (c conclusion) isToldBy(printed string, old conclusion) bool {
+	return printed == c.onPage() || printed == old.released && old.sign == c.sign && old.Kind == c.Kind &&
+		old.Caveat == c.Caveat && old.IsRegression == c.IsRegression && old.IsOtherProblem == c.IsOtherProblem
+}
+
+// wantedOnPage checks that the terminal has printed the conclusions of a link's page, and returns them
+// in the words of a page.
+func wantedOnPage(t *testing.T, link, printed string) (endings []string, outlook string) {
 	t.Helper()
 	path, query, _ := strings.Cut(link, "?")
 	at, err := address.Parse(testScenarios(), path, query)
 	if err != nil {
 		t.Fatal(err)
 	}
-	terminal := newStepResult(at, "").account
-	inTerminal, onPage := conclusionsOf(terminal), conclusionsOf(analysis.NewPageAccount(nil, terminal.At))
+	page := analysis.NewPageAccount(nil, at)
+	released, onPage := conclusionsOf(analysis.NewAccount(nil, at)), conclusionsOf(page)
+	if want := fmt.Sprintf("\noutcome at step %d: %s.", at.Step, page.Forecast.At(at.Step)); !strings.Contains(printed, want) {
+		t.Errorf("%s lacks %q:\n%s", link, want, printed)
+	}
+	inTerminal := append(endingsIn(printed, endingInStep), strings.Join(endingsIn(printed, outlookInStep), ""))
+	if len(inTerminal) != len(onPage) {
+		t.Fatalf("%s has %q in the terminal, and %v on a page", link, inTerminal, onPage)
+	}
 	for i, c := range onPage {
-		endings = append(endings, strings.TrimSpace(string(c.sign)+" "+c.String()))
-		if c.WaitsFor != "" && c.sign == analysis.NoSign { // only pages excuse a wait for the end of a fault
-			continue
+		endings = append(endings, c.onPage())
+		isInBox := func(b analysis.Box) bool { // which may know the counterexample of the other box
+			return b.Setup == at.Setup && conclusion{sign: b.Sign, Conclusion: b.Conclusion}.onPage() == inTerminal[i]
 		}
-		if c.MayStall = false; c != inTerminal[i] && c.Caveat != analysis.Stalls { // only pages tell of stalls
-			t.Errorf("%s has %#v on a page, and %#v in the terminal", link, c, inTerminal[i])
+		if !c.isToldBy(inTerminal[i], released[i]) && (c.Kind != analysis.SearchIncomplete || !slices.ContainsFunc(page.Guide().Boxes, isInBox)) {
+			t.Errorf("%s has %#v on a page, and %q in the terminal", link, c, inTerminal[i])
+		}
+		if c == released[i] && c.Kind != analysis.SearchIncomplete && inTerminal[i] != c.released {
+			t.Errorf("%s has %q in place of the true sentence %q", link, inTerminal[i], c.released)
 		}
 	}
 	return endings[:len(endings)-1], endings[len(endings)-1]
+}
+
+// waitingRuns returns the links of some random runs that end by waiting for the end of a fault.
+func waitingRuns(t *testing.T, count int, random *rand.Rand) (links []string) {
+	const maxTries = 5000
+	all := testScenarios()
+	for try := 0; len(links) < count; try++ {
+		if try == maxTries {
+			t.Fatalf("only %d random runs wait", len(links))
+		}
+		run := enginetest.RandomRun(all[try%len(all)], random)
+		// Most waits follow a halt, of which JSON knows too. Every second link is of the other kind.
+		page, released := analysis.NewPageAccount(analysis.Replaying(), run), analysis.NewAccount(analysis.Replaying(), run)
+		if page.RunEnding().Conclusion.WaitsFor != "" && (len(links)%2 == 1 || released.RunEnding().Conclusion.Caveat != analysis.HaltsInTheEnd) {
+			links = append(links, run.String())
+		}
+	}
+	return links
 }
 
 // TestOutputsAgreeOnRandomRuns compares the page, the terminal, both kinds of JSON and an export.
@@ -87,6 +127,7 @@ func compareOutputsOfRandomRuns(t *testing.T, runs int) {
 			links = append(links, enginetest.RandomRun(s, random).String())
 		}
 	}
+	links = slices.Concat(links, []string{pausedRun, crashedRun, stalledRun}, waitingRuns(t, 5*runs, random))
 	site := web.New(web.Config{Scenarios: testScenarios(), Log: slog.New(slog.DiscardHandler)})
 	defer site.Shutdown(context.Background())
 	get := func(link, accept string) string {
@@ -103,7 +144,7 @@ func compareOutputsOfRandomRuns(t *testing.T, runs int) {
 		if export := endingsIn(get(path+"/export?"+query, "text/plain"), endingInExport); !slices.Equal(export, terminal) {
 			t.Errorf("%s ends\n%q in the terminal,\n%q in the export", link, terminal, export)
 		}
-		endings, outlook := wantedOnPage(t, link)
+		endings, outlook := wantedOnPage(t, link, printed)
 		isMissing := func(ending string) bool { return !slices.Contains(endings, ending) }
 		if shown := endingsIn(served, outlookOnPage); shown != nil {
 			// If the search was incomplete, a page first says how the run itself ends.

@@ -14,6 +14,7 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/export"
 	"interleave/engine/runjson"
+	"interleave/internal/printed"
 )
 
 // stepOptions holds the flags that choose a run.
@@ -72,8 +73,8 @@ func (p *program) stepCommand() *cobra.Command {
 			if failure := r.account.Failure(); failure != nil {
 				cmd.PrintErrln("viz: " + describeModelFailure(failure)) // the properties alone decide the exit status
 			}
-			first, violated := r.run.FirstViolation()
-			return exitErrorFor(violated && first.Step <= at.Step, false)
+			_, violated := r.printedViolation()
+			return exitErrorFor(violated, false)
 		},
 	}
 	p.addRunFlags(cmd, &o)
@@ -100,7 +101,8 @@ func (p *program) addRunFlags(cmd *cobra.Command, o *stepOptions) {
 // stepResult is a replayed and analyzed run. It is printed up to the step that its address shows.
 type stepResult struct {
 	at      address.Address
-	account *analysis.Account
+	account *analysis.Account // for JSON
+	told    *printed.Account  // for the text
 	run     *analysis.Run
 	view    engine.View
 	link    string
@@ -114,10 +116,16 @@ func newStepResult(at address.Address, base string) stepResult {
 
 // newStepResultFrom takes the searches of the account from source, as [analysis.NewAccount] does.
 func newStepResultFrom(source analysis.Source, at address.Address, base string) stepResult {
-	r := stepResult{at: at, account: analysis.NewAccount(source, at.InTail(0).At(at.Step)), run: analysis.Replay(at)}
-	r.view = r.run.Trace.View(at.Step)
+	r := stepResult{at: at, told: printed.NewAccount(source, at.InTail(0).At(at.Step)), run: analysis.Replay(at)}
+	r.account, r.view = r.told.Released, r.run.Trace.View(at.Step)
 	r.link = base + at.Stamped(at.DigestOf(r.view)).String()
 	return r
+}
+
+// printedViolation returns the first violation, or false if the printed steps have none. It decides the exit status.
+func (r stepResult) printedViolation() (analysis.Violation, bool) {
+	first, violated := r.run.FirstViolation()
+	return first, violated && first.Step <= r.at.Step
 }
 
 func (r stepResult) json() any { return runjson.FromAccount(r.at, r.account, r.link) }

@@ -10,45 +10,60 @@ import (
 // writeOutcome writes the outcome of the step, the tail of the run, and how it ends with and
 // without the patch. It writes nothing for an opened file.
 func (r stepResult) writeOutcome(out *textBuilder) {
-	f := r.account.Forecast
+	f := r.told.Forecast()
 	if f == nil {
 		return
 	}
 	step := r.at.Step
 	out.writeLine()
 	out.writeEscaped(strings.TrimSpace(fmt.Sprintf("outcome at step %d: %s. %s", step, f.At(step), f.Line(step))))
-	if marks := formatLandmarks(f); marks != "" {
+	if marks := formatLandmarks(f, r.told.Flags()); marks != "" {
 		out.writeEscaped("landmarks: ", marks)
 	}
 	if tail := f.Schedule[f.Own:]; len(tail) > 0 {
-		out.writeEscaped(fmt.Sprintf("left alone after step %d: %s. %s.", f.Own, r.at.Scenario.Codes(tail), f.StopLine()))
+		out.writeEscaped(fmt.Sprintf("left alone after step %d: %s. %s.", f.Own, r.at.Scenario.Codes(tail), r.account.Forecast.StopLine()))
 	}
-	for _, e := range r.account.Endings() {
+	for _, e := range r.told.Endings() {
 		writeEnding(out, "", e)
 	}
 }
 
 // writeOutlook writes whether harm is still possible after the step, and which events lead to it.
 func (r stepResult) writeOutlook(out *textBuilder) {
-	o := r.account.Outlook()
+	o, others := r.told.Outlook()
 	if o == nil {
 		return
 	}
-	line := fmt.Sprintf("outlook at step %d: %s", r.at.Step, o.Harm)
+	out.writeEscaped(fmt.Sprintf("outlook at step %d: %s", r.at.Step, r.formatOutlook(o)))
+	for _, other := range others {
+		out.writeEscaped("  ", other.Versions, ": ", r.formatOutlook(other.Outlook))
+	}
+}
+
+func (r stepResult) formatOutlook(o *analysis.Outlook) string {
+	line := string(o.Harm)
 	if o.Text != "" {
 		line += ". " + strings.TrimSpace(string(o.Sign)+" "+o.Text)
 	}
 	if len(o.Way) > 0 {
 		line += ": " + r.at.Scenario.Codes(o.Way)
 	}
-	out.writeEscaped(line)
+	return line
+}
+
+// writeExitReason writes why the exit status is 1, if the run has no failure that would explain it.
+func (r stepResult) writeExitReason(out *textBuilder) {
+	first, violated := r.printedViolation()
+	if f := r.told.Forecast(); violated && f != nil && f.Marks.Harm < 0 {
+		out.writeEscaped(fmt.Sprintf("The exit status is 1 because step %d violates the property “%s”, although this run has no failure.", first.Step, first.Title))
+	}
 }
 
 // formatLandmarks returns the turning points of the run in f as one line, such as "step 3, dormant ·
 // step 5, decided", or "" if there are none.
-func formatLandmarks(f *analysis.Forecast) string {
+func formatLandmarks(f *analysis.Forecast, flags []analysis.Flag) string {
 	names := map[int][]string{f.Marks.Dormant: {"dormant"}}
-	for _, flag := range f.Flags() {
+	for _, flag := range flags {
 		if flag.Kind == analysis.FlagActs {
 			flag.Label = f.ActsLine()
 		}

@@ -7,10 +7,8 @@ import (
 )
 
 func TestStepSaysHowTheRunEnds(t *testing.T) {
-	wantLines(t, mustRun(t, 0, "step", "hdds-17458", "-p", "limit-paused"),
-		"outcome at step 5: decided. Left alone, an OM will never answer DeleteBucket.",
-		"with the patch it ends: ✕ Only with the patch: om2 waits for ever for its paused flush thread",
-		"  known limit: -p limit-paused")
+	wantLines(t, mustRun(t, 0, "step", "hdds-16832", "-p", "limit-waiting"), "  known limit: -p limit-waiting")
+	wantLines(t, mustRun(t, 0, "step", "/s/hdds-16804?k=5&p=shortest"), "outcome at step 5: decided. Left alone, d1 will lose the command for c1.")
 	wantLines(t, mustRun(t, exitBroken, "step", "hdds-16804", "-p", "shortest"),
 		"landmarks: step 5, decided · step 7, command lost",
 		"as shipped it ends: ✕ c1 is requested twice, and never reconciled",

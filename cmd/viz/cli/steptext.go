@@ -49,6 +49,7 @@ func (r stepResult) text() string {
 	}
 	r.writeOutcome(&out)
 	r.writeOutlook(&out)
+	r.writeExitReason(&out)
 	out.writeLine("\n", r.link)
 	if r.at.Compares() {
 		r.writeSetupComparison(&out)
@@ -91,7 +92,7 @@ func (r stepResult) writeSetupComparison(out *textBuilder) {
 		out.writeLine(fmt.Sprintf("  ✕ %s since step %d: %s", b.Name, b.Step, b.Reason))
 	}
 	out.writeLine("  status: ", r.run.Second.Summary())
-	if endings := r.account.Second.Endings(); endings != nil {
+	if endings := r.told.Second.Endings(); endings != nil {
 		writeEnding(out, "  ", endings[0])
 	}
 	var rows [][]string

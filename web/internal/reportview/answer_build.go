@@ -155,6 +155,11 @@ func (j judge) regressionPoints() []answerPoint {
 			}
 			told[a.Name] = true
 			says := fmt.Sprintf("“%s” fails (%s)", a.Title, setupwords.Case(setup))
+			if violatesLiveness(a) {
+				if awaited := findAwaited(setup, a.Schedule); awaited != "" {
+					says = fmt.Sprintf("“%s” is violated while the run waits for %s (%s)", a.Title, awaited, setupwords.Case(setup))
+				}
+			}
 			all = append(all, answerPoint{Topic: topicWorsens, Says: says, Run: address.Of(j.scenario, setup, a.Schedule), Method: bySearch})
 		}
 	}

@@ -84,7 +84,7 @@ func isRegression(setup engine.Setup, events engine.Schedule) bool {
 	if setup != withPatch(setup) || setup == withoutPatch(setup) {
 		return false
 	}
-	c := analysis.NewAccount(analysis.Replaying(), address.Of(setup.Scenario(), setup, events)).RunEnding().Conclusion
+	c := analysis.NewPageAccount(analysis.Replaying(), address.Of(setup.Scenario(), setup, events)).RunEnding().Conclusion
 	return c.IsRegression && !c.IsOtherProblem
 }
 

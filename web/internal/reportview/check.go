@@ -24,7 +24,8 @@ type checkView struct {
 	Judgement   fix.Judgement
 	Verdict     fix.Sign                                   // on the patch, as on the Report; it also covers the other setups
 	Columns     []string                                   // rule titles for the table of all versions
-	UsedUp      func(engine.Setup, engine.Schedule) string // returns the budget that a run uses up, or ""
+	Excuse      func(engine.Setup, engine.Schedule) excuse // for the counterexample of a liveness property
+	MayStall    func() bool                                // reports that the setup may have a stall which no property covers
 	OnFailure   func(*engine.Failure)                      // is called if the model fails in a part of the page
 	Back        page.Return                                // the step that the reader has left
 	Share       page.ReportShare
@@ -188,11 +189,13 @@ func (v checkView) startURL(setup engine.Setup, run engine.Schedule) string {
 // counterexampleStep is a step of a counterexample.
 type counterexampleStep struct{ component, brief string }
 
-// counterexample returns the shortest run that breaks the first promised rule. It has no events
-// if there is none.
+// counterexample returns the shortest run that breaks the first promised rule, and does not only
+// wait. It has no events if there is none.
 func (v checkView) counterexample() (a explore.Answer, events []counterexampleStep) {
 	all := v.ownSearch().Result.Answers
-	i := slices.IndexFunc(all, func(a explore.Answer) bool { return a.Verdict == engine.Broken && !a.Unpromised })
+	i := slices.IndexFunc(all, func(a explore.Answer) bool {
+		return a.Verdict == engine.Broken && !a.Unpromised && v.excuseOf(v.Setup, a).awaited == ""
+	})
 	if i < 0 {
 		return a, nil
 	}

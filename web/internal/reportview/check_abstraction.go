@@ -30,7 +30,7 @@ func (v checkView) abstractAnswer() (answer fix.Sign, because string, ok bool) {
 	if !ok {
 		return answer, "", false
 	}
-	return fix.Sign{Mark: "✓", Tone: fix.Good, Says: "Every invariant and liveness property holds, proved on an abstraction."},
+	return v.allHolds("Every invariant and liveness property holds, proved on an abstraction."),
 		"This case is too large to search. The abstraction is a smaller model that can follow each of its runs.", true
 }
 

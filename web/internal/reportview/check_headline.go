@@ -129,11 +129,16 @@ func (v checkView) otherVersionAnswer(r explore.Result) (answer fix.Sign, becaus
 	failed, undecided := fix.CountFailures(r)
 	states := explore.States(r.States)
 	first := slices.IndexFunc(r.Answers, func(a explore.Answer) bool { return a.Failed() && a.Unpromised == (failed == 0) })
-	isReal := func(a explore.Answer) bool { return a.Failed() && !a.Unpromised && !v.failsOnlyByBudget(v.Setup, a) }
+	isReal := func(a explore.Answer) bool {
+		return a.Failed() && !a.Unpromised && !v.failsOnlyByBudget(v.Setup, a) && v.excuseOf(v.Setup, a).awaited == ""
+	}
 	switch {
+	case failed > 0 && !slices.ContainsFunc(r.Answers, isReal) && v.excuseOf(v.Setup, r.Answers[first]).awaited != "":
+		return fix.Sign{Tone: fix.Neutral, Says: "This case is inconclusive: a run can wait for the end of a fault."},
+			fmt.Sprintf("“%s” is violated, but its shortest counterexample only waits for %s. A longer one may be a real failure.", r.Answers[first].Title, v.excuseOf(v.Setup, r.Answers[first]).awaited)
 	case failed > 0 && !slices.ContainsFunc(r.Answers, isReal):
 		return fix.Sign{Tone: fix.Neutral, Says: "This case is inconclusive within the model's bounds."},
-			fmt.Sprintf("The search found a violation of %s, but its shortest counterexample only reaches a bound: %s. A longer one may be a real failure.", sentences.Count(failed, "liveness property", "liveness properties"), v.usedUpBudget(v.Setup, r.Answers[first]))
+			fmt.Sprintf("The search found a violation of %s, but its shortest counterexample only reaches a bound: %s. A longer one may be a real failure.", sentences.Count(failed, "liveness property", "liveness properties"), v.excuseOf(v.Setup, r.Answers[first]).budget)
 	case failed > 0:
 		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: sentences.Count(failed, "property is violated", "properties are violated") + " in this case."}, v.describeBrokenRules(r)
 	case undecided > 0:
@@ -145,10 +150,10 @@ func (v checkView) otherVersionAnswer(r explore.Result) (answer fix.Sign, becaus
 	if scope := fix.Scope(v.Setup); scope != "" {
 		because += " Scope: " + scope + "."
 	}
-	if sign, _ := fix.Summarize(v.Setup, v.searchResultOf); sign.Tone != fix.Good {
+	if slices.ContainsFunc(fix.FailuresElsewhere(v.Setup, v.searchResultOf), func(f fix.Failure) bool { return !v.onlyWaits(f.Setup) }) {
 		return fix.Sign{Tone: fix.Neutral, Says: "This version holds here, but fails with other settings."}, because
 	}
-	return fix.Sign{Mark: "✓", Tone: fix.Good, Says: "Every property holds in this case."}, because
+	return v.allHolds("Every property holds in this case."), because
 }
 
 // describeBrokenRules returns a sentence that names the first promised rules that break, beginning
@@ -175,36 +180,22 @@ func (v checkView) describeBrokenRules(r explore.Result) string {
 	}
 }
 
-// describeFailureContext returns sentences on whether the shipped version fails too, whether only a
-// budget of the model stops the run, and what was searched.
+// describeFailureContext returns sentences on whether the shipped version fails too, whether the run only
+// reaches a bound or waits, and what was searched.
 func (v checkView) describeFailureContext(f fix.Failure) string {
 	var parts []string
 	if says := map[fix.Answer]string{fix.Yes: "The unpatched version violates it too.", fix.No: "It holds in the unpatched version."}[f.AlsoShipped]; says != "" && f.Shipped != f.Setup {
 		parts = append(parts, says)
 	}
-	if budget := v.usedUpBudget(f.Setup, f.Answer); budget != "" {
-		parts = append(parts, "The shortest counterexample only reaches a bound of the model: "+budget+".")
+	if e := v.excuseOf(f.Setup, f.Answer); e.budget != "" {
+		parts = append(parts, "The shortest counterexample only reaches a bound of the model: "+e.budget+".")
+	} else if e.awaited != "" {
+		parts = append(parts, "The shortest counterexample only waits for "+e.awaited+", which is no failure.")
 	}
 	if scope := fix.Scope(f.Setup); scope != "" {
 		parts = append(parts, "Scope: "+scope+".")
 	}
 	return strings.Join(parts, " ")
-}
-
-// usedUpBudget returns the budget of the model that the counterexample of a progress rule uses up,
-// or "".
-func (v checkView) usedUpBudget(setup engine.Setup, a explore.Answer) (budget string) {
-	if a.Kind == engine.KindEventually && a.Verdict == engine.Broken && v.UsedUp != nil {
-		v.containFailure(func() { budget = v.UsedUp(setup, a.Schedule) })
-	}
-	return budget
-}
-
-// failsOnlyByBudget reports whether the counterexample of a rule uses up a budget of the model, and
-// is no known limit. A longer run may still fail the rule for another reason.
-func (v checkView) failsOnlyByBudget(setup engine.Setup, a explore.Answer) bool {
-	isLimit := slices.ContainsFunc(v.Judgement.Open, func(o fix.Open) bool { return o.Setup == setup && o.Rule == a.Name })
-	return !isLimit && v.usedUpBudget(setup, a) != ""
 }
 
 // searchResultOf returns the result that the page has for a setup.

@@ -1,6 +1,7 @@
 package reportview
 
 import (
+	"context"
 	"net/http"
 	"slices"
 	"sync"
@@ -8,9 +9,12 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
 	"interleave/engine/explore"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/page"
+	"interleave/web/internal/replays"
 	"interleave/web/internal/searches"
 )
 
@@ -20,9 +24,10 @@ type CheckHandler struct {
 	Pool     *searches.Pool
 	Snapshot func(*engine.Scenario) *searches.Snapshot // is called once for each page
 	Answers  *Answers
+	Replays  *replays.Cache
 
 	columns searches.ReportCache[[]string]
-	budgets searches.ReportCache[*sync.Map] // from a declaredRun to the budget that it uses up
+	excuses searches.ReportCache[*sync.Map] // from a declaredRun to its excuse
 }
 
 // CheckPage returns the handler of the page that shows what is known of a setup's search.
@@ -56,8 +61,9 @@ func (h *CheckHandler) newView(r *http.Request, setup engine.Setup) checkView {
 		Frame:  h.Frame(sc.Issue+", does the patch fix it? · Interleave", "pages.css"),
 		Places: h.Places, Setup: setup, Search: snap.Search, Judgement: judged, Verdict: report.Verdict,
 		Columns: h.columns.Get(sc, func(sc *engine.Scenario) []string { return tableColumns(sc, h.Failures.Record) }),
-		UsedUp:  h.usedUpBudget, OnFailure: h.Failures.Record,
-		Share: report.Share(h.Env, r, h.Check(setup)),
+		Excuse:  h.findExcuse, OnFailure: h.Failures.Record,
+		MayStall: sync.OnceValue(func() bool { return h.mayStall(r.Context(), setup) }),
+		Share:    report.Share(h.Env, r, h.Check(setup)),
 	}
 	for _, c := range v.comparisons() {
 		for _, row := range c.rows {
@@ -79,23 +85,37 @@ type declaredRun struct {
 	events string
 }
 
-// usedUpBudget returns the budget of the model that is used up at the end of a run, or "". Machines
-// are costly, so it remembers the answers about declared setups.
-func (h *CheckHandler) usedUpBudget(setup engine.Setup, run engine.Schedule) string {
+// findExcuse returns the excuse for a run that violates a liveness property. Machines are costly, so
+// it remembers the answers about declared setups.
+func (h *CheckHandler) findExcuse(setup engine.Setup, run engine.Schedule) excuse {
 	sc := setup.Scenario()
-	known, key := h.budgets.Get(sc, func(*engine.Scenario) *sync.Map { return new(sync.Map) }), declaredRun{setup, sc.Codes(run)}
-	if budget, ok := known.Load(key); ok {
-		return budget.(string)
+	known, key := h.excuses.Get(sc, func(*engine.Scenario) *sync.Map { return new(sync.Map) }), declaredRun{setup, sc.Codes(run)}
+	if e, ok := known.Load(key); ok {
+		return e.(excuse)
 	}
-	budget := ""
+	var e excuse
+	if !sc.FromFile() {
+		e.awaited = findAwaited(setup, run)
+	}
 	if usedUp := explore.UsedUp(setup); usedUp != nil {
 		trace := engine.Replay(setup.Machine(), run)
-		budget = usedUp(trace.Steps[trace.Len()].State)
+		e.budget = usedUp(trace.Steps[trace.Len()].State)
 	}
 	if setup.Name() != "" {
-		known.Store(key, budget)
+		known.Store(key, e)
 	}
-	return budget
+	return e
+}
+
+// mayStall reports whether the first step page of a setup tells of a stall. If the model declares
+// stalls and the server is too busy to look for one, it returns true.
+func (h *CheckHandler) mayStall(ctx context.Context, setup engine.Setup) bool {
+	sc := setup.Scenario()
+	if sc.Ending == nil || sc.Ending(setup).Stalled == nil {
+		return false
+	}
+	o := analysis.NewPageAccount(h.Replays.Searching(ctx, searches.Now), address.Of(sc, setup, nil)).Outlook()
+	return o != nil && (o.IsPending || o.Conclusion.Caveat == analysis.Stalls)
 }
 
 // HandleSearchForm starts or cancels searches, and redirects back to the page.

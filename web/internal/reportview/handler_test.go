@@ -13,12 +13,18 @@ import (
 	"interleave/web/internal/failures"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/places"
+	"interleave/web/internal/replays"
 	"interleave/web/internal/searches"
 )
 
 // unsearchedHandler returns the handler of a report without stored results. It searches nothing unasked.
 func unsearchedHandler(t *testing.T, s *engine.Scenario) *CheckHandler {
 	s.Verdicts = ""
+	return newCheckHandler(t, s)
+}
+
+// newCheckHandler returns a handler that starts no search by itself.
+func newCheckHandler(t *testing.T, s *engine.Scenario) *CheckHandler {
 	log := failures.New(slog.New(slog.NewTextHandler(t.Output(), nil)))
 	rs := searches.NewResults(log)
 	t.Cleanup(rs.Close)
@@ -26,6 +32,7 @@ func unsearchedHandler(t *testing.T, s *engine.Scenario) *CheckHandler {
 	p := places.New("", []*engine.Scenario{s}, func(f *engine.Failure) { t.Error(f) })
 	return &CheckHandler{
 		Env: &httpx.Env{Places: p, Failures: log}, Pool: rs.Pool, Snapshot: rs.Snapshot, Answers: &Answers{Places: p, Failures: log},
+		Replays: replays.New(),
 	}
 }
 

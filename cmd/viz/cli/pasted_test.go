@@ -1,0 +1,82 @@
+package cli
+
+import (
+	"context"
+	"html"
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
+	"regexp"
+	"strings"
+	"testing"
+
+	"interleave/web"
+)
+
+const (
+	pausedRun  = "/s/hdds-17458?p=limit-paused"
+	crashedRun = "/s/hdds-17458?v=om1.wait.om2.wait.crash.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2.a2.cx2"
+	stalledRun = "/s/hdds-16832?v=a.add-always.b.add-always.c.add-always.cut.on&e=st1.bs2"
+)
+
+// TestStepAgreesWithPage has the runs that pages judge otherwise than JSON does.
+func TestStepAgreesWithPage(t *testing.T) {
+	for _, c := range []struct {
+		link     string
+		exit     int
+		has, not []string
+	}{
+		{pausedRun, exitOK, []string{"outcome at step 5: well.", "waits for om2 to resume", "outlook at step 5: impossible."}, []string{"✕", "decided", "no answer", "known limit"}},
+		{crashedRun, exitOK, []string{"waits for om2 to restart", "as shipped it ends: ✕"}, []string{"✓"}},
+		{strings.Replace(crashedRun, "v=om1.wait.om2.wait.crash.on", "v=crash.on&w=om1.wait.om2.wait.crash.on", 1), exitBroken, []string{"waits for om2 to restart"}, []string{"ends: ✓"}},
+		{stalledRun, exitOK, []string{"stall", "with the patch it ends: No harm in this run"}, []string{"✓", "No order does harm"}},
+		{"/s/hdds-16810?v=damage.on&e=dm2-10-x&p=converges", exitBroken, []string{"step 20, disk damage", "ends: ✕ Not this bug: d2 claims a chunk that a disk fault has damaged"}, []string{"false BCSID", "exit status"}},
+		{"/s/hdds-16810?p=report", exitBroken, []string{"false BCSID"}, []string{"exit status"}},
+		{"/s/hdds-17579?p=control-drained", exitBroken, []string{"The exit status is 1 because step 10 violates"}, nil},
+		{"/s/hdds-17579?p=control-drained&k=9", exitOK, nil, []string{"exit status"}},
+		{"/s/hdds-17458?v=om1.wait.om2.wait.pause.on&e=a1.a1.a1.a1.a2.a2.a2.a2.p1.p2", exitBroken, []string{"to resume", "The exit status is 1 because step 10 violates"}, []string{"ends: ✕"}},
+	} {
+		_, verdict, _ := strings.Cut(mustRun(t, c.exit, "step", c.link), "\nstatus: ")
+		for _, text := range c.has {
+			if !strings.Contains(verdict, text) {
+				t.Errorf("%s lacks %q:\n%s", c.link, text, verdict)
+			}
+		}
+		for _, text := range c.not {
+			if strings.Contains(verdict, text) {
+				t.Errorf("%s has %q:\n%s", c.link, text, verdict)
+			}
+		}
+	}
+}
+
+func TestExportsTellWaits(t *testing.T) {
+	failure := regexp.MustCompile(`with the patch[^✓✕\n]{0,6}[✓✕]|the run fails at step|Release all holds`)
+	for _, format := range []string{"text", "jira", "markdown", "mermaid", "svg", "shiviz", "repro"} {
+		for link, awaited := range map[string]string{pausedRun: "om2 to resume", crashedRun: "om2 to restart"} {
+			if out := mustRun(t, exitOK, "export", link, "--format", format); !strings.Contains(out, awaited) || failure.MatchString(out) {
+				t.Errorf("the %s of %s does not only wait for %s:\n%s", format, link, awaited, out)
+			}
+		}
+	}
+	for _, format := range []string{"text", "repro", "svg"} {
+		if out := mustRun(t, exitOK, "export", "/s/hdds-17458?e=a2.a2.a2", "--format", format); !failure.MatchString(out) {
+			t.Errorf("the %s of a run that fails in its tail lacks that:\n%s", format, out)
+		}
+	}
+}
+
+func TestCommandOfJiraSummaryTellsTheStall(t *testing.T) {
+	site := web.New(web.Config{Scenarios: testScenarios(), Log: slog.New(slog.DiscardHandler)})
+	defer site.Shutdown(context.Background())
+	w := httptest.NewRecorder()
+	site.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "http://localhost/s/hdds-16832/about", nil))
+	command := regexp.MustCompile(`viz step '([^']*)'`).FindStringSubmatch(html.UnescapeString(w.Body.String()))
+	if command == nil {
+		t.Fatal("the summary has no command")
+	}
+	out := mustRun(t, exitOK, "step", command[1])
+	if !regexp.MustCompile(`\noutlook at step \d+: possible\. .*can get stuck.*\n  as shipped: .*can get stuck`).MatchString(out) {
+		t.Errorf("the output does not say that both versions can get stuck:\n%s", out)
+	}
+}

@@ -1,0 +1,140 @@
+// Package printed chooses what the terminal and the text exports say about a run.
+//
+// The released account, which JSON has, takes a wait for the end of a fault for a failure or a fix, and
+// knows no stalls. Scripts may read its sentences, so each stays unless the account of pages draws
+// another conclusion. Then the page's sentence replaces it.
+package printed
+
+import (
+	"slices"
+	"sync"
+
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+)
+
+// Account is the account of one run for people. It is not safe for concurrent use.
+type Account struct {
+	Released *analysis.Account
+	Second   *Account // of the other run if the address compares two, or nil
+
+	page func() *analysis.Account
+}
+
+// NewAccount is like [analysis.NewAccount]. It makes the account of pages only when that is needed.
+func NewAccount(source analysis.Source, at address.Address) *Account {
+	source = newCachingSource(source)
+	a := &Account{Released: analysis.NewAccount(source, at)}
+	a.page = sync.OnceValue(func() *analysis.Account { return analysis.NewPageAccount(source, at) })
+	if a.Released.Second != nil {
+		a.Second = &Account{Released: a.Released.Second, page: func() *analysis.Account { return a.page().Second }}
+	}
+	return a
+}
+
+// Forecast returns the forecast whose outcomes to print, or nil for an opened file.
+func (a *Account) Forecast() *analysis.Forecast {
+	if f := a.Released.Forecast; f == nil || haveSameOutcomes(f, a.page().Forecast) {
+		return f
+	}
+	return a.page().Forecast
+}
+
+// haveSameOutcomes reports whether two forecasts of one run judge each step alike. After another
+// failure, an excused wait changes no outcome, but only the violations at the end.
+func haveSameOutcomes(a, b *analysis.Forecast) bool {
+	end := a.Trace.Len()
+	if end != b.Trace.Len() || len(a.Trace.Broken(end)) != len(b.Trace.Broken(end)) {
+		return false
+	}
+	for step := range a.Trace.Steps {
+		if a.At(step) != b.At(step) {
+			return false
+		}
+	}
+	return true
+}
+
+// Flags returns the flags of [Account.Forecast], which must not be nil. A failure that is not the report's
+// bug gets the label of pages, because the released one would name that bug.
+func (a *Account) Flags() []analysis.Flag {
+	flags, onPage := a.Forecast().Flags(), a.page().Forecast.Flags()
+	for _, flag := range onPage {
+		if flag.Kind != analysis.FlagHarm || !a.page().Summarize(flag.Step).IsOtherProblem {
+			continue
+		}
+		if i := slices.IndexFunc(flags, func(f analysis.Flag) bool { return f.Kind == flag.Kind && f.Step == flag.Step }); i >= 0 {
+			flags[i] = flag
+		}
+	}
+	return flags
+}
+
+// Endings is like [analysis.Account.Endings].
+func (a *Account) Endings() []analysis.NamedEnding {
+	all := a.Released.Endings()
+	if all == nil {
+		return nil
+	}
+	for i, e := range a.page().Endings() {
+		if old := &all[i]; old.Sign != e.Sign || old.Step != e.Step || factsOf(old.Conclusion) != factsOf(e.Conclusion) {
+			old.Ending, old.Text = e.Ending, e.Conclusion.String()
+		}
+	}
+	return all
+}
+
+// factsOf returns a conclusion without its words, and without what only makes a page's words more precise.
+func factsOf(c analysis.Conclusion) analysis.Conclusion {
+	c.Detail, c.Achieved, c.WaitsFor, c.MayStall = "", "", "", false
+	return c
+}
+
+// A NamedOutlook is the outlook of the same step in other versions.
+type NamedOutlook struct {
+	*analysis.Outlook
+	Versions string // as in [analysis.NamedEnding]
+}
+
+// Outlook is like [analysis.Account.Outlook]. If the search is incomplete, a page may still know a
+// counterexample from other versions. Then the result has it, and others has their outlooks.
+func (a *Account) Outlook() (own *analysis.Outlook, others []NamedOutlook) {
+	old := a.Released.Outlook()
+	if old == nil || old.Failure != nil {
+		return old, nil
+	}
+	own = a.page().Outlook()
+	if own != nil && own.Conclusion.Kind == analysis.SearchIncomplete {
+		if borrowed, others := a.findCounterexamples(); borrowed != nil {
+			return inPageWords(borrowed), others
+		}
+	}
+	if own != nil && own.Harm == old.Harm && own.Sign == old.Sign && slices.Equal(own.Way, old.Way) && factsOf(own.Conclusion) == factsOf(old.Conclusion) {
+		return old, nil
+	}
+	return inPageWords(own), nil
+}
+
+// findCounterexamples returns the outlooks of the page's boxes that have a counterexample.
+func (a *Account) findCounterexamples() (own *analysis.Outlook, others []NamedOutlook) {
+	for _, box := range a.page().Guide().Boxes {
+		switch {
+		case box.Outlook == nil || box.Outlook.Harm != analysis.HarmPossible:
+		case box.Setup == a.Released.At.Setup:
+			own = box.Outlook
+		default:
+			others = append(others, NamedOutlook{inPageWords(box.Outlook), a.Released.Under(box.Setup).Endings()[0].Versions})
+		}
+	}
+	return own, others
+}
+
+// inPageWords returns a copy of o with the text that pages have. o may be nil.
+func inPageWords(o *analysis.Outlook) *analysis.Outlook {
+	if o == nil {
+		return nil
+	}
+	worded := *o
+	worded.Text = o.Conclusion.String()
+	return &worded
+}

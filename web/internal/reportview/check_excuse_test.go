@@ -1,0 +1,50 @@
+package reportview
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/fix"
+	"interleave/scenarios/hdds16832"
+	"interleave/scenarios/hdds17458"
+)
+
+// checkViewOf returns the check page of a setup, from stored results.
+func checkViewOf(t *testing.T, s *engine.Scenario, choices string) checkView {
+	t.Helper()
+	setup, err := s.Setup(choices)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return newCheckHandler(t, s).newView(httptest.NewRequest(http.MethodGet, "/", nil), setup)
+}
+
+func TestCheckCountsNoWaitAsFailure(t *testing.T) {
+	for name, want := range map[string]fix.Tone{"wait-paused": fix.Neutral, "patched-om1": fix.Bad} {
+		v := checkViewOf(t, hdds17458.Scenario(), name)
+		if answer, because := v.headlineAndReason(); answer.Tone != want {
+			t.Errorf("%s: %v %s", name, answer, because)
+		}
+		hasCross := false
+		for _, a := range v.ownSearch().Result.Answers {
+			hasCross = hasCross || v.ruleCell(v.Setup, a.Title).tone == "x"
+		}
+		if _, events := v.counterexample(); hasCross != (want == fix.Bad) || (events != nil) != (want == fix.Bad) {
+			t.Errorf("%s: a cell has ✕: %v, and the counterexample is %v", name, hasCross, events)
+		}
+	}
+}
+
+func TestCheckIsNotGreenBesideStall(t *testing.T) {
+	if answer, because := checkViewOf(t, hdds16832.Scenario(), "patched cut=on").headlineAndReason(); answer.Tone != fix.Neutral || answer.Says != mayStall {
+		t.Errorf("%v %s", answer, because)
+	}
+}
+
+func TestWaitIsNoRegression(t *testing.T) {
+	if setup, events, _ := hdds17458.Scenario().Preset("limit-paused"); isRegression(setup, events) {
+		t.Error("the wait for a paused flush thread counts as a regression")
+	}
+}

@@ -23,7 +23,6 @@ var barred = []struct {
 	{"engine", []string{"cmd", "scenarios", "store", "web"}, "models and searches know no page, store or report"},
 	{"engine/analysis", []string{"engine/export", "engine/recorded", "engine/runjson"}, "an account is the same, whatever the format of its input or output"},
 	{"engine/ozone", []string{"engine/explore", "engine/export", "engine/match", "static"}, "rules of Ozone only use the words of a model"},
-	{"internal", []string{"cmd", "engine/export", "scenarios", "store", "web"}, "both the terminal and the exports use it"},
 	{"scenarios", []string{"cmd", "store", "web", "static"}, "a report is a model, and every page can show it"},
 	{"static", []string{"cmd", "engine", "scenarios", "store", "web"}, "these are plain files"},
 	{"store", []string{"cmd", "scenarios", "web"}, "the store keeps records, and does not show them"},
@@ -47,7 +46,7 @@ func TestImports(t *testing.T) {
 		}
 	}
 	// Not the whole clone: git changes its folder all the time, so Go would never keep the result.
-	for _, folder := range []string{"cmd", "engine", "internal", "scenarios", "static", "store", "web"} {
+	for _, folder := range []string{"cmd", "engine", "scenarios", "static", "store", "web"} {
 		eachSource(t, folder, parser.ImportsOnly, check)
 	}
 	for _, b := range barred {
@@ -140,7 +139,7 @@ func eachSource(t *testing.T, root string, mode parser.Mode, do func(file, folde
 // outside of one file. Fields must stay in their structs.
 func TestDeprecatedNamesStandApart(t *testing.T) {
 	found := 0
-	for _, root := range []string{"cmd", "engine", "internal", "scenarios", "static", "store", "web"} {
+	for _, root := range []string{"cmd", "engine", "scenarios", "static", "store", "web"} {
 		eachSource(t, root, parser.ParseComments|parser.SkipObjectResolution, func(file, folder string, source *ast.File) {
 			for _, declaration := range source.Decls {
 				var doc *ast.CommentGroup

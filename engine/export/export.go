@@ -22,9 +22,9 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/internal/printed"
 	"interleave/engine/sentences"
 	"interleave/engine/systems"
-	"interleave/internal/printed"
 )
 
 // Source says what to write: the whole schedule of an address, with its step as the one that

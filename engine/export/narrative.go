@@ -4,7 +4,10 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
 	"interleave/engine/internal/narrative"
+	"interleave/engine/internal/printed"
 	"interleave/engine/internal/pseudocode"
 )
 
@@ -17,7 +20,14 @@ type (
 	NarrativeControls = narrative.Controls
 	// NarrativeBanner is the headline of a step, with the links that a page adds.
 	NarrativeBanner = narrative.Banner
+	// PrintedAccount is what the terminal says about a run, as the text exports do.
+	PrintedAccount = printed.Account
 )
+
+// NewPrintedAccount is like [analysis.NewAccount], but has a page's sentence wherever the released one is false.
+func NewPrintedAccount(source analysis.Source, at address.Address) *PrintedAccount {
+	return printed.NewAccount(source, at)
+}
 
 // Pseudocode returns the diff of a run's version with the lines that ran up to a step, or nil if there is none.
 func Pseudocode(setup engine.Setup, t engine.Trace, step int) templ.Component {

@@ -18,14 +18,14 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/enginetest"
+	"interleave/engine/export"
 	"interleave/web"
 )
 
 var (
-	endingOnPage   = regexp.MustCompile(`(?s)data-outcome="\w+"[^>]*>.*?</b> ?<small[^>]*>(.*?)</span>`)
+	boxOnPage      = regexp.MustCompile(`(?s)<div class="ending[ "].*?</b> ?<small[^>]*>(.*?)</span>`)
 	endingInStep   = regexp.MustCompile(`(?m) it ends: (.*)$`)
 	outlookInStep  = regexp.MustCompile(`(?m)^outlook at step \d+: (?:possible\. (.*?)(?:: [^ ]+)?|\w+(?:\. (.*))?)$`)
-	outlookOnPage  = regexp.MustCompile(`(?s)aria-current="true" data-outcome="\w+" data-outlook[^>]*>.*?</b> ?<small[^>]*>(.*?)</span>`)
 	endingInExport = regexp.MustCompile(`(?m)^ending [^:]*: +(.*)$`)
 	anyTag         = regexp.MustCompile(`<[^>]*>`)
 )
@@ -62,9 +62,8 @@ func (c conclusion) isToldBy(printed string, old conclusion) bool {
 		old.Caveat == c.Caveat && old.IsRegression == c.IsRegression && old.IsOtherProblem == c.IsOtherProblem
 }
 
-// wantedOnPage checks that the terminal has printed the conclusions of a link's page, and returns them
-// in the words of a page.
-func wantedOnPage(t *testing.T, link, printed string) (endings []string, outlook string) {
+// checkTerminal checks that the terminal has printed the conclusions of a link's page, whose account it returns.
+func checkTerminal(t *testing.T, link, printed string) *analysis.Account {
 	t.Helper()
 	path, query, _ := strings.Cut(link, "?")
 	at, err := address.Parse(testScenarios(), path, query)
@@ -81,18 +80,41 @@ func wantedOnPage(t *testing.T, link, printed string) (endings []string, outlook
 		t.Fatalf("%s has %q in the terminal, and %v on a page", link, inTerminal, onPage)
 	}
 	for i, c := range onPage {
-		endings = append(endings, c.onPage())
 		isInBox := func(b analysis.Box) bool { // which may know the counterexample of the other box
 			return b.Setup == at.Setup && conclusion{sign: b.Sign, Conclusion: b.Conclusion}.onPage() == inTerminal[i]
 		}
-		if !c.isToldBy(inTerminal[i], released[i]) && (c.Kind != analysis.SearchIncomplete || !slices.ContainsFunc(page.Guide().Boxes, isInBox)) {
+		if !c.isToldBy(inTerminal[i], released[i]) && (c.Kind != analysis.SearchIncomplete || !slices.ContainsFunc(page.Verdict(false).Boxes, isInBox)) {
 			t.Errorf("%s has %#v on a page, and %q in the terminal", link, c, inTerminal[i])
 		}
 		if c == released[i] && c.Kind != analysis.SearchIncomplete && inTerminal[i] != c.released {
 			t.Errorf("%s has %q in place of the true sentence %q", link, inTerminal[i], c.released)
 		}
 	}
-	return endings[:len(endings)-1], endings[len(endings)-1]
+	return page
+}
+
+// checkBoxes checks that the step page, the saved page and --brief have the same outcome in each version, and
+// that those outcomes answer one question.
+func checkBoxes(t *testing.T, link string, account *analysis.Account, page, saved, brief string) {
+	t.Helper()
+	frame := export.Narrative{Account: account}.Judged(false)
+	var want []string
+	for i, o := range frame.Outcomes() {
+		sentence := strings.TrimSpace(string(o.Sign) + " " + o.Sentence)
+		if want = append(want, sentence); !strings.Contains(strings.Join(strings.Fields(brief), " "), o.Title+": "+sentence) {
+			t.Errorf("--brief of %s lacks %q:\n%s", link, sentence, brief)
+		}
+		box := frame.Guide.Boxes[i]
+		if (box.Outlook == nil) != frame.Guide.GivesEndings || frame.Guide.GivesEndings && (box.Sign == analysis.Bad) != (box.Of.RunEnding().Sign == analysis.Bad) {
+			t.Errorf("%s has the box %v, and the ending %v", link, o, box.Of.RunEnding())
+		}
+	}
+	saved = strings.ReplaceAll(saved, fmt.Sprint("from step ", frame.Step), "from here")
+	for output, text := range map[string]string{"page": page, "saved page": saved} {
+		if got := endingsIn(text, boxOnPage); !slices.Equal(got, want) {
+			t.Errorf("the %s of %s has\n%q, want\n%q", output, link, got, want)
+		}
+	}
 }
 
 // waitingRuns returns the links of some random runs that end by waiting for the end of a fault.
@@ -113,7 +135,7 @@ func waitingRuns(t *testing.T, count int, random *rand.Rand) (links []string) {
 	return links
 }
 
-// TestOutputsAgreeOnRandomRuns compares the page, the terminal, both kinds of JSON and an export.
+// TestOutputsAgreeOnRandomRuns compares the page, the saved page, --brief, the terminal, an export and both kinds of JSON.
 func TestOutputsAgreeOnRandomRuns(t *testing.T) { compareOutputsOfRandomRuns(t, 1) }
 
 func compareOutputsOfRandomRuns(t *testing.T, runs int) {
@@ -140,22 +162,11 @@ func compareOutputsOfRandomRuns(t *testing.T, runs int) {
 		path, query, _ := strings.Cut(link, "?")
 		get(path+"/ending?"+query, "text/html") // a page itself waits only so long
 		printed, served := runViz("step", link).stdout, get(link, "text/html")
-		terminal, page := endingsIn(printed, endingInStep), endingsIn(served, endingOnPage)
+		terminal := endingsIn(printed, endingInStep)
 		if export := endingsIn(get(path+"/export?"+query, "text/plain"), endingInExport); !slices.Equal(export, terminal) {
 			t.Errorf("%s ends\n%q in the terminal,\n%q in the export", link, terminal, export)
 		}
-		endings, outlook := wantedOnPage(t, link, printed)
-		isMissing := func(ending string) bool { return !slices.Contains(endings, ending) }
-		if shown := endingsIn(served, outlookOnPage); shown != nil {
-			// If the search was incomplete, a page first says how the run itself ends.
-			const incomplete = "all interleavings were checked"
-			areIncomplete := strings.HasSuffix(outlook, incomplete) && strings.HasSuffix(shown[0], incomplete)
-			if !areIncomplete && !slices.Equal(shown, []string{outlook}) {
-				t.Errorf("%s has the outlook\n%q on the page,\n%q in its account", link, shown, outlook)
-			}
-		} else if len(page) != 2 || slices.ContainsFunc(page, isMissing) || !slices.Contains(page, endings[0]) {
-			t.Errorf("%s ends\n%q on the page,\n%q in its account", link, page, endings)
-		}
+		checkBoxes(t, link, checkTerminal(t, link, printed), served, get(path+"/embed?"+query, "text/html"), runViz("step", link, "--brief").stdout)
 		if printed, served := judgementOf(t, runViz("step", link, "--json").stdout), judgementOf(t, get(link, "application/json")); printed != served {
 			t.Errorf("%s has %+v in the terminal, and %+v on the server", link, printed, served)
 		}

@@ -14,7 +14,6 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/export"
 	"interleave/engine/runjson"
-	"interleave/internal/printed"
 )
 
 // stepOptions holds the flags that choose a run.
@@ -101,8 +100,8 @@ func (p *program) addRunFlags(cmd *cobra.Command, o *stepOptions) {
 // stepResult is a replayed and analyzed run. It is printed up to the step that its address shows.
 type stepResult struct {
 	at      address.Address
-	account *analysis.Account // for JSON
-	told    *printed.Account  // for the text
+	account *analysis.Account      // for JSON
+	told    *export.PrintedAccount // for the text
 	run     *analysis.Run
 	view    engine.View
 	link    string
@@ -116,7 +115,7 @@ func newStepResult(at address.Address, base string) stepResult {
 
 // newStepResultFrom takes the searches of the account from source, as [analysis.NewAccount] does.
 func newStepResultFrom(source analysis.Source, at address.Address, base string) stepResult {
-	r := stepResult{at: at, told: printed.NewAccount(source, at.InTail(0).At(at.Step)), run: analysis.Replay(at)}
+	r := stepResult{at: at, told: export.NewPrintedAccount(source, at.InTail(0).At(at.Step)), run: analysis.Replay(at)}
 	r.account, r.view = r.told.Released, r.run.Trace.View(at.Step)
 	r.link = base + at.Stamped(at.DigestOf(r.view)).String()
 	return r

@@ -46,7 +46,7 @@ func (n Narrative) Render(c Controls) templ.Component {
 	failsAfterLastRow := n.forecast().Marks.Harm > n.lastStep()
 	endsArranged := n.Account.At.Look.Ending && n.Step >= n.forecast().Own
 	s.hasEnding = failsAfterLastRow || endsArranged || n.Step >= n.lastStep() || n.isAtEnd() || !n.Guide.GivesEndings && !n.ownBox().IsPending || n.describeRisk() != ""
-	s.hasEnding = s.hasEnding && (n.failingOrder == nil || !n.Guide.GivesEndings) // the story says more than that
+	s.hasEnding = s.hasEnding && n.describeFailingOrder() == "" // the story says more than that
 	return s.render()
 }
 

@@ -50,6 +50,25 @@ func TestUnknownEndingIsNotSavedAsGood(t *testing.T) {
 	}
 }
 
+// TestOtherVersionHasItsOwnTail saves a patched run at the end of its tail, whose events the unpatched run lacks.
+func TestOtherVersionHasItsOwnTail(t *testing.T) {
+	unpatchedSteps := func(a address.Address) string {
+		_, page, _ := strings.Cut(file(t, "html", a).Content, `data-version="unpatched"`)
+		_, steps, _ := strings.Cut(page, `<details id="schedule">`)
+		steps, _, _ = strings.Cut(steps, "</details>")
+		return steps
+	}
+	a := at(t, "hdds-17458", "v=om1.wait.om2.wait&p=report")
+	f := analysis.NewPageAccount(nil, a).Forecast
+	atEnd := f.StepInto(a, f.Trace.Len())
+	if len(atEnd.Schedule) == len(a.Schedule) {
+		t.Fatal("the patched run has no tail")
+	}
+	if got, want := unpatchedSteps(atEnd), unpatchedSteps(a); got != want || want == "" {
+		t.Errorf("the unpatched run has the steps\n%s\nwant\n%s", got, want)
+	}
+}
+
 func BenchmarkSaveLongestRun(b *testing.B) {
 	for _, s := range shared() {
 		a := at(b, s.ID, "p=report")

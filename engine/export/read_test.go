@@ -191,3 +191,16 @@ func FuzzRead(f *testing.F) {
 		}
 	})
 }
+
+// TestSavedPageNoticesAnotherState gives a page the digest of another step, as if the model had changed.
+func TestSavedPageNoticesAnotherState(t *testing.T) {
+	a := at(t, "hdds-17458", "e=a1.a1.a2&k=2")
+	trace := engine.Replay(a.Setup.Machine(), a.Schedule)
+	for digestOf, want := range map[int]string{2: "", 1: "state"} {
+		link := a.Stamped(a.DigestOf(trace.View(digestOf))).String()
+		f, err := export.Read(shared(), nil, "<!doctype html><span>link: "+html.EscapeString(link)+"</span>")
+		if err != nil || f.Otherwise.What != want || want != "" && f.Otherwise.Step != a.Step {
+			t.Errorf("%s comes back with %+v and %v, want the difference %q", link, f.Otherwise, err, want)
+		}
+	}
+}

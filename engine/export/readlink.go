@@ -36,7 +36,8 @@ var (
 func readSavedPage(all []*engine.Scenario, page string) (Found, error) {
 	if link := savedPageLink.FindStringSubmatch(page); link != nil {
 		if a, found, err := findRunLink(all, keyLink+" "+html.UnescapeString(link[1])); found && err == nil {
-			return readLink(a.InTail(0)), nil
+			a.Tail = 0 // InTail would drop the revision and the digest
+			return readLink(a), nil
 		}
 	}
 	return Found{}, errors.New("this page links to no run of a known report: open the file itself in a browser")

@@ -23,7 +23,7 @@ func TestCompare(t *testing.T) {
 		settled(tb, s)
 		want(t, "the report beside its patch", tb.location(), base+"/s/hdds-17458?k=15&w=patched&p=report")
 		says(t, tb, ".verdict h1", "Unpatched: ✕", "Patched: ✓")
-		says(t, tb, ".verdict .lead", "Patched, om2 · response to DeleteBucket b: CONTAINS_SNAPSHOT → waiting.")
+		says(t, tb, ".verdict .lead", "Patched: om2 sees a delete marker, so DeleteBucket waits for a flush.")
 		says(t, tb, ".pair h2", "Unpatched", "OMs diverge", "Patched", "the patch takes effect")
 		says(t, tb, ".pair>:first-child [data-node=om2] .apart", "CONTAINS_SNAPSHOT")
 		says(t, tb, ".pair>:last-child [data-node=om2] .apart", "waits")

@@ -13,7 +13,7 @@ import (
 func TestPreview(t *testing.T) {
 	public := serve(t, "https://viz.example.org/class/")
 	for _, c := range []struct{ target, title, says, picture string }{
-		{"/class/s/hdds-17458?k=15&p=report", "HDDS-17458: A deleted bucket comes back", "The replicas have diverged: om1 deleted the bucket, om2 refused.", "/s/hdds-17458/picture.png?k=15&p=report"},
+		{"/class/s/hdds-17458?k=15&p=report", "HDDS-17458: A deleted bucket comes back", "✕ The replicas have diverged: om1 deleted the bucket, om2 refused.", "/s/hdds-17458/picture.png?k=15&p=report"},
 		{"/class/s/hdds-17458/walk/is-back", "HDDS-17458: A deleted bucket comes back", "Apache Ozone is a storage system", "/s/hdds-17458/picture.png"},
 	} {
 		page := body(t, get(public, c.target))

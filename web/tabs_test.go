@@ -88,7 +88,7 @@ func TestPairHeadline(t *testing.T) {
 		{"16810?a=4&w=patched&p=report", "✕ ✓", "first differ at step"},
 		{"17458?a=5&w=patched&p=report", "✕ ✓", "first differ at step 15"},
 		{"17458?k=0&w=patched&p=report", "✕ ✓", "first differ at step 15"},
-		{"17458?k=15&w=patched&p=report", "✕ ✓", "CONTAINS_SNAPSHOT → waiting"},
+		{"17458?k=15&w=patched&p=report", "✕ ✓", "DeleteBucket waits for a flush"},
 		{"17458?k=20&w=patched&p=report", "✕ ✓", "first differ at step 15"},
 		{"17458?w=patched-om1&p=report", "✕ ✕", ""},
 	} {

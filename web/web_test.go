@@ -120,7 +120,7 @@ func TestAnswers(t *testing.T) {
 		{"/s/hdds-17458?v=%ff%fe.x", 400, "not valid UTF-8"},
 		{"/s/hdds-17458?z=patched", 200, `because this version does not know it: "z".`},
 		{"/s/hdds-17458?p=report&w=patched&k=15", 302, "/s/hdds-17458?k=15&w=patched&p=report"},
-		{"/s/hdds-17458?k=15&w=patched&p=report", 200, "Patched, om2 · response to DeleteBucket b: CONTAINS_SNAPSHOT → waiting."},
+		{"/s/hdds-17458?k=15&w=patched&p=report", 200, "Patched: om2 sees a delete marker, so DeleteBucket waits for a flush."},
 		{"/s/hdds-17458?w=patched&p=report", 200, "Patched, 2 steps cannot happen: 23, 27."},
 		{"/s/hdds-17458?w=shipped&p=report", 200, "Both runs have the same version."},
 		{"/s/hdds-17458?w=patched", 200, "Choose what happens next."},

@@ -1,7 +1,6 @@
 package export
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -9,7 +8,8 @@ import (
 
 	"github.com/a-h/templ"
 
-	"interleave/engine/analysis"
+	"interleave/engine"
+	"interleave/engine/internal/narrative"
 	"interleave/engine/notes"
 	"interleave/engine/sentences"
 	"interleave/engine/stage"
@@ -23,67 +23,54 @@ var pieceStarts = []string{
 	`<span class="sr`, `<span class="index`, `<svg class="wires`, `<svg class="pin`,
 }
 
-// frame is one step of a run without a story: under a note, or of an opened file.
+// frame is the diagram and the headline of one step.
 type frame struct {
-	Stage   templ.Component
-	Tone    string // "ok", "warn", "bad" or ""
-	Verdict string
-	signs   stage.Signs
+	Stage  templ.Component
+	banner narrative.Banner
+	signs  stage.Signs
 }
 
 // frameDrawer draws the steps of one run.
 type frameDrawer struct {
-	run       *analysis.Run
-	forecast  *analysis.Forecast // nil for an opened file
-	band      *stage.Band
+	told      narrative.Narrative
+	trace     engine.Trace
 	annotator *stage.Annotator
 }
 
-func newFrameDrawer(account *analysis.Account, band *stage.Band) frameDrawer {
-	return frameDrawer{account.Run(), account.Forecast.ForPages(), band, stage.NewAnnotator(account)}
+// narrativeAt returns the run's narrative at a step.
+func (fr frameDrawer) narrativeAt(step int) narrative.Narrative {
+	fr.told.Step = step
+	return fr.told
 }
 
-// drawFrame returns the stage and the verdict of a step. It outlines the places that a note points at.
+// drawFrame returns the frame of a step. It outlines the places that a note points at.
 func (fr frameDrawer) drawFrame(id string, step int, pointedAt ...notes.Place) frame {
-	r, forecast, band := fr.run, fr.forecast, fr.band
-	drawn := stage.New(r.Setup.Scenario(), r.Trace, step, max(0, step-1))
+	at := fr.told.Account.At
+	drawn := stage.New(at.Scenario, fr.trace, step, max(0, step-1))
 	fr.annotator.Annotate(drawn, step)
-	o := stage.Options{ID: id, Label: "the system: " + r.Setup.Words()}
+	o := stage.Options{ID: id, Label: "the system: " + at.Setup.Words()}
 	if len(pointedAt) > 0 {
 		cells := notes.Note{Places: pointedAt}.Cells(drawn.Scene)
 		o.Focus = func(key string) bool { return slices.Contains(cells, key) }
 	}
-	f := frame{Stage: drawn.Render(o), signs: drawn.UsedSigns(o)}
-	v, isBroken := r.ViolationAt(step)
-	switch {
-	case forecast != nil && r.Status() != analysis.Unchecked:
-		agreement, differ := band.Agreement(step, drawn.Scene.Outlook)
-		agreement = strings.TrimSpace(band.DifferenceMark(step) + " " + agreement)
-		f.Tone, f.Verdict = toneAndVerdictOfStep(forecast, step, agreement, differ)
-	case isBroken:
-		f.Tone, f.Verdict = "bad", "✕ "+sentences.Headline(v.Reason, v.Title)
-	case r.Setup.Scenario().Origin.HasRules() && r.Status() != analysis.Unchecked:
-		verdict, differ := band.Agreement(step, drawn.Scene.Outlook)
-		f.Tone, f.Verdict = "ok", "✓ "+verdict
-		if differ {
-			f.Tone, f.Verdict = "warn", "≠ "+verdict
-		}
-	}
-	return f
+	b := fr.narrativeAt(step).Banner(drawn)
+	b.Text, b.Line = sentences.Escape(b.Text), sentences.Escape(b.Line)
+	return frame{Stage: drawn.Render(o), banner: b, signs: drawn.UsedSigns(o)}
 }
 
-// toneAndVerdictOfStep returns the tone and the sentence for a step of a model. It uses agreement
-// if the forecast has nothing to say of the step.
-func toneAndVerdictOfStep(f *analysis.Forecast, step int, agreement string, differ bool) (tone, verdict string) {
-	sign, line := f.Sign(step), f.Now(step)
-	if line == "" && (differ || f.At(step) == analysis.Decided) {
-		return "", agreement
+// verdict returns the frame's headline without its event, which a note has in a line of its own.
+func (f frame) verdict() string {
+	b := f.banner
+	if b.Skipped = ""; !b.IsOutcome {
+		b.Text = ""
 	}
-	tone = map[analysis.Sign]string{analysis.Good: "ok", analysis.Warning: "warn", analysis.Bad: "bad"}[sign]
-	if sign == analysis.Bad && f.At(step) != analysis.Harm {
-		tone = "warn" // the harm is ahead, or the data is right again
-	}
-	return tone, strings.TrimSpace(string(sign) + " " + cmp.Or(line, agreement))
+	return b.String()
+}
+
+// renderBanner returns the frame's headline as HTML.
+func (f frame) renderBanner(name string) string {
+	f.banner.Name = name
+	return renderString(f.banner.Render())
 }
 
 // markupPieces cuts markup so that the parts can be shared.

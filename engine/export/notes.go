@@ -8,6 +8,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/internal/narrative"
 	"interleave/engine/notes"
 	"interleave/engine/sentences"
 	"interleave/engine/stage"
@@ -68,18 +69,23 @@ type walkthrough struct {
 // judgedNote is a note with what the model says of its step.
 type judgedNote struct {
 	notes.Stop
-	Where string // "Step 14, patched"
-	Jump  string // how its run leaves that of the note before
-	Frame frame
+	Where   string // "Step 14, patched"
+	Jump    string // how its run leaves that of the note before
+	Frame   frame
+	Verdict string
 
-	trace    engine.Trace
-	forecast *analysis.Forecast   // nil for an opened file
-	from     int                  // the last step that its run shares with the note before
-	draw     func(step int) frame // is valid until the next note is yielded
+	frameDrawer
+	id   string // of its stage
+	from int    // the last step that its run shares with the note before
 }
 
-// headline returns the headline of the step page for a step of the note's run.
-func (n judgedNote) headline(step int) string { return stepHeadline(n.trace, n.forecast, step) }
+// headline returns the event of a step of the note's run: for a model, in the words of the story.
+func (n judgedNote) headline(step int) string {
+	if n.told.Account.Forecast == nil {
+		return stepSentence(n.trace, step)
+	}
+	return sentences.Escape(n.narrativeAt(step).Caption())
+}
 
 // countCommonSteps returns the number of steps that have the same event and headline in the run of another note.
 func (n judgedNote) countCommonSteps(other judgedNote) int {
@@ -101,31 +107,30 @@ const maxSearchedRuns = 8
 // judgedNotes yields each note with the model's verdict. Notes that follow each other on a run
 // share its replay.
 func (w walkthrough) judgedNotes(yield func(int, judgedNote) bool) {
-	var r *analysis.Run
 	var frames frameDrawer
 	var before judgedNote
 	runs := 0
 	for i, stop := range w.stops {
 		at := stop.State
-		if i == 0 || at.Setup != r.Setup || !slices.Equal(at.Schedule, w.stops[i-1].State.Schedule) {
+		if i == 0 || at.Setup != before.State.Setup || !slices.Equal(at.Schedule, before.State.Schedule) {
 			source := w.source.Searches
 			if runs++; runs > maxSearchedRuns {
 				source = analysis.Replaying()
 			}
-			account := analysis.NewAccount(source, at)
-			r = account.Run()
-			frames = newFrameDrawer(account, bandOf(account))
+			account, tell := analysis.NewPageAccount(source, at), narrative.NewSaved
+			if account.Forecast == nil {
+				tell = narrative.NewPlain
+			}
+			frames = frameDrawer{tell(account), account.Run().Trace, stage.NewAnnotator(account)}
 		}
 		where := strings.TrimSuffix(fmt.Sprintf("Step %d, %s", at.Step, describeVersion(stop)), ", ")
-		if revision, state := at.Stale(r.Trace.View(at.Step)); revision || state || stop.Problem != "" || at.Unknown != nil {
+		if revision, state := at.Stale(frames.trace.View(at.Step)); revision || state || stop.Problem != "" || at.Unknown != nil {
 			where += " (the model has changed since this note was written)"
 		}
-		n := judgedNote{Stop: stop, Where: where, trace: r.Trace, forecast: frames.forecast}
-		own, id := frames, fmt.Sprintf("note%d-", i)
-		n.draw = func(step int) frame { return own.drawFrame(id, step) }
-		n.Frame = own.drawFrame(id, at.Step, stop.Places...)
-		if f := n.forecast; i == len(w.stops)-1 && f != nil && at.Step < f.Marks.Harm && f.Marks.Harm <= r.Trace.Len() {
-			n.Frame.Verdict += fmt.Sprintf(" This run fails later, at step %d.", f.Marks.Harm)
+		n := judgedNote{Stop: stop, Where: where, frameDrawer: frames, id: fmt.Sprintf("note%d-", i)}
+		n.Frame = n.drawFrame(n.id, at.Step, stop.Places...)
+		if n.Verdict = n.Frame.verdict(); i == len(w.stops)-1 {
+			n.Verdict = strings.TrimSpace(n.Verdict + " " + n.narrativeAt(at.Step).DescribeLaterFailure())
 		}
 		if i > 0 {
 			n.Jump, n.from = stop.Jump(w.stops[i-1], setupPhrase), n.countCommonSteps(before)
@@ -152,11 +157,3 @@ func describeVersion(stop notes.Stop) string {
 }
 
 func setupPhrase(setup engine.Setup) string { return "with the setup " + setup.Words() }
-
-// bandOf returns the band of a run's own steps. That of a model knows whether the run converges.
-func bandOf(account *analysis.Account) *stage.Band {
-	if f := account.Forecast; f != nil {
-		return stage.NewOutcomeBand(f, f.Own)
-	}
-	return stage.NewBand(account.At.Scenario, account.Run().Trace)
-}

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/a-h/templ"
 	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/extension"
 	"github.com/yuin/goldmark/renderer/html"
@@ -16,8 +17,11 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/export"
+	"interleave/engine/internal/narrative"
 	"interleave/engine/internal/notestest"
 	"interleave/engine/notes"
+	"interleave/engine/stage"
+	"interleave/engine/wiki"
 	"interleave/scenarios/hdds17458"
 )
 
@@ -121,19 +125,6 @@ func TestNotesKeepTheirCode(t *testing.T) {
 	}
 }
 
-// TestNoteHasTheHeadlineOfItsStep writes a note on a step whose event the patch prevents.
-func TestNoteHasTheHeadlineOfItsStep(t *testing.T) {
-	s := notedReport()
-	d := notes.Draft{Notes: []notes.Note{{Title: "Waits", At: noteSteps[2]}}}
-	at := d.Stops(s)[0].State
-	want := analysis.NewAccount(analysis.Replaying(), at).Forecast.Headline(at.Step)
-	for _, format := range []string{"html", "markdown", "jira"} {
-		if file := writeNotes(t, format, d); !strings.Contains(file, want) || strings.Contains(file, "did not happen") {
-			t.Errorf("%s lacks %q, or says that the event did not happen", format, want)
-		}
-	}
-}
-
 func TestLegendOfNotesHasOnlyWhatTheyUse(t *testing.T) {
 	legendAt := func(step string) string {
 		_, legend, _ := strings.Cut(writeNotes(t, "html", notes.Draft{Notes: []notes.Note{{Title: "Here", At: step}}}), `<ul class="legend"`)
@@ -161,5 +152,29 @@ func TestSavedNoteOutlinesItsPlace(t *testing.T) {
 	page := writeNotes(t, "html", notes.Draft{Notes: []notes.Note{note}})
 	if got := regexp.MustCompile(` front"[^>]*`).FindAllString(page, -1); len(got) != 1 || !strings.Contains(got[0], "cache") {
 		t.Errorf("the outlined places are %q", got)
+	}
+}
+
+// TestNotesHaveTheWordsOfTheStory includes a step whose event the patch prevents.
+func TestNotesHaveTheWordsOfTheStory(t *testing.T) {
+	s := notedReport()
+	for _, step := range []string{"k=14&p=report", "k=15&p=report", noteSteps[2], "v=crash.on&e=cx2"} {
+		d := notes.Draft{Notes: []notes.Note{{Title: "Here", At: step}}}
+		at := d.Stops(s)[0].State
+		told := narrative.NewSaved(analysis.NewPageAccount(nil, at))
+		told.Step = at.Step
+		trace := told.Account.Forecast.Trace
+		h := told.Headline(stage.New(s, trace, at.Step, at.Step-1).Scene)
+		for format, escape := range map[string]func(string) string{"html": templ.EscapeString[string], "markdown": wiki.EscapeMarkdown, "jira": wiki.EscapeJira} {
+			file := writeNotes(t, format, d)
+			if strings.Contains(file, "did not happen") {
+				t.Errorf("the note on %s says in %s that its event did not happen", step, format)
+			}
+			for _, want := range []string{trace.KeyEvent(at.Step).Caption, h.Text, h.Line} {
+				if !strings.Contains(file, escape(want)) {
+					t.Errorf("the note on %s lacks %q in %s", step, want, format)
+				}
+			}
+		}
 	}
 }

@@ -98,7 +98,7 @@ func (w walkthrough) formatWiki(m markup, words noteMarkup) string {
 			}
 			b.WriteString("\n")
 		}
-		b.WriteString(m.strong(m.escape(sentences.Escape(n.Where+"."))) + " " + m.escape(sentences.Escape(n.Frame.Verdict)) + "\n")
+		b.WriteString(m.strong(m.escape(sentences.Escape(n.Where+"."))) + " " + m.escape(sentences.Escape(n.Verdict)) + "\n")
 		if blocks := notes.Blocks(stop.Text); len(blocks) > 0 {
 			b.WriteString("\n" + words.quote(blocks) + "\n")
 		}

@@ -67,10 +67,10 @@ func drawStepsBeforeNote(t textTable, n judgedNote, from int) (way encodedRun, s
 	way = encodedRun{Steps: []encodedStep{}}
 	var pieces []int
 	for step := from; step < n.State.Step; step++ {
-		f := n.draw(step)
+		f := n.drawFrame(n.id, step)
 		next := t.internAll(markupPieces(renderString(f.Stage)))
 		says := fmt.Sprintf("Step %d: %s", step, n.headline(step))
-		way.Steps = append(way.Steps, encodedStep{Says: t.intern(shownText{Text: says}), Stage: computeSplices(pieces, next), Verdict: t.intern(shownText{Text: f.Verdict}), Tone: f.Tone})
+		way.Steps = append(way.Steps, encodedStep{Says: t.intern(shownText{Text: says}), Stage: computeSplices(pieces, next), Verdict: t.intern(shownText{Text: f.verdict()}), Tone: string(f.banner.Tone)})
 		pieces, signs = next, signs|f.signs
 	}
 	return way, signs

@@ -8,7 +8,6 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
-	"interleave/engine/fix"
 	"interleave/engine/internal/narrative"
 	"interleave/engine/sentences"
 	"interleave/engine/stage"
@@ -49,49 +48,41 @@ func (o laneOptions) bannerName() string { return []string{"verdict", "second-ve
 
 // newStoryLane returns the run of a model with its tail.
 func newStoryLane(t textTable, account *analysis.Account, o laneOptions) lane {
-	told, story := narrative.NewSaved(account), ""
-	f, s, annotator := account.Forecast, account.At.Scenario, stage.NewAnnotator(account)
+	told, story, f := narrative.NewSaved(account), "", account.Forecast
 	l := lane{Setup: f.Setup.Words(), Last: max(f.Own, min(f.Trace.Len(), address.MaxEvents)), Outcome: told.Outcome(), Timeline: told.Timeline}
-	options, isUnchecked := stage.Options{ID: o.stageID(), Label: "the system: " + l.Setup}, account.Run().Status() == analysis.Unchecked
-	l.encodeSteps(t, s, f.Trace, o.shown, func(n int) laneStep {
+	frames := frameDrawer{told, f.Trace, stage.NewAnnotator(account)}
+	l.encodeSteps(t, account.At.Scenario, f.Trace, o.shown, func(n int) laneStep {
 		told.Step = n
-		drawn := stage.New(s, f.Trace, n, max(0, n-1))
-		annotator.Annotate(drawn, n)
-		b := narrative.Banner{Headline: told.Headline(drawn.Scene), Name: o.bannerName(), Stage: drawn}
-		b.Text, b.Line = sentences.Spell(s, b.Text), sentences.Spell(s, b.Line)
-		if isUnchecked {
-			b.Headline = narrative.Headline{Text: b.Text}
-		}
-		if n == 0 {
-			b.Premise = s.Premise
-		}
+		drawn := frames.drawFrame(o.stageID(), n)
 		if 0 <= f.Marks.Harm && f.Marks.Harm <= n && !o.isCompared {
-			b.Links = whyLink()
+			drawn.banner.Links = whyLink()
 		}
 		if first, last, ok := told.PatchedSteps(); ok && o.offersPatch {
-			b.Sequel = withPatchButton(first, last)
+			drawn.banner.Sequel = withPatchButton(first, last)
 		}
 		if !told.KeepsStory() {
 			story = renderString(told.Render(NarrativeControls{Step: stepAnchor}))
 		}
-		return laneStep{Headline: renderString(b.Render()), Stage: renderString(drawn.Render(options)), Story: story, signs: drawn.UsedSigns(options)}
+		return laneStep{Headline: drawn.renderBanner(o.bannerName()), Stage: renderString(drawn.Stage), Story: story, signs: drawn.signs}
 	})
 	for n := 1; n <= l.Last; n++ {
-		l.Steps = append(l.Steps, sheetStep{n: n, says: stepHeadline(f.Trace, f, n)})
+		says := stepSentence(f.Trace, n)
+		if !f.Trace.Steps[n].Happened() { // the model may do something else instead
+			says = sentences.Escape(f.Headline(n))
+		}
+		l.Steps = append(l.Steps, sheetStep{n: n, says: says})
 	}
 	return l
 }
 
 // newPlainLane returns a run without a story or a tail, such as that of an opened file.
 func newPlainLane(t textTable, account *analysis.Account, o laneOptions) lane {
-	r, s := account.Run(), account.At.Scenario
-	l := lane{Setup: r.Setup.Words(), Last: r.Trace.Len(), Timeline: timeline.OfTrace(s, r.Trace)}
-	frames := newFrameDrawer(account, l.Timeline.Band(l.Last))
+	r, s, told := account.Run(), account.At.Scenario, narrative.NewPlain(account)
+	l := lane{Setup: r.Setup.Words(), Last: r.Trace.Len(), Timeline: told.Timeline}
+	frames := frameDrawer{told, r.Trace, stage.NewAnnotator(account)}
 	l.encodeSteps(t, s, r.Trace, o.shown, func(n int) laneStep {
-		f := frames.drawFrame(o.stageID(), n)
-		h := narrative.Headline{Text: fmt.Sprintf("Step %d: %s", n, stepSentence(r.Trace, n)), Line: f.Verdict, Tone: fix.Tone(f.Tone)}
-		return laneStep{Headline: renderString(narrative.Banner{Headline: h, Name: o.bannerName()}.Render()),
-			Stage: renderString(f.Stage), Wrong: violationLines(r, n), signs: f.signs}
+		drawn := frames.drawFrame(o.stageID(), n)
+		return laneStep{Headline: drawn.renderBanner(o.bannerName()), Stage: renderString(drawn.Stage), Wrong: violationLines(r, n), signs: drawn.signs}
 	})
 	if s.FromFile() {
 		l.Legend = stage.TreeLegend(false)
@@ -125,15 +116,6 @@ func (l *lane) encodeSteps(t textTable, s *engine.Scenario, trace engine.Trace, 
 	}
 	l.Number, l.Legend, l.Values = len(t.data.Runs), signs.Legend(), valueTables(trace.View(max(0, shown)))
 	t.data.Runs = append(t.data.Runs, run)
-}
-
-// stepHeadline is like stepSentence, but says what a model does instead of an event that cannot
-// happen.
-func stepHeadline(t engine.Trace, forecast *analysis.Forecast, n int) string {
-	if forecast == nil || t.Steps[n].Happened() {
-		return stepSentence(t, n)
-	}
-	return sentences.Escape(forecast.Headline(n))
 }
 
 // stepSentence returns step n as a sentence, with the reason if its event did not happen.

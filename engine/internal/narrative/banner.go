@@ -1,8 +1,14 @@
 package narrative
 
 import (
+	"fmt"
+	"slices"
+	"strings"
+
 	"github.com/a-h/templ"
 
+	"interleave/engine/analysis"
+	"interleave/engine/sentences"
 	"interleave/engine/stage"
 )
 
@@ -14,10 +20,75 @@ type Banner struct {
 	Premise string       // Play begins with it where the story is out of sight
 	Skipped string       // why the event did not happen
 
+	Remark     string // on the rest of the run; Links, if set, must include it
+	RemarkStep int    // the step that Remark is about, or -1
+
 	Links       templ.Component // follow the line
-	LinksLength int             // in characters
+	LinksLength int             // in characters, without Remark
 	Sequel      templ.Component // the button that goes on with the story
 	Buttons     templ.Component
+}
+
+// Banner returns all words above the diagram of the step. Without a guide, as for an opened file, the run is
+// judged by its violations alone.
+func (n Narrative) Banner(drawn *stage.Stage) Banner {
+	b, s := Banner{RemarkStep: -1}, n.scenario()
+	switch {
+	case n.Guide == nil:
+		b = n.plainBanner(drawn.Scene.Outlook)
+	case n.Account.Run().Status() == analysis.Unchecked:
+		b = n.describeUnchecked()
+		b.Text = n.Headline(drawn.Scene).Text
+	default:
+		b.Headline = n.Headline(drawn.Scene)
+	}
+	b.Text, b.Line, b.Stage = sentences.Spell(s, b.Text), sentences.Spell(s, b.Line), drawn
+	if n.Step == 0 {
+		b.Premise = s.Premise
+	}
+	return b
+}
+
+// String returns the banner's words as one paragraph, for a link preview or a note.
+func (b Banner) String() string {
+	if b.Text != "" {
+		b.Text += "."
+	}
+	parts := []string{b.Text, b.Skipped, b.Mark, b.Line, b.Remark}
+	if b.IsOutcome {
+		parts = []string{b.Mark, b.Text, b.Line, b.Remark}
+	}
+	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), " ")
+}
+
+// Caption returns the event of a model's step in the words of the story.
+func (n Narrative) Caption() string { return n.caption(n.Step) }
+
+// Event is like [Narrative.Caption], but does not tell what the event leads to. It needs only the account.
+func (n Narrative) Event() string {
+	if n.Step == 0 {
+		return n.caption(0)
+	}
+	return n.capitalize(n.forecast().Headline(n.Step))
+}
+
+// Capitalize spells a clause for a page, and begins it with a capital unless it begins with a component.
+func (n Narrative) Capitalize(clause string) string { return n.capitalize(clause) }
+
+// DescribeLaterFailure says so if a model's run fails after the step and before its tail. Otherwise it returns "".
+func (n Narrative) DescribeLaterFailure() string {
+	if f := n.forecast(); f != nil && n.Step < f.Marks.Harm && f.Marks.Harm <= f.Own {
+		return fmt.Sprintf("This run fails later, at step %d.", f.Marks.Harm)
+	}
+	return ""
+}
+
+// describeStart returns the headline of step 0 in a run of the given length.
+func (n Narrative) describeStart(length int) string {
+	if length == 0 && n.saved == nil && n.scenario().Origin.CanBranch() {
+		return "Choose what happens first"
+	}
+	return "The start: nothing has happened yet"
 }
 
 // LengthClass returns the CSS class that fits the text into a box of fixed height.
@@ -43,5 +114,5 @@ func (b Banner) textAttributes() templ.Attributes {
 }
 
 func (b Banner) lineClass() string {
-	return lengthClass((len(b.Skipped) + len(b.Line) + b.LinksLength) / 2)
+	return lengthClass((len(b.Skipped) + len(b.Line) + len(b.Remark) + b.LinksLength) / 2)
 }

@@ -98,10 +98,8 @@ func (n Narrative) presetEnd() int {
 func (n Narrative) caption(step int) string {
 	f := n.forecast()
 	switch {
-	case step == 0 && f.Own == 0 && n.saved == nil:
-		return "Choose what happens first"
 	case step == 0:
-		return "The start: nothing has happened yet"
+		return n.describeStart(f.Own)
 	case n.isUncaptionedEffect(step):
 		return n.capitalize(f.ActsLine())
 	}

@@ -57,7 +57,7 @@ func Draw(s *stepview.Page) ([]byte, error) {
 	if s.Heading != s.Run.Setup().Scenario().Issue {
 		p.drawText(x, 50, Width-margin-x, regular, 28, dim, s.Heading)
 	}
-	y := p.drawVerdict(76, s.Headline.State())
+	y := p.drawHeadline(76, s.Headline)
 	if replicas, columns := s.Run.Stage().Table(); len(columns) > 0 {
 		p.drawTable(y+16, s.Run.Setup().Scenario(), replicas, columns)
 	} else {
@@ -68,11 +68,11 @@ func Draw(s *stepview.Page) ([]byte, error) {
 	return b.Bytes(), err
 }
 
-// drawVerdict draws the headline in at most three lines, and returns the y below it.
-func (p *pen) drawVerdict(y int, v stepview.Verdict) int {
+// drawHeadline draws the headline in at most three lines, and returns the y below it.
+func (p *pen) drawHeadline(y int, h stepview.Headline) int {
 	const most, high, size = 3, 36, 28
-	c := verdictColours[v.Tone]
-	lines := p.wrapText(v.Mark+" "+v.Key+" "+v.More, Width-2*margin, bold, size)
+	c := verdictColours[h.Verdict.Tone]
+	lines := p.wrapText(h.String(), Width-2*margin, bold, size)
 	if len(lines) > most {
 		lines = append(lines[:most-1], strings.Join(lines[most-1:], " "))
 	}

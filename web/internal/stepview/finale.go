@@ -29,7 +29,7 @@ func (p *Page) setModelHeadline() {
 	sequel, sideStep := sequelButton(r), button{}
 	switch preset, _ := matchingPreset(r); {
 	case r.analysis.Status() == analysis.Unchecked:
-		v = recordedRunVerdict(r)
+		v = bannerVerdict(r.narrative().Banner(r.Stage()))
 	case told.IsFinale && !sequel.link.IsSet():
 		sequel, v.Next = tryItButton(r), nextBugButton(r)
 	case told.IsFinale || preset.IsReport() && endsPatchedRun(r):

@@ -104,7 +104,7 @@ func (h *Handler) pageWithLink(r *http.Request, run *Run, shared address.Address
 	p.Query.fillAnswer(run, h.queryStatusFunc(a))
 	p.Here, p.Share.Alone = httpx.PrintableLink(link), h.ShareCommand(r)
 	if run.offers(withNotes) {
-		p.Preview = h.LinkPreview(a.Scenario.Issue+": "+p.Heading, p.Headline.State().Key+" "+p.Headline.State().More, h.Href(a))
+		p.Preview = h.LinkPreview(a.Scenario.Issue+": "+p.Heading, p.Headline.String(), h.Href(a))
 	}
 	return p
 }

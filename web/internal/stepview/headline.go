@@ -2,16 +2,17 @@ package stepview
 
 import (
 	"fmt"
-	"slices"
-	"strings"
 
 	"github.com/a-h/templ"
 
-	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
 	"interleave/engine/export"
+	"interleave/engine/fix"
 	"interleave/engine/sentences"
 	"interleave/engine/stage"
 	"interleave/web/internal/page"
+	"interleave/web/internal/places"
 )
 
 // Headline holds the sentence about what has just happened, and the verdict under it.
@@ -31,16 +32,40 @@ type Headline struct {
 	walkthrough string       // the URL of the chapter from which the reader came, or ""
 }
 
-func newHeadline(r *Run, at position, text string, v Verdict) Headline {
+// setHeadline sets the page's headline to text, with v under it. It also sets the page's tone to
+// that of v, and the text that a screen reader announces.
+func (p *Page) setHeadline(text string, v Verdict) {
+	r := p.Run
 	v.Key = sentences.Spell(r.addr.Scenario, v.Key)
 	h := Headline{Text: sentences.Spell(r.addr.Scenario, text), Verdict: v, stage: r.Stage()}
 	if v.Step >= 0 {
-		h.jump = at.link(v.Step)
+		h.jump = p.position.link(v.Step)
 	}
 	if r.addr.Left.Name != "" && r.places.HasWalk(r.addr.Scenario) {
 		h.walkthrough = walkthroughURL(r)
 	}
-	return h
+	p.Headline, p.Tone, p.Announcement = h, v.Tone, h.announcement(r, p.position)
+}
+
+// Verdict is the line under the headline.
+type Verdict struct {
+	Tone     fix.Tone
+	Mark     string // a symbol, such as ✓, that repeats the tone
+	Key      string // the verdict itself
+	More     string // what the rest of the run does
+	Step     int    // the step that More is about, or -1
+	Shortcut string // the keyboard shortcut that leads to Step, or ""
+	HasWhy   bool   // the story explains it
+	Next     button // where a reader may want to go
+}
+
+func newVerdict(tone fix.Tone, key string) Verdict {
+	return Verdict{Tone: tone, Mark: tone.Mark(), Key: key, Step: -1}
+}
+
+// bannerVerdict returns the line of a banner.
+func bannerVerdict(b export.NarrativeBanner) Verdict {
+	return Verdict{Tone: b.Tone, Mark: b.Mark, Key: b.Line, More: b.Remark, Step: b.RemarkStep}
 }
 
 // State returns what is true at the step, whichever of the two lines says it.
@@ -52,12 +77,20 @@ func (h Headline) State() Verdict {
 	return v
 }
 
+func (h Headline) banner() export.NarrativeBanner {
+	v := h.Verdict
+	b := export.NarrativeBanner{Name: "verdict", Stage: h.stage, Premise: h.premise, Skipped: h.SkipReason, Remark: v.More, RemarkStep: v.Step}
+	b.Text, b.Line, b.IsOutcome, b.Tone, b.Mark = h.Text, v.Key, h.isOutcome, v.Tone, v.Mark
+	return b
+}
+
+// String returns both lines as plain text.
+func (h Headline) String() string { return h.banner().String() }
+
 // headline says what has just happened, and under it what is true now.
 func headline(h Headline) templ.Component {
-	v := h.Verdict
-	b := export.NarrativeBanner{Name: "verdict", Stage: h.stage, Premise: h.premise, Skipped: h.SkipReason,
-		Links: headlineLinks(h), LinksLength: len(v.More) + len(v.Next.label), Buttons: headlineButtons(h.Buttons)}
-	b.Text, b.Line, b.IsOutcome, b.Tone, b.Mark = h.Text, v.Key, h.isOutcome, v.Tone, v.Mark
+	b := h.banner()
+	b.Links, b.LinksLength, b.Buttons = headlineLinks(h), len(h.Verdict.Next.label), headlineButtons(h.Buttons)
 	if h.sequel.link.IsSet() {
 		b.Sequel = h.sequel.render("btn primary sequel")
 	}
@@ -90,34 +123,16 @@ func (h Headline) announcement(r *Run, at position) string {
 	return page.Announcement(step+" "+h.Text+". "+v.Key, v.More, changes)
 }
 
-// eventHeadline returns the event of the step shown as a headline. At step 0 it returns a fixed
-// text, such as "The start: nothing has happened yet".
-func eventHeadline(r *Run) string {
-	switch n := r.addr.Step; {
-	case r.trace.Len() == 0 && r.addr.Scenario.Origin.CanBranch():
-		return "Choose what happens first"
-	case n == 0:
-		return "The start: nothing has happened yet"
+// bareNarrative returns the narrative of r without a guide, so that it starts no search. An opened file has no other.
+func (r *Run) bareNarrative() export.Narrative {
+	account := r.account
+	if account == nil {
+		account = analysis.NewPageAccount(r.source, r.addr.Alone(r.isSecond))
 	}
-	return r.capitalize(r.Sentence())
+	return export.Narrative{Account: account, Timeline: r.timeline(), Step: r.addr.Step}
 }
 
-// capitalize begins a sentence with a capital, unless it begins with the name of a component.
-func (r *Run) capitalize(sentence string) string {
-	s := r.addr.Scenario
-	if slices.ContainsFunc(s.Components, func(c engine.Component) bool { return strings.HasPrefix(sentence, s.TitleOf(c.Key)) }) {
-		return sentence
-	}
-	return sentences.Capitalize(sentence)
-}
-
-// skipReason returns why the event of the step shown did not happen, or "".
-func skipReason(r *Run) string {
-	if step := r.trace.Steps[r.addr.Step]; !step.Happened() {
-		return "It cannot happen here: " + step.Reason + "."
-	}
-	return ""
-}
+func (r *Run) capitalize(clause string) string { return r.bareNarrative().Capitalize(clause) }
 
 // walkthroughURL returns the URL of the walkthrough chapter from which the reader came, or else of
 // the first chapter.
@@ -126,4 +141,18 @@ func walkthroughURL(r *Run) string {
 		return r.places.Path(r.addr.Left.String())
 	}
 	return r.places.Tour(r.addr.Scenario, false)
+}
+
+// hasWatchedMainRun reports whether the step shown is at or after the failure or the end of the report's own run, or of
+// the shorter one that the start page plays.
+func hasWatchedMainRun(r *Run) bool {
+	s := r.addr.Scenario
+	report, _ := r.places.ReportRun(s)
+	short, _ := places.PictureRun(r.places, s)
+	for _, run := range []address.Address{report, short} {
+		if r.addr.Preset != "" && r.addr.Preset == run.Preset && r.setup == run.Setup && (hasFailed(r) || r.addr.Step >= len(run.Schedule)) {
+			return true
+		}
+	}
+	return false
 }

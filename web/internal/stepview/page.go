@@ -92,13 +92,6 @@ func (r *Run) Page(link string, short page.ShortForm) *Page {
 	return p
 }
 
-// setHeadline sets the page's headline to text, with v under it. It also sets the page's tone to
-// that of v, and the text that a screen reader announces.
-func (p *Page) setHeadline(text string, v Verdict) {
-	p.Headline = newHeadline(p.Run, p.position, text, v)
-	p.Tone, p.Announcement = v.Tone, p.Headline.announcement(p.Run, p.position)
-}
-
 // needsMetaRefresh reports whether a browser without JavaScript should reload the page to get the
 // results of pending searches. It should not in a long run, or if a reload would lose a notice or
 // the details of a violation.

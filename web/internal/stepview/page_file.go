@@ -2,12 +2,10 @@ package stepview
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/a-h/templ"
 
 	"interleave/engine"
-	"interleave/engine/fix"
 	"interleave/engine/sentences"
 	"interleave/engine/stage"
 	"interleave/engine/whatif"
@@ -24,6 +22,10 @@ func (p *Page) buildFile() {
 	p.linkEventsToVotes()
 	p.Tabs.add(tab{"listed", "Steps", func() templ.Component { return stepListView(newStepList(r)) }})
 
+	told := r.bareNarrative().Banner(r.Stage())
+	p.setHeadline(told.Text, bannerVerdict(told))
+	p.Headline.SkipReason = told.Skipped
+
 	drawn, o := stageCopyAndOptions(r)
 	o.OmitsEdits, o.Since = true, func(n int) templ.Component { return lastChangeLink(r.addr.Step, n) }
 	if s.Origin == engine.OriginGraph {
@@ -34,33 +36,11 @@ func (p *Page) buildFile() {
 	}
 	o.Tools = filterVariables(r, &drawn)
 	p.Stage, p.File = singleStage(drawn.Render(o), stage.TreeLegend(true)), newFile(r)
-	p.Headline.SkipReason = skipReason(r)
-	if name := undefinedProperty(r); name != "" && p.Headline.Verdict.More == "" {
-		p.Headline.Verdict.More = "No opened module defines " + name + "."
-	}
 }
 
-// undefinedProperty returns the name of the property that the step shown violates, if the opened
-// files lack its definition. Otherwise it returns "".
-func undefinedProperty(r *Run) string {
-	s := r.addr.Scenario
-	v, isViolated := r.analysis.ViolationAt(r.addr.Step)
-	if !isViolated || s.Definition != nil {
-		return ""
-	}
-	if s.Finding != nil {
-		v.Title = s.Finding.Rule
-	}
-	if strings.Contains(v.Title, " ") { // a description, since the file names no property
-		return ""
-	}
-	return v.Title
-}
-
-// buildRecording adds the headline and the tabs of a trace or a log, which has only one run.
+// buildRecording adds the main button and the tabs of a trace or a log, which has only one run.
 func (p *Page) buildRecording() {
 	r := p.Run
-	p.setHeadline(fileHeadline(r), recordedRunVerdict(r))
 	p.Tabs.add(p.valuesTab())
 	if r.addr.Scenario.Origin.HasRules() {
 		p.Tabs.add(p.rulesTab())
@@ -74,7 +54,7 @@ func (p *Page) buildRecording() {
 	p.Tabs.add(p.stepsTab("Details"))
 }
 
-// buildGraph adds the headline and the tabs of a state graph, which has no rules, but may have
+// buildGraph adds the main button and the tabs of a state graph, which has no rules, but may have
 // several versions.
 func (p *Page) buildGraph() {
 	r, s := p.Run, p.Run.addr.Scenario
@@ -83,14 +63,15 @@ func (p *Page) buildGraph() {
 		p.Bar.Report.Title = p.Heading
 	}
 	versions := compareGraphVersions(r)
-	p.setHeadline(fileHeadline(r), graphVerdict(r))
 	if i := slices.IndexFunc(versions, func(v Version) bool { return !v.Current }); i >= 0 {
 		p.Headline.addButton("main-button", "Compare with "+versions[i].Title, versions[i].beside)
 		if v := &p.Headline.Verdict; r.addr.Step > 0 && v.Step < 0 {
 			v.More = versions[i].Says
 		}
 	}
-	p.Announcement = page.Announcement(stepSentence(r), changeSummary(r), p.Headline.Verdict.Key)
+	if p.Announcement = p.Headline.Verdict.Key; r.addr.Step > 0 { // a graph has no fixed number of steps
+		p.Announcement = page.Announcement(p.Headline.Text+".", changeSummary(r), p.Headline.Verdict.Key)
+	}
 	p.Tabs.add(p.valuesTab(), p.stepsTab("Details"))
 	if len(versions) > 0 {
 		p.Tabs.add(tab{"why", "Versions", func() templ.Component { return versionList(versions) }})
@@ -102,48 +83,6 @@ func (p *Page) buildGraph() {
 func (p *Page) buildFileBar(settings []engine.Switch) {
 	p.Heading = p.Run.addr.Scenario.Issue
 	p.Bar = newBar(p.Runs, p.position, page.Report{Title: p.Heading}, settings)
-}
-
-// fileHeadline returns the headline for the step shown of an opened file.
-func fileHeadline(r *Run) string {
-	if r.addr.Step == 0 {
-		return eventHeadline(r)
-	}
-	return strings.TrimSuffix(stepSentence(r), ".")
-}
-
-// stepSentence returns the step shown as a sentence, or "" at the start. For a trace or a log, it
-// includes the number that the step has in the file.
-func stepSentence(r *Run) string {
-	s, n := r.addr.Scenario, r.addr.Step
-	switch {
-	case n == 0:
-		return ""
-	case s.Origin.CanBranch() || n >= len(s.Numbers):
-		return sentences.Step(n, r.Sentence())
-	case s.Origin == engine.OriginLog:
-		return sentences.Logged(n, s.Numbers[n], r.Sentence())
-	}
-	return sentences.Recorded(n, s.Numbers[n], r.Sentence())
-}
-
-// graphVerdict returns the verdict for a state graph. It never says that all is well, because only
-// the checker's finding is known.
-func graphVerdict(r *Run) Verdict {
-	if v, ok := r.analysis.ViolationAt(r.addr.Step); ok {
-		return newVerdict(fix.Bad, v.Reason+".")
-	}
-	v := Verdict{Key: sentences.Choose, More: sentences.Judged(r.addr.Scenario.Graph), Step: r.firstViolationStep()}
-	if can, _ := r.trace.Next(r.addr.Step); len(can) == 0 {
-		v.Key, v.More = noNextEventSentence(r), ""
-	}
-	switch {
-	case v.Step > r.addr.Step:
-		v.Tone, v.Mark, v.More = fix.Warning, fix.Warning.Mark(), sentences.BreaksAt(v.Step)
-	case v.Step >= 0:
-		v.Tone, v.Mark, v.More = fix.Warning, fix.Warning.Mark(), sentences.Broke(v.Step)
-	}
-	return v
 }
 
 // compareGraphVersions returns a Version for each state graph of an opened file, with a sentence on
@@ -171,7 +110,7 @@ func describeGraphDifference(r *Run, v whatif.Version) string {
 	case d.Missed == "b":
 		return sentences.InVersion(v.Title, sentences.NotThere(d.Step))
 	case differs:
-		return describeDifference(d, r.addr.Scenario, "In "+v.Title)
+		return r.bareNarrative().DescribeDifference(d, "In "+v.Title)
 	}
 	return sentences.InVersion(v.Title, sentences.SameRun)
 }

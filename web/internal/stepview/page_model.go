@@ -11,7 +11,7 @@ func (p *Page) buildModel() {
 	p.position = newPosition(r)
 	p.buildModelBar()
 	if !r.offers(withGuide) { // concealOutlook words the rest
-		p.Headline = Headline{Text: modelStepHeadline(r)}
+		p.Headline = Headline{Text: r.bareNarrative().Event()}
 	} else {
 		p.setModelHeadline()
 		p.Headline.Endings = singleRunEndings(r, p.position)

@@ -1,14 +1,12 @@
 package stepview
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/analysis"
 	"interleave/engine/compare"
-	"interleave/engine/fix"
+	"interleave/engine/export"
 	"interleave/engine/sentences"
 	"interleave/engine/stage"
 	"interleave/web/internal/setupwords"
@@ -24,7 +22,7 @@ func (p *Page) buildPair() {
 	if a.offers(withVariables) {
 		p.position, p.Stage.legend = newPosition(a, b), stage.TreeLegend(false)
 		p.buildFileBar(s.Choosable())
-		p.setHeadline(fileHeadline(a), runPair{a, b}.firstDifferenceVerdict())
+		p.setPairHeadline(a.bareNarrative(), b.bareNarrative())
 	} else {
 		p.buildModelPair()
 	}
@@ -57,14 +55,33 @@ func (p *Page) buildModelPair() {
 		p.Run = p.Runs[0]
 	}
 	p.buildModelBar()
-	pair := runPair{p.Runs[0], p.Runs[1]}
-	if !p.Run.offers(withFuture) { // concealOutlook words the rest
-		p.Headline.Text = pair.eventHeadline()
+	a, b := p.Runs[0], p.Runs[1]
+	if !a.offers(withFuture) { // concealOutlook words the rest
+		if n := a.addr.Step; !a.trace.Steps[n].Happened() && n <= b.trace.Len() && b.trace.Steps[n].Happened() {
+			a = b
+		}
+		p.Headline.Text = a.bareNarrative().Event()
 		return
 	}
-	p.setHeadline(pair.outcomesText(), pair.stepVerdict(p.position))
+	p.setPairHeadline(a.narrative(), b.narrative())
 	p.Headline.Endings = pairEndings(p.Runs)
 	p.Headline.addButton("side-by-side", "One at a time", p.Headline.Endings.list[0].link)
+}
+
+// setPairHeadline sets the headline of two runs, with a link to their first difference, and from there on to their end.
+func (p *Page) setPairHeadline(first, second export.Narrative) {
+	pair, at := runPair{p.Runs[0], p.Runs[1]}, p.position
+	var difference *compare.Difference
+	if d, ok := pair.firstDifference(); ok {
+		difference = &d
+	}
+	told := first.PairBanner(second, [2]string{sentences.Capitalize(pair.a.caption), sentences.Capitalize(pair.b.caption)}, difference)
+	v := bannerVerdict(told)
+	v.Shortcut = "d"
+	if p.Run.offers(withAccount) && difference != nil && difference.Step <= at.step && at.step < at.last {
+		v.Next = at.mainButton("See how both end", at.last)
+	}
+	p.setHeadline(told.Text, v)
 }
 
 // newStageSide returns the stage of run i (0 or 1), with its differences from the other run marked,
@@ -84,7 +101,7 @@ func (rp runPair) newStageSide(i int, next []Event, first string) stageSide {
 		filterVariables(r, &drawn)
 	}
 	side := stageSide{drawing: drawn.Render(o), signs: drawn.UsedSigns(o), caption: button{label: sentences.Capitalize(r.caption), link: r.otherPairViewLink(singleRunLooks[i])}}
-	side.tone, side.status = runStatusLabel(r)
+	side.tone, side.status = r.bareNarrative().Status()
 	return side
 }
 
@@ -182,29 +199,6 @@ func eventsOfOneRun(r *Run, enabled []engine.Choice, offset int) []Event {
 		all[i].Only, all[i].Number = r, all[i].Number+offset
 	}
 	return all
-}
-
-// runStatusLabel returns the colour and the short status above the stage of r, one of two compared
-// runs, such as "a failure is inevitable" or "violation at step 4". The status may be "".
-func runStatusLabel(r *Run) (fix.Tone, string) {
-	if !r.offers(withAccount) {
-		if n := r.firstViolationStep(); n >= 0 {
-			return fix.Bad, fmt.Sprintf("violation at step %d", n)
-		}
-		return "", ""
-	}
-	f, n, words := r.forecast, r.addr.Step, ""
-	switch {
-	case f.At(n) != analysis.Well:
-		words = outcomeLabel(r)
-	case n == f.Marks.Acts:
-		words = "here " + flagLabel(f, analysis.FlagActs)
-	case f.HasConverged(n):
-		words = "the replicas have converged"
-	case f.Sign(n) == analysis.Good:
-		words = "ends without a failure"
-	}
-	return signTones[f.Sign(n)], words
 }
 
 // singleRunLooks are the values of address.Look.Run that show only the first or the second run.

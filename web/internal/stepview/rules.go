@@ -153,3 +153,23 @@ func withEarlierSearchNote(f searches.Status, sentence string) string {
 	}
 	return sentence
 }
+
+// breaksRule reports whether step n breaks a promised rule that held before. The timeline asks
+// that of every step, so it allocates nothing.
+func breaksRule(t engine.Trace, n int) bool {
+	verdicts := t.Steps[n].Verdicts
+	for i := range verdicts {
+		if verdicts[i].Defect() && (n == 0 || t.Steps[n-1].Verdicts[i].Outcome != engine.Broken) {
+			return true
+		}
+	}
+	return false
+}
+
+// firstViolationStep returns the step of the run's first violation, or -1.
+func (r *Run) firstViolationStep() int {
+	if v, ok := r.analysis.FirstViolation(); ok {
+		return v.Step
+	}
+	return -1
+}

@@ -129,14 +129,6 @@ func (r *Run) Setup() engine.Setup { return r.setup }
 // State returns the state that is shown.
 func (r *Run) State() engine.State { return r.trace.Steps[r.addr.Step].State }
 
-// Sentence returns the event of the step that is shown, in words.
-func (r *Run) Sentence() string {
-	if r.addr.Step == 0 {
-		return "The start"
-	}
-	return r.trace.PageWords(r.addr.Step).Sentence
-}
-
 // firstRunView returns the view of the address's first run at the step shown, even if r is the
 // second.
 func (r *Run) firstRunView() engine.View {

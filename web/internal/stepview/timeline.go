@@ -10,7 +10,6 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
 	"interleave/engine/sentences"
-	"interleave/engine/stage"
 	"interleave/engine/timeline"
 	"interleave/web/internal/replays"
 )
@@ -147,20 +146,7 @@ func summarize[T any](r *Run, topic string, compute func() T) T {
 	return replays.Summary(r.replays, replays.Subject{Setup: r.setup, Forecast: r.ahead(), Topic: topic}, r.addr.Schedule, compute)
 }
 
-// timelineBand returns the timeline's coloured strip up to the step that is shown.
-func (r *Run) timelineBand() *stage.Band { return r.timeline().Band(r.addr.Step) }
-
 // hasFlagAt reports whether f has a flag of some kind at step n.
 func hasFlagAt(f *analysis.Forecast, kind analysis.FlagKind, n int) bool {
 	return slices.ContainsFunc(f.Flags(), func(flag analysis.Flag) bool { return flag.Kind == kind && flag.Step == n })
-}
-
-// flagLabel returns the label of f's flag of some kind, or "" if it has none.
-func flagLabel(f *analysis.Forecast, kind analysis.FlagKind) string {
-	for _, flag := range f.Flags() {
-		if flag.Kind == kind {
-			return flag.Label
-		}
-	}
-	return ""
 }

@@ -11,6 +11,8 @@ import (
 	"interleave/web/internal/setupwords"
 )
 
+var signTones = map[analysis.Sign]fix.Tone{analysis.Good: fix.Good, analysis.Warning: fix.Warning, analysis.Bad: fix.Bad}
+
 // Version describes the result of the schedule when every component runs the same version.
 type Version struct {
 	whatif.Version
@@ -70,5 +72,5 @@ func describeRunStatus(run *analysis.Run) (tone fix.Tone, says string) {
 	if run.Status() == analysis.Clean {
 		return fix.Neutral, "No property is violated."
 	}
-	return fix.Neutral, uncheckedRun
+	return fix.Neutral, "There are no properties to check."
 }

@@ -1,0 +1,122 @@
+package narrative
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+	"interleave/engine/compare"
+	"interleave/engine/fix"
+	"interleave/engine/sentences"
+)
+
+// PairBanner returns the banner above two compared runs, of which n is the first. The names tell them apart,
+// such as "Unpatched". d is their first difference, or nil. Runs of a model are headed by their outcomes.
+func (n Narrative) PairBanner(second Narrative, names [2]string, d *compare.Difference) Banner {
+	b, isModel := Banner{RemarkStep: -1}, n.forecast() != nil
+	if d != nil && d.Step != max(n.Step, second.Step) {
+		b.RemarkStep = d.Step
+	}
+	switch {
+	case n.Account.At.Setup == second.Account.At.Setup:
+		b.Line, b.Remark = sentences.OneVersion, sentences.GiveAnother
+	case d == nil && len(n.Account.At.Schedule) == 0:
+		b.Line, b.Remark = sentences.NothingWrong, sentences.Choose
+	case d == nil:
+		b.Line = sentences.NoDifference
+	case isModel:
+		if b.Line = n.captionPair(second, names); b.RemarkStep >= 0 {
+			b.Remark = fmt.Sprint("They first differ at step ", d.Step)
+		}
+	default:
+		if b.Line = n.DescribeDifference(*d, names[1]); b.RemarkStep >= 0 {
+			b.Remark = sentences.SeeAt(d.Step)
+		}
+	}
+	if isModel {
+		left, right := n.Outcome(), second.Outcome()
+		left.Title, right.Title = names[0], names[1]
+		b.Text = left.String() + ". " + right.String()
+	} else {
+		b.Text = n.numberedEvent()
+	}
+	return b
+}
+
+// captionPair returns the captions of both runs at the later of their steps. A run whose tail has ended before
+// says why. If both are too long for a phone, it keeps that of the second run, unless that has ended.
+func (n Narrative) captionPair(second Narrative, names [2]string) string {
+	const maxLength = 110
+	var captions [2]string
+	for i, run := range []Narrative{n, second} {
+		if captions[i] = run.Caption(); run.Step < max(n.Step, second.Step) {
+			captions[i] = run.forecast().StopLine()
+		}
+	}
+	left, right := names[0]+": "+captions[0]+".", names[1]+": "+captions[1]+"."
+	switch {
+	case captions[0] == captions[1]:
+		return captions[0] + "."
+	case len(left+right) < maxLength:
+		return left + " " + right
+	case second.Step < n.Step:
+		return left
+	}
+	return right
+}
+
+// DescribeDifference returns a difference between two runs of an opened file as "value: old → new". second names
+// the run that has the new value.
+func (n Narrative) DescribeDifference(d compare.Difference, second string) string {
+	if d.Missed != "" {
+		return d.Says(n.scenario(), second)
+	}
+	value := func(c engine.Cell) string {
+		if c.Key == "" || c.Said() == "–" {
+			return "none"
+		}
+		return c.Said()
+	}
+	component, _, _ := strings.Cut(d.Key, "/")
+	return fmt.Sprintf("%s, %s · %s: %s → %s.", second, n.scenario().TitleOf(component), cmp.Or(d.B.Label, d.A.Label), value(d.A), value(d.B))
+}
+
+// Status returns the few words above the diagram of one of two compared runs, which may be "". It needs only the account.
+func (n Narrative) Status() (fix.Tone, string) {
+	f := n.forecast()
+	if f != nil {
+		return tones[f.Sign(n.Step)], describeStatus(f, n.Step)
+	}
+	if first := n.firstViolation(); first >= 0 {
+		return fix.Bad, fmt.Sprint("violation at step ", first)
+	}
+	return "", ""
+}
+
+func describeStatus(f *analysis.Forecast, step int) string {
+	switch now := f.At(step); {
+	case now == analysis.Harm:
+		return f.HarmLabel()
+	case now == analysis.Healed:
+		return f.HarmLabel() + ", then recovered"
+	case now == analysis.Decided:
+		return "a failure is inevitable"
+	case now == analysis.Dormant:
+		return "a latent defect"
+	case now == analysis.Unfit:
+		return "infeasible with these settings"
+	case step == f.Marks.Acts:
+		for _, flag := range f.Flags() {
+			if flag.Kind == analysis.FlagActs {
+				return "here " + flag.Label
+			}
+		}
+	case f.HasConverged(step):
+		return sentences.Uncapitalize(convergedText)
+	case f.Sign(step) == analysis.Good:
+		return "ends without a failure"
+	}
+	return ""
+}

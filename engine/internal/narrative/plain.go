@@ -1,0 +1,138 @@
+package narrative
+
+import (
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+	"interleave/engine/fix"
+	"interleave/engine/sentences"
+	"interleave/engine/timeline"
+)
+
+// NewPlain is like [NewSaved] for a run that has only banners: that of an opened file, or of a model that
+// panics when its story is told.
+func NewPlain(account *analysis.Account) Narrative {
+	return Narrative{Account: account, Timeline: timeline.OfTrace(account.At.Scenario, account.Run().Trace), saved: &savedRun{}}
+}
+
+// plainBanner returns the banner of a run without a guide. It rests on the violations alone.
+func (n Narrative) plainBanner(outlook string) Banner {
+	r, b := n.Account.Run(), n.describeUnchecked()
+	switch {
+	case n.scenario().Origin == engine.OriginGraph:
+		b = n.describeGraphState()
+	case r.Status() != analysis.Unchecked:
+		b = n.describeViolations(outlook)
+	}
+	if name := n.undefinedProperty(); name != "" && b.Remark == "" {
+		b.Remark = "No opened module defines " + name + "."
+	}
+	if step := r.Trace.Steps[n.Step]; !step.Happened() {
+		b.Skipped = "It cannot happen here: " + step.Reason + "."
+	}
+	b.Text = n.numberedEvent()
+	return b
+}
+
+// numberedEvent returns the event of the step with its number, and with the one that it has in a trace or a log.
+func (n Narrative) numberedEvent() string {
+	s, t, step := n.scenario(), n.Account.Run().Trace, n.Step
+	if step == 0 {
+		return n.describeStart(t.Len())
+	}
+	event := t.PageWords(step).Sentence
+	switch {
+	case s.Origin.CanBranch() || step >= len(s.Numbers):
+		event = sentences.Step(step, event)
+	case s.Origin == engine.OriginLog:
+		event = sentences.Logged(step, s.Numbers[step], event)
+	default:
+		event = sentences.Recorded(step, s.Numbers[step], event)
+	}
+	return strings.TrimSuffix(event, ".")
+}
+
+func (n Narrative) describeUnchecked() Banner {
+	return Banner{Headline: Headline{Line: n.scenario().Title}, Remark: "There are no properties to check.", RemarkStep: -1}
+}
+
+// describeViolations says what is violated at the step, or else how the replicas compare, and what the rest of the run does.
+func (n Narrative) describeViolations(outlook string) Banner {
+	b, r, first := Banner{RemarkStep: -1}, n.Account.Run(), n.firstViolation()
+	line, differ := n.Timeline.Band(n.Step).Agreement(n.Step, outlook)
+	if b.Headline = markedLine(fix.Good, line); differ {
+		b.Tone, b.Mark = fix.Warning, "≠"
+	}
+	if first != n.Step {
+		b.RemarkStep = first
+	}
+	switch v, isViolated := r.ViolationAt(n.Step); {
+	case isViolated:
+		if b.Headline = markedLine(fix.Bad, sentences.Headline(v.Reason, v.Title)); first < n.Step {
+			b.Remark = sentences.FirstBroke(first)
+		}
+	case first > n.Step:
+		if b.Remark = sentences.BreaksAt(first); !differ {
+			b.Tone = "" // a run that is going to fail does not look green
+		}
+	case first >= 0:
+		b.Tone, b.Remark = fix.Warning, sentences.Broke(first)
+	case n.forecast() != nil: // a model may still fail in its tail
+		b.Tone = ""
+	case r.Trace.Len() > 0:
+		b.Remark = "This run violates no property."
+	}
+	return b
+}
+
+// describeGraphState never says that all is well, because only the checker's finding is known.
+func (n Narrative) describeGraphState() Banner {
+	r := n.Account.Run()
+	if v, ok := r.ViolationAt(n.Step); ok {
+		return Banner{Headline: markedLine(fix.Bad, v.Reason+"."), RemarkStep: -1}
+	}
+	b := Banner{Remark: sentences.Judged(n.scenario().Graph), RemarkStep: n.firstViolation()}
+	switch next, _ := r.Trace.Next(n.Step); {
+	case len(next) == 0 && n.scenario().Truncated:
+		b.Line, b.Remark = sentences.CutHere, ""
+	case len(next) == 0:
+		b.Line, b.Remark = sentences.NoSuccessor, ""
+	case n.saved == nil:
+		b.Line = sentences.Choose
+	}
+	switch first := b.RemarkStep; {
+	case first > n.Step:
+		b.Headline, b.Remark = markedLine(fix.Warning, b.Line), sentences.BreaksAt(first)
+	case first >= 0:
+		b.Headline, b.Remark = markedLine(fix.Warning, b.Line), sentences.Broke(first)
+	}
+	return b
+}
+
+// undefinedProperty returns the name of the property that the step violates if the opened files lack its
+// definition, and otherwise "".
+func (n Narrative) undefinedProperty() string {
+	s := n.scenario()
+	v, isViolated := n.Account.Run().ViolationAt(n.Step)
+	if s.Finding != nil {
+		v.Title = s.Finding.Rule
+	}
+	isDescription := strings.Contains(v.Title, " ") // the file names no property
+	if !isViolated || !s.FromFile() || s.Definition != nil || isDescription {
+		return ""
+	}
+	return v.Title
+}
+
+// firstViolation returns the step of the run's first violation, or -1.
+func (n Narrative) firstViolation() int {
+	if v, ok := n.Account.Run().FirstViolation(); ok {
+		return v.Step
+	}
+	return -1
+}
+
+func markedLine(tone fix.Tone, line string) Headline {
+	return Headline{Line: line, Tone: tone, Mark: tone.Mark()}
+}

@@ -1,0 +1,67 @@
+package web_test
+
+import (
+	"fmt"
+	"html"
+	"strings"
+	"testing"
+
+	"interleave/engine/recorded"
+)
+
+// bannerOf returns the tone of the first headline in some markup, and its text with the line below.
+func bannerOf(markup string) (tone, says string) {
+	return strings.TrimSpace(firstCapture(markup, `<section class="verdict([^"]*)"`)), text(firstCapture(markup, `(?s)(<section class="verdict.*?)</div>`))
+}
+
+func TestSavedFileHasTheHeadlinesOfItsPage(t *testing.T) {
+	h := taking(t, nil)
+	at, err := h.Open([]recorded.File{{Name: "MC.out", Content: []byte(trace(t, "commit-shipped.out"))}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	const failure = 7
+	steps := savedSteps(t, body(t, get(h, at+"/embed?k=2")), "other")
+	if len(steps) != failure+1 {
+		t.Fatalf("the embed has %d states", len(steps))
+	}
+	for n, step := range steps {
+		link := at
+		if n < failure {
+			link += fmt.Sprint("?k=", n)
+		}
+		tone, says := bannerOf(step.headline)
+		if wantTone, want := bannerOf(body(t, get(h, link))); tone != wantTone || says != want {
+			t.Errorf("step %d is saved as %q, %q, but the page has %q, %q", n, tone, says, wantTone, want)
+		}
+		if n < failure && (tone != "" || !strings.Contains(says, "This run violates a property at step 7")) {
+			t.Errorf("step %d, before the failure, is saved as %q, %q", n, tone, says)
+		}
+	}
+}
+
+func TestPreviewHasTheHeadlineOfItsPage(t *testing.T) {
+	public := serve(t, "https://viz.example.org/class/")
+	for _, query := range []string{"k=14&p=report", "k=15&p=report", "k=15&w=patched&p=report"} {
+		page := body(t, get(public, "/class/s/hdds-17458?"+query))
+		says := html.UnescapeString(firstCapture(page, `"og:description" content="([^"]*)"`))
+		for _, part := range []string{`<section class="verdict.*?(<h1.*?</h1>)`, `(<strong id="verdict">.*?</strong>)`} {
+			want := strings.Replace(text(firstCapture(page, part)), "violated: ", "", 1) // that is for screen readers
+			if want == "" || !strings.Contains(strings.ReplaceAll(says, " ", ""), strings.ReplaceAll(want, " ", "")) {
+				t.Errorf("the preview of %s says %q, without %q", query, says, want)
+			}
+		}
+	}
+}
+
+// TestPairHasTheCaptionsOfItsStories looks at the steps at which the patch takes effect.
+func TestPairHasTheCaptionsOfItsStories(t *testing.T) {
+	for _, link := range []string{"/s/hdds-17458?k=15&w=patched&p=report", "/s/hdds-16804?w=patched&p=shortest"} {
+		page := read(t, link)
+		line := text(firstCapture(page, `(<p class="lead.*?</p>)`))
+		rows := captures(page, `<a [^>]*aria-current="true"[^>]*>(?:<i[^>]*></i>)+ ?(<span>.*?)(?:<em>|</a>)`)
+		if len(rows) != 2 || !strings.Contains(line, text(rows[1])) || strings.Contains(line, "→") {
+			t.Errorf("%s has the line %q, and its stories are at %q", link, line, rows)
+		}
+	}
+}

@@ -29,7 +29,7 @@ func (p *Page) setModelHeadline() {
 	sequel, sideStep := sequelButton(r), button{}
 	switch preset, _ := matchingPreset(r); {
 	case r.analysis.Status() == analysis.Unchecked:
-		v = recordedRunVerdict(r)
+		v = bannerVerdict(r.narrative().Banner(r.Stage()))
 	case told.IsOutcome && r.addr.Step == r.forecast.Trace.Len() && failingOrderButton(r, "").link.IsSet():
 		sequel = failingOrderButton(r, "failing-sequel")
 	case told.IsFinale && !sequel.link.IsSet():

@@ -188,8 +188,11 @@ func TestCheckBlamesNoVersionForABudget(t *testing.T) {
 	if !strings.Contains(section(page, "answer"), budget) || !strings.Contains(rules, budget) || strings.Contains(rules, never) {
 		t.Errorf("schedule B has: %s", text(page))
 	}
-	if page := text(body(t, get(reading(), "/s/hdds-17458/check?v=om1.wait.om2.wait.pause.on"))); strings.Contains(page, budget) || !strings.Contains(page, never) {
+	if page := text(body(t, get(reading(), "/s/hdds-17458/check?v=om1.wait.om2.wait.pause.on"))); strings.Contains(page, budget) || !strings.Contains(page, "may wait for om") {
 		t.Errorf("a wait for ever has: %s", page)
+	}
+	if page := text(body(t, get(reading(), "/s/hdds-16804/check"))); !strings.Contains(page, never) {
+		t.Errorf("a lost command has: %s", page)
 	}
 }
 

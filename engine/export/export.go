@@ -158,7 +158,7 @@ func (r *replayedRun) endingFacts() (all []fact) {
 
 // describeLateFailure says so if the run fails only in its tail, which a list of its steps lacks. Otherwise it returns "".
 func (r *replayedRun) describeLateFailure() string {
-	f := r.told.Forecast()
+	f := r.told.Outcomes()
 	if f == nil || f.Marks.Harm <= r.Trace.Len() {
 		return ""
 	}

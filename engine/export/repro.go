@@ -161,7 +161,7 @@ func (h testHooks) describeObservations(s *engine.Scenario, t engine.Trace, n in
 func (r *replayedRun) formatAssertions(end int) string {
 	switch r.Status() {
 	case analysis.Clean:
-		if f := r.told.Forecast(); f != nil && f.Marks.Harm > f.Own {
+		if f := r.told.Outcomes(); f != nil && f.Marks.Harm > f.Own {
 			return fmt.Sprintf("assert: nothing is broken yet. Release all holds: after %s the rule “%s” breaks\n",
 				r.at.Scenario.Codes(f.Schedule[f.Own:f.Marks.Harm]), r.account.Explain(f.RuleAt(f.Marks.Harm)).Title)
 		}

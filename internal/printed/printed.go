@@ -32,8 +32,8 @@ func NewAccount(source analysis.Source, at address.Address) *Account {
 	return a
 }
 
-// Forecast returns the forecast whose outcomes to print, or nil for an opened file.
-func (a *Account) Forecast() *analysis.Forecast {
+// Outcomes returns the forecast whose outcomes to print, or nil for an opened file.
+func (a *Account) Outcomes() *analysis.Forecast {
 	if f := a.Released.Forecast; f == nil || haveSameOutcomes(f, a.page().Forecast) {
 		return f
 	}
@@ -55,10 +55,10 @@ func haveSameOutcomes(a, b *analysis.Forecast) bool {
 	return true
 }
 
-// Flags returns the flags of [Account.Forecast], which must not be nil. A failure that is not the report's
+// Flags returns the flags of [Account.Outcomes], which must not be nil. A failure that is not the report's
 // bug gets the label of pages, because the released one would name that bug.
 func (a *Account) Flags() []analysis.Flag {
-	flags, onPage := a.Forecast().Flags(), a.page().Forecast.Flags()
+	flags, onPage := a.Outcomes().Flags(), a.page().Forecast.Flags()
 	for _, flag := range onPage {
 		if flag.Kind != analysis.FlagHarm || !a.page().Summarize(flag.Step).IsOtherProblem {
 			continue

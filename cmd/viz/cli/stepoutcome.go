@@ -10,7 +10,7 @@ import (
 // writeOutcome writes the outcome of the step, the tail of the run, and how it ends with and
 // without the patch. It writes nothing for an opened file.
 func (r stepResult) writeOutcome(out *textBuilder) {
-	f := r.told.Forecast()
+	f := r.told.Outcomes()
 	if f == nil {
 		return
 	}
@@ -54,7 +54,7 @@ func (r stepResult) formatOutlook(o *analysis.Outlook) string {
 // writeExitReason writes why the exit status is 1, if the run has no failure that would explain it.
 func (r stepResult) writeExitReason(out *textBuilder) {
 	first, violated := r.printedViolation()
-	if f := r.told.Forecast(); violated && f != nil && f.Marks.Harm < 0 {
+	if f := r.told.Outcomes(); violated && f != nil && f.Marks.Harm < 0 {
 		out.writeEscaped(fmt.Sprintf("The exit status is 1 because step %d violates the property “%s”, although this run has no failure.", first.Step, first.Title))
 	}
 }

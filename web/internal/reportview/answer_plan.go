@@ -84,8 +84,9 @@ func isRegression(setup engine.Setup, events engine.Schedule) bool {
 	if setup != withPatch(setup) || setup == withoutPatch(setup) {
 		return false
 	}
-	c := analysis.NewPageAccount(analysis.Replaying(), address.Of(setup.Scenario(), setup, events)).RunEnding().Conclusion
-	return c.IsRegression && !c.IsOtherProblem
+	account := analysis.NewPageAccount(analysis.Replaying(), address.Of(setup.Scenario(), setup, events))
+	added := account.Contrast().Added
+	return added != nil && !account.Summarize(added.Step).IsOtherProblem
 }
 
 // resolveAndReplay looks up what the entry names, and replays its preset.

@@ -157,7 +157,7 @@ func labelsSection() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, "<section class=\"panel\" aria-labelledby=\"labels\"><h2 id=\"labels\">Labels of claims</h2><p>The label names the evidence that the report gives. The result of the model stands next to it. That they agree does not mean that the real code was run again.</p><dl class=\"wide\"><dt><span class=\"lbl run\">run</span></dt><dd>The author of the report ran it.</dd><dt><span class=\"lbl read\">read from code</span></dt><dd>The report reads it from the source code.</dd><dt><span class=\"lbl argued\">argued</span></dt><dd>The report concludes it from something else.</dd><dt><span class=\"lbl model\">model alone</span></dt><dd>No report has it. This model found it, and nobody has seen it in the real system.</dd><dt><span class=\"lbl context\">context</span></dt><dd>It is about files, tests or other issues. A model cannot show it.</dd><dt><b class=\"o\"><span aria-hidden=\"true\">✓</span> confirmed</b> <b class=\"x\"><span aria-hidden=\"true\">✕</span> not confirmed</b></dt><dd>The model does, or does not do, what the claim says. Each claim also has a control run, in which the result must differ.</dd><dt>always (N states)</dt><dd>A search has checked all N states of this version. A search that was stopped early says so.</dd></dl></section>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, "<section aria-labelledby=\"labels\"><h2 id=\"labels\">Labels of claims</h2><p>The label names the evidence that the report gives. The result of the model stands next to it. That they agree does not mean that the real code was run again.</p><dl class=\"wide\"><dt><span class=\"lbl run\">run</span></dt><dd>The author of the report ran it.</dd><dt><span class=\"lbl read\">read from code</span></dt><dd>The report reads it from the source code.</dd><dt><span class=\"lbl argued\">argued</span></dt><dd>The report concludes it from something else.</dd><dt><span class=\"lbl model\">model alone</span></dt><dd>No report has it. This model found it, and nobody has seen it in the real system.</dd><dt><span class=\"lbl context\">context</span></dt><dd>It is about files, tests or other issues. A model cannot show it.</dd><dt><b class=\"o\"><span aria-hidden=\"true\">✓</span> confirmed</b> <b class=\"x\"><span aria-hidden=\"true\">✕</span> not confirmed</b></dt><dd>The model does, or does not do, what the claim says. Each claim also has a control run, in which the result must differ.</dd><dt>always (N states)</dt><dd>A search has checked all N states of this version. A search that was stopped early says so.</dd></dl></section>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -182,7 +182,7 @@ func linksSection() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 9, "<section class=\"panel\" aria-labelledby=\"links\"><h2 id=\"links\">Links</h2><p>The link of a step is <code translate=\"no\">/s/</code>, the report, and these parts. All of them can be left out. ")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 9, "<section aria-labelledby=\"links\"><h2 id=\"links\">Links</h2><p>The link of a step is <code translate=\"no\">/s/</code>, the report, and these parts. All of them can be left out. ")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -270,7 +270,7 @@ func commandLineSection(sections []ReferenceSection) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 16, "<section class=\"panel\" aria-labelledby=\"command-line\"><h2 id=\"command-line\">Command line</h2><p>These commands do the same work in the terminal.</p>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 16, "<section aria-labelledby=\"command-line\"><h2 id=\"command-line\">Command line</h2><p>These commands do the same work in the terminal.</p>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -398,7 +398,7 @@ func jsonSection(sections []ReferenceSection) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 26, "<section class=\"panel\" aria-labelledby=\"json\"><h2 id=\"json\">JSON</h2><p>With <code translate=\"no\">--json</code> a command prints one object on each line. Keys never change their meaning. There may be new ones.</p>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 26, "<section aria-labelledby=\"json\"><h2 id=\"json\">JSON</h2><p>With <code translate=\"no\">--json</code> a command prints one object on each line. Keys never change their meaning. There may be new ones.</p>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

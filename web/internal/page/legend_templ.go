@@ -169,7 +169,7 @@ func KeysHelp() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 12, "<section class=\"panel\" aria-labelledby=\"keys-list\"><h2 id=\"keys-list\">Shortcuts</h2><p>Press <kbd>?</kbd> on a page to see these shortcuts or switch them off. They are ignored while you type in a field.</p>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 12, "<section aria-labelledby=\"keys-list\"><h2 id=\"keys-list\">Shortcuts</h2><p>Press <kbd>?</kbd> on a page to see these shortcuts or switch them off. They are ignored while you type in a field.</p>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -203,7 +203,7 @@ func MarksHelp() templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 14, "<section class=\"panel\" aria-labelledby=\"marks\"><h2 id=\"marks\">Marks</h2><div class=\"both\">")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 14, "<section aria-labelledby=\"marks\"><h2 id=\"marks\">Marks</h2><div class=\"both\">")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

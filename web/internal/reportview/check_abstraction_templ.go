@@ -32,7 +32,7 @@ func (v checkView) abstractionTable(proof abstraction.Proof) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, "<section id=\"abstraction\"><div class=\"panel rows\" tabindex=\"0\" role=\"group\" aria-label=\"abstraction\"><table><caption>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, "<section id=\"abstraction\"><div class=\"results\" tabindex=\"0\" role=\"group\" aria-label=\"abstraction\"><table><caption>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

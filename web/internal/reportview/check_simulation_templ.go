@@ -35,7 +35,7 @@ func (v checkView) simulationTable() templ.Component {
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		if r, ok := v.simulationResult(v.Setup); ok {
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, "<section id=\"random-runs\"><div class=\"panel rows\" tabindex=\"0\" role=\"group\" aria-label=\"random runs\"><table><caption>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, "<section id=\"random-runs\"><div class=\"results\" tabindex=\"0\" role=\"group\" aria-label=\"random runs\"><table><caption>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -27,6 +27,16 @@ export function openTab(id) {
 export function showPanel(isOpen) {
   const box = document.querySelector(".side-open");
   if (box instanceof HTMLInputElement) box.checked = isOpen;
+  choosePane(isOpen ? "panel" : "diagram");
+}
+
+/**
+ * Chooses what a phone shows.
+ * @param {"panel" | "diagram"} pane
+ */
+function choosePane(pane) {
+  const choice = document.getElementById(`pane-${pane}`);
+  if (choice instanceof HTMLInputElement) choice.checked = true;
 }
 
 /**
@@ -55,7 +65,9 @@ addEventListener("click", (e) => {
     // A key clicks a tab in order to toggle it. It also reaches one in a closed panel.
     if (tab.open && (e.isTrusted || !e.target.getClientRects().length)) e.preventDefault();
     showPanel(true);
-  } else if (e.target.closest("a.opens")) {
+  } else if (e.target.closest("#show-events")) choosePane("diagram");
+  else if (e.target.closest("[for=pane-panel]")) openTab("why");
+  else if (e.target.closest("a.opens")) {
     e.preventDefault();
     showPanel(true);
     openTab("why");

@@ -7,7 +7,8 @@ const pointer = Object.assign(document.createElement("button"), { type: "button"
  * @param {Element} board
  */
 function visibleRange(board) {
-  const panes = (board.closest(".panes") ?? board).getBoundingClientRect();
+  const around = board.closest(".panes");
+  const panes = (around?.clientHeight ? around : board).getBoundingClientRect(); // in a wide window, it has no box
   const dock = [...board.querySelectorAll(".dock, .turns")].find((bar) => getComputedStyle(bar).position === "sticky");
   return {
     top: document.querySelector(".verdict")?.getBoundingClientRect().bottom ?? panes.top,

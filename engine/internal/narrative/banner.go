@@ -91,26 +91,12 @@ func (n Narrative) describeStart(length int) string {
 	return "The start: nothing has happened yet"
 }
 
-// LengthClass returns the CSS class that fits the text into a box of fixed height.
+// LengthClass returns the CSS class by which the line below makes room for the text, in a box of fixed height.
 func (h Headline) LengthClass() string { return lengthClass(len(h.Text)) }
 
 // lengthClass returns "" up to 60 characters, then "long", "longer" and "longest".
 func lengthClass(characters int) string {
 	return []string{"", "long", "longer", "longest"}[min(3, max(0, characters-31)/30)]
-}
-
-// textAttributes make the text fit its box. Most failures are just too long for the largest type, and keep
-// nearly that size in a wide window.
-func (b Banner) textAttributes() templ.Attributes {
-	const nearlyFits = 72
-	class := b.LengthClass()
-	if class == "" {
-		return nil
-	}
-	if len(b.Text) <= nearlyFits {
-		class += " nearly-fits"
-	}
-	return templ.Attributes{"class": class}
 }
 
 func (b Banner) lineClass() string {

@@ -38,6 +38,9 @@ const (
 	failsAnyway  scope = "fails-anyway" // with the patch, but in another way
 )
 
+// isPatchOfHelp reports whether the run has no failure once all nodes have the patch.
+func (e *explanation) isPatchOfHelp() bool { return e.scope == fixedByPatch || e.scope == lacksPatch }
+
 // explain returns the explanation that is due at the step, or nil.
 func (n Narrative) explain() *explanation {
 	f := n.forecast()
@@ -45,7 +48,7 @@ func (n Narrative) explain() *explanation {
 	case n.FailureStep() >= 0:
 		return n.explainFailure()
 	case isOver && n.showsFix() && !n.hasOtherVersion():
-		return &explanation{patchTitle: "What the patch did:", patch: n.Account.Summarize(n.Step).Patch, hasDiff: true, failure: -1}
+		return &explanation{patchTitle: "What the patch did", patch: n.Account.Summarize(n.Step).Patch, hasDiff: true, failure: -1}
 	}
 	return nil
 }
@@ -78,7 +81,7 @@ func (n Narrative) explainFailure() *explanation {
 		return e
 	}
 	if !s.IsOtherProblem && !n.hasOtherVersion() { // the model's sentence may describe what that version has already
-		e.patchTitle, e.patch = "The patch:", s.Patch
+		e.patchTitle, e.patch = "The patch", s.Patch
 	}
 	if n.Account.UnderRole(engine.SetupShipped) == n.Account {
 		e.scope, e.scopeText, e.contrasts = n.contrastWithPatch(s.FailsPatched, patched)

@@ -27,7 +27,6 @@ type Controls struct {
 type story struct {
 	Narrative
 	controls    Controls
-	lanes       []string
 	told, later []row // the later ones would push the explanation out of sight, so they follow it
 	explanation *explanation
 	hasEnding   bool
@@ -36,7 +35,7 @@ type story struct {
 // Render returns the story as HTML. It needs the style sheets story.css and code.css.
 func (n Narrative) Render(c Controls) templ.Component {
 	rows := n.rows()
-	s := story{Narrative: n, controls: c, lanes: n.lanes(rows), told: rows}
+	s := story{Narrative: n, controls: c, told: rows}
 	if !c.HidesExplanation {
 		s.explanation = n.explain()
 	}

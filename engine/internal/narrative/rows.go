@@ -1,20 +1,15 @@
 package narrative
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 )
 
-const (
-	maxRowsEachSide = 25 // of the step, in a long run
-	maxLanes        = 5
-)
+const maxRowsEachSide = 25 // of the step, in a long run
 
 // A row is an event of the story.
 type row struct {
 	step  int
-	node  string // on whose lane it has a dot; "" for a statement about all
 	text  string
 	look  string // see [timeline.Event.Look]
 	count int    // of the events that it stands for
@@ -84,13 +79,10 @@ func (n Narrative) keyEvents() (all []row) {
 			steps = steps[:1] // it may repeat forever
 		}
 		for _, step := range steps {
-			r, isAboutAll := row{step: step, node: e.Node, look: look}, look == "converged" || look == "recovered"
+			r, isAboutAll := row{step: step, look: look}, look == "converged" || look == "recovered"
 			omitsEvent := isAboutAll || look == "failure" && step > 0 && !n.Account.Summarize(step).TellsEvent
 			if omitsEvent && (t.KeyEvent(step).Name != "" || n.listsAnyEvent(step)) {
-				all = append(all, row{step: step, node: cmp.Or(t.KeyEvent(step).Node, n.actor(step))})
-			}
-			if isAboutAll {
-				r.node = ""
+				all = append(all, row{step: step})
 			}
 			all = append(all, r)
 			isListed[step], look = true, ""
@@ -98,16 +90,11 @@ func (n Narrative) keyEvents() (all []row) {
 	}
 	for step := 1; step <= last; step++ {
 		if !isListed[step] && n.listsAnyEvent(step) {
-			all = append(all, row{step: step, node: n.actor(step)})
+			all = append(all, row{step: step})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b row) int { return a.step - b.step })
 	return slices.DeleteFunc(all, func(r row) bool { return r.step > last })
-}
-
-func (n Narrative) actor(step int) string {
-	t := n.forecast().Trace
-	return cmp.Or(t.Steps[step].Effects.Actor, t.Event(step).Component)
 }
 
 // listsAnyEvent reports whether a step has a row even if it is routine: the last one of a reader's own run
@@ -129,17 +116,4 @@ func (n Narrative) describeRow(r row) string {
 		return "The system has recovered"
 	}
 	return n.caption(r.step)
-}
-
-// lanes returns the components that have a row, or nil if they are too many to draw.
-func (n Narrative) lanes(rows []row) (lanes []string) {
-	for _, c := range n.scenario().Components {
-		if slices.ContainsFunc(rows, func(r row) bool { return r.node == c.Key }) {
-			lanes = append(lanes, c.Key)
-		}
-	}
-	if len(lanes) > maxLanes {
-		return nil
-	}
-	return lanes
 }

@@ -26,7 +26,7 @@ func (n Narrative) Text() string {
 	b.WriteString("\n")
 	if e := n.explain(); e != nil {
 		writeParagraph(&b, "Why? ", e.why)
-		writeParagraph(&b, e.patchTitle+" ", e.patch)
+		writeParagraph(&b, e.patchTitle+": ", e.patch)
 		if e.scope != fixedByPatch && e.limit != "" {
 			e.scopeText += " (" + e.limit + ")"
 		}

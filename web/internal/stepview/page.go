@@ -83,6 +83,9 @@ func (r *Run) Page(link string, short page.ShortForm) *Page {
 	}
 	p.Timeline, p.Tabs.open = newTimeline(p.position, p.Runs), p.initialTab()
 	p.Timeline.yieldsToHeadline = p.Headline.sequel.link.IsSet()
+	if p.Headline.Endings != nil {
+		p.Timeline.eventsBoxID = map[bool]string{false: "events-open", true: "events-open-own"}[r.isOwn]
+	}
 	p.Timeline.listsBranches = p.Bar.runName != ""
 	p.Notices = append(p.Notices, p.historyNotices()...)
 	if r.account != nil && r.account.Failure() != nil {

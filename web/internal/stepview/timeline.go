@@ -22,6 +22,7 @@ type Timeline struct {
 	player                *player     // nil: the run cannot be played
 	yieldsToHeadline      bool        // the headline has the button to press next
 	listsBranches         bool        // the page has a menu of runs
+	eventsBoxID           string      // of the box that shows the nodes' buttons on a phone, or ""; a step keeps its state, so an own run has another
 	moved                 *movedEvent // if it is set, its strips are drawn
 	attributes            templ.Attributes
 	fork                  button

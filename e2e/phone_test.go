@@ -4,6 +4,7 @@ package e2e_test
 
 import (
 	"context"
+	"testing"
 
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
@@ -15,5 +16,33 @@ func (tb *tab) touch() {
 	tb.step("touch", func(ctx context.Context) error {
 		_, err := chromedp.Call(ctx, emulation.SetTouchEmulationEnabled, emulation.SetTouchEmulationEnabledParams{Enabled: true, MaxTouchPoints: 5})
 		return err
+	})
+}
+
+// TestPhoneShowsDiagramOrStory switches between the two, and opens the nodes' buttons.
+func TestPhoneShowsDiagramOrStory(t *testing.T) {
+	t.Parallel()
+	eachScripting(t, func(t *testing.T, s scripting) {
+		tb := newTab(t, s)
+		shown := func() [3]bool { return [3]bool{visible(tb, "#board"), visible(tb, ".beats"), visible(tb, "#on-s1")} }
+		tb.size(390, 844)
+		tb.open(at(common(t), "k=15&p=report"))
+		settled(tb, s)
+		wantInSight(t, tb, ".verdict h1", "#with-patch", ".ending", ".harm.badged", ".cause.badged", "#show-events")
+		want(t, "diagram, story and buttons at first", shown(), [3]bool{true, false, false})
+		tb.click("#show-events")
+		want(t, "the same after Events", shown(), [3]bool{true, false, true})
+		tb.click("[for=pane-panel]")
+		want(t, "the same after Story", shown(), [3]bool{false, true, false})
+		if s == scriptOn {
+			tb.click("#go-forward")
+			tb.wait("#view[data-step='16']")
+			want(t, "whether a step keeps the story", shown(), [3]bool{false, true, false})
+		}
+		tb.click("[for=pane-diagram]")
+		tb.click("#show-events")
+		tb.click("#try-it")
+		tb.wait("#view[data-step='0']")
+		wantInSight(t, tb, "#on-a1")
 	})
 }

@@ -22,7 +22,12 @@ func TestStory(t *testing.T) {
 			tb.open(base + presetState(s, "report"))
 			tb.screenshot("story-" + s.ID)
 			wantInSight(t, tb, ".beat[aria-current]", "[data-topic=cause]", "[data-topic=patch]")
-			want(t, "the words that "+s.ID+" cuts", scrolled(tb, ".ending :is(b, small), .beats-head>b, .beat, .verdict>div"), "")
+			want(t, "the words that "+s.ID+" cuts", scrolled(tb, ".ending :is(b, small), .beat, .verdict>div"), "")
+		}
+		tb.size(1440, 780)
+		for _, s := range scenarios.All()[:5] {
+			tb.open(base + presetState(s, "report"))
+			wantInSight(t, tb, ".narrative .pseudocode li")
 		}
 	})
 	t.Run("premise", func(t *testing.T) {
@@ -73,4 +78,21 @@ func TestStory(t *testing.T) {
 			want(t, "whether the row keeps the keyboard", tb.exists(".beat[aria-current]:focus"), true)
 		}
 	})
+}
+
+// TestHeadlineKeepsItsSize compares a short, a long and a very long headline of one run.
+func TestHeadlineKeepsItsSize(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOff)
+	for _, size := range [][2]int{{1366, 650}, {1440, 780}, {820, 1180}, {390, 844}, {2560, 1440}} {
+		tb.size(size[0], size[1])
+		sizes := map[string]bool{}
+		for _, step := range []string{"23", "7", "52"} {
+			tb.open(base + "/s/hdds-16832?p=report&k=" + step)
+			sizes[eval[string](tb, `getComputedStyle(document.querySelector(".verdict h1")).fontSize`)] = true
+		}
+		if len(sizes) != 1 {
+			t.Errorf("at %v the headline has the sizes %v", size, sizes)
+		}
+	}
 }

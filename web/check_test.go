@@ -169,7 +169,7 @@ func TestNothingShorter(t *testing.T) {
 
 func TestCheckBeginsWithThePatch(t *testing.T) {
 	h := reading()
-	headline := regexp.MustCompile(`<h1 class="(\w+)">([^<]*)`)
+	headline := regexp.MustCompile(`<h1 class="mark (\w+)">([^<]*)`)
 	for _, target := range []string{"/s/hdds-17579/check?v=stall.on", "/s/hdds-17458/check", "/s/hdds-17458/check?v=om1.wait.om2.wait"} {
 		if got := headline.FindAllStringSubmatch(body(t, get(h, target)), -1); len(got) != 1 || got[0][1] != "warn" || !strings.Contains(got[0][2], "of the patch fixes") {
 			t.Errorf("%s begins with %q", target, got)

@@ -41,7 +41,7 @@ func TestStoredRandomRunsAreNeverGood(t *testing.T) {
 	s := hdds16804.Scenario()
 	s.AbstractVerdicts = ""
 	page := body(t, get(start(t, web.Config{Scenarios: []*engine.Scenario{s}}), "/s/hdds-16804/check?v=d1.requeue.containers.11.threads.10.sends.22"))
-	if runs := section(page, "random-runs"); !strings.Contains(page, `<h2 class="dim">No violation in 20,000 random runs.`) || runs == "" || strings.Contains(runs, "✓") {
+	if runs := section(page, "random-runs"); !strings.Contains(page, `<h2 class="mark dim">No violation in 20,000 random runs.`) || runs == "" || strings.Contains(runs, "✓") {
 		t.Errorf("the page says: %s", text(page))
 	}
 }

@@ -970,7 +970,7 @@ func stepList(steps []sheetStep) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 73, "<details id=\"schedule\"><summary>All steps</summary><ol class=\"panel steps\"><li id=\"s0\"><a href=\"#s0\"><span>0</span> the start</a></li>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 73, "<details id=\"schedule\"><summary>All steps</summary><ol class=\"steps\"><li id=\"s0\"><a href=\"#s0\"><span>0</span> the start</a></li>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -1,4 +1,4 @@
-// Dragging the label of a key event. That opens its strips, and then chooses the moment under the pointer.
+// Dragging a key event by its dot or its name. That opens its strips, and then chooses the moment under the pointer.
 import { release } from "./press.js";
 import { choose, momentAt } from "./strips.js";
 
@@ -40,7 +40,7 @@ function openStrips(label) {
 function drawAt(label, x) {
   label.style.translate = "";
   const own = label.getBoundingClientRect(), lane = label.closest(".lines")?.getBoundingClientRect() ?? own;
-  label.style.translate = `${Math.max(lane.left, Math.min(x - own.width / 2, lane.right - own.width)) - own.left}px`;
+  label.style.translate = `${Math.max(lane.left, Math.min(x, lane.right)) - own.left - own.width / 2}px`;
 }
 
 function end() {
@@ -62,7 +62,7 @@ export function followDrag() {
 
 addEventListener("pointerdown", ({ target, button, clientX }) => {
   end();
-  const label = target instanceof Element && (target.matches(".handle") ? target.previousElementSibling : target);
+  const label = target instanceof Element && target.closest(".key-event");
   if (!button && label instanceof HTMLElement && label.matches(":is([data-drags], .has-strips) a.key-event, #moved-event")) {
     drag = { label, from: clientX, x: clientX, phase: "pressed", isReleased: false };
   }

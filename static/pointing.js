@@ -18,7 +18,7 @@ addEventListener("click", ({ target }) => {
   const key = target instanceof Element && clickedValue(target);
   const isOffered = document.getElementById("open-histories")?.offsetWidth; // not to a student who follows a class
   if (!key || !isOffered || getSelection()?.toString()) return;
-  const isShown = document.getElementById("show-events")?.dataset.replaces === key;
+  const isShown = document.getElementById("close-history")?.dataset.replaces === key;
   const button = Object.assign(document.createElement("button"), { name: "to", value: `history.${isShown ? "" : key}` });
   document.getElementById("run")?.append(button);
   button.click();

@@ -68,9 +68,12 @@
   function drawControls() {
     $("n").textContent = `Step ${at} of ${last()}`;
     $("slider").value = at;
-    document.querySelector(".timeline .cursor").setAttribute("width", `${100 * (1 - positionOf(at))}%`);
+    const cursor = document.querySelector(".timeline .cursor");
+    cursor.setAttribute("width", `${100 * (1 - positionOf(at))}%`);
+    cursor.classList.toggle("at-dot", each(`.key-event[data-step="${at}"]`).some((dot) => dot.offsetWidth));
+    for (const rail of each("line.rail")) rail.setAttribute("x2", Math.max(rail.getAttribute("x1"), 1000 * positionOf(at)));
     for (const arrows of each(".deliveries")) arrows.toggleAttribute("data-hidden", +arrows.dataset.step !== at);
-    for (const name of each(".key-event")) name.classList.toggle("is-ahead", +name.dataset.step > at);
+    for (const name of each(".key-event")) name.firstElementChild.classList.toggle("is-ahead", name.classList.toggle("is-ahead", +name.dataset.step > at));
     for (const link of each(".key-event[aria-current], .steps [aria-current]")) link.removeAttribute("aria-current");
     for (const link of each(`.key-event[data-step="${at}"], #s${at} > a`)) link.setAttribute("aria-current", "step");
     for (const n of violations()) $(`s${n}`)?.classList.add("bad");

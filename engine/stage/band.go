@@ -72,8 +72,6 @@ type Band struct {
 	replicas  *replicas.Run
 	stretches []stretch
 	lastStep  int  // the step at the right end
-	ownSteps  int  // the number of steps before the tail
-	hasTail   bool // the trace includes the tail
 	isChecked bool // there are rules that could be broken
 
 	startOf func(step int) int // see Along; nil: the steps are evenly spaced
@@ -96,7 +94,7 @@ func NewBand(s *engine.Scenario, t engine.Trace) *Band {
 // NewOutcomeBand returns the band that shows the outcome of each step of f, up to the step last. If
 // that lies beyond the tail, the last stretch extends to it.
 func NewOutcomeBand(f *analysis.Forecast, last int) *Band {
-	b := &Band{trace: f.Trace, replicas: f.Replicas(), lastStep: last, hasTail: true, isChecked: true, ownSteps: f.Own}
+	b := &Band{trace: f.Trace, replicas: f.Replicas(), lastStep: last, isChecked: true}
 	failures, convergence := b.nameFailures(f), f.Convergence()
 	for n := range min(last, f.Trace.Len()) + 1 {
 		switch outcome := f.At(n); {
@@ -216,10 +214,8 @@ func (b *Band) Label() string {
 	return textIf(b.isChecked || slices.ContainsFunc(b.stretches, func(s stretch) bool { return s.mood != moodUnknown }), "status")
 }
 
-// Signs returns the legend entries that the band needs: one for each look in it, and
-// one for the tail if the band reaches into it.
-func (b *Band) Signs() Signs {
-	signs := signTail.onlyIf(b.hasTail && b.ownSteps < b.lastStep)
+// Signs returns the legend entries that the band needs: one for each look in it.
+func (b *Band) Signs() (signs Signs) {
 	for _, s := range b.stretches {
 		signs |= lookOf(s.mood).legendSign
 	}

@@ -26,7 +26,6 @@ const (
 	signDiverged
 	signRecovered
 	signBroken
-	signTail
 
 	signUncommitted
 	signCompared // the signs in the captions of a table

@@ -20,10 +20,8 @@ const (
 type slot struct {
 	step, lane  int
 	left, right float64
-	// hasDotBefore and hasDotAfter say whether the lane has a routine step there, which the text must not cover.
-	hasDotBefore, hasDotAfter bool
-	isOptional                bool // it gets no room if the others need it
-	isOnBand                  bool // the steps of the lanes go on above it
+	isOptional  bool // it gets only the room of a dot if the others need more
+	isOnBand    bool // the steps of the lanes go on above it
 }
 
 // An axis maps steps to positions from 0 to 1. It is linear between its knots, and has one more step
@@ -60,7 +58,7 @@ func newAxis(slots []slot, last int) (a axis) {
 		if i < 0 {
 			break
 		}
-		slots = slices.Delete(slots, i, i+1)
+		slots[i] = slot{step: slots[i].step, lane: slots[i].lane, left: 1, right: 1}
 	}
 	return a.dividedBy(a.width())
 }
@@ -96,14 +94,6 @@ func packLoosest(slots []slot, last int) (a axis) {
 	return a
 }
 
-// clearance returns how much of one side of a text all steps keep clear of.
-func (s spacing) clearance(side float64, hasDot bool) float64 {
-	if hasDot {
-		return side
-	}
-	return side * s.reserved
-}
-
 // pack returns an axis in em, with each slot as far left as the spacing allows.
 func (s spacing) pack(slots []slot, last int) axis {
 	a, laneEnds := axis{{0, 0}}, map[int]float64{}
@@ -126,7 +116,7 @@ func (s spacing) pack(slots []slot, last int) axis {
 		for ; count < len(slots) && slots[count].step == step; count++ {
 			own := slots[count]
 			if !own.isOnBand {
-				left, right = max(left, s.clearance(own.left, own.hasDotBefore)), max(right, s.clearance(own.right, own.hasDotAfter))
+				left, right = max(left, own.left*s.reserved), max(right, own.right*s.reserved)
 			}
 			x = max(x, laneEnds[own.lane]+own.left)
 		}

@@ -20,10 +20,12 @@ type Drawing struct {
 	Tracks []Track
 	Step   int     // the one that is shown; -1 for a picture without a cursor
 	Last   int     // the one at the right end
-	Tail   int     // how many steps at the end are not the run's own
+	Tail   int     // how many steps at the end are not the run's own; they are drawn like the others
 	Grows  bool    // it keeps room after Last, for the events that a reader adds
 	Forks  []int   // the steps after which another run branches off
 	Strips []Strip // only with one track
+	// IsOwn says that a reader has made the run. Every node then has its lane, and every step a small dot.
+	IsOwn bool
 	// Conceals leaves out what would give a question away: the window, causes, and all names after Step.
 	Conceals bool
 	// HasAllArrows adds the arrows of the other steps, hidden, for a script that steps without a server.
@@ -60,6 +62,7 @@ type row struct {
 	spans    []span
 	names    []*name
 	segments []segment
+	hasShelf bool // texts stand above it
 	isMoved  bool // it has only the moved event
 }
 
@@ -70,6 +73,9 @@ type layout struct {
 	slots   []slot
 	axis    axis
 	history *History // of the first track
+	// isStacked is true if the lanes are too many for a shelf each. Those of a run then share one, so
+	// that a low window can move them together.
+	isStacked bool
 }
 
 // Render returns the timeline as HTML. It needs the style sheet of the stage.
@@ -95,6 +101,8 @@ func ShareAxis(drawings []Drawing) {
 
 func (d Drawing) layOut() *layout {
 	l := &layout{Drawing: d, history: d.Tracks[0].History}
+	const maxShelves = 2
+	l.isStacked = l.history == nil && (len(d.Tracks) > 1 || d.Strips != nil || len(d.lanesOf(d.Tracks[0].Run)) > maxShelves)
 	for i, t := range d.Tracks {
 		if l.history != nil {
 			l.addWaves(t, i > 0)
@@ -114,10 +122,14 @@ func (d Drawing) layOut() *layout {
 		l.rows = append(l.rows, &row{title: s.Title, strip: &d.Strips[i]})
 	}
 	var names []*name
-	var slots []slot
+	var slots, dots []slot
 	for lane, r := range l.rows {
 		for i, n := range r.names {
-			names, slots = append(names, n), append(slots, r.slot(i))
+			if names = append(names, n); n.text != "" {
+				slots = append(slots, r.slot(i))
+			} else if !d.Grows {
+				dots = append(dots, r.slot(i))
+			}
 		}
 		for _, s := range r.segments[:min(len(r.segments), maxSlots+1)] {
 			slots = append(slots, s.slot(lane))
@@ -128,6 +140,9 @@ func (d Drawing) layOut() *layout {
 		if r.band != nil && len(slots) > 0 {
 			slots = append(slots, outcomeSlots(r.band, lane)...)
 		}
+	}
+	if len(slots)+len(dots) <= maxSlots {
+		slots = append(slots, dots...)
 	}
 	l.slots = slots
 	switch {
@@ -148,8 +163,7 @@ func (d Drawing) layOut() *layout {
 	if d.Step < 0 {
 		d.Step = d.Last
 	}
-	assignTiers(names, d.Step)
-	l.addMovedLane(names)
+	fitNames(append(names, l.addMovedLane(names)...), d.Step)
 	return l
 }
 
@@ -164,43 +178,6 @@ func outcomeSlots(band *stage.Band, lane int) []slot {
 	return []slot{{step: step, lane: lane, right: float64(stage.TextWidth(word)) + padding, isOnBand: true}}
 }
 
-// addLanes adds the lanes of a run. Those of a second run begin where it departs from the first, and
-// it has none for a component without a key event from there on.
-func (l *layout) addLanes(r *Run, isSecond bool) {
-	events, lanes, from := l.visibleEvents(r), r.lanes, 0
-	if isSecond {
-		from = departure(l.Tracks[0].Run, r)
-		events = slices.DeleteFunc(events, func(e Event) bool { return e.Step < from || e.look == converged && e.isStandIn }) // the band shows that
-		lanes = slices.DeleteFunc(slices.Clone(lanes), func(node string) bool {
-			return !slices.ContainsFunc(events, func(e Event) bool { return e.Node == node })
-		})
-	}
-	if len(lanes) > maxLanes || len(lanes) == 0 && !isSecond {
-		lanes = []string{""}
-	}
-	turn := slices.IndexFunc(events, func(e Event) bool { return e.look == failure })
-	if turn < 0 {
-		turn = slices.IndexFunc(events, func(e Event) bool { return e.look == effect })
-	}
-	for i, node := range lanes {
-		lane := &row{title: r.scenario.TitleOf(node), run: r, node: node, from: from}
-		if !l.Conceals && l.Strips == nil {
-			lane.spans = r.windows[node]
-		}
-		for _, e := range events {
-			if node == "" && e.Node != "" && e.look != failure {
-				e.Name = shorten(r.scenario.TitleOf(e.Node)+": "+e.Name, maxNameLength)
-			}
-			if e.Node == node || i == 0 && !slices.Contains(lanes, e.Node) {
-				n := newName(e, len(l.rows))
-				n.isAftermath = e.look == plain && turn >= 0 && e.Step > events[turn].Step+1 && l.Strips == nil
-				lane.names = append(lane.names, n)
-			}
-		}
-		l.rows = append(l.rows, lane)
-	}
-}
-
 // lastVisible returns the last step of which the drawing may tell what it does.
 func (d Drawing) lastVisible() int {
 	if d.Conceals && d.Step >= 0 {
@@ -209,68 +186,36 @@ func (d Drawing) lastVisible() int {
 	return d.Last
 }
 
-func (d Drawing) visibleEvents(r *Run) (all []Event) {
-	for _, e := range r.Events {
-		if e.Step > d.lastVisible() {
-			break
-		}
-		count, _ := slices.BinarySearch(e.repeats, d.lastVisible()+1)
-		if e.repeats = e.repeats[:count]; d.Conceals && e.look != failure {
-			if e.look, e.note = plain, ""; e.isStandIn {
-				continue
-			}
-		}
-		all = append(all, e)
-	}
-	return all
-}
-
-// departure returns the first step at which two runs differ in an event, in whether it happens, or
-// in its name.
-func departure(a, b *Run) int {
-	n := 0
-	for stepsA, stepsB := a.trace.Steps, b.trace.Steps; n < min(len(stepsA), len(stepsB)); n++ {
-		if stepsA[n].Event != stepsB[n].Event || stepsA[n].Happened() != stepsB[n].Happened() {
-			break
-		}
-	}
-	shared := 0
-	for shared < min(len(a.Events), len(b.Events)) && a.Events[shared].Step == b.Events[shared].Step && a.Events[shared].Text() == b.Events[shared].Text() {
-		shared++
-	}
-	for _, r := range []*Run{a, b} {
-		if shared < len(r.Events) {
-			n = min(n, r.Events[shared].Step)
-		}
-	}
-	return n
-}
-
-// caption returns what the tinted stretches of the lanes mean, or "" if there are none.
-func (l *layout) caption() string {
-	switch {
+// caption returns what the tinted stretches of the lanes are, and the fact that holds there. Both are ""
+// if there are none.
+func (l *layout) caption() (kind, fact string) {
+	window := l.Tracks[0].Run.window
+	switch defect, isDefect := strings.CutPrefix(window, "defect: "); {
 	case !slices.ContainsFunc(l.rows, func(r *row) bool { return len(r.spans) > 0 && r.spans[0].first <= l.Last }):
-		return ""
+		return "", ""
 	case l.history != nil:
-		return "the values differ"
-	case strings.HasPrefix(l.Tracks[0].Run.window, "defect: "):
-		return l.Tracks[0].Run.window
+		return "the values differ", ""
+	case isDefect:
+		return "defect", ": " + defect
 	}
-	return "race window: " + l.Tracks[0].Run.window
+	return "race window", ": " + window
 }
 
 // spanPath returns the SVG path of a lane's tinted stretches. A state lasts until the next step.
 func (l *layout) spanPath(r *row) string {
 	var path []byte
-	drawn := -1
+	drawn, rightmost := -1, stage.TimelineWidth
+	if l.history == nil {
+		rightmost -= 12 // for the round end
+	}
 	for _, s := range r.spans {
 		end := s.last + 1
 		if s.last == r.run.trace.Len() {
 			end = l.Last + 1 // the other run goes on
 		}
 		if left, right := l.axis.units(max(s.first, r.from)), l.axis.units(min(end, l.Last+1)); s.first <= l.Last && end > r.from && right > drawn {
-			drawn = max(right, left+1)
-			path = fmt.Appendf(path, "M%d 0H%dV10H%dZ", left, drawn, left)
+			drawn = max(min(right, rightmost), left+1)
+			path = fmt.Appendf(path, "M%d 5H%d", left, drawn)
 		}
 	}
 	return string(path)
@@ -285,7 +230,8 @@ func (l *layout) spanText(r *row) string {
 			ranges = append(ranges, fmt.Sprintf("steps %d to %d", s.first, min(s.last, l.Last)))
 		}
 	}
-	return l.caption() + ": " + strings.Join(ranges, ", ")
+	kind, fact := l.caption()
+	return kind + fact + ": " + strings.Join(ranges, ", ")
 }
 
 // The kinds of dot. Later ones are drawn over earlier ones.
@@ -315,6 +261,7 @@ func (l *layout) dotPaths(r *row) (paths [len(dotClasses)][]byte) {
 		case r.node != "" && r.run.nodes[n] != r.node:
 		case n <= l.lastVisible() && contains(r.run.Violations, n):
 			add(violationDot, n)
+		case l.omitsRoutine(r.run):
 		case !r.run.trace.Steps[n].Happened():
 			add(skippedDot, n)
 		case r.run.HasRoutine:
@@ -323,11 +270,8 @@ func (l *layout) dotPaths(r *row) (paths [len(dotClasses)][]byte) {
 			add(keyDot, n)
 		}
 	}
-	for _, n := range r.names { // they show if the name has no room
+	for _, n := range r.names { // they show if the number has no room
 		add(keyDot, n.Step)
-		for _, repeat := range n.repeats {
-			add(keyDot, repeat)
-		}
 	}
 	return paths
 }
@@ -341,7 +285,9 @@ func (l *layout) scriptAttributes() templ.Attributes {
 	var stops []int
 	for _, r := range l.rows {
 		for _, n := range r.names {
-			stops = append(stops, n.Step)
+			if n.text != "" {
+				stops = append(stops, n.Step)
+			}
 		}
 	}
 	for _, t := range l.Tracks {
@@ -372,6 +318,9 @@ func joinSteps(steps []int) string { return strings.Trim(fmt.Sprint(steps), "[]"
 // nameAttributes returns the attributes of a name, except its class.
 func (l *layout) nameAttributes(n *name) templ.Attributes {
 	a := templ.Attributes{"title": n.tooltip(), "data-step": strconv.Itoa(n.Step)}
+	if l.Control != nil {
+		a["aria-label"] = strings.TrimSpace(fmt.Sprint(n.Step, " ", n.text))
+	}
 	if n.id != "" {
 		a["id"] = n.id
 	}

@@ -20,15 +20,15 @@ func (l *layout) messagePath(r *row, step int) (path []byte) {
 		from, to := laneOf(p.From), laneOf(p.To)
 		hasTwoLanes := min(from, to) >= 0 && from != to
 		if p.Phase.Arrives() && hasTwoLanes && max(from, to) == own {
-			path = appendArrow(path, l.axis.units(step), from-own, to-own, r.run.tipGap(step, p.To))
+			path = appendArrow(path, l.axis.units(step), from-own, to-own, l.rows[to].tipGap(step))
 		}
 	}
 	return path
 }
 
-// tipGap returns how far before the middle of its receiver's lane an arrow ends, so that no name covers its head.
-func (r *Run) tipGap(step int, receiver string) int {
-	if slices.ContainsFunc(r.Events, func(e Event) bool { return e.Step == step && e.Node == receiver }) {
+// tipGap returns how far before the middle of its receiver's lane an arrow ends, so that no dot covers its head.
+func (r *row) tipGap(step int) int {
+	if slices.ContainsFunc(r.names, func(n *name) bool { return n.Step == step }) {
 		return laneHeight / 2
 	}
 	return 1

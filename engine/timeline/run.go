@@ -1,5 +1,5 @@
-// Package timeline draws a run from left to right: a lane for each component with its key events by
-// name and the race window, or the history of one value, and below them the band of outcomes.
+// Package timeline draws a run from left to right: a lane for each component with its key events as
+// numbered dots and the race window, or the history of one value, and below them the band of outcomes.
 //
 // A [Run] and a [History] do not depend on the step that is shown, so callers may cache them. A
 // [Drawing] renders them at one step.

@@ -55,10 +55,11 @@ func (l *layout) cursorX() float64 {
 
 // addMovedLane draws the moved event above the strips, where it covers none of the events that it passes. The
 // names that the new run lacks remain as traces. The axis must be complete, so that it ignores the moment.
-func (l *layout) addMovedLane(names []*name) {
+// It returns the names of the new lane.
+func (l *layout) addMovedLane(names []*name) []*name {
 	shown := slices.IndexFunc(l.Strips, func(s Strip) bool { return s.Result != nil })
 	if shown < 0 {
-		return
+		return nil
 	}
 	s := l.Strips[shown]
 	e := Event{Name: shorten(s.Result.briefName(s.ResultStep), maxNameLength)}
@@ -66,15 +67,17 @@ func (l *layout) addMovedLane(names []*name) {
 		e = s.Result.Events[i]
 	}
 	e.Step, e.repeats = s.ResultStep, nil
-	moved := newName(e, 0)
-	moved.x, moved.tier, moved.isMoved = l.cursorX(), 0, true
+	at := len(l.rows) - len(l.Strips)
+	moved := newName(e, at, at)
+	moved.x, moved.isMoved = l.cursorX(), true
 	for _, n := range names {
 		remains := func(e Event) bool { return e.Node == n.Node && e.look == n.look && strings.HasSuffix(n.Name, e.Name) }
-		n.isTrace = n.Step == l.Step || !slices.ContainsFunc(s.Result.Events, remains)
+		n.isTrace = n.Step == l.Step || n.text != "" && !slices.ContainsFunc(s.Result.Events, remains)
 	}
 	original := l.Tracks[0].Run
-	lane := &row{title: original.scenario.TitleOf(original.nodes[l.Step]) + " ↔", run: original, names: []*name{moved}, isMoved: true}
-	l.rows = slices.Insert(l.rows, len(l.rows)-len(l.Strips), lane)
+	lane := &row{title: original.scenario.TitleOf(original.nodes[l.Step]) + " ↔", run: original, names: []*name{moved}, hasShelf: true, isMoved: true}
+	l.rows = slices.Insert(l.rows, at, lane)
+	return lane.names
 }
 
 // lastPassed returns the last step that comes before the cursor, or at it.

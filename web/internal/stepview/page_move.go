@@ -3,10 +3,13 @@ package stepview
 import (
 	"fmt"
 	"slices"
+	"sync"
 
 	"github.com/a-h/templ"
 
+	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/compare"
 	"interleave/engine/timeline"
 	"interleave/web/internal/page"
 	"interleave/web/internal/reorder"
@@ -32,13 +35,40 @@ func stripsAddress(r *Run, step int) address.Address {
 	return r.forecast.StepInto(r.addr, step).Moved(address.Move{To: step, IsPatched: roleWord(r.setup) == patchedWord})
 }
 
-// moveButton returns the link beside a key event that opens its strips, or the zero button.
-func moveButton(r *Run) button {
-	if !r.offers(withStrips) || !canMove(r, r.addr.Step) {
+// reorderButton returns the link to the strips of the key event that is shown, or else to those of the run's
+// failure or of the patch's effect. It is the zero button unless moving one of them changes whether the run fails.
+func reorderButton(r *Run) button {
+	if !r.offers(withStrips) || r.addr.Look.History != "" {
 		return button{}
 	}
-	const name = "Move this event earlier or later"
-	return button{"move-event", "↔", page.Link{Href: r.places.Href(stripsAddress(r, r.addr.Step))}, templ.Attributes{"aria-label": name, "title": name}}
+	var keySteps []int
+	for _, e := range r.ownTimeline().Events {
+		keySteps = append(keySteps, e.Step)
+	}
+	for _, step := range []int{r.addr.Step, r.forecast.Marks.Harm, r.forecast.Marks.Acts} {
+		isDrawn := slices.Contains(keySteps, step) && (!r.isOwn || step <= r.trace.Len())
+		if isDrawn && canMove(r, step) && orderMatters(r, step, keySteps) {
+			title := templ.Attributes{"title": fmt.Sprintf("Move the event of step %d earlier or later", step)}
+			return button{"move-event", "Reorder", page.Link{Href: r.places.Href(stripsAddress(r, step))}, title}
+		}
+	}
+	return button{}
+}
+
+// orderMatters reports whether the first strip of a step has moments that fail and others that do not.
+// That strip is the unpatched one if r is patched.
+func orderMatters(r *Run, step int, moments []int) (matters bool) {
+	known := summarize(r, "order", func() *sync.Map { return new(sync.Map) }) // one summary for all steps, since few are kept
+	if cached, ok := known.Load(step); ok {
+		return cached.(bool)
+	}
+	setup := r.setup
+	if unpatched, ok := compare.WithRole(setup, engine.SetupShipped); ok && roleWord(setup) == patchedWord {
+		setup = unpatched
+	}
+	r.tryModelCall(func() { matters = reorder.Matters(r.forecast, step, setup, moments) })
+	known.Store(step, matters)
+	return matters
 }
 
 // dragAttributes tell the script that key events can be dragged, and on which strip r is.
@@ -65,7 +95,7 @@ func helpfulMove(r *Run, failure int) address.Address {
 // drawing returns the timeline of the original run with the strips. Its names pick another event.
 func (m *movedEvent) drawing() timeline.Drawing {
 	r := m.original
-	d := timeline.Drawing{Tracks: []timeline.Track{{Run: r.timeline()}}, Step: r.addr.Step, Last: lastTailStep(r.forecast), Tools: stripTools(m)}
+	d := timeline.Drawing{Tracks: []timeline.Track{{Run: r.timeline()}}, Step: r.addr.Step, Last: lastTailStep(r.forecast), IsOwn: r.isOwn, Tools: stripTools(m)}
 	for i := range m.Strips {
 		d.Strips = append(d.Strips, m.drawStrip(i))
 	}

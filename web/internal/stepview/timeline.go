@@ -24,7 +24,7 @@ type Timeline struct {
 	listsBranches         bool        // the page has a menu of runs
 	moved                 *movedEvent // if it is set, its strips are drawn
 	attributes            templ.Attributes
-	fork                  button
+	fork, reorder         button
 	histories             *historyMenu // nil in a challenge and a vote
 	drawing               timeline.Drawing
 }
@@ -40,7 +40,7 @@ func nextEventText(f *analysis.Forecast, step int) string {
 func newTimeline(at position, runs []*Run) Timeline {
 	first := runs[0]
 	t := Timeline{step: at.step, runLength: at.runLength, last: at.last, fork: forkButton(at.run)}
-	t.drawing = timeline.Drawing{Step: at.step, Last: at.lastDrawn(), Grows: at.run.isOwn, Conceals: !first.offers(withFuture), ID: "mark-"}
+	t.drawing = timeline.Drawing{Step: at.step, Last: at.lastDrawn(), Grows: at.run.isOwn, IsOwn: at.run.isOwn, Conceals: !first.offers(withFuture), ID: "mark-"}
 	for _, b := range at.run.addr.Branches {
 		t.drawing.Forks = append(t.drawing.Forks, b.Step)
 	}
@@ -52,7 +52,7 @@ func newTimeline(at position, runs []*Run) Timeline {
 		}
 		t.drawing.Tracks = append(t.drawing.Tracks, timeline.Track{Run: drawn, Caption: captions[i], History: r.history()})
 	}
-	t.drawing.Handle, t.attributes = moveButton(first).render("handle"), dragAttributes(first)
+	t.reorder, t.attributes = reorderButton(first), dragAttributes(first)
 	skips := t.drawing.Skips()
 	next := stepPast(skips, at.step, +1)
 	t.back, t.next = at.stepControlFor(stepPast(skips, at.step, -1)), at.stepControlFor(next)
@@ -115,7 +115,7 @@ func (t Timeline) lanes() templ.Component {
 		return t.moved.drawing().Render()
 	}
 	d := t.drawing
-	d.Tail, d.Tools, d.Slider = d.Last-t.runLength, timelineTools(t), slider(t)
+	d.Tools, d.Slider = timelineTools(t), slider(t)
 	return d.Render()
 }
 

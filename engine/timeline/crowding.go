@@ -1,0 +1,166 @@
+package timeline
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+
+	"interleave/engine/stage"
+)
+
+// The server cannot know the width of the lanes. So it fits the dots and their texts into each of several
+// widths, and container queries choose among the results.
+
+// widthTiers are those widths. The stage's style sheet has a query for each.
+var widthTiers = []stage.Em{18, 22, 24, 28, 32, 36, 40, 44, 48, 52, 56, 60, 64, 68, 72, 76, 84, 96, 108}
+
+const (
+	calmBelow    = 32  // narrower lanes have only the texts of the essential names
+	leftOverhang = 3.5 // a text may begin above the titles of the lanes
+	maxShift     = 1.5 // of a text from above its dot, unless it is essential
+)
+
+// A label is the text of a name in a range of tiers.
+type label struct {
+	first, last int
+	shift       float64 // from above the dot
+}
+
+func (l label) class() string {
+	var classes []string
+	if l.first > 0 {
+		classes = append(classes, widthTiers[l.first].From())
+	}
+	if l.last+1 < len(widthTiers) {
+		classes = append(classes, widthTiers[l.last+1].Below())
+	}
+	return strings.Join(classes, " ")
+}
+
+// fitNames decides in which tiers each name has its dot and its text. Texts give way before dots do.
+func fitNames(names []*name, step int) {
+	names, essential := rankNames(names, step)
+	var shown []*name
+	for tier, width := range widthTiers {
+		shelves := map[int][]placement{}
+		for i, n := range names {
+			covers := func(other *name) bool { return n.crowds(other, float64(width), i < essential) }
+			if n.tier < 0 && !slices.ContainsFunc(shown, covers) {
+				n.tier, shown = tier, append(shown, n)
+			}
+			if n.tier >= 0 && n.text != "" && (i < essential || width >= calmBelow) {
+				shelves[n.shelf] = addText(shelves[n.shelf], n, float64(width), i < essential)
+			}
+		}
+		for _, shelf := range shelves {
+			for _, p := range shelf {
+				p.addLabel(tier, math.Round(10*p.shift)/10)
+			}
+		}
+	}
+}
+
+// rankNames returns at most maxSlots names, with the most important first, and how many of them are
+// essential: the one at the step, and the first failure, cause and effect. Other turning points follow,
+// and then those nearest to the step.
+func rankNames(names []*name, step int) (ranked []*name, essential int) {
+	const leastEssential = -2
+	ranks, firstRanks := map[*name]int{}, map[look]int{failure: -4, cause: -3, effect: leastEssential}
+	for _, n := range names {
+		switch {
+		case n.Step == step || n.isMoved:
+			ranks[n] = -5
+		case n.look != plain:
+			ranks[n] = cmp.Or(firstRanks[n.look], -1)
+		case n.text == "" || n.isAftermath && n.Step > step:
+			ranks[n] = 1
+		}
+		if !n.isMoved {
+			delete(firstRanks, n.look)
+		}
+		if ranks[n] <= leastEssential {
+			essential++
+		}
+	}
+	distance := func(n *name) int { return max(2*(n.Step-step)+1, 2*(step-n.Step)) } // the past wins a tie
+	ranked = slices.Clone(names)
+	slices.SortStableFunc(ranked, func(a, b *name) int { return cmp.Or(ranks[a]-ranks[b], distance(a)-distance(b)) })
+	return ranked[:min(len(ranked), maxSlots)], essential
+}
+
+// crowds reports whether two dots are too close for a finger. An essential one may touch the other.
+func (n *name) crowds(other *name, width float64, isEssential bool) bool {
+	const fingerGap, diagonal = 0.32, 1.15
+	distance, touching := math.Abs(n.x-other.x)*width, (n.dotWidth()+other.dotWidth())/2
+	switch {
+	case isEssential:
+		return n.lane == other.lane && distance < touching
+	case n.lane == other.lane:
+		return distance < touching+fingerGap
+	}
+	return n.shelf == other.shelf && max(n.lane-other.lane, other.lane-n.lane) == 1 && distance < diagonal
+}
+
+func (n *name) addLabel(tier int, shift float64) {
+	if last := len(n.labels) - 1; last >= 0 && n.labels[last].last == tier-1 && n.labels[last].shift == shift {
+		n.labels[last].last = tier
+	} else {
+		n.labels = append(n.labels, label{tier, tier, shift})
+	}
+}
+
+// A placement is a text on a shelf of some width.
+type placement struct {
+	*name
+	shift, limit float64
+}
+
+// addText returns the shelf with one more text, or as it was if that has no room. An essential text may
+// push the others any distance, so those must be added first.
+func addText(shelf []placement, n *name, width float64, isEssential bool) []placement {
+	i, _ := slices.BinarySearchFunc(shelf, n.x, func(p placement, x float64) int { return cmp.Compare(p.x, x) })
+	next := slices.Insert(slices.Clone(shelf), i, placement{name: n, limit: max(maxShift, n.width/2-(1-n.x)*width+textGap)})
+	if !spread(next, width) {
+		return shelf
+	}
+	for i, p := range next {
+		if isEssential {
+			next[i].limit = max(p.limit, math.Abs(p.shift)+textGap)
+		} else if math.Abs(p.shift) > p.limit {
+			return shelf
+		}
+	}
+	return next
+}
+
+// spread shifts the texts of a shelf as little as it can, so that none overlaps another or sticks out.
+// It reports whether they fit.
+func spread(shelf []placement, width float64) bool {
+	// A cluster is a run of texts that touch.
+	type cluster struct {
+		count       int
+		width, pull float64 // pull is the sum of the left edges that its texts ask for
+	}
+	left := func(c cluster) float64 { return max(-leftOverhang, min(c.pull/float64(c.count), width-c.width)) }
+	var clusters []cluster
+	for _, p := range shelf {
+		c := cluster{1, p.width, p.x*width - p.width/2}
+		for last := len(clusters) - 1; last >= 0 && left(clusters[last])+clusters[last].width > left(c); last-- {
+			before := clusters[last]
+			c = cluster{before.count + c.count, before.width + c.width, before.pull + c.pull - float64(c.count)*before.width}
+			clusters = clusters[:last]
+		}
+		if clusters = append(clusters, c); c.width > width+leftOverhang {
+			return false
+		}
+	}
+	for _, c := range clusters {
+		edge := left(c)
+		for i, p := range shelf[:c.count] {
+			shelf[i].shift, edge = edge+p.width/2-p.x*width, edge+p.width
+		}
+		shelf = shelf[c.count:]
+	}
+	return true
+}

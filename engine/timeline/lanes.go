@@ -1,0 +1,157 @@
+package timeline
+
+import (
+	"slices"
+
+	"github.com/a-h/templ"
+)
+
+// omitsRoutine reports whether the drawing has only the key events of a run, as that of a preset does.
+func (d Drawing) omitsRoutine(r *Run) bool { return r.HasRoutine && !d.IsOwn && !d.Grows }
+
+// lanesOf returns the components that have a lane, or "" alone if they share one.
+func (d Drawing) lanesOf(r *Run) []string {
+	lanes := r.lanes
+	if d.omitsRoutine(r) {
+		lanes = lanesWithEvents(lanes, r.Events)
+	}
+	if len(lanes) > maxLanes || len(lanes) == 0 {
+		return []string{""}
+	}
+	return lanes
+}
+
+func lanesWithEvents(lanes []string, events []Event) []string {
+	return slices.DeleteFunc(slices.Clone(lanes), func(node string) bool {
+		return !slices.ContainsFunc(events, func(e Event) bool { return e.Node == node })
+	})
+}
+
+// addLanes adds the lanes of a run. Those of a second run begin where it departs from the first, and
+// it has none for a component without a key event from there on.
+func (l *layout) addLanes(r *Run, isSecond bool) {
+	events, lanes, from := l.visibleEvents(r), l.lanesOf(r), 0
+	if isSecond {
+		from = departure(l.Tracks[0].Run, r)
+		events = slices.DeleteFunc(events, func(e Event) bool { return e.Step < from || e.look == converged && e.isStandIn }) // the band shows that
+		if lanes = lanesWithEvents(r.lanes, events); len(lanes) > maxLanes {
+			lanes = []string{""}
+		}
+	}
+	turn := slices.IndexFunc(events, func(e Event) bool { return e.look == failure })
+	if turn < 0 {
+		turn = slices.IndexFunc(events, func(e Event) bool { return e.look == effect })
+	}
+	shelf, all := 0, append(events, l.unnamedEvents(r, events, from)...)
+	for i, node := range lanes {
+		lane := &row{title: r.scenario.TitleOf(node), run: r, node: node, from: from, hasShelf: i == 0 || !l.isStacked}
+		if lane.hasShelf {
+			shelf = len(l.rows)
+		}
+		if !l.Conceals && l.Strips == nil {
+			lane.spans = r.windows[node]
+		}
+		for _, e := range all {
+			if node == "" && e.Node != "" && e.Name != "" && e.look != failure {
+				e.Name = shorten(r.scenario.TitleOf(e.Node)+": "+e.Name, maxNameLength)
+			}
+			if e.Node == node || i == 0 && !slices.Contains(lanes, e.Node) && (node == "" || e.Name != "") {
+				n := newName(e, len(l.rows), shelf)
+				n.isAftermath = e.look == plain && turn >= 0 && e.Step > events[turn].Step+1 && l.Strips == nil
+				lane.names = append(lane.names, n)
+			}
+		}
+		slices.SortStableFunc(lane.names, func(a, b *name) int { return a.Step - b.Step })
+		l.rows = append(l.rows, lane)
+	}
+}
+
+// unnamedEvents returns the other steps that a story lists, from a step on: the repetitions of the named
+// events, the last one of a reader's own run, and all if the model names none.
+func (l *layout) unnamedEvents(r *Run, named []Event, from int) (all []Event) {
+	if r.forecast == nil {
+		return nil
+	}
+	hasDot := map[int]bool{}
+	add := func(step int) {
+		if !hasDot[step] && step >= max(1, from) && step <= l.lastVisible() {
+			all, hasDot[step] = append(all, Event{Step: step, Node: r.nodes[step]}), true
+		}
+	}
+	for _, e := range named {
+		hasDot[e.Step] = true
+	}
+	for _, e := range named {
+		for _, step := range e.repeats {
+			if e.look != failure { // it may repeat forever
+				add(step)
+			}
+		}
+	}
+	if l.IsOwn {
+		add(r.forecast.Own)
+	}
+	for step := 1; step <= r.trace.Len() && !r.HasRoutine; step++ {
+		if r.trace.Steps[step].Happened() {
+			add(step)
+		}
+	}
+	return all
+}
+
+func (d Drawing) visibleEvents(r *Run) (all []Event) {
+	for _, e := range r.Events {
+		if e.Step > d.lastVisible() {
+			break
+		}
+		count, _ := slices.BinarySearch(e.repeats, d.lastVisible()+1)
+		if e.repeats = e.repeats[:count]; d.Conceals && e.look != failure {
+			if e.look, e.note = plain, ""; e.isStandIn {
+				continue
+			}
+		}
+		all = append(all, e)
+	}
+	return all
+}
+
+// departure returns the first step at which two runs differ in an event, in whether it happens, or
+// in its name.
+func departure(a, b *Run) int {
+	n := 0
+	for stepsA, stepsB := a.trace.Steps, b.trace.Steps; n < min(len(stepsA), len(stepsB)); n++ {
+		if stepsA[n].Event != stepsB[n].Event || stepsA[n].Happened() != stepsB[n].Happened() {
+			break
+		}
+	}
+	shared := 0
+	for shared < min(len(a.Events), len(b.Events)) && a.Events[shared].Step == b.Events[shared].Step && a.Events[shared].Text() == b.Events[shared].Text() {
+		shared++
+	}
+	for _, r := range []*Run{a, b} {
+		if shared < len(r.Events) {
+			n = min(n, r.Events[shared].Step)
+		}
+	}
+	return n
+}
+
+// classes returns the CSS classes that say how the drawing is arranged.
+func (l *layout) classes() templ.CSSClasses {
+	return templ.Classes("timeline", templ.KV("has-history", l.history != nil), templ.KV("has-strips", l.Strips != nil), templ.KV("is-stacked", l.isStacked))
+}
+
+// hasDotAtCursor reports whether a numbered dot marks the step that is shown, so that it needs no cursor.
+func (l *layout) hasDotAtCursor() bool {
+	return l.Strips == nil && slices.ContainsFunc(l.rows, func(r *row) bool {
+		return slices.ContainsFunc(r.names, func(n *name) bool { return n.Step == l.Step })
+	})
+}
+
+// solidEnd returns where the line of a lane turns from solid to dashed, in the units of its picture.
+func (l *layout) solidEnd(r *row) int {
+	if l.Step < 0 {
+		return l.axis.units(l.Last + 1)
+	}
+	return l.axis.units(max(r.from, l.lastPassed()))
+}

@@ -1,0 +1,44 @@
+package reorder
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+)
+
+// Limits of [Matters], which a click waits for.
+const (
+	maxSampledMoments = 8
+	maxSampledLength  = 200
+)
+
+// Matters reports whether a run of a setup fails with the event of a step of f at one moment, and not at
+// another. It tries only the nearest of the given moments, and both ends of the run. It is true of a run
+// that is too long to try.
+func Matters(f *analysis.Forecast, step int, setup engine.Setup, moments []int) bool {
+	if lastStep(f) > maxSampledLength {
+		return true
+	}
+	source := &replaying{machines: map[engine.Setup]engine.Machine{f.Setup: f.Trace.Machine}}
+	moments = slices.DeleteFunc(slices.Clone(moments), func(to int) bool { return to == step || to < 1 || to > lastStep(f) })
+	slices.SortStableFunc(moments, func(a, b int) int { return max(a-step, step-a) - max(b-step, step-b) })
+	seen := map[bool]bool{} // by whether the run fails
+	for _, to := range slices.Concat([]int{step, lastStep(f), 1}, moments[:min(len(moments), maxSampledMoments)]) {
+		run, ok := move(f, step, to)
+		if !ok {
+			continue
+		}
+		moved := f
+		if to != step || setup != f.Setup {
+			moved = analysis.Predict(source.Replay, setup, run.schedule)
+		}
+		if moved.Trace.Steps[run.step].Happened() {
+			seen[moved.Marks.Harm >= 0] = true
+		}
+		if len(seen) == 2 {
+			return true
+		}
+	}
+	return false
+}

@@ -281,9 +281,23 @@ func (b *Band) Outcome() (step int, word string) {
 	return last.first, textIf(slices.Contains([]mood{moodBroken, moodRecovered, moodConverged, moodEndsWell}, last.mood), last.word())
 }
 
-// words returns the word of each stretch that can have room for it, and its sign for a narrower band.
+// words returns the word of each stretch that can have room for it, and its sign for a narrower band. Of
+// the stretches with one word, only the widest has it. Agreement has its word only at the end.
 func (b *Band) words() (all []bandWord) {
+	width := func(s stretch) int {
+		left, right := b.edges(s)
+		return right - left
+	}
+	worded := map[string]stretch{}
 	for _, s := range b.stretches {
+		if other, ok := worded[s.word()]; (!ok || width(s) > width(other)) && (s.mood != moodAgree || s.last == b.lastStep) {
+			worded[s.word()] = s
+		}
+	}
+	for _, s := range b.stretches {
+		if worded[s.word()] != s {
+			continue
+		}
 		left, right := b.edges(s)
 		longer := widest + 1 // the width from which a longer text shows
 		for _, text := range []string{s.word(), lookOf(s.mood).sign} {

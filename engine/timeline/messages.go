@@ -9,9 +9,12 @@ import (
 const laneHeight = 10
 
 // messagePath returns an arrow for each message that arrives in a step, between a lane and those
-// above it, which are painted earlier. An opened file has none.
+// above it, which are painted earlier. An opened file has none, nor has a step whose name it would cross.
 func (l *layout) messagePath(r *row, step int) (path []byte) {
 	if l.history != nil || r.run != l.Tracks[0].Run || r.run.forecast == nil || step < 1 || step > r.run.trace.Len() {
+		return nil
+	}
+	if slices.ContainsFunc(r.run.Events, func(e Event) bool { return e.Step == step }) {
 		return nil
 	}
 	laneOf := func(node string) int { return slices.IndexFunc(l.rows, func(r *row) bool { return r.node == node }) }

@@ -81,6 +81,9 @@ func queueItemBreakpoints(items []shownItem, order []int, rows int) []Em {
 	var sum, longest Em
 	for rank, i := range order {
 		width := queuedWidth(items[i].Item)
+		if items[i].isTheCause() && items[i].Sub != "" {
+			width += causeTagWidth
+		}
 		sum, longest = sum+width, max(longest, width)
 		need := sum
 		if rank < len(order)-1 {

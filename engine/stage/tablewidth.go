@@ -156,11 +156,11 @@ func (c *column) labelLines() int {
 }
 
 func (c *column) labelsWidth() (sum Em) {
-	const causeTag, most Em = 3.5, 30
+	const tag, most Em = 3.5, 30
 	for _, m := range c.labelledMarks() {
-		sum = max(sum, causeTag) + TextWidth(m.Label)
+		sum = max(sum, tag) + TextWidth(m.Label)
 	}
-	return min(max(sum, sum-causeTag+c.extent.ownHint), most)
+	return min(max(sum, sum-tag+c.extent.ownHint), most)
 }
 
 // numberClass returns the CSS classes that set the variable --n to a number below 128, as the sum of

@@ -1,0 +1,34 @@
+package stage
+
+import "interleave/engine/scene"
+
+// causeTagWidth is the width of "▲ cause", with the gap after it.
+const causeTagWidth Em = 4.2
+
+// A causeTag has the CSS classes of the sign in the cell of the cause, and of the word after that sign.
+type causeTag struct{ class, wordClass string }
+
+func (item shownItem) isTheCause() bool { return item.isBadge && item.Flag == scene.Cause }
+
+// causeTags returns the forms of the tag of an item in a place of some shape, of which the browser shows the
+// one that fits. It returns nil unless the item is the cause.
+func (item shownItem) causeTags(shape scene.Shape) []causeTag {
+	const shortText Em = 2.5
+	text := TextWidth(item.Text)
+	switch {
+	case !item.isTheCause():
+		return nil
+	case shape == scene.Queue:
+		return []causeTag{{"cause-tag", (causeTagWidth + text + restWidth).From()}}
+	case shape == scene.BigValue:
+		return []causeTag{{"cause-tag", (causeTagWidth + shortText + wrappedWidth(laterBandLines, item.Sub) + 2*cellPadding).From()}}
+	case item.Sub == "": // the text may take the second line
+		return []causeTag{{"cause-tag", max(causeTagWidth, text).From()}}
+	}
+	word := (causeTagWidth + 0.9*text).From()
+	if text <= shortText {
+		return []causeTag{{"cause-tag", word}}
+	}
+	stacked := 0.9 * max(text, TextWidth(item.Sub))
+	return []causeTag{{"cause-tag above " + stacked.From(), ""}, {"cause-tag " + stacked.Below(), word}}
+}

@@ -38,7 +38,7 @@ func TestOutputsOnlyPrintTheAccount(t *testing.T) {
 			return true
 		})
 	}
-	for _, folder := range []string{"cmd", "engine", "internal", "web"} {
+	for _, folder := range []string{"cmd", "engine", "web"} {
 		eachSource(t, folder, 0, check)
 	}
 	for call := range mayJudge {

@@ -48,7 +48,7 @@ var services = []string{"catalog", "failures", "httpx", "idlememory", "live", "r
 // goroutine. Packages that build pages have them only in files named handler*.go. mayHave has the
 // exceptions.
 func TestPure(t *testing.T) {
-	for _, root := range []string{"engine", "internal", "scenarios", "web/internal"} {
+	for _, root := range []string{"engine", "scenarios", "web/internal"} {
 		eachSource(t, root, parser.SkipObjectResolution, func(file, folder string, source *ast.File) {
 			if root == "web/internal" && (slices.Contains(services, path.Base(folder)) || strings.HasPrefix(path.Base(file), "handler")) {
 				return

@@ -13,12 +13,12 @@ import (
 // widths, and container queries choose among the results.
 
 // widthTiers are those widths. The stage's style sheet has a query for each.
-var widthTiers = []stage.Em{18, 22, 24, 28, 32, 36, 40, 44, 48, 52, 56, 60, 64, 68, 72, 76, 84, 96, 108}
+var widthTiers = []stage.Em{18, 22, 24, 26, 28, 32, 36, 40, 44, 48, 52, 56, 60, 64, 68, 72, 76, 84, 96, 108}
 
 const (
 	calmBelow    = 32  // narrower lanes have only the texts of the essential names
-	leftOverhang = 3.5 // a text may begin above the titles of the lanes
-	maxShift     = 1.5 // of a text from above its dot, unless it is essential
+	leftOverhang = 4.5 // a text may begin above the titles of the lanes
+	maxShift     = 1   // of a text from above its dot, unless it is essential
 )
 
 // A label is the text of a name in a range of tiers.

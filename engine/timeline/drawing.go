@@ -259,9 +259,9 @@ func (l *layout) dotPaths(r *row) (paths [len(dotClasses)][]byte) {
 	for n := max(1, r.from); n <= min(l.Last, r.run.trace.Len()) && l.history == nil; n++ {
 		switch {
 		case r.node != "" && r.run.nodes[n] != r.node:
+		case l.omitsRoutine(r.run) && !slices.ContainsFunc(r.names, func(named *name) bool { return contains(named.repeats, n) }):
 		case n <= l.lastVisible() && contains(r.run.Violations, n):
 			add(violationDot, n)
-		case l.omitsRoutine(r.run):
 		case !r.run.trace.Steps[n].Happened():
 			add(skippedDot, n)
 		case r.run.HasRoutine:

@@ -10,12 +10,12 @@ import (
 	"interleave/scenarios"
 )
 
-// misplacedNames lists the names that overlap another one or stick out of the lanes.
+// misplacedNames lists the names and dots that overlap another one or stick out of the bar.
 const misplacedNames = `(() => {
-	const lanes = document.querySelector(".time .lines").getBoundingClientRect();
-	const names = [...document.querySelectorAll(".time .key-event")].filter((e) => e.offsetWidth).map((e) => [e.textContent, e.getBoundingClientRect()]);
-	const overlap = (a, b) => a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
-	return names.length ? names.filter(([, a]) => a.left < lanes.left - 1 || a.right > lanes.right + 1 || names.some(([, b]) => overlap(a, b))).map(([text]) => text).join() : "no name";
+	const bar = document.querySelector(".time").getBoundingClientRect(), slack = 2;
+	const parts = [...document.querySelectorAll(".time .key-event :is(text, .num)")].map((e) => [e.textContent, e.getBoundingClientRect()]).filter(([, r]) => r.width);
+	const overlap = (a, b) => a !== b && a.left < b.right && b.left < a.right && a.top + slack < b.bottom && b.top + slack < a.bottom;
+	return parts.length ? parts.filter(([, a]) => a.left < bar.left || a.right > bar.right || parts.some(([, b]) => overlap(a, b))).map(([text]) => text).join() : "no name";
 })()`
 
 func TestTimelineOfEachReport(t *testing.T) {
@@ -64,7 +64,7 @@ func TestValueHistory(t *testing.T) {
 		want(t, "the last BCSID of d3", tb.text("[aria-label=d3] .wave td:nth-child(2)"), "4")
 		tb.click("#go-back")
 		tb.wait("#view[data-step='11'] .has-history")
-		tb.click("#show-events")
+		tb.click("#close-history")
 		tb.wait("#mark-failure")
 	})
 }

@@ -16,7 +16,6 @@ var hints = map[string]string{
 	"the next event":  ".event.planned",
 	"a preview":       ".event[data-preview]:not([data-preview='[]'])",
 	"Next's event":    "#upcoming",
-	"the way ahead":   ".lines .tail",
 	"the race window": ".lines .window",
 	"names ahead":     ".key-event.is-ahead",
 	"the story":       "#why",

@@ -21,6 +21,35 @@ func TestMoveCommandPicksAnEventThatHelps(t *testing.T) {
 	}
 }
 
+func TestReorderIsOfferedWhereOrderMatters(t *testing.T) {
+	for run, want := range map[string]int{
+		"17458?k=15&p=report": 15, "17458?k=1&p=report": 15, "17458?v=om1.wait.om2.wait&k=15&p=report": 15, "17579?k=23&p=report": 23,
+		"16804?k=55&p=report": 0, "16832?k=52&p=report": 0, "16810?k=12&p=report": 0, "17458?e=a1": 0,
+	} {
+		got := 0
+		if link := hrefOf(read(t, "/s/hdds-"+run), "move-event"); link != "" {
+			got = parseLink(t, link).Move.To
+		}
+		if got != want {
+			t.Errorf("%s offers the strips of step %d, want %d", run, got, want)
+		}
+	}
+}
+
+func TestEachRowOfTheStoryHasADot(t *testing.T) {
+	links := []string{"hdds-17458?e=a1.a2", "hdds-16092?p=rolling", "hdds-16804?p=lesson"}
+	for _, s := range listed() {
+		links = append(links, s.ID+"?k=1&p=report", s.ID+"?k=1&p=patched")
+	}
+	for _, link := range links {
+		page := read(t, "/s/"+link)
+		rows := captures(page, `<a [^>]*class="beat[^>]*data-step="(\d+)"`)
+		if missing := slices.DeleteFunc(slices.Clone(rows), func(step string) bool { return isKeyEvent(page, step) }); rows == nil || len(missing) > 0 {
+			t.Errorf("%s has the rows %v, and no dots for %v", link, rows, missing)
+		}
+	}
+}
+
 func TestRefusedMoves(t *testing.T) {
 	for link, status := range map[string]int{
 		"?k=15&p=report&i=x":          http.StatusBadRequest,

@@ -25,6 +25,14 @@ func namesOf(l *layout) (all []*name) {
 	return all
 }
 
+// phoneWidth is that of the lanes in a window of 390 pixels.
+const phoneWidth = 24
+
+func hasLabel(n *name, width stage.Em) bool {
+	tier := slices.Index(widthTiers, width)
+	return slices.ContainsFunc(n.labels, func(l label) bool { return l.first <= tier && tier <= l.last })
+}
+
 func TestAxisKeepsOrderAndHoldsStill(t *testing.T) {
 	eachRandomRun(t, func(t *testing.T, link string, r *Run) {
 		start := drawingOf(0, r).layOut()
@@ -38,7 +46,7 @@ func TestAxisKeepsOrderAndHoldsStill(t *testing.T) {
 			if !slices.Equal(l.axis, start.axis) {
 				t.Fatalf("%s: the axis has moved at step %d", link, e.Step)
 			}
-			if !slices.ContainsFunc(namesOf(l), func(n *name) bool { return n.Step == e.Step && n.tier == 0 }) {
+			if !slices.ContainsFunc(namesOf(l), func(n *name) bool { return n.Step == e.Step && n.tier == 0 && hasLabel(n, phoneWidth) }) {
 				t.Fatalf("%s: a phone does not name step %d while it shows it", link, e.Step)
 			}
 		}
@@ -49,7 +57,7 @@ func TestTriggersFitALaptop(t *testing.T) {
 	for _, s := range reports() {
 		r := runAt(t, s.ID+"?p=report")
 		for _, n := range namesOf(drawingOf(r.forecast.Marks.Harm, r).layOut()) {
-			if n.Step <= r.forecast.Marks.Harm && (n.tier < 0 || widthTiers[n.tier] > designWidth) {
+			if n.Step <= r.forecast.Marks.Harm && n.text != "" && !hasLabel(n, designWidth) {
 				t.Errorf("%s has no room for %q", s.ID, n.text)
 			}
 		}
@@ -73,9 +81,63 @@ func TestOutcomeHasRoomForItsWord(t *testing.T) {
 
 func TestStyleSheetHasTheTiers(t *testing.T) {
 	sheet := strings.Join(strings.Fields(static.Content("stage.css")), "")
-	for i, width := range widthTiers[1:] {
-		if rule := fmt.Sprintf("(width<%vem){.key-box.tier%d{", width, i+1); !strings.Contains(sheet, rule) {
+	for _, width := range widthTiers {
+		if rule := fmt.Sprintf("(min-width:%vem){.%s{", width, width.Below()); !strings.Contains(sheet, rule) {
 			t.Errorf("the style sheet lacks %s", rule)
+		}
+	}
+}
+
+func TestTextsKeepApartAndInside(t *testing.T) {
+	eachRandomRun(t, func(t *testing.T, link string, r *Run) {
+		for _, e := range r.Events {
+			names := namesOf(drawingOf(e.Step, r).layOut())
+			slices.SortFunc(names, func(a, b *name) int { return a.Step - b.Step })
+			for tier, width := range widthTiers {
+				const rounding = 0.11
+				ends := map[int]float64{} // of the last text on each shelf, from the start of the overhang
+				for _, n := range names {
+					for _, l := range n.labels {
+						if tier < l.first || tier > l.last {
+							continue
+						}
+						left := leftOverhang + n.x*float64(width) + l.shift - n.width/2
+						if left < ends[n.shelf]-rounding || left+n.width > leftOverhang+float64(width)+rounding || tier < n.tier {
+							t.Fatalf("%s, step %d: %q is misplaced in %v em", link, e.Step, n.text, width)
+						}
+						ends[n.shelf] = left + n.width
+					}
+				}
+			}
+		}
+	})
+}
+
+func TestPhoneNamesCauseFailureAndCurrentEvent(t *testing.T) {
+	for _, s := range reports() {
+		r := runAt(t, s.ID+"?p=report")
+		for _, e := range r.Events {
+			isSeen := map[look]bool{}
+			for _, n := range namesOf(drawingOf(e.Step, r).layOut()) {
+				isEssential := n.Step == e.Step || (n.look == cause || n.look == failure) && !isSeen[n.look]
+				if isSeen[n.look] = true; isEssential != hasLabel(n, phoneWidth) {
+					t.Errorf("%s, step %d: %q is named: %v", s.ID, e.Step, n.text, !isEssential)
+				}
+			}
+		}
+	}
+}
+
+func TestOnlyAnOwnRunHasRoutine(t *testing.T) {
+	d := drawingOf(0, runAt(t, "hdds-16810?p=report"))
+	for _, c := range []struct {
+		isOwn bool
+		lanes int
+	}{{false, 2}, {true, 3}} {
+		d.IsOwn = c.isOwn
+		l := d.layOut()
+		if lanes, hasDots := len(l.rows)-1, l.dotPaths(l.rows[1])[routineDot] != nil; lanes != c.lanes || hasDots != c.isOwn {
+			t.Errorf("%+v: it has %d lanes, and routine dots: %v", c, lanes, hasDots)
 		}
 	}
 }
@@ -95,8 +157,8 @@ func TestConcealedDrawingGivesNothingAway(t *testing.T) {
 	d := drawingOf(22, runAt(t, "hdds-17579?p=report"))
 	d.Conceals = true
 	l := d.layOut()
-	if l.caption() != "" || len(namesOf(l)) == 0 {
-		t.Errorf("it has the caption %q and %d names", l.caption(), len(namesOf(l)))
+	if kind, _ := l.caption(); kind != "" || len(namesOf(l)) == 0 {
+		t.Errorf("it has the caption %q and %d names", kind, len(namesOf(l)))
 	}
 	for _, n := range namesOf(l) {
 		if n.Step > d.Step || n.look != plain {
@@ -106,11 +168,16 @@ func TestConcealedDrawingGivesNothingAway(t *testing.T) {
 }
 
 // TestArrowsLeadToTheReceiver looks at a run in which d2 first gets the tree of d1, whose lane is above its own.
-// That event has a name, so the arrow ends at the edge of the lane.
 func TestArrowsLeadToTheReceiver(t *testing.T) {
-	d := drawingOf(2, runAt(t, "hdds-16810?p=report"))
+	r := runAt(t, "hdds-16810?p=report")
+	d := drawingOf(2, r)
+	d.IsOwn = true
+	if l := d.layOut(); l.messagePath(l.rows[1], l.Step) != nil {
+		t.Error("an arrow crosses the name of its event")
+	}
+	r.Events = r.Events[1:]
 	l := d.layOut()
-	if got, want := string(l.messagePath(l.rows[1], l.Step)), fmt.Sprintf("M%d -5V0", l.axis.units(2)); !strings.HasPrefix(got, want) || strings.Count(got, "M") != 1 {
+	if got, want := string(l.messagePath(l.rows[1], l.Step)), fmt.Sprintf("M%d -5V4", l.axis.units(2)); !strings.HasPrefix(got, want) || strings.Count(got, "M") != 1 {
 		t.Errorf("the arrows are %q, want only %q", got, want)
 	}
 	for _, l.Step = range []int{-1, 0, 12} {

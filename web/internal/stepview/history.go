@@ -26,7 +26,7 @@ func newHistoryMenu(at position, shown *timeline.History) *historyMenu {
 		return m
 	}
 	m.shown, m.omitted = r.addr.Look.History, shown.OmittedLanes()
-	m.close = button{"close-history", "Show events", historyLink(""), templ.Attributes{"data-replaces": m.shown}}
+	m.close = button{"close-history", "Close", historyLink(""), templ.Attributes{"data-replaces": m.shown}}
 	if n := shown.LastChange(at.step); n > 0 && n < at.step {
 		m.lastChange = button{"last-change", fmt.Sprint("Last changed at step ", n), at.link(n), stepLinkAttributes(n)}
 	}

@@ -10,7 +10,7 @@ import (
 // does not see what the go command reads for a test, but it sees the files of each folder that the test lists.
 func dependOnSources(t *testing.T) {
 	t.Helper()
-	for _, folder := range []string{"cmd", "engine", "internal", "scenarios", "static", "store", "web"} {
+	for _, folder := range []string{"cmd", "engine", "scenarios", "static", "store", "web"} {
 		err := filepath.WalkDir(filepath.Join("../../..", folder), func(_ string, _ fs.DirEntry, err error) error { return err })
 		if err != nil {
 			t.Fatal(err)

@@ -175,7 +175,7 @@ func (v version) violations() string {
 func (v version) timeline(step int) templ.Component {
 	last := v.lastStep()
 	step = min(step, last)
-	d := timeline.Drawing{Step: step, Last: last, HasAllArrows: true, Control: stepAnchor, Slider: offlineSlider(step, last)}
+	d := timeline.Drawing{Step: step, Last: last, IsOwn: v.Lanes[0].isOwn, HasAllArrows: true, Control: stepAnchor, Slider: offlineSlider(step, last)}
 	for i, l := range v.Lanes {
 		d.Tracks = append(d.Tracks, timeline.Track{Run: l.Timeline})
 		if v.isPair() {

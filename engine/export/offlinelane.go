@@ -26,6 +26,7 @@ type lane struct {
 	Shown    laneStep
 	Values   []valueTable
 	setup    engine.Setup
+	isOwn    bool // it follows no preset
 }
 
 func (l lane) hasStory() bool { return l.Outcome.Title != "" }
@@ -50,7 +51,7 @@ func (o laneOptions) bannerName() string { return []string{"verdict", "second-ve
 // newStoryLane returns the run of a model with its tail.
 func newStoryLane(t textTable, account *analysis.Account, o laneOptions) lane {
 	told, story, f := narrative.NewSaved(account), "", account.Forecast
-	l := lane{Setup: f.Setup.Words(), Last: max(f.Own, min(f.Trace.Len(), address.MaxEvents)), Outcome: told.Outcome(), Timeline: told.Timeline, setup: f.Setup}
+	l := lane{Setup: f.Setup.Words(), Last: max(f.Own, min(f.Trace.Len(), address.MaxEvents)), Outcome: told.Outcome(), Timeline: told.Timeline, setup: f.Setup, isOwn: told.IsOwn}
 	frames := frameDrawer{told, f.Trace, stage.NewAnnotator(account)}
 	l.encodeSteps(t, account.At.Scenario, f.Trace, o.shown, func(n int) laneStep {
 		told.Step = n

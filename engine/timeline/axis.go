@@ -13,6 +13,7 @@ import (
 const (
 	designWidth = 76  // the lanes of a window that is 1280 pixels wide have a little more
 	textGap     = 0.3 // between two texts
+	dotRoom     = 1   // to each side of a numbered dot
 	maxSlots    = 48  // with more texts than this, the steps are evenly spaced
 )
 
@@ -53,14 +54,26 @@ func newAxis(slots []slot, last int) (a axis) {
 		return axis{{0, 0}, {last + 1, 1}}
 	}
 	slices.SortStableFunc(slots, func(a, b slot) int { return cmp.Compare(a.step, b.step) })
-	for a = packLoosest(slots, last); a.width() > designWidth; a = packLoosest(slots, last) {
-		i := slices.IndexFunc(slots, func(s slot) bool { return s.isOptional })
-		if i < 0 {
-			break
-		}
-		slots[i] = slot{step: slots[i].step, lane: slots[i].lane, left: 1, right: 1}
+	a = packLoosest(slots, last)
+	for a.width() > designWidth && shrink(slots) {
+		a = packLoosest(slots, last)
 	}
 	return a.dividedBy(a.width())
+}
+
+// shrink takes room from the first optional text, or else from all, but none from dots. It reports
+// whether there was any to take.
+func shrink(slots []slot) (hasShrunk bool) {
+	if i := slices.IndexFunc(slots, func(s slot) bool { return s.isOptional }); i >= 0 {
+		slots[i].left, slots[i].right, slots[i].isOptional = dotRoom, dotRoom, false
+		return true
+	}
+	for i, s := range slots {
+		if s.left > dotRoom {
+			slots[i].left, slots[i].right, hasShrunk = max(0.9*s.left, dotRoom), max(0.9*s.right, dotRoom), true
+		}
+	}
+	return hasShrunk
 }
 
 // newGrowingAxis is like newAxis, but leaves room at its end. While there is enough of that, a new step
@@ -94,6 +107,9 @@ func packLoosest(slots []slot, last int) (a axis) {
 	return a
 }
 
+// clearance returns how much of one side of a text all steps keep clear of. Dots on adjacent lanes stay apart.
+func (s spacing) clearance(side float64) float64 { return max(side*s.reserved, min(side, dotRoom/2.0)) }
+
 // pack returns an axis in em, with each slot as far left as the spacing allows.
 func (s spacing) pack(slots []slot, last int) axis {
 	a, laneEnds := axis{{0, 0}}, map[int]float64{}
@@ -116,7 +132,7 @@ func (s spacing) pack(slots []slot, last int) axis {
 		for ; count < len(slots) && slots[count].step == step; count++ {
 			own := slots[count]
 			if !own.isOnBand {
-				left, right = max(left, own.left*s.reserved), max(right, own.right*s.reserved)
+				left, right = max(left, s.clearance(own.left)), max(right, s.clearance(own.right))
 			}
 			x = max(x, laneEnds[own.lane]+own.left)
 		}

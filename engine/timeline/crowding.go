@@ -21,9 +21,13 @@ const (
 	maxShift     = 1   // of a text from above its dot, unless it is essential
 )
 
+// briefCause stands for the name of a cause that has no room between the failure and the current event.
+const briefCause = "▲ cause"
+
 // A label is the text of a name in a range of tiers.
 type label struct {
 	first, last int
+	text        string
 	shift       float64 // from above the dot
 }
 
@@ -50,12 +54,16 @@ func fitNames(names []*name, step int) {
 				n.tier, shown = tier, append(shown, n)
 			}
 			if n.tier >= 0 && n.text != "" && (i < essential || width >= calmBelow) {
-				shelves[n.shelf] = addText(shelves[n.shelf], n, float64(width), i < essential)
+				shelf := addText(shelves[n.shelf], n, n.text, float64(width), i < essential)
+				if len(shelf) == len(shelves[n.shelf]) && n.look == cause && i < essential {
+					shelf = addText(shelf, n, briefCause, float64(width), true)
+				}
+				shelves[n.shelf] = shelf
 			}
 		}
 		for _, shelf := range shelves {
 			for _, p := range shelf {
-				p.addLabel(tier, math.Round(10*p.shift)/10)
+				p.name.addLabel(label{tier, tier, p.text, math.Round(10*p.shift) / 10})
 			}
 		}
 	}
@@ -102,25 +110,29 @@ func (n *name) crowds(other *name, width float64, isEssential bool) bool {
 	return n.shelf == other.shelf && max(n.lane-other.lane, other.lane-n.lane) == 1 && distance < diagonal
 }
 
-func (n *name) addLabel(tier int, shift float64) {
-	if last := len(n.labels) - 1; last >= 0 && n.labels[last].last == tier-1 && n.labels[last].shift == shift {
-		n.labels[last].last = tier
+// addLabel appends a label for one tier, or lets the last one go on.
+func (n *name) addLabel(l label) {
+	if i := len(n.labels) - 1; i >= 0 && n.labels[i] == (label{n.labels[i].first, l.first - 1, l.text, l.shift}) {
+		n.labels[i].last = l.last
 	} else {
-		n.labels = append(n.labels, label{tier, tier, shift})
+		n.labels = append(n.labels, l)
 	}
 }
 
 // A placement is a text on a shelf of some width.
 type placement struct {
-	*name
-	shift, limit float64
+	name                *name
+	text                string
+	width, shift, limit float64
 }
 
 // addText returns the shelf with one more text, or as it was if that has no room. An essential text may
 // push the others any distance, so those must be added first.
-func addText(shelf []placement, n *name, width float64, isEssential bool) []placement {
-	i, _ := slices.BinarySearchFunc(shelf, n.x, func(p placement, x float64) int { return cmp.Compare(p.x, x) })
-	next := slices.Insert(slices.Clone(shelf), i, placement{name: n, limit: max(maxShift, n.width/2-(1-n.x)*width+textGap)})
+func addText(shelf []placement, n *name, text string, width float64, isEssential bool) []placement {
+	i, _ := slices.BinarySearchFunc(shelf, n.x, func(p placement, x float64) int { return cmp.Compare(p.name.x, x) })
+	added := placement{name: n, text: text, width: n.widthOf(text)}
+	added.limit = max(maxShift, added.width/2-(1-n.x)*width+textGap)
+	next := slices.Insert(slices.Clone(shelf), i, added)
 	if !spread(next, width) {
 		return shelf
 	}
@@ -145,7 +157,7 @@ func spread(shelf []placement, width float64) bool {
 	left := func(c cluster) float64 { return max(-leftOverhang, min(c.pull/float64(c.count), width-c.width)) }
 	var clusters []cluster
 	for _, p := range shelf {
-		c := cluster{1, p.width, p.x*width - p.width/2}
+		c := cluster{1, p.width, p.name.x*width - p.width/2}
 		for last := len(clusters) - 1; last >= 0 && left(clusters[last])+clusters[last].width > left(c); last-- {
 			before := clusters[last]
 			c = cluster{before.count + c.count, before.width + c.width, before.pull + c.pull - float64(c.count)*before.width}
@@ -158,7 +170,7 @@ func spread(shelf []placement, width float64) bool {
 	for _, c := range clusters {
 		edge := left(c)
 		for i, p := range shelf[:c.count] {
-			shelf[i].shift, edge = edge+p.width/2-p.x*width, edge+p.width
+			shelf[i].shift, edge = edge+p.width/2-p.name.x*width, edge+p.width
 		}
 		shelf = shelf[c.count:]
 	}

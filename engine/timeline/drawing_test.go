@@ -101,11 +101,12 @@ func TestTextsKeepApartAndInside(t *testing.T) {
 						if tier < l.first || tier > l.last {
 							continue
 						}
-						left := leftOverhang + n.x*float64(width) + l.shift - n.width/2
-						if left < ends[n.shelf]-rounding || left+n.width > leftOverhang+float64(width)+rounding || tier < n.tier {
+						room := n.widthOf(l.text)
+						left := leftOverhang + n.x*float64(width) + l.shift - room/2
+						if left < ends[n.shelf]-rounding || left+room > leftOverhang+float64(width)+rounding || tier < n.tier {
 							t.Fatalf("%s, step %d: %q is misplaced in %v em", link, e.Step, n.text, width)
 						}
-						ends[n.shelf] = left + n.width
+						ends[n.shelf] = left + room
 					}
 				}
 			}

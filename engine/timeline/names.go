@@ -26,17 +26,21 @@ type name struct {
 }
 
 func newName(e Event, lane, shelf int) *name {
-	const padding, regularType = 0.6, 0.95 // stage.TextWidth allows for bold type
 	n := &name{Event: e, lane: lane, shelf: shelf, tier: -1}
-	if e.Name == "" {
-		return n
+	if e.Name != "" {
+		n.text = e.Text()
+		n.width = n.widthOf(n.text)
 	}
-	n.text = e.Text()
-	if n.width = float64(stage.TextWidth(n.text)); e.look == plain {
-		n.width *= regularType
-	}
-	n.width += padding
 	return n
+}
+
+// widthOf returns the room for a text in the type of the name.
+func (n *name) widthOf(text string) float64 {
+	const padding, regularType = 0.6, 0.95 // stage.TextWidth allows for bold type
+	if n.look == plain {
+		return regularType*float64(stage.TextWidth(text)) + padding
+	}
+	return float64(stage.TextWidth(text)) + padding
 }
 
 // dotWidth returns the width of the dot, which grows with a long number.

@@ -27,6 +27,18 @@ function measure(selector) {
   return elements.filter((element) => element.offsetWidth).map((element) => [element, element.getBoundingClientRect()]);
 }
 
+/** Returns the entries of all logs. A step keeps their number and their order. */
+const logEntries = () => [...document.querySelectorAll(".stage .entries .thing")];
+
+/**
+ * Returns the colour of an entry, or that of the page if it has no fill.
+ * @param {Element} entry
+ */
+function fillOf(entry) {
+  const colour = getComputedStyle(entry).backgroundColor;
+  return colour === "rgba(0, 0, 0, 0)" ? "var(--panel)" : colour;
+}
+
 /** Returns where the stages stand. If that changes, as side by side, their things have not moved by themselves. */
 const stageFrames = () => `${scrollY} ${measure(".stage").map(([, box]) => [box.left, box.width])} ${document.querySelectorAll(".stage").length}`;
 
@@ -37,10 +49,12 @@ const stageFrames = () => `${scrollY} ${measure(".stage").map(([, box]) => [box.
 export function slide(change) {
   if (matchMedia("(prefers-reduced-motion: reduce)").matches || document.hidden) return change();
   const before = new Map(measure(".stage [data-id], .stage .node").map(([element, box]) => [nameOf(element, element.dataset.id ?? element.dataset.node), box]));
+  const fills = logEntries().map(fillOf);
   for (const animation of running.splice(0)) animation?.cancel();
   const frame = stageFrames();
   change();
   if (stageFrames() !== frame) return;
+  const entries = logEntries();
   for (const [thing, now] of measure(".stage .thing[data-id], .stage .thing.changed")) {
     const isNew = thing.classList.contains("changed");
     const own = before.get(nameOf(thing, thing.dataset.id));
@@ -48,9 +62,10 @@ export function slide(change) {
     const was = own ?? source;
     const dx = was ? was.left + was.width / 2 - now.left - now.width / 2 : 0;
     const dy = was ? was.top + was.height / 2 - now.top - now.height / 2 : 0;
-    // A log is one bar, so its entries fill where they are.
+    // A log is one bar, so its entries fill where they are, over their old colour.
     if (thing.closest(".entries")) {
-      if (isNew) running.push(thing.animate({ clipPath: ["inset(-1em 100% -1em -9em)", "inset(-1em -1px -1em -9em)"] }, { duration, easing }));
+      const old = fills[entries.indexOf(thing)];
+      if (isNew && old) running.push(thing.animate({ boxShadow: [`inset ${-now.width}px 0 ${old}`, `inset 0 0 ${old}`] }, { duration, easing }));
     } else if (Math.hypot(dx, dy) > 1) running.push(thing.animate({ translate: [`${dx}px ${dy}px`, "0 0"], zIndex: [5, 5] }, { duration, easing }));
     else if (isNew) running.push(thing.animate({ scale: [0.9, 1] }, { duration, easing }));
   }

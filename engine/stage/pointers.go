@@ -12,6 +12,14 @@ type pointer struct {
 	class string
 }
 
+// gaugedMarks is the number of marks of a log that have a line each. Fewer are told apart without, and more have no room.
+const gaugedMarks = 3
+
+// hasGauges reports whether each mark of a column is a line from the first slot, instead of a pointer.
+func (r *renderer) hasGauges(c *column) bool {
+	return c.isLog && len(c.labelledMarks()) == gaugedMarks && !r.isCompared() && !r.Compact
+}
+
 // groupMarks returns a pointer for each position at which marks end, from left to right. Marks with
 // the same number say it once: "committed, applied 4".
 func groupMarks(marks []shownMark) (pointers []pointer) {

@@ -10,10 +10,11 @@ import (
 
 // These widths of queue items must match stage.css.
 const (
-	leastQueued  Em = 1.4
-	queuedChrome Em = 0.35 // the border of an item, and the gap beside it
-	senderEdge   Em = 0.3
-	restWidth    Em = 2.4 // of "+10"
+	leastQueued    Em = 1.4
+	queuedChrome   Em = 0.35 // the border of an item, and the gap beside it
+	senderEdge     Em = 0.3
+	twoLinePadding Em = 0.3
+	restWidth      Em = 2.4 // of "+10"
 )
 
 // fitQueue returns the items of a queue with the given number of rows, with CSS classes that hide
@@ -106,6 +107,9 @@ func queueItemBreakpoints(items []shownItem, order []int, rows int) []Em {
 // queuedWidth returns the width of an item in a queue, with the gap beside it.
 func queuedWidth(item scene.Item) Em {
 	width := max(leastQueued, TextWidth(textIf(item.Flag == scene.Harm, "✕ ")+item.Text)+0.3, TextWidth(item.Sub)+0.3) + queuedChrome
+	if item.Sub != "" {
+		width += twoLinePadding
+	}
 	if item.Sender > 0 {
 		width += senderEdge
 	}

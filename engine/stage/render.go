@@ -79,6 +79,11 @@ func conditionClass(n scene.Node) string {
 	return textIf(n.Condition != scene.Running, "down")
 }
 
+// standingOf says that a node leads, or what has befallen it, for a phone that hides its box. It is "" for other nodes.
+func standingOf(n scene.Node) string {
+	return joinNotes(textIf(n.Leads, "leads"), textIf(n.Condition != scene.Running, string(n.Condition)))
+}
+
 // cards returns the nodes that have no row in the table of the replicas.
 func (r *renderer) cards() []scene.Node {
 	return slices.DeleteFunc(slices.Clone(r.Scene.Nodes), func(n scene.Node) bool { return slices.Contains(r.replicas, n.Key) })
@@ -177,6 +182,7 @@ func (r *renderer) newShownPlace(n scene.Node, p scene.Place, mayTick bool) show
 	shown.class = joinClasses("place", shapeClasses[p.Shape], textIf(p.Span > 0 && p.Span < scene.Columns, "span"+strconv.Itoa(p.Span)),
 		textIf(rows > 1, "rows"+strconv.Itoa(rows)), textIf(p.Shape == scene.Slots && len(shown.rows[0]) > maxRowSlots && len(p.Marks) == 0, "many"),
 		textIf(p.Flows, "flows"), textIf(p.Descends, "descends"), textIf(p.Large, "large"), textIf(p.Essential || r.isHarmOrCausePlace(n, p), "essential"), focus, textIf(r.isBlankedByOptions(n, p), "unseen"),
+		textIf(n.Key == r.firstNode && !slices.Contains(r.replicas, n.Key) && r.isHarmOrCausePlace(n, p) && !r.isNarrated(), "foremost"),
 		textIf(isApart, "apart"), textIf(agrees, "agrees"), r.narrationClass(n, p))
 	if n.Size == scene.Outside {
 		initial, _ := placeAt(r.initial, placeKeyOf(n, p))

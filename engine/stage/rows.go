@@ -46,6 +46,7 @@ type shownCell struct {
 	node     scene.Node
 	place    *shownPlace // nil if the replica lacks it
 	pointers []pointer
+	gauges   []shownMark // drawn instead of the pointers
 	unsaid   []shownMark // marks that only repeat an edge of the bar
 	hint     string      // if it differs between the replicas
 	link     string      // the CSS classes of its part of the arrow between two items
@@ -118,14 +119,13 @@ func (r *renderer) newShownBand(t *shownTable, columns []*column, isFirst bool) 
 	labelLines := 0
 	for _, c := range columns {
 		shown := r.newShownColumn(t.table, left, c)
-		isFlagged := slices.Contains(r.survey.flagged[r.layout], c.ID())
 		if r.isBookkeeping(t.table, c) {
 			shown.class, t.bookkeeping = shown.class+" bookkeeping", t.bookkeeping+1
 		}
 		if r.isMinor(t.table, c) {
 			shown.class, t.minors = shown.class+" minor", t.minors+1
 		}
-		shown.class = joinClasses(shown.class, textIf(slices.Contains(t.folds, c), "folded"), textIf(c.ID() == t.failing || r.failsIn(c) || isFlagged && c.isCompared && c.isSingleValue(), "foremost"))
+		shown.class = joinClasses(shown.class, textIf(slices.Contains(t.folds, c), "folded"), r.phoneOrderClass(t.table, c))
 		band.columns, left, labelLines = append(band.columns, shown), c, max(labelLines, c.labelLines())
 	}
 	band.class = joinClasses("rows", textIf(band.hasBoxes, "boxed"), textIf(band.wraps, "later"), numberClass(len(band.rows)),
@@ -133,9 +133,17 @@ func (r *renderer) newShownBand(t *shownTable, columns []*column, isFirst bool) 
 	return band
 }
 
-// failsIn reports whether this run fails in a column, which need not be where the presets do.
-func (r *renderer) failsIn(c *column) bool {
-	return !r.isNarrated() && len(r.harmPlaces) > 0 && r.harmPlaces[0] == placeKey{r.firstNode, c.ID()}
+// phoneOrderClass returns the CSS class that moves a column up on a phone. The failure of this run comes first, and
+// then its cause. They need not be where the presets have theirs, which follow.
+func (r *renderer) phoneOrderClass(t *table, c *column) string {
+	own := slices.IndexFunc(r.harmPlaces, func(at placeKey) bool { return at.place == c.ID() && t.rowOf(at.node) >= 0 })
+	switch {
+	case own >= 0 && !r.isNarrated():
+		return []string{"has-failure", "has-cause"}[own]
+	case c.ID() == t.failing, c.isCompared && c.isSingleValue() && slices.Contains(r.survey.flagged[r.layout], c.ID()):
+		return "foremost"
+	}
+	return ""
 }
 
 // isMinor reports whether a phone shows a column only on request.
@@ -190,7 +198,7 @@ func (r *renderer) newShownColumn(t *table, left, c *column) shownColumn {
 	shown.class = joinClasses("column", numberClass(c.width), shown.sign.class, textIf(c.isLog, "entries"), textIf(!c.hasHeads(), "headless"),
 		textIf(left != nil && left.Flows, "fed"), textIf(isBlank, "unseen"), r.columnNarrationClass(t, c),
 		textIf(c.isCompared, "compared"), textIf(len(c.Items) > maxRoomyEntries, "lengthy"),
-		[]string{"", "labelled", "labelled twice"}[c.labelLines()])
+		[]string{"", "labelled", "labelled twice"}[c.labelLines()], textIf(r.hasGauges(c), "gauged"))
 	return shown
 }
 
@@ -236,6 +244,9 @@ func (r *renderer) fillCell(cell *shownCell, c shownColumn, p scene.Place) {
 		}
 	}
 	cell.pointers = groupMarks(labelled)
+	if r.hasGauges(c.column) && len(shown.marks) == gaugedMarks && cell.hint == "" {
+		cell.gauges, cell.unsaid = shown.marks, nil
+	}
 }
 
 // noteClass returns the CSS class that shows what an item would be unpatched, if its cell has room for that.

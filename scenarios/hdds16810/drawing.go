@@ -54,13 +54,13 @@ func (m *model) anyVersionRaisesPerBlock() bool {
 func (m *model) datanodeNode(s *state, i int8, flags replicaFlags) scene.Node {
 	n := &s.nodes[i]
 	role := "no replica"
-	if n.replica.State != datanode.NoReplica {
+	if n.replica.State == datanode.QuasiClosed {
+		role = "not closed yet"
+	} else if n.replica.State != datanode.NoReplica {
 		role = n.replica.State.String()
 	}
 	if n.upgraded {
 		role += " · upgraded"
-	} else if n.replica.State == datanode.QuasiClosed {
-		role += ": not final"
 	}
 	places := []scene.Place{m.chunkPlace(s, i, flags), m.blockPlace(s, i, flags), m.bcsidPlace(s, i, flags), m.treePlace(s, i, flags), scanPlace(s, i)}
 	if m.grain != grainRound {

@@ -9,7 +9,6 @@ import (
 	"interleave/engine/ozone/om"
 	"interleave/engine/ozone/raft"
 	"interleave/engine/scene"
-	"interleave/scenarios/kit"
 )
 
 // omDrawing draws one OM in one state.
@@ -183,9 +182,6 @@ func (d omDrawing) drawQueues() []scene.Place {
 			apply.Hint, apply.Items[k].Look = apply.Items[0].Text+" stuck", scene.Held
 		}
 	}
-	isAnyPaused := slices.ContainsFunc(d.s.oms[:], func(o ozoneManager) bool { return o.flushPaused })
-	hasRoom := d.members.Has(1) // A single OM is drawn as a card, whose queues are narrow.
-	buffer.Hint = kit.Only(hasRoom && !isAnyPaused, "unflushed")
 	if o.flushPaused {
 		buffer.Hint = "paused"
 		for k := range buffer.Items {

@@ -29,13 +29,15 @@ var (
 	ink   = color.RGBA{23, 28, 35, 255}
 	dim   = color.RGBA{84, 93, 107, 255}
 	line  = color.RGBA{195, 202, 212, 255}
-	fill  = color.RGBA{223, 230, 244, 255}
-	red   = color.RGBA{163, 36, 26, 255}
+	fill  = color.RGBA{224, 233, 250, 255}
+	red   = color.RGBA{179, 41, 30, 255}
 	blush = color.RGBA{253, 236, 234, 255}
 
-	strongFill = color.RGBA{184, 199, 230, 255}
+	strongFill = color.RGBA{191, 209, 244, 255}
 	violet     = color.RGBA{100, 50, 173, 255}
-	amber      = color.RGBA{125, 81, 0, 255}
+	amber      = color.RGBA{133, 80, 0, 255}
+	plainFill  = color.RGBA{233, 236, 241, 255}
+	waitFill   = color.RGBA{236, 229, 250, 255}
 	green      = color.RGBA{10, 100, 64, 255}
 )
 

@@ -23,16 +23,19 @@ const (
 
 // itemColours has the edge, the inside and the letters of each look.
 var itemColours = map[scene.Look][3]color.RGBA{
-	scene.Plain:   {line, white, ink},
+	scene.Plain:   {plainFill, plainFill, ink},
 	scene.Memory:  {fill, fill, ink},
 	scene.Applied: {fill, fill, ink},
 	scene.Disk:    {strongFill, strongFill, ink},
 	scene.Flushed: {strongFill, strongFill, ink},
-	scene.Absent:  {paper, paper, dim},
-	scene.Deleted: {line, paper, dim},
-	scene.Held:    {{207, 159, 50, 255}, {255, 243, 212, 255}, ink},
-	scene.Corrupt: {{207, 159, 50, 255}, {255, 243, 212, 255}, ink},
+	scene.Absent:  {plainFill, white, dim},
+	scene.Deleted: {paper, paper, dim},
+	scene.Held:    {waitFill, waitFill, violet},
+	scene.Corrupt: {line, line, ink},
 }
+
+// flagColours has the colour of a mark.
+var flagColours = map[scene.Flag]color.RGBA{scene.NoFlag: dim, scene.Harm: red, scene.Cause: amber}
 
 // drawScene draws the first nodes as cards, each with as many of its essential or flagged
 // places as fit.
@@ -73,10 +76,7 @@ func (p *pen) drawPlace(x, y, width int, place scene.Place) {
 	}
 	y += itemHeight
 	for _, mark := range place.Marks {
-		colour := dim
-		if mark.Flag != scene.NoFlag {
-			colour = red
-		}
+		colour := flagColours[mark.Flag]
 		p.fillRect(x, y+4, max(2, mark.Through*each-gap/2), 3, colour)
 		p.drawText(x, y+22, width, bold, 15, colour, mark.Label)
 		y += markHeight
@@ -98,7 +98,7 @@ func (p *pen) drawItem(x, y, width int, item scene.Item) {
 	case scene.Harm:
 		colours, text = [3]color.RGBA{red, red, white}, "✕ "+text
 	case scene.Cause:
-		colours = [3]color.RGBA{red, white, red}
+		colours = [3]color.RGBA{{217, 154, 28, 255}, {255, 241, 207, 255}, amber}
 	}
 	p.drawFrame(x, y, width, itemHeight, 2, colours[0], colours[1])
 	if strings.TrimSpace(item.Sub) == "" {

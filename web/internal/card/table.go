@@ -21,14 +21,12 @@ const (
 // signColour returns the colour of a caption's sign.
 func signColour(sign string) color.RGBA {
 	switch {
-	case strings.HasPrefix(sign, "="):
+	case strings.HasPrefix(sign, "="), strings.HasSuffix(sign, "damaged"):
 		return dim
 	case strings.HasPrefix(sign, "✕"):
 		return red
 	case strings.HasPrefix(sign, "✓"):
 		return green
-	case strings.HasSuffix(sign, "damaged"):
-		return amber
 	}
 	return violet
 }
@@ -38,7 +36,7 @@ func signColour(sign string) color.RGBA {
 func (p *pen) drawTable(top int, s *engine.Scenario, replicas []scene.Node, columns []stage.Column) {
 	const left, room = margin + padding + nameWidth, Width - 2*margin - 2*padding - nameWidth
 	replicas = replicas[:min(len(replicas), maxNodes)]
-	p.drawFrame(margin, top, Width-2*margin, Height-padding-top, 1, line, white)
+	p.fillRect(margin, top, Width-2*margin, Height-padding-top, white)
 	pitch := min((Height-padding-gap-top-captionHeight)/len(replicas), 2*itemHeight+gap)
 	rowTop := func(row int) int { return top + captionHeight + gap + row*pitch }
 	for row, n := range replicas {
@@ -112,8 +110,8 @@ func (p *pen) drawRow(x, y, width int, hasRoomForMarks bool, c stage.Column, pla
 	colour := dim
 	for _, mark := range place.Marks {
 		if labels = append(labels, mark.Label); mark.Flag != scene.NoFlag {
-			colour = red
-			p.fillRect(edge(mark.Through)-gap/2, y-2, 3, itemHeight+6, red)
+			colour = flagColours[mark.Flag]
+			p.fillRect(edge(mark.Through)-gap/2, y-2, 3, itemHeight+6, colour)
 		}
 	}
 	if hasRoomForMarks {

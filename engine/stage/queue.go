@@ -10,10 +10,11 @@ import (
 
 // These widths of queue items must match stage.css.
 const (
-	leastQueued  Em = 1.4
-	queuedChrome Em = 0.35 // the border of an item, and the gap beside it
-	senderEdge   Em = 0.3
-	restWidth    Em = 2.4 // of "+10"
+	leastQueued    Em = 1.4
+	queuedChrome   Em = 0.35 // the border of an item, and the gap beside it
+	senderEdge     Em = 0.3
+	twoLinePadding Em = 0.3
+	restWidth      Em = 2.4 // of "+10"
 )
 
 // fitQueue returns the items of a queue with the given number of rows, with CSS classes that hide
@@ -81,6 +82,9 @@ func queueItemBreakpoints(items []shownItem, order []int, rows int) []Em {
 	var sum, longest Em
 	for rank, i := range order {
 		width := queuedWidth(items[i].Item)
+		if items[i].isTheCause() && items[i].Sub != "" {
+			width += causeTagWidth
+		}
 		sum, longest = sum+width, max(longest, width)
 		need := sum
 		if rank < len(order)-1 {
@@ -103,6 +107,9 @@ func queueItemBreakpoints(items []shownItem, order []int, rows int) []Em {
 // queuedWidth returns the width of an item in a queue, with the gap beside it.
 func queuedWidth(item scene.Item) Em {
 	width := max(leastQueued, TextWidth(textIf(item.Flag == scene.Harm, "✕ ")+item.Text)+0.3, TextWidth(item.Sub)+0.3) + queuedChrome
+	if item.Sub != "" {
+		width += twoLinePadding
+	}
 	if item.Sender > 0 {
 		width += senderEdge
 	}

@@ -23,6 +23,9 @@ const (
 	laptopHeight Em = 37 // what a window of 650 pixels leaves for a stage
 )
 
+// slotsInLine is the number of slots beyond which a laptop wraps those of a card.
+const slotsInLine = 8
+
 // height returns the least height of the stage with a table, which may be nil.
 func (r *renderer) height(t *table) Em {
 	l := newLayout(r.cards())
@@ -87,7 +90,11 @@ func placesHeight(places []scene.Place) Em {
 		case isValuePlace(p):
 			row = max(row, slotsHeight)
 		default:
-			row = max(row, captionHeight+slotsHeight*Em(max(1, p.Rows))+headsHeight*Em(len(p.Marks)))
+			lines := max(1, p.Rows)
+			if p.Shape == scene.Slots && p.Marks == nil {
+				lines = max(lines, ceilDiv(len(p.Items), slotsInLine))
+			}
+			row = max(row, captionHeight+slotsHeight*Em(lines)+headsHeight*Em(len(p.Marks)))
 		}
 	}
 	return above + row

@@ -14,7 +14,7 @@ const (
 	pairedBandRoom Em = 76 // two runs together have the whole window
 	flatBandRoom   Em = 57 // the same beside boxes of one line
 	laterBandRoom  Em = 71
-	widerBandRoom  Em = 76 // the same in a stage of 996 pixels
+	widerBandRoom  Em = 76 // the same in a stage of 980 pixels
 
 	tablePadding    Em = 3
 	namesWidth      Em = 3.5

@@ -23,9 +23,8 @@ const stageFaults = `(() => {
 		while (continues(last.nextElementSibling)) last = last.nextElementSibling;
 		return [{e, r: {...e.getBoundingClientRect().toJSON(), right: last.getBoundingClientRect().right}}];
 	});
-	for (const e of all(".stage .thing.cause.badged")) {
-		const tag = getComputedStyle(e, "::after"), box = e.getBoundingClientRect(), [left, top, width, height] = [tag.left, tag.top, tag.width, tag.height].map(parseFloat);
-		if (tag.position === "absolute") texts.push({e, text: "the tag", r: new DOMRect(box.left + left, box.top + top, width, height)});
+	for (const tag of all(".stage .cause-tag")) {
+		if (exceeds(tag.getBoundingClientRect(), tag.closest(".thing").getBoundingClientRect(), 3)) out.push("the tag is outside its cell");
 	}
 	for (const stage of all(".stage")) for (const w = document.createTreeWalker(stage, NodeFilter.SHOW_TEXT); w.nextNode();) {
 		const e = w.currentNode.parentElement, text = w.currentNode.textContent.trim(), range = document.createRange();
@@ -124,7 +123,7 @@ func TestLabelStaysAtItsPointer(t *testing.T) {
 		const x = pin.getBoundingClientRect().right, label = place.querySelectorAll(".label > p")[i];
 		return pins.length === 1 && (label.firstElementChild.getBoundingClientRect().left > x + 12 || label.lastElementChild.getBoundingClientRect().right < x - 12);
 	}).map(() => place.querySelector(".labels").innerText)).join()`
-	for _, state := range []string{"kafka-kip-101?k=10", "hdds-16092?k=9", "hdds-17579?k=23"} {
+	for _, state := range []string{"kafka-kip-101?k=10", "hdds-16092?k=9", "hdds-16832?k=52"} {
 		tb.open(base + "/s/" + state + "&p=report")
 		tb.wait(".labelled .pin")
 		for _, width := range []int{1366, 820, 390} {

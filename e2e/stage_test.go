@@ -35,6 +35,50 @@ func TestHarmOnAPhone(t *testing.T) {
 	}
 }
 
+// TestCauseOnAPhone checks that the first screen has the cause of the five main failures, with its word, and who leads.
+func TestCauseOnAPhone(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOff)
+	tb.size(390, 844)
+	for id, leader := range map[string]string{"17458": "om1", "17579": "om2", "16832": "om2", "16804": "", "16810": ""} {
+		openFailure(tb, base, "hdds-"+id)
+		wantInSight(t, tb, ".stage .harm.badged", ".stage .cause.badged")
+		if !onScreen(tb, ".cause-tag > i") {
+			t.Errorf("%s: the cause lacks its word", id)
+		}
+		if leader != "" {
+			want(t, "who leads in "+id, tb.text(".standing b"), leader)
+			wantInSight(t, tb, ".standing")
+		}
+	}
+}
+
+// TestCountersHaveTheirOwnLines checks that the three counters of a log end at their entries, one below the other.
+func TestCountersHaveTheirOwnLines(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOff)
+	tb.open(common(t) + "/s/hdds-17579?k=23&p=report")
+	const ends = `(log => [...log.querySelectorAll(".reach svg")].map((line) =>
+		[...log.querySelectorAll(".thing")].findIndex((e) => Math.abs(e.getBoundingClientRect().right - line.getBoundingClientRect().right) < 8) + 1
+	).join())(document.querySelector(".entries [data-node=om2]"))`
+	for _, width := range []int{1366, 820, 390} {
+		tb.size(width, 900)
+		want(t, fmt.Sprint("the entries at which the counters end at ", width), eval[string](tb, ends), "4,4,1")
+	}
+}
+
+// TestEntryFillsWithoutAHole checks that a changing entry of a log is painted over, and never clipped.
+func TestEntryFillsWithoutAHole(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	tb.motion(true)
+	openLive(tb, at(common(t), "k=0&p=report"))
+	eval[int](tb, `(window.animated = [], Element.prototype.animate = function (frames) { if (this.closest(".entries")) animated.push(...Object.keys(frames)); }, 0)`)
+	tb.press(kb.ArrowRight)
+	tb.wait("#view[data-step='1']")
+	want(t, "what is animated in the log", eval[string](tb, `animated.join()`), "boxShadow")
+}
+
 // TestPatchSwitch flips the switch of one OM, and lets the run converge.
 func TestPatchSwitch(t *testing.T) {
 	t.Parallel()

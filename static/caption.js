@@ -1,7 +1,7 @@
 // How long the words of a page stay while a run plays. They change at key events.
 // Between two of those only the stage and the timeline move. The saved page has this file too.
 
-const reading = { shortest: 1500, perCharacter: 46, perCharacterOfPremise: 30 }; // milliseconds; subtitles take about as long
+const reading = { shortest: 1500, perCharacter: 46 }; // milliseconds; subtitles take about as long
 const heldParts = ".verdict, .endings, #why-panel, #upcoming";
 const controls = "a[href], button[value]";
 const destination = ["href", "value", "data-step", "data-plays-from", "data-plays-to", "data-opening"];
@@ -31,19 +31,31 @@ export function holdWords(part, now) {
   return true;
 }
 
-/** Returns for how many milliseconds Play shows the headline of a key event, at the normal speed. */
-export const headlineTime = () => Math.max(reading.shortest, lengthOf(".verdict h1") * reading.perCharacter);
-
-/** Returns for how many milliseconds a run waits at its start, so that its premise can be read. */
-export const premiseTime = () => lengthOf(".prologue") * reading.perCharacterOfPremise;
-
 /** @param {string} selector */
-const lengthOf = (selector) => document.querySelector(selector)?.textContent?.length ?? 0;
+const readingTime = (selector) => (document.querySelector(selector)?.textContent?.length ?? 0) * reading.perCharacter;
+
+/** Returns for how many milliseconds Play shows the headline of a key event, at the normal speed. */
+export const headlineTime = () => Math.max(reading.shortest, readingTime(".verdict h1") + readingTime(".is-opening .lead > strong"));
+
+let hasToldPremise = false;
+
+/** Reports whether the step has a premise that Play has not yet shown on this page. */
+export const hasNewPremise = () => !hasToldPremise && document.querySelector(".prologue") !== null;
+
+/** Puts a new premise in the place of the headline. It returns the milliseconds that this takes to read, or 0. */
+export function showPremise() {
+  const isNew = document.documentElement.toggleAttribute("data-premise", hasNewPremise());
+  hasToldPremise ||= isNew;
+  return isNew ? readingTime(".prologue") : 0;
+}
 
 /**
- * Says below the headline why Play has gone back, until the next key event is morphed in.
- * @param {string} text
+ * Says in the place of the headline why Play has gone back, until the next key event is drawn.
+ * @param {string} text two lines
  */
 export function showOpening(text) {
-  document.querySelector(".verdict .lead")?.setAttribute("data-opening", text);
+  const banner = document.querySelector(".verdict"), [first, second = ""] = text.split("\n");
+  banner?.setAttribute("class", "verdict is-opening");
+  banner?.querySelector("h1")?.replaceChildren(first);
+  banner?.querySelector(".lead > strong")?.replaceChildren(second);
 }

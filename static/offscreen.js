@@ -17,13 +17,14 @@ function visibleRange(board) {
 
 /**
  * Returns the values of which one should be in sight: what a text points at, a new failure, or else all
- * that have changed.
+ * that have changed. Those are beside the point while routine steps pass, and below an outcome.
  * @param {Element} board
  */
 function changedValues(board) {
   const pointedAt = board.querySelectorAll(".place.front:not([data-way] *) .thing");
   if (pointedAt.length) return [...pointedAt];
-  for (const selector of [".harm.badged.changed", ".subject", ".changed"]) {
+  const isAboutEvent = !document.querySelector("[data-passing], .verdict.is-outcome");
+  for (const selector of [".harm.badged.changed", ".subject", ...(isAboutEvent ? [".changed"] : [])]) {
     const values = board.querySelectorAll(`.place :is(.thing, .index)${selector}`);
     if (values.length) return [...values];
   }

@@ -4,7 +4,7 @@
 //
 // All state of Play is in this file. It asks for one step at a time and waits for it however long that
 // takes, so it knows nothing of connections. It keeps its goal until the reader goes somewhere else.
-import { headlineTime, premiseTime, showOpening } from "./caption.js";
+import { hasNewPremise, headlineTime, showOpening, showPremise } from "./caption.js";
 import { carryOver, takeFragment } from "./history.js";
 import { root, say, unsay } from "./page.js";
 import { awaitsEngine } from "./prerendered.js";
@@ -27,7 +27,6 @@ let moves;
 let isPlaying = false;
 let passes = false; // the step that is shown, or about to be, is a routine one
 let goal = 0; // the step to which a link plays, such as "Watch it fail"; 0 if the settings decide
-let isFirstViewing = false; // "Watch it fail" has opened the page
 let skipsKnown = false; // the reader has just seen the run unpatched
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let timer;
@@ -82,7 +81,6 @@ function encodeState() {
 function startFromFragment() {
   if (takeFragment("watch")) {
     goal = moves.at().step;
-    isFirstViewing = true;
     resume();
   }
   const state = takeFragment("play");
@@ -147,7 +145,7 @@ function resume() {
 /**
  * Plays on to a step, once the page that was asked for is there.
  * @param {number} step
- * @param {string} [opening] says why that page is shown. Play then rests only where the patch changes the run.
+ * @param {string} [opening] says why that page is shown. Play then passes what the reader has seen unpatched.
  */
 export function playTo(step, opening) {
   goal = step;
@@ -162,7 +160,8 @@ export function playTo(step, opening) {
 function begin() {
   const { step, length } = moves.at();
   setPlaying(!reduced());
-  if (!reduced()) show(step >= length ? 0 : stepPast(step, 1, skips()), true);
+  if (!reduced() && !moves.at().waits && length > 0 && hasNewPremise()) rest();
+  else if (!reduced()) show(step >= length ? 0 : stepPast(step, 1, skips()), true);
   else if (choice("until") === "cell") /** @type {HTMLElement} */ (document.querySelector("#running [value=until]")).click();
   else moves.to(Math.min(stopPast(step >= length ? 0 : step, 1, length), lastStep()), true);
 }
@@ -217,8 +216,7 @@ function rest() {
   const { step } = moves.at();
   if (isFinished()) finish();
   else if (isKeyEvent(step) && hasRoutine()) wait(headlineTime());
-  else wait(Math.max(restAt(step, goal), isFirstViewing ? premiseTime() : 0));
-  isFirstViewing = false;
+  else wait(Math.max(restAt(step, goal), showPremise()));
 }
 
 /** @param {number} time milliseconds at the normal speed */

@@ -140,12 +140,12 @@
   function playToViolation() {
     const restarts = at === last();
     if (restarts) go(0);
-    play(Math.min(last(), nextViolation() ?? last()), restarts ? headlineTime() : 0);
+    play(Math.min(last(), nextViolation() ?? last()), showPremise() || (restarts ? headlineTime() : 0));
   }
 
-  function playPatched({ playsFrom, playsTo }) {
+  function playPatched({ playsFrom, playsTo, opening }) {
     go(+playsFrom, "patched");
-    showOpening(`Back to step ${at}, now with the patch`);
+    showOpening(opening);
     $("play").focus();
     play(+playsTo, headlineTime());
   }

@@ -59,7 +59,7 @@ func newStoryLane(t textTable, account *analysis.Account, o laneOptions) lane {
 			drawn.banner.Links = whyLink()
 		}
 		if first, last, ok := told.PatchedSteps(); ok && o.offersPatch {
-			drawn.banner.Sequel = withPatchButton(first, last)
+			drawn.banner.Sequel = withPatchButton(first, last, told.PatchOpening(first))
 		}
 		if !told.KeepsStory() {
 			story = renderString(told.Render(NarrativeControls{Step: stepAnchor}))

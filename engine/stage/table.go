@@ -107,7 +107,7 @@ func (r *renderer) newTable() *table {
 		if r.hasFlatBoxes() {
 			room = flatBandRoom
 		}
-		t.first, _ = chooseFirstBand(groupPipelines(columns), t.failing, room)
+		t.first = r.choosePairedBand(columns, t.failing, room)
 		return t
 	}
 	planWidths(columns, firstBandLines)
@@ -175,6 +175,35 @@ func chooseFirstBand(groups [][]*column, failing string, room Em) (first, later 
 		}
 	}
 	return first, later
+}
+
+// choosePairedBand returns the only band of a compared run. It has the first column, the failure and the cause
+// in any case. As far as they fit, it adds the other places that failures flag, then compared and essential ones.
+func (r *renderer) choosePairedBand(columns []*column, failing string, room Em) []*column {
+	needed := slices.Concat([]string{failing}, r.survey.causes[r.layout], r.survey.causes[""])
+	chosen := slices.DeleteFunc(slices.Clone(columns), func(c *column) bool { return c != columns[0] && !slices.Contains(needed, c.ID()) })
+	take := func(group ...*column) {
+		group = slices.DeleteFunc(slices.Clone(group), func(c *column) bool { return slices.Contains(chosen, c) })
+		if widthOf(chosen)+widthOf(group) <= room {
+			chosen = append(chosen, group...)
+		}
+	}
+	for _, c := range columns {
+		if slices.Contains(r.survey.flagged[r.layout], c.ID()) {
+			take(c)
+		}
+	}
+	for _, matters := range []func(*column) bool{func(c *column) bool { return c.isCompared }, func(c *column) bool { return c.isEssential }} {
+		for _, group := range groupPipelines(columns) {
+			if slices.ContainsFunc(group, matters) {
+				take(group...)
+			}
+		}
+	}
+	for i, c := range columns { // an arrow must not lead into another neighbour
+		c.Flows = c.Flows && i+1 < len(columns) && slices.Contains(chosen, columns[i+1])
+	}
+	return slices.DeleteFunc(columns, func(c *column) bool { return !slices.Contains(chosen, c) })
 }
 
 func widthOf(columns []*column) (sum Em) {

@@ -12,14 +12,14 @@ import (
 const (
 	firstBandRoom  Em = 48
 	pairedBandRoom Em = 76 // two runs together have the whole window
-	flatBandRoom   Em = 57 // the same beside boxes of one line
+	flatBandRoom   Em = 66 // the same beside boxes of one line
 	laterBandRoom  Em = 71
 	widerBandRoom  Em = 76 // the same in a stage of 996 pixels
 
 	tablePadding    Em = 3
 	namesWidth      Em = 3.5
 	boxWidth        Em = 23
-	flatBoxWidth    Em = 42
+	flatBoxWidth    Em = 33
 	bareBoxWidth    Em = 13 // without buttons
 	leastBoxedWidth Em = 38 // so that a phone stacks even one column, which the boxes would squeeze
 	columnGap       Em = 1

@@ -17,8 +17,10 @@ type Banner struct {
 	Headline
 	Name    string       // its label, and the ID of its line
 	Stage   *stage.Stage // explains the terms
-	Premise string       // Play begins with it where the story is out of sight
+	Premise string       // Play begins with it, in the place of the headline
 	Skipped string       // why the event did not happen
+
+	Captions [2]string // of two compared runs, if they differ; Line has both
 
 	Remark     string // on the rest of the run; Links, if set, must include it
 	RemarkStep int    // the step that Remark is about, or -1

@@ -43,11 +43,10 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 		leadWith(otherOrderText, n.describeFailingOrder())
 	case step == f.Trace.Len() && n.showsFix() && n.failingOrder == nil:
 		h.Tone, h.Mark, h.IsFinale = tones[box.Sign], string(box.Sign), true
-		if ending := n.capitalize(box.Conclusion.String()); f.HasConverged(step) {
-			leadWith(convergedText, ending+".")
-		} else {
-			leadWith(ending, h.Line)
+		if f.HasConverged(step) {
+			h.Line = convergedText + "."
 		}
+		leadWith(n.describeAchievement(), h.Line)
 	case n.awaitsFirstMove():
 		h = Headline{Text: "Your goal: " + sentences.Uncapitalize(strings.TrimSuffix(n.goal(), ".")), Line: "Click the events on the nodes. Their menus ⋮ have more."}
 	case n.failsAt(step):
@@ -58,7 +57,7 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 		h.Tone, h.Mark = fix.Good, string(analysis.Good)
 		leadWith(convergedText, h.Text+".")
 	case n.isUncaptionedEffect(step):
-		h.Line = n.capitalize(f.Headline(step)) + "."
+		h.Line = n.capitalize(cmp.Or(f.Trace.Steps[step].Reason, f.Headline(step))) + "."
 	}
 	return h
 }
@@ -67,6 +66,18 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 func (n Narrative) showsFix() bool {
 	c := n.ownBox().Conclusion
 	return n.forecast().Marks.Acts >= 0 && (c.Kind == analysis.RunAvoidsBug || c.Achieved != "")
+}
+
+// describeAchievement says what a run that [Narrative.showsFix] has achieved. If it ends with the very event
+// that fails unpatched, such as a read, that event says it best.
+func (n Narrative) describeAchievement() string {
+	f, last := n.forecast(), n.forecast().Trace.Len()
+	if other := n.Account.UnderRole(engine.SetupShipped); other != nil && f.Trace.KeyEvent(last).Caption != "" {
+		if failure := other.Forecast.Marks.Harm; failure > 0 && other.Forecast.Schedule[failure-1] == f.Schedule[last-1] {
+			return n.caption(last)
+		}
+	}
+	return n.capitalize(n.ownBox().Conclusion.String())
 }
 
 // hasFault reports whether a fault has happened by the step.
@@ -112,11 +123,12 @@ func (n Narrative) caption(step int) string {
 	return n.capitalize(cmp.Or(f.Trace.KeyEvent(step).Caption, f.Headline(step)))
 }
 
-// isUncaptionedEffect reports whether a version takes effect in an event whose own words would not say so.
+// isUncaptionedEffect reports whether a version takes effect in an event whose own words would not say so,
+// or by preventing an event.
 func (n Narrative) isUncaptionedEffect(step int) bool {
 	f := n.forecast()
 	return step == f.Marks.Acts && f.At(step) == analysis.Well && step < f.Trace.Len() && n.Timeline.HasRoutine &&
-		f.Trace.Steps[step].Happened() && f.Trace.KeyEvent(step).Name == ""
+		f.Trace.KeyEvent(step).Name == ""
 }
 
 // describeState returns a headline that has only its line: what is true at the step, or else how the replicas compare.

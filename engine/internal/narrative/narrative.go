@@ -82,8 +82,9 @@ func (n Narrative) ownBox() analysis.Box {
 }
 
 // premise returns what the nodes are for, and what must hold.
-func (n Narrative) premise() (purpose, guarantee string) {
-	text := n.scenario().Premise
+func (n Narrative) premise() (purpose, guarantee string) { return splitPremise(n.scenario().Premise) }
+
+func splitPremise(text string) (purpose, guarantee string) {
 	if end := strings.LastIndex(text, ". "); end >= 0 {
 		return text[:end+1], text[end+2:]
 	}

@@ -27,7 +27,11 @@ func (n Narrative) PairBanner(second Narrative, names [2]string, d *compare.Diff
 	case d == nil:
 		b.Line = sentences.NoDifference
 	case isModel:
-		if b.Line = n.captionPair(second, names); b.RemarkStep >= 0 {
+		captions := n.captionPair(second)
+		if b.Line = captions[0] + "."; captions[0] != captions[1] {
+			b.Captions, b.Line = captions, fmt.Sprintf("%s: %s. %s: %s.", names[0], captions[0], names[1], captions[1])
+		}
+		if b.RemarkStep >= 0 {
 			b.Remark = fmt.Sprint("They first differ at step ", d.Step)
 		}
 	default:
@@ -45,26 +49,14 @@ func (n Narrative) PairBanner(second Narrative, names [2]string, d *compare.Diff
 	return b
 }
 
-// captionPair returns the captions of both runs at the later of their steps. A run whose tail has ended before
-// says why. If both are too long for a phone, it keeps that of the second run, unless that has ended.
-func (n Narrative) captionPair(second Narrative, names [2]string) string {
-	const maxLength = 110
-	var captions [2]string
+// captionPair returns the captions of both runs at the later of their steps. A run whose tail has ended before says why.
+func (n Narrative) captionPair(second Narrative) (captions [2]string) {
 	for i, run := range []Narrative{n, second} {
 		if captions[i] = run.Caption(); run.Step < max(n.Step, second.Step) {
 			captions[i] = run.forecast().StopLine()
 		}
 	}
-	left, right := names[0]+": "+captions[0]+".", names[1]+": "+captions[1]+"."
-	switch {
-	case captions[0] == captions[1]:
-		return captions[0] + "."
-	case len(left+right) < maxLength:
-		return left + " " + right
-	case second.Step < n.Step:
-		return left
-	}
-	return right
+	return captions
 }
 
 // DescribeDifference returns a difference between two runs of an opened file as "value: old → new". second names

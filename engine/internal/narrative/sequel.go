@@ -1,6 +1,8 @@
 package narrative
 
 import (
+	"fmt"
+
 	"interleave/engine"
 	"interleave/engine/address"
 )
@@ -22,4 +24,14 @@ func (n Narrative) PatchedSteps() (first, last int, ok bool) {
 		last = min(last, f.Marks.Harm)
 	}
 	return f.Marks.Acts - 1, last, 0 < f.Marks.Acts && f.Marks.Acts <= min(n.Step, last)
+}
+
+// PatchOpening returns the two lines with which "Now with the patch" begins at a step, separated by a line
+// break. The second says what the patch does, and is empty if the failure has nothing to do with it.
+func (n Narrative) PatchOpening(first int) string {
+	opening := fmt.Sprintf("Back to step %d, now with the patch\n", first)
+	if s := n.Account.Summarize(n.forecast().Marks.Harm); s.Patch != "" && !s.IsOtherProblem && !n.hasOtherVersion() {
+		opening += "The patch: " + n.spell(s.Patch)
+	}
+	return opening
 }

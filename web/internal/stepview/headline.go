@@ -27,7 +27,8 @@ type Headline struct {
 	sideStep    button       // a second way on, as a link
 	isOutcome   bool         // Text says what has come of the run, and has the tone and the mark of the verdict
 	stage       *stage.Stage // explains its terms
-	premise     string       // Play begins with it where the story is out of sight
+	premise     string       // Play begins with it
+	captions    [2]string    // of two runs, if they differ; each stands above its diagram, in place of the verdict
 	jump        page.Link    // to the step that the verdict names
 	walkthrough string       // the URL of the chapter from which the reader came, or ""
 }
@@ -91,6 +92,11 @@ func (h Headline) String() string { return h.banner().String() }
 func headline(h Headline) templ.Component {
 	b := h.banner()
 	b.Links, b.LinksLength, b.Buttons = headlineLinks(h), len(h.Verdict.Next.label), headlineButtons(h.Buttons)
+	if h.captions[0] != "" {
+		if b.Line = ""; b.RemarkStep < 0 {
+			b.Line = "They first differ here."
+		}
+	}
 	if h.sequel.link.IsSet() {
 		b.Sequel = h.sequel.render("btn primary sequel")
 	}

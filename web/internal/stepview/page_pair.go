@@ -30,6 +30,9 @@ func (p *Page) buildPair() {
 	p.Next = pair.nextEvents()
 	p.linkEventsToVotes()
 	p.Stage.sides = []stageSide{pair.newStageSide(0, p.Next, first), pair.newStageSide(1, p.Next, first)}
+	for i, caption := range p.Headline.captions {
+		p.Stage.sides[i].event = caption
+	}
 	if a.offers(withAccount) {
 		p.Stage.legend = p.legend(p.Stage.sides[0].signs | p.Stage.sides[1].signs)
 	}
@@ -73,6 +76,9 @@ func (p *Page) setPairHeadline(first, second export.Narrative) {
 	pair, at := runPair{p.Runs[0], p.Runs[1]}, p.position
 	var difference *compare.Difference
 	if d, ok := pair.firstDifference(); ok {
+		if step := pair.effectStep(); step > 0 { // the captions differ from there on, even if no value that matters does yet
+			d.Step = min(d.Step, step)
+		}
 		difference = &d
 	}
 	told := first.PairBanner(second, [2]string{sentences.Capitalize(pair.a.caption), sentences.Capitalize(pair.b.caption)}, difference)
@@ -82,6 +88,7 @@ func (p *Page) setPairHeadline(first, second export.Narrative) {
 		v.Next = at.mainButton("See how both end", at.last)
 	}
 	p.setHeadline(told.Text, v)
+	p.Headline.captions = told.Captions
 }
 
 // newStageSide returns the stage of run i (0 or 1), with its differences from the other run marked,
@@ -158,6 +165,17 @@ func (rp runPair) firstDifference() (compare.Difference, bool) {
 		about, _ = rp.b.analysis.MainViolation()
 	}
 	return rp.a.replays.Pair(rp.a.setup, rp.b.setup, rp.a.addr.Schedule).Telling(about.Cells...)
+}
+
+// effectStep returns the step at which a version takes effect in only one of two runs with equal settings, or -1.
+func (rp runPair) effectStep() int {
+	if !rp.a.offers(withAccount) || len(setupwords.Settings(rp.b.setup, rp.a.setup)) > 0 {
+		return -1
+	}
+	if a, b := rp.a.forecast.Marks.Acts, rp.b.forecast.Marks.Acts; min(a, b) < 0 {
+		return max(a, b)
+	}
+	return -1
 }
 
 // nextEvents returns the events that can happen in at least one of the runs.

@@ -41,23 +41,26 @@ func (p *player) attributes() templ.Attributes {
 	return a
 }
 
-// knownKeyEvents returns the key events after the patch has taken effect that the unpatched run has
-// at the same step, or that only repeat an earlier one. The turns of the run are never among them.
+// knownKeyEvents returns the key events after the patch has taken effect at which Play need not rest: those that
+// the unpatched run has at the same step while it can still pass, those that only repeat an earlier one, and a bare
+// convergence, which the last headline tells. From the unpatched failure on, even an equal event is part of the fix.
 func knownKeyEvents(r *Run) (known []int) {
 	f, unpatched := r.ahead(), r.account.UnderRole(engine.SetupShipped)
 	if f != r.forecast || f.Marks.Acts < 0 || unpatched == nil {
 		return nil
 	}
 	other, told := unpatched.Forecast, map[string]bool{}
+	hasSeen := func(n int, name string) bool {
+		return n <= other.Trace.Len() && (other.At(n) == analysis.Well || other.At(n) == analysis.Dormant) &&
+			other.Schedule[n-1] == f.Schedule[n-1] && other.Trace.Steps[n].Happened() && other.Trace.KeyEvent(n).Name == name
+	}
 	for _, e := range r.timeline().Events {
-		n, key := e.Step, f.Trace.KeyEvent(e.Step)
-		if n <= f.Marks.Acts || slices.ContainsFunc(f.Flags(), func(flag analysis.Flag) bool { return flag.Step == n }) {
-			continue
-		}
-		isShared := n <= other.Trace.Len() && other.Schedule[n-1] == f.Schedule[n-1] && other.Trace.Steps[n].Happened() && other.Trace.KeyEvent(n).Name == key.Name
-		if isShared || told[e.Name] {
+		n, name := e.Step, f.Trace.KeyEvent(e.Step).Name
+		switch isTurn := slices.ContainsFunc(f.Flags(), func(flag analysis.Flag) bool { return flag.Step == n }); {
+		case n <= f.Marks.Acts:
+		case e.Look() == "converged" && name == "" && n < f.Trace.Len(), !isTurn && (hasSeen(n, name) || told[e.Name]):
 			known = append(known, n)
-		} else {
+		case !isTurn:
 			told[e.Name] = true
 		}
 	}
@@ -86,7 +89,7 @@ func withPatchButton(r *Run) button {
 	start := patched.Forecast.StepInto(patched.At, first)
 	b := playButton(r, "with-patch", "Now with the patch", start, start.Step)
 	b.attributes["data-plays-to"] = fmt.Sprint(last)
-	b.attributes["data-opening"] = fmt.Sprintf("Back to step %d, now with the patch", start.Step)
+	b.attributes["data-opening"] = r.narrative().PatchOpening(start.Step)
 	return b
 }
 

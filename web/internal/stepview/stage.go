@@ -18,11 +18,12 @@ type Stage struct {
 	legend templ.Component
 }
 
-// stageSide is the drawing of one run. In a comparison it also has a caption and a status.
+// stageSide is the drawing of one run. In a comparison it also has a caption, an event and a status.
 type stageSide struct {
 	drawing templ.Component
 	signs   stage.Signs
 	caption button // leads to this run alone
+	event   string // of the step, in the words of the story
 	status  string
 	tone    fix.Tone
 }

@@ -56,6 +56,7 @@ export function showPremise() {
 export function showOpening(text) {
   const banner = document.querySelector(".verdict"), [first, second = ""] = text.split("\n");
   banner?.setAttribute("class", "verdict is-opening");
+  banner?.querySelector(".prologue")?.remove();
   banner?.querySelector("h1")?.replaceChildren(first);
   banner?.querySelector(".lead > strong")?.replaceChildren(second);
 }

@@ -160,8 +160,7 @@ export function playTo(step, opening) {
 function begin() {
   const { step, length } = moves.at();
   setPlaying(!reduced());
-  if (!reduced() && !moves.at().waits && length > 0 && hasNewPremise()) rest();
-  else if (!reduced()) show(step >= length ? 0 : stepPast(step, 1, skips()), true);
+  if (!reduced()) show(step >= length || (step === 0 && hasNewPremise()) ? 0 : stepPast(step, 1, skips()), true);
   else if (choice("until") === "cell") /** @type {HTMLElement} */ (document.querySelector("#running [value=until]")).click();
   else moves.to(Math.min(stopPast(step >= length ? 0 : step, 1, length), lastStep()), true);
 }

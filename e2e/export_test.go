@@ -179,7 +179,7 @@ func TestOffline(t *testing.T) {
 		want(t, "d3's BCSID as shipped", bcsid(1), "BCSID 4")
 		want(t, "d3's BCSID with the patch", bcsid(2), "BCSID 0")
 		says(t, tb, ".lane:nth-child(1) h1", "d3 reports container BCSID 4, but its chunk 2 is missing")
-		says(t, tb, ".lane:nth-child(2) h1", "d3 ends its round")
+		says(t, tb, ".lane:nth-child(2) h1", "d3 keeps BCSID 0, where it would have raised it to 4")
 		want(t, "whether the patched run is broken", tb.exists(".lane:nth-child(2) .verdict.bad"), false)
 		axe(t, tb)
 		tb.press(kb.Home)

@@ -74,14 +74,17 @@ type playedWait struct {
 }
 
 // awaitPlay waits until Play has stopped at a step, and returns the steps at which it has rested. It
-// checks that each caption could be read and held still, and that all took less than 25 seconds.
+// checks that each caption could be read and held still, and that all after the premise took less than 25 seconds.
 func awaitPlay(tb *tab, last string) (rests []int) {
 	tb.t.Helper()
 	tb.wait("#view[data-step='" + last + "'] #play[aria-pressed=false]")
 	var seconds float64
 	var rest playedWait
 	for _, w := range eval[[]playedWait](tb, "played.splice(0)") {
-		switch seconds += w.MS / 1000; {
+		if w.Step > 0 {
+			seconds += w.MS / 1000
+		}
+		switch {
 		case w.MS == 0: // it only waits for an answer
 		case w.Passes && len(rests) > 0 && w.Caption != rest.Caption:
 			tb.t.Errorf("%s: the caption of step %d changes at step %d", tb.location(), rest.Step, w.Step)
@@ -101,8 +104,9 @@ func awaitPlay(tb *tab, last string) (rests []int) {
 func TestPlayTellsTheStory(t *testing.T) {
 	t.Parallel()
 	wantRests := map[string][2][]int{
-		"hdds-17458": {{3, 7, 10, 11, 14}, {14, 15, 29, 31}},
-		"hdds-16832": {{1, 7, 18, 23, 32, 49, 50}, {6, 7, 52, 57}},
+		"hdds-17458": {{0, 3, 7, 10, 11, 14}, {14, 15, 22, 26, 29}},
+		"hdds-17579": {{0, 1, 7, 15, 18, 22}, {21, 22, 23, 24, 26, 31}},
+		"hdds-16832": {{0, 1, 7, 18, 23, 32, 49, 50}, {6, 7, 50, 52, 57}},
 	}
 	base, tb := common(t), newTab(t, scriptOn)
 	tb.motion(true)

@@ -35,16 +35,17 @@ func TestStory(t *testing.T) {
 		for _, s := range scenarios.All() {
 			tb.open(base + presetState(s, "report") + "#watch")
 			tb.wait("html[data-plays] #view[data-step='0']")
-			for premise, size := range map[string][2]int{".purpose": {1366, 650}, ".prologue": {390, 844}} {
+			for _, size := range [][2]int{{1366, 650}, {1100, 650}, {820, 1180}, {390, 844}} {
 				tb.size(size[0], size[1])
-				tb.screenshot("story-" + s.ID + premise)
-				wantInSight(t, tb, premise)
+				wantInSight(t, tb, ".prologue")
+				want(t, "what the premise of "+s.ID+" scrolls", scrolled(tb, ".verdict>div"), "")
 			}
+			tb.screenshot("story-" + s.ID + "-premise")
 		}
 		tb = newViewer(t, recordPlay)
 		tb.open(at(base, "k=3&p=report#watch"))
 		awaitStop(tb, "3")
-		const msPerWord = 150
+		const msPerWord = 200
 		if first, words := eval[playedWait](tb, "played[0]"), len(strings.Fields(tb.text(".purpose"))); first.Step != 0 || int(first.MS) < words*msPerWord {
 			t.Errorf("Play begins with %+v, and the premise has %d words", first, words)
 		}

@@ -23,11 +23,11 @@ func TestNowWithThePatch(t *testing.T) {
 		failure, acts int
 		known         string // the key events at which Play does not rest again
 	}{
-		{"17458?k=%d&p=report", 15, 15, "22 26"},
-		{"17579?k=%d&p=report", 23, 22, "24 26 27 32"},
-		{"16832?k=%d&p=report", 52, 7, "18 23 32 49 50"},
-		{"16804?k=%d&p=lesson", 11, 8, "10"},
-		{"16810?k=%d&p=report", 12, 12, "14"},
+		{"17458?k=%d&p=report", 15, 15, "31"},
+		{"17579?k=%d&p=report", 23, 22, "27 32"},
+		{"16832?k=%d&p=report", 52, 7, "18 23 32 49"},
+		{"16804?k=%d&p=lesson", 11, 8, ""},
+		{"16810?k=%d&p=report", 12, 12, ""},
 	} {
 		at := func(step int) string {
 			return strings.Replace(fmt.Sprintf("/s/hdds-"+c.run, step), "k=11&p=lesson", "p=lesson", 1)

@@ -13,6 +13,7 @@ import (
 // An Annotator adds the highlights that depend on the whole run, not only on one step. It is not
 // safe for concurrent use.
 type Annotator struct {
+	account  *analysis.Account
 	forecast *analysis.Forecast
 	shipped  *analysis.Forecast // the same schedule as shipped; nil unless the run has the patch
 	focus    initialFocus
@@ -30,7 +31,7 @@ type initialFocus struct {
 // NewAnnotator returns an annotator for the account's run, without starting a search. If the account
 // has no forecast, as for an opened file, the annotator does nothing.
 func NewAnnotator(account *analysis.Account) *Annotator {
-	a := &Annotator{forecast: account.Forecast.ForPages()}
+	a := &Annotator{account: account, forecast: account.Forecast.ForPages()}
 	if a.forecast == nil {
 		return a
 	}
@@ -58,7 +59,7 @@ func (a *Annotator) Annotate(s *Stage, step int) {
 	if f := a.forecast; step == f.Trace.Len() && f.End == analysis.Well && f.Stop == analysis.OutOfBudget {
 		s.Judge(analysis.Healed) // What a bound of the model leaves undone gets no flag.
 	}
-	s.bookkeeping = a.bookkeeping
+	s.bookkeeping, s.pairedPlaces = a.bookkeeping, a.findPairedPlaces
 	setup := a.forecast.Setup
 	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
 	s.initialFocus, s.hasOtherVersions = a.focus, setup != unpatched && a.shipped == nil
@@ -84,6 +85,19 @@ func (a *Annotator) Annotate(s *Stage, step int) {
 	if s.hasConverged || a.forecast.Marks.Agree < 0 && step == a.forecast.Trace.Len() && a.forecast.DiffersRightly(step) {
 		s.ticked = tickedPlaces(s.Scene)
 	}
+}
+
+// findPairedPlaces returns the places of the run's failure and of its cause: in its own versions, unpatched and
+// patched. So both sides of a comparison have them, though only one fails.
+func (a *Annotator) findPairedPlaces() (places []string) {
+	for _, run := range []*analysis.Account{a.account, a.account.UnderRole(engine.SetupShipped), a.account.UnderRole(engine.SetupPatched)} {
+		if run != nil && run.Forecast != nil {
+			for _, at := range firstHarmFocus(run.Forecast).harmPlaces {
+				places = append(places, at.place)
+			}
+		}
+	}
+	return places
 }
 
 // differsOnlyByPatch reports whether setup differs from the shipped code, and only by running the

@@ -39,9 +39,10 @@ type Stage struct {
 	replicasAgree bool                  // the model finds no difference between them
 
 	// Set by an Annotator:
-	patchEffects     []patchEffect // the most important first
-	ticked           []placeKey    // the places that show that the run ends well
-	bookkeeping      []string      // the keys of the columns that the preset does not need
+	patchEffects     []patchEffect   // the most important first
+	ticked           []placeKey      // the places that show that the run ends well
+	bookkeeping      []string        // the keys of the columns that the preset does not need
+	pairedPlaces     func() []string // lazy, since only a comparison needs them
 	hasConverged     bool
 	hasOtherVersions bool // than the patch, so that a node needs a line to name its own
 	initialFocus

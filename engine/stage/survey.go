@@ -21,7 +21,6 @@ type survey struct {
 	strips  map[placeKey]Em     // the longest line of each place of an outside node, by stripKey
 	failing map[string]string   // the place that fails, by layoutKey; under "" that of the first preset
 	flagged map[string][]string // the places of the failures and their causes, by layoutKey
-	causes  map[string][]string // the place of each preset's main cause, by layoutKey; under "" that of the first
 	named   map[string][]string // the places that the captions of the first preset name, by layoutKey
 }
 
@@ -55,7 +54,7 @@ func dropUnusedScopes(cache *sync.Map) {
 }
 
 func newSurvey(s *engine.Scenario, onlyPreset string) *survey {
-	v := &survey{map[string]extent{}, map[placeKey]Em{}, map[string]string{}, map[string][]string{}, map[string][]string{}, map[string][]string{}}
+	v := &survey{map[string]extent{}, map[placeKey]Em{}, map[string]string{}, map[string][]string{}, map[string][]string{}}
 	for i, preset := range s.Presets {
 		if onlyPreset != "" && preset.Name != onlyPreset {
 			continue
@@ -115,12 +114,6 @@ func (v *survey) addFailure(f *analysis.Forecast, start *Stage) {
 	drawing := sceneFlaggedByOutcome(f, f.Marks.Harm)
 	spots := slices.Concat(flaggedSpots(drawing, scene.Harm), flaggedSpots(drawing, scene.Cause))
 	layout := layoutKey(start.initial)
-	if causes := flaggedSpots(drawing, scene.Cause); len(causes) > 0 {
-		v.causes[layout] = append(v.causes[layout], causes[0].place)
-		if v.causes[""] == nil {
-			v.causes[""] = []string{causes[0].place}
-		}
-	}
 	for _, at := range spots {
 		v.flagged[layout] = append(v.flagged[layout], at.place)
 		if !slices.Contains(start.replicas, at.node) {

@@ -180,7 +180,10 @@ func chooseFirstBand(groups [][]*column, failing string, room Em) (first, later 
 // choosePairedBand returns the only band of a compared run. It has the first column, the failure and the cause
 // in any case. As far as they fit, it adds the other places that failures flag, then compared and essential ones.
 func (r *renderer) choosePairedBand(columns []*column, failing string, room Em) []*column {
-	needed := slices.Concat([]string{failing}, r.survey.causes[r.layout], r.survey.causes[""])
+	needed := []string{failing}
+	if r.pairedPlaces != nil {
+		needed = append(needed, r.pairedPlaces()...)
+	}
 	chosen := slices.DeleteFunc(slices.Clone(columns), func(c *column) bool { return c != columns[0] && !slices.Contains(needed, c.ID()) })
 	take := func(group ...*column) {
 		group = slices.DeleteFunc(slices.Clone(group), func(c *column) bool { return slices.Contains(chosen, c) })
@@ -188,9 +191,9 @@ func (r *renderer) choosePairedBand(columns []*column, failing string, room Em) 
 			chosen = append(chosen, group...)
 		}
 	}
-	for _, c := range columns {
-		if slices.Contains(r.survey.flagged[r.layout], c.ID()) {
-			take(c)
+	for _, place := range r.survey.flagged[r.layout] {
+		if i := slices.IndexFunc(columns, func(c *column) bool { return c.ID() == place }); i >= 0 {
+			take(columns[i])
 		}
 	}
 	for _, matters := range []func(*column) bool{func(c *column) bool { return c.isCompared }, func(c *column) bool { return c.isEssential }} {

@@ -1,0 +1,46 @@
+package stage_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/scene"
+	"interleave/engine/stage"
+	"interleave/scenarios"
+)
+
+// TestComparedRunsShowTheCause draws both versions of each report's run, at its failure.
+func TestComparedRunsShowTheCause(t *testing.T) {
+	checked := 0
+	for _, s := range scenarios.All() {
+		setup, schedule, _ := s.Preset("report")
+		unpatched := analysis.NewPageAccount(analysis.Replaying(), address.Of(s, setup, schedule))
+		step := min(unpatched.Forecast.Marks.Harm, len(schedule))
+		failed := stage.New(s, unpatched.Forecast.Trace, step, step).Scene
+		for _, run := range []*analysis.Account{unpatched, unpatched.UnderRole(engine.SetupPatched)} {
+			drawn := stage.New(s, run.Forecast.Trace, step, step)
+			stage.NewAnnotator(run).Annotate(drawn, step)
+			var html strings.Builder
+			if err := drawn.Render(stage.Options{Twin: failed}).Render(t.Context(), &html); err != nil {
+				t.Fatal(err)
+			}
+			for _, n := range failed.Nodes {
+				for _, p := range n.Places {
+					if !slices.ContainsFunc(p.Items, func(item scene.Item) bool { return item.Flag == scene.Cause }) {
+						continue
+					}
+					if checked++; !strings.Contains(html.String(), `data-place="`+p.ID()+`"`) {
+						t.Errorf("%s lacks %q", run.At, p.Title)
+					}
+				}
+			}
+		}
+	}
+	if checked == 0 {
+		t.Error("no failure has a cause")
+	}
+}

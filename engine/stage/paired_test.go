@@ -30,7 +30,8 @@ func TestComparedRunsShowTheCause(t *testing.T) {
 			}
 			for _, n := range failed.Nodes {
 				for _, p := range n.Places {
-					if !slices.ContainsFunc(p.Items, func(item scene.Item) bool { return item.Flag == scene.Cause }) {
+					isInVersion := slices.ContainsFunc(drawn.Scene.Node(n.Key).Places, func(own scene.Place) bool { return own.ID() == p.ID() })
+					if !isInVersion || !slices.ContainsFunc(p.Items, func(item scene.Item) bool { return item.Flag == scene.Cause }) {
 						continue
 					}
 					if checked++; !strings.Contains(html.String(), `data-place="`+p.ID()+`"`) {

@@ -31,7 +31,7 @@ func (n Narrative) PairBanner(second Narrative, names [2]string, d *compare.Diff
 		if b.Line = captions[0] + "."; captions[0] != captions[1] {
 			b.Captions, b.Line = captions, fmt.Sprintf("%s: %s. %s: %s.", names[0], captions[0], names[1], captions[1])
 		}
-		if b.RemarkStep >= 0 {
+		if b.Remark = "They first differ here."; b.RemarkStep >= 0 {
 			b.Remark = fmt.Sprint("They first differ at step ", d.Step)
 		}
 	default:

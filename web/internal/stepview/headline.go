@@ -93,9 +93,7 @@ func headline(h Headline) templ.Component {
 	b := h.banner()
 	b.Links, b.LinksLength, b.Buttons = headlineLinks(h), len(h.Verdict.Next.label), headlineButtons(h.Buttons)
 	if h.captions[0] != "" {
-		if b.Line = ""; b.RemarkStep < 0 {
-			b.Line = "They first differ here."
-		}
+		b.Line = ""
 	}
 	if h.sequel.link.IsSet() {
 		b.Sequel = h.sequel.render("btn primary sequel")

@@ -59,10 +59,10 @@ func TestPreviewHasTheHeadlineOfItsPage(t *testing.T) {
 func TestPairHasTheCaptionsOfItsStories(t *testing.T) {
 	for _, link := range []string{"/s/hdds-17458?k=15&w=patched&p=report", "/s/hdds-16804?w=patched&p=shortest"} {
 		page := read(t, link)
-		line := text(firstCapture(page, `(<p class="lead.*?</p>)`))
-		rows := captures(page, `<a [^>]*aria-current="true"[^>]*>(?:<i[^>]*></i>)+ ?(<span>.*?)(?:<em>|</a>)`)
-		if len(rows) != 2 || !strings.Contains(line, text(rows[1])) || strings.Contains(line, "→") {
-			t.Errorf("%s has the line %q, and its stories are at %q", link, line, rows)
+		above := captures(page, `(<span class="happens">.*?</span>)`)
+		rows := captures(page, `<a [^>]*aria-current="true"[^>]*><b class="num[^>]*>\d+</b> ?(<span>.*?)(?:<em>|</a>)`)
+		if len(rows) != 2 || len(above) != 2 || !strings.HasSuffix(text(rows[0]), text(above[0])) || text(rows[1]) != text(above[1]) {
+			t.Errorf("%s has the captions %q, and its stories are at %q", link, above, rows)
 		}
 	}
 }

@@ -2,8 +2,8 @@ package stage
 
 import "interleave/engine/scene"
 
-// causeTagWidth is the width of "▲ cause", with the gap after it.
-const causeTagWidth Em = 4.2
+// causeTagWidth is the width of "▲ cause:", with the gap after it.
+const causeTagWidth Em = 4.6
 
 // A causeTag has the CSS classes of the sign in the cell of the cause, and of the word after that sign.
 type causeTag struct{ class, wordClass string }

@@ -42,10 +42,11 @@ func TestSavedFileHasTheHeadlinesOfItsPage(t *testing.T) {
 
 func TestPreviewHasTheHeadlineOfItsPage(t *testing.T) {
 	public := serve(t, "https://viz.example.org/class/")
-	for _, query := range []string{"k=14&p=report", "k=15&p=report", "k=15&w=patched&p=report"} {
+	const line, caption = `(<strong id="verdict">.*?</strong>)`, `(<span class="happens">.*?</span>)`
+	for query, below := range map[string]string{"k=14&p=report": line, "k=15&p=report": line, "k=14&w=patched&p=report": line, "k=15&w=patched&p=report": caption} {
 		page := body(t, get(public, "/class/s/hdds-17458?"+query))
 		says := html.UnescapeString(firstCapture(page, `"og:description" content="([^"]*)"`))
-		for _, part := range []string{`<section class="verdict.*?(<h1.*?</h1>)`, `(<strong id="verdict">.*?</strong>)`} {
+		for _, part := range []string{`<section class="verdict.*?(<h1.*?</h1>)`, below} {
 			want := strings.Replace(text(firstCapture(page, part)), "violated: ", "", 1) // that is for screen readers
 			if want == "" || !strings.Contains(strings.ReplaceAll(says, " ", ""), strings.ReplaceAll(want, " ", "")) {
 				t.Errorf("the preview of %s says %q, without %q", query, says, want)
@@ -58,10 +59,10 @@ func TestPreviewHasTheHeadlineOfItsPage(t *testing.T) {
 func TestPairHasTheCaptionsOfItsStories(t *testing.T) {
 	for _, link := range []string{"/s/hdds-17458?k=15&w=patched&p=report", "/s/hdds-16804?w=patched&p=shortest"} {
 		page := read(t, link)
-		line := text(firstCapture(page, `(<p class="lead.*?</p>)`))
-		rows := captures(page, `<a [^>]*aria-current="true"[^>]*>(?:<i[^>]*></i>)+ ?(<span>.*?)(?:<em>|</a>)`)
-		if len(rows) != 2 || !strings.Contains(line, text(rows[1])) || strings.Contains(line, "→") {
-			t.Errorf("%s has the line %q, and its stories are at %q", link, line, rows)
+		above := captures(page, `(<span class="happens">.*?</span>)`)
+		rows := captures(page, `<a [^>]*aria-current="true"[^>]*><b class="num[^>]*>\d+</b> ?(<span>.*?)(?:<em>|</a>)`)
+		if len(rows) != 2 || len(above) != 2 || !strings.HasSuffix(text(rows[0]), text(above[0])) || text(rows[1]) != text(above[1]) {
+			t.Errorf("%s has the captions %q, and its stories are at %q", link, above, rows)
 		}
 	}
 }

@@ -107,7 +107,7 @@ func TestCaptionsAreAtKeyEvents(t *testing.T) {
 	for step, isKey := range map[int]bool{0: false, 2: false, 3: true, 4: false, 14: true} {
 		page := read(t, fmt.Sprintf("/s/hdds-17458?k=%d&p=report", step))
 		row := between(panelOf(page, "why"), fmt.Sprintf(`data-step="%d"`, step), "</li>")
-		if (row != "") != isKey || strings.HasPrefix(row, headlineOf(page)) != isKey {
+		if (row != "") != isKey || strings.HasPrefix(row, fmt.Sprint(step, " ", headlineOf(page))) != isKey {
 			t.Errorf("step %d has the row %q and the headline %q", step, row, headlineOf(page))
 		}
 	}

@@ -71,7 +71,10 @@
     const cursor = document.querySelector(".timeline .cursor");
     cursor.setAttribute("width", `${100 * (1 - positionOf(at))}%`);
     cursor.classList.toggle("at-dot", each(`.key-event[data-step="${at}"]`).some((dot) => dot.offsetWidth));
-    for (const rail of each("line.rail")) rail.setAttribute("x2", Math.max(rail.getAttribute("x1"), 1000 * positionOf(at)));
+    for (const solid of each(".rail + .rail")) {
+      const now = Math.max(solid.getAttribute("x1"), 1000 * positionOf(at));
+      for (const rail of [solid, solid.previousElementSibling]) rail.setAttribute("x2", now);
+    }
     for (const arrows of each(".deliveries")) arrows.toggleAttribute("data-hidden", +arrows.dataset.step !== at);
     for (const name of each(".key-event")) name.firstElementChild.classList.toggle("is-ahead", name.classList.toggle("is-ahead", +name.dataset.step > at));
     for (const link of each(".key-event[aria-current], .steps [aria-current]")) link.removeAttribute("aria-current");

@@ -40,7 +40,9 @@ type Drawing struct {
 	Handle  templ.Component // stands beside the name at Step; it may be nil
 	Slider  templ.Component // lies over the lanes; it may be nil
 
-	sharedAxis *axis // set by ShareAxis
+	// ShareAxis sets these.
+	isOneOfSeveral bool
+	sharedAxis     *axis
 }
 
 // Track is one run of a [Drawing].
@@ -85,13 +87,14 @@ func (d Drawing) Render() templ.Component { return d.layOut().render() }
 func ShareAxis(drawings []Drawing) {
 	var slots []slot
 	rows, last := 0, 0
-	for _, d := range drawings {
-		l := d.layOut()
+	for i := range drawings {
+		drawings[i].isOneOfSeveral = true
+		l := drawings[i].layOut()
 		for _, s := range l.slots {
 			s.lane += rows
 			slots = append(slots, s)
 		}
-		rows, last = rows+len(l.rows), max(last, d.Last)
+		rows, last = rows+len(l.rows), max(last, l.Last)
 	}
 	shared := newAxis(slots, last)
 	for i := range drawings {
@@ -102,7 +105,7 @@ func ShareAxis(drawings []Drawing) {
 func (d Drawing) layOut() *layout {
 	l := &layout{Drawing: d, history: d.Tracks[0].History}
 	const maxShelves = 2
-	l.isStacked = l.history == nil && (len(d.Tracks) > 1 || d.Strips != nil || len(d.lanesOf(d.Tracks[0].Run)) > maxShelves)
+	l.isStacked = l.history == nil && (len(d.Tracks) > 1 || d.isOneOfSeveral || d.Strips != nil || len(d.lanesOf(d.Tracks[0].Run)) > maxShelves)
 	for i, t := range d.Tracks {
 		if l.history != nil {
 			l.addWaves(t, i > 0)

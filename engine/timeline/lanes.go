@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"github.com/a-h/templ"
+
+	"interleave/engine/stage"
 )
 
 // omitsRoutine reports whether the drawing has only the key events of a run, as that of a preset does.
@@ -151,7 +153,7 @@ func (l *layout) hasDotAtCursor() bool {
 // solidEnd returns where the line of a lane turns from solid to dashed, in the units of its picture.
 func (l *layout) solidEnd(r *row) int {
 	if l.Step < 0 {
-		return l.axis.units(l.Last + 1)
+		return stage.TimelineWidth
 	}
 	return l.axis.units(max(r.from, l.lastPassed()))
 }

@@ -14,8 +14,8 @@ const (
 )
 
 // Matters reports whether a run of a setup fails with the event of a step of f at one moment, and not at
-// another. It tries only the nearest of the given moments, and both ends of the run. It is true of a run
-// that is too long to try.
+// another. It tries only the nearest of the given moments, the adjacent ones, and both ends of the run.
+// It is true of a run that is too long to try.
 func Matters(f *analysis.Forecast, step int, setup engine.Setup, moments []int) bool {
 	if lastStep(f) > maxSampledLength {
 		return true
@@ -24,7 +24,7 @@ func Matters(f *analysis.Forecast, step int, setup engine.Setup, moments []int) 
 	moments = slices.DeleteFunc(slices.Clone(moments), func(to int) bool { return to == step || to < 1 || to > lastStep(f) })
 	slices.SortStableFunc(moments, func(a, b int) int { return max(a-step, step-a) - max(b-step, step-b) })
 	seen := map[bool]bool{} // by whether the run fails
-	for _, to := range slices.Concat([]int{step, lastStep(f), 1}, moments[:min(len(moments), maxSampledMoments)]) {
+	for _, to := range slices.Concat([]int{step, lastStep(f), 1, min(step+1, lastStep(f)), max(step-1, 1)}, moments[:min(len(moments), maxSampledMoments)]) {
 		run, ok := move(f, step, to)
 		if !ok {
 			continue

@@ -41,7 +41,7 @@ func nextEventText(f *analysis.Forecast, step int) string {
 func newTimeline(at position, runs []*Run) Timeline {
 	first := runs[0]
 	t := Timeline{step: at.step, runLength: at.runLength, last: at.last, fork: forkButton(at.run)}
-	t.drawing = timeline.Drawing{Step: at.step, Last: at.lastDrawn(), Grows: at.run.isOwn, IsOwn: at.run.isOwn, Conceals: !first.offers(withFuture), ID: "mark-"}
+	t.drawing = timeline.Drawing{Step: at.step, Last: at.lastDrawn(), Grows: at.run.isOwn, IsOwn: at.run.isOwn || first.addr.Play.Name != "", Conceals: !first.offers(withFuture), ID: "mark-"}
 	for _, b := range at.run.addr.Branches {
 		t.drawing.Forks = append(t.drawing.Forks, b.Step)
 	}

@@ -171,7 +171,7 @@ func timelineBar(t Timeline) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		if t.nextEvent != "" {
+		if t.nextEvent != "" && t.moved == nil {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 10, "<p id=\"upcoming\" title=\"")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

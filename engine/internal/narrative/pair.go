@@ -52,8 +52,13 @@ func (n Narrative) PairBanner(second Narrative, names [2]string, d *compare.Diff
 // captionPair returns the captions of both runs at the later of their steps. A run whose tail has ended before says why.
 func (n Narrative) captionPair(second Narrative) (captions [2]string) {
 	for i, run := range []Narrative{n, second} {
-		if captions[i] = run.Caption(); run.Step < max(n.Step, second.Step) {
-			captions[i] = run.forecast().StopLine()
+		switch f := run.forecast(); {
+		case run.Step < max(n.Step, second.Step):
+			captions[i] = f.StopLine()
+		case run.Step > 0 && run.failsAt(run.Step) && f.Trace.KeyEvent(run.Step).Name == "": // the story has only the failure
+			captions[i] = run.describeRow(row{step: run.Step, look: "failure"})
+		default:
+			captions[i] = run.Caption()
 		}
 	}
 	return captions

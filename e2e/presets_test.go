@@ -140,6 +140,7 @@ func TestPhonePointsToAChange(t *testing.T) {
 	tb := newTab(t, scriptOn)
 	tb.size(390, 844)
 	openLive(tb, common(t)+"/s/hdds-16810?k=12&p=report")
+	tb.click("#show-events")
 	wantInSight(t, tb, ".dock [data-node=d3] .event-slot > .event", ".harm.badged")
 	tb.click("#go-forward")
 	awaitText(tb, "#offscreen", "Merkle tree")

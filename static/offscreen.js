@@ -9,7 +9,7 @@ const pointer = Object.assign(document.createElement("button"), { type: "button"
 function visibleRange(board) {
   const around = board.closest(".panes");
   const panes = (around?.clientHeight ? around : board).getBoundingClientRect(); // in a wide window, it has no box
-  const dock = [...board.querySelectorAll(".dock, .turns")].find((bar) => getComputedStyle(bar).position === "sticky");
+  const dock = [...board.querySelectorAll(".dock, .turns")].find((bar) => bar.clientHeight && getComputedStyle(bar).position === "sticky");
   return {
     top: document.querySelector(".verdict")?.getBoundingClientRect().bottom ?? panes.top,
     bottom: Math.min(innerHeight, dock ? dock.getBoundingClientRect().top : panes.bottom),

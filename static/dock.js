@@ -11,3 +11,4 @@ export function showNextActor() {
 }
 
 showNextActor();
+addEventListener("change", ({ target }) => target instanceof Element && target.id === document.getElementById("show-events")?.getAttribute("for") && showNextActor());

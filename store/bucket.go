@@ -5,7 +5,6 @@ package store
 import (
 	"context"
 	"errors"
-	"fmt"
 	"log/slog"
 	"strings"
 	"sync"
@@ -14,6 +13,7 @@ import (
 
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
+	"golang.org/x/time/rate"
 )
 
 // natsRecords is a recordStore that servers share. It keeps records in a JetStream bucket, and
@@ -31,20 +31,20 @@ type natsRecords struct {
 	reconnected broadcast
 	noFileSpace atomic.Bool // NATS has refused the last file for lack of space
 	isClosing   atomic.Bool // the end of the connection is no fault
+
+	readFailure atomic.Pointer[error] // of the last read, or nil
+	failureLog  rate.Sometimes        // limits the log of other failed calls
+	stopProbing context.CancelFunc
+	probing     sync.WaitGroup
 }
 
 // natsKey returns a key in the form that NATS uses, with a dot in place of the slash.
 func natsKey(key string) string { return strings.Replace(key, "/", ".", 1) }
 
 func (b *natsRecords) get(key string) (envelope, bool, error) {
-	ctx, cancel := context.WithTimeout(context.Background(), b.timeout)
-	defer cancel()
-	entry, err := b.keys.Get(ctx, natsKey(key))
-	if errors.Is(err, jetstream.ErrKeyNotFound) {
-		return envelope{}, false, nil
-	}
-	if err != nil {
-		return envelope{}, false, wrapAsUnreachable(err)
+	entry, err := b.readEntry(context.Background(), natsKey(key), b.timeout)
+	if entry == nil {
+		return envelope{}, false, err
 	}
 	e, found := b.decodeEntry(key, entry)
 	return e, found, nil
@@ -78,7 +78,7 @@ func (b *natsRecords) put(key string, e envelope) (version uint64, err error) {
 	case errors.As(err, &refused) && strings.Contains(refused.Description, "maximum bytes"):
 		return 0, ErrFull
 	}
-	return 0, wrapAsUnreachable(err)
+	return 0, b.callFailed(err)
 }
 
 func (b *natsRecords) drop(key string, e envelope) error {
@@ -89,7 +89,7 @@ func (b *natsRecords) drop(key string, e envelope) error {
 		return ErrChanged
 	}
 	if err != nil {
-		return wrapAsUnreachable(err)
+		return b.callFailed(err)
 	}
 	return nil
 }
@@ -106,12 +106,12 @@ func (b *natsRecords) readRecords(prefix string, timeout time.Duration) (records
 	defer cancel()
 	watcher, err := b.keys.Watch(ctx, natsKey(prefix)+">", jetstream.IgnoreDeletes())
 	if err != nil {
-		return nil, 0, wrapAsUnreachable(err)
+		return nil, 0, b.callFailed(err)
 	}
 	defer func() { _ = watcher.Stop() }()
 	entries, err := initialValues(ctx, watcher.Updates())
 	if err != nil {
-		return nil, 0, wrapAsUnreachable(err)
+		return nil, 0, b.callFailed(err)
 	}
 	records = map[string]envelope{}
 	for _, entry := range entries {
@@ -240,7 +240,7 @@ func (b *natsRecords) messageSubject(key string) string { return b.name + ".told
 
 func (b *natsRecords) publish(key string, text []byte) error {
 	if err := b.conn.Publish(b.messageSubject(key), text); err != nil {
-		return wrapAsUnreachable(err)
+		return b.callFailed(err)
 	}
 	return nil
 }
@@ -255,13 +255,6 @@ func (b *natsRecords) subscribe(key string, heard func(text []byte)) (stop func(
 
 func (b *natsRecords) isShared() bool { return true }
 
-func (b *natsRecords) err() error {
-	if !b.conn.IsConnected() {
-		return ErrAway
-	}
-	return nil
-}
-
 func (b *natsRecords) checkWritable() error {
 	if err := b.err(); err != nil || !b.noFileSpace.Load() {
 		return err
@@ -271,9 +264,8 @@ func (b *natsRecords) checkWritable() error {
 
 func (b *natsRecords) close() error {
 	b.isClosing.Store(true)
+	b.stopProbing()
 	b.conn.Close()
+	b.probing.Wait()
 	return nil
 }
-
-// wrapAsUnreachable wraps an error of NATS in ErrAway, because another try may succeed.
-func wrapAsUnreachable(err error) error { return fmt.Errorf("%w: %w", ErrAway, err) }

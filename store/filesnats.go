@@ -51,7 +51,7 @@ func (o natsArchives) withObjectStore(ctx context.Context, create bool, f func(c
 		}
 		return ErrNoSpace
 	}
-	return wrapAsUnreachable(err)
+	return o.bucket.callFailed(err)
 }
 
 func (o natsArchives) openObjectStore(ctx context.Context, create bool) (jetstream.ObjectStore, error) {

@@ -14,6 +14,7 @@ import (
 
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
+	"golang.org/x/time/rate"
 )
 
 const (
@@ -33,7 +34,7 @@ func Connect(address string, log *slog.Logger) (*Store, error) {
 	if err != nil {
 		return nil, err
 	}
-	b := &natsRecords{log: log, name: at.bucket, replicas: at.replicas, timeout: answerTimeout}
+	b := &natsRecords{log: log, name: at.bucket, replicas: at.replicas, timeout: answerTimeout, failureLog: rate.Sometimes{Interval: time.Minute}}
 	outage := outageLog{log, map[string]bool{}}
 	b.conn, err = nats.Connect(at.urlsWithCredentials(), nats.Name("interleave"), nats.Timeout(answerTimeout),
 		nats.MaxReconnects(-1), nats.ReconnectWait(reconnectWait), nats.ReconnectJitter(100*time.Millisecond, 100*time.Millisecond),
@@ -61,13 +62,17 @@ func Connect(address string, log *slog.Logger) (*Store, error) {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), 2*answerTimeout)
 	defer cancel()
-	if err := b.openBucket(ctx, at.replicas); err != nil {
-		_ = b.close() // it cannot fail
+	if err := b.openBucket(ctx); err != nil {
+		b.isClosing.Store(true)
+		b.conn.Close()
 		if lacksSpace(err) {
 			return nil, ErrNoSpace
 		}
 		return nil, fmt.Errorf("the bucket %s in NATS cannot be used: %w", at.bucket, err)
 	}
+	probeCtx, stopProbing := context.WithCancel(context.Background())
+	b.stopProbing = stopProbing
+	b.probing.Go(func() { b.probeReads(probeCtx) })
 	return &Store{records: b, files: natsArchives{bucket: b, orphanAge: 2 * transferTimeout}, now: time.Now}, nil
 }
 
@@ -112,9 +117,9 @@ func lacksSpace(err error) bool {
 	return ok && (refused.ErrorCode == storageExceeded || refused.ErrorCode == accountExceeded || strings.Contains(refused.Description, "insufficient storage"))
 }
 
-// openBucket finds or creates the bucket. A new one serves reads from its leader, so that each
-// server sees another's writes at once.
-func (b *natsRecords) openBucket(ctx context.Context, replicas int) error {
+// openBucket finds or creates the bucket. It never changes one, because the handles of other servers
+// keep the settings that they have found.
+func (b *natsRecords) openBucket(ctx context.Context) error {
 	js, err := jetstream.New(b.conn)
 	if err != nil {
 		return err
@@ -123,21 +128,22 @@ func (b *natsRecords) openBucket(ctx context.Context, replicas int) error {
 	if b.keys, err = js.KeyValue(ctx, b.name); !errors.Is(err, jetstream.ErrBucketNotFound) {
 		return err
 	}
-	config := jetstream.KeyValueConfig{Bucket: b.name, Description: "Short links and rooms of Interleave", MaxBytes: maxLiveBytes, Replicas: replicas}
-	if _, err = js.CreateKeyValue(ctx, config); err != nil && !errors.Is(err, jetstream.ErrBucketExists) {
-		return err
-	}
-	stream, err := js.Stream(ctx, "KV_"+b.name)
-	if err != nil {
-		return err
-	}
-	fromLeader := stream.CachedInfo().Config
-	fromLeader.AllowDirect = false
-	if _, err := js.UpdateStream(ctx, fromLeader); err != nil {
+	if _, err := js.CreateStream(ctx, b.bucketStream()); err != nil && !errors.Is(err, jetstream.ErrStreamNameAlreadyInUse) {
 		return err
 	}
 	b.keys, err = js.KeyValue(ctx, b.name)
 	return err
+}
+
+// bucketStream returns the stream of a new bucket. It is that of CreateKeyValue without direct reads, so
+// the leader answers, and each server sees another's writes at once. CreateKeyValue always turns them
+// on, even in a bucket that exists.
+func (b *natsRecords) bucketStream() jetstream.StreamConfig {
+	return jetstream.StreamConfig{
+		Name: "KV_" + b.name, Subjects: []string{"$KV." + b.name + ".>"}, Description: "Short links and rooms of Interleave",
+		MaxBytes: maxLiveBytes, Replicas: b.replicas, Discard: jetstream.DiscardNew, Duplicates: 2 * time.Minute,
+		MaxMsgsPerSubject: 1, MaxMsgs: -1, MaxMsgSize: -1, MaxConsumers: -1, AllowRollup: true, DenyDelete: true,
+	}
 }
 
 // CheckShared is like Check for the store in NATS that Connect has returned.

@@ -69,14 +69,21 @@ func TestNamesTheSpaceThatNATSNeeds(t *testing.T) {
 	}
 }
 
-// fileStream returns the stream that has the opened files of a server.
-func fileStream(t *testing.T, url string) (jetstream.JetStream, jetstream.Stream) {
+// jetStream returns a client of its own, with which a test acts as the operator of NATS.
+func jetStream(t *testing.T, url string) jetstream.JetStream {
 	t.Helper()
 	conn, err := nats.Connect(url)
 	must(t, err)
 	t.Cleanup(conn.Close)
 	js, err := jetstream.New(conn)
 	must(t, err)
+	return js
+}
+
+// fileStream returns the stream that has the opened files of a server.
+func fileStream(t *testing.T, url string) (jetstream.JetStream, jetstream.Stream) {
+	t.Helper()
+	js := jetStream(t, url)
 	stream, err := js.Stream(t.Context(), "OBJ_interleave-files")
 	must(t, err)
 	return js, stream

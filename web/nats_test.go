@@ -7,7 +7,11 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
+	"sync"
 	"testing"
+	"time"
+
+	"github.com/nats-io/nats.go"
 
 	"interleave/store"
 	"interleave/store/storetest"
@@ -45,19 +49,85 @@ func TestStoreAway(t *testing.T) {
 }
 
 func TestFileWhileTheStoreIsAway(t *testing.T) {
-	nats := storetest.Start(t)
-	shared, err := store.Connect(nats.URL, slog.New(slog.DiscardHandler))
+	server := storetest.Start(t)
+	shared, err := store.Connect(server.URL, slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer shared.Close()
 	first := taking(t, shared)
 	at := give(t, first, "/import", "", "", trace(t, "commit-shipped.out")).Header.Get("Location")
-	nats.Stop()
+	server.Stop()
 	if r := get(taking(t, shared), at); r.StatusCode != http.StatusServiceUnavailable || r.Header.Get("Retry-After") == "" {
 		t.Errorf("a server without the file in memory answers %d", r.StatusCode)
 	}
 	if r := get(first, at); r.StatusCode != http.StatusOK {
 		t.Errorf("the server with the file in memory answers %d", r.StatusCode)
 	}
+}
+
+// TestUnreadableStore takes the bucket from a server that stays connected to NATS. The server tells of
+// that, and of its end, without a visitor. Visitors add nothing to the log.
+func TestUnreadableStore(t *testing.T) {
+	t.Parallel()
+	server, log := storetest.Start(t), new(lockedBuffer)
+	shared, err := store.Connect(server.URL, slog.New(slog.NewTextHandler(log, nil)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer shared.Close()
+	h := start(t, web.Config{Scenarios: listed()[:1], Store: shared})
+	awaitReadiness := func(want string) {
+		t.Helper()
+		deadline := time.After(time.Minute)
+		for says := ""; !strings.HasPrefix(says, want); says = body(t, get(h, "/readyz")) {
+			select {
+			case <-time.After(10 * time.Millisecond):
+			case <-deadline:
+				t.Fatalf("/readyz says %q, want %q", says, want)
+			}
+		}
+	}
+	awaitReadiness("ready")
+
+	operator, err := nats.Connect(server.URL)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer operator.Close()
+	if _, err := operator.Request("$JS.API.STREAM.DELETE.KV_interleave", nil, time.Minute); err != nil {
+		t.Fatal(err)
+	}
+	awaitReadiness("degraded: short links and rooms are off")
+	if status := get(h, "/l/0000000").StatusCode; status != http.StatusServiceUnavailable {
+		t.Errorf("a short link answers %d", status)
+	}
+
+	other, err := store.Connect(server.URL, slog.New(slog.DiscardHandler)) // it makes the bucket again
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer other.Close()
+	awaitReadiness("ready")
+	if said := log.String(); strings.Count(said, "cannot be read") != 1 || !strings.Contains(said, "stream not found") {
+		t.Errorf("the log has %q, want the failure once, with its cause", said)
+	}
+}
+
+// lockedBuffer is a log that a test may read while a goroutine writes to it.
+type lockedBuffer struct {
+	mu   sync.Mutex
+	text strings.Builder
+}
+
+func (b *lockedBuffer) Write(p []byte) (int, error) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.text.Write(p)
+}
+
+func (b *lockedBuffer) String() string {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return b.text.String()
 }

@@ -264,18 +264,20 @@ func (d *drawing) listEdits(changes []change) []scene.Edit {
 			continue
 		}
 		at := scene.Edit{Variable: d.wrappers.originalVariable(c.name), Path: c.name}
-		var came, went []channelMessage
+		var came, went, present []channelMessage
 		if ch := d.channels[c.name]; ch != nil {
 			came, went = withoutRepeatedEntries(d.addedAndRemovedEntries(ch, c))
+			present, _ = d.entriesInChannel(ch, c.after)
 		}
 		if len(came)+len(went) == 0 {
 			edits = d.appendEdits(edits, at, memberPair{before: c.before, after: c.after})
 		}
-		for _, l := range went {
-			mail = append(mail, scene.Edit{Variable: at.Variable, Path: at.Path + l.selector, Change: scene.Removed, Before: l.describe()})
+		captions := captionsApart(slices.Concat(went, came, present), maxEditText/2)
+		for i, l := range went {
+			mail = append(mail, scene.Edit{Variable: at.Variable, Path: at.Path + l.selector, Change: scene.Removed, Before: l.describe(captions[i])})
 		}
-		for _, l := range came {
-			mail = append(mail, scene.Edit{Variable: at.Variable, Path: at.Path + l.selector, Change: scene.Added, After: l.describe()})
+		for i, l := range came {
+			mail = append(mail, scene.Edit{Variable: at.Variable, Path: at.Path + l.selector, Change: scene.Added, After: l.describe(captions[len(went)+i])})
 		}
 	}
 	return append(edits, mail...)
@@ -303,9 +305,8 @@ func withoutRepeatedEntries(came, went []channelMessage) (added, removed []chann
 	return withoutRepeats(came, went, spentMark), withoutRepeats(went, came, spentMark)
 }
 
-// describe returns a message with its ends on one line.
-func (l channelMessage) describe() string {
-	text := l.caption(maxEditText / 2)
+// describe returns the text of a message with its copies and its ends, on one line.
+func (l channelMessage) describe(text string) string {
 	if l.copies > 1 {
 		text = fmt.Sprintf("%d × %s", l.copies, text)
 	}

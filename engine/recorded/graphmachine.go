@@ -121,7 +121,7 @@ func (s *graphMachine) applyEvent(p *position, h *graphEvent, record *engine.Rec
 	p.At = int32(to)
 	if record != nil && from >= 0 {
 		action, _ := s.namedAction(h, to)
-		actor, transits := s.layout.interpretStep(stateStep{action, s.changesBetween(from, to), func() []Var { return s.varsWithoutWrappers(from) }})
+		actor, transits := s.layout.interpretStep(stateStep{action.withActorFirst(), s.changesBetween(from, to), func() []Var { return s.varsWithoutWrappers(from) }})
 		s.layout.recordStep(actor, transits, record)
 	}
 }
@@ -137,7 +137,7 @@ func (s *graphMachine) describeEvent(p *position, h *graphEvent) engine.Words {
 		e, ok := s.shownVersion.Graph.Edge(int(p.At), h.class, h.n)
 		if ok {
 			if a, isNamed := s.namedAction(h, int(e.To)); isNamed {
-				return engine.Words{Sentence: a.describeWithPicks(), Brief: a.Name}
+				return engine.Words{Sentence: a.describe(), Brief: a.Name}
 			}
 		}
 		if label := s.shownVersion.Graph.Labels[e.Label]; label != "" && label != h.action.String() && label != h.action.Name {

@@ -80,20 +80,56 @@ func messageContent(message value.Value) value.Value {
 	return content
 }
 
+// captionsApart returns the caption of each message. Unequal messages with one route that would read
+// alike show the place where they differ.
+func captionsApart(messages []channelMessage, limit int) []string {
+	const maxCompared = 100 // each is compared with each
+	captions, alike := make([]string, len(messages)), map[[2]string][]int{}
+	for i, l := range messages {
+		captions[i] = l.caption(limit)
+		if key := [2]string{l.routeText(), captions[i]}; len(alike[key]) < maxCompared {
+			alike[key] = append(alike[key], i)
+		}
+	}
+	for _, group := range alike {
+		contents := make([]value.Value, len(group))
+		for n, i := range group {
+			contents[n] = messages[i].content()
+		}
+		if !slices.ContainsFunc(contents[1:], func(v value.Value) bool { return !v.Equal(contents[0]) }) {
+			continue
+		}
+		for n, text := range shortenApart(contents, max(limit, maxEditText/3)) {
+			l := messages[group[n]]
+			captions[group[n]] = l.withMark(strings.TrimSpace(messageType(l.body) + " " + text))
+		}
+	}
+	return captions
+}
+
 // caption returns the label of a message, and the beginning of its content.
 func (l channelMessage) caption(limit int) string {
-	label, content := messageLabel(l.body), messageContent(l.body)
-	if isTagged(l.body) {
-		content = messageContent(l.body.Items[0])
-	}
+	label, content := messageLabel(l.body), l.content()
 	text := summarizeMembers(content, max(limit-len(label), maxInline))
 	if text != "" && label != summarizeMembers(content, maxSummary) {
 		label += " (" + text + ")"
 	}
-	if l.mark != "" {
-		return l.mark + ": " + label
+	return l.withMark(label)
+}
+
+// content returns what a caption shows of a message beside its type.
+func (l channelMessage) content() value.Value {
+	if isTagged(l.body) {
+		return messageContent(l.body.Items[0])
 	}
-	return label
+	return messageContent(l.body)
+}
+
+func (l channelMessage) withMark(caption string) string {
+	if l.mark != "" {
+		return l.mark + ": " + caption
+	}
+	return caption
 }
 
 // routeText names the ends of a message as far as they are known.

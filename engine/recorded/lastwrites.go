@@ -20,7 +20,7 @@ func (r *traceMachine) timeline() engine.Timeline[position] {
 		}
 	}
 	return engine.Timeline[position]{KeyEvent: func(t engine.Transition[position]) engine.KeyEvent {
-		if failure != "" && int(t.After.At) == len(r.trace.States)-1 {
+		if failure != "" && int(t.Before.At) == r.trace.stepCount()-1 {
 			return engine.KeyEvent{Name: failure, NamesFailure: true}
 		}
 		if names := written[t.Before.At]; names != nil {
@@ -30,15 +30,21 @@ func (r *traceMachine) timeline() engine.Timeline[position] {
 	}}
 }
 
-// failureName returns the label of a failure that violates no property of the specification, or else "".
+// failureName returns the label of a failure for which the file names no property, or else "".
 func (t *Trace) failureName() string {
-	switch t.Finding.Kind {
-	case Deadlock:
+	switch kind := t.Finding.Kind; {
+	case kind == Deadlock:
 		return "Deadlock"
-	case Error:
+	case kind == Error:
 		return t.Tool + " stopped"
+	case t.Finding.Rule != "" || !t.hasViolation():
+		return ""
+	case kind == Invariant:
+		return "Invariant violated"
+	case kind == Property:
+		return "Property violated"
 	}
-	return ""
+	return "End of trace"
 }
 
 // lastWrite returns the last step before the end of a trace that changes a variable, or 0.

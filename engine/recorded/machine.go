@@ -152,7 +152,7 @@ func (r *traceMachine) actionsOfEvents() []engine.Action[position] {
 			Do: r.applyEvent,
 			Says: func(s *position, _ engine.At) engine.Words {
 				now := r.namedAction(int(s.At))
-				return engine.Words{Sentence: now.describeWithPicks(), Brief: now.Name}
+				return engine.Words{Sentence: now.describe(), Brief: now.Name}
 			},
 		}
 	}
@@ -177,7 +177,7 @@ func (r *traceMachine) interpretStep(from int) (actor string, transits []engine.
 	if t.namesProcesses() {
 		return r.layout.actingProcess(nil, action), r.layout.loggedTransits(t.journal.lines[to].messages)
 	}
-	return r.layout.interpretStep(stateStep{r.namedAction(from), t.changesBetween(from, to), func() []Var { return t.varsAt(from) }})
+	return r.layout.interpretStep(stateStep{r.namedAction(from).withActorFirst(), t.changesBetween(from, to), func() []Var { return t.varsAt(from) }})
 }
 
 func (r *traceMachine) drawScene(s *position, c scene.Context) scene.Scene {

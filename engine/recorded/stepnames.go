@@ -40,10 +40,10 @@ func (s *nameSource) choiceKey() string {
 }
 
 // actionAfter returns the action that leads on from a state, as the variable has it.
-func (s *nameSource) actionAfter(from int) (Action, bool) {
+func (s *nameSource) actionAfter(from int) (calledAction, bool) {
 	to, _, more := s.trace.successor(from)
 	if !more {
-		return Action{}, false
+		return calledAction{}, false
 	}
 	v := s.trace.States[to].Vars[s.variable].Value
 	if s.isHistory {
@@ -72,20 +72,24 @@ func appendedMember(before, after value.Value) value.Value {
 
 // actionFromValue reads a name, a tuple that begins with one, a variant, or a record with a field
 // for it.
-func actionFromValue(v value.Value, depth int) (Action, bool) {
+func actionFromValue(v value.Value, depth int) (calledAction, bool) {
 	const maxName = 60
 	switch {
 	case v.Kind == value.Text || v.Kind == value.Word:
-		return Action{Name: v.Text}, v.Text != "" && v.Text != "TRUE" && v.Text != "FALSE" && len(v.Text) <= maxName
+		return calledAction{Action: Action{Name: v.Text}}, v.Text != "" && v.Text != "TRUE" && v.Text != "FALSE" && len(v.Text) <= maxName
 	case depth == 0 || len(v.Items) == 0:
 	case v.Kind == value.Sequence && !v.Items[0].HasMembers():
 		a, ok := actionFromValue(v.Items[0], 0)
 		a.Args = summarizeArguments(v.Items[1:])
 		return a, ok
 	case v.Notation == value.Variant && v.Items[0].Kind != value.Set && v.Items[0].HasMembers():
-		return Action{Name: v.Keys[0].Text, Args: summarizeArguments(v.Items[0].Items)}, true
+		a := calledAction{Action: Action{Name: v.Keys[0].Text, Args: summarizeArguments(v.Items[0].Items)}}
+		if keys := v.Items[0].Keys; len(keys) > 1 {
+			a.fields = summarizeArguments(keys)
+		}
+		return a, true
 	case v.Notation == value.Variant:
-		return Action{Name: v.Keys[0].Text, Args: summarizeArguments(v.Items)}, true
+		return calledAction{Action: Action{Name: v.Keys[0].Text, Args: summarizeArguments(v.Items)}}, true
 	case v.Kind == value.Record:
 		for _, field := range nameFields {
 			if a, ok := actionFromValue(nestedField(v, field), depth-1); ok {
@@ -93,7 +97,7 @@ func actionFromValue(v value.Value, depth int) (Action, bool) {
 			}
 		}
 	}
-	return Action{}, false
+	return calledAction{}, false
 }
 
 func summarizeArguments(values []value.Value) []string {
@@ -194,11 +198,11 @@ func (all nameSources) describeGuess() string {
 }
 
 // namedAction returns the action that leads on from a state, with the name that the setup gives it.
-func (r *traceMachine) namedAction(from int) Action {
-	_, a, _ := r.trace.successor(from)
+func (r *traceMachine) namedAction(from int) (a calledAction) {
+	_, a.Action, _ = r.trace.successor(from)
 	if r.source != nil {
 		if better, ok := r.source.actionAfter(from); ok {
-			a.Name, a.Args = better.Name, better.Args
+			a.Name, a.Args, a.fields = better.Name, better.Args, better.fields
 		}
 	}
 	return a
@@ -217,9 +221,9 @@ func (a *graphSet) findNameSources() nameSources {
 
 // namedAction returns the action of an event that leads to a state, with the name that the setup
 // gives it.
-func (s *graphMachine) namedAction(h *graphEvent, to int) (_ Action, isNamed bool) {
+func (s *graphMachine) namedAction(h *graphEvent, to int) (_ calledAction, isNamed bool) {
 	if s.source == nil {
-		return h.action, false
+		return calledAction{Action: h.action}, false
 	}
 	for _, v := range s.varsWithoutWrappers(to) {
 		if v.Name != s.source.variableName() {
@@ -229,5 +233,5 @@ func (s *graphMachine) namedAction(h *graphEvent, to int) (_ Action, isNamed boo
 			return a, true
 		}
 	}
-	return h.action, false
+	return calledAction{Action: h.action}, false
 }

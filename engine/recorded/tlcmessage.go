@@ -41,6 +41,8 @@ var (
 		"The number of states generated", "Simulation using seed", "Trace exploration spec", `"CounterExample written`,
 	}
 	errorLines = []string{"Error:", "***Parse Error***", "*** Errors:"}
+	// bareErrorLines begin an error that was copied without its "Error:".
+	bareErrorLines = []string{"The first argument of Assert evaluated to FALSE", "TLC threw an unexpected exception"}
 )
 
 func hasAnyPrefix(line string, prefixes []string) bool {
@@ -77,7 +79,7 @@ func (m *tlcMessages) readLine(line string) (isBoundary bool) {
 	switch {
 	case strings.Contains(line, "behavior up to this point") || strings.Contains(line, "behavior constitutes a counter"):
 		m.endError()
-	case hasAnyPrefix(line, errorLines):
+	case hasAnyPrefix(line, errorLines), !m.inError && hasAnyPrefix(line, bareErrorLines):
 		m.beginError()
 		m.addToError(strings.TrimPrefix(line, "Error:"))
 	case hasAnyPrefix(line, openingLines):

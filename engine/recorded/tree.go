@@ -133,10 +133,15 @@ func (b *treeBuilder) buildMessageTree(before, after []channelMessage, f *form) 
 		slices.SortStableFunc(all, func(a, b marked) int { return int(min(a.change, scene.Added) - min(b.change, scene.Added)) })
 	}
 	from, to := visibleMemberRange(len(all), true, func(i int) bool { return all[i].change != scene.Unchanged })
+	var visible []channelMessage
 	for _, l := range all[from:to] {
+		visible = append(visible, l.channelMessage)
+	}
+	captions := captionsApart(visible, maxSummary)
+	for i, l := range all[from:to] {
 		item := b.buildTree(memberPair{before: l.body, after: l.body}, f.memberForm(""), 0)
 		item.Folds = item.Layout != scene.Leaf
-		item.Change, item.Text, item.Route, item.Copies, item.From = l.change, l.caption(maxSummary), l.routeText(), l.copies, b.processKey(l.from)
+		item.Change, item.Text, item.Route, item.Copies, item.From = l.change, captions[i], l.routeText(), l.copies, b.processKey(l.from)
 		t.Members = append(t.Members, item)
 	}
 	if t.More = len(all) - to; from > 0 {

@@ -1,0 +1,32 @@
+package recorded
+
+import "slices"
+
+// calledAction is an action that a variable may have named. If it has taken its arguments from a
+// record, their order tells nothing, because a file may sort the fields.
+type calledAction struct {
+	Action
+	fields []string // the names of Args, or nil
+}
+
+// describe returns the action with the names of its arguments: "Move(receiver: b, sender: a)".
+func (a calledAction) describe() string {
+	a.Args = slices.Clone(a.Args)
+	for i, field := range a.fields {
+		a.Args[i] = field + ": " + a.Args[i]
+	}
+	return a.describeWithPicks()
+}
+
+// withActorFirst returns the action with the argument first whose name says that it acts: the sender,
+// or the receiver if the action is a receipt.
+func (a calledAction) withActorFirst() Action {
+	names := senderFields
+	if a.fields != nil && isReceiving(a.Name) {
+		names = receiverFields
+	}
+	if at := slices.IndexFunc(a.fields, func(field string) bool { return containsFold(names, field) }); at > 0 {
+		a.Args = slices.Concat(a.Args[at:at+1], a.Args[:at], a.Args[at+1:])
+	}
+	return a.Action
+}

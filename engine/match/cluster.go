@@ -49,13 +49,20 @@ type AdviceError struct {
 // shellWord is an argument that needs no quotes.
 var shellWord = regexp.MustCompile(`^[\w@%+=:./-]+$`)
 
+// expandsInQuotes matches what a Unix shell interprets even between double quotes.
+var expandsInQuotes = regexp.MustCompile("[\"$`!]|\\\\(\\\\|$)")
+
 func (e *AdviceError) Error() string {
 	text := e.Problem + ": say who wrote it. These flags are only a guess, so check each one:"
 	for _, as := range e.As {
 		if strings.ContainsAny(as, `,"`) { // the flag takes a list
 			as = `"` + strings.ReplaceAll(as, `"`, `""`) + `"`
 		}
-		if !shellWord.MatchString(as) {
+		switch {
+		case shellWord.MatchString(as):
+		case !expandsInQuotes.MatchString(as): // the cmd of Windows knows no single quotes
+			as = `"` + as + `"`
+		default:
 			as = "'" + strings.ReplaceAll(as, "'", `'\''`) + "'"
 		}
 		text += " --as " + as

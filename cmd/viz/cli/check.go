@@ -39,11 +39,11 @@ const (
 )
 
 const checkExample = `  viz check hdds-17458
-  viz check hdds-17458 --set 'oms=3,om*=patched'
+  viz check hdds-17458 --set "oms=3,om*=patched"
   viz check hdds-17458 --all --json
-  viz check '/s/hdds-17458?e=a1.a1.a1' --from
-  viz check '/s/hdds-16804?p=report' --simulate 20000
-  viz check hdds-17458 --ask 'om1/bucket/b=present om2/bucket/b=absent'`
+  viz check "/s/hdds-17458?e=a1.a1.a1" --from
+  viz check "/s/hdds-16804?p=report" --simulate 20000
+  viz check hdds-17458 --ask "om1/bucket/b=present om2/bucket/b=absent"`
 
 const checkLong = `Search every interleaving, and print a shortest counterexample for each violated property.
 Press Ctrl-C to stop the search and see the results so far.

@@ -55,7 +55,7 @@ func openFile(path string) (*os.File, error) {
 	}
 	file, err := os.Open(path)
 	switch {
-	case errors.Is(err, fs.ErrNotExist):
+	case errors.Is(err, fs.ErrNotExist), err != nil && info == nil && hasWildcard(path): // Windows calls that an invalid name
 		return nil, fmt.Errorf("there is no file %s: give the path of one", path)
 	case err != nil:
 		return nil, fmt.Errorf("%s cannot be read: %w", path, unwrapOSError(err))

@@ -13,7 +13,7 @@ import (
 )
 
 const exportExample = `  viz export hdds-17458 -p report --format markdown
-  viz export '/s/hdds-17458?w=patched&p=report' --format html > run.html`
+  viz export "/s/hdds-17458?w=patched&p=report" --format html > run.html`
 
 func (p *program) exportCommand() *cobra.Command {
 	var o stepOptions

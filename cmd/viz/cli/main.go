@@ -93,6 +93,9 @@ func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []strin
 		p.scenarios = scenarios()
 		stored.TrustBuiltIn(p.scenarios)
 		root := p.rootCommand()
+		if runtime.GOOS == "windows" {
+			expandPatternsIn(root)
+		}
 		if cmd, _, _ := root.Find(args); !slices.Contains(keepsStoredResults, cmd.Name()) {
 			p.lostProofs = stored.DropUntrusted(p.scenarios)
 		}

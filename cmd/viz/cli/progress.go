@@ -34,7 +34,7 @@ func newProgressPrinter(out io.Writer, setup string) *progressPrinter {
 	p := &progressPrinter{out: io.Discard, setup: setup, announced: map[string]bool{}}
 	if file, ok := out.(*os.File); ok {
 		info, err := file.Stat()
-		p.out, p.terminal = out, err == nil && info.Mode()&os.ModeCharDevice != 0
+		p.out, p.terminal = out, err == nil && info.Mode()&os.ModeCharDevice != 0 && enableEscapes(file)
 	}
 	return p
 }

@@ -25,7 +25,7 @@ func (p *program) linkCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:               "link LINK",
 		Short:             "Create a short link while the server is not running",
-		Example:           "  viz link '/s/hdds-17458?k=15&p=report' --title 'the replicas diverge' --base https://viz.example.org/",
+		Example:           `  viz link "/s/hdds-17458?k=15&p=report" --title "the replicas diverge" --base https://viz.example.org/`,
 		Args:              oneArgumentValidator("link needs one link, in quotes: the pages have it in their Share menu"),
 		ValidArgsFunction: p.completeReport,
 		RunE: func(cmd *cobra.Command, args []string) (err error) {

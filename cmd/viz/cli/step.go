@@ -35,7 +35,7 @@ Instead of a report, you can give any files that viz open accepts, to replay the
 const stepExample = `  viz step hdds-17458 -p report --brief
   viz step hdds-17458 -p report
   viz step hdds-17458 --set om2=wait a2.a2.a2 a2
-  viz step '/s/hdds-17458?v=om1.wait&e=a1.a2&k=1' s1
+  viz step "/s/hdds-17458?v=om1.wait&e=a1.a2&k=1" s1
   viz step -f run.json
   viz step MC.out MC.dot --trace 2`
 

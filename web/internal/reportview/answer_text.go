@@ -43,7 +43,7 @@ func (a reportAnswer) Text(m ticketMarkup, url string) string {
 	for _, p := range a.Points() {
 		line, command := p.ticketLine(), ""
 		if url == "" && p.IsNew && p.HasRun() {
-			command = "  " + m.code + "viz step '" + p.Run.String() + "'" + m.code + "\n"
+			command = "  " + m.code + `viz step "` + p.Run.String() + `"` + m.code + "\n"
 		}
 		switch {
 		case p.Short == "-" || p.Kind == fix.Note && p.Short == "":

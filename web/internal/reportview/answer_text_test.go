@@ -25,7 +25,7 @@ func TestTextWithoutGapsNamesBounds(t *testing.T) {
 }
 
 func TestTextWithoutLinkReplaysNewFindings(t *testing.T) {
-	all, command := scenarios.All(), regexp.MustCompile(`viz step '.*'`)
+	all, command := scenarios.All(), regexp.MustCompile(`viz step ".*"`)
 	for _, s := range all {
 		a := answerOf(t, s)
 		var want []string

@@ -31,7 +31,7 @@ func (r *Run) Share(link string, short page.ShortForm) page.Share {
 func terminalCommand(r *Run) string {
 	// Later events decide how the run ends, so they stay unless the page has no room for another copy.
 	if r.addr.Step < len(r.addr.Schedule) && !r.hasLongAddress() {
-		return fmt.Sprintf("%s step '%s'", r.places.Executable, bareAddress(r))
+		return fmt.Sprintf(`%s step "%s"`, r.places.Executable, bareAddress(r))
 	}
 	words := []string{r.places.Executable, "step", r.addr.Scenario.ID}
 	events := r.addr.Schedule[:r.addr.Step]

@@ -1,0 +1,62 @@
+package cli
+
+import (
+	"path/filepath"
+	"strings"
+	"unicode"
+
+	"github.com/spf13/cobra"
+)
+
+// expandPatternsIn makes each command that reads files expand * and ? in its arguments. The shells of
+// Windows leave that to programs. The values of flags stay as they are.
+func expandPatternsIn(root *cobra.Command) {
+	for _, cmd := range root.Commands() {
+		if run := cmd.RunE; strings.Contains(cmd.Use, "FILE…") || strings.Contains(cmd.Use, "TRACE…") {
+			cmd.RunE = func(cmd *cobra.Command, args []string) error { return run(cmd, expandPatterns(args)) }
+		}
+	}
+}
+
+// expandPatterns replaces each pattern with the paths that it matches. An argument that matches none,
+// such as a link, stays.
+func expandPatterns(args []string) []string {
+	var expanded []string
+	for _, arg := range args {
+		var paths []string
+		if hasWildcard(arg) {
+			paths, _ = filepath.Glob(windowsGlob(arg)) // a malformed pattern matches nothing
+		}
+		if paths == nil {
+			paths = []string{arg}
+		}
+		expanded = append(expanded, paths...)
+	}
+	return expanded
+}
+
+func hasWildcard(path string) bool {
+	return strings.ContainsAny(strings.TrimPrefix(path, filepath.VolumeName(path)), "*?")
+}
+
+// windowsGlob returns a pattern of [filepath.Glob] that means what a pattern does on Windows: a bracket
+// is an ordinary character, and case is ignored.
+func windowsGlob(pattern string) string {
+	volume := filepath.VolumeName(pattern)
+	names := strings.Split(filepath.ToSlash(pattern[len(volume):]), "/")
+	for i, name := range names {
+		if !strings.ContainsAny(name, "*?[") {
+			continue // the system looks it up
+		}
+		var glob strings.Builder
+		for _, r := range name {
+			if r == '[' || unicode.IsLetter(r) {
+				glob.WriteString("[" + string(unicode.ToLower(r)) + string(unicode.ToUpper(r)) + "]")
+			} else {
+				glob.WriteRune(r)
+			}
+		}
+		names[i] = glob.String()
+	}
+	return volume + strings.Join(names, string(filepath.Separator))
+}

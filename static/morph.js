@@ -31,11 +31,22 @@ const isEdited = (node) => (node instanceof Element && node.matches(typed)) || o
  */
 const isCopyStatus = (node) => node instanceof Element && node.matches(".copyline > [role=status]") && node.closest(popped) !== null;
 
+/**
+ * Reports whether an attribute holds what the reader has opened. Without popovers, that is a class.
+ * @param {string} name
+ * @param {Element} old
+ * @param {string} how
+ */
+function keepsAttribute(name, old, how) {
+  if (name === "class") return old.classList.contains("popped");
+  return name === "open" && old instanceof HTMLDetailsElement && keepsOpen(old, how);
+}
+
 const callbacks = {
   /** @type {(old: Element, now: Element) => boolean} */
   beforeNodeMorphed: (old, now) => !keepsStale(old, now) && !old.isEqualNode(now) && !isEdited(old) && !isCopyStatus(old),
   /** @type {(name: string, old: Element, how: string) => boolean} */
-  beforeAttributeUpdated: (name, old, how) => !(name === "open" && old instanceof HTMLDetailsElement && keepsOpen(old, how)),
+  beforeAttributeUpdated: (name, old, how) => !keepsAttribute(name, old, how),
   /** @param {Node} old */
   afterNodeMorphed(old) {
     for (const o of optionsOf(old)) o.selected = o.defaultSelected;

@@ -20,6 +20,7 @@
   };
   root.dataset.themes = "1"; // there is a switch
   if (!("popover" in HTMLElement.prototype)) import("./older.js");
+  if (!CSS.supports("position-area", "bottom")) import("./anchors.js");
   if (location.hash === "#watch" && !matchMedia("(prefers-reduced-motion: reduce)").matches) root.dataset.watch = "soon";
   if (root.matches(".step")) window.early = []; // keys that are pressed before keys.js is there
   addEventListener("keydown", (e) => window.early?.push(e));

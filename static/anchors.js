@@ -1,0 +1,85 @@
+// Places menus and tips beside their controls in a browser without CSS anchors, which theme.js asks
+// first. It sets --menu-inset and --tip-inset, so a rule with an inset of its own still wins.
+
+const gap = 8; // pixels to the control, and to the edges of the window
+
+/** The control that has last opened a menu, by the menu's ID. @type {Map<string | null, Element>} */
+const openers = new Map();
+let isDue = false;
+
+/** @param {Element} menu */
+function openerOf(menu) {
+  const all = [openers.get(menu.id), ...document.querySelectorAll(`[popovertarget="${CSS.escape(menu.id)}"]`)];
+  return all.find((control) => control?.getClientRects().length && !menu.contains(control));
+}
+
+/**
+ * Returns the first start at which a length fits into the room, or else the one nearest to the first.
+ * @param {number[]} starts
+ * @param {number} length
+ * @param {number} room
+ */
+function fit(starts, length, room) {
+  const last = room - gap - length;
+  return starts.find((start) => start >= 0 && start <= last) ?? Math.max(0, Math.min(starts[0], last));
+}
+
+/**
+ * Returns the corner from which a fixed child of an element is measured. It need not be that of the
+ * window: in older browsers a size container confines its fixed descendants.
+ * @param {Element} parent
+ */
+function originIn(parent) {
+  const probe = document.createElement("span");
+  probe.style.cssText = "position:fixed;inset:0 auto auto 0;margin:0";
+  const corner = parent.appendChild(probe).getBoundingClientRect();
+  probe.remove();
+  return corner;
+}
+
+/**
+ * Puts a box under a control, or above it if only that fits.
+ * @param {HTMLElement} owner the menu, or the element whose ::after is the tip
+ * @param {string} property
+ * @param {Element} control
+ * @param {number} width
+ * @param {number} height
+ */
+function place(owner, property, control, width, height) {
+  const at = control.getBoundingClientRect(), origin = originIn(owner), room = document.documentElement;
+  const left = fit([at.left, at.right - width], width, room.clientWidth);
+  const top = fit([at.bottom + gap, at.top - gap - height], height, innerHeight);
+  owner.style.setProperty(property, `${top - origin.top}px auto auto ${left - origin.left}px`);
+}
+
+/** @param {string} selector */
+const all = (selector) => /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll(selector));
+
+function placeAll() {
+  isDue = false;
+  for (const menu of all(".menu:is(:popover-open,.popped)")) {
+    const opener = openerOf(menu);
+    if (opener) place(menu, "--menu-inset", opener, menu.offsetWidth, menu.offsetHeight);
+  }
+  for (const control of all(":is(dfn[aria-description],[data-tip]):is(:hover,:focus)")) {
+    const tip = getComputedStyle(control, "::after"), height = parseFloat(tip.height);
+    if (tip.position === "fixed" && height) place(control, "--tip-inset", control, parseFloat(tip.width), height);
+  }
+  changes.takeRecords(); // these are its own
+}
+
+/** Places everything before the next frame is drawn. */
+function schedule() {
+  if (!isDue) requestAnimationFrame(placeAll);
+  isDue = true;
+}
+
+// A step removes the properties, and a menu that is filled changes its size.
+const changes = new MutationObserver(schedule);
+changes.observe(document, { subtree: true, childList: true, attributes: true });
+for (const type of ["click", "toggle", "pointerover", "focusin", "scroll", "resize"]) addEventListener(type, schedule, true);
+addEventListener("click", ({ target }) => {
+  const control = target instanceof Element && target.closest("[popovertarget]");
+  if (control) openers.set(control.getAttribute("popovertarget"), control);
+}, true);
+schedule();

@@ -31,6 +31,7 @@ import { followDrag } from "./drag.js";
 import { skips } from "./timeline.js";
 import "./copy.js";
 import "./pointing.js";
+import "./selecting.js";
 import "./tips.js";
 
 /* What is shown, what was requested, and what is wanted: the newest that anybody pressed. There is

@@ -11,6 +11,14 @@ const keysOn = document.getElementById("keys-on") ?? document.createElement("inp
 keysOn.checked = recall("viz.keys") !== "off";
 keysOn.addEventListener("change", () => remember("viz.keys", keysOn.checked ? "on" : "off"));
 
+// shortcutOf returns the name of a pressed key. A letter has no case, and one of another script
+// stands for the Latin letter at its place.
+export function shortcutOf({ key, code }) {
+  if (!/^\p{L}$/u.test(key)) return key;
+  const isOtherScript = !/\p{Script=Latin}/u.test(key) && code.startsWith("Key");
+  return (isOtherScript ? code.slice(-1) : key).toLowerCase();
+}
+
 // keyboard listens. move goes to a step of the run by a word, and reports whether it does. held
 // says that the key repeats.
 export function keyboard(move) {
@@ -27,10 +35,10 @@ export function keyboard(move) {
     if (e.target.closest?.("input,select,textarea,[contenteditable]")) return;
     if (e.key !== "?" && document.querySelector(popped)) return;
     if (moveByKey(e.key)) return e.preventDefault();
-    const key = CSS.escape(e.key);
+    const name = shortcutOf(e), key = CSS.escape(name);
     const control = document.querySelector(`#view .ev[data-number="${key}"]:not([data-stale] *),:is(#view,#room) :not([hidden])[aria-keyshortcuts~="${key}"]`);
     if (control) pressInSight(control);
-    else if (!(e.key in keys) || keys[e.key](e.repeat, e.shiftKey) === false) return;
+    else if (!(name in keys) || keys[name](e.repeat, e.shiftKey) === false) return;
     e.preventDefault();
   };
   addEventListener("keydown", press);

@@ -2,7 +2,7 @@
 // A second window of this browser has the whole page, and follows.
 import { showPanel } from "./details.js";
 import { fit } from "./fit.js";
-import { popped } from "./keys.js";
+import { popped, shortcutOf } from "./keys.js";
 import { recall, remember, root, view } from "./page.js";
 import { showSlide } from "./slides.js";
 
@@ -24,7 +24,7 @@ export function presenting(follow) {
     const press = { PageDown: ["[aria-keyshortcuts~=n]", "#go-forward"], PageUp: ["#slide-before", "[aria-keyshortcuts~=p]", "#go-back"] }[e.key];
     if (e.key === "PageUp" && view().querySelector(".posed") && view().querySelector("#go-back.nowhere")) returnToLesson(follow);
     else if (press) press.some((at) => view().querySelector(at)?.click() ?? !!view().querySelector(at));
-    else if (e.key === "b" || e.key === ".") root.toggleAttribute("data-blank");
+    else if (shortcutOf(e) === "b" || e.key === ".") root.toggleAttribute("data-blank");
     else return;
     e.preventDefault();
     e.stopPropagation();

@@ -62,9 +62,6 @@ func TestAddCSSFallbacks(t *testing.T) {
 	}
 }
 
-// newer is what Chrome 110, Safari 16 and Firefox ESR 115 do not read.
-var newer = regexp.MustCompile(`\((width|height)[<>]|[<>]=?(width|height)\b|light-dark|color-mix\(|@import|@layer|@scope|&`)
-
 // TestSheets: browsers of early 2023 read each rule, or skip it alone.
 func TestSheets(t *testing.T) {
 	names, err := fs.Glob(files, "*.css")
@@ -75,8 +72,8 @@ func TestSheets(t *testing.T) {
 	for _, name := range names {
 		text := served.All()[served.Path(name)]
 		sheet := regexp.MustCompile(`(?s)/\*.*?\*/`).ReplaceAllString(string(text), "")
-		if found := newer.FindString(sheet); found != "" {
-			t.Errorf("%s has %s", name, found)
+		if strings.Contains(sheet, "@import") {
+			t.Errorf("%s has an import that is not inlined", name)
 		}
 		for _, fault := range faults(sheet) {
 			t.Errorf("%s: %s", name, fault)

@@ -25,6 +25,7 @@ const (
 	axeScript     = "axe-core/axe.min.js"
 	mermaidScript = "@mermaid-js/tiny/dist/mermaid.tiny.js"
 	biomeScript   = "@biomejs/biome/bin/biome"
+	compatTable   = "@mdn/browser-compat-data/data.json"
 	tscScript     = "typescript/bin/tsc"
 )
 

@@ -28,8 +28,9 @@ var uncheckedScripts = []string{
 var uncheckedSheets = []string{"css/stage/widths.css"}
 
 // TestScripts runs the linter and the type checker on the scripts of static, and the linter and the
-// formatter on its style sheets. It needs no browser.
+// formatter on its style sheets. It also looks for features that old browsers lack. It needs no browser.
 func TestScripts(t *testing.T) {
+	t.Run("features", checkFeatures)
 	if err := checkScripts(t, copyScripts(t)); err != nil {
 		t.Error(err)
 	}

@@ -6,7 +6,6 @@ package e2e_test
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"net"
 	"net/http"
@@ -22,31 +21,12 @@ import (
 	"nhooyr.io/websocket/wsjson"
 )
 
-// TestFirefox steps, switches the patch on and follows a class in Firefox.
-func TestFirefox(t *testing.T) {
-	t.Parallel()
-	const run = "/s/hdds-17458?k=2&p=report"
-	base, teacher, student := common(t), newTab(t, scriptOn), startFirefox(t)
-	student.open(base + run)
-	student.click("#go-forward")
-	student.wait(`#view[data-step="3"]`)
-	student.click("[data-node=om2] .switch[aria-checked=false]")
-	student.wait("[data-node=om2] .switch[aria-checked=true]")
-
-	teacher.open(base + run)
-	teacher.click("[popovertarget=share]")
-	teacher.unfold("teach")
-	teacher.click("#class")
-	teacher.shows("2")
-	student.open(teacher.location())
-	student.wait(`#view[data-step="2"]`)
-	teacher.click("#go-forward")
-	student.wait(`#view[data-step="3"]`)
-}
-
 // firefoxPreferences turn off Firefox's own use of the network. Whatever is left goes to a proxy
-// on the given port, which Firefox does not use for loopback addresses.
+// on the given port, which Firefox does not use for loopback addresses. A headless Firefox has no mouse,
+// unless the first two say so.
 const firefoxPreferences = `
+user_pref("ui.allPointerCapabilities", 6);
+user_pref("ui.primaryPointerCapabilities", 6);
 user_pref("app.normandy.enabled", false);
 user_pref("app.update.disabledForTesting", true);
 user_pref("browser.newtabpage.enabled", false);
@@ -78,10 +58,8 @@ type firefox struct {
 	lastID int
 }
 
-type jsonObject = map[string]any
-
-// startFirefox opens a tab in a Firefox that ends with the test.
-func startFirefox(t *testing.T) *firefox {
+// startFirefox opens a tab, as wide as a laptop, in a Firefox that ends with the test.
+func startFirefox(t *testing.T, height int) remote {
 	t.Helper()
 	socket, _, err := websocket.Dial(t.Context(), launchFirefox(t)+"/session", nil)
 	if err != nil {
@@ -92,7 +70,8 @@ func startFirefox(t *testing.T) *firefox {
 	f.call("session.new", jsonObject{"capabilities": jsonObject{}})
 	f.tabID = f.call("browsingContext.create", jsonObject{"type": "tab"}).Context
 	f.call("session.subscribe", jsonObject{"events": []string{"log.entryAdded"}, "contexts": []string{f.tabID}})
-	return f
+	f.call("browsingContext.setViewport", jsonObject{"context": f.tabID, "viewport": jsonObject{"width": 1366, "height": height}})
+	return remote{f, t}
 }
 
 var bidiAddress = regexp.MustCompile(`BiDi listening on (ws://\S+)\s`)
@@ -144,8 +123,9 @@ func launchFirefox(t *testing.T) (address string) {
 
 // A bidiResult has the fields of the results that the tests read.
 type bidiResult struct {
-	Context string
-	Result  struct{ Value json.RawMessage }
+	Context          string
+	Result           struct{ Value string }
+	ExceptionDetails struct{ Text string }
 }
 
 // call sends a command and waits for its result.
@@ -182,31 +162,16 @@ func (f *firefox) open(address string) {
 	f.call("browsingContext.navigate", jsonObject{"context": f.tabID, "url": address, "wait": "complete"})
 }
 
-// wait waits until the page is connected to its server and has the element.
-func (f *firefox) wait(selector string) {
+func (f *firefox) evaluate(expression string) string {
 	f.t.Helper()
-	f.whenPresent(selector, "")
-}
-
-func (f *firefox) click(selector string) {
-	f.t.Helper()
-	f.whenPresent(selector, "element.click()")
-}
-
-// whenPresent runs a statement as soon as the connected page has the element.
-func (f *firefox) whenPresent(selector, statement string) {
-	f.t.Helper()
-	source := fmt.Sprintf("((element) => { if (element) { %s } return !!element; })(document.querySelector(%s))", statement, quote("html[data-live] "+selector))
-	ctx, cancel := context.WithTimeout(f.t.Context(), stepTimeout)
-	defer cancel()
-	err := until(ctx, func() (string, error) {
-		r := f.call("script.evaluate", jsonObject{"expression": source, "target": jsonObject{"context": f.tabID}, "awaitPromise": false})
-		if string(r.Result.Value) == "true" {
-			return "", nil
-		}
-		return "no connected page in Firefox has " + selector, nil
-	})
-	if err != nil {
-		f.t.Fatal(err)
+	r := f.call("script.evaluate", jsonObject{"expression": expression, "target": jsonObject{"context": f.tabID}, "awaitPromise": false})
+	if r.ExceptionDetails.Text != "" {
+		f.t.Fatalf("%s: %s", expression, r.ExceptionDetails.Text)
 	}
+	return r.Result.Value
+}
+
+func (f *firefox) perform(source jsonObject) {
+	f.t.Helper()
+	f.call("input.performActions", jsonObject{"context": f.tabID, "actions": []jsonObject{source}})
 }

@@ -81,11 +81,10 @@ func TestTipWaitsForThePointer(t *testing.T) {
 // TestEndingsDoNotScrollInFirefox opens boxes whose text fills their width or their height.
 func TestEndingsDoNotScrollInFirefox(t *testing.T) {
 	t.Parallel()
-	base, f := common(t), startFirefox(t)
-	f.call("browsingContext.setViewport", jsonObject{"context": f.tabID, "viewport": jsonObject{"width": 1366, "height": 650}})
+	base, f := common(t), startFirefox(t, 650)
 	for _, run := range []string{"hdds-17458?k=15&p=report", "hdds-17579?p=limit", "kafka-kip-101?p=kip-279"} {
 		f.open(base + "/s/" + run)
-		f.whenPresent(".endings", `document.body.dataset.scrolls = [...document.querySelectorAll(".endings, .ending")].some((box) => box.scrollTopMax + box.scrollLeftMax > 0)`)
-		f.wait("[data-scrolls=false]")
+		f.wait(".endings")
+		want(t, "whether a box scrolls", f.evaluate(`String([...document.querySelectorAll(".endings, .ending")].some((box) => box.scrollTopMax + box.scrollLeftMax > 0))`), "false")
 	}
 }

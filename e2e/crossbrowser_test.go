@@ -1,0 +1,124 @@
+//go:build browser
+
+package e2e_test
+
+import (
+	"fmt"
+	"testing"
+)
+
+// TestWebKit takes the journey in Safari's engine: as it is, and without the anchors and popovers that
+// older Safaris lack.
+func TestWebKit(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ name, features, has string }{
+		{"current", "", "true true"},
+		{"without anchors", "-CSSAnchorPositioning", "false true"},
+		{"without anchors and popovers", "-CSSAnchorPositioning,-PopoverAttribute", "false false"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			base, r := common(t), startWebKit(t, c.features)
+			want(t, "its support of anchors and popovers", r.evaluate(hasAnchors+` + " " + ("popover" in HTMLElement.prototype)`), c.has)
+			takeJourney(t, r, base)
+		})
+	}
+}
+
+// TestFirefox takes the journey in Firefox, and then follows a class.
+func TestFirefox(t *testing.T) {
+	t.Parallel()
+	base, teacher, student := common(t), newTab(t, scriptOn), startFirefox(t, 768)
+	takeJourney(t, student, base)
+
+	teacher.open(base + journeyStart)
+	teacher.click("[popovertarget=share]")
+	teacher.unfold("teach")
+	teacher.click("#class")
+	teacher.shows("2")
+	student.open(teacher.location())
+	student.wait(`#view[data-step="2"]`)
+	teacher.click("#go-forward")
+	student.wait(`#view[data-step="3"]`)
+}
+
+// testWebKit lets the engine of a static site take steps that no prerendered page has.
+func (s *staticSite) testWebKit(t *testing.T) {
+	r := startWebKit(t, "")
+	r.open(at(s.base, "e=a1.a2&k=1"))
+	r.wait(`html[data-engine=ready] #view[data-step="1"]`)
+	r.click(`.stage .event-slot>.event[data-event="a1"]`)
+	r.wait(`#view[data-step="2"]`)
+	served := digestAttribute.FindString(get(t, at(common(t), "e=a1.a1")))
+	r.wait("#view[" + served + "]")
+	switchPatchOn(r)
+}
+
+const (
+	journeyStart = "/s/hdds-17458?k=2&p=report"
+	hasAnchors   = `CSS.supports("position-area", "bottom")`
+)
+
+// takeJourney uses the step page where browsers are known to differ.
+func takeJourney(t *testing.T, r remote, base string) {
+	r.open(base + journeyStart)
+	for i, menu := range []string{"events-om2", "presets"} {
+		r.click("#go-forward") // it leaves the menus stale
+		r.wait(fmt.Sprintf(`#view[data-step="%d"]`, 3+i))
+		wantMenuBesideButton(r, menu)
+	}
+	wantTipBesideControl(r, ".stage .event-slot>.event[data-tip]")
+	switchPatchOn(r)
+
+	r.open(base + "/s/hdds-17458?k=15&p=report")
+	r.drag("#schedule .lines", "{x: box.left + box.width / 4, y: box.bottom - 3}", "{x: box.right - 3, y: box.top + 3}")
+	want(t, "the text that a drag along the timeline selects", r.evaluate("`${getSelection()}`"), "")
+
+	r.open(base + "/s/hdds-17458?k=15&p=report")
+	r.click("#side-by-side")
+	for _, marked := range []string{".stage .apart", "dfn[aria-description]:not([tabindex='-1'])"} {
+		r.wait(marked)
+		want(t, "the number of "+marked+" without an underline", r.evaluate(fmt.Sprintf(`String([...document.querySelectorAll(%s)].filter(e =>
+			![e, ...e.querySelectorAll("*")].some(part => getComputedStyle(part).textDecorationLine === "underline")).length)`, quote(marked))), "0")
+	}
+
+	r.open(base + journeyStart)
+	r.click("#play")
+	r.wait(`#view:not([data-step="2"])`)
+}
+
+func switchPatchOn(r remote) {
+	r.t.Helper()
+	r.click("[data-node=om2] .switch[aria-checked=false]")
+	r.wait("[data-node=om2] .switch[aria-checked=true]")
+}
+
+// whyNotBeside is a function that says why a box is not in the window and near a control, or gives "".
+const whyNotBeside = `(box, control) => {
+	const near = 24, at = control.getBoundingClientRect();
+	const distance = Math.max(box.left - at.right, at.left - box.right, box.top - at.bottom, at.top - box.bottom);
+	if (box.left < 0 || box.top < 0 || box.right > innerWidth || box.bottom > innerHeight) return "it leaves the window: " + JSON.stringify(box);
+	return distance <= near ? "" : "it is " + distance + " px from its control";
+}`
+
+// wantMenuBesideButton opens a menu, expects it to stay open while it is filled, and closes it.
+func wantMenuBesideButton(r remote, id string) {
+	r.t.Helper()
+	button, open := "[popovertarget="+id+"]", "#"+id+":is(:popover-open,.popped)"
+	r.click(button)
+	r.wait(open + ">[data-part]:not([data-stale])")
+	r.await("the menu "+id, fmt.Sprintf(`(%s)(document.querySelector(%s).getBoundingClientRect(), aimed)`, whyNotBeside, quote(open)))
+	r.pressEscape()
+	r.wait("#" + id + ":not(:is(:popover-open,.popped))")
+}
+
+// wantTipBesideControl points at a control. A tip is a pseudo-element, whose box only its insets tell.
+// Those of an anchored one are relative to its anchor, so it only has to appear.
+func wantTipBesideControl(r remote, selector string) {
+	r.t.Helper()
+	r.mouse(r.aim(selector))
+	r.await("the tip of "+selector, fmt.Sprintf(`(tip => {
+		const [left, top, width, height] = [tip.left, tip.top, tip.width, tip.height].map(parseFloat);
+		if (tip.position !== "fixed" || !height) return "there is none";
+		return %s ? "" : (%s)(new DOMRect(left, top, width, height), aimed);
+	})(getComputedStyle(aimed, "::after"))`, hasAnchors, whyNotBeside))
+}

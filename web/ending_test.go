@@ -161,8 +161,10 @@ func TestOutlookStandsInOnePlace(t *testing.T) {
 }
 
 // TestNextKeepsToTheWay presses Next as a reader without JavaScript does, in the setup of each report's run.
-func TestNextKeepsToTheWay(t *testing.T) {
-	for _, at := range []string{"17458", "17579?v=stall.on", "16832?v=cut.on", "16804", "16810"} {
+func TestNextKeepsToTheWay(t *testing.T) { testNextKeepsToTheWay(t, firstCase) }
+
+func testNextKeepsToTheWay(t *testing.T, p portion) {
+	for _, at := range casesOf(p, []string{"17458", "17579?v=stall.on", "16832?v=cut.on", "16804", "16810"}) {
 		page := read(t, "/s/hdds-"+at)
 		harm := captures(page, `data-plays-to="(\d+)"[^>]* id="show-me"`)
 		if len(harm) != 1 {

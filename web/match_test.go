@@ -44,10 +44,12 @@ func logsGiven(t *testing.T, target string, texts, files map[string]string) *htt
 
 // TestMatchTurns checks that several visitors get their answers at the same time, and that those who
 // have left do not hold up the others.
-func TestMatchTurns(t *testing.T) {
+func TestMatchTurns(t *testing.T) { testMatchTurns(t, firstCase) }
+
+func testMatchTurns(t *testing.T, p portion) {
 	h := reading()
 	report, field, line, answer := "hdds-17579", "text", "a.RaftServer$Division: om2@group-1: change Leader from null to om2 at term 2 for becomeLeader", "maybe"
-	if testing.Short() { // Under the race detector even this small search needs several turns.
+	if p == firstCase { // Under the race detector even this small search needs several turns.
 		report, field, line, answer = "hdds-17458", "text-om1", "om.OMSnapshotCreateRequest: Created snapshot 's' (snapshotId='5f') under path 'sales/orders'", "no-sign"
 	}
 	gone, leave := context.WithCancel(t.Context())

@@ -48,7 +48,9 @@ func formQuery(page string) string {
 }
 
 // TestOutputsShowOneRun sends each kind of address to each output.
-func TestOutputsShowOneRun(t *testing.T) {
+func TestOutputsShowOneRun(t *testing.T) { testOutputsShowOneRun(t, firstCase) }
+
+func testOutputsShowOneRun(t *testing.T, p portion) {
 	t.Parallel()
 	const (
 		path   = "/s/hdds-17458"
@@ -60,7 +62,7 @@ func TestOutputsShowOneRun(t *testing.T) {
 	server := httptest.NewServer(site)
 	defer server.Close()
 
-	for _, c := range []struct {
+	for _, c := range casesOf(p, []struct {
 		kind, query string
 		shown       string // the same state, spelled out
 		status      analysis.Status
@@ -74,7 +76,7 @@ func TestOutputsShowOneRun(t *testing.T) {
 		{"refused move", "k=15&p=report&i=1", failed, analysis.Violated, ""},
 		{"pair", "k=15&w=patched&p=report", failed, analysis.Violated, ""},
 		{"second of a pair", "k=15&w=patched&p=report&x=b", patch + failed, analysis.Clean, ""},
-	} {
+	}) {
 		t.Run(c.kind, func(t *testing.T) {
 			open := func(target string, form url.Values) (at, page string) {
 				_, at, page = newVisitor(t, server.URL).opens(strings.TrimPrefix(target, server.URL), form)
@@ -103,7 +105,7 @@ func TestOutputsShowOneRun(t *testing.T) {
 				"vote":         ofPage(load(path + "/vote?" + c.query)),
 				"why":          ofPage(load(path + "/why?" + c.query)),
 				"note":         ofPage(load(path + "?" + cmp.Or(note, c.query))),
-				"command line": ofPage(load("/open?link=" + url.QueryEscape(firstCapture(page, `value="(viz step[^"]*)"`)))),
+				"command line": ofPage(load("/open?link=" + url.QueryEscape(firstCapture(page, `value="(viz step (?:"[^"]*"|[^"]*))"`)))),
 				"embed":        ofFile(load(path + "/embed?" + c.query)),
 				"embed code":   ofFile(load(firstCapture(page, `<iframe src="([^"]*)"`))),
 				"saved file":   ofFile(load(path + "/export" + formQuery(page))),

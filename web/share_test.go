@@ -49,7 +49,7 @@ func TestShareLeadsWithWhatOthersCanOpen(t *testing.T) {
 
 func TestSharedCommandKeepsLaterSteps(t *testing.T) {
 	const link = "/s/hdds-17458?v=om1.wait.crash.on&e=a1.cx2.a1&k=1"
-	command := firstCapture(shareMenu(read(t, link)), `value="(viz step[^"]*)"`)
+	command := firstCapture(shareMenu(read(t, link)), `value="(viz step (?:"[^"]*"|[^"]*))"`)
 	if got := get(reading(), "/open?link="+url.QueryEscape(command)).Header.Get("Location"); got != link {
 		t.Errorf("%s is the run %s", command, got)
 	}
@@ -93,8 +93,10 @@ func TestFixesShowNoHarm(t *testing.T) {
 }
 
 // TestLinksOfTheAnswerOpen follows each link of each report's answer.
-func TestLinksOfTheAnswerOpen(t *testing.T) {
-	for _, s := range listed() {
+func TestLinksOfTheAnswerOpen(t *testing.T) { testLinksOfTheAnswerOpen(t, firstCase) }
+
+func testLinksOfTheAnswerOpen(t *testing.T, p portion) {
+	for _, s := range casesOf(p, listed()) {
 		_, markdown, _ := strings.Cut(shareMenu(read(t, "/s/"+s.ID+"/about")), `id="markdown"`)
 		links := regexp.MustCompile(`\]\(http://[^/]*([^)]*)\)`).FindAllStringSubmatch(markdown, -1)
 		links = append(links, regexp.MustCompile(`href="([^"]*)" aria-label="See run`).FindAllStringSubmatch(read(t, "/s/"+s.ID+"/about"), -1)...)

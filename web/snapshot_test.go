@@ -30,16 +30,21 @@ func (m heldSearch) Space(s engine.State, l engine.Limits) engine.Space {
 var verdictParts = regexp.MustCompile(`<h[12] class.*?</h[12]>|<summary>.*?</summary>|<td class.*?</td>`)
 
 func TestSearchTakesNoVerdictFromOthers(t *testing.T) {
-	for name, c := range map[string]struct {
+	testSearchTakesNoVerdictFromOthers(t, firstCase)
+}
+
+func testSearchTakesNoVerdictFromOthers(t *testing.T, p portion) {
+	for _, c := range casesOf(p, []struct {
+		name      string
 		scenario  func() *engine.Scenario
 		setup, do string
 	}{
-		"queued":      {hdds17579.Scenario, "om1.term-check.om2.term-check", "all"},
-		"running":     {hdds17458.Scenario, "om1.wait.om2.wait", "search"},
-		"abstraction": {hdds16804.Scenario, "d1.requeue.containers.11.threads.10.sends.22", "search"},
-		"random runs": {hdds16804.Scenario, "containers.11.threads.10.sends.22", "search"},
-	} {
-		t.Run(name, func(t *testing.T) {
+		{"running", hdds17458.Scenario, "om1.wait.om2.wait", "search"},
+		{"queued", hdds17579.Scenario, "om1.term-check.om2.term-check", "all"},
+		{"abstraction", hdds16804.Scenario, "d1.requeue.containers.11.threads.10.sends.22", "search"},
+		{"random runs", hdds16804.Scenario, "containers.11.threads.10.sends.22", "search"},
+	}) {
+		t.Run(c.name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				s, gate := c.scenario(), make(chan struct{})
 				defer close(gate)

@@ -96,10 +96,12 @@ func TestWalkAnswers(t *testing.T) {
 
 // TestChapters checks that each chapter is filled in, and that its stage has what it speaks of and
 // its move. An answer leads to a page, and its outcome to the state that shows it.
-func TestChapters(t *testing.T) {
+func TestChapters(t *testing.T) { testChapters(t, firstCase) }
+
+func testChapters(t *testing.T, p portion) {
 	t.Parallel()
 	h := serve(t, "")
-	for _, s := range listed() {
+	for _, s := range casesOf(p, listed()) {
 		if !walk.Has(s) {
 			continue
 		}

@@ -222,7 +222,9 @@ var addresses = regexp.MustCompile(`(?:href|action|src)="([^"]*)"`)
 func shape(at string) string { return regexp.MustCompile(`=[^&]*`).ReplaceAllString(at, "") }
 
 // TestEveryControlLeads checks that all links lie under the base path. It follows one of each shape.
-func TestEveryControlLeads(t *testing.T) {
+func TestEveryControlLeads(t *testing.T) { testEveryControlLeads(t, firstCase) }
+
+func testEveryControlLeads(t *testing.T, p portion) {
 	t.Parallel()
 	followed := map[string]bool{} // by shape, without the base path
 	for _, base := range []string{"", "http://example.org/class/viz/"} {
@@ -232,7 +234,7 @@ func TestEveryControlLeads(t *testing.T) {
 			prefix = "/class/viz"
 		}
 		seen := map[string]bool{}
-		for _, start := range []string{"/", "/s/hdds-17458", "/s/hdds-17458?k=14&p=report", "/s/hdds-17458?v=om1.wait.oms.3&e=a3.a1", "/s/hdds-17458/walk/om2-asked", "/help"} {
+		for _, start := range casesOf(p, []string{"/s/hdds-17458", "/", "/s/hdds-17458?k=14&p=report", "/s/hdds-17458?v=om1.wait.oms.3&e=a3.a1", "/s/hdds-17458/walk/om2-asked", "/help"}) {
 			for _, m := range addresses.FindAllStringSubmatch(body(t, get(h, prefix+start)), -1) {
 				if strings.Contains(m[1], "/embed") { // the code for other pages names the host
 					m[1] = regexp.MustCompile(`^http://example\.\w+`).ReplaceAllString(html.UnescapeString(m[1]), "")
@@ -265,7 +267,7 @@ func TestEveryControlLeads(t *testing.T) {
 
 func TestShareIsWhole(t *testing.T) {
 	page := body(t, get(serve(t, "https://viz.example.org/class/"), "/class/s/hdds-17458?e=a1.a2&k=1"))
-	for _, want := range []string{`value="https://viz.example.org/class/s/hdds-17458?m=3.11&d=`, `value="viz step '/s/hdds-17458?e=a1.a2&k=1'"`,
+	for _, want := range []string{`value="https://viz.example.org/class/s/hdds-17458?m=3.11&d=`, `value="viz step "/s/hdds-17458?e=a1.a2&k=1""`,
 		`<p class="paper">https://viz.example.org/class/s/hdds-17458?m=3.11&d=`} {
 		if !strings.Contains(page, want) {
 			t.Errorf("the page does not have %s", want)

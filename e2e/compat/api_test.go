@@ -1,3 +1,5 @@
+//go:build long
+
 package compat
 
 import (
@@ -12,8 +14,6 @@ import (
 	"golang.org/x/exp/apidiff"
 	"golang.org/x/tools/go/packages"
 )
-
-const moduleRoot = "../.."
 
 // TestAPI checks that the exported API is compatible with that of each release, and grows only by
 // the names in new-names.txt.

@@ -1,3 +1,5 @@
+//go:build long
+
 package compat
 
 import (
@@ -86,12 +88,4 @@ func readBaseline(t *testing.T, dir string) api {
 		must(t, err)
 	}
 	return old
-}
-
-// must ends the test if err is not nil.
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
 }

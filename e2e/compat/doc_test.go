@@ -33,6 +33,6 @@
 // 0.5 and earlier have one in place, with a field "why".) These commands only add what is missing.
 // They take the absolute paths of a clean checkout of the release, and of its program:
 //
-//	go test ./e2e/compat -run '^TestAPI$' -record CHECKOUT
+//	go test -tags long ./e2e/compat -run '^TestAPI$' -record CHECKOUT
 //	go test ./e2e/compat -run '^TestAnswers$' -program 0.11=PROGRAM
 package compat

@@ -19,6 +19,8 @@ import (
 	"interleave/web"
 )
 
+const moduleRoot = "../.."
+
 // A release has its records in a folder of testdata.
 type release struct{ name, dir string }
 
@@ -113,4 +115,12 @@ func startSite(t *testing.T, c web.Config) *web.Site {
 		}
 	})
 	return site
+}
+
+// must ends the test if err is not nil.
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
 }

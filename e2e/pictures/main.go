@@ -1,7 +1,9 @@
+//go:build browser
+
 // Command pictures takes the pictures of the README and the manual from the running program.
 // It needs Chromium. Run it from the root of the repository:
 //
-//	go run ./e2e/pictures
+//	go run -tags browser ./e2e/pictures
 package main
 
 import (

@@ -121,7 +121,7 @@ func counters(ask func(string)) engine.Machine {
 // TestLookAheadStops: by states and by time, with what the whole levels before
 // have shown.
 func TestLookAheadStops(t *testing.T) {
-	m := build(t, "hdds-17579", "shipped")
+	m := build(t, "hdds-17458", "oms=3 om*=wait")
 	var told []explore.Ahead
 	last := explore.LookAhead(context.Background(), m, explore.Options{MaxStates: 2_000}, func(now explore.Ahead) { told = append(told, now) })
 	if last.Ended != explore.Bounded || last.Bound != explore.BoundStates || len(told) == 0 || last.Within != told[len(told)-1].Within || last.States > 2_000 {

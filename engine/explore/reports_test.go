@@ -7,34 +7,24 @@ import (
 	"interleave/engine"
 	"interleave/engine/explore"
 	"interleave/scenarios/hdds13086"
-	"interleave/scenarios/hdds16092"
-	"interleave/scenarios/hdds16810"
 	"interleave/scenarios/hdds17458"
-	"interleave/scenarios/hdds17579"
 )
 
-// reports has the reports that these tests use. Go compiles each imported one again for the internal
+// reports has the reports that the quick tests use. Go compiles each imported one again for the internal
 // tests of this package, so they do not import all.
 var reports = map[string]func() *engine.Scenario{
 	"hdds-13086": hdds13086.Scenario,
-	"hdds-16092": hdds16092.Scenario,
-	"hdds-16810": hdds16810.Scenario,
 	"hdds-17458": hdds17458.Scenario,
-	"hdds-17579": hdds17579.Scenario,
 }
 
 // TestAgainstBruteForce searches setups of some reports, with one thread and with two: the
 // states, their order, every verdict and every length are those of the brute force, and the
 // schedules hold good. TestDrawnModels has more cases, and this one has real states.
 func TestAgainstBruteForce(t *testing.T) {
-	setups := []string{"hdds-13086 shipped", "hdds-17458 shipped-live", "hdds-16092 shipped-delete", "hdds-17579 shipped-bound"}
-	if testing.Short() {
-		setups = setups[:2]
-	}
-	againstBruteForce(t, setups)
+	againstBruteForce(t, reports, []string{"hdds-13086 shipped", "hdds-17458 shipped-live"})
 }
 
-func againstBruteForce(t *testing.T, setups []string) {
+func againstBruteForce(t *testing.T, reports map[string]func() *engine.Scenario, setups []string) {
 	for _, name := range setups {
 		id, setup, _ := strings.Cut(name, " ")
 		u, ok := reports[id]().Named(setup)

@@ -74,9 +74,9 @@ func wantedOnPage(t *testing.T, link string) (endings []string, outlook string) 
 }
 
 // TestOutputsAgreeOnRandomRuns compares the page, the terminal, both kinds of JSON and an export.
-func TestOutputsAgreeOnRandomRuns(t *testing.T) { compareOutputsOfRandomRuns(t, 1) }
+func TestOutputsAgreeOnRandomRuns(t *testing.T) { compareOutputsOfRandomRuns(t, 1, firstCase) }
 
-func compareOutputsOfRandomRuns(t *testing.T, runs int) {
+func compareOutputsOfRandomRuns(t *testing.T, runs int, p portion) {
 	links := []string{
 		"/s/hdds-16832?v=a.put-first.b.put-first.c.put-first&e=st1.bs2.r1-2",
 		"/s/hdds-16092?v=om1.compare.om2.compare.om3.compare.log.touch.stops.all&e=a1.a1.c1.st1.w1.v1.en1.rs1.a2.a2.c2.st2.w2.v2.en2.a3.s3.w3.rs2.a3.c3.st3.w3.v3.en3.rs3",
@@ -95,7 +95,7 @@ func compareOutputsOfRandomRuns(t *testing.T, runs int) {
 		site.ServeHTTP(w, r)
 		return w.Body.String()
 	}
-	for _, link := range links {
+	for _, link := range casesOf(p, links) {
 		path, query, _ := strings.Cut(link, "?")
 		get(path+"/ending?"+query, "text/html") // a page itself waits only so long
 		printed, served := runViz("step", link).stdout, get(link, "text/html")

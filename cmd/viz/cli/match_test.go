@@ -53,11 +53,13 @@ func TestMatch(t *testing.T) {
 }
 
 // TestMatchAnswers checks that the first line, JSON and the exit code agree, and that nothing reassures.
-func TestMatchAnswers(t *testing.T) {
+func TestMatchAnswers(t *testing.T) { testMatchAnswers(t, firstCase) }
+
+func testMatchAnswers(t *testing.T, p portion) {
 	const dir = "../../../engine/match/testdata/real/"
 	logs := []string{dir + "17458-report/om1.log", dir + "17458-report/om2.log"}
 	audits := []string{dir + "17458-report/om1-audit.log", dir + "17458-report/om2-audit.log"}
-	for _, c := range []struct {
+	for _, c := range casesOf(p, []struct {
 		args            []string
 		answer, verdict string
 		code            int
@@ -69,7 +71,7 @@ func TestMatchAnswers(t *testing.T) {
 		{[]string{"hdds-17579", "--setup", "shipped", dir + "17579-report/joint.log.gz"}, "maybe", "fits", exitOK, "Set aside, because the run does not explain them\n  om1:"},
 		{[]string{"hdds-17458", dir + "17458-two-snapshots/om2.log"}, "no-sign", "fits", exitOK, "still had the snapshot snap2"},
 		{[]string{"hdds-13086", "--as", "scm=" + logs[0]}, "no-sign", "none", exitUsage, "No line is one that hdds-13086 knows"},
-	} {
+	}) {
 		text := runViz(append([]string{"match"}, c.args...)...)
 		if text.code != c.code || !strings.HasPrefix(text.stdout, c.answer+": ") || !strings.Contains(text.stdout, c.says) || strings.Contains(text.stdout, "✓") {
 			t.Errorf("%v: exit %d, want %d, %s and %q\n%s%s", c.args, text.code, c.code, c.answer, c.says, text.stdout, text.stderr)

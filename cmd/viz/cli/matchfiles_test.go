@@ -77,9 +77,11 @@ func readForm(t *testing.T, name string) string {
 	return string(text)
 }
 
-func TestMatchForms(t *testing.T) {
+func TestMatchForms(t *testing.T) { testMatchForms(t, firstCase) }
+
+func testMatchForms(t *testing.T, p portion) {
 	stray, _ := filepath.Glob(logForms + "stray-file/*")
-	for _, c := range []struct {
+	for _, c := range casesOf(p, []struct {
 		args []string
 		want string
 	}{
@@ -100,7 +102,7 @@ func TestMatchForms(t *testing.T) {
 		{[]string{"hdds-17458", logForms + "joined.txt"}, "bug om1 om2; om1+ om2+"},
 		{[]string{"hdds-17458", logForms + "two-snapshots.log", "--about", "orders"}, "maybe om1; om1"},
 		{[]string{"hdds-16832", "--as", "om2=../../../engine/match/testdata/real/16832-report/om1.log.gz"}, "bug b b; b=omNode-1"},
-	} {
+	}) {
 		if got, stderr := runMatchJSON(t, c.args...); got.String() != c.want || got.Verdict != "fits" {
 			t.Errorf("%v: %s, %s %s, want %s", c.args, got.Verdict, got, stderr, c.want)
 		}
@@ -121,11 +123,14 @@ func TestMatchInventsNoNode(t *testing.T) {
 	}
 }
 
-// advised matches a flag in an error, as a shell reads it.
-var advised = regexp.MustCompile(` --as (?:'([^']*)'|(\S+))`)
+// advised matches a flag in an error, as a shell reads it. Single quotes fail on Windows, so only a flag
+// with double quotes in it may have them.
+var advised = regexp.MustCompile(` --as (?:'([^']*"[^']*)'|"([^"]*)"|(\S+))`)
 
 // TestMatchAdvice follows each advice. It must lead to the answer, and no error may come twice.
-func TestMatchAdvice(t *testing.T) {
+func TestMatchAdvice(t *testing.T) { testMatchAdvice(t, firstCase) }
+
+func testMatchAdvice(t *testing.T, p portion) {
 	logs := map[string]string{}
 	for _, name := range []string{"om1.log", "om2.log", "om1-audit.log", "om2-audit.log"} {
 		logs[name] = readForm(t, "stray-file/"+name)
@@ -133,7 +138,7 @@ func TestMatchAdvice(t *testing.T) {
 	threadless := regexp.MustCompile(`\[om\d-[^\]]*\]`)
 	bare := func(name string) string { return threadless.ReplaceAllString(logs[name], "[main]") }
 	datanode := readForm(t, "datanode-name/ozone-ops-datanode-alder.log")
-	for _, c := range []struct {
+	for _, c := range casesOf(p, []struct {
 		report string
 		files  map[string]string
 		as     string // the component that the first file is said to be of
@@ -146,7 +151,7 @@ func TestMatchAdvice(t *testing.T) {
 		{"hdds-17579", map[string]string{"om1.log": electionLog, "x.log": electionLog, "y.log": electionLog}, "", "maybe om1; om1 om2 om3"},
 		{"hdds-16832", map[string]string{"x.log": "2026-03-01 12:00:01,000 INFO a.RDBSnapshotProvider: Prepare to download the snapshot from leader OM om2 and reloading state from the snapshot.\n"}, "", "no-sign; a"},
 		{"hdds-16804", map[string]string{"a.log": datanode}, "scm", "maybe d1; d1"},
-	} {
+	}) {
 		dir := writeFolder(t, c.files)
 		var flags, errors []string
 		if c.as != "" {
@@ -158,7 +163,7 @@ func TestMatchAdvice(t *testing.T) {
 				flags, c.as = nil, ""
 			}
 			for _, m := range advised.FindAllStringSubmatch(stderr, -1) {
-				flags = append(flags, "--as", m[1]+m[2])
+				flags = append(flags, "--as", m[1]+m[2]+m[3])
 			}
 			got, stderr = runMatchJSON(t, append([]string{c.report, dir}, flags...)...)
 		}

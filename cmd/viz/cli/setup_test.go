@@ -7,8 +7,10 @@ import (
 
 // TestAddedNodeIsNamed checks that a setting which adds a node to a patched setup leaves it
 // unpatched, as in every release, and that a warning names it unless its version was chosen.
-func TestAddedNodeIsNamed(t *testing.T) {
-	for _, c := range []struct {
+func TestAddedNodeIsNamed(t *testing.T) { testAddedNodeIsNamed(t, firstCase) }
+
+func testAddedNodeIsNamed(t *testing.T, p portion) {
+	for _, c := range casesOf(p, []struct {
 		args       []string
 		om3, warns string
 	}{
@@ -23,13 +25,13 @@ func TestAddedNodeIsNamed(t *testing.T) {
 		{[]string{"--setup", "om2=wait", "--set", "oms=3"}, "shipped", ""},
 		{[]string{"-p", "patched", "--setup", "oms=3"}, "shipped", ""},
 		{[]string{"--set", "oms=3"}, "shipped", ""},
-	} {
+	}) {
 		r := runViz(append([]string{"export", "hdds-17458", "--json"}, c.args...)...)
 		if !strings.Contains(r.stdout, `"om3":"`+c.om3+`"`) || !strings.Contains(r.stderr, c.warns) || (r.stderr == "") != (c.warns == "") {
 			t.Errorf("%q prints %.300s and warns %q; want om3=%s and a warning with %q", c.args, r.stdout, r.stderr, c.om3, c.warns)
 		}
 	}
-	for _, args := range []string{"step hdds-17458 a3", "check hdds-17458 --max-depth 1", "match hdds-17458 ../../../e2e/compat/testdata/ef3abeac/inputs/healthy"} {
+	for _, args := range casesOf(p, []string{"step hdds-17458 a3", "check hdds-17458 --max-depth 1", "match hdds-17458 ../../../e2e/compat/testdata/ef3abeac/inputs/healthy"}) {
 		if r := runViz(strings.Fields(args + " --setup patched --set oms=3")...); !strings.Contains(r.stderr, "om3=wait") {
 			t.Errorf("viz %s warns %q", args, r.stderr)
 		}

@@ -157,5 +157,3 @@ func (c statusCase) outputs(t *testing.T, nth int) map[string]string {
 	all["export as "+format] = viz(exitOK, "export", link, "--format", format)
 	return all
 }
-
-func TestLargeOutputsAgreeOnRandomRuns(t *testing.T) { compareOutputsOfRandomRuns(t, 4) }

@@ -1,0 +1,20 @@
+//go:build long
+
+package cli
+
+import "testing"
+
+// These take the cases that the quick test of the same name leaves out.
+
+func TestLargeMatchForms(t *testing.T) { testMatchForms(t, otherCases) }
+
+func TestLargeMatchAdvice(t *testing.T) { testMatchAdvice(t, otherCases) }
+
+func TestLargeMatchAnswers(t *testing.T) { testMatchAnswers(t, otherCases) }
+
+func TestLargeAddedNodeIsNamed(t *testing.T) { testAddedNodeIsNamed(t, otherCases) }
+
+func TestLargeOutputsAgreeOnRandomRuns(t *testing.T) {
+	compareOutputsOfRandomRuns(t, 1, otherCases)
+	compareOutputsOfRandomRuns(t, 4, otherCases)
+}

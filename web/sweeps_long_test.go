@@ -1,0 +1,25 @@
+//go:build long
+
+package web_test
+
+import "testing"
+
+// These take the cases that the quick test of the same name leaves out.
+
+func TestLargeOutputsShowOneRun(t *testing.T) { testOutputsShowOneRun(t, otherCases) }
+
+func TestLargeLinksOfTheAnswerOpen(t *testing.T) { testLinksOfTheAnswerOpen(t, otherCases) }
+
+func TestLargeNextKeepsToTheWay(t *testing.T) { testNextKeepsToTheWay(t, otherCases) }
+
+func TestLargeEveryControlLeads(t *testing.T) { testEveryControlLeads(t, otherCases) }
+
+func TestLargeChapters(t *testing.T) { testChapters(t, otherCases) }
+
+func TestLargeSearchTakesNoVerdictFromOthers(t *testing.T) {
+	testSearchTakesNoVerdictFromOthers(t, otherCases)
+}
+
+func TestLargeNoCauseWithoutFailure(t *testing.T) { testNoCauseWithoutFailure(t, listed(), 6) }
+
+func TestLargeMatchTurns(t *testing.T) { testMatchTurns(t, otherCases) }

@@ -21,6 +21,10 @@ const (
 	bucketName    = "interleave"
 	answerTimeout = 3 * time.Second // in which NATS must answer
 
+	// The tries to open the bucket take 16 seconds in all.
+	firstOpenTimeout = 250 * time.Millisecond
+	lastOpenTimeout  = 8 * time.Second
+
 	reconnectWait = 250 * time.Millisecond
 	pingInterval  = 3 * time.Second // a silent server counts as away after three of these
 )
@@ -60,9 +64,7 @@ func Connect(address string, log *slog.Logger) (*Store, error) {
 	if err != nil {
 		return nil, explainConnectError(at, err)
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), 2*answerTimeout)
-	defer cancel()
-	if err := b.openBucket(ctx); err != nil {
+	if err := b.awaitBucket(); err != nil {
 		b.isClosing.Store(true)
 		b.conn.Close()
 		if lacksSpace(err) {
@@ -115,6 +117,35 @@ func lacksSpace(err error) bool {
 	const storageExceeded, accountExceeded = 10047, 10002
 	refused, ok := errors.AsType[*jetstream.APIError](err)
 	return ok && (refused.ErrorCode == storageExceeded || refused.ErrorCode == accountExceeded || strings.Contains(refused.Description, "insufficient storage"))
+}
+
+// awaitBucket opens the bucket. While another server creates it, a cluster drops requests or does not
+// know it yet, so each try is followed by a more patient one.
+func (b *natsRecords) awaitBucket() (err error) {
+	const temporarilyUnavailable = 10008
+	for patience := firstOpenTimeout; patience <= lastOpenTimeout; patience *= 2 {
+		ctx, cancel := context.WithTimeout(context.Background(), patience)
+		if err = b.openBucket(ctx); err == nil {
+			err = b.checkLeader(ctx)
+		}
+		refused, ok := errors.AsType[*jetstream.APIError](err)
+		mayPass := errors.Is(err, context.DeadlineExceeded) || errors.Is(err, jetstream.ErrBucketNotFound) || ok && refused.ErrorCode == temporarilyUnavailable
+		if !mayPass {
+			cancel()
+			return err
+		}
+		<-ctx.Done()
+		cancel()
+	}
+	return err
+}
+
+// checkLeader reads from the bucket. A cluster describes a new one before that has a leader.
+func (b *natsRecords) checkLeader(ctx context.Context) error {
+	if _, err := b.keys.Get(ctx, probeKey); !errors.Is(err, jetstream.ErrKeyNotFound) {
+		return err
+	}
+	return nil
 }
 
 // openBucket finds or creates the bucket. It never changes one, because the handles of other servers

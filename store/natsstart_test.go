@@ -19,13 +19,22 @@ import (
 // TestServersStartTogether starts three servers on a new bucket. Each must read what all have stored.
 // The later ones lag by more in each round, so they meet the first at each stage of making the bucket.
 func TestServersStartTogether(t *testing.T) {
-	const rounds, lagPerRound = 30, 100 * time.Microsecond
-	url := storetest.Start(t).URL
+	t.Parallel()
+	t.Run("one NATS", func(t *testing.T) { testStartTogether(t, storetest.Start(t).URL, 1) })
+	t.Run("cluster", func(t *testing.T) { testStartTogether(t, storetest.Cluster(t, 3)[0].URL, 3) })
+}
+
+func testStartTogether(t *testing.T, url string, replicas int) {
+	const lagPerRound = 100 * time.Microsecond
+	rounds := 30
+	if testing.Short() {
+		rounds = 5
+	}
 	js := jetStream(t, url)
 	for round := range rounds {
 		bucket := fmt.Sprint("round", round)
 		t.Run(bucket, func(t *testing.T) {
-			servers := connectTogether(t, url+"?bucket="+bucket, time.Duration(round)*lagPerRound)
+			servers := connectTogether(t, fmt.Sprintf("%s?bucket=%s&replicas=%d", url, bucket, replicas), time.Duration(round)*lagPerRound)
 			for i, writer := range servers {
 				link := store.Link{Address: fmt.Sprint("/s/", i)}
 				id := put(t, writer, link)

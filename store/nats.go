@@ -14,11 +14,16 @@ import (
 
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
+	"golang.org/x/time/rate"
 )
 
 const (
 	bucketName    = "interleave"
 	answerTimeout = 3 * time.Second // in which NATS must answer
+
+	// The tries to open the bucket take 16 seconds in all.
+	firstOpenTimeout = 250 * time.Millisecond
+	lastOpenTimeout  = 8 * time.Second
 
 	reconnectWait = 250 * time.Millisecond
 	pingInterval  = 3 * time.Second // a silent server counts as away after three of these
@@ -33,7 +38,7 @@ func Connect(address string, log *slog.Logger) (*Store, error) {
 	if err != nil {
 		return nil, err
 	}
-	b := &natsRecords{log: log, name: at.bucket, replicas: at.replicas, timeout: answerTimeout}
+	b := &natsRecords{log: log, name: at.bucket, replicas: at.replicas, timeout: answerTimeout, failureLog: rate.Sometimes{Interval: time.Minute}}
 	outage := outageLog{log, map[string]bool{}}
 	b.conn, err = nats.Connect(at.urlsWithCredentials(), nats.Name("interleave"), nats.Timeout(answerTimeout),
 		nats.MaxReconnects(-1), nats.ReconnectWait(reconnectWait), nats.ReconnectJitter(100*time.Millisecond, 100*time.Millisecond),
@@ -59,15 +64,17 @@ func Connect(address string, log *slog.Logger) (*Store, error) {
 	if err != nil {
 		return nil, explainConnectError(at, err)
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), 2*answerTimeout)
-	defer cancel()
-	if err := b.openBucket(ctx, at.replicas); err != nil {
-		_ = b.close() // it cannot fail
+	if err := b.awaitBucket(); err != nil {
+		b.isClosing.Store(true)
+		b.conn.Close()
 		if lacksSpace(err) {
 			return nil, ErrNoSpace
 		}
 		return nil, fmt.Errorf("the bucket %s in NATS cannot be used: %w", at.bucket, err)
 	}
+	probeCtx, stopProbing := context.WithCancel(context.Background())
+	b.stopProbing = stopProbing
+	b.probing.Go(func() { b.probeReads(probeCtx) })
 	return &Store{records: b, files: natsArchives{bucket: b, orphanAge: 2 * transferTimeout}, now: time.Now}, nil
 }
 
@@ -112,9 +119,38 @@ func lacksSpace(err error) bool {
 	return ok && (refused.ErrorCode == storageExceeded || refused.ErrorCode == accountExceeded || strings.Contains(refused.Description, "insufficient storage"))
 }
 
-// openBucket finds or creates the bucket. A new one serves reads from its leader, so that each
-// server sees another's writes at once.
-func (b *natsRecords) openBucket(ctx context.Context, replicas int) error {
+// awaitBucket opens the bucket. While another server creates it, a cluster drops requests or does not
+// know it yet, so each try is followed by a more patient one.
+func (b *natsRecords) awaitBucket() (err error) {
+	const temporarilyUnavailable = 10008
+	for patience := firstOpenTimeout; patience <= lastOpenTimeout; patience *= 2 {
+		ctx, cancel := context.WithTimeout(context.Background(), patience)
+		if err = b.openBucket(ctx); err == nil {
+			err = b.checkLeader(ctx)
+		}
+		refused, ok := errors.AsType[*jetstream.APIError](err)
+		mayPass := errors.Is(err, context.DeadlineExceeded) || errors.Is(err, jetstream.ErrBucketNotFound) || ok && refused.ErrorCode == temporarilyUnavailable
+		if !mayPass {
+			cancel()
+			return err
+		}
+		<-ctx.Done()
+		cancel()
+	}
+	return err
+}
+
+// checkLeader reads from the bucket. A cluster describes a new one before that has a leader.
+func (b *natsRecords) checkLeader(ctx context.Context) error {
+	if _, err := b.keys.Get(ctx, probeKey); !errors.Is(err, jetstream.ErrKeyNotFound) {
+		return err
+	}
+	return nil
+}
+
+// openBucket finds or creates the bucket. It never changes one, because the handles of other servers
+// keep the settings that they have found.
+func (b *natsRecords) openBucket(ctx context.Context) error {
 	js, err := jetstream.New(b.conn)
 	if err != nil {
 		return err
@@ -123,21 +159,22 @@ func (b *natsRecords) openBucket(ctx context.Context, replicas int) error {
 	if b.keys, err = js.KeyValue(ctx, b.name); !errors.Is(err, jetstream.ErrBucketNotFound) {
 		return err
 	}
-	config := jetstream.KeyValueConfig{Bucket: b.name, Description: "Short links and rooms of Interleave", MaxBytes: maxLiveBytes, Replicas: replicas}
-	if _, err = js.CreateKeyValue(ctx, config); err != nil && !errors.Is(err, jetstream.ErrBucketExists) {
-		return err
-	}
-	stream, err := js.Stream(ctx, "KV_"+b.name)
-	if err != nil {
-		return err
-	}
-	fromLeader := stream.CachedInfo().Config
-	fromLeader.AllowDirect = false
-	if _, err := js.UpdateStream(ctx, fromLeader); err != nil {
+	if _, err := js.CreateStream(ctx, b.bucketStream()); err != nil && !errors.Is(err, jetstream.ErrStreamNameAlreadyInUse) {
 		return err
 	}
 	b.keys, err = js.KeyValue(ctx, b.name)
 	return err
+}
+
+// bucketStream returns the stream of a new bucket. It is that of CreateKeyValue without direct reads, so
+// the leader answers, and each server sees another's writes at once. CreateKeyValue always turns them
+// on, even in a bucket that exists.
+func (b *natsRecords) bucketStream() jetstream.StreamConfig {
+	return jetstream.StreamConfig{
+		Name: "KV_" + b.name, Subjects: []string{"$KV." + b.name + ".>"}, Description: "Short links and rooms of Interleave",
+		MaxBytes: maxLiveBytes, Replicas: b.replicas, Discard: jetstream.DiscardNew, Duplicates: 2 * time.Minute,
+		MaxMsgsPerSubject: 1, MaxMsgs: -1, MaxMsgSize: -1, MaxConsumers: -1, AllowRollup: true, DenyDelete: true,
+	}
 }
 
 // CheckShared is like Check for the store in NATS that Connect has returned.

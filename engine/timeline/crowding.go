@@ -21,9 +21,6 @@ const (
 	maxShift     = 1   // of a text from above its dot, unless it is essential
 )
 
-// briefCause stands for the name of a cause that has no room between the failure and the current event.
-const briefCause = "▲ cause"
-
 // A label is the text of a name in a range of tiers.
 type label struct {
 	first, last int
@@ -47,26 +44,48 @@ func fitNames(names []*name, step int) {
 	names, essential := rankNames(names, step)
 	var shown []*name
 	for tier, width := range widthTiers {
-		shelves := map[int][]placement{}
 		for i, n := range names {
 			covers := func(other *name) bool { return n.crowds(other, float64(width), i < essential) }
 			if n.tier < 0 && !slices.ContainsFunc(shown, covers) {
 				n.tier, shown = tier, append(shown, n)
 			}
-			if n.tier >= 0 && n.text != "" && (i < essential || width >= calmBelow) {
-				shelf := addText(shelves[n.shelf], n, n.text, float64(width), i < essential)
-				if len(shelf) == len(shelves[n.shelf]) && n.look == cause && i < essential {
-					shelf = addText(shelf, n, briefCause, float64(width), true)
-				}
-				shelves[n.shelf] = shelf
+		}
+		shelves := shelveEssentials(names[:essential], step, float64(width))
+		for _, n := range names[essential:] {
+			if n.tier >= 0 && n.text != "" && width >= calmBelow {
+				shelves[n.shelf] = addText(shelves[n.shelf], n, n.text, float64(width), false)
 			}
 		}
 		for _, shelf := range shelves {
 			for _, p := range shelf {
-				p.name.addLabel(label{tier, tier, p.text, math.Round(10*p.shift) / 10})
+				p.name.addLabel(label{tier, tier, p.text, math.Round(4*p.shift) / 4})
 			}
 		}
 	}
+}
+
+// shelveEssentials returns the shelves with the texts of the essential names. If those have no room, the
+// cause says only "▲ cause", and then the failure only "✕ failure", unless they are at the step.
+func shelveEssentials(names []*name, step int, width float64) (shelves map[int][]placement) {
+	for _, brief := range [][]look{nil, {cause}, {cause, failure}} {
+		shelves = map[int][]placement{}
+		fits := true
+		for _, n := range names {
+			text, count := n.text, len(shelves[n.shelf])
+			if n.tier < 0 || text == "" {
+				continue
+			}
+			if slices.Contains(brief, n.look) && n.Step != step {
+				text = signs[n.look] + string(n.look)
+			}
+			shelves[n.shelf] = addText(shelves[n.shelf], n, text, width, true)
+			fits = fits && (len(shelves[n.shelf]) > count || n.look == effect)
+		}
+		if fits {
+			break
+		}
+	}
+	return shelves
 }
 
 // rankNames returns at most maxSlots names, with the most important first, and how many of them are

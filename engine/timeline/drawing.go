@@ -321,9 +321,6 @@ func joinSteps(steps []int) string { return strings.Trim(fmt.Sprint(steps), "[]"
 // nameAttributes returns the attributes of a name, except its class.
 func (l *layout) nameAttributes(n *name) templ.Attributes {
 	a := templ.Attributes{"title": n.tooltip(), "data-step": strconv.Itoa(n.Step)}
-	if l.Control != nil {
-		a["aria-label"] = strings.TrimSpace(fmt.Sprint(n.Step, " ", n.text))
-	}
 	if n.id != "" {
 		a["id"] = n.id
 	}

@@ -94,7 +94,7 @@ func TestTextsKeepApartAndInside(t *testing.T) {
 			names := namesOf(drawingOf(e.Step, r).layOut())
 			slices.SortFunc(names, func(a, b *name) int { return a.Step - b.Step })
 			for tier, width := range widthTiers {
-				const rounding = 0.11
+				const rounding = 0.26
 				ends := map[int]float64{} // of the last text on each shelf, from the start of the overhang
 				for _, n := range names {
 					for _, l := range n.labels {
@@ -115,14 +115,18 @@ func TestTextsKeepApartAndInside(t *testing.T) {
 }
 
 func TestPhoneNamesCauseFailureAndCurrentEvent(t *testing.T) {
+	links := []string{"hdds-17579?p=service", "hdds-16092?p=loop", "hdds-16092?p=two-names"} // these have long names
 	for _, s := range reports() {
-		r := runAt(t, s.ID+"?p=report")
+		links = append(links, s.ID+"?p=report")
+	}
+	for _, link := range links {
+		r := runAt(t, link)
 		for _, e := range r.Events {
 			isSeen := map[look]bool{}
 			for _, n := range namesOf(drawingOf(e.Step, r).layOut()) {
 				isEssential := n.Step == e.Step || (n.look == cause || n.look == failure) && !isSeen[n.look]
 				if isSeen[n.look] = true; isEssential != hasLabel(n, phoneWidth) {
-					t.Errorf("%s, step %d: %q is named: %v", s.ID, e.Step, n.text, !isEssential)
+					t.Errorf("%s, step %d: %q is named: %v", link, e.Step, n.text, !isEssential)
 				}
 			}
 		}

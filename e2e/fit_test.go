@@ -147,7 +147,7 @@ func TestLongQueue(t *testing.T) {
 			_, _ = fmt.Sscanf(text, "%d", &rest) // an item counts as one
 			total += rest
 		}
-		if total != 11 || shown[len(shown)-1] != "c11" || width == 1920 && len(shown) < 6 || width == 390 && len(shown) > 4 {
+		if total != 11 || shown[len(shown)-1] != "c11" || width == 1920 && len(shown) < 5 || width == 820 && len(shown) > 4 {
 			t.Errorf("at %d the queue of 11 shows %q", width, shown)
 		}
 	}

@@ -134,3 +134,12 @@ func TestOnlyWhatThePatchAvoidsReproducesTheTicket(t *testing.T) {
 		}
 	}
 }
+
+func TestFutilePatchIsNotGreen(t *testing.T) {
+	t.Parallel()
+	for link, want := range map[string]int{"16832?p=null-check": 0, "16832?p=patched": 2} {
+		if got := captures(read(t, "/s/hdds-"+link), `(class="num effect)`); len(got) != want {
+			t.Errorf("%s has %d green dots in its story and timeline, want %d", link, len(got), want)
+		}
+	}
+}

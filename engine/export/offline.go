@@ -6,6 +6,7 @@ import (
 	_ "embed"
 	"encoding/base64"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -66,6 +67,7 @@ func newOfflinePageData(r *replayedRun) offlinePageData {
 		p.Style += static.Content("tree.css")
 		p.Property = r.at.Scenario.Definition
 	}
+	p.Style = compactStyle(p.Style)
 	p.Policy = fmt.Sprintf("default-src 'none'; font-src data:; style-src '%s'; script-src '%s'", contentHash(p.Style), contentHash(p.Script))
 	if r.forecast == nil || !p.tryTo(func() { p.addStories(r) }) {
 		p.addPlainRuns(r, s.steps)
@@ -183,6 +185,13 @@ func (v version) timeline(step int) templ.Component {
 		}
 	}
 	return d.Render()
+}
+
+var styleFiller = regexp.MustCompile(`(?ms)^ */\*.*?\*/\n|^ +`)
+
+// compactStyle returns style sheets without comments and indentation, and with one rule a line.
+func compactStyle(sheets string) string {
+	return strings.NewReplacer(" {\n", "{", ";\n", ";", ",\n", ",").Replace(styleFiller.ReplaceAllString(sheets, ""))
 }
 
 // contentHash returns the hash by which a Content-Security-Policy allows a style or a script.

@@ -23,6 +23,7 @@ type Event struct {
 	repeats []int  // the later steps that this name stands for, too
 	// isStandIn is true if only its look has given the event a name.
 	isStandIn bool
+	isFutile  bool // a version takes effect, and the run fails all the same
 }
 
 // A look says what an event means for the run. It is also a CSS class.
@@ -117,7 +118,7 @@ func (r *Run) turningPoints(declared map[int]engine.KeyEvent) map[int]Event {
 			turns[flag.Step] = r.failureEvent(flag, declared[flag.Step])
 		case isTaken:
 		case flag.Kind == analysis.FlagActs:
-			turns[flag.Step] = Event{Name: cmp.Or(name, r.versionNoun()+" takes effect"), look: effect, note: flag.Note}
+			turns[flag.Step] = Event{Name: cmp.Or(name, r.versionNoun()+" takes effect"), look: effect, note: flag.Note, isFutile: r.forecast.Marks.Harm >= 0}
 		case flag.Kind == analysis.FlagHealed:
 			turns[flag.Step] = Event{Name: cmp.Or(name, "Recovered"), look: recovered, note: flag.Note}
 		case flag.Kind == analysis.FlagAgree:

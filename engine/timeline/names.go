@@ -81,7 +81,7 @@ func (n *name) dotClass(step int) string {
 
 // modifiers returns the CSS classes for the look, with a prefix, and for an event after a step.
 func (n *name) modifiers(prefix string, step int) (classes string) {
-	if n.look != plain {
+	if n.look != plain && !n.isFutile {
 		classes = " " + prefix + string(n.look)
 	}
 	if step >= 0 && n.Step > step {

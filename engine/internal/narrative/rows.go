@@ -34,6 +34,14 @@ func (n Narrative) tag(r row) string {
 	return "▲ cause"
 }
 
+// colourOf returns the CSS class of a row's number. A version that does not prevent the failure is not green.
+func (n Narrative) colourOf(r row) string {
+	if r.look == "effect" && n.forecast().Marks.Harm >= 0 {
+		return ""
+	}
+	return r.look
+}
+
 func (r row) String() string {
 	if r.count > 1 {
 		return fmt.Sprintf("%s%s (×%d)", signs[r.look], r.text, r.count)

@@ -142,6 +142,8 @@ func (r *renderer) phoneOrderClass(t *table, c *column) string {
 		return []string{"has-failure", "has-cause"}[own]
 	case c.ID() == t.failing, c.isCompared && c.isSingleValue() && slices.Contains(r.survey.flagged[r.layout], c.ID()):
 		return "foremost"
+	case !r.isNarrated() && !c.isLog && c.isCompared && slices.Contains(r.survey.harmed[r.layout], c.ID()):
+		return "fails-later"
 	}
 	return ""
 }

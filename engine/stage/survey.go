@@ -21,6 +21,7 @@ type survey struct {
 	strips  map[placeKey]Em     // the longest line of each place of an outside node, by stripKey
 	failing map[string]string   // the place that fails, by layoutKey; under "" that of the first preset
 	flagged map[string][]string // the places of the failures and their causes, by layoutKey
+	harmed  map[string][]string // the places that show the failure at any step, by layoutKey
 	named   map[string][]string // the places that the captions of the first preset name, by layoutKey
 }
 
@@ -54,7 +55,7 @@ func dropUnusedScopes(cache *sync.Map) {
 }
 
 func newSurvey(s *engine.Scenario, onlyPreset string) *survey {
-	v := &survey{map[string]extent{}, map[placeKey]Em{}, map[string]string{}, map[string][]string{}, map[string][]string{}}
+	v := &survey{map[string]extent{}, map[placeKey]Em{}, map[string]string{}, map[string][]string{}, map[string][]string{}, map[string][]string{}}
 	for i, preset := range s.Presets {
 		if onlyPreset != "" && preset.Name != onlyPreset {
 			continue
@@ -77,12 +78,16 @@ func newSurvey(s *engine.Scenario, onlyPreset string) *survey {
 func (v *survey) addRun(f *analysis.Forecast) {
 	start := Sample(sceneAt(f.Trace, 0), scene.Scene{}, "")
 	columns := start.newColumns(start.replicasOf(start.initial))
+	layout := layoutKey(start.initial)
 	for step := range f.Trace.Steps {
 		drawing := flaggedSceneAt(f.Trace, step)
 		for _, c := range columns {
 			v.extents[c.surveyKey()] = v.extents[c.surveyKey()].holding(c, start.placesIn(drawing, c.Place))
 		}
 		v.addStrips(drawing)
+		if harms := flaggedSpots(drawing, scene.Harm); len(harms) > 0 && !slices.Contains(v.harmed[layout], harms[0].place) {
+			v.harmed[layout] = append(v.harmed[layout], harms[0].place)
+		}
 	}
 	if f.Marks.Harm >= 0 {
 		v.addFailure(f, start)

@@ -262,7 +262,7 @@ func courseMenu(all []CourseEntry) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 22, "<nav id=\"course\" class=\"menu\" aria-label=\"lessons and challenges\" popover><h2>Take the class to another page; its code stays the same</h2><div id=\"course-drafts\"></div><form id=\"course-link\"><input type=\"text\" required autocomplete=\"off\" aria-label=\"link of a walkthrough or a step\" placeholder=\"Link of a walkthrough or a step\"> <button class=\"btn\">Go there</button><p id=\"course-says\" role=\"status\"></p></form><ul>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 22, "<nav id=\"course\" class=\"menu\" aria-label=\"lessons and challenges\" popover><h2>Take the class to another page; its code stays the same</h2><div id=\"course-drafts\" class=\"ways\"></div><form id=\"course-link\" class=\"ways\"><input type=\"text\" required autocomplete=\"off\" aria-label=\"link of a walkthrough or a step\" placeholder=\"Link of a walkthrough or a step\"> <button class=\"btn\">Go there</button><p id=\"course-says\" role=\"status\"></p></form><ul>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

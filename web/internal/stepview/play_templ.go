@@ -157,7 +157,7 @@ func followNameMenu(names []string, followed string) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 9, "<h2>Filter by name</h2><p class=\"small dim\">The diagram and the tables then show only related items.</p><p class=\"names\">")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 9, "<h2>Filter by name</h2><p class=\"small dim\">The diagram and the tables then show only related items.</p><p class=\"ways names\">")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

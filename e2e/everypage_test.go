@@ -134,8 +134,12 @@ func touched(t *testing.T, tb *tab, path string) {
 		return
 	}
 	eval[any](tb, `document.getElementById("presets").hidePopover()`)
-	says(t, tb, ".time .pos", "Step "+tb.attr("#view", "data-step"))
-	if !eval[bool](tb, `(r => r.width > 0 && r.bottom <= innerHeight)(document.querySelector(".time .pos").getBoundingClientRect())`) {
+	position := ".time .pos"
+	if tb.exists(".pane-tabs") {
+		position = ".pane-tabs > span"
+	}
+	says(t, tb, position, "Step "+tb.attr("#view", "data-step"))
+	if !eval[bool](tb, `(r => r.width > 0 && r.bottom <= innerHeight)(document.querySelector(`+quote(position)+`).getBoundingClientRect())`) {
 		t.Errorf("%.120s: the step is not on the first screen", path)
 	}
 	tb.click(":is(.bar,.top) [popovertarget=more]")

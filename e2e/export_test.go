@@ -209,8 +209,9 @@ func TestSavedPagePlaysThePatch(t *testing.T) {
 	if err := os.WriteFile(name, []byte(saved(t, common(t), "hdds-16810", "html", "")), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	tb.open("file://" + name + "#s11")
-	want(t, "the step whose arrows show", tb.attr(".deliveries:not([data-hidden])", "data-step"), "11")
+	tb.open("file://" + name + "#s10")
+	want(t, "the step whose arrows show", tb.attr(".deliveries:not([data-hidden])", "data-step"), "10")
+	tb.click("#go-forward")
 	tb.click("#go-forward")
 	axe(t, tb)
 	tb.click("#with-patch")

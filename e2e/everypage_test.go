@@ -135,7 +135,7 @@ func touched(t *testing.T, tb *tab, path string) {
 	}
 	eval[any](tb, `document.getElementById("presets").hidePopover()`)
 	position := ".time .pos"
-	if tb.exists(".pane-tabs") {
+	if tb.exists("#pane-diagram:checked") {
 		position = ".pane-tabs > span"
 	}
 	says(t, tb, position, "Step "+tb.attr("#view", "data-step"))

@@ -9,12 +9,12 @@ import (
 type part struct{ name, says string }
 
 var sampleParts = []part{
-	{"A replica", "is a row. Its box has the patch switch and its next events. An outline marks what has just changed."},
+	{"A replica", "is a row. Its box has the patch switch and its next events. An outline marks a change."},
 	{"A column", "is a log, queue, cache or disk. A log fills as its entries are applied and flushed."},
 	{"A sign", "says whether the replicas are the same in a column, or one lags, or they have diverged. A line marks the slots that differ."},
 	{"A pointer", "shows an index of the log, such as the commit index."},
 	{"The failure", "is solid red. In a patched run, green marks what the patch kept correct."},
-	{"Its cause", "is amber, with the sign ▲."},
+	{"Its cause", "is amber, with ▲."},
 }
 
 // sampleStage returns a small drawing with each part that the reports use.

@@ -25,7 +25,7 @@ func TestRoomBehindProxy(t *testing.T) {
 	room := post(h, "/class/room", url.Values{"link": {shownFirst}}, "Sec-Fetch-Site", "same-origin").Header.Get("Location")
 	var socket string
 	t.Run("page", func(t *testing.T) {
-		page := body(t, get(h, room))
+		page := strings.ReplaceAll(body(t, get(h, room)), `viz step "`, "viz step ") // a command, which leads nowhere
 		for _, part := range strings.Split(page, `"`) {
 			if strings.HasPrefix(part, "/") && !strings.HasPrefix(part, "/>") && !strings.HasPrefix(part, "/class/") {
 				t.Errorf("the page leads out of its path, to %s", part)

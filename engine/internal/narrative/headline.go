@@ -16,6 +16,9 @@ const (
 	otherOrderText = "This order passes, but another one fails"
 )
 
+// maxLargeHeadline is the number of bytes that fit one line of a laptop in the larger type.
+const maxLargeHeadline = 80
+
 // Headline is the largest text of a page, and the line below it.
 type Headline struct {
 	Text, Line string
@@ -24,6 +27,7 @@ type Headline struct {
 	IsOutcome bool
 	Tone      fix.Tone
 	Mark      string
+	IsDense   bool // the run's failure needs smaller type, which all of its steps then have
 	IsFinale  bool // the run ends here, and a patch has prevented its failure
 }
 
@@ -32,6 +36,7 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 	f, step := n.forecast(), n.Step
 	h := n.describeState(drawn.Outlook)
 	h.Text, h.Line = n.caption(step), sentences.Spell(n.scenario(), h.Line)
+	h.IsDense = !n.IsOwn && f.Marks.Harm >= 0 && len(f.Now(f.Marks.Harm)) > maxLargeHeadline
 	leadWith := func(outcome, below string) {
 		h.Text, h.Line, h.IsOutcome = strings.TrimSuffix(outcome, "."), below, true
 	}

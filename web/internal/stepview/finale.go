@@ -44,7 +44,7 @@ func (p *Page) setModelHeadline() {
 		v.More = describeStop(r, p.position)
 	}
 	p.setHeadline(told.Text, v)
-	p.Headline.isOutcome, p.Headline.sequel, p.Headline.sideStep = told.IsOutcome, sequel, sideStep
+	p.Headline.isOutcome, p.Headline.isDense, p.Headline.sequel, p.Headline.sideStep = told.IsOutcome, told.IsDense, sequel, sideStep
 	if r.addr.Step == 0 {
 		p.Headline.premise = r.addr.Scenario.Premise
 	}

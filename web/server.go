@@ -48,7 +48,8 @@ func (s *site) addServerRoutes(r chi.Router) {
 
 // wrapForNetwork adds compression, and the addresses of visitors behind a proxy.
 func (s *site) wrapForNetwork(h http.Handler) http.Handler {
-	return gzhttp.GzipHandler(s.trustProxies(h))
+	compress, _ := gzhttp.NewWrapper(gzhttp.PreferZstd(false)) // the option is valid; the quick zstd is larger than gzip
+	return compress(s.trustProxies(h))
 }
 
 // trustProxies sets RemoteAddr to the address of the visitor when a trusted proxy passes on a request. All

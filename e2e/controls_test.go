@@ -14,6 +14,9 @@ const more = ".bar [popovertarget=more]"
 // unfold opens a tab or another part of a step page.
 func (tb *tab) unfold(part string) {
 	tb.t.Helper()
+	if visible(tb, "[for=pane-panel]") { // a phone shows the diagram first
+		tb.click("[for=pane-panel]")
+	}
 	if !tb.exists("#" + part + "[open]") {
 		tb.click("#" + part + ">summary")
 	}

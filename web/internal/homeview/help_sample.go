@@ -14,7 +14,7 @@ var sampleParts = []part{
 	{"A sign", "says whether the replicas are the same in a column, or one lags, or they have diverged. A line marks the slots that differ."},
 	{"A pointer", "shows an index of the log, such as the commit index."},
 	{"The failure", "is solid red. In a patched run, green marks what the patch kept correct."},
-	{"Its cause", "is amber, with ▲."},
+	{"Its cause", "is amber."},
 }
 
 // sampleStage returns a small drawing with each part that the reports use.

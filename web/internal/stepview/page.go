@@ -83,7 +83,7 @@ func (r *Run) Page(link string, short page.ShortForm) *Page {
 	}
 	p.Timeline, p.Tabs.open = newTimeline(p.position, p.Runs), p.initialTab()
 	p.Timeline.yieldsToHeadline = p.Headline.sequel.link.IsSet()
-	if p.Headline.Endings != nil {
+	if p.Headline.Endings != nil && (p.Query == nil || p.Query.Text == "") { // a question is in the panel, and its answer above the diagram
 		p.Timeline.eventsBoxID = map[bool]string{false: "events-open", true: "events-open-own"}[r.isOwn]
 	}
 	p.Timeline.listsBranches = p.Bar.runName != ""

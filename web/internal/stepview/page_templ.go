@@ -289,7 +289,7 @@ func View(p *Page) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if p.Headline.Endings != nil {
+		if p.Timeline.eventsBoxID != "" {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 16, "<section class=\"events-open sr\" aria-label=\"the nodes’ buttons\"><input id=\"")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -333,7 +333,7 @@ func View(p *Page) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		if p.Headline.Endings != nil {
+		if p.Timeline.eventsBoxID != "" {
 			templ_7745c5c3_Err = paneTabs(p).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

@@ -17,6 +17,7 @@ var mayJudge = map[string]string{
 	"web/internal/reportview/answer_plan.go Continue": "it only builds links to where a run comes to rest",
 	"engine/fix/run.go Continue":                      "its exported function gets a trace without a setup",
 	"web/internal/reorder/reorder.go Predict":         "it tests another order, and an account would also start a search",
+	"web/internal/reorder/matters.go Predict":         "it only decides whether to offer a link, and prints no verdict",
 	"web/internal/reorder/strips.go Predict":          "it is the source of the accounts of a strip",
 	"web/internal/stepview/branches.go Predict":       "it words only what has happened, and an account would also start a search",
 }

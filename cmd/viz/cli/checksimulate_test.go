@@ -97,7 +97,7 @@ func TestStoppedSearchSuggestsSimulation(t *testing.T) {
 		if !ok {
 			t.Fatalf("%s prints\n%s", source, out)
 		}
-		again := mustRun(t, exitBroken, strings.Fields(strings.ReplaceAll(command, "'", "")+" --simulate 300")...)
+		again := mustRun(t, exitBroken, strings.Fields(strings.ReplaceAll(command, `"`, "")+" --simulate 300")...)
 		if heading, _, _ := strings.Cut(out, "\n"); !strings.HasPrefix(again, heading+"\n") {
 			t.Errorf("%s suggests %s, which prints\n%s", source, command, again)
 		}

@@ -71,7 +71,7 @@ func TestCommandOfJiraSummaryTellsTheStall(t *testing.T) {
 	defer site.Shutdown(context.Background())
 	w := httptest.NewRecorder()
 	site.ServeHTTP(w, httptest.NewRequest(http.MethodGet, "http://localhost/s/hdds-16832/about", nil))
-	command := regexp.MustCompile(`viz step '([^']*)'`).FindStringSubmatch(html.UnescapeString(w.Body.String()))
+	command := regexp.MustCompile(`viz step "([^"]*)"`).FindStringSubmatch(html.UnescapeString(w.Body.String()))
 	if command == nil {
 		t.Fatal("the summary has no command")
 	}

@@ -159,3 +159,17 @@ func Lost(steps []string) string {
 	}
 	return fmt.Sprintf("These steps can then no longer happen: %s.", strings.Join(steps, ", "))
 }
+
+// Nothing returns a sentence that no event can happen any more, and one that names the rules which
+// therefore stay broken, if there are any.
+//
+// Deprecated: Pages name the violation in their headline.
+func Nothing(broken []string) string {
+	switch len(broken) {
+	case 0:
+		return Over
+	case 1:
+		return fmt.Sprintf("%s So this liveness property is violated: “%s”.", Over, broken[0])
+	}
+	return fmt.Sprintf("%s So these liveness properties are violated: “%s”.", Over, strings.Join(broken, "”, “"))
+}

@@ -112,18 +112,6 @@ func CannotHappen(who string, step int, reason string) string {
 	return fmt.Sprintf("%s, step %d cannot happen: %s.", who, step, reason)
 }
 
-// Nothing returns a sentence that no event can happen any more, and one that names the rules which
-// therefore stay broken, if there are any.
-func Nothing(broken []string) string {
-	switch len(broken) {
-	case 0:
-		return Over
-	case 1:
-		return fmt.Sprintf("%s So this liveness property is violated: “%s”.", Over, broken[0])
-	}
-	return fmt.Sprintf("%s So these liveness properties are violated: “%s”.", Over, strings.Join(broken, "”, “"))
-}
-
 // Rules returns a label that says how many of all rules are broken.
 func Rules(broken, all int) string {
 	switch {

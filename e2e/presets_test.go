@@ -147,3 +147,12 @@ func TestPhonePointsToAChange(t *testing.T) {
 	tb.click("#offscreen")
 	wantInSight(t, tb, "[data-place=merkle-tree] .changed", ".dock .planned")
 }
+
+func TestFoldedBookkeepingGetsNoPointer(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	tb.size(1440, 780)
+	openLive(tb, common(t)+"/s/hdds-16810?p=patched")
+	want(t, "whether the scan has changed", tb.exists(".bookkeeping .changed"), true)
+	want(t, "whether a button points to it", tb.exists("#offscreen"), false)
+}

@@ -16,9 +16,14 @@ function visibleRange(board) {
   };
 }
 
+/** @param {Element} value */
+function isFoldedBookkeeping(value) {
+  return Boolean(value.closest(".bookkeeping")) && !value.getClientRects().length;
+}
+
 /**
  * Returns the values of which one should be in sight: what a text points at, a new failure, or else all
- * that have changed. Those are beside the point while routine steps pass, and below an outcome.
+ * that have changed. Those are beside the point while routine steps pass, below an outcome, and in folded bookkeeping.
  * @param {Element} board
  */
 function changedValues(board) {
@@ -26,8 +31,9 @@ function changedValues(board) {
   if (pointedAt.length) return [...pointedAt];
   const isAboutEvent = !document.querySelector("[data-passing], .verdict.is-outcome");
   for (const selector of [".harm.badged.changed", ".subject", ...(isAboutEvent ? [".changed"] : [])]) {
-    const values = board.querySelectorAll(`.place :is(.thing, .index)${selector}`);
-    if (values.length) return [...values];
+    const values = [...board.querySelectorAll(`.place :is(.thing, .index)${selector}`)];
+    const weighty = selector.startsWith(".harm") ? values : values.filter((value) => !isFoldedBookkeeping(value));
+    if (values.length) return weighty;
   }
   return [];
 }

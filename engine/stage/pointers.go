@@ -3,19 +3,22 @@ package stage
 import (
 	"cmp"
 	"slices"
+
+	"interleave/engine/scene"
 )
 
 // A pointer stands between two slots, for all marks that end there.
 type pointer struct {
 	at    float64 // in percent of the slots
 	marks []shownMark
+	flag  scene.Flag // of one of its marks
 	class string
 }
 
-// gaugedMarks is the number of marks of a log that have a line each. Fewer are told apart without, and more have no room.
+// gaugedMarks is the number of marks of a log that have a line each where they differ. Fewer are told apart without, and more have no room.
 const gaugedMarks = 3
 
-// hasGauges reports whether each mark of a column is a line from the first slot, instead of a pointer.
+// hasGauges reports whether the pointers of a column are lines from the first slot.
 func (r *renderer) hasGauges(c *column) bool {
 	return c.isLog && len(c.labelledMarks()) == gaugedMarks && !r.isCompared() && !r.Compact
 }
@@ -36,8 +39,16 @@ func groupMarks(marks []shownMark) (pointers []pointer) {
 				previous.Label = name
 			}
 		}
-		p.marks = append(p.marks, m)
+		p.marks, p.flag = append(p.marks, m), cmp.Or(p.flag, m.Flag)
 		p.class = joinClasses(p.class, flagClasses[m.Flag], textIf(m.signs&signPatch != 0, "patch"), textIf(m.signs&signChanged != 0, "changed"))
+	}
+	return pointers
+}
+
+// separateMarks returns a pointer for each mark.
+func separateMarks(marks []shownMark) (pointers []pointer) {
+	for _, m := range marks {
+		pointers = append(pointers, pointer{at: m.width, marks: []shownMark{m}, flag: m.Flag})
 	}
 	return pointers
 }

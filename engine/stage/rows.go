@@ -46,7 +46,7 @@ type shownCell struct {
 	node     scene.Node
 	place    *shownPlace // nil if the replica lacks it
 	pointers []pointer
-	gauges   []shownMark // drawn instead of the pointers
+	isGauged bool        // each pointer has a line of its own
 	unsaid   []shownMark // marks that only repeat an edge of the bar
 	hint     string      // if it differs between the replicas
 	link     string      // the CSS classes of its part of the arrow between two items
@@ -246,9 +246,7 @@ func (r *renderer) fillCell(cell *shownCell, c shownColumn, p scene.Place) {
 		}
 	}
 	cell.pointers = groupMarks(labelled)
-	if r.hasGauges(c.column) && len(shown.marks) == gaugedMarks && cell.hint == "" {
-		cell.gauges, cell.unsaid = shown.marks, nil
-	}
+	cell.isGauged = r.hasGauges(c.column) && cell.hint == ""
 }
 
 // noteClass returns the CSS class that shows what an item would be unpatched, if its cell has room for that.

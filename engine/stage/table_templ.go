@@ -1374,12 +1374,12 @@ func (r *renderer) tableCell(cell shownCell) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if cell.gauges != nil {
+		if cell.isGauged {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 105, "<div class=\"gauges\">")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = r.gauges(cell.gauges).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = r.gauges(cell.pointers).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -16,7 +16,7 @@ func (m *model) scmNode(s *state, sent []sentCommand) scene.Node {
 		if m.nodeCount > 1 { // too narrow for one row
 			leader.Shape, leader.Span, leader.Flows, leader.Items[0].Sub, commands.Span = scene.Value, 0, false, "", 0
 		}
-		if m.nodeCount == 1 && m.termCount == 2 && m.commandCount > 2 {
+		if m.nodeCount == 1 && m.termCount == 2 && m.commandCount > 2 && m.containerCount <= fewContainers {
 			commands.Rows = 2
 		} else if m.canDrawLarge() && m.termCount == 2 {
 			leader.Large, commands.Large = true, true

@@ -42,6 +42,16 @@
 //     verdict's words and counts. A note is in the summary only if it has this line.
 //   - new: the point is not in the ticket, which "finds" already implies.
 //
+// A statement that begins with "table" is about the table of the Check page. Its indented line says how:
+//
+//   - settings SETTINGS: each row is also searched in these settings. Choose those in which a row fails
+//     that passes by default. The statement names them, to follow "with".
+//   - version KEYS, with an optional preset NAME: a note on the rows of these versions.
+//   - aside KEYS: these versions are folded away, under the statement as their title.
+//   - none: sentences on which nodes need the patch, which follow the page's own.
+//
+// With any such statement, verdicts-report.txt stores the table's searches.
+//
 // The page says "not confirmed", with the reason, if the evidence does not support a point. It adds
 // each known limitation that the file omits, and each property that fails only with the patch in a
 // declared setup.

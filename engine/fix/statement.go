@@ -2,7 +2,8 @@ package fix
 
 import (
 	"slices"
-	"strings"
+
+	"interleave/engine/internal/answertext"
 )
 
 // Kind says what a failure or a cost that remains with a patch means for that patch. The zero value
@@ -33,28 +34,13 @@ type Statement struct {
 // It rejects nothing, so that a page can show a mistake beside the other statements.
 func ParseAnswer(text string) []Statement {
 	var all []Statement
-	for line := range strings.Lines(text) {
-		words := strings.TrimSpace(line)
-		switch {
-		case words == "" || words[0] == '#':
-		case strings.HasPrefix(line, words) || all == nil:
-			topic, says, _ := strings.Cut(words, ": ")
-			all = append(all, Statement{Topic: topic, Says: says})
-		default:
-			all[len(all)-1].Lines = append(all[len(all)-1].Lines, words)
-		}
+	for _, s := range answertext.Parse(text) {
+		all = append(all, Statement(s))
 	}
 	return all
 }
 
-func (s Statement) value(key string) string {
-	for _, line := range s.Lines {
-		if value, ok := strings.CutPrefix(line, key+" "); ok {
-			return value
-		}
-	}
-	return ""
-}
+func (s Statement) value(key string) string { return answertext.Statement(s).Value(key) }
 
 // Kind returns the kind that the statement declares, or "" if it declares none that exists.
 func (s Statement) Kind() Kind {

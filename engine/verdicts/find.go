@@ -14,7 +14,11 @@ func Find(setup engine.Setup) (explore.Result, bool) {
 	if name == "" {
 		text, name = setup.Scenario().ReportVerdicts, reportBlockHeading(setup)
 	}
-	_, block, ok := strings.Cut(text, "\n\n"+name+"\n")
+	return findBlock(setup, text, name)
+}
+
+func findBlock(setup engine.Setup, text, heading string) (explore.Result, bool) {
+	_, block, ok := strings.Cut(text, "\n\n"+heading+"\n")
 	if !ok {
 		return explore.Result{}, false
 	}

@@ -17,8 +17,8 @@ const (
 	MaxMemory = 400 << 20
 )
 
-// proofFactor is how much larger than those bounds the search of the patch in a report's own setup
-// may be. Only tests repeat such a search.
+// proofFactor is how much larger than those bounds the search of the patch in a report's own setup,
+// or one of Check's table, may be. Only tests repeat such a search.
 const proofFactor = 2
 
 // The random runs of a setup that is too large to search.
@@ -49,7 +49,7 @@ func ReportSetups(s *engine.Scenario) []engine.Setup {
 
 // CheckReport searches each of [ReportSetups] that is not declared, or makes random runs of it if
 // it is too large. It returns the text of [engine.Scenario.ReportVerdicts], which is empty if all
-// are declared.
+// are declared. If answer.txt has a statement about Check's table, the text has its searches too.
 //
 // The search of the patch may have twice [MaxStates], unless the scenario's text already has random
 // runs in its place. Without that text, it is tried again.
@@ -71,12 +71,12 @@ func CheckReport(ctx context.Context, s *engine.Scenario) (string, error) {
 		if r.Ended != explore.Exhausted && r.Bound != explore.BoundRuns {
 			return "", fmt.Errorf("setup %s: %s", setup.Words(), r.Summary())
 		}
-		if b.Len() == 0 {
-			b.WriteString(reportHead)
-		}
 		writeResult(&b, s, reportBlockHeading(setup), r)
 	}
-	return b.String(), nil
+	if err := writeTable(ctx, &b, s); err != nil || b.Len() == 0 {
+		return "", err
+	}
+	return reportHead + b.String(), nil
 }
 
 // reportBlockHeading returns the first line of the block of a setup that is not declared.

@@ -4,8 +4,8 @@
 //
 // verdicts.txt has the declared setups. verdicts-report.txt has the setup of the report's own run, or
 // 20,000 random runs if that is too large. A stored search of the patch may have twice as many states as
-// a server searches, and only the tests repeat such a search. Package abstraction reads
-// verdicts-abstract.txt, for still larger setups.
+// a server searches, and only the tests repeat such a search. That file also has the other setups of
+// Check's table. Package abstraction reads verdicts-abstract.txt, for still larger setups.
 package verdicts
 
 import (

@@ -1,0 +1,20 @@
+package fix
+
+import (
+	"interleave/engine"
+	"interleave/engine/internal/checktable"
+	"interleave/engine/internal/rollout"
+)
+
+// These names exist for the server's Check page. Models need none, and they may change in any release.
+type (
+	// Table judges each set of patched nodes, and each other version.
+	Table = checktable.Table
+	// TableRow is one choice of versions.
+	TableRow = rollout.Row
+	// TableFinding is a property that a search of a row has found violated.
+	TableFinding = checktable.Finding
+)
+
+// NewTable returns the table of a report.
+func NewTable(s *engine.Scenario) *Table { return checktable.New(s) }

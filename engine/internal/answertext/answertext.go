@@ -1,0 +1,37 @@
+// Package answertext splits a report's answer.txt into statements. Package fix documents the format.
+package answertext
+
+import "strings"
+
+// Statement is a paragraph of the file.
+type Statement struct {
+	Topic, Says string   // the first line, before and after its colon
+	Lines       []string // the indented ones, each a key with its value
+}
+
+// Parse returns the statements of a text. It rejects nothing.
+func Parse(text string) []Statement {
+	var all []Statement
+	for line := range strings.Lines(text) {
+		words := strings.TrimSpace(line)
+		switch {
+		case words == "" || words[0] == '#':
+		case strings.HasPrefix(line, words) || all == nil:
+			topic, says, _ := strings.Cut(words, ": ")
+			all = append(all, Statement{Topic: topic, Says: says})
+		default:
+			all[len(all)-1].Lines = append(all[len(all)-1].Lines, words)
+		}
+	}
+	return all
+}
+
+// Value returns what follows a key in the first line that has it, or "".
+func (s Statement) Value(key string) string {
+	for _, line := range s.Lines {
+		if value, ok := strings.CutPrefix(line, key+" "); ok {
+			return value
+		}
+	}
+	return ""
+}

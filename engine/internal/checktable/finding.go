@@ -1,0 +1,106 @@
+package checktable
+
+import (
+	"slices"
+	"sync"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/explore"
+)
+
+// A Finding is a property that a search has found violated.
+type Finding struct {
+	Excuse
+	Rule     string
+	Risk     string // a clause on what can happen
+	Settings string // the words of the case; empty for the default
+	IsLatent bool   // the property is about a cause, and not about a failure
+	// Run is the shortest counterexample. It has no scenario for a state that cannot be reached.
+	Run address.Address
+
+	rank int // the lower, the more serious
+}
+
+// An Excuse says why a counterexample is no failure of its version. The zero value is none.
+type Excuse struct {
+	Budget         string // the bound of the model that the run reaches
+	Awaited        string // what the run only waits for: "om2 to resume"
+	IsOtherProblem bool   // it shows another bug
+}
+
+// IsFailure reports whether the finding counts against its version.
+func (f Finding) IsFailure() bool { return f.Excuse == Excuse{} && !f.IsLatent }
+
+func (f Finding) isLike(other Finding) bool {
+	return f.Rule == other.Rule && (other.IsFailure() || !f.IsFailure())
+}
+
+// findings returns the violations of a search, the most serious first.
+func (t *Table) findings(setup engine.Setup, settings string, r explore.Result) (all []Finding) {
+	s := setup.Scenario()
+	var rules []engine.RuleEnding
+	if s.Ending != nil && slices.ContainsFunc(r.Answers, explore.Answer.Failed) {
+		rules = s.Ending(setup).Rules
+	}
+	for _, a := range r.Answers {
+		if !a.Failed() {
+			continue
+		}
+		f := Finding{Rule: a.Name, Risk: "“" + a.Title + "” is violated", Settings: settings, rank: len(rules)}
+		if i := slices.IndexFunc(rules, func(rule engine.RuleEnding) bool { return rule.Name == a.Name }); i >= 0 {
+			if f.rank, f.IsLatent = i, rules[i].IsCause; rules[i].Risk != "" {
+				f.Risk = rules[i].Risk
+			}
+		}
+		if a.Found() {
+			f.Run, f.Excuse = address.Of(s, setup, a.Schedule), t.Excuse(setup, a)
+		}
+		all = append(all, f)
+	}
+	slices.SortStableFunc(all, func(a, b Finding) int { return a.rank - b.rank })
+	return all
+}
+
+// excuseCache holds the excuses of recent counterexamples, because machines are costly.
+type excuseCache struct {
+	mu    sync.Mutex
+	known map[counterexample]Excuse
+}
+
+type counterexample struct {
+	setup        engine.Setup
+	rule, events string
+}
+
+const maxExcuses = 2_000
+
+// Excuse returns the excuse for the counterexample of an answer, as the page of that run has it.
+func (t *Table) Excuse(setup engine.Setup, a explore.Answer) Excuse {
+	c, key := &t.excuses, counterexample{setup, a.Name, setup.Scenario().Codes(a.Schedule)}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if _, ok := c.known[key]; !ok {
+		if c.known == nil || len(c.known) >= maxExcuses {
+			c.known = map[counterexample]Excuse{}
+		}
+		c.known[key] = findExcuse(setup, a)
+	}
+	return c.known[key]
+}
+
+func findExcuse(setup engine.Setup, a explore.Answer) (e Excuse) {
+	s, isLiveness := setup.Scenario(), a.Kind == engine.KindEventually
+	if !s.FromFile() {
+		c := analysis.NewPageAccount(analysis.Replaying(), address.Of(s, setup, a.Schedule)).RunEnding().Conclusion
+		if e.IsOtherProblem = c.IsOtherProblem; isLiveness {
+			e.Awaited = c.WaitsFor
+		}
+	}
+	if usedUp := explore.UsedUp(setup); usedUp != nil && isLiveness {
+		trace := engine.Replay(setup.Machine(), a.Schedule)
+		e.Budget = usedUp(trace.Steps[trace.Len()].State)
+	}
+	return e
+}

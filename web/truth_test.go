@@ -143,3 +143,22 @@ func TestFutilePatchIsNotGreen(t *testing.T) {
 		}
 	}
 }
+
+// TestStoryNamesSettingsThatFail uses versions that pass in the default settings, or in the ticket's.
+func TestStoryNamesSettingsThatFail(t *testing.T) {
+	for target, want := range map[string]string{
+		"/s/hdds-16810?v=d2.cap.d3.cap&k=12&p=report":                          "d1-start.b1-only",
+		"/s/kafka-kip-101?v=b2.kip-101&p=report":                               "crashes.3",
+		"/s/hdds-16804?v=d1.term-in-key&p=lesson":                              "threads.2",
+		"/s/hdds-16810?v=d1.cap-never.d2.cap-never.d3.cap-never&k=12&p=report": "",
+	} {
+		r := get(reading(), target)
+		if to := r.Header.Get("Location"); to != "" {
+			r = get(reading(), to)
+		}
+		_, told, _ := strings.Cut(body(t, r), `<p data-scope="other-order">`)
+		if told, _, _ = strings.Cut(told, "</p>"); !strings.Contains(told, want) || (told == "") != (want == "") {
+			t.Errorf("%s says %q, want a link with %q", target, told, want)
+		}
+	}
+}

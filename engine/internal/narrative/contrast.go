@@ -129,14 +129,6 @@ func (n Narrative) joinTitles(components []string) string {
 
 func (n Narrative) spell(clause string) string { return sentences.Spell(n.scenario(), clause) }
 
-// describeFailingOrder returns a sentence on the failure that the run's versions have in another order, or "".
-func (n Narrative) describeFailingOrder() string {
-	if n.failingOrder == nil || n.failingOrder.IsPending {
-		return ""
-	}
-	return "With these versions, " + n.spell(n.failingOrder.Conclusion.Detail) + "."
-}
-
 // describeRisk returns a sentence on the failure that can still follow a run that has halted, or "". The ending
 // alone would hide it.
 func (n Narrative) describeRisk() string {

@@ -25,7 +25,7 @@ type Narrative struct {
 	IsOwn bool
 
 	saved        *savedRun     // see NewSaved
-	failingOrder *analysis.Box // see [Narrative.FailingOrder]
+	failingOrder *failingOrder // see [Narrative.FailingOrder]
 }
 
 // Judged returns the narrative of n's account at the step of its address, with all that needs a search. It keeps
@@ -39,9 +39,7 @@ func (n Narrative) Judged(asksEnding bool) Narrative {
 	if box := n.ownBox(); box.Conclusion.Caveat == analysis.HaltsInTheEnd {
 		n.Account.Outlook() // see describeRisk
 	} else if n.isMixed() && passes(box) {
-		if other, ok := n.Account.FailingOrder(); ok {
-			n.failingOrder = &other
-		}
+		n.failingOrder = findFailingOrder(n.Account)
 	}
 	return n
 }
@@ -54,15 +52,6 @@ func passes(box analysis.Box) bool {
 	kind := box.Conclusion.Kind
 	return !box.IsPending && box.Conclusion.WaitsFor == "" && box.Conclusion.Caveat != analysis.InfeasibleStep &&
 		(kind == analysis.RunAvoidsBug || kind == analysis.RunPasses || kind == analysis.CannotFail)
-}
-
-// FailingOrder returns the address of a failure with the run's versions. ok is false unless those are mixed or an
-// alternative to the patch, this run passes, and a search has found that another one does not.
-func (n Narrative) FailingOrder() (failure address.Address, ok bool) {
-	if n.failingOrder == nil {
-		return failure, false
-	}
-	return n.failingOrder.WayToHarm()
 }
 
 func (n Narrative) forecast() *analysis.Forecast { return n.Account.Forecast }

@@ -15,6 +15,8 @@ import (
 // maxTitleLength is the number of characters that fit one line of a box.
 const maxTitleLength = 18
 
+const pendingLabel = "looking ahead…"
+
 // Outcome says what comes of the run in one version.
 type Outcome struct {
 	Title      string // of the version
@@ -60,9 +62,9 @@ func (n Narrative) outcomeOf(box analysis.Box, from string) Outcome {
 	switch other := n.failingOrder; {
 	case c.Kind == analysis.SearchIncomplete && box.Outlook.Failure == nil:
 		o.Sentence = f.Ending(nil).Conclusion.String() + ". Not all interleavings were checked"
-	case other == nil || other.Setup != box.Setup:
-	case other.IsPending:
-		o.Sign, o.Tone, o.Label = analysis.NoSign, "", labelOf(*other, from)
+	case other == nil || n.Account.At.Setup != box.Setup:
+	case other.isPending:
+		o.Sign, o.Tone, o.Label = analysis.NoSign, "", pendingLabel
 	default:
 		o.Sign, o.Tone, o.Label = analysis.Warning, fix.Warning, "another order fails"
 		o.Sentence += ", but another order fails"
@@ -78,7 +80,7 @@ func (n Narrative) outcomeOf(box analysis.Box, from string) Outcome {
 func labelOf(box analysis.Box, from string) string {
 	switch c := box.Conclusion; {
 	case c.Kind == analysis.SearchPending:
-		return "looking ahead…"
+		return pendingLabel
 	case c.WaitsFor != "":
 		return firstFitting("waits for "+c.WaitsFor, "needs "+c.WaitsFor, "waits for a fault to end")
 	case c.Kind == analysis.SearchIncomplete:

@@ -49,6 +49,15 @@ func (n Narrative) Render(c Controls) templ.Component {
 	return s.render()
 }
 
+// RenderEvents returns only the key events up to the step. link is as [Controls.Step].
+func (n Narrative) RenderEvents(link func(int, string, templ.Attributes) templ.Component) templ.Component {
+	rows := slices.DeleteFunc(slices.Clone(n.rows()), func(r row) bool { return r.step > n.Step })
+	for i := range rows {
+		rows[i].isCurrent = false // a script would scroll to it
+	}
+	return story{Narrative: n, controls: Controls{Step: link}}.events(rows)
+}
+
 // Code returns the pseudocode at the step with its values, or nil if the model has none.
 func (n Narrative) Code(c Controls) templ.Component {
 	if code := n.code(c, n.FailureStep()); code != nil {

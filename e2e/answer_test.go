@@ -21,24 +21,27 @@ func TestAnswerInTwoClicks(t *testing.T) {
 		base, tb := common(t), newTab(t, s)
 		tb.open(base + "/")
 		tb.click("#hdds-17458 .about")
-		says(t, tb, "#answer", "fixes the reported divergence", "Gaps", "Stated limits")
-		tb.click("#gaps a")
+		says(t, tb, ".opening", "fixes the reported divergence", "not in the ticket")
+		says(t, tb, "#answer", "Gaps", "Stated limits")
+		tb.click(".reservations a")
 		if at := tb.location(); !strings.Contains(at, "v=om1.wait&") {
 			t.Errorf("what the patch makes worse leads to %s", at)
 		}
 	})
 }
 
-// TestAnswerOnFirstScreen measures the answer of each report on a small laptop.
+// TestAnswerOnFirstScreen checks what a small laptop shows at once: on the Report the verdict and the bug, and
+// on Check the answer and the first row.
 func TestAnswerOnFirstScreen(t *testing.T) {
 	t.Parallel()
-	base, tb := common(t), newTab(t, scriptOff)
+	base, tb := common(t), newTab(t, scriptOn)
 	tb.size(1280, 720)
 	for _, s := range scenarios.All() {
 		tb.open(base + "/s/" + s.ID + "/about")
-		if bottom := eval[float64](tb, `document.querySelector("#answer").getBoundingClientRect().bottom`); bottom > 720 {
-			t.Errorf("the answer of %s ends at %.0f pixels", s.ID, bottom)
-		}
+		tb.wait("html[data-live]")
+		wantInSight(t, tb, "h1", "#verdict", "#how > p")
+		tb.open(base + "/s/" + s.ID + "/check")
+		wantInSight(t, tb, "#patch-answer", "#bounds", "#rollout thead + tbody tr:first-child")
 	}
 }
 
@@ -46,7 +49,7 @@ func TestCopyAnswer(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newWindow(t, scriptOn)
 	tb.open(base + "/s/hdds-17458/about")
-	tb.click("#answer [popovertarget=share]")
+	tb.click("#evidence [popovertarget=share]")
 	tb.click("#jira [data-copy]")
 	tb.wait("#jira small:not(:empty)")
 	says(t, tb, "#jira small", "Copied.")
@@ -71,7 +74,7 @@ func TestShareStaysOpenWhileClaimsAreTested(t *testing.T) {
 	tb.hurries = true
 	tb.open(site + "/s/hdds-13086/about")
 	tb.wait("html[data-live] #view[data-again]")
-	tb.click("#answer [popovertarget=share]")
+	tb.click("#evidence [popovertarget=share]")
 	tb.click("#share:popover-open #jira [data-copy]")
 	tb.wait("#jira small:not(:empty)")
 	release()

@@ -24,7 +24,8 @@ func TestCheck(t *testing.T) {
 		base, tb := common(t), newTab(t, s)
 		tb.open(base + "/s/hdds-17458?k=15&p=report")
 		tb.click(`.sections a[href*="/check?back="]`)
-		tb.wait("#answer")
+		tb.wait("#rollout")
+		tb.click("#details summary")
 		says(t, tb, "#answer", "The model reproduces the bug. A counterexample of 15 steps violates “The replicas agree”.")
 		tb.click("#versions summary")
 		says(t, tb, `.patch tr:nth-child(2)`, "Patched", "always in 7,396 states", "can happen in 12 steps")
@@ -39,6 +40,9 @@ func TestCheck(t *testing.T) {
 			tb.wait(fmt.Sprintf(`#view[data-step="%d"]`, n))
 		}
 		tb.wait(".verdict.bad")
+		tb.open(base + "/s/hdds-17458/check")
+		tb.click("#rollout tr:nth-child(3) td:last-child a")
+		tb.wait(`#view[data-step="14"] .verdict.bad`)
 	})
 }
 
@@ -100,7 +104,7 @@ func TestCancel(t *testing.T) {
 		tb.click("#answer button")
 	}
 	open()
-	tb.open(site + declared)
+	tb.open(site + declared + "#answer")
 	awaitText(tb, "#answer", "The model reproduces the bug.")
 	tb.open(site + own)
 	awaitText(tb, "#answer", "There is no answer yet. The search was stopped")

@@ -217,6 +217,8 @@ func (s *staticSite) testStepping(t *testing.T, tb *tab) {
 
 func (s *staticSite) testSearches(t *testing.T, tb *tab) {
 	openLive(tb, s.base+"/s/hdds-17458/check")
+	says(t, tb, "#rollout", "no order fails")
+	tb.click("#details summary")
 	says(t, tb, "#answer", "From an earlier search")
 	tb.click(`#answer button[value="search"]`)
 	tb.wait("#view:not([data-again]) #answer:not(:has(.from))")

@@ -10,7 +10,10 @@ import (
 	"testing"
 	"time"
 
+	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/scenarios/etcd13766"
+	"interleave/web"
 	"interleave/web/internal/reportview"
 )
 
@@ -77,6 +80,29 @@ func TestCheckPage(t *testing.T) {
 	}
 	if again := body(t, get(h, at)); again != page {
 		t.Error("the same address gives another page afterwards")
+	}
+}
+
+func TestCheckTakesOtherSettings(t *testing.T) {
+	h := serve(t, "")
+	const at = "/s/hdds-17458/check"
+	r := post(h, at, url.Values{"do": {"choose"}, "row": {"2"}, "set": {"oms=2", "log=live"}})
+	if to := r.Header.Get("Location"); to != at+"?v=om2.wait.log.live" {
+		t.Fatalf("the form answers %d, %s", r.StatusCode, to)
+	}
+	await(t, h, r.Header.Get("Location"), "The search is complete.")
+	if r := post(h, at, url.Values{"do": {"choose"}, "set": {"oms=9"}}); r.StatusCode != http.StatusBadRequest {
+		t.Errorf("nine OMs are answered with %d", r.StatusCode)
+	}
+}
+
+// TestTableFillsAsSearchesEnd uses a report without stored results, as those of other modules are.
+func TestTableFillsAsSearchesEnd(t *testing.T) {
+	s := etcd13766.Scenario()
+	s.Verdicts, s.ReportVerdicts = "", ""
+	page := await(t, searching(t, web.Config{Scenarios: []*engine.Scenario{s}}), "/s/etcd-13766/check", "even with a defragmentation")
+	if !strings.Contains(page, `class="outcome bad"`) {
+		t.Errorf("no row fails: %s", section(page, "patch"))
 	}
 }
 
@@ -167,12 +193,16 @@ func TestNothingShorter(t *testing.T) {
 	}
 }
 
-func TestCheckBeginsWithThePatch(t *testing.T) {
+func TestCheckBeginsWithTheCaseOfItsLink(t *testing.T) {
 	h := reading()
-	headline := regexp.MustCompile(`<h1 class="mark (\w+)">([^<]*)`)
-	for _, target := range []string{"/s/hdds-17579/check?v=stall.on", "/s/hdds-17458/check", "/s/hdds-17458/check?v=om1.wait.om2.wait"} {
-		if got := headline.FindAllStringSubmatch(body(t, get(h, target)), -1); len(got) != 1 || got[0][1] != "warn" || !strings.Contains(got[0][2], "of the patch fixes") {
-			t.Errorf("%s begins with %q", target, got)
+	first := regexp.MustCompile(`<main[^>]*><section id="(\w+)"`)
+	for target, want := range map[string]string{
+		"/s/hdds-17579/check?v=stall.on": "answer", "/s/hdds-17458/check?v=om2.wait": "answer",
+		"/s/hdds-17458/check": "patch", "/s/hdds-17458/check?v=om1.wait.om2.wait": "patch",
+	} {
+		page := body(t, get(h, target))
+		if got := first.FindStringSubmatch(page); got[1] != want || strings.Count(page, "<h1") != 1 || !strings.Contains(page, `id="rollout"`) {
+			t.Errorf("%s begins with %q, has several titles, or has no table", target, got)
 		}
 	}
 	if own := section(body(t, get(h, "/s/hdds-17458/check?v=om1.cache-over-db.om2.cache-over-db")), "answer"); !strings.Contains(own, "No OM terminates") {
@@ -185,6 +215,7 @@ func TestCheckBlamesNoVersionForABudget(t *testing.T) {
 	const budget, never = "inconclusive within the model's bounds", "may never happen"
 	page := body(t, get(reading(), "/s/hdds-16810/check?v=d1.cap.d2.cap.d3.cap.d1-start.4.d3-start.1.failures.1"))
 	_, rules, _ := strings.Cut(text(page), "The properties of this case")
+	rules, _, _ = strings.Cut(rules, "Other settings")
 	if !strings.Contains(section(page, "answer"), budget) || !strings.Contains(rules, budget) || strings.Contains(rules, never) {
 		t.Errorf("schedule B has: %s", text(page))
 	}
@@ -199,7 +230,7 @@ func TestCheckBlamesNoVersionForABudget(t *testing.T) {
 func TestAnswerAboutThePatchHasNoKeys(t *testing.T) {
 	for _, s := range listed() {
 		patched := address.Of(s, reportview.PatchedSetup(s), nil).Query()
-		if got := section(body(t, get(reading(), "/s/"+s.ID+"/check?"+patched)), "cases"); !s.Draft && (got == "" || strings.Contains(got, "=")) {
+		if got := section(body(t, get(reading(), "/s/"+s.ID+"/check?"+patched)), "patch"); !s.Draft && (got == "" || strings.Contains(got, "=")) {
 			t.Errorf("%s: %q", s.ID, got)
 		}
 	}

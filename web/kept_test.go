@@ -21,7 +21,7 @@ func TestVerdictsAtOnce(t *testing.T) {
 	for _, c := range []struct{ target, says string }{
 		{"/s/hdds-17458/check", "From an earlier search. This server is repeating it."},
 		{"/s/hdds-17458/check", "This server has checked 0 of 41 since its start."},
-		{"/s/hdds-17458/check?v=om1.wait.om2.wait", "“The replicas agree” and “No OM terminates” hold in all 7,396 states. Scope: two OMs"},
+		{"/s/hdds-17458/check?v=om1.wait.om2.wait", "All 7,396 states were checked. Scope: two OMs"},
 		{"/s/hdds-17579/check", "steps, not required"},
 		{"/s/hdds-17458?k=15&p=patched", "always happens in the end (all 7,396 states were checked) (from an earlier search)"},
 	} {
@@ -31,7 +31,7 @@ func TestVerdictsAtOnce(t *testing.T) {
 	}
 	for _, c := range []struct{ target, has string }{
 		{"/s/hdds-17458/check", `href="/s/hdds-17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2.e2.a2&k=0"`}, // a red cell
-		{"/s/hdds-17579/check", `href="/s/hdds-17579?k=23&p=report"`},
+		{"/s/hdds-17579/check", `href="/s/hdds-17579?k=23&p=report#watch"`},
 		{"/", `href="/s/hdds-17579?k=23&p=report#watch"`},
 		{"/s/hdds-17579", `href="/s/hdds-17579?k=23&p=report"`},
 		{"/s/hdds-17458", `<small class="found x"><span aria-hidden="true">✕</span> violates 3 properties · 5,476 states · from an earlier search</small>`},

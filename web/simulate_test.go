@@ -27,7 +27,7 @@ func TestReportSetupInTheAnswer(t *testing.T) {
 		"hdds-16804": "57,379 states of an abstraction",
 		"hdds-17579": "2,921,136 states with the patch has the bug (a stored result)",
 	} {
-		if got := section(body(t, get(h, "/s/"+id+"/about")), "answer"); !strings.Contains(got, want) {
+		if got := section(body(t, get(h, "/s/"+id+"/about")), "evidence"); !strings.Contains(got, want) {
 			t.Errorf("%s says: %s", id, got)
 		}
 	}
@@ -41,7 +41,7 @@ func TestStoredRandomRunsAreNeverGood(t *testing.T) {
 	s := hdds16804.Scenario()
 	s.AbstractVerdicts = ""
 	page := body(t, get(start(t, web.Config{Scenarios: []*engine.Scenario{s}}), "/s/hdds-16804/check?v=d1.requeue.containers.11.threads.10.sends.22"))
-	if runs := section(page, "random-runs"); !strings.Contains(page, `<h2 class="mark dim">No violation in 20,000 random runs.`) || runs == "" || strings.Contains(runs, "✓") {
+	if runs := section(page, "random-runs"); !strings.Contains(page, `<h1 class="mark dim">No violation in 20,000 random runs.`) || runs == "" || strings.Contains(runs, "✓") {
 		t.Errorf("the page says: %s", text(page))
 	}
 }

@@ -17,12 +17,12 @@ func TestVerdictLabels(t *testing.T) {
 	for _, c := range []struct{ name, target, want string }{
 		{"a rule that cannot fail does not apply", patched16832, "–does not apply"},
 		{"a rule that fails in both rows has its cause", patched16832 + ".crash.on", "because of another bug. If the leader changes while om3"},
-		{"the patch is judged by the harm", patched16832, "catches up, if it can reach the leader” holds in all 480,260 states. Scope: no crash"},
-		{"the version that was asked for has a row", "/s/hdds-16832/check?v=a.null-check.b.null-check.c.null-check", "with “null check”✕"},
+		{"the search has its scope", patched16832, "All 480,260 states were checked. Scope: no crash"},
+		{"the version that was asked for has a row", "/s/hdds-16832/check?v=a.null-check.b.null-check.c.null-check", "Null check rejected in the ticket✕"},
 		{"a rejected fix is not green", termInKey, "This version holds here, but fails with other settings."},
-		{"a rejected fix names where it fails", termInKey, "is violated with:Threads: two"},
-		{"a rejected fix is compared where it fails", termInKey, "Threads: two version"},
-		{"Check leaves the limits to the Report", patched16832, "The Report lists each case."},
+		{"a rejected fix names where it fails", termInKey, "Threads: two: “No two equal tasks run at once” is violated"},
+		{"a rejected fix is compared where it fails", termInKey, "✕ with two threads, the same work can run twice"},
+		{"Check names another bug above the table", patched16832, "Another bug, not in the ticket: in Ratis"},
 		{"severity", "/s/hdds-16804/about", "How bad is it?No data is harmed"},
 		{"releases", "/s/hdds-17579/about", "Which releases?1.4.0 to 2.2.1"},
 	} {

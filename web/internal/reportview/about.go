@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/address"
 	"interleave/engine/anchor"
+	"interleave/engine/fix"
 	"interleave/engine/ledger"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
@@ -26,13 +26,28 @@ type aboutView struct {
 	failure failurePicture
 }
 
-// questionURL returns the address of the answer to a question.
-func (v aboutView) questionURL(q engine.Question) string {
-	setup, err := v.Scenario.Setup(q.Setup)
-	if err != nil {
-		panic(err) // a test of the questions reads it
+// lines returns the lines of the answer that have some topics.
+func (v aboutView) lines(has func(answerTopic) bool) []answerLine {
+	return slices.DeleteFunc(slices.Clone(v.Answer.Lines), func(line answerLine) bool { return !has(line.Topic) })
+}
+
+func isNote(t answerTopic) bool         { return t == topicNotes }
+func isReproduction(t answerTopic) bool { return t == topicReproduced }
+func isAboutPatch(t answerTopic) bool   { return !isNote(t) && !isReproduction(t) }
+
+func (v aboutView) hasPatch() bool {
+	_, ok := v.Scenario.Patched()
+	return ok
+}
+
+// verdictTone returns the CSS class of the verdict's first sentence. If the findings below it are its reason for a
+// warning, they have that sign.
+func (v aboutView) verdictTone() string {
+	verdict := v.Answer.Verdict
+	if verdict.Tone == fix.Warning && v.Answer.reservations(v.Places, answerPoint.isUrgent) != nil {
+		return ""
 	}
-	return v.Places.Asking(address.Of(v.Scenario, setup, nil), q.Ask)
+	return string(verdict.Tone)
 }
 
 // otherSizeRunLink returns a link that plays the bug at another size than "Watch it fail": the

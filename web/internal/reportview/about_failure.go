@@ -10,6 +10,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/export"
 	"interleave/engine/scene"
 	"interleave/engine/stage"
 	"interleave/engine/timeline"
@@ -21,9 +22,10 @@ import (
 // failurePicture is the drawing of the step at which a report's run goes wrong. Its stage is nil if
 // the report has no such run, or if the model fails.
 type failurePicture struct {
-	stage   templ.Component
-	caption string
-	trigger templ.Component // the timeline of the run up to that step
+	stage    templ.Component
+	caption  string
+	timeline templ.Component // of the run up to that step
+	story    templ.Component
 }
 
 func drawFailure(p *places.Places, log *failures.Log, sc *engine.Scenario) (f failurePicture) {
@@ -41,18 +43,21 @@ func drawFailure(p *places.Places, log *failures.Log, sc *engine.Scenario) (f fa
 			caption = strings.TrimSuffix(v.Reason, ".") + ". " + caption
 		}
 		drawing := stage.New(sc, run.Trace, at.Step, at.Step).Cut(withFlaggedPlaces)
-		f = failurePicture{drawing.Render(stage.Options{ID: "failure", Label: "the system when it fails", Compact: true}), caption, drawTrigger(p, at)}
+		line, story := drawStory(p, at)
+		f = failurePicture{drawing.Render(stage.Options{ID: "failure", Label: "the system when it fails", Compact: true}), caption, line, story}
 	})
 	return f
 }
 
-// drawTrigger returns the timeline of a run up to the step of its address. Each name opens its step.
-func drawTrigger(p *places.Places, at address.Address) templ.Component {
-	run := timeline.OfForecast(analysis.NewPageAccount(analysis.Replaying(), at).Forecast)
+// drawStory returns the timeline and the story of a run up to the step of its address. Each event opens its step.
+func drawStory(p *places.Places, at address.Address) (line, story templ.Component) {
+	account := analysis.NewPageAccount(analysis.Replaying(), at)
+	run := timeline.OfForecast(account.Forecast)
 	link := func(step int, class string, attributes templ.Attributes) templ.Component {
 		return page.Control(page.Link{Href: p.Href(at.At(step))}, class, attributes)
 	}
-	return timeline.Drawing{Tracks: []timeline.Track{{Run: run}}, Step: -1, Last: at.Step, Control: link}.Render()
+	told := export.Narrative{Account: account, Timeline: run}.Judged(true)
+	return timeline.Drawing{Tracks: []timeline.Track{{Run: run}}, Step: -1, Last: at.Step, Control: link}.Render(), told.RenderEvents(link)
 }
 
 // withFlaggedPlaces makes a compact stage show the harm and its cause too, and the same places on all

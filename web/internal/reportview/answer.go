@@ -50,11 +50,12 @@ type reportAnswer struct {
 	Lines    []answerLine
 	// OwnSetup says what becomes of the bug with the patch in the setup of the report's run, which is
 	// Searched. It is empty if that is not known.
-	OwnSetup  string
-	Searched  engine.Setup
-	SetupName string // of Searched, such as "the ticket's setup"
-	IsPending bool   // a search that it needs has not ended
-	Caveat    string // sentences on what the evidence is not
+	OwnSetup   string
+	Searched   engine.Setup
+	SetupName  string // of Searched, such as "the ticket's setup"
+	IsPending  bool   // a search that it needs has not ended
+	Caveat     string // sentences on what the evidence is not
+	Provenance string // a sentence on whose patch the model has
 
 	ran    string // the parts of the real system that were run, or ""
 	bounds string // the size of the setup "patched", or ""
@@ -74,6 +75,7 @@ type answerPoint struct {
 	Run    address.Address // the run that shows it; it has no scenario if there is none
 	Method answerMethod    // how the model shows it
 	Short  string          // fewer words for a ticket, or ""
+	Brief  string          // the fewest words, or "" if it only repeats another point
 	IsNew  bool            // the ticket lacks it
 	Real   realRun
 	Missed string   // a real build on which it did not show, or ""

@@ -62,6 +62,7 @@ func (j judge) buildAnswer(isPending bool) reportAnswer {
 	regressions := j.regressionPoints()
 	points = slices.Concat(j.refutedProofs(), points, j.unlistedLimits(), regressions)
 	a := reportAnswer{Scenario: j.scenario, IsPending: isPending, Caveat: j.evidenceCaveat(), SetupName: cmp.Or(j.setupName, "the setup of the report's run")}
+	a.Provenance = firstSentence(fix.Sign{Says: cmp.Or(j.caveat, "These results are those of a model.")}).Says
 	a.ran, _, _ = strings.Cut(j.compared.NoteText("Real")+" ", ". ")
 	a.ran = strings.TrimSpace(a.ran)
 	if patched, ok := j.scenario.Patched(); ok && j.scenario.Bounds != nil {
@@ -80,6 +81,11 @@ func (j judge) buildAnswer(isPending bool) reportAnswer {
 	}
 	for _, topic := range lineOrder {
 		own := slices.DeleteFunc(slices.Clone(points), func(p answerPoint) bool { return p.line() != topic })
+		for i, p := range own {
+			if own[i].Brief = cmp.Or(p.Brief, p.Short, p.Says); p.Short == "-" {
+				own[i].Brief = ""
+			}
+		}
 		if len(own) == 0 && j.needsPlaceholder(topic, points) {
 			own = []answerPoint{j.placeholderPoint(topic)}
 		}
@@ -156,7 +162,7 @@ func (j judge) regressionPoints() []answerPoint {
 			told[a.Name] = true
 			says := fmt.Sprintf("“%s” fails (%s)", a.Title, setupwords.Case(setup))
 			if violatesLiveness(a) {
-				if awaited := findAwaited(setup, a.Schedule); awaited != "" {
+				if awaited := j.snapshot.Table().Excuse(setup, a).Awaited; awaited != "" {
 					says = fmt.Sprintf("“%s” is violated while the run waits for %s (%s)", a.Title, awaited, setupwords.Case(setup))
 				}
 			}

@@ -16,6 +16,7 @@ type entry struct {
 	says       string
 	kind       fix.Kind
 	short      string // fewer words, for a ticket
+	headline   string // fewer still, for a verdict
 	recorded   string // the citation of the run on a real build that shows it
 	control    string // and of one in which the rule holds
 	isNew      bool   // the ticket lacks it
@@ -41,6 +42,7 @@ func parseEntries(text string) (all []entry, caveat, setupName string) {
 			caveat = s.Says
 		case "setup":
 			setupName = s.Says
+		case "table": // fix.NewTable reads it
 		default:
 			all = append(all, newEntry(s))
 		}
@@ -65,13 +67,13 @@ func (e *entry) parseAttribute(line string) {
 	key, value, _ := strings.Cut(line, " ")
 	fields := map[string]*string{
 		"preset": &e.preset, "search": &e.search, "rule": &e.rule, "unlike": &e.unlike, "cell": &e.cell,
-		"short": &e.short, "recorded": &e.recorded, "control": &e.control, "then": &e.then, "set": &e.set,
+		"short": &e.short, "headline": &e.headline, "recorded": &e.recorded, "control": &e.control, "then": &e.then, "set": &e.set,
 	}
 	step, err := strconv.Atoi(value)
 	switch {
 	case fields[key] != nil:
 		*fields[key] = value
-	case line == "new" || key == "headline": // package fix reads these
+	case line == "new": // package fix reads it
 	case key == "kind" && e.kind == "":
 		e.parseError = fmt.Sprintf("the kind %q is none of gap, limit, cost, other and note", value)
 	case key == "kind" && e.kind != fix.Note && (e.topic == topicReproduced || e.topic == topicFixes):

@@ -65,7 +65,7 @@ func (o ruleResult) isProven() bool { return o.method == bySearch && !o.Failed()
 
 // pointWithEvidence turns an entry into a point, with its evidence or the reason to doubt it.
 func (j judge) pointWithEvidence(e replayedEntry) answerPoint {
-	p := answerPoint{Topic: e.topic, Kind: e.kind, Says: e.says, Run: e.run, Claims: e.claims, Doubt: e.parseError, Real: e.real}
+	p := answerPoint{Topic: e.topic, Kind: e.kind, Says: e.says, Brief: e.headline, Run: e.run, Claims: e.claims, Doubt: e.parseError, Real: e.real}
 	p.Short, p.IsNew = e.short, e.isNew
 	switch {
 	case p.Doubt != "":

@@ -9,35 +9,100 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/explore"
 	"interleave/engine/fix"
+	"interleave/engine/sentences"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 	"interleave/web/internal/searches"
+	"interleave/web/internal/setupwords"
 )
 
 // checkView holds the data of the check page.
 type checkView struct {
 	page.Frame
-	Places      *places.Places
-	Setup       engine.Setup
-	Search      func(engine.Setup) searches.Status // reads the page's snapshot
-	Simulations map[engine.Setup]searches.Status   // of the setup and of those that it is compared with
-	Judgement   fix.Judgement
-	Verdict     fix.Sign                                   // on the patch, as on the Report; it also covers the other setups
-	Columns     []string                                   // rule titles for the table of all versions
-	Excuse      func(engine.Setup, engine.Schedule) excuse // for the counterexample of a liveness property
-	MayStall    func() bool                                // reports that the setup may have a stall which no property covers
-	OnFailure   func(*engine.Failure)                      // is called if the model fails in a part of the page
-	Back        page.Return                                // the step that the reader has left
-	Share       page.ReportShare
+	Places     *places.Places
+	Setup      engine.Setup
+	Search     func(engine.Setup) searches.Status // reads the page's snapshot
+	Simulation searches.Status                    // the random runs of the setup
+	Judgement  fix.Judgement
+	Answer     reportAnswer // as on the Report
+	Table      *fix.Table
+	TicketRuns map[int]ticketRun     // by the index of a row of the table
+	Columns    []string              // rule titles for the table of all versions
+	MayStall   func() bool           // reports that the setup may have a stall which no property covers
+	OnFailure  func(*engine.Failure) // is called if the model fails in a part of the page
+	Back       page.Return           // the step that the reader has left
+	Share      page.ReportShare
+}
+
+// The words of the table.
+const (
+	checkQuestion = "Does the patch hold in every order?"
+	searchColumn  = "Searching all orders"
+)
+
+// ticketColumn returns the title of the column with the report's run.
+func (v checkView) ticketColumn() string {
+	if v.Setup.Scenario().URL == "" {
+		return "In the reported order"
+	}
+	return "In the ticket’s order"
+}
+
+// hasOwnCase reports whether the page first answers for its own setup. The table does for the unpatched and the patched one.
+func (v checkView) hasOwnCase() bool {
+	return !v.hasTable() || v.Setup != v.Table.Sets[0].Setups[0] && v.Setup != v.Table.Patched().Setups[0]
+}
+
+// hasVersionsOf reports whether the page's setup has the versions of a row.
+func (v checkView) hasVersionsOf(row tableRow) bool {
+	own, ok := v.Table.RowOf(v.Setup)
+	return ok && slices.Equal(own.Setups, row.Setups)
+}
+
+func (r tableRow) optionName() string {
+	if len(r.IsPatched) > 1 {
+		return "Patch: " + r.name
+	}
+	return sentences.Capitalize(r.name)
+}
+
+// separator returns what follows clause i of some.
+func separator(i, clauses int) string {
+	if i < clauses-1 {
+		return ";"
+	}
+	return "."
+}
+
+// title returns what a screen reader announces when the page changes.
+func (v checkView) title() string {
+	if v.hasOwnCase() {
+		answer, _ := v.headlineAndReason()
+		return answer.Says
+	}
+	return v.patchAnswer().Says
+}
+
+// caseName names the settings of a setup at the start of a line.
+func caseName(u engine.Setup) string { return sentences.Capitalize(setupwords.Case(u)) }
+
+// questionURL returns the address of the answer to a question.
+func (v checkView) questionURL(q engine.Question) string {
+	sc := v.Setup.Scenario()
+	setup, err := sc.Setup(q.Setup)
+	if err != nil {
+		panic(err) // a test of the questions reads it
+	}
+	return v.Places.Asking(address.Of(sc, setup, nil), q.Ask)
 }
 
 // ownSearch returns the status of the search of the page's setup.
 func (v checkView) ownSearch() searches.Status { return v.Search(v.Setup) }
 
 // anySearch reports whether a condition holds for the page's search, its random runs, or the search
-// of a declared setup.
+// of a declared setup or of the table.
 func (v checkView) anySearch(is func(searches.Status) bool) bool {
-	return is(v.ownSearch()) || is(v.ownSimulation()) || slices.ContainsFunc(v.declaredSetups(), func(u engine.Setup) bool { return is(v.Search(u)) })
+	return is(v.ownSearch()) || is(v.Simulation) || slices.ContainsFunc(append(v.declaredSetups(), v.Table.Setups()...), func(u engine.Setup) bool { return is(v.Search(u)) })
 }
 
 func (v checkView) awaitsSearchResult() bool {
@@ -52,12 +117,13 @@ func (v checkView) lacksSomeResults() bool {
 	})
 }
 
-// declaredSetups returns the versions that the report names.
+// declaredSetups returns the setups that the report names, each once.
 func (v checkView) declaredSetups() []engine.Setup {
 	var all []engine.Setup
 	for _, n := range v.Setup.Scenario().Setups {
-		u, _ := v.Setup.Scenario().Named(n.Name)
-		all = append(all, u)
+		if u, _ := v.Setup.Scenario().Named(n.Name); !slices.Contains(all, u) {
+			all = append(all, u)
+		}
 	}
 	return all
 }
@@ -89,7 +155,7 @@ func (v checkView) containFailure(part func()) {
 
 // progressSentence says how many versions the server has searched since its start.
 func (v checkView) progressSentence() string {
-	all := v.distinctSetups()
+	all := v.declaredSetups()
 	n := len(slices.DeleteFunc(slices.Clone(all), func(u engine.Setup) bool { return !v.Search(u).HasResult || v.Search(u).IsStored }))
 	if n == len(all) {
 		return "All of them are checked."
@@ -186,24 +252,17 @@ func (v checkView) startURL(setup engine.Setup, run engine.Schedule) string {
 	return v.Places.Href(address.Of(setup.Scenario(), setup, run).At(0))
 }
 
-// counterexampleStep is a step of a counterexample.
-type counterexampleStep struct{ component, brief string }
+// watchURL returns the URL that plays a run.
+func (v checkView) watchURL(setup engine.Setup, run engine.Schedule) string {
+	return v.Places.Href(address.Of(setup.Scenario(), setup, run)) + places.WatchFragment
+}
 
-// counterexample returns the shortest run that breaks the first promised rule, and does not only
-// wait. It has no events if there is none.
-func (v checkView) counterexample() (a explore.Answer, events []counterexampleStep) {
-	all := v.ownSearch().Result.Answers
-	i := slices.IndexFunc(all, func(a explore.Answer) bool {
-		return a.Verdict == engine.Broken && !a.Unpromised && v.excuseOf(v.Setup, a).awaited == ""
-	})
-	if i < 0 {
-		return a, nil
-	}
-	v.containFailure(func() {
-		t := engine.Replay(v.Setup.Machine(), all[i].Schedule)
-		for n := 1; n <= t.Len(); n++ {
-			events = append(events, counterexampleStep{v.Setup.Scenario().TitleOf(t.Event(n).Component), t.PageWords(n).Brief})
+// counterexample returns the first promised property that a run of the page's setup violates, other than by a wait.
+func (v checkView) counterexample() (a explore.Answer, ok bool) {
+	for _, a := range v.ownSearch().Result.Answers {
+		if a.Verdict == engine.Broken && !a.Unpromised && v.excuseOf(v.Setup, a).Awaited == "" {
+			return a, true
 		}
-	})
-	return all[i], events
+	}
+	return a, false
 }

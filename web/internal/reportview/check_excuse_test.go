@@ -31,8 +31,8 @@ func TestCheckCountsNoWaitAsFailure(t *testing.T) {
 		for _, a := range v.ownSearch().Result.Answers {
 			hasCross = hasCross || v.ruleCell(v.Setup, a.Title).tone == "x"
 		}
-		if _, events := v.counterexample(); hasCross != (want == fix.Bad) || (events != nil) != (want == fix.Bad) {
-			t.Errorf("%s: a cell has ✕: %v, and the counterexample is %v", name, hasCross, events)
+		if _, hasRun := v.counterexample(); hasCross != (want == fix.Bad) || hasRun != (want == fix.Bad) {
+			t.Errorf("%s: a cell has ✕: %v, and there is a counterexample: %v", name, hasCross, hasRun)
 		}
 	}
 }

@@ -10,7 +10,6 @@ import (
 	"interleave/engine/explore"
 	"interleave/engine/fix"
 	"interleave/engine/sentences"
-	"interleave/web/internal/page"
 	"interleave/web/internal/searches"
 )
 
@@ -22,32 +21,6 @@ func PatchedSetup(sc *engine.Scenario) engine.Setup {
 	return sc.Default()
 }
 
-// patchVerdict returns the Report's verdict on the patch, and its evidence with settings in words.
-func (v checkView) patchVerdict() (answer fix.Sign, because string) {
-	j := v.Judgement
-	j.Proofs = slices.Clone(j.Proofs)
-	for i, p := range j.Proofs {
-		if p.Settings != "" {
-			j.Proofs[i].Settings = "“" + describeSettings(p.Setup, PatchedSetup(p.Setup.Scenario())) + "”"
-		}
-	}
-	answer, because = page.PatchVerdict(j)
-	return cmp.Or(v.Verdict, answer), because
-}
-
-// showsPatchAnswerFirst reports whether the answer about the patch stands above that about the
-// page's own case.
-func (v checkView) showsPatchAnswerFirst() bool {
-	return v.Judgement.HasPatch && !v.isPatched() && !v.Setup.Scenario().FromFile()
-}
-
-// isPatchVerdict reports whether the answer about the page's own case is the verdict on the patch.
-func (v checkView) isPatchVerdict() bool {
-	own, _ := v.headlineAndReason()
-	verdict, _ := v.patchVerdict()
-	return v.isPatched() && own == verdict
-}
-
 // headlineAndReason returns the two sentences about the page's own case.
 func (v checkView) headlineAndReason() (answer fix.Sign, because string) {
 	if answer, because, ok := v.abstractAnswer(); ok {
@@ -56,8 +29,7 @@ func (v checkView) headlineAndReason() (answer fix.Sign, because string) {
 	if answer, because, ok := v.simulationAnswer(); ok {
 		return answer, because
 	}
-	shipped, _ := v.Setup.Scenario().Shipped()
-	switch own, j := v.ownSearch(), v.Judgement; {
+	switch own := v.ownSearch(); {
 	case !own.HasResult:
 		return pendingAnswer(own)
 	case own.Result.Failure != nil:
@@ -66,27 +38,30 @@ func (v checkView) headlineAndReason() (answer fix.Sign, because string) {
 		return fix.Sign{Tone: fix.Neutral, Says: "A state graph has no properties to check."}, sentences.Coverage(v.Setup.Coverage())
 	case v.Setup.Scenario().FromFile() && len(own.Result.Answers) == 0:
 		return fix.Sign{Tone: fix.Neutral, Says: "This file has no properties to check."}, "It records a single run, so there are no other interleavings to search."
-	case v.isPatched() && j.Fixed != fix.Unknown:
-		return v.patchVerdict()
-	case v.Setup == shipped && j.Bug != fix.Unknown:
-		return j.Shipped()
+	case v.Setup == withoutPatch(v.Setup.Scenario().Default()) && v.Judgement.Bug != fix.Unknown:
+		return v.Judgement.Shipped()
 	default:
 		return v.otherVersionAnswer(own.Result)
 	}
 }
 
-// failuresElsewhere returns the declared setups in which the page's version fails, if the
-// headline does not already say that it fails.
+// failuresElsewhere returns the other setups, declared or in the table, in which the page's versions fail.
+// Waits and bounds come last.
 func (v checkView) failuresElsewhere() []fix.Failure {
-	if answer, _ := v.headlineAndReason(); answer.Tone == fix.Bad || !v.ownSearch().HasResult {
-		return nil
+	all := fix.FailuresElsewhere(v.Setup, v.searchResultOf)
+	if row, ok := v.Table.RowOf(v.Setup); ok {
+		v.containFailure(func() {
+			for _, f := range v.Table.Judge(row, v.searchResultOf).Failures {
+				if u := f.Run.Setup; f.Run.Scenario != nil && u != v.Setup && !slices.ContainsFunc(all, func(known fix.Failure) bool { return known.Setup == u }) {
+					a, _ := v.Search(u).Result.Answer(f.Rule)
+					all = append(all, fix.Failure{Setup: u, Answer: a})
+				}
+			}
+		})
 	}
-	return fix.FailuresElsewhere(v.Setup, v.searchResultOf)
-}
-
-// isPatched reports whether the page is the one that judges the patch.
-func (v checkView) isPatched() bool {
-	return v.Judgement.HasPatch && v.Setup == PatchedSetup(v.Setup.Scenario())
+	isExcused := func(f fix.Failure) bool { return !v.excuseOf(f.Setup, f.Answer).IsFailure() }
+	unexcused := slices.DeleteFunc(slices.Clone(all), isExcused)
+	return append(unexcused, slices.DeleteFunc(all, func(f fix.Failure) bool { return !isExcused(f) })...)
 }
 
 // pendingAnswer returns the headline while a search has no result.
@@ -108,7 +83,7 @@ func pendingAnswer(own searches.Status) (answer fix.Sign, because string) {
 // ownProgress says how far a reader's search or random runs of the page's setup have come. It returns
 // "" if there are none, or if the headline says so for lack of an earlier result.
 func (v checkView) ownProgress() string {
-	own, runs := v.ownSearch(), v.ownSimulation()
+	own, runs := v.ownSearch(), v.Simulation
 	headline, _ := v.headlineAndReason()
 	pending, _ := pendingAnswer(own)
 	switch {
@@ -124,23 +99,23 @@ func (v checkView) ownProgress() string {
 	return ""
 }
 
-// otherVersionAnswer returns the headline for a version that is neither shipped nor patched.
+// otherVersionAnswer returns the headline for a setup with a result.
 func (v checkView) otherVersionAnswer(r explore.Result) (answer fix.Sign, because string) {
 	failed, undecided := fix.CountFailures(r)
 	states := explore.States(r.States)
 	first := slices.IndexFunc(r.Answers, func(a explore.Answer) bool { return a.Failed() && a.Unpromised == (failed == 0) })
 	isReal := func(a explore.Answer) bool {
-		return a.Failed() && !a.Unpromised && !v.failsOnlyByBudget(v.Setup, a) && v.excuseOf(v.Setup, a).awaited == ""
+		return a.Failed() && !a.Unpromised && !v.failsOnlyByBudget(v.Setup, a) && v.excuseOf(v.Setup, a).Awaited == ""
 	}
 	switch {
-	case failed > 0 && !slices.ContainsFunc(r.Answers, isReal) && v.excuseOf(v.Setup, r.Answers[first]).awaited != "":
+	case failed > 0 && !slices.ContainsFunc(r.Answers, isReal) && v.excuseOf(v.Setup, r.Answers[first]).Awaited != "":
 		return fix.Sign{Tone: fix.Neutral, Says: "This case is inconclusive: a run can wait for the end of a fault."},
-			fmt.Sprintf("“%s” is violated, but its shortest counterexample only waits for %s. A longer one may be a real failure.", r.Answers[first].Title, v.excuseOf(v.Setup, r.Answers[first]).awaited)
+			fmt.Sprintf("“%s” is violated, but its shortest counterexample only waits for %s. A longer one may be a real failure.", r.Answers[first].Title, v.excuseOf(v.Setup, r.Answers[first]).Awaited)
 	case failed > 0 && !slices.ContainsFunc(r.Answers, isReal):
 		return fix.Sign{Tone: fix.Neutral, Says: "This case is inconclusive within the model's bounds."},
-			fmt.Sprintf("The search found a violation of %s, but its shortest counterexample only reaches a bound: %s. A longer one may be a real failure.", sentences.Count(failed, "liveness property", "liveness properties"), v.excuseOf(v.Setup, r.Answers[first]).budget)
+			fmt.Sprintf("The search found a violation of %s, but its shortest counterexample only reaches a bound: %s. A longer one may be a real failure.", sentences.Count(failed, "liveness property", "liveness properties"), v.excuseOf(v.Setup, r.Answers[first]).Budget)
 	case failed > 0:
-		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: sentences.Count(failed, "property is violated", "properties are violated") + " in this case."}, v.describeBrokenRules(r)
+		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: sentences.Count(failed, "property is violated", "properties are violated") + " in this case."}, v.describeBrokenRules(r) + v.describeKnownLimit()
 	case undecided > 0:
 		return fix.Sign{Tone: fix.Neutral, Says: "There is no answer yet."}, fmt.Sprintf("The search was stopped after %s. It had found no violation by then.", states)
 	case first >= 0:
@@ -150,7 +125,7 @@ func (v checkView) otherVersionAnswer(r explore.Result) (answer fix.Sign, becaus
 	if scope := fix.Scope(v.Setup); scope != "" {
 		because += " Scope: " + scope + "."
 	}
-	if slices.ContainsFunc(fix.FailuresElsewhere(v.Setup, v.searchResultOf), func(f fix.Failure) bool { return !v.onlyWaits(f.Setup) }) {
+	if slices.ContainsFunc(v.failuresElsewhere(), func(f fix.Failure) bool { return !v.onlyWaits(f.Setup) }) {
 		return fix.Sign{Tone: fix.Neutral, Says: "This version holds here, but fails with other settings."}, because
 	}
 	return v.allHolds("Every property holds in this case."), because
@@ -180,20 +155,29 @@ func (v checkView) describeBrokenRules(r explore.Result) string {
 	}
 }
 
-// describeFailureContext returns sentences on whether the shipped version fails too, whether the run only
-// reaches a bound or waits, and what was searched.
+// describeKnownLimit returns sentences on the known limit that the page's setup shows, after a space, or "". The
+// violation alone would read as if the patch had missed the report's bug.
+func (v checkView) describeKnownLimit() string {
+	for _, o := range v.Judgement.Open {
+		if o.Setup == v.Setup && o.Preset != "" && o.Origin != fix.Cost {
+			cause := cmp.Or(map[fix.Kind]string{fix.Gap: "a gap in the patch", fix.OtherBug: "another bug"}[o.Kind], "a known limitation")
+			return " “" + o.Title + "” is violated because of " + cause + ". " + o.Says
+		}
+	}
+	return ""
+}
+
+// describeFailureContext returns sentences on whether the shipped version fails too, and whether the run only
+// reaches a bound or waits.
 func (v checkView) describeFailureContext(f fix.Failure) string {
 	var parts []string
 	if says := map[fix.Answer]string{fix.Yes: "The unpatched version violates it too.", fix.No: "It holds in the unpatched version."}[f.AlsoShipped]; says != "" && f.Shipped != f.Setup {
 		parts = append(parts, says)
 	}
-	if e := v.excuseOf(f.Setup, f.Answer); e.budget != "" {
-		parts = append(parts, "The shortest counterexample only reaches a bound of the model: "+e.budget+".")
-	} else if e.awaited != "" {
-		parts = append(parts, "The shortest counterexample only waits for "+e.awaited+", which is no failure.")
-	}
-	if scope := fix.Scope(f.Setup); scope != "" {
-		parts = append(parts, "Scope: "+scope+".")
+	if e := v.excuseOf(f.Setup, f.Answer); e.Budget != "" {
+		parts = append(parts, "The shortest counterexample only reaches a bound of the model: "+e.Budget+".")
+	} else if e.Awaited != "" {
+		parts = append(parts, "The shortest counterexample only waits for "+e.Awaited+", which is no failure.")
 	}
 	return strings.Join(parts, " ")
 }

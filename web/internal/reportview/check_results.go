@@ -73,7 +73,7 @@ func (v checkView) searchResultCell(setup engine.Setup, r explore.Result, a expl
 		c.word, c.more = "may never happen", ""
 		if v.failsOnlyByBudget(setup, a) {
 			c = cell{mark: "?", tone: "q", word: "inconclusive within the model's bounds"}
-		} else if awaited := v.excuseOf(setup, a).awaited; awaited != "" {
+		} else if awaited := v.excuseOf(setup, a).Awaited; awaited != "" {
 			c = cell{mark: "?", tone: "q", word: "may wait for " + awaited}
 		}
 	}

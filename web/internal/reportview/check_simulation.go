@@ -14,13 +14,18 @@ import (
 
 const simulationIsActive = "Random runs are being tried."
 
-// ownSimulation returns the status of the random runs of the page's setup.
-func (v checkView) ownSimulation() searches.Status { return v.Simulations[v.Setup] }
+// simulationOf returns the status of the random runs of a setup. The page has only those of its own.
+func (v checkView) simulationOf(setup engine.Setup) (runs searches.Status) {
+	if setup == v.Setup {
+		return v.Simulation
+	}
+	return runs
+}
 
 // canSimulate reports whether to offer random runs: the search was stopped without all its answers,
 // and no simulation has made all its runs.
 func (v checkView) canSimulate() bool {
-	search, runs := v.ownSearch(), v.ownSimulation()
+	search, runs := v.ownSearch(), v.Simulation
 	isStopped := search.HasResult && search.Result.Failure == nil && search.Result.Unknown()
 	return isStopped && !v.Setup.Scenario().FromFile() && !runs.IsActive() && (!runs.HasResult || runs.Result.Ended == explore.Cancelled)
 }
@@ -29,14 +34,14 @@ func simulateLabel() string { return "Try " + explore.RandomRuns(verdicts.Runs) 
 
 // simulationResult returns the random runs of a setup, unless a search has all the answers.
 func (v checkView) simulationResult(setup engine.Setup) (explore.Result, bool) {
-	search, runs := v.Search(setup), v.Simulations[setup]
+	search, runs := v.Search(setup), v.simulationOf(setup)
 	isSettled := search.HasResult && search.Result.Ended == explore.Exhausted
 	return runs.Result, runs.HasResult && runs.Result.Simulation != nil && runs.Result.Simulation.Runs > 0 && !isSettled
 }
 
 // simulationAnswer returns the headline if random runs know more than the search does.
 func (v checkView) simulationAnswer() (answer fix.Sign, because string, ok bool) {
-	runs := v.ownSimulation()
+	runs := v.Simulation
 	r, isSimulated := v.simulationResult(v.Setup)
 	failed, _ := fix.CountFailures(r)
 	searchFailed, _ := fix.CountFailures(v.ownSearch().Result)

@@ -96,7 +96,7 @@ func (v checkView) simulationTable() templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			if v.ownSimulation().IsStored {
+			if v.Simulation.IsStored {
 				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, "These results were stored with the report.")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err

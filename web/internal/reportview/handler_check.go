@@ -2,6 +2,7 @@ package reportview
 
 import (
 	"context"
+	"maps"
 	"net/http"
 	"slices"
 	"sync"
@@ -12,6 +13,8 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/engine/explore"
+	"interleave/engine/fix"
+	"interleave/engine/sentences"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/page"
 	"interleave/web/internal/replays"
@@ -27,7 +30,7 @@ type CheckHandler struct {
 	Replays  *replays.Cache
 
 	columns searches.ReportCache[[]string]
-	excuses searches.ReportCache[*sync.Map] // from a declaredRun to its excuse
+	tickets sync.Map // from a scenario to its ticket runs, once none is pending
 }
 
 // CheckPage returns the handler of the page that shows what is known of a setup's search.
@@ -52,6 +55,10 @@ func (h *CheckHandler) newView(r *http.Request, setup engine.Setup) checkView {
 		u, _ := sc.Named(n.Name)
 		snap.Watch(u)
 	}
+	table := snap.Table()
+	for _, u := range slices.Backward(table.Setups()) {
+		snap.Watch(u)
+	}
 	snap.Watch(setup)
 	judged := snap.JudgePatch(func(u engine.Setup) (explore.Result, bool) {
 		status := snap.Watch(u)
@@ -59,52 +66,28 @@ func (h *CheckHandler) newView(r *http.Request, setup engine.Setup) checkView {
 	})
 	v := checkView{
 		Frame:  h.Frame(sc.Issue+", does the patch fix it? · Interleave", "pages.css"),
-		Places: h.Places, Setup: setup, Search: snap.Search, Judgement: judged, Verdict: report.Verdict,
-		Columns: h.columns.Get(sc, func(sc *engine.Scenario) []string { return tableColumns(sc, h.Failures.Record) }),
-		Excuse:  h.findExcuse, OnFailure: h.Failures.Record,
-		MayStall: sync.OnceValue(func() bool { return h.mayStall(r.Context(), setup) }),
-		Share:    report.Share(h.Env, r, h.Check(setup)),
+		Places: h.Places, Setup: setup, Search: snap.Search, Judgement: judged, Answer: report,
+		Table: table, Simulation: snap.WatchSimulation(setup),
+		Columns:   h.columns.Get(sc, func(sc *engine.Scenario) []string { return tableColumns(sc, h.Failures.Record) }),
+		OnFailure: h.Failures.Record,
+		MayStall:  sync.OnceValue(func() bool { return h.mayStall(r.Context(), setup) }),
+		Share:     report.Share(h.Env, r, h.Check(setup)),
 	}
-	for _, c := range v.comparisons() {
-		for _, row := range c.rows {
-			snap.Watch(row.setup)
-		}
-	}
-	v.Simulations = map[engine.Setup]searches.Status{}
-	for _, row := range v.compareVersions(setup).rows {
-		v.Simulations[row.setup] = snap.WatchSimulation(row.setup)
-	}
+	v.containFailure(func() { v.TicketRuns = h.ticketRuns(r.Context(), sc, table) })
 	v.Back = page.ReturnFrom(r.Context())
 	v.Here = h.PrintedURL(r, h.Check(setup))
 	return v
 }
 
-// declaredRun is a counterexample in a declared setup. A report has few of them.
-type declaredRun struct {
-	setup  engine.Setup
-	events string
-}
-
-// findExcuse returns the excuse for a run that violates a liveness property. Machines are costly, so
-// it remembers the answers about declared setups.
-func (h *CheckHandler) findExcuse(setup engine.Setup, run engine.Schedule) excuse {
-	sc := setup.Scenario()
-	known, key := h.excuses.Get(sc, func(*engine.Scenario) *sync.Map { return new(sync.Map) }), declaredRun{setup, sc.Codes(run)}
-	if e, ok := known.Load(key); ok {
-		return e.(excuse)
+func (h *CheckHandler) ticketRuns(ctx context.Context, sc *engine.Scenario, table *fix.Table) map[int]ticketRun {
+	if known, ok := h.tickets.Load(sc); ok {
+		return known.(map[int]ticketRun)
 	}
-	var e excuse
-	if !sc.FromFile() {
-		e.awaited = findAwaited(setup, run)
+	runs := replayTicket(h.Places, h.Replays.Searching(ctx, searches.Now), sc, table)
+	if len(runs) > 0 && !slices.ContainsFunc(slices.Collect(maps.Values(runs)), func(r ticketRun) bool { return r.isPending }) {
+		h.tickets.Store(sc, runs)
 	}
-	if usedUp := explore.UsedUp(setup); usedUp != nil {
-		trace := engine.Replay(setup.Machine(), run)
-		e.budget = usedUp(trace.Steps[trace.Len()].State)
-	}
-	if setup.Name() != "" {
-		known.Store(key, e)
-	}
-	return e
+	return runs
 }
 
 // mayStall reports whether the first step page of a setup tells of a stall. If the model declares
@@ -141,6 +124,15 @@ func (h *CheckHandler) HandleSearchForm(w http.ResponseWriter, r *http.Request) 
 	}
 	taken := true
 	switch r.PostForm.Get("do") {
+	case "choose":
+		if a.Setup, err = chooseSetup(a.Setup, h.Snapshot(a.Scenario).Table(), r.PostForm); err != nil {
+			h.RenderProblem(w, r, http.StatusBadRequest, "These settings do not fit together", sentences.Sentence(err.Error()),
+				page.NavLink{Label: "Back to the check page", Href: back.Carry(h.Check(a.Scenario.Default())) + "#settings"})
+			return
+		}
+		if !h.Snapshot(a.Scenario).Search(a.Setup).HasResult {
+			taken = h.Pool.Start(searches.FullKey(a.Setup))
+		}
 	case "search":
 		taken = h.Pool.Start(searches.FullKey(a.Setup))
 	case "simulate":

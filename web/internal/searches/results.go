@@ -16,6 +16,7 @@ type Results struct {
 	log    *failures.Log
 	stored ReportCache[map[engine.Setup]explore.Result]
 	cases  ReportCache[*fix.Case]
+	tables ReportCache[*fix.Table]
 
 	simulations ReportCache[map[engine.Setup]explore.Result] // the random runs that are stored with each report
 	isTrusted   bool
@@ -48,8 +49,21 @@ func (rs *Results) storedResult(setup engine.Setup) (explore.Result, bool) {
 	if setup.Scenario().Verdicts == "" {
 		return explore.Result{}, false
 	}
-	r, ok := rs.stored.Get(setup.Scenario(), verdicts.Read)[setup]
+	r, ok := rs.stored.Get(setup.Scenario(), readStored)[setup]
 	return r, ok
+}
+
+// readStored returns all results of searches that are stored with a report.
+func readStored(sc *engine.Scenario) map[engine.Setup]explore.Result {
+	all := verdicts.Read(sc)
+	for _, setup := range fix.NewTable(sc).Setups() {
+		if _, isKnown := all[setup]; !isKnown {
+			if r, ok := verdicts.FindInTable(setup); ok && r.Complete {
+				all[setup] = r
+			}
+		}
+	}
+	return all
 }
 
 // confirmedResult returns the stored result of a setup, if its search need not be repeated.

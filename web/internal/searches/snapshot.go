@@ -61,7 +61,8 @@ func (s *Snapshot) newSearchStatus(setup engine.Setup) Status {
 	case isStored:
 		s.useStored(&status, stored)
 	case !status.HasResult:
-		status.IsPending = setup.Name() != "" && !slices.Contains(s.results.refused, Background)
+		isListed := setup.Name() != "" || slices.Contains(s.Table().Setups(), setup)
+		status.IsPending = isListed && !slices.Contains(s.results.refused, Background)
 	}
 	return status
 }
@@ -109,6 +110,9 @@ func (s *Snapshot) Watch(setup engine.Setup) Status {
 	s.results.Poll(FullKey(setup))
 	return s.Refresh(setup)
 }
+
+// Table returns the table of the report's Check page.
+func (s *Snapshot) Table() *fix.Table { return s.results.tables.Get(s.scenario, fix.NewTable) }
 
 // JudgePatch says whether the patch of the report fixes it, given the results that found returns. If
 // the model fails, the judgement is empty.

@@ -1,0 +1,171 @@
+package reportview
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/engine/fix"
+	"interleave/engine/sentences"
+	"interleave/web/internal/places"
+)
+
+// patchAnswer returns the sentence that stands above the table.
+func (v checkView) patchAnswer() (answer fix.Sign) {
+	answer = fix.Sign{Tone: fix.Neutral, Says: "The model fails."}
+	v.containFailure(func() {
+		cell, j := v.Table.Judge(v.Table.Patched(), v.searchResultOf), v.Judgement
+		switch {
+		case j.Fixed == fix.No || j.Fixed == fix.Yes && j.Bug == fix.No:
+			answer = firstSentence(v.Answer.Verdict)
+		case cell.Failures != nil && j.Fixed == fix.Yes:
+			answer = fix.Sign{Mark: "▲", Tone: fix.Warning, Says: "The patch removes the reported bug, but " + v.describeFinding(cell.Failures[0]) + "."}
+		case cell.IsUnsearched || cell.IsUnfinished || j.Fixed != fix.Yes || j.Bug != fix.Yes:
+			answer.Says = "There is no answer yet: not all orders were searched."
+		case cell.Doubt != nil:
+			answer.Says = "The patch removes the reported bug. Beyond that: " + v.describeFinding(*cell.Doubt) + "."
+		default:
+			answer = v.passingAnswer()
+		}
+	})
+	return answer
+}
+
+// passingAnswer returns the answer for a patch that passes the table's searches. It is not green if the patch has
+// a gap or a regression in other settings.
+func (v checkView) passingAnswer() fix.Sign {
+	nodes, isKnown := v.Table.Needed(v.searchResultOf)
+	if !isKnown {
+		nodes = v.Table.Nodes
+	}
+	answer := fix.Sign{Mark: "✓", Tone: fix.Good, Says: "Within the bounds below, " + v.passingWords() + " with the patch on " + sentences.JoinWithAnd(nodes) + "."}
+	failures := slices.DeleteFunc(v.Answer.Points(), func(p answerPoint) bool {
+		return p.reservationLabel() == "" || p.Kind == fix.StatedCost || p.Kind == fix.OtherBug || !p.HasRun() || p.Run.Setup != withPatch(p.Run.Setup)
+	})
+	if len(failures) > 0 {
+		answer.Says += " Beyond them, some do."
+	}
+	if slices.ContainsFunc(failures, answerPoint.isUrgent) {
+		answer.Mark, answer.Tone = "▲", fix.Warning
+	}
+	return answer
+}
+
+// firstSentence returns a verdict without the findings and the counts that follow it.
+func firstSentence(verdict fix.Sign) fix.Sign {
+	if first, _, isCut := strings.Cut(verdict.Says, ". "); isCut {
+		verdict.Says = first + "."
+	}
+	return verdict
+}
+
+// describeRollout returns sentences on the nodes that need the patch, or "".
+func (v checkView) describeRollout() (says string) {
+	v.containFailure(func() {
+		needed, isKnown := v.Table.Needed(v.searchResultOf)
+		switch {
+		case !isKnown || len(v.Table.Nodes) == 1:
+		case len(needed) < len(v.Table.Nodes):
+			says = "The other nodes do not need it. In a rolling upgrade, patch " + sentences.JoinWithAnd(needed) + " first."
+		default:
+			says = "Each of them needs it. In a rolling upgrade, the bug remains until the last one is patched."
+		}
+	})
+	return strings.TrimSpace(says + " " + v.Table.Remark)
+}
+
+// describeBounds returns sentences on what the table's searches cover.
+func (v checkView) describeBounds() string {
+	says := "Bounds: the default settings."
+	if scope := fix.Scope(v.Table.Patched().Setups[0]); scope != "" {
+		says = "Bounds: " + scope + "."
+	}
+	var cases []string
+	v.containFailure(func() {
+		shared := v.Table.Shared(v.searchResultOf)
+		cases = slices.DeleteFunc(slices.Clone(v.Table.Cases[1:]), func(words string) bool {
+			return slices.ContainsFunc(shared, func(f fix.TableFinding) bool { return f.Settings == words })
+		})
+	})
+	if len(cases) > 0 {
+		says += " Each row was also searched with " + strings.Join(cases, ", and with ") + "."
+	}
+	if a := v.Answer; a.OwnSetup != "" && a.Searched != v.Table.Patched().Setups[0] {
+		says += " In " + a.SetupName + ", " + a.OwnSetup + "."
+	}
+	return says
+}
+
+// A reservation has the points of one kind that remain with the patch, or come with it.
+type reservation struct {
+	label    string
+	isUrgent bool // it is a regression, or the ticket lacks it
+	clauses  []reservationClause
+}
+
+type reservationClause struct{ says, href string }
+
+// reservations returns what speaks against the patch, the urgent ones first. isShown selects the points.
+func (a reportAnswer) reservations(p *places.Places, isShown func(answerPoint) bool) (all []reservation) {
+	for _, point := range a.Points() {
+		label := point.reservationLabel()
+		if label == "" || !isShown(point) {
+			continue
+		}
+		clause := reservationClause{says: point.Brief}
+		if point.HasRun() {
+			clause.href = p.Href(point.Run)
+		}
+		all = addReservation(all, reservation{label: label, isUrgent: point.isUrgent()}, clause)
+	}
+	urgent := slices.DeleteFunc(slices.Clone(all), func(r reservation) bool { return !r.isUrgent })
+	return append(urgent, slices.DeleteFunc(all, func(r reservation) bool { return r.isUrgent })...)
+}
+
+func addReservation(all []reservation, r reservation, clause reservationClause) []reservation {
+	i := slices.IndexFunc(all, func(other reservation) bool { return other.label == r.label })
+	if i < 0 {
+		i, all = len(all), append(all, r)
+	}
+	all[i].clauses = append(all[i].clauses, clause)
+	return all
+}
+
+// reservationLabel says how a point counts against the patch. It is "" if it does not, or has no evidence.
+func (p answerPoint) reservationLabel() (label string) {
+	switch {
+	case p.Doubt != "" || p.Brief == "" || p.Kind == fix.Note:
+		return ""
+	case p.Kind == fix.OtherBug:
+		label = "Another bug"
+	case p.Kind == fix.StatedCost:
+		label = "Cost"
+	case p.Topic == topicWorsens:
+		label = "Regression"
+	case p.Topic == topicLeaves || p.Kind == fix.Gap:
+		label = "Not fixed"
+	default:
+		return ""
+	}
+	if p.IsNew {
+		label += ", not in the ticket"
+	}
+	return label
+}
+
+func (p answerPoint) isUrgent() bool {
+	return p.Kind == fix.Gap || p.Topic == topicWorsens && p.Kind != fix.StatedCost
+}
+
+// reservations returns the report's, and the failures that the table's rows share with the patch.
+func (v checkView) reservations() []reservation {
+	all := v.Answer.reservations(v.Places, func(answerPoint) bool { return true })
+	v.containFailure(func() {
+		for _, f := range v.Table.Shared(v.searchResultOf) {
+			if !slices.ContainsFunc(v.Answer.Points(), func(p answerPoint) bool { return p.reservationLabel() != "" && p.Run.Setup == f.Run.Setup }) {
+				r := v.resultOfFinding(f)
+				all = addReservation(all, reservation{label: "With the patch too"}, reservationClause{r.Says, r.Href})
+			}
+		}
+	})
+	return all
+}

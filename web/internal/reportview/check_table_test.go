@@ -1,0 +1,165 @@
+package reportview
+
+import (
+	"maps"
+	"net/url"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/explore"
+	"interleave/engine/fix"
+	"interleave/scenarios"
+	"interleave/scenarios/hdds13086"
+	"interleave/scenarios/hdds16810"
+	"interleave/scenarios/hdds17458"
+	"interleave/web/internal/page"
+)
+
+func rowsOf(v checkView) []tableRow {
+	sets, versions, aside := v.tableRows()
+	return slices.Concat(sets, versions, aside)
+}
+
+// marksOf returns the marks of a row's two cells. That of a failure in other than the default settings has a star.
+func marksOf(v checkView, row tableRow) string {
+	marks := row.ticket.Mark + row.searched[0].Mark
+	if failures := v.Table.Judge(row.TableRow, v.searchResultOf).Failures; failures != nil && failures[0].Settings != "" {
+		marks += "*"
+	}
+	return marks
+}
+
+func TestTableShowsWhichNodesNeedThePatch(t *testing.T) {
+	for id, want := range map[string]struct {
+		needed string
+		rows   map[string]string
+	}{
+		"hdds-17458": {"om1 om2", map[string]string{"none": "✕✕", "only om1": "✕✕", "only om2": "✓✕", "both": "✓✓", "Trust the marker, IDs from RocksDB": "✓✕*"}},
+		"hdds-17579": {"om1 om2", map[string]string{"only om1": "✕✕", "only om2": "✓✕*", "both": "✓✓", "Ratis waits": "✓?"}},
+		"hdds-16832": {"om1", map[string]string{"only om1": "✓✓", "only om2 and om3": "✕✕", "all": "✓✓", "Null check": "✕✕"}},
+		"hdds-16804": {"d1", map[string]string{"unpatched": "✕✕", "patched": "✓✓", "Term in task equality": "✓✕*"}},
+		"hdds-16810": {"d1 d2 d3", map[string]string{
+			"none": "✕✕", "only d1": "✕✕", "only d2": "✕✕", "only d3": "✕✕", "only d1 and d2": "✕✕", "only d1 and d3": "✕✕",
+			"only d2 and d3": "✓✕*", "all": "✓✓", "Cap, or never raise": "✓✓", "Cap, adopt if equal": "✓✓", "Cap, adopt if equal and healthy": "✓✓",
+		}},
+		"hdds-13086":    {"", map[string]string{"unpatched": "✕✕", "patched": "✕✕", "Take turns": "✓✓"}},
+		"hdds-16092":    {"om1 om2 om3", map[string]string{"only om1": "✓✕*", "only om1 and om2": "✓✕*", "all": "✓✓"}},
+		"etcd-13766":    {"m1 m2", map[string]string{"only m2": "✓✕", "both": "✓✓", "3.5.6": "✓✓"}},
+		"kafka-kip-101": {"b1 b2", map[string]string{"only b1": "✕✕", "only b2": "✓✕*", "both": "✓✓"}},
+	} {
+		v := checkViewOf(t, engine.Find(scenarios.All(), id), "")
+		got := map[string]string{}
+		for _, row := range rowsOf(v) {
+			got[row.name] = marksOf(v, row)
+			wantCellsToReplay(t, v, row)
+		}
+		maps.DeleteFunc(got, func(name, _ string) bool { return want.rows[name] == "" })
+		if diff := cmp.Diff(want.rows, got); diff != "" {
+			t.Errorf("%s (- want, + got):\n%s", id, diff)
+		}
+		if needed, _ := v.Table.Needed(v.searchResultOf); strings.Join(needed, " ") != want.needed {
+			t.Errorf("%s: %v need the patch, want %s", id, needed, want.needed)
+		}
+		if v.Table.Mistakes != nil {
+			t.Errorf("%s: %v", id, v.Table.Mistakes)
+		}
+	}
+}
+
+// wantCellsToReplay compares each cell of a row with the run of its link. A ✓ for all orders is compared with
+// the results of the searches, which the long tests of each report repeat.
+func wantCellsToReplay(t *testing.T, v checkView, row tableRow) {
+	t.Helper()
+	sc := v.Setup.Scenario()
+	violates := func(r page.Result) bool {
+		link, _ := url.Parse(r.Href)
+		at, err := address.Parse([]*engine.Scenario{sc}, link.Path, link.RawQuery)
+		if err != nil {
+			t.Fatalf("%s, %s: %s: %v", sc.ID, row.name, r.Href, err)
+		}
+		trace, _ := analysis.Continue(engine.Replay(at.Setup.Machine(), at.Schedule))
+		return slices.ContainsFunc(trace.Steps[0].Verdicts, func(p engine.Verdict) bool {
+			isCause := slices.ContainsFunc(sc.Ending(at.Setup).Rules, func(r engine.RuleEnding) bool { return r.Name == p.Property && r.IsCause })
+			return !isCause && p.Kind != engine.KindReachable && fix.Breaks(trace, p.Property) == fix.Yes
+		})
+	}
+	for _, r := range append([]page.Result{row.ticket}, row.searched...) {
+		if !r.IsQuiet && violates(r) != (r.Mark == "✕") {
+			t.Errorf("%s, %s: the cell says %s %s, but its run violates a property: %v", sc.ID, row.name, r.Mark, r.Says, violates(r))
+		}
+	}
+	for i, setup := range row.Setups {
+		r, patched := v.Search(setup).Result, v.Search(v.Table.Patched().Setups[i]).Result
+		isOwn := func(a explore.Answer) bool {
+			withPatch, _ := patched.Answer(a.Name)
+			return a.Failed() && (i == 0 || !withPatch.Failed())
+		}
+		if !r.Complete || row.searched[0].Mark == "✓" && slices.ContainsFunc(r.Answers, isOwn) {
+			t.Errorf("%s, %s: the cell has %s, but the search of %s says: %s", sc.ID, row.name, row.searched[0].Mark, setup.Words(), r.Summary())
+		}
+	}
+}
+
+func TestTableWithoutResultsHasNoTick(t *testing.T) {
+	s := hdds16810.Scenario()
+	s.Verdicts = ""
+	v := checkViewOf(t, s, "")
+	stopped := explore.Search(t.Context(), PatchedSetup(s).Machine(), explore.Options{MaxStates: 10})
+	if cell := v.Table.Judge(v.Table.Patched(), func(engine.Setup) (explore.Result, bool) { return stopped, true }); cell.Passes() || !cell.IsUnfinished {
+		t.Errorf("a search that was stopped gives %+v", cell)
+	}
+	for _, row := range rowsOf(v) {
+		if row.searched[0].Mark != "" {
+			t.Errorf("%s has %v without a search", row.name, row.searched)
+		}
+	}
+	if answer := v.patchAnswer(); answer.Tone != fix.Neutral || v.describeRollout() != "" {
+		t.Errorf("the page says %v %s", answer, v.describeRollout())
+	}
+}
+
+func TestWaitIsNoCrossInTheTable(t *testing.T) {
+	s := hdds17458.Scenario()
+	table := fix.NewTable(s)
+	paused, _ := s.Named("wait-paused")
+	cell := table.Judge(fix.TableRow{Setups: []engine.Setup{paused}}, checkViewOf(t, s, "").searchResultOf)
+	if cell.Failures != nil || cell.Passes() || cell.Doubt.Awaited == "" {
+		t.Errorf("%+v", cell)
+	}
+}
+
+func TestPatchThatFailsOtherwiseIsNotGreen(t *testing.T) {
+	if answer := checkViewOf(t, hdds13086.Scenario(), "").patchAnswer(); answer.Tone != fix.Warning {
+		t.Error(answer)
+	}
+}
+
+func TestTableReportsItsMistakes(t *testing.T) {
+	for _, line := range []string{"settings threads=0", "version none-such", "aside none-such", "rows all"} {
+		s := hdds16810.Scenario()
+		s.Answer = "table: words\n  " + line
+		if mistakes := fix.NewTable(s).Mistakes; len(mistakes) != 1 {
+			t.Errorf("%s: %q", line, mistakes)
+		}
+	}
+}
+
+func TestChosenSetup(t *testing.T) {
+	s := hdds17458.Scenario()
+	from, _ := s.Named("wait-one")
+	for form, want := range map[string]string{
+		"row=3&set=oms%3D3": "wait-three", "row=1": "patched-om1", "row=4&set=oms%3D2": "skip-marker", "row=&set=guard%3Don": "wait-one-guard",
+		"row=99": "", "set=oms%3D7": "",
+	} {
+		values, _ := url.ParseQuery(form)
+		if got, err := chooseSetup(from, fix.NewTable(s), values); (err != nil) != (want == "") || err == nil && got.Name() != want {
+			t.Errorf("%s gives %s, %v; want %q", form, got.Words(), err, want)
+		}
+	}
+}

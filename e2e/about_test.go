@@ -13,8 +13,9 @@ func TestAbout(t *testing.T) {
 	eachScripting(t, func(t *testing.T, s scripting) {
 		base, tb := common(t), newTab(t, s)
 		tb.open(base + "/")
-		tb.click("#hdds-17458 .about")
-		want(t, "the address", tb.location(), base+"/s/hdds-17458/about")
+		tb.click("#hdds-17458 a")
+		tb.click(".sections a[href*='/about']")
+		tb.wait("#verdict")
 		says(t, tb, "main", "A deleted bucket comes back", "When does it happen?", "fixes the reported divergence", "Gaps")
 		awaitText(tb, "#claims>summary", "44 confirmed")
 		if visible(tb, ".ledger") {

@@ -13,14 +13,15 @@ import (
 	"interleave/scenarios/hdds13086"
 )
 
-// TestAnswerInTwoClicks: the start page leads to what the patch does not fix, and to a run
+// TestAnswerInThreeClicks: the start page leads to what the patch does not fix, and to a run
 // that shows it: with a script and without.
-func TestAnswerInTwoClicks(t *testing.T) {
+func TestAnswerInThreeClicks(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
 		base, tb := common(t), newTab(t, s)
 		tb.open(base + "/")
-		tb.click("#hdds-17458 .about")
+		tb.click("#hdds-17458 a")
+		tb.click(".sections a[href*='/about']")
 		says(t, tb, ".opening", "fixes the reported divergence", "not in the ticket")
 		says(t, tb, "#answer", "Gaps", "Stated limits")
 		tb.click(".reservations a")
@@ -83,20 +84,20 @@ func TestShareStaysOpenWhileClaimsAreTested(t *testing.T) {
 	want(t, "whether it still says what became of the copy", tb.exists("#jira small:not(:empty)"), true)
 }
 
-// TestStartControls checks that each card has one main way in and two quiet ones, which share a
-// line on a phone.
+// TestStartControls checks that the start page has one main button, and that all of a card is one link.
 func TestStartControls(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOff)
 	tb.size(390, 844)
 	tb.open(base + "/")
+	want(t, "the main buttons", strings.Join(tb.texts(".primary"), ","), "Watch it fail: A deleted bucket comes back")
 	for _, s := range scenarios.All()[:5] {
-		links := "[...document.querySelectorAll(" + quote("#"+s.ID+" :is(a, button, summary)") + ")]"
-		want(t, "the ways into "+s.ID, eval[string](tb, links+".map((a) => [...a.classList].pop()).join()"), "watch,walkthrough,about")
-		want(t, "their lines", eval[int](tb, "new Set("+links+".map((a) => a.offsetTop)).size"), 1)
+		hit := `((e) => (e.scrollIntoView({block: "center"}), r = e.getBoundingClientRect(), document.elementFromPoint(r.x + r.width / 2, r.y + r.height / 2).href ?? ""))`
+		href := eval[string](tb, hit+"(document.querySelector("+quote("#"+s.ID+" figure")+"))")
+		want(t, "whether the picture of "+s.ID+" plays it", strings.HasPrefix(href, base+"/s/"+s.ID) && strings.HasSuffix(href, "#watch"), true)
 	}
-	tb.click(`.bar a[href$="/teach"]`)
-	says(t, tb, "h1", "Which lesson do you want to teach?")
+	tb.click(`.bar a[href$="/lessons"]`)
+	says(t, tb, "#lessons", "Teach")
 }
 
 // TestStartPageFits checks that the start page is at most two windows of a laptop long, that no text
@@ -122,8 +123,7 @@ func TestStartPageFits(t *testing.T) {
 	}
 }
 
-// TestDemo checks that the start page plays a run to its failure, pauses, and leads to the step
-// that it shows.
+// TestDemo checks that the start page plays the story of a run to its failure, and pauses.
 func TestDemo(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOn)
@@ -137,10 +137,9 @@ func TestDemo(t *testing.T) {
 	eval[bool](tb, `(window.setInterval = (f) => (window.tick = f, 1), window.clearInterval = () => (window.tick = null), true)`)
 	tb.click("#demo-play")
 	eval[bool](tb, `(tick(), tick(), true)`)
-	says(t, tb, "#demo .happens", "Step 2 of 15")
+	says(t, tb, "#demo .happens", "Step 10 of 15", "om1 evicts the delete marker")
 	tb.click("#demo-play")
 	want(t, "whether it is paused", eval[bool](tb, `tick === null`), true)
-	want(t, "where it leads", tb.attr("#demo-step", "href"), "/s/hdds-17458?k=2&p=report")
 	tb.click("#demo-play")
 	eval[bool](tb, `(() => { while (tick) tick(); return true; })()`)
 	says(t, tb, "#demo", "Step 15 of 15", "CONTAINS_SNAPSHOT", "Replay")

@@ -121,35 +121,6 @@ func (tb *tab) selectOption(id, text string) {
 	eval[bool](tb, `(s => (s.value = `+quote(value)+`, s.dispatchEvent(new Event("change", {bubbles: true}))))(document.getElementById(`+quote(id)+`))`)
 }
 
-// TestPlayUntil jumps and plays through an opened file until a value changes, and then to its end.
-func TestPlayUntil(t *testing.T) {
-	t.Parallel()
-	eachScripting(t, func(t *testing.T, s scripting) {
-		tb := openFile(t, s, "commit-shipped.out")
-		tb.click(`.steplist [data-step="1"]`)
-		tb.menu("running")
-		tb.selectOption("cell", "n2/state")
-		tb.click("#running [value=until]")
-		tb.wait("#view[data-step='2']")
-		if s == scriptOff {
-			return
-		}
-		tb.selectOption("pace", "250")
-		for _, c := range []struct {
-			until, stop string
-			hasMotion   bool
-		}{{"cell", "4", true}, {"cell", "6", false}, {"end", "7", true}} {
-			tb.motion(c.hasMotion)
-			tb.menu("running")
-			tb.selectOption("until", c.until)
-			tb.selectOption("cell", "n1/inbox")
-			tb.press(kb.Escape)
-			tb.click("#play")
-			awaitStop(tb, c.stop)
-		}
-	})
-}
-
 // TestRunMenu draws events and follows a name: with a script and without.
 func TestRunMenu(t *testing.T) {
 	t.Parallel()

@@ -19,7 +19,8 @@ func TestNewcomer(t *testing.T) {
 	base, tb := common(t), newTab(t, scriptOn)
 	s := engine.Find(scenarios.All(), "hdds-16810")
 	tb.open(base + "/")
-	tb.click("#hdds-16810 .walkthrough")
+	tb.click("#to-lessons")
+	tb.click("#lessons a[href*=hdds-16810]")
 	settled(tb, scriptOn)
 	for tb.exists("#turn-next") {
 		at := tb.location()

@@ -58,7 +58,7 @@ func TestClassStaysTogether(t *testing.T) {
 		teacher.awaits("the votes", func() bool { return strings.Join(teacher.texts(selector+" .votes"), ", ") == all })
 	}
 	teacher.open(base + "/teach")
-	teacher.click(".teach button:nth-child(2)")
+	teacher.click("#lessons p:nth-child(2) button")
 	room := teacher.location()
 	teacher.back()
 	teacher.click("#own-class a")

@@ -31,8 +31,7 @@ func TestFirefox(t *testing.T) {
 	takeJourney(t, student, base)
 
 	teacher.open(base + journeyStart)
-	teacher.click("[popovertarget=share]")
-	teacher.unfold("teach")
+	teacher.click(more)
 	teacher.click("#class")
 	teacher.shows("2")
 	student.open(teacher.location())

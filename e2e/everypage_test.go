@@ -29,7 +29,6 @@ var everyPage = []struct{ name, path string }{
 	{"help", "/help"},
 	{"import", "/import"},
 	{"match", "/s/hdds-17458/match"},
-	{"why", "/s/hdds-17458/why?k=15&p=report"},
 	{"unknown", "/s/hdds-17458?e=a1.zz9.a2"},
 	{"nowhere", "/nowhere"},
 }
@@ -38,7 +37,7 @@ var everyPage = []struct{ name, path string }{
 // other colours.
 var (
 	onPhones = []string{"home", "broken", "pair", "check", "about", "chapter", "lessons"}
-	atNight  = append(onPhones, "missed", "handout", "help", "import", "match", "why", "nowhere")
+	atNight  = append(onPhones, "missed", "handout", "help", "import", "match", "nowhere")
 )
 
 // TestEveryPage: each page in each size, light and dark, is sound to axe, and

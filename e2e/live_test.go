@@ -88,7 +88,7 @@ func TestKeyboard(t *testing.T) {
 	tb.open(base + "/")
 	for range 20 { // Tab until the first scenario's button has the focus
 		tb.press(kb.Tab)
-		if eval[bool](tb, `document.activeElement.matches("#hdds-17458 .btn")`) {
+		if eval[bool](tb, `document.activeElement.matches("#hdds-17458 a")`) {
 			break
 		}
 	}
@@ -200,11 +200,8 @@ func TestWhatSurvives(t *testing.T) {
 			t.Errorf("not so: %s", what)
 		}
 	}
-	tb.click("#events-om1-button")
-	tb.click("#switch-om1>summary")
-	tb.click("#switch-om1 [value='switch.om1.wait']")
+	tb.click("#patch-om1")
 	tb.wait("#patch-om1[aria-checked=true]")
-	want(t, "whether the menu is closed", tb.exists("#events-om1:popover-open"), false)
 	eval[int](tb, `(s => (s.value = 3, s.dispatchEvent(new Event("input", {bubbles: true})), 0))(document.getElementById("slider"))`)
 	tb.wait(`#view[data-step="3"]`)
 	tb.click(`[data-key="om1/answer/1"]`)

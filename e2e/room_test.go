@@ -78,8 +78,7 @@ func TestClass(t *testing.T) {
 		tb.allowConsole("net::ERR_") // a killed server leaves requests without an answer
 	}
 	presenter.open(base + "/s/hdds-17458?k=15&p=report")
-	presenter.click("[popovertarget=share]")
-	presenter.unfold("teach")
+	presenter.click(more)
 	presenter.click("#class")
 	room := presenter.location()
 	presenter.shows("15")
@@ -181,8 +180,7 @@ func TestClass(t *testing.T) {
 	})
 	c.part("each_follower_is_judged_by_the_own_vote", func(t *testing.T) {
 		presenter.open(base + "/s/hdds-17458/walk/simple-fix")
-		presenter.click("[popovertarget=share]")
-		presenter.unfold("teach")
+		presenter.click(more)
 		presenter.click("#class")
 		room = presenter.location()
 		follower.open(room)
@@ -211,8 +209,7 @@ func TestClass(t *testing.T) {
 	})
 	c.part("in_a_challenge_everybody_plays_alone", func(t *testing.T) {
 		presenter.open(base + "/s/hdds-17458/challenge/two-answers")
-		presenter.click("[popovertarget=share]")
-		presenter.unfold("teach")
+		presenter.click(more)
 		presenter.click("#class")
 		room = presenter.location()
 		follower.open(room)

@@ -31,8 +31,7 @@ func TestServersOfAClass(t *testing.T) {
 		}
 	}
 	presenter.open(front.base + "/s/hdds-17458?k=14&p=report")
-	presenter.click("[popovertarget=share]")
-	presenter.unfold("teach")
+	presenter.click(more)
 	presenter.click("#class")
 	presenter.shows("14")
 	room := "/room/" + path.Base(presenter.location())

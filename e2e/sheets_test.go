@@ -21,7 +21,6 @@ func TestPrint(t *testing.T) {
 		{"home", "/"},
 		{"help", "/help"},
 		{"check", "/s/hdds-17458/check"},
-		{"why", "/s/hdds-17458/why?k=15&p=report"},
 		{"shorten", "/s/hdds-17458/shorten?k=15&p=report"},
 		{"short", told},
 		{"made", told + "/made"},
@@ -60,7 +59,7 @@ func TestPrint(t *testing.T) {
 			tb.onPaper(p.name)
 			if p.name != "nowhere" && p.name != "made" {
 				path, _, _ := strings.Cut(strings.TrimSuffix(tb.location(), "/"), "?")
-				if foot := tb.text(".paper"); !strings.HasPrefix(foot, strings.TrimSuffix(path, "/why")) {
+				if foot := tb.text(".paper"); !strings.HasPrefix(foot, path) {
 					t.Errorf("the address at the foot is %s", foot)
 				}
 			}

@@ -177,7 +177,7 @@ func (s *staticSite) testSizes(t *testing.T) {
 func (s *staticSite) testWrittenPages(t *testing.T) {
 	tb := newTab(t, scriptOff)
 	tb.open(s.base + "/")
-	want(t, "whether classes are offered", tb.exists(`a[href$="/teach"]`), false)
+	want(t, "whether classes are offered", tb.exists(`.bar a[href$="/lessons"]`), false)
 	want(t, "whether a card shows its failure", tb.exists("#hdds-17458 .harm"), true)
 	tb.click(`main a[href*="/walk/"]`)
 	want(t, "whether the chapter has a stage", tb.exists("#chapter") && tb.exists(".stage"), true)

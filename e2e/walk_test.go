@@ -35,7 +35,8 @@ func TestNewHere(t *testing.T) {
 		t.Fatal(err)
 	}
 	tb.open(base + "/")
-	tb.click("#new-here")
+	tb.click("#to-lessons")
+	tb.click("#lessons a[href*=hdds-17458]")
 	for _, c := range w.Chapters[:w.Main()] {
 		onChapter(t, tb, base, s, w, c)
 		if c.Waits() {

@@ -1,9 +1,9 @@
-// Plays the run on the start page once, up to its failure. The server has drawn each step into a
+// Plays the run on the start page once, up to its failure. The server has drawn each key event into a
 // template. With reduced motion, the failure stays until the reader presses Play.
 import { afterPress } from "./press.js";
 import { slide } from "./stage.js";
 
-const pace = 1000; // milliseconds for a step
+const pace = 2500; // milliseconds for an event, with its caption
 
 const frames = /** @type {HTMLTemplateElement[]} */ ([...document.querySelectorAll("#demo template")]);
 const button = /** @type {HTMLElement} */ (document.getElementById("demo-play"));
@@ -19,7 +19,6 @@ function show(step) {
   if (!frame) return;
   shown = step;
   slide(() => document.getElementById("demo-frame")?.replaceChildren(frame.content.cloneNode(true)));
-  document.getElementById("demo-step")?.setAttribute("href", frame.dataset.href ?? "");
   if (step === last) pause();
 }
 

@@ -19,14 +19,13 @@ import { hasRoutine, isKeyEvent, passingTime, restAt, skips, stepPast, stopPast 
  */
 
 const shortestFrame = 150; // milliseconds
-const settings = ["pace", "until", "cell"]; // the IDs of the reader's choices
 const hiddenSentence = "Playing has paused while the page was not in view.";
 
 /** @type {Moves} */
 let moves;
 let isPlaying = false;
 let passes = false; // the step that is shown, or about to be, is a routine one
-let goal = 0; // the step to which a link plays, such as "Watch it fail"; 0 if the settings decide
+let goal = 0; // the step to which a link plays, such as "Watch it fail"; 0 if Play stops at a failure
 let skipsKnown = false; // the reader has just seen the run unpatched
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let timer;
@@ -43,7 +42,6 @@ const select = (id) => /** @type {HTMLSelectElement | null} */ (document.getElem
 
 /** @param {string} id */
 const choice = (id) => select(id)?.value ?? "";
-const stopsAtFailure = () => ["", "broken"].includes(choice("until")); // only an opened file offers the choice
 
 /** @param {Event} event @param {string} selector */
 const isWithin = ({ target }, selector) => target instanceof Element && target.closest(selector) !== null;
@@ -73,8 +71,7 @@ export function player(all) {
 
 /** Returns the fragment with which Play goes on after a page load. */
 function encodeState() {
-  const state = new URLSearchParams({ play: `${goal}`, skipsKnown: `${skipsKnown}` });
-  for (const id of settings) state.set(id, choice(id));
+  const state = new URLSearchParams({ play: `${goal}`, skipsKnown: `${skipsKnown}`, pace: choice("pace") });
   return `#${state}`;
 }
 
@@ -85,10 +82,8 @@ function startFromFragment() {
   }
   const state = takeFragment("play");
   if (!state) return;
-  for (const id of settings) {
-    const option = [...(select(id)?.options ?? [])].find(({ value }) => value === state.get(id));
-    if (option) option.selected = true;
-  }
+  const pace = [...(select("pace")?.options ?? [])].find(({ value }) => value === state.get("pace"));
+  if (pace) pace.selected = true;
   goal = Math.max(0, Math.trunc(Number(state.get("play"))) || 0);
   skipsKnown = state.get("skipsKnown") === "true";
   setPlaying(true);
@@ -161,13 +156,12 @@ function begin() {
   const { step, length } = moves.at();
   setPlaying(!reduced());
   if (!reduced()) show(step >= length || (step === 0 && hasNewPremise()) ? 0 : stepPast(step, 1, skips()), true);
-  else if (choice("until") === "cell") /** @type {HTMLElement} */ (document.querySelector("#running [value=until]")).click();
   else moves.to(Math.min(stopPast(step >= length ? 0 : step, 1, length), lastStep()), true);
 }
 
 /** Returns the step at which Play is going to stop, as far as the page tells. */
 function lastStep() {
-  const failure = stopsAtFailure() ? Number(button()?.dataset.breaks) : 0;
+  const failure = Number(button()?.dataset.breaks);
   return Math.min(goal || failure || Infinity, moves.at().length);
 }
 
@@ -186,7 +180,6 @@ const lists = (name, value) => button()?.dataset[name]?.split(" ").includes(`${v
  * a frame, so that a slow machine does not fall behind.
  */
 function frameTime() {
-  if (!goal && choice("until") === "cell") return 0; // each step may be the last
   if (awaitsEngine()) return Infinity; // only the rests are prerendered
   return Math.max(shortestFrame, hasRoutine() ? lag : 0);
 }
@@ -239,7 +232,7 @@ function isFinished() {
   const { step, length } = moves.at();
   if (step >= Math.min(goal || length, length)) return true;
   if (goal || step === 0) return false;
-  return choice("until") === "cell" ? lists("changed", choice("cell")) : stopsAtFailure() && !!document.querySelector("#view .lines .at-violation");
+  return !!document.querySelector("#view .lines .at-violation");
 }
 
 /** Stops, and gives the keyboard to the button that goes on with the story. */

@@ -106,7 +106,7 @@ func TestOursTagged(t *testing.T) {
 	about := read(t, "/s/hdds-16810/about")
 	ours := 0
 	for _, p := range s.Presets {
-		link := regexp.MustCompile(`class="item" href="[^"]*[?;&]p=` + p.Name + `"`)
+		link := regexp.MustCompile(`class="item(?: on)?" href="[^"]*[?;&]p=` + p.Name + `"`)
 		_, item, inMenu := strings.Cut(menu, cmp.Or(link.FindString(menu), "no link"))
 		item, _, _ = strings.Cut(item, "</li>")
 		_, row, inRow := strings.Cut(about, cmp.Or(link.FindString(about), "no link"))

@@ -119,7 +119,7 @@ func TestEdits(t *testing.T) {
 		{"/s/hdds-17458?e=a1.s1&x=diagram", "1 event can then no longer happen."},
 		{"/s/hdds-17458?e=a1.a2&k=1&x=diagram", "No property is violated."},
 		{"/s/hdds-17458?v=pause.on&e=a1.s1.a1.p1.s1&k=2&x=diagram", "Leave outNo property is violated.Earlier"}, // the last event did not happen before, either
-		{"/s/hdds-17458?k=15&p=report", "1 of them rejected"},
+		{"/s/hdds-17458?k=15&p=report", "Versions, and how this run ends with each"},
 		{"/s/hdds-17458?k=15&p=report", "trust the marker, IDs from RocksDB ✓"},
 		{"/s/hdds-17458?k=15&p=report&x=key.s1", "Filtered by s1:"},
 		{"/s/hdds-17458?x=key.s9", "no value has this name"},

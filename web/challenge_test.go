@@ -15,7 +15,7 @@ import (
 // links of its page lead to none of them either, but for those to the start page and help.
 func TestChallengeKeepsItsAnswer(t *testing.T) {
 	h := reading()
-	telling := []string{`class="event-label`, "data-outcome=", `class="found`, "Patched", "p=report", "w=patched", "Shortest solution", "Solved"}
+	telling := []string{`class="event-label`, "data-outcome=", `class="outcome-cell`, "Patched", "p=report", "w=patched", "Shortest solution", "Solved"}
 	first := engine.Find(listed(), "hdds-17458").Challenges[0]
 	controls := read(t, "/s/hdds-17458?k=14&p=report") + read(t, "/s/hdds-17458/check") + read(t, "/s/hdds-17458/challenge/"+first.Name+"?e=s1."+first.Solution)
 	for _, tell := range telling {

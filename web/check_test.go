@@ -101,7 +101,7 @@ func TestTableFillsAsSearchesEnd(t *testing.T) {
 	s := etcd13766.Scenario()
 	s.Verdicts, s.ReportVerdicts = "", ""
 	page := await(t, searching(t, web.Config{Scenarios: []*engine.Scenario{s}}), "/s/etcd-13766/check", "even with a defragmentation")
-	if !strings.Contains(page, `class="outcome bad"`) {
+	if !strings.Contains(page, `class="outcome-cell bad"`) {
 		t.Errorf("no row fails: %s", section(page, "patch"))
 	}
 }
@@ -155,8 +155,7 @@ func TestDanger(t *testing.T) {
 	}
 }
 
-// TestShortenAndWhy: what a violation does not need is taken out, and each event
-// that it needs is named.
+// TestShortenAndWhy: what a violation does not need is taken out, and /why leads to the story.
 func TestShortenAndWhy(t *testing.T) {
 	h := reading()
 	longer := "a1.a1.a2.s2.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2"
@@ -164,11 +163,8 @@ func TestShortenAndWhy(t *testing.T) {
 	if got := r.Header.Get("Location"); r.StatusCode != 302 || got != "/s/hdds-17458?e=a1.a1.a2.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2&b=3.s2.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2" {
 		t.Errorf("shortening answers %d, %s", r.StatusCode, got)
 	}
-	page := text(body(t, get(h, "/s/hdds-17458/why?e="+longer)))
-	for _, want := range []string{"What it takes to violate “The replicas agree”", "15 of 16 are needed."} {
-		if !strings.Contains(page, want) {
-			t.Errorf("why does not say %q: %s", want, page)
-		}
+	if to := get(h, "/s/hdds-17458/why?of=agreement&e="+longer).Header.Get("Location"); to != "/s/hdds-17458?e="+longer {
+		t.Errorf("an older link to the explanation leads to %q", to)
 	}
 	if r := get(h, "/s/hdds-17458/shorten?e=a1"); r.StatusCode != 400 {
 		t.Errorf("shortening what is not broken answers %d", r.StatusCode)

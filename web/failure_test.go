@@ -64,7 +64,7 @@ func TestModelFails(t *testing.T) {
 		{enginetest.BuildFails, "/s/hdds-1", 500, "This model failed: hdds-1, the model of the setup shipped: " + enginetest.Boom},
 		{enginetest.BuildFails, "/s/hdds-1/about", 200, "Two OMs count"},
 		{enginetest.GuardFails, "/s/hdds-1/shorten?e=a1.a1", 200, "There is no shorter counterexample"},
-		{enginetest.GuardFails, "/s/hdds-1/why?e=a1.a2.a1", 500, at("the guard of a1")},
+		{enginetest.GuardFails, "/s/hdds-1/shorten?e=a1.a2.a1", 500, at("the guard of a1")},
 	} {
 		h, log := failing(t, c.fault)
 		r := get(h, c.target)
@@ -138,7 +138,6 @@ func TestMinimalScenario(t *testing.T) {
 		{"/s/hdds-1?e=a1.a1", "No OM is two entries ahead"},
 		{"/s/hdds-1/about", "Two OMs count"},
 		{"/s/hdds-1/check", "This case is being checked."},
-		{"/s/hdds-1/why?e=a1.a1", "What it takes to violate"},
 	} {
 		if r := get(h, c.target); r.StatusCode != http.StatusOK || !strings.Contains(body(t, r), c.says) {
 			t.Errorf("%s: %d, want %q", c.target, r.StatusCode, c.says)

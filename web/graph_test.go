@@ -61,10 +61,10 @@ func TestGraphPageClaimsOnlyTheFinding(t *testing.T) {
 		t.Fatal(err)
 	}
 	for query, want := range map[string]string{
-		"":        "Invariant Agreement is violated.",
-		"?k=1":    "This run violates a property at step 7.",
-		"?b=0.s3": "There are no properties to check.",
-		"/why":    "This file has no properties",
+		"":         "Invariant Agreement is violated.",
+		"?k=1":     "This run violates a property at step 7.",
+		"?b=0.s3":  "There are no properties to check.",
+		"/shorten": "This file has no properties",
 	} {
 		if got := text(body(t, get(h, at+query))); !strings.Contains(got, want) || strings.Contains(got, "No property is violated") {
 			t.Errorf("%q: want %q and no claim that all is well, got %s", query, want, got)

@@ -41,7 +41,7 @@ func TestReference(t *testing.T) {
 			t.Errorf("the reference lacks the part %s", p.Key)
 		}
 	}
-	for _, says := range []string{"viz nothing", "--well", "do it well", "The label names the evidence that the report gives"} {
+	for _, says := range []string{"viz nothing", "--well", "do it well", "The label names the evidence that the ticket gives"} {
 		if !strings.Contains(page, says) {
 			t.Errorf("the reference does not say %q", says)
 		}

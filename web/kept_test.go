@@ -12,6 +12,7 @@ import (
 	"interleave/scenarios/hdds13086"
 	"interleave/web"
 	"interleave/web/internal/places"
+	"interleave/web/internal/setupwords"
 )
 
 // TestVerdictsAtOnce: each page shows the results of earlier searches at once, marked as
@@ -34,7 +35,6 @@ func TestVerdictsAtOnce(t *testing.T) {
 		{"/s/hdds-17579/check", `href="/s/hdds-17579?k=23&p=report#watch"`},
 		{"/", `href="/s/hdds-17579?k=23&p=report#watch"`},
 		{"/s/hdds-17579", `href="/s/hdds-17579?k=23&p=report"`},
-		{"/s/hdds-17458", `<small class="found x"><span aria-hidden="true">✕</span> violates 3 properties · 5,476 states · from an earlier search</small>`},
 	} {
 		if page := body(t, get(h, c.target)); !strings.Contains(page, c.has) {
 			t.Errorf("%s does not have %s", c.target, c.has)
@@ -115,7 +115,8 @@ func TestPresetsByWhatComesOfThem(t *testing.T) {
 				i := slices.IndexFunc(s.Presets, func(p engine.Preset) bool { return p.Name == preset.Label })
 				broken := fix.Breaks(engine.Replay(setup.Machine(), events), s.Presets[i].Headline) == fix.Yes
 				broken = broken || f.Marks.Harm >= 0 && f.Marks.Harm <= f.Own
-				if says := !strings.HasSuffix(g.Title, "without a failure"); says != broken {
+				if fails, says := map[string]bool{"The bug": true, "Orders that do not fail": false, "The patch at work": false}[g.Title]; says && fails != broken ||
+					g.Title == "Limits of the patch" && !broken && !s.Presets[i].IsLimit() {
 					t.Errorf("%s: %s stands under %q, and breaks something: %v", s.ID, preset.Label, g.Title, broken)
 				}
 			}
@@ -126,7 +127,7 @@ func TestPresetsByWhatComesOfThem(t *testing.T) {
 		page := read(t, "/s/"+s.ID)
 		said := text(page)
 		for _, preset := range s.Presets {
-			if !strings.Contains(said, preset.Title[1:]) || !strings.Contains(page, "p="+preset.Name+`"`) {
+			if !strings.Contains(said, setupwords.Ticket(preset.Title)[1:]) || !strings.Contains(page, "p="+preset.Name+`"`) {
 				t.Errorf("%s: the menu lacks the sentence or the link of %s", s.ID, preset.Name)
 			}
 		}

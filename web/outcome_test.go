@@ -16,7 +16,7 @@ func TestLinksLeadToTheirOutcome(t *testing.T) {
 	for _, c := range []struct {
 		page, label string
 	}{
-		{"/", `>[^<]{0,4}Watch it fail`},
+		{"/", `>(?:Watch it fail|<code translate="no">HDDS-\d+</code>)`},
 		{"/s/hdds-16832/about", "See run: (?i:patched or not, a 3|an unpatched original)"},
 		{"/s/hdds-16810/about", "See run: (?i:a false BCSID from|complete replicas|all healthy replicas|even patched|with HDDS)"},
 	} {

@@ -89,7 +89,7 @@ func (s *site) newRouter() *chi.Mux {
 	r.Get("/files", s.imports.HandleServerInfo)
 	forms.Post("/files", s.imports.HandleUpload)
 	r.Get(places.LessonsPath, s.home.HandleLessons)
-	r.Get("/teach", s.home.HandleTeach)
+	r.Get("/teach", s.home.HandleLessons)
 	r.Get("/help", s.help.HandleHelp)
 	r.Get(homeview.ReferencePath, s.help.HandleReference)
 	r.Get("/healthz", s.handleHealth)

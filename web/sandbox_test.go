@@ -31,9 +31,10 @@ func TestSandboxLinks(t *testing.T) {
 	}
 }
 
-func TestOwnRunKeepsTheSetup(t *testing.T) {
-	got := captures(read(t, "/s/hdds-16832?v=a.add-always&k=52&p=report"), `class="item own" href="([^"]*)"`)
-	if want := "/s/hdds-16832?v=a.add-always.cut.on"; !slices.Equal(got, []string{want}) {
+func TestTryItYourselfIsOneRun(t *testing.T) {
+	page := read(t, "/s/hdds-16832?k=52&p=report")
+	got := captures(page, `class="item own" href="([^"]*)"`)
+	if want := hrefOf(page, "try-it"); !slices.Equal(got, []string{want}) {
 		t.Errorf("a run of one's own is %q, want %s", got, want)
 	}
 }

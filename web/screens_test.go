@@ -18,8 +18,8 @@ func between(page, from, to string) string {
 
 func TestBarNamesTheRun(t *testing.T) {
 	for target, want := range map[string]string{
-		"/s/hdds-17458?k=3&p=report":               "The report’s run",
-		"/s/hdds-17458?v=om2.wait&k=3&p=report":    "The report’s run",
+		"/s/hdds-17458?k=3&p=report":               "The ticket’s run",
+		"/s/hdds-17458?v=om2.wait&k=3&p=report":    "The ticket’s run",
 		"/s/hdds-17458?p=control-plain":            "No snapshot",
 		"/s/hdds-17458?v=om2.wait&p=control-plain": "Like “No snapshot”",
 		"/s/hdds-17458?e=a2":                       "Your run",
@@ -81,10 +81,10 @@ func TestNoKeysOnPages(t *testing.T) {
 
 func TestWayBack(t *testing.T) {
 	for target, want := range map[string]string{
-		"/s/hdds-17458/about?back=e%3Da1.a2%26k%3D1":  `href="/s/hdds-17458?e=a1.a2&k=1">Step`,
-		"/s/hdds-17458/check?back=":                   `href="/s/hdds-17458">Step`,
-		"/s/hdds-17458/check?back=v%3Dom1.no-version": `href="/s/hdds-17458?k=0&p=report">Step`,
-		"/": `href="/s/hdds-16804?p=lesson#watch">Watch it fail`,
+		"/s/hdds-17458/about?back=e%3Da1.a2%26k%3D1":  `href="/s/hdds-17458?e=a1.a2&k=1">Run`,
+		"/s/hdds-17458/check?back=":                   `href="/s/hdds-17458">Run`,
+		"/s/hdds-17458/check?back=v%3Dom1.no-version": `href="/s/hdds-17458?k=0&p=report">Run`,
+		"/": `href="/s/hdds-16804?p=lesson#watch"><code`,
 	} {
 		if !strings.Contains(html.UnescapeString(read(t, target)), want) {
 			t.Errorf("%s does not have %s", target, want)

@@ -57,7 +57,7 @@ func TestOnlyOpenedFilesKeepTheirPanel(t *testing.T) {
 	at := give(t, h, "/import", "", "", trace(t, "token-picture.out")).Header.Get("Location")
 	file, report := body(t, get(h, at+"?k=3")), read(t, "/s/hdds-17458?k=3&p=report")+read(t, "/s/hdds-17458?k=3&p=report&x=diagram")
 	for part, isOfFile := range map[string]bool{
-		`aria-label="space-time diagram"`: true, `id="side-wide"`: true, `popovertarget="running"`: true, `id="running"`: true,
+		`aria-label="space-time diagram"`: true, `id="side-wide"`: true,
 		`class="narrative"`: false, `aria-label="all steps"`: false,
 	} {
 		if inFile, inReport := strings.Contains(file, part), strings.Contains(report, part); inFile != isOfFile || inReport == isOfFile {

@@ -24,7 +24,6 @@ func TestTabs(t *testing.T) {
 		{"17458?w=patched&p=report&x=diff", "why code still log", "still"},
 		{"17458?e=a1&q=om1.applied-is-1", "why code still log", "still asks"},
 		{"17458?p=report&x=diagram", "why code still log", "why"},
-		{"17458/why?k=15&p=report", "why code still log", "code"},
 		{"17458/vote?k=14&p=report&x=diagram", "still log", "still"},
 		{"17458/challenge/two-answers", "rules still steps log", "log"},
 	} {
@@ -54,25 +53,42 @@ func TestRunsMenu(t *testing.T) {
 	}
 }
 
-// TestVersionMenu checks that shipped, patched and rejected versions stand before the fold.
-func TestVersionMenu(t *testing.T) {
-	for _, s := range scenarios.All() {
-		page := read(t, "/s/"+s.ID)
-		patched, _ := s.Patched()
-		for _, sw := range s.Switches {
-			if !sw.Version || !strings.Contains(page, `id="switch-`+sw.Component+`"`) {
-				continue
+// TestVersionsAreChosenInOnePlace checks that the tab Code offers each alternative for all nodes and for each one,
+// also before the first step, and that no node's menu does.
+func TestVersionsAreChosenInOnePlace(t *testing.T) {
+	for _, query := range []string{"", "?k=15&p=report"} {
+		page := read(t, "/s/hdds-17458"+query)
+		for _, want := range []string{"v=om1.wait-one.om2.wait-one", `value="switch.om1.wait-one"`, `value="switch.om2.skip-marker"`} {
+			if !strings.Contains(panelOf(page, "code"), want) || strings.Contains(page, `class="node-versions"`) {
+				t.Errorf("%q: the tab Code lacks %s, or a node has versions too", query, want)
 			}
-			first, folded, _ := strings.Cut(htmlBetween(page, `id="switch-`+sw.Component+`"`, "</section>"), "<details")
-			for _, o := range sw.Choices[1:] {
-				part := folded
-				if o.Rejected != "" || patched.Is(sw.Key, o.Key) {
-					part = first
-				}
-				if !strings.Contains(part, `value="switch.`+sw.Key+"."+o.Key+`"`) {
-					t.Errorf("%s: %s of %s is on the wrong side of the fold, or missing", s.ID, o.Key, sw.Key)
-				}
-			}
+		}
+	}
+}
+
+func TestRunMenuMarksTheCurrentRun(t *testing.T) {
+	for query, want := range map[string]string{"k=3&p=report": "report", "p=reverse": "reverse", "e=a2": ""} {
+		menu := htmlBetween(read(t, "/s/hdds-17458?"+query), `<section id="presets"`, "</section>")
+		if got := strings.Join(captures(menu, `p=([\w-]+)" aria-current`), " "); got != want {
+			t.Errorf("%s marks %q, want %q", query, got, want)
+		}
+	}
+}
+
+func TestGoalIsMissedOrReached(t *testing.T) {
+	const flushed = "/s/hdds-17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2"
+	for events, want := range map[string]struct {
+		wayBack string
+		isWin   bool
+	}{
+		"":             {},
+		".a2":          {wayBack: flushed + "&b=11.a2"},
+		".a2.s1.e2":    {wayBack: flushed + "&b=11.a2.s1.e2"},
+		".e2.e2.e2.a2": {isWin: true},
+	} {
+		page := read(t, flushed+events)
+		if hrefOf(page, "way-back") != want.wayBack || strings.Contains(page, `class="win"`) != want.isWin || (hrefOf(page, "with-patch") != "") != want.isWin {
+			t.Errorf("after %q the page says %q, and leads back to %q", events, headlineOf(page), hrefOf(page, "way-back"))
 		}
 	}
 }
@@ -125,8 +141,8 @@ func TestWalkthroughLeadsBack(t *testing.T) {
 	if !strings.HasSuffix(walk, url.QueryEscape(run)) {
 		t.Fatalf("the walkthrough is at %s", walk)
 	}
-	if back := captures(read(t, walk), `href="([^"]*)">Step<`)[0]; back != "/s/hdds-17458?"+run {
-		t.Errorf("Step leads to %s", back)
+	if back := captures(read(t, walk), `href="([^"]*)">Run<`)[0]; back != "/s/hdds-17458?"+run {
+		t.Errorf("Run leads to %s", back)
 	}
 }
 

@@ -45,7 +45,7 @@ func TestLimitsAreListedAsBreaking(t *testing.T) {
 				}
 			}
 		}
-		if !strings.HasSuffix(title, "Other versions, with a violation") {
+		if title != "Limits of the patch" {
 			t.Errorf("%s lists %s under %q", id, preset, title)
 		}
 	}

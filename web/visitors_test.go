@@ -58,7 +58,7 @@ func TestPagesSideBySide(t *testing.T) {
 	h := searching(t, web.Config{Scenarios: []*engine.Scenario{hdds17458.Scenario()}})
 	targets := []string{"/", "/lessons", "/teach", "/help", "/help/reference", "/import"}
 	for _, page := range []string{
-		"", broken, "?k=15&w=patched&p=report", "?q=om1.bucket.b-is-absent", "/why" + broken, "/shorten" + broken,
+		"", broken, "?k=15&w=patched&p=report", "?q=om1.bucket.b-is-absent", "/shorten" + broken,
 		"/danger?k=13&p=report", "/embed" + broken, "/export" + broken + "&format=html", "/picture.png" + broken,
 		"/about", "/check", "/check?v=om1.skip-marker", "/match", "/challenge", "/challenge/two-answers",
 		"/walk", "/walk/om2-asked", "/notes",

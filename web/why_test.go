@@ -175,7 +175,7 @@ func TestOrderAndCode(t *testing.T) {
 }
 
 func TestExplanationHasNoFold(t *testing.T) {
-	page := read(t, "/s/hdds-16810/why?k=12&p=report")
+	page := read(t, "/s/hdds-16810?k=12&p=report")
 	story, code := panelOf(page, "why"), panelOf(page, "code")
 	if folds := strings.Count(story+code, "<details"); folds != 0 || hrefOf(code, "no-return") == "" {
 		t.Errorf("there are %d folds, or the tab Code lacks the point of no return", folds)

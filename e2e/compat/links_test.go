@@ -79,7 +79,7 @@ func (l linkRecord) checkPage(t *testing.T, site *web.Site) {
 }
 
 // movedContent has, for a tab of 0.10, the markup of what links opened it for and another tab now holds.
-var movedContent = map[string]string{"steps": `aria-label="all steps"`, "why": `id="what-else"`}
+var movedContent = map[string]string{"steps": `aria-label="all steps"`}
 
 // opensMovedContent reports whether the open tab of a page has what has moved out of a former tab.
 func opensMovedContent(page, formerTab string) bool {

@@ -148,7 +148,7 @@ func (c Conclusion) describeNoFailure() string {
 		}
 		return claim + " up to a bound of the model: " + c.Detail
 	case VersionRejected:
-		return claim + ", but the report rejects “" + c.Detail + "”"
+		return claim + ", but the ticket rejects “" + c.Detail + "”"
 	case HaltedNow:
 		return claim + ", but " + c.Detail
 	case HaltsInTheEnd:

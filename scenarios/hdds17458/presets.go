@@ -15,7 +15,7 @@ func presets() []engine.Preset {
 	return []engine.Preset{
 		{Name: "report", Headline: "agreement", Setup: "shipped", Events: report,
 			Title: "om1 deletes the bucket. om2 has flushed nothing yet, and refuses"},
-		{Name: "as-run", Label: "The report’s test", Headline: "agreement", Setup: "pause=on", Events: "p2." + early + "s1.f1.e1." + late + "u2.s2.f2.f2.f2.f2.e2.e2.e2.e2",
+		{Name: "as-run", Label: "The ticket’s test", Headline: "agreement", Setup: "pause=on", Events: "p2." + early + "s1.f1.e1." + late + "u2.s2.f2.f2.f2.f2.e2.e2.e2.e2",
 			Title: "the report's own test, in which om2 applies all four entries while its flush thread is paused"},
 		{Name: "guard", Label: "Purge waits", Headline: "agreement", Setup: "shipped-guard", Events: "a1.a1.s1.f1.f1.a1.s1.f1.e1.e1.e1.a1.a2.a2.a2.a2",
 			Title: "the purge waits for the leader to flush, and the OMs still disagree"},

@@ -30,6 +30,11 @@ func (n Narrative) openGoal() string {
 	return ""
 }
 
+// HasMissedGoal reports whether a search has shown that the reader's goal is out of reach after their last event.
+func (n Narrative) HasMissedGoal() bool {
+	return n.Step == n.forecast().Own && n.goal() != "" && n.openGoal() == ""
+}
+
 // awaitsFirstMove reports whether a run with a goal is empty, or has only the report's prelude.
 func (n Narrative) awaitsFirstMove() bool {
 	own := n.Account.At.Schedule

@@ -28,6 +28,7 @@ type Headline struct {
 	Tone      fix.Tone
 	Mark      string
 	IsDense   bool // the run's failure needs smaller type, which all of its steps then have
+	IsWin     bool // a reader has caused the ticket's failure
 	IsFinale  bool // the run ends here, and a patch has prevented its failure
 }
 
@@ -52,9 +53,15 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 			h.Line = convergedText + "."
 		}
 		leadWith(n.describeAchievement(), h.Line)
+	case n.HasMissedGoal() && n.awaitsFirstMove():
+		h = Headline{Text: "The goal is out of reach with these settings", Line: "No order of events fails. Choose other settings, or another run."}
+	case n.HasMissedGoal():
+		h.Tone, h.Mark = fix.Warning, string(analysis.Warning)
+		leadWith("The goal is out of reach", h.Text+". No order fails from here.")
 	case n.awaitsFirstMove():
 		h = Headline{Text: "Your goal: " + sentences.Uncapitalize(strings.TrimSuffix(n.goal(), ".")), Line: "Click the events on the nodes. Their menus ⋮ have more."}
 	case n.failsAt(step):
+		h.IsWin = n.IsOwn && n.saved == nil && n.reproduction() != ""
 		leadWith(h.Line, cmp.Or(n.reproduction(), n.Account.Summarize(step).Impact, h.Text+"."))
 	case f.At(step) == analysis.Harm && n.isAtEnd():
 		leadWith(h.Line, h.Text+".")

@@ -1,7 +1,10 @@
 package homeview
 
 import (
+	"cmp"
+	"regexp"
 	"slices"
+	"strings"
 
 	"interleave/engine"
 	"interleave/engine/systems"
@@ -60,20 +63,23 @@ func pageTitle(sections []section) string {
 	return "Interleave: bugs of " + sections[0].Title + ", one step at a time"
 }
 
-// cardLink is a link from a card into its report.
-type cardLink struct{ class, label, href string }
+// cardURL returns the URL that plays a report's failure, or else opens its first run.
+func (h *Handler) cardURL(sc *engine.Scenario) string {
+	return cmp.Or(h.Watch(sc), h.Href(places.FirstRun(h.Places, sc)))
+}
 
-// cardLinks returns the links of a report's card, the main one first.
-func (h *Handler) cardLinks(sc *engine.Scenario) []cardLink {
-	steps := cardLink{"btn quiet steps", "Step through it", h.Href(places.FirstRun(h.Places, sc))}
-	report := cardLink{"btn quiet about", "Report", h.About(sc)}
-	ways := []cardLink{steps, report}
-	if h.HasWalk(sc) {
-		ways = []cardLink{{"btn quiet walkthrough", "Walkthrough", h.Tour(sc, false)}, report}
+// ozoneAbbreviation matches the keys of longForms, and the "s" of a plural.
+var ozoneAbbreviation = regexp.MustCompile(`\b(OMs?|SCM|BCSID)\b`)
+
+var longForms = map[string]string{"OM": "Ozone Manager", "SCM": "the cluster manager", "BCSID": "commit ID (BCSID)"}
+
+// spellOut returns a text of a card without Ozone's abbreviations.
+func spellOut(sc *engine.Scenario, text string) string {
+	if !systems.IsOzone(sc) {
+		return text
 	}
-	first := cardLink{"btn accent watch", "Watch it fail", h.Watch(sc)}
-	if first.href == "" {
-		first, ways = cardLink{"btn accent steps", steps.label, steps.href}, slices.DeleteFunc(ways, func(w cardLink) bool { return w == steps })
-	}
-	return append([]cardLink{first}, ways...)
+	return ozoneAbbreviation.ReplaceAllStringFunc(text, func(short string) string {
+		name := strings.TrimSuffix(short, "s")
+		return longForms[name] + short[len(name):]
+	})
 }

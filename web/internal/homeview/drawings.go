@@ -8,12 +8,14 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
+	"interleave/engine/export"
 	"interleave/engine/sentences"
 	"interleave/engine/stage"
+	"interleave/engine/timeline"
 	"interleave/web/internal/places"
 )
 
-// maxDemoSteps is the number of steps before the failure that the start page plays.
+// maxDemoSteps is the number of steps that the start page plays.
 const maxDemoSteps = 20
 
 // drawings are the parts of the start page that never change.
@@ -37,7 +39,6 @@ type demo struct {
 // frame is one step of the demo.
 type frame struct {
 	drawing           templ.Component
-	href              string
 	position, caption string
 	isBroken          bool
 }
@@ -89,7 +90,21 @@ func failureExcerpt(sc *engine.Scenario, trace engine.Trace, step, maxPlaces int
 	return chooseExcerpt(stage.New(sc, trace, step, step).Scene, actor, maxPlaces)
 }
 
-// drawDemoFrames draws the steps of the report's run up to its failure.
+// demoSteps returns the key events of a run up to a step, or all its steps if the model names none.
+func demoSteps(trace engine.Trace, last int) []int {
+	var all, key []int
+	for n := min(1, last); n <= last; n++ {
+		if all = append(all, n); n == last || trace.KeyEvent(n).Name != "" {
+			key = append(key, n)
+		}
+	}
+	if len(key) > 1 {
+		all = key
+	}
+	return all[max(0, len(all)-maxDemoSteps):]
+}
+
+// drawDemoFrames draws the story of the report's run up to its failure.
 func (h *Handler) drawDemoFrames(sc *engine.Scenario) []frame {
 	at, ok := places.PictureRun(h.Places, sc)
 	if !ok {
@@ -98,7 +113,9 @@ func (h *Handler) drawDemoFrames(sc *engine.Scenario) []frame {
 	run := analysis.Replay(at)
 	bands := failureExcerpt(sc, run.Trace, at.Step, maxDemoPlaces).bands()
 	var all []frame
-	for n := max(0, at.Step-maxDemoSteps); n <= at.Step; n++ {
+	told := export.Narrative{Account: analysis.NewPageAccount(analysis.Replaying(), at)}
+	told.Timeline = timeline.OfForecast(told.Account.Forecast)
+	for _, n := range demoSteps(run.Trace, at.Step) {
 		st := stage.New(sc, run.Trace, n, max(0, n-1))
 		var drawn []templ.Component
 		for i, band := range bands {
@@ -106,14 +123,12 @@ func (h *Handler) drawDemoFrames(sc *engine.Scenario) []frame {
 		}
 		f := frame{
 			drawing:  prerender(templ.Join(drawn...)),
-			href:     h.Href(at.At(n)),
 			position: fmt.Sprintf("Step %d of %d", n, at.Step),
-			caption:  "The start",
 		}
+		told.Step = n
+		f.caption = told.Caption()
 		if v, isBroken := run.ViolationAt(n); isBroken {
 			f.caption, f.isBroken = sentences.Headline(v.Reason, v.Title), true
-		} else if n > 0 {
-			f.caption = run.Trace.PageWords(n).Sentence
 		}
 		all = append(all, f)
 	}

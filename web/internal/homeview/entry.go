@@ -12,7 +12,7 @@ import (
 func (h *Handler) Entry(sc *engine.Scenario) templ.Component {
 	s := page.Subject{Issue: sc.Issue, Title: sc.Title, Impact: sc.Impact}
 	if h.HasWalk(sc) {
-		s.Ways = append(s.Ways, page.NavLink{Label: "Start the lesson", Href: h.Tour(sc, false)})
+		s.Ways = append(s.Ways, page.NavLink{Label: "Start the walkthrough", Href: h.Tour(sc, false)})
 	}
 	if !sc.FromFile() {
 		s.Ways = append(s.Ways, page.NavLink{Label: "Read the report", Href: h.About(sc)})

@@ -1,5 +1,5 @@
-// Package homeview has the pages that belong to no report: the start page, the page that begins a
-// class, the help page, and the reference of links, commands and JSON.
+// Package homeview has the pages that belong to no report: the start page, the list of
+// walkthroughs, the help page, and the reference of links, commands and JSON.
 package homeview
 
 import (
@@ -13,7 +13,7 @@ import (
 	"interleave/web/internal/httpx"
 )
 
-// Handler serves the start page, the list of lessons and the page that begins a class.
+// Handler serves the start page and the list of walkthroughs.
 type Handler struct {
 	*httpx.Env
 	drawings func() drawings
@@ -35,14 +35,9 @@ func (h *Handler) HandleHome(w http.ResponseWriter, r *http.Request) {
 	h.Render(w, r, http.StatusOK, h.startPage(f, sections))
 }
 
-// HandleLessons responds with the list of lessons.
+// HandleLessons responds with the list of walkthroughs, from which a class begins too.
 func (h *Handler) HandleLessons(w http.ResponseWriter, r *http.Request) {
-	h.Render(w, r, http.StatusOK, h.lessonsPage(h.Frame("Lessons · Interleave", "pages.css")))
-}
-
-// HandleTeach responds with the page that begins a class.
-func (h *Handler) HandleTeach(w http.ResponseWriter, r *http.Request) {
-	h.Render(w, r, http.StatusOK, h.teachPage(h.Frame("Teach a class · Interleave", "pages.css")))
+	h.Render(w, r, http.StatusOK, h.lessonsPage(h.Frame("Walkthroughs · Interleave", "pages.css")))
 }
 
 // prerender renders a component once, for all requests.

@@ -14,7 +14,7 @@ type Section string
 
 // The sections, by their labels in the bar.
 const (
-	SectionStep   Section = "Step"
+	SectionStep   Section = "Run"
 	SectionWalk   Section = "Walkthrough"
 	SectionCheck  Section = "Check"
 	SectionReport Section = "Report"

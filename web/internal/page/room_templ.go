@@ -54,7 +54,7 @@ func roomBar(r *Room) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			if len(r.Course) > 0 {
-				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 4, "<button class=\"btn\" type=\"button\" popovertarget=\"course\">Lessons and challenges</button>")
+				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 4, "<button class=\"btn\" type=\"button\" popovertarget=\"course\">Walkthroughs and challenges</button>")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -86,7 +86,7 @@ func roomBar(r *Room) templ.Component {
 					return templ_7745c5c3_Err
 				}
 			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, " <p id=\"present-now\" role=\"status\"></p><button id=\"clear-votes\" class=\"btn\" type=\"button\" hidden>Clear votes</button> <button id=\"to-lesson\" class=\"btn\" type=\"button\" hidden>Back to the lesson</button> <button id=\"vote\" class=\"btn\" type=\"button\" hidden>Open a vote</button><noscript><p>Presenting needs JavaScript.</p></noscript>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, " <p id=\"present-now\" role=\"status\"></p><button id=\"clear-votes\" class=\"btn\" type=\"button\" hidden>Clear votes</button> <button id=\"to-lesson\" class=\"btn\" type=\"button\" hidden>Back to the walkthrough</button> <button id=\"vote\" class=\"btn\" type=\"button\" hidden>Open a vote</button><noscript><p>Presenting needs JavaScript.</p></noscript>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -262,7 +262,7 @@ func courseMenu(all []CourseEntry) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 22, "<nav id=\"course\" class=\"menu\" aria-label=\"lessons and challenges\" popover><h2>Take the class to another page; its code stays the same</h2><div id=\"course-drafts\" class=\"ways\"></div><form id=\"course-link\" class=\"ways\"><input type=\"text\" required autocomplete=\"off\" aria-label=\"link of a walkthrough or a step\" placeholder=\"Link of a walkthrough or a step\"> <button class=\"btn\">Go there</button><p id=\"course-says\" role=\"status\"></p></form><ul>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 22, "<nav id=\"course\" class=\"menu\" aria-label=\"walkthroughs and challenges\" popover><h2>Take the class to another page; its code stays the same</h2><div id=\"course-drafts\" class=\"ways\"></div><form id=\"course-link\" class=\"ways\"><input type=\"text\" required autocomplete=\"off\" aria-label=\"link of a walkthrough or a step\" placeholder=\"Link of a walkthrough or a step\"> <button class=\"btn\">Go there</button><p id=\"course-says\" role=\"status\"></p></form><ul>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

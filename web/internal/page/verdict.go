@@ -17,7 +17,7 @@ func PatchVerdict(j fix.Judgement) (answer fix.Sign, because string) {
 // describeDoubtfulFix returns a clause for a patch that satisfies the report's property but is not
 // shown to be a fix, and otherwise "".
 func describeDoubtfulFix(j fix.Judgement) string {
-	const satisfies = "the patch satisfies the report's property, but "
+	const satisfies = "the patch satisfies the ticket's property, but "
 	switch {
 	case j.Fixed == fix.Yes && len(j.Regressions) > 0:
 		return satisfies + "violates " + fix.QuoteRules(j.Regressions)

@@ -83,7 +83,7 @@ func MapPins(p *Places) (pins []page.MapPin) {
 // LessonsLink returns the link from a lesson to the list of all, with its pin marked if it has one.
 func LessonsLink(p *Places, l walk.Lesson) page.NavLink {
 	if id := l.First.Scenario.ID; pinnedParts[id] != "" && !l.IsPrimer {
-		return page.NavLink{Label: "Map of Ozone and all lessons", Href: p.Path(LessonsPath) + "#" + id}
+		return page.NavLink{Label: "Map of Ozone and all walkthroughs", Href: p.Path(LessonsPath) + "#" + id}
 	}
-	return page.NavLink{Label: "All lessons", Href: p.Path(LessonsPath)}
+	return page.NavLink{Label: "All walkthroughs", Href: p.Path(LessonsPath)}
 }

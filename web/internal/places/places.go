@@ -17,6 +17,7 @@ import (
 	"interleave/engine/walk"
 	"interleave/static"
 	"interleave/web/internal/page"
+	"interleave/web/internal/setupwords"
 )
 
 // Places builds the URLs of a server. Its exported methods are also methods of web.Site, so their
@@ -70,13 +71,13 @@ func (p *Places) presetIndexOf(s *engine.Scenario) presetIndex {
 // in which the model fails at its start.
 func (p *Places) indexPresets(s *engine.Scenario, note func(*engine.Failure)) presetIndex {
 	index := presetIndex{starts: map[string]address.Address{}, harms: map[string]address.Address{}}
-	all := []page.MenuGroup{{Title: "Unpatched, with a violation"}, {Title: "Unpatched, without a failure"}, {Title: "Other versions, without a failure"}, {Title: "Other versions, with a violation"}}
+	all := []page.MenuGroup{{Title: "The bug"}, {Title: "Orders that do not fail"}, {Title: "The patch at work"}, {Title: "Limits of the patch"}, {Title: "Partial upgrades and other versions"}}
 	for _, preset := range s.Presets {
 		setup, events, err := s.Preset(preset.Name)
 		if err != nil {
 			panic(err) // a scenario that is ready has read it
 		}
-		a, group := address.Of(s, setup, events), 1
+		a, fails := address.Of(s, setup, events), false
 		a.Preset = preset.Name
 		if f := engine.Contain(func() {
 			run := analysis.NewAccount(analysis.Replaying(), a)
@@ -84,23 +85,39 @@ func (p *Places) indexPresets(s *engine.Scenario, note func(*engine.Failure)) pr
 				index.recordHarmAddress(a, run)
 			}
 			if step, ok := brokenStep(run, preset); ok {
-				a, group = a.At(step), 0
+				a, fails = a.At(step), true
 			} else if fix.Breaks(engine.Replay(setup.Machine(), events), preset.Headline) == fix.Yes {
-				group = 0 // it breaks when the run goes on, or nobody promises the rule
+				fails = true // it breaks when the run goes on, or nobody promises the rule
 			}
 		}); f != nil {
 			note(f.In(s.ID))
 			a = a.At(0)
 		}
-		if !isShipped(setup) {
-			group = 3 - group
-		}
+		group := groupOfRun(preset, setup, fails)
 		index.starts[preset.Name] = a
-		item := page.MenuItem{Label: preset.Name, Note: preset.Title, Tag: preset.Tag(), Href: p.Href(a)}
+		item := page.MenuItem{Label: preset.Name, Note: setupwords.Ticket(preset.Title), Tag: preset.Tag(), Href: p.Href(a)}
 		all[group].Items = append(all[group].Items, item)
 	}
 	index.menu = slices.DeleteFunc(all, func(g page.MenuGroup) bool { return g.Items == nil })
 	return index
+}
+
+// groupOfRun returns the index of a preset's group in the menu.
+func groupOfRun(preset engine.Preset, setup engine.Setup, fails bool) int {
+	const bug, harmless, patchAtWork, limit, other = 0, 1, 2, 3, 4
+	patched, _ := compare.WithRole(setup, engine.SetupPatched)
+	_, hasPatch := setup.Scenario().Patched()
+	switch isPatched := hasPatch && setup == patched; {
+	case preset.IsLimit(), isPatched && fails:
+		return limit
+	case isPatched:
+		return patchAtWork
+	case !isShipped(setup):
+		return other
+	case fails:
+		return bug
+	}
+	return harmless
 }
 
 // isShipped reports whether every component runs the version that shipped.

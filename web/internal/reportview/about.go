@@ -59,7 +59,7 @@ func (v aboutView) otherSizeRunLink() (link page.NavLink, ok bool) {
 		return link, false
 	}
 	if watched, _ := places.PictureRun(v.Places, v.Scenario); watched.Preset != report.Preset {
-		return page.NavLink{Label: "Watch the report’s run of " + sentences.Count(report.Step, "step", "steps"), Href: v.Places.Href(report) + places.WatchFragment}, true
+		return page.NavLink{Label: "Watch the ticket’s run of " + sentences.Count(report.Step, "step", "steps"), Href: v.Places.Href(report) + places.WatchFragment}, true
 	}
 	own, _ := v.Scenario.ReportPreset()
 	short, _ := v.Places.Preset(v.Scenario, "minimal")

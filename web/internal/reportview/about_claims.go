@@ -23,9 +23,9 @@ func (v aboutView) hasLabel(label engine.Label) bool {
 func (v aboutView) claimsSummary() string {
 	n := len(v.Scenario.Claims)
 	if n == 0 {
-		return "The claims of this report are not in the model yet"
+		return "The claims of this ticket are not in the model yet"
 	}
-	says := sentences.Count(n, "claim of the report", "claims of the report")
+	says := sentences.Count(n, "claim of the ticket", "claims of the ticket")
 	if v.More {
 		return says
 	}

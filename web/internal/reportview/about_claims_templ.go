@@ -54,7 +54,7 @@ func (v aboutView) claimsSection() templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if len(v.Scenario.Claims) > 0 {
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, "<div class=\"tabs\" role=\"radiogroup\" aria-label=\"show the claims that the report has\"><label><input type=\"radio\" name=\"only\" id=\"only-all\" checked>All</label> ")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 3, "<div class=\"tabs\" role=\"radiogroup\" aria-label=\"show the claims that the ticket has\"><label><input type=\"radio\" name=\"only\" id=\"only-all\" checked>All</label> ")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -35,7 +35,7 @@ func drawFailure(p *places.Places, log *failures.Log, sc *engine.Scenario) (f fa
 	}
 	log.Contain(sc, func() {
 		run := analysis.Replay(at)
-		caption := fmt.Sprintf("Step %d of the report's run.", at.Step)
+		caption := fmt.Sprintf("Step %d of the ticket's run.", at.Step)
 		if at.Preset != engine.ReportPresetName {
 			caption = fmt.Sprintf("Step %d of a short run.", at.Step)
 		}

@@ -61,7 +61,7 @@ func (j judge) buildAnswer(isPending bool) reportAnswer {
 	}
 	regressions := j.regressionPoints()
 	points = slices.Concat(j.refutedProofs(), points, j.unlistedLimits(), regressions)
-	a := reportAnswer{Scenario: j.scenario, IsPending: isPending, Caveat: j.evidenceCaveat(), SetupName: cmp.Or(j.setupName, "the setup of the report's run")}
+	a := reportAnswer{Scenario: j.scenario, IsPending: isPending, Caveat: j.evidenceCaveat(), SetupName: cmp.Or(j.setupName, "the setup of the reported run")}
 	a.Provenance = firstSentence(fix.Sign{Says: cmp.Or(j.caveat, "These results are those of a model.")}).Says
 	a.ran, _, _ = strings.Cut(j.compared.NoteText("Real")+" ", ". ")
 	a.ran = strings.TrimSpace(a.ran)

@@ -84,7 +84,7 @@ func (v checkView) tableRows() (sets, versions, aside []tableRow) {
 		}
 		for _, sw := range v.Setup.Scenario().Switches {
 			if sw.Version && row.IsPatched == nil {
-				r.meaning = cmp.Or(r.meaning, sentences.Capitalize(setupwords.Chosen(row.Setups[0], sw).Note))
+				r.meaning = cmp.Or(r.meaning, sentences.Capitalize(setupwords.Ticket(setupwords.Chosen(row.Setups[0], sw).Note)))
 			}
 		}
 		r.isOwn = hasOwn && v.hasOwnCase() && slices.Equal(own.Setups, row.Setups)

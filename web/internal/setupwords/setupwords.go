@@ -58,7 +58,7 @@ func ChoiceTitle(sc *engine.Scenario, declared string) string {
 	if declared == sc.ShippedName() {
 		return Unpatched
 	}
-	return declared
+	return Ticket(declared)
 }
 
 // Whole names the versions of a setup, and the settings that differ from the default.
@@ -81,7 +81,7 @@ func settingPhrase(title string, choice engine.Option) string {
 	if choice.Key == "on" && choice.Title == choice.Key {
 		return title
 	}
-	return title + ": " + choice.Title
+	return title + ": " + Ticket(choice.Title)
 }
 
 // componentsWithSameChoice returns the components that have the same choice in a switch of the same

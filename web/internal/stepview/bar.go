@@ -2,7 +2,6 @@ package stepview
 
 import (
 	"cmp"
-	"fmt"
 	"strings"
 
 	"github.com/a-h/templ"
@@ -21,9 +20,7 @@ type Bar struct {
 	hasSettings     bool
 	changedSettings []string // those that differ from the default
 	canPresent      bool
-	canPlayUntil    bool
 	canBranch       bool
-	canFollow       bool   // an opened file has a name that can be followed
 	compare         button // to two runs side by side
 	challengesURL   string // empty if the scenario has none
 	menus           []menu
@@ -50,7 +47,7 @@ type menu struct {
 
 // newBar returns the top bar of a page that shows one or two runs. Its settings menu lists
 // settings, except the versions that are chosen on a node of the stage.
-func newBar(runs []*Run, at position, report page.Report, settings []engine.Switch) Bar {
+func newBar(runs []*Run, report page.Report, settings []engine.Switch) Bar {
 	r, s := runs[0], runs[0].addr.Scenario
 	settings = panelSettings(r, settings)
 	b := Bar{Report: report, canPresent: len(runs) == 1, canBranch: s.Origin.CanBranch()}
@@ -62,36 +59,14 @@ func newBar(runs []*Run, at position, report page.Report, settings []engine.Swit
 	if len(s.Challenges) > 0 {
 		b.challengesURL = r.places.Challenges(s)
 	}
-	if b.canPlayUntil = r.offers(withVariables); b.canPlayUntil {
-		b.menus = append(b.menus, menu{"running", "", "play until", func() templ.Component { return playUntilMenu(newJumpTargets(r, at)) }})
-	}
 	if b.canBranch {
 		b.menus = append(b.menus, menu{"random", "", "random events", func() templ.Component { return randomEventsMenu(cellDropDownOptions(r)) }})
-	}
-	if r.offers(withVariables) {
-		names := followableNamesIn(r.after)
-		b.canFollow = len(names) > 0
-		b.menus = append(b.menus, menu{"names", "", "filter", func() templ.Component { return followNameMenu(names, r.addr.Look.Key) }})
 	}
 	if b.hasSettings = len(settings) > 0; b.hasSettings {
 		b.changedSettings = setupwords.Settings(r.setup, s.Default())
 		b.menus = append(b.menus, menu{"setup", "wide", "settings", func() templ.Component { return settingsMenu(newSettingsPanel(r, settings)) }})
 	}
 	return b
-}
-
-// jumpTargets holds the steps to which a reader can jump without playing the run.
-type jumpTargets struct {
-	nextBreak button
-	values    []page.Option // whose next change can be found
-}
-
-func newJumpTargets(r *Run, at position) jumpTargets {
-	t := jumpTargets{values: cellDropDownOptions(r)}
-	if n := nextBreakingStep(r); n > 0 {
-		t.nextBreak = button{label: fmt.Sprintf("step %d, which violates a property", n), link: at.link(n)}
-	}
-	return t
 }
 
 // cellDropDownOptions returns a drop-down option, with key and label, for each cell of the state

@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"net/url"
 
-	"github.com/a-h/templ"
-
 	"interleave/engine/address"
 	"interleave/engine/analysis"
 	"interleave/web/internal/page"
@@ -18,13 +16,11 @@ type codeTab struct {
 	defect   string    // what is wrong in a run that does not fail
 	versions []Version // how the run ends with each
 	ways     []button  // to runs and pages that tell more about the failure
-
-	details templ.Component // which events the failure needs; nil until somebody asks
 }
 
-// newCodeTab explains a property, or the one of the step shown if that is "".
-func newCodeTab(r *Run, shown position, property string) *codeTab {
-	e := r.narrative().Guide.Explain(property)
+// newCodeTab explains the step shown.
+func newCodeTab(r *Run, shown position) *codeTab {
+	e := r.narrative().Guide.Explain("")
 	tab := &codeTab{patch: e.Patch, defect: describeDefect(r, e), versions: versionEndings(r)}
 	if e.Patched != nil && !r.hasLongAddress() {
 		f := e.Patched.Forecast
@@ -33,13 +29,8 @@ func newCodeTab(r *Run, shown position, property string) *codeTab {
 	}
 	tab.ways = append(tab.ways, noReturnButton(r, shown))
 	if at, ok := violationAddress(r, e); ok {
-		linkTo := func(route, fragment string) page.Link {
-			return page.Link{Href: address.With(r.places.Beside(at, route), "of="+url.QueryEscape(e.Rule)) + fragment}
-		}
-		tab.ways = append(tab.ways, button{label: "Shorten this run", link: linkTo("shorten", "")})
-		if property == "" {
-			tab.ways = append(tab.ways, button{id: "what-it-takes", label: "Which events are needed?", link: linkTo("why", "#what-else")})
-		}
+		link := page.Link{Href: address.With(r.places.Beside(at, "shorten"), "of="+url.QueryEscape(e.Rule))}
+		tab.ways = append(tab.ways, button{label: "Shorten this run", link: link})
 	}
 	return tab
 }
@@ -70,7 +61,7 @@ func noReturnButton(r *Run, at position) button {
 
 // violationAddress returns the address of e's harmful step, or else of the step that decides the
 // harm. ok is false if there is no such step, if the reader has not chosen its way, or if the run is
-// too long to shorten or explain.
+// too long to shorten.
 func violationAddress(r *Run, e analysis.Explanation) (at address.Address, ok bool) {
 	n := cmp.Or(max(e.HarmStep, 0), e.Deciding)
 	if e.Of == nil || n <= 0 || n > MaxShortenEvents || e.Of.Forecast.End == analysis.Open || r.hasLongAddress() || e.HarmStep >= 0 && !r.narrative().Guide.GivesEndings {

@@ -1,7 +1,9 @@
 package stepview
 
 import (
+	"fmt"
 	"slices"
+	"sort"
 
 	"interleave/engine"
 	"interleave/engine/address"
@@ -32,6 +34,8 @@ func (p *Page) setModelHeadline() {
 		v = bannerVerdict(r.narrative().Banner(r.Stage()))
 	case told.IsOutcome && r.addr.Step == r.forecast.Trace.Len() && failingOrderButton(r, "").link.IsSet():
 		sequel = failingOrderButton(r, "failing-sequel")
+	case r.narrative().HasMissedGoal():
+		sequel = wayBackButton(r)
 	case told.IsFinale && !sequel.link.IsSet():
 		sequel, v.Next = tryItButton(r), nextBugButton(r)
 	case told.IsFinale || preset.IsReport() && endsPatchedRun(r):
@@ -45,6 +49,7 @@ func (p *Page) setModelHeadline() {
 	}
 	p.setHeadline(told.Text, v)
 	p.Headline.isOutcome, p.Headline.isDense, p.Headline.sequel, p.Headline.sideStep = told.IsOutcome, told.IsDense, sequel, sideStep
+	p.Headline.isWin = told.IsWin
 	if r.addr.Step == 0 {
 		p.Headline.premise = r.addr.Scenario.Premise
 	}
@@ -60,6 +65,22 @@ func describeStop(r *Run, at position) string {
 		return f.StopLine() + "."
 	}
 	return ""
+}
+
+// wayBackButton returns the button to the last step from which r's goal was within reach, or the zero button.
+// A failure that can follow a step can follow each earlier one, so a few searches find it.
+func wayBackButton(r *Run) button {
+	prospect := func(step int) analysis.Prospect {
+		if o := analysis.NewPageAccount(r.source, r.addr.Alone(false).At(step)).Outlook(); o != nil {
+			return o.Harm
+		}
+		return analysis.HarmUnknown
+	}
+	last := sort.Search(r.addr.Step, func(step int) bool { return prospect(step) != analysis.HarmPossible }) - 1
+	if last < 0 {
+		return button{}
+	}
+	return button{id: "way-back", label: fmt.Sprint("Back to step ", last), link: page.Link{Href: r.places.Href(r.addr.Onto(r.addr.Schedule[:last], last))}}
 }
 
 func nextBugButton(r *Run) button {

@@ -26,7 +26,7 @@ func forkButton(r *Run) (fork button) {
 			}
 		}
 		if back.Preset == engine.ReportPresetName {
-			label, rank = "↩ report’s run", rank+address.MaxEvents
+			label, rank = "↩ ticket’s run", rank+address.MaxEvents
 		}
 		if rank > best {
 			best, fork = rank, newForkButton(label, r.link(back, fmt.Sprint("b.", i)), other.Step)
@@ -53,7 +53,7 @@ func reportForkButton(r *Run) button {
 	if n == len(report.Schedule) || n == len(r.addr.Schedule) {
 		return button{}
 	}
-	return newForkButton("↩ report’s run", page.Link{Href: r.places.Href(report.Under(r.setup).At(n))}, n)
+	return newForkButton("↩ ticket’s run", page.Link{Href: r.places.Href(report.Under(r.setup).At(n))}, n)
 }
 
 func newForkButton(label string, back page.Link, n int) button {

@@ -111,7 +111,7 @@ func (h *Handler) pageWithLink(r *http.Request, run *Run, shared address.Address
 
 func (h *Handler) newContext(source analysis.Source, a address.Address) pageContext {
 	return pageContext{places: h.Places, replays: h.Replays, source: source, onFailure: h.Failures.Record,
-		searches: newSearchResults(h.Results.Snapshot(a.Scenario)), kind: kindOf(a)}
+		searches: searchResults{h.Results.Snapshot(a.Scenario)}, kind: kindOf(a)}
 }
 
 func (h *Handler) newRun(source analysis.Source, a address.Address) *Run {

@@ -8,8 +8,6 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/compare"
-	"interleave/engine/fix"
-	"interleave/engine/sentences"
 	"interleave/web/internal/page"
 	"interleave/web/internal/setupwords"
 )
@@ -19,10 +17,8 @@ type menuItem struct {
 	Label, Note string
 	Rejected    string // why the report rejects it; empty if it does not, and in a challenge
 	Current     bool
-	isMinor     bool // it is listed under "more versions"
 	Link        page.Link
-	OnAll       page.Link          // applies the version to all components; unset if that equals Link
-	Found       page.SearchSummary // what a search of that setup has found; empty: nothing is known
+	OnAll       page.Link // applies the version to all components; unset if that equals Link
 }
 
 // versionControls are the patch switch of a node, and the menu of its other versions.
@@ -36,29 +32,8 @@ type versionControls struct {
 
 // choiceGroup holds the menu items of one switch.
 type choiceGroup struct {
-	title     string
-	items     []menuItem
-	collapsed []menuItem // versions that are neither shipped, nor the patch, nor rejected, nor in use
-}
-
-func newChoiceGroup(r *Run, title string, sw engine.Switch) choiceGroup {
-	g := choiceGroup{title: title}
-	for _, item := range switchMenuItems(r, sw) {
-		if item.isMinor {
-			g.collapsed = append(g.collapsed, item)
-		} else {
-			g.items = append(g.items, item)
-		}
-	}
-	return g
-}
-
-// isMinorVersion reports whether choice o of sw belongs under "more versions" in its menu: it is a
-// version that is not the default, the patch, rejected or in use. It is always false without a
-// patch, and in a challenge, where it would reveal which one is the patch.
-func isMinorVersion(r *Run, sw engine.Switch, o engine.Option) bool {
-	patched, hasPatch := r.addr.Scenario.Patched()
-	return sw.Version && hasPatch && r.offers(withFuture) && o.Rejected == "" && o.Key != sw.Choices[0].Key && !patched.Is(sw.Key, o.Key) && !r.setup.Is(sw.Key, o.Key)
+	title string
+	items []menuItem
 }
 
 // newVersionControls returns the switch "patched" and the menu of versions for a component's node.
@@ -70,10 +45,13 @@ func newVersionControls(r *Run, component string) versionControls {
 	}
 	if switches := nodeMenuSwitches(r, component); len(switches) > 0 {
 		c.label, c.isOther = versionMenuLabel(r, component, c.patch != nil && c.patch.isOn)
+		if r.offers(withAccount|withFuture) && !r.offers(withSecondRun) { // the tab "Code" has the versions
+			return c
+		}
 		c.menu = &menu{id: "switch-" + c.id, label: "versions of " + c.name, content: func() templ.Component {
 			var groups []choiceGroup
 			for _, sw := range switches {
-				groups = append(groups, newChoiceGroup(r, c.name+": "+sw.Title, sw))
+				groups = append(groups, choiceGroup{c.name + ": " + sw.Title, switchMenuItems(r, sw)})
 			}
 			return versionMenu(groups)
 		}}
@@ -106,8 +84,7 @@ func versionMenuLabel(r *Run, component string, isSwitchedOn bool) (label string
 	return cmp.Or(strings.Join(titles, ", "), "version"), len(titles) > 0
 }
 
-// switchMenuItems returns a menu item for each valid choice of sw, with the result of any earlier
-// search of the setup that it leads to.
+// switchMenuItems returns a menu item for each valid choice of sw.
 func switchMenuItems(r *Run, sw engine.Switch) []menuItem {
 	var all []menuItem
 	versions := compare.Every(r.setup)
@@ -116,10 +93,7 @@ func switchMenuItems(r *Run, sw engine.Switch) []menuItem {
 		if err != nil {
 			continue
 		}
-		item := menuItem{Label: setupwords.ChoiceTitle(r.addr.Scenario, o.Title), Note: o.Note, Current: setup == r.setup, isMinor: isMinorVersion(r, sw, o), Link: page.Link{Go: r.formCommandPrefix() + "switch." + sw.Key + "." + o.Key}, Found: r.searches.summary(setup)}
-		if says := describeAloneVersusAll(r, sw, versions, o.Key, setup); says != "" {
-			item.Found = page.SearchSummary{Sign: fix.Sign{Tone: fix.Neutral, Says: says}}
-		}
+		item := menuItem{Label: setupwords.ChoiceTitle(r.addr.Scenario, o.Title), Note: setupwords.Ticket(o.Note), Current: setup == r.setup, Link: page.Link{Go: r.formCommandPrefix() + "switch." + sw.Key + "." + o.Key}}
 		if sw.Version && r.offers(withPatch) {
 			item.OnAll, item.Rejected = applyToAllLink(r, versions, o.Key, setup), o.Rejected
 		}
@@ -138,28 +112,6 @@ func applyToAllLink(r *Run, versions []compare.Version, version string, alone en
 		}
 	}
 	return page.Link{}
-}
-
-// describeAloneVersusAll returns "On om1 alone: … On all: …", with the search results for two
-// setups: the given one, where only sw's component runs the version, and the one where all do.
-// version is a key in versions. It returns "" if sw chooses no version, the setups are equal, or
-// one has no result.
-func describeAloneVersusAll(r *Run, sw engine.Switch, versions []compare.Version, version string, alone engine.Setup) string {
-	if !sw.Version {
-		return ""
-	}
-	for _, v := range versions {
-		if v.Key != version {
-			continue
-		}
-		all, err := r.setup.With(v.Set...)
-		one, every := r.searches.summary(alone).Says, r.searches.summary(all).Says
-		if err != nil || all == alone || one == "" || every == "" {
-			return ""
-		}
-		return sentences.Versions(r.addr.Scenario.TitleOf(sw.Component), one, every)
-	}
-	return ""
 }
 
 // settingDisabledReason returns why only the default of a switch may be chosen, or "" if any choice

@@ -47,7 +47,7 @@ func (p *Page) buildRecording() {
 	}
 	switch first := r.firstViolationStep(); {
 	case r.offers(withWayToPair):
-		p.Headline.addButton("main-button", "Compare both versions", r.otherPairViewLink(""))
+		p.Headline.addButton("main-button", "Compare versions", r.otherPairViewLink(""))
 	case first > r.addr.Step:
 		p.Headline.addButton("main-button", "Watch it fail", page.Link{Href: r.places.Href(r.addr.At(first)) + places.WatchFragment})
 	}
@@ -82,7 +82,7 @@ func (p *Page) buildGraph() {
 // settings are the switches for the bar's settings menu.
 func (p *Page) buildFileBar(settings []engine.Switch) {
 	p.Heading = p.Run.addr.Scenario.Issue
-	p.Bar = newBar(p.Runs, p.position, page.Report{Title: p.Heading}, settings)
+	p.Bar = newBar(p.Runs, page.Report{Title: p.Heading}, settings)
 }
 
 // compareGraphVersions returns a Version for each state graph of an opened file, with a sentence on

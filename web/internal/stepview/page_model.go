@@ -38,6 +38,6 @@ func (p *Page) buildModelBar() {
 		leading = append(leading, page.SectionWalk)
 	}
 	report := places.Report(r.places, r.setup, page.SectionStep, here).Leaving(page.Return{Href: r.places.Href(r.addr), Query: r.addr.Query()}, leading...)
-	p.Heading, p.Bar = s.Title, newBar(p.Runs, p.position, report, s.Choosable())
+	p.Heading, p.Bar = s.Title, newBar(p.Runs, report, s.Choosable())
 	p.Bar.runName = runName(p.Run)
 }

@@ -68,7 +68,7 @@ func (p *Page) buildModelPair() {
 	}
 	p.setPairHeadline(a.narrative(), b.narrative())
 	p.Headline.Endings = pairEndings(p.Runs)
-	p.Headline.addButton("side-by-side", "One at a time", p.Headline.Endings.list[0].link)
+	p.Headline.addButton("side-by-side", "Stop comparing", p.Headline.Endings.list[0].link)
 }
 
 // setPairHeadline sets the headline of two runs, with a link to their first difference, and from there on to their end.

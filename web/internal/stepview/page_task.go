@@ -15,7 +15,7 @@ import (
 // patch has done.
 func (c *Challenge) fillTaskTexts(r *Run) {
 	start, step := len(c.Events), r.addr.Step
-	c.title = "Cause the bug"
+	c.title = "Try it yourself"
 	if c.Solution == "" {
 		c.title, c.patchActs = "Try it with the patch", describePatch(r, c.Posed)
 	}

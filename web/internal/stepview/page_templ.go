@@ -274,7 +274,7 @@ func View(p *Page) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		} else {
-			templ_7745c5c3_Err = bar(p.Frame, p.Bar).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = bar(p.Frame, p.Bar, p.Share.Short).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -14,17 +14,13 @@ import (
 
 // player is what the script needs to play a run.
 type player struct {
-	nextBreak int    // the next step that breaks a rule; 0: none does
-	changed   string // the keys of the cells that this step has changed
-	known     []int  // the key events that tell nothing new to a reader who has seen the run unpatched
+	nextBreak int   // the next step that breaks a rule; 0: none does
+	known     []int // the key events that tell nothing new to a reader who has seen the run unpatched
 }
 
 func newPlayer(runs []*Run) *player {
 	r := runs[0]
 	p := &player{nextBreak: nextBreakingStep(r)}
-	if r.offers(withVariables) {
-		p.changed = changedCellKeys(r)
-	}
 	if r.offers(withGuide) {
 		r.tryModelCall(func() {
 			p.known = summarize(r, "known", func() []int { return knownKeyEvents(r) })
@@ -34,7 +30,7 @@ func newPlayer(runs []*Run) *player {
 }
 
 func (p *player) attributes() templ.Attributes {
-	a := templ.Attributes{"data-breaks": fmt.Sprint(p.nextBreak), "data-changed": p.changed}
+	a := templ.Attributes{"data-breaks": fmt.Sprint(p.nextBreak)}
 	if p.known != nil {
 		a["data-known"] = strings.Trim(fmt.Sprint(p.known), "[]")
 	}
@@ -126,13 +122,4 @@ func nextBreakingStep(r *Run) int {
 		}
 	}
 	return 0
-}
-
-// changedCellKeys returns the keys of the cells that the step has changed, separated by spaces.
-func changedCellKeys(r *Run) string {
-	var keys []string
-	for _, c := range r.trace.Changes(r.addr.Step) {
-		keys = append(keys, c.Key)
-	}
-	return strings.Join(keys, " ")
 }

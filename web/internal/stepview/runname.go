@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"interleave/engine"
-	"interleave/engine/address"
 	"interleave/engine/fix"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
@@ -39,8 +38,8 @@ func presetLabel(p engine.Preset) string {
 
 // commonLabels has the labels of the presets that most reports have.
 var commonLabels = map[string]string{
-	engine.ReportPresetName: "The report’s run", "lesson": "The lesson’s run", "shortest": "The shortest run",
-	"minimal": "A short run", "control": "The control run", "patched": "The patched run", "limit": "A limitation",
+	engine.ReportPresetName: "The ticket’s run", "lesson": "A short run", "shortest": "The shortest run",
+	"minimal": "A minimal run", "control": "The control run", "patched": "The patched run", "limit": "A limitation",
 }
 
 // matchingPreset returns the preset that r's address names. Otherwise it returns the longest preset
@@ -75,56 +74,39 @@ func onlyFairEventsAfter(r *Run, step int) bool {
 	return true
 }
 
-// firstPresets lists the presets that most readers want, in the order of the menu.
-var firstPresets = []string{engine.ReportPresetName, "lesson", "shortest", "minimal", "control", "patched", "limit"}
-
-// maxFirstRuns is the number of presets up to which the menu collapses none.
-const maxFirstRuns = 5
+// maxUnfoldedRuns is the number of presets up to which the menu folds none.
+const maxUnfoldedRuns = 5
 
 // runList is the menu of a report's runs.
 type runList struct {
-	emptyRunURL string
-	featured    []page.MenuItem  // those that most readers want
-	groups      []page.MenuGroup // the others, under "more runs"
-	otherCount  int
+	current    string          // the name of the preset that the page shows, or ""
+	first      []page.MenuItem // the ticket's run, and the current one
+	groups     []page.MenuGroup
+	isUnfolded bool
 }
 
 func newRunList(r *Run) runList {
 	s := r.addr.Scenario
-	list := runList{emptyRunURL: r.places.Href(address.Of(s, r.setup, nil)), featured: featuredRuns(r.places.Runs(s))}
+	list := runList{isUnfolded: len(s.Presets) <= maxUnfoldedRuns}
+	if preset, ok := matchingPreset(r); ok {
+		list.current = preset.Name
+	}
 	for _, g := range r.places.Runs(s) {
 		g.Items = slices.DeleteFunc(slices.Clone(g.Items), func(item page.MenuItem) bool {
-			return slices.ContainsFunc(list.featured, func(first page.MenuItem) bool { return first.Label == item.Label })
+			i := slices.IndexFunc(s.Presets, func(p engine.Preset) bool { return p.Name == item.Label })
+			switch item.Kind = presetLabel(s.Presets[i]); item.Label {
+			case engine.ReportPresetName:
+				list.first = slices.Insert(list.first, 0, item)
+			case list.current:
+				list.first = append(list.first, item)
+			default:
+				return false
+			}
+			return true
 		})
 		if len(g.Items) > 0 {
-			list.groups, list.otherCount = append(list.groups, g), list.otherCount+len(g.Items)
+			list.groups = append(list.groups, g)
 		}
 	}
 	return list
-}
-
-// featuredRuns returns the presets of groups that head the menu of runs: at most one for each
-// heading in presetKinds, such as "A short run". Up to maxFirstRuns presets, it returns them all.
-func featuredRuns(groups []page.MenuGroup) []page.MenuItem {
-	var all, first []page.MenuItem
-	for _, g := range groups {
-		all = append(all, g.Items...)
-	}
-	for _, name := range firstPresets {
-		i := slices.IndexFunc(all, func(item page.MenuItem) bool { return item.Label == name })
-		if i >= 0 && !slices.ContainsFunc(first, func(item page.MenuItem) bool { return item.Kind == presetKinds[name] }) {
-			all[i].Kind = presetKinds[name]
-			first, all = append(first, all[i]), slices.Delete(all, i, i+1)
-		}
-	}
-	if len(first)+len(all) <= maxFirstRuns {
-		return append(first, all...)
-	}
-	return first
-}
-
-// presetKinds maps each of firstPresets to its heading in the menu.
-var presetKinds = map[string]string{
-	engine.ReportPresetName: "The report’s run", "lesson": "A short run", "shortest": "A short run", "minimal": "A short run",
-	"control": "A run that does not fail", "patched": "Patched", "limit": "A known limitation",
 }

@@ -76,7 +76,7 @@ func settingsMenu(p settingsPanel) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 7, "<p class=\"replay\"><button class=\"btn primary\" form=\"run\" name=\"to\" value=\"set\">Replay</button> <span class=\"small dim\">The same events are replayed with these settings. Impossible ones are skipped.</span></p>")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 7, "<p class=\"replay\"><button class=\"btn primary\" form=\"run\" name=\"to\" value=\"set\">Apply</button> <span class=\"small dim\">The same events are replayed with these settings. Impossible ones are skipped.</span></p>")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -35,14 +35,14 @@ func (t *Tabs) isOpen(id string) bool {
 // addModelTabs adds the tabs of one or two runs of a model.
 func (p *Page) addModelTabs() {
 	if p.Run.offers(withFuture) {
-		p.code = newCodeTab(p.Run, p.position, "")
+		p.code = newCodeTab(p.Run, p.position)
 		p.Tabs.add(p.storyTab(), tab{codeTabID, "Code", func() templ.Component { return p.code.render(p.Runs, p.position) }})
 	}
 	p.Tabs.add(p.valuesTab(), p.logTab())
 }
 
 func (p *Page) logTab() tab {
-	return tab{"log", "Log", func() templ.Component { return logTab(newServerLogs(p.Runs)) }}
+	return tab{"log", "Server log", func() templ.Component { return logTab(newServerLogs(p.Runs)) }}
 }
 
 func (p *Page) valuesTab() tab {

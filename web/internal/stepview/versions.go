@@ -1,9 +1,11 @@
 package stepview
 
 import (
-	"fmt"
+	"slices"
 
+	"interleave/engine"
 	"interleave/engine/analysis"
+	"interleave/engine/compare"
 	"interleave/engine/fix"
 	"interleave/engine/sentences"
 	"interleave/engine/whatif"
@@ -21,6 +23,7 @@ type Version struct {
 	Rejected string // why the report rejects it; empty: it does not
 
 	alone, beside page.Link // to the run with this version, and to both runs side by side
+	onNodes       []button  // each gives it to one component
 }
 
 func newVersion(r *Run, version whatif.Version, says string) Version {
@@ -30,16 +33,36 @@ func newVersion(r *Run, version whatif.Version, says string) Version {
 		beside: r.link(r.addr.Alone(r.isSecond).Beside(version.Setup), "pair."+version.Key)}
 }
 
-// versionEndings returns how the run ends with each version on all components. It returns nil for
-// an empty run, and for one that is too long to replay so often.
-func versionEndings(r *Run) []Version {
-	if r.trace.Len() == 0 || r.trace.Len() > maxVariantEvents {
+// nodeButtons returns a button for each component that does not run an alternative to the patch yet. The
+// patch has its switches.
+func nodeButtons(r *Run, version whatif.Version) (all []button) {
+	s := r.addr.Scenario
+	patched, hasPatch := compare.WithRole(r.setup, engine.SetupPatched)
+	unpatched, _ := compare.WithRole(r.setup, engine.SetupShipped)
+	if len(version.Set) < 2 || hasPatch && (version.Setup == patched || version.Setup == unpatched) {
 		return nil
 	}
+	for _, a := range version.Set {
+		sw := s.Switches[slices.IndexFunc(s.Switches, func(sw engine.Switch) bool { return sw.Key == a.Key })]
+		if _, err := r.setup.With(a); err == nil && !r.setup.Is(a.Key, a.Choice) {
+			all = append(all, button{label: s.TitleOf(sw.Component), link: page.Link{Go: r.formCommandPrefix() + "switch." + a.Key + "." + a.Choice}})
+		}
+	}
+	return all
+}
+
+// versionEndings returns how the run ends with each version on all components. For an empty run, and for one that
+// is too long to replay so often, it says what each version does instead.
+func versionEndings(r *Run) []Version {
 	var all []Version
 	for _, version := range whatif.Versions(r.setup) {
 		v := newVersion(r, version, sentences.Fails)
-		v.Rejected = version.Setup.Rejected()
+		v.Rejected, v.onNodes = setupwords.Ticket(version.Setup.Rejected()), nodeButtons(r, version)
+		if !hasVersionEndings(r) {
+			v.Says = describeVersion(version)
+			all = append(all, v)
+			continue
+		}
 		r.tryModelCall(func() {
 			e := r.account.Under(v.Setup).RunEnding()
 			e.Conclusion.IsRegression = false // the list shows that
@@ -50,18 +73,22 @@ func versionEndings(r *Run) []Version {
 	return moveToEnd(all, func(v Version) bool { return v.Rejected == "" }) // readers first ask why the obvious fix is not used
 }
 
-// versionListHeading returns the heading of a list of versions, with the number of rejected ones.
-func versionListHeading(all []Version) string {
-	rejected := 0
-	for _, v := range all {
-		if v.Rejected != "" {
-			rejected++
+func hasVersionEndings(r *Run) bool { return 0 < r.trace.Len() && r.trace.Len() <= maxVariantEvents }
+
+func describeVersion(version whatif.Version) string {
+	for _, sw := range version.Setup.Scenario().Switches {
+		if o := setupwords.Chosen(version.Setup, sw); sw.Version && o.Key == version.Key && o.Note != "" {
+			return sentences.Sentence(setupwords.Ticket(o.Note))
 		}
 	}
-	if rejected == 0 {
-		return "How it ends with each version"
+	return ""
+}
+
+func versionListHeading(r *Run) string {
+	if hasVersionEndings(r) {
+		return "Versions, and how this run ends with each"
 	}
-	return fmt.Sprintf("How it ends with each version, %d of them rejected", rejected)
+	return "Versions"
 }
 
 // describeRunStatus returns a sentence on whether run breaks a rule, with the tone [fix.Bad] if it

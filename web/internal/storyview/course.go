@@ -75,10 +75,10 @@ func (l lessonChapter) closingChallenge() (c engine.Posed, ok bool) {
 // challenge, the next lesson or the step page.
 func (l lessonChapter) linkAfterLastChapter() page.NavLink {
 	if c, ok := l.closingChallenge(); ok {
-		return page.NavLink{Label: "Cause the bug", Href: l.Places.Href(address.Playing(l.at.Scenario, c))}
+		return page.NavLink{Label: "Try it yourself", Href: l.Places.Href(address.Playing(l.at.Scenario, c))}
 	}
 	if next, ok := l.nextLesson(); ok {
-		return page.NavLink{Label: "Next lesson", Href: l.addressURL(next.First)}
+		return page.NavLink{Label: "Next walkthrough", Href: l.addressURL(next.First)}
 	}
 	return page.NavLink{Label: "Try it yourself", Href: l.practiceURL()}
 }
@@ -90,7 +90,7 @@ func (l lessonChapter) exitLinks() []page.NavLink {
 		ways = append(ways, l.otherVersionLink())
 	}
 	if next, hasNext := l.nextLesson(); hasNext && l.linkAfterLastChapter().Href != l.addressURL(next.First) {
-		ways = append(ways, page.NavLink{Label: "Skip to the next lesson", Href: l.addressURL(next.First)})
+		ways = append(ways, page.NavLink{Label: "Skip to the next walkthrough", Href: l.addressURL(next.First)})
 	}
 	return append(ways, l.courseLink())
 }

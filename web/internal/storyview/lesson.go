@@ -74,7 +74,7 @@ func Resolve(at address.Chapter, whole *walk.Walk) (to address.Chapter, note str
 		l.at = at.Plain()
 	}
 	if note == "" && (isFormer || digest != "" && digest != l.digest()) {
-		note = "The lesson has changed since this link was made."
+		note = "The walkthrough has changed since this link was made."
 	}
 	return l.at, note, true
 }

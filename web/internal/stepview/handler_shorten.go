@@ -6,32 +6,23 @@ import (
 	"net/http"
 	"time"
 
-	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/compare"
 	"interleave/engine/explore"
 	"interleave/engine/sentences"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/page"
 )
 
-// Limits of the page that explains why a run breaks a rule.
-const (
-	maxMovedEvents = 200 // events of a run in which events are moved
-	moveTimeout    = 1500 * time.Millisecond
-	shortenTimeout = 3 * time.Second
-)
+const shortenTimeout = 3 * time.Second
 
 // violation is a step at which a rule is broken.
 type violation struct {
-	run      *Run
 	at       address.Address
 	property string
 }
 
 // parseViolation parses the address of a step that breaks a rule. The parameter "of" names the
-// rule, and defaults to the one in the step's headline. If no such rule is broken, it returns the
-// parsed address along with the error.
+// rule, and defaults to the one in the step's headline.
 func (h *Handler) parseViolation(r *http.Request) (violation, error) {
 	query := r.URL.Query()
 	property := query.Get("of")
@@ -46,7 +37,7 @@ func (h *Handler) parseViolation(r *http.Request) (violation, error) {
 	}
 	if a.Step > MaxShortenEvents {
 		return violation{}, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
-			Sentence: fmt.Sprintf("This page explains runs of up to %d steps. This one has %d.", MaxShortenEvents, a.Step)}
+			Sentence: fmt.Sprintf("Runs can be shortened up to %d steps. This one has %d.", MaxShortenEvents, a.Step)}
 	}
 	run := h.newRun(h.Replays.Known(), a)
 	name, ok := brokenRule(run, property)
@@ -56,10 +47,10 @@ func (h *Handler) parseViolation(r *http.Request) (violation, error) {
 			page.NavLink{Label: "Back to the step", Href: h.Href(a.At(a.Step))})
 	}
 	if !ok {
-		return violation{at: a}, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
+		return violation{}, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario,
 			Sentence: fmt.Sprintf("No such property is violated at step %d. Choose a step with a violation.", a.Step)}
 	}
-	return violation{run, a, name}, nil
+	return violation{a, name}, nil
 }
 
 // HandleShorten redirects to the requested run without the events that are not needed to break its
@@ -98,50 +89,14 @@ func (h *Handler) alreadyMinimalError(at address.Address, short explore.Shortene
 	return httpx.NewError(http.StatusOK, "This run needs all its events", "It is not known yet whether another run is shorter.", ways...)
 }
 
-// HandleWhy responds with the step page, and adds to the tab "Code" which events the violation
-// needs and which changes prevent it.
+// HandleWhy redirects to the step, whose story says why it fails. Only older links lead here.
 func (h *Handler) HandleWhy(w http.ResponseWriter, r *http.Request) {
-	v, err := h.parseViolation(r)
-	if err != nil && v.at.Scenario != nil && !r.URL.Query().Has("of") {
-		httpx.Redirect(w, r, h.Href(v.at)) // its tab explains what is to come
-		return
-	}
+	query := r.URL.Query()
+	query.Del("of")
+	a, err := h.ParseAddress(r, query.Encode())
 	if err != nil {
 		h.Fail(w, r, err)
 		return
 	}
-	p := h.SettledPage(r, v.at.Alone(v.run.isSecond))
-	if p.code != nil {
-		details := NewWhatElse(v.run, v.property)
-		details.Preventions = h.findPreventions(r.Context(), v.run, v.property)
-		p.code, p.Tabs.open, p.StepURL = newCodeTab(p.Run, p.position, v.property), codeTabID, h.Href(p.Run.addr)
-		p.code.details = details.Details()
-	}
-	h.Render(w, r, http.StatusOK, Document(p))
-}
-
-// findPreventions searches for the smallest changes of run's event order and versions that keep the
-// rule named property from breaking. It returns nil if run does not break it as a promised rule, or
-// if it is a liveness rule.
-func (h *Handler) findPreventions(ctx context.Context, run *Run, property string) *Preventions {
-	t := run.Trace()
-	p := &Preventions{}
-	if compare.Breaks(t, property) < 0 || isLiveness(run, property) {
-		return nil
-	}
-	p.Failure = engine.Contain(func() {
-		p.Versions = compare.OneVersion(t, run.Setup(), property)
-		if t.Len() > maxMovedEvents {
-			p.Long = maxMovedEvents
-			return
-		}
-		end := time.Now().Add(h.ScaleTimeout(moveTimeout))
-		more := func() bool { return ctx.Err() == nil && time.Now().Before(end) }
-		p.Still, p.Swaps, p.SwapsWhole = compare.Swaps(t, property, more)
-		p.Moves, p.MovesWhole = compare.Moves(t, property, more)
-	})
-	if p.Failure != nil {
-		h.Failures.Record(p.Failure.In(run.Setup().Scenario().ID))
-	}
-	return p
+	httpx.Redirect(w, r, h.Href(a))
 }

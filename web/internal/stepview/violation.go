@@ -1,0 +1,40 @@
+package stepview
+
+import (
+	"slices"
+
+	"interleave/engine"
+)
+
+// MaxShortenEvents is the longest schedule that is shortened, which replays it many times.
+const MaxShortenEvents = 300
+
+// maxVariantEvents is the longest schedule that the step page replays with other versions or with
+// an edited step.
+const maxVariantEvents = 150
+
+// brokenRule returns property, and whether the rule of that name is broken at the step shown. If
+// property is "", it returns the broken rule that the headline is about, or false if there is none.
+func brokenRule(r *Run, property string) (name string, ok bool) {
+	if property == "" {
+		v, ok := r.analysis.ViolationAt(r.addr.Step)
+		return v.Property, ok
+	}
+	return property, isBrokenAt(r.trace, r.addr.Step, property)
+}
+
+// isBrokenAt reports whether a rule is broken at a step.
+func isBrokenAt(t engine.Trace, n int, property string) bool {
+	return slices.ContainsFunc(t.Broken(n), func(v engine.Verdict) bool { return v.Property == property })
+}
+
+// brokenUnpromisedRule returns the title of a rule that is broken at the step shown, although
+// nobody promises it in this setup. It is empty when there is none.
+func brokenUnpromisedRule(r *Run) (title string) {
+	for _, v := range r.trace.Broken(r.addr.Step) {
+		if v.Unpromised {
+			return v.Title
+		}
+	}
+	return ""
+}

@@ -90,7 +90,7 @@ func TestStartControls(t *testing.T) {
 	base, tb := common(t), newTab(t, scriptOff)
 	tb.size(390, 844)
 	tb.open(base + "/")
-	want(t, "the main buttons", strings.Join(tb.texts(".primary"), ","), "Watch it fail: A deleted bucket comes back")
+	want(t, "the main buttons", strings.ReplaceAll(strings.Join(tb.texts(".primary"), ","), "\n", ""), "Watch it fail: A deleted bucket comes back")
 	for _, s := range scenarios.All()[:5] {
 		hit := `((e) => (e.scrollIntoView({block: "center"}), r = e.getBoundingClientRect(), document.elementFromPoint(r.x + r.width / 2, r.y + r.height / 2).href ?? ""))`
 		href := eval[string](tb, hit+"(document.querySelector("+quote("#"+s.ID+" figure")+"))")

@@ -12,8 +12,8 @@ import (
 func TestChosenWordsMarkCells(t *testing.T) {
 	t.Parallel()
 	tb := newTab(t, scriptOn)
-	openLive(tb, common(t)+"/s/hdds-16810/walk/d3-raises")
-	for _, cell := range []string{"d2/block/b1", "d3/container/bcsid"} {
+	openLive(tb, common(t)+"/s/hdds-16810/walk/healthy?answer=shown")
+	for _, cell := range []string{"d3/block/b1", "d3/container/bcsid"} {
 		tb.click(`.says [data-names-cells="` + cell + `"]`)
 		tb.wait(`.is-mentioned[data-shows="` + cell + `"]`)
 		want(t, "the visibly marked cells", eval[int](tb, `[...document.querySelectorAll(".thing.is-mentioned")]
@@ -24,13 +24,14 @@ func TestChosenWordsMarkCells(t *testing.T) {
 // TestClassReturnsFromStrips moves an event of a chapter, and leads the students back to that chapter.
 func TestClassReturnsFromStrips(t *testing.T) {
 	t.Parallel()
-	const chapter = "/s/hdds-16810/walk/summary"
+	const chapter = "/s/hdds-17458/walk/summary"
 	teacher, room := startClass(t, common(t)+chapter)
 	student := newTab(t, scriptOn)
 	openLive(student, room)
-	teacher.click("#to-strips")
-	teacher.click(`[data-moment]:not([href*="i=2"])`)
-	teacher.wait(`html[data-at*="i="]:not([data-at*="i=2"])`)
+	teacher.click("#look")
+	teacher.click("#move-event")
+	teacher.click(`[data-moment]:not([aria-current])`)
+	teacher.wait(`html[data-at*="i="]`)
 	student.wait("#view:not([data-chapter])")
 	teacher.click("#go-walk")
 	student.wait("#view[data-chapter=summary]")
@@ -42,9 +43,9 @@ func TestPhoneLeavesTwoRuns(t *testing.T) {
 	tb := newTab(t, scriptOn)
 	tb.size(390, 844)
 	tb.motion(false)
-	openLive(tb, common(t)+"/s/hdds-17579/walk/summary")
+	openLive(tb, common(t)+"/s/hdds-17579/walk/in-short")
 	tb.wait(".two-runs")
 	tb.press(kb.ArrowLeft)
-	tb.wait("#view[data-chapter=retry]")
+	tb.wait("#view[data-chapter=patched]")
 	want(t, "the layout of the table", eval[string](tb, `getComputedStyle(document.querySelector(".bands")).display`), "flex")
 }

@@ -20,7 +20,7 @@ func TestOrders(t *testing.T) {
 	t.Parallel()
 	eachScripting(t, func(t *testing.T, s scripting) {
 		base, tb := common(t), newTab(t, s)
-		tb.open(base + "/s/hdds-17458/walk/om2-asked")
+		tb.open(base + "/s/etcd-13766/walk/crash")
 		settled(tb, s)
 		tb.click("#rival")
 		tb.wait("#outcome.wrong #undo-turn")
@@ -28,7 +28,7 @@ func TestOrders(t *testing.T) {
 		want(t, "whether the rival does harm", tb.exists(".stage .harm"), false)
 		tb.click("#undo-turn")
 		tb.click("#move")
-		tb.wait("[data-node=om2] .harm")
+		tb.wait("#outcome[data-harms]")
 		says(t, tb, "#outcome", "Right. This order leads to the failure.")
 
 		tb.open(base + "/s/hdds-16810/walk/patch")
@@ -54,9 +54,6 @@ func TestClassStaysTogether(t *testing.T) {
 	c := &class{t: t, presenter: newTab(t, scriptOn), follower: newTab(t, scriptOn), phone: newTab(t, scriptOn)}
 	teacher, follower, phone := c.presenter, c.follower, c.phone
 	everybody, goTo := c.everybody, c.goToChapter
-	votes := func(selector, all string) {
-		teacher.awaits("the votes", func() bool { return strings.Join(teacher.texts(selector+" .votes"), ", ") == all })
-	}
 	teacher.open(base + "/teach")
 	teacher.click("#lessons p:nth-child(2) button")
 	room := teacher.location()
@@ -68,48 +65,26 @@ func TestClassStaysTogether(t *testing.T) {
 	phone.open(base + "/open?link=" + strings.ReplaceAll(strings.ToUpper(teacher.text("[popovertarget=invite] code")), " ", "+"))
 	everybody(`#view[data-chapter="is-back"]`)
 
-	c.part("followers_vote_on_the_order", func(t *testing.T) {
-		goTo("om2-asked")
-		follower.click("#rival")
-		phone.click("#rival")
+	c.part("followers_vote_on_a_cell", func(t *testing.T) {
+		goTo("timing")
+		teacher.click("#try-oldflushed")
+		everybody("#ask")
+		wantInSight(t, phone, ".choice")
+		follower.click("#choice-a")
+		phone.click("#choice-b")
 		awaitText(teacher, "#present-now", "2 of 2 have voted")
-		want(t, "whether a count is shown before the move", teacher.exists(".votes"), false)
-		want(t, "whether the strips give the answer away", eval[bool](phone, `document.getElementById("to-strips").checkVisibility()`), false)
-		names := teacher.texts("#orders .order")
-		goTo("summary")
-		phone.reload()
-		goTo("om2-asked")
-		phone.wait("#rival.voted")
-		teacher.click("#rival")
-		everybody("#outcome[data-order]:not([data-harms])")
-		votes("#tally li:not(.right)", "2 of 2")
-		votes("#tally .right", "0 of 2")
-		says(t, teacher, "#tally li", names[0])
-		teacher.click("#undo-turn")
-		everybody("#orders")
-		phone.click("#leave")
-		phone.click("#look")
-		phone.click("#go-walk")
-		phone.wait("html:not([data-free]) #rival.voted")
-		phone.click("#move")
-		awaitText(teacher, "#present-now", "2 of 2 have voted")
-		teacher.click("#move")
-		awaitText(follower, "#outcome", "Your vote was wrong.")
-		awaitText(phone, "#outcome", "Your vote was right.")
-		votes("#tally", "1 of 2, 1 of 2")
-		says(t, teacher, "#tally li", names[0])
-	})
-	c.part("a_second_round", func(t *testing.T) {
-		goTo("om2-asked")
-		phone.wait(".voted")
-		teacher.click("#clear-votes")
+		want(t, "whether a count or a result is shown", teacher.exists(".votes, .trial:not(.untried)"), false)
+		teacher.click("#turn-next")
+		everybody("#try-oldflushed.bad")
+		follower.wait("#outcome.o")
+		phone.wait("#outcome.wrong")
+		c.awaitVotes("#tally", "1 of 2, 1 of 2")
+		teacher.click("#try-oldevicted")
 		awaitText(teacher, "#present-now", "0 of 2 have voted")
-		phone.wait("#orders:not(:has(.voted))")
-		phone.click("#move")
-		awaitText(teacher, "#present-now", "1 of 2 have voted")
+		everybody("#try-oldflushed.bad")
 	})
 	c.part("followers_read_who_moves", func(t *testing.T) {
-		goTo("note")
+		goTo("purge")
 		want(t, "whether the move names its node", eval[bool](phone, `document.getElementById("instruction").innerText.includes("om1")`), true)
 	})
 	c.part("a_follower_goes_back_in_a_challenge", func(t *testing.T) {
@@ -163,6 +138,60 @@ func (c *class) everybody(selector string) {
 	}
 }
 
+func (c *class) awaitVotes(selector, all string) {
+	c.presenter.awaits("the votes", func() bool { return strings.Join(c.presenter.texts(selector+" .votes"), ", ") == all })
+}
+
+// TestClassVotesOnOrder has a class vote on which of two orders fails, twice.
+func TestClassVotesOnOrder(t *testing.T) {
+	t.Parallel()
+	teacher, room := startClass(t, common(t)+"/s/etcd-13766/walk/log")
+	c := &class{t: t, presenter: teacher, follower: newTab(t, scriptOn), phone: newTab(t, scriptOn)}
+	follower, phone, everybody, goTo, votes := c.follower, c.phone, c.everybody, c.goToChapter, c.awaitVotes
+	phone.size(390, 844)
+	openLive(follower, room)
+	openLive(phone, room)
+	c.part("followers_vote_on_the_order", func(t *testing.T) {
+		goTo("ahead")
+		follower.click("#rival")
+		phone.click("#rival")
+		awaitText(teacher, "#present-now", "2 of 2 have voted")
+		want(t, "whether a count is shown before the move", teacher.exists(".votes"), false)
+		names := teacher.texts("#orders .order")
+		goTo("summary")
+		phone.reload()
+		goTo("ahead")
+		phone.wait("#rival.voted")
+		teacher.click("#rival")
+		everybody("#outcome[data-order]:not([data-harms])")
+		votes("#tally li:not(.right)", "2 of 2")
+		votes("#tally .right", "0 of 2")
+		says(t, teacher, "#tally li", names[0])
+		teacher.click("#undo-turn")
+		everybody("#orders")
+		phone.click("#leave")
+		phone.click("#look")
+		phone.click("#go-walk")
+		phone.wait("html:not([data-free]) #rival.voted")
+		phone.click("#move")
+		awaitText(teacher, "#present-now", "2 of 2 have voted")
+		teacher.click("#move")
+		awaitText(follower, "#outcome", "Your vote was wrong.")
+		awaitText(phone, "#outcome", "Your vote was right.")
+		votes("#tally", "1 of 2, 1 of 2")
+		says(t, teacher, "#tally li", names[0])
+	})
+	c.part("a_second_round", func(t *testing.T) {
+		goTo("ahead")
+		phone.wait(".voted")
+		teacher.click("#clear-votes")
+		awaitText(teacher, "#present-now", "0 of 2 have voted")
+		phone.wait("#orders:not(:has(.voted))")
+		phone.click("#move")
+		awaitText(teacher, "#present-now", "1 of 2 have voted")
+	})
+}
+
 func (c *class) goToChapter(name string) {
 	c.presenter.click(".progress")
 	c.presenter.click(`#chapters a[href$="/` + name + `"]`)
@@ -204,9 +233,11 @@ func eachScreen(t *testing.T, tb *tab, id string, check func()) {
 	openLive(tb, common(t)+lesson.First.String())
 	for !tb.exists(".sums-up") {
 		check()
-		before := tb.attr("#turn-next", "href")
+		before := tb.location()
 		tb.click("#turn-next")
-		tb.wait(`#view:not([data-way]) .forth:not([href="` + before + `"])`)
+		tb.awaits("the next screen", func() bool {
+			return tb.location() != before && tb.exists("html:not([data-busy]) #view:not([data-way])")
+		})
 	}
 }
 
@@ -228,7 +259,9 @@ func TestLessonOnAPhone(t *testing.T) {
 			wantInSight(t, tb, "#answered-question")
 		}
 		wasAsked = tb.exists("#ask, #orders")
-		if tb.exists(".mid .front") {
+		if tb.exists("#experiment") { // its grid comes first
+			wantInSight(t, tb, ".trial")
+		} else if tb.exists(".mid .front") {
 			want(t, "whether rows change places in "+tb.location(), eval[bool](tb, swapsRows), false)
 			want(t, "whether an outline or its pointer shows in "+tb.location(), eval[bool](tb, showsOutline), true)
 			const captions = 120 // pixels

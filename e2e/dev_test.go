@@ -31,11 +31,11 @@ func TestSavedStory(t *testing.T) {
 	serve.Dir = clone
 	base, tb := startServer(t, serve), newTab(t, scriptOn)
 	tb.allowConsole("WebSocket")
-	openLive(tb, base+"/s/hdds-17458/walk/same-list")
+	openLive(tb, base+"/s/hdds-17458/walk/purge")
 	file := filepath.Join(clone, "scenarios/hdds17458/stories/walk.txt")
 	story, err := os.ReadFile(file)
 	if err == nil {
-		err = os.WriteFile(file, bytes.Replace(story, []byte("## Two servers, one log"), []byte("## Two replicas, one log"), 1), 0o644)
+		err = os.WriteFile(file, bytes.Replace(story, []byte("## Inside an OM"), []byte("## Two replicas, one log"), 1), 0o644)
 	}
 	if err != nil {
 		t.Fatal(err)

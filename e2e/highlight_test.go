@@ -38,8 +38,8 @@ func TestHighlightStandsOut(t *testing.T) {
 	}{
 		{noteOnPlace, 1366, false, openOtherNote},
 		{noteOnPlace, 390, true, removeHighlights},
-		{"/s/hdds-17458/walk/same-list", 1366, true, removeHighlights}, // rows
-		{"/s/hdds-16804/walk/order", 1366, false, removeHighlights},    // cards
+		{"/s/hdds-17458/walk/purge", 1366, true, removeHighlights},  // rows
+		{"/s/hdds-16804/walk/twice", 1366, false, removeHighlights}, // cards
 	} {
 		tb.size(c.width, 1200)
 		tb.dark(c.isDark)

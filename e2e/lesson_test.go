@@ -116,14 +116,14 @@ func TestChaptersInSight(t *testing.T) {
 	t.Parallel()
 	base, tb := common(t), newTab(t, scriptOff)
 	for _, chapter := range []string{
-		"16810/walk/d3-raises?answer=shown", "16810/walk/hole-copied", "16810/walk/first-peer?answer=rival",
-		"16810/walk/patch", "17579/walk/retry", "16832/walk/om1-misses-writes?answer=shown",
+		"16810/walk/scm-believes?answer=shown", "16810/walk/hole-copied", "16810/walk/asks-first?answer=oldgap",
+		"16810/walk/patch", "17458/walk/fixes?answer=trustearly", "16832/walk/om3-crashes", "16804/walk/fixes?answer=termsrunning",
 	} {
 		tb.open(base + "/s/hdds-" + chapter)
-		tb.wait(".story-line .key-event")
+		tb.wait(".story-line :is(.key-event, .trial)")
 		for _, size := range [][2]int{{1440, 780}, {1366, 650}} {
 			tb.size(size[0], size[1])
-			wantInSight(t, tb, ".stage :is(.name, .harm, .cause)", ".tale", ".story-line .lines", "#turn-next")
+			wantInSight(t, tb, ".stage :is(.name, .harm, .cause)", ".tale", ".story-line :is(.lines, .trial)", "#turn-next")
 		}
 	}
 }
@@ -132,17 +132,17 @@ func TestChaptersInSight(t *testing.T) {
 func TestWordsPoint(t *testing.T) {
 	t.Parallel()
 	tb := newTab(t, scriptOn)
-	openLive(tb, common(t)+"/s/hdds-17458/walk/om2-asked")
+	openLive(tb, common(t)+"/s/hdds-17458/walk/timing")
 	premise := tb.text(".says")
 	tb.click(".says [data-names-node=om2]")
 	tb.wait(".is-mentioned[data-node=om2]")
 	want(t, "whether another node is marked", tb.exists(".is-mentioned:not([data-node=om2], [data-node=om2] *)"), false)
 
-	tb.click("#move")
-	tb.wait("#outcome")
+	tb.click("#try-oldearly")
+	tb.wait("#premise")
 	want(t, "the premise", tb.text("#premise"), premise)
-	tb.click("#premise [data-names-place=table-cache]")
-	tb.wait(".is-mentioned[data-place=table-cache]")
+	tb.click("#premise [data-names-cells]")
+	tb.wait("[data-place=table-cache] .is-mentioned")
 	tb.click("#chapter")
 	tb.wait("#view:not(:has(.is-mentioned))")
 }
@@ -154,7 +154,7 @@ func TestMoveOnAPhone(t *testing.T) {
 	eachScripting(t, func(t *testing.T, s scripting) {
 		tb := newTab(t, s)
 		tb.size(390, 844)
-		tb.open(base + "/s/hdds-17458/walk/om1-deletes")
+		tb.open(base + "/s/hdds-17458/walk/om1-flushes")
 		settled(tb, s)
 		wantInSight(t, tb, ".says", "#move-here")
 		tb.click("#move-here")

@@ -14,7 +14,7 @@ func TestPlaceOfALink(t *testing.T) {
 	for path, marked := range map[string]string{
 		"/s/hdds-16832?k=50&p=report":  ".lines .cursor",
 		"/s/hdds-17458/about#17458-50": ":target",
-		"/s/hdds-17458/walk/tidies-up": "#chapter",
+		"/s/hdds-17458/walk/timing":    "#chapter",
 	} {
 		tb.size(1000, 700)
 		tb.open(base + path)

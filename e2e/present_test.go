@@ -13,7 +13,7 @@ func TestPresentedChapterIsLarge(t *testing.T) {
 	t.Parallel()
 	tb := newTab(t, scriptOn)
 	tb.size(1280, 720)
-	for i, chapter := range []string{"hdds-17458/walk/note", "hdds-17458/walk/om2-asked", "hdds-16804/walk/old-order"} {
+	for i, chapter := range []string{"hdds-17458/walk/purge", "hdds-16810/walk/d2-repairs", "hdds-16804/walk/unnoticed"} {
 		openLive(tb, common(t)+"/s/"+chapter)
 		if i == 0 {
 			tb.press("f")
@@ -25,11 +25,11 @@ func TestPresentedChapterIsLarge(t *testing.T) {
 		}
 		wantInSight(t, tb, ".mid .stage", ".tale", ".turn", ".turns")
 	}
-	openLive(tb, common(t)+"/s/hdds-17458/walk/tidies-up") // its text speaks of the timeline
-	wantInSight(t, tb, ".story-line")
+	openLive(tb, common(t)+"/s/hdds-17458/walk/fixes?answer=trustearly")
+	wantInSight(t, tb, ".mid .stage", ".trial")
 }
 
-// TestPresentKeepsItsArrangement checks that the text and the log stay where they are, under one title.
+// TestPresentKeepsItsArrangement checks that the text stays where it is, under one title.
 func TestPresentKeepsItsArrangement(t *testing.T) {
 	t.Parallel()
 	tb := newTab(t, scriptOn)
@@ -42,20 +42,14 @@ func TestPresentKeepsItsArrangement(t *testing.T) {
 		}
 		want(t, selector+" in "+tb.location(), box, first[selector])
 	}
-	eachScreen(t, tb, "hdds-17458", func() {
+	eachScreen(t, tb, "hdds-16810", func() {
 		if !tb.exists("html[data-present]") {
 			tb.press("f")
 		}
 		wantUnmoved(".telling")
-		wantInSight(t, tb, ".chapter-title", ".says", ".mid .stage")
+		wantInSight(t, tb, ".happened", ".says", ".mid .stage")
 		want(t, "the clip of the second title", eval[string](tb, `getComputedStyle(document.getElementById("chapter")).clipPath`), "inset(50%)")
-		if tb.exists(".mid:not(.opening) > .stage") {
-			wantInSight(t, tb, "[data-column=raft-log] .caption")
-			if !tb.exists(".strip") { // one setup adds a client above the table
-				wantUnmoved("[data-column=raft-log] .caption")
-			}
-		}
-		if tb.exists(".telling .pseudocode") {
+		if tb.exists(".telling > .pseudocode") {
 			tb.press(kb.PageDown)
 			wantReadable(t, tb, ".pseudocode code")
 			if tb.exists("#instruction") {
@@ -70,7 +64,7 @@ func TestPresentedSummary(t *testing.T) {
 	t.Parallel()
 	tb := newTab(t, scriptOn)
 	tb.size(1366, 650)
-	summary := common(t) + "/s/hdds-17579/walk/summary"
+	summary := common(t) + "/s/hdds-17579/walk/in-short"
 	openLive(tb, summary)
 	tb.press("f")
 	for _, part := range []string{".says", "#elsewhere:not([open])", "#elsewhere[open] p"} {
@@ -85,10 +79,10 @@ func TestPresentedSummary(t *testing.T) {
 // TestPageUpRetracesTheSlides goes back over a chapter that has code before and after its move.
 func TestPageUpRetracesTheSlides(t *testing.T) {
 	t.Parallel()
-	tb, lesson := newTab(t, scriptOn), common(t)+"/s/hdds-17458/walk/"
+	tb, lesson := newTab(t, scriptOn), common(t)+"/s/etcd-13766/walk/"
 	openLive(tb, lesson+"summary")
 	tb.press("f")
-	for _, chapter := range []string{"patch?answer=shown", "patch"} {
+	for _, chapter := range []string{"locked?answer=shown", "locked"} {
 		for _, slide := range []string{"second", "first"} {
 			tb.press(kb.PageUp)
 			tb.awaitsAddress(lesson + chapter)
@@ -112,11 +106,13 @@ func TestPresentedClass(t *testing.T) {
 	tb.wait("html:not([data-busy]):not(:has(#invite:popover-open))")
 	want(t, "the chapter after the join screen", tb.attr("#view", "data-chapter"), first)
 	tb.click("#schedule")
-	tb.click(`#chapters [href$="when-to-read"]`)
-	tb.wait("#view[data-chapter=when-to-read]")
-	tb.press(kb.PageDown)
-	tb.wait("#outcome")
-	tb.click("#to-strips")
+	tb.click(`#chapters [href$="in-short"]`)
+	tb.wait("#view[data-chapter=in-short]")
+	tb.press("f")
+	tb.click("#look")
+	tb.click("#move-event")
+	tb.wait(".has-strips")
+	tb.press("f")
 	tb.wait(".has-strips")
 	wantInSight(t, tb, ".stage .thing", "#vote", "#unpresent")
 }

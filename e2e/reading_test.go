@@ -9,6 +9,7 @@ import (
 	"unicode"
 
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/walk"
 	"interleave/scenarios"
 )
@@ -62,8 +63,11 @@ func read(t *testing.T, base string, s *engine.Scenario, open func(*engine.Scena
 			tb.wait("#orders")
 		}
 		if c.Waits() {
-			takeTurn(t, tb, c)
-			announced(t, tb)
+			if takeTurn(t, tb, c); c.Experiment == nil {
+				announced(t, tb)
+			} else if says, headline := tb.heard().status, c.Experiment.Trial(address.Revealed).Headline; !strings.HasPrefix(says, headline) {
+				t.Errorf("%s announces %q, want %q first", c.Name, says, headline)
+			}
 			inSight(t, tb, fmt.Sprintf("%s-%02d-done", s.ID, c.N))
 		}
 		turnPage(tb, w, c)

@@ -43,7 +43,8 @@ func TestPrint(t *testing.T) {
 		{"handout of another", "/s/hdds-16810/walk"},
 		{"chapter", "/s/hdds-17458/walk/is-back"},
 		{"question", "/s/hdds-17458/walk/after-wait"},
-		{"orders", "/s/hdds-17458/walk/om2-asked"},
+		{"orders", "/s/etcd-13766/walk/ahead"},
+		{"experiment", "/s/hdds-17458/walk/fixes?answer=trustearly"},
 		{"revealed", "/s/hdds-17458/walk/after-wait?answer=shown"},
 	}
 	for _, s := range scenarios.All() {

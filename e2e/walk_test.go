@@ -74,6 +74,11 @@ func takeTurn(t *testing.T, tb *tab, c walk.Chapter) {
 			tb.click(selector)
 		}
 	}
+	if c.Experiment != nil {
+		tb.click(".trial[data-point]")
+		tb.wait(fmt.Sprintf(`#view[data-step="%d"] [data-point]:not(.untried)`, c.Shown.At.Step))
+		return
+	}
 	isRight := c.N%2 == 0
 	if c.Ask != nil {
 		i := slices.IndexFunc(c.Ask.Choices, func(o walk.Choice) bool { return o.Right == isRight })

@@ -26,12 +26,12 @@ func TestCourseOrder(t *testing.T) {
 
 var summaryForm = regexp.MustCompile(`^\*\*Failure:\*\* .+\n\n\*\*Cause:\*\* .+\n\n\*\*Fix:\*\* .+\n\n\*\*In general:\*\* .+$`)
 
-// TestLessons checks what each lesson of the course has: a choice of order, a patch that is flipped
+// TestLessons checks what each lesson of the course has: a choice of order or an experiment, a patch that is flipped
 // at a step which it changes, no skipped step, and a summary of four lines.
 func TestLessons(t *testing.T) {
 	eachLesson(t, func(s *engine.Scenario, main []walk.Chapter) {
-		if !slices.ContainsFunc(main, func(c walk.Chapter) bool { return c.Move.Rival() != nil }) {
-			t.Errorf("%s has no rival", s.ID)
+		if !slices.ContainsFunc(main, func(c walk.Chapter) bool { return c.Move.Rival() != nil || c.Experiment != nil }) {
+			t.Errorf("%s has neither a rival nor an experiment", s.ID)
 		}
 		if text := main[len(main)-1].Shown.Text; !summaryForm.MatchString(text) {
 			t.Errorf("%s sums up with %q", s.ID, text)
@@ -102,7 +102,7 @@ func TestSomethingHappens(t *testing.T) {
 	})
 }
 
-// TestAppliedComesInTurns checks that no part of HDDS-17579's lesson draws two new meanings of "applied".
+// TestAppliedComesInTurns checks that HDDS-17579's lesson contrasts two meanings of "applied" before it draws the third.
 func TestAppliedComesInTurns(t *testing.T) {
 	w, err := walk.Read(engine.Find(listed(), "hdds-17579"))
 	if err != nil {
@@ -116,7 +116,7 @@ func TestAppliedComesInTurns(t *testing.T) {
 		}
 		counts = append(counts, len(slices.DeleteFunc(blank, func(isBlank bool) bool { return isBlank })))
 	}
-	if got := slices.Compact(counts); !slices.Equal(got, []int{0, 1, 2, 3}) {
+	if got := slices.Compact(counts); !slices.Equal(got, []int{0, 2, 3}) {
 		t.Errorf("the chapters draw %v of them", got)
 	}
 }

@@ -25,8 +25,12 @@ func TestTasks(t *testing.T) {
 				t.Fatal("the lesson has no tasks: see kit.Tasks")
 			}
 			told := main[len(main)-1].Shown.At
-			if s.ID == "hdds-16810" { // released links play its task on the ticket's second schedule
-				_, events, _ := s.Preset("closed")
+			// Released links play these tasks on a longer run of the ticket.
+			if preset := map[string]string{"hdds-16810": "closed", "hdds-17579": "report"}[s.ID]; preset != "" {
+				_, events, _ := s.Preset(preset)
+				if s.ID == "hdds-17579" {
+					events = events[:23] // up to the first read
+				}
 				told = address.Of(s, bug.Setup, events)
 			}
 			checkBugTask(t, bug, told)

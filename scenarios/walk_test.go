@@ -36,7 +36,7 @@ func TestReleasedChaptersOpen(t *testing.T) {
 }
 
 // TestReaderMovesAndPatches checks that in the main part of each walkthrough the reader presses an
-// event on the way to the bug, and later flips a switch to the patch.
+// event on the way to the bug, and later flips a switch to the patch, or tries it in an experiment.
 func TestReaderMovesAndPatches(t *testing.T) {
 	for id := range releasedChapters {
 		s := engine.Find(listed(), id)
@@ -47,10 +47,16 @@ func TestReaderMovesAndPatches(t *testing.T) {
 		patched, _ := s.Named("patched")
 		main := w.Chapters[:w.Main()]
 		pressed := slices.IndexFunc(main, func(c walk.Chapter) bool { return c.Move != nil && !c.Move.IsFlip() })
-		patches := func(c walk.Chapter) bool {
-			return c.Move != nil && slices.ContainsFunc(c.Move.Switches, func(sw engine.Switch) bool {
-				return c.Move.At.Setup.Is(sw.Key, patched.Get(sw.Key)) && !s.Default().Is(sw.Key, patched.Get(sw.Key))
+		hasPatch := func(u engine.Setup) bool {
+			return slices.ContainsFunc(s.Switches, func(sw engine.Switch) bool {
+				return sw.Version && u.Is(sw.Key, patched.Get(sw.Key)) && !s.Default().Is(sw.Key, patched.Get(sw.Key))
 			})
+		}
+		patches := func(c walk.Chapter) bool {
+			if c.Experiment != nil {
+				return slices.ContainsFunc(c.Experiment.Trials, func(trial walk.Trial) bool { return hasPatch(trial.At.Setup) })
+			}
+			return c.Move != nil && c.Move.IsFlip() && hasPatch(c.Move.At.Setup)
 		}
 		if pressed < 0 || !slices.ContainsFunc(main[pressed+1:], patches) {
 			t.Errorf("%s: the main part needs a move with an event, and a later one with the patch switch", id)

@@ -1,5 +1,6 @@
 // Plays the steps of a chapter on the stage while its text stays. Each step is an address of its
 // own, so a class sees it too, and a pause is just the page of that step.
+import { showTried } from "./experiment.js";
 import { carryOver, takeFragment } from "./history.js";
 import { awaitsEngine, isPlaceholder } from "./prerendered.js";
 
@@ -30,6 +31,11 @@ export function play(control, url, show) {
   stop();
   takesBack = !!control.closest(".undo");
   if (isPlayer && wasPlaying) return true;
+  // A class votes on a cell before its teacher tries it.
+  if ("presents" in root.dataset && control.dataset.vote) {
+    show(control.dataset.vote, "push");
+    return true;
+  }
   // A teacher's guess would end the vote of the class, so it shows the answer at once.
   if ("presents" in root.dataset && url.includes("?guess=")) {
     show(url.replace("?guess=", "?answer="), "push");
@@ -65,10 +71,12 @@ function loadMentions() {
   if (document.querySelector(".mention")) import("./mentions.js").catch(() => {});
 }
 loadMentions();
+showTried();
 
 /** Is called when a page has arrived. The next step waits for it, so a slow network loses none. */
 export function played() {
   loadMentions();
+  showTried();
   const due = document.querySelector(".due");
   if (takesBack && due instanceof HTMLElement) due.focus();
   takesBack = false;

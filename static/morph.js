@@ -84,6 +84,7 @@ export function morph(html, fills, passes) {
   const chapter = shown().dataset.chapter;
   const wasAnswered = find("#outcome");
   const order = wasAnswered?.dataset.order;
+  const trial = find(".trial[aria-current]")?.id;
   const options = { morphStyle: "outerHTML", restoreFocus: true, callbacks: passes ? passingCallbacks : callbacks };
   const change = () => {
     Idiomorph.morph(shown(), incoming, options);
@@ -100,6 +101,9 @@ export function morph(html, fills, passes) {
     // A new chapter is read from its beginning.
     for (const box of [...shown().querySelectorAll(".panes,.telling,.mid"), window]) box.scrollTo(0, 0);
     find("#chapter")?.focus({ preventScroll: true });
+  } else if (find(".trial[aria-current]")) {
+    // Where the diagram is below the grid, both come into sight. The cell keeps the keyboard.
+    if (find(".trial[aria-current]")?.id !== trial && matchMedia("(max-width: 1099px)").matches) (find("#ask") ?? find("#experiment"))?.scrollIntoView();
   } else if (answer && (!wasAnswered || focus === wasAnswered)) showAnswer(answer, focus);
   else if (answer && answer.dataset.order !== order) showAnswer(answer, focus);
   else if (focus.matches("a.choice") && find(".due")) find(find("#move-here")?.offsetWidth ? "#move-here" : ".due")?.focus(); // after a guess

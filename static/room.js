@@ -2,7 +2,7 @@
 // follow until their reader looks around. What a follower chooses is a vote, in a chapter or
 // while the teacher has opened one. In a challenge everybody plays alone, and the vote says that
 // somebody is done. The address of such a page is that of the class, so a reload leads back to it.
-import { changed, draw, judge, mark, offered, orders, sum, votedWords } from "./votes.js";
+import { changed, describeSplit, draw, judge, mark, offered, orders, sum, votedWords } from "./votes.js";
 import { stop } from "./chapter.js";
 import { markLesson, needsLoading, offerLesson, stayInClass } from "./course.js";
 import { openTab, openTabID } from "./details.js";
@@ -10,6 +10,7 @@ import { fit } from "./fit.js";
 import { lost, watch } from "./lost.js";
 import { recall, remember, root, view } from "./page.js";
 
+const speaker = new BroadcastChannel("viz-notes"); // the notes show the votes that the class must not see yet
 const presents = "presents" in root.dataset;
 
 export const inRoom = "at" in root.dataset;
@@ -229,7 +230,7 @@ export function keepsVote(control) {
 // class. A control that followers do not see leads nowhere.
 export function vote(el) {
   if (!along() || playing()) return isVote(el.getAttribute("href") ?? "") && keepsVote(el);
-  if (el.matches(".your-move:not(.order)")) {
+  if (el.matches(".your-move:not(.order), .trial")) {
     say("The teacher makes this move. Look around to try it yourself.");
     return true;
   }
@@ -264,6 +265,7 @@ function count() {
   document.querySelector("#room .d").hidden = playing();
   write("vote", isOpen ? "Reveal" : "Open a vote");
   write("came-in", `${followers} ${followers === 1 ? "has" : "have"} joined`);
+  speaker.postMessage({ split: isAsking && all ? describeSplit(votes) : "" });
   draw(now ? before : [], isStep());
   if (document.getElementById("tally")) fit();
 }

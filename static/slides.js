@@ -12,7 +12,7 @@ let retraced;
 const find = (selector) => /** @type {HTMLElement | null} */ (document.querySelector(`[data-present] #view ${selector}`));
 
 const text = () => find(".tale")?.textContent ?? undefined;
-const hasSecondSlide = () => !!find(":is(.telling .pseudocode, .sums-up #elsewhere)");
+const hasSecondSlide = () => !!find(":is(.telling > .pseudocode, .sums-up #elsewhere)");
 const isSlideAhead = () => hasSecondSlide() && !turned;
 const foldedAnswer = () => find("#elsewhere:not([open])");
 

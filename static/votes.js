@@ -27,6 +27,15 @@ function split(votes, part) {
   return counts;
 }
 
+/**
+ * Returns the votes on the open question of a chapter, in words.
+ * @param {number[]} votes
+ */
+export function describeSplit(votes) {
+  const count = (choices, part) => choices.map((choice, i) => `${(choice.querySelector("span") ?? choice).textContent.trim()}: ${split(votes, part)[i]}`);
+  return [...count(view().querySelector("#ask") ? offered() : [], answerOf), ...count(orders(), orderOf)].join(" · ");
+}
+
 // answers are what a question offered, when its answer is shown.
 const answers = () => [...view().querySelectorAll("#answers .choice")];
 

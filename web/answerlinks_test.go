@@ -7,22 +7,24 @@ import (
 )
 
 // TestAnswerLinks opens the link of each answer of release 0.7. It is judged as it was then, or the
-// page says that the question has changed. A line of the file has a link, whether its
+// page says that the question or the walkthrough has changed. A line of the file has a link, whether its
 // answer was right, and the answer's text.
 func TestAnswerLinks(t *testing.T) {
 	recorded, err := os.ReadFile("testdata/answers-0.7.txt")
 	if err != nil {
 		t.Fatal(err)
 	}
-	changed := map[string]bool{
-		"/s/hdds-17458/walk/same-list": true,
-
-		"/s/hdds-17579/walk/client-asks": true, "/s/hdds-17579/walk/patch": true,
-		"/s/hdds-16804/walk/old-order": true,
-
-		"/s/hdds-16810/walk/copies": true, "/s/hdds-16810/walk/who-first": true,
-		"/s/hdds-16810/walk/d2-repairs": true, "/s/hdds-16810/walk/scm-believes": true,
-		"/s/hdds-16832/walk/om3-stops": true, "/s/hdds-16810/walk/d3-claims": true,
+	changed := map[string]bool{}
+	for id, chapters := range map[string]string{
+		"hdds-17458": "same-list om2-asked",
+		"hdds-17579": "client-asks patch om2-ready",
+		"hdds-16804": "old-order same-order",
+		"hdds-16810": "copies who-first d2-repairs scm-believes d3-claims",
+		"hdds-16832": "om3-stops om2-leads om1-misses-writes download-fails primer-majority primer-commit",
+	} {
+		for name := range strings.FieldsSeq(chapters) {
+			changed["/s/"+id+"/walk/"+name] = true
+		}
 	}
 	for line := range strings.Lines(string(recorded)) {
 		fields := strings.Fields(line)
@@ -31,12 +33,12 @@ func TestAnswerLinks(t *testing.T) {
 			want = "changed"
 		}
 		got := "ignored"
-		switch page := read(t, link); {
+		switch page := follow(t, reading(), link); {
 		case strings.Contains(page, `class="panel sunk outcome o"`):
 			got = "right"
 		case strings.Contains(page, `class="panel sunk outcome wrong"`):
 			got = "wrong"
-		case strings.Contains(page, "The question has changed"):
+		case strings.Contains(page, "has changed since this link"):
 			got = "changed"
 		}
 		if got != want {

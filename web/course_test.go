@@ -16,14 +16,14 @@ import (
 
 // TestDetourPages checks the addresses of a rival and of one of two switches.
 func TestDetourPages(t *testing.T) {
-	const order, patch = "/s/hdds-17458/walk/om2-asked", "/s/hdds-16810/walk/patch"
+	const order, patch = "/s/etcd-13766/walk/ahead", "/s/hdds-16810/walk/patch"
 	h := reading()
 	for target, says := range map[string]string{
-		order:                        "Which order fails?",
-		order + "?answer=rival":      "This order does not fail.",
-		order + "?answer=rival&k=16": "om2 flushes entry 1",
-		order + "?answer=shown":      "This order leads to the failure. om2 applies DeleteBucket now.",
-		patch + "?answer=onlyf451":   "That is not enough. d3 is patched.",
+		order:                       "Which order fails?",
+		order + "?answer=rival":     "This order does not fail.",
+		order + "?answer=rival&k=9": "m2 writes",
+		order + "?answer=shown":     "This order leads to the failure. m2 commits first.",
+		patch + "?answer=onlyf451":  "That is not enough. d3 is patched.",
 	} {
 		if r := get(h, target); r.StatusCode != http.StatusOK || !strings.Contains(text(body(t, r)), says) {
 			t.Errorf("%s answers %d, or does not say %q", target, r.StatusCode, says)
@@ -51,7 +51,7 @@ func TestVerdictIsAboutTheAnswer(t *testing.T) {
 		"answer=shown":           {"", "This order leads to the failure."},
 		"answer=rival":           {"", "This order does not fail."},
 	} {
-		page := read(t, "/s/hdds-17458/walk/om2-asked?"+query)
+		page := read(t, "/s/etcd-13766/walk/ahead?"+query)
 		if got := verdict.FindStringSubmatch(page); got == nil || [2]string(got[1:]) != want {
 			t.Errorf("%s says %q, want %q", query, got, want)
 		}
@@ -93,12 +93,16 @@ func TestTasksNeedNoMenu(t *testing.T) {
 
 // TestVerdictComesLast checks that no step on the way tells how an order or a question ends.
 func TestVerdictComesLast(t *testing.T) {
-	const walk = "/s/hdds-17458/walk/"
-	for chapter, result := range map[string]string{"om2-asked?answer=rival": "gone before DeleteBucket looks", "after-wait?answer=shown": "finds no snapshot in"} {
-		for step, isTold := range map[string]bool{"": true, "&k=17": false} {
-			page := body(t, get(reading(), walk+chapter+step))
-			if strings.Contains(page, result) != isTold || strings.Contains(page, `id="outcome"`) != isTold {
-				t.Errorf("%s%s tells its result: %v", chapter, step, !isTold)
+	for _, c := range []struct{ chapter, step, result string }{
+		{"etcd-13766/walk/ahead?answer=rival", "&k=9", "is done before the commit"},
+		{"hdds-17458/walk/after-wait?answer=shown", "&k=17", "finds no snapshot in"},
+		{"hdds-17458/walk/timing?answer=oldflushed", "&k=19", "keeps the bucket</span>"},
+		{"hdds-17458/walk/timing?answer=oldflushed", "&k=19", "The bug is in DeleteBucket"},
+	} {
+		for step, isTold := range map[string]bool{"": true, c.step: false} {
+			page := body(t, get(reading(), "/s/"+c.chapter+step))
+			if strings.Contains(page, c.result) != isTold || strings.Contains(page, `id="outcome"`) != isTold {
+				t.Errorf("%s%s tells its result: %v", c.chapter, step, !isTold)
 			}
 		}
 	}
@@ -199,13 +203,13 @@ func TestMapOfTheCourse(t *testing.T) {
 func TestPrimerPages(t *testing.T) {
 	h := reading()
 	for target, has := range map[string]string{
-		"/":                                  "/walk/primer-parts",
-		"/s/hdds-17458/walk/is-back":         "/walk/primer-parts",
-		"/s/hdds-16832/walk/primer-parts":    `class="overview"`,
-		"/s/hdds-16832?t=primer-log":         "/walk/primer-log",
-		"/s/hdds-16832/primer":               "Who leads the next term?",
-		"/s/hdds-16832/primer/notes":         "Who leads the next term?",
-		"/s/hdds-16832/walk/primer-majority": "/primer/notes#primer-majority",
+		"/":                               "/walk/primer-parts",
+		"/s/hdds-17458/walk/is-back":      "/walk/primer-parts",
+		"/s/hdds-16832/walk/primer-parts": `class="overview"`,
+		"/s/hdds-16832?t=primer-log":      "/walk/primer-log",
+		"/s/hdds-16832/primer":            "Who leads the next term?",
+		"/s/hdds-16832/primer/notes":      "Who leads the next term?",
+		"/s/hdds-16832/walk/primer-safe":  "/primer/notes#primer-safe",
 	} {
 		if r := get(h, target); r.StatusCode != http.StatusOK || !strings.Contains(body(t, r), has) {
 			t.Errorf("%s answers %d, or lacks %s", target, r.StatusCode, has)

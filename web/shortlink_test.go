@@ -58,7 +58,7 @@ func shared(t *testing.T, h http.Handler, target string) string {
 // TestShortChapter: a chapter shares itself, and a short link leads to it.
 func TestShortChapter(t *testing.T) {
 	h, _, _ := keeping(t, "")
-	chapter := "/s/hdds-17458/walk/om2-asked?answer=rival"
+	chapter := "/s/hdds-17458/walk/timing?answer=oldearly"
 	link := shared(t, h, chapter)
 	digest, ok := strings.CutPrefix(link, "http://example.com"+chapter+"&d=")
 	if !ok || len(digest) != 4 || get(h, link).Header.Get("Location") != chapter {
@@ -66,7 +66,7 @@ func TestShortChapter(t *testing.T) {
 	}
 	chapter += "&d=" + digest
 	short := made(t, h, url.Values{"link": {link}, "title": {"look"}})
-	if page := body(t, get(h, short)); !strings.Contains(text(page), "It leads to “om2 has not flushed yet” in the walkthrough of HDDS-17458") || !strings.Contains(page, `href="`+chapter+`"`) {
+	if page := body(t, get(h, short)); !strings.Contains(text(page), "It leads to “Is flushing enough?” in the walkthrough of HDDS-17458") || !strings.Contains(page, `href="`+chapter+`"`) {
 		t.Errorf("the page of the short link does not lead to the chapter")
 	}
 	if r := get(h, made(t, h, url.Values{"link": {link}})); r.Header.Get("Location") != chapter {

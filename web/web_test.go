@@ -105,7 +105,7 @@ func TestAnswers(t *testing.T) {
 		{"/s/hdds-17458?k=15&p=patched", 200, "always happens in the end (all 7,396 states were checked)"},
 		{"/s/hdds-17458?p=limit-paused", 200, "violated in some interleavings"},
 		{"/s/hdds-17458?v=om1.skip-marker&p=report", 200, "only a search of every interleaving"},
-		{"/s/hdds-17458/walk/same-list", 200, "Two servers, one log"},
+		{"/s/hdds-17458/walk/purge", 200, "Inside an OM"},
 		{"/s/hdds-17579", 200, "None of 9 properties violated"},
 		{"/s/hdds-17458/", 302, "/s/hdds-17458"},
 		{"/s/hdds-17458?e=apply%3Aom1&k=1", 302, "/s/hdds-17458?e=a1"},
@@ -133,7 +133,7 @@ func TestAnswers(t *testing.T) {
 		{"/s/hdds-17458/check?utm_source=mail", 200, `because other programs add this to links: "utm_source".`},
 		{"/s/hdds-17458/about?utm_source=mail", 200, `because other programs add this to links: "utm_source".`},
 		{"/s/hdds-17458/walk?utm_source=mail", 200, `because other programs add this to links: "utm_source".`},
-		{"/s/hdds-17458/walk/note?utm_source=mail", 200, `because other programs add this to links: "utm_source".`},
+		{"/s/hdds-17458/walk/purge?utm_source=mail", 200, `because other programs add this to links: "utm_source".`},
 		{"/s/hdds-17458?m=3.13&d=9ab6&k=15", 400, "The end of this link is missing: k is the number of a step"},
 		{"/s/hdds-17458?m=3.13&d=9ab6", 200, "Part of this link is missing: its end had 13 characters, and now has 0"},
 		{"/s/hdds-17458?m=3.13", 200, "Part of this link is missing"},
@@ -159,7 +159,7 @@ func TestAnswers(t *testing.T) {
 		{"/static/layout.css", 404, "no such file"},
 		{"/s/hdds-17458?e=" + strings.Repeat("x", 100_000), 414, "The limit is 12000"},
 		{"/open?link=" + url.QueryEscape("http://example.org:1/class/viz/s/hdds-17458?e=a1&k=0"), 302, "/s/hdds-17458?e=a1&k=0"},
-		{"/open?link=" + url.QueryEscape("http://example.org/s/hdds-17458/walk/OM2-asked?answer=5653"), 302, "/s/hdds-17458/walk/om2-asked?answer=shown"},
+		{"/open?link=" + url.QueryEscape("http://example.org/s/hdds-17458/walk/PURGE?answer=shown"), 302, "/s/hdds-17458/walk/purge?answer=shown"},
 		{"/open?link=" + url.QueryEscape("http://example.org/s/hdds-17458/walk/99"), 302, "/s/hdds-17458/walk/99"},
 		{"/open?link=" + url.QueryEscape("javascript:alert(1)"), 400, "This is not an Interleave link"},
 		{"/s/hdds-17458/go?e=a1.a2&to=k.1", 302, "/s/hdds-17458?e=a1.a2&k=1"},
@@ -234,7 +234,7 @@ func testEveryControlLeads(t *testing.T, p portion) {
 			prefix = "/class/viz"
 		}
 		seen := map[string]bool{}
-		for _, start := range casesOf(p, []string{"/s/hdds-17458", "/", "/s/hdds-17458?k=14&p=report", "/s/hdds-17458?v=om1.wait.oms.3&e=a3.a1", "/s/hdds-17458/walk/om2-asked", "/help"}) {
+		for _, start := range casesOf(p, []string{"/s/hdds-17458", "/", "/s/hdds-17458?k=14&p=report", "/s/hdds-17458?v=om1.wait.oms.3&e=a3.a1", "/s/hdds-17458/walk/timing", "/help"}) {
 			for _, m := range addresses.FindAllStringSubmatch(body(t, get(h, prefix+start)), -1) {
 				if strings.Contains(m[1], "/embed") { // the code for other pages names the host
 					m[1] = regexp.MustCompile(`^http://example\.\w+`).ReplaceAllString(html.UnescapeString(m[1]), "")

@@ -101,8 +101,8 @@ func takeScreenshots(b *browser) map[string]image.Image {
 	take("two-versions")
 	t.openPage("/s/hdds-16832?k=52&p=report&g=applied", liveViewSelector)
 	take("history")
-	const question = "/walk/om2-asked"
-	t.openPage(reportPath+question, liveViewSelector)
+	const question = "/walk/timing"
+	t.openPage(reportPath+"/walk/fixes?answer=trustearly", liveViewSelector)
 	take("chapter")
 	writeNotes(t)
 	take("notes")
@@ -113,15 +113,16 @@ func takeScreenshots(b *browser) map[string]image.Image {
 	t.click(`.teach button[value^="` + reportPath + `/"]`)
 	t.waitForElement("html[data-live] #room")
 	t.click(`#chapters a[href$="` + question + `"]`)
-	t.waitForElement("#orders")
-	votes := []string{"#rival", "#rival", "#move"}
+	t.click("#try-oldflushed")
+	t.waitForElement("#ask")
+	votes := []string{"#choice-b", "#choice-b", "#choice-a"}
 	for _, choice := range votes {
 		follower := b.newTab()
-		follower.openPage(t.evalString("location.pathname"), liveViewSelector+" #orders")
+		follower.openPage(t.evalString("location.pathname"), liveViewSelector+" #ask")
 		follower.click(choice)
 	}
 	t.waitUntilTrue(fmt.Sprintf("%s.textContent.startsWith('%d of')", querySelectorJS("#present-now"), len(votes)))
-	t.click("#move")
+	t.click("#turn-next")
 	t.waitForElement("#tally .votes")
 	take("class")
 	return stills

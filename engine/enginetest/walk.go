@@ -168,6 +168,15 @@ func (l *linter) checkChapter(c walk.Chapter) {
 		return
 	}
 	turn, before := "question", newStageVocabulary(c.Before)
+	if c.Experiment != nil {
+		l.checkPart(c.Before, before, "write below the title what there is to find out")
+		for _, t := range c.Experiment.Trials {
+			if t.Text = t.Headline + ". " + t.Text; !t.IsKnown {
+				l.checkPart(t.Part, before.mergedWith(newStageVocabulary(t.Part)), "")
+			}
+		}
+		return
+	}
 	prompt := c.Before
 	if c.Move != nil {
 		turn, before = "move", before.withWordsOf(c.Move.Sentence)

@@ -72,6 +72,8 @@ type Options struct {
 	// Discussed selects the places that a chapter speaks of, and the others recede. With it, the rows
 	// of replicas are low, and have no room for a Foot.
 	Discussed func(scene.Place) bool
+	// Large puts fewer places side by side on such a stage, so that their type can be larger.
+	Large bool
 	// First is the key of the card that a small screen shows before the others. Without one, that
 	// is the card with the harm. See [Annotator].
 	First string

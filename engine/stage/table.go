@@ -112,7 +112,9 @@ func (r *renderer) newTable() *table {
 	}
 	planWidths(columns, firstBandLines)
 	room := firstBandRoom
-	if r.isNarrated() {
+	if r.Large {
+		room = largeBandRoom
+	} else if r.isNarrated() {
 		room = narratedBandRoom
 	}
 	t.first, t.later = chooseFirstBand(groupPipelines(columns), t.failing, room)

@@ -1,6 +1,7 @@
 package walk
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"regexp"
@@ -22,12 +23,15 @@ type About struct {
 	Unchecked   bool     // a reader wrote it, and a draft need not compare its words with the stage
 	Was         []int    // numbers that old addresses have for what it shows
 	WasNamed    []string // names that old addresses have for it
+	// WasShowing has, for some of those names, the digests of the states before and after the reader's turn.
+	WasShowing map[string][2]string
 }
 
 const aboutMark = "{{chapter "
 
 var (
 	chapterNamePattern = regexp.MustCompile(`^[a-z][a-z0-9]*(-[a-z0-9]+)*$`)
+	oldStatesPattern   = regexp.MustCompile(`^(.+)=([0-9a-f]{4})(?:,([0-9a-f]{4}))?$`)
 	nonNameCharacters  = regexp.MustCompile(`[^a-z0-9]+`)
 )
 
@@ -66,6 +70,12 @@ func parseChapterLine(line string) (About, error) {
 // word is an error.
 func (a *About) addOldNumbersAndNames(words []string) error {
 	for _, word := range words {
+		if m := oldStatesPattern.FindStringSubmatch(word); m != nil {
+			if word = m[1]; a.WasShowing == nil {
+				a.WasShowing = map[string][2]string{}
+			}
+			a.WasShowing[word] = [2]string{m[2], cmp.Or(m[3], m[2])}
+		}
 		n, err := strconv.Atoi(word)
 		switch {
 		case err == nil && n >= 1:

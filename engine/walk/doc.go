@@ -28,7 +28,8 @@
 //   - maintainers: it is for people who work on the code, and must follow a summary.
 //   - unchecked: its numbers and values are not checked. Saved notes use this; only a draft may.
 //   - was 2 moved: old links to chapter 2 and to the chapter "moved" lead here, and say that the
-//     lesson has changed. Write it last.
+//     lesson has changed. Write it last. With the digests of that chapter before and after its turn,
+//     moved=5f0c,7a1b, they open at the same state instead, if this chapter plays it.
 //
 // # Text
 //
@@ -43,6 +44,8 @@
 //     until that is answered. Give titles or keys of places, labels of marks without their number, or
 //     keys of components. A later chapter may reintroduce a part from the first.
 //   - {{omits Revision}}, in the first chapter, lists the places and components that the main part leaves out.
+//   - {{draws WAL, Revision, m2}} lists all places that this chapter and the following ones draw, in order. If it has keys
+//     of components, it also lists all of those. It may name places that only the patched version has.
 //   - {{lesson 2}}, in the first chapter, is the position in the course. Lessons without one come last.
 //   - {{elsewhere Question | Answer}}, in the summary, asks about another system. The answer is folded.
 //     Both are Markdown without marks, and nothing checks them.
@@ -108,6 +111,26 @@
 //
 // If "under" changes several components, the reader flips each switch, and the model says whether that
 // is enough. "~ d2 | A sentence." explains the result of flipping only d2.
+//
+// # Experiments
+//
+// An experiment is a grid of runs, which continue from the chapter's last state. It stands above the last command,
+// and takes the place of a question and a move.
+//
+//	{{experiment When does m2 commit?}}
+//	{{column early | before the write | c2.w2.x2.r2}}
+//	{{row old | Unpatched | shipped}}
+//	{{try old early point | 12 | ✕ loses key b | m2/disk-b=absent | m2 has lost key b | The index is ahead.}}
+//
+// A column has a key, a label, events and optionally settings. Events before " / " do not play, and those that
+// cannot happen in a row are left out. A row has a key, a label and versions.
+//
+// A cell has its row and column, the step at which it rests, its result, values, a headline and an explanation.
+// That step counts all listed events. The model must agree with the values, and with the mark: ✕ if the run fails,
+// and otherwise ✓, or ○ for a neutral result. "Show me" leads to the one cell that is the "point".
+//
+// A later experiment with the same question adds rows, columns and cells to this one, whose results it shows. It
+// leaves out the columns in which it has nothing to try.
 //
 // # Keeping links
 //

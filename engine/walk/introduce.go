@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/scene"
 )
 
@@ -18,16 +19,65 @@ const introduceMark = "{{introduces "
 // omitMark begins a line of the first chapter that names places and nodes which the main part does without.
 const omitMark = "{{omits "
 
+// drawMark begins a line that names all that the stage draws from this chapter on.
+const drawMark = "{{draws "
+
 // placePrefix distinguishes the key of a place from the name of a mark, which may be the same text.
 const placePrefix = "place "
 
 // Omits reports whether the stage leaves a place out, with its room.
 func (p Part) Omits(place scene.Place) bool {
-	return slices.Contains(p.omitted, placePrefix+place.ID())
+	return slices.Contains(p.omitted, placePrefix+place.ID()) || p.drawn != nil && !slices.Contains(p.drawn, placePrefix+place.ID())
 }
 
 // OmitsNode reports whether the stage leaves a node out, with its room.
-func (p Part) OmitsNode(n scene.Node) bool { return slices.Contains(p.omitted, n.Key) }
+func (p Part) OmitsNode(n scene.Node) bool {
+	namesNodes := slices.ContainsFunc(p.drawn, func(key string) bool { return !strings.HasPrefix(key, placePrefix) })
+	return slices.Contains(p.omitted, n.Key) || namesNodes && !slices.Contains(p.drawn, n.Key)
+}
+
+// Drawn returns the places of a node that the stage does not omit, in the order of a line {{draws …}}. An arrow
+// remains only if it still leads to the same place.
+func (p Part) Drawn(n scene.Node) []scene.Place {
+	places := slices.DeleteFunc(slices.Clone(n.Places), p.Omits)
+	position := func(place scene.Place) int { return slices.Index(p.drawn, placePrefix+place.ID()) }
+	slices.SortStableFunc(places, func(a, b scene.Place) int { return position(a) - position(b) })
+	for i, place := range places {
+		next := 1 + slices.IndexFunc(n.Places, func(q scene.Place) bool { return q.ID() == place.ID() })
+		if next < len(n.Places) && (i+1 == len(places) || places[i+1].ID() != n.Places[next].ID()) {
+			places[i].Flows = false
+		}
+		places[i].Descends = place.Descends && (!p.IsArranged() || len(places) == len(n.Places))
+	}
+	return places
+}
+
+// IsArranged reports whether a line {{draws …}} has chosen what the stage omits.
+func (p Part) IsArranged() bool { return p.drawn != nil }
+
+// keepArrangements gives each main chapter without a line {{draws …}} that of the one before. A summary draws what it shows.
+func (w *Walk) keepArrangements() {
+	var drawn []string
+	for i := range w.Chapters[:w.Main()] {
+		c := &w.Chapters[i]
+		if own := c.First().drawn; own != nil || c.Summary {
+			drawn = own
+		}
+		c.eachPart(func(p *Part) { p.drawn = drawn })
+	}
+}
+
+// eachPart calls visit with each state of the chapter.
+func (c *Chapter) eachPart(visit func(*Part)) {
+	visit(&c.Before)
+	visit(&c.Shown)
+	for i := 0; c.Move != nil && i < len(c.Move.Detours); i++ {
+		visit(&c.Move.Detours[i].Part)
+	}
+	for i := 0; c.Experiment != nil && i < len(c.Experiment.Trials); i++ {
+		visit(&c.Experiment.Trials[i].Part)
+	}
+}
 
 // WithoutOmitted returns a function that removes from a scene the nodes and places that the main
 // part of a scenario's walkthrough omits. It plays nothing.
@@ -90,6 +140,10 @@ func (r reader) readIntroducedAndOmitted(p *Part, from, to int) error {
 			}
 			names := &p.introduces
 			list, ok := strings.CutPrefix(line, introduceMark)
+			if !ok {
+				names = &p.drawn
+				list, ok = strings.CutPrefix(line, drawMark)
+			}
 			if !ok && i == 0 {
 				names = &p.omitted
 				list, ok = strings.CutPrefix(line, omitMark)
@@ -99,6 +153,11 @@ func (r reader) readIntroducedAndOmitted(p *Part, from, to int) error {
 			}
 			for _, name := range splitNames(list) {
 				key, err := p.resolveStageName(name)
+				if patched, ok := p.At.Scenario.Patched(); err != nil && ok && names == &p.drawn {
+					if other, missing := NewPart(address.Of(p.At.Scenario, patched, nil), "").resolveStageName(name); missing == nil {
+						key, err = other, nil
+					}
+				}
 				if err != nil {
 					return r.errorAtLine(i, i+1, line, err)
 				}
@@ -160,6 +219,9 @@ func (w *Walk) hideUntilIntroduced() {
 				d := &c.Move.Detours[j]
 				d.blank, d.omitted = without(c.Before.introduces, d.changedPlacesInText()), c.Before.omitted
 			}
+		}
+		if c.Experiment != nil {
+			c.eachPart(func(p *Part) { p.blank, p.omitted = c.Before.blank, c.Before.omitted })
 		}
 		later = append(later, c.Before.introduces...)
 	}

@@ -21,6 +21,7 @@ type Part struct {
 	introduces []string // names of what the stage draws from here on
 	blank      []string // names of what a later part introduces
 	omitted    []string // keys of places that are not drawn
+	drawn      []string // if not empty, the keys of the only places that are; with keys of nodes, of the only nodes
 	outlined   []placeName
 	trace      engine.Trace
 	view       engine.View

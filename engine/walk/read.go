@@ -187,6 +187,7 @@ func (r reader) extractClaimsAndNarration(c *Chapter, from, to int) (map[int]str
 			switch {
 			case strings.HasPrefix(line, heading), strings.HasPrefix(line, movePrefix), i == 0 && strings.HasPrefix(line, aboutMark):
 			case strings.HasPrefix(line, detourPrefix), strings.HasPrefix(line, introduceMark), isOutlineLine(line), strings.HasPrefix(line, versusMark):
+			case isExperimentLine(line), strings.HasPrefix(line, drawMark):
 			case from+i == 0 && (strings.HasPrefix(line, lessonMark) || strings.HasPrefix(line, omitMark)):
 			case strings.HasPrefix(line, aboutMark):
 				return nil, r.errorAtLine(from+i, from+i+1, line, errors.New("write this line right below the title of the chapter"))

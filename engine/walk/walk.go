@@ -37,13 +37,15 @@ type Chapter struct {
 
 	Takeaway Takeaway
 	Versus   *Versus // nil: it draws one run
+	// Experiment is nil if the chapter has none. Otherwise Before is where its runs begin, and Shown its point.
+	Experiment *Experiment
 }
 
-// Waits reports whether the chapter has a question or a move.
-func (c Chapter) Waits() bool { return c.Ask != nil || c.Move != nil }
+// Waits reports whether the chapter has a question, a move or an experiment.
+func (c Chapter) Waits() bool { return c.Ask != nil || c.Move != nil || c.Experiment != nil }
 
-// Asks reports whether the reader predicts something: an answer, or which of two orders does harm.
-func (c Chapter) Asks() bool { return c.Ask != nil || c.Move.Rival() != nil }
+// Asks reports whether the reader predicts something: an answer, which of two orders does harm, or a cell.
+func (c Chapter) Asks() bool { return c.Ask != nil || c.Move.Rival() != nil || c.Experiment != nil }
 
 // First returns the part that a reader sees first.
 func (c Chapter) First() Part {
@@ -127,7 +129,7 @@ func readContents(s *engine.Scenario, file string) (Contents, error) {
 		c.Chapters, c.Abouts = append(c.Chapters, title), append(c.Abouts, about)
 	}
 	for _, b := range r.blocks {
-		if b.Ask != "" || offersRivalOrder(b) {
+		if b.Ask != "" || offersRivalOrder(b) || strings.Contains(b.Text, experimentMark) {
 			c.Questions++
 		}
 	}
@@ -172,6 +174,9 @@ func readAndPlay(s *engine.Scenario, file string) (*Walk, error) {
 		if err == nil {
 			c.Versus, err = r.readVersus(c.Shown, from, to)
 		}
+		if err == nil {
+			err = r.readExperiment(&c, w.Chapters, from, to)
+		}
 		c.N = len(w.Chapters) + 1
 		w.Chapters = append(w.Chapters, c)
 		if err != nil {
@@ -184,5 +189,6 @@ func readAndPlay(s *engine.Scenario, file string) (*Walk, error) {
 		return nil, err
 	}
 	w.hideUntilIntroduced()
+	w.keepArrangements()
 	return w, nil
 }

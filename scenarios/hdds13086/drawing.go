@@ -39,8 +39,8 @@ func (m *model) datanodeNode(s *state, c scene.Context) scene.Node {
 	waiting, running := commands.SupervisorQueue(), commands.RunningTasks()
 	waiting.Essential, running.Essential = true, true
 	running.Span, running.Flows = 4, true
-	key := scene.ValuePlace("Duplicates have the same", scene.Item{Text: m.rules.Version.KeySays(datanode.Reconcile), Flag: scene.Cause.If(twice), Cells: []string{"d1/equal"}})
-	key.Term, key.Essential = "Duplicate", true
+	key := scene.ValuePlace("Compared by", scene.Item{Text: m.rules.Version.KeySays(datanode.Reconcile), Flag: scene.Cause.If(twice), Cells: []string{"d1/equal"}})
+	key.Key, key.Term, key.Essential = "duplicates-have-the-same", "Duplicate", true
 	drops := c.Tallies["d1/silent/merged"]
 	dropped := scene.ValuePlace("Dropped as duplicates", scene.Item{Text: fmt.Sprint(drops), Cells: []string{"d1/silent/merged"},
 		Flag: scene.Cause.If(drops > 0 && !m.rules.Version.PeersInKey && isPeerRuleBroken(c))})

@@ -45,7 +45,7 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 		harm, cause []string
 	}{
 		{"report", []string{"d1 Running: reconcile c1, with d2 and d3", "d1 Running: reconcile c1, with d2 and d4", "d1 Replica: c1, 2 tasks write"},
-			[]string{"d1 Duplicates have the same: container, peers"}},
+			[]string{"d1 Compared by: container, peers"}},
 		{"limit", []string{"d4 Asked by d1: no"}, []string{"d1 Dropped as duplicates: 1"}},
 		{"gives-up", []string{"d2 Asked by d1: no"}, nil},
 		{"patched", nil, nil},

@@ -73,7 +73,11 @@ func (v omScene) logPlace() scene.Place {
 	var entries []scene.Item
 	for i := int8(1); i <= v.lastEntry(); i++ {
 		r := v.requests[i-1]
-		entry := v.d.LogEntry(i, opNames[r.op], scene.Plain)
+		name := opNames[r.op]
+		if r.op == conf {
+			name = "startup"
+		}
+		entry := v.d.LogEntry(i, name, scene.Plain)
 		switch {
 		case r.op == conf && i <= v.o.Handed, r.op != conf && i <= v.o.Rows:
 			entry.Look = scene.Flushed

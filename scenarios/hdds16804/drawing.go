@@ -87,7 +87,7 @@ func (w *nodeDrawing) isKeptDuplicateQueued() bool {
 
 // containersFitBesideTasks reports whether the containers fit beside the running tasks.
 func (m *model) containersFitBesideTasks() bool {
-	return m.containerCount < fewContainers && len(m.distinctWorkKinds()) == 1
+	return m.containerCount <= fewContainers && len(m.distinctWorkKinds()) == 1
 }
 
 // canDrawLarge reports whether the setup has so few things that each can be drawn large.
@@ -172,7 +172,7 @@ func (w *nodeDrawing) containerRow(work datanode.Kind) scene.Place {
 		place.Span = scene.Columns / 2
 	}
 	result := workResults[work]
-	if work == datanode.EC && w.containerCount > fewContainers { // no room for the word
+	if work == datanode.EC && w.containerCount > fewContainers || w.containersFitBesideTasks() && w.containerCount == fewContainers { // no room for the word
 		result = "done"
 	}
 	for container := int8(1); int(container) <= w.containerCount; container++ {

@@ -15,7 +15,7 @@ func (w *nodeDrawing) duplicatesPlace() scene.Place {
 	var dropped []droppedCommand
 	keeps := w.rules[w.node].Version.KeepsEqual
 	if keeps {
-		place.Title, place.Hint = "Duplicates", "a newer one is kept"
+		place.Title, place.Hint = "Duplicates", "kept here, if newer"
 		for container := int8(1); int(container) <= w.containerCount; container++ {
 			place.Cells = append(place.Cells, w.name+"/last-equal/"+containerName(container))
 			for _, c := range w.s.nodes[w.node].KeptCommands(container) {
@@ -33,7 +33,11 @@ func (w *nodeDrawing) duplicatesPlace() scene.Place {
 			place.Hint = "of the older task"
 		}
 	})
-	place.Items = append(w.droppedItems(false, dropped), place.Items...)
+	ended := w.droppedItems(false, dropped)
+	if keeps && place.Items == nil && ended != nil {
+		place.Hint = ""
+	}
+	place.Items = append(ended, place.Items...)
 	return place
 }
 

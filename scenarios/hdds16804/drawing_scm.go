@@ -124,6 +124,8 @@ func (m *model) commandsPlace(sent []sentCommand, term int8) scene.Place {
 		item := scene.Item{Sub: c.fate, Look: c.look, Sender: term}
 		if item.Text, _ = m.commandLabel(c.command); m.nodeCount > 1 {
 			item.Sub = m.rules[c.node].Name() + ": " + item.Sub
+		} else if c.fate == fateDropped { // SCM has not done so, and never learns of it
+			item.Sub = m.rules[c.node].Name() + " dropped it"
 		}
 		place.Items = append(place.Items, item)
 	}

@@ -220,10 +220,10 @@ func TestSceneFollowsBothLeaders(t *testing.T) {
 		{"report", 32, [2]string{"LEADER, 11: c11 queued", "no leader, 0"}},
 		{"report", 33, [2]string{"old leader, 11: c11 queued", "LEADER, 0"}},
 		{"report", 54, [2]string{"old leader, 11: c11 queued", "LEADER, 11: c11 arrived"}},
-		{"report", -1, [2]string{"old leader, 11: c11 dropped", "LEADER, 11: c11 dropped"}},
+		{"report", -1, [2]string{"old leader, 11: c11 d1 dropped it", "LEADER, 11: c11 d1 dropped it"}},
 		{"patched", 55, [2]string{"old leader, 11: c11 queued", "LEADER, 11: c11 kept"}},
-		{"patched", -1, [2]string{"old leader, 11: c11 dropped", "LEADER, 11: c11 done"}},
-		{"control-running", -1, [2]string{"old leader, 1: reconcile c1 done", "LEADER, 1: reconcile c1 dropped"}},
+		{"patched", -1, [2]string{"old leader, 11: c11 d1 dropped it", "LEADER, 11: c11 done"}},
+		{"control-running", -1, [2]string{"old leader, 1: reconcile c1 done", "LEADER, 1: reconcile c1 d1 dropped it"}},
 	} {
 		scm := sceneAt(t, c.preset, c.step).Node("scm")
 		for i, want := range c.want {

@@ -111,7 +111,21 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 	writes := drawWrites(s, x, log, blame.writes)
 	writes.Span, errors.Span = scene.Columns/2, scene.Columns/3
 	node.Places = []scene.Place{log, peers, provider, install, writes, errors}
+	if !m.startsAlone { // these runs are about plain replication
+		node.Places = append(node.Places, drawData(s, x, writes))
+	}
 	return node
+}
+
+// drawData names those of the writes of an OM that it has applied.
+func drawData(s *state, x int8, writes scene.Place) scene.Place {
+	item := scene.Item{Text: "empty", Look: scene.Absent, Cells: append([]string{omKeys[x] + "/applied"}, writes.Items[0].Cells...)}
+	if count := min(s.countWrites(x), s.ring[s.ring.Newest()].Between(0, s.oms[x].applied)); count > 0 {
+		item.Text, item.Look = formatWriteRange(1, count), scene.Memory
+	}
+	place := scene.ValuePlace("Data", item)
+	place.Compare = scene.CompareNever
+	return place
 }
 
 // namePeersInOneLine rewords a list of peers. The slot of one that is not known yet stays empty.
@@ -256,7 +270,7 @@ func lastCheckpointMark(s *state, x int8, c scene.Context) scene.Mark {
 	return cover
 }
 
-const electionLabel = "elect"
+const electionLabel = "startup"
 
 // entryLabel says what an entry of an OM's log does: it follows an election, an OM joins or leaves, or it
 // is a write. One that the leader will overwrite is stale.

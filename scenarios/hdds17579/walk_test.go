@@ -1,8 +1,8 @@
 package hdds17579_test
 
 import (
-	"slices"
 	"testing"
+	"testing/fstest"
 
 	"interleave/engine/walk"
 	"interleave/scenarios/hdds17579"
@@ -10,12 +10,13 @@ import (
 
 // TestMoveKeepsTheAnswer checks a button whose event has the outcome of the read in its sentence.
 func TestMoveKeepsTheAnswer(t *testing.T) {
-	w, err := walk.Read(hdds17579.Scenario())
+	s := *hdds17579.Scenario()
+	s.Stories = fstest.MapFS{"walk.txt": {Data: []byte("# A read\n\n## It fails\n\n> preset report at 22\n\n! Read.\n\n? What is w2?\n- KEY_NOT_FOUND\n- FOUND | It is queued. | -\n\n> run rd2-d\n\n> show client/answer/w2\n")}}
+	w, err := walk.Read(&s)
 	if err != nil {
 		t.Fatal(err)
 	}
-	i := slices.IndexFunc(w.Chapters, func(c walk.Chapter) bool { return c.Name == "when-to-read" })
-	if got, want := w.Chapters[i].Move.Sentence, "client sends om2 a default read"; got != want {
+	if got, want := w.Chapters[0].Move.Sentence, "client sends om2 a default read"; got != want {
 		t.Errorf("the button says %q, want %q", got, want)
 	}
 }

@@ -203,7 +203,7 @@ func TestPastedLinks(t *testing.T) {
 			t.Errorf("%s is not the start", given)
 		}
 	}
-	for name, warns := range map[string]bool{"note": false, "3": true, "snapshots": true, "note?d=0000": true} {
+	for name, warns := range map[string]bool{"purge": false, "3": true, "snapshots": true, "purge?d=0000": true} {
 		chapter := runViz("step", "--json", "http://h/s/hdds-17458/walk/"+name)
 		if chapter.code == exitUsage || (chapter.stderr != "") != warns || !strings.Contains(chapter.stdout, `{"scenario":"hdds-17458"`) {
 			t.Errorf("the chapter %s ends with %d and says %q", name, chapter.code, chapter.stderr)

@@ -23,7 +23,7 @@ func TestSiteSearchesWhatItLacks(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if report := string(files["s/draft-0/about/index.html"]); !strings.Contains(report, `id="verdict" class="mark ok"`) {
+	if report := string(files["s/draft-0/about/index.html"]); !strings.Contains(report, `id="verdict"><b class="mark ok"`) {
 		t.Errorf("the Report has no verdict:\n%s", report)
 	}
 	if !strings.Contains(string(files[workerName]), `"searched":{"draft-0":`) {

@@ -16,6 +16,7 @@ func replicationTerms() []Term {
 		{"Commit", "To have a log entry on a majority of the replicas, so that no later leader can lose it.", "RaftServerImpl"},
 		{"Configuration entry", "A log entry that lists the members of the Raft group; it is written at each membership change, and by each new leader as its startup entry.", ""},
 		{"Follower", "A replica that receives its log entries from the leader, and applies them as the leader does.", "RaftServerImpl"},
+		{"Invariant", "A condition that must hold at every step of every run.", ""},
 		{"Leader", "The one replica that, for a term, takes the clients' requests and decides their order in the log.", "LeaderStateImpl"},
 		{"Log", "The numbered list of requests that the replicas have agreed on with Raft; each replica applies all of them in that order.", "RaftLog"},
 		{"Log purge", "The removal of the log's beginning after a Ratis snapshot; a follower that still needs those entries must install a checkpoint.", ""},

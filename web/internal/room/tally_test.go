@@ -166,3 +166,22 @@ func TestTabsCountAsOneFollower(t *testing.T) {
 		}
 	})
 }
+
+// TestEachCellHasItsVotes votes on two cells of an experiment, and then tries the first.
+func TestEachCellHasItsVotes(t *testing.T) {
+	const chapter = "/s/x/walk/a"
+	inClass(t, func(t *testing.T, c *class) {
+		student := c.join(room.Visitor{Voter: "a", Seen: 1})
+		c.presenter.Step(1, chapter+"?guess=early")
+		student.Vote(2, 1)
+		c.presenter.Step(2, chapter+"?guess=late")
+		if got := c.tally().Room.Votes; len(got) > 0 {
+			t.Errorf("the second cell begins with the votes %v", got)
+		}
+		student.Vote(3, 2)
+		c.presenter.Step(3, chapter+"?answer=early")
+		if got := c.tally().Room.Before; !slices.Equal(got, []int{1}) {
+			t.Errorf("the first cell had the votes %v, want [1]", got)
+		}
+	})
+}

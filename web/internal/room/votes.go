@@ -108,11 +108,22 @@ func (r *room) selectBallots(before string) {
 	case wasVote && step == r.current.Address:
 		r.previousVotes = last
 	case showsAnswer(r.current.Address):
-		r.previousVotes = r.openBallot(path)
+		r.previousVotes = r.openBallot(r.ballotOfAnswer(path, query))
+	case strings.HasPrefix(query, "guess="): // each cell of an experiment has its own vote
+		r.votes = r.openBallot(path + "?" + query)
 	case strings.Contains(path, "/challenge/"),
 		strings.Contains(path, "/walk/") && !strings.Contains("&"+query, "&k="): // the steps on the way ask nothing
 		r.votes = r.openBallot(path)
 	}
+}
+
+// ballotOfAnswer names the votes on what an answer reveals: on its cell, or else on the chapter's question.
+func (r *room) ballotOfAnswer(path, query string) string {
+	answer, _, _ := strings.Cut(strings.TrimPrefix(query, "answer="), "&")
+	if cell := path + "?guess=" + answer; slices.ContainsFunc(r.ballots, func(b chapterBallot) bool { return b.path == cell }) {
+		return cell
+	}
+	return path
 }
 
 // chapterBallot holds the votes on the question of the chapter at a path.

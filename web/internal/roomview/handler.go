@@ -216,8 +216,10 @@ func (h *Handler) presenterAndFollowerAddresses(r *http.Request, at string) (pre
 	}
 	if c := target.Chapter; c.Is() {
 		c.Digest = "" // a class shows today's lesson
-		presenter, c.Guess = c.String(), ""
-		if c.Answer != "" && !walk.IsDetourKey(c.Answer) {
+		if presenter = c.String(); !walk.IsTrialKey(c.Guess) {
+			c.Guess = ""
+		}
+		if c.Answer != "" && !walk.IsDetourKey(c.Answer) && !walk.IsTrialKey(c.Answer) {
 			c.Answer = address.Revealed
 		}
 		return presenter, c.String()

@@ -1,7 +1,6 @@
 package storyview
 
 import (
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -12,22 +11,18 @@ import (
 	"interleave/engine/walk"
 )
 
-// An arc names the chapters in which a ticket's lesson takes its turns.
+// An arc has the experiments of a ticket's lesson. Each row of a grid is a string of marks, and "/" divides the rows.
 type arc struct {
-	mostChapters int    // in the main part
-	works        string // shows the mechanism as it should work
-	decides      string // lets the student find what decides
-	moment       string // the preset and step of its strips; empty if no moment decides
-	chooses      string // asks for the patch or the alternative
-	alternative  string // the key of that version
+	chapters     int // in the main part
+	finds, fixes string
 }
 
 var arcs = map[string]arc{
-	"hdds-17458": {mostChapters: 12, works: "healthy", decides: "om2-asked", moment: "report 15", chooses: "which-fix", alternative: "cache-over-db"},
-	"hdds-17579": {mostChapters: 12, works: "healthy", decides: "when-to-read", moment: "report 23", chooses: "patch", alternative: "callback-waits"},
-	"hdds-16832": {mostChapters: 13, works: "healthy", decides: "om2-leads", chooses: "which-fix", alternative: "null-check"},
-	"hdds-16804": {mostChapters: 11, works: "task", decides: "same-order", moment: "lesson 8", chooses: "which-fix", alternative: "no-term-check"},
-	"hdds-16810": {mostChapters: 11, works: "healthy", decides: "first-peer", chooses: "old-peer", alternative: "cap-never"},
+	"hdds-17458": {8, "✕✕✓", "✕✕✓/✕✓✓/✓✓✓"},
+	"hdds-17579": {8, "○✕✓✓", "○✕✓✓/○○○✓"},
+	"hdds-16832": {8, "✓✕✓✓", "✕/✕/✓"},
+	"hdds-16804": {7, "✓✕✓", "✓✕✓/✕✓✓/✓✓✓"},
+	"hdds-16810": {9, "✓✕", "✕✓/✓✕"},
 }
 
 func eachArc(t *testing.T, check func(t *testing.T, s *engine.Scenario, whole *walk.Walk)) {
@@ -41,10 +36,6 @@ func eachArc(t *testing.T, check func(t *testing.T, s *engine.Scenario, whole *w
 			check(t, s, whole)
 		})
 	}
-}
-
-func runsVersion(p walk.Part, version string) bool {
-	return slices.ContainsFunc(p.At.Scenario.Switches, func(sw engine.Switch) bool { return p.At.Setup.Is(sw.Key, version) })
 }
 
 // sharesVersions reports whether each component of a part runs the version that it has in one of the setups.
@@ -61,54 +52,38 @@ func isPatched(p walk.Part) bool {
 	return !isUnpatched(p) && sharesVersions(p, p.At.Scenario.Default(), patched)
 }
 
+// gridMarks returns the marks of a chapter's experiment, in the form of an [arc].
+func gridMarks(l lessonChapter) string {
+	rows := make([]string, len(l.Experiment.Rows))
+	for row := range rows {
+		for column := range l.Experiment.Columns {
+			rows[row] += l.trialAt(row, column).Mark
+		}
+	}
+	return strings.Join(rows, "/")
+}
+
+// TestArc checks the order of a lesson: the failure, a good run, two experiments, and the failure above the patch.
 func TestArc(t *testing.T) {
 	eachArc(t, func(t *testing.T, s *engine.Scenario, whole *walk.Walk) {
-		want, rest := arcs[s.ID], chaptersOf(t, s, whole)
-		skipTo := func(name string) lessonChapter {
-			i := slices.IndexFunc(rest, func(l lessonChapter) bool {
-				return l.Name == name && !l.Maintainers && !l.isTurnPending()
-			})
-			if i < 0 {
-				t.Fatalf("the chapter %s is missing, or out of order", name)
-			}
-			rest = rest[i:]
-			return rest[0]
-		}
 		fails := func(l lessonChapter) bool { return l.newStage().Scene.HasFlag(scene.Harm) }
-		if whole.Main() > want.mostChapters || !fails(rest[0]) {
-			t.Errorf("the lesson has %d chapters, or does not begin with its failure", whole.Main())
-		}
-		opening := rest[0]
-		if l := skipTo(want.works); fails(l) || !isUnpatched(l.Shown) || l.Shown.At.Step == 0 {
-			t.Errorf("%s does not show the unpatched code working", l.Name)
-		}
-
-		if l := rest[0]; l.index == 1 {
-			if l.timelines() != nil || opening.playbackAttrsFor(l.at.Plain()) != nil {
-				t.Errorf("%s has a timeline, or plays before the reader's move", l.Name)
+		var grids []string
+		for _, l := range chaptersOf(t, s, whole) {
+			switch {
+			case l.index == 0 && !fails(l):
+				t.Error("the lesson does not begin with its failure")
+			case l.index == 1 && (fails(l) || !isUnpatched(l.Shown) || l.Shown.At.Step == 0):
+				t.Errorf("%s does not show the unpatched code working", l.Name)
+			case l.Experiment != nil && l.isTurnPending():
+				grids = append(grids, gridMarks(l))
+			case l.Summary && (l.Versus == nil || !isUnpatched(l.Shown) || !fails(l) || !isPatched(l.Versus.Other) || l.newOtherStage().Scene.HasFlag(scene.Harm)):
+				t.Error("the summary does not show the failure above a patched run without it")
+			case l.shownTrial() != nil && l.shownTrial().Mark != "✕" && fails(l):
+				t.Errorf("%s does not fail, but its picture marks a failure", l.at)
 			}
 		}
-		l := skipTo(want.decides)
-		strips := fmt.Sprint(l.Takeaway.Strips.Preset, " ", l.Takeaway.Strips.Step)
-		if !l.Asks() || want.moment != "" && strips != want.moment {
-			t.Errorf("%s asks nothing, or has the strips of %q", l.Name, strips)
-		}
-
-		if l = skipTo(want.chooses); l.Ask == nil || l.Versus == nil {
-			t.Fatalf("%s needs a question and two runs", l.Name)
-		}
-		both := []walk.Part{l.Shown, l.Versus.Other}
-		if !slices.ContainsFunc(both, isPatched) || runsVersion(both[0], want.alternative) == runsVersion(both[1], want.alternative) {
-			t.Errorf("%s does not compare the patch with %s", l.Name, want.alternative)
-		}
-		n := l.Before.At.Step
-		if w := l.playbackRange(); w.from == w.to || both[1].At.Step < n || !slices.Equal(both[1].At.Schedule[:n], l.Before.At.Schedule[:n]) {
-			t.Errorf("%s does not play both runs from the same events", l.Name)
-		}
-
-		l = skipTo(whole.Chapters[whole.Main()-1].Name)
-		if l.Versus == nil || !isUnpatched(l.Shown) || !fails(l) || !isPatched(l.Versus.Other) || l.newOtherStage().Scene.HasFlag(scene.Harm) {
-			t.Error("the summary does not show the failure above a patched run without it")
+		if want := arcs[s.ID]; whole.Main() != want.chapters || !slices.Equal(grids, []string{want.finds, want.fixes}) {
+			t.Errorf("the lesson has %d chapters and the grids %q, want %v", whole.Main(), grids, want)
 		}
 	})
 }
@@ -117,11 +92,11 @@ func TestArc(t *testing.T) {
 func TestArcComparedValues(t *testing.T) {
 	type compared struct{ chapter, cell, upper, lower string }
 	values := map[string][]compared{
-		"hdds-17458": {{"which-fix", "om2/state", "UP", "TERMINATED"}, {"summary", "om2/answer/4", "CONTAINS_SNAPSHOT", "OK"}},
-		"hdds-17579": {{"patch", "client/answer/w2", "OMLeaderNotReadyException", "KEY_NOT_FOUND"}},
-		"hdds-16832": {{"which-fix", "a/applied", "9", "4"}, {"summary", "client/write/6", "pending", "OK"}},
-		"hdds-16804": {{"which-fix", "d1/running", "c1 reconcile t2", "c1 reconcile t1"}, {"summary", "d1/processed/c1", "0", "1"}},
-		"hdds-16810": {{"old-peer", "d3/container/bcsid", "4", "0"}, {"complete-peer", "d3/container/bcsid", "4", "0"}},
+		"hdds-17458": {{"summary", "om2/answer/4", "CONTAINS_SNAPSHOT", "OK"}},
+		"hdds-17579": {{"in-short", "client/answer/w1", "KEY_NOT_FOUND", "OMLeaderNotReadyException"}},
+		"hdds-16832": {{"summary", "client/write/6", "pending", "OK"}},
+		"hdds-16804": {{"summary", "d1/processed/c1", "0", "1"}},
+		"hdds-16810": {{"summary", "d3/container/bcsid", "4", "0"}},
 	}
 	eachArc(t, func(t *testing.T, s *engine.Scenario, whole *walk.Walk) {
 		if values[s.ID] == nil {

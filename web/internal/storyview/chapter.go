@@ -80,6 +80,10 @@ func (l lessonChapter) screenReaderText() string {
 	switch {
 	case l.isPlayingChoice():
 		return watchPrompt
+	case l.shownTrial() != nil:
+		return l.shownTrial().Headline + ". " + l.plainNarration()
+	case l.votedTrial() != nil:
+		return l.trialName(l.votedTrial()) + ": does this fail?"
 	case l.showsOrderResult():
 		v := l.orderVerdict()
 		return strings.TrimSpace(v.says + " " + v.more)

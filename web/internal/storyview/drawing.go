@@ -31,6 +31,9 @@ func (l lessonChapter) newStage() *stage.Stage {
 	case l.playbackRange().isOptional || l.showsVersus():
 		since = at.Step
 	}
+	if l.isTurnPending() && l.picture().isCauseKnown {
+		at = l.continuedToFailure(at)
+	}
 	run := analysis.ReplayWith(l.Replays.Replay, at).Trace
 	if d := l.chosenDetour(); d != nil && d.Ending.IsHarmless() {
 		run = d.Trace() // the verdict of a run would mark what only the model's budget leaves undone
@@ -47,10 +50,28 @@ func (l lessonChapter) newStage() *stage.Stage {
 	if !l.isReaderNote() {
 		st = st.Cut(l.picture().cut)
 	}
-	if l.isTurnPending() && l.Asks() || l.isOpeningHarm() {
+	if l.isTurnPending() && l.Asks() && !l.picture().isCauseKnown || l.isOpeningHarm() {
 		return st.Cut(withoutCauseFlags) // the reader is still to find it
 	}
 	return st
+}
+
+// continuedToFailure returns a state before the reader's turn within a run that goes on to fail, if the chapter has
+// one. Only such a run has a cause to mark.
+func (l lessonChapter) continuedToFailure(at address.Address) address.Address {
+	runs := []address.Address{l.Shown.At}
+	for i := 0; l.Experiment != nil && i < len(l.Experiment.Trials); i++ {
+		if t := l.Experiment.Trials[i]; t.Mark == "✕" {
+			runs = append(runs, t.At)
+		}
+	}
+	for _, run := range runs {
+		if run.Setup == at.Setup && len(run.Schedule) >= at.Step && slices.Equal(run.Schedule[:at.Step], at.Schedule[:at.Step]) {
+			run.Step = at.Step
+			return run
+		}
+	}
+	return at
 }
 
 // isOpeningHarm reports whether the chapter shows the harm with which a lesson begins.
@@ -73,9 +94,12 @@ func (l lessonChapter) beginsWithHarm() bool {
 
 // withoutOmittedParts returns the scene without the nodes and places that the walkthrough omits.
 func (l lessonChapter) withoutOmittedParts(drawing scene.Scene) scene.Scene {
-	drawing.Nodes = slices.DeleteFunc(slices.Clone(drawing.Nodes), l.shownPart().OmitsNode)
+	part := l.shownPart()
+	drawing.Nodes = slices.DeleteFunc(slices.Clone(drawing.Nodes), func(n scene.Node) bool {
+		return part.OmitsNode(n) || part.IsArranged() && n.Places != nil && len(part.Drawn(n)) == 0
+	})
 	for i, node := range drawing.Nodes {
-		drawing.Nodes[i].Places = slices.DeleteFunc(slices.Clone(node.Places), l.shownPart().Omits)
+		drawing.Nodes[i].Places = part.Drawn(node)
 	}
 	return drawing
 }
@@ -137,6 +161,10 @@ func (l lessonChapter) stageOptions(st *stage.Stage, id string) stage.Options {
 	}
 	if !l.isReaderNote() {
 		discussed := discussedPlaces(l.Chapter)
+		if l.Experiment != nil {
+			discussed = l.picture().places
+		}
+		o.Large = part.IsArranged()
 		o.Blank, o.Discussed = part.IsBlank, func(p scene.Place) bool { return discussed[p.ID()] || l.namesTitleOf(p) }
 	}
 	if l.Versus != nil && l.Move == nil {

@@ -55,7 +55,7 @@ func (h Handout) worksheetChapters() []lessonChapter {
 // speakingMinutes returns the time that a speaker needs for the chapter.
 func (l lessonChapter) speakingMinutes() int {
 	switch {
-	case l.Ask != nil, l.Move.Rival() != nil:
+	case l.Asks():
 		return 4
 	case l.Move != nil:
 		return 2

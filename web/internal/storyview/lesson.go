@@ -50,6 +50,10 @@ func Resolve(at address.Chapter, whole *walk.Walk) (to address.Chapter, note str
 	if name, isMoved := movedAnswer(at, whole); isMoved {
 		return address.Chapter{Scenario: at.Scenario, Name: name}, questionChanged, true
 	}
+	if same, ok := findFormerState(at, whole, i); ok {
+		to, note = withFormerChoice(same, at, version.Chapters[i])
+		return to, note, true
+	}
 	digest, isFormer := at.Digest, version.Chapters[i].Replaces(at)
 	at.Digest = ""
 	if answersOtherQuestion(at, version.Chapters[i]) {
@@ -108,6 +112,8 @@ func (l lessonChapter) hasValidAddress() bool {
 	switch at, w := l.at, l.playbackRange(); {
 	case at.Way && (at.Step < w.from || at.Step >= w.to):
 		return false
+	case l.Experiment != nil:
+		return (at.Answer == "" || l.shownTrial() != nil) && (at.Guess == "" || l.votedTrial() != nil && !at.Way)
 	case at.Guess == ownOrderGuess:
 		return l.asksOnlyOrder() && l.showsOrderResult()
 	case at.Guess != "":
@@ -168,6 +174,8 @@ func (l lessonChapter) waitsForReader() bool { return l.isTurnPending() && !l.at
 // shownPart returns the part of the chapter that the page shows.
 func (l lessonChapter) shownPart() walk.Part {
 	switch d := l.chosenDetour(); {
+	case l.shownTrial() != nil:
+		return l.shownTrial().Part
 	case d != nil && d.Text == "":
 		part := d.Part
 		part.Text = l.Before.Text
@@ -241,6 +249,10 @@ func (l lessonChapter) nextButtonTarget() (at address.Chapter, label string, ok 
 	switch {
 	case l.Waits() && l.at.Way:
 		return l.addressAfterPlayback(), "Next", true
+	case l.votedTrial() != nil:
+		return l.trialAddress(l.votedTrial()), "Try it", true
+	case l.Experiment != nil && (l.shownTrial() == nil || !l.shownTrial().IsPoint):
+		return l.trialAddress(l.Experiment.Trial(address.Revealed)), "Show me", true
 	case l.showsHarmlessOrder():
 		return l.addressAfterMove(), "Try the other", true
 	case l.isTurnPending(), l.chosenDetour() != nil:
@@ -249,6 +261,14 @@ func (l lessonChapter) nextButtonTarget() (at address.Chapter, label string, ok 
 		return at, "", false
 	}
 	return l.chapterAddress(l.version.Chapters[l.index+1]), "Next", true
+}
+
+// onwardURL returns the URL of the next chapter, or "".
+func (l lessonChapter) onwardURL() string {
+	if l.isFinalChapter() {
+		return ""
+	}
+	return l.chapterURL(l.version.Chapters[l.index+1])
 }
 
 // otherVersionLink returns the link between the long and the short walkthrough, to the same chapter
@@ -278,6 +298,11 @@ func (l lessonChapter) glossaryTerms() (all []engine.Term) {
 	text := l.Before.Text + l.Shown.Text
 	if l.Move != nil {
 		text += l.Move.Text
+	}
+	if l.Experiment != nil {
+		for _, t := range l.Experiment.Trials {
+			text += t.Text
+		}
 	}
 	if l.Ask != nil {
 		text += l.Ask.Text

@@ -57,7 +57,7 @@ func (l lessonChapter) nodeHeaderControls(n scene.Node) templ.Component {
 	}
 	var all []templ.Component
 	if label := versionLabel(l.shownPart().At.Setup, n.Key); label != "" {
-		all = append(all, versionTag(label))
+		all = append(all, versionTag(cmp.Or(l.trialFixName(), label)))
 	}
 	if n.Size != scene.Outside && l.hasMoveButtonOn(n) {
 		all = append(all, l.moveButton())
@@ -107,7 +107,9 @@ func (l lessonChapter) controlsWithoutNode(drawing scene.Scene) []templ.Componen
 func (l lessonChapter) switchState(component string) (label string, isOn, isDue bool) {
 	isFlipped := slices.Contains(l.flippedComponents(), component)
 	isDue = !isFlipped && !l.at.Way
-	if label := versionLabel(l.Move.At.Setup, component); label != "" {
+	if label := versionLabel(l.Move.At.Setup, component); label == patchedLabel {
+		return "patch", isFlipped, isDue
+	} else if label != "" {
 		return label, isFlipped, isDue
 	}
 	return versionLabel(l.Before.At.Setup, component), !isFlipped, isDue

@@ -1,6 +1,7 @@
 package storyview
 
 import (
+	"cmp"
 	"slices"
 
 	"interleave/engine/address"
@@ -34,4 +35,66 @@ func movedAnswer(at address.Chapter, whole *walk.Walk) (name string, ok bool) {
 		}
 	}
 	return "", false
+}
+
+// findFormerState returns the address at which the chapter with an index plays the state of a link to a chapter that
+// it has replaced. ok is false if that state is not known, or not played.
+func findFormerState(at address.Chapter, whole *walk.Walk, index int) (same address.Chapter, ok bool) {
+	version := whole.Version(at.Short)
+	c, digest := version.Chapters[index], at.Digest
+	switch before, after := c.WasShowing[at.Name][0], c.WasShowing[at.Name][1]; {
+	case digest != "" || at.Way || walk.IsDetourKey(at.Answer):
+	case at.Answer == "":
+		digest = before
+	default:
+		digest = after
+	}
+	if digest == "" || !c.Replaces(at) {
+		return at, false
+	}
+	answers := []string{""}
+	if c.Experiment != nil {
+		for _, t := range c.Experiment.Trials {
+			answers = append(answers, t.Key)
+		}
+	} else if c.Waits() {
+		answers = append(answers, address.Revealed)
+	}
+	var onTheWay []address.Chapter
+	for _, answer := range answers {
+		l := lessonChapter{Chapter: c, whole: whole, version: version, index: index}
+		if l.at = (address.Chapter{Scenario: at.Scenario, Name: c.Name, Short: at.Short && version != whole, Answer: answer}); l.digest() == digest {
+			return l.at, true
+		}
+		for w := l.playbackRange(); w.from < w.to; w.from++ {
+			if l.shownPart().Trace().View(w.from).Digest() == digest {
+				onTheWay = append(onTheWay, l.addressAtPlaybackStep(w.from))
+			}
+		}
+	}
+	if onTheWay == nil {
+		return at, false
+	}
+	return onTheWay[0], true
+}
+
+// withFormerChoice adds to same the answer or guess of an old address, if c still offers it there. Otherwise it
+// returns a note.
+func withFormerChoice(same, old address.Chapter, c walk.Chapter) (to address.Chapter, note string) {
+	key := cmp.Or(old.Guess, old.Answer)
+	if key == "" || key == address.Revealed {
+		return same, ""
+	}
+	if c.Ask == nil || same.Way || (same.Answer == "") != (old.Answer == "") || same.Answer == "" && c.Move == nil {
+		return same, questionChanged
+	}
+	if _, isOffered := c.Ask.Choose(key); !isOffered {
+		return same, questionChanged
+	}
+	if old.Answer == "" {
+		same.Guess = key
+	} else {
+		same.Answer = key
+	}
+	return same, ""
 }

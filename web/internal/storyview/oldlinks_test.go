@@ -7,7 +7,7 @@ import (
 	"interleave/engine/address"
 )
 
-// TestChangedQuestionKeepsState opens links of release 0.9 to questions that have changed since.
+// TestChangedQuestionKeepsState opens released links to chapters and questions that have changed since.
 func TestChangedQuestionKeepsState(t *testing.T) {
 	for link, wantDigest := range map[string]string{
 		"/s/hdds-16832/walk/om3-stops":                "b8b3",
@@ -18,6 +18,7 @@ func TestChangedQuestionKeepsState(t *testing.T) {
 		"/s/hdds-16810/walk/hole-copied?answer=shown": "8958",
 		"/s/hdds-16810/walk/hole-copied?answer=c2ef":  "8958",
 		"/s/hdds-16804/walk/task":                     "f939",
+		"/s/hdds-17458/walk/tidies-up":                "88e8", // on the way of its successor
 	} {
 		path, query, _ := strings.Cut(link, "?")
 		at, err := address.ParseChapter(reports, path, query)
@@ -34,6 +35,32 @@ func TestChangedQuestionKeepsState(t *testing.T) {
 		}
 		if wantsNote := query != ""; wantsNote != (note != "") {
 			t.Errorf("%s has the notice %q", link, note)
+		}
+	}
+}
+
+// TestFormerChapters opens links to chapters that an experiment or a longer chapter has replaced.
+func TestFormerChapters(t *testing.T) {
+	for _, c := range []struct {
+		link, want string
+		hasNote    bool
+	}{
+		{"hdds-16810/walk/first-peer?answer=shown", "hdds-16810/walk/asks-first?answer=oldgap", false},
+		{"hdds-17458/walk/note?answer=67e1", "hdds-17458/walk/purge?answer=67e1", false},
+		{"hdds-17458/walk/note?guess=67e1", "hdds-17458/walk/purge?guess=67e1", false},
+		{"hdds-17458/walk/om2-asked", "hdds-17458/walk/timing", true},
+	} {
+		path, query, _ := strings.Cut("/s/"+c.link, "?")
+		at, err := address.ParseChapter(reports, path, query)
+		if err != nil {
+			t.Fatal(err)
+		}
+		whole, err := readLesson(at.Scenario)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if to, note, _ := Resolve(at, whole); to.String() != "/s/"+c.want || (note != "") != c.hasNote {
+			t.Errorf("%s leads to %s with the notice %q", c.link, to, note)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"unicode"
 
 	"interleave/engine"
+	"interleave/engine/analysis"
 	"interleave/engine/scene"
 	"interleave/engine/stage"
 	"interleave/engine/walk"
@@ -17,6 +18,8 @@ import (
 type picture struct {
 	places map[string]bool // by their keys, which replicas share
 	actors map[string]bool // the nodes of the reader's moves, which stay even without places
+
+	isCauseKnown bool // an earlier chapter has marked the cause, so a question need not hide it
 }
 
 // A pictureKey names a chapter in the long or the short version of a lesson.
@@ -31,16 +34,31 @@ func (l lessonChapter) picture() picture {
 	key := pictureKey{l.whole, l.Name, l.at.Short}
 	pic, isKnown := l.pictures.Load(key)
 	if !isKnown {
-		pic = l.findPicture()
+		found := l.findPicture()
+		found.isCauseKnown = l.index > 1 && slices.ContainsFunc(l.version.Chapters[1:l.index], l.marksCause)
+		pic = found
 		l.pictures.Store(key, pic)
 	}
 	return pic.(picture)
 }
 
-// findPicture returns that of the main chapters with as many servers as this one. The opening
+// marksCause reports whether the last state of a chapter has the cause of the bug.
+func (l lessonChapter) marksCause(c walk.Chapter) bool {
+	at := c.Shown.At
+	st := stage.New(at.Scenario, analysis.ReplayWith(l.Replays.Replay, at).Trace, at.Step, at.Step)
+	if f := analysis.NewPageAccount(l.Replays.Known(), at).Forecast; f != nil {
+		st.Judge(f.At(at.Step))
+	}
+	return st.Scene.HasFlag(scene.Cause)
+}
+
+// findPicture returns the one that the author has arranged, or else that of the main chapters with as many servers as this one. The opening
 // has its own. So have the maintainers' chapters of one setup,
 // unless the main part has that setup and their places.
 func (l lessonChapter) findPicture() picture {
+	if l.First().IsArranged() {
+		return arrangementOf(l.Chapter)
+	}
 	if l.isOpeningHarm() {
 		return pictureOf(l.Chapter)
 	}
@@ -58,6 +76,22 @@ func (l lessonChapter) findPicture() picture {
 		return shared
 	}
 	return own
+}
+
+// arrangementOf returns all places that a chapter does not omit, in any version that it shows.
+func arrangementOf(c walk.Chapter) picture {
+	pic, parts := pictureOf(c), []walk.Part{c.First(), c.Shown}
+	for i := 0; c.Experiment != nil && i < len(c.Experiment.Trials); i++ {
+		parts = append(parts, c.Experiment.Trials[i].Part)
+	}
+	for _, part := range parts {
+		for _, n := range finalScene(part).Nodes {
+			for _, p := range n.Places {
+				pic.places[p.ID()] = !part.Omits(p)
+			}
+		}
+	}
+	return pic
 }
 
 // sharesSetupWith reports whether both chapters show one setup, before or after the reader's turn.
@@ -78,7 +112,7 @@ func countServers(c walk.Chapter) (count int) {
 
 // pictureOf returns the places that the chapters discuss, and their landmarks.
 func pictureOf(chapters ...walk.Chapter) picture {
-	pic := picture{map[string]bool{}, map[string]bool{}}
+	pic := picture{places: map[string]bool{}, actors: map[string]bool{}}
 	for _, c := range chapters {
 		maps.Copy(pic.places, discussedPlaces(c))
 		for _, n := range finalScene(c.Shown).Nodes {

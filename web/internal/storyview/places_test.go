@@ -39,6 +39,12 @@ func chaptersOf(t *testing.T, s *engine.Scenario, whole *walk.Walk) (all []lesso
 		if c.Waits() {
 			answers = append(answers, address.Revealed)
 		}
+		if c.Experiment != nil {
+			answers = answers[:1]
+			for _, trial := range c.Experiment.Trials {
+				answers = append(answers, trial.Key)
+			}
+		}
 		if c.Move.Rival() != nil {
 			answers = append(answers, walk.RivalKey)
 		}
@@ -71,14 +77,14 @@ func renderedPlaces(t *testing.T, l lessonChapter) (all, visible []string) {
 	return all, visible
 }
 
-// checkOnePicture checks that the chapters of one setup have the same places in the same order, and
-// that each shows what it mentions and nothing that a later part introduces.
+// checkOnePicture checks that the chapters of one setup, or the states of an arranged chapter, have the same places
+// in the same order, and that each shows what it mentions and nothing that a later part introduces.
 func checkOnePicture(t *testing.T, s *engine.Scenario, read func(*engine.Scenario) (*walk.Walk, error)) {
 	whole, err := read(s)
 	if err != nil {
 		t.Fatal(err)
 	}
-	layouts := map[engine.Setup][]string{}
+	layouts := map[any][]string{}
 	for _, l := range chaptersOf(t, s, whole) {
 		all, visible := renderedPlaces(t, l)
 		part := l.shownPart()
@@ -96,10 +102,14 @@ func checkOnePicture(t *testing.T, s *engine.Scenario, read func(*engine.Scenari
 		if l.isOpeningHarm() || l.showsVersus() {
 			continue
 		}
-		if earlier, ok := layouts[part.At.Setup]; ok && !slices.Equal(all, earlier) {
+		var group any = part.At.Setup
+		if part.IsArranged() {
+			group = l.Name + " " + part.At.Setup.Words()
+		}
+		if earlier, ok := layouts[group]; ok && !slices.Equal(all, earlier) {
 			t.Errorf("%s has the places\n%q, after\n%q", l.at, slices.Compact(slices.Clone(all)), slices.Compact(earlier))
 		}
-		layouts[part.At.Setup] = all
+		layouts[group] = all
 	}
 }
 

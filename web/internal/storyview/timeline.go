@@ -28,17 +28,22 @@ func (l lessonChapter) timelines() []timeline.Drawing {
 	return []timeline.Drawing{d}
 }
 
-// timelineOf draws the run of a part up to its step. ok is false if the run has no forecast.
+// timelineOf draws the run of a part up to its step. ok is false if the run has no forecast, or the
+// chapter looks at one node alone.
 func (l lessonChapter) timelineOf(p walk.Part) (d timeline.Drawing, ok bool) {
 	f := analysis.NewPageAccount(l.Replays.Known(), p.At).Forecast
 	if f == nil {
 		return d, false
 	}
 	run := timeline.OfForecast(f)
+	drawn := len(p.At.Scenario.Components)
 	for _, c := range p.At.Scenario.Components {
 		if p.OmitsNode(scene.Node{Key: c.Key}) {
-			run = run.WithoutNode(c.Key)
+			run, drawn = run.WithoutNode(c.Key), drawn-1
 		}
+	}
+	if drawn == 1 && p.IsArranged() {
+		return d, false
 	}
 	if l.whole.IsExplicit && !l.hasNamedWindow() {
 		run = run.WithoutWindow()

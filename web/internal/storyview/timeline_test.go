@@ -28,7 +28,7 @@ func TestTimelines(t *testing.T) {
 			if l.index == 0 || d.Conceals != l.Asks() || d.Last != l.First().At.Step {
 				t.Errorf("%s has a timeline up to step %d, concealed: %v", l.at, d.Last, d.Conceals)
 			}
-			if l.Shown.OmitsNode(scene.Node{Key: "om3"}) {
+			if l.Shown.OmitsNode(scene.Node{Key: "om3"}) && !l.Shown.OmitsNode(scene.Node{Key: "om1"}) {
 				var html strings.Builder
 				if err := d.Render().Render(t.Context(), &html); err != nil {
 					t.Fatal(err)

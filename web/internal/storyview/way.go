@@ -1,6 +1,7 @@
 package storyview
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/a-h/templ"
@@ -26,6 +27,9 @@ func (l lessonChapter) playbackRange() playback {
 	part := l.shownPart()
 	end := part.At.Step
 	none := playback{from: end, to: end}
+	if t := l.shownTrial(); t != nil {
+		return playback{from: t.From, to: end, showsStart: true}
+	}
 	if d := l.chosenDetour(); d != nil {
 		return playback{from: d.From, to: end, showsStart: !l.showsHarmlessOrder()}
 	}
@@ -85,7 +89,12 @@ func (l lessonChapter) nextButtonAttrs(at address.Chapter) templ.Attributes {
 	if at == l.addressAfterPlayback() {
 		return nil
 	}
-	return l.playbackAttrsFor(at)
+	attrs := templ.Attributes{}
+	maps.Copy(attrs, l.playbackAttrsFor(at))
+	if t := l.Experiment.Trial(at.Answer); t != nil && l.votedTrial() == nil {
+		attrs["data-vote"] = l.trialAttrs(t)["data-vote"]
+	}
+	return attrs
 }
 
 // addressAfterPlayback returns the chapter's address once its steps have played.

@@ -1,0 +1,251 @@
+package walk
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/address"
+)
+
+// An Experiment is a grid of runs that the reader tries. Its columns are choices, and its rows versions.
+type Experiment struct {
+	Question      string
+	Columns, Rows []string // their labels
+	Trials        []Trial
+
+	columns, rows []axis
+}
+
+// A Trial is a cell of an [Experiment].
+type Trial struct {
+	Part               // where its run rests, and the explanation
+	Key         string // names it in an address, in place of an answer
+	Row, Column int
+	From        int    // the step after which it plays
+	Mark        string // ✕ for a failure, ✓ for a good end, and ○ for neither
+	Result      string // a few words
+	Headline    string
+	IsKnown     bool // an earlier chapter has it, so the grid shows its result
+	IsPoint     bool // it is what the chapter wants to show
+}
+
+// An axis is a column or a row.
+type axis struct {
+	key, label string
+	set        string // choices of the setup
+	events     string // of a column; those before " / " do not play
+}
+
+// The marks that begin the lines of an experiment.
+const (
+	experimentMark = "{{experiment "
+	columnMark     = "{{column "
+	rowMark        = "{{row "
+	trialMark      = "{{try "
+)
+
+func isExperimentLine(line string) bool {
+	return slices.ContainsFunc([]string{experimentMark, columnMark, rowMark, trialMark}, func(mark string) bool { return strings.HasPrefix(line, mark) })
+}
+
+// Trial returns the trial that a key names, or nil. [address.Revealed] names the chapter's point. e may be nil.
+func (e *Experiment) Trial(key string) *Trial {
+	if e == nil {
+		return nil
+	}
+	i := slices.IndexFunc(e.Trials, func(t Trial) bool { return t.Key == key || key == address.Revealed && t.IsPoint })
+	if i < 0 {
+		return nil
+	}
+	return &e.Trials[i]
+}
+
+// readExperiment adds the experiment of the blocks from..to-1 to c, if they have one. It continues the last of the
+// earlier chapters' that has the same question.
+func (r reader) readExperiment(c *Chapter, earlier []Chapter, from, to int) error {
+	var e *Experiment
+	for i := from; i < to; i++ {
+		for line := range strings.Lines(r.blocks[i].Text) {
+			if line = strings.TrimSpace(line); !isExperimentLine(line) {
+				continue
+			}
+			var err error
+			if e, err = e.withLine(line, c, earlier); err != nil {
+				return r.errorAtLine(i, i+1, line, err)
+			}
+		}
+	}
+	if e == nil {
+		return nil
+	}
+	if c.Waits() || c.Versus != nil || c.Summary {
+		return r.errorAtLine(from, to, experimentMark, errors.New("a chapter with an experiment has no other turn, second run or summary: begin another chapter"))
+	}
+	if e.Trial(address.Revealed) == nil {
+		return r.errorAtLine(from, to, experimentMark, errors.New(`one cell is the point of an experiment: write "point" after its column`))
+	}
+	e.arrange()
+	c.Experiment, c.Before, c.Shown = e, c.Shown, e.Trial(address.Revealed).Part
+	c.Before.At = c.Before.At.Dropped()
+	return nil
+}
+
+var axisKeyPattern = regexp.MustCompile(`^[a-z]+$`)
+
+// IsTrialKey reports whether an answer or a guess in an address can only name a cell of an experiment.
+func IsTrialKey(key string) bool {
+	const longestOther = 4 // the hash of a choice
+	return len(key) > longestOther && axisKeyPattern.MatchString(key) && key != address.Revealed && !IsDetourKey(key)
+}
+
+// withLine returns the experiment with one more line of the chapter c. e is nil before the first.
+func (e *Experiment) withLine(line string, c *Chapter, earlier []Chapter) (*Experiment, error) {
+	mark, rest, _ := strings.Cut(line, " ")
+	rest, isClosed := strings.CutSuffix(rest, "}}")
+	fields := strings.Split(rest, " | ")
+	switch mark += " "; {
+	case !isClosed:
+		return nil, errors.New("close this on the same line")
+	case (e == nil) != (mark == experimentMark):
+		return nil, errors.New("write one line {{experiment Question}}, and below it the columns, rows and cells")
+	case mark == experimentMark:
+		return continueExperiment(rest, earlier), nil
+	case mark == trialMark:
+		return e, e.addTrial(fields, c.Shown)
+	case len(fields) < 3 || len(fields) > 4 || mark == rowMark && len(fields) > 3 || !axisKeyPattern.MatchString(fields[0]):
+		return nil, errors.New("write {{row key | Label | VERSIONS}} or {{column key | label | EVENTS | SETTINGS}}, with small letters as the key")
+	case mark == rowMark:
+		e.rows = append(e.rows, axis{key: fields[0], label: fields[1], set: fields[2]})
+	default:
+		e.columns = append(e.columns, axis{fields[0], fields[1], strings.Join(fields[3:], ""), fields[2]})
+	}
+	return e, nil
+}
+
+// continueExperiment returns an experiment that knows all of the last one with a question.
+func continueExperiment(question string, earlier []Chapter) *Experiment {
+	e := &Experiment{Question: question}
+	for _, c := range earlier {
+		if known := c.Experiment; known != nil && known.Question == question {
+			e.columns, e.rows, e.Trials = slices.Clone(known.columns), slices.Clone(known.rows), slices.Clone(known.Trials)
+		}
+	}
+	for i := range e.Trials {
+		e.Trials[i].IsKnown, e.Trials[i].IsPoint = true, false
+	}
+	return e
+}
+
+// arrange keeps the columns that have something to try, and sets the labels.
+func (e *Experiment) arrange() {
+	for column := len(e.columns) - 1; column >= 0; column-- {
+		if slices.ContainsFunc(e.Trials, func(t Trial) bool { return t.Column == column && !t.IsKnown }) {
+			continue
+		}
+		e.columns = slices.Delete(e.columns, column, column+1)
+		e.Trials = slices.DeleteFunc(e.Trials, func(t Trial) bool { return t.Column == column })
+		for i := range e.Trials {
+			if e.Trials[i].Column > column {
+				e.Trials[i].Column--
+			}
+		}
+	}
+	for _, a := range e.columns {
+		e.Columns = append(e.Columns, a.label)
+	}
+	for _, a := range e.rows {
+		e.Rows = append(e.Rows, a.label)
+	}
+}
+
+// addTrial plays the cell of a line from the state of start, and compares the line with the model.
+func (e *Experiment) addTrial(fields []string, start Part) error {
+	place := strings.Fields(fields[0])
+	if len(fields) != 6 || len(place) < 2 || len(place) > 2 && strings.Join(place[2:], " ") != "point" {
+		return errors.New("write {{try ROW COLUMN | STEP | ✕ result | CELL=VALUE | Headline | Explanation.}}")
+	}
+	t := Trial{Key: place[0] + place[1], Headline: fields[4], IsPoint: len(place) > 2}
+	t.Row = slices.IndexFunc(e.rows, func(a axis) bool { return a.key == place[0] })
+	t.Column = slices.IndexFunc(e.columns, func(a axis) bool { return a.key == place[1] })
+	t.Mark, t.Result, _ = strings.Cut(fields[2], " ")
+	rest, err := strconv.Atoi(fields[1])
+	switch {
+	case t.Row < 0 || t.Column < 0:
+		return errors.New("write the key of a row and that of a column, both declared above")
+	case e.Trial(t.Key) != nil || !IsTrialKey(t.Key) || t.IsPoint && e.Trial(address.Revealed) != nil:
+		return fmt.Errorf("the key %s is too short, or it or the point is taken: remove a cell, or rename its row", t.Key)
+	case err != nil || !slices.Contains([]string{"✕", "✓", "○"}, t.Mark):
+		return errors.New("write the number of the step at which the run rests, and begin the result with ✕, ✓ or ○")
+	}
+	if err := t.play(start, e.rows[t.Row], e.columns[t.Column], rest); err != nil {
+		return err
+	}
+	t.Text = fields[5]
+	if err := t.checkValues(fields[3]); err != nil {
+		return err
+	}
+	e.Trials = append(e.Trials, t)
+	return nil
+}
+
+// play sets the trial's run: the events of start and of the column up to the step rest, without those that
+// cannot happen in the row's versions. It is an error if the model disagrees with the mark.
+func (t *Trial) play(start Part, row, column axis, rest int) error {
+	s, prefix := start.At.Scenario, start.At.Schedule[:start.At.Step]
+	setup, err := s.Setup(start.At.Setup.Words() + " " + row.set + " " + column.set)
+	if err != nil {
+		return err
+	}
+	unplayed, played, hasBoth := strings.Cut(column.events, " / ")
+	if !hasBoth {
+		unplayed, played = "", unplayed
+	}
+	first, unknown := s.Schedule(unplayed)
+	second, alsoUnknown := s.Schedule(played)
+	if unknown = append(unknown, alsoUnknown...); len(unknown) > 0 {
+		return fmt.Errorf("%s has no event %s", s.ID, engine.Quote(unknown[0]))
+	}
+	all, from := slices.Concat(prefix, first, second), len(prefix)+len(first)
+	if rest <= from || rest > len(all) {
+		return fmt.Errorf("the run can rest at the steps %d to %d", from+1, len(all))
+	}
+	trace := engine.Replay(setup.Machine(), all)
+	happened := func(last int) (events engine.Schedule) {
+		for n := 1; n <= last; n++ {
+			if trace.Steps[n].Happened() {
+				events = append(events, all[n-1])
+			}
+		}
+		return events
+	}
+	if _, end := playToEnd(setup, happened(len(all))); end.IsHarmless() == (t.Mark == "✕") {
+		return fmt.Errorf("the cell has %s, but the model says: %s", t.Mark, end.Says)
+	}
+	t.Part, t.From = NewPart(address.Of(s, setup, happened(rest)), ""), len(happened(from))
+	return nil
+}
+
+// checkValues compares the state with "KEY=VALUE, …", and the explanation's marks.
+func (t *Trial) checkValues(values string) error {
+	for pair := range strings.SplitSeq(values, ", ") {
+		key, want, _ := strings.Cut(pair, "=")
+		cell, ok := t.Cell(key)
+		if !ok {
+			return t.unknownCellError(key)
+		}
+		if cell.Value != want {
+			return fmt.Errorf("%s is %s there, and not %s", key, engine.Quote(cell.Value), engine.Quote(want))
+		}
+	}
+	for _, mark := range Marks(t.Text) {
+		if _, err := t.Fill(mark); err != nil {
+			return fmt.Errorf("{{%s}} cannot be filled in: %w", mark, err)
+		}
+	}
+	return nil
+}

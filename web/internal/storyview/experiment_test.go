@@ -1,0 +1,65 @@
+package storyview
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/engine/scene"
+	"interleave/engine/walk"
+)
+
+func rendered(t *testing.T, c templ.Component) string {
+	t.Helper()
+	var html strings.Builder
+	if err := c.Render(t.Context(), &html); err != nil {
+		t.Fatal(err)
+	}
+	return html.String()
+}
+
+// TestGridKeepsItsResults checks that a page has the results of earlier chapters and of its own cell, and no other.
+func TestGridKeepsItsResults(t *testing.T) {
+	told := regexp.MustCompile(`<a class="outcome-cell trial( ok| bad)?" [^>]*id="try-(\w+)"`)
+	eachArc(t, func(t *testing.T, s *engine.Scenario, whole *walk.Walk) {
+		for _, l := range chaptersOf(t, s, whole) {
+			if l.Experiment == nil {
+				continue
+			}
+			var got, want []string
+			for _, m := range told.FindAllStringSubmatch(rendered(t, l.experimentPanel()), -1) {
+				got = append(got, m[2])
+			}
+			for _, trial := range l.Experiment.Trials {
+				if trial.IsKnown || trial.Key == l.at.Answer {
+					want = append(want, trial.Key)
+				}
+			}
+			if slices.Sort(got); !slices.Equal(got, slices.Sorted(slices.Values(want))) {
+				t.Errorf("%s tells the results of %q, want %q", l.at, got, want)
+			}
+			if strings.ContainsAny(rendered(t, l.experimentGrid(emptyTrial)), "✕✓○") {
+				t.Errorf("the worksheet's grid of %s has a result", l.at)
+			}
+		}
+	})
+}
+
+// TestKnownCauseStays checks a question and an experiment that come after the cause has been shown.
+func TestKnownCauseStays(t *testing.T) {
+	s := engine.Find(reports, "hdds-16832")
+	whole, err := readLesson(s)
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := map[string]bool{"nobody-can-write": false, "second-om": false, "stranded": true, "fixes": true}
+	for _, l := range chaptersOf(t, s, whole) {
+		if isMarked, ok := want[l.Name]; ok && l.at.Answer == "" && l.newStage().Scene.HasFlag(scene.Cause) != isMarked {
+			t.Errorf("%s marks the cause: %v", l.at, !isMarked)
+		}
+	}
+}

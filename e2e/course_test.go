@@ -251,7 +251,7 @@ func TestLessonOnAPhone(t *testing.T) {
 		.map((e) => (e.closest(".column")?.querySelector(".place") ?? e).getBoundingClientRect().top))`
 	const swapsRows = `[...document.querySelectorAll(".column > .row + .row")]
 		.some((e) => e.getBoundingClientRect().top < e.previousElementSibling.getBoundingClientRect().top)`
-	const showsOutline = `[...document.querySelectorAll(".mid .front .thing, #offscreen")]
+	const showsOutline = `[...document.querySelectorAll(".mid .front .thing, .mid .front:not(:has(.thing)), #offscreen")]
 		.some((e) => e.offsetWidth && e.getBoundingClientRect().bottom <= document.querySelector(".turns").getBoundingClientRect().top + 2)`
 	wasAsked := false
 	eachScreen(t, tb, "hdds-17579", func() {

@@ -327,11 +327,12 @@ func TestSavedNotes(t *testing.T) {
 	tb.open("file://" + file)
 	tb.wait("html[data-steps]")
 	says(t, tb, shown, "Theirs", "Step 14")
-	tb.click("#next")
-	says(t, tb, shown+".words", "Back to step 1", "The end.")
-	awaitText(tb, shown+".now", "Step 3")
+	tb.click("#go-forward")
+	says(t, tb, shown+".beside", "Back to step 1", "The end.")
+	awaitText(tb, shown+".verdict", "om2 applies entry 2")
+	tb.awaitsAddress("file://" + file + "#2")
 	want(t, "whether the note is cut", eval[bool](tb, `[...document.querySelectorAll(".words, .words *")].some((e) => e.scrollHeight > e.clientHeight + 2 && e.clientHeight > 0)`), false)
-	want(t, "whether there is another note", tb.exists("#next:enabled"), false)
+	want(t, "whether there is another note", tb.exists("#go-forward:enabled"), false)
 }
 
 func TestEditorKeepsItsButtonsInSight(t *testing.T) {

@@ -9,7 +9,6 @@ import (
 	"unicode"
 
 	"interleave/engine"
-	"interleave/engine/address"
 	"interleave/engine/walk"
 	"interleave/scenarios"
 )
@@ -65,7 +64,7 @@ func read(t *testing.T, base string, s *engine.Scenario, open func(*engine.Scena
 		if c.Waits() {
 			if takeTurn(t, tb, c); c.Experiment == nil {
 				announced(t, tb)
-			} else if says, headline := tb.heard().status, c.Experiment.Trial(address.Revealed).Headline; !strings.HasPrefix(says, headline) {
+			} else if says, headline := tb.heard().status, c.Experiment.Trial(strings.TrimPrefix(tb.attr(".trial[aria-current]", "id"), "try-")).Headline; !strings.HasPrefix(says, headline) {
 				t.Errorf("%s announces %q, want %q first", c.Name, says, headline)
 			}
 			inSight(t, tb, fmt.Sprintf("%s-%02d-done", s.ID, c.N))

@@ -75,8 +75,12 @@ func takeTurn(t *testing.T, tb *tab, c walk.Chapter) {
 		}
 	}
 	if c.Experiment != nil {
-		tb.click(".trial[data-point]")
-		tb.wait(fmt.Sprintf(`#view[data-step="%d"] [data-point]:not(.untried)`, c.Shown.At.Step))
+		for _, trial := range c.Experiment.Trials {
+			if trial.IsPoint {
+				tb.click("#turn-next")
+				tb.wait(fmt.Sprintf(`#view[data-step="%d"] #try-%s:not(.untried)`, trial.At.Step, trial.Key))
+			}
+		}
 		return
 	}
 	isRight := c.N%2 == 0

@@ -16,3 +16,24 @@ addEventListener("click", async (e) => {
     says.textContent = "Not copied: the field is selected, press Ctrl+C or ⌘C.";
   }
 });
+
+// The button of the picture copies it, or else saves it. Without a script it shows it.
+document.documentElement.toggleAttribute("data-copies-pictures", "ClipboardItem" in window && !!navigator.clipboard?.write);
+
+addEventListener("click", async (e) => {
+  const button = e.target instanceof Element && e.target.closest("#picture");
+  if (!(button instanceof HTMLButtonElement) || !button.form) return;
+  e.preventDefault();
+  const says = /** @type {HTMLElement} */ (document.getElementById("picture-says"));
+  const query = new URLSearchParams([...new FormData(button.form)].map(([name, value]) => [name, `${value}`]));
+  const picture = fetch(`${button.formAction}?${query}`).then((answer) => (answer.ok ? answer.blob() : Promise.reject(new Error("no picture"))));
+  try {
+    // Safari allows this only during the click, so the item gets a promise.
+    await navigator.clipboard.write([new ClipboardItem({ "image/png": picture })]);
+    says.textContent = "Copied. Paste it into a ticket or a chat.";
+  } catch {
+    const blob = await picture.catch(() => null);
+    says.textContent = blob ? "Saved as a file, since this browser cannot copy it." : "There is no picture now. Try again.";
+    if (blob) Object.assign(document.createElement("a"), { href: URL.createObjectURL(blob), download: button.dataset.name }).click();
+  }
+}, true);

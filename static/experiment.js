@@ -17,7 +17,7 @@ function fill(cell, { tone, mark, words }) {
   cell.firstElementChild?.replaceChildren(Object.assign(document.createElement("b"), { textContent: mark }), ` ${words}`);
 }
 
-/** Has the main button leave the chapter, since its point needs no showing. @param {string} onward */
+/** Has the main button leave the chapter, since its points need no showing. @param {string} onward */
 function leadOnward(onward) {
   const next = document.getElementById("turn-next");
   if (!next || !onward || document.querySelector("#view[data-way], #ask")) return;
@@ -39,5 +39,5 @@ export function showTried() {
     else if (tried[cell.id] && !cell.hasAttribute("aria-current")) fill(cell, tried[cell.id]);
   }
   remember(key, tried, "sessionStorage");
-  if (grid.querySelector("[data-point]:not(.untried)")) leadOnward(grid.dataset.onward ?? "");
+  if (!grid.querySelector("[data-point].untried")) leadOnward(grid.dataset.onward ?? "");
 }

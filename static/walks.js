@@ -5,6 +5,7 @@ import { recall, remember, say } from "./page.js";
 
 /** @typedef {{visit: (url: string) => void, edit: (note: number) => void}} Page */
 
+const notesFragment = "#notes=";
 const leftKey = "viz.note.left";
 
 /** @type {Page} */
@@ -33,9 +34,9 @@ export function offerWayBack() {
  * Makes the notes of the link the draft, or adds them to it.
  * @param {boolean} adds
  */
-async function copyNotes(adds) {
+async function copyNotes(adds, text = packedNotes() ?? "", shown = shownNote() - 1) {
   try {
-    const shown = shownNote() - 1, before = adds ? load().notes.length : 0, answer = await review({ text: packedNotes() ?? "" });
+    const before = adds ? load().notes.length : 0, answer = await review({ text });
     if (adds) change((notes) => notes.push(...answer.notes));
     else replace(answer.notes);
     remember(leftKey, null, "sessionStorage");
@@ -99,6 +100,12 @@ async function takeClass(path) {
 /** @param {Page} can */
 export function watchWalks(can) {
   page = can;
+  // Saved notes that are too long for a link come behind a #. An earlier draft goes on the shelf.
+  if (location.hash.startsWith(notesFragment) && part("my-notes")) {
+    const text = location.hash.slice(notesFragment.length);
+    history.replaceState(history.state, "", location.pathname + location.search);
+    copyNotes(false, text, 0);
+  }
   addEventListener("click", ({ target }) => {
     const button = target instanceof Element ? target.closest("button") : null;
     if (button?.id === "edit-copy") editCopy();

@@ -1,6 +1,7 @@
 package web_test
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"net/http"
@@ -86,11 +87,11 @@ func TestFramed(t *testing.T) {
 	h, _, _ := keeping(t, "")
 	for target, want := range map[string]string{
 		"/help": "'none'", "/s/hdds-17458": "'none'", "/s/hdds-17458/export?format=html": "'none'", "/room/abcdefgh": "'none'", "/nowhere": "'none'",
-		"/s/hdds-17458/embed?p=report": "*", "/s/hdds-17458/embed?e=q9": "*",
+		"/s/hdds-17458/embed?p=report": "any", "/s/hdds-17458/embed?e=q9": "any",
 	} {
 		r := get(h, target)
 		policy, page := r.Header.Get("Content-Security-Policy"), body(t, r)
-		if !strings.Contains(policy+";", "frame-ancestors "+want+";") || want == "*" && (!strings.Contains(policy, "sandbox allow-scripts allow-popups ") || strings.Contains(page, "<form")) {
+		if cmp.Or(firstCapture(policy, `frame-ancestors ([^;]*)`), "any") != want || want == "any" && (!strings.Contains(policy, "sandbox allow-scripts allow-popups ") || strings.Contains(page, "<form")) {
 			t.Errorf("%s may be framed by %q, want %s", target, policy, want)
 		}
 	}

@@ -32,7 +32,7 @@ func TestPreview(t *testing.T) {
 		if _, err := b.ReadFrom(r.Body); err != nil {
 			t.Fatal(err)
 		}
-		if c, err := png.DecodeConfig(&b); err != nil || r.StatusCode != http.StatusOK || c.Width != 1200 || c.Height != 630 {
+		if c, err := png.DecodeConfig(&b); err != nil || r.StatusCode != http.StatusOK || c.Width != 2400 || c.Height < 1260 {
 			t.Errorf("the picture of %s is answered with %d: %v, %d by %d", target, r.StatusCode, err, c.Width, c.Height)
 		}
 	}

@@ -3,6 +3,7 @@
 package web
 
 import (
+	"context"
 	"net/http"
 	"net/netip"
 
@@ -11,7 +12,9 @@ import (
 	"github.com/go-chi/chi/v5/middleware"
 	"github.com/klauspost/compress/gzhttp"
 
+	"interleave/engine"
 	"interleave/web/internal/card"
+	"interleave/web/internal/places"
 )
 
 // This file and observe.go import what only a server needs. The engine of a static site has
@@ -69,4 +72,12 @@ func (s *site) trustProxies(next http.Handler) http.Handler {
 		}
 		next.ServeHTTP(w, r)
 	}))
+}
+
+// addPicture draws the failure of a report, which the site's engine cannot.
+func (s *site) addPicture(ctx context.Context, files *StaticFiles, sc *engine.Scenario) (err error) {
+	if at, ok := places.PictureRun(s.env.Places, sc); ok {
+		files.Pictures[places.FailurePicturePath(sc)], err = card.Draw(s.steps.SearchedPage(new(http.Request).WithContext(ctx), at))
+	}
+	return err
 }

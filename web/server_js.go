@@ -1,10 +1,13 @@
 package web
 
 import (
+	"context"
 	"io"
 	"net/http"
 
 	"github.com/go-chi/chi/v5"
+
+	"interleave/engine"
 )
 
 // A browser has no metrics, sockets, store, proxies or preview pictures: see server.go.
@@ -22,6 +25,8 @@ func (s *site) addServerRoutes(r chi.Router) {
 		}))
 	}
 }
+
+func (s *site) addPicture(context.Context, *StaticFiles, *engine.Scenario) error { return nil }
 
 func (s *site) wrapForNetwork(h http.Handler) http.Handler { return h }
 

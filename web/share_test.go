@@ -39,10 +39,10 @@ func TestShareLeadsWithWhatOthersCanOpen(t *testing.T) {
 			t.Errorf("for others, Share of %s has %s", path, public)
 		}
 	}
-	for host, want := range map[string]bool{"127.0.0.1:8080": true, "example.org": false} {
-		first, rest, _ := strings.Cut(shareMenu(body(t, get(h, "http://"+host+"/s/hdds-17458?p=report"))), "Copy link")
-		if strings.Contains(first, "save-page") != want || strings.Contains(rest, "save-page") == want {
-			t.Errorf("at %s, Share of a step begins with %s", host, first)
+	for host, want := range map[string]string{"127.0.0.1:8080": "Copy picture", "example.org": "Copy link"} {
+		_, menu, _ := strings.Cut(shareMenu(body(t, get(h, "http://"+host+"/s/hdds-17458?p=report"))), "without your notes")
+		if main := captures(menu, `primary"[^>]*>(?:<span[^>]*>)?([^<]*)`); len(main) != 1 || main[0] != want {
+			t.Errorf("at %s, the main buttons in Share of a step are %q, want %s", host, main, want)
 		}
 	}
 }
@@ -123,7 +123,7 @@ func TestSavedNotesOpenAgain(t *testing.T) {
 		opened := post(reading(), "/import", url.Values{"text": {file}})
 		if opened.StatusCode != http.StatusSeeOther {
 			t.Errorf("opening the %s file answers %d", format, opened.StatusCode)
-		} else if got := get(reading(), opened.Header.Get("Location")).Header.Get("Location"); got != notesPath+text {
+		} else if got := opened.Header.Get("Location"); got != notesPath+text {
 			t.Errorf("the %s file opens %q", format, got)
 		}
 	}

@@ -4,11 +4,12 @@ import (
 	"bytes"
 	"context"
 	"fmt"
-	"github.com/a-h/templ"
 	"net/http"
 	"path"
 	"slices"
 	"strings"
+
+	"github.com/a-h/templ"
 
 	"interleave/engine"
 	"interleave/engine/address"
@@ -21,10 +22,11 @@ import (
 // StaticFiles holds the files that a static host needs beside the engine. All keys are paths below
 // the base path.
 type StaticFiles struct {
-	Pages   map[string][]byte // complete pages, by route
-	Assets  map[string][]byte // scripts and style sheets
-	Entry   []byte            // a page that loads the engine, which then renders the requested address
-	Entries []string          // the routes at which Entry stands
+	Pages    map[string][]byte // complete pages, by route
+	Assets   map[string][]byte // scripts and style sheets
+	Pictures map[string][]byte // of each report's failure
+	Entry    []byte            // a page that loads the engine, which then renders the requested address
+	Entries  []string          // the routes at which Entry stands
 
 	// Subjects has, for most routes of Entries, a page that can take the place of Entry and also
 	// shows what the link is about.
@@ -47,10 +49,13 @@ func RenderStatic(ctx context.Context, c Config, progress func(*engine.Scenario)
 func RenderStaticTraces(ctx context.Context, c Config, opened []*engine.Scenario, progress func(*engine.Scenario)) (StaticFiles, error) {
 	s := newSite(c, page.Written)
 	defer s.Shutdown(ctx) // it has no sockets that could be late
-	files := StaticFiles{Pages: map[string][]byte{}, Subjects: map[string][]byte{}, Assets: s.Assets().All(), Entries: []string{"/open", "/import"}}
+	files := StaticFiles{Pages: map[string][]byte{}, Pictures: map[string][]byte{}, Subjects: map[string][]byte{}, Assets: s.Assets().All(), Entries: []string{"/open", "/import"}}
 	for _, sc := range c.Scenarios {
 		progress(sc)
 		s.results.AwaitClaims(ctx, sc)
+		if err := s.addPicture(ctx, &files, sc); err != nil {
+			return files, err
+		}
 		pages, entries := s.staticRoutes(sc)
 		if err := files.addEntries(ctx, s.home.Entry(sc), entries); err != nil {
 			return files, err

@@ -49,7 +49,7 @@ func TestStaticLinks(t *testing.T) {
 			t.Errorf("%s has no policy before its scripts", route)
 		}
 		for _, m := range link.FindAllSubmatch(page, -1) {
-			if to := path.Clean(string(m[1])); files.Pages[to] == nil && files.Assets[to] == nil && !slices.Contains(files.Entries, to) {
+			if to := path.Clean(string(m[1])); files.Pages[to] == nil && files.Assets[to] == nil && files.Pictures[to] == nil && !slices.Contains(files.Entries, to) {
 				t.Errorf("%s links to %s, which has no file", route, to)
 			}
 		}

@@ -35,6 +35,8 @@ type Source struct {
 	Made string          // when, in ISO 8601 with the offset of its zone
 	// Searches decides outcomes and outlooks. If it is nil, writing searches for them itself.
 	Searches analysis.Source
+	// Notices say how the run differs from its link. A saved page begins with them.
+	Notices []string
 }
 
 // Format is a form in which a run leaves.
@@ -113,6 +115,7 @@ type replayedRun struct {
 	made     string
 	tail     int // how far the step shown lies in the tail, which only the saved page has
 	searches analysis.Source
+	notices  []string
 
 	account  *analysis.Account
 	forecast *analysis.Forecast // that of the account
@@ -124,7 +127,7 @@ func replaySource(s Source) *replayedRun {
 	if alone := at.Look.Run; alone == "a" || alone == "b" {
 		at = at.Alone(alone == "b")
 	}
-	r := &replayedRun{Run: analysis.Replay(at), at: at, base: s.Base, made: s.Made, tail: s.At.Tail, searches: s.Searches}
+	r := &replayedRun{Run: analysis.Replay(at), at: at, base: s.Base, made: s.Made, tail: s.At.Tail, searches: s.Searches, notices: s.Notices}
 	r.told = printed.NewAccount(s.Searches, at.InTail(0).At(at.Step))
 	r.account, r.forecast = r.told.Released, r.told.Released.Forecast
 	r.digest = r.Trace.View(r.Trace.Len()).Digest()

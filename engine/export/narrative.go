@@ -20,6 +20,8 @@ type (
 	NarrativeControls = narrative.Controls
 	// NarrativeBanner is the headline of a step, with the links that a page adds.
 	NarrativeBanner = narrative.Banner
+	// NarrativeRemark is a paragraph on the cause or the patch, for a picture.
+	NarrativeRemark = narrative.Remark
 	// PrintedAccount is what the terminal says about a run, as the text exports do.
 	PrintedAccount = printed.Account
 )

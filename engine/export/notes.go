@@ -39,8 +39,8 @@ func WriteNotes(format string, draft notes.Draft, source Source) (Format, File, 
 	if err != nil {
 		return all[i], File{}, err
 	}
-	w := walkthrough{source: source, stops: draft.Stops(s)}
-	if link := source.Base + (address.Chapter{Scenario: s, Name: address.NoteName(1), Text: packed}).String(); len(link) < notes.MaxLink {
+	w := walkthrough{source: source, stops: draft.Stops(s), identity: identityOf(s.ID, packed)}
+	if link := source.Base + (address.Chapter{Scenario: s, Name: address.NoteName(1), Text: packed}).String(); source.Base != "" && len(link) < notes.MaxLink {
 		w.link = link
 	}
 	file := File{Name: s.ID + "-notes" + all[i].Ext}
@@ -63,7 +63,9 @@ func WriteNotes(format string, draft notes.Draft, source Source) (Format, File, 
 type walkthrough struct {
 	source Source
 	stops  []notes.Stop
-	link   string // empty: it would be too long
+	link   string // empty: it would be too long, or have no host
+
+	identity string // see [identityOf]
 }
 
 // judgedNote is a note with what the model says of its step.
@@ -130,7 +132,8 @@ func (w walkthrough) judgedNotes(yield func(int, judgedNote) bool) {
 		n := judgedNote{Stop: stop, Where: where, frameDrawer: frames, id: fmt.Sprintf("note%d-", i)}
 		n.Frame = n.drawFrame(n.id, at.Step, stop.Places...)
 		if n.Verdict = n.Frame.verdict(); i == len(w.stops)-1 {
-			n.Verdict = strings.TrimSpace(n.Verdict + " " + n.narrativeAt(at.Step).DescribeLaterFailure())
+			later := n.narrativeAt(at.Step).DescribeLaterFailure()
+			n.Verdict, n.Frame.banner.Line = strings.TrimSpace(n.Verdict+" "+later), strings.TrimSpace(n.Frame.banner.Line+" "+later)
 		}
 		if i > 0 {
 			n.Jump, n.from = stop.Jump(w.stops[i-1], setupPhrase), n.countCommonSteps(before)

@@ -2,6 +2,7 @@ package export_test
 
 import (
 	"bytes"
+	stdhtml "html"
 	"math/rand/v2"
 	"regexp"
 	"slices"
@@ -9,7 +10,6 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/a-h/templ"
 	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/extension"
 	"github.com/yuin/goldmark/renderer/html"
@@ -38,6 +38,11 @@ func writeNotes(t *testing.T, format string, d notes.Draft) string {
 	return file.Content
 }
 
+// shownText returns a page without its tags.
+func shownText(page string) string {
+	return stdhtml.UnescapeString(regexp.MustCompile(`<[^>]*>`).ReplaceAllString(page, ""))
+}
+
 func TestNotesStandAtTheirSteps(t *testing.T) {
 	d := notes.Draft{Notes: []notes.Note{
 		{Title: "Evicted", Text: "first `a1`", At: noteSteps[0]}, {Title: "Refused", Text: "second", At: noteSteps[1]}, {Title: "Waits", Text: "third", At: noteSteps[2]},
@@ -45,7 +50,7 @@ func TestNotesStandAtTheirSteps(t *testing.T) {
 	for format, inOrder := range map[string][]string{
 		"markdown": {notes.Credit, "Evicted", "| 10 |", "Step 10.", "> first `a1`", "Refused", "| 11 |", "| 15 |", "✕", "second", "Waits", "Now with the setup patched.", "| 15 |", "Step 15, patched.", "third"},
 		"jira":     {notes.Credit, "Evicted", "| 10 |", "first {{a1}}", "Refused", "| 15 |", "✕", "second", "Waits", "Step 15, patched.", "third"},
-		"html":     {"first <code>a1</code>", notes.Credit, "Step 10", "data-stage", "second", "Step 15", "✕", "data-stage", "Now with the setup patched.", "third", "data-stage", "waits for"},
+		"html":     {"Step 10", "first <code>a1</code>", notes.Credit, "data-stage", "Step 15", "second", "&#10005;", "data-stage", "Now with the setup patched.", "third", "waits for", "data-stage"},
 	} {
 		rest := writeNotes(t, format, d)
 		for _, part := range inOrder {
@@ -139,7 +144,7 @@ func TestLegendOfNotesHasOnlyWhatTheyUse(t *testing.T) {
 
 func TestNoteAnnouncesConvergence(t *testing.T) {
 	d := notes.Draft{Notes: []notes.Note{{Title: "x", Text: "x", At: "p=patched"}}}
-	if file := writeNotes(t, "html", d); !strings.Contains(file, "The replicas have converged.") {
+	if file := shownText(writeNotes(t, "html", d)); !strings.Contains(file, "The replicas have converged") {
 		t.Error("the note on the last step of the patched run does not say that it has converged")
 	}
 }
@@ -165,8 +170,11 @@ func TestNotesHaveTheWordsOfTheStory(t *testing.T) {
 		told.Step = at.Step
 		trace := told.Account.Forecast.Trace
 		h := told.Headline(stage.New(s, trace, at.Step, at.Step-1).Scene)
-		for format, escape := range map[string]func(string) string{"html": templ.EscapeString[string], "markdown": wiki.EscapeMarkdown, "jira": wiki.EscapeJira} {
+		for format, escape := range map[string]func(string) string{"html": shownText, "markdown": wiki.EscapeMarkdown, "jira": wiki.EscapeJira} {
 			file := writeNotes(t, format, d)
+			if format == "html" {
+				file = shownText(file)
+			}
 			if strings.Contains(file, "did not happen") {
 				t.Errorf("the note on %s says in %s that its event did not happen", step, format)
 			}

@@ -14,6 +14,7 @@ import (
 // noteMarkup holds the syntax with which a wiki language quotes the words of a reader.
 type noteMarkup struct {
 	heading string
+	hidden  string // the format of a line that is not shown
 	title   func(string) string
 	quote   func([]notes.Block) string // sets them apart from the model's words
 }
@@ -41,7 +42,7 @@ func markdownNoteMarkup() noteMarkup {
 	code := func(text string) string { return "\x01" + text + "\x02" }
 	plain := func(text string) string { return wiki.EscapeMarkdownWith(text, code) }
 	title := func(text string) string { return markdownSpans(notes.Lines(text, plain, code)[0]) }
-	return noteMarkup{heading: "#### ", title: title, quote: func(blocks []notes.Block) string {
+	return noteMarkup{heading: "#### ", hidden: "<!-- %s -->", title: title, quote: func(blocks []notes.Block) string {
 		var all []string
 		for _, block := range blocks {
 			if block.IsCode {
@@ -62,7 +63,7 @@ func jiraNoteMarkup() noteMarkup {
 	plain := wiki.EscapeJira
 	code := func(text string) string { return "{{" + plain(text) + "}}" }
 	title := func(text string) string { return notes.Lines(text, plain, code)[0] }
-	return noteMarkup{heading: "h4. ", title: title, quote: func(blocks []notes.Block) string {
+	return noteMarkup{heading: "h4. ", hidden: "{anchor:%s}", title: title, quote: func(blocks []notes.Block) string {
 		var all []string
 		for _, block := range blocks {
 			if block.IsCode { // Jira has no escape in there, so an invisible word joiner breaks the name
@@ -103,7 +104,8 @@ func (w walkthrough) formatWiki(m markup, words noteMarkup) string {
 			b.WriteString("\n" + words.quote(blocks) + "\n")
 		}
 	}
-	if w.link != "" && w.source.Base != "" {
+	fmt.Fprintf(&b, "\n"+words.hidden+"\n", w.identity)
+	if w.link != "" {
 		b.WriteString("\n" + m.escape("Play it: ") + m.link(w.link) + "\n")
 	}
 	return b.String()

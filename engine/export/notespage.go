@@ -2,19 +2,14 @@ package export
 
 import (
 	_ "embed"
-	"fmt"
 
 	"github.com/a-h/templ"
 
 	"interleave/engine/stage"
-	"interleave/static"
 )
 
 //go:embed notes.js
 var notesScript string
-
-//go:embed notes.css
-var notesStyle string
 
 // Limits of the steps that a saved walkthrough plays: before one note, and before all of them.
 const (
@@ -24,27 +19,17 @@ const (
 
 // notesPage is a walkthrough as one page that plays without a server.
 type notesPage struct {
-	title, style, script string
-	link                 string // of the same notes on the server; empty: there is none
-	notes                []judgedNote
-	legend               templ.Component
-	ways                 scriptData // for each note, the steps that play before its own
-}
-
-func (p notesPage) contentSecurityPolicy() string {
-	return fmt.Sprintf("default-src 'none'; font-src data:; style-src '%s'; script-src '%s'", contentHash(p.style), contentHash(p.script))
+	shell    // its data has, for each note, the steps that play before its own
+	identity string
+	link     string // of the same notes on the server; empty: there is none
+	notes    []judgedNote
+	legend   templ.Component
 }
 
 func (w walkthrough) formatHTML() string {
 	s := w.source.At.Scenario
-	p := notesPage{
-		title: w.title(),
-		style: static.Tokens() + static.Content("stage.css") + notesStyle, script: static.Content("stage.js") + notesScript,
-	}
-	if w.source.Base != "" {
-		p.link = w.link
-	}
-	texts, left := textTable{&p.ways, map[shownText]int{}}, maxPageSteps
+	p := notesPage{shell: newShell(s, w.title(), notesScript), identity: w.identity, link: w.link}
+	texts, left := textTable{&p.data, map[shownText]int{}}, maxPageSteps
 	var signs stage.Signs
 	for i, n := range w.judgedNotes {
 		from := n.State.Step
@@ -53,25 +38,23 @@ func (w walkthrough) formatHTML() string {
 		}
 		way, waySigns := drawStepsBeforeNote(texts, n, from)
 		left, signs = left-len(way.Steps), signs|waySigns|n.Frame.signs
-		p.notes, p.ways.Runs = append(p.notes, n), append(p.ways.Runs, way)
+		p.notes, p.data.Runs = append(p.notes, n), append(p.data.Runs, way)
 	}
 	if p.legend = signs.Legend(); s.FromFile() {
-		p.style, p.legend = p.style+static.Content("tree.css"), stage.TreeLegend(false)
+		p.legend = stage.TreeLegend(false)
 	}
-	return renderString(notesDocument(p))
+	return renderPage(notesDocument(p))
 }
 
 // drawStepsBeforeNote draws the steps from one up to that of a note, which is left out. It also
 // returns the signs that they use.
 func drawStepsBeforeNote(t textTable, n judgedNote, from int) (way encodedRun, signs stage.Signs) {
 	way = encodedRun{Steps: []encodedStep{}}
-	var pieces []int
+	spliceHeadline, spliceStage := t.newSplicer(), t.newSplicer()
 	for step := from; step < n.State.Step; step++ {
 		f := n.drawFrame(n.id, step)
-		next := t.internAll(markupPieces(renderString(f.Stage)))
-		says := fmt.Sprintf("Step %d: %s", step, n.headline(step))
-		way.Steps = append(way.Steps, encodedStep{Says: t.intern(shownText{Text: says}), Stage: computeSplices(pieces, next), Verdict: t.intern(shownText{Text: f.verdict()}), Tone: string(f.banner.Tone)})
-		pieces, signs = next, signs|f.signs
+		way.Steps = append(way.Steps, encodedStep{Headline: spliceHeadline(f.renderBanner(n.id + "verdict")), Stage: spliceStage(renderString(f.Stage))})
+		signs |= f.signs
 	}
 	return way, signs
 }

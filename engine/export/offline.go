@@ -2,11 +2,8 @@ package export
 
 import (
 	"cmp"
-	"crypto/sha256"
 	_ "embed"
-	"encoding/base64"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -23,12 +20,9 @@ import (
 // offlinePageData holds a run for one page that steps without a server. The saved step of the saved
 // version is in the markup, so it can be read without the script, and the other steps are data.
 type offlinePageData struct {
-	title          string
-	notices, facts []fact // the facts are folded
-	Style, Script  string
-	Policy         string // lets those two run and nothing be loaded
+	shell
+	sources, facts []fact // the facts are folded
 	Versions       []version
-	Data           scriptData
 	At             int
 	Property       *engine.Definition // that an opened trace violates, or nil
 }
@@ -47,37 +41,26 @@ const (
 	otherKey     = "other"
 )
 
-var (
-	//go:embed offline.css
-	offlineStyle string
-	//go:embed offline.js
-	offlineScript string
-)
+//go:embed offline.js
+var offlineScript string
 
-func formatHTML(r *replayedRun) string { return renderString(offlinePage(newOfflinePageData(r))) }
+func formatHTML(r *replayedRun) string { return renderPage(offlinePage(newOfflinePageData(r))) }
 
 func newOfflinePageData(r *replayedRun) offlinePageData {
-	s := r.buildSheet()
-	p := offlinePageData{
-		title: s.title, At: r.at.Step + r.tail,
-		Style:  static.Tokens() + static.Content("stage.css") + static.Content("saved.css") + offlineStyle,
-		Script: static.Content("stage.js") + static.Content("timeline.js") + static.Content("caption.js") + offlineScript,
-	}
-	if r.at.Scenario.FromFile() {
-		p.Style += static.Content("tree.css")
+	s, script := r.buildSheet(), static.Content("timeline.js")+static.Content("caption.js")+offlineScript
+	p := offlinePageData{shell: newShell(r.at.Scenario, s.title, script), At: r.at.Step + r.tail}
+	if p.notices = r.notices; r.at.Scenario.FromFile() {
 		p.Property = r.at.Scenario.Definition
 	}
-	p.Style = compactStyle(p.Style)
-	p.Policy = fmt.Sprintf("default-src 'none'; font-src data:; style-src '%s'; script-src '%s'", contentHash(p.Style), contentHash(p.Script))
 	if r.forecast == nil || !p.tryTo(func() { p.addStories(r) }) {
 		p.addPlainRuns(r, s.steps)
 	}
 	for _, f := range s.facts {
 		switch {
 		case f.key == keyLink && p.At > r.at.Step:
-			p.notices = append(p.notices, fact{keyLink, r.base + r.at.InTail(p.At-r.at.Step).String()})
+			p.sources = append(p.sources, fact{keyLink, r.base + r.at.InTail(p.At-r.at.Step).String()})
 		case f.key == keyLink || f.key == keyWarning:
-			p.notices = append(p.notices, f)
+			p.sources = append(p.sources, f)
 		case !strings.HasPrefix(f.key, keyEnding) && f.key != keyTail: // the story tells that
 			p.facts = append(p.facts, f)
 		}
@@ -89,14 +72,14 @@ func newOfflinePageData(r *replayedRun) offlinePageData {
 func (p *offlinePageData) tryTo(add func()) (ok bool) {
 	failure := engine.Contain(add)
 	if failure != nil {
-		p.notices = append(p.notices, fact{keyWarning, "The model fails, so this page lacks a version or its story."})
+		p.sources = append(p.sources, fact{keyWarning, "The model fails, so this page lacks a version or its story."})
 	}
 	return failure == nil
 }
 
 // addStories adds the run of a model with its tail, in each version. Two compared runs have no others.
 func (p *offlinePageData) addStories(r *replayedRun) {
-	texts := textTable{&p.Data, map[shownText]int{}}
+	texts := textTable{&p.data, map[shownText]int{}}
 	own := analysis.NewPageAccount(r.searches, r.at.InTail(0))
 	unpatched, _ := compare.WithRole(r.at.Setup, engine.SetupShipped)
 	patched, hasPatch := compare.WithRole(r.at.Setup, engine.SetupPatched)
@@ -136,8 +119,8 @@ func (p *offlinePageData) stateOutcomes(own *analysis.Account) {
 
 // addPlainRuns makes the saved steps the page's only content.
 func (p *offlinePageData) addPlainRuns(r *replayedRun, steps []sheetStep) {
-	p.Data, p.At = scriptData{}, r.at.Step
-	texts, saved := textTable{&p.Data, map[shownText]int{}}, version{Key: otherKey, IsSaved: true}
+	p.data, p.At = scriptData{}, r.at.Step
+	texts, saved := textTable{&p.data, map[shownText]int{}}, version{Key: otherKey, IsSaved: true}
 	for i, account := range comparedAccounts(r.account) {
 		saved.Lanes = append(saved.Lanes, newPlainLane(texts, account, laneOptions{index: i, shown: p.At}))
 	}
@@ -185,17 +168,4 @@ func (v version) timeline(step int) templ.Component {
 		}
 	}
 	return d.Render()
-}
-
-var styleFiller = regexp.MustCompile(`(?ms)^ */\*.*?\*/\n|^ +`)
-
-// compactStyle returns style sheets without comments and indentation, and with one rule a line.
-func compactStyle(sheets string) string {
-	return strings.NewReplacer(" {\n", "{", ";\n", ";", ",\n", ",").Replace(styleFiller.ReplaceAllString(sheets, ""))
-}
-
-// contentHash returns the hash by which a Content-Security-Policy allows a style or a script.
-func contentHash(text string) string {
-	h := sha256.Sum256([]byte(text))
-	return "sha256-" + base64.StdEncoding.EncodeToString(h[:])
 }

@@ -1,9 +1,6 @@
-// Steps through the data of this page. It asks nobody for anything. It calls stage.js, timeline.js
-// and caption.js, which stand in front of this file.
+// Steps through a saved run. It calls shell.js, stage.js, timeline.js and caption.js, which stand in front of this file.
 (() => {
-  const { texts, bare, runs } = JSON.parse(document.getElementById("data").textContent);
   const none = new Set(bare), root = document.documentElement;
-  const $ = (id) => document.getElementById(id), each = (selector) => [...document.querySelectorAll(selector)];
   const saved = document.querySelector(".page");
   const versions = [saved, ...each("body > template").map((template) => template.content.firstElementChild)];
   const words = { "+": "add", "→": "chg", "−": "del" };
@@ -18,12 +15,6 @@
     }
     return all;
   });
-  /** Returns a part of a step as HTML: its headline (h), its drawing (p) or its story (n). */
-  function markup(run, step, part) {
-    const pieces = [];
-    for (const edits of runs[run].steps.slice(0, step + 1)) for (const edit of edits[part] ?? []) pieces.splice(...edit);
-    return pieces.map((piece) => texts[piece]).join("");
-  }
   const element = (name, text, kind = "") => Object.assign(document.createElement(name), { textContent: text, className: kind });
   const list = (el, all = []) => el.replaceChildren(...all.map((t) => element("li", texts[t])));
 
@@ -35,6 +26,7 @@
     td.title = mark ? `before: ${texts[was]}` : "";
   }
 
+  const savedStep = document.body.dataset.at;
   let version = saved, at = -1, timer = 0;
   const last = () => +$("slider").max;
   const violations = () => stepsIn(version.dataset.violations);
@@ -78,8 +70,8 @@
     for (const arrows of each(".deliveries")) arrows.toggleAttribute("data-hidden", +arrows.dataset.step !== at);
     for (const name of each(".key-event")) name.firstElementChild.classList.toggle("is-ahead", name.classList.toggle("is-ahead", +name.dataset.step > at));
     for (const link of each(".key-event[aria-current], .steps [aria-current]")) link.removeAttribute("aria-current");
-    for (const link of each(`.key-event[data-step="${at}"], #s${at} > a`)) link.setAttribute("aria-current", "step");
-    for (const n of violations()) $(`s${n}`)?.classList.add("bad");
+    for (const link of each(`.key-event[data-step="${at}"], .steps [href="#s${at}"]`)) link.setAttribute("aria-current", "step");
+    for (const n of violations()) document.querySelector(`.steps [href="#s${n}"]`)?.parentElement.classList.add("bad");
     for (const [id, end] of [["go-back", 0], ["go-forward", last()]]) {
       $(id).classList.toggle("nowhere", at === end);
       $(id).setAttribute("aria-disabled", at === end);
@@ -92,14 +84,21 @@
     }
   }
 
+  /** Shows another version. The old one takes its template, so that a copy which the browser saves has both. */
+  function swap(next) {
+    const template = next.parentNode;
+    version.replaceWith(next);
+    template.append(version);
+  }
+
   /** Shows a step of the version with a key. While routine steps play, it keeps the words. */
   function show(n, { key = version.dataset.version, keepsWords = false } = {}) {
     const next = versions.find((v) => v.dataset.version === key) ?? saved, unfolded = each(".unfold:checked").map((box) => box.id);
     n = Math.max(0, Math.min(+next.querySelector("#slider").max, n));
     if (n !== at || next !== version) {
       slide(() => {
-        if (next !== version) version.replaceWith(next);
-        [version, at] = [next, n];
+        if (next !== version) swap(next);
+        [version, at, document.body.dataset.at] = [next, n, n];
         for (const { lane, run, step } of lanes()) lane.querySelector(".drawing").innerHTML = markup(run, step, "p");
         for (const box of each(".unfold")) box.checked ||= unfolded.includes(box.id);
       });
@@ -157,7 +156,7 @@
   }
 
   function showFragment() {
-    const [, step = document.body.dataset.at, key = saved.dataset.version] = /^#s?(\d+)(?:-(\w+))?$/.exec(location.hash) ?? [];
+    const [, step = savedStep, key = saved.dataset.version] = /^#s?(\d+)(?:-(\w+))?$/.exec(location.hash) ?? [];
     if (timer) go(+step, key);
     else show(+step, { key });
   }
@@ -188,6 +187,11 @@
   });
   addEventListener("hashchange", showFragment);
   addEventListener("input", (e) => e.target.id === "slider" && go(+e.target.value));
-  root.dataset.steps = root.dataset.scripted = "1";
+  // Without a script, #s23 leads to a row of the list. With one, it shows that step's diagram.
+  for (const page of versions) for (const row of page.querySelectorAll(".steps > [id]")) row.removeAttribute("id");
+  if (location.hash.startsWith("#s")) {
+    $("schedule").open = false;
+    for (const pane of each(".panes, .mid")) pane.scrollTo(0, 0);
+  }
   showFragment();
 })();

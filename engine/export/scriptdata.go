@@ -29,11 +29,6 @@ type encodedStep struct {
 	Headline [][]int `json:"h,omitempty"`
 	Stage    [][]int `json:"p,omitempty"`
 	Story    [][]int `json:"n,omitempty"`
-
-	// Notes have these in place of a headline.
-	Says    int    `json:"s,omitempty"`
-	Verdict int    `json:"v,omitempty"`
-	Tone    string `json:"t,omitempty"`
 }
 
 // textTable gives each text one number.

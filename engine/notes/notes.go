@@ -44,13 +44,20 @@ type Stop struct {
 	Problem string // why that is only the start of the scenario; empty: the link can be read
 }
 
-// Stops reads the links of the notes. A note whose link no longer fits the model keeps its words.
-// Each stop has a title, and no control characters but line breaks.
+// Tidied returns the notes as they are shown: each with a title, and no control characters but line breaks.
+func (d Draft) Tidied() []Note {
+	all := slices.Clone(d.Notes)
+	for i, n := range all {
+		all[i].Title = cmp.Or(sentences.Escape(strings.Join(strings.Fields(n.Title), " ")), fmt.Sprint("Note ", i+1))
+		all[i].Text = sentences.EscapeDocument(strings.Trim(strings.ReplaceAll(n.Text, "\r\n", "\n"), "\n"))
+	}
+	return all
+}
+
+// Stops reads the links of the [Draft.Tidied] notes. A note whose link no longer fits the model keeps its words.
 func (d Draft) Stops(s *engine.Scenario) []Stop {
 	all := make([]Stop, len(d.Notes))
-	for i, n := range d.Notes {
-		n.Title = cmp.Or(sentences.Escape(strings.Join(strings.Fields(n.Title), " ")), fmt.Sprint("Note ", i+1))
-		n.Text = sentences.EscapeDocument(strings.Trim(strings.ReplaceAll(n.Text, "\r\n", "\n"), "\n"))
+	for i, n := range d.Tidied() {
 		state, err := address.Parse([]*engine.Scenario{s}, "/s/"+s.ID, n.At)
 		all[i] = Stop{Note: n, State: state}
 		if err == nil && state.Compares() {

@@ -3,6 +3,7 @@ package stage
 import (
 	"slices"
 
+	"interleave/engine/internal/replicas"
 	"interleave/engine/scene"
 )
 
@@ -55,6 +56,9 @@ func (c shownColumn) wordedPlace(row int) (p scene.Place) {
 		case i >= len(c.heads):
 		case c.isLog:
 			p.Items[i].Text, p.Items[i].Sub = c.entryWord(i, item, c.heads[i]), ""
+			if p.Items[i].Text == entryWords[scene.Plain] && i < cell.place.countCommitted() {
+				p.Items[i].Text = replicas.CommittedWord
+			}
 		default:
 			p.Items[i] = withoutHead(item, c.heads[i].name)
 		}

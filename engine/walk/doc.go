@@ -127,7 +127,7 @@
 //
 // A cell has its row and column, the step at which it rests, its result, values, a headline and an explanation.
 // That step counts all listed events. The model must agree with the values, and with the mark: ✕ if the run fails,
-// and otherwise ✓, or ○ for a neutral result. "Show me" leads to the one cell that is the "point".
+// and otherwise ✓, or ○ for a neutral result. "Show me" leads through the cells that are a "point".
 //
 // A later experiment with the same question adds rows, columns and cells to this one, whose results it shows. It
 // leaves out the columns in which it has nothing to try.

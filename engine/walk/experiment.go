@@ -31,7 +31,7 @@ type Trial struct {
 	Result      string // a few words
 	Headline    string
 	IsKnown     bool // an earlier chapter has it, so the grid shows its result
-	IsPoint     bool // it is what the chapter wants to show
+	IsPoint     bool // it is among what the chapter wants to show
 }
 
 // An axis is a column or a row.
@@ -53,7 +53,7 @@ func isExperimentLine(line string) bool {
 	return slices.ContainsFunc([]string{experimentMark, columnMark, rowMark, trialMark}, func(mark string) bool { return strings.HasPrefix(line, mark) })
 }
 
-// Trial returns the trial that a key names, or nil. [address.Revealed] names the chapter's point. e may be nil.
+// Trial returns the trial that a key names, or nil. [address.Revealed] names the chapter's first point. e may be nil.
 func (e *Experiment) Trial(key string) *Trial {
 	if e == nil {
 		return nil
@@ -87,7 +87,7 @@ func (r reader) readExperiment(c *Chapter, earlier []Chapter, from, to int) erro
 		return r.errorAtLine(from, to, experimentMark, errors.New("a chapter with an experiment has no other turn, second run or summary: begin another chapter"))
 	}
 	if e.Trial(address.Revealed) == nil {
-		return r.errorAtLine(from, to, experimentMark, errors.New(`one cell is the point of an experiment: write "point" after its column`))
+		return r.errorAtLine(from, to, experimentMark, errors.New(`a cell must be the point of an experiment: write "point" after its column`))
 	}
 	e.arrange()
 	c.Experiment, c.Before, c.Shown = e, c.Shown, e.Trial(address.Revealed).Part
@@ -177,8 +177,8 @@ func (e *Experiment) addTrial(fields []string, start Part) error {
 	switch {
 	case t.Row < 0 || t.Column < 0:
 		return errors.New("write the key of a row and that of a column, both declared above")
-	case e.Trial(t.Key) != nil || !IsTrialKey(t.Key) || t.IsPoint && e.Trial(address.Revealed) != nil:
-		return fmt.Errorf("the key %s is too short, or it or the point is taken: remove a cell, or rename its row", t.Key)
+	case e.Trial(t.Key) != nil || !IsTrialKey(t.Key):
+		return fmt.Errorf("the key %s is too short, or taken: remove a cell, or rename its row", t.Key)
 	case err != nil || !slices.Contains([]string{"✕", "✓", "○"}, t.Mark):
 		return errors.New("write the number of the step at which the run rests, and begin the result with ✕, ✓ or ○")
 	}

@@ -66,8 +66,8 @@ func TestExperimentMustAgreeWithModel(t *testing.T) {
 		{"om2/answer/4=OK", "om2/answer/4=WAITING", `om2/answer/4 is "OK" there`},
 		{"old late | 22", "old late | 18", "can rest at the steps 19 to 22"},
 		{"old late | 22", "old later | 22", "both declared above"},
-		{"old early point", "old early", "one cell is the point"},
-		{"old late |", "old late point |", "the point is taken"},
+		{"old early point", "old early", "must be the point"},
+		{"old late |", "old early |", "or taken"},
 		{"a2.i2", "a2.zz9", "has no event"},
 		{"## Mend it\n", "## Mend it\n{{chapter mend summary}}\n", "has no other turn"},
 	} {

@@ -11,6 +11,7 @@ import (
 	"mime/multipart"
 	"net"
 	"net/http"
+	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -40,6 +41,8 @@ object is an event of one process, and its other fields are that process's value
 a sender and a receiver, such as src and dest, is a message. Logs from several nodes are merged
 into one run by timestamp or logical clock.
 
+A saved page of a report, and saved notes, open here too.
+
 You get a warning for every part of a file that is skipped or missing.`
 
 const openExample = `  java -cp tla2tools.jar tlc2.TLC MC.tla > MC.out;  viz open MC.out
@@ -64,6 +67,12 @@ func (p *program) openCommand() *cobra.Command {
 			if len(args) == 0 {
 				return errors.New("open needs the file of a trace: viz open --help shows how to get one from TLC, Apalache and Quint")
 			}
+			o.open = !noBrowser
+			if link, err := p.readSavedFile(cmd, args); err != nil {
+				return fmt.Errorf("%s: %w", args[0], err)
+			} else if o.firstPath = link; link != "" {
+				return p.runOpen(cmd, o)
+			}
 			t, err := readFilesAsScenario(cmd.Context(), args, files.fields)
 			if errors.Is(err, recorded.ErrOther) && slices.ContainsFunc(t.files, p.isOwnExport) {
 				return errors.New("this is a saved run or its notes: start viz, and drop the file on “Open a file”")
@@ -77,7 +86,7 @@ func (p *program) openCommand() *cobra.Command {
 			}
 			t.linkSuffix = strings.TrimPrefix(chosen.ID, t.scenario.ID)
 			printImportNotes(cmd, chosen, t.specPaths)
-			o.traces, o.open = &t, !noBrowser
+			o.traces = &t
 			return p.runOpen(cmd, o)
 		}),
 	}
@@ -86,6 +95,32 @@ func (p *program) openCommand() *cobra.Command {
 	addFileFlags(cmd, &files)
 	cmd.Flags().BoolVar(&noBrowser, "no-browser", false, "print the link without opening a browser")
 	return cmd
+}
+
+// readSavedFile returns the path of what a saved page or saved notes have, or "" for other files.
+func (p *program) readSavedFile(cmd *cobra.Command, paths []string) (string, error) {
+	info, err := os.Stat(paths[0])
+	if len(paths) > 1 || err != nil || !info.Mode().IsRegular() || info.Size() > export.MaxRead { // a pipe can be read only once
+		return "", nil
+	}
+	content, err := os.ReadFile(paths[0])
+	if err != nil {
+		return "", nil // reading it as a trace says why
+	}
+	if saved, err := export.ReadNotes(content); !errors.Is(err, export.ErrNoNotes) {
+		if saved.IsEdited {
+			cmd.PrintErrln("viz: warning: The text of this file was edited after it was saved. Those edits were not read.")
+		}
+		return saved.Link, err
+	}
+	if !export.IsSavedPage(content) {
+		return "", nil
+	}
+	found, err := export.Read(p.scenarios, nil, string(content))
+	if err != nil {
+		return "", err
+	}
+	return address.With(found.Start().String(), found.Otherwise.Part()), nil
 }
 
 func (p *program) isOwnExport(file recorded.File) bool {
@@ -116,15 +151,20 @@ func (p *program) runOpen(cmd *cobra.Command, o serveOptions) error {
 	if err != nil {
 		return err
 	}
+	show := func(link string) error {
+		p.print(map[string]string{"link": link}, link+"\n")
+		if o.open {
+			openBrowser(ctx, link, log)
+		}
+		return nil
+	}
+	if status == portAcceptsUploads && o.traces == nil {
+		return show("http://" + o.addr + o.firstPath)
+	}
 	if status == portAcceptsUploads && !o.traces.scenario.Fleeting {
 		switch link, err := uploadFiles(ctx, o.addr, o.traces.files); {
 		case err == nil:
-			link += o.traces.linkSuffix
-			p.print(map[string]string{"link": link}, link+"\n")
-			if o.open {
-				openBrowser(ctx, link, log)
-			}
-			return nil
+			return show(link + o.traces.linkSuffix)
 		case !errors.Is(err, errUploadTooLarge):
 			return err
 		}

@@ -122,17 +122,31 @@ func TestSetTakesTheNameOfAVariable(t *testing.T) {
 	}
 }
 
-func TestOpenSaysWhereExportsOpen(t *testing.T) {
+func TestOpenSavedFiles(t *testing.T) {
+	addr := startServer(t, "serve", "--addr", "127.0.0.1:0").host
 	t.Chdir(t.TempDir())
-	text, err := notes.Draft{Notes: []notes.Note{{Title: "Look here", At: "e=a1"}}}.Pack()
+	text, err := notes.Draft{Notes: []notes.Note{{Title: "Look here", Text: "Twice.", At: "e=a1"}}}.Pack()
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, link := range []string{"?e=a1", "/walk/shared-notes?text=" + text} {
-		saved := mustRun(t, 0, "export", "--base", "https://example.org/", "--format", "markdown", "/s/hdds-17458"+link)
-		if err := os.WriteFile("saved.md", []byte(saved), 0o644); err != nil {
+	save := func(format, link, from, to string) {
+		saved := mustRun(t, 0, "export", "--format", format, "/s/hdds-17458"+link)
+		if err := os.WriteFile("saved", []byte(strings.Replace(saved, from, to, 1)), 0o644); err != nil {
 			t.Fatal(err)
 		}
-		wantUsageErrors(t, map[string]string{"open --addr 127.0.0.1:0 saved.md": "Open a file"})
 	}
+	for _, c := range []struct{ format, link, edit, opens string }{
+		{"html", "?e=a1", "", "e=a1"},
+		{"html", "/walk/shared-notes?text=" + text, "", text},
+		{"jira", "/walk/shared-notes?text=" + text, "", text},
+		{"markdown", "/walk/shared-notes?text=" + text, "Twice", text},
+	} {
+		save(c.format, c.link, c.edit, "")
+		r := runViz("open", "--no-browser", "--addr", addr, "saved")
+		if r.code != 0 || !strings.HasPrefix(r.stdout, "http://"+addr+"/s/hdds-17458") || !strings.Contains(r.stdout, c.opens) || (r.stderr != "") != (c.edit != "") {
+			t.Errorf("%+v ends with %d, prints %q and says %q", c, r.code, r.stdout, r.stderr)
+		}
+	}
+	save("markdown", "?e=a1", "", "")
+	wantUsageErrors(t, map[string]string{"open --addr 127.0.0.1:0 saved": "Open a file"})
 }

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -19,18 +20,19 @@ import (
 
 // serveOptions holds the flags of serve.
 type serveOptions struct {
-	addr    string
-	storage storageOptions
-	open    bool
-	traces  *traceFiles // files to show first; nil for the list of reports
-	uploads string      // value of --files: "on", "off" or ""
-	fileMiB int64       // value of --file-memory; 0: the default
-	sockets int
-	proxies []netip.Prefix
-	site    baseURL
-	metrics string
-	verbose bool
-	dev     bool
+	addr      string
+	storage   storageOptions
+	open      bool
+	traces    *traceFiles // files to show first; nil for the list of reports
+	firstPath string      // or else the page to show first
+	uploads   string      // value of --files: "on", "off" or ""
+	fileMiB   int64       // value of --file-memory; 0: the default
+	sockets   int
+	proxies   []netip.Prefix
+	site      baseURL
+	metrics   string
+	verbose   bool
+	dev       bool
 }
 
 // maxSockets is the largest value of --sockets.
@@ -141,7 +143,7 @@ func (p *program) serve(ctx context.Context, o serveOptions, log *slog.Logger, r
 	config := p.withCommonServerConfig(web.Config{Log: log, PublicSite: o.site.url, FileMemory: o.fileMiB << 20, Reach: addrForOtherMachines(listener.Addr()), Store: db, StoreOff: storeErr, Proxies: o.proxies, Sockets: o.sockets})
 	config.TakesFiles, config.LocalFiles = o.uploadPolicy(listener.Addr(), p.base)
 	first := web.New(config)
-	path := p.base.Path() + "/"
+	path := p.base.Path() + cmp.Or(o.firstPath, "/")
 	if o.traces != nil && o.traces.scenario.Fleeting {
 		path = first.Hold(o.traces.scenario)
 	} else if o.traces != nil {

@@ -215,6 +215,9 @@ func (p *program) renderSite(ctx context.Context, wasm, loader []byte, traces []
 	for _, name := range slices.Sorted(maps.Keys(site.Assets)) {
 		files[name[1:]], w.Assets = site.Assets[name], append(w.Assets, name[1:])
 	}
+	for name, picture := range site.Pictures {
+		files[name[1:]] = picture
+	}
 	w.Linked, w.Redirects = files.addLinkedPages(site.Linked), site.Redirects
 	var settings bytes.Buffer
 	encoder := json.NewEncoder(&settings)

@@ -1,86 +1,154 @@
-// Package card draws the picture that a chat or a tracker shows of a link: the state of a
-// step page, without a browser.
+// Package card draws the picture of a step, which a tracker or a chat shows by itself: the headline, the deciding
+// places, the timeline and, once the run has failed, the cause and the patch.
 package card
 
 import (
 	"bytes"
+	"fmt"
 	"image"
 	"image/color"
 	"image/png"
 	"strings"
 
-	"golang.org/x/image/font"
-
+	"interleave/engine"
+	"interleave/engine/export"
 	"interleave/engine/fix"
+	"interleave/engine/sentences"
+	"interleave/engine/stage"
 	"interleave/web/internal/stepview"
 )
 
-// The size of a picture in pixels is the one that chats and trackers expect for a link preview.
+// A picture has the proportions that link previews expect, unless it needs more height.
 const (
-	Width  = 1200
-	Height = 630
+	width       = 1200
+	leastHeight = 630
 
 	margin = 40
+	gap    = 8
 )
 
+// The light colours of static/css/base/tokens.css.
 var (
-	white = color.RGBA{255, 255, 255, 255}
-	paper = color.RGBA{245, 246, 248, 255}
-	ink   = color.RGBA{23, 28, 35, 255}
-	dim   = color.RGBA{84, 93, 107, 255}
-	line  = color.RGBA{195, 202, 212, 255}
-	fill  = color.RGBA{224, 233, 250, 255}
-	red   = color.RGBA{179, 41, 30, 255}
-	blush = color.RGBA{253, 236, 234, 255}
-
-	strongFill = color.RGBA{191, 209, 244, 255}
+	white      = color.RGBA{255, 255, 255, 255}
+	paper      = color.RGBA{243, 244, 247, 255}
+	ink        = color.RGBA{23, 28, 35, 255}
+	dim        = color.RGBA{84, 93, 107, 255}
+	rail       = color.RGBA{180, 188, 200, 255}
+	red        = color.RGBA{179, 41, 30, 255}
+	green      = color.RGBA{10, 100, 64, 255}
 	violet     = color.RGBA{100, 50, 173, 255}
 	amber      = color.RGBA{133, 80, 0, 255}
+	amberLine  = color.RGBA{217, 154, 28, 255}
+	amberFill  = color.RGBA{255, 241, 207, 255}
+	amberSolid = color.RGBA{245, 185, 46, 255}
+	memoryFill = color.RGBA{224, 233, 250, 255}
+	diskFill   = color.RGBA{191, 209, 244, 255}
 	plainFill  = color.RGBA{233, 236, 241, 255}
 	waitFill   = color.RGBA{236, 229, 250, 255}
-	green      = color.RGBA{10, 100, 64, 255}
 )
 
-// verdictColours maps the tone of a verdict to its text colour and its background.
-var verdictColours = map[fix.Tone][2]color.RGBA{
-	"":           {ink, fill},
-	fix.Bad:      {red, blush},
-	fix.Warning:  {{125, 81, 0, 255}, {255, 245, 223, 255}},
-	fix.Good:     {green, {232, 246, 240, 255}},
-	fix.Question: {{43, 85, 207, 255}, {233, 239, 254, 255}},
+func toneColour(tone fix.Tone) color.RGBA {
+	switch tone {
+	case fix.Bad:
+		return red
+	case fix.Good:
+		return green
+	case fix.Warning:
+		return amber
+	}
+	return dim
+}
+
+// A subject is all that a picture says.
+type subject struct {
+	scenario *engine.Scenario
+	title    string
+	where    string // the versions and the step
+	headline export.NarrativeBanner
+	stage    *stage.Stage
+	timeline []timelineLane
+	window   string // what holds in the race window
+	remarks  []export.NarrativeRemark
+	premise  string // what the system is, and what must hold
+	credit   string
+}
+
+func newSubject(page *stepview.Page) subject {
+	setup, told := page.Run.Setup(), page.Telling()
+	s := subject{scenario: setup.Scenario(), title: page.Heading, headline: told.Banner, stage: page.Run.Stage(), where: fmt.Sprint("Step ", told.Step)}
+	if s.scenario.Issue != s.title {
+		s.title = s.scenario.Issue + " · " + s.title
+	}
+	if told.Story == nil {
+		s.credit = "A recorded run, drawn by Interleave."
+		return s
+	}
+	s.where, s.credit = fmt.Sprintf("%s · step %d", sentences.Capitalize(sentences.SetupVersions(setup)), told.Step), "A run of a model, drawn by Interleave."
+	if told.Settings != "" {
+		s.credit += " Settings: " + told.Settings + "."
+	}
+	if told.MayExplain {
+		s.remarks = told.Story.Remarks()
+	}
+	if s.remarks == nil {
+		s.stage = s.stage.Cut(withoutCause)
+	} else {
+		s.premise = s.scenario.Premise
+	}
+	s.timeline, s.window = newTimeline(*told.Story, s.remarks != nil)
+	return s
 }
 
 // Draw renders the state of a step page as a PNG.
-func Draw(s *stepview.Page) ([]byte, error) {
-	p := &pen{image.NewRGBA(image.Rect(0, 0, Width, Height)), map[[2]int]font.Face{}}
-	p.fillRect(0, 0, Width, Height, paper)
-	p.fillRect(0, 0, Width, 76, white)
-	x := margin + p.drawText(margin, 50, Width, bold, 30, ink, s.Run.Setup().Scenario().Issue) + 14
-	if s.Heading != s.Run.Setup().Scenario().Issue {
-		p.drawText(x, 50, Width-margin-x, regular, 28, dim, s.Heading)
-	}
-	y := p.drawHeadline(76, s.Headline)
-	if replicas, columns := s.Run.Stage().Table(); len(columns) > 0 {
-		p.drawTable(y+16, s.Run.Setup().Scenario(), replicas, columns)
-	} else {
-		p.drawScene(y+16, s.Run.Setup().Scenario(), s.Run.Stage().Scene)
-	}
+func Draw(page *stepview.Page) ([]byte, error) {
+	s, p := newSubject(page), newPen()
+	needed := p.drawSubject(s, 0)
+	height := max(leastHeight, needed)
+	p.img = image.NewRGBA(box{0, 0, width, height}.pixels())
+	p.fill(box{0, 0, width, height}, 0, white)
+	p.drawSubject(s, height-needed)
 	var b bytes.Buffer
 	err := png.Encode(&b, p.img)
 	return b.Bytes(), err
 }
 
-// drawHeadline draws the headline in at most three lines, and returns the y below it.
-func (p *pen) drawHeadline(y int, h stepview.Headline) int {
-	const most, high, size = 3, 36, 28
-	c := verdictColours[h.Verdict.Tone]
-	lines := p.wrapText(h.String(), Width-2*margin, bold, size)
-	if len(lines) > most {
-		lines = append(lines[:most-1], strings.Join(lines[most-1:], " "))
+// drawSubject draws everything with some spare height around the places, and returns the whole height.
+func (p *pen) drawSubject(s subject, spare int) int {
+	const room = width - 2*margin
+	label := style{regular, 19, dim}
+	where := p.shorten(room/2, label, s.where)
+	p.drawLine(margin, 24, room-p.measure(label, where)-4*gap, label, s.title)
+	p.drawLine(width-margin-p.measure(label, where), 24, room, label, where)
+	y := p.drawHeadline(54, s.headline) + 2*gap + spare/4
+	y = p.drawPlaces(y, s) + gap + spare/4
+	y = p.drawTimeline(y, s.timeline, s.window) + spare/2
+	y = p.drawRemarks(y+gap, s.remarks)
+	y = p.drawParagraph(margin, y+gap, room, 3, style{regular, smallest, dim}, s.premise)
+	return p.drawParagraph(margin, y, room, 3, style{bold, smallest, dim}, s.credit) + 2*gap
+}
+
+// drawHeadline draws the sign and the headline, and returns the y below them.
+func (p *pen) drawHeadline(y int, b export.NarrativeBanner) int {
+	large, x := style{bold, 30, ink}, margin
+	if !b.IsOutcome {
+		y = p.drawParagraph(x, y, width-margin-x, 4, large, b.Text)
+		return p.drawParagraph(x, y, width-margin-x, 3, style{regular, 20, toneColour(b.Tone)}, strings.TrimSpace(b.Mark+" "+b.Line))
 	}
-	p.fillRect(0, y, Width, len(lines)*high+22, c[1])
-	for i, text := range lines {
-		p.drawText(margin, y+38+i*high, Width-2*margin, bold, size, c[0], text)
+	if b.Mark != "" {
+		x += p.drawLine(x, y, width, style{bold, 30, toneColour(b.Tone)}, b.Mark) + gap
 	}
-	return y + len(lines)*high + 22
+	return p.drawParagraph(x, y, width-margin-x, 4, large, b.Text)
+}
+
+// drawRemarks draws the remarks in two columns, and returns the y below them.
+func (p *pen) drawRemarks(y int, remarks []export.NarrativeRemark) int {
+	const room = (width - 3*margin) / 2
+	bottoms := [2]int{y, y}
+	for i, r := range remarks {
+		column := min(i, 1)
+		x, top := margin+column*(room+margin), bottoms[column]
+		top = p.drawParagraph(x, top, room, 2, style{bold, 19, toneColour(r.Tone)}, r.Title)
+		bottoms[column] = p.drawParagraph(x, top+2, room, 12, style{regular, 19, ink}, r.Text) + gap
+	}
+	return max(bottoms[0], bottoms[1])
 }

@@ -4,110 +4,79 @@ import (
 	"image"
 	"image/color"
 	"image/draw"
-	"strings"
-	"sync"
+	"math"
 
 	"golang.org/x/image/font"
-	"golang.org/x/image/font/gofont/gobold"
-	"golang.org/x/image/font/gofont/goregular"
-	"golang.org/x/image/font/opentype"
-	"golang.org/x/image/math/fixed"
+	"golang.org/x/image/vector"
 )
 
-// face is one of the embedded typefaces.
-type face int
+// density is the number of pixels in each unit of the layout.
+const density = 2
 
-const (
-	regular face = iota
-	bold
-)
-
-// parsedFonts holds the fonts. With sync.OnceValue, they would be linked into a static site's
-// engine, too.
-var parsedFonts struct {
-	once  sync.Once
-	fonts []*opentype.Font
-}
-
-func loadFonts() []*opentype.Font {
-	parsedFonts.once.Do(func() {
-		for _, ttf := range [][]byte{goregular.TTF, gobold.TTF} {
-			f, err := opentype.Parse(ttf)
-			if err != nil {
-				panic(err) // the fonts are embedded, so they are valid
-			}
-			parsedFonts.fonts = append(parsedFonts.fonts, f)
-		}
-	})
-	return parsedFonts.fonts
-}
-
-// pen draws on a picture.
+// pen draws on a picture, in units of the layout. Without a picture it only measures.
 type pen struct {
 	img   *image.RGBA
-	faces map[[2]int]font.Face // by typeface and size; a face is not safe for concurrent use
+	faces map[faceKey]font.Face // a face is not safe for concurrent use
 }
 
-func (p *pen) fontFace(f face, size int) font.Face {
-	key := [2]int{int(f), size}
-	if p.faces[key] == nil {
-		made, err := opentype.NewFace(loadFonts()[f], &opentype.FaceOptions{Size: float64(size), DPI: 72, Hinting: font.HintingFull})
-		if err != nil {
-			panic(err) // all sizes are constants of this package
+func newPen() *pen { return &pen{faces: map[faceKey]font.Face{}} }
+
+// A box is a rectangle of the layout.
+type box struct{ x, y, width, height int }
+
+func (b box) inset(by int) box { return box{b.x + by, b.y + by, b.width - 2*by, b.height - 2*by} }
+
+func (b box) pixels() image.Rectangle {
+	return image.Rect(b.x*density, b.y*density, (b.x+b.width)*density, (b.y+b.height)*density)
+}
+
+// fill fills a box whose corners have a radius.
+func (p *pen) fill(b box, radius int, c color.Color) {
+	if p.img == nil || b.width <= 0 || b.height <= 0 {
+		return
+	}
+	if radius == 0 {
+		draw.Draw(p.img, b.pixels(), image.NewUniform(c), image.Point{}, draw.Src)
+		return
+	}
+	w, h := float32(b.width*density), float32(b.height*density)
+	r := min(float32(radius*density), w/2, h/2)
+	k := 0.448 * r // the control points of a quarter circle lie this far from the corner
+	p.fillPath(b.pixels(), c, func(z *vector.Rasterizer) {
+		z.MoveTo(r, 0)
+		z.LineTo(w-r, 0)
+		z.CubeTo(w-k, 0, w, k, w, r)
+		z.LineTo(w, h-r)
+		z.CubeTo(w, h-k, w-k, h, w-r, h)
+		z.LineTo(r, h)
+		z.CubeTo(k, h, 0, h-k, 0, h-r)
+		z.LineTo(0, r)
+		z.CubeTo(0, k, k, 0, r, 0)
+		z.ClosePath()
+	})
+}
+
+// fillCross draws ✕, which the typeface lacks, into a square of pixels.
+func (p *pen) fillCross(square image.Rectangle, c color.Color) {
+	side := float32(square.Dx())
+	t := float32(math.Round(float64(side) / 9))
+	p.fillPath(square, c, func(z *vector.Rasterizer) {
+		for _, corners := range [][4][2]float32{
+			{{t, 0}, {side, side - t}, {side - t, side}, {0, t}},
+			{{side - t, 0}, {side, t}, {t, side}, {0, side - t}},
+		} {
+			z.MoveTo(corners[3][0], corners[3][1])
+			for _, corner := range corners {
+				z.LineTo(corner[0], corner[1])
+			}
 		}
-		p.faces[key] = made
-	}
-	return p.faces[key]
+	})
 }
 
-// glyphFallbacks replaces the signs that the fonts lack.
-var glyphFallbacks = strings.NewReplacer("✕", "×", "✓", "√", "▲", "!", "‖", "||", "⋯", "…")
-
-// drawText draws a line that begins at x with its baseline at y, and returns its width. It cuts a
-// line that is wider than room, and adds an ellipsis.
-func (p *pen) drawText(x, y, room int, f face, size int, c color.Color, text string) int {
-	d := font.Drawer{Dst: p.img, Src: image.NewUniform(c), Face: p.fontFace(f, size), Dot: fixed.P(x, y)}
-	text = glyphFallbacks.Replace(text)
-	if d.MeasureString(text).Ceil() > room {
-		runes := []rune(text)
-		for len(runes) > 0 && d.MeasureString(string(runes)+"…").Ceil() > room {
-			runes = runes[:len(runes)-1]
-		}
-		text = strings.TrimSpace(string(runes)) + "…"
-	}
-	d.DrawString(text)
-	return d.Dot.X.Ceil() - x
-}
-
-// drawFitted is like drawText, but uses smaller type before it cuts a line.
-func (p *pen) drawFitted(x, y, room int, f face, size int, c color.Color, text string) int {
-	const smallest = 13
-	for size > smallest && font.MeasureString(p.fontFace(f, size), glyphFallbacks.Replace(text)).Ceil() > room {
-		size--
-	}
-	return p.drawText(x, y, room, f, size, c, text)
-}
-
-// wrapText breaks a text between its words.
-func (p *pen) wrapText(text string, room int, f face, size int) []string {
-	var all []string
-	for _, word := range strings.Fields(glyphFallbacks.Replace(text)) {
-		n := len(all) - 1
-		if n >= 0 && font.MeasureString(p.fontFace(f, size), all[n]+" "+word).Ceil() <= room {
-			all[n] += " " + word
-			continue
-		}
-		all = append(all, word)
-	}
-	return all
-}
-
-func (p *pen) fillRect(x, y, wide, high int, c color.Color) {
-	draw.Draw(p.img, image.Rect(x, y, x+wide, y+high), image.NewUniform(c), image.Point{}, draw.Src)
-}
-
-// drawFrame draws a rectangle with a border.
-func (p *pen) drawFrame(x, y, wide, high, edge int, line, fill color.Color) {
-	p.fillRect(x, y, wide, high, line)
-	p.fillRect(x+edge, y+edge, wide-2*edge, high-2*edge, fill)
+// fillPath fills what outline draws, with its origin at the corner of a rectangle of pixels.
+func (p *pen) fillPath(within image.Rectangle, c color.Color, outline func(*vector.Rasterizer)) {
+	mask, z := image.NewAlpha(image.Rectangle{Max: within.Size()}), vector.NewRasterizer(within.Dx(), within.Dy())
+	outline(z)
+	z.Draw(mask, mask.Bounds(), image.Opaque, image.Point{})
+	draw.DrawMask(p.img, within, image.NewUniform(c), image.Point{}, mask, image.Point{}, draw.Over)
 }

@@ -6,105 +6,224 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/engine"
 	"interleave/engine/scene"
+	"interleave/engine/stage"
 )
 
-// The measures of a scene, in pixels.
+// The measures of places.
 const (
 	maxNodes    = 4
-	gap         = 8
-	padding     = 16
-	headHeight  = 52
-	titleHeight = 26
-	itemHeight  = 52
+	nameWidth   = 110
+	placesLeft  = margin + nameWidth
+	placesRoom  = width - margin - placesLeft
+	titleHeight = 28
+	itemHeight  = 58
 	markHeight  = 26
+	radius      = 7
 )
 
-// itemColours has the edge, the inside and the letters of each look.
-var itemColours = map[scene.Look][3]color.RGBA{
-	scene.Plain:   {plainFill, plainFill, ink},
-	scene.Memory:  {fill, fill, ink},
-	scene.Applied: {fill, fill, ink},
-	scene.Disk:    {strongFill, strongFill, ink},
-	scene.Flushed: {strongFill, strongFill, ink},
-	scene.Absent:  {plainFill, white, dim},
-	scene.Deleted: {paper, paper, dim},
-	scene.Held:    {waitFill, waitFill, violet},
-	scene.Corrupt: {line, line, ink},
+// itemColours returns the inside and the letters of an item.
+func itemColours(item scene.Item) (inside, letters color.RGBA) {
+	switch {
+	case item.Flag == scene.Harm:
+		return red, white
+	case item.Flag == scene.Cause:
+		return amberFill, amber
+	}
+	switch item.Look {
+	case scene.Memory, scene.Applied:
+		return memoryFill, ink
+	case scene.Disk, scene.Flushed:
+		return diskFill, ink
+	case scene.Absent, scene.Deleted:
+		return paper, dim
+	case scene.Held:
+		return waitFill, violet
+	}
+	return plainFill, ink
 }
 
-// flagColours has the colour of a mark.
-var flagColours = map[scene.Flag]color.RGBA{scene.NoFlag: dim, scene.Harm: red, scene.Cause: amber}
+func flagColour(flag scene.Flag) color.RGBA {
+	switch flag {
+	case scene.Harm:
+		return red
+	case scene.Cause:
+		return amber
+	}
+	return dim
+}
 
-// drawScene draws the first nodes as cards, each with as many of its essential or flagged
-// places as fit.
-func (p *pen) drawScene(top int, s *engine.Scenario, drawing scene.Scene) {
-	nodes := slices.DeleteFunc(slices.Clone(drawing.Nodes), func(n scene.Node) bool { return n.Size == scene.Outside })
-	nodes = nodes[:min(len(nodes), maxNodes)]
-	for i, node := range nodes {
-		width := (Width-2*margin+2*gap)/len(nodes) - 2*gap
-		x, bottom := margin+i*(width+2*gap), Height-padding
-		p.drawFrame(x, top, width, bottom-top, 1, line, white)
-		x, width = x+padding, width-2*padding
-		name := p.drawText(x, top+36, width, bold, 26, ink, cmp.Or(node.Title, s.TitleOf(node.Key)))
-		p.drawText(x+name+12, top+36, width-name-12, regular, 18, dim, cmp.Or(string(node.Condition), node.Role))
-		y := top + headHeight
-		if len(node.Places) > 0 && node.Places[0].Tree != nil {
-			p.drawVariables(x, y, width, bottom-gap, node.Places)
-			continue
-		}
-		for _, place := range node.Places {
-			height := titleHeight + itemHeight + len(place.Marks)*markHeight + gap
-			if (place.Essential || place.HasFlag(scene.Harm) || place.HasFlag(scene.Cause)) && y+height <= bottom {
-				p.drawPlace(x, y, width, place)
-				y += height
+func isFlagged(p scene.Place) bool { return p.HasFlag(scene.Harm) || p.HasFlag(scene.Cause) }
+
+func hasFlaggedPlace(n scene.Node) bool { return slices.ContainsFunc(n.Places, isFlagged) }
+
+// withoutCause clears the flags that mark the cause of the bug.
+func withoutCause(drawing scene.Scene) scene.Scene {
+	drawing.Nodes = slices.Clone(drawing.Nodes)
+	for n, node := range drawing.Nodes {
+		places := slices.Clone(node.Places)
+		for i, place := range places {
+			places[i].Items, places[i].Marks = slices.Clone(place.Items), slices.Clone(place.Marks)
+			for j, item := range place.Items {
+				places[i].Items[j].Flag = item.Flag.If(item.Flag != scene.Cause)
+			}
+			for j, mark := range place.Marks {
+				places[i].Marks[j].Flag = mark.Flag.If(mark.Flag != scene.Cause)
 			}
 		}
+		drawing.Nodes[n].Places = places
+	}
+	return drawing
+}
+
+// keepFlagged returns at most so many things in their order, unless more are flagged. It keeps those, and the first others.
+func keepFlagged[T any](all []T, most int, isFlagged func(T) bool) []T {
+	kept := slices.Clone(all)
+	for i := len(kept) - 1; i >= 0 && len(kept) > most; i-- {
+		if !isFlagged(kept[i]) {
+			kept = slices.Delete(kept, i, i+1)
+		}
+	}
+	return kept
+}
+
+// drawPlaces draws the table of replicas, and the nodes that decide beside it. It returns the y below them.
+func (p *pen) drawPlaces(y int, s subject) int {
+	replicas, columns := s.stage.Table()
+	others := slices.DeleteFunc(slices.Clone(s.stage.Scene.Nodes), func(n scene.Node) bool {
+		return slices.ContainsFunc(replicas, func(r scene.Node) bool { return r.Key == n.Key })
+	})
+	if columns == nil && slices.ContainsFunc(others, hasVariables) {
+		return p.drawVariableCards(y, s.scenario, others)
+	}
+	isMinor := func(n scene.Node) bool { return columns != nil || n.Size == scene.Outside || n.Size == scene.Narrow }
+	hasHarm := func(place scene.Place) bool { return place.HasFlag(scene.Harm) }
+	isHarmDrawn := slices.ContainsFunc(columns, func(c stage.Column) bool { return slices.ContainsFunc(c.Places, hasHarm) })
+	others = slices.DeleteFunc(others, func(n scene.Node) bool {
+		return isMinor(n) && !slices.ContainsFunc(n.Places, func(place scene.Place) bool { return place.HasFlag(scene.Cause) || hasHarm(place) && !isHarmDrawn })
+	})
+	if columns != nil {
+		y = p.drawTable(y, s.scenario, replicas, columns)
+	}
+	for _, n := range keepFlagged(others, maxNodes, hasFlaggedPlace) {
+		most := 6
+		if isMinor(n) {
+			most = 0
+		} else if len(others) > 2 {
+			most = 3
+		}
+		places := slices.DeleteFunc(slices.Clone(n.Places), func(place scene.Place) bool {
+			return !isFlagged(place) && (!place.Essential || len(place.Items) == 0)
+		})
+		y = p.drawCard(y, cmp.Or(n.Title, s.scenario.TitleOf(n.Key)), n, keepFlagged(places, most, isFlagged))
+	}
+	return y
+}
+
+// drawCard draws the name of a node beside rows of its places, and returns the y below them.
+func (p *pen) drawCard(y int, name string, n scene.Node, places []scene.Place) int {
+	const inRow, mostSlots = 3, 3
+	p.drawName(y+titleHeight, name, n)
+	isLong := func(place scene.Place) bool { return len(place.Items) > mostSlots }
+	bottom := y + titleHeight + itemHeight + gap
+	for len(places) > 0 {
+		row := places[:min(len(places), inRow)]
+		if i := slices.IndexFunc(row, isLong); i >= 0 {
+			row = row[:max(1, i)]
+		}
+		each := (placesRoom + 2*gap) / max(len(row), 2)
+		if isLong(row[0]) {
+			each = placesRoom + 2*gap
+		}
+		for i, place := range row {
+			x := placesLeft + i*each
+			p.drawTitle(x, y, each-2*gap, place.Title, place.Hint, dim)
+			bottom = max(bottom, p.drawRow(x, y+titleHeight, each-2*gap, false, place)+gap)
+		}
+		y, places = bottom, places[len(row):]
+	}
+	return bottom
+}
+
+// drawName draws the name and the role of a node, beside the items that begin at y.
+func (p *pen) drawName(y int, name string, n scene.Node) {
+	role, _, _ := strings.Cut(n.Role, " · ")
+	role = strings.ToLower(cmp.Or(string(n.Condition), role))
+	small := style{regular, smallest, dim}
+	if role == "" || p.measure(small, role) > nameWidth-gap {
+		role, y = "", y+11
+	}
+	p.drawLine(margin, y+4, nameWidth-gap, style{bold, 22, ink}, name)
+	p.drawLine(margin, y+31, nameWidth-gap, small, role)
+}
+
+// drawTitle draws the title of a place, and a remark if that fits beside it.
+func (p *pen) drawTitle(x, y, room int, title, remark string, colour color.RGBA) {
+	used, small := p.drawLine(x, y, room, style{bold, 18, ink}, title)+gap, style{regular, smallest, colour}
+	if p.measure(small, remark) <= room-used {
+		p.drawLine(x+used, y+1, room, small, remark)
 	}
 }
 
-func (p *pen) drawPlace(x, y, width int, place scene.Place) {
-	p.drawText(x, y+18, width, bold, 17, ink, place.Title)
-	y += titleHeight
-	if place.Shape == scene.Queue {
-		p.fillRect(x, y, width, itemHeight, paper)
+// drawRow draws the items and marks of a place, and returns the y below them. In a log, neighbours in the same
+// state are one box.
+func (p *pen) drawRow(x, y, room int, isLog bool, place scene.Place) int {
+	slots := max(len(place.Items), 1)
+	edge := func(slot int) int { return x + slot*(room+gap/2)/slots }
+	if len(place.Items) == 0 && place.Shape == scene.Queue {
+		p.drawItem(box{x, y, room, itemHeight}, scene.Item{Text: "empty", Look: scene.Absent})
 	}
-	each := (width + gap/2) / slotCount(place)
-	for i, item := range place.Items {
-		p.drawItem(x+i*each, y, each-gap/2, item)
+	for first := 0; first < len(place.Items); {
+		item, end := place.Items[first], first+1
+		for isLog && end < len(place.Items) && place.Items[end].Text == item.Text && place.Items[end].Look == item.Look && place.Items[end].Flag == item.Flag {
+			end++
+		}
+		p.drawItem(box{edge(first), y, edge(end) - edge(first) - gap/2, itemHeight}, item)
+		first = end
+	}
+	if place.Cover.Through > 0 {
+		p.drawItem(box{x, y, edge(place.Cover.Through) - x - gap/2, itemHeight}, scene.Item{Text: place.Cover.Label, Look: scene.Disk})
 	}
 	y += itemHeight
 	for _, mark := range place.Marks {
-		colour := flagColours[mark.Flag]
-		p.fillRect(x, y+4, max(2, mark.Through*each-gap/2), 3, colour)
-		p.drawText(x, y+22, width, bold, 15, colour, mark.Label)
-		y += markHeight
+		if mark.Flag != scene.NoFlag || !isLog {
+			colour := flagColour(mark.Flag)
+			p.fill(box{x, y + 3, max(3, edge(mark.Through)-x-gap/2), 2}, 0, colour)
+			p.drawLine(x, y+5, room, style{regular, smallest, colour}, mark.Label)
+			y += markHeight
+		}
 	}
+	return y
 }
 
-// slotCount returns the number of items that share the width of a place.
-func slotCount(place scene.Place) int {
-	const queueSlots = 3
-	if place.Shape == scene.Queue {
-		return max(len(place.Items), queueSlots)
-	}
-	return max(len(place.Items), 1)
-}
-
-func (p *pen) drawItem(x, y, width int, item scene.Item) {
-	colours, text := itemColours[item.Look], item.Text
-	switch item.Flag {
+func (p *pen) drawItem(b box, item scene.Item) {
+	inside, letters := itemColours(item)
+	text, sub := item.Text, strings.TrimSpace(item.Sub)
+	switch p.fill(b, radius, inside); item.Flag {
 	case scene.Harm:
-		colours, text = [3]color.RGBA{red, red, white}, "✕ "+text
+		text = "✕ " + text
 	case scene.Cause:
-		colours = [3]color.RGBA{{217, 154, 28, 255}, {255, 241, 207, 255}, amber}
+		text = "▲ " + text
+		p.fill(b, radius, amberLine)
+		p.fill(b.inset(1), radius-1, inside)
 	}
-	p.drawFrame(x, y, width, itemHeight, 2, colours[0], colours[1])
-	if strings.TrimSpace(item.Sub) == "" {
-		p.drawFitted(x+gap, y+33, width-2*gap, bold, 20, colours[2], text)
-		return
+	main, small, room := style{regular, 20, letters}, style{regular, smallest, letters}, b.width-gap
+	if item.Flag != scene.NoFlag {
+		main.typeface = bold
 	}
-	p.drawFitted(x+gap, y+23, width-2*gap, bold, 19, colours[2], text)
-	p.drawFitted(x+gap, y+43, width-2*gap, regular, 15, colours[2], item.Sub)
+	for main.size > smallest && p.measure(main, text) > room {
+		main.size--
+	}
+	if lines := p.wrap(room, 2, main, text); len(lines) == 2 { // the value matters more than its remark
+		text, sub, small = lines[0], lines[1], main
+	}
+	if p.measure(small, sub) > room && small != main {
+		sub = ""
+	}
+	y := b.y + (b.height-main.lineHeight())/2
+	if sub != "" {
+		y -= small.lineHeight() / 2
+		p.drawCentred(b.x+gap/2, y+main.lineHeight()-2, room, small, sub)
+	}
+	p.drawCentred(b.x+gap/2, y, room, main, text)
 }

@@ -6,8 +6,6 @@ import (
 	"image"
 	"testing"
 
-	"golang.org/x/image/font"
-
 	"interleave/engine"
 	"interleave/engine/recorded"
 )
@@ -20,8 +18,9 @@ func drawFile(t *testing.T, value string) []byte {
 		t.Fatal(err)
 	}
 	drawing, _ := engine.Replay(s.Default().Machine(), nil).Scene(0)
-	p := &pen{image.NewRGBA(image.Rect(0, 0, Width, Height)), map[[2]int]font.Face{}}
-	p.drawScene(0, s, drawing)
+	p := newPen()
+	p.img = image.NewRGBA(box{0, 0, width, leastHeight}.pixels())
+	p.drawVariableCards(0, s, drawing.Nodes)
 	return p.img.Pix
 }
 

@@ -11,12 +11,8 @@ import (
 	"interleave/engine/stage"
 )
 
-// The measures of a table of replicas, in pixels.
-const (
-	nameWidth     = 130
-	captionHeight = 62
-	leastEm       = 15 // for each em that a column needs
-)
+// bandRoom is the width of a band of columns, in em of the smallest type.
+const bandRoom stage.Em = placesRoom / smallest
 
 // signColour returns the colour of a caption's sign.
 func signColour(sign string) color.RGBA {
@@ -31,90 +27,84 @@ func signColour(sign string) color.RGBA {
 	return violet
 }
 
-// drawTable draws the first replicas as rows, with the columns of the first band and, as far as
-// they fit, those with the failure or its cause.
-func (p *pen) drawTable(top int, s *engine.Scenario, replicas []scene.Node, columns []stage.Column) {
-	const left, room = margin + padding + nameWidth, Width - 2*margin - 2*padding - nameWidth
-	replicas = replicas[:min(len(replicas), maxNodes)]
-	p.fillRect(margin, top, Width-2*margin, Height-padding-top, white)
-	pitch := min((Height-padding-gap-top-captionHeight)/len(replicas), 2*itemHeight+gap)
-	rowTop := func(row int) int { return top + captionHeight + gap + row*pitch }
-	for row, n := range replicas {
-		p.drawFitted(margin+padding, rowTop(row)+24, nameWidth-gap, bold, 26, ink, cmp.Or(n.Title, s.TitleOf(n.Key)))
-		role, _, _ := strings.Cut(n.Role, " · ")
-		p.drawFitted(margin+padding, rowTop(row)+46, nameWidth-gap, regular, 17, dim, cmp.Or(string(n.Condition), role))
-	}
-	columns, total := chooseColumns(columns, room/leastEm)
-	x := left
-	for _, c := range columns {
-		width := int(room*c.Width/total) - padding
-		p.drawCaption(x, top, width, c)
-		for row := range replicas {
-			p.drawRow(x, rowTop(row), width, pitch-itemHeight >= markHeight, c, c.Places[row])
-		}
-		x += width + padding
-	}
-}
-
-// chooseColumns returns the columns that fit the room, in their order, and their width.
-func chooseColumns(columns []stage.Column, room stage.Em) (chosen []stage.Column, width stage.Em) {
-	has := func(flag scene.Flag) func(stage.Column) bool {
-		return func(c stage.Column) bool {
-			return slices.ContainsFunc(c.Places, func(p scene.Place) bool { return p.HasFlag(flag) })
-		}
-	}
-	hasDiverged := func(c stage.Column) bool { return signColour(c.Sign) == red }
-	isChosen := map[string]bool{}
-	for _, matters := range []func(stage.Column) bool{has(scene.Harm), has(scene.Cause), hasDiverged, func(c stage.Column) bool { return c.IsFirst }} {
+// chooseBands returns the columns to draw, in their order. Those with the failure or its cause take as many bands as
+// they need. Those that have diverged, and then those of the page's first band, fill up a single one.
+func chooseBands(columns []stage.Column, room stage.Em) (bands [][]stage.Column) {
+	isChosen, used := map[string]bool{}, stage.Em(0)
+	take := func(room stage.Em, matters func(stage.Column) bool) {
 		for _, c := range columns {
-			if matters(c) && !isChosen[c.Key] && (width == 0 || width+c.Width <= room) {
-				isChosen[c.Key], width = true, width+c.Width
+			if matters(c) && !isChosen[c.Key] && (used == 0 || used+c.Width <= room) {
+				isChosen[c.Key], used = true, used+c.Width
 			}
 		}
 	}
-	return slices.DeleteFunc(slices.Clone(columns), func(c stage.Column) bool { return !isChosen[c.Key] }), width
+	take(1000*room, func(c stage.Column) bool { return slices.ContainsFunc(c.Places, isFlagged) })
+	take(room, func(c stage.Column) bool { return signColour(c.Sign) == red })
+	take(room, func(c stage.Column) bool { return c.IsFirst })
+	for _, c := range columns {
+		if !isChosen[c.Key] {
+			continue
+		}
+		if bands == nil || widthOf(bands[len(bands)-1])+c.Width > room {
+			bands = append(bands, nil)
+		}
+		bands[len(bands)-1] = append(bands[len(bands)-1], c)
+	}
+	return bands
 }
 
-func (p *pen) drawCaption(x, top, width int, c stage.Column) {
-	signX, signY := x+p.drawFitted(x, top+32, width, bold, 19, ink, c.Title)+gap, top+32
-	if c.Heads == nil {
-		signX, signY = x, top+58
+func widthOf(columns []stage.Column) (sum stage.Em) {
+	for _, c := range columns {
+		sum += c.Width
 	}
-	if c.Sign != "" {
-		p.drawFitted(signX, signY, x+width-signX, bold, 17, signColour(c.Sign), c.Sign)
+	return sum
+}
+
+// drawTable draws replicas as rows, and returns the y below them.
+func (p *pen) drawTable(y int, s *engine.Scenario, replicas []scene.Node, columns []stage.Column) int {
+	rows := make([]int, len(replicas))
+	for i := range rows {
+		rows[i] = i
 	}
+	rows = keepFlagged(rows, maxNodes, func(row int) bool { return hasFlaggedPlace(replicas[row]) })
+	for _, band := range chooseBands(columns, bandRoom) {
+		edges, total := []int{placesLeft}, widthOf(band)
+		for i := range band {
+			edges = append(edges, placesLeft+int((placesRoom+2*gap)*widthOf(band[:i+1])/total))
+		}
+		top := y
+		for i, c := range band {
+			y = max(y, p.drawCaption(edges[i], top, edges[i+1]-edges[i]-2*gap, c))
+		}
+		for _, row := range rows {
+			if !slices.ContainsFunc(band, func(c stage.Column) bool { return c.Places[row].Title != "" }) {
+				continue
+			}
+			n, top := replicas[row], y
+			p.drawName(top, cmp.Or(n.Title, s.TitleOf(n.Key)), n)
+			for i, c := range band {
+				y = max(y, p.drawRow(edges[i], top, edges[i+1]-edges[i]-2*gap, c.IsLog, c.Places[row])+gap)
+			}
+		}
+		y += gap
+	}
+	return y
+}
+
+// drawCaption draws the title of a column and the names of its slots, and returns the y below them.
+func (p *pen) drawCaption(x, y, room int, c stage.Column) int {
+	p.drawTitle(x, y, room, c.Title, c.Sign, signColour(c.Sign))
+	if !slices.ContainsFunc(c.Heads, func(head string) bool { return head != "" }) {
+		return y + titleHeight
+	}
+	small, each := style{regular, smallest, dim}, room/len(c.Heads)
 	for i, head := range c.Heads {
-		p.drawFitted(x+i*width/len(c.Heads)+gap/2, top+58, width/len(c.Heads), regular, 15, dim, head)
-	}
-}
-
-// drawRow draws the place of one replica. In a log, neighbours in the same state are one box.
-func (p *pen) drawRow(x, y, width int, hasRoomForMarks bool, c stage.Column, place scene.Place) {
-	slots := slotCount(place)
-	edge := func(slot int) int { return x + slot*(width+gap/2)/slots }
-	if place.Shape == scene.Queue {
-		p.fillRect(x, y, width, itemHeight, paper)
-	}
-	for first := 0; first < min(len(place.Items), slots); {
-		item, end := place.Items[first], first+1
-		for c.IsLog && end < len(place.Items) && place.Items[end].Text == item.Text && place.Items[end].Look == item.Look && place.Items[end].Flag == item.Flag {
-			end++
+		if c.IsLog && p.measure(small, head) > each {
+			head, _, _ = strings.Cut(head, " ") // its number
 		}
-		p.drawItem(edge(first), y, edge(end)-edge(first)-gap/2, item)
-		first = end
-	}
-	if place.Cover.Through > 0 {
-		p.drawItem(x, y, edge(place.Cover.Through)-x-gap/2, scene.Item{Text: place.Cover.Label, Look: scene.Disk})
-	}
-	var labels []string
-	colour := dim
-	for _, mark := range place.Marks {
-		if labels = append(labels, mark.Label); mark.Flag != scene.NoFlag {
-			colour = flagColours[mark.Flag]
-			p.fillRect(edge(mark.Through)-gap/2, y-2, 3, itemHeight+6, colour)
+		if !c.IsLog || p.measure(small, head) <= each {
+			p.drawCentred(x+i*room/len(c.Heads), y+titleHeight-4, each, small, head)
 		}
 	}
-	if hasRoomForMarks {
-		p.drawFitted(x, y+itemHeight+19, width, regular, 15, colour, strings.Join(labels, ", "))
-	}
+	return y + 2*titleHeight - 6
 }

@@ -6,8 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"golang.org/x/image/font"
-
+	"interleave/engine"
 	"interleave/engine/scene"
 )
 
@@ -16,6 +15,23 @@ const (
 	maxExtraRows  = 2   // of a long value
 	maxValueRunes = 450 // more than its rows have room for
 )
+
+func hasVariables(n scene.Node) bool { return len(n.Places) > 0 && n.Places[0].Tree != nil }
+
+// drawVariableCards draws the first nodes of an opened file side by side, and returns the y below them.
+func (p *pen) drawVariableCards(top int, s *engine.Scenario, nodes []scene.Node) int {
+	const height, head = 440, 48
+	nodes = slices.DeleteFunc(slices.Clone(nodes), func(n scene.Node) bool { return n.Size == scene.Outside })
+	nodes = nodes[:min(len(nodes), maxNodes)]
+	for i, n := range nodes {
+		each := (width - 2*margin + 2*gap) / len(nodes)
+		card := box{margin + i*each, top, each - 2*gap, height}
+		p.fill(card, radius, paper)
+		p.drawLine(card.x+2*gap, top+gap, card.width-4*gap, style{bold, 22, ink}, cmp.Or(n.Title, s.TitleOf(n.Key)))
+		p.drawVariables(card.x+2*gap, top+head, card.width-4*gap, top+height-gap, n.Places)
+	}
+	return top + height
+}
 
 // drawVariables draws the places of an opened file. If not all fit, the essential ones
 // stay, and the last row counts the others.
@@ -28,7 +44,7 @@ func (p *pen) drawVariables(x, y, width, bottom int, places []scene.Place) {
 			}
 		}
 		shown = shown[:min(len(shown), rows-1)]
-		p.drawText(x, y+len(shown)*rowHeight+23, width, regular, 17, dim, fmt.Sprintf("%d more", len(places)-len(shown)))
+		p.drawLine(x, y+len(shown)*rowHeight+6, width, style{regular, smallest, dim}, fmt.Sprintf("%d more", len(places)-len(shown)))
 	}
 	spare := (bottom-y)/rowHeight - min(len(shown)+1, len(places))
 	for _, place := range shown {
@@ -39,19 +55,17 @@ func (p *pen) drawVariables(x, y, width, bottom int, places []scene.Place) {
 
 // drawVariable draws a name and its value, and returns how many of the spare rows a long one took.
 func (p *pen) drawVariable(x, y, width, spare int, place scene.Place) int {
-	name := min(font.MeasureString(p.fontFace(regular, 17), place.Title).Ceil(), width*3/5)
+	small, large := style{regular, smallest, dim}, style{bold, 19, ink}
+	name := min(p.measure(small, place.Title), width*3/5)
 	value, room := []rune(treeText(*place.Tree)), width-name-gap
-	lines := p.wrapText(string(value[:min(len(value), maxValueRunes)]), room, bold, 19)
-	if len(lines) > spare+1 {
-		lines = append(lines[:spare], strings.Join(lines[spare:], " "))
-	}
+	lines := p.wrap(room, spare+1, large, string(value[:min(len(value), maxValueRunes)]))
 	extra := max(0, len(lines)-1)
 	if place.Tree.Change != scene.Unchanged {
-		p.fillRect(x-gap, y+1, width+2*gap, (1+extra)*rowHeight-2, itemColours[scene.Memory][1])
+		p.fill(box{x - gap, y + 1, width + 2*gap, (1+extra)*rowHeight - 2}, radius, memoryFill)
 	}
-	p.drawText(x, y+23, name, regular, 17, dim, place.Title)
+	p.drawLine(x, y+6, name, small, place.Title)
 	for i, text := range lines {
-		p.drawText(x+name+gap, y+23+i*rowHeight, room, bold, 19, ink, text)
+		p.drawLine(x+name+gap, y+4+i*rowHeight, room, large, text)
 	}
 	return extra
 }

@@ -13,6 +13,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/export"
+	"interleave/engine/recorded"
 	"interleave/engine/sentences"
 	"interleave/web/internal/httpx"
 	"interleave/web/internal/room"
@@ -68,8 +69,13 @@ func (h *Handler) HandleImport(w http.ResponseWriter, r *http.Request) {
 		h.renderRefusal(w, r, err)
 		return
 	}
-	text, ok := u.linkOrSavedRun()
-	if !ok {
+	content := u.onlyText()
+	if saved, err := export.ReadNotes(content); !errors.Is(err, export.ErrNoNotes) {
+		h.openNotes(w, r, saved, err)
+		return
+	}
+	text := string(content)
+	if content == nil || !export.IsSavedPage(content) && recorded.Known(content) {
 		h.saveAndRedirectToTrace(w, r, u)
 		return
 	}
@@ -86,7 +92,19 @@ func (h *Handler) HandleImport(w http.ResponseWriter, r *http.Request) {
 	http.Redirect(w, r, h.Path(address.With(found.Start().String(), found.Otherwise.Part())), http.StatusSeeOther)
 }
 
-// savedNotesLink matches the link with which a file of notes ends, in any of its formats.
+// openNotes leads to saved notes. If there is something to say about them, it does that first.
+func (h *Handler) openNotes(w http.ResponseWriter, r *http.Request, saved export.SavedNotes, err error) {
+	switch {
+	case err != nil:
+		h.renderForm(w, r, http.StatusBadRequest, importForm{problem: sentences.Sentence(err.Error())})
+	case saved.IsEdited || saved.IsLong: // a proxy may refuse a redirect of that length
+		h.Render(w, r, http.StatusOK, savedNotesPage(h.Frame("Saved notes · Interleave", "pages.css"), saved, h.Path(saved.Link)))
+	default:
+		http.Redirect(w, r, h.Path(saved.Link), http.StatusSeeOther)
+	}
+}
+
+// savedNotesLink matches the link with which a file of notes ends, also if its beginning is gone.
 var savedNotesLink = regexp.MustCompile(`(?:<a href="|\nPlay it: )\S*(/s/[\w-]+/walk/` + address.SharedNotes + `\?text=[\w.-]+)`)
 
 // findLink returns the link that a text is, or that of the saved notes which it holds, or "".

@@ -103,17 +103,16 @@ func (u upload) readFiles() ([]recorded.File, error) {
 	return files, nil
 }
 
-// linkOrSavedRun returns the content of a form that has a link or a saved run. ok is false if
-// another tool has written it.
-func (u upload) linkOrSavedRun() (text string, ok bool) {
+// onlyText returns the content of a form that could be a link, a saved run or notes, and otherwise nil.
+func (u upload) onlyText() []byte {
 	if len(u.files) > 1 || len(u.files) == 1 && u.files[0].Size > maxTextForm {
-		return "", false
+		return nil
 	}
 	files, err := u.readFiles()
-	if err != nil || recorded.Known(files[0].Content) {
-		return "", false
+	if err != nil {
+		return nil
 	}
-	return string(files[0].Content), true
+	return append([]byte{}, files[0].Content...)
 }
 
 // Open saves the files of the server's own user, and returns the path of their run.

@@ -79,6 +79,10 @@ type Share struct {
 	OfFile  bool     // the run is in a file that this server has
 	OfNotes bool     // the link and the files have a reader's notes
 
+	Picture      string // where the form of the address goes for a PNG; empty: there is none
+	PictureName  string // of that file
+	PictureShows string // a sentence
+
 	HasDraft bool   // the page shows the reader's own walkthrough, or offers to write one
 	NoteAt   string // what a note on this step keeps of its address; empty: none can be written here
 }

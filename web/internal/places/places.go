@@ -145,6 +145,9 @@ func (p *Places) ReportRun(s *engine.Scenario) (a address.Address, ok bool) {
 	return p.Preset(s, engine.ReportPresetName)
 }
 
+// FailurePicturePath returns where a static site has the picture of a scenario's [PictureRun].
+func FailurePicturePath(s *engine.Scenario) string { return "/static/" + s.ID + ".png" }
+
 // WatchFragment makes the script play a run from its start to the step of the address.
 const WatchFragment = "#watch"
 

@@ -88,7 +88,7 @@ func (h *Handler) resolve(a address.Address) resolve.Run { return resolve.Addres
 
 // ParseShown returns the ordinary address of the run that the step page would show for a request.
 func (h *Handler) ParseShown(r *http.Request) (address.Address, error) {
-	a, err := h.ParseAddress(r, r.URL.RawQuery)
+	a, err := h.parseFormAddress(r)
 	if err != nil {
 		return a, err
 	}

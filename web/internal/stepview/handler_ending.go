@@ -54,3 +54,8 @@ func (h *Handler) QueuedPage(r *http.Request, a address.Address) (p *Page, isPen
 	p = h.newPage(r, h.Replays.Searching(ctx, searches.Wait), a)
 	return p, p.hasPendingSearch()
 }
+
+// SearchedPage is like QueuedPage, but waits for all searches.
+func (h *Handler) SearchedPage(r *http.Request, a address.Address) *Page {
+	return h.newPage(r, h.Replays.Searching(r.Context(), searches.Wait), a)
+}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -30,10 +31,11 @@ func (h *Handler) HandleExport(w http.ResponseWriter, r *http.Request) error {
 	return err
 }
 
-// embedPolicy lets other sites frame the embedded run. Clickjacking is harmless there: the page
+// embedPolicy lets any page frame the embedded run, also a local file, which "frame-ancestors *" would refuse.
+// Clickjacking is harmless there: the page
 // changes nothing and knows no visitor, and the sandbox keeps it so. A second policy in the page
 // limits what it loads.
-const embedPolicy = "frame-ancestors *; sandbox allow-scripts allow-popups allow-popups-to-escape-sandbox; base-uri 'none'; form-action 'none'"
+const embedPolicy = "sandbox allow-scripts allow-popups allow-popups-to-escape-sandbox; base-uri 'none'; form-action 'none'"
 
 // HandleEmbed responds with the HTML export, for a frame in a wiki. Its links open new windows,
 // because no other page can be framed.
@@ -60,6 +62,12 @@ func (h *Handler) buildExportFile(r *http.Request, format string, chooseRun func
 		return f, file, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario, Sentence: sentences.Sentence(err.Error())}
 	}
 	searching := h.Replays.Searching(r.Context(), searches.Wait)
-	file = f.Write(export.Source{At: chooseRun(a), Base: h.FullURL(r, h.Path("")), Made: time.Now().Format(time.RFC3339), Searches: searching})
+	file = f.Write(export.Source{At: chooseRun(a), Base: h.FullURL(r, h.Path("")), Made: time.Now().Format(time.RFC3339), Searches: searching, Notices: h.staleness(a)})
 	return f, file, searching.Err()
+}
+
+// staleness returns what the step page says if a link is cut, or was made for another model or state.
+func (h *Handler) staleness(a address.Address) []string {
+	r := Replay(h.Places, h.Replays, h.resolve(a).Shown)
+	return slices.DeleteFunc(append([]string{r.addr.Lost}, r.addr.Staleness(r.firstRunView())...), func(notice string) bool { return notice == "" })
 }

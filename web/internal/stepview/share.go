@@ -10,12 +10,14 @@ import (
 	"interleave/engine/export"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
+	"interleave/web/internal/places"
 )
 
 // Share returns the content of the share menu: the link, a terminal command and the export formats.
 // link is the full URL of the state shown, and short is the form that makes a short link.
 func (r *Run) Share(link string, short page.ShortForm) page.Share {
 	s := page.Share{Link: link, Digest: r.after.Digest(), Short: short, OfFile: r.addr.Scenario.FromFile(), Save: r.places.Path("/s/" + r.addr.Scenario.ID + "/export")}
+	r.addPicture(&s)
 	if !s.OfFile {
 		s.Command = terminalCommand(r)
 	}
@@ -25,6 +27,17 @@ func (r *Run) Share(link string, short page.ShortForm) page.Share {
 		}
 	}
 	return s
+}
+
+// addPicture offers the picture of the step. A static site has only that of each report's failure.
+func (r *Run) addPicture(s *page.Share) {
+	id := r.addr.Scenario.ID
+	s.PictureName = id + ".png"
+	if !s.Short.IsStatic {
+		s.Picture, s.PictureShows = r.places.Path("/s/"+id+"/picture.png"), "A ticket or a chat shows it."
+	} else if _, ok := places.PictureRun(r.places, r.addr.Scenario); ok && !s.OfFile {
+		s.Picture, s.PictureShows = r.places.Path(places.FailurePicturePath(r.addr.Scenario)), "It shows the ticket’s failure, whichever run this is."
+	}
 }
 
 // terminalCommand returns the command line that prints the state in a terminal.

@@ -33,6 +33,20 @@ func (l lessonChapter) restingTrial() *walk.Trial {
 	return l.shownTrial()
 }
 
+// nextPoint returns the cell to which "Show me" leads: the point after the one shown, or else the first. It is nil
+// after the last.
+func (l lessonChapter) nextPoint() *walk.Trial {
+	shown := l.shownTrial()
+	if shown == nil || !shown.IsPoint {
+		return l.Experiment.Trial(address.Revealed)
+	}
+	later := l.Experiment.Trials[1+slices.IndexFunc(l.Experiment.Trials, func(t walk.Trial) bool { return t.Key == shown.Key }):]
+	if i := slices.IndexFunc(later, func(t walk.Trial) bool { return t.IsPoint }); i >= 0 {
+		return &later[i]
+	}
+	return nil
+}
+
 // trialAt returns the cell in a row and a column, or nil.
 func (l lessonChapter) trialAt(row, column int) *walk.Trial {
 	for i, t := range l.Experiment.Trials {

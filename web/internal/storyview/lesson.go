@@ -251,8 +251,8 @@ func (l lessonChapter) nextButtonTarget() (at address.Chapter, label string, ok 
 		return l.addressAfterPlayback(), "Next", true
 	case l.votedTrial() != nil:
 		return l.trialAddress(l.votedTrial()), "Try it", true
-	case l.Experiment != nil && (l.shownTrial() == nil || !l.shownTrial().IsPoint):
-		return l.trialAddress(l.Experiment.Trial(address.Revealed)), "Show me", true
+	case l.nextPoint() != nil:
+		return l.trialAddress(l.nextPoint()), "Show me", true
 	case l.showsHarmlessOrder():
 		return l.addressAfterMove(), "Try the other", true
 	case l.isTurnPending(), l.chosenDetour() != nil:

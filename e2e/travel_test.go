@@ -1,0 +1,112 @@
+//go:build browser
+
+package e2e_test
+
+import (
+	"io"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"interleave/engine/notes"
+)
+
+func download(t *testing.T, address string) string {
+	t.Helper()
+	response, err := http.Get(address)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer response.Body.Close()
+	content, err := io.ReadAll(response.Body)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(content)
+}
+
+func fileURL(t *testing.T, content string) string {
+	t.Helper()
+	file := filepath.Join(t.TempDir(), "page.html")
+	if err := os.WriteFile(file, []byte(content), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return "file://" + file
+}
+
+// TestSavedPageSurvivesItsJourney recodes a page as Windows PowerShell does, opens it at a step, and saves it again.
+func TestSavedPageSurvivesItsJourney(t *testing.T) {
+	t.Parallel()
+	wide := []byte{0xff, 0xfe}
+	for _, b := range []byte(download(t, common(t)+"/s/hdds-17458/export?format=html&k=15&p=report")) {
+		wide = append(wide, b, 0)
+	}
+	tb := newTab(t, scriptOn)
+	tb.size(1366, 650)
+	tb.open(fileURL(t, string(wide)) + "#s23")
+	awaitText(tb, "#n", "Step 23")
+	wantInSight(t, tb, ".stage .place")
+	want(t, "whether the advice or the list of steps shows", tb.exists("#cannot-play, #schedule[open]"), false)
+
+	tb.click(`.ending > [value=patched]`)
+	tb.wait(`.page[data-version=patched]`)
+	tb.open(fileURL(t, eval[string](tb, `"<!DOCTYPE html>" + document.documentElement.outerHTML`)))
+	tb.wait(`.page[data-version=patched]`)
+	tb.click(`.ending > [value=unpatched]`)
+	tb.wait(`.page[data-version=unpatched] .stage .thing`)
+}
+
+// TestEmbedPlaysInALocalFile looks at the pixels, since no script can look into the frame.
+func TestEmbedPlaysInALocalFile(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	tb.size(1000, 700)
+	tb.open(common(t) + "/help") // the tab may then ask this server
+	tb.open(fileURL(t, `<iframe width="960" height="660" onload="this.className='loaded'" src="`+common(t)+`/s/hdds-17458/embed?k=15&p=report"></iframe>`))
+	tb.wait("iframe.loaded")
+	tb.awaits("the red of the failure", func() bool {
+		picture := tb.pixels()
+		for y := picture.Bounds().Min.Y; y < picture.Bounds().Max.Y; y += 4 {
+			for x := picture.Bounds().Min.X; x < picture.Bounds().Max.X; x += 4 {
+				if r, g, _, _ := picture.At(x, y).RGBA(); r>>8 == 0xb3 && g>>8 == 0x29 {
+					return true
+				}
+			}
+		}
+		return false
+	})
+}
+
+// TestLongNotesOpenInTheEditor follows the address to which saved notes lead that are too long for a link.
+func TestLongNotesOpenInTheEditor(t *testing.T) {
+	t.Parallel()
+	long, err := os.ReadFile("../web/testdata/notes/long-note.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	packed, err := notes.Draft{Notes: []notes.Note{{Title: "Long", Text: string(long), At: "k=14&p=report"}}}.Pack()
+	if err != nil {
+		t.Fatal(err)
+	}
+	tb := newTab(t, scriptOn)
+	tb.open(common(t) + "/s/hdds-17458#notes=" + packed)
+	tb.wait(`html[data-writes] #view[data-step="14"]`)
+	tb.awaits("the whole note", func() bool { return eval[string](tb, `document.getElementById("note-text").value`) == string(long) })
+	want(t, "whether the address keeps the notes", strings.Contains(tb.location(), "#"), false)
+}
+
+// TestPictureIsCopied replaces the clipboard, which a test may not read.
+func TestPictureIsCopied(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	openLive(tb, at(common(t), "k=15&p=report"))
+	eval[bool](tb, `!!(navigator.clipboard.write = async ([item]) => {
+		document.body.dataset.copied = (await createImageBitmap(await item.getType("image/png"))).width;
+	})`)
+	tb.click("[popovertarget=share]")
+	tb.click("#picture")
+	tb.wait(`body[data-copied="2400"]`)
+	awaitText(tb, "#picture-says", "Copied.")
+}

@@ -1,0 +1,39 @@
+package export
+
+import (
+	"fmt"
+	"strings"
+	"unicode/utf16"
+	"unicode/utf8"
+)
+
+// A saved page is ASCII, so that a shell which recodes it changes neither its words nor the hashes of its policy.
+
+func escapeBeyondASCII(text string, escape func(b *strings.Builder, r rune)) string {
+	var b strings.Builder
+	for _, r := range text {
+		if r < utf8.RuneSelf {
+			b.WriteRune(r)
+		} else {
+			escape(&b, r)
+		}
+	}
+	return b.String()
+}
+
+func asciiHTML(markup string) string {
+	return escapeBeyondASCII(markup, func(b *strings.Builder, r rune) { fmt.Fprintf(b, "&#%d;", r) })
+}
+
+func asciiCSS(sheet string) string {
+	return escapeBeyondASCII(sheet, func(b *strings.Builder, r rune) { fmt.Fprintf(b, `\%x `, r) })
+}
+
+// asciiScript serves JSON, too.
+func asciiScript(script string) string {
+	return escapeBeyondASCII(script, func(b *strings.Builder, r rune) {
+		for _, unit := range utf16.AppendRune(nil, r) {
+			fmt.Fprintf(b, `\u%04x`, unit)
+		}
+	})
+}

@@ -1,0 +1,114 @@
+package export
+
+import (
+	"errors"
+	"html"
+	"regexp"
+	"strings"
+	"unicode"
+
+	"interleave/engine/address"
+	"interleave/engine/notes"
+)
+
+// identityOf returns the word by which a file of notes has all that reopens them.
+func identityOf(scenario, packed string) string { return "interleave-notes." + scenario + "." + packed }
+
+var (
+	// savedNotesStart matches the beginning of saved notes, in any format and release.
+	savedNotesStart = regexp.MustCompile(`(?s)^\s*(<!--.*?-->\s*)*(### |h3\. |(?i:<!doctype html>).*?<title>)Notes on `)
+	// savedNotesData matches their identity, or the link that is all that earlier releases wrote.
+	savedNotesData = regexp.MustCompile(`(?:(?:<!-- |\{anchor:|data-notes=")interleave-notes\.([\w-]+)\.|` +
+		`(?:<a href="|\nPlay it: )\S*/s/([\w-]+)/walk/` + address.SharedNotes + `\?text=)([\w.]+)`)
+
+	wordsInHTML     = regexp.MustCompile(`(?s)<section class="words">.*?</section>|<h2 dir="auto".*?<p class="small dim">`)
+	wordsInMarkdown = regexp.MustCompile(`(?m)^(?:#### \d+\. |>)(.*)`)
+	wordsInJira     = regexp.MustCompile(`(?m)^h4\. \d+\. (.*)|(?s)^\{quote\}(.*?)^\{quote\}`)
+	htmlTag         = regexp.MustCompile(`<[^>]*>`)
+)
+
+// ErrNoNotes is the error of [ReadNotes] for a file of another kind.
+var ErrNoNotes = errors.New("these are no saved notes")
+
+// SavedNotes are the notes that a file has.
+type SavedNotes struct {
+	Link     string // the path of their walkthrough, or of the editor if they are too long for that
+	IsLong   bool
+	IsEdited bool // the text of the file is not theirs any more
+}
+
+// ReadNotes finds the notes in a file that [WriteNotes] has written as a page, Markdown or Jira markup.
+func ReadNotes(content []byte) (SavedNotes, error) {
+	text, err := decodeText(content)
+	start := savedNotesStart.FindStringSubmatch(strings.TrimPrefix(text, "\ufeff"))
+	if err != nil || start == nil {
+		return SavedNotes{}, ErrNoNotes
+	}
+	all := savedNotesData.FindAllStringSubmatch(text, -1)
+	if all == nil && !strings.Contains(text, "wrote these notes") {
+		return SavedNotes{}, ErrNoNotes
+	}
+	if all == nil {
+		return SavedNotes{}, errors.New("these notes were saved without the data that reopens them: save them again from their link or their editor")
+	}
+	data, isPage := all[len(all)-1], start[2][0] == '<' // the notes may quote others, but not in the first tag of a page
+	if isPage && strings.Contains(all[0][0], "data-notes") {
+		data = all[0]
+	}
+	draft, packed, err := notes.Unpack(data[3])
+	if err != nil {
+		return SavedNotes{}, errors.New("the data of these notes is cut or damaged: ask for the whole file")
+	}
+	report := "/s/" + data[1] + data[2]
+	saved := SavedNotes{Link: report + "/walk/" + address.SharedNotes + "?text=" + packed, IsEdited: isEdited(text, start[2], draft)}
+	if saved.IsLong = len(saved.Link) >= notes.MaxLink; saved.IsLong {
+		saved.Link = report + "#notes=" + packed // no server gets this part, and static/walks.js reads it
+	}
+	return saved, nil
+}
+
+// isEdited reports whether the titles and texts in a file differ from those of a draft. start tells its format.
+func isEdited(text, start string, draft notes.Draft) bool {
+	var want strings.Builder
+	if start[0] == '<' {
+		for _, n := range draft.Tidied() {
+			want.WriteString(renderString(noteWords(n)))
+		}
+		words := func(page string) string {
+			return lettersOf(htmlTag.ReplaceAllString(strings.Join(wordsInHTML.FindAllString(page, -1), ""), ""))
+		}
+		return words(text) != words(want.String())
+	}
+	m, pattern := markdownNoteMarkup(), wordsInMarkdown
+	if start == "h3. " {
+		m, pattern = jiraNoteMarkup(), wordsInJira
+	}
+	for _, n := range draft.Tidied() {
+		if want.WriteString(m.heading + "1. " + m.title(n.Title) + "\n"); len(notes.Blocks(n.Text)) > 0 {
+			want.WriteString(m.quote(notes.Blocks(n.Text)) + "\n")
+		}
+	}
+	words := func(text string) (all string) {
+		for _, match := range pattern.FindAllStringSubmatch(text, -1) {
+			all += lettersOf(strings.Join(match[1:], ""))
+		}
+		return all
+	}
+	return words(text) != words(want.String())
+}
+
+// lettersOf returns the letters and digits of some markup, which survive its escapes and any change of line ends.
+func lettersOf(markup string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsLetter(r) || unicode.IsDigit(r) {
+			return r
+		}
+		return -1
+	}, html.UnescapeString(markup))
+}
+
+// IsSavedPage reports whether a file is the saved page of a run, whatever that run quotes.
+func IsSavedPage(content []byte) bool {
+	text, err := decodeText(content)
+	return err == nil && htmlStart.MatchString(strings.TrimSpace(removeFences(strings.TrimPrefix(text, "\ufeff")))) && savedPageLink.MatchString(text)
+}

@@ -1,0 +1,78 @@
+package export
+
+import (
+	"crypto/sha256"
+	_ "embed"
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"regexp"
+	"strings"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/engine/sentences"
+	"interleave/static"
+)
+
+var (
+	//go:embed offline.css
+	offlineStyle string
+	//go:embed shell.js
+	shellScript string
+)
+
+// A shell is what a saved run and saved notes have around their content.
+type shell struct {
+	title         string
+	style, script string
+	notices       []string // stand above the content
+	data          scriptData
+}
+
+// newShell returns that of a page about a scenario, whose own script follows the shared one.
+func newShell(s *engine.Scenario, title, script string) shell {
+	style := static.Tokens() + static.Content("stage.css") + static.Content("saved.css") + offlineStyle
+	if s.FromFile() {
+		style += static.Content("tree.css")
+	}
+	script = static.Content("stage.js") + scriptFiller.ReplaceAllString(shellScript+script, "")
+	return shell{title: title, style: asciiCSS(compactStyle(style)), script: asciiScript(script)}
+}
+
+// policy lets the style and the script run, and nothing be loaded.
+func (s shell) policy() string {
+	return fmt.Sprintf("default-src 'none'; font-src data:; style-src '%s'; script-src '%s'", contentHash(s.style), contentHash(s.script))
+}
+
+// dataElement returns the data of the script, with its tags.
+func (s shell) dataElement() string {
+	data, _ := json.Marshal(s.data) // it has only texts and numbers
+	// Only "<" could end the element. The first pair keeps an escaped backslash from beginning an escape.
+	short := strings.NewReplacer(`\\`, `\\`, `\u003e`, ">", `\u0026`, "&").Replace(string(data))
+	return `<script id="data" type="application/json">` + asciiScript(short) + "</script>"
+}
+
+// renderPage returns a whole saved page.
+func renderPage(page templ.Component) string {
+	return asciiHTML(sentences.EscapeDocument(renderString(page)))
+}
+
+var (
+	styleFiller  = regexp.MustCompile(`(?ms)^ */\*.*?\*/\n|^ +`)
+	declaration  = regexp.MustCompile(`(?m)^([\w-]+): `)
+	scriptFiller = regexp.MustCompile(`(?m)^ *(//.*|/\*\*.*\*/)?\n|^ +`)
+)
+
+// compactStyle returns style sheets without comments and indentation, and with one rule a line.
+func compactStyle(sheets string) string {
+	sheets = declaration.ReplaceAllString(styleFiller.ReplaceAllString(sheets, ""), "$1:")
+	return strings.NewReplacer(" {\n", "{", ";\n", ";", ",\n", ",").Replace(sheets)
+}
+
+// contentHash returns the hash by which a Content-Security-Policy allows a style or a script.
+func contentHash(text string) string {
+	h := sha256.Sum256([]byte(text))
+	return "sha256-" + base64.StdEncoding.EncodeToString(h[:])
+}

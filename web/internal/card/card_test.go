@@ -1,0 +1,49 @@
+package card
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/fix"
+	"interleave/engine/scene"
+	"interleave/scenarios/hdds17458"
+	"interleave/web/internal/page"
+	"interleave/web/internal/places"
+	"interleave/web/internal/replays"
+	"interleave/web/internal/stepview"
+)
+
+// TestOnlyAFailureIsExplained compares the failure with the step before it, and with a chapter's preview of it.
+func TestOnlyAFailureIsExplained(t *testing.T) {
+	all, fail := []*engine.Scenario{hdds17458.Scenario()}, func(f *engine.Failure) { t.Error(f) }
+	where, cache := places.New("", all, fail), replays.New()
+	for query, want := range map[string][]fix.Tone{
+		"k=15&p=report":           {fix.Warning, fix.Good, fix.Good},
+		"k=14&p=report":           nil,
+		"k=15&p=report&t=summary": nil,
+	} {
+		at, err := address.Parse(all, "/s/hdds-17458", query)
+		if err != nil {
+			t.Fatal(err)
+		}
+		s := newSubject(stepview.NewRun(where, cache, at, fail).Page("", page.ShortForm{}))
+		var tones []fix.Tone
+		for _, r := range s.remarks {
+			tones = append(tones, r.Tone)
+		}
+		if !slices.Equal(tones, want) || s.stage.Scene.HasFlag(scene.Cause) != (want != nil) || (s.window != "") != (want != nil) {
+			t.Errorf("%s has the remarks %v and the window %q, or the wrong mark of its cause", query, s.remarks, s.window)
+		}
+		for _, lane := range s.timeline {
+			if last := lane.events[len(lane.events)-1]; last.step > at.Step {
+				t.Errorf("%s foretells step %d", query, last.step)
+			}
+		}
+		if !strings.HasPrefix(s.where, "Unpatched") || !strings.Contains(s.credit, "model") {
+			t.Errorf("%s is labelled %q and %q", query, s.where, s.credit)
+		}
+	}
+}

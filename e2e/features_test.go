@@ -21,7 +21,7 @@ var toleratedFeatures = map[string][]string{
 		"css.properties.position-area", "css.properties.position-try-fallbacks",
 	},
 	"a script or another rule stands in": {
-		"api.Document.moveBefore", "css.properties.scroll-initial-target", "css.selectors.details-content", "css.selectors.popover-open",
+		"api.ClipboardItem", "api.Document.moveBefore", "css.properties.scroll-initial-target", "css.selectors.details-content", "css.selectors.popover-open",
 	},
 	"some filters and marks are missing": {"css.selectors.has"},
 	"it only looks a little different": {

@@ -23,3 +23,9 @@ func TestLargeSearchTakesNoVerdictFromOthers(t *testing.T) {
 func TestLargeNoCauseWithoutFailure(t *testing.T) { testNoCauseWithoutFailure(t, listed(), 6) }
 
 func TestLargeMatchTurns(t *testing.T) { testMatchTurns(t, otherCases) }
+
+func TestLargeLabelsLeadToHarm(t *testing.T) { testLabelsLeadToHarm(t, listed()[1:]) }
+
+func TestLargeVotePageHasNoHint(t *testing.T) { testVotePageHasNoHint(t, listed()[1:]) }
+
+func TestLargeExportOfPresets(t *testing.T) { testExportOfPresets(t, listed()[1:]) }

@@ -6,17 +6,19 @@ import (
 	"strings"
 	"testing"
 
-	"interleave/scenarios"
+	"interleave/engine"
 )
 
 // TestVotePageHasNoHint compares the page of a vote with that of its step, along the run of each
 // report. Both must offer the same events under the same numbers, since a vote is a number.
-func TestVotePageHasNoHint(t *testing.T) {
+func TestVotePageHasNoHint(t *testing.T) { testVotePageHasNoHint(t, listed()[:1]) }
+
+func testVotePageHasNoHint(t *testing.T, cases []*engine.Scenario) {
 	t.Parallel()
 	const hints = `(data-outlook|data-outcome|data-tail|data-way-ahead|id="upcoming"|data-pending|data-ahead|data-plays-to|data-preview="\[[^\]]|id="why"|id="mark-|class="event[^"]* (?:planned|harms|towards|example|prevents))`
 	const events = `data-event="([^"]+)"[^>]* data-number=`
 	h := serve(t, "")
-	for _, s := range scenarios.All() {
+	for _, s := range cases {
 		for _, query := range []string{"?k=0&p=report", "?k=6&p=report", "?k=6&w=patched&p=report", "?a=1&w=patched&p=report"} {
 			step := get(h, "/s/"+s.ID+query) // first, so that the results of its searches are known
 			if step.StatusCode == http.StatusFound {

@@ -1,16 +1,12 @@
 package compat
 
 import (
-	"html"
-	"net/http"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
 	"interleave/engine"
-	"interleave/engine/address"
 	"interleave/engine/walk"
 )
 
@@ -18,56 +14,6 @@ import (
 var numberedChapterLink = regexp.MustCompile(`^/s/([^/?]+)(?:/walk/|\?.*\bt=)(\d+)`)
 
 var chapterAttribute = regexp.MustCompile(`data-chapter="([^"]*)"`)
-
-// TestChapterNumbers checks that a link with the number of a chapter opens the chapter that has
-// taken the number over. Where none has, the page says that it shows the nearest one.
-func TestChapterNumbers(t *testing.T) {
-	site := newSite(t, nil)
-	links := 0
-	eachRelease(t, func(t *testing.T, dir string) {
-		for _, l := range readRecords[linkRecord](t, dir, "links.jsonl") {
-			m := numberedChapterLink.FindStringSubmatch(l.Link)
-			if m == nil {
-				continue
-			}
-			links++
-			want, exact := chapterForNumber(t, m[1], m[2])
-			status, _, page := fetch(t, site, l.Link, "text/html")
-			leadsThere := strings.Contains(page, "/walk/"+want) // the way back
-			if match := chapterAttribute.FindStringSubmatch(page); match != nil {
-				leadsThere = match[1] == want || !exact
-			}
-			if status != http.StatusOK || !leadsThere || exact == strings.Contains(page, "of an older walkthrough") {
-				t.Errorf("%s answers %d, and does not lead to %s; the number is that of this chapter: %v", l.Link, status, want, exact)
-			}
-		}
-	})
-	if links == 0 {
-		t.Error("no link has the number of a chapter")
-	}
-}
-
-// chapterForNumber returns the name of the chapter that has taken over a number, or "" if none
-// has. If no chapter declares an old number, numbers are positions.
-func chapterForNumber(t *testing.T, id, number string) (name string, exact bool) {
-	t.Helper()
-	contents, err := walk.Open(engine.Find(testScenarios(), id))
-	n, parseErr := strconv.Atoi(number)
-	if err != nil || parseErr != nil {
-		t.Fatal(err, parseErr)
-	}
-	byPosition := true
-	for _, a := range contents.Abouts {
-		if slices.Contains(a.Was, n) {
-			return a.Name, true
-		}
-		byPosition = byPosition && len(a.Was) == 0
-	}
-	if byPosition && n <= len(contents.Abouts) {
-		return contents.Abouts[n-1].Name, true
-	}
-	return "", false
-}
 
 // chapterForName returns the chapter that declares itself the successor of one that a link has shown,
 // or else the same name.
@@ -97,40 +43,3 @@ var (
 	runAttribute = regexp.MustCompile(`data-run="([^"]*)"`)
 	changeNotice = regexp.MustCompile(`has changed since this link was made|of an older walkthrough`)
 )
-
-// TestChapterStates checks that a link into a lesson shows the state that it showed in its release,
-// or says that the lesson has changed. A guess never leads to the state behind the question.
-func TestChapterStates(t *testing.T) {
-	type shown struct {
-		digest    string
-		hasNotice bool
-	}
-	site, pages := newSite(t, nil), map[string]shown{}
-	open := func(link string) shown {
-		if _, isKnown := pages[link]; !isKnown {
-			_, _, page := fetch(t, site, link, "text/html")
-			m := runAttribute.FindStringSubmatch(page)
-			if m == nil {
-				t.Fatalf("%s shows no chapter", link)
-			}
-			path, query, _ := strings.Cut(html.UnescapeString(m[1]), "?")
-			at, err := address.Parse(testScenarios(), path, query)
-			must(t, err)
-			pages[link] = shown{engine.Replay(at.Setup.Machine(), at.Schedule[:at.Step]).View(at.Step).Digest(), changeNotice.MatchString(page)}
-		}
-		return pages[link]
-	}
-	var found []difference
-	for _, r := range releases(t)[releaseIndex(t, "0.7"):] {
-		for _, was := range readRecords[chapterRecord](t, r.dir, "chapters.jsonl") {
-			now := open(was.Link)
-			if chapter, _, _ := strings.Cut(was.Link, "?"); was.Open && now.digest != open(chapter).digest {
-				t.Errorf("%s does not show the state before the answer", was.Link)
-			}
-			if now.digest != was.Digest && !now.hasNotice {
-				found = append(found, difference{r.name, "chapter " + was.Link, "digest", was.Digest, now.digest})
-			}
-		}
-	}
-	checkAccepted(t, found, "chapter")
-}

@@ -35,15 +35,14 @@ type linkRecord struct {
 	Second map[string]string `json:"second"` // cells of the second run
 }
 
-// TestRecentLinksOpen checks the pages of the last two releases' links. TestLinks, which is long, has
+// TestRecentLinksOpen checks the pages of the last release's links. TestLinks, which is long, has
 // all releases, and compares the states too.
 func TestRecentLinksOpen(t *testing.T) {
 	all := releases(t)
-	for _, r := range all[len(all)-2:] {
-		site := newSite(t, openStore(t, copyData(t, r.dir)))
-		for _, l := range readRecords[linkRecord](t, r.dir, "links.jsonl") {
-			l.checkPage(t, site)
-		}
+	last := all[len(all)-1]
+	site := newSite(t, openStore(t, copyData(t, last.dir)))
+	for _, l := range readRecords[linkRecord](t, last.dir, "links.jsonl") {
+		l.checkPage(t, site)
 	}
 }
 

@@ -41,7 +41,7 @@ func TestCaptionsNameEachFirstDifference(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			s := openInput(t, c.input)
-			captions := regexp.MustCompile(`≠ [^<\\]*at entry[^<\\]*`).FindAllString(exported(t, "html", s), -1)
+			captions := regexp.MustCompile(`≠ [^<\\]*at entry[^<\\]*`).FindAllString(strings.NewReplacer(`\u2260`, "≠", "&#8800;", "≠").Replace(exported(t, "html", s)), -1)
 			if !slices.Contains(captions, "≠ "+c.caption) {
 				t.Fatalf("got %q, want %q", captions, c.caption)
 			}

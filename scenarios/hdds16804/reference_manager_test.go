@@ -1,3 +1,5 @@
+//go:build long
+
 package hdds16804_test
 
 import (

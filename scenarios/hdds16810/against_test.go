@@ -1,3 +1,5 @@
+//go:build long
+
 package hdds16810_test
 
 import (
@@ -6,9 +8,6 @@ import (
 	"interleave/engine/enginetest"
 	"interleave/scenarios/hdds16810"
 )
-
-// all is the whole environment.
-const all = "commands=2 failures=2 scm=on spare=on damage=on scanner=on "
 
 // TestAgainstReference compares the model with a second implementation of its rules.
 func TestAgainstReference(t *testing.T) {

@@ -1,3 +1,5 @@
+//go:build long
+
 package hdds16810_test
 
 import (

@@ -187,3 +187,6 @@ func TestHarmfulCloseIsMarked(t *testing.T) {
 		t.Errorf("SCM shows %+v", item)
 	}
 }
+
+// all is the whole environment.
+const all = "commands=2 failures=2 scm=on spare=on damage=on scanner=on "

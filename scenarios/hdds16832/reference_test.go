@@ -1,3 +1,5 @@
+//go:build long
+
 package hdds16832_test
 
 // A second implementation of the HDDS-16832 rules, in another style than the model: maps and slices, strings

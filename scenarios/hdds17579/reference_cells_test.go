@@ -1,3 +1,5 @@
+//go:build long
+
 package hdds17579_test
 
 import (

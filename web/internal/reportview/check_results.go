@@ -8,7 +8,6 @@ import (
 	"interleave/engine/explore"
 	"interleave/engine/sentences"
 	"interleave/web/internal/searches"
-	"interleave/web/internal/setupwords"
 )
 
 // cell holds the result of one rule in one version, as a table shows it.
@@ -84,9 +83,4 @@ func (v checkView) searchResultCell(setup engine.Setup, r explore.Result, a expl
 		c.link = v.startURL(setup, a.Schedule)
 	}
 	return c
-}
-
-// describeSettings names the settings in which a setup differs from another.
-func describeSettings(setup, base engine.Setup) string {
-	return setupwords.Line(setupwords.Settings(setup, base))
 }

@@ -192,7 +192,3 @@ func describeEditResult(r *Run, before engine.Trace, events engine.Schedule) (to
 	}
 	return tone, says
 }
-
-func findVerdict(all []engine.Verdict, property string) engine.Verdict {
-	return all[slices.IndexFunc(all, func(v engine.Verdict) bool { return v.Property == property })]
-}

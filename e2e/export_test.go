@@ -188,7 +188,7 @@ func TestOffline(t *testing.T) {
 		tb.press("v")
 		want(t, "the step that breaks something", savedStep(tb), 12)
 		tb.unfold("schedule")
-		tb.click("#s3 a")
+		tb.click(`.steps [href="#s3"]`)
 		tb.click(".lane:nth-child(1) > details > summary")
 		says(t, tb, ".lane:nth-child(1) .heard", "d1 to d2: ")
 		tb.size(390, 844)

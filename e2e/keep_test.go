@@ -56,11 +56,9 @@ func TestClosedPartsFollow(t *testing.T) {
 	tb.unfold("still")
 	says(t, tb, `[data-key="om2/answer/4"]`, "CONTAINS_SNAPSHOT")
 
-	tb.click("#patch-om1")
-	tb.wait("#patch-om1[aria-checked=true]")
 	tb.click("#events-om1-button")
 	tb.wait("#events-om1-part:not([data-stale])")
-	says(t, tb, "#events-om1:popover-open .item.on", "wait for the flush")
+	says(t, tb, "#events-om1:popover-open", "entry 4")
 	tb.press(kb.Escape)
 
 	eval[bool](tb, `dispatchEvent(new Event("beforeprint"))`)

@@ -209,7 +209,7 @@ func TestClass(t *testing.T) {
 	})
 	c.part("in_a_challenge_everybody_plays_alone", func(t *testing.T) {
 		presenter.open(base + "/s/hdds-17458/challenge/two-answers")
-		presenter.click(more)
+		presenter.click("[popovertarget=share]")
 		presenter.click("#class")
 		room = presenter.location()
 		follower.open(room)

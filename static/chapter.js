@@ -32,7 +32,7 @@ export function play(control, url, show) {
   takesBack = !!control.closest(".undo");
   if (isPlayer && wasPlaying) return true;
   // A class votes on a cell before its teacher tries it.
-  if ("presents" in root.dataset && control.dataset.vote) {
+  if ("presents" in root.dataset && control.dataset.vote && control.matches(".untried")) {
     show(control.dataset.vote, "push");
     return true;
   }

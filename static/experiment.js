@@ -14,7 +14,9 @@ function resultOf(cell) {
 function fill(cell, { tone, mark, words }) {
   cell.classList.remove("untried");
   if (tone) cell.classList.add(tone);
-  cell.firstElementChild?.replaceChildren(Object.assign(document.createElement("b"), { textContent: mark }), ` ${words}`);
+  const sign = Object.assign(document.createElement("b"), { textContent: mark });
+  sign.setAttribute("aria-hidden", "true");
+  cell.firstElementChild?.replaceChildren(sign, ` ${words}`);
 }
 
 /** Has the main button leave the chapter, since its points need no showing. @param {string} onward */

@@ -37,7 +37,7 @@ export function describeSplit(votes) {
 }
 
 // answers are what a question offered, when its answer is shown.
-const answers = () => [...view().querySelectorAll("#answers .choice")];
+const answers = () => [...view().querySelectorAll("#answers .choice, #answers[hidden] > li")];
 
 // place is that of a choice, from 1. The button on a node is the same event as one in
 // the list. 0: it is none.
@@ -111,7 +111,7 @@ export function draw(votes, isOnEvents) {
     all.append(...tallyRows(names.map((name) => [name]), byOrder));
     all.children["harms" in outcome.dataset ? played - 1 : 2 - played]?.classList.add("right");
   }
-  const rows = tallyRows(answers().map((choice) => [`${choice.querySelector("kbd").textContent}. `, ...said(choice)]), split(votes, answerOf));
+  const rows = tallyRows(answers().map((choice) => [choice.querySelector("kbd")?.textContent.concat(". ") ?? "", ...said(choice)]), split(votes, answerOf));
   for (const [i, row] of rows.entries()) row.classList.toggle("right", answers()[i].classList.contains("right"));
   all.append(...rows);
   all.id = "tally";

@@ -27,7 +27,7 @@ export function offerWayBack() {
   if (!left || part("to-note")) return;
   const link = element("a", { id: "to-note", class: "away", href: left.url, "aria-keyshortcuts": "w" }, `↩ Back to note ${left.note}`);
   if (left.home === home()) part("verdict")?.before(link);
-  else if (location.pathname === `${left.home}/about`) document.querySelector(".opening .lead")?.append(" ", link);
+  else if (location.pathname === `${left.home}/about`) document.querySelector(".opening > div")?.append(link);
 }
 
 /**

@@ -231,3 +231,13 @@ func TestAnswerAboutThePatchHasNoKeys(t *testing.T) {
 		}
 	}
 }
+
+// TestCheckTabLeadsToTheTable follows the tab from the ticket's run, whose settings are not the default, and from a mixed one.
+func TestCheckTabLeadsToTheTable(t *testing.T) {
+	for query, isPlain := range map[string]bool{"p=report": true, "v=om1.term-check.om2.term-check.stall.on": true, "v=om1.term-check.stall.on": false} {
+		tab := firstCapture(follow(t, reading(), "/s/hdds-17579?"+query), `href="([^"]*)"[^>]*>Check<`)
+		if strings.HasPrefix(tab, "/s/hdds-17579/check?back=") != isPlain || tab == "" {
+			t.Errorf("from %s, the tab leads to %q", query, tab)
+		}
+	}
+}

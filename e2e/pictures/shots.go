@@ -101,6 +101,8 @@ func takeScreenshots(b *browser) map[string]image.Image {
 	take("two-versions")
 	t.openPage("/s/hdds-16832?k=52&p=report&g=applied", liveViewSelector)
 	take("history")
+	t.openPage("/s/hdds-16810/check", ".outcomes")
+	take("check")
 	const question = "/walk/timing"
 	t.openPage(reportPath+"/walk/fixes?answer=trustearly", liveViewSelector)
 	take("chapter")

@@ -270,7 +270,7 @@ func lastCheckpointMark(s *state, x int8, c scene.Context) scene.Mark {
 	return cover
 }
 
-const electionLabel = "startup"
+const electionLabel = "start"
 
 // entryLabel says what an entry of an OM's log does: it follows an election, an OM joins or leaves, or it
 // is a write. One that the leader will overwrite is stale.

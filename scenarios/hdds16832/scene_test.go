@@ -175,7 +175,7 @@ func TestSceneSaysWhatEntriesDo(t *testing.T) {
 	for _, entry := range drawing.Node("c").Place("Raft log").Items[:5] {
 		got = append(got, entry.Sub)
 	}
-	if want := []string{"startup", "join", "join", "startup", "w1"}; !slices.Equal(got, want) {
+	if want := []string{"start", "join", "join", "start", "w1"}; !slices.Equal(got, want) {
 		t.Errorf("the entries are %q, want %q", got, want)
 	}
 }

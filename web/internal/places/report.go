@@ -3,6 +3,7 @@ package places
 import (
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/compare"
 	"interleave/web/internal/page"
 )
 
@@ -47,7 +48,24 @@ func Report(p *Places, setup engine.Setup, current page.Section, here map[page.S
 	if p.HasWalk(s) {
 		add(page.SectionWalk, p.Tour(s, false))
 	}
-	add(page.SectionCheck, p.Check(setup))
+	add(page.SectionCheck, p.Check(p.caseToCheck(setup)))
 	add(page.SectionReport, p.About(s))
 	return r
+}
+
+// caseToCheck returns the setup for which the tab Check answers first. A reader who has only watched the ticket's
+// run, unpatched or patched, has chosen none, and gets the table.
+func (p *Places) caseToCheck(setup engine.Setup) engine.Setup {
+	s := setup.Scenario()
+	report, _ := p.ReportRun(s)
+	shown, _ := PictureRun(p, s)
+	for _, run := range []address.Address{report, shown} {
+		if run.Scenario == nil {
+			continue
+		}
+		if patched, _ := compare.WithRole(run.Setup, engine.SetupPatched); setup == run.Setup || setup == patched {
+			return s.Default()
+		}
+	}
+	return setup
 }

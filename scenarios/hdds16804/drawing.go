@@ -60,8 +60,8 @@ func (m *model) datanodeNode(s *state, n int, c scene.Context, sent []sentComman
 	}
 	running := w.commands.RunningTasks()
 	running.Essential = true
-	if m.containersFitBesideTasks() {
-		running.Span, running.Flows, running.Hint = scene.Columns/2, true, strings.TrimPrefix(running.Hint, "the only ")
+	if m.hasFewTasks() {
+		running.Span, running.Flows, running.Hint = scene.Columns/2, m.containersFitBesideTasks(), strings.TrimPrefix(running.Hint, "the only ")
 	}
 	if len(d.In(datanode.Dropping)) > 0 { // that task has a thread, but is drawn elsewhere
 		running.Hint = "a thread drops a task"
@@ -87,12 +87,17 @@ func (w *nodeDrawing) isKeptDuplicateQueued() bool {
 
 // containersFitBesideTasks reports whether the containers fit beside the running tasks.
 func (m *model) containersFitBesideTasks() bool {
+	return m.containerCount < fewContainers && m.hasFewTasks()
+}
+
+// hasFewTasks reports whether half a row has room for all running tasks.
+func (m *model) hasFewTasks() bool {
 	return m.containerCount <= fewContainers && len(m.distinctWorkKinds()) == 1
 }
 
 // canDrawLarge reports whether the setup has so few things that each can be drawn large.
 func (m *model) canDrawLarge() bool {
-	return m.containersFitBesideTasks() && m.nodeCount == 1 && !m.delaysDelivery && !m.timePasses
+	return m.hasFewTasks() && m.nodeCount == 1 && !m.delaysDelivery && !m.timePasses
 }
 
 // commandLabel names a command by its container, its term and its deadline.
@@ -172,7 +177,7 @@ func (w *nodeDrawing) containerRow(work datanode.Kind) scene.Place {
 		place.Span = scene.Columns / 2
 	}
 	result := workResults[work]
-	if work == datanode.EC && w.containerCount > fewContainers || w.containersFitBesideTasks() && w.containerCount == fewContainers { // no room for the word
+	if work == datanode.EC && w.containerCount > fewContainers { // no room for the word
 		result = "done"
 	}
 	for container := int8(1); int(container) <= w.containerCount; container++ {

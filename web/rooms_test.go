@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"compress/flate"
 	"encoding/json"
+	"fmt"
 	"io"
 	"net/http"
 	"net/http/cookiejar"
@@ -312,5 +313,22 @@ func TestRoomHandover(t *testing.T) {
 	}
 	if status, _, _ := presenter.opens(room+"/take", url.Values{"key": {key[1]}}); status != http.StatusForbidden || !presents(next) {
 		t.Errorf("the address works twice: %d", status)
+	}
+}
+
+// TestFollowersSeeTheCellOfAnExperiment includes a cell that is not its chapter's point, and a question's answer.
+func TestFollowersSeeTheCellOfAnExperiment(t *testing.T) {
+	presenter, room := opened(t)
+	p, f := presenter.enters(room), newVisitor(t, presenter.base).enters(room)
+	const walk = "/class/s/hdds-17458/walk/"
+	for i, c := range [][2]string{
+		{"timing?guess=oldevicted", "timing?guess=oldevicted"},
+		{"timing?answer=oldevicted", "timing?answer=oldevicted"},
+		{"purge?answer=67e1", "purge?answer=shown"},
+	} {
+		says(t, p, fmt.Sprintf(`{"seen":%d,"step":%q}`, i+1, walk+c[0]))
+		if _, at, _ := hears(t, f); at != walk+c[1] {
+			t.Errorf("at %s, a follower sees %s", c[0], at)
+		}
 	}
 }

@@ -86,6 +86,9 @@ func TestSavedNotesReopen(t *testing.T) {
 			}
 			for form, given := range map[string]string{"whole": file, "recoded": string(wide), "edited": strings.Replace(file, "The end.", "The end. Or not.", 1)} {
 				status, link, page := reopen(t, given)
+				if strings.Contains(link, "#notes=") != (kind == "long") {
+					t.Errorf("%s notes as %s lead to %.60s", kind, format, link)
+				}
 				if diff := cmp.Diff(draft, notesOfLink(link)); diff != "" || strings.Contains(page, `id="edited"`) != (form == "edited") {
 					t.Errorf("%s notes as %s, %s: the status is %d, the notice is wrong, or they differ: %.300s", kind, format, form, status, diff)
 				}
@@ -144,5 +147,12 @@ func TestEmbedSaysWhatItsLinkLacks(t *testing.T) {
 		if !strings.Contains(got, notice) || (got == "") != (notice == "") {
 			t.Errorf("%s has the notices %q, want %q", query, got, notice)
 		}
+	}
+}
+
+func TestSavedPageIsKnownBeforeAnyGuess(t *testing.T) {
+	const states = "\nState 1: <Initial predicate>\n/\\ x = 0\n\nState 2: <Next line 5, col 1 to line 6, col 9 of module M>\n/\\ x = 1\n"
+	if status, link, _ := reopen(t, read(t, "/s/hdds-17458/export?format=html&e=a1")+states); !strings.HasPrefix(link, "/s/hdds-17458?") {
+		t.Errorf("a page with the states of a trace in it answers %d, and leads to %q", status, link)
 	}
 }

@@ -1,6 +1,8 @@
 package card
 
 import (
+	"bytes"
+	"image"
 	"slices"
 	"strings"
 	"testing"
@@ -10,6 +12,7 @@ import (
 	"interleave/engine/fix"
 	"interleave/engine/scene"
 	"interleave/scenarios/hdds17458"
+	"interleave/scenarios/hdds17579"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 	"interleave/web/internal/replays"
@@ -45,5 +48,18 @@ func TestOnlyAFailureIsExplained(t *testing.T) {
 		if !strings.HasPrefix(s.where, "Unpatched") || !strings.Contains(s.credit, "model") {
 			t.Errorf("%s is labelled %q and %q", query, s.where, s.credit)
 		}
+	}
+}
+
+// TestFailureOutsideTheTableIsDrawn looks for the solid red of a client's read, which no other part has in that size.
+func TestFailureOutsideTheTableIsDrawn(t *testing.T) {
+	all, fail := []*engine.Scenario{hdds17579.Scenario()}, func(f *engine.Failure) { t.Error(f) }
+	where := places.New("", all, fail)
+	at, _ := places.PictureRun(where, all[0])
+	s, p := newSubject(stepview.NewRun(where, replays.New(), at, fail).Page("", page.ShortForm{})), newPen()
+	p.img = image.NewRGBA(box{0, 0, width, p.drawPlaces(0, s)}.pixels())
+	p.drawPlaces(0, s)
+	if count := bytes.Count(p.img.Pix, []byte{red.R, red.G, red.B, red.A}); count < 100*itemHeight*density*density {
+		t.Errorf("the places have only %d red pixels", count)
 	}
 }

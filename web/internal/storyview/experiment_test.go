@@ -9,6 +9,7 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/scene"
 	"interleave/engine/walk"
 )
@@ -61,5 +62,22 @@ func TestKnownCauseStays(t *testing.T) {
 		if isMarked, ok := want[l.Name]; ok && l.at.Answer == "" && l.newStage().Scene.HasFlag(scene.Cause) != isMarked {
 			t.Errorf("%s marks the cause: %v", l.at, !isMarked)
 		}
+	}
+}
+
+// TestShowMeReachesThePatch follows the main button through an experiment whose first point is a fix that fails.
+func TestShowMeReachesThePatch(t *testing.T) {
+	s := engine.Find(reports, "hdds-17458")
+	whole, err := readLesson(s)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var way []string
+	for at := (address.Chapter{Scenario: s, Name: "fixes"}); at.Name == "fixes" && len(way) < 9; {
+		at, _, _ = View{}.newLessonChapter(whole, at).nextButtonTarget()
+		way = append(way, at.Answer)
+	}
+	if want := []string{"trustearly", "waitearly", ""}; !slices.Equal(way, want) {
+		t.Errorf("the main button leads through %q, want %q", way, want)
 	}
 }

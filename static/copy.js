@@ -25,6 +25,7 @@ addEventListener("click", async (e) => {
   if (!(button instanceof HTMLButtonElement) || !button.form) return;
   e.preventDefault();
   const says = /** @type {HTMLElement} */ (document.getElementById("picture-says"));
+  says.textContent = "Drawing it…";
   const query = new URLSearchParams([...new FormData(button.form)].map(([name, value]) => [name, `${value}`]));
   const picture = fetch(`${button.formAction}?${query}`).then((answer) => (answer.ok ? answer.blob() : Promise.reject(new Error("no picture"))));
   try {

@@ -122,6 +122,9 @@ function followTab() {
   followed = now;
 }
 
+// cellOf returns the cell of an experiment that an address names. Each has its own vote.
+const cellOf = (/** @type {string} */ url) => (document.getElementById("experiment") ? url.match(/\?(?:guess|answer)=(\w+)/)?.[1] : "");
+
 // mine is the reader's vote on what the class sees.
 const mine = () => (chosen?.seen === revision ? chosen.vote : 0);
 
@@ -203,7 +206,7 @@ export function heard({ room, url }, html) {
   if (playing()) remember(attemptKey(), page.at(), "sessionStorage");
   const to = room.own ? (sent ?? shows) : url, last = mine() || was;
   const showsResult = isVote(shows) ? to === revealed(shows) : path(to) === path(shows) && to.includes("?answer=");
-  was = showsResult ? last : 0;
+  was = showsResult && cellOf(to) === cellOf(shows) ? last : 0;
   revision = room.revision;
   restoreVotes();
   shows = to;

@@ -40,7 +40,7 @@ func (n Narrative) Remarks() (all []Remark) {
 	for _, box := range n.Guide.Boxes {
 		if hasPatch && box.Setup == patched && len(n.Guide.Boxes) > 1 {
 			o := n.outcomeOf(box, "here")
-			add(string(o.Sign)+" With all nodes patched", strings.TrimSuffix(o.Sentence, "…")+".", o.Tone)
+			add(string(o.Sign)+" This run, with all nodes patched", strings.TrimSuffix(o.Sentence, "…")+".", o.Tone)
 		}
 	}
 	return all

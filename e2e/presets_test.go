@@ -27,20 +27,21 @@ func presetState(s *engine.Scenario, name string) string {
 	return address.Of(s, setup, schedule).String()
 }
 
-// TestEveryPresetFits visits all presets on a small laptop. Those that readers meet first must not
+// TestEveryPresetFits visits all presets on two small laptops. Those that readers meet first must not
 // scroll, and most of the others.
 func TestEveryPresetFits(t *testing.T) {
 	t.Parallel()
 	const mostScrolling = 8
 	base, tb := common(t), newTab(t, scriptOff)
-	tb.size(1366, 650)
 	var scrolling []string
 	for _, s := range scenarios.All() {
 		for _, preset := range s.Presets {
 			name := s.ID + "?p=" + preset.Name
+			tb.size(1366, 650)
 			tb.open(base + presetState(s, preset.Name))
 			want(t, "the faults of "+name, eval[string](tb, stageFaults), "")
-			if scrolled(tb, ".mid") == "" {
+			overflow := scrolled(tb, ".mid")
+			if tb.size(1280, 720); overflow+scrolled(tb, ".mid") == "" {
 				continue
 			}
 			scrolling = append(scrolling, name)

@@ -57,7 +57,7 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 		h = Headline{Text: "The goal is out of reach with these settings", Line: "No order of events fails. Choose other settings, or another run."}
 	case n.HasMissedGoal():
 		h.Tone, h.Mark = fix.Warning, string(analysis.Warning)
-		leadWith("The goal is out of reach", h.Text+". No order fails from here.")
+		leadWith("The goal is out of reach", "No order from here can "+sentences.Uncapitalize(n.goal()))
 	case n.awaitsFirstMove():
 		h = Headline{Text: "Your goal: " + sentences.Uncapitalize(strings.TrimSuffix(n.goal(), ".")), Line: "Click the events on the nodes. Their menus ⋮ have more."}
 	case n.failsAt(step):

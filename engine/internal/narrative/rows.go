@@ -19,6 +19,9 @@ type row struct {
 
 var signs = map[string]string{"failure": "✕ ", "recovered": "↺ ", "converged": "✓ "}
 
+// causeTag is only a sign on a page, where the heading "The cause" has the word.
+const causeTag = "▲ cause"
+
 // tag repeats the timeline's mark on a row, with a word.
 func (n Narrative) tag(r row) string {
 	switch {
@@ -31,7 +34,7 @@ func (n Narrative) tag(r row) string {
 	case n.forecast().Marks.Harm < 0:
 		return "▲ defect"
 	}
-	return "▲ cause"
+	return causeTag
 }
 
 // colourOf returns the CSS class of a row's number. A version that does not prevent the failure is not green.

@@ -5,6 +5,7 @@ package pseudocode
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/a-h/templ"
 
@@ -14,11 +15,12 @@ import (
 
 // Code is a diff that is ready to render. A nil Code renders nothing.
 type Code struct {
-	listing  codeListing
-	scenario *engine.Scenario
-	stepLink func(int) templ.Component
-	hasFault bool // the run violates a property, so no value is green
-	isBrief  bool // it leaves out which lines ran, and their values
+	listing    codeListing
+	scenario   *engine.Scenario
+	stepLink   func(int) templ.Component
+	hasFault   bool // the run violates a property, so no value is green
+	isLabelled bool
+	isBrief    bool // it leaves out which lines ran, and their values
 }
 
 // At returns the code at a step of a run, or nil if the scenario has none.
@@ -64,13 +66,14 @@ func OtherFixes(s *engine.Scenario) (all []*Code) {
 	return all
 }
 
-// WithoutValues returns the same diff without the marks and the values of the lines that ran.
-func (c *Code) WithoutValues() *Code {
+// Brief returns the same diff without the marks and the values of the lines that ran, and with short heads.
+// isLabelled says that the caller has called it pseudocode.
+func (c *Code) Brief(isLabelled bool) *Code {
 	if c == nil {
 		return nil
 	}
 	brief := *c
-	brief.isBrief = true
+	brief.isBrief, brief.isLabelled = true, isLabelled
 	return &brief
 }
 
@@ -82,6 +85,9 @@ func (c *Code) note(i int) string {
 	if c.listing.IsPatch {
 		note = "patch (+)"
 	}
+	if c.isBrief {
+		note = strings.TrimSuffix(note, " (+)")
+	}
 	switch {
 	case hunk.IsOn:
 		note += " is on"
@@ -89,6 +95,8 @@ func (c *Code) note(i int) string {
 		note += " is off"
 	}
 	switch {
+	case i == 0 && c.isLabelled:
+		return note
 	case i == 0:
 		return "pseudocode · " + note
 	case hunk.Call == nil || first.Call != nil && first.IsOn == hunk.IsOn:

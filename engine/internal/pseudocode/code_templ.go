@@ -199,7 +199,7 @@ func (c *Code) head(hunk codeHunk, note string) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			if on := "on " + c.scenario.TitleOf(hunk.Call.Component); c.stepLink == nil {
+			if on := "on " + c.scenario.TitleOf(hunk.Call.Component); c.stepLink == nil || c.isBrief {
 				var templ_7745c5c3_Var10 string
 				templ_7745c5c3_Var10, templ_7745c5c3_Err = templ.JoinStringErrs(on)
 				if templ_7745c5c3_Err != nil {

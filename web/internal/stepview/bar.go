@@ -26,19 +26,6 @@ type Bar struct {
 	menus           []menu
 }
 
-// settingsClass returns the CSS classes of the button "Settings". If the list of changed settings
-// is too long for the bar, the button shows only their number.
-func (b Bar) settingsClass() string {
-	const room = 39 // characters, for them and the name of the run
-	switch {
-	case len(b.changedSettings) == 0:
-		return "short"
-	case len(b.runName)+len(setupwords.Line(b.changedSettings)) > room:
-		return "changed crowded"
-	}
-	return "changed"
-}
-
 // menu is a popover. Its content is built only when it is sent.
 type menu struct {
 	id, class, label string

@@ -137,3 +137,12 @@ func TestStripsSayWhatTheyKnow(t *testing.T) {
 		}
 	}
 }
+
+func TestMovedRunHasOneNumbering(t *testing.T) {
+	page := read(t, "/s/hdds-17458?k=15&p=report&i=26")
+	rows := captures(page, `<a [^>]*class="beat[^>]*data-step="(\d+)"`)
+	dots := captures(page, `<span class="num[^"]*">(\d+)<`)
+	if len(dots) < 8 || slices.ContainsFunc(dots, func(step string) bool { return !slices.Contains(rows, step) }) {
+		t.Errorf("the story has the steps %v, and the timeline %v", rows, dots)
+	}
+}

@@ -14,6 +14,7 @@ type name struct {
 	Event
 	text     string // "" for a dot alone
 	id       string // of the first name with its look
+	number   int    // in the dot: the step in the run that the story tells, or -1 if that lacks the event
 	lane     int
 	shelf    int // the lane above which its text stands
 	width, x float64
@@ -26,7 +27,7 @@ type name struct {
 }
 
 func newName(e Event, lane, shelf int) *name {
-	n := &name{Event: e, lane: lane, shelf: shelf, tier: -1}
+	n := &name{Event: e, number: e.Step, lane: lane, shelf: shelf, tier: -1}
 	if e.Name != "" {
 		n.text = e.Text()
 		n.width = n.widthOf(n.text)

@@ -54,7 +54,7 @@ func (l *layout) cursorX() float64 {
 }
 
 // addMovedLane draws the moved event above the strips, where it covers none of the events that it passes. The
-// names that the new run lacks remain as traces. The axis must be complete, so that it ignores the moment.
+// others get their numbers in the new run, or remain as traces. The axis must be complete, so that it ignores the moment.
 // It returns the names of the new lane.
 func (l *layout) addMovedLane(names []*name) []*name {
 	shown := slices.IndexFunc(l.Strips, func(s Strip) bool { return s.Result != nil })
@@ -70,9 +70,15 @@ func (l *layout) addMovedLane(names []*name) []*name {
 	at := len(l.rows) - len(l.Strips)
 	moved := newName(e, at, at)
 	moved.x, moved.isMoved = l.cursorX(), true
+	isNumbered := map[int]bool{s.ResultStep: true}
 	for _, n := range names {
 		remains := func(e Event) bool { return e.Node == n.Node && e.look == n.look && strings.HasSuffix(n.Name, e.Name) }
 		n.isTrace = n.Step == l.Step || n.text != "" && !slices.ContainsFunc(s.Result.Events, remains)
+		i := slices.IndexFunc(s.Result.Events, func(e Event) bool { return remains(e) && !isNumbered[e.Step] })
+		if n.number = -1; i >= 0 && !n.isTrace {
+			n.number = s.Result.Events[i].Step
+			isNumbered[n.number] = true
+		}
 	}
 	original := l.Tracks[0].Run
 	lane := &row{title: original.scenario.TitleOf(original.nodes[l.Step]) + " ↔", run: original, names: []*name{moved}, hasShelf: true, isMoved: true}

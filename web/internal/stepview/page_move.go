@@ -112,7 +112,7 @@ func (m *movedEvent) hasMoved() bool { return m.Moment.To != m.original.addr.Ste
 func (m *movedEvent) caption() (result, caveat string) {
 	r, moments := m.original, m.Strips[0].Moments
 	if !m.hasMoved() {
-		caveat = "Drag it, or click a strip."
+		caveat = "Drag any event, or click a strip."
 		if len(moments) < lastTailStep(r.forecast) {
 			caveat = fmt.Sprintf("Only steps %d to %d were tried.", moments[0].To, moments[len(moments)-1].To)
 		}

@@ -26,8 +26,8 @@ func (m heldSearch) Space(s engine.State, l engine.Limits) engine.Space {
 	return m.Machine.Space(s, l)
 }
 
-// verdictParts matches the headings, the lists of other cases and the cells of a check page.
-var verdictParts = regexp.MustCompile(`<h[12] class.*?</h[12]>|<summary>.*?</summary>|<td class.*?</td>`)
+// verdictParts matches the headings, the answer and the cells of a check page.
+var verdictParts = regexp.MustCompile(`<h[12] class.*?</h[12]>|<summary>.*?</summary>|<td .*?</td>|<p id="patch-answer".*?</dl>`)
 
 func TestSearchTakesNoVerdictFromOthers(t *testing.T) {
 	testSearchTakesNoVerdictFromOthers(t, firstCase)
@@ -53,7 +53,10 @@ func testSearchTakesNoVerdictFromOthers(t *testing.T, p portion) {
 				s.VerdictsAreCurrent = true
 				h, at := start(t, web.Config{Scenarios: []*engine.Scenario{s}}), "/s/"+s.ID+"/check"
 				before := verdictParts.FindAllString(body(t, get(h, at+"?v="+c.setup)), -1)
-				report := func() string { return section(body(t, get(h, "/s/"+s.ID+"/about")), "answer") }
+				report := func() string {
+					page := body(t, get(h, "/s/"+s.ID+"/about"))
+					return htmlBetween(page, `<header class="opening"`, "</header>") + section(page, "answer") + section(page, "evidence")
+				}
 				reported := report()
 				post(h, at, url.Values{"do": {c.do}, "v": {c.setup}})
 				synctest.Wait()

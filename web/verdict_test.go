@@ -22,7 +22,7 @@ func TestVerdictLabels(t *testing.T) {
 		{"a rejected fix is not green", termInKey, "This version holds here, but fails with other settings."},
 		{"a rejected fix names where it fails", termInKey, "Threads: two: “No two equal tasks run at once” is violated"},
 		{"a rejected fix is compared where it fails", termInKey, "✕ with two threads, the same work can run twice"},
-		{"Check names another bug above the table", patched16832, "Another bug, not in the ticket: in Ratis"},
+		{"Check names another bug above the table", patched16832, "Another bug, not in the ticket"},
 		{"severity", "/s/hdds-16804/about", "How bad is it?No data is harmed"},
 		{"releases", "/s/hdds-17579/about", "Which releases?1.4.0 to 2.2.1"},
 	} {

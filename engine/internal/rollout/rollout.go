@@ -207,13 +207,19 @@ func (p Plan) Patched() Row { return p.Sets[len(p.Sets)-1] }
 // Rows returns all rows.
 func (p Plan) Rows() []Row { return slices.Concat(p.Sets, p.Versions, p.Aside) }
 
-// RowOf returns the last row that has the versions of a setup, whatever its settings are.
+// RowOf returns the last row that has the versions of a setup, whatever its settings are. If those add a node, a
+// row of all nodes does not stand for a setup that leaves it out.
 func (p Plan) RowOf(setup engine.Setup) (r Row, ok bool) {
 	hasItsVersions := func(other engine.Setup) bool {
 		return !slices.ContainsFunc(setup.Scenario().Switches, func(sw engine.Switch) bool { return setup.Get(sw.Key) != other.Get(sw.Key) })
 	}
-	for _, r := range slices.Backward(p.Rows()) {
-		if slices.ContainsFunc(r.Setups, hasItsVersions) {
+	patched, _ := compare.WithRole(setup, engine.SetupPatched)
+	for i, r := range slices.Backward(p.Rows()) {
+		everywhere, _ := r.In(setup)
+		if i == len(p.Sets)-1 {
+			everywhere = patched
+		}
+		if everywhere == setup && slices.ContainsFunc(r.Setups, hasItsVersions) {
 			return r, true
 		}
 	}

@@ -6,12 +6,12 @@ import (
 )
 
 // PatchVerdict returns [fix.Judgement.Patch] in the wording of pages.
-func PatchVerdict(j fix.Judgement) (answer fix.Sign, because string) {
-	answer, because = j.Patch()
+func PatchVerdict(j fix.Judgement) fix.Sign {
+	answer, _ := j.Patch()
 	if doubt := describeDoubtfulFix(j); doubt != "" {
 		answer.Says = sentences.Sentence(doubt)
 	}
-	return answer, because
+	return answer
 }
 
 // describeDoubtfulFix returns a clause for a patch that satisfies the report's property but is not

@@ -66,14 +66,6 @@ func (r tableRow) optionName() string {
 	return sentences.Capitalize(r.name)
 }
 
-// separator returns what follows clause i of some.
-func separator(i, clauses int) string {
-	if i < clauses-1 {
-		return ";"
-	}
-	return "."
-}
-
 // title returns what a screen reader announces when the page changes.
 func (v checkView) title() string {
 	if v.hasOwnCase() {

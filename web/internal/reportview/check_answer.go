@@ -30,8 +30,8 @@ func (v checkView) patchAnswer() (answer fix.Sign) {
 	return answer
 }
 
-// passingAnswer returns the answer for a patch that passes the table's searches. It is not green if the patch has
-// a gap or a regression in other settings.
+// passingAnswer returns the answer for a patch that passes the table's searches. It is not green if the patch
+// fails in other settings.
 func (v checkView) passingAnswer() fix.Sign {
 	nodes, isKnown := v.Table.Needed(v.searchResultOf)
 	if !isKnown {
@@ -42,10 +42,7 @@ func (v checkView) passingAnswer() fix.Sign {
 		return p.reservationLabel() == "" || p.Kind == fix.StatedCost || p.Kind == fix.OtherBug || !p.HasRun() || p.Run.Setup != withPatch(p.Run.Setup)
 	})
 	if len(failures) > 0 {
-		answer.Says += " Beyond them, some do."
-	}
-	if slices.ContainsFunc(failures, answerPoint.isUrgent) {
-		answer.Mark, answer.Tone = "▲", fix.Warning
+		answer.Mark, answer.Tone, answer.Says = "▲", fix.Warning, answer.Says+" Beyond them, some do."
 	}
 	return answer
 }
@@ -63,21 +60,32 @@ func (v checkView) describeRollout() (says string) {
 	v.containFailure(func() {
 		needed, isKnown := v.Table.Needed(v.searchResultOf)
 		switch {
-		case !isKnown || len(v.Table.Nodes) == 1:
+		case len(v.Table.Nodes) == 1:
+			says = "The table varies only " + v.Table.Nodes[0] + ", so it says nothing about mixed versions."
+		case !isKnown:
+		case v.hasMixedRegression():
+			says = "Do not upgrade one node at a time: mixed versions add a failure."
 		case len(needed) < len(v.Table.Nodes):
-			says = "The other nodes do not need it. In a rolling upgrade, patch " + sentences.JoinWithAnd(needed) + " first."
+			says = "Patch " + sentences.JoinWithAnd(needed) + " first: the other nodes do not need it."
 		default:
-			says = "Each of them needs it. In a rolling upgrade, the bug remains until the last one is patched."
+			says = "Each node needs the patch: the bug remains until the last one has it."
 		}
 	})
 	return strings.TrimSpace(says + " " + v.Table.Remark)
 }
 
+// hasMixedRegression reports whether a run shows a failure that comes with a partial upgrade.
+func (v checkView) hasMixedRegression() bool {
+	return slices.ContainsFunc(v.Answer.Points(), func(p answerPoint) bool {
+		return p.Topic == topicWorsens && p.isUrgent() && p.reservationLabel() != "" && p.HasRun() && p.Run.Setup != withPatch(p.Run.Setup)
+	})
+}
+
 // describeBounds returns sentences on what the table's searches cover.
 func (v checkView) describeBounds() string {
-	says := "Bounds: the default settings."
+	says := "The default settings."
 	if scope := fix.Scope(v.Table.Patched().Setups[0]); scope != "" {
-		says = "Bounds: " + scope + "."
+		says = sentences.Sentence(scope)
 	}
 	var cases []string
 	v.containFailure(func() {
@@ -111,9 +119,9 @@ func (a reportAnswer) reservations(p *places.Places, isShown func(answerPoint) b
 		if label == "" || !isShown(point) {
 			continue
 		}
-		clause := reservationClause{says: point.Brief}
+		clause := reservationClause{says: sentences.Sentence(point.Brief)}
 		if point.HasRun() {
-			clause.href = p.Href(point.Run)
+			clause.href = p.Href(point.Run) + places.WatchFragment
 		}
 		all = addReservation(all, reservation{label: label, isUrgent: point.isUrgent()}, clause)
 	}
@@ -163,7 +171,7 @@ func (v checkView) reservations() []reservation {
 		for _, f := range v.Table.Shared(v.searchResultOf) {
 			if !slices.ContainsFunc(v.Answer.Points(), func(p answerPoint) bool { return p.reservationLabel() != "" && p.Run.Setup == f.Run.Setup }) {
 				r := v.resultOfFinding(f)
-				all = addReservation(all, reservation{label: "With the patch too"}, reservationClause{r.Says, r.Href})
+				all = addReservation(all, reservation{label: "With the patch too"}, reservationClause{sentences.Sentence(r.Says), r.Href})
 			}
 		}
 	})

@@ -21,7 +21,7 @@ import (
 type tableRow struct {
 	fix.TableRow
 	name     string
-	isOwn    bool   // it has the versions of the page's own case
+	isOwn    bool   // it has searched the page's own case
 	meaning  string // what the version changes
 	noteURL  string
 	ticket   page.Result   // how the ticket's order ends
@@ -76,7 +76,6 @@ func (v checkView) hasTable() bool { return len(v.Table.Sets) > 0 }
 // tableRows returns the rows with the sets of patched nodes, those with other versions, and the folded ones.
 func (v checkView) tableRows() (sets, versions, aside []tableRow) {
 	var all []tableRow
-	own, hasOwn := v.Table.RowOf(v.Setup)
 	for i, row := range v.Table.Rows() {
 		r := tableRow{TableRow: row, name: cmp.Or(sentences.Capitalize(row.Title), v.nameSet(row.IsPatched))}
 		if row.Note == "" && row.IsPatched == nil && row.Setups[0].Rejected() != "" {
@@ -87,7 +86,7 @@ func (v checkView) tableRows() (sets, versions, aside []tableRow) {
 				r.meaning = cmp.Or(r.meaning, sentences.Capitalize(setupwords.Ticket(setupwords.Chosen(row.Setups[0], sw).Note)))
 			}
 		}
-		r.isOwn = hasOwn && v.hasOwnCase() && slices.Equal(own.Setups, row.Setups)
+		r.isOwn = v.hasOwnCase() && slices.Contains(row.Setups, v.Setup)
 		if run, ok := v.TicketRuns[i]; ok {
 			r.ticket = run.outcome
 			r.ticket.Href, r.ticket.Action = v.Places.Href(run.at)+places.WatchFragment, "Watch"
@@ -129,7 +128,7 @@ func (v checkView) searchedResults(row fix.TableRow) (all []page.Result) {
 	for _, f := range cell.Failures {
 		all = append(all, v.resultOfFinding(f))
 	}
-	details := v.checkURL(row.Setups[0])
+	details := v.checkURL(row.Setups[0]) + "#this-setup"
 	switch {
 	case all != nil:
 		return all

@@ -83,6 +83,9 @@ func wantCellsToReplay(t *testing.T, v checkView, row tableRow) {
 		if err != nil {
 			t.Fatalf("%s, %s: %s: %v", sc.ID, row.name, r.Href, err)
 		}
+		if own, _ := row.In(withoutPatch(at.Setup)); own != at.Setup {
+			t.Errorf("%s, %s: %s has other versions", sc.ID, row.name, r.Href)
+		}
 		trace, _ := analysis.Continue(engine.Replay(at.Setup.Machine(), at.Schedule))
 		return slices.ContainsFunc(trace.Steps[0].Verdicts, func(p engine.Verdict) bool {
 			isCause := slices.ContainsFunc(sc.Ending(at.Setup).Rules, func(r engine.RuleEnding) bool { return r.Name == p.Property && r.IsCause })
@@ -160,6 +163,26 @@ func TestChosenSetup(t *testing.T) {
 		values, _ := url.ParseQuery(form)
 		if got, err := chooseSetup(from, fix.NewTable(s), values); (err != nil) != (want == "") || err == nil && got.Name() != want {
 			t.Errorf("%s gives %s, %v; want %q", form, got.Words(), err, want)
+		}
+	}
+}
+
+func TestRowOfAllNodesLeavesNoNodeOut(t *testing.T) {
+	s := hdds17458.Scenario()
+	for words, want := range map[string]bool{
+		"om1=wait om2=wait crash=on": true, "om1=wait oms=3": true, "om1=wait om2=wait oms=3": false, "om1=wait-one om2=wait-one oms=3": false,
+	} {
+		setup, err := s.Setup(words)
+		if _, got := fix.NewTable(s).RowOf(setup); err != nil || got != want {
+			t.Errorf("%s has a row: %v, %v", words, got, err)
+		}
+	}
+}
+
+func TestOnlyAMixedRegressionForbidsARollingUpgrade(t *testing.T) {
+	for _, s := range []*engine.Scenario{hdds17458.Scenario(), hdds16810.Scenario(), hdds13086.Scenario()} {
+		if got := checkViewOf(t, s, "").hasMixedRegression(); got != (s.ID == "hdds-17458") {
+			t.Errorf("%s: mixed versions add a failure: %v", s.ID, got)
 		}
 	}
 }

@@ -3,7 +3,7 @@ package setupwords
 import "regexp"
 
 // theReport matches "the report" where a model means its ticket, and not what a node reports.
-var theReport = regexp.MustCompile(`\b((?:[Ii]n|of|that|as) the|The) report\b|\b(the) report(['’]s)`)
+var theReport = regexp.MustCompile(`\b((?:[Ii]n|of|that|as|how|where) the|The) report\b|\b(the) report(['’]s)`)
 
 // Ticket returns a text of a model with the pages' name for its ticket. "Report" is a section of the pages, but
 // JSON and the terminal keep the model's words.

@@ -29,6 +29,29 @@ func TestPresentedChapterIsLarge(t *testing.T) {
 	wantInSight(t, tb, ".mid .stage", ".trial")
 }
 
+// TestPresentedDiagramsAreLegible measures the smallest text on each screen of the five tickets' walkthroughs.
+func TestPresentedDiagramsAreLegible(t *testing.T) {
+	t.Parallel()
+	const smallest = `Math.min(...[...document.querySelectorAll(".mid .stage :not(.sr, .sent, .sr *, .sent *)")]
+		.filter((e) => e.checkVisibility() && [...e.childNodes].some((n) => n.data?.trim())).map((e) => parseFloat(getComputedStyle(e).fontSize)))`
+	tb := newTab(t, scriptOn)
+	tb.size(1280, 720)
+	check := func() {
+		if !tb.exists("html[data-present]") {
+			tb.press("f")
+		}
+		if size := eval[float64](tb, smallest); size < 15.95 {
+			t.Errorf("%s has text of %.1f px, want 16", tb.location(), size)
+		}
+		want(t, "the faults of "+tb.location(), eval[string](tb, stageFaults), "")
+		wantInSight(t, tb, ".mid .stage")
+	}
+	for _, id := range []string{"hdds-17458", "hdds-17579", "hdds-16832", "hdds-16804", "hdds-16810"} {
+		eachScreen(t, tb, id, check)
+		check() // the summary
+	}
+}
+
 // TestPresentKeepsItsArrangement checks that the text stays where it is, under one title.
 func TestPresentKeepsItsArrangement(t *testing.T) {
 	t.Parallel()

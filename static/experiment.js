@@ -26,7 +26,7 @@ function leadOnward(onward) {
   if (next.getAttribute("href") === onward) return;
   next.textContent = "Next";
   next.setAttribute("href", onward);
-  for (const name of ["first", "last", "end", "vote"]) delete next.dataset[name];
+  for (const name of ["first", "last", "end"]) delete next.dataset[name];
 }
 
 /** Remembers the result that the page has, and fills in the earlier ones. Call it for each page. */

@@ -434,7 +434,7 @@ func (l lessonChapter) stagePane(st *stage.Stage) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			var templ_7745c5c3_Var15 = []any{"mid fitted", templ.KV("opening", l.isOpeningHarm())}
+			var templ_7745c5c3_Var15 = []any{"mid fitted", templ.KV("sparse", l.drawsFewPlaces()), templ.KV("opening", l.isOpeningHarm())}
 			templ_7745c5c3_Err = templ.RenderCSSItems(ctx, templ_7745c5c3_ElementWriter, templ_7745c5c3_Var15...)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

@@ -293,3 +293,8 @@ func cellValue(p walk.Part, key string) string {
 	cell, _ := p.Cell(key)
 	return cell.Value
 }
+
+// drawsFewPlaces reports whether the chapter is in a main part whose author has chosen what it draws.
+func (l lessonChapter) drawsFewPlaces() bool {
+	return l.index < l.version.Main() && slices.ContainsFunc(l.version.Chapters, func(c walk.Chapter) bool { return c.Shown.IsArranged() })
+}

@@ -1,7 +1,6 @@
 package storyview
 
 import (
-	"maps"
 	"slices"
 
 	"github.com/a-h/templ"
@@ -89,12 +88,7 @@ func (l lessonChapter) nextButtonAttrs(at address.Chapter) templ.Attributes {
 	if at == l.addressAfterPlayback() {
 		return nil
 	}
-	attrs := templ.Attributes{}
-	maps.Copy(attrs, l.playbackAttrsFor(at))
-	if t := l.Experiment.Trial(at.Answer); t != nil && l.votedTrial() == nil {
-		attrs["data-vote"] = l.trialAttrs(t)["data-vote"]
-	}
-	return attrs
+	return l.playbackAttrsFor(at)
 }
 
 // addressAfterPlayback returns the chapter's address once its steps have played.

@@ -43,7 +43,7 @@ var (
 	amberSolid = color.RGBA{245, 185, 46, 255}
 	memoryFill = color.RGBA{224, 233, 250, 255}
 	diskFill   = color.RGBA{191, 209, 244, 255}
-	plainFill  = color.RGBA{233, 236, 241, 255}
+	plainFill  = color.RGBA{231, 234, 240, 255}
 	waitFill   = color.RGBA{236, 229, 250, 255}
 )
 
@@ -85,7 +85,7 @@ func newSubject(page *stepview.Page) subject {
 	}
 	s.where, s.credit = fmt.Sprintf("%s · step %d", sentences.Capitalize(sentences.SetupVersions(setup)), told.Step), "A run of a model, drawn by Interleave."
 	if told.Settings != "" {
-		s.credit += " Settings: " + told.Settings + "."
+		s.credit += " Its settings differ from the default (" + told.Settings + ")."
 	}
 	if told.MayExplain {
 		s.remarks = told.Story.Remarks()
@@ -119,12 +119,12 @@ func (p *pen) drawSubject(s subject, spare int) int {
 	where := p.shorten(room/2, label, s.where)
 	p.drawLine(margin, 24, room-p.measure(label, where)-4*gap, label, s.title)
 	p.drawLine(width-margin-p.measure(label, where), 24, room, label, where)
-	y := p.drawHeadline(54, s.headline) + 2*gap + spare/4
+	y := p.drawHeadline(54, s.headline) + gap/2
+	y = p.drawParagraph(margin, y, room, 3, style{regular, smallest, dim}, s.premise) + 2*gap + spare/4
 	y = p.drawPlaces(y, s) + gap + spare/4
 	y = p.drawTimeline(y, s.timeline, s.window) + spare/2
 	y = p.drawRemarks(y+gap, s.remarks)
-	y = p.drawParagraph(margin, y+gap, room, 3, style{regular, smallest, dim}, s.premise)
-	return p.drawParagraph(margin, y, room, 3, style{bold, smallest, dim}, s.credit) + 2*gap
+	return p.drawParagraph(margin, y+gap, room, 3, style{regular, smallest, dim}, s.credit) + 2*gap
 }
 
 // drawHeadline draws the sign and the headline, and returns the y below them.

@@ -188,7 +188,7 @@ func (p *pen) drawRow(x, y, room int, isLog bool, place scene.Place) int {
 	for _, mark := range place.Marks {
 		if mark.Flag != scene.NoFlag || !isLog {
 			colour := flagColour(mark.Flag)
-			p.fill(box{x, y + 3, max(3, edge(mark.Through)-x-gap/2), 2}, 0, colour)
+			p.fill(box{x, y + 3, edge(mark.Through) - x - gap/2, 2}, 0, colour)
 			p.drawLine(x, y+5, room, style{regular, smallest, colour}, mark.Label)
 			y += markHeight
 		}

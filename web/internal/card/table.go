@@ -60,6 +60,56 @@ func widthOf(columns []stage.Column) (sum stage.Em) {
 	return sum
 }
 
+// fitColumn returns a column as a still picture needs it. A log keeps no room for later entries, a single value has
+// its hint, and each slot is wide enough for its longest word, which a page would break.
+func (p *pen) fitColumn(c stage.Column) stage.Column {
+	if c.IsLog {
+		return withoutUnusedEntries(c)
+	}
+	for _, place := range c.Places {
+		if place.Shape == scene.Queue {
+			continue
+		}
+		if len(place.Items) == 1 && place.Shape != scene.Slots {
+			place.Items[0].Sub = cmp.Or(place.Items[0].Sub, place.Hint)
+		}
+		for _, item := range place.Items {
+			for word := range strings.FieldsSeq(item.Text) {
+				if item.Flag != scene.NoFlag {
+					word = "▲ " + word
+				}
+				slot := p.measure(style{bold, smallest, ink}, word) + 2*gap
+				c.Width = max(c.Width, min(bandRoom, stage.Em(len(place.Items)*slot+2*gap)/smallest))
+			}
+		}
+	}
+	return c
+}
+
+func withoutUnusedEntries(log stage.Column) stage.Column {
+	used := 1
+	for _, place := range log.Places {
+		used = max(used, place.Cover.Through)
+		for i, item := range place.Items {
+			if item.Look != scene.Absent || item.Text != "" || item.Flag != scene.NoFlag {
+				used = max(used, i+1)
+			}
+		}
+		for _, mark := range place.Marks {
+			used = max(used, mark.Through)
+		}
+	}
+	if used >= len(log.Heads) {
+		return log
+	}
+	for i, place := range log.Places {
+		log.Places[i].Items = place.Items[:min(used, len(place.Items))]
+	}
+	const leastWidth stage.Em = 18 // for its title and its sign
+	log.Width, log.Heads = max(leastWidth, log.Width*stage.Em(used)/stage.Em(len(log.Heads))), log.Heads[:used]
+	return log
+}
+
 // drawTable draws replicas as rows, and returns the y below them.
 func (p *pen) drawTable(y int, s *engine.Scenario, replicas []scene.Node, columns []stage.Column) int {
 	rows := make([]int, len(replicas))
@@ -67,6 +117,9 @@ func (p *pen) drawTable(y int, s *engine.Scenario, replicas []scene.Node, column
 		rows[i] = i
 	}
 	rows = keepFlagged(rows, maxNodes, func(row int) bool { return hasFlaggedPlace(replicas[row]) })
+	for i, c := range columns {
+		columns[i] = p.fitColumn(c)
+	}
 	for _, band := range chooseBands(columns, bandRoom) {
 		edges, total := []int{placesLeft}, widthOf(band)
 		for i := range band {
@@ -98,8 +151,9 @@ func (p *pen) drawCaption(x, y, room int, c stage.Column) int {
 		return y + titleHeight
 	}
 	small, each := style{regular, smallest, dim}, room/len(c.Heads)
+	isCrowded := slices.ContainsFunc(c.Heads, func(head string) bool { return p.measure(small, head) > each-gap })
 	for i, head := range c.Heads {
-		if c.IsLog && p.measure(small, head) > each {
+		if c.IsLog && isCrowded {
 			head, _, _ = strings.Cut(head, " ") // its number
 		}
 		if !c.IsLog || p.measure(small, head) <= each {

@@ -39,3 +39,22 @@ func TestFailureAndCauseGetTheirBands(t *testing.T) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 }
+
+func TestColumnHoldsItsLongestWord(t *testing.T) {
+	const word = "NullPointerException"
+	p := newPen()
+	c := p.fitColumn(stage.Column{Width: 8, Places: []scene.Place{{Items: []scene.Item{{Text: word, Flag: scene.Harm}}}}})
+	if room, need := int(c.Width*smallest)-3*gap, p.measure(style{bold, smallest, ink}, "✕ "+word); room < need {
+		t.Errorf("the failure has %d pixels, and needs %d", room, need)
+	}
+}
+
+func TestLogEndsAtItsLastEntry(t *testing.T) {
+	entry, free := scene.Item{Text: "stored"}, scene.Item{Look: scene.Absent}
+	log := newPen().fitColumn(stage.Column{IsLog: true, Heads: []string{"1", "2", "3"}, Places: []scene.Place{
+		{Items: []scene.Item{entry, entry, free}}, {Items: []scene.Item{entry, free, free}},
+	}})
+	if len(log.Heads) != 2 || len(log.Places[0].Items) != 2 || len(log.Places[1].Items) != 2 {
+		t.Errorf("got %+v, want two slots in each row", log)
+	}
+}

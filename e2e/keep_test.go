@@ -56,9 +56,9 @@ func TestClosedPartsFollow(t *testing.T) {
 	tb.unfold("still")
 	says(t, tb, `[data-key="om2/answer/4"]`, "CONTAINS_SNAPSHOT")
 
-	tb.click("#events-om1-button")
-	tb.wait("#events-om1-part:not([data-stale])")
-	says(t, tb, "#events-om1:popover-open", "entry 4")
+	tb.click("#events-om2-button")
+	tb.wait("#events-om2-part:not([data-stale])")
+	says(t, tb, "#events-om2:popover-open", "entries 1 to 4")
 	tb.press(kb.Escape)
 
 	eval[bool](tb, `dispatchEvent(new Event("beforeprint"))`)

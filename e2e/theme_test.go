@@ -28,7 +28,7 @@ func TestTheme(t *testing.T) {
 	if now := eval[string](tb, `getComputedStyle(document.body).backgroundColor`); now == light {
 		t.Errorf("dark has the background %s, as light has", now)
 	}
-	for _, path := range []string{"/", "/s/hdds-17458", "/s/hdds-17458/about", "/s/hdds-17458/check", "/s/hdds-17458/walk/2", "/s/hdds-17458/walk", "/help", "/s/hdds-17458/why?k=15&p=report", "/nowhere"} {
+	for _, path := range []string{"/", "/s/hdds-17458", "/s/hdds-17458/about", "/s/hdds-17458/check", "/s/hdds-17458/walk/2", "/s/hdds-17458/walk", "/help", "/s/hdds-17458/shorten?k=15&p=report", "/nowhere"} {
 		tb.open(base + path)
 		want(t, path+": the colours before the page is there", eval[string](tb, `window.firstTheme`), "dark")
 		want(t, path+": the colours", eval[string](tb, scheme), "dark")

@@ -37,6 +37,10 @@ func TestTryItYourselfIsOneRun(t *testing.T) {
 	if want := hrefOf(page, "try-it"); !slices.Equal(got, []string{want}) {
 		t.Errorf("a run of one's own is %q, want %s", got, want)
 	}
+	got = captures(read(t, "/s/hdds-17458?v=om2.wait.crash.on&e=a1"), `class="item own" href="([^"]*)"`)
+	if want := "/s/hdds-17458?v=crash.on"; !slices.Equal(got, []string{want}) {
+		t.Errorf("after mixed versions, a run of one's own is %q, want %s", got, want)
+	}
 }
 
 func TestOwnTimelineEndsAtTheLastEvent(t *testing.T) {

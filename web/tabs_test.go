@@ -66,6 +66,22 @@ func TestVersionsAreChosenInOnePlace(t *testing.T) {
 	}
 }
 
+func TestCodeOffersEveryVersion(t *testing.T) {
+	for _, s := range listed() {
+		code := panelOf(read(t, "/s/"+s.ID), "code")
+		for _, sw := range s.Switches {
+			if !sw.Version || sw.Absent != nil && sw.Absent(s.Default()) != "" {
+				continue
+			}
+			for _, o := range sw.Choices[1:] {
+				if !strings.Contains(code, sw.Key+"."+o.Key) {
+					t.Errorf("%s: Code lacks %s for %s", s.ID, o.Key, sw.Key)
+				}
+			}
+		}
+	}
+}
+
 func TestRunMenuMarksTheCurrentRun(t *testing.T) {
 	for query, want := range map[string]string{"k=3&p=report": "report", "p=reverse": "reverse", "e=a2": ""} {
 		menu := htmlBetween(read(t, "/s/hdds-17458?"+query), `<section id="presets"`, "</section>")

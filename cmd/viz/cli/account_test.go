@@ -158,6 +158,7 @@ func compareOutputsOfRandomRuns(t *testing.T, runs int, p portion) {
 		site.ServeHTTP(w, r)
 		return w.Body.String()
 	}
+	links[0], links[2] = links[2], links[0] // the quick case is a random one
 	for _, link := range casesOf(p, links) {
 		path, query, _ := strings.Cut(link, "?")
 		get(path+"/ending?"+query, "text/html") // a page itself waits only so long

@@ -84,7 +84,11 @@ func TestSavedNotesReopen(t *testing.T) {
 			for _, unit := range utf16.Encode([]rune(strings.ReplaceAll(file, "\n", "\r\n"))) {
 				wide = append(wide, byte(unit), byte(unit>>8))
 			}
-			for form, given := range map[string]string{"whole": file, "recoded": string(wide), "edited": strings.Replace(file, "The end.", "The end. Or not.", 1)} {
+			forms := map[string]string{"whole": file, "recoded": string(wide), "edited": strings.Replace(file, "The end.", "The end?", 1)}
+			if format != "html" {
+				forms["in a comment"] = "Hi all,\n\n" + file + "\nThanks"
+			}
+			for form, given := range forms {
 				status, link, page := reopen(t, given)
 				if strings.Contains(link, "#notes=") != (kind == "long") {
 					t.Errorf("%s notes as %s lead to %.60s", kind, format, link)
@@ -154,5 +158,24 @@ func TestSavedPageIsKnownBeforeAnyGuess(t *testing.T) {
 	const states = "\nState 1: <Initial predicate>\n/\\ x = 0\n\nState 2: <Next line 5, col 1 to line 6, col 9 of module M>\n/\\ x = 1\n"
 	if status, link, _ := reopen(t, read(t, "/s/hdds-17458/export?format=html&e=a1")+states); !strings.HasPrefix(link, "/s/hdds-17458?") {
 		t.Errorf("a page with the states of a trace in it answers %d, and leads to %q", status, link)
+	}
+}
+
+// TestChallengeSavesItsOwnRun submits the form of "Save as a page". A challenge's address lacks its first events.
+func TestChallengeSavesItsOwnRun(t *testing.T) {
+	page := read(t, "/s/hdds-16832/challenge/lesson")
+	form := htmlBetween(page, `<form id="`+attributeOf(page, "save-page", "form")+`"`, "</form>")
+	query := strings.ReplaceAll(strings.Join(captures(form, `name="(\w+" value="[^"]*)"`), "&"), `" value="`, "=")
+	const checksum = `Checksum of this state: <code[^>]*>(\w+)`
+	if got, want := captures(read(t, "/s/hdds-16832?"+query), checksum), captures(page, checksum); want == nil || !cmp.Equal(got, want) {
+		t.Errorf("%q has the state %v, want %v", query, got, want)
+	}
+}
+
+func TestPictureGivesNoAnswerAway(t *testing.T) {
+	for link, want := range map[string]bool{"?k=15&p=report": true, "/vote?k=15&p=report": false, "/challenge/lesson": false} {
+		if got := strings.Contains(read(t, "/s/hdds-17458"+link), `id="picture"`); got != want {
+			t.Errorf("%s offers a picture: %v", link, got)
+		}
 	}
 }

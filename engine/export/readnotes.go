@@ -17,6 +17,8 @@ func identityOf(scenario, packed string) string { return "interleave-notes." + s
 var (
 	// savedNotesStart matches the beginning of saved notes, in any format and release.
 	savedNotesStart = regexp.MustCompile(`(?s)^\s*(<!--.*?-->\s*)*(### |h3\. |(?i:<!doctype html>).*?<title>)Notes on `)
+	// pastedNotes matches notes with their identity below other text, as in a comment on a ticket.
+	pastedNotes = regexp.MustCompile(`(?ms)^(?:### |h3\. )Notes on .*(?:<!-- |\{anchor:)interleave-notes\..*`)
 	// savedNotesData matches their identity, or the link that is all that earlier releases wrote.
 	savedNotesData = regexp.MustCompile(`(?:(?:<!-- |\{anchor:|data-notes=")interleave-notes\.([\w-]+)\.|` +
 		`(?:<a href="|\nPlay it: )\S*/s/([\w-]+)/walk/` + address.SharedNotes + `\?text=)([\w.]+)`)
@@ -41,6 +43,10 @@ type SavedNotes struct {
 func ReadNotes(content []byte) (SavedNotes, error) {
 	text, err := decodeText(content)
 	start := savedNotesStart.FindStringSubmatch(strings.TrimPrefix(text, "\ufeff"))
+	if start == nil && strings.Contains(text, "interleave-notes.") && !IsSavedPage(content) {
+		text = pastedNotes.FindString(text)
+		start = savedNotesStart.FindStringSubmatch(text)
+	}
 	if err != nil || start == nil {
 		return SavedNotes{}, ErrNoNotes
 	}
@@ -97,10 +103,10 @@ func isEdited(text, start string, draft notes.Draft) bool {
 	return words(text) != words(want.String())
 }
 
-// lettersOf returns the letters and digits of some markup, which survive its escapes and any change of line ends.
+// lettersOf returns the letters, digits and ASCII signs of some markup, which survive its escapes and any change of line ends.
 func lettersOf(markup string) string {
 	return strings.Map(func(r rune) rune {
-		if unicode.IsLetter(r) || unicode.IsDigit(r) {
+		if unicode.IsLetter(r) || unicode.IsDigit(r) || ' ' < r && r < unicode.MaxASCII && r != '\\' {
 			return r
 		}
 		return -1

@@ -9,6 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"interleave/engine"
 	"interleave/engine/export"
 )
 
@@ -57,13 +58,17 @@ func (p *program) exportCommand() *cobra.Command {
 }
 
 // exportRun renders the source's run in format f. If args is a single link with a reader's notes on
-// that same run, the file includes the notes, provided that f supports them.
+// that same run, the file includes the notes, provided that f supports them. A page also says if the link is outdated.
 func (p *program) exportRun(f export.Format, args []string, source export.Source) (export.File, error) {
 	hasRoom := slices.ContainsFunc(export.NoteFormats(source.At.Scenario), func(other export.Format) bool { return other.Name == f.Name })
 	if hasRoom && len(args) == 1 {
-		if start, err := p.parseLink(args[0]); err == nil && start.notes != nil && start.at.Setup == source.At.Setup && slices.Equal(start.at.Schedule, source.At.Schedule) {
-			_, file, err := export.WriteNotes(f.Name, start.notes.draft, source)
-			return file, err
+		if start, err := p.parseLink(args[0]); err == nil && start.at.Setup == source.At.Setup && slices.Equal(start.at.Schedule, source.At.Schedule) {
+			if start.notes != nil {
+				_, file, err := export.WriteNotes(f.Name, start.notes.draft, source)
+				return file, err
+			}
+			at := start.at
+			source.Notices = at.Staleness(engine.Replay(at.Setup.Machine(), at.Schedule[:at.Step]).View(at.Step))
 		}
 	}
 	return f.Write(source), nil

@@ -17,5 +17,8 @@ func (s Share) saveFormID() string {
 	if s.OfNotes {
 		return NotesFormID
 	}
+	if s.Fields != nil {
+		return "shared-run"
+	}
 	return "run"
 }

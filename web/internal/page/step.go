@@ -76,6 +76,7 @@ type Share struct {
 	Short   ShortForm
 	Save    string   // where the form of the address goes for a file
 	Formats []Option // of that file
+	Fields  []Field  // of the run to save, if the page's own address does not name it
 	OfFile  bool     // the run is in a file that this server has
 	OfNotes bool     // the link and the files have a reader's notes
 

@@ -36,7 +36,7 @@ type choiceGroup struct {
 	items []menuItem
 }
 
-// newVersionControls returns the switch "patched" and the menu of versions for a component's node.
+// newVersionControls returns the patch switch and the menu of versions for a component's node.
 // A challenge gets no such switch, which would give away the answer.
 func newVersionControls(r *Run, component string) versionControls {
 	c := versionControls{id: r.formCommandPrefix() + component, name: r.addr.Scenario.TitleOf(component)}
@@ -72,7 +72,7 @@ func nodeMenuSwitches(r *Run, component string) []engine.Switch {
 }
 
 // versionMenuLabel returns the text on the button of a component's version menu: the titles of its
-// non-default choices and true, or else "version" and false. If isSwitchedOn, the switch "patched"
+// non-default choices and true, or else "version" and false. If isSwitchedOn, the patch switch
 // shows the version already, so that is left out.
 func versionMenuLabel(r *Run, component string, isSwitchedOn bool) (label string, isOther bool) {
 	var titles []string

@@ -2,13 +2,13 @@ package stepview
 
 import "interleave/engine/whatif"
 
-// patchSwitch is the switch "patched" of a component.
+// patchSwitch is the switch "patch" of a component.
 type patchSwitch struct {
 	isOn    bool
 	command string // the value of the form's button that flips it
 }
 
-// newPatchSwitch returns the on/off switch "patched" for a component's node. It returns false if
+// newPatchSwitch returns the on/off switch "patch" for a component's node. It returns false if
 // the patch does not change that component.
 func newPatchSwitch(r *Run, component string) (patchSwitch, bool) {
 	for _, p := range whatif.Patches(r.setup) {

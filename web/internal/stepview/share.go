@@ -17,7 +17,12 @@ import (
 // link is the full URL of the state shown, and short is the form that makes a short link.
 func (r *Run) Share(link string, short page.ShortForm) page.Share {
 	s := page.Share{Link: link, Digest: r.after.Digest(), Short: short, OfFile: r.addr.Scenario.FromFile(), Save: r.places.Path("/s/" + r.addr.Scenario.ID + "/export")}
-	r.addPicture(&s)
+	// A picture would give away the answer of a challenge or a vote.
+	if r.kind == challengeRun {
+		s.Fields = page.AddressForm{Query: bareAddress(r).Query()}.Fields()
+	} else if r.votedRun == nil {
+		r.addPicture(&s)
+	}
 	if !s.OfFile {
 		s.Command = terminalCommand(r)
 	}

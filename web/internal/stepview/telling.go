@@ -12,13 +12,13 @@ type Telling struct {
 	Story    *export.Narrative // nil for an opened file
 	Settings string            // those that differ from the default
 
-	MayExplain bool // no chapter or task asks the reader for the cause
+	MayExplain bool // no chapter asks the reader for the cause
 }
 
 // Telling returns the words of the page's first run.
 func (p *Page) Telling() Telling {
 	r := p.Run
-	t := Telling{Banner: p.Headline.banner(), Step: r.addr.Step, MayExplain: p.Challenge == nil && !r.addr.Left.Is()}
+	t := Telling{Banner: p.Headline.banner(), Step: r.addr.Step, MayExplain: !r.addr.Left.Is()}
 	if r.forecast != nil {
 		story := r.narrative()
 		t.Story, t.Settings = &story, setupwords.Line(setupwords.Settings(r.setup, r.addr.Scenario.Default()))

@@ -195,7 +195,7 @@ func versionList(all []Version) templ.Component {
 					return templ_7745c5c3_Err
 				}
 				if len(v.onNodes) > 0 {
-					templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 16, "only on ")
+					templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 16, "use on ")
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

@@ -237,8 +237,8 @@ func (c *class) goOnToOwnNotes(base string) {
 // on Next, until the summary.
 func eachScreen(t *testing.T, tb *tab, id string, check func()) {
 	t.Helper()
-	lesson := walk.Course([]*engine.Scenario{engine.Find(scenarios.All(), id)})[0]
-	openLive(tb, common(t)+lesson.First.String())
+	course := walk.Course([]*engine.Scenario{engine.Find(scenarios.All(), id)}) // a primer comes first
+	openLive(tb, common(t)+course[len(course)-1].First.String())
 	for !tb.exists(".sums-up") {
 		check()
 		before := tb.location()

@@ -52,4 +52,31 @@ func TestSpeakerSeesTheSplit(t *testing.T) {
 	student.click("#choice-b")
 	teacher.wait(`body[data-split="It fails: 0 · It does not fail: 1"]`)
 	want(t, "whether the class sees a count", teacher.exists(".votes"), false)
+
+	// Notes that open late ask for the split.
+	eval[bool](teacher, `delete document.body.dataset.split, !new BroadcastChannel("viz-notes").postMessage({isNew: true})`)
+	teacher.wait(`body[data-split="It fails: 0 · It does not fail: 1"]`)
+}
+
+// TestRemoteOpensTheVoteFirst presses Page Down on the projector, and then as the speaker's notes pass it on.
+func TestRemoteOpensTheVoteFirst(t *testing.T) {
+	t.Parallel()
+	teacher, _ := startClass(t, common(t)+"/s/hdds-17458/walk/timing")
+	teacher.press("f")
+	teacher.press(kb.PageDown)
+	teacher.wait("#view:has(#ask) #try-oldflushed.untried")
+	eval[bool](teacher, `!new BroadcastChannel("viz-notes").postMessage({key: "PageDown"})`)
+	teacher.wait("#try-oldflushed.bad")
+}
+
+func TestGridStaysUnderTheFinger(t *testing.T) {
+	t.Parallel()
+	const top = `Math.round(experiment.getBoundingClientRect().top)`
+	tb := newTab(t, scriptOff)
+	tb.size(820, 1180)
+	tb.open(common(t) + "/s/hdds-16832/walk/stranded")
+	before := eval[int](tb, top)
+	tb.click("#try-oldpeer")
+	tb.wait("#try-oldpeer.ok")
+	want(t, "the top of the grid", eval[int](tb, top), before)
 }

@@ -31,9 +31,11 @@ export function play(control, url, show) {
   stop();
   takesBack = !!control.closest(".undo");
   if (isPlayer && wasPlaying) return true;
-  // A class votes on a cell before its teacher tries it.
-  if ("presents" in root.dataset && control.dataset.vote && control.matches(".untried")) {
-    show(control.dataset.vote, "push");
+  // A class votes on a cell before its teacher tries it, also if "Show me" leads there.
+  const untried = [...document.querySelectorAll(".trial.untried:not([aria-current])")];
+  const vote = untried.find((cell) => cell.getAttribute("href") === control.getAttribute("href"))?.getAttribute("data-vote");
+  if ("presents" in root.dataset && vote) {
+    show(vote, "push");
     return true;
   }
   // A teacher's guess would end the vote of the class, so it shows the answer at once.

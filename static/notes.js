@@ -1,5 +1,7 @@
 // The speaker's notes, in a window beside the one that presents: they follow its chapter, and show how a class votes.
-new BroadcastChannel("viz-notes").addEventListener("message", ({ data }) => {
+const channel = new BroadcastChannel("viz-notes");
+channel.addEventListener("message", ({ data }) => {
+  if (data.isNew || data.key) return; // from another window with notes
   const split = document.getElementById("split");
   if (typeof data !== "string") return Object.assign(split, { textContent: `Votes so far. ${data.split}`, hidden: !data.split });
   const title = document.getElementById(data);
@@ -7,4 +9,12 @@ new BroadcastChannel("viz-notes").addEventListener("message", ({ data }) => {
   for (const now of document.querySelectorAll(".chap[aria-current]")) now.removeAttribute("aria-current");
   title.parentElement.setAttribute("aria-current", "true");
   title.parentElement.scrollIntoView({ block: "center" });
+});
+channel.postMessage({ isNew: true });
+
+// A remote control sends its keys to this window while the speaker reads it.
+addEventListener("keydown", (e) => {
+  if (e.key !== "PageDown" && e.key !== "PageUp") return;
+  if (document.querySelector(".chap[aria-current]")) e.preventDefault(); // the notes scroll with the chapter
+  channel.postMessage({ key: e.key });
 });

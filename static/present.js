@@ -29,6 +29,11 @@ export function presenting(follow) {
     e.preventDefault();
     e.stopPropagation();
   }, true);
+  speaker.addEventListener("message", ({ data }) => {
+    if (!presents()) return;
+    if (data.isNew && view().dataset.chapter) speaker.postMessage(view().dataset.chapter);
+    if (data.key) document.body.dispatchEvent(new KeyboardEvent("keydown", { key: data.key }));
+  });
   if (name === notes) {
     root.dataset.notes = "1";
     channel.addEventListener("message", (e) => follow(e.data));

@@ -55,6 +55,7 @@ export function room(can) {
   stayInClass(page.go);
   keepPlace();
   if (presents) remember("viz.class", location.pathname, "sessionStorage"); // for teach.js
+  if (presents) speaker.addEventListener("message", ({ data }) => data.isNew && count());
   addEventListener("toggle", tellTab, true);
   // A phone that was locked may hold a socket on which nothing comes any more.
   document.addEventListener("visibilitychange", () => document.visibilityState === "visible" && page.connect());

@@ -36,7 +36,7 @@ func roomBar(r *Room) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if r.Presents {
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "<p><b>Presenting.</b> <span class=\"d\">Your students see every step.</span></p><button class=\"btn\" type=\"button\" popovertarget=\"invite\" aria-keyshortcuts=\"j\">Code <code translate=\"no\">")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 2, "<p><b>Teaching.</b> <span class=\"d\">Your students see every step.</span></p><button class=\"btn\" type=\"button\" popovertarget=\"invite\" aria-keyshortcuts=\"j\">Code <code translate=\"no\">")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

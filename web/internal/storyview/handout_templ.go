@@ -1053,7 +1053,7 @@ func (l lessonChapter) printedSolution() templ.Component {
 			}
 		}
 		if l.Experiment != nil {
-			templ_7745c5c3_Err = l.experimentSolution().Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = l.experimentGrid(solvedTrial).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -1081,7 +1081,7 @@ func (l lessonChapter) printedSolution() templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = templ.Raw(l.renderNarration(l.Shown.Text, l.Shown)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = l.resultText().Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -1308,7 +1308,7 @@ func (l lessonChapter) speakerInstructions() templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = l.experimentSolution().Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = l.experimentGrid(solvedTrial).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -1341,7 +1341,7 @@ func (l lessonChapter) speakerInstructions() templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = templ.Raw(l.renderNarration(l.Shown.Text, l.Shown)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = l.resultText().Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -40,7 +40,7 @@ func TestAnswerOnFirstScreen(t *testing.T) {
 	for _, s := range scenarios.All() {
 		tb.open(base + "/s/" + s.ID + "/about")
 		tb.wait("html[data-live]")
-		wantInSight(t, tb, "h1", "#verdict", "#how > p")
+		wantInSight(t, tb, "h1", "#verdict", "#how > p:has(~ .pictured)", "#how .stage .badged.harm")
 		tb.open(base + "/s/" + s.ID + "/check")
 		wantInSight(t, tb, "#patch-answer", "#bounds", "#rollout thead + tbody tr:first-child")
 	}

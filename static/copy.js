@@ -7,6 +7,7 @@ addEventListener("click", async (e) => {
   const button = e.target.closest?.("button[data-copy]");
   if (!button) return;
   const line = button.parentElement, field = line.querySelector("input,textarea"), says = line.querySelector("[role=status]");
+  for (const earlier of document.querySelectorAll(".copyline > [role=status]")) earlier.textContent = "";
   field.focus();
   field.select();
   try {

@@ -148,7 +148,11 @@ func (v checkView) searchedResults(row fix.TableRow) (all []page.Result) {
 	} else if cell.Spared != nil {
 		says += ", even with " + strings.Join(cell.Spared, " or ")
 	}
-	return []page.Result{{Mark: "✓", Tone: fix.Good, Says: says, Href: details, Action: explore.States(cell.States), IsQuiet: true}}
+	extent := explore.States(cell.States)
+	if len(row.Setups) > 1 {
+		extent += " in " + sentences.Count(len(row.Setups), "search", "searches")
+	}
+	return []page.Result{{Mark: "✓", Tone: fix.Good, Says: says, Href: details, Action: extent, IsQuiet: true}}
 }
 
 func (v checkView) isSearchingRow(row fix.TableRow) bool {

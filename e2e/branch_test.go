@@ -111,7 +111,7 @@ func TestAutoplay(t *testing.T) {
 	}
 	tb.click("#play")
 	tb.awaits("the end", func() bool { return tb.attr("#view", "data-step") == "27" })
-	want(t, "where nothing moves the button says", tb.text("#play"), "Play again")
+	want(t, "where nothing moves the button says", tb.text("#play"), "Replay")
 }
 
 // selectOption chooses the first option of a drop-down list whose value contains a text.

@@ -28,7 +28,7 @@ func TestWatch(t *testing.T) {
 		tb.nextStep()
 	}
 	tb.wait("#view[data-step='7'] #play[aria-pressed=false]")
-	want(t, "the button", tb.text("#play"), "Play again")
+	want(t, "the button", tb.text("#play"), "Replay")
 	tb.awaitsAddress(base + "/s/hdds-13086?p=report")
 	tb.click("#play")
 	tb.wait("#view[data-step='0'] #play[aria-pressed=true]")

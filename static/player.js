@@ -288,7 +288,7 @@ function mark() {
   root.toggleAttribute("data-narrates", isPlaying && hasRoutine());
   root.toggleAttribute("data-passing", passes);
   if (!play) return;
-  const offer = step && step >= (goal || length) ? "Play again" : "Play";
+  const offer = step && step >= (goal || length) ? "Replay" : "Play";
   const label = isPlaying ? "Pause" : offer;
   if (play.textContent !== label) play.textContent = label; // the button may be held down
   play.setAttribute("aria-pressed", `${isPlaying}`);

@@ -24,7 +24,7 @@ var legend = []legendEntry{
 	legendEntryForLook(scene.Applied, "a log entry that has been applied. The log is on disk, but the entry’s changes are not in the database yet"),
 	{1<<scene.Disk | 1<<scene.Flushed, looks[scene.Disk].class, looks[scene.Disk].words, "it survives a crash. A log entry looks like this once its changes are flushed to the database"},
 	legendEntryForLook(scene.Memory, "cached or queued, and lost in a crash"),
-	{1 << scene.Plain, "plain", "present", "it exists"},
+	{1 << scene.Plain, "plain", "other value", "the colour says nothing about it"},
 	{signUncommitted, "uncommitted", uncommittedWords, "a log entry that this replica does not know to be committed"},
 	legendEntryForLook(scene.Absent, "this place does not have it"),
 	legendEntryForLook(scene.Deleted, "deleted, purged or dropped"),

@@ -237,7 +237,7 @@ func (h *Handler) lessonsPage(f page.Frame) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			if pins := places.MapPins(h.Places); len(pins) > 0 {
-				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 21, "<h2>Where each bug happens in Apache Ozone</h2>")
+				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 21, "<h2>Where the bugs happen in Apache Ozone</h2>")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -31,7 +31,6 @@ type Cell struct {
 	// although the patch fails.
 	Shared, Spared []string
 
-	States       int  // of all searches
 	IsUnsearched bool // a search has no result
 	IsUnfinished bool // one has stopped without all its answers
 }
@@ -46,7 +45,6 @@ func (c Cell) Passes() bool {
 func (t *Table) Judge(row rollout.Row, found Found) (cell Cell) {
 	for i, setup := range row.Setups {
 		r, isSearched := found(setup)
-		cell.States += r.States
 		cell.IsUnsearched = cell.IsUnsearched || !isSearched
 		isDecided := isSearched && r.Failure == nil && !r.Unknown()
 		cell.IsUnfinished = cell.IsUnfinished || isSearched && !isDecided

@@ -122,13 +122,13 @@ func (v checkView) nameSet(isPatched []bool) string {
 	return "all"
 }
 
-// searchedResults returns the lines of a row's cell in the column of all orders.
+// searchedResults returns the lines of a row's cell in the column of all orders. A ✓ leads to its largest search.
 func (v checkView) searchedResults(row fix.TableRow) (all []page.Result) {
 	cell := v.Table.Judge(row, v.searchResultOf)
 	for _, f := range cell.Failures {
 		all = append(all, v.resultOfFinding(f))
 	}
-	details := v.checkURL(row.Setups[0]) + "#this-setup"
+	details := v.checkURL(row.Setups[0]) + "#answer"
 	switch {
 	case all != nil:
 		return all
@@ -148,11 +148,16 @@ func (v checkView) searchedResults(row fix.TableRow) (all []page.Result) {
 	} else if cell.Spared != nil {
 		says += ", even with " + strings.Join(cell.Spared, " or ")
 	}
-	extent := explore.States(cell.States)
-	if len(row.Setups) > 1 {
-		extent += " in " + sentences.Count(len(row.Setups), "search", "searches")
+	largest := row.Setups[0]
+	for i, setup := range row.Setups {
+		if v.Search(setup).Result.States > v.Search(largest).Result.States && !slices.Contains(cell.Shared, v.Table.Cases[i]) {
+			largest = setup
+		}
 	}
-	return []page.Result{{Mark: "✓", Tone: fix.Good, Says: says, Href: details, Action: extent, IsQuiet: true}}
+	if largest != row.Setups[0] {
+		details = v.checkURL(largest)
+	}
+	return []page.Result{{Mark: "✓", Tone: fix.Good, Says: says, Href: details, Action: explore.States(v.Search(largest).Result.States), IsQuiet: true}}
 }
 
 func (v checkView) isSearchingRow(row fix.TableRow) bool {

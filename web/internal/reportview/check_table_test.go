@@ -186,3 +186,11 @@ func TestOnlyAMixedRegressionForbidsARollingUpgrade(t *testing.T) {
 		}
 	}
 }
+
+func TestTickLeadsToTheSearchThatItCounts(t *testing.T) {
+	v := checkViewOf(t, hdds17458.Scenario(), "")
+	wider := v.Table.Patched().Setups[1]
+	if got := v.searchedResults(v.Table.Patched())[0]; got.Href != v.checkURL(wider) || got.Action != explore.States(v.Search(wider).Result.States) {
+		t.Errorf("the cell of the patch is %+v, want the search of %s", got, wider.Words())
+	}
+}

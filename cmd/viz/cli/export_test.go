@@ -57,3 +57,11 @@ func TestStepFile(t *testing.T) {
 		"step hdds-17458 a1 -f " + writeTempFile(t, "{]"): "in the file of -f, line 1: this is no JSON",
 	})
 }
+
+func TestExportedPageSaysThatItsLinkIsOutdated(t *testing.T) {
+	for link, want := range map[string]bool{"/s/hdds-17458?d=abcd&e=a1.a2": true, "/s/hdds-17458?e=a1.a2": false} {
+		if got := strings.Contains(runViz("export", link, "--format", "html").stdout, "made for another state"); got != want {
+			t.Errorf("the page of %s has a notice: %v", link, got)
+		}
+	}
+}

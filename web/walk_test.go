@@ -208,3 +208,9 @@ func TestStripsOfALessonKeepTheAnswer(t *testing.T) {
 		}
 	}
 }
+
+func TestSpeakerGetsEachCellExplainedOnce(t *testing.T) {
+	if cells := captures(read(t, "/s/hdds-16804/notes"), `<b>([^<]* · [^<:]*):`); len(cells) != 9 {
+		t.Errorf("the notes explain %q, want the nine cells of the grid", cells)
+	}
+}

@@ -194,3 +194,11 @@ func TestTickLeadsToTheSearchThatItCounts(t *testing.T) {
 		t.Errorf("the cell of the patch is %+v, want the search of %s", got, wider.Words())
 	}
 }
+
+func TestPatchThatFailsBeyondItsBoundsIsNotGreen(t *testing.T) {
+	for id, want := range map[string]fix.Tone{"hdds-16804": fix.Warning, "hdds-16810": fix.Warning, "hdds-17458": fix.Good} {
+		if answer := checkViewOf(t, engine.Find(scenarios.All(), id), "").patchAnswer(); answer.Tone != want {
+			t.Errorf("%s has %v, want the tone %q", id, answer, want)
+		}
+	}
+}

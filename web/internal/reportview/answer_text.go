@@ -61,7 +61,7 @@ func (a reportAnswer) Text(m ticketMarkup, url string) string {
 		}
 	}
 	parts := []string{m.heading + m.escape(a.Scenario.Issue+": "+a.Verdict.Says) + "\n"}
-	if a.Verdict.Tone != fix.Bad && a.bounds != "" {
+	if a.Verdict.Tone == fix.Good && a.bounds != "" {
 		parts = append(parts, m.formatLabel("Bounds of the main search")+" "+m.escape(a.bounds)+".\n")
 	}
 	if news.Len() > 0 {

@@ -45,6 +45,9 @@ func TestPresentedDiagramsAreLegible(t *testing.T) {
 		}
 		want(t, "the faults of "+tb.location(), eval[string](tb, stageFaults), "")
 		wantInSight(t, tb, ".mid .stage")
+		if tb.exists(".telling > .pseudocode") {
+			tb.press(kb.PageDown) // to its second slide
+		}
 	}
 	for _, id := range []string{"hdds-17458", "hdds-17579", "hdds-16832", "hdds-16804", "hdds-16810"} {
 		eachScreen(t, tb, id, check)

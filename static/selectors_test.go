@@ -20,7 +20,7 @@ func TestHasSelectorsNameTheirTarget(t *testing.T) {
 		for _, m := range head.FindAllStringSubmatch(comment.ReplaceAllString(Content(name), ""), -1) {
 			for _, selector := range selectors(strings.TrimSpace(m[1])) {
 				if !strings.HasPrefix(selector, "@") && restylesEverything(selector) {
-					t.Errorf("%s: end %s in a tag, class, ID or attribute", name, selector)
+					t.Errorf("%s: end %s in a rare tag, a class, an ID or an attribute", name, selector)
 				}
 			}
 		}
@@ -29,6 +29,7 @@ func TestHasSelectorsNameTheirTarget(t *testing.T) {
 
 func TestRestylesEverything(t *testing.T) {
 	for selector, want := range map[string]bool{
+		".a:has(.b) > div + div":                true,
 		".a:has(.b) > *":                        true,
 		".a:has(.b) :first-child::before":       true,
 		".a:has(.b) > :not(.c, :is(.d))":        true,
@@ -53,11 +54,11 @@ const combinators = " \n>+~"
 
 var alternatives = regexp.MustCompile(`(?s)^(?:is|where)\((.*)\)`)
 
-// hasUnnamedTarget reports whether a selector can match an element of any tag, class, ID and attributes.
+// hasUnnamedTarget reports whether a selector can match an element of any tag, class, ID and attributes. Any div is as bad.
 func hasUnnamedTarget(selector string) bool {
 	compounds := splitOutsideBrackets(strings.TrimSpace(selector), combinators)
 	parts := splitOutsideBrackets(compounds[len(compounds)-1], ":")
-	return strings.Trim(parts[0], "*") == "" && !slices.ContainsFunc(parts[1:], func(pseudoClass string) bool {
+	return slices.Contains([]string{"", "*", "div"}, parts[0]) && !slices.ContainsFunc(parts[1:], func(pseudoClass string) bool {
 		m := alternatives.FindStringSubmatch(pseudoClass)
 		return m != nil && !slices.ContainsFunc(selectors(m[1]), hasUnnamedTarget)
 	})

@@ -3,6 +3,7 @@ package web_test
 import (
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -51,6 +52,24 @@ func TestAskRecorded(t *testing.T) {
 		r := get(h, at+"/go?to=ask&ask="+url.QueryEscape(question))
 		if page := text(body(t, get(h, r.Header.Get("Location")))); !strings.Contains(page, says) {
 			t.Errorf("%s does not say %q", r.Header.Get("Location"), says)
+		}
+	}
+}
+
+// Without JavaScript, a question is built from checkboxes. They offer what the ticket's run comes to, also
+// in a run that is shorter or has left it.
+func TestCheckboxesOfferTheValuesOfTheTicketsRun(t *testing.T) {
+	offered := func(query string) []string {
+		return captures(read(t, "/s/hdds-17458?"+query), `name="also" value="([^"]*)"`)
+	}
+	want := offered("p=report")
+	if !slices.Contains(want, "om2/answer/4=CONTAINS_SNAPSHOT") {
+		t.Fatalf("the ticket's run offers only %q", want)
+	}
+	for _, query := range []string{"e=a1", "e=a2" + strings.Repeat(".a2", 30)} {
+		got := offered(query)
+		if missing := slices.DeleteFunc(slices.Clone(want), func(value string) bool { return slices.Contains(got, value) }); len(missing) > 0 {
+			t.Errorf("%s does not offer %q", query, missing)
 		}
 	}
 }

@@ -212,13 +212,17 @@ func viewsOfferedAsCheckboxes(r *Run) []engine.View {
 	}
 	most := min(mostSteps, mostCells/max(1, len(r.after.Values())))
 	var all []engine.View
-	for n := max(0, r.addr.Step-most); n <= min(r.trace.Len(), r.addr.Step+most); n++ {
+	first, last := max(0, r.addr.Step-most), min(r.trace.Len(), r.addr.Step+most)
+	for n := first; n <= last; n++ {
 		all = append(all, r.trace.View(n))
 	}
 	if report, ok := r.places.ReportRun(r.addr.Scenario); ok {
-		t := r.replays.Replay(r.setup, report.Schedule)
-		for n := range t.Steps {
-			all = append(all, t.View(n))
+		t, isShared := r.replays.Replay(r.setup, report.Schedule), true
+		for n, step := range t.Steps {
+			// Most runs begin as the report's does, and a view is costly.
+			if isShared = isShared && n <= last && step.Event == r.trace.Steps[n].Event; !isShared || n < first {
+				all = append(all, t.View(n))
+			}
 		}
 	}
 	return all

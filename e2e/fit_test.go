@@ -12,7 +12,8 @@ import (
 // crossed by a border, and a failure that is out of sight.
 const stageFaults = `(() => {
 	const out = [], texts = [], all = (selector, root = document) => [...root.querySelectorAll(selector)].filter((e) => e.checkVisibility());
-	const isClipped = (e) => e && (getComputedStyle(e).clipPath !== "none" || isClipped(e.parentElement));
+	const clipped = new Map([[null, false]]);
+	const isClipped = (e) => clipped.get(e) ?? clipped.set(e, getComputedStyle(e).clipPath !== "none" || isClipped(e.parentElement)).get(e);
 	const exceeds = (r, box, slack) => r.left < box.left - 1 || r.right > box.right + 1 || r.top < box.top - slack || r.bottom > box.bottom + slack;
 	const meets = (a, b) => a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom - 4 && b.top < a.bottom - 4;
 	const layer = (e) => (dock => dock && getComputedStyle(dock).position === "sticky" ? dock : null)(e.closest(".dock")); // it floats over the rest
@@ -32,7 +33,7 @@ const stageFaults = `(() => {
 		if (parseFloat(getComputedStyle(e).fontSize) < 12) out.push("small: " + text);
 		range.selectNodeContents(w.currentNode);
 		const box = (e.closest(".word") ? stage : e.closest(".event-label")?.closest(".node") ?? e.closest(".thing, .event, .idle, .heads > *, .caption, .sent, .places .hint, .node") ?? stage).getBoundingClientRect();
-		for (const r of range.getClientRects()) {
+		for (const r of Array.from(range.getClientRects(), (rect) => rect.toJSON())) { // plain numbers compare faster
 			if (r.width < 1) continue;
 			if (exceeds(r, box, 3)) out.push("outside its box: " + text);
 			for (const other of texts) if (other.e !== e && meets(r, other.r) && layer(e) === layer(other.e)) out.push(text + " lies on " + other.text);

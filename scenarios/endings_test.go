@@ -11,8 +11,9 @@ import (
 )
 
 // TestEndingsOfRandomRuns leaves presets at random steps, with any version and one other setting.
-func TestEndingsOfRandomRuns(t *testing.T) {
-	const runs = 12
+func TestEndingsOfRandomRuns(t *testing.T) { testEndingsOfRandomRuns(t, 1) }
+
+func testEndingsOfRandomRuns(t *testing.T, runs int) {
 	for _, s := range listed() {
 		random := rand.New(rand.NewPCG(45, 3))
 		var more []enginetest.Run

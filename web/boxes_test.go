@@ -7,13 +7,14 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/whatif"
-	"interleave/scenarios"
 )
 
 // TestBoxesKeepTheirQuestion flips each combination of patch switches at the failure of a report's
 // main runs.
-func TestBoxesKeepTheirQuestion(t *testing.T) {
-	for _, s := range scenarios.All() {
+func TestBoxesKeepTheirQuestion(t *testing.T) { testBoxesKeepTheirQuestion(t, firstCase) }
+
+func testBoxesKeepTheirQuestion(t *testing.T, p portion) {
+	for _, s := range casesOf(p, listed()) {
 		for _, preset := range []string{engine.ReportPresetName, "shortest", "lesson"} {
 			setup, schedule, err := s.Preset(preset)
 			if err != nil || s.Draft {

@@ -13,7 +13,9 @@ import (
 // TestChallengeKeepsItsAnswer: before the end neither page, fragment nor JSON of a challenge
 // has a distance, a verdict of a search, a preset, or what another version would do; the
 // links of its page lead to none of them either, but for those to the start page and help.
-func TestChallengeKeepsItsAnswer(t *testing.T) {
+func TestChallengeKeepsItsAnswer(t *testing.T) { testChallengeKeepsItsAnswer(t, firstCase) }
+
+func testChallengeKeepsItsAnswer(t *testing.T, p portion) {
 	h := reading()
 	telling := []string{`class="event-label`, "data-outcome=", `class="outcome-cell`, "Patched", "p=report", "w=patched", "Shortest solution", "Solved"}
 	first := engine.Find(listed(), "hdds-17458").Challenges[0]
@@ -23,7 +25,7 @@ func TestChallengeKeepsItsAnswer(t *testing.T) {
 			t.Errorf("no page has %q, so its absence shows nothing: name what has replaced it", tell)
 		}
 	}
-	for _, s := range listed() {
+	for _, s := range casesOf(p, listed()) {
 		for _, c := range s.Challenges {
 			path := "/s/" + s.ID + "/challenge/" + c.Name
 			if events := strings.Split(c.Solution, "."); !c.Mends() && c.Solution != "" {

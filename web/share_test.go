@@ -71,9 +71,11 @@ func TestShareOfNotesSavesTheNotes(t *testing.T) {
 }
 
 // TestFixesShowNoHarm asks each run of the line "The patch fixes" for its outcome.
-func TestFixesShowNoHarm(t *testing.T) {
+func TestFixesShowNoHarm(t *testing.T) { testFixesShowNoHarm(t, firstCase) }
+
+func testFixesShowNoHarm(t *testing.T, p portion) {
 	h := serve(t, "")
-	for _, s := range listed() {
+	for _, s := range casesOf(p, listed()) {
 		_, line, _ := strings.Cut(read(t, "/s/"+s.ID+"/about"), `<div id="fixes">`)
 		line, _, _ = strings.Cut(line, "</div>")
 		links := regexp.MustCompile(`href="([^"]*)"`).FindAllStringSubmatch(line, -1)

@@ -29,3 +29,9 @@ func TestLargeLabelsLeadToHarm(t *testing.T) { testLabelsLeadToHarm(t, listed()[
 func TestLargeVotePageHasNoHint(t *testing.T) { testVotePageHasNoHint(t, listed()[1:]) }
 
 func TestLargeExportOfPresets(t *testing.T) { testExportOfPresets(t, listed()[1:]) }
+
+func TestLargeBoxesKeepTheirQuestion(t *testing.T) { testBoxesKeepTheirQuestion(t, otherCases) }
+
+func TestLargeFixesShowNoHarm(t *testing.T) { testFixesShowNoHarm(t, otherCases) }
+
+func TestLargeChallengeKeepsItsAnswer(t *testing.T) { testChallengeKeepsItsAnswer(t, otherCases) }

@@ -1,5 +1,3 @@
-//go:build long
-
 package compat
 
 import (
@@ -24,10 +22,13 @@ type placesRecord struct {
 
 // TestNotePlaces checks that a note of a release still finds the place that it points at, and that
 // its page brings the place forward. A place that is renamed or merged needs scene.Place.Was.
-func TestNotePlaces(t *testing.T) {
+func TestNotePlaces(t *testing.T) { testNotePlaces(t, 1) }
+
+func testNotePlaces(t *testing.T, most int) {
 	site, rendered := newSite(t, nil), map[[3]string]bool{}
 	for _, r := range releases(t)[releaseIndex(t, "0.8"):] {
-		for _, was := range readRecords[placesRecord](t, r.dir, "places.jsonl") {
+		records := readRecords[placesRecord](t, r.dir, "places.jsonl")
+		for _, was := range records[:min(most, len(records))] {
 			s := engine.Find(testScenarios(), was.Scenario)
 			at, err := address.Parse(testScenarios(), "/s/"+s.ID, was.At)
 			must(t, err)

@@ -26,8 +26,8 @@ func eachReport(t *testing.T, test func(*testing.T, *report)) {
 }
 
 // eachRecording runs a subtest for each suite, with what Ozone did.
-func eachRecording(t *testing.T, test func(*testing.T, *suite, recording)) {
-	for _, r := range allReports() {
+func eachRecording(t *testing.T, reports []*report, test func(*testing.T, *suite, recording)) {
+	for _, r := range reports {
 		for _, s := range r.suites {
 			t.Run(s.name(), func(t *testing.T) { test(t, s, mustLoad(t, s)) })
 		}

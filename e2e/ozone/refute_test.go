@@ -41,7 +41,7 @@ func TestOtherVersionsDisagree(t *testing.T) {
 		// These add fixes for reads that the one run with the follow-up lacks.
 		"term-check-laf-reject": {"term-check-laf-reject-lease-fix", "all-four"},
 	}
-	eachRecording(t, func(t *testing.T, s *suite, rec recording) {
+	eachRecording(t, allReports(), func(t *testing.T, s *suite, rec recording) {
 		if !s.isPatched {
 			if version := s.componentVersions(s.mustParseSetup(""))[0].Choice; !refutes(t, s, rec, replacing(s, version, s.patchVersion())) {
 				t.Errorf("the data fits the model with %s", s.patchVersion())
@@ -74,7 +74,7 @@ func TestBrokenRulesDisagree(t *testing.T) {
 		"hdds-16810":         {{Kind: engine.Dropped, Action: "repair", What: "nodes[].replica.BCSID"}},
 		"hdds-16810-master":  {{Kind: engine.Dropped, Action: "raise", What: "nodes[].replica.BCSID"}},
 	}
-	eachRecording(t, func(t *testing.T, s *suite, rec recording) {
+	eachRecording(t, allReports(), func(t *testing.T, s *suite, rec recording) {
 		for _, mutation := range broken[s.name()] {
 			mutant := func(u engine.Setup) (engine.Machine, error) {
 				return engine.Mutate(u.Machine(), mutation, new(atomic.Bool)), nil
@@ -104,7 +104,7 @@ func liveRuns(s *suite, rec recording, isKept func(key string) bool) recording {
 
 // TestDriverMustRead checks that a driver fails if it reads nothing, or leaves out a cell that shows the bug.
 func TestDriverMustRead(t *testing.T) {
-	eachRecording(t, func(t *testing.T, s *suite, rec recording) {
+	eachRecording(t, allReports(), func(t *testing.T, s *suite, rec recording) {
 		without := func(lost string) comparison {
 			return mustCompare(t, s.report, liveRuns(s, rec, func(key string) bool { return key != lost && lost != "all" }), unchangedMachine)
 		}

@@ -28,6 +28,9 @@ type Comparison struct {
 	AllCells  bool                                      // the reference has every cell that is not derived
 	LongNames bool                                      // the reference knows "flush:om2", not "f2"
 
+	// IsSample compares only the first setup, for a quick test. Not every action need happen there.
+	IsSample bool
+
 	// Rare has schedules, by their setups, that end with an event which random runs seldom reach.
 	// Several runs begin with each.
 	Rare map[string]string
@@ -61,6 +64,9 @@ func Against(t *testing.T, s *engine.Scenario, c Comparison) {
 			if !p.playRandomEvents(random, happened) {
 				t.Fatalf("%s after %s:\n%s", u.Words(), strings.Join(p.playedEvents, "."), strings.Join(p.differences, "\n"))
 			}
+		}
+		if c.IsSample && len(happened) > 0 {
+			return
 		}
 	}
 	for _, words := range slices.Sorted(maps.Keys(c.Rare)) {

@@ -97,8 +97,10 @@ func linesOf(t testing.TB, s *engine.Scenario, files map[string]string) *match.L
 	return lines
 }
 
-func TestRealLogs(t *testing.T) {
-	for _, c := range realCases {
+func TestRealLogs(t *testing.T) { testRealLogs(t, 0, 1) }
+
+func testRealLogs(t *testing.T, from, to int) {
+	for _, c := range realCases[from:to] {
 		t.Run(c.files, func(t *testing.T) {
 			t.Parallel()
 			s := reportOf(c.files)

@@ -50,14 +50,14 @@ func cellsDiffer(view engine.View, replicas []scene.Node, rows *regexp.Regexp) (
 }
 
 // eachRandomRun calls check with seeded random runs of each report, and with its patched run.
-func eachRandomRun(t *testing.T, check func(t *testing.T, account *analysis.Account)) {
+func eachRandomRun(t *testing.T, runs int, check func(t *testing.T, account *analysis.Account)) {
 	for _, s := range reports() {
 		t.Run(s.ID, func(t *testing.T) {
 			t.Parallel()
 			setup, schedule, _ := s.Preset("patched")
 			check(t, analysis.NewAccount(analysis.Replaying(), address.Of(s, setup, schedule)))
 			random := rand.New(rand.NewPCG(7, 6))
-			for range 10 {
+			for range runs {
 				check(t, analysis.NewAccount(analysis.Replaying(), enginetest.RandomRun(s, random)))
 			}
 		})
@@ -98,8 +98,10 @@ func differsOnlyInCells(f *analysis.Forecast, step int, key string) bool {
 		slices.ContainsFunc(f.Replicas().At(step).Columns, func(c replicas.Column) bool { return c.Key == key && c.Relation == replicas.SameData })
 }
 
-func TestSignsFollowTheCells(t *testing.T) {
-	eachRandomRun(t, func(t *testing.T, account *analysis.Account) {
+func TestSignsFollowTheCells(t *testing.T) { testSignsFollowTheCells(t, 1) }
+
+func testSignsFollowTheCells(t *testing.T, runs int) {
+	eachRandomRun(t, runs, func(t *testing.T, account *analysis.Account) {
 		f, annotator := account.Forecast, stage.NewAnnotator(account)
 		s, firstShape := f.Setup.Scenario(), ""
 		for step := range f.Trace.Steps {
@@ -161,10 +163,12 @@ func laneAt(t *testing.T, f *analysis.Forecast, step int) string {
 	return got
 }
 
-func TestLaneFollowsTheRun(t *testing.T) {
+func TestLaneFollowsTheRun(t *testing.T) { testLaneFollowsTheRun(t, 1) }
+
+func testLaneFollowsTheRun(t *testing.T, runs int) {
 	moods := map[replicas.Relation]string{replicas.Same: "agree", replicas.SameData: "agree", replicas.Lags: "lag",
 		replicas.Damaged: "damage", replicas.Conflict: "differ", replicas.Diverged: "diverged"}
-	eachRandomRun(t, func(t *testing.T, account *analysis.Account) {
+	eachRandomRun(t, runs, func(t *testing.T, account *analysis.Account) {
 		f := account.Forecast
 		for step := range f.Trace.Steps {
 			got := laneAt(t, f, step)

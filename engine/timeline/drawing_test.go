@@ -33,8 +33,10 @@ func hasLabel(n *name, width stage.Em) bool {
 	return slices.ContainsFunc(n.labels, func(l label) bool { return l.first <= tier && tier <= l.last })
 }
 
-func TestAxisKeepsOrderAndHoldsStill(t *testing.T) {
-	eachRandomRun(t, func(t *testing.T, link string, r *Run) {
+func TestAxisKeepsOrderAndHoldsStill(t *testing.T) { testAxisKeepsOrderAndHoldsStill(t, 1) }
+
+func testAxisKeepsOrderAndHoldsStill(t *testing.T, runs int) {
+	eachRandomRun(t, runs, func(t *testing.T, link string, r *Run) {
 		start := drawingOf(0, r).layOut()
 		for n := range r.trace.Steps {
 			if x, next := start.axis.x(n), start.axis.x(n+1); !(0 <= x && x < next && next <= 1) {
@@ -88,8 +90,10 @@ func TestStyleSheetHasTheTiers(t *testing.T) {
 	}
 }
 
-func TestTextsKeepApartAndInside(t *testing.T) {
-	eachRandomRun(t, func(t *testing.T, link string, r *Run) {
+func TestTextsKeepApartAndInside(t *testing.T) { testTextsKeepApartAndInside(t, 1) }
+
+func testTextsKeepApartAndInside(t *testing.T, runs int) {
+	eachRandomRun(t, runs, func(t *testing.T, link string, r *Run) {
 		for _, e := range r.Events {
 			names := namesOf(drawingOf(e.Step, r).layOut())
 			slices.SortFunc(names, func(a, b *name) int { return a.Step - b.Step })

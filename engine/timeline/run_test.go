@@ -32,12 +32,12 @@ func runAt(t *testing.T, link string) *Run {
 }
 
 // eachRandomRun tests seeded runs of every report, with faults and mixed versions.
-func eachRandomRun(t *testing.T, test func(t *testing.T, link string, r *Run)) {
+func eachRandomRun(t *testing.T, runs int, test func(t *testing.T, link string, r *Run)) {
 	for _, s := range reports() {
 		t.Run(s.ID, func(t *testing.T) {
 			t.Parallel()
 			random := rand.New(rand.NewPCG(7, 0))
-			for range 25 {
+			for range runs {
 				at := enginetest.RandomRun(s, random)
 				test(t, at.String(), OfForecast(analysis.Predict(nil, at.Setup, at.Schedule)))
 			}
@@ -144,8 +144,10 @@ var windowsByCells = map[string]func(c cells, node string) bool{
 	},
 }
 
-func TestWindowsAgreeWithCells(t *testing.T) {
-	eachRandomRun(t, func(t *testing.T, link string, r *Run) {
+func TestWindowsAgreeWithCells(t *testing.T) { testWindowsAgreeWithCells(t, 1) }
+
+func testWindowsAgreeWithCells(t *testing.T, runs int) {
+	eachRandomRun(t, runs, func(t *testing.T, link string, r *Run) {
 		for n := range r.trace.Steps {
 			r.trace.KeyEvent(n) // a Run would hide its panic
 			values := cells{}
@@ -161,7 +163,7 @@ func TestWindowsAgreeWithCells(t *testing.T) {
 	})
 }
 
-func TestHistoriesAgreeWithCells(t *testing.T) { eachRandomRun(t, checkHistories) }
+func TestHistoriesAgreeWithCells(t *testing.T) { eachRandomRun(t, 1, checkHistories) }
 
 func TestHistoriesOfFiles(t *testing.T) {
 	for _, name := range []string{"commit-shipped.out", "quint-commit.itf.json", "token.out"} {

@@ -9,3 +9,11 @@ import "testing"
 func TestLargeHistoriesSayWhatIsRendered(t *testing.T) {
 	testHistoriesSayWhatIsRendered(t, reports()[1:])
 }
+
+func TestLargeHistoriesAgreeWithCells(t *testing.T) { eachRandomRun(t, 25, checkHistories) }
+
+func TestLargeAxisKeepsOrderAndHoldsStill(t *testing.T) { testAxisKeepsOrderAndHoldsStill(t, 25) }
+
+func TestLargeTextsKeepApartAndInside(t *testing.T) { testTextsKeepApartAndInside(t, 25) }
+
+func TestLargeWindowsAgreeWithCells(t *testing.T) { testWindowsAgreeWithCells(t, 25) }

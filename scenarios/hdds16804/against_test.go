@@ -1,5 +1,3 @@
-//go:build long
-
 package hdds16804_test
 
 import (
@@ -10,9 +8,11 @@ import (
 )
 
 // TestAgainstReference compares the model with a second implementation of its rules.
-func TestAgainstReference(t *testing.T) {
+func TestAgainstReference(t *testing.T) { testAgainstReference(t, true) }
+
+func testAgainstReference(t *testing.T, isSample bool) {
 	enginetest.Against(t, hdds16804.Scenario(), enginetest.Comparison{
-		New: newReference, Runs: 12, Steps: 30,
+		New: newReference, IsSample: isSample, Runs: 12, Steps: 30,
 		Setups: []string{
 			"datanodes=2 d2=requeue kinds=mixed time=on threads=2 sends=5 terms=3",
 			"kinds=mixed pools=per-volume time=on net=queue stale-leader=on dn-term=none sends=5",

@@ -17,3 +17,5 @@ func TestLargeReportSetup(t *testing.T) { enginetest.ReportVerdicts(t, hdds16804
 
 // TestLargeMutants compares testdata/mutants.txt with the model. -update writes it.
 func TestLargeMutants(t *testing.T) { enginetest.Mutants(t, hdds16804.Scenario()) }
+
+func TestLargeAgainstReference(t *testing.T) { testAgainstReference(t, false) }

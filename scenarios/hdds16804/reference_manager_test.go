@@ -1,5 +1,3 @@
-//go:build long
-
 package hdds16804_test
 
 import (

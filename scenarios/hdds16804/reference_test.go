@@ -1,5 +1,3 @@
-//go:build long
-
 package hdds16804_test
 
 // A second implementation of the HDDS-16804 rules, written from the rules in prose and as literally as

@@ -1,5 +1,3 @@
-//go:build long
-
 package hdds16810_test
 
 import (
@@ -10,9 +8,11 @@ import (
 )
 
 // TestAgainstReference compares the model with a second implementation of its rules.
-func TestAgainstReference(t *testing.T) {
+func TestAgainstReference(t *testing.T) { testAgainstReference(t, true) }
+
+func testAgainstReference(t *testing.T, isSample bool) {
 	enginetest.Against(t, hdds16810.Scenario(), enginetest.Comparison{
-		New: newReference, Runs: 7, Steps: 45, LongNames: true,
+		New: newReference, IsSample: isSample, Runs: 7, Steps: 45, LongNames: true,
 		Setups: []string{
 			all,
 			all + "d*=cap upgrade=adopt-any grain=fine-2 d2-serve=tree-first",

@@ -1,5 +1,3 @@
-//go:build long
-
 package hdds16810_test
 
 // A second implementation of the HDDS-16810 rules, written from the rules in prose and as literally as possible:

@@ -1,5 +1,3 @@
-//go:build long
-
 package hdds16832_test
 
 import (
@@ -10,9 +8,11 @@ import (
 )
 
 // TestAgainstReference compares the model with a second implementation of its rules.
-func TestAgainstReference(t *testing.T) {
+func TestAgainstReference(t *testing.T) { testAgainstReference(t, true) }
+
+func testAgainstReference(t *testing.T, isSample bool) {
 	enginetest.Against(t, hdds16832.Scenario(), enginetest.Comparison{
-		New: newReference, Runs: 5, Steps: 50, AllCells: true,
+		New: newReference, IsSample: isSample, Runs: 5, Steps: 50, AllCells: true,
 		Rare: map[string]string{"peers=config cut=on crash=on": "st1.st2.st3.el1.ct1.el2.hl1.cx2.sd1"},
 		Setups: []string{
 			"cut=on crash=on decommission=on",

@@ -62,3 +62,5 @@ func TestLargeReportSetup(t *testing.T) { enginetest.ReportVerdicts(t, hdds16832
 
 // TestLargeMutants compares testdata/mutants.txt with the model. -update writes it.
 func TestLargeMutants(t *testing.T) { enginetest.Mutants(t, hdds16832.Scenario()) }
+
+func TestLargeAgainstReference(t *testing.T) { testAgainstReference(t, false) }

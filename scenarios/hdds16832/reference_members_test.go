@@ -1,5 +1,3 @@
-//go:build long
-
 package hdds16832_test
 
 import (

@@ -1,5 +1,3 @@
-//go:build long
-
 package hdds16832_test
 
 // A second implementation of the HDDS-16832 rules, in another style than the model: maps and slices, strings

@@ -8,9 +8,11 @@ import (
 )
 
 // TestAgainstReference compares the model with a second implementation of its rules.
-func TestAgainstReference(t *testing.T) {
+func TestAgainstReference(t *testing.T) { testAgainstReference(t, true) }
+
+func testAgainstReference(t *testing.T, isSample bool) {
 	enginetest.Against(t, hdds17458.Scenario(), enginetest.Comparison{
-		New: newReference, Runs: 12, Steps: 60,
+		New: newReference, IsSample: isSample, Runs: 12, Steps: 60,
 		Setups: []string{
 			"pause=on reader=on crash=on leader-change=on install=on",
 			"om1=wait pause=on reader=on crash=on leader-change=on install=on guard=on entry5=retry oms=3",

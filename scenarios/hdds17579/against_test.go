@@ -1,5 +1,3 @@
-//go:build long
-
 package hdds17579_test
 
 import (
@@ -13,9 +11,11 @@ import (
 const all = " stall=on pause=on cut=on crash=on reads=any"
 
 // TestAgainstReference compares the model with a second implementation of its rules.
-func TestAgainstReference(t *testing.T) {
+func TestAgainstReference(t *testing.T) { testAgainstReference(t, true) }
+
+func testAgainstReference(t *testing.T, isSample bool) {
 	enginetest.Against(t, hdds17579.Scenario(), enginetest.Comparison{
-		New: newReference, Runs: 4, Steps: 50, AllCells: true,
+		New: newReference, IsSample: isSample, Runs: 4, Steps: 50, AllCells: true,
 		Rare: map[string]string{"terms=3 cut=on crash=on": "ct1.el2-3.cx2.hl1.sd1"},
 		Setups: []string{
 			"terms=3 option=linearizable service=deleting" + all,

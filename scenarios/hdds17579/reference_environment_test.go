@@ -1,5 +1,3 @@
-//go:build long
-
 package hdds17579_test
 
 // Held locks, pauses, cuts, crashes; and what must hold.

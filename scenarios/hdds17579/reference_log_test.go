@@ -1,5 +1,3 @@
-//go:build long
-
 package hdds17579_test
 
 import "slices"

@@ -136,9 +136,12 @@ func waitingRuns(t *testing.T, count int, random *rand.Rand) (links []string) {
 }
 
 // TestOutputsAgreeOnRandomRuns compares the page, the saved page, --brief, the terminal, an export and both kinds of JSON.
-func TestOutputsAgreeOnRandomRuns(t *testing.T) { compareOutputsOfRandomRuns(t, 1, firstCase) }
+func TestOutputsAgreeOnRandomRuns(t *testing.T) {
+	compareOutputs(t, enginetest.RandomRun(testScenarios()[0], rand.New(rand.NewPCG(53, 2))).String())
+}
 
-func compareOutputsOfRandomRuns(t *testing.T, runs int, p portion) {
+// linksToCompare returns some random runs of each report, and runs that wait or stall.
+func linksToCompare(t *testing.T, runs int) []string {
 	links := []string{
 		"/s/hdds-16832?v=a.put-first.b.put-first.c.put-first&e=st1.bs2.r1-2",
 		"/s/hdds-16092?v=om1.compare.om2.compare.om3.compare.log.touch.stops.all&e=a1.a1.c1.st1.w1.v1.en1.rs1.a2.a2.c2.st2.w2.v2.en2.a3.s3.w3.rs2.a3.c3.st3.w3.v3.en3.rs3",
@@ -149,7 +152,10 @@ func compareOutputsOfRandomRuns(t *testing.T, runs int, p portion) {
 			links = append(links, enginetest.RandomRun(s, random).String())
 		}
 	}
-	links = slices.Concat(links, []string{pausedRun, crashedRun, stalledRun}, waitingRuns(t, 5*runs, random))
+	return slices.Concat(links, []string{pausedRun, crashedRun, stalledRun}, waitingRuns(t, 5*runs, random))
+}
+
+func compareOutputs(t *testing.T, links ...string) {
 	site := web.New(web.Config{Scenarios: testScenarios(), Log: slog.New(slog.DiscardHandler)})
 	defer site.Shutdown(context.Background())
 	get := func(link, accept string) string {
@@ -158,8 +164,7 @@ func compareOutputsOfRandomRuns(t *testing.T, runs int, p portion) {
 		site.ServeHTTP(w, r)
 		return w.Body.String()
 	}
-	links[0], links[2] = links[2], links[0] // the quick case is a random one
-	for _, link := range casesOf(p, links) {
+	for _, link := range links {
 		path, query, _ := strings.Cut(link, "?")
 		get(path+"/ending?"+query, "text/html") // a page itself waits only so long
 		printed, served := runViz("step", link).stdout, get(link, "text/html")

@@ -2,7 +2,10 @@
 
 package cli
 
-import "testing"
+import (
+	"slices"
+	"testing"
+)
 
 // These take the cases that the quick test of the same name leaves out.
 
@@ -15,6 +18,7 @@ func TestLargeMatchAnswers(t *testing.T) { testMatchAnswers(t, otherCases) }
 func TestLargeAddedNodeIsNamed(t *testing.T) { testAddedNodeIsNamed(t, otherCases) }
 
 func TestLargeOutputsAgreeOnRandomRuns(t *testing.T) {
-	compareOutputsOfRandomRuns(t, 1, otherCases)
-	compareOutputsOfRandomRuns(t, 4, otherCases)
+	links := slices.Concat(linksToCompare(t, 1), linksToCompare(t, 4))
+	slices.Sort(links)
+	compareOutputs(t, slices.Compact(links)...)
 }

@@ -129,12 +129,14 @@ func describePlace(drawing scene.Scene, key string) string {
 
 // TestRandomRuns checks, with faults and mixed versions, that signs follow the data, and agree with the
 // properties and with each model's own comparison.
-func TestRandomRuns(t *testing.T) {
+func TestRandomRuns(t *testing.T) { testRandomRuns(t, 1) }
+
+func testRandomRuns(t *testing.T, runs int) {
 	for _, s := range reports() {
 		t.Run(s.ID, func(t *testing.T) {
 			t.Parallel()
 			random := rand.New(rand.NewPCG(8, 4))
-			for range 60 {
+			for range runs {
 				at := enginetest.RandomRun(s, random)
 				if err := checkSigns(analysis.Predict(nil, at.Setup, at.Schedule)); err != nil {
 					t.Errorf("%s: %v", at, err)

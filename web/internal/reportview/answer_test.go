@@ -16,7 +16,6 @@ import (
 	"interleave/engine/enginetest"
 	"interleave/engine/fix"
 	"interleave/engine/verdicts"
-	"interleave/scenarios"
 	"interleave/scenarios/etcd13766"
 	"interleave/scenarios/hdds16804"
 	"interleave/scenarios/hdds16810"
@@ -60,7 +59,7 @@ func topicsOf(a reportAnswer) (all []answerTopic) {
 
 // TestAnswersAreSupported fails if a model, a search or a recording no longer shows what a line says.
 func TestAnswersAreSupported(t *testing.T) {
-	for _, s := range scenarios.All() {
+	for _, s := range reports() {
 		if s.Draft {
 			continue
 		}
@@ -161,7 +160,7 @@ func TestListedPresetIsRealOnlyIfUnchanged(t *testing.T) {
 // TestRealPointsLinkTheirRecording relies on the tests of e2e/ozone, which check compared.txt
 // against what was read from Ozone.
 func TestRealPointsLinkTheirRecording(t *testing.T) {
-	for _, s := range scenarios.All() {
+	for _, s := range reports() {
 		for _, p := range answerOf(t, s).Points() {
 			if !p.IsReal() {
 				continue
@@ -183,7 +182,7 @@ func boxesAt(at address.Address) []analysis.Box {
 }
 
 func TestFixedLinksShowTheFix(t *testing.T) {
-	for _, s := range scenarios.All() {
+	for _, s := range reports() {
 		for _, p := range answerOf(t, s).Points() {
 			if p.line() != topicFixes || !p.HasRun() {
 				continue
@@ -203,7 +202,7 @@ func TestFixedLinksShowTheFix(t *testing.T) {
 // TestNoRegressionsAgreesWithStepPages opens each preset and each stored counterexample with the patch.
 func TestNoRegressionsAgreesWithStepPages(t *testing.T) {
 	checked := 0
-	for _, s := range scenarios.All() {
+	for _, s := range reports() {
 		if !slices.ContainsFunc(answerOf(t, s).Points(), func(p answerPoint) bool { return p.Topic == topicWorsens && !p.HasRun() }) {
 			continue
 		}

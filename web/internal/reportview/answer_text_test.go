@@ -9,7 +9,6 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/fix"
-	"interleave/scenarios"
 	"interleave/scenarios/hdds16804"
 	"interleave/scenarios/hdds16832"
 	"interleave/scenarios/hdds17579"
@@ -25,7 +24,7 @@ func TestTextWithoutGapsNamesBounds(t *testing.T) {
 }
 
 func TestTextWithoutLinkReplaysNewFindings(t *testing.T) {
-	all, command := scenarios.All(), regexp.MustCompile(`viz step ".*"`)
+	all, command := reports(), regexp.MustCompile(`viz step ".*"`)
 	for _, s := range all {
 		a := answerOf(t, s)
 		var want []string

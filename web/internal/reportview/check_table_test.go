@@ -14,7 +14,6 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/explore"
 	"interleave/engine/fix"
-	"interleave/scenarios"
 	"interleave/scenarios/hdds13086"
 	"interleave/scenarios/hdds16810"
 	"interleave/scenarios/hdds17458"
@@ -53,7 +52,7 @@ func TestTableShowsWhichNodesNeedThePatch(t *testing.T) {
 		"etcd-13766":    {"m1 m2", map[string]string{"only m2": "✓✕", "both": "✓✓", "3.5.6": "✓✓"}},
 		"kafka-kip-101": {"b1 b2", map[string]string{"only b1": "✕✕", "only b2": "✓✕*", "both": "✓✓"}},
 	} {
-		v := checkViewOf(t, engine.Find(scenarios.All(), id), "")
+		v := checkViewOf(t, engine.Find(reports(), id), "")
 		got := map[string]string{}
 		for _, row := range rowsOf(v) {
 			got[row.name] = marksOf(v, row)
@@ -197,7 +196,7 @@ func TestTickLeadsToTheSearchThatItCounts(t *testing.T) {
 
 func TestPatchThatFailsBeyondItsBoundsIsNotGreen(t *testing.T) {
 	for id, want := range map[string]fix.Tone{"hdds-16804": fix.Warning, "hdds-16810": fix.Warning, "hdds-17458": fix.Good} {
-		if answer := checkViewOf(t, engine.Find(scenarios.All(), id), "").patchAnswer(); answer.Tone != want {
+		if answer := checkViewOf(t, engine.Find(reports(), id), "").patchAnswer(); answer.Tone != want {
 			t.Errorf("%s has %v, want the tone %q", id, answer, want)
 		}
 	}

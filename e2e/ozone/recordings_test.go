@@ -1,5 +1,3 @@
-//go:build long
-
 package main
 
 import (
@@ -10,12 +8,14 @@ import (
 )
 
 // TestRecordingsAreComplete checks the build, and that each run which needs no dice is recorded as it is planned today.
-func TestRecordingsAreComplete(t *testing.T) {
+func TestRecordingsAreComplete(t *testing.T) { testRecordingsAreComplete(t, allReports()[:1]) }
+
+func testRecordingsAreComplete(t *testing.T, reports []*report) {
 	pom, err := os.ReadFile("pom.xml")
 	if err != nil {
 		t.Fatal(err)
 	}
-	eachRecording(t, func(t *testing.T, s *suite, rec recording) {
+	eachRecording(t, reports, func(t *testing.T, s *suite, rec recording) {
 		const mostBytes = 300_000
 		if text, _ := os.ReadFile(s.recordingFile()); rec.String() != string(text) || len(text) > mostBytes {
 			t.Errorf("%s is not as the command writes it, or has more than %d bytes", s.recordingFile(), mostBytes)

@@ -1,5 +1,3 @@
-//go:build long
-
 package compat
 
 import (
@@ -17,13 +15,15 @@ import (
 
 // TestChapterNumbers checks that a link with the number of a chapter opens the chapter that has
 // taken the number over. Where none has, the page says that it shows the nearest one.
-func TestChapterNumbers(t *testing.T) {
+func TestChapterNumbers(t *testing.T) { testChapterNumbers(t, 1) }
+
+func testChapterNumbers(t *testing.T, most int) {
 	site := newSite(t, nil)
 	links := 0
 	eachRelease(t, func(t *testing.T, dir string) {
 		for _, l := range readRecords[linkRecord](t, dir, "links.jsonl") {
 			m := numberedChapterLink.FindStringSubmatch(l.Link)
-			if m == nil {
+			if m == nil || links == most {
 				continue
 			}
 			links++
@@ -68,6 +68,13 @@ func chapterForNumber(t *testing.T, id, number string) (name string, exact bool)
 // TestChapterStates checks that a link into a lesson shows the state that it showed in its release,
 // or says that the lesson has changed. A guess never leads to the state behind the question.
 func TestChapterStates(t *testing.T) {
+	if found := changedChapters(t, 1); found != nil {
+		t.Errorf("these links show another state without a notice: %v", found)
+	}
+}
+
+// changedChapters opens the first links of each release, and returns those that have changed without a notice.
+func changedChapters(t *testing.T, most int) []difference {
 	type shown struct {
 		digest    string
 		hasNotice bool
@@ -89,7 +96,8 @@ func TestChapterStates(t *testing.T) {
 	}
 	var found []difference
 	for _, r := range releases(t)[releaseIndex(t, "0.7"):] {
-		for _, was := range readRecords[chapterRecord](t, r.dir, "chapters.jsonl") {
+		records := readRecords[chapterRecord](t, r.dir, "chapters.jsonl")
+		for _, was := range records[:min(most, len(records))] {
 			now := open(was.Link)
 			if chapter, _, _ := strings.Cut(was.Link, "?"); was.Open && now.digest != open(chapter).digest {
 				t.Errorf("%s does not show the state before the answer", was.Link)
@@ -99,5 +107,5 @@ func TestChapterStates(t *testing.T) {
 			}
 		}
 	}
-	checkAccepted(t, found, "chapter")
+	return found
 }

@@ -1,0 +1,11 @@
+//go:build long
+
+package stage_test
+
+import "testing"
+
+// These take the cases that the quick test of the same name leaves out.
+
+func TestLargeSignsFollowTheCells(t *testing.T) { testSignsFollowTheCells(t, 10) }
+
+func TestLargeLaneFollowsTheRun(t *testing.T) { testLaneFollowsTheRun(t, 10) }

@@ -1,0 +1,9 @@
+//go:build long
+
+package scenarios_test
+
+import "testing"
+
+// These take the cases that the quick test of the same name leaves out.
+
+func TestLargeEndingsOfRandomRuns(t *testing.T) { testEndingsOfRandomRuns(t, 12) }

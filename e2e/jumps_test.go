@@ -74,3 +74,14 @@ func stepThrough(t *testing.T, tb *tab) {
 		t.Errorf("%s: %q", tb.location(), slices.Sorted(maps.Keys(cut)))
 	}
 }
+
+// New text in Share makes Chromium restyle all that depends on a :has() of the page, which triples a step's restyling.
+func TestStepLeavesClosedShareAlone(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	openLive(tb, common(t)+"/s/hdds-17458?k=0&p=report")
+	eval[bool](tb, `(self.edits = 0, new MutationObserver(() => edits++).observe(document.getElementById("share"), {subtree: true, childList: true}), true)`)
+	tb.click("#go-forward")
+	tb.wait(`#view[data-step="1"]`)
+	want(t, "edits of the closed menu", eval[int](tb, "edits"), 0)
+}

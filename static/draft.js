@@ -193,7 +193,8 @@ function draw() {
   root.toggleAttribute("data-drafted", notes.length > 0);
   docking.disconnect();
   if (!part("share-notes")) return;
-  part("share-walk").textContent = `Copy the walkthrough (${countOf(notes)})`;
+  // The button is hidden without notes, and new text in it would restyle much of the page at each step.
+  if (notes.length) part("share-walk").textContent = `Copy the walkthrough (${countOf(notes)})`;
   drawTimeline(notes);
   drawPlaces(notes[i]?.places ?? []);
   if (!isOpen()) return;

@@ -24,7 +24,7 @@ func account(t *testing.T, link string) *analysis.Account {
 }
 
 // TestClaimsOfRandomRuns checks what accounts say by replays, and by whole graphs where those are small.
-func TestClaimsOfRandomRuns(t *testing.T) { checkRandomRuns(t, 1) }
+func TestClaimsOfRandomRuns(t *testing.T) { checkRandomRuns(t, 6) }
 
 func checkRandomRuns(t *testing.T, runs int) {
 	counts := map[any]int{}

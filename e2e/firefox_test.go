@@ -56,6 +56,7 @@ type firefox struct {
 	socket *websocket.Conn
 	tabID  string
 	lastID int
+	loaded string // the navigation whose page has loaded last
 }
 
 // startFirefox opens a tab, as wide as a laptop, in a Firefox that ends with the test.
@@ -69,7 +70,7 @@ func startFirefox(t *testing.T, height int) remote {
 	f := &firefox{t: t, socket: socket}
 	f.call("session.new", jsonObject{"capabilities": jsonObject{}})
 	f.tabID = f.call("browsingContext.create", jsonObject{"type": "tab"}).Context
-	f.call("session.subscribe", jsonObject{"events": []string{"log.entryAdded"}, "contexts": []string{f.tabID}})
+	f.call("session.subscribe", jsonObject{"events": []string{"log.entryAdded", "browsingContext.load"}, "contexts": []string{f.tabID}})
 	f.call("browsingContext.setViewport", jsonObject{"context": f.tabID, "viewport": jsonObject{"width": 1366, "height": height}})
 	return remote{f, t}
 }
@@ -123,9 +124,9 @@ func launchFirefox(t *testing.T) (address string) {
 
 // A bidiResult has the fields of the results that the tests read.
 type bidiResult struct {
-	Context          string
-	Result           struct{ Value string }
-	ExceptionDetails struct{ Text string }
+	Context, Navigation string
+	Result              struct{ Value string }
+	ExceptionDetails    struct{ Text string }
 }
 
 // call sends a command and waits for its result.
@@ -138,28 +139,43 @@ func (f *firefox) call(method string, params jsonObject) bidiResult {
 		f.t.Fatalf("%s: %v", method, err)
 	}
 	for {
-		var reply struct {
-			ID             int
-			Error, Message string
-			Params         struct{ Type, Level, Text string }
-			Result         bidiResult
-		}
-		switch err := wsjson.Read(ctx, f.socket, &reply); {
-		case err != nil:
-			f.t.Fatalf("%s: %v", method, err)
-		case reply.Error != "":
-			f.t.Fatalf("%s: %s: %s", method, reply.Error, reply.Message)
-		case reply.Params.Type == "javascript" && reply.Params.Level == "error":
-			f.t.Fatalf("a script failed in Firefox: %s", reply.Params.Text)
-		case reply.ID == f.lastID:
-			return reply.Result
+		if id, result := f.receive(ctx, method); id == f.lastID {
+			return result
 		}
 	}
 }
 
+// receive reads a command's result, or an event, whose id is 0.
+func (f *firefox) receive(ctx context.Context, what string) (id int, result bidiResult) {
+	f.t.Helper()
+	var reply struct {
+		ID                     int
+		Method, Error, Message string
+		Params                 struct{ Type, Level, Text, Navigation string }
+		Result                 bidiResult
+	}
+	switch err := wsjson.Read(ctx, f.socket, &reply); {
+	case err != nil:
+		f.t.Fatalf("%s: %v", what, err)
+	case reply.Error != "":
+		f.t.Fatalf("%s: %s: %s", what, reply.Error, reply.Message)
+	case reply.Params.Type == "javascript" && reply.Params.Level == "error":
+		f.t.Fatalf("a script failed in Firefox: %s", reply.Params.Text)
+	case reply.Method == "browsingContext.load":
+		f.loaded = reply.Params.Navigation
+	}
+	return reply.ID, reply.Result
+}
+
+// open waits for the event of the load, since the command also ends when the previous page writes its address.
 func (f *firefox) open(address string) {
 	f.t.Helper()
-	f.call("browsingContext.navigate", jsonObject{"context": f.tabID, "url": address, "wait": "complete"})
+	ctx, cancel := context.WithTimeout(f.t.Context(), stepTimeout)
+	defer cancel()
+	started := f.call("browsingContext.navigate", jsonObject{"context": f.tabID, "url": address, "wait": "complete"})
+	for f.loaded != started.Navigation {
+		f.receive(ctx, "load "+address)
+	}
 }
 
 func (f *firefox) evaluate(expression string) string {

@@ -6,7 +6,10 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"net/http"
+	"net/http/httptest"
 	"testing"
+	"time"
 )
 
 type jsonObject = map[string]any
@@ -27,8 +30,9 @@ type remote struct {
 	t *testing.T
 }
 
-// isSettled is an expression for whether the page is connected, idle and at rest.
-const isSettled = `!window.isLeft && document.documentElement.matches("[data-live]:not([data-busy])") && document.fonts.status === "loaded" &&
+// isSettled is an expression for whether the page is connected, idle and at rest. A page that
+// is on its way may have no element yet.
+const isSettled = `!window.isLeft && document.documentElement?.matches("[data-live]:not([data-busy])") && document.fonts.status === "loaded" &&
 	document.getAnimations().every(a => a.playState !== "running" || a.effect.getTiming().iterations === Infinity)`
 
 // open loads a page. A driver may return while the previous one is still shown, so that is marked.
@@ -44,7 +48,7 @@ func (r remote) await(what, expression string) {
 	r.t.Helper()
 	ctx, cancel := context.WithTimeout(r.t.Context(), stepTimeout)
 	defer cancel()
-	source := fmt.Sprintf(`(%s) ? (%s) : "the page is not settled: " + JSON.stringify({...document.documentElement.dataset})`, isSettled, expression)
+	source := fmt.Sprintf(`(%s) ? (%s) : "the page is not settled: " + JSON.stringify({...document.documentElement?.dataset})`, isSettled, expression)
 	if err := until(ctx, func() (string, error) { return r.evaluate(source), nil }); err != nil {
 		r.t.Fatalf("%s, at %s: %v", what, r.evaluate("location.href"), err)
 	}
@@ -102,4 +106,26 @@ func (r remote) pressEscape() {
 	r.t.Helper()
 	const escape = "\uE00C"
 	r.perform(jsonObject{"type": "key", "id": "keyboard", "actions": []jsonObject{{"type": "keyDown", "value": escape}, {"type": "keyUp", "value": escape}}})
+}
+
+// TestRemoteOpen leaves a page that still writes its address, as ours does after a drag, for one that
+// has no element at first. The pause only widens that moment: no result depends on its length.
+func TestRemoteOpen(t *testing.T) {
+	t.Parallel()
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		const pause = 300 * time.Millisecond
+		time.Sleep(pause)
+		w.Header().Set("Content-Type", "text/html; charset=utf-8")
+		fmt.Fprintf(w, "<!DOCTYPE html><!--%2000s-->", "")
+		w.(http.Flusher).Flush()
+		time.Sleep(pause)
+		fmt.Fprintf(w, "<html data-live><title>%s</title>", r.URL.Path)
+	}))
+	t.Cleanup(server.Close)
+	for name, r := range map[string]remote{"Firefox": startFirefox(t, 768), "WebKit": startWebKit(t, "")} {
+		r.open(server.URL + "/first")
+		r.evaluate(`(onbeforeunload = () => void setTimeout(() => history.replaceState(null, "", "?late"), 100), "")`)
+		r.open(server.URL + "/second")
+		want(t, "the page in "+name, r.evaluate("document.title"), "/second")
+	}
 }

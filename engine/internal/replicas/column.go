@@ -30,12 +30,13 @@ type Column struct {
 	Relation   Relation   // the gravest one among the slots and the indexes
 	Slots      []Relation // by item; Uncompared where there is nothing to mark
 
-	names       []string // of the replicas that lag, are damaged or overstate, whichever Relation is about
-	leftOut     []string // the names of those that do not count
-	unit        [2]string
-	isUnordered bool   // no index runs through the entries, as with chunks
-	lacking     int    // the number of entries that all who lag lack together
-	behind      string // the [scene.Progress] in which they lag, if they lack nothing
+	names        []string // of the replicas that lag, are damaged or overstate, whichever Relation is about
+	leftOut      []string // the names of those that do not count
+	unit         [2]string
+	isUnordered  bool   // no index runs through the entries, as with chunks
+	lacking      int    // the number of entries that all who lag lack together
+	hasCommonGap bool   // all lack some entry, which lacking does not count
+	behind       string // the [scene.Progress] in which they lag, if they lack nothing
 }
 
 // noSlot stands for a finding about a place as a whole.
@@ -132,6 +133,7 @@ func (c *Column) compareEntries(m member, members []member) {
 		}
 		switch {
 		case !slices.ContainsFunc(members, holdsAnother):
+			c.hasCommonGap = c.hasCommonGap || own == ""
 		case own == "":
 			c.note(Lags, slot, m.name)
 			c.lacking++

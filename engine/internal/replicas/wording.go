@@ -63,7 +63,7 @@ func (c Column) lagSign() string {
 
 // countLacking returns "2 entries", or just "entries" if no one number is true.
 func (c Column) countLacking() string {
-	if len(c.names) > 1 || c.unit[0] == "" {
+	if len(c.names) > 1 || c.unit[0] == "" || c.isUnordered && c.hasCommonGap {
 		return c.unit[1]
 	}
 	return fmt.Sprintf("%d %s", c.lacking, c.unit[min(c.lacking, 2)-1])

@@ -72,3 +72,14 @@ func TestDataOfOtherModels(t *testing.T) {
 		}
 	}
 }
+
+func TestMissingChunksAreCountedOnlyIfOthersHaveAll(t *testing.T) {
+	chunks := func(content ...string) scene.Data {
+		return scene.Data{Kind: scene.Entries, Unit: [2]string{"chunk", "chunks"}, Content: content}
+	}
+	for second, want := range map[string]string{"y": "b is missing 3 chunks", "": "b is missing chunks"} {
+		if got := compareTwo([2]scene.Data{chunks("x", second, "z"), chunks("", "", "")}).Columns[0].Sign(); got != want {
+			t.Errorf("with the second chunk %q: got %q, want %q", second, got, want)
+		}
+	}
+}

@@ -25,6 +25,7 @@ func TestReorderIsOfferedWhereOrderMatters(t *testing.T) {
 	for run, want := range map[string]int{
 		"17458?k=15&p=report": 15, "17458?k=1&p=report": 15, "17458?v=om1.wait.om2.wait&k=15&p=report": 15, "17579?k=23&p=report": 23,
 		"16804?k=55&p=report": 55, "16804?k=67&p=report": 0, "16832?k=52&p=report": 0, "16810?k=12&p=report": 0, "17458?e=a1": 0,
+		"17458?v=om2.wait&k=14&p=report": 15,
 	} {
 		got := 0
 		if link := hrefOf(read(t, "/s/hdds-"+run), "move-event"); link != "" {

@@ -55,18 +55,16 @@ func reorderButton(r *Run) button {
 	return button{}
 }
 
-// orderMatters reports whether the first strip of a step has moments that fail and others that do not.
-// That strip is the unpatched one if r is patched.
+// orderMatters reports whether the event of a step has moments that fail and others that do not, in r's versions or
+// unpatched. So a node's switch does not take the button away.
 func orderMatters(r *Run, step int, moments []int) (matters bool) {
 	known := summarize(r, "order", func() *sync.Map { return new(sync.Map) }) // one summary for all steps, since few are kept
 	if cached, ok := known.Load(step); ok {
 		return cached.(bool)
 	}
-	setup := r.setup
-	if unpatched, ok := compare.WithRole(setup, engine.SetupShipped); ok && roleWord(setup) == patchedWord {
-		setup = unpatched
-	}
-	r.tryModelCall(func() { matters = reorder.Matters(r.forecast, step, setup, moments) })
+	mattersIn := func(setup engine.Setup) bool { return reorder.Matters(r.forecast, step, setup, moments) }
+	unpatched, ok := compare.WithRole(r.setup, engine.SetupShipped)
+	r.tryModelCall(func() { matters = ok && unpatched != r.setup && mattersIn(unpatched) || mattersIn(r.setup) })
 	known.Store(step, matters)
 	return matters
 }

@@ -37,7 +37,7 @@ func (v checkView) passingAnswer() fix.Sign {
 	if !isKnown {
 		nodes = v.Table.Nodes
 	}
-	answer := fix.Sign{Mark: "✓", Tone: fix.Good, Says: "Within the bounds below, " + v.passingWords() + " with the patch on " + sentences.JoinWithAnd(nodes) + "."}
+	answer := fix.Sign{Mark: "✓", Tone: fix.Good, Says: "Within the model’s bounds, " + v.passingWords() + " with the patch on " + sentences.JoinWithAnd(nodes) + "."}
 	failures := slices.DeleteFunc(v.Answer.Points(), func(p answerPoint) bool {
 		return p.reservationLabel() == "" || p.Kind == fix.StatedCost || p.Kind == fix.OtherBug || !p.HasRun() || p.Run.Setup != withPatch(p.Run.Setup)
 	})

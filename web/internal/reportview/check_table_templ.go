@@ -219,7 +219,7 @@ func (v checkView) patchSection(sets, versions []tableRow) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 17, "\">The evidence</a></dd><dt class=\"dim\">Bounds</dt><dd class=\"dim\" id=\"bounds\">")
+		templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 17, "\">The evidence</a></dd><dt class=\"dim\">The model’s bounds</dt><dd class=\"dim\" id=\"bounds\">")
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

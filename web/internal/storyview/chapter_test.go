@@ -1,10 +1,12 @@
 package storyview
 
 import (
+	"io/fs"
 	"os"
 	"slices"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"interleave/engine"
 	"interleave/engine/address"
@@ -18,8 +20,13 @@ import (
 // lessons returns a function that opens a chapter of the walkthrough for tests.
 func lessons(t *testing.T) func(chapter string) lessonChapter {
 	t.Helper()
+	return lessonsIn(t, os.DirFS("../../testdata/lesson"))
+}
+
+func lessonsIn(t *testing.T, stories fs.FS) func(chapter string) lessonChapter {
+	t.Helper()
 	s := *hdds17458.Scenario()
-	s.Stories = os.DirFS("../../testdata/lesson")
+	s.Stories = stories
 	whole, err := walk.Read(&s)
 	if err != nil {
 		t.Fatal(err)
@@ -33,6 +40,17 @@ func lessons(t *testing.T) func(chapter string) lessonChapter {
 			t.Fatal(err)
 		}
 		return view.newLessonChapter(whole, at)
+	}
+}
+
+// TestLinkToStrips covers a directive that only other modules' walkthroughs use.
+func TestLinkToStrips(t *testing.T) {
+	const text = "# Title\n\n## Race\n{{chapter race}}\n\nText.\n{{strips report 15 | Other moments}}\n\n> preset report at 3\n"
+	html := rendered(t, lessonsIn(t, fstest.MapFS{"walk.txt": {Data: []byte(text)}})("race").takeaway())
+	for _, want := range []string{`href="/s/hdds-17458?k=15&amp;p=report`, "i=15", "=race", ">Other moments</a>"} {
+		if !strings.Contains(html, want) {
+			t.Errorf("%s lacks %s", html, want)
+		}
 	}
 }
 

@@ -121,6 +121,11 @@ func testChapters(t *testing.T, p portion) {
 			if hasControl := strings.Contains(page, `your-move`); hasControl != (c.Move != nil) {
 				t.Errorf("%s has a control on its stage: %v", target, hasControl)
 			}
+			for _, vote := range captures(page, `data-vote="([^"]+)"`) {
+				if r := get(h, vote); r.StatusCode != 200 {
+					t.Errorf("%s answers %d", vote, r.StatusCode)
+				}
+			}
 			if c.Ask == nil {
 				continue
 			}

@@ -50,7 +50,8 @@ func (l lessonChapter) newStage() *stage.Stage {
 	if !l.isReaderNote() {
 		st = st.Cut(l.picture().cut)
 	}
-	if l.isTurnPending() && l.Asks() && !l.picture().isCauseKnown || l.isOpeningHarm() {
+	votesOnFix := l.votedTrial() != nil && at.Setup != l.Before.At.Setup // only one that fails has a cause
+	if l.isTurnPending() && (votesOnFix || l.Asks() && !l.picture().isCauseKnown) || l.isOpeningHarm() {
 		return st.Cut(withoutCauseFlags) // the reader is still to find it
 	}
 	return st

@@ -644,7 +644,7 @@ func (l lessonChapter) experimentTurn() templ.Component {
 				return templ_7745c5c3_Err
 			}
 		} else if l.shownTrial() == nil {
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 48, "<p class=\"panel sunk instruction\"><span id=\"instruction\"><b>Your move:</b> Choose a cell. Guess how it ends, and try it.</span></p>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 48, "<p class=\"panel sunk instruction\"><span id=\"instruction\"><b>Your move:</b> Guess how a run in the grid ends, then click its “Try”.</span></p>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

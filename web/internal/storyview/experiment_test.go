@@ -50,6 +50,26 @@ func TestGridKeepsItsResults(t *testing.T) {
 	})
 }
 
+// TestVoteShowsTheStartOfItsCell checks that a class sees the versions and data that it is asked about, and no hint.
+func TestVoteShowsTheStartOfItsCell(t *testing.T) {
+	eachArc(t, func(t *testing.T, s *engine.Scenario, whole *walk.Walk) {
+		for _, l := range chaptersOf(t, s, whole) {
+			if l.Experiment == nil || l.at.Answer != "" {
+				continue
+			}
+			for _, trial := range l.Experiment.Trials {
+				l.at.Guess = trial.Key
+				if at := l.shownState(); at.Setup != trial.At.Setup || !slices.Equal(at.Schedule, trial.At.Schedule[:trial.From]) {
+					t.Errorf("%s shows %s, want the first %d steps of %s", l.at, at, trial.From, trial.At)
+				}
+				if trial.At.Setup != l.Before.At.Setup && l.newStage().Scene.HasFlag(scene.Cause) {
+					t.Errorf("%s marks a cause, which only a fix that fails has", l.at)
+				}
+			}
+		}
+	})
+}
+
 // TestKnownCauseStays checks a question and an experiment that come after the cause has been shown.
 func TestKnownCauseStays(t *testing.T) {
 	s := engine.Find(reports, "hdds-16832")

@@ -141,7 +141,7 @@ func (l lessonChapter) isPlayingChoice() bool { return l.Waits() && l.at.Answer 
 
 // narrationHTML returns the text above the stage, as HTML.
 func (l lessonChapter) narrationHTML() string {
-	if l.isPlayingChoice() {
+	if l.isPlayingChoice() || l.votedTrial() != nil {
 		return l.renderNarration(l.Before.Text, l.Before)
 	}
 	return l.renderNarration(l.shownPart().Text, l.shownPart())
@@ -176,6 +176,10 @@ func (l lessonChapter) shownPart() walk.Part {
 	switch d := l.chosenDetour(); {
 	case l.shownTrial() != nil:
 		return l.shownTrial().Part
+	case l.votedTrial() != nil:
+		part := l.votedTrial().Part
+		part.Text, part.At = l.Before.Text, part.At.At(l.votedTrial().From).Dropped()
+		return part
 	case d != nil && d.Text == "":
 		part := d.Part
 		part.Text = l.Before.Text
@@ -251,6 +255,8 @@ func (l lessonChapter) nextButtonTarget() (at address.Chapter, label string, ok 
 		return l.addressAfterPlayback(), "Next", true
 	case l.votedTrial() != nil:
 		return l.trialAddress(l.votedTrial()), "Try it", true
+	case l.nextPoint() != nil && l.shownTrial() != nil:
+		return l.trialAddress(l.nextPoint()), "Try another", true
 	case l.nextPoint() != nil:
 		return l.trialAddress(l.nextPoint()), "Show me", true
 	case l.showsHarmlessOrder():

@@ -29,6 +29,9 @@ func (l lessonChapter) playbackRange() playback {
 	if t := l.shownTrial(); t != nil {
 		return playback{from: t.From, to: end, showsStart: true}
 	}
+	if l.votedTrial() != nil {
+		return none
+	}
 	if d := l.chosenDetour(); d != nil {
 		return playback{from: d.From, to: end, showsStart: !l.showsHarmlessOrder()}
 	}

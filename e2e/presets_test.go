@@ -149,6 +149,17 @@ func TestPhonePointsToAChange(t *testing.T) {
 	wantInSight(t, tb, "[data-place=merkle-tree] .changed", ".dock .planned")
 }
 
+func TestPhoneKeepsASwitchInSight(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	tb.size(390, 844)
+	openLive(tb, common(t)+"/s/hdds-17458?k=15&p=report") // om1 acts next
+	tb.click("#show-events")
+	tb.click("[data-node=om2] .switch")
+	tb.wait("[data-node=om2] .switch[aria-checked=true]")
+	want(t, "whether the switch is in the window", eval[bool](tb, `document.querySelector("[data-node=om2] .switch").getBoundingClientRect().right <= innerWidth`), true)
+}
+
 func TestFoldedBookkeepingGetsNoPointer(t *testing.T) {
 	t.Parallel()
 	tb := newTab(t, scriptOn)

@@ -81,14 +81,14 @@ export function morph(html, fills, passes) {
   const focus = focused();
   const slot = focus.closest(".event-slot")?.id;
   const node = focus.closest("[data-node]")?.getAttribute("data-node");
-  const chapter = shown().dataset.chapter;
+  const { chapter, step } = shown().dataset;
   const wasAnswered = find("#outcome");
   const order = wasAnswered?.dataset.order;
   const trial = find(".trial[aria-current]")?.id;
   const options = { morphStyle: "outerHTML", restoreFocus: true, callbacks: passes ? passingCallbacks : callbacks };
   const change = () => {
     Idiomorph.morph(shown(), incoming, options);
-    if (!fills) showNextActor();
+    if (shown().dataset.step !== step) showNextActor();
     pointToChanges();
   };
   if (fills) change();

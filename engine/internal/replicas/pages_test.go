@@ -62,6 +62,10 @@ func TestShortSignNamesWhoLags(t *testing.T) {
 	if got := c.ShortSign(); got != "d2, d3 lag" {
 		t.Errorf("got %q", got)
 	}
+	c = forecastOf(t, "hdds-16810?p=report").Replicas().At(4).Among("chunks-on-disk", []string{"d2", "d3"})
+	if got := c.ShortSign(); got != "d3 lags" {
+		t.Errorf("for chunks, got %q", got)
+	}
 }
 
 func TestUnlikeCachesAreNotSaidToAgree(t *testing.T) {

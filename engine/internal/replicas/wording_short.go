@@ -23,8 +23,6 @@ func (c Column) ShortSign() string {
 func (c Column) shortLagSign() string {
 	const roomForNames = 6
 	switch names := strings.Join(c.names, ", "); {
-	case c.isUnordered && c.isLagInUnits():
-		return "missing"
 	case len(c.names) == 1:
 		return names + " lags"
 	case len(names) <= roomForNames:

@@ -70,7 +70,7 @@ func (l lessonChapter) trialName(t *walk.Trial) string {
 
 // trialFixName returns "fix A" if the run shown is in a row such as "A: trust the marker", and otherwise "".
 func (l lessonChapter) trialFixName() string {
-	if t := l.shownTrial(); t != nil {
+	if t := cmp.Or(l.shownTrial(), l.votedTrial()); t != nil {
 		if letter, _, ok := strings.Cut(l.Experiment.Rows[t.Row], ": "); ok && len(letter) == 1 {
 			return "fix " + letter
 		}

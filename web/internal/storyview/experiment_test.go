@@ -62,6 +62,11 @@ func TestVoteShowsTheStartOfItsCell(t *testing.T) {
 				if at := l.shownState(); at.Setup != trial.At.Setup || !slices.Equal(at.Schedule, trial.At.Schedule[:trial.From]) {
 					t.Errorf("%s shows %s, want the first %d steps of %s", l.at, at, trial.From, trial.At)
 				}
+				for _, n := range l.newStage().Scene.Nodes {
+					if tag := rendered(t, l.nodeHeaderControls(n)); strings.Contains(tag, "patched") && l.Experiment.Rows[trial.Row] != "Patched" {
+						t.Errorf("%s tells which fix is the patch: %s", l.at, tag)
+					}
+				}
 				if trial.At.Setup != l.Before.At.Setup && l.newStage().Scene.HasFlag(scene.Cause) {
 					t.Errorf("%s marks a cause, which only a fix that fails has", l.at)
 				}

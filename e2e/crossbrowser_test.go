@@ -24,6 +24,23 @@ func TestWebKit(t *testing.T) {
 	}
 }
 
+// TestWebKitUnpacksWhileLeaving stops a page's loads, as following a link does, while it unpacks an answer.
+func TestWebKitUnpacksWhileLeaving(t *testing.T) {
+	t.Parallel()
+	r := startWebKit(t, "")
+	r.open(common(t) + journeyStart)
+	r.evaluate(`(window.DecompressionStream = new Proxy(DecompressionStream, {construct(Real, format) {
+		window.DecompressionStream = Real;
+		(async () => {
+			for (let turn = 0; turn < 20; turn++) await stop(); // the reading begins within a few promises
+			document.body.dataset.stopped = "";
+		})();
+		return new Real(...format);
+	}}), "")`)
+	r.click("#go-forward")
+	r.wait(`[data-stopped] #view[data-step="3"]`)
+}
+
 // TestFirefox takes the journey in Firefox, and then follows a class.
 func TestFirefox(t *testing.T) {
 	t.Parallel()

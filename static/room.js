@@ -160,7 +160,8 @@ export async function unpack(data) {
   const cut = new Uint8Array(data).indexOf(10) + 1, head = new TextDecoder().decode(data.slice(0, cut));
   if (cut === data.byteLength) return head;
   if (!("DecompressionStream" in window)) location.reload(); // Safari 16.0 reads the step as a page
-  return head + (await new Response(new Blob([data.slice(cut)]).stream().pipeThrough(new DecompressionStream("deflate-raw"))).text());
+  const deflated = new Response(data.slice(cut)).body; // Safari aborts the reading of a Blob when a link is followed
+  return head + (await new Response(deflated.pipeThrough(new DecompressionStream("deflate-raw"))).text());
 }
 
 // tell has the room show where the presenter is: one step at a time, and the newest next.

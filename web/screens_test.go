@@ -103,11 +103,11 @@ func TestPairWordsEachSide(t *testing.T) {
 	}
 }
 
-// TestFixOfALimitIsGood checks the ending of a version beside a patch that alone fails in this run.
-func TestFixOfALimitIsGood(t *testing.T) {
+// TestFixOfALimitPasses checks the ending of a version beside a patch that alone fails in this run.
+func TestFixOfALimitPasses(t *testing.T) {
 	page := read(t, "/s/kafka-kip-101?p=kip-279")
-	if first, second := between(page, `id="ending-third"`, "</a>"), between(page, `id="ending-second"`, "</a>"); !strings.Contains(first, "✓") || !strings.Contains(second, "✕") {
-		t.Errorf("KIP-279 ends %q, and KIP-101 %q", first, second)
+	if got := boxLabels(page); !slices.Equal(got, []string{noFailure, "✕ logs diverge", noFailure}) {
+		t.Errorf("unpatched, KIP-101 and KIP-279 end with %q", got)
 	}
 	if topics := topicsOf(page); slices.Contains(topics, "cause") || slices.Contains(topics, "patch") {
 		t.Errorf("the story of KIP-279 has a failure, or credits the patch: %q", topics)

@@ -38,7 +38,7 @@ func TestBoxesAnswerOneQuestion(t *testing.T) {
 		"16810?p=patched-b":                   {"✕ false BCSID", "✓ no false claim; gap stays"},
 		"16832?p=control-not-behind&k=44":     {"▲ no failure; latent defect", "✓ provider has all peers"},
 		stallInReport:                         {"▲ can get stuck from here", "▲ can get stuck from here"},
-		"17579?v=cut.on&e=ct1":                {"waits for an election", "waits for an election"},
+		"17579?v=cut.on&e=ct1&x=ending":       {"waits for an election", "waits for an election"},
 		"17458?v=om1.wait&e=" + splitsUpgrade: {"▲ no failure; latent defect", deletes, diverge},
 	} {
 		page := readSettled(t, "/s/hdds-"+link)
@@ -58,30 +58,22 @@ func readSettled(t *testing.T, link string) string {
 	return read(t, get(reading(), path+"/ending?"+query).Header.Get("Location"))
 }
 
-func TestStoryComparesWithUnpatched(t *testing.T) {
+// TestStoryAddsOnlyWhatTheBoxesLack reads the story's paragraph on versions at failures that the patch does not simply cure.
+func TestStoryAddsOnlyWhatTheBoxesLack(t *testing.T) {
 	t.Parallel()
-	const linearizable = "17579?v=om1.term-check.om2.term-check.om3.term-check&p=linearizable&a=3"
-	for _, c := range []struct {
-		link, scope string
-		says        []string
-	}{
-		{"16810?p=limit", "only-patched", []string{"Only with the patch: SCM never closes the container", "In both versions: d2 .*stays at BCSID 2"}},
-		{"16810?p=limit-order", "only-patched", []string{"Only with the patch: .*too low on d3", "Only unpatched: d3 claims"}},
-		{"17458?v=om1.wait&e=" + splitsUpgrade, "only-mixed", []string{"Unpatched, .*the replicas agree", "om2 needs the patch"}},
-		{"17458?v=om2.wait&k=15&p=report", "other-order", []string{"This order passes, but another one fails"}},
-		{"16804?p=limit", "both-versions", nil},
-		{"13086?p=report", "fails-anyway", []string{"Only with the patch: .*d4"}},
-		{"17579?p=linearizable", "fails-anyway", []string{"If left alone, an allow-follower read"}},
-		{linearizable, "fails-anyway", nil},
+	for _, c := range []struct{ link, scope, says string }{
+		{link: "16810?p=limit", scope: "only-patched", says: "SCM never closes the container"},
+		{link: "13086?p=report", scope: "only-patched", says: "d4"},
+		{link: "17458?v=om1.wait&e=" + splitsUpgrade, scope: "lacks-patch", says: "om2 needs the patch"},
+		{link: "17458?v=om2.wait&k=15&p=report", scope: "other-order", says: "This order passes, but another one fails"},
+		{link: "16810?p=limit-order"}, // unpatched, another node violates the same property
+		{link: "16804?p=limit"},
+		{link: "17579?p=linearizable"},
 	} {
-		paragraph := htmlBetween(readSettled(t, "/s/hdds-"+c.link), `data-scope=`, "</p>")
-		if !strings.Contains(paragraph, `"`+c.scope+`"`) {
-			t.Errorf("%s has %s, want the scope %s", c.link, paragraph, c.scope)
-		}
-		for _, pattern := range c.says {
-			if captures(text("<"+paragraph), "("+pattern+")") == nil {
-				t.Errorf("%s says %q, want %q", c.link, text("<"+paragraph), pattern)
-			}
+		page := readSettled(t, "/s/hdds-"+c.link)
+		paragraph := htmlBetween(page, `data-scope=`, "</p>")
+		if firstCapture(page, `data-scope="(.*?)"`) != c.scope || !strings.Contains(text("<"+paragraph), c.says) {
+			t.Errorf("%s has %q, want the scope %q and %q", c.link, paragraph, c.scope, c.says)
 		}
 	}
 }

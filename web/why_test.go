@@ -1,7 +1,6 @@
 package web_test
 
 import (
-	"cmp"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -44,7 +43,7 @@ func TestWhyIsAboutThisRun(t *testing.T) {
 		"17458?k=14&w=patched&p=report":           "",
 		"16804?k=7&p=lesson":                      "origin",
 		"16804?k=8&p=lesson":                      "origin",
-		"16804?p=lesson":                          "cause patch ending origin",
+		"16804?p=lesson":                          "cause patch origin",
 	} {
 		if got := strings.Join(topicsOf(read(t, "/s/hdds-"+path)), " "); got != want {
 			t.Errorf("%s has the paragraphs %q, want %q", path, got, want)
@@ -52,8 +51,8 @@ func TestWhyIsAboutThisRun(t *testing.T) {
 	}
 	for path, want := range map[string]string{
 		"17458?v=om2.wait&p=report":          "patch other-order",
-		"17458?v=om1.wait.om2.wait&p=report": "patch ending",
-		"16810?p=converges":                  "patch ending origin",
+		"17458?v=om1.wait.om2.wait&p=report": "patch",
+		"16810?p=converges":                  "patch origin",
 		"16810?v=d1.cap.d2.cap.d3.cap&p=b":   "patch ending",
 	} {
 		if got := strings.Join(topicsOf(readAtEnd(t, "/s/hdds-"+path)), " "); got != want {
@@ -70,8 +69,7 @@ func TestOtherOrderSaysSo(t *testing.T) {
 			t.Fatalf("%s offers no other order", run)
 		}
 		page := read(t, link)
-		ending := cmp.Or(between(page, `id="move-result"`, "</p>"), between(page, `data-topic="ending"`, "</p>"))
-		if slices.Contains(topicsOf(page), "cause") || ending == "" || strings.Contains(between(page, `id="ending-first"`, "</a>"), "✕") || attributeOf(page, "ending-first", "data-outlook") == "possible" {
+		if slices.Contains(topicsOf(page), "cause") || !strings.Contains(boxLabels(page)[0], "no failure") {
 			t.Errorf("%s says %q", link, text(panelOf(page, "why")))
 		}
 	}
@@ -133,15 +131,15 @@ func TestOnlyInevitableLeadsToFailure(t *testing.T) {
 
 func TestPageDoesNotContradictItself(t *testing.T) {
 	for _, c := range []struct{ path, want, not string }{
-		{"17579?v=om1.term-check.pause.on&e=w1.r1-2.el2.p2", "in the end a defect", "A defect remains"},
+		{"17458?e=a1.a1.a1.a1.a2.a2.a2.a2&x=ending", "in the end a defect", "A defect remains"},
 		{"17579?v=om2.term-check.lease.on.reads.no-hint.permits.3&e=w1.r1-2.c1.h1.a1.el2.r2-3.rd1-n.rd2-n.rd1-n.rd1-n.r2-3", " earlier", "None of 9"},
 		{"17458?p=control", `data-topic="origin">The snapshot exists`, "order of events avoids"},
 		{"17458?v=oms.3.entry5.retry&e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2.e2.a2.s1.f1.f1.f1.e1.e1.e1.a1.a3.a3.a3.a3.a3", "different responses to one entry", "om1 keeps a bucket"},
 		{"16832?v=cut.on.crash.on&e=st1.bs2.r1-2.r1-2.l2.c1.cf2.l2.cf2.cf1.w1.cx2.ct1.hl1.ct1.cx1.hl1.rs1.cx1.rs2.rs1", "restart of om1 at step 18 repairs", "That can cause a failure"},
-		{"16832?v=crash.on&e=st1.bs2.r1-2.r1-2.l2.c1.cf2.l2.cf2.cf1.cx1.rs1", "you start the elections", "Nothing more happens by itself"},
+		{"16832?v=crash.on&e=st1.bs2.r1-2.r1-2.l2.c1.cf2.l2.cf2.cf1.cx1.rs1&x=ending", "you start the elections", "Nothing more happens by itself"},
 		{"17579?p=limit-single", ">known limitation<", ">not in the ticket<"},
 		{"16832?p=limit", "needs the patch too", "too, from the start"},
-		{"17458?v=om1.wait.om2.wait.oms.3.crash.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.s1.f1.a2.a2.a2.a2.cx1.cx2.cx3", "From here, the OMs can diverge", `data-topic="cause"`},
+		{"17458?v=om1.wait.om2.wait.oms.3.crash.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.s1.f1.a2.a2.a2.a2.cx1.cx2.cx3", "the run waits for om1 to restart", `data-topic="cause"`},
 	} {
 		if page := read(t, "/s/hdds-"+c.path); !strings.Contains(page, c.want) || strings.Contains(page, c.not) {
 			t.Errorf("%s lacks %q, or has %q", c.path, c.want, c.not)

@@ -119,6 +119,9 @@ func (a *Account) Run() *Run {
 		if f := a.Forecast; f != nil && f.isForPages && f.hasRemedies() {
 			f.excuseWaits(a.run)
 		}
+		if a.Forecast != nil {
+			a.Forecast.applyExemptions(a.run)
+		}
 	}
 	return a.run
 }

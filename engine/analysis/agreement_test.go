@@ -46,7 +46,7 @@ func TestWhyExplainsTheHarmOfTheBox(t *testing.T) {
 		{"hdds-16092?v=log.publish&e=a1.a1.a1.a1.a1.c1.st1.w1.v1.en1.rs1.a2.a2.a2.a2.a2.a3.a3.a3.a3.a3.a1.a1.c1.v1.s1.w1.a1.a1", "blocks-kept", 30},
 		{"hdds-17458?v=om1.wait.om2.wait.entry5.retry&e=a1.a1.a1.a1.a2.a2.s1.s2.f1.f2", "agreement", 18},
 	} {
-		if e := account(t, c.link).Verdict(false).Explain(""); e.Rule != c.rule || e.HarmStep != c.step {
+		if e := account(t, c.link).Judge(false).Explain(""); e.Rule != c.rule || e.HarmStep != c.step {
 			t.Errorf("%s explains %s at step %d, want %s at step %d", c.link, e.Rule, e.HarmStep, c.rule, c.step)
 		}
 	}
@@ -90,7 +90,7 @@ func TestLinkToThePatchNeedsARuleThatItKeeps(t *testing.T) {
 		"hdds-13086?p=limit":                       false,
 		"kafka-kip-101?p=kip-279":                  false,
 	} {
-		if e := account(t, link).Verdict(false).Explain(""); (e.Patched != nil) != isLinked {
+		if e := account(t, link).Judge(false).Explain(""); (e.Patched != nil) != isLinked {
 			t.Errorf("%s links to the step at which the patch acts: %v", link, !isLinked)
 		}
 	}
@@ -117,7 +117,7 @@ func TestEventsAreLabelledOnlyForANamedOrImmediateHarm(t *testing.T) {
 		"hdds-16832?p=limit-waiting":          false, // the ring is stuck, whatever comes last
 	} {
 		a, labelled := account(t, link), 0
-		g := a.Verdict(false)
+		g := a.Judge(false)
 		for event := range a.Outlook().Labels {
 			if g.Label(event) != 0 {
 				labelled++
@@ -182,7 +182,7 @@ func TestWhyNamesTheDefectThatThePatchLeaves(t *testing.T) {
 func TestDiskFaultDoesNotDoTheAnnouncedHarm(t *testing.T) {
 	a := account(t, "hdds-16810?v=d1-start.4.failures.2.damage.on&e=st2-1-3.f2-1.fr2-1-0.rp2-1-1.wt2.f2-3.rp2-3-0.ra2.wt2.sc2.st3-1-2.fr3-1-i.f3-2.rp3-2-1.ra3&k=14")
 	fault, _ := a.At.Scenario.Schedule("dm1-10-x")
-	if g := a.Verdict(false); a.Outlook().Labels[fault[0]] != analysis.DoesHarm || g.Label(fault[0]) != 0 || g.Label(a.At.Schedule[14]) != analysis.DoesHarm {
+	if g := a.Judge(false); a.Outlook().Labels[fault[0]] != analysis.DoesHarm || g.Label(fault[0]) != 0 || g.Label(a.At.Schedule[14]) != analysis.DoesHarm {
 		t.Errorf("the fault has the label %q, and the raise %q", g.Label(fault[0]), g.Label(a.At.Schedule[14]))
 	}
 }
@@ -200,7 +200,7 @@ func TestDecidedFlagNamesItsOwnHarm(t *testing.T) {
 func TestThreatNamesNoCommandAmongSeveral(t *testing.T) {
 	g := account(t, "hdds-16804?v=d1.peers-in-key.containers.11.threads.4.sends.22.kinds.replication&e=s1-1-p2.s1-2-p2.s1-3-p2.s1-4-p2.s1-5-p2"+
 		".s1-6-p2.s1-7-p2.s1-8-p2.s1-9-p2.s1-10-p2.s1-11-p2"+strings.Repeat(".dp1", 11)+".p1.p1.s1-11-p2.f1-1-p2-1.fo2.s1-2-p2.s1-8-p2.dp1"+
-		".s1-3-p2.s1-11-p2.s1-4-p2.s1-9-p2.s1-6-p2.dp1.s1-8-p2.s1-11-p2.s1-3-p2").Verdict(false)
+		".s1-3-p2.s1-11-p2.s1-4-p2.s1-9-p2.s1-6-p2.dp1.s1-8-p2.s1-11-p2.s1-3-p2").Judge(false)
 	if flag := flagOf(g.Way.Forecast, analysis.FlagDecided); !strings.Contains(flag.Note, "a command will be lost") {
 		t.Errorf("the flag is %+v", flag)
 	}
@@ -216,7 +216,7 @@ func TestUndonePauseDecidesNothing(t *testing.T) {
 
 // TestBudgetThatRunsOutLaterIsNoSafety spends one of the two crashes that the bug needs.
 func TestBudgetThatRunsOutLaterIsNoSafety(t *testing.T) {
-	g := account(t, "kafka-kip-101?e=x2").Verdict(false)
+	g := account(t, "kafka-kip-101?e=x2").Judge(false)
 	if o := g.Boxes[0].Outlook; o.Harm != analysis.HarmImpossible || !strings.Contains(o.Spent, "crashes") || o.Sign != analysis.NoSign {
 		t.Errorf("as shipped the outlook is %+v", o)
 	}

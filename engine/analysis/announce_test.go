@@ -32,7 +32,7 @@ func TestBoxPrefersTheReportsHarm(t *testing.T) {
 		"hdds-17458?v=om2.wait.pause.on.reader.on.crash.on.leader-change.on&e=a2.a2.a2.a2.s2.f2": "agreement",
 	} {
 		a := account(t, link)
-		if o := a.Verdict(false).Boxes[0].Outlook; o.Rule != rule || len(o.Way) <= len(a.Outlook().Way) {
+		if o := a.Judge(false).Boxes[0].Outlook; o.Rule != rule || len(o.Way) <= len(a.Outlook().Way) {
 			t.Errorf("%s announces %s in %d steps, and the nearest harm is %s", link, o.Rule, len(o.Way), a.Outlook().Rule)
 		}
 		checkGuide(t, a, map[any]int{})
@@ -49,7 +49,7 @@ func TestBudgetOfLaterCommandsIsNamed(t *testing.T) {
 
 // TestHaltedVersionsReadAlike has a patch that is safe in the whole setup, and an OM without a term left.
 func TestHaltedVersionsReadAlike(t *testing.T) {
-	boxes := account(t, "hdds-17579?v=oms.1.skip.on.lease.on.prefill.5.stall.on.pause.on.crash.on&e=el1.c1.cf1.cx1.rs1").Verdict(false).Boxes
+	boxes := account(t, "hdds-17579?v=oms.1.skip.on.lease.on.prefill.5.stall.on.pause.on.crash.on&e=el1.c1.cf1.cx1.rs1").Judge(false).Boxes
 	if boxes[0].Outlook.Spent == "" || boxes[0].String() != boxes[1].String() {
 		t.Errorf("the boxes are %s and %s", boxes[0], boxes[1])
 	}

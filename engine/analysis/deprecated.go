@@ -2,6 +2,7 @@ package analysis
 
 import (
 	"context"
+	"slices"
 
 	"interleave/engine"
 	"interleave/engine/address"
@@ -61,7 +62,7 @@ func (f *Forecast) Endings(Replayer) []NamedEnding {
 // Ending returns how the run ends. But if that is [Well] or [Open], final and without ✓, the sign
 // and text say whether harm can still follow the step shown.
 //
-// Deprecated: Use [Account.RunEnding] or [Account.Outlook]. [Account.Guide] chooses between them.
+// Deprecated: Use [Account.RunEnding] or [Account.Outlook]. [Account.Judge] chooses between them.
 func (a *Account) Ending() Ending {
 	e := a.RunEnding()
 	if e.IsPending || e.Sign == Good || e.Outcome != Well && e.Outcome != Open {
@@ -81,10 +82,25 @@ const (
 	OfDefect   Topic = "Defect"
 )
 
+// Verdict is like [Account.Judge], but also gives the endings if the run only waits for the reader in some box,
+// as when a node is down.
+//
+// Deprecated: Use [Account.Judge].
+func (a *Account) Verdict(asksEnding bool) *Guide {
+	g, isOpen := a.newGuide(boxSetups(a.At.Setup), asksEnding)
+	g.GivesEndings = g.GivesEndings || slices.ContainsFunc(g.Boxes, func(b Box) bool { return b.Of != nil && b.Of.isWaiting() })
+	return g.fill(isOpen, g.endingInBox)
+}
+
+// isWaiting reports whether no own step follows the one shown, and the run then only waits for the reader.
+func (a *Account) isWaiting() bool {
+	return a.shownStep() >= a.Forecast.Own && a.Forecast.End == Well && a.Forecast.finalWait().holds
+}
+
 // Guide is like [Account.Verdict], but has no box for the unpatched version beside mixed ones. Its boxes give
 // the endings only from a preset's last step on, and a possible failure replaces an inconclusive ending.
 //
-// Deprecated: Use [Account.Verdict].
+// Deprecated: Use [Account.Judge].
 func (a *Account) Guide() *Guide {
 	_, events, err := a.At.Scenario.Preset(a.At.Preset)
 	return a.guideOfTwo(err == nil && len(events) > 0 && len(a.WithoutTail().Schedule) == len(events) && a.At.Step >= len(events))
@@ -92,7 +108,7 @@ func (a *Account) Guide() *Guide {
 
 // GuideToEndings is like [Account.Guide], but its boxes give the endings in any case.
 //
-// Deprecated: Use [Account.Verdict].
+// Deprecated: Use [Account.Judge].
 func (a *Account) GuideToEndings() *Guide { return a.guideOfTwo(true) }
 
 func (a *Account) guideOfTwo(givesEndings bool) *Guide {

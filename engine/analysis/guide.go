@@ -33,15 +33,59 @@ type Box struct {
 	Failure *engine.Failure // how it fails
 }
 
-// Verdict returns the answer to one question in each version, and is what pages print. The account must have a
+// Judge returns the answer to one question in each version, and is what pages print. The account must have a
 // forecast.
 //
-// The question is how the run ends if asksEnding is set, and also if in any box the run's own steps do or decide
-// harm, do not fit the settings, or leave it waiting for the reader. Otherwise it is what can happen after the step shown.
-func (a *Account) Verdict(asksEnding bool) *Guide {
+// The question is how the run ends if asksEnding is set, and also once the run has failed, must fail or is
+// infeasible in any box. Otherwise it is what can happen after the step shown. Each box speaks of its own
+// version, so boxes with equal results have equal conclusions.
+func (a *Account) Judge(asksEnding bool) *Guide {
 	g, isOpen := a.newGuide(boxSetups(a.At.Setup), asksEnding)
-	g.GivesEndings = g.GivesEndings || slices.ContainsFunc(g.Boxes, func(b Box) bool { return b.Of != nil && b.Of.isWaiting() })
-	return g.fill(isOpen, g.endingInBox)
+	g.fill(isOpen, g.ownEnding)
+	for i := range g.Boxes {
+		if b := &g.Boxes[i]; b.Of != nil && b.Outlook != nil {
+			_ = engine.Contain(func() { b.Ending = b.ownOutlook() })
+		}
+	}
+	return g
+}
+
+// ownOutlook returns the outlook of a box without the caveats that say nothing about its version.
+func (b Box) ownOutlook() Ending {
+	a, o, f := b.Of, b.Outlook, b.Of.Forecast
+	isOwnWait := o.Conclusion.Kind == CannotFail && a.isOwnWait()
+	if o.proof != nil && o.Failure == nil {
+		proof, halted := *o.proof, halts{now: f.haltedAt(a.shownStep()), end: f.haltedAt(f.Trace.Len())}
+		if f.finalWait().holds && !isOwnWait { // the search has also tried the events that end the wait
+			halted = halts{}
+		}
+		if o.Conclusion.Caveat == SetupTooSmall && a.isUnpatchedProven() { // that version then has no such caveat
+			proof.isSetupSafe = true
+		}
+		o = a.safeOutlook(&proof, halted)
+	}
+	e := a.outlookAsEnding(o)
+	if !isOwnWait {
+		e.Conclusion.WaitsFor = ""
+	}
+	return e
+}
+
+// isUnpatchedProven reports whether a stored search shows that the unpatched version cannot fail in a's settings.
+func (a *Account) isUnpatchedProven() bool {
+	o := a.UnderRole(engine.SetupShipped).Outlook()
+	return o != nil && o.proof != nil && o.proof.isSetupSafe
+}
+
+// ownEnding is like endingInBox, but gives ✓ only for avoiding a failure of the unpatched run. A third version
+// that merely lacks a regression of the patch is no better than the unpatched one, which has no ✓ either.
+func (g *Guide) ownEnding(a *Account) Ending {
+	e := g.endingInBox(a)
+	unpatched := a.UnderRole(engine.SetupShipped)
+	if e.Outcome == Well && unpatched != nil && !unpatched.Forecast.endsBadly() {
+		return a.Forecast.Ending(unpatched.Forecast)
+	}
+	return e
 }
 
 // newGuide returns a guide without its answers. isOpen means that a search may still change its question.
@@ -107,11 +151,6 @@ func boxSetups(own engine.Setup) []engine.Setup {
 	}
 }
 
-// isWaiting reports whether no own step follows the one shown, and the run then only waits for the reader.
-func (a *Account) isWaiting() bool {
-	return a.shownStep() >= a.Forecast.Own && a.Forecast.End == Well && a.Forecast.finalWait().holds
-}
-
 // isSettled reports whether the run's own steps do or decide harm, or do not fit the settings.
 // isPending is true if only a search can tell, which the source has declined.
 func (a *Account) isSettled() (isSettled, isPending bool) {
@@ -128,7 +167,7 @@ func (a *Account) isSettled() (isSettled, isPending bool) {
 	return settled(), !settled() && needsSearch()
 }
 
-// endingInBox returns the ending of an account as a [Account.Verdict] has it. Whether a failure is a regression is
+// endingInBox returns the ending of an account as a box has it. Whether a failure is a regression is
 // left to [Account.Contrast]. A bound that ends the run after the patch has prevented the failure costs no ✓.
 func (g *Guide) endingInBox(a *Account) Ending {
 	e := g.endingBesideOther(a)

@@ -285,3 +285,10 @@ func TestWhySaysNoMoreThanItShould(t *testing.T) {
 		t.Errorf("it names a step that the run does not have: %+v", e.Lines)
 	}
 }
+
+func TestReleasedVerdictGivesEndingsWhileANodeIsDown(t *testing.T) {
+	a := analysis.NewPageAccount(nil, account(t, "hdds-17458?v=crash.on&e=a1.cx2").At)
+	if !a.Verdict(false).GivesEndings || a.Judge(false).GivesEndings {
+		t.Error("only Verdict must give the endings")
+	}
+}

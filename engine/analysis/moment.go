@@ -15,7 +15,7 @@ func (f *Forecast) brokenHarmRule(step int) string {
 }
 
 func (f *Forecast) brokenCauseRule(step int) string {
-	return f.firstMatchingRule(func(i int) bool { return f.roles[i] == cause && f.isBroken(step, i) })
+	return f.firstMatchingRule(func(i int) bool { return f.hasLatentDefect(step, i) })
 }
 
 // momentAt returns step as an [engine.Moment], the argument of the scenario's text functions. harm

@@ -65,6 +65,8 @@ type Forecast struct {
 	usedUp    string // the name of the budget, if Stop is OutOfBudget
 	actsLine  string // what this version does at Marks.Acts
 	awaited   string // see findAwaited
+	// exemptions has the violations that pages do not count: see promise.go.
+	exemptions []exemption
 	// twin is the same run in the other wording, if pages may judge it differently: see wait.go.
 	twin *Forecast
 	// actingVersion names the version that does it: "the patch", or a title in quotes.
@@ -104,8 +106,12 @@ func Predict(replay Replayer, setup engine.Setup, schedule engine.Schedule) *For
 	}
 	own := replay(setup, schedule)
 	f := newForecast(setup, own, schedule, false).complete(replay)
-	if resultOrZero(f.mayWait) {
-		f.pairWith(newForecast(setup, own, schedule, true).complete(replay).ForPages())
+	mayWait := resultOrZero(f.mayWait)
+	exemptions := resultOrZero(func() []exemption { return f.findExemptions(replay) })
+	if mayWait || len(exemptions) > 0 {
+		onPages := newForecast(setup, own, schedule, mayWait)
+		onPages.exempt(exemptions)
+		f.pairWith(onPages.complete(replay).ForPages())
 	}
 	return f
 }
@@ -219,7 +225,7 @@ func (f *Forecast) brokenKindsAt(step int) (hasCause, hasHarm, doesHarm bool) {
 		switch {
 		case r == ignored || !f.isBroken(step, i):
 		case r == cause:
-			hasCause = true
+			hasCause = hasCause || f.hasLatentDefect(step, i)
 		default:
 			hasHarm, doesHarm = true, doesHarm || !f.isBroken(step-1, i)
 		}

@@ -166,7 +166,7 @@ func TestSignOfAnEnding(t *testing.T) {
 func TestEmptyRunsGiveTheOutlook(t *testing.T) {
 	for _, s := range reports() {
 		setup, _, _ := s.Preset(engine.ReportPresetName)
-		if e := accountOf(setup, nil).Verdict(false).Boxes[0].Ending; e.Outlook == nil || e.Outlook.Harm != analysis.HarmPossible || e.Sign != analysis.Warning {
+		if e := accountOf(setup, nil).Judge(false).Boxes[0].Ending; e.Outlook == nil || e.Outlook.Harm != analysis.HarmPossible || e.Sign != analysis.Warning {
 			t.Errorf("%s: the empty run ends %s", s.ID, e)
 		}
 	}

@@ -40,7 +40,8 @@ type Outlook struct {
 	// Labels has the next events that affect whether harm follows. It may be nil.
 	Labels map[engine.Event]Label
 
-	seen *Sighting // the search behind an outlook that has or lacks a way
+	seen  *Sighting // the search behind an outlook that has or lacks a way
+	proof *Sighting // the search that has ruled harm out, or nil
 }
 
 // After says whether harm can follow an event that is possible after the step, as far as the search
@@ -115,7 +116,7 @@ func (a *Account) findOutlook() *Outlook {
 	case seen.isUnrepeated:
 		return unrepeatedOutlook(seen)
 	case seen.isSafe:
-		return a.safeOutlook(seen)
+		return a.safeOutlook(seen, halts{now: f.haltedAt(step), end: f.haltedAt(f.Trace.Len())})
 	case seen.failure != nil:
 		return Outlook{Harm: HarmUnknown, Failure: f.failureWithFullPath(*seen.failure, step)}.worded(Conclusion{Kind: SearchIncomplete, Detail: sayModelFails})
 	}
@@ -204,9 +205,12 @@ func (f *Forecast) failureWithFullPath(failure engine.Failure, step int) *engine
 	return failure.In(f.Setup.Scenario().ID).Behind(codes)
 }
 
+// halts says whether the system has halted at the step shown, and at the end of the tail.
+type halts struct{ now, end condition }
+
 // safeOutlook returns the [HarmImpossible] outlook of the step shown. It has ✓ only if the run ends
 // well, and is not safe merely because a budget runs out.
-func (a *Account) safeOutlook(seen *Sighting) *Outlook {
+func (a *Account) safeOutlook(seen *Sighting, halted halts) *Outlook {
 	f, step := a.Forecast, a.shownStep()
 	spent := widerBounds(resultOrZero(func() condition {
 		spent, _ := f.limitsAfter(newWalker(f.Trace.Machine), move{f.Trace.Steps[step].Event, f.Trace.Steps[step].State})
@@ -218,9 +222,9 @@ func (a *Account) safeOutlook(seen *Sighting) *Outlook {
 		isPending = isPending || start == nil
 		return start != nil && start.isSafe && !start.isUnrepeated
 	}
-	o, c := Outlook{Harm: HarmImpossible}, Conclusion{Kind: CannotFail, IsAbstract: seen.isAbstract}
+	o, c := Outlook{Harm: HarmImpossible, proof: seen}, Conclusion{Kind: CannotFail, IsAbstract: seen.isAbstract}
 	c.MayStall = f.isForPages && f.declared.Stalled != nil
-	switch now, end, shipped := f.haltedAt(step), f.haltedAt(f.Trace.Len()), a.UnderRole(engine.SetupShipped); {
+	switch now, end, shipped := halted.now, halted.end, a.UnderRole(engine.SetupShipped); {
 	case spent.holds && !seen.isSetupSafe && !isSetupSafe(a):
 		c.Caveat, c.Detail, o.Spent = BoundReached, spent.words, spent.words
 	case step >= f.Own && f.finalStall().holds:
@@ -237,7 +241,7 @@ func (a *Account) safeOutlook(seen *Sighting) *Outlook {
 		c.Caveat, c.Detail = SetupTooSmall, spent.words
 	case c.MayStall && (seen.canStall || f.finalStall().holds):
 		c.Caveat = Stalls
-	case f.End == Well && f.endsAlive():
+	case f.End == Well && f.isTailComplete() && !end.holds:
 		o.Sign = Good
 	}
 	if isPending {

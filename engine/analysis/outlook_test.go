@@ -262,7 +262,7 @@ func TestStoredSearchDoesNotHideHarm(t *testing.T) {
 
 func TestOutlookWithoutSearchClaimsNothing(t *testing.T) {
 	a := analysis.NewAccount(analysis.Replaying(), account(t, "hdds-17458?v=om1.wait.om2.wait&e=a1").At)
-	if e := a.Verdict(false).Boxes[1].Ending; !e.IsPending || e.Sign != analysis.NoSign || a.Outlook().Harm != analysis.HarmUnknown || !a.IsPending() {
+	if e := a.Judge(false).Boxes[1].Ending; !e.IsPending || e.Sign != analysis.NoSign || a.Outlook().Harm != analysis.HarmUnknown || !a.IsPending() {
 		t.Errorf("the run ends %+v", e)
 	}
 }

@@ -3,6 +3,7 @@ package analysis
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"interleave/engine"
 	"interleave/engine/compare"
@@ -202,4 +203,14 @@ func (f *Forecast) findUnpatchedFailure(replay Replayer) int {
 func (f *Forecast) nameRemedy(m move) string {
 	e := f.Trace.Machine.Events()[m.event]
 	return cmp.Or(f.Setup.Scenario().TitleOf(e.Component), "a node") + " to " + remedyVerbs[e.Action]
+}
+
+// isOwnWait reports whether the run waits at its end because of a's versions: they have taken effect, and need
+// a paused thread that the unpatched run does not wait for. A node that is down or partitioned is so in every version.
+func (a *Account) isOwnWait() bool {
+	f, unpatched := a.Forecast, a.UnderRole(engine.SetupShipped)
+	if f.Marks.Acts < 0 || !strings.HasSuffix(f.finalWait().words, " to "+toResume) {
+		return false
+	}
+	return unpatched == nil || unpatched.Forecast.awaited != f.awaited
 }

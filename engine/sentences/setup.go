@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/systems"
 )
 
 var assignmentPattern = regexp.MustCompile(`([\w-]+)=([\w-]+)`)
@@ -74,6 +75,17 @@ func SetupVersions(setup engine.Setup) string {
 		names = append(names, "the rest unpatched")
 	}
 	return "with " + strings.Join(names, ", ")
+}
+
+// PageVersions is like [SetupVersions], but says "unpatched master" for an open bug of Ozone that no release has.
+// Beside the versions of releases, "unpatched" alone would seem to include them.
+func PageVersions(setup engine.Setup) string {
+	sc, words := setup.Scenario(), SetupVersions(setup)
+	isOnMaster := sc.Unreleased && !sc.Standing.Fixed && systems.Of(sc).Name == "Ozone"
+	if isOnMaster && words == "unpatched" {
+		return "unpatched master"
+	}
+	return words
 }
 
 // isPatchVersion reports whether a version is one that the patched setup gives to a component.

@@ -53,7 +53,8 @@ func summarizeGoodEnd(at engine.Moment) (words engine.Synopsis) {
 	s := stateAt(at, at.Step)
 	hasInstalled := kit.FirstStep(at.Trace, func(s *state) bool { return s.oms[om1].install.Status == ha.Installed }) >= 0
 	isComplete := kit.Keeps(at.Trace, "provider-mirrors-peers")
-	if l := s.leader(); hasInstalled && l >= 0 && s.oms[om1].applied >= s.oms[l].applied {
+	hasCaughtUp := hasInstalled && s.leader() >= 0 && s.oms[om1].applied >= s.oms[s.leader()].applied
+	if hasCaughtUp && at.Rule != "provider-mirrors-peers" { // with only that defect, om1 catches up unpatched too
 		words.Outcome = "om1 catches up"
 	} else if isComplete {
 		words.Outcome = "provider has all peers"

@@ -49,13 +49,13 @@ func (d omDrawing) isNewLeader() bool { return d.x == om2 || d.members.Len() == 
 // mayTakeOver reports whether the OM can lead a later term than the first.
 func (d omDrawing) mayTakeOver() bool { return d.absentUnlessElectable(engine.At{d.x}) == "" }
 
-// isReadyTooEarly reports whether the OM breaks a rule by saying that it is ready.
+// isReadyTooEarly reports whether the OM says that it is ready before it has applied the earlier writes.
+// A patched OM also flushes them first, but an unpatched one does not promise that.
 func (d omDrawing) isReadyTooEarly() bool {
 	if d.leaderStatus(d.s, d.x) != om.LeaderReady {
 		return false
 	}
-	return d.context.IsBroken("ready-means-applied") && !d.om.CaughtUp(d.log) ||
-		d.context.IsBroken("ready-means-flushed") && d.om.Flushed < lastEarlierWrite(d.log)
+	return d.context.IsBroken("ready-means-applied") && !d.om.CaughtUp(d.log)
 }
 
 // isNeverReady reports whether the OM breaks a rule by not becoming ready.

@@ -83,7 +83,7 @@ func checkTerminal(t *testing.T, link, printed string) *analysis.Account {
 		isInBox := func(b analysis.Box) bool { // which may know the counterexample of the other box
 			return b.Setup == at.Setup && conclusion{sign: b.Sign, Conclusion: b.Conclusion}.onPage() == inTerminal[i]
 		}
-		if !c.isToldBy(inTerminal[i], released[i]) && (c.Kind != analysis.SearchIncomplete || !slices.ContainsFunc(page.Verdict(false).Boxes, isInBox)) {
+		if !c.isToldBy(inTerminal[i], released[i]) && (c.Kind != analysis.SearchIncomplete || !slices.ContainsFunc(page.Judge(false).Boxes, isInBox)) {
 			t.Errorf("%s has %#v on a page, and %q in the terminal", link, c, inTerminal[i])
 		}
 		if c == released[i] && c.Kind != analysis.SearchIncomplete && inTerminal[i] != c.released {

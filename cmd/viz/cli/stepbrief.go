@@ -21,5 +21,5 @@ func (r stepResult) story(source analysis.Source) string {
 	if first, violated := r.run.FirstViolation(); violated && first.Step <= r.at.Step && told.FailureStep() < 0 {
 		text += fmt.Sprintf("The exit status is 1 because step %d violates the property %q.\n", first.Step, first.Title)
 	}
-	return fmt.Sprintf("%s: %s (%s)\n%s\n%s\n", s.Issue, s.Title, sentences.SetupVersions(f.Setup), text, r.link)
+	return fmt.Sprintf("%s: %s (%s)\n%s\n%s\n", s.Issue, s.Title, sentences.PageVersions(f.Setup), text, r.link)
 }

@@ -1,113 +1,56 @@
 package narrative
 
 import (
-	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/sentences"
 )
 
+// The boxes say how each version fares. The story adds only what they cannot show: a failure that the patch
+// brings about, and the nodes that still need the patch.
+
 // maxVariantEvents is the longest run that is replayed with the patch on each node.
 const maxVariantEvents = 150
 
-// contrastWithPatch says what the patch would change about the failure of an unpatched run.
-// remains means that the patched run has that failure too.
-func (n Narrative) contrastWithPatch(remains bool, patched *analysis.Account) (scope, string, []string) {
-	added := n.describeAdded(patched)
-	switch ending := patched.RunEnding(); {
-	case remains && added != "":
-		return bothVersions, "This failure happens in both versions.", []string{added}
-	case remains:
-		return bothVersions, "This run fails in both versions.", nil
-	case added != "":
-		return failsAnyway, "With the patch, this run fails in another way.", []string{added}
-	case ending.Sign == analysis.Bad || ending.Conclusion.Kind == analysis.TailFails:
-		ending.Conclusion.IsRegression = false
-		return failsAnyway, "With the patch, this run fails in another way.", []string{n.capitalize(ending.Conclusion.String()) + "."}
+// contrastVersions says what the patch has to do with a failure of the run, and returns a sentence on that, or "".
+// isEverywhere means that the unpatched and the patched run both have that failure.
+func (n Narrative) contrastVersions(isEverywhere bool, patched *analysis.Account) (scope, string) {
+	if regression := n.describeRegression(patched); regression != "" && !n.isMixed() {
+		return onlyPatched, regression
 	}
-	return fixedByPatch, "", nil
-}
-
-// contrastWithUnpatched says what the run's versions have to do with its failure. isEverywhere means that the
-// unpatched and the patched run both have it.
-func (n Narrative) contrastWithUnpatched(isEverywhere bool, patched *analysis.Account) (s scope, text string, more []string) {
-	c, unpatched := n.Account.Contrast(), n.Account.UnderRole(engine.SetupShipped)
+	ending := patched.RunEnding()
 	switch {
-	case c.Added != nil:
-		if s, text = onlyMixed, n.describeAdded(n.Account); patched == n.Account {
-			s = onlyPatched
-		}
-		if c.Shared == nil && !c.Added.IsPartial && c.Added.Step == n.FailureStep() { // the row above names it
-			text = "This happens only " + n.nameVersions(n.Account) + "."
-		}
-		if c.Shared != nil {
-			more = append(more, "In both versions: "+n.spell(c.Shared.Failure)+".")
-		}
-	case isEverywhere && patched == n.Account:
-		return bothVersions, "This run fails in both versions.", nil
 	case isEverywhere:
-		return bothVersions, "This run also fails unpatched, and with the patch.", nil
-	case patched == n.Account:
-		s, text = failsAnyway, "The patch does not prevent this failure."
+		return bothVersions, ""
+	case patched == n.Account || ending.Sign == analysis.Bad || ending.Conclusion.Kind == analysis.TailFails:
+		return failsAnyway, ""
 	}
+	if missing := n.describeMissingPatches(); missing != "" {
+		return lacksPatch, missing
+	}
+	return fixedByPatch, ""
+}
+
+// describeRegression returns a sentence on a property that the patched run violates and the unpatched run does not,
+// or "". If both violate it on different nodes, it says nothing: a model may name only the first node that does.
+func (n Narrative) describeRegression(patched *analysis.Account) string {
+	added := patched.Contrast().Added
 	switch {
-	case s == fixedByPatch:
-	case c.Removed != nil:
-		more = append(more, "Only unpatched: "+n.spell(c.Removed.Failure)+".")
-	case unpatched != nil && unpatched.Forecast.Marks.Harm < 0 && c.Added != nil:
-		more = append(more, describeHarmless(unpatched.Forecast))
-	}
-	if patched == n.Account {
-		return s, text, more
-	}
-	switch remedy, remedyText := n.describeRemedy(patched); {
-	case s == fixedByPatch:
-		return remedy, remedyText, more
-	case remedyText != "":
-		more = append(more, remedyText)
-	}
-	return s, text, more
-}
-
-// describeAdded returns a sentence on a failure of a run that it lacks unpatched, or "".
-func (n Narrative) describeAdded(of *analysis.Account) string {
-	added := of.Contrast().Added
-	if added == nil {
+	case added == nil || added.IsPartial:
 		return ""
+	case patched == n.Account && added.Step == n.FailureStep() && patched.Contrast().Shared == nil: // the row above names it
+		return "This happens only with the patch."
 	}
-	words := added.Failure
-	if added.IsPartial {
-		words = added.Outcome + " on " + n.joinTitles(added.Nodes)
-	}
-	return "Only " + n.nameVersions(of) + ": " + n.spell(words) + "."
+	return "Only with the patch: " + n.spell(added.Failure) + "."
 }
 
-func (n Narrative) nameVersions(of *analysis.Account) string {
-	if of == of.UnderRole(engine.SetupPatched) {
-		return "with the patch"
-	}
-	return "with these versions"
-}
-
-// describeHarmless returns a sentence on an unpatched run without a failure.
-func describeHarmless(f *analysis.Forecast) string {
-	if f.Trace.ComparesReplicas() && !f.Trace.ReplicasDiffer(f.Trace.Len()) {
-		return "Unpatched, this run has no failure, and the replicas agree."
-	}
-	return "Unpatched, this run has no failure."
-}
-
-// describeRemedy says so if the patch on all nodes would not save a run with mixed versions, or which nodes still need it.
-func (n Narrative) describeRemedy(patched *analysis.Account) (scope, string) {
-	if ending := patched.RunEnding(); ending.Sign == analysis.Bad {
-		ending.Conclusion.IsRegression = false
-		return failsAnyway, "With the patch on all nodes, this run fails too. " + n.capitalize(ending.Conclusion.String()) + "."
-	}
+// describeMissingPatches says which nodes of a partial upgrade still need the patch for this run to pass, or returns "".
+func (n Narrative) describeMissingPatches() string {
 	if n.forecast().Own > maxVariantEvents || n.hasOtherVersion() { // a third version may lack something else than the patch
-		return fixedByPatch, ""
+		return ""
 	}
 	missing := n.Account.MissingPatches()
 	if missing == nil {
-		return fixedByPatch, ""
+		return ""
 	}
 	verb, end := " need", " the patch too."
 	if len(missing) == 1 {
@@ -116,7 +59,7 @@ func (n Narrative) describeRemedy(patched *analysis.Account) (scope, string) {
 	if n.forecast().MayUpgrade() { // an upgrade during the run may have come too late
 		end = " the patch too, from the start."
 	}
-	return lacksPatch, n.joinTitles(missing) + verb + end
+	return n.joinTitles(missing) + verb + end
 }
 
 func (n Narrative) joinTitles(components []string) string {
@@ -128,15 +71,3 @@ func (n Narrative) joinTitles(components []string) string {
 }
 
 func (n Narrative) spell(clause string) string { return sentences.Spell(n.scenario(), clause) }
-
-// describeRisk returns a sentence on the failure that can still follow a run that has halted, or "". The ending
-// alone would hide it.
-func (n Narrative) describeRisk() string {
-	if n.saved != nil || n.ownBox().Conclusion.Caveat != analysis.HaltsInTheEnd || n.ownBox().Outlook != nil {
-		return ""
-	}
-	if o := n.Account.Outlook(); o != nil && o.Harm == analysis.HarmPossible && !o.Conclusion.IsOtherProblem {
-		return "From here, " + n.spell(o.Conclusion.Detail) + "."
-	}
-	return ""
-}

@@ -8,7 +8,6 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
 	"interleave/engine/fix"
-	"interleave/engine/sentences"
 )
 
 // An explanation follows the events once the run has failed, or has come to a good end.
@@ -16,9 +15,8 @@ type explanation struct {
 	why string
 
 	scope     scope
-	scopeText string
-	contrasts []string // on the failures that only one version has, or both
-	limit     string   // who knows of the failure with the patch, or ""
+	scopeText string // it is empty if the boxes say all
+	limit     string // who knows of the failure with the patch, or ""
 
 	patchTitle, patch string
 	hasDiff           bool
@@ -33,10 +31,11 @@ const (
 	otherProblem scope = "other-problem"
 	bothVersions scope = "both-versions"
 	onlyPatched  scope = "only-patched"
-	onlyMixed    scope = "only-mixed"   // it needs mixed versions, or an alternative to the patch
 	lacksPatch   scope = "lacks-patch"  // on some nodes
 	failsAnyway  scope = "fails-anyway" // with the patch, but in another way
 )
+
+const notThisBug = "Not this bug."
 
 // isPatchOfHelp reports whether the run has no failure once all nodes have the patch.
 func (e *explanation) isPatchOfHelp() bool { return e.scope == fixedByPatch || e.scope == lacksPatch }
@@ -76,26 +75,18 @@ func (n Narrative) explainFailure() *explanation {
 	patched := n.Account.UnderRole(engine.SetupPatched)
 	if patched == nil || len(n.Guide.Boxes) == 1 {
 		if s.IsOtherProblem {
-			e.scope, e.scopeText = otherProblem, "Not this bug."
+			e.scope, e.scopeText = otherProblem, notThisBug
 		}
 		return e
 	}
 	if !s.IsOtherProblem && !n.hasOtherVersion() { // the model's sentence may describe what that version has already
 		e.patchTitle, e.patch = "The patch", s.Patch
 	}
-	if n.Account.UnderRole(engine.SetupShipped) == n.Account {
-		e.scope, e.scopeText, e.contrasts = n.contrastWithPatch(s.FailsPatched, patched)
-	} else {
-		e.scope, e.scopeText, e.contrasts = n.contrastWithUnpatched(s.FailsUnpatched && s.FailsPatched, patched)
+	e.scope, e.scopeText = n.contrastVersions(s.FailsUnpatched && s.FailsPatched, patched)
+	if s.IsOtherProblem && e.scope != onlyPatched {
+		e.scope, e.scopeText = otherProblem, notThisBug
 	}
-	switch {
-	case s.IsOtherProblem && e.scope == bothVersions:
-		e.scopeText = "Not this bug: " + sentences.Uncapitalize(e.scopeText)
-	case s.IsOtherProblem && e.scope != onlyPatched && e.scope != onlyMixed:
-		e.scope, e.scopeText = otherProblem, "Not this bug: the patch is not about it."
-	default:
-		e.hasDiff = e.scope != bothVersions && !s.IsOtherProblem
-	}
+	e.hasDiff = !s.IsOtherProblem && e.scope != bothVersions
 	return e
 }
 

@@ -8,6 +8,9 @@ import (
 	"interleave/engine/verdicts"
 )
 
+// A partial upgrade, or another fix than the patch, may pass one run by luck. If that could be taken for a cure,
+// the story warns of an order that fails.
+
 // failingOrder is a failure with the versions of a run that passes.
 type failingOrder struct {
 	at        address.Address
@@ -16,32 +19,79 @@ type failingOrder struct {
 	isPending bool   // its search has not run
 }
 
-// findFailingOrder looks in the run's own settings, and then in those of Check's table. It returns nil if
-// it knows of no failure.
-func findFailingOrder(account *analysis.Account) (found *failingOrder) {
-	if box, ok := account.FailingOrder(); ok && box.IsPending {
-		return &failingOrder{isPending: true}
-	} else if ok {
-		at, _ := box.WayToHarm()
-		return &failingOrder{at: at, risk: box.Conclusion.Detail}
+// looksLikeCure reports whether the run's versions are mixed or another fix, and seem to remove a failure that the
+// unpatched version has.
+func (n Narrative) looksLikeCure() bool {
+	return n.isMixed() && mayFail(n.Guide.Boxes[0]) && passes(n.ownBox())
+}
+
+// mayFail reports whether a box says that its run fails, or still can.
+func mayFail(box analysis.Box) bool {
+	kind := box.Conclusion.Kind
+	return kind == analysis.RunFails || kind == analysis.TailFails || kind == analysis.CanFail
+}
+
+// passes reports whether a box says that its run passes or cannot fail, with no caveat about the run itself.
+func passes(box analysis.Box) bool {
+	c := box.Conclusion
+	switch {
+	case box.IsPending || c.WaitsFor != "" || box.Outcome == analysis.Dormant:
+		return false
+	case c.Achieved != "" || c.Caveat == analysis.VersionRejected:
+		return true
+	case c.Caveat != 0:
+		return false
+	case c.Kind == analysis.RunPasses:
+		return c.Detail == "" // or else the model calls the run inconclusive
 	}
-	_ = engine.Contain(func() { // Check reports a panic
-		table := checktable.New(account.At.Scenario)
-		row, ok := table.RowOf(account.At.Setup)
-		if !ok {
-			return
+	return c.Kind == analysis.RunAvoidsBug || c.Kind == analysis.CannotFail
+}
+
+// findFailingOrder looks for a failure of the account's versions that the patch on all nodes prevents. It tries
+// the run's own settings, and then those of Check's table. It returns nil if it knows of none.
+func findFailingOrder(account *analysis.Account) *failingOrder {
+	box, ok := account.FailingOrder()
+	if ok && box.IsPending {
+		return &failingOrder{isPending: true}
+	}
+	if ok {
+		if at, _ := box.WayToHarm(); passesWithPatch(at) {
+			return &failingOrder{at: at, risk: box.Conclusion.Detail}
 		}
-		for _, f := range table.Judge(row, verdicts.FindInTable).Failures {
-			if found = (&failingOrder{at: f.Run, risk: f.Risk, settings: f.Settings}); f.Settings == "" && f.Run.Setup != account.At.Setup {
-				found.settings = "the default settings"
-			}
-		}
-	})
+	}
+	var found *failingOrder
+	_ = engine.Contain(func() { found = findInCheckTable(account.At.Setup) }) // Check reports a panic
 	return found
 }
 
+// findInCheckTable returns the most serious failure that Check's table has for the versions of a setup, and that
+// the patch on all nodes prevents. It returns nil if there is none.
+func findInCheckTable(setup engine.Setup) (found *failingOrder) {
+	table := checktable.New(setup.Scenario())
+	row, ok := table.RowOf(setup)
+	if !ok {
+		return nil
+	}
+	for _, f := range table.Judge(row, verdicts.FindInTable).Failures {
+		if f.Run.Scenario == nil || !passesWithPatch(f.Run) {
+			continue
+		}
+		found = &failingOrder{at: f.Run, risk: f.Risk, settings: f.Settings}
+		if f.Settings == "" && f.Run.Setup != setup {
+			found.settings = "the default settings"
+		}
+	}
+	return found
+}
+
+// passesWithPatch reports whether the events of an address, and their tail, have no failure with the patch on all nodes.
+func passesWithPatch(at address.Address) bool {
+	patched := analysis.NewPageAccount(analysis.Replaying(), at).UnderRole(engine.SetupPatched)
+	return patched != nil && patched.Forecast.Marks.Harm < 0
+}
+
 // FailingOrder returns the address of a failure with the run's versions. ok is false unless those are mixed or an
-// alternative to the patch, this run passes, and a search has found that another one does not.
+// alternative to the patch, they seem to cure this run, and a search has found that another order fails.
 func (n Narrative) FailingOrder() (failure address.Address, ok bool) {
 	if n.failingOrder == nil {
 		return failure, false
@@ -55,8 +105,8 @@ func (n Narrative) describeFailingOrder() string {
 	case other == nil || other.isPending:
 		return ""
 	case other.settings != "":
-		return "With these versions and " + other.settings + ", " + n.spell(other.risk) + "."
+		return "With " + other.settings + ", " + n.spell(other.risk) + "."
 	default:
-		return "With these versions, " + n.spell(other.risk) + "."
+		return n.capitalize(other.risk) + "."
 	}
 }

@@ -42,16 +42,15 @@ func TestFaultLeavesTheVerdict(t *testing.T) {
 
 func TestRunSaysWhatItWaitsFor(t *testing.T) {
 	for link, want := range map[string]string{
-		pausedWhileWaiting: "om2 to resume",
-		"hdds-17458?v=om1.wait.om2.wait.crash.on&e=a1.cx2": "om2 to restart",
-		"hdds-17458?p=limit-paused":                        "om2 to resume",
-		mayCrashWhileWaiting + ".cx2":                      "om2 to restart",
-		"hdds-17579?p=patched&v=crash.on&e=cx2":            "an election",
-		"hdds-16832?p=patched&v=crash.on&e=cx1":            "an election",
+		pausedWhileWaiting:                      "om2 to resume",
+		"hdds-17458?p=limit-paused":             "om2 to resume",
+		mayCrashWhileWaiting + ".cx2":           "om2 to restart",
+		"hdds-17579?p=patched&v=crash.on&e=cx2": "an election",
+		"hdds-16832?p=patched&v=crash.on&e=cx1": "an election",
 	} {
 		n := tell(nil, parse(t, link))
 		f := n.Account.Forecast
-		for _, n.Guide = range []*analysis.Guide{n.Account.Verdict(false), n.Guide} {
+		for _, n.Guide = range []*analysis.Guide{n.Account.Judge(false), n.Guide} {
 			if got := n.Outcome(); got.Sign != analysis.NoSign || !strings.HasSuffix(got.Label, want) {
 				t.Errorf("%s: got %v, want a wait for %s", link, got, want)
 			}
@@ -106,5 +105,15 @@ func TestReadThatNobodyMakesIsHypothetical(t *testing.T) {
 		if !strings.Contains(text, "would serve") {
 			t.Errorf("got %q", text)
 		}
+	}
+}
+
+func TestNodeThatIsDownKeepsTheQuestion(t *testing.T) {
+	account := analysis.NewPageAccount(nil, parse(t, "hdds-17458?v=om1.wait.om2.wait.crash.on&e=a1.cx2"))
+	if got := account.Judge(true).Boxes[1].Conclusion; got.WaitsFor != "om2 to restart" {
+		t.Errorf("the run ends with %+v, want a wait", got)
+	}
+	if got := account.Judge(false).Boxes[1]; got.Conclusion.Kind != analysis.CannotFail || got.Conclusion.WaitsFor != "" {
+		t.Errorf("the outlook is %+v, want no failure and no wait", got.Conclusion)
 	}
 }

@@ -12,11 +12,13 @@ func (n Narrative) isAttempt() bool {
 	return n.Account.At.Preset == "" && !n.Account.At.Look.Ending && n.Account.UnderRole(engine.SetupShipped) == n.Account
 }
 
-// goal returns what a reader is to bring about, or "" if the run has failed or is no attempt. It does not depend
-// on a search.
+// goal returns what a reader is to bring about, or "" if the run has failed or is no attempt.
 func (n Narrative) goal() string {
 	f := n.forecast()
 	if hasFailed := 0 <= f.Marks.Harm && f.Marks.Harm <= f.Own; !n.IsOwn || n.saved != nil || hasFailed || !n.isAttempt() {
+		return ""
+	}
+	if n.ownBox().Conclusion.IsOtherProblem { // the search has looked for the goal first
 		return ""
 	}
 	return n.scenario().Goal

@@ -14,6 +14,8 @@ import (
 const (
 	convergedText  = "The replicas have converged"
 	otherOrderText = "This order passes, but another one fails"
+	// noViolationText is what [stage.Band.Agreement] says if nothing is compared. A model's page has its boxes instead.
+	noViolationText = "No property is violated at this step."
 )
 
 // maxLargeHeadline is the number of bytes that fit one line of a laptop in the larger type.
@@ -164,7 +166,11 @@ func (n Narrative) describeState(outlook string) Headline {
 	}
 	band := n.band()
 	var differ bool
-	switch h.Line, differ = band.Agreement(step, outlook); {
+	h.Line, differ = band.Agreement(step, outlook)
+	h.Line = strings.TrimSpace(strings.TrimPrefix(h.Line, noViolationText))
+	switch {
+	case h.Line == "": // a sign would have no words
+		h.Tone, h.Mark = "", ""
 	case differ:
 		h.Tone, h.Mark = "", band.DifferenceMark(step)
 	case f.HasConverged(step) && n.Guide.GivesEndings:

@@ -35,10 +35,8 @@ func (n Narrative) Judged(asksEnding bool) Narrative {
 	n.Step, n.IsOwn = min(at.Step+at.Tail, f.Trace.Len()), !n.FollowsPreset()
 	_, preset, err := at.Scenario.Preset(at.Preset)
 	isOnlySetup := err == nil && len(preset) == 0 || f.Own == 0
-	n.Guide = n.Account.Verdict(asksEnding || !n.IsOwn && !isOnlySetup)
-	if box := n.ownBox(); box.Conclusion.Caveat == analysis.HaltsInTheEnd {
-		n.Account.Outlook() // see describeRisk
-	} else if n.isMixed() && passes(box) {
+	n.Guide = n.Account.Judge(asksEnding || !n.IsOwn && !isOnlySetup)
+	if n.looksLikeCure() {
 		n.failingOrder = findFailingOrder(n.Account)
 	}
 	return n
@@ -46,13 +44,6 @@ func (n Narrative) Judged(asksEnding bool) Narrative {
 
 // isMixed reports whether the run's versions are neither all unpatched nor all patched.
 func (n Narrative) isMixed() bool { return len(n.Guide.Boxes) > 2 }
-
-// passes reports whether a box says that all is well.
-func passes(box analysis.Box) bool {
-	kind := box.Conclusion.Kind
-	return !box.IsPending && box.Conclusion.WaitsFor == "" && box.Conclusion.Caveat != analysis.InfeasibleStep &&
-		(kind == analysis.RunAvoidsBug || kind == analysis.RunPasses || kind == analysis.CannotFail)
-}
 
 func (n Narrative) forecast() *analysis.Forecast { return n.Account.Forecast }
 func (n Narrative) scenario() *engine.Scenario   { return n.Account.At.Scenario }

@@ -45,10 +45,10 @@ func TestExplanationBelongsToItsFailure(t *testing.T) {
 		limit              string
 	}{
 		{"hdds-17458?k=15&p=report", "", "", true, ""},
-		{"hdds-16832?p=limit-waiting", "both-versions", "Not this bug", false, "not in the ticket"},
+		{"hdds-16832?p=limit-waiting", "other-problem", "Not this bug", false, "not in the ticket"},
 		{"hdds-16810?p=limit", "only-patched", "", true, "known limitation"},
 		{"hdds-16804?p=limit", "both-versions", "", false, "known limitation"},
-		{"hdds-13086?p=report", "fails-anyway", "", true, "not in the ticket"},
+		{"hdds-13086?p=report", "only-patched", "", true, "not in the ticket"},
 		{"hdds-13086?p=patched", "only-patched", "", true, "not in the ticket"},
 		{"hdds-17579?p=stuck", "only-patched", "", true, ""},
 		{"hdds-16810?p=mixed", "lacks-patch", "d2", true, ""},
@@ -145,7 +145,7 @@ func TestShortOutcomeKeepsItsQualification(t *testing.T) {
 		return narrative.LabelOf(analysis.Box{Ending: analysis.Ending{Conclusion: c}})
 	}
 	qualified := []analysis.Conclusion{
-		{Kind: analysis.CannotFail, IsAbstract: true}, {Kind: analysis.CannotFail, MayStall: true},
+		{Kind: analysis.CannotFail, MayStall: true},
 		{Kind: analysis.RunPasses, Detail: "the work was cancelled"}, {Kind: analysis.CanFail, IsOtherProblem: true},
 	}
 	for caveat := analysis.LatentDefect; caveat <= analysis.Stalls; caveat++ {

@@ -63,6 +63,7 @@ func (n Narrative) outcomeOf(box analysis.Box, from string) Outcome {
 	case c.Kind == analysis.SearchIncomplete && box.Outlook.Failure == nil:
 		o.Sentence = f.Ending(nil).Conclusion.String() + ". Not all interleavings were checked"
 	case other == nil || n.Account.At.Setup != box.Setup:
+	case c.Caveat == analysis.VersionRejected: // its label is a warning already
 	case other.isPending:
 		o.Sign, o.Tone, o.Label = analysis.NoSign, "", pendingLabel
 	default:
@@ -101,8 +102,6 @@ func labelOf(box analysis.Box, from string) string {
 		return "can fail from " + from
 	case c.Kind == analysis.CannotFail && box.Outcome == analysis.Dormant:
 		return caveatLabels[analysis.LatentDefect]
-	case c.Kind == analysis.CannotFail && c.IsAbstract:
-		return "cannot fail (abstraction)"
 	case c.Kind == analysis.CannotFail && c.MayStall:
 		return "this bug cannot happen"
 	case c.Kind == analysis.CannotFail:
@@ -148,7 +147,7 @@ func failureLabel(box analysis.Box) string {
 // does not list them if that would exceed 52 bytes.
 func versionTitle(setup engine.Setup) string {
 	const longest = 52
-	switch words := sentences.SetupVersions(setup); {
+	switch words := sentences.PageVersions(setup); {
 	case len(words) <= longest:
 		return sentences.Capitalize(words)
 	case areMixed(setup):

@@ -27,7 +27,7 @@ func (n Narrative) Remarks() (all []Remark) {
 		}
 	}
 	add("▲ The cause", e.why, fix.Warning)
-	scope := e.scopeText + " " + strings.Join(e.contrasts, " ")
+	scope := e.scopeText
 	switch {
 	case e.isPatchOfHelp():
 		add("+ "+e.patchTitle, e.patch+" "+scope, fix.Good)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/a-h/templ"
 
+	"interleave/engine/analysis"
 	"interleave/engine/internal/pseudocode"
 )
 
@@ -29,7 +30,6 @@ type story struct {
 	controls    Controls
 	told, later []row // the later ones would push the explanation out of sight, so they follow it
 	explanation *explanation
-	hasEnding   bool
 }
 
 // Render returns the story as HTML. It needs the style sheets story.css and code.css.
@@ -42,11 +42,38 @@ func (n Narrative) Render(c Controls) templ.Component {
 	if next := slices.IndexFunc(rows, func(r row) bool { return r.step > max(n.Step, n.FailureStep()) }); next >= 0 && s.explanation != nil {
 		s.told, s.later = rows[:next], rows[next:]
 	}
-	failsAfterLastRow := n.forecast().Marks.Harm > n.lastStep()
-	endsArranged := n.Account.At.Look.Ending && n.Step >= n.forecast().Own
-	s.hasEnding = failsAfterLastRow || endsArranged || n.Step >= n.lastStep() || n.isAtEnd() || !n.Guide.GivesEndings && !n.ownBox().IsPending || n.describeRisk() != ""
-	s.hasEnding = s.hasEnding && n.describeFailingOrder() == "" // the story says more than that
 	return s.render()
+}
+
+// hasEnding reports whether the story closes with the full sentence of the run's own box.
+func (s story) hasEnding() bool {
+	box := s.ownBox()
+	switch {
+	case s.describeFailingOrder() != "": // that warning says more
+		return false
+	case !s.Guide.GivesEndings:
+		return !box.IsPending || s.isOver()
+	}
+	return s.isOver() && !s.repeatsItself(box)
+}
+
+// isOver reports whether the step is one at which a reader asks how the run ends.
+func (s story) isOver() bool {
+	failsAfterLastRow := s.forecast().Marks.Harm > s.lastStep()
+	endsArranged := s.Account.At.Look.Ending && s.Step >= s.forecast().Own
+	return failsAfterLastRow || endsArranged || s.Step >= s.lastStep() || s.isAtEnd()
+}
+
+// repeatsItself reports whether the sentence of an ending would only repeat the box's label, or a row with ✕.
+func (s story) repeatsItself(box analysis.Box) bool {
+	switch c := box.Conclusion; c.Kind {
+	case analysis.RunFails:
+		isItsRow := func(r row) bool { return r.look == "failure" && r.step == box.Step }
+		return slices.ContainsFunc(s.told, isItsRow) || slices.ContainsFunc(s.later, isItsRow)
+	case analysis.RunPasses:
+		return c.Caveat == 0 && c.Detail == ""
+	}
+	return box.Conclusion.Kind == analysis.RunAvoidsBug
 }
 
 // RenderEvents returns only the key events up to the step. link is as [Controls.Step].

@@ -30,7 +30,7 @@ func (n Narrative) Text() string {
 		if e.scope != fixedByPatch && e.limit != "" {
 			e.scopeText += " (" + e.limit + ")"
 		}
-		writeParagraph(&b, "", e.scopeText+" "+strings.Join(e.contrasts, " "))
+		writeParagraph(&b, "", e.scopeText)
 	}
 	if failure := n.describeFailingOrder(); failure != "" {
 		writeParagraph(&b, otherOrderText+". ", failure)
@@ -39,7 +39,6 @@ func (n Narrative) Text() string {
 	for _, o := range n.Outcomes() {
 		writeParagraph(&b, o.Title+": ", string(o.Sign)+" "+o.Sentence+".")
 	}
-	writeParagraph(&b, "", n.describeRisk())
 	return strings.ReplaceAll(b.String(), "\n\n\n", "\n\n")
 }
 

@@ -117,7 +117,7 @@ func (a *Account) Outlook() (own *analysis.Outlook, others []NamedOutlook) {
 
 // findCounterexamples returns the outlooks of the page's boxes that have a counterexample.
 func (a *Account) findCounterexamples() (own *analysis.Outlook, others []NamedOutlook) {
-	for _, box := range a.page().Verdict(false).Boxes {
+	for _, box := range a.page().Judge(false).Boxes {
 		switch {
 		case box.Outlook == nil || box.Outlook.Harm != analysis.HarmPossible:
 		case box.Setup == a.Released.At.Setup:

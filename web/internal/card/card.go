@@ -83,7 +83,7 @@ func newSubject(page *stepview.Page) subject {
 		s.credit = "A recorded run, drawn by Interleave."
 		return s
 	}
-	s.where, s.credit = fmt.Sprintf("%s · step %d", sentences.Capitalize(sentences.SetupVersions(setup)), told.Step), "A run of a model, drawn by Interleave."
+	s.where, s.credit = fmt.Sprintf("%s · step %d", sentences.Capitalize(sentences.PageVersions(setup)), told.Step), "A run of a model, drawn by Interleave."
 	if told.Settings != "" {
 		s.credit += " Its settings differ from the default (" + told.Settings + ")."
 	}

@@ -112,7 +112,7 @@ func judge(account *analysis.Account) Moment {
 	if !f.Trace.Steps[step].Happened() {
 		return Moment{}
 	}
-	box := export.Narrative{Account: account, Guide: account.Verdict(true)}.Outcome()
+	box := export.Narrative{Account: account, Guide: account.Judge(true)}.Outcome()
 	m := Moment{Schedule: account.At.Schedule, Step: step, Outcome: f.End, Sign: box.Sign, Name: f.Trace.KeyEvent(step).Name}
 	if box.Sign == analysis.Bad {
 		m.Failure = box.Label

@@ -89,7 +89,7 @@ func findMove(cache *replays.Cache, a address.Address) (*Move, string) {
 	subject := replays.Subject{Setup: a.Setup, Forecast: f, Topic: fmt.Sprint("strips ", a.Step)}
 	m := &Move{Strips: replays.Summary(cache, subject, a.Schedule, func() []reorder.Strip {
 		setups := []engine.Setup{a.Setup}
-		switch boxes := account.Verdict(true).Boxes; len(boxes) {
+		switch boxes := account.Judge(true).Boxes; len(boxes) {
 		case 2:
 			setups = []engine.Setup{boxes[0].Setup, boxes[1].Setup}
 		case 3:

@@ -115,7 +115,7 @@ func (rp runPair) newStageSide(i int, next []Event, first string) stageSide {
 // setupCaptions returns captions that tell two setups apart, such as "unpatched" and
 // "patched". Equal setups get the suffixes " (first)" and " (second)".
 func setupCaptions(a, b engine.Setup) (first, second string) {
-	first, second = sentences.SetupVersions(a), sentences.SetupVersions(b)
+	first, second = sentences.PageVersions(a), sentences.PageVersions(b)
 	switch apart := a.Against(b); {
 	case first != second && len(setupwords.Settings(b, a)) > 0:
 		return first, second + ", with other settings"

@@ -1,0 +1,85 @@
+package analysis
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/compare"
+)
+
+// A model may require a property only once some node has the patch. In HDDS-17579, only the patch promises that
+// a ready leader has flushed. If om1 is patched and om2 is not, om2 may violate that property as it always could.
+// Programs read that as a defect of the setup. Pages do not, because it would blame om1's patch for it.
+
+// An exemption names a violation that pages do not count.
+type exemption struct{ step, rule int }
+
+// findExemptions returns the latent defects of f that only unpatched nodes have, and that are no defects while
+// all nodes are unpatched.
+func (f *Forecast) findExemptions(replay Replayer) (all []exemption) {
+	unpatched, ok := compare.WithRole(f.Setup, engine.SetupShipped)
+	if !ok || unpatched == f.Setup || f.MayUpgrade() {
+		return nil
+	}
+	for _, v := range replay(unpatched, nil).Steps[0].Verdicts {
+		rule := f.ruleIndex(v.Property)
+		if !v.Unpromised || rule < 0 || f.roles[rule] != cause {
+			continue
+		}
+		for step := range f.Trace.Steps {
+			if f.isBroken(step, rule) && f.areUnpatched(f.Trace.Steps[step].Verdicts[rule].Cells, unpatched) {
+				all = append(all, exemption{step: step, rule: rule})
+			}
+		}
+	}
+	return all
+}
+
+// areUnpatched reports whether there are cells, and all are on nodes that run the same code as in the unpatched setup.
+func (f *Forecast) areUnpatched(cells []string, unpatched engine.Setup) bool {
+	for _, sw := range f.Setup.Scenario().Switches {
+		isOnNode := func(cell string) bool { return strings.HasPrefix(cell, sw.Component+"/") }
+		if sw.Version && f.Setup.Get(sw.Key) != unpatched.Get(sw.Key) && slices.ContainsFunc(cells, isOnNode) {
+			return false
+		}
+	}
+	return len(cells) > 0
+}
+
+// exempt has a new forecast judge its steps without some violations.
+func (f *Forecast) exempt(exemptions []exemption) {
+	if f.exemptions = exemptions; len(exemptions) == 0 {
+		return
+	}
+	f.Trace = withExemptions(f.Trace, exemptions)
+	f.Marks.Dormant, f.Marks.Harm, f.Marks.Healed = -1, -1, -1
+	f.judgeSteps()
+}
+
+// withExemptions returns a copy of a trace in which the exempted violations are not required. It ignores those
+// after the end of the trace.
+func withExemptions(t engine.Trace, exemptions []exemption) engine.Trace {
+	t.Steps = slices.Clone(t.Steps)
+	for _, x := range exemptions {
+		if x.step <= t.Len() {
+			step := &t.Steps[x.step]
+			step.Verdicts = slices.Clone(step.Verdicts)
+			step.Verdicts[x.rule].Unpromised = true
+		}
+	}
+	return t
+}
+
+// applyExemptions has a new run of f's own steps count the same violations as f.
+func (f *Forecast) applyExemptions(r *Run) {
+	if len(f.exemptions) > 0 {
+		r.Trace = withExemptions(r.Trace, f.exemptions)
+		r.firstBroken = compare.Breaks(r.Trace, "")
+	}
+}
+
+// hasLatentDefect reports whether a step violates the property with index i, which is about a cause, and required there.
+func (f *Forecast) hasLatentDefect(step, i int) bool {
+	return f.roles[i] == cause && f.isBroken(step, i) && !f.Trace.Steps[step].Verdicts[i].Unpromised
+}

@@ -20,13 +20,14 @@
 //	saved.zip          saved pages and notes; saved.jsonl lists what each one reopened as
 //	rules.jsonl        the rules of each declared setup, in their order
 //	assets.txt         the names that package static knows
-//	places.jsonl       the places that a note can point at, in the runs of each report
+//	places.jsonl       the places that a note can point at, in the runs of each report and in stored files
 //	outside.zip        a module of its own with a finished report
 //	flags.txt          commands and flags
 //	commands.jsonl     more command lines, with exit codes and JSON keys
 //
 // The tests of cmd/viz/cli read the last two. Early releases lack some of the files.
 // The code of the release produced all results. A link that an earlier record has is not repeated.
+// A link into a file whose processes the release guessed wrongly has only its step on record.
 // A class expires, so its end was moved far ahead with the store package of the release.
 //
 // A release is never recorded anew: a corrected result goes into accepted.txt. (Some records of
@@ -34,5 +35,5 @@
 // They take the absolute paths of a clean checkout of the release, and of its program:
 //
 //	go test -tags long ./e2e/compat -run '^TestAPI$' -record CHECKOUT
-//	go test ./e2e/compat -run '^TestAnswers$' -program 0.11=PROGRAM
+//	go test ./e2e/compat -run '^TestAnswers$' -program 0.12=PROGRAM
 package compat

@@ -7,6 +7,8 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/compared"
+	"interleave/engine/internal/answertext"
+	"interleave/engine/internal/rollout"
 	"interleave/engine/sentences"
 )
 
@@ -25,6 +27,9 @@ type stated struct {
 func readStated(s *engine.Scenario) stated {
 	st := stated{wasRun: slices.ContainsFunc(compared.Parse(s.Compared).Runs, func(r compared.Run) bool { return r.Patched })}
 	for _, statement := range ParseAnswer(s.Answer) {
+		if _, isOtherFix := rollout.CandidateOf(s, answertext.Statement(statement)); isOtherFix {
+			continue
+		}
 		if statement.Topic == "fixes" {
 			st.fixes = cmp.Or(st.fixes, statement.value("headline"))
 		} else if statement.isAboutFailure() {

@@ -12,6 +12,8 @@ type (
 	Table = checktable.Table
 	// TableRow is one choice of versions.
 	TableRow = rollout.Row
+	// TableUpgrade has the rows from no node to all nodes with one fix.
+	TableUpgrade = rollout.Upgrade
 	// TableFinding is a property that a search of a row has found violated.
 	TableFinding = checktable.Finding
 )

@@ -29,7 +29,7 @@ func writeTable(ctx context.Context, b *strings.Builder, s *engine.Scenario) err
 	}
 	var machines []engine.Machine
 	var results []explore.Result
-	for _, setup := range plan.Setups() {
+	for _, setup := range plan.RowSetups() {
 		if setup.Name() != "" || slices.Contains(ReportSetups(s), setup) {
 			continue
 		}

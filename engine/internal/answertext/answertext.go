@@ -26,6 +26,17 @@ func Parse(text string) []Statement {
 	return all
 }
 
+// Reword returns a model's words as Check and Report say them, by the statements of a text that have "replaces".
+// JSON and the terminal keep the model's own.
+func Reword(text, words string) string {
+	for _, s := range Parse(text) {
+		if old := s.Value("replaces"); old != "" {
+			words = strings.ReplaceAll(words, old, s.Says)
+		}
+	}
+	return words
+}
+
 // Value returns what follows a key in the first line that has it, or "".
 func (s Statement) Value(key string) string {
 	for _, line := range s.Lines {

@@ -3,6 +3,7 @@ package checktable
 
 import (
 	"slices"
+	"sync"
 
 	"interleave/engine"
 	"interleave/engine/explore"
@@ -15,7 +16,8 @@ type Found = func(engine.Setup) (explore.Result, bool)
 // A Table has the rows of one report. It is safe for concurrent use. Its methods panic if the model does.
 type Table struct {
 	rollout.Plan
-	excuses excuseCache
+	excuses     excuseCache
+	divergences sync.Map // from the setup in which an upgrade ends to the result of Divergence
 }
 
 // New returns the table of a report.
@@ -30,6 +32,10 @@ type Cell struct {
 	// Shared has the cases in which the row fails only as the patch does, and Spared those in which it passes
 	// although the patch fails.
 	Shared, Spared []string
+	// Exceptions has the row's most serious finding in each shared case.
+	Exceptions []Finding
+	// Assumes has the guarantees of the real system without which the row fails. Those are not among Failures.
+	Assumes []string
 
 	IsUnsearched bool // a search has no result
 	IsUnfinished bool // one has stopped without all its answers
@@ -48,19 +54,25 @@ func (t *Table) Judge(row rollout.Row, found Found) (cell Cell) {
 		cell.IsUnsearched = cell.IsUnsearched || !isSearched
 		isDecided := isSearched && r.Failure == nil && !r.Unknown()
 		cell.IsUnfinished = cell.IsUnfinished || isSearched && !isDecided
-		own := t.findings(setup, t.Cases[i], r)
-		if shared := t.patchFindings(i, found); len(shared) > 0 {
-			all := len(own)
-			own = slices.DeleteFunc(own, func(f Finding) bool { return slices.ContainsFunc(shared, f.isLike) })
-			if all > 0 && len(own) == 0 {
-				cell.Shared = append(cell.Shared, t.Cases[i])
-			} else if all == 0 && isDecided {
-				cell.Spared = append(cell.Spared, t.Cases[i])
-			}
+		all, ofPatch := t.findings(setup, t.Cases[i], r), t.patchFindings(i, found)
+		own := slices.DeleteFunc(slices.Clone(all), func(f Finding) bool { return slices.ContainsFunc(ofPatch, f.isLike) })
+		switch {
+		case len(all) > 0 && t.Assumptions[i] != "":
+			cell.Assumes = append(cell.Assumes, t.Assumptions[i])
+		case len(own) > 0:
+			cell.add(own)
+		case len(all) > 0:
+			cell.Shared, cell.Exceptions = append(cell.Shared, t.Cases[i]), append(cell.Exceptions, mostSerious(all))
+		case len(ofPatch) > 0 && isDecided:
+			cell.Spared = append(cell.Spared, t.Cases[i])
 		}
-		cell.add(own)
 	}
 	return cell
+}
+
+// mostSerious returns the first of some findings that is a failure, or else the first.
+func mostSerious(findings []Finding) Finding {
+	return findings[max(0, slices.IndexFunc(findings, Finding.IsFailure))]
 }
 
 // add records the findings of one search, which begin with the most serious.
@@ -78,9 +90,10 @@ func (c *Cell) add(findings []Finding) {
 	}
 }
 
-// patchFindings returns the findings against the patch in a case, or none for the default settings.
+// patchFindings returns the findings against the patch in a case, or none for the default settings and for those
+// that the real system cannot have.
 func (t *Table) patchFindings(index int, found Found) []Finding {
-	if index == 0 {
+	if index == 0 || t.Assumptions[index] != "" {
 		return nil
 	}
 	setup := t.Patched().Setups[index]
@@ -92,36 +105,8 @@ func (t *Table) patchFindings(index int, found Found) []Finding {
 func (t *Table) Shared(found Found) (all []Finding) {
 	for i := range t.Cases {
 		if findings := t.patchFindings(i, found); len(findings) > 0 {
-			all = append(all, findings[max(0, slices.IndexFunc(findings, Finding.IsFailure))])
+			all = append(all, mostSerious(findings))
 		}
 	}
 	return all
-}
-
-// Needed returns the nodes that need the patch: no set fails that has them all, and each other set does.
-// ok is false if the table does not show that.
-func (t *Table) Needed(found Found) (nodes []string, ok bool) {
-	isNeeded, cells := slices.Repeat([]bool{true}, len(t.Nodes)), make([]Cell, len(t.Sets))
-	for i, row := range t.Sets {
-		if cells[i] = t.Judge(row, found); cells[i].Passes() {
-			for n := range isNeeded {
-				isNeeded[n] = isNeeded[n] && row.IsPatched[n]
-			}
-		}
-	}
-	for i, row := range t.Sets {
-		hasAll := true
-		for n := range isNeeded {
-			hasAll = hasAll && (row.IsPatched[n] || !isNeeded[n])
-		}
-		if hasAll && !cells[i].Passes() || !hasAll && cells[i].Failures == nil {
-			return nil, false
-		}
-	}
-	for n, title := range t.Nodes {
-		if isNeeded[n] {
-			nodes = append(nodes, title)
-		}
-	}
-	return nodes, nodes != nil
 }

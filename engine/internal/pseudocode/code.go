@@ -11,6 +11,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/analysis"
+	"interleave/engine/internal/answertext"
 )
 
 // Code is a diff that is ready to render. A nil Code renders nothing.
@@ -52,13 +53,14 @@ func Plain(s *engine.Scenario) *Code {
 	return &Code{listing: plainListing(s, patch), scenario: s}
 }
 
-// OtherFixes returns the diffs of the versions besides the patch.
+// OtherFixes returns the diffs of the versions besides the patch, under the names that the Report gives them.
 func OtherFixes(s *engine.Scenario) (all []*Code) {
 	patch, _ := patchListing(s)
 	seen := map[string]bool{patch.Key: true}
 	for _, sw := range s.Switches {
 		for _, version := range sw.Choices {
 			if s.Diffs[version.Key] != nil && !seen[version.Key] {
+				version.Title = answertext.Reword(s.Answer, version.Title)
 				all, seen[version.Key] = append(all, &Code{listing: plainListing(s, version), scenario: s}), true
 			}
 		}

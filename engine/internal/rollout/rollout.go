@@ -3,10 +3,7 @@
 package rollout
 
 import (
-	"fmt"
-	"math/bits"
 	"slices"
-	"strings"
 
 	"interleave/engine"
 	"interleave/engine/compare"
@@ -16,9 +13,6 @@ import (
 // Topic is that of each statement about the table in answer.txt.
 const Topic = "table"
 
-// maxNodes is the most nodes of which a table has every subset.
-const maxNodes = 4
-
 // A Plan has the rows of a table, and the settings in which they are searched. Without a patch it has no rows.
 type Plan struct {
 	Nodes    []string // the titles of the components that can have the patch in some case
@@ -26,13 +20,21 @@ type Plan struct {
 	Versions []Row    // the alternatives to the patch
 	Aside    []Row    // versions that are no such alternative
 	Cases    []string // the names of the settings, to follow "with"; the first is "", for the default
+	// Assumptions says for each case what the real system guarantees and these settings take away. It is "" for
+	// settings that the real system can have.
+	Assumptions []string
+	// Candidates has the other fixes for which answer.txt asks a verdict. Rows leaves out their rows.
+	Candidates []Upgrade
 
 	AsideTitle string
 	Remark     string   // the author's sentences on which nodes need the patch
 	Mistakes   []string // in the statements of answer.txt
 	IsDeclared bool     // answer.txt has such a statement, so the report stores the results
 
-	bases []engine.Setup // the unpatched setup of each case
+	answer   string
+	bases    []engine.Setup        // the unpatched setup of each case
+	settings [][]engine.Assignment // that answer.txt gives for each case
+	evidence []engine.Setup        // that the verdicts on the candidates rest on
 }
 
 // A Row is one choice of versions.
@@ -63,20 +65,43 @@ func switchOf(s *engine.Scenario, a engine.Assignment) engine.Switch {
 
 // New returns the plan of a report.
 func New(s *engine.Scenario) (p Plan) {
+	p.answer = s.Answer
 	patched, hasPatch := s.Patched()
 	if s.FromFile() || !hasPatch {
 		return p
 	}
 	base, _ := compare.WithRole(s.Default(), engine.SetupShipped)
-	p.Cases, p.bases = []string{""}, []engine.Setup{base}
+	p.addCase(base, nil, "", "")
 	statements := slices.DeleteFunc(answertext.Parse(s.Answer), func(s answertext.Statement) bool { return s.Topic != Topic })
 	p.IsDeclared = len(statements) > 0
 	p.declareEach(statements, p.declareCase)
-	p.addSets(patched)
+	patch := p.newUpgrade(patched)
+	p.Nodes, p.Sets = patch.Nodes, patch.Sets
 	p.addVersions()
 	p.declareEach(statements, p.declareWords)
+	p.addCandidates(s)
 	return p
 }
+
+func (p *Plan) addCase(base engine.Setup, settings []engine.Assignment, name, assumption string) {
+	p.bases, p.settings = append(p.bases, base), append(p.settings, settings)
+	p.Cases, p.Assumptions = append(p.Cases, name), append(p.Assumptions, assumption)
+}
+
+// AssumptionOf returns the guarantee of the real system that a setup's settings take away, or "". A failure in
+// such a setup only shows that a version relies on that guarantee.
+func (p Plan) AssumptionOf(setup engine.Setup) string {
+	isMissing := func(a engine.Assignment) bool { return !setup.Is(a.Key, a.Choice) }
+	for i, assumption := range p.Assumptions {
+		if assumption != "" && !slices.ContainsFunc(p.settings[i], isMissing) {
+			return assumption
+		}
+	}
+	return ""
+}
+
+// Reword returns the name of a version, or the outcome of a run, as Check and Report say it.
+func (p Plan) Reword(words string) string { return answertext.Reword(p.answer, words) }
 
 // addRow appends a row, unless the model rules it out in some case.
 func (p *Plan) addRow(rows *[]Row, r Row) {
@@ -88,43 +113,6 @@ func (p *Plan) addRow(rows *[]Row, r Row) {
 		r.Setups = append(r.Setups, setup)
 	}
 	*rows = append(*rows, r)
-}
-
-// addSets adds a row for each subset of the nodes, the smallest first. Of many nodes it takes none, each alone,
-// all but one, and all.
-func (p *Plan) addSets(patched engine.Setup) {
-	var patches []engine.Assignment
-	for _, base := range p.bases {
-		for _, a := range compare.Versions(patched, base) {
-			if !base.Is(a.Key, a.Choice) && !slices.Contains(patches, a) {
-				s := base.Scenario()
-				patches, p.Nodes = append(patches, a), append(p.Nodes, s.TitleOf(switchOf(s, a).Component))
-			}
-		}
-	}
-	if patches == nil {
-		return
-	}
-	all := uint(1)<<len(patches) - 1
-	masks := []uint{0, all}
-	for i := range patches {
-		masks = append(masks, 1<<i, all&^(1<<i))
-	}
-	for mask := uint(0); len(patches) <= maxNodes && mask < all; mask++ {
-		masks = append(masks, mask)
-	}
-	slices.Sort(masks)
-	masks = slices.Compact(masks)
-	slices.SortStableFunc(masks, func(a, b uint) int { return bits.OnesCount(a) - bits.OnesCount(b) })
-	for _, mask := range masks {
-		r := Row{IsPatched: make([]bool, len(patches))}
-		for i, patch := range patches {
-			if r.IsPatched[i] = mask>>i&1 == 1; r.IsPatched[i] {
-				r.versions = append(r.versions, patch)
-			}
-		}
-		p.addRow(&p.Sets, r)
-	}
 }
 
 // addVersions adds a row for each version that no set has, on all components.
@@ -141,64 +129,6 @@ func (p *Plan) addVersions() {
 			p.addRow(&p.Versions, r)
 		}
 	}
-}
-
-func (p *Plan) declareEach(statements []answertext.Statement, declare func(answertext.Statement) error) {
-	for _, s := range statements {
-		if err := declare(s); err != nil {
-			p.Mistakes = append(p.Mistakes, fmt.Sprintf("answer.txt, “%s: %s”: %v", Topic, s.Says, err))
-		}
-	}
-}
-
-// declareCase applies a statement if it is about settings.
-func (p *Plan) declareCase(s answertext.Statement) error {
-	var set []engine.Assignment
-	for word := range strings.FieldsSeq(s.Value("settings")) {
-		key, choice, _ := strings.Cut(word, "=")
-		set = append(set, engine.Assignment{Key: key, Choice: choice})
-	}
-	base, err := p.bases[0].With(set...)
-	if set != nil && err == nil {
-		p.Cases, p.bases = append(p.Cases, s.Says), append(p.bases, base)
-	}
-	return err
-}
-
-// declareWords applies any other statement.
-func (p *Plan) declareWords(s answertext.Statement) error {
-	switch {
-	case s.Value("settings") != "":
-	case s.Value("aside") != "":
-		p.AsideTitle = s.Says
-		return p.eachVersion(s.Value("aside"), func(i int) {
-			p.Aside = append(p.Aside, p.Versions[i])
-			p.Versions = slices.Delete(p.Versions, i, i+1)
-		})
-	case s.Value("version") != "":
-		preset := s.Value("preset")
-		if _, _, err := p.bases[0].Scenario().Preset(preset); preset != "" && err != nil {
-			return err
-		}
-		return p.eachVersion(s.Value("version"), func(i int) { p.Versions[i].Note, p.Versions[i].Preset = s.Says, preset })
-	case len(s.Lines) > 0:
-		return fmt.Errorf("%q is none of settings, aside and version with its value", s.Lines[0])
-	default:
-		p.Remark = s.Says
-	}
-	return nil
-}
-
-// eachVersion calls visit with the index in p.Versions of each version that has one of the keys.
-func (p *Plan) eachVersion(keys string, visit func(int)) error {
-	for key := range strings.FieldsSeq(keys) {
-		i := slices.IndexFunc(p.Versions, func(r Row) bool { return r.key == key })
-		if i < 0 {
-			return fmt.Errorf("no other version is called %s", engine.Quote(key))
-		}
-		visit(i)
-	}
-	return nil
 }
 
 // Patched returns the row in which all nodes have the patch. The plan must have rows.
@@ -226,13 +156,29 @@ func (p Plan) RowOf(setup engine.Setup) (r Row, ok bool) {
 	return r, false
 }
 
-// Setups returns each setup that the table searches.
-func (p Plan) Setups() (all []engine.Setup) {
+// Setups returns each setup that the page searches: those of the rows, and those of the candidates.
+func (p Plan) Setups() []engine.Setup {
+	all := p.RowSetups()
+	for _, candidate := range p.Candidates {
+		for _, row := range candidate.Sets {
+			all = appendNew(all, row.Setups)
+		}
+	}
+	return appendNew(all, p.evidence)
+}
+
+// RowSetups returns the setups of [Plan.Rows], whose results a report stores.
+func (p Plan) RowSetups() (all []engine.Setup) {
 	for _, row := range p.Rows() {
-		for _, setup := range row.Setups {
-			if !slices.Contains(all, setup) {
-				all = append(all, setup)
-			}
+		all = appendNew(all, row.Setups)
+	}
+	return all
+}
+
+func appendNew(all, more []engine.Setup) []engine.Setup {
+	for _, setup := range more {
+		if !slices.Contains(all, setup) {
+			all = append(all, setup)
 		}
 	}
 	return all

@@ -1,0 +1,70 @@
+package rollout
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/internal/answertext"
+)
+
+func (p *Plan) declareEach(statements []answertext.Statement, declare func(answertext.Statement) error) {
+	for _, s := range statements {
+		if err := declare(s); err != nil {
+			p.Mistakes = append(p.Mistakes, fmt.Sprintf("answer.txt, “%s: %s”: %v", Topic, s.Says, err))
+		}
+	}
+}
+
+// declareCase applies a statement if it is about settings.
+func (p *Plan) declareCase(s answertext.Statement) error {
+	var set []engine.Assignment
+	for word := range strings.FieldsSeq(s.Value("settings")) {
+		key, choice, _ := strings.Cut(word, "=")
+		set = append(set, engine.Assignment{Key: key, Choice: choice})
+	}
+	base, err := p.bases[0].With(set...)
+	if set != nil && err == nil {
+		p.addCase(base, set, s.Says, s.Value("assumes"))
+	}
+	return err
+}
+
+// declareWords applies any other statement.
+func (p *Plan) declareWords(s answertext.Statement) error {
+	switch {
+	case s.Value("settings") != "" || s.Value("replaces") != "":
+	case s.Value("aside") != "":
+		p.AsideTitle = s.Says
+		return p.eachVersion(s.Value("aside"), func(i int) {
+			p.Aside = append(p.Aside, p.Versions[i])
+			p.Versions = slices.Delete(p.Versions, i, i+1)
+		})
+	case s.Value("omit") != "":
+		return p.eachVersion(s.Value("omit"), func(i int) { p.Versions = slices.Delete(p.Versions, i, i+1) })
+	case s.Value("version") != "":
+		preset := s.Value("preset")
+		if _, _, err := p.bases[0].Scenario().Preset(preset); preset != "" && err != nil {
+			return err
+		}
+		return p.eachVersion(s.Value("version"), func(i int) { p.Versions[i].Note, p.Versions[i].Preset = s.Says, preset })
+	case len(s.Lines) > 0:
+		return fmt.Errorf("%q is none of settings, version, aside, omit and replaces with its value; a remark has no indented line", s.Lines[0])
+	default:
+		p.Remark = s.Says
+	}
+	return nil
+}
+
+// eachVersion calls visit with the index in p.Versions of each version that has one of the keys.
+func (p *Plan) eachVersion(keys string, visit func(int)) error {
+	for key := range strings.FieldsSeq(keys) {
+		i := slices.IndexFunc(p.Versions, func(r Row) bool { return r.key == key })
+		if i < 0 {
+			return fmt.Errorf("no other version is called %s", engine.Quote(key))
+		}
+		visit(i)
+	}
+	return nil
+}

@@ -1,0 +1,117 @@
+package rollout
+
+import (
+	"math/bits"
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/compare"
+	"interleave/engine/internal/answertext"
+)
+
+// maxNodes is the most nodes of which a table has every subset.
+const maxNodes = 4
+
+// An Upgrade has the rows on the way to one fix: the patch, or another candidate.
+type Upgrade struct {
+	Nodes []string // the titles of the components that can have the fix in some case
+	Sets  []Row    // from no node with the fix to all
+}
+
+// Patch returns the upgrade to the patch.
+func (p Plan) Patch() Upgrade { return Upgrade{Nodes: p.Nodes, Sets: p.Sets} }
+
+// Complete returns the row in which all nodes have the fix.
+func (u Upgrade) Complete() Row { return u.Sets[len(u.Sets)-1] }
+
+// Partial returns the rows in which some nodes have the fix and others lack it.
+func (u Upgrade) Partial() []Row {
+	return slices.DeleteFunc(slices.Clone(u.Sets), func(r Row) bool {
+		return !slices.Contains(r.IsPatched, true) || !slices.Contains(r.IsPatched, false)
+	})
+}
+
+// newUpgrade returns a row for each subset of the nodes, the smallest first. Of many nodes it takes none, each alone,
+// all but one, and all.
+func (p *Plan) newUpgrade(fixed engine.Setup) (u Upgrade) {
+	var fixes []engine.Assignment
+	for _, base := range p.bases {
+		for _, a := range compare.Versions(fixed, base) {
+			if !base.Is(a.Key, a.Choice) && !slices.Contains(fixes, a) {
+				s := base.Scenario()
+				fixes, u.Nodes = append(fixes, a), append(u.Nodes, s.TitleOf(switchOf(s, a).Component))
+			}
+		}
+	}
+	if fixes == nil {
+		return u
+	}
+	all := uint(1)<<len(fixes) - 1
+	masks := []uint{0, all}
+	for i := range fixes {
+		masks = append(masks, 1<<i, all&^(1<<i))
+	}
+	for mask := uint(0); len(fixes) <= maxNodes && mask < all; mask++ {
+		masks = append(masks, mask)
+	}
+	slices.Sort(masks)
+	masks = slices.Compact(masks)
+	slices.SortStableFunc(masks, func(a, b uint) int { return bits.OnesCount(a) - bits.OnesCount(b) })
+	for _, mask := range masks {
+		r := Row{IsPatched: make([]bool, len(fixes))}
+		for i, fix := range fixes {
+			if r.IsPatched[i] = mask>>i&1 == 1; r.IsPatched[i] {
+				r.versions = append(r.versions, fix)
+			}
+		}
+		p.addRow(&u.Sets, r)
+	}
+	return u
+}
+
+// CandidateOf returns the setup of a statement that asks for a verdict on another fix than the patch: it begins
+// with "fixes", and searches a setup with a version that is neither unpatched nor patched.
+func CandidateOf(s *engine.Scenario, statement answertext.Statement) (setup engine.Setup, ok bool) {
+	if statement.Topic != "fixes" || statement.Value("search") == "" {
+		return setup, false
+	}
+	setup, err := s.Setup(statement.Value("search"))
+	return setup, err == nil && hasOtherVersion(setup)
+}
+
+// IsCandidate reports whether a setup is the evidence for another fix than the patch.
+func (p Plan) IsCandidate(setup engine.Setup) bool {
+	return slices.Contains(p.evidence, setup) && hasOtherVersion(setup)
+}
+
+func hasOtherVersion(setup engine.Setup) bool {
+	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
+	patched, hasPatch := compare.WithRole(setup, engine.SetupPatched)
+	return hasPatch && slices.ContainsFunc(setup.Against(unpatched), func(a engine.Assignment) bool { return !patched.Is(a.Key, a.Choice) })
+}
+
+// addCandidates adds an upgrade for each other fix, once however many statements are about it.
+func (p *Plan) addCandidates(s *engine.Scenario) {
+	for _, statement := range answertext.Parse(s.Answer) {
+		setup, ok := CandidateOf(s, statement)
+		if !ok {
+			continue
+		}
+		unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
+		p.evidence = append(p.evidence, setup, unpatched)
+		u := p.newUpgrade(setup)
+		if len(u.Sets) < 2 || slices.Contains(u.Complete().IsPatched, false) { // the model rules it out in the table's settings
+			continue
+		}
+		if !slices.ContainsFunc(p.Candidates, func(known Upgrade) bool { return slices.Equal(known.Complete().Setups, u.Complete().Setups) }) {
+			p.Candidates = append(p.Candidates, u)
+		}
+	}
+}
+
+// Has reports whether a setup has the row's versions, whatever its settings are.
+func (r Row) Has(setup engine.Setup) bool {
+	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
+	own, ok := r.In(unpatched)
+	return ok && own == setup
+}

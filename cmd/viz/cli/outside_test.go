@@ -32,7 +32,7 @@ func TestNothingOfOzone(t *testing.T) {
 		"/lessons": nil, "/teach": nil, "/import": nil, "/no-such-page": nil, "/open?link=nonsense": nil,
 		"/help":                                {"Terms of etcd", "Consistent index"},
 		"/help/reference":                      {`write "go run ."`},
-		"/s/etcd-13766?k=9&p=report":           {`go run . step "/s/etcd-13766`, "a member skips all entries up to it", "on an etcd cluster"},
+		"/s/etcd-13766?k=9&p=report":           {`go run . step "/s/etcd-13766`, "a member skips all entries up to it", "for an etcd cluster"},
 		"/s/etcd-13766?k=9&p=report&x=diagram": {"In etcd", "backend.run"},
 		"/s/etcd-13766/about":                  {"https://github.com/etcd-io/etcd/issues/13766", "source of etcd", "backend.go#L400", "in etcd's pull request 14685"},
 		"/s/etcd-13766/walk/commit":            {"In the code: consistentIndex."},

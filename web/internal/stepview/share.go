@@ -4,11 +4,13 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode"
 
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/export"
 	"interleave/engine/sentences"
+	"interleave/engine/systems"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 )
@@ -28,10 +30,22 @@ func (r *Run) Share(link string, short page.ShortForm) page.Share {
 	}
 	for _, e := range export.Formats() {
 		if e.Name != "repro" || !s.OfFile { // a file names no code to test
-			s.Formats = append(s.Formats, page.Option{Value: e.Name, Label: e.TitleFor(r.addr.Scenario)})
+			s.Formats = append(s.Formats, page.Option{Value: e.Name, Label: formatLabel(e, r.addr.Scenario)})
 		}
 	}
 	return s
+}
+
+// formatLabel returns the name of a format in the menu. A test bed that has a proper name needs no article.
+func formatLabel(f export.Format, sc *engine.Scenario) string {
+	if f.Name != "repro" {
+		return f.Title
+	}
+	bed := systems.Of(sc).TestBed
+	if words := strings.Fields(bed); len(words) == 2 && unicode.IsUpper([]rune(words[1])[0]) {
+		bed = words[1]
+	}
+	return f.Title + " for " + bed
 }
 
 // addPicture offers the picture of the step. A static site has only that of each report's failure.

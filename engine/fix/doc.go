@@ -25,7 +25,9 @@
 //   - set SETTINGS, then EVENTS: for "fixes", other settings for that run and events to append, so that
 //     no other failure hides the fix.
 //   - search SETUP: the setup whose stored result applies, if that is not the preset's. Without a
-//     preset, its counterexample is the run.
+//     preset, its counterexample is the run. If that setup has another version than the patch, a "fixes"
+//     point is the verdict on that candidate. It stands under "Other fixes", and Check searches the
+//     candidate on each set of nodes.
 //   - rule NAME: the property. The default is the preset's Headline, or else the property by which the
 //     patch is judged.
 //   - unlike SETUP: a setup in which that property must hold.
@@ -45,16 +47,23 @@
 // A statement that begins with "table" is about the table of the Check page. Its indented line says how:
 //
 //   - settings SETTINGS: each row is also searched in these settings. Choose those in which a row fails
-//     that passes by default. The statement names them, to follow "with".
+//     that passes by default. The statement names them, to follow "with". If the real system cannot
+//     have them, add "assumes CLAUSE", which says what it guarantees. A row that fails only there keeps
+//     its ✓, "as long as" that clause.
 //   - version KEYS, with an optional preset NAME: a note on the rows of these versions.
 //   - aside KEYS: these versions are folded away, under the statement as their title.
-//   - none: sentences on which nodes need the patch, which follow the page's own.
+//   - omit KEYS: these versions have no row. The statement says why, and is not shown.
+//   - replaces WORDS: Check and Report say the statement instead of these words, in the names of versions
+//     and the outcomes of runs.
+//
+// Without an indented line, the statement has sentences on which nodes need the patch. They follow the page's own.
 //
 // With any such statement, verdicts-report.txt stores the table's searches.
 //
 // The page says "not confirmed", with the reason, if the evidence does not support a point. It adds
 // each known limitation that the file omits, and each property that fails only with the patch in a
-// declared setup.
+// declared setup. It also adds each setup, declared or in the table, in which the patch violates the
+// property by which it is judged, unless a point names that setup or has a run that fails in it.
 //
 // In a report without recordings, a point counts as confirmed on the real system if compared.txt
 // lists its preset without a remark: see package [interleave/engine/compared].

@@ -54,6 +54,9 @@ func (t *Table) findings(setup engine.Setup, settings string, r explore.Result) 
 				f.Risk = rules[i].Risk
 			}
 		}
+		if f.IsLatent && a.Unpromised { // this version prevents the failure in another way, or has it too
+			continue
+		}
 		if a.Found() {
 			f.Run, f.Excuse = address.Of(s, setup, a.Schedule), t.Excuse(setup, a)
 		}

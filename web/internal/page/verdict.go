@@ -1,6 +1,8 @@
 package page
 
 import (
+	"strings"
+
 	"interleave/engine/fix"
 	"interleave/engine/sentences"
 )
@@ -8,6 +10,7 @@ import (
 // PatchVerdict returns [fix.Judgement.Patch] in the wording of pages.
 func PatchVerdict(j fix.Judgement) fix.Sign {
 	answer, _ := j.Patch()
+	answer.Says = strings.Replace(answer.Says, ". No gap found", ". No new gap found", 1) // Check calls a stated limit a known gap
 	if doubt := describeDoubtfulFix(j); doubt != "" {
 		answer.Says = sentences.Sentence(doubt)
 	}

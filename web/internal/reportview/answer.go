@@ -32,14 +32,20 @@ const (
 	topicNotes     answerTopic = "notes"
 )
 
+// topicOtherFixes is that of a "fixes" point about another version than the patch.
+const topicOtherFixes answerTopic = "other-fixes"
+
 // lineOrder lists the lines in the order of a page.
-var lineOrder = []answerTopic{topicGaps, topicReproduced, topicFixes, topicLeaves, topicWorsens, topicStated, topicOtherBugs, topicFinds, topicNotes}
+var lineOrder = []answerTopic{
+	topicGaps, topicReproduced, topicFixes, topicLeaves, topicWorsens, topicStated, topicOtherBugs, topicFinds, topicOtherFixes, topicNotes,
+}
 
 // Label returns the words with which the line begins.
 func (t answerTopic) Label() string {
 	return map[answerTopic]string{
 		topicGaps: "Gaps", topicReproduced: "Reproduced", topicFixes: "Fixed", topicLeaves: "Not fixed", topicWorsens: "Regressions",
 		topicStated: "Stated limits", topicOtherBugs: "Other bugs", topicFinds: "New findings", topicNotes: "Notes",
+		topicOtherFixes: "Other fixes",
 	}[t]
 }
 
@@ -81,6 +87,10 @@ type answerPoint struct {
 	Missed string   // a real build on which it did not show, or ""
 	Doubt  string   // why the evidence does not support it, or ""
 	Claims []string // the IDs of the report's claims that it restricts
+
+	setup      engine.Setup // whose search it is about
+	rule       string
+	isUnlisted bool // a search has found it, and the author does not mention it
 }
 
 // answerMethod is a way in which a model shows something.
@@ -99,6 +109,9 @@ func (p answerPoint) line() answerTopic {
 	lines := map[fix.Kind]answerTopic{fix.Gap: topicGaps, fix.StatedLimit: topicStated, fix.StatedCost: topicStated, fix.OtherBug: topicOtherBugs, fix.Note: topicNotes}
 	return cmp.Or(lines[p.Kind], p.Topic)
 }
+
+// isAboutFix reports whether the point says that the patch or another version removes a failure.
+func (p answerPoint) isAboutFix() bool { return p.Topic == topicFixes || p.Topic == topicOtherFixes }
 
 // HasRun reports whether the point leads to a run.
 func (p answerPoint) HasRun() bool { return p.Run.Scenario != nil }
@@ -133,7 +146,7 @@ func (p answerPoint) Evidence() string {
 			all[0] += fmt.Sprintf(" (steps 1–%d)", p.Real.Steps)
 		}
 	}
-	if p.Method != "" && (!p.IsReal() || p.Method != byReplay && p.Topic == topicFixes) {
+	if p.Method != "" && (!p.IsReal() || p.Method != byReplay && p.isAboutFix()) {
 		all = append(all, "model: "+string(p.Method))
 	}
 	if p.Missed != "" {

@@ -2,23 +2,19 @@ package reportview
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
 	"interleave/engine"
 	"interleave/engine/abstraction"
-	"interleave/engine/address"
 	"interleave/engine/explore"
 	"interleave/engine/fix"
-	"interleave/engine/sentences"
 	"interleave/engine/systems"
 	"interleave/engine/verdicts"
 	"interleave/web/internal/failures"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 	"interleave/web/internal/searches"
-	"interleave/web/internal/setupwords"
 )
 
 // Answers makes the answers of a server from snapshots of its searches.
@@ -42,7 +38,7 @@ func (src *Answers) Of(s *engine.Scenario, snap *searches.Snapshot) (a reportAns
 	}
 	src.Failures.Contain(s, func() {
 		j := snap.JudgePatch(search)
-		pl := src.plans.Get(s, func(s *engine.Scenario) *plan { return newPlan(src.Places, s, j) })
+		pl := src.plans.Get(s, func(s *engine.Scenario) *plan { return newPlan(src.Places, s, j, snap.Table()) })
 		for _, setup := range pl.searchedSetups() {
 			search(setup)
 		}
@@ -61,6 +57,8 @@ func (j judge) buildAnswer(isPending bool) reportAnswer {
 	}
 	regressions := j.regressionPoints()
 	points = slices.Concat(j.refutedProofs(), points, j.unlistedLimits(), regressions)
+	unlisted := j.unlistedFailures(points)
+	points = append(points, unlisted...)
 	a := reportAnswer{Scenario: j.scenario, IsPending: isPending, Caveat: j.evidenceCaveat(), SetupName: cmp.Or(j.setupName, "the setup of the reported run")}
 	a.Provenance = firstSentence(fix.Sign{Says: cmp.Or(j.caveat, "These results are those of a model.")}).Says
 	a.ran, _, _ = strings.Cut(j.compared.NoteText("Real")+" ", ". ")
@@ -70,8 +68,9 @@ func (j judge) buildAnswer(isPending bool) reportAnswer {
 	}
 	if a.Verdict, _ = j.Shipped(); j.HasPatch {
 		whole := j.Judgement
-		if regressions != nil { // They come from setups that a judgement does not search.
-			whole.Open = append(slices.Clip(j.Open), fix.Open{Origin: fix.NewWithPatch})
+		whole.Open = slices.Clip(j.Open)
+		for _, p := range slices.Concat(regressions, unlisted) { // They come from setups that a judgement does not search.
+			whole.Open = append(whole.Open, p.toLimit())
 		}
 		if isPending { // a regression may still turn up
 			whole.Unsure++
@@ -87,89 +86,15 @@ func (j judge) buildAnswer(isPending bool) reportAnswer {
 			}
 		}
 		if len(own) == 0 && j.needsPlaceholder(topic, points) {
-			own = []answerPoint{j.placeholderPoint(topic)}
+			if p := j.placeholderPoint(topic); p.Says != nothingKnown || j.failingSetups() == nil {
+				own = []answerPoint{p}
+			}
 		}
 		if len(own) > 0 {
 			a.Lines = append(a.Lines, answerLine{topic, own})
 		}
 	}
 	return a
-}
-
-// refutedProofs returns a point for each property that the patch must keep and does not.
-func (j judge) refutedProofs() []answerPoint {
-	var all []answerPoint
-	for _, proof := range j.Proofs {
-		if proof.Kept != fix.No {
-			continue
-		}
-		p := answerPoint{Topic: topicLeaves, Says: "“" + proof.Title + "” is violated", Method: bySearch}
-		if proof.Settings != "" {
-			p.Says += " (" + setupwords.Case(proof.Setup) + ")"
-		}
-		if a, _ := j.snapshot.Search(proof.Setup).Result.Answer(proof.Rule); a.Found() {
-			p.Run = address.Of(j.scenario, proof.Setup, a.Schedule)
-		}
-		all = append(all, p)
-	}
-	return all
-}
-
-// unlistedLimits returns the known limits that no entry names, so that an author cannot omit one.
-func (j judge) unlistedLimits() []answerPoint {
-	var all []answerPoint
-	for _, o := range j.Open {
-		if o.Preset != "" && slices.ContainsFunc(j.entries, func(e replayedEntry) bool { return e.preset == o.Preset && e.topic != topicFixes }) {
-			continue
-		}
-		e := replayedEntry{setup: o.Setup, run: j.limits[o.Preset]}
-		e.topic, e.says, e.preset, e.rule = topicLeaves, strings.TrimSuffix(o.Says, "."), o.Preset, o.Rule
-		if i := slices.IndexFunc(j.scenario.Presets, func(p engine.Preset) bool { return p.Name == o.Preset }); i >= 0 {
-			e.says = j.scenario.Presets[i].Title // which has no capital letter yet
-		}
-		switch {
-		case o.Origin.IsAdded():
-			e.topic = topicWorsens
-		case o.Ours:
-			e.topic, e.isNew = topicFinds, true
-		}
-		if o.FoundIn != "" || o.Ours && e.topic != topicFinds {
-			e.says += " (" + o.Source() + ")"
-		}
-		e.useListedPreset(j.compared)
-		all = append(all, j.pointWithEvidence(e))
-	}
-	if j.Unsure > 0 {
-		all = append(all, answerPoint{Topic: topicLeaves, Says: sentences.Count(j.Unsure, "more case", "more cases"), Doubt: notChecked})
-	}
-	return all
-}
-
-// regressionPoints returns a point for each rule that fails in a declared setup only with the
-// patch, unless a known limit already says so.
-func (j judge) regressionPoints() []answerPoint {
-	var all []answerPoint
-	told := map[string]bool{}
-	for _, o := range j.Open {
-		told[o.Rule] = told[o.Rule] || o.Origin.IsAdded()
-	}
-	for _, setup := range j.patched {
-		r, _ := j.found(setup)
-		for _, a := range r.Answers {
-			if !a.Failed() || told[a.Name] || !j.lookUpRule(withoutPatch(setup), a.Name).isProven() {
-				continue
-			}
-			told[a.Name] = true
-			says := fmt.Sprintf("“%s” fails (%s)", a.Title, setupwords.Case(setup))
-			if violatesLiveness(a) {
-				if awaited := j.snapshot.Table().Excuse(setup, a).Awaited; awaited != "" {
-					says = fmt.Sprintf("“%s” is violated while the run waits for %s (%s)", a.Title, awaited, setupwords.Case(setup))
-				}
-			}
-			all = append(all, answerPoint{Topic: topicWorsens, Says: says, Run: address.Of(j.scenario, setup, a.Schedule), Method: bySearch})
-		}
-	}
-	return all
 }
 
 // needsPlaceholder reports whether a line without points says so. Once points have kinds, they stand
@@ -188,9 +113,11 @@ func (j judge) needsPlaceholder(topic answerTopic, points []answerPoint) bool {
 	return false
 }
 
+const nothingKnown = "nothing that we know of"
+
 // placeholderPoint returns the point that a line shows if it has no other.
 func (j judge) placeholderPoint(topic answerTopic) answerPoint {
-	p := answerPoint{Topic: topic, Says: "nothing that we know of"}
+	p := answerPoint{Topic: topic, Says: nothingKnown}
 	isCompared := func(u engine.Setup) bool {
 		return j.lookUpRule(u, j.Rule).method == bySearch && j.lookUpRule(withoutPatch(u), j.Rule).method == bySearch
 	}

@@ -98,7 +98,7 @@ func defaultEntries(s *engine.Scenario, j fix.Judgement) []entry {
 	}
 	if patched, ok := s.Patched(); ok && j.Rule != "" {
 		says := "“" + j.Title + "” holds"
-		if scope := fix.Scope(patched); scope != "" {
+		if scope := describeScope(patched); scope != "" {
 			says += " (" + scope + ")"
 		}
 		all = append(all, entry{topic: topicFixes, says: says, search: patched.Name()})

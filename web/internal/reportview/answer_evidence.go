@@ -40,8 +40,11 @@ type ruleResult struct {
 	method answerMethod
 }
 
-// lookUpRule returns the result of a rule in a setup, from a complete search or from random runs.
+// lookUpRule returns the result of a rule in a setup, from a search or from random runs.
 func (j judge) lookUpRule(setup engine.Setup, rule string) ruleResult {
+	if violation, ok := violationIn(j.snapshot.Search(setup).Result, rule); ok {
+		return violation
+	}
 	r, isKnown := j.found(setup)
 	a, hasRule := r.Answer(rule)
 	proof, _ := abstraction.Find(setup)
@@ -58,6 +61,12 @@ func (j judge) lookUpRule(setup engine.Setup, rule string) ruleResult {
 	return ruleResult{a, bySearch}
 }
 
+// violationIn returns the counterexample to a rule that a search has found. It counts even if the search has stopped early.
+func violationIn(r explore.Result, rule string) (ruleResult, bool) {
+	a, _ := r.Answer(rule)
+	return ruleResult{a, bySearch}, a.Verdict == engine.Broken
+}
+
 func (o ruleResult) fails() bool { return o.method != "" && o.Failed() }
 
 // isProven reports whether the rule holds in all states.
@@ -66,9 +75,14 @@ func (o ruleResult) isProven() bool { return o.method == bySearch && !o.Failed()
 // pointWithEvidence turns an entry into a point, with its evidence or the reason to doubt it.
 func (j judge) pointWithEvidence(e replayedEntry) answerPoint {
 	p := answerPoint{Topic: e.topic, Kind: e.kind, Says: e.says, Brief: e.headline, Run: e.run, Claims: e.claims, Doubt: e.parseError, Real: e.real}
-	p.Short, p.IsNew = e.short, e.isNew
+	p.Short, p.IsNew, p.setup, p.rule = e.short, e.isNew, e.setup, e.rule
+	if e.isOtherFix {
+		p.Topic = topicOtherFixes
+	}
 	switch {
 	case p.Doubt != "":
+	case e.isOtherFix:
+		p.Doubt = cmp.Or(j.addFixEvidence(&p, e), j.findSideEffect(e.setup))
 	case e.topic == topicFixes:
 		p.Doubt = j.addFixEvidence(&p, e)
 	default:
@@ -91,14 +105,28 @@ func (j judge) addFixEvidence(p *answerPoint, e replayedEntry) string {
 		p.Method = byReplay // nobody searches that setup
 	}
 	switch {
-	case e.setup != withPatch(e.setup):
+	case e.setup != withPatch(e.setup) && !e.isOtherFix:
 		return "its setup lacks the patch"
+	case (e.breaks || with.fails()) && e.isOtherFix:
+		return "that version violates the property"
 	case e.breaks || with.fails():
 		return patchViolates
 	case p.Method == "" || without.method == "" && !e.breaksUnpatched:
 		return notChecked
 	case !without.fails() && !e.breaksUnpatched:
 		return "the property holds without the patch too"
+	}
+	return ""
+}
+
+// findSideEffect returns a clause on a required property that another fix violates, unless the unpatched version
+// is known to violate it too. It returns "" if there is none.
+func (j judge) findSideEffect(setup engine.Setup) string {
+	r, _ := j.found(setup)
+	for _, a := range r.Answers {
+		if a.Failed() && !a.Unpromised && !j.lookUpRule(withoutPatch(setup), a.Name).fails() {
+			return "that version violates “" + a.Title + "”"
+		}
 	}
 	return ""
 }

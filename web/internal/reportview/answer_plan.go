@@ -25,6 +25,7 @@ type plan struct {
 	caveat, setupName string                     // as the author has written them
 	compared          compared.Comparison
 	patched           []engine.Setup // the declared setups in which all components have the patch
+	table             *fix.Table
 	reportSetups      []engine.Setup // the setup of the report's run, without and with the patch
 }
 
@@ -39,18 +40,22 @@ type replayedEntry struct {
 	breaksUnpatched bool            // the same events do so without the patch
 	isCost          bool            // the patch changes the cell at the step
 	real            realRun
+	isOtherFix      bool // the entry is about another version than the patch, which setup and run then have
 	isSafeUnpatched bool // the recorded events violate nothing without the patch, as a control shows
 }
 
 // newPlan replays the presets of the entries. It panics if the model does.
-func newPlan(p *places.Places, s *engine.Scenario, j fix.Judgement) *plan {
-	pl := &plan{scenario: s, compared: compared.Parse(s.Compared), reportSetups: verdicts.ReportSetups(s), limits: map[string]address.Address{}}
+func newPlan(p *places.Places, s *engine.Scenario, j fix.Judgement, table *fix.Table) *plan {
+	pl := &plan{scenario: s, table: table, compared: compared.Parse(s.Compared), reportSetups: verdicts.ReportSetups(s), limits: map[string]address.Address{}}
 	var entries []entry
 	if entries, pl.caveat, pl.setupName = parseEntries(s.Answer); entries == nil {
 		entries = defaultEntries(s, j)
 	}
 	for _, e := range entries {
 		r := replayedEntry{entry: e}
+		if setup, err := s.Setup(e.search); err == nil && e.topic == topicFixes && table.IsCandidate(setup) {
+			r.setup, r.isOtherFix = setup, true
+		}
 		err := r.resolveAndReplay(p, s, j.Rule)
 		if err == nil {
 			err = r.useRecording(s, pl.compared)
@@ -86,7 +91,8 @@ func isRegression(setup engine.Setup, events engine.Schedule) bool {
 	}
 	account := analysis.NewPageAccount(analysis.Replaying(), address.Of(setup.Scenario(), setup, events))
 	added := account.Contrast().Added
-	return added != nil && !account.Summarize(added.Step).IsOtherProblem
+	// A property may name only the first node that violates it, so another name is no new failure.
+	return added != nil && !violates(withoutPatch(setup), events, added.Rule) && !account.Summarize(added.Step).IsOtherProblem
 }
 
 // resolveAndReplay looks up what the entry names, and replays its preset.
@@ -109,6 +115,9 @@ func (r *replayedEntry) resolveAndReplay(p *places.Places, s *engine.Scenario, f
 			return err
 		}
 	}
+	if r.isOtherFix && r.preset == "" {
+		r.replayReportRun(s)
+	}
 	if r.unlike != "" {
 		if r.safe, err = s.Setup(r.unlike); err != nil {
 			return err
@@ -124,13 +133,18 @@ func (r *replayedEntry) resolveAndReplay(p *places.Places, s *engine.Scenario, f
 
 func (r *replayedEntry) replayPreset(p *places.Places, s *engine.Scenario, preset engine.Preset) error {
 	own, events, _ := s.Preset(preset.Name)
+	searched := r.setup
 	r.setup, r.run = own, harmAddress(p, s, preset)
 	if r.topic == topicFixes {
 		var err error
 		if own, events, err = r.adjustRun(s, preset, events); err != nil {
 			return err
 		}
-		r.setup = withPatch(own)
+		if r.setup = withPatch(own); r.isOtherFix {
+			if r.setup, err = own.With(compare.Versions(searched, own)...); err != nil {
+				return err
+			}
+		}
 		if r.run, r.isRerun = address.Of(s, r.setup, events), r.setup != own; r.set+r.then == "" {
 			r.run.Preset = preset.Name
 		}
@@ -144,6 +158,14 @@ func (r *replayedEntry) replayPreset(p *places.Places, s *engine.Scenario, prese
 		r.isCost = slices.Contains(compare.Cells(with.View(r.step), without.View(r.step)), r.cell)
 	}
 	return nil
+}
+
+// replayReportRun gives another fix the report's run as its evidence, if that fails unpatched in its settings. A
+// published site has no search of those.
+func (r *replayedEntry) replayReportRun(s *engine.Scenario) {
+	if _, events, err := s.Preset(engine.ReportPresetName); err == nil && violates(withoutPatch(r.setup), events, r.rule) {
+		r.run, r.breaksUnpatched, r.breaks = address.Of(s, r.setup, events), true, violates(r.setup, events, r.rule)
+	}
 }
 
 // adjustRun returns the setup and the events of a preset, with the entry's set and then.
@@ -221,9 +243,23 @@ func withRole(u engine.Setup, role engine.SetupRole) engine.Setup {
 	return u
 }
 
+// patchedSetups returns the setups in which all components have the patch: the declared ones, and those of the table.
+func (pl *plan) patchedSetups() []engine.Setup {
+	all := slices.Clone(pl.patched)
+	if len(pl.table.Sets) == 0 {
+		return all
+	}
+	for _, setup := range pl.table.Patched().Setups {
+		if !slices.Contains(all, setup) {
+			all = append(all, setup)
+		}
+	}
+	return all
+}
+
 // searchedSetups returns the setups whose searches are evidence for a point or for a regression.
 func (pl *plan) searchedSetups() []engine.Setup {
-	all := slices.Clone(pl.patched)
+	all := pl.patchedSetups()
 	for _, e := range pl.entries {
 		if e.parseError == "" {
 			all = append(all, e.setup)

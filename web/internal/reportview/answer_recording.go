@@ -61,7 +61,7 @@ func (r *replayedEntry) useRecording(s *engine.Scenario, c compared.Comparison) 
 // useListedPreset takes an author's word that a build went through the entry's preset unchanged,
 // if compared.txt has no recordings that could be cited.
 func (r *replayedEntry) useListedPreset(c compared.Comparison) {
-	if c.Recordings != nil {
+	if c.Recordings != nil || r.isOtherFix { // the list knows only the patch
 		return
 	}
 	listed := c.Of(r.preset)

@@ -101,7 +101,9 @@ func TestUnsupportedPointsAreDoubted(t *testing.T) {
 		"fixes: x; preset missing":                               "patched version violates",
 		"fixes: x; search cap-race":                              "patched version violates",
 		"fixes: x; search cap-healthy":                           "holds without the patch",
-		"fixes: x; search adopt-any":                             "lacks the patch",
+		"fixes: x; search cap-d2-d3":                             "lacks the patch",
+		"fixes: x; search adopt-any":                             "",
+		"fixes: x; search adopt-any-b":                           "that version violates",
 		"fixes: x; search patched commands=4":                    notChecked,
 		"reproduced: x; preset control":                          "does not violate",
 		"leaves: x; preset report":                               "lacks the patch",
@@ -285,6 +287,7 @@ func TestLimitsCannotBeOmitted(t *testing.T) {
 	}
 	want := map[string]answerTopic{
 		"patched": topicFixes, "mixed": topicLeaves, "limit-tree-race": topicLeaves, "limit-order": topicWorsens, "limit": topicWorsens, "missing": topicFinds, "gone": topicFinds,
+		"": topicLeaves, // the declared setup cap-race-late-early, which has no preset
 	}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Error(diff)

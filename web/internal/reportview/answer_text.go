@@ -42,7 +42,7 @@ func (a reportAnswer) Text(m ticketMarkup, url string) string {
 	clauses, commands := map[answerTopic][]string{}, map[answerTopic]string{}
 	for _, p := range a.Points() {
 		line, command := p.ticketLine(), ""
-		if url == "" && p.IsNew && p.HasRun() {
+		if url == "" && (p.IsNew || p.isUnlisted) && p.HasRun() {
 			command = "  " + m.code + `viz step "` + p.Run.String() + `"` + m.code + "\n"
 		}
 		switch {
@@ -100,8 +100,8 @@ func (a reportAnswer) mainBuild() string {
 
 // ticketLine returns the topic of the point's line in a ticket, where a note on a fix counts as fixed.
 func (p answerPoint) ticketLine() answerTopic {
-	if p.Topic == topicFixes {
-		return topicFixes
+	if p.isAboutFix() {
+		return p.Topic
 	}
 	return p.line()
 }

@@ -26,7 +26,7 @@ type checkView struct {
 	Judgement  fix.Judgement
 	Answer     reportAnswer // as on the Report
 	Table      *fix.Table
-	TicketRuns map[int]ticketRun     // by the index of a row of the table
+	TicketRuns ticketRuns
 	Columns    []string              // rule titles for the table of all versions
 	MayStall   func() bool           // reports that the setup may have a stall which no property covers
 	OnFailure  func(*engine.Failure) // is called if the model fails in a part of the page
@@ -73,6 +73,11 @@ func (v checkView) title() string {
 		return answer.Says
 	}
 	return v.patchAnswer().Says
+}
+
+// nameVersions names the code that the components of a setup run.
+func (v checkView) nameVersions(setup engine.Setup) string {
+	return v.Table.Reword(sentences.SetupVersions(setup))
 }
 
 // caseName names the settings of a setup at the start of a line.

@@ -1,12 +1,15 @@
 package reportview
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
+	"interleave/engine"
 	"interleave/engine/fix"
 	"interleave/engine/sentences"
 	"interleave/web/internal/places"
+	"interleave/web/internal/setupwords"
 )
 
 // patchAnswer returns the sentence that stands above the table.
@@ -18,7 +21,7 @@ func (v checkView) patchAnswer() (answer fix.Sign) {
 		case j.Fixed == fix.No || j.Fixed == fix.Yes && j.Bug == fix.No:
 			answer = firstSentence(v.Answer.Verdict)
 		case cell.Failures != nil && j.Fixed == fix.Yes:
-			answer = fix.Sign{Mark: "▲", Tone: fix.Warning, Says: "The patch removes the reported bug, but " + v.describeFinding(cell.Failures[0]) + "."}
+			answer = fix.Sign{Mark: "▲", Tone: fix.Warning, Says: "The patch removes the reported bug, but " + v.describeFailure(cell.Failures[0]) + "."}
 		case cell.IsUnsearched || cell.IsUnfinished || j.Fixed != fix.Yes || j.Bug != fix.Yes:
 			answer.Says = "There is no answer yet: not all orders were searched."
 		case cell.Doubt != nil:
@@ -33,18 +36,25 @@ func (v checkView) patchAnswer() (answer fix.Sign) {
 // passingAnswer returns the answer for a patch that passes the table's searches. It is not green if the patch
 // fails in other settings.
 func (v checkView) passingAnswer() fix.Sign {
-	nodes, isKnown := v.Table.Needed(v.searchResultOf)
-	if !isKnown {
+	nodes, _ := v.Table.Needed(v.searchResultOf)
+	if nodes == nil || !v.isEnough(v.Table.Patch(), nodes) {
 		nodes = v.Table.Nodes
 	}
 	answer := fix.Sign{Mark: "✓", Tone: fix.Good, Says: "Within the model’s bounds, " + v.passingWords() + " with the patch on " + sentences.JoinWithAnd(nodes) + "."}
-	failures := slices.DeleteFunc(v.Answer.Points(), func(p answerPoint) bool {
-		return p.reservationLabel() == "" || p.Kind == fix.StatedCost || p.Kind == fix.OtherBug || !p.HasRun() || p.Run.Setup != withPatch(p.Run.Setup)
-	})
-	if len(failures) > 0 {
+	if v.failsBeyondBounds() {
 		answer.Mark, answer.Tone, answer.Says = "▲", fix.Warning, answer.Says+" Beyond them, some do."
 	}
 	return answer
+}
+
+// failsBeyondBounds reports whether a run fails with the patch on all nodes, other than by another bug.
+func (v checkView) failsBeyondBounds() bool {
+	isFailure := func(p answerPoint) bool {
+		countsAgainst := p.reservationLabel() != "" && p.Kind != fix.StatedCost && p.Kind != fix.OtherBug
+		return countsAgainst && p.HasRun() && p.Run.Setup == withPatch(p.Run.Setup)
+	}
+	exception, ok := v.exceptionOf(v.Table.Shared(v.searchResultOf))
+	return slices.ContainsFunc(v.Answer.Points(), isFailure) || ok && exception.IsFailure()
 }
 
 // firstSentence returns a verdict without the findings and the counts that follow it.
@@ -55,38 +65,19 @@ func firstSentence(verdict fix.Sign) fix.Sign {
 	return verdict
 }
 
-// describeRollout returns sentences on the nodes that need the patch, or "".
-func (v checkView) describeRollout() (says string) {
-	v.containFailure(func() {
-		needed, isKnown := v.Table.Needed(v.searchResultOf)
-		switch {
-		case len(v.Table.Nodes) == 1:
-			says = "The table varies only " + v.Table.Nodes[0] + ", so it says nothing about mixed versions."
-		case !isKnown:
-		case v.hasMixedRegression():
-			says = "Do not upgrade one node at a time: mixed versions add a failure."
-		case len(needed) < len(v.Table.Nodes):
-			says = "Patch " + sentences.JoinWithAnd(needed) + " first: the other nodes do not need it."
-		default:
-			says = "Each node needs the patch: the bug remains until the last one has it."
-		}
-	})
-	return strings.TrimSpace(says + " " + v.Table.Remark)
+// describeScope says what a search of a setup covers, in the author's words or else by the values of its settings.
+// It returns "" for a model that has neither.
+func describeScope(setup engine.Setup) string {
+	return cmp.Or(fix.Scope(setup), setupwords.Line(setupwords.AllSettings(setup)))
 }
 
-// hasMixedRegression reports whether a run shows a failure that comes with a partial upgrade.
-func (v checkView) hasMixedRegression() bool {
-	return slices.ContainsFunc(v.Answer.Points(), func(p answerPoint) bool {
-		return p.Topic == topicWorsens && p.isUrgent() && p.reservationLabel() != "" && p.HasRun() && p.Run.Setup != withPatch(p.Run.Setup)
-	})
+func (v checkView) defaultBounds() string {
+	return cmp.Or(describeScope(v.Table.Patched().Setups[0]), "the default settings")
 }
 
 // describeBounds returns sentences on what the table's searches cover.
 func (v checkView) describeBounds() string {
-	says := "The default settings."
-	if scope := fix.Scope(v.Table.Patched().Setups[0]); scope != "" {
-		says = sentences.Sentence(scope)
-	}
+	says := sentences.Sentence(v.defaultBounds())
 	var cases []string
 	v.containFailure(func() {
 		shared := v.Table.Shared(v.searchResultOf)
@@ -149,10 +140,14 @@ func (p answerPoint) reservationLabel() (label string) {
 		label = "Cost"
 	case p.Topic == topicWorsens:
 		label = "Regression"
-	case p.Topic == topicLeaves || p.Kind == fix.Gap:
-		label = "Not fixed"
-	default:
+	case p.Topic != topicLeaves && p.Kind != fix.Gap:
 		return ""
+	case p.IsNew:
+		return "New gap"
+	case p.Kind == "": // nobody has said whether the ticket has it
+		return "Not fixed"
+	default:
+		return "Known gap"
 	}
 	if p.IsNew {
 		label += ", not in the ticket"
@@ -164,16 +159,36 @@ func (p answerPoint) isUrgent() bool {
 	return p.Kind == fix.Gap || p.Topic == topicWorsens && p.Kind != fix.StatedCost
 }
 
+const sharedLabel = "With the patch too"
+
 // reservations returns the report's, and the failures that the table's rows share with the patch.
 func (v checkView) reservations() []reservation {
 	all := v.Answer.reservations(v.Places, func(answerPoint) bool { return true })
 	v.containFailure(func() {
 		for _, f := range v.Table.Shared(v.searchResultOf) {
-			if !slices.ContainsFunc(v.Answer.Points(), func(p answerPoint) bool { return p.reservationLabel() != "" && p.Run.Setup == f.Run.Setup }) {
+			if !slices.ContainsFunc(v.Answer.Points(), func(p answerPoint) bool { return v.tellsOf(p, f) }) {
 				r := v.resultOfFinding(f)
-				all = addReservation(all, reservation{label: "With the patch too"}, reservationClause{sentences.Sentence(r.Says), r.Href})
+				all = addReservation(all, reservation{label: sharedLabel}, reservationClause{sentences.Sentence(r.Says), r.Href})
 			}
 		}
 	})
 	return all
+}
+
+// tellsOf reports whether a point already warns of the settings in which a finding occurs. Its own setup may have
+// further settings, if its property is violated without them too.
+func (v checkView) tellsOf(p answerPoint, f fix.TableFinding) bool {
+	if p.reservationLabel() == "" || !p.HasRun() || f.Run.Scenario == nil {
+		return false
+	}
+	if p.Run.Setup == f.Run.Setup {
+		return true
+	}
+	for _, a := range f.Run.Setup.Against(f.Run.Scenario.Default()) {
+		if !p.setup.Is(a.Key, a.Choice) {
+			return false
+		}
+	}
+	a, _ := v.Search(f.Run.Setup).Result.Answer(p.rule)
+	return a.Failed()
 }

@@ -54,7 +54,7 @@ func (v checkView) failuresElsewhere() []fix.Failure {
 			for _, f := range v.Table.Judge(row, v.searchResultOf).Failures {
 				if u := f.Run.Setup; f.Run.Scenario != nil && u != v.Setup && !slices.ContainsFunc(all, func(known fix.Failure) bool { return known.Setup == u }) {
 					a, _ := v.Search(u).Result.Answer(f.Rule)
-					all = append(all, fix.Failure{Setup: u, Answer: a})
+					all = append(all, fix.Failure{Setup: u, Answer: a, Shipped: withoutPatch(u), AlsoShipped: v.failsUnpatched(u, f.Rule)})
 				}
 			}
 		})
@@ -62,6 +62,17 @@ func (v checkView) failuresElsewhere() []fix.Failure {
 	isExcused := func(f fix.Failure) bool { return !v.excuseOf(f.Setup, f.Answer).IsFailure() }
 	unexcused := slices.DeleteFunc(slices.Clone(all), isExcused)
 	return append(unexcused, slices.DeleteFunc(all, func(f fix.Failure) bool { return !isExcused(f) })...)
+}
+
+// failsUnpatched reports whether the unpatched version violates a rule in the settings of a setup.
+func (v checkView) failsUnpatched(setup engine.Setup, rule string) fix.Answer {
+	switch a, _ := v.Search(withoutPatch(setup)).Result.Answer(rule); {
+	case a.Failed():
+		return fix.Yes
+	case a.Verdict == engine.Holds:
+		return fix.No
+	}
+	return fix.Unknown
 }
 
 // pendingAnswer returns the headline while a search has no result.
@@ -115,7 +126,7 @@ func (v checkView) otherVersionAnswer(r explore.Result) (answer fix.Sign, becaus
 		return fix.Sign{Tone: fix.Neutral, Says: "This case is inconclusive within the model's bounds."},
 			fmt.Sprintf("The search found a violation of %s, but its shortest counterexample only reaches a bound: %s. A longer one may be a real failure.", sentences.Count(failed, "liveness property", "liveness properties"), v.excuseOf(v.Setup, r.Answers[first]).Budget)
 	case failed > 0:
-		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: sentences.Count(failed, "property is violated", "properties are violated") + " in this case."}, v.describeBrokenRules(r) + v.describeKnownLimit()
+		return fix.Sign{Mark: "✕", Tone: fix.Bad, Says: sentences.Count(failed, "property is violated", "properties are violated") + " in this case."}, v.describeBrokenRules(r) + v.describeKnownLimit() + v.describeAssumption(v.Setup)
 	case undecided > 0:
 		return fix.Sign{Tone: fix.Neutral, Says: "There is no answer yet."}, fmt.Sprintf("The search was stopped after %s. It had found no violation by then.", states)
 	case first >= 0:
@@ -125,10 +136,20 @@ func (v checkView) otherVersionAnswer(r explore.Result) (answer fix.Sign, becaus
 	if scope := fix.Scope(v.Setup); scope != "" {
 		because += " Scope: " + scope + "."
 	}
-	if slices.ContainsFunc(v.failuresElsewhere(), func(f fix.Failure) bool { return !v.onlyWaits(f.Setup) }) {
-		return fix.Sign{Tone: fix.Neutral, Says: "This version holds here, but fails with other settings."}, because
+	return v.holdingAnswer(), because
+}
+
+// holdingAnswer returns the headline for a setup in which every property holds.
+func (v checkView) holdingAnswer() fix.Sign {
+	says := "Every property holds in this case."
+	for _, f := range v.failuresElsewhere() {
+		if assumption := v.Table.AssumptionOf(f.Setup); assumption != "" {
+			says = "This version holds here, as long as " + assumption + "."
+		} else if !v.onlyWaits(f.Setup) {
+			return fix.Sign{Tone: fix.Neutral, Says: "This version holds here, but fails with other settings."}
+		}
 	}
-	return v.allHolds("Every property holds in this case."), because
+	return v.allHolds(says)
 }
 
 // describeBrokenRules returns a sentence that names the first promised rules that break, beginning
@@ -179,7 +200,15 @@ func (v checkView) describeFailureContext(f fix.Failure) string {
 	} else if e.Awaited != "" {
 		parts = append(parts, "The shortest counterexample only waits for "+e.Awaited+", which is no failure.")
 	}
-	return strings.Join(parts, " ")
+	return strings.Join(parts, " ") + v.describeAssumption(f.Setup)
+}
+
+// describeAssumption returns a sentence, after a space, if a setup takes away what the real system guarantees.
+func (v checkView) describeAssumption(setup engine.Setup) string {
+	if v.Table.AssumptionOf(setup) == "" {
+		return ""
+	}
+	return " The real system cannot have these settings."
 }
 
 // searchResultOf returns the result that the page has for a setup.

@@ -2,6 +2,7 @@ package reportview
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -20,12 +21,14 @@ import (
 // A tableRow is a row of the table, in the words of the page.
 type tableRow struct {
 	fix.TableRow
-	name     string
-	isOwn    bool   // it has searched the page's own case
-	meaning  string // what the version changes
-	noteURL  string
-	ticket   page.Result   // how the ticket's order ends
-	searched []page.Result // what all orders do
+	name       string
+	nodes      []string // for a set, the names of all
+	isRejected bool     // by the ticket
+	isOwn      bool     // it has searched the page's own case
+	meaning    string   // what the version changes
+	noteURL    string
+	ticket     page.Result   // how the ticket's order ends
+	searched   []page.Result // what all orders do
 }
 
 // A ticketRun is the report's run with the versions of a row.
@@ -35,21 +38,47 @@ type ticketRun struct {
 	isPending bool // the server was too busy for the search that its ending needs
 }
 
-// replayTicket returns the report's run with the versions of each row that has one, by the row's index.
-func replayTicket(p *places.Places, source analysis.Source, sc *engine.Scenario, table *fix.Table) map[int]ticketRun {
+// ticketRuns has the report's run with the versions of each row.
+type ticketRuns struct {
+	unpatched engine.Setup // with the settings of that run
+	bySetup   map[engine.Setup]ticketRun
+}
+
+// of returns false if the report has no run, or if its settings rule out the row's versions.
+func (runs ticketRuns) of(row fix.TableRow) (run ticketRun, ok bool) {
+	if !runs.exist() {
+		return run, false
+	}
+	setup, isAllowed := row.In(runs.unpatched)
+	run, ok = runs.bySetup[setup]
+	return run, ok && isAllowed
+}
+
+func (runs ticketRuns) exist() bool { return len(runs.bySetup) > 0 }
+
+func (runs ticketRuns) isPending() bool {
+	return slices.ContainsFunc(slices.Collect(maps.Values(runs.bySetup)), func(r ticketRun) bool { return r.isPending })
+}
+
+func replayTicket(p *places.Places, source analysis.Source, sc *engine.Scenario, table *fix.Table) ticketRuns {
 	report, hasReport := p.ReportRun(sc)
 	if !hasReport {
-		return nil
+		return ticketRuns{}
 	}
-	runs := map[int]ticketRun{}
-	for i, row := range table.Rows() {
+	runs, rows := ticketRuns{withoutPatch(report.Setup), map[engine.Setup]ticketRun{}}, table.Rows()
+	for _, candidate := range table.Candidates {
+		rows = append(rows, candidate.Sets[1:]...)
+	}
+	for _, row := range rows {
 		at, ok := report, false
-		if at.Setup, ok = row.In(withoutPatch(report.Setup)); !ok {
+		if at.Setup, ok = row.In(runs.unpatched); !ok {
 			continue
 		}
-		if runs[i] = newTicketRun(analysis.Replaying(), at); runs[i].isPending {
-			runs[i] = newTicketRun(source, at)
+		run := newTicketRun(analysis.Replaying(), at)
+		if run.isPending {
+			run = newTicketRun(source, at)
 		}
+		runs.bySetup[at.Setup] = run
 	}
 	return runs
 }
@@ -75,20 +104,22 @@ func (v checkView) hasTable() bool { return len(v.Table.Sets) > 0 }
 
 // tableRows returns the rows with the sets of patched nodes, those with other versions, and the folded ones.
 func (v checkView) tableRows() (sets, versions, aside []tableRow) {
-	var all []tableRow
-	for i, row := range v.Table.Rows() {
-		r := tableRow{TableRow: row, name: cmp.Or(sentences.Capitalize(row.Title), v.nameSet(row.IsPatched))}
-		if row.Note == "" && row.IsPatched == nil && row.Setups[0].Rejected() != "" {
-			r.Note = "rejected in the ticket"
+	return v.newRows(v.Table.Sets, v.Table.Nodes), v.newRows(v.Table.Versions, nil), v.newRows(v.Table.Aside, nil)
+}
+
+// newRows words some rows. Those with sets of nodes need the names of the nodes.
+func (v checkView) newRows(rows []fix.TableRow, nodes []string) (all []tableRow) {
+	for _, row := range rows {
+		r := tableRow{TableRow: row, nodes: nodes, isOwn: v.hasOwnCase() && slices.Contains(row.Setups, v.Setup)}
+		if row.IsPatched != nil {
+			r.name = nameSet(nodes, row.IsPatched)
+		} else {
+			r.name, r.meaning = sentences.Capitalize(v.Table.Reword(row.Title)), describeVersion(row.Setups[0])
+			r.isRejected = row.Setups[0].Rejected() != ""
 		}
-		for _, sw := range v.Setup.Scenario().Switches {
-			if sw.Version && row.IsPatched == nil {
-				r.meaning = cmp.Or(r.meaning, sentences.Capitalize(setupwords.Ticket(setupwords.Chosen(row.Setups[0], sw).Note)))
-			}
-		}
-		r.isOwn = v.hasOwnCase() && slices.Contains(row.Setups, v.Setup)
-		if run, ok := v.TicketRuns[i]; ok {
+		if run, ok := v.TicketRuns.of(row); ok {
 			r.ticket = run.outcome
+			r.ticket.Says = v.Table.Reword(r.ticket.Says)
 			r.ticket.Href, r.ticket.Action = v.Places.Href(run.at)+places.WatchFragment, "Watch"
 		}
 		if at, ok := v.Places.Preset(v.Setup.Scenario(), row.Preset); ok {
@@ -97,16 +128,25 @@ func (v checkView) tableRows() (sets, versions, aside []tableRow) {
 		v.containFailure(func() { r.searched = v.searchedResults(row) })
 		all = append(all, r)
 	}
-	first, last := len(v.Table.Sets), len(all)-len(v.Table.Aside)
-	return all[:first], all[first:last], all[last:]
+	return all
+}
+
+// describeVersion says what the first version of a setup changes.
+func describeVersion(setup engine.Setup) (meaning string) {
+	for _, sw := range setup.Scenario().Switches {
+		if sw.Version {
+			meaning = cmp.Or(meaning, setupwords.Chosen(setup, sw).Note)
+		}
+	}
+	return sentences.Capitalize(setupwords.Ticket(meaning))
 }
 
 // nameSet names the patched nodes of a row: "none", "only om1", "both".
-func (v checkView) nameSet(isPatched []bool) string {
+func nameSet(all []string, isPatched []bool) string {
 	var nodes []string
 	for i, is := range isPatched {
 		if is {
-			nodes = append(nodes, v.Table.Nodes[i])
+			nodes = append(nodes, all[i])
 		}
 	}
 	switch {
@@ -126,7 +166,9 @@ func (v checkView) nameSet(isPatched []bool) string {
 func (v checkView) searchedResults(row fix.TableRow) (all []page.Result) {
 	cell := v.Table.Judge(row, v.searchResultOf)
 	for _, f := range cell.Failures {
-		all = append(all, v.resultOfFinding(f))
+		r := v.resultOfFinding(f)
+		r.Says = v.describeFailure(f)
+		all = append(all, r)
 	}
 	details := v.checkURL(row.Setups[0]) + "#answer"
 	switch {
@@ -148,9 +190,18 @@ func (v checkView) searchedResults(row fix.TableRow) (all []page.Result) {
 	} else if cell.Spared != nil {
 		says += ", even with " + strings.Join(cell.Spared, " or ")
 	}
+	if cell.Assumes != nil {
+		says += ", as long as " + sentences.JoinWithAnd(cell.Assumes)
+	}
+	if f, ok := v.exceptionOf(cell.Exceptions); ok {
+		r := v.resultOfFinding(f)
+		r.Mark, r.Tone, r.Says = fix.Warning.Mark(), fix.Warning, says
+		return []page.Result{r}
+	}
 	largest := row.Setups[0]
 	for i, setup := range row.Setups {
-		if v.Search(setup).Result.States > v.Search(largest).Result.States && !slices.Contains(cell.Shared, v.Table.Cases[i]) {
+		counts := !slices.Contains(cell.Shared, v.Table.Cases[i]) && v.Table.Assumptions[i] == ""
+		if counts && v.Search(setup).Result.States > v.Search(largest).Result.States {
 			largest = setup
 		}
 	}
@@ -158,6 +209,20 @@ func (v checkView) searchedResults(row fix.TableRow) (all []page.Result) {
 		details = v.checkURL(largest)
 	}
 	return []page.Result{{Mark: "✓", Tone: fix.Good, Says: says, Href: details, Action: explore.States(v.Search(largest).Result.States), IsQuiet: true}}
+}
+
+// exceptionOf returns the first of the findings that a row shares with the patch, unless the model or its author
+// calls it another bug.
+func (v checkView) exceptionOf(shared []fix.TableFinding) (fix.TableFinding, bool) {
+	for _, f := range shared {
+		isOtherBug := func(p answerPoint) bool {
+			return p.Kind == fix.OtherBug && p.Doubt == "" && f.Run.Scenario != nil && p.setup == withPatch(f.Run.Setup)
+		}
+		if !f.IsOtherProblem && !f.IsLatent && !slices.ContainsFunc(v.Answer.Points(), isOtherBug) {
+			return f, true
+		}
+	}
+	return fix.TableFinding{}, false
 }
 
 func (v checkView) isSearchingRow(row fix.TableRow) bool {
@@ -181,6 +246,21 @@ func (v checkView) resultOfFinding(f fix.TableFinding) page.Result {
 		r.Href, r.Action = v.Places.Href(f.Run)+places.WatchFragment, "Watch, "+sentences.Count(len(f.Run.Schedule), "step", "steps")
 	}
 	return r
+}
+
+// describeFailure is describeFinding for a failure of a version. It does not let that version take the blame if the same
+// run fails unpatched, where the row of no node shows only a more serious failure.
+func (v checkView) describeFailure(f fix.TableFinding) string {
+	says := v.describeFinding(f)
+	shown := v.Table.Judge(v.Table.Sets[0], v.searchResultOf).Failures
+	if f.Run.Scenario == nil || slices.ContainsFunc(shown, func(other fix.TableFinding) bool { return other.Risk == f.Risk }) {
+		return says
+	}
+	unpatched := withoutPatch(f.Run.Setup)
+	if a, _ := v.Search(unpatched).Result.Answer(f.Rule); a.Failed() && violates(unpatched, f.Run.Schedule, f.Rule) {
+		says += " (unpatched too)"
+	}
+	return says
 }
 
 // describeFinding returns a clause on a violation, with its settings and its excuse.

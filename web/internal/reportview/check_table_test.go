@@ -39,13 +39,13 @@ func TestTableShowsWhichNodesNeedThePatch(t *testing.T) {
 		needed string
 		rows   map[string]string
 	}{
-		"hdds-17458": {"om1 om2", map[string]string{"none": "✕✕", "only om1": "✕✕", "only om2": "✓✕", "both": "✓✓", "Trust the marker, IDs from RocksDB": "✓✕*"}},
-		"hdds-17579": {"om1 om2", map[string]string{"only om1": "✕✕", "only om2": "✓✕*", "both": "✓✓", "Ratis waits": "✓?"}},
+		"hdds-17458": {"om1 om2", map[string]string{"none": "✕✕", "only om1": "✕✕", "only om2": "✓✕", "both": "✓✓", "Trust the marker, IDs from RocksDB": "✓✓"}},
+		"hdds-17579": {"om1 om2", map[string]string{"only om1": "✕✕", "only om2": "✓✕*", "both": "✓✓", "Ratis waits": "✓✓"}},
 		"hdds-16832": {"om1", map[string]string{"only om1": "✓✓", "only om2 and om3": "✕✕", "all": "✓✓", "Null check": "✕✕"}},
 		"hdds-16804": {"d1", map[string]string{"unpatched": "✕✕", "patched": "✓✓", "Term in task equality": "✓✕*"}},
 		"hdds-16810": {"d1 d2 d3", map[string]string{
 			"none": "✕✕", "only d1": "✕✕", "only d2": "✕✕", "only d3": "✕✕", "only d1 and d2": "✕✕", "only d1 and d3": "✕✕",
-			"only d2 and d3": "✓✕*", "all": "✓✓", "Cap, or never raise": "✓✓", "Cap, adopt if equal": "✓✓", "Cap, adopt if equal and healthy": "✓✓",
+			"only d2 and d3": "✓✕*", "all": "✓▲", "Keep the BCSID if the peer sends none": "✓▲", "Cap, adopt if equal": "✓✕*", "Cap, adopt if equal and healthy": "✓✕*",
 		}},
 		"hdds-13086":    {"", map[string]string{"unpatched": "✕✕", "patched": "✕✕", "Take turns": "✓✓"}},
 		"hdds-16092":    {"om1 om2 om3", map[string]string{"only om1": "✓✕*", "only om1 and om2": "✓✕*", "all": "✓✓"}},
@@ -92,7 +92,7 @@ func wantCellsToReplay(t *testing.T, v checkView, row tableRow) {
 		})
 	}
 	for _, r := range append([]page.Result{row.ticket}, row.searched...) {
-		if !r.IsQuiet && violates(r) != (r.Mark == "✕") {
+		if !r.IsQuiet && violates(r) != (r.Mark == "✕" || r.Mark == "▲") {
 			t.Errorf("%s, %s: the cell says %s %s, but its run violates a property: %v", sc.ID, row.name, r.Mark, r.Says, violates(r))
 		}
 	}
@@ -100,7 +100,8 @@ func wantCellsToReplay(t *testing.T, v checkView, row tableRow) {
 		r, patched := v.Search(setup).Result, v.Search(v.Table.Patched().Setups[i]).Result
 		isOwn := func(a explore.Answer) bool {
 			withPatch, _ := patched.Answer(a.Name)
-			return a.Failed() && (i == 0 || !withPatch.Failed())
+			isExcused := a.Unpromised || v.Table.Assumptions[i] != "" && strings.Contains(row.searched[0].Says, v.Table.Assumptions[i])
+			return a.Failed() && !isExcused && (i == 0 || !withPatch.Failed())
 		}
 		if !r.Complete || row.searched[0].Mark == "✓" && slices.ContainsFunc(r.Answers, isOwn) {
 			t.Errorf("%s, %s: the cell has %s, but the search of %s says: %s", sc.ID, row.name, row.searched[0].Mark, setup.Words(), r.Summary())
@@ -121,8 +122,8 @@ func TestTableWithoutResultsHasNoTick(t *testing.T) {
 			t.Errorf("%s has %v without a search", row.name, row.searched)
 		}
 	}
-	if answer := v.patchAnswer(); answer.Tone != fix.Neutral || v.describeRollout() != "" {
-		t.Errorf("the page says %v %s", answer, v.describeRollout())
+	if answer := v.patchAnswer(); answer.Tone != fix.Neutral || v.patchAdvice().says != "" {
+		t.Errorf("the page says %v %s", answer, v.patchAdvice().says)
 	}
 }
 
@@ -143,7 +144,7 @@ func TestPatchThatFailsOtherwiseIsNotGreen(t *testing.T) {
 }
 
 func TestTableReportsItsMistakes(t *testing.T) {
-	for _, line := range []string{"settings threads=0", "version none-such", "aside none-such", "rows all"} {
+	for _, line := range []string{"settings threads=0", "version none-such", "aside none-such", "omit none-such", "assumes it holds", "rows all"} {
 		s := hdds16810.Scenario()
 		s.Answer = "table: words\n  " + line
 		if mistakes := fix.NewTable(s).Mistakes; len(mistakes) != 1 {

@@ -2,7 +2,6 @@ package reportview
 
 import (
 	"context"
-	"maps"
 	"net/http"
 	"slices"
 	"sync"
@@ -79,12 +78,12 @@ func (h *CheckHandler) newView(r *http.Request, setup engine.Setup) checkView {
 	return v
 }
 
-func (h *CheckHandler) ticketRuns(ctx context.Context, sc *engine.Scenario, table *fix.Table) map[int]ticketRun {
+func (h *CheckHandler) ticketRuns(ctx context.Context, sc *engine.Scenario, table *fix.Table) ticketRuns {
 	if known, ok := h.tickets.Load(sc); ok {
-		return known.(map[int]ticketRun)
+		return known.(ticketRuns)
 	}
 	runs := replayTicket(h.Places, h.Replays.Searching(ctx, searches.Now), sc, table)
-	if len(runs) > 0 && !slices.ContainsFunc(slices.Collect(maps.Values(runs)), func(r ticketRun) bool { return r.isPending }) {
+	if runs.exist() && !runs.isPending() {
 		h.tickets.Store(sc, runs)
 	}
 	return runs

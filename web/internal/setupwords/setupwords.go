@@ -35,6 +35,14 @@ func Settings(setup, base engine.Setup) []string {
 	return phrases
 }
 
+// AllSettings returns a phrase for the value of each setting.
+func AllSettings(setup engine.Setup) (phrases []string) {
+	for _, sw := range setup.Scenario().Settings {
+		phrases = append(phrases, settingPhrase(sw.Title, Chosen(setup, sw)))
+	}
+	return phrases
+}
+
 // Case names the settings of a setup in one line: "default settings", or those that differ.
 func Case(setup engine.Setup) string {
 	if phrases := Settings(setup, setup.Scenario().Default()); len(phrases) > 0 {

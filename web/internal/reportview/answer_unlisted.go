@@ -1,0 +1,160 @@
+package reportview
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/fix"
+	"interleave/engine/sentences"
+	"interleave/web/internal/setupwords"
+)
+
+// This file adds what speaks against the patch and is missing from answer.txt.
+
+// refutedProofs returns a point for each property that the patch must keep and does not.
+func (j judge) refutedProofs() []answerPoint {
+	var all []answerPoint
+	for _, proof := range j.Proofs {
+		if proof.Kept != fix.No {
+			continue
+		}
+		p := answerPoint{Topic: topicLeaves, Says: "“" + proof.Title + "” is violated", Method: bySearch, setup: proof.Setup, rule: proof.Rule}
+		if proof.Settings != "" {
+			p.Says += " (" + setupwords.Case(proof.Setup) + ")"
+		}
+		if a, _ := j.snapshot.Search(proof.Setup).Result.Answer(proof.Rule); a.Found() {
+			p.Run = address.Of(j.scenario, proof.Setup, a.Schedule)
+		}
+		all = append(all, p)
+	}
+	return all
+}
+
+// unlistedLimits returns the known limits that no entry names, so that an author cannot omit one.
+func (j judge) unlistedLimits() []answerPoint {
+	var all []answerPoint
+	for _, o := range j.Open {
+		if o.Preset != "" && slices.ContainsFunc(j.entries, func(e replayedEntry) bool { return e.preset == o.Preset && e.topic != topicFixes }) {
+			continue
+		}
+		e := replayedEntry{setup: o.Setup, run: j.limits[o.Preset]}
+		e.topic, e.says, e.preset, e.rule = topicLeaves, strings.TrimSuffix(o.Says, "."), o.Preset, o.Rule
+		if i := slices.IndexFunc(j.scenario.Presets, func(p engine.Preset) bool { return p.Name == o.Preset }); i >= 0 {
+			e.says = j.scenario.Presets[i].Title // which has no capital letter yet
+		}
+		switch {
+		case o.Origin.IsAdded():
+			e.topic = topicWorsens
+		case o.Ours:
+			e.topic, e.isNew = topicFinds, true
+		}
+		if o.FoundIn != "" || o.Ours && e.topic != topicFinds {
+			e.says += " (" + o.Source() + ")"
+		}
+		e.useListedPreset(j.compared)
+		all = append(all, j.pointWithEvidence(e))
+	}
+	if j.Unsure > 0 {
+		all = append(all, answerPoint{Topic: topicLeaves, Says: sentences.Count(j.Unsure, "more case", "more cases"), Doubt: notChecked})
+	}
+	return all
+}
+
+// regressionPoints returns a point for each rule that fails in a declared setup only with the
+// patch, unless a known limit already says so.
+func (j judge) regressionPoints() []answerPoint {
+	var all []answerPoint
+	told := map[string]bool{}
+	for _, o := range j.Open {
+		told[o.Rule] = told[o.Rule] || o.Origin.IsAdded()
+	}
+	for _, setup := range j.patched {
+		r, _ := j.found(setup)
+		for _, a := range r.Answers {
+			if !a.Failed() || told[a.Name] || !j.lookUpRule(withoutPatch(setup), a.Name).isProven() {
+				continue
+			}
+			told[a.Name] = true
+			says := fmt.Sprintf("“%s” fails (%s)", a.Title, setupwords.Case(setup))
+			if violatesLiveness(a) {
+				if awaited := j.snapshot.Table().Excuse(setup, a).Awaited; awaited != "" {
+					says = fmt.Sprintf("“%s” is violated while the run waits for %s (%s)", a.Title, awaited, setupwords.Case(setup))
+				}
+			}
+			run := address.Of(j.scenario, setup, a.Schedule)
+			all = append(all, answerPoint{Topic: topicWorsens, Says: says, Run: run, Method: bySearch, setup: setup, rule: a.Name, isUnlisted: true})
+		}
+	}
+	return all
+}
+
+// failingSetups returns the setups in which the patch is known to violate the property by which it is judged.
+func (j judge) failingSetups() (all []engine.Setup) {
+	for _, setup := range j.patchedSetups() {
+		if j.lookUpRule(setup, j.Rule).fails() {
+			all = append(all, setup)
+		}
+	}
+	return all
+}
+
+// unlistedFailures returns a point for each failing setup that none of the listed points covers.
+func (j judge) unlistedFailures(listed []answerPoint) (all []answerPoint) {
+	for _, setup := range j.failingSetups() {
+		if !isCovered(setup, j.Rule, listed) {
+			all = append(all, j.failurePoint(setup))
+		}
+	}
+	return all
+}
+
+// isCovered reports whether a point tells of the violation of a rule in a patched setup: it is about that setup, or its
+// run fails there too, as a run with one crash does where two are allowed.
+func isCovered(setup engine.Setup, rule string, points []answerPoint) bool {
+	alike := slices.DeleteFunc(slices.Clone(points), func(p answerPoint) bool {
+		return p.Doubt != "" || p.rule != rule || p.isAboutFix() || p.Topic == topicReproduced
+	})
+	if slices.ContainsFunc(alike, func(p answerPoint) bool { return p.setup == setup }) {
+		return true
+	}
+	return slices.ContainsFunc(alike, func(p answerPoint) bool {
+		return p.HasRun() && p.Run.Setup == withPatch(p.Run.Setup) && violates(setup, p.Run.Schedule, rule)
+	})
+}
+
+// failurePoint returns the point about a failing setup. It is a regression only if the unpatched version is proven to
+// hold there.
+func (j judge) failurePoint(setup engine.Setup) answerPoint {
+	seen := j.lookUpRule(setup, j.Rule)
+	p := answerPoint{Topic: topicLeaves, Method: seen.method, setup: setup, rule: j.Rule, isUnlisted: true}
+	p.Says = fmt.Sprintf("“%s” is violated (%s)", seen.Title, setupwords.Case(setup))
+	if j.lookUpRule(withoutPatch(setup), j.Rule).isProven() {
+		p.Topic = topicWorsens
+	}
+	if !seen.Found() {
+		return p
+	}
+	p.Run = address.Of(j.scenario, setup, seen.Schedule)
+	switch assumption, excuse := j.table.AssumptionOf(setup), j.table.Excuse(setup, seen.Answer); {
+	case assumption != "":
+		p.Kind, p.Says = fix.Note, p.Says+", so the patch holds only as long as "+assumption
+	case excuse.Awaited != "":
+		p.Kind, p.Says = fix.Note, p.Says+" while the run waits for "+excuse.Awaited
+	case excuse.Budget != "":
+		p.Says += ", but the shortest counterexample only reaches a bound: " + excuse.Budget
+	case excuse.IsOtherProblem:
+		p.Kind = fix.OtherBug
+	}
+	return p
+}
+
+// toLimit returns as much of a point as the verdict on the patch needs.
+func (p answerPoint) toLimit() fix.Open {
+	if p.Topic == topicWorsens {
+		return fix.Open{Origin: fix.NewWithPatch, Kind: p.Kind}
+	}
+	return fix.Open{Kind: p.Kind}
+}

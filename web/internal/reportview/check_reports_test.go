@@ -1,0 +1,134 @@
+package reportview
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/fix"
+)
+
+// The tests in this file read the pages of the built-in reports as a committer would, beside the ticket.
+
+func checkOf(t *testing.T, id string) checkView {
+	t.Helper()
+	return checkViewOf(t, engine.Find(reports(), id), "")
+}
+
+func TestRegressionOf16810BeginsWithAPartialUpgrade(t *testing.T) {
+	v := checkOf(t, "hdds-16810")
+	for _, r := range v.reservations() {
+		for _, c := range r.clauses {
+			if strings.Contains(c.says, "all datanodes") || r.label == sharedLabel { // which would repeat the regression
+				t.Errorf("%s: %s", r.label, c.says)
+			}
+		}
+	}
+	stuck := slices.IndexFunc(v.Table.Patched().Setups, func(u engine.Setup) bool { return u.Is("d3-start", "2") })
+	if stuck < 0 {
+		t.Fatal("the table is not searched in the settings of the ticket's regression")
+	}
+	for name, want := range map[string]bool{"none": false, "only d2 and d3": true, "all": true} {
+		if a, _ := v.Search(rowNamed(t, v, name).Setups[stuck]).Result.Answer("closable"); a.Failed() != want {
+			t.Errorf("%s: the container can stay open: %v", name, a.Failed())
+		}
+	}
+}
+
+func TestCellsOf16810NameTheRegression(t *testing.T) {
+	v := checkOf(t, "hdds-16810")
+	for _, row := range rowsOf(v) {
+		if got := row.searched[0]; got.Tone == fix.Good || got.Mark != "✕" && !strings.Contains(got.Says, "except") {
+			t.Errorf("%s has %+v", row.name, got)
+		}
+	}
+	if got := wordsOf(t, v.Fragment(), "rollout"); !strings.Contains(got, "Keep the BCSID if the peer sends none rejected in the ticket the BCSID stays low") {
+		t.Errorf("the rejected version lacks its name, its verdict or its note: %s", got)
+	}
+}
+
+func TestFailureWithoutAnAssumptionIsNoCross(t *testing.T) {
+	v := checkOf(t, "hdds-17458")
+	row := rowNamed(t, v, "Trust the marker, IDs from RocksDB")
+	if got := row.searched; len(got) != 1 || got[0].Tone != fix.Good || !strings.Contains(got[0].Says, "batch of its own") {
+		t.Errorf("the ticket's alternative has %+v", got)
+	}
+	if failures := v.Table.Judge(row.TableRow, v.searchResultOf).Failures; failures != nil {
+		t.Errorf("the story of a run would warn of %+v", failures)
+	}
+	if got := rowNamed(t, v, "both").searched[0]; strings.Contains(got.Says, "batch") {
+		t.Errorf("the patch needs no assumption, but has %+v", got)
+	}
+	own := checkViewOf(t, v.Setup.Scenario(), "cache-over-db-ids")
+	if got := wordsOf(t, own.Fragment(), "answer"); !strings.Contains(got, "holds here, as long as") {
+		t.Errorf("the version's own page says %q", got)
+	}
+}
+
+func TestNoRowOf17579RepeatsThePatch(t *testing.T) {
+	v := checkOf(t, "hdds-17579")
+	_, _, aside := v.tableRows()
+	for _, row := range aside {
+		if row.searched[0].Mark == "✓" {
+			t.Errorf("%s is green, but no search has the reads that it changes", row.name)
+		}
+	}
+	if got := rowNamed(t, v, "Ratis waits").searched[0]; got.Mark != "✓" {
+		t.Errorf("a property that is not required gives %+v", got)
+	}
+}
+
+func TestFailureThatUnpatchedHasTooSaysSo(t *testing.T) {
+	for _, c := range []struct {
+		id, row string
+		want    bool
+	}{
+		{id: "hdds-16832", row: "Null check", want: true},
+		{id: "hdds-16832", row: "only om2", want: false}, // the row of no node has the same words
+		{id: "hdds-17458", row: "Trust the delete marker", want: false},
+	} {
+		if got := rowNamed(t, checkOf(t, c.id), c.row).searched[0].Says; strings.Contains(got, "unpatched too") != c.want {
+			t.Errorf("%s, %s: %q", c.id, c.row, got)
+		}
+	}
+}
+
+func TestCostsNameTheWrites(t *testing.T) {
+	for _, id := range []string{"hdds-17458", "hdds-17579"} {
+		points := checkOf(t, id).Answer.Points()
+		cost := points[slices.IndexFunc(points, func(p answerPoint) bool { return p.Kind == fix.StatedCost })]
+		for _, words := range []string{cost.Says, cost.Short, cost.Brief} {
+			if !strings.Contains(words, "write") {
+				t.Errorf("%s: %q", id, words)
+			}
+		}
+	}
+}
+
+func TestRollingUpgradeOf16810IsAStatedLimit(t *testing.T) {
+	if !slices.ContainsFunc(checkOf(t, "hdds-16810").Answer.Points(), func(p answerPoint) bool { return p.Run.Preset == "mixed" && p.line() == topicStated }) {
+		t.Error("the rolling upgrade is not among the stated limits")
+	}
+}
+
+func TestTableOf16804NamesNoContainerByNumber(t *testing.T) {
+	if got := wordsOf(t, checkOf(t, "hdds-16804").Fragment(), "rollout"); strings.Contains(got, "c11") || !strings.Contains(got, "the last container is skipped") {
+		t.Error(got)
+	}
+}
+
+func TestGapsAreNewOrKnown(t *testing.T) {
+	for want, p := range map[string]answerPoint{
+		"New gap":   {Topic: topicFinds, Kind: fix.Gap, IsNew: true},
+		"Known gap": {Topic: topicLeaves, Kind: fix.StatedLimit},
+		"Not fixed": {Topic: topicLeaves}, // nobody has said whether the ticket has it
+	} {
+		if p.Brief = "x"; p.reservationLabel() != want {
+			t.Errorf("%+v is called %q, want %q", p, p.reservationLabel(), want)
+		}
+	}
+	if verdict := checkOf(t, "hdds-16804").Answer.Verdict.Says; !strings.Contains(verdict, "No new gap") {
+		t.Errorf("beside a known gap, the text for Jira says %q", verdict)
+	}
+}

@@ -1,0 +1,112 @@
+package reportview
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/fix"
+	"interleave/engine/sentences"
+	"interleave/web/internal/places"
+)
+
+// upgradeAdvice says whether a fix can go to one node at a time, and which nodes need it.
+type upgradeAdvice struct {
+	says      string // empty while the searches do not tell
+	href      string // of the run that shows a failure with mixed versions
+	isWarning bool
+	remark    string // the author's sentences
+}
+
+const noRollingUpgrade = "Do not upgrade one node at a time: "
+
+// patchAdvice returns the advice on the patch.
+func (v checkView) patchAdvice() upgradeAdvice {
+	advice := upgradeAdvice{says: noRollingUpgrade + "mixed versions add a failure.", isWarning: true}
+	if !v.hasMixedRegression() { // which has a line and a link of its own
+		advice = v.advise(v.Table.Patch(), "the patch")
+	}
+	advice.remark = v.Table.Remark
+	return advice
+}
+
+// hasMixedRegression reports whether a point of the report shows a failure that comes with a partial upgrade.
+func (v checkView) hasMixedRegression() bool {
+	return slices.ContainsFunc(v.Answer.Points(), func(p answerPoint) bool {
+		return p.Topic == topicWorsens && p.isUrgent() && p.reservationLabel() != "" && p.HasRun() && p.Run.Setup != withPatch(p.Run.Setup)
+	})
+}
+
+// advise returns what the table shows about an upgrade. name is what its sentences call the fix.
+func (v checkView) advise(u fix.TableUpgrade, name string) (advice upgradeAdvice) {
+	v.containFailure(func() {
+		if f, ok := v.Table.MixedFailure(u, v.searchResultOf); ok {
+			advice = upgradeAdvice{says: noRollingUpgrade + "only with mixed versions, " + v.describeFinding(f) + ".", isWarning: true}
+			advice.href = v.resultOfFinding(f).Href
+		} else if end, ok := v.Table.Divergence(u); ok {
+			advice = upgradeAdvice{says: noRollingUpgrade + "with mixed versions, replicas that would agree can diverge.", isWarning: true}
+			advice.href = v.Places.Href(end) + places.WatchFragment
+		} else {
+			advice.says = v.describeNeededNodes(u, name)
+		}
+	})
+	return advice
+}
+
+// describeNeededNodes returns a sentence on the nodes that need a fix, or "". It lets a node do without only within
+// bounds that it names, so a remark of the author about other settings cannot contradict it.
+func (v checkView) describeNeededNodes(u fix.TableUpgrade, name string) string {
+	if len(u.Nodes) == 1 {
+		return "The table varies only " + u.Nodes[0] + ", so it says nothing about mixed versions."
+	}
+	needed, isKnown := v.Table.NeededFor(u, v.searchResultOf)
+	theyNeedIt := sentences.JoinWithAnd(needed) + " need " + name
+	if len(needed) == 1 {
+		theyNeedIt = needed[0] + " needs " + name
+	}
+	switch {
+	case !isKnown:
+		return ""
+	case len(needed) == len(u.Nodes):
+		return "Each node needs " + name + ": the bug remains until the last one has it."
+	case v.isEnough(u, needed):
+		return "Only " + theyNeedIt + ", within these bounds: " + v.defaultBounds() + "."
+	}
+	return "At least " + theyNeedIt + "."
+}
+
+// isEnough reports whether the page knows of no failure, in any settings, once some nodes have a fix.
+func (v checkView) isEnough(u fix.TableUpgrade, nodes []string) bool {
+	if u.Complete().Has(PatchedSetup(v.Setup.Scenario())) && v.failsBeyondBounds() {
+		return false
+	}
+	others := v.declaredSetups()
+	if v.ownSearch().HasResult {
+		others = append(others, v.Setup)
+	}
+	return v.Table.IsEnough(u, nodes, others, v.searchResultOf)
+}
+
+// candidateVerdicts returns what the report says that another fix removes, and whether the evidence agrees.
+func (v checkView) candidateVerdicts(candidate fix.TableUpgrade) (all []reservation) {
+	for _, p := range v.Answer.Points() {
+		if p.Topic != topicOtherFixes || p.setup == (engine.Setup{}) || !candidate.Complete().Has(p.setup) {
+			continue
+		}
+		verdict, clause := reservation{label: "Confirmed"}, reservationClause{says: p.Sentence()}
+		if p.Doubt != "" {
+			verdict = reservation{label: "Not confirmed", isUrgent: p.Doubt != notChecked}
+			clause.says += " " + sentences.Sentence("but "+p.Doubt)
+		} else if p.HasRun() {
+			clause.href = v.Places.Href(p.Run) + places.WatchFragment
+		}
+		all = addReservation(all, verdict, clause)
+	}
+	return all
+}
+
+// withoutCandidates leaves out the versions that have a table of their own.
+func (v checkView) withoutCandidates(versions []tableRow) []tableRow {
+	return slices.DeleteFunc(slices.Clone(versions), func(row tableRow) bool {
+		return slices.ContainsFunc(v.Table.Candidates, func(u fix.TableUpgrade) bool { return slices.Equal(u.Complete().Setups, row.Setups) })
+	})
+}

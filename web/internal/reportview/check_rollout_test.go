@@ -1,0 +1,94 @@
+package reportview
+
+import (
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/fix"
+	"interleave/scenarios/hdds16832"
+)
+
+// TestNodeIsSparedOnlyWithinNamedBounds: om1 leads first, so it needs the patch only if it can be elected again.
+func TestNodeIsSparedOnlyWithinNamedBounds(t *testing.T) {
+	declarePartial := func(s *engine.Scenario) {
+		s.Setups = append(s.Setups[:2], engine.NamedSetup{Name: "partial", Set: "om2=patched om3=patched elections=2"})
+	}
+	for _, c := range []struct {
+		name, answer string
+		edit         func(*engine.Scenario)
+		wantAdvice   string
+		wantNodes    string // in the answer above the table
+	}{
+		{
+			name: "no search has more elections", edit: withoutSecondElection,
+			wantAdvice: "Only om2 and om3 need the patch, within these bounds: leader changes: 1.", wantNodes: "on om2 and om3.",
+		},
+		{
+			name: "the table has", edit: withoutSecondElection, answer: "table: two leader changes; settings elections=2\ntable: om1 may need it too.",
+			wantAdvice: "At least om2 and om3 need the patch. om1 may need it too.", wantNodes: "on om1, om2 and om3.",
+		},
+		{
+			name: "a declared setup of the row has", edit: declarePartial,
+			wantAdvice: "At least om2 and om3 need the patch.", wantNodes: "on om1, om2 and om3.",
+		},
+		{
+			name: "a declared setup of the patch has", edit: func(*engine.Scenario) {},
+			wantAdvice: "At least om2 and om3 need the patch.", wantNodes: "on om1, om2 and om3.",
+		},
+	} {
+		v := searchedView(t, purgeModel(c.answer, c.edit))
+		if got := wordsOf(t, v.Fragment(), "needed"); got != c.wantAdvice {
+			t.Errorf("%s: the advice is %q, want %q", c.name, got, c.wantAdvice)
+		}
+		if got := v.patchAnswer().Says; !strings.Contains(got, c.wantNodes) {
+			t.Errorf("%s: the answer %q lacks %q", c.name, got, c.wantNodes)
+		}
+	}
+}
+
+func TestAnotherBugDoesNotHideWhichNodeIsEnough(t *testing.T) {
+	v := checkViewOf(t, hdds16832.Scenario(), "")
+	if got := wordsOf(t, v.Fragment(), "needed"); !strings.HasPrefix(got, "Only om1 ") || !strings.Contains(got, fix.Scope(PatchedSetup(v.Setup.Scenario()))) {
+		t.Errorf("the advice is %q", got)
+	}
+}
+
+func TestFailureSharedWithThePatchIsNotGreen(t *testing.T) {
+	v := searchedView(t, purgeModel("table: two leader changes; settings elections=2", withoutSecondElection))
+	for name, want := range map[string]fix.Tone{"only om2 and om3": fix.Warning, "all": fix.Warning, "Idempotent purge": fix.Good} {
+		if got := rowNamed(t, v, name).searched[0]; got.Tone != want {
+			t.Errorf("%s has %+v, want the tone %q", name, got, want)
+		}
+	}
+	if answer := v.patchAnswer(); answer.Tone != fix.Warning {
+		t.Errorf("the answer is %v", answer)
+	}
+}
+
+func TestMixedVersionsAreBlamedOnlyForWhatTheyAdd(t *testing.T) {
+	const warning = "Do not upgrade one node at a time"
+	v := searchedView(t, purgeModel("fixes: x; search idempotent"))
+	if got := wordsOf(t, v.Fragment(), "candidate-1"); !strings.Contains(got, warning) || !strings.Contains(got, "diverge") || !strings.Contains(got, "only om1 and om3") {
+		t.Errorf("the section on the idempotent purge says %q", got)
+	}
+	// A partial patch violates the property as the unpatched version does, and all nodes still agree.
+	if got := wordsOf(t, v.Fragment(), "needed"); strings.Contains(got, warning) {
+		t.Errorf("the advice on the patch is %q", got)
+	}
+}
+
+// TestPartialUpgradeThatViolatesAnotherProperty has a patch on om2 that relies on om1's.
+func TestPartialUpgradeThatViolatesAnotherProperty(t *testing.T) {
+	v := searchedView(t, purgeModel("", withoutSecondElection, func(s *engine.Scenario) {
+		s.Build = func(setup engine.Setup) engine.Machine {
+			if setup.Is("om1", "shipped") && setup.Is("om2", "patched") {
+				setup, _ = setup.With(engine.Assignment{Key: "om2", Choice: "never"})
+			}
+			return buildPurge(setup)
+		}
+	}))
+	if got := wordsOf(t, v.Fragment(), "needed"); !strings.HasPrefix(got, "Do not upgrade one node at a time") || !strings.Contains(got, "A purged key is released") {
+		t.Errorf("the advice is %q", got)
+	}
+}

@@ -180,7 +180,7 @@ func TestRealPointsLinkTheirRecording(t *testing.T) {
 
 // boxesAt returns the boxes of the step page at an address.
 func boxesAt(at address.Address) []analysis.Box {
-	return analysis.NewPageAccount(analysis.Searching(context.Background()), at).Verdict(true).Boxes
+	return analysis.NewPageAccount(analysis.Searching(context.Background()), at).Judge(true).Boxes
 }
 
 func TestFixedLinksShowTheFix(t *testing.T) {

@@ -86,7 +86,7 @@ func replayTicket(p *places.Places, source analysis.Source, sc *engine.Scenario,
 // newTicketRun returns a run at its failure, or else at its end, with the words of its box on the step page.
 func newTicketRun(source analysis.Source, at address.Address) ticketRun {
 	account := analysis.NewPageAccount(source, at)
-	guide, ending := account.Verdict(true), account.RunEnding()
+	guide, ending := account.Judge(true), account.RunEnding()
 	o := export.Narrative{Account: account, Guide: guide}.Outcome()
 	run := ticketRun{page.Result{Mark: string(o.Sign), Tone: o.Tone, Says: o.Label}, continueToEnd(at), ending.IsPending}
 	if ending.Conclusion.Caveat == analysis.VersionRejected { // the row says that, and it is no result

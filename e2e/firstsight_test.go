@@ -9,12 +9,12 @@ import (
 
 func TestUnfoldingLasts(t *testing.T) {
 	t.Parallel()
-	const isShown = `document.querySelector(".bookkeeping").offsetWidth > 0`
+	const isShown = `document.querySelector(".column.folded").offsetWidth > 0`
 	tb := newTab(t, scriptOn)
 	tb.size(1920, 950)
 	openLive(tb, common(t)+"/s/hdds-16810?k=11&p=report")
-	want(t, "whether bookkeeping is shown at first", eval[bool](tb, isShown), false)
-	tb.click(".more-places")
+	want(t, "whether a folded column is shown at first", eval[bool](tb, isShown), false)
+	tb.click(".more-places > label")
 	tb.click("#go-forward")
 	awaitText(tb, ".time .pos", "12")
 	want(t, "whether it is shown a step after unfolding", eval[bool](tb, isShown), true)

@@ -53,7 +53,7 @@ func TestCauseOnAPhone(t *testing.T) {
 	}
 }
 
-// TestCountersHaveTheirOwnLines checks that the counters of a log end at their entries, and that equal ones share a line.
+// TestCountersHaveTheirOwnLines checks that the counters of a log end at their entries.
 func TestCountersHaveTheirOwnLines(t *testing.T) {
 	t.Parallel()
 	tb := newTab(t, scriptOff)
@@ -63,7 +63,7 @@ func TestCountersHaveTheirOwnLines(t *testing.T) {
 	).join())(document.querySelector(".entries [data-node=om2]"))`
 	for _, width := range []int{1366, 820, 390} {
 		tb.size(width, 900)
-		want(t, fmt.Sprint("the entries at which the counters end at ", width), eval[string](tb, ends), "1,4")
+		want(t, fmt.Sprint("the entries at which the counters end at ", width), eval[string](tb, ends), "4,1,1")
 	}
 }
 

@@ -17,13 +17,14 @@ function visibleRange(board) {
 }
 
 /** @param {Element} value */
-function isFoldedBookkeeping(value) {
-  return Boolean(value.closest(".bookkeeping")) && !value.getClientRects().length;
+function isFolded(value) {
+  return Boolean(value.closest(".later")) && !value.getClientRects().length;
 }
 
 /**
  * Returns the values of which one should be in sight: what a text points at, a new failure, or else all
- * that have changed. Those are beside the point while routine steps pass, below an outcome, and in folded bookkeeping.
+ * that have changed. Those are beside the point while routine steps pass, below an outcome, and in a closed fold,
+ * unless that has all the changes.
  * @param {Element} board
  */
 function changedValues(board) {
@@ -32,8 +33,8 @@ function changedValues(board) {
   const isAboutEvent = !document.querySelector("[data-passing], .verdict.is-outcome");
   for (const selector of [".harm.badged.changed", ".subject", ...(isAboutEvent ? [".changed"] : [])]) {
     const values = [...board.querySelectorAll(`.place :is(.thing, .index)${selector}`)];
-    const weighty = selector.startsWith(".harm") ? values : values.filter((value) => !isFoldedBookkeeping(value));
-    if (values.length) return weighty;
+    const foldSaysIt = board.querySelector(".folded-change");
+    if (values.length) return selector.startsWith(".harm") || foldSaysIt ? values : values.filter((value) => !isFolded(value));
   }
   return [];
 }
@@ -61,7 +62,8 @@ export function pointToChanges() {
   const { top, bottom } = visibleRange(board);
   const values = changedValues(board);
   const boxes = values.map((value) => value.getBoundingClientRect());
-  const isInSight = boxes.some((box) => box.height && box.top >= top - 2 && box.bottom <= bottom + 2);
+  const summaries = [...board.querySelectorAll(".folded-change")].map((line) => line.getBoundingClientRect());
+  const isInSight = [...boxes, ...summaries].some((box) => box.height && box.top >= top - 2 && box.bottom <= bottom + 2);
   const hasLeftDiagram = board.getBoundingClientRect().bottom < (top + bottom) / 2 || bottom < top + 100;
   if (!values.length || isInSight || hasLeftDiagram) return pointer.remove();
   const arrow = boxes[0].top < top ? "↑" : "↓";

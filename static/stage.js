@@ -69,8 +69,8 @@ export function slide(change) {
     } else if (Math.hypot(dx, dy) > 1) running.push(thing.animate({ translate: [`${dx}px ${dy}px`, "0 0"], zIndex: [5, 5] }, { duration, easing }));
     else if (isNew) running.push(thing.animate({ scale: [0.9, 1] }, { duration, easing }));
   }
-  for (const wire of document.querySelectorAll(".stage :is(.wires>g, .wire):not(.earlier)")) wire.animate({ opacity: [0, 1] }, { duration, easing });
-  for (const [message, now] of measure(".stage .message:not(.earlier)")) {
+  for (const wire of document.querySelectorAll(".stage :is(.wires>g, .wire)")) wire.animate({ opacity: [0, 1] }, { duration, easing });
+  for (const [message, now] of measure(".stage .message")) {
     // A message to a node that is not drawn stands at its sender, whose name it would only cover.
     if (message.closest(".row")?.querySelector(".node")?.getAttribute("data-node") === message.dataset.sender) continue;
     const sender = before.get(nameOf(message, message.dataset.sender)) ?? now;

@@ -32,7 +32,12 @@ func TestBarNamesTheRun(t *testing.T) {
 }
 
 func TestSettingsKeepTheirName(t *testing.T) {
-	for target, want := range map[string]string{"/s/hdds-17458?p=report": "Settings", "/s/hdds-17579?p=report": "Settings · locks 1"} {
+	for target, want := range map[string]string{
+		"/s/hdds-17458?p=report":         "Settings",
+		"/s/hdds-17579?p=report":         "Settings · locks", // the preset has chosen that, so it gets no badge
+		"/s/hdds-17579?v=stall.on&e=w1":  "Settings · locks",
+		"/s/hdds-17458?v=oms.3&p=report": "Settings · replicas: three 1",
+	} {
 		if got := strings.Join(strings.Fields(between(read(t, target), `id="settings"`, "</button>")), " "); got != want {
 			t.Errorf("the button of %s says %q, want %q", target, got, want)
 		}

@@ -21,6 +21,7 @@ func hdds17579Report() *report {
 		defaultLiveRuns: []string{"linearizable-laf", "report", "control", "patched"},
 		skippedPresets: map[string]string{
 			"admission-layout": "the driver creates no bucket twice", "admission-layout-no-backlog": "the driver creates no bucket twice",
+			"lesson":  "it is the run minimal, with om3 kept up to date",
 			"service": services, "service-no-backlog": services, "bound": prefilled,
 			"surviving-run": services, "surviving-run-no-backlog": services, "limit-terms": "the driver has no partition, so an old leader learns of the new term",
 		},

@@ -1,6 +1,10 @@
 package enginetest
 
-import "interleave/engine/scene"
+import (
+	"cmp"
+
+	"interleave/engine/scene"
+)
 
 // Flagged describes the items and marks of a drawing that have a flag, in the order of the drawing:
 // "om2 Table cache: snapshot s1, delete marker".
@@ -20,7 +24,7 @@ func Flagged(drawing scene.Scene, flag scene.Flag) []string {
 			}
 			for _, mark := range place.Marks {
 				if mark.Flag == flag {
-					all = append(all, where+mark.Label)
+					all = append(all, where+cmp.Or(mark.Label, mark.Sentence))
 				}
 			}
 		}

@@ -5,9 +5,9 @@
 // order. Only their contents may change, so that nothing moves while a reader steps.
 //
 // If the model has Differs, nodes that share a place are replicas, unless they are outside or wide.
-// Each replica is a row, and each place a column. The essential places stand beside the nodes, in
-// their order and as far as they fit. Slots whose texts count from 1 are a log, which is drawn as a
-// bar. All other nodes are cards.
+// Each replica is a row, and each place a column. [Place.Placement] chooses the places that stand in
+// that row, and the others are folded below it. Slots whose texts count from 1 are a log, which is
+// drawn as a bar. All other nodes are cards.
 package scene
 
 import "slices"
@@ -139,6 +139,8 @@ type Place struct {
 	// written "node/key".
 	Was []string
 
+	// Placement says whether the place stands in its replica's row.
+	Placement Placement
 	// Compare overrides whether the caption says how the replicas compare here.
 	Compare Compare
 	// Data lets that caption tell lag from divergence. Without it, the replicas are "same" or "differ".
@@ -148,6 +150,22 @@ type Place struct {
 	// In a head of two lines, the first names a group of neighbouring slots.
 	Heads []string
 }
+
+// Placement says where the table of replicas draws a place. A row has its places in the order of
+// [Node.Places], so list them in the order in which data flows. A preset adds the places of its own
+// failure and cause.
+type Placement int8
+
+// The placements.
+const (
+	// Unplaced is folded if some other place is in the row. If none is, the row has the first place, and
+	// as many compared and essential ones as fit.
+	Unplaced Placement = iota
+	InRow              // if there is room
+	Featured           // like InRow, and a phone shows it before the others
+	// Summarized is drawn only where a note or a walkthrough names it, since a place in the row shows its cells too.
+	Summarized
+)
 
 // Compare says whether replicas are compared in a place. They never are in a queue.
 type Compare int8
@@ -231,6 +249,10 @@ type Mark struct {
 	Through int    // the number of slots that it covers
 	Flag    Flag
 	Cells   []string // the full keys of the cells that it shows
+
+	// Sentence gives a mark of a log a line of its own in a replica's row: "the OM has applied 1". Other
+	// replicas then leave that mark out. A mark with a Sentence and no Label is drawn nowhere else.
+	Sentence string
 }
 
 // ValuePlace returns a place that shows one item as a value.

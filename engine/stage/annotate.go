@@ -18,7 +18,7 @@ type Annotator struct {
 	shipped  *analysis.Forecast // the same schedule as shipped; nil unless the run has the patch
 	focus    initialFocus
 
-	bookkeeping []string // see findBookkeeping
+	preset *presetRun // the one that the run follows or has left, or nil
 }
 
 // An initialFocus says what a small screen shows first. It is the same for all steps of a run, so
@@ -35,7 +35,7 @@ func NewAnnotator(account *analysis.Account) *Annotator {
 	if a.forecast == nil {
 		return a
 	}
-	a.bookkeeping = findBookkeeping(account.At)
+	a.preset = findPreset(account.At)
 	if differsOnlyByPatch(a.forecast.Setup) {
 		if shipped := account.UnderRole(engine.SetupShipped); shipped != nil {
 			a.shipped = shipped.Forecast
@@ -48,7 +48,7 @@ func NewAnnotator(account *analysis.Account) *Annotator {
 }
 
 // Annotate adds to s, the stage of the given step, what depends on the whole run: it calls
-// [Stage.Judge], folds the bookkeeping of a preset, and makes a small screen show the harm first.
+// [Stage.Judge], gives a preset its columns, and makes a small screen show the harm first.
 // If the run ends well, it also
 // highlights the values that the patch has kept correct and those on which the replicas agree again.
 func (a *Annotator) Annotate(s *Stage, step int) {
@@ -59,7 +59,7 @@ func (a *Annotator) Annotate(s *Stage, step int) {
 	if f := a.forecast; step == f.Trace.Len() && f.End == analysis.Well && f.Stop == analysis.OutOfBudget {
 		s.Judge(analysis.Healed) // What a bound of the model leaves undone gets no flag.
 	}
-	s.bookkeeping, s.pairedPlaces = a.bookkeeping, a.findPairedPlaces
+	s.preset, s.pairedPlaces = a.preset, a.findPairedPlaces
 	setup := a.forecast.Setup
 	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
 	s.initialFocus, s.hasOtherVersions = a.focus, setup != unpatched && a.shipped == nil

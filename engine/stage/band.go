@@ -259,7 +259,7 @@ func (b *Band) svgPath(m mood) string {
 	return string(path)
 }
 
-// A bandWord stands in the middle of a stretch.
+// A bandWord stands where its stretch begins.
 type bandWord struct {
 	text, class string
 	x           float64 // in percent
@@ -301,10 +301,10 @@ func (b *Band) words() (all []bandWord) {
 		left, right := b.edges(s)
 		longer := widest + 1 // the width from which a longer text shows
 		for _, text := range []string{s.word(), lookOf(s.mood).sign} {
-			need := (TextWidth(text) + 0.2) * TimelineWidth / Em(max(1, right-left))
+			need := (TextWidth(text) + 0.4) * TimelineWidth / Em(max(1, right-left))
 			if text != "" && need <= widest {
 				class := joinClasses(string(s.mood), need.From(), textIf(longer <= widest, longer.Below()))
-				all, longer = append(all, bandWord{text, class, float64(left+right) * 50 / TimelineWidth}), need
+				all, longer = append(all, bandWord{text, class, float64(left) * 100 / TimelineWidth}), need
 			}
 		}
 	}

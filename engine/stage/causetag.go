@@ -22,6 +22,8 @@ func (item shownItem) causeTags(shape scene.Shape) []causeTag {
 		return []causeTag{{"cause-tag", (causeTagWidth + text + restWidth).From()}}
 	case shape == scene.BigValue:
 		return []causeTag{{"cause-tag", (causeTagWidth + shortText + wrappedWidth(laterBandLines, item.Sub) + 2*cellPadding).From()}}
+	case item.Sub == "" && item.hasRoomAbove:
+		return []causeTag{{"cause-tag above", ""}, {"cause-tag in-low-cell", causeTagWidth.From()}}
 	case item.Sub == "": // the text may take the second line
 		return []causeTag{{"cause-tag", max(causeTagWidth, text).From()}}
 	}

@@ -14,7 +14,7 @@ type Column struct {
 	Heads      []string // the names of its slots, if they have any
 	Width      Em       // the least that it needs
 	IsLog      bool     // neighbours with the same look and text form one stretch of a bar
-	IsFirst    bool     // it stands in the first band
+	IsFirst    bool     // it stands in the first band, which is the row of each node
 
 	// Places has the place of each replica, or the zero Place if one lacks it. Its items have only the
 	// texts that the heads do not say, and its marks are those that need a label. Among slots, only the
@@ -25,7 +25,9 @@ type Column struct {
 // Table returns the replicas that the stage draws as rows, and their columns. It returns nothing if
 // all nodes are cards.
 func (s *Stage) Table() (replicas []scene.Node, columns []Column) {
-	t := newRenderer(s, Options{}).newShownTable()
+	r := newRenderer(s, Options{})
+	r.isListing = true
+	t := r.newShownTable()
 	if t == nil {
 		return nil, nil
 	}

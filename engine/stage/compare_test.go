@@ -115,15 +115,6 @@ func TestLaneWords(t *testing.T) {
 	}
 }
 
-func TestFaultClearsTheOldArrow(t *testing.T) {
-	for events, want := range map[string]bool{"c1": true, "cx2": false, "ct2": false, "ct2.c1": false} {
-		drawn, _ := annotated(t, "hdds-17579?v=crash.on.cut.on&e=w1.r1-2."+events, "", 3+strings.Count(events, "."))
-		if got := strings.Contains(render(t, drawn.Render(stage.Options{})), "step 2 · "); got != want {
-			t.Errorf("after %s the old arrow shows: %t", events, got)
-		}
-	}
-}
-
 func TestEqualValueHasNoUnpatchedHint(t *testing.T) {
 	for step, want := range map[int]bool{0: false, 12: true} {
 		drawn, _ := annotated(t, "hdds-16810?v=lockstep.on&p=report", engine.SetupPatched, step)

@@ -36,8 +36,7 @@ type messageWords struct{ text, class, sender string }
 // to or from a card has no arrow.
 func (r *renderer) messagesInRow(t *table, row int) (m rowMessages) {
 	var senders []string
-	routes, prefix := r.drawnRoutes()
-	for _, route := range routes {
+	for _, route := range r.routes {
 		if !slices.Contains(senders, route.from) {
 			senders = append(senders, route.from)
 		}
@@ -52,7 +51,7 @@ func (r *renderer) messagesInRow(t *table, row int) (m rowMessages) {
 			m.pieces = append(m.pieces, joinClasses("wire", lane, piece, class))
 		}
 		if row == wordsRow(from, to) {
-			m.words = append(m.words, messageWords{textIf(m.words == nil, prefix) + r.routeText(route), joinClasses("message", class), route.from})
+			m.words = append(m.words, messageWords{r.routeText(route), joinClasses("message", class), route.from})
 		}
 	}
 	return m

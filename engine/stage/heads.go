@@ -154,3 +154,19 @@ func commonHint(places []scene.Place) string {
 func findHintedSlot(p scene.Place) int {
 	return slices.IndexFunc(p.Items, func(item scene.Item) bool { return item.Flag == scene.Cause && slices.Contains(p.Heads, item.Sub) })
 }
+
+// nameInTwoLines divides the name of a head so that the longer line is as short as it can be. A single word stays whole.
+func (h head) nameInTwoLines() []string {
+	var pieces []string
+	for _, piece := range splitIdentifiers(h.name) {
+		pieces = slices.AppendSeq(pieces, strings.SplitAfterSeq(piece, " "))
+	}
+	lines, longest := []string{h.name}, TextWidth(h.name)
+	for i := 1; i < len(pieces); i++ {
+		first, second := strings.Join(pieces[:i], ""), strings.Join(pieces[i:], "")
+		if width := max(TextWidth(first), TextWidth(second)); width < longest {
+			lines, longest = []string{first, second}, width
+		}
+	}
+	return lines
+}

@@ -10,24 +10,29 @@ import (
 // The heights of the parts of a stage at its tightest. They must match stage.css, which spreads the room
 // that a window has beyond their sum.
 const (
-	stripHeight    Em = 3.8
-	captionHeight  Em = 1.9
-	headsHeight    Em = 1.5
-	boxedRowHeight Em = 6.7
-	laterRowHeight Em = 2.55
-	lineHeight     Em = 1.1
-	cardHeight     Em = 8.2 // without its places
-	slotsHeight    Em = 2.5
-	largeHeight    Em = 3.6
+	stripHeight     Em = 3.8
+	captionHeight   Em = 1.9
+	headsHeight     Em = 1.5
+	boxedRowHeight  Em = 6.7
+	narrowRowHeight Em = 8.7 // its box has three lines
+	lowRowHeight    Em = 4.2 // of a node of which little is shown
+	foldLineHeight  Em = 1.8
+	sentenceHeight  Em = 1.2
+	laterRowHeight  Em = 2.55
+	lineHeight      Em = 1.1
+	cardHeight      Em = 8.2 // without its places
+	slotsHeight     Em = 2.5
+	largeHeight     Em = 3.6
 
-	laptopHeight Em = 37 // what a window of 650 pixels leaves for a stage
+	usualHeight Em = 41 // what a window of 720 to 780 pixels leaves for a stage
+	shortHeight Em = 36 // the same for 650 pixels, or for 720 with a timeline of the full width
 )
 
 // slotsInLine is the number of slots beyond which a laptop wraps those of a card.
 const slotsInLine = 8
 
-// height returns the least height of the stage with a table, which may be nil.
-func (r *renderer) height(t *table) Em {
+// height returns the least height of the stage without its fold. t may be nil.
+func (r *renderer) height(t *shownTable) Em {
 	l := newLayout(r.cards())
 	sum := stripHeight * Em(len(l.strip))
 	card := cardHeight
@@ -44,16 +49,51 @@ func (r *renderer) height(t *table) Em {
 	if t == nil {
 		return sum
 	}
-	if !r.isNarrated() && !r.hasOtherVersions && slices.ContainsFunc(t.first, func(c *column) bool { return c.slotGroups() != nil }) {
+	sum += r.headHeight(t)
+	for row := range t.replicas {
+		sum += r.rowHeight(t, row)
+	}
+	return sum
+}
+
+// headHeight returns the height of the captions and heads above the first row.
+func (r *renderer) headHeight(t *shownTable) Em {
+	has := func(test func(*column) bool) bool { return slices.ContainsFunc(t.first, test) }
+	sum := captionHeight + lineHeight
+	if !r.isNarrated() && !r.hasOtherVersions && has(func(c *column) bool { return c.slotGroups() != nil }) {
 		sum += lineHeight
 	}
-	row := boxedRowHeight
-	if r.isNarrated() {
-		row = narratedRowHeight
-	} else if r.hasOtherVersions {
-		row += lineHeight
+	if has(func(c *column) bool { return c.hasSignLine || c.hasTallHeads() }) {
+		sum += lineHeight
 	}
-	return sum + captionHeight + lineHeight + row*Em(len(t.replicas)) + t.wrappedHeight(t.later)
+	if has((*column).hasWrappedHeads) {
+		sum += lineHeight
+	}
+	return sum
+}
+
+func (r *renderer) rowHeight(t *shownTable, row int) Em {
+	height := boxedRowHeight
+	switch {
+	case r.isNarrated():
+		return narratedRowHeight
+	case t.isLow(row):
+		return lowRowHeight
+	case t.hasNarrowBoxes:
+		height = narrowRowHeight
+	}
+	if r.hasOtherVersions {
+		height += lineHeight
+	}
+	if r.hasOtherVersions && t.hasNarrowBoxes { // the name of the version wraps
+		height += lineHeight
+	}
+	for _, c := range t.first {
+		if c.hasSentences && c.places[row] != nil {
+			height += sentenceHeight * Em(c.sentencesOf(*c.places[row]))
+		}
+	}
+	return height
 }
 
 // wrappedHeight returns the height of the later band on a laptop, where its columns wrap into lines.
@@ -98,40 +138,4 @@ func placesHeight(places []scene.Place) Em {
 		}
 	}
 	return above + row
-}
-
-// mayFold reports whether a column is neither compared, nor a failure or a cause in a preset, nor named by a caption.
-func (r *renderer) mayFold(c *column) bool {
-	return !c.isCompared && !slices.Contains(r.survey.flagged[r.layout], c.ID()) && !slices.Contains(r.survey.named[r.layout], c.ID())
-}
-
-// chooseFolds returns the columns that a low window shows only on request: the bookkeeping, and then the last
-// ones that may fold, as far as that helps the stage to fit.
-func (r *renderer) chooseFolds(t *table) (folds []*column) {
-	rest := *t
-	rest.later = nil
-	for _, c := range t.later {
-		if r.isBookkeeping(t, c) {
-			folds = append(folds, c)
-		} else {
-			rest.later = append(rest.later, c)
-		}
-	}
-	if r.Focus != nil || r.Compact || r.isNarrated() {
-		return folds
-	}
-	lowest, tried := r.height(&rest), folds
-	for i, c := range slices.Backward(rest.later) {
-		if lowest <= laptopHeight {
-			break
-		}
-		if !r.mayFold(c) {
-			continue
-		}
-		rest.later, tried = slices.Delete(slices.Clone(rest.later), i, i+1), append(tried, c)
-		if height := r.height(&rest) + headsHeight; height < lowest {
-			folds, lowest = tried, height
-		}
-	}
-	return folds
 }

@@ -21,10 +21,11 @@ type highlight struct {
 type shownItem struct {
 	scene.Item
 	highlight
-	isHidden  bool
-	noteClass string  // of its shippedNote
-	slotName  string  // the head above it, for a screen reader
-	word      barWord // in a log, if it is the middle of a stretch
+	isHidden     bool
+	hasRoomAbove bool    // its cell has a line to spare
+	noteClass    string  // of its shippedNote
+	slotName     string  // the head above it, for a screen reader
+	word         barWord // in a log, if it is the middle of a stretch
 }
 
 // A shownMark is a mark that is ready to be rendered.
@@ -58,6 +59,8 @@ func (r *renderer) newHighlight(at spot, flag scene.Flag, isNew, isApart bool) h
 func (r *renderer) isCompared() bool { return r.Twin.Nodes != nil || r.Apart != nil }
 
 func looksSame(a, b scene.Item) bool { return a.Text == b.Text && a.Sub == b.Sub && a.Look == b.Look }
+
+func readsSame(a, b scene.Mark) bool { return a.Label == b.Label && a.Sentence == b.Sentence }
 
 // holdsSameItem reports whether p has an item that looks the same as item: at index i or, if p is a
 // queue, anywhere.
@@ -122,7 +125,7 @@ func (r *renderer) newShownMark(n scene.Node, p, old scene.Place, i int) shownMa
 	if selectsAny(r.Hide, mark.Cells) {
 		return shownMark{Mark: scene.Mark{Label: "?"}, highlight: highlight{class: "index"}}
 	}
-	differsIn := func(other scene.Place) bool { return i < len(other.Marks) && other.Marks[i].Label != mark.Label }
+	differsIn := func(other scene.Place) bool { return i < len(other.Marks) && !readsSame(other.Marks[i], mark) }
 	twin, hasTwin := r.placeInOtherRun(n, p)
 	m := r.newHighlight(spot{placeKeyOf(n, p), i, true}, mark.Flag, differsIn(old), differsIn(twin) || !hasTwin && selectsAny(r.Apart, mark.Cells))
 	m.class = joinClasses("index", m.class)

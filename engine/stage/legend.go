@@ -38,6 +38,9 @@ var legend = []legendEntry{
 	{signAgrees, "agrees", "ends well", "this value shows that the run ends well"},
 }
 
+// logOrder tells the order of the words on a log's bar.
+const logOrder = "A log entry is stored → committed → applied → flushed."
+
 // labelFor returns the label of e in a legend of the signs s. It appends ", flushed" to "on disk" if
 // s includes flushed log entries, which look the same.
 func (e legendEntry) labelFor(s Signs) string {

@@ -74,10 +74,11 @@ func (c *column) joinEntries(entries []shownItem, heads []head, covered, committ
 		flag          scene.Flag
 		isOutstanding bool
 	}
+	spreadBadge(entries)
 	states := make([]state, len(entries))
 	for i, e := range entries {
 		if states[i] = (state{word: e.Text, isOutstanding: true}); !e.isHidden && i < len(heads) {
-			states[i] = state{c.entryWord(i, e.Item, heads[i]), e.Look, e.Flag, e.isBadge || e.shippedNote != ""}
+			states[i] = state{c.entryWord(i, e.Item, heads[i]), e.Look, e.Flag, e.isBadge && !isAbsent(e.Item) || e.shippedNote != ""}
 			entries[i].slotName = heads[i].String()
 		}
 		if i < committed && states[i].word == entryWords[scene.Plain] {
@@ -93,14 +94,26 @@ func (c *column) joinEntries(entries []shownItem, heads []head, covered, committ
 		}
 		for i := first; i < end; i++ {
 			isGap := states[i].look == scene.Absent && states[i].word != ""
-			entries[i].class = joinClasses(entries[i].class, textIf(i > first, "joins"), textIf(i < end-1, "goes-on"), textIf(isGap, "lacking"))
+			entries[i].class = joinClasses(entries[i].class, textIf(i > first, "joins"), textIf(i < end-1, "goes-on"), textIf(isGap, "lacking"),
+				textIf(c.isSpare(i), "spare-slot"))
 		}
 		if from := max(first, covered); from < end && states[first].word != "" {
 			for _, part := range uncutParts(entries[from:end]) {
-				part[len(part)/2].word = newBarWord(states[first].word, len(part), len(entries))
+				part[len(part)/2].word = c.newBarWord(states[first].word, from, len(part))
+				from += len(part)
 			}
 		}
 		first = end
+	}
+}
+
+// spreadBadge gives a whole gap in a log the badge of its first entry, so that the gap stays one stretch.
+func spreadBadge(entries []shownItem) {
+	for i := 1; i < len(entries); i++ {
+		previous, e := entries[i-1], &entries[i]
+		if previous.isBadge && isAbsent(previous.Item) && isAbsent(e.Item) && e.Flag == previous.Flag {
+			e.isBadge, e.class = true, e.class+" badged"
+		}
 	}
 }
 
@@ -130,10 +143,16 @@ func uncutParts(stretch []shownItem) (parts [][]shownItem) {
 // A barWord stands on the middle entry of a stretch.
 type barWord struct{ text, class string }
 
-// newBarWord returns the word for a stretch of some entries. A bar that is too narrow for it leaves it out.
-func newBarWord(text string, stretch, entries int) barWord {
-	need := (TextWidth(text) + 0.3) * Em(entries) / Em(stretch)
-	return barWord{text, joinClasses("word", textIf(stretch%2 == 0, "between"), need.From())}
+// newBarWord returns the word for a stretch of some entries, from the slot first on. A bar that is too narrow for it
+// leaves it out. A single entry has smaller type.
+func (c *column) newBarWord(text string, first, entries int) barWord {
+	const smallType = 0.86
+	need := TextWidth(text)
+	if entries == 1 {
+		need *= smallType
+	}
+	need *= c.spanOf(len(c.Items)) / (c.spanOf(first+entries) - c.spanOf(first))
+	return barWord{text, joinClasses("word", textIf(entries == 1, "alone"), textIf(entries%2 == 0, "between"), need.From())}
 }
 
 func isApplied(entry scene.Item) bool {
@@ -158,9 +177,9 @@ func (p *shownPlace) levelLog() {
 }
 
 // nameSharedState rewords the bar of a levelled log.
-func nameSharedState(entries []shownItem, heads []head) {
+func (c *column) nameSharedState(entries []shownItem, heads []head) {
 	held := len(slices.DeleteFunc(slices.Clone(entries), func(e shownItem) bool { return isAbsent(e.Item) }))
 	if held > 0 {
-		entries[held/2].word = newBarWord("state up to entry "+heads[held-1].number, held, len(entries))
+		entries[held/2].word = c.newBarWord("state up to entry "+heads[held-1].number, 0, held)
 	}
 }

@@ -20,7 +20,7 @@ const gaugedMarks = 3
 
 // hasGauges reports whether the pointers of a column are lines from the first slot.
 func (r *renderer) hasGauges(c *column) bool {
-	return c.isLog && len(c.labelledMarks()) == gaugedMarks && !r.isCompared() && !r.Compact
+	return c.isLog && len(c.labelledMarks()) == gaugedMarks && !r.isCompared() && !r.Compact && !c.hasSentences
 }
 
 // groupMarks returns a pointer for each position at which marks end, from left to right. Marks with
@@ -51,6 +51,14 @@ func separateMarks(marks []shownMark) (pointers []pointer) {
 		pointers = append(pointers, pointer{at: m.width, marks: []shownMark{m}, flag: m.Flag})
 	}
 	return pointers
+}
+
+// isShort reports whether the labels of a gauge follow its line, which is too short to hold them.
+func (p pointer) isShort() bool {
+	if p.marks[0].Sentence != "" {
+		return p.at < 60
+	}
+	return p.at < 50
 }
 
 // reachClass returns the CSS classes of the box that ends at the pointer, and holds the labels up to it.

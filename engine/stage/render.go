@@ -42,6 +42,8 @@ type renderer struct {
 	explained map[string]bool // the terms that already have a tab stop
 	badges    []spot          // where the badges go: one harm, one cause and one patch effect
 	link      itemArrow       // only a table draws it
+
+	isListing bool // it serves [Stage.Table], which has every column, and marks by their labels
 }
 
 func newRenderer(s *Stage, o Options) *renderer {
@@ -126,7 +128,8 @@ type shownPlace struct {
 	marks []shownMark
 	signs Signs // of the place as a whole
 
-	hasHintLast bool // the hint follows the value, so that it cannot move it
+	coverWidth  float64 // in percent of the slots
+	hasHintLast bool    // the hint follows the value, so that it cannot move it
 }
 
 // shownPlaces returns the places of n to render: all, or on a compact stage the essential ones.
@@ -147,7 +150,7 @@ func (r *renderer) newShownPlace(n scene.Node, p scene.Place, mayTick bool) show
 		old = p
 	}
 	rows := min(max(1, p.Rows), maxRows)
-	shown := shownPlace{Place: p, hasHintLast: p.Shape == scene.Value}
+	shown := shownPlace{Place: p, hasHintLast: p.Shape == scene.Value, coverWidth: widthPercentOfSlots(p, p.Cover.Through)}
 	items := r.newShownItems(n, p, old)
 	if p.Shape == scene.Queue {
 		items = fitQueue(items, rows)

@@ -2,7 +2,6 @@ package stage
 
 import (
 	"slices"
-	"strconv"
 
 	"interleave/engine"
 	"interleave/engine/scene"
@@ -28,59 +27,7 @@ type route struct {
 	fails    bool
 }
 
-// An exchange is the messages of one step. The zero value has none.
-type exchange struct {
-	step   int
-	routes []route
-}
-
-// lastExchange returns the latest messages before a step. Most steps only work on what those have brought.
-// It returns none if a node has crashed or been cut off since.
-func lastExchange(t engine.Trace, step int) exchange {
-	for n := step - 1; n > 0; n-- {
-		if routes := groupMessagesByRoute(t.Passages(n)); routes != nil {
-			if losesNode(t, n, step) {
-				break
-			}
-			return exchange{n, routes}
-		}
-	}
-	return exchange{}
-}
-
-// losesNode reports whether a fault takes a node down or cuts it off, after one step and up to another.
-func losesNode(t engine.Trace, after, last int) bool {
-	for n := last; n > after; n-- {
-		if !t.Steps[n].Happened() || t.Event(n).Fair {
-			continue
-		}
-		before := sceneAt(t, n-1)
-		for _, node := range sceneAt(t, n).Nodes {
-			if node.Condition != scene.Running && node.Condition != before.Node(node.Key).Condition {
-				return true
-			}
-		}
-	}
-	return false
-}
-
-// showsEarlierMessages is false where they could answer a question, distract from a chapter, or have no room for their step.
-func (r *renderer) showsEarlierMessages() bool {
-	return r.earlier.step > 0 && r.Hide == nil && !r.isNarrated() && !r.isCompared() && !r.Compact
-}
-
-// drawnRoutes returns the routes that get an arrow, and what their words begin with.
-func (r *renderer) drawnRoutes() (routes []route, prefix string) {
-	if r.showsEarlierMessages() {
-		return r.earlier.routes, "step " + strconv.Itoa(r.earlier.step) + " · "
-	}
-	return r.routes, ""
-}
-
 func (r *renderer) routeClass(route route) string {
-	if r.showsEarlierMessages() {
-		return joinClasses(deliveryClasses[route.delivery], "earlier")
-	}
 	return joinClasses(deliveryClasses[route.delivery], textIf(r.isHarmfulRoute(route), "fails"))
 }
 

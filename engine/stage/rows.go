@@ -1,7 +1,9 @@
 package stage
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/a-h/templ"
 
@@ -12,13 +14,14 @@ import (
 // A shownTable is a table that is ready to be rendered.
 type shownTable struct {
 	*table
-	class       string
-	bandsClass  string
-	feet        []templ.Component // the buttons of each replica
-	bands       []shownBand
-	folds       []*column // what a low window shows only on request
-	minors      int       // the number of columns that a phone does
-	bookkeeping int       // the number that every window does
+	class      string
+	bandsClass string
+	feet       []templ.Component // the buttons of each replica
+	bands      []shownBand
+	fold       fold
+	height     Em // of the whole stage
+
+	hasNarrowBoxes bool
 }
 
 type shownBand struct {
@@ -42,14 +45,16 @@ type shownColumn struct {
 
 // A shownCell is a column's place on one replica.
 type shownCell struct {
-	content  templ.Component // of an opened trace, which has no place here
-	node     scene.Node
-	place    *shownPlace // nil if the replica lacks it
-	pointers []pointer
-	isGauged bool        // each pointer has a line of its own
-	unsaid   []shownMark // marks that only repeat an edge of the bar
-	hint     string      // if it differs between the replicas
-	link     string      // the CSS classes of its part of the arrow between two items
+	content   templ.Component // of an opened trace, which has no place here
+	node      scene.Node
+	place     *shownPlace // nil if the replica lacks it
+	pointers  []pointer
+	sentences []pointer   // the marks that have a line of their own
+	isGauged  bool        // each pointer has a line of its own
+	unsaid    []shownMark // marks that only repeat an edge of the bar
+	hint      string      // if it differs between the replicas
+	isLow     bool        // see [shownTable.isLow]
+	link      string      // the CSS classes of its part of the arrow between two items
 }
 
 // newShownTable returns the table of the replicas, or nil if the stage has only cards.
@@ -58,39 +63,54 @@ func (r *renderer) newShownTable() *shownTable {
 	if layout == nil {
 		return nil
 	}
-	t := &shownTable{table: layout, folds: r.chooseFolds(layout)}
+	t := &shownTable{table: layout}
 	box, kind := r.addButtons(t)
-	if r.hasFlatBoxes() && box == boxWidth {
-		box, kind = flatBoxWidth, "flat"
+	t.height = r.height(t)
+	t.fold = r.newFold(layout, t.height)
+	if t.fold.titles != "" && !t.fold.isPhoneOnly {
+		t.height += foldLineHeight
+	}
+	line := Em(0) // the width of one line of the fold
+	if t.fold.startsOpen || t.fold.titles == "" || t.fold.isPhoneOnly {
+		t.height += t.wrappedHeight(t.later)
+		line = min(widthOf(t.later), laterBandRoom)
 	}
 	t.bands = []shownBand{r.newShownBand(t, t.first, true)}
+	if t.later != nil {
+		t.bands = append(t.bands, r.newShownBand(t, t.later, false))
+	}
 	need := box + widthOf(t.first)
 	if !r.Compact {
 		need = max(need, leastBoxedWidth)
 	}
-	if t.later != nil {
-		t.bands = append(t.bands, r.newShownBand(t, t.later, false))
-	}
-	line := widthOf(t.later)
-	if line > widerBandRoom {
-		line = laterBandRoom
-	}
-	t.class = joinClasses("replicas", kind, textIf(line > laterBandRoom, "unwraps"), textIf(r.isCompared(), "paired"), textIf(t.folds != nil, "has-folds"), numberClass(need+tablePadding))
-	t.bandsClass = joinClasses("bands", numberClass(max(need, namesWidth+line)+tablePadding))
+	t.class = joinClasses("replicas", kind, textIf(t.hasNarrowBoxes && t.height > shortHeight, "tall"), textIf(r.isCompared(), "paired"), numberClass(t.queriedWidth(need)))
+	t.bandsClass = joinClasses("bands", textIf(t.fold.isForced, "is-forced"), numberClass(max(need, namesWidth+line)+tablePadding))
 	return t
+}
+
+// queriedWidth returns the width from which the style sheet decides whether to stack the columns. Those that are
+// narrowed already cannot be squeezed, so they stack sooner, unless their boxes can move out of the way.
+func (t *shownTable) queriedWidth(need Em) Em {
+	const unsqueezable = 1.1
+	if !t.hasNarrowBoxes && slices.ContainsFunc(t.first, func(c *column) bool { return c.density > roomy }) {
+		return unsqueezable * (need + tablePadding)
+	}
+	return need + tablePadding
+}
+
+// isLow reports whether a row needs little height, since little of its node is shown, and that has no buttons.
+func (t *shownTable) isLow(row int) bool {
+	return t.hasNarrowBoxes && t.replicas[row].Size == scene.Narrow && t.feet[row] == nil
 }
 
 // stageClass returns the CSS classes of the stage, whose number is its height. t may be nil.
 func (r *renderer) stageClass(t *shownTable) string {
-	var layout *table
-	var link Em
+	height := r.height(nil)
 	if t != nil {
-		layout = t.table
-		if t.bookkeeping > 0 {
-			link = headsHeight
-		}
+		height = t.height
 	}
-	return joinClasses("stage", textIf(r.Compact, "compact"), textIf(r.isNarrated(), "narrated"), numberClass(r.height(layout)+link))
+	return joinClasses("stage", textIf(r.Compact, "compact"), textIf(r.isNarrated(), "narrated"),
+		textIf(height <= shortHeight, "is-short"), numberClass(height))
 }
 
 // addButtons sets t.feet, and returns the width and the CSS class of the boxes of the nodes.
@@ -105,6 +125,14 @@ func (r *renderer) addButtons(t *shownTable) (width Em, class string) {
 			width, class = boxWidth, ""
 		}
 	}
+	switch {
+	case class != "":
+	case r.hasFlatBoxes():
+		return flatBoxWidth, "flat"
+	case t.isDeclared && r.hasHeightForNarrowBoxes() && !r.isCompared() && !r.isNarrated():
+		t.hasNarrowBoxes = true
+		return narrowBoxWidth, "slim"
+	}
 	return width, class
 }
 
@@ -118,14 +146,8 @@ func (r *renderer) newShownBand(t *shownTable, columns []*column, isFirst bool) 
 	var left *column
 	labelLines := 0
 	for _, c := range columns {
-		shown := r.newShownColumn(t.table, left, c)
-		if r.isBookkeeping(t.table, c) {
-			shown.class, t.bookkeeping = shown.class+" bookkeeping", t.bookkeeping+1
-		}
-		if r.isMinor(t.table, c) {
-			shown.class, t.minors = shown.class+" minor", t.minors+1
-		}
-		shown.class = joinClasses(shown.class, textIf(slices.Contains(t.folds, c), "folded"), r.phoneOrderClass(t.table, c))
+		shown := r.newShownColumn(t, left, c)
+		shown.class = joinClasses(shown.class, textIf(r.isFolded(t.table, c), "folded"), r.phoneOrderClass(t.table, c))
 		band.columns, left, labelLines = append(band.columns, shown), c, max(labelLines, c.labelLines())
 	}
 	band.class = joinClasses("rows", textIf(band.hasBoxes, "boxed"), textIf(band.wraps, "later"), numberClass(len(band.rows)),
@@ -139,30 +161,29 @@ func (r *renderer) phoneOrderClass(t *table, c *column) string {
 	own := slices.IndexFunc(r.harmPlaces, func(at placeKey) bool { return at.place == c.ID() && t.rowOf(at.node) >= 0 })
 	switch {
 	case own >= 0 && !r.isNarrated():
-		return []string{"has-failure", "has-cause"}[own]
+		return []string{"has-failure", "has-cause"}[own] + textIf(c.Placement == scene.Featured, " featured")
+	case c.Placement == scene.Featured && !r.isNarrated():
+		return "featured"
+	case slices.Contains(t.later, c) && t.isDeclared:
+		return ""
 	case c.ID() == t.failing, c.isCompared && c.isSingleValue() && slices.Contains(r.survey.flagged[r.layout], c.ID()):
 		return "foremost"
-	case !r.isNarrated() && !c.isLog && c.isCompared && slices.Contains(r.survey.harmed[r.layout], c.ID()):
+	case !r.isNarrated() && (!c.isLog || t.isDeclared) && c.isCompared && slices.Contains(r.survey.harmed[r.layout], c.ID()):
 		return "fails-later"
 	}
 	return ""
 }
 
-// isMinor reports whether a phone shows a column only on request.
-func (r *renderer) isMinor(t *table, c *column) bool {
-	if r.isNarrated() {
-		return r.columnNarrationClass(t, c) == recededClass
+// stripTrails reports whether a phone shows the strip below the table, to make room for a featured place. A strip
+// with buttons, or with the run's failure, stays on top.
+func (r *renderer) stripTrails(t *shownTable, strip []scene.Node) bool {
+	if t == nil || r.isNarrated() || !slices.ContainsFunc(t.first, func(c *column) bool { return c.Placement == scene.Featured }) {
+		return false
 	}
-	return r.isBookkeeping(t, c) || slices.Contains(t.later, c) && r.mayFold(c) && !r.Compact && !r.hasFocusIn(t, c)
-}
-
-func (r *renderer) hasFocusIn(t *table, c *column) bool {
-	for row, p := range c.places {
-		if r.Focus != nil && p != nil && selectsAny(r.Focus, append(p.AllCells(), t.replicas[row].Key)) {
-			return true
-		}
-	}
-	return false
+	return !slices.ContainsFunc(strip, func(n scene.Node) bool {
+		isFlagged := slices.ContainsFunc(r.harmPlaces, func(at placeKey) bool { return at.node == n.Key })
+		return isFlagged || r.Foot != nil && r.Foot(n) != nil
+	})
 }
 
 // rowsOf returns the rows that a column of the band draws. In a band that wraps, it ends with its last place.
@@ -175,7 +196,8 @@ func (b shownBand) rowsOf(c shownColumn) []int {
 }
 
 // newShownColumn prepares a column. left is its neighbour in the band, or nil.
-func (r *renderer) newShownColumn(t *table, left, c *column) shownColumn {
+func (r *renderer) newShownColumn(shownIn *shownTable, left, c *column) shownColumn {
+	t := shownIn.table
 	shown := shownColumn{column: c, heads: c.heads(r.hidesItem)}
 	var places []scene.Place
 	for _, p := range c.places {
@@ -190,7 +212,7 @@ func (r *renderer) newShownColumn(t *table, left, c *column) shownColumn {
 	}
 	isBlank := true
 	for row, n := range t.replicas {
-		cell := shownCell{node: n, link: r.link.pieceBetween(t, left, c, row)}
+		cell := shownCell{node: n, isLow: shownIn.isLow(row), link: r.link.pieceBetween(t, left, c, row)}
 		if p := c.places[row]; p != nil {
 			r.fillCell(&cell, shown, *p)
 			isBlank = isBlank && r.isBlankedByOptions(n, *p)
@@ -199,7 +221,9 @@ func (r *renderer) newShownColumn(t *table, left, c *column) shownColumn {
 	}
 	shown.class = joinClasses("column", numberClass(c.width), shown.sign.class, textIf(c.isLog, "entries"), textIf(!c.hasHeads(), "headless"),
 		textIf(left != nil && left.Flows, "fed"), textIf(isBlank, "unseen"), r.columnNarrationClass(t, c),
-		textIf(c.isCompared, "compared"), textIf(len(c.Items) > maxRoomyEntries, "lengthy"),
+		textIf(c.isCompared, "compared"), textIf(c.isLengthy(), "lengthy"),
+		textIf(isInRow(c.Place) && c.lines == firstBandLines, "in-row"), textIf(c.hasSignLine, "sign-line"),
+		textIf(c.hasWrappedHeads(), "wrapped"), textIf(c.hasTallHeads(), "tall-heads"), textIf(c.hasOnlyNumbers(), "numbered"),
 		[]string{"", "labelled", "labelled twice"}[c.labelLines()], textIf(r.hasGauges(c), "gauged"))
 	return shown
 }
@@ -214,12 +238,15 @@ func (r *renderer) fillCell(cell *shownCell, c shownColumn, p scene.Place) {
 	if c.showsSharedState() {
 		shown.levelLog()
 	}
+	if c.isLog {
+		shown.coverWidth = c.percentThrough(shown.Cover.Through)
+	}
 	cell.place, cell.hint = &shown, textIf(shown.Hint != c.hint, shown.Hint)
 	switch items := shown.rows[0]; {
 	case c.isLog:
 		c.joinEntries(items, c.heads, shown.Cover.Through, shown.countCommitted())
 		if c.showsSharedState() {
-			nameSharedState(items, c.heads)
+			c.nameSharedState(items, c.heads)
 		}
 	case c.isSingleValue() && len(items) == 1 && items[0].Sub == "" && !items[0].isHidden:
 		items[0].Sub, items[0].Term, cell.hint = cell.hint, "", ""
@@ -233,20 +260,33 @@ func (r *renderer) fillCell(cell *shownCell, c shownColumn, p scene.Place) {
 	}
 	for i, item := range shown.rows[0] {
 		shown.rows[0][i].noteClass = c.noteClass(item)
+		shown.rows[0][i].hasRoomAbove = isInRow(c.Place) && c.lines == firstBandLines && len(strings.Fields(item.Text)) < firstBandLines
 	}
+	r.placeMarks(cell, c.column, shown)
+}
+
+// placeMarks decides for each mark of a cell whether it gets a line of its own, a pointer, or no drawing at all.
+func (r *renderer) placeMarks(cell *shownCell, c *column, p shownPlace) {
 	var labelled []shownMark
-	for _, m := range shown.marks {
+	for i, m := range p.marks {
+		if c.isLog {
+			m.width = c.percentThrough(m.Through)
+		}
 		isEdge := namesBarEdge(m.Mark) || repeatsAppliedEdge(m.Mark, p.Items) && !selectsAny(r.Focus, m.Cells)
+		isPlain := m.Flag == scene.NoFlag && m.shippedNote == ""
 		switch {
+		case c.isSentence(i) && p.Marks[i].Sentence != "":
+			m.Label = cmp.Or(m.Sentence, m.Label) // a hidden mark has only its "?"
+			cell.sentences = append(cell.sentences, separateMarks([]shownMark{m})...)
 		case m.Label == "": // not introduced yet
-		case c.isLog && isEdge && m.Flag == scene.NoFlag && m.shippedNote == "":
+		case c.isLog && isPlain && (isEdge || c.isSentence(i)):
 			cell.unsaid = append(cell.unsaid, m)
 		default:
 			labelled = append(labelled, m)
 		}
 	}
 	cell.pointers = groupMarks(labelled)
-	cell.isGauged = r.hasGauges(c.column) && cell.hint == ""
+	cell.isGauged = r.hasGauges(c) && cell.hint == ""
 }
 
 // noteClass returns the CSS class that shows what an item would be unpatched, if its cell has room for that.
@@ -271,7 +311,10 @@ func (c shownColumn) signForms() []sign {
 		return []sign{{"sign", c.sign.text}}
 	}
 	need := 0.95 * TextWidth(c.sign.text)
-	if !c.hasSignBelow {
+	switch {
+	case c.hasSignLine:
+		need += TextWidth(c.hint)
+	case !c.hasSignBelow:
 		need += c.titleWidth()
 	}
 	return []sign{{"sign " + need.From(), c.sign.text}, {"sign " + need.Below(), short}}

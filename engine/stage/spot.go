@@ -30,16 +30,20 @@ func placeAt(drawing scene.Scene, key placeKey) (scene.Place, bool) {
 
 // flaggedSpots returns the positions of the items and marks that have the given flag, the most
 // important first: all in places with [scene.Place.Main] set, then values in large type, other
-// single values, other items, and other marks.
+// single values, other items, and other marks. Those in folded places come last.
 func flaggedSpots(drawing scene.Scene, flag scene.Flag) []spot {
 	type ranked struct {
 		spot
 		rank int
 	}
+	const foldedRank = 8 // after all marks
 	var all []ranked
 	for _, n := range drawing.Nodes {
 		for _, p := range n.Places {
 			rank := slices.Index([]bool{p.Main, p.Shape == scene.BigValue, p.Shape == scene.Value, true}, true)
+			if !isInRow(p) && slices.ContainsFunc(n.Places, isInRow) {
+				rank += foldedRank
+			}
 			for i, item := range p.Items {
 				if item.Flag == flag {
 					all = append(all, ranked{spot{placeKeyOf(n, p), i, false}, rank})

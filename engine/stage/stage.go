@@ -31,8 +31,7 @@ type Stage struct {
 	layout   string      // see layoutKey
 	actor    string      // the component of the step's event
 	routes   []route
-	earlier  exchange // set only if the step has no routes
-	subject  spot     // see findSubject
+	subject  spot // see findSubject
 
 	replicas      []string              // the keys of the nodes that are rows
 	comparison    func() *replicas.Step // lazy, since it needs all earlier steps and an Annotator has it already
@@ -41,7 +40,7 @@ type Stage struct {
 	// Set by an Annotator:
 	patchEffects     []patchEffect   // the most important first
 	ticked           []placeKey      // the places that show that the run ends well
-	bookkeeping      []string        // the keys of the columns that the preset does not need
+	preset           *presetRun      // the one that the run follows or has left, or nil
 	pairedPlaces     func() []string // lazy, since only a comparison needs them
 	hasConverged     bool
 	hasOtherVersions bool // than the patch, so that a node needs a line to name its own
@@ -53,6 +52,9 @@ type Options struct {
 	ID      string // the prefix of element IDs; each stage of a page needs its own
 	Label   string // its name for a screen reader; empty: "the system"
 	Compact bool   // only the essential places, without messages, as for a card
+	// Room is the width that a compact stage has for its columns. If it is set, the stage shows the row of
+	// the Run page, without the least important columns that do not fit.
+	Room Em
 
 	// OnlyPreset names the one preset whose steps need room. That is much quicker than planning for
 	// all, and suits a picture that never turns into another run.
@@ -115,6 +117,8 @@ func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
 	}
 	if t.ComparesReplicas() {
 		st.replicas = replicaKeys(st.initial)
+	} else {
+		st.replicas = declaredRowKeys(st.initial)
 	}
 	if st.replicas != nil {
 		st.layout = layoutKey(st.initial)
@@ -123,9 +127,6 @@ func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
 		st.comparison = sync.OnceValue(func() *replicas.Step { return compareReplicas(s, t, step) })
 	}
 	st.addSceneArrows()
-	if st.routes == nil && step > since && !s.FromFile() {
-		st.earlier = lastExchange(t, step)
-	}
 	return st
 }
 

@@ -154,19 +154,15 @@ func TestArrows(t *testing.T) {
 	}
 }
 
-func TestLatestMessageStays(t *testing.T) {
+func TestOnlyTheStepsOwnMessageHasAnArrow(t *testing.T) {
 	cards := relayModel()
 	cards.Differs = nil
-	earlier := regexp.MustCompile(`earlier"[^>]*>(<title>)?step 1 · [^<]*append`)
-	question := stage.Options{Hide: func(string) bool { return false }}
+	arrow := regexp.MustCompile(`(class="message[^>]*|<title)>[^<]*append`)
 	for layout, m := range map[string]engine.Model[relay]{"rows": relayModel(), "cards": cards} {
-		for step, want := range []bool{false, false, true} {
+		for step, want := range []bool{false, true, false} {
 			drawn := stage.New(&engine.Scenario{}, replay(m, "send:a", "write:b"), step, max(0, step-1))
-			if got := earlier.MatchString(render(t, drawn.Render(stage.Options{}))); got != want {
-				t.Errorf("%s, step %d: an earlier message shows: %v", layout, step, got)
-			}
-			if earlier.MatchString(render(t, drawn.Render(question))) {
-				t.Errorf("%s, step %d: a question shows an earlier message", layout, step)
+			if got := arrow.MatchString(render(t, drawn.Render(stage.Options{}))); got != want {
+				t.Errorf("%s, step %d: the message has an arrow: %v", layout, step, got)
 			}
 		}
 	}

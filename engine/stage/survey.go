@@ -22,7 +22,9 @@ type survey struct {
 	failing map[string]string   // the place that fails, by layoutKey; under "" that of the first preset
 	flagged map[string][]string // the places of the failures and their causes, by layoutKey
 	harmed  map[string][]string // the places that show the failure at any step, by layoutKey
-	named   map[string][]string // the places that the captions of the first preset name, by layoutKey
+
+	usedSlots     map[string]int // the most slots of a log that hold an entry, by column.logKey
+	failurePlaces []string       // see failurePlacesOf; only for the survey of one preset
 }
 
 // A surveyScope names the presets of a survey. It does not keep their scenario alive.
@@ -55,8 +57,11 @@ func dropUnusedScopes(cache *sync.Map) {
 }
 
 func newSurvey(s *engine.Scenario, onlyPreset string) *survey {
-	v := &survey{map[string]extent{}, map[placeKey]Em{}, map[string]string{}, map[string][]string{}, map[string][]string{}, map[string][]string{}}
-	for i, preset := range s.Presets {
+	v := &survey{
+		extents: map[string]extent{}, strips: map[placeKey]Em{}, failing: map[string]string{},
+		flagged: map[string][]string{}, harmed: map[string][]string{}, usedSlots: map[string]int{},
+	}
+	for _, preset := range s.Presets {
 		if onlyPreset != "" && preset.Name != onlyPreset {
 			continue
 		}
@@ -67,8 +72,8 @@ func newSurvey(s *engine.Scenario, onlyPreset string) *survey {
 		_ = engine.Contain(func() { // the page of that preset reports a panic
 			f := analysis.NewAccount(analysis.Replaying(), address.Of(s, setup, schedule)).Forecast
 			v.addRun(f)
-			if i == 0 {
-				v.addSubjects(f.Trace)
+			if onlyPreset != "" {
+				v.failurePlaces = failurePlacesOf(f)
 			}
 		})
 	}
@@ -82,7 +87,11 @@ func (v *survey) addRun(f *analysis.Forecast) {
 	for step := range f.Trace.Steps {
 		drawing := flaggedSceneAt(f.Trace, step)
 		for _, c := range columns {
-			v.extents[c.surveyKey()] = v.extents[c.surveyKey()].holding(c, start.placesIn(drawing, c.Place))
+			places := start.placesIn(drawing, c.Place)
+			v.extents[c.surveyKey()] = v.extents[c.surveyKey()].holding(c, places)
+			if c.isLog {
+				v.usedSlots[c.logKey()] = max(v.usedSlots[c.logKey()], countUsedSlots(places))
+			}
 		}
 		v.addStrips(drawing)
 		if harms := flaggedSpots(drawing, scene.Harm); len(harms) > 0 && !slices.Contains(v.harmed[layout], harms[0].place) {
@@ -91,16 +100,6 @@ func (v *survey) addRun(f *analysis.Forecast) {
 	}
 	if f.Marks.Harm >= 0 {
 		v.addFailure(f, start)
-	}
-}
-
-func (v *survey) addSubjects(t engine.Trace) {
-	layout := layoutKey(sceneAt(t, 0))
-	for step := 1; step < len(t.Steps); step++ {
-		if key := t.KeyEvent(step); key.Name != "" {
-			drawn := Sample(sceneAt(t, step-1), flaggedSceneAt(t, step), t.Event(step).Component)
-			v.named[layout] = append(v.named[layout], drawn.findSubject(key).place)
-		}
 	}
 }
 
@@ -149,10 +148,26 @@ func layoutKey(initial scene.Scene) string {
 	return b.String()
 }
 
-// surveyKey tells logs with other entries apart, since their heads need other widths.
+// surveyKey tells logs with other entries apart, since their heads need other widths. It also tells a single
+// value from a row of slots, whose heads take some of its words.
 func (c *column) surveyKey() string {
 	if c.isLog {
 		return c.ID() + "/" + c.initial[0].Items[0].Sub
 	}
-	return c.ID()
+	return c.ID() + textIf(c.isSingleValue(), singleValueSuffix)
 }
+
+const singleValueSuffix = "/single"
+
+// extentOf returns the room that a column needs in the presets. If none has it in this shape, the other shape counts.
+func (v *survey) extentOf(c *column) extent {
+	for _, key := range []string{c.surveyKey(), c.ID() + singleValueSuffix, c.ID()} {
+		if e, ok := v.extents[key]; ok {
+			return e
+		}
+	}
+	return extent{}
+}
+
+// logKey also tells logs of other lengths apart, since a longer one has its slots for other runs.
+func (c *column) logKey() string { return fmt.Sprint(c.surveyKey(), "/", len(c.Items)) }

@@ -13,8 +13,11 @@ import (
 type table struct {
 	replicas []scene.Node
 	failing  string    // the key of the place that fails in the presets
-	first    []*column // the band beside the boxes of the nodes
-	later    []*column // the band below, which the browser wraps
+	first    []*column // the row: the band beside the boxes of the nodes
+	later    []*column // the fold: the band below, which the browser wraps
+
+	isDeclared bool // the model has chosen the places of the row
+	overflows  bool // some places of the row have found no room there
 }
 
 // A column is one place on all replicas.
@@ -27,9 +30,15 @@ type column struct {
 	isEssential  bool
 	isCompared   bool
 	slotNames    []string // nil for a log, whose entries get their names later
-	hasSignBelow bool     // the title, in the line that other columns have for heads
-	hasHintBelow bool     // likewise, if it does not fit beside the title
+	spareSlots   int      // see logslots.go
+	hasSentences bool     // some marks have a line of their own
 	extent       extent
+
+	// The plan, which depends on the band:
+	hasSignBelow bool // the title, in the line that other columns have for heads
+	hasHintBelow bool // likewise, if it does not fit beside the title
+	hasSignLine  bool // the sign has a line of its own, between the title and the heads
+	density      density
 	lines        int // of text in a cell
 	width        Em
 }
@@ -40,6 +49,16 @@ func replicaKeys(drawing scene.Scene) []string {
 		return nil
 	}
 	return replicas.Keys(drawing)
+}
+
+// declaredRowKeys returns the keys of the nodes that declare a row. They get one even if there is nothing to compare.
+func declaredRowKeys(drawing scene.Scene) (keys []string) {
+	for _, n := range drawing.Nodes {
+		if slices.ContainsFunc(n.Places, isInRow) && !hasTrees(drawing) {
+			keys = append(keys, n.Key)
+		}
+	}
+	return keys
 }
 
 // replicasOf returns the nodes of a scene that the stage draws as rows.
@@ -67,7 +86,9 @@ func (s *Stage) newColumn(nodes []scene.Node, first scene.Place) *column {
 	for _, n := range nodes {
 		p := replicas.Counterpart(n, first)
 		c.places = append(c.places, p)
-		c.isEssential = c.isEssential || p != nil && p.Essential
+		if p != nil {
+			c.isEssential, c.Placement = c.isEssential || p.Essential, max(c.Placement, p.Placement)
+		}
 	}
 	c.initial = s.placesIn(s.initial, first)
 	if c.initial == nil { // a cut has added the place
@@ -92,29 +113,57 @@ func (s *Stage) placesIn(drawing scene.Scene, p scene.Place) (places []scene.Pla
 
 // newTable returns the table of the stage's replicas, or nil if it has only cards.
 func (r *renderer) newTable() *table {
-	t := &table{replicas: r.replicasOf(r.Scene)}
+	t := &table{replicas: r.replicasOf(r.Scene), failing: cmp.Or(r.survey.failing[r.layout], r.survey.failing[""])}
 	if len(t.replicas) == 0 {
 		return nil
 	}
-	columns := slices.DeleteFunc(r.newColumns(t.replicas), func(c *column) bool { return r.Compact && !c.isEssential })
+	columns := r.newColumns(t.replicas)
+	t.isDeclared = slices.ContainsFunc(columns, func(c *column) bool { return isInRow(c.Place) }) && (!r.Compact || r.Room > 0)
+	columns = slices.DeleteFunc(columns, func(c *column) bool { return r.omitsColumn(t, c) })
 	for _, c := range columns {
-		c.extent = r.survey.extents[c.surveyKey()].holding(c, c.initial)
+		r.measure(c)
 	}
-	t.failing = cmp.Or(r.survey.failing[r.layout], r.survey.failing[""])
-	if r.isCompared() {
+	switch {
+	case t.isDeclared || r.Large:
+		r.chooseRow(t, columns)
+	case r.isCompared():
 		planWidths(columns, laterBandLines)
-		room := pairedBandRoom
-		if r.hasFlatBoxes() {
-			room = flatBandRoom
-		}
-		t.first = r.choosePairedBand(columns, t.failing, room)
-		return t
+		t.first = r.choosePairedBand(columns, t.failing, r.rowRoom())
+	default:
+		r.chooseDefaultRow(t, columns)
 	}
+	endBrokenFlows(columns, t)
+	return t
+}
+
+// omitsColumn reports whether a column is neither in the row nor in the fold.
+func (r *renderer) omitsColumn(t *table, c *column) bool {
+	switch {
+	case r.Compact && !t.isDeclared:
+		return !c.isEssential
+	case c.Placement != scene.Summarized || !t.isDeclared || r.isNarrated() || r.isListing:
+		return false
+	}
+	return !r.isOutlined(t, c) && !r.hasBadgeIn(t, c)
+}
+
+// measure gives a column the room that it needs in any step of the presets.
+func (r *renderer) measure(c *column) {
+	c.extent = r.survey.extentOf(c).holding(c, c.initial)
+	c.hasSentences = r.drawsSentences() && c.countSentences() > 0
+	if !c.isLog {
+		return
+	}
+	if used, isKnown := r.survey.usedSlots[c.logKey()]; isKnown && used > 0 {
+		c.spareSlots = len(c.Items) - used
+	}
+}
+
+// chooseDefaultRow divides the columns of a model that declares no row.
+func (r *renderer) chooseDefaultRow(t *table, columns []*column) {
 	planWidths(columns, firstBandLines)
 	room := firstBandRoom
-	if r.Large {
-		room = largeBandRoom
-	} else if r.isNarrated() {
+	if r.isNarrated() {
 		room = narratedBandRoom
 	}
 	t.first, t.later = chooseFirstBand(groupPipelines(columns), t.failing, room)
@@ -122,20 +171,18 @@ func (r *renderer) newTable() *table {
 	if r.Compact {
 		planWidths(t.first, laterBandLines)
 	}
-	return t
+}
+
+// endBrokenFlows removes each arrow whose target, the next column, is not in the same band.
+func endBrokenFlows(columns []*column, t *table) {
+	for i, c := range columns {
+		isBeside := func(band []*column) bool { return slices.Contains(band, c) && slices.Contains(band, columns[i+1]) }
+		c.Flows = c.Flows && i+1 < len(columns) && (isBeside(t.first) || isBeside(t.later))
+	}
 }
 
 // hasFlatBoxes reports whether each box is one line, so that two runs with three replicas fit a laptop.
 func (r *renderer) hasFlatBoxes() bool { return r.isCompared() && len(r.replicas) > 2 }
-
-func planWidths(columns []*column, lines int) {
-	hasTwoLines := lines == firstBandLines || slices.ContainsFunc(columns, (*column).hasHeads)
-	for _, c := range columns {
-		c.hasSignBelow = hasTwoLines && c.isCompared && !c.hasHeads()
-		c.hasHintBelow = hasTwoLines && lines == laterBandLines && c.Shape == scene.Queue
-		c.lines, c.width = lines, c.plannedWidth(lines)
-	}
-}
 
 // groupPipelines returns the columns in groups that must stay together, because arrows lead through them.
 func groupPipelines(columns []*column) (groups [][]*column) {
@@ -205,10 +252,7 @@ func (r *renderer) choosePairedBand(columns []*column, failing string, room Em) 
 			}
 		}
 	}
-	for i, c := range columns { // an arrow must not lead into another neighbour
-		c.Flows = c.Flows && i+1 < len(columns) && slices.Contains(chosen, columns[i+1])
-	}
-	return slices.DeleteFunc(columns, func(c *column) bool { return !slices.Contains(chosen, c) })
+	return slices.DeleteFunc(slices.Clone(columns), func(c *column) bool { return !slices.Contains(chosen, c) })
 }
 
 func widthOf(columns []*column) (sum Em) {

@@ -114,7 +114,8 @@ func testSignsFollowTheCells(t *testing.T, runs int) {
 				t.Fatalf("%s: at step %d the stage has changed its shape from\n%s\nto\n%s", account.At, step, firstShape, shape)
 			}
 			replicas, columns := drawn.Table()
-			if (replicas != nil) != f.Trace.ComparesReplicas() {
+			isSingleOM := s.ID == "hdds-17579" && !f.Trace.ComparesReplicas() // it declares its row
+			if (replicas != nil) != (f.Trace.ComparesReplicas() || isSingleOM) {
 				t.Fatalf("%s has %d rows", account.At, len(replicas))
 			}
 			for key, rows := range comparedCells[s.ID] {
@@ -254,7 +255,7 @@ func TestUnlikeSlotsAreMarked(t *testing.T) {
 	drawn, _ := annotated(t, "hdds-17458?p=report", "", 15)
 	markup := strings.NewReplacer("<b>", "", "</b>", "", "<wbr>", "").Replace(render(t, drawn.Render(stage.Options{})))
 	var got []string
-	for _, match := range regexp.MustCompile(`<span class="unlike (\w+)">(\w+)`).FindAllStringSubmatch(markup, -1) {
+	for _, match := range regexp.MustCompile(`<span class="unlike (\w+)">\s*(\w+)`).FindAllStringSubmatch(markup, -1) {
 		got = append(got, match[2]+" "+match[1])
 	}
 	if want := []string{"1 lags", "2 lags", "3 lags", "snapshot harmless", "bucket diverged"}; !slices.Equal(got, want) {

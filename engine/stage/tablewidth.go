@@ -10,15 +10,17 @@ import (
 
 // A table is planned for a stage of 930 pixels with type of 12 pixels. These widths must match table.css.
 const (
-	firstBandRoom  Em = 48
-	pairedBandRoom Em = 76 // two runs together have the whole window
-	flatBandRoom   Em = 66 // the same beside boxes of one line
-	laterBandRoom  Em = 71
-	widerBandRoom  Em = 76 // the same in a stage of 980 pixels
+	firstBandRoom   Em = 48
+	declaredRowRoom Em = 55 // beside narrow boxes, in a stage of 860 pixels
+	pairedBandRoom  Em = 76 // two runs together have the whole window
+	flatBandRoom    Em = 66 // the same beside boxes of one line
+	laterBandRoom   Em = 71
+	foldLineRoom    Em = 50 // for the titles of the fold and its changes
 
 	tablePadding    Em = 3
 	namesWidth      Em = 3.5
 	boxWidth        Em = 23
+	narrowBoxWidth  Em = 15.5 // with the switch on a line of its own
 	flatBoxWidth    Em = 33
 	bareBoxWidth    Em = 13 // without buttons
 	leastBoxedWidth Em = 38 // so that a phone stacks even one column, which the boxes would squeeze
@@ -26,6 +28,9 @@ const (
 	cellPadding     Em = 0.6
 	signWidth       Em = 6 // of "✕ diverged"; a longer sign has a short form
 )
+
+// tightSetting is the share of its estimated width that a head takes.
+const tightSetting = 0.93
 
 // maxRoomyEntries is the number of entries up to which a phone has room for a name beside each number.
 const maxRoomyEntries = 6
@@ -39,7 +44,10 @@ const (
 // An extent is the room that the contents of a column need.
 type extent struct {
 	slot    [firstBandLines + 1]Em // the width of one slot, or of a whole queue, by the lines that it has
+	head    [numbered + 1]Em       // the width of the head of one slot, by the density
 	ownHint Em                     // the longest hint that stands under the slots of one replica
+
+	longestName Em // of an entry of a log
 }
 
 // holding returns e with room for the places that a column has in one state.
@@ -48,9 +56,15 @@ func (e extent) holding(c *column, places []scene.Place) extent {
 		if p.Hint != c.fixedHint() && c.Shape == scene.Slots && !c.isSingleValue() && findHintedSlot(p) < 0 {
 			e.ownHint = max(e.ownHint, TextWidth(p.Hint))
 		}
-		for _, lines := range []int{laterBandLines, firstBandLines} {
+		for i, item := range p.Items {
+			e.longestName = max(e.longestName, tightSetting*TextWidth(item.Sub))
+			for d := range e.head {
+				e.head[d] = max(e.head[d], c.headWidth(p, i, density(d)))
+			}
+		}
+		for _, lines := range []int{1, laterBandLines, firstBandLines} {
 			if c.Shape == scene.Queue {
-				e.slot[lines] = max(e.slot[lines], queueWidth(p)+TextWidth(textIf(p.Hint != commonHint(places) || p.Hint != c.fixedHint(), p.Hint)))
+				e.slot[lines] = max(e.slot[lines], c.hintedQueueWidth(p, places, lines))
 				continue
 			}
 			for i := range p.Items {
@@ -61,22 +75,84 @@ func (e extent) holding(c *column, places []scene.Place) extent {
 	return e
 }
 
-// slotWidth returns the least width in which item i of p, and its head, take some lines.
+// headWidth returns the least width of the head above item i of p.
+func (c *column) headWidth(p scene.Place, i int, d density) Em {
+	var text string
+	switch {
+	case c.isLog && d == numbered && c.isLengthy():
+		return TextWidth("00")
+	case c.isLog && d > roomy: // the number has a line of its own
+		text = p.Items[i].Sub
+	case c.isLog:
+		text = strconv.Itoa(i%10) + " " + p.Items[i].Sub
+	case i < len(c.slotNames):
+		text = c.slotNames[i]
+	}
+	switch {
+	case text == "":
+		return 0
+	case d > roomy:
+		return tightSetting * wrappedWidth(2, text)
+	case c.isLog:
+		return tightSetting * TextWidth(text)
+	}
+	return TextWidth(text) + cellPadding
+}
+
+// slotWidth returns the least width in which item i of p takes some lines.
 func (c *column) slotWidth(p scene.Place, i, lines int) Em {
-	const leastEntry, leastSlot, bigNumber Em = 3.1, 3.6, 3.6
-	item, least := p.Items[i], leastSlot
+	const leastSlot, bigNumber Em = 3.6, 3.6
+	item := p.Items[i]
 	switch {
 	case c.isLog:
-		return max(leastEntry, 0.93*TextWidth(strconv.Itoa(i%10)+" "+item.Sub)) // heads are set tightly
+		return 0 // see leastEntryWidth
+	case i == findHintedSlot(p) && lines == firstBandLines && isInRow(p):
+		item.Text, item.Sub = "▲ cause: "+item.Text, p.Hint
 	case i < len(c.slotNames):
-		item, least = withoutHead(item, c.slotNames[i]), max(least, TextWidth(c.slotNames[i])+cellPadding)
+		item = withoutHead(item, c.slotNames[i])
 	case c.isSingleValue() && item.Sub == "":
 		item.Sub = p.Hint
 	}
 	if c.Shape == scene.BigValue {
 		return bigNumber + wrappedWidth(lines, item.Sub) + cellPadding
 	}
-	return max(least, wrappedWidth(lines, textIf(item.Flag == scene.Harm, "✕ ")+item.Text, item.Sub)+cellPadding)
+	return max(leastSlot, wrappedWidth(lines, textIf(item.Flag == scene.Harm, "✕ ")+item.Text, item.Sub)+cellPadding)
+}
+
+// leastEntryWidth returns the width of an entry of a log, apart from its head. In a declared row, a single entry
+// has room for its word.
+func (c *column) leastEntryWidth() Em {
+	const forNumber, forName, forApplied, forCommitted Em = 1.7, 3.1, 4.2, 4.9
+	switch {
+	case c.isLengthy() && c.density > roomy:
+		return forNumber
+	case c.isLengthy() || !isInRow(c.Place) || c.lines < firstBandLines:
+		return forName
+	case c.density == numbered:
+		return forApplied
+	}
+	return forCommitted
+}
+
+// tightened returns an estimated width without the margin that estimates have, if the column has to be narrow.
+func (c *column) tightened(width Em) Em {
+	const exact = 0.9
+	if c.density == roomy {
+		return width
+	}
+	return exact * width
+}
+
+func (c *column) isLengthy() bool { return len(c.Items) > maxRoomyEntries }
+
+// hintedQueueWidth returns the width of a queue with its own hint, which stands below it in a declared row, and
+// otherwise at its end.
+func (c *column) hintedQueueWidth(p scene.Place, places []scene.Place, lines int) Em {
+	hint := TextWidth(textIf(p.Hint != commonHint(places) || p.Hint != c.fixedHint(), p.Hint))
+	if isInRow(p) && lines == firstBandLines {
+		return max(queueWidth(p), hint)
+	}
+	return queueWidth(p) + hint
 }
 
 // queueWidth returns the width for a short queue, or for one item and the count of the rest.
@@ -102,25 +178,98 @@ func stripWidth(p scene.Place) Em {
 	return width
 }
 
-// plannedWidth returns the width of a column whose cells have some lines, with the gap before it.
-func (c *column) plannedWidth(lines int) Em {
-	items := c.extent.slot[lines]
-	if c.Shape != scene.Queue {
-		items *= Em(ceilDiv(len(c.Items), max(1, c.Rows)))
+// planWidths plans columns that stand side by side, and whose cells have some lines.
+func planWidths(columns []*column, lines int) { planDensely(columns, lines, roomy) }
+
+func planDensely(columns []*column, lines int, d density) {
+	hasTwoLines := lines == firstBandLines || slices.ContainsFunc(columns, (*column).hasHeads)
+	for _, c := range columns {
+		c.lines, c.density, c.hasSignLine = lines, d, false
+		c.hasSignBelow = hasTwoLines && c.isCompared && !c.hasHeads()
+		c.hasHintBelow = hasTwoLines && lines == laterBandLines && c.Shape == scene.Queue
 	}
+	hasSignLine := d > roomy && slices.ContainsFunc(columns, (*column).lacksRoomForSign)
+	for _, c := range columns {
+		c.hasSignLine = hasSignLine && c.hasHeads() && !c.hasTallHeads()
+		c.width = c.plannedWidth()
+	}
+}
+
+// lacksRoomForSign reports whether the sign beside the title would make a column with heads wider.
+func (c *column) lacksRoomForSign() bool {
+	return c.isCompared && c.hasHeads() && c.tightened(c.titleWidth()+signWidth) > c.itemsWidth()
+}
+
+// slotPitch returns the planned width of one slot.
+func (c *column) slotPitch() Em {
+	pitch := max(c.tightened(c.extent.slot[c.lines]), c.extent.head[c.density])
+	if c.isLog {
+		return max(pitch, c.leastEntryWidth())
+	}
+	return pitch
+}
+
+// hasWrappedHeads reports whether the heads of a column have more than one line.
+func (c *column) hasWrappedHeads() bool {
+	switch {
+	case c.density == roomy || c.hasOnlyNumbers():
+		return false
+	case c.isLog:
+		return c.extent.head[roomy] > c.slotPitch()
+	}
+	return slices.ContainsFunc(c.slotNames, c.isWiderThanSlot)
+}
+
+func (c *column) isWiderThanSlot(name string) bool {
+	return tightSetting*TextWidth(name) > c.slotPitch()
+}
+
+// hasTallHeads reports whether the names of a log's entries take two lines, below their numbers.
+func (c *column) hasTallHeads() bool {
+	return c.isLog && c.hasWrappedHeads() && c.extent.longestName > c.slotPitch()
+}
+
+// linesOf returns the name of a head as one line or two. Below the number of an entry, it begins a new line.
+func (c *column) linesOf(h head) []string {
+	if !c.hasWrappedHeads() || !c.isWiderThanSlot(h.name) {
+		return []string{h.name}
+	}
+	return h.nameInTwoLines()
+}
+
+func (c *column) hasOnlyNumbers() bool { return c.isLog && c.density == numbered && c.isLengthy() }
+
+func (c *column) itemsWidth() Em {
+	switch {
+	case c.Shape == scene.Queue:
+		return c.tightened(c.extent.slot[c.lines])
+	case c.isLog:
+		return c.slotPitch() * c.spanOf(len(c.Items))
+	}
+	return c.slotPitch() * Em(ceilDiv(len(c.Items), max(1, c.Rows)))
+}
+
+// plannedWidth returns the width of a column, with the gap before it.
+func (c *column) plannedWidth() Em {
 	caption := c.titleWidth()
 	switch {
+	case c.hasSignLine:
+		caption = max(caption, TextWidth(c.fixedHint())+signWidth)
 	case c.isCompared && !c.hasSignBelow:
 		caption += signWidth
 	case c.isCompared:
 		caption = max(caption, signWidth)
 	}
-	return Em(math.Ceil(float64(min(max(caption, items, c.labelsWidth())+columnGap, firstBandRoom))))
+	if c.Flows && c.density > roomy { // the arrow takes the gap after the title
+		caption += cellPadding
+	}
+	content := max(c.itemsWidth(), c.tightened(max(caption, c.labelsWidth())), tightSetting*c.titleWidth())
+	return Em(math.Ceil(float64(min(content+columnGap, firstBandRoom))))
 }
 
 // titleWidth returns the width of a caption without its sign.
 func (c *column) titleWidth() Em {
-	if hint := c.fixedHint(); hint != "" && !c.hasHintBelow {
+	if hint := c.fixedHint(); hint != "" && !c.hasHintBelow && !c.hasSignLine {
 		return TextWidth(c.Title + " " + hint)
 	}
 	return max(1.05*TextWidth(c.Title), TextWidth(c.fixedHint()))
@@ -138,12 +287,40 @@ func (c *column) hasHeads() bool { return c.isLog || c.slotNames != nil }
 // labelledMarks returns the marks that keep a line under the slots for their labels.
 func (c *column) labelledMarks() (most []scene.Mark) {
 	for _, p := range c.initial {
-		marks := slices.DeleteFunc(slices.Clone(p.Marks), func(m scene.Mark) bool { return c.isLog && namesBarEdge(m) })
+		var marks []scene.Mark
+		for i, m := range p.Marks {
+			isUnlabelled := c.isLog && namesBarEdge(m) || m.Label == "" && m.Sentence != ""
+			if !isUnlabelled && !c.isSentence(i) {
+				marks = append(marks, m)
+			}
+		}
 		if len(marks) > len(most) {
 			most = marks
 		}
 	}
 	return most
+}
+
+// isSentence reports whether the mark with an index has a line of its own on some replica.
+func (c *column) isSentence(mark int) bool {
+	return c.hasSentences && slices.ContainsFunc(c.initial, func(p scene.Place) bool { return mark < len(p.Marks) && p.Marks[mark].Sentence != "" })
+}
+
+// countSentences returns the most marks with a sentence that one replica has in a log.
+func (c *column) countSentences() (most int) {
+	for _, p := range c.initial {
+		most = max(most, c.sentencesOf(p))
+	}
+	return most
+}
+
+func (c *column) sentencesOf(p scene.Place) (count int) {
+	for _, m := range p.Marks {
+		if c.isLog && m.Sentence != "" {
+			count++
+		}
+	}
+	return count
 }
 
 // labelLines returns the lines that a column keeps under its slots, for marks and hints.

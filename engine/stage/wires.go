@@ -35,8 +35,7 @@ type wire struct {
 func (r *renderer) wiresAboveTier(l layout, tier int) []wire {
 	var all []wire
 	lanes := 0
-	routes, prefix := r.drawnRoutes()
-	for _, route := range routes {
+	for _, route := range r.routes {
 		from, hasSender := l.spans[route.from]
 		to, hasReceiver := l.spans[route.to]
 		touches := func(s span, exists bool) bool { return exists && max(s.tier, 0) == tier }
@@ -57,7 +56,7 @@ func (r *renderer) wiresAboveTier(l layout, tier int) []wire {
 		}
 		if len(all) > drawn {
 			w := &all[drawn]
-			w.delivery, w.class, w.label = route.delivery, r.routeClass(route), textIf(drawn == 0, prefix)+w.label
+			w.delivery, w.class = route.delivery, r.routeClass(route)
 		}
 	}
 	if lanes > len(laneHeights) {

@@ -57,9 +57,9 @@ func TestPlacesWaitForTheirChapter(t *testing.T) {
 		part walk.Part
 		want string
 	}{
-		{w.Chapters[0].Shown, "Raft log, a mark, To evict, Table cache"},
-		{w.Chapters[1].Before, "a mark, To evict, Table cache, RocksDB"},
-		{w.Chapters[1].Shown, "To evict, RocksDB"},
+		{w.Chapters[0].Shown, "Raft log, a mark, Table cache, To evict"},
+		{w.Chapters[1].Before, "a mark, Table cache, RocksDB, To evict"},
+		{w.Chapters[1].Shown, "RocksDB, To evict"},
 		{w.Chapters[2].Shown, "To evict"},
 	} {
 		if got := missing(c.part); got != c.want || strings.Contains(c.part.Text, "{{") {

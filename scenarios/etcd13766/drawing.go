@@ -98,6 +98,9 @@ func (m *model) memberNode(name string, r *member, c scene.Context) scene.Node {
 	disk.Data = &scene.Data{Kind: scene.Store, Content: scene.Contents(disk.Items), Position: int(r.disk.consistentIndex)}
 	node := scene.Node{Key: name, Role: "MEMBER", Places: []scene.Place{wal, memory, disk,
 		{Title: "Revision", Term: "Revision", Shape: scene.Value, Span: scene.Columns / 3, Essential: true, Items: []scene.Item{revision}, Data: r.memoryData(revision)}}}
+	for i := range node.Places {
+		node.Places[i].Placement = scene.InRow
+	}
 	if r.isDown {
 		node.Condition = scene.Crashed
 	}

@@ -47,12 +47,16 @@ func (v omScene) drawNode() scene.Node {
 	case terminated:
 		node.Condition = scene.Terminated
 	}
+	row, folded := []scene.Place{v.logPlace(), v.responsePlace()}, v.storagePlaces()
 	if v.canStop(v.x) {
-		node.Places = slices.Concat([]scene.Place{v.logPlace(), v.responsePlace()}, v.storagePlaces(), v.indexPlaces())
+		row = slices.Insert(row, 1, v.indexPlaces()...)
 	} else {
-		node.Size = scene.Narrow
-		node.Places = append([]scene.Place{v.logPlace(), v.responsePlace(), v.dbPlace()}, v.deletedTablePlaces()...)
+		node.Size, folded = scene.Narrow, append([]scene.Place{v.dbPlace()}, v.deletedTablePlaces()...)
 	}
+	for i := range row {
+		row[i].Placement = scene.InRow
+	}
+	node.Places = append(row, folded...)
 	return node
 }
 

@@ -72,7 +72,7 @@ func TestHarmAndCause(t *testing.T) {
 	}{
 		{"gap", []string{"om1 Raft log: transaction index 1", "om1 Transaction index: 1, in RocksDB"}, []string{"om1 Applied index: 1, in memory"}},
 		{"report", []string{"om1 Result: IllegalArgumentException"},
-			[]string{"om1 Raft log: transaction index 1", "om1 RocksDB: key data, updateID 3", "om1 Transaction index: 1, in RocksDB"}},
+			[]string{"om1 Raft log: transaction index 1", "om1 Transaction index: 1, in RocksDB", "om1 RocksDB: key data, updateID 3"}},
 		{"two-names", []string{"om1 Result: entry 4: KEY_ALREADY_EXISTS", "om1 RocksDB: key tmp, updateID 3"}, nil},
 		{"lost-blocks", []string{"om1 Result: entry 4: KEY_ALREADY_EXISTS", "om1 To be deleted: new blocks"}, nil},
 		{"patched", nil, nil},

@@ -103,14 +103,14 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 	errors := scene.ValuePlace("ERROR lines", scene.Item{Text: strconv.Itoa(c.Tallies[key+"/error-lines"]), Cells: []string{key + "/error-lines"}})
 
 	for _, p := range []*scene.Place{&peers, &provider, &install} {
-		p.Essential, p.Compare = true, scene.CompareNever
+		p.Essential, p.Compare, p.Placement = true, scene.CompareNever, scene.InRow
 	}
 	provider.Main = blame.strandedByProvider
 	log := m.drawLog(s, x, blame)
-	log.Cover = lastCheckpointMark(s, x, c)
+	log.Cover, log.Placement = lastCheckpointMark(s, x, c), scene.InRow
 	writes := drawWrites(s, x, log, blame.writes)
 	writes.Span, errors.Span = scene.Columns/2, scene.Columns/3
-	node.Places = []scene.Place{log, peers, provider, install, writes, errors}
+	node.Places = []scene.Place{peers, provider, log, install, writes, errors}
 	if !m.startsAlone { // these runs are about plain replication
 		node.Places = append(node.Places, drawData(s, x, writes))
 	}
@@ -203,11 +203,8 @@ func (m *model) harmAndCauseFlags(s *state, x int8, c scene.Context) omFlags {
 	}
 	b.strandedByProvider = s.needsCheckpoint(x) && !o.members.Provider.Has(l) && len(c.Broken) > 0
 	stuck := c.IsBroken("catch-up") && (s.needsCheckpoint(x) || s.ring.Orphan(l, x, m.previousEntry(s, l)))
-	if harm := scene.Harm.If(stuck || b.strandedByProvider); s.countWrites(x) < s.countWrites(l) {
-		b.writes = harm
-	} else {
-		b.log = harm
-	}
+	harm, lacksWrites := scene.Harm.If(stuck || b.strandedByProvider), s.countWrites(x) < s.countWrites(l)
+	b.writes, b.log = harm.If(lacksWrites), harm.If(!lacksWrites || b.install == scene.NoFlag)
 	if b.install == scene.NoFlag && !b.strandedByProvider {
 		b.install = scene.Cause.If(stuck || hangs && o.install.Busy(&m.rules[x]))
 	}
@@ -228,8 +225,10 @@ func (m *model) drawLog(s *state, x int8, b omFlags) scene.Place {
 	}
 	for i := int8(1); i <= m.maxEntries; i++ {
 		item := &log.Items[i-1]
-		if l := s.leader(); b.log != scene.NoFlag && i == s.ring.Match(l, x)+1 {
-			item.Flag = b.log
+		if l := s.leader(); b.log != scene.NoFlag {
+			next := s.ring.Match(l, x) + 1
+			isMissing := next > n.Last && next <= i && i <= s.ring[l].Last
+			item.Flag = b.log.If(i == next || isMissing)
 		}
 		if i > n.Last {
 			if m.indexesPerWrite > 1 { // nobody knows yet which index the entry will end at

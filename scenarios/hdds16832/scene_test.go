@@ -82,8 +82,8 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 		{"minimal", 5, nil, nil},
 		{"minimal", 6, []string{missingPeer}, nil},
 		{"report", 52, []string{"a Checkpoint install: NullPointerException", "a Has writes: none"}, []string{missingPeer}},
-		{"report", 56, []string{"a Has writes: none"}, []string{missingPeer}},
-		{"report-scale", 47, []string{"a Has writes: none"}, []string{missingPeer}},
+		{"report", 56, []string{"a Raft log: 5", "a Raft log: 6", "a Raft log: 7", "a Raft log: 8", "a Raft log: 9", "a Has writes: none"}, []string{missingPeer}},
+		{"report-scale", 47, []string{"a Raft log: ", "a Raft log: ", "a Has writes: none"}, []string{missingPeer}},
 		{"limit-waiting", 31, nil, nil},
 		{"patched", 53, nil, nil},
 	} {

@@ -36,12 +36,14 @@ func (m *model) omNode(s *state, k int, c scene.Context) scene.Node {
 	log.Data, cache.Data, db.Data = logData(o, log), cacheData(o, cache, db), dbData(o, db)
 	log.Data.Position = int(s.lastSubmitted) // all of them are committed
 	m.rewordRows(cache, db)
-	node.Places = []scene.Place{log}
+	log.Flows, cache.Flows = true, true
+	log.Placement, cache.Placement, db.Placement = scene.InRow, scene.Featured, scene.InRow
+	node.Places = []scene.Place{log, cache, db}
 	for _, i := range m.entriesThatCanDiverge() {
 		node.Places = append(node.Places, m.responsePlace(o, r, i))
 	}
 	const perRow = 5
-	node.Places = slices.Concat(node.Places, o.QueuePlaces(r, (len(m.log)+perRow-1)/perRow), []scene.Place{cache, db}, m.drawFlushBlockers(o, r))
+	node.Places = slices.Concat(node.Places, o.QueuePlaces(r, (len(m.log)+perRow-1)/perRow), m.drawFlushBlockers(o, r))
 	m.markViolation(node, s, k, c)
 	return node
 }
@@ -65,7 +67,8 @@ func (m *model) rewordRows(cache, db scene.Place) {
 // responsePlace draws what an OM has returned for an entry. A single response also says what it means.
 func (m *model) responsePlace(o *om.OM, r *om.Rules, i int8) scene.Place {
 	place := o.ResponsePlace(r, i)
-	place.Data = responseData(o, i)
+	place.Data, place.Placement = responseData(o, i), scene.InRow
+	place.Essential = place.Essential && i == m.decidingDelete() // if only one response has room, it is this one
 	if len(m.entriesThatCanDiverge()) > 1 {
 		return place
 	}
@@ -77,6 +80,16 @@ func (m *model) responsePlace(o *om.OM, r *om.Rules, i int8) scene.Place {
 		item.Sub = "keeps the bucket"
 	}
 	return place
+}
+
+// decidingDelete returns the number of the first DeleteBucket that should succeed, or else of the last one.
+func (m *model) decidingDelete() int8 {
+	for _, i := range m.deletes {
+		if m.expected[i] == om.OK {
+			return int8(i)
+		}
+	}
+	return int8(m.deletes[len(m.deletes)-1])
 }
 
 // entriesThatCanDiverge returns the numbers of the entries that OMs can answer differently.

@@ -106,8 +106,8 @@ func TestHarmAndCause(t *testing.T) {
 	}{
 		{"report", 14, nil, nil},
 		{"report", 15, []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"}, []string{"om2 Table cache: snapshot of b, delete marker"}},
-		{"report", 27, []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket", "om2 RocksDB: bucket b, exists"}, nil},
-		{"visible-again", 29, []string{"client Reply from om2: b exists", "om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket", "om2 RocksDB: bucket b, exists"}, nil},
+		{"report", 27, []string{"om2 RocksDB: bucket b, exists", "om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"}, nil},
+		{"visible-again", 29, []string{"client Reply from om2: b exists", "om2 RocksDB: bucket b, exists", "om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"}, nil},
 		{"half-step", 10, []string{"om2 DeleteBucket returns: CONTAINS_SNAPSHOT, keeps the bucket"}, []string{"om2 RocksDB: snapshot of b, active"}},
 		{"naive", 6, []string{"om2 Raft log: 1, CreateSnapshot"}, []string{"om2 Table cache: bucket b, delete marker"}},
 		{"no-split", 4, []string{"om1 Raft log: 2, create s1"}, []string{"om1 RocksDB: bucket b, no row"}},

@@ -39,7 +39,12 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 		}
 		return node
 	}
-	node.Places = slices.Concat([]scene.Place{d.drawRaftLog(), d.drawStatus()}, d.drawQueues(), d.drawTables(), d.drawValues())
+	queues := d.drawQueues()
+	row := []scene.Place{d.drawRaftLog(), queues[0], d.drawWritesHeld(), d.drawStatus()}
+	for i := range row {
+		row[i].Placement = scene.InRow
+	}
+	node.Places = slices.Concat(row, queues[1:], d.drawTables(), d.drawValues())
 	return node
 }
 
@@ -93,8 +98,6 @@ func (d omDrawing) drawLabelledLog() scene.Place {
 	hasRoom := d.logSlots() <= roomForWords
 	for i := int8(1); i <= min(d.log.Last, d.logSlots()); i++ {
 		switch item, w := &log.Items[i-1], d.writeAt(d.log, i); {
-		case w > 0 && hasRoom:
-			item.Sub = "write " + writeName(w)
 		case w > 0:
 			item.Sub = writeName(w)
 		case hasRoom:
@@ -117,13 +120,13 @@ func (d omDrawing) drawVoterLog() scene.Place {
 	}
 	log.Data = d.log.LogData(d.logSlots())
 	log.Data.Position, log.Data.Progress = int(committed), nil
-	log.Hint = "applies nothing" // or it would seem to lag
+	log.Placement = scene.InRow
 	return log
 }
 
 func (d omDrawing) drawRaftLog() scene.Place {
 	log, o := d.drawLabelledLog(), d.om
-	log.Essential = d.isNewLeader()
+	log.Essential, log.Flows = d.isNewLeader(), true
 	log.Cells = d.places.Cells("start-index")
 	log.Data = d.log.LogData(d.logSlots(),
 		scene.Progress{Index: int(o.Level(d.log, true)), Behind: "applied fewer", Volatile: true},
@@ -162,7 +165,42 @@ func (d omDrawing) drawRaftLog() scene.Place {
 		passed.Flag = scene.Cause.If(isStaleRead(d.context) && d.s.client.read.om == d.x && d.log.Transaction(int8(passed.Through)) > o.Executed)
 		log.Marks = append(log.Marks, passed)
 	}
+	if d.mayTakeOver() { // these three numbers decide when it reports ready
+		log.Marks[1].Sentence = fmt.Sprintf("Ratis counts %d as applied", o.Handed)
+		log.Marks[2].Sentence = fmt.Sprintf("the OM has applied %d", o.Level(d.log, true))
+		log.Marks = append(log.Marks, scene.Mark{
+			Sentence: "last applied index " + d.describeLastApplied(), Term: "Applied index", Through: int(min(o.Applied, d.logSlots())),
+			Flag: scene.Cause.If(d.isNeverReady()), Cells: d.places.Cells("applied"),
+		})
+	}
 	return log
+}
+
+func (d omDrawing) describeLastApplied() string {
+	return fmt.Sprintf("%d, term %d", d.om.Applied, d.log.At(d.om.Applied).Term)
+}
+
+// drawWritesHeld returns the writes that a read on the OM finds, in its table cache or in RocksDB.
+func (d omDrawing) drawWritesHeld() scene.Place {
+	place := scene.Place{Title: "Has writes", Ticked: true}
+	for w := int8(1); w <= d.maxWrites(); w++ {
+		name := writeName(w)
+		item := scene.Item{Text: "absent", Look: scene.Absent, Cells: d.places.Cells("key/"+name, "key-cache/"+name)}
+		switch i := d.indexOfWrite(d.log, w); {
+		case i <= 0 || i > d.om.Executed && i > d.om.Flushed:
+		case i <= d.om.Flushed:
+			item.Text, item.Look = "on disk", scene.Disk
+		default:
+			item.Text, item.Look = "in the cache", scene.Memory
+		}
+		if item.Look != scene.Absent {
+			item.ID, item.From = d.key+"/has/"+name, d.key+"/"+name
+		}
+		place.Items, place.Heads = append(place.Items, item), append(place.Heads, name)
+	}
+	reads := d.drawKeys("key", 0, d.om.Executed, scene.Memory)
+	place.Data = &scene.Data{Kind: scene.Store, Content: scene.Contents(reads), Position: int(d.om.Executed), Volatile: true}
+	return place
 }
 
 // drawQueues returns the way of a write from Ratis to RocksDB.
@@ -225,6 +263,7 @@ func (d omDrawing) drawTables() []scene.Place {
 	cache.Data = &scene.Data{Kind: scene.Store, Content: scene.Contents(reads), Position: int(d.om.Executed), Volatile: true}
 	db.Data = &scene.Data{Kind: scene.Store, Content: scene.Contents(db.Items), Position: int(d.om.Flushed)}
 	db.Essential = d.x == om1 && !d.mayTakeOver() && !d.applying.Has(om3)
+	cache.Placement, db.Placement = scene.Summarized, scene.Summarized
 	return []scene.Place{cache, db}
 }
 
@@ -268,9 +307,9 @@ func (d omDrawing) drawStatus() scene.Place {
 func (d omDrawing) drawValues() []scene.Place {
 	o := d.om
 	index := scene.ValuePlace("Last applied index", scene.Item{
-		Text: fmt.Sprintf("%d, term %d", o.Applied, d.log.At(o.Applied).Term), Flag: scene.Cause.If(d.isNeverReady()), Cells: d.places.Cells("applied"),
+		Text: d.describeLastApplied(), Flag: scene.Cause.If(d.isNeverReady()), Cells: d.places.Cells("applied"),
 	})
-	index.Term, index.Span = "Applied index", scene.Columns/2
+	index.Term, index.Span, index.Placement = "Applied index", scene.Columns/2, scene.Summarized
 	var places []scene.Place
 	if d.service != noService {
 		places = append(places, d.drawService())

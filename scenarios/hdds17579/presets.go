@@ -33,6 +33,8 @@ func defaultReadPresets() []engine.Preset {
 			Title: "a new leader misses an acknowledged write until its apply queue is empty"},
 		{Name: "minimal", Headline: "fresh-default", Setup: "before=1", Events: readyTooEarlyRun + "rd2-d",
 			Title: "the shortest run, in which a new leader misses one acknowledged write"},
+		{Name: "lesson", Headline: "fresh-default", Setup: "before=1 after=0", Events: oneAckedOnAll + "el2.r2-1.r2-3.c2.h2.cf2.rd2-d",
+			Title: "a new leader reports ready with one write still in its queue, and a read misses that write"},
 		{Name: "minimal-no-backlog", Label: "Short control run", Headline: "fresh-default", Setup: "before=1", Events: readyCaughtUp + "rd2-d",
 			Title: "the new leader has emptied its apply queue first, and finds the key"},
 		{Name: "restart", Headline: "fresh-default", Setup: "shipped-restart", Events: unflushedRestart,

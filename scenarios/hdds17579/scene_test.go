@@ -85,13 +85,13 @@ func TestSceneMarksHarmAndCause(t *testing.T) {
 	}{
 		{"report", 21, nil, nil},
 		{"report", 22, []string{ready}, nil},
-		{"report", 23, []string{"client Read: KEY_NOT_FOUND"}, []string{"om2 Raft log: OM applied 1", ready, "om2 Apply queue: w2"}},
+		{"report", 23, []string{"client Read: KEY_NOT_FOUND"}, []string{"om2 Raft log: OM applied 1", "om2 Apply queue: w2", ready}},
 		{"patched", 23, nil, nil},
 		{"admission", 11, []string{"client Writes: w2 BUCKET_NOT_FOUND"}, []string{ready}},
 		{"service", 11, []string{"om2 Background service: running, sees no write"}, []string{ready}},
 		{"limit", 13, []string{"client Read: KEY_NOT_FOUND"}, []string{"om2 Raft log: ReadIndex passed 3", queued}},
-		{"limit-lease", 7, []string{"client Read: KEY_NOT_FOUND"}, []string{"om2 Raft log: 2, write w1"}},
-		{"stuck", 14, []string{"om2 Leader status: LEADER_AND_NOT_READY"}, []string{"om2 Last applied index: 2, term 1"}},
+		{"limit-lease", 7, []string{"client Read: KEY_NOT_FOUND"}, []string{"om2 Raft log: 2, w1"}},
+		{"stuck", 14, []string{"om2 Leader status: LEADER_AND_NOT_READY"}, []string{"om2 Raft log: last applied index 2, term 1", "om2 Last applied index: 2, term 1"}},
 	} {
 		drawing, _ := replayPreset(t, test.preset).Scene(test.step)
 		if harm, cause := enginetest.Flagged(drawing, scene.Harm), enginetest.Flagged(drawing, scene.Cause); !slices.Equal(harm, test.harm) || !slices.Equal(cause, test.cause) {

@@ -30,7 +30,7 @@ func (m *model) withWording(actions []action) []action {
 		"elect":          {Label: "{0} becomes the leader", Says: m.describeElect},
 		"step-down":      {Label: "{0} meets a higher term and steps down", Says: fixedWords("meets a higher term and steps down", "step down")},
 		"hand":           {Label: "{0} queues a write", Says: m.describeEntry("queues", "queue", nextForRatis)},
-		"conf":           {Label: "{0} reaches a startup entry", Says: m.describeEntry("reaches", "reach", nextForRatis)},
+		"conf":           {Label: "{0} reaches a startup entry", Says: m.describeEntry("reaches", "reach", nextForRatis), PageSays: m.describeStartupOnPage},
 		"conf-end":       {Label: "{0} returns from notifyLeaderReady", Says: fixedWords("returns from notifyLeaderReady", "return")},
 		"apply":          {Label: "{0} applies a write", Says: m.describeEntry("applies", "apply", (*ozoneManager).Next)},
 		"swap":           {Label: "{0} starts to flush", Says: describeSwap},
@@ -52,7 +52,7 @@ func (m *model) withWording(actions []action) []action {
 	}
 	for i := range actions {
 		a, w := &actions[i], wording[actions[i].Name]
-		a.Label, a.Brief, a.Says = w.Label, w.Brief, w.Says
+		a.Label, a.Brief, a.Says, a.PageSays = w.Label, w.Brief, w.Says, w.PageSays
 		if a.Name == "elect" && len(a.Each[0]) == 2 {
 			a.Label += ", with the vote of {1}"
 		}
@@ -118,6 +118,13 @@ func (m *model) describeEntry(verb, command string, next func(*ozoneManager, *ra
 		i := next(o, n)
 		return omWords(at[0], fmt.Sprintf("%s entry %d: %s", verb, i, m.entryName(n, i)), fmt.Sprintf("%s %d", command, i))
 	}
+}
+
+// describeStartupOnPage gives the button words that need no knowledge of the log.
+func (m *model) describeStartupOnPage(s *state, at engine.At) engine.Words {
+	words := m.describeEntry("reaches", "reach", nextForRatis)(s, at)
+	words.Brief = "apply startup entry"
+	return words
 }
 
 // nextForRatis returns the entry that Ratis hands to the state machine next.

@@ -19,6 +19,7 @@ type Controls struct {
 	OtherOrder templ.Component // follows the why
 	Onward     templ.Component // follows the outlook or the ending
 	Failing    templ.Component // leads to [Narrative.FailingOrder]
+	TicketRun  templ.Component // stands above the events of a short run, and leads to the ticket's
 	Report     string          // the URL at which a limit of the patch is described
 
 	HidesExplanation bool // the reader is to find the cause and the fix

@@ -203,7 +203,7 @@ func (c *Column) noteUnlikeItems(members []member, relation Relation) {
 
 func (c *Column) noteUnlikeMarks(members []member, relation Relation) {
 	for _, m := range members[1:] {
-		if !slices.EqualFunc(m.Marks, members[0].Marks, func(a, b scene.Mark) bool { return a.Through == b.Through }) {
+		if !slices.EqualFunc(labelledMarks(m.Marks), labelledMarks(members[0].Marks), func(a, b scene.Mark) bool { return a.Through == b.Through }) {
 			c.note(relation, noSlot, "")
 		}
 	}
@@ -231,4 +231,13 @@ func valueAt[T any](list []T, i int) (value T) {
 		return list[i]
 	}
 	return value
+}
+
+// labelledMarks leaves out the marks that are only a sentence, which not every replica has.
+func labelledMarks(marks []scene.Mark) []scene.Mark {
+	isSentence := func(m scene.Mark) bool { return m.Label == "" && m.Sentence != "" }
+	if !slices.ContainsFunc(marks, isSentence) {
+		return marks
+	}
+	return slices.DeleteFunc(slices.Clone(marks), isSentence)
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"interleave/engine/scene"
+	"interleave/engine/stage"
 )
 
 // These limits keep an excerpt small enough to take in at a glance.
@@ -14,12 +15,19 @@ const (
 	maxNamedEntries = 5 // of a log on a card
 )
 
+// The widths that the columns have, if the model declares the row of a replica. The stage then chooses them.
+const (
+	cardRoom stage.Em = 26
+	demoRoom stage.Em = 46
+)
+
 // excerpt names the part of a scene that explains its failure.
 type excerpt struct {
 	nodes  []string // keys
 	places []string // titles
 
 	hasMarks bool // no item shows the failure, so a mark must
+	hasRows  bool // the model declares the row of a replica, so places counts only for other nodes
 }
 
 // chooseExcerpt selects the place with the failure, and then other flagged places. A failure that is
@@ -59,7 +67,7 @@ func chooseExcerpt(drawing scene.Scene, actor string, maxPlaces int) excerpt {
 	if peer, ok := findOtherDrawnNode(inside, e.nodes, e.places[outsidePlaces:]); ok && len(e.nodes) < maxExcerptNodes {
 		e.nodes = append(e.nodes, peer)
 	}
-	e.nodes = append(e.nodes, witness...)
+	e.nodes, e.hasRows = append(e.nodes, witness...), slices.ContainsFunc(inside, declaresRow)
 	e.hasMarks = !e.cut(drawing).HasFlag(scene.Harm)
 	return e
 }
@@ -67,18 +75,21 @@ func chooseExcerpt(drawing scene.Scene, actor string, maxPlaces int) excerpt {
 // bands divides the excerpt into stages that stand under each other. If replicas have more places than
 // a card would show, the last one, which gives the context, has the whole width above the others.
 func (e excerpt) bands() []excerpt {
-	if len(e.nodes) < 2 || len(e.places) <= maxCardPlaces {
+	if e.hasRows || len(e.nodes) < 2 || len(e.places) <= maxCardPlaces {
 		return []excerpt{e}
 	}
 	last := len(e.places) - 1
-	return []excerpt{{e.nodes, e.places[last:], e.hasMarks}, {e.nodes, e.places[:last], e.hasMarks}}
+	above, below := e, e
+	above.places, below.places = e.places[last:], e.places[:last]
+	return []excerpt{above, below}
 }
 
 // cut returns the part of a scene that the excerpt names. It suits every state of the same setup.
 func (e excerpt) cut(drawing scene.Scene) scene.Scene {
 	part := scene.Scene{Arrows: drawing.Arrows}
 	for _, node := range drawing.Nodes {
-		node = keepPlaces(node, e.hasMarks, func(p scene.Place) bool { return slices.Contains(e.places, p.Title) })
+		isRow := declaresRow(node)
+		node = keepPlaces(node, e.hasMarks, func(p scene.Place) bool { return isRow || slices.Contains(e.places, p.Title) })
 		if !slices.Contains(e.nodes, node.Key) || len(node.Places) == 0 {
 			continue
 		}
@@ -153,7 +164,7 @@ func keepPlaces(node scene.Node, keepsMarks bool, keep func(scene.Place) bool) s
 	var places []scene.Place
 	for _, p := range node.Places {
 		if keep(p) {
-			p.Span, p.Flows, p.Descends, p.Essential = 0, false, false, true
+			p.Span, p.Flows, p.Descends, p.Essential = 0, p.Flows && declaresRow(node), false, true
 			if !isOutside(node) {
 				p.Hint = ""
 			}
@@ -181,6 +192,10 @@ func isFlaggedBox(p scene.Place) bool { return isFlagged(p) && !isValue(p) }
 
 func isEssentialAndFilled(p scene.Place) bool {
 	return p.Essential && (len(p.Items) > 0 || p.Tree != nil)
+}
+
+func declaresRow(n scene.Node) bool {
+	return slices.ContainsFunc(n.Places, func(p scene.Place) bool { return p.Placement != scene.Unplaced })
 }
 
 func isOutside(n scene.Node) bool { return n.Size == scene.Outside }

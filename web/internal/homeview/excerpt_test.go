@@ -2,6 +2,8 @@ package homeview
 
 import (
 	"fmt"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -10,30 +12,45 @@ import (
 	"interleave/engine/scene"
 	"interleave/engine/stage"
 	"interleave/scenarios"
+	"interleave/web/internal/httpx"
 	"interleave/web/internal/places"
 )
 
-func TestExcerptsOfTheTickets(t *testing.T) {
+func TestCardsOfTheTickets(t *testing.T) {
 	reports := scenarios.All()
-	site := places.New("", reports, func(f *engine.Failure) { t.Error(f) })
+	h := &Handler{Env: &httpx.Env{}}
+	h.Places = places.New("", reports, func(f *engine.Failure) { t.Error(f) })
 	for id, want := range map[string]string{
-		"hdds-17458": "om2 om1: DeleteBucket returns, Table cache",
-		"hdds-17579": "om2 om1 client: Read, Raft log",
-		"hdds-16832": "a b: Checkpoint install, Raft log",
-		"hdds-16804": "d1: Containers, Dropped as a duplicate",
-		"hdds-16810": "d3 d2: Container BCSID, Chunks on disk",
+		"hdds-17458": "table-cache deletebucket-returns",
+		"hdds-17579": "read has-writes leader-status",
+		"hdds-16832": "snapshot-provider checkpoint-install",
+		"hdds-16804": "dropped-as-a-duplicate containers",
+		"hdds-16810": "chunks-on-disk container-bcsid",
 	} {
-		sc := engine.Find(reports, id)
-		at, _ := places.PictureRun(site, sc)
-		trace := analysis.Replay(at).Trace
-		e := failureExcerpt(sc, trace, at.Step, maxCardPlaces)
-		if got := strings.Join(e.nodes, " ") + ": " + strings.Join(e.places, ", "); got != want {
+		var markup strings.Builder
+		if err := h.drawCard(engine.Find(reports, id)).Render(t.Context(), &markup); err != nil {
+			t.Fatal(err)
+		}
+		var drawn []string
+		for _, match := range regexp.MustCompile(`data-place="(.*?)"`).FindAllStringSubmatch(markup.String(), -1) {
+			drawn = append(drawn, match[1])
+		}
+		if got := strings.Join(slices.Compact(drawn), " "); got != want {
 			t.Errorf("the card of %s shows %q, want %q", id, got, want)
 		}
+	}
+}
+
+func TestExcerptLeavesTheSceneAlone(t *testing.T) {
+	reports := scenarios.All()
+	site := places.New("", reports, func(f *engine.Failure) { t.Error(f) })
+	for _, sc := range reports {
+		at, _ := places.PictureRun(site, sc)
+		trace := analysis.Replay(at).Trace
 		whole := stage.New(sc, trace, at.Step, at.Step).Scene
 		before := fmt.Sprint(whole)
-		if shortenLogs(e.cut(whole)); fmt.Sprint(whole) != before {
-			t.Errorf("the cut has changed the scene of %s", id)
+		if shortenLogs(failureExcerpt(sc, trace, at.Step, maxCardPlaces).cut(whole)); fmt.Sprint(whole) != before {
+			t.Errorf("the cut has changed the scene of %s", sc.ID)
 		}
 	}
 }

@@ -10,9 +10,9 @@ type part struct{ name, says string }
 
 var sampleParts = []part{
 	{"A replica", "is a row. Its box has the patch switch and its next events. An outline marks a change."},
-	{"A column", "is a log, queue, cache or disk. A log fills as its entries are applied and flushed."},
+	{"A column", "is a log, queue, cache or disk."},
 	{"A sign", "says whether the replicas are the same in a column, or one lags, or they have diverged. A line marks the slots that differ."},
-	{"A pointer", "shows an index of the log, such as the commit index."},
+	{"A pointer", "shows a log index, such as the commit index."},
 	{"The failure", "is solid red. In a patched run, green marks what the patch kept correct."},
 	{"Its cause", "is amber."},
 }
@@ -31,10 +31,10 @@ func sampleScene(isAfter bool) scene.Scene {
 		flushed := scene.Progress{Index: len(log) - len(queue), Behind: "flushed fewer"}
 		entries := &scene.Data{Content: scene.Contents(log), Unit: [2]string{"entry", "entries"}, Progress: []scene.Progress{flushed}}
 		return scene.Node{Key: key, Title: title, Role: role, Leads: role == "LEADER", Places: []scene.Place{
-			{Title: "Log", Essential: true, Items: log, Data: entries, Marks: []scene.Mark{{Label: "committed 3", Through: 3}}},
-			{Title: "Entry 3 returns", Essential: true, Shape: scene.Value, Span: 4, Items: []scene.Item{answer}, Data: &scene.Data{Content: []string{answer.Text}, Position: 1}},
-			{Title: "To flush", Essential: true, Shape: scene.Queue, Span: 2, Items: queue},
-			{Title: "Cache", Essential: true, Heads: []string{"key"}, Items: []scene.Item{cached}, Data: &scene.Data{Kind: scene.Store}},
+			{Title: "Log", Placement: scene.InRow, Flows: true, Items: log, Data: entries, Marks: []scene.Mark{{Label: "committed 3", Through: 3}}},
+			{Title: "Cache", Placement: scene.InRow, Flows: true, Heads: []string{"key"}, Items: []scene.Item{cached}, Data: &scene.Data{Kind: scene.Store}},
+			{Title: "To flush", Placement: scene.InRow, Shape: scene.Queue, Items: queue},
+			{Title: "Entry 3 returns", Placement: scene.InRow, Shape: scene.Value, Items: []scene.Item{answer}, Data: &scene.Data{Content: []string{answer.Text}, Position: 1}},
 		}}
 	}
 	first := replica("a", "n1", "LEADER",

@@ -28,6 +28,9 @@ type failurePicture struct {
 	story    templ.Component
 }
 
+// pictureRoom is the width that the columns of the picture have.
+const pictureRoom stage.Em = 56
+
 func drawFailure(p *places.Places, log *failures.Log, sc *engine.Scenario) (f failurePicture) {
 	at, ok := places.PictureRun(p, sc)
 	if !ok {
@@ -44,7 +47,8 @@ func drawFailure(p *places.Places, log *failures.Log, sc *engine.Scenario) (f fa
 		}
 		drawing := stage.New(sc, run.Trace, at.Step, at.Step).Cut(withFlaggedPlaces)
 		line, story := drawStory(p, at)
-		f = failurePicture{drawing.Render(stage.Options{ID: "failure", Label: "the system when it fails", Compact: true}), caption, line, story}
+		options := stage.Options{ID: "failure", Label: "the system when it fails", Compact: true, Room: pictureRoom, OnlyPreset: at.Preset}
+		f = failurePicture{stage: drawing.Render(options), caption: caption, timeline: line, story: story}
 	})
 	return f
 }

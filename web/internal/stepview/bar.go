@@ -2,11 +2,13 @@ package stepview
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/a-h/templ"
 
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/compare"
 	"interleave/web/internal/page"
 	"interleave/web/internal/setupwords"
@@ -19,6 +21,7 @@ type Bar struct {
 	runName         string // empty: there are no other runs to choose
 	hasSettings     bool
 	changedSettings []string // those that differ from the default
+	ownSettings     int      // how many of them the reader has chosen, and not a preset
 	canPresent      bool
 	canBranch       bool
 	compare         button // to two runs side by side
@@ -50,10 +53,34 @@ func newBar(runs []*Run, report page.Report, settings []engine.Switch) Bar {
 		b.menus = append(b.menus, menu{"random", "", "random events", func() templ.Component { return randomEventsMenu(cellDropDownOptions(r)) }})
 	}
 	if b.hasSettings = len(settings) > 0; b.hasSettings {
-		b.changedSettings = setupwords.Settings(r.setup, s.Default())
+		b.changedSettings, b.ownSettings = setupwords.Settings(r.setup, s.Default()), countOwnSettings(r)
 		b.menus = append(b.menus, menu{"setup", "wide", "settings", func() templ.Component { return settingsMenu(newSettingsPanel(r, settings)) }})
 	}
 	return b
+}
+
+// countOwnSettings returns the number of settings that the reader must have changed. They may have begun with the
+// defaults, with the run that the start page or the ticket has, or with a preset that r follows or has left.
+func countOwnSettings(r *Run) int {
+	s := r.addr.Scenario
+	if r.addr.Preset != "" {
+		start, _, _ := s.Preset(r.addr.Preset)
+		return len(setupwords.Settings(r.setup, start))
+	}
+	count := len(setupwords.Settings(r.setup, s.Default()))
+	for _, preset := range s.Presets {
+		start, events, err := s.Preset(preset.Name)
+		if err == nil && (preset.IsReport() || isFirstLook(preset) || hasPath(r.addr, events)) {
+			count = min(count, len(setupwords.Settings(r.setup, start)))
+		}
+	}
+	return count
+}
+
+// hasPath reports whether the run of an address, or one of its branches, begins with some events.
+func hasPath(at address.Address, events engine.Schedule) bool {
+	begins := func(path engine.Schedule) bool { return slices.Equal(events, path[:min(len(path), len(events))]) }
+	return len(events) > 0 && (begins(at.Schedule) || slices.ContainsFunc(at.Branches, func(b address.Branch) bool { return begins(at.Path(b)) }))
 }
 
 // cellDropDownOptions returns a drop-down option, with key and label, for each cell of the state

@@ -20,9 +20,8 @@ func runName(r *Run) string {
 	}
 	at, _ := r.places.Preset(r.addr.Scenario, preset.Name)
 	report, _ := r.places.Preset(r.addr.Scenario, engine.ReportPresetName)
-	fitsAnyVersion := preset.Name == "lesson" || preset.Name == "shortest"
 	switch label := presetLabel(preset); {
-	case at.Setup == r.setup, fitsAnyVersion && fix.Settings(at.Setup, r.setup) == "":
+	case at.Setup == r.setup, isFirstLook(preset) && fix.Settings(at.Setup, r.setup) == "":
 		return label
 	case slices.Equal(at.Schedule, report.Schedule) && fix.Settings(at.Setup, report.Setup) == "":
 		return commonLabels[engine.ReportPresetName]
@@ -30,6 +29,9 @@ func runName(r *Run) string {
 		return "Like “" + label + "”"
 	}
 }
+
+// isFirstLook reports whether a preset is a short run that the start page may play in place of the ticket's.
+func isFirstLook(p engine.Preset) bool { return p.Name == "lesson" || p.Name == "shortest" }
 
 // presetLabel returns p.Label, or else one that is made from the preset's name.
 func presetLabel(p engine.Preset) string {

@@ -51,12 +51,24 @@ func (p *Page) controlsOfStory(r *Run) export.NarrativeControls {
 	if r.offers(withSecondRun) {
 		return c
 	}
+	if preset, ok := matchingPreset(r); ok && isFirstLook(preset) {
+		c.TicketRun = ticketRunButton(r).render("quietlink")
+	}
 	c.HidesExplanation = r.addr.Left.Name != "" && r.offers(withExercise)
 	c.Onward, c.Failing = onwardLinks(waysOnward(r)), failingOrderButton(r, "failing-order").render("quietlink")
 	if other := otherOrderButton(r, r.narrative().FailureStep()); other.link.IsSet() {
 		c.OtherOrder = other.render("quietlink")
 	}
 	return c
+}
+
+// ticketRunButton returns the link to the start of the ticket's own run, or the zero button if there is none.
+func ticketRunButton(r *Run) button {
+	at, ok := r.places.ReportRun(r.addr.Scenario)
+	if !ok {
+		return button{}
+	}
+	return playButton(r, "ticket-run", "The ticket’s run", at, 0)
 }
 
 // stepsToggle returns the link from the key events to all steps, or back. A compared run lists them alone.

@@ -1,0 +1,152 @@
+package stage
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"interleave/engine/scene"
+)
+
+// A fold has the columns that are not in the row. They open below it, so the row stays where it is.
+type fold struct {
+	titles string // of its columns; empty: there is no link
+	change string // what the step has changed in it, if that is all that the step has changed
+
+	startsOpen  bool // at every step of the run, until the reader closes it
+	isForced    bool // it has the failure, the cause or a note of this step, so it cannot be closed
+	isPhoneOnly bool // it has what a chapter does not discuss, which a larger screen draws in any case
+}
+
+// newFold returns the fold of a table. closedHeight is the height of the stage without it.
+func (r *renderer) newFold(t *table, closedHeight Em) (f fold) {
+	var titles []string
+	for _, c := range slices.Concat(t.first, t.later) {
+		if r.isFolded(t, c) && !slices.Contains(titles, c.Title) {
+			titles = append(titles, c.Title)
+		}
+	}
+	if titles == nil {
+		return f
+	}
+	if f.titles = strings.Join(titles, ", "); r.isNarrated() {
+		f.isPhoneOnly = true
+		return f
+	}
+	f.startsOpen = r.startsOpen(t, closedHeight)
+	f.isForced = slices.ContainsFunc(t.later, func(c *column) bool { return r.hasBadgeIn(t, c) || r.isOutlined(t, c) || r.isOnlyFocus(t, c) })
+	f.change = joinFitting(r.foldedChanges(t), foldLineRoom-TextWidth(f.titles))
+	return f
+}
+
+// isFolded reports whether a column is shown only on request.
+func (r *renderer) isFolded(t *table, c *column) bool {
+	if r.isNarrated() {
+		return r.columnNarrationClass(t, c) == recededClass
+	}
+	return slices.Contains(t.later, c) && !r.Compact
+}
+
+// startsOpen reports whether a reader needs the fold from the start. One who builds a run must see what each
+// click does. Of a model that declares no row, nobody has said that the folded places matter less.
+func (r *renderer) startsOpen(t *table, closedHeight Em) bool {
+	hasRoom := closedHeight+foldLineHeight+t.wrappedHeight(t.later) <= usualHeight
+	if t.isDeclared {
+		return t.overflows || r.preset == nil && hasRoom
+	}
+	decides := func(c *column) bool { return c.isCompared || slices.Contains(r.survey.flagged[r.layout], c.ID()) }
+	return hasRoom || slices.ContainsFunc(t.later, decides)
+}
+
+// hasBadgeIn reports whether a column shows the failure of the step, or its cause.
+func (r *renderer) hasBadgeIn(t *table, c *column) bool {
+	return slices.ContainsFunc(r.badges, func(at spot) bool {
+		isPatchEffect := slices.ContainsFunc(r.patchEffects, func(e patchEffect) bool { return e.spot == at })
+		return at.place == c.ID() && t.rowOf(at.node) >= 0 && !isPatchEffect
+	})
+}
+
+// isOutlined reports whether a note points at a place of a column.
+func (r *renderer) isOutlined(t *table, c *column) bool {
+	for row, p := range c.places {
+		if p != nil && r.Outlined != nil && r.Outlined(t.replicas[row], *p) {
+			return true
+		}
+	}
+	return false
+}
+
+// isOnlyFocus reports whether a column shows a tracked or mentioned value that the row does not.
+func (r *renderer) isOnlyFocus(t *table, c *column) bool {
+	if r.Focus == nil {
+		return false
+	}
+	isOnlyHere := func(cell string) bool {
+		return r.Focus(cell) && !slices.ContainsFunc(t.first, func(other *column) bool { return slices.Contains(other.allCells(), cell) })
+	}
+	return slices.ContainsFunc(c.allCells(), isOnlyHere)
+}
+
+// allCells returns the keys of the cells that a column shows on any replica.
+func (c *column) allCells() (keys []string) {
+	for _, p := range c.places {
+		if p != nil {
+			keys = append(keys, p.AllCells()...)
+		}
+	}
+	return keys
+}
+
+// foldedChanges says what the step has changed in the fold, such as "om1 · Flushing: 1, 2". It returns nothing
+// if the step has also changed something in sight.
+func (r *renderer) foldedChanges(t *table) (changes []string) {
+	for _, n := range r.Scene.Nodes {
+		if was := r.before.Node(n.Key); was.Role != n.Role || was.Condition != n.Condition {
+			return nil
+		}
+		for _, p := range n.Places {
+			isFolded := t.rowOf(n.Key) >= 0 && slices.ContainsFunc(t.later, func(c *column) bool { return c.ID() == p.ID() })
+			switch {
+			case !r.hasChanged(n, p) || p.Placement == scene.Summarized || selectsAny(r.Hide, p.AllCells()):
+			case !isFolded:
+				return nil
+			default:
+				changes = append(changes, r.nodeTitle(n.Key)+" · "+p.Title+": "+describeContent(p))
+			}
+		}
+	}
+	return changes
+}
+
+// joinFitting joins as many texts as fit a room, and at least one.
+func joinFitting(texts []string, room Em) string {
+	for len(texts) > 1 && TextWidth(strings.Join(texts, "; ")) > room {
+		texts = texts[:len(texts)-1]
+	}
+	return strings.Join(texts, "; ")
+}
+
+// hasChanged reports whether the step has changed what a place of n shows.
+func (r *renderer) hasChanged(n scene.Node, p scene.Place) bool {
+	old, ok := placeAt(r.before, placeKeyOf(n, p))
+	return ok && (old.Hint != p.Hint || !slices.EqualFunc(old.Items, p.Items, looksSame) || !slices.EqualFunc(old.Marks, p.Marks, readsSame))
+}
+
+// describeContent returns the items of a place as one line.
+func describeContent(p scene.Place) string {
+	var texts []string
+	for _, item := range p.Items {
+		texts = append(texts, strings.TrimSpace(item.Text+" "+item.Sub))
+	}
+	content := cmp.Or(joinNotes(texts...), "empty")
+	if p.Hint != "" && (p.Shape == scene.Queue || isValuePlace(p)) {
+		return content + " (" + p.Hint + ")"
+	}
+	return content
+}
+
+// checkboxID returns the ID of the fold's checkbox. A page keeps what the reader has chosen for an ID, so
+// a fold that starts open has another.
+func (f fold) checkboxID(stageID string) string {
+	return stageID + "unfold" + textIf(f.startsOpen, "-open")
+}

@@ -1,0 +1,181 @@
+package stage_test
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/a-h/templ"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/compare"
+	"interleave/engine/scene"
+	"interleave/engine/stage"
+)
+
+// A drawnTable is what the markup of a stage says about its columns.
+type drawnTable struct {
+	row, folded          []string // titles
+	startsOpen, isForced bool
+	foldedChange         string
+}
+
+var (
+	columnPattern = regexp.MustCompile(`class="column ([^"]*)"[^>]*aria-label="([^"]*)"`)
+	changePattern = regexp.MustCompile(`class="folded-change">([^<]*)`)
+)
+
+func parseRunLink(t *testing.T, link string) address.Address {
+	id, query, _ := strings.Cut(link, "?")
+	at, err := address.Parse(reports(), "/s/"+id, query)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return at
+}
+
+func stageAt(at address.Address) *stage.Stage {
+	account := analysis.NewPageAccount(analysis.Replaying(), at)
+	drawn := stage.New(at.Scenario, account.Forecast.Trace, at.Step, max(0, at.Step-1))
+	stage.NewAnnotator(account).Annotate(drawn, at.Step)
+	return drawn
+}
+
+// withButtons returns options that give each node buttons, as the Run page does.
+func withButtons() stage.Options {
+	return stage.Options{Foot: func(n scene.Node) templ.Component {
+		if n.Size == scene.Narrow {
+			return nil
+		}
+		return templ.NopComponent
+	}}
+}
+
+func readTable(markup string) (table drawnTable) {
+	for _, m := range columnPattern.FindAllStringSubmatch(markup, -1) {
+		if slices.Contains(strings.Fields(m[1]), "folded") {
+			table.folded = append(table.folded, m[2])
+		} else {
+			table.row = append(table.row, m[2])
+		}
+	}
+	table.startsOpen, table.isForced = strings.Contains(markup, `unfold-open" checked`), strings.Contains(markup, "is-forced")
+	if m := changePattern.FindStringSubmatch(markup); m != nil {
+		table.foldedChange = m[1]
+	}
+	return table
+}
+
+func drawTable(t *testing.T, at address.Address, o stage.Options) drawnTable {
+	return readTable(render(t, stageAt(at).Render(o)))
+}
+
+func TestRowReadsFromLogToAnswer(t *testing.T) {
+	for _, c := range []struct {
+		link, row  string
+		startsOpen bool
+	}{
+		{link: "hdds-17458?p=report", row: "Raft log, Table cache, RocksDB, DeleteBucket returns"},
+		{link: "hdds-17579?p=report", row: "Raft log, Apply queue, Has writes, Leader status"},
+		{link: "hdds-17579?p=lesson", row: "Raft log, Apply queue, Has writes, Leader status"},
+		{link: "hdds-16832?p=report", row: "Peers, Snapshot provider, Raft log, Checkpoint install"},
+		{link: "hdds-16810?p=report", row: "Chunks on disk, Block BCSIDs, Container BCSID"},
+		// A preset adds the place of its cause.
+		{link: "hdds-16810?p=limit-tree-race", row: "Chunks on disk, Block BCSIDs, Container BCSID, Merkle tree"},
+		// What has no room any more stands in a fold that is open.
+		{link: "hdds-17579?p=service", row: "Raft log, Has writes, Leader status, Background service", startsOpen: true},
+		// A reader who builds a run sees all that it changes.
+		{link: "hdds-17458", row: "Raft log, Table cache, RocksDB, DeleteBucket returns", startsOpen: true},
+		// This model declares no row.
+		{link: "kafka-kip-101?p=report", row: "Log, On its way here", startsOpen: true},
+	} {
+		got := drawTable(t, parseRunLink(t, c.link), withButtons())
+		if strings.Join(got.row, ", ") != c.row || got.startsOpen != c.startsOpen {
+			t.Errorf("%s has %+v, want the row %q and a fold that is open: %v", c.link, got, c.row, c.startsOpen)
+		}
+	}
+}
+
+func TestColumnsHoldStill(t *testing.T) {
+	for _, link := range []string{"hdds-16810?p=limit-tree-race", "hdds-17579?p=service"} {
+		at := parseRunLink(t, link)
+		want := drawTable(t, at, withButtons())
+		shipped, _ := compare.WithRole(at.Setup, engine.SetupShipped)
+		patched, _ := compare.WithRole(at.Setup, engine.SetupPatched)
+		left := at.At(1).Then(at.Schedule[7])
+		for _, other := range []address.Address{at.At(0), at.Under(shipped), at.Under(patched), left, left.Turn(left.Branches[0])} {
+			if got := drawTable(t, other, withButtons()); !slices.Equal(got.row, want.row) || got.startsOpen != want.startsOpen {
+				t.Errorf("%s has %+v, want %+v", other, got, want)
+			}
+		}
+	}
+}
+
+func TestFoldOpensForWhatMatters(t *testing.T) {
+	tracks := func(cell string) stage.Options {
+		return stage.Options{Focus: func(key string) bool { return key == cell }}
+	}
+	outlines := func(title string) stage.Options {
+		return stage.Options{Outlined: func(_ scene.Node, p scene.Place) bool { return p.Title == title }}
+	}
+	for _, c := range []struct {
+		name, link string
+		options    stage.Options
+		opensFor   string // the title of a folded column; empty: the fold stays closed
+	}{
+		{name: "the failure is in the row", link: "hdds-17579?k=23&p=report"},
+		{name: "a tracked value is in the row", link: "hdds-17579?k=23&p=report", options: tracks("om2/key/w1")},
+		{name: "a tracked value is folded", link: "hdds-17579?k=23&p=report", options: tracks("om2/buffer/current"), opensFor: "Double buffer"},
+		{name: "a note names a summarized place", link: "hdds-17579?k=23&p=report", options: outlines("RocksDB"), opensFor: "RocksDB"},
+		{
+			name: "a reader's run fails in a folded place", opensFor: "Background service",
+			link: "hdds-17579?v=reads.none.service.deleting&e=w1.r1-2.c1.h1.a1.el2.r2-1.c2.h2.cf2.ss2",
+		},
+	} {
+		got := drawTable(t, parseRunLink(t, c.link), c.options)
+		if got.isForced != (c.opensFor != "") || got.isForced && !slices.Contains(got.folded, c.opensFor) {
+			t.Errorf("%s: got %+v, want the fold open for %q", c.name, got, c.opensFor)
+		}
+	}
+}
+
+func TestFoldSaysWhatOnlyItShows(t *testing.T) {
+	for link, want := range map[string]string{
+		"hdds-17458?k=4&p=report": "om1 · Double buffer: empty; om1 · Flushing: 1, 2, 3",
+		"hdds-17458?k=3&p=report": "", // the log and the cache change too
+	} {
+		if got := drawTable(t, parseRunLink(t, link), stage.Options{}).foldedChange; got != want {
+			t.Errorf("%s says %q, want %q", link, got, want)
+		}
+	}
+}
+
+func TestTableListsEveryColumn(t *testing.T) {
+	_, columns := stageAt(parseRunLink(t, "hdds-17579?k=23&p=report")).Table()
+	for _, key := range []string{"raft-log", "table-cache", "rocksdb", "last-applied-index", "bucket-lock"} {
+		if !slices.ContainsFunc(columns, func(c stage.Column) bool { return c.Key == key }) {
+			t.Errorf("the table lacks %s", key)
+		}
+	}
+}
+
+func TestMainRunsKeepTheirFailureInTheRow(t *testing.T) {
+	for _, s := range reports() {
+		at := parseRunLink(t, s.ID+"?p=report")
+		for step := range len(at.Schedule) + 1 {
+			if drawTable(t, at.At(step), withButtons()).isForced {
+				t.Errorf("%s opens its fold at step %d", s.ID, step)
+			}
+		}
+	}
+}
+
+func TestLogHasNarrowSpareSlots(t *testing.T) {
+	markup := render(t, stageAt(parseRunLink(t, "hdds-17579?k=23&p=report")).Render(stage.Options{}))
+	if got := strings.Count(markup, "spare-slot"); got != 4 {
+		t.Errorf("%d slots and heads are narrow, want the last slot of three OMs, and its head", got)
+	}
+}

@@ -175,8 +175,8 @@ func (p *pen) drawRow(x, y, room int, isLog bool, place scene.Place) int {
 	}
 	for first := 0; first < len(place.Items); {
 		item, end := place.Items[first], first+1
-		for isLog && end < len(place.Items) && place.Items[end].Text == item.Text && place.Items[end].Look == item.Look && place.Items[end].Flag == item.Flag {
-			end++
+		if isLog {
+			_, end = stretchAround(place.Items, first)
 		}
 		p.drawItem(box{edge(first), y, edge(end) - edge(first) - gap/2, itemHeight}, item)
 		first = end

@@ -61,11 +61,12 @@ func widthOf(columns []stage.Column) (sum stage.Em) {
 }
 
 // fitColumn returns a column as a still picture needs it. A log keeps no room for later entries, a single value has
-// its hint, and each slot is wide enough for its longest word, which a page would break.
+// its hint, and each slot is wide enough for its head and its text in two lines.
 func (p *pen) fitColumn(c stage.Column) stage.Column {
 	if c.IsLog {
-		return withoutUnusedEntries(c)
+		c = withoutUnusedEntries(c)
 	}
+	slot := 0
 	for _, place := range c.Places {
 		if place.Shape == scene.Queue {
 			continue
@@ -73,17 +74,44 @@ func (p *pen) fitColumn(c stage.Column) stage.Column {
 		if len(place.Items) == 1 && place.Shape != scene.Slots {
 			place.Items[0].Sub = cmp.Or(place.Items[0].Sub, place.Hint)
 		}
-		for _, item := range place.Items {
-			for word := range strings.FieldsSeq(item.Text) {
-				if item.Flag != scene.NoFlag {
-					word = "▲ " + word
-				}
-				slot := p.measure(style{bold, smallest, ink}, word) + 2*gap
-				c.Width = max(c.Width, min(bandRoom, stage.Em(len(place.Items)*slot+2*gap)/smallest))
-			}
+		for i := range place.Items {
+			slot = max(slot, p.slotWidth(c, place.Items, i))
 		}
+		c.Width = max(c.Width, min(bandRoom, stage.Em(len(place.Items)*slot+2*gap)/smallest))
 	}
 	return c
+}
+
+// slotWidth returns the least width of the slot of one item. The entries of a log that share a word share its room.
+func (p *pen) slotWidth(c stage.Column, items []scene.Item, i int) int {
+	text, letters := items[i].Text, style{regular, smallest, ink}
+	if items[i].Flag != scene.NoFlag {
+		text, letters.typeface = "▲ "+text, bold
+	}
+	need := p.twoLineWidth(letters, text) + 3*gap/2
+	switch {
+	case c.IsLog:
+		first, end := stretchAround(items, i)
+		return need / (end - first)
+	case i < len(c.Heads):
+		return max(need, p.twoLineWidth(style{regular, smallest, dim}, c.Heads[i])+gap/2)
+	}
+	return need
+}
+
+// stretchAround returns the range of the entries that form one box with entry i.
+func stretchAround(entries []scene.Item, i int) (first, end int) {
+	isAlike := func(other scene.Item) bool {
+		return other.Text == entries[i].Text && other.Look == entries[i].Look && other.Flag == entries[i].Flag
+	}
+	first, end = i, i+1
+	for first > 0 && isAlike(entries[first-1]) {
+		first--
+	}
+	for end < len(entries) && isAlike(entries[end]) {
+		end++
+	}
+	return first, end
 }
 
 func withoutUnusedEntries(log stage.Column) stage.Column {
@@ -152,13 +180,19 @@ func (p *pen) drawCaption(x, y, room int, c stage.Column) int {
 	}
 	small, each := style{regular, smallest, dim}, room/len(c.Heads)
 	isCrowded := slices.ContainsFunc(c.Heads, func(head string) bool { return p.measure(small, head) > each-gap })
+	mostLines := 1
 	for i, head := range c.Heads {
 		if c.IsLog && isCrowded {
 			head, _, _ = strings.Cut(head, " ") // its number
 		}
-		if !c.IsLog || p.measure(small, head) <= each {
-			p.drawCentred(x+i*room/len(c.Heads), y+titleHeight-4, each, small, head)
+		if c.IsLog && p.measure(small, head) > each {
+			continue
 		}
+		lines := p.wrap(each, 2, small, head)
+		for n, line := range lines {
+			p.drawCentred(x+i*room/len(c.Heads), y+titleHeight-4+n*small.size, each, small, line)
+		}
+		mostLines = max(mostLines, len(lines))
 	}
-	return y + 2*titleHeight - 6
+	return y + 2*titleHeight - 6 + (mostLines-1)*small.size
 }

@@ -155,3 +155,14 @@ func (p *pen) wrap(room, mostLines int, s style, text string) (lines []string) {
 	}
 	return lines
 }
+
+// twoLineWidth returns the least room in which a text takes two lines, with no word cut.
+func (p *pen) twoLineWidth(s style, text string) int {
+	words, least := strings.Fields(text), p.measure(s, text)
+	for i := 1; i < len(words); i++ {
+		if words[i-1] != "▲" { // a sign stays with its word
+			least = min(least, max(p.measure(s, strings.Join(words[:i], " ")), p.measure(s, strings.Join(words[i:], " "))))
+		}
+	}
+	return least
+}

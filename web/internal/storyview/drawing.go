@@ -168,6 +168,9 @@ func (l lessonChapter) stageOptions(st *stage.Stage, id string) stage.Options {
 		o.Large = part.IsArranged()
 		o.Blank, o.Discussed = part.IsBlank, func(p scene.Place) bool { return discussed[p.ID()] || l.namesTitleOf(p) }
 	}
+	if l.notedPlaces != nil {
+		o.Outlined = l.isNoted // this brings it into sight, even if it is folded or summarized
+	}
 	if l.Versus != nil && l.Move == nil {
 		o.Head = nil // the reader is still to choose a version
 	}

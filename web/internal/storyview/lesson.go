@@ -8,6 +8,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/notes"
 	"interleave/engine/systems"
 	"interleave/engine/walk"
 	"interleave/web/internal/page"
@@ -22,7 +23,8 @@ type lessonChapter struct {
 	index          int        // position in version.Chapters
 	at             address.Chapter
 	isPrinted      bool
-	names          diagramNames // what the text can point at; nil in a handout
+	names          diagramNames  // what the text can point at; nil in a handout
+	notedPlaces    []notes.Place // those that a reader's note points at
 }
 
 func (v View) newLessonChapter(whole *walk.Walk, at address.Chapter) lessonChapter {

@@ -2,6 +2,7 @@ package storyview
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/a-h/templ"
@@ -9,6 +10,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/export"
 	"interleave/engine/notes"
+	"interleave/engine/scene"
 	"interleave/engine/stage"
 	"interleave/engine/walk"
 	"interleave/web/internal/notesview"
@@ -24,6 +26,11 @@ const maxPlaybackSteps = 100
 
 // isReaderNote reports whether the chapter is one of a reader's notes, which the link carries.
 func (l lessonChapter) isReaderNote() bool { return l.at.Text != "" }
+
+// isNoted reports whether a reader's note points at a place of a node.
+func (l lessonChapter) isNoted(n scene.Node, p scene.Place) bool {
+	return slices.ContainsFunc(l.notedPlaces, func(noted notes.Place) bool { return noted.Node == n.Key && noted.Key == p.ID() })
+}
 
 // notePlayback returns the steps that play before a reader's note: from the previous note, or from
 // where the runs of the two diverge.
@@ -63,6 +70,7 @@ func (v View) buildNotePage(c resolvedChapter, link func(string) string, short p
 	c.whole.Chapters[i].Shown = walk.NewPart(stop.State, "", stop.Cells(drawn.Scene)...)
 
 	p := notePage{Page: v.Chapter(c.whole, c.at, link, short), stop: stop}
+	p.lesson.notedPlaces = stop.PlacesIn(drawn.Scene)
 	step := stepview.NewRun(v.Places, v.Replays, p.lesson.shownState(), v.OnFailure).Page("", short)
 	p.verdict, p.Notices, p.Sheets, p.Heading = step.Headline.State(), step.Notices, step.Sheets, step.Heading
 	p.Report = places.Report(v.Places, stop.State.Setup, "", map[page.Section]string{page.SectionStep: p.Stepping}) // it is not the report's walkthrough

@@ -32,7 +32,7 @@ addEventListener("click", async (e) => {
   try {
     // Safari allows this only during the click, so the item gets a promise.
     await navigator.clipboard.write([new ClipboardItem({ "image/png": picture })]);
-    says.textContent = "Copied. Paste it into a ticket or a chat.";
+    says.textContent = "Copied. Paste it into Jira or a chat.";
   } catch {
     const blob = await picture.catch(() => null);
     says.textContent = blob ? "Saved as a file, since this browser cannot copy it." : "There is no picture now. Try again.";

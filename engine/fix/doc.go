@@ -53,8 +53,8 @@
 //   - version KEYS, with an optional preset NAME: a note on the rows of these versions.
 //   - aside KEYS: these versions are folded away, under the statement as their title.
 //   - omit KEYS: these versions have no row. The statement says why, and is not shown.
-//   - replaces WORDS: Check and Report say the statement instead of these words, in the names of versions
-//     and the outcomes of runs.
+//   - replaces WORDS: pages say the statement instead of these words, in the names of versions, the
+//     outcomes of runs and the impact. JSON keeps them.
 //
 // Without an indented line, the statement has sentences on which nodes need the patch. They follow the page's own.
 //

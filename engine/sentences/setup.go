@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/internal/answertext"
 	"interleave/engine/systems"
 )
 
@@ -85,8 +86,12 @@ func PageVersions(setup engine.Setup) string {
 	if isOnMaster && words == "unpatched" {
 		return "unpatched master"
 	}
-	return words
+	return Reword(sc, words)
 }
+
+// Reword returns words of a scenario as pages say them, by the "replaces" lines of its answer. JSON keeps the
+// words as they are declared.
+func Reword(sc *engine.Scenario, words string) string { return answertext.Reword(sc.Answer, words) }
 
 // isPatchVersion reports whether a version is one that the patched setup gives to a component.
 func isPatchVersion(patched engine.Setup, version string) bool {

@@ -96,7 +96,7 @@ func (w *nodeDrawing) droppedTasksPlace() scene.Place {
 		case lost:
 			task.Term = w.termOfDroppedTask(c)
 			if w.canDrawLarge() && len(dropping) == 0 && !w.hasReplicationManager() {
-				place.Hint = "so both are lost"
+				place.Hint = "sent by the old leader"
 			}
 		}
 		dropped = append(dropped, task)

@@ -24,8 +24,10 @@ func (m *model) scmNode(s *state, c scene.Context) scene.Node {
 	sources := scene.ValuePlace("Would copy from", replicaNamesItem(known.copySources(), "scm/sources"))
 	bcsids.Term, closing.Term = "BCSID", "Force close"
 	closing.Key, closing.Was, sources.Key = "would-close", []string{"close-blocked-by"}, "copy-source"
-	closing.Hint = describeCloseBlocker(&known)
 	stuck := c.IsBroken("closable") && m.dataConverges(s).Well()
+	if m.scmActs || stuck {
+		closing.Hint = describeCloseBlocker(&known)
+	}
 	closing.Items[0].Flag = scene.Harm.If(stuck || c.IsBroken("closed-complete") && m.anyIncomplete(s, closes))
 	sources.Items[0].Flag = scene.Harm.If(c.IsBroken("source-complete") && closing.Items[0].Flag == scene.NoFlag)
 	node := scene.Node{Key: "scm", Size: scene.Outside}

@@ -6,8 +6,8 @@ import (
 	"interleave/scenarios/kit"
 )
 
-const premise = "Each Ozone Manager (OM) applies the same log to its cache, and flushes to RocksDB when it likes. " +
-	"A bucket cannot be deleted while it has a snapshot, a frozen copy. All OMs must decide alike."
+const premise = "Each Ozone Manager (OM) applies the same log to its cache, and writes it to disk (RocksDB) later. " +
+	"A bucket cannot be deleted while it has a snapshot, a frozen copy. All OMs must reach the same result."
 
 // summarize implements [engine.Ending.Synopsis].
 func (n narrator) summarize(at engine.Moment) engine.Synopsis {

@@ -71,7 +71,7 @@ func (n narrator) summarizeGoodEnd(at engine.Moment) (words engine.Synopsis) {
 	switch s := stateAt(at, at.Step); {
 	case !kit.Keeps(at.Trace, at.Rule):
 	case strings.HasPrefix(at.Rule, "fresh-") && kit.FirstStep(at.Trace, func(s *state) bool { return s.client.read.rejection == notReady }) >= 0:
-		words.Outcome = "retry, not a stale read"
+		words.Outcome = "the client retries"
 	case strings.HasPrefix(at.Rule, "fresh-"):
 		words.Outcome = "no stale read"
 	case s.leader() >= 0 && n.reportsReady(s, s.leader()) && kit.Keeps(at.Trace, "ready-means-applied"):

@@ -26,7 +26,7 @@ func Parse(text string) []Statement {
 	return all
 }
 
-// Reword returns a model's words as Check and Report say them, by the statements of a text that have "replaces".
+// Reword returns a model's words as pages say them, by the statements of a text that have "replaces".
 // JSON and the terminal keep the model's own.
 func Reword(text, words string) string {
 	for _, s := range Parse(text) {

@@ -66,7 +66,7 @@ func ChoiceTitle(sc *engine.Scenario, declared string) string {
 	if declared == sc.ShippedName() {
 		return Unpatched
 	}
-	return Ticket(declared)
+	return Ticket(sentences.Reword(sc, declared))
 }
 
 // Whole names the versions of a setup, and the settings that differ from the default.

@@ -53,7 +53,7 @@ func (r *Run) addPicture(s *page.Share) {
 	id := r.addr.Scenario.ID
 	s.PictureName = id + ".png"
 	if !s.Short.IsStatic {
-		s.Picture, s.PictureShows = r.places.Path("/s/"+id+"/picture.png"), "A ticket or a chat shows it."
+		s.Picture, s.PictureShows = r.places.Path("/s/"+id+"/picture.png"), "Paste it into Jira or a chat."
 	} else if _, ok := places.PictureRun(r.places, r.addr.Scenario); ok && !s.OfFile {
 		s.Picture, s.PictureShows = r.places.Path(places.FailurePicturePath(r.addr.Scenario)), "It shows the ticket’s failure, whichever run this is."
 	}

@@ -42,9 +42,14 @@ type KeyEvent struct {
 	// NamesFailure means that Name alone says what is wrong, if the event turns out to be a failure.
 	// Otherwise the timeline adds [RuleEnding.Label].
 	NamesFailure bool
-	// Subject is the full key of the cell or the component that the caption is about, which the diagram
-	// marks. By default that is the first value that the event changes on its node.
+	// Subject is what the caption is about, which the diagram marks: a component, the full key of a cell, or the
+	// ID of an item. By default that is the first value that the event changes on its node.
 	Subject string
+	// From names in the same way where that value has come from. Something travels from there to the subject.
+	// By default that is where the subject's item has slid from.
+	From string
+	// DecidedBy names what a read or a check has found. The subject then points at it.
+	DecidedBy string
 }
 
 // MainValue is a value that is worth watching over a whole run.

@@ -108,7 +108,7 @@ func (c *sceneChecker) check(run engine.Trace, n int) error {
 	if err := cmp.Or(checkHarmMatchesVerdicts(drawing, run.Steps[n].Verdicts), checkTimeline(c.setup.Scenario(), run, n)); err != nil {
 		return err
 	}
-	if err := checkSubject(drawing, run.KeyEvent(n).Subject); err != nil {
+	if err := checkKeyEvent(drawing, run.KeyEvent(n)); err != nil {
 		return err
 	}
 	ids := map[string]bool{}
@@ -139,16 +139,21 @@ func checkTimeline(s *engine.Scenario, run engine.Trace, n int) error {
 	return nil
 }
 
-// checkSubject returns an error if a key event's subject is not drawn. The stage would silently mark
+// checkKeyEvent returns an error if a key event names something that is not drawn.
+func checkKeyEvent(drawing scene.Scene, key engine.KeyEvent) error {
+	return cmp.Or(checkDrawn(drawing, "Subject", key.Subject), checkDrawn(drawing, "From", key.From), checkDrawn(drawing, "DecidedBy", key.DecidedBy))
+}
+
+// checkDrawn returns an error if the subject in a field of a key event is not drawn. The stage would silently mark
 // something else.
-func checkSubject(drawing scene.Scene, subject string) error {
+func checkDrawn(drawing scene.Scene, field, subject string) error {
 	if subject == "" {
 		return nil
 	}
 	isFirstOf := func(cells []string) bool { return slices.Index(cells, subject) == 0 }
 	shows := func(p scene.Place) bool {
 		return isFirstOf(p.Cells) ||
-			slices.ContainsFunc(p.Items, func(item scene.Item) bool { return isFirstOf(item.Cells) }) ||
+			slices.ContainsFunc(p.Items, func(item scene.Item) bool { return item.ID == subject || isFirstOf(item.Cells) }) ||
 			slices.ContainsFunc(p.Marks, func(mark scene.Mark) bool { return isFirstOf(mark.Cells) })
 	}
 	for _, node := range drawing.Nodes {
@@ -156,7 +161,7 @@ func checkSubject(drawing scene.Scene, subject string) error {
 			return nil
 		}
 	}
-	return fmt.Errorf("the Subject %q of a key event is not drawn: name a node, or the first cell of a place, an item or a mark", subject)
+	return fmt.Errorf("the %s %q of a key event is not drawn: name a node, or the first cell of a place, an item or a mark", field, subject)
 }
 
 // checkTerms returns an error if a place names a term that the glossary lacks. The stage would

@@ -45,7 +45,7 @@ func (r *renderer) newHighlight(at spot, flag scene.Flag, isNew, isApart bool) h
 	}
 	isSaved := m.shippedNote != ""
 	m.class = joinClasses(flagClasses[flag], textIf(isSaved, "patch"), textIf(m.isBadge, "badged"), textIf(isNew, "changed"), textIf(isApart, "apart"),
-		textIf(r.isSubject(at), "subject"))
+		textIf(r.isSubject(at), "subject"), r.tripClass(at))
 	m.note = joinNotes(flagNames[flag], textIf(isSaved, "saved by the patch, "+m.shippedNote), textIf(isNew, "just changed"), textIf(isApart, "differs in the other run"))
 	if r.isCompared() {
 		m.shippedNote = "" // its twin shows it

@@ -70,8 +70,9 @@ func (r *renderer) nodeTitle(key string) string {
 }
 
 func (r *renderer) nodeClass(n scene.Node) string {
+	whole := spot{placeKey: placeKey{node: n.Key}}
 	return joinClasses("node", sizeClasses[n.Size], textIf(n.Key == r.actor, "acting"), textIf(n.Key == cmp.Or(r.First, r.firstNode), "first"), conditionClass(n),
-		textIf(r.isSubject(spot{placeKey: placeKey{node: n.Key}}), "subject"), textIf(!slices.Contains(r.replicas, n.Key), r.narrationClass(n, n.Places...)))
+		textIf(r.isSubject(whole), "subject"), r.tripClass(whole), textIf(!slices.Contains(r.replicas, n.Key), r.narrationClass(n, n.Places...)))
 }
 
 func conditionClass(n scene.Node) string {
@@ -186,7 +187,7 @@ func (r *renderer) newShownPlace(n scene.Node, p scene.Place, mayTick bool) show
 		textIf(rows > 1, "rows"+strconv.Itoa(rows)), textIf(p.Shape == scene.Slots && len(shown.rows[0]) > maxRowSlots && len(p.Marks) == 0, "many"),
 		textIf(p.Flows, "flows"), textIf(p.Descends, "descends"), textIf(p.Large, "large"), textIf(p.Essential || r.isHarmOrCausePlace(n, p), "essential"), focus, textIf(r.isBlankedByOptions(n, p), "unseen"),
 		textIf(n.Key == r.firstNode && !slices.Contains(r.replicas, n.Key) && r.isHarmOrCausePlace(n, p) && !r.isNarrated(), "foremost"),
-		textIf(isApart, "apart"), textIf(agrees, "agrees"), r.narrationClass(n, p))
+		textIf(isApart, "apart"), textIf(agrees, "agrees"), r.narrationClass(n, p), r.tripClass(spot{placeKey: placeKeyOf(n, p), index: wholePlace}))
 	if n.Size == scene.Outside {
 		initial, _ := placeAt(r.initial, placeKeyOf(n, p))
 		shown.class += " " + numberClass(max(r.survey.strips[stripKey(n, p)], stripWidth(initial)))

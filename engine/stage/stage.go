@@ -32,6 +32,7 @@ type Stage struct {
 	actor    string      // the component of the step's event
 	routes   []route
 	subject  spot // see findSubject
+	trip     trip
 
 	replicas      []string              // the keys of the nodes that are rows
 	comparison    func() *replicas.Step // lazy, since it needs all earlier steps and an Annotator has it already
@@ -112,7 +113,11 @@ func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
 	if now := t.Steps[step]; step > since && step > 0 && now.Happened() {
 		st.actor, st.routes = t.Event(step).Component, groupMessagesByRoute(t.Passages(step))
 		if since == step-1 {
-			_ = engine.Contain(func() { st.subject = st.findSubject(t.KeyEvent(step)) }) // the scenario's lint reports a panic
+			_ = engine.Contain(func() { // the scenario's lint reports a panic
+				key := t.KeyEvent(step)
+				st.subject = st.findSubject(key)
+				st.trip = st.findTrip(key)
+			})
 		}
 	}
 	if t.ComparesReplicas() {

@@ -15,7 +15,7 @@ func (s *Stage) findSubject(key engine.KeyEvent) spot {
 		return spot{}
 	}
 	showsSubject := func(p scene.Place, at spot) bool {
-		return slices.Index(cellsAt(p, at), key.Subject) == 0 || slices.Index(p.Cells, key.Subject) == 0
+		return isNamed(p, at, key.Subject) || slices.Index(p.Cells, key.Subject) == 0
 	}
 	changesSubject := func(p scene.Place, at spot) bool { return showsSubject(p, at) && s.isNewAt(p, at) }
 	if s.Scene.Node(key.Subject).Key != "" {

@@ -73,7 +73,10 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 		key.Name = "Call to " + nodeArgs[t.At[1]].Name + " fails"
 	case t.Action == "fetch" && (is.task.Pending() || lacksChunkOf(&is.replica, &t.Before.nodes[t.At[1]].replica)):
 		key.Name, key.Caption = "Asks "+nodeName(t.At[1]), describeFetch(t.Before, t.At[0], t.At[1])
-		key.Subject = nodeName(t.At[1]) + "/tree/" + datanode.ChunkName(0)
+		key.Subject, key.DecidedBy = nodeName(t.At[0]), nodeName(t.At[1])
+		if chunk := firstOmittedChunk(t.Before, t.At[0], t.At[1]); chunk >= 0 {
+			key.DecidedBy += "/chunk/" + datanode.ChunkName(int8(chunk))
+		}
 	case t.Action == "round" && is.replica.Chunks != was.replica.Chunks:
 		key.Name = "Pulls from " + nodeArgs[t.At[1]].Name
 		key.Caption = fmt.Sprintf("%s pulls from %s, and keeps container BCSID %d", nodeName(t.At[0]), nodeName(t.At[1]), is.replica.BCSID)
@@ -82,8 +85,25 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	case t.Action == "write-tree" && hasBlockAboveBCSID(&is.replica):
 		key.Caption = describeKeptBCSID(nodeName(t.At[0]), was, m.version(t.Before, t.At[0]))
 		key.Name, key.Subject = fmt.Sprint("BCSID stays ", is.replica.BCSID), nodeName(t.At[0])+"/container/bcsid"
+		key.DecidedBy = m.findWhyBCSIDStays(t.At[0], was)
 	}
 	return key
+}
+
+// findWhyBCSIDStays returns the cell of a chunk that datanode i has missed in its round, or else that of the
+// peer's BCSID if that is the limit, or else "".
+func (m *model) findWhyBCSIDStays(i int8, d *node) string {
+	if !d.task.RequireCleanRound().Well() {
+		for chunk := range m.layout.Chunks() {
+			if d.replica.Chunks[chunk] != datanode.ChunkGood {
+				return nodeName(i) + "/chunk/" + datanode.ChunkName(chunk)
+			}
+		}
+	}
+	if d.task.PeerKnown && d.task.PeerBCSID <= d.replica.BCSID {
+		return nodeName(d.task.Peer()-1) + "/container/bcsid"
+	}
+	return ""
 }
 
 // lacksChunkOf reports whether a peer lists a chunk that a replica does not, even if it is corrupt there.
@@ -103,12 +123,14 @@ func repairKeyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	was, is, theirs := &t.Before.nodes[own].replica, &t.After.nodes[own].replica, &t.Before.nodes[peer].replica
 	if is.Blocks[block] > was.Blocks[block] {
 		key.Name, key.Subject = fmt.Sprint("Pulls block ", block), nodeName(own)+"/block/"+datanode.BlockName(block)
+		key.From = nodeName(peer) + "/block/" + datanode.BlockName(block)
 		key.Caption = fmt.Sprintf("%s pulls block %d from %s, with block BCSID %d", nodeName(own), block, nodeName(peer), is.Blocks[block])
 		return key
 	}
 	for chunk := block * datanode.ChunksPerBlock; chunk < (block+1)*datanode.ChunksPerBlock; chunk++ {
 		if theirs.Chunks[chunk].Listed() && is.Chunks[chunk] != datanode.ChunkGood {
 			key.Name, key.Subject = fmt.Sprint("Misses chunk ", chunk+1), nodeName(own)+"/chunk/"+datanode.ChunkName(chunk)
+			key.DecidedBy = nodeName(peer) + "/chunk/" + datanode.ChunkName(chunk)
 			key.Caption = fmt.Sprintf("%s does not get chunk %d", nodeName(own), chunk+1) + kit.Only(theirs.Chunks[chunk] == datanode.ChunkCorrupt, ": it is corrupt on "+nodeName(peer))
 			break
 		}

@@ -132,10 +132,10 @@ func (n narrator) goodSynopsis(at engine.Moment) engine.Synopsis {
 	var remains string
 	switch lost := n.lostChunk(s); {
 	case lost >= 0:
-		words.Outcome = "no false claim; gap stays"
+		words.Outcome = "no false BCSID"
 		remains = fmt.Sprintf(" Chunk %d stays missing: no replica has it intact, so nothing can repair it.", datanode.ChunkNumber(lost))
 	case slices.ContainsFunc(s.nodes[:n.nodeCount], func(d node) bool { return d.hasReplica() && !n.isIntact(&d.replica) }):
-		words.Outcome, remains = "no false claim; gap stays", " Not every replica is repaired yet."
+		words.Outcome, remains = "no false BCSID", " Not every replica is repaired yet."
 	case n.bcsidConverges(s).Well():
 		words.Outcome = "all replicas complete"
 	}
@@ -148,20 +148,32 @@ func (n narrator) goodSynopsis(at engine.Moment) engine.Synopsis {
 	return words
 }
 
-// describeFetch names a chunk that a datanode lacks and cannot learn of from its peer, if there is one.
+// describeFetch names a chunk that the peer's tree omits, if that matters to the datanode that asks.
 func describeFetch(s *state, own, peer int8) string {
+	asks := nodeName(own) + " asks " + nodeName(peer)
+	switch chunk := firstOmittedChunk(s, own, peer); {
+	case chunk < 0:
+		return asks + " for the chunks that it lacks"
+	case s.nodes[peer].replica.Chunks[chunk] == datanode.ChunkGood:
+		return fmt.Sprintf("%s, whose Merkle tree does not list chunk %d yet", asks, chunk+1)
+	default:
+		return fmt.Sprintf("%s, which does not list chunk %d", asks, chunk+1)
+	}
+}
+
+// firstOmittedChunk returns a chunk that own lacks, and that the peer's tree omits although the peer has it or
+// lists a later one. It returns -1 if there is none.
+func firstOmittedChunk(s *state, own, peer int8) int {
 	theirs := &s.nodes[peer].replica
 	listed := theirs.Tree.OK | theirs.Tree.Bad
 	for chunk, mine := range s.nodes[own].replica.Chunks {
 		switch {
 		case listed&(1<<chunk) != 0, mine.Listed(), s.nodes[own].task.Phase == datanode.ReconcileServed:
-		case theirs.Chunks[chunk] == datanode.ChunkGood:
-			return fmt.Sprintf("%s asks %s, whose Merkle tree does not list chunk %d yet", nodeName(own), nodeName(peer), chunk+1)
-		case listed>>chunk != 0:
-			return fmt.Sprintf("%s asks %s, which does not list chunk %d", nodeName(own), nodeName(peer), chunk+1)
+		case theirs.Chunks[chunk] == datanode.ChunkGood, listed>>chunk != 0:
+			return chunk
 		}
 	}
-	return nodeName(own) + " asks " + nodeName(peer) + " for the chunks that it lacks"
+	return -1
 }
 
 // raiseCaption says where a higher container BCSID comes from, and names a chunk that it wrongly covers.
@@ -180,7 +192,7 @@ func (m *model) raiseCaption(name string, was, is *node) string {
 func describeKeptBCSID(name string, d *node, v *datanode.ReconcileVersion) string {
 	switch {
 	case !d.task.RequireCleanRound().Well():
-		return fmt.Sprintf("%s saw a gap, and keeps container BCSID %d", name, d.replica.BCSID)
+		return fmt.Sprintf("%s sees a gap and keeps container BCSID %d", name, d.replica.BCSID)
 	case d.task.PeerKnown && d.task.PeerBCSID <= d.replica.BCSID && d.task.Adopted > d.replica.BCSID:
 		return fmt.Sprintf("%s keeps container BCSID %d: %s claims only %d", name, d.replica.BCSID, nodeName(d.task.Peer()-1), d.task.PeerBCSID)
 	case v.NeedsBCSID && !d.task.PeerKnown && d.task.Adopted > d.replica.BCSID:

@@ -1,6 +1,8 @@
 package hdds16832
 
 import (
+	"fmt"
+
 	"interleave/engine"
 	"interleave/engine/ozone/ha"
 	"interleave/scenarios/kit"
@@ -35,10 +37,11 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 		for _, peer := range omArgs {
 			if is.members.Nodes.Has(peer.N) && !was.members.Nodes.Has(peer.N) {
 				key.Name, key.Caption = "Adds "+peer.Title, name+" adds "+peer.Title+" as a peer"
-				key.Subject = key.Node + "/provider"
+				key.Subject, key.From = key.Node+"/peers/"+peer.Name, logCell(x, is.applied)
 				switch {
 				case is.members.Provider.Has(peer.N):
 					key.Caption = name + " adds " + peer.Title + " to its peers and its provider"
+					key.Subject, key.From = providerSlot(is, x, peer.N), key.Subject
 				case is.members.HasProvider && !was.members.HasProvider:
 					key.Caption += ", but creates its snapshot provider without " + peer.Title
 				default:
@@ -48,6 +51,7 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 		}
 	case t.Action == "snapshot" && t.After.ring[x].Purged > t.Before.ring[x].Purged:
 		key.Name, key.Caption = "Purges log", name+" purges old log entries"
+		key.Subject = logCell(x, t.After.ring[x].Purged)
 		for _, peer := range omArgs {
 			if t.After.oms[peer.N].process == up && t.After.ring.Behind(x, peer.N) {
 				key.Caption = name + "’s snapshot purges entries that " + peer.Title + " lacks"
@@ -57,10 +61,12 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 		key.Caption = name + " becomes the leader"
 	case t.Action == "reload":
 		key.Caption = name + " installs the checkpoint"
+		key.From = key.Node + "/install"
 	case (t.Action == "start" || t.Action == "restart") && is.members.HasProvider:
 		key.Caption = name + " " + t.Action + "s, and builds its snapshot provider from the configuration"
 	case t.Action == "heal" && t.After.needsCheckpoint(x):
 		key.Caption = name + " reconnects, and needs a checkpoint"
+		key.Subject, key.DecidedBy = key.Node, logCell(t.After.leader(), t.After.ring[t.After.leader()].Purged)
 	case t.Action == "heal" && canCatchUpFromLog(t.After, x):
 		key.Caption = name + " reconnects, and needs no checkpoint"
 	case t.Action == "write" && x == t.After.leader() && !canCommit(t.After):
@@ -71,16 +77,30 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 		}
 	case t.Action == "install" && is.install.Status == ha.Downloaded:
 		key.Name, key.Caption = "Downloads", name+" finds "+omTitles[is.install.From]+"’s address, and downloads the checkpoint"
-		key.Subject = key.Node + "/install"
+		key.Subject, key.DecidedBy = key.Node+"/install", providerSlot(is, x, is.install.From)
 	case t.Action == "install":
 		key.Name, key.NamesFailure = "Install fails", true
 		key.Caption = name + " fails to download a checkpoint"
 		if from := was.install.From; !was.members.Provider.Has(from) {
 			key.Caption = name + " has no address for " + omTitles[from] + ", so the download fails"
+			key.Subject, key.DecidedBy = key.Node+"/install", providerSlot(is, x, from)
 		}
 		key.Caption += kit.Only(is.install.Status != ha.Failed, ", but the error is handled")
 	}
 	return key
+}
+
+func logCell(x, entry int8) string { return fmt.Sprint(omArgs[x].Name, "/log/", entry) }
+
+// providerSlot names a peer's slot in the snapshot provider of OM x, or the whole provider if x does not know that peer.
+func providerSlot(o *ozoneManager, x, peer int8) string {
+	switch {
+	case o.members.Provider.Has(peer):
+		return omArgs[x].Name + "/provider/" + omArgs[peer].Name
+	case o.members.Nodes.Has(peer):
+		return omArgs[x].Name + "/not-in-provider/" + omArgs[peer].Name
+	}
+	return omArgs[x].Name + "/provider"
 }
 
 // canCatchUpFromLog reports whether a running OM lacks entries, and the leader has purged none of them.

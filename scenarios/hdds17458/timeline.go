@@ -1,6 +1,7 @@
 package hdds17458
 
 import (
+	"fmt"
 	"slices"
 
 	"interleave/engine"
@@ -41,20 +42,23 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 		key.Caption = key.Node + " installs a checkpoint, a copy of " + name + "’s database"
 	case t.Action == "read" && t.After.reads[t.At[0]] == bucketFound:
 		key.Name, key.Caption = "Read: bucket found", "A client finds the bucket on "+name
+		key.Subject, key.DecidedBy = "client/read/"+name, name+"/bucket-cache/b"
 	case t.Action == "read":
 		key.Name, key.Caption = "Read: no bucket", "A client finds no bucket on "+name
+		key.Subject, key.DecidedBy = "client/read/"+name, name+"/bucket-cache/b"
 	case is.Process == om.Terminated && was.Process != om.Terminated:
 		key.Name, key.NamesFailure = "Terminates", true
 		key.Caption = name + " finds no bucket while flushing CreateSnapshot, and terminates"
 	case is.Waiting && !was.Waiting:
 		key.Name, key.Subject = "DeleteBucket waits", name+"/"+answerCellKey(int(is.Applied)+1)
+		key.DecidedBy = m.findDecidingCell(t.At[0], was)
 		key.Caption = name + " sees a delete marker, so DeleteBucket waits for a flush"
 		key.Caption += kit.Only(int(is.Applied)+1 < len(m.log), ", and all later writes wait too")
 	case is.Applied > was.Applied:
 		return m.appliedKeyEvent(t.At[0], was, is)
 	case t.Action == "flush" && passesPurge(was.Flushed, is.Flushed):
 		key.Name, key.Caption = "Flushes purge", name+" flushes the purge to RocksDB"
-		key.Subject = name + "/snapshot-info/s1"
+		key.Subject, key.From = name+"/snapshot-info/s1", name+"/snapshot-info-cache/s1"
 	case t.Action == "flush" && t.After.lastSubmitted > t.Before.lastSubmitted:
 		key.Name, key.Caption = "Submits purge", name+" flushes DeleteSnapshot, so the purge can enter the log"
 	case t.Action == "close-reader" && passesPurge(was.Flushed, was.Applied):
@@ -74,6 +78,8 @@ func (m *model) appliedKeyEvent(x int8, was, o *om.OM) (key engine.KeyEvent) {
 	case op == om.SnapshotPurge:
 		key.Name, key.Caption = "Applies purge", name+" purges "+m.describePurgedSnapshot()+kit.Only(hasMarker(o), ", leaving a delete marker in its cache")
 		key.Subject = name + "/snapshot-info-cache/" + om.Snapshots[m.log.At(o.Applied).Snapshot]
+		key.From = fmt.Sprint(name, "/log/", o.Applied)
+		return key
 	case op != om.DeleteBucket:
 		return m.otherRequestKeyEvent(name, o)
 	case answer == om.OK && was.Waiting:
@@ -84,7 +90,22 @@ func (m *model) appliedKeyEvent(x int8, was, o *om.OM) (key engine.KeyEvent) {
 		key.Name, key.NamesFailure = "DeleteBucket: refused", answer != m.expected[o.Applied]
 		key.Caption = name + " " + m.describeRefusal(x, o)
 	}
+	key.DecidedBy = m.findDecidingCell(x, was)
 	return key
+}
+
+// findDecidingCell returns the cell at which DeleteBucket's search for a snapshot ends, on OM x as it was before.
+// It returns "" unless the bucket has had exactly one snapshot.
+func (m *model) findDecidingCell(x int8, o *om.OM) string {
+	if slices.Contains([]string{"two", "other-bucket", "plain"}, m.setup.Get("log")) {
+		return ""
+	}
+	cached, version := o.Snapshot.Cache[0], m.rules[x].Version
+	heedsMarker := version.CountsMarkers || version.AwaitFlushes > 0 || !version.ReadsRawRows
+	if !o.Waiting && (cached.Live() || cached.Marker() && heedsMarker) {
+		return omArgs[x].Name + "/snapshot-info-cache/s1"
+	}
+	return omArgs[x].Name + "/snapshot-info/s1"
 }
 
 // otherRequestKeyEvent names a request about the bucket, its volume or a key that o has just applied.

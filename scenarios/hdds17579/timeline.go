@@ -1,6 +1,7 @@
 package hdds17579
 
 import (
+	"cmp"
 	"fmt"
 
 	"interleave/engine"
@@ -54,24 +55,47 @@ func (m *model) keyEvent(t engine.Transition[state]) engine.KeyEvent {
 		write := m.writeAt(&is.ring[x], (is.client.acked &^ was.client.acked).last())
 		key.Name, key.Caption = fmt.Sprint("Acks w", write), name+" acknowledges write "+writeName(write)
 		key.Caption += kit.Only(m.setup.Is("stall", "on") && !m.writesNeedBucket, fmt.Sprint(", to bucket b", bucketOf(write)+1))
-		key.Subject = "client/acked"
+		key.Subject, key.From = "client/acked", logCell(x, (is.client.acked&^was.client.acked).last())
+	case t.Action == "hand" && m.queuesEarlierWrite(is, x):
+		write := writeName(m.writeAt(&is.ring[x], is.oms[x].Handed))
+		key.Name, key.Caption = "Queues "+write, "Ratis queues "+write+" on "+name+", and already counts it as applied"
+		key.Subject = name + "/" + write
 	case m.reportsReady(is, x) && !m.reportsReady(was, x) && !is.hasAppliedEarlierTerms(x):
 		key.Name, key.Caption = "Reports ready", name+" reports ready, with "+listWrites(m.unappliedWrites(is, x))+" still queued"
-		key.Subject = name + "/status"
+		key.Subject, key.DecidedBy = name+"/status", m.findReadinessCell(x)
 	case m.reportsReady(is, x) && !m.reportsReady(was, x):
 		key.Name, key.Caption = "Reports ready", name+kit.Only(t.Action == "flush", " has flushed, and now")+" reports ready"
-		key.Subject = name + "/status"
+		key.Subject, key.DecidedBy = name+"/status", m.findReadinessCell(x)
 	case t.Action == "conf" && is.leader() == x && is.oms[x].Handed == is.ring[x].StartIndex() && !m.reportsReady(is, x):
-		key.Name, key.Subject = "Not ready yet", name+"/status"
+		key.Name, key.Subject, key.DecidedBy = "Not ready yet", name+"/status", m.findReadinessCell(x)
 		key.Caption = name + " does not report ready yet" + m.describeBacklog(is, x)
 	case t.Action == "flush" && m.isIdleNotReady(is, x):
-		key.Name, key.Subject = "Still not ready", name+"/status"
+		key.Name, key.Subject, key.DecidedBy = "Still not ready", name+"/status", m.findReadinessCell(x)
 		key.Caption = name + " has flushed everything, but does not report ready"
 	case t.Action == "apply" && m.lacksAckedWrite(was, x) && !m.lacksAckedWrite(is, x):
 		write := m.writeAt(&is.ring[x], is.oms[x].Executed)
 		key.Name, key.Caption = fmt.Sprint("Applies w", write), fmt.Sprintf("%s applies w%d, the last acknowledged write that it lacked", name, write)
+		key.Subject = name + "/key/" + writeName(write)
 	}
 	return key
+}
+
+func logCell(x, entry int8) string { return fmt.Sprint(omArgs[x].Name, "/log/", entry) }
+
+// queuesEarlierWrite reports whether a new leader has just queued the last write of an earlier term.
+func (m *model) queuesEarlierWrite(s *state, x int8) bool {
+	return s.leader() == x && m.lacksAckedWrite(s, x) && s.oms[x].Handed == lastEarlierWrite(&s.ring[x])
+}
+
+// findReadinessCell returns the index that decides whether leader x reports ready.
+func (m *model) findReadinessCell(x int8) string {
+	switch v := m.versions[x]; {
+	case v.NeedsTerm || v.NeedsIndex:
+		return omArgs[x].Name + "/applied"
+	case v.StartupWaits || v.CallbackWaits:
+		return omArgs[x].Name + "/executed"
+	}
+	return omArgs[x].Name + "/ratis-applied"
 }
 
 // readKeyEvent names what has become of the client's read, on the OM that it was sent to.
@@ -101,7 +125,10 @@ func (m *model) readKeyEvent(s *state) engine.KeyEvent {
 	case found.len() > 0 && r.foundThrough >= s.client.acked.last():
 		result, key.Caption = "found", answers+", and finds "+listWrites(found)
 	}
-	key.Name = label + ": " + result
+	key.Name, key.DecidedBy = label+": "+result, key.Node+"/status"
+	if first, _ := cmp.Or(missed, found).bounds(); first > 0 && r.phase != rejected && !r.isOpen() {
+		key.DecidedBy = key.Node + "/key/" + writeName(int8(first))
+	}
 	return key
 }
 

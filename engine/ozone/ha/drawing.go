@@ -23,6 +23,7 @@ func (m *Members) DrawPeers(r *Rules, missing func(peer int8) scene.Flag) (peers
 		case m.Provider.Has(peer):
 			copied.ID, copied.From, copied.Sub, copied.Look = name+"/provider/"+key, known.ID, "known", scene.Memory
 		case m.Nodes.Has(peer):
+			copied.ID = name + "/not-in-provider/" + key
 			copied.Sub, copied.Flag, copied.Cells = "missing", missing(peer), peers.Cells
 		}
 		peers.Items, provider.Items = append(peers.Items, known), append(provider.Items, copied)

@@ -1,0 +1,122 @@
+package stage
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/scene"
+)
+
+// A trip is what a key event shows in motion: something goes from one spot to another, or a check points at the
+// spot that has decided it. The stage only marks both ends, and static/trips.js draws the way between them.
+type trip struct {
+	from, to spot // either may be the zero spot
+	isCheck  bool
+}
+
+// wholePlace is the index of a spot that stands for its place.
+const wholePlace = -1
+
+// findTrip returns the trip of a key event whose subject is known.
+func (s *Stage) findTrip(key engine.KeyEvent) trip {
+	switch {
+	case s.subject == spot{} || hasTrees(s.Scene):
+		return trip{}
+	case key.DecidedBy != "":
+		return trip{from: s.subject, to: findNamed(s.Scene, key.DecidedBy), isCheck: true}
+	case key.From != "":
+		return trip{from: findNamed(s.Scene, key.From), to: s.subject}
+	case s.subject.place == "":
+		return trip{from: s.findFormerLeader(), to: s.subject}
+	case s.subject.isMark:
+		return trip{to: s.subject}
+	}
+	p, _ := placeAt(s.Scene, s.subject.placeKey)
+	item := p.Items[s.subject.index]
+	if source := s.findSource(item); source != (spot{}) {
+		return trip{from: source, to: s.subject}
+	}
+	if s.isRemovedAt(s.subject, item) {
+		return trip{from: s.subject}
+	}
+	return trip{to: s.subject}
+}
+
+// findNamed returns the node with a key, or else the place, item or mark with that first cell or ID.
+func findNamed(drawing scene.Scene, name string) spot {
+	if drawing.Node(name).Key != "" {
+		return spot{placeKey: placeKey{node: name}}
+	}
+	for _, n := range drawing.Nodes {
+		for _, p := range n.Places {
+			if slices.Index(p.Cells, name) == 0 {
+				return spot{placeKey: placeKeyOf(n, p), index: wholePlace}
+			}
+		}
+	}
+	at, _ := findSpot(drawing.Nodes, func(p scene.Place, at spot) bool {
+		return p.Placement != scene.Summarized && isNamed(p, at, name)
+	})
+	return at
+}
+
+// isNamed reports whether a spot of p has a name as its first cell, or as its ID.
+func isNamed(p scene.Place, at spot, name string) bool {
+	return name != "" && (slices.Index(cellsAt(p, at), name) == 0 || !at.isMark && p.Items[at.index].ID == name)
+}
+
+// findSource returns the spot from which an arrow leads to an item, or from which that has slid, or the zero spot.
+func (s *Stage) findSource(item scene.Item) spot {
+	for _, arrow := range s.Scene.Arrows {
+		if item.ID != "" && arrow.To == item.ID {
+			return findNamed(s.Scene, arrow.From)
+		}
+	}
+	for _, name := range []string{item.ID, item.From} {
+		was := findNamed(s.before, name)
+		if name == "" || was == (spot{}) {
+			continue
+		}
+		if was.placeKey == s.subject.placeKey {
+			return spot{}
+		}
+		if p, ok := placeAt(s.before, was.placeKey); ok && p.Shape == scene.Queue {
+			was.index = wholePlace // its items have moved up
+		}
+		return was
+	}
+	return spot{}
+}
+
+// findFormerLeader returns the node from which the subject, a whole node, has taken over, or the zero spot.
+func (s *Stage) findFormerLeader() spot {
+	heir := s.subject.node
+	if !s.Scene.Node(heir).Leads || s.before.Node(heir).Leads {
+		return spot{}
+	}
+	if i := slices.IndexFunc(s.before.Nodes, func(n scene.Node) bool { return n.Leads }); i >= 0 {
+		return spot{placeKey: placeKey{node: s.before.Nodes[i].Key}}
+	}
+	return spot{}
+}
+
+// isRemovedAt reports whether the step has emptied a slot, which now has item.
+func (s *Stage) isRemovedAt(at spot, item scene.Item) bool {
+	old, _ := placeAt(s.before, at.placeKey)
+	isGone := item.Look == scene.Absent || item.Look == scene.Deleted
+	return isGone && at.index < len(old.Items) && old.Items[at.index].Look != item.Look && !isAbsent(old.Items[at.index])
+}
+
+// tripClass returns the CSS class of a spot that is an end of the trip. A chapter or a note sets its own focus
+// instead, and a question gives nothing away.
+func (r *renderer) tripClass(at spot) string {
+	switch {
+	case r.Focus != nil || r.Hide != nil:
+		return ""
+	case at == r.trip.from:
+		return "trip-from" + textIf(r.trip.to == spot{} && !r.trip.isCheck, " vanishes")
+	case at == r.trip.to:
+		return "trip-to" + textIf(r.trip.isCheck, " decides")
+	}
+	return ""
+}

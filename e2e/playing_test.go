@@ -65,6 +65,9 @@ const recordPlay = `(() => {
 	};
 })()`
 
+// passingHeadlines stand over the steps between two key events.
+var passingHeadlines = []string{"Routine steps…", "The same steps as before…"}
+
 // A playedWait is one that recordPlay has noted.
 type playedWait struct {
 	Step    int
@@ -74,22 +77,22 @@ type playedWait struct {
 }
 
 // awaitPlay waits until Play has stopped at a step, and returns the steps at which it has rested. It
-// checks that each caption could be read and held still, and that all after the premise took less than 25 seconds.
+// checks that each caption could be read, that none stays while other steps pass, and that all after the premise
+// took less than 25 seconds.
 func awaitPlay(tb *tab, last string) (rests []int) {
 	tb.t.Helper()
 	tb.wait("#view[data-step='" + last + "'] #play[aria-pressed=false]")
 	var seconds float64
-	var rest playedWait
 	for _, w := range eval[[]playedWait](tb, "played.splice(0)") {
 		if w.Step > 0 {
 			seconds += w.MS / 1000
 		}
 		switch {
 		case w.MS == 0: // it only waits for an answer
-		case w.Passes && len(rests) > 0 && w.Caption != rest.Caption:
-			tb.t.Errorf("%s: the caption of step %d changes at step %d", tb.location(), rest.Step, w.Step)
+		case w.Passes && !slices.Contains(passingHeadlines, w.Caption):
+			tb.t.Errorf("%s: step %d passes under the headline %q", tb.location(), w.Step, w.Caption)
 		case !w.Passes:
-			if rest, rests = w, append(rests, w.Step); w.Step > 0 && w.MS < 40*float64(len([]rune(w.Caption))) {
+			if rests = append(rests, w.Step); w.Step > 0 && w.MS < 40*float64(len([]rune(w.Caption))) {
 				tb.t.Errorf("%s: %q is shown for %.0f ms", tb.location(), w.Caption, w.MS)
 			}
 		}
@@ -129,7 +132,7 @@ func TestPlayTellsTheStory(t *testing.T) {
 	}
 }
 
-// TestRoutineStepsAreSilent checks that the caption, the panel and a class hold still while routine
+// TestRoutineStepsAreSilent checks that the panel and a class hold still while routine
 // steps pass, and that a pause brings all of them to the step on the stage.
 func TestRoutineStepsAreSilent(t *testing.T) {
 	t.Parallel()
@@ -149,11 +152,11 @@ func TestRoutineStepsAreSilent(t *testing.T) {
 	eval[bool](teacher, `(document.getElementById("pace").value = "2000", true)`) // so that a slow machine still draws one
 	teacher.nextStep()
 	teacher.wait("html[data-passing] #view:not([data-step='15'])")
-	want(t, "the caption of a routine step", teacher.text(".verdict h1"), caption)
+	want(t, "the caption of a routine step", teacher.text(".verdict h1"), passingHeadlines[0])
 	want(t, "its panel", teacher.text("#why-panel"), panel)
 	want(t, "the step of the class", student.attr("#view", "data-step"), "15")
 
 	teacher.press("x")
 	student.shows(teacher.attr("#view", "data-step"))
-	teacher.awaits("the headline of that step", func() bool { return strings.TrimSpace(teacher.text(".verdict h1")) != caption })
+	teacher.awaits("the headline of that step", func() bool { return !slices.Contains(passingHeadlines, strings.TrimSpace(teacher.text(".verdict h1"))) })
 }

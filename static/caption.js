@@ -1,5 +1,5 @@
-// How long the words of a page stay while a run plays. They change at key events.
-// Between two of those only the stage and the timeline move. The saved page has this file too.
+// How long the words of a page stay while a run plays. They change at key events. Between two of
+// those, the headline only says that steps pass. The saved page has this file too.
 
 const reading = { shortest: 1500, perCharacter: 46 }; // milliseconds; subtitles take about as long
 const heldParts = ".verdict, .endings, #why-panel, #upcoming";
@@ -50,12 +50,24 @@ export function showPremise() {
 }
 
 /**
- * Says in the place of the headline why Play has gone back, until the next key event is drawn.
+ * Says in the place of the headline why Play has gone back, until the next step is drawn.
  * @param {string} text two lines
  */
-export function showOpening(text) {
+export const showOpening = (text) => replaceHeadline("is-opening", text);
+
+/**
+ * Says in the place of the headline that steps pass, since the last caption no longer describes the diagram.
+ * @param {boolean} areKnown the reader has seen them in the unpatched run
+ */
+export const showPassing = (areKnown) => replaceHeadline("is-passing", areKnown ? "The same steps as before…" : "Routine steps…");
+
+/**
+ * @param {string} kind the class of the headline
+ * @param {string} text one line or two
+ */
+function replaceHeadline(kind, text) {
   const banner = document.querySelector(".verdict"), [first, second = ""] = text.split("\n");
-  banner?.setAttribute("class", "verdict is-opening");
+  banner?.setAttribute("class", `verdict ${kind}`);
   banner?.querySelector(".prologue")?.remove();
   banner?.querySelector("h1")?.replaceChildren(first);
   banner?.querySelector(".lead > strong")?.replaceChildren(second);

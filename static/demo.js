@@ -2,6 +2,7 @@
 // template. With reduced motion, the failure stays until the reader presses Play.
 import { afterPress } from "./press.js";
 import { slide } from "./stage.js";
+import { showTrips } from "./trips.js";
 
 const pace = 2500; // milliseconds for an event, with its caption
 
@@ -19,6 +20,7 @@ function show(step) {
   if (!frame) return;
   shown = step;
   slide(() => document.getElementById("demo-frame")?.replaceChildren(frame.content.cloneNode(true)));
+  showTrips(true);
   if (step === last) pause();
 }
 

@@ -35,7 +35,8 @@ export function keyboard(move) {
     if (e.target.closest?.("input,select,textarea,[contenteditable]")) return;
     if (e.key !== "?" && document.querySelector(popped)) return;
     if (moveByKey(e.key)) return e.preventDefault();
-    const name = shortcutOf(e), key = CSS.escape(name);
+    if (e.key === " " && (e.repeat || e.shiftKey || e.target.closest?.("button,summary,#side"))) return; // it presses or scrolls that
+    const name = e.key === " " ? "Space" : shortcutOf(e), key = CSS.escape(name);
     const control = document.querySelector(`#view .ev[data-number="${key}"]:not([data-stale] *),:is(#view,#room) :not([hidden])[aria-keyshortcuts~="${key}"]`);
     if (control) pressInSight(control);
     else if (!(name in keys) || keys[name](e.repeat, e.shiftKey) === false) return;

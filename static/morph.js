@@ -9,6 +9,7 @@ import { view } from "./page.js";
 import { keepsStale } from "./parts.js";
 import { pointToChanges } from "./offscreen.js";
 import { slide } from "./stage.js";
+import { showTrips } from "./trips.js";
 
 /** @typedef {{createHTML: (html: string) => string}} Policy */
 
@@ -96,6 +97,7 @@ export function morph(html, fills, passes) {
     for (const menu of document.querySelectorAll(`${popped}:not([data-stays])`)) /** @type {HTMLElement} */ (menu).hidePopover();
     slide(change);
   }
+  showTrips(!fills && Number(shown().dataset.step) > Number(step));
   const answer = find("#outcome");
   if (shown().dataset.chapter && shown().dataset.chapter !== chapter) {
     // A new chapter is read from its beginning.

@@ -4,8 +4,9 @@
 //
 // All state of Play is in this file. It asks for one step at a time and waits for it however long that
 // takes, so it knows nothing of connections. It keeps its goal until the reader goes somewhere else.
-import { hasNewPremise, headlineTime, showOpening, showPremise } from "./caption.js";
+import { hasNewPremise, headlineTime, showOpening, showPassing, showPremise } from "./caption.js";
 import { carryOver, takeFragment } from "./history.js";
+import { endPremise, pointAtPremise } from "./opening.js";
 import { root, say, unsay } from "./page.js";
 import { awaitsEngine } from "./prerendered.js";
 import { hasRoutine, isKeyEvent, passingTime, restAt, skips, stepPast, stopPast } from "./timeline.js";
@@ -108,7 +109,7 @@ function dropSecondClick(e) {
  */
 function pauseByKey(e) {
   if (!isPlaying || isWithin(e, "#pace") || /^(Tab|Shift|Control|Alt|Meta)$/.test(e.key)) return;
-  if (/^(Enter| )$/.test(e.key) && isWithin(e, "a, button, summary")) return;
+  if (e.key === "Enter" && isWithin(e, "a, button, summary") || e.key === " " && isWithin(e, "button, summary")) return;
   if (e.key === " ") e.preventDefault(); // it would scroll the step away
   e.stopPropagation();
   pause();
@@ -168,6 +169,12 @@ function lastStep() {
 /** @param {number} step */
 const isRest = (step) => step === 0 || step >= lastStep() || (isKeyEvent(step) && !(skipsKnown && lists("known", step)));
 
+/** Reports whether a key event that the reader knows is among the steps that pass now. */
+function skipsKeyEvent() {
+  const { step, length } = moves.at();
+  return [stopPast(step + 1, -1, length), stopPast(step - 1, 1, length)].some((stop) => lists("known", stop));
+}
+
 /**
  * Reports whether a data attribute of the button lists a value.
  * @param {string} name
@@ -208,7 +215,11 @@ function rest() {
   const { step } = moves.at();
   if (isFinished()) finish();
   else if (isKeyEvent(step) && hasRoutine()) wait(headlineTime());
-  else wait(Math.max(restAt(step, goal), showPremise()));
+  else {
+    const time = Math.max(restAt(step, goal), showPremise());
+    pointAtPremise(scaled(time));
+    wait(time);
+  }
 }
 
 /** @param {number} time milliseconds at the normal speed */
@@ -221,6 +232,7 @@ function wait(time) {
 
 function next() {
   const { step, waits } = moves.at();
+  endPremise();
   if (!button()) endPlay(); // it is another page
   else if (waits) onArrival = () => wait(0);
   else if (isFinished()) finish();
@@ -245,6 +257,7 @@ function finish() {
 /** Is called when a page has been morphed in. */
 export function arrived() {
   mark();
+  if (passes) showPassing(skipsKnown && skipsKeyEvent());
   if (moves.at().waits) return;
   delete root.dataset.watch; // theme.js has hidden the end of the run
   if (askedAt) lag = performance.now() - askedAt;
@@ -274,6 +287,7 @@ export function endPlay() {
  */
 function setPlaying(plays) {
   clearTimeout(timer);
+  endPremise();
   onArrival = null;
   passes = false;
   isPlaying = plays;

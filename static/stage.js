@@ -1,7 +1,8 @@
 // Slides the things of a stage from where they were to where they are. The server has drawn both
 // states, so a step never waits for this, and a later step takes over wherever a thing is.
 
-const duration = 380; // milliseconds
+const durations = { step: 380, narrated: 850 }; // milliseconds
+const widestSlidingSlot = 110; // pixels; a wider one would hide its neighbours in the row
 const easing = "cubic-bezier(.2,.7,.3,1)";
 
 /**
@@ -55,6 +56,7 @@ export function slide(change) {
   change();
   if (stageFrames() !== frame) return;
   const entries = logEntries();
+  const duration = document.documentElement.matches("[data-narrates]:not([data-passing])") ? durations.narrated : durations.step;
   for (const [thing, now] of measure(".stage .thing[data-id], .stage .thing.changed")) {
     const isNew = thing.classList.contains("changed");
     const own = before.get(nameOf(thing, thing.dataset.id));
@@ -62,11 +64,12 @@ export function slide(change) {
     const was = own ?? source;
     const dx = was ? was.left + was.width / 2 - now.left - now.width / 2 : 0;
     const dy = was ? was.top + was.height / 2 - now.top - now.height / 2 : 0;
+    const wouldCover = now.width > widestSlidingSlot && thing.closest(".column .slots") !== null;
     // A log is one bar, so its entries fill where they are, over their old colour.
     if (thing.closest(".entries")) {
       const old = fills[entries.indexOf(thing)];
       if (isNew && old) running.push(thing.animate({ boxShadow: [`inset ${-now.width}px 0 ${old}`, `inset 0 0 ${old}`] }, { duration, easing }));
-    } else if (Math.hypot(dx, dy) > 1) running.push(thing.animate({ translate: [`${dx}px ${dy}px`, "0 0"], zIndex: [5, 5] }, { duration, easing }));
+    } else if (Math.hypot(dx, dy) > 1 && !wouldCover) running.push(thing.animate({ translate: [`${dx}px ${dy}px`, "0 0"], zIndex: [5, 5] }, { duration, easing }));
     else if (isNew) running.push(thing.animate({ scale: [0.9, 1] }, { duration, easing }));
   }
   for (const wire of document.querySelectorAll(".stage :is(.wires>g, .wire)")) wire.animate({ opacity: [0, 1] }, { duration, easing });

@@ -46,8 +46,16 @@ var offlineScript string
 
 func formatHTML(r *replayedRun) string { return renderPage(offlinePage(newOfflinePageData(r))) }
 
+// playScripts returns the scripts that a saved run shares with the step page.
+func playScripts() (all string) {
+	for _, name := range []string{"timeline.js", "caption.js", "opening.js", "trips.js"} {
+		all += static.Content(name)
+	}
+	return all
+}
+
 func newOfflinePageData(r *replayedRun) offlinePageData {
-	s, script := r.buildSheet(), static.Content("timeline.js")+static.Content("caption.js")+offlineScript
+	s, script := r.buildSheet(), playScripts()+offlineScript
 	p := offlinePageData{shell: newShell(r.at.Scenario, s.title, script), At: r.at.Step + r.tail}
 	if p.notices = r.notices; r.at.Scenario.FromFile() {
 		p.Property = r.at.Scenario.Definition

@@ -1,4 +1,4 @@
-// Steps through a saved run. It calls shell.js, stage.js, timeline.js and caption.js, which stand in front of this file.
+// Steps through a saved run. It calls shell.js, stage.js and the scripts of playScripts, which stand in front of this file.
 (() => {
   const none = new Set(bare), root = document.documentElement;
   const saved = document.querySelector(".page");
@@ -91,19 +91,23 @@
     template.append(version);
   }
 
-  /** Shows a step of the version with a key. While routine steps play, it keeps the words. */
+  /** Shows a step of the version with a key. While routine steps play, it keeps the story. */
   function show(n, { key = version.dataset.version, keepsWords = false } = {}) {
     const next = versions.find((v) => v.dataset.version === key) ?? saved, unfolded = each(".unfold:checked").map((box) => box.id);
     n = Math.max(0, Math.min(+next.querySelector("#slider").max, n));
     if (n !== at || next !== version) {
+      const isLater = n > at && at >= 0;
+      root.toggleAttribute("data-passing", keepsWords);
       slide(() => {
         if (next !== version) swap(next);
         [version, at, document.body.dataset.at] = [next, n, n];
         for (const { lane, run, step } of lanes()) lane.querySelector(".drawing").innerHTML = markup(run, step, "p");
         for (const box of each(".unfold")) box.checked ||= unfolded.includes(box.id);
       });
+      showTrips(isLater);
     }
-    if (!keepsWords) lanes().forEach(drawWords);
+    if (keepsWords) showPassing(false);
+    else lanes().forEach(drawWords);
     lanes().forEach(drawValues);
     drawControls();
   }
@@ -127,6 +131,7 @@
     if (!timer) return;
     clearTimeout(timer);
     timer = 0;
+    endPremise();
     markPlaying(false);
     go(at);
   }
@@ -134,7 +139,9 @@
   /** Plays up to a step, after a rest in milliseconds. */
   function play(goal, rest) {
     markPlaying(true);
+    pointAtPremise(rest);
     timer = setTimeout(() => {
+      endPremise();
       const n = Math.min(goal, moves.forward()), isRoutine = hasRoutine() && !isKeyEvent(n);
       show(n, { keepsWords: isRoutine });
       if (at >= goal) pause();
@@ -181,7 +188,14 @@
     else pause();
   });
   addEventListener("keydown", (e) => {
-    if (!keys[e.key] || e.ctrlKey || e.metaKey || e.altKey || e.target.id === "slider") return;
+    if (e.ctrlKey || e.metaKey || e.altKey || e.target.id === "slider") return;
+    const isPlayKey = e.key === "k" || (e.key === " " && !e.target.closest("button, summary"));
+    const control = isPlayKey ? $("play") : e.key === "p" && each(".ending:not(.selected) > button").at(-1);
+    if (control) {
+      e.preventDefault();
+      control.click();
+    }
+    if (!keys[e.key]) return;
     e.preventDefault();
     go(e.shiftKey && e.key.startsWith("Arrow") ? stopPast(at, e.key === "ArrowLeft" ? -1 : 1, last()) : moves[keys[e.key]]());
   });

@@ -1,0 +1,106 @@
+//go:build browser
+
+package e2e_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+)
+
+// arrowEnds names the places in which the arrow of a trip begins and ends.
+const arrowEnds = `(arrow => {
+	for (const animation of arrow.getAnimations()) animation.cancel();
+	const {left, right, top} = arrow.getBoundingClientRect(), xs = parseFloat(arrow.style.rotate) ? [right, left] : [left, right];
+	return xs.map((x) => document.elementFromPoint(x, top).closest("[data-place]").dataset.place).join(" to ");
+})(document.querySelector(".trip-arrow"))`
+
+func TestEntryTravelsIntoTheCache(t *testing.T) {
+	t.Parallel()
+	const tokenWay = `new Promise((done) => {
+		new MutationObserver((_, observer) => {
+			observer.disconnect();
+			const token = document.querySelector(".trip-token"), [trip] = token.getAnimations();
+			const placeAt = (time) => {
+				trip.pause();
+				trip.currentTime = time;
+				const box = token.getBoundingClientRect();
+				return document.elementFromPoint(box.left + box.width / 2, box.top + box.height / 2).closest("[data-place]").dataset.place;
+			};
+			done([token.textContent, placeAt(0), placeAt(trip.effect.getTiming().duration - 1)].join());
+		}).observe(document.getElementById("view"), {attributeFilter: ["data-step"]});
+		document.getElementById("go-forward").click();
+	})`
+	tb := newTab(t, scriptOn)
+	tb.size(1440, 780)
+	tb.motion(true)
+	openLive(tb, at(common(t), "k=2&p=report"))
+	want(t, "the token and its way", eval[string](tb, tokenWay), "delete marker,raft-log,table-cache")
+}
+
+func TestStillArrowWithReducedMotion(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	tb.size(1440, 780)
+	tb.motion(false)
+	for query, ends := range map[string]string{
+		"k=7&p=report":  "table-cache to rocksdb",
+		"k=15&p=report": "deletebucket-returns to table-cache",
+	} {
+		openLive(tb, at(common(t), query))
+		tb.wait(".trip-arrow")
+		want(t, "the arrow at "+query, eval[string](tb, arrowEnds), ends)
+		want(t, "whether a token travels", tb.exists(".trip-token"), false)
+	}
+}
+
+// TestHeadlineNeverLagsBehind plays the patch of HDDS-16832, which passes forty steps that the reader knows.
+func TestHeadlineNeverLagsBehind(t *testing.T) {
+	t.Parallel()
+	const record = `(self.seen = {}, new MutationObserver(() => {
+		seen[document.getElementById("view").dataset.step] = document.querySelector(".verdict h1").textContent;
+	}).observe(document.getElementById("view"), {attributeFilter: ["data-step"]}), true)`
+	tb := newViewer(t, recordPlay)
+	openLive(tb, common(t)+"/s/hdds-16832?k=52&p=report")
+	eval[bool](tb, record)
+	tb.click("#with-patch")
+	awaitStop(tb, "63")
+	between := eval[[]string](tb, `Object.keys(seen).filter((step) => step > 7 && step < 50).map((step) => seen[step])`)
+	want(t, "the headlines between the patch and the reconnection", strings.Join(slices.Compact(between), "|"), "The same steps as before…")
+}
+
+func TestOpeningPointsAtWhatItNames(t *testing.T) {
+	t.Parallel()
+	const record = `(self.named = [], new MutationObserver(() => {
+		const word = document.querySelector(".prologue .is-named"), part = document.querySelector(".stage .is-named");
+		const entry = word && word.textContent + "=" + (part.closest("[data-place]")?.dataset.place ?? part.dataset.node);
+		if (entry && !named.includes(entry)) named.push(entry);
+		if (word) self.isRepeated ||= document.querySelector(".purpose").checkVisibility({visibilityProperty: true});
+	}).observe(document.body, {subtree: true, attributeFilter: ["class"]}), true)`
+	tb := newTab(t, scriptOn)
+	tb.size(1440, 780)
+	tb.motion(true)
+	openLive(tb, at(common(t), "k=0&p=report"))
+	eval[bool](tb, record)
+	tb.click("#play")
+	tb.wait(`#view:not([data-step="0"])`)
+	want(t, "what the opening points at", eval[string](tb, "named.join(' ')"), "OM=om1 log=raft-log cache=table-cache RocksDB=rocksdb bucket=table-cache snapshot=table-cache")
+	want(t, "whether the panel repeats it", eval[bool](tb, "isRepeated"), false)
+	want(t, "whether something stays marked", tb.exists(".is-named"), false)
+}
+
+func TestKeysPlayAndPatch(t *testing.T) {
+	t.Parallel()
+	tb := newViewer(t, holdSteps)
+	openLive(tb, at(common(t), "k=3&p=report"))
+	for _, key := range []string{" ", "k"} {
+		tb.press(key)
+		tb.wait("html[data-plays]")
+		tb.press(key)
+		tb.wait("html:not([data-plays])")
+	}
+	tb.press("p")
+	tb.wait("#ending-second[aria-current]")
+	tb.press("p")
+	tb.wait("#ending-first[aria-current]")
+}

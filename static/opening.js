@@ -1,0 +1,101 @@
+// While Play shows the premise, each word that names a part of the diagram lights up with that part, at about
+// the time that it is read. The saved page has this file too, so it imports nothing.
+
+/** @type {ReturnType<typeof setTimeout>[]} */
+const cues = [];
+
+/**
+ * Returns the words of a text, in lower case and in the singular.
+ * @param {string | null | undefined} text
+ */
+const stemsOf = (text) => (text?.toLowerCase().match(/\p{L}+/gu) ?? []).map((word) => word.replace(/s$/, ""));
+
+/**
+ * Returns the parts of the diagram that some words name: nodes, or else places by their title, or else
+ * slots by their heads.
+ * @param {string} word
+ * @param {string} [next] the word after it, which tells "snapshot provider" from "snapshot"
+ */
+function partsNamed(word, next) {
+  const all = (/** @type {string} */ selector) => [...document.querySelectorAll(`.stage ${selector}`)].filter((part) => part.getClientRects().length);
+  const title = (/** @type {Element} */ place) => stemsOf(place.querySelector("ul")?.getAttribute("aria-label"));
+  const isDistinct = word.length > 4; // "on" and "has" are in titles, too
+  const candidates = [
+    all(".node").filter((node) => stemsOf(node.getAttribute("aria-label"))[0] === word),
+    all(".place").filter((place) => title(place).join() === `${word},${next}`),
+    all(".place").filter((place) => title(place).at(-1) === word),
+    all(".heads > span").filter((head) => !head.closest(".entries") && stemsOf(head.textContent)[0] === word).flatMap(slotsUnder),
+    all(".place").filter((place) => isDistinct && title(place)[0] === word),
+  ];
+  return candidates.find((parts) => parts.length) ?? [];
+}
+
+/**
+ * Returns the slots of all replicas that stand under a head, or under the name of a group of heads.
+ * @param {Element} head
+ */
+function slotsUnder(head) {
+  const { left, right } = head.getBoundingClientRect();
+  return [...(head.closest(".column")?.querySelectorAll(".thing") ?? [])].filter((slot) => {
+    const box = slot.getBoundingClientRect(), middle = box.left + box.width / 2;
+    return left < middle && middle < right;
+  });
+}
+
+/**
+ * Marks some elements, and no others.
+ * @param {Element[]} named
+ */
+function light(named) {
+  for (const element of document.querySelectorAll(".is-named")) element.classList.remove("is-named");
+  for (const element of named) element.classList.add("is-named");
+}
+
+/**
+ * Wraps the words of a text that name a part for the first time, and returns their cues.
+ * @param {Element} text
+ * @returns {{position: number, named: Element[]}[]}
+ */
+function findCues(text) {
+  const found = [], seen = new Set(), walker = document.createTreeWalker(text, NodeFilter.SHOW_TEXT), pieces = [];
+  while (walker.nextNode()) pieces.push(/** @type {Text} */ (walker.currentNode));
+  let position = 0;
+  for (const piece of pieces) {
+    const words = piece.data.split(/(\p{L}+)/u), parts = [];
+    for (const [i, word] of words.entries()) {
+      const named = i % 2 ? partsNamed(stemsOf(word)[0], stemsOf(words[i + 2])[0]) : [];
+      const isFirst = named.length > 0 && !seen.has(named[0]);
+      const part = isFirst ? Object.assign(document.createElement("span"), { textContent: word }) : word;
+      if (typeof part !== "string") found.push({ position, named: [part, ...named] });
+      seen.add(named[0]);
+      parts.push(part);
+      position += word.length;
+    }
+    piece.replaceWith(...parts);
+  }
+  return found;
+}
+
+/**
+ * Points at what the premise names, if that is shown.
+ * @param {number} time the milliseconds for which it stays
+ */
+export function pointAtPremise(time) {
+  const premise = document.querySelector("[data-premise] .prologue");
+  if (!premise) return;
+  const length = premise.textContent?.length ?? 1, found = findCues(premise);
+  const shortest = time / Math.max(8, found.length + 1); // neighbouring words would only flash
+  let due = -shortest;
+  for (const [i, { position, named }] of found.entries()) {
+    due = Math.min(Math.max(due + shortest, (time * position) / length), time - (found.length - i) * shortest);
+    cues.push(setTimeout(() => light(named), due));
+  }
+}
+
+/** Stops pointing. */
+export function endPremise() {
+  if (!document.documentElement.hasAttribute("data-premise")) return;
+  for (const cue of cues.splice(0)) clearTimeout(cue);
+  light([]);
+  document.documentElement.removeAttribute("data-premise");
+}

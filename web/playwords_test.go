@@ -1,6 +1,7 @@
 package web_test
 
 import (
+	"cmp"
 	"fmt"
 	"html"
 	"math"
@@ -12,11 +13,11 @@ import (
 
 	"interleave/engine/enginetest"
 
-	"github.com/google/go-cmp/cmp"
+	gocmp "github.com/google/go-cmp/cmp"
 )
 
-// strongMarks returns "node/place" for each strong mark of a page's diagram.
-func strongMarks(page string) (marks []string) {
+// placesWith returns "node/place" for each part of a page's diagram that has a CSS class.
+func placesWith(page, class string) (marks []string) {
 	var node, place string
 	for _, tag := range captures(page, `<(?:div|li|span) (class="[^>]*)>`) {
 		if _, rest, ok := strings.Cut(tag, ` data-node="`); ok {
@@ -25,11 +26,23 @@ func strongMarks(page string) (marks []string) {
 		if _, rest, ok := strings.Cut(tag, ` data-place="`); ok {
 			place = rest[:strings.IndexByte(rest, '"')]
 		}
-		if slices.Contains(strings.Fields(strings.Split(tag, `"`)[1]), "subject") {
+		if slices.Contains(strings.Fields(strings.Split(tag, `"`)[1]), class) {
 			marks = append(marks, node+"/"+place)
 		}
 	}
 	return marks
+}
+
+// describeTrip returns what moves in a page's diagram, such as " om1/raft-log → om1/table-cache", or "".
+func describeTrip(page string) string {
+	from, to := strings.Join(placesWith(page, "trip-from"), ","), strings.Join(placesWith(page, "trip-to"), ",")
+	switch {
+	case from == "":
+		return ""
+	case placesWith(page, "decides") != nil:
+		return " " + from + " asks " + to
+	}
+	return " " + from + " → " + cmp.Or(to, "gone")
 }
 
 // nextKeyEvent returns the link to the next name on the timeline, or else that of Next.
@@ -55,7 +68,7 @@ func transcribePlay(t *testing.T, out *strings.Builder, page string, goal string
 		page = read(t, nextKeyEvent(page))
 		step := attributeOf(page, "view", "data-step")
 		if isKeyEvent(page, step) && !slices.Contains(strings.Fields(attributeOf(page, "play", "data-known")), step) {
-			fmt.Fprintf(out, "%3s %s %v\n", step, headlineOf(page), strongMarks(page))
+			fmt.Fprintf(out, "%3s %s %v%s\n", step, headlineOf(page), placesWith(page, "subject"), describeTrip(page))
 		}
 	}
 	fmt.Fprintf(out, "stops: %s\n", html.UnescapeString(attributeOf(page, "view", "data-say")))
@@ -75,7 +88,7 @@ func TestWhatPlaySays(t *testing.T) {
 		failure := attributeOf(read(t, link), "view", "data-step")
 		failed := transcribePlay(t, &out, start, failure)
 		ended := transcribePlay(t, &out, read(t, hrefOf(failed, "with-patch")), attributeOf(failed, "with-patch", "data-plays-to"))
-		fmt.Fprintf(&out, "try it: %s\n", hrefOf(ended, "try-it"))
+		fmt.Fprintf(&out, "try it: %s\ncheck it: %s\n", hrefOf(ended, "try-it"), hrefOf(ended, "every-order"))
 		link = strings.TrimSuffix(hrefOf(ended, "next-bug"), "#watch")
 		if link == "" {
 			t.Fatalf("no next bug follows%s", &out)
@@ -88,7 +101,7 @@ func TestWhatPlaySays(t *testing.T) {
 		}
 	}
 	want, _ := os.ReadFile(golden)
-	if diff := cmp.Diff(string(want), out.String()); diff != "" {
+	if diff := gocmp.Diff(string(want), out.String()); diff != "" {
 		t.Errorf("Play differs from %s, which -update writes again:\n%s", golden, diff)
 	}
 }
@@ -109,6 +122,19 @@ func TestCaptionsAreAtKeyEvents(t *testing.T) {
 		row := between(panelOf(page, "why"), fmt.Sprintf(`data-step="%d"`, step), "</li>")
 		if (row != "") != isKey || strings.HasPrefix(row, fmt.Sprint(step, " ", headlineOf(page))) != isKey {
 			t.Errorf("step %d has the row %q and the headline %q", step, row, headlineOf(page))
+		}
+	}
+}
+
+func TestOneClickShowsTheBucketComingBack(t *testing.T) {
+	failed := read(t, "/s/hdds-17458?k=15&p=report")
+	back := read(t, hrefOf(failed, "consequence"))
+	if from := attributeOf(failed, "consequence", "data-plays-from"); from != "15" || !strings.Contains(headlineOf(back), "the deleted bucket is back") {
+		t.Errorf("the link plays from step %s to %q", from, headlineOf(back))
+	}
+	for _, link := range []string{"/s/hdds-17458?k=14&p=report", "/s/hdds-17458?p=naive", "/s/hdds-16810?k=12&p=report"} {
+		if href := hrefOf(read(t, link), "consequence"); href != "" {
+			t.Errorf("%s leads to %s", link, href)
 		}
 	}
 }

@@ -54,6 +54,9 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 		if f.HasConverged(step) {
 			h.Line = convergedText + "."
 		}
+		if warning := n.patchWarning(); warning != "" && !n.hasOtherVersion() {
+			h.Line = strings.TrimSpace(h.Line + " " + string(analysis.Warning) + " " + warning)
+		}
 		leadWith(n.describeAchievement(), h.Line)
 	case n.HasMissedGoal() && n.awaitsFirstMove():
 		h = Headline{Text: "The goal is out of reach with these settings", Line: "No order of events fails. Choose other settings, or another run."}
@@ -65,6 +68,8 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 	case n.failsAt(step):
 		h.IsWin = n.IsOwn && n.saved == nil && n.reproduction() != ""
 		leadWith(h.Line, cmp.Or(n.reproduction(), n.Account.Summarize(step).Impact, h.Text+"."))
+	case f.At(step) == analysis.Harm && n.showsConsequence():
+		leadWith(n.consequence().Title, h.Line)
 	case f.At(step) == analysis.Harm && n.isAtEnd():
 		leadWith(h.Line, h.Text+".")
 	case n.Guide.GivesEndings && isRoutine && f.HasConverged(step) && (step == f.Convergence() || n.isAtEnd()):

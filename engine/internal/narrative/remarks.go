@@ -14,8 +14,8 @@ type Remark struct {
 	Tone        fix.Tone
 }
 
-// Remarks returns the cause, the patch, and how the run ends with all nodes patched. It returns nil until the run
-// has failed, or a patch has brought it to a good end.
+// Remarks returns the cause, the patch, how the run ends with all nodes patched, and the patch's gaps. It returns
+// nil until the run has failed, or a patch has brought it to a good end.
 func (n Narrative) Remarks() (all []Remark) {
 	e := n.explain()
 	if e == nil {
@@ -42,6 +42,9 @@ func (n Narrative) Remarks() (all []Remark) {
 			o := n.outcomeOf(box, "here")
 			add(string(o.Sign)+" This run, with all nodes patched", strings.TrimSuffix(o.Sentence, "…")+".", o.Tone)
 		}
+	}
+	if hasPatch {
+		add("▲ In other runs", n.patchWarning(), fix.Warning)
 	}
 	return all
 }

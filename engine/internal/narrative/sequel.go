@@ -35,3 +35,22 @@ func (n Narrative) PatchOpening(first int) string {
 	}
 	return opening
 }
+
+// consequencePreset names the run that goes on from the ticket's failure to what a user sees of it.
+const consequencePreset = "visible-again"
+
+func (n Narrative) consequence() engine.Preset {
+	for _, preset := range n.scenario().Presets {
+		if preset.Name == consequencePreset {
+			return preset
+		}
+	}
+	return engine.Preset{}
+}
+
+// showsConsequence reports whether the step ends that run, in its own setup.
+func (n Narrative) showsConsequence() bool {
+	at := n.Account.At
+	setup, events, err := n.scenario().Preset(consequencePreset)
+	return err == nil && at.Preset == consequencePreset && at.Setup == setup && n.Step == len(events)
+}

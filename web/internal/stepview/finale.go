@@ -49,10 +49,19 @@ func (p *Page) setModelHeadline() {
 	}
 	p.setHeadline(told.Text, v)
 	p.Headline.isOutcome, p.Headline.isDense, p.Headline.sequel, p.Headline.sideStep = told.IsOutcome, told.IsDense, sequel, sideStep
-	p.Headline.isWin = told.IsWin
+	p.Headline.isWin, p.Headline.question = told.IsWin, questionButton(r, told.IsFinale)
 	if r.addr.Step == 0 {
 		p.Headline.premise = r.addr.Scenario.Premise
 	}
+}
+
+// questionButton returns the link that follows from the line of the headline, or the zero button: to Check at the
+// end of a patched run, and at the ticket's failure to what a user sees of it.
+func questionButton(r *Run, isFinale bool) button {
+	if isFinale {
+		return button{id: "every-order", label: "Does it hold in every order?", link: page.Link{Href: r.places.Check(r.addr.Scenario.Default())}}
+	}
+	return consequenceButton(r)
 }
 
 // describeStop says why nothing follows the step shown, or returns "".

@@ -24,6 +24,7 @@ type Headline struct {
 	Buttons    []button
 
 	sequel      button       // plays what follows the failure or the end of the run
+	question    button       // a link that follows from the line
 	sideStep    button       // a second way on, as a link
 	isOutcome   bool         // Text says what has come of the run, and has the tone and the mark of the verdict
 	isWin       bool         // the reader has reached the goal
@@ -94,7 +95,7 @@ func (h Headline) String() string { return h.banner().String() }
 // headline says what has just happened, and under it what is true now.
 func headline(h Headline) templ.Component {
 	b := h.banner()
-	b.Links, b.LinksLength, b.Buttons = headlineLinks(h), len(h.Verdict.Next.label), headlineButtons(h.Buttons)
+	b.Links, b.LinksLength, b.Buttons = headlineLinks(h), len(h.question.label+h.Verdict.Next.label), headlineButtons(h.Buttons)
 	if h.captions[0] != "" {
 		b.Line = ""
 	}

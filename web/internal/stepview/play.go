@@ -114,6 +114,20 @@ func convergingRunButton(r *Run) button {
 	return b
 }
 
+// consequencePreset names the run that goes on from the ticket's failure to what a user sees of it.
+const consequencePreset = "visible-again"
+
+// consequenceButton returns the button that plays the report's [consequencePreset] on from the failure that r
+// shows, or the zero button.
+func consequenceButton(r *Run) button {
+	s, step := r.addr.Scenario, r.addr.Step
+	at, ok := r.places.Preset(s, consequencePreset)
+	if !ok || step != r.forecast.Marks.Harm || !hasWatchedMainRun(r) {
+		return button{}
+	}
+	return playButton(r, "consequence", "See it come back", at, step)
+}
+
 // nextBreakingStep returns the next step that breaks a rule, or 0 if none does.
 func nextBreakingStep(r *Run) int {
 	for _, n := range r.timeline().Violations {

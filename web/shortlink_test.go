@@ -115,6 +115,27 @@ func TestShortLink(t *testing.T) {
 	}
 }
 
+// TestShortLinkCountsAsItsPage has runs with a tail, which only a reader's own run does not count.
+func TestShortLinkCountsAsItsPage(t *testing.T) {
+	h, _, _ := keeping(t, "")
+	for link, count := range map[string]string{
+		"17458?v=om1.wait.om2.wait&k=12&p=report": "12 of 32",
+		"17458?a=2&w=patched&p=report":            "29 of 32",
+		"17458?k=15&p=report&i=26":                "25 of 28",
+		"17458?e=a1.a2":                           "2 of 2",
+	} {
+		page := body(t, get(h, "/s/hdds-"+link))
+		short := body(t, get(h, made(t, h, url.Values{"link": {"/s/hdds-" + link}})+"/made"))
+		for place, says := range map[string]string{
+			"the timeline": htmlBetween(page, `class="pos"`, "</section>"), "the title": attributeOf(page, "view", "data-title"), "the short link": htmlBetween(short, "It leads to", "</p>"),
+		} {
+			if !strings.Contains(text(says), "tep "+count) {
+				t.Errorf("%s: %s says %q, want step %s", link, place, text(says), count)
+			}
+		}
+	}
+}
+
 // expired stores a link that ends within the second, which counts as over. At
 // the turn of a second that may be too late already.
 func expired(t *testing.T, s *store.Store) string {

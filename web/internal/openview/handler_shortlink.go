@@ -175,6 +175,7 @@ func (h *LinkHandler) describeLink(r *http.Request, link string) string {
 	} else if c.Is() {
 		return fmt.Sprintf("It leads to “%s” in the walkthrough of %s, %s.", h.Places.Title(c), c.Scenario.Issue, c.Scenario.Title)
 	}
-	a := to.State
-	return fmt.Sprintf("It leads to step %d of %d of %s, %s.", a.Step, len(a.Schedule), a.Scenario.Issue, a.Scenario.Title)
+	a := resolve.Address(h.Replays, to.State).Shown
+	step, last := stepview.NewRun(h.Places, h.Replays, a, h.Failures.Record).CountSteps()
+	return fmt.Sprintf("It leads to step %d of %d of %s, %s.", step, last, a.Scenario.Issue, a.Scenario.Title)
 }

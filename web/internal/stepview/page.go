@@ -1,6 +1,7 @@
 package stepview
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -67,7 +68,7 @@ func (b button) allAttributes() templ.Attributes {
 // model. For the share menu, link is the full URL of the state, and short is the form that makes a
 // short link.
 func (r *Run) Page(link string, short page.ShortForm) *Page {
-	p := &Page{Run: r, Runs: []*Run{r}, Frame: r.places.Frame(pageTitle(r), styleSheets(r)...), Share: r.Share(link, short), Notices: addressNotices(r), Form: r.addressForm()}
+	p := &Page{Run: r, Runs: []*Run{r}, Frame: r.places.Frame("", styleSheets(r)...), Share: r.Share(link, short), Notices: addressNotices(r), Form: r.addressForm()}
 	switch r.kind {
 	case challengeRun:
 		p.buildChallenge()
@@ -78,6 +79,7 @@ func (r *Run) Page(link string, short page.ShortForm) *Page {
 	default:
 		p.buildModel()
 	}
+	p.Title = cmp.Or(p.Title, pageTitle(r, p.position.step, p.position.lastDrawn())) // a challenge has its own
 	if p.Share.HasDraft = r.offers(withNotes); p.Share.HasDraft && len(p.Runs) == 1 {
 		p.Share.NoteAt = notesview.NoteQuery(bareAddress(r).Stamped(r.after.Digest()))
 	}
@@ -116,11 +118,11 @@ func styleSheets(r *Run) []string {
 	return steppingSheets
 }
 
-func pageTitle(r *Run) string {
-	if r.addr.Step == 0 {
+func pageTitle(r *Run, step, last int) string {
+	if step == 0 {
 		return fmt.Sprintf("%s, start · Interleave", r.addr.Scenario.Issue)
 	}
-	return fmt.Sprintf("%s, step %d of %d · Interleave", r.addr.Scenario.Issue, r.addr.Step, r.trace.Len())
+	return fmt.Sprintf("%s, step %d of %d · Interleave", r.addr.Scenario.Issue, step, last)
 }
 
 // addressForm returns the page's shared HTML form. Its fields hold r's address, so that a button
@@ -170,7 +172,7 @@ func (v Verdict) linkAttributes() templ.Attributes {
 func (r *Run) Chapter(link string, short page.ShortForm) page.Chapter {
 	s := r.addr.Scenario
 	return page.Chapter{
-		Frame: r.places.Frame(pageTitle(r), steppingSheets...), Issue: s.Issue, Heading: s.Title,
+		Frame: r.places.Frame(pageTitle(r, r.addr.Step, r.trace.Len()), steppingSheets...), Issue: s.Issue, Heading: s.Title,
 		Form: r.addressForm(), Share: r.Share(link, short), Step: r.addr.Step, Length: r.trace.Len(),
 	}
 }

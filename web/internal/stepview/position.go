@@ -37,6 +37,16 @@ func (p position) lastDrawn() int {
 	return p.last
 }
 
+// CountSteps returns the step shown and the last one, as the timeline of r's page counts them.
+func (r *Run) CountSteps() (step, last int) {
+	runs := []*Run{r}
+	if r.offers(withSecondRun) {
+		runs = append(runs, r.newRun(r.addr, true))
+	}
+	at := newPosition(runs...)
+	return at.step, at.lastDrawn()
+}
+
 // link returns the link to a step of the run, of its tail, or of the way to harm in its place.
 func (p position) link(n int) page.Link {
 	r := p.run

@@ -59,6 +59,10 @@ type Race struct {
 	Label string // of the button that plays the other order: "Evict first"
 	// Question takes the place of Label in the story: "What if om2 evicts first?"
 	Question string
+	// Answer returns a clause on what happens in the other order, which ends at Moment.Step. It follows
+	// "If om2 evicts first,": "it deletes the bucket". It must be true of that run, so read it from the states.
+	// If it is nil or returns "", the page says only that the failure does not happen.
+	Answer func(Moment) string
 
 	// First lists the events that may go before Step. The first one that is possible is taken, again
 	// and again, until the rival has happened.

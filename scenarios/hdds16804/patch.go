@@ -109,5 +109,15 @@ func findRace(at engine.Moment) engine.Race {
 			return !slices.ContainsFunc(slices.Concat(d.In(datanode.Waiting), d.In(datanode.Dropping)), isOldTask)
 		},
 		Then: kit.EventsOf(node, "pick", "pick-volume", "finish"),
+		Answer: func(end engine.Moment) string {
+			isNewTask := func(task datanode.Command) bool {
+				return isTaskFor(&task, c.Container, c.Kind.Work()) && task.Term == c.Term
+			}
+			queued := kit.LastStep(end.Trace, end.Step, func(n int, e engine.EventInfo) bool {
+				return e.Action == "dispatch" && slices.ContainsFunc(engine.StateAt[state](end.Trace, n).nodes[x].In(datanode.Waiting), isNewTask)
+			})
+			isServed := engine.StateAt[state](end.Trace, end.Step).requests.isServed(numberOf(x), &c)
+			return kit.Only(queued >= step && isServed, "the new command is no duplicate, and it runs")
+		},
 	}
 }

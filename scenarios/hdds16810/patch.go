@@ -112,12 +112,8 @@ func findRace(at engine.Moment) engine.Race {
 	}
 	peers := strings.Split(string(at.Trace.Event(step).Event), ":")[2:]
 	peers[0], peers[1] = peers[1], peers[0]
-	s, isAlone := at.Trace.Steps[raised].State.(state)
-	if !isAlone {
-		s = at.Trace.Steps[raised].State.(statePair).here
-	}
 	first := peers[1]
-	if peer := &s.nodes[kit.IndexOf(nodeArgs, first)].replica; slices.Max(peer.Blocks[:]) > peer.BCSID {
+	if peer := &nodeAt(at.Trace, raised, first).replica; slices.Max(peer.Blocks[:]) > peer.BCSID {
 		first = "the partly repaired " + first
 	}
 	fetch := "fetch:" + node + ":" + peers[0]
@@ -126,7 +122,23 @@ func findRace(at engine.Moment) engine.Race {
 		Question: fmt.Sprintf("What if %s asks %s first?", node, peers[0]),
 		First:    []string{fetch, "serve:" + peers[0] + ":" + node, "start:" + node + ":" + strings.Join(peers, ":")}, Rival: fetch,
 		Then: kit.EventsOf(node, "repair", "read-chunk", "put-block", "raise", "write-tree", "fetch", "scan"),
+		Answer: func(end engine.Moment) string {
+			sawGap := kit.LastStep(end.Trace, end.Step, func(n int, e engine.EventInfo) bool {
+				return e.Action == "write-tree" && e.Component == node && !nodeAt(end.Trace, n-1, node).task.RequireCleanRound().Well()
+			})
+			was, is := nodeAt(end.Trace, step-1, node).replica.BCSID, nodeAt(end.Trace, end.Step, node).replica.BCSID
+			return kit.Only(sawGap >= step && is == was, fmt.Sprint("it sees a gap and keeps container BCSID ", is))
+		},
 	}
+}
+
+// nodeAt returns a node at a step, also in a setup that runs beside its unpatched twin.
+func nodeAt(t engine.Trace, step int, name string) *node {
+	s, isAlone := t.Steps[step].State.(state)
+	if !isAlone {
+		s = t.Steps[step].State.(statePair).here
+	}
+	return &s.nodes[kit.IndexOf(nodeArgs, name)]
 }
 
 // lacksChunkUpTo reports whether a replica lacks a chunk that a container BCSID covers.

@@ -35,6 +35,11 @@ func findRace(at engine.Moment) engine.Race {
 	})
 	return engine.Race{
 		Step: step, Label: "Catch up first", Question: "What if om1 catches up before the purge?",
+		Answer: func(end engine.Moment) string {
+			isInstall := func(_ int, e engine.EventInfo) bool { return e.Action == "install" }
+			hasInstalled := kit.LastStep(end.Trace, end.Step, isInstall) >= step
+			return kit.Only(!hasInstalled && !engine.StateAt[state](end.Trace, end.Step).needsCheckpoint(om1), "it needs no checkpoint")
+		},
 		Text:  fmt.Sprintf("%s purges its log before om1 has caught up. The order only exposes the bug.", omTitles[l]),
 		First: kit.EventsOf(omKeys[om1], "heal", "replicate:"+omKeys[l], "learn", "conf", "apply"),
 		Until: func(s engine.State) bool { return s.(state).oms[om1].applied >= purgedAt(step) },

@@ -39,12 +39,19 @@ func findRace(at engine.Moment) engine.Race {
 		return engine.Race{}
 	}
 	node := call.Component
+	x := kit.IndexOf(omArgs, node)
+	request := engine.StateAt[state](at.Trace, step-1).oms[x].Applied + 1
 	return engine.Race{
 		Step: step, Text: node + " applies DeleteBucket before it has evicted the purged snapshot’s delete marker.", Label: "Evict first",
 		Question: "What if " + node + " evicts first?",
-		First:    kit.EventsOf(node, "unpause", "close-reader", "flush", "swap", "evict"), Rival: "evict:" + node,
+		Answer: func(end engine.Moment) string {
+			o := &engine.StateAt[state](end.Trace, end.Step).oms[x]
+			hasDeleted := o.Applied >= request && o.Answers[request] == om.OK
+			return kit.Only(hasDeleted, "it finds no snapshot, and deletes the bucket")
+		},
+		First: kit.EventsOf(node, "unpause", "close-reader", "flush", "swap", "evict"), Rival: "evict:" + node,
 		Until: func(s engine.State) bool {
-			cache := s.(state).oms[kit.IndexOf(omArgs, node)].Snapshot.Cache
+			cache := s.(state).oms[x].Snapshot.Cache
 			return !slices.ContainsFunc(cache[:], om.Cached.Marker)
 		},
 	}

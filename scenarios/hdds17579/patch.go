@@ -67,7 +67,12 @@ func findRace(at engine.Moment) engine.Race {
 		Step: kit.LastStep(at.Trace, at.Harm, func(_ int, e engine.EventInfo) bool { return e.Action == "read" }),
 		Text: fmt.Sprintf("%s gets the read before it has applied all acknowledged writes.", node), Label: "Apply first",
 		Question: "What if " + node + " applies the writes first?",
-		First:    kit.EventsOf(node, "release", "apply", "hand", "learn", "flush", "swap"), Rival: "apply:" + node,
+		Answer: func(end engine.Moment) string {
+			other := &engine.StateAt[state](end.Trace, end.Step).client.read
+			findsAll := other.foundThrough >= acked && other.lockedBuckets == 0
+			return kit.Only(other.phase == answered && other.om == r.om && findsAll, "the read finds them")
+		},
+		First: kit.EventsOf(node, "release", "apply", "hand", "learn", "flush", "swap"), Rival: "apply:" + node,
 		Until: func(s engine.State) bool { return s.(state).oms[r.om].Executed >= acked },
 	}
 }

@@ -123,3 +123,57 @@ func TestDragTheLabel(t *testing.T) {
 		})
 	}
 }
+
+const divergence = "/s/hdds-17458?k=15&p=report"
+
+// dropEviction drags om2's eviction in HDDS-17458 to just before the dot of a key event.
+func dropEviction(tb *tab, use pointer, before int) {
+	middleOf := func(selector string) [2]float64 {
+		return eval[[2]float64](tb, fmt.Sprintf(`(r => [r.x + r.width/2, r.y + r.height/2])(document.querySelector(%q).getBoundingClientRect())`, selector))
+	}
+	start := middleOf(`.key-event[data-step="26"]`)
+	target := middleOf(fmt.Sprintf(`.key-event[data-step="%d"] .num`, before))[0] - 30
+	for phase, x := range []float64{pointerDown: start[0], pointerMoves: target, pointerUp: target} {
+		tb.step("drag the eviction", func(ctx context.Context) error { return use(ctx, phase, x, start[1]) })
+	}
+}
+
+func TestDragOvertakes(t *testing.T) {
+	t.Parallel()
+	for name, use := range map[string]pointer{"mouse": useMouse, "touch": useFinger} {
+		t.Run(name, func(t *testing.T) {
+			base, tb := common(t), newTab(t, scriptOn)
+			if name == "touch" {
+				tb.touch()
+			}
+			tb.open(base + divergence)
+			dropEviction(tb, use, 15)
+			tb.awaitsAddress(base + divergence + "&i=26")
+			want(t, "the outcome", tb.attr(".ending.selected>*", "data-outcome"), "well")
+
+			tb.open(base + divergence)
+			dropEviction(tb, use, 14)
+			tb.awaitsAddress(base + "/s/hdds-17458?k=26&p=report&i=14")
+			says(t, tb, ".notices", "needs step 14 first")
+		})
+	}
+}
+
+func TestOvertakeWithoutDragging(t *testing.T) {
+	t.Parallel()
+	const strips = "/s/hdds-17458?k=26&p=report&i=26"
+	eachScripting(t, func(t *testing.T, s scripting) {
+		base, tb := common(t), newTab(t, s)
+		tb.open(base + strips)
+		tb.click(`[data-blocked="15 15"][href$="i=26"]`)
+		tb.awaitsAddress(base + divergence + "&i=26")
+	})
+	t.Run("keys", func(t *testing.T) {
+		base, tb := common(t), newTab(t, scriptOn)
+		tb.open(base + strips)
+		for _, key := range []string{kb.ArrowLeft, kb.ArrowLeft, kb.ArrowLeft, kb.Enter} { // past the two that it needs
+			tb.press(key)
+		}
+		tb.awaitsAddress(base + divergence + "&i=26")
+	})
+}

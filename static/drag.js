@@ -1,6 +1,7 @@
 // Dragging a key event by its dot or its name. That opens its strips, and then chooses the moment under the pointer.
+// Where the event cannot happen, it stays in its place, and dropping it follows the strip's link there.
 import { release } from "./press.js";
-import { choose, momentAt } from "./strips.js";
+import { blockAt, choose, follow, momentAt } from "./strips.js";
 
 const slack = 6; // pixels that the pointer may move within a click
 
@@ -43,7 +44,16 @@ function drawAt(label, x) {
   label.style.translate = `${Math.max(lane.left, Math.min(x, lane.right)) - own.left - own.width / 2}px`;
 }
 
+/**
+ * Marks the link that a drop would follow. The captured pointer hovers over nothing.
+ * @param {Element} [block]
+ */
+function aimAt(block) {
+  for (const link of document.querySelectorAll("[data-blocked]")) link.toggleAttribute("data-aimed", link === block);
+}
+
 function end() {
+  aimAt();
   for (const label of [drag?.label, movedLabel()]) label?.removeAttribute("style");
   drag = null;
 }
@@ -56,7 +66,11 @@ export function followDrag() {
   if (!label) return end(); // the page says why it cannot move
   drag.phase = "moving";
   drawAt(label, drag.x);
-  choose(momentAt(document.querySelector("[data-moment][aria-current]")?.closest(".moments"), drag.x));
+  const strip = document.querySelector("[data-moment][aria-current]")?.closest(".moments"), block = blockAt(strip, drag.x);
+  aimAt(block);
+  if (!block) choose(momentAt(strip, drag.x));
+  else if (drag.isReleased) follow(block);
+  else choose(strip?.querySelector("[data-own]") ?? undefined);
   if (drag.isReleased) end();
 }
 

@@ -21,8 +21,11 @@ function currentMoment() {
 export function choose(link) {
   if (!link || hrefOf(link) === hrefOf(currentMoment())) return;
   chosen = hrefOf(link);
-  link.dispatchEvent(new MouseEvent("click", { bubbles: true, cancelable: true }));
+  follow(link);
 }
+
+/** @param {Element} link one in an SVG, which has no click() */
+export const follow = (link) => link.dispatchEvent(new MouseEvent("click", { bubbles: true, cancelable: true }));
 
 /**
  * Returns the moment of a strip that is nearest to a position in the window.
@@ -39,6 +42,20 @@ export function momentAt(strip, x) {
 }
 
 /**
+ * Returns the link of a strip's impossible moments at a position in the window, if it has one there.
+ * @param {Element | null | undefined} strip
+ * @param {number} x
+ */
+export function blockAt(strip, x) {
+  if (!strip) return undefined;
+  const bounds = strip.getBoundingClientRect(), within = Math.max(bounds.left + 1, Math.min(x, bounds.right - 1));
+  return [...strip.querySelectorAll("[data-blocked]")].find((link) => {
+    const { left, right } = link.getBoundingClientRect();
+    return left <= within && within <= right;
+  });
+}
+
+/**
  * Moves the event by an arrow key, and reports whether the page has strips for that.
  * @param {string} key
  */
@@ -52,12 +69,25 @@ export function moveByKey(key) {
     return true;
   }
   const ahead = key === "ArrowLeft" ? momentsOf(strip).reverse() : momentsOf(strip);
-  choose(ahead.slice(ahead.indexOf(current)).find((link) => hrefOf(link) !== hrefOf(current)));
+  const next = ahead.slice(ahead.indexOf(current)).find((link) => hrefOf(link) !== hrefOf(current));
+  const block = strip?.querySelector("[data-blocked]:focus");
+  if (next && !block) choose(next);
+  else focusNeighbour(block ?? current, key === "ArrowLeft" ? -1 : 1);
   return true;
 }
 
+/**
+ * Gives the keyboard to the next link of a strip. Where the event cannot move on by itself, Enter then follows that.
+ * @param {Element} link
+ * @param {1 | -1} direction
+ */
+function focusNeighbour(link, direction) {
+  const all = [...(link.closest(".moments")?.querySelectorAll("a") ?? [])];
+  all[all.findIndex((other) => other === link) + direction]?.focus({ preventScroll: true });
+}
+
 addEventListener("pointerdown", ({ target, button }) => {
-  dragged = !button && target instanceof Element ? target.closest(".moments") : null;
+  dragged = !button && target instanceof Element && !target.closest("[data-blocked]") ? target.closest(".moments") : null;
 });
 addEventListener("pointermove", ({ buttons, clientX }) => buttons && choose(momentAt(dragged, clientX)));
 addEventListener("dragstart", (event) => dragged && event.preventDefault());

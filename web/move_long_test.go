@@ -47,12 +47,9 @@ func TestMomentsEndAsTheirPages(t *testing.T) {
 			tried++
 			strips := read(t, at.Moved(address.Move{To: at.Step}).String())
 			for _, stretch := range stretchMarkup.FindAllStringSubmatch(strips, -1) {
-				for _, link := range slices.Compact(captures(stretch[2], `href="([^"]*)"`)) {
+				for _, link := range slices.Compact(captures(stretch[2], `href="([^"]*)" data-moment`)) {
 					tones[stretch[1]]++
-					page := read(t, link)
-					if !strings.Contains(page, "can happen only here") { // That is the ordinary page already.
-						page = read(t, attributeOf(page, "keep-move", "href"))
-					}
+					page := read(t, attributeOf(read(t, link), "keep-move", "href"))
 					if got := toneOfRun(page); got != stretch[1] {
 						t.Errorf("%s: the strip has the tone %q, and the page %q", link, stretch[1], got)
 					}

@@ -25,6 +25,8 @@ type Stretch struct {
 	Tone        string // "bad", "ok" or ""
 	Sign, Text  string
 	Links       []string // for each moment; nil if the event cannot happen
+	// Instead is where a reader gets who drops the event on moments at which it cannot happen, or "".
+	Instead string
 }
 
 // gapBefore returns the step after which a moment begins. An event that moves back comes before the step
@@ -35,6 +37,9 @@ func (d Drawing) gapBefore(moment int) int {
 	}
 	return moment
 }
+
+// nearestMoment returns the moment of a stretch that is nearest to the event's own.
+func (d Drawing) nearestMoment(part Stretch) int { return max(part.First, min(d.Step, part.Last)) }
 
 // momentSpan returns where some moments begin, and their width, from 0 to 1.
 func (l *layout) momentSpan(first, last int) (left, width float64) {
@@ -100,7 +105,10 @@ func (l *layout) lastPassed() int {
 func (d Drawing) stripSlots(s *Strip, lane int) (slots []slot) {
 	const padding, widest = 0.8, 14
 	said := "" // equal results with only impossible moments between them share their words
-	for _, part := range s.Stretches {
+	for i, part := range s.Stretches {
+		if i > 0 && part.Links == nil && s.Stretches[i-1].Links == nil { // impossible moments get no room
+			continue
+		}
 		room := slot{step: d.gapBefore(part.First), lane: lane, isOnBand: true}
 		if part.Links != nil && part.words() != said {
 			said = part.words()

@@ -17,12 +17,26 @@ type moved struct {
 // lastStep returns the end of the tail, as far as a link has room for it.
 func lastStep(f *analysis.Forecast) int { return min(f.Trace.Len(), address.MaxEvents) }
 
-// move takes the event of the step from out of f, and puts it in the place of the step to. An event that
-// then cannot happen waits until it can, and equal events keep their order. It returns false if the event
-// cannot happen there, or if the step to has to wait for it.
+// An obstacle says why an event cannot move.
+type obstacle int
+
+const (
+	none         obstacle = iota
+	isAwaited             // the later step whose place it should take has to wait for it
+	isImpossible          // it cannot happen there, or would overtake an equal event
+)
+
+// move is like tryMove, but says only whether the event can move.
 func move(f *analysis.Forecast, from, to int) (moved, bool) {
+	m, obstacle := tryMove(f, from, to)
+	return m, obstacle == none
+}
+
+// tryMove takes the event of the step from out of f, and puts it in the place of the step to. An event that
+// then cannot happen waits until it can, and equal events keep their order.
+func tryMove(f *analysis.Forecast, from, to int) (moved, obstacle) {
 	if from == to {
-		return moved{schedule: f.Schedule[:max(f.Own, from)], step: from}, true
+		return moved{schedule: f.Schedule[:max(f.Own, from)], step: from}, none
 	}
 	start, event := min(from, to)-1, f.Trace.Steps[from].Event
 	q := queue{builder: newBuilder(f, start), held: event}
@@ -30,9 +44,12 @@ func move(f *analysis.Forecast, from, to int) (moved, bool) {
 	for n := from + 1; n <= to; n++ {
 		isLastTaken = q.offer(f.Trace.Steps[n])
 	}
+	if !isLastTaken {
+		return moved{}, isAwaited
+	}
 	overtakesItsEqual := slices.Contains(f.Schedule[start:from-1], f.Schedule[from-1])
-	if !isLastTaken || overtakesItsEqual || !q.take(event) {
-		return moved{}, false
+	if overtakesItsEqual || !q.take(event) {
+		return moved{}, isImpossible
 	}
 	m := moved{step: len(q.schedule)}
 	q.held = -1
@@ -43,7 +60,7 @@ func move(f *analysis.Forecast, from, to int) (moved, bool) {
 		}
 	}
 	m.schedule = slices.Clip(q.schedule)
-	return m, true
+	return m, none
 }
 
 // A queue is a builder in which events wait until they are possible.

@@ -20,7 +20,7 @@ type Run struct {
 	// the tail, since each has its own.
 	Shown address.Address
 
-	Move    *Move  // nil unless an event has been moved
+	Move    *Move  // nil unless the page has strips
 	Refusal string // why the event that Asked names has not been moved, or ""
 }
 
@@ -30,6 +30,7 @@ type Move struct {
 	Strips     []reorder.Strip
 	ShownStrip int
 	Moment     reorder.Moment // it is possible
+	IsFixed    bool           // the event can happen at no other moment, and the run keeps its versions
 }
 
 // Address applies the tail and the move of a. It replays, but never searches.
@@ -39,7 +40,7 @@ func Address(cache *replays.Cache, a address.Address) Run {
 	if a.Move.To == 0 {
 		return run
 	}
-	if run.Move, run.Refusal = findMove(cache, a); run.Move == nil {
+	if run.Move, run.Refusal = findMove(cache, a); run.Move == nil || run.Move.IsFixed {
 		run.Shown = Unmoved(a)
 		return run
 	}
@@ -100,9 +101,7 @@ func findMove(cache *replays.Cache, a address.Address) (*Move, string) {
 	if a.Move.IsPatched {
 		m.ShownStrip = len(m.Strips) - 1
 	}
-	if m.Strips[m.ShownStrip].Setup == a.Setup && reorder.IsFixed(f, a.Step) { // or else the link also changes the version
-		return nil, "This event can happen only here."
-	}
+	m.IsFixed = m.Strips[m.ShownStrip].Setup == a.Setup && reorder.IsFixed(f, a.Step)
 	moments := m.Strips[m.ShownStrip].Moments
 	if first, last := moments[0].To, moments[len(moments)-1].To; a.Move.To < first || last < a.Move.To && a.Move.To <= f.Trace.Len() {
 		return nil, fmt.Sprintf("In a run this long, only steps %d to %d are tried, so this is the original run.", first, last)
@@ -111,6 +110,9 @@ func findMove(cache *replays.Cache, a address.Address) (*Move, string) {
 		if m.Moment.To == a.Move.To && m.Moment.IsPossible() {
 			return m, ""
 		}
+	}
+	if why := reorder.Explain(f, a.Step, a.Move.To); why != "" {
+		return nil, why
 	}
 	return nil, fmt.Sprintf("Step %d is not offered for the event of step %d, so this is the original run.", a.Move.To, a.Step)
 }

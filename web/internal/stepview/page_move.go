@@ -36,23 +36,33 @@ func stripsAddress(r *Run, step int) address.Address {
 }
 
 // reorderButton returns the link to the strips of the key event that is shown, or else to those of the run's
-// failure or of the patch's effect. It is the zero button unless moving one of them changes whether the run fails.
+// failure, of the patch's effect or of its race. It is the zero button unless moving one of them changes whether
+// the run fails.
 func reorderButton(r *Run) button {
 	if !r.offers(withStrips) || r.addr.Look.History != "" {
 		return button{}
 	}
-	var keySteps []int
-	for _, e := range r.ownTimeline().Events {
-		keySteps = append(keySteps, e.Step)
-	}
+	named := keySteps(r)
 	for _, step := range []int{r.addr.Step, r.forecast.Marks.Harm, r.forecast.Marks.Acts} {
-		isDrawn := slices.Contains(keySteps, step) && (!r.isOwn || step <= r.trace.Len())
-		if isDrawn && canMove(r, step) && orderMatters(r, step, keySteps) {
-			title := templ.Attributes{"title": fmt.Sprintf("Move the event of step %d earlier or later", step)}
-			return button{"move-event", "Reorder", page.Link{Href: r.places.Href(stripsAddress(r, step))}, title}
+		isDrawn := slices.Contains(named, step) && (!r.isOwn || step <= r.trace.Len())
+		if isDrawn && canMove(r, step) && orderMatters(r, step, named) {
+			return stripsButton(r, step)
 		}
 	}
 	return button{}
+}
+
+func stripsButton(r *Run, step int) button {
+	title := templ.Attributes{"title": fmt.Sprintf("Move the event of step %d earlier or later", step)}
+	return button{"move-event", "Reorder", page.Link{Href: r.places.Href(stripsAddress(r, step))}, title}
+}
+
+// keySteps returns the steps of r and of its tail that the timeline names.
+func keySteps(r *Run) (steps []int) {
+	for _, e := range r.ownTimeline().Events {
+		steps = append(steps, e.Step)
+	}
+	return steps
 }
 
 // orderMatters reports whether the event of a step has moments that fail and others that do not, in r's versions or
@@ -113,6 +123,9 @@ func (m *movedEvent) caption() (result, caveat string) {
 		caveat = "Drag any event, or click a strip."
 		if len(moments) < lastTailStep(r.forecast) {
 			caveat = fmt.Sprintf("Only steps %d to %d were tried.", moments[0].To, moments[len(moments)-1].To)
+		}
+		if m.IsFixed {
+			return "This event cannot move by itself.", caveat
 		}
 		return "What if this event came earlier or later?", caveat
 	}

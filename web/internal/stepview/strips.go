@@ -2,6 +2,7 @@ package stepview
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -19,25 +20,66 @@ func (m *movedEvent) drawStrip(i int) timeline.Strip {
 	if i == m.ShownStrip {
 		drawn.Shown, drawn.Result, drawn.ResultStep = m.Moment.To, m.result.timeline(), m.Moment.Step
 	}
+	blocks := m.blocks()[i]
 	for _, moment := range strip.Moments {
 		part := timeline.Stretch{First: moment.To, Last: moment.To, Text: m.whyImpossible(i)}
 		if moment.IsPossible() {
 			part = m.stretchOf(moment)
 			part.Links = []string{m.original.places.Href(m.original.addr.Moved(address.Move{To: moment.To, IsPatched: i > 0}))}
 		}
+		if j := slices.IndexFunc(blocks, func(b reorder.Block) bool { return b.First <= moment.To && moment.To <= b.Last }); j >= 0 {
+			part = m.blockedStretch(part, blocks[j], i)
+		}
 		drawn.Stretches = appendStretch(drawn.Stretches, part)
 	}
 	return drawn
 }
 
+// blocks returns those of each strip. A strip whose version lacks the event has none.
+func (m *movedEvent) blocks() [][]reorder.Block {
+	r := m.original
+	return summarize(r, fmt.Sprint("blocks ", r.addr.Step), func() [][]reorder.Block {
+		all := make([][]reorder.Block, len(m.Strips))
+		for i, strip := range m.Strips {
+			if slices.ContainsFunc(strip.Moments, reorder.Moment.IsPossible) {
+				all[i] = reorder.Blocks(r.forecast, r.addr.Step, strip, keySteps(r))
+			}
+		}
+		return all
+	})
+}
+
+// blockedStretch lets an impossible moment of a strip lead to the move of the other event, or else to the
+// page that says why the two cannot change their order.
+func (m *movedEvent) blockedStretch(part timeline.Stretch, b reorder.Block, strip int) timeline.Stretch {
+	r := m.original
+	if b.Remedy == reorder.DelayOther {
+		part.Sign, part.Text = "↔", "swap"
+		part.Instead = r.places.Href(r.addr.At(b.Other).Moved(address.Move{To: r.addr.Step, IsPatched: strip > 0}))
+		return part
+	}
+	if m.Strips[strip].Setup != r.setup { // the reason is known only in the run's own versions
+		return part
+	}
+	if b.Remedy == reorder.NeedsOther {
+		part.Text = fmt.Sprint("needs step ", b.Other)
+	}
+	part.Instead = r.places.Href(r.addr.Moved(address.Move{To: b.Other, IsPatched: strip > 0}))
+	return part
+}
+
 // appendStretch adds the stretch of one moment, or lets the last one go on.
 func appendStretch(all []timeline.Stretch, part timeline.Stretch) []timeline.Stretch {
 	last := len(all) - 1
-	if last < 0 || all[last].Sign != part.Sign || all[last].Text != part.Text {
+	if last < 0 || !saysTheSame(all[last], part) {
 		return append(all, part)
 	}
 	all[last].Last, all[last].Links = part.Last, append(all[last].Links, part.Links...)
 	return all
+}
+
+func saysTheSame(a, b timeline.Stretch) bool {
+	return a.Sign == b.Sign && a.Text == b.Text && a.Instead == b.Instead
 }
 
 // whyImpossible words the moments at which the event cannot happen in a strip.

@@ -1,0 +1,89 @@
+package reorder
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/analysis"
+)
+
+// A Remedy says what a reader can do where an event cannot move by itself.
+type Remedy int
+
+const (
+	// NoRemedy means that the two events cannot change their order. [Explain] says why.
+	NoRemedy Remedy = iota
+	// NeedsOther is like NoRemedy, because the moved event needs the other one first.
+	NeedsOther
+	// DelayOther means that the other event can move behind this one, which gives the same order of the two.
+	DelayOther
+)
+
+// A Block is a range of moments at which an event cannot happen. A reader who drops it there wants it to
+// pass the event of the step Other.
+type Block struct {
+	First, Last int
+	Other       int
+	Remedy      Remedy
+}
+
+// Blocks returns the blocks of a strip of a step of f. A reader aims at the key steps, since the timeline names
+// no others. A moment is in no block if a possible one is on the same side of all key steps.
+func Blocks(f *analysis.Forecast, step int, strip Strip, keySteps []int) []Block {
+	own := step - strip.Moments[0].To
+	earlier := slices.Clone(strip.Moments[:own])
+	slices.Reverse(earlier)
+	all := slices.Concat(blocksAlong(f, earlier, keySteps), blocksAlong(f, strip.Moments[own+1:], keySteps))
+	machine := strip.Setup.Machine()
+	for i, b := range all {
+		all[i].Remedy = findRemedy(f, step, b.Other, machine)
+	}
+	return all
+}
+
+// blocksAlong returns the blocks among moments that lead away from the event's own.
+func blocksAlong(f *analysis.Forecast, moments []Moment, keySteps []int) (all []Block) {
+	isBlocked := false
+	for i, m := range moments {
+		isAim := (i == 0 || slices.Contains(keySteps, m.To)) && f.Trace.Steps[m.To].Happened()
+		switch {
+		case m.IsPossible():
+			isBlocked = false
+		case isAim:
+			all, isBlocked = append(all, Block{First: m.To, Last: m.To, Other: m.To}), true
+		case isBlocked:
+			last := &all[len(all)-1]
+			last.First, last.Last = min(last.First, m.To), max(last.Last, m.To)
+		}
+	}
+	return all
+}
+
+// findRemedy tries the other event behind that of a step. machine is that of the strip, which may have another
+// version than f.
+func findRemedy(f *analysis.Forecast, step, other int, machine engine.Machine) Remedy {
+	if other > step {
+		return NoRemedy
+	}
+	if needs(f, step, other) {
+		return NeedsOther
+	}
+	delayed, obstacle := tryMove(f, other, step)
+	if _, last := triedMoments(f, other); obstacle != none || step > last {
+		return NoRemedy
+	}
+	if !engine.Replay(machine, delayed.schedule[:delayed.step]).Steps[delayed.step].Happened() {
+		return NoRemedy
+	}
+	return DelayOther
+}
+
+// needs reports whether the event of a step of f has to wait for another event, at an earlier step. Equal
+// events keep their order, so it waits for those too.
+func needs(f *analysis.Forecast, step, earlier int) bool {
+	if !f.Trace.Steps[earlier].Happened() {
+		return false
+	}
+	_, obstacle := tryMove(f, earlier, step)
+	return obstacle == isAwaited
+}

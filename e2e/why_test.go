@@ -37,15 +37,17 @@ func TestOtherOrder(t *testing.T) {
 	tb.click("#patch-om2")
 	tb.unfold("why")
 	tb.click("#other-order")
+	tb.wait("#view[data-step='22']:not([data-pending]) .verdict.is-outcome:not(.bad)")
+	tb.click("#other-moments")
 	tb.wait("#view[data-step='25']:not([data-pending]) .verdict:not(.bad)")
 	tb.unfold("code")
 	tb.wait("#code .pseudocode [data-change=removed][data-ran]")
 	tb.click("#undo-move")
 	tb.wait("#view[data-step='15'] #code .pseudocode .by-bug")
 
-	openLive(tb, base+"/s/hdds-16810?k=12&p=report") // no single move helps here, so the order is played
+	openLive(tb, base+"/s/hdds-16810?k=12&p=report")
 	tb.click("#other-order")
-	tb.wait("#view[data-step='14']:not([data-pending]) .verdict:not(.bad)")
+	tb.wait("#view[data-step='14']:not([data-pending]) .verdict.is-outcome:not(.bad)")
 	tb.click("#take-back")
 	tb.wait("#view[data-step='12'] .verdict.bad")
 }

@@ -24,8 +24,8 @@ func TestMoveCommandPicksAnEventThatHelps(t *testing.T) {
 func TestReorderIsOfferedWhereOrderMatters(t *testing.T) {
 	for run, want := range map[string]int{
 		"17458?k=15&p=report": 15, "17458?k=1&p=report": 15, "17458?v=om1.wait.om2.wait&k=15&p=report": 15, "17579?k=23&p=report": 23,
-		"16804?k=55&p=report": 55, "16804?k=67&p=report": 0, "16832?k=52&p=report": 0, "16810?k=12&p=report": 0, "17458?e=a1": 0,
-		"17458?v=om2.wait&k=14&p=report": 15,
+		"16804?k=55&p=report": 55, "16804?p=report": 55, "16832?k=52&p=report": 0, "16810?k=12&p=report": 0, "17458?e=a1": 0,
+		"17458?v=om2.wait&k=14&p=report": 15, "16804?p=lesson": 8, "16804?k=1&p=lesson": 8, "17579?p=lesson": 13,
 	} {
 		got := 0
 		if link := hrefOf(read(t, "/s/hdds-"+run), "move-event"); link != "" {
@@ -94,14 +94,14 @@ func TestOnlyAShownFixIsGreen(t *testing.T) {
 	}
 }
 
-func TestOtherOrderOpensStripsWhereAMoveIsEnough(t *testing.T) {
+func TestOtherOrderLeadsToStripsWhereAMoveIsEnough(t *testing.T) {
 	for run, wantsStrips := range map[string]bool{
 		"hdds-17458?p=report": true, "hdds-17579?p=report": true, "hdds-16804?p=lesson": true, "hdds-13086?p=report": true, "hdds-16092?p=report": true,
 		"hdds-16832?p=report": false, "hdds-16810?p=report": false, "etcd-13766?p=report": false, "kafka-kip-101?p=report": false,
 	} {
-		link := attributeOf(read(t, "/s/"+run), "other-order", "href")
-		if hasStrips := parseLink(t, link).Move.To > 0; hasStrips != wantsStrips {
-			t.Errorf("%s: the other order is %s", run, link)
+		link := attributeOf(read(t, hrefOf(read(t, "/s/"+run), "other-order")), "other-moments", "href")
+		if hasStrips := link != "" && parseLink(t, link).Move.To > 0; hasStrips != wantsStrips {
+			t.Errorf("%s: the answer leads to %q", run, link)
 		} else if hasStrips && attributeOf(read(t, link), "ending-first", "data-outcome") != "well" {
 			t.Errorf("%s does not end well", link)
 		}

@@ -14,6 +14,7 @@ func (p *Page) buildModel() {
 		p.Headline = Headline{Text: r.bareNarrative().Event()}
 	} else {
 		p.setModelHeadline()
+		p.setWhatIfHeadline()
 		p.Headline.Endings = singleRunEndings(r, p.position)
 	}
 	p.Query, p.Next = newQuery(r), newNextEvents(r, fillEventEffects)

@@ -49,6 +49,12 @@ func reorderButton(r *Run) button {
 			return stripsButton(r, step)
 		}
 	}
+	failure := max(r.narrative().FailureStep(), r.forecast.Marks.Harm)
+	if isDrawn := !r.isOwn || failure <= r.trace.Len(); isDrawn {
+		if other := otherOrder(r, failure); other.behindRival > 0 {
+			return stripsButton(r, other.Step)
+		}
+	}
 	return button{}
 }
 

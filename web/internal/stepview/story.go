@@ -1,17 +1,13 @@
 package stepview
 
 import (
-	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/a-h/templ"
 
 	"interleave/engine/analysis"
 	"interleave/engine/export"
-	"interleave/engine/sentences"
 	"interleave/web/internal/page"
-	"interleave/web/internal/reorder"
 )
 
 // narrative returns the story of r, which must have an account.
@@ -109,38 +105,4 @@ func failingOrderButton(r *Run, id string) button {
 		return button{}
 	}
 	return playButton(r, id, "Show that order", failure, 0)
-}
-
-// otherOrderButton returns the link to the race behind a failure the other way round: on the strips if moving one
-// event is enough, and otherwise played. Without a race, it leads to some order that avoids the failure.
-// It is the zero button unless a replay or a search has found one.
-func otherOrderButton(r *Run, failure int) button {
-	if failure <= 0 || r.hasLongAddress() || !r.offers(withOutlooks) {
-		return button{}
-	}
-	if other := otherOrder(r, failure); other.Schedule != nil {
-		label := cmp.Or(other.Question, "Try the other order: "+sentences.Uncapitalize(other.Label))
-		to := summarize(r, fmt.Sprint("rival ", failure), func() int { return other.BehindRival(r.forecast) })
-		if to > 0 && r.offers(withStrips) {
-			strips := stripsAddress(r, other.Step)
-			strips.Move.To = to
-			return button{id: "other-order", label: label, link: page.Link{Href: r.places.Href(strips)}}
-		}
-		arranged := r.account.At.Onto(other.Schedule, len(other.Schedule))
-		arranged.Look.Ending = true
-		return playButton(r, "other-order", label, arranged, other.Step-1)
-	}
-	if to, ok := r.account.EscapeLink(); ok && len(to.Schedule) <= maxLinkedEvents {
-		to.Look.Ending = true
-		return button{id: "escape", label: "See how to avoid it", link: page.Link{Href: r.places.Href(to)}}
-	}
-	return button{}
-}
-
-// otherOrder returns the zero value unless the model names a race whose other order avoids the failure at a step.
-func otherOrder(r *Run, failure int) (other reorder.Alternative) {
-	if failure <= maxVariantEvents {
-		r.tryModelCall(func() { other, _ = reorder.Find(r.source, r.forecast, r.account.Summarize(failure).Rule, failure) })
-	}
-	return other
 }

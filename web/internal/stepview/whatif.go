@@ -1,0 +1,201 @@
+package stepview
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"sync"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/fix"
+	"interleave/engine/sentences"
+	"interleave/engine/timeline"
+	"interleave/web/internal/page"
+	"interleave/web/internal/reorder"
+	"interleave/web/internal/replays"
+)
+
+// At a failure, the story asks "What if om2 evicts first?". The link plays that order, and keeps the failing run
+// as a branch. So the address needs no part for the question: a page finds it again by asking that branch, and no
+// address can claim an answer that a replay does not give.
+
+// A whatIf is the other order of the race behind a failure. The zero value means that there is none.
+type whatIf struct {
+	reorder.Alternative
+	behindRival int // the moment at which moving the race's event gives that order too, or 0
+}
+
+// question returns the text of the link to the other order.
+func (w whatIf) question() string {
+	return cmp.Or(w.Question, "Try the other order: "+sentences.Uncapitalize(w.Label))
+}
+
+// condition returns the words with which the answer begins.
+func (w whatIf) condition() string {
+	if rest, ok := strings.CutPrefix(w.Question, "What if "); ok {
+		return "If " + strings.TrimSuffix(rest, "?")
+	}
+	return "In the other order"
+}
+
+// whatIfs has the other orders of one run, each of which is replayed when a page first needs it.
+type whatIfs struct {
+	byFailure sync.Map // of its step
+	failures  func() []int
+}
+
+// whatIfsOf returns those of a run. They are one summary, since few are kept.
+func whatIfsOf(r *Run, f *analysis.Forecast) *whatIfs {
+	return replays.Summary(r.replays, replays.Subject{Setup: f.Setup, Forecast: f}, f.Schedule, func() *whatIfs {
+		return &whatIfs{failures: sync.OnceValue(func() []int { return failureSteps(f) })}
+	})
+}
+
+// failureSteps returns the steps of f at which the story may ask a question.
+func failureSteps(f *analysis.Forecast) []int {
+	steps := []int{f.Marks.Harm}
+	for _, e := range timeline.OfForecast(f).Events {
+		if e.Look() == "failure" {
+			steps = append(steps, e.Step)
+		}
+	}
+	return slices.Compact(steps)
+}
+
+// otherOrder returns the zero value unless the model names a race whose other order avoids r's failure at a step.
+func otherOrder(r *Run, failure int) whatIf { return otherOrderOf(r, r.account, failure) }
+
+// otherOrderOf is like otherOrder for any run of r's model.
+func otherOrderOf(r *Run, failing *analysis.Account, failure int) (w whatIf) {
+	if failure <= 0 || failure > maxVariantEvents {
+		return w
+	}
+	f := failing.Forecast
+	known := &whatIfsOf(r, f).byFailure
+	if cached, ok := known.Load(failure); ok {
+		return cached.(whatIf)
+	}
+	r.tryModelCall(func() {
+		if other, ok := reorder.Find(r.source, f, failing.Summarize(failure).Rule, failure); ok {
+			w = whatIf{other, other.BehindRival(f)}
+		}
+		known.Store(failure, w)
+	})
+	return w
+}
+
+// otherOrderButton returns the link that plays the race behind a failure the other way round, up to its answer.
+// Without a race, it leads to some order that avoids the failure. It is the zero button unless a replay or a
+// search has found one.
+func otherOrderButton(r *Run, failure int) button {
+	if failure <= 0 || r.hasLongAddress() || !r.offers(withOutlooks) {
+		return button{}
+	}
+	if other := otherOrder(r, failure); other.Schedule != nil {
+		asking, start := r.account.At, other.Step-1
+		if longest := start + address.MaxBranch; failure <= longest && longest < len(asking.Schedule) { // or else no branch would keep it
+			asking.Schedule = asking.Schedule[:longest]
+		}
+		arranged := asking.Onto(other.Schedule, len(other.Schedule))
+		arranged.Look.Ending = true
+		return playButton(r, "other-order", other.question(), arranged, start)
+	}
+	if to, ok := r.account.EscapeLink(); ok && len(to.Schedule) <= maxLinkedEvents {
+		to.Look.Ending = true
+		return button{id: "escape", label: "See how to avoid it", link: page.Link{Href: r.places.Href(to)}}
+	}
+	return button{}
+}
+
+// askedWhatIf returns the other order that r follows, and the branch that has asked for it. The account
+// is nil if there is none.
+func askedWhatIf(r *Run) (whatIf, *analysis.Account) {
+	if !r.addr.Look.Ending || !r.offers(withStrips) || r.addr.Scenario.Race == nil {
+		return whatIf{}, nil
+	}
+	for _, branch := range r.addr.Branches {
+		asking := analysis.NewPageAccount(r.replays.Known(), r.addr.Turn(branch))
+		if asking.Forecast.Marks.Harm < 0 {
+			continue
+		}
+		for _, failure := range whatIfsOf(r, asking.Forecast).failures() {
+			if w := otherOrderOf(r, asking, failure); w.isFollowedBy(r) {
+				return w, asking
+			}
+		}
+	}
+	return whatIf{}, nil
+}
+
+// isFollowedBy reports whether r has the events of the other order, and after them only those of its tail.
+func (w whatIf) isFollowedBy(r *Run) bool {
+	startsWith := func(whole, part engine.Schedule) bool { return slices.Equal(whole[:min(len(whole), len(part))], part) }
+	if w.Schedule == nil || !startsWith(r.addr.Schedule, w.Schedule) {
+		return false
+	}
+	return startsWith(r.replays.Known().Predict(r.setup, w.Schedule).Schedule, r.addr.Schedule)
+}
+
+// setWhatIfHeadline heads an other order with its question where it departs, and with its answer where it ends.
+func (p *Page) setWhatIfHeadline() {
+	r := p.Run
+	r.tryModelCall(func() {
+		switch w, asking := askedWhatIf(r); {
+		case asking == nil:
+		case r.addr.Step == len(w.Schedule):
+			v := endingVerdict(r)
+			v.Next = otherMomentsButton(r, w, asking)
+			p.setHeadline(w.condition()+", "+w.answer(r.forecast), v)
+			p.Headline.isOutcome = true
+		case r.addr.Step == w.Step-1 && w.Question != "":
+			p.setHeadline(w.Question, newVerdict("", r.narrative().Caption()+"."))
+		}
+	})
+}
+
+// endingVerdict says how r ends, at a step that has no failure.
+func endingVerdict(r *Run) Verdict {
+	o := r.narrative().Outcome()
+	if o.Sign == analysis.Bad { // red would say that this step fails
+		o.Sign, o.Tone = analysis.Warning, fix.Warning
+	}
+	return Verdict{Tone: o.Tone, Mark: string(o.Sign), Key: strings.TrimSuffix(o.Sentence, "…") + ".", Step: -1}
+}
+
+// answer returns a clause on what comes of the other order, of which f is the forecast.
+func (w whatIf) answer(f *analysis.Forecast) string {
+	const avoided = "this failure does not happen"
+	switch {
+	case f.Marks.Harm >= 0:
+		return "the run can fail in another way"
+	case w.Answer == nil:
+		return avoided
+	}
+	return cmp.Or(w.Answer(engine.Moment{Trace: f.Trace, Step: len(w.Schedule), Harm: -1, Acts: f.Marks.Acts}), avoided)
+}
+
+// otherMomentsButton returns the link to the strips of the asking run, with the race's event behind its rival.
+// It is the zero button unless that move avoids the failure.
+func otherMomentsButton(r *Run, w whatIf, asking *analysis.Account) button {
+	if w.behindRival == 0 {
+		return button{}
+	}
+	failing := asking.At
+	failing.Branches = slices.DeleteFunc(slices.Clone(failing.Branches), func(b address.Branch) bool { return slices.Equal(failing.Path(b), w.Schedule) })
+	failing.Preset = presetOf(r, failing)
+	strips := asking.Forecast.StepInto(failing, w.Step).Moved(address.Move{To: w.behindRival, IsPatched: roleWord(r.setup) == patchedWord})
+	return button{id: "other-moments", label: "Try other moments", link: page.Link{Href: r.places.Href(strips)}}
+}
+
+// presetOf returns the name of the preset that has the setup and the events of an address, or "". A branch
+// does not keep that name.
+func presetOf(r *Run, a address.Address) string {
+	for _, preset := range a.Scenario.Presets {
+		if at, _ := r.places.Preset(a.Scenario, preset.Name); at.Setup == a.Setup && slices.Equal(at.Schedule, a.Schedule) {
+			return preset.Name
+		}
+	}
+	return ""
+}

@@ -1,0 +1,36 @@
+//go:build long
+
+package web_test
+
+import (
+	"strings"
+	"testing"
+
+	"interleave/engine/analysis"
+)
+
+// TestEachWhatIfIsAnsweredTruly compares the answer of each preset with a replay of its other order.
+func TestEachWhatIfIsAnsweredTruly(t *testing.T) {
+	t.Parallel()
+	answered := 0
+	for _, s := range listed() {
+		for _, preset := range s.Presets {
+			link := hrefOf(read(t, "/s/"+s.ID+"?p="+preset.Name), "other-order")
+			if link == "" {
+				continue
+			}
+			answered++
+			at, page := parseLink(t, link), read(t, link)
+			answer, f := headlineOf(page), analysis.Predict(nil, at.Setup, at.Schedule)
+			if !strings.Contains(answer, "If ") || strings.Contains(answer, "can fail") != (f.Marks.Harm >= 0) {
+				t.Errorf("%s %s: the answer is %q, and the other order fails at step %d", s.ID, preset.Name, answer, f.Marks.Harm)
+			}
+			if strips := hrefOf(page, "other-moments"); strips != "" && !strings.Contains(htmlBetween(read(t, strips), `id="move-result"`, "</p>"), "No failure") {
+				t.Errorf("%s %s: %s does not avoid the failure", s.ID, preset.Name, strips)
+			}
+		}
+	}
+	if answered < 50 {
+		t.Errorf("only %d presets ask a question", answered)
+	}
+}

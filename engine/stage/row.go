@@ -91,7 +91,7 @@ func (r *renderer) rankForRow(columns []*column, usual string) (ranked []*column
 	const mostNeeded = 2
 	for i, key := range r.failurePlaces() {
 		add(func(c *column) bool { return c.ID() == key && r.isOffered(c) })
-		if i == 0 && r.Compact { // as on a phone, the failure is followed by what the story is about
+		if i == 0 { // the failure is followed by what the story is about
 			add(func(c *column) bool { return c.Placement == scene.Featured })
 		}
 	}

@@ -185,7 +185,7 @@ func (d omDrawing) drawWritesHeld() scene.Place {
 	place := scene.Place{Title: "Has writes", Ticked: true}
 	for w := int8(1); w <= d.maxWrites(); w++ {
 		name := writeName(w)
-		item := scene.Item{Text: "absent", Look: scene.Absent, Cells: d.places.Cells("key/"+name, "key-cache/"+name)}
+		item := scene.Item{Text: "no", Look: scene.Absent, Cells: d.places.Cells("key/"+name, "key-cache/"+name)}
 		switch i := d.indexOfWrite(d.log, w); {
 		case i <= 0 || i > d.om.Executed && i > d.om.Flushed:
 		case i <= d.om.Flushed:

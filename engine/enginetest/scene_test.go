@@ -34,7 +34,7 @@ func TestSubjectMustBeDrawn(t *testing.T) {
 		"": true, "n1": true, "n1/log": true, "n1/log/1": true, "n1/commit": true,
 		"n2": false, "n1/log/2": false, "n1/term": false,
 	} {
-		if err := checkSubject(drawing, subject); (err == nil) != isValid {
+		if err := checkDrawn(drawing, "Subject", subject); (err == nil) != isValid {
 			t.Errorf("subject %q: got %v", subject, err)
 		}
 	}

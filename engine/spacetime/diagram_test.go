@@ -56,7 +56,7 @@ func TestWhoToldWhom(t *testing.T) {
 		"19 om2 send 4 to om1, om2>om1 entry 4: startup",
 		"20 om2 send 4 to om3, om2>om3 entry 4: startup",
 		"21 om2 commit 4",
-		"22 om2 apply startup entry !",
+		"22 om2 apply startup !",
 		"23 client read from om2, client>om2 read w2 (w1 locked), om2>client KEY_NOT_FOUND !",
 		"24 om2 unlock b2",
 	}

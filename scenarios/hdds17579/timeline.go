@@ -126,7 +126,8 @@ func (m *model) readKeyEvent(s *state) engine.KeyEvent {
 		result, key.Caption = "found", answers+", and finds "+listWrites(found)
 	}
 	key.Name, key.DecidedBy = label+": "+result, key.Node+"/status"
-	if first, _ := cmp.Or(missed, found).bounds(); first > 0 && r.phase != rejected && !r.isOpen() {
+	if deciding := cmp.Or(missed, found); deciding.len() > 0 && r.phase != rejected && !r.isOpen() {
+		first, _ := deciding.bounds()
 		key.DecidedBy = key.Node + "/key/" + writeName(int8(first))
 	}
 	return key

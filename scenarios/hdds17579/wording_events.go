@@ -123,7 +123,7 @@ func (m *model) describeEntry(verb, command string, next func(*ozoneManager, *ra
 // describeStartupOnPage gives the button words that need no knowledge of the log.
 func (m *model) describeStartupOnPage(s *state, at engine.At) engine.Words {
 	words := m.describeEntry("reaches", "reach", nextForRatis)(s, at)
-	words.Brief = "apply startup entry"
+	words.Brief = "apply startup"
 	return words
 }
 

@@ -24,7 +24,7 @@ func TestOnlyAFailureIsExplained(t *testing.T) {
 	all, fail := []*engine.Scenario{hdds17458.Scenario()}, func(f *engine.Failure) { t.Error(f) }
 	where, cache := places.New("", all, fail), replays.New()
 	for query, want := range map[string][]fix.Tone{
-		"k=15&p=report":           {fix.Warning, fix.Good, fix.Good},
+		"k=15&p=report":           {fix.Warning, fix.Good, fix.Good, fix.Warning},
 		"k=14&p=report":           nil,
 		"k=15&p=report&t=summary": nil,
 	} {

@@ -3,6 +3,7 @@ package stepview
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/a-h/templ"
@@ -135,5 +136,6 @@ func (m *movedEvent) caption() (result, caveat string) {
 		}
 		return "What if this event came earlier or later?", caveat
 	}
-	return fmt.Sprintf("Moved from step %d to %d. %s.", r.addr.Step, m.Moment.Step, r.capitalize(m.stretchOf(m.Moment).Text)), ""
+	verdict := strings.TrimSuffix(m.stretchOf(m.Moment).Text, ": "+m.resultOf(m.Moment)) // the headline has the result
+	return fmt.Sprintf("Moved from step %d to %d. %s.", r.addr.Step, m.Moment.Step, r.capitalize(verdict)), ""
 }

@@ -135,7 +135,8 @@ func (w whatIf) isFollowedBy(r *Run) bool {
 	if w.Schedule == nil || !startsWith(r.addr.Schedule, w.Schedule) {
 		return false
 	}
-	return startsWith(r.replays.Known().Predict(r.setup, w.Schedule).Schedule, r.addr.Schedule)
+	other := analysis.NewPageAccount(r.replays.Known(), address.Of(r.addr.Scenario, r.setup, w.Schedule))
+	return startsWith(other.Forecast.Schedule, r.addr.Schedule)
 }
 
 // setWhatIfHeadline heads an other order with its question where it departs, and with its answer where it ends.

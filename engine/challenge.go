@@ -59,10 +59,11 @@ type Posed struct {
 	Challenge
 	Setup  Setup
 	Events Schedule // the schedule to make harmless, if [Challenge.Mends], or else that of Start
-	Number int      // from 1, in the scenario's order
+	Number int      // from 1, in the scenario's order; 0 for its first task
 }
 
-// Challenge returns the challenge with the given name, and whether it exists.
+// Challenge returns the challenge with the given name, and whether it exists. The name may be
+// [FirstTaskName].
 func (s *Scenario) Challenge(name string) (Posed, bool) {
 	p, ok := s.ready.challenges[name]
 	return p, ok
@@ -85,7 +86,7 @@ func (s *Scenario) parseChallenges() (map[string]Posed, error) {
 		}
 	}
 	s.Challenges = kept
-	return all, nil
+	return all, s.addFirstTask(all)
 }
 
 // Question is something that a reader may want to know about a report: "Can om1 lose the

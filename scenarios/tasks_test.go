@@ -48,6 +48,28 @@ func TestTasks(t *testing.T) {
 	})
 }
 
+// TestFirstTasks checks that each declared first task has a shortest solution, with one button for each event.
+func TestFirstTasks(t *testing.T) {
+	for _, s := range listed() {
+		if s.FirstTask.Goal == "" {
+			continue
+		}
+		t.Run(s.ID, func(t *testing.T) {
+			task, _ := s.Challenge(engine.FirstTaskName)
+			if len(task.Events) != s.Prelude || slices.Contains(task.Hints[:], "") {
+				t.Errorf("it starts after %d steps, and has the hints %q", len(task.Events), task.Hints)
+			}
+			solution, _ := s.Schedule(task.Solution)
+			score := challenge.Judge(task, task.Setup, engine.Replay(task.Setup.Machine(), slices.Concat(task.Events, solution)), challenge.Taken{})
+			presses, _ := challenge.FewestPresses(task, startOf(t, task))
+			if want := (challenge.Score{Solved: true, Used: presses, Best: presses}); score != want {
+				t.Errorf("the solution comes to %+v, and the shortest has %d presses", score, presses)
+			}
+			checkSharedButtons(t, task)
+		})
+	}
+}
+
 // checkBugTask compares a task with the run that the summary of its lesson shows.
 func checkBugTask(t *testing.T, task engine.Posed, told address.Address) {
 	t.Helper()
@@ -87,12 +109,17 @@ func startOf(t *testing.T, task engine.Posed) engine.State {
 	return steps[len(steps)-1].State
 }
 
-// checkSharedButtons checks that no state of a task needs one button for two events.
+// checkSharedButtons checks that no state of a task needs one button for two events. Of a first task, which
+// may have millions, it checks the nearest ones.
 func checkSharedButtons(t *testing.T, task engine.Posed) {
 	t.Helper()
+	const mostOfFirstTask = 10_000
 	m, start := task.Setup.Machine(), startOf(t, task)
 	seen := map[engine.State]bool{start: true}
 	for queue := []engine.State{start}; len(queue) > 0; queue = queue[1:] {
+		if task.Name == engine.FirstTaskName && len(seen) > mostOfFirstTask {
+			break
+		}
 		taken := map[int]string{}
 		for i, e := range m.Events() {
 			button := task.Button(e.Code)

@@ -31,13 +31,17 @@ func testChallengeKeepsItsAnswer(t *testing.T, p portion) {
 			if events := strings.Split(c.Solution, "."); !c.Mends() && c.Solution != "" {
 				path += "?e=" + strings.Join(events[:len(events)-1], ".")
 			}
+			spoilers := append(telling, "/s/"+s.ID+"/check", "/s/"+s.ID+"/about", "/s/"+s.ID+"/why")
+			if !c.IsTask() { // a task always offers its walkthrough
+				spoilers = append(spoilers, "/s/"+s.ID+"/walk")
+			}
 			for name, header := range map[string][2]string{"page": {}, "fragment": {"X-Fragment", "1"}, "JSON": {"Accept", "application/json"}} {
 				r := httptest.NewRequest(http.MethodGet, path, nil)
 				r.Header.Set(header[0], header[1])
 				w := httptest.NewRecorder()
 				h.ServeHTTP(w, r)
 				page := body(t, w.Result())
-				for _, tell := range append(telling, "/s/"+s.ID+"/check", "/s/"+s.ID+"/about", "/s/"+s.ID+"/why", "/s/"+s.ID+"/walk") {
+				for _, tell := range spoilers {
 					if strings.Contains(page, tell) && !strings.Contains(c.Goal, tell) {
 						t.Errorf("%s: the %s has %q", path, name, tell)
 					}

@@ -82,7 +82,7 @@ func TestTasksNeedNoMenu(t *testing.T) {
 			}
 			return page, missing
 		}
-		if page, missing := play("lesson"); missing != nil || !strings.Contains(page, `id="try-patch"`) {
+		if page, missing := play("lesson"); missing != nil || !strings.Contains(page, winBadge) {
 			t.Errorf("%s is not solved, and lacks buttons for %q", s.ID, missing)
 		}
 		if page, _ := play("lesson-patched"); !strings.Contains(page, `id="patch-acts"`) {
@@ -110,7 +110,7 @@ func TestVerdictComesLast(t *testing.T) {
 
 var (
 	nodeButton = regexp.MustCompile(`<a [^>]*id="on-([^"]*)"[^>]*>`)
-	patchLink  = regexp.MustCompile(`id="try-patch"[^>]* href="([^"]*)"`)
+	patchLink  = regexp.MustCompile(`id="next-task"[^>]* href="([^"]*)"`)
 	onwardLink = regexp.MustCompile(`id="onward"[^>]* href="([^"]*)"`)
 	causeMark  = regexp.MustCompile(`class="(thing|index)[^"]* cause`)
 )

@@ -70,7 +70,7 @@ func TestWaysThroughEndings(t *testing.T) {
 		{patched + "e=i2.r2&p=report", "ending-first", "17458?p=report"},
 		{"17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2", "go-forward", "17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2.e2"},
 		{patched + "p=report", "see-it-act", patched + "k=15&p=report"},
-		{"17458?p=report", "try-it", "17458"},
+		{"17458?p=report", "try-it", "17458/challenge/try-it-yourself"},
 		{patched + "p=report", "go-forward", patched + "e=i2&p=report"},
 		{patched + "e=i2.r2&p=report", "side-by-side", "17458?a=2&w=patched&p=report"},
 		{"17458?w=patched&p=report", "go-forward", "17458?a=1&w=patched&p=report"},
@@ -221,7 +221,7 @@ func TestChallengeKeepsEndings(t *testing.T) {
 	for _, s := range listed() {
 		for _, c := range s.Challenges {
 			page := read(t, "/s/"+s.ID+"/challenge/"+c.Name)
-			if told := captures(page, `(data-outcome|data-tail|id="mark-|id="why"|data-outlook|data-plays-to|a failure is inevitable)`); told != nil {
+			if told := captures(page, `(data-outcome|data-tail|id="mark-|data-topic|data-ahead|data-outlook|data-plays-to|a failure is inevitable)`); told != nil {
 				t.Errorf("%s, %s has %q", s.ID, c.Name, told)
 			}
 		}

@@ -69,8 +69,8 @@ func TestEachBoxJudgesItsOwnVersion(t *testing.T) {
 			boxes: []string{failsAlone, waitsForOm2},
 		},
 		{
-			name: "the patch waits in the events of that preset", link: "17458?v=om1.wait.om2.wait.pause.on&e=p2.a2.a2.a2.a2",
-			boxes: []string{failsAlone, waitsForOm2},
+			name: "the patch waits after a reader has repeated that preset", link: "17458?v=om1.wait.om2.wait.pause.on&e=p2.a2.a2.a2.a2",
+			boxes: []string{canFail, waitsForOm2},
 		},
 		{
 			name: "the patch waits in a reader's run", link: "17458?v=om1.wait.om2.wait.pause.on&e=a2.a2.a2.a2.p2",

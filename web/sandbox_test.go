@@ -31,11 +31,11 @@ func TestSandboxLinks(t *testing.T) {
 	}
 }
 
-func TestTryItYourselfIsOneRun(t *testing.T) {
+func TestOwnRunStartsUnpatched(t *testing.T) {
 	page := read(t, "/s/hdds-16832?k=52&p=report")
 	got := captures(page, `class="item own" href="([^"]*)"`)
-	if want := hrefOf(page, "try-it"); !slices.Equal(got, []string{want}) {
-		t.Errorf("a run of one's own is %q, want %s", got, want)
+	if len(got) != 1 || parseLink(t, got[0]).Step != 22 || parseLink(t, got[0]).Play.Name != "" {
+		t.Errorf("a run of one's own is %q, want the prelude of 22 steps and no task", got)
 	}
 	got = captures(read(t, "/s/hdds-17458?v=om2.wait.crash.on&e=a1"), `class="item own" href="([^"]*)"`)
 	if want := "/s/hdds-17458?v=crash.on"; !slices.Equal(got, []string{want}) {

@@ -144,7 +144,11 @@ func (s *site) staticRoutes(sc *engine.Scenario) (pages, entries []string) {
 	if sc.Issue != sc.ID && strings.EqualFold(sc.Issue, sc.ID) { // as the tracker spells it
 		entries = append(entries, "/s/"+sc.Issue)
 	}
-	for _, c := range sc.Challenges {
+	challenges := slices.Clip(sc.Challenges)
+	if first, ok := sc.Challenge(engine.FirstTaskName); ok {
+		challenges = append(challenges, first.Challenge)
+	}
+	for _, c := range challenges {
 		entries = append(entries, path.Join(root, "challenge", c.Name), path.Join(root, "challenge", c.Name, "go"))
 	}
 	if primer, err := walk.OpenPrimer(sc); err == nil {

@@ -92,19 +92,19 @@ func TestRunMenuMarksTheCurrentRun(t *testing.T) {
 }
 
 func TestGoalIsMissedOrReached(t *testing.T) {
-	const flushed = "/s/hdds-17458?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2"
-	for events, want := range map[string]struct {
-		wayBack string
-		isWin   bool
-	}{
+	const flushed = "/s/hdds-17458/challenge/try-it-yourself?e=a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2"
+	for events, want := range map[string]struct{ isMissed, isWin bool }{
 		"":             {},
-		".a2":          {wayBack: flushed + "&b=11.a2"},
-		".a2.s1.e2":    {wayBack: flushed + "&b=11.a2.s1.e2"},
+		".a2":          {isMissed: true},
+		".a2.s1.e2":    {isMissed: true},
 		".e2.e2.e2.a2": {isWin: true},
 	} {
 		page := read(t, flushed+events)
-		if hrefOf(page, "way-back") != want.wayBack || strings.Contains(page, `class="win"`) != want.isWin || (hrefOf(page, "with-patch") != "") != want.isWin {
-			t.Errorf("after %q the page says %q, and leads back to %q", events, headlineOf(page), hrefOf(page, "way-back"))
+		if isWin := strings.Contains(page, winBadge); isWin != want.isWin || (hrefOf(page, "with-patch") != "") != want.isWin {
+			t.Errorf("after %q the task is won: %v, and offers the patch on %q", events, isWin, hrefOf(page, "with-patch"))
+		}
+		if wayBack := hrefOf(page, "way-back"); (wayBack != "") != want.isMissed || want.isMissed && parseLink(t, wayBack).Step != 11 {
+			t.Errorf("after %q the page leads back to %q", events, wayBack)
 		}
 	}
 }

@@ -1,9 +1,120 @@
 package web_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
+
+	"interleave/engine/address"
 )
+
+const winBadge = `class="win"`
+
+// watchedRuns returns the runs that the start page plays.
+func watchedRuns(t *testing.T) (runs []address.Address) {
+	t.Helper()
+	links := captures(read(t, "/"), `href="(/s/[^"]*)#watch"`)
+	slices.Sort(links)
+	for _, link := range slices.Compact(links) {
+		run := parseLink(t, link)
+		runs = append(runs, run.At(len(run.Schedule)))
+	}
+	if len(runs) != len(listed()) {
+		t.Fatalf("the start page plays %q, want a run of each report", links)
+	}
+	return runs
+}
+
+// repeatStory clicks the buttons of a task as a run did, until the task is won. It returns the last page and its link.
+func repeatStory(t *testing.T, link string, story address.Address) (page, last string) {
+	t.Helper()
+	page = read(t, link)
+	for n := parseLink(t, link).Step; n < len(story.Schedule) && !strings.Contains(page, winBadge); n++ {
+		for _, tell := range []string{`id="way-back"`, `class="event planned`, `class="event-label`, `id="show-me"`, `class="hints"`} {
+			if strings.Contains(page, tell) {
+				t.Errorf("%s has %s", link, tell)
+			}
+		}
+		code := story.Scenario.Codes(story.Schedule[n : n+1])
+		next := attributeOf(page, "on-"+code, "href")
+		if next == "" {
+			t.Fatalf("%s has no button for %s", link, code)
+		}
+		page, link = read(t, next), next
+	}
+	return page, link
+}
+
+func TestRepeatingTheStoryWins(t *testing.T) {
+	// Where the walkthrough's task is the same story, the harder one is that with the patch.
+	harder := map[string]string{"hdds-17579": "lesson", "hdds-16832": "lesson", "hdds-16810": "lesson"}
+	for _, story := range watchedRuns(t) {
+		s := story.Scenario
+		t.Run(s.ID, func(t *testing.T) {
+			task := attributeOf(read(t, story.String()), "try-it", "href")
+			if parseLink(t, task).Play.Name == "" {
+				t.Fatalf("Try it yourself leads to %s, which is no task", task)
+			}
+			page, link := repeatStory(t, task, story)
+			if !strings.Contains(page, winBadge) {
+				t.Fatalf("%s is no win", link)
+			}
+			if rows := captures(panelOf(page, "why"), `<li data-look="(\w*)"`); !slices.Contains(rows, "failure") || len(rows) < 3 {
+				t.Errorf("the story of %s has the rows %q", link, rows)
+			}
+
+			won, patched := parseLink(t, link), parseLink(t, attributeOf(page, "with-patch", "href"))
+			if !slices.Equal(patched.Schedule, won.Schedule) || patched.Setup == won.Setup || patched.Play.Name != "" {
+				t.Errorf("%s offers the patch on %s", link, patched)
+			}
+			want := "/s/" + s.ID + "/challenge/lesson-patched"
+			if name, ok := harder[s.ID]; ok {
+				want = "/s/" + s.ID + "/challenge/" + name
+			}
+			if got := attributeOf(page, "next-task", "href"); got != want {
+				t.Errorf("the next task is %q, want %s", got, want)
+			}
+			if got := attributeOf(readAtEnd(t, patched.At(len(patched.Schedule)).String()), "next-task", "href"); got != want {
+				t.Errorf("the same events with the patch lead on to %q, want %s", got, want)
+			}
+		})
+	}
+}
+
+func TestOtherRunsOfferATaskThatTheyWin(t *testing.T) {
+	for _, c := range []struct{ name, run, label, want string }{
+		{
+			name: "the ticket's run, in a larger setup than the task", run: "16804?p=report",
+			label: "Try it yourself", want: "16804/challenge/try-it-yourself",
+		},
+		{
+			name: "the run of the walkthrough's task", run: "17579?v=om1.term-check.om2.term-check&p=report",
+			label: "Try it yourself", want: "17579/challenge/lesson",
+		},
+		{
+			name: "the patched story", run: "17458?v=om1.wait.om2.wait&p=report",
+			label: "Try it yourself", want: "17458/challenge/try-it-yourself",
+		},
+		{
+			name: "another story", run: "17458?v=om1.wait.om2.wait&p=as-run",
+			label: "Start your own run", want: "17458?v=pause.on",
+		},
+	} {
+		page := readAtEnd(t, "/s/hdds-"+c.run)
+		if got, label := attributeOf(page, "try-it", "href"), between(page, `id="try-it"`, "</a>"); got != "/s/hdds-"+c.want || label != c.label {
+			t.Errorf("%s: %q leads to %q, want %q and %s", c.name, label, got, c.label, c.want)
+		}
+	}
+}
+
+func TestTaskLeadsToTheWalkthrough(t *testing.T) {
+	for _, at := range []string{"try-it-yourself", "lesson", "lesson?e=e1.e1.e1.a1.a2.a2.a2.a2", "lesson-patched"} {
+		page := body(t, get(reading(), "/s/hdds-17458/challenge/"+at))
+		if !strings.Contains(htmlBetween(page, `<header class="bar`, "</header>"), `href="/s/hdds-17458/walk/`) {
+			t.Errorf("the bar of %s has no link to the walkthrough", at)
+		}
+	}
+}
 
 // TestPatchTaskWantsATry checks when "Nobody can" is offered, and that a task lists one property.
 func TestPatchTaskWantsATry(t *testing.T) {

@@ -94,7 +94,7 @@ func TestAnswers(t *testing.T) {
 		says   string // in the page, or the Location of a redirect
 	}{
 		{"/", 200, "Watch it fail"},
-		{"/s/hdds-17458", 200, "Your goal"},
+		{"/s/hdds-17458", 200, "Click the events on the nodes."},
 		{"/s/hdds-17458?k=0&p=report", 200, "The replicas agree."},
 		{"/s/hdds-17458?k=15&p=report", 200, "The replicas have diverged: om1 deleted the bucket, om2 refused"},
 		{"/s/hdds-17458?k=8&p=report&x=diagram", 200, "Discard 19 later steps"},

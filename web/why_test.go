@@ -32,7 +32,7 @@ func readAtEnd(t *testing.T, link string) string {
 // TestWhyIsAboutThisRun checks the paragraphs of the story at a step, and at the end of that run.
 func TestWhyIsAboutThisRun(t *testing.T) {
 	for path, want := range map[string]string{
-		"17458":                                   "goal ending",
+		"17458":                                   "ending",
 		"17458?k=0&p=report":                      "",
 		"17458?k=14&p=report":                     "",
 		"17458?k=15&p=report":                     "cause patch",

@@ -64,6 +64,8 @@ func (a *Address) beginChallenge(values map[string]string) error {
 		return malformedLinkError(a.Scenario, "In this challenge you choose versions, not events. Leave out e.")
 	case !c.Mends() && values["v"] != "":
 		return malformedLinkError(a.Scenario, "In this challenge you choose events, not versions. Leave out v.")
+	case c.Number == 0 && c.Solution == "" && values["h"] != "":
+		return malformedLinkError(a.Scenario, "This task has no hints. Leave out h.")
 	}
 	return nil
 }

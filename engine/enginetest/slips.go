@@ -68,6 +68,9 @@ func unknownNameFaults(s *engine.Scenario) []string {
 	for _, c := range s.Challenges {
 		used.rules[c.Property], used.rules[c.Completes] = "the challenge "+c.Name, "the challenge "+c.Name
 	}
+	if rule := s.FirstTask.Property; rule != "" {
+		used.rules[rule] = "FirstTask"
+	}
 	for _, p := range s.Presets {
 		if setup, schedule, err := s.Preset(p.Name); err == nil {
 			used.collectFromRun(engine.Replay(setup.Machine(), schedule).Ended())

@@ -4,7 +4,7 @@ import "interleave/engine"
 
 // challenges returns the tasks for the reader.
 func challenges() []engine.Challenge {
-	const free = "One replica may move once. Nothing fails."
+	const free = "One replica may move once. No node crashes."
 	return []engine.Challenge{
 		{Name: "two-threads", Setup: "shipped", Property: "one-at-a-time", Solution: "rq1.mv4.rq1.dp1.dp1.p1.p1",
 			Goal: "Make d1 run two reconciliations of one container at once.", Allows: free,

@@ -5,6 +5,23 @@ import (
 	"interleave/scenarios/kit"
 )
 
+// firstTask returns the task that repeats the run which the start page plays.
+func firstTask() engine.Challenge {
+	return engine.Challenge{
+		Goal:     "Make d1 lose the new leader’s command.",
+		Allows:   "d1 has one thread. SCM may send three commands, and get a new leader once. A dropped task counts until d1 removes it.",
+		Setup:    "containers=2 sends=3",
+		Buttons:  "s1-1-r s1-2-r fo2 dp1 p1 cl1-[12]-r-* f1-[12]-r-*",
+		Property: "no-lost-command",
+		Solution: "s1-1-r.fo2.dp1.s1-1-r.dp1.p1.cl1-1-r-1",
+		Hints: [3]string{
+			"Queue a task for c1 in term 1. Then elect, and send the same command again.",
+			"d1 drops the new command as a duplicate only while the old task is still there.",
+			"Then let the thread take the old task. It drops the task for its term, and removes it.",
+		},
+	}
+}
+
 // lessonChallenges returns the challenges with which the lesson ends.
 func lessonChallenges() []engine.Challenge {
 	bug := engine.Challenge{

@@ -5,6 +5,23 @@ import (
 	"interleave/scenarios/kit"
 )
 
+// firstTask returns the task that repeats the run which the start page plays.
+func firstTask() engine.Challenge {
+	return engine.Challenge{
+		Goal:     "Make a replica claim a BCSID for a chunk that it lacks.",
+		Allows:   "Only d1 has chunk 2, and there it is corrupt. d2 and d3 can each reconcile with their peers, in either order.",
+		Setup:    "shipped",
+		Buttons:  "st2-1-3/f2-*/rp2-*/ra2/wt2/sc2 st2-3-1 st3-1-2/f3-*/rp3-*/ra3/wt3/sc3 st3-2-1",
+		Property: "bcsid-held",
+		Solution: "st2-1-3.f2-1.rp2-1-0.rp2-1-1.wt2.st3-2-1.f3-2.rp3-2-0.rp3-2-1.ra3",
+		Hints: [3]string{
+			"A replica that asks d1 sees the gap. One that asks a partly repaired peer does not.",
+			"Let d2 ask d1 first, and finish that round.",
+			"Then let d3 ask d2 first, and pull both blocks.",
+		},
+	}
+}
+
 // lessonChallenges returns the challenges with which the lesson ends.
 func lessonChallenges() []engine.Challenge {
 	bug := engine.Challenge{

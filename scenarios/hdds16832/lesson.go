@@ -5,6 +5,24 @@ import (
 	"interleave/scenarios/kit"
 )
 
+// firstTask returns the task that repeats the run which the start page plays.
+func firstTask() engine.Challenge {
+	return engine.Challenge{
+		Goal:     "Make om1 fall behind, and fail to install a checkpoint.",
+		Allows:   "The ring has grown to three OMs, and the snapshot provider of om1 lacks om2. A snapshot purges the entries that the leader has applied.",
+		Setup:    "cut=on",
+		Start:    ring,
+		Buttons:  "w2 ct1/hl1 l1/in1/if1 cf1/a1 el2 r2-1/n2-1 r2-3 c2 cf2/a2 sn2 l3 cf3/a3",
+		Property: "no-unhandled-error",
+		Solution: "el2.r2-3.c2.cf2.sn2.n2-1.in1",
+		Hints: [3]string{
+			"om1 has no address for om2. So elect om2, and keep its new entries from om1.",
+			"Let om2 replicate to om3, commit and apply. Then take a snapshot.",
+			"Reconnect om1 if it is partitioned. om2 must notify it before it downloads.",
+		},
+	}
+}
+
 // lessonChallenges returns the challenges with which the lesson ends.
 func lessonChallenges() []engine.Challenge {
 	bug := engine.Challenge{

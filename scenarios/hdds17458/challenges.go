@@ -4,7 +4,7 @@ import "interleave/engine"
 
 // challenges returns the tasks for the reader.
 func challenges() []engine.Challenge {
-	const free = "The OMs apply, flush and evict at any pace. Nothing fails."
+	const free = "The OMs apply, flush and evict at any pace. No node crashes."
 	return []engine.Challenge{
 		{Name: "two-answers", Setup: "shipped", Property: "agreement", Solution: "a1.a1.a1.a1.a2.a2.a2.s2.f2.f2.f2.e2.e2.e2.a2",
 			Goal: "Make the two OMs answer the same request differently.", Allows: free,

@@ -5,6 +5,23 @@ import (
 	"interleave/scenarios/kit"
 )
 
+// firstTask returns the task that repeats the run which the start page plays.
+func firstTask() engine.Challenge {
+	return engine.Challenge{
+		Goal:     "Make one OM delete the bucket, and the other one refuse.",
+		Allows:   "Entry 3 purges the last snapshot, and entry 4 deletes the bucket. Each OM applies, flushes and evicts at its own pace, one entry per click.",
+		Setup:    "shipped",
+		Buttons:  "a1 s1/f1 e1 a2 s2/f2 e2",
+		Property: "agreement",
+		Solution: "a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2.a2",
+		Hints: [3]string{
+			"An OM refuses while its cache has the delete marker. So let only one of them evict that before it applies entry 4.",
+			"Let om1 apply, flush and evict entries 1 to 3, and then apply entry 4.",
+			"Then let om2 apply all four entries, and flush none.",
+		},
+	}
+}
+
 // lessonChallenges returns the challenges with which the lesson ends.
 func lessonChallenges() []engine.Challenge {
 	bug := engine.Challenge{

@@ -5,6 +5,23 @@ import (
 	"interleave/scenarios/kit"
 )
 
+// firstTask returns the task that repeats the run which the start page plays.
+func firstTask() engine.Challenge {
+	return engine.Challenge{
+		Goal:     "Make a new leader miss an acknowledged write.",
+		Allows:   "An OM replicates, commits, queues and applies each entry. A new leader is ready once Ratis has reached its startup entry.",
+		Setup:    "before=1 after=0",
+		Buttons:  "w1 rd1-d rd2-d r1-2 r1-3 c1 h1 a1 el2 r2-1 r2-3 c2 h2/cf2 a2",
+		Property: "fresh-default",
+		Solution: "w1.r1-2.c1.h1.a1.el2.r2-1.c2.h2.cf2.rd2-d",
+		Hints: [3]string{
+			"Write, and let om1 replicate w1 to om2, and commit, queue and apply it. Then elect om2.",
+			"om2 must replicate and commit its startup entry. Let it queue w1, but not apply it.",
+			"As soon as om2 is LEADER_AND_READY, read from it.",
+		},
+	}
+}
+
 // lessonChallenges returns the challenges with which the lesson ends.
 func lessonChallenges() []engine.Challenge {
 	bug := engine.Challenge{

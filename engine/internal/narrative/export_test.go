@@ -22,6 +22,4 @@ func (n Narrative) Facts() (f Facts) {
 
 func LabelOf(box analysis.Box) string { return labelOf(box, "here") }
 
-var OpenGoal = Narrative.openGoal
-
 var Reproduction = Narrative.reproduction

@@ -30,7 +30,7 @@ type Headline struct {
 	Tone      fix.Tone
 	Mark      string
 	IsDense   bool // the run's failure needs smaller type, which all of its steps then have
-	IsWin     bool // a reader has caused the ticket's failure
+	IsWin     bool // a reader has caused the ticket's failure. The step page ignores it: only a task has a goal
 	IsFinale  bool // the run ends here, and a patch has prevented its failure
 }
 
@@ -58,13 +58,6 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 			h.Line = strings.TrimSpace(h.Line + " " + string(analysis.Warning) + " " + warning)
 		}
 		leadWith(n.describeAchievement(), h.Line)
-	case n.HasMissedGoal() && n.awaitsFirstMove():
-		h = Headline{Text: "The goal is out of reach with these settings", Line: "No order of events fails. Choose other settings, or another run."}
-	case n.HasMissedGoal():
-		h.Tone, h.Mark = fix.Warning, string(analysis.Warning)
-		leadWith("The goal is out of reach", "No order from here can "+sentences.Uncapitalize(n.goal()))
-	case n.awaitsFirstMove():
-		h = Headline{Text: "Your goal: " + sentences.Uncapitalize(strings.TrimSuffix(n.goal(), ".")), Line: "Click the events on the nodes. Their menus ⋮ have more."}
 	case n.failsAt(step):
 		h.IsWin = n.IsOwn && n.saved == nil && n.reproduction() != ""
 		leadWith(h.Line, cmp.Or(n.reproduction(), n.Account.Summarize(step).Impact, h.Text+"."))

@@ -32,7 +32,7 @@ type Narrative struct {
 // n's timeline. Its boxes say how the run ends if asksEnding is set, or if no reader has made the run up.
 func (n Narrative) Judged(asksEnding bool) Narrative {
 	at, f := n.Account.At, n.forecast()
-	n.Step, n.IsOwn = min(at.Step+at.Tail, f.Trace.Len()), !n.FollowsPreset()
+	n.Step, n.IsOwn = min(at.Step+at.Tail, f.Trace.Len()), !n.isPrepared()
 	_, preset, err := at.Scenario.Preset(at.Preset)
 	isOnlySetup := err == nil && len(preset) == 0 || f.Own == 0
 	n.Guide = n.Account.Judge(asksEnding || !n.IsOwn && !isOnlySetup)
@@ -83,23 +83,22 @@ func (n Narrative) capitalize(clause string) string {
 
 var tones = map[analysis.Sign]fix.Tone{analysis.Good: fix.Good, analysis.Warning: fix.Warning, analysis.Bad: fix.Bad}
 
-// FollowsPreset reports whether a page has arranged the run, or it is a preset, or has gone on from one only by
-// fair events. It needs only the account.
-func (n Narrative) FollowsPreset() bool {
+// isPrepared reports whether a page has arranged the run, or its address names a preset from which it has gone on
+// only by fair events. Equal events alone do not count: a reader who repeats a story has made that run.
+func (n Narrative) isPrepared() bool {
 	at := n.Account.At
 	if at.Look.Ending {
 		return true
 	}
-	lastUnfair := len(at.Schedule)
-	for lastUnfair > 0 && n.forecast().Trace.Event(lastUnfair).Fair {
-		lastUnfair--
+	_, events, err := at.Scenario.Preset(at.Preset)
+	return err == nil && n.lastUnfairStep() <= len(events)
+}
+
+// lastUnfairStep returns the last of the run's own steps whose event is not fair, or 0.
+func (n Narrative) lastUnfairStep() int {
+	step := len(n.Account.At.Schedule)
+	for step > 0 && n.forecast().Trace.Event(step).Fair {
+		step--
 	}
-	if _, events, err := at.Scenario.Preset(at.Preset); err == nil {
-		return lastUnfair <= len(events)
-	}
-	return slices.ContainsFunc(at.Scenario.Presets, func(p engine.Preset) bool {
-		setup, events, _ := at.Scenario.Preset(p.Name)
-		isPrefix := slices.Equal(events, at.Schedule[:min(len(events), len(at.Schedule))])
-		return isPrefix && len(events) >= max(1, lastUnfair) && fix.Settings(setup, at.Setup) == ""
-	})
+	return step
 }

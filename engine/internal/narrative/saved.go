@@ -20,8 +20,8 @@ type savedRun struct {
 	flags []analysis.Flag
 }
 
-// NewSaved returns the narrative of a run to which the reader cannot add events. It has the tail and no
-// goal. It gives endings, which hold at every step, so a change of Step starts no search.
+// NewSaved returns the narrative of a run to which the reader cannot add events. It has the tail, and
+// gives endings, which hold at every step, so a change of Step starts no search.
 func NewSaved(account *analysis.Account) Narrative {
 	n, f := Narrative{Account: account}.Judged(true), account.Forecast
 	n.Step, n.Timeline = 0, timeline.OfForecast(f)

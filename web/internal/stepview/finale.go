@@ -1,14 +1,7 @@
 package stepview
 
 import (
-	"fmt"
-	"slices"
-	"sort"
-
-	"interleave/engine"
-	"interleave/engine/address"
 	"interleave/engine/analysis"
-	"interleave/engine/compare"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 )
@@ -34,8 +27,6 @@ func (p *Page) setModelHeadline() {
 		v = bannerVerdict(r.narrative().Banner(r.Stage()))
 	case told.IsOutcome && r.addr.Step == r.forecast.Trace.Len() && failingOrderButton(r, "").link.IsSet():
 		sequel = failingOrderButton(r, "failing-sequel")
-	case r.narrative().HasMissedGoal():
-		sequel = wayBackButton(r)
 	case told.IsFinale && !sequel.link.IsSet():
 		sequel, v.Next = tryItButton(r), nextBugButton(r)
 	case told.IsFinale || preset.IsReport() && endsPatchedRun(r):
@@ -44,12 +35,14 @@ func (p *Page) setModelHeadline() {
 		v.Next = otherOrderButton(r, r.forecast.Marks.Harm)
 	case hasWatchedMainRun(r):
 		v.Next = tryItButton(r)
+	case awaitsFirstEvent(r):
+		v.More = describeControls(r)
 	default:
 		v.More = describeStop(r, p.position)
 	}
 	p.setHeadline(told.Text, v)
 	p.Headline.isOutcome, p.Headline.isDense, p.Headline.sequel, p.Headline.sideStep = told.IsOutcome, told.IsDense, sequel, sideStep
-	p.Headline.isWin, p.Headline.question = told.IsWin, questionButton(r, told.IsFinale)
+	p.Headline.question = questionButton(r, told.IsFinale)
 	if r.addr.Step == 0 {
 		p.Headline.premise = r.addr.Scenario.Premise
 	}
@@ -76,35 +69,6 @@ func describeStop(r *Run, at position) string {
 	return ""
 }
 
-// wayBackButton returns the button to the last step from which r's goal was within reach, or the zero button.
-// A failure that can follow a step can follow each earlier one, so a few searches find it.
-func wayBackButton(r *Run) button {
-	prospect := func(step int) analysis.Prospect {
-		if o := analysis.NewPageAccount(r.source, r.addr.Alone(false).At(step)).Outlook(); o != nil {
-			return o.Harm
-		}
-		return analysis.HarmUnknown
-	}
-	last := sort.Search(r.addr.Step, func(step int) bool { return prospect(step) != analysis.HarmPossible }) - 1
-	if last < 0 {
-		return button{}
-	}
-	return button{id: "way-back", label: fmt.Sprint("Back to step ", last), link: page.Link{Href: r.places.Href(r.addr.Onto(r.addr.Schedule[:last], last))}}
-}
-
 func nextBugButton(r *Run) button {
 	return button{id: "next-bug", label: "Next bug", link: page.Link{Href: places.NextBug(r.places, r.addr.Scenario)}}
-}
-
-// tryItButton returns the button that leads to a run of one's own, unpatched and with the settings of r. It
-// keeps the report's prelude if r begins with that.
-func tryItButton(r *Run) button {
-	s := r.addr.Scenario
-	unpatched, _ := compare.WithRole(r.setup, engine.SetupShipped)
-	report, _ := r.places.ReportRun(s)
-	var start engine.Schedule
-	if n := s.Prelude; 0 < n && n <= min(len(report.Schedule), len(r.addr.Schedule)) && slices.Equal(report.Schedule[:n], r.addr.Schedule[:n]) {
-		start = report.Schedule[:n:n]
-	}
-	return button{id: "try-it", label: "Try it yourself", link: page.Link{Href: r.places.Href(address.Of(s, unpatched, start))}}
 }

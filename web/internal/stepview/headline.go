@@ -27,7 +27,6 @@ type Headline struct {
 	question    button       // a link that follows from the line
 	sideStep    button       // a second way on, as a link
 	isOutcome   bool         // Text says what has come of the run, and has the tone and the mark of the verdict
-	isWin       bool         // the reader has reached the goal
 	isDense     bool         // it has the smaller type
 	stage       *stage.Stage // explains its terms
 	premise     string       // Play begins with it
@@ -85,7 +84,6 @@ func (h Headline) banner() export.NarrativeBanner {
 	v := h.Verdict
 	b := export.NarrativeBanner{Name: "verdict", Stage: h.stage, Premise: h.premise, Skipped: h.SkipReason, Remark: v.More, RemarkStep: v.Step}
 	b.Text, b.Line, b.IsOutcome, b.IsDense, b.Tone, b.Mark = h.Text, v.Key, h.isOutcome, h.isDense, v.Tone, v.Mark
-	b.IsWin = h.isWin
 	return b
 }
 

@@ -26,6 +26,10 @@ type Challenge struct {
 	happened  string // the step shown, in words
 	patchActs string // in the task with the patch: what it has done so far
 
+	// A win offers the same events with the patch, and then a harder task.
+	withPatch button
+	nextTask  page.NavLink // labelled with its goal
+
 	issue, resultKey string // the browser stores the result under resultKey
 	title            string // "Challenge 1 of 4"
 	urls             challengeURLs
@@ -34,39 +38,40 @@ type Challenge struct {
 // challengeURLs holds the links of a challenge page. Empty ones are not shown.
 type challengeURLs struct {
 	all, next, again string
+	walkthrough      string // only a task has it: the other challenges are played without help
 	stepPage         string
 	solution         string // a state to which a best answer leads
 	wayBack          string // the last step before a dead end
 	start            string // of a task, if the step shown lies before it
 	hint, nobody     string
-	outlook          string // the step page with its outlook, offered after the last hint
-
-	// A lesson ends with two challenges: to cause the bug, and to try that with the patch.
-	patchedRun, patchChallenge, nextLesson string
+	outlook          string // the step page with its outlook, offered when no hint is left
+	nextLesson       string // after the last task
 }
 
 func newChallenge(r *Run, posed engine.Posed) *Challenge {
 	s, taken, href := r.addr.Scenario, r.addr.Play, r.places.Href
-	c := &Challenge{Posed: posed, Score: challenge.Judge(posed, r.setup, r.trace, challenge.Taken{Hints: taken.Hints, None: taken.None}),
-		taken: taken, events: r.trace.Len() - len(posed.Events), issue: s.Issue, resultKey: s.ID + "/" + posed.Name}
-	c.urls = challengeURLs{all: r.places.Challenges(s), again: challengeStartURL(r.places, s, posed.Challenge), stepPage: href(r.addr.State())}
+	c := &Challenge{Posed: posed, Score: judgeAttempt(r), taken: taken, events: r.trace.Len() - len(posed.Events), issue: s.Issue, resultKey: s.ID + "/" + posed.Name}
+	c.urls = challengeURLs{again: challengeStartURL(r.places, s, posed.Challenge), stepPage: href(r.addr.State())}
+	if len(s.Challenges) > 0 {
+		c.urls.all = r.places.Challenges(s)
+	}
 	listed := listedChallenges(s)
 	number := slices.Index(listed, posed.Challenge) + 1 // 0 for a task, which the first one follows
-	if number < len(listed) && !(c.IsTask() && c.Solution != "") {
+	if number < len(listed) && !c.isBugTask() {
 		c.urls.next = challengeStartURL(r.places, s, listed[number])
 	}
-	if c.title = fmt.Sprintf("Challenge %d of %d", number, len(listed)); c.IsTask() {
-		c.fillTaskTexts(r)
+	if c.title = fmt.Sprintf("Challenge %d of %d", number, len(listed)); places.IsTask(posed) {
+		c.fillTask(r)
 	}
 	if c.Solved {
 		c.urls.solution = c.solutionURL(r)
-		c.addFollowUpLinks(r)
+		c.addFollowUps(r)
 		return c
 	}
-	if since, ok := challenge.DeadEnd(posed, r.trace, r.addr.Step); ok {
+	if since, ok := findDeadEnd(r); ok {
 		c.urls.wayBack = href(r.addr.At(max(0, since-1)))
 	}
-	if taken.Hints < challenge.Hints {
+	if taken.Hints < challenge.Hints && !places.IsUnscored(posed) {
 		c.urls.hint = href(r.addr.Having(taken.Hints+1, taken.None))
 	} else if !c.Mends() {
 		c.urls.outlook = c.urls.stepPage
@@ -77,15 +82,34 @@ func newChallenge(r *Run, posed engine.Posed) *Challenge {
 	return c
 }
 
+// judgeAttempt returns the score of r in its challenge. That of an unscored task says only whether it is solved.
+func judgeAttempt(r *Run) challenge.Score {
+	posed, taken := r.challenge, r.addr.Play
+	if places.IsUnscored(posed) {
+		return challenge.Score{Solved: newTicketFailure(r).happensIn(r.account, len(posed.Events))}
+	}
+	return challenge.Judge(posed, r.setup, r.trace, challenge.Taken{Hints: taken.Hints, None: taken.None})
+}
+
+// findDeadEnd is [challenge.DeadEnd] for the step shown.
+func findDeadEnd(r *Run) (since int, ok bool) {
+	posed := r.challenge
+	if places.IsUnscored(posed) { // the story shows that it can be solved
+		story, _ := places.PictureRun(r.places, r.addr.Scenario)
+		posed.Property, posed.Solution = newTicketFailure(r).rule, r.addr.Scenario.Codes(story.Schedule)
+	}
+	return challenge.DeadEnd(posed, r.trace, r.addr.Step)
+}
+
 // offersNobody reports whether the player may answer "Nobody can". The task with the patch first
 // wants a run in which the patch acts, or all hints taken.
 func (c *Challenge) offersNobody() bool {
 	switch {
 	case c.Mends(), c.taken.None:
 		return false
-	case !c.IsTask():
+	case !places.IsTask(c.Posed):
 		return true
-	case c.Solution != "":
+	case c.isBugTask():
 		return false
 	}
 	return c.patchActs != "" || c.taken.Hints == challenge.Hints
@@ -96,18 +120,37 @@ func listedChallenges(s *engine.Scenario) []engine.Challenge {
 	return slices.DeleteFunc(slices.Clone(s.Challenges), engine.Challenge.IsTask)
 }
 
-// addFollowUpLinks sets in c.urls where a player goes after solving c. After the challenge to cause
-// the bug, that is the one with the patch, if there is one. After the last of these it is the next
-// lesson. Other challenges get no links.
-func (c *Challenge) addFollowUpLinks(r *Run) {
+// A listedTask is a task to cause the bug, in the list of challenges.
+type listedTask struct {
+	engine.Posed
+	title string
+}
+
+func listedTasks(p *places.Places, s *engine.Scenario) (all []listedTask) {
+	first, ok := places.FirstTask(p, s)
+	if ok {
+		all = append(all, listedTask{first, taskTitle})
+	}
+	if task, _ := places.BugChallenge(s); task.IsTask() && task.Name != first.Name {
+		all = append(all, listedTask{task, "The walkthrough’s task"})
+	}
+	return all
+}
+
+// addFollowUps sets where a player goes after solving c. After causing the bug, that is the same run with the
+// patch, and then the next task. After the last task it is the next lesson. Other challenges get neither.
+func (c *Challenge) addFollowUps(r *Run) {
 	s := r.addr.Scenario
 	bug, _ := places.BugChallenge(s)
-	patch, hasPatch := places.PatchChallenge(s)
-	switch {
-	case c.Name == bug.Name && hasPatch:
-		c.urls.patchChallenge = challengeStartURL(r.places, s, patch.Challenge)
-		c.urls.patchedRun = r.places.Href(address.Of(s, patch.Setup, r.addr.Schedule))
-	case c.Name == bug.Name, c.Name == patch.Name:
+	patch, _ := places.PatchChallenge(s)
+	if c.isBugTask() || c.Name == bug.Name {
+		c.withPatch = patchedAttemptButton(r)
+		if next, ok := places.NextTask(r.places, c.Posed); ok {
+			c.nextTask = page.NavLink{Label: next.Goal, Href: challengeStartURL(r.places, s, next.Challenge)}
+			return
+		}
+	}
+	if c.Name == bug.Name || c.Name == patch.Name {
 		c.urls.nextLesson = places.NextLesson(r.places, s)
 	}
 }
@@ -131,11 +174,12 @@ func (p *Page) buildChallenge() {
 		o.Head, p.Next = nil, newEvents(r, offeredChoices(r, posed), fillUndoWarning)
 		addEventButtons(r, p.Next, &drawn, &o)
 	}
-	p.Tabs.add(p.rulesTab(), p.valuesTab(), p.stepsTab("Steps"), p.logTab())
-	if c.IsTask() {
+	if places.IsTask(posed) {
+		p.Tabs.add(p.attemptTab(), p.rulesTab(), p.valuesTab(), p.logTab())
 		menu := o.Head
 		o.Head = func(n scene.Node) templ.Component { return templ.Join(patchedTag(isPatched(r, n.Key)), menu(n)) }
 	} else {
+		p.Tabs.add(p.rulesTab(), p.valuesTab(), p.stepsTab("Steps"), p.logTab())
 		p.Tabs.open = "log"
 	}
 	p.Stage = singleStage(drawn.Render(o), p.legend(drawn.UsedSigns(o)))
@@ -153,30 +197,6 @@ func fillUndoWarning(r *Run, e *Event, _ address.Address) {
 // isSpoiler reports whether a cell would give away the result of an event in a challenge.
 func (r *Run) isSpoiler(c engine.Cell) bool { return !r.offers(withFuture) && c.Ahead }
 
-// progressMessage returns the status line of an unsolved challenge, such as "3 events so far, 1 hint."
-func (c *Challenge) progressMessage() string {
-	hints := ""
-	if n := c.taken.Hints; n > 0 {
-		hints = ", " + sentences.Count(n, "hint", "hints")
-	}
-	events := sentences.Count(c.events, "event", "events")
-	switch {
-	case c.Mends() && c.Used == 0:
-		return fmt.Sprintf("At the start%s: %s.", hints, c.Why)
-	case c.Mends():
-		return fmt.Sprintf("%s changed%s: %s.", sentences.Count(c.Used, "component is", "components are"), hints, c.Why)
-	case c.urls.start != "":
-		return "This step comes before the task."
-	case c.IsTask() && c.events == 0:
-		return "Click the events on the nodes. Back undoes a step."
-	case c.urls.wayBack != "":
-		return "The goal is out of reach: no interleaving leads to it from here."
-	case c.taken.None && !c.Solved:
-		return fmt.Sprintf("A counterexample exists. %s so far%s.", events, hints)
-	}
-	return fmt.Sprintf("%s so far%s.", events, hints)
-}
-
 // solutionURL returns the URL of the final state of a best solution, or "" if there is none.
 func (c *Challenge) solutionURL(r *Run) string {
 	s := r.addr.Scenario
@@ -192,42 +212,4 @@ func (c *Challenge) solutionURL(r *Run) string {
 		return ""
 	}
 	return r.places.Href(address.Of(s, c.Setup, slices.Concat(c.Events, events)))
-}
-
-// solvedMessage returns the message for a solved challenge, such as "Solved in 7 events and 1 hint."
-func (c *Challenge) solvedMessage() string {
-	text := "Right: nobody can"
-	switch {
-	case c.Mends():
-		text = fmt.Sprintf("Solved with %s changed", sentences.Count(c.Used, "component", "components"))
-	case c.Solution != "":
-		text = fmt.Sprintf("Solved in %s", sentences.Count(c.Used, "event", "events"))
-	}
-	if hints := c.taken.Hints; hints > 0 {
-		text += fmt.Sprintf(" and %s", sentences.Count(hints, "hint", "hints"))
-	}
-	return text + "."
-}
-
-// bestScoreMessage returns a message that compares the player's result with the best possible one.
-func (c *Challenge) bestScoreMessage() string {
-	extra := ""
-	if c.Cost > 0 {
-		extra = fmt.Sprintf(" With %d for hints and wrong answers this counts as %d.", c.Cost, c.Total())
-	}
-	switch {
-	case c.IsTask() && c.Solution == "":
-		return "All interleavings were checked. " + c.Hints[len(c.Hints)-1]
-	case c.IsTask() && c.Used == c.Best:
-		return "No counterexample is shorter." + extra
-	case c.Solution == "":
-		return "All interleavings were checked, and none reaches the goal."
-	case c.Mends() && c.Used == c.Best:
-		return "Fewer are not enough. Every version was tried on every component." + extra
-	case c.Mends():
-		return fmt.Sprintf("%s enough.", sentences.Count(c.Best, "component is", "components are")) + extra
-	case c.Used == c.Best:
-		return "No run is shorter. All were checked." + extra
-	}
-	return fmt.Sprintf("The shortest has %s.", sentences.Count(c.Best, "event", "events")) + extra
 }

@@ -5,19 +5,30 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/a-h/templ"
+
 	"interleave/engine"
 	"interleave/engine/compare"
 	"interleave/engine/sentences"
+	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 )
 
-// fillTaskTexts fills in what only the task of a lesson says: what has just happened, and what the
-// patch has done.
-func (c *Challenge) fillTaskTexts(r *Run) {
+const taskTitle = "Try it yourself"
+
+// isBugTask reports whether c is a task to cause the bug.
+func (c *Challenge) isBugTask() bool { return places.IsTask(c.Posed) && !places.IsPatchTask(c.Posed) }
+
+// fillTask fills in what only a task has: what has just happened, what the patch has done, and the link to the
+// walkthrough.
+func (c *Challenge) fillTask(r *Run) {
 	start, step := len(c.Events), r.addr.Step
-	c.title = "Try it yourself"
-	if c.Solution == "" {
+	c.title = taskTitle
+	if places.IsPatchTask(c.Posed) {
 		c.title, c.patchActs = "Try it with the patch", describePatch(r, c.Posed)
+	}
+	if r.places.HasWalk(r.addr.Scenario) {
+		c.urls.walkthrough = walkthroughURL(r)
 	}
 	switch {
 	case step < start:
@@ -25,6 +36,49 @@ func (c *Challenge) fillTaskTexts(r *Run) {
 	case step > start && r.trace.Steps[step].Happened():
 		c.happened = sentences.Spell(r.addr.Scenario, r.trace.PageWords(step).Sentence) + "."
 	}
+}
+
+// sections returns the links of the top bar.
+func (c *Challenge) sections() []page.NavLink {
+	all := []page.NavLink{{Label: string(page.SectionWalk), Href: c.urls.walkthrough}, {Label: "All challenges", Href: c.urls.all}}
+	return slices.DeleteFunc(all, func(link page.NavLink) bool { return link.Href == "" })
+}
+
+// attemptTab returns the story of a task. It ends at the step shown, and has neither an outlook nor a cure.
+func (p *Page) attemptTab() tab {
+	r := p.Run
+	return tab{storyTabID, "Story", func() templ.Component {
+		switch {
+		case r.addr.Look.Diagram:
+			return stepsTab(newSteps(p.Runs, p.position))
+		case r.addr.Step == 0:
+			return emptyStory()
+		}
+		events := templ.Component(templ.NopComponent)
+		r.tryModelCall(func() {
+			told := r.bareNarrative()
+			told.IsOwn = true
+			events = told.RenderEvents(p.position.stepControl)
+		})
+		return attemptStory(events, stepsToggle(r))
+	}}
+}
+
+// patchedAttemptButton returns the button that replays all events of a player with the patch, on the step page. It
+// is the zero button if the report has no patch.
+func patchedAttemptButton(r *Run) (b button) {
+	at := r.addr.State().At(r.trace.Len())
+	patched, hasPatch := compare.WithRole(r.setup, engine.SetupPatched)
+	if !hasPatch || patched == r.setup {
+		return b
+	}
+	onStepPage := r.pageContext
+	onStepPage.kind = modelRun
+	r.tryModelCall(func() { b = withPatchButton(onStepPage.shownRun(at)) })
+	if !b.link.IsSet() { // the patch does not act, so there is nothing to play
+		b = button{id: "with-patch", label: "Now with the patch", link: page.Link{Href: r.places.Href(at.Under(patched))}}
+	}
+	return b
 }
 
 // describePatch says what the patch has done, once it has acted on the player's events or has kept

@@ -6,6 +6,7 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/web/internal/page"
+	"interleave/web/internal/places"
 )
 
 // position holds the step shown and the bounds of a run and its tail.
@@ -71,7 +72,7 @@ func (p position) stepControl(step int, class string, attributes templ.Attribute
 // linkIfReachable returns the link to step n. It is unset if n is the step shown or does not exist.
 func (p position) linkIfReachable(n int) page.Link {
 	task := p.run.challenge
-	if n < 0 || n > p.last || n == p.step || task.IsTask() && n < min(p.step, len(task.Events)) {
+	if n < 0 || n > p.last || n == p.step || places.IsTask(task) && n < min(p.step, len(task.Events)) {
 		return page.Link{}
 	}
 	return p.link(n)

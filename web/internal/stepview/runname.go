@@ -11,7 +11,7 @@ import (
 	"interleave/web/internal/page"
 )
 
-// runName returns the short name of r for the top bar: "Your run" if no preset matches, and otherwise
+// runName returns the short name of r for the top bar: "Your run" if it is no preset, and otherwise
 // the preset's label. A label may tell how the preset ends, so in another setup it is "Like “LABEL”".
 func runName(r *Run) string {
 	preset, ok := matchingPreset(r)
@@ -44,36 +44,14 @@ var commonLabels = map[string]string{
 	"minimal": "A minimal run", "control": "The control run", "patched": "The patched run", "limit": "A limitation",
 }
 
-// matchingPreset returns the preset that r's address names. Otherwise it returns the longest preset
-// that has r's settings, and whose events begin r and are followed only by fair events. Versions
-// may differ. ok is false if there is none.
-func matchingPreset(r *Run) (found engine.Preset, ok bool) {
-	longest := 0
-	for _, preset := range r.addr.Scenario.Presets {
-		if preset.Name == r.addr.Preset {
-			return preset, true
-		}
+// matchingPreset returns the preset that r's address names. A run that a reader has made is none, even if it has
+// the same events.
+func matchingPreset(r *Run) (engine.Preset, bool) {
+	presets := r.addr.Scenario.Presets
+	if i := slices.IndexFunc(presets, func(p engine.Preset) bool { return p.Name == r.addr.Preset }); i >= 0 {
+		return presets[i], true
 	}
-	for _, preset := range r.addr.Scenario.Presets {
-		at, _ := r.places.Preset(r.addr.Scenario, preset.Name)
-		n := len(at.Schedule)
-		if n < longest || n == longest && at.Setup != r.setup || n == 0 || n > len(r.addr.Schedule) || !slices.Equal(at.Schedule, r.addr.Schedule[:n]) {
-			continue
-		}
-		if fix.Settings(at.Setup, r.setup) == "" && onlyFairEventsAfter(r, n) && (n > longest || !found.IsReport()) {
-			found, longest = preset, n
-		}
-	}
-	return found, longest > 0
-}
-
-func onlyFairEventsAfter(r *Run, step int) bool {
-	for n := step + 1; n <= r.trace.Len(); n++ {
-		if !r.trace.Event(n).Fair {
-			return false
-		}
-	}
-	return true
+	return engine.Preset{}, false
 }
 
 // maxUnfoldedRuns is the number of presets up to which the menu folds none.

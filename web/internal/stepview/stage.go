@@ -6,10 +6,12 @@ import (
 
 	"github.com/a-h/templ"
 
+	"interleave/engine"
 	"interleave/engine/fix"
 	"interleave/engine/scene"
 	"interleave/engine/stage"
 	"interleave/engine/walk"
+	"interleave/web/internal/places"
 )
 
 // Stage is the drawing of one run, or of two side by side.
@@ -39,13 +41,13 @@ func (r *Run) Stage() *stage.Stage {
 		return r.cachedStage
 	}
 	drawn := stage.New(r.addr.Scenario, r.trace, r.addr.Step, r.beforeStep)
-	switch isTaskWithPatch := r.challenge.IsTask() && r.challenge.Solution == ""; {
-	case r.offers(withAccount|withFuture) || isTaskWithPatch:
+	switch {
+	case r.offers(withAccount|withFuture) || places.IsPatchTask(r.challenge):
 		r.tryModelCall(func() { stage.NewAnnotator(r.account).Annotate(drawn, r.addr.Step) })
 	case r.offers(withAccount):
 		drawn.Judge(r.forecast.At(r.addr.Step))
 	}
-	if r.challenge.IsTask() {
+	if r.challenge.IsTask() && r.challenge.Name != engine.FirstTaskName { // it looks like the walkthrough that it ends
 		drawn = drawn.Cut(walk.WithoutOmitted(r.addr.Scenario))
 	}
 	r.cachedStage = drawn

@@ -12,6 +12,7 @@ import (
 	"interleave/engine/sentences"
 	"interleave/engine/timeline"
 	"interleave/web/internal/page"
+	"interleave/web/internal/places"
 )
 
 // Steps shows the whole run: that of a model as a list, and that of a file as a space-time diagram.
@@ -52,7 +53,10 @@ func newSteps(runs []*Run, at position) Steps {
 	}
 	s.rows, s.effects = listAllSteps(first, at), newEffects(first)
 	if first.offers(withGuide) {
-		s.toStory, s.edits = stepsToggle(first), stepEditOptions(first)
+		s.edits = stepEditOptions(first)
+	}
+	if hasStory := first.offers(withGuide) || places.IsTask(first.challenge); hasStory {
+		s.toStory = stepsToggle(first)
 	}
 	return s
 }

@@ -64,7 +64,7 @@ func (p *Page) stepsTab(label string) tab {
 // p.Tabs.open, or else the first tab.
 func (p *Page) initialTab() string {
 	switch look := p.Run.addr.Look; {
-	case look.Diagram && p.code != nil:
+	case look.Diagram && p.Tabs.all[0].id == storyTabID:
 		return storyTabID
 	case look.Diagram:
 		return "steps"

@@ -68,6 +68,9 @@ func (l lessonChapter) practiceURL() string {
 // as in a primer or in a reader's notes.
 func (l lessonChapter) closingChallenge() (c engine.Posed, ok bool) {
 	c, ok = places.BugChallenge(l.at.Scenario)
+	if first, hasFirst := places.FirstTask(l.Places, l.at.Scenario); hasFirst && !c.IsTask() {
+		c, ok = first, true
+	}
 	return c, ok && !l.whole.IsPrimer && !l.isReaderNote()
 }
 
@@ -75,12 +78,20 @@ func (l lessonChapter) closingChallenge() (c engine.Posed, ok bool) {
 // challenge, the next lesson or the step page.
 func (l lessonChapter) linkAfterLastChapter() page.NavLink {
 	if c, ok := l.closingChallenge(); ok {
-		return page.NavLink{Label: "Try it yourself", Href: l.Places.Href(address.Playing(l.at.Scenario, c))}
+		return page.NavLink{Label: challengeLabel(c), Href: l.Places.Href(address.Playing(l.at.Scenario, c))}
 	}
 	if next, ok := l.nextLesson(); ok {
 		return page.NavLink{Label: "Next walkthrough", Href: l.addressURL(next.First)}
 	}
-	return page.NavLink{Label: "Try it yourself", Href: l.practiceURL()}
+	return page.NavLink{Label: "Start your own run", Href: l.practiceURL()}
+}
+
+// challengeLabel returns the words of the link to the challenge with which a lesson ends.
+func challengeLabel(c engine.Posed) string {
+	if places.IsTask(c) {
+		return "Try it yourself"
+	}
+	return "Try a challenge"
 }
 
 // exitLinks returns the other links that the last chapter offers beside its main button.

@@ -1,0 +1,19 @@
+package narrative
+
+import "interleave/engine"
+
+// reproduction returns a sentence that says so if a reader's own unpatched run has had the reported failure by
+// the step, or "".
+func (n Narrative) reproduction() string {
+	if !n.IsOwn || n.Account.UnderRole(engine.SetupShipped) != n.Account {
+		return ""
+	}
+	failure := n.Account.Summarize(n.Step)
+	if !failure.IsReported {
+		return ""
+	}
+	if hasPatch := n.Account.UnderRole(engine.SetupPatched) != n.Account; hasPatch && failure.FailsPatched {
+		return "" // the ticket's patch would avoid the ticket's bug
+	}
+	return "This run reproduces " + n.scenario().Issue + "."
+}

@@ -1,0 +1,66 @@
+package stepview
+
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/compare"
+	"interleave/web/internal/page"
+	"interleave/web/internal/places"
+)
+
+// tryItButton returns the button with which a reader goes from watching r to acting. It leads to a task that
+// repeating r wins, or to the next one if the reader has made r. Without such a task it starts a run of one's own.
+func tryItButton(r *Run) button {
+	s := r.addr.Scenario
+	task, ok := taskOfRun(r)
+	if !ok {
+		return ownRunButton(r)
+	}
+	if !isSolutionOf(r, task) {
+		return button{id: "try-it", label: taskTitle, link: page.Link{Href: r.places.Href(address.Playing(s, task))}}
+	}
+	if next, ok := places.NextTask(r.places, task); ok {
+		return button{id: "next-task", label: "A harder task", link: page.Link{Href: r.places.Href(address.Playing(s, next))}}
+	}
+	return ownRunButton(r)
+}
+
+// taskOfRun returns the task whose goal is the failure that r's events cause unpatched.
+func taskOfRun(r *Run) (engine.Posed, bool) {
+	s := r.addr.Scenario
+	first, hasFirst := places.FirstTask(r.places, s)
+	ofWalkthrough, _ := places.BugChallenge(s)
+	tasks := []engine.Posed{first, ofWalkthrough}
+	if unpatched, _ := compare.WithRole(r.setup, engine.SetupShipped); unpatched != first.Setup {
+		slices.Reverse(tasks) // a run with other settings may win the first task on its way to a later failure
+	}
+	for _, task := range tasks {
+		if places.IsTask(task) && repeatingWins(r, task) {
+			return task, true
+		}
+	}
+	story, _ := places.PictureRun(r.places, s)
+	isTicketsFailure := r.addr.Preset == engine.ReportPresetName || r.addr.Preset != "" && r.addr.Preset == story.Preset
+	return first, hasFirst && isTicketsFailure // the task may have a smaller setup than the ticket
+}
+
+// repeatingWins reports whether a reader wins a task by repeating the events of r.
+func repeatingWins(r *Run, task engine.Posed) bool {
+	if !places.IsUnscored(task) {
+		return places.RepeatingWins(task, r.addr.Schedule)
+	}
+	unpatched, start := r.account.UnderRole(engine.SetupShipped), len(task.Events)
+	if unpatched == nil || unpatched.At.Setup != task.Setup {
+		return false
+	}
+	return slices.Equal(task.Events, r.addr.Schedule[:min(start, len(r.addr.Schedule))]) && newTicketFailure(r).happensIn(unpatched, start)
+}
+
+// isSolutionOf reports whether r, which wins a task, is a run that a reader has built there, in any version.
+func isSolutionOf(r *Run, task engine.Posed) bool {
+	unpatched, _ := compare.WithRole(r.setup, engine.SetupShipped)
+	hasLeftPreset := r.addr.Preset != "" || len(r.addr.Branches) > 0
+	return r.isOwn && !hasLeftPreset && unpatched == task.Setup
+}

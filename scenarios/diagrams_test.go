@@ -43,7 +43,7 @@ func TestHintsNameTheReason(t *testing.T) {
 	}{
 		{"hdds-17579?p=report", 23, "om2", "Apply queue", "w1"},
 		{"hdds-17579?p=report", 23, "om2", "Bucket lock", "w1"},
-		{"hdds-16810?v=scm.on", 0, "scm", "Considers complete", "d1"},
+		{"hdds-16810?v=scm.on", 0, "scm", "Force close", "d1"},
 		{"hdds-16810?p=report", 12, "d2", "Block BCSIDs", "block 1"},
 		{"hdds-16810?p=report", 12, "d3", "Merkle tree", "not updated"},
 		{"hdds-16810?v=lockstep.on", 0, "d1", "Container BCSID", "claims"},

@@ -103,7 +103,7 @@ func TestGoalIsMissedOrReached(t *testing.T) {
 		if isWin := strings.Contains(page, winBadge); isWin != want.isWin || (hrefOf(page, "with-patch") != "") != want.isWin {
 			t.Errorf("after %q the task is won: %v, and offers the patch on %q", events, isWin, hrefOf(page, "with-patch"))
 		}
-		if wayBack := hrefOf(page, "way-back"); (wayBack != "") != want.isMissed || want.isMissed && parseLink(t, wayBack).Step != 11 {
+		if wayBack := attributeOf(page, "way-back", "href"); (wayBack != "") != want.isMissed || want.isMissed && parseLink(t, wayBack).Step != 11 {
 			t.Errorf("after %q the page leads back to %q", events, wayBack)
 		}
 	}

@@ -88,16 +88,16 @@ func TestOtherRunsOfferATaskThatTheyWin(t *testing.T) {
 			label: "Try it yourself", want: "16804/challenge/try-it-yourself",
 		},
 		{
-			name: "the run of the walkthrough's task", run: "17579?v=om1.term-check.om2.term-check&p=report",
-			label: "Try it yourself", want: "17579/challenge/lesson",
+			name: "the ticket's run with the patch", run: "17579?v=om1.term-check.om2.term-check&p=report",
+			label: "Try it yourself", want: "17579/challenge/try-it-yourself",
 		},
 		{
 			name: "the patched story", run: "17458?v=om1.wait.om2.wait&p=report",
 			label: "Try it yourself", want: "17458/challenge/try-it-yourself",
 		},
 		{
-			name: "another story", run: "17458?v=om1.wait.om2.wait&p=as-run",
-			label: "Start your own run", want: "17458?v=pause.on",
+			name: "another story", run: "16810?p=patched-b",
+			label: "Start your own run", want: "16810?v=d1-start.4.d3-start.1.failures.2",
 		},
 	} {
 		page := readAtEnd(t, "/s/hdds-"+c.run)

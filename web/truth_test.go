@@ -35,7 +35,7 @@ func TestBoxesAnswerOneQuestion(t *testing.T) {
 		"17458?p=control-together&k=17":       {noFailure, noFailure},
 		"17458?p=control-together&k=20":       {noFailure, noFailure},
 		"17458?p=control-together&a=99":       {noFailure, noFailure},
-		"16810?p=patched-b":                   {"✕ false BCSID", "✓ no false claim; gap stays"},
+		"16810?p=patched-b":                   {"✕ false BCSID", "✓ no false BCSID"},
 		"16832?p=control-not-behind&k=44":     {"▲ no failure; latent defect", "✓ provider has all peers"},
 		stallInReport:                         {"▲ can get stuck from here", "▲ can get stuck from here"},
 		"17579?v=cut.on&e=ct1&x=ending":       {"waits for an election", "waits for an election"},

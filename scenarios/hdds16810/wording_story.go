@@ -125,7 +125,7 @@ func (n narrator) stallSynopsis(at engine.Moment) engine.Synopsis {
 }
 
 func (n narrator) goodSynopsis(at engine.Moment) engine.Synopsis {
-	s, words := stateAt(at, at.Step), engine.Synopsis{Outcome: "no false claim"}
+	s, words := stateAt(at, at.Step), engine.Synopsis{Outcome: "no false BCSID"}
 	if at.Acts < 0 && firstSkippedComparison(at.Trace) >= 0 {
 		return engine.Synopsis{Outcome: "a different run"}
 	}

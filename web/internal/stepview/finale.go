@@ -31,6 +31,8 @@ func (p *Page) setModelHeadline() {
 		sequel, v.Next = tryItButton(r), nextBugButton(r)
 	case told.IsFinale || preset.IsReport() && endsPatchedRun(r):
 		sideStep, v.Next = tryItButton(r), nextBugButton(r)
+	case endsPatchedRun(r) && nextTaskButton(r).link.IsSet(): // the patch has a failure of its own
+		v.Next = nextTaskButton(r)
 	case hasFlagAt(r.forecast, analysis.FlagDecided, r.addr.Step) && r.narrative().FailureStep() < 0: // or else the story has this link
 		v.Next = otherOrderButton(r, r.forecast.Marks.Harm)
 	case hasWatchedMainRun(r):

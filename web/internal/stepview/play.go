@@ -125,7 +125,7 @@ func consequenceButton(r *Run) button {
 	if !ok || step != r.forecast.Marks.Harm || !hasWatchedMainRun(r) {
 		return button{}
 	}
-	return playButton(r, "consequence", "See it come back", at, step)
+	return playButton(r, "consequence", "See it come back", at.At(len(at.Schedule)), step)
 }
 
 // nextBreakingStep returns the next step that breaks a rule, or 0 if none does.

@@ -10,21 +10,28 @@ import (
 	"interleave/web/internal/places"
 )
 
-// tryItButton returns the button with which a reader goes from watching r to acting. It leads to a task that
-// repeating r wins, or to the next one if the reader has made r. Without such a task it starts a run of one's own.
 func tryItButton(r *Run) button {
-	s := r.addr.Scenario
+	if next := nextTaskButton(r); next.link.IsSet() {
+		return next
+	}
 	task, ok := taskOfRun(r)
-	if !ok {
+	if !ok || isSolutionOf(r, task) {
 		return ownRunButton(r)
 	}
-	if !isSolutionOf(r, task) {
-		return button{id: "try-it", label: taskTitle, link: page.Link{Href: r.places.Href(address.Playing(s, task))}}
+	return button{id: "try-it", label: taskTitle, link: page.Link{Href: r.places.Href(address.Playing(r.addr.Scenario, task))}}
+}
+
+// nextTaskButton returns the button to the task after the one that the reader has won with r, or the zero button.
+func nextTaskButton(r *Run) button {
+	won, ok := taskOfRun(r)
+	if !ok || !isSolutionOf(r, won) {
+		return button{}
 	}
-	if next, ok := places.NextTask(r.places, task); ok {
-		return button{id: "next-task", label: "A harder task", link: page.Link{Href: r.places.Href(address.Playing(s, next))}}
+	next, ok := places.NextTask(r.places, won)
+	if !ok {
+		return button{}
 	}
-	return ownRunButton(r)
+	return button{id: "next-task", label: "A harder task", link: page.Link{Href: r.places.Href(address.Playing(r.addr.Scenario, next))}}
 }
 
 // taskOfRun returns the task whose goal is the failure that r's events cause unpatched.

@@ -81,7 +81,12 @@ func (m markup) lengthWarning(text string, ends []int) string {
 		return ""
 	}
 	fit := sort.Search(len(ends), func(i int) bool { return utf8.RuneCountInString(text[:ends[i]]) > m.maxCommentLength-own })
-	return fmt.Sprintf("This is too long for %s: it has %d characters, and the limit is %d. Attach it as a file, or leave out the steps after step %d.\n\n", m.comment, n, m.maxCommentLength, fit)
+	return fmt.Sprintf("%s Attach it as a file, or leave out the steps after step %d.\n\n", m.describeExcess(n), fit)
+}
+
+// describeExcess says that a text with so many characters does not fit into a comment.
+func (m markup) describeExcess(length int) string {
+	return fmt.Sprintf("This is too long for %s: it has %d characters, and the limit is %d.", m.comment, length, m.maxCommentLength)
 }
 
 // formatTableRow returns a line with the cells between bars.

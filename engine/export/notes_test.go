@@ -186,3 +186,27 @@ func TestNotesHaveTheWordsOfTheStory(t *testing.T) {
 		}
 	}
 }
+
+func TestNotesFitIntoAComment(t *testing.T) {
+	s := notedReport()
+	inJira := func(count int) string {
+		var d notes.Draft
+		for range count {
+			d.Notes = append(d.Notes, notes.Note{At: noteSteps[0], Text: strings.Repeat("one more word ", 100)})
+		}
+		_, file, err := export.WriteNotes("jira", d, export.Source{At: address.Of(s, s.Default(), nil), Base: "https://viz.example.org"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if saved, err := export.ReadNotes([]byte("See below.\n" + file.Content)); err != nil || saved.IsEdited {
+			t.Errorf("%d notes reopen as %+v: %v", count, saved, err)
+		}
+		return file.Content
+	}
+	if few := inJira(2); strings.Contains(few, "{anchor:") || strings.Contains(few, "too long") {
+		t.Error("two notes have their data beside their link, or a warning")
+	}
+	if !strings.Contains(inJira(25), "too long for a comment in Jira") {
+		t.Error("25 notes have no warning")
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"regexp"
 	"strings"
+	"unicode/utf8"
 
 	"interleave/engine/address"
 	"interleave/engine/notes"
@@ -104,9 +105,14 @@ func (w walkthrough) formatWiki(m markup, words noteMarkup) string {
 			b.WriteString("\n" + words.quote(blocks) + "\n")
 		}
 	}
-	fmt.Fprintf(&b, "\n"+words.hidden+"\n", w.identity)
-	if w.link != "" {
+	if w.link == "" { // a link has the same data, and a comment has no room to repeat it
+		fmt.Fprintf(&b, "\n"+words.hidden+"\n", w.identity)
+	} else {
 		b.WriteString("\n" + m.escape("Play it: ") + m.link(w.link) + "\n")
+	}
+	if length := utf8.RuneCountInString(b.String()); length > m.maxCommentLength {
+		heading, rest, _ := strings.Cut(b.String(), "\n\n")
+		return fmt.Sprintf("%s\n\n%s Attach it as a file.\n\n%s", heading, m.describeExcess(length), rest)
 	}
 	return b.String()
 }

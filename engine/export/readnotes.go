@@ -17,9 +17,9 @@ func identityOf(scenario, packed string) string { return "interleave-notes." + s
 var (
 	// savedNotesStart matches the beginning of saved notes, in any format and release.
 	savedNotesStart = regexp.MustCompile(`(?s)^\s*(<!--.*?-->\s*)*(### |h3\. |(?i:<!doctype html>).*?<title>)Notes on `)
-	// pastedNotes matches notes with their identity below other text, as in a comment on a ticket.
-	pastedNotes = regexp.MustCompile(`(?ms)^(?:### |h3\. )Notes on .*(?:<!-- |\{anchor:)interleave-notes\..*`)
-	// savedNotesData matches their identity, or the link that is all that earlier releases wrote.
+	// pastedNotes matches notes with their identity or their link below other text, as in a comment on a ticket.
+	pastedNotes = regexp.MustCompile(`(?ms)^(?:### |h3\. )Notes on .*(?:(?:<!-- |\{anchor:)interleave-notes\.|^Play it: ).*`)
+	// savedNotesData matches their identity, or their link, which has the same data.
 	savedNotesData = regexp.MustCompile(`(?:(?:<!-- |\{anchor:|data-notes=")interleave-notes\.([\w-]+)\.|` +
 		`(?:<a href="|\nPlay it: )\S*/s/([\w-]+)/walk/` + address.SharedNotes + `\?text=)([\w.]+)`)
 
@@ -43,7 +43,7 @@ type SavedNotes struct {
 func ReadNotes(content []byte) (SavedNotes, error) {
 	text, err := decodeText(content)
 	start := savedNotesStart.FindStringSubmatch(strings.TrimPrefix(text, "\ufeff"))
-	if start == nil && strings.Contains(text, "interleave-notes.") && !IsSavedPage(content) {
+	if start == nil && strings.Contains(text, "Notes on ") && !IsSavedPage(content) {
 		text = pastedNotes.FindString(text)
 		start = savedNotesStart.FindStringSubmatch(text)
 	}
@@ -94,11 +94,12 @@ func isEdited(text, start string, draft notes.Draft) bool {
 			want.WriteString(m.quote(notes.Blocks(n.Text)) + "\n")
 		}
 	}
-	words := func(text string) (all string) {
+	words := func(text string) string {
+		var all strings.Builder
 		for _, match := range pattern.FindAllStringSubmatch(text, -1) {
-			all += lettersOf(strings.Join(match[1:], ""))
+			all.WriteString(lettersOf(strings.Join(match[1:], "")))
 		}
-		return all
+		return all.String()
 	}
 	return words(text) != words(want.String())
 }

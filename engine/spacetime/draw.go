@@ -185,7 +185,7 @@ func (s Step) hasLabelBelow() bool {
 }
 
 func (p *pen) drawLabel(x, y int, s Step, class string) {
-	lines := wrapText(s.Brief, p.column-6)
+	lines := wrapText(s.label(), p.column-6)
 	first := y - 11 - line*(len(lines)-1)
 	if s.hasLabelBelow() {
 		first = y + 18

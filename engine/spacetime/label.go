@@ -26,6 +26,18 @@ func estimateTextWidth(text string) int {
 	return (w*fontSize + 999) / 1000
 }
 
+// label returns the text beside the step's dot. It is cut, because a log may have a whole stack trace there.
+func (s Step) label() string {
+	const maxLetters = 100
+	letters := 0
+	for i := range s.Brief {
+		if letters++; letters > maxLetters {
+			return s.Brief[:i] + "…"
+		}
+	}
+	return s.Brief
+}
+
 // wrapText breaks a text between its words into lines of at most room pixels. A word that is wider
 // has a line of its own.
 func wrapText(text string, room int) []string {
@@ -45,10 +57,11 @@ func (d Diagram) columnWidth() int {
 	const narrow, gap = 40, 6
 	w := narrow
 	for _, s := range d.Steps {
-		for len(wrapText(s.Brief, w-gap)) > 2 {
+		label := s.label()
+		for len(wrapText(label, w-gap)) > 2 {
 			w += 4
 		}
-		for _, word := range strings.Fields(s.Brief) {
+		for _, word := range strings.Fields(label) {
 			w = max(w, estimateTextWidth(word)+gap)
 		}
 	}

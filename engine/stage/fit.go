@@ -2,6 +2,7 @@ package stage
 
 import (
 	"slices"
+	"sort"
 	"strconv"
 	"strings"
 	"unicode"
@@ -72,10 +73,10 @@ func wrappedWidth(lines int, texts ...string) Em {
 			paragraphs, width = append(paragraphs, words), max(width, slices.Max(words))
 		}
 	}
-	for countLines(paragraphs, width) > max(lines, len(paragraphs)) {
-		width += 0.25
-	}
-	return width
+	const step = 0.25
+	mostSteps := int(TextWidth(strings.Join(texts, " "))/step) + 1
+	steps := sort.Search(mostSteps, func(n int) bool { return countLines(paragraphs, width+Em(n)*step) <= max(lines, len(paragraphs)) })
+	return width + Em(steps)*step
 }
 
 // wordWidths returns the widths of the parts of a text that no line break can divide.

@@ -31,7 +31,7 @@ type Finding struct {
 // A Definition holds the text of a property in the specification that was opened with its
 // counterexample. The text is searched for names, and never evaluated.
 type Definition struct {
-	Name      string
+	Name      string   // empty: it is a formula that the checker has written
 	Text      string   // if that only renames an operator, followed by the text of that one
 	Operators []string // the definitions that it uses, directly or not
 	Variables []string // that occur in Text or Operators, those of Text first

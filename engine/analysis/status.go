@@ -43,10 +43,15 @@ func IsChecked(s *engine.Scenario, t engine.Trace) bool {
 	return s.Origin.HasRules() && slices.ContainsFunc(t.Steps[0].Verdicts, canBreak)
 }
 
+// unnamedProperty is the title of the property of a trace that does not name what it violates.
+const unnamedProperty = "The rule that was checked"
+
 // Summary returns the status followed by its reason: "violated at step 7: Agreement".
 func (r *Run) Summary() string {
 	if v, ok := r.FirstViolation(); ok {
-		if strings.Contains(v.Title, " ") { // unquoted, "The replicas agree" would read as the finding
+		if v.Title == unnamedProperty {
+			v.Title = "a property that the file does not name"
+		} else if strings.Contains(v.Title, " ") { // unquoted, "The replicas agree" would read as the finding
 			v.Title = "the rule “" + v.Title + "”"
 		}
 		if s := r.Setup.Scenario(); s.Truncated && s.Origin == engine.OriginTrace {

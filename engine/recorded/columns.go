@@ -39,9 +39,51 @@ func (d *drawing) alignColumns() (all []scene.AlignedColumn) {
 			continue
 		}
 		p.format.describe(b.values)
+		if p.processes == nil {
+			showChangedMember(&column.Rows[shared][0], before, after, p.format.letters)
+		}
 		all = append(all, column)
 	}
 	return all
+}
+
+// showChangedMember replaces the summary of a shared collection, if that is cut, by one member and a count of the
+// others. That member is the first that the step has added or changed, or else the last.
+func showChangedMember(shown *scene.AlignedValue, before, after value.Value, letters int) {
+	isCut := len(shown.Summary) == 1 && strings.Contains(shown.Summary[0].Text, "…")
+	if !isCut || after.Kind == value.Record || len(after.Items) < 2 {
+		return
+	}
+	at := len(after.Items) - 1
+	if i := firstNewMember(before, after); i >= 0 {
+		at = i
+	}
+	member := scene.AlignedField{Text: summarizeValue(after.Items[at], letters)}
+	switch after.Kind {
+	case value.Map:
+		member.Name = summarizeValue(after.Keys[at], maxSummary)
+	case value.Sequence:
+		member.Name = fmt.Sprint("entry ", at+1)
+	}
+	if shown.Fields == nil {
+		shown.Fields = shown.Summary
+	}
+	shown.Summary = []scene.AlignedField{member, {Text: "and " + sentences.Count(len(after.Items)-1, "other", "others")}}
+}
+
+// firstNewMember returns the position of the first member of a collection that it did not have before, or -1.
+func firstNewMember(before, after value.Value) int {
+	if after.Kind != value.Map {
+		old := value.NewIndex(before.Items)
+		return slices.IndexFunc(after.Items, func(item value.Value) bool { return old.Find(item, -1) < 0 })
+	}
+	oldKeys := value.NewIndex(before.Keys)
+	for i, key := range after.Keys {
+		if was := oldKeys.Find(key, i); was < 0 || !before.Items[was].Equal(after.Items[i]) {
+			return i
+		}
+	}
+	return -1
 }
 
 func (d *drawing) rowKeys(p *columnPlan) (keys []string) {

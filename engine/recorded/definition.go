@@ -56,6 +56,16 @@ func (s specSources) definitionOfProperty(t *Trace) *engine.Definition {
 	return d
 }
 
+// formulaAsDefinition returns the formula that violates the invariant if it is too long for a headline, or nil. The
+// definition has no name.
+func (t *Trace) formulaAsDefinition() *engine.Definition {
+	const maxInHeadline, maxShown = 80, 4000
+	if len(t.formula) <= maxInHeadline {
+		return nil
+	}
+	return &engine.Definition{Text: shortenText(strings.TrimSpace(t.formula), maxShown)}
+}
+
 // isAliasOf reports whether a definition only gives another one a second name.
 func (o operator) isAliasOf(other operator) bool {
 	m := aliasBody.FindStringSubmatch(o.code)

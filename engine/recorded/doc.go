@@ -13,7 +13,11 @@
 // the specification draws in SVG appears above the nodes.
 //
 // Each process is a node. So are other participants, such as clients, if a variable has one record
-// for each. If all steps are unlabelled or called step or Next, their names come from a variable such
+// for each. The keys of a store, as in Read(s1, x), are none, and neither
+// are the fields of records. A sequence of fixed length whose records have their own logs holds
+// numbered processes.
+//
+// If all steps are unlabelled or called step or Next, their names come from a variable such
 // as action, step_name, recorder.pc or the last entry of trace. In a state graph, that variable must
 // hold the last action. Links do not depend on these names.
 //

@@ -216,7 +216,8 @@ func (d *drawing) addPlace(node *scene.Node, s trackedValue, tree scene.Tree) {
 }
 
 // formerPlaces returns where earlier releases may have drawn a part of a variable, so
-// that their notes still point at it: in the shared node, or as messages at another process.
+// that their notes still point at it: in the shared node, as messages at another process, or at the processes of
+// an earlier guess.
 func (d *drawing) formerPlaces(s trackedValue) (was []string) {
 	key := "/" + scene.KeyOf(s.variable)
 	for _, node := range d.nodes {
@@ -226,6 +227,11 @@ func (d *drawing) formerPlaces(s trackedValue) (was []string) {
 	}
 	if ch := d.channels[s.variable]; s.process != "" && (ch == nil || !ch.holders[""]) {
 		was = append(was, shared+key)
+	}
+	if s.process == "" && d.formerGuess.isPerProcess[s.variable] {
+		for _, name := range d.formerGuess.names {
+			was = append(was, d.processKey(name)+key)
+		}
 	}
 	return was
 }

@@ -253,18 +253,29 @@ func summarizeMembers(v value.Value, limit int) string {
 	return strings.Join(parts, ", ")
 }
 
-// previewRecord returns the first plain members of a record without their names, for a narrow slot.
+// previewRecord returns the first plain members of a record, for a narrow slot. Only a Boolean keeps its name,
+// since it means nothing without.
 func previewRecord(v value.Value) string {
-	var parts []string
-	length := 0
-	for _, item := range v.Items {
-		if v.Kind == value.Record && v.Notation != value.Variant && !item.HasMembers() && length < maxInline {
-			text := summarizeValue(item, maxInline)
-			parts, length = append(parts, text), length+len(text)+3
-		}
-	}
-	if len(parts) == 0 {
+	if v.Kind != value.Record || v.Notation == value.Variant {
 		return summarizeValue(v, maxInline)
 	}
-	return strings.Join(parts, " · ")
+	var parts []string
+	length := 0
+	for i, item := range v.Items {
+		if item.HasMembers() || length >= maxInline {
+			continue
+		}
+		text := summarizeValue(item, maxInline)
+		if text == "TRUE" || text == "FALSE" {
+			text = summarizeValue(v.Keys[i], maxInline) + ": " + text
+		}
+		parts, length = append(parts, text), length+len(text)+3
+	}
+	switch len(parts) {
+	case 0:
+		return summarizeValue(v, maxInline)
+	case len(v.Items):
+		return strings.Join(parts, " · ")
+	}
+	return strings.Join(parts, " · ") + " …"
 }

@@ -89,6 +89,7 @@ type traceMachine struct {
 	layout  *processLayout
 	reads   []string                              // the variables that the violated property reads
 	source  *nameSource                           // of the names of steps, or nil
+	onPages *nameSource                           // of the names on pages, if source is nil
 	log     func() changeLog                      // of the recorded run; computed when the first state is drawn
 	columns func() ([]*columnPlan, []frontLosses) // likewise
 }
@@ -149,14 +150,21 @@ func (r *traceMachine) actionsOfEvents() []engine.Action[position] {
 				}
 				return engine.Because("The file has one order of events.")
 			},
-			Do: r.applyEvent,
-			Says: func(s *position, _ engine.At) engine.Words {
-				now := r.namedAction(int(s.At))
-				return engine.Words{Sentence: now.describe(), Brief: now.Name}
-			},
+			Do:   r.applyEvent,
+			Says: r.wordsNamedBy(r.source),
+		}
+		if r.onPages != nil {
+			all[n].PageSays = r.wordsNamedBy(r.onPages)
 		}
 	}
 	return all
+}
+
+func (r *traceMachine) wordsNamedBy(source *nameSource) func(*position, engine.At) engine.Words {
+	return func(s *position, _ engine.At) engine.Words {
+		now := r.actionNamedBy(source, int(s.At))
+		return engine.Words{Sentence: now.describe(), Brief: now.Name}
+	}
 }
 
 func (r *traceMachine) applyEvent(s *position, _ engine.At, record *engine.Recorder) {

@@ -33,6 +33,8 @@ func (c *processLayout) cellRevision(t *Trace) int {
 		return c.needsLegacyCellAlias(v) || c.legacyProcesses.isPerProcess[v.Name] && !c.isPerProcess[v.Name]
 	}
 	switch {
+	case c.isReadAnew:
+		return 7
 	case len(c.reordered) > 0:
 		return 6
 	case t.isCorrected:

@@ -16,10 +16,13 @@ func (t *Trace) buildScenario(hash, file string, texts specSources) (*engine.Sce
 	last, events := t.States[len(t.States)-1], newTraceEvents(t, texts)
 	layoutFor := newProcessLayoutFinder(t)
 	guess, definition := layoutFor(layoutChoice{}), texts.definitionOfProperty(t)
-	sources := guess.findNameSources()
+	sources, namingField := guess.findNameSources(), guess.findNamingField()
 	build := cacheMachines(func(u engine.Setup) engine.Machine {
 		chosen, hidden := t.displayChoices(u)
 		r := &traceMachine{traceEvents: events, trace: t, hidden: hidden, layout: layoutFor(chosen), source: sources.chosenSource(u)}
+		if hasDeclined := len(sources) > 0 && u.Is(NamesSetting, "none"); r.source == nil && !hasDeclined {
+			r.onPages = namingField
+		}
 		if definition != nil {
 			r.reads = definition.Variables
 		}
@@ -32,7 +35,7 @@ func (t *Trace) buildScenario(hash, file string, texts specSources) (*engine.Sce
 		Origin:     engine.OriginTrace,
 		Mechanic:   strings.TrimSpace(t.Note + " " + sources.describeGuess()),
 		Settings:   slices.Concat(t.displaySettings(guess), sources.settings(), guess.messageSettings()),
-		Definition: definition,
+		Definition: cmp.Or(definition, t.formulaAsDefinition()),
 		Build:      build,
 		Bounds:     func(engine.Setup) string { return fmt.Sprintf("state %d of %s", last.Number, cmp.Or(file, "the file")) },
 	}
@@ -106,7 +109,7 @@ func (t *Trace) displayChoices(u engine.Setup) (choice layoutChoice, hidden map[
 }
 
 // displaySettings returns the settings with which a reader chooses the processes and hides
-// variables.
+// variables. A choice of processes that is plausible has them as its note.
 func (t *Trace) displaySettings(auto *processLayout) []engine.Switch {
 	note := "the file names no process"
 	if auto.keyVariable != "" {
@@ -120,7 +123,7 @@ func (t *Trace) displaySettings(auto *processLayout) []engine.Switch {
 	var all []engine.Switch
 	for i, v := range t.States[0].Vars {
 		if len(t.keys[i]) > 1 && len(columns.Choices) < maxChoices {
-			columns.Choices = append(columns.Choices, engine.Option{Key: processChoiceKey(i, v.Name), Title: "the keys of " + v.Name})
+			columns.Choices = append(columns.Choices, engine.Option{Key: processChoiceKey(i, v.Name), Title: "the keys of " + v.Name, Note: auto.describeAlternative(v, t.keys[i])})
 		}
 		choices := []engine.Option{{Key: "off", Title: "off"}, {Key: "on", Title: "on"}}
 		if t.helpers[v.Name] {

@@ -31,6 +31,7 @@ type nameSource struct {
 	variable  int
 	isHistory bool // each step adds its action to it
 	isLikely  bool
+	field     string // of the variable, if only that has the action
 }
 
 func (s *nameSource) variableName() string { return s.trace.States[0].Vars[s.variable].Name }
@@ -48,6 +49,9 @@ func (s *nameSource) actionAfter(from int) (calledAction, bool) {
 	v := s.trace.States[to].Vars[s.variable].Value
 	if s.isHistory {
 		v = appendedMember(s.trace.States[from].Vars[s.variable].Value, v)
+	}
+	if s.field != "" {
+		v = nestedField(v, s.field)
 	}
 	return actionFromValue(v, 3)
 }
@@ -116,7 +120,7 @@ type nameSources []*nameSource
 // nil for a trace whose steps have names of their own.
 func (c *processLayout) findNameSources() nameSources {
 	t := c.trace
-	if t.Log || slices.ContainsFunc(t.States[1:], func(s State) bool { return !genericAction.MatchString(s.Action.Name) }) {
+	if t.hasOwnStepNames() {
 		return nil
 	}
 	var likely, others nameSources
@@ -139,6 +143,29 @@ func (c *processLayout) findNameSources() nameSources {
 		}
 	}
 	return append(likely, others...)
+}
+
+func (t *Trace) hasOwnStepNames() bool {
+	return t.Log || slices.ContainsFunc(t.States[1:], func(s State) bool { return !genericAction.MatchString(s.Action.Name) })
+}
+
+// findNamingField returns a field such as action_taken that names the steps, or nil. Only pages use it, because
+// the labels in JSON must stay as they are.
+func (c *processLayout) findNamingField() *nameSource {
+	if c.trace.hasOwnStepNames() {
+		return nil
+	}
+	for i, v := range c.trace.States[0].Vars {
+		if v.Value.Kind != value.Record {
+			continue
+		}
+		for _, key := range v.Value.Keys {
+			if s := (&nameSource{trace: c.trace, variable: i, field: key.Text}); actionVariable.MatchString(key.Text) && s.namesMostSteps() {
+				return s
+			}
+		}
+	}
+	return nil
 }
 
 // namesMostSteps reports whether the variable changes, and has a name for more than half of the steps.
@@ -198,10 +225,13 @@ func (all nameSources) describeGuess() string {
 }
 
 // namedAction returns the action that leads on from a state, with the name that the setup gives it.
-func (r *traceMachine) namedAction(from int) (a calledAction) {
+func (r *traceMachine) namedAction(from int) calledAction { return r.actionNamedBy(r.source, from) }
+
+// actionNamedBy is like namedAction for any source, which may be nil.
+func (r *traceMachine) actionNamedBy(source *nameSource, from int) (a calledAction) {
 	_, a.Action, _ = r.trace.successor(from)
-	if r.source != nil {
-		if better, ok := r.source.actionAfter(from); ok {
+	if source != nil {
+		if better, ok := source.actionAfter(from); ok {
 			a.Name, a.Args, a.fields = better.Name, better.Args, better.fields
 		}
 	}

@@ -174,6 +174,7 @@ func addDefinition(traces []*Trace, d definition) ([]*Trace, error) {
 		return append(traces, t), err
 	case d.name == "InvariantViolation" && len(traces) > 0:
 		traces[len(traces)-1].Finding = Finding{Kind: Invariant, Text: abbreviate(d.body, 300)}
+		traces[len(traces)-1].formula = d.body
 		if d.body == "TRUE" { // as in an example run
 			traces[len(traces)-1].Finding = Finding{Kind: Unjudged}
 		}

@@ -28,6 +28,7 @@ type Trace struct {
 	Warnings []string
 
 	helpers map[string]bool // variables that the tool has added, which are hidden at first
+	formula string          // that violates the invariant, uncut; Finding.Text has its beginning
 	cut     bool            // states may be missing at the end
 	search  *tlcSearch      // what TLC says of the search that found the run, or nil
 

@@ -48,7 +48,10 @@ func (r *renderer) newAlignedTable() *shownTable {
 	for i, width := range widths {
 		t.bands[i].spare = max(0, need-1.5*width)
 	}
-	hasLongName := slices.ContainsFunc(t.replicas, func(n scene.Node) bool { return n.Size == scene.Regular && len(n.Title) > len("shared") })
+	hasLongName := slices.ContainsFunc(t.replicas, func(n scene.Node) bool {
+		hasRow := slices.ContainsFunc(r.Scene.Aligned, func(a scene.AlignedColumn) bool { return a.Rows[n.Key] != nil })
+		return hasRow && len(n.Title) >= len("shared")
+	})
 	t.class = joinClasses("replicas aligned", textIf(hasLongName, "long-names"), numberClass(namesWidth+need+tablePadding))
 	return t
 }

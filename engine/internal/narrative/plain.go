@@ -69,7 +69,7 @@ func (n Narrative) describeViolations(outlook string) Banner {
 	}
 	switch v, isViolated := r.ViolationAt(n.Step); {
 	case isViolated:
-		if b.Headline = markedLine(fix.Bad, sentences.Headline(v.Reason, v.Title)); first < n.Step {
+		if b.Headline = markedLine(fix.Bad, sentences.Headline(n.withoutLongFormula(v.Reason), v.Title)); first < n.Step {
 			b.Remark = sentences.FirstBroke(first)
 		}
 	case first > n.Step:
@@ -84,6 +84,14 @@ func (n Narrative) describeViolations(outlook string) Banner {
 		b.Remark = "This run violates no property."
 	}
 	return b
+}
+
+// withoutLongFormula cuts the checker's formula from a reason, if the page has it as the violated property.
+func (n Narrative) withoutLongFormula(reason string) string {
+	if d := n.scenario().Definition; d != nil && d.Name == "" {
+		reason, _, _ = strings.Cut(reason, ", where ")
+	}
+	return reason
 }
 
 // describeGraphState never says that all is well, because only the checker's finding is known.

@@ -1,0 +1,41 @@
+package recorded_test
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestNestedFieldNamesTheStepsOnPagesOnly(t *testing.T) {
+	run := replayed(opened(t, "misread/nested-action.itf.json"))
+	if got := repeat(run.Len(), " ", func(i int) string { return run.PageWords(i + 1).Sentence }); got != "Propose(n1) Accept(n2) Restart(n2)" {
+		t.Errorf("a page has the steps %s", got)
+	}
+	if got := labels(run); got != "step step step" {
+		t.Errorf("JSON has the steps %s", got)
+	}
+}
+
+func TestLongSharedValueShowsItsChange(t *testing.T) {
+	columns := lastColumns(t, opened(t, "misread/long-tray.out", "misread/Tray.tla"))
+	tray := columns[0].Rows["shared"][0]
+	if len(tray.Summary) != 2 || !strings.Contains(tray.Summary[0].Text, "105") || tray.Summary[1].Text != "and 4 others" {
+		t.Errorf("the tray reads %+v, want entry 105 and a count", tray.Summary)
+	}
+}
+
+func TestPreviewOfARecordSaysWhatItOmits(t *testing.T) {
+	const broker = "[entries |-> <<[position |-> 1, term |-> 1, writer |-> 1]>>, alive |-> TRUE, fenced |-> FALSE]"
+	run := replayed(openText(t, tlcTrace(": q = <<"+broker+">>", "Next: q = <<"+broker+", "+broker+">>")))
+	if got := sceneAt(t, run, 1).Node("shared").Place("q").Tree.Members[0].Text; !strings.Contains(got, "alive") || !strings.HasSuffix(got, "…") {
+		t.Errorf("the record reads %q", got)
+	}
+}
+
+func TestLongFormulaIsTheViolatedProperty(t *testing.T) {
+	if d := opened(t, "misread/long-formula.tla").Definition; d == nil || !strings.Contains(d.Text, "limit_si_8") {
+		t.Errorf("the property is %+v, want the whole formula", d)
+	}
+	if d := openForms(t, "apalache-violation.tla").Definition; d != nil {
+		t.Errorf("a short formula has left the headline: %+v", d)
+	}
+}

@@ -98,7 +98,9 @@ func (h *Handler) openNotes(w http.ResponseWriter, r *http.Request, saved export
 	case err != nil:
 		h.renderForm(w, r, http.StatusBadRequest, importForm{problem: sentences.Sentence(err.Error())})
 	case saved.IsEdited || saved.IsLong: // a proxy may refuse a redirect of that length
-		h.Render(w, r, http.StatusOK, savedNotesPage(h.Frame("Saved notes · Interleave", "pages.css"), saved, h.Path(saved.Link)))
+		frame := h.Frame("Saved notes · Interleave", "pages.css")
+		frame.Script = h.Path(h.Assets().Path("copy.js")) // app.js needs a run
+		h.Render(w, r, http.StatusOK, savedNotesPage(frame, saved, h.Path(saved.Link)))
 	default:
 		http.Redirect(w, r, h.Path(saved.Link), http.StatusSeeOther)
 	}

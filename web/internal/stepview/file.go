@@ -2,6 +2,7 @@ package stepview
 
 import (
 	"encoding/base64"
+	"fmt"
 	"strings"
 
 	"github.com/a-h/templ"
@@ -20,16 +21,41 @@ type File struct {
 	edits     templ.Component    // what the step has changed
 	variables variableBar
 	unmatched string // see describeUnmatchedFilter
+	found     foundSteps
 	picture   string // a data URL of the specification's own drawing of the state, or ""
 }
 
 func newFile(r *Run) *File {
 	f := &File{step: r.addr.Step, property: r.addr.Scenario.Definition, violates: len(r.analysis.NewViolations(r.addr.Step)) > 0, edits: stage.Edits(r.Stage().Scene.Edits), variables: newVariableBar(r)}
-	f.unmatched = describeUnmatchedFilter(r.Stage().Scene, r.addr.Look, f.variables.variables)
+	if f.found = findSteps(r); f.found.steps == nil {
+		f.unmatched = describeUnmatchedFilter(r.Stage().Scene, r.addr.Look, f.variables.variables)
+	}
 	if r.after.Picture != "" { // as an image, in which nothing can run
 		f.picture = "data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString([]byte(r.after.Picture))
 	}
 	return f
+}
+
+// foundSteps are the first steps whose names match the reader's filter.
+type foundSteps struct {
+	steps []button
+	more  int
+}
+
+func findSteps(r *Run) (found foundSteps) {
+	const most = 6
+	words := strings.Fields(strings.ToLower(r.addr.Look.Filter))
+	for n := 1; n <= r.trace.Len() && len(words) > 0; n++ {
+		switch name := r.trace.PageWords(n).Brief; {
+		case !containsAny(name, words):
+		case len(found.steps) == most:
+			found.more++
+		default:
+			label := fmt.Sprintf("%.40s in step %d", name, n)
+			found.steps = append(found.steps, button{label: label, link: r.stepLink(n), attributes: stepLinkAttributes(n)})
+		}
+	}
+	return found
 }
 
 // The list of steps shows a window of listedSteps steps, which advances by listedStride.
@@ -80,7 +106,7 @@ type listedStep struct {
 func newListedStep(r *Run, n int) listedStep {
 	s := listedStep{number: n, isShown: n == r.addr.Step, link: r.stepLink(n), action: "the start", class: stepClass(r, n)}
 	if n > 0 {
-		s.action, s.actor = r.trace.Words(n).Sentence, recorded.Actor(r.trace, n)
+		s.action, s.actor = r.trace.PageWords(n).Sentence, recorded.Actor(r.trace, n)
 	}
 	switch {
 	case !r.trace.Steps[n].Happened():

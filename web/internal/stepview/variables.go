@@ -48,11 +48,30 @@ type variableBar struct {
 	processes []menuItem
 	messages  messageMenu
 	variables []variable
+
+	otherProcesses []button // the plausible choices, while the guess is in use
 }
 
 func newVariableBar(r *Run) variableBar {
 	choices, current := processChoices(r)
-	return variableBar{r.addressForm(), r.addr.Look, settingItems(processSetting, choices, current), newMessageMenu(r), fileVariables(r)}
+	b := variableBar{form: r.addressForm(), look: r.addr.Look, processes: settingItems(processSetting, choices, current), messages: newMessageMenu(r), variables: fileVariables(r)}
+	if current == choices[0].Key {
+		b.otherProcesses = plausibleProcesses(choices[1:])
+	}
+	return b
+}
+
+// plausibleProcesses returns a button for the first few choices whose note names their processes.
+func plausibleProcesses(choices []engine.Option) (all []button) {
+	const most = 2
+	for i, o := range choices {
+		isRepeated := slices.ContainsFunc(choices[:i], func(earlier engine.Option) bool { return earlier.Note == o.Note })
+		if o.Note != "" && !isRepeated && len(all) < most {
+			label := fmt.Sprintf("Take %s (%s) instead", o.Title, o.Note)
+			all = append(all, button{label: label, link: page.Link{Go: "v." + processSetting + "." + o.Key}})
+		}
+	}
+	return all
 }
 
 // settingItems returns a menu item for each of choices, which sets the setting named key to it.

@@ -97,7 +97,7 @@ func TestLongNotesOpenInTheEditor(t *testing.T) {
 	want(t, "whether the address keeps the notes", strings.Contains(tb.location(), "#"), false)
 }
 
-// TestPictureIsCopied replaces the clipboard, which a test may not read.
+// TestPictureIsCopied replaces the clipboard, which a test may not read. The server is busy at first.
 func TestPictureIsCopied(t *testing.T) {
 	t.Parallel()
 	tb := newTab(t, scriptOn)
@@ -105,6 +105,11 @@ func TestPictureIsCopied(t *testing.T) {
 	eval[bool](tb, `!!(navigator.clipboard.write = async ([item]) => {
 		document.body.dataset.copied = (await createImageBitmap(await item.getType("image/png"))).width;
 	})`)
+	eval[bool](tb, `((real) => !!(self.fetch = (url, ...rest) => {
+		if (!String(url).includes("picture.png")) return real(url, ...rest);
+		self.fetch = real;
+		return Promise.resolve(new Response("", {status: 503, headers: {"Retry-After": "0"}}));
+	}))(fetch)`)
 	tb.click("[popovertarget=share]")
 	tb.click("#picture")
 	tb.wait(`body[data-copied="2400"]`)

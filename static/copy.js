@@ -18,6 +18,19 @@ addEventListener("click", async (e) => {
   }
 });
 
+/**
+ * Fetches a picture. If the server is busy, it waits as long as that asks, and tries a few more times.
+ * @param {string} url
+ * @returns {Promise<Blob>}
+ */
+async function fetchPicture(url, retries = 5) {
+  const answer = await fetch(url);
+  if (answer.ok) return answer.blob();
+  if (answer.status !== 503 || retries === 0) throw new Error("no picture");
+  await new Promise((resume) => setTimeout(resume, 1000 * Number(answer.headers.get("Retry-After") ?? 1)));
+  return fetchPicture(url, retries - 1);
+}
+
 // The button of the picture copies it, or else saves it. Without a script it shows it.
 document.documentElement.toggleAttribute("data-copies-pictures", "ClipboardItem" in window && !!navigator.clipboard?.write);
 
@@ -28,7 +41,7 @@ addEventListener("click", async (e) => {
   const says = /** @type {HTMLElement} */ (document.getElementById("picture-says"));
   says.textContent = "Drawing it…";
   const query = new URLSearchParams([...new FormData(button.form)].map(([name, value]) => [name, `${value}`]));
-  const picture = fetch(`${button.formAction}?${query}`).then((answer) => (answer.ok ? answer.blob() : Promise.reject(new Error("no picture"))));
+  const picture = fetchPicture(`${button.formAction}?${query}`);
   try {
     // Safari allows this only during the click, so the item gets a promise.
     await navigator.clipboard.write([new ClipboardItem({ "image/png": picture })]);

@@ -16,6 +16,10 @@ type Column struct {
 	IsLog      bool     // neighbours with the same look and text form one stretch of a bar
 	IsFirst    bool     // it stands in the first band, which is the row of each node
 
+	// Changes says what the step has changed here, such as "om1 · Flushing: 1, 2". It is empty if another
+	// column shows the same cells.
+	Changes []string
+
 	// Places has the place of each replica, or the zero Place if one lacks it. Its items have only the
 	// texts that the heads do not say, and its marks are those that need a label. Among slots, only the
 	// one failure and its cause have a flag.
@@ -37,8 +41,11 @@ func (s *Stage) Table() (replicas []scene.Node, columns []Column) {
 			for _, h := range c.heads {
 				out.Heads = append(out.Heads, h.String())
 			}
-			for row := range c.cells {
+			for row, n := range t.replicas {
 				out.Places = append(out.Places, c.wordedPlace(row))
+				if p := c.places[row]; p != nil && c.Placement != scene.Summarized && r.hasChanged(n, *p) {
+					out.Changes = append(out.Changes, r.describeChange(n, *p))
+				}
 			}
 			columns = append(columns, out)
 		}
@@ -72,8 +79,24 @@ func (c shownColumn) wordedPlace(row int) (p scene.Place) {
 	}
 	for _, pointer := range cell.pointers {
 		for _, m := range pointer.marks {
-			p.Marks = append(p.Marks, m.Mark)
+			p.Marks = append(p.Marks, withOwnNumber(m.Mark, cell.place.Place))
 		}
 	}
 	return p
+}
+
+// withOwnNumber returns a mark as its place has it. On a page, "applied" shares the number in "applied, flushed 0".
+func withOwnNumber(shown scene.Mark, p scene.Place) scene.Mark {
+	for _, whole := range p.Marks {
+		if name, _ := cutNumber(whole.Label); name == shown.Label && whole.Through == shown.Through {
+			shown.Label = whole.Label
+		}
+	}
+	return shown
+}
+
+// AlignedSign returns how the processes of an opened trace compare in a column of its scene, such as
+// "≠ op differs at entry 1". It is empty for a shared variable.
+func (s *Stage) AlignedSign(column scene.AlignedColumn) string {
+	return newRenderer(s, Options{}).alignedSign(column).text
 }

@@ -111,11 +111,15 @@ func (r *renderer) foldedChanges(t *table) (changes []string) {
 			case !isFolded:
 				return nil
 			default:
-				changes = append(changes, r.nodeTitle(n.Key)+" · "+p.Title+": "+describeContent(p))
+				changes = append(changes, r.describeChange(n, p))
 			}
 		}
 	}
 	return changes
+}
+
+func (r *renderer) describeChange(n scene.Node, p scene.Place) string {
+	return r.nodeTitle(n.Key) + " · " + p.Title + ": " + describeContent(p)
 }
 
 // joinFitting joins as many texts as fit a room, and at least one.

@@ -63,32 +63,40 @@ func toneColour(tone fix.Tone) color.RGBA {
 type subject struct {
 	scenario *engine.Scenario
 	title    string
-	where    string // the versions and the step
+	versions string
+	step     int
+	actor    string   // the key of the node that takes the step
+	notices  []string // that the link is cut or outdated
 	headline export.NarrativeBanner
 	stage    *stage.Stage
 	timeline []timelineLane
 	window   string // what holds in the race window
 	remarks  []export.NarrativeRemark
-	premise  string // what the system is, and what must hold
+	outcome  export.NarrativeRemark // of a run that has no remarks yet
+	premise  string                 // what the system is, and what must hold
 	credit   string
 }
 
 func newSubject(page *stepview.Page) subject {
 	setup, told := page.Run.Setup(), page.Telling()
-	s := subject{scenario: setup.Scenario(), title: page.Heading, headline: told.Banner, stage: page.Run.Stage(), where: fmt.Sprint("Step ", told.Step)}
+	s := subject{scenario: setup.Scenario(), title: page.Heading, headline: told.Banner, stage: page.Run.Stage(), step: told.Step, actor: told.Actor}
 	if s.scenario.Issue != s.title {
 		s.title = s.scenario.Issue + " · " + s.title
 	}
 	if told.Story == nil {
+		s.headline.Line = strings.TrimSpace(s.headline.Line + " " + s.headline.Remark) // such as the step at which it will fail
 		s.credit = "A recorded run, drawn by Interleave."
 		return s
 	}
-	s.where, s.credit = fmt.Sprintf("%s · step %d", sentences.Capitalize(sentences.PageVersions(setup)), told.Step), "A run of a model, drawn by Interleave."
+	s.versions, s.credit = sentences.Capitalize(sentences.PageVersions(setup)), "A run of a model, drawn by Interleave."
 	if told.Settings != "" {
 		s.credit += " Its settings differ from the default (" + told.Settings + ")."
 	}
 	if told.MayExplain {
 		s.remarks = told.Story.Remarks()
+	}
+	if told.MayExplain && s.remarks == nil && told.Story.Guide != nil {
+		s.outcome = describeOutcome(told.Story)
 	}
 	if s.remarks == nil {
 		s.stage = s.stage.Cut(withoutCause)
@@ -99,9 +107,19 @@ func newSubject(page *stepview.Page) subject {
 	return s
 }
 
-// Draw renders the state of a step page as a PNG.
-func Draw(page *stepview.Page) ([]byte, error) {
+// describeOutcome returns the words of the box that the page has selected.
+func describeOutcome(story *export.Narrative) export.NarrativeRemark {
+	own, title := story.Outcome(), "What can happen"
+	if story.Guide.GivesEndings {
+		title = "How this run ends"
+	}
+	return export.NarrativeRemark{Title: strings.TrimSpace(string(own.Sign) + " " + title), Text: strings.TrimSuffix(own.Sentence, "…") + ".", Tone: own.Tone}
+}
+
+// Draw renders the state of a step page as a PNG, below the notices about its link.
+func Draw(page *stepview.Page, notices ...string) ([]byte, error) {
 	s, p := newSubject(page), newPen()
+	s.notices = notices
 	needed := p.drawSubject(s, 0)
 	height := max(leastHeight, needed)
 	p.img = image.NewRGBA(box{0, 0, width, height}.pixels())
@@ -115,16 +133,33 @@ func Draw(page *stepview.Page) ([]byte, error) {
 // drawSubject draws everything with some spare height around the places, and returns the whole height.
 func (p *pen) drawSubject(s subject, spare int) int {
 	const room = width - 2*margin
-	label := style{regular, 19, dim}
-	where := p.shorten(room/2, label, s.where)
-	p.drawLine(margin, 24, room-p.measure(label, where)-4*gap, label, s.title)
-	p.drawLine(width-margin-p.measure(label, where), 24, room, label, where)
-	y := p.drawHeadline(54, s.headline) + gap/2
+	y := p.drawTitleLine(24, s)
+	y = p.drawParagraph(margin, y, room, 3, style{bold, smallest, amber}, strings.Join(s.notices, " "))
+	y = p.drawHeadline(y+6, s.headline) + gap/2
 	y = p.drawParagraph(margin, y, room, 3, style{regular, smallest, dim}, s.premise) + 2*gap + spare/4
 	y = p.drawPlaces(y, s) + gap + spare/4
 	y = p.drawTimeline(y, s.timeline, s.window) + spare/2
 	y = p.drawRemarks(y+gap, s.remarks)
+	if s.outcome.Text != "" {
+		y = p.drawRemarks(y, []export.NarrativeRemark{s.outcome})
+	}
+	if len(p.standIns) > 0 {
+		s.credit += " " + standInNote
+	}
 	return p.drawParagraph(margin, y+gap, room, 3, style{regular, smallest, dim}, s.credit) + 2*gap
+}
+
+// drawTitleLine draws the title, the versions and the step, and returns the y below them. Long versions get lines
+// of their own.
+func (p *pen) drawTitleLine(y int, s subject) int {
+	const room = width - 2*margin
+	label, where, below := style{regular, 19, dim}, fmt.Sprint("Step ", s.step), s.versions
+	if withVersions := fmt.Sprintf("%s · step %d", s.versions, s.step); s.versions != "" && p.measure(label, withVersions) <= room/2 {
+		where, below = withVersions, ""
+	}
+	p.drawLine(margin, y, room-p.measure(label, where)-4*gap, label, s.title)
+	p.drawLine(width-margin-p.measure(label, where), y, room, label, where)
+	return p.drawParagraph(margin, y+label.lineHeight(), room, 3, label, below)
 }
 
 // drawHeadline draws the sign and the headline, and returns the y below them.

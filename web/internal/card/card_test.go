@@ -45,8 +45,8 @@ func TestOnlyAFailureIsExplained(t *testing.T) {
 				t.Errorf("%s foretells step %d", query, last.step)
 			}
 		}
-		if !strings.HasPrefix(s.where, "Unpatched") || !strings.Contains(s.credit, "model") {
-			t.Errorf("%s is labelled %q and %q", query, s.where, s.credit)
+		if !strings.HasPrefix(s.versions, "Unpatched") || !strings.Contains(s.credit, "model") {
+			t.Errorf("%s is labelled %q and %q", query, s.versions, s.credit)
 		}
 	}
 }
@@ -61,5 +61,37 @@ func TestFailureOutsideTheTableIsDrawn(t *testing.T) {
 	p.drawPlaces(0, s)
 	if count := bytes.Count(p.img.Pix, []byte{red.R, red.G, red.B, red.A}); count < 100*itemHeight*density*density {
 		t.Errorf("the places have only %d red pixels", count)
+	}
+}
+
+// subjectOf returns the subject of a step of HDDS-17458.
+func subjectOf(t *testing.T, query string) subject {
+	t.Helper()
+	all, fail := []*engine.Scenario{hdds17458.Scenario()}, func(f *engine.Failure) { t.Error(f) }
+	at, err := address.Parse(all, "/s/hdds-17458", query)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return newSubject(stepview.NewRun(places.New("", all, fail), replays.New(), at, fail).Page("", page.ShortForm{}))
+}
+
+func TestPictureBeforeTheFailureHasItsOutcome(t *testing.T) {
+	for query, want := range map[string]fix.Tone{"k=1&p=report": fix.Bad, "v=om1.wait.om2.wait&k=1&p=report": fix.Good} {
+		if got := subjectOf(t, query).outcome; got.Tone != want {
+			t.Errorf("%s has the outcome %+v", query, got)
+		}
+	}
+}
+
+func TestPictureSaysWhatItLeavesOut(t *testing.T) {
+	_, columns := subjectOf(t, "k=4&p=report").stage.Table() // om1 starts a flush
+	if got := describeUndrawnChanges(columns, slices.Concat(chooseBands(columns, bandRoom)...)); !strings.Contains(got, "om1 · Flushing: 1, 2, 3") {
+		t.Errorf("the picture says %q of the folded columns", got)
+	}
+	lanes := subjectOf(t, "k=15&p=report").timeline
+	for room, isCut := range map[int]bool{placesRoom: false, placesRoom / 3: true} {
+		if got := describeOmittedEvents(lanes, newPen().placeEvents(lanes, room)); (got != "") != isCut {
+			t.Errorf("a timeline of %d units says %q", room, got)
+		}
 	}
 }

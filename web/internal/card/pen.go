@@ -17,9 +17,14 @@ const density = 2
 type pen struct {
 	img   *image.RGBA
 	faces map[faceKey]font.Face // a face is not safe for concurrent use
+
+	standIns map[string]int      // the number of each word that no font has
+	cutTexts map[string][]string // the texts for which each shortened one stands
 }
 
-func newPen() *pen { return &pen{faces: map[faceKey]font.Face{}} }
+func newPen() *pen {
+	return &pen{faces: map[faceKey]font.Face{}, standIns: map[string]int{}, cutTexts: map[string][]string{}}
+}
 
 // A box is a rectangle of the layout.
 type box struct{ x, y, width, height int }

@@ -12,7 +12,6 @@ import (
 
 // The measures of places.
 const (
-	maxNodes    = 4
 	nameWidth   = 110
 	placesLeft  = margin + nameWidth
 	placesRoom  = width - margin - placesLeft
@@ -90,11 +89,9 @@ func keepFlagged[T any](all []T, most int, isFlagged func(T) bool) []T {
 // drawPlaces draws the table of replicas, and the nodes that decide beside it. It returns the y below them.
 func (p *pen) drawPlaces(y int, s subject) int {
 	replicas, columns := s.stage.Table()
-	others := slices.DeleteFunc(slices.Clone(s.stage.Scene.Nodes), func(n scene.Node) bool {
-		return slices.ContainsFunc(replicas, func(r scene.Node) bool { return r.Key == n.Key })
-	})
+	others := slices.DeleteFunc(slices.Clone(s.stage.Scene.Nodes), func(n scene.Node) bool { return hasNode(replicas, n.Key) })
 	if columns == nil && slices.ContainsFunc(others, hasVariables) {
-		return p.drawVariableCards(y, s.scenario, others)
+		return p.drawFile(y, s)
 	}
 	isMinor := func(n scene.Node) bool { return columns != nil || n.Size == scene.Outside || n.Size == scene.Narrow }
 	hasHarm := func(place scene.Place) bool { return place.HasFlag(scene.Harm) }
@@ -103,9 +100,10 @@ func (p *pen) drawPlaces(y int, s subject) int {
 		return isMinor(n) && !slices.ContainsFunc(n.Places, func(place scene.Place) bool { return place.HasFlag(scene.Cause) || hasHarm(place) && !isHarmDrawn })
 	})
 	if columns != nil {
-		y = p.drawTable(y, s.scenario, replicas, columns)
+		y = p.drawTable(y, s, replicas, columns)
 	}
-	for _, n := range keepFlagged(others, maxNodes, hasFlaggedPlace) {
+	others, omitted := chooseNodes(others, s.actor)
+	for _, n := range others {
 		most := 6
 		if isMinor(n) {
 			most = 0
@@ -115,9 +113,14 @@ func (p *pen) drawPlaces(y int, s subject) int {
 		places := slices.DeleteFunc(slices.Clone(n.Places), func(place scene.Place) bool {
 			return !isFlagged(place) && (!place.Essential || len(place.Items) == 0)
 		})
-		y = p.drawCard(y, cmp.Or(n.Title, s.scenario.TitleOf(n.Key)), n, keepFlagged(places, most, isFlagged))
+		y = p.drawCard(y, s.nameOf(n), n, keepFlagged(places, most, isFlagged))
 	}
-	return y
+	return p.drawNote(y, s.describeOmitted(omitted))
+}
+
+// drawNote says in small type what is not drawn, and returns the y below it.
+func (p *pen) drawNote(y int, text string) int {
+	return p.drawParagraph(placesLeft, y, placesRoom, 3, style{regular, smallest, dim}, text)
 }
 
 // drawCard draws the name of a node beside rows of its places, and returns the y below them.

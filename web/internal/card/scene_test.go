@@ -4,30 +4,93 @@ import (
 	"bytes"
 	"fmt"
 	"image"
+	"os"
+	"strings"
 	"testing"
 
 	"interleave/engine"
 	"interleave/engine/recorded"
+	"interleave/engine/scene"
+	"interleave/engine/stage"
 )
 
-// drawFile returns the pixels of the only state of a trace, in which the variable x has a value.
-func drawFile(t *testing.T, value string) []byte {
+// lastStepOf returns the subject of the last step of a trace.
+func lastStepOf(t *testing.T, trace []byte) subject {
 	t.Helper()
-	s, err := recorded.Open([]recorded.File{{Content: fmt.Appendf(nil, `{"vars": ["x"], "states": [{"x": %s}]}`, value)}})
+	s, err := recorded.Open([]recorded.File{{Content: trace}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	drawing, _ := engine.Replay(s.Default().Machine(), nil).Scene(0)
-	p := newPen()
+	run := engine.Replay(s.Default().Machine(), s.Run)
+	drawn := subject{scenario: s, stage: stage.New(s, run, run.Len(), max(0, run.Len()-1))}
+	if run.Len() > 0 {
+		drawn.actor = recorded.Actor(run, run.Len())
+	}
+	return drawn
+}
+
+// drawValue returns the pixels of the only state of a trace, in which the variable x has a value.
+func drawValue(t *testing.T, p *pen, value string) []byte {
+	t.Helper()
 	p.img = image.NewRGBA(box{0, 0, width, leastHeight}.pixels())
-	p.drawVariableCards(0, s, drawing.Nodes)
+	p.drawFile(0, lastStepOf(t, fmt.Appendf(nil, `{"vars": ["x"], "states": [{"x": %s}]}`, value)))
 	return p.img.Pix
 }
 
-func TestPictureOfFileShowsValues(t *testing.T) {
-	for _, form := range []string{`%d`, `[0, %d]`, `{"#set": [0, %d]}`, `{"term": %d, "role": "leader"}`} {
-		if bytes.Equal(drawFile(t, fmt.Sprintf(form, 1)), drawFile(t, fmt.Sprintf(form, 2))) {
-			t.Errorf("two values of the form %s have the same picture", form)
+func TestDifferentValuesLookDifferent(t *testing.T) {
+	long := strings.Repeat("x", 300)
+	for _, pair := range [][2]string{
+		{`1`, `2`},
+		{`[0, 1]`, `[0, 2]`},
+		{`{"#set": [0, 1]}`, `{"#set": [0, 2]}`},
+		{`{"term": 1, "role": "leader"}`, `{"term": 2, "role": "leader"}`},
+		{`"节点一"`, `"节点二"`},
+		{`"` + long + `a"`, `"` + long + `b"`},
+	} {
+		p := newPen()
+		first, second, again := drawValue(t, p, pair[0]), drawValue(t, p, pair[1]), drawValue(t, p, pair[0])
+		if bytes.Equal(first, second) || !bytes.Equal(first, again) {
+			t.Errorf("%.40s looks like %.40s, or not like itself", pair[0], pair[1])
 		}
+	}
+}
+
+func TestOurOwnSignsNeedNoStandIn(t *testing.T) {
+	p := newPen()
+	if got := p.drawable("⟨1, 1⟩ ≠ ✓ ✕ ▲ → – · … “”’ ×" + standInNote); len(p.standIns) > 0 {
+		t.Errorf("they are drawn as %q", got)
+	}
+}
+
+func nodeKeys(nodes []scene.Node) string {
+	var keys []string
+	for _, n := range nodes {
+		keys = append(keys, n.Key)
+	}
+	return strings.Join(keys, " ")
+}
+
+func TestReplicaThatDivergesIsDrawn(t *testing.T) {
+	trace, err := os.ReadFile("../../../engine/recorded/testdata/misread/fifth-replica.out")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := lastStepOf(t, trace)
+	shown, omitted := chooseNodes(s.stage.Scene.Nodes, "")
+	if nodeKeys(shown) != "r1 r2 r3 r5" || !strings.Contains(s.describeOmitted(omitted), "r4") {
+		t.Errorf("the picture has %s, and says %q", nodeKeys(shown), s.describeOmitted(omitted))
+	}
+	if _, aligned := newPen().drawAligned(0, s, shown); len(aligned) != 1 || aligned[0].Path != "log" {
+		t.Errorf("its rows are %+v", aligned)
+	}
+}
+
+func TestActingNodeIsDrawn(t *testing.T) {
+	var nodes []scene.Node
+	for i := range 9 {
+		nodes = append(nodes, scene.Node{Key: fmt.Sprint("n", i+1)})
+	}
+	if shown, omitted := chooseNodes(nodes, "n8"); nodeKeys(shown) != "n1 n2 n3 n8" || len(omitted) != 5 {
+		t.Errorf("the picture has %s, and counts %d others", nodeKeys(shown), len(omitted))
 	}
 }

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/engine"
 	"interleave/engine/scene"
 	"interleave/engine/stage"
 )
@@ -28,7 +27,8 @@ func signColour(sign string) color.RGBA {
 }
 
 // chooseBands returns the columns to draw, in their order. Those with the failure or its cause take as many bands as
-// they need. Those that have diverged, and then those of the page's first band, fill up a single one.
+// they need. Those that have diverged, an answer that the step has changed, and then those of the page's first
+// band fill up a single one.
 func chooseBands(columns []stage.Column, room stage.Em) (bands [][]stage.Column) {
 	isChosen, used := map[string]bool{}, stage.Em(0)
 	take := func(room stage.Em, matters func(stage.Column) bool) {
@@ -40,6 +40,7 @@ func chooseBands(columns []stage.Column, room stage.Em) (bands [][]stage.Column)
 	}
 	take(1000*room, func(c stage.Column) bool { return slices.ContainsFunc(c.Places, isFlagged) })
 	take(room, func(c stage.Column) bool { return signColour(c.Sign) == red })
+	take(room, func(c stage.Column) bool { return c.Changes != nil && c.Sign != "" && !c.IsLog })
 	take(room, func(c stage.Column) bool { return c.IsFirst })
 	for _, c := range columns {
 		if !isChosen[c.Key] {
@@ -139,16 +140,13 @@ func withoutUnusedEntries(log stage.Column) stage.Column {
 }
 
 // drawTable draws replicas as rows, and returns the y below them.
-func (p *pen) drawTable(y int, s *engine.Scenario, replicas []scene.Node, columns []stage.Column) int {
-	rows := make([]int, len(replicas))
-	for i := range rows {
-		rows[i] = i
-	}
-	rows = keepFlagged(rows, maxNodes, func(row int) bool { return hasFlaggedPlace(replicas[row]) })
+func (p *pen) drawTable(y int, s subject, replicas []scene.Node, columns []stage.Column) int {
+	_, omitted := chooseNodes(replicas, s.actor)
 	for i, c := range columns {
 		columns[i] = p.fitColumn(c)
 	}
-	for _, band := range chooseBands(columns, bandRoom) {
+	bands := chooseBands(columns, bandRoom)
+	for _, band := range bands {
 		edges, total := []int{placesLeft}, widthOf(band)
 		for i := range band {
 			edges = append(edges, placesLeft+int((placesRoom+2*gap)*widthOf(band[:i+1])/total))
@@ -157,19 +155,34 @@ func (p *pen) drawTable(y int, s *engine.Scenario, replicas []scene.Node, column
 		for i, c := range band {
 			y = max(y, p.drawCaption(edges[i], top, edges[i+1]-edges[i]-2*gap, c))
 		}
-		for _, row := range rows {
-			if !slices.ContainsFunc(band, func(c stage.Column) bool { return c.Places[row].Title != "" }) {
+		for row, n := range replicas {
+			if hasNode(omitted, n.Key) || !slices.ContainsFunc(band, func(c stage.Column) bool { return c.Places[row].Title != "" }) {
 				continue
 			}
-			n, top := replicas[row], y
-			p.drawName(top, cmp.Or(n.Title, s.TitleOf(n.Key)), n)
+			top := y
+			p.drawName(top, s.nameOf(n), n)
 			for i, c := range band {
 				y = max(y, p.drawRow(edges[i], top, edges[i+1]-edges[i]-2*gap, c.IsLog, c.Places[row])+gap)
 			}
 		}
 		y += gap
 	}
-	return y
+	return p.drawNote(y, strings.TrimSpace(describeUndrawnChanges(columns, slices.Concat(bands...))+" "+s.describeOmitted(omitted)))
+}
+
+// describeUndrawnChanges says what the step has changed in the columns that are not drawn, or returns "".
+func describeUndrawnChanges(all, drawn []stage.Column) string {
+	var changes []string
+	for _, c := range all {
+		isDrawn := slices.ContainsFunc(drawn, func(other stage.Column) bool { return other.Key == c.Key })
+		if !isDrawn && !c.IsLog { // the list of a log's entries would not show the change
+			changes = append(changes, c.Changes...)
+		}
+	}
+	if changes == nil {
+		return ""
+	}
+	return "Changed in other columns: " + strings.Join(changes, "; ") + "."
 }
 
 // drawCaption draws the title of a column and the names of its slots, and returns the y below them.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"interleave/engine/export"
+	"interleave/engine/sentences"
 	"interleave/engine/timeline"
 )
 
@@ -145,7 +146,19 @@ func (p *pen) drawTimeline(y int, lanes []timelineLane, window string) int {
 		p.fill(box{placesLeft, y + 8, 28, 14}, 7, amberFill)
 		y = p.drawParagraph(placesLeft+28+gap, y+4, placesRoom-28-gap, 2, style{regular, smallest, dim}, window)
 	}
-	return y + gap
+	return p.drawNote(y, describeOmittedEvents(lanes, all)) + gap
+}
+
+// describeOmittedEvents counts the key events that have found no room, or returns "".
+func describeOmittedEvents(lanes []timelineLane, placed []placedEvent) string {
+	omitted := -len(placed)
+	for _, lane := range lanes {
+		omitted += len(lane.events)
+	}
+	if omitted == 0 {
+		return ""
+	}
+	return "Not shown: " + sentences.Count(omitted, "earlier event", "earlier events") + "."
 }
 
 // drawEvent draws a numbered dot with its centre at x, y, and the name above it.

@@ -2,77 +2,120 @@ package card
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
-	"interleave/engine"
 	"interleave/engine/scene"
+	"interleave/engine/sentences"
 )
 
 const (
-	rowHeight     = 34
-	maxExtraRows  = 2   // of a long value
-	maxValueRunes = 450 // more than its rows have room for
+	rowHeight        = 34
+	maxValueLines    = 3
+	maxCardVariables = 6 // unless the step changes more, or the property reads more
 )
 
 func hasVariables(n scene.Node) bool { return len(n.Places) > 0 && n.Places[0].Tree != nil }
 
-// drawVariableCards draws the first nodes of an opened file side by side, and returns the y below them.
-func (p *pen) drawVariableCards(top int, s *engine.Scenario, nodes []scene.Node) int {
-	const height, head = 440, 48
-	nodes = slices.DeleteFunc(slices.Clone(nodes), func(n scene.Node) bool { return n.Size == scene.Outside })
-	nodes = nodes[:min(len(nodes), maxNodes)]
-	for i, n := range nodes {
-		each := (width - 2*margin + 2*gap) / len(nodes)
-		card := box{margin + i*each, top, each - 2*gap, height}
-		p.fill(card, radius, paper)
-		p.drawLine(card.x+2*gap, top+gap, card.width-4*gap, style{bold, 22, ink}, cmp.Or(n.Title, s.TitleOf(n.Key)))
-		p.drawVariables(card.x+2*gap, top+head, card.width-4*gap, top+height-gap, n.Places)
-	}
-	return top + height
-}
-
-// drawVariables draws the places of an opened file. If not all fit, the essential ones
-// stay, and the last row counts the others.
-func (p *pen) drawVariables(x, y, width, bottom int, places []scene.Place) {
-	shown := slices.DeleteFunc(slices.Clone(places), func(place scene.Place) bool { return place.Tree == nil })
-	if rows := (bottom - y) / rowHeight; len(shown) > rows {
-		for i := len(shown) - 1; i >= 0 && len(shown) >= rows; i-- {
-			if !shown[i].Essential {
-				shown = slices.Delete(shown, i, i+1)
-			}
+// drawFile draws the state of an opened file: its aligned rows, a card for each process with its other variables,
+// the shared ones, and what the step changes. It returns the y below them.
+func (p *pen) drawFile(y int, s subject) int {
+	var processes, shared []scene.Node
+	for _, n := range s.stage.Scene.Nodes {
+		if n.Size == scene.Wide {
+			shared = append(shared, n)
+		} else if n.Size != scene.Outside {
+			processes = append(processes, n)
 		}
-		shown = shown[:min(len(shown), rows-1)]
-		p.drawLine(x, y+len(shown)*rowHeight+6, width, style{regular, smallest, dim}, fmt.Sprintf("%d more", len(places)-len(shown)))
 	}
-	spare := (bottom-y)/rowHeight - min(len(shown)+1, len(places))
-	for _, place := range shown {
-		extra := p.drawVariable(x, y, width, min(spare, maxExtraRows), place)
-		y, spare = y+(1+extra)*rowHeight, spare-extra
+	processes, omitted := chooseNodes(processes, s.actor)
+	y, aligned := p.drawAligned(y, s, slices.Concat(processes, shared))
+	inRow := usualNodes
+	if len(processes) > usualNodes {
+		inRow = maxNodes / 2
 	}
+	for row := range slices.Chunk(withoutAligned(processes, aligned), inRow) {
+		y = p.drawVariableCards(y, s, row)
+	}
+	y = p.drawVariableCards(y, s, withoutAligned(shared, aligned))
+	y = p.drawNote(y, s.describeOmitted(omitted))
+	return p.drawEdits(y+gap, s.stage.Scene.Edits)
 }
 
-// drawVariable draws a name and its value, and returns how many of the spare rows a long one took.
-func (p *pen) drawVariable(x, y, width, spare int, place scene.Place) int {
-	small, large := style{regular, smallest, dim}, style{bold, 19, ink}
-	name := min(p.measure(small, place.Title), width*3/5)
-	value, room := []rune(treeText(*place.Tree)), width-name-gap
-	lines := p.wrap(room, spare+1, large, string(value[:min(len(value), maxValueRunes)]))
-	extra := max(0, len(lines)-1)
+// withoutAligned returns the nodes without the variables that some columns show whole, and without those that
+// have no others.
+func withoutAligned(nodes []scene.Node, columns []scene.AlignedColumn) (rest []scene.Node) {
+	for _, n := range nodes {
+		n.Places = slices.DeleteFunc(slices.Clone(n.Places), func(place scene.Place) bool {
+			return place.Tree == nil || slices.ContainsFunc(columns, func(c scene.AlignedColumn) bool { return c.Path == place.Title })
+		})
+		if len(n.Places) > 0 {
+			rest = append(rest, n)
+		}
+	}
+	return rest
+}
+
+// drawVariableCards draws nodes side by side, and returns the y below them.
+func (p *pen) drawVariableCards(top int, s subject, nodes []scene.Node) int {
+	if len(nodes) == 0 {
+		return top
+	}
+	each, bottom := (width-2*margin+gap)/len(nodes), top
+	ruler := *p
+	ruler.img = nil
+	for _, n := range nodes {
+		bottom = max(bottom, ruler.drawVariables(0, top, each-5*gap, s, n)+gap)
+	}
+	for i, n := range nodes {
+		p.fill(box{margin + i*each, top, each - gap, bottom - top}, radius, paper)
+		p.drawVariables(margin+i*each+2*gap, top, each-5*gap, s, n)
+	}
+	return bottom + gap
+}
+
+// drawVariables draws the name of a node and its variables, and returns the y below them. The last row counts
+// those that are left out.
+func (p *pen) drawVariables(x, y, width int, s subject, n scene.Node) int {
+	p.drawLine(x, y+gap, width, style{bold, 22, ink}, s.nameOf(n))
+	y += rowHeight + gap
+	shown := keepFlagged(n.Places, maxCardVariables, s.isDeciding)
+	shown = shown[:min(len(shown), 2*maxCardVariables)]
+	for _, place := range shown {
+		y = p.drawVariable(x, y, width, place)
+	}
+	if more := len(n.Places) - len(shown); more > 0 {
+		y = p.drawParagraph(x, y+4, width, 1, style{regular, smallest, dim}, sentences.Count(more, "more variable", "more variables"))
+	}
+	return y
+}
+
+// isDeciding reports whether the step changes a variable, or the violated property reads it.
+func (s subject) isDeciding(place scene.Place) bool {
+	property := s.scenario.Definition
+	return place.Tree.Change != scene.Unchanged || property != nil && slices.Contains(property.Variables, place.Tree.Key)
+}
+
+// drawVariable draws a name and its value, and returns the y below them. A long value begins under its name.
+func (p *pen) drawVariable(x, y, width int, place scene.Place) int {
+	small, large := style{regular, smallest, dim}, style{bold, 18, ink}
+	value, indent, top := treeText(*place.Tree), p.measure(small, place.Title)+gap, y+4
+	if indent+p.measure(large, value) > width {
+		indent, top = 0, top+small.lineHeight()
+	}
+	lines := p.wrap(width-indent, maxValueLines, large, value)
+	bottom := top + len(lines)*large.lineHeight() + 5
 	if place.Tree.Change != scene.Unchanged {
-		p.fill(box{x - gap, y + 1, width + 2*gap, (1+extra)*rowHeight - 2}, radius, memoryFill)
+		p.fill(box{x - gap, y + 1, width + 2*gap, bottom - y - 2}, radius, memoryFill)
 	}
-	p.drawLine(x, y+6, name, small, place.Title)
-	for i, text := range lines {
-		p.drawLine(x+name+gap, y+4+i*rowHeight, room, large, text)
-	}
-	return extra
+	p.drawLine(x, y+5, width, small, place.Title)
+	p.drawParagraph(x+indent, top, width-indent, maxValueLines, large, value)
+	return bottom
 }
 
 // treeText returns a value in one line, without the members that the step has removed.
 func treeText(t scene.Tree) string {
-	if len(t.Members) == 0 || t.Folds && t.Text != "" {
+	if len(t.Members) == 0 {
 		return cmp.Or(t.Text, "empty")
 	}
 	var members []string

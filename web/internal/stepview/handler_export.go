@@ -62,12 +62,12 @@ func (h *Handler) buildExportFile(r *http.Request, format string, chooseRun func
 		return f, file, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario, Sentence: sentences.Sentence(err.Error())}
 	}
 	searching := h.Replays.Searching(r.Context(), searches.Wait)
-	file = f.Write(export.Source{At: chooseRun(a), Base: h.FullURL(r, h.Path("")), Made: time.Now().Format(time.RFC3339), Searches: searching, Notices: h.staleness(a)})
+	file = f.Write(export.Source{At: chooseRun(a), Base: h.FullURL(r, h.Path("")), Made: time.Now().Format(time.RFC3339), Searches: searching, Notices: h.LinkNotices(a)})
 	return f, file, searching.Err()
 }
 
-// staleness returns what the step page says if a link is cut, or was made for another model or state.
-func (h *Handler) staleness(a address.Address) []string {
+// LinkNotices returns what the step page says if a link is cut, or was made for another model or state.
+func (h *Handler) LinkNotices(a address.Address) []string {
 	r := Replay(h.Places, h.Replays, h.resolve(a).Shown)
 	return slices.DeleteFunc(append([]string{r.addr.Lost}, r.addr.Staleness(r.firstRunView())...), func(notice string) bool { return notice == "" })
 }

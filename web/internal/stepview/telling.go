@@ -10,6 +10,7 @@ type Telling struct {
 	Banner   export.NarrativeBanner
 	Step     int
 	Story    *export.Narrative // nil for an opened file
+	Actor    string            // the key of the node that takes the step, or ""
 	Settings string            // those that differ from the default
 
 	MayExplain bool // no chapter asks the reader for the cause
@@ -19,6 +20,9 @@ type Telling struct {
 func (p *Page) Telling() Telling {
 	r := p.Run
 	t := Telling{Banner: p.Headline.banner(), Step: r.addr.Step, MayExplain: !r.addr.Left.Is()}
+	if r.addr.Step > 0 {
+		t.Actor = r.trace.Event(r.addr.Step).Component
+	}
 	if r.forecast != nil {
 		story := r.narrative()
 		t.Story, t.Settings = &story, setupwords.Line(setupwords.Settings(r.setup, r.addr.Scenario.Default()))

@@ -10,6 +10,8 @@ import (
 	"interleave/web/internal/places"
 )
 
+// tryItButton returns the button with which a reader goes from watching r to acting. It leads to a task that
+// repeating r wins, or to the next one if the reader has made r. Without such a task it starts a run of one's own.
 func tryItButton(r *Run) button {
 	if next := nextTaskButton(r); next.link.IsSet() {
 		return next

@@ -71,7 +71,7 @@ func TestTasksInSight(t *testing.T) {
 			wantInSight(t, tb, ".stage .event-slot>.event", ".hints", "#hint")
 			tb.click("#on-" + code)
 		}
-		tb.wait("#try-patch")
+		tb.wait("#next-task")
 	}
 	tb.size(390, 790) // what the bar of a class leaves of a phone
 	openLive(tb, base+"/s/hdds-17579/challenge/lesson")

@@ -89,7 +89,7 @@ func awaitPlay(tb *tab, last string) (rests []int) {
 		}
 		switch {
 		case w.MS == 0: // it only waits for an answer
-		case w.Passes && !slices.Contains(passingHeadlines, w.Caption):
+		case w.Passes && !slices.Contains(rests, w.Step) && !slices.Contains(passingHeadlines, w.Caption):
 			tb.t.Errorf("%s: step %d passes under the headline %q", tb.location(), w.Step, w.Caption)
 		case !w.Passes:
 			if rests = append(rests, w.Step); w.Step > 0 && w.MS < 40*float64(len([]rune(w.Caption))) {

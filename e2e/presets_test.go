@@ -18,13 +18,16 @@ import (
 	"interleave/scenarios"
 )
 
-// presetState returns the link to the failure of a preset, or else to its last step.
+// presetState returns the link to the failure of a preset, or else to its last step. Without the preset's name,
+// the page would be that of a reader's own run.
 func presetState(s *engine.Scenario, name string) string {
 	setup, schedule, _ := s.Preset(name)
-	if failure, ok := analysis.Predict(nil, setup, schedule).Failure(); ok {
-		return failure.String()
+	at, ok := analysis.Predict(nil, setup, schedule).Failure()
+	if !ok {
+		at = address.Of(s, setup, schedule)
 	}
-	return address.Of(s, setup, schedule).String()
+	at.Preset = name
+	return at.String()
 }
 
 // TestEveryPresetFits visits all presets on two small laptops. Those that readers meet first must not

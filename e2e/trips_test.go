@@ -19,8 +19,10 @@ func TestEntryTravelsIntoTheCache(t *testing.T) {
 	t.Parallel()
 	const tokenWay = `new Promise((done) => {
 		new MutationObserver((_, observer) => {
+			const token = document.querySelector(".trip-token");
+			if (!token) return;
 			observer.disconnect();
-			const token = document.querySelector(".trip-token"), [trip] = token.getAnimations();
+			const [trip] = token.getAnimations();
 			const placeAt = (time) => {
 				trip.pause();
 				trip.currentTime = time;
@@ -28,7 +30,7 @@ func TestEntryTravelsIntoTheCache(t *testing.T) {
 				return document.elementFromPoint(box.left + box.width / 2, box.top + box.height / 2).closest("[data-place]").dataset.place;
 			};
 			done([token.textContent, placeAt(0), placeAt(trip.effect.getTiming().duration - 1)].join());
-		}).observe(document.getElementById("view"), {attributeFilter: ["data-step"]});
+		}).observe(document.getElementById("view"), {childList: true, subtree: true});
 		document.getElementById("go-forward").click();
 	})`
 	tb := newTab(t, scriptOn)

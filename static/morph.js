@@ -9,7 +9,6 @@ import { view } from "./page.js";
 import { keepsStale } from "./parts.js";
 import { pointToChanges } from "./offscreen.js";
 import { slide } from "./stage.js";
-import { showTrips } from "./trips.js";
 
 /** @typedef {{createHTML: (html: string) => string}} Policy */
 
@@ -136,3 +135,12 @@ function refocus(was, node) {
   const near = was.classList.contains("event") ? ".stage .event-slot>.event" : "#go-forward";
   (own ?? find(near) ?? find("#go-forward"))?.focus({ preventScroll: true });
 }
+
+/**
+ * Shows what travels at a key event. Its script is loaded with the first one. Without it the diagram is still whole.
+ * @param {boolean} isNewStep
+ */
+function showTrips(isNewStep) {
+  if (find(".trip-from, .trip-to, .trip-arrow")) import("./trips.js").then((trips) => trips.showTrips(isNewStep), () => {});
+}
+showTrips(false);

@@ -6,7 +6,6 @@
 // takes, so it knows nothing of connections. It keeps its goal until the reader goes somewhere else.
 import { hasNewPremise, headlineTime, showOpening, showPassing, showPremise } from "./caption.js";
 import { carryOver, takeFragment } from "./history.js";
-import { endPremise, pointAtPremise } from "./opening.js";
 import { root, say, unsay } from "./page.js";
 import { awaitsEngine } from "./prerendered.js";
 import { hasRoutine, isKeyEvent, passingTime, restAt, skips, stepPast, stopPast } from "./timeline.js";
@@ -32,6 +31,8 @@ let skipsKnown = false; // the reader has just seen the run unpatched
 let timer;
 /** @type {(() => void) | null} What follows when the step that was asked for has arrived. */
 let onArrival = null;
+/** @type {typeof import("./opening.js") | undefined} */
+let opening;
 let askedAt = 0; // when the last step was asked for
 let lag = 0; // how many milliseconds it took to arrive
 
@@ -217,9 +218,20 @@ function rest() {
   else if (isKeyEvent(step) && hasRoutine()) wait(headlineTime());
   else {
     const time = Math.max(restAt(step, goal), showPremise());
-    pointAtPremise(scaled(time));
+    if ("premise" in root.dataset) pointAtPremise(scaled(time));
     wait(time);
   }
+}
+
+/** Loads the script that only the premise needs, and has it point. @param {number} time milliseconds */
+async function pointAtPremise(time) {
+  opening = await import("./opening.js").catch(() => undefined);
+  opening?.pointAtPremise(time);
+}
+
+function endPremise() {
+  opening?.endPremise();
+  root.removeAttribute("data-premise");
 }
 
 /** @param {number} time milliseconds at the normal speed */

@@ -21,7 +21,7 @@ export function presenting(follow) {
   addEventListener("click", uncover, true);
   addEventListener("keydown", (e) => {
     if (!presents() || e.ctrlKey || e.metaKey || e.altKey || uncover(e) || e.target.closest?.("input,select,textarea")) return;
-    const press = { PageDown: ["[aria-keyshortcuts~=n]", "#go-forward"], PageUp: ["#slide-before", "[aria-keyshortcuts~=p]", "#go-back"] }[e.key];
+    const press = { PageDown: ["[aria-keyshortcuts~=n]", "#go-forward"], PageUp: ["#slide-before", "#turn-previous", "#go-back"] }[e.key];
     if (e.key === "PageUp" && view().querySelector(".posed") && view().querySelector("#go-back.nowhere")) returnToLesson(follow);
     else if (press) press.some((at) => view().querySelector(at)?.click() ?? !!view().querySelector(at));
     else if (shortcutOf(e) === "b" || e.key === ".") root.toggleAttribute("data-blank");

@@ -10,11 +10,24 @@ const tripStages = ":is(#view, #demo, .lane) .stage";
 const wantsStill = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
 /**
- * Returns the first part of a stage that matches a selector and is displayed.
+ * Returns the first part of a stage that matches a selector and is in sight.
  * @param {Element} stage
  * @param {string} selector
  */
-const displayed = (stage, selector) => [...stage.querySelectorAll(selector)].find((part) => part.getClientRects().length);
+function displayed(stage, selector) {
+  const { left, right, bottom } = (stage.closest(".mid") ?? stage).getBoundingClientRect();
+  return [...stage.querySelectorAll(selector)].find((part) => {
+    const box = part.getBoundingClientRect(); // a phone has many parts beside or below the screen
+    const isInSight = box.left >= left - 1 && box.right <= right + 1 && box.top < bottom;
+    return box.width > 0 && isInSight && !isDocked(part);
+  });
+}
+
+/** Reports whether a part floats over the diagram, so that an arrow would lose it. @param {Element} part */
+function isDocked(part) {
+  const dock = part.closest(".dock");
+  return !!dock && getComputedStyle(dock).position === "sticky";
+}
 
 /**
  * Returns the ends of the arrow between two boxes. It runs along their edges, where they have no text.

@@ -38,7 +38,7 @@ func TestPlausibleProcessesAreOffered(t *testing.T) {
 
 func TestLinkToTheEarlierGuessSaysSo(t *testing.T) {
 	path, read := misreadFile(t, "keys-as-processes.out")
-	if page := read(path + "?m=4&k=3&h=x/answer"); !strings.Contains(page, "The reading of this file has changed") {
+	if page := read(path + "?m=4&k=3&g=answer"); !strings.Contains(page, "The reading of this file has changed") {
 		t.Errorf("the page is headed %q, without a notice", headlineOf(page))
 	}
 }

@@ -95,9 +95,6 @@ func (w *nodeDrawing) droppedTasksPlace() scene.Place {
 			task.why = "expired"
 		case lost:
 			task.Term = w.termOfDroppedTask(c)
-			if w.canDrawLarge() && len(dropping) == 0 && !w.hasReplicationManager() {
-				place.Hint = "sent by the old leader"
-			}
 		}
 		dropped = append(dropped, task)
 	})

@@ -3,6 +3,7 @@
 package e2e_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
@@ -16,8 +17,11 @@ func TestExperiment(t *testing.T) {
 		tb.size(1366, 650)
 		tb.open(common(t) + "/s/hdds-17458/walk/timing")
 		settled(tb, s)
+		tb.click("#mark-oldevicted")
+		tb.wait("#mark-oldevicted[data-marked]")
 		tb.click("#try-oldevicted")
 		tb.wait("#try-oldevicted.ok")
+		want(t, "what is said of the prediction", eval[string](tb, `getComputedStyle(document.getElementById("mark-oldevicted"), "::after").content`), `"wrong"`)
 		want(t, "whether the harmless cell marks a failure", tb.exists(".stage .harm"), false)
 		tb.click("#try-oldflushed")
 		tb.wait("#try-oldflushed.bad")
@@ -38,35 +42,52 @@ func TestExperimentOnAPhone(t *testing.T) {
 	tb.wait("#try-oldreached.bad")
 	wantInSight(t, tb, ".trial", ".happened", ".stage .harm")
 	tb.press(kb.Tab)
-	tb.wait("#try-oldapplied:focus")
+	tb.wait("#mark-oldapplied:focus")
 }
 
-// TestSpeakerSeesTheSplit checks that only the speaker's notes have the votes before the answer.
-func TestSpeakerSeesTheSplit(t *testing.T) {
+// TestClassMarksTheCells checks that only the speaker's notes have the votes before the first answer, and that the
+// teacher then sees the split of each cell.
+func TestClassMarksTheCells(t *testing.T) {
 	t.Parallel()
+	const split = `body[data-split*="before the flush fails: 1"][data-split*="after the flush fails: 0"][data-split*="after the eviction fails: 1"]`
 	teacher, room := startClass(t, common(t)+"/s/hdds-17458/walk/timing")
 	student := newTab(t, scriptOn)
 	openLive(student, room)
 	eval[bool](teacher, `!!(new BroadcastChannel("viz-notes").onmessage = ({data}) => document.body.dataset.split = data.split ?? "")`)
-	teacher.click("#try-oldearly")
-	student.click("#choice-b")
-	teacher.wait(`body[data-split="It fails: 0 · It does not fail: 1"]`)
+	student.click("#mark-oldearly")
+	student.click("#mark-oldevicted")
+	teacher.wait(split)
 	want(t, "whether the class sees a count", teacher.exists(".votes"), false)
 
 	// Notes that open late ask for the split.
 	eval[bool](teacher, `delete document.body.dataset.split, !new BroadcastChannel("viz-notes").postMessage({isNew: true})`)
-	teacher.wait(`body[data-split="It fails: 0 · It does not fail: 1"]`)
+	teacher.wait(split)
+
+	teacher.click("#try-oldevicted")
+	teacher.wait("#try-oldevicted.ok")
+	teacher.wait("#mark-oldearly .votes")
+	want(t, "the split", strings.Join(teacher.texts(".predict .votes"), ", "), "1 of 1, 0 of 1, 1 of 1")
+	student.wait("#mark-oldevicted[data-marked] + .ok")
 }
 
-// TestRemoteOpensTheVoteFirst presses Page Down on the projector, and then as the speaker's notes pass it on.
-func TestRemoteOpensTheVoteFirst(t *testing.T) {
+// TestRemotePlaysBothOutcomes presses Page Down on the projector, and then as the speaker's notes pass it on.
+func TestRemotePlaysBothOutcomes(t *testing.T) {
 	t.Parallel()
 	teacher, _ := startClass(t, common(t)+"/s/hdds-17458/walk/timing")
 	teacher.press("f")
 	teacher.press(kb.PageDown)
-	teacher.wait("#view:has(#ask) #try-oldflushed.untried")
-	eval[bool](teacher, `!new BroadcastChannel("viz-notes").postMessage({key: "PageDown"})`)
 	teacher.wait("#try-oldflushed.bad")
+	eval[bool](teacher, `!new BroadcastChannel("viz-notes").postMessage({key: "PageDown"})`)
+	teacher.wait("#try-oldevicted.ok")
+}
+
+func TestListRemembersTheChapter(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	openLive(tb, common(t)+"/s/hdds-17579/walk/timing")
+	tb.open(common(t) + "/lessons")
+	tb.click(`.resume[href*="hdds-17579"]`)
+	tb.wait(`#view[data-chapter="timing"]`)
 }
 
 func TestGridStaysUnderTheFinger(t *testing.T) {

@@ -1,7 +1,7 @@
 // Plays the steps of a chapter on the stage while its text stays. Each step is an address of its
 // own, so a class sees it too, and a pause is just the page of that step.
-import { showTried } from "./experiment.js";
 import { carryOver, takeFragment } from "./history.js";
+import { remember } from "./page.js";
 import { awaitsEngine, isPlaceholder } from "./prerendered.js";
 
 const longest = 10000; // milliseconds for all steps of a way
@@ -31,7 +31,7 @@ export function play(control, url, show) {
   stop();
   takesBack = !!control.closest(".undo");
   if (isPlayer && wasPlaying) return true;
-  // A class votes on a cell before its teacher tries it, also if "Show me" leads there.
+  // A class votes on a cell of a large grid before its teacher tries it, also if "Show me" leads there.
   const untried = [...document.querySelectorAll(".trial.untried:not([aria-current])")];
   const vote = untried.find((cell) => cell.getAttribute("href") === control.getAttribute("href"))?.getAttribute("data-vote");
   if ("presents" in root.dataset && vote) {
@@ -72,13 +72,26 @@ function advance(how) {
 function loadMentions() {
   if (document.querySelector(".mention")) import("./mentions.js").catch(() => {});
 }
+
+/** The same for the grid of an experiment. */
+function showTried() {
+  if (document.getElementById("experiment")) import("./experiment.js").then((grid) => grid.showTried(), () => {});
+}
 loadMentions();
 showTried();
+rememberChapter();
+
+/** Keeps the reader's chapter for the list of walkthroughs. */
+function rememberChapter() {
+  const { lesson, chapterLink, chapterNumber } = document.getElementById("view")?.dataset ?? {};
+  if (lesson) remember(`viz.lesson.${lesson}`, { link: chapterLink, number: Number(chapterNumber) });
+}
 
 /** Is called when a page has arrived. The next step waits for it, so a slow network loses none. */
 export function played() {
   loadMentions();
   showTried();
+  rememberChapter();
   const due = document.querySelector(".due");
   if (takesBack && due instanceof HTMLElement) due.focus();
   takesBack = false;

@@ -8,6 +8,7 @@ import { markLesson, needsLoading, offerLesson, stayInClass } from "./course.js"
 import { openTab, openTabID } from "./details.js";
 import { fit } from "./fit.js";
 import { lost, watch } from "./lost.js";
+import { describeMarks, drawMarks, isMarking, markable, markedWords, showMarks, toggled } from "./marks.js";
 import { recall, remember, root, view } from "./page.js";
 
 const speaker = new BroadcastChannel("viz-notes"); // the notes show the votes that the class must not see yet
@@ -104,7 +105,7 @@ export function gone() {
   if (free && hasArrived && view().dataset.chapter && lastPath === path(shows)) return rejoin();
   free ||= page.at() !== shows && !playing();
   if (!free && playing() && !mine() && view().querySelector("#outcome[data-result]")) choose(1);
-  if (along()) judge(was);
+  if (along() && !markable().length) judge(was);
   if (isVote(page.at())) for (const fold of view().querySelectorAll(".stage .unfold")) fold.checked = true; // any place may decide
   followTab();
   say();
@@ -123,8 +124,8 @@ function followTab() {
   followed = now;
 }
 
-// cellOf returns the cell of an experiment that an address names. Each has its own vote.
-const cellOf = (/** @type {string} */ url) => (document.getElementById("experiment") ? url.match(/\?(?:guess|answer)=(\w+)/)?.[1] : "");
+// cellOf returns the cell of an experiment that an address names, if each has its own vote.
+const cellOf = (/** @type {string} */ url) => (document.querySelector("#experiment:not([data-votes-marks])") ? url.match(/\?(?:guess|answer)=(\w+)/)?.[1] : "");
 
 // mine is the reader's vote on what the class sees.
 const mine = () => (chosen?.seen === revision ? chosen.vote : 0);
@@ -234,6 +235,7 @@ export function keepsVote(control) {
 // vote takes what a follower presses for a vote, and reports whether the press was for the
 // class. A control that followers do not see leads nowhere.
 export function vote(el) {
+  if (el.matches(".predict") && (presents || along())) return markCell(el);
   if (!along() || playing()) return isVote(el.getAttribute("href") ?? "") && keepsVote(el);
   if (el.matches(".your-move:not(.order), .trial")) {
     say("The teacher makes this move. Look around to try it yourself.");
@@ -250,13 +252,21 @@ export function vote(el) {
   return true;
 }
 
+// markCell takes a press on the mark of a cell as a vote. The teacher has none.
+function markCell(mark) {
+  if (presents) return true;
+  if (isMarking()) choose(toggled(mine(), mark));
+  say(isMarking() ? undefined : "No vote is open. Look around to try it yourself.");
+  return true;
+}
+
 // count shows the presenter who is there, and how many have voted. What they have chosen
 // is shown only with the answer, or when the vote is revealed.
 function count() {
   const { followers = 0, votes = [], before = [] } = tally;
   const now = tally.revision === revision && (page.at() === shows || playing()), all = now ? sum(votes) : 0;
   const isOpen = isVote(page.at()), button = document.getElementById("vote");
-  const isAsking = followers > 0 && view().querySelector("#ask, #orders");
+  const isAsking = followers > 0 && (view().querySelector("#ask, #orders") || isMarking());
   const of = Math.max(followers, all); // who has voted may be gone
   write("present-now",
     lost() ? "Not connected. The class sees your next step when the server is back."
@@ -270,15 +280,18 @@ function count() {
   document.querySelector("#room .d").hidden = playing();
   write("vote", isOpen ? "Reveal" : "Open a vote");
   write("came-in", `${followers} ${followers === 1 ? "has" : "have"} joined`);
-  speaker.postMessage({ split: isAsking && all ? describeSplit(votes) : "" });
-  draw(now ? before : [], isStep());
+  const describe = isMarking() ? describeMarks : describeSplit, ended = now ? before : [];
+  speaker.postMessage({ split: isAsking && all ? describe(votes) : "" });
+  draw(markable().length ? [] : ended, isStep());
+  drawMarks(ended);
   if (document.getElementById("tally")) fit();
 }
 
 // say tells a follower where the page is, and marks the vote.
 function say(text) {
-  const can = !free && (isStep() ? isVote(shows) : offered().length + orders().length > 0);
+  const can = !free && (isStep() ? isVote(shows) : offered().length + orders().length > 0 || isMarking());
   if (!free && !playing()) mark(mine() || (isStep() ? was : 0));
+  if (!free) showMarks(mine() || was);
   write("along", text
     ?? (lost() ? "Not connected. This page resumes when the server is back."
     : free ? "You are exploring on your own."
@@ -286,7 +299,7 @@ function say(text) {
     : can && mine() ? "This is your vote. Choose again to change it."
     : can ? "You are following the class. What you choose is your vote."
     : "You are following the class."));
-  const words = can && mine() ? votedWords() : "";
+  const words = can && mine() ? votedWords() || markedWords() : "";
   write("my-vote", words);
   document.getElementById("my-vote").hidden = !words;
   root.toggleAttribute("data-free", free || playing()); // who plays has all controls

@@ -20,7 +20,7 @@ const ShortVersion = "short"
 
 // Chapter is the address of a chapter of a walkthrough:
 //
-//	/s/ID/walk/NAME [?] answer= k= | guess= [d=]
+//	/s/ID/walk/NAME [?] answer= k= | guess= [marks=] [d=]
 //	/s/ID/walk/short/NAME …
 //	/s/ID/walk/N …
 //
@@ -35,7 +35,8 @@ type Chapter struct {
 	Short    bool   // of the short version
 	Answer   string
 	Guess    string
-	Way      bool // it is on the way, at Step
+	Marks    string // the keys of the cells of an experiment that the reader expects to fail, joined by "."
+	Way      bool   // it is on the way, at Step
 	Step     int
 	Text     string // the packed notes of a walkthrough that is in the link; see [SharedNotes]
 	Digest   string // of the state that a shared link was made for; empty: it has none
@@ -123,7 +124,7 @@ func (c *Chapter) readNameOrNumber(id string) bool {
 }
 
 func (c *Chapter) readQuery(query string) error {
-	query, _, _ = Strip(query, "answer", "guess")
+	query, _, _ = Strip(query, "answer", "guess", "marks")
 	if query == "" {
 		return nil
 	}
@@ -180,6 +181,11 @@ func (c *Chapter) readAnswer(answer string) error {
 func (c *Chapter) readGuess(guess string) error {
 	c.Guess = guess
 	return c.checkChoice("guess", guess)
+}
+
+func (c *Chapter) readMarks(marks string) error {
+	c.Marks = marks
+	return c.checkChoice("marks", strings.ReplaceAll(marks, ".", ""))
 }
 
 // checkChoice returns an error if a value cannot be the key of a choice.

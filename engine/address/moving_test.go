@@ -12,7 +12,7 @@ import (
 func TestMoving(t *testing.T) {
 	var want []string
 	for _, p := range address.Keys() {
-		if p.Key != "m" && p.Key != "d" && p.Key != "i" && p.Key != "answer" && p.Key != "guess" {
+		if !slices.Contains([]string{"m", "d", "i", "marks", "answer", "guess"}, p.Key) {
 			want = append(want, p.Key)
 		}
 	}

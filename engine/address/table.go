@@ -76,6 +76,8 @@ var partTable = []queryPart{
 		runs: true, read: (*Address).readQuestion, write: func(r relativeAddress) string { return encodeForLink(r.Question) }},
 	{Key: Key{"f", "with q: the step from which on it is asked; without it the start", "f=5"},
 		runs: true, read: (*Address).readAskFrom, write: relativeAddress.formatAskFrom},
+	{Key: Key{"marks", "in an experiment: the cells predicted to fail", "marks=oldearly.oldflushed"},
+		readWalk: (*Chapter).readMarks, writeWalk: func(c Chapter) string { return c.Marks }},
 	{Key: Key{"answer", "in a walkthrough: the answer to the question of the chapter", "answer=shown"},
 		readWalk: (*Chapter).readAnswer, writeWalk: func(c Chapter) string { return c.Answer }},
 	{Key: Key{"guess", "in a walkthrough: the answer that was given before the move", "guess=4b5a"},

@@ -21,7 +21,7 @@ const (
 	primerPrefix = "primer-"
 )
 
-// lessonMark begins the line that gives a walkthrough its place in the course: {{lesson 3}}.
+// lessonMark begins the line that gives a walkthrough its place in the course: {{lesson 3 | fencing}}.
 const lessonMark = "{{lesson "
 
 // Lesson is a walkthrough or a primer as a part of the course.
@@ -66,20 +66,20 @@ func OpenPrimer(s *engine.Scenario) (Contents, error) { return readContents(s, p
 // ReadPrimer is like [Read], but for the primer of a scenario.
 func ReadPrimer(s *engine.Scenario) (*Walk, error) { return readAndPlay(s, primerFile) }
 
-// readLessonNumber returns the place in the course that the first chapter declares, or 0 if it
-// declares none.
-func (r reader) readLessonNumber() (int, error) {
+// readLessonLine returns the place in the course and the topic that the first chapter declares. Both are optional.
+func (r reader) readLessonLine() (place int, topic string, err error) {
 	for line := range strings.Lines(r.blocks[0].Text) {
 		line = strings.TrimSpace(line)
-		if number, ok := strings.CutPrefix(line, lessonMark); ok {
-			n, err := strconv.Atoi(strings.TrimSuffix(number, "}}"))
+		if fields, ok := strings.CutPrefix(line, lessonMark); ok {
+			number, topic, _ := strings.Cut(strings.TrimSuffix(fields, "}}"), " | ")
+			n, err := strconv.Atoi(number)
 			if err != nil || n < 1 {
-				return 0, r.errorAtLine(0, 1, line, errors.New("write the place in the course as a number from 1: {{lesson 3}}"))
+				return 0, "", r.errorAtLine(0, 1, line, errors.New("write the place in the course as a number from 1: {{lesson 3}}"))
 			}
-			return n, nil
+			return n, topic, nil
 		}
 	}
-	return 0, nil
+	return 0, "", nil
 }
 
 // summaryLabels begin the lines of a summary. "Harm" is the earlier name of "Failure", which

@@ -47,6 +47,7 @@
 //   - {{draws WAL, Revision, m2}} lists all places that this chapter and the following ones draw, in order. If it has keys
 //     of components, it also lists all of those. It may name places that only the patched version has.
 //   - {{lesson 2}}, in the first chapter, is the position in the course. Lessons without one come last.
+//     {{lesson 2 | linearizability}} also names the topic for the list of walkthroughs.
 //   - {{elsewhere Question | Answer}}, in the summary, asks about another system. The answer is folded.
 //     Both are Markdown without marks, and nothing checks them.
 //   - {{strips report 15 | Label}} links to all timings of that step of a preset, with a way back.
@@ -131,6 +132,9 @@
 //
 // A later experiment with the same question adds rows, columns and cells to this one, whose results it shows. It
 // leaves out the columns in which it has nothing to try.
+//
+// A line {{rule A flush leaves the cache as it is.}} below {{experiment …}} is for the worksheet only. If the first
+// experiment has rules, the worksheet has just the first chapter, and each grid below its rules.
 //
 // # Keeping links
 //

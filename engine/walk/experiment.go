@@ -17,6 +17,7 @@ type Experiment struct {
 	Question      string
 	Columns, Rows []string // their labels
 	Trials        []Trial
+	Rules         []string // what a reader needs to know who has only the worksheet
 
 	columns, rows []axis
 }
@@ -47,10 +48,11 @@ const (
 	columnMark     = "{{column "
 	rowMark        = "{{row "
 	trialMark      = "{{try "
+	ruleMark       = "{{rule "
 )
 
 func isExperimentLine(line string) bool {
-	return slices.ContainsFunc([]string{experimentMark, columnMark, rowMark, trialMark}, func(mark string) bool { return strings.HasPrefix(line, mark) })
+	return slices.ContainsFunc([]string{experimentMark, columnMark, rowMark, trialMark, ruleMark}, func(mark string) bool { return strings.HasPrefix(line, mark) })
 }
 
 // Trial returns the trial that a key names, or nil. [address.Revealed] names the chapter's first point. e may be nil.
@@ -115,6 +117,8 @@ func (e *Experiment) withLine(line string, c *Chapter, earlier []Chapter) (*Expe
 		return nil, errors.New("write one line {{experiment Question}}, and below it the columns, rows and cells")
 	case mark == experimentMark:
 		return continueExperiment(rest, earlier), nil
+	case mark == ruleMark:
+		e.Rules = append(e.Rules, rest)
 	case mark == trialMark:
 		return e, e.addTrial(fields, c.Shown)
 	case len(fields) < 3 || len(fields) > 4 || mark == rowMark && len(fields) > 3 || !axisKeyPattern.MatchString(fields[0]):

@@ -109,7 +109,9 @@ type Contents struct {
 	Chapters  []string // their titles
 	Abouts    []About  // what they say about themselves
 	Questions int
-	Place     int // in the course, from 1; 0: it declares none
+	Place     int    // in the course, from 1; 0: it declares none
+	Topic     string // what a lecturer looks for, such as "linearizability"; empty: it declares none
+	Minutes   []int  // that a speaker needs for each chapter
 }
 
 // Open reads the contents of the walkthrough of a scenario.
@@ -127,14 +129,32 @@ func readContents(s *engine.Scenario, file string) (Contents, error) {
 			return c, err
 		}
 		c.Chapters, c.Abouts = append(c.Chapters, title), append(c.Abouts, about)
+		c.Minutes = append(c.Minutes, speakingMinutes(r.blocks[from:r.nextChapterStart(from)]))
 	}
 	for _, b := range r.blocks {
-		if b.Ask != "" || offersRivalOrder(b) || strings.Contains(b.Text, experimentMark) {
+		if asks(b) {
 			c.Questions++
 		}
 	}
-	c.Place, err = r.readLessonNumber()
+	c.Place, c.Topic, err = r.readLessonLine()
 	return c, err
+}
+
+// asks reports whether a block has a question, two orders or an experiment.
+func asks(b engine.Block) bool {
+	return b.Ask != "" || offersRivalOrder(b) || strings.Contains(b.Text, experimentMark)
+}
+
+// speakingMinutes returns the time that a speaker needs for the blocks of a chapter.
+func speakingMinutes(chapter []engine.Block) int {
+	hasMove := func(b engine.Block) bool { return strings.Contains("\n"+b.Text, "\n"+movePrefix) }
+	switch {
+	case slices.ContainsFunc(chapter, asks):
+		return 4
+	case slices.ContainsFunc(chapter, hasMove):
+		return 2
+	}
+	return 1
 }
 
 // parseStoryFile reads the file of a walkthrough. Its errors, and those of Read, begin with the
@@ -163,7 +183,7 @@ func readAndPlay(s *engine.Scenario, file string) (*Walk, error) {
 	if err != nil {
 		return nil, err
 	}
-	if _, err := r.readLessonNumber(); err != nil {
+	if _, _, err := r.readLessonLine(); err != nil {
 		return nil, err
 	}
 	r.scenes, err = s.Play(r.story) // the chapters before a command that fails are still read

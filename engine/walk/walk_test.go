@@ -164,11 +164,16 @@ func TestOpen(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := walk.Contents{Title: whole.Title, Place: 1}
+	want := walk.Contents{Title: whole.Title, Place: 1, Topic: "deterministic state machines"}
 	for _, c := range whole.Chapters {
 		want.Chapters, want.Abouts = append(want.Chapters, c.Title), append(want.Abouts, c.About)
-		if c.Asks() {
-			want.Questions++
+		switch {
+		case c.Asks():
+			want.Questions, want.Minutes = want.Questions+1, append(want.Minutes, 4)
+		case c.Move != nil:
+			want.Minutes = append(want.Minutes, 2)
+		default:
+			want.Minutes = append(want.Minutes, 1)
 		}
 	}
 	got, err := walk.Open(s)

@@ -33,7 +33,7 @@ func replicationTerms() []Term {
 // ozoneManagerTerms returns the terms of the Ozone Manager.
 func ozoneManagerTerms() []Term {
 	return []Term{
-		{"Applied index", "The last entry that an OM reports to Ratis as applied; it is kept in memory and, despite its name, advances only after a flush.", ""},
+		{"Applied index", "The last entry that an OM reports to Ratis as applied; it is kept in memory and, despite its name, passes a write only once that is flushed.", ""},
 		{"Apply queue", "Where committed writes wait for the one thread of an OM that applies them; Ratis counts a write as applied once it is queued.", ""},
 		{"Bootstrap", "To add an Ozone Manager to a ring that is running.", "OzoneManager"},
 		{"Bucket", "A named collection of keys, as in Amazon S3; a key is what Ozone calls a stored file or object.", ""},

@@ -26,10 +26,12 @@ func (h *Handler) teachableLessons() []classOption {
 	var all []classOption
 	for _, l := range h.course {
 		sc := l.First.Scenario
-		main := slices.DeleteFunc(slices.Clone(l.Abouts), func(a walk.About) bool { return a.Maintainers })
-		t := classOption{"Primer: " + l.Title, sentences.Count(len(main), "chapter", "chapters"), l.First.String()}
+		t := classOption{"Primer: " + l.Title, describeLength(l), l.First.String()}
 		if !l.IsPrimer {
 			t.title, t.note = fmt.Sprintf("%d. %s", l.Number, sc.Title), sc.Issue+" · "+t.note
+		}
+		if l.Topic != "" {
+			t.note = sentences.Capitalize(l.Topic) + " · " + t.note
 		}
 		all = append(all, t)
 	}
@@ -39,4 +41,15 @@ func (h *Handler) teachableLessons() []classOption {
 		}
 	}
 	return all
+}
+
+// describeLength returns words such as "8 chapters, 21 minutes". The chapters for maintainers do not count.
+func describeLength(l walk.Lesson) string {
+	chapters, minutes := 0, 0
+	for i, about := range l.Abouts {
+		if !about.Maintainers {
+			chapters, minutes = chapters+1, minutes+l.Minutes[i]
+		}
+	}
+	return sentences.Count(chapters, "chapter", "chapters") + ", " + sentences.Count(minutes, "minute", "minutes")
 }

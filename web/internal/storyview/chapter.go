@@ -45,6 +45,7 @@ func (v View) Chapter(whole *walk.Walk, at address.Chapter, link func(string) st
 	state.Left = l.returnAddress()
 	run := stepview.Replay(v.Places, v.Replays, state)
 	shared := at
+	shared.Marks = ""      // the next reader makes their own predictions
 	if !l.isReaderNote() { // each note has a digest of its own
 		shared.Digest = l.digest()
 	}
@@ -104,7 +105,13 @@ func (l lessonChapter) screenReaderText() string {
 
 // scriptAttributes returns the data attributes that tell the page's script which chapter it shows.
 func (p Page) scriptAttributes() templ.Attributes {
-	return templ.Attributes{"data-run": p.Stepping, "data-chapter": p.lesson.Name, "data-way": p.lesson.at.Way}
+	l := p.lesson
+	a := templ.Attributes{"data-run": p.Stepping, "data-chapter": l.Name, "data-way": l.at.Way}
+	if i := l.courseIndex(); i >= 0 && !l.Maintainers { // the list of walkthroughs remembers it
+		n, _ := l.chapterNumber()
+		a["data-lesson"], a["data-chapter-link"], a["data-chapter-number"] = l.addressURL(l.Course[i].First), l.chapterURL(l.Chapter), n
+	}
+	return a
 }
 
 // stepSentence returns the event of a step in words.

@@ -57,6 +57,10 @@ func (l lessonChapter) trialAt(row, column int) *walk.Trial {
 	return nil
 }
 
+func (l lessonChapter) isNewRow(row int) bool {
+	return slices.ContainsFunc(l.Experiment.Trials, func(t walk.Trial) bool { return t.Row == row && !t.IsKnown })
+}
+
 func (l lessonChapter) trialAddress(t *walk.Trial) address.Chapter {
 	at := l.at.Plain()
 	at.Answer = t.Key
@@ -89,7 +93,7 @@ func trialResult(t *walk.Trial) page.Result {
 func (l lessonChapter) trialAttrs(t *walk.Trial) templ.Attributes {
 	a := templ.Attributes{"id": "try-" + t.Key, "data-point": t.IsPoint}
 	maps.Copy(a, l.playbackAttrsFor(l.trialAddress(t)))
-	if !t.IsKnown {
+	if !t.IsKnown && l.votesOnEachCell() {
 		vote := l.at.Plain()
 		vote.Guess = t.Key
 		a["data-vote"] = l.addressURL(vote)

@@ -75,6 +75,27 @@ func TestVoteShowsTheStartOfItsCell(t *testing.T) {
 	})
 }
 
+// TestForwardKeyPlaysBothOutcomes follows the main button through each experiment.
+func TestForwardKeyPlaysBothOutcomes(t *testing.T) {
+	eachArc(t, func(t *testing.T, s *engine.Scenario, whole *walk.Walk) {
+		for _, c := range whole.Chapters {
+			if c.Experiment == nil {
+				continue
+			}
+			canFail := slices.ContainsFunc(c.Experiment.Trials, func(t walk.Trial) bool { return t.Mark == "✕" && !t.IsKnown })
+			played := map[bool]bool{}
+			for at := (address.Chapter{Scenario: s, Name: c.Name}); at.Name == c.Name; at, _, _ = (View{}).newLessonChapter(whole, at).nextButtonTarget() {
+				if trial := c.Experiment.Trial(at.Answer); trial != nil {
+					played[trial.Mark == "✕"] = true
+				}
+			}
+			if !played[false] || played[true] != canFail {
+				t.Errorf("%s plays a cell that passes: %v, and one that fails: %v", c.Name, played[false], played[true])
+			}
+		}
+	})
+}
+
 // TestKnownCauseStays checks a question and an experiment that come after the cause has been shown.
 func TestKnownCauseStays(t *testing.T) {
 	s := engine.Find(reports, "hdds-16832")

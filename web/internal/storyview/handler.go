@@ -151,11 +151,22 @@ func (h *Handler) handoutPage(name string, at func(resolvedChapter) string, rend
 		Canonical: at,
 		Document: func(r *http.Request, c resolvedChapter) templ.Component {
 			sheet := Handout{View: h.view, Scenario: c.at.Scenario, Whole: c.whole}
+			sheet.minutes = h.chapterMinutes(c)
 			sheet.Frame = h.Frame(sheet.issueLabel()+", "+name+" · Interleave", "step.css", "teaching.css")
 			sheet.Here = h.PrintedURL(r, at(c))
 			return render(sheet)
 		},
 	})
+}
+
+// chapterMinutes returns the time that a speaker needs for each chapter of a walkthrough that has been read.
+func (h *Handler) chapterMinutes(c resolvedChapter) []int {
+	open := walk.Open
+	if c.whole.IsPrimer {
+		open = walk.OpenPrimer
+	}
+	contents, _ := open(c.at.Scenario) // it has no error that reading would not have had
+	return contents.Minutes
 }
 
 // parseChapter parses the chapter that the route names. Without one, the result has only the

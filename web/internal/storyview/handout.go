@@ -2,9 +2,11 @@ package storyview
 
 import (
 	"slices"
+	"strings"
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/systems"
 	"interleave/engine/walk"
 	"interleave/web/internal/page"
 )
@@ -16,6 +18,7 @@ type Handout struct {
 	View
 	Scenario *engine.Scenario
 	Whole    *walk.Walk
+	minutes  []int // by chapter
 }
 
 // issueLabel returns the issue key of the report, or "Primer".
@@ -52,38 +55,59 @@ func (h Handout) worksheetChapters() []lessonChapter {
 	return slices.DeleteFunc(all, func(l lessonChapter) bool { return !l.Asks() })
 }
 
-// speakingMinutes returns the time that a speaker needs for the chapter.
-func (l lessonChapter) speakingMinutes() int {
-	switch {
-	case l.Asks():
-		return 4
-	case l.Move != nil:
-		return 2
-	}
-	return 1
-}
-
 // afterTurn returns the chapter as it is after the reader's turn.
 func (l lessonChapter) afterTurn() lessonChapter {
 	l.at = l.addressAfterMove()
 	return l
 }
 
-func (h Handout) totalMinutes() int {
-	n := 0
-	for _, l := range h.printedChapters() {
-		n += l.speakingMinutes()
+func (h Handout) totalMinutes() (sum int) {
+	for _, minutes := range h.minutes[:h.Whole.Main()] {
+		sum += minutes
 	}
-	return n
+	return sum
+}
+
+// gridChapters returns the chapters with an experiment, if their author has written down its rules. A worksheet
+// then needs no other chapter but the first.
+func (h Handout) gridChapters() []lessonChapter {
+	grids := slices.DeleteFunc(h.printedChapters(), func(l lessonChapter) bool { return l.Experiment == nil })
+	if len(grids) == 0 || grids[0].Experiment.Rules == nil {
+		return nil
+	}
+	return grids
+}
+
+// questionChapters returns the chapters whose answers the key has.
+func (h Handout) questionChapters() []lessonChapter {
+	if grids := h.gridChapters(); grids != nil {
+		return grids
+	}
+	return slices.DeleteFunc(h.printedChapters(), func(l lessonChapter) bool { return !l.Asks() })
 }
 
 // glossaryTerms returns the words of the glossary that the worksheet uses, each once.
-func (h Handout) glossaryTerms() (all []engine.Term) {
-	for _, l := range h.worksheetChapters() {
-		for _, t := range l.glossaryTerms() {
-			if !slices.Contains(all, t) {
-				all = append(all, t)
-			}
+func (h Handout) glossaryTerms() []engine.Term {
+	var text strings.Builder
+	if grids := h.gridChapters(); grids != nil {
+		text.WriteString(h.printedChapters()[0].glossaryText())
+		for _, l := range grids {
+			text.WriteString(l.Before.Text + strings.Join(l.Experiment.Rules, " "))
+		}
+	} else {
+		for _, l := range h.worksheetChapters() {
+			text.WriteString(l.glossaryText())
+		}
+	}
+	return termsIn(h.Scenario, text.String())
+}
+
+// termsIn returns the words of the glossary that a text marks, each once.
+func termsIn(s *engine.Scenario, text string) (all []engine.Term) {
+	for _, mark := range placeholderPattern.FindAllStringSubmatch(text, -1) {
+		name, _, _ := strings.Cut(mark[2], "|")
+		if t, ok := systems.Of(s).Term(name); ok && !slices.Contains(all, t) {
+			all = append(all, t)
 		}
 	}
 	return all

@@ -6,10 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/notes"
-	"interleave/engine/systems"
 	"interleave/engine/walk"
 	"interleave/web/internal/page"
 )
@@ -63,6 +61,7 @@ func Resolve(at address.Chapter, whole *walk.Walk) (to address.Chapter, note str
 	}
 	at.N, at.Name, at.Short = 0, version.Chapters[i].Name, at.Short && version != whole
 	l := lessonChapter{Chapter: version.Chapters[i], whole: whole, version: version, index: i, at: at}
+	l.at.Marks = l.marksWhere(l.isMarked)
 	if l.asksOnlyOrder() { // an older link may answer a question that stood beside the orders
 		if l.at.Guess != ownOrderGuess || l.at.Answer == "" {
 			l.at.Guess = ""
@@ -77,7 +76,7 @@ func Resolve(at address.Chapter, whole *walk.Walk) (to address.Chapter, note str
 		l.at = l.addressAfterPlayback()
 	}
 	if !l.hasValidAddress() {
-		l.at = at.Plain()
+		l.at = l.at.Plain()
 	}
 	if note == "" && (isFormer || digest != "" && digest != l.digest()) {
 		note = "The walkthrough has changed since this link was made."
@@ -301,8 +300,8 @@ func (l lessonChapter) isFinalChapter() bool {
 	return l.Summary || l.index == len(l.version.Chapters)-1
 }
 
-// glossaryTerms returns the words of the glossary that the chapter uses, each once.
-func (l lessonChapter) glossaryTerms() (all []engine.Term) {
+// glossaryText returns all texts of the chapter that may mark a word of the glossary.
+func (l lessonChapter) glossaryText() string {
 	text := l.Before.Text + l.Shown.Text
 	if l.Move != nil {
 		text += l.Move.Text
@@ -318,13 +317,7 @@ func (l lessonChapter) glossaryTerms() (all []engine.Term) {
 			text += o.Text + o.Why
 		}
 	}
-	for _, mark := range placeholderPattern.FindAllStringSubmatch(text, -1) {
-		name, _, _ := strings.Cut(mark[2], "|")
-		if t, ok := systems.Of(l.at.Scenario).Term(name); ok && !slices.Contains(all, t) {
-			all = append(all, t)
-		}
-	}
-	return all
+	return text
 }
 
 // menuLinks returns the links of the menu.

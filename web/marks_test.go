@@ -1,0 +1,55 @@
+package web_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+)
+
+func markedCells(page string) []string {
+	return captures(page, `id="mark-(\w+)" class="predict" data-marked`)
+}
+
+func TestMarksStayBesideTheirOutcomes(t *testing.T) {
+	page := read(t, "/s/hdds-17458/walk/timing")
+	for _, click := range []string{"mark-oldevicted", "mark-oldflushed", "mark-oldearly", "mark-oldflushed", "try-oldevicted"} {
+		page = read(t, attributeOf(page, click, "href"))
+	}
+	if got := markedCells(page); !slices.Equal(got, []string{"oldearly", "oldevicted"}) {
+		t.Errorf("the marked cells are %q", got)
+	}
+	if link := attributeOf(page, "mark-oldevicted", "href"); link != "" {
+		t.Errorf("the mark of the cell that is shown can still be changed, at %s", link)
+	}
+	if to := get(reading(), "/s/hdds-17458/walk/timing?marks=gone.oldearly").Header.Get("Location"); !strings.HasSuffix(to, "timing?marks=oldearly") {
+		t.Errorf("a link with an unknown mark leads to %q", to)
+	}
+}
+
+func TestWorksheetStandsAlone(t *testing.T) {
+	for report, needs := range map[string][]string{
+		"17458": {"evict", "terminates"},
+		"17579": {"startup entry", "last applied index"},
+		"16832": {"address book"},
+		"16804": {"duplicate check", "term check"},
+		"16810": {"<dt>BCSID"},
+	} {
+		sheet, key, _ := strings.Cut(read(t, "/s/hdds-"+report+"/walk"), `<details id="solutions" class="solutions fold">`)
+		if pictures, grids := strings.Count(sheet, "data-stage="), strings.Count(sheet, "<table class=\"outcomes"); pictures != 1 || grids != 2 || key == "" {
+			t.Errorf("%s has %d pictures and %d grids, or no folded key", report, pictures, grids)
+		}
+		for _, words := range needs {
+			if !strings.Contains(sheet, words) {
+				t.Errorf("%s lacks %q", report, words)
+			}
+		}
+	}
+}
+
+func TestListOfWalkthroughsHasTopicsAndMinutes(t *testing.T) {
+	list := text(htmlBetween(read(t, "/lessons"), `id="lessons"`, "</form>"))
+	minutes := firstCapture(text(read(t, "/s/hdds-17579/notes")), `about (\d+ minutes)`)
+	if got := firstCapture(list, `Linearizability · HDDS-17579 · \d+ chapters, (\d+ minutes)`); got == "" || got != minutes {
+		t.Errorf("the list has %q, and the speaker's notes have %q", got, minutes)
+	}
+}

@@ -55,7 +55,7 @@ func (m *model) datanodeNode(s *state, i int8, flags replicaFlags) scene.Node {
 	n := &s.nodes[i]
 	role := "no replica"
 	if n.replica.State == datanode.QuasiClosed {
-		role = "not closed yet"
+		role = kit.Only(m.scmActs, "not closed yet") // closing matters only where SCM acts
 	} else if n.replica.State != datanode.NoReplica {
 		role = n.replica.State.String()
 	}

@@ -21,7 +21,7 @@ func TestExperiment(t *testing.T) {
 		tb.wait("#mark-oldevicted[data-marked]")
 		tb.click("#try-oldevicted")
 		tb.wait("#try-oldevicted.ok")
-		want(t, "what is said of the prediction", eval[string](tb, `getComputedStyle(document.getElementById("mark-oldevicted"), "::after").content`), `"wrong"`)
+		want(t, "what is said of the prediction", eval[string](tb, `getComputedStyle(document.getElementById("mark-oldevicted"), "::after").content`), `"wrong guess"`)
 		want(t, "whether the harmless cell marks a failure", tb.exists(".stage .harm"), false)
 		tb.click("#try-oldflushed")
 		tb.wait("#try-oldflushed.bad")

@@ -36,9 +36,9 @@ const rulesStep = -1
 // an effect that ranges over a small map has the same result seven times out of eight.
 const auditRetries = 48
 
-// isInAuditSample reports whether a search records all its observations of state n for the audit.
-// The sample has the first 16 states, which were expanded before anything outside the state could
-// change. After those it has one state in 64, but at most 256 for each doubling of the space.
+// isInAuditSample reports whether a search records all its observations of state n for the audit. The sample
+// has the first 16 states, which were expanded before anything outside the state could change. After them it
+// has every 64th state, but at most 256 states for each doubling of the space.
 func isInAuditSample(n int) bool {
 	return n < 16 || n&63 == 0 && n&(1<<max(0, bits.Len(uint(n))-9)-1) == 0
 }

@@ -26,21 +26,24 @@ type Challenge struct {
 	// [Scenario.Setup], and Completes is the property that must be met at the end.
 	Events, Completes string
 
-	// Buttons, if set, makes the challenge a task with which the lesson ends. It lists the only events
-	// that the reader may choose, as patterns of their codes, and each word is one button. Events that
-	// are never possible together may share one: "a1 s1/f1 rp3-*".
+	// Buttons, if set, makes the challenge a task with which the lesson ends. It lists the only events that
+	// the reader may choose, as patterns of their codes. Each word is one button. Events that are never
+	// possible together may share a button: "a1 s1/f1 rp3-*" has three buttons, and s1 shares the second with
+	// f1.
 	Buttons string
-	// Start is the part of the lesson's run that a task has behind it. Solution goes on from there.
+	// Start has the first events of the lesson's run, which have already happened when the task begins.
+	// Solution continues from there.
 	Start string
-	// While lists what cells must hold when Property is broken: "a/last=4 c/last=9". After a leading "then", a later step will do.
+	// While lists the values that cells must have when Property is violated: "a/last=4 c/last=9". If it begins
+	// with "then", the cells may also get these values at a later step.
 	While string
 }
 
-// IsTask reports whether the challenge is one of the two with which a lesson ends: to cause its bug,
-// and to try the same with the patch.
+// IsTask reports whether the challenge is one of the two tasks that end a lesson. The first task is to cause
+// the bug, and the second is to try the same with the patch.
 func (c Challenge) IsTask() bool { return c.Buttons != "" }
 
-// Button returns the position in c.Buttons of the button of the event with the given code, or -1.
+// Button returns the index of the word in c.Buttons that matches an event's code, or -1.
 func (c Challenge) Button(code string) int {
 	return slices.IndexFunc(strings.Fields(c.Buttons), func(button string) bool {
 		return slices.ContainsFunc(strings.Split(button, "/"), func(pattern string) bool {
@@ -58,7 +61,7 @@ func (c Challenge) Mends() bool { return c.Events != "" }
 type Posed struct {
 	Challenge
 	Setup  Setup
-	Events Schedule // the schedule to make harmless, if [Challenge.Mends], or else that of Start
+	Events Schedule // the schedule to make harmless, if [Challenge.Mends], or else the events of Start
 	Number int      // from 1, in the scenario's order; 0 for its first task
 }
 

@@ -31,9 +31,8 @@ func (w *worker[S]) addDeferredStates() {
 	}
 }
 
-// addSuccessor adds state to the space unless a lookup from the given index slot finds it. If the
-// state does not fit, it sets w.fitEnd to info.parent, the state whose expansion then stays
-// unfinished.
+// addSuccessor looks state up, starting at the index slot at, and adds it to the space if it is new. If the
+// space is full, it sets w.fitEnd to info.parent: the expansion of that parent stays unfinished.
 func (w *worker[S]) addSuccessor(state *S, info *successorInfo, at int) {
 	s := w.space
 	n, known := s.found.find(state, info.hash, at)

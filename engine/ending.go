@@ -18,21 +18,23 @@ type Ending struct {
 	// that keeps a state from making progress. No version is blamed for a liveness rule that fails
 	// there.
 	UsedUp func(State) string
-	// Spent returns a plural, such as "crashes", if that budget of the model alone keeps an event
-	// from happening in a state. Safety that rests on it gets no ✓. If it is nil, the faults of
-	// package cluster count, wherever more of them could lead to a failure.
+	// Spent names a bound of the model, in the plural, such as "crashes", if only that bound keeps an event
+	// from happening in a state. A run that is safe only because of the bound gets no ✓. If Spent is nil, the
+	// bounds on the faults of package cluster count, wherever more faults could lead to a failure.
 	Spent func(State) string
 	// Halted returns a clause, such as "every OM is down", if a fault or a budget has left a state
 	// with all replicas down, or without a leader that it needs. A run that ends there gets no ✓.
 	Halted func(State) string
-	// Stalled returns a clause, such as "om3 waits in vain", if a node makes no progress in a state for
-	// a reason that no property covers. A page gives no ✓ to a run that ends there, or that still can.
+	// Stalled returns a clause, such as "om3 waits in vain", if a node makes no progress in a state for a
+	// reason that no property covers. A page gives no ✓ to a run that ends in such a state, or can still end
+	// in one.
 	Stalled func(State) string
 	// IsOtherProblem reports whether the harm at Moment.Harm has nothing to do with the report's bug
 	// and its patch, as with a disk fault.
 	IsOtherProblem func(Moment) bool
-	// IsInconclusive reports whether a run that ends without a failure at Moment.Step shows no fix,
-	// as when the work at stake was cancelled. It then gets no ✓. Moment.Rule is as for Well.
+	// IsInconclusive reports whether a run that ends without a failure at Moment.Step still does not show that
+	// the bug is fixed. For example, the work at stake was cancelled. The run then gets no ✓. Moment.Rule is
+	// as for Well.
 	IsInconclusive func(Moment) bool
 	// MayUpgrade is true if an event can change the version of a component. The setup then names only
 	// the versions of the start.
@@ -55,15 +57,15 @@ type Ending struct {
 	// Instead returns the headline for a step whose event cannot happen: what this version does
 	// instead.
 	Instead func(Moment) string
-	// Attempt returns the headline of a step that does harm, without the result that the broken rule
-	// tells: "the client reads from om2".
+	// Attempt returns the headline of a step that causes a failure: "the client reads from om2". It leaves out
+	// the result, which the violated property tells.
 	Attempt func(Moment) string
 	// Limit returns the name of the preset that shows this harm as a known limit, or "". If it is
 	// nil, the known limit about the same rule with the most similar settings is used.
 	Limit func(Moment) string
 
-	// Synopsis returns the short words with which a page tells of the violation of Moment.Rule at
-	// Moment.Harm. If that is -1, it tells of a run that has avoided the failure, as Well does.
+	// Synopsis returns the short texts with which a page describes the violation of Moment.Rule at step
+	// Moment.Harm. If Moment.Harm is -1, the texts describe a run that has avoided the failure, as Well does.
 	Synopsis func(Moment) Synopsis
 }
 
@@ -74,8 +76,8 @@ type Synopsis struct {
 	Failure string // a clause for the failing row, on what went wrong: "om2 answers that w2 does not exist"
 	Impact  string // a sentence on what the failure means for users
 	Why     string // a sentence or two that name the false assumption
-	// Patch follows "The patch:" at a failure: "wait for the flush, then ask RocksDB." At a good end it has
-	// sentences on what the patch did, and on what it has not put right.
+	// Patch follows "The patch:" at a failure: "wait for the flush, then ask RocksDB." If the run ends well,
+	// Patch has sentences on what the patch did, and on what it has not fixed.
 	Patch string
 }
 

@@ -105,9 +105,9 @@ func eventCode(key string, args []Arg) string {
 	return string(short)
 }
 
-// EventKind is a group of actions whose events share one slot on their node in the drawing. The
-// slot shows one event. An event of another action gets spare room, and further choices of the same
-// action are in the node's menu.
+// EventKind is a group of actions whose events share one slot on their node in the drawing. The slot shows one
+// event. If another action of the group can happen too, its event is shown in the node's spare room. Further
+// events of the same action are in the node's menu.
 type EventKind struct {
 	Actions []string // by name; the slot shows an event of the first one that can happen
 	Idle    string   // the kind in one verb, such as "flush", for its button while none can happen

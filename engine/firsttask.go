@@ -5,11 +5,12 @@ import (
 	"slices"
 )
 
-// FirstTaskName is the name in links of [Scenario.FirstTask], or of the task that [Scenario.Goal] gives. The
-// latter has no buttons, hints, property or solution.
+// FirstTaskName is the name that links use for [Scenario.FirstTask], or for the task that is made from
+// [Scenario.Goal]. A task that is made from Goal has no buttons, hints, property or solution.
 const FirstTaskName = "try-it-yourself"
 
-// addFirstTask adds the scenario's first task to its parsed challenges, unless one of those has its name.
+// addFirstTask adds the scenario's first task to the parsed challenges, unless a challenge already has its
+// name.
 func (s *Scenario) addFirstTask(all map[string]Posed) error {
 	c := s.FirstTask
 	if c.Goal == "" {
@@ -30,8 +31,8 @@ func (s *Scenario) addFirstTask(all map[string]Posed) error {
 	return nil
 }
 
-// taskOfGoal returns s.Goal as a task in the setup of the run that the start page plays. It starts after the
-// prelude if that run begins with it.
+// taskOfGoal makes a task from s.Goal. The task uses the setup of the run that the start page plays. If that
+// run begins with the report's [Scenario.Prelude], the task starts after the prelude.
 func (s *Scenario) taskOfGoal() Challenge {
 	c := Challenge{Goal: s.Goal}
 	for _, name := range []string{"lesson", "shortest", ReportPresetName} {

@@ -78,7 +78,7 @@ type Model[S comparable] struct {
 	// Parameters is optional. It must hold everything besides the state that guards, effects and
 	// rules read, so that setups with equal parameters can share a search. See [SameSearch].
 	Parameters any
-	// Components stands in for [Scenario.Components] if that is empty.
+	// Components is used if the scenario leaves [Scenario.Components] empty.
 	Components []Component
 }
 

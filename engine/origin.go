@@ -32,9 +32,9 @@ type Finding struct {
 // counterexample. The text is searched for names, and never evaluated.
 type Definition struct {
 	Name      string   // empty: it is a formula that the checker has written
-	Text      string   // if that only renames an operator, followed by the text of that one
+	Text      string   // if the property only renames an operator, that operator's text follows
 	Operators []string // the definitions that it uses, directly or not
-	Variables []string // that occur in Text or Operators, those of Text first
+	Variables []string // the variables in Text, and then the variables in Operators
 	Lacks     []string // the modules that the specification builds on, and that were not opened
 }
 

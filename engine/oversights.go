@@ -7,10 +7,10 @@ import (
 	"strings"
 )
 
-// Oversights describes what a model declares without effect, each with its remedy: a name in its
-// [Timeline] that stands for nothing, an incomplete [Race], and versions without the setup "patched".
-// For a draft it adds the unknown names and the panics that drawing its presets and a few other runs shows.
-// None is an error. A panic of the model's rules may be passed on.
+// Oversights returns a message, with a remedy, for each declaration of a model that has no effect: an unknown
+// name in its [Timeline], an incomplete [Race], or versions without a setup named "patched". For a draft it
+// also draws the presets and a few other runs, and reports the unknown names and the panics that it meets. An
+// oversight is not an error. A panic of the model's rules may be passed on.
 func (s *Scenario) Oversights() (all []string) {
 	if s.FromFile() {
 		return nil
@@ -68,7 +68,7 @@ func (c *compiled[S]) timelineOversights(actions, cells []string) (all []string)
 	return all
 }
 
-// declaredSetups returns the named setups and those of the presets, each once.
+// declaredSetups returns the named setups and the setups of the presets, without duplicates.
 func (s *Scenario) declaredSetups() []Setup {
 	all := appendNew(nil, s.ready.setups...)
 	for _, p := range s.Presets {

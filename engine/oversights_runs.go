@@ -8,7 +8,8 @@ import (
 	"interleave/engine/scene"
 )
 
-// A runInspector finds the oversights that only a run shows. It keeps the first one on each subject.
+// A runInspector finds the oversights that only a run shows. It keeps only the first oversight about each
+// subject.
 type runInspector struct {
 	rules, components []string // of the scenario
 	subjects, found   []string
@@ -37,7 +38,8 @@ func (s *Scenario) runOversights(machines []Machine) []string {
 	return in.found
 }
 
-// propertyNames returns the properties of the declared setups, and of those one choice away from the default.
+// propertyNames returns the names of the properties in the declared setups, in the default setup, and in each
+// setup that differs from the default in one choice.
 func (s *Scenario) propertyNames() (names []string) {
 	setups := appendNew(s.declaredSetups(), s.Default())
 	for _, sw := range s.Choosable() {

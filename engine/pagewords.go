@@ -30,7 +30,8 @@ func (t Trace) PageNext(n int) (can, cannot []Choice) {
 	return can, cannot
 }
 
-// PageLabel returns e.Label, or else one that is made up from the event's name.
+// PageLabel returns e.Label. If the event has no label, it makes a label from the long name: "elect:s2:s1"
+// gives "s2: elect s1".
 func (e EventInfo) PageLabel() string {
 	if e.Label != "" {
 		return e.Label

@@ -23,8 +23,8 @@ type Call struct {
 	// Decisive is the key of the line in which the bug or its fix takes effect, or "" for a routine call.
 	// The page keeps showing a call that has one.
 	Decisive string
-	// Postpones marks a decisive call in which a fix only puts the work off, as by refusing a read. The
-	// page moves on once the component runs that line again, with the same Argument.
+	// Postpones marks a decisive call in which a fix only delays the work, for example by refusing a read. The
+	// page stops showing this call once the component runs that line again, with the same Argument.
 	Postpones bool
 }
 
@@ -64,12 +64,13 @@ type Race struct {
 	// If it is nil or returns "", the page says only that the failure does not happen.
 	Answer func(Moment) string
 
-	// First lists the events that may go before Step. The first one that is possible is taken, again
-	// and again, until the rival has happened.
+	// First lists the events that may happen before Step in the other order. The replay repeatedly takes
+	// the first possible event of the list, until the rival has happened.
 	First []string
 	// The rival is the first event that matches Rival, and after which Until holds. Either may be unset.
 	Rival string
 	Until func(State) bool
-	// Then lists the events that go on, in the same way, after what is left of the run up to its failure.
+	// Then lists the events that continue the other order, after the rest of the original run up to its
+	// failure has been replayed. They are chosen in the same way as the events of First.
 	Then []string
 }

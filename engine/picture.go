@@ -53,8 +53,8 @@ func (h Holding) findCell(v View) (Cell, bool) {
 	return Cell{}, false
 }
 
-// isBlamedByRule reports whether verdicts has the rule h.Rule as broken, and blames either a cell
-// of the component that h.Cell begins with, or no cell at all.
+// isBlamedByRule reports whether the property h.Rule is violated in verdicts, and the violation concerns this
+// box. It does if it names a cell of the component that h.Cell begins with, or names no cell at all.
 func (h Holding) isBlamedByRule(verdicts []Verdict) bool {
 	component, _, _ := strings.Cut(h.Cell, "/")
 	return slices.ContainsFunc(verdicts, func(v Verdict) bool {

@@ -69,8 +69,8 @@ func (p Preset) IsLimit() bool {
 	return p.Role == RoleLimit
 }
 
-// Safeguard is a rule that the patch keeps but another fix breaks, although that fix satisfies the
-// report's own rule.
+// Safeguard is a property that the patch keeps, but that an alternative fix violates. The alternative fix
+// satisfies the report's own property, so that property alone cannot tell the two apart.
 type Safeguard struct {
 	Rule string
 	// Setup is the declared setup that has the patch, and the settings with which the other fix

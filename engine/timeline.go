@@ -12,13 +12,13 @@ type Timeline[S comparable] struct {
 	// w2". If it is nil or returns "", the message keeps its recorded label.
 	MessageLabel func(Transition[S], Message) string
 
-	// Window states the fact that holds during the race window, as a clause without a full stop.
-	// InWindow reports whether it holds on one of Nodes, which it gets as its [Arg.N].
+	// Window states the fact that holds during the race window, as a clause without a full stop. InWindow
+	// reports whether that fact holds on a node. It is called with the [Arg.N] of each of Nodes.
 	Window   string
 	InWindow func(s *S, node int8) bool
 	Nodes    []Arg
 
-	// Values are those whose history the menu of the timeline offers.
+	// Values lists the values whose history a reader can choose in the timeline's menu.
 	Values []MainValue
 }
 
@@ -36,8 +36,8 @@ type KeyEvent struct {
 	// Caption is the event's headline and its row in the story, in about 60 characters without a full stop:
 	// "om1 evicts the delete marker". By default that is the event's sentence.
 	Caption string
-	// IsCause marks an event that plants a defect. One that violates a property with
-	// [RuleEnding.IsCause] does not need it.
+	// IsCause marks an event that introduces a defect. It is not needed if the event violates a property that
+	// has [RuleEnding.IsCause].
 	IsCause bool
 	// NamesFailure means that Name alone says what is wrong, if the event turns out to be a failure.
 	// Otherwise the timeline adds [RuleEnding.Label].
@@ -45,8 +45,8 @@ type KeyEvent struct {
 	// Subject is what the caption is about, which the diagram marks: a component, the full key of a cell, or the
 	// ID of an item. By default that is the first value that the event changes on its node.
 	Subject string
-	// From names in the same way where that value has come from. Something travels from there to the subject.
-	// By default that is where the subject's item has slid from.
+	// From names where the subject's value has come from, in the same form as Subject. The diagram shows a
+	// movement from there to the subject. By default, From is where the subject's item has slid from.
 	From string
 	// DecidedBy names what a read or a check has found. The subject then points at it.
 	DecidedBy string

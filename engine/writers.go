@@ -1,7 +1,7 @@
 package engine
 
-// HasLog reports whether a component writes a log line in some preset, or is of the same kind as one
-// that does. The first call replays all presets.
+// HasLog reports whether a component, or another component of the same kind, writes a log line in some preset.
+// The first call replays all presets.
 func (s *Scenario) HasLog(component string) bool {
 	return s.ready.writers != nil && s.ready.writers()[component]
 }

@@ -16,13 +16,13 @@ type Reference interface {
 	Can(event string) bool    // whether an event exists and can happen, by its code
 	Do(event string)          // lets it happen
 	Cells() map[string]string // values that the model must show, too
-	Fails() map[string]bool   // rules that fail, by name; of others than always-properties also those that do not
+	Fails() map[string]bool   // whether each property fails, by name; an invariant that holds may be left out
 }
 
 // Comparison compares a model with a second implementation of its rules.
 type Comparison struct {
 	New       func(choices map[string]string) Reference // nil: not in this setup
-	Setups    []string                                  // besides the declared ones and those of presets
+	Setups    []string                                  // besides the declared setups and the presets' setups
 	Runs      int                                       // in each setup; a short test has one
 	Steps     int                                       // of a run, at most
 	AllCells  bool                                      // the reference has every cell that is not derived
@@ -31,8 +31,8 @@ type Comparison struct {
 	// IsSample compares only the first setup, for a quick test. Not every action need happen there.
 	IsSample bool
 
-	// Rare has schedules, by their setups, that end with an event which random runs seldom reach.
-	// Several runs begin with each.
+	// Rare maps a setup to a schedule that ends with an event which random runs seldom reach. Several runs
+	// begin with each schedule.
 	Rare map[string]string
 }
 

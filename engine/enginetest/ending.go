@@ -17,8 +17,8 @@ const maxLabelWords = 3
 // Run is a setup in words with the codes of its events.
 type Run struct{ Setup, Events string }
 
-// EndingFaults returns what is wrong with Scenario.Ending: rules that no setup has, and functions that
-// panic on a preset or on one of more runs, with or without the patch.
+// EndingFaults returns what is wrong with Scenario.Ending: properties that no setup has, and functions that
+// panic. It tries the functions on the presets and on the runs in more, with and without the patch.
 func EndingFaults(s *engine.Scenario, more []Run) []string {
 	if s.Ending == nil {
 		return nil

@@ -8,8 +8,9 @@ import (
 	"interleave/engine"
 )
 
-// eventKindFaults describes each action that a scenario's event kinds name wrongly, and each kind
-// that has two events at a time on a random run, although it promises one.
+// eventKindFaults describes the mistakes in s.EventKinds: an unknown action, an action in two kinds, or a kind
+// with OneAtATime of which two events are possible at once on a node. It looks for the last mistake on random
+// runs.
 func eventKindFaults(s *engine.Scenario) (faults []string) {
 	kindOf := map[string]int{}
 	for i, kind := range s.EventKinds {

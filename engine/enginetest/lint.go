@@ -128,7 +128,8 @@ func lintKeys(t *testing.T, s *engine.Scenario) {
 	}
 }
 
-// malformedKeys describes each key that cannot be part of a link once, with one that can.
+// malformedKeys returns one message for each key that cannot be part of a link. The message suggests a valid
+// key.
 func malformedKeys(s *engine.Scenario) []string {
 	var faults []string
 	check := func(what, key string) {
@@ -177,8 +178,8 @@ func lintEvents(t *testing.T, s *engine.Scenario, m engine.Machine) {
 	}
 }
 
-// eventListFault says how the events of a setup differ from those of the default one, or returns
-// "".
+// eventListFault says how the events of m differ from the events of standard, the default setup's machine. It
+// returns "" if they are the same.
 func eventListFault(standard, m engine.Machine) string {
 	const remedy = ". A schedule must mean the same in every setup: declare all events in each, in the same order, and switch some off with Action.Absent"
 	if len(standard.Events()) != len(m.Events()) {
@@ -248,7 +249,8 @@ func joinCellKeys(p engine.Panel) string {
 	return b.String()
 }
 
-// lintPreset checks that a preset is about a rule of its setup, and that cells show what it breaks.
+// lintPreset checks that a preset's Headline is a property of its setup, and that each violation in its run
+// names cells that exist.
 func lintPreset(t *testing.T, s *engine.Scenario, p engine.Preset) {
 	t.Helper()
 	setup, schedule, err := s.Preset(p.Name)

@@ -165,14 +165,14 @@ func bugAndFixFaults(s *engine.Scenario) []string {
 	return []string{fmt.Sprintf("%s holds in no declared setup: add a version with the fix, and a setup of it", broken)}
 }
 
-// mayShowProgress reports whether an answer shows, or leaves open, that something gets done which a
-// model without events would not do.
+// mayShowProgress reports whether an answer is about a liveness or reachability property that is met, or is
+// still undecided. Unlike an invariant, such a property can show that the model gets something done.
 func mayShowProgress(a explore.Answer) bool {
 	return a.Kind != engine.KindAlways && (a.Verdict == engine.Holds || a.Verdict == engine.Reached || a.Verdict == engine.Unknown)
 }
 
-// declaredSetupResults returns the results of the declared setups: those in verdicts.txt, which the
-// large test compares with new searches, or else those of a short search.
+// declaredSetupResults returns a search result for each declared setup. It takes the result from verdicts.txt,
+// which the large test compares with new searches. For a setup that the file lacks, it runs a short search.
 func declaredSetupResults(s *engine.Scenario) []explore.Result {
 	const most = 20_000
 	kept := verdicts.Read(s)

@@ -15,11 +15,11 @@ import (
 // mutantFile lists what `viz mutants` found: a mutant, a rule or a claim on a line.
 const mutantFile = "testdata/mutants.txt"
 
-// Mutants compares the list of mutants with the model. The list must have every mutant. One that
-// nothing notices needs a reason in the notes, and each reason must be used.
+// Mutants checks testdata/mutants.txt against the model. The file must list every mutant. A mutant that
+// nothing detects needs a reason in the notes, and each reason must be used.
 //
-// It tries one in 16 again, of those that a claim notices: that needs no search. To try all takes
-// minutes. -update does it and writes the list.
+// It also runs every 16th mutant again if a claim detects it, since that needs no search. Running all mutants
+// takes minutes. With -update it runs them all and rewrites the file.
 func Mutants(t *testing.T, s *engine.Scenario) {
 	t.Helper()
 	const oneIn = 16

@@ -11,11 +11,11 @@ import (
 	"interleave/engine/explore"
 )
 
-// Mutation is a model in which one thing is switched off or done otherwise. If
-// no search sees a difference, nothing that the scenario says depends on it.
+// Mutation is a model in which one thing is removed or changed. If no search finds a difference, nothing that
+// the scenario says depends on that thing.
 type Mutation[S comparable] struct {
 	Name   string
-	Action string // that is concerned: setups without its events are not looked at; "": all are
+	Action string // the changed action; setups without its events are skipped; "": no setup is skipped
 	Model  func(engine.Setup) engine.Model[S]
 }
 
@@ -29,10 +29,10 @@ type Mutable[S comparable] struct {
 	seed   maphash.Seed
 }
 
-// Survivors searches each mutation in one setup after another until it differs
-// from the model: in a verdict, the length of a schedule, a count, the value of
-// a state, or because something panics. It gives the names of those that never
-// do, in order. With -v it says how each was seen.
+// Survivors returns the names of the mutations that no search detects, in order. It searches each mutation in
+// one setup after another, until the result differs from the original model's. A difference is another
+// verdict, length of a schedule, count or value of a state, or a panic. With -v it logs how each mutation was
+// detected.
 func (m *Mutable[S]) Survivors(t *testing.T, mutations []Mutation[S]) []string {
 	t.Helper()
 	m.before, m.seed = map[engine.Setup]searchSummary{}, maphash.MakeSeed()

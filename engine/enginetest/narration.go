@@ -79,8 +79,8 @@ func (l *linter) checkNarration(p walk.Part, on stageVocabulary) {
 	}
 }
 
-// stripMarks returns a text without its marks and without the brackets of its terms.
-// Words that point stay.
+// stripMarks returns a text without its {{…}} marks, and without the brackets of its terms. Of a mark such as
+// {{at TARGET: words}}, it keeps the words.
 func stripMarks(text string) string {
 	return stripTermBrackets(markForm.ReplaceAllString(pointerForm.ReplaceAllString(text, "$1"), " "))
 }

@@ -85,8 +85,8 @@ func verdictLines(text string) []string {
 	return strings.Split(fingerprint.ReplaceAllString(text, "$1"), "\n")
 }
 
-// Setups returns the setups that words describe, the declared ones and those of the presets,
-// without duplicates.
+// Setups returns the setups that words describe, the declared setups and the setups of the presets, without
+// duplicates.
 func Setups(t *testing.T, s *engine.Scenario, words ...string) []engine.Setup {
 	t.Helper()
 	for _, n := range s.Setups {

@@ -88,7 +88,8 @@ func unknownNameFaults(s *engine.Scenario) []string {
 	return append(undeclaredNameFaults("rule", used.rules, ruleNames(s, used.rules)), undeclaredNameFaults("component", used.components, components)...)
 }
 
-// usedNames has for each name one place that uses it.
+// usedNames maps each name of a property or a component to one of its users, such as "FixRule", for error
+// messages.
 type usedNames struct{ rules, components map[string]string }
 
 func (used usedNames) collectFromRun(run engine.Trace) {
@@ -135,8 +136,9 @@ func undeclaredNameFaults(kind string, used map[string]string, known []string) (
 	return faults
 }
 
-// ruleNames returns the rules of a scenario's setups. It begins with the declared setups, and goes
-// on to those that differ in one more choice until it has found all wanted names.
+// ruleNames returns the names of the properties in a scenario's setups. It begins with the declared setups. It
+// then tries setups that differ in one choice, in two choices and so on, until it has found all wanted names
+// or has tried 4,096 setups.
 func ruleNames(s *engine.Scenario, wanted map[string]string) (names []string) {
 	const maxSetups = 4096
 	queue := declaredSetups(s)

@@ -141,8 +141,9 @@ func (l *linter) checkCompleteness(w *walk.Walk) {
 	}
 }
 
-// checkChapterOrder reports chapters out of order. A summary ends the main part. Chapters for
-// maintainers need one before them, since it tells other readers that they can stop.
+// checkChapterOrder reports chapters that are out of order. Only the last chapter of the main part may be a
+// summary. It must be a summary if chapters for maintainers follow, since it tells other readers that they can
+// stop.
 func (l *linter) checkChapterOrder(w *walk.Walk) {
 	last := w.Main() - 1
 	for i, c := range w.Chapters {
@@ -208,7 +209,8 @@ func resultVocabulary(c walk.Chapter) stageVocabulary {
 	return newStageVocabulary(c.Versus.Other).mergedWith(newStageVocabulary(c.Shown))
 }
 
-// checkPart reports the faults of a state and its text. If it needs a text, missing asks for one.
+// checkPart reports the faults of a state and its text. missing is the advice to give if the text is empty. If
+// missing is "", the text is optional.
 func (l *linter) checkPart(p walk.Part, on stageVocabulary, missing string) {
 	if missing != "" && strings.TrimSpace(p.Text) == "" {
 		l.addFault("", "a text is missing: %s", missing)

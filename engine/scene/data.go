@@ -11,11 +11,11 @@ type Data struct {
 	Counts   []int // only for [Counters]: the number in each slot
 
 	// Progress has further indexes in which a replica can lag, the most telling one first.
-	// A replica without any, among others that have some, only votes: just its content is compared.
+	// If a replica has no Progress while others do, it counts as a mere voter: only its Content is compared.
 	Progress []Progress
-	// Unit names one entry and several, for "om1 lacks 5 entries". Without it, a replica just lags,
-	// and cells that differ over equal Content get no sign. If only the singular is "", no number is
-	// given, as suits a slot that stands for several entries.
+	// Unit has the singular and the plural for an entry, as in "om1 lacks 5 entries". Without it, the sign
+	// says only "om1 lags", and there is no sign if the cells differ while their Content is equal. If only
+	// the singular is "", the sign gives no number. Use that if a slot stands for several entries.
 	Unit [2]string
 
 	Damaged    []int // the slots that a fault has damaged; their Content is what they held

@@ -21,7 +21,8 @@ func KeyOf(title string) string {
 	return string(key)
 }
 
-// ID returns the key that names the place in links and stories. That of a tree is its variable.
+// ID returns the key that names the place in links and stories. Without p.Key, it is [KeyOf] the title. A
+// place with a tree uses its title unchanged, which is the name of its variable.
 func (p Place) ID() string {
 	switch {
 	case p.Key != "":
@@ -37,7 +38,8 @@ func (p Place) IsNamed(name string) bool {
 	return name == p.ID() || p.Tree == nil && KeyOf(name) == p.ID()
 }
 
-// Replaces reports whether links to a place of a node lead to p, which is in the node with the key own.
+// Replaces reports whether p.Was redirects a link to p. The link names the place name of the given node. own
+// is the key of the node that has p.
 func (p Place) Replaces(own, node, name string) bool {
 	key := KeyOf(name)
 	return slices.Contains(p.Was, node+"/"+key) || node == own && slices.Contains(p.Was, key)

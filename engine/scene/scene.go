@@ -37,8 +37,9 @@ type Scene struct {
 // Arrow leads from one node to another, by their keys. It is drawn dashed, unless a message of the
 // step takes the same way.
 //
-// With the IDs of two items, it shows where a wrong value has come from. It then leads from a cause
-// on a replica to an item in the next column. A stage draws one such arrow, without its text.
+// From and To may also be the IDs of two items. The arrow then shows where a wrong value has come from: it
+// leads from a cause on a replica to an item in the next column. A stage draws only one such arrow, and omits
+// its text.
 type Arrow struct {
 	From, To, Text string
 	Fails          bool // it is drawn as harm
@@ -54,7 +55,7 @@ type Context struct {
 	Step    int
 	StateAt func(step int) any
 
-	// Asked, if it is not nil, is told the names that IsBroken gets. The lint finds misspelt ones so.
+	// Asked, if it is not nil, is called with each name that IsBroken gets. The lint uses it to find typos.
 	Asked func(rule string)
 }
 
@@ -109,7 +110,7 @@ const (
 // Place is a part of a node that holds items: a log, a queue, a cache or one value.
 type Place struct {
 	Title     string // unique within the node, and the same in every state
-	Hint      string // a few words beside the title, which may change
+	Hint      string // a few words that may change, shown beside the title or with the items
 	Term      string // the glossary's name for the title, if it needs an explanation
 	Shape     Shape
 	Span      int  // its width in a card, of [Columns]; 0: all. A column of values or queues follows it.
@@ -135,8 +136,8 @@ type Place struct {
 	// Key names the place in links of notes and in walkthroughs. Without one, that is [KeyOf] the
 	// title, so set it to the old key when you reword a title.
 	Key string
-	// Was has the keys of places that are gone, and whose links lead here. One of another node is
-	// written "node/key".
+	// Was has the keys of removed places, so that old links to them lead to this place. Write "node/key" for a
+	// place that belonged to another node.
 	Was []string
 
 	// Placement says whether the place stands in its replica's row.
@@ -158,8 +159,8 @@ type Placement int8
 
 // The placements.
 const (
-	// Unplaced is folded if some other place is in the row. If none is, the row has the first place, and
-	// as many compared and essential ones as fit.
+	// Unplaced is the default. If another place is InRow or Featured, this place goes into the fold below the
+	// row. Otherwise the row has the first place, and as many compared and essential places as fit.
 	Unplaced Placement = iota
 	InRow              // if there is room
 	Featured           // like InRow, and a phone shows it before the others
@@ -223,8 +224,8 @@ const (
 	Flushed             // a log entry whose changes are on disk
 )
 
-// Flag ties a shape to a violation. A scene sets it only while a rule is broken. The stage gives one
-// harm and one cause a badge, and tints the others.
+// Flag ties a shape to a violation. A scene sets it only while a property is violated. The stage puts a badge
+// on one shape with Harm and on one with Cause, and tints the other flagged shapes.
 type Flag int8
 
 // The flags.
@@ -242,7 +243,8 @@ func (f Flag) If(condition bool) Flag {
 	return NoFlag
 }
 
-// Mark is an index of slots, drawn as a labelled pointer behind the last one that it covers.
+// Mark shows an index into a row of slots. It is drawn as a labelled pointer after the last slot that it
+// covers.
 type Mark struct {
 	Label   string // with its number: "applied 3"
 	Term    string // the glossary's name for the label, if it needs an explanation

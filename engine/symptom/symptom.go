@@ -23,7 +23,7 @@ type Guide struct {
 // Request is a request that each node of a role must answer, such as an entry of the Raft log.
 type Request struct {
 	Name     string   // in a sentence: "the request to delete the bucket sales/orders"
-	Line     Seen     // that shows it; its node has the role
+	Line     Seen     // a line that shows the request; the node that wrote it has the role
 	Local    bool     // only the node of Line must answer
 	Answered []string // keys of the components whose logs have an answer
 	Advice   string   // where the missing answers are
@@ -38,19 +38,19 @@ type Line struct {
 	Loggers string   // classes without their package, with spaces between them
 	Level   string   // "INFO"
 	Forms   []string // its wordings, as anchors have them: "Deleted bucket:{bucket} in volume:{}"
-	Failure bool     // the failure writes such a line, though perhaps not only the failure
+	Failure bool     // the failure writes such a line; other causes may write it too
 	// Means is set for a line of an audit log. It is the line that the model writes at that moment,
 	// with the values of Forms: "DEBUG OMBucketDeleteRequest: Deleted bucket:{bucket} in volume:{volume}".
 	Means string
-	// Split is set for a line that lists several subjects. It returns for each the text that the line
-	// would have with that one alone, or nil for a text without a list.
+	// Split is set for a line that lists several subjects. It returns one text for each subject, as if the
+	// line listed only that subject. It returns nil for a text without a list.
 	Split func(text string) []string
 }
 
 // Seen is a line that a cluster has written.
 type Seen struct {
 	Name      string // of its [Line]
-	Component string // key of the one whose log has it
+	Component string // the key of the component whose log has the line
 	Node      string // title of that component
 	File      string // set when the component has more than one
 	Number    int    // in the file, from 1

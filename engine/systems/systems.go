@@ -29,8 +29,8 @@ func ozoneGlossary() []engine.Term {
 // Ozone returns Apache Ozone. All callers share its glossary, so add to it only with WithTerms.
 func Ozone() engine.System { return ozone }
 
-// Of returns the system of a scenario, with defaults in place of empty fields. A model that names
-// none is of Ozone. The system of an opened file is unknown, and has no glossary.
+// Of returns the system of a scenario, with defaults in place of empty fields. If a model names no system, its
+// system is Ozone. The system of an opened file is unknown, and has no glossary.
 func Of(s *engine.Scenario) engine.System {
 	system := s.System
 	switch {

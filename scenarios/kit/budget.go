@@ -17,8 +17,8 @@ func Budgets(names ...string) string {
 	return strings.Join(names, "")
 }
 
-// AllowsAny reports whether a guard lets the event of one of the first nodes happen. Ask it of a
-// state or a model with a larger budget, to learn whether that budget alone refuses the event.
+// AllowsAny reports whether a guard allows the event of at least one of the nodes 0 to nodes-1. To learn
+// whether only a bound blocks an event, call it with a state or a model that has a larger bound.
 func AllowsAny[S any](guard func(*S, engine.At) engine.Reason, s *S, nodes int) bool {
 	for i := range int8(nodes) {
 		if guard(s, engine.At{i}).Well() {

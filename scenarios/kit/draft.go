@@ -10,12 +10,12 @@ import (
 	"interleave/engine/explore"
 )
 
-// draftSearchLimits are the states that [withReportRun] searches. A search goes on after a
-// violation, so the small ones keep the start of the program quick.
+// draftSearchLimits are the limits, in states, of the searches that [withReportRun] tries in turn. A search
+// goes on after a violation, so trying small limits first keeps the start of the program quick.
 var draftSearchLimits = []int{5_000, 50_000, 500_000}
 
-// withReportRun gives the preset "report" of a draft a shortest counterexample, if it has no events.
-// Without a counterexample, a warning takes its place.
+// withReportRun fills in the preset "report" of a draft with a shortest counterexample, if the preset has no
+// events. If it finds no counterexample, it removes the preset and adds a warning.
 func withReportRun(s *engine.Scenario) (*engine.Scenario, error) {
 	i := slices.IndexFunc(s.Presets, engine.Preset.IsReport)
 	if !s.Draft || i < 0 || s.Presets[i].Events != "" {

@@ -20,7 +20,7 @@ func TextIf(isTrue func(engine.Moment) bool, words string) func(engine.Moment) s
 // FirstStep returns the first step of a run whose state passes a test, or -1.
 func FirstStep[S any](t engine.Trace, passes func(*S) bool) int { return NextStep(t, 0, passes) }
 
-// NextStep returns the first step from a given one on whose state passes a test, or -1.
+// NextStep returns the first step, at or after from, whose state passes a test, or -1.
 func NextStep[S any](t engine.Trace, from int, passes func(*S) bool) int {
 	s := new(S)
 	for n := from; n <= t.Len(); n++ {
@@ -31,8 +31,9 @@ func NextStep[S any](t engine.Trace, from int, passes func(*S) bool) int {
 	return -1
 }
 
-// Onset returns the latest step up to last at which a test begins to pass, or -1 if no state up to
-// there passes it. It returns 0 for a test that has passed from the start.
+// Onset returns the latest step up to last at which a test begins to pass. If steps 2, 3, 6 and 7 pass and
+// last is 8, it returns 6. It returns 0 if the test has passed from the start, and -1 if no step up to last
+// passes.
 func Onset(last int, passes func(step int) bool) int {
 	n := last
 	for n >= 0 && !passes(n) {
@@ -44,7 +45,7 @@ func Onset(last int, passes func(step int) bool) int {
 	return n
 }
 
-// Happens reports whether the event of a step is of one of some actions, and has happened.
+// Happens reports whether the event of a step has happened, and belongs to one of the given actions.
 func Happens(t engine.Trace, step int, actions ...string) bool {
 	return step > 0 && t.Steps[step].Happened() && slices.Contains(actions, t.Event(step).Action)
 }
@@ -55,8 +56,8 @@ func Keeps(t engine.Trace, rule string) bool {
 	return !slices.ContainsFunc(t.Steps, func(s engine.Step) bool { return slices.ContainsFunc(s.Verdicts, breaks) })
 }
 
-// Blames reports whether the rule of a moment points to a cell where it is broken. So the words of
-// an ending can be about the same node as the rule's own reason.
+// Blames reports whether the violation of the property at.Rule, at step at.Harm, names the given cell. An
+// ending can use it to describe the same node as the property's own reason does.
 func Blames(at engine.Moment, cell string) bool { return slices.Contains(blamedCells(at), cell) }
 
 // BlamesNode is [Blames] for any cell of a component.

@@ -15,7 +15,7 @@ func LastDecisiveCall(at engine.Moment, function string) (step int, call *engine
 	return 0, nil
 }
 
-// LastStep returns the last step up to limit at which an event happened that matches, or 0.
+// LastStep returns the last step up to limit whose event has happened and satisfies matches, or 0.
 func LastStep(t engine.Trace, limit int, matches func(step int, e engine.EventInfo) bool) int {
 	for step := limit; step > 0; step-- {
 		if t.Steps[step].Happened() && matches(step, t.Event(step)) {

@@ -85,7 +85,8 @@ func OnReplicas[S comparable](replicas []engine.Arg, n int, actions []engine.Act
 	return actions
 }
 
-// FirstOf offers only as many of the switches as a [Number] setting says.
+// FirstOf makes all but the first n switches absent, where n is the value of a [Number] setting. It modifies
+// switches and returns it.
 func FirstOf(setting string, switches []engine.Switch) []engine.Switch {
 	for i, sw := range switches {
 		switches[i].Absent = func(u engine.Setup) string {

@@ -5,9 +5,9 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// Spent names the faults that a setup has, and that only their budget keeps from happening in this
-// state, such as "crashes". A model that declares [engine.Ending.Spent] for bounds of its own passes
-// them to [kit.Budgets] too.
+// Spent returns the names of the faults, such as "crashes", that could happen in this state if their bounds
+// were not used up. It leaves out the faults that the setup does not have. A model that declares
+// [engine.Ending.Spent] for its own bounds passes these names to [kit.Budgets] too.
 func (s *State[N, M, G]) Spent(u engine.Setup) []string {
 	var isPossible [faultKinds]bool
 	for to := range s.size {
@@ -28,8 +28,8 @@ func (s *State[N, M, G]) Spent(u engine.Setup) []string {
 	return names
 }
 
-// Refund returns the state with all budgets unused, and names those that the run has drawn on. With it,
-// package analysis finds out whether a run is safe only because it has spent its faults.
+// Refund returns the state with all counts of faults reset to zero, and the names of the faults that the run
+// has used. With it, package analysis finds out whether a run is safe only because no more faults are allowed.
 func (s State[N, M, G]) Refund() (refunded engine.State, budgets string) {
 	var names []string
 	for f, used := range s.used {

@@ -83,8 +83,8 @@ func (c *Card) Slots(key, title string, items Collection, look scene.Look) *Plac
 // in the states in which the cell is to blame.
 func (c *Card) Blame(rule, key string) { c.blamed = append(c.blamed, blame{rule, key}) }
 
-// assignItemID gives an item an ID that follows from its text. A second item with that text slides
-// out of the first one.
+// assignItemID derives the ID of an item from its text. If an earlier item of the card has the same text, the
+// new item gets another ID, and slides out of the earlier item.
 func (c *Card) assignItemID(item *scene.Item, text string, row []scene.Item) {
 	earlier := slices.Clone(row)
 	for _, p := range c.places {
@@ -128,7 +128,8 @@ func (p *Place) Mark(key, label string, n int8) *Place {
 	return p
 }
 
-// Term names the glossary's entry that explains the last mark, or without a mark the title.
+// Term names the glossary entry that explains the place's last mark. If the place has no mark yet, the entry
+// explains its title.
 func (p *Place) Term(name string) *Place {
 	if n := len(p.place.Marks); n > 0 {
 		p.place.Marks[n-1].Term = name
@@ -146,9 +147,13 @@ func (p *Place) Numbered(word string) *Place {
 	return p
 }
 
-// Holds says how the replicas are compared in the place, so that pages tell lag from divergence. By
-// default, the content is what its items show, and counters count by their value. A place or an index
-// is volatile if [Spec.Survives] wipes it in a sample of runs.
+// Holds says what data the place holds, so that pages can tell lag from divergence. It is not what turns the
+// comparison on. If the model compares its replicas, a place without Holds is compared too, unless it is
+// [Place.Minor]. Pages then say only whether the replicas are the same in it or differ.
+//
+// If data has no Content, the texts of the place's items are used. For [scene.Counters] without Counts, the
+// numbers in the place's value are used. The place, or an index in data.Progress, counts as volatile if
+// [Spec.Survives] wipes it in a sample of runs.
 func (p *Place) Holds(data scene.Data) *Place {
 	if data.Content == nil && data.Kind != scene.Counters {
 		data.Content = scene.Contents(p.place.Items)
@@ -164,7 +169,13 @@ func (p *Place) Holds(data scene.Data) *Place {
 	return p
 }
 
-// Hint puts a few words beside the title.
+// Hint adds a few words to the place. Where they appear depends on how the node is drawn.
+//
+// In the table of replicas, the hint of a value is the second line of its box. The hint of slots stands beside
+// the column's title while all replicas have the same hint as at the start. Otherwise each replica shows its
+// own hint with its slots.
+//
+// On a node outside that table, the hint follows a value, or stands beside the title of slots.
 func (p *Place) Hint(words string) *Place {
 	p.place.Hint = words
 	return p
@@ -176,7 +187,13 @@ func (p *Place) Span(columns int) *Place {
 	return p
 }
 
-// Minor lets small screens and pictures leave the place out.
+// Minor marks the place as less important. The replicas are not compared in it, unless it has [Place.Holds].
+//
+// In the table of replicas, the place stays in the row beside the nodes if all places fit there. Otherwise it
+// moves to the fold below the row, unless it is the first place, shows the failure, has Holds, or is joined by
+// [Place.Flows] to a place that stays.
+//
+// Minor does not hide the place. A small screen may leave it out, and the share picture may still have it.
 func (p *Place) Minor() *Place {
 	p.place.Essential = false
 	return p

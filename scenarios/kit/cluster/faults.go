@@ -97,8 +97,8 @@ func (c *builder[N, M, G]) filterFacts(s *State[N, M, G]) (facts engine.Facts) {
 	return facts
 }
 
-// factsNeededBy returns the facts that an event needs: none, if the author has added it to the
-// model.
+// factsNeededBy returns the facts that an event needs. An action that the author has added to the result of
+// [Spec.Model] needs no facts.
 func (c *builder[N, M, G]) factsNeededBy(action string, at engine.At) engine.Facts {
 	if needs := c.needs[action]; needs != nil {
 		return needs(at)

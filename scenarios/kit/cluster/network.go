@@ -9,8 +9,9 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// linkOfEvent returns the link of a network event. Its first argument is the receiver, on whose
-// node it is shown, and the second one the sender. A third one is a position on the link.
+// linkOfEvent returns the link of a network event. The event's first argument is the receiver, on whose node
+// the event is shown. The second argument is the sender. The third, if there is one, is a position on the
+// link.
 func linkOfEvent(at engine.At) link { return linkOf(at[1], at[0]) }
 
 func (c *builder[N, M, G]) addNetwork() {
@@ -133,8 +134,8 @@ func (c *builder[N, M, G]) initialTransits(s *State[N, M, G]) (all []engine.Tran
 	return all
 }
 
-// findReceivers returns the nodes to which a message may be on its way. It leaves a node out only
-// if it has seen all states of the setup.
+// findReceivers reports for each node whether a message can ever be on its way to it. It searches a limited
+// number of states. Unless that search covers the whole setup, every node counts as a receiver.
 func (c *builder[N, M, G]) findReceivers(start State[N, M, G]) (receives [MaxNodes]bool) {
 	const maxStates = 2000
 	seen, queue := map[State[N, M, G]]bool{start: true}, []State[N, M, G]{start}

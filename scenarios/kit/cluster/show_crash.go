@@ -13,13 +13,14 @@ type crashEffect struct {
 	survives bool // a crash has left something of it
 }
 
-// A part is a place, by its title, or with index > 0 one of its [scene.Data.Progress].
+// A part identifies a place by its title. If index > 0, it identifies entry index-1 of the place's
+// [scene.Data.Progress] instead.
 type part struct {
 	title string
 	index int
 }
 
-// crashEffects tells memory from what survives a crash, wholly or in part.
+// crashEffects records for each part whether a crash wipes it, or leaves some or all of it.
 type crashEffects map[part]crashEffect
 
 func (all crashEffects) note(p part, changes, survives bool) {
@@ -28,8 +29,8 @@ func (all crashEffects) note(p part, changes, survives bool) {
 
 func (all crashEffects) wipes(p part) bool { return all[p].changes && !all[p].survives }
 
-// notePlace compares a place before and after a crash. A log that only loses its end survives, and
-// so does whatever the author has drawn on disk.
+// notePlace records how a crash has changed a place. A log that only loses its end counts as surviving. So
+// does a place with an item that the author has drawn on disk.
 func (all crashEffects) notePlace(before, after *Place) {
 	changes, title := !before.holdsSameAs(after), after.place.Title
 	if was, is := before.place.Data, after.place.Data; was != nil && is != nil {

@@ -40,7 +40,8 @@ type Spec[N, M, G comparable] struct {
 	Differs func(*State[N, M, G]) engine.Reason // see [engine.Model]
 	Names   engine.Names                        // for the numbers in reasons and in [Turn.Say]
 
-	// ComparesPlaces takes the place of Differs: the replicas differ if a place that they show does.
+	// ComparesPlaces is an alternative to Differs, which must then be nil. The replicas differ if their
+	// contents differ in a compared place: see [Place.Holds] and [Place.Minor].
 	ComparesPlaces bool
 
 	// Show declares what a node shows, and Outside what the other components do.
@@ -71,8 +72,8 @@ type Step[N, M, G comparable] struct {
 	// Unless says why the node cannot do it now, or returns "". If it is nil, the node always can.
 	Unless func(Turn[N, M, G]) string
 	Do     func(Turn[N, M, G])
-	// Says words the event with the values before it, without the node's name: "appends m2". If it
-	// is nil, Label does.
+	// Says describes the event, using the values before it and without the node's name: "appends m2". If it is
+	// nil, Label is used.
 	Says func(Turn[N, M, G]) string
 	// Brief is the command on its button, with arguments as in Label: "follow {1}". If it is empty, the
 	// button has Name and the argument.
@@ -266,7 +267,8 @@ func (c *builder[N, M, G]) addAction(a engine.Action[State[N, M, G]], do func(Tu
 	c.actions, c.needs[a.Name] = append(c.actions, a), needs
 }
 
-// expandLabel returns a label with the names of an event's arguments, which are one tuple of each.
+// expandLabel replaces {0} and {1} in a label with the titles or names of an event's arguments. It finds the
+// arguments in each, as the tuple that matches at.
 func expandLabel(label string, each [][]engine.Arg, at engine.At) string {
 	for _, args := range each {
 		if args[0].N != at[0] || len(args) > 1 && args[1].N != at[1] {

@@ -23,7 +23,7 @@ type State[N, M, G comparable] struct {
 	size  int8
 	used  [faultKinds]int8
 
-	// initialTransits is sorted by link, and within a link by age. So the order in which different links
+	// inFlight is sorted by link, and within a link by age. So the order in which different links
 	// got their messages makes no difference between states.
 	inFlight List[envelope[M], [MaxInFlight]envelope[M]]
 }
@@ -72,8 +72,8 @@ func (s *State[N, M, G]) findMessagesOn(l link) (first, n int8) {
 	return first, n
 }
 
-// Turn is the state as the acting node sees it. It may read and change all of it: a model abstracts
-// a controller or a timeout by looking at other nodes.
+// Turn is the state as the acting node sees it. The node may read and change the whole state. For example, a
+// model can look at other nodes instead of modelling a controller or a timeout.
 //
 // The Recorder takes log lines, and messages from and to clients. It is nil during a search, which
 // its methods allow.

@@ -86,7 +86,8 @@ func (m *model) pauseActions() []action {
 	}
 }
 
-// snapshotReaderActions returns what a reader of the snapshot does, who holds up the purge's flush.
+// snapshotReaderActions returns the actions that open and close a reader of the snapshot. An open reader holds
+// up the flush of the purge.
 func (m *model) snapshotReaderActions() []action {
 	const snapshot = 0 // s1, the one that is purged
 	return []action{
@@ -159,7 +160,7 @@ func (m *model) blocksInstall(s *state, at engine.At) engine.Reason {
 	return s.oms[to].BlocksInstall(&m.rules[to], &s.oms[from], &m.rules[from])
 }
 
-// installCheckpoint replaces the RocksDB of OM at[1] with that of OM at[0].
+// installCheckpoint replaces the RocksDB of OM at[1] with the RocksDB of OM at[0].
 func (m *model) installCheckpoint(s *state, at engine.At, r *engine.Recorder) {
 	from := s.oms[at[0]]
 	s.oms[at[1]].Install(&from)
@@ -167,7 +168,8 @@ func (m *model) installCheckpoint(s *state, at engine.At, r *engine.Recorder) {
 	m.submitPurgeIfFlushed(s)
 }
 
-// blocksUnlessUp refuses an event of OM k unless it is running, which is when it can crash.
+// blocksUnlessUp refuses an event of OM k unless the OM is running. It reuses the guard of a crash, which has
+// the same condition.
 func (m *model) blocksUnlessUp(s *state, k int8) engine.Reason {
 	return s.oms[k].BlocksCrash(&m.rules[k])
 }

@@ -48,7 +48,8 @@ func (m *model) omNode(s *state, k int, c scene.Context) scene.Node {
 	return node
 }
 
-// rewordRows says, in place, whose snapshot a row is, and why a deleted bucket is still in RocksDB.
+// rewordRows changes the texts of the items in cache and db. They then say which bucket a snapshot belongs to,
+// and why a deleted bucket is still in RocksDB.
 func (m *model) rewordRows(cache, db scene.Place) {
 	snapshot := "snapshot of b"
 	if m.setup.Is("log", "other-bucket") {
@@ -82,7 +83,8 @@ func (m *model) responsePlace(o *om.OM, r *om.Rules, i int8) scene.Place {
 	return place
 }
 
-// decidingDelete returns the number of the first DeleteBucket that should succeed, or else of the last one.
+// decidingDelete returns the entry number of the first DeleteBucket that should succeed. If none should, it
+// returns the number of the last DeleteBucket.
 func (m *model) decidingDelete() int8 {
 	for _, i := range m.deletes {
 		if m.expected[i] == om.OK {

@@ -57,8 +57,8 @@ var (
 	readResultTexts = [...]string{"not asked yet", "the bucket exists", "no such bucket"}
 )
 
-// These end the finding of a broken rule, and name the cells that it highlights. Their placeholders
-// are the numbers of that finding.
+// These suffixes end the reason of a violated property, and name the cells to highlight. Their placeholders
+// refer to the numbers of that reason.
 const (
 	highlightProcess   = " @ om{0}/state"
 	highlightAnswer    = " @ om{1}/answer/{0}"

@@ -62,8 +62,8 @@ func (m *model) flushedDataAgrees(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// rowsAgree holds if the OMs a and b have the same rows in RocksDB. It excuses them unless both are
-// up, wait for nothing, and have applied, flushed and evicted the same entries.
+// rowsAgree holds if the OMs a and b have the same rows in RocksDB. It compares them only if both are up, wait
+// for nothing, and have applied, flushed and evicted the same entries.
 func rowsAgree(s *state, a, b int) engine.Reason {
 	switch x, y := &s.oms[a], &s.oms[b]; {
 	case !x.Settled() || !y.Settled() || x.Flushed != y.Flushed:

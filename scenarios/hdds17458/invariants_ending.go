@@ -51,8 +51,8 @@ func (n narrator) describeHalt(at engine.State) string {
 	return kit.Only(n.isPurgeWithheld(&s) && s.oms[s.leader].Process == om.Down, "the leader "+omArgs[s.leader].Name+" is down")
 }
 
-// waitsForLeadersFlush reports whether DeleteBucket is stuck before it enters the log, where no
-// version has a say.
+// waitsForLeadersFlush reports whether DeleteBucket is stuck before it enters the log. That can happen in
+// every version.
 func (n narrator) waitsForLeadersFlush(at engine.Moment) bool {
 	return at.Rule == "progress" && n.isPurgeWithheld(stateAt(at, at.Harm))
 }

@@ -106,10 +106,10 @@ func diagnose(e symptom.Evidence) symptom.Diagnosis {
 	return d
 }
 
-// decidingRequests returns the requests to delete the bucket that an OM has answered without a live
-// snapshot. At INFO only the audit log shows a deletion, but every log shows a refusal. So a log that
-// goes on without one has an answer too. If no line has an answer, each OM's log must at least reach
-// the purge of the last snapshot.
+// decidingRequests returns the requests to delete the bucket that an OM has answered while no snapshot was
+// live. At level INFO, only the audit log shows a deletion, but every log shows a refusal. So a log that
+// continues without a refusal counts as an answer too. If no line has an answer, each OM's log must at least
+// reach the purge of the last snapshot.
 func decidingRequests(e symptom.Evidence) (all []symptom.Request) {
 	const advice = "Give the log and the audit log of each OM, up to a time after this line."
 	logs := map[string]symptom.Evidence{}
@@ -142,8 +142,9 @@ func decidingRequests(e symptom.Evidence) (all []symptom.Request) {
 	return all
 }
 
-// quietOMs returns the OMs whose lines do not speak against a deletion that another OM has logged.
-// They have refused no more often than that one, and are not still short of a purge that preceded it.
+// quietOMs returns the OMs whose logs are consistent with a deletion that one OM has logged. Such an OM has
+// refused no more often than the deleting OM. It has also logged each purge that came before the deletion, as
+// far as its log mentions the purged snapshot.
 func quietOMs(logs map[string]symptom.Evidence, deletion symptom.Seen) (quiet []string) {
 	if deletion.Name != bucketDeleted {
 		return nil
@@ -171,8 +172,8 @@ func firstAndLastDeletion(e symptom.Evidence) []symptom.Seen {
 	return slices.Concat(lines[:min(1, len(lines))], lastLine(lines))
 }
 
-// hasAnswered reports whether one OM has answered the request of a line in the log of the asked OM.
-// Without the numbers of transactions, it must have as many answers as that OM.
+// hasAnswered reports whether the logs in om have an answer to a request. The request is a line from the logs
+// of another OM, asked. If no transaction number matches, om must have at least as many answers as asked has.
 func hasAnswered(om, asked symptom.Evidence, request symptom.Seen) bool {
 	const skew = 1000 // milliseconds
 	isCountable, failures := !request.Audit, 0

@@ -94,8 +94,8 @@ func (m *model) appliedKeyEvent(x int8, was, o *om.OM) (key engine.KeyEvent) {
 	return key
 }
 
-// findDecidingCell returns the cell at which DeleteBucket's search for a snapshot ends, on OM x as it was before.
-// It returns "" unless the bucket has had exactly one snapshot.
+// findDecidingCell returns the cell at which DeleteBucket's search for a snapshot ends on OM x. o is that OM
+// before the step. It returns "" unless the bucket has had exactly one snapshot.
 func (m *model) findDecidingCell(x int8, o *om.OM) string {
 	if slices.Contains([]string{"two", "other-bucket", "plain"}, m.setup.Get("log")) {
 		return ""
@@ -136,7 +136,8 @@ func (m *model) describePurgedSnapshot() string {
 	return "the bucket’s last snapshot"
 }
 
-// describeRefusal returns a predicate on why o, which is OM x, has just refused DeleteBucket.
+// describeRefusal says why o, which is OM x, has just refused DeleteBucket. The text follows the OM's name:
+// "finds no bucket to delete".
 func (m *model) describeRefusal(x int8, o *om.OM) string {
 	switch {
 	case o.Answers[o.Applied] != om.ContainsSnapshot:

@@ -67,8 +67,8 @@ func (n narrator) terminationWarningText(at engine.Moment) string {
 	return name + " will terminate when it flushes CreateSnapshot"
 }
 
-// terminatedOM returns the index of the first OM that has terminated by step at.Harm, or that of the
-// last OM if none has.
+// terminatedOM returns the index of the first OM that has terminated by step at.Harm. If none has, it returns
+// the index of the last OM.
 func (n narrator) terminatedOM(at engine.Moment) int {
 	harmed := stateAt(at, at.Harm)
 	k := 0

@@ -26,7 +26,7 @@ func Said() []string {
 	return []string{"the reconciliation", "the reconciliation with d4", "the reconstruction", "the replication to d2", "the replication to d3"}
 }
 
-// Kindred returns the name of each kind's work as cell keys have it, such as "replication-d2".
+// Kindred returns, for each kind, the name that its work has in cell keys, such as "replication-d2".
 func Kindred() []string {
 	var all []string
 	for k := range Kind(Kinds) {
@@ -35,7 +35,8 @@ func Kindred() []string {
 	return all
 }
 
-// Work returns the same kind for the same work. Reconciling a container is one work with any peers.
+// Work maps kinds that ask for the same work to a single kind. ReconcileD4 becomes Reconcile, because the list of
+// peers does not change the work.
 func (k Kind) Work() Kind {
 	if k == ReconcileD4 {
 		return Reconcile
@@ -95,10 +96,11 @@ func (c *Command) Said() string {
 	return fmt.Sprintf("%s (term %d)", c.Task(), c.Term)
 }
 
-// isOverdue reports whether the deadline has passed, which it has in its own minute.
+// isOverdue reports whether the deadline has passed. A deadline of minute 5 has passed when now is 5.
 func (c *Command) isOverdue(now int16) bool { return c.Deadline > 0 && now >= c.Deadline }
 
-// sortsBefore orders the tasks of places that are sets, so that equal sets are equal states.
+// sortsBefore orders the tasks in places whose order has no meaning, such as Running. Two states with the same tasks
+// there are then equal.
 func (c *Command) sortsBefore(o *Command) bool {
 	switch {
 	case c.Container != o.Container:

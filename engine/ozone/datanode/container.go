@@ -38,7 +38,7 @@ func (l Layout) Last() int8 { return l.Commit(l.Chunks() - 1) }
 // Commits returns the number of commits.
 func (l Layout) Commits() int8 { return l.Last() - l.First + 1 }
 
-// Committed returns the BCSID of a complete block, which is that of its last commit.
+// Committed returns the BCSID of a complete block: the number of the commit that wrote its last chunk.
 func (l Layout) Committed(block int8) int8 {
 	return l.Commit(block*ChunksPerBlock + ChunksPerBlock - 1)
 }
@@ -97,7 +97,7 @@ func (s indexSet) lowest() int8 {
 	return -1
 }
 
-// inBlock returns those of a set of chunks that lie in a block.
+// inBlock returns the chunks of s that belong to the block.
 func (s indexSet) inBlock(block int8) indexSet {
 	const whole = indexSet(1<<ChunksPerBlock - 1)
 	return s & (whole << (block * ChunksPerBlock))

@@ -16,9 +16,8 @@ func (d *Datanode) BlocksDeliver() engine.Reason {
 // Deliver brings the oldest command to the state context.
 func (d *Datanode) Deliver() { d.AddCommand(d.removeAt(OnTheWay, 0)) }
 
-// AddCommand raises the term to that of the command, if it is known at all, and
-// queues the command (StateContext.addCommand). So the term is the new leader's
-// before anything has looked at its command.
+// AddCommand queues the command (StateContext.addCommand). If the datanode knows a term already, it first raises
+// that term to the command's term. So it has the new leader's term before it dispatches that leader's command.
 func (d *Datanode) AddCommand(c Command) {
 	if d.Term > 0 {
 		d.Term = max(d.Term, c.Term)
@@ -103,9 +102,9 @@ func (d *Datanode) Next(r *Rules) (c Command, fate Fate, task Command) {
 	return c, Merged, d.In(place)[i]
 }
 
-// Dispatch takes the next command from the queue. One of an older term is
-// dropped there; the handler of another makes a task of it and adds that to the
-// supervisor (StateContext.getNextCommand, ReplicationSupervisor.addTask).
+// Dispatch takes the next command from the queue, and drops it if its term is older than the datanode's term.
+// Otherwise the command becomes a task of the supervisor, unless an equal task is in flight
+// (StateContext.getNextCommand, ReplicationSupervisor.addTask).
 func (d *Datanode) Dispatch(r *Rules, rec *engine.Recorder) (Command, Fate) {
 	c, fate, _ := d.Next(r)
 	d.removeAt(Commands, 0)

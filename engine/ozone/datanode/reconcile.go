@@ -85,9 +85,8 @@ func (t *Reconciliation) Serve(v *ReconcileVersion, peer *Replica, sender *Recon
 	t.notePeerBCSID(v, peer)
 }
 
-// Fetch gets the peer's answer, or what of it Serve has not read, and compares
-// the trees. It reports whether the round goes on: with nothing to pull and
-// nothing to adopt it is over.
+// Fetch reads the parts of the peer's answer that Serve has not read, and compares the trees. It reports whether the
+// round goes on. The round ends if there is no block to repair and no BCSID to adopt.
 func (t *Reconciliation) Fetch(v *ReconcileVersion, own, peer *Replica, sender *ReconcileVersion) (goesOn bool) {
 	hasTree := t.Phase == ReconcileServed && sender.ServesTreeFirst
 	hasBCSID := t.Phase == ReconcileServed && !sender.ServesTreeFirst
@@ -182,8 +181,8 @@ func (t *Reconciliation) BlocksWriteTree(v *ReconcileVersion, own *Replica) engi
 	return engine.Reason{}
 }
 
-// WriteTree makes the carried tree the persisted one. The round is over, unless
-// the raise comes after.
+// WriteTree persists the task's tree as the tree of the replica. That ends the round, unless the container BCSID is
+// still to be raised.
 func (t *Reconciliation) WriteTree(v *ReconcileVersion, own *Replica) {
 	own.Tree = t.Tree
 	if _, why := t.Raises(v, own); why.Well() {

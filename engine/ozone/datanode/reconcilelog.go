@@ -63,8 +63,8 @@ func (w *Teller) recordPulledChunk(chunk, peer int8) {
 	}
 }
 
-// logRepairEnd logs the end of a block's repair. kept says that the block lacks a chunk that the
-// peer's lists, and so keeps its BCSID. A call for the block that failed has its own line.
+// logRepairEnd logs the end of a block's repair. kept means that the block lacks a chunk that the peer lists, and so
+// keeps its BCSID. It logs nothing after a failed GetBlock, which has its own log line.
 func (w *Teller) logRepairEnd(p blockRepair, peer int8, kept bool) {
 	if w == nil {
 		return
@@ -110,8 +110,8 @@ func (w *Teller) Wrote(peer int8, changed bool) {
 	w.log(engine.Info, "Container 1 reconciled with peer %s. Data checksum … was not updated. Time taken: … ms", nodeName(peer))
 }
 
-// Completed notes the end of a task. Ozone logs whether the checksum is another
-// one than at the task's start, which the model does not keep.
+// Completed notes the end of a task. Ozone logs whether the checksum has changed since the task started. The model
+// cannot, because it does not keep the old checksum.
 func (w *Teller) Completed() {
 	if w != nil {
 		w.Rec.Note(w.Name, "the reconciliation of container 1 is complete")

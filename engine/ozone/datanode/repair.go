@@ -62,8 +62,8 @@ func (t *Reconciliation) takeFromWorklist(b int8) indexSet {
 	return chunks
 }
 
-// seekReadableChunk goes on to the next chunk to read. It skips one that the peer flags as unhealthy,
-// and ends the repair at one whose predecessor is missing here.
+// seekReadableChunk goes on to the next chunk to read. It skips chunks that the peer flags as unhealthy. It stops
+// reading the block at a hole, where the local replica lacks the preceding chunk.
 func (t *Reconciliation) seekReadableChunk(own *Replica, log *Teller) {
 	for t.Repair.Left != 0 {
 		i := t.Repair.Left.lowest()
@@ -128,8 +128,8 @@ func (t *Reconciliation) PutBlock(v *ReconcileVersion, own *Replica, log *Teller
 	log.logRepairEnd(p, t.Peer(), false)
 }
 
-// Reads reports whether the repair of the next block would come to read a
-// chunk, when the reads before it go as they can.
+// Reads reports whether the repair of the next block would try to read the given chunk, if no fault is injected into
+// the reads before it.
 func (t *Reconciliation) Reads(own, peer *Replica, chunk int8) bool {
 	try, mine := *t, *own
 	if !try.Repair.Active {

@@ -109,8 +109,8 @@ func (r *Replica) listedChunks(block int8) indexSet {
 // HasBlock reports whether the metadata has the block.
 func (r *Replica) HasBlock(block int8) bool { return r.listedChunks(block) != 0 }
 
-// Held returns the highest commit through which the metadata has every chunk. If there is none, that
-// is the number before the first commit.
+// Held returns the highest commit n such that the metadata lists every chunk of the commits up to n. If even the
+// first commit is incomplete, it returns l.First-1.
 func (r *Replica) Held(l Layout) int8 {
 	held := l.First - 1
 	for i := range l.Chunks() {

@@ -100,9 +100,9 @@ func (d *Datanode) Cleanup(r *Rules, container int8, kind Kind, term int8, rec *
 	return task
 }
 
-// queueKeptDuplicate makes a task of the duplicate that may replace a dropped task, and reports
-// whether there was one. It has its position in the queue already, so only its mark goes.
-// Only keepDuplicate leaves one, so without the patch there is none.
+// queueKeptDuplicate turns the kept duplicate of a dropped task into a task, and reports whether it found such a
+// duplicate. The duplicate is in the queue already, so only its mark Remembered is removed. Only keepDuplicate
+// stores duplicates, so without the patch there are none.
 func (d *Datanode) queueKeptDuplicate(r *Rules, dropped *Command) (found bool) {
 	waiting := d.In(Waiting)
 	for i := range waiting {
@@ -142,7 +142,8 @@ func (d *Datanode) Has(p Place, container int8, work Kind, term int8) bool {
 	return false
 }
 
-// Ahead returns how many commands for a work with a term the supervisor has not seen yet.
+// Ahead counts the commands with this container, work and term that have not reached the supervisor yet. They are on
+// their way, or in the command queue.
 func (d *Datanode) Ahead(container int8, work Kind, term int8) int {
 	n := 0
 	for _, p := range [...]Place{OnTheWay, Commands} {

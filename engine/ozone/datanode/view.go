@@ -35,8 +35,8 @@ func (d *Datanode) commandsCell(key, label string, p Place, now int16) engine.Ce
 	return c
 }
 
-// describeCommands names the commands in a place, those that are remembered left out. Where
-// time passes, a deadline follows.
+// describeCommands names the commands in a place, except for kept duplicates with the mark Remembered. Unless now is
+// negative, each name includes the command's deadline, if it has any.
 func (d *Datanode) describeCommands(p Place, now int16) (all, said []string) {
 	for _, c := range d.In(p) {
 		if c.Has(Remembered) {
@@ -75,8 +75,8 @@ func Counters(r *Rules, t engine.Tallies) engine.Table {
 	return withTallyCells(r, t, engine.Table{Key: "counter", Title: "counters"}, "requests", "success", "failed", "timeout", "skipped", "queued")
 }
 
-// Silent returns the drops that no counter of Ozone has: of a duplicate, which logs nothing, and for
-// the term, which logs one line.
+// Silent returns a table of the drops that Ozone does not count. Ozone drops a duplicate without a log line, and a
+// task of an old term with one log line.
 func Silent(r *Rules, t engine.Tallies) engine.Table {
 	table := withTallyCells(r, t, engine.Table{Key: "silent", Title: "dropped, in no counter"}, "merged", "term")
 	table.Cells[0].Label, table.Cells[1].Label = "dropped as duplicates", "dropped for an old term"

@@ -88,7 +88,8 @@ func (i *Install) endUnavailable() { *i = Install{Status: Unavailable} }
 // the last install.
 func (i *Install) Collects(r *Rules) bool { return i.Status == Unavailable && !r.Hasty }
 
-// Collect answers such a notification. The one after it may begin another install.
+// Collect answers a notification with SNAPSHOT_UNAVAILABLE, and forgets the last install. The next notification may
+// begin a new install.
 func (i *Install) Collect(r *Rules, rec *engine.Recorder) {
 	*i = Install{}
 	r.recordUnavailable(rec)

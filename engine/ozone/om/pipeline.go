@@ -155,8 +155,8 @@ func (p *Pipeline) BlocksFlush() engine.Reason {
 	return engine.Reason{}
 }
 
-// Flush commits the ready buffer to RocksDB as one batch, which gives its permits back, and then moves
-// the last applied index (flushBatch). [Recorded] has an event for either half.
+// Flush commits the ready buffer to RocksDB as one batch, which gives its permits back. It then moves the last
+// applied index (flushBatch). In [Recorded], these two steps are separate events.
 func (p *Pipeline) Flush(f *Flow) {
 	p.commitBatch()
 	p.advanceApplied(f)

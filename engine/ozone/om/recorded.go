@@ -34,8 +34,8 @@ const (
 // yet. That is the window of HDDS-16092.
 func (r *Recorded) appliedIndexLags() bool { return r.Applied < r.Flushed }
 
-// BlocksCommit returns why the flush thread cannot commit a batch. It takes one batch after the other,
-// and is done with one when the applied index has moved.
+// BlocksCommit returns why the flush thread cannot commit a batch. The thread handles one batch at a time, and a
+// batch is finished only when the applied index has moved.
 func (r *Recorded) BlocksCommit(f *Flow) engine.Reason {
 	switch {
 	case r.appliedIndexLags():
@@ -74,9 +74,9 @@ func (r *Recorded) Advance(f *Flow) { r.advanceApplied(f) }
 // before it are not flushed yet.
 func (r *Recorded) Behind() bool { return r.Applied < r.Skipped }
 
-// SnapshotIndex returns the index that a snapshot reads now: the applied index, or that of
-// the last CONF entry if it is higher. With IndexHead it is higher only while a snapshot
-// has to wait. With the older rules the applied index can stay before that entry.
+// SnapshotIndex returns the index that a snapshot would read now: the higher of the applied index and the index of
+// the last CONF entry. With IndexHead, the CONF entry is ahead only while a snapshot has to wait. With the older
+// rules, the applied index can stay behind that entry.
 func (r *Recorded) SnapshotIndex() int8 { return max(r.Applied, r.Notified) }
 
 // BlocksTake returns why a Ratis snapshot cannot begin. One thread hands out entries and takes

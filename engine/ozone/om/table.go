@@ -69,8 +69,9 @@ func (t *Table) fillCache() {
 // clearCache empties a PARTIAL cache.
 func (t *Table) clearCache() { t.Cache = [MaxKeys]Cached{} }
 
-// evict removes the cache entries whose epoch is one of from..to, and returns the epoch of the last
-// one, or 0. An entry that a later one has overwritten stays (PartialTableCache.evictCache).
+// evict removes the cache entries whose epoch is in from..to. It returns the epoch of the last entry that it
+// removed, or 0. A key that a later log entry has overwritten has a later epoch, so it stays
+// (PartialTableCache.evictCache).
 func (t *Table) evict(from, to int8) (removed int8) {
 	for k, c := range t.Cache {
 		if c.Epoch >= from && c.Epoch <= to && c.Row != None {

@@ -52,8 +52,8 @@ func (o *OM) logStrip(r *Rules) engine.Table {
 	return t
 }
 
-// answerCells returns the cells of the answers to DeleteBucket if deletes is set, and otherwise those
-// of all other answers.
+// answerCells returns a cell for the answer to each DeleteBucket if deletes is set. Otherwise it returns a cell for
+// the answer to each other request.
 func (o *OM) answerCells(r *Rules, deletes bool) []engine.Cell {
 	var cells []engine.Cell
 	for i := int8(1); int(i) <= len(r.Log); i++ {

@@ -81,8 +81,8 @@ func (n *Node) truncate(last int8) {
 	n.Last = last
 }
 
-// Conf returns the members of the node's last CONF entry, committed or not, and those of the one
-// before. at is the index of the last one, or 0 if there is none.
+// Conf returns the members of the ring according to the node's last CONF entry, committed or not, and the members
+// before that entry. at is the index of the entry, or 0 if the log has no CONF entry.
 func (n *Node) Conf() (ring, before Peers, at int8) {
 	ring, before = n.Ring, n.Ring
 	for i, e := range n.Entries[:n.Last] {
@@ -115,9 +115,9 @@ func (n *Node) Members() Peers {
 	return n.Ring
 }
 
-// Quorum reports whether some members are enough to commit or to elect. While
-// the last CONF entry is not committed it takes a majority of both rings; Ratis
-// has two entries for that, a joint and a stable one.
+// Quorum reports whether the given members are enough to commit an entry or to elect a leader. While the last CONF
+// entry is uncommitted, they must be a majority of both the old and the new ring. Ratis uses two entries for such a
+// change: a joint configuration and a stable configuration.
 func (n *Node) Quorum(some Peers) bool {
 	ring, before, at := n.Conf()
 	return some.isMajorityOf(ring) && (at <= n.Commit || before == 0 || some.isMajorityOf(before))

@@ -53,8 +53,8 @@ func (n *Node) Snap(index int8) { n.Snapshot = index }
 // Purge drops the log through an index.
 func (n *Node) Purge(through int8) { n.Purged = through }
 
-// Reset makes a member's log begin after a checkpoint that it has. The newest
-// log has the entries that the checkpoint stands for.
+// Reset makes the log of member f begin after a checkpoint that ends at index. It copies the entries that the
+// checkpoint covers from the most up-to-date log, and marks them as purged.
 func (r *Ring) Reset(f, index int8) {
 	from := r[r.Newest()]
 	n := &r[f]
@@ -66,8 +66,8 @@ func (r *Ring) Reset(f, index int8) {
 // Stop loses what is not on disk: the role and the commit index.
 func (n *Node) Stop() { n.Role, n.Commit = Follower, 0 }
 
-// Resume restarts member x, whose database has the entries up to an index. They count as committed. If
-// its log does not agree with them, it begins after them.
+// Resume restarts member x, whose database has the entries up to the index database. These entries count as
+// committed. If the log of x lacks any of them, the log is reset to begin after them.
 func (r *Ring) Resume(x, database int8) {
 	if Common(&r[x], &r[r.Newest()]) < database {
 		r.Reset(x, database)

@@ -79,8 +79,8 @@ func (t sourceTree) matches(s *engine.Scenario) bool {
 	return recorded == t.fingerprint(s)
 }
 
-// fingerprint hashes the rules of a report, and the choices of each setup that has a stored result.
-// Those are hashed as values, because the files that declare them are mostly words.
+// fingerprint hashes the rule files of a report, and the choices of each setup that has a stored result. It hashes
+// the values of the choices and not their source files, because those files are mostly text for readers.
 func (t sourceTree) fingerprint(s *engine.Scenario) string {
 	hash := sha256.New()
 	fmt.Fprintln(hash, t.hashRules(folderOf(s)))
@@ -131,9 +131,9 @@ func (t sourceTree) hashRules(folder string) string {
 var wordFile = regexp.MustCompile(`^(scenario|system|switches|setups|presets|challenges|lesson|drawing|wording|timeline|patch|symptoms|invariants_ending|` +
 	`doc|deprecated|draft|anchors|scene|view|places|card|show|says|tell|serverlog|reconcilelog|ending|race|tasks)[._]`)
 
-// ruleCode matches what makes a rule file of any file: a guard, an effect, a property, the arguments
-// of an event, or the compilation of a model.
-// Each pattern begins with a literal, which package regexp finds much faster than an alternation.
+// ruleCode matches code that can change the result of a search: a guard, an effect, a property, the arguments of an
+// event, or the compilation of a model. A file with such code is a rule file, whatever its name. Each pattern begins
+// with a literal, which package regexp finds much faster than an alternation.
 var ruleCode = []*regexp.Regexp{
 	regexp.MustCompile(`Unless(:| =) `),
 	regexp.MustCompile(`Do(:| =) `),

@@ -43,8 +43,8 @@ func (r *member) isIndexBehind(e int) bool {
 	return e >= int(r.disk.consistentIndex) && r.disk.writes[e] > 0
 }
 
-// everyKeyIsOnDisk holds once each member has committed the write of every entry. It excuses none
-// that is down, since a restart is fair.
+// everyKeyIsOnDisk holds once each member has committed the write of every entry. A member that is down is not
+// exempt: a restart is a fair event, so it happens sooner or later.
 func (m *model) everyKeyIsOnDisk(s *state) engine.Reason {
 	return m.findViolation(s, (*member).lacksOnDisk, "m{0} does not have key {2:key} on disk ~ m{0} never gets key {2:key}"+highlightKeyOnDisk)
 }

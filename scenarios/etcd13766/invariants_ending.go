@@ -10,7 +10,8 @@ func (n narrator) isRestored(at engine.Moment) bool {
 	return n.everyKeyIsOnDisk(s).Well() && n.noWriteIsRepeated(s).Well() && n.diskIndexMatchesData(s).Well()
 }
 
-// spentBudgets names the crashes if the setup has some, and a member could have one more.
+// spentBudgets returns "crashes" if the setup allows crashes, the run has used them all, and a member could
+// otherwise crash again.
 func (m *model) spentBudgets(at engine.State) string {
 	s := at.(state)
 	isUsedUp := m.maxCrashes > 0 && int(s.crashCount) == m.maxCrashes

@@ -141,8 +141,8 @@ func (n narrator) patchText(at engine.Moment) string {
 	}[n.tearCause(at)]
 }
 
-// timingText returns a clause on the crash that has decided the harm, or "" if step at.Step is not
-// that crash.
+// timingText returns a clause about the crash that made the failure inevitable, or "" if step at.Step is not that
+// crash.
 func (n narrator) timingText(at engine.Moment) string {
 	s := stateAt(at, at.Step)
 	switch i, e := n.culpritEntry(at); {

@@ -5,7 +5,8 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// isRestored is never true for two tasks at once: the model does not know what they do to a replica.
+// isRestored reports whether d1 has asked every listed peer after it missed a peer. It is never true after two tasks
+// ran at once: the model does not know what they do to a replica.
 func isRestored(at engine.Moment) bool {
 	return at.Rule == "no-lost-peer" && everyListedPeerIsAsked(engine.StateAt[state](at.Trace, at.Step)).Well()
 }
@@ -17,7 +18,8 @@ func hasGivenUp(at engine.Moment) bool {
 	return kit.Onset(at.Harm, func(step int) bool { return kit.Happens(at.Trace, step, "give-up") }) >= 0
 }
 
-// spentBudgets names the commands once SCM has sent them all, and the moves after the only one.
+// spentBudgets names the bounds that a state has reached: "commands" once SCM has sent all its commands, and "moves"
+// once the replica has moved.
 func spentBudgets(at engine.State) string {
 	s := at.(state)
 	return kit.Budgets(kit.Only(s.commandsLeft == 0, "commands"), kit.Only(s.hasMoved, "moves"))

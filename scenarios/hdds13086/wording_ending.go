@@ -52,8 +52,8 @@ func missedPeer(at engine.Moment) string {
 	return peerNames[i]
 }
 
-// dropCause explains why the patch misses a peer. A run that was built without it may count on a task
-// to give up, which the patched one does not.
+// dropCause explains why the patched version misses a peer. A run that was built for the unpatched version may have
+// a step in which a task gives up. A patched task never gives up, so the text then explains that step too.
 func dropCause(at engine.Moment) string {
 	const cause = "d1 drops a later command for c1 as a duplicate, although its task does not list the new peer."
 	for step := 1; step < at.Harm; step++ {
@@ -73,7 +73,7 @@ func missEffect(at engine.Moment) string {
 		peer+" may have chunks that d1 lacks, until somebody sends another command.")
 }
 
-// patchEffect says what a step has done otherwise than without the patch.
+// patchEffect returns how a step differs from the same step in the unpatched run, or "".
 func patchEffect(at engine.Moment, shipped engine.Trace) string {
 	here, there := &engine.StateAt[state](at.Trace, at.Step).d1, &engine.StateAt[state](shipped, at.Step).d1
 	switch action := at.Trace.Event(at.Step).Action; {

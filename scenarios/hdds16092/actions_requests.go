@@ -1,7 +1,7 @@
 package hdds16092
 
-// execute runs the request r as entry i, as the apply thread does. No request asks whether it has
-// run before. So one that is applied again finds what it, and those after it, have left.
+// execute runs the request r as entry i, as the apply thread does. No request checks whether it has run before. So a
+// request that is applied again sees its own changes, and the changes of later requests.
 func (t *tables) execute(i int8, r request) answer {
 	switch r.op {
 	case createKey:

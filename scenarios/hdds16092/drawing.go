@@ -137,8 +137,8 @@ func (v omScene) storedData(table scene.Place) *scene.Data {
 	return &scene.Data{Kind: scene.Store, Content: scene.Contents(table.Items), Position: int(v.o.Rows)}
 }
 
-// coveredTransaction returns the last transaction that the transaction index covers. Only a snapshot
-// records a CONF entry there, so an OM without one does not lag.
+// coveredTransaction returns the last transaction that the transaction index covers. It ignores CONF entries,
+// because only a snapshot moves the index onto them. Otherwise an OM that has taken no snapshot would seem to lag.
 func (v omScene) coveredTransaction() int { return int(v.raftLog.Transaction(v.o.Index)) }
 
 // indexPlaces draws the way of an index from memory through a Ratis snapshot into RocksDB.
@@ -250,8 +250,8 @@ func deletedTableText(table blockSet) string {
 	return "old and new"
 }
 
-// firstWrongResponse returns the first entry to which the OM has responded otherwise than one pass over
-// the log does, or 0.
+// firstWrongResponse returns the first entry to which the OM has given a wrong response, or 0. The right response is
+// what results from applying each entry of the log exactly once.
 func (m *model) firstWrongResponse(o *replica) int8 {
 	once := m.initial
 	for i := int8(1); i <= m.lastEntry(); i++ {

@@ -2,8 +2,8 @@ package hdds16092
 
 import "interleave/engine"
 
-// properties returns the rules. The main invariant is index-covers. The rules from no-termination to
-// progress are about the harm of breaking it.
+// properties returns the properties of the model. The main invariant is index-covers. The properties from
+// no-termination to progress describe the failures that can follow when it is violated.
 func (m *model) properties() []engine.Property[state] {
 	return []engine.Property[state]{
 		engine.Always("index-covers", "The transaction index covers every flushed entry", indexCoversFlushedRows),
@@ -108,8 +108,8 @@ func (m *model) liveBlocksAreKept(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// everyOMFlushesLog holds once all OMs have flushed the whole log. It excuses none that is down,
-// since a restart is fair.
+// everyOMFlushesLog holds once all OMs have flushed the whole log. An OM that is down is not exempt: a restart is a
+// fair event, so it happens sooner or later.
 func (m *model) everyOMFlushesLog(s *state) engine.Reason {
 	for x := range s.oms {
 		if !m.hasFlushedLog(&s.oms[x]) {
@@ -119,8 +119,8 @@ func (m *model) everyOMFlushesLog(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// snapshotHasRaisedIndex holds once a transaction index is that of a CONF entry, which only a
-// snapshot writes. A fix whose snapshots write nothing never gets there.
+// snapshotHasRaisedIndex holds once a transaction index points to a CONF entry. Only a snapshot writes such an
+// index, so a fix whose snapshots write nothing never reaches this state.
 func (m *model) snapshotHasRaisedIndex(s *state) engine.Reason {
 	for x := range s.oms {
 		if o := &s.oms[x]; o.Index > 0 && m.raftLog.At(o.Index).Conf() && o.Rows < o.Index {

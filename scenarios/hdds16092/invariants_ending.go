@@ -10,7 +10,8 @@ func (n narrator) isRestored(at engine.Moment) bool {
 	return n.everyOMFlushesLog(s).Well() && n.flushedDataAgrees(s).Well() && n.liveBlocksAreKept(s).Well()
 }
 
-// spentBudgets names the shutdowns and crashes if an OM could have one, had it not had one already.
+// spentBudgets names the bound on shutdowns if an OM could stop now, except that it has already stopped once. With
+// crash=on it names the bound on crashes too.
 func (m *model) spentBudgets(at engine.State) string {
 	s, mayCrash := at.(state), m.setup.Is("crash", "on")
 	for x := range int8(omCount) {

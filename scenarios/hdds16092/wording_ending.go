@@ -86,8 +86,8 @@ func culpritText(predicate string) func(engine.Moment) string {
 	}
 }
 
-// threatText is like culpritText, but says "an OM" if another one has been stopped, which could do the
-// harm first.
+// threatText is like culpritText, but says "an OM" if the culprit is unclear, or if another OM has stopped too and
+// could cause the failure first.
 func threatText(predicate string) func(engine.Moment) string {
 	return func(at engine.Moment) string {
 		x := culpritOM(at)

@@ -39,7 +39,7 @@ func (m *model) environmentActions() []action {
 	}
 }
 
-// commandOf returns the command that an event sends, as that of a leader's term.
+// commandOf returns the command that an event sends, with the given term.
 func commandOf(at engine.At, term int8) datanode.Command {
 	return datanode.Command{Container: at[1], Kind: datanode.Kind(at[2]), Term: term}
 }
@@ -75,7 +75,8 @@ func (s *state) blocksReplicationManager(node, container int8, work datanode.Kin
 	return engine.Reason{}
 }
 
-// send gives a command the leader's term. Only one of the ReplicationManager has a deadline.
+// send sends a command with the leader's term. Only commands of the ReplicationManager have a deadline, and only in
+// setups in which time passes.
 func (m *model) send(s *state, at engine.At, r *engine.Recorder) {
 	c := commandOf(at, s.term)
 	var pendingUntil int16

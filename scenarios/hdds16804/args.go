@@ -64,8 +64,8 @@ const (
 	upToTerm
 )
 
-// absent returns the Absent function of an action. It gives why, which may be empty, if the setup
-// has all arguments of the event.
+// absent returns the Absent function of an action. If the setup lacks an argument of an event, such as its datanode,
+// that function says so. Otherwise it returns why, which may be empty.
 func (m *model) absent(args signature, why string) func(engine.At) string {
 	return func(at engine.At) string {
 		switch container, kind, term := taskOf(at); {

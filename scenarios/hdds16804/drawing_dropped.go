@@ -48,8 +48,9 @@ type droppedCommand struct {
 	why  string // replaces its term
 }
 
-// droppedItems draws the commands of the run that were dropped, either as stale or as duplicates,
-// in the order in which SCM has sent them. The state adds those in known.
+// droppedItems draws the commands of the run that were dropped as stale if areStale is set, and otherwise the
+// commands that were dropped as duplicates. They are in the order in which SCM sent them. known has the dropped
+// commands that the current state shows; these are drawn too.
 func (w *nodeDrawing) droppedItems(areStale bool, known []droppedCommand) []scene.Item {
 	var all []droppedCommand
 	for _, sent := range w.sent {

@@ -116,9 +116,9 @@ func everyReconciliationRuns(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// everyRepairRuns promises that the work which the ReplicationManager asks for is done in the end.
-// Ozone would repeat a lost command, but a run has only so many. So once they are used up, the rule
-// exempts a request that may need repeating.
+// everyRepairRuns promises that the work which the ReplicationManager asks for is done in the end. Ozone would send
+// a lost command again, but the model bounds the number of commands in a run. Once that bound is reached, a request
+// that may need to be sent again is exempt.
 func everyRepairRuns(s *state) engine.Reason {
 	for i := range s.requests {
 		e := &s.requests[i]

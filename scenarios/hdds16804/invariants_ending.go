@@ -6,7 +6,8 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// isRestored is never true for two tasks at once or an old task: the model does not know what they did.
+// isRestored reports whether later commands have run in place of all lost commands. It is never true after two equal
+// tasks ran at once, or after a task of an old term started: the model does not know what those tasks did.
 func (n narrator) isRestored(at engine.Moment) bool {
 	harmed, s := stateAt(at, at.Harm), stateAt(at, at.Step)
 	if lostRequest(at) == nil {
@@ -88,7 +89,8 @@ func (n narrator) rulesOf(t engine.Trace, step int) *datanode.Rules {
 	return &n.rules[0]
 }
 
-// spentBudgets names the commands if SCM could send another one, and the terms if it is in the last one.
+// spentBudgets names the bounds that a state has reached: "commands" if only the bound keeps SCM from sending
+// another command, and "terms" if SCM is in its last term.
 func (m *model) spentBudgets(at engine.State) string {
 	s := at.(state)
 	return kit.Budgets(kit.Only(s.commandsLeft == 0 && m.wouldSend(s), "commands"), kit.Only(int(s.term) == m.termCount, "terms"))

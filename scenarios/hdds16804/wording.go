@@ -46,7 +46,8 @@ func reasonNames() engine.Names {
 	return engine.Names{"kind": datanode.Said(), "work": datanode.Kindred()}
 }
 
-// saysSend words the command of a leader whose term is termsAgo before the current one.
+// saysSend returns a function that describes the sending of a command. termsAgo is 0 for the current leader, and 1
+// for the previous leader.
 func (m *model) saysSend(leader string, termsAgo int8) func(*state, engine.At) engine.Words {
 	return func(s *state, at engine.At) engine.Words {
 		c, name := commandOf(at, s.term-termsAgo), nodeArgs[at[0]].Name

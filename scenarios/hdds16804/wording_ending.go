@@ -8,7 +8,7 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// narrator words how the runs of a setup end.
+// narrator describes how the runs of a setup end.
 type narrator struct{ *model }
 
 func ending(u engine.Setup) engine.Ending {
@@ -35,7 +35,8 @@ func ending(u engine.Setup) engine.Ending {
 	}
 }
 
-// hasWiderKey reports whether the datanode that does the harm tells more tasks apart than as shipped.
+// hasWiderKey reports whether the datanode that causes the failure also compares terms or peers when it decides
+// whether two tasks are equal. The unpatched version compares neither.
 func (n narrator) hasWiderKey(at engine.Moment) bool {
 	v := n.rulesOf(at.Trace, at.Harm).Version
 	return v.TermInKey || v.PeersInKey
@@ -47,7 +48,8 @@ func (n narrator) lacksTermCheck(at engine.Moment) bool {
 
 func stateAt(at engine.Moment, step int) *state { return engine.StateAt[state](at.Trace, max(step, 0)) }
 
-// equalTaskOfLost returns the task as whose duplicate the lost command was dropped, if it was.
+// equalTaskOfLost returns the task that the lost command was a duplicate of. ok is false unless a lost command was
+// dropped as a duplicate.
 func (n narrator) equalTaskOfLost(at engine.Moment) (task datanode.Command, ok bool) {
 	e := lostRequest(at)
 	for step := at.Harm; e != nil && step > 0; step-- {
@@ -97,8 +99,8 @@ func (n narrator) lossHeadline(at engine.Moment) string {
 	return fmt.Sprintf("c%d is requested twice, and never reconciled", e.container)
 }
 
-// lossThreat names the command only if SCM has sent it already, and no other is lost. Otherwise which
-// one is lost may depend on the order.
+// lossThreat warns that a command will be lost. It names the command only if SCM has already sent it and no other
+// command is lost. Otherwise the interleaving may decide which command is lost.
 func (n narrator) lossThreat(at engine.Moment) string {
 	switch e := lostRequest(at); {
 	case e == nil:
@@ -157,7 +159,8 @@ func hasTask(d *datanode.Datanode, place datanode.Place, task *datanode.Command)
 	return false
 }
 
-// lossEffect says whether SCM repeats a lost command, and why the loss shows at a step about another one.
+// lossEffect says whether SCM sends a lost command again. If the loss shows only when the datanode becomes idle, it
+// says so, because that step may be about another command.
 func (n narrator) lossEffect(at engine.Moment) string {
 	e := lostRequest(at)
 	if e == nil {
@@ -188,7 +191,7 @@ func (n narrator) lossPatch(at engine.Moment) string {
 		kit.Only(n.timePasses && lostRequest(at).work.FromManager(), " A duplicate that is past its own deadline still does not run, which counts as a timeout."))
 }
 
-// patchEffect says what a step has done otherwise than without the patch.
+// patchEffect returns how a step differs from the same step in the unpatched run, or "".
 func (n narrator) patchEffect(at engine.Moment, shipped engine.Trace) string {
 	action := at.Trace.Event(at.Step).Action
 	if !at.Trace.Steps[at.Step].Happened() || !shipped.Steps[at.Step].Happened() || at.Trace.Steps[at.Step].State == shipped.Steps[at.Step].State {

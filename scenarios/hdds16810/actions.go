@@ -112,7 +112,8 @@ func (m *model) blocksServeChecksumInfo(s *state, at engine.At) engine.Reason {
 	return engine.Reason{}
 }
 
-// serveChecksumInfo reads the first of the two, and leaves the second to [model.fetch].
+// serveChecksumInfo does the first of the peer's two reads, of its container BCSID and its Merkle tree. The second
+// read happens in [model.fetch].
 func (m *model) serveChecksumInfo(s *state, at engine.At, _ *engine.Recorder) {
 	peer, asker := at[0], at[1]
 	s.nodes[asker].task.Serve(m.version(s, asker), &s.nodes[peer].replica, m.version(s, peer))
@@ -228,8 +229,8 @@ func (m *model) blocksRound(s *state, at engine.At) engine.Reason {
 
 func (m *model) round(s *state, at engine.At, r *engine.Recorder) { m.runRound(s, at, noRPC, r) }
 
-// runRound does all steps of a round, and the scan. The call failing fails once, and runRound
-// reports whether the round came to make it.
+// runRound does all steps of a round, and the scan. failing is a call that fails the first time it is made, or
+// noRPC. runRound reports whether the round made that call.
 func (m *model) runRound(s *state, at engine.At, failing rpc, r *engine.Recorder) (hasFailed bool) {
 	i, peer := at[0], at[1]
 	n, p, v := &s.nodes[i], &s.nodes[peer], m.version(s, i)

@@ -119,8 +119,8 @@ func newPeerOrder(peers ...int8) peerOrder {
 
 const noSpare = "there is no d4 with spare=off"
 
-// absent returns the Absent function of an action whose first arguments are datanodes. It gives
-// why, which may be empty, if the setup has them all.
+// absent returns the Absent function of an action whose first nodeArgCount arguments are datanodes. If the setup
+// lacks any of these datanodes, that function says so. Otherwise it returns why, which may be empty.
 func (m *model) absent(nodeArgCount int, why string) func(engine.At) string {
 	return func(at engine.At) string {
 		if int(slices.Max(at[:nodeArgCount])) >= m.nodeCount {

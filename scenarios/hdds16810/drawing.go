@@ -141,7 +141,8 @@ func (m *model) chunkPlace(s *state, i int8, f replicaFlags) scene.Place {
 	return place
 }
 
-// chunkData has the chunks that a replica has got. It has no position: a false claim is the BCSID's divergence.
+// chunkData returns the data that says which chunks a replica has received. It sets no position, so a false claim
+// shows as a divergence of the BCSID and not of the chunks.
 func (m *model) chunkData(r *datanode.Replica) *scene.Data {
 	data := &scene.Data{Unit: [2]string{"chunk", "chunks"}}
 	for c, chunk := range r.Chunks[:m.layout.Chunks()] {
@@ -277,9 +278,9 @@ func (m *model) firstDifference(s *state) engine.Reason {
 	return bcsids
 }
 
-// outlookSentence names the replicas that have a hole and rightly keep their BCSID below it, which is what
-// the patch achieves. Without one, it names a complete replica whose BCSID has stayed behind.
-// Such a replica comes first if it cannot reconcile again.
+// outlookSentence names the replicas that have a hole and rightly keep their BCSID below it, which is what the patch
+// achieves. If there are none, it names a complete replica whose BCSID has stayed behind. If that complete replica
+// cannot reconcile again, it is named even if other replicas have a hole.
 func (m *model) outlookSentence(s *state) string {
 	var holed []string
 	hole, behind, stuck := int8(-1), "", ""

@@ -20,8 +20,8 @@ type replicaFlags struct {
 	damageIsMain bool   // a damaged chunk is the failure, and no BCSID is false
 }
 
-// blame ties the broken rules to the parts of all replicas. A cause lies in the past, and often on
-// a peer. It is marked only while it still has the value that did the harm.
+// blame records which parts of the replicas to flag for the violated properties. The cause of a failure lies in an
+// earlier step, and often on a peer. It is flagged only while it still has the value that caused the failure.
 type blame struct {
 	history
 	now      *state

@@ -89,8 +89,8 @@ func (h history) roundInProgressAt(i int8, step int) pastRound {
 	return r
 }
 
-// findRoundWithResult returns the round of one event that gives a replica its next state, if a peer
-// has one.
+// findRoundWithResult looks for a round with the peer that turns the replica of datanode i into want. It runs the
+// whole round as one event, first without a failing call and then with each GetBlock or ReadChunk call failing.
 func (h history) findRoundWithResult(before state, i, peer int8, want datanode.Replica) (pastRound, bool) {
 	for failing := noRPC; failing < getChecksumInfo; failing++ {
 		try, uncapped := before, before

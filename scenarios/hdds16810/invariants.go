@@ -66,8 +66,8 @@ func (m *model) bcsidCoversOnlyIntactChunks(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// closedReplicasAreComplete promises that a CLOSED replica has intact what its BCSID covers. With
-// scm=off nothing is closed, so it also looks at the replicas that SCM would force close.
+// closedReplicasAreComplete promises that a CLOSED replica has an intact copy of every chunk that its BCSID covers.
+// With scm=off nothing is closed, so it also checks the replicas that SCM would force close.
 func (m *model) closedReplicasAreComplete(s *state) engine.Reason {
 	var wouldClose nodeSet
 	if !m.scmActs {
@@ -87,8 +87,8 @@ func (m *model) closedReplicasAreComplete(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// copySourcesAreComplete promises that a replica from which SCM would copy has intact what its
-// BCSID covers. It exempts a source that is marked UNHEALTHY.
+// copySourcesAreComplete promises that a replica from which SCM would copy has an intact copy of every chunk that
+// its BCSID covers. It exempts a source that is marked UNHEALTHY.
 func (m *model) copySourcesAreComplete(s *state) engine.Reason {
 	view := m.scmKnowledge(s)
 	isSource := view.copySources()
@@ -183,8 +183,8 @@ func (m *model) isIntact(r *datanode.Replica) bool {
 	return !slices.ContainsFunc(r.Chunks[:m.layout.Chunks()], func(c datanode.Chunk) bool { return c != datanode.ChunkGood })
 }
 
-// containerCanClose promises that the data converges, and that no UNHEALTHY replica with a higher
-// BCSID then keeps the container QUASI_CLOSED. That hold is right while no healthy one is complete.
+// containerCanClose promises that the data converges, and that no UNHEALTHY replica with a higher BCSID then keeps
+// the container QUASI_CLOSED. As long as no healthy replica is complete, SCM is right not to close the container.
 func (m *model) containerCanClose(s *state) engine.Reason {
 	if why := m.dataConverges(s); !why.Well() {
 		return why
@@ -258,8 +258,8 @@ const noChunk = -1
 // lacks.
 func (m *model) firstClaimedChunkNotHeld(r *datanode.Replica) int8 { return r.NotHeld(m.layout, false) }
 
-// firstClaimedChunkNotIntact returns the first chunk that a container BCSID covers and the disk
-// lacks intact.
+// firstClaimedChunkNotIntact returns the first chunk that a container BCSID covers and that is missing or damaged on
+// disk.
 func (m *model) firstClaimedChunkNotIntact(r *datanode.Replica) int8 {
 	return r.NotHeld(m.layout, true)
 }

@@ -9,8 +9,8 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// isRestored demands more than the rules do. They excuse a replica once it is marked UNHEALTHY, but
-// that repairs nothing.
+// isRestored reports whether no property is violated any more, and no new damage remains. The properties alone are
+// not enough: they exempt a replica once it is marked UNHEALTHY, but that mark repairs nothing.
 func (n narrator) isRestored(at engine.Moment) bool {
 	return !slices.ContainsFunc(at.Trace.Steps[at.Step].Verdicts, engine.Verdict.Defect) && !n.hasNewDamage(stateAt(at, at.Step))
 }
@@ -54,8 +54,10 @@ func (n narrator) knownLimit(at engine.Moment) string {
 	return ""
 }
 
-// isOtherProblem reports a disk fault, a read that the layout lets pass, a difference from the compared
-// run, an adoption that only an upgrade allows, and a stall that no cap has caused.
+// isOtherProblem reports whether a failure comes from something other than the report's bug. The cases are a disk
+// fault, a read of an incomplete block that was committed at BCSID 0, a difference from the unpatched run of
+// lockstep=on, a BCSID adopted only because of an upgrade, and a BCSID that stays too low although no cap held it
+// back.
 func (n narrator) isOtherProblem(at engine.Moment) bool {
 	if at.Rule == "bcsid-converges" {
 		neverRaises := func(i int8) bool { return n.neverRaises(at, i) }
@@ -97,8 +99,8 @@ func (n narrator) harmlessDifference(at engine.Moment) string {
 	return ""
 }
 
-// spentBudgets names the commands if a datanode could start to reconcile again, and the failed calls if
-// one more could fail.
+// spentBudgets names the bounds that block an event in this state: "commands" if a datanode could otherwise
+// reconcile again, and "failed calls" if another call could otherwise fail.
 func (m *model) spentBudgets(at engine.State) string {
 	s := ownState(at)
 	lacksCommand := func(d node) bool {
@@ -148,8 +150,8 @@ func (n narrator) reconcileAll(s state) *state {
 	return &s
 }
 
-// missingCommands blames the number of commands if more of them would help, and no complete replica
-// is stuck.
+// missingCommands names the replicas that more reconcile commands would still change. It returns "" if there are
+// none, or if a complete replica would stay at too low a BCSID even with more commands.
 func (n narrator) missingCommands(at engine.State) string {
 	s := ownState(at)
 	if n.grain == grainRound {

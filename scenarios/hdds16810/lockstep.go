@@ -27,8 +27,9 @@ func (m *model) lockstepMachine() engine.Machine {
 	return engine.Compile(model)
 }
 
-// lockstepAction returns an action of both setups. A raise happens in whichever of the two raises
-// something, and only a patched peer answers in two steps. Every other event must be possible in both.
+// lockstepAction combines action a of this setup with its unpatched twin. An event must be possible in both setups,
+// with two exceptions. A raise happens in each setup that has something to raise. A serve need only be possible in
+// this setup, because only a patched peer answers in two steps.
 func lockstepAction(a, twin action) engine.Action[statePair] {
 	c := engine.Action[statePair]{Name: a.Name, Key: a.Key, Group: a.Group, Fair: a.Fair, Each: a.Each, Label: a.Label, Ozone: a.Ozone, Absent: a.Absent}
 	raise, serve := a.Name == "raise", a.Name == "serve"

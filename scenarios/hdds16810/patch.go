@@ -57,7 +57,8 @@ func (m *model) recordAnswer(s *state, asker, peer int8, r *engine.Recorder) {
 	}
 }
 
-// recordIfNoRaise records a call that changes nothing, and so is no event, with the round's last repair.
+// recordIfNoRaise records the call that decides on a raise, if the round has just done its last repair and will
+// raise nothing. That call changes no state, so it has no event of its own.
 func (m *model) recordIfNoRaise(s *state, i int8, r *engine.Recorder) {
 	if n := &s.nodes[i]; r != nil && !n.task.Pending() {
 		if _, why := n.task.Raises(m.version(s, i), &n.replica); !why.Well() {

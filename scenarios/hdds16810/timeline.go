@@ -90,8 +90,9 @@ func (m *model) keyEvent(t engine.Transition[state]) (key engine.KeyEvent) {
 	return key
 }
 
-// findWhyBCSIDStays returns the cell of a chunk that datanode i has missed in its round, or else that of the
-// peer's BCSID if that is the limit, or else "".
+// findWhyBCSIDStays returns the key of the cell that explains why datanode i keeps its container BCSID. That is a
+// chunk which it missed in its round, or else the peer's BCSID if that caps the raise. It returns "" if neither
+// applies.
 func (m *model) findWhyBCSIDStays(i int8, d *node) string {
 	if !d.task.RequireCleanRound().Well() {
 		for chunk := range m.layout.Chunks() {

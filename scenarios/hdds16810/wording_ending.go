@@ -9,7 +9,7 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// narrator words how the runs of a setup end.
+// narrator describes how the runs of a setup end.
 type narrator struct{ *model }
 
 func ending(u engine.Setup) engine.Ending {
@@ -50,7 +50,8 @@ func ownState(s engine.State) *state {
 
 func stateAt(at engine.Moment, step int) *state { return ownState(at.Trace.Steps[max(step, 0)].State) }
 
-// withGrainNote adds to the sentences on the patch that it needs other events, if the setup is like that.
+// withGrainNote wraps a function that describes the patch. With grain=fine-2 it adds a note that the patch takes an
+// extra step, so the same events can give different runs.
 func (n narrator) withGrainNote(patch func(engine.Moment) string) func(engine.Moment) string {
 	return func(at engine.Moment) string {
 		text := patch(at)
@@ -125,7 +126,7 @@ func firstSkippedComparison(t engine.Trace) int {
 	return -1
 }
 
-// patchEffect says how a step has changed a container BCSID otherwise than without the patch.
+// patchEffect returns how a step's effect on a container BCSID differs from the unpatched run, or "".
 func (n narrator) patchEffect(at engine.Moment, shipped engine.Trace) string {
 	before, s, other := stateAt(at, at.Step-1), stateAt(at, at.Step), ownState(shipped.Steps[at.Step].State)
 	for i := range int8(n.nodeCount) {

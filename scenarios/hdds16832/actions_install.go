@@ -137,7 +137,8 @@ func (o *ozoneManager) noteConfsThrough(n *raft.Node, index int8) {
 	}
 }
 
-// waitsInVain reports whether an OM rejects entries until a notification that the leader does not send.
+// waitsInVain reports whether OM x is stuck in an install: it rejects entries until it gets a notification, but
+// leader l does not send any.
 func (m *model) waitsInVain(s *state, l, x int8) bool {
 	return x != l && s.oms[x].install.Busy(&m.rules[x]) && !s.ring.BlocksNotify(l, x, m.previousEntry(s, l)).Well()
 }

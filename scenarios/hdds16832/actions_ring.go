@@ -43,8 +43,8 @@ func (m *model) blocksStart(s *state, at engine.At) engine.Reason {
 	return engine.Reason{}
 }
 
-// start is the first OzoneManager.start of an OM. One that is alone has no snapshot provider. It leads
-// at once, and has applied its startup entry.
+// start is the first OzoneManager.start of an OM. An OM that starts alone has no snapshot provider. It leads at
+// once, and has applied its startup entry.
 func (m *model) start(s *state, at engine.At, rec *engine.Recorder) {
 	x := at[0]
 	s.oms[x] = ozoneManager{process: up, members: ha.Started(&m.rules[x], s.config, regularly, rec)}

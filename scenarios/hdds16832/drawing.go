@@ -117,7 +117,7 @@ func (m *model) drawOM(s *state, x int8, c scene.Context) scene.Node {
 	return node
 }
 
-// drawData names those of the writes of an OM that it has applied.
+// drawData names the writes that an OM has applied.
 func drawData(s *state, x int8, writes scene.Place) scene.Place {
 	item := scene.Item{Text: "empty", Look: scene.Absent, Cells: append([]string{omKeys[x] + "/applied"}, writes.Items[0].Cells...)}
 	if count := min(s.countWrites(x), s.ring[s.ring.Newest()].Between(0, s.oms[x].applied)); count > 0 {
@@ -128,7 +128,8 @@ func drawData(s *state, x int8, writes scene.Place) scene.Place {
 	return place
 }
 
-// namePeersInOneLine rewords a list of peers. The slot of one that is not known yet stays empty.
+// namePeersInOneLine shortens each peer in a list to one line, such as "om2", or "no om2" if it is missing. A peer
+// that is not known yet is shown as a dash.
 func namePeersInOneLine(list *scene.Place) {
 	list.Hint = ""
 	for i := range list.Items {
@@ -140,8 +141,8 @@ func namePeersInOneLine(list *scene.Place) {
 	}
 }
 
-// drawWrites names the writes that an OM has, in its log or by a checkpoint. They are the same on
-// OMs that have purged or applied more or less of them.
+// drawWrites names the writes that an OM has, in its log or from a checkpoint. The result does not depend on how
+// many of these writes the OM has purged or applied.
 func drawWrites(s *state, x int8, log scene.Place, flag scene.Flag) scene.Place {
 	count := s.countWrites(x)
 	item := scene.Item{Text: formatWriteRange(1, count), Flag: flag, Cells: slices.Clone(log.Cells)}
@@ -189,7 +190,7 @@ type omFlags struct {
 	strandedByProvider bool
 }
 
-// harmAndCauseFlags ties the broken rules to the parts of an OM.
+// harmAndCauseFlags returns which parts of OM x to flag as a failure or a cause, given the violated properties.
 func (m *model) harmAndCauseFlags(s *state, x int8, c scene.Context) omFlags {
 	o, l := &s.oms[x], s.leader()
 	b := omFlags{install: scene.Harm.If(o.install.Status == ha.Failed && c.IsBroken("no-unhandled-error"))}
@@ -271,8 +272,8 @@ func lastCheckpointMark(s *state, x int8, c scene.Context) scene.Mark {
 
 const electionLabel = "start"
 
-// entryLabel says what an entry of an OM's log does: it follows an election, an OM joins or leaves, or it
-// is a write. One that the leader will overwrite is stale.
+// entryLabel returns the label of entry i in the log of OM x: "start" after an election, "join" or "exit" for a
+// change of members, or the name of a write. An entry that the leader will overwrite is labelled "stale".
 func (s *state) entryLabel(x, i int8) string {
 	n, l := &s.ring[x], s.leader()
 	switch {

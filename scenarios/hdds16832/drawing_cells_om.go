@@ -96,8 +96,8 @@ func processTable(s *state, x int8) engine.Table {
 	}}
 }
 
-// logStrip shows how far each entry has come on an OM. Its bracket is what the
-// leader has purged: an empty slot under it comes in a checkpoint or never.
+// logStrip shows how far each entry has come on an OM. Its bracket spans the entries that the leader has purged. The
+// OM can get a missing entry in that range only from a checkpoint.
 func (m *model) logStrip(s *state, x int8) engine.Table {
 	n, o, l := &s.ring[x], &s.oms[x], s.leader()
 	t := engine.Table{Key: "log", Title: "log", Shape: engine.Strip}

@@ -99,9 +99,9 @@ func (m *model) committedEntriesSurvive(s *state) engine.Reason {
 	return engine.Reason{}
 }
 
-// laggingOMCatchesUp promises that a follower which the leader cannot send its next entry gets over that
-// sooner or later. Exempt are a follower that is down or partitioned, and all states in which the highest
-// term has no leader, or a partitioned one.
+// laggingOMCatchesUp promises that a follower does not stay forever in a state in which the leader cannot send it
+// its next entry. A follower that is down or partitioned is exempt. So are all states in which the highest term has
+// no leader, or its leader is partitioned.
 func (m *model) laggingOMCatchesUp(s *state) engine.Reason {
 	l := s.leader()
 	if l < 0 || s.partitioned.Has(l) || s.ring[l].Purged == 0 {

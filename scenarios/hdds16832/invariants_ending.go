@@ -14,8 +14,8 @@ func (n narrator) isRestored(at engine.Moment) bool {
 		s.oms[x].applied >= harmed.oms[harmed.oms[x].install.From].applied && !s.oms[x].install.Busy(&n.rules[x])
 }
 
-// knownLimit returns the preset of the known limit that a run shows, or "". Both leave an OM behind,
-// so the state of its install tells them apart.
+// knownLimit returns the preset of the known limitation that a run shows, or "". Both known limitations leave an OM
+// behind, so the state of its install tells them apart.
 func (n narrator) knownLimit(at engine.Moment) string {
 	s := stateAt(at, at.Harm)
 	x, l := victim(at), s.leader()
@@ -48,8 +48,8 @@ func (n narrator) describeStall(at engine.State) string {
 	return omTitles[x] + " is stuck in a separate stall"
 }
 
-// victim returns the OM that the rule of a moment is about, or -1. If nothing commits, that is the
-// follower which is up and lacks entries.
+// victim returns the OM that the violated property is about, or -1. If the failure is that nothing commits, the
+// victim is the follower that is running and lacks entries.
 func victim(at engine.Moment) int8 {
 	s := stateAt(at, at.Harm)
 	l := s.leader()

@@ -8,7 +8,8 @@ import (
 	"interleave/engine/ozone/raft"
 )
 
-// reasonNames returns what reasons print for the number of an OM: its title, or its key in that of a cell.
+// reasonNames returns the names that a reason prints for the number of an OM. The list "om" has titles such as
+// "om1", and the list "key" has the names in cell keys, such as "a".
 func reasonNames() engine.Names { return engine.Names{"om": omTitles, "key": omKeys} }
 
 func (p process) String() string { return [...]string{"-", "UP", "DOWN"}[p] }

@@ -8,7 +8,7 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// narrator words how the runs of a setup end.
+// narrator describes how the runs of a setup end.
 type narrator struct{ *model }
 
 const (
@@ -191,7 +191,7 @@ func (n narrator) describeGoodEnd(at engine.Moment) string {
 	return "every snapshot provider has all peers of its OM"
 }
 
-// describePatchEffect returns how a step differs from the same step as shipped, or "".
+// describePatchEffect returns how a step differs from the same step in the unpatched run, or "".
 func (n narrator) describePatchEffect(at engine.Moment, shipped engine.Trace) string {
 	s, other := stateAt(at, at.Step), engine.StateAt[state](shipped, at.Step)
 	for x := range int8(oms) {

@@ -140,9 +140,9 @@ func (m *model) blocksApplyWrite(s *state, at engine.At) engine.Reason {
 	return engine.Reason{}
 }
 
-// applyWrite is OzoneManagerStateMachine.runCommand for the oldest write of the apply queue. Reads
-// find its key from now on. The client gets OK only from the leader that took the write: one that has
-// stepped down since has failed the request.
+// applyWrite is OzoneManagerStateMachine.runCommand for the oldest write of the apply queue. Reads find its key from
+// now on. The client gets OK only from the leader that took the write. If that leader has stepped down since, it has
+// failed the request.
 func (m *model) applyWrite(s *state, at engine.At, rec *engine.Recorder) {
 	x := at[0]
 	o, n := s.omAndLog(x)

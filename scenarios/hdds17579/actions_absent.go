@@ -114,8 +114,8 @@ func (m *model) absentUnlessReadIndexIsUsed(at engine.At) string {
 	return m.absentUnlessApplying(at)
 }
 
-// absentUnlessReadCanHang leaves a timeout out unless a read can wait for ever: because of a fault,
-// or for a signal. Otherwise a timeout leads to no state that a run without the read lacks.
+// absentUnlessReadCanHang leaves a timeout out unless a read can wait forever, because of a fault or because it
+// waits for a signal. In other setups, a timeout only leads to states that a run without the read also reaches.
 func (m *model) absentUnlessReadCanHang(at engine.At) string {
 	if why := m.absentUnlessReadIndexIsUsed(at); why != "" {
 		return why

@@ -225,8 +225,8 @@ func (m *model) blocksNewTerm(s *state, among raft.Peers) engine.Reason {
 	return engine.Reason{}
 }
 
-// blocksStepDown requires a leader that reaches an OM of a higher term, but not the new leader. That
-// one's heartbeat has the same effect, and two events for it would only multiply the orders.
+// blocksStepDown requires a leader that reaches an OM of a higher term, but not the new leader. A heartbeat from the
+// new leader has the same effect, and a second event for it would only add interleavings.
 func (m *model) blocksStepDown(s *state, at engine.At) engine.Reason {
 	x := at[0]
 	if why := s.blocksIfDown(x); !why.Well() {
@@ -258,8 +258,8 @@ func (m *model) knownLeader(s *state, x int8) int8 {
 	return s.ring.LeaderOf(x)
 }
 
-// forgetLeader makes OMs forget their leader. Only reads through Ratis depend on that, so other setups
-// save the states.
+// forgetLeader makes OMs forget their leader. Only reads through Ratis depend on that. In setups without such reads
+// it does nothing, so that the search has fewer states.
 func (m *model) forgetLeader(s *state, who raft.Peers) {
 	if m.usesReadIndex {
 		s.leaderUnknown |= who & m.applying

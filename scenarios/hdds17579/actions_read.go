@@ -119,8 +119,8 @@ func (m *model) takeReadIndex(s *state, at engine.At, rec *engine.Recorder) {
 	m.awaitReadIndex(s)
 }
 
-// resumeStartupWait lets a read go on that waits until Ratis calls its leader ready. The read fails if
-// that OM no longer leads the term. Every effect that can cause one of the two calls it.
+// resumeStartupWait resumes a read that waits for Ratis to call its leader ready. If that OM no longer leads the
+// term, the read fails. Every effect that can make a leader ready or end its leadership calls this function.
 func (m *model) resumeStartupWait(s *state) {
 	r := &s.client.read
 	if r.phase != awaitsStartup {

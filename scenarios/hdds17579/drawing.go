@@ -36,8 +36,8 @@ func (m *model) drawClient(s *state, c scene.Context) scene.Node {
 	return node
 }
 
-// drawWrites shows the acknowledged writes. If the last write is not one of them, it takes their
-// place, and they move to the hint.
+// drawWrites shows the acknowledged writes. If the client's last write is not acknowledged, it shows that write
+// instead, and lists the acknowledged writes in the hint.
 func (m *model) drawWrites(s *state, c scene.Context) scene.Place {
 	item := scene.Item{Text: "none", Cells: []string{"client/acked"}, Flag: scene.Harm.If(c.IsBroken("write-admission"))}
 	acknowledged, last := "", ""
@@ -85,8 +85,8 @@ func (m *model) drawRead(s *state, c scene.Context) scene.Place {
 
 const keysFound = "found"
 
-// readResult says what has become of the client's read, and what that is about. Of an answer it
-// names the acknowledged keys that are missing, or else those that were found.
+// readResult returns the result of the client's read, and the OM or the keys that the result is about. For an
+// answered read, it names the acknowledged keys that are missing, or else the keys that were found.
 func (m *model) readResult(s *state) (result, about string) {
 	r := &s.client.read
 	where := "on " + omNames[r.om]
@@ -197,9 +197,9 @@ func answerCellsIndex(r *read, missed writeSet) int {
 	return index
 }
 
-// answerCellKeys lists the cells of the answers about several keys, so that a finding needs only one
-// number for them. Those from write i to write k are at i*raft.MaxLog + k. The second half has only
-// the keys that share the bucket of write i.
+// answerCellKeys has the cell keys for each range of writes, so that a finding can highlight the answers for a range
+// with a single number. The cells for the writes i to k are at index i*raft.MaxLog + k. The second half of the list
+// has the same ranges, but only with the writes that go to the same bucket as write i.
 var answerCellKeys = func() []string {
 	const half = raft.MaxLog * raft.MaxLog
 	all := make([]string, 2*half)

@@ -68,7 +68,9 @@ func (d omDrawing) isNeverReady() bool {
 	return d.leaderStatus(d.s, d.x) == om.LeaderNotReady && d.context.IsBroken("idle-leader-ready", "becomes-ready")
 }
 
-// statusFlag makes an early "ready" the cause of what has followed from it, and else the harm itself.
+// statusFlag returns the flag of the leader status. A "ready" that came too early is flagged as the cause if another
+// failure has followed from it, and otherwise as the failure itself. A leader that never becomes ready is flagged as
+// a failure, too.
 func (d omDrawing) statusFlag() scene.Flag {
 	hasFollowed := d.lastEntryMissedByRead() > 0 || d.context.IsBroken("write-admission", "service-gate", "service-run")
 	if hasFollowed && d.isReadyTooEarly() {
@@ -109,7 +111,8 @@ func (d omDrawing) drawLabelledLog() scene.Place {
 	return log
 }
 
-// drawVoterLog returns the log of an OM that has no commit index in the model. It takes that of the others.
+// drawVoterLog returns the log of an OM that only votes. The model has no commit index for that OM, so an entry is
+// drawn as committed if another OM has committed it.
 func (d omDrawing) drawVoterLog() scene.Place {
 	log, committed := d.drawLabelledLog(), int8(0)
 	for x := range d.s.ring {

@@ -99,8 +99,8 @@ func (m *model) leaderReadIsFresh(mode om.Mode) func(*state) engine.Reason {
 	}
 }
 
-// followerReadIsFresh promises the same for reads that arrive at a follower. By the first exemption,
-// only those through Ratis count.
+// followerReadIsFresh promises that a read which arrives at a follower finds every write that was acknowledged
+// before it arrived. Only reads through Ratis count, because a follower's local answer is exempt.
 func (m *model) followerReadIsFresh(s *state) engine.Reason {
 	if r := &s.client.read; r.isStale() && !r.arrivedAtLeader {
 		return m.staleReadFinding(s)
@@ -197,7 +197,8 @@ func (s *state) noteServiceRequest(x int8) {
 	}
 }
 
-// idleLeaderIsReady promises that a fix holds no leader back that has nothing left to wait for.
+// idleLeaderIsReady promises that a leader reports ready once it has reached its startup entry and flushed
+// everything. It catches a fix that makes a leader wait for too long.
 func (m *model) idleLeaderIsReady(s *state) engine.Reason {
 	for x := range int8(oms) {
 		if m.isIdleNotReady(s, x) {

@@ -7,7 +7,8 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// spentBudgets names each bound of the setup that keeps an event from happening, which a larger model allows.
+// spentBudgets names the bounds of the setup that block an event in this state. A model with larger bounds would
+// allow that event.
 func (m *model) spentBudgets(at engine.State) string {
 	s, larger := at.(state), *m
 	larger.maxTerms, larger.firstTermWrites, larger.laterWrites = m.maxTerms+1, m.firstTermWrites+1, m.laterWrites+1

@@ -12,7 +12,8 @@ func (n narrator) isFresh(s *state) bool {
 	return r.phase == answered && r.foundThrough >= s.client.acked.last()
 }
 
-// isRestingPlace ends the client's endless reads with an answer of the leader.
+// isRestingPlace reports whether the leader has answered the client's last read. The client can read forever, so a
+// run may end in such a state.
 func (n narrator) isRestingPlace(at engine.State) bool {
 	s := at.(state)
 	return s.client.read.phase == answered && s.client.read.om == s.leader()
@@ -77,7 +78,7 @@ const (
 	wasReady              // the leader was rightly ready when the read arrived
 )
 
-// findPatchGap returns why the patch would take the read that does the harm.
+// findPatchGap returns why a patched OM would still accept the read that causes the failure.
 func (n narrator) findPatchGap(at engine.Moment) patchGap {
 	r, patch := &stateAt(at, at.Harm).client.read, versionOf("term-check")
 	arrival := at.Harm

@@ -80,8 +80,8 @@ func factsIf(condition bool, f engine.Facts) engine.Facts {
 	return 0
 }
 
-// searchParameters returns all that guards, effects and rules read beside the state. It leaves out
-// the mechanisms of a version that no run of this setup comes to.
+// searchParameters returns everything besides the state that guards, effects and properties read. It clears the
+// mechanisms of a version that no run of this setup can reach.
 func (m *model) searchParameters() model {
 	p := *m
 	p.setup = engine.Setup{}

@@ -9,7 +9,7 @@ import (
 	"interleave/scenarios/kit"
 )
 
-// narrator words how the runs of a setup end.
+// narrator describes how the runs of a setup end.
 type narrator struct{ *model }
 
 const (

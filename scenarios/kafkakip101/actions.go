@@ -109,9 +109,9 @@ func (m *model) receive(t turn, from int8, msg message) {
 	}
 }
 
-// fetchMessages returns the leader's response to a fetch (ReplicaManager.fetchMessages). The offset
-// is all that tells the leader what the follower has. It reads log and high watermark first, and
-// only then updates the ISR and the high watermark.
+// fetchMessages returns the leader's response to a fetch (ReplicaManager.fetchMessages). The leader knows what the
+// follower has only from the offset of the fetch. The leader reads its log and high watermark first, and only then
+// updates the ISR and the high watermark.
 func fetchMessages(t turn, follower, offset int8) message {
 	leader := t.Me
 	if offset > leader.log.Len() {
@@ -138,8 +138,9 @@ func processPartitionData(follower *broker, fetched record, leaderHighWatermark 
 	follower.highWatermark = min(leaderHighWatermark, follower.log.Len())
 }
 
-// endOffsetFor returns the last epoch of a log up to the given one, and the offset at which it ends
-// (LeaderEpochFileCache.endOffsetFor). Both are undefined for an epoch above that of the last record.
+// endOffsetFor returns the highest epoch in the log that is not above the given epoch, and the offset at which that
+// epoch ends (LeaderEpochFileCache.endOffsetFor). For records of the epochs 0, 0 and 2, epoch 1 gives epoch 0 and
+// offset 2. Both results are undefined if the given epoch is above the epoch of the last record.
 func endOffsetFor(l *log, epoch int8) (known, end int8) {
 	if epoch == undefined || epoch > l.Last().epoch {
 		return undefined, undefined

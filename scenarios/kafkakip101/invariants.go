@@ -54,7 +54,8 @@ func logsAreEqual(s *state) engine.Reason {
 	return logsAgreeBelow(s, func(a, b *broker) int8 { return max(a.log.Len(), b.log.Len()) })
 }
 
-// firstDifference is like logsAreEqual, but names two different records before a log that only lags.
+// firstDifference is like logsAreEqual, but prefers to report two different records at one offset. Only if there are
+// none does it report a log that merely lags.
 func firstDifference(s *state) engine.Reason {
 	if conflict := logsAgreeBelow(s, func(a, b *broker) int8 { return min(a.log.Len(), b.log.Len()) }); !conflict.Well() {
 		return conflict

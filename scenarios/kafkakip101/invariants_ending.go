@@ -15,8 +15,8 @@ func describeHalt(at engine.State) string {
 	return "no broker is running"
 }
 
-// spentBudgets returns a function that names the faults that are used up, and the records if a leader
-// could take another one.
+// spentBudgets returns a function that names the bounds that a state has reached. These are the bounds on faults,
+// and the bound on records if the leader is running and could otherwise take another record.
 func (m *model) spentBudgets(setup engine.Setup) func(engine.State) string {
 	return func(at engine.State) string {
 		s := at.(state)

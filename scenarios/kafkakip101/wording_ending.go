@@ -59,7 +59,8 @@ func lossText(format string) func(engine.Moment) string {
 	}
 }
 
-// isExposed reports whether the broker of the harm is in the ISR without its record at an earlier step.
+// isExposed reports whether the broker that lacks an acknowledged record at the failure is already in the ISR
+// without that record at step at.Step.
 func isExposed(at engine.Moment) bool {
 	s := stateAt(at, at.Step)
 	i, a := findMissingRecord(stateAt(at, at.Harm))

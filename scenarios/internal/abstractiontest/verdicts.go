@@ -47,8 +47,9 @@ func Verdicts(t *testing.T, s *engine.Scenario, abstract func(engine.Setup) engi
 	}
 }
 
-// formatProof returns the block that abstraction.Find reads, given the search of a setup's abstraction. It fails
-// unless every invariant and liveness property holds, since some state the abstraction's assumptions.
+// formatProof formats the search result of a setup's abstraction as the block that abstraction.Find reads. It fails
+// unless every invariant and liveness property holds, because some of these properties express the assumptions of
+// the abstraction.
 func formatProof(setup engine.Setup, r explore.Result) (string, error) {
 	if !r.Complete {
 		return "", fmt.Errorf("the search is incomplete: %s", r.Summary())

@@ -10,7 +10,8 @@ import (
 	"interleave/engine/analysis"
 )
 
-// CheckClause fails unless the story of the preset with has a clause, and that of the preset without lacks it.
+// CheckClause takes the names of two presets, with and without. It fails the test unless clause appears in the story
+// of the first preset, and not in the story of the second.
 func CheckClause(t *testing.T, s *engine.Scenario, clause, with, without string) {
 	t.Helper()
 	for preset, want := range map[string]bool{with: true, without: false} {

@@ -10,8 +10,8 @@ import (
 	"interleave/engine/value"
 )
 
-// addTraces adds the traces of a file. Two files must have the same run, and then the one that
-// names the violation counts.
+// addTraces adds the traces of a file. A second file must have the same run as the first. Of the two, the file that
+// names the violation is kept.
 func (c *fileCollection) addTraces(ctx context.Context, name string, traces []*Trace) error {
 	if c.traces == nil {
 		c.traces, c.name = traces, name
@@ -92,7 +92,8 @@ func (t *Trace) varsChangedByLine(n int) (vars []Var) {
 	return vars
 }
 
-// mayBeSameValue reports whether two files can mean one value. A missing one agrees with any.
+// mayBeSameValue reports whether a and b, which come from two files, can stand for the same value. A missing value
+// agrees with any value.
 func mayBeSameValue(a, b value.Value) bool {
 	return a.Kind == value.None || b.Kind == value.None || a.Equal(b) || equalAsJSON(a, b)
 }

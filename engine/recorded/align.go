@@ -7,7 +7,7 @@ import (
 	"interleave/engine/value"
 )
 
-// maxShift is the number of members that a step is seen to take from the front of a sequence.
+// maxShift is the largest number of members that one step is recognized to remove from the front of a sequence.
 const maxShift = 8
 
 // memberPair is a member of a value before and after a step. One side has no value if it came or

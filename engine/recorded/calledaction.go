@@ -2,8 +2,8 @@ package recorded
 
 import "slices"
 
-// calledAction is an action that a variable may have named. If it has taken its arguments from a
-// record, their order tells nothing, because a file may sort the fields.
+// calledAction is an action whose name and arguments may come from a variable. If the arguments are the fields of a
+// record, their order means nothing, because a file may sort the fields.
 type calledAction struct {
 	Action
 	fields []string // the names of Args, or nil
@@ -18,8 +18,8 @@ func (a calledAction) describe() string {
 	return a.describeWithPicks()
 }
 
-// withActorFirst returns the action with the argument first whose name says that it acts: the sender,
-// or the receiver if the action is a receipt.
+// withActorFirst returns the action with the acting process as its first argument. That is the argument named like
+// a sender, or like a receiver if the action receives a message.
 func (a calledAction) withActorFirst() Action {
 	names := senderFields
 	if a.fields != nil && isReceiving(a.Name) {

@@ -7,9 +7,9 @@ import (
 	"interleave/engine/value"
 )
 
-// findReorderedVariables returns the variables in which two processes at some time have one value in
-// two spellings, such as a record with another order of fields. Outputs compare the texts of cells, so
-// these variables are shown in canonical form. All others stay as the file has them.
+// findReorderedVariables returns the variables in which two processes, in some state, have equal values that are
+// written differently. An example is a record with its fields in another order. Outputs compare the texts of cells,
+// so these variables are shown in canonical form. All other variables stay as the file has them.
 func (c *processLayout) findReorderedVariables() map[string]bool {
 	reordered, current := map[string]bool{}, map[string][]value.Value{}
 	for state := range c.trace.States {

@@ -58,8 +58,8 @@ func (log changeLog) lastChange(s trackedValue, upTo int) int {
 	return 0
 }
 
-// maxLookBack is the number of steps in which the last change of a value is looked for, where a
-// run is not the recorded one.
+// maxLookBack limits how many steps back the last change of a value is looked for. It applies to runs other than
+// the recorded run.
 const maxLookBack = 200
 
 // recentChangeLog returns the recent changes of the run that has led to the state that is drawn.

@@ -63,9 +63,9 @@ func (l channelMessage) id() string {
 	return l.from + "\n" + l.to + "\n" + sortMembers(l.comparable).String()
 }
 
-// findMessageField returns the first field of a message that has one of the names, where a usual
-// name of an end beats a guessed one. It also looks into the content of a variant and into a
-// header.
+// findMessageField returns the value of a message's first field that has one of the names. A usual name for a
+// sender or a receiver, such as "from", wins over a guessed name. If no field matches, it looks into the content of
+// a variant or into a header.
 func findMessageField(message value.Value, names []string) (value.Value, bool) {
 	if message.Kind != value.Record {
 		return value.Value{}, false
@@ -169,8 +169,9 @@ func (c *processLayout) findChannels(chosen map[string]bool) {
 	}
 }
 
-// surveyChannel reports whether a variable has the shape of a channel in every state and members in
-// some, and whether its name or its values suggest messages. It records in ch what it has seen.
+// surveyChannel examines a variable in all states, and records in ch what it has seen. fits reports that the
+// variable always has the shape of a channel, and is not always empty. isLikely reports that its name or its values
+// suggest messages.
 func (c *processLayout) surveyChannel(ch *channel, variable int) (fits, isLikely bool) {
 	first := c.trace.States[0].Vars[variable].Value
 	fits = true
@@ -208,7 +209,8 @@ func (c *processLayout) arePeers(a, b string) bool {
 	})
 }
 
-// orientTwoKeyChannels reverses the channels with two keys that are filled by the second one.
+// orientTwoKeyChannels decides which key is the sender in a channel such as msgs[a][b]. It swaps sender and
+// receiver if the supposed receiver adds messages more often than the supposed sender.
 func (c *processLayout) orientTwoKeyChannels() {
 	votes := map[*channel]int{}
 	for i := 1; i < len(c.trace.States) && len(c.channels) > 0; i++ {
@@ -264,7 +266,8 @@ func (c *processLayout) hasRecordSetPerKey(v value.Value) bool {
 	})
 }
 
-// mayBeSet reports whether a value is a set, or what TLC's JSON makes of one.
+// mayBeSet reports whether a value is a set. In TLC's JSON, which writes sets as arrays, a sequence may be a set
+// too.
 func (c *processLayout) mayBeSet(v value.Value) bool {
 	return v.Kind == value.Set || v.Kind == value.Sequence && c.trace.lacksSets
 }

@@ -64,7 +64,7 @@ func MessageVariables(u engine.Setup) []MessageVariable {
 	return all
 }
 
-// chosenMessages returns the variables of which a setup says whether they hold messages.
+// chosenMessages returns the variables for which a setup overrides the guess, each with whether it holds messages.
 func chosenMessages(u engine.Setup) map[string]bool {
 	chosen := map[string]bool{}
 	for _, v := range MessageVariables(u) {

@@ -87,8 +87,8 @@ func (p *columnPlan) gridIn(variable value.Value) (grid sequenceGrid) {
 	return grid
 }
 
-// addPositions adds those that the sequences of a variable have. It reports false if a row is no
-// sequence, or if there are too many.
+// addPositions adds to p.positions the positions that the sequences in a variable have. It returns false if a row
+// is not a sequence, or if there are too many positions.
 func (p *columnPlan) addPositions(variable value.Value) bool {
 	for _, v := range p.valuesIn(variable) {
 		entries, ok := entriesByPosition(v)
@@ -168,8 +168,9 @@ func (c *processLayout) planSequences(p columnPlan, f *form) (all []*columnPlan)
 	return all
 }
 
-// planSequence completes p for a sequence, or returns nil if its value is none. One of a fixed length
-// is a tuple, unless it has vacant slots, begins before position 1, or has several records and nothing else.
+// planSequence completes p as the column of a sequence, or returns nil if the value is not a sequence. A value of
+// fixed length counts as a tuple instead, unless it has vacant slots, begins before position 1, or consists of
+// several records.
 func (c *processLayout) planSequence(p columnPlan) *columnPlan {
 	fits, hasVacancy, hasOnlyRecords := true, false, true
 	lengths := map[int]bool{}
@@ -214,7 +215,8 @@ func (p *columnPlan) hasSlotPerProcess() bool {
 	return slices.EqualFunc(p.positions, p.processes, func(position int, name string) bool { return strconv.Itoa(position) == name })
 }
 
-// planValue completes p for what its variable has besides some sequences, or returns nil if that is nothing.
+// planValue completes p as the column for the rest of its variable: the part that the given sequences do not show.
+// It returns nil if nothing is left.
 func (c *processLayout) planValue(p columnPlan, sequences []*columnPlan) *columnPlan {
 	for _, sequence := range sequences {
 		switch len(sequence.fields) {

@@ -47,8 +47,8 @@ func (d *drawing) alignColumns() (all []scene.AlignedColumn) {
 	return all
 }
 
-// showChangedMember replaces the summary of a shared collection, if that is cut, by one member and a count of the
-// others. That member is the first that the step has added or changed, or else the last.
+// showChangedMember improves the summary of a shared collection that was cut short. The new summary has one member,
+// and a count of the others. It shows the first member that the step added or changed, or else the last member.
 func showChangedMember(shown *scene.AlignedValue, before, after value.Value, letters int) {
 	isCut := len(shown.Summary) == 1 && strings.Contains(shown.Summary[0].Text, "…")
 	if !isCut || after.Kind == value.Record || len(after.Items) < 2 {
@@ -225,9 +225,9 @@ func (b *columnBuilder) fillFold(slot int, s positionSpan, grid sequenceGrid, re
 	}
 }
 
-// rankPositions returns the indexes of all positions up to the last one in use, and at least room of
-// them. It begins with the needed ones, and ends with the oldest entries and the blank slots. The grid
-// has the rows before and after the step.
+// rankPositions returns the indexes of positions, ordered by how much each deserves a slot of its own. The needed
+// indexes come first, and the oldest entries and the blank slots come last. The result covers all positions up to
+// the last that is in use, and has at least room indexes. grid has the rows both before and after the step.
 func (p *columnPlan) rankPositions(needed []int, relations []scene.Relation, grid sequenceGrid, room int) (ranked []int) {
 	used := len(grid.longest())
 	isRanked := make([]bool, max(used, room))
@@ -273,8 +273,8 @@ func firstChange(before, after sequenceGrid) int {
 // A positionSpan has the indexes of the positions that share a slot. It excludes to.
 type positionSpan struct{ from, to int }
 
-// foldPositions divides the ranked indexes into at most room spans. The first ones get a span each, as
-// far as that is possible.
+// foldPositions divides the ranked indexes into at most room spans. The best-ranked indexes each get a span of
+// their own, as far as room allows.
 func foldPositions(ranked []int, room int) (spans []positionSpan) {
 	edges := []int{0, len(ranked)}
 	for _, i := range ranked {

@@ -51,9 +51,9 @@ func (f *form) estimateLines() int {
 	return 1 + min(f.longest, maxOpenLines)
 }
 
-// comparisonTable returns the values that the step changes, each for all processes. If the
-// variables of the violated property are known, it has those instead. It returns nil if the nodes
-// themselves show that at a glance.
+// comparisonTable returns a table that compares values across processes. It has the variables that the violated
+// property reads if they are known, and otherwise the values that the step changes. It returns nil if the nodes
+// themselves can be seen at a glance.
 func (d *drawing) comparisonTable(changes []change) *scene.Comparison {
 	if len(d.names) == 0 || !d.mayOverflowWindow() {
 		return nil
@@ -107,8 +107,8 @@ func (d *drawing) belongsInComparison(variable string) bool {
 	return d.channels[variable] == nil && variable != d.stepNameVariable
 }
 
-// comparedProcesses returns the positions of the processes that have a column: all that have
-// values, or of many those that change, and then the first ones.
+// comparedProcesses returns the positions of the processes that get a column. Every process with values does, up to
+// maxCompared. If there are more, the processes that change are preferred, and then the first in order.
 func (d *drawing) comparedProcesses(changes []change) []int {
 	var columns []int
 	for _, name := range slices.Concat(d.changedProcesses(d.withoutChannelChanges(changes)), d.names) {

@@ -100,8 +100,8 @@ func (o operator) freeNames() (names []string) {
 	return names
 }
 
-// findOperators returns the definitions of all modules by name. Of several with one name, that of
-// the given module wins.
+// findOperators returns the definitions of all modules by name. If several modules define a name, the given module
+// wins.
 func (s specSources) findOperators(module string) map[string]operator {
 	all := map[string]operator{}
 	for _, name := range slices.Compact(append([]string{module}, slices.Sorted(maps.Keys(s.modules))...)) {

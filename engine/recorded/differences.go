@@ -9,15 +9,15 @@ import (
 	"interleave/engine/value"
 )
 
-// firstDifferences has the fields that differ at the index of a position, and at none before it.
-// An empty name stands for the whole entry.
+// firstDifferences maps the index of a position to the fields that differ there for the first time. An empty name
+// stands for the whole entry.
 type firstDifferences map[int][]string
 
 func (d firstDifferences) indexes() []int { return slices.Sorted(maps.Keys(d)) }
 
-// findFirstDifferences returns where each field of the entries first differs, so that bookkeeping
-// hides no conflict. A field that has differed only from a blank slot is listed once more, where two
-// written entries differ.
+// findFirstDifferences returns where each field of the entries first differs. Fields are tracked separately, so
+// that an early difference in a bookkeeping field does not hide a later conflict. A field that first differs only
+// from a blank slot is listed again where two written entries differ.
 func (p *columnPlan) findFirstDifferences(grid sequenceGrid, relations []scene.Relation) firstDifferences {
 	found, hasDiffered, hasConflicted := firstDifferences{}, map[string]bool{}, map[string]bool{}
 	for i, relation := range relations {

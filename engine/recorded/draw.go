@@ -289,8 +289,8 @@ func (d *drawing) listEdits(changes []change) []scene.Edit {
 	return append(edits, mail...)
 }
 
-// withoutRepeatedEntries leaves out the entries of a bag that only repeat another change of their
-// message.
+// withoutRepeatedEntries drops the "no copy left" entries of a bag that only repeat another change. For example,
+// removing the last copy of a message also adds an entry with the count 0, and only the removal is kept.
 func withoutRepeatedEntries(came, went []channelMessage) (added, removed []channelMessage) {
 	withoutRepeats := func(entries, others []channelMessage, mark string) []channelMessage {
 		var kept, marked []channelMessage

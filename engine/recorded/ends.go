@@ -54,7 +54,8 @@ func hasField(v value.Value, name string, depth int) bool {
 	return nestedField(v, name).Kind != value.None || slices.ContainsFunc(v.Items, has) || slices.ContainsFunc(v.Keys, has)
 }
 
-// setEndFields gives a trace the ends that the user has named. It is an error if no value has them.
+// setEndFields stores the sender and receiver fields that the user has named. It returns an error if the trace is
+// not a log, and none of its records has such a field.
 func (t *Trace) setEndFields(f Fields) error {
 	t.ends = f.endFields()
 	for _, given := range []struct{ flag, name string }{{"sender", f.Sender}, {"receiver", f.Receiver}} {
@@ -122,7 +123,8 @@ func voteForOrAgainst(pro, contra bool) int {
 	return -1
 }
 
-// withSenderFirst returns the pair with the sender first, by the first vote that is not 0.
+// withSenderFirst returns the pair with the sender first. The first vote that is not 0 decides, and a negative vote
+// swaps the fields. ok is false if all votes are 0.
 func (p fieldPair) withSenderFirst(votes ...int) (_ fieldPair, ok bool) {
 	n := cmp.Or(votes...)
 	if n < 0 {
@@ -156,8 +158,8 @@ func (e *pairEvidence) add(route fieldPair, process, event string) {
 	e.opens[side], e.routes[route] = e.opens[side] || !e.routes[route], true
 }
 
-// looksLikeSenderAndReceiver reports whether both processes write such lines, with different
-// events, and hardly anybody else.
+// looksLikeSenderAndReceiver reports whether the two fields behave like the ends of a message. Both named processes
+// must write such lines, each with different events, and other processes must hardly write any.
 func (e *pairEvidence) looksLikeSenderAndReceiver() bool {
 	for event := range e.events[0] {
 		if event != "" && e.events[1][event] {
@@ -202,9 +204,10 @@ func (r *messageFinder) guessEndFields(lines []logLine) (best fieldPair, isDirec
 	return best, isDirected
 }
 
-// guessEndFields adds to the usual ends two fields that name processes in all messages of a
-// variable. A field that is a third one beside the sender and a usual receiver says what a message
-// is about, such as a transaction, and is the receiver of no message.
+// guessEndFields looks for sender and receiver fields with unusual names, and adds them to c.ends. They are two
+// fields that name processes in most messages of a variable. If a message already has a sender and a usual receiver
+// field, a third such field says what the message is about, such as a transaction. That field is never taken for a
+// receiver.
 func (c *processLayout) guessEndFields() {
 	subjects := map[string]bool{}
 	for i, v := range c.trace.States[0].Vars {
@@ -239,8 +242,9 @@ func (c *processLayout) guessEndFields() {
 	c.ends.receivers = slices.DeleteFunc(slices.Clone(c.ends.receivers), func(name string) bool { return subjects[name] && !containsFold(c.ends.senders, name) })
 }
 
-// noteNonReceiverFields notes the fields of an addressed message that name a process of another
-// kind than its receiver, if a further field is left for its sender.
+// noteNonReceiverFields adds to subjects the fields of a message that cannot be its receiver, because they name
+// another kind of process than its receiver field does. It does so only if a further field is left to name the
+// sender.
 func (c *processLayout) noteNonReceiverFields(record value.Value, subjects map[string]bool) {
 	to, _ := findMessageField(record, receiverFields)
 	var others []int
@@ -257,8 +261,9 @@ func (c *processLayout) noteNonReceiverFields(record value.Value, subjects map[s
 	}
 }
 
-// voteOnSender is like [fieldPair.senderVoteByName], for the records of a variable. Both names must
-// be hints, or else one field must always have the process that adds a record.
+// voteOnSender is like [fieldPair.senderVoteByName], for the records of a variable. The names decide only if both
+// point the same way. Otherwise the sender is the only one of the two fields that names the process which adds a
+// record.
 func (c *processLayout) voteOnSender(variable string, pair fieldPair) int {
 	if hint := pair.senderVoteByName(); hint*hint > 1 {
 		return hint

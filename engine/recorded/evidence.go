@@ -21,8 +21,8 @@ type fillers struct {
 	fromNetwork  bool // a new member was in another channel before
 }
 
-// removeUnprovenChannels removes the collections for each process whose values do not show that they
-// hold messages. It reports whether there were any.
+// removeUnprovenChannels removes the per-process channels for which the trace has no evidence that they hold
+// messages. It reports whether it removed any.
 func (c *processLayout) removeUnprovenChannels() bool {
 	doubtful, hasSharedNetwork := map[*channel]*fillers{}, false
 	for _, ch := range c.channels {

@@ -31,8 +31,8 @@ type form struct {
 	fields  map[string]*form // of a record
 }
 
-// measureForms returns the form of each variable: of the part of one process if it has parts, and of
-// the list of one node's messages if it is a channel.
+// measureForms returns the form of each variable. For a per-process variable, the form describes one process's
+// part. For a channel, it describes the list of messages at one node.
 func (c *processLayout) measureForms() map[string]*form {
 	forms := map[string]*form{}
 	for i, v := range c.trace.States[0].Vars {
@@ -201,8 +201,8 @@ func summarizeValue(v value.Value, limit int) string {
 	return shortenText(v.Text, max(limit, maxSummary))
 }
 
-// shortenText cuts a text to a number of letters. A name keeps its last number, in which the names
-// of hosts differ.
+// shortenText cuts a text to about limit letters. A name without spaces keeps its last number, because host names
+// differ in that number.
 func shortenText(text string, limit int) string {
 	letters := 0
 	for i := range text {

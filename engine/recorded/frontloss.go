@@ -67,8 +67,9 @@ func hasMovedForward(before, after []value.Value) bool {
 	return false
 }
 
-// mayHaveLostFront reports whether a sequence has shrunk, and its first entry may be gone: it has
-// changed, or exactly the last entries remain. Only the latter shows a loss among equal entries.
+// mayHaveLostFront reports whether a sequence has shrunk, and may have lost its first entry. There are two signs:
+// the first entry has changed, or exactly the last entries remain. If all entries are equal, only the second sign
+// shows the loss.
 func mayHaveLostFront(before, after []value.Value) bool {
 	lost := len(before) - len(after)
 	return lost > 0 && (hasPrefix(before[lost:], after) || !before[0].Equal(after[0]))

@@ -35,7 +35,7 @@ type version struct {
 	variablePositions []int             // of each variable of the sample, its position in the graph; -1: it is not there
 	firstStates       map[string]int    // first states by what is special about them
 	maxEventsOfClass  map[uint32]int    // how many events of a class a state has at most
-	firstStateTitles  map[string]string // the title of each key of firsts
+	firstStateTitles  map[string]string // the title of each key of firstStates
 	coverage          engine.Coverage
 }
 

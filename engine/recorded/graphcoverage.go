@@ -13,8 +13,8 @@ import (
 
 func (v *version) fileName() string { return cmp.Or(v.Name, "the state graph") }
 
-// assessCoverage finds out how complete each graph is, and warns of what is known to be missing. An
-// output of TLC speaks for the graph with as many states as it has counted.
+// assessCoverage finds out how complete each graph is, and warns of what is known to be missing. An output of TLC
+// is taken to describe a graph if it counts as many states as the graph has.
 func (a *graphSet) assessCoverage(run *Trace, searches []*tlcSearch) {
 	for _, search := range searches {
 		if search == nil || !slices.ContainsFunc(a.versions, func(v version) bool { return v.Graph.Len() == search.states }) {
@@ -76,8 +76,8 @@ func (v *version) readingWarnings() []string {
 // namedByChanges is the part of a warning that is false if a variable names the steps.
 const namedByChanges = ", so each event is named by what it changes"
 
-// symmetryWarning looks for the trace that SYMMETRY leaves in a graph: one action of two processes
-// leads to the same state, in which only one of the two has changed.
+// symmetryWarning returns a warning if a graph seems to be reduced by SYMMETRY. The sign is that the same action of
+// two processes leads to the same state, in which only one of the two has changed.
 func (a *graphSet) symmetryWarning(v *version) []string {
 	const maxStates, maxEdges = 1000, 100
 	owner := a.newEdgeOwnerFinder(v)

@@ -16,8 +16,8 @@ const (
 	maxGraphEvents         = 32_000 // in all
 )
 
-// edgeClass is a kind of edge, the same in all versions: the name of an action, and the process
-// whose values change where the name alone does not tell its targets apart.
+// edgeClass is a kind of edge, and is the same in all versions. name is the action. If that action can lead from
+// one state to several, lane is the process whose values the edge changes.
 type edgeClass struct{ name, lane string }
 
 // buildEvents gives each edge its class, and makes the events of all classes. It fails if there are
@@ -202,8 +202,7 @@ func (s State) agreesWith(other State) bool {
 	return true
 }
 
-// equalAsJSON reports whether two values are the same in JSON. It has arrays for sets, and texts
-// for names.
+// equalAsJSON reports whether two values would be the same in JSON, where sets are arrays and names are strings.
 func equalAsJSON(a, b value.Value) bool {
 	if len(a.Items) != len(b.Items) || a.Text != b.Text {
 		return false

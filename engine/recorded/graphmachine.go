@@ -151,8 +151,8 @@ func (s *graphMachine) view(p *position, _ engine.Tallies) engine.View {
 	return s.layout.buildView(s.stateOf(s.shownVersion, int(p.At)).Vars, s.hidden)
 }
 
-// properties returns the states that a search can look for: a dead end, and the state of the
-// finding. Reaching one says nothing about rules.
+// properties returns what a search can look for: a dead end, and the state of the finding. These are only goals to
+// reach. Reaching them does not by itself mean that a property is violated.
 func (s *graphMachine) properties() []engine.Property[position] {
 	end := engine.Reachable("dead-end", "No successor in this file", func(p *position) engine.Reason {
 		if p.At >= 0 && !s.shownVersion.Graph.Leads(int(p.At)) && !s.mayLackSuccessors(p) {

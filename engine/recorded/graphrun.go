@@ -10,7 +10,8 @@ import (
 // findingProperty names the property that is reached in the state of a finding.
 const findingProperty = "finding"
 
-// finding is the state in which a trace ends, as the checker speaks of it.
+// finding describes the state in which a trace ends: what the checker found there, and which state it is in each
+// version.
 type finding struct {
 	title string
 	at    map[string]int // the state in each version; -1: it is not there

@@ -38,12 +38,12 @@ func (f Fields) guessAsFirstEdition(lines []logLine, known []string, count map[s
 	return f
 }
 
-// isNearlyAsFrequent reports whether a field of most lines is as good as one of n lines. The few
-// other lines are then headers or notes, and not events.
+// isNearlyAsFrequent reports whether a field that occurs in fewer lines (most) is as good as a field that occurs in
+// n lines. It is if the difference is less than 5% of n. The few other lines are then headers or notes, not events.
 func isNearlyAsFrequent(most, n int) bool { return most > 0 && 20*(n-most) < n }
 
-// candidateFields returns the fields that have one of the names, the likeliest first. Of several
-// with one name, that of more lines is likelier.
+// candidateFields returns the fields that have one of the names, the likeliest first. If several fields have the
+// same name, the field that occurs in more lines is likelier.
 func candidateFields(names, known []string, count map[string]int, except string) []string {
 	const maxPerName = 3
 	var all []string

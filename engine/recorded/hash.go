@@ -6,10 +6,10 @@ import (
 	"slices"
 )
 
-// Hash names files by their bytes, in any order. Only the order of state graphs counts, because
-// the first one is the version that is shown first. Stored links depend on this rule.
+// Hash returns a hash of the files' bytes. The order of the files does not matter, except among state graphs,
+// because the first graph is the version that is shown first. Stored links depend on this rule.
 //
-// It is the ID of their scenario, unless more than the bytes has decided its status or its lines.
+// The hash is the ID of the files' scenario, unless more than their bytes decided its status or its lines.
 func Hash(files []File) string {
 	var sums, graphs []string
 	for _, f := range files {

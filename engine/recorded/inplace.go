@@ -117,8 +117,8 @@ func namesTypeOf(action string, l channelMessage) bool {
 	return strings.Contains(" "+action+" ", " "+kind+" ")
 }
 
-// foreignValues returns the gained values that the actor must have got from elsewhere: names that it
-// neither had before, nor is given as arguments, nor announces in this step.
+// foreignValues returns the values in gained that the actor must have got from elsewhere. These are names that it
+// did not have before, did not get as arguments, and does not send in this step.
 func (c *processLayout) foreignValues(gained, args map[string]bool, actor string, before []Var, sent []channelMessage) map[string]bool {
 	own := map[string]bool{"TRUE": true, "FALSE": true}
 	for _, v := range before {

@@ -9,7 +9,8 @@ import (
 var (
 	instanceBody = regexp.MustCompile(`\A([^=≜]*)(?:==|≜)\s*INSTANCE\s+([\pL\pN_]+)`)
 	substitution = regexp.MustCompile(`(?:\bWITH|,)\s*([\pL\pN_]+)\s*<-`)
-	// qualifierEnd matches what stands between the name of an instance and that of its operator.
+	// qualifierEnd matches the text between an instance's name and its operator's name, such as the "!" of
+	// "T!Range".
 	qualifierEnd = regexp.MustCompile(`\A(\s*(?:\((?:[^()]|\([^()]*\))*\))?\s*!\s*)[\pL\pN_]`)
 )
 
@@ -38,8 +39,9 @@ type scopedOperator struct {
 	scope *scope
 }
 
-// followProperty returns the variables that the violated property of a trace reads, and the
-// definitions through which it does, its own first. There are none if no module defines it.
+// followProperty returns the variables that the violated property of a trace reads. It also returns the definitions
+// that it followed to find them, beginning with the property's own. Both are empty if no module defines the
+// property.
 func (s specSources) followProperty(t *Trace) (variables []string, used []operator) {
 	w := nameWalk{sources: s, state: t.States[0].Vars, operators: map[string]map[string]operator{}}
 	w.follow(w.newScope(t.Module, nil), t.Finding.Rule)

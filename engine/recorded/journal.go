@@ -8,9 +8,9 @@ import (
 	"interleave/engine/value"
 )
 
-// journal holds the values of a log as the writes of its lines, so that its size follows that of
-// the file. Each field is a variable: a record with a value for each process, or a plain value if
-// the log names no processes.
+// journal stores a log as the writes of each line instead of as whole states, so that its size is proportional to
+// the file's. Each field is a variable: a record with a value for each process, or a plain value if the log names
+// no processes.
 type journal struct {
 	processes []value.Value
 	silent    []string // processes that only occur in messages
@@ -65,7 +65,8 @@ func (j *journal) writeField(name string, v value.Value) {
 	}
 }
 
-// clearUnwritten takes the value of a field away unless the last line has it, and reports whether it did.
+// clearUnwritten clears a field of the last line's process, unless that line has written the field. It reports
+// whether it cleared the field.
 func (j *journal) clearUnwritten(name string) bool {
 	if j.writtenIn[j.fieldAt[name]] == len(j.lines)-1 {
 		return false

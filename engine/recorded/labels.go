@@ -33,8 +33,8 @@ func messageLabel(message value.Value) string {
 	return cmp.Or(summarizeMembers(messageContent(message), maxSummary), "message")
 }
 
-// labelFromVariable returns the variable of a record without a type. It returns "" for other messages,
-// and for a variable such as msgs, whose name says less than their content.
+// labelFromVariable returns the name of the message's variable, as a label for a record without a type. It returns
+// "" for other messages, and for a generic name such as msgs, which says less than the message's content.
 func (l channelMessage) labelFromVariable() string {
 	if l.body.Kind != value.Record || messageType(l.body) != "" {
 		return ""
@@ -80,8 +80,8 @@ func messageContent(message value.Value) value.Value {
 	return content
 }
 
-// captionsApart returns the caption of each message. Unequal messages with one route that would read
-// alike show the place where they differ.
+// captionsApart returns the caption of each message. If different messages on the same route would get the same
+// caption, their captions show the part in which they differ.
 func captionsApart(messages []channelMessage, limit int) []string {
 	const maxCompared = 100 // each is compared with each
 	captions, alike := make([]string, len(messages)), map[[2]string][]int{}

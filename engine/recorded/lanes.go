@@ -31,9 +31,9 @@ func (l processSet) has(name string) bool {
 	return ok
 }
 
-// stableProcessSet returns the processes by which events are told apart: the keys of the variable
-// that a reader has chosen, or of PlusCal's pc, or those that most variables have. The codes in
-// links depend on its result, so it must not change.
+// stableProcessSet returns the processes by which events are told apart. They are the keys of the variable that the
+// reader has chosen, or else the keys of PlusCal's pc, or else the keys that most variables share. The codes in
+// links depend on the result, so it must not change.
 func stableProcessSet(t *Trace, chosen string) processSet {
 	if chosen == "none" {
 		return newProcessSet(nil, "")

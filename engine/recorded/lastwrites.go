@@ -6,8 +6,8 @@ import (
 	"interleave/engine"
 )
 
-// timeline names the steps that last wrote the variables which the violated property reads. The
-// violating step is named after the failure, so it looks before that one.
+// timeline labels the steps that last wrote the variables which the violated property reads. It looks for these
+// writes before the violating step, because that step is named after the failure.
 func (r *traceMachine) timeline() engine.Timeline[position] {
 	failure := r.trace.failureName()
 	if len(r.reads) == 0 && failure == "" {

@@ -98,8 +98,8 @@ func (r *logReader) readEvents(ctx context.Context, files []logFile) ([]logLine,
 	return lines, nil
 }
 
-// scanFiles returns the objects of all files. Their order does not depend on that of the files,
-// which is no part of the ID.
+// scanFiles returns the JSON objects of all files. It sorts the files by their content, because the ID does not
+// depend on the order in which they were given.
 func (r *logReader) scanFiles(ctx context.Context, files []logFile) (all []logLine, err error) {
 	files = slices.SortedFunc(slices.Values(files), func(a, b logFile) int { return strings.Compare(a.decoded, b.decoded) })
 	for i, f := range files {
@@ -145,8 +145,8 @@ const (
 	threadTimeField = "start"
 )
 
-// hasThreads reports whether most lines have those fields, and no other field names their process.
-// Alone, tid may as well be a transaction.
+// hasThreads reports whether most lines have both tid and start, and no other field names their process. A tid
+// without start could also be the ID of a transaction.
 func hasThreads(lines []logLine, y logLayout) bool {
 	isCommon := func(path string) bool { return 2*countLinesWithField(lines, path) > len(lines) }
 	return isCommon(threadField) && isCommon(threadTimeField) && (y.Process == threadField || y.Process == "" && !looksLikeRequestID(lines, threadField))
@@ -155,7 +155,8 @@ func hasThreads(lines []logLine, y logLayout) bool {
 // fileField is the field that lines get if only the name of their file tells their process.
 const fileField = "file"
 
-// nameProcessesByFile adds that field to each line. It returns the names, which belong into the ID.
+// nameProcessesByFile adds [fileField] to each line, with a process name taken from the name of the line's file. It
+// returns a text with these names, which becomes part of the ID.
 func nameProcessesByFile(lines []logLine) string {
 	var files []*logFile
 	var stems []string
@@ -174,8 +175,8 @@ func nameProcessesByFile(lines []logLine) string {
 	return fmt.Sprintf("the processes %q, ", names)
 }
 
-// chooseLayout takes the best layout, unless a stored link needs the lines of the first one. It
-// returns the lines that are events, and warnings about the others.
+// chooseLayout sets r.layout to best, unless a stored link needs the lines that the first edition's layout keeps.
+// It returns the lines that are events, and warnings about the other lines.
 func (r *logReader) chooseLayout(all []logLine, best, first logLayout) (lines []logLine, warnings []string) {
 	r.layout = best
 	lines, warnings = best.keepEventLines(all)
@@ -196,8 +197,8 @@ func (r *logReader) chooseLayout(all []logLine, best, first logLayout) (lines []
 	return lines, warnings
 }
 
-// learnNames collects the names of all processes, so that each state has the same, and those of
-// the fields.
+// learnNames records the process and the field names of a line. They are collected in advance, so that every state
+// has the same processes.
 func (r *logReader) learnNames(l logLine) {
 	if _, known := r.positions[l.process]; !known && r.layout.Process != "" {
 		r.positions[l.process] = len(r.names)
@@ -238,8 +239,8 @@ func (r *logReader) addLineState(l logLine) {
 // outcomeField matches the fields that say how one event has ended, and are no state of its process.
 var outcomeField = regexp.MustCompile(`(?i)^(?:err|error|exception|failure|reason|cause|result|warning|stack|stacktrace)(?:_?(?:msg|message|code|text))?$`)
 
-// writeLineFields sets the fields of a line. Most keep their value while later lines lack them, but
-// not those that are about one event: its outcome, or its message.
+// writeLineFields writes the fields of a line to the journal. Most fields keep their value when later lines omit
+// them. Fields about a single event, such as its outcome or its message, are cleared by the process's next line.
 func (r *logReader) writeLineFields(process int, rest []field, isMessage bool) {
 	j, ends := r.trace.journal, r.fields.endFields()
 	var passing []string

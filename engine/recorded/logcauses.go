@@ -41,8 +41,8 @@ func parseLineClock(name string, v value.Value) lineClock {
 	return c
 }
 
-// clockOfLine returns the vector clock that a line has for itself, or nil. That of a message is the
-// sender's, and does not count.
+// clockOfLine returns the vector clock of the process that wrote a line, or nil. A clock inside a message belongs
+// to the sender, and does not count.
 func (j *journal) clockOfLine(state int) (found lineClock) {
 	line := j.lines[state]
 	for _, field := range line.written {

@@ -119,8 +119,8 @@ func clockFields(lines []logLine, layout logLayout) []string {
 	return all[:min(len(all), maxClocks)]
 }
 
-// readClock returns nil unless most lines have a stamp, and each process has some. A line without
-// one gets that of its neighbour.
+// readClock builds a clock from the stamps that read finds in the lines. It returns nil unless most lines have a
+// stamp, and each process has at least one. A line without a stamp gets its neighbour's stamp.
 func readClock(name string, lines []logLine, streams [][]int, read func(logLine) value.Value) *logClock {
 	c := &logClock{name: name, kind: wallTime, stamps: make([]stamp, len(lines))}
 	stamped := 0
@@ -155,8 +155,8 @@ func readClock(name string, lines []logLine, streams [][]int, read func(logLine)
 	return c
 }
 
-// isVectorClockPerLine reports whether each line of a process has another count for it in its
-// vector clock. A clock that was reset, or that of a message, repeats some.
+// isVectorClockPerLine reports whether a process's own count in the vector clock is different in each of its lines.
+// Counts repeat if the clock was reset, or if it is the clock of a message.
 func isVectorClockPerLine(lines []logLine, streams [][]int, read func(logLine) value.Value) bool {
 	for _, stream := range streams {
 		seen := map[string]bool{"": true, "0": true}
@@ -248,8 +248,8 @@ func (c *logClock) linesWhereClockGoesBack(streams [][]int) (back []int) {
 	return back
 }
 
-// linesOutOfOrder returns the lines that, in an order, come after one which the clock puts after
-// them.
+// linesOutOfOrder returns the lines that come too late in order: the clock says that they happened before an
+// earlier line.
 func (c *logClock) linesOutOfOrder(lines []logLine, order []int) (back []int) {
 	if c.kind != vectorClock {
 		return c.linesWhereClockGoesBack([][]int{order})

@@ -96,8 +96,9 @@ func (f Fields) guessLayout(lines []logLine, known []string, count map[string]in
 	return y
 }
 
-// guessEventField returns the likeliest field that names events, unless another one keeps more
-// lines. A field counts where it has a plain value, and not at all if nearly all lines lack that.
+// guessEventField returns the field that names events. It takes the likeliest of paths, unless another field occurs
+// in clearly more lines. Only lines in which the field has a plain value count. A field that nearly all lines lack
+// is never chosen.
 func guessEventField(lines []logLine, paths []string) string {
 	best, most := "", 0
 	for _, path := range paths {

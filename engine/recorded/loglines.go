@@ -234,8 +234,9 @@ func (s *logScan) decodeStream(ctx context.Context, text string, number, limit i
 	return number, nil
 }
 
-// chooseNumbering keeps the positions of the values only if their lines do not tell them apart.
-// others has the positions of those that are no objects.
+// chooseNumbering decides whether warnings locate a value by its line, or by its position among the values.
+// Positions are used only if some values begin on the same line. starts has the line of each value, and others has
+// the positions of the values that are not objects.
 func (s *logScan) chooseNumbering(starts []int, others faultList) {
 	if len(slices.Compact(starts)) == len(starts) {
 		for i := range s.lines {

@@ -116,8 +116,8 @@ func (r *messageFinder) fillMessages(lines []logLine) (hasMessages bool) {
 	return hasMessages
 }
 
-// messagesOfLine returns the messages of a line: its records that have both ends, and else the line
-// itself.
+// messagesOfLine returns the messages of a log line. These are the records in it that name a sender and a receiver.
+// If there are none, the line itself may be a message.
 func (r *messageFinder) messagesOfLine(l logLine, process, event string, rest []field) []loggedMessage {
 	var all []loggedMessage
 	own, hasOwn := r.messageInOwnFields(l, process, event, rest)
@@ -218,8 +218,8 @@ func (r *messageFinder) classifyMessage(m *loggedMessage, process, event string)
 	return r.admitProcess(m.from) && r.admitProcess(m.to)
 }
 
-// admitProcess reports whether a name is that of a process. Up to a limit it admits a new one that
-// has no line, such as a client.
+// admitProcess reports whether a name belongs to a process. Up to a limit, it also accepts and remembers a new name
+// that has no line of its own, such as a client.
 func (r *messageFinder) admitProcess(name string) bool {
 	if r.processes[name] || slices.Contains(r.silent, name) {
 		return true

@@ -89,7 +89,8 @@ func (r *logReader) mergeFiles(ctx context.Context, o *logOrder) ([]int, error) 
 	return order, nil
 }
 
-// orderFile returns the order of the lines of one file: that of its clock, where that is unambiguous.
+// orderFile returns the order of the lines of a single file. It sorts them by the clock where that order is
+// unambiguous.
 func (r *logReader) orderFile(ctx context.Context, o *logOrder) ([]int, error) {
 	if o.clock == nil {
 		return o.given, nil
@@ -135,8 +136,9 @@ func (o *logOrder) looksConcatenated() bool {
 	return len(o.streams) > 1 && !slices.ContainsFunc(o.streams, func(stream []int) bool { return stream[len(stream)-1]-stream[0] >= len(stream) })
 }
 
-// sortLines merges the streams. Each keeps its own order, unless it is reversed, the clock is exact
-// or isForced is set.
+// sortLines merges the streams into one order. The lines of a stream keep their order, with two exceptions. If the
+// log has its newest line first, the streams are reversed. Otherwise, if the clock is exact or isForced is set,
+// they are sorted by the clock.
 func (o *logOrder) sortLines(ctx context.Context, isForced bool) (order []int, warnings []string, err error) {
 	if c := o.clock; c != nil {
 		byStamp := func(a, b int) int { return c.stamps[a].compare(c.stamps[b]) }
@@ -163,8 +165,8 @@ func (o *logOrder) sortLines(ctx context.Context, isForced bool) (order []int, w
 	return order, append(warnings, held.formatWarning("Line %s has an earlier time than the sending of its message."+effect, "Lines %s have earlier times than the sendings of their messages."+effect)...), err
 }
 
-// mergeStreams takes the earliest next line of any stream that need not wait for a sending, again
-// and again. It also returns the lines that have waited although their stamp is earlier.
+// mergeStreams merges the streams by repeatedly taking the earliest of their next lines. A line that receives a
+// message waits for the line that sends it. held lists the lines that had to wait although their stamp is earlier.
 func (o *logOrder) mergeStreams(ctx context.Context) (order []int, held faultList, err error) {
 	compare := func(a, b int) int {
 		if o.clock == nil {

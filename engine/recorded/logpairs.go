@@ -20,8 +20,8 @@ func eachMessage(lines []logLine) iter.Seq[*loggedMessage] {
 	}
 }
 
-// pairMessages pairs each receipt or loss with an earlier sending. It returns a warning about those
-// whose sending only comes later.
+// pairMessages pairs each received or lost message with an earlier line that sends it. It returns a warning about
+// messages that only a later line sends.
 func pairMessages(lines []logLine) []string {
 	p := newMessagePairer()
 	for m := range eachMessage(lines) {
@@ -42,7 +42,7 @@ func pairMessages(lines []logLine) []string {
 	return early.formatWarning("Line %s receives a message that only a later line sends"+effect, "Lines %s receive messages that only later lines send"+effect)
 }
 
-// cause is the line that sends what another one receives.
+// cause is a line that sends a message which another line receives.
 type cause struct {
 	line     int
 	isUnique bool // no other line sends an equal message
@@ -79,8 +79,8 @@ func newMessagePairer() *messagePairer {
 	return &messagePairer{waiting: map[[2]string][]*loggedMessage{}, labels: map[string]bool{}}
 }
 
-// A receipt is compared with so many of the oldest and of the newest sendings that wait. Beyond
-// them, only an equal one is found, when the run is replayed.
+// These limit how many of the oldest and of the newest waiting messages a receipt is compared with. A message
+// between them is paired only when the run is replayed, and only with an equal message.
 const (
 	oldestCompared = 32
 	newestCompared = 128

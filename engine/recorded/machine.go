@@ -38,7 +38,8 @@ func newTraceEvents(t *Trace, texts specSources) *traceEvents {
 	return s
 }
 
-// numberEvents numbers the events in the order of their first step. Those beyond the limit become one.
+// numberEvents numbers the events in the order in which they first occur. All events beyond the limit become a
+// single event.
 func (t *Trace) numberEvents(limit int) *traceEvents {
 	s, processes := &traceEvents{next: make([]int, len(t.States))}, stableProcessSet(t, "")
 	numbers, taken := map[string]int{}, map[string]bool{}
@@ -206,8 +207,8 @@ func (r *traceMachine) drawScene(s *position, c scene.Context) scene.Scene {
 	return d.drawScene()
 }
 
-// properties returns the rule that the checker found broken, as a property that fails where the run
-// ends. It returns nil for a run without a violation.
+// properties returns the property that the checker found violated. It is violated where the run ends. The result is
+// nil for a run without a violation.
 func (t *Trace) properties() []engine.Property[position] {
 	if !t.hasViolation() {
 		return nil
@@ -227,7 +228,7 @@ func (t *Trace) properties() []engine.Property[position] {
 	})}
 }
 
-// Rule returns the name of the broken rule, or a description if the file names none.
+// Rule returns the name of the violated property, or a description if the file does not name it.
 func (t *Trace) Rule() string {
 	switch {
 	case t.Finding.Rule != "":

@@ -126,7 +126,8 @@ func (c *processLayout) addedAndRemovedEntries(ch *channel, change change) (came
 	return subtractMessages(after, before), subtractMessages(before, after)
 }
 
-// subtractMessages returns the copies of messages that the others lack.
+// subtractMessages returns letters without the messages in others. It counts copies: three copies minus one copy
+// leave two.
 func subtractMessages(letters, others []channelMessage) []channelMessage {
 	if len(others) == 0 {
 		return letters

@@ -197,8 +197,7 @@ func (c *fileCollection) prefixWithFileName(name string, err error) error {
 	return err
 }
 
-// openFirstScenario returns the scenario of the first trace. Those of the others are built on
-// demand.
+// openFirstScenario returns the scenario of the first trace. The scenarios of further traces are built on demand.
 func (c *fileCollection) openFirstScenario(ctx context.Context) (s *engine.Scenario, err error) {
 	var first *Trace
 	for _, t := range slices.Backward(c.traces) {
@@ -288,8 +287,8 @@ func recordFromVars(vars []Var) value.Value {
 	return record
 }
 
-// Modules returns the specifications that a run names and that nobody has given. The names come
-// from the file, and never contain a path.
+// Modules returns the specifications that a run names, but that were not opened with it. The names come from the
+// file, and never contain a path.
 func Modules(s *engine.Scenario) []string {
 	if s.Issue == "" || strings.ContainsAny(s.Issue, `/\:`) || s.Default().Machine().Events() == nil {
 		return nil

@@ -9,8 +9,9 @@ type Options struct {
 	// StoredAs is the hash in the ID under which a store has the files. They are then read with the
 	// steps and the status that belong to that ID, even if they would be refused as new ones.
 	StoredAs string
-	// CheckMemory is asked before memory is taken that the size of a file does not show: a state that
-	// names one variable gets all the others, too. Reading ends with its error. It may be nil.
+	// CheckMemory is called before the reader takes more memory than the file's size suggests. For example, a state
+	// that names only one variable is filled up with all the others. If it returns an error, reading ends with that
+	// error. It may be nil.
 	CheckMemory func(more Memory) error
 	// NoteEarlierHash is called with each other hash under which an earlier release may have stored
 	// the files. As StoredAs, such a hash gives the steps of that release, or an error. It may be nil.

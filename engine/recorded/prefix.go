@@ -30,7 +30,8 @@ func newPrefixedLineMarker(needle, pattern string) lineMarker {
 	return newLineMarker(needle, `([^{"]*?)(?:`+pattern+`)`)
 }
 
-// removeLinePrefix removes the prefix of the first anchor from each line that has one of its shape.
+// removeLinePrefix removes the prefix, such as a time stamp, that another program has put before the lines. It
+// takes a sample prefix from a line that [anchors] recognize, and cuts each prefix of the same shape.
 func removeLinePrefix(text string) string {
 	prefix := findLinePrefix(text)
 	if strings.TrimSpace(prefix) == "" {

@@ -39,8 +39,9 @@ func (c *processCandidate) mayBeFields(e nameEvidence) bool {
 	return !slices.ContainsFunc(c.variables, isNoRecord) && !isNamed && !differOnlyInNumber(c.names)
 }
 
-// withoutRecordFields drops the candidates that may be fields, if they have the usual names of fields, or if there
-// are better candidates. A trace without arguments has no better evidence for processes such as alice and bob.
+// withoutRecordFields drops the candidates whose keys are probably the fields of a record. A candidate that may be
+// fields is dropped if it has a usual field name, such as term, or if there are better candidates. Otherwise it
+// stays, because a trace without arguments has no better evidence for processes such as alice and bob.
 func withoutRecordFields(all []*processCandidate, e nameEvidence) []*processCandidate {
 	better := map[string]bool{}
 	for _, c := range all {

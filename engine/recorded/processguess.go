@@ -66,9 +66,9 @@ func (c *processLayout) guessProcesses() {
 	}
 }
 
-// chooseProcesses returns the processes, and the variable that shows most clearly which they are.
-// It adds to indexes the variables whose keys only seem to be processes, and to promoted the
-// processes of a further kind that have one record each.
+// chooseProcesses returns the names of the processes, and the variable that shows them most clearly. It also fills
+// two maps. indexes gets the variables whose keys are slots or rounds, not processes. promoted gets the processes
+// of a further kind, such as clients, that have one record each.
 func chooseProcesses(candidates []*processCandidate, e nameEvidence, indexes, promoted map[string]bool) (names []string, pick string) {
 	known := map[string]bool{}
 	var first *processCandidate
@@ -118,7 +118,8 @@ func (c *processCandidate) isFurtherKind(first *processCandidate, e nameEvidence
 	return c.hasNameIn(e.actors) || c.hasNameIn(e.arguments) && c.hasParticipantName()
 }
 
-// hasRecords reports whether a variable has for each key a record of several fields, which is as good as several variables.
+// hasRecords reports whether the candidate's first variable has a record of several fields for each key. That is as
+// strong a sign of processes as several variables with the same keys.
 func (c *processCandidate) hasRecords() bool {
 	return !slices.ContainsFunc(c.variables[0].Value.Items, func(v value.Value) bool {
 		return v.Kind != value.Record || v.Notation == value.Variant || len(v.Items) < 2
@@ -151,8 +152,8 @@ func (t *Trace) processCandidates(e nameEvidence) []*processCandidate {
 	return all
 }
 
-// computeScore sets the score. TLC prints a function on strings like a record, and one on 1..n like
-// a sequence, so these need more evidence than a map.
+// computeScore sets c.score, which says how likely the keys are to be processes. Records and sequences need more
+// evidence than a map: TLC prints a function on strings like a record, and a function on 1..n like a sequence.
 func (c *processCandidate) computeScore(e nameEvidence) {
 	first, sharing, isAmong := c.variables[0], len(c.variables), c.hasNameIn
 	isPlausible := len(c.names) > 1 && len(c.names) <= maxGuessedProcesses && !isNumber(c.names[0])

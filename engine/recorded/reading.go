@@ -7,10 +7,12 @@ import (
 	"strings"
 )
 
-// edition is a way to read files. A stored link must show the same step with the same status for
-// ever, while the readers improve. Where a later edition has other steps or another status, a new
-// upload gets an ID of its own, and stored files keep the edition that gave them theirs. Where only
-// cells differ, the scenario has a higher revision, and an older link says so.
+// edition is a version of the rules for reading files. Editions let the readers improve, while a stored link shows
+// the same step with the same status forever.
+//
+// If a later edition gives a file other steps or another status, a new upload gets a different ID. A stored file is
+// still read in the edition that gave it its ID. If only the cells differ, the scenario gets a higher revision
+// instead, and an older link says so.
 type edition int8
 
 // The editions, the newest first.
@@ -24,8 +26,8 @@ const (
 // sortsLogs reports whether an edition merges logs and puts their lines in order.
 func (e edition) sortsLogs() bool { return e <= unthreadedEdition }
 
-// filesToHash returns the files whose hash is the ID: those given, and one that names what else has
-// decided their reading.
+// filesToHash returns the files whose hash is the ID. These are the given files, plus a marker file if more than
+// their bytes decided how they were read.
 func (c *fileCollection) filesToHash(files []File) []File {
 	if len(c.traces) == 0 {
 		return files

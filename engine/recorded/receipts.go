@@ -93,8 +93,9 @@ func collectGainedValues(gains map[string]bool, m memberPair) {
 	}
 }
 
-// receiversOf returns the processes that have received a message: the actor if byActor is set, a
-// receiver that changes, or for a broadcast all that take in some of its content.
+// receiversOf returns the processes that have received a message in this step. They include the actor if byActor is
+// set, and the addressee if its values change. A broadcast is received by each changed process that takes in some
+// of its content, or by all changed processes if the action's name says that it delivers.
 func (r receiptEvidence) receiversOf(l channelMessage, byActor bool) []string {
 	var all []string
 	if byActor {
@@ -109,7 +110,7 @@ func (r receiptEvidence) receiversOf(l channelMessage, byActor bool) []string {
 	return all
 }
 
-// countValues returns how often a message has one of some plain values, other than as an end.
+// countValues counts the plain values inside v that are in values. It skips the sender and receiver fields.
 func (r receiptEvidence) countValues(v value.Value, values map[string]bool) (n int) {
 	for i, item := range v.Items {
 		if v.Kind != value.Record || !containsFold(r.endFields, v.Keys[i].Text) {

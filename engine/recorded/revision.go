@@ -15,8 +15,8 @@ func (c *processLayout) legacyProcessSet(t *Trace, chosen string) processSet {
 	return stableProcessSet(t, "none")
 }
 
-// needsLegacyCellAlias reports whether a variable of the file was one shared cell in an earlier
-// revision, and is none now. That key was no misreading, so it keeps working.
+// needsLegacyCellAlias reports whether a variable was a single shared cell in an earlier revision, but is not now.
+// The old cell was a correct reading of the file, so its key keeps working as an alias.
 func (c *processLayout) needsLegacyCellAlias(v Var) bool {
 	return !c.legacyProcesses.isPerProcess[v.Name] && (c.isPerProcess[v.Name] || c.wrappers[v.Name] != nil || isSVGFragment(v.Value)) || c.wasSharedInRevision3(v)
 }

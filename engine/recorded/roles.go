@@ -83,9 +83,8 @@ type arrivals struct {
 	isFresh bool              // one was in no other channel, or is not at its receiver
 }
 
-// markReceiverStores finds the variables in which processes keep what they have taken from the
-// network, whatever their names. Every message that another process has sent comes from the network
-// then.
+// markReceiverStores finds the variables in which processes keep messages that they took from the network, whatever
+// the variables are called. In such a variable, every message from another process was in the network before.
 func (c *processLayout) markReceiverStores() {
 	all := c.observeArrivals()
 	isStore := func(ch *channel) bool {
@@ -152,8 +151,8 @@ func (c *processLayout) noteSourceChannels(ch *channel, a *arrivals, came []chan
 	a.isFresh = a.isFresh || slices.Contains(isFound, false)
 }
 
-// findForwardedAndTaken returns the channels from which a sender moves its messages to another one,
-// and those from which a receiver takes them.
+// findForwardedAndTaken returns two sets of channels. From a channel in forwards, a sender moves its own messages
+// to another channel. From a channel in takes, a receiver removes messages.
 func (c *processLayout) findForwardedAndTaken() (forwards, takes map[*channel]bool) {
 	forwards, takes = map[*channel]bool{}, map[*channel]bool{}
 	for i := 1; i < len(c.trace.States) && len(c.channels) > 1 && !c.trace.sampled; i++ {

@@ -108,8 +108,8 @@ func (t *Trace) displayChoices(u engine.Setup) (choice layoutChoice, hidden map[
 	return choice, hidden
 }
 
-// displaySettings returns the settings with which a reader chooses the processes and hides
-// variables. A choice of processes that is plausible has them as its note.
+// displaySettings returns the settings with which a reader chooses the processes and hides variables. If the keys
+// of a variable could plausibly be the processes, the note of that choice lists them.
 func (t *Trace) displaySettings(auto *processLayout) []engine.Switch {
 	note := "the file names no process"
 	if auto.keyVariable != "" {

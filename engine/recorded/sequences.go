@@ -9,8 +9,8 @@ import (
 	"interleave/engine/value"
 )
 
-// entriesByPosition returns the members of a sequence or of numbered slots. It reports false for any
-// other value but a placeholder.
+// entriesByPosition returns the members of a sequence or of numbered slots, by position. A placeholder such as Nil
+// counts as an empty sequence. For any other value it returns false.
 func entriesByPosition(v value.Value) (map[int]value.Value, bool) {
 	if !v.HasMembers() || v.Kind == value.Set || v.Notation == value.Tuple {
 		return nil, isVacant(v)
@@ -85,7 +85,7 @@ func (g sequenceGrid) relation() scene.Relation {
 	return relation
 }
 
-// looksShifted reports whether a row begins with an entry that another one has only further back.
+// looksShifted reports whether the first entry of a row first occurs at a later position in another row.
 func (g sequenceGrid) looksShifted(row []value.Value) bool {
 	return !isVacant(row[0]) && slices.ContainsFunc(g, func(other []value.Value) bool { return slices.IndexFunc(other, row[0].Equal) > 0 })
 }

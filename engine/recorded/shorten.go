@@ -7,11 +7,11 @@ import (
 	"interleave/engine/value"
 )
 
-// maxComparedLetters is the length up to which the place is shown where two long values differ.
+// maxComparedLetters is how many letters of two long values are compared to find and show where they differ.
 const maxComparedLetters = 4000
 
-// shortenApart returns each value in about limit letters. Equal values get the same text, and unequal
-// ones never do.
+// shortenApart shortens each value to about limit letters. Equal values get the same text, and unequal values
+// always get different texts.
 func shortenApart(values []value.Value, limit int) []string {
 	firsts := firstEqualPositions(values)
 	whole, texts := make([][]rune, len(values)), make([]string, len(values))
@@ -54,8 +54,8 @@ func firstEqualPositions(values []value.Value) []int {
 	return firsts
 }
 
-// tagLookalikes returns a suffix such as " #2" for each text that also stands for another value, and ""
-// for the others. firsts identifies the values.
+// tagLookalikes returns a suffix for each text: a number such as " #2" if different values share the text, and
+// otherwise "". firsts identifies the values; see [firstEqualPositions].
 func tagLookalikes(texts []string, firsts []int) []string {
 	meanings := map[string][]int{}
 	for i, text := range texts {

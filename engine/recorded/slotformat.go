@@ -67,7 +67,7 @@ func (r flatRecord) shortName(path string) string {
 	return name
 }
 
-// fieldOf returns one field of each record. It has no value where a record lacks it.
+// fieldOf returns the named field of each record, or the zero value for a record that lacks the field.
 func fieldOf(records []flatRecord, name string) []value.Value {
 	values := make([]value.Value, len(records))
 	for i, r := range records {
@@ -116,9 +116,9 @@ func (f slotFormat) measureField(r flatRecord, name string) int {
 	return utf8.RuneCountInString(r.shortName(name)) + 1 + min(f.letters, utf8.RuneCountInString(summarizeValue(r.values[name], f.letters)))
 }
 
-// rankFields sets the order and the ranks. Each next field is the one that tells most of the values
-// apart that still look alike, and then the one with the rarest values. It returns the flat values,
-// and how many fields tell all apart.
+// rankFields sets f.order and f.ranks from a sample of values. The best field tells the most values apart. The next
+// best tells apart the most values that still look alike, and so on. The remaining fields rank higher the rarer
+// their values are. It returns the flattened values, and the number of fields that are needed to tell them apart.
 func (f *slotFormat) rankFields(sample []value.Value) (records []flatRecord, needed int) {
 	for _, v := range sample {
 		r := flatten(v)
@@ -157,7 +157,8 @@ func (f *slotFormat) rankFields(sample []value.Value) (records []flatRecord, nee
 	}
 }
 
-// refineClasses numbers the different pairs of two classifications from 0. The second may be nil.
+// refineClasses combines two classifications of the same values. Two values share a class in the result only if
+// they share a class in both. The new classes are numbered from 0. If second is nil, it returns a copy of first.
 func refineClasses(first, second []int) []int {
 	numbers, refined := map[[2]int]int{}, slices.Clone(first)
 	for i := range second {
@@ -170,8 +171,8 @@ func refineClasses(first, second []int) []int {
 	return refined
 }
 
-// chooseFields returns the fields that a value shows: those that the caption names, others that
-// differ, and then the most telling.
+// chooseFields returns the fields to show for a value. It prefers the fields that the caption names, then other
+// fields that differ in the slot, and then the fields with the highest rank.
 func (f slotFormat) chooseFields(r flatRecord, v slotValue) []string {
 	names := f.inOrder(r.names)
 	slices.SortStableFunc(names, func(a, b string) int { return f.ranks[b] - f.ranks[a] })

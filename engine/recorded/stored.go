@@ -18,8 +18,8 @@ func OpenStored(ctx context.Context, hash string, files []File) (*engine.Scenari
 	return s, err
 }
 
-// openStored finds the edition in which files have their stored ID. An earlier release may have
-// taken what is refused today, so it also tries without the limits on size, in each format that fits.
+// openStored opens stored files in the edition that gives them their stored ID. An earlier release may have
+// accepted files that are refused today. So it also tries without the size limits, and in every format that fits.
 func openStored(ctx context.Context, files []File, o Options) (*engine.Scenario, error) {
 	editions := []edition{currentEdition, unthreadedEdition, unsortedEdition}
 	if o.StoredAs == Hash(files) {

@@ -200,7 +200,8 @@ func addDefinition(traces []*Trace, d definition) ([]*Trace, error) {
 	return traces, nil
 }
 
-// addConjunction adds a state. If a variable comes again, the heading of the next state is lost.
+// addConjunction adds s as a state. If a variable occurs twice in s, the heading of the next state was lost, so it
+// begins another state there.
 func (t *Trace) addConjunction(s State) {
 	seen, vars, start := map[string]bool{}, s.Vars, 0
 	for i, v := range vars {

@@ -48,7 +48,8 @@ func parseHeading(line string, inEnvelope bool) (h heading, ok bool) {
 // be somebody's comment, unless values follow it.
 func (h *heading) isCertainlyTLC() bool { return strings.HasPrefix(h.action[0], "<") }
 
-// continueWith takes a line if it can be the rest of a wrapped heading.
+// continueWith appends a line to the heading if the line can be the rest of a wrapped heading. It reports whether
+// it did.
 func (h *heading) continueWith(line string) bool {
 	const maxLines = 30
 	last := h.action[len(h.action)-1]

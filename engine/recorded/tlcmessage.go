@@ -72,8 +72,8 @@ type tlcMessages struct {
 	position string  // of the innermost expression of the last error
 }
 
-// readLine takes a line outside of a state. It reports whether TLC prints such a line only before
-// or after a whole trace.
+// readLine reads a line that is outside of any state. It reports whether the line is a boundary: a line that TLC
+// prints only before or after a whole trace.
 func (m *tlcMessages) readLine(line string) (isBoundary bool) {
 	line = line[:min(len(line), 2000)]
 	switch {
@@ -156,7 +156,8 @@ func (m *tlcMessages) addToError(line string) {
 	}
 }
 
-// endError keeps the first error before a trace, unless a violation is known.
+// endError ends the error message that is being read. The error becomes the finding of the next trace, unless that
+// trace already has a violation or an earlier error.
 func (m *tlcMessages) endError() {
 	if len(m.lines) > 0 && m.next.Kind == Unsaid {
 		text := exceptionPreamble.ReplaceAllString(abbreviate(strings.Join(m.lines, " "), 2000), "")

@@ -40,7 +40,8 @@ func (r *tlcReader) addState(b *assignmentBlock) {
 	r.appendState(b, number, b.heading.parseAction())
 }
 
-// beginRun begins a run whose first heading is that of b.
+// beginRun begins a new run. b is its first block that has a heading. If b is state 2, the block without a heading
+// before it may become state 1.
 func (r *tlcReader) beginRun(b *assignmentBlock) {
 	var first *assignmentBlock
 	if n := len(r.orphans); n > 0 && b.heading.number == 2 && slices.Contains(r.orphans[n-1].names, b.names[0]) {
@@ -81,8 +82,8 @@ func (r *tlcReader) appendState(b *assignmentBlock, number int, action Action) {
 	run.closed, run.dangling = false, false
 }
 
-// adoptHeadlessBlocks makes states of at most limit blocks without a heading, if they have only
-// variables of the current run. It discards all others.
+// adoptHeadlessBlocks turns up to limit blocks without a heading into states of the current run. It discards the
+// remaining blocks, and any block that cannot be parsed or has a variable that the run lacks.
 func (r *tlcReader) adoptHeadlessBlocks(limit int) {
 	run := r.currentRun()
 	for _, b := range r.orphans {

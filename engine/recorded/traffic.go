@@ -59,8 +59,8 @@ func (c *processLayout) collectChannelTraffic(changes []change, before func() []
 	return t
 }
 
-// faultFromCounter returns "Drop" or "Duplicate" if a step changes a counter of that fault, or else
-// "". Specifications bound their faults so, and often have one action for all of them.
+// faultFromCounter returns "Drop" or "Duplicate" if a step changes a counter of that fault, or else "".
+// Specifications use such counters to bound their faults, and often have a single action for all faults.
 func (c *processLayout) faultFromCounter(changes []change) string {
 	for _, outer := range changes {
 		parts := []change{outer}

@@ -86,8 +86,8 @@ func (b *treeBuilder) buildMember(m memberPair, f *form, parent scene.Layout, le
 	return t
 }
 
-// visibleMemberRange returns which of n members are shown: those around the first that has changed,
-// or else the first ones, or the last ones of a sequence.
+// visibleMemberRange returns which of n members are shown. By default these are the first members, or the last if
+// prefersEnd is set. The range moves if it would hide the first member that has changed.
 func visibleMemberRange(n int, prefersEnd bool, hasChanged func(i int) bool) (from, to int) {
 	if n <= maxMembers {
 		return 0, n
@@ -175,8 +175,8 @@ func unfoldedMemberLimit(t scene.Tree, f *form) int {
 	return 2 * maxOpenLines
 }
 
-// foldUnchangedMembers folds the unchanged members beyond some. A sequence and mail keep their last
-// ones.
+// foldUnchangedMembers folds away the unchanged members that do not fit into room, which is a number of members. A
+// sequence or a list of messages keeps its last members visible, and other values keep their first.
 func foldUnchangedMembers(t *scene.Tree, room int) {
 	if len(t.Members) <= room+1 { // the fold takes a line, too
 		return

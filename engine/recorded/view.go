@@ -48,7 +48,8 @@ func (c *processLayout) hasCell(variable, process string) bool {
 	return c.parts[trackedValue{variable: variable, process: process}]
 }
 
-// assignPanelKinds gives processes with other variables another kind, since each kind is one table.
+// assignPanelKinds gives two panels different kinds if their processes have different variables. The panels of one
+// kind are shown as one table.
 func assignPanelKinds(panels []engine.Panel) {
 	var kinds [][]engine.Cell
 	for i, p := range panels {
@@ -87,7 +88,8 @@ func (c *processLayout) aliasPanels(vars []Var, hidden map[string]bool) []engine
 	return []engine.Panel{p}
 }
 
-// changedViews returns the views before and after a step with only the cells that unpacked changes affect.
+// changedViews returns the views before and after a step, with only the cells that the changes affect. The wrappers
+// in changes must already be unpacked.
 func (c *processLayout) changedViews(changes []change, hidden map[string]bool) (before, after engine.View) {
 	panels := map[int][2]engine.Panel{}
 	pair := func(at int, name string) [2]engine.Panel {

@@ -41,7 +41,8 @@ const lastEdgeBit = 1 << 31
 // Len returns the number of states.
 func (g *Graph) Len() int { return g.states }
 
-// Bound returns the number above those of all states. It is more than Len in a cut file.
+// Bound returns a number that is greater than every state's number. It exceeds Len in a cut file, where edges lead
+// to states whose values are missing.
 func (g *Graph) Bound() int { return g.whole.n }
 
 // Has reports whether the file has the values of a state.
@@ -74,7 +75,7 @@ func (g *Graph) Edges(state int, all []Edge) []Edge {
 	return all
 }
 
-// Edge returns edge n of those of a class, after Sort.
+// Edge returns a state's nth edge of a class, counting from 0. [Graph.Sort] must have been called.
 func (g *Graph) Edge(state int, class uint32, n int) (e Edge, ok bool) {
 	if count, ok := g.wide[state]; ok {
 		return g.searchEdge(state, count, class, n)
@@ -98,10 +99,10 @@ func (g *Graph) Edge(state int, class uint32, n int) (e Edge, ok bool) {
 	return Edge{}, false
 }
 
-// Leads reports whether anything leads on from a state.
+// Leads reports whether a state has an outgoing edge.
 func (g *Graph) Leads(state int) bool { return *g.starts.at(state) > 0 }
 
-// Find returns the state that has all values, by the names of variables, and -1 without one.
+// Find returns the state in which every variable has the given value, or -1. values is keyed by variable name.
 func (g *Graph) Find(values map[string]string) int {
 	ids := make([]uint32, len(g.Vars))
 	for v, name := range g.Vars {

@@ -7,9 +7,9 @@ import (
 	"sort"
 )
 
-// Sort gives each edge a class, and sorts the edges of each state by it. Those of one class are in
-// the order of their names and of their targets' values, so that equal states of two graphs
-// agree. It returns how many edges of a class a state has at most.
+// Sort gives each edge a class, and sorts the edges of each state by class. Within a class, edges are sorted by
+// label, and then by the values of their target. So equal states in two graphs have their edges in the same order.
+// For each class, Sort returns the largest number of such edges that one state has.
 func (g *Graph) Sort(class func(from, to int, label uint32) uint32) map[uint32]int {
 	most := map[uint32]int{}
 	g.wide = map[int]int{}
@@ -42,7 +42,7 @@ func (g *Graph) Sort(class func(from, to int, label uint32) uint32) map[uint32]i
 	return most
 }
 
-// maxScanned is the number of edges of a state up to which a scan finds one sooner than a search.
+// maxScanned is the number of edges of a state up to which a linear scan is faster than a binary search.
 const maxScanned = 64
 
 // searchEdge is like [Graph.Edge], but uses a binary search, for a state with many edges.
@@ -79,8 +79,7 @@ func (g *Graph) compareStates(a, b int) int {
 	return cmp.Compare(a, b)
 }
 
-// Several returns the names of edges that lead from one state to more than one. name gives the
-// name for a label.
+// Several returns the edge names that lead from some state to more than one state. name maps a label to its name.
 func (g *Graph) Several(name func(label string) string) map[string]bool {
 	type seen struct {
 		from int

@@ -49,7 +49,8 @@ func containsAll(values, wanted []Value) bool {
 	return true
 }
 
-// Index finds values in a list, each in time proportional to its size.
+// Index finds values in a list. A lookup takes time proportional to the size of the value, not to the length of the
+// list.
 type Index struct {
 	values    []Value
 	seed      maphash.Seed
@@ -111,7 +112,8 @@ func (v Value) hash(seed maphash.Seed) uint64 {
 	return sum
 }
 
-// Subtract returns the values that remain when each of the others cancels the first that equals it.
+// Subtract returns values without others, counting duplicates: each of the others removes the first value that
+// equals it. For example, [a a b] minus [a] is [a b].
 func Subtract(values, others []Value) []Value {
 	for len(values) > 0 && len(others) > 0 && values[0].Equal(others[0]) {
 		values, others = values[1:], others[1:]

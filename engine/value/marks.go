@@ -18,8 +18,8 @@ type Piece struct {
 	Mark Mark
 }
 
-// Changed prints after in pieces, with marks on what came and what went since before. It compares
-// sets, sequences and records member by member.
+// Changed prints after as a list of pieces, and marks what was added or removed since before. It compares sets,
+// sequences and records member by member.
 func Changed(before, after Value) []Piece {
 	var w pieceWriter
 	w.writeChange(before, after)

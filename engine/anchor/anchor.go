@@ -10,9 +10,9 @@ import (
 // Anchor is a place in a source that something in a model names.
 type Anchor struct {
 	Repository string // key of a Repository
-	// Name is Outer.Inner.method and stands for all its overloads, or, with the
-	// types of parameters as written, method(long), for one. A name without a
-	// method is that of a type.
+	// Name is the qualified name, such as Outer.Inner.method, which stands for all overloads of the method. With
+	// parameter types as the source writes them, as in method(long), it stands for one overload. A name without a
+	// method names a type.
 	Name     string
 	File     string // its path in the repository
 	Revision string // at which it was read, 12 hex digits
@@ -31,10 +31,10 @@ type Use struct {
 	Words string
 	// By lists other loggers that write the log line, with spaces between them.
 	By string
-	// Forms are those of a log line, one a line: its words with the names of the
-	// values that mean the same wherever they stand, {om}, and {index<} where their
-	// order does too. A line of no form is not this one; without forms, Words is one.
-	// A tab begins the wording of other releases; see Wordings.
+	// Forms has the forms of a log line, one per line. A form is the line's text with names for its values. A name
+	// such as {om} means the same value wherever it occurs, and {index<} says that the order of the values matters
+	// too. A log line that matches no form is not this line. If there are no forms, Words is the only form. A line
+	// that begins with a tab has the wording of other releases; see Wordings.
 	Forms string
 }
 
@@ -44,7 +44,8 @@ type Wording struct {
 	Text     string // "": these releases do not write the line
 }
 
-// Wordings returns the forms of a log line. The first wording of each is that of the revision that was read.
+// Wordings returns the forms of a log line, each with its wordings. The first wording of a form belongs to the
+// revision that was read.
 func (u Use) Wordings() [][]Wording {
 	if u.Forms == "" || u.Forms[0] == '\t' {
 		u.Forms = u.Words + "\n" + u.Forms

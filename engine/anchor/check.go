@@ -33,7 +33,7 @@ func (f Finding) String() string {
 	return string(f.State)
 }
 
-// overloadSet holds the declarations of one name in one type, or one of them.
+// overloadSet holds all overloads of one name in one type, or only the overload that an anchor selects.
 type overloadSet struct {
 	file, class, name string
 	field             bool

@@ -22,9 +22,9 @@ func Reached(text string) []string {
 	return all
 }
 
-// Of reads the data files of a scenario: its own first, then those of the packages that
-// it shares with others. If the first one says what it reaches in them, the rest is left
-// out. An anchor that more than one file has is listed for each.
+// Of parses the data files of a scenario. The scenario's own file comes first, followed by the files of shared
+// packages. If the first file has "reach" lines, only those uses are kept from the other files. An anchor that is
+// in several files is listed once for each file.
 func Of(texts []string) ([]Anchor, error) {
 	var all []Anchor
 	var reached []string

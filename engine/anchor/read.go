@@ -6,10 +6,9 @@ import (
 	"strings"
 )
 
-// Read takes an anchor anew from a checkout at a revision: its file, unless it
-// has one, its hash, and the outer types of its name. It fails when the place is
-// not there, when there are two of the name, or when it does not log a line of
-// the anchor.
+// Read updates an anchor from a checkout at a revision. It sets the hash, completes the name with its outer types,
+// and finds the file if the anchor has none. It fails if no declaration has the name, if several have it, or if the
+// declaration does not write one of the anchor's log lines.
 func (t *Tree) Read(a Anchor, revision string) (Anchor, error) {
 	u, err := t.findByName(a)
 	if err != nil {

@@ -32,8 +32,7 @@ type Tree struct {
 	paths   []string            // of every Java file that is no test; nil before they are asked for
 }
 
-// Open takes the files of a checkout. It refuses a folder that has none of the
-// repository's modules.
+// Open returns the tree of a checkout's files. It refuses a folder that lacks any of the repository's modules.
 func Open(r Repository, files fs.FS) (*Tree, error) {
 	for _, folder := range r.Module {
 		if info, err := fs.Stat(files, folder); err != nil || !info.IsDir() {

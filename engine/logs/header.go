@@ -20,8 +20,8 @@ type parsedLine struct {
 // maxHeaderBytes is the number of bytes at the beginning of a line in which its date is looked for.
 const maxHeaderBytes = 400
 
-// parseTextLine parses a line from the first date that a level and a logger follow. Tools add dates
-// of their own in front, but none of those has these two.
+// parseTextLine parses a line of text as an entry. The entry begins at the first date that is followed by a level
+// and a logger. Other tools may put their own dates in front, but no level and logger follow such a date.
 func parseTextLine(line string) (h parsedLine, dated bool) {
 	near := line[:min(len(line), maxHeaderBytes)]
 	first := parsedLine{lacks: "date"}
@@ -74,7 +74,7 @@ func findDateTime(line string, from int) (begin, end int) {
 
 func isDigit(c byte) bool { return c >= '0' && c <= '9' }
 
-// matchesDigitPattern reports whether a text has a digit for each 0 and else the same signs.
+// matchesDigitPattern reports whether a text matches a shape such as "00:00", in which each 0 stands for any digit.
 func matchesDigitPattern(text, shape string) bool {
 	for i := range len(shape) {
 		if shape[i] == '0' && !isDigit(text[i]) || shape[i] != '0' && text[i] != shape[i] {

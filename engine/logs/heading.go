@@ -51,8 +51,9 @@ func (f *fileReader) readHeading(text string) bool {
 	return true
 }
 
-// fileNameAlone returns the name of a log if a line has nothing else, or "". Directly below other
-// text it must name a node or follow other headings, since it may be the end of a wrapped line.
+// fileNameAlone returns the name of a log file if the line has nothing else, or "". A name directly below other
+// text may be the end of a wrapped line. It then counts only if it names a node, or if the file has had a heading
+// before.
 func (f *fileReader) fileNameAlone(text string) string {
 	const mostSpaces = 2
 	if strings.Count(text, " ") > mostSpaces {

@@ -67,13 +67,13 @@ type Odd struct {
 type Reader struct {
 	Keep func(Entry) bool          // nil keeps all entries
 	Name func(front string) string // of the component that is named in front of a line; "" for none
-	// Writer returns the name of the component that wrote a line without one in front, from its thread
-	// or its first word; "" if that does not tell. Such a line belongs to the component that its thread
-	// named last. Writer may be nil.
+	// Writer returns the component that a thread's name or a line's first word names, or "". It identifies the
+	// writer of a line that has no name in front. If it returns "" for both, the line belongs to the component that
+	// its thread named last. Writer may be nil.
 	Writer func(word string) string
 	Most   int64 // bytes of text that are read; 0: no limit
-	// Part is called for each entry, and returns the name of the log that gets it. If it is nil, that
-	// is the name in front of the line, or else its writer.
+	// Part is called for each entry, and returns the name of the log that gets the entry. If Part is nil, the log
+	// is named after the name in front of the line, or else after the line's writer.
 	Part func(Origin, Entry) string
 }
 
@@ -94,7 +94,7 @@ var ErrEmpty = errors.New("it is empty")
 // maxKeptEntries bounds the memory of a log.
 const maxKeptEntries = 300_000
 
-// Read returns a log for each name in front of the lines, and "" for lines without one.
+// Read returns the logs in a file, keyed by the name in front of their lines. Lines without a name have the key "".
 func (r Reader) Read(in io.Reader) (map[string]*Log, error) {
 	return r.ReadContext(context.Background(), in)
 }

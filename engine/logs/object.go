@@ -23,9 +23,9 @@ var (
 // hostPrefix stands before the host of a JSON object or a row, in the text that [Reader.Name] gets.
 const hostPrefix = " host="
 
-// parseJSONLine parses a line that is a JSON object. The object has either the whole line of a
-// logger in one field, or a field for each of its parts. If it is no entry but only continues one,
-// the result has its front and its text, with false.
+// parseJSONLine parses a line that is a JSON object. The object has either a logger's whole line in one field, or a
+// field for each part of the line. If the object only continues an earlier entry, the result has just front and
+// more, with false.
 func parseJSONLine(line string) (parsedLine, bool) {
 	begin := strings.Index(line, `{"`)
 	if begin < 0 || !strings.HasSuffix(strings.TrimRight(line, ", "), "}") {
@@ -107,8 +107,9 @@ func exceptionInFields(object, found map[string]any) string {
 	return ""
 }
 
-// flattenFields returns the fields of an object and of its inner objects, by their normalized names.
-// An inner field gets the outer name in front if its own is taken, or if both name the host.
+// flattenFields returns the fields of an object and of its inner objects, by their normalized names. An inner field
+// is prefixed with the outer name if its own name is taken, or if the two together name the host, as host.name
+// does.
 func flattenFields(object map[string]any) map[string]any {
 	flat := map[string]any{}
 	var nested []string

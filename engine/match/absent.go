@@ -62,7 +62,7 @@ func (c *Collection) findAbsentNodes(nodes []*node) map[string][]string {
 	return absent
 }
 
-// absentPeers returns the members of the nodes' Raft group that are none of them.
+// absentPeers returns the members of the nodes' Raft group that are not among the given nodes.
 func absentPeers(given []*node) []string {
 	peers, nameless := map[string]bool{}, 0
 	for _, n := range given {

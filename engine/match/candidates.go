@@ -50,8 +50,8 @@ func (c *bestSchedules) hasOneSchedule() bool {
 	return len(c.next[n]) == 0
 }
 
-// judgeProperties returns for each always-property whether none, some or all of the schedules break
-// it. way is the schedule that is shown.
+// judgeProperties returns for each invariant whether none, some or all of the schedules violate it. way is the
+// schedule that is shown.
 func (c *bestSchedules) judgeProperties(way []int32) []Judged {
 	machine := c.states.machine
 	broken := map[int32][]bool{} // by state

@@ -9,9 +9,9 @@ import (
 	"interleave/engine/symptom"
 )
 
-// mapNodesToComponents returns the component of the model that each node plays. Of more nodes than
-// the model has, it takes those that the answer rests on, and then those with the most lines about
-// the subject.
+// mapNodesToComponents returns the component of the model that each node plays. If the cluster has more nodes than
+// the model, it prefers the nodes that the answer rests on, and then the nodes with the most lines about the
+// subject.
 func (l *Lines) mapNodesToComponents() map[string]string {
 	plays, isCast := map[string]string{}, map[string]bool{}
 	var further []component // chosen nodes that the model does not have
@@ -120,7 +120,8 @@ func (l *Lines) unloggedNodeTitles(u engine.Setup, f *Fit) (titles []string) {
 	return titles
 }
 
-// roleOfLines returns the role of the first component that writes a line with one of their loggers.
+// roleOfLines guesses which role wrote some entries. It returns the role of the first component that uses the first
+// entry's logger in a preset, or else the role of the model's first component.
 func (c *Collection) roleOfLines(entries []logs.Entry) string {
 	role := ""
 	forEachPresetLine(c.scenario, func(line engine.LogLine) {

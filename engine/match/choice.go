@@ -25,8 +25,8 @@ type Subject struct {
 	Chosen bool
 }
 
-// subjectKinds are the kinds of values that a day's log has more of than a model. A run is about
-// one value of the first two kinds, unless somebody names more.
+// subjectKinds are the kinds of values of which a real log names more than a model has. A run is about a single
+// bucket or container, unless the user names more.
 var subjectKinds = []string{"bucket", "container", "snapshot", "key"}
 
 // diagnoseAndChooseSubject makes the diagnosis, and leaves out the lines about other subjects than
@@ -146,9 +146,9 @@ func (r record) subjectsOfKind(kind string) []string {
 // linkedKinds are the kinds of values that belong to one subject.
 var linkedKinds = []string{"snapshot", "snapshot-id", "key", "bucket"}
 
-// narrowToSubjects keeps the lines about the chosen subjects of a kind, and those that can be about
-// them. A line without a subject belongs to the one whose values it has. It reports whether any is
-// chosen, and otherwise keeps all lines.
+// narrowToSubjects drops the lines about subjects of a kind that are not chosen. A line without such a subject is
+// judged by its other values, such as a key that another line ties to a bucket. It reports whether any subject is
+// chosen. If none is, it keeps all lines.
 func (l *Lines) narrowToSubjects(kind string, chosen func(subject string) bool) bool {
 	all, found := l.rankedSubjects(kind), false
 	for i := range all {

@@ -112,8 +112,8 @@ func (c *Collection) findCluster() (cluster, error) {
 	return found, cmp.Or(err, ambiguous)
 }
 
-// sourcesWithOwners returns the sources with the owners of [Collection.Assign]. It is an error if
-// one with known lines has no role then.
+// sourcesWithOwners returns the sources, with the owners from [Collection.Assign] applied. It returns an error if a
+// source with known lines still has no role.
 func (c *Collection) sourcesWithOwners() ([]source, error) {
 	sources, unused := slices.Clone(c.sources), maps.Clone(c.owners)
 	var advice AdviceError

@@ -9,9 +9,9 @@ import (
 	"interleave/engine/symptom"
 )
 
-// diagnose returns the answer, and the subject that it is about. This is the one place that lets
-// no-sign stand: each log that could show the bug must have been read, and each node must have
-// answered the deciding requests.
+// diagnose returns the answer, and the subject that it is about. Only this function decides whether the answer may
+// stay no-sign. For that, each log that could show the bug must have been read, and each node must have answered
+// the deciding requests. Otherwise the answer becomes maybe.
 func (l *Lines) diagnose() (subject string, d symptom.Diagnosis) {
 	all := l.evidenceBySubject()
 	if subject, d = l.gravestDiagnosis(all); d.Answer != symptom.NoSign {
@@ -60,8 +60,8 @@ func (l *Lines) nodesWithoutAnswer(r symptom.Request) (silent, absent []string) 
 	return silent, l.absent[asked.role]
 }
 
-// logSpans reports whether a node's log begins by a time, and goes on past it by more than the skew
-// of the clocks. Audit logs do not count: they are rotated and copied apart from the log.
+// logSpans reports whether a node's log covers the time at. The log must begin no later than at, and go on past it
+// by more than the clock skew. Audit logs do not count, because they are rotated and copied separately.
 func (l *Lines) logSpans(w Written, at int64) bool {
 	files, hasFiles := l.logFiles[w.Component]
 	if !hasFiles {

@@ -8,7 +8,7 @@ import (
 	"interleave/engine/logs"
 )
 
-// Fit is a schedule that fits the logs, with what holds in all schedules that fit as well.
+// Fit is a schedule that fits the logs. It also says what is true of all schedules that fit equally well.
 type Fit struct {
 	Schedule engine.Schedule
 	Lines    []Placed
@@ -39,13 +39,13 @@ type Placed struct {
 	cost  int32  // of setting it aside
 }
 
-// Judged says whether the schedules that fit break an always-property.
+// Judged says whether the schedules that fit violate an invariant.
 type Judged struct {
 	Name   string
 	Title  string
 	Broken Share
-	// Other is a schedule that fits and differs from the first in this property,
-	// with Broken Some.
+	// Other is set if Broken is Some. It is another schedule that fits, but has the opposite result for this
+	// property.
 	Other engine.Schedule
 	Tell  *Tell // what would tell the two apart; nil: no line does
 }
@@ -60,7 +60,8 @@ const (
 	All  Share = "all"
 )
 
-// Stop is the best schedule where none fits, because it does not explain a line of the failure.
+// Stop is the best schedule that was found when no schedule fits. It does not fit because it leaves a line of the
+// failure unexplained.
 type Stop struct {
 	Schedule engine.Schedule
 	Missing  int    // lines that it writes and the logs lack
@@ -77,7 +78,8 @@ type Next struct {
 	title string // of the component
 }
 
-// bestFit returns the best schedule, with what is said of all if the search is complete.
+// bestFit returns the best schedule. If the search is complete, the result also says what is true of all best
+// schedules.
 func (s *search) bestFit() *Fit {
 	way := s.pathTo(slices.MinFunc(s.ends, func(a, b int32) int { return cmp.Compare(s.visits[a].events, s.visits[b].events) }))
 	f := &Fit{Every: s.isComplete(), Fewest: s.cheapestUnexpanded >= s.cost, search: s}

@@ -8,8 +8,7 @@ import (
 	"interleave/engine/internal/yield"
 )
 
-// Danger is an always-property that can break after a schedule that fits, and is
-// broken by none.
+// Danger is an invariant that no fitting schedule violates, but that can be violated after such a schedule ends.
 type Danger struct {
 	Name     string
 	Title    string
@@ -91,8 +90,8 @@ func (a *Ahead) limitToSearchDepth(events int, complete bool) {
 	}
 }
 
-// unbrokenProperties returns a verdict for each property of the machine. It is zero unless it is of
-// an always-property that no fitting schedule is known to break.
+// unbrokenProperties returns a verdict for each property of the machine. Only invariants that no fitting schedule
+// is known to violate keep their verdict. All other verdicts are zero.
 func (f *Fit) unbrokenProperties(m engine.Machine) []engine.Verdict {
 	broken := map[string]bool{}
 	for _, p := range f.Properties {
@@ -129,8 +128,8 @@ func exploreFuture(ctx context.Context, m engine.Machine, from engine.State, mos
 	return f
 }
 
-// shortestViolations returns, by the position of each kept property that can break, a shortest
-// schedule that breaks it.
+// shortestViolations returns a shortest counterexample for each property in kept that can be violated. The key is
+// the property's position.
 func (f future) shortestViolations(kept []engine.Verdict) map[int]engine.Schedule {
 	all := map[int]engine.Schedule{}
 	for i, count := range f.Worker().Judge(0, f.Len()).Properties {

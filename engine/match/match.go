@@ -44,9 +44,9 @@ func CanMatch(s *engine.Scenario) error {
 	return err
 }
 
-// Of reads the lines of logs, whose clocks differ by so many milliseconds at most. With about, it leaves out
-// lines about other buckets, containers, snapshots and keys. Of several buckets or containers it
-// otherwise takes the most suspicious one.
+// Of finds the lines of some logs that a scenario knows. skew is the largest difference between the logs' clocks,
+// in milliseconds. about names buckets, containers, snapshots or keys, and lines about others of their kind are
+// left out. Without about, Of takes the most suspicious of several buckets or containers.
 func Of(s *engine.Scenario, written []Written, skew int64, about ...string) (*Lines, error) {
 	words, err := newVocabulary(s)
 	if err != nil {
@@ -98,8 +98,7 @@ func (l *Lines) lineID(s parsedLine) int32 {
 	return id
 }
 
-// Counts says of a component's log how many lines are known and how many are
-// not.
+// Counts says how many lines of a component's log the scenario knows, and how many it does not know.
 type Counts struct {
 	Component string `json:"component" says:"that logs it"`
 	Known     int    `json:"known" says:"lines that the scenario knows"`

@@ -6,7 +6,7 @@ import "slices"
 type partialMatch struct {
 	place
 	cost int32 // of the whole way
-	read []int // of each line so far, its position in its track, or lacking
+	read []int // of each line so far, its position in its track, or missingLine
 }
 
 // missingLine is the position of a line that the log does not have.

@@ -36,7 +36,7 @@ func (c clues) filledFrom(other clues) clues {
 	return c
 }
 
-// differsInAny reports whether both have a name of one of the kinds, and not the same.
+// differsInAny reports whether c and other conflict: for one of the kinds, both have a name, and the names differ.
 func (c clues) differsInAny(other clues, kinds ...nameKind) bool {
 	return slices.ContainsFunc(kinds, func(k nameKind) bool { return c[k] != "" && other[k] != "" && c[k] != other[k] })
 }

@@ -15,9 +15,9 @@ type node struct {
 	name    component // once it has one
 }
 
-// groupIntoNodes decides which sources are of one node, and gives each node the name of a
-// component, or a further one of its role. Sources are of one node if they share a name, and no
-// stronger name differs. An audit log has no thread, so it may also go by its folder alone.
+// groupIntoNodes groups the sources by the node that wrote them. It names each node after a component, or gives it
+// a further name of its role, such as d5. Sources belong to one node if they share a name, and no stronger name
+// differs. An audit log has no thread names, so its folder alone may decide.
 func (all components) groupIntoNodes(sources []source) ([]*node, error) {
 	var nodes []*node
 	for _, s := range sources {
@@ -41,8 +41,8 @@ func (all components) groupIntoNodes(sources []source) ([]*node, error) {
 	return nodes, checkAuditOwners(nodes)
 }
 
-// soleComponentOfRole returns the component that stands for all nodes of a role, or "". A model's
-// SCM is whichever leads.
+// soleComponentOfRole returns the component that stands for all nodes of a role, or "". For example, a model's
+// single SCM stands for whichever SCM is the leader.
 func (all components) soleComponentOfRole(role string) string {
 	if some := all.withRole(role); len(some) == 1 && some[0].isOnly {
 		return some[0].key
@@ -106,8 +106,8 @@ func (n *node) folderAndStem() string {
 	return n.clues[byFolder] + "/" + n.clues[byStem]
 }
 
-// numberNodes gives the nodes without a number that of their pod or their ID. The sets of Kubernetes
-// count from 0, and those of Docker Compose from 1.
+// numberNodes gives each node without a number the number of its pod or its ID. Kubernetes counts pods from 0, so
+// om-0 becomes om1. Docker Compose counts from 1.
 func numberNodes(nodes []*node) {
 	fromZero := map[string]bool{}
 	for _, n := range nodes {
@@ -155,8 +155,8 @@ func areOnSameHost(a, b *node) bool {
 	return a.likelyHost() != "" && a.likelyHost() == b.likelyHost() || a.clues[byHost] != "" && strings.HasPrefix(b.likelyHost(), a.likelyHost()+"-")
 }
 
-// newNearestFolderTest returns a function that reports whether, of several nodes, one has its files
-// nearest to an audit log.
+// newNearestFolderTest returns a function that reports whether owner's folder is nearer to an audit log than the
+// folder of every other node of its role. The function returns false if there is no other node.
 func newNearestFolderTest(nodes []*node) func(audit, owner *node) bool {
 	nodes = slices.DeleteFunc(slices.Clone(nodes), (*node).hasOnlyAuditLogs)
 	depth := func(a, b *node) (n int) {
@@ -234,8 +234,8 @@ func (all components) nameNodes(nodes []*node) {
 	})
 }
 
-// checkAuditOwners returns an error if an audit log with known lines may be that of a node whose
-// other log is there too. As two nodes, they would seem to agree or to differ.
+// checkAuditOwners returns an error if an audit log with known lines has no owner, but may belong to a node whose
+// other log was given too. Counted as two nodes, the two logs would wrongly seem to agree or to differ.
 func checkAuditOwners(nodes []*node) error {
 	var advice AdviceError
 	var titles []string
@@ -273,8 +273,8 @@ func areSiblingFolders(a, b string) bool {
 	return a != b && a != "" && b != "" && path.Dir(a) == path.Dir(b)
 }
 
-// namesInLogs returns the names by which the logs know a node, unless they are only that of its
-// component.
+// namesInLogs returns the names by which the logs know a node. It leaves out a name that only repeats the name of
+// the node's component.
 func (n *node) namesInLogs() string {
 	all := []clues{n.clues}
 	if n.name.isOnly { // it stands for several

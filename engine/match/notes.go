@@ -61,8 +61,8 @@ func (c Choice) Sentence() string {
 	return text
 }
 
-// Quiet returns the loggers, with their packages, of lines that the model writes at a level that no
-// log has. A cluster writes them only when it is told to.
+// Quiet returns the full names of the loggers whose lines the model writes at a lower level than any of the logs
+// has, such as DEBUG. A cluster writes these lines only if it is configured to.
 func (l *Lines) Quiet() []string {
 	least := logs.Rank("INFO")
 	for _, w := range l.written {

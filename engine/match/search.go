@@ -27,16 +27,19 @@ type visit struct {
 	done         bool
 }
 
-// edge says that an event leads from a place to another, where the way then has a cost.
+// edge says that an event leads from one place to another. cost is the cost of the whole path up to and including
+// that event.
 type edge struct{ from, to, cost int32 }
 
 // never is more than any cost.
 const never = math.MaxInt32
 
-// search aligns the lines with the runs of one setup. It is a beam search: places at which equally
-// many lines are read form a layer, and of each layer it expands only the cheapest. So it always
-// gets to the end of the logs. Beyond the beam it follows only its guides, such as the presets,
-// because they know long ways on which nothing is logged.
+// search aligns the log lines with the runs of one setup. It is a beam search. Places that have read the same
+// number of lines form a layer, and only the cheapest places of each layer are expanded. So the search always
+// reaches the end of the logs.
+//
+// Outside the beam it follows only its guides, such as the presets. They know long sequences of events that log
+// nothing.
 type search struct {
 	*Lines
 	setup           engine.Setup

@@ -53,8 +53,8 @@ func (f Fit) Sentence() string {
 	return text + " Other runs may fit as well."
 }
 
-// Broken returns the properties that some or all of the schedules break. It leaves out the others:
-// they can break after the last line that a schedule explains.
+// Broken returns the properties that some or all of the fitting schedules violate. It leaves out the other
+// properties, because they can still be violated after the last line that a schedule explains.
 func (f Fit) Broken() []Judged {
 	return slices.DeleteFunc(slices.Clone(f.Properties), func(j Judged) bool { return j.Broken == None })
 }
@@ -76,7 +76,7 @@ func (f Found) Answer() string {
 	return "No run that these settings allow writes the lines of the failure"
 }
 
-// Sentence says how far an answer goes. of is how many setups there were.
+// Sentence says how much was searched, and whether the search was cut short. of is the total number of setups.
 func (f Found) Sentence(of int) string {
 	text := fmt.Sprintf("Searched: %d of %s, %s.", f.Searched, countWithNoun(of, "setting"), countWithNoun(f.States, "state"))
 	switch {
@@ -105,7 +105,7 @@ func (c Counts) Sentence() string {
 	return fmt.Sprintf("%s: %s, %s left out", cmp.Or(c.title, c.Component), countWithNoun(c.Known, "known line"), countWithNoun(c.Unknown, "other"))
 }
 
-// Sentence says how far a run comes.
+// Sentence says how many other lines the best run explains, and how many of its lines the logs lack.
 func (s Stop) Sentence() string {
 	text := "The best run that was found explains " + countWithNoun(s.Read, "other line") + "."
 	if s.Missing > 0 {

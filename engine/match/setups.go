@@ -85,9 +85,9 @@ type contestant struct {
 	searched  bool
 }
 
-// Best returns the answer for the lines, and the run of the setups that fits them best. A setup with
-// more nodes than the logs and the default setup have counts only if it explains more of the lines
-// on which the answer rests. Best ends soon after ctx.
+// Best returns the diagnosis of the lines, and the run that fits them best in any of the setups. It avoids setups
+// with more nodes than the logs show and the default setup has. Such a setup wins only if it explains more of the
+// lines on which the answer rests. Best returns soon after ctx is done.
 func (l *Lines) Best(ctx context.Context, setups []engine.Setup, limits Limits) Found {
 	if len(l.records) == 0 { // the empty run would fit any such log
 		return Found{Result: Result{Setup: setups[0]}, Diagnosis: l.diagnosis, LacksLogs: l.lacksLogs}
@@ -143,8 +143,7 @@ func (l *Lines) findBestSetup(ctx context.Context, setups []engine.Setup, limits
 	return c.buildResult(ctx, open)
 }
 
-// newContestants returns a contestant for each setup, first those in which all components run as
-// shipped.
+// newContestants returns a contestant for each setup. The setups in which all components are unpatched come first.
 func (l *Lines) newContestants(setups []engine.Setup) []*contestant {
 	var shipped, others []*contestant
 	for _, u := range setups {

@@ -122,8 +122,8 @@ func (all components) nodeNamesInStream(s *stream, role string) (c clues) {
 	return c
 }
 
-// addNamesOfFile gives a source the owner and the names of its file, unless that has several nodes
-// of its role.
+// addNamesOfFile gives a source the owner of its file, and the node names in the file's path. If the file has
+// several nodes of the source's role, the source gets only the folder.
 func (all components) addNamesOfFile(file givenFile, s *source, inFile []source) {
 	outer := all.nodeNamesInPath(file.path, s.role)
 	isTold := file.owner.key != "" || outer[byNumber] != ""
@@ -152,7 +152,7 @@ func (all components) addNamesOfFile(file givenFile, s *source, inFile []source)
 	}
 }
 
-// setOwner makes a source that of a component.
+// setOwner records that a component wrote the source.
 func (s *source) setOwner(c component) {
 	s.role, s.clues[byOwner], s.clues[byNumber], s.clues[byPod] = c.role, c.key, c.numberedName.String(), ""
 }

@@ -96,8 +96,8 @@ func (s *stateTable) addGuideSchedule(schedule engine.Schedule) {
 	}
 }
 
-// expectedLines returns a line of the model for each track that would have it. A track has none of
-// a level that its log lacks, or that its release does not write.
+// expectedLines returns a line that the model writes, once for each track that should have it. A track should not
+// have the line if its log lacks the line's level, or if its release does not write the line.
 func (l *Lines) expectedLines(written engine.LogLine) []modelLine {
 	if written.Level == engine.Note {
 		return nil

@@ -157,9 +157,9 @@ type nodeLines struct {
 	log      *logs.Log
 }
 
-// splitByNode returns the lines of each node of a stream, and the known lines that name none, by
-// the role of their logger. If the stream is named after a node, only threads show that it has
-// others too.
+// splitByNode splits a stream into the lines of each node. nameless has the known lines that name no node, keyed by
+// the role of their logger. isNamed says that the stream is named after a node. An ID then counts as a node only if
+// it occurs in a thread's name.
 func (s *stream) splitByNode(named []string, isNamed bool) (all []nodeLines, nameless map[string][]logs.Entry) {
 	for _, id := range slices.Sorted(maps.Keys(s.writers)) {
 		if w := s.writers[id]; id != "" && (w.hasThread || !isNamed) {

@@ -7,16 +7,16 @@ import (
 	"interleave/engine"
 )
 
-// Tell is a line by which a log would tell two schedules apart, as the model writes it.
+// Tell is a log line that would distinguish two schedules, because only one of them writes it. It has the model's
+// wording.
 type Tell struct {
 	engine.LogLine
 	Breaks bool // the schedule that breaks the property writes it, and the other does not
 }
 
-// findDistinguishingLine returns a line that tells a schedule which breaks a property from one
-// which keeps it, or nil. It prefers the last line before the violation that the other schedule
-// does not write. The given logs lack that line: they leave out its level or its component, or it
-// is missing.
+// findDistinguishingLine returns a log line that only one of two schedules writes, or nil. The schedule breaks
+// violates the property, and keeps does not. It prefers the last line up to the violation that keeps does not
+// write. The given logs lack the line: they leave out its level or its component, or it is missing.
 func findDistinguishingLine(m engine.Machine, property string, breaks, keeps engine.Schedule) *Tell {
 	until, all := linesOfSchedule(m, breaks, property)
 	_, kept := linesOfSchedule(m, keeps, property)
@@ -43,8 +43,8 @@ func subtractLines(lines, others []engine.LogLine) []engine.LogLine {
 	return only
 }
 
-// linesOfSchedule returns the lines that Ozone would write in a schedule: those until a property
-// breaks, and all of them.
+// linesOfSchedule returns the lines that Ozone would write in a schedule. until has the lines up to the step that
+// violates the property, and all has every line.
 func linesOfSchedule(m engine.Machine, schedule engine.Schedule, property string) (until, all []engine.LogLine) {
 	broken := false
 	for _, step := range engine.Replay(m, schedule).Steps {
@@ -63,8 +63,7 @@ func linesOfSchedule(m engine.Machine, schedule engine.Schedule, property string
 	return until, all
 }
 
-// Tells returns a sentence on the log line that would distinguish a schedule which breaks the
-// property from one which keeps it.
+// Tells returns a sentence about the log line that would show whether the property was violated.
 func (j Judged) Tells() string {
 	if j.Tell == nil {
 		return "Ozone writes the same lines in both."

@@ -89,9 +89,9 @@ func (l *Lines) buildTracks(words *vocabulary) {
 	l.precomputeTracks()
 }
 
-// unexplainedLineCosts returns for each record the cost of leaving it unexplained. The lines of the
-// failure cost most. If the diagnosis is "bug", they are the lines that it quotes, and otherwise
-// the first line that the failure writes too.
+// unexplainedLineCosts returns for each record the cost of leaving it unexplained. The lines of the failure cost
+// most. If the diagnosis is "bug", these are the lines that the diagnosis quotes. Otherwise there is at most one:
+// the first line whose symptom is marked as part of the failure.
 func (l *Lines) unexplainedLineCosts() []int32 {
 	bug := l.diagnosis.Answer == symptom.Bug
 	costs, found := make([]int32, len(l.records)), bug

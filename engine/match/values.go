@@ -14,8 +14,8 @@ type Value struct {
 	Log   string `json:"log" says:"in the log"`
 }
 
-// valueMaps keeps the maps between values that a search comes to, each once. Map 0
-// says nothing yet.
+// valueMaps stores each mapping from the model's values to the cluster's values that a search reaches, once and
+// with a number. Map 0 is empty.
 type valueMaps struct {
 	forms  knownForms
 	maps   [][]Value
@@ -26,7 +26,7 @@ type valueMaps struct {
 // pairing is a map to which a line of the model and one of a log are added.
 type pairing struct{ values, line, read int32 }
 
-// clash is the number of no map: the values do not go together.
+// clash takes the place of a map's number when values contradict the map.
 const clash = -1
 
 func newValueMaps(forms knownForms) *valueMaps {

@@ -7,7 +7,8 @@ import (
 	"unicode/utf8"
 )
 
-// A saved page is ASCII, so that a shell which recodes it changes neither its words nor the hashes of its policy.
+// escapeBeyondASCII returns the text with each non-ASCII character replaced by what escape writes. A saved page is
+// pure ASCII, so that a shell which recodes it changes neither its words nor the hashes in its policy.
 
 func escapeBeyondASCII(text string, escape func(b *strings.Builder, r rune)) string {
 	var b strings.Builder
@@ -29,7 +30,7 @@ func asciiCSS(sheet string) string {
 	return escapeBeyondASCII(sheet, func(b *strings.Builder, r rune) { fmt.Fprintf(b, `\%x `, r) })
 }
 
-// asciiScript serves JSON, too.
+// asciiScript escapes the non-ASCII characters of JavaScript or JSON.
 func asciiScript(script string) string {
 	return escapeBeyondASCII(script, func(b *strings.Builder, r rune) {
 		for _, unit := range utf16.AppendRune(nil, r) {

@@ -12,9 +12,9 @@ import (
 // second.
 const maxReplayedSteps = 20_000
 
-// findDependencies returns for each step the last earlier step of each other component that it
-// needs. A step needs another one if it has another effect when that one is left out. In a long
-// run, steps that are far apart are not compared.
+// findDependencies returns, for each step, the steps that it depends on: at most one for each other component, the
+// latest. A step depends on an earlier step if leaving that step out changes its effect. In a long run, steps that
+// are far apart are not compared.
 func findDependencies(t engine.Trace) [][]int {
 	needs := make([][]int, t.Len()+1)
 	as := make([]string, t.Len()+1)

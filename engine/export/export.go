@@ -27,8 +27,7 @@ import (
 	"interleave/engine/systems"
 )
 
-// Source says what to write: the whole schedule of an address, with its step as the one that
-// matters.
+// Source says what to export: the whole schedule of an address. The address's step is the step that is shown.
 type Source struct {
 	At   address.Address // without unknown events
 	Base string          // in front of links: scheme, host and path; may be empty
@@ -39,7 +38,7 @@ type Source struct {
 	Notices []string
 }
 
-// Format is a form in which a run leaves.
+// Format is a file format to which a run can be exported.
 type Format struct {
 	Name  string // as --format and an address have it
 	Title string // in a menu
@@ -159,7 +158,8 @@ func (r *replayedRun) endingFacts() (all []fact) {
 	return all
 }
 
-// describeLateFailure says so if the run fails only in its tail, which a list of its steps lacks. Otherwise it returns "".
+// describeLateFailure returns a sentence if the run fails only in its tail, and otherwise "". The list of steps
+// does not show such a failure.
 func (r *replayedRun) describeLateFailure() string {
 	f := r.told.Outcomes()
 	if f == nil || f.Marks.Harm <= r.Trace.Len() {

@@ -76,7 +76,7 @@ func itfFields(record value.Value) orderedObject {
 	return fields
 }
 
-// itfValue returns a value in its ITF form, which is the one that it had if it was read from ITF.
+// itfValue returns a value in its ITF form. A value that was read from ITF gets its original form back.
 func itfValue(v value.Value) any {
 	if v.Kind == value.Opaque {
 		v = v.Expanded()

@@ -80,8 +80,8 @@ func (r *replayedRun) mermaidPassage(p engine.Passage) string {
 	}
 }
 
-// keepProblemRemarks deletes the remarks on rules that hold again, were reached or are not
-// promised.
+// keepProblemRemarks keeps only the remarks about problems. It deletes the remarks on properties that hold again,
+// were reached or are not promised.
 func keepProblemRemarks(all []string) []string {
 	return slices.DeleteFunc(all, func(r string) bool { return strings.HasPrefix(r, "✓") || strings.HasPrefix(r, "○") })
 }

@@ -103,7 +103,7 @@ func (n judgedNote) countCommonSteps(other judgedNote) int {
 	return shared
 }
 
-// maxSearchedRuns bounds the searches of one export. The verdicts on further runs rest on a replay alone.
+// maxSearchedRuns limits how many runs one export searches. Further runs are only replayed to get their verdicts.
 const maxSearchedRuns = 8
 
 // judgedNotes yields each note with the model's verdict. Notes that follow each other on a run

@@ -46,8 +46,8 @@ func (w walkthrough) formatHTML() string {
 	return renderPage(notesDocument(p))
 }
 
-// drawStepsBeforeNote draws the steps from one up to that of a note, which is left out. It also
-// returns the signs that they use.
+// drawStepsBeforeNote draws the steps that lead to a note, beginning at from. The note's own step is left out. It
+// also returns the signs that the steps use.
 func drawStepsBeforeNote(t textTable, n judgedNote, from int) (way encodedRun, signs stage.Signs) {
 	way = encodedRun{Steps: []encodedStep{}}
 	spliceHeadline, spliceStage := t.newSplicer(), t.newSplicer()

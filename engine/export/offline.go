@@ -76,7 +76,8 @@ func newOfflinePageData(r *replayedRun) offlinePageData {
 	return p
 }
 
-// tryTo calls add, which runs more of a model than the saved steps. If the model fails there, the page says so.
+// tryTo calls add, which runs the model beyond the saved steps, and reports whether that worked. If the model
+// panics, tryTo adds a warning to the page.
 func (p *offlinePageData) tryTo(add func()) (ok bool) {
 	failure := engine.Contain(add)
 	if failure != nil {

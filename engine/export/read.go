@@ -20,8 +20,8 @@ type Found struct {
 	Whole     bool // the text says itself of which scenario and setup it is
 }
 
-// Start returns the address at which an opened run begins. That is its first state, or the last
-// step that is still as in the text if a later one is not.
+// Start returns the address at which an opened run is first shown. That is its first state if the whole replay
+// agrees with the text. Otherwise it is the last step that still agrees.
 func (f Found) Start() address.Address {
 	if f.Otherwise.Step > 0 {
 		return f.At

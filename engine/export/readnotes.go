@@ -11,7 +11,8 @@ import (
 	"interleave/engine/notes"
 )
 
-// identityOf returns the word by which a file of notes has all that reopens them.
+// identityOf returns the token that a file of saved notes carries. It has all that is needed to reopen the notes:
+// the scenario and the packed notes.
 func identityOf(scenario, packed string) string { return "interleave-notes." + scenario + "." + packed }
 
 var (

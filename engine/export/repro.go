@@ -14,8 +14,9 @@ import (
 	"interleave/engine/systems"
 )
 
-// formatTestPlan returns what a test on the real system has to hold, release and observe, so that
-// the events come in the order of the run, up to the one that breaks what it asserts.
+// formatTestPlan returns a plan for reproducing the run on the real system. The plan says what a test must hold,
+// release and observe, so that the events happen in the run's order. It ends at the event that makes the test's
+// assertion fail.
 func formatTestPlan(r *replayedRun) string {
 	if r.at.Scenario.FromFile() {
 		return formatOpenedFileTestPlan(r)
@@ -44,8 +45,8 @@ func formatTestPlan(r *replayedRun) string {
 	return b.String()
 }
 
-// assertionStep returns the step after which the test asserts. That is the step shown if it
-// breaks a rule and more steps follow, else the run's main violation, else its last step.
+// assertionStep returns the step after which the test asserts. That is the step shown, if it violates a property
+// and more steps follow. Otherwise it is the step of the run's main violation, or else the last step.
 func (r *replayedRun) assertionStep() int {
 	if r.at.Step < r.Trace.Len() && len(r.NewViolations(r.at.Step)) > 0 {
 		return r.at.Step

@@ -1,6 +1,6 @@
 package export
 
-// shownText is a text that a reader is shown; a bare one stands for no value.
+// shownText is a text that the page shows. Bare marks a placeholder that stands for a missing value.
 type shownText struct {
 	Text string
 	Bare bool

@@ -31,7 +31,8 @@ type shell struct {
 	data          scriptData
 }
 
-// newShell returns that of a page about a scenario, whose own script follows the shared one.
+// newShell returns the shell of a page about a scenario. script is the page's own script, which follows the shared
+// script.
 func newShell(s *engine.Scenario, title, script string) shell {
 	style := static.Tokens() + static.Content("stage.css") + static.Content("saved.css") + offlineStyle
 	if s.FromFile() {
@@ -41,7 +42,8 @@ func newShell(s *engine.Scenario, title, script string) shell {
 	return shell{title: title, style: asciiCSS(compactStyle(style)), script: asciiScript(script)}
 }
 
-// policy lets the style and the script run, and nothing be loaded.
+// policy returns the page's Content-Security-Policy. It allows the page's own style and script, and loads nothing
+// from outside.
 func (s shell) policy() string {
 	return fmt.Sprintf("default-src 'none'; font-src data:; style-src '%s'; script-src '%s'", contentHash(s.style), contentHash(s.script))
 }

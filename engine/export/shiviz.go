@@ -19,10 +19,9 @@ const (
 	shivizBreak = `=== (?<trace>.*) ===`
 )
 
-// formatShiViz writes a run as a log with vector clocks. They follow the messages, from the step
-// that sends one to the step that receives it. In a run without a network they also follow the
-// steps that need one another. A line of a log that has a vector clock follows that alone. Two runs
-// are two executions.
+// formatShiViz writes a run as a log with vector clocks. The clocks link the step that sends a message to the step
+// that receives it. In a run without a network, they also link steps that depend on each other. If a line of an
+// opened log has its own vector clock, only that clock counts. Two compared runs become two executions.
 func formatShiViz(r *replayedRun) string {
 	var b strings.Builder
 	b.WriteString(shivizLine + "\n")
@@ -130,9 +129,8 @@ type sending struct {
 	host string
 }
 
-// eventsOfStep returns the lines of step n. The line of the event itself also receives the messages
-// that arrive before it sends any, and sends its own. Every other end of a message has a line of
-// its own.
+// eventsOfStep returns the ShiViz lines of step n. The event's own line sends the event's messages, and receives
+// the messages that arrive before it sends any. Every other send or receive gets a line of its own.
 func (c hostClocks) eventsOfStep(s *engine.Scenario, t engine.Trace, n int, sent sendingClocks) []shivizEvent {
 	at, passages := shivizHost(s, t.Event(n).Component), t.Passages(n)
 	lines, clauses := c.followTransits(s, at, passages, sent)
@@ -192,8 +190,8 @@ func (c hostClocks) followTransits(s *engine.Scenario, at string, passages []eng
 	return lines, clauses
 }
 
-// joinDeliveredMessages returns the messages that arrive in the step that sends them. Those between
-// the same two that follow each other are one.
+// joinDeliveredMessages returns the messages that arrive in the step that sends them. It joins consecutive messages
+// that have the same sender and receiver.
 func joinDeliveredMessages(passages []engine.Passage) []engine.Message {
 	var out []engine.Message
 	for _, p := range passages {

@@ -32,7 +32,7 @@ type Outlook struct {
 	StampedLink string `json:"stampedLink,omitempty" says:"the same link with the revision and the digest, so that its page says if the model has changed"`
 }
 
-// newOutlook returns the outlook of an account, or nil. Its link begins like that of the step.
+// newOutlook returns the outlook of an account, or nil. Its links use the same server as link, the URL of the step.
 func newOutlook(account *analysis.Account, link string) *Outlook {
 	o := account.Outlook()
 	if o == nil {
@@ -50,12 +50,12 @@ func newOutlook(account *analysis.Account, link string) *Outlook {
 	return j
 }
 
-// HarmLink returns the link of a run up to the step of an address, on the server of another link.
+// HarmLink returns a link to the run of harm, cut off at its step. It takes the server from link.
 func HarmLink(harm address.Address, link string) string {
 	return serverPrefix(link, harm) + addressUpToStep(harm).String()
 }
 
-// serverPrefix returns what a link has before the page of an address.
+// serverPrefix returns the part of link that comes before the path of the address's page.
 func serverPrefix(link string, at address.Address) string {
 	return link[:max(0, strings.LastIndex(link, at.Page()))]
 }

@@ -133,8 +133,8 @@ func FromAccount(at address.Address, account *analysis.Account, link string) Run
 	return j
 }
 
-// NewWith is like [New] for a caller that has the searched forecasts of the run and of the second
-// one. Where one is nil, the outcome is left out. It has no outlook.
+// NewWith is like [New] for a caller that already has the searched forecasts of both runs. A run whose forecast is
+// nil gets no outcome. The result has no outlook.
 func NewWith(at address.Address, run *analysis.Run, link string, first, second *analysis.Forecast) Run {
 	trace := run.Trace
 	view := trace.View(at.Step)

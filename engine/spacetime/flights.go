@@ -18,7 +18,7 @@ type Flight struct {
 	Says       string
 }
 
-// flightsBetween returns the messages that are sent or end between two steps, or that pass both.
+// flightsBetween returns the messages that are sent, end or are in flight between the steps from and to.
 func flightsBetween(t engine.Trace, lanes []string, from, to int) []Flight {
 	var all []Flight
 	for _, f := range t.Flights() {

@@ -1,4 +1,4 @@
-// Package wiki keeps a text from meaning anything in the markup of Jira or in Markdown.
+// Package wiki escapes text for Jira markup and for Markdown, so that it is shown as it is.
 package wiki
 
 import (
@@ -56,8 +56,8 @@ var (
 		"(flag)", `\(flag)`, "(flagoff)", `\(flagoff)`)
 )
 
-// escape replaces signs, and escapes edges only where a word begins or ends, so that
-// CONTAINS_SNAPSHOT can be read as it stands.
+// escape applies signs to a text, and puts a backslash before each character in edges. It skips such a character
+// inside a word or between two spaces, so that CONTAINS_SNAPSHOT stays readable.
 func escape(text string, signs *strings.Replacer, edges string) string {
 	var b strings.Builder
 	all := []rune(" " + signs.Replace(text) + " ")

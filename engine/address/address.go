@@ -1,14 +1,15 @@
-// Package address reads and prints the one form in which a state is kept,
-// shared and sent: a setup, a schedule and the step that is shown.
+// Package address parses and prints the links with which a state is stored and shared. A link has a setup, a
+// schedule and the step that is shown.
 //
 //	/s/ID [?] v= e= k= a= w= p= b= t= x= g= i= n= o= q= f=
 //	/s/ID/challenge/NAME [?] v= e= k= x= h=
 //	/s/ID [?] m=REVISION.LENGTH d=DIGEST v= e= k= a= w= p= b= t= x= g= i= n= o= q= f=
 //
-// in this order, each absent at its default, of [A-Za-z0-9.-] only. The second form
-// is that of a link which somebody is given: programs on its way may cut it, anywhere,
-// and what is left is a valid address of another state. So it says first how long the
-// rest is. The page, the command line and the stories use the same two functions.
+// The parts come in this order, and a part with its default value is left out. Values use only [A-Za-z0-9.-].
+//
+// The form with m and d is for links that are shared. A mail or chat program may cut such a link anywhere, and
+// what remains is a valid address of another state. So the link begins with the length of the rest, which reveals
+// a cut. Pages, the command line and stories all use [Parse] and [Address.String].
 package address
 
 import (
@@ -35,7 +36,7 @@ type Address struct {
 	Setup    engine.Setup
 	Second   engine.Setup    // of the second run, where two are compared; the zero value: one is shown
 	Schedule engine.Schedule // whole, with the preset's events; nil: the scenario's own run, if it has one
-	Branches []Branch        // futures that were left
+	Branches []Branch        // other continuations of the run, which the reader can return to
 	Look     Look            // how it is shown
 	Move     Move            // the event of the step shown, at another moment
 	Unknown  []string        // what follows the schedule, from the first unknown event on
@@ -50,7 +51,7 @@ type Address struct {
 	Digest   string          // of the state that the link was made for; "": not said
 	Sized    bool            // the link says how long it was made
 	Length   int             // characters of v to x, if Sized
-	Lost     string          // that a part of the link is missing, in a sentence; "": nothing tells so
+	Lost     string          // a warning that the link was cut or changed; "": there is no sign of that
 	Foreign  []string        // names of parts that are none of ours
 	Newer    []string        // names of parts that a newer version may have added
 	Notes    []string        // what of the address is left out, a sentence each
@@ -96,8 +97,8 @@ func (a Address) Under(setup engine.Setup) Address {
 	return a.withoutStaleParts()
 }
 
-// DigestOf returns the digest of the state that is shown, as d has it. first is the view of the
-// first run. If there is a second run, the digest covers both.
+// DigestOf returns the digest of the state that is shown, which is the value of d in a link. first is the view of
+// the first run. If there is a second run, the digest covers both.
 func (a Address) DigestOf(first engine.View) string {
 	if !a.Compares() {
 		return first.Digest()
@@ -212,7 +213,8 @@ func (q *queryPairs) addUnlessEmpty(key, value string) {
 
 func (q queryPairs) String() string { return strings.Join(q, "&") }
 
-// baseSetupAndEvents returns the setup that v is relative to, and the events that e has.
+// baseSetupAndEvents returns the setup that v is relative to, and the events that e must list. It leaves out the
+// events that the challenge, the preset or the scenario's own run already supplies.
 func (a Address) baseSetupAndEvents() (engine.Setup, engine.Schedule) {
 	if c, ok := a.Plays(); ok {
 		return c.Setup, a.Schedule[min(len(c.Events), len(a.Schedule)):]
@@ -230,8 +232,8 @@ func (a Address) baseSetupAndEvents() (engine.Setup, engine.Schedule) {
 	return setup, a.Schedule[len(events):]
 }
 
-// isSameSchedule compares two schedules, at once if they share their memory: every link of a page
-// asks this of a run that may have 200,000 steps.
+// isSameSchedule reports whether two schedules are equal. It returns at once if they share their memory. That
+// matters because it is called for every link of a page, and a run may have 200,000 steps.
 func isSameSchedule(a, b engine.Schedule) bool {
 	return len(a) == len(b) && (len(a) == 0 || &a[0] == &b[0] || slices.Equal(a, b))
 }

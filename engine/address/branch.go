@@ -15,7 +15,8 @@ const (
 	MaxBranch   = 40 // events
 )
 
-// Branch is a future that was left. It differs from the schedule after one of its steps.
+// Branch is another continuation of the run, which the reader has left and can return to. It shares the first Step
+// events with the schedule, and then continues with Events.
 type Branch struct {
 	Step   int // of the schedule, from which on it differs
 	Events engine.Schedule
@@ -26,8 +27,8 @@ func (a Address) Path(b Branch) engine.Schedule {
 	return append(a.Schedule[:b.Step:b.Step], b.Events...)
 }
 
-// Onto returns the address of a step of another schedule. The schedule that is left and its
-// branches stay as branches of the new one, as many as an address holds.
+// Onto returns the address of a step of another schedule. The old schedule and its branches become branches of the
+// new schedule, within the limits [MaxBranches] and [MaxBranch].
 func (a Address) Onto(schedule engine.Schedule, step int) Address {
 	left := []engine.Schedule{a.Schedule}
 	for _, b := range a.Branches {
@@ -51,7 +52,8 @@ func (a Address) Onto(schedule engine.Schedule, step int) Address {
 	return a.At(step)
 }
 
-// Loses returns the paths that this address holds and another one, made from it, does not.
+// Loses returns the runs of a that the address to no longer has. It checks the schedule and each branch of a. A
+// run is kept if the schedule or a branch of to begins with it.
 func (a Address) Loses(to Address) []engine.Schedule {
 	var all []engine.Schedule
 	left := []engine.Schedule{a.Schedule}
@@ -80,8 +82,8 @@ func (a Address) Without(b Branch) Address {
 	return a.withoutStaleParts()
 }
 
-// branchesFromPaths converts paths to branches of the schedule. It leaves out those with which the
-// schedule or another path begins.
+// branchesFromPaths converts whole runs to branches of the schedule. It leaves out a run that is a prefix of the
+// schedule or of another run.
 func (a Address) branchesFromPaths(paths []engine.Schedule) []Branch {
 	var all []Branch
 	for i, path := range paths {

@@ -11,8 +11,8 @@ const (
 	replayedKey = "replayed"
 )
 
-// DroppedNote returns the part of a query that makes the page of to say that it has no room for a branch
-// of a. It is "" if all are kept, and in a challenge, which has no branches.
+// DroppedNote returns a query part for the link to, which makes its page say that a branch of a was dropped for
+// lack of room. It returns "" if no branch is dropped, and in a challenge, which has no branches.
 func (a Address) DroppedNote(to Address) string {
 	lost := a.Loses(to)
 	if len(lost) == 0 || a.Play.Name != "" {

@@ -24,10 +24,12 @@ const ShortVersion = "short"
 //	/s/ID/walk/short/NAME …
 //	/s/ID/walk/N …
 //
-// The second form stays in the short version. The third one is that of older links, in which
-// chapters had numbers. An answer is the key of a choice that the chapter's question offers,
-// or "shown"; absent: the question is open, and the chapter's move is not made. A guess is such
-// a key before the move. A step, from 0, is one on the way to what the chapter shows.
+// The second form is a chapter of the short version. The third form is for older links, in which chapters had
+// numbers.
+//
+// answer is the key of one of the question's choices, or "shown". Without it, the question is still open and the
+// chapter's move is not made. guess is the key of a choice that the reader picked before the move. k is a step,
+// from 0, on the way to the state that the chapter shows.
 type Chapter struct {
 	Scenario *engine.Scenario
 	N        int    // number in an older link, from 1; 0: it has none
@@ -54,7 +56,7 @@ func (c Chapter) Plain() Chapter {
 	return c
 }
 
-// Is reports whether the address is that of a chapter, and not of the whole walkthrough.
+// Is reports whether the address names a chapter rather than the whole walkthrough.
 func (c Chapter) Is() bool { return c.N > 0 || c.Name != "" || c.Short }
 
 // String returns the path and the query.

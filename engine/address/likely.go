@@ -131,8 +131,8 @@ func isAlphanumeric(r rune) bool {
 	return 'a' <= r && r <= 'z' || 'A' <= r && r <= 'Z' || '0' <= r && r <= '9'
 }
 
-// Decoded returns a query without the extra encoding of = and & that redirects and filters add. Any
-// other query stays as it is.
+// Decoded undoes the extra percent-encoding of = and & that redirects and filters add to a query: "k%3D3" becomes
+// "k=3". Any other query stays as it is.
 func Decoded(query string) string {
 	pairs := strings.Split(query, "&")
 	for i, pair := range pairs {

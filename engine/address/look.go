@@ -142,8 +142,8 @@ func (a Address) Alone(second bool) Address {
 	return a.withoutStaleParts()
 }
 
-// readSecondSetup reads w: the name of a setup, or choices that differ from those that v starts
-// from.
+// readSecondSetup reads w, the setup of the second run. w is the name of a setup, or a list of choices. Like the
+// choices in v, these are relative to the preset's setup or to the default setup.
 func (a *Address) readSecondSetup(w string) error {
 	if w == "" {
 		return nil

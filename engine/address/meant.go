@@ -7,9 +7,9 @@ import (
 	"interleave/engine"
 )
 
-// Stale reports whether the link was made for another revision of the model, and whether for
-// another state than the one shown. An older revision does not count if its state is still the
-// same.
+// Stale compares the link with the current model. state is true if the link was made for another state than the
+// one shown. revision is true if it was made for another revision of the model, unless that revision is older and
+// the link's digest still matches.
 func (a Address) Stale(first engine.View) (revision, state bool) {
 	state = !a.Meant(first)
 	same := a.Digest != "" && !state && a.Revision < a.Scenario.Revision
@@ -33,9 +33,9 @@ func (a Address) Staleness(first engine.View) []string {
 	return all
 }
 
-// Meant reports whether the state that is shown is the one that the link was made for. first is the
-// view of the first run. A link without a digest fits every state. The digest of another revision
-// also fits if the board has only gained one row since.
+// Meant reports whether the state that is shown is the state that the link was made for. first is the view of the
+// first run. A link without a digest matches every state. A link from another revision also matches if its digest
+// matches the view without one row, because the model may have gained that row since.
 func (a Address) Meant(first engine.View) bool {
 	if a.Digest == "" || a.DigestOf(first) == a.Digest {
 		return true

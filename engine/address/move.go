@@ -7,8 +7,9 @@ import (
 	"interleave/engine"
 )
 
-// Move asks the page for the strips of the event at the step shown, and for the run with that event at
-// another moment. It is i in an address. The zero Move asks for nothing, and every link that leads on drops it.
+// Move asks the page to show the run with the current step's event moved to another step. The page also shows the
+// strips, which say how the run ends for each timing of that event. Move is i in an address. The zero value asks
+// for nothing, and links that lead on from the page drop the move.
 type Move struct {
 	To        int  // the step of the run or its tail whose place the event takes
 	IsPatched bool // the run of the second strip is shown

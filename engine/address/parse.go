@@ -133,8 +133,8 @@ func (a *Address) applyChoices(part string, base engine.Setup, choices string) (
 	return setup, nil
 }
 
-// readStep reads k. Where unknown events cut the schedule, the step may lie
-// behind its end; the last one that is there is shown.
+// readStep reads k, the step to show. The schedule ends at the first unknown event, so k may lie beyond its end.
+// The last known step is then shown.
 func (a *Address) readStep(k string) error {
 	a.Step = len(a.Schedule)
 	if k == "" {

@@ -9,21 +9,21 @@ import (
 	"interleave/engine"
 )
 
-// Pasted is a link as somebody gave it, in its parts from the name of the page on:
-// whatever host and path stand before it.
+// Pasted holds the parts of a link that somebody has pasted. Path begins at /s/, /l/ or /room/. The host and any
+// path before that are dropped.
 type Pasted struct {
 	Path     string // "/s/hdds-17458", "/s/hdds-17458/walk/3", "/l/4k0w2m9", "/room/abcdefgh"
 	Query    string
 	Fragment string
 	Taken    []Taken
-	Events   []string // that a command line has behind it
-	Set      []string // and the choices that it makes, in the words that Scenario.Setup reads
+	Events   []string // the events that a command line lists
+	Set      []string // the choices of a command line, in the form that Scenario.Setup reads
 	Command  bool     // it was a command line
 }
 
-// Paste finds the link in what somebody pasted: among marks and words, wrapped,
-// encoded, inside another link, or as a line of viz. ok is false when there is none;
-// whether its address can be read is another question.
+// Paste finds the link in a pasted text. The link may stand among punctuation and words, be wrapped or encoded, or
+// be inside another link. A viz command line also counts. ok is false if there is no link. A link that is found
+// may still be invalid: see [Pasted.Reads].
 func Paste(all []*engine.Scenario, text string) (p Pasted, ok bool) {
 	if len(text) > MaxPasted {
 		return p, false
@@ -161,8 +161,8 @@ func trimSurroundingMarks(text string) string {
 	})
 }
 
-// parseLinkWord takes a link of one word apart, or one that it has inside. It returns false if
-// there is none.
+// parseLinkWord splits a link without white space into its parts. If it wraps another link, as a mail filter's
+// link does, the inner link is used. It returns false if it finds no link to a page.
 func parseLinkWord(all []*engine.Scenario, text string, depth int) (Pasted, bool) {
 	if inner := unwrapMailFilterLink(text); inner != "" {
 		p, ok := findNestedLink(all, inner, depth+1)
@@ -218,8 +218,8 @@ func parseLinkWord(all []*engine.Scenario, text string, depth int) (Pasted, bool
 	return Pasted{}, false
 }
 
-// unwrapMailFilterLink returns the link inside that of a mail filter with an encoding of its own,
-// or "". It knows /v3/__LINK__;CODES, and ?u=LINK with - for % and _ for /.
+// unwrapMailFilterLink returns the original link that a mail filter has wrapped in its own encoding, or "". It
+// knows two forms: /v3/__LINK__;CODES, and ?u=LINK with - for % and _ for /.
 func unwrapMailFilterLink(text string) string {
 	if _, inner, ok := strings.Cut(text, "/v3/__"); ok {
 		inner, _, _ = strings.Cut(inner, "__;")

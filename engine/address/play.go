@@ -7,8 +7,8 @@ import (
 	"interleave/engine"
 )
 
-// Play is the challenge that an address plays, /s/ID/challenge/NAME, and what the player
-// has used: h in the query. The zero value: it is the address of a state.
+// Play holds the challenge of an address, /s/ID/challenge/NAME, and the help that the player has used, which is h
+// in the query. The zero value means that the address is not in a challenge.
 type Play struct {
 	Name  string
 	Hints int  // that were taken

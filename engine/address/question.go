@@ -81,7 +81,7 @@ func isASCIILetterOrDigit(r rune) bool {
 	return r >= '0' && r <= '9' || r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z'
 }
 
-// decodeFromLink reverses encodeForLink. It returns false for a text which that does not write.
+// decodeFromLink reverses encodeForLink. It returns false if encodeForLink cannot have produced q.
 func decodeFromLink(q string) (question string, ok bool) {
 	var b strings.Builder
 	for i, part := range strings.Split(q, "-") {

@@ -30,7 +30,8 @@ func (c Chapter) formatSharedNotesLink() string {
 	return Whole(c.Scenario) + "/" + SharedNotes + withQuestionMark(q.String())
 }
 
-// NoteValue returns the one value with which a button of a form leads to the address.
+// NoteValue returns the note's number and the step as one value, such as "2.14", or "2" without a step. A button
+// of a form can send only one value.
 func (c Chapter) NoteValue() string {
 	return strings.TrimSuffix(strings.TrimPrefix(c.Name, notePrefix)+"."+c.formatStep(), ".")
 }

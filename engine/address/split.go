@@ -61,7 +61,9 @@ func (q *parsedQuery) countPairLength(pair string) {
 	q.length += len(pair)
 }
 
-// noteUnknownKey records a key that is not ours. One of a single letter may be of a newer version.
+// noteUnknownKey records a key that is no part of an address. A single lower-case letter may come from a newer
+// version of Interleave. Any other key counts as added by another program, except that the keys of notes are
+// ignored.
 func (q *parsedQuery) noteUnknownKey(key, pair string) {
 	if noteFormatter(key) != nil {
 		return
@@ -85,8 +87,9 @@ func describeEscapeError(err error) string {
 	return err.Error()
 }
 
-// checkForMissingEnd notes that a link was cut or changed, in the address or in the fault that
-// results. err is the error of reading it.
+// checkForMissingEnd detects a link that was cut or changed. err is the error from parsing the link. If err is
+// nil, the warning goes into a.Lost. If the link is malformed and shorter than it declares, the error says that
+// its end is missing.
 func (a Address) checkForMissingEnd(q parsedQuery, err error) (Address, error) {
 	if fault, ok := errors.AsType[*Fault](err); ok && fault.Kind == Malformed && a.Scenario != nil && q.length < declaredLinkLength(q.values["m"]) {
 		cut := *fault
@@ -154,8 +157,8 @@ func quoteFirstNames(names []string) string {
 	return strings.Join(quoted, ", ") + more
 }
 
-// Strip splits a query into the parts of an address and all others. also are further keys that the
-// page takes. notes are sentences on what was left out.
+// Strip splits a query into the parts of an address and all other parts. also lists further keys that the page
+// accepts, which count as ours. notes has the sentences to show about the other parts.
 func Strip(query string, also ...string) (ours, others string, notes []string) {
 	var kept, left queryPairs
 	var q parsedQuery
@@ -198,7 +201,7 @@ func describeRandomEvents(value string) string {
 	return fmt.Sprintf("The last %d events were chosen at random, with the seed %d. The same seed chooses them again.", events, seed)
 }
 
-// With puts another part behind an address.
+// With appends a part such as "k=3" to the query of the link at. A #fragment stays at the end.
 func With(at, part string) string {
 	path, fragment, cut := strings.Cut(at, "#")
 	sign := "?"

@@ -7,15 +7,15 @@ import (
 	"interleave/engine"
 )
 
-// Key is one part of an address, for whoever documents it.
+// Key documents one part of an address: its key in the query, what it means, and an example.
 type Key struct{ Key, Says, Example string }
 
 // A queryPart describes one key of an address: how it is explained, read and written. Parse, Query,
 // Strip and the help page use nothing else, so a new key needs only a new row of partTable.
 type queryPart struct {
 	Key
-	stamp bool // it speaks of the state that a link was made for, and is dropped with the next step
-	runs  bool // it belongs to a run that nobody plays: a challenge has none
+	stamp bool // the part describes the state that a link was made for, and is dropped with the next step
+	runs  bool // the part is not allowed in a challenge
 
 	read  func(a *Address, value string) error // nil: the address of a state has no such part
 	write func(r relativeAddress) string       // empty: the part is left out
@@ -130,7 +130,7 @@ func Keys() []Key {
 	return all
 }
 
-// Moving lists the parts that stay when another step of the run is shown.
+// Moving returns the keys that a link keeps when it leads to another step of the same run.
 func Moving() []string {
 	var all []string
 	for _, p := range partTable {

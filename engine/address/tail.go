@@ -6,7 +6,7 @@ import (
 	"interleave/engine"
 )
 
-// InTail returns the address that is n steps behind the last one of the run.
+// InTail returns the address of step n of the tail, which follows the last step of the run.
 func (a Address) InTail(n int) Address {
 	a.Step, a.Tail = len(a.Schedule), n
 	return a.withoutStaleParts()

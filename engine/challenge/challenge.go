@@ -1,5 +1,5 @@
-// Package challenge judges what somebody has played: from a setup, a schedule and the
-// hints taken alone, so that a result is a link that anybody can replay.
+// Package challenge scores a player's attempt at a challenge. The score depends only on the setup, the schedule
+// and the help that was used, so anybody can replay a result from its link.
 package challenge
 
 import (
@@ -30,8 +30,8 @@ type Score struct {
 	Solved bool
 	Used   int // events up to the violation, or components with another version
 	Cost   int // of hints, and of what was said wrongly, in events
-	Best   int // what Used is at the least; 0: no schedule does it
-	// Why says of a schedule that is to be made harmless why it is not.
+	Best   int // the lowest possible value of Used; 0: there is no solution
+	// Why says why the run still fails, in a challenge whose goal is to prevent a failure.
 	Why string
 }
 
@@ -83,8 +83,7 @@ func Best(c engine.Posed) int {
 	return strings.Count(c.Solution, ".") + 1
 }
 
-// Changed returns the choices of the version switches in which a setup differs from that of the
-// challenge.
+// Changed returns the version choices in which setup differs from the challenge's setup.
 func Changed(c engine.Posed, setup engine.Setup) []engine.Assignment {
 	var all []engine.Assignment
 	for _, a := range setup.Against(c.Setup) {
@@ -97,9 +96,8 @@ func Changed(c engine.Posed, setup engine.Setup) []engine.Assignment {
 	return all
 }
 
-// describeHarm returns why a run is not harmless, or "" if it is. Either a promised rule breaks, or
-// the property that the run must complete is not met in the end. It ignores events that cannot
-// happen.
+// describeHarm returns why a run fails, or "" if it does not. A run fails if it violates a promised property, or
+// if the property c.Completes is not met in the end. Events that cannot happen are ignored.
 func describeHarm(c engine.Posed, t engine.Trace) string {
 	if n := compare.Breaks(t, ""); n >= 0 {
 		for _, v := range t.Broken(n) {
@@ -116,8 +114,8 @@ func describeHarm(c engine.Posed, t engine.Trace) string {
 	return ""
 }
 
-// describeUnavoidableHarm returns a clause on the harm that must follow a run which has broken
-// nothing yet. It returns "" unless every order of the remaining events does harm.
+// describeUnavoidableHarm returns a clause about the inevitable failure of a run that has violated nothing yet. It
+// returns "" unless every interleaving of the remaining events leads to a failure.
 func describeUnavoidableHarm(setup engine.Setup, t engine.Trace) string {
 	var schedule engine.Schedule
 	for n := 1; n <= t.Len(); n++ {

@@ -11,9 +11,9 @@ import (
 // reachStates bounds each search for the goal, so that a step does not wait for it.
 const reachStates = 5000
 
-// DeadEnd reports whether a search has shown that no order of events leads from a step of a run to
-// the goal. since is then the first step of which that is known. A challenge that nobody can solve
-// has no dead end, because that would give its answer away.
+// DeadEnd reports whether a search has shown that no interleaving leads from a step of a run to the goal. since is
+// then the earliest step that is known to be a dead end. It returns false for a challenge without a solution, so
+// as not to give the answer away.
 func DeadEnd(c engine.Posed, t engine.Trace, step int) (since int, ok bool) {
 	if c.Mends() || c.Solution == "" {
 		return 0, false

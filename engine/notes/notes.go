@@ -1,5 +1,5 @@
-// Package notes has the walkthroughs that readers write in the browser: their notes, the form in
-// which a link holds them, and the file that a scenario can take them from.
+// Package notes handles the walkthroughs that readers write in the browser. It packs their notes into a link, and
+// exports them as a stories/walk.txt for a scenario.
 package notes
 
 import (
@@ -84,8 +84,8 @@ func (s Stop) IsOn(run address.Address) bool {
 	return s.State.Setup == run.Setup && SharedSteps(s.State, run.At(len(run.Schedule))) == s.State.Step
 }
 
-// Jump says how the run to a stop leaves that of the stop before. It is empty if the run just goes
-// on. name puts a setup into words.
+// Jump returns the sentences that tell the reader how the run changes from the previous stop to s, such as "Back
+// to step 3.". It returns "" if the run just continues. name puts a setup into words.
 func (s Stop) Jump(before Stop, name func(engine.Setup) string) string {
 	var says []string
 	if s.State.Setup != before.State.Setup {
@@ -130,7 +130,8 @@ func (n Note) PlacesIn(drawing scene.Scene) []Place {
 	return all
 }
 
-// Cells returns the cells that tell the places of a note from the others of a scene.
+// Cells returns the keys of the cells that identify the note's places in a scene. It leaves out cells that a place
+// outside the note also shows, unless a place has no other cells.
 func (n Note) Cells(drawing scene.Scene) []string {
 	var chosen [][]string
 	var others, all []string

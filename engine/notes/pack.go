@@ -63,7 +63,8 @@ func (d Draft) Pack() (string, error) {
 	return fmt.Sprintf("%d.%d.%s", version, len(digits), digits), err
 }
 
-// Unpack reads what Pack has written. whole is packed without the signs that have stuck to its end.
+// Unpack reads what Pack has written. It ignores characters after the declared length, such as the full stop of a
+// sentence around the link. whole is packed without those characters.
 func Unpack(packed string) (d Draft, whole string, err error) {
 	head, digits, err := splitPacked(packed)
 	if err != nil {

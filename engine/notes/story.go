@@ -58,7 +58,7 @@ var (
 	lineStart  = regexp.MustCompile(`^(\d*)([-+=?.)])`)
 )
 
-// storyCode matches what a story would read inside of code, too.
+// storyCode matches text that has a special meaning in a story even inside Markdown code.
 var storyCode = regexp.MustCompile(`(?m)[<>]|\{\{|\[\[|^[-?!~#]|\n\n\n`)
 
 // escapeForStory returns the text of a note as Markdown that has no marks, terms or commands.

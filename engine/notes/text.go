@@ -48,8 +48,8 @@ func Blocks(text string) []Block {
 	return all
 }
 
-// Lines returns the lines of a paragraph in a markup language that knows &nbsp;, with which they
-// keep their indentation. plain and code must escape what they get.
+// Lines converts the lines of a paragraph to a markup language, and writes their indentation as &nbsp;. plain
+// formats ordinary text, and code formats a span of code. Both must escape their argument.
 func (b Block) Lines(plain, code func(string) string) []string {
 	var all []string
 	for line := range strings.SplitSeq(b.Text, "\n") {

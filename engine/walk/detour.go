@@ -22,8 +22,8 @@ const partialPrefix = "only"
 // IsDetourKey reports whether the answer of an address stands for a detour, and not for a choice.
 func IsDetourKey(key string) bool { return key == RivalKey || strings.HasPrefix(key, partialPrefix) }
 
-// mostFlipped is the largest number of components of a flip whose switches act alone. Each
-// combination of them is played.
+// mostFlipped is the largest number of components for which the reader can flip each patch switch separately. It
+// is limited because every combination of the switches is played.
 const mostFlipped = 4
 
 // A Detour is an alternative to a move, which the reader can try and take back: another order of
@@ -99,9 +99,8 @@ func playDetours(m *Move, b engine.Block, before Part) ([]Detour, error) {
 	return []Detour{d}, err
 }
 
-// playRivalOrder parses a line "label | events | sentence" and plays its events. The detour ends
-// after them, where the sentence is true. It is an error if that run, or what must follow it, does
-// harm.
+// playRivalOrder parses a line "label | events | sentence" and plays its events. The sentence describes the state
+// after them, where the detour ends. It is an error if that run or its tail causes a failure.
 func playRivalOrder(m *Move, line string, before Part) (Detour, error) {
 	fields := strings.SplitN(line, " | ", 3)
 	if len(fields) < 3 || slices.Contains(fields, "") {

@@ -15,11 +15,11 @@ type Ending struct {
 	Conclusion analysis.Conclusion
 }
 
-// IsHarmless reports whether nobody is harmed, although a defect may lie dormant.
+// IsHarmless reports whether the run ends without a failure. It may still have a latent defect.
 func (e Ending) IsHarmless() bool { return e.Outcome == analysis.Well || e.Outcome == analysis.Dormant }
 
-// playToEnd plays a schedule and the events that must follow it. It returns the last state, or the
-// first harmful one from the end of the schedule on, and how the run ends.
+// playToEnd plays a schedule and its tail. It returns the last state and how the run ends. If the run fails, it
+// returns the state of the failure instead, but never a state before the end of the schedule.
 func playToEnd(setup engine.Setup, schedule engine.Schedule) (Part, Ending) {
 	account := analysis.NewAccount(nil, address.Of(setup.Scenario(), setup, schedule))
 	f := account.Forecast

@@ -67,8 +67,8 @@ func (e *Experiment) Trial(key string) *Trial {
 	return &e.Trials[i]
 }
 
-// readExperiment adds the experiment of the blocks from..to-1 to c, if they have one. It continues the last of the
-// earlier chapters' that has the same question.
+// readExperiment adds the experiment of the blocks from..to-1 to c, if they have one. If earlier chapters have
+// experiments with the same question, it continues the latest of them.
 func (r reader) readExperiment(c *Chapter, earlier []Chapter, from, to int) error {
 	var e *Experiment
 	for i := from; i < to; i++ {
@@ -131,7 +131,8 @@ func (e *Experiment) withLine(line string, c *Chapter, earlier []Chapter) (*Expe
 	return e, nil
 }
 
-// continueExperiment returns an experiment that knows all of the last one with a question.
+// continueExperiment returns a new experiment with the given question. It starts with the rows, columns and trials
+// of the latest earlier experiment that has the same question, and marks those trials as known.
 func continueExperiment(question string, earlier []Chapter) *Experiment {
 	e := &Experiment{Question: question}
 	for _, c := range earlier {
@@ -197,8 +198,9 @@ func (e *Experiment) addTrial(fields []string, start Part) error {
 	return nil
 }
 
-// play sets the trial's run: the events of start and of the column up to the step rest, without those that
-// cannot happen in the row's versions. It is an error if the model disagrees with the mark.
+// play sets the trial's run. The run has the events of start and then the column's events, up to step rest. Events
+// that cannot happen with the row's versions are left out. It is an error if the trial is marked ✕ and the
+// column's whole run does not fail, or the other way round.
 func (t *Trial) play(start Part, row, column axis, rest int) error {
 	s, prefix := start.At.Scenario, start.At.Schedule[:start.At.Step]
 	setup, err := s.Setup(start.At.Setup.Words() + " " + row.set + " " + column.set)
@@ -234,7 +236,8 @@ func (t *Trial) play(start Part, row, column axis, rest int) error {
 	return nil
 }
 
-// checkValues compares the state with "KEY=VALUE, …", and the explanation's marks.
+// checkValues returns an error unless the trial's state has the values in a list "KEY=VALUE, …", and can fill in
+// each mark of the explanation.
 func (t *Trial) checkValues(values string) error {
 	for pair := range strings.SplitSeq(values, ", ") {
 		key, want, _ := strings.Cut(pair, "=")

@@ -32,8 +32,8 @@ func Find(all []About, at address.Chapter) (i int, exact bool) {
 	return nearest, distance == 0
 }
 
-// Replaces reports whether an address has a former name or number of the chapter. It was made for an
-// older walkthrough then, in which it may have shown another state.
+// Replaces reports whether an address uses an old name or number of the chapter. Such a link was made for an older
+// version of the walkthrough, where it may have shown another state.
 func (a About) Replaces(at address.Chapter) bool {
 	if at.Name == "" {
 		return slices.Contains(a.Was, at.N)

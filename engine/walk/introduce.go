@@ -16,21 +16,22 @@ import (
 //	{{introduces Raft log, flushed, scm}}
 const introduceMark = "{{introduces "
 
-// omitMark begins a line of the first chapter that names places and nodes which the main part does without.
+// omitMark begins a line of the first chapter. The line lists the places and nodes that the diagram leaves out,
+// except in the chapters for maintainers.
 const omitMark = "{{omits "
 
-// drawMark begins a line that names all that the stage draws from this chapter on.
+// drawMark begins a line that lists everything that the diagram draws from this chapter on.
 const drawMark = "{{draws "
 
 // placePrefix distinguishes the key of a place from the name of a mark, which may be the same text.
 const placePrefix = "place "
 
-// Omits reports whether the stage leaves a place out, with its room.
+// Omits reports whether the diagram leaves a place out and keeps no space for it.
 func (p Part) Omits(place scene.Place) bool {
 	return slices.Contains(p.omitted, placePrefix+place.ID()) || p.drawn != nil && !slices.Contains(p.drawn, placePrefix+place.ID())
 }
 
-// OmitsNode reports whether the stage leaves a node out, with its room.
+// OmitsNode reports whether the diagram leaves a node out and keeps no space for it.
 func (p Part) OmitsNode(n scene.Node) bool {
 	namesNodes := slices.ContainsFunc(p.drawn, func(key string) bool { return !strings.HasPrefix(key, placePrefix) })
 	return slices.Contains(p.omitted, n.Key) || namesNodes && !slices.Contains(p.drawn, n.Key)
@@ -55,7 +56,8 @@ func (p Part) Drawn(n scene.Node) []scene.Place {
 // IsArranged reports whether a line {{draws …}} has chosen what the stage omits.
 func (p Part) IsArranged() bool { return p.drawn != nil }
 
-// keepArrangements gives each main chapter without a line {{draws …}} that of the one before. A summary draws what it shows.
+// keepArrangements lets a line {{draws …}} apply to the following main chapters too, until one has its own line. A
+// summary does not inherit the line.
 func (w *Walk) keepArrangements() {
 	var drawn []string
 	for i := range w.Chapters[:w.Main()] {

@@ -21,7 +21,7 @@ type Part struct {
 	introduces []string // names of what the stage draws from here on
 	blank      []string // names of what a later part introduces
 	omitted    []string // keys of places that are not drawn
-	drawn      []string // if not empty, the keys of the only places that are; with keys of nodes, of the only nodes
+	drawn      []string // if not empty, only these places are drawn; if it has keys of nodes, only those nodes
 	outlined   []placeName
 	trace      engine.Trace
 	view       engine.View
@@ -40,9 +40,9 @@ func NewPart(at address.Address, text string, cells ...string) Part {
 	return Part{Text: text, At: at, shownCells: cells, trace: trace, view: trace.View(at.Step)}
 }
 
-// Since returns the step from which the changes between another part and p are shown. If p
-// continues the other's run, that is the other's last step. If p goes back on that run, it is p's
-// own step, and back is true. If the runs differ, it is 0, and fresh is true.
+// Since returns the step from which changes are shown when the reader goes from other to p. If p continues the run
+// of other, that is the step of other. If p is an earlier step of that run, it is the step of p, and back is true.
+// If the runs or their setups differ, it is 0, and fresh is true.
 func (p Part) Since(other Part) (step int, fresh, back bool) {
 	mine, its := p.At.Schedule[:p.At.Step], other.At.Schedule[:other.At.Step]
 	switch {

@@ -13,7 +13,8 @@ const (
 	stripsMark    = "{{strips "
 )
 
-// A Takeaway leads from a chapter beyond the run that the lesson has shown.
+// A Takeaway holds a chapter's optional extras: a question about another system, and a link to other timings of
+// the racing event.
 type Takeaway struct {
 	Question, Answer string // about another system, in Markdown; empty if there is none
 

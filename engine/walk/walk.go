@@ -44,7 +44,8 @@ type Chapter struct {
 // Waits reports whether the chapter has a question, a move or an experiment.
 func (c Chapter) Waits() bool { return c.Ask != nil || c.Move != nil || c.Experiment != nil }
 
-// Asks reports whether the reader predicts something: an answer, which of two orders does harm, or a cell.
+// Asks reports whether the reader predicts something: the answer to a question, which of two orders fails, or the
+// result of a cell in an experiment.
 func (c Chapter) Asks() bool { return c.Ask != nil || c.Move.Rival() != nil || c.Experiment != nil }
 
 // First returns the part that a reader sees first.

@@ -99,7 +99,7 @@ func joinWithOr(names []string) string {
 	return strings.Join(names[:len(names)-1], ", ") + " or " + names[len(names)-1]
 }
 
-// Bound is a question about the states of one setup.
+// Bound is a question whose cells [Bind] has located in the view of one setup.
 type Bound struct {
 	Question Question
 	terms    []*boundCondition

@@ -72,7 +72,7 @@ func bindCondition(c Condition, v engine.View) (*boundCondition, error) {
 	return t, nil
 }
 
-// findAlias returns the place of the alias with a key or a row.
+// findAlias returns the position of the cell in v.Aliases whose full key or row equals key.
 func findAlias(key string, v engine.View) (engine.CellPlace, bool) {
 	for _, f := range listViewCells(engine.View{Panels: v.Aliases}) {
 		if f.Key == key || f.row == key {

@@ -10,11 +10,11 @@ import (
 	"interleave/engine/explore"
 )
 
-// maxValueStates limits the search for a value that the answer itself did not need.
+// maxValueStates limits the extra search that checks whether the values in a question occur at all.
 const maxValueStates = 100_000
 
-// ValuesSeen reports whether each value of the question has occurred in a state that b has looked
-// at. Until then a value may be mistyped, and "KEY≠VALUE" true for that reason alone.
+// ValuesSeen reports whether each value of the question has occurred in a state that b has looked at. A value that
+// has not occurred may be a typo, and a typo makes "KEY≠VALUE" true in every state.
 func (b *Bound) ValuesSeen() bool {
 	return !slices.ContainsFunc(b.terms, func(t *boundCondition) bool { return t.Is != Differs && !t.met.Load() })
 }
@@ -41,8 +41,8 @@ func (b *Bound) AnswerRun(t engine.Trace, step int) string {
 	return prependWarning(b.unseenValueWarning("In this run ", true), Recorded(step))
 }
 
-// unseenValueWarning returns a warning about a value that no state has had, or "". A value that
-// resembles one that did occur comes first. With onlyTypos it warns of no other.
+// unseenValueWarning returns a warning about a value of the question that no state has had, or "". It prefers a
+// likely typo: a value that resembles a value which did occur. With onlyTypos, it warns only of likely typos.
 func (b *Bound) unseenValueWarning(prefix string, onlyTypos bool) string {
 	unknown := ""
 	for _, t := range b.terms {

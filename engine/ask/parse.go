@@ -7,10 +7,11 @@ import (
 	"interleave/engine"
 )
 
-// begins is the beginning of a condition: a key, and what is said of it.
+// begins matches the start of a condition: a key, followed by an operator or by "differs".
 var begins = regexp.MustCompile(`^(?:(?:and|&&)\s+)?([^\s,;=≠!<>"']+)(?:\s*(==|=|!=|≠|<>)\s*|\s+(differs)(?:[\s,;]|$))`)
 
-// follows is the beginning of a condition behind a value, which may have signs of its own.
+// follows matches the start of the next condition after a value. It is stricter than begins, because a value may
+// itself contain signs such as "=": a key before an operator must have a slash.
 var follows = regexp.MustCompile(`^(?:(?:and|&&)\s+)?(?:[^\s,;=≠!<>"']*/[^\s,;=≠!<>"']+\s*(?:=|!=|≠|<>)|[^\s,;=≠!<>"']+\s+differs(?:[\s,;]|$))`)
 
 const example = "Write a cell and its value, as in om1/bucket/b=present."

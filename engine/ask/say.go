@@ -8,7 +8,7 @@ import (
 	"interleave/engine/explore"
 )
 
-// OtherOrders is the sentence for a recorded run that has no state which answers the question.
+// OtherOrders is the answer for a recorded run in which no state meets the conditions.
 const OtherOrders = "Not in this run. Other orders are not in this file."
 
 // Says words the answer of a search. If a value of the question never occurred, it says so first.

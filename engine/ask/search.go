@@ -7,8 +7,9 @@ import (
 	"interleave/engine/explore"
 )
 
-// Search looks for the nearest state in which all conditions are true. The result has one
-// answer, as that of a reachable rule. Its Reason questions a value that never occurred.
+// Search looks for the nearest state in which all conditions are true. The result has one answer, in the form of
+// an answer for a reachable-property. If a value in the question never occurred, the answer's Reason may warn that
+// it is mistyped.
 func (b *Bound) Search(ctx context.Context, m engine.Machine, o explore.Options) explore.Result {
 	r := explore.FindEach(ctx, m, o, func() func(engine.State) bool {
 		read := engine.CellReader(m, b.places)

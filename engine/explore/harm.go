@@ -8,9 +8,9 @@ import (
 	"interleave/engine"
 )
 
-// HarmQuery asks whether any order of events from a state does harm. Harm is a state that breaks
-// one of the always-rules, or a rest or a loop of fair events that misses one of the
-// eventually-rules.
+// HarmQuery asks whether any interleaving from a state leads to a failure. A failure is a state that violates one
+// of the invariants in Rules. It is also a failure if the system comes to rest, or loops through fair events,
+// without meeting one of the liveness properties in Rules.
 type HarmQuery struct {
 	From  engine.State
 	Rules []int // indexes into the result of [engine.Machine.Check]; From must break none of them
@@ -75,8 +75,8 @@ type harmSearch struct {
 	lowerBound   int // no path that the search has missed is shorter than this
 }
 
-// harmfulStates holds the states that break one rule. If mayPassThrough is not nil, a path to them
-// counts only if it accepts every state on the way.
+// harmfulStates holds the states that violate one property. If mayPassThrough is not nil, a path to them counts
+// only if mayPassThrough accepts every state on the way.
 type harmfulStates struct {
 	states         []uint32
 	mayPassThrough func(n uint32) bool

@@ -93,8 +93,8 @@ func (g *subgraph) visit(n, from uint32) {
 	g.order, g.from = append(g.order, n), append(g.from, from)
 }
 
-// isExpanded reports whether the successors of state n are known. In an incomplete search, those of
-// the last states are not.
+// isExpanded reports whether the successors of state n are known. An incomplete search does not know the
+// successors of its last states.
 func (g *subgraph) isExpanded(n int) bool { return n < g.space.Expanded() }
 
 // stopKindAt returns DeadEnd if no event at all is enabled in state n, and Standstill otherwise.

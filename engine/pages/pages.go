@@ -12,8 +12,7 @@ import (
 // minLargeBytes is the size in bytes from which a slice gets large pages and is reused.
 const minLargeBytes = 16 << 10
 
-// freed has a *sync.Pool for each kind of slice. The garbage collector empties it when
-// nobody comes for what is there.
+// freed has a *sync.Pool for each kind of slice. The garbage collector drops the slices that are not reused.
 var freed sync.Map
 
 // kind is the type and the length of slices that can replace each other.

@@ -2,8 +2,8 @@ package pages
 
 import "syscall"
 
-// huge is the size of a large page of the processors that have them at this size;
-// others take the advice for what is in it.
+// huge is the size of a large page. On a processor with another size, the advice applies to the pages that fit
+// into the range.
 const huge = 2 << 20
 
 // adviseHugePages asks the system for large pages for a range of memory. The rest of those pages

@@ -11,14 +11,14 @@ import (
 	"interleave/engine/explore"
 )
 
-// The bounds of a stored search. They are those of a server, which repeats it.
+// The bounds of a stored search. A server repeats the search with the same bounds.
 const (
 	MaxStates = 2_000_000
 	MaxMemory = 400 << 20
 )
 
-// proofFactor is how much larger than those bounds the search of the patch in a report's own setup,
-// or one of Check's table, may be. Only tests repeat such a search.
+// proofFactor multiplies MaxStates and MaxMemory for two kinds of search: of the patch in the report's own setup,
+// and of the setups in Check's table. Only tests repeat these larger searches.
 const proofFactor = 2
 
 // The random runs of a setup that is too large to search.
@@ -51,8 +51,8 @@ func ReportSetups(s *engine.Scenario) []engine.Setup {
 // it is too large. It returns the text of [engine.Scenario.ReportVerdicts], which is empty if all
 // are declared. If answer.txt has a statement about Check's table, the text has its searches too.
 //
-// The search of the patch may have twice [MaxStates], unless the scenario's text already has random
-// runs in its place. Without that text, it is tried again.
+// The search of the patch may have twice [MaxStates]. That larger search is skipped if ReportVerdicts already has
+// random runs for the setup. Remove the stored text to try it again.
 func CheckReport(ctx context.Context, s *engine.Scenario) (string, error) {
 	var b strings.Builder
 	simulated := ReadSimulations(s)

@@ -2,9 +2,8 @@ package compare
 
 import "interleave/engine"
 
-// Breaks returns the first step of a run at which a promised property is broken, or -1. An empty
-// name stands for any property. A rule that must happen in the end is broken only in a run that has
-// Ended.
+// Breaks returns the first step of a run at which a promised property is violated, or -1. An empty name stands for
+// any property. A liveness property counts as violated only in a trace from [engine.Trace.Ended].
 func Breaks(t engine.Trace, property string) int {
 	for n := range t.Steps {
 		for _, v := range t.Steps[n].Verdicts {
@@ -16,8 +15,8 @@ func Breaks(t engine.Trace, property string) int {
 	return -1
 }
 
-// Lost returns the steps of now whose event does not happen there, but happens more often in
-// before.
+// Lost returns the steps of now whose event can no longer happen. A step that does not happen counts only if its
+// event happens more often in before than in now.
 func Lost(before, now engine.Trace) []int {
 	happened := map[int]int{}
 	for _, s := range before.Steps[1:] {
@@ -51,9 +50,9 @@ type Move struct {
 // Distance returns by how many places the event was moved.
 func (m Move) Distance() int { return max(m.From-m.To, m.To-m.From) }
 
-// Moves returns the smallest moves of one event after which a run does not break a property. The
-// smallest lose the fewest events, and among those move the least far. Moves that break another
-// rule come first, and only if they are smaller than all that break nothing.
+// Moves returns the smallest moves of a single event that keep a run from violating a property. A move is smaller
+// if fewer events become impossible, and then if its distance is shorter. Moves that violate another property are
+// included only if they are smaller than every move that violates nothing. They then come first.
 //
 // It calls more before each replay. If that returns false, whole is false, and smaller moves may
 // exist.
@@ -100,8 +99,8 @@ func keepSmallestMoves(all []Move, m Move) []Move {
 	return all
 }
 
-// preferHarmlessMoves leaves out moves that break something else where one that breaks nothing is
-// as small.
+// preferHarmlessMoves joins two lists of moves: other violates another property, and nothing violates none. It
+// leaves out other if the moves in nothing are at least as small.
 func preferHarmlessMoves(other, nothing []Move) []Move {
 	if len(other) > 0 && len(nothing) > 0 && (nothing[0].Lost < other[0].Lost || nothing[0].Lost == other[0].Lost && nothing[0].Distance() <= other[0].Distance()) {
 		return nothing
@@ -124,7 +123,7 @@ func withEventMoved(s engine.Schedule, from, to int) engine.Schedule {
 	return append(append(rest[:to-1:to-1], e), rest[to-1:]...)
 }
 
-// Given is one component given another version.
+// Given describes the result of giving one component another version.
 type Given struct {
 	Switch engine.Switch
 	Choice engine.Option
@@ -155,8 +154,8 @@ func OneVersion(t engine.Trace, setup engine.Setup, property string) []Given {
 	return all
 }
 
-// Swaps counts the exchanges of two neighbours that are different events, and those after
-// which a property is still broken. more is as for Moves.
+// Swaps tries each swap of two adjacent, different events. all is the number of swaps, and still the number after
+// which the property is still violated. more and whole are as for [Moves].
 func Swaps(t engine.Trace, property string, more func() bool) (still, all int, whole bool) {
 	schedule := scheduleOf(t)
 	for n := 1; n < len(schedule); n++ {

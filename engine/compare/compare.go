@@ -11,7 +11,7 @@ import (
 // Pair is one schedule replayed under two setups. Both traces have the same length.
 type Pair struct {
 	A, B engine.Trace
-	Same int // steps from the start on that are known to be Alike: nobody looks there for a difference
+	Same int // the number of leading steps that are known to be Alike; First and Telling skip them
 }
 
 // Of replays a schedule under two setups of one scenario.

@@ -9,8 +9,8 @@ import (
 // Second begins the keys of the second run's panels in a joined view.
 const Second = "b:"
 
-// Join returns a view with the components of both runs, the second behind the first. So
-// whatever shows one run can show two.
+// Join returns one view with the components of both runs. The components of a come before the components of b. So
+// code that shows one run can also show two.
 func Join(a, b engine.View) engine.View {
 	var v engine.View
 	for _, kind := range append(a.Kinds(), b.Kinds()...) {

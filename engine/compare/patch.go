@@ -30,8 +30,8 @@ type Alternative struct {
 // Exists reports whether there is an alternative.
 func (a Alternative) Exists() bool { return a.Relation != NoAlternative }
 
-// Counterpart returns a setup with the patched versions, or with the shipped ones if it is
-// patched already. Its settings stay.
+// Counterpart returns the given setup with the patched versions, or with the unpatched versions if it is patched
+// already. The settings stay the same.
 func Counterpart(of engine.Setup) Alternative {
 	if setup, ok := WithRole(of, engine.SetupPatched); ok && setup != of {
 		return Alternative{setup, Patched, "With the patch"}
@@ -56,8 +56,8 @@ func Baseline(of engine.Setup) Alternative {
 	return Alternative{}
 }
 
-// WithRole returns a setup with the versions of the declared setup that has a role. Its settings
-// stay. ok is false if the scenario declares no such setup.
+// WithRole returns the given setup with its versions taken from the declared setup that has the role, such as
+// "patched". The settings stay the same. ok is false if the scenario declares no such setup.
 func WithRole(of engine.Setup, role engine.SetupRole) (setup engine.Setup, ok bool) {
 	named, ok := of.Scenario().Named(string(role))
 	if !ok {
@@ -81,8 +81,8 @@ func nextGraphVersion(of engine.Setup) Alternative {
 	return Alternative{}
 }
 
-// Versions returns the versions of a named setup, as assignments for the components of another
-// setup. A component that the named setup lacks gets the version of the first one.
+// Versions returns the assignments that give each component of in the version that it has in named. A component
+// that named lacks gets the version of the first component.
 func Versions(named, in engine.Setup) []engine.Assignment {
 	absent := func(sw engine.Switch, u engine.Setup) bool { return sw.Absent != nil && sw.Absent(u) != "" }
 	var all []engine.Assignment
@@ -99,8 +99,8 @@ func Versions(named, in engine.Setup) []engine.Assignment {
 	return all
 }
 
-// Joining returns the patch for each component that the setup to has and from lacks. It returns nil
-// unless all components of from are patched.
+// Joining returns assignments that patch the new components: the components that the setup to has and the setup
+// from lacks. It returns nil unless all components of from are patched.
 func Joining(from, to engine.Setup) (joining []engine.Assignment) {
 	if patched, ok := WithRole(from, engine.SetupPatched); !ok || patched != from {
 		return nil
@@ -115,7 +115,7 @@ func Joining(from, to engine.Setup) (joining []engine.Assignment) {
 	return joining
 }
 
-// Version is one version for every component that may run it.
+// Version is a version of the code, with the assignments that select it on every component that offers it.
 type Version struct {
 	Key, Title string
 	Set        []engine.Assignment

@@ -95,8 +95,8 @@ func ruleTitle(setup engine.Setup, rule string) string {
 
 // Judge answers with what searches have found by now.
 //
-// It does not matter whether somebody promises a rule. A patched version that breaks one
-// which nobody promised still does harm, so that is neither "fixed" nor free of limits.
+// It does not matter whether a property is promised. If the patched version violates a property that nobody
+// promised, that is still a failure. The patch then counts as not fixing the bug, or as having a known limitation.
 func (c *Case) Judge(found Found) Judgement {
 	j := Judgement{Rule: c.rule, Title: c.title, HasPatch: c.hasPatch, Merged: c.merged, stated: c.stated}
 	if r, ok := found(c.shipped); ok {
@@ -128,8 +128,9 @@ func (c *Case) Judge(found Found) Judgement {
 	return j
 }
 
-// isRegression reports whether a promised rule that is no part of the proof fails only with the patch.
-// What must be possible counts unless it is known to be impossible as shipped, too.
+// isRegression reports whether a promised property fails only with the patch. The properties by which the patch is
+// judged do not count. A reachable-property that the patch makes unreachable is a regression, unless it is known
+// to be unreachable without the patch too.
 func (c *Case) isRegression(a explore.Answer, found Found) bool {
 	if !a.Failed() || a.Unpromised || c.isProofRule(a.Name) {
 		return false

@@ -12,8 +12,8 @@ import (
 	"interleave/engine/sentences"
 )
 
-// stated holds what the files of a report say about its patch. A limitation in answer.txt needs no
-// preset, and no verdict may be better than the lines below it.
+// stated holds what the files of a report say about its patch. The verdict needs it because answer.txt can state a
+// limitation without a preset, and the verdict must not sound better than the points listed below it.
 type stated struct {
 	wasRun          bool   // on the real system
 	fixes           string // the author's name for what is fixed

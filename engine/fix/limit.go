@@ -89,8 +89,9 @@ func withoutPatch(setup engine.Setup) engine.Setup {
 	return setup
 }
 
-// isConfirmed reports whether the preset shows a limit. Its own run decides that if it can: one
-// that ends well shows a way out. Otherwise a search does.
+// isConfirmed reports whether the preset shows a known limitation. A preset with a cost always does. Otherwise its
+// own run decides if it can: a run that meets a liveness property shows a way out, and no limitation. If the run
+// leaves it open, a search decides.
 func (l limitPreset) isConfirmed(found Found) Answer {
 	if l.preset.CostAt > 0 {
 		return Yes
@@ -117,8 +118,8 @@ func (l limitPreset) toOpenLimit(found Found) Open {
 	return o
 }
 
-// classifyLimitOrigin compares a limit with the shipped version. sameRun says whether the run of
-// the limit breaks the rule there. One such run shows that the limit is old, but only a complete
+// classifyLimitOrigin says whether a known limitation also exists without the patch. sameRun says whether its run
+// violates the property in the unpatched setup. One such run shows that the limitation is old, but only a complete
 // search shows that it is new.
 func classifyLimitOrigin(sameRun Answer, found Found, shipped engine.Setup, rule string) Origin {
 	if sameRun == Yes {

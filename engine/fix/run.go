@@ -5,8 +5,9 @@ import (
 	"interleave/engine/analysis"
 )
 
-// Breaks reports whether a run breaks a rule. If the rule must hold in the end, the run goes
-// on until it is over.
+// Breaks reports whether a run violates a property. For a liveness property, it first continues the run with its
+// tail. The answer is No only if that run settles and meets the property. An invariant that holds in this run
+// gives Unknown, because another run may violate it.
 func Breaks(t engine.Trace, rule string) Answer {
 	answer, _ := findViolation(t, rule)
 	return answer

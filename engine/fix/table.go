@@ -6,7 +6,7 @@ import (
 	"interleave/engine/internal/rollout"
 )
 
-// These names exist for the server's Check page. Models need none, and they may change in any release.
+// These names exist for the server's Check page. Models need none.
 type (
 	// Table judges each set of patched nodes, and each other version.
 	Table = checktable.Table

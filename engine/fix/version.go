@@ -62,8 +62,8 @@ func firstFailure(r explore.Result) (explore.Answer, bool) {
 	return r.Answers[i], true
 }
 
-// runsSameCode reports whether the components that two setups share have the same switches, and
-// no other component brings a further version.
+// runsSameCode reports whether two setups run the same code. Each switch that both have must have the same choice.
+// A component that only one setup has must run a version that a shared component also runs.
 func runsSameCode(a, b engine.Setup) bool {
 	var shared, extra []string
 	for _, sw := range a.Scenario().Switches {

@@ -38,15 +38,15 @@ type Row struct {
 	Seen    Sight // zero for context that leads nowhere
 	Counter Sight // of the counter; zero for context
 	Met     bool  // false for context
-	// Err is why there is no answer, where somebody keeps the row all the same.
+	// Err says why there is no answer. A caller sets it if it keeps the row despite an error.
 	Err error
 }
 
-// Differs reports whether the counter gives another answer than is expected, so
-// that the claim could have failed.
+// Differs reports whether the claim's control run gives another answer than the expected one. That shows that the
+// claim's test can fail.
 func (r Row) Differs() bool { return r.Counter.Got != r.Claim.Expected }
 
-// Sight is an answer and where it was found.
+// Sight holds the answer to a claim's question, and the state in which it was found.
 type Sight struct {
 	Got string
 	// At is where the answer was found: the last state that was looked at, or

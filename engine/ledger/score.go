@@ -28,8 +28,8 @@ func Count(rows []Row) Score {
 	return t
 }
 
-// Open reports whether there is no answer yet: a search was cut. A model that fails is an
-// answer.
+// Open reports whether the claim has no answer yet, as when its search was cut short. A panic of the model counts
+// as an answer.
 func (r Row) Open() bool {
 	var f *engine.Failure
 	return r.Err != nil && !errors.As(r.Err, &f)

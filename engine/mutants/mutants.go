@@ -1,7 +1,6 @@
-// Package mutants changes a model in one place after the other and asks whether
-// anything that the scenario says notices: a claim that is not met any more, or
-// a property that gets another verdict. What is never noticed, nothing guards;
-// a property or a claim that notices nothing may be one that cannot fail.
+// Package mutants runs mutation tests on a model. It changes one place at a time, and checks whether the scenario
+// notices: a claim is no longer met, or a property gets another verdict. A change that goes unnoticed shows a part
+// of the model that nothing checks. A property or a claim that notices no change may be unable to fail.
 //
 // Guards without a value are what this tests best. If an effect asks the same rule as its
 // guard, then lifting the guard changes nothing. Effects keep their order, and properties
@@ -39,8 +38,8 @@ const (
 	ByVerdict By = "verdict" // a property of a setup
 	ByLength  By = "length"  // only the length of a shortest schedule
 	ByStory   By = "story"   // only what a story prints: a value that nothing judges
-	// Equivalent is a mutant that is none: what happens twice leads, from every
-	// state that is looked at, where it leads when it happens once.
+	// Equivalent means that the mutation changes nothing. In every state that was tested, doing the
+	// mutated step twice has the same result as doing it once.
 	Equivalent By = "equivalent"
 	ByNothing  By = "nothing"
 )
@@ -70,12 +69,12 @@ type Lab struct {
 	Threads   int              // of a search; 0: one for each processor
 }
 
-// sampleStateCount is the number of states at the beginning of each setup of
-// the notes that are examined for possible mutations. The presets lead further.
+// sampleStateCount is how many of the first states of each setup in the notes are examined for possible mutations.
+// The runs of the presets supply deeper states.
 const sampleStateCount = 400
 
-// New looks at a scenario: at the states of its presets, and at the first ones
-// of each setup of its notes.
+// New returns a lab for a scenario. It collects the possible mutations from the states of the presets, and from
+// the first states of each setup in the scenario's notes.
 func New(s *engine.Scenario) (*Lab, error) {
 	notes, err := ReadNotes(s)
 	if err != nil {
@@ -126,9 +125,9 @@ func New(s *engine.Scenario) (*Lab, error) {
 	return l, nil
 }
 
-// playableStories returns the stories that the unchanged model can play, with
-// what it prints. Their files may be outdated, as during go test -update. Then
-// every mutant would differ.
+// playableStories returns the stories that the unchanged model can play, with its current output as the expected
+// output. The output in their files may be outdated, as during go test -update, and every mutant would then differ
+// from it.
 func playableStories(s *engine.Scenario) ([]engine.Story, error) {
 	all, err := s.Tell()
 	if err != nil {
@@ -172,9 +171,9 @@ func firstStates(m engine.Machine, most int) []engine.State {
 	return states
 }
 
-// Try says how one mutation is noticed. Claims come first: they take a moment.
-// Then the setups of the notes are searched, until a verdict differs. Of one that
-// nothing notices it says in how many states of which setup it differs.
+// Try applies one mutation and returns what notices it. It checks the claims first, because that is fast. Then it
+// searches the setups until a verdict differs, and at last it plays the stories. If nothing notices the mutation,
+// Notice.What names the first setup whose number of states or transitions has changed, if there is one.
 func (l *Lab) Try(ctx context.Context, mutation engine.Mutation) (Notice, error) {
 	n := Notice{Mutation: mutation, By: ByNothing}
 	mutant, panics, err := l.buildMutant(mutation)
@@ -237,8 +236,8 @@ func (l *Lab) buildMutant(mutation engine.Mutation) (*engine.Scenario, *atomic.B
 	return mutant, &panics, err
 }
 
-// searchMutant searches a setup in a mutant, to at most about twice as many
-// states as there were.
+// searchMutant searches a setup in a mutant. It stops at about twice the number of states in before, the result
+// without the mutation.
 func (l *Lab) searchMutant(ctx context.Context, mutant *engine.Scenario, u engine.Setup, before explore.Result) (explore.Result, error) {
 	same, err := mutant.Setup(allChoicesInWords(u))
 	if err != nil {
@@ -301,9 +300,9 @@ func (l *Lab) addDeclaredSetups() error {
 	return nil
 }
 
-// isEquivalent reports whether the events of a mutant lead where they led
-// before, from the first states of the setups of the notes. Searches have come
-// to as many states and transitions in all of them.
+// isEquivalent reports whether the mutated action leads to the same states as the original action. It tests this
+// from the first states of each setup in the notes. The caller has already checked that the searches find as many
+// states and transitions as before.
 func (l *Lab) isEquivalent(mutation engine.Mutation) bool {
 	var panics atomic.Bool
 	for _, u := range l.notes.Setups {
@@ -346,8 +345,8 @@ func (l *Lab) baselineResult(ctx context.Context, i int) explore.Result {
 	return l.before[i]
 }
 
-// compareResults says in which verdict two searches differ, or in which length.
-// A verdict that the second search has not come to does not count.
+// compareResults returns the first verdict in which two searches differ, or else the first schedule whose length
+// differs. It ignores a property that the second search has not decided.
 func compareResults(before, after explore.Result) (By, string) {
 	by, what := ByNothing, ""
 	for _, a := range before.Answers {

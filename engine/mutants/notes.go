@@ -9,7 +9,7 @@ import (
 	"interleave/engine"
 )
 
-// Notes are what a scenario says of its mutations, in a text of lines:
+// Notes holds a scenario's mutants.txt, which has these kinds of line:
 //
 //	setup WORDS            a setup in which they are searched
 //	setup WORDS | ACTIONS  one for the mutants of some actions alone; -: of none, it
@@ -20,15 +20,16 @@ import (
 //	property NAME | WHY    a property that no mutation and no declared setup breaks
 //	claim ID | WHY         a claim that no mutation concerns
 //
-// A star for the action or for what is changed stands for any. Lines that begin
-// with # and empty ones are left out.
+// A star in place of the action, or of what is changed, matches anything. Empty lines and lines that begin with #
+// are ignored.
 type Notes struct {
 	Setups []Setup
 	Small  int
 	Why    []Why
 }
 
-// Setup is one in which mutants are searched, of some actions or of all.
+// Setup is a setup in which mutants are searched. If Actions is not empty, only the mutants of those actions are
+// searched there.
 type Setup struct {
 	engine.Setup
 	Actions []string
@@ -42,7 +43,7 @@ func (u Setup) coversAction(action string) bool {
 	return slices.ContainsFunc(u.Machine().Events(), func(e engine.EventInfo) bool { return e.Action == action && e.Absent == "" })
 }
 
-// Why returns the recorded reason why something goes unnoticed.
+// Why holds the recorded reason why something goes unnoticed.
 type Why struct{ What, Because string }
 
 // ReadNotes reads the notes of a scenario. The error names the line.

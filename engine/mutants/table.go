@@ -25,10 +25,9 @@ func (g Guard) String() string {
 	return g.Name + "  fails in " + g.By
 }
 
-// Guards says of each property and each claim what makes it fail. A property is
-// looked for in the setups, in what the mutations were noticed by, and at last
-// in searches of the mutations in the setups of the notes. A claim always has a
-// counter: another run in which the same question has another answer.
+// Guards returns, for each property and each claim, what makes it fail. For a property it looks at the unchanged
+// setups first, and then at notices. At last it searches the mutants in the setups of the notes. A claim always
+// has a control run (its counter), in which the same question has another answer.
 func (l *Lab) Guards(ctx context.Context, notices []Notice) ([]Guard, error) {
 	by, err := l.findWhatBreaksProperties(ctx, notices)
 	if err != nil {
@@ -146,8 +145,8 @@ var says = map[By]string{
 	ByStory: "by what a story prints alone", ByNothing: "by nothing", Equivalent: "equivalent",
 }
 
-// Noticed reports whether a property or a claim depends on what was changed. The
-// length of a schedule and what a story prints are held by golden files alone.
+// Noticed reports whether a claim, a verdict or a panic reveals the mutation, or the mutant is equivalent. A
+// change in the length of a schedule or in a story's output does not count, because only golden files check those.
 func (n Notice) Noticed() bool {
 	return n.By == ByClaim || n.By == ByVerdict || n.By == ByPanic || n.By == Equivalent
 }

@@ -142,8 +142,8 @@ func HappensOnly(who string, step int) string {
 	return fmt.Sprintf("%s, step %d can happen.", who, step)
 }
 
-// Instead compares a value of another run with that of this one. where begins the sentence, as in
-// "At step 15" or "With the patch".
+// Instead returns a sentence that compares the value of another run (there) with the value of this run (here):
+// "With the patch, om2's index is 3, not 2." where begins the sentence, as in "At step 15" or "With the patch".
 func Instead(where, component, label, there, here string) string {
 	if strings.Contains(there+here, " ") {
 		there, here = "“"+there+"”", "“"+here+"”"

@@ -12,8 +12,8 @@ import (
 
 var assignmentPattern = regexp.MustCompile(`([\w-]+)=([\w-]+)`)
 
-// Spell returns a sentence in which each choice of the scenario that is written for the terminal,
-// such as "kinds=ec", has the titles that the page's menus give it. All other text stays.
+// Spell replaces each choice in a sentence that is written as on the command line, such as "kinds=ec", by the
+// titles from the page's menus. All other text stays.
 func Spell(s *engine.Scenario, sentence string) string {
 	if !strings.Contains(sentence, "=") {
 		return sentence
@@ -89,8 +89,8 @@ func PageVersions(setup engine.Setup) string {
 	return Reword(sc, words)
 }
 
-// Reword returns words of a scenario as pages say them, by the "replaces" lines of its answer. JSON keeps the
-// words as they are declared.
+// Reword applies the "replaces" lines of a scenario's answer.txt to words, which gives the wording for pages. JSON
+// keeps the words as they are declared.
 func Reword(sc *engine.Scenario, words string) string { return answertext.Reword(sc.Answer, words) }
 
 // isPatchVersion reports whether a version is one that the patched setup gives to a component.

@@ -11,7 +11,7 @@ const (
 	onDatanode = "for SCM, and run on the datanodes"
 )
 
-// words has the notes by the IDs of their claims. A new claim has its note in words.
+// words has the spelled-out notes, by the ID of their claim. A new claim needs no entry: write its note in full.
 var words = map[string]string{
 	"16804-06": partlyRun, "16804-09": partlyRun, "16804-11": "with a higher term in place of a real failover",
 	"16804-34": withPatch, "16804-35": withPatch, "16804-36": withPatch,

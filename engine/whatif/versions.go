@@ -41,7 +41,8 @@ type Version struct {
 	Current bool // it is the setup that was asked about
 }
 
-// Versions returns a setup with each version on all components. Its settings stay.
+// Versions returns one setup for each version, in which all components that offer the version run it. The settings
+// stay the same.
 func Versions(of engine.Setup) []Version {
 	var all []Version
 	for _, v := range compare.Every(of) {

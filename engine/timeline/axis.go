@@ -61,8 +61,8 @@ func newAxis(slots []slot, last int) (a axis) {
 	return a.dividedBy(a.width())
 }
 
-// shrink takes room from the first optional text, or else from all, but none from dots. It reports
-// whether there was any to take.
+// shrink reduces the first optional slot to the size of a dot. If no slot is optional, it narrows all slots by a
+// tenth, but not below the size of a dot. It reports whether any slot has changed.
 func shrink(slots []slot) (hasShrunk bool) {
 	if i := slices.IndexFunc(slots, func(s slot) bool { return s.isOptional }); i >= 0 {
 		slots[i].left, slots[i].right, slots[i].isOptional = dotRoom, dotRoom, false
@@ -107,7 +107,8 @@ func packLoosest(slots []slot, last int) (a axis) {
 	return a
 }
 
-// clearance returns how much of one side of a text all steps keep clear of. Dots on adjacent lanes stay apart.
+// clearance returns how much room the steps of all lanes leave free on one side of a text. side is the width of
+// the text on that side. The result is enough to keep dots on adjacent lanes apart.
 func (s spacing) clearance(side float64) float64 { return max(side*s.reserved, min(side, dotRoom/2.0)) }
 
 // pack returns an axis in em, with each slot as far left as the spacing allows.

@@ -64,8 +64,9 @@ func fitNames(names []*name, step int) {
 	}
 }
 
-// shelveEssentials returns the shelves with the texts of the essential names. If those have no room, the
-// cause says only "▲ cause", and then the failure only "✕ failure", unless they are at the step.
+// shelveEssentials places the texts of the essential names, and returns them by shelf. If they do not fit, it
+// shortens the cause to "▲ cause", and then also the failure to "✕ failure". The name at the given step is never
+// shortened.
 func shelveEssentials(names []*name, step int, width float64) (shelves map[int][]placement) {
 	for _, brief := range [][]look{nil, {cause}, {cause, failure}} {
 		shelves = map[int][]placement{}
@@ -129,7 +130,8 @@ func (n *name) crowds(other *name, width float64, isEssential bool) bool {
 	return n.shelf == other.shelf && max(n.lane-other.lane, other.lane-n.lane) == 1 && distance < diagonal
 }
 
-// addLabel appends a label for one tier, or lets the last one go on.
+// addLabel appends a label for one tier. If the previous tier has the same text and shift, it extends that label
+// instead.
 func (n *name) addLabel(l label) {
 	if i := len(n.labels) - 1; i >= 0 && n.labels[i] == (label{n.labels[i].first, l.first - 1, l.text, l.shift}) {
 		n.labels[i].last = l.last

@@ -181,7 +181,7 @@ func outcomeSlots(band *stage.Band, lane int) []slot {
 	return []slot{{step: step, lane: lane, right: float64(stage.TextWidth(word)) + padding, isOnBand: true}}
 }
 
-// lastVisible returns the last step of which the drawing may tell what it does.
+// lastVisible returns the last step whose event the drawing may reveal.
 func (d Drawing) lastVisible() int {
 	if d.Conceals && d.Step >= 0 {
 		return d.Step

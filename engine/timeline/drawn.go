@@ -21,8 +21,8 @@ var entryWords = map[scene.Look]string{
 	scene.Held: "waits", scene.Corrupt: "damaged", scene.Applied: "applied", scene.Flushed: "flushed",
 }
 
-// A diagram is the scene of one step, with that of step 0, which tells the name of a slot from its
-// value. The zero value draws no cell.
+// A diagram holds the scene of one step, and the scene of step 0. Comparing them shows which text of a slot is its
+// name, and which is its value. The zero value draws no cell.
 type diagram struct{ now, initial scene.Scene }
 
 // A spot is the position of an item in a scene.
@@ -85,8 +85,9 @@ func (d diagram) label(key, own string) string {
 	return withDetail(title, strings.TrimPrefix(own, title+", "), values[0].isSummary())
 }
 
-// text returns the diagram's words for the cell with a full key, whose own words are said. It returns
-// those if no single shape stands for the cell, and adds them to a summary of several cells.
+// text returns the words that the diagram shows for the cell with the given full key. said is the cell's own
+// wording, which is returned if no single shape stands for the cell. If the shape sums up several cells, said is
+// added in parentheses.
 func (d diagram) text(key, said string) string {
 	drawn := ""
 	switch found := findShapes(d.now, key); {
@@ -110,8 +111,8 @@ func withDetail(text, detail string, isNeeded bool) string {
 	return text + " (" + detail + ")"
 }
 
-// queueText lists the items of a queue. It returns "" for another place, and for items of two lines,
-// which the cell puts into one.
+// queueText returns the texts of a queue's items, separated by spaces. It returns "" if the place is no queue. It
+// also does so if an item has two lines, because the cell's own text has both on one line.
 func queueText(p *scene.Place) string {
 	var texts []string
 	for _, item := range p.Items {
@@ -148,8 +149,8 @@ func (d diagram) slotText(at spot, said string) string {
 	return item.Text
 }
 
-// namesSlot reports whether a text is the name of a slot: it ends the slot's head, or else it is a word
-// that the slot had at step 0.
+// namesSlot reports whether a text is the name of a slot rather than its value. If the slot has a heading, a name
+// is the end of that heading. Otherwise a name has a letter, and is the slot's text at step 0.
 func namesSlot(text string, initial scene.Place, index int) bool {
 	if index >= len(initial.Items) {
 		return false
@@ -170,8 +171,9 @@ func isLog(p scene.Place) bool {
 	return len(p.Items) > 1 && p.Heads == nil
 }
 
-// entryText returns how far an entry of a log has come, or what it is if the replicas disagree on
-// that. An entry that no replica has is not missing.
+// entryText returns the status of a log entry, such as "committed" or "applied". If the replicas have different
+// entries at that index, it returns the entry's content instead. An entry that no replica has is shown as empty,
+// not as missing.
 func (d diagram) entryText(at spot) string {
 	var held []scene.Item
 	for _, node := range d.now.Nodes {

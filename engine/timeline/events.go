@@ -21,7 +21,7 @@ type Event struct {
 	look    look
 	note    string // explains the look
 	repeats []int  // the later steps that this name stands for, too
-	// isStandIn is true if only its look has given the event a name.
+	// isStandIn is true if the model gives the event no name, and it is named only as a turning point.
 	isStandIn bool
 	isFutile  bool // a version takes effect, and the run fails all the same
 }
@@ -83,7 +83,8 @@ func (r *Run) beginsOrEndsFault(e *engine.EventInfo) bool {
 	return e.Sign == engine.Fault || r.forecast != nil && slices.Contains([]string{"restart", "heal", "unpause"}, e.Action)
 }
 
-// addOrCount appends an event, unless it only repeats the previous one on the same side of the window.
+// addOrCount appends an event, or counts it as a repetition of the previous event. It is a repetition only if both
+// events are inside the race window, or both outside.
 func (r *Run) addOrCount(e Event) {
 	if len(r.Events) > 0 {
 		last := &r.Events[len(r.Events)-1]
@@ -150,8 +151,8 @@ func (r *Run) causeStep(declared map[int]engine.KeyEvent) int {
 	return first
 }
 
-// failureEvent names a failure. That of a liveness property has nothing to do with the run's last
-// event, so it stands on the lane of the component that is stuck.
+// failureEvent returns the event that names a failure. The violation of a liveness property has nothing to do with
+// the run's last event, so it stands on the lane of the component that is stuck.
 func (r *Run) failureEvent(flag analysis.Flag, key engine.KeyEvent) Event {
 	e := Event{Name: sentences.Capitalize(flag.Label), look: failure, note: flag.Note}
 	v, _ := r.newViolationWhere(flag.Step, func(property string) bool { return !r.forecast.IsCause(property) })

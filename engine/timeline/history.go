@@ -84,8 +84,9 @@ func (r *Run) isDismissed(step int, key string) bool {
 	return r.forecast != nil && r.forecast.Replicas().At(step).Dismisses(key)
 }
 
-// omitWaves keeps at most maxWaves, in their order. It prefers one of each sequence of values, the
-// rarest first, so that the component that stands out has a lane.
+// omitWaves keeps at most maxWaves waves, in their order. It groups the waves by their sequence of values and
+// takes one from each group in turn, smallest group first. So a component that differs from the rest keeps its
+// lane.
 func (h *History) omitWaves() {
 	if h.omitted = max(0, len(h.waves)-maxWaves); h.omitted == 0 {
 		return
@@ -125,8 +126,8 @@ func (r *Run) declaredScene(step int) (declared scene.Scene) {
 	return declared
 }
 
-// cellText returns the value of the cell with a full key in the diagram's words. That of a file is
-// canonical, as its changes have it.
+// cellText returns the value of the cell with the given full key, in the diagram's words. For an opened file it
+// uses the canonical value, because the changes of a step have only that form.
 func (r *Run) cellText(drawn diagram, key string, c engine.Cell) string {
 	if r.forecast == nil {
 		c.Says = ""

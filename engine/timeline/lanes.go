@@ -8,7 +8,7 @@ import (
 	"interleave/engine/stage"
 )
 
-// omitsRoutine reports whether the drawing has only the key events of a run, as that of a preset does.
+// omitsRoutine reports whether the drawing shows only the key events of a run, as it does for a preset.
 func (d Drawing) omitsRoutine(r *Run) bool { return r.HasRoutine && !d.IsOwn && !d.Grows }
 
 // lanesOf returns the components that have a lane, or "" alone if they share one.
@@ -29,8 +29,8 @@ func lanesWithEvents(lanes []string, events []Event) []string {
 	})
 }
 
-// addLanes adds the lanes of a run. Those of a second run begin where it departs from the first, and
-// it has none for a component without a key event from there on.
+// addLanes adds the lanes of a run. The lanes of a second run begin at the step where it departs from the first
+// run. A component without a key event from that step on gets no second lane.
 func (l *layout) addLanes(r *Run, isSecond bool) {
 	events, lanes, from := l.visibleEvents(r), l.lanesOf(r), 0
 	if isSecond {
@@ -68,8 +68,9 @@ func (l *layout) addLanes(r *Run, isSecond bool) {
 	}
 }
 
-// unnamedEvents returns the other steps that a story lists, from a step on: the repetitions of the named
-// events, the last one of a reader's own run, and all if the model names none.
+// unnamedEvents returns the steps that get a dot but no name, beginning at step from. These are the repetitions of
+// named events, and the last step of a reader's own run. If the model names no key events, every other step that
+// happens is included.
 func (l *layout) unnamedEvents(r *Run, named []Event, from int) (all []Event) {
 	if r.forecast == nil {
 		return nil

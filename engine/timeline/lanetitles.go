@@ -8,8 +8,8 @@ import (
 // maxLaneTitle is the number of letters that surely fit beside a lane.
 const maxLaneTitle = 14
 
-// shortTitle returns the title of a lane without the beginning that long names of processes share.
-// The style sheet cuts the end, where names of hosts differ.
+// shortTitle returns the title of a lane, without the prefix that it shares with other long names of processes.
+// Otherwise the style sheet would cut off the end, which is where host names differ.
 func (r *row) shortTitle() string {
 	if r.run == nil || len(r.title) <= maxLaneTitle || !r.run.scenario.FromFile() {
 		return r.title

@@ -8,8 +8,9 @@ import (
 // laneHeight is the height of a lane in the units of its picture.
 const laneHeight = 10
 
-// messagePath returns an arrow for each message that arrives in a step, between a lane and those
-// above it, which are painted earlier. An opened file has none, nor has a step whose name it would cross.
+// messagePath returns the SVG path of the arrows for the messages that arrive in a step. An arrow belongs to the
+// lower of its two lanes, because that lane is painted later. There are no arrows in an opened file, or at a named
+// step, where they would cross the name.
 func (l *layout) messagePath(r *row, step int) (path []byte) {
 	if l.history != nil || r.run != l.Tracks[0].Run || r.run.forecast == nil || step < 1 || step > r.run.trace.Len() {
 		return nil
@@ -37,7 +38,8 @@ func (r *row) tipGap(step int) int {
 	return 1
 }
 
-// appendArrow adds a vertical arrow between two lanes, which are counted from that of the picture.
+// appendArrow appends a vertical arrow to an SVG path. from and to are lanes, relative to the lane that draws the
+// path: 0 is that lane, and -1 the lane above.
 func appendArrow(path []byte, x, from, to, gap int) []byte {
 	direction := max(-1, min(to-from, 1))
 	tip := to*laneHeight + laneHeight/2 - gap*direction

@@ -9,7 +9,7 @@ import (
 	"interleave/engine/stage"
 )
 
-// A name is an event at its place in a drawing: a dot with the number of its step, and its text above.
+// A name is an event as it is drawn: a dot with the number of its step, and a text above the dot.
 type name struct {
 	Event
 	text     string // "" for a dot alone
@@ -91,7 +91,8 @@ func (n *name) modifiers(prefix string, step int) (classes string) {
 	return classes
 }
 
-// tooltip has the text too, which may have no room.
+// tooltip returns the step, the text and the note of a name. It repeats the text because the drawing may have no
+// room for it.
 func (n *name) tooltip() string {
 	parts := slices.DeleteFunc([]string{fmt.Sprint("Step ", n.Step), n.text, n.note}, func(part string) bool { return part == "" })
 	return strings.Join(parts, ". ")

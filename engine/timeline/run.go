@@ -67,7 +67,7 @@ func OfTrace(s *engine.Scenario, t engine.Trace) *Run {
 	return r
 }
 
-// Band returns the outcome of each step up to the given one. That of an opened file has all steps.
+// Band returns the outcome of each step up to the given step. For an opened file, the band always has all steps.
 func (r *Run) Band(last int) *stage.Band {
 	if r.forecast == nil {
 		return r.fileBand

@@ -25,12 +25,12 @@ type Stretch struct {
 	Tone        string // "bad", "ok" or ""
 	Sign, Text  string
 	Links       []string // for each moment; nil if the event cannot happen
-	// Instead is where a reader gets who drops the event on moments at which it cannot happen, or "".
+	// Instead is the link to follow if a reader drops the event on a moment at which it cannot happen, or "".
 	Instead string
 }
 
-// gapBefore returns the step after which a moment begins. An event that moves back comes before the step
-// whose place it takes, and one that moves on comes after it.
+// gapBefore returns the step after which the moved event lands at a given moment. An event that moves back lands
+// before the step whose place it takes. An event that moves forward lands after that step.
 func (d Drawing) gapBefore(moment int) int {
 	if moment <= d.Step {
 		return moment - 1
@@ -58,9 +58,9 @@ func (l *layout) cursorX() float64 {
 	return l.axis.x(l.Step)
 }
 
-// addMovedLane draws the moved event above the strips, where it covers none of the events that it passes. The
-// others get their numbers in the new run, or remain as traces. The axis must be complete, so that it ignores the moment.
-// It returns the names of the new lane.
+// addMovedLane adds a lane for the moved event above the strips, so that it covers no other event. It returns the
+// names on that lane. The other events get their step numbers in the new run, or are marked as traces if that run
+// lacks them. Call it after the axis is computed, so that moving the event does not change the axis.
 func (l *layout) addMovedLane(names []*name) []*name {
 	shown := slices.IndexFunc(l.Strips, func(s Strip) bool { return s.Result != nil })
 	if shown < 0 {
@@ -121,8 +121,8 @@ func (d Drawing) stripSlots(s *Strip, lane int) (slots []slot) {
 
 func (s Stretch) words() string { return strings.TrimSpace(s.Sign + " " + s.Text) }
 
-// shownWords returns the CSS class and the text of each label of a stretch with some width: its words if they have room,
-// and otherwise its sign.
+// shownWords returns the labels of a stretch of the given width, each as a CSS class and a text. The classes show
+// the stretch's words where they fit, and only its sign otherwise.
 func (s Stretch) shownWords(width float64) [][2]string {
 	const widestLanes, twoLetters = 108, 0.04
 	short := s.Sign

@@ -10,8 +10,8 @@ import (
 // maxVisibleWaves is the number of lanes of a history that fit the bar. More of them scroll.
 const maxVisibleWaves = 3
 
-// addWaves adds a lane for each component that has the track's value. A second run has only those
-// whose history is not that of the first run.
+// addWaves adds a lane for each component that has the track's value. In a second run, a component gets a lane
+// only if its history differs from its history in the first run.
 func (l *layout) addWaves(t Track, isSecond bool) {
 	if t.History == nil {
 		return
@@ -25,7 +25,8 @@ func (l *layout) addWaves(t Track, isSecond bool) {
 	}
 }
 
-// scrolls reports whether a history has more lanes than the names that it replaces had room for.
+// scrolls reports whether the lanes of a history need to scroll. A history replaces the lanes of events, and may
+// have more lanes than fit into their space.
 func (l *layout) scrolls() bool {
 	lanes := len(l.Tracks[0].Run.lanes)
 	return l.history != nil && len(l.history.waves) > maxVisibleWaves && (lanes > maxLanes || len(l.history.waves) > lanes)

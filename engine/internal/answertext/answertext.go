@@ -26,8 +26,8 @@ func Parse(text string) []Statement {
 	return all
 }
 
-// Reword returns a model's words as pages say them, by the statements of a text that have "replaces".
-// JSON and the terminal keep the model's own.
+// Reword returns a model's words as pages show them. text is an answer.txt. For each statement with a line
+// "replaces OLD", Reword replaces OLD by the statement's text. JSON and the terminal keep the model's words.
 func Reword(text, words string) string {
 	for _, s := range Parse(text) {
 		if old := s.Value("replaces"); old != "" {

@@ -37,10 +37,12 @@ type File struct {
 	IsArchive    bool  // Err is about a whole archive, of which some members may have been visited
 }
 
-// EachFile calls visit with a file or, if it is a tar or zip archive, with each member that is no
-// folder. It reads an archive to its end marker and its checksums, and visits a damaged one itself
-// last. It stops at the first error of visit. limit is as for [Open], and also bounds all members of
-// an archive together. A zip archive needs a reader with random access.
+// EachFile calls visit with a file or, if the file is a tar or zip archive, with each member except folders. It
+// stops at the first error of visit.
+//
+// An archive is read to its end marker, and its checksums are verified. If it is damaged, a last call of visit
+// reports the archive itself. limit is as for [Open], and also bounds the total size of the members. A zip archive
+// needs a reader with random access.
 func EachFile(ctx context.Context, name string, r io.Reader, limit int64, visit func(File) error) error {
 	w := &archiveWalker{ctx: ctx, limit: limit, visit: visit}
 	switch archive, err := openZip(r); {
@@ -85,7 +87,7 @@ func (w *archiveWalker) visitFileOrTar(name string, r io.Reader, depth int) erro
 	return w.visitTar(name, content, depth)
 }
 
-// visitMember visits a member of an archive, whose path is that inside the archive.
+// visitMember visits a member of an archive. member.Path is its path inside the archive.
 func (w *archiveWalker) visitMember(archive string, member File, depth int) error {
 	name := memberPath(member.Path)
 	switch {

@@ -83,8 +83,8 @@ func skipPadding(r *bufio.Reader) error {
 	}
 }
 
-// An endlessReader takes the end of its stream for an error. Without it, a tar.Reader returns
-// io.EOF for a cut archive as it does for the end marker.
+// An endlessReader returns io.ErrUnexpectedEOF in place of io.EOF. Without it, a tar.Reader returns io.EOF both
+// for a truncated archive and for the end marker.
 type endlessReader struct{ io.Reader }
 
 func (r endlessReader) Read(p []byte) (int, error) {

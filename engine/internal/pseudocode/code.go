@@ -29,8 +29,9 @@ func At(setup engine.Setup, trace engine.Trace, step int) *Code {
 	return newCode(setup, trace, step, runFailure{step: -1}, nil)
 }
 
-// Explaining is like [At], but stays with the call behind a failure once that is inevitable. If
-// failure is -1, that is the run's first. stepLink returns the control that leads to a step, and may be nil.
+// Explaining is like [At], but once a failure is inevitable, it keeps showing the call that causes it. failure is
+// the step of that failure, or -1 for the run's first failure. stepLink returns the control that leads to a step,
+// and may be nil.
 func Explaining(f *analysis.Forecast, step, failure int, stepLink func(int) templ.Component) *Code {
 	isInevitable := f.At(min(step, f.Trace.Len())) == analysis.Decided
 	return newCode(f.Setup, f.Trace, step, runFailure{max(failure, f.Marks.Harm), isInevitable}, stepLink)

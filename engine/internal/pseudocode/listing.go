@@ -112,8 +112,8 @@ type runFailure struct {
 	isInevitable bool // at the step shown
 }
 
-// listingAt returns the diff to show at a step of a run, or false if the patch has none. The listing has
-// the main call among the candidates, and in its other hunks the calls that belong to that one.
+// listingAt returns the diff to show at a step of a run, or false if the patch has no diff. One hunk shows the
+// call that mainCall chooses. Each other hunk shows the nearest call of its function with the same subject.
 func listingAt(setup engine.Setup, trace engine.Trace, step int, failure runFailure) (codeListing, bool) {
 	s := setup.Scenario()
 	patch, ok := patchListing(s)
@@ -157,7 +157,8 @@ func (c stepCall) isRelevantAt(trace engine.Trace, step int, failure runFailure)
 	return c.Decisive != "" || hasFailed || c.step == step || c.Component == trace.Event(step).Component
 }
 
-// markRetries replaces each call that takes up postponed work by a copy in which the same line is decisive.
+// markRetries finds the calls that retry work which an earlier call has postponed. It replaces each by a copy
+// whose decisive line is the line that postponed the work.
 func markRetries(calls []stepCall) {
 	type work struct{ component, function, argument string }
 	postponedAt := map[work]string{}
@@ -174,8 +175,9 @@ func markRetries(calls []stepCall) {
 	}
 }
 
-// candidateCalls returns the calls that a step may show. Once the failure has happened, those are the
-// calls up to it of the components with a part in it. While it is inevitable, they must be decisive too.
+// candidateCalls returns the calls that a step may show. Normally these are all calls. Once the failure is
+// inevitable or has happened, they are only the calls up to the failure, by the components involved in it. Before
+// the step of the failure, such a call must also have a decisive line.
 func candidateCalls(calls []stepCall, trace engine.Trace, step int, failure runFailure) []stepCall {
 	isAhead := step < failure.step
 	if failure.step < 0 || isAhead && !failure.isInevitable {
@@ -187,8 +189,8 @@ func candidateCalls(calls []stepCall, trace engine.Trace, step int, failure runF
 	})
 }
 
-// involvedComponents returns those whose values violate a property at the step of a failure, and
-// those that call a function in that step.
+// involvedComponents returns the components that have a part in the failure at the given step: their values
+// violate a property, or they call a function in that step.
 func involvedComponents(trace engine.Trace, failure int) map[string]bool {
 	involved := map[string]bool{}
 	for _, v := range trace.Broken(failure) {
@@ -203,8 +205,9 @@ func involvedComponents(trace engine.Trace, failure int) map[string]bool {
 	return involved
 }
 
-// mainCall returns the index of the latest decisive call up to the failure, or else of the latest in
-// which a line ran. It blames unpatched code first, and then the subject of a call in the failing step.
+// mainCall returns the index of the call to show: the latest decisive call up to the failure. In a run that fails,
+// it prefers calls of unpatched code, and then calls with the same subject as the failing step's first call.
+// Without a decisive call, it returns the latest call in which a line ran.
 func mainCall(calls []stepCall, failure int) int {
 	main, best := len(calls)-1, 0
 	for main > 0 && len(calls[main].Values) == 0 {

@@ -143,7 +143,8 @@ func (c *Column) compareEntries(m member, members []member) {
 	}
 }
 
-// compareStore notes no lag in slots that look alike: two empty caches are the same, whatever lies behind them.
+// compareStore notes the slots in which m lags behind a member with a higher position. It skips slots that are
+// drawn alike: two empty caches are the same, whatever data lies behind them.
 func (c *Column) compareStore(m member, members []member) {
 	for _, other := range members {
 		if m.Data.Position >= other.Data.Position {

@@ -14,8 +14,8 @@ type divergence struct {
 	isPast      bool // it is between answers, and the system has recovered since
 }
 
-// A history follows a run. A slot that has diverged stays so until its contents are equal again, or one
-// of them is gone, even while the positions differ.
+// A history tracks divergence along a run. Once a slot has diverged, it stays diverged even if the replicas move
+// to different positions. That ends when its contents are equal again, or one of them is gone.
 type history struct {
 	hasRecovered bool // in the next state
 	diverged     []divergence

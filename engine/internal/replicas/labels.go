@@ -6,10 +6,12 @@ import (
 	"interleave/engine/scene"
 )
 
-// CommittedWord begins the mark of a commit index, and is what pages call the stored entries before it.
+// CommittedWord is the word that pages use for the stored entries up to a commit index. The label of the mark for
+// that index also begins with it.
 const CommittedWord = "committed"
 
-// CountCommitted returns how many entries of a log are called committed. Its mark decides, or else its data.
+// CountCommitted returns the number of committed entries in a log. It takes that from the log's "committed" mark,
+// or else from the position in its data.
 func CountCommitted(log scene.Place) int {
 	for _, m := range log.Marks {
 		if strings.HasPrefix(m.Label, CommittedWord+" ") {

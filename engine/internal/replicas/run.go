@@ -1,5 +1,5 @@
-// Package replicas compares the replicas of a run, place by place. For a model with [scene.Data],
-// the signs, the lane, the ticks and the tints of pages follow it. JSON and the terminal use Model.Differs.
+// Package replicas compares the replicas of a run, place by place. If a model declares [scene.Data], pages take
+// their signs, lane, ticks and tints from this comparison. JSON and the terminal use Model.Differs.
 //
 // Different content at a position that two replicas have both reached is divergence. A replica that is
 // only behind lags. A model says what content and position are with [scene.Data].
@@ -12,8 +12,8 @@ import (
 	"interleave/engine/scene"
 )
 
-// Run holds the comparison of each step of a run. That of a step depends only on the states up to it,
-// and on where they have recovered. A Run is immutable.
+// Run holds the comparison for each step of a run. A step's comparison depends only on the states up to that step,
+// and on the steps at which the system has recovered. A Run is immutable.
 type Run struct{ steps []*Step }
 
 // Step is the comparison of one state. The zero Step compares nothing.
@@ -121,8 +121,9 @@ func (s *Step) Among(place string, nodes []string) Column {
 	return compareColumn(shown, s.diverged)
 }
 
-// Dismisses reports whether a value belongs to one compared place, in which no difference counts. The key
-// is that of its cell without the node.
+// Dismisses reports whether differences in a value can be ignored. That is so if exactly one compared place shows
+// the value, as an item, and that place is Same or Uncompared. key is the key of the value's cell without the
+// node.
 func (s *Step) Dismisses(key string) bool {
 	shows := func(m member) bool { return slices.Contains(m.AllCells(), m.node+"/"+key) }
 	isItem := func(m member) bool {

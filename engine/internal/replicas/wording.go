@@ -33,7 +33,7 @@ func (c Column) Sign() string {
 // hasUnnamedDifference reports whether the cells differ in a way that may or may not matter, as caches do.
 func (c Column) hasUnnamedDifference() bool { return c.Relation == SameData && c.unit[1] == "" }
 
-// Equality says in what the replicas of a column that agrees are equal: "same", or "same entries".
+// Equality returns the words for a column whose replicas agree, such as "same" or "same entries".
 func (c Column) Equality() string {
 	switch {
 	case c.leftOut != nil:
@@ -61,7 +61,8 @@ func (c Column) lagSign() string {
 	return clause(c.names, "lacks ", "lack ") + c.countLacking()
 }
 
-// countLacking returns "2 entries", or just "entries" if no one number is true.
+// countLacking returns what the lagging replicas lack, such as "2 entries". It returns just "entries" if a single
+// number would be misleading, as when several replicas lag.
 func (c Column) countLacking() string {
 	if len(c.names) > 1 || c.unit[0] == "" || c.isUnordered && c.hasCommonGap {
 		return c.unit[1]

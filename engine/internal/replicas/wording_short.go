@@ -2,7 +2,8 @@ package replicas
 
 import "strings"
 
-// ShortSign returns a [Column.Sign] that is not empty in at most about ten letters.
+// ShortSign is like [Column.Sign], but has at most about ten letters. It is meant for a column whose Sign is not
+// empty.
 func (c Column) ShortSign() string {
 	switch c.Relation {
 	case Same, SameData:

@@ -19,9 +19,9 @@ func Of(m engine.Machine) Order {
 	return Order{slices.Concat(fair, fair)}
 }
 
-// After returns the fair events as they get their turn after an event, which may be -1. It depends on
-// nothing else, so a run that has stepped into its tail has the rest of that tail. Callers must not
-// modify the result.
+// After returns one round of the fair events, in the order in which they get their turn after an event. event may
+// be -1. The order depends on nothing else, so a reader who steps into a tail still sees the rest of the same
+// tail. Callers must not modify the result.
 func (o Order) After(event int) []int {
 	count, first := len(o.twice)/2, 0
 	if i, isFair := slices.BinarySearch(o.twice[:count], event); isFair {

@@ -11,8 +11,8 @@ import (
 // maxAlignedRows bounds the rows of all aligned columns together. The first column is drawn in any case.
 const maxAlignedRows = 14
 
-// drawAligned draws the first columns in which the page sets the processes of a trace side by side. It returns the
-// y below them, and the columns that it has drawn.
+// drawAligned draws the aligned columns, which compare the processes of a trace. It stops before the column that
+// would exceed maxAlignedRows. It returns the y below the drawing, and the columns that it has drawn.
 func (p *pen) drawAligned(y int, s subject, nodes []scene.Node) (int, []scene.AlignedColumn) {
 	all, rows := s.stage.Scene.Aligned, 0
 	for i, column := range all {
@@ -71,7 +71,7 @@ func (p *pen) alignedLines(room int, isEntry bool, v scene.AlignedValue) []strin
 	return p.wrap(room, 3, valueStyle, line)
 }
 
-// drawAlignedValue draws a value in the colours of the page. One that the step has changed has a border.
+// drawAlignedValue draws a value in the colours of the page. The value has a border if the step has changed it.
 func (p *pen) drawAlignedValue(b box, slot scene.AlignedSlot, v scene.AlignedValue, lines []string) {
 	inside, letters := memoryFill, valueStyle
 	switch {

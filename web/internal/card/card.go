@@ -1,5 +1,6 @@
-// Package card draws the picture of a step, which a tracker or a chat shows by itself: the headline, the deciding
-// places, the timeline and, once the run has failed, the cause and the patch.
+// Package card draws the picture of a step, to be shown on its own in a tracker or a chat. The picture has the
+// headline, the places that matter and the timeline. Once the run has failed, it also explains the cause and the
+// patch.
 package card
 
 import (
@@ -59,7 +60,7 @@ func toneColour(tone fix.Tone) color.RGBA {
 	return dim
 }
 
-// A subject is all that a picture says.
+// A subject holds everything that a picture shows.
 type subject struct {
 	scenario *engine.Scenario
 	title    string

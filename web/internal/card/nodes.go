@@ -16,8 +16,9 @@ const (
 	maxNodes   = 6
 )
 
-// chooseNodes returns the nodes to draw, in their order, and those that are left out. It keeps each node that has the
-// failure or its cause. Then come the one that acts, one of the majority, and those that differ from that.
+// chooseNodes splits the nodes into shown and omitted nodes, and keeps their order. It always shows the nodes that
+// are flagged with the failure or its cause. While there is room, it adds the acting node, one node with the most
+// common content, the nodes that differ from that content, and then any others.
 func chooseNodes(all []scene.Node, actor string) (shown, omitted []scene.Node) {
 	contents, alike := make([]string, len(all)), map[string]int{}
 	for i, n := range all {

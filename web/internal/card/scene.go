@@ -75,7 +75,8 @@ func withoutCause(drawing scene.Scene) scene.Scene {
 	return drawing
 }
 
-// keepFlagged returns at most so many things in their order, unless more are flagged. It keeps those, and the first others.
+// keepFlagged drops unflagged elements from the end until no more than most elements are left. It never drops a
+// flagged element, so the result can be longer than most. The order stays the same.
 func keepFlagged[T any](all []T, most int, isFlagged func(T) bool) []T {
 	kept := slices.Clone(all)
 	for i := len(kept) - 1; i >= 0 && len(kept) > most; i-- {
@@ -86,7 +87,7 @@ func keepFlagged[T any](all []T, most int, isFlagged func(T) bool) []T {
 	return kept
 }
 
-// drawPlaces draws the table of replicas, and the nodes that decide beside it. It returns the y below them.
+// drawPlaces draws the table of replicas, and below it the other nodes that matter. It returns the y below them.
 func (p *pen) drawPlaces(y int, s subject) int {
 	replicas, columns := s.stage.Table()
 	others := slices.DeleteFunc(slices.Clone(s.stage.Scene.Nodes), func(n scene.Node) bool { return hasNode(replicas, n.Key) })

@@ -26,9 +26,10 @@ func signColour(sign string) color.RGBA {
 	return violet
 }
 
-// chooseBands returns the columns to draw, in their order. Those with the failure or its cause take as many bands as
-// they need. Those that have diverged, an answer that the step has changed, and then those of the page's first
-// band fill up a single one.
+// chooseBands selects the columns to draw and splits them into bands, in their original order. Columns with the
+// failure or its cause are always drawn, however many bands they need. Other columns are added only while everything
+// fits in one band: first diverged columns, then answers that the step has changed, then the columns of the page's
+// first band.
 func chooseBands(columns []stage.Column, room stage.Em) (bands [][]stage.Column) {
 	isChosen, used := map[string]bool{}, stage.Em(0)
 	take := func(room stage.Em, matters func(stage.Column) bool) {
@@ -61,8 +62,8 @@ func widthOf(columns []stage.Column) (sum stage.Em) {
 	return sum
 }
 
-// fitColumn returns a column as a still picture needs it. A log keeps no room for later entries, a single value has
-// its hint, and each slot is wide enough for its head and its text in two lines.
+// fitColumn adapts a column to a still picture. A log loses the room that it reserves for later entries. A single
+// value shows its hint. Each slot becomes wide enough to show its head and its text in two lines.
 func (p *pen) fitColumn(c stage.Column) stage.Column {
 	if c.IsLog {
 		c = withoutUnusedEntries(c)
@@ -83,7 +84,8 @@ func (p *pen) fitColumn(c stage.Column) stage.Column {
 	return c
 }
 
-// slotWidth returns the least width of the slot of one item. The entries of a log that share a word share its room.
+// slotWidth returns the least width of the slot of item i. In a log, equal neighbours are drawn as one box, so they
+// divide the width of their text between them.
 func (p *pen) slotWidth(c stage.Column, items []scene.Item, i int) int {
 	text, letters := items[i].Text, style{regular, smallest, ink}
 	if items[i].Flag != scene.NoFlag {

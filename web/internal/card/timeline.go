@@ -28,8 +28,8 @@ type timelineEvent struct {
 	text, look string
 }
 
-// newTimeline returns the lanes of a run up to the step shown, or to its failure. Only a picture that explains has
-// causes and the race window.
+// newTimeline returns the lanes of a run up to the step shown. If explains is set, the lanes go on to the failure if
+// that comes later, and they mark the causes and the race window.
 func newTimeline(story export.Narrative, explains bool) (lanes []timelineLane, window string) {
 	s, trace, last := story.Account.At.Scenario, story.Account.Forecast.Trace, story.Step
 	if explains {
@@ -72,8 +72,8 @@ type placedEvent struct {
 
 var nameStyle = style{regular, smallest, ink}
 
-// placeEvents gives the events positions from 0 to room, in their order. Where they lack room, it leaves out the
-// earliest, and those that mean something for the run only last.
+// placeEvents gives the events x positions from 0 to room, in the order of their steps. If they do not fit, it drops
+// ordinary events first, beginning with the earliest. Only then does it drop marked events, such as a cause.
 func (p *pen) placeEvents(lanes []timelineLane, room int) []placedEvent {
 	const most = 24
 	var all []placedEvent

@@ -42,8 +42,8 @@ func (p *pen) drawFile(y int, s subject) int {
 	return p.drawEdits(y+gap, s.stage.Scene.Edits)
 }
 
-// withoutAligned returns the nodes without the variables that some columns show whole, and without those that
-// have no others.
+// withoutAligned returns the nodes without the variables that the columns already show. It drops a node that has no
+// variables left.
 func withoutAligned(nodes []scene.Node, columns []scene.AlignedColumn) (rest []scene.Node) {
 	for _, n := range nodes {
 		n.Places = slices.DeleteFunc(slices.Clone(n.Places), func(place scene.Place) bool {

@@ -27,7 +27,7 @@ type aboutView struct {
 	failure failurePicture
 }
 
-// lines returns the lines of the answer that have some topics.
+// lines returns the lines of the answer whose topic satisfies has.
 func (v aboutView) lines(has func(answerTopic) bool) []answerLine {
 	return slices.DeleteFunc(slices.Clone(v.Answer.Lines), func(line answerLine) bool { return !has(line.Topic) })
 }
@@ -41,8 +41,8 @@ func (v aboutView) hasPatch() bool {
 	return ok
 }
 
-// verdictTone returns the CSS class of the verdict's first sentence. If the findings below it are its reason for a
-// warning, they have that sign.
+// verdictTone returns the CSS class of the verdict's first sentence. It returns "" for a warning if urgent findings
+// are listed below the verdict, because those findings then carry the warning sign.
 func (v aboutView) verdictTone() string {
 	verdict := v.Answer.Verdict
 	if verdict.Tone == fix.Warning && v.Answer.reservations(v.Places, answerPoint.isUrgent) != nil {
@@ -51,9 +51,9 @@ func (v aboutView) verdictTone() string {
 	return string(verdict.Tone)
 }
 
-// otherSizeRunLink returns a link that plays the bug at another size than "Watch it fail": the
-// report's run if that plays a shorter one, or else the preset "minimal" if it has at most half as
-// many steps.
+// otherSizeRunLink returns a link to a longer or shorter run of the bug than "Watch it fail" plays. If "Watch it
+// fail" plays a short run, the link plays the report's run. Otherwise it plays the preset "minimal", provided that
+// this has at most half as many steps as the report's run.
 func (v aboutView) otherSizeRunLink() (link page.NavLink, ok bool) {
 	report, hasReport := v.Places.ReportRun(v.Scenario)
 	if !hasReport {
@@ -122,8 +122,8 @@ func sourceLabel(a anchor.Anchor) string {
 	return all[i].Title + " " + a.Revision
 }
 
-// mergedSwitches returns the versions and settings of a report. One that several components have is
-// there once, with all of them as its component.
+// mergedSwitches returns the versions and settings of a report. A switch that several components have is listed
+// once, and its Component names all of them.
 func (v aboutView) mergedSwitches() []engine.Switch {
 	var all []engine.Switch
 	for _, sw := range slices.Concat(v.Scenario.Switches, v.Scenario.Settings) {

@@ -64,8 +64,8 @@ func drawStory(p *places.Places, at address.Address) (line, story templ.Componen
 	return timeline.Drawing{Tracks: []timeline.Track{{Run: run}}, Step: -1, Last: at.Step, Control: link}.Render(), told.RenderEvents(link)
 }
 
-// withFlaggedPlaces makes a compact stage show the harm and its cause too, and the same places on all
-// replicas, so that their rows line up.
+// withFlaggedPlaces makes a compact stage also show the places that have the failure or its cause. All replicas show
+// the same places, so that their rows line up.
 func withFlaggedPlaces(drawing scene.Scene) scene.Scene {
 	isShown := map[string]bool{}
 	for _, n := range drawing.Nodes {

@@ -32,7 +32,7 @@ const (
 	topicNotes     answerTopic = "notes"
 )
 
-// topicOtherFixes is that of a "fixes" point about another version than the patch.
+// topicOtherFixes is the topic of a "fixes" point about a version other than the patch.
 const topicOtherFixes answerTopic = "other-fixes"
 
 // lineOrder lists the lines in the order of a page.

@@ -97,8 +97,9 @@ func (j judge) buildAnswer(isPending bool) reportAnswer {
 	return a
 }
 
-// needsPlaceholder reports whether a line without points says so. Once points have kinds, they stand
-// in other lines than those of their topics, so "nothing" would be false.
+// needsPlaceholder reports whether an empty line should show a placeholder, such as "nothing that we know of". A
+// point with a kind is listed under its kind and not under its topic. So a topic's line can be empty although the
+// topic has points, and "nothing" would then be false.
 func (j judge) needsPlaceholder(topic answerTopic, points []answerPoint) bool {
 	switch topic {
 	case topicReproduced:

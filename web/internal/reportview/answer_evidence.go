@@ -18,7 +18,7 @@ const (
 	patchViolates = "the patched version violates the property"
 )
 
-// judge weighs the entries of a plan against the results of one moment.
+// judge checks the entries of a plan against one snapshot of the search results.
 type judge struct {
 	*plan
 	fix.Judgement
@@ -94,8 +94,8 @@ func (j judge) pointWithEvidence(e replayedEntry) answerPoint {
 	return p
 }
 
-// addFixEvidence adds to p the evidence that a rule breaks without the patch and not with it. It
-// returns a reason to doubt that, or "".
+// addFixEvidence adds to p the evidence that a property is violated without the patch and holds with it. It returns
+// a reason to doubt that, or "".
 func (j judge) addFixEvidence(p *answerPoint, e replayedEntry) string {
 	with, without := j.lookUpRule(e.setup, e.rule), j.lookUpRule(withoutPatch(e.setup), e.rule)
 	if !p.HasRun() && without.fails() && without.Found() {
@@ -164,8 +164,8 @@ func (j judge) addHarmEvidence(p *answerPoint, e replayedEntry) string {
 	return ""
 }
 
-// wrongTopicReason returns why an entry about harm does not belong to the topic that its author has
-// chosen, or "".
+// wrongTopicReason returns why an entry about a failure does not belong to the topic that its author has chosen, or
+// "".
 func (j judge) wrongTopicReason(e replayedEntry) string {
 	limit, isLimit := j.findKnownLimit(e.preset)
 	isAdded := e.isCost || e.isSafeUnpatched || j.lookUpRule(withoutPatch(e.setup), e.rule).isProven()

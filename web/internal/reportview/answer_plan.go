@@ -160,15 +160,16 @@ func (r *replayedEntry) replayPreset(p *places.Places, s *engine.Scenario, prese
 	return nil
 }
 
-// replayReportRun gives another fix the report's run as its evidence, if that fails unpatched in its settings. A
-// published site has no search of those.
+// replayReportRun uses the report's run as the evidence for a fix other than the patch. It does so only if that run
+// fails unpatched in the entry's settings. A published site has no search results for those settings.
 func (r *replayedEntry) replayReportRun(s *engine.Scenario) {
 	if _, events, err := s.Preset(engine.ReportPresetName); err == nil && violates(withoutPatch(r.setup), events, r.rule) {
 		r.run, r.breaksUnpatched, r.breaks = address.Of(s, r.setup, events), true, violates(r.setup, events, r.rule)
 	}
 }
 
-// adjustRun returns the setup and the events of a preset, with the entry's set and then.
+// adjustRun returns the setup and the events of a preset, changed by the entry: its field set replaces settings, and
+// its field then appends events.
 func (r *replayedEntry) adjustRun(s *engine.Scenario, preset engine.Preset, events engine.Schedule) (engine.Setup, engine.Schedule, error) {
 	setup, err := s.Setup(preset.Setup + " " + r.set)
 	more, unknown := s.Schedule(r.then)
@@ -191,8 +192,9 @@ func (r *replayedEntry) openingStep() address.Address {
 	return continueToEnd(r.run)
 }
 
-// retrySkippedEnd returns a run in which the last events, which the patch has put off, happen once
-// the system has come to rest. It returns any other run as it is.
+// retrySkippedEnd handles a run whose last events are skipped because the patch puts them off. It extends the run
+// until the system comes to rest, and then repeats those events. It returns the run unchanged if its last event is
+// not skipped, or is skipped again.
 func retrySkippedEnd(run address.Address) address.Address {
 	trace := engine.Replay(run.Setup.Machine(), run.Schedule)
 	last := trace.Len()
@@ -223,7 +225,7 @@ func continueToEnd(run address.Address) address.Address {
 	return run
 }
 
-// harmAddress returns the address of the step at which a preset shows its harm or its cost.
+// harmAddress returns the address of the step at which a preset shows its failure or its cost.
 func harmAddress(p *places.Places, s *engine.Scenario, preset engine.Preset) address.Address {
 	at, _ := places.LimitRun(p, s, preset.Name)
 	if preset.CostAt > 0 {

@@ -18,8 +18,8 @@ type realRun struct {
 	Citation string // the recording and the values that were read; empty for a listed preset
 }
 
-// useRecording makes the recording that an entry cites its run. It fails unless that has the
-// entry's versions and ends as the entry says.
+// useRecording replaces the entry's run with the recording that the entry cites. It returns an error unless the
+// recording has the entry's versions and ends as the entry says.
 func (r *replayedEntry) useRecording(s *engine.Scenario, c compared.Comparison) error {
 	if r.recorded == "" {
 		r.useListedPreset(c)
@@ -58,8 +58,8 @@ func (r *replayedEntry) useRecording(s *engine.Scenario, c compared.Comparison) 
 	return nil
 }
 
-// useListedPreset takes an author's word that a build went through the entry's preset unchanged,
-// if compared.txt has no recordings that could be cited.
+// useListedPreset trusts the author's statement in compared.txt that a real build ran the entry's preset unchanged.
+// It applies only if compared.txt has no recordings that the entry could cite.
 func (r *replayedEntry) useListedPreset(c compared.Comparison) {
 	if c.Recordings != nil || r.isOtherFix { // the list knows only the patch
 		return

@@ -88,7 +88,7 @@ func (a reportAnswer) describeMethod(build string) string {
 
 func (m ticketMarkup) formatLabel(label string) string { return m.strong + label + ":" + m.strong }
 
-// mainBuild returns the build of the first point that a real one has shown, or "".
+// mainBuild returns the build of the first point that was shown on a real build, or "".
 func (a reportAnswer) mainBuild() string {
 	for _, p := range a.Points() {
 		if p.IsReal() {

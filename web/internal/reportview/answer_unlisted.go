@@ -111,8 +111,9 @@ func (j judge) unlistedFailures(listed []answerPoint) (all []answerPoint) {
 	return all
 }
 
-// isCovered reports whether a point tells of the violation of a rule in a patched setup: it is about that setup, or its
-// run fails there too, as a run with one crash does where two are allowed.
+// isCovered reports whether one of the points already describes the violation of a property in a patched setup. A
+// point does so if it is about that setup, or if its run fails in that setup too. For example, a run with one crash
+// also fails in a setup that allows two crashes.
 func isCovered(setup engine.Setup, rule string, points []answerPoint) bool {
 	alike := slices.DeleteFunc(slices.Clone(points), func(p answerPoint) bool {
 		return p.Doubt != "" || p.rule != rule || p.isAboutFix() || p.Topic == topicReproduced

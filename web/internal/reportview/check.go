@@ -48,7 +48,8 @@ func (v checkView) ticketColumn() string {
 	return "In the ticket’s order"
 }
 
-// hasOwnCase reports whether the page first answers for its own setup. The table does for the unpatched and the patched one.
+// hasOwnCase reports whether the page begins with an answer about its own setup. It does not for the table's main
+// unpatched and patched setups, because the table answers for them.
 func (v checkView) hasOwnCase() bool {
 	return !v.hasTable() || v.Setup != v.Table.Sets[0].Setups[0] && v.Setup != v.Table.Patched().Setups[0]
 }
@@ -254,7 +255,8 @@ func (v checkView) watchURL(setup engine.Setup, run engine.Schedule) string {
 	return v.Places.Href(address.Of(setup.Scenario(), setup, run)) + places.WatchFragment
 }
 
-// counterexample returns the first promised property that a run of the page's setup violates, other than by a wait.
+// counterexample returns the answer for the first required property that the page's setup violates. It skips a
+// violation whose counterexample only waits.
 func (v checkView) counterexample() (a explore.Answer, ok bool) {
 	for _, a := range v.ownSearch().Result.Answers {
 		if a.Verdict == engine.Broken && !a.Unpromised && v.excuseOf(v.Setup, a).Awaited == "" {

@@ -47,7 +47,8 @@ func (v checkView) passingAnswer() fix.Sign {
 	return answer
 }
 
-// failsBeyondBounds reports whether a run fails with the patch on all nodes, other than by another bug.
+// failsBeyondBounds reports whether some run fails although all nodes have the patch. Failures that another bug
+// causes do not count.
 func (v checkView) failsBeyondBounds() bool {
 	isFailure := func(p answerPoint) bool {
 		countsAgainst := p.reservationLabel() != "" && p.Kind != fix.StatedCost && p.Kind != fix.OtherBug
@@ -161,7 +162,8 @@ func (p answerPoint) isUrgent() bool {
 
 const sharedLabel = "With the patch too"
 
-// reservations returns the report's, and the failures that the table's rows share with the patch.
+// reservations returns the reservations of the report's answer. It adds the failures that the table's rows share
+// with the patch, unless a point already mentions them.
 func (v checkView) reservations() []reservation {
 	all := v.Answer.reservations(v.Places, func(answerPoint) bool { return true })
 	v.containFailure(func() {
@@ -175,8 +177,9 @@ func (v checkView) reservations() []reservation {
 	return all
 }
 
-// tellsOf reports whether a point already warns of the settings in which a finding occurs. Its own setup may have
-// further settings, if its property is violated without them too.
+// tellsOf reports whether point p already warns of the settings in which finding f occurs. The point's setup may
+// change more settings than the finding's setup does, provided that the point's property is violated in the
+// finding's setup too.
 func (v checkView) tellsOf(p answerPoint, f fix.TableFinding) bool {
 	if p.reservationLabel() == "" || !p.HasRun() || f.Run.Scenario == nil {
 		return false

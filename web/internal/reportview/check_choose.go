@@ -11,7 +11,8 @@ import (
 	"interleave/engine/fix"
 )
 
-// chooseSetup returns the setup that the form of the settings asks for. Without a row, the versions of from stay.
+// chooseSetup returns the setup that the settings form asks for. If the form names no row of the table, the result
+// keeps the versions of the setup from.
 func chooseSetup(from engine.Setup, table *fix.Table, form url.Values) (engine.Setup, error) {
 	sc := from.Scenario()
 	base, err := sc.Setup(strings.Join(form["set"], " "))

@@ -21,8 +21,8 @@ func (v checkView) excuseOf(setup engine.Setup, a explore.Answer) (f fix.TableFi
 	return f
 }
 
-// failsOnlyByBudget reports whether the counterexample of a rule uses up a budget of the model, and
-// is no known limit. A longer run may still fail the rule for another reason.
+// failsOnlyByBudget reports whether the counterexample of a property reaches a bound of the model, and is not a
+// known limitation. A longer run may still violate the property for another reason.
 func (v checkView) failsOnlyByBudget(setup engine.Setup, a explore.Answer) bool {
 	isLimit := slices.ContainsFunc(v.Judgement.Open, func(o fix.Open) bool { return o.Setup == setup && o.Rule == a.Name })
 	return !isLimit && v.excuseOf(setup, a).Budget != ""
@@ -36,8 +36,8 @@ func (v checkView) onlyWaits(setup engine.Setup) bool {
 
 const mayStall = "The properties hold in this case, but a separate stall may happen."
 
-// allHolds returns the headline of a case without a violation. It has no ✓ if the step page of that
-// case has none because of a stall.
+// allHolds returns the headline of a case without a violation. If the step page of that case warns of a stall, the
+// headline says so too and has no ✓.
 func (v checkView) allHolds(says string) fix.Sign {
 	stalls := false
 	if v.MayStall != nil {

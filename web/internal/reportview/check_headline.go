@@ -45,8 +45,8 @@ func (v checkView) headlineAndReason() (answer fix.Sign, because string) {
 	}
 }
 
-// failuresElsewhere returns the other setups, declared or in the table, in which the page's versions fail.
-// Waits and bounds come last.
+// failuresElsewhere returns the failures of the page's versions in other setups, declared or in the table. Failures
+// whose counterexample only waits or reaches a bound come last.
 func (v checkView) failuresElsewhere() []fix.Failure {
 	all := fix.FailuresElsewhere(v.Setup, v.searchResultOf)
 	if row, ok := v.Table.RowOf(v.Setup); ok {
@@ -91,8 +91,9 @@ func pendingAnswer(own searches.Status) (answer fix.Sign, because string) {
 	return answer, because
 }
 
-// ownProgress says how far a reader's search or random runs of the page's setup have come. It returns
-// "" if there are none, or if the headline says so for lack of an earlier result.
+// ownProgress describes the progress of a search or of random runs that a reader has started for the page's setup.
+// It returns "" if neither is active. It also returns "" if the headline already shows the progress, as it does when
+// there is no earlier result.
 func (v checkView) ownProgress() string {
 	own, runs := v.ownSearch(), v.Simulation
 	headline, _ := v.headlineAndReason()
@@ -152,8 +153,8 @@ func (v checkView) holdingAnswer() fix.Sign {
 	return v.allHolds(says)
 }
 
-// describeBrokenRules returns a sentence that names the first promised rules that break, beginning
-// with those that the patch must keep.
+// describeBrokenRules returns a sentence that names up to three violated properties. It names only required
+// properties, and begins with those that the patch must keep.
 func (v checkView) describeBrokenRules(r explore.Result) string {
 	const most = 3
 	var judged, others []string

@@ -52,8 +52,8 @@ func (v checkView) advise(u fix.TableUpgrade, name string) (advice upgradeAdvice
 	return advice
 }
 
-// describeNeededNodes returns a sentence on the nodes that need a fix, or "". It lets a node do without only within
-// bounds that it names, so a remark of the author about other settings cannot contradict it.
+// describeNeededNodes returns a sentence on the nodes that need a fix, or "". When it says that only some nodes need
+// the fix, it also names the bounds of the search. So an author's remark about other settings cannot contradict it.
 func (v checkView) describeNeededNodes(u fix.TableUpgrade, name string) string {
 	if len(u.Nodes) == 1 {
 		return "The table varies only " + u.Nodes[0] + ", so it says nothing about mixed versions."

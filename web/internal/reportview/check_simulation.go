@@ -127,8 +127,9 @@ func describeRunCount(r explore.Result, a explore.Answer) string {
 	return count + " of " + explore.RandomRuns(r.Simulation.Runs)
 }
 
-// worstFailure returns the failed rule that says most: a promised one before others, one about harm
-// before one about a cause, and then the one by which the patch is judged.
+// worstFailure returns the violated property that tells the reader most. Required properties come before others.
+// Among them, a property about a failure comes before a property about a cause. Among those, the property by which
+// the patch is judged comes first.
 func worstFailure(setup engine.Setup, r explore.Result) (explore.Answer, bool) {
 	failed := slices.DeleteFunc(slices.Clone(r.Answers), func(a explore.Answer) bool { return !a.Failed() })
 	if len(failed) == 0 {

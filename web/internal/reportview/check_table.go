@@ -44,7 +44,8 @@ type ticketRuns struct {
 	bySetup   map[engine.Setup]ticketRun
 }
 
-// of returns false if the report has no run, or if its settings rule out the row's versions.
+// of returns the report's run with the versions of a row. ok is false if the report has no run, or if the run's
+// settings rule out those versions.
 func (runs ticketRuns) of(row fix.TableRow) (run ticketRun, ok bool) {
 	if !runs.exist() {
 		return run, false
@@ -107,7 +108,8 @@ func (v checkView) tableRows() (sets, versions, aside []tableRow) {
 	return v.newRows(v.Table.Sets, v.Table.Nodes), v.newRows(v.Table.Versions, nil), v.newRows(v.Table.Aside, nil)
 }
 
-// newRows words some rows. Those with sets of nodes need the names of the nodes.
+// newRows turns rows of the table into the words of the page. nodes has the names of the nodes, which only rows with
+// a set of patched nodes need.
 func (v checkView) newRows(rows []fix.TableRow, nodes []string) (all []tableRow) {
 	for _, row := range rows {
 		r := tableRow{TableRow: row, nodes: nodes, isOwn: v.hasOwnCase() && slices.Contains(row.Setups, v.Setup)}
@@ -248,8 +250,9 @@ func (v checkView) resultOfFinding(f fix.TableFinding) page.Result {
 	return r
 }
 
-// describeFailure is describeFinding for a failure of a version. It does not let that version take the blame if the same
-// run fails unpatched, where the row of no node shows only a more serious failure.
+// describeFailure is like describeFinding, for a failure of a version. It adds "(unpatched too)" if the same run
+// also fails unpatched, but the unpatched row shows only a more serious failure. Otherwise the version would seem to
+// cause the failure.
 func (v checkView) describeFailure(f fix.TableFinding) string {
 	says := v.describeFinding(f)
 	shown := v.Table.Judge(v.Table.Sets[0], v.searchResultOf).Failures

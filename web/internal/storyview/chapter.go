@@ -126,8 +126,8 @@ func (l lessonChapter) stepSentence(step int) string {
 	return run.PageWords(step).Sentence
 }
 
-// showsLastEvent reports whether the last event is the headline of the stage. In a lesson it is only
-// while steps play, and if the stage draws its node.
+// showsLastEvent reports whether the last event is the headline of the stage. In a lesson, that is so only while
+// steps play, and only if the stage draws the event's node.
 func (l lessonChapter) showsLastEvent() bool {
 	if !l.at.Way && !l.isReaderNote() {
 		return false

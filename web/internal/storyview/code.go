@@ -26,8 +26,9 @@ func (l lessonChapter) patchCode() templ.Component {
 	return export.Pseudocode(at.Setup, l.shownPart().Trace(), at.Step)
 }
 
-// isAboutPatch reports whether the reader flips a switch in the chapter, or it only tells what a
-// version with a diff does. The last chapter needs that room for its links.
+// isAboutPatch reports whether the chapter should show a diff. That is so if the reader flips a switch in it, or if
+// it has no reader's turn and shows a version that has a diff. The second case excludes primers, and the last
+// chapter, which needs the room for its links.
 func (l lessonChapter) isAboutPatch() bool {
 	if l.Waits() {
 		return l.Move != nil && l.Move.IsFlip()

@@ -12,16 +12,16 @@ import (
 	"interleave/engine/walk"
 )
 
-// ownOrderGuess is the guess in an address whose order the reader has chosen as the harmful one.
-// Without it the order is only shown, and the page does not say "Right" or "No".
+// ownOrderGuess is the guess in an address when the reader has picked the order shown as the failing order. Without
+// it the order is only shown, and the page does not say "Right" or "No".
 const ownOrderGuess = "own"
 
 // chosenDetour returns the alternative that the reader has chosen in place of the chapter's move,
 // or nil.
 func (l lessonChapter) chosenDetour() *walk.Detour { return l.Move.Detour(l.at.Answer) }
 
-// showsHarmlessOrder reports whether the reader has chosen the rival of the chapter's move, which
-// is the order that does no harm.
+// showsHarmlessOrder reports whether the reader has chosen the rival of the chapter's move, which is the order that
+// does not fail.
 func (l lessonChapter) showsHarmlessOrder() bool {
 	return l.chosenDetour() != nil && l.at.Answer == walk.RivalKey
 }
@@ -53,7 +53,7 @@ func (l lessonChapter) addressBeforeTurn() address.Chapter {
 	return at
 }
 
-// asksOnlyOrder reports whether the chapter's one question is which order does harm.
+// asksOnlyOrder reports whether the chapter's only question is which order fails.
 func (l lessonChapter) asksOnlyOrder() bool { return l.Ask == nil && l.Move.Rival() != nil }
 
 // showsOrderResult reports whether the page tells how one of two orders ends, and answers no other
@@ -160,8 +160,8 @@ func (l lessonChapter) addressAfterToggle(component string) address.Chapter {
 	return l.addressAfterMove()
 }
 
-// detourVerdict says whether the switches flipped so far prevent the harm. It returns a symbol, a
-// sentence and a CSS class.
+// detourVerdict says whether the switches flipped so far prevent the failure. It returns a symbol, a sentence and a
+// CSS class.
 func (l lessonChapter) detourVerdict() (sign analysis.Sign, says, tone string) {
 	end := l.chosenDetour().Ending
 	switch {

@@ -57,8 +57,9 @@ func (l lessonChapter) newStage() *stage.Stage {
 	return st
 }
 
-// continuedToFailure returns a state before the reader's turn within a run that goes on to fail, if the chapter has
-// one. Only such a run has a cause to mark.
+// continuedToFailure takes a state before the reader's turn, and returns the same state as a step of the chapter's
+// run that goes on to fail. Only such a run has a cause to mark. If the chapter has no such run, it returns the
+// address unchanged.
 func (l lessonChapter) continuedToFailure(at address.Address) address.Address {
 	runs := []address.Address{l.Shown.At}
 	for i := 0; l.Experiment != nil && i < len(l.Experiment.Trials); i++ {
@@ -75,11 +76,12 @@ func (l lessonChapter) continuedToFailure(at address.Address) address.Address {
 	return at
 }
 
-// isOpeningHarm reports whether the chapter shows the harm with which a lesson begins.
+// isOpeningHarm reports whether the chapter shows the failure with which a lesson begins.
 func (l lessonChapter) isOpeningHarm() bool { return l.index == 0 && l.beginsWithHarm() }
 
-// isGoodRun reports whether the chapter follows the opening harm with one move of the reader, in a
-// run that the next chapter leaves. The lesson has not explained that run's steps yet.
+// isGoodRun reports whether the chapter shows a lesson's good run. That is the chapter right after the opening
+// failure, if the reader makes one move in it and the next chapter does not continue its run. The lesson has not
+// explained the steps of that run yet.
 func (l lessonChapter) isGoodRun() bool {
 	if !l.whole.IsExplicit || l.index != 1 || !l.beginsWithHarm() || l.isFinalChapter() || l.Move == nil || l.Asks() {
 		return false
@@ -88,7 +90,7 @@ func (l lessonChapter) isGoodRun() bool {
 	return fresh || back
 }
 
-// beginsWithHarm reports whether the walkthrough begins with its harm, as those with a summary do.
+// beginsWithHarm reports whether the walkthrough begins with its failure. Every walkthrough with a summary does.
 func (l lessonChapter) beginsWithHarm() bool {
 	return l.version.Chapters[max(0, l.version.Main()-1)].Summary
 }
@@ -250,7 +252,7 @@ func drawnCellsWithPeers(drawing scene.Scene, cells []string) []string {
 	return all
 }
 
-// keysInSameRows returns the keys that equal one of the others apart from their component. It
+// keysInSameRows returns the keys that match a key in others when the component before the first "/" is ignored. It
 // overwrites keys.
 func keysInSameRows(keys, others []string) []string {
 	row := func(key string) string {
@@ -298,7 +300,7 @@ func cellValue(p walk.Part, key string) string {
 	return cell.Value
 }
 
-// drawsFewPlaces reports whether the chapter is in a main part whose author has chosen what it draws.
+// drawsFewPlaces reports whether this is a main chapter of a walkthrough whose author has arranged what is drawn.
 func (l lessonChapter) drawsFewPlaces() bool {
 	return l.index < l.version.Main() && slices.ContainsFunc(l.version.Chapters, func(c walk.Chapter) bool { return c.Shown.IsArranged() })
 }

@@ -33,8 +33,8 @@ func (l lessonChapter) restingTrial() *walk.Trial {
 	return l.shownTrial()
 }
 
-// nextPoint returns the cell to which "Show me" leads: the point after the one shown, or else the first. It is nil
-// after the last.
+// nextPoint returns the cell to which "Show me" leads. It goes through the cells that have IsPoint set: it returns
+// the next such cell after the cell shown, or the first if no such cell is shown. It returns nil after the last.
 func (l lessonChapter) nextPoint() *walk.Trial {
 	shown := l.shownTrial()
 	if shown == nil || !shown.IsPoint {
@@ -82,7 +82,8 @@ func (l lessonChapter) trialFixName() string {
 	return ""
 }
 
-// showsResultOf reports whether the server tells how a cell ends. A script remembers those that the reader has tried.
+// showsResultOf reports whether the rendered page shows how a cell ends. The page's script remembers the other cells
+// that the reader has tried.
 func (l lessonChapter) showsResultOf(t *walk.Trial) bool { return t.IsKnown || t == l.restingTrial() }
 
 func trialResult(t *walk.Trial) page.Result {

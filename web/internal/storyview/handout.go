@@ -78,7 +78,7 @@ func (h Handout) gridChapters() []lessonChapter {
 	return grids
 }
 
-// questionChapters returns the chapters whose answers the key has.
+// questionChapters returns the chapters that the answer key covers.
 func (h Handout) questionChapters() []lessonChapter {
 	if grids := h.gridChapters(); grids != nil {
 		return grids

@@ -84,14 +84,14 @@ func Resolve(at address.Chapter, whole *walk.Walk) (to address.Chapter, note str
 	return l.at, note, true
 }
 
-// digest returns that of the state shown.
+// digest returns the digest of the state shown.
 func (l lessonChapter) digest() string {
 	return l.shownPart().Trace().View(l.shownState().Step).Digest()
 }
 
-// answersOtherQuestion reports whether an address that leads to c has a choice which c's question
-// lacks, a guess before a move that c lacks, or an order that was chosen in a chapter which c has
-// replaced.
+// answersOtherQuestion reports whether an address that leads to c answers a question that c does not ask. There are
+// three cases: its choice is not among c's choices, it has a guess although c has no move, or it has an order that
+// was chosen in a chapter that c has replaced.
 func answersOtherQuestion(at address.Chapter, c walk.Chapter) bool {
 	if at.Guess == ownOrderGuess || at.Answer == walk.RivalKey {
 		return slices.Contains(c.WasNamed, at.Name)
@@ -148,8 +148,8 @@ func (l lessonChapter) narrationHTML() string {
 	return l.renderNarration(l.shownPart().Text, l.shownPart())
 }
 
-// premiseHTML returns the text from before the reader's turn, once its result has another text.
-// Until then it is empty.
+// premiseHTML returns the text from before the reader's turn, once the page shows a different text for the result.
+// Until then it returns "".
 func (l lessonChapter) premiseHTML() string {
 	if l.isPlayingChoice() || l.shownPart().Text == l.First().Text {
 		return ""
@@ -233,8 +233,8 @@ func (l lessonChapter) addressAfterChoice(key string) address.Chapter {
 	return at
 }
 
-// previousSlide returns where Page Up leads in Present, if not where Back does: from an answer to
-// its question, and from there to the answer before it.
+// previousSlide returns where Page Up leads in Present: from an answer to its question, and from a question to the
+// previous chapter's answer. ok is false if Page Up does the same as Back.
 func (l lessonChapter) previousSlide() (at address.Chapter, ok bool) {
 	if l.at.Answer != "" {
 		return l.at.Plain(), true

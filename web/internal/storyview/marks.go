@@ -12,8 +12,8 @@ import (
 // Before trying the cells of an experiment, a reader may mark those that they expect to fail. The marks are part of
 // the address. In a class they are the reader's vote instead: see static/marks.js.
 
-// maxMarkedInClass is the number of cells whose marks fit into one vote, which has a bit for each. A class votes
-// on each cell of a larger grid by itself.
+// maxMarkedInClass is the number of cells whose marks fit into one vote, which has a bit for each cell. If a grid
+// has more open cells, a class votes on each cell separately.
 const maxMarkedInClass = 6
 
 // openTrials returns the keys of the cells that are new in the chapter's experiment.

@@ -23,8 +23,8 @@ func withoutChoice(at address.Chapter, c walk.Chapter) address.Chapter {
 	return at
 }
 
-// movedAnswer returns the chapter that has taken over the state after a removed question, if the
-// address answers one.
+// movedAnswer handles an old link that answers a question that has been removed. It returns the name of the chapter
+// that now shows the state after that question. ok is false for any other link.
 func movedAnswer(at address.Chapter, whole *walk.Walk) (name string, ok bool) {
 	if at.Answer == "" {
 		return "", false
@@ -37,8 +37,9 @@ func movedAnswer(at address.Chapter, whole *walk.Walk) (name string, ok bool) {
 	return "", false
 }
 
-// findFormerState returns the address at which the chapter with an index plays the state of a link to a chapter that
-// it has replaced. ok is false if that state is not known, or not played.
+// findFormerState handles an old link to a chapter that the chapter at index has replaced. It returns the address at
+// which the new chapter shows the same state as the link did. ok is false if that state is not known, or if the new
+// chapter does not play it.
 func findFormerState(at address.Chapter, whole *walk.Walk, index int) (same address.Chapter, ok bool) {
 	version := whole.Version(at.Short)
 	c, digest := version.Chapters[index], at.Digest
@@ -78,8 +79,8 @@ func findFormerState(at address.Chapter, whole *walk.Walk, index int) (same addr
 	return onTheWay[0], true
 }
 
-// withFormerChoice adds to same the answer or guess of an old address, if c still offers it there. Otherwise it
-// returns a note.
+// withFormerChoice copies the answer or guess of the address old to the address same, if c still offers that choice
+// there. Otherwise it returns same unchanged, with a note that the question has changed.
 func withFormerChoice(same, old address.Chapter, c walk.Chapter) (to address.Chapter, note string) {
 	key := cmp.Or(old.Guess, old.Answer)
 	if key == "" || key == address.Revealed {

@@ -52,9 +52,12 @@ func (l lessonChapter) marksCause(c walk.Chapter) bool {
 	return st.Scene.HasFlag(scene.Cause)
 }
 
-// findPicture returns the one that the author has arranged, or else that of the main chapters with as many servers as this one. The opening
-// has its own. So have the maintainers' chapters of one setup,
-// unless the main part has that setup and their places.
+// findPicture returns the chapter's picture. If the author has arranged a picture, it returns that. Otherwise:
+//
+//   - The opening failure has a picture of its own.
+//   - Main chapters with the same number of servers share a picture.
+//   - Maintainers' chapters with the same setup share a picture. They use the picture of the main part instead if
+//     that part has their setup and all their places.
 func (l lessonChapter) findPicture() picture {
 	if l.First().IsArranged() {
 		return arrangementOf(l.Chapter)
@@ -129,15 +132,16 @@ func pictureOf(chapters ...walk.Chapter) picture {
 	return pic
 }
 
-// isLandmark reports whether p is a place to find one's way by: the first of a server, or one that
-// differs from it only in its number, as "Term 2" does from "Term 1".
+// isLandmark reports whether p is a place that helps readers find their way in the diagram. That is a server's first
+// place, and any place that differs from it only in its number, as "Term 2" does from "Term 1".
 func isLandmark(n scene.Node, p scene.Place) bool {
 	stem := func(p scene.Place) string { return strings.TrimRightFunc(p.ID(), unicode.IsDigit) }
 	return n.Size != scene.Outside && stem(p) == stem(n.Places[0])
 }
 
-// discussedPlaces returns the keys of the places that a chapter introduces or speaks of, before or after
-// the reader's turn, and of those that it flags. A chapter that names none discusses all that it may draw.
+// discussedPlaces returns the keys of the places that a chapter introduces or mentions, before or after the reader's
+// turn. It adds the places that are flagged with the failure or its cause. If the chapter introduces and mentions no
+// place, it returns all places that the chapter may draw.
 func discussedPlaces(c walk.Chapter) map[string]bool {
 	parts := []walk.Part{c.First(), c.Shown}
 	var told []string

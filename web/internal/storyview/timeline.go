@@ -10,9 +10,9 @@ import (
 	"interleave/engine/walk"
 )
 
-// timelines returns the run of the chapter so far, or both orders once the reader has seen one of
-// them. The opening failure and the good run have none, since it would name what later chapters
-// explain. Two stages need its room.
+// timelines returns the timeline of the chapter's run so far, or the timelines of both orders once the reader has
+// seen one of them. The opening failure and the good run have no timeline, since it would name what later chapters
+// explain. A chapter with two stages has no room for a timeline.
 func (l lessonChapter) timelines() []timeline.Drawing {
 	if l.Overview || l.isOpeningHarm() || l.isGoodRun() || l.showsVersus() {
 		return nil

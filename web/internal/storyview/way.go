@@ -16,9 +16,9 @@ type playback struct {
 	isOptional bool // it plays only when the reader asks
 }
 
-// playbackRange returns the steps that lead to the part shown: from the reader's turn, or from the
-// previous chapter. The chapter after the opening harm plays from the start. A good run and a
-// summary only offer their steps.
+// playbackRange returns the steps that lead to the part shown: from the reader's turn, or from the previous chapter.
+// The chapter after the opening failure plays from the start. A good run and a summary play their steps only if the
+// reader asks.
 func (l lessonChapter) playbackRange() playback {
 	if l.isReaderNote() {
 		return l.notePlayback()

@@ -19,16 +19,17 @@ const (
 	DelayOther
 )
 
-// A Block is a range of moments at which an event cannot happen. A reader who drops it there wants it to
-// pass the event of the step Other.
+// A Block is a range of moments at which an event cannot happen. A reader who drops the event there is trying to
+// move it past the event of step Other.
 type Block struct {
 	First, Last int
 	Other       int
 	Remedy      Remedy
 }
 
-// Blocks returns the blocks of a strip of a step of f. A reader aims at the key steps, since the timeline names
-// no others. A moment is in no block if a possible one is on the same side of all key steps.
+// Blocks returns the blocks of strip, in which the event of the given step of f is moved. Readers aim at the key
+// steps, since the timeline names no other steps. So an impossible moment is in no block if a possible moment lies
+// on the same side of every key step.
 func Blocks(f *analysis.Forecast, step int, strip Strip, keySteps []int) []Block {
 	own := step - strip.Moments[0].To
 	earlier := slices.Clone(strip.Moments[:own])
@@ -41,7 +42,8 @@ func Blocks(f *analysis.Forecast, step int, strip Strip, keySteps []int) []Block
 	return all
 }
 
-// blocksAlong returns the blocks among moments that lead away from the event's own.
+// blocksAlong returns the blocks in one direction. moments begins next to the event's own step and leads away from
+// it.
 func blocksAlong(f *analysis.Forecast, moments []Moment, keySteps []int) (all []Block) {
 	isBlocked := false
 	for i, m := range moments {
@@ -59,8 +61,9 @@ func blocksAlong(f *analysis.Forecast, moments []Moment, keySteps []int) (all []
 	return all
 }
 
-// findRemedy tries the other event behind that of a step. machine is that of the strip, which may have another
-// version than f.
+// findRemedy returns the remedy when the event of step cannot move past the event of other. If other is earlier, it
+// tries to move that event behind step instead. machine is the strip's machine, which may run another version than
+// f.
 func findRemedy(f *analysis.Forecast, step, other int, machine engine.Machine) Remedy {
 	if other > step {
 		return NoRemedy
@@ -78,8 +81,8 @@ func findRemedy(f *analysis.Forecast, step, other int, machine engine.Machine) R
 	return DelayOther
 }
 
-// needs reports whether the event of a step of f has to wait for another event, at an earlier step. Equal
-// events keep their order, so it waits for those too.
+// needs reports whether the event of step has to wait for the event of the step earlier. Equal events keep their
+// order, so an event also waits for an earlier equal event.
 func needs(f *analysis.Forecast, step, earlier int) bool {
 	if !f.Trace.Steps[earlier].Happened() {
 		return false

@@ -26,7 +26,8 @@ func Explain(f *analysis.Forecast, from, to int) string {
 	return explainTooEarly(f, from, to)
 }
 
-// explainTooEarly names the first step that the event would pass, and cannot do without.
+// explainTooEarly says why an event cannot move back to step to. It names the first step in between that the event
+// needs. If no single step is needed, it gives the model's reason.
 func explainTooEarly(f *analysis.Forecast, from, to int) string {
 	for passed := to; passed < from; passed++ {
 		if needs(f, from, passed) {

@@ -7,15 +7,16 @@ import (
 	"interleave/engine/analysis"
 )
 
-// Limits of [Matters], which a click waits for.
+// Limits of [Matters]. They are low because a reader waits for its result after a click.
 const (
 	maxSampledMoments = 8
 	maxSampledLength  = 200
 )
 
-// Matters reports whether a run of a setup fails with the event of a step of f at one moment, and not at
-// another. It tries only the nearest of the given moments, the adjacent ones, and both ends of the run.
-// It is true of a run that is too long to try.
+// Matters reports whether the timing of the event at a step of f decides if the run fails in setup. That is so if
+// the run fails with the event at one moment, and not at another. It tries only a sample: the event's own step, its
+// two neighbours, both ends of the run, and the nearest of the given moments. It returns true for a run that is too
+// long to try.
 func Matters(f *analysis.Forecast, step int, setup engine.Setup, moments []int) bool {
 	if lastStep(f) > maxSampledLength {
 		return true

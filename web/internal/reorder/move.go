@@ -8,7 +8,7 @@ import (
 	"interleave/engine/analysis"
 )
 
-// A moved run has one event of a run and its tail at another step.
+// A moved is the result of moving one event of a run, or of its tail, to another step.
 type moved struct {
 	schedule engine.Schedule
 	step     int // of that event

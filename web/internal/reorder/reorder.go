@@ -20,8 +20,9 @@ type Alternative struct {
 	Schedule  engine.Schedule // it leaves the run before Race.Step
 }
 
-// Find returns the other order for the violation of a property at the step failure of f. It returns
-// false unless the scenario names a race, the other order has no failure, and its tail keeps that property.
+// Find returns an order of events that avoids a violation of property. failure is the step of f that violates it.
+// Find returns false unless the scenario names a race, the other order has no failure, and the tail of that order
+// does not violate the property either.
 func Find(source analysis.Source, f *analysis.Forecast, property string, failure int) (Alternative, bool) {
 	declare := f.Setup.Scenario().Race
 	if declare == nil || failure <= 0 {
@@ -53,8 +54,8 @@ func avoids(f *analysis.Forecast, property string) bool {
 	return (f.Stop == analysis.AtRest || f.Stop == analysis.InLoop) && (f.Marks.Harm < 0 || f.Marks.Harm > f.Own)
 }
 
-// swap returns the run up to its failure with the rival before the race's step, without the events
-// that are no longer possible. It returns false if the rival cannot come first.
+// swap returns the run up to its failure, reordered so that the rival event comes before the race's step. It drops
+// the events that are then no longer possible. It returns false if the rival cannot come first.
 func swap(f *analysis.Forecast, race engine.Race, failure int) (engine.Schedule, bool) {
 	start := race.Step - 1
 	b := newBuilder(f, start)
@@ -103,8 +104,8 @@ func (b *builder) take(event int) (ok bool) {
 	return ok
 }
 
-// takeUntil keeps taking the first of the named events that is possible, and reports whether isDone
-// has ended that.
+// takeUntil repeatedly takes the first of the named events that is possible. It returns true once isDone accepts an
+// event that it has taken. It returns false if no event is possible, or after maxInsertedEvents events.
 func (b *builder) takeUntil(names []string, isDone func(*engine.EventInfo) bool) bool {
 	var candidates []int
 	for _, name := range names {

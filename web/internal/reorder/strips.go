@@ -12,8 +12,8 @@ import (
 // maxReplayedSteps bounds the work for one strip. A longer run gets fewer moments, around its event.
 const maxReplayedSteps = 8000
 
-// Strip says how a run would end in one setup, with one of its events at each moment. It has been replayed
-// and not searched, so it says nothing about other orders. Callers must not modify it.
+// Strip says how a run would end in one setup for each moment to which one of its events is moved. It comes from
+// replays and not from a search, so it says nothing about other orders. Callers must not modify it.
 type Strip struct {
 	Setup   engine.Setup
 	Moments []Moment // of consecutive steps
@@ -45,7 +45,7 @@ func Strips(f *analysis.Forecast, step int, setups ...engine.Setup) []Strip {
 	return stripsBetween(f, step, first, last, setups)
 }
 
-// triedMoments returns the range of the strips of a step.
+// triedMoments returns the first and the last moment to which the event of a step is moved in its strips.
 func triedMoments(f *analysis.Forecast, step int) (first, last int) {
 	count := maxReplayedSteps / lastStep(f)
 	first = max(1, min(step-count/2, lastStep(f)-count))

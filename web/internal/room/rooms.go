@@ -1,6 +1,5 @@
-// Package room has a class see what its presenter steps to. A room is a code, an address
-// and a number that each step counts up. The store has these; one goroutine owns whatever
-// else there is of a room while somebody is in it.
+// Package room lets a class see the step that its presenter shows. The store keeps a room's code, its address, and a
+// revision that each step increases. While somebody is in the room, one goroutine owns the rest of its state.
 package room
 
 import (
@@ -90,8 +89,8 @@ type pageKey struct {
 	presents      bool
 }
 
-// cachedPage returns a rendered page with its fragment deflated. The groups of a course take the
-// same steps at about the same time, so they share it, unless it still lacks a result.
+// cachedPage returns a rendered page with its fragment deflated. All rooms share the cache, because the groups of a
+// course take the same steps at about the same time. A page that still lacks a search result is not cached.
 func (rs *Rooms) cachedPage(host, address string, presents bool) Page {
 	key := pageKey{host, address, presents}
 	rs.mu.Lock()

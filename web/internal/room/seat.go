@@ -60,9 +60,9 @@ func (s *Seat) Leave() {
 	})
 }
 
-// Step shows an address to everybody in the room. seen is the revision that the page had. If the
-// room has moved on since, the page does not present, or the address has no page, only that page
-// gets the current step again.
+// Step shows an address to everybody in the room. seen is the revision that the sending page showed. The step is
+// refused if the room has moved on since, if the sender is not the presenter, or if the address has no page. The
+// sender then gets the current step again.
 func (s *Seat) Step(seen int, address string) {
 	r := s.room
 	r.runInRoom(func() {
@@ -82,8 +82,8 @@ func (s *Seat) Vote(seen, place int) {
 	s.room.runInRoom(func() { s.recordVote(s.room.votes, seen, place) })
 }
 
-// Recall records the follower's vote on the question whose answer is shown. A restarted server has
-// lost it.
+// Recall restores a follower's vote on the question whose answer is shown. The follower's page sends the vote again,
+// because a server loses its votes when it restarts.
 func (s *Seat) Recall(seen, place int) {
 	s.room.runInRoom(func() {
 		if _, known := s.room.previousVotes[s.name]; !known && place > 0 && mayFollowVote(s.room.current.Address) {

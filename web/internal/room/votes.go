@@ -87,16 +87,18 @@ func CutVote(address string) (step string, isVote bool) {
 	return strings.TrimSuffix(path+"?"+query, "?"), true
 }
 
-// mayFollowVote reports whether an address can be what a vote was about: the answer of a chapter, or
-// any step.
+// mayFollowVote reports whether an address can show the outcome of a vote. That is true of a chapter's answer, and
+// of any step page.
 func mayFollowVote(address string) bool {
 	path, _, _ := strings.Cut(address, "?")
 	return showsAnswer(address) || strings.Count(path, "/") == 2
 }
 
-// selectBallots finds the votes for a new address. A chapter's question and its answer share theirs,
-// whatever was shown in between, and a challenge keeps who is done. Those on an event stay only when
-// the vote is revealed. A step to the same address begins a new round.
+// selectBallots selects the votes that belong to the room's new address. before is the previous address.
+//
+// A chapter's question and its answer share their votes, whatever was shown in between. A challenge remembers who
+// has finished it. Votes on the next event are kept only if the new address reveals their result. A step to the same
+// address begins a new round.
 func (r *room) selectBallots(before string) {
 	path, query, _ := strings.Cut(r.current.Address, "?")
 	last := r.votes
@@ -117,7 +119,8 @@ func (r *room) selectBallots(before string) {
 	}
 }
 
-// ballotOfAnswer names the votes on what an answer reveals: on its cell, or else on the chapter's question.
+// ballotOfAnswer returns the key of the ballot that an answer reveals. That is the ballot of the experiment's cell
+// if the room has such a ballot, and otherwise the ballot of the chapter's question.
 func (r *room) ballotOfAnswer(path, query string) string {
 	answer, _, _ := strings.Cut(strings.TrimPrefix(query, "answer="), "&")
 	if cell := path + "?guess=" + answer; slices.ContainsFunc(r.ballots, func(b chapterBallot) bool { return b.path == cell }) {
@@ -147,7 +150,7 @@ func (r *room) openBallot(path string) ballot {
 	return opened.votes
 }
 
-// sendOwnVotes tells a follower who has voted on what is shown what they chose.
+// sendOwnVotes reminds a follower of their own votes on what the room shows, if they have voted.
 func (r *room) sendOwnVotes(s *Seat) {
 	if mine, was := r.votesOf(s); !r.seats[s] && mine+was > 0 {
 		s.Tallies.Put(encodeRoomMessage(roomHeader{Revision: r.current.Revision, Mine: mine, Was: was}, Page{}))
@@ -234,7 +237,8 @@ func (o peerCounts) mergeTallies(own serverCount) roomHeader {
 	return roomHeader{Revision: own.Revision, Followers: &followers, Votes: votes.histogram(), Before: before.histogram()}
 }
 
-// withVoterNames names the followers of a server of an older version, which says numbers alone.
+// withVoterNames makes up names for the followers in a count from an older server, which sends only numbers. It
+// returns any other count unchanged.
 func (c serverCount) withVoterNames() serverCount {
 	if c.Here != nil || c.Left != nil || c.Before != nil {
 		return c

@@ -202,9 +202,9 @@ func (h *Handler) awaitSearches(ctx context.Context, remoteAddr, step string) bo
 	return answer.Status != http.StatusServiceUnavailable
 }
 
-// presenterAndFollowerAddresses returns the canonical address for the presenter and the one for
-// followers. Followers get the presenter's whole run, since a page would continue a part of it in its
-// own way. They do not get the presenter's answer, and a challenge starts over for each of them.
+// presenterAndFollowerAddresses returns two canonical addresses: for the presenter, and for the followers. Followers
+// get the presenter's whole run, because a page that had only part of the run would continue it in its own way. They
+// do not get the presenter's answer, and a challenge starts over for each of them.
 func (h *Handler) presenterAndFollowerAddresses(r *http.Request, at string) (presenter, followers string) {
 	if step, isVote := room.CutVote(at); isVote {
 		presenter, followers = h.presenterAndFollowerAddresses(r, step)

@@ -53,8 +53,8 @@ func (s *Site) WriteMetrics(w io.Writer) {
 	_, _ = strings.NewReplacer(help, help+" Time to answer a page or a socket, by route and status.").WriteString(w, b.String()) // a write fails only if the client has left
 }
 
-// logAndTimeRequests logs each response and records its duration, whether a page or a socket has
-// asked for it. It names only the route, because a URL may be long, and that of a room is secret.
+// logAndTimeRequests logs each response and records its duration, whether a page or a socket has asked for it. It
+// logs the route and not the URL, because a URL may be long, and a room's URL is secret.
 func (s *site) logAndTimeRequests(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Header.Get("Upgrade") != "" { // a socket; each of its responses is recorded by itself

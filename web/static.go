@@ -122,8 +122,8 @@ func (s *site) addTraceEntries(ctx context.Context, files *StaticFiles, sc *engi
 	return nil
 }
 
-// pageRoutesBelow returns root, which is the route of a step page, the routes of a reader's notes
-// on it, and the pages directly below it, except those named.
+// pageRoutesBelow returns the routes that belong to the step page at root: root itself, the routes for a reader's
+// notes, and the pages directly below root. It leaves out the pages that except names.
 func (s *site) pageRoutesBelow(root string, except ...string) []string {
 	routes := []string{root, root + "/walk/" + address.SharedNotes, root + "/draft/export"}
 	for _, r := range s.newRouter().Routes() {
@@ -171,7 +171,8 @@ func (s *site) staticRoutes(sc *engine.Scenario) (pages, entries []string) {
 	return pages, slices.DeleteFunc(slices.Compact(entries), func(route string) bool { return slices.Contains(pages, route) })
 }
 
-// chapterRoutes returns every route that a link to chapter n may have, also an older one.
+// chapterRoutes returns every route that a link to chapter n may have, including the routes with the chapter's
+// earlier names and numbers.
 func chapterRoutes(sc *engine.Scenario, n int, about walk.About) (routes []string) {
 	for _, name := range append([]string{about.Name}, about.WasNamed...) {
 		routes = append(routes, address.Chapter{Scenario: sc, Name: name}.String(), address.Chapter{Scenario: sc, Name: name, Short: true}.String())

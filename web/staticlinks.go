@@ -97,8 +97,8 @@ func (w linkWriter) addAll(ctx context.Context, links []string) {
 	}
 }
 
-// add renders the page of a link, and then those of the links that this page shares. A link that
-// gives no page is left to the engine.
+// add renders the page of a link. It then adds the links on that page that are meant for sharing, or that answer a
+// question or make a move. A link that gives no page is left to the engine.
 func (w linkWriter) add(ctx context.Context, link string) {
 	path, query, _ := strings.Cut(link, "?")
 	if w.isSeen[link] || w.files.Pages[link] != nil || !linkedRoute.MatchString(path) || ctx.Err() != nil {
@@ -145,7 +145,7 @@ func (w linkWriter) mainRuns(sc *engine.Scenario) (runs []address.Address) {
 	return runs
 }
 
-// keyEventLinks returns the link of a run, and those of its start, its key events and its end.
+// keyEventLinks returns the link of a run, and the links to its start, its key events and its end.
 func keyEventLinks(run address.Address) []string {
 	all := []string{run.String(), run.At(0).String(), run.At(len(run.Schedule)).String()}
 	_ = engine.Contain(func() { // the page of the run reports a model that panics

@@ -66,7 +66,8 @@ func (w linkWriter) linkedPage(ctx context.Context, link string) (canonical stri
 	return canonical, w.files.Linked[canonical]
 }
 
-// addWatchedRuns adds the rests of the links on a page that play a run, such as "Watch it fail".
+// addWatchedRuns finds the links on a page that play a run, such as "Watch it fail". For each link, it adds the
+// steps at which Play can pause.
 func (w linkWriter) addWatchedRuns(ctx context.Context, document []byte) {
 	for _, a := range elementsWith(document, places.WatchFragment+`"`) {
 		link, _ := w.Trimmed(strings.TrimSuffix(a["href"], places.WatchFragment))
@@ -82,9 +83,9 @@ type playedRun struct {
 	goal int
 }
 
-// addRests adds each step at which Play can rest on its way from a link to the step goal, or to the end
-// of the tail if that comes first. It does the same for the buttons that go on from those steps, such
-// as "Now with the patch".
+// addRests adds the page of each step at which Play can pause between a link and the step goal. It stops at the end
+// of the tail if that comes first. It does the same for the buttons that continue from those steps, such as "Now
+// with the patch".
 func (w linkWriter) addRests(ctx context.Context, link string, goal int) {
 	link, document := w.linkedPage(ctx, link)
 	if document == nil || w.isPlayed[playedRun{link, goal}] {
@@ -111,11 +112,11 @@ func (w linkWriter) addRests(ctx context.Context, link string, goal int) {
 	}
 }
 
-// unknownLength is more than any run has steps.
+// unknownLength stands in for the length of a run when that is not known. It is greater than any real length.
 const unknownLength = address.MaxEvents + 1
 
-// stepLink returns the link of another step of a run with length events, spelled as by withStep in
-// static/stepaddress.js.
+// stepLink returns link, changed to show another step. length is the number of events in the run. The result is
+// spelled the same way as withStep in static/stepaddress.js spells it.
 func stepLink(link string, step, length int) string {
 	path, query, _ := strings.Cut(link, "?")
 	values := map[string]string{}

@@ -76,7 +76,7 @@ const (
 	guessInterval = time.Second
 )
 
-// site is the state of a server. What Config and Places export is part of the API of Site.
+// site is the state of a server. The exported fields and methods of Config and Places are part of the API of Site.
 type site struct {
 	Config
 	*places.Places

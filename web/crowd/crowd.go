@@ -1,5 +1,5 @@
-// Package crowd fills classes of a server with followers, and measures how soon they have each
-// step. It uses the form and the messages that a page uses. It speaks to its own machine alone.
+// Package crowd fills a server's classes with simulated students, and measures how soon each step reaches them. It
+// uses the same form and messages as a page. It connects only to the local machine.
 package crowd
 
 import (

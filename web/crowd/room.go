@@ -61,8 +61,8 @@ type follower struct {
 	bytes  int64
 }
 
-// loopbackDialer returns the dialer of a visitor, which connects only to this machine. A server
-// limits what each address may do, so on Linux only 30 visitors share one.
+// loopbackDialer returns the dialer of a visitor, which connects only to this machine. A server limits what each IP
+// address may do, so on Linux each group of 30 visitors gets its own IPv4 loopback address.
 func loopbackDialer(server *url.URL, visitor int) *net.Dialer {
 	d := &net.Dialer{Control: func(_, to string, _ syscall.RawConn) error {
 		if a, err := netip.ParseAddrPort(to); err != nil || !a.Addr().Unmap().IsLoopback() {
@@ -108,8 +108,8 @@ func newRoom(p Plan, first int, reading *errgroup.Group) (*room, error) {
 		followers: make([]follower, p.Followers), reading: reading, allReceived: make(chan struct{}, 1)}, nil
 }
 
-// openSocket opens the socket of a page, and reads it until the end. Without a follower it is the
-// presenter's.
+// openSocket opens the socket of a page, and reads it in the background until the measurement ends. If f is nil, it
+// opens the presenter's socket.
 func (r *room) openSocket(ctx context.Context, visitor int, f *follower) (*live.Conn, error) {
 	at := *r.server
 	at.Path, at.RawQuery = r.path+"/ws", "seen=1"

@@ -14,7 +14,8 @@ const (
 	idleTimeout = 30 * time.Minute // after which an unused scenario is evicted, if the store has it
 )
 
-// cache holds the scenarios of uploads, and accounts for their memory and that of readings.
+// cache holds the scenarios of uploads. It counts their memory, and the memory reserved for files that are being
+// read.
 type cache struct {
 	config Config
 	forget func(*engine.Scenario)
@@ -56,8 +57,9 @@ func (c *cache) peek(id string) *entry {
 	return c.entries[id]
 }
 
-// holdOrLoad holds and returns the entry of an ID. Without one, either another request is loading
-// it and closes loaded afterwards, or the caller is the loader and must call endLoad.
+// holdOrLoad holds and returns the entry of an ID, if it is cached. If another request is loading the entry, it
+// returns loaded, which is closed when that load ends. Otherwise isLoader is true: the caller must load the entry
+// and then call endLoad.
 func (c *cache) holdOrLoad(id string) (e *entry, loaded <-chan struct{}, isLoader bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -91,7 +93,8 @@ func (c *cache) claimRemovalCheck(e *entry) bool {
 	return true
 }
 
-// put adds a held entry in exchange for a reservation. It replaces one with the same ID.
+// put adds an entry, which the caller then holds, and frees the reserved bytes. It replaces any entry with the same
+// ID.
 func (c *cache) put(e *entry, reserved int64) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -131,8 +134,8 @@ func (c *cache) remove(e *entry) {
 	}
 }
 
-// reserve takes memory for a reading, evicts entries for it, and waits until ctx ends if that is
-// not enough. Only one goroutine may call it at a time.
+// reserve sets memory aside for reading files, and evicts entries to make room. If that is not enough, it waits
+// until memory is freed or ctx ends. Only one goroutine may call it at a time.
 func (c *cache) reserve(ctx context.Context, bytes int64) error {
 	for !c.tryReserve(bytes) {
 		select {

@@ -92,9 +92,9 @@ func (c *Catalog) Candidates(link string) []*engine.Scenario {
 	return c.Reports
 }
 
-// Hold keeps the upload that a link names in memory until release is called, and reads it from the
-// store if necessary. It is no error if the link names none, or one that the server lacks:
-// Candidates then leaves it out. For one that cannot be read, it returns an UnreadableError.
+// Hold keeps the upload that a link names in memory until release is called, and reads it from the store if
+// necessary. It is not an error if the link names no upload, or if the server lacks the upload: Candidates then
+// leaves it out. If the stored upload cannot be read, Hold returns an UnreadableError.
 func (c *Catalog) Hold(ctx context.Context, link string) (release func(), err error) {
 	id := fileID.FindString(link)
 	for id != "" {
@@ -122,9 +122,9 @@ func (c *Catalog) Hold(ctx context.Context, link string) (release func(), err er
 // largeUploadBytes is the size in memory from which a scenario's pages are built one at a time.
 const largeUploadBytes = 16 << 20
 
-// AwaitPageTurn waits until a page of the upload that a link names may be built. A page of a large
-// one can take as much memory as reading it, and cannot be stopped. So these take turns, and a
-// visitor who leaves before their turn costs nothing. leave may be called more than once.
+// AwaitPageTurn waits until a page may be built for the upload that a link names. Building a page of a large upload
+// can take as much memory as reading the upload, and cannot be stopped. So such pages are built one at a time, and a
+// visitor who leaves while waiting costs nothing. leave may be called more than once.
 func (c *Catalog) AwaitPageTurn(ctx context.Context, link string) (leave func(), err error) {
 	if e := c.uploads.peek(fileID.FindString(link)); e == nil || e.bytes < largeUploadBytes {
 		return func() {}, nil
@@ -194,8 +194,8 @@ func (c *Catalog) Open(ctx context.Context, files []recorded.File) (*engine.Scen
 	return c.addUpload(ctx, readRequest{mayExceed: true, fetch: func() ([]recorded.File, error) { return files, nil }})
 }
 
-// Reopen is like Open for files that were stored under an ID outside the store, and fails if they
-// are not those of the ID. The limits for new files do not apply, so no visitor may reach it.
+// Reopen is like Open, for files that were kept under an ID somewhere other than the store. It fails if the files do
+// not match the ID. The limits for new files do not apply, so a visitor's request must never reach it.
 func (c *Catalog) Reopen(ctx context.Context, id string, fetch func() ([]recorded.File, error)) (*engine.Scenario, error) {
 	return c.addUpload(ctx, readRequest{id: id, mayExceed: true, fetch: fetch})
 }

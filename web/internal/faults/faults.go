@@ -1,6 +1,6 @@
-// Package faults finds the faults that a run can have next if one setting is changed for them. It derives
-// them from the model's events, so a model declares nothing for it. Elections count as faults here: after the
-// crash of a leader, the bound on terms would otherwise end the run.
+// Package faults finds the faults that could happen next in a run if one setting were changed. It derives them from
+// the model's events, so a model declares nothing for it. Elections count as faults here: after the crash of a
+// leader, the bound on terms would otherwise end the run.
 package faults
 
 import (
@@ -22,8 +22,9 @@ type Injection struct {
 	Setup  engine.Setup // with that change
 }
 
-// Settings returns the settings of s that may allow a fault: those that add or remove one, and numbers,
-// which may bound them. It builds a machine for each choice, so callers should cache the result.
+// Settings returns the settings of s that may allow a fault. These are the settings that add or remove a fault
+// event, and all numeric settings, since a number may be a bound on faults. It builds a machine for each choice, so
+// callers should cache the result.
 func Settings(s *engine.Scenario) (all []engine.Switch) {
 	base := s.Default().Machine().Events()
 	if !slices.ContainsFunc(base, isFault) {
@@ -49,7 +50,7 @@ func isNumeric(sw engine.Switch) bool {
 	return !slices.ContainsFunc(sw.Choices, func(o engine.Option) bool { return number(o.Key) < 0 })
 }
 
-// number returns -1 for a choice that is none.
+// number returns the numeric value of a choice, or -1 if the choice is not a number.
 func number(choice string) int {
 	if n, err := strconv.Atoi(choice); err == nil {
 		return n
@@ -57,7 +58,8 @@ func number(choice string) int {
 	return -1
 }
 
-// changesOf returns the other choices of a setting. Of a number, those are the higher ones, in ascending order.
+// changesOf returns the other choices of a setting. For a numeric setting, it returns only the higher values, in
+// ascending order.
 func changesOf(setup engine.Setup, sw engine.Switch) (all []engine.Assignment) {
 	now := setup.Get(sw.Key)
 	for _, o := range sw.Choices {
@@ -69,8 +71,8 @@ func changesOf(setup engine.Setup, sw engine.Switch) (all []engine.Assignment) {
 	return all
 }
 
-// Find returns each fault that cannot follow run, a trace of setup, in the order of the model's events.
-// settings are those of [Settings], and machineOf may cache.
+// Find returns each fault that cannot happen next after run, in the order of the model's events. run is a trace of
+// setup, and settings is the result of [Settings]. machineOf may return cached machines.
 func Find(setup engine.Setup, run engine.Trace, settings []engine.Switch, machineOf func(engine.Setup) engine.Machine) (all []Injection) {
 	for event, e := range run.Machine.Events() {
 		if !isFault(e) && e.Sign != engine.Election {
@@ -122,7 +124,8 @@ func replayOn(m engine.Machine, run engine.Trace) trial {
 	return t
 }
 
-// try lets f use the trial's setting if that makes it possible, or else takes a closer reason from it.
+// try checks whether the trial's setting makes the fault f possible. If so, it records the change in f and clears
+// its reason. Otherwise it may give f a more precise reason, such as that the setting would change an earlier step.
 func (t trial) try(f *Injection) {
 	event, _ := t.machine.Find(f.Event.Code)
 	if f.Reason == "" || t.machine.Events()[event].Absent != "" {
@@ -145,8 +148,8 @@ func (t trial) try(f *Injection) {
 	f.Change, f.Setup = t.change, t.setup
 }
 
-// startAlike reports whether two machines begin with the same nodes, and the same slots filled. Their
-// states differ anyway, by the bounds that they count.
+// startAlike reports whether two machines begin with the same nodes, and the same slots filled. It compares their
+// scenes, because their states include the counters for the bounds and would differ anyway.
 func startAlike(a, b engine.Machine) bool {
 	first, _ := engine.Replay(a, nil).Scene(0)
 	second, _ := engine.Replay(b, nil).Scene(0)

@@ -137,7 +137,8 @@ func revealsServerPath(err error) bool {
 	return isPath || isLink
 }
 
-// SuggestRetry sets the Retry-After header if an error of FileError is likely to pass.
+// SuggestRetry sets the Retry-After header if err is likely to be temporary, that is, if FileError gives it status
+// 503.
 func SuggestRetry(w http.ResponseWriter, err error) {
 	if FileError(err).status == http.StatusServiceUnavailable {
 		RetryAfter(w, retryFilesAfter)

@@ -67,7 +67,8 @@ func (rl *RateLimiter) limiterFor(host netip.Prefix) *rate.Limiter {
 	return l
 }
 
-// remoteHost returns the host that sent a request. With IPv6 a host has a whole network.
+// remoteHost returns the host that sent a request. For IPv6 it returns the /64 prefix, because one host has a whole
+// network.
 func remoteHost(r *http.Request) netip.Prefix {
 	a, err := netip.ParseAddrPort(r.RemoteAddr)
 	if err != nil {
@@ -85,9 +86,9 @@ func RetryAfter(w http.ResponseWriter, delay time.Duration) string {
 	return sentences.Count(seconds, "second", "seconds")
 }
 
-// TooManyGuesses returns the error for a host that has tried too many unknown codes. A code is all
-// that protects a class or a short link. So callers refuse that host's right codes as well:
-// otherwise the response would reveal them.
+// TooManyGuesses returns the error for a host that has tried too many unknown codes. A code is all that protects a
+// class or a short link. So callers must refuse valid codes from that host too. Otherwise the response would reveal
+// which codes are valid.
 func (e *Env) TooManyGuesses(w http.ResponseWriter, r *http.Request) error {
 	return NewError(http.StatusTooManyRequests, "Too many wrong codes",
 		"Compare your code with the one that you got. You can try again in "+RetryAfter(w, e.Guesses.Delay(r))+".")

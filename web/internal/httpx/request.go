@@ -33,8 +33,8 @@ func (e *Env) ParseReturn(r *http.Request, query string) page.Return {
 	return page.Return{Href: e.Href(a), Query: a.Query()}
 }
 
-// extractReturnStep moves the parameter that names the step which the reader has left from a query
-// to the request's context. It returns the rest of the query.
+// extractReturnStep removes the parameter page.ReturnKey from a query, and returns the rest. That parameter names
+// the step that the reader came from. The returned request has this step in its context.
 func (e *Env) extractReturnStep(r *http.Request, query string) (_ *http.Request, rest string) {
 	if values := r.URL.Query(); values.Has(page.ReturnKey) {
 		r = r.WithContext(page.WithReturn(r.Context(), e.ParseReturn(r, values.Get(page.ReturnKey))))
@@ -75,7 +75,7 @@ func wantsJSON(r *http.Request) bool {
 // RoutePattern returns the pattern that a request has matched, or "".
 func RoutePattern(r *http.Request) string { return chi.RouteContext(r.Context()).RoutePattern() }
 
-// LogTarget returns the URL of a request if it is that of a scenario, and otherwise only its
+// LogTarget returns what the log may say about a request: the URL for a scenario's page, and otherwise only the
 // route. That keeps room codes and handover keys out of the log.
 func LogTarget(r *http.Request) string {
 	if at := RoutePattern(r); !strings.HasPrefix(at, "/s/") {

@@ -15,7 +15,7 @@ import (
 // fragmentHeader asks for only the changing part of a page, and marks such a response.
 const fragmentHeader = "X-Fragment"
 
-// buildHeader names the build that has made a fragment, so that a page of another one can reload.
+// buildHeader names the build that has rendered a fragment, so that a page from another build can reload.
 const buildHeader = "X-Build"
 
 // closedHeader lists the parts that a fragment may leave out, with spaces between them.
@@ -37,8 +37,8 @@ func (e *Env) FetchFragment(ctx context.Context, from *http.Request, target stri
 	return a
 }
 
-// Fetch serves a GET of target in this process and follows its redirects. at is the final URL.
-// Links in the response have the host of from, and limits count its sender.
+// Fetch serves a GET of target in this process and follows its redirects. at is the final URL. The GET acts for the
+// request from: links in the response use that request's host, and rate limits count against its sender.
 func (e *Env) Fetch(ctx context.Context, from *http.Request, target string, header http.Header) (w *Recorder, at string) {
 	const maxRedirects = 3
 	for range maxRedirects {

@@ -37,7 +37,8 @@ func (e *Env) publicLink(r *http.Request, link string) string {
 	return strings.TrimRight(e.PublicSite.String(), "/") + path
 }
 
-// LinkForOthers returns the link of the public site for a link of this server, or else that link.
+// LinkForOthers turns a link of this server into the same link on the public site. It returns the link unchanged if
+// there is no public site, or if the link is to an opened file.
 func (e *Env) LinkForOthers(r *http.Request, link string) string {
 	if e.PublicSite == nil {
 		return link

@@ -1,8 +1,9 @@
-// Package live answers addresses on a WebSocket with what GET of them answers.
+// Package live serves pages over a WebSocket. A page sends an address, and gets what a GET of that address would
+// return.
 //
-// It imports nhooyr.io/websocket, the module that this project was asked to
-// use. The module lives on as github.com/coder/websocket with the same API, so
-// a change is this one line; nothing else in the program knows of it.
+// It imports nhooyr.io/websocket on purpose, although that path is deprecated. The module lives on as
+// github.com/coder/websocket with the same API, so a switch would change only imports. Apart from tests, no other
+// package imports it.
 package live
 
 //lint:file-ignore SA1019 the deprecated path is chosen on purpose, see above
@@ -141,8 +142,8 @@ func (p *socket) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 	return c, b, err
 }
 
-// Serve is ServeHTTP for a page that is in a room. There each fragment is deflated once for all
-// pages. Elsewhere the socket compresses each answer by itself: to remember those before it
+// Serve is like ServeHTTP, for a page that may be in a room. In a room, each fragment is deflated once for all
+// pages. Elsewhere the socket compresses each answer separately, because keeping the context of earlier answers
 // would cost 1.2 MB for every open socket.
 func (s *Sockets) Serve(w http.ResponseWriter, r *http.Request, a Subscription) {
 	host, _, _ := net.SplitHostPort(r.RemoteAddr)
@@ -186,9 +187,9 @@ func (s *Sockets) Serve(w http.ResponseWriter, r *http.Request, a Subscription) 
 	loops.Wait()
 }
 
-// isWebKit reports whether a user agent is Safari or a browser on iOS. Those are reported to drop a
-// socket when a message of permessage-deflate comes in several frames, as the library sends it. So
-// they get their steps in the form of a room's: deflated by us, in one frame.
+// isWebKit reports whether a user agent is Safari or a browser on iOS. These browsers are reported to drop a socket
+// when a permessage-deflate message comes in several frames, which is how the library sends it. So they get their
+// steps as pages in a room do: deflated by us, in one frame.
 func isWebKit(userAgent string) bool {
 	const chromium = "AppleWebKit/537.36" // the version that it has claimed since its fork
 	return strings.Contains(userAgent, "AppleWebKit/") && !strings.Contains(userAgent, chromium)
@@ -249,8 +250,8 @@ type responseHeader struct {
 	Build  string `json:"build,omitempty"` // of the server
 }
 
-// readLoop queues the messages of the page until the socket is closed. It answers none, because
-// only a read receives a pong, or notices that the page has left.
+// readLoop queues the messages of the page until the socket is closed. It leaves the answers to answerLoop so that
+// it can keep reading: only a read receives a pong, or notices that the page has left.
 func readLoop(ctx context.Context, p *socket, requests chan<- request) {
 	limit := rate.NewLimiter(messagesPerSecond, messageBurst)
 	for {

@@ -109,7 +109,8 @@ func (h *Handler) openNotes(w http.ResponseWriter, r *http.Request, saved export
 // savedNotesLink matches the link with which a file of notes ends, also if its beginning is gone.
 var savedNotesLink = regexp.MustCompile(`(?:<a href="|\nPlay it: )\S*(/s/[\w-]+/walk/` + address.SharedNotes + `\?text=[\w.-]+)`)
 
-// findLink returns the link that a text is, or that of the saved notes which it holds, or "".
+// findLink returns the text if it is a link. If the text is a file of saved notes, it returns the link to those
+// notes. Otherwise it returns "".
 func findLink(text string) string {
 	if link := strings.TrimSpace(text); !strings.Contains(link, "\n") && strings.Contains(link, "/s/") {
 		return link

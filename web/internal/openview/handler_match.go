@@ -178,11 +178,13 @@ func readLogs(r *http.Request, sc *engine.Scenario) (*match.Collection, error) {
 	return all, nil
 }
 
-// uploadedLog identifies a file that is given for a component, and again among all.
+// uploadedLog identifies an uploaded file by its name and content. The same file may arrive twice: in a component's
+// field, and in the field for all logs.
 type uploadedLog struct{ name, content string }
 
-// addUploadedLog adds an uploaded file under its path in the folder that was chosen, unless it is
-// one of those that a component owns. The path is only a name.
+// addUploadedLog adds an uploaded file to all, under its path in the folder that the visitor chose. The path serves
+// only as a name. component is "" for the field for all logs; there a file is skipped if a component's field already
+// had it.
 func addUploadedLog(ctx context.Context, all *match.Collection, component string, head *multipart.FileHeader, owned map[uploadedLog]bool) error {
 	file, err := head.Open()
 	if err != nil {

@@ -47,8 +47,8 @@ func (h *LinkHandler) HandleCreate(w http.ResponseWriter, r *http.Request) error
 	return nil
 }
 
-// ParseShareForm parses the link of the Share menu, and counts it against the host's rate limit.
-// A link that moves an event becomes that of the resulting run. back leads to its page.
+// ParseShareForm parses the link of the Share menu, and counts the request against the host's rate limit. If the
+// link moves an event, target is the run that results from the move. back leads to the page of target.
 func (h *LinkHandler) ParseShareForm(w http.ResponseWriter, r *http.Request) (target LinkTarget, back page.NavLink, err error) {
 	if h.Store == nil {
 		return target, back, h.NoStoreError("Short links are off")

@@ -34,8 +34,8 @@ type matchResult struct {
 	Setups int         // number of candidate setups
 }
 
-// keepsLines reports whether the form gets the lines of the uploaded files. If logs are missing it
-// does not, because the next search would take those lines for complete.
+// keepsLines reports whether the form's text fields are refilled with the lines of the uploaded files. They are not
+// if logs are missing, because the next search would treat those lines as complete.
 func (v matchView) keepsLines() bool { return v.Result != nil && !v.Result.Found.LacksLogs }
 
 // componentFieldText returns the text for a component's log field. For uploaded files it returns

@@ -11,7 +11,8 @@ import (
 // stepLinkPattern matches the link of a step page. Its groups are the scenario's address and the query.
 var stepLinkPattern = regexp.MustCompile(`^([^?]*/s/[^/?]+)/?(\?.*)?$`)
 
-// maxEmbeddedLink keeps the page of a long run from carrying its events once more.
+// maxEmbeddedLink is the length of the longest link that gets embed code. It keeps the page of a long run from
+// repeating all its events in that code.
 const maxEmbeddedLink = 1000
 
 // embedCode returns the HTML that shows the shared state on another site. It is empty for a

@@ -27,8 +27,8 @@ type Frame struct {
 	Preview *Preview // nil: a link to the page has no preview
 }
 
-// Link is a control that leads to another state: a link, or, in a run that is
-// too long to repeat its address in each of them, a button of the page's form.
+// Link is a control that leads to another state. Usually it is an HTML link. In a run whose address is too long to
+// repeat in every link, it is a button of the page's form.
 type Link struct {
 	Href string
 	Go   string // value of the form's button; empty: Href is used

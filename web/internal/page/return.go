@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// ReturnKey is the part of a URL with the step that a reader has left for another page of the report.
+// ReturnKey is the query parameter that names the step from which a reader went to another page of the report.
 const ReturnKey = "back"
 
 // maxAddressLength is the length of the longest address that a page accepts.
@@ -47,7 +47,8 @@ func (r Return) Carry(href string) string {
 	return href
 }
 
-// Leaving returns the report of a step page, whose links to the sections lead back to the step.
+// Leaving returns a copy of r for a step page. Its links to the given sections carry step, so that those pages can
+// lead back to the step.
 func (r Report) Leaving(step Return, sections ...Section) Report {
 	r.Sections = slices.Clone(r.Sections)
 	for i, s := range r.Sections {

@@ -21,8 +21,8 @@ const (
 const ContentPolicy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; " +
 	"connect-src 'self'; base-uri 'none'; form-action 'self'; require-trusted-types-for 'script'; trusted-types viz"
 
-// writtenPolicy stands in each written page, because a static host sets no headers. It also lets
-// site.js name the service worker.
+// writtenPolicy is the content policy inside each prerendered page, because a static host sets no headers. It also
+// lets site.js name the service worker.
 const writtenPolicy = ContentPolicy + " viz-worker"
 
 // Subject holds what an entry page shows about a link before the engine has arrived.
@@ -31,7 +31,8 @@ type Subject struct {
 	Ways                 []NavLink // to pages that need no engine
 }
 
-// MarkLinked returns a written page that tells its scripts that it belongs to the query, too.
+// MarkLinked marks a prerendered page as rendered for its whole link, including the query. The page's scripts read
+// the mark.
 func MarkLinked(document []byte) []byte {
 	return bytes.Replace(document, []byte(`data-site="`+Written+`"`), []byte(`data-site="linked"`), 1)
 }
@@ -74,7 +75,7 @@ func publicLink(ctx context.Context, link string) string {
 	return ""
 }
 
-// isLinkLocal reports whether Share has no link that others can open. alone is as in [Share].
+// isLinkLocal reports whether Share has no link that others can open. alone is the field Alone of [Share].
 func isLinkLocal(ctx context.Context, link, alone string) bool {
 	return alone != "" && publicLink(ctx, link) == ""
 }

@@ -70,8 +70,8 @@ func (r *Cache) forecastEntry(setup engine.Setup, schedule engine.Schedule) *for
 	return r.forecasts.findOrAdd(setup, schedule, &forecastEntry{setup, schedule, len(f.Trace.Steps), f})
 }
 
-// deriveFromTail derives the forecast of a run from one whose tail it has stepped into, or returns
-// nil.
+// deriveFromTail looks for a cached run that schedule continues with steps of that run's tail, and derives the
+// forecast of schedule from it. It returns nil if there is no such run.
 func (c *forecastCache) deriveFromTail(setup engine.Setup, schedule engine.Schedule) (entered *analysis.Forecast) {
 	c.mu.Lock()
 	defer c.mu.Unlock()

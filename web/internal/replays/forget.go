@@ -8,8 +8,8 @@ import (
 	"interleave/engine"
 )
 
-// Forget drops all that the cache has of an opened file, so that its memory can be collected.
-// The IDs of the file's further traces begin with that of its first one.
+// Forget drops all that the cache has of an opened file, so that its memory can be collected. That includes the
+// file's further traces, whose IDs begin with the ID of the first trace.
 func (r *Cache) Forget(sc *engine.Scenario) {
 	isOf := func(setup engine.Setup) bool {
 		return strings.HasPrefix(setup.Scenario().ID, sc.ID) || slices.ContainsFunc(sc.Traces, func(t engine.FileTrace) bool { return t.ID == setup.Scenario().ID })

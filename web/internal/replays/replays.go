@@ -1,5 +1,5 @@
-// Package replays makes replays of long runs quick: a run goes on from the nearest state of one
-// that was asked for lately. The result is always that of a replay from the start.
+// Package replays makes replays of long runs quick. A replay continues from the longest prefix that it shares with a
+// recently requested run. The result is always the same as that of a replay from the start.
 package replays
 
 import (

@@ -24,8 +24,8 @@ type Run struct {
 	Refusal string // why the event that Asked names has not been moved, or ""
 }
 
-// Move is an event at another moment. Its strips depend only on the original run and the event, so they hold
-// still while the moment changes.
+// Move describes an event that is moved to another moment. Its strips depend only on the original run and the event,
+// so they stay the same while the reader tries other moments.
 type Move struct {
 	Strips     []reorder.Strip
 	ShownStrip int
@@ -52,14 +52,15 @@ func Address(cache *replays.Cache, a address.Address) Run {
 	return run
 }
 
-// Unmoved returns the run whose events a lists. It is for the outputs that programs read, which are
-// documented to ignore a move.
+// Unmoved returns a without its move: the run with its events in the listed order. It is for the outputs that
+// programs read, which are documented to ignore a move.
 func Unmoved(a address.Address) address.Address { return a.At(a.Step) }
 
 // ShowsPair reports whether an address shows two runs side by side, and not one of them alone.
 func ShowsPair(a address.Address) bool { return a.Compares() && a.Look.Run != "a" && a.Look.Run != "b" }
 
-// enterTail replaces a.Tail by the events of those steps. For two runs it only limits a.Tail to the longer tail.
+// enterTail turns the steps that a.Tail counts into events of the schedule. If a shows two runs side by side, it
+// only limits a.Tail to the length of the longer tail.
 func enterTail(cache *replays.Cache, a address.Address) address.Address {
 	forecast := func(second bool) *analysis.Forecast {
 		return analysis.NewPageAccount(cache.Known(), a.Alone(second)).Forecast

@@ -131,8 +131,8 @@ func (j *job) renewLease() {
 	}
 }
 
-// Start queues a search unless it has a result already. It returns false when the pool has
-// as many searches as it takes.
+// Start queues a search unless it has a result already. It returns false if the pool refuses the search, for example
+// because the pool is full.
 func (p *Pool) Start(k Key) bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -171,8 +171,8 @@ func (p *Pool) enqueue(k Key) *job {
 	return j
 }
 
-// evictOldResults evicts the least recently used results until fewer than most searches for pages
-// are left. It returns false if too many have not ended yet.
+// evictOldResults evicts the least recently used results until the number of searches for pages is below most. It
+// returns false if it cannot, because too many searches have not ended yet.
 func (p *Pool) evictOldResults(most int) bool {
 	for {
 		jobs := 0

@@ -101,10 +101,10 @@ func (q *Queue) Stats() (waiting, running, ended int) {
 	return len(q.waiting), len(q.running), q.finished
 }
 
-// Do returns the result of search, which it runs once for all concurrent callers with an equal key.
-// The context of search ends when those of all its callers have. If search calls Do with that
-// context, the inner search runs in the slot of the outer one. A panic of search is repeated in one
-// caller. The error is that of search or ctx, or [ErrBusy].
+// Do returns the result of search, which it runs once for all concurrent callers with an equal key. The context of
+// search ends when the contexts of all its callers have ended. If search calls Do with that context, the inner
+// search runs in the outer search's slot. If search panics, one of the callers panics too. The error comes from
+// search or ctx, or is [ErrBusy].
 func Do[K comparable, V any](ctx context.Context, q *Queue, mode Mode, key K, search func(context.Context) (V, error)) (V, error) {
 	if ctx.Value(slotKey{}) == q {
 		return search(ctx)

@@ -33,8 +33,8 @@ func NewResults(log *failures.Log) *Results {
 // that it repeats none of their searches. Call it before the first request.
 func (rs *Results) TrustStored() { rs.isTrusted = true }
 
-// KeepStored makes the pool repeat no stored search unasked. The results stay marked as earlier ones.
-// Call it before the first request.
+// KeepStored turns off background searches, so the pool repeats a stored search only if a reader asks. Stored
+// results stay marked as coming from an earlier search. Call it before the first request.
 func (rs *Results) KeepStored() { rs.refused = append(rs.refused, Background) }
 
 // FitBrowser makes the pool test no claims, and bounds the memory of each search. Call it before

@@ -25,8 +25,8 @@ const (
 	Claim                  // tests a claim of a report
 )
 
-// isForPages reports whether pages ask for such a search. The others have no limit on their number,
-// and none ends because no page asks for it.
+// isForPages reports whether pages ask for this kind of search. Searches of the other kinds are not limited in
+// number, and have no lease: they go on even if no page asks for them.
 func (k Kind) isForPages() bool { return k < Background }
 
 // searchOptions returns the limits of a kind of search.
@@ -153,8 +153,8 @@ const (
 	claimRetryDelay = 10 * time.Minute // after which a claim that took longer is tested again
 )
 
-// Claims returns the results of a scenario's claims in their order, as far as they are tested.
-// The others are tested next. more reports whether there are others.
+// Claims returns the results of a scenario's claims in their order, up to the first claim that is not tested yet. It
+// queues the untested claims to run next. more reports whether any results are missing.
 func (p *Pool) Claims(s *engine.Scenario) (rows []ledger.Row, more bool) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

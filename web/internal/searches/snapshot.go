@@ -9,8 +9,8 @@ import (
 	"interleave/engine/verdicts"
 )
 
-// Snapshot holds the searches of one scenario at one moment. A page reads only one, so it agrees with
-// itself even if a search ends while it is made. A Snapshot is not safe for concurrent use.
+// Snapshot holds the searches of one scenario at one moment. A page reads a single snapshot, so it stays consistent
+// even if a search ends while the page is rendered. A Snapshot is not safe for concurrent use.
 type Snapshot struct {
 	results  *Results
 	scenario *engine.Scenario

@@ -92,8 +92,8 @@ func settingPhrase(title string, choice engine.Option) string {
 	return title + ": " + Ticket(choice.Title)
 }
 
-// componentsWithSameChoice returns the components that have the same choice in a switch of the same
-// title, and whether all that have such a switch do.
+// componentsWithSameChoice looks at all switches with the same title as like. It returns the components whose switch
+// has the same choice as like. isAll reports whether all of these switches have that choice.
 func componentsWithSameChoice(setup engine.Setup, like engine.Switch) (components []string, isAll bool) {
 	isAll = true
 	for _, sw := range setup.Scenario().Switches {

@@ -5,6 +5,6 @@ import "regexp"
 // theReport matches "the report" where a model means its ticket, and not what a node reports.
 var theReport = regexp.MustCompile(`\b((?:[Ii]n|of|that|as|how|where) the|The) report\b|\b(the) report(['’]s)`)
 
-// Ticket returns a text of a model with the pages' name for its ticket. "Report" is a section of the pages, but
-// JSON and the terminal keep the model's words.
+// Ticket replaces "the report" with "the ticket" in a model's text. Pages need that because "Report" is one of their
+// sections. JSON and the terminal keep the model's words.
 func Ticket(text string) string { return theReport.ReplaceAllString(text, "$1$2 ticket$3") }

@@ -11,8 +11,9 @@ import (
 	"interleave/cmd/viz/internal/stored"
 )
 
-// searchedResults returns what viz site has found for the scenarios without current results. It is in
-// the settings of the worker, because the arguments of a program are limited to a few kilobytes.
+// searchedResults returns the results of the searches that viz site ran for scenarios without current stored
+// results. They are passed in the worker's settings, because the arguments of a program are limited to a few
+// kilobytes.
 func searchedResults() (all map[string]stored.Results) {
 	if site := js.Global().Get("site"); site.Truthy() && site.Get("searched").Truthy() {
 		text := js.Global().Get("JSON").Call("stringify", site.Get("searched")).String()

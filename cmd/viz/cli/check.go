@@ -183,8 +183,9 @@ func extraArgumentError(s *engine.Scenario, arg string) error {
 	return fmt.Errorf("check takes one report or link: leave out %.40q", arg)
 }
 
-// exitError returns the error that sets the exit code: 1 if a promised rule fails or a state graph's
-// violation occurs, else 3 if an answer is unknown or only random runs were tried, else nil.
+// exitError returns the error that sets the exit code. The code is 1 if a required property fails, or if the
+// violation that was opened with a state graph occurs. Otherwise it is 3 if an answer is unknown or only
+// random runs were tried. In all other cases the error is nil.
 func (c checkResult) exitError() error {
 	if c.partialGraphLacksAnswer() {
 		return exitError(exitUnknown)
@@ -214,7 +215,7 @@ func (c checkResult) graphViolationStatus() (status string, ok bool) {
 	return fmt.Sprintf("%s: %s", analysis.Violated, s.Finding.Rule), a.Verdict == engine.Reached
 }
 
-// failsPromisedRule reports whether the answer shows that a rule fails although the setup promises it.
+// failsPromisedRule reports whether the answer shows that a property fails although the setup requires it.
 func failsPromisedRule(a explore.Answer) bool { return a.Failed() && !a.Unpromised }
 
 // checkResult is the result of a finished search.

@@ -74,8 +74,8 @@ type finishedSearch struct {
 // maxCachedSearches is how many of the latest finished searches --all keeps for reuse.
 const maxCachedSearches = 256
 
-// searchOrReuse returns the result of an equivalent finished search, or else searches the setup. It
-// adds a new search to the finished ones if that was exhaustive.
+// searchOrReuse returns the result of an equivalent search in done, or else searches the setup. It adds the
+// new search to done if the search was exhaustive.
 func (p *program) searchOrReuse(cmd *cobra.Command, o checkOptions, at address.Address, done *[]finishedSearch) checkResult {
 	m := at.Setup.Machine()
 	for _, earlier := range *done {

@@ -97,8 +97,8 @@ func (c checkResult) answerJSON(a explore.Answer) answerJSON {
 	return j
 }
 
-// answerEndAddress returns the address of the last step of the run that the answer has found,
-// including the events before the search began.
+// answerEndAddress returns the address of the last step of the answer's example or counterexample. The
+// address includes the events that led to the state where the search began.
 func (c checkResult) answerEndAddress(a explore.Answer) address.Address {
 	schedule := append(c.at.Schedule[:len(c.at.Schedule):len(c.at.Schedule)], a.Schedule...)
 	at := address.Of(c.at.Scenario, c.at.Setup, schedule)

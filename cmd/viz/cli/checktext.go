@@ -83,9 +83,9 @@ func groupByRun(answers []explore.Answer) (groups [][]explore.Answer) {
 	return groups
 }
 
-// writeSearchScope writes which cases the search has covered, and lists setups with other settings in
-// which, by stored results, the same version of the code breaks a rule. It writes nothing after a
-// simulation, or if a promised rule fails or a rule is undecided.
+// writeSearchScope writes which cases the search has covered. It then lists the setups with other settings in
+// which stored results show that the same version violates a property. It writes nothing after a simulation,
+// if a required property fails, or if an answer is unknown.
 func (c checkResult) writeSearchScope(out *textBuilder) {
 	scope := fix.Scope(c.at.Setup)
 	if scope == "" || c.result.Simulation != nil || c.result.Unknown() || slices.ContainsFunc(c.result.Answers, failsPromisedRule) {
@@ -157,8 +157,9 @@ func (c checkResult) writeExampleRun(out *textBuilder, group []explore.Answer) {
 	out.writeLine(link) // without an indent: a terminal may wrap it, and it can still be copied
 }
 
-// writeSteps writes the events of the answer's run and how the run ends, and marks the events of a
-// loop. The reasons of the decided answers, which share this run, follow, without duplicates.
+// writeSteps writes the events of the answer's run and how the run ends, and marks the events of a loop.
+// decided holds the answers that share this run. Their reasons are written after the events, without
+// duplicates.
 func (c checkResult) writeSteps(out *textBuilder, a explore.Answer, decided ...explore.Answer) {
 	at := c.answerEndAddress(a)
 	trace := engine.Replay(at.Setup.Machine(), at.Schedule)

@@ -111,8 +111,8 @@ func (w *setupWarnings) add(setup string, c checkResult) {
 	}
 }
 
-// text returns one line for each warning: first those about s itself, then those that w has collected
-// from searches, each with the setups in which it occurred.
+// text returns one line for each warning. The warnings about s itself come first. The warnings that w has
+// collected from searches follow, each with the setups in which it occurred.
 func (w *setupWarnings) text(s *engine.Scenario) string {
 	const maxNamed = 4
 	var out textBuilder

@@ -135,9 +135,9 @@ type changeJSON struct {
 	After  string `json:"after" says:"value in the new build"`
 }
 
-// diffModelFactFiles compares two files that writeModelFacts wrote, and prints the entries that
-// differ: in the order of the second file, then those that only the first has. Any difference gives
-// the error for exit code 1.
+// diffModelFactFiles compares two files that writeModelFacts wrote, and prints the entries that differ. They
+// come in the order of the second file, followed by the entries that only the first file has. If anything
+// differs, it returns the error for exit code 1.
 func (p *program) diffModelFactFiles(before, after string) error {
 	old, err := readModelFacts(before)
 	if err != nil {

@@ -57,8 +57,9 @@ func (p *program) exportCommand() *cobra.Command {
 	return cmd
 }
 
-// exportRun renders the source's run in format f. If args is a single link with a reader's notes on
-// that same run, the file includes the notes, provided that f supports them. A page also says if the link is outdated.
+// exportRun renders the source's run in format f. If args is a single link with a reader's notes on that same
+// run, the file includes the notes, provided that f supports notes. A saved page without notes also says
+// whether the link is outdated.
 func (p *program) exportRun(f export.Format, args []string, source export.Source) (export.File, error) {
 	hasRoom := slices.ContainsFunc(export.NoteFormats(source.At.Scenario), func(other export.Format) bool { return other.Name == f.Name })
 	if hasRoom && len(args) == 1 {

@@ -15,11 +15,13 @@ import (
 	"interleave/store"
 )
 
-// filePath matches a text without the signs of a URL that has a folder or the ending of a file.
+// filePath matches text that looks like the path of a file: it has a folder or a file extension, as in
+// "out/MC" or "MC.out". Text with the characters of a URL (":", "?" or "=") does not match, except for the
+// colon of a drive letter.
 var filePath = regexp.MustCompile(`^(?:[A-Za-z]:)?[^:?=]*(?:[/\\][^:?=]*|\.[A-Za-z]{2,6})$`)
 
-// isMistypedPath reports whether an argument that names no file is meant to, rather than to be a
-// link or a report.
+// isMistypedPath reports whether an argument was probably meant as the path of a file, rather than as a link
+// or a report. It does not check whether the file exists.
 func (p *program) isMistypedPath(arg string) bool {
 	const maxPath = 4096
 	if len(arg) > maxPath || !filePath.MatchString(arg) || strings.Contains(arg, "/s/") || engine.Find(p.scenarios, arg) != nil {
@@ -89,8 +91,8 @@ type sharedNotes struct {
 	link  string // its path and query
 }
 
-// parseNotesLink decodes a link that carries a reader's own notes on a run. It returns all the notes,
-// and the address of the state that the link shows. It fails if the link selects a note that it lacks.
+// parseNotesLink decodes a link that carries a reader's own notes on a run. It returns all the notes, and the
+// address of the state that the link shows. It fails if the selected note is not in the link.
 func (p *program) parseNotesLink(l address.Pasted) (at address.Address, shared *sharedNotes, err error) {
 	c, err := address.ParseChapter(p.scenarios, l.Path, l.Query)
 	if err != nil {

@@ -70,8 +70,9 @@ type program struct {
 	lostProofs []string // a warning about each ignored proof that no search replaces
 }
 
-// keepsStoredResults lists the commands whose released output includes stored results, also of a model
-// that does not vouch for them. They repeat each, or call it an earlier search.
+// keepsStoredResults lists the commands that keep a scenario's stored results even if they are not known to
+// be current, because their released output includes those results. These commands either repeat the search,
+// or say that the result is from an earlier search.
 var keepsStoredResults = []string{"step", "check", "list"}
 
 // Main runs the command line args, which excludes the program's name, and returns the exit
@@ -123,7 +124,8 @@ func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []strin
 	return exitUsage
 }
 
-// warnOfLostProofs writes a line about each stored proof that the command ignores and cannot repeat.
+// warnOfLostProofs writes a warning for each stored proof that the command ignores. Unlike a search, such a
+// proof cannot be repeated by the command.
 func (p *program) warnOfLostProofs(w io.Writer) {
 	for _, warning := range p.lostProofs {
 		fmt.Fprintln(w, "warning: "+warning)

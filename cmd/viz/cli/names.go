@@ -21,9 +21,9 @@ func splitChoices(s *engine.Scenario, text string) []string {
 	return strings.FieldsFunc(text, func(r rune) bool { return r == ',' || r == ' ' })
 }
 
-// resolveChoice translates key=choice as pages show it, such as om1=patched, into the assignments that
-// links use, of which there may be several if key matches several switches. Unknown names are left
-// unchanged, so that [engine.Setup.With] reports them.
+// resolveChoice translates key=choice as pages show it, such as om1=patched, into the assignments that links
+// use. A key that matches several switches may give several assignments. Unknown names are left unchanged, so
+// that [engine.Setup.With] reports them.
 func resolveChoice(s *engine.Scenario, key, choice string) []engine.Assignment {
 	switches := findSwitches(s, key)
 	if len(switches) == 0 {

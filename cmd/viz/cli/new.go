@@ -207,9 +207,9 @@ func draftFiles(modulePath string, d draftNames, list string) ([]newFile, error)
 	return append(files, newFile{scenarioListFile, list}), err
 }
 
-// skeletonReplacer returns a replacer that turns the names and import path in the template
-// scenarios/skeleton into those of report d in the module modulePath. The project of an issue key,
-// such as "etcd", becomes the system's name. Ozone's projects get systems.Ozone() instead.
+// skeletonReplacer returns a replacer that adapts the template scenarios/skeleton to the report d in the
+// module modulePath: it replaces the template's names and import path. The project of an issue key, such as
+// "etcd", becomes the system's name. Ozone's projects get systems.Ozone() instead.
 func (d draftNames) skeletonReplacer(modulePath string) *strings.Replacer {
 	s := skeleton.Scenario()
 	system := d.issue

@@ -97,7 +97,8 @@ func (p *program) openCommand() *cobra.Command {
 	return cmd
 }
 
-// readSavedFile returns the path of what a saved page or saved notes have, or "" for other files.
+// readSavedFile returns the link (path and query) to the run in a saved page or in saved notes. It returns ""
+// for any other file, and if paths names several files.
 func (p *program) readSavedFile(cmd *cobra.Command, paths []string) (string, error) {
 	info, err := os.Stat(paths[0])
 	if len(paths) > 1 || err != nil || !info.Mode().IsRegular() || info.Size() > export.MaxRead { // a pipe can be read only once

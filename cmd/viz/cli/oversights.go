@@ -11,8 +11,8 @@ import (
 	"interleave/engine/walk"
 )
 
-// draftOversights returns the mistakes in what a draft declares for its pages. It looks at the
-// presets, and at some more runs.
+// draftOversights returns the mistakes in what a draft declares for its pages. It checks the draft's presets
+// and the additional runs in more. It returns nil if s is not a draft.
 func draftOversights(s *engine.Scenario, more []engine.Preset) (all []string) {
 	if !s.Draft {
 		return nil
@@ -39,7 +39,8 @@ func (c checkResult) counterexamples() (all []engine.Preset) {
 	return all
 }
 
-// endingPanics words each preset, unpatched and patched, and describes the declarations that panic.
+// endingPanics generates the outcome texts of each preset, in its own setup and with the patch. It returns a
+// message for each distinct panic that the model raises meanwhile.
 func endingPanics(s *engine.Scenario) (all []string) {
 	if s.Ending == nil {
 		return nil
@@ -80,8 +81,9 @@ func draftWalkthroughErrors(s *engine.Scenario) (all []string) {
 	return all
 }
 
-// missingFairWarnings names each action of a draft that is no fault, and is still possible where a
-// counterexample to a liveness property stops or loops without it.
+// missingFairWarnings warns of the actions of a draft that may need to be marked Fair. Such an action is not
+// a fault, and is still possible at the end of a counterexample to a liveness property. The counterexample
+// stops or loops without taking the action.
 func (c checkResult) missingFairWarnings() (all []string) {
 	for _, a := range c.result.Answers {
 		if !c.at.Scenario.Draft || !failsPromisedRule(a) || a.Finish != explore.Standstill && a.Finish != explore.Loop {

@@ -18,8 +18,8 @@ func expandPatternsIn(root *cobra.Command) {
 	}
 }
 
-// expandPatterns replaces each pattern with the paths that it matches. An argument that matches none,
-// such as a link, stays.
+// expandPatterns replaces each pattern with the paths that it matches. An argument that matches no path, such
+// as a link, is left unchanged.
 func expandPatterns(args []string) []string {
 	var expanded []string
 	for _, arg := range args {
@@ -39,8 +39,8 @@ func hasWildcard(path string) bool {
 	return strings.ContainsAny(strings.TrimPrefix(path, filepath.VolumeName(path)), "*?")
 }
 
-// windowsGlob returns a pattern of [filepath.Glob] that means what a pattern does on Windows: a bracket
-// is an ordinary character, and case is ignored.
+// windowsGlob converts a Windows file pattern into an equivalent pattern for [filepath.Glob]. On Windows a
+// bracket is an ordinary character and case is ignored, so "a*" becomes "[aA]*".
 func windowsGlob(pattern string) string {
 	volume := filepath.VolumeName(pattern)
 	names := strings.Split(filepath.ToSlash(pattern[len(volume):]), "/")

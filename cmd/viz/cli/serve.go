@@ -183,10 +183,10 @@ func (p *program) withCommonServerConfig(c web.Config) web.Config {
 	return c
 }
 
-// uploadPolicy reports whether the server accepts uploads (takesFiles), and whether only in requests
-// whose Host is a loopback name (localFiles). Both are true if it listens on loopback without --files,
-// a base URL b or proxies. Otherwise uploads need --files on or viz open, since they fill the disk and
-// may be private.
+// uploadPolicy reports whether the server accepts uploads (takesFiles), and whether it accepts them only in
+// requests whose Host is a loopback name (localFiles). Both are true for a private server: it listens on
+// loopback, and has no --files flag, no base URL b and no proxies. Any other server needs --files on or viz
+// open to accept uploads, because uploads fill the disk and may be private.
 func (o serveOptions) uploadPolicy(listening net.Addr, b baseURL) (takesFiles, localFiles bool) {
 	at, ok := listening.(*net.TCPAddr)
 	private := o.uploads == "" && ok && at.IP.IsLoopback() && b.url == nil && len(o.proxies) == 0

@@ -71,8 +71,8 @@ func (o setupOptions) applyTo(cmd *cobra.Command, at address.Address) (setup eng
 	return setup, nil
 }
 
-// namedSetup returns the declared setup that --setup begins with, or else the given one, and the
-// choices in --setup.
+// namedSetup splits the value of --setup into the declared setup that it names and its KEY=CHOICE pairs. If
+// the value names no declared setup, named is the given setup.
 func (o setupOptions) namedSetup(setup engine.Setup) (named engine.Setup, choices []engine.Assignment) {
 	s := setup.Scenario()
 	for _, word := range splitChoices(s, o.setup) {
@@ -85,7 +85,7 @@ func (o setupOptions) namedSetup(setup engine.Setup) (named engine.Setup, choice
 	return setup, choices
 }
 
-// unchosen returns the assignments to switches that none of the choices names.
+// unchosen removes from all each assignment whose switch is named in choices, and returns the rest.
 func unchosen(all, choices []engine.Assignment) []engine.Assignment {
 	return slices.DeleteFunc(all, func(a engine.Assignment) bool {
 		return slices.ContainsFunc(choices, func(c engine.Assignment) bool { return matchesPattern(c.Key, a.Key) })

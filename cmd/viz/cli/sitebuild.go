@@ -34,9 +34,9 @@ const vizProgram = ownModulePath + "/cmd/viz"
 // listProgramsTemplate is a template for go list that prints the programs which import this package.
 const listProgramsTemplate = `{{if eq .Name "main"}}{{range .Imports}}{{if eq . "interleave/cmd/viz/cli"}}{{$.ImportPath}}{{end}}{{end}}{{end}}`
 
-// findSourceModule returns the Go module that contains dir ("" is the current folder), with the
-// program to build: the running one, else viz, else the module's only one. Later builds write their
-// messages to the progress writer.
+// findSourceModule returns the Go module that contains dir ("" is the current folder), and chooses the
+// program to build. It prefers the running program, then viz, and then the module's only program. Later
+// builds write their messages to the progress writer.
 func findSourceModule(ctx context.Context, dir string, progress io.Writer) (sourceModule, error) {
 	if _, err := exec.LookPath("go"); err != nil {
 		return sourceModule{}, errors.New("site needs Go to build the engine: install it as https://go.dev/doc/install says")
@@ -136,8 +136,8 @@ func (s sourceModule) buildAndRun(ctx context.Context, args []string, stdout io.
 	})
 }
 
-// noInlineFlags turn off inlining in libraries and in the packages that read and draw, which makes the engine
-// smaller. Only searches need the speed.
+// noInlineFlags returns the compiler flags that turn off inlining in libraries and in the packages that read
+// and draw. That makes the engine smaller, and only searches need the speed.
 func noInlineFlags() (flags []string) {
 	patterns := []string{"github.com/yuin/...", "github.com/tidwall/...", ownModulePath + "/web/...", ownModulePath + "/store"}
 	for _, name := range strings.Fields("address analysis anchor export fix logs notes recorded spacetime stage timeline walk") {
@@ -149,7 +149,8 @@ func noInlineFlags() (flags []string) {
 	return flags
 }
 
-// linkerFlag strips the engine, and tells it which reports match their fingerprints, since it lacks their source.
+// linkerFlag returns the -ldflags argument for the engine. It strips the binary, and passes in the IDs of the
+// reports that match their fingerprints. The engine cannot check that itself, because it lacks their source.
 func linkerFlag(reports []*engine.Scenario) string {
 	var ids []string
 	for _, s := range reports {

@@ -28,7 +28,7 @@ const workerName = "worker.js"
 // pendingMarker is the manifest line that precedes the files which viz site is about to write.
 var pendingMarker = manifestEntry{"#", "not yet written:"}
 
-// manifestEntry is a line of the manifest. After a failed viz site, a file may have several.
+// manifestEntry is a line of the manifest. After a failed viz site, a file may have several lines.
 type manifestEntry struct{ hash, name string }
 
 // readManifest returns the files, with their hashes, that viz site has listed in dir/.viz-site, or
@@ -70,9 +70,9 @@ func writeAtomically(root *os.Root, name string, content []byte) error {
 	return root.Rename(tempFileName, name)
 }
 
-// checkSiteFolder returns an error if writing the given files into dir would replace one that viz site
-// did not write, or that somebody has changed since. Otherwise it returns the files in dir that viz
-// site wrote and that are unchanged.
+// checkSiteFolder returns an error if writing the given files into dir would overwrite a file that viz site
+// did not write, or that somebody has changed since. Otherwise it returns the files in dir that viz site
+// wrote and that are unchanged.
 func checkSiteFolder(dir string, files siteFiles) (own []manifestEntry, err error) {
 	written, err := readManifest(dir)
 	if err != nil {
@@ -108,9 +108,10 @@ func writeSiteFolder(dir string, files siteFiles) (removed []string, err error) 
 	return removed, nil
 }
 
-// syncSiteFiles writes the new and changed files into dir, removes the old files that the site no
-// longer has, and returns their names. It first lists both sets in dir/.viz-site, so that after a
-// failure no published trace is lost and the next attempt recognizes every file.
+// syncSiteFiles writes the new and changed files into dir, and removes the old files that the site no longer
+// has. It returns the names of the removed files. It first lists both the old and the new files in
+// dir/.viz-site, so that after a failure no published trace is lost and the next attempt recognizes every
+// file.
 func syncSiteFiles(dir string, old []manifestEntry, files siteFiles) (removed []string, err error) {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return nil, err

@@ -11,14 +11,14 @@ import (
 	"strings"
 )
 
-// licencesName is the file of a site with the licences of its engine and its assets. It is not at the
-// top, where the owner of the folder may have such a file.
+// licencesName is the file of a site that holds the licences of its engine and its assets. It is not in the
+// site's top folder, where the owner may keep a licence file of their own.
 const licencesName = "static/LICENSES.txt"
 
 var licenceFile = regexp.MustCompile(`^(LICEN[SC]E|COPYING|NOTICE)`)
 
-// readLicences returns the licences of Go, and those in the program's packages and their modules. The
-// engine of a site links only a part of these.
+// readLicences returns the text of Go's licence, and of the licence files in the program's packages and their
+// modules. The engine of a site links only some of these packages.
 func (s sourceModule) readLicences(ctx context.Context) ([]byte, error) {
 	folders, err := s.dependencyFolders(ctx)
 	if err != nil {

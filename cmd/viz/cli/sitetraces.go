@@ -34,8 +34,8 @@ type siteTrace struct {
 	isKept   bool   // published by an earlier viz site
 }
 
-// scenariosUnderEarlierIDs returns the scenarios that earlier releases made of the trace's files
-// under other IDs. Their links work as long as the trace is published.
+// scenariosUnderEarlierIDs returns the trace's scenario under each other ID that earlier releases gave to the
+// same files. Links with those IDs work as long as the trace is published.
 func (t siteTrace) scenariosUnderEarlierIDs(ctx context.Context) (all []*engine.Scenario) {
 	own := strings.TrimPrefix(t.scenario.ID, recorded.Prefix)
 	if own == recorded.Hash(t.files) { // the ID of the first release
@@ -82,9 +82,9 @@ func readSiteTraces(ctx context.Context, args []string) ([]siteTrace, error) {
 	return all, nil
 }
 
-// mergePublishedTraces returns the given traces, followed by those already published in dir that are
-// not to be removed. It fails if a trace that should stay cannot be read, or if one to be removed is
-// unpublished or among the given ones.
+// mergePublishedTraces returns the given traces, followed by the traces already published in dir, except the
+// traces named in remove. It fails if a trace that should stay cannot be read. It also fails if remove names
+// a trace that is not published, or that is among the given traces.
 func mergePublishedTraces(ctx context.Context, dir string, traces []siteTrace, remove []string) ([]siteTrace, error) {
 	written, err := readManifest(dir)
 	if err != nil {

@@ -113,7 +113,7 @@ func newStepResult(at address.Address, base string) stepResult {
 	return newStepResultFrom(nil, at, base)
 }
 
-// newStepResultFrom takes the searches of the account from source, as [analysis.NewAccount] does.
+// newStepResultFrom is like newStepResult, but gets search results from source, as [analysis.NewAccount] does.
 func newStepResultFrom(source analysis.Source, at address.Address, base string) stepResult {
 	r := stepResult{at: at, told: export.NewPrintedAccount(source, at.InTail(0).At(at.Step)), run: analysis.Replay(at)}
 	r.account, r.view = r.told.Released, r.run.Trace.View(at.Step)
@@ -182,8 +182,8 @@ func (p *program) parseRunArgs(cmd *cobra.Command, o stepOptions, args []string)
 	return at, err
 }
 
-// readRun reads a run from the file of -f, or from stdin if that is "-". It looks up the run's
-// scenario among the given ones, and uses the fallback for a plain list of events, which names none.
+// readRun reads a run from the file of -f, or from stdin if that is "-". It looks up the run's scenario in
+// all. A plain list of events names no scenario, so it is read as a run of fallback.
 func (o stepOptions) readRun(stdin io.Reader, all []*engine.Scenario, fallback *engine.Scenario) (found export.Found, err error) {
 	var text []byte
 	if o.file == "-" {

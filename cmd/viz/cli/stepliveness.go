@@ -32,8 +32,8 @@ type livenessResult struct {
 	untrusted explore.Result // a stored result that may be of another model
 }
 
-// findLivenessResult returns the stored result of setup if that is current, or else that of search.
-// It returns the zero value if no rule says what must happen in the end.
+// findLivenessResult returns the stored result of setup if it is current, and otherwise calls search. It
+// returns the zero value if the setup has no liveness property.
 func findLivenessResult(setup engine.Setup, search func(engine.Setup) explore.Result) livenessResult {
 	m := setup.Machine()
 	if !slices.ContainsFunc(m.Check(m.Start()), func(v engine.Verdict) bool { return v.Kind == engine.KindEventually }) {
@@ -46,9 +46,8 @@ func findLivenessResult(setup engine.Setup, search func(engine.Setup) explore.Re
 	return livenessResult{Result: search(setup), untrusted: stored}
 }
 
-// verdictAndReason returns the result and the reason to print for v's rule, which says what must
-// happen in the end. The result is Holds if the search l proved the rule or it does not apply, else
-// v.Outcome.
+// verdictAndReason returns the result and the reason to print for the liveness property of v. The result is
+// Holds if the search l proved the property, or if the property does not apply. Otherwise it is v.Outcome.
 func (l livenessResult) verdictAndReason(v engine.Verdict) (engine.Outcome, string) {
 	why := sentences.OnlySearch + ": viz check"
 	earlier, _ := l.untrusted.Answer(v.Property)

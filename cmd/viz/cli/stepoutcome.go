@@ -28,7 +28,7 @@ func (r stepResult) writeOutcome(out *textBuilder) {
 	}
 }
 
-// writeOutlook writes whether harm is still possible after the step, and which events lead to it.
+// writeOutlook writes whether a failure is still possible after the step, and which events lead to it.
 func (r stepResult) writeOutlook(out *textBuilder) {
 	o, others := r.told.Outlook()
 	if o == nil {
@@ -78,8 +78,9 @@ func formatLandmarks(f *analysis.Forecast, flags []analysis.Flag) string {
 	return strings.Join(all, " · ")
 }
 
-// writeEnding writes a line such as "with the patch it ends: …". Further lines name the known limit,
-// the preset nearest to an unfit run, or why the report rejects this version, if e has any.
+// writeEnding writes a line such as "with the patch it ends: …". If e has them, further lines give the preset
+// of the known limitation, the preset nearest to an infeasible run, and the reason why the report rejects
+// this version.
 func writeEnding(out *textBuilder, indent string, e analysis.NamedEnding) {
 	out.writeEscaped(indent, e.Versions, " it ends: ", e.String())
 	for _, note := range [][2]string{

@@ -131,8 +131,9 @@ func (r stepResult) writeState(out *textBuilder) {
 	}
 }
 
-// verdictSignAndWord returns a symbol with a trailing space and a word for a rule's result o, such as
-// "✓ " and "holds". A broken rule gives "○ " and "not promised" if it is unpromised.
+// verdictSignAndWord returns a symbol with a trailing space and a word for a property's result o, such as "✓
+// " and "holds". A violated property that the setup does not require (unpromised) gives "○ " and "not
+// promised".
 func verdictSignAndWord(o engine.Outcome, unpromised bool) (sign, word string) {
 	switch {
 	case o == engine.Broken && unpromised:

@@ -98,9 +98,9 @@ func (p *program) storeBackupCommand() *cobra.Command {
 	return cmd
 }
 
-// checkOrBackUpStore checks or backs up the store in the data folder with the function read, adds
-// missing and unreadable files to the result, and prints it. backup is the path of the backup file, or
-// "" for a check. It fails if anything is damaged or missing.
+// checkOrBackUpStore calls read, which checks or backs up the store in the data folder. It adds the missing
+// and unreadable files to the result, and prints the result. backup is the path of the backup file, or "" for
+// a check. It fails if anything is damaged or missing.
 func (p *program) checkOrBackUpStore(ctx context.Context, data, backup string, read func(dir string) (store.Report, error)) (err error) {
 	r := storeReport{File: backup}
 	if r.Folder, err = dataDir(data); err != nil {

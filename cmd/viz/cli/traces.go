@@ -82,8 +82,8 @@ func (p *program) parseStartArgs(ctx context.Context, args []string, preset stri
 	return start, args[n:], nil
 }
 
-// chooseTrace returns the scenario of the trace that --trace selects in a file with several. Without
-// --trace it returns the given scenario, that of the file's first trace.
+// chooseTrace returns the scenario of the trace that --trace selects in a file with several traces. first is
+// the scenario of the file's first trace, which is returned if --trace is not given.
 func (o fileOptions) chooseTrace(first *engine.Scenario) (*engine.Scenario, error) {
 	switch count := max(1, len(first.Traces)); {
 	case o.trace < 0 || o.trace > count:
@@ -94,9 +94,9 @@ func (o fileOptions) chooseTrace(first *engine.Scenario) (*engine.Scenario, erro
 	return first, nil
 }
 
-// readFilesAsScenario reads the files at paths as one scenario, with any TLA+ specifications that it
-// names in the first file's folder. fields says which fields of a log hold the process, the event and
-// so on.
+// readFilesAsScenario reads the files at paths as one scenario. It adds the TLA+ specifications that the
+// scenario names, if they are in the first file's folder. fields says which fields of a log hold the process,
+// the event and so on.
 func readFilesAsScenario(ctx context.Context, paths []string, fields recorded.Fields) (t traceFiles, err error) {
 	if fields != (recorded.Fields{}) {
 		t.files = append(t.files, fields.File())

@@ -1,5 +1,5 @@
-// Package stored decides which stored search results a program may show, and repeats the searches
-// of the others for a static site.
+// Package stored decides which stored search results a program may show. For a static site, it repeats the
+// searches whose stored results cannot be trusted.
 package stored
 
 import (
@@ -24,15 +24,16 @@ func TrustBuiltIn(all []*engine.Scenario) {
 	}
 }
 
-// isBuiltIn reports whether the built-in report with the ID of s builds its machines. That is false for
-// a copy in another module, and if a program has replaced Build.
+// isBuiltIn reports whether s.Build is a function of the built-in report that has the ID of s. That is false
+// for a copy of the report in another module, and if a program has replaced Build.
 func isBuiltIn(s *engine.Scenario) bool {
 	builder := runtime.FuncForPC(reflect.ValueOf(s.Build).Pointer()).Name()
 	return strings.HasPrefix(builder, "interleave/scenarios/"+strings.ReplaceAll(s.ID, "-", "")+".")
 }
 
-// DropUntrusted removes the stored results of each scenario whose model may have changed since. It
-// returns a warning about each proof on an abstraction, which only tests can repeat.
+// DropUntrusted removes the stored results of each scenario whose model may have changed since they were
+// stored. It returns a warning for each removed proof on an abstraction, because only tests can repeat such a
+// proof.
 func DropUntrusted(all []*engine.Scenario) (warnings []string) {
 	for _, s := range all {
 		if !isUntrusted(s) {
@@ -47,12 +48,12 @@ func DropUntrusted(all []*engine.Scenario) (warnings []string) {
 	return warnings
 }
 
-// isUntrusted reports whether s has stored results for which nobody vouches.
+// isUntrusted reports whether s has stored results that are not marked as current by VerdictsAreCurrent.
 func isUntrusted(s *engine.Scenario) bool {
 	return !s.VerdictsAreCurrent && (s.Verdicts != "" || s.ReportVerdicts != "" || s.AbstractVerdicts != "")
 }
 
-// Results holds new results of one scenario, in the format of its stored ones.
+// Results holds new search results of one scenario, in the same format as its stored results.
 type Results struct {
 	Declared string `json:"declared"`
 	Report   string `json:"report"`
@@ -63,9 +64,9 @@ func (r Results) Apply(s *engine.Scenario) {
 	s.Verdicts, s.ReportVerdicts, s.AbstractVerdicts, s.VerdictsAreCurrent = r.Declared, r.Report, "", true
 }
 
-// Search searches the declared setups of s and the setup of its report's run, and applies the results.
-// It leaves out a declared setup with more than maxStates states, or in which the model fails, and
-// returns a warning about each. The only error is that of ctx.
+// Search searches the declared setups of s and the setup of its report's run, and stores the results in s. It
+// skips a declared setup that has more than maxStates states or in which the model fails, and returns a
+// warning for each skipped setup. The only error that it returns is ctx.Err().
 func Search(ctx context.Context, s *engine.Scenario, maxStates int) (r Results, warnings []string, err error) {
 	Results{}.Apply(s)
 	if f := engine.Contain(func() {

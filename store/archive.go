@@ -62,7 +62,8 @@ func verifyArchive(packed []byte) ([]*zip.File, error) {
 	})
 }
 
-// readArchive calls read for each file. Its content ends with an error if the checksum differs.
+// readArchive calls read for each file of an archive, and returns the files' headers. If a file's checksum is
+// wrong, reading its content ends with an error.
 func readArchive(packed []byte, read func(f *zip.File, content io.Reader) error) ([]*zip.File, error) {
 	z, err := zip.NewReader(bytes.NewReader(packed), int64(len(packed)))
 	if err != nil {

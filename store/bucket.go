@@ -99,8 +99,7 @@ func (b *natsRecords) recordsWithPrefix(prefix string) (map[string]envelope, err
 	return records, err
 }
 
-// readRecords returns the whole records whose keys begin with a prefix, and the number of damaged
-// ones.
+// readRecords returns the undamaged records whose keys begin with prefix, and the number of damaged records.
 func (b *natsRecords) readRecords(prefix string, timeout time.Duration) (records map[string]envelope, damaged int, err error) {
 	ctx, cancel := context.WithTimeout(context.Background(), timeout)
 	defer cancel()
@@ -125,8 +124,9 @@ func (b *natsRecords) readRecords(prefix string, timeout time.Duration) (records
 	return records, damaged, nil
 }
 
-// initialValues returns what a watcher delivers before the nil that marks the end of the stored
-// values. A closed channel gives nil too, but means that the subscription ended early.
+// initialValues collects the values that a watcher delivers first, up to the nil that marks the end of the
+// stored values. It fails if the channel is closed before that: a closed channel also gives nil, but means
+// that the subscription ended early.
 func initialValues[T comparable](ctx context.Context, updates <-chan T) ([]T, error) {
 	var all []T
 	var end T
@@ -165,8 +165,8 @@ func (b *natsRecords) watch(key string, changed func(envelope)) (stop func()) {
 	return stop
 }
 
-// forwardUpdates passes a watcher's entries to changed until ctx ends or the client reconnects.
-// After a reconnect the server may have forgotten the watcher, which would notice that only late.
+// forwardUpdates passes a watcher's entries to changed until ctx ends or the client reconnects. It stops at a
+// reconnect because the server may have forgotten the watcher, and the watcher would be slow to notice.
 func (b *natsRecords) forwardUpdates(ctx context.Context, watcher jetstream.KeyWatcher, changed func(jetstream.KeyValueEntry)) {
 	if watcher == nil {
 		return

@@ -34,11 +34,10 @@ func Check(dir string) (Report, error) {
 	return r, err
 }
 
-// Backup writes the newest whole records of a folder's store to a new file,
-// which can be put in the place of the store's own, and reports on the store. The opened
-// files go into the folder PATH.files, which can take the place of the store's own.
-// Damaged files are counted and left out, and each copy is read again. Like Check it may run
-// while the store is open.
+// Backup writes the newest undamaged records of the store in dir to a new file at path, and returns a report
+// on the store. That file can replace the store's data file. The opened files are copied to the folder
+// PATH.files, which can replace the store's folder of files. Damaged files are counted and left out, and each
+// copy is verified by reading it back. Like Check, Backup may run while the store is open.
 func Backup(dir, path string) (Report, error) {
 	f, err := scanStoreFile(dir)
 	if err != nil {
@@ -97,8 +96,8 @@ func (f scanResult) countRecords(now time.Time) Report {
 	return r
 }
 
-// Look reads one link of a folder's store. Like Check it takes no lock, so it may run
-// while the store is open. The errors are those of Link.
+// Look reads one link from the store in dir. Like Check it takes no lock, so it may run while the store is
+// open. It returns the same errors as [Store.Link].
 func Look(dir, text string) (Link, error) {
 	if !codePattern.MatchString(text) {
 		return Link{}, ErrMalformed

@@ -20,10 +20,9 @@ import (
 //	│ └ length of the body in bytes
 //	└ version
 //
-// The expiry is in here alone. buntdb's own would delete the record, and an
-// expired link could then not say that it has expired. Key
-// and length stand in the record twice so that damage to either is told from a
-// record that was not finished.
+// The expiry is stored only here. buntdb's own expiry would delete the record, and an expired link could then
+// not be reported as expired. The key and the length repeat what buntdb writes around the value, so that
+// damage to either can be told apart from an unfinished record.
 type envelope struct {
 	expires int64 // Unix seconds, 0: never
 	body    string

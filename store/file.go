@@ -26,10 +26,10 @@ const (
 const (
 	// maxLiveBytes is the most that links may take, in bytes: all of them are in memory.
 	maxLiveBytes = 256 << 20
-	// compactFrom is the size of a file from which on it is rewritten once more
-	// than half of it is superseded.
+	// compactFrom is the file size in bytes above which the file is compacted, once more than half of it is
+	// superseded records.
 	compactFrom = 32 << 20
-	// keepExpired is how long an expired link still says that it has expired.
+	// keepExpired is how long an expired link is kept, so that it is reported as expired rather than unknown.
 	keepExpired = 90 * 24 * time.Hour
 )
 
@@ -62,8 +62,8 @@ type fileRecords struct {
 
 	mu sync.RWMutex // guards what follows, and makes writes go one by one
 	db *buntdb.DB
-	// data is the data file once more. buntdb drops the errors of its fsync;
-	// each handle gets them once, so they are seen on this one.
+	// data is a second handle of the data file, used for fsync. buntdb ignores the errors of its own fsync.
+	// Each handle gets such an error once, so the store still sees it on this handle.
 	data       *os.File
 	size, live int64 // bytes of the file; of the newest record of each key
 	retryFrom  int64 // size from which a failed compaction is tried again

@@ -48,7 +48,7 @@ const (
 
 // archiveStore stores archives under the hash of their files.
 type archiveStore interface {
-	// save adds or replaces an archive. within is the room for all together.
+	// save adds or replaces an archive. within is the limit in bytes for all archives together.
 	save(ctx context.Context, id string, packed []byte, within int64) error
 	// load returns ErrNotFound if there is no such archive.
 	load(ctx context.Context, id string) ([]byte, error)
@@ -116,8 +116,9 @@ func (s *Store) HasFiles(ctx context.Context, id string) (bool, error) {
 // KeptFiles lists all files, the newest first.
 func (s *Store) KeptFiles() ([]Kept, error) { return listNewestFirst(s.files) }
 
-// RemoveFiles deletes the files of a hash, so links to them end. It also takes a hash of
-// MissingFiles, which is then not missed any more. For any other it returns ErrNotFound.
+// RemoveFiles deletes the files that are stored under a hash, so links to them stop working. It also accepts
+// a hash that MissingFiles returns, and then no longer counts it as missing. For any other hash it returns
+// ErrNotFound.
 func (s *Store) RemoveFiles(id string) error { return removeArchive(s.files, id, s.MissingFiles) }
 
 func removeArchive(from archiveStore, id string, missingFiles func() ([]string, error)) error {
@@ -136,8 +137,8 @@ func removeArchive(from archiveStore, id string, missingFiles func() ([]string, 
 	return from.remove(id)
 }
 
-// hasRoomForArchive reports whether there is room for an archive of some size. One that replaces
-// another always fits, so that a full store can be repaired.
+// hasRoomForArchive reports whether an archive of the given size fits, so that all archives together take at
+// most within bytes. An archive that replaces another always fits, so that a full store can be repaired.
 func hasRoomForArchive(all []Kept, id string, size int, within int64) bool {
 	used := int64(size)
 	for _, k := range all {

@@ -16,7 +16,8 @@ import (
 // linkedFile matches the address of a run of opened files, and captures their hash.
 var linkedFile = regexp.MustCompile(`^/s/file-([0-9a-f]{8,64})\b`)
 
-// verifyFiles reads every archive, and calls use with each one that is whole.
+// verifyFiles reads every archive, calls use with each undamaged archive, and counts the undamaged (whole)
+// and the damaged archives.
 func verifyFiles(from archiveStore, use func(id string, packed []byte) error) (whole, damaged int, err error) {
 	all, err := from.list()
 	if err != nil {
@@ -48,7 +49,8 @@ func countFiles(from archiveStore) (whole, damaged int, err error) {
 	return verifyFiles(from, func(string, []byte) error { return nil })
 }
 
-// copyFiles copies the whole archives of a folder's store, and its marks of removed ones.
+// copyFiles copies the undamaged archives of the store in dir to the folder to. It also copies the marker
+// files of the archives that were removed on purpose.
 func copyFiles(dir, to string) (copied, damaged int, err error) {
 	from, into := newFolderArchives(dir), &folderArchives{dir: to}
 	copied, damaged, err = verifyFiles(from, func(id string, packed []byte) error {

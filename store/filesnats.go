@@ -25,7 +25,8 @@ const (
 // The object store is made when the first file is saved.
 type natsArchives struct {
 	bucket *natsRecords
-	// orphanAge is the age from which chunks without an object cannot be of an upload under way.
+	// orphanAge is how old chunks without an object must be before they are purged. Younger chunks may belong
+	// to an upload in progress.
 	orphanAge time.Duration
 }
 
@@ -144,8 +145,8 @@ func (o natsArchives) list() (all []Kept, err error) {
 	return all, err
 }
 
-// listObjects returns the objects that are not deleted. The store's own List takes a closed watcher
-// for the end of the list.
+// listObjects returns the objects that are not deleted. It avoids the object store's own List, which mistakes
+// a closed watcher for the end of the list.
 func listObjects(ctx context.Context, store jetstream.ObjectStore) ([]*jetstream.ObjectInfo, error) {
 	watcher, err := store.Watch(ctx, jetstream.IgnoreDeletes())
 	if err != nil {
@@ -226,9 +227,9 @@ func (o natsArchives) purgeOrphanChunks(ctx context.Context, store jetstream.Obj
 	return nil
 }
 
-// chunksMayBeInUse reports whether an object may own the chunks with a subject. A purge cannot be
-// undone, so it trusts the list of objects only if that is as long as the stream's own count of
-// them.
+// chunksMayBeInUse reports whether the chunks with the given subject may belong to an object. A purge cannot
+// be undone, so it returns true when in doubt: after an error, or if the list of objects and the stream
+// disagree on the number of objects.
 func (o natsArchives) chunksMayBeInUse(ctx context.Context, store jetstream.ObjectStore, subject string) bool {
 	infos, err := store.List(ctx, jetstream.ListObjectsShowDeleted())
 	if err != nil && !errors.Is(err, jetstream.ErrNoObjectsFound) {

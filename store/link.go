@@ -16,7 +16,7 @@ import (
 	"interleave/engine/address"
 )
 
-// Limits of a link, in characters. That of an address is address.MaxLength.
+// Limits of a link's title and note, in characters. The limit of its address is address.MaxLength.
 const (
 	MaxTitle = 100
 	MaxNote  = 1000
@@ -99,8 +99,8 @@ func (s *Store) PutLink(ctx context.Context, l Link) (string, error) {
 	}
 }
 
-// chooseLinkCode returns the shortest code that no other link has, and gives e the version of the
-// record that it replaces. The result there is true if exactly this link is stored already.
+// chooseLinkCode returns the shortest code that no other link has. It sets e.version to the version of the
+// record that e will replace. there is true if exactly this link, with the same expiry, is already stored.
 func (s *Store) chooseLinkCode(l Link, e *envelope) (text string, there bool, err error) {
 	sum := sha256.Sum256([]byte(l.Address + "\x00" + l.Title + "\x00" + l.Note))
 	whole := base32.NewEncoding(codeAlphabet).EncodeToString(sum[:])

@@ -9,9 +9,9 @@ import (
 	"syscall"
 )
 
-// markName is the name of a file that shows that a folder has a store. Without it, a data file that
-// has lost everything would look like a new one. It is written once the first record is on disk, or
-// when an older store is first opened.
+// markName is the name of the marker file, which shows that a folder has a store. Without it, a data file
+// that has lost all its content would look like a new store. The marker is written once the first record is
+// on disk, or when an older store is first opened.
 const markName = "interleave.mark"
 
 const markText = "Beside this file is a store of Interleave, interleave.db. Where that is empty or missing, its links are lost.\n"
@@ -40,9 +40,9 @@ func (s *fileRecords) writeMarkFile() error {
 	return writeAtomically(filepath.Join(s.dir, markName), []byte(markText))
 }
 
-// isRemainsOfLostStore reports whether a file without a whole record is the remains of a store.
-// That is so if the folder is marked, or if the file begins with a zero byte, as after a file
-// system has lost its content.
+// isRemainsOfLostStore reports whether the data file belonged to a store that has lost all its records. That
+// is the case if the file has no records, not even damaged records, and either the folder has the marker file
+// or the data begins with a zero byte. A file system can leave such zeros when it loses a file's content.
 func isRemainsOfLostStore(data []byte, f scanResult, marked bool) bool {
 	if len(f.newest) > 0 || f.damaged > 0 {
 		return false

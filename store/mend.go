@@ -9,8 +9,8 @@ import (
 	"runtime"
 )
 
-// The schema of the bodies. A change that an older program cannot read gets the
-// next number; the record itself, and its key, stay as they are for ever.
+// The schema record holds the version of the format of record bodies. A change that an older program cannot
+// read gets the next number. The schema record's own format and key must never change.
 const (
 	schemaKey = "schema"
 	schema    = "1"
@@ -50,8 +50,8 @@ func (s *fileRecords) compact(f scanResult) error {
 	return commitReplacement(s.dataFilePath())
 }
 
-// salvageRecords copies a damaged file aside and replaces it with its whole records. The file
-// exists at every moment.
+// salvageRecords saves a copy of a damaged data file, and replaces the file with its undamaged records. The
+// replacement is atomic, so the data file is never missing.
 func (s *fileRecords) salvageRecords(data []byte, f scanResult) error {
 	s.damaged.Add(int64(f.damaged))
 	aside, err := writeUnderFreeName(s.corruptCopyPath(), data)

@@ -29,10 +29,10 @@ const (
 	pingInterval  = 3 * time.Second // a silent server counts as away after three of these
 )
 
-// Connect opens the store that servers share in NATS. The address is that of one or more
-// servers of a cluster, as nats://USER:PASSWORD@HOST:PORT,HOST:PORT; ?bucket=NAME takes another
-// bucket than "interleave", ?replicas=3 has a new one kept by three servers. Connect
-// fails when no server answers; one that goes later may come back.
+// Connect opens the store that servers share in NATS. The address lists one or more servers of a cluster, as
+// in nats://USER:PASSWORD@HOST:PORT,HOST:PORT. The option ?bucket=NAME selects a bucket other than
+// "interleave", and ?replicas=3 replicates a new bucket on three servers. Connect fails if no server answers.
+// If the connection is lost later, the store reconnects.
 func Connect(address string, log *slog.Logger) (*Store, error) {
 	at, err := parseAddress(address)
 	if err != nil {
@@ -78,8 +78,8 @@ func Connect(address string, log *slog.Logger) (*Store, error) {
 	return &Store{records: b, files: natsArchives{bucket: b, orphanAge: 2 * transferTimeout}, now: time.Now}, nil
 }
 
-// outageLog warns of each error once until the connection is back, since the client tries several
-// times a second. It needs no lock: NATS calls the handlers of a connection in turn.
+// outageLog warns of each distinct error only once per outage, because the client retries several times a
+// second. It needs no lock: NATS calls the handlers of a connection one at a time.
 type outageLog struct {
 	log    *slog.Logger
 	warned map[string]bool
@@ -119,8 +119,8 @@ func lacksSpace(err error) bool {
 	return ok && (refused.ErrorCode == storageExceeded || refused.ErrorCode == accountExceeded || strings.Contains(refused.Description, "insufficient storage"))
 }
 
-// awaitBucket opens the bucket. While another server creates it, a cluster drops requests or does not
-// know it yet, so each try is followed by a more patient one.
+// awaitBucket opens the bucket. While another server is creating the bucket, a cluster may drop requests or
+// not know the bucket yet. awaitBucket therefore retries, and doubles the timeout each time.
 func (b *natsRecords) awaitBucket() (err error) {
 	const temporarilyUnavailable = 10008
 	for patience := firstOpenTimeout; patience <= lastOpenTimeout; patience *= 2 {
@@ -140,7 +140,8 @@ func (b *natsRecords) awaitBucket() (err error) {
 	return err
 }
 
-// checkLeader reads from the bucket. A cluster describes a new one before that has a leader.
+// checkLeader reads from the bucket to check that it has a leader. A cluster reports a new bucket as existing
+// before the bucket has a leader.
 func (b *natsRecords) checkLeader(ctx context.Context) error {
 	if _, err := b.keys.Get(ctx, probeKey); !errors.Is(err, jetstream.ErrKeyNotFound) {
 		return err
@@ -148,8 +149,8 @@ func (b *natsRecords) checkLeader(ctx context.Context) error {
 	return nil
 }
 
-// openBucket finds or creates the bucket. It never changes one, because the handles of other servers
-// keep the settings that they have found.
+// openBucket finds or creates the bucket. It never changes an existing bucket, because other servers would go
+// on using the settings that they read when they opened it.
 func (b *natsRecords) openBucket(ctx context.Context) error {
 	js, err := jetstream.New(b.conn)
 	if err != nil {
@@ -166,9 +167,9 @@ func (b *natsRecords) openBucket(ctx context.Context) error {
 	return err
 }
 
-// bucketStream returns the stream of a new bucket. It is that of CreateKeyValue without direct reads, so
-// the leader answers, and each server sees another's writes at once. CreateKeyValue always turns them
-// on, even in a bucket that exists.
+// bucketStream returns the stream configuration of a new bucket. It is the configuration that CreateKeyValue
+// uses, but without direct reads. So the leader answers every read, and each server sees the other servers'
+// writes at once. CreateKeyValue always turns direct reads on, even in an existing bucket.
 func (b *natsRecords) bucketStream() jetstream.StreamConfig {
 	return jetstream.StreamConfig{
 		Name: "KV_" + b.name, Subjects: []string{"$KV." + b.name + ".>"}, Description: "Short links and rooms of Interleave",

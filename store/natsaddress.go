@@ -11,7 +11,8 @@ import (
 	"strings"
 )
 
-// errAddress does not repeat the address: in a malformed one nobody knows what is a secret.
+// errAddress is the error for a malformed address. It does not quote the address, because any part of a
+// malformed address could be a secret.
 var errAddress = errors.New("the address of the store cannot be parsed: it must be like nats://127.0.0.1:4222, with any of , / ? # % in a password or token percent-encoded")
 
 // natsAddress is the parsed address of a shared store.

@@ -25,14 +25,14 @@ func (b *natsRecords) callFailed(err error) error {
 	return wrapAsUnreachable(err)
 }
 
-// isUnexplained reports whether an error has another cause than a caller that has given up, or a lost
-// connection, which the handlers of Connect log.
+// isUnexplained reports whether an error still needs to be logged. It does not if the caller has cancelled
+// the call, or if the connection is lost, which the handlers of Connect already log.
 func (b *natsRecords) isUnexplained(err error) bool {
 	return b.conn.IsConnected() && !errors.Is(err, context.Canceled)
 }
 
-// readEntry returns the entry of a key, or nil if there is none. A failure counts for err until the
-// next read succeeds, and both changes are logged.
+// readEntry returns the entry of a key, or nil if there is none. After a failed read, the err method returns
+// the failure until a read succeeds. Both the failure and the recovery are logged.
 func (b *natsRecords) readEntry(ctx context.Context, key string, timeout time.Duration) (jetstream.KeyValueEntry, error) {
 	ctx, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
@@ -50,8 +50,8 @@ func (b *natsRecords) readEntry(ctx context.Context, key string, timeout time.Du
 	return nil, failure
 }
 
-// probeReads reads from the bucket regularly and after each reconnect, until ctx ends. So err is
-// current on a server without visitors too, and never waits for NATS.
+// probeReads reads from the bucket regularly and after each reconnect, until ctx ends. This keeps the result
+// of the err method current even on a server without visitors, so that method never has to wait for NATS.
 func (b *natsRecords) probeReads(ctx context.Context) {
 	for ctx.Err() == nil {
 		select {

@@ -51,9 +51,9 @@ func (s *Store) Room(code string) (Room, error) {
 	return e.decodeRoom(found, s.now())
 }
 
-// PutRoom stores a new room, or replaces the version that r was read as. It returns the room with
-// its new version. Without an error the room is stored durably. ErrChanged means that another
-// server has stored another version, or is trying to.
+// PutRoom stores a new room, or replaces the stored version from which r was read. It returns the room with
+// its new version. If there is no error, the room is stored durably. ErrChanged means that another server has
+// stored another version, or is trying to.
 func (s *Store) PutRoom(code string, r Room) (Room, error) {
 	body, err := json.Marshal(r)
 	if err != nil {
@@ -66,7 +66,7 @@ func (s *Store) PutRoom(code string, r Room) (Room, error) {
 	return r, err
 }
 
-// Onto returns r with the version of a stored room, so that PutRoom replaces that one.
+// Onto returns r with the version of stored, so that PutRoom replaces the stored room with r.
 func (r Room) Onto(stored Room) Room {
 	r.version = stored.version
 	return r
@@ -96,8 +96,8 @@ func (s *Store) HearRoom(code string, heard func(text []byte)) (stop func()) {
 	return s.records.subscribe(roomKey(code), heard)
 }
 
-// ForgetRooms erases the content of each room that has ended. After keepEnded it also deletes the
-// record that there was one.
+// ForgetRooms erases the content of each room that has ended, and leaves an empty record in its place. After
+// keepEnded it deletes that record too.
 func (s *Store) ForgetRooms() error {
 	rooms, err := s.records.recordsWithPrefix(roomKeys)
 	if err != nil {

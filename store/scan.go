@@ -11,10 +11,8 @@ import (
 	"time"
 )
 
-// recordPrefix begins each record: a command of three parts, the first of which is "set". Nothing
-// else is ever written, and a body cannot have it, since JSON writes an end of line as
-//
-// .
+// recordPrefix begins each record: a command of three parts, the first of which is "set". No other command is
+// ever written. A body cannot contain the prefix, because JSON escapes line breaks.
 const recordPrefix = "*3\r\n$3\r\nset\r\n"
 
 const (
@@ -78,11 +76,12 @@ func isZeroPaddedPartialRecord(data []byte) bool {
 	return len(begun) < len(data) && errors.Is(err, errTorn)
 }
 
-// keyPattern matches the keys in a damaged record, in either of their places.
+// keyPattern matches the keys in a damaged record. A record has its key in two places, before the value and
+// inside it, and the pattern matches both.
 var keyPattern = regexp.MustCompile(`(?:\r\n|[0-9a-f] )([lr]/[a-z0-9]+|` + schemaKey + `)[ \r]`)
 
-// forgetKeysIn forgets the keys that a damaged stretch names. The stretch may have held their newer
-// values, and an older value must not come back.
+// forgetKeysIn drops the records of all keys that are named in a damaged stretch of the file. The stretch may
+// have held newer values for those keys, and an older value must not come back.
 func (f *scanResult) forgetKeysIn(stretch []byte) {
 	for _, m := range keyPattern.FindAllSubmatch(stretch, -1) {
 		delete(f.newest, string(m[1]))
@@ -131,11 +130,8 @@ func parseRecord(data []byte) (key string, e envelope, n int, err error) {
 	return key, e, len(recordPrefix) + used + end, err
 }
 
-// parseBulkString reads "$LENGTH\r
-//
-// ", so many bytes and "\r
-//
-// ". When the data ends before, text is what there is of it.
+// parseBulkString reads a bulk string: "$LENGTH", CR LF, LENGTH bytes, and CR LF again. n is the number of
+// bytes consumed. If the data ends early, it returns errTorn, and text is the part that is present.
 func parseBulkString(data []byte, most int) (text []byte, n int, err error) {
 	line, rest, ended := bytes.Cut(data, []byte("\r\n"))
 	if !ended {

@@ -1,6 +1,6 @@
-// Package store keeps short links and rooms: in one file of a folder, so that what was
-// acknowledged is there after any crash and what is damaged is never shown, or in a
-// bucket of NATS, which many servers share.
+// Package store keeps short links and rooms (classes), either in one file of a folder or in a NATS bucket
+// that many servers share. In a folder, every acknowledged write survives a crash, and a damaged record is
+// never shown.
 package store
 
 import (
@@ -44,8 +44,9 @@ type recordStore interface {
 	drop(key string, e envelope) error
 	// recordsWithPrefix returns the records whose keys begin with prefix.
 	recordsWithPrefix(prefix string) (map[string]envelope, error)
-	// watch calls changed, from one goroutine, with what is stored under a key now and
-	// later, the newest when there was more meanwhile, until stop is called.
+	// watch calls changed with the current record of a key, and again after each change, until stop is
+	// called. After several quick changes it may deliver only the newest record. All calls come from one
+	// goroutine.
 	watch(key string, changed func(envelope)) (stop func())
 	// publish sends a message to all subscribers of a key, including those of this server.
 	publish(key string, text []byte) error

@@ -24,8 +24,9 @@ var (
 	ErrReplaced = errors.New("the file of the store was removed or replaced: start the server again")
 )
 
-// Trouble returns the reason why nothing can be stored now, or nil. It writes to the disk to find
-// out, at most once in probeInterval. A failed write counts until one of its kind succeeds.
+// Trouble returns the reason why nothing can be stored now, or nil. To find out, it makes a test write to the
+// disk, at most once per probeInterval. A failed write of a record or of an opened file is reported until a
+// write of the same kind succeeds. A full disk is the exception: the next test write decides.
 func (s *Store) Trouble() error {
 	err := s.records.checkWritable()
 	if folder, ok := s.files.(*folderArchives); ok && err == nil {
@@ -52,8 +53,8 @@ func (w *writeResult) record(err error) error {
 	return err
 }
 
-// failure returns the error of the last write. A full disk counts only until the next probe, which
-// sees when there is room again.
+// failure returns the error of the last write. An ErrDiskFull is returned only for probeInterval. After that,
+// the probe finds out whether there is room again.
 func (w *writeResult) failure() error {
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -84,8 +85,8 @@ func (s *fileRecords) checkWritable() error {
 	return cmp.Or(s.probe.tryWrite(filepath.Join(s.dir, probeName)), s.lastWrite.failure())
 }
 
-// checkNotReplaced returns ErrReplaced if the path leads to another file, or to one of another
-// length, as when a backup was copied over it.
+// checkNotReplaced returns ErrReplaced if the data file's path no longer leads to the open file, or if the
+// file has an unexpected length, as when a backup was copied over it.
 func (s *fileRecords) checkNotReplaced() error {
 	own, err := s.data.Stat()
 	if err != nil {

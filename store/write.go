@@ -66,7 +66,7 @@ func (s *fileRecords) isShared() bool                               { return fal
 // valueVersion returns a hash of a stored value, which serves as its version. It is never 0.
 func valueVersion(value string) uint64 { return xxhash.Sum64String(value) | 1 }
 
-// readRecord reads the value of a key. A damaged one is logged, counted, and absent.
+// readRecord reads the record of a key. A damaged record is logged, counted, and reported as not found.
 func (s *fileRecords) readRecord(key string) (e envelope, found bool, err error) {
 	if s.failed != nil {
 		return e, false, s.failed
@@ -142,8 +142,8 @@ func (s *fileRecords) setInTransaction(key, value string) (superseded int64, err
 	return superseded, err
 }
 
-// checkFileSize shuts the store down if the file has another size, because memory and disk then
-// disagree.
+// checkFileSize shuts the store down if the data file does not have the given size, because memory and disk
+// then disagree.
 func (s *fileRecords) checkFileSize(size int64) error {
 	info, err := s.data.Stat()
 	if err == nil && info.Size() != size {

@@ -75,7 +75,7 @@ func Cluster(t testing.TB, size int) []*Server {
 	return ClusterWithLogin(t, size, "", "")
 }
 
-// ClusterWithLogin is like Cluster. Unless user is empty, the servers ask for it and its password.
+// ClusterWithLogin is like Cluster, but the servers require the given user and password, unless user is empty.
 func ClusterWithLogin(t testing.TB, size int, user, password string) []*Server {
 	t.Helper()
 	var routes []string

@@ -1,7 +1,7 @@
 package static
 
-// successors has the files that took over from those of earlier releases, by the earlier name.
-// Programs may still ask for those.
+// successors maps the name of a file in an earlier release to the file that replaced it. Programs may still
+// ask for the earlier names.
 var successors = map[string]string{
 	"calm.css": "tokens.css", "layout.css": "tokens.css", "narrow.css": "tokens.css",
 

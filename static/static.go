@@ -51,7 +51,7 @@ var embedded = sync.OnceValue(func() Assets {
 	return a
 })
 
-// From reads the same files from another place, such as a clone that somebody works on.
+// From is like Load, but reads the files from place, such as the folder of a clone that is being edited.
 func From(place fs.FS) (Assets, error) {
 	a := Assets{map[string]string{}, map[string]asset{}}
 	entries, _ := files.ReadDir(".") // The root of an embed.FS always exists.
@@ -69,9 +69,9 @@ func From(place fs.FS) (Assets, error) {
 // reference matches the name of another file in a script or a style sheet, as in an import.
 var reference = regexp.MustCompile(`"\./([^"/]+)"`)
 
-// addFile reads a file and gives it its hashed name. It first adds the files that it refers to,
-// because their hashed names become part of it. An import that closes a cycle, or names no
-// embedded file, stays as it is.
+// addFile reads a file and gives it its hashed name. It first adds the files that this file refers to,
+// because their hashed names become part of its content. An import that closes a cycle, or names no embedded
+// file, is left unchanged.
 func (a Assets) addFile(place fs.FS, name string) error {
 	_, visited := a.paths[name]
 	if _, err := fs.Stat(files, name); visited || err != nil {
@@ -112,8 +112,8 @@ func (a Assets) addFile(place fs.FS, name string) error {
 // Tokens returns the style sheet of tokens, for a page that is saved and has no server.
 func Tokens() string { return Content("tokens.css") }
 
-// Content returns an embedded file as it is served, for a page that is saved and has no server. A
-// style sheet has the typeface in it, as a data URL.
+// Content returns an embedded file as it is served, for use in a saved page, which has no server. In a style
+// sheet, the typeface is included as a data URL.
 func Content(name string) string {
 	a := Load()
 	font := path.Base(a.Path(typeface))
@@ -140,9 +140,9 @@ func inlineImports(place fs.FS, sheet []byte) ([]byte, error) {
 
 var scriptFiller = regexp.MustCompile(`(?m)^ *(//.*|/\*\*([^*]|\*[^/])*\*/)$|^ +| // [^"\x60\n]*$`)
 
-// stripScript removes the indentation of a script, and the comments that have lines of their own or
-// end one. A quote after the slashes may close a string, so such a line stays whole.
-// It keeps the line breaks, so an error has the line number of the source.
+// stripScript removes a script's indentation, its whole-line comments and its end-of-line comments. An
+// end-of-line comment stays if it contains a double quote or a backquote, because its slashes may be inside a
+// string. Line breaks are kept, so that an error has the same line number as in the source.
 func stripScript(script []byte) []byte {
 	newline := []byte("\n")
 	return scriptFiller.ReplaceAllFunc(script, func(filler []byte) []byte { return bytes.Repeat(newline, bytes.Count(filler, newline)) })
@@ -153,8 +153,9 @@ var (
 	colours = regexp.MustCompile(`light-dark\(([^(),]+),([^(),]+)\)`)
 )
 
-// addCSSFallbacks writes a style sheet for Chrome 110, Safari 16 and Firefox ESR 115, too. They know
-// neither signs that are not read aloud nor light-dark. tokens.css sets --light and --dark.
+// addCSSFallbacks rewrites a style sheet so that it also works in Chrome 110, Safari 16 and Firefox ESR 115.
+// These browsers lack light-dark(), and the syntax content: "x" / "" that hides a symbol from screen readers.
+// The replacement for light-dark() uses --light and --dark, which tokens.css sets.
 func addCSSFallbacks(sheet []byte) []byte {
 	sheet = sign.ReplaceAll(sheet, []byte(`content:$1;content:$1 / ""`))
 	return colours.ReplaceAll(sheet, []byte(`var(--light,$1) var(--dark,$2)`))

@@ -11,8 +11,8 @@ import (
 	"interleave/web/internal/places"
 )
 
-// listedReports are the IDs of the built-in reports that stand in a list beside the cards of the
-// Ozone tickets. Every other report has a card, such as a draft or one of another module.
+// listedReports are the IDs of the built-in reports that the start page shows in a list, beside the cards of
+// the Ozone tickets. Every other report gets a card, including drafts and the reports of another module.
 var listedReports = []string{"hdds-13086", "hdds-16092", "etcd-13766", "kafka-kip-101"}
 
 // reportCard is a report on the start page.
@@ -28,7 +28,8 @@ type section struct {
 	listed []*engine.Scenario
 }
 
-// sections returns the reports by system. Without a card of Ozone to stand beside, no report is listed.
+// sections returns the reports grouped by system. The list of reports without a card belongs to Ozone's
+// section. If no Ozone report has a card, there is no such list, and every report gets a card.
 func (h *Handler) sections() []section {
 	var withCard, listed []*engine.Scenario
 	for _, sc := range h.Catalog.Reports {
@@ -55,7 +56,7 @@ func (h *Handler) sections() []section {
 	return all
 }
 
-// pageTitle names the first system.
+// pageTitle returns the title of the start page, which names the system of the first section.
 func pageTitle(sections []section) string {
 	if len(sections) == 0 {
 		return "Interleave: bugs, one step at a time"
@@ -73,7 +74,7 @@ var ozoneAbbreviation = regexp.MustCompile(`\b(OMs?|SCM|BCSID)\b`)
 
 var longForms = map[string]string{"OM": "Ozone Manager", "SCM": "the cluster manager", "BCSID": "commit ID (BCSID)"}
 
-// spellOut returns a text of a card without Ozone's abbreviations.
+// spellOut returns the text of a card with Ozone's abbreviations spelled out, such as "Ozone Manager" for "OM".
 func spellOut(sc *engine.Scenario, text string) string {
 	if !systems.IsOzone(sc) {
 		return text

@@ -24,7 +24,7 @@ type drawings struct {
 	cards map[string]cardPicture // by scenario ID
 }
 
-// cardPicture is the failure of a report. Both fields are empty if there is nothing to draw.
+// cardPicture is the picture of a report's failure on its card. Both fields are empty if there is nothing to draw.
 type cardPicture struct {
 	drawing templ.Component
 	failed  string // why the model cannot show it

@@ -15,7 +15,8 @@ const (
 	maxNamedEntries = 5 // of a log on a card
 )
 
-// The widths that the columns have, if the model declares the row of a replica. The stage then chooses them.
+// The widths that are available for columns on a card and in the demo. If the model declares the row of a
+// replica, the stage chooses the columns for that width.
 const (
 	cardRoom stage.Em = 26
 	demoRoom stage.Em = 46
@@ -30,10 +31,11 @@ type excerpt struct {
 	hasRows  bool // the model declares the row of a replica, so places counts only for other nodes
 }
 
-// chooseExcerpt selects the place with the failure, and then other flagged places. A failure that is
-// only a value says little, so it gets an essential row of slots first, such as a log. A replica without
-// the failure is added for comparison. If only an outside component shows the failure, the actor's
-// node stands beside it.
+// chooseExcerpt selects the nodes and places that explain a failure. It takes the place with the failure
+// first, and later other flagged places. If the failure is only a value, which says little by itself, an
+// essential row of slots, such as a log, comes before those other places. If there is room, a replica without
+// the failure is added for comparison. If only an outside component shows the failure, it is drawn beside the
+// nodes with the cause, or else beside the node of actor.
 func chooseExcerpt(drawing scene.Scene, actor string, maxPlaces int) excerpt {
 	inside := slices.DeleteFunc(slices.Clone(drawing.Nodes), isOutside)
 	e := excerpt{nodes: flaggedNodes(inside)}
@@ -72,8 +74,9 @@ func chooseExcerpt(drawing scene.Scene, actor string, maxPlaces int) excerpt {
 	return e
 }
 
-// bands divides the excerpt into stages that stand under each other. If replicas have more places than
-// a card would show, the last one, which gives the context, has the whole width above the others.
+// bands divides the excerpt into stages that are drawn one below the other. If the replicas have more places
+// than a card would show, the last place gets a full-width stage above the others, because it gives the
+// context.
 func (e excerpt) bands() []excerpt {
 	if e.hasRows || len(e.nodes) < 2 || len(e.places) <= maxCardPlaces {
 		return []excerpt{e}
@@ -84,7 +87,7 @@ func (e excerpt) bands() []excerpt {
 	return []excerpt{above, below}
 }
 
-// cut returns the part of a scene that the excerpt names. It suits every state of the same setup.
+// cut returns the part of a scene that the excerpt names. The same excerpt works for every state of one setup.
 func (e excerpt) cut(drawing scene.Scene) scene.Scene {
 	part := scene.Scene{Arrows: drawing.Arrows}
 	for _, node := range drawing.Nodes {
@@ -101,8 +104,9 @@ func (e excerpt) cut(drawing scene.Scene) scene.Scene {
 	return part
 }
 
-// shortenLogs drops the empty slots at the end of a log that no replica uses, and the names of its
-// entries if it is still long. It changes the nodes in place, and suits only a picture of one state.
+// shortenLogs drops the slots at the end of a log that are empty on every replica. If the log is still long,
+// it also drops the names of its entries. It changes the nodes in place, and is suitable only for a picture
+// of a single state.
 func shortenLogs(drawing scene.Scene) scene.Scene {
 	used := map[string]int{} // by the title of a place
 	for _, node := range drawing.Nodes {
@@ -129,12 +133,13 @@ func shortenLogs(drawing scene.Scene) scene.Scene {
 	return drawing
 }
 
-// isLog reports whether the slots of a place count from 1, and have no other heads.
+// isLog reports whether a place looks like a log: its slots are numbered from 1, and it has no headings.
 func isLog(p scene.Place) bool {
 	return p.Shape == scene.Slots && len(p.Heads) == 0 && len(p.Items) > 1 && p.Items[0].Text == "1" && p.Items[1].Text == "2"
 }
 
-// flaggedNodes returns the keys of the first nodes with the harm, and then with its cause.
+// flaggedNodes returns the keys of at most maxExcerptNodes nodes: first the nodes that show the failure, and
+// then the nodes that show its cause.
 func flaggedNodes(nodes []scene.Node) []string {
 	var keys []string
 	for _, hasFlag := range []func(scene.Place) bool{hasHarm, hasCause} {
@@ -158,8 +163,9 @@ func findOtherDrawnNode(nodes []scene.Node, keys, titles []string) (key string, 
 	return key, ok
 }
 
-// keepPlaces returns the node with some of its places. So that they can be taken in at a glance, they
-// lose their hints, and a single slot loses its second line.
+// keepPlaces returns the node with only the places that keep accepts, simplified to be read at a glance. The
+// places lose their hints unless the node is an outside component, and their marks unless keepsMarks is set.
+// A place with a single slot loses the slot's second line.
 func keepPlaces(node scene.Node, keepsMarks bool, keep func(scene.Place) bool) scene.Node {
 	var places []scene.Place
 	for _, p := range node.Places {

@@ -35,7 +35,7 @@ func (h *Handler) HandleHome(w http.ResponseWriter, r *http.Request) {
 	h.Render(w, r, http.StatusOK, h.startPage(f, sections))
 }
 
-// HandleLessons responds with the list of walkthroughs, from which a class begins too.
+// HandleLessons responds with the list of walkthroughs. A teacher also starts a class from this page.
 func (h *Handler) HandleLessons(w http.ResponseWriter, r *http.Request) {
 	h.Render(w, r, http.StatusOK, h.lessonsPage(h.Frame("Walkthroughs · Interleave", "pages.css")))
 }

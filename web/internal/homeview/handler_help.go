@@ -46,8 +46,8 @@ func (h *HelpHandler) HandleReference(w http.ResponseWriter, r *http.Request) {
 	h.Render(w, r, http.StatusOK, referencePage(f, h.Commands, h.JSONKeys))
 }
 
-// termID returns the element ID of a term. Systems may share a term, so those after the first one
-// add their position.
+// termID returns the element ID of a glossary term. position is the index of the term's system. Several
+// systems may have the same term, so every system after the first adds a suffix, such as "-2".
 func termID(t engine.Term, position int) string {
 	if position == 0 {
 		return t.Key()

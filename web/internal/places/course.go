@@ -8,8 +8,8 @@ import (
 	"interleave/web/internal/page"
 )
 
-// BugChallenge returns the challenge with which a lesson ends: its task, or else the first in which
-// an order of events breaks a rule.
+// BugChallenge returns the challenge with which a walkthrough ends. That is the scenario's task, or else the
+// first challenge in which an order of events violates a property. Only challenges with a solution count.
 func BugChallenge(s *engine.Scenario) (engine.Posed, bool) {
 	if task, ok := firstChallenge(s, func(c engine.Posed) bool { return c.IsTask() && c.Solution != "" }); ok {
 		return task, true
@@ -17,7 +17,7 @@ func BugChallenge(s *engine.Scenario) (engine.Posed, bool) {
 	return firstChallenge(s, func(c engine.Posed) bool { return !c.Mends() && c.Solution != "" })
 }
 
-// PatchChallenge returns the challenge that follows it: to try the same with the patch.
+// PatchChallenge returns the challenge that follows [BugChallenge]: to try the same with the patch.
 func PatchChallenge(s *engine.Scenario) (engine.Posed, bool) {
 	if task, ok := firstChallenge(s, func(c engine.Posed) bool { return c.IsTask() && c.Solution == "" }); ok {
 		return task, true
@@ -35,7 +35,7 @@ func firstChallenge(s *engine.Scenario, matches func(engine.Posed) bool) (engine
 	return engine.Posed{}, false
 }
 
-// NextLesson returns the URL of the lesson after that of a scenario, or "" if there is none.
+// NextLesson returns the URL of the lesson that follows the lesson about s, or "" if there is none.
 func NextLesson(p *Places, s *engine.Scenario) string {
 	i := slices.IndexFunc(p.course, func(l walk.Lesson) bool { return l.First.Scenario == s && !l.IsPrimer })
 	if i < 0 || i+1 == len(p.course) {
@@ -44,8 +44,8 @@ func NextLesson(p *Places, s *engine.Scenario) string {
 	return p.Path(p.course[i+1].First.String())
 }
 
-// NextBug returns the URL that plays the report after s, or the first one after the last. It returns ""
-// if there is no other.
+// NextBug returns the URL that plays the report after s. After the last report it wraps around to the first.
+// It returns "" if there is no other report to play.
 func NextBug(p *Places, s *engine.Scenario) string {
 	i := slices.Index(p.reports, s)
 	for _, next := range slices.Concat(p.reports[i+1:], p.reports[:max(0, i)]) {
@@ -80,7 +80,8 @@ func MapPins(p *Places) (pins []page.MapPin) {
 	return pins
 }
 
-// LessonsLink returns the link from a lesson to the list of all, with its pin marked if it has one.
+// LessonsLink returns the link from a lesson to the list of all lessons. If the lesson has a pin on the map
+// of Ozone, the link marks that pin.
 func LessonsLink(p *Places, l walk.Lesson) page.NavLink {
 	if id := l.First.Scenario.ID; pinnedParts[id] != "" && !l.IsPrimer {
 		return page.NavLink{Label: "Map of Ozone and all walkthroughs", Href: p.Path(LessonsPath) + "#" + id}

@@ -6,8 +6,9 @@ import (
 	"interleave/engine/analysis"
 )
 
-// brokenStep returns the step at which a preset breaks the rule that it is about, or else does harm.
-// Another rule that only describes a cause does not count.
+// brokenStep returns the step at which a preset violates the property that it is about. If the run's main
+// violation is of another property, it returns the step of the failure instead, because that other property
+// may only describe a cause. ok is then false unless the failure occurs within the preset's own events.
 func brokenStep(run *analysis.Account, preset engine.Preset) (step int, ok bool) {
 	v, ok := run.Run().MainViolation()
 	if !ok || v.Property == preset.Headline {
@@ -20,7 +21,8 @@ func brokenStep(run *analysis.Account, preset engine.Preset) (step int, ok bool)
 	return f.Marks.Harm, f.Marks.Harm >= 0 && f.Marks.Harm <= f.Own
 }
 
-// recordHarmAddress records the address at which the run of a known limit does harm, if it does.
+// recordHarmAddress records the address at which the preset of a known limitation reaches its failure. It
+// records nothing if the run has no failure.
 func (index presetIndex) recordHarmAddress(preset address.Address, run *analysis.Account) {
 	f := run.Forecast
 	if f == nil {
@@ -32,8 +34,9 @@ func (index presetIndex) recordHarmAddress(preset address.Address, run *analysis
 	}
 }
 
-// LimitRun returns the address that shows a known limit: its harm, also if that comes only after the
-// preset's own events. For a limit without harm it is where the preset opens.
+// LimitRun returns the address that shows a known limitation. That is the step of its failure, even if the
+// failure comes only in the tail, after the preset's own events. For a limitation without a failure, it is
+// the address at which the preset opens.
 func LimitRun(p *Places, s *engine.Scenario, preset string) (a address.Address, ok bool) {
 	if a, ok = p.presetIndexOf(s).harms[preset]; ok {
 		return a, true

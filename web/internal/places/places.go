@@ -1,5 +1,5 @@
-// Package places makes the address of every page and what stands around each:
-// all links, forms and redirects go through it, so they stay under the base path.
+// Package places builds the URL of every page, and the frame around each page. All links, forms and redirects
+// go through it, so they stay under the base path.
 package places
 
 import (
@@ -37,8 +37,8 @@ type Places struct {
 	reports []*engine.Scenario
 }
 
-// New returns the URLs of the scenarios below prefix. The first page of a scenario replays its
-// presets, and calls note if the model fails.
+// New returns the Places of the scenarios, with all URLs below prefix. A scenario's presets are replayed when
+// a page first needs them, and note is called if the model fails then.
 func New(prefix string, scenarios []*engine.Scenario, note func(*engine.Failure)) *Places {
 	p := &Places{prefix: prefix, Executable: "viz", Files: static.Load(), presets: map[string]func() presetIndex{}, walks: map[string]walk.Contents{}}
 	p.course, p.reports = walk.Course(scenarios), scenarios
@@ -66,9 +66,9 @@ func (p *Places) presetIndexOf(s *engine.Scenario) presetIndex {
 	return presetIndex{}
 }
 
-// indexPresets opens each preset at the first step that breaks what it is about, or else at its
-// first harm, with the rest still ahead. A preset that does neither is opened at its end, and one
-// in which the model fails at its start.
+// indexPresets replays the presets of s to build their menu and to find the step at which each preset opens.
+// A preset opens at the step that brokenStep returns, with the remaining events still ahead. If there is no
+// such step, it opens at its end. If the model fails, it opens at its start.
 func (p *Places) indexPresets(s *engine.Scenario, note func(*engine.Failure)) presetIndex {
 	index := presetIndex{starts: map[string]address.Address{}, harms: map[string]address.Address{}}
 	all := []page.MenuGroup{{Title: "The bug"}, {Title: "Orders that do not fail"}, {Title: "The patch at work"}, {Title: "Limits of the patch"}, {Title: "Partial upgrades and other versions"}}

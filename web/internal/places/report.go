@@ -7,8 +7,8 @@ import (
 	"interleave/web/internal/page"
 )
 
-// PictureRun returns the failure in the run for a first look: the preset "lesson", or else
-// "shortest", or else that of the report.
+// PictureRun returns the address of the failure in the run that introduces a report. That run is the first of
+// these presets that the scenario has: "lesson", "shortest", or the report's own run.
 func PictureRun(p *Places, s *engine.Scenario) (a address.Address, ok bool) {
 	for _, name := range []string{"lesson", "shortest"} {
 		if a, ok = p.Preset(s, name); ok {
@@ -18,7 +18,7 @@ func PictureRun(p *Places, s *engine.Scenario) (a address.Address, ok bool) {
 	return p.ReportRun(s)
 }
 
-// FirstRun returns the start of that run, or else the empty run.
+// FirstRun returns the start of the [PictureRun], or the empty run if there is no such run.
 func FirstRun(p *Places, s *engine.Scenario) address.Address {
 	if a, ok := PictureRun(p, s); ok {
 		return a.At(0)
@@ -26,8 +26,9 @@ func FirstRun(p *Places, s *engine.Scenario) address.Address {
 	return address.Of(s, s.Default(), nil)
 }
 
-// Report returns what the bar shows on a page of a setup. The links lead to the beginning of each
-// section, unless here gives another URL for it. It is no method, because web.Site would inherit it.
+// Report returns what the navigation bar shows on a page of a setup. Each link leads to the beginning of its
+// section, unless the map here has another URL for that section. Report is not a method, because web.Site
+// would inherit it.
 func Report(p *Places, setup engine.Setup, current page.Section, here map[page.Section]string) page.Report {
 	s := setup.Scenario()
 	if s.FromFile() {
@@ -53,8 +54,9 @@ func Report(p *Places, setup engine.Setup, current page.Section, here map[page.S
 	return r
 }
 
-// caseToCheck returns the setup for which the tab Check answers first. A reader who has only watched the ticket's
-// run, unpatched or patched, has chosen none, and gets the table.
+// caseToCheck returns the setup that the tab Check opens. Usually that is the given setup. But a reader who
+// has only watched the ticket's run, unpatched or patched, has not chosen a setup. That reader gets the
+// default setup, for which Check shows the table.
 func (p *Places) caseToCheck(setup engine.Setup) engine.Setup {
 	s := setup.Scenario()
 	report, _ := p.ReportRun(s)

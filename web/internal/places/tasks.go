@@ -7,16 +7,17 @@ import (
 	"interleave/engine/challenge"
 )
 
-// A report has up to three tasks, which all open on the page "Try it yourself": the first one, which repeats the
-// run that the start page plays, the one that ends the walkthrough, and that one with the patch.
+// A report has up to three tasks, which all open on the page "Try it yourself". The first task repeats the
+// run that the start page plays. The second task ends the walkthrough. The third task is the second task with
+// the patch.
 
-// IsTask reports whether a challenge is one of those.
+// IsTask reports whether a challenge is one of a report's tasks, as described above.
 func IsTask(c engine.Posed) bool { return c.IsTask() || isFirstTask(c) }
 
 // IsUnscored reports whether a task has only the scenario's goal: no hints, and no solution to compare with.
 func IsUnscored(c engine.Posed) bool { return isFirstTask(c) && c.Solution == "" }
 
-// IsPatchTask reports whether a task is the one with the patch, which nobody can win.
+// IsPatchTask reports whether c is the task with the patch, which nobody can win.
 func IsPatchTask(c engine.Posed) bool { return c.IsTask() && c.Solution == "" && !isFirstTask(c) }
 
 func isFirstTask(c engine.Posed) bool { return c.Name == engine.FirstTaskName && c.Number == 0 }
@@ -33,8 +34,9 @@ func FirstTask(p *Places, s *engine.Scenario) (c engine.Posed, ok bool) {
 	return c, ok
 }
 
-// NextTask returns the harder task after one that is won: that of the walkthrough, unless it tells the same story
-// again, and then the one with the patch.
+// NextTask returns the harder task to offer after the task won. After the first task, that is the
+// walkthrough's task, unless repeating the start page's run would win it too. In all other cases it is the
+// task with the patch.
 func NextTask(p *Places, won engine.Posed) (next engine.Posed, ok bool) {
 	s := won.Setup.Scenario()
 	if task, isSameStory := walkthroughTask(p, s); isFirstTask(won) && task.IsTask() && !isSameStory {
@@ -53,8 +55,9 @@ func walkthroughTask(p *Places, s *engine.Scenario) (task engine.Posed, isSameSt
 	return task, RepeatingWins(task, story.Schedule)
 }
 
-// RepeatingWins reports whether a run passes through the start of a task, and a reader then wins by clicking those
-// of its events that have a button.
+// RepeatingWins reports whether a reader can win a task by repeating a run. The run must begin with the
+// task's starting events. The reader then clicks the run's remaining events, skipping each event that has no
+// button in the task.
 func RepeatingWins(task engine.Posed, run engine.Schedule) (wins bool) {
 	s, start := task.Setup.Scenario(), len(task.Events)
 	if len(run) < start || !slices.Equal(run[:start], task.Events) {

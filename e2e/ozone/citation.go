@@ -26,8 +26,9 @@ func (all citableRuns) add(s *suite, rec recording, res comparison) {
 	}
 }
 
-// resolve returns the recording that a line of answer.txt cites, at the last step that gave Ozone
-// all the cited values.
+// resolve returns the recording that a line of answer.txt cites. A citation is the name of a run followed by
+// CELL=VALUE pairs. The recording's Step is the last step at which Ozone went from not having all those
+// values to having them.
 func (all citableRuns) resolve(citation string) (compared.Recording, error) {
 	name, rest, _ := strings.Cut(citation, " ")
 	seen, ok := all[name]
@@ -58,7 +59,7 @@ func (all citableRuns) resolve(citation string) (compared.Recording, error) {
 	return found, nil
 }
 
-// hasAll reports whether each of some pairs such as "om1/flushed=4" was read.
+// hasAll reports whether c has every given CELL=VALUE pair, such as "om1/flushed=4".
 func (c cells) hasAll(pairs []string) bool {
 	return !slices.ContainsFunc(pairs, func(pair string) bool {
 		key, want, _ := strings.Cut(pair, "=")

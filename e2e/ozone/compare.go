@@ -97,8 +97,8 @@ func (r *report) compareRun(seen run, model *walker, total *comparison) {
 	}
 }
 
-// compareStep takes the last step of a run in the model. It gets the model's cells from before that
-// step, and returns the differences and the cells after it.
+// compareStep applies the last step of seen to the model, and compares the result with Ozone's. before holds
+// the model's cells before that step. It returns the differences, and the model's cells after the step.
 func (r *report) compareStep(seen run, model *walker, before cells, total *comparison) ([]difference, cells) {
 	s := seen.steps[len(seen.steps)-1]
 	happened := model.applyStep(s.codes)

@@ -7,7 +7,9 @@ import (
 	"interleave/engine/compared"
 )
 
-// formatRuns returns the lines of compared.txt that list some runs, in the order of the first run of each.
+// formatRuns returns the lines of compared.txt that list the runs. Runs with the same label, such as
+// "Reproduced on Ozone 2.2.0, unpatched", share a line. The lines are in the order in which their labels
+// first occur.
 func formatRuns(runs []compared.Run) []string {
 	var labels []string
 	presets := map[string][]string{}

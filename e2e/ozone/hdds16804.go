@@ -57,8 +57,8 @@ func planPatchedCommandRuns(s *suite, dice *rand.Rand) []run {
 	return all
 }
 
-// mayTryCommandEvent reports whether a random run of HDDS-16804 may try an event. Of those that the
-// model refuses, it allows only a datanode's.
+// mayTryCommandEvent reports whether a random run of HDDS-16804 may try an event. An event that the model
+// refuses may be tried only if it is an event of a datanode.
 func mayTryCommandEvent(w *walker, c engine.Choice) bool {
 	if c.Event.Action == "dispatch" && w.modelCells()[c.Event.Component+"/term"] == "-" {
 		return false // In Ozone one call takes the first term and the first command.
@@ -66,7 +66,8 @@ func mayTryCommandEvent(w *walker, c engine.Choice) bool {
 	return c.Reason == "" || slices.Contains([]string{"heartbeat", "init-term", "dispatch", "pick", "finish", "cleanup"}, c.Event.Action)
 }
 
-// normalizeCommandCells sorts the names in each cell that lists the tasks with a thread.
+// normalizeCommandCells sorts the task names in the cells "running" and "dropping", which list the tasks that
+// have a thread.
 func normalizeCommandCells(c cells) {
 	for _, key := range []string{"d1/running", "d1/dropping", "d2/running", "d2/dropping"} {
 		c[key] = strings.Join(slices.Sorted(strings.SplitSeq(c[key], " / ")), " / ")

@@ -59,8 +59,8 @@ func planPatchedReconcileRuns(s *suite, dice *rand.Rand) []run {
 	return append(all, planRandomReconcileRuns(s, dice, 60, "scanner=off|off|off|on damage=off|off|on d1="+others+" d2="+others+" d3=cap|cap|cap|cap-never")...)
 }
 
-// planRandomReconcileRuns plans n random runs. Each also draws from the settings in more, written
-// as key=a|b.
+// planRandomReconcileRuns plans n random runs. more lists further settings to choose at random for each run,
+// written as key=a|b.
 func planRandomReconcileRuns(s *suite, dice *rand.Rand, n int, more string) []run {
 	const starts = "0|0|1|2|3|4|b1-only"
 	weights := map[string]float64{
@@ -107,7 +107,8 @@ func knownReconcileDifferences() []knownDifference {
 	}}
 }
 
-// chunkCell matches the cells that depend on the metadata of a block, with the numbers of the datanode and the block.
+// chunkCell matches the keys of the cells that depend on the metadata of a block. It captures the numbers of
+// the datanode and the block.
 var chunkCell = regexp.MustCompile(`^(?:client/read/)?d(\d)/(?:block/|chunk/|tree/)?b(\d)`)
 
 // hasChunkWithoutMetadata reports whether a datanode has pulled a chunk of a block, and not stored
@@ -117,9 +118,9 @@ func hasChunkWithoutMetadata(r run, node, block string) bool {
 	return strings.HasPrefix(last, "rc") && last[len("rc1-2-"):][:1] == block
 }
 
-// repairBeganBeforePeerStored reports whether a difference is in the BCSID of a block that a
-// datanode has just stored, and whose repair began while the peer had not stored its own metadata
-// of that block.
+// repairBeganBeforePeerStored reports whether a difference meets two conditions. It is in the BCSID of a
+// block that a datanode has just stored, and the repair of that block began before the peer had stored its
+// own metadata of the block.
 func repairBeganBeforePeerStored(d difference) bool {
 	began := len(d.run.steps) - 1
 	if d.action != "put-block" {

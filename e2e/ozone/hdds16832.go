@@ -55,9 +55,9 @@ func fallBehindEvents(leader, lagging string, writes int) string {
 	return "ct" + lagging + strings.Repeat(".w"+leader, writes) + ".sn" + leader + ".hl" + lagging
 }
 
-// planLeaderChangeDuringInstall plans a run in which the leader changes during a checkpoint install,
-// the old leader crashes, and a client writes. In the control that comes
-// first, the install ends before the leader changes.
+// planLeaderChangeDuringInstall plans two runs in which the leader changes, the old leader crashes, and a
+// client writes. The first run is the control: a checkpoint install ends before the leader changes. In the
+// second run, the leader changes during the install.
 func planLeaderChangeDuringInstall(s *suite, words string) []run {
 	words += " cut=on crash=on"
 	install := startRingEvents + fallBehindEvents("1", "3", 3) + ".n1-3.in3"
@@ -84,8 +84,8 @@ func planPatchedInstallRuns(s *suite, dice *rand.Rand) []run {
 	return append(all, planRandomInstallRuns(s, dice, 3, "a=add-always|add-always|null-check b=add-always|shipped c=add-always|shipped")...)
 }
 
-// planRandomInstallRuns plans n runs in which some OM falls behind some leader, and draws the
-// versions for each.
+// planRandomInstallRuns plans n runs in which a random OM falls behind a random leader. For each run it
+// chooses the OMs' versions at random from versions, written as key=a|b.
 func planRandomInstallRuns(s *suite, dice *rand.Rand, n int, versions string) []run {
 	var all []run
 	for i := range n {

@@ -15,8 +15,8 @@ var (
 	patchedOM1Events = []string{"a1", "s1", "f1", "e1", "i1", "r1"}
 )
 
-// bothLagEvents has both OMs apply DeleteBucket before they flush the purge, and then flush all.
-// Only a patched om1 takes the events of the wait.
+// bothLagEvents is a run in which both OMs apply DeleteBucket before they flush the purge, and then flush
+// everything. It includes the events of the patch's wait, which only a patched om1 can take.
 const bothLagEvents = "a1.a1.a1.a1.a2.a2.a2.a2.s1.f1.f1.f1.i1.r1.s1.f1.s2.f2.f2.f2.f2"
 
 func hdds17458Report() *report {
@@ -91,8 +91,8 @@ func flushDriverInputs(u engine.Setup) map[string]string {
 	return map[string]string{"entries": strings.Join(entries, ","), "buckets": buckets}
 }
 
-// normalizeFlushCells adds the rows that a setup does not show, and turns DeleteBucket's lookups
-// into Ozone's yes or no.
+// normalizeFlushCells adds the cells that a setup does not show, with their empty values. It also converts
+// the results of DeleteBucket's lookups to "true" or "false", as the driver reports them.
 func normalizeFlushCells(c cells) {
 	for _, om := range []string{"om1/", "om2/"} {
 		for key, empty := range map[string]string{

@@ -91,8 +91,8 @@ func planPatchedReadRuns(s *suite, dice *rand.Rand) []run {
 	return sortByServerSettings(s, slices.Concat(all, planRandomReadRuns(s, dice, "om1=term-check|term-check|shipped om2=term-check", lin)))
 }
 
-// planRandomReadRuns plans random runs with versions drawn from the given ones, and some in the
-// setup named linearizable.
+// planRandomReadRuns plans random runs. Some choose their versions at random from versions. The others use
+// the setup whose name is given in linearizable.
 func planRandomReadRuns(s *suite, dice *rand.Rand, versions, linearizable string) []run {
 	weights := map[string]float64{"write": 1, "commit": 1, "hand": 1, "conf": 1, "apply": 0.7, "swap": 0.7, "flush": 0.7, "elect": 0.3, "read": 0.5, "index": 1, "timeout": 0.2}
 	var all []run
@@ -160,8 +160,9 @@ var (
 	writeNumber = regexp.MustCompile(`w\d+`)
 )
 
-// normalizeReadCells reduces the apply queue to its length and a write to its kind. Of an OM that
-// only votes, it keeps the role and the log.
+// normalizeReadCells converts the model's cells to the form that the driver reports. For example, it adds the
+// length of the apply queue, and shortens a log entry such as "w1" to "w". For an OM that only votes, the
+// role and the log are compared, but not what it has committed, applied or flushed.
 func normalizeReadCells(c cells) {
 	for key, value := range c {
 		if value == "no answer" {

@@ -14,9 +14,9 @@ import (
 	"interleave/engine/sentences"
 )
 
-// recordReport writes what Ozone does in the runs of a report, and the summary for its page. It
-// keeps a recording even if it differs from the model, so that the difference can be settled
-// without Java. It leaves the recordings of other jars as they are.
+// recordReport records what Ozone does in the runs of a report, and writes the summary for the report's page.
+// It keeps a recording even if it differs from the model, so that the difference can be resolved without
+// Java. Recordings that need other jars are left unchanged.
 func recordReport(ctx context.Context, r *report, o options) error {
 	suites := r.suitesFor(o.jars != nil)
 	for _, s := range r.suites {
@@ -43,9 +43,9 @@ func recordReport(ctx context.Context, r *report, o options) error {
 	return errors.Join(failure, err, os.WriteFile(r.summaryFile(), []byte(summary), 0o644))
 }
 
-// mergeRecordings returns the recording of a plan. A run that was not chosen keeps its earlier
-// recording, if that is of the same build. A chosen one that has failed loses it, so that the tests
-// fail too.
+// mergeRecordings combines the new recording seen with the earlier recording, in the order of plan. A run
+// that was not chosen keeps its earlier recording, if both recordings are of the same build. A chosen run
+// that has failed is left out, so that the tests fail too.
 func mergeRecordings(plan []run, seen, earlier recording, isChosen func(run) bool) recording {
 	rec := recording{version: seen.version}
 	for _, planned := range plan {
@@ -91,9 +91,8 @@ func (o options) selectsForLive(s *suite, n run) bool {
 	return o.hasOwnPatch && !n.isTimed() || slices.Contains(s.defaultLiveRuns, n.name)
 }
 
-// executeSuites executes the chosen runs of some suites on Ozone, and returns the recordings of
-// those that finished. No run is tried twice. Unless -run has narrowed the choice, it fails if a
-// hook has never fired.
+// executeSuites executes the chosen runs of the suites on Ozone, and returns the recordings of the runs that
+// finished. No run is tried twice. It fails if a hook has never fired, unless -run has narrowed the choice.
 func executeSuites(ctx context.Context, suites []*suite, isChosen func(*suite, run) bool, o options) (map[*suite]recording, error) {
 	const mostFailures = 3
 	var d *driver

@@ -26,8 +26,8 @@ type run struct {
 // waits for the answer to each write.
 const timedSuffix = "-timed"
 
-// timedWaitSeconds is how long such a run waits. The longest timeout that could end a hang is
-// ozone.om.ratis.server.failure.timeout.duration, with 120 seconds.
+// timedWaitSeconds is how long a timed run waits for the answer to a write. The longest timeout that could
+// end a hang is ozone.om.ratis.server.failure.timeout.duration, with 120 seconds.
 const timedWaitSeconds = 180
 
 func (r run) isTimed() bool { return strings.HasSuffix(r.name, timedSuffix) }

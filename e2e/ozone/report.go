@@ -35,10 +35,11 @@ type report struct {
 	// normalizeCells converts the model's cells in place to the form that the driver reports. A
 	// cell that it sets to unknownValue is not compared.
 	normalizeCells func(c cells)
-	// mustRead has the cells that show the bug. Each recording must compare a change of each.
+	// mustRead lists the cells that show the bug. In every recording, each of these cells must change in at
+	// least one compared step.
 	mustRead []string
 	known    []knownDifference
-	// These texts go on the report's page. The text for a ticket has mocked, and the first sentence of real.
+	// These texts go on the report's page. The text for a ticket uses only mocked and the first sentence of real.
 	real, hooks, mocked, notRun string
 }
 
@@ -55,8 +56,8 @@ type suite struct {
 	planRuns func(s *suite, dice *rand.Rand) []run
 }
 
-// standIn names a run that replaces a preset whose own events Ozone cannot take, and says what it
-// changes.
+// standIn names a run that replaces a preset because Ozone cannot take the preset's own events. change says
+// how the run differs from the preset.
 type standIn struct{ preset, run, change string }
 
 // unknownValue is the value of a cell about which the model says nothing.
@@ -75,8 +76,8 @@ func (r *report) withSuites(suites ...*suite) *report {
 	return r
 }
 
-// suitesFor returns the suites for master if jars were given, and otherwise those for the release. If
-// the report has none of that kind, it returns all.
+// suitesFor returns the suites for master if jars were given, and otherwise the suites for the release. If
+// the report has no suite of that kind, it returns all its suites.
 func (r *report) suitesFor(hasJars bool) []*suite {
 	fitting := slices.DeleteFunc(slices.Clone(r.suites), func(s *suite) bool { return s.needsMaster != hasJars })
 	if len(fitting) == 0 {
@@ -85,7 +86,7 @@ func (r *report) suitesFor(hasJars bool) []*suite {
 	return fitting
 }
 
-// summaryFile returns the file of the scenario that has the summary, from the top of the repository.
+// summaryFile returns the path of the scenario's compared.txt, relative to the root of the repository.
 func (r *report) summaryFile() string {
 	return filepath.Join("scenarios", strings.ReplaceAll(r.scenario.ID, "-", ""), "compared.txt")
 }
@@ -141,8 +142,8 @@ func (s *suite) mustParseSetup(words string) engine.Setup {
 	return u
 }
 
-// coversSetup reports whether a setup belongs to the suite: each switch is at its default, the
-// release or a fix, and it has a fix if the suite is patched.
+// coversSetup reports whether a setup belongs to the suite. Each switch must be at its default, at the choice
+// for the release, or at a fix. A patched suite needs at least one fix, and an unpatched suite allows none.
 func (s *suite) coversSetup(u engine.Setup) bool {
 	hasFix := false
 	for _, sw := range s.scenario.Switches {

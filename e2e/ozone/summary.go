@@ -13,7 +13,7 @@ import (
 	"interleave/engine/sentences"
 )
 
-// fixedSuffix ends the name of a run that takes a preset of the bug with the patch.
+// fixedSuffix ends the name of a run that replays one of the bug's presets with the patch applied.
 const fixedSuffix = "-fixed"
 
 // loadRecording reads the suite's recording from the testdata of a folder.
@@ -101,8 +101,9 @@ func (r *report) summaryText(total recordingTotals, listed []compared.Run) strin
 	return strings.Join(append(lines, formatRuns(listed)...), "\n") + "\n"
 }
 
-// presetOutcomes returns what a recording says about the presets. Rules are judged in the model, so
-// only a run in which Ozone agreed with it to the end can reproduce a preset.
+// presetOutcomes returns what a recording shows about each preset, such as whether Ozone reproduced it.
+// Properties are checked only in the model, so a run can reproduce a preset only if Ozone agreed with the
+// model to the end.
 func (s *suite) presetOutcomes(rec recording, res comparison) []compared.Run {
 	var all []compared.Run
 	entry := func(name string) compared.Run {
@@ -136,8 +137,8 @@ func (s *suite) presetOutcomes(rec recording, res comparison) []compared.Run {
 	return all
 }
 
-// breaksRule reports whether some events break a rule of the model. A liveness rule counts if it is
-// not met at their end.
+// breaksRule reports whether the events violate the named property of the model. A liveness property counts
+// as violated if it is not satisfied after the last event.
 func (r *report) breaksRule(u engine.Setup, events []string, rule string) bool {
 	w := newWalker(r, u)
 	var last engine.Verdict

@@ -112,8 +112,8 @@ func (s *suite) planPresets() []run {
 	return all
 }
 
-// planPresetVariant plans the events of a preset with further choices, followed by more events,
-// such as ".s1.f1". It panics if there is no such preset.
+// planPresetVariant plans a run with the events of a preset. words adds choices to the preset's setup, and
+// events, such as ".s1.f1", are appended to its events. It panics if there is no such preset.
 func (s *suite) planPresetVariant(name, preset, words, events string) run {
 	u, schedule, err := s.scenario.Preset(preset)
 	if err != nil {
@@ -215,8 +215,8 @@ func (s *suite) planCoveringRuns(name, words string, codes []string) []run {
 	return all
 }
 
-// pathToNearestUntried returns the events of a shortest path that ends with one of the attempts in
-// left, or nil.
+// pathToNearestUntried returns the events of a shortest path that ends with an untried attempt, or nil if it
+// can reach none. left holds the untried attempts, and next holds the state after every attempt.
 func pathToNearestUntried(from engine.State, codes []string, next, left map[attempt]engine.State) []string {
 	paths := map[engine.State][]string{from: {}}
 	for queue := []engine.State{from}; len(queue) > 0; queue = queue[1:] {

@@ -46,8 +46,8 @@ func eachPixel(picture image.Image, visit func(x, y int, c color.RGBA)) {
 	}
 }
 
-// toPaletted reduces a picture to the palette's colours. It must be one of those that the palette
-// was made from.
+// toPaletted reduces a picture to the palette's colours. The picture must be among the pictures that the
+// palette was made from.
 func (p palette) toPaletted(picture image.Image) *image.Paletted {
 	converted := image.NewPaletted(picture.Bounds(), p.colours)
 	eachPixel(picture, func(x, y int, c color.RGBA) { converted.SetColorIndex(x, y, p.nearest[c]) })

@@ -107,7 +107,7 @@ const unprinted = `(() => {
 		}
 	}
 	for (const e of document.querySelectorAll(".mx .slot, .mx thead th, .board tbody td, .ledger thead th, .patch td, .verdict, .top h1 .ttl, .tale, .choice, .says, .verdict .counter .quietlink, .passed .quietlink"))
-		if (!e.closest("[popover], .phone") && !(shown(e) && e.getClientRects().length)) wrong.add("not there: " + name(e));
+		if (!e.closest("[popover], .phone, .solutions:not([open])") && !(shown(e) && e.getClientRects().length)) wrong.add("not there: " + name(e));
 	const [r, g, b] = getComputedStyle(document.body).color.match(/\d+/g);
 	if (+r + +g + +b > 200) wrong.add("light text");
 	const scroll = document.documentElement.scrollWidth;

@@ -6,7 +6,6 @@ import { offerWayBack, showWay } from "./showme.js";
 import { play, played, resumeChapter, stop } from "./chapter.js";
 import { unfold } from "./details.js";
 import { syncFile } from "./file.js";
-import { marks } from "./ask.js";
 import { arrived, endPlay, isPassing, pause, player } from "./player.js";
 import { leave, list } from "./left.js";
 import { logged } from "./matched.js";
@@ -159,12 +158,18 @@ function settle() {
   announce(shown.run);
 }
 
+// showPicks loads the buttons of "Can this happen?" once that question is open. Most readers never open it.
+function showPicks() {
+  if (document.querySelector("#still[open] #asks[open], .pick")) import("./ask.js").then((ask) => ask.marks(), () => {});
+}
+addEventListener("toggle", (e) => e.target.matches?.("#asks,#still") && showPicks(), true);
+
 // refresh adds what only this browser knows of a page.
 function refresh() {
   unfold();
   syncFile();
   showDraft();
-  marks();
+  showPicks();
   follow();
   result();
   presented();

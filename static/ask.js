@@ -48,7 +48,6 @@ function pick(cell) {
   return button;
 }
 
-addEventListener("toggle", (e) => e.target.matches?.("#asks,#still") && marks(), true);
 addEventListener("input", (e) => e.target.id === "question" && marks());
 addEventListener("click", (e) => {
   const cell = e.target.closest?.(".pick")?.parentElement;

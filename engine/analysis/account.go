@@ -11,7 +11,7 @@ import (
 
 // Account is everything that can be said about one run at the step shown: its status, outcomes and
 // landmarks, endings, outlook, missing patches and explanation. Pages, the terminal, JSON, exports
-// and lessons print it, and judge nothing themselves.
+// and walkthroughs all take their results from it.
 //
 // Its methods ask the [Source] for the searches that they need, so an output pays only for what it
 // prints. It is not safe for concurrent use.
@@ -31,27 +31,27 @@ type Account struct {
 
 // An accountCache is shared by the accounts of one run under different versions.
 type accountCache struct {
-	source     Source
-	accounts   []*Account
-	presets    []*Forecast // see predictPreset
-	isPending  bool
-	isForPages bool
+	source    Source
+	audience  audience
+	accounts  []*Account
+	presets   []*Forecast // see predictPreset
+	isPending bool
 }
 
 // NewAccount returns the [Account] of the run, setup and step in the given address. The source
 // performs and may cache its replays and searches. If it is nil, searches run without a time limit.
-func NewAccount(source Source, at address.Address) *Account { return newAccount(source, at, false) }
+func NewAccount(source Source, at address.Address) *Account { return newAccount(source, at, programs) }
 
 // NewPageAccount is like [NewAccount], but its explanations, flags and lines say "failure" and
 // "property" as pages do, and may be reworded in any release. [Conclusion.String] words its endings
 // and outlooks. A run that only waits for the end of a fault neither fails nor passes.
-func NewPageAccount(source Source, at address.Address) *Account { return newAccount(source, at, true) }
+func NewPageAccount(source Source, at address.Address) *Account { return newAccount(source, at, pages) }
 
-func newAccount(source Source, at address.Address, isForPages bool) *Account {
+func newAccount(source Source, at address.Address, readers audience) *Account {
 	if source == nil {
 		source = Searching(context.Background())
 	}
-	c := &accountCache{source: source, isForPages: isForPages}
+	c := &accountCache{source: source, audience: readers}
 	a := c.getOrCreate(at.Alone(false)).ensureDecidedSteps()
 	if at.Compares() {
 		a.Second = c.getOrCreate(at.Alone(true)).ensureDecidedSteps()
@@ -60,12 +60,10 @@ func newAccount(source Source, at address.Address, isForPages bool) *Account {
 }
 
 // getOrCreate returns the cached account for the given address, or creates one without starting a
-// search. An opened file has only one run, which may be very long, so its schedules are compared by
-// length.
+// search.
 func (c *accountCache) getOrCreate(at address.Address) *Account {
 	for _, a := range c.accounts {
-		if a.At.Setup == at.Setup && len(a.At.Schedule) == len(at.Schedule) && a.At.Step == at.Step && a.At.Tail == at.Tail &&
-			(a.Forecast == nil || slices.Equal(a.At.Schedule, at.Schedule)) {
+		if a.isOf(at) {
 			return a
 		}
 	}
@@ -77,9 +75,21 @@ func (c *accountCache) getOrCreate(at address.Address) *Account {
 	return a
 }
 
-// predict returns the source's forecast of a run in the wording of these accounts.
+// isOf reports whether a is the account of an address: the same setup, events and step.
+func (a *Account) isOf(at address.Address) bool {
+	isSameStep := a.At.Step == at.Step && a.At.Tail == at.Tail
+	if a.At.Setup != at.Setup || !isSameStep {
+		return false
+	}
+	if a.Forecast == nil { // an opened file has only one run, which may be very long
+		return len(a.At.Schedule) == len(at.Schedule)
+	}
+	return slices.Equal(a.At.Schedule, at.Schedule)
+}
+
+// predict returns the source's forecast of a run, for the audience of these accounts.
 func (c *accountCache) predict(setup engine.Setup, schedule engine.Schedule) *Forecast {
-	return c.source.Predict(setup, schedule).withWording(c.isForPages)
+	return c.source.Predict(setup, schedule).forAudience(c.audience)
 }
 
 // predictPreset is like predict, but keeps the result: a saved page asks for it at every step.
@@ -98,7 +108,7 @@ func (c *accountCache) predictPreset(setup engine.Setup, schedule engine.Schedul
 // If the source declines, [Account.IsPending] becomes true. It returns a.
 func (a *Account) ensureDecidedSteps() *Account {
 	if a.Forecast != nil && a.Forecast.IsPending {
-		a.Forecast = a.source.Decide(a.Forecast).withWording(a.isForPages)
+		a.Forecast = a.source.Decide(a.Forecast).forAudience(a.audience)
 		a.isPending = a.isPending || a.Forecast.IsPending
 	}
 	return a
@@ -116,7 +126,7 @@ func (a *Account) shownStep() int { return min(a.At.Step+a.At.Tail, a.Forecast.T
 func (a *Account) Run() *Run {
 	if a.run == nil {
 		a.run = ReplayWith(a.source.Replay, a.At)
-		if f := a.Forecast; f != nil && f.isForPages && f.hasRemedies() {
+		if f := a.Forecast; f != nil && f.criteria.allowsWaits && f.hasRemedies() {
 			f.excuseWaits(a.run)
 		}
 		if a.Forecast != nil {
@@ -189,9 +199,10 @@ func (a *Account) RunEnding() Ending {
 	return e
 }
 
-// baselineForecast returns the forecast of the same run in the version to compare a's ending with,
-// or nil if there is none. That is the shipped version, unless a ends well in a third version with
-// other states than shipped, and the run may end badly with the patch but not as shipped.
+// baselineForecast returns the forecast to compare a's ending with, or nil if there is none.
+//
+// It is the same run unpatched, with one exception. If only the patch makes this run fail, then a third
+// version that behaves differently and ends well is compared with the patch, whose regression it avoids.
 func (a *Account) baselineForecast() *Forecast {
 	settled := func(role engine.SetupRole) *Forecast {
 		other := a.UnderRole(role)
@@ -204,10 +215,13 @@ func (a *Account) baselineForecast() *Forecast {
 		return other.Forecast
 	}
 	shipped := settled(engine.SetupShipped)
-	if shipped == nil || a.Forecast.End != Well || shipped.endsBadly() || shipped.End == Open || a.Forecast.hasSameStates(shipped) {
+	if shipped == nil || a.Forecast.End != Well {
 		return shipped
 	}
-	if patched := settled(engine.SetupPatched); patched != nil && (patched.endsBadly() || patched.End == Open) {
+	if shipped.mayEndBadly() || a.Forecast.hasSameStates(shipped) {
+		return shipped
+	}
+	if patched := settled(engine.SetupPatched); patched != nil && patched.mayEndBadly() {
 		return patched
 	}
 	return shipped
@@ -238,7 +252,9 @@ func (a *Account) Endings() []NamedEnding {
 // the patch already, and patching the others helps.
 func (a *Account) MissingPatches() (components []string) {
 	shipped, patched := a.UnderRole(engine.SetupShipped), a.UnderRole(engine.SetupPatched)
-	if a.Forecast == nil || a.Forecast.Marks.Harm < 0 || shipped == nil || patched == nil || !patched.Forecast.isHarmless() {
+	doesHarm := a.Forecast != nil && a.Forecast.Marks.Harm >= 0
+	patchHelps := doesHarm && patched != nil && patched.Forecast.isHarmless()
+	if !patchHelps || shipped == nil {
 		return nil
 	}
 	patches := patched.At.Setup.Against(shipped.At.Setup)

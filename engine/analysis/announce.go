@@ -38,7 +38,8 @@ func (a *Account) preferReportsHarm() *Outlook {
 // rankOutlook ranks the failure of an outlook, apart from its distance. For a version between the shipped
 // and the patched one, getting stuck ranks lower: a reader asks whether the bug is gone.
 func (a *Account) rankOutlook(o *Outlook) ranking {
-	if o.IsStuck && !o.Conclusion.IsOtherProblem && !isShipped(a.At.Setup) && !isPatched(a.At.Setup) {
+	isThirdVersion := !isShipped(a.At.Setup) && !isPatched(a.At.Setup)
+	if isThirdVersion && o.IsStuck && !o.Conclusion.IsOtherProblem {
 		return ranking{severity: 1}
 	}
 	return ranking{isOtherProblem: o.Conclusion.IsOtherProblem}
@@ -84,11 +85,16 @@ func (g *Guide) exchangeWays() {
 
 // outlookAsEnding returns the answer of a box that gives the outlook o.
 func (a *Account) outlookAsEnding(o *Outlook) Ending {
-	c := o.Conclusion
-	if f := a.Forecast; a.shownStep() >= f.Own && f.End == Well && o.Failure == nil && (c.Kind == CannotFail || c.Kind == SearchIncomplete) {
+	f, c := a.Forecast, o.Conclusion
+	restIsHarmlessTail := a.shownStep() >= f.Own && f.End == Well
+	foundNoFailure := c.Kind == CannotFail || c.Kind == SearchIncomplete
+	if restIsHarmlessTail && foundNoFailure && o.Failure == nil {
 		c.WaitsFor = f.finalWait().words
 	}
-	return Ending{Outcome: a.Forecast.End, Sign: o.Sign, Text: o.Text, IsPending: o.IsPending, Rejected: a.At.Setup.Rejected(), Outlook: o, Conclusion: c}
+	return Ending{
+		Outcome: f.End, Rejected: a.At.Setup.Rejected(),
+		Outlook: o, Sign: o.Sign, Text: o.Text, IsPending: o.IsPending, Conclusion: c,
+	}
 }
 
 // announcedWay returns the account of the run up to the step shown, followed by the way to the harm
@@ -115,5 +121,9 @@ func (a *Account) FailingOrder() (b Box, ok bool) {
 		b.Of = a.getOrCreate(address.Of(a.At.Scenario, b.Setup, nil))
 		b.Ending = b.Of.outlookAsEnding(b.Of.preferReportsHarm())
 	})
-	return b, b.Failure == nil && (b.IsPending || b.Outlook.Harm == HarmPossible && !b.Conclusion.IsOtherProblem)
+	if b.Failure != nil {
+		return b, false
+	}
+	showsTheBug := b.Outlook.Harm == HarmPossible && !b.Conclusion.IsOtherProblem
+	return b, showsTheBug || b.IsPending
 }

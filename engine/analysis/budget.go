@@ -65,9 +65,15 @@ func (s *search) boundsBehindSafety(f *Forecast, safe node, wantsWidest bool) co
 // boundsSpentAhead tells whether bounds refuse an event in one of the first maxBudgetStates states
 // that can follow from another. It stops at the first such state, unless the widest list is wanted.
 func (d *declarations) boundsSpentAhead(w *walker, from engine.State, wantsWidest bool) (spent condition) {
+	if d.declared.Spent == nil {
+		return condition{}
+	}
 	queue, seen, events := []engine.State{from}, map[engine.State]bool{from: true}, w.allEvents()
-	for i := 0; d.declared.Spent != nil && i < min(len(queue), maxBudgetStates) && (wantsWidest || !spent.holds); i++ {
+	for i := 0; i < min(len(queue), maxBudgetStates); i++ {
 		spent = widerBounds(spent, d.spentBounds(queue[i]))
+		if spent.holds && !wantsWidest {
+			break
+		}
 		for _, m := range w.successors(queue[i], events) {
 			if !seen[m.state] {
 				queue, seen[m.state] = append(queue, m.state), true

@@ -103,7 +103,10 @@ func (f *Forecast) findRuleDecidingStep(ctx context.Context, i, step int) decisi
 	met := s.metRulesPerStep(f.Trace.Steps)
 	for ; step > 0; step-- {
 		before, fate := &f.Trace.Steps[step-1], f.steps[step-1].fate
-		if fate == doomed && f.steps[step-1].mustBreak&rule == 0 || fate == unknown && !isOnlyRule {
+		// The search of all rules together answers for this rule, except in two cases.
+		isDoomedByOtherRule := fate == doomed && f.steps[step-1].mustBreak&rule == 0
+		mayBeKnownAlone := fate == unknown && !isOnlyRule
+		if isDoomedByOtherRule || mayBeKnownAlone {
 			fate = s.checkHarmAvoidable(node{before.State, met[step-1]}, before.Event)
 		}
 		if fate != doomed {

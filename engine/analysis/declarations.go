@@ -18,19 +18,14 @@ type declarations struct {
 	rules    []engine.Verdict // at the initial state
 	roles    []ruleRole       // in the same order
 
-	isForPages   bool // selects the wording
-	excusesWaits bool // see onlyWaits
-}
-
-func (d *declarations) wording() *wording {
-	if d.isForPages {
-		return &pageWording
-	}
-	return &releasedWording
+	audience
+	// excusesWaits says that the steps were judged with onlyWaits. That is so if the criteria allow waits,
+	// and this run has one.
+	excusesWaits bool
 }
 
 func newDeclarations(setup engine.Setup, rules []engine.Verdict) declarations {
-	d := declarations{panics: &panicLog{scenario: setup.Scenario().ID}, rules: rules}
+	d := declarations{panics: &panicLog{scenario: setup.Scenario().ID}, rules: rules, audience: programs}
 	d.declared = d.panics.watchEnding(setup)
 	for _, v := range rules {
 		d.roles = append(d.roles, d.classifyRule(v))
@@ -174,10 +169,16 @@ func (d *declarations) describeViolation(at engine.Moment) string {
 	return sentences.Uncapitalize(strings.TrimSuffix(v.Reason, "."))
 }
 
-// summarizeOtherProblem returns the words of pages for a wrong answer, or a violation after a fault, that is
-// not the report's bug, as the invariant's own words would suggest. Otherwise it returns the zero value.
+// summarizeOtherProblem returns the model's synopsis of a violation that is not the report's bug, or the zero
+// value. It is for a wrong answer, or a violation after a fault. If a disk fault destroys a chunk, for example,
+// the invariant's own words would suggest that the bug has done it.
 func (d *declarations) summarizeOtherProblem(at engine.Moment) engine.Synopsis {
-	if i := d.ruleIndex(at.Rule); !d.isForPages || at.Harm < 0 || i < 0 || d.roles[i] != harmful || !callDeclared(d.declared.IsOtherProblem, at) {
+	if !d.wording.namesOtherProblems || at.Harm < 0 {
+		return engine.Synopsis{}
+	}
+	i := d.ruleIndex(at.Rule)
+	isInvariant := i >= 0 && d.roles[i] == harmful
+	if !isInvariant || !callDeclared(d.declared.IsOtherProblem, at) {
 		return engine.Synopsis{}
 	}
 	isFault := func(s engine.Step) bool {
@@ -195,12 +196,12 @@ func (d *declarations) describeRisk(rule string) string {
 	if i := d.ruleIndex(rule); i >= 0 {
 		title = d.rules[i].Title
 	}
-	return cmp.Or(d.ruleDeclaration(rule).Risk, fmt.Sprintf(d.wording().ruleCanBreak, title))
+	return cmp.Or(d.ruleDeclaration(rule).Risk, fmt.Sprintf(d.wording.ruleCanBreak, title))
 }
 
 func (d *declarations) ruleHoldsText(rule string) string {
 	if i := d.ruleIndex(rule); i >= 0 {
-		return fmt.Sprintf(d.wording().ruleHolds, d.rules[i].Title)
+		return fmt.Sprintf(d.wording.ruleHolds, d.rules[i].Title)
 	}
-	return d.wording().noHarm
+	return d.wording.noHarm
 }

@@ -65,7 +65,8 @@ func (f *Forecast) Endings(Replayer) []NamedEnding {
 // Deprecated: Use [Account.RunEnding] or [Account.Outlook]. [Account.Judge] chooses between them.
 func (a *Account) Ending() Ending {
 	e := a.RunEnding()
-	if e.IsPending || e.Sign == Good || e.Outcome != Well && e.Outcome != Open {
+	hasNotFailed := e.Outcome == Well || e.Outcome == Open
+	if !hasNotFailed || e.IsPending || e.Sign == Good {
 		return e
 	}
 	if o := a.Outlook(); o != nil && o.Harm != HarmDone {
@@ -103,7 +104,8 @@ func (a *Account) isWaiting() bool {
 // Deprecated: Use [Account.Judge].
 func (a *Account) Guide() *Guide {
 	_, events, err := a.At.Scenario.Preset(a.At.Preset)
-	return a.guideOfTwo(err == nil && len(events) > 0 && len(a.WithoutTail().Schedule) == len(events) && a.At.Step >= len(events))
+	isWholePreset := err == nil && len(events) > 0 && len(a.WithoutTail().Schedule) == len(events)
+	return a.guideOfTwo(isWholePreset && a.At.Step >= len(events))
 }
 
 // GuideToEndings is like [Account.Guide], but its boxes give the endings in any case.
@@ -119,7 +121,7 @@ func (a *Account) guideOfTwo(givesEndings bool) *Guide {
 	g, isOpen := a.newGuide(setups, givesEndings)
 	return g.fill(isOpen, func(a *Account) Ending {
 		e := g.endingBesideOther(a)
-		if e.Conclusion.Caveat == HaltsInTheEnd && a.isForPages {
+		if e.Conclusion.Caveat == HaltsInTheEnd && a.audience.criteria.allowsWaits {
 			if o := a.Outlook(); o != nil && (o.Harm == HarmPossible || o.IsPending) {
 				return a.outlookAsEnding(o)
 			}

@@ -54,7 +54,7 @@ func (f *Forecast) endingAs(end Outcome, other *Forecast) Ending {
 		e.Fitting = presetWithClosestSettings(f.Setup, func(engine.Preset) bool { return true })
 	default:
 		if e.Conclusion, e.Sign = f.concludeWithoutFailure(other); other != nil && f.isTailComplete() {
-			e.IsPending, e.MissesBug = other.isEndPending(), other.End != Open && !other.endsBadly()
+			e.IsPending, e.MissesBug = other.isEndPending(), !other.mayEndBadly()
 		}
 	}
 	e.Text = e.Conclusion.text()
@@ -109,7 +109,9 @@ func (f *Forecast) concludeWithoutFailure(other *Forecast) (Conclusion, Sign) {
 // describeAchievement returns what a run that stops at a bound has in place of other's failure. It
 // returns "" unless a fix has acted, and that failure violates an invariant: the bound may hide any other.
 func (f *Forecast) describeAchievement(other *Forecast) string {
-	if other == nil || !other.endsBadly() || f.Marks.Acts < 0 || f.Setup.Rejected() != "" {
+	otherFails := other != nil && other.endsBadly()
+	fixHasActed := f.Marks.Acts >= 0 && f.Setup.Rejected() == ""
+	if !otherFails || !fixHasActed {
 		return ""
 	}
 	at := f.momentAt(f.Trace.Len(), -1)
@@ -171,15 +173,22 @@ func (f *Forecast) endingRule() string { return f.momentAt(0, f.endingStep()).Ru
 // isRuleDecided reports whether every order breaks the named rule if the run is left alone.
 func (f *Forecast) isRuleDecided(rule string) bool {
 	i := f.ruleIndex(rule)
-	d, ok := f.decisions[i]
-	return f.steps[f.Own].mustBreak&(1<<i) != 0 || ok && d.step <= f.Own && f.At(d.step) == Decided
+	if f.steps[f.Own].mustBreak&(1<<i) != 0 {
+		return true
+	}
+	d, ok := f.decisions[i] // the search for this rule alone, which also sees past another rule's harm
+	return ok && d.step <= f.Own && f.At(d.step) == Decided
 }
 
 // endsBadly reports whether the run has done harm or cannot avoid it when left alone, or whether it
 // ends [Dormant] (with a defect that harms nobody yet) and a defect arose before its tail.
 func (f *Forecast) endsBadly() bool {
-	return f.End == Harm || f.End == Healed || f.End == Dormant && f.Marks.Dormant <= f.Own
+	keepsOwnDefect := f.End == Dormant && f.Marks.Dormant <= f.Own
+	return f.End == Harm || f.End == Healed || keepsOwnDefect
 }
+
+// mayEndBadly is like endsBadly, but also counts harm in the tail that another order might avoid.
+func (f *Forecast) mayEndBadly() bool { return f.endsBadly() || f.End == Open }
 
 // NamedEnding is an ending, labelled with the versions under which the run ends that way.
 type NamedEnding struct {

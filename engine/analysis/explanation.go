@@ -77,7 +77,7 @@ func (a *Account) explainRun(rule string, own int) Explanation {
 	if f.ruleDeclaration(e.Rule).Cause == nil { // a declared Cause that returns "" does not apply to this run
 		cause = a.reportedCauseText(e.Rule)
 	}
-	e.Lines = []Point{{OfCause, "", -1, cmp.Or(cause, fmt.Sprintf(f.wording().ruleBreaks, e.Title))}, f.harmPoint(e, own)}
+	e.Lines = []Point{{OfCause, "", -1, cmp.Or(cause, fmt.Sprintf(f.wording.ruleBreaks, e.Title))}, f.harmPoint(e, own)}
 	if patched := a.UnderRole(engine.SetupPatched); patched != nil {
 		text := patched.describePatch(e)
 		e.tellsRemainingHarm = of == patched
@@ -86,13 +86,23 @@ func (a *Account) explainRun(rule string, own int) Explanation {
 			text, e.tellsRemainingHarm = strings.TrimSpace(text+" "+left), goesWrong
 		}
 		e.Lines = append(e.Lines, Point{OfPatch, "", -1, text})
-		if p, shipped := patched.Forecast, a.UnderRole(engine.SetupShipped); p.Marks.Acts >= 0 {
-			// That step is found by comparison with the shipped version, so it says nothing about a third one.
-			e.Patched = patched
-			e.patchCures = (a == shipped || a == patched) && shipped != nil && shipped.Forecast.breaks(e.Rule) && !p.breaks(e.Rule) && !e.isOfOtherProblem()
+		if patched.Forecast.Marks.Acts >= 0 {
+			e.Patched, e.patchCures = patched, a.isCuredByPatch(e, patched)
 		}
 	}
 	return e
+}
+
+// isCuredByPatch reports whether the step at which the patch acts prevents the violation that e explains.
+func (a *Account) isCuredByPatch(e Explanation, patched *Account) bool {
+	shipped := a.UnderRole(engine.SetupShipped)
+	if shipped == nil || e.isOfOtherProblem() {
+		return false
+	}
+	if a != shipped && a != patched {
+		return false // that step is found by comparison with the unpatched version, and says nothing about a third
+	}
+	return shipped.Forecast.breaks(e.Rule) && !patched.Forecast.breaks(e.Rule)
 }
 
 // accountToExplain returns the account whose violation [Account.Explain] describes: a itself, or
@@ -158,11 +168,11 @@ func (f *Forecast) harmPoint(e Explanation, own int) Point {
 	}
 	switch {
 	case e.HarmStep > own && own == f.Own:
-		return Point{OfHarm, fmt.Sprintf(sayLeftAloneAt, at), e.HarmStep, f.wording().afterStep + e.Harm}
+		return Point{OfHarm, fmt.Sprintf(sayLeftAloneAt, at), e.HarmStep, f.wording.afterStep + e.Harm}
 	case e.HarmStep > own:
-		return Point{OfHarm, fmt.Sprintf(f.wording().inOneOrderAt, at), e.HarmStep, f.wording().afterStep + e.Harm}
+		return Point{OfHarm, fmt.Sprintf(f.wording.inOneOrderAt, at), e.HarmStep, f.wording.afterStep + e.Harm}
 	case e.HarmStep >= 0:
-		return Point{OfHarm, sentences.Capitalize(at) + " ", e.HarmStep, f.wording().afterStep + e.Harm}
+		return Point{OfHarm, sentences.Capitalize(at) + " ", e.HarmStep, f.wording.afterStep + e.Harm}
 	case f.Marks.Harm < 0 && e.Deciding > own:
 		return Point{OfHarm, "", -1, sayNone}
 	case f.Marks.Harm < 0:
@@ -213,8 +223,10 @@ func (f *Forecast) describeWhatPatchLeaves(e Explanation) (text string, goesWron
 	switch {
 	case at.Rule == "" && f.Marks.Dormant >= 0:
 		at = f.ruleMoment(f.mainBrokenRule())
-	case at.Rule == "" || f.isOtherProblem(at.Harm) && at.Rule == e.Rule && e.isOfOtherProblem():
+	case at.Rule == "":
 		return "", false
+	case at.Rule == e.Rule && f.isOtherProblem(at.Harm) && e.isOfOtherProblem():
+		return "", false // e has already said that the patch is not about this problem
 	}
 	why, clause := f.Why(at.Rule), f.describeViolation(at)
 	if f.Marks.Harm >= 0 && f.isOtherProblem(at.Harm) && explained.breaks(at.Rule) {

@@ -31,13 +31,13 @@ type Flag struct {
 // done and put right, as far as there are such steps. A later harm of another kind has a second
 // [FlagHarm].
 func (f *Forecast) Flags() []Flag {
-	all := []Flag{{FlagActs, f.Marks.Acts, fmt.Sprintf(f.wording().flagActs, f.actingVersion), f.describeActs()}}
+	all := []Flag{{FlagActs, f.Marks.Acts, fmt.Sprintf(f.wording.flagActs, f.actingVersion), f.describeActs()}}
 	if step := f.firstHarmDecision(); step >= 0 {
 		at := f.comingHarmMoment(step)
 		if at.Rule != f.brokenHarmRule(f.Marks.Harm) { // left alone, another harm comes first
 			at = f.momentAt(step, f.Marks.Harm)
 		}
-		label, note := f.wording().flagDecided, f.describeThreat(at, true)
+		label, note := f.wording.flagDecided, f.describeThreat(at, true)
 		if f.decisions[f.ruleIndex(at.Rule)].mayBeEarlier {
 			label, note = label+" by now", note+" "+sayMayBeEarlier
 		}
@@ -51,14 +51,14 @@ func (f *Forecast) Flags() []Flag {
 	switch step := f.healingStep(); {
 	case step >= 0 && f.ruleDeclaration(f.brokenHarmRule(f.steps[step].harm)).IsAnswer:
 		if !f.replicasAgreeAt(f.steps[step].harm) { // or else only the answer was wrong
-			all = append(all, Flag{FlagHealed, step, f.wording().flagDataRight, f.describeHealing(step)})
+			all = append(all, Flag{FlagHealed, step, f.wording.flagDataRight, f.describeHealing(step)})
 		}
 	case step >= 0:
-		all = append(all, Flag{FlagHealed, step, f.wording().flagHealed, f.describeHealing(step)})
-	case f.isForPages && f.Replicas().HasData():
-		all = append(all, Flag{FlagAgree, f.Convergence(), f.wording().flagAgree, ""})
+		all = append(all, Flag{FlagHealed, step, f.wording.flagHealed, f.describeHealing(step)})
+	case f.criteria.comparesData && f.Replicas().HasData():
+		all = append(all, Flag{FlagAgree, f.Convergence(), f.wording.flagAgree, ""})
 	case f.At(f.Trace.Len()) == Well && !f.haltedAt(f.Trace.Len()).holds:
-		all = append(all, Flag{FlagAgree, f.Marks.Agree, f.wording().flagAgree, ""})
+		all = append(all, Flag{FlagAgree, f.Marks.Agree, f.wording.flagAgree, ""})
 	}
 	return slices.DeleteFunc(all, func(flag Flag) bool { return flag.Step < 0 })
 }

@@ -18,8 +18,9 @@ type Guide struct {
 	// GivesEndings is true if each box says how the run ends. Otherwise each gives its outlook, or
 	// all are pending.
 	GivesEndings bool
-	// Way is the run followed by the way to the harm that the box of its own versions announces, at
-	// the step shown. It is nil if Next follows the run and its tail.
+	// Way is this run, continued with the counterexample that the page announces, as in "The OMs
+	// can diverge in 14 steps". Next and Play follow it. It is nil if they follow the run's own
+	// steps and its tail instead.
 	Way *Account
 
 	of *Account
@@ -159,7 +160,9 @@ func (a *Account) isSettled() (isSettled, isPending bool) {
 	}
 	settled := func() bool {
 		f, now := a.Forecast, a.Forecast.At(a.shownStep())
-		return f.End == Harm || f.End == Healed || f.End == Unfit || now == Decided || now == Unfit
+		fails := f.End == Harm || f.End == Healed || now == Decided
+		isInfeasible := f.End == Unfit || now == Unfit
+		return fails || isInfeasible
 	}
 	if !settled() && needsSearch() {
 		a.ensureDecidedSteps()
@@ -207,7 +210,9 @@ func (g *Guide) Explain(rule string) Explanation {
 	e, ok := Explanation{}, false
 	f, step := a.Forecast, a.shownStep()
 	isAhead := f.steps[step].harm < 0 || step < f.endingStep()
-	if rule == "" && f.Own > 0 && isAhead && (!f.doesHarm(step) || f.isOtherProblem(step)) {
+	showsTheBugNow := f.doesHarm(step) && !f.isOtherProblem(step)
+	followsBoxes := f.Own > 0 && isAhead && !showsTheBugNow
+	if rule == "" && followsBoxes {
 		e, ok = g.explainBoxes()
 	}
 	if !ok {
@@ -216,7 +221,9 @@ func (g *Guide) Explain(rule string) Explanation {
 	if !e.patchCures {
 		e.Patched = nil
 	}
-	if last := len(e.Lines) - 1; len(g.Boxes) > 1 && !e.tellsRemainingHarm && last >= 0 && e.Lines[last].Topic == OfPatch {
+	last := len(e.Lines) - 1
+	endsWithPatch := last >= 0 && e.Lines[last].Topic == OfPatch
+	if endsWithPatch && len(g.Boxes) > 1 && !e.tellsRemainingHarm {
 		e.Lines[last].Text = strings.TrimSpace(e.Lines[last].Text + " " + g.Boxes[1].describeRiskBeside(e))
 	}
 	return e
@@ -260,9 +267,12 @@ func (g *Guide) explainBoxes() (Explanation, bool) {
 			if e = way.explainRun("", b.Of.shownStep()); way != g.Way {
 				e.Patched = nil // its step would not be one of the timeline
 			}
-			if f := b.Of.Forecast; f.End == Open && e.HarmStep >= 0 && !isPrefix(way.At.Schedule, f.Schedule) && f.endingStep() >= 0 {
+			f := b.Of.Forecast
+			tailFails := f.End == Open && f.endingStep() >= 0
+			wayLeavesTail := !isPrefix(way.At.Schedule, f.Schedule)
+			if tailFails && wayLeavesTail && e.HarmStep >= 0 {
 				alone := f.describeViolation(f.momentAt(f.endingStep(), f.endingStep()))
-				e.Lines[1].Text += " " + fmt.Sprintf(f.wording().aloneToo, alone) // or else the way would seem to be the only danger
+				e.Lines[1].Text += " " + fmt.Sprintf(f.wording.aloneToo, alone) // or else the way would seem to be the only danger
 			}
 		}
 		if b.Of != g.of {
@@ -286,28 +296,39 @@ func (b Box) harmRule() string {
 	return b.Of.Forecast.endingRule()
 }
 
-// Label returns what an event decides after the step shown. The labels speak of the harm of the
-// outlook, so the box of the run's own versions must name that harm. If it names none, only [DoesHarm] is given.
+// Label returns what an event decides after the step shown, for its button.
+//
+// The outlook has a label for each event that does, decides or prevents its harm. A page can show those labels
+// only if the reader knows which harm is meant, so the box of the run's own versions must name the same harm.
 func (g *Guide) Label(e engine.Event) Label {
-	f, box := g.of.Forecast, g.ownBox()
+	f, step, box := g.of.Forecast, g.of.shownStep(), g.ownBox()
 	o := cmp.Or(box.Outlook, g.of.Outlook())
-	if o == nil || o.IsStuck && f.At(g.of.shownStep()) == Decided { // it is stuck whichever event comes last
+	if o == nil {
 		return 0
 	}
-	rule := box.harmRule()
-	if rule == "" && o.Labels[e] == DoesHarm && !f.isOtherProblemAfter(g.of.shownStep(), e) {
-		return DoesHarm // the run ends well, but only because it takes another event
+	if o.IsStuck && f.At(step) == Decided {
+		return 0 // the run gets stuck in any order, so the event that happens to come last is not to blame
 	}
-	if rule == "" || !f.isSameRisk(rule, o.Rule) {
+	label, named := o.Labels[e], box.harmRule()
+	doesOtherHarm := label == DoesHarm && f.isOtherProblemAfter(step, e)
+	if named == "" {
+		// The box says that the run ends well. An event that would show the bug at once still needs its warning.
+		if label == DoesHarm && !doesOtherHarm {
+			return DoesHarm
+		}
 		return 0
 	}
-	if box.Outlook == nil && o.Conclusion.IsOtherProblem && !f.isOtherProblem(f.endingStep()) {
-		return 0
+	if !f.isSameRisk(named, o.Rule) {
+		return 0 // the labels are about another property than the box
 	}
-	if o.Labels[e] == DoesHarm && !o.Conclusion.IsOtherProblem && f.isOtherProblemAfter(g.of.shownStep(), e) {
-		return 0
+	boxNamesTheBug := box.Outlook == nil && !f.isOtherProblem(f.endingStep())
+	if boxNamesTheBug && o.Conclusion.IsOtherProblem {
+		return 0 // the same property, but the labels are about a violation that is not this bug
 	}
-	return o.Labels[e]
+	if doesOtherHarm && !o.Conclusion.IsOtherProblem {
+		return 0 // a disk fault, for example, violates the property at once, but is not the announced bug
+	}
+	return label
 }
 
 // isOtherProblemAfter reports whether an event after a step would do harm that has nothing to do with

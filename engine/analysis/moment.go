@@ -52,8 +52,9 @@ func (f *Forecast) DiffersRightly(step int) bool {
 // ActsLine returns a clause that says what this version does at the first step where it differs
 // from the shipped one (Marks.Acts), or "" if there is no such step.
 func (f *Forecast) ActsLine() string {
-	if f.actsLine != "" && f.declared.Acts == nil && f.Marks.Acts > 0 && f.Trace.Steps[f.Marks.Acts].Happened() {
-		return f.actsLine + " " + f.wording().unpatched(f.Setup.Scenario())
+	isDefaultText := f.actsLine != "" && f.declared.Acts == nil
+	if isDefaultText && f.Marks.Acts > 0 && f.Trace.Steps[f.Marks.Acts].Happened() {
+		return f.actsLine + " " + f.wording.unpatched(f.Setup.Scenario())
 	}
 	return f.actsLine
 }
@@ -84,7 +85,7 @@ func (f *Forecast) HarmLabels() []string {
 
 func (f *Forecast) labelOfHarm(step int) string {
 	at := f.momentAt(step, step)
-	return cmp.Or(f.summarizeOtherProblem(at).Outcome, f.ruleDeclaration(at.Rule).Label, f.wording().flagHarm)
+	return cmp.Or(f.summarizeOtherProblem(at).Outcome, f.ruleDeclaration(at.Rule).Label, f.wording.flagHarm)
 }
 
 // breaks reports whether the run or its tail breaks the named rule.

@@ -14,20 +14,18 @@ import (
 // applies entry 4, DeleteBucket b". If the event cannot happen, it says why, or what this version
 // does instead. If it does harm, the scenario may leave its result to [Forecast.Now].
 func (f *Forecast) Headline(step int) string {
-	reason, words, label := f.Trace.Steps[step].Reason, f.Trace.Words, f.Trace.Event(step).Label
-	if f.isForPages {
-		words, label = f.Trace.PageWords, f.Trace.Event(step).PageLabel()
-	}
-	if reason == "" && f.doesHarm(step) {
-		return cmp.Or(callDeclared(f.declared.Attempt, f.momentAt(step, step)), words(step).Sentence)
-	}
+	reason := f.Trace.Steps[step].Reason
 	if reason == "" {
-		return words(step).Sentence
+		sentence := f.wording.eventWords(f.Trace, step).Sentence
+		if f.doesHarm(step) {
+			return cmp.Or(callDeclared(f.declared.Attempt, f.momentAt(step, step)), sentence)
+		}
+		return sentence
 	}
 	if instead := callDeclared(f.declared.Instead, f.momentAt(step, -1)); instead != "" {
 		return instead
 	}
-	return fmt.Sprintf(saySkipped, label, reason)
+	return fmt.Sprintf(saySkipped, f.wording.eventLabel(f.Trace.Event(step)), reason)
 }
 
 // Now is like [Forecast.Line], but says only what is true at the step: neither which harm will
@@ -69,9 +67,9 @@ func (f *Forecast) Line(step int) string {
 
 // describeHealing returns sentences on what went wrong before a step at which the data is right again.
 func (f *Forecast) describeHealing(step int) string {
-	recovery := f.wording().dataRight
-	if f.isForPages && f.declared.IsRestored == nil { // nothing has checked the data
-		recovery = "That property holds again."
+	recovery := f.wording.dataRight
+	if f.declared.IsRestored == nil { // nothing has checked the data
+		recovery = f.wording.holdsAgain
 	}
 	return cmp.Or(callDeclared(f.declared.Healed, f.momentAt(step, f.steps[step].harm)), f.describePastHarm(step)+" "+recovery)
 }
@@ -99,7 +97,7 @@ func (f *Forecast) describeFaultLoop(step int) string {
 	if len(broken) == 0 {
 		return ""
 	}
-	return fmt.Sprintf(f.wording().faultLoop, broken[0].Title)
+	return fmt.Sprintf(f.wording.faultLoop, broken[0].Title)
 }
 
 func (f *Forecast) describeHarmStep(step int) string {
@@ -115,7 +113,7 @@ func (f *Forecast) describeHarmStep(step int) string {
 
 func (f *Forecast) describePastHarm(step int) string {
 	harm := f.steps[step].harm
-	return fmt.Sprintf(f.wording().harmDone, harm, f.describeViolation(f.momentAt(harm, harm)))
+	return fmt.Sprintf(f.wording.harmDone, harm, f.describeViolation(f.momentAt(harm, harm)))
 }
 
 // describeDecision returns the line of the deciding step, and otherwise "". Only one step is called
@@ -124,7 +122,7 @@ func (f *Forecast) describeDecision(step int) string {
 	if step > 0 && step == f.firstHarmDecision() {
 		at := f.momentAt(step, f.Marks.Harm)
 		if held := callDeclared(f.ruleDeclaration(at.Rule).Held, at); !f.decisions[f.ruleIndex(at.Rule)].mayBeEarlier {
-			return fmt.Sprintf(f.wording().deciding, strings.TrimSuffix(", "+held, ", "))
+			return fmt.Sprintf(f.wording.deciding, strings.TrimSuffix(", "+held, ", "))
 		}
 	}
 	return ""
@@ -141,7 +139,7 @@ func (f *Forecast) describeDefect(step int) string {
 // describeThreat returns which harm follows a decided step if the system is left alone. isCertain
 // means that every order breaks the rule of the moment, and not just some rule.
 func (f *Forecast) describeThreat(at engine.Moment, isCertain bool) string {
-	threat := f.wording().everyOrder
+	threat := f.wording.everyOrder
 	if at.Rule != "" {
 		threat += ": " + f.describeRisk(at.Rule)
 	}
@@ -156,7 +154,8 @@ func (f *Forecast) describeThreat(at engine.Moment, isCertain bool) string {
 func (f *Forecast) comingHarmMoment(step int) engine.Moment {
 	leftAlone := f
 	n := step
-	for n < f.Trace.Len() && f.At(n) == Decided && (f.Trace.Event(n+1).Fair || !f.Trace.Steps[n+1].Happened()) {
+	needsNoReader := func(step int) bool { return f.Trace.Event(step).Fair || !f.Trace.Steps[step].Happened() }
+	for n < f.Trace.Len() && f.At(n) == Decided && needsNoReader(n+1) {
 		n++
 	}
 	if f.At(n) != Harm { // an event from outside comes first
@@ -178,7 +177,7 @@ func (f *Forecast) describeActs() string {
 	}
 	line := f.ActsLine()
 	if !isPatched(f.Setup) && strings.Contains(line, "where it would") { // the box beside it has the patch
-		line += " " + f.wording().unpatched(f.Setup.Scenario())
+		line += " " + f.wording.unpatched(f.Setup.Scenario())
 	}
 	return fmt.Sprintf(sayActs, f.actingVersion, line)
 }
@@ -187,18 +186,18 @@ func (f *Forecast) describeActs() string {
 // without a full stop.
 func (f *Forecast) StopLine() string {
 	switch {
-	case f.Stop == AtRest && f.isForPages && f.awaitsElection():
-		return sayNoElection
+	case f.Stop == AtRest && f.wording.noElection != "" && f.awaitsElection():
+		return f.wording.noElection
 	case f.Stop == AtRest:
 		return engine.Standstill.Says(0, 0)
 	case f.Stop == InLoop && f.loopStart > 0 && f.loopStart == f.Trace.Len():
-		return fmt.Sprintf(f.wording().stepLoops, f.loopStart)
+		return fmt.Sprintf(f.wording.stepLoops, f.loopStart)
 	case f.Stop == InLoop && f.loopStart > 0:
-		return fmt.Sprintf(f.wording().stepsLoop, f.loopStart, f.Trace.Len())
+		return fmt.Sprintf(f.wording.stepsLoop, f.loopStart, f.Trace.Len())
 	case f.Stop == InLoop:
 		return sayRepeats
 	case f.Stop == OutOfBudget:
-		return fmt.Sprintf(f.wording().outOfBudget, f.usedUp)
+		return fmt.Sprintf(f.wording.outOfBudget, f.usedUp)
 	case f.Stop == AtBound:
 		return fmt.Sprintf(sayRestless, maxFairEvents)
 	}

@@ -67,7 +67,7 @@ type Forecast struct {
 	awaited   string // see findAwaited
 	// exemptions has the violations that pages do not count: see promise.go.
 	exemptions []exemption
-	// twin is the same run in the other wording, if pages may judge it differently: see wait.go.
+	// twin is the same run for the other audience, if the two judge it differently: see released_twin.go.
 	twin *Forecast
 	// actingVersion names the version that does it: "the patch", or a title in quotes.
 	actingVersion string
@@ -106,13 +106,7 @@ func Predict(replay Replayer, setup engine.Setup, schedule engine.Schedule) *For
 	}
 	own := replay(setup, schedule)
 	f := newForecast(setup, own, schedule, false).complete(replay)
-	mayWait := resultOrZero(f.mayWait)
-	exemptions := resultOrZero(func() []exemption { return f.findExemptions(replay) })
-	if mayWait || len(exemptions) > 0 {
-		onPages := newForecast(setup, own, schedule, mayWait)
-		onPages.exempt(exemptions)
-		f.pairWith(onPages.complete(replay).ForPages())
-	}
+	f.addTwin(replay, own, schedule)
 	return f
 }
 
@@ -129,28 +123,13 @@ func (f *Forecast) complete(replay Replayer) *Forecast {
 	return f
 }
 
-// ForPages returns f with the wording of pages, as [NewPageAccount] describes it. f may be nil.
-func (f *Forecast) ForPages() *Forecast { return f.withWording(true) }
-
-// withWording returns f itself if it has that wording already, so that caches still recognize it.
-func (f *Forecast) withWording(isForPages bool) *Forecast {
-	if f == nil || f.isForPages == isForPages {
-		return f
-	}
-	if f.twin != nil {
-		return f.twin
-	}
-	reworded := *f
-	reworded.isForPages = isForPages
-	return &reworded
-}
-
 // Enter returns a copy of f in which the first steps of the tail count as the run's own, without a
 // new replay or search. It returns nil unless schedule is the run followed by those steps, and also
 // if the tail was cut at its length limit.
 func (f *Forecast) Enter(schedule engine.Schedule) *Forecast {
 	own := len(schedule)
-	if own <= f.Own || own > len(f.Schedule) || f.Stop == AtBound || !slices.Equal(schedule, f.Schedule[:own]) {
+	entersTail := own > f.Own && isPrefix(schedule, f.Schedule)
+	if !entersTail || f.Stop == AtBound {
 		return nil
 	}
 	entered := f.withOwn(own)
@@ -334,10 +313,19 @@ func (f *Forecast) Sign(step int) Sign {
 		return Bad
 	case outcome == Dormant:
 		return Warning
-	case outcome == Well && step > 0 && step == f.Trace.Len() && f.endsAlive() && f.Setup.Rejected() == "" && !f.hasPanicked():
+	case outcome == Well && f.isLastStep(step) && f.canVouchForEnd():
 		return Good
 	}
 	return NoSign
+}
+
+// isLastStep reports whether a step is the last event of the run and its tail. Step 0 is no event.
+func (f *Forecast) isLastStep(step int) bool { return step > 0 && step == f.Trace.Len() }
+
+// canVouchForEnd reports whether an end without a violation deserves ✓. It does not if the system has merely
+// halted, if the report rejects the version, or if a function of the model has panicked.
+func (f *Forecast) canVouchForEnd() bool {
+	return f.endsAlive() && f.Setup.Rejected() == "" && !f.hasPanicked()
 }
 
 // isTailComplete reports whether the tail ends at rest or in a loop, and so was not cut short.

@@ -106,9 +106,7 @@ func (a *Account) findOutlook() *Outlook {
 	switch {
 	case seen == nil:
 		return pendingOutlook()
-	case own.events != nil && (seen.way.events == nil || len(own.events) <= len(seen.way.events) || f.roles[seen.way.rule] == progress):
-		// Prefer the run's own path to a shorter way of getting stuck, which is shown without a
-		// step count and often only adds a fault.
+	case own.events != nil && !f.isBetterWay(seen.way, own):
 		own.isShortest = seen.way.isShortest && len(own.events) == len(seen.way.events)
 		return f.harmPossibleOutlook(step, own, seen)
 	case seen.way.events != nil && step+len(seen.way.events) <= address.MaxEvents:
@@ -121,6 +119,13 @@ func (a *Account) findOutlook() *Outlook {
 		return Outlook{Harm: HarmUnknown, Failure: f.failureWithFullPath(*seen.failure, step)}.worded(Conclusion{Kind: SearchIncomplete, Detail: sayModelFails})
 	}
 	return Outlook{Harm: HarmUnknown, seen: seen}.worded(Conclusion{Kind: SearchIncomplete})
+}
+
+// isBetterWay reports whether a path that a search has found should replace the run's own path to harm. It must be
+// shorter. A shorter way of getting stuck does not count: it is shown without a step count, and often only adds a fault.
+func (f *Forecast) isBetterWay(found, own harmPath) bool {
+	isShorter := found.events != nil && len(found.events) < len(own.events)
+	return isShorter && f.roles[found.rule] != progress
 }
 
 func pendingOutlook() *Outlook {
@@ -223,9 +228,10 @@ func (a *Account) safeOutlook(seen *Sighting, halted halts) *Outlook {
 		return start != nil && start.isSafe && !start.isUnrepeated
 	}
 	o, c := Outlook{Harm: HarmImpossible, proof: seen}, Conclusion{Kind: CannotFail, IsAbstract: seen.isAbstract}
-	c.MayStall = f.isForPages && f.declared.Stalled != nil
+	c.MayStall = f.criteria.reportsStalls && f.declared.Stalled != nil
+	mayRestOnBound := spent.holds && !seen.isSetupSafe
 	switch now, end, shipped := halted.now, halted.end, a.UnderRole(engine.SetupShipped); {
-	case spent.holds && !seen.isSetupSafe && !isSetupSafe(a):
+	case mayRestOnBound && !isSetupSafe(a):
 		c.Caveat, c.Detail, o.Spent = BoundReached, spent.words, spent.words
 	case step >= f.Own && f.finalStall().holds:
 		c.Caveat, c.Detail = Stalls, f.finalStall().words
@@ -237,7 +243,7 @@ func (a *Account) safeOutlook(seen *Sighting, halted halts) *Outlook {
 		c.Caveat, c.Detail = HaltsInTheEnd, end.words
 	case f.Setup.Rejected() != "":
 		c.Caveat, c.Detail = VersionRejected, rejectedTitle(f.Setup)
-	case spent.holds && !seen.isSetupSafe && shipped != nil && isSetupSafe(shipped):
+	case mayRestOnBound && shipped != nil && isSetupSafe(shipped):
 		c.Caveat, c.Detail = SetupTooSmall, spent.words
 	case c.MayStall && (seen.canStall || f.finalStall().holds):
 		c.Caveat = Stalls

@@ -25,7 +25,6 @@ const (
 const (
 	sayRepeats    = "From here on the run only repeats itself"
 	sayRestless   = "The run has not come to rest after %d more steps"
-	sayNoElection = "In this model, you start the elections"
 	sayModelFails = "The model fails at a later step"
 )
 
@@ -61,7 +60,16 @@ type wording struct {
 	// These stand in where a model has no words of its own.
 	everyOrder, ruleHolds, ruleCanBreak, ruleBreaks, harmless string
 
-	unpatched func(*engine.Scenario) string // follows "which cannot happen"
+	holdsAgain string // stands in for dataRight if the model has no test of its data
+	noElection string // why a tail rests without a leader, or "" to say only that it rests
+
+	// namesOtherProblems describes a failure that is not the report's bug by the model's synopsis, and
+	// not by the invariant's own words, which would suggest that it is.
+	namesOtherProblems bool
+
+	unpatched  func(*engine.Scenario) string // follows "which cannot happen"
+	eventWords func(t engine.Trace, step int) engine.Words
+	eventLabel func(engine.EventInfo) string
 }
 
 var pageWording = wording{
@@ -87,7 +95,13 @@ var pageWording = wording{
 	ruleCanBreak:  "the property “%s” can be violated",
 	ruleBreaks:    "The property “%s” is violated.",
 	harmless:      "By itself, this defect causes no failure.",
+	holdsAgain:    "That property holds again.",
+	noElection:    "In this model, you start the elections",
 	unpatched:     func(*engine.Scenario) string { return "in the unpatched version" },
+	eventWords:    engine.Trace.PageWords,
+	eventLabel:    engine.EventInfo.PageLabel,
+
+	namesOtherProblems: true,
 }
 
 // String words c as pages do, without a full stop. The wording may change between releases.

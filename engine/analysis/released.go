@@ -11,7 +11,10 @@ import (
 )
 
 // Programs read the wording in this file from JSON, the terminal and exported fields, so it must not
-// change. Pages have their own, in phrases.go.
+// change. To learn how pages judge a run, skip this file, released_twin.go and deprecated.go.
+
+// programs is the audience of [NewAccount]. It judges by the model's properties alone.
+var programs = audience{wording: &releasedWording}
 
 var releasedWording = wording{
 	harmDone:      "Harm at step %d: %s.",
@@ -36,6 +39,9 @@ var releasedWording = wording{
 	ruleCanBreak:  "the rule “%s” can break",
 	ruleBreaks:    "The rule “%s” breaks.",
 	harmless:      "This alone harms nobody.",
+	holdsAgain:    "The data is right again.",
+	eventWords:    engine.Trace.Words,
+	eventLabel:    func(e engine.EventInfo) string { return e.Label },
 	unpatched:     (*engine.Scenario).ShippedName,
 }
 
@@ -54,7 +60,7 @@ func (c Conclusion) text() string {
 		return sayLookingAhead
 	case c.Kind == SearchIncomplete:
 		return cmp.Or(text, "Not known: no harm found, but too many orders to try")
-	case c.Kind == CannotFail && (c.Caveat == 0 || c.Caveat == Stalls || c.Caveat == SetupTooSmall):
+	case c.Kind == CannotFail && !c.Caveat.isInReleasedOutlook():
 		text = "No order does harm from here"
 	case c.Kind == CannotFail:
 		wrap(c.Caveat == BoundReached, "No order does harm within the model's budget of %s")
@@ -100,3 +106,6 @@ func versionName(setup engine.Setup) string {
 	}
 	return "in this setup"
 }
+
+// isInReleasedOutlook reports whether the released text of an outlook states the caveat.
+func (c Caveat) isInReleasedOutlook() bool { return c != 0 && c != Stalls && c != SetupTooSmall }

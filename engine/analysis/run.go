@@ -1,16 +1,3 @@
-// Package analysis judges a run: which properties it violates, how it ends, whether it can still fail,
-// and why. Identifiers and JSON say rule for a property, and harm for a failure.
-//
-// Begin with [NewAccount]. Pages, the terminal, JSON, exports and lessons all print an [Account],
-// which has three parts:
-//
-//   - [Run] is the run's own steps, with their [Status].
-//   - [Forecast] adds the tail, which is what follows if the system is left alone, and gives each
-//     step an [Outcome]. Its [Ending] describes the result.
-//   - [Outlook] says whether any events at all can still lead to a failure.
-//
-// The functions of this package panic with an [engine.Failure] if the model does. See
-// [engine.Contain].
 package analysis
 
 import (

@@ -11,7 +11,7 @@ import (
 
 // stallIn tells whether a state has a stall, if the system stays in it.
 func (d *declarations) stallIn(s engine.State) condition {
-	if !d.isForPages {
+	if !d.criteria.reportsStalls {
 		return condition{}
 	}
 	return stated(callDeclared(d.declared.Stalled, s))

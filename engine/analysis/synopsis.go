@@ -92,9 +92,12 @@ func (a *Account) summarizeGoodEnd() summary {
 // patchNote returns the note of the patched version with a full stop, or "".
 func patchNote(s *engine.Scenario) string {
 	patched, ok := s.Patched()
+	if !ok {
+		return ""
+	}
 	for _, sw := range s.Switches {
 		for _, o := range sw.Choices[1:] {
-			if ok && sw.Version && o.Note != "" && patched.Is(sw.Key, o.Key) {
+			if sw.Version && o.Note != "" && patched.Is(sw.Key, o.Key) {
 				return strings.TrimSuffix(o.Note, ".") + "."
 			}
 		}

@@ -210,5 +210,8 @@ func (f *Forecast) loopDoesHarm() bool {
 
 // endsHarmlessly reports whether the system can stay where the tail ends, without further harm.
 func (f *Forecast) endsHarmlessly() bool {
-	return f.Stop == OutOfBudget || f.isTailComplete() && !f.violatesLiveness() && !f.loopDoesHarm()
+	if f.Stop == OutOfBudget {
+		return true // a bound of the model ends the run, which is no fault of the system
+	}
+	return f.isTailComplete() && !f.violatesLiveness() && !f.loopDoesHarm()
 }

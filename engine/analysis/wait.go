@@ -89,23 +89,6 @@ func (s *search) describeExcuse(state engine.State) string {
 // hasRemedies reports whether the setup has faults that only the reader ends.
 func (f *Forecast) hasRemedies() bool { return slices.ContainsFunc(f.Trace.Machine.Events(), isRemedy) }
 
-// mayWait reports whether pages may judge some step differently, because of a fault.
-func (f *Forecast) mayWait() bool {
-	if !f.hasRemedies() || len(f.roles) > maxRules {
-		return false
-	}
-	w := newWalker(f.Trace.Machine)
-	return slices.ContainsFunc(f.Trace.Steps, func(s engine.Step) bool { return len(f.findExcuses(w, s.State)) > 0 })
-}
-
-// pairWith makes two new forecasts of one run each other's twin. A cache holds only one of them, so
-// they are searched together.
-func (f *Forecast) pairWith(twin *Forecast) {
-	f.twin, twin.twin = twin, f
-	f.IsPending = f.IsPending || twin.IsPending
-	twin.IsPending = f.IsPending
-}
-
 // excuseWaits has a new run of f's own steps violate no liveness property where it only waits for the end
 // of a fault, or has just come back from one.
 func (f *Forecast) excuseWaits(r *Run) {
@@ -122,7 +105,7 @@ func (f *Forecast) excuseWaits(r *Run) {
 
 // finalWait tells whether pages say that the run waits at the end of its tail, and for what.
 func (f *Forecast) finalWait() condition {
-	if !f.isForPages {
+	if !f.criteria.allowsWaits {
 		return condition{}
 	}
 	return stated(f.awaited)

@@ -59,7 +59,7 @@ func (f *Forecast) Why(rule string) Why {
 	why.Rule, why.Title, why.Risk, why.Deciding = rule, v.Title, f.describeRisk(rule), step
 	why.Cause, why.Patch, why.Harm = callDeclared(declared.Cause, at), callDeclared(declared.Patch, at), callDeclared(declared.Effect, at)
 	if f.roles[i] == cause {
-		why.Harm = cmp.Or(why.Harm, f.wording().harmless)
+		why.Harm = cmp.Or(why.Harm, f.wording.harmless)
 	} else {
 		why.HarmStep = step
 		if why.Harm == "" {

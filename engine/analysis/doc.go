@@ -1,0 +1,51 @@
+// Package analysis judges a run: which properties it violates, how it ends, whether it can still fail, and why.
+//
+// Begin with [NewPageAccount]. An [Account] has all that can be said about one run at one step.
+//
+// # One run, from its steps to its verdict
+//
+// Take the first 15 steps of the ticket's run of HDDS-17458. Both OMs purge a bucket's last snapshot, but only om1
+// has flushed that when DeleteBucket arrives. So om1 deletes the bucket, and om2 refuses. The package's example
+// prints the results of these stages:
+//
+//  1. [Run] is the replay of the run's own events. Each step has a verdict on each property. At step 15, the two OMs
+//     have answered the same entry differently, which violates an invariant.
+//  2. [Forecast] adds the tail: the events that follow by themselves if the reader does nothing more, such as the
+//     last flushes. It gives each step an [Outcome]. Step 15 is [Harm], and the steps before it are [Well] so far.
+//  3. [Forecast.Search] tries every order of those events from each earlier step. If all orders fail, the step
+//     becomes [Decided]: the failure is inevitable. Here no step does, because even at step 14 om2 could flush in time.
+//  4. [Ending] sums the forecast up in a sign and a [Conclusion]. This run gets ✕. The same events with the patch
+//     get ✓, because they end well where the unpatched run fails. A run that fails in neither version gets no sign.
+//  5. [Outlook] is for a run that has not failed yet, such as the first two steps of this run. It says whether any
+//     events at all, faults included, can still lead to a failure. Without the patch some can, and the outlook has
+//     the shortest way. With the patch none can.
+//  6. [Account.Judge] is what a page shows. It chooses one question for all versions, the ending or the outlook, and
+//     answers it in one [Box] for each version.
+//
+// Stages 3 and 5 need searches. An account asks its [Source] for them, so a server can cache them or put them off.
+//
+// # Two audiences
+//
+// Pages and programs read the same account, with two differences, which audience.go names. Pages have further
+// criteria: for example, a run that only waits for a paused thread is no failure. And pages have their own wording.
+// What programs read has been released, and cannot change. [NewAccount] gives it. Code that exists only for that
+// purpose is in released.go, released_twin.go and deprecated.go, which you can skip.
+//
+// # Words
+//
+// Exported names and JSON are older than the manual's terms, and names near them follow them:
+//
+//	in the code   in the manual
+//	harm          a failure
+//	rule          a property
+//	decided       the failure is inevitable
+//	healed        recovered
+//	dormant       a latent defect
+//	unfit         infeasible
+//	shipped       unpatched
+//	budget        a bound of the model
+//	way           a counterexample
+//
+// An [engine.Failure] is something else: a panic of the model. The functions of this package panic with it if the
+// model does. See [engine.Contain].
+package analysis

@@ -43,7 +43,8 @@ type Cell struct {
 
 // Passes reports whether complete searches have found nothing against the row.
 func (c Cell) Passes() bool {
-	return c.Failures == nil && c.Doubt == nil && !c.IsUnsearched && !c.IsUnfinished
+	isComplete := !c.IsUnsearched && !c.IsUnfinished
+	return isComplete && c.Failures == nil && c.Doubt == nil
 }
 
 // Judge returns the cell of a row. In other than the default settings, a property that the patch violates

@@ -1,6 +1,7 @@
 package checktable
 
 import (
+	"cmp"
 	"slices"
 	"sync"
 
@@ -33,6 +34,8 @@ type Excuse struct {
 // IsFailure reports whether the finding counts against its version.
 func (f Finding) IsFailure() bool { return f.Excuse == Excuse{} && !f.IsLatent }
 
+// isLike reports whether other, a finding against the patch, covers f. It must be about the same property, and at
+// least as serious: a doubt about the patch does not excuse a failure of another version.
 func (f Finding) isLike(other Finding) bool {
 	return f.Rule == other.Rule && (other.IsFailure() || !f.IsFailure())
 }
@@ -50,9 +53,8 @@ func (t *Table) findings(setup engine.Setup, settings string, r explore.Result) 
 		}
 		f := Finding{Rule: a.Name, Risk: "“" + a.Title + "” is violated", Settings: settings, rank: len(rules)}
 		if i := slices.IndexFunc(rules, func(rule engine.RuleEnding) bool { return rule.Name == a.Name }); i >= 0 {
-			if f.rank, f.IsLatent = i, rules[i].IsCause; rules[i].Risk != "" {
-				f.Risk = rules[i].Risk
-			}
+			f.rank, f.IsLatent = i, rules[i].IsCause
+			f.Risk = cmp.Or(rules[i].Risk, f.Risk)
 		}
 		if f.IsLatent && a.Unpromised { // this version prevents the failure in another way, or has it too
 			continue
@@ -97,7 +99,8 @@ func findExcuse(setup engine.Setup, a explore.Answer) (e Excuse) {
 	s, isLiveness := setup.Scenario(), a.Kind == engine.KindEventually
 	if !s.FromFile() {
 		c := analysis.NewPageAccount(analysis.Replaying(), address.Of(s, setup, a.Schedule)).RunEnding().Conclusion
-		if e.IsOtherProblem = c.IsOtherProblem; isLiveness {
+		e.IsOtherProblem = c.IsOtherProblem
+		if isLiveness {
 			e.Awaited = c.WaitsFor
 		}
 	}

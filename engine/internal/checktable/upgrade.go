@@ -32,8 +32,11 @@ func (t *Table) NeededFor(u rollout.Upgrade, found Found) (nodes []string, ok bo
 		}
 	}
 	for i, row := range u.Sets {
-		hasAll := hasNodes(u, row, nodes)
-		if hasAll && !cells[i].Passes() || !hasAll && cells[i].Failures == nil {
+		isAsExpected := cells[i].Failures != nil // a row that lacks a needed node must fail
+		if hasNodes(u, row, nodes) {
+			isAsExpected = cells[i].Passes()
+		}
+		if !isAsExpected {
 			return nil, false
 		}
 	}

@@ -30,7 +30,11 @@ func (n Narrative) FollowsPreset() bool {
 // Deprecated: Only a task has a goal. Use [Narrative.Outcome] to learn whether a run can still fail.
 func (n Narrative) HasMissedGoal() bool {
 	f := n.forecast()
-	if n.scenario().Goal == "" || n.Step != f.Own || !n.IsOwn || n.saved != nil {
+	if n.saved != nil {
+		return false // nobody can choose an event on a saved page
+	}
+	isReadersLastEvent := n.IsOwn && n.Step == f.Own
+	if n.scenario().Goal == "" || !isReadersLastEvent {
 		return false
 	}
 	if n.Account.At.Preset != "" || n.FollowsPreset() || n.Account.UnderRole(engine.SetupShipped) != n.Account {

@@ -44,7 +44,6 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 		h.Text, h.Line, h.IsOutcome = strings.TrimSuffix(outcome, "."), below, true
 	}
 
-	isRoutine := f.Trace.KeyEvent(step).Name == ""
 	switch box := n.ownBox(); {
 	case step == f.Trace.Len() && n.describeFailingOrder() != "":
 		h.Tone, h.Mark = fix.Warning, string(analysis.Warning)
@@ -65,13 +64,26 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 		leadWith(n.consequence().Title, h.Line)
 	case f.At(step) == analysis.Harm && n.isAtEnd():
 		leadWith(h.Line, h.Text+".")
-	case n.Guide.GivesEndings && isRoutine && f.HasConverged(step) && (step == f.Convergence() || n.isAtEnd()):
+	case n.announcesConvergence():
 		h.Tone, h.Mark = fix.Good, string(analysis.Good)
 		leadWith(convergedText, h.Text+".")
 	case n.isUncaptionedEffect(step):
 		h.Line = n.capitalize(cmp.Or(f.Trace.Steps[step].Reason, f.Headline(step))) + "."
 	}
 	return h
+}
+
+// announcesConvergence reports whether the headline says that the replicas have converged. It does so where they
+// converge, and again at the end.
+func (n Narrative) announcesConvergence() bool {
+	f := n.forecast()
+	if !n.Guide.GivesEndings {
+		return false // the boxes say that the run can still go either way
+	}
+	if f.Trace.KeyEvent(n.Step).Name != "" {
+		return false // a key event keeps its own caption
+	}
+	return f.HasConverged(n.Step) && (n.Step == f.Convergence() || n.isAtEnd())
 }
 
 // showsFix reports whether another version has acted, and has prevented the failure that the run has unpatched.
@@ -90,6 +102,11 @@ func (n Narrative) describeAchievement() string {
 		}
 	}
 	return n.capitalize(n.ownBox().Conclusion.String())
+}
+
+// hasUnprovenFault reports whether a reader has caused a fault, and the run's own box has no ✓.
+func (n Narrative) hasUnprovenFault() bool {
+	return n.IsOwn && n.hasFault() && n.ownBox().Sign != analysis.Good
 }
 
 // hasFault reports whether a fault has happened by the step.
@@ -139,8 +156,11 @@ func (n Narrative) caption(step int) string {
 // or by preventing an event.
 func (n Narrative) isUncaptionedEffect(step int) bool {
 	f := n.forecast()
-	return step == f.Marks.Acts && f.At(step) == analysis.Well && step < f.Trace.Len() && n.Timeline.HasRoutine &&
-		f.Trace.KeyEvent(step).Name == ""
+	if step != f.Marks.Acts || f.At(step) != analysis.Well {
+		return false
+	}
+	isRoutine := n.Timeline.HasRoutine && f.Trace.KeyEvent(step).Name == ""
+	return isRoutine && step < f.Trace.Len() // the last step tells how the run ends
 }
 
 // describeState returns a headline that has only its line: what is true at the step, or else how the replicas compare.
@@ -173,7 +193,7 @@ func (n Narrative) describeState(outlook string) Headline {
 		h.Tone, h.Mark = "", band.DifferenceMark(step)
 	case f.HasConverged(step) && n.Guide.GivesEndings:
 		h.Tone, h.Mark = fix.Good, string(analysis.Good)
-	case sign == analysis.Good && n.IsOwn && n.hasFault() && n.ownBox().Sign != analysis.Good: // the line may say that a node is down
+	case sign == analysis.Good && n.hasUnprovenFault(): // the line may say that a node is down
 		h.Tone, h.Mark = "", ""
 	case outlook == "" || f.HasConverged(step):
 	case f.Trace.ComparesReplicas() && h.Mark == "": // it says more, but may not say what a ✓ is for

@@ -30,10 +30,10 @@ type Outcome struct {
 // Outcomes returns an outcome for each box of the guide.
 func (n Narrative) Outcomes() []Outcome { return n.outcomesFrom("here") }
 
-// Outcome returns that of the run's own versions.
+// Outcome returns the outcome in the run's own versions.
 func (n Narrative) Outcome() Outcome { return n.outcomeOf(n.ownBox(), "here") }
 
-// outcomesFrom is like Outcomes. from names the step of which an outlook speaks.
+// outcomesFrom is like Outcomes. from ends the label of an outlook, as in "can fail from here".
 func (n Narrative) outcomesFrom(from string) []Outcome {
 	all := make([]Outcome, len(n.Guide.Boxes))
 	for i, box := range n.Guide.Boxes {

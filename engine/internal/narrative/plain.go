@@ -127,7 +127,8 @@ func (n Narrative) undefinedProperty() string {
 		v.Title = s.Finding.Rule
 	}
 	isDescription := strings.Contains(v.Title, " ") // the file names no property
-	if !isViolated || !s.FromFile() || s.Definition != nil || isDescription {
+	lacksDefinition := s.FromFile() && s.Definition == nil
+	if !isViolated || !lacksDefinition || isDescription {
 		return ""
 	}
 	return v.Title

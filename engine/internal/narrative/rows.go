@@ -91,7 +91,8 @@ func (n Narrative) keyEvents() (all []row) {
 		}
 		for _, step := range steps {
 			r, isAboutAll := row{step: step, look: look}, look == "converged" || look == "recovered"
-			omitsEvent := isAboutAll || look == "failure" && step > 0 && !n.Account.Summarize(step).TellsEvent
+			isBareFailure := look == "failure" && step > 0 && !n.Account.Summarize(step).TellsEvent
+			omitsEvent := isAboutAll || isBareFailure // the event then gets a row of its own
 			if omitsEvent && (t.KeyEvent(step).Name != "" || n.listsAnyEvent(step)) {
 				all = append(all, row{step: step})
 			}
@@ -111,7 +112,10 @@ func (n Narrative) keyEvents() (all []row) {
 // listsAnyEvent reports whether a step has a row even if it is routine: the last one of a reader's own run
 // does, and all do if the model names no key events.
 func (n Narrative) listsAnyEvent(step int) bool {
-	return n.IsOwn && step == n.forecast().Own || !n.Timeline.HasRoutine && n.forecast().Trace.Steps[step].Happened()
+	if n.IsOwn && step == n.forecast().Own {
+		return true
+	}
+	return !n.Timeline.HasRoutine && n.forecast().Trace.Steps[step].Happened()
 }
 
 func (n Narrative) describeRow(r row) string {

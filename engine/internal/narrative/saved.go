@@ -51,8 +51,11 @@ func SavedOutcomes(account *analysis.Account) map[engine.Setup]Outcome {
 func (n Narrative) KeepsStory() bool {
 	f, step := n.forecast(), n.Step
 	isAtEdge := slices.Contains([]int{0, n.presetEnd(), n.presetEnd() + 1, n.lastStep()}, step)
-	return n.lastStep() > maxRetoldSteps && !isAtEdge && f.At(step) == f.At(step-1) &&
-		!slices.ContainsFunc(n.keyEvents(), func(r row) bool { return r.step == step })
+	if n.lastStep() <= maxRetoldSteps || isAtEdge {
+		return false
+	}
+	hasRow := slices.ContainsFunc(n.keyEvents(), func(r row) bool { return r.step == step })
+	return !hasRow && f.At(step) == f.At(step-1)
 }
 
 func (n Narrative) band() *stage.Band {

@@ -52,5 +52,6 @@ func (n Narrative) consequence() engine.Preset {
 func (n Narrative) showsConsequence() bool {
 	at := n.Account.At
 	setup, events, err := n.scenario().Preset(consequencePreset)
-	return err == nil && at.Preset == consequencePreset && at.Setup == setup && n.Step == len(events)
+	isThatRun := err == nil && at.Preset == consequencePreset && at.Setup == setup
+	return isThatRun && n.Step == len(events)
 }

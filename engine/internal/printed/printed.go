@@ -109,10 +109,16 @@ func (a *Account) Outlook() (own *analysis.Outlook, others []NamedOutlook) {
 			return inPageWords(borrowed), others
 		}
 	}
-	if own != nil && own.Harm == old.Harm && own.Sign == old.Sign && slices.Equal(own.Way, old.Way) && factsOf(own.Conclusion) == factsOf(old.Conclusion) {
+	if own != nil && isSameOutlook(own, old) {
 		return old, nil
 	}
 	return inPageWords(own), nil
+}
+
+// isSameOutlook reports whether two outlooks differ at most in their words.
+func isSameOutlook(a, b *analysis.Outlook) bool {
+	isSameAnswer := a.Harm == b.Harm && a.Sign == b.Sign
+	return isSameAnswer && slices.Equal(a.Way, b.Way) && factsOf(a.Conclusion) == factsOf(b.Conclusion)
 }
 
 // findCounterexamples returns the outlooks of the page's boxes that have a counterexample.

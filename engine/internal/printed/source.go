@@ -25,7 +25,10 @@ func newCachingSource(source analysis.Source) *cachingSource {
 
 // Decide implements [analysis.Source]. An account gives the result its own wording.
 func (s *cachingSource) Decide(f *analysis.Forecast) *analysis.Forecast {
-	if i := slices.IndexFunc(s.decided, func(d *analysis.Forecast) bool { return d.Setup == f.Setup && slices.Equal(ownEvents(d), ownEvents(f)) }); i >= 0 {
+	isSameRun := func(known *analysis.Forecast) bool {
+		return known.Setup == f.Setup && slices.Equal(ownEvents(known), ownEvents(f))
+	}
+	if i := slices.IndexFunc(s.decided, isSameRun); i >= 0 {
 		return s.decided[i]
 	}
 	if f = s.Source.Decide(f); !f.IsPending {

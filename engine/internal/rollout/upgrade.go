@@ -31,8 +31,26 @@ func (u Upgrade) Partial() []Row {
 	})
 }
 
-// newUpgrade returns a row for each subset of the nodes, the smallest first. Of many nodes it takes none, each alone,
-// all but one, and all.
+// subsets returns the sets of nodes that get a row, as bit masks, the smallest set first. Up to maxNodes, those are
+// all subsets. More nodes would need too many searches, so it takes none, each node alone, all but one, and all.
+func subsets(nodes int) []uint {
+	all := uint(1)<<nodes - 1
+	masks := []uint{0, all}
+	for i := range nodes {
+		masks = append(masks, 1<<i, all&^(1<<i))
+	}
+	if nodes <= maxNodes {
+		for mask := range all {
+			masks = append(masks, mask)
+		}
+	}
+	slices.Sort(masks)
+	masks = slices.Compact(masks)
+	slices.SortStableFunc(masks, func(a, b uint) int { return bits.OnesCount(a) - bits.OnesCount(b) })
+	return masks
+}
+
+// newUpgrade returns the rows on the way from the unpatched version to the versions of fixed.
 func (p *Plan) newUpgrade(fixed engine.Setup) (u Upgrade) {
 	var fixes []engine.Assignment
 	for _, base := range p.bases {
@@ -46,21 +64,11 @@ func (p *Plan) newUpgrade(fixed engine.Setup) (u Upgrade) {
 	if fixes == nil {
 		return u
 	}
-	all := uint(1)<<len(fixes) - 1
-	masks := []uint{0, all}
-	for i := range fixes {
-		masks = append(masks, 1<<i, all&^(1<<i))
-	}
-	for mask := uint(0); len(fixes) <= maxNodes && mask < all; mask++ {
-		masks = append(masks, mask)
-	}
-	slices.Sort(masks)
-	masks = slices.Compact(masks)
-	slices.SortStableFunc(masks, func(a, b uint) int { return bits.OnesCount(a) - bits.OnesCount(b) })
-	for _, mask := range masks {
+	for _, mask := range subsets(len(fixes)) {
 		r := Row{IsPatched: make([]bool, len(fixes))}
 		for i, fix := range fixes {
-			if r.IsPatched[i] = mask>>i&1 == 1; r.IsPatched[i] {
+			if mask&(1<<i) != 0 {
+				r.IsPatched[i] = true
 				r.versions = append(r.versions, fix)
 			}
 		}

@@ -1,0 +1,66 @@
+package printed_test
+
+import (
+	"strings"
+	"testing"
+
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/internal/printed"
+	"interleave/scenarios"
+)
+
+var reports = scenarios.All()
+
+const patchedWithPauses = "hdds-17458?v=om1.wait.om2.wait.pause.on"
+
+func account(t *testing.T, link string) *printed.Account {
+	t.Helper()
+	id, query, _ := strings.Cut(link, "?")
+	at, err := address.Parse(reports, "/s/"+id, query)
+	if err != nil || at.Unknown != nil {
+		t.Fatalf("%s: %v, unknown events %v", link, err, at.Unknown)
+	}
+	return printed.NewAccount(nil, at)
+}
+
+func TestReleasedWordsStayWherePagesAgree(t *testing.T) {
+	a := account(t, "hdds-17458?e=a1.a1")
+	if a.Outcomes() != a.Released.Forecast {
+		t.Error("the outcomes are not the released ones")
+	}
+	if own, others := a.Outlook(); own != a.Released.Outlook() || others != nil {
+		t.Errorf("the outlook is %q, with %d others", own.Text, len(others))
+	}
+	for i, e := range a.Endings() {
+		if released := a.Released.Endings()[i]; e.Text != released.Text {
+			t.Errorf("%s: the run ends with %q, but was released with %q", e.Versions, e.Text, released.Text)
+		}
+	}
+}
+
+func TestWaitIsNoFailure(t *testing.T) {
+	a := account(t, patchedWithPauses+"&e=a1.a1.a2.p2")
+	if released, got := a.Released.Endings()[0], a.Endings()[0]; released.Sign != analysis.Bad || got.Sign != analysis.NoSign {
+		t.Errorf("the run ends with %q, and was released with %q", got.Ending, released.Ending)
+	}
+	if end := a.Outcomes().End; end != analysis.Well {
+		t.Errorf("the outcome is %s", end)
+	}
+}
+
+func TestPossibleWaitIsNoRisk(t *testing.T) {
+	a := account(t, patchedWithPauses+"&e=a1.a1.a1")
+	own, _ := a.Outlook()
+	if released := a.Released.Outlook().Harm; released != analysis.HarmPossible || own.Harm != analysis.HarmImpossible {
+		t.Errorf("a failure is %s, and was released as %s", own.Harm, released)
+	}
+}
+
+func TestIncompleteSearchBorrowsACounterexample(t *testing.T) {
+	a := account(t, "kafka-kip-101?v=b1.kip-279.b2.kip-101.b3.kip-101.brokers.3.crashes.3&e=p1.f2.d1-2.d2-1.f3.d1-3.d3-1.f2.d1-2.f3.d1-3")
+	own, others := a.Outlook()
+	if released := a.Released.Outlook().Harm; released != analysis.HarmUnknown || own.Harm != analysis.HarmPossible || others == nil {
+		t.Errorf("a failure is %s, as in %d other versions, and was released as %s", own.Harm, len(others), released)
+	}
+}

@@ -82,7 +82,8 @@ func (a *Annotator) Annotate(s *Stage, step int) {
 	if s.hasConverged { // equal state looks equal, except for the one value that names what the patch has saved
 		s.patchEffects = s.patchEffects[:min(1, len(s.patchEffects))]
 	}
-	if s.hasConverged || a.forecast.Marks.Agree < 0 && step == a.forecast.Trace.Len() && a.forecast.DiffersRightly(step) {
+	endsRightlyApart := a.forecast.Marks.Agree < 0 && step == a.forecast.Trace.Len() && a.forecast.DiffersRightly(step)
+	if s.hasConverged || endsRightlyApart {
 		s.ticked = tickedPlaces(s.Scene)
 	}
 }

@@ -96,6 +96,8 @@ func NewBand(s *engine.Scenario, t engine.Trace) *Band {
 func NewOutcomeBand(f *analysis.Forecast, last int) *Band {
 	b := &Band{trace: f.Trace, replicas: f.Replicas(), lastStep: last, isChecked: true}
 	failures, convergence := b.nameFailures(f), f.Convergence()
+	// A model that compares no replicas has no convergence, so the end of a fixed run takes its place.
+	showsGoodEnd := !f.Trace.ComparesReplicas() && f.Marks.Acts >= 0 && endsWell(f)
 	for n := range min(last, f.Trace.Len()) + 1 {
 		switch outcome := f.At(n); {
 		case outcome == analysis.Harm:
@@ -104,7 +106,7 @@ func NewOutcomeBand(f *analysis.Forecast, last int) *Band {
 			b.addStep(n, moodRecovered, "")
 		case convergence >= 0 && n >= convergence:
 			b.addStep(n, moodConverged, "")
-		case n == f.Trace.Len() && !f.Trace.ComparesReplicas() && f.Marks.Acts >= 0 && endsWell(f):
+		case n == f.Trace.Len() && showsGoodEnd:
 			b.addStep(n, moodEndsWell, "")
 		default:
 			b.addComparedStep(n)
@@ -127,10 +129,11 @@ func (b *Band) nameFailures(f *analysis.Forecast) []string {
 		if n == 0 || label != declared[n-1] {
 			beganDiverged = hasDiverged
 		}
+		divergesLater := hasDiverged && !beganDiverged
 		switch saysDiverged := strings.Contains(label, "diverg"); {
 		case saysDiverged && !hasDiverged:
 			labels[n] = ""
-		case label != "" && !saysDiverged && hasDiverged && !beganDiverged:
+		case label != "" && !saysDiverged && divergesLater:
 			labels[n] += ", diverged"
 		}
 	}

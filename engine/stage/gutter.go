@@ -46,7 +46,8 @@ func (r *renderer) messagesInRow(t *table, row int) (m rowMessages) {
 		if route.delivery == unsent { // it stops at its words
 			to = from + cmp.Compare(to, from)
 		}
-		if piece := arrowPiece(row, from, to); piece != "" && from != to && isDrawn(route.from) && isDrawn(route.to) {
+		hasArrow := from != to && isDrawn(route.from) && isDrawn(route.to)
+		if piece := arrowPiece(row, from, to); hasArrow && piece != "" {
 			lane := "lane" + strconv.Itoa(slices.Index(senders, route.from)%gutterLanes)
 			m.pieces = append(m.pieces, joinClasses("wire", lane, piece, class))
 		}
@@ -94,7 +95,9 @@ func (r *renderer) findItemArrow() itemArrow {
 // or "" if it does not run there.
 func (a itemArrow) pieceBetween(t *table, left, right *column, row int) string {
 	from, to := t.rowOf(a.from.node), t.rowOf(a.to.node)
-	if left == nil || left.ID() != a.from.place || right.ID() != a.to.place || from == topRow || to == topRow {
+	linksTheseColumns := left != nil && left.ID() == a.from.place && right.ID() == a.to.place
+	linksTwoRows := from != topRow && to != topRow
+	if !linksTheseColumns || !linksTwoRows {
 		return ""
 	}
 	return arrowPiece(row, from, to)

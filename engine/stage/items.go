@@ -85,7 +85,10 @@ func (r *renderer) newShownItems(n scene.Node, p, old scene.Place) []shownItem {
 			shown[i] = shownItem{Item: scene.Item{Text: "?"}, highlight: highlight{class: "thing unknown", note: "hidden until you answer"}, isHidden: true}
 			continue
 		}
-		isApart := hasTwin && !holdsSameItem(twin, i, item) || !hasTwin && selectsAny(r.Apart, item.Cells)
+		isApart := selectsAny(r.Apart, item.Cells)
+		if hasTwin { // the other run draws this place too, so the items themselves can be compared
+			isApart = !holdsSameItem(twin, i, item)
+		}
 		m := r.newHighlight(spot{placeKeyOf(n, p), i, false}, item.Flag, !holdsSameItem(old, i, item), isApart)
 		m.class = joinClasses("thing", looks[item.Look].class, m.class, textIf(item.Sender > 0, "sender"+strconv.Itoa(int(item.Sender))))
 		m.note = joinNotes(looks[item.Look].words, m.note)
@@ -136,7 +139,8 @@ func (r *renderer) newShownMark(n scene.Node, p, old scene.Place, i int) shownMa
 // returns "" if the patch has not changed the item and no text is long enough to be cut off. A
 // second line that is a glossary term does not count as long.
 func (item shownItem) tooltip() string {
-	if item.shippedNote != "" || mayBeTruncated(item.Text) || mayBeTruncated(item.Sub) && item.Term == "" {
+	hasLongSecondLine := mayBeTruncated(item.Sub) && item.Term == ""
+	if item.shippedNote != "" || mayBeTruncated(item.Text) || hasLongSecondLine {
 		return joinNotes(item.Text, item.Sub, item.shippedNote)
 	}
 	return ""

@@ -111,7 +111,8 @@ func (c *column) joinEntries(entries []shownItem, heads []head, covered, committ
 func spreadBadge(entries []shownItem) {
 	for i := 1; i < len(entries); i++ {
 		previous, e := entries[i-1], &entries[i]
-		if previous.isBadge && isAbsent(previous.Item) && isAbsent(e.Item) && e.Flag == previous.Flag {
+		continuesGap := isAbsent(previous.Item) && isAbsent(e.Item) && e.Flag == previous.Flag
+		if previous.isBadge && continuesGap {
 			e.isBadge, e.class = true, e.class+" badged"
 		}
 	}

@@ -164,35 +164,66 @@ func (r *renderer) newShownPlace(n scene.Node, p scene.Place, mayTick bool) show
 	for i := range p.Marks {
 		shown.marks = append(shown.marks, r.newShownMark(n, p, old, i))
 	}
-	agrees, isApart := mayTick && slices.Contains(r.ticked, placeKeyOf(n, p)) && !selectsAny(r.Hide, p.AllCells()), r.differsInOtherRun(n, p)
+	agrees := mayTick && slices.Contains(r.ticked, placeKeyOf(n, p)) && !selectsAny(r.Hide, p.AllCells())
+	isApart := r.differsInOtherRun(n, p)
 	shown.signs = signAgrees.onlyIf(agrees) | SignApart.onlyIf(isApart)
-	focus := ""
-	if r.Focus != nil {
-		focus = "back"
-		if r.Focus(n.Key) || selectsAny(r.Focus, p.AllCells()) {
-			focus = "front"
-		} else if selectsAny(r.Beside, p.AllCells()) {
-			focus = "peer"
-		}
-	}
-	if r.Outlined != nil && r.Outlined(n, p) {
-		focus = "front"
-	} else if r.Outlined != nil && focus == "front" {
-		focus = "peer in-focus"
-	}
 	if selectsAny(r.Hide, p.Cells) {
 		shown.Hint = ""
 	}
-	shown.class = joinClasses("place", shapeClasses[p.Shape], textIf(p.Span > 0 && p.Span < scene.Columns, "span"+strconv.Itoa(p.Span)),
-		textIf(rows > 1, "rows"+strconv.Itoa(rows)), textIf(p.Shape == scene.Slots && len(shown.rows[0]) > maxRowSlots && len(p.Marks) == 0, "many"),
-		textIf(p.Flows, "flows"), textIf(p.Descends, "descends"), textIf(p.Large, "large"), textIf(p.Essential || r.isHarmOrCausePlace(n, p), "essential"), focus, textIf(r.isBlankedByOptions(n, p), "unseen"),
-		textIf(n.Key == r.firstNode && !slices.Contains(r.replicas, n.Key) && r.isHarmOrCausePlace(n, p) && !r.isNarrated(), "foremost"),
-		textIf(isApart, "apart"), textIf(agrees, "agrees"), r.narrationClass(n, p), r.tripClass(spot{placeKey: placeKeyOf(n, p), index: wholePlace}))
+	explainsFailure := r.isHarmOrCausePlace(n, p)
+	isLeadingNode := n.Key == r.firstNode && !slices.Contains(r.replicas, n.Key)
+	shown.class = joinClasses(
+		placeClasses(p, rows, len(shown.rows[0])),
+		textIf(p.Essential || explainsFailure, "essential"),
+		r.focusClass(n, p),
+		textIf(r.isBlankedByOptions(n, p), "unseen"),
+		textIf(isLeadingNode && explainsFailure && !r.isNarrated(), "foremost"),
+		textIf(isApart, "apart"),
+		textIf(agrees, "agrees"),
+		r.narrationClass(n, p),
+		r.tripClass(spot{placeKey: placeKeyOf(n, p), index: wholePlace}),
+	)
 	if n.Size == scene.Outside {
 		initial, _ := placeAt(r.initial, placeKeyOf(n, p))
 		shown.class += " " + numberClass(max(r.survey.strips[stripKey(n, p)], stripWidth(initial)))
 	}
 	return shown
+}
+
+// placeClasses returns the CSS classes for the shape and the size that a model gives a place. The place is drawn in
+// some rows, of which the first has some items.
+func placeClasses(p scene.Place, rows, itemsInFirstRow int) string {
+	hasManySlots := p.Shape == scene.Slots && itemsInFirstRow > maxRowSlots && len(p.Marks) == 0
+	return joinClasses(
+		"place",
+		shapeClasses[p.Shape],
+		textIf(p.Span > 0 && p.Span < scene.Columns, "span"+strconv.Itoa(p.Span)),
+		textIf(rows > 1, "rows"+strconv.Itoa(rows)),
+		textIf(hasManySlots, "many"),
+		textIf(p.Flows, "flows"),
+		textIf(p.Descends, "descends"),
+		textIf(p.Large, "large"),
+	)
+}
+
+// focusClass returns the CSS class that brings a place forward or dims it, if the page points at some places.
+func (r *renderer) focusClass(n scene.Node, p scene.Place) string {
+	if r.Outlined != nil && r.Outlined(n, p) {
+		return "front"
+	}
+	if r.Focus == nil {
+		return ""
+	}
+	isInFocus := r.Focus(n.Key) || selectsAny(r.Focus, p.AllCells())
+	switch {
+	case isInFocus && r.Outlined != nil: // only the outlined places are in front then
+		return "peer in-focus"
+	case isInFocus:
+		return "front"
+	case selectsAny(r.Beside, p.AllCells()):
+		return "peer"
+	}
+	return "back"
 }
 
 func (r *renderer) isBlankedByOptions(n scene.Node, p scene.Place) bool {

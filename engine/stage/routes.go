@@ -78,8 +78,10 @@ func (s *Stage) addSceneArrows() {
 // isHarmfulRoute reports whether the arrow r is drawn as harm: it is marked as failing, or its
 // message arrives at a node that has a newly changed value flagged as harm.
 func (s *Stage) isHarmfulRoute(r route) bool {
-	return r.fails || slices.ContainsFunc(s.Scene.Node(r.to).Places, func(p scene.Place) bool {
+	getsWrongValue := func(p scene.Place) bool {
 		old, _ := placeAt(s.before, placeKey{r.to, p.ID()})
-		return r.delivery == arrived && isValuePlace(p) && len(p.Items) > 0 && p.Items[0].Flag == scene.Harm && !holdsSameItem(old, 0, p.Items[0])
-	})
+		isWrongValue := isValuePlace(p) && len(p.Items) > 0 && p.Items[0].Flag == scene.Harm
+		return isWrongValue && !holdsSameItem(old, 0, p.Items[0])
+	}
+	return r.fails || r.delivery == arrived && slices.ContainsFunc(s.Scene.Node(r.to).Places, getsWrongValue)
 }

@@ -168,10 +168,19 @@ func (r *renderer) phoneOrderClass(t *table, c *column) string {
 		return ""
 	case c.ID() == t.failing, c.isCompared && c.isSingleValue() && slices.Contains(r.survey.flagged[r.layout], c.ID()):
 		return "foremost"
-	case !r.isNarrated() && (!c.isLog || t.isDeclared) && c.isCompared && slices.Contains(r.survey.harmed[r.layout], c.ID()):
+	case !r.isNarrated() && r.failsInSomePreset(t, c):
 		return "fails-later"
 	}
 	return ""
+}
+
+// failsInSomePreset reports whether some preset shows its failure in a column that the replicas compare. A log
+// counts only if the model has declared its row.
+func (r *renderer) failsInSomePreset(t *table, c *column) bool {
+	if c.isLog && !t.isDeclared {
+		return false
+	}
+	return c.isCompared && slices.Contains(r.survey.harmed[r.layout], c.ID())
 }
 
 // stripTrails reports whether a phone shows the strip below the table, to make room for a featured place. A strip

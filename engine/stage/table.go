@@ -95,7 +95,9 @@ func (s *Stage) newColumn(nodes []scene.Node, first scene.Place) *column {
 		c.initial = []scene.Place{first}
 	}
 	c.isCompared = replicas.AreCompared(c.initial)
-	if c.isLog, c.slotNames = nameSlots(c.initial); c.isCompared && !c.hasHeads() && len(c.Items) > 1 && c.Rows <= 1 {
+	c.isLog, c.slotNames = nameSlots(c.initial)
+	isRowOfSlots := len(c.Items) > 1 && c.Rows <= 1
+	if c.isCompared && isRowOfSlots && !c.hasHeads() {
 		c.slotNames = make([]string, len(c.Items)) // A blank head still marks a slot that differs.
 	}
 	return c

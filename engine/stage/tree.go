@@ -34,7 +34,14 @@ func hasTrees(s scene.Scene) bool {
 
 // isInline reports whether the value t goes on the same line as its name, if there is room.
 func isInline(t scene.Tree) bool {
-	return t.Folds || t.Layout == scene.Leaf || t.Layout == scene.Pairs || t.Layout == scene.Group || t.Layout == scene.Sequence && len(t.Members)+t.Free == 0
+	switch t.Layout {
+	case scene.Leaf, scene.Pairs, scene.Group:
+		return true
+	case scene.Sequence:
+		isEmpty := len(t.Members)+t.Free == 0
+		return isEmpty || t.Folds
+	}
+	return t.Folds
 }
 
 func (r *renderer) treePlaceClass(p scene.Place) string {

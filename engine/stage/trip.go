@@ -104,7 +104,11 @@ func (s *Stage) findFormerLeader() spot {
 func (s *Stage) isRemovedAt(at spot, item scene.Item) bool {
 	old, _ := placeAt(s.before, at.placeKey)
 	isGone := item.Look == scene.Absent || item.Look == scene.Deleted
-	return isGone && at.index < len(old.Items) && old.Items[at.index].Look != item.Look && !isAbsent(old.Items[at.index])
+	if !isGone || at.index >= len(old.Items) {
+		return false
+	}
+	before := old.Items[at.index]
+	return before.Look != item.Look && !isAbsent(before)
 }
 
 // tripClass returns the CSS class of a spot that is an end of the trip. A chapter or a note sets its own focus

@@ -64,8 +64,17 @@ func noReturnButton(r *Run, at position) button {
 // too long to shorten.
 func violationAddress(r *Run, e analysis.Explanation) (at address.Address, ok bool) {
 	n := cmp.Or(max(e.HarmStep, 0), e.Deciding)
-	if e.Of == nil || n <= 0 || n > MaxShortenEvents || e.Of.Forecast.End == analysis.Open || r.hasLongAddress() || e.HarmStep >= 0 && !r.narrative().Guide.GivesEndings {
+	if e.Of == nil || n <= 0 {
 		return at, false
+	}
+	if n > MaxShortenEvents || r.hasLongAddress() {
+		return at, false
+	}
+	if e.Of.Forecast.End == analysis.Open {
+		return at, false // only the tail fails, in an order that the reader has not chosen
+	}
+	if e.HarmStep >= 0 && !r.narrative().Guide.GivesEndings {
+		return at, false // the failure belongs to the counterexample of an outlook
 	}
 	return e.Of.Forecast.StepInto(e.Of.At, n), true
 }

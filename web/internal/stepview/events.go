@@ -220,7 +220,8 @@ func mainChangeText(changes []engine.Change, then engine.View) string {
 		if cell.Pinned {
 			return words
 		}
-		if hint == "" && c.Mark() != engine.Removed && cell.Slot == engine.SlotAbsent && !cell.Derived && !cell.Tally {
+		isPlainState := cell.Slot == engine.SlotAbsent && !cell.Derived && !cell.Tally
+		if hint == "" && c.Mark() != engine.Removed && isPlainState {
 			hint = words
 		}
 	}

@@ -21,7 +21,10 @@ func forkButton(r *Run) (fork button) {
 		back, label, rank := r.addr.Onto(path, other.Step), "↩ original run", 0
 		for _, preset := range s.Presets {
 			at, _ := r.places.Preset(s, preset.Name)
-			if n := len(at.Schedule); n > other.Step && n <= len(path) && slices.Equal(at.Schedule, path[:n]) && (preset.IsReport() || back.Preset == "" && at.Setup == r.addr.Setup) {
+			n := len(at.Schedule)
+			isOnBranch := n > other.Step && n <= len(path) && slices.Equal(at.Schedule, path[:n])
+			isFirstInThisSetup := back.Preset == "" && at.Setup == r.addr.Setup
+			if isOnBranch && (preset.IsReport() || isFirstInThisSetup) {
 				back.Preset, rank = preset.Name, rank+address.MaxEvents
 			}
 		}
@@ -43,7 +46,10 @@ func forkButton(r *Run) (fork button) {
 // or a comparison.
 func reportForkButton(r *Run) button {
 	report, ok := r.places.ReportRun(r.addr.Scenario)
-	if _, isPreset := matchingPreset(r); !ok || isPreset || !r.offers(withFuture) || r.addr.Compares() || fix.Settings(report.Setup, r.setup) != "" {
+	if !ok || !r.offers(withFuture) || r.addr.Compares() {
+		return button{}
+	}
+	if _, isPreset := matchingPreset(r); isPreset || fix.Settings(report.Setup, r.setup) != "" {
 		return button{}
 	}
 	n := 0

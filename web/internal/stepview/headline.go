@@ -156,7 +156,8 @@ func hasWatchedMainRun(r *Run) bool {
 	report, _ := r.places.ReportRun(s)
 	short, _ := places.PictureRun(r.places, s)
 	for _, run := range []address.Address{report, short} {
-		if r.addr.Preset != "" && r.addr.Preset == run.Preset && r.setup == run.Setup && (hasFailed(r) || r.addr.Step >= len(run.Schedule)) {
+		isThatRun := r.addr.Preset != "" && r.addr.Preset == run.Preset && r.setup == run.Setup
+		if isThatRun && (hasFailed(r) || r.addr.Step >= len(run.Schedule)) {
 			return true
 		}
 	}

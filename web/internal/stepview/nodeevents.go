@@ -158,47 +158,88 @@ func (s eventSlot) hasOptionalFault() bool {
 	return s.event != nil && s.event.isFault() && !s.event.comesNextInRun()
 }
 
-// fillSlots puts n's enabled events into the slots of plan, and the rest into n.overflow. An event
-// without a slot of its own borrows a blank one, or that of a fault, if it is next, if its action has no
-// button yet, or if it is the second of two choices. Without one, the row grows if it may, and else
-// only the next event, a restart or a reconnect displaces another. A label never does: it may arrive after the page is shown.
+// fillSlots gives n's enabled events the buttons that plan has for the node, and leaves the rest in n.overflow, the
+// menu. Each event takes its own slot first, so that buttons stay where they are. The others then borrow a slot, in
+// the order of their claims.
 func (n *nodeEvents) fillSlots(plan slotPlan) {
 	n.overflow, n.slots, n.isFixed = slices.Clone(n.enabled), make([]eventSlot, plan.size()), plan.limit > 0
 	if plan.hasSpare() {
 		n.slots[len(plan.slots)].widest = plan.widestSpareCommand()
 	}
-	var alternative *Event
+	alternative := n.fillOwnSlots(plan)
+	for _, e := range moveToEnd(n.overflow, func(e Event) bool { return !e.comesNextInRun() }) {
+		if n.needsButton(e) {
+			n.findButton(e)
+		}
+	}
+	n.showRevival()
+	if alternative != nil && slices.ContainsFunc(n.overflow, func(e Event) bool { return e.Event.Code == alternative.Event.Code }) {
+		_ = n.lendSlot(*alternative, eventSlot.isBlank) || n.lendSlot(*alternative, eventSlot.hasOptionalFault)
+	}
+	// A label displaces no button, because it may arrive after the page is shown. The menu then carries it.
+	if e := mostUrgentEvent(n.overflow); e != nil && !n.lendSlot(*e, eventSlot.isBlank) {
+		n.menuLabel = e.label
+	}
+	n.setButtonTexts()
+}
+
+// fillOwnSlots puts into each planned slot an event that belongs there, and prefers the run's next event. If a slot
+// has two choices, it returns the second, which deserves a button too. It does so only for the first such slot.
+func (n *nodeEvents) fillOwnSlots(plan slotPlan) (alternative *Event) {
 	for i, planned := range plan.slots {
 		n.slots[i].widest = planned.widest
 		switch own := planned.matchingEvents(n.enabled); {
-		case alternative == nil && len(own) == 2 && own[0].Event.Action == own[1].Event.Action && !own[1].isFault() && n.command(own[0]) != n.command(own[1]):
+		case alternative == nil && n.areTwoChoices(own):
 			n.place(i, own[0])
 			alternative = &own[1]
 		case len(own) > 0:
 			n.place(i, own[max(0, slices.IndexFunc(own, Event.comesNextInRun))])
 		}
 	}
-	for _, e := range moveToEnd(n.overflow, func(e Event) bool { return !e.comesNextInRun() }) {
-		needsButton := n.showsAll || e.comesNextInRun() || !e.isFault() && !n.showsAction(e.Event.Action)
-		switch {
-		case !needsButton || n.lendSlot(e, eventSlot.isBlank) || !n.showsAll && n.lendSlot(e, eventSlot.hasOptionalFault):
-		case !n.isFixed:
-			n.slots = append(n.slots, eventSlot{})
-			n.place(len(n.slots)-1, e)
-		case e.comesNextInRun():
-			n.place(len(n.slots)-1, e)
-		}
+	return alternative
+}
+
+// areTwoChoices reports whether the events are two ways of taking one action, with different words on their buttons.
+func (n *nodeEvents) areTwoChoices(events []Event) bool {
+	if len(events) != 2 || events[1].isFault() {
+		return false
 	}
+	return events[0].Event.Action == events[1].Event.Action && n.command(events[0]) != n.command(events[1])
+}
+
+// needsButton reports whether the menu is not enough for an event: it is the run's next event, or no button has its
+// action yet. Other faults can stay in the menu.
+func (n *nodeEvents) needsButton(e Event) bool {
+	if n.showsAll || e.comesNextInRun() {
+		return true
+	}
+	return !e.isFault() && !n.showsAction(e.Event.Action)
+}
+
+// findButton lends an event a blank slot, or the slot of a fault. Without either, the row of buttons grows if it
+// may. If it may not, only the run's next event displaces another event.
+func (n *nodeEvents) findButton(e Event) {
+	if n.lendSlot(e, eventSlot.isBlank) {
+		return
+	}
+	if !n.showsAll && n.lendSlot(e, eventSlot.hasOptionalFault) {
+		return
+	}
+	switch {
+	case !n.isFixed:
+		n.slots = append(n.slots, eventSlot{})
+		n.place(len(n.slots)-1, e)
+	case e.comesNextInRun():
+		n.place(len(n.slots)-1, e)
+	}
+}
+
+// showRevival moves a restart or a reconnect out of the menu. It may displace any event but the run's next one.
+func (n *nodeEvents) showRevival() {
+	mayYield := func(s eventSlot) bool { return s.isBlank() || !s.event.comesNextInRun() && !s.event.revives }
 	if i := slices.IndexFunc(n.overflow, func(e Event) bool { return e.revives }); i >= 0 {
-		n.lendSlot(n.overflow[i], func(s eventSlot) bool { return s.isBlank() || !s.event.comesNextInRun() && !s.event.revives })
+		n.lendSlot(n.overflow[i], mayYield)
 	}
-	if alternative != nil && slices.ContainsFunc(n.overflow, func(e Event) bool { return e.Event.Code == alternative.Event.Code }) {
-		_ = n.lendSlot(*alternative, eventSlot.isBlank) || n.lendSlot(*alternative, eventSlot.hasOptionalFault)
-	}
-	if e := mostUrgentEvent(n.overflow); e != nil && !n.lendSlot(*e, eventSlot.isBlank) {
-		n.menuLabel = e.label
-	}
-	n.setButtonTexts()
 }
 
 // place moves e from the menu into a slot, and the event that was there into the menu.

@@ -101,7 +101,8 @@ func (r *Run) Page(link string, short page.ShortForm) *Page {
 // results of pending searches. It should not in a long run, or if a reload would lose a notice or
 // the details of a violation.
 func (p *Page) needsMetaRefresh() bool {
-	return p.hasPendingSearch() && !p.Run.hasLongAddress() && len(p.Notices)+len(p.requestNotices) == 0 && p.StepURL == ""
+	reloadLosesText := len(p.Notices)+len(p.requestNotices) > 0 || p.StepURL != ""
+	return p.hasPendingSearch() && !p.Run.hasLongAddress() && !reloadLosesText
 }
 
 // hasPendingSearch reports whether a search that the account of one of p's runs needs has no result

@@ -45,22 +45,35 @@ func knownKeyEvents(r *Run) (known []int) {
 	if f != r.forecast || f.Marks.Acts < 0 || unpatched == nil {
 		return nil
 	}
-	other, told := unpatched.Forecast, map[string]bool{}
-	hasSeen := func(n int, name string) bool {
-		return n <= other.Trace.Len() && (other.At(n) == analysis.Well || other.At(n) == analysis.Dormant) &&
-			other.Schedule[n-1] == f.Schedule[n-1] && other.Trace.Steps[n].Happened() && other.Trace.KeyEvent(n).Name == name
-	}
+	told := map[string]bool{}
 	for _, e := range r.timeline().Events {
-		n, name := e.Step, f.Trace.KeyEvent(e.Step).Name
-		switch isTurn := slices.ContainsFunc(f.Flags(), func(flag analysis.Flag) bool { return flag.Step == n }); {
-		case n <= f.Marks.Acts:
-		case e.Look() == "converged" && name == "" && n < f.Trace.Len(), !isTurn && (hasSeen(n, name) || told[e.Name]):
+		n := e.Step
+		if n <= f.Marks.Acts {
+			continue
+		}
+		isBareConvergence := e.Look() == "converged" && f.Trace.KeyEvent(n).Name == "" && n < f.Trace.Len()
+		isFlagged := slices.ContainsFunc(f.Flags(), func(flag analysis.Flag) bool { return flag.Step == n })
+		switch {
+		case isBareConvergence:
 			known = append(known, n)
-		case !isTurn:
+		case isFlagged: // a turning point of this run, whatever the reader has seen before
+		case told[e.Name] || isSameUnpatched(f, unpatched.Forecast, n):
+			known = append(known, n)
+		default:
 			told[e.Name] = true
 		}
 	}
 	return known
+}
+
+// isSameUnpatched reports whether the unpatched run has the same key event as f at step n, and can still pass there.
+func isSameUnpatched(f, unpatched *analysis.Forecast, n int) bool {
+	if n > unpatched.Trace.Len() || !unpatched.Trace.Steps[n].Happened() {
+		return false
+	}
+	canStillPass := unpatched.At(n) == analysis.Well || unpatched.At(n) == analysis.Dormant
+	isSameEvent := unpatched.Schedule[n-1] == f.Schedule[n-1] && unpatched.Trace.KeyEvent(n).Name == f.Trace.KeyEvent(n).Name
+	return canStillPass && isSameEvent
 }
 
 // sequelButton returns the button that goes on with the story at the step shown, or the zero button.
@@ -97,7 +110,8 @@ const convergingPreset = "converges"
 func endsApart(r *Run) bool {
 	f, n := r.forecast, r.addr.Step
 	patched, _ := compare.WithRole(r.setup, engine.SetupPatched)
-	return n > 0 && n == f.Trace.Len() && f.Stop == analysis.AtRest && patched == r.setup && f.DiffersRightly(n)
+	hasComeToRest := n > 0 && n == f.Trace.Len() && f.Stop == analysis.AtRest
+	return hasComeToRest && patched == r.setup && f.DiffersRightly(n)
 }
 
 // convergingRunButton returns the button that plays the report's [convergingPreset] to the end of its

@@ -72,8 +72,11 @@ func (p position) stepControl(step int, class string, attributes templ.Attribute
 // linkIfReachable returns the link to step n. It is unset if n is the step shown or does not exist.
 func (p position) linkIfReachable(n int) page.Link {
 	task := p.run.challenge
-	if n < 0 || n > p.last || n == p.step || places.IsTask(task) && n < min(p.step, len(task.Events)) {
+	if n < 0 || n > p.last || n == p.step {
 		return page.Link{}
+	}
+	if places.IsTask(task) && n < min(p.step, len(task.Events)) {
+		return page.Link{} // the events that set a task up cannot be taken back
 	}
 	return p.link(n)
 }

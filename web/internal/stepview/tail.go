@@ -72,5 +72,9 @@ func (r *Run) wayAhead(last int) (whole address.Address, ok bool) {
 // and Next will take the announced way in its place once it is at the run's last step. Until then
 // the timeline leaves the tail out, as a second forecast.
 func (r *Run) skipsTailForWayToHarm() bool {
-	return r.offers(withGuide) && !r.guide.GivesEndings && r.addr.Preset == "" && r.addr.Step < r.forecast.Own && r.forecast.End == analysis.Open
+	if !r.offers(withGuide) || r.guide.GivesEndings {
+		return false
+	}
+	isInsideOwnRun := r.addr.Preset == "" && r.addr.Step < r.forecast.Own
+	return isInsideOwnRun && r.forecast.End == analysis.Open
 }

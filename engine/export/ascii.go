@@ -9,7 +9,6 @@ import (
 
 // escapeBeyondASCII returns the text with each non-ASCII character replaced by what escape writes. A saved page is
 // pure ASCII, so that a shell which recodes it changes neither its words nor the hashes in its policy.
-
 func escapeBeyondASCII(text string, escape func(b *strings.Builder, r rune)) string {
 	var b strings.Builder
 	for _, r := range text {

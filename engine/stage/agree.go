@@ -25,9 +25,9 @@ func tickedPlaces(drawing scene.Scene) (ticked []placeKey) {
 	return ticked
 }
 
-// Agreement returns a text such as "The replicas agree." for a step that breaks no rule, and
-// whether the replicas differ there, if only by lag. The text ends with outlook, the model's own
-// sentence about the step ([scene.Scene.Outlook]). If outlook is "", it says how the replicas differ.
+// Agreement returns a text such as "The replicas agree." for a step that violates no property. It also reports
+// whether the replicas differ at that step, which includes lag. The text ends with outlook, the model's own sentence
+// about the step ([scene.Scene.Outlook]). If outlook is "", the text says how the replicas differ.
 func (b *Band) Agreement(step int, outlook string) (verdict string, differ bool) {
 	relation, compared := b.relation(step), b.replicas.At(step)
 	switch {

@@ -17,8 +17,8 @@ const (
 	phoneRoom       Em = 26
 )
 
-// newAlignedTable returns the rows of an opened trace, or nil if the stage shows none. They would push
-// aside the places of a note or of a second run.
+// newAlignedTable returns the table that lines up the processes of an opened trace, or nil if the stage shows none.
+// A stage with a focus or a second run has no such table, because it would push their places aside.
 func (r *renderer) newAlignedTable() *shownTable {
 	if r.Compact || r.Focus != nil || r.isCompared() {
 		return nil
@@ -56,8 +56,8 @@ func (r *renderer) newAlignedTable() *shownTable {
 	return t
 }
 
-// showsComparison reports whether the scene's table of values is drawn. That of the violated property
-// stands in for the rows of a trace that is too large for them.
+// showsComparison reports whether the scene's table of values is drawn. If the table has the values of the violated
+// property, it is drawn only in place of the aligned rows, when the trace is too large for those rows.
 func (r *renderer) showsComparison() bool {
 	if r.Scene.Comparison == nil || r.Compact || !r.OmitsEdits {
 		return false

@@ -14,8 +14,8 @@ const (
 	maxCaptionFields  = 3 // of one entry
 )
 
-// alignedSign returns the sign in the caption. Only that of a sequence has a colour, since other
-// values of processes differ all the time.
+// alignedSign returns the sign in the caption of a column, such as "= same". Only a difference in a sequence gets a
+// colour, since the other values of processes differ all the time.
 func (r *renderer) alignedSign(a scene.AlignedColumn) sign {
 	first := firstDifferingSlot(a)
 	switch {
@@ -75,8 +75,9 @@ func joinFieldNames(names []string) string {
 	return strings.Join(names, "")
 }
 
-// describeLack names the first missing entry of processes that a differing field keeps from counting
-// as shorter, since that field may be only bookkeeping. It returns "" if there is none.
+// describeLack returns a clause such as "p2 lacks entry 4", or "" if there is nothing to say. It covers processes
+// that lack an entry but do not count as shorter, because a field of their entries differs too. That field may be
+// only bookkeeping, so the first missing entry is still worth naming.
 func (r *renderer) describeLack(a scene.AlignedColumn) string {
 	if len(a.FirstDifferences) == 0 || a.FirstDifferences[0].Name == "" {
 		return ""
@@ -99,8 +100,8 @@ func (r *renderer) describeLack(a scene.AlignedColumn) string {
 	return ""
 }
 
-// describeProcesses returns the names of some nodes and the fitting form of a verb. A number gets a
-// noun, or it would read as a position.
+// describeProcesses returns the names of the nodes, followed by the singular or plural verb: "a and b are". A name
+// that is a number becomes "process 2", or it would read as a position.
 func (r *renderer) describeProcesses(nodes []string, singular, plural string) string {
 	if len(nodes) > 2 {
 		return "several " + plural

@@ -47,10 +47,9 @@ func NewAnnotator(account *analysis.Account) *Annotator {
 	return a
 }
 
-// Annotate adds to s, the stage of the given step, what depends on the whole run: it calls
-// [Stage.Judge], gives a preset its columns, and makes a small screen show the harm first.
-// If the run ends well, it also
-// highlights the values that the patch has kept correct and those on which the replicas agree again.
+// Annotate adds to s, the stage of the given step, everything that depends on the whole run. It calls [Stage.Judge],
+// gives a preset its columns, and makes a small screen show the failure first. If the run ends well, it also
+// highlights the values that the patch has kept correct and the values on which the replicas have converged.
 func (a *Annotator) Annotate(s *Stage, step int) {
 	if a.forecast == nil {
 		return
@@ -88,8 +87,9 @@ func (a *Annotator) Annotate(s *Stage, step int) {
 	}
 }
 
-// findPairedPlaces returns the places of the run's failure and of its cause: in its own versions, unpatched and
-// patched. So both sides of a comparison have them, though only one fails.
+// findPairedPlaces returns the places that show the run's failure and its cause. It looks at the run three times:
+// with its own versions, unpatched and patched. So both sides of a comparison show these places, even if only one
+// side fails.
 func (a *Annotator) findPairedPlaces() (places []string) {
 	for _, run := range []*analysis.Account{a.account, a.account.UnderRole(engine.SetupShipped), a.account.UnderRole(engine.SetupPatched)} {
 		if run != nil && run.Forecast != nil {

@@ -116,8 +116,8 @@ func NewOutcomeBand(f *analysis.Forecast, last int) *Band {
 	return b
 }
 
-// nameFailures returns the label of the failure at each step. It speaks of divergence only while a column
-// does, and adds a divergence that begins after the failure.
+// nameFailures returns the label of the failure at each step. A label that mentions divergence is dropped at steps
+// where no column has diverged. If the replicas diverge only after the failure began, ", diverged" is appended.
 func (b *Band) nameFailures(f *analysis.Forecast) []string {
 	declared := f.HarmLabels()
 	if !b.replicas.HasData() {
@@ -145,7 +145,8 @@ var relationMoods = [...]mood{
 	replicas.Damaged: moodDamage, replicas.Conflict: moodDiffer, replicas.Diverged: moodDiverged,
 }
 
-// relation returns how the replicas compare at a step. For a model without [scene.Data], its Differs decides.
+// relation returns how the replicas compare at a step. If the model declares no [scene.Data], the result comes from
+// the model's Differs.
 func (b *Band) relation(step int) replicas.Relation {
 	switch {
 	case b.replicas.HasData():
@@ -162,8 +163,8 @@ func (b *Band) addComparedStep(step int) {
 	b.addStep(step, relationMoods[b.relation(step)], b.replicas.At(step).Label())
 }
 
-// Blind returns a copy of the band that does not tell how the run will end: replicas that have
-// converged only agree. The player of a challenge should find that out unaided.
+// Blind returns a copy of the band that does not give away how the run will end. For example, it says "agree" in
+// place of "converged". The player of a challenge should find out the ending unaided.
 func (b *Band) Blind() *Band {
 	blind := *b
 	blind.stretches = slices.Clone(b.stretches)
@@ -192,8 +193,8 @@ func (b *Band) WithoutNames(names []string) *Band {
 	return &plain
 }
 
-// Along returns a copy of the band for a timeline whose steps are not evenly spaced. The colour of a
-// step begins at startOf(step), from 0 to [TimelineWidth], and ends where that of the next one begins.
+// Along returns a copy of the band for a timeline whose steps are not evenly spaced. startOf returns the position at
+// which a step begins, from 0 to [TimelineWidth]. The step ends where the next step begins.
 func (b *Band) Along(startOf func(step int) int) *Band {
 	along := *b
 	along.startOf = startOf
@@ -284,8 +285,9 @@ func (b *Band) Outcome() (step int, word string) {
 	return last.first, textIf(slices.Contains([]mood{moodBroken, moodRecovered, moodConverged, moodEndsWell}, last.mood), last.word())
 }
 
-// words returns the word of each stretch that can have room for it, and its sign for a narrower band. Of
-// the stretches with one word, only the widest has it. Agreement has its word only at the end.
+// words returns the labels to draw on the band. A stretch shows its word if the band is wide enough, and otherwise
+// only its sign, if that fits. If several stretches have the same word, only the widest is labelled. "agree" is
+// written only on a stretch that reaches the last step.
 func (b *Band) words() (all []bandWord) {
 	width := func(s stretch) int {
 		left, right := b.edges(s)

@@ -10,8 +10,8 @@ type causeTag struct{ class, wordClass string }
 
 func (item shownItem) isTheCause() bool { return item.isBadge && item.Flag == scene.Cause }
 
-// causeTags returns the forms of the tag of an item in a place of some shape, of which the browser shows the
-// one that fits. It returns nil unless the item is the cause.
+// causeTags returns the variants of the "▲ cause:" tag for an item in a place of the given shape. The browser shows
+// the variant that fits. It returns nil unless the item is the cause.
 func (item shownItem) causeTags(shape scene.Shape) []causeTag {
 	const shortText Em = 2.5
 	text := TextWidth(item.Text)

@@ -85,7 +85,8 @@ func (c shownColumn) wordedPlace(row int) (p scene.Place) {
 	return p
 }
 
-// withOwnNumber returns a mark as its place has it. On a page, "applied" shares the number in "applied, flushed 0".
+// withOwnNumber returns the mark with the full label that it has in p. A page writes a shared number only once, as
+// in "applied, flushed 0"; this turns "applied" back into "applied 0".
 func withOwnNumber(shown scene.Mark, p scene.Place) scene.Mark {
 	for _, whole := range p.Marks {
 		if name, _ := cutNumber(whole.Label); name == shown.Label && whole.Through == shown.Through {

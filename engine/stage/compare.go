@@ -30,8 +30,8 @@ func compareReplicas(s *engine.Scenario, t engine.Trace, step int) *replicas.Ste
 	return replicas.OfScene(s, sceneAt(t, step))
 }
 
-// compareColumn compares a column on the replicas that the table shows it for. While a value is hidden,
-// it reports no divergence, which would give that value away.
+// compareColumn compares a column across the replicas that have a place in it. While a value is hidden, it reports
+// no divergence, which would give that value away.
 func (r *renderer) compareColumn(t *table, c *column) replicas.Column {
 	var nodes []string
 	for _, row := range t.rowsIn([]*column{c}) {

@@ -42,8 +42,8 @@ func TextWidth(text string) Em {
 	return width
 }
 
-// roundUpToBreakpoint rounds w up to a width for which stage.css has a container query. A width
-// beyond the largest of those, the constant widest, becomes that one.
+// roundUpToBreakpoint rounds w up to a width for which stage.css has a container query. The result is at most
+// widest.
 func (w Em) roundUpToBreakpoint() Em {
 	step := 1
 	if w > 64 {
@@ -64,7 +64,8 @@ func (w Em) From() string { return w.breakpointClass("from") }
 // Below returns the CSS class that shows an element only if its container is narrower than w.
 func (w Em) Below() string { return w.breakpointClass("below") }
 
-// wrappedWidth returns the least width in which some texts, each on lines of its own, take at most so many lines.
+// wrappedWidth returns the smallest width at which the texts together take at most the given number of lines. Each
+// text begins on a new line.
 func wrappedWidth(lines int, texts ...string) Em {
 	var paragraphs [][]Em
 	var width Em

@@ -47,8 +47,9 @@ func (r *renderer) isFolded(t *table, c *column) bool {
 	return slices.Contains(t.later, c) && !r.Compact
 }
 
-// startsOpen reports whether a reader needs the fold from the start. One who builds a run must see what each
-// click does. Of a model that declares no row, nobody has said that the folded places matter less.
+// startsOpen reports whether the fold is open at first. A reader who builds a run by hand must see what each click
+// does, so the fold opens if there is room. If the model declares no row, the folded places may matter as much as
+// the others, so the fold also opens if it has a compared column or a column that a failure flags.
 func (r *renderer) startsOpen(t *table, closedHeight Em) bool {
 	hasRoom := closedHeight+foldLineHeight+t.wrappedHeight(t.later) <= usualHeight
 	if t.isDeclared {
@@ -149,8 +150,8 @@ func describeContent(p scene.Place) string {
 	return content
 }
 
-// checkboxID returns the ID of the fold's checkbox. A page keeps what the reader has chosen for an ID, so
-// a fold that starts open has another.
+// checkboxID returns the ID of the fold's checkbox. A page remembers the reader's choice by ID, so a fold that
+// starts open needs a different ID from a fold that starts closed.
 func (f fold) checkboxID(stageID string) string {
 	return stageID + "unfold" + textIf(f.startsOpen, "-open")
 }

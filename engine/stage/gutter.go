@@ -14,8 +14,8 @@ const gutterLanes = 2
 // topRow stands for the nodes above a table.
 const topRow = -1
 
-// arrowPiece returns the CSS classes of the part that a row has of an arrow between two rows, or ""
-// if the arrow does not touch it.
+// arrowPiece returns the CSS classes for the piece of an arrow that lies in row. The arrow leads from the row from
+// to the row to. It returns "" if the arrow does not touch row.
 func arrowPiece(row, from, to int) string {
 	if row < min(from, to) || row > max(from, to) {
 		return ""
@@ -58,8 +58,8 @@ func (r *renderer) messagesInRow(t *table, row int) (m rowMessages) {
 	return m
 }
 
-// wordsRow returns the row above which the words of a message stand: in the last gap that it crosses,
-// or at its sender if only that is a replica.
+// wordsRow returns the row above which the text of a message is written. That is the last gap between rows that the
+// arrow crosses. If the receiver is not a replica, the text is written above the sender's row.
 func wordsRow(from, to int) int {
 	switch {
 	case to == topRow:
@@ -91,8 +91,8 @@ func (r *renderer) findItemArrow() itemArrow {
 	return itemArrow{}
 }
 
-// pieceBetween returns the CSS classes of the part of the arrow that a row has between two columns,
-// or "" if it does not run there.
+// pieceBetween returns the CSS classes for the piece of the arrow that lies in row, between the columns left and
+// right. It returns "" if the arrow does not pass there.
 func (a itemArrow) pieceBetween(t *table, left, right *column, row int) string {
 	from, to := t.rowOf(a.from.node), t.rowOf(a.to.node)
 	linksTheseColumns := left != nil && left.ID() == a.from.place && right.ID() == a.to.place

@@ -10,9 +10,9 @@ import (
 	"interleave/engine/scene"
 )
 
-// nameSlots derives from the places of a column at step 0 what stands above its slots. Slots whose
-// texts count from 1 are a log. Others are named by the model, or by the texts or second lines that
-// all replicas share.
+// nameSlots decides what is written above the slots of a column, given its places at step 0. If the slots read 1, 2,
+// 3 and so on, the column is a log. Otherwise the names are the model's Heads, or else the texts or second lines
+// that are equal on all replicas.
 func nameSlots(places []scene.Place) (isLog bool, names []string) {
 	first := places[0]
 	hasOtherLength := func(p scene.Place) bool { return len(p.Items) != len(first.Items) }
@@ -36,7 +36,8 @@ func nameSlots(places []scene.Place) (isLog bool, names []string) {
 	return false, names
 }
 
-// cutGroup divides one of a place's Heads. If it has two lines, the first names the group of its slot.
+// cutGroup splits an entry of [scene.Place.Heads] into a group and a name. The first of two lines is the group. An
+// entry of one line has no group.
 func cutGroup(text string) (group, name string) {
 	if group, name, ok := strings.Cut(text, "\n"); ok {
 		return group, name
@@ -65,7 +66,8 @@ func (c *column) slotGroups() (groups []slotGroup) {
 	return groups
 }
 
-// isUnnumbered reports whether a slot has another text than its position. An empty slot may have none.
+// isUnnumbered reports whether the text of some slot of p differs from its position, counted from 1. An empty slot
+// without a text does not count.
 func isUnnumbered(p scene.Place) bool {
 	for i, item := range p.Items {
 		if item.Text != strconv.Itoa(i+1) && (item.Text != "" || item.Look != scene.Absent) {
@@ -75,8 +77,8 @@ func isUnnumbered(p scene.Place) bool {
 	return false
 }
 
-// sharedNames returns a text of each slot, if all places have the same one there and it tells the
-// slots apart.
+// sharedNames returns textOf for each slot, to be used as its name. It returns nil unless all places have the same
+// texts, and each slot's text is unique and not empty.
 func sharedNames(places []scene.Place, textOf func(scene.Item) string) (names []string) {
 	for i, item := range places[0].Items {
 		name := textOf(item)
@@ -112,8 +114,8 @@ func (c *column) heads(isHidden func(scene.Place, scene.Item) bool) (all []head)
 	return all
 }
 
-// entryHead returns what the replicas that hold entry i of a log agree on. If none holds it, that
-// is what all expect there.
+// entryHead returns the head above entry i of a log: the number and the name, as far as the replicas that hold the
+// entry agree on them. If no replica holds it, the head shows what they all expect there.
 func entryHead(i int, entries []scene.Item) head {
 	if held := slices.DeleteFunc(slices.Clone(entries), isAbsent); len(held) > 0 {
 		entries = held
@@ -149,8 +151,8 @@ func commonHint(places []scene.Place) string {
 	return textIf(!slices.ContainsFunc(places, func(p scene.Place) bool { return p.Hint != places[0].Hint }), places[0].Hint)
 }
 
-// findHintedSlot returns the slot that shows the hint of p as its second line, or -1. That is a cause
-// whose own second line only repeats its head.
+// findHintedSlot returns the index of the slot that shows the hint of p as its second line, or -1. Such a slot is
+// flagged as a cause, and its own second line would only repeat a head.
 func findHintedSlot(p scene.Place) int {
 	return slices.IndexFunc(p.Items, func(item scene.Item) bool { return item.Flag == scene.Cause && slices.Contains(p.Heads, item.Sub) })
 }

@@ -55,7 +55,7 @@ func (r *renderer) newHighlight(at spot, flag scene.Flag, isNew, isApart bool) h
 	return m
 }
 
-// isCompared reports whether the stage stands beside that of another run.
+// isCompared reports whether the stage is shown beside the stage of another run.
 func (r *renderer) isCompared() bool { return r.Twin.Nodes != nil || r.Apart != nil }
 
 func looksSame(a, b scene.Item) bool { return a.Text == b.Text && a.Sub == b.Sub && a.Look == b.Look }

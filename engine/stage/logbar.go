@@ -35,9 +35,10 @@ func cutNumber(label string) (name, number string) {
 	return name, strings.TrimSpace(label[len(name):])
 }
 
-// entryWord returns what the bar says of entry i: how far it has come, or else what it is if its head
-// cannot say that. An entry that no replica has is not missing, and has no word. Nor has one after a
-// conflict, because the log that has it may be the stale one.
+// entryWord returns the word that the bar shows for entry i. That is usually its state, such as "applied". If the
+// entry's text differs from its head, the word is that text. An absent entry is "missing" if it is flagged, or if
+// another replica has it. The latter does not count after a conflict, because the log that has the entry may be the
+// stale log.
 func (c *column) entryWord(i int, entry scene.Item, h head) string {
 	isHeld := func(p *scene.Place) bool { return p != nil && i < len(p.Items) && !isAbsent(p.Items[i]) }
 	if isAbsent(entry) {
@@ -65,8 +66,8 @@ func (c *column) conflictsBefore(end int) bool {
 	return false
 }
 
-// joinEntries turns the entries of a log, in place, into a bar. Neighbours in the same state form one
-// stretch, whose word stands in its middle. Stored entries up to committed say that they are.
+// joinEntries turns the entries of a log into a bar, in place. Neighbours in the same state form one stretch, with a
+// word in its middle. The first committed entries read "committed" in place of "stored".
 func (c *column) joinEntries(entries []shownItem, heads []head, covered, committed int) {
 	type state struct {
 		word          string
@@ -118,8 +119,8 @@ func spreadBadge(entries []shownItem) {
 	}
 }
 
-// countCommitted returns how many entries of a log are called committed: none while a lesson conceals
-// the mark that says so.
+// countCommitted returns how many entries of a log the bar calls committed. It returns 0 while a walkthrough hides
+// the mark that shows the commit index.
 func (p shownPlace) countCommitted() int {
 	for i, m := range p.marks {
 		name, _ := cutNumber(p.Marks[i].Label)
@@ -144,8 +145,8 @@ func uncutParts(stretch []shownItem) (parts [][]shownItem) {
 // A barWord stands on the middle entry of a stretch.
 type barWord struct{ text, class string }
 
-// newBarWord returns the word for a stretch of some entries, from the slot first on. A bar that is too narrow for it
-// leaves it out. A single entry has smaller type.
+// newBarWord returns the word for a stretch that begins at the slot first and has the given number of entries. Its
+// CSS class hides it if the bar is too narrow. The word of a single entry has smaller type.
 func (c *column) newBarWord(text string, first, entries int) barWord {
 	const smallType = 0.86
 	need := TextWidth(text)
@@ -160,8 +161,8 @@ func isApplied(entry scene.Item) bool {
 	return entry.Look == scene.Applied || entry.Look == scene.Flushed
 }
 
-// showsSharedState reports whether logs that have converged are drawn as the state that they share,
-// because a purge or a checkpoint makes their bars unlike.
+// showsSharedState reports whether the column draws the state that its logs share, in place of their own entries. It
+// does so when the logs have converged, but a purge or a checkpoint would make their bars look different.
 func (c shownColumn) showsSharedState() bool {
 	return c.isLog && c.sign.class == convergedClass && c.comparison.Relation == replicas.SameData
 }
@@ -177,7 +178,7 @@ func (p *shownPlace) levelLog() {
 	}
 }
 
-// nameSharedState rewords the bar of a levelled log.
+// nameSharedState writes "state up to entry N" on the bar of a log that levelLog has given one look.
 func (c *column) nameSharedState(entries []shownItem, heads []head) {
 	held := len(slices.DeleteFunc(slices.Clone(entries), func(e shownItem) bool { return isAbsent(e.Item) }))
 	if held > 0 {

@@ -28,7 +28,8 @@ func countUsedSlots(logs []scene.Place) (used int) {
 // isSpare reports whether a slot of the column is narrow.
 func (c *column) isSpare(slot int) bool { return slot >= len(c.Items)-c.spareSlots }
 
-// spanOf returns the width of the first slots of the column, in slots of the full width.
+// spanOf returns the combined width of the first n slots of the column, where n is slots. A normal slot counts as 1,
+// and a spare slot as spareShare.
 func (c *column) spanOf(slots int) Em {
 	slots = min(slots, len(c.Items))
 	spare := max(0, slots-(len(c.Items)-c.spareSlots))

@@ -19,7 +19,8 @@ const (
 // isNarrated reports whether the stage is the picture of a lesson.
 func (r *renderer) isNarrated() bool { return r.Discussed != nil }
 
-// narrationClass returns the CSS class that some places of n have together. It is "" if one of them is discussed.
+// narrationClass returns one CSS class for the given places of n. It is "" if the chapter discusses any of them,
+// unintroducedClass if all are blank, and otherwise recededClass.
 func (r *renderer) narrationClass(n scene.Node, places ...scene.Place) string {
 	if !r.isNarrated() || len(places) == 0 {
 		return ""

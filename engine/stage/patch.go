@@ -8,16 +8,16 @@ import (
 	"interleave/engine/scene"
 )
 
-// A patchEffect is a value that the patch has kept correct: the shipped run has its harm or the
-// cause there. Pages call it "saved by the patch".
+// A patchEffect is a value that the patch has kept correct: in the unpatched run, this spot shows the failure or its
+// cause. Pages call it "saved by the patch".
 type patchEffect struct {
 	spot
 	shippedNote string // what the value would be without the patch: "unpatched: 4"
 }
 
-// findPatchEffects returns the values that differ between the scenes patched and shipped, the most
-// important first. It compares only the spots that have a flag in the scene flagged, which is from
-// the shipped run: either shipped itself or that of the later harm.
+// findPatchEffects returns the values that differ between the scenes patched and shipped, the most important first.
+// It compares only the spots that have a flag in the scene flagged. That scene is from the unpatched run: it is
+// either shipped itself or the scene of the later failure.
 func findPatchEffects(patched, shipped, flagged scene.Scene) []patchEffect {
 	var all []patchEffect
 	causes := flaggedSpots(flagged, scene.Cause)
@@ -40,9 +40,9 @@ func findPatchEffects(patched, shipped, flagged scene.Scene) []patchEffect {
 	return all
 }
 
-// patchEffectInSlot returns the given spot, with a note such as "unpatched: 4" on what the item or mark
-// there is in the shipped scene. The note is "" if the two scenes show the same there, if one has
-// nothing there, or if the patched scene flags it as harm or a cause.
+// patchEffectInSlot compares the item or mark at a spot in the two scenes. It returns the spot with a note such as
+// "unpatched: 4". The note is "" if both scenes show the same there, if either has nothing there, or if the patched
+// scene flags the spot as a failure or a cause.
 func patchEffectInSlot(patched, shipped scene.Scene, at spot) patchEffect {
 	here, _ := placeAt(patched, at.placeKey)
 	there, _ := placeAt(shipped, at.placeKey)
@@ -61,10 +61,9 @@ func patchEffectInSlot(patched, shipped scene.Scene, at spot) patchEffect {
 	return patchEffect{at, describeItemDifference(here.Items[at.index], there.Items[at.index])}
 }
 
-// patchEffectInQueue returns the position in the patched scene of the item with the given id, which
-// the shipped scene may have in another queue, and a note on the difference, as "unpatched: dropped".
-// The note is "" if there is no difference, if a scene lacks the item, or if the patched scene flags
-// it as harm or a cause.
+// patchEffectInQueue compares the item with the given id in the two scenes, which may have it in different queues.
+// It returns the item's spot in the patched scene, with a note such as "unpatched: dropped". The note is "" if there
+// is no difference, if a scene lacks the item, or if the patched scene flags it as a failure or a cause.
 func patchEffectInQueue(patched, shipped scene.Scene, id string) patchEffect {
 	at, _, is := findItem(patched, id)
 	wasAt, wasIn, was := findItem(shipped, id)

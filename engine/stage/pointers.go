@@ -15,7 +15,8 @@ type pointer struct {
 	class string
 }
 
-// gaugedMarks is the number of marks of a log that have a line each where they differ. Fewer are told apart without, and more have no room.
+// gaugedMarks is the number of labelled marks at which a log draws gauges: a separate line for each position where
+// marks end. Fewer marks are easy to tell apart without gauges, and more would not fit.
 const gaugedMarks = 3
 
 // hasGauges reports whether the pointers of a column are lines from the first slot.

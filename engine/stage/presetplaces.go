@@ -47,8 +47,8 @@ func loadPresetRuns(s *engine.Scenario) (runs []*presetRun) {
 	return runs
 }
 
-// isOriginOf reports whether an address names the run, or has left it and keeps it as a branch. Equal events
-// alone do not count, or columns would vanish while a reader builds the same run by hand.
+// isOriginOf reports whether an address names one of the run's presets, or has left the run and keeps it as a
+// branch. Having the same events is not enough, or columns would vanish while a reader builds that run by hand.
 func (run *presetRun) isOriginOf(at address.Address) bool {
 	if at.Preset != "" || len(at.Branches) == 0 {
 		return slices.Contains(run.names, at.Preset)
@@ -69,8 +69,8 @@ func findPreset(at address.Address) *presetRun {
 	return nil
 }
 
-// failurePlaces returns the keys of the places that show the run's failure and its cause: in the presets' own
-// versions, unpatched and patched.
+// failurePlaces returns the keys of the places that show the run's failure and its cause. It replays each preset
+// with its own versions, unpatched and patched.
 func (run *presetRun) failurePlaces(s *engine.Scenario) []string {
 	run.once.Do(func() {
 		for _, name := range run.names {

@@ -51,7 +51,8 @@ func fitQueue(items []shownItem, rows int) []shownItem {
 	return all
 }
 
-// nameRest returns the text for some hidden items. Among numbers, a count would read like one of them.
+// nameRest returns the text that stands for hidden items, such as "+3". If the first of them is a number, it returns
+// "…", since a count would look like another item.
 func nameRest(first scene.Item, count string) string {
 	if _, err := strconv.Atoi(first.Text); err == nil {
 		return "…"
@@ -74,9 +75,9 @@ func orderByImportance(items []shownItem) []int {
 	return order
 }
 
-// queueItemBreakpoints returns, for each entry of the slice order, the width that a queue with the
-// given number of rows needs to show that item and those before it. The slice lists the indexes of
-// items, the most important first. The first width is 0, as that item is always shown.
+// queueItemBreakpoints returns the widths at which the items of a queue appear. order lists the indexes of the
+// items, the most important first. Element k of the result is the width that the queue needs, in the given number of
+// rows, to show the items order[0] to order[k]. Element 0 is 0, as that item is always shown.
 func queueItemBreakpoints(items []shownItem, order []int, rows int) []Em {
 	needs := make([]Em, len(order))
 	var sum, longest Em

@@ -82,7 +82,8 @@ func conditionClass(n scene.Node) string {
 	return textIf(n.Condition != scene.Running, "down")
 }
 
-// standingOf says that a node leads, or what has befallen it, for a phone that hides its box. It is "" for other nodes.
+// standingOf returns a note that a node leads or is not running normally, for a phone that hides the node's box. It
+// returns "" for other nodes.
 func standingOf(n scene.Node) string {
 	return joinNotes(textIf(n.Leads, "leads"), textIf(n.Condition != scene.Running, string(n.Condition)))
 }
@@ -114,9 +115,8 @@ func (r *renderer) isHarmOrCausePlace(n scene.Node, p scene.Place) bool {
 	return slices.Contains(r.harmPlaces, placeKeyOf(n, p))
 }
 
-// isEssential reports whether p, a place of n, is shown even on a small screen or a compact stage.
-// It is if p.Essential is set, or if n has the size [scene.Outside] and none of its places sets
-// that.
+// isEssential reports whether p, a place of n, is shown even on a small screen or a compact stage. That is so if
+// p.Essential is set. On a node of size [scene.Outside] where no place sets it, all places are essential.
 func isEssential(n scene.Node, p scene.Place) bool {
 	return p.Essential || n.Size == scene.Outside && !slices.ContainsFunc(n.Places, func(p scene.Place) bool { return p.Essential })
 }
@@ -144,7 +144,8 @@ func (r *renderer) shownPlaces(n scene.Node) []shownPlace {
 	return all
 }
 
-// newShownPlace prepares a place of n. With mayTick, it has a tick if it ends well.
+// newShownPlace prepares a place of n for rendering. If mayTick is set, a place that shows that the run ends well
+// gets a tick.
 func (r *renderer) newShownPlace(n scene.Node, p scene.Place, mayTick bool) shownPlace {
 	old, ok := placeAt(r.before, placeKeyOf(n, p))
 	if !ok {
@@ -190,8 +191,8 @@ func (r *renderer) newShownPlace(n scene.Node, p scene.Place, mayTick bool) show
 	return shown
 }
 
-// placeClasses returns the CSS classes for the shape and the size that a model gives a place. The place is drawn in
-// some rows, of which the first has some items.
+// placeClasses returns the CSS classes for the shape and the size that a model gives a place. rows is the number of
+// rows in which the place is drawn.
 func placeClasses(p scene.Place, rows, itemsInFirstRow int) string {
 	hasManySlots := p.Shape == scene.Slots && itemsInFirstRow > maxRowSlots && len(p.Marks) == 0
 	return joinClasses(

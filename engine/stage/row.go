@@ -63,8 +63,8 @@ func widenValues(row []*column, spare Em) {
 	}
 }
 
-// planToFit narrows columns until they fit the row, or as far as it can. Two runs have no height for wrapped
-// names above a long log.
+// planToFit narrows the columns until they fit the row, or as far as it can. When two runs are compared, it skips
+// the density wrapped: there is not enough height for wrapped names above a long log.
 func (r *renderer) planToFit(columns []*column, lines int) {
 	densities := []density{roomy, wrapped, numbered}
 	if r.isCompared() {
@@ -77,9 +77,9 @@ func (r *renderer) planToFit(columns []*column, lines int) {
 	}
 }
 
-// rankForRow returns the columns that the row should have, the most important first. The first few, which show
-// the failure and its cause, are needed even if they do not fit. usual is the key of the place that fails in
-// other presets.
+// rankForRow returns the columns that the row should have, the most important first. needed is the number of leading
+// columns that must be shown even if they do not fit, such as the failure and its cause. usual is the key of the
+// place that fails in other presets.
 func (r *renderer) rankForRow(columns []*column, usual string) (ranked []*column, needed int) {
 	add := func(matches func(*column) bool) {
 		for _, c := range columns {
@@ -115,7 +115,8 @@ func (r *renderer) rankForRow(columns []*column, usual string) (ranked []*column
 // isAnswer reports whether a column has the one value by which replicas are judged, such as a response.
 func (c *column) isAnswer() bool { return c.isCompared && c.isEssential && c.isSingleValue() }
 
-// isOffered reports whether a column may join the row. Another one stands in for a summarized column.
+// isOffered reports whether a column may join the row. A summarized column may do so only on a large stage, since
+// another column already shows its content.
 func (r *renderer) isOffered(c *column) bool { return c.Placement != scene.Summarized || r.Large }
 
 // failurePlaces returns the keys of the places that a run adds to the row, for its failure and its cause.

@@ -88,8 +88,9 @@ func (r *renderer) newShownTable() *shownTable {
 	return t
 }
 
-// queriedWidth returns the width from which the style sheet decides whether to stack the columns. Those that are
-// narrowed already cannot be squeezed, so they stack sooner, unless their boxes can move out of the way.
+// queriedWidth returns the width that the style sheet uses to decide whether to stack the columns. Columns that are
+// already narrowed cannot be squeezed further, so they stack sooner. That does not apply to a table with narrow
+// boxes, which can move out of the way.
 func (t *shownTable) queriedWidth(need Em) Em {
 	const unsqueezable = 1.1
 	if !t.hasNarrowBoxes && slices.ContainsFunc(t.first, func(c *column) bool { return c.density > roomy }) {
@@ -98,7 +99,8 @@ func (t *shownTable) queriedWidth(need Em) Em {
 	return need + tablePadding
 }
 
-// isLow reports whether a row needs little height, since little of its node is shown, and that has no buttons.
+// isLow reports whether a row is drawn with less height. That is so in a table with narrow boxes, for a narrow node
+// without buttons.
 func (t *shownTable) isLow(row int) bool {
 	return t.hasNarrowBoxes && t.replicas[row].Size == scene.Narrow && t.feet[row] == nil
 }
@@ -155,8 +157,8 @@ func (r *renderer) newShownBand(t *shownTable, columns []*column, isFirst bool) 
 	return band
 }
 
-// phoneOrderClass returns the CSS class that moves a column up on a phone. The failure of this run comes first, and
-// then its cause. They need not be where the presets have theirs, which follow.
+// phoneOrderClass returns the CSS class that moves a column up on a phone. The column with this run's failure comes
+// first, and then the column with its cause. The columns in which the presets fail may be different, and follow.
 func (r *renderer) phoneOrderClass(t *table, c *column) string {
 	own := slices.IndexFunc(r.harmPlaces, func(at placeKey) bool { return at.place == c.ID() && t.rowOf(at.node) >= 0 })
 	switch {
@@ -195,7 +197,8 @@ func (r *renderer) stripTrails(t *shownTable, strip []scene.Node) bool {
 	})
 }
 
-// rowsOf returns the rows that a column of the band draws. In a band that wraps, it ends with its last place.
+// rowsOf returns the rows that a column of the band draws. In a band that wraps, it leaves out the trailing rows
+// whose replicas lack the place.
 func (b shownBand) rowsOf(c shownColumn) []int {
 	rows := b.rows
 	for b.wraps && c.places[rows[len(rows)-1]] == nil {
@@ -237,7 +240,7 @@ func (r *renderer) newShownColumn(shownIn *shownTable, left, c *column) shownCol
 	return shown
 }
 
-// fillCell words the items and marks of p for their column.
+// fillCell fills cell with the items and marks of p, and adapts their texts to the column c.
 func (r *renderer) fillCell(cell *shownCell, c shownColumn, p scene.Place) {
 	p.Span, p.Flows, p.Descends, p.Large = 0, false, false, false
 	if p.Shape == scene.Queue {
@@ -298,8 +301,8 @@ func (r *renderer) placeMarks(cell *shownCell, c *column, p shownPlace) {
 	cell.isGauged = r.hasGauges(c) && cell.hint == ""
 }
 
-// noteClass returns the CSS class that shows what an item would be unpatched, if its cell has room for that.
-// Its tooltip has it in any case.
+// noteClass returns the CSS class for an item's note, such as "unpatched: 4". The class shows the note only if the
+// cell has room. The item's tooltip always has the note.
 func (c *column) noteClass(item shownItem) string {
 	switch {
 	case item.shippedNote == "":

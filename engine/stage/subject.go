@@ -8,8 +8,8 @@ import (
 	"interleave/engine/scene"
 )
 
-// findSubject returns what the caption of a key event names, which gets the one strong mark of its step.
-// A spot without a place stands for a whole node. It is the zero spot for a routine step.
+// findSubject returns the spot that the caption of a key event is about. It gets the only strong highlight of the
+// step. A spot without a place stands for a whole node. For a routine step, the result is the zero spot.
 func (s *Stage) findSubject(key engine.KeyEvent) spot {
 	if key.Name == "" || key.NamesFailure && hasTrees(s.Scene) { // a file blames no process
 		return spot{}

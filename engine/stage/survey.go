@@ -14,8 +14,8 @@ import (
 	"interleave/engine/scene"
 )
 
-// A survey has what the presets of a report draw in any of their steps. A stage plans its room from
-// that, so it needs neither its own step nor its own run, and nothing moves. A survey is immutable.
+// A survey records what the presets of a report draw, over all their steps. A stage plans its sizes from the survey,
+// not from the current step or run, so nothing moves when those change. A survey is immutable.
 type survey struct {
 	extents map[string]extent   // by column.surveyKey
 	strips  map[placeKey]Em     // the longest line of each place of an outside node, by stripKey
@@ -148,8 +148,9 @@ func layoutKey(initial scene.Scene) string {
 	return b.String()
 }
 
-// surveyKey tells logs with other entries apart, since their heads need other widths. It also tells a single
-// value from a row of slots, whose heads take some of its words.
+// surveyKey returns the key of the column in survey.extents. Logs with different entries get different keys, since
+// their heads need different widths. A single value also gets a different key from a row of slots, where some of the
+// words move into the heads.
 func (c *column) surveyKey() string {
 	if c.isLog {
 		return c.ID() + "/" + c.initial[0].Items[0].Sub
@@ -159,7 +160,8 @@ func (c *column) surveyKey() string {
 
 const singleValueSuffix = "/single"
 
-// extentOf returns the room that a column needs in the presets. If none has it in this shape, the other shape counts.
+// extentOf returns the room that a column needs in the presets. If no preset has the column in this shape, it uses
+// the extent of the same place as a single value or as a row of slots.
 func (v *survey) extentOf(c *column) extent {
 	for _, key := range []string{c.surveyKey(), c.ID() + singleValueSuffix, c.ID()} {
 		if e, ok := v.extents[key]; ok {
@@ -169,5 +171,6 @@ func (v *survey) extentOf(c *column) extent {
 	return extent{}
 }
 
-// logKey also tells logs of other lengths apart, since a longer one has its slots for other runs.
+// logKey returns the key of a log in survey.usedSlots. It adds the length to surveyKey, since a longer log needs its
+// extra slots for other runs.
 func (c *column) logKey() string { return fmt.Sprint(c.surveyKey(), "/", len(c.Items)) }

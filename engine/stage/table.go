@@ -197,8 +197,9 @@ func groupPipelines(columns []*column) (groups [][]*column) {
 	return groups
 }
 
-// chooseFirstBand takes all groups if they fit the room. Otherwise it takes the first group and that of the
-// failing place, and as far as they fit those with a compared place, and then those with an essential one.
+// chooseFirstBand divides the groups of columns between the row and the fold. If all fit the room, all go into the
+// row. Otherwise the row gets the first group, and the group with the failing place even if that is a little too
+// wide. While there is room, it then gets groups with a compared place, and then groups with an essential place.
 func chooseFirstBand(groups [][]*column, failing string, room Em) (first, later []*column) {
 	all := slices.Concat(groups...)
 	if widthOf(all) <= room {
@@ -228,8 +229,9 @@ func chooseFirstBand(groups [][]*column, failing string, room Em) (first, later 
 	return first, later
 }
 
-// choosePairedBand returns the only band of a compared run. It has the first column, the failure and the cause
-// in any case. As far as they fit, it adds the other places that failures flag, then compared and essential ones.
+// choosePairedBand returns the columns of a compared run, which has no fold. The first column, the failure and its
+// cause are always included. While there is room, it adds the other places that failures flag, then the compared
+// places, and then the essential places.
 func (r *renderer) choosePairedBand(columns []*column, failing string, room Em) []*column {
 	needed := []string{failing}
 	if r.pairedPlaces != nil {

@@ -50,7 +50,7 @@ type extent struct {
 	longestName Em // of an entry of a log
 }
 
-// holding returns e with room for the places that a column has in one state.
+// holding returns e, enlarged so that the given places fit. They are the places of column c in one state.
 func (e extent) holding(c *column, places []scene.Place) extent {
 	for _, p := range places {
 		if p.Hint != c.fixedHint() && c.Shape == scene.Slots && !c.isSingleValue() && findHintedSlot(p) < 0 {
@@ -99,7 +99,7 @@ func (c *column) headWidth(p scene.Place, i int, d density) Em {
 	return TextWidth(text) + cellPadding
 }
 
-// slotWidth returns the least width in which item i of p takes some lines.
+// slotWidth returns the smallest width at which item i of p fits into the given number of lines.
 func (c *column) slotWidth(p scene.Place, i, lines int) Em {
 	const leastSlot, bigNumber Em = 3.6, 3.6
 	item := p.Items[i]
@@ -134,7 +134,8 @@ func (c *column) leastEntryWidth() Em {
 	return forCommitted
 }
 
-// tightened returns an estimated width without the margin that estimates have, if the column has to be narrow.
+// tightened returns an estimated width unchanged if the column is roomy. For a narrowed column, it removes the
+// safety margin that estimates include.
 func (c *column) tightened(width Em) Em {
 	const exact = 0.9
 	if c.density == roomy {
@@ -178,7 +179,7 @@ func stripWidth(p scene.Place) Em {
 	return width
 }
 
-// planWidths plans columns that stand side by side, and whose cells have some lines.
+// planWidths sets the widths of columns that stand side by side. lines is the number of text lines in a cell.
 func planWidths(columns []*column, lines int) { planDensely(columns, lines, roomy) }
 
 func planDensely(columns []*column, lines int, d density) {
@@ -275,7 +276,7 @@ func (c *column) titleWidth() Em {
 	return max(1.05*TextWidth(c.Title), TextWidth(c.fixedHint()))
 }
 
-// fixedHint returns the hint that all replicas begin with, which stands in the caption.
+// fixedHint returns the hint that all replicas have at step 0, which the caption shows. It is "" for a single value.
 func (c *column) fixedHint() string { return textIf(!isValuePlace(c.Place), commonHint(c.initial)) }
 
 func (c *column) isSingleValue() bool {

@@ -60,8 +60,8 @@ func membersClass(t scene.Tree) string {
 	return joinClasses(class, textIf(t.Lines > 1, "h"+strconv.Itoa(t.Lines)))
 }
 
-// memberClass returns the CSS classes of t, a value nested in one with the given parent layout.
-// Unless that is [scene.Fields], they draw t as a box and animate it like an item.
+// memberClass returns the CSS classes of t, a member of a value with the layout parent. Unless parent is
+// [scene.Fields], the classes draw t as a box and animate it like an item.
 func memberClass(parent scene.Layout, t scene.Tree) string {
 	isBox, isNew := parent != scene.Fields, t.Change != scene.Unchanged && t.Change != scene.Removed
 	return joinClasses(textIf(isBox, "thing"), textIf(isBox && isNew, "changed"), textIf(!isBox && isInline(t), "inline"), changeMarks[t.Change].class)
@@ -77,9 +77,9 @@ func breakablePath(text string) templ.Component {
 	return templ.Raw(html)
 }
 
-// needsChangeLink reports whether t needs its own link to t.Since, the step that last changed it. It
-// does not if there is no such step, or if t cannot be collapsed and a value in it has the same
-// Since.
+// needsChangeLink reports whether t needs its own link to t.Since, the step that last changed it. No link is needed
+// if there is no such step. Nor is it needed if a member of t has the same Since and is always in sight, because t
+// cannot be collapsed.
 func needsChangeLink(t scene.Tree) bool {
 	return t.Since > 0 && (t.Folds || !slices.ContainsFunc(t.Members, func(m scene.Tree) bool { return m.Since == t.Since }))
 }

@@ -7,8 +7,8 @@ import (
 	"interleave/engine/scene"
 )
 
-// A trip is what a key event shows in motion: something goes from one spot to another, or a check points at the
-// spot that has decided it. The stage only marks both ends, and static/trips.js draws the way between them.
+// A trip is the animation of a key event. Either something moves from one spot to another, or a check points at the
+// spot that decided its result. The stage only marks both ends, and static/trips.js draws the path between them.
 type trip struct {
 	from, to spot // either may be the zero spot
 	isCheck  bool
@@ -42,7 +42,8 @@ func (s *Stage) findTrip(key engine.KeyEvent) trip {
 	return trip{to: s.subject}
 }
 
-// findNamed returns the node with a key, or else the place, item or mark with that first cell or ID.
+// findNamed returns the spot that name refers to, or the zero spot. It tries the keys of nodes, then the first cell
+// of each place, and then the first cell or the ID of items and marks.
 func findNamed(drawing scene.Scene, name string) spot {
 	if drawing.Node(name).Key != "" {
 		return spot{placeKey: placeKey{node: name}}
@@ -65,7 +66,8 @@ func isNamed(p scene.Place, at spot, name string) bool {
 	return name != "" && (slices.Index(cellsAt(p, at), name) == 0 || !at.isMark && p.Items[at.index].ID == name)
 }
 
-// findSource returns the spot from which an arrow leads to an item, or from which that has slid, or the zero spot.
+// findSource returns the spot that an item came from: the start of an arrow that leads to it, or else its position
+// in the earlier scene. It returns the zero spot if there is neither, or if the item stayed in the same place.
 func (s *Stage) findSource(item scene.Item) spot {
 	for _, arrow := range s.Scene.Arrows {
 		if item.ID != "" && arrow.To == item.ID {
@@ -88,7 +90,8 @@ func (s *Stage) findSource(item scene.Item) spot {
 	return spot{}
 }
 
-// findFormerLeader returns the node from which the subject, a whole node, has taken over, or the zero spot.
+// findFormerLeader returns the node that led before, if the subject is a node that has just become the leader.
+// Otherwise it returns the zero spot.
 func (s *Stage) findFormerLeader() spot {
 	heir := s.subject.node
 	if !s.Scene.Node(heir).Leads || s.before.Node(heir).Leads {
@@ -111,8 +114,8 @@ func (s *Stage) isRemovedAt(at spot, item scene.Item) bool {
 	return before.Look != item.Look && !isAbsent(before)
 }
 
-// tripClass returns the CSS class of a spot that is an end of the trip. A chapter or a note sets its own focus
-// instead, and a question gives nothing away.
+// tripClass returns the CSS class of a spot that is an end of the trip. It returns "" if a chapter or a note has set
+// its own focus, or if a question hides values that the trip could give away.
 func (r *renderer) tripClass(at spot) string {
 	switch {
 	case r.Focus != nil || r.Hide != nil:

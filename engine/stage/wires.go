@@ -75,8 +75,8 @@ func verticalWire(x, tail float64, label string) wire {
 	return w
 }
 
-// withLabelInward returns a copy of the vertical arrow w whose label is raised above the first arrow
-// that runs sideways and, near an edge of the stage, faces inward so that it is not cut off.
+// withLabelInward returns a copy of the vertical arrow w with its label moved. The label is raised above the first
+// arrow that runs sideways. Near an edge of the stage it faces inward, so that it is not cut off.
 func (w wire) withLabelInward() wire {
 	const room = 26 // percent
 	switch {

@@ -134,8 +134,8 @@ func (q *Query) fillAnswer(r *Run, status func(b *ask.Bound, start bool) QuerySt
 	}
 }
 
-// setResult sets q's answer from a finished search, with a link to the run that was found. n is the
-// step of r that satisfies the question, or -1. If r gets there equally fast, no link is added.
+// setResult sets q's answer from a finished search, with a link to the run that was found. n is the step of r that
+// satisfies the question, or -1. If r needs no more steps than the run that was found, no link is added.
 func (q *Query) setResult(r *Run, n int, result explore.Result) {
 	result.Step = r.addr.AskFrom
 	q.Answer = ask.SaysIn(r.setup, result)
@@ -202,9 +202,8 @@ func (q *Query) addValueCheckboxes(r *Run) {
 	}
 }
 
-// viewsOfferedAsCheckboxes returns the views whose values the question form offers as checkboxes:
-// those near the step shown, and those of the report's run. For a long run it returns only the one
-// shown.
+// viewsOfferedAsCheckboxes returns the views whose values the question form offers as checkboxes. These are the
+// steps near the step shown, and the steps of the report's run. For a long run it returns only the view shown.
 func viewsOfferedAsCheckboxes(r *Run) []engine.View {
 	const mostSteps, mostCells = 100, 25_000 // on either side of this step
 	if r.hasLongAddress() {

@@ -59,8 +59,9 @@ func newBar(runs []*Run, report page.Report, settings []engine.Switch) Bar {
 	return b
 }
 
-// countOwnSettings returns the number of settings that the reader must have changed. They may have begun with the
-// defaults, with the run that the start page or the ticket has, or with a preset that r follows or has left.
+// countOwnSettings returns how many settings the reader has changed, at the least. If the address names a preset, it
+// counts against that preset. Otherwise it takes the smallest count over the possible starting points: the defaults,
+// the run on the start page, the ticket's run, and any preset that r follows or has left.
 func countOwnSettings(r *Run) int {
 	s := r.addr.Scenario
 	if r.addr.Preset != "" {

@@ -45,8 +45,8 @@ type Board struct {
 
 func (b Board) hasSeveralPanels() bool { return len(b.Panels) > 1 }
 
-// needsStacking reports whether a row has a value of an opened file that is too long for a column of
-// the panel, so that each value gets the whole width.
+// needsStacking reports whether the values of a row are drawn below each other, each with the whole width. That is
+// needed if a value of an opened file is too long for its column.
 func (b Board) needsStacking(r Row) bool {
 	const lettersInRow = 42
 	room := lettersInRow / min(len(b.Panels), 3) // with more, the table scrolls
@@ -227,8 +227,8 @@ func splitMembers(c engine.Cell) []string {
 	return strings.Fields(c.Value)
 }
 
-// memberLabels maps each member of the list cell c to the text that is shown for it: the matching
-// member of c.Says, or the member itself if c.Says does not have as many.
+// memberLabels maps each member of the list cell c to the text that is shown for it. That text is the member of
+// c.Says at the same position. If c.Says has a different number of members, each member is shown as it is.
 func memberLabels(c engine.Cell) map[string]string {
 	words, members := splitMembers(engine.Cell{Value: c.Says, Phrases: c.Phrases}), splitMembers(c)
 	if len(words) != len(members) { // a word may stand for a phrase
@@ -244,8 +244,8 @@ func memberLabels(c engine.Cell) map[string]string {
 	return names
 }
 
-// diffMembers returns the members of the list now, with the added ones marked, followed by those
-// that only old has, marked as removed. If old is not a list, it counts as empty.
+// diffMembers returns the members of the list now, and marks the added members. After them come the members that
+// only old has, marked as removed. If old is not a list, it counts as empty.
 func diffMembers(old, now engine.Cell) []Piece {
 	if !old.List {
 		old = engine.Cell{}

@@ -70,7 +70,7 @@ func branchEnd(a address.Address, b address.Branch) address.Address {
 	return a.Turn(b).At(b.Step + len(b.Events))
 }
 
-// describeOwnSteps says what has come of a run by its last event, without its tail.
+// describeOwnSteps returns a tone and a text for the outcome of a run at its last event. It ignores the tail.
 func describeOwnSteps(f *analysis.Forecast) (fix.Tone, string) {
 	switch outcome := f.At(f.Own); {
 	case outcome == analysis.Harm:
@@ -171,9 +171,9 @@ func swapSteps(s engine.Schedule, n int) engine.Schedule {
 	return all
 }
 
-// describeEditResult replays the given events, an edited schedule of r. It returns text, and a tone
-// to colour it, on whether r's main violation remains (or else any rule breaks), and on how
-// many events of the given trace no longer happen.
+// describeEditResult replays events, an edited schedule of r, and returns a text with its tone. The text says
+// whether r's main violation remains or, if r has none, whether any property is violated. It also counts the events
+// of the trace before that can no longer happen.
 func describeEditResult(r *Run, before engine.Trace, events engine.Schedule) (tone fix.Tone, says string) {
 	run := r.analysis.Variant(r.setup, events)
 	t := run.Trace

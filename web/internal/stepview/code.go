@@ -59,9 +59,9 @@ func noReturnButton(r *Run, at position) button {
 	return button{}
 }
 
-// violationAddress returns the address of e's harmful step, or else of the step that decides the
-// harm. ok is false if there is no such step, if the reader has not chosen its way, or if the run is
-// too long to shorten.
+// violationAddress returns the address of the step at which e's run fails, or else of the step that makes the
+// failure inevitable. ok is false if there is no such step, if the reader has not chosen the events that lead to it,
+// or if the run is too long to shorten.
 func violationAddress(r *Run, e analysis.Explanation) (at address.Address, ok bool) {
 	n := cmp.Or(max(e.HarmStep, 0), e.Deciding)
 	if e.Of == nil || n <= 0 {

@@ -33,7 +33,8 @@ func stateIndependentCommand(e engine.EventInfo) string {
 	return capitalizeAndTruncate(cmp.Or(e.Brief, joinNonEmpty(" ", actionNameInWords(e), eventArguments(e))))
 }
 
-// commandWithArguments returns command with what tells e from the other events of its action.
+// commandWithArguments appends the arguments of e to command, in parentheses, to tell e apart from other events of
+// the same action. If there are none, or they are too long, it appends the code of e.
 func commandWithArguments(command string, e engine.EventInfo) string {
 	arguments := eventArguments(e)
 	if arguments == "" || utf8.RuneCountInString(command+arguments) > maxCommand {
@@ -53,8 +54,8 @@ func eventArguments(e engine.EventInfo) string {
 
 func actionNameInWords(e engine.EventInfo) string { return strings.ReplaceAll(e.Action, "-", " ") }
 
-// withLabelAsCommand returns e with its label as its command, if it has none. Most events of an opened
-// file have no other name. A label that is too long loses its arguments.
+// withLabelAsCommand returns e with its label as the button text (Brief), unless e has such a text already. Most
+// events of an opened file have only a label. A label that is too long loses its arguments.
 func withLabelAsCommand(e engine.EventInfo) engine.EventInfo {
 	if e.Brief != "" {
 		return e

@@ -203,9 +203,9 @@ func fillEventEffects(r *Run, e *Event, to address.Address) {
 	}
 }
 
-// mainChangeText returns one of changes as "label: value", or "" if none qualifies. The view then
-// is the one after them. The first change of a Pinned cell wins. Otherwise it takes the first that
-// is no removal, and whose cell is not Derived, not a Tally and has no Slot.
+// mainChangeText returns the most important change as "label: value", or "" if none qualifies. then is the view
+// after the changes. The first change of a Pinned cell wins. Otherwise it takes the first change that is not a
+// removal, and whose cell is not Derived, not a Tally and has no Slot.
 func mainChangeText(changes []engine.Change, then engine.View) string {
 	hint := ""
 	for _, c := range changes {

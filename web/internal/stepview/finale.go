@@ -50,8 +50,8 @@ func (p *Page) setModelHeadline() {
 	}
 }
 
-// questionButton returns the link that follows from the line of the headline, or the zero button: to Check at the
-// end of a patched run, and at the ticket's failure to what a user sees of it.
+// questionButton returns the link that follows up on the headline, or the zero button. At the end of a patched run,
+// it leads to Check. At the ticket's failure, it plays on to the symptom that a user sees.
 func questionButton(r *Run, isFinale bool) button {
 	if isFinale {
 		return button{id: "every-order", label: "Does it hold in every order?", link: page.Link{Href: r.places.Check(r.addr.Scenario.Default())}}

@@ -12,8 +12,8 @@ import (
 	"interleave/web/internal/page"
 )
 
-// forkButton returns the link back to the preset that r branches off, or the zero button. Of several, it
-// prefers the report's run.
+// forkButton returns the link back to the preset that r branches off, or the zero button. If there are several such
+// presets, it prefers the report's run.
 func forkButton(r *Run) (fork button) {
 	s, best := r.addr.Scenario, 0
 	for i, other := range r.addr.Branches {

@@ -18,10 +18,9 @@ import (
 // that the search is still running.
 const answerWait = time.Second
 
-// askQuestion searches for a shortest run that satisfies the question in the form's fields "ask"
-// and "also", and returns its address. If none is found in time, it returns the address a with the
-// question attached. The parameter from is the number of the step at which the search starts;
-// anything else means 0.
+// askQuestion searches for a shortest run that satisfies the question in the form's fields "ask" and "also", and
+// returns the address of that run. If it finds none in time, it returns a with the question attached. from is the
+// number of the step at which the search starts. If from is not a valid number, the search starts at step 0.
 func (h *Handler) askQuestion(ctx context.Context, a address.Address, from string, form url.Values) address.Address {
 	step, err := strconv.Atoi(from)
 	if err != nil || step < 0 {

@@ -10,8 +10,8 @@ import (
 	"interleave/web/internal/searches"
 )
 
-// pageSearchWait is how long a whole page waits for the searches behind its endings. It may be read
-// without a script, which would ask for them later.
+// pageSearchWait is how long the request for a whole page waits for the searches that tell how the run ends. It
+// waits because the reader may have no JavaScript, which would otherwise fetch the results later.
 const pageSearchWait = 3 * time.Second
 
 // HandleEnding waits for the searches that the requested step page needs, and redirects to that
@@ -46,8 +46,8 @@ func (h *Handler) SettledPage(r *http.Request, a address.Address) *Page {
 	return h.newPage(r, h.Replays.Searching(ctx, searches.Now), a) // if it stays pending, it asks for /ending
 }
 
-// QueuedPage is like [Handler.SettledPage], but also waits for its turn in the queue. It is for an
-// answer that cannot ask again. isPending reports that the time was too short all the same.
+// QueuedPage is like [Handler.SettledPage], but also waits for its turn in the search queue. It is for responses
+// that cannot fetch the results later. isPending reports that a search had still not finished when the time ran out.
 func (h *Handler) QueuedPage(r *http.Request, a address.Address) (p *Page, isPending bool) {
 	ctx, cancel := context.WithTimeout(r.Context(), h.ScaleTimeout(pageSearchWait))
 	defer cancel()

@@ -15,10 +15,10 @@ import (
 // maxRandomEvents is the maximum length of one random walk.
 const maxRandomEvents = 200
 
-// addRandomEvents returns the address of a run that goes on from the given address's step with
-// random events, and a note about the draw to append to its URL. The form gives the "seed", the
-// most "events" to add, and in "stop" whether to end when a promised rule breaks or a value
-// changes. All possible events are equally likely, and the same seed gives the same ones.
+// addRandomEvents continues the run of a with random events, from the step shown. It returns the new address, and a
+// note about the draw to append to its URL. The form has the "seed" and the most "events" to add. Its field "stop"
+// can end the walk early, when a promised property is violated or a value changes. All possible events are equally
+// likely, and the same seed gives the same events.
 func addRandomEvents(a address.Address, form url.Values) (to address.Address, note string, err error) {
 	seed, bad := strconv.ParseUint(form.Get("seed"), 10, 32)
 	if bad != nil {

@@ -71,7 +71,8 @@ func bannerVerdict(b export.NarrativeBanner) Verdict {
 	return Verdict{Tone: b.Tone, Mark: b.Mark, Key: b.Line, More: b.Remark, Step: b.RemarkStep}
 }
 
-// State returns what is true at the step, whichever of the two lines says it.
+// State returns the verdict on the step. If the headline itself states the outcome, the verdict's Key is the
+// headline's text.
 func (h Headline) State() Verdict {
 	v := h.Verdict
 	if h.isOutcome {
@@ -129,7 +130,8 @@ func (h Headline) announcement(r *Run, at position) string {
 	return page.Announcement(step+" "+h.Text+". "+v.Key, v.More, changes)
 }
 
-// bareNarrative returns the narrative of r without a guide, so that it starts no search. An opened file has no other.
+// bareNarrative returns the narrative of r without a guide, so that it starts no search. It is the only kind of
+// narrative that an opened file has.
 func (r *Run) bareNarrative() export.Narrative {
 	account := r.account
 	if account == nil {
@@ -149,8 +151,8 @@ func walkthroughURL(r *Run) string {
 	return r.places.Tour(r.addr.Scenario, false)
 }
 
-// hasWatchedMainRun reports whether the step shown is at or after the failure or the end of the report's own run, or of
-// the shorter one that the start page plays.
+// hasWatchedMainRun reports whether the reader has watched a main run up to its failure or its end. The main runs
+// are the report's own run and the shorter run that the start page plays.
 func hasWatchedMainRun(r *Run) bool {
 	s := r.addr.Scenario
 	report, _ := r.places.ReportRun(s)

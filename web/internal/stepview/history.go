@@ -45,8 +45,8 @@ func (r *Run) history() (h *timeline.History) {
 	return h
 }
 
-// historyNotices says so if the timeline lacks the history that the address asks for, or some of its
-// lanes.
+// historyNotices returns a notice if the timeline cannot show the history that the address asks for, or omits some
+// lanes of it.
 func (p *Page) historyNotices() []page.Notice {
 	switch key, menu := p.Run.addr.Look.History, p.Timeline.histories; {
 	case menu == nil:

@@ -71,9 +71,9 @@ func nodeMenuSwitches(r *Run, component string) []engine.Switch {
 	return all
 }
 
-// versionMenuLabel returns the text on the button of a component's version menu: the titles of its
-// non-default choices and true, or else "version" and false. If isSwitchedOn, the patch switch
-// shows the version already, so that is left out.
+// versionMenuLabel returns the text on the button of a component's version menu. The text lists the titles of the
+// choices that differ from the default, and isOther is true. Without such choices, the text is "version". If
+// isSwitchedOn is set, the version is left out, since the patch switch shows it already.
 func versionMenuLabel(r *Run, component string, isSwitchedOn bool) (label string, isOther bool) {
 	var titles []string
 	for _, sw := range nodeMenuSwitches(r, component) {
@@ -102,9 +102,9 @@ func switchMenuItems(r *Run, sw engine.Switch) []menuItem {
 	return all
 }
 
-// applyToAllLink returns the link "on all", which gives all components the entry of versions whose
-// key is version. It returns the zero link if that is not possible, or if the result equals the
-// setup alone, which has that version on one component.
+// applyToAllLink returns the link "on all", which gives every component the version with the given key. alone is the
+// setup in which only one component gets that version. The link is zero if the version cannot be applied, or if the
+// result would equal alone.
 func applyToAllLink(r *Run, versions []compare.Version, version string, alone engine.Setup) page.Link {
 	for _, v := range versions {
 		if all, err := r.setup.With(v.Set...); v.Key == version && err == nil && all != alone {

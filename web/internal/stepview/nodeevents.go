@@ -105,8 +105,8 @@ func whyImpossible(r *Run, e engine.EventInfo) (tip string) {
 	return tip
 }
 
-// nodeForEvent returns the key of the stage node that lists e: that of e's component, or otherNode
-// if the component is not drawn.
+// nodeForEvent returns the key of the stage node that lists e. That is the node of e's component, or otherNode if
+// the component is not drawn.
 func nodeForEvent(r *Run, e engine.EventInfo) string {
 	if slices.ContainsFunc(r.Stage().Scene.Nodes, func(n scene.Node) bool { return n.Key == e.Component }) {
 		return e.Component
@@ -158,9 +158,9 @@ func (s eventSlot) hasOptionalFault() bool {
 	return s.event != nil && s.event.isFault() && !s.event.comesNextInRun()
 }
 
-// fillSlots gives n's enabled events the buttons that plan has for the node, and leaves the rest in n.overflow, the
-// menu. Each event takes its own slot first, so that buttons stay where they are. The others then borrow a slot, in
-// the order of their claims.
+// fillSlots assigns the enabled events of n to the buttons that plan has for the node. Events without a button stay
+// in n.overflow, the menu. Each event takes its own slot first, so that buttons stay where they are. The other
+// events may then borrow a slot, beginning with the run's next event.
 func (n *nodeEvents) fillSlots(plan slotPlan) {
 	n.overflow, n.slots, n.isFixed = slices.Clone(n.enabled), make([]eventSlot, plan.size()), plan.limit > 0
 	if plan.hasSpare() {
@@ -183,8 +183,9 @@ func (n *nodeEvents) fillSlots(plan slotPlan) {
 	n.setButtonTexts()
 }
 
-// fillOwnSlots puts into each planned slot an event that belongs there, and prefers the run's next event. If a slot
-// has two choices, it returns the second, which deserves a button too. It does so only for the first such slot.
+// fillOwnSlots fills each planned slot with an enabled event that belongs there, and prefers the run's next event.
+// If a slot has two choices of one action, it places the first and returns the second, which deserves a button too.
+// It does so only for the first such slot.
 func (n *nodeEvents) fillOwnSlots(plan slotPlan) (alternative *Event) {
 	for i, planned := range plan.slots {
 		n.slots[i].widest = planned.widest
@@ -207,8 +208,8 @@ func (n *nodeEvents) areTwoChoices(events []Event) bool {
 	return events[0].Event.Action == events[1].Event.Action && n.command(events[0]) != n.command(events[1])
 }
 
-// needsButton reports whether the menu is not enough for an event: it is the run's next event, or no button has its
-// action yet. Other faults can stay in the menu.
+// needsButton reports whether an event needs a button, and not only a menu item. That is so if n.showsAll is set,
+// for the run's next event, and for an event whose action has no button yet, unless it is a fault.
 func (n *nodeEvents) needsButton(e Event) bool {
 	if n.showsAll || e.comesNextInRun() {
 		return true
@@ -216,8 +217,9 @@ func (n *nodeEvents) needsButton(e Event) bool {
 	return !e.isFault() && !n.showsAction(e.Event.Action)
 }
 
-// findButton lends an event a blank slot, or the slot of a fault. Without either, the row of buttons grows if it
-// may. If it may not, only the run's next event displaces another event.
+// findButton tries to give an event a button. It takes a blank slot, or else the slot of a fault. Failing that, it
+// adds a slot, unless the number of slots is fixed. In that case only the run's next event gets a button, by
+// displacing the event in the last slot.
 func (n *nodeEvents) findButton(e Event) {
 	if n.lendSlot(e, eventSlot.isBlank) {
 		return
@@ -276,8 +278,8 @@ func (n *nodeEvents) command(e Event) string {
 	return eventCommand(e.Choice)
 }
 
-// setButtonTexts sets the command of each slot that has an event. One that would read like an
-// earlier button also names its arguments.
+// setButtonTexts sets the text of each slot that has an event. If a text equals the text of an earlier button, the
+// event's arguments are added to it.
 func (n *nodeEvents) setButtonTexts() {
 	taken := map[string]bool{}
 	for i, slot := range n.slots {

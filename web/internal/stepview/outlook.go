@@ -74,8 +74,8 @@ func playAheadButton(r *Run, id, label string, step int) button {
 	return playButton(r, id, label, to, r.addr.Step)
 }
 
-// leaveAloneButton returns "Run to the end", which plays r's tail. It is the zero button unless Next
-// takes another way than that.
+// leaveAloneButton returns "Run to the end", which plays r's tail. It is the zero button if r has no tail, or if
+// Next follows the tail anyway.
 func leaveAloneButton(r *Run) button {
 	if f := r.forecast; f.Trace.Len() == f.Own || slices.Equal(f.Schedule, r.ahead().Schedule) {
 		return button{}

@@ -132,9 +132,9 @@ func (r *Run) addressForm() page.AddressForm {
 	return page.AddressForm{Action: r.places.Path(r.addr.Page() + "/go"), Query: r.addr.At(r.addr.Step).Query()}
 }
 
-// scriptAttributes returns the data attributes for the page's script, each only if it applies:
-// where to poll for the answer to a question, that a search is pending, the length of the tail, the
-// way to harm in its place, and p.StepURL.
+// scriptAttributes returns the data attributes for the page's script. They always have the last step drawn. Where
+// they apply, they also have the URL to poll for the answer to a question, a flag for a pending search, the length
+// of the tail, the address of the steps that Play adds, and p.StepURL.
 func (p *Page) scriptAttributes() templ.Attributes {
 	a := templ.Attributes{"data-drawn": fmt.Sprint(p.position.lastDrawn())}
 	if p.Query != nil && p.Query.Again != "" {

@@ -82,7 +82,8 @@ func newChallenge(r *Run, posed engine.Posed) *Challenge {
 	return c
 }
 
-// judgeAttempt returns the score of r in its challenge. That of an unscored task says only whether it is solved.
+// judgeAttempt returns the score of r in its challenge. For an unscored task, the score says only whether the task
+// is solved.
 func judgeAttempt(r *Run) challenge.Score {
 	posed, taken := r.challenge, r.addr.Play
 	if places.IsUnscored(posed) {
@@ -101,8 +102,8 @@ func findDeadEnd(r *Run) (since int, ok bool) {
 	return challenge.DeadEnd(posed, r.trace, r.addr.Step)
 }
 
-// offersNobody reports whether the player may answer "Nobody can". The task with the patch first
-// wants a run in which the patch acts, or all hints taken.
+// offersNobody reports whether the player may answer "Nobody can". In the task with the patch, the player must first
+// build a run in which the patch takes effect, or take all hints.
 func (c *Challenge) offersNobody() bool {
 	switch {
 	case c.Mends(), c.taken.None:

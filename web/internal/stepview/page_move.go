@@ -20,7 +20,8 @@ import (
 // maxTriedEvents bounds the key events among which the command "move" looks for one whose move helps.
 const maxTriedEvents = 8
 
-// A movedEvent is the event of a run at another moment, with its strips.
+// A movedEvent is an event that the reader moves to another moment of its run. Its strips show the result of moving
+// it to each moment.
 type movedEvent struct {
 	*resolve.Move
 	original, result *Run // each at the step of the event
@@ -36,9 +37,9 @@ func stripsAddress(r *Run, step int) address.Address {
 	return r.forecast.StepInto(r.addr, step).Moved(address.Move{To: step, IsPatched: roleWord(r.setup) == patchedWord})
 }
 
-// reorderButton returns the link to the strips of the key event that is shown, or else to those of the run's
-// failure, of the patch's effect or of its race. It is the zero button unless moving one of them changes whether
-// the run fails.
+// reorderButton returns "Reorder", the link to the strips on which an event can be moved. It takes the first of
+// these events whose position decides whether the run fails: the key event shown, the failure, the event at which
+// the patch takes effect, and the event of the race. If there is none, it returns the zero button.
 func reorderButton(r *Run) button {
 	if !r.offers(withStrips) || r.addr.Look.History != "" {
 		return button{}
@@ -72,8 +73,9 @@ func keySteps(r *Run) (steps []int) {
 	return steps
 }
 
-// orderMatters reports whether the event of a step has moments that fail and others that do not, in r's versions or
-// unpatched. So a node's switch does not take the button away.
+// orderMatters reports whether the run fails with the event of a step at some of the given moments, but not at
+// others. It tries both r's versions and the unpatched code, so that switching a node's patch on does not remove the
+// button "Reorder".
 func orderMatters(r *Run, step int, moments []int) (matters bool) {
 	known := summarize(r, "order", func() *sync.Map { return new(sync.Map) }) // one summary for all steps, since few are kept
 	if cached, ok := known.Load(step); ok {
@@ -86,7 +88,8 @@ func orderMatters(r *Run, step int, moments []int) (matters bool) {
 	return matters
 }
 
-// dragAttributes tell the script that key events can be dragged, and on which strip r is.
+// dragAttributes returns the attributes that tell the script that key events can be dragged, and which strip
+// (unpatched or patched) belongs to r.
 func dragAttributes(r *Run) templ.Attributes {
 	if !r.offers(withStrips) {
 		return nil
@@ -94,8 +97,9 @@ func dragAttributes(r *Run) templ.Attributes {
 	return templ.Attributes{"data-drags": roleWord(r.setup)}
 }
 
-// helpfulMove returns the strips of the event that fails at a step if some moment ends well, or else those
-// of the nearest earlier key event with such a moment, or else those of the failing one.
+// helpfulMove returns the address of the strips for an event that can be moved so that the run ends well. It tries
+// the event at the step failure first, and then earlier key events, the nearest first. If no move helps, it returns
+// the strips of the failing event.
 func helpfulMove(r *Run, failure int) address.Address {
 	candidates := []int{failure}
 	for _, e := range slices.Backward(r.timeline().Events) {
@@ -107,7 +111,8 @@ func helpfulMove(r *Run, failure int) address.Address {
 	return stripsAddress(r, candidates[max(0, slices.IndexFunc(candidates, helps))])
 }
 
-// drawing returns the timeline of the original run with the strips. Its names pick another event.
+// drawing returns the timeline of the original run, with the strips. Clicking the name of an event opens the strips
+// for that event.
 func (m *movedEvent) drawing() timeline.Drawing {
 	r := m.original
 	d := timeline.Drawing{Tracks: []timeline.Track{{Run: r.timeline()}}, Step: r.addr.Step, Last: lastTailStep(r.forecast), IsOwn: r.isOwn, Tools: stripTools(m)}

@@ -71,7 +71,8 @@ func (p *Page) buildModelPair() {
 	p.Headline.addButton("side-by-side", "Stop comparing", p.Headline.Endings.list[0].link)
 }
 
-// setPairHeadline sets the headline of two runs, with a link to their first difference, and from there on to their end.
+// setPairHeadline sets the headline of two runs. It links to their first difference or, once the reader has reached
+// that difference, to their end.
 func (p *Page) setPairHeadline(first, second export.Narrative) {
 	pair, at := runPair{p.Runs[0], p.Runs[1]}, p.position
 	var difference *compare.Difference
@@ -156,9 +157,9 @@ func (rp runPair) firstDifferingNode() string {
 	return rp.a.trace.Event(d.Step).Component
 }
 
-// firstDifference returns the first difference between the two runs that matters to a reader: an
-// event that happens in only one, or a cell that is pinned or belongs to a broken rule. Without
-// one, it returns the first of any kind, or false if the runs never differ.
+// firstDifference returns the first difference between the two runs that matters to a reader. That is an event that
+// happens in only one run, or a cell that is pinned or belongs to a violated property. If no difference matters, it
+// returns the first of any kind. It returns false if the runs never differ.
 func (rp runPair) firstDifference() (compare.Difference, bool) {
 	about, ok := rp.a.analysis.MainViolation()
 	if !ok {

@@ -44,7 +44,8 @@ func (c *Challenge) sections() []page.NavLink {
 	return slices.DeleteFunc(all, func(link page.NavLink) bool { return link.Href == "" })
 }
 
-// attemptTab returns the story of a task. It ends at the step shown, and has neither an outlook nor a cure.
+// attemptTab returns the tab "Story" of a task. The story ends at the step shown, and tells neither what can still
+// happen nor how to fix it.
 func (p *Page) attemptTab() tab {
 	r := p.Run
 	return tab{storyTabID, "Story", func() templ.Component {
@@ -120,7 +121,8 @@ func (r *Run) offersEvent(e engine.EventInfo) bool {
 	return !r.challenge.IsTask() || r.challenge.Button(e.Code) >= 0
 }
 
-// planTaskSlots gives a node one slot for each button of a task that its events are on.
+// planTaskSlots plans the buttons of a node in a task. The task assigns each event to a button, and the events of
+// the node that share a button share a slot.
 func planTaskSlots(task engine.Posed, kinds []engine.EventKind, events []engine.EventInfo) (plan slotPlan) {
 	slices.SortStableFunc(events, func(a, b engine.EventInfo) int { return task.Button(a.Code) - task.Button(b.Code) })
 	for _, own := range groupBy(events, func(e engine.EventInfo) string { return strconv.Itoa(task.Button(e.Code)) }) {

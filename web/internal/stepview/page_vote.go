@@ -8,8 +8,8 @@ import (
 	"interleave/web/internal/page"
 )
 
-// concealOutlook takes from a page all that tells where the next events lead. The tail, the guide and
-// the effects of each event are left out while it is built: see hiddenByVote.
+// concealOutlook removes from a page everything that tells where the next events lead. The tail, the guide and the
+// effects of each event are already left out when the page is built: see hiddenByVote.
 func (p *Page) concealOutlook() {
 	p.setHeadline(p.Headline.Text, newVerdict(fix.Question, "The vote is open: which event do you choose?"))
 	p.Headline.walkthrough = ""
@@ -22,8 +22,8 @@ func (p *Page) concealOutlook() {
 	p.Tabs.open = p.valuesTab().id
 }
 
-// linkControlsToVotes lets Back and Next lead to the vote on their step of the whole
-// run. So a teacher can reach a step without ever showing its ordinary page.
+// linkControlsToVotes makes Back and Next lead to the vote pages of the neighbouring steps of the whole run. So a
+// teacher can reach a step without ever showing its ordinary page.
 func (p *Page) linkControlsToVotes(whole *Run) {
 	a := whole.addr
 	voteOn := func(to address.Address) page.Link { return page.Link{Href: whole.places.Beside(to, "vote")} }
@@ -42,8 +42,8 @@ func (p *Page) linkControlsToVotes(whole *Run) {
 	}
 }
 
-// linkEventsToVotes does the same for the events of a vote. It must be called before the stage is built,
-// whose buttons copy the links.
+// linkEventsToVotes makes each next event lead to the vote page of the resulting step, if a vote is open. It must be
+// called before the stage is built, whose buttons copy the links.
 func (p *Page) linkEventsToVotes() {
 	whole := p.Run.votedRun
 	if whole == nil {

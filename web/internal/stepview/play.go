@@ -37,9 +37,10 @@ func (p *player) attributes() templ.Attributes {
 	return a
 }
 
-// knownKeyEvents returns the key events after the patch has taken effect at which Play need not rest: those that
-// the unpatched run has at the same step while it can still pass, those that only repeat an earlier one, and a bare
-// convergence, which the last headline tells. From the unpatched failure on, even an equal event is part of the fix.
+// knownKeyEvents returns the steps of the key events at which Play need not pause, because they tell nothing new.
+// All of them come after the patch has taken effect. A key event is known if it repeats an earlier key event, or if
+// it only marks convergence, which the last headline reports. It is also known if the unpatched run has it at the
+// same step and can still pass there. Once the unpatched run has failed, even an equal event is part of the fix.
 func knownKeyEvents(r *Run) (known []int) {
 	f, unpatched := r.ahead(), r.account.UnderRole(engine.SetupShipped)
 	if f != r.forecast || f.Marks.Acts < 0 || unpatched == nil {

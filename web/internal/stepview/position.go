@@ -15,9 +15,8 @@ type position struct {
 	step, runLength, last int  // last is the last step, including the tail
 }
 
-// newPosition returns the step shown, the run's length and the last step for one run, or for two of
-// the same address. The last step is the end of the longest tail that the reader may see, or else
-// of the run.
+// newPosition returns the position of one run, or of two runs of the same address. Its last step is the end of the
+// longest tail that the reader may see. Without such a tail, it is the end of the run.
 func newPosition(runs ...*Run) position {
 	first := runs[0]
 	p := position{run: first, step: first.addr.Step + first.addr.Tail, runLength: first.trace.Len(), last: first.trace.Len()}
@@ -48,7 +47,8 @@ func (r *Run) CountSteps() (step, last int) {
 	return at.step, at.lastDrawn()
 }
 
-// link returns the link to a step of the run, of its tail, or of the way to harm in its place.
+// link returns the link to step n. That step may be in the run, in its tail, or in the counterexample that Next
+// follows in place of the tail.
 func (p position) link(n int) page.Link {
 	r := p.run
 	to := r.addr.InTail(0).At(min(n, p.runLength))

@@ -169,7 +169,8 @@ func (r *Run) link(a address.Address, command string) page.Link {
 	return page.Link{Href: r.places.Href(a)}
 }
 
-// linkAway is like link for another run. If that has no room for a branch of r, its page says so.
+// linkAway is like link, but for an address of a different run. If that address has no room for one of r's branches,
+// the link makes its page say so.
 func (r *Run) linkAway(a address.Address, command string) page.Link {
 	link := r.link(a, command)
 	if link.Href != "" {

@@ -44,8 +44,8 @@ var commonLabels = map[string]string{
 	"minimal": "A minimal run", "control": "The control run", "patched": "The patched run", "limit": "A limitation",
 }
 
-// matchingPreset returns the preset that r's address names. A run that a reader has made is none, even if it has
-// the same events.
+// matchingPreset returns the preset that r's address names. A run that a reader has built does not count as a
+// preset, even if it has the same events.
 func matchingPreset(r *Run) (engine.Preset, bool) {
 	presets := r.addr.Scenario.Presets
 	if i := slices.IndexFunc(presets, func(p engine.Preset) bool { return p.Name == r.addr.Preset }); i >= 0 {

@@ -48,7 +48,8 @@ func formatLabel(f export.Format, sc *engine.Scenario) string {
 	return f.Title + " for " + bed
 }
 
-// addPicture offers the picture of the step. A static site has only that of each report's failure.
+// addPicture adds the picture of the step to the share menu. A static site has only one picture for each report,
+// which shows its failure.
 func (r *Run) addPicture(s *page.Share) {
 	id := r.addr.Scenario.ID
 	s.PictureName = id + ".png"

@@ -34,9 +34,9 @@ type plannedSlot struct {
 	oneAtATime bool
 }
 
-// planSlots assigns the events of one node to slots, the fixed positions of its buttons. Events of
-// one of kinds, or else of one action, share a slot; faults of no kind get none. Shared slots are
-// split up if that needs no more slots, or at most fewSlots.
+// planSlots assigns the events of one node to slots, the fixed positions of its buttons. Events of the same kind
+// share a slot. Events of no kind share a slot by action, except faults, which get none. Each choice of an action
+// then gets its own slot, if that needs no more slots than before, or at most fewSlots.
 func planSlots(kinds []engine.EventKind, events []engine.EventInfo) slotPlan {
 	var plan slotPlan
 	rest := slices.Clone(events)
@@ -66,8 +66,8 @@ func planSlots(kinds []engine.EventKind, events []engine.EventInfo) slotPlan {
 	return plan
 }
 
-// limited returns a copy of p with at most fewSlots, or one less in the box of a replica that has no
-// room for so many. Kinds of event that lose their slot borrow a blank one.
+// limited returns a copy of p with at most fewSlots slots. In the box of a replica, the limit is one less if a
+// button's text is too wide. A kind of event that loses its slot has to borrow a blank slot.
 func (p slotPlan) limited(isInBox bool) slotPlan {
 	p.limit = fewSlots
 	isWide := func(slot plannedSlot) bool { return stage.TextWidth(slot.widest) > buttonRoom }
@@ -78,8 +78,8 @@ func (p slotPlan) limited(isInBox bool) slotPlan {
 	return p
 }
 
-// newPlannedSlot returns the slot that the events share. Their names decide its width, unless
-// kind does.
+// newPlannedSlot returns the slot that the events share. Its width comes from kind.Widest or, if that is empty, from
+// the widest button text of the events.
 func newPlannedSlot(kind engine.EventKind, events []engine.EventInfo) plannedSlot {
 	slot := plannedSlot{events: events, widest: capitalizeAndTruncate(kind.Widest), oneAtATime: kind.OneAtATime}
 	if kind.Widest == "" {

@@ -35,7 +35,8 @@ func (m *movedEvent) drawStrip(i int) timeline.Strip {
 	return drawn
 }
 
-// blocks returns those of each strip. A strip whose version lacks the event has none.
+// blocks returns the [reorder.Block] values of each strip: the ranges of moments to which the event cannot move. A
+// strip whose version lacks the event has none.
 func (m *movedEvent) blocks() [][]reorder.Block {
 	r := m.original
 	return summarize(r, fmt.Sprint("blocks ", r.addr.Step), func() [][]reorder.Block {
@@ -49,8 +50,9 @@ func (m *movedEvent) blocks() [][]reorder.Block {
 	})
 }
 
-// blockedStretch lets an impossible moment of a strip lead to the move of the other event, or else to the
-// page that says why the two cannot change their order.
+// blockedStretch adds a link to a stretch at which the event cannot happen. If delaying the other event gives the
+// wanted order, the link makes that move. Otherwise, on the strip of the run's own versions, it leads to the page
+// that explains why the two events cannot be swapped.
 func (m *movedEvent) blockedStretch(part timeline.Stretch, b reorder.Block, strip int) timeline.Stretch {
 	r := m.original
 	if b.Remedy == reorder.DelayOther {
@@ -68,7 +70,8 @@ func (m *movedEvent) blockedStretch(part timeline.Stretch, b reorder.Block, stri
 	return part
 }
 
-// appendStretch adds the stretch of one moment, or lets the last one go on.
+// appendStretch appends the stretch of one moment. If the last stretch says the same, it extends that stretch
+// instead.
 func appendStretch(all []timeline.Stretch, part timeline.Stretch) []timeline.Stretch {
 	last := len(all) - 1
 	if last < 0 || !saysTheSame(all[last], part) {
@@ -93,7 +96,8 @@ func (m *movedEvent) whyImpossible(strip int) string {
 	return "only the patched run has this event"
 }
 
-// stretchOf says whether the run of a possible moment fails. It is green only with the ✓ of its page.
+// stretchOf returns the stretch for a possible moment, which says whether the run fails with the event there. The
+// stretch is green only if the page of that run shows ✓.
 func (m *movedEvent) stretchOf(moment reorder.Moment) timeline.Stretch {
 	part := timeline.Stretch{First: moment.To, Last: moment.To, Text: joinNonEmpty(": ", "no failure", m.resultOf(moment))}
 	switch {
@@ -107,7 +111,8 @@ func (m *movedEvent) stretchOf(moment reorder.Moment) timeline.Stretch {
 	return part
 }
 
-// resultOf says what the event does at a moment, such as "refused". It is "" if it does the same at all.
+// resultOf says what the event does at a moment, such as "refused". It returns "" if the event does the same at
+// every moment.
 func (m *movedEvent) resultOf(moment reorder.Moment) string {
 	doesOther := func(other reorder.Moment) bool { return other.Name != "" && other.Name != moment.Name }
 	if !slices.ContainsFunc(m.Strips, func(s reorder.Strip) bool { return slices.ContainsFunc(s.Moments, doesOther) }) {

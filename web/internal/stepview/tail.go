@@ -20,8 +20,8 @@ func (r *Run) advanceIntoTail(n int) *Run {
 	return later
 }
 
-// wayToHarm returns the account of r followed by the way to harm that Next takes, or nil if Next
-// follows the run and its tail.
+// wayToHarm returns the account of r, continued with the counterexample that Next follows. It returns nil if Next
+// follows the run and its tail instead.
 func (r *Run) wayToHarm() *analysis.Account {
 	if !r.offers(withGuide) {
 		return nil
@@ -29,9 +29,10 @@ func (r *Run) wayToHarm() *analysis.Account {
 	return r.guide.Way
 }
 
-// shortcutToDecidedHarm returns the account of a reader's own run followed by a way to its inevitable
-// failure, or nil unless that way is shorter than the tail. With it, Next keeps to the announced number of
-// steps after the point of no return, where the boxes stop giving outlooks.
+// shortcutToDecidedHarm returns the account of a reader's own run, continued with a counterexample that reaches its
+// inevitable failure sooner than the tail does. It returns nil if there is none. After the point of no return, the
+// boxes stop giving outlooks. This shortcut lets Next still reach the failure in the number of steps that they
+// announced.
 func (r *Run) shortcutToDecidedHarm() *analysis.Account {
 	f, step := r.account.Forecast, r.addr.Step
 	if !r.isOwn || step != f.Own || f.At(step) != analysis.Decided {
@@ -56,8 +57,9 @@ func (r *Run) ahead() *analysis.Forecast {
 	return r.forecast
 }
 
-// wayAhead returns the address of r with the events that Play adds to it at once, so that the timeline
-// draws them: the way to harm, or else the tail of a reader's own run. ok is false if there are none.
+// wayAhead returns the address of r, extended by the events that Play adds all at once so that the timeline draws
+// them. These are the counterexample that Next follows, or else the tail of a reader's own run. ok is false if there
+// are no such events.
 func (r *Run) wayAhead(last int) (whole address.Address, ok bool) {
 	if way := r.wayToHarm(); way != nil {
 		return way.Forecast.StepInto(r.addr, way.Forecast.Own), true
@@ -68,9 +70,9 @@ func (r *Run) wayAhead(last int) (whole address.Address, ok bool) {
 	return r.forecast.StepInto(r.addr, last), true
 }
 
-// skipsTailForWayToHarm reports whether the tail of a reader's own run does harm in only one order,
-// and Next will take the announced way in its place once it is at the run's last step. Until then
-// the timeline leaves the tail out, as a second forecast.
+// skipsTailForWayToHarm reports whether the timeline leaves out the tail of a reader's own run. It does so before
+// the run's last step, if the tail fails only because of the order that it happens to take. From the last step on,
+// Next follows the announced counterexample instead, so the tail would be a second, competing forecast.
 func (r *Run) skipsTailForWayToHarm() bool {
 	if !r.offers(withGuide) || r.guide.GivesEndings {
 		return false

@@ -8,8 +8,9 @@ import (
 	"interleave/web/internal/places"
 )
 
-// A ticketFailure is what wins a task that declares no property: a failure like that of the run which the start
-// page plays. The zero value stands for any failure of the report's bug, since a draft may have no such run.
+// A ticketFailure is the goal of a task that declares no property. The player must cause the same failure as the run
+// that the start page plays. A draft may have no such run, so the zero value accepts any failure of the report's
+// bug.
 type ticketFailure struct {
 	rule           string
 	isFixedByPatch bool // so a failure that the patch does not prevent is another one

@@ -133,7 +133,7 @@ func (r *Run) timeline() *timeline.Run {
 	return r.cachedTimeline
 }
 
-// ownTimeline is like timeline, but always goes on with the tail.
+// ownTimeline is like timeline, but always continues r with its tail, even if Next follows a counterexample.
 func (r *Run) ownTimeline() *timeline.Run {
 	if r.wayToHarm() == nil {
 		return r.timeline()
@@ -141,8 +141,8 @@ func (r *Run) ownTimeline() *timeline.Run {
 	return summarize(r, "own "+strconv.Itoa(r.trace.Len()), func() *timeline.Run { return timeline.OfForecast(r.forecast) })
 }
 
-// summarize returns the result of compute, which all steps of r share. The topic tells results of
-// one type apart.
+// summarize returns the result of compute, and caches it for all steps of r. The topic tells apart results of the
+// same type.
 func summarize[T any](r *Run, topic string, compute func() T) T {
 	return replays.Summary(r.replays, replays.Subject{Setup: r.setup, Forecast: r.ahead(), Topic: topic}, r.addr.Schedule, compute)
 }

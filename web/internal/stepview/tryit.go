@@ -10,8 +10,9 @@ import (
 	"interleave/web/internal/places"
 )
 
-// tryItButton returns the button with which a reader goes from watching r to acting. It leads to a task that
-// repeating r wins, or to the next one if the reader has made r. Without such a task it starts a run of one's own.
+// tryItButton returns the button that takes a reader from watching r to acting. It leads to a task that can be won
+// by repeating the events of r. If the reader has already built r as a solution, it leads to the next task. Without
+// a suitable task, it starts a new run of the reader's own.
 func tryItButton(r *Run) button {
 	if next := nextTaskButton(r); next.link.IsSet() {
 		return next
@@ -67,7 +68,8 @@ func repeatingWins(r *Run, task engine.Posed) bool {
 	return slices.Equal(task.Events, r.addr.Schedule[:min(start, len(r.addr.Schedule))]) && newTicketFailure(r).happensIn(unpatched, start)
 }
 
-// isSolutionOf reports whether r, which wins a task, is a run that a reader has built there, in any version.
+// isSolutionOf reports whether the reader has built r by hand in the task's setup, in any version. The caller must
+// know that r wins the task.
 func isSolutionOf(r *Run, task engine.Posed) bool {
 	unpatched, _ := compare.WithRole(r.setup, engine.SetupShipped)
 	hasLeftPreset := r.addr.Preset != "" || len(r.addr.Branches) > 0

@@ -33,8 +33,8 @@ func newVersion(r *Run, version whatif.Version, says string) Version {
 		beside: r.link(r.addr.Alone(r.isSecond).Beside(version.Setup), "pair."+version.Key)}
 }
 
-// nodeButtons returns a button for each component that does not run an alternative to the patch yet. The
-// patch has its switches.
+// nodeButtons returns buttons that each switch one component to the given version, for the components that do not
+// run it yet. It returns nil for the patched and the unpatched version, which the patch switches on the nodes cover.
 func nodeButtons(r *Run, version whatif.Version) (all []button) {
 	s := r.addr.Scenario
 	patched, hasPatch := compare.WithRole(r.setup, engine.SetupPatched)

@@ -21,7 +21,8 @@ import (
 // as a branch. So the address needs no part for the question: a page finds it again by asking that branch, and no
 // address can claim an answer that a replay does not give.
 
-// A whatIf is the other order of the race behind a failure. The zero value means that there is none.
+// A whatIf is the run in which the two racing events behind a failure happen in the opposite order. The zero value
+// means that there is no such run.
 type whatIf struct {
 	reorder.Alternative
 	behindRival int // the moment at which moving the race's event gives that order too, or 0
@@ -46,7 +47,8 @@ type whatIfs struct {
 	failures  func() []int
 }
 
-// whatIfsOf returns those of a run. They are one summary, since few are kept.
+// whatIfsOf returns the cached whatIfs of the run f. They share one entry of the summary cache, which keeps only a
+// few entries.
 func whatIfsOf(r *Run, f *analysis.Forecast) *whatIfs {
 	return replays.Summary(r.replays, replays.Subject{Setup: f.Setup, Forecast: f}, f.Schedule, func() *whatIfs {
 		return &whatIfs{failures: sync.OnceValue(func() []int { return failureSteps(f) })}
@@ -64,7 +66,8 @@ func failureSteps(f *analysis.Forecast) []int {
 	return slices.Compact(steps)
 }
 
-// otherOrder returns the zero value unless the model names a race whose other order avoids r's failure at a step.
+// otherOrder returns the opposite order of the race behind r's failure at the given step. It returns the zero value
+// unless the model names a race whose opposite order avoids that failure.
 func otherOrder(r *Run, failure int) whatIf { return otherOrderOf(r, r.account, failure) }
 
 // otherOrderOf is like otherOrder for any run of r's model.
@@ -109,8 +112,8 @@ func otherOrderButton(r *Run, failure int) button {
 	return button{}
 }
 
-// askedWhatIf returns the other order that r follows, and the branch that has asked for it. The account
-// is nil if there is none.
+// askedWhatIf reports which "What if" question r answers. It returns the order that r follows, and the account of
+// the failing branch on which the question was asked. The account is nil if r answers no question.
 func askedWhatIf(r *Run) (whatIf, *analysis.Account) {
 	if !r.addr.Look.Ending || !r.offers(withStrips) || r.addr.Scenario.Race == nil {
 		return whatIf{}, nil
@@ -139,7 +142,8 @@ func (w whatIf) isFollowedBy(r *Run) bool {
 	return startsWith(other.Forecast.Schedule, r.addr.Schedule)
 }
 
-// setWhatIfHeadline heads an other order with its question where it departs, and with its answer where it ends.
+// setWhatIfHeadline sets the headline if the run answers a "What if" question. Just before the run departs from the
+// failing order, the headline is the question. At the end of the new order, it is the answer.
 func (p *Page) setWhatIfHeadline() {
 	r := p.Run
 	r.tryModelCall(func() {
@@ -177,8 +181,8 @@ func (w whatIf) answer(f *analysis.Forecast) string {
 	return cmp.Or(w.Answer(engine.Moment{Trace: f.Trace, Step: len(w.Schedule), Harm: -1, Acts: f.Marks.Acts}), avoided)
 }
 
-// otherMomentsButton returns the link to the strips of the asking run, with the race's event behind its rival.
-// It is the zero button unless that move avoids the failure.
+// otherMomentsButton returns "Try other moments", a link to the strips of the failing run, asking. There, the race's
+// event is moved after the event that it races with. It is the zero button unless that move avoids the failure.
 func otherMomentsButton(r *Run, w whatIf, asking *analysis.Account) button {
 	if w.behindRival == 0 {
 		return button{}

@@ -104,8 +104,8 @@ func (c *accountCache) predictPreset(setup engine.Setup, schedule engine.Schedul
 	return f
 }
 
-// ensureDecidedSteps has the [Source] run [Forecast.Search] on a's forecast if that is still due.
-// If the source declines, [Account.IsPending] becomes true. It returns a.
+// ensureDecidedSteps asks the [Source] to run [Forecast.Search] on a's forecast, if the forecast is still pending. If
+// the source declines, [Account.IsPending] becomes true. It returns a.
 func (a *Account) ensureDecidedSteps() *Account {
 	if a.Forecast != nil && a.Forecast.IsPending {
 		a.Forecast = a.source.Decide(a.Forecast).forAudience(a.audience)
@@ -114,8 +114,8 @@ func (a *Account) ensureDecidedSteps() *Account {
 	return a
 }
 
-// IsPending reports whether results are missing because the [Source] has declined a search, for
-// this account or for one of the same run under another setup.
+// IsPending reports whether results are missing because the [Source] has declined a search. That may be a search for
+// this account, or for the same run under another setup.
 func (a *Account) IsPending() bool { return a.isPending }
 
 // shownStep returns the number of the step that a's address selects, which may lie in the tail. The
@@ -159,8 +159,9 @@ func (a *Account) UnderRole(role engine.SetupRole) *Account {
 	return resultOrZero(func() *Account { return a.Under(setup) })
 }
 
-// WithoutTail returns a's address, cut back to its preset's own events if a reader has only stepped
-// on into that preset's tail. Any other address is returned unchanged.
+// WithoutTail returns a's address without the tail steps that a reader has added to a preset. If the schedule is a
+// preset's events followed by the start of that preset's tail, it is cut back to the preset's events. Any other
+// address is returned unchanged.
 func (a *Account) WithoutTail() address.Address {
 	at := a.At
 	if at.Preset == "" || a.Forecast == nil {
@@ -201,8 +202,9 @@ func (a *Account) RunEnding() Ending {
 
 // baselineForecast returns the forecast to compare a's ending with, or nil if there is none.
 //
-// It is the same run unpatched, with one exception. If only the patch makes this run fail, then a third
-// version that behaves differently and ends well is compared with the patch, whose regression it avoids.
+// That is normally the same run unpatched. The exception is a regression, where the patched run may end badly and the
+// unpatched run does not. If a's version ends well and behaves differently from the unpatched version, it has avoided
+// that regression, so it is compared with the patched run.
 func (a *Account) baselineForecast() *Forecast {
 	settled := func(role engine.SetupRole) *Forecast {
 		other := a.UnderRole(role)
@@ -247,8 +249,8 @@ func (a *Account) Endings() []NamedEnding {
 	return all
 }
 
-// MissingPatches returns the components that also need the patch for the run and its tail to do no
-// harm. None of them can be left out. It returns nil unless the run does harm, some components have
+// MissingPatches returns the components that also need the patch for the run and its tail to pass. The list is
+// minimal: no single component can be left out. It returns nil unless the run or its tail fails, some components have
 // the patch already, and patching the others helps.
 func (a *Account) MissingPatches() (components []string) {
 	shipped, patched := a.UnderRole(engine.SetupShipped), a.UnderRole(engine.SetupPatched)

@@ -7,13 +7,15 @@ import (
 	"interleave/engine/address"
 )
 
-// The outlook of an [Account] names the nearest harm that its own search has found. Side by side, two
-// of those can suggest a difference between the versions that is none. This file chooses what a box
-// announces instead. Each box replays the other's counterexample, and uses it if its own is missing or
-// is a longer way to the same failure. A box also prefers the reported bug to an unrelated failure.
+// The outlook of an [Account] names the nearest failure that its own search has found. Two versions are searched
+// separately, so their outlooks can differ even if the versions have the same failures. This file chooses what a box
+// announces instead. Each box replays the counterexamples of the other boxes. It adopts a counterexample if it has
+// none, or if its own is a longer way to the same failure. A box also prefers the reported bug to an unrelated
+// failure.
 
-// preferReportsHarm returns the outlook of the step shown, or one with a longer way to the report's
-// harm if that outlook may hide it.
+// preferReportsHarm returns the outlook of the step shown. The nearest failure may be an unrelated problem that hides
+// the report's bug. In that case it searches again without the properties that this failure violates, and prefers a
+// counterexample of the report's bug, even if that is longer.
 func (a *Account) preferReportsHarm() *Outlook {
 	o := a.Outlook()
 	if !(ranking{}).outranks(a.rankOutlook(o)) {
@@ -35,8 +37,8 @@ func (a *Account) preferReportsHarm() *Outlook {
 	return a.tryWay(a.tryWay(o, seen.way.events), f.Schedule[step:])
 }
 
-// rankOutlook ranks the failure of an outlook, apart from its distance. For a version between the shipped
-// and the patched one, getting stuck ranks lower: a reader asks whether the bug is gone.
+// rankOutlook ranks the failure of an outlook, and ignores how many steps away it is. In a version that is neither
+// unpatched nor patched, getting stuck ranks lower, because the reader wants to know whether the bug is gone.
 func (a *Account) rankOutlook(o *Outlook) ranking {
 	isThirdVersion := !isShipped(a.At.Setup) && !isPatched(a.At.Setup)
 	if isThirdVersion && o.IsStuck && !o.Conclusion.IsOtherProblem {
@@ -50,8 +52,8 @@ func (a *Account) predictWay(events engine.Schedule) *Forecast {
 	return a.predict(a.At.Setup, slices.Concat(a.Forecast.Schedule[:a.shownStep()], events))
 }
 
-// tryWay replays events after the step shown. If they do harm that tells more than the outlook o, it
-// returns an outlook with that way, and otherwise o.
+// tryWay replays events after the step shown. If they lead to a failure that outranks the failure of the outlook o,
+// or if o is [HarmUnknown], it returns an outlook with that counterexample. Otherwise it returns o.
 func (a *Account) tryWay(o *Outlook, events engine.Schedule) *Outlook {
 	if len(events) == 0 || o.seen == nil {
 		return o
@@ -72,7 +74,7 @@ func (a *Account) tryWay(o *Outlook, events engine.Schedule) *Outlook {
 	return o
 }
 
-// exchangeWays tries the way of each box in the versions of the others.
+// exchangeWays replays the counterexample of each box in the versions of the other boxes. See tryWay.
 func (g *Guide) exchangeWays() {
 	for i := range g.Boxes {
 		for _, other := range g.Boxes {
@@ -83,7 +85,7 @@ func (g *Guide) exchangeWays() {
 	}
 }
 
-// outlookAsEnding returns the answer of a box that gives the outlook o.
+// outlookAsEnding converts the outlook o to an [Ending], which is the form in which a [Box] holds its answer.
 func (a *Account) outlookAsEnding(o *Outlook) Ending {
 	f, c := a.Forecast, o.Conclusion
 	restIsHarmlessTail := a.shownStep() >= f.Own && f.End == Well
@@ -97,8 +99,8 @@ func (a *Account) outlookAsEnding(o *Outlook) Ending {
 	}
 }
 
-// announcedWay returns the account of the run up to the step shown, followed by the way to the harm
-// that the box announces, or nil if it announces none.
+// announcedWay returns the account of the run up to the step shown, continued with the counterexample that the box
+// announces. It returns nil if the box announces no counterexample.
 func (b Box) announcedWay() *Account {
 	if b.Outlook == nil || len(b.Outlook.Way) == 0 {
 		return nil
@@ -112,9 +114,9 @@ func (b Box) announcedWay() *Account {
 // WayToHarm is like [Account.WayToHarm], for the harm that the box announces.
 func (b Box) WayToHarm() (address.Address, bool) { return b.Of.addressOfHarm(b.Outlook) }
 
-// FailingOrder returns a box with a counterexample from the start of the run's setup, such as a partial upgrade
-// has although this run passes. It is pending until the search has run. ok is false if the search finds no
-// failure, or only one that has nothing to do with the report's bug.
+// FailingOrder returns a box with a counterexample that begins at the initial state of the run's setup. For example,
+// a partial upgrade may pass this run but fail in another order. The box is pending until the search has run. ok is
+// false if the search finds no failure, or only a failure that has nothing to do with the report's bug.
 func (a *Account) FailingOrder() (b Box, ok bool) {
 	b.Setup = a.At.Setup
 	b.Failure = engine.Contain(func() {

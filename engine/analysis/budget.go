@@ -7,7 +7,8 @@ import (
 	"interleave/engine/explore"
 )
 
-// haltedAt tells whether a fault or a bound has halted the system at a step. On pages, a final wait counts too.
+// haltedAt tells whether a fault or a bound has halted the system at a step. On pages, the last step of the tail also
+// counts as halted if the run waits there for the reader: see finalWait.
 func (f *Forecast) haltedAt(step int) condition {
 	switch halt, wait := f.halt(f.Trace.Steps[step].State), f.finalWait(); {
 	case !wait.holds || step < f.Trace.Len():
@@ -22,8 +23,8 @@ func (f *Forecast) haltedAt(step int) condition {
 // endsAlive reports whether the tail is complete, and leaves a system that has not halted.
 func (f *Forecast) endsAlive() bool { return f.isTailComplete() && !f.haltedAt(f.Trace.Len()).holds }
 
-// limitsAfter tells whether a bound alone refuses an event after a move or in its tail, and whether
-// the system has halted where that tail ends.
+// limitsAfter follows a move and its tail. spent tells whether, in any of those states, an event is refused only
+// because of a bound. halted tells whether the system has halted at the end of the tail.
 func (d *declarations) limitsAfter(w *walker, from move) (spent, halted condition) {
 	if d.declared.Spent == nil && d.declared.Halted == nil {
 		return spent, halted
@@ -36,13 +37,16 @@ func (d *declarations) limitsAfter(w *walker, from move) (spent, halted conditio
 	return spent, d.halt(path[len(path)-1].state)
 }
 
-// A refundable state counts the faults of its run, as that of package cluster does.
+// A refundable state counts the faults of its run, as the state of package cluster does. Refund returns the state
+// with those faults available again, and names their bounds.
 type refundable interface {
 	Refund() (state engine.State, bounds string)
 }
 
-// boundsBehindSafety tells whether it may rest on bounds that no failure can follow a node. Unless the
-// scenario declares Spent, it does if a search that gets the run's faults back cannot rule a failure out.
+// boundsBehindSafety is for a node after which no failure is possible. It tells whether that may be true only because
+// of the model's bounds. If the scenario declares Spent, or the state is not refundable, it asks boundsSpentAhead.
+// Otherwise it makes the run's faults available again and repeats the search. The bounds matter unless that search
+// also rules out a failure.
 func (s *search) boundsBehindSafety(f *Forecast, safe node, wantsWidest bool) condition {
 	counted, ok := safe.state.(refundable)
 	if !ok || f.declared.Spent != nil {
@@ -62,8 +66,9 @@ func (s *search) boundsBehindSafety(f *Forecast, safe node, wantsWidest bool) co
 	return stated(bounds)
 }
 
-// boundsSpentAhead tells whether bounds refuse an event in one of the first maxBudgetStates states
-// that can follow from another. It stops at the first such state, unless the widest list is wanted.
+// boundsSpentAhead tells whether a bound refuses an event in any of the first maxBudgetStates states that are
+// reachable from the given state. It stops at the first such state. If wantsWidest is set, it goes on and returns the
+// longest list of bounds.
 func (d *declarations) boundsSpentAhead(w *walker, from engine.State, wantsWidest bool) (spent condition) {
 	if d.declared.Spent == nil {
 		return condition{}

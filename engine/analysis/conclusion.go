@@ -60,8 +60,8 @@ type ranking struct {
 	distance       int // breaks ties
 }
 
-// outranks reports whether r is named in preference to other: the report's bug comes first, then the
-// more severe violation, then the nearer one.
+// outranks reports whether the violation ranked r should be named rather than other. The report's bug comes first,
+// then the more severe violation, then the nearer violation.
 func (r ranking) outranks(other ranking) bool {
 	if r.isOtherProblem != other.isOtherProblem {
 		return other.isOtherProblem

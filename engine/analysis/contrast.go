@@ -8,7 +8,8 @@ import (
 	"interleave/engine"
 )
 
-// Two runs have the same failure if they violate the same property on the same nodes. Their words do not count.
+// Two runs have the same failure if they violate the same property on the same nodes. The texts that describe the
+// violations are not compared.
 
 // A failure is a property about data, answers or progress that a run or its tail violates.
 type failure struct {
@@ -32,7 +33,8 @@ func (f *Forecast) failures() (all []failure) {
 	}
 }
 
-// failureOf returns false unless the run or its tail violates the named property.
+// failureOf returns the failure of the named property. It returns false unless the run or its tail violates that
+// property.
 func (f *Forecast) failureOf(rule string) (failure, bool) {
 	i := f.ruleIndex(rule)
 	found, isNamed := failure{Rule: rule, Step: f.firstViolationStep(i)}, map[string]bool{}
@@ -57,15 +59,15 @@ func (x failure) nodesBeyond(other failure) []string {
 	return slices.DeleteFunc(slices.Clone(x.Nodes), func(node string) bool { return slices.Contains(other.Nodes, node) })
 }
 
-// sharesFailure reports whether another run violates a property on each node on which f does.
+// sharesFailure reports whether other violates the named property too, on every node on which f violates it.
 func (f *Forecast) sharesFailure(rule string, other *Forecast) bool {
 	own, _ := f.failureOf(rule)
 	theirs, ok := other.failureOf(rule)
 	return ok && len(own.nodesBeyond(theirs)) == 0
 }
 
-// A contrast says how the failures of a run differ from those of the same run unpatched. Each field has
-// the most serious failure of its kind, or nil.
+// A contrast says how the failures of a run differ from the failures of the same run unpatched. Each field has the
+// most serious failure of its kind, or nil.
 type contrast struct {
 	Added   *wordedFailure // only this version has it, and cannot avoid it any more
 	Removed *wordedFailure // only the unpatched run violates its property
@@ -79,7 +81,7 @@ type wordedFailure struct {
 	IsPartial bool // the other run violates the property too, but not on these nodes; Failure speaks of all
 }
 
-// Contrast compares the run with the same one unpatched. It returns the zero value for that run itself.
+// Contrast compares the run with the same run unpatched. It returns the zero value if a is itself the unpatched run.
 // The account must have a forecast.
 func (a *Account) Contrast() (c contrast) {
 	unpatched := a.UnderRole(engine.SetupShipped)

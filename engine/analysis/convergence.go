@@ -20,9 +20,10 @@ func (f *Forecast) newComparison() *replicas.Run {
 	return replicas.OfTrace(f.Setup.Scenario(), f.Trace, recovered...)
 }
 
-// Convergence returns the step at which pages announce that the replicas have converged, or -1. The run
-// must end well. From that step on the patch has acted, if it does, all replicas are up, and neither a place
-// nor the model finds a difference again. For a model without [interleave/engine/scene.Data] it is Marks.Agree.
+// Convergence returns the step at which pages announce that the replicas have converged, or -1. It is -1 unless the
+// run ends well. By that step the patch has taken effect, if it ever does. From that step on, all replicas are up,
+// and neither the diagram's data nor the model's own comparison shows a difference. For a model without
+// [interleave/engine/scene.Data], the step is Marks.Agree.
 func (f *Forecast) Convergence() int {
 	if f.End != Well || f.Sign(f.Trace.Len()) != Good {
 		return -1
@@ -38,7 +39,7 @@ func (f *Forecast) Convergence() int {
 	return max(settled, f.Marks.Acts, f.Marks.Agree)
 }
 
-// HasConverged reports whether a step is that of [Forecast.Convergence], or a later one.
+// HasConverged reports whether a step is at or after the step that [Forecast.Convergence] returns.
 func (f *Forecast) HasConverged(step int) bool {
 	from := f.Convergence()
 	return from >= 0 && step >= from

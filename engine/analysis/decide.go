@@ -19,9 +19,9 @@ const (
 	contextCheckInterval = 256     // states between two checks of the context
 )
 
-// Search returns f with its pending results filled in: each step from which every order of fair
-// events does harm is [Decided], and Escape is a harmless order if one is found. A step with too
-// many states to search keeps its outcome. f is not modified. The only error is that of ctx.
+// Search returns f with its pending results filled in. A step becomes [Decided] if every order of fair events from
+// there fails. Escape is set to an order without a failure, if the search finds such an order. A step with too many
+// states to search keeps its outcome. f is not modified. It returns an error only if ctx has ended.
 func (f *Forecast) Search(ctx context.Context) (*Forecast, error) {
 	if !f.IsPending {
 		return f, nil
@@ -116,8 +116,8 @@ func (f *Forecast) findRuleDecidingStep(ctx context.Context, i, step int) decisi
 	return decision{}
 }
 
-// node is a state of the search: a model state, and a bit for each rule of ruleMasks.once that has
-// been met on the way to it.
+// node is a state of the search. It has a model state, and a bit for each property in ruleMasks.once that has been
+// met on the way to that state.
 type node struct {
 	state engine.State
 	met   uint64
@@ -139,10 +139,10 @@ type component struct {
 	mustBreak uint64 // rules that are broken on every path out of it found so far
 }
 
-// search looks for an order of fair events without harm. That is a path to a component in which no
-// fair event waits for ever and each progress rule is met. A state at rest is such a component. The
-// search merges components depth first, as in Couvreur's emptiness check, and stops at the first
-// one that qualifies.
+// search looks for an order of fair events without a failure. Such an order leads to a strongly connected component
+// in which the run can stay forever: no fair event is starved there, and each liveness property is met. A state at
+// rest is such a component. The search merges components depth first, as in Couvreur's emptiness check, and stops at
+// the first component that qualifies.
 type search struct {
 	*walker
 	ruleMasks
@@ -198,9 +198,9 @@ func newSearch(ctx context.Context, f *Forecast, maxStates int) *search {
 	return &search{walker: newWalker(f.Trace.Machine), ruleMasks: f.ruleMasks(), ctx: ctx, model: &f.declarations, maxStates: maxStates, visits: map[node]visit{}}
 }
 
-// applyMove returns the node that m leads to, and a bit mask of the rules that fail there. The
-// parameter failed is that mask for the node from. isHarmless is false if m newly breaks an
-// always-rule that does harm.
+// applyMove returns the node that m leads to, and a bit mask of the properties that do not hold there. The parameter
+// failed is the same mask for the node from. isHarmless is false if m causes a failure by newly violating an
+// invariant.
 func (s *search) applyMove(from node, failed uint64, m move) (to node, failing uint64, isHarmless bool) {
 	failing = s.quiet.Failing(m.state)
 	return node{m.state, from.met | s.once&^failing}, failing, failing&s.harmful&^failed == 0

@@ -10,8 +10,9 @@ import (
 	"interleave/engine/sentences"
 )
 
-// declarations adapts a scenario's [engine.Ending]. Several of its callbacks state a fact by returning
-// text. They are turned into typed results here, so that no other code decides by a sentence.
+// declarations adapts a scenario's [engine.Ending]. Several of its callbacks state a fact by returning text, and
+// return "" if the fact does not hold. Their results become typed values here, so that no other code has to base a
+// decision on a sentence.
 type declarations struct {
 	declared engine.Ending
 	panics   *panicLog
@@ -42,7 +43,7 @@ func callDeclared[A, R any](callback func(A) R, arg A) (result R) {
 	return result
 }
 
-// A condition is a fact that a model states, with its words for it.
+// A condition says whether a fact holds, and has the model's words for that fact.
 type condition struct {
 	holds bool
 	words string
@@ -55,12 +56,13 @@ func (d *declarations) halt(s engine.State) condition {
 	return stated(callDeclared(d.declared.Halted, s))
 }
 
-// spentBounds tells whether bounds of the model alone refuse an event in a state.
+// spentBounds tells whether some event is refused in a state only because of the model's bounds. Its words name those
+// bounds.
 func (d *declarations) spentBounds(s engine.State) condition {
 	return stated(callDeclared(d.declared.Spent, s))
 }
 
-// widerBounds returns the one of two results of spentBounds that lists more.
+// widerBounds takes two results of spentBounds, and returns the result with the longer list of bounds.
 func widerBounds(a, b condition) condition {
 	if len(b.words) > len(a.words) {
 		return b
@@ -76,7 +78,7 @@ func (d *declarations) blockingBound(s engine.State) condition {
 	return stated(d.declared.UsedUp(s))
 }
 
-// benignDifference tells whether the replicas differ at a moment, and may do so.
+// benignDifference tells whether the replicas differ at a moment in a way that the scenario declares correct.
 func (d *declarations) benignDifference(at engine.Moment) condition {
 	if d.declared.RightlyDiffers == nil || !callDeclared(at.Trace.ReplicasDiffer, at.Step) {
 		return condition{}
@@ -87,8 +89,8 @@ func (d *declarations) benignDifference(at engine.Moment) condition {
 // isSameRisk reports whether two rules declare the same risk, so that a reader cannot tell them apart.
 func (d *declarations) isSameRisk(a, b string) bool { return d.describeRisk(a) == d.describeRisk(b) }
 
-// isOtherInstance reports whether the harm that is coming breaks the same rule as the one that is done,
-// but in another way.
+// isOtherInstance reports whether two failures violate the same property but have different descriptions. coming is a
+// failure that lies ahead of its moment, and done is a failure that has happened.
 func (d *declarations) isOtherInstance(coming, done engine.Moment) bool {
 	coming.Step = coming.Harm
 	return coming.Rule == done.Rule && d.describeViolation(coming) != d.describeViolation(done)
@@ -169,9 +171,10 @@ func (d *declarations) describeViolation(at engine.Moment) string {
 	return sentences.Uncapitalize(strings.TrimSuffix(v.Reason, "."))
 }
 
-// summarizeOtherProblem returns the model's synopsis of a violation that is not the report's bug, or the zero
-// value. It is for a wrong answer, or a violation after a fault. If a disk fault destroys a chunk, for example,
-// the invariant's own words would suggest that the bug has done it.
+// summarizeOtherProblem returns the model's synopsis of a violation that is not the report's bug, or the zero value.
+// It applies only to an invariant, and only if the violation is a wrong answer or follows a fault. In those cases the
+// invariant's own words would mislead. For example, if a disk fault destroys a chunk, they would suggest that the bug
+// has destroyed it.
 func (d *declarations) summarizeOtherProblem(at engine.Moment) engine.Synopsis {
 	if !d.wording.namesOtherProblems || at.Harm < 0 {
 		return engine.Synopsis{}

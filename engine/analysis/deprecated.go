@@ -59,8 +59,8 @@ func (f *Forecast) Endings(Replayer) []NamedEnding {
 	return all[:min(len(all), 2)]
 }
 
-// Ending returns how the run ends. But if that is [Well] or [Open], final and without ✓, the sign
-// and text say whether harm can still follow the step shown.
+// Ending returns how the run ends. If that ending is [Well] or [Open], is not pending and has no ✓, the sign and text
+// come from the outlook instead. They then say whether a failure can still follow the step shown.
 //
 // Deprecated: Use [Account.RunEnding] or [Account.Outlook]. [Account.Judge] chooses between them.
 func (a *Account) Ending() Ending {
@@ -93,7 +93,8 @@ func (a *Account) Verdict(asksEnding bool) *Guide {
 	return g.fill(isOpen, g.endingInBox)
 }
 
-// isWaiting reports whether no own step follows the one shown, and the run then only waits for the reader.
+// isWaiting reports whether the step shown is at or after the run's last own step, and the run ends without a failure
+// but waits for the reader.
 func (a *Account) isWaiting() bool {
 	return a.shownStep() >= a.Forecast.Own && a.Forecast.End == Well && a.Forecast.finalWait().holds
 }

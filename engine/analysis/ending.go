@@ -106,8 +106,9 @@ func (f *Forecast) concludeWithoutFailure(other *Forecast) (Conclusion, Sign) {
 	return Conclusion{Kind: RunAvoidsBug, Detail: instead}, Good
 }
 
-// describeAchievement returns what a run that stops at a bound has in place of other's failure. It
-// returns "" unless a fix has acted, and that failure violates an invariant: the bound may hide any other.
+// describeAchievement is for a run that stops at a bound. It describes what happens in that run instead of other's
+// failure. It returns "" unless a fix has taken effect and other's failure violates an invariant. A liveness failure
+// does not count, because the bound may merely hide it.
 func (f *Forecast) describeAchievement(other *Forecast) string {
 	otherFails := other != nil && other.endsBadly()
 	fixHasActed := f.Marks.Acts >= 0 && f.Setup.Rejected() == ""
@@ -125,8 +126,9 @@ func (f *Forecast) describeAchievement(other *Forecast) string {
 	return cmp.Or(callDeclared(f.declared.Well, at), f.ruleHoldsText(at.Rule))
 }
 
-// endingStep returns the step of the harm that the ending names, or -1. Of the first harm and the
-// latest, that is the one that belongs to the report's bug, or else the worse, or else the one that lasts.
+// endingStep returns the step of the failure that the ending names, or -1. The candidates are the first failure and
+// the latest failure. It prefers the report's bug, and then the more severe failure. In a tie it takes the latest
+// failure if that lasts to the end, and otherwise the first.
 func (f *Forecast) endingStep() int {
 	if f.Marks.Harm < 0 {
 		return -1
@@ -142,7 +144,8 @@ func (f *Forecast) endingStep() int {
 	return first
 }
 
-// worstHarmStep returns the step, up to last, of the worst violation within the harm that starts at begin.
+// worstHarmStep returns the step with the most severe violation of the failure that starts at step begin. A failure
+// can violate further properties while it lasts. Steps after last are ignored.
 func (f *Forecast) worstHarmStep(begin, last int) int {
 	worst, rank := begin, func(n int) ranking { return ranking{severity: f.severityAt(n)} }
 	for n := begin + 1; n <= last && f.steps[n].harm == begin; n++ {
@@ -153,7 +156,8 @@ func (f *Forecast) worstHarmStep(begin, last int) int {
 	return worst
 }
 
-// severityAt returns the position, in the scenario's order, of the rule of the harm at a step, or -1.
+// severityAt returns the index of the property that fails at a step, among the properties that the scenario's ending
+// declares, or -1. A lower index is more severe.
 func (f *Forecast) severityAt(step int) int {
 	rule := f.brokenHarmRule(step)
 	return slices.IndexFunc(f.declared.Rules, func(r engine.RuleEnding) bool { return r.Name == rule })
@@ -180,8 +184,8 @@ func (f *Forecast) isRuleDecided(rule string) bool {
 	return ok && d.step <= f.Own && f.At(d.step) == Decided
 }
 
-// endsBadly reports whether the run has done harm or cannot avoid it when left alone, or whether it
-// ends [Dormant] (with a defect that harms nobody yet) and a defect arose before its tail.
+// endsBadly reports whether the run has failed, or must fail if it is left alone. It is also true if the run ends
+// with a latent defect ([Dormant]), and the first defect arose before the tail.
 func (f *Forecast) endsBadly() bool {
 	keepsOwnDefect := f.End == Dormant && f.Marks.Dormant <= f.Own
 	return f.End == Harm || f.End == Healed || keepsOwnDefect

@@ -51,9 +51,10 @@ func (f *Forecast) findEscape(s *search) Escape {
 	return f.escapeByReplacingStep(s, deciding, false)
 }
 
-// escapeByReplacingStep returns an order that follows the run until just before step, takes a few
-// other events, and then has a tail without harm that, if mustEndWell, also ends [Well]. It prefers
-// to keep step's event if that is not fair, such as a crash. Without one it returns the zero value.
+// escapeByReplacingStep returns an order that follows the run until just before step, takes a few other events, and
+// then has a tail without a failure. If mustEndWell is set, that tail must also end [Well]. If the event of step is
+// not fair, such as a crash, it prefers an order that still has that event. It returns the zero value if it finds no
+// such order.
 func (f *Forecast) escapeByReplacingStep(s *search, step int, mustEndWell bool) Escape {
 	from := step - 1
 	if from < 0 {
@@ -150,9 +151,9 @@ func (s *search) extendByEachEvent(d detour, events []int) (all []detour) {
 	return all
 }
 
-// tailOutcome judges the tail that follows d. It returns Harm if the tail does harm or never rests
-// or loops. Otherwise it returns Dormant if a rule about a cause stays broken, or a used-up budget
-// of the model excuses a missed eventually-rule, and else Well.
+// tailOutcome judges the tail that follows d. It returns Harm if the tail fails, or neither rests nor loops. It
+// returns Dormant if a latent defect remains, or if a liveness property is unmet but excused, for example by a bound
+// of the model. Otherwise it returns Well.
 func (s *search) tailOutcome(d detour) Outcome {
 	tail, stop, loop := s.extendFairly(slices.Clone(d.moves[len(d.moves)-1:]))
 	unmet := d.failing

@@ -55,8 +55,8 @@ type Point struct {
 // rule is not broken, or if rule is "" and the run has no events and starts [Well].
 func (a *Account) Explain(rule string) Explanation { return a.explainRun(rule, len(a.At.Schedule)) }
 
-// explainRun is [Account.Explain] for a run of which the reader has chosen own steps. The others
-// are one of several orders.
+// explainRun is like [Account.Explain]. The reader has chosen only the first own steps of the run. The later steps
+// are described as just one of several possible orders.
 func (a *Account) explainRun(rule string, own int) Explanation {
 	of := a.accountToExplain(rule)
 	if of == nil {
@@ -160,7 +160,8 @@ func (a *Account) explainReport() Explanation {
 	return e
 }
 
-// harmPoint returns the line on the harm of e's rule, in a run of which the reader has chosen own steps.
+// harmPoint returns the line that says when and how e's property fails. own is the number of steps that the reader
+// has chosen.
 func (f *Forecast) harmPoint(e Explanation, own int) Point {
 	at := "at"
 	if f.roles[f.ruleIndex(e.Rule)] == progress { // that step only shows it, as the last one
@@ -181,8 +182,9 @@ func (f *Forecast) harmPoint(e Explanation, own int) Point {
 	return Point{OfHarm, "", -1, e.Harm}
 }
 
-// describeHarmlessDefect returns what is wrong at the step that breaks e's rule about a cause, when
-// that would do harm, and whether it passes. It begins with a clause.
+// describeHarmlessDefect describes a latent defect, which is a violation of e's property that causes no failure in
+// this run. It says what is wrong, when that would cause a failure, and whether the defect goes away. The text begins
+// with a clause, not with a full sentence.
 func (f *Forecast) describeHarmlessDefect(e Explanation) string {
 	text := f.describeViolation(f.ruleMoment(e.Rule)) + ". " + e.Harm
 	if f.defectPasses(e.Rule) {
@@ -191,7 +193,8 @@ func (f *Forecast) describeHarmlessDefect(e Explanation) string {
 	return text
 }
 
-// defectPasses reports whether a rule holds again in the end, in a system that has not halted.
+// defectPasses reports whether a defect goes away: the named property holds at the end of the tail, and the system
+// has not halted there.
 func (f *Forecast) defectPasses(rule string) bool {
 	return !f.isBroken(f.Trace.Len(), f.ruleIndex(rule)) && !f.haltedAt(f.Trace.Len()).holds
 }
@@ -216,8 +219,9 @@ func (e Explanation) isOfOtherProblem() bool {
 	return e.HarmStep >= 0 && e.Of.Forecast.isOtherProblem(e.HarmStep)
 }
 
-// describeWhatPatchLeaves returns sentences on the harm of the patched run f, or else on its defect,
-// with the cause if that is not e's. They are empty if f goes well, or wrong just as e says.
+// describeWhatPatchLeaves describes what still goes wrong in the patched run f: its failure, or else its latent
+// defect. It adds the cause if e gives a different cause. text is empty if f goes well, or if it goes wrong exactly
+// as e has already explained.
 func (f *Forecast) describeWhatPatchLeaves(e Explanation) (text string, goesWrong bool) {
 	at, explained := f.momentAt(f.endingStep(), f.endingStep()), e.Of.Forecast
 	switch {
@@ -238,8 +242,9 @@ func (f *Forecast) describeWhatPatchLeaves(e Explanation) (text string, goesWron
 	return text, true
 }
 
-// describeHarmWithPatch returns a clause on what goes wrong with the patch as a sentence, followed by
-// what its explanation why adds to e. It returns "" if that is nothing: the box names the failure.
+// describeHarmWithPatch turns clause into a sentence on what goes wrong with the patch. It appends the sentences of
+// why that e does not have yet. It returns "" if why is about e's property and adds nothing, because the box already
+// names the failure.
 func (e Explanation) describeHarmWithPatch(clause string, why Why) string {
 	added := cmp.Or(unsaidSentences(why.Cause, e.Cause), unsaidSentences(why.Patch, e.Patch))
 	if added == "" && why.Rule == e.Rule {
@@ -248,8 +253,8 @@ func (e Explanation) describeHarmWithPatch(clause string, why Why) string {
 	return fmt.Sprintf(sayPatchedHarm, clause) + added
 }
 
-// unsaidSentences returns the sentences of text that said does not have, each after a space. A
-// conclusion keeps the sentence from which it follows.
+// unsaidSentences returns the sentences of text that said does not contain, each after a space. A new sentence that
+// begins with "So" needs its premise, so the sentence before it is kept even if said contains it.
 func unsaidSentences(text, said string) (added string) {
 	premise := ""
 	for sentence := range strings.SplitAfterSeq(text, ". ") {

@@ -27,9 +27,9 @@ type Flag struct {
 	Note  string // a sentence that explains the label, or ""
 }
 
-// Flags returns the steps at which this version first acts, and at which the first harm is decided,
-// done and put right, as far as there are such steps. A later harm of another kind has a second
-// [FlagHarm].
+// Flags returns the steps that the timeline names, as far as the run has them: where this version first takes effect,
+// where the first failure becomes inevitable, where it happens, and where the system recovers or converges. A later
+// failure of another kind gets a second [FlagHarm].
 func (f *Forecast) Flags() []Flag {
 	all := []Flag{{FlagActs, f.Marks.Acts, fmt.Sprintf(f.wording.flagActs, f.actingVersion), f.describeActs()}}
 	if step := f.firstHarmDecision(); step >= 0 {
@@ -68,8 +68,8 @@ func (f *Forecast) replicasAgreeAt(step int) bool {
 	return resultOrZero(func() bool { return f.Trace.ComparesReplicas() && !f.Trace.ReplicasDiffer(step) })
 }
 
-// healingStep returns the step that heals the harm which the ending names, or else the first harm. It
-// returns -1 if neither heals.
+// healingStep returns the step at which the system recovers from the failure that the ending names. Without such a
+// step it returns the run's first recovery, or -1.
 func (f *Forecast) healingStep() int {
 	for step := f.endingStep(); step >= 0 && step <= f.Trace.Len(); step++ {
 		if f.At(step) == Healed {
@@ -79,8 +79,8 @@ func (f *Forecast) healingStep() int {
 	return f.Marks.Healed
 }
 
-// secondHarmStep returns the step of the harm that the ending names, or else of the latest one, if that
-// is of another kind than the first. Otherwise it returns -1.
+// secondHarmStep returns the step of a later failure that is of another kind than the first failure, or -1. It tries
+// the failure that the ending names, and then the latest failure.
 func (f *Forecast) secondHarmStep() int {
 	for _, step := range []int{f.endingStep(), f.lastHarmStep()} {
 		if step > f.Marks.Harm && (f.labelOfHarm(step) != f.HarmLabel() || f.isOtherProblem(step) != f.isOtherProblem(f.Marks.Harm)) {
@@ -90,9 +90,10 @@ func (f *Forecast) secondHarmStep() int {
 	return -1
 }
 
-// firstHarmDecision returns the step, before the first harm, from which every order of fair events
-// breaks the rule of that harm, or -1. Marks.Decided may be earlier, because of another rule. No
-// earlier step decides a harm that an event from outside does, or turns into another one.
+// firstHarmDecision returns the step at which the first failure became inevitable: from there, every order of fair
+// events violates that failure's property. Marks.Decided may be earlier, because of another property. It returns -1
+// if no step before the failure qualifies. No step qualifies if an event that is not fair causes the failure, or
+// changes it into a different failure.
 func (f *Forecast) firstHarmDecision() int {
 	if f.Marks.Harm <= 0 || !f.Trace.Event(f.Marks.Harm).Fair {
 		return -1

@@ -34,12 +34,12 @@ type Box struct {
 	Failure *engine.Failure // how it fails
 }
 
-// Judge returns the answer to one question in each version, and is what pages print. The account must have a
-// forecast.
+// Judge returns the verdict that pages print. It asks the same question of each version, and gives each answer a
+// [Box]. The account must have a forecast.
 //
-// The question is how the run ends if asksEnding is set, and also once the run has failed, must fail or is
-// infeasible in any box. Otherwise it is what can happen after the step shown. Each box speaks of its own
-// version, so boxes with equal results have equal conclusions.
+// The question is "How does the run end?" if asksEnding is set, or if in any version the run has failed, must fail or
+// is infeasible. Otherwise it is "What can happen after the step shown?". Each box describes only its own version, so
+// boxes with equal results have equal conclusions.
 func (a *Account) Judge(asksEnding bool) *Guide {
 	g, isOpen := a.newGuide(boxSetups(a.At.Setup), asksEnding)
 	g.fill(isOpen, g.ownEnding)
@@ -51,7 +51,8 @@ func (a *Account) Judge(asksEnding bool) *Guide {
 	return g
 }
 
-// ownOutlook returns the outlook of a box without the caveats that say nothing about its version.
+// ownOutlook returns the outlook of a box, without the caveats that are not caused by the box's version. For example,
+// a run waits for a crashed node in every version, so the box does not mention that wait.
 func (b Box) ownOutlook() Ending {
 	a, o, f := b.Of, b.Outlook, b.Of.Forecast
 	isOwnWait := o.Conclusion.Kind == CannotFail && a.isOwnWait()
@@ -78,8 +79,8 @@ func (a *Account) isUnpatchedProven() bool {
 	return o != nil && o.proof != nil && o.proof.isSetupSafe
 }
 
-// ownEnding is like endingInBox, but gives ✓ only for avoiding a failure of the unpatched run. A third version
-// that merely lacks a regression of the patch is no better than the unpatched one, which has no ✓ either.
+// ownEnding is like endingInBox, but gives ✓ only if the version avoids a failure of the unpatched run. Avoiding a
+// regression of the patch is not enough: the unpatched version avoids that too, and gets no ✓ for it.
 func (g *Guide) ownEnding(a *Account) Ending {
 	e := g.endingInBox(a)
 	unpatched := a.UnderRole(engine.SetupShipped)
@@ -89,7 +90,8 @@ func (g *Guide) ownEnding(a *Account) Ending {
 	return e
 }
 
-// newGuide returns a guide without its answers. isOpen means that a search may still change its question.
+// newGuide returns a guide with a box for each setup, but no answers yet. isOpen means that a pending search may
+// still change whether the boxes give endings or outlooks.
 func (a *Account) newGuide(setups []engine.Setup, givesEndings bool) (g *Guide, isOpen bool) {
 	g = &Guide{of: a, GivesEndings: givesEndings}
 	consider := func(of *Account) *Account {
@@ -152,8 +154,8 @@ func boxSetups(own engine.Setup) []engine.Setup {
 	}
 }
 
-// isSettled reports whether the run's own steps do or decide harm, or do not fit the settings.
-// isPending is true if only a search can tell, which the source has declined.
+// isSettled reports whether the run's result is already certain: it has failed, must fail, or is infeasible.
+// isPending is true if only a search can tell, and the source has declined that search.
 func (a *Account) isSettled() (isSettled, isPending bool) {
 	needsSearch := func() bool {
 		return a.Forecast.isEndPending() || a.Forecast.IsPending && !a.Forecast.IsKnown(a.shownStep())
@@ -170,8 +172,9 @@ func (a *Account) isSettled() (isSettled, isPending bool) {
 	return settled(), !settled() && needsSearch()
 }
 
-// endingInBox returns the ending of an account as a box has it. Whether a failure is a regression is
-// left to [Account.Contrast]. A bound that ends the run after the patch has prevented the failure costs no ✓.
+// endingInBox returns the ending of an account as a box shows it. A box never calls a failure a regression;
+// [Account.Contrast] does that. A run that stops at a bound still gets ✓ if the fix has prevented the failure by
+// then.
 func (g *Guide) endingInBox(a *Account) Ending {
 	e := g.endingBesideOther(a)
 	if e.Conclusion.IsRegression = false; e.Conclusion.Achieved != "" && !e.IsPending && a.Failure() == nil {
@@ -181,8 +184,9 @@ func (g *Guide) endingInBox(a *Account) Ending {
 	return e
 }
 
-// endingBesideOther returns the ending of an account, without blaming its version for what the other
-// box has too. A version that can still fail gets no ✓ beside a patch that fails.
+// endingBesideOther returns the ending of an account, adjusted for the other boxes. A failure is not called a
+// regression if another box violates the same property. The run is not called infeasible unless the other boxes say
+// so too. If the patched run ends badly, a version that can still fail gets no ✓.
 func (g *Guide) endingBesideOther(a *Account) Ending {
 	e := a.RunEnding()
 	for _, other := range g.Boxes {
@@ -201,10 +205,10 @@ func (g *Guide) endingBesideOther(a *Account) Ending {
 	return e
 }
 
-// Explain is like [Account.Explain], and agrees with the boxes. Unless the step shown does the report's
-// harm, it explains the harm that the box of the run's own versions names, or else that of the other box.
-// It offers no cure without the harm that the box of the patch announces, and sets Patched only if the
-// patch prevents the harm explained.
+// Explain is like [Account.Explain], but agrees with the boxes. If the step shown causes the report's failure, it
+// explains that failure. Otherwise it explains the failure that the box of the run's own versions names, or else the
+// failure that another box names. If the box of the patch announces a failure, the line on the patch mentions it.
+// Patched is set only if the patch prevents the failure that is explained.
 func (g *Guide) Explain(rule string) Explanation {
 	a := g.of
 	e, ok := Explanation{}, false
@@ -229,8 +233,8 @@ func (g *Guide) Explain(rule string) Explanation {
 	return e
 }
 
-// describeRiskBeside returns sentences on the harm that the box of the patch announces, with its cause
-// if that is not e's. It returns "" if there is none, or e explains it.
+// describeRiskBeside describes the failure that b, the box of the patch, announces. It adds the cause if e gives a
+// different cause. It returns "" if b announces no failure, or if e explains that failure already.
 func (b Box) describeRiskBeside(e Explanation) string {
 	if b.Outlook == nil || b.Outlook.Harm != HarmPossible {
 		return ""

@@ -7,8 +7,8 @@ import (
 	"interleave/engine"
 )
 
-// brokenHarmRule returns the name of a rule that is broken at step and means harm, not just a cause
-// of it, or "" if there is none. It prefers one that the step itself breaks.
+// brokenHarmRule returns the name of a property whose violation at step is a failure, rather than a latent defect. It
+// prefers a property that the step newly violates. It returns "" if there is no such property.
 func (f *Forecast) brokenHarmRule(step int) string {
 	isHarm := func(i int) bool { return f.roles[i] >= harmful && f.isBroken(step, i) }
 	return cmp.Or(f.firstMatchingRule(func(i int) bool { return isHarm(i) && !f.isBroken(step-1, i) }), f.firstMatchingRule(isHarm))
@@ -67,8 +67,8 @@ func (f *Forecast) HarmLabel() string {
 	return f.labelOfHarm(f.Marks.Harm)
 }
 
-// HarmLabels names the harm of each step in a few words, with "" where there is none. A harm keeps its
-// name until it is over and another is done.
+// HarmLabels returns a label of a few words for each step that has a failure, and "" for the other steps. The label
+// changes only when a new failure happens and the previous failure is over.
 func (f *Forecast) HarmLabels() []string {
 	labels, named := make([]string, len(f.steps)), -1
 	for n, step := range f.steps {
@@ -91,8 +91,8 @@ func (f *Forecast) labelOfHarm(step int) string {
 // breaks reports whether the run or its tail breaks the named rule.
 func (f *Forecast) breaks(rule string) bool { return f.firstViolationStep(f.ruleIndex(rule)) >= 0 }
 
-// hasHarmLike reports whether the run or its tail breaks the named rule, or one that a reader cannot
-// tell from it, because it declares the same risk.
+// hasHarmLike reports whether the run or its tail violates the named property, or another property that declares the
+// same risk. A reader cannot tell such properties apart.
 func (f *Forecast) hasHarmLike(rule string) bool {
 	return slices.ContainsFunc(f.rules, func(v engine.Verdict) bool { return f.breaks(v.Property) && f.isSameRisk(v.Property, rule) })
 }

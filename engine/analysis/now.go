@@ -10,9 +10,9 @@ import (
 	"interleave/engine/sentences"
 )
 
-// Headline returns the event of a step, which must be at least 1, as a sentence such as "om2
-// applies entry 4, DeleteBucket b". If the event cannot happen, it says why, or what this version
-// does instead. If it does harm, the scenario may leave its result to [Forecast.Now].
+// Headline returns the event of a step, which must be at least 1, as a sentence such as "om2 applies entry 4,
+// DeleteBucket b". If the event cannot happen, it says why, or what this version does instead. If the event causes a
+// failure, the scenario may describe only the attempt, and [Forecast.Now] then gives the result.
 func (f *Forecast) Headline(step int) string {
 	reason := f.Trace.Steps[step].Reason
 	if reason == "" {
@@ -85,9 +85,9 @@ func (f *Forecast) describeHarmlessStep(step int) string {
 	return cmp.Or(f.describeFaultLoop(step), f.benignDifference(f.momentAt(step, -1)).words)
 }
 
-// describeFaultLoop returns a note for the last step of a run that is back in the state before a
-// fault, and "" otherwise. A model checker takes that for an endless loop, so the run's status is
-// violated, whereas the forecast continues with fair events.
+// describeFaultLoop returns a note for the last own step of a run that has returned to the state before a fault, and
+// "" otherwise. A model checker treats such a run as an endless loop, so its status is violated. The forecast instead
+// continues with fair events, and the note explains the difference.
 func (f *Forecast) describeFaultLoop(step int) string {
 	if step != f.Own || step == f.Trace.Len() || f.excusesWaits {
 		return ""
@@ -116,8 +116,8 @@ func (f *Forecast) describePastHarm(step int) string {
 	return fmt.Sprintf(f.wording.harmDone, harm, f.describeViolation(f.momentAt(harm, harm)))
 }
 
-// describeDecision returns the line of the deciding step, and otherwise "". Only one step is called
-// deciding, and only if a search has shown that the one before it is not.
+// describeDecision returns the line "This step made the failure inevitable" for the deciding step, and "" for any
+// other step. It also returns "" unless a search has shown that the failure was still avoidable one step earlier.
 func (f *Forecast) describeDecision(step int) string {
 	if step > 0 && step == f.firstHarmDecision() {
 		at := f.momentAt(step, f.Marks.Harm)
@@ -136,8 +136,9 @@ func (f *Forecast) describeDefect(step int) string {
 	return ""
 }
 
-// describeThreat returns which harm follows a decided step if the system is left alone. isCertain
-// means that every order breaks the rule of the moment, and not just some rule.
+// describeThreat returns a sentence on the failure that follows a [Decided] step if the system is left alone.
+// isCertain means that every order violates at.Rule itself. Otherwise every order fails, but perhaps by different
+// properties.
 func (f *Forecast) describeThreat(at engine.Moment, isCertain bool) string {
 	threat := f.wording.everyOrder
 	if at.Rule != "" {

@@ -123,9 +123,9 @@ func (f *Forecast) complete(replay Replayer) *Forecast {
 	return f
 }
 
-// Enter returns a copy of f in which the first steps of the tail count as the run's own, without a
-// new replay or search. It returns nil unless schedule is the run followed by those steps, and also
-// if the tail was cut at its length limit.
+// Enter returns the forecast for a reader who has stepped into the tail. It is a copy of f in which those steps count
+// as the run's own, so it needs no new replay or search. It returns nil unless schedule is the run followed by the
+// start of its tail. It also returns nil if the tail was cut at its length limit.
 func (f *Forecast) Enter(schedule engine.Schedule) *Forecast {
 	own := len(schedule)
 	entersTail := own > f.Own && isPrefix(schedule, f.Schedule)
@@ -197,8 +197,8 @@ func (f *Forecast) firstViolationStep(i int) int {
 	return -1
 }
 
-// brokenKindsAt reports whether a rule about a cause is broken at a step, whether a rule about harm
-// is, and whether the step itself has broken one of the latter.
+// brokenKindsAt classifies the violations at a step. hasCause reports a latent defect, and hasHarm a property whose
+// violation is a failure. doesHarm reports that the step has newly violated such a property.
 func (f *Forecast) brokenKindsAt(step int) (hasCause, hasHarm, doesHarm bool) {
 	for i, r := range f.roles {
 		switch {
@@ -303,10 +303,10 @@ func (f *Forecast) At(step int) Outcome { return f.steps[step].outcome }
 // ([Decided]), but the search for that has not run yet or has reached its limit.
 func (f *Forecast) IsKnown(step int) bool { return f.steps[step].isOutcomeFinal() }
 
-// Sign returns ✕ for a step at which harm is done or decided, also if the data is right again, and ▲
-// for a [Dormant] one. It returns ✓ only for a [Well] last step after step 0, where a system that
-// has not halted rests or loops, in a version that the report does not reject. Other steps have no
-// sign.
+// Sign returns the sign of a step. It is ✕ if a failure has happened or is inevitable, even after a recovery, and ▲
+// for a latent defect. It is ✓ only for the last step of the run and its tail, if that step is [Well] and is not step
+// 0. The system must also rest or loop there without having halted, in a version that the report does not reject.
+// Other steps have no sign.
 func (f *Forecast) Sign(step int) Sign {
 	switch outcome := f.At(step); {
 	case outcome == Harm || outcome == Decided || outcome == Healed:

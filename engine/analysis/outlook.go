@@ -44,8 +44,8 @@ type Outlook struct {
 	proof *Sighting // the search that has ruled harm out, or nil
 }
 
-// After says whether harm can follow an event that is possible after the step, as far as the search
-// behind the outlook has seen. It does not look beyond a harm that is done.
+// After says whether a failure is still possible if e is the next event, as far as the outlook's search has seen. It
+// does not look beyond a failure that has already happened.
 func (o *Outlook) After(e engine.Event) Prospect {
 	switch label := o.Labels[e]; {
 	case o.Harm == HarmImpossible:
@@ -132,7 +132,8 @@ func pendingOutlook() *Outlook {
 	return Outlook{Harm: HarmUnknown, IsPending: true}.worded(Conclusion{Kind: SearchPending})
 }
 
-// unrepeatedOutlook returns an outlook that rests on a stored search alone, for which nobody vouches.
+// unrepeatedOutlook returns the outlook for a step that is safe only according to a stored search. That search may be
+// of an older model, and was too large to repeat.
 func unrepeatedOutlook(seen *Sighting) *Outlook {
 	return &Outlook{
 		Harm: HarmImpossible, Conclusion: Conclusion{Kind: CannotFail, IsAbstract: seen.isAbstract},
@@ -146,8 +147,8 @@ func (o Outlook) worded(c Conclusion) *Outlook {
 	return &o
 }
 
-// replayWay returns a way from the step shown with the rule that the ending of that way would name.
-// A search reports any one of those that its last step breaks.
+// replayWay replays a counterexample from the step shown, and returns it with the property that its ending would
+// name. This is needed because its last step may violate several properties, and a search reports any of them.
 func (a *Account) replayWay(way harmPath) harmPath {
 	ahead := a.predictWay(way.events)
 	if harm := ahead.Marks.Harm; harm >= 0 {
@@ -275,8 +276,8 @@ func (f *Forecast) harmPossibleOutlook(step int, path harmPath, seen *Sighting) 
 	return o.worded(c)
 }
 
-// labelFirstEvent returns a copy of labels in which the first event of a way to harm points there.
-// The way must not be empty.
+// labelFirstEvent returns a copy of labels with a label for the first event of a counterexample. That is [DoesHarm]
+// if it is the only event, and otherwise [BeginsWay] unless the event has a label already. way must not be empty.
 func labelFirstEvent(labels map[engine.Event]Label, way engine.Schedule) map[engine.Event]Label {
 	all := map[engine.Event]Label{}
 	if maps.Copy(all, labels); len(way) == 1 {

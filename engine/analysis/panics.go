@@ -10,8 +10,8 @@ import (
 
 const sayModelHasError = "The model has an error"
 
-// Failure returns a panic of the scenario's [engine.Ending] in what has been asked so far about this
-// run in any version, or nil. Defaults stand in for the function, and the run gets no ✓.
+// Failure returns a panic of a function of the scenario's [engine.Ending], or nil. It covers the calls made so far
+// for this run, in any version. A default replaces the result of such a function, and the run gets no ✓.
 func (a *Account) Failure() *engine.Failure {
 	for _, other := range a.accounts {
 		if f := other.Forecast; f != nil && f.hasPanicked() {
@@ -87,8 +87,8 @@ func (l *panicLog) watchEnding(setup engine.Setup) engine.Ending {
 	return e
 }
 
-// tryDeclarations calls those on which a ✓ rests, and a draft's explanations too, so that their
-// panics are known before the first sign is given.
+// tryDeclarations calls the declared functions on which a ✓ depends, so that their panics are known before any sign
+// is given. For a draft, it also calls the functions that explain a failure.
 func (f *Forecast) tryDeclarations() {
 	for _, callback := range []func(engine.State) string{f.declared.Spent, f.declared.Halted, f.declared.Stalled} {
 		callDeclared(callback, f.Trace.Steps[f.Trace.Len()].State)

@@ -15,8 +15,8 @@ import (
 // An exemption names a violation that pages do not count.
 type exemption struct{ step, rule int }
 
-// findExemptions returns the latent defects of f that only unpatched nodes have, and that are no defects while
-// all nodes are unpatched.
+// findExemptions returns the latent defects of f that pages do not count. Such a defect is only on unpatched nodes,
+// and violates a property that is not required when all nodes are unpatched.
 func (f *Forecast) findExemptions(replay Replayer) (all []exemption) {
 	unpatched, ok := compare.WithRole(f.Setup, engine.SetupShipped)
 	if !ok || unpatched == f.Setup || f.MayUpgrade() {
@@ -36,7 +36,8 @@ func (f *Forecast) findExemptions(replay Replayer) (all []exemption) {
 	return all
 }
 
-// areUnpatched reports whether there are cells, and all are on nodes that run the same code as in the unpatched setup.
+// areUnpatched reports whether all the cells are on nodes that run the same version as in the unpatched setup. It is
+// false if there are no cells.
 func (f *Forecast) areUnpatched(cells []string, unpatched engine.Setup) bool {
 	for _, sw := range f.Setup.Scenario().Switches {
 		isOnNode := func(cell string) bool { return strings.HasPrefix(cell, sw.Component+"/") }
@@ -47,7 +48,7 @@ func (f *Forecast) areUnpatched(cells []string, unpatched engine.Setup) bool {
 	return len(cells) > 0
 }
 
-// exempt has a new forecast judge its steps without some violations.
+// exempt judges the steps of a new forecast again, and ignores the exempted violations.
 func (f *Forecast) exempt(exemptions []exemption) {
 	if f.exemptions = exemptions; len(exemptions) == 0 {
 		return
@@ -57,8 +58,8 @@ func (f *Forecast) exempt(exemptions []exemption) {
 	f.judgeSteps()
 }
 
-// withExemptions returns a copy of a trace in which the exempted violations are not required. It ignores those
-// after the end of the trace.
+// withExemptions returns a copy of a trace in which the exempted violations are marked Unpromised. It ignores
+// exemptions for steps after the end of the trace.
 func withExemptions(t engine.Trace, exemptions []exemption) engine.Trace {
 	t.Steps = slices.Clone(t.Steps)
 	for _, x := range exemptions {
@@ -71,7 +72,8 @@ func withExemptions(t engine.Trace, exemptions []exemption) engine.Trace {
 	return t
 }
 
-// applyExemptions has a new run of f's own steps count the same violations as f.
+// applyExemptions applies f's exemptions to r, so that both count the same violations. r must be a new [Run] of f's
+// own steps.
 func (f *Forecast) applyExemptions(r *Run) {
 	if len(f.exemptions) > 0 {
 		r.Trace = withExemptions(r.Trace, f.exemptions)
@@ -79,7 +81,8 @@ func (f *Forecast) applyExemptions(r *Run) {
 	}
 }
 
-// hasLatentDefect reports whether a step violates the property with index i, which is about a cause, and required there.
+// hasLatentDefect reports whether a step has a latent defect of property i: the property describes a cause, the step
+// violates it, and it is required at that step.
 func (f *Forecast) hasLatentDefect(step, i int) bool {
 	return f.roles[i] == cause && f.isBroken(step, i) && !f.Trace.Steps[step].Verdicts[i].Unpromised
 }

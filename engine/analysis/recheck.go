@@ -9,10 +9,10 @@ import (
 	"interleave/engine/verdicts"
 )
 
-// Rechecking is like [Searching], but does not rely on the stored proofs of a scenario that lacks
-// [engine.Scenario.VerdictsAreCurrent]. If an outlook would rest on one, it calls search for a new result
-// of the whole setup, possibly more than once. If that result is incomplete and decides nothing, the
-// outlook stays [HarmImpossible], has no sign, and says that the search was not repeated.
+// Rechecking is like [Searching], but distrusts the stored proofs of a scenario without
+// [engine.Scenario.VerdictsAreCurrent]. If an outlook would depend on such a proof, it calls search to check the
+// whole setup again. It may do so more than once. If the new result is incomplete and decides nothing, the outlook
+// stays [HarmImpossible], has no sign, and says that the search was not repeated.
 func Rechecking(ctx context.Context, search func(engine.Setup) explore.Result) Source {
 	return recheckingSource{searchingSource{ctx: ctx}, search}
 }

@@ -20,8 +20,9 @@ func (d *declarations) stallIn(s engine.State) condition {
 // finalStall tells whether the tail ends in a stall.
 func (f *Forecast) finalStall() condition { return f.stallIn(f.Trace.Steps[f.Trace.Len()].State) }
 
-// canStall reports whether a stall is known to be possible after a state. It searches maxBudgetStates
-// states, from that one and from those close to a stall that the presets lead to.
+// canStall reports whether a stall is known to be reachable from a state. It searches at most maxBudgetStates states.
+// To reach distant stalls, it also replays parts of the presets that show known limitations, and searches on from the
+// stalled states that they lead to.
 func (f *Forecast) canStall(w *walker, from engine.State) bool {
 	if f.declared.Stalled == nil {
 		return false
@@ -51,7 +52,8 @@ func (f *Forecast) canStall(w *walker, from engine.State) bool {
 	return false
 }
 
-// followUntil takes those of the events that can happen, and returns the first state that passes a test.
+// followUntil applies the events in order, and skips any event that cannot happen. It returns the first state reached
+// that passes the test, or false if no state does.
 func (w *walker) followUntil(state engine.State, events []int, passes func(engine.State) bool) (engine.State, bool) {
 	for i := range events {
 		if next := w.successors(state, events[i:i+1]); len(next) > 0 {

@@ -7,8 +7,8 @@ import (
 	"interleave/engine"
 )
 
-// A summary has the short words for a failure or a good end, with the model's longer ones where it has none.
-// A field for which the model has no words at all is empty.
+// A summary describes a failure or a good end in the model's short texts. Where a short text is missing, the model's
+// longer text is used. A field is empty if the model has neither.
 type summary struct {
 	engine.Synopsis
 	Rule string // the property that is violated; at a good end, the one that the unpatched run violates
@@ -23,8 +23,9 @@ type summary struct {
 	Limit                        string // the preset that shows the patched failure as a known limit, or ""
 }
 
-// Summarize returns the words for the failure that a step causes, or else for the latest one before it. If
-// there is none, they tell how the run has avoided the unpatched failure. The account must have a forecast.
+// Summarize returns the summary of the failure that a step causes, or else of the latest failure before that step. If
+// the run has not failed by then, the summary says how it avoids the unpatched failure. The account must have a
+// forecast.
 func (a *Account) Summarize(step int) summary {
 	f := a.Forecast
 	if f.steps[step].harm < 0 {
@@ -61,8 +62,8 @@ func (a *Account) Summarize(step int) summary {
 	return s
 }
 
-// fillFromReport uses what the scenario says of its bug. A declared text
-// that is empty does not apply to this run, so it stays empty.
+// fillFromReport fills the empty texts of s from the scenario's general description of its bug. It skips a text for
+// which the property declares a function: if that function returned "", the text does not apply to this run.
 func (a *Account) fillFromReport(s *summary, rule engine.RuleEnding) {
 	if rule.Cause == nil {
 		s.Why = cmp.Or(s.Why, a.At.Scenario.Mechanic)

@@ -117,9 +117,9 @@ func (w *walker) extendFairly(path []move) (tail []move, stop Stop, loop int) {
 	}
 }
 
-// loopLength returns the length of the shortest fair loop at the end of path, or 0. The list
-// enabled holds the fair moves possible at that end. A loop is fair if each of them happens in it
-// or is disabled somewhere in it.
+// loopLength returns the length of the shortest fair loop at the end of path, or 0. enabled lists the fair moves that
+// are possible at the end of path. A loop is fair if each of those moves either happens in the loop, or is disabled
+// in some state of the loop.
 func (w *walker) loopLength(path, enabled []move) int {
 	last := len(path) - 1
 	end := path[last].state

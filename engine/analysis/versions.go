@@ -117,9 +117,10 @@ func (f *Forecast) markDifferenceFromShipped(replay Replayer) {
 	})
 }
 
-// nameActingVersion names the version that makes f differ from the shipped setup at a step: one
-// without which it would not, and if there are several, that of the component that takes the step.
-// Among mixed versions, that of another component comes with its name.
+// nameActingVersion names the version that makes f differ from the unpatched setup at a step. If the components run
+// several versions, it considers the versions without which the step would not differ in this way. Among these it
+// prefers the version of the component that takes the step. The version of any other component is named with that
+// component, as in "the patch on om2".
 func (f *Forecast) nameActingVersion(replay Replayer, step int, setup engine.Setup, shipped engine.Trace) string {
 	changed := f.Setup.Against(setup)
 	if names := nameVersions(f.Setup, changed); len(names) == 1 {
@@ -145,8 +146,8 @@ func (f *Forecast) nameActingVersion(replay Replayer, step int, setup engine.Set
 	return elsewhere
 }
 
-// nameVersions returns "the patch" or a title in quotes for each version among some choices of a
-// setup, once each.
+// nameVersions returns the names of the versions that the given choices select, without duplicates. A name is "the
+// patch", or the version's title in quotes.
 func nameVersions(setup engine.Setup, choices []engine.Assignment) (names []string) {
 	patched, hasPatch := compare.WithRole(setup, engine.SetupPatched)
 	for _, sw := range setup.Scenario().Switches {
@@ -163,9 +164,9 @@ func nameVersions(setup engine.Setup, choices []engine.Assignment) (names []stri
 	return names
 }
 
-// describeDifferenceFromShipped returns a clause on how f differs at a step from the given trace of
-// the same events as shipped, or "" if it does not. [Forecast.ActsLine] completes a clause such as
-// "…, which cannot happen" with the name of that version.
+// describeDifferenceFromShipped returns a clause on how a step of f differs from the same step in shipped, the
+// unpatched trace of the same events. It returns "" if the step does not differ. A clause may be unfinished, such as
+// "…, which cannot happen". [Forecast.ActsLine] then appends the name of the unpatched version.
 func (f *Forecast) describeDifferenceFromShipped(step int, shipped engine.Trace) string {
 	if f.declared.Acts != nil {
 		return f.declared.Acts(f.momentAt(step, -1), shipped)

@@ -9,15 +9,17 @@ import (
 	"interleave/engine/compare"
 )
 
-// Some faults last until the reader ends them. Pages neither blame nor credit a version for a run that
-// only waits for that. Programs read the properties as they are, so such a run has two forecasts.
+// Some faults, such as a paused thread, last until the reader ends them. An event that ends a fault is a remedy. If a
+// run only waits for a remedy, pages count that neither as a failure nor as a fix. Programs get the properties'
+// verdicts unchanged, so such a run has two forecasts.
 
 const (
 	toResume   = "resume"
 	anElection = "an election"
 )
 
-// remedyVerbs has the actions that end a fault, by name. A fair one happens by itself, and is no remedy.
+// remedyVerbs maps the name of each action that ends a fault to the verb that pages use for it. A fair event of such
+// an action happens by itself, so it is not a remedy.
 var remedyVerbs = map[string]string{"unpause": toResume, "restart": "restart", "heal": "reconnect"}
 
 func isRemedy(e engine.EventInfo) bool {
@@ -37,8 +39,8 @@ func (w *walker) findRemedies(s engine.State) []move {
 	return w.successors(s, events)
 }
 
-// endFaults takes all of some remedies, of which there must be one. It returns the last, followed by its
-// tail, and the length of the tail's loop.
+// endFaults applies all the given remedies, which must not be empty. path begins with a single move to the state
+// after all of them, and continues with the tail. loop is the length of the tail's loop, or 0.
 func (w *walker) endFaults(remedies []move) (path []move, loop int) {
 	last := remedies[0]
 	for _, m := range remedies[1:] {
@@ -48,16 +50,18 @@ func (w *walker) endFaults(remedies []move) (path []move, loop int) {
 	return slices.Insert(tail, 0, last), loop
 }
 
-// findExcuses returns the remedies that may excuse a state from making progress. A system that has not
-// halted must do without a node that is down or partitioned.
+// findExcuses returns the remedies that a state may wait for instead of making progress. Resuming a paused thread
+// always counts. Restarting or reconnecting a node counts only if the system has halted: a running system must make
+// progress without that node.
 func (d *declarations) findExcuses(w *walker, s engine.State) []move {
 	return slices.DeleteFunc(w.findRemedies(s), func(m move) bool {
 		return remedyVerbs[w.events[m.event].Action] != toResume && !d.halt(s).holds
 	})
 }
 
-// onlyWaits reports whether a state misses its liveness properties only until its faults end. That excuses
-// no property which the remedies meet at once, since it promises progress during the fault.
+// onlyWaits reports whether a state's unmet liveness properties would all be met in the tail after its faults end. It
+// is false if ending the faults meets such a property at once, because that property promises progress during the
+// fault.
 func (d *declarations) onlyWaits(w *walker, s engine.State) bool {
 	if !d.excusesWaits || len(d.findExcuses(w, s)) == 0 {
 		return false
@@ -78,7 +82,7 @@ func (s *search) isExcused(state engine.State) bool {
 	return s.model.blockingBound(state).holds || s.model.onlyWaits(s.walker, state)
 }
 
-// describeExcuse is isExcused for package explore, which takes any text for true.
+// describeExcuse adapts isExcused for package explore, which treats any non-empty text as true.
 func (s *search) describeExcuse(state engine.State) string {
 	if s.isExcused(state) {
 		return "a bound or a fault"
@@ -89,8 +93,8 @@ func (s *search) describeExcuse(state engine.State) string {
 // hasRemedies reports whether the setup has faults that only the reader ends.
 func (f *Forecast) hasRemedies() bool { return slices.ContainsFunc(f.Trace.Machine.Events(), isRemedy) }
 
-// excuseWaits has a new run of f's own steps violate no liveness property where it only waits for the end
-// of a fault, or has just come back from one.
+// excuseWaits adjusts r, a new [Run] of f's own steps. Afterwards r violates no liveness property at a step that only
+// waits for a fault to end, or that has just ended a fault.
 func (f *Forecast) excuseWaits(r *Run) {
 	if f.excusesWaits && f.isTailComplete() && !f.violatesLiveness() {
 		r.Trace, r.firstBroken = r.raw, compare.Breaks(r.raw, "")
@@ -111,8 +115,9 @@ func (f *Forecast) finalWait() condition {
 	return stated(f.awaited)
 }
 
-// findAwaited returns what a run without a failure waits for in the end, such as "om2 to resume", or "".
-// It waits if it has halted, misses a liveness property, or has yet to take the event that fails unpatched.
+// findAwaited returns what a run without a failure waits for at the end of its tail, such as "om2 to resume", or "".
+// A run waits in three cases: it has halted, a liveness property is unmet until a fault ends, or a fault holds back
+// the event at which the unpatched run fails.
 func (f *Forecast) findAwaited(replay Replayer) string {
 	if f.Marks.Harm >= 0 || !f.isTailComplete() || !f.hasRemedies() {
 		return ""
@@ -145,7 +150,8 @@ func (f *Forecast) findAwaited(replay Replayer) string {
 	return ""
 }
 
-// chooseRemedy returns the first remedy without which the others do not meet some rules.
+// chooseRemedy returns the first remedy that is needed to meet the properties in the bit mask rules. A remedy is
+// needed if the remedies after it in the list are not enough. The last remedy is the default.
 func (w *walker) chooseRemedy(remedies []move, rules uint64) move {
 	last := len(remedies) - 1
 	for i, m := range remedies[:last] {
@@ -156,16 +162,16 @@ func (w *walker) chooseRemedy(remedies []move, rules uint64) move {
 	return remedies[last]
 }
 
-// releases reports whether some remedies let an event happen. One that then repeats forever, such as a
-// client's poll, is no unfinished work.
+// releases reports whether the given remedies let an event happen in the tail that follows them. An event that then
+// repeats forever, such as a client's poll, does not count, because it is not unfinished work.
 func (w *walker) releases(remedies []move, event int) bool {
 	path, loop := w.endFaults(remedies)
 	isEvent := func(m move) bool { return m.event == event }
 	return slices.ContainsFunc(path, isEvent) && !slices.ContainsFunc(path[len(path)-loop:], isEvent)
 }
 
-// findUnpatchedFailure returns the event at which the same run first fails unpatched, or else that at
-// which the report's run does, or -1.
+// findUnpatchedFailure returns the event at which the same run first fails unpatched. Without such an event, it
+// returns the event at which the report's run first fails, or -1.
 func (f *Forecast) findUnpatchedFailure(replay Replayer) int {
 	find := func(setup engine.Setup, schedule engine.Schedule) int {
 		run := newForecast(setup, replay(setup, schedule), schedule, true)
@@ -188,8 +194,9 @@ func (f *Forecast) nameRemedy(m move) string {
 	return cmp.Or(f.Setup.Scenario().TitleOf(e.Component), "a node") + " to " + remedyVerbs[e.Action]
 }
 
-// isOwnWait reports whether the run waits at its end because of a's versions: they have taken effect, and need
-// a paused thread that the unpatched run does not wait for. A node that is down or partitioned is so in every version.
+// isOwnWait reports whether a's versions are the reason why the run waits at its end. They must have taken effect,
+// and the run must wait for a paused thread that the unpatched run does not wait for. A wait for a crashed or
+// partitioned node never counts, because that node is missing in every version.
 func (a *Account) isOwnWait() bool {
 	f, unpatched := a.Forecast, a.UnderRole(engine.SetupShipped)
 	if f.Marks.Acts < 0 || !strings.HasSuffix(f.finalWait().words, " to "+toResume) {

@@ -35,9 +35,9 @@ func (f *Forecast) mainBrokenRule() string {
 	return ""
 }
 
-// RuleAt returns the name of the rule to explain at a step: that of the latest harm, or else that
-// of the harm to come, or else the first broken rule about a cause. It returns "" if the run and
-// its tail break none.
+// RuleAt returns the name of the property to explain at a step. That is the property of the latest failure up to the
+// step, or else of the first failure after it, or else of the first latent defect. It returns "" if the run and its
+// tail have neither a failure nor a defect.
 func (f *Forecast) RuleAt(step int) string {
 	if harm := f.steps[step].harm; harm >= 0 {
 		return f.brokenHarmRule(f.worstHarmStep(harm, step))

@@ -25,16 +25,18 @@ func New(s *engine.Scenario) *Table { return &Table{Plan: rollout.New(s)} }
 
 // A Cell says what the searches of one row have found.
 type Cell struct {
-	// Failures has the most serious one of the default settings, and of each case that has a worse one.
+	// Failures has the most serious failure of the first case that fails, and then the failure of each later case that
+	// is more serious still. A case is a choice of settings, and the default settings come first.
 	Failures []Finding
 	// Doubt is a violation that is no failure of this version, but denies it a ✓. It is nil if there is none.
 	Doubt *Finding
-	// Shared has the cases in which the row fails only as the patch does, and Spared those in which it passes
-	// although the patch fails.
+	// Shared has the cases in which the row only has violations that the patch has too. Spared has the cases in which
+	// the row passes although the patch has a violation.
 	Shared, Spared []string
 	// Exceptions has the row's most serious finding in each shared case.
 	Exceptions []Finding
-	// Assumes has the guarantees of the real system without which the row fails. Those are not among Failures.
+	// Assumes has the guarantees of the real system that the row relies on: it has a violation in settings that remove
+	// the guarantee. Such violations are not among Failures.
 	Assumes []string
 
 	IsUnsearched bool // a search has no result
@@ -47,8 +49,8 @@ func (c Cell) Passes() bool {
 	return isComplete && c.Failures == nil && c.Doubt == nil
 }
 
-// Judge returns the cell of a row. In other than the default settings, a property that the patch violates
-// too does not count against it: see [Table.Shared].
+// Judge returns the cell of a row. Outside the default settings, a violation does not count against the row if the
+// patch violates the same property there: see [Table.Shared].
 func (t *Table) Judge(row rollout.Row, found Found) (cell Cell) {
 	for i, setup := range row.Setups {
 		r, isSearched := found(setup)
@@ -71,7 +73,7 @@ func (t *Table) Judge(row rollout.Row, found Found) (cell Cell) {
 	return cell
 }
 
-// mostSerious returns the first of some findings that is a failure, or else the first.
+// mostSerious returns the first finding that is a failure, or the first finding if there is no failure.
 func mostSerious(findings []Finding) Finding {
 	return findings[max(0, slices.IndexFunc(findings, Finding.IsFailure))]
 }
@@ -91,8 +93,8 @@ func (c *Cell) add(findings []Finding) {
 	}
 }
 
-// patchFindings returns the findings against the patch in a case, or none for the default settings and for those
-// that the real system cannot have.
+// patchFindings returns the findings of the fully patched row in the case with the given index. It returns nil for
+// the default settings, and for settings that the real system cannot have.
 func (t *Table) patchFindings(index int, found Found) []Finding {
 	if index == 0 || t.Assumptions[index] != "" {
 		return nil

@@ -24,7 +24,8 @@ type Finding struct {
 	rank int // the lower, the more serious
 }
 
-// An Excuse says why a counterexample is no failure of its version. The zero value is none.
+// An Excuse says why a counterexample does not count as a failure of its version. The zero value means that there is
+// no excuse.
 type Excuse struct {
 	Budget         string // the bound of the model that the run reaches
 	Awaited        string // what the run only waits for: "om2 to resume"
@@ -81,7 +82,8 @@ type counterexample struct {
 
 const maxExcuses = 2_000
 
-// Excuse returns the excuse for the counterexample of an answer, as the page of that run has it.
+// Excuse returns the excuse for the counterexample of an answer. It judges the counterexample as the page of that run
+// does.
 func (t *Table) Excuse(setup engine.Setup, a explore.Answer) Excuse {
 	c, key := &t.excuses, counterexample{setup, a.Name, setup.Scenario().Codes(a.Schedule)}
 	c.mu.Lock()

@@ -11,9 +11,9 @@ import (
 	"interleave/engine/internal/rollout"
 )
 
-// Needed returns the nodes that need the patch: no set fails that has them all, and each other set does.
-// ok is false if the table does not show that. It does not follow that the other nodes can do without:
-// see [Table.IsEnough].
+// Needed returns the nodes that need the patch. Every row that patches all of these nodes passes, and every other row
+// fails. ok is false if the table shows no such set of nodes. The result does not prove that the other nodes can stay
+// unpatched: see [Table.IsEnough].
 func (t *Table) Needed(found Found) (nodes []string, ok bool) { return t.NeededFor(t.Patch(), found) }
 
 // NeededFor is [Table.Needed] for any fix.
@@ -43,7 +43,7 @@ func (t *Table) NeededFor(u rollout.Upgrade, found Found) (nodes []string, ok bo
 	return nodes, nodes != nil
 }
 
-// hasNodes reports whether all of some nodes have the fix in a row.
+// hasNodes reports whether a row gives the fix to all the named nodes.
 func hasNodes(u rollout.Upgrade, row rollout.Row, nodes []string) bool {
 	for n, title := range u.Nodes {
 		if !row.IsPatched[n] && slices.Contains(nodes, title) {
@@ -53,11 +53,13 @@ func hasNodes(u rollout.Upgrade, row rollout.Row, nodes []string) bool {
 	return true
 }
 
-// IsEnough reports whether no search has found a violation in a row in which some nodes have a fix, be it in the
-// table's settings or in one of the other setups. It is false while one of those searches has no result.
+// IsEnough reports whether it is enough to give the fix to the named nodes. It checks each row in which they all have
+// the fix, in the table's settings and in the matching setups of others. It is false if any of those searches has
+// found a violation, or has no result yet.
 //
-// Where all nodes have the fix, only a failure counts: another bug says nothing on who needs this fix. A failure
-// does, because the partial upgrade may not have been searched in its settings.
+// In the row where all nodes have the fix, only a failure counts, because another bug says nothing about which nodes
+// need this fix. A failure there does count, because the partial upgrade may not have been searched in the same
+// settings.
 func (t *Table) IsEnough(u rollout.Upgrade, nodes []string, others []engine.Setup, found Found) bool {
 	for _, row := range u.Sets {
 		if !hasNodes(u, row, nodes) {
@@ -101,8 +103,9 @@ func (t *Table) MixedFailure(u rollout.Upgrade, found Found) (Finding, bool) {
 	return Finding{}, false
 }
 
-// Divergence returns the end of the report's run with a partial upgrade, if the replicas have diverged there, but
-// agree before the upgrade and after it. A model need not have a property about that.
+// Divergence looks for a partial upgrade with which the report's run ends with diverged replicas, and returns the
+// address of that end. ok is false if there is no such upgrade, or if the replicas also diverge with no node or all
+// nodes upgraded. The model needs no property about divergence for this.
 func (t *Table) Divergence(u rollout.Upgrade) (end address.Address, ok bool) {
 	key := u.Complete().Setups[0]
 	known, isKnown := t.divergences.Load(key)

@@ -77,7 +77,8 @@ func (n Narrative) Event() string {
 // Capitalize spells a clause for a page, and begins it with a capital unless it begins with a component.
 func (n Narrative) Capitalize(clause string) string { return n.capitalize(clause) }
 
-// DescribeLaterFailure says so if a model's run fails after the step and before its tail. Otherwise it returns "".
+// DescribeLaterFailure returns a sentence such as "This run fails later, at step 15." if a model's run first fails at
+// one of its own steps after the step shown. Otherwise it returns "".
 func (n Narrative) DescribeLaterFailure() string {
 	if f := n.forecast(); f != nil && n.Step < f.Marks.Harm && f.Marks.Harm <= f.Own {
 		return fmt.Sprintf("This run fails later, at step %d.", f.Marks.Harm)
@@ -93,7 +94,8 @@ func (n Narrative) describeStart(length int) string {
 	return "The start: nothing has happened yet"
 }
 
-// LengthClass returns the CSS class by which the line below makes room for the text, in a box of fixed height.
+// LengthClass returns a CSS class for the length of the headline's text. The banner has a fixed height, so the class
+// lets the line below make room for a long text.
 func (h Headline) LengthClass() string { return lengthClass(len(h.Text)) }
 
 // lengthClass returns "" up to 60 characters, then "long", "longer" and "longest".

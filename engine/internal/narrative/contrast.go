@@ -11,8 +11,8 @@ import (
 // maxVariantEvents is the longest run that is replayed with the patch on each node.
 const maxVariantEvents = 150
 
-// contrastVersions says what the patch has to do with a failure of the run, and returns a sentence on that, or "".
-// isEverywhere means that the unpatched and the patched run both have that failure.
+// contrastVersions classifies what the patch has to do with a failure of the run. It also returns a sentence on that,
+// or "". isEverywhere means that the unpatched and the patched run both have the failure.
 func (n Narrative) contrastVersions(isEverywhere bool, patched *analysis.Account) (scope, string) {
 	if regression := n.describeRegression(patched); regression != "" && !n.isMixed() {
 		return onlyPatched, regression

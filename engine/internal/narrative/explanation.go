@@ -10,7 +10,8 @@ import (
 	"interleave/engine/fix"
 )
 
-// An explanation follows the events once the run has failed, or has come to a good end.
+// An explanation is the part of the story below the events. It appears once the run has failed, or has come to a good
+// end.
 type explanation struct {
 	why string
 
@@ -52,8 +53,9 @@ func (n Narrative) explain() *explanation {
 	return nil
 }
 
-// FailureStep returns the step of the failure that the story explains, or -1: the latest that the timeline
-// names up to the step shown. A preset may end just before its failure, which then counts if it is inevitable.
+// FailureStep returns the step of the failure that the story explains, or -1. That is the latest failure that the
+// timeline names up to the step shown. A preset may end just before its failure. From the preset's end on, that later
+// failure counts too if it is inevitable.
 func (n Narrative) FailureStep() int {
 	f := n.forecast()
 	isDue := !n.IsOwn && n.Step >= n.presetEnd() && f.At(n.Step) == analysis.Decided
@@ -98,7 +100,8 @@ func (n Narrative) hasOtherVersion() bool {
 	return slices.ContainsFunc(setup.Against(unpatched), func(a engine.Assignment) bool { return !patched.Is(a.Key, a.Choice) })
 }
 
-// limitLabel says who knows of the failure that a preset shows with the patch.
+// limitLabel labels a preset that fails with the patch: "not in the ticket" if the run is ours and the failure is not
+// a stated limitation, and otherwise "known limitation". It returns "" if preset is empty.
 func limitLabel(s *engine.Scenario, preset string) string {
 	if preset == "" {
 		return ""
@@ -110,8 +113,9 @@ func limitLabel(s *engine.Scenario, preset string) string {
 	return "known limitation"
 }
 
-// origin gives the title of the run's preset, which is its point, and says so if the ticket does not have it. The title
-// of a preset may not be true in another setup.
+// origin says where the run comes from. It gives the title of the run's preset, and says if the preset is not in the
+// ticket. It omits the title for the report's own run, and in any setup but the preset's own, where the title may be
+// false.
 func (n Narrative) origin() (text string) {
 	s, f := n.scenario(), n.forecast()
 	i := slices.IndexFunc(s.Presets, func(p engine.Preset) bool { return p.Name == n.Account.At.Preset })

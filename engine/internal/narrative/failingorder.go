@@ -8,10 +8,10 @@ import (
 	"interleave/engine/verdicts"
 )
 
-// A partial upgrade, or another fix than the patch, may pass one run by luck. If that could be taken for a cure,
-// the story warns of an order that fails.
+// A partial upgrade, or a fix other than the patch, may pass one run by luck. If a reader could mistake that for a
+// cure, the story warns that another order fails.
 
-// failingOrder is a failure with the versions of a run that passes.
+// failingOrder describes a counterexample that has the same versions as a run that passes.
 type failingOrder struct {
 	at        address.Address
 	risk      string // a clause
@@ -90,8 +90,8 @@ func passesWithPatch(at address.Address) bool {
 	return patched != nil && patched.Forecast.Marks.Harm < 0
 }
 
-// FailingOrder returns the address of a failure with the run's versions. ok is false unless those are mixed or an
-// alternative to the patch, they seem to cure this run, and a search has found that another order fails.
+// FailingOrder returns the address of a counterexample with the run's versions. ok is true only if those versions are
+// mixed or an alternative to the patch, they seem to cure this run, and a search has found another order that fails.
 func (n Narrative) FailingOrder() (failure address.Address, ok bool) {
 	if n.failingOrder == nil {
 		return failure, false

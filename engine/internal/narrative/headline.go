@@ -24,8 +24,8 @@ const maxLargeHeadline = 80
 // Headline is the largest text of a page, and the line below it.
 type Headline struct {
 	Text, Line string
-	// IsOutcome means that Text says what has come of the run, and has the tone and the mark. Otherwise it is
-	// the event, and Line has them.
+	// IsOutcome means that Text states the run's outcome, and Tone and Mark apply to Text. Otherwise Text describes the
+	// event, and Tone and Mark apply to Line.
 	IsOutcome bool
 	Tone      fix.Tone
 	Mark      string
@@ -86,14 +86,15 @@ func (n Narrative) announcesConvergence() bool {
 	return f.HasConverged(n.Step) && (n.Step == f.Convergence() || n.isAtEnd())
 }
 
-// showsFix reports whether another version has acted, and has prevented the failure that the run has unpatched.
+// showsFix reports whether the run's versions have taken effect, and have prevented the failure of the unpatched run.
 func (n Narrative) showsFix() bool {
 	c := n.ownBox().Conclusion
 	return n.forecast().Marks.Acts >= 0 && (c.Kind == analysis.RunAvoidsBug || c.Achieved != "")
 }
 
-// describeAchievement says what a run that [Narrative.showsFix] has achieved. If it ends with the very event
-// that fails unpatched, such as a read, that event says it best.
+// describeAchievement returns the headline of a run for which [Narrative.showsFix] is true. If the run's last event
+// has a caption and is the event that fails unpatched, such as a read, it returns that caption. Otherwise it returns
+// the conclusion of the run's box.
 func (n Narrative) describeAchievement() string {
 	f, last := n.forecast(), n.forecast().Trace.Len()
 	if other := n.Account.UnderRole(engine.SetupShipped); other != nil && f.Trace.KeyEvent(last).Caption != "" {
@@ -126,8 +127,9 @@ func (n Narrative) failsAt(step int) bool {
 	return f.At(step) == analysis.Harm && (n.hasFlag(analysis.FlagHarm, step) || f.At(step-1) != analysis.Harm)
 }
 
-// isAtEnd reports whether the step is the one at which a preset's plain link opens, or the last of the tail.
-// A reader's own last event is never such an end: they want to see what it has done.
+// isAtEnd reports whether the step is the last step of the run's preset, where the preset's plain link opens, or the
+// last step of the tail. It is always false in a reader's own run, because the reader wants to see what their last
+// event has done.
 func (n Narrative) isAtEnd() bool {
 	return !n.IsOwn && (n.Step == n.forecast().Trace.Len() || n.Step == n.presetEnd())
 }
@@ -152,8 +154,8 @@ func (n Narrative) caption(step int) string {
 	return n.capitalize(cmp.Or(f.Trace.KeyEvent(step).Caption, f.Headline(step)))
 }
 
-// isUncaptionedEffect reports whether a version takes effect in an event whose own words would not say so,
-// or by preventing an event.
+// isUncaptionedEffect reports whether the version takes effect at a step whose usual caption would not say so. That
+// is an [analysis.Well] step with a routine event, rather than a key event, before the end of the tail.
 func (n Narrative) isUncaptionedEffect(step int) bool {
 	f := n.forecast()
 	if step != f.Marks.Acts || f.At(step) != analysis.Well {
@@ -163,7 +165,8 @@ func (n Narrative) isUncaptionedEffect(step int) bool {
 	return isRoutine && step < f.Trace.Len() // the last step tells how the run ends
 }
 
-// describeState returns a headline that has only its line: what is true at the step, or else how the replicas compare.
+// describeState returns a headline without Text. Its Line says what is true at the step, or else how the replicas
+// compare.
 func (n Narrative) describeState(outlook string) Headline {
 	f, step := n.forecast(), n.Step
 	sign, now := f.Sign(step), f.At(step)

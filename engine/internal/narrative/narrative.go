@@ -28,8 +28,9 @@ type Narrative struct {
 	failingOrder *failingOrder // see [Narrative.FailingOrder]
 }
 
-// Judged returns the narrative of n's account at the step of its address, with all that needs a search. It keeps
-// n's timeline. Its boxes say how the run ends if asksEnding is set, or if no reader has made the run up.
+// Judged returns n at the step of its account's address, with the guide and everything else that needs a search. It
+// keeps n's timeline. The boxes say how the run ends if asksEnding is set, or if the run is a prepared run with
+// events rather than a reader's own.
 func (n Narrative) Judged(asksEnding bool) Narrative {
 	at, f := n.Account.At, n.forecast()
 	n.Step, n.IsOwn = min(at.Step+at.Tail, f.Trace.Len()), !n.isPrepared()
@@ -71,7 +72,8 @@ func splitPremise(text string) (purpose, guarantee string) {
 	return "", text
 }
 
-// capitalize spells a clause for a page, and begins it with a capital unless it begins with a component.
+// capitalize spells a clause for a page. It capitalizes the first letter, unless the clause begins with the title of
+// a component, such as "om2".
 func (n Narrative) capitalize(clause string) string {
 	s := n.scenario()
 	clause = sentences.Spell(s, clause)
@@ -83,8 +85,9 @@ func (n Narrative) capitalize(clause string) string {
 
 var tones = map[analysis.Sign]fix.Tone{analysis.Good: fix.Good, analysis.Warning: fix.Warning, analysis.Bad: fix.Bad}
 
-// isPrepared reports whether a page has arranged the run, or its address names a preset from which it has gone on
-// only by fair events. Equal events alone do not count: a reader who repeats a story has made that run.
+// isPrepared reports whether the run was prepared for the reader. Either a page has arranged it, or its address names
+// a preset and only fair events follow the preset's events. Having the same events as a preset is not enough: a
+// reader who repeats a story by hand has made their own run.
 func (n Narrative) isPrepared() bool {
 	at := n.Account.At
 	if at.Look.Ending {

@@ -77,7 +77,8 @@ func (n Narrative) outcomeOf(box analysis.Box, from string) Outcome {
 	return o
 }
 
-// labelOf shortens a conclusion. A caveat takes the place of the claim, so that none is lost.
+// labelOf shortens the conclusion of a box to a label of a few words. If the conclusion has a caveat, the label
+// states the caveat rather than the main claim, so that no caveat is lost.
 func labelOf(box analysis.Box, from string) string {
 	switch c := box.Conclusion; {
 	case c.Kind == analysis.SearchPending:
@@ -112,7 +113,7 @@ func labelOf(box analysis.Box, from string) string {
 	return "inconclusive"
 }
 
-// firstFitting returns the first label that fits a box. The last one must.
+// firstFitting returns the first label that is short enough for a box. The last label must be short enough.
 func firstFitting(labels ...string) string {
 	const maxLength = 25
 	return labels[slices.IndexFunc(labels, func(l string) bool { return utf8.RuneCountInString(l) <= maxLength })]
@@ -156,7 +157,7 @@ func versionTitle(setup engine.Setup) string {
 	return "With the chosen versions"
 }
 
-// areMixed reports whether a setup has several versions beside the shipped one.
+// areMixed reports whether a setup uses at least two different versions, not counting the unpatched version.
 func areMixed(setup engine.Setup) bool {
 	versions := map[string]bool{}
 	for _, sw := range setup.Scenario().Switches {

@@ -12,8 +12,8 @@ import (
 	"interleave/engine/sentences"
 )
 
-// PairBanner returns the banner above two compared runs, of which n is the first. The names tell them apart,
-// such as "Unpatched". d is their first difference, or nil. Runs of a model are headed by their outcomes.
+// PairBanner returns the banner above two compared runs, of which n is the first. names has a name for each run, such
+// as "Unpatched". d is their first difference, or nil. For runs of a model, the headline gives both outcomes.
 func (n Narrative) PairBanner(second Narrative, names [2]string, d *compare.Difference) Banner {
 	b, isModel := Banner{RemarkStep: -1}, n.forecast() != nil
 	if d != nil && d.Step != max(n.Step, second.Step) {
@@ -49,7 +49,8 @@ func (n Narrative) PairBanner(second Narrative, names [2]string, d *compare.Diff
 	return b
 }
 
-// captionPair returns the captions of both runs at the later of their steps. A run whose tail has ended before says why.
+// captionPair returns the captions of both runs at the later of their two steps. If the tail of a run has ended
+// before that step, its caption says why the tail ended.
 func (n Narrative) captionPair(second Narrative) (captions [2]string) {
 	for i, run := range []Narrative{n, second} {
 		switch f := run.forecast(); {

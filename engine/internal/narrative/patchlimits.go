@@ -9,8 +9,8 @@ import (
 	"interleave/engine/sentences"
 )
 
-// patchWarning says in a few words that the patch has gaps or regressions, or returns "". One run cannot show
-// them, so they come from the report's answer, whose evidence the Check page has.
+// patchWarning says in a few words that the patch has gaps or regressions, or returns "". A single run cannot show
+// them, so they come from the report's answer.txt. The Check page has the evidence.
 func (n Narrative) patchWarning() string {
 	s := n.scenario()
 	var gaps, regressions int

@@ -10,8 +10,8 @@ import (
 	"interleave/engine/timeline"
 )
 
-// NewPlain is like [NewSaved] for a run that has only banners: that of an opened file, or of a model that
-// panics when its story is told.
+// NewPlain is like [NewSaved], for a run that has banners but no story. That is the run of an opened file, or of a
+// model that panics when its story is told.
 func NewPlain(account *analysis.Account) Narrative {
 	return Narrative{Account: account, Timeline: timeline.OfTrace(account.At.Scenario, account.Run().Trace), saved: &savedRun{}}
 }
@@ -35,7 +35,8 @@ func (n Narrative) plainBanner(outlook string) Banner {
 	return b
 }
 
-// numberedEvent returns the event of the step with its number, and with the one that it has in a trace or a log.
+// numberedEvent returns the event of the step, with the step's number. For a trace or a log, it adds the number that
+// the event has in that file.
 func (n Narrative) numberedEvent() string {
 	s, t, step := n.scenario(), n.Account.Run().Trace, n.Step
 	if step == 0 {
@@ -57,7 +58,8 @@ func (n Narrative) describeUnchecked() Banner {
 	return Banner{Headline: Headline{Line: n.scenario().Title}, Remark: "There are no properties to check.", RemarkStep: -1}
 }
 
-// describeViolations says what is violated at the step, or else how the replicas compare, and what the rest of the run does.
+// describeViolations returns a banner whose line says what the step violates, or else how the replicas compare. Its
+// remark says whether the run has a violation at another step.
 func (n Narrative) describeViolations(outlook string) Banner {
 	b, r, first := Banner{RemarkStep: -1}, n.Account.Run(), n.firstViolation()
 	line, differ := n.Timeline.Band(n.Step).Agreement(n.Step, outlook)
@@ -86,7 +88,8 @@ func (n Narrative) describeViolations(outlook string) Banner {
 	return b
 }
 
-// withoutLongFormula cuts the checker's formula from a reason, if the page has it as the violated property.
+// withoutLongFormula removes the checker's formula from the end of a reason, if the page already shows that formula
+// as the violated property.
 func (n Narrative) withoutLongFormula(reason string) string {
 	if d := n.scenario().Definition; d != nil && d.Name == "" {
 		reason, _, _ = strings.Cut(reason, ", where ")
@@ -94,7 +97,8 @@ func (n Narrative) withoutLongFormula(reason string) string {
 	return reason
 }
 
-// describeGraphState never says that all is well, because only the checker's finding is known.
+// describeGraphState returns the banner for a step in an opened state graph. It never says that all is well, because
+// only the checker's finding is known.
 func (n Narrative) describeGraphState() Banner {
 	r := n.Account.Run()
 	if v, ok := r.ViolationAt(n.Step); ok {

@@ -25,7 +25,7 @@ type Controls struct {
 	HidesExplanation bool // the reader is to find the cause and the fix
 }
 
-// story is a [Narrative] with everything in its place.
+// story is a [Narrative] that is ready to render, with its rows, its explanation and the page's controls.
 type story struct {
 	Narrative
 	controls    Controls
@@ -77,7 +77,7 @@ func (s story) repeatsItself(box analysis.Box) bool {
 	return box.Conclusion.Kind == analysis.RunAvoidsBug
 }
 
-// RenderEvents returns only the key events up to the step. link is as [Controls.Step].
+// RenderEvents returns only the key events up to the step, as HTML. link has the same role as [Controls.Step].
 func (n Narrative) RenderEvents(link func(int, string, templ.Attributes) templ.Component) templ.Component {
 	rows := slices.DeleteFunc(slices.Clone(n.rows()), func(r row) bool { return r.step > n.Step })
 	for i := range rows {

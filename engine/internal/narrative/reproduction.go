@@ -2,8 +2,8 @@ package narrative
 
 import "interleave/engine"
 
-// reproduction returns a sentence that says so if a reader's own unpatched run has had the reported failure by
-// the step, or "".
+// reproduction returns "This run reproduces" and the report's issue if a reader's own unpatched run has had the
+// reported failure by the step. Otherwise it returns "".
 func (n Narrative) reproduction() string {
 	if !n.IsOwn || n.Account.UnderRole(engine.SetupShipped) != n.Account {
 		return ""

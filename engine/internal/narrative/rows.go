@@ -19,10 +19,12 @@ type row struct {
 
 var signs = map[string]string{"failure": "✕ ", "recovered": "↺ ", "converged": "✓ "}
 
-// causeTag is only a sign on a page, where the heading "The cause" has the word.
+// causeTag is the tag of a row that is the cause of a failure. A page shows only its sign, because the heading "The
+// cause" already has the word.
 const causeTag = "▲ cause"
 
-// tag repeats the timeline's mark on a row, with a word.
+// tag returns the timeline's mark for a row, followed by a word, such as "+ patch". It returns "" if the row has no
+// tag.
 func (n Narrative) tag(r row) string {
 	switch {
 	case r.look == "effect" && n.hasOtherVersion():
@@ -78,7 +80,7 @@ func (n Narrative) rows() (all []row) {
 	return all
 }
 
-// keyEvents returns all rows of the story, without their words unless the run is saved.
+// keyEvents returns all rows of the story. Their texts are empty unless the run is saved.
 func (n Narrative) keyEvents() (all []row) {
 	if n.saved != nil && n.saved.rows != nil {
 		return n.saved.rows
@@ -109,8 +111,8 @@ func (n Narrative) keyEvents() (all []row) {
 	return slices.DeleteFunc(all, func(r row) bool { return r.step > last })
 }
 
-// listsAnyEvent reports whether a step has a row even if it is routine: the last one of a reader's own run
-// does, and all do if the model names no key events.
+// listsAnyEvent reports whether a step gets a row even if its event is routine. The last step of a reader's own run
+// does. If the model names no key events, so does every step that happened.
 func (n Narrative) listsAnyEvent(step int) bool {
 	if n.IsOwn && step == n.forecast().Own {
 		return true

@@ -10,7 +10,8 @@ import (
 	"interleave/engine/timeline"
 )
 
-// maxRetoldSteps is the longest saved run whose story is told anew at routine steps.
+// maxRetoldSteps is the greatest length of a saved run that gets a new story at every step. See
+// [Narrative.KeepsStory].
 const maxRetoldSteps = 150
 
 // savedRun is what all steps of a saved run share. Each part takes a pass over the whole run.
@@ -20,8 +21,8 @@ type savedRun struct {
 	flags []analysis.Flag
 }
 
-// NewSaved returns the narrative of a run to which the reader cannot add events. It has the tail, and
-// gives endings, which hold at every step, so a change of Step starts no search.
+// NewSaved returns the narrative of a run to which the reader cannot add events. It includes the tail. Its boxes give
+// endings, which are the same at every step, so changing Step starts no search.
 func NewSaved(account *analysis.Account) Narrative {
 	n, f := Narrative{Account: account}.Judged(true), account.Forecast
 	n.Step, n.Timeline = 0, timeline.OfForecast(f)
@@ -33,8 +34,9 @@ func NewSaved(account *analysis.Account) Narrative {
 	return n
 }
 
-// SavedOutcomes returns what the boxes of the step page say at the account's step, by their setups. A file
-// shows them at other steps too, so an outlook names its step. It returns nil if a search is missing.
+// SavedOutcomes returns what the boxes of the step page say at the account's step, keyed by setup. A saved file shows
+// them at other steps too, so an outlook says "from step 7" rather than "from here". It returns nil if a search is
+// pending.
 func SavedOutcomes(account *analysis.Account) map[engine.Setup]Outcome {
 	n := Narrative{Account: account}.Judged(false)
 	if account.IsPending() {
@@ -47,7 +49,8 @@ func SavedOutcomes(account *analysis.Account) map[engine.Setup]Outcome {
 	return all
 }
 
-// KeepsStory reports whether the step is a routine one of a long run, for which the story of the step before will do.
+// KeepsStory reports whether the step can reuse the story of the previous step. That is so for a routine step of a
+// long run.
 func (n Narrative) KeepsStory() bool {
 	f, step := n.forecast(), n.Step
 	isAtEdge := slices.Contains([]int{0, n.presetEnd(), n.presetEnd() + 1, n.lastStep()}, step)

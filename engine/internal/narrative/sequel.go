@@ -7,9 +7,9 @@ import (
 	"interleave/engine/address"
 )
 
-// PatchedSteps returns the steps of the patched run that "Now with the patch" plays: from the one before the
-// patch takes effect to the end of the tail, or to a failure that remains. ok is false unless the run has
-// failed by the step, lacks the patch, and would have gone differently with it.
+// PatchedSteps returns the range of steps that "Now with the patch" plays in the patched run. first is the step
+// before the patch takes effect. last is the end of the tail, or the first failure if the patched run fails too. ok
+// is false unless the run has failed by the step shown, lacks the patch, and would have gone differently with it.
 func (n Narrative) PatchedSteps() (first, last int, ok bool) {
 	if failure := n.forecast().Marks.Harm; failure < 0 || failure > n.Step {
 		return 0, 0, false
@@ -36,7 +36,7 @@ func (n Narrative) PatchOpening(first int) string {
 	return opening
 }
 
-// consequencePreset names the run that goes on from the ticket's failure to what a user sees of it.
+// consequencePreset names the preset that continues past the ticket's failure, until a user sees its effect.
 const consequencePreset = "visible-again"
 
 func (n Narrative) consequence() engine.Preset {
@@ -48,7 +48,7 @@ func (n Narrative) consequence() engine.Preset {
 	return engine.Preset{}
 }
 
-// showsConsequence reports whether the step ends that run, in its own setup.
+// showsConsequence reports whether the step is the last step of consequencePreset, in that preset's own setup.
 func (n Narrative) showsConsequence() bool {
 	at := n.Account.At
 	setup, events, err := n.scenario().Preset(consequencePreset)

@@ -1,8 +1,9 @@
 // Package printed chooses what the terminal and the text exports say about a run.
 //
-// The released account, which JSON has, takes a wait for the end of a fault for a failure or a fix, and
-// knows no stalls. Scripts may read its sentences, so each stays unless the account of pages draws
-// another conclusion. Then the page's sentence replaces it.
+// A run has two accounts: the released account, which JSON has, and the account of pages. The released account counts
+// a run that only waits for the end of a fault as a failure or a fix, and it ignores stalls. Scripts may read its
+// sentences, so this package keeps each sentence unless the account of pages reaches a different conclusion. In that
+// case it uses the page's sentence.
 package printed
 
 import (
@@ -40,8 +41,9 @@ func (a *Account) Outcomes() *analysis.Forecast {
 	return a.page().Forecast
 }
 
-// haveSameOutcomes reports whether two forecasts of one run judge each step alike. After another
-// failure, an excused wait changes no outcome, but only the violations at the end.
+// haveSameOutcomes reports whether two forecasts of one run give each step the same outcome, and have equally many
+// violations at the end. The second check is for a run that fails and later waits. Excusing that wait changes no
+// outcome, but removes a violation at the end.
 func haveSameOutcomes(a, b *analysis.Forecast) bool {
 	end := a.Trace.Len()
 	if end != b.Trace.Len() || len(a.Trace.Broken(end)) != len(b.Trace.Broken(end)) {
@@ -55,8 +57,8 @@ func haveSameOutcomes(a, b *analysis.Forecast) bool {
 	return true
 }
 
-// Flags returns the flags of [Account.Outcomes], which must not be nil. A failure that is not the report's
-// bug gets the label of pages, because the released one would name that bug.
+// Flags returns the flags of [Account.Outcomes], which must not be nil. A failure that is not the report's bug gets
+// the label that pages use, because the released label would name the report's bug.
 func (a *Account) Flags() []analysis.Flag {
 	flags, onPage := a.Outcomes().Flags(), a.page().Forecast.Flags()
 	for _, flag := range onPage {
@@ -84,7 +86,7 @@ func (a *Account) Endings() []analysis.NamedEnding {
 	return all
 }
 
-// factsOf returns a conclusion without its words, and without what only makes a page's words more precise.
+// factsOf returns a conclusion for comparison. It clears the texts, and the fields that only refine a page's wording.
 func factsOf(c analysis.Conclusion) analysis.Conclusion {
 	c.Detail, c.Achieved, c.WaitsFor, c.MayStall = "", "", "", false
 	return c
@@ -96,8 +98,9 @@ type NamedOutlook struct {
 	Versions string // as in [analysis.NamedEnding]
 }
 
-// Outlook is like [analysis.Account.Outlook]. If the search is incomplete, a page may still know a
-// counterexample from other versions. Then the result has it, and others has their outlooks.
+// Outlook is like [analysis.Account.Outlook]. If the search is incomplete, a page may still have a counterexample
+// that it found in another version and replayed in this version. In that case own has that counterexample, and others
+// has the outlooks of the other versions that can fail.
 func (a *Account) Outlook() (own *analysis.Outlook, others []NamedOutlook) {
 	old := a.Released.Outlook()
 	if old == nil || old.Failure != nil {

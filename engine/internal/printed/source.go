@@ -23,7 +23,8 @@ func newCachingSource(source analysis.Source) *cachingSource {
 	return &cachingSource{Source: source, sightings: map[analysis.Lookout]*analysis.Sighting{}}
 }
 
-// Decide implements [analysis.Source]. An account gives the result its own wording.
+// Decide implements [analysis.Source]. Both accounts can share a result, because each account converts it to its own
+// audience.
 func (s *cachingSource) Decide(f *analysis.Forecast) *analysis.Forecast {
 	isSameRun := func(known *analysis.Forecast) bool {
 		return known.Setup == f.Setup && slices.Equal(ownEvents(known), ownEvents(f))

@@ -1,5 +1,6 @@
-// Package rollout lists the setups that Check's table compares: each set of patched nodes, and each other
-// version, in the default settings and in those that the report's answer.txt adds.
+// Package rollout lists the setups that Check's table compares. The table has a row for each set of patched nodes,
+// and for each other version. Each row is searched in several cases: the default settings, and the settings that the
+// report's answer.txt adds.
 package rollout
 
 import (
@@ -10,7 +11,7 @@ import (
 	"interleave/engine/internal/answertext"
 )
 
-// Topic is that of each statement about the table in answer.txt.
+// Topic is the topic of the statements in answer.txt that are about the table.
 const Topic = "table"
 
 // A Plan has the rows of a table, and the settings in which they are searched. Without a patch it has no rows.
@@ -23,7 +24,7 @@ type Plan struct {
 	// Assumptions says for each case what the real system guarantees and these settings take away. It is "" for
 	// settings that the real system can have.
 	Assumptions []string
-	// Candidates has the other fixes for which answer.txt asks a verdict. Rows leaves out their rows.
+	// Candidates has the other fixes for which answer.txt asks for a verdict. [Plan.Rows] omits their rows.
 	Candidates []Upgrade
 
 	AsideTitle string
@@ -49,8 +50,8 @@ type Row struct {
 	versions []engine.Assignment
 }
 
-// In returns the row's versions in the settings of an unpatched setup. It leaves out each component that has no
-// choice there. ok is false if the model rules the others out.
+// In applies the row's versions to base, an unpatched setup, and returns the result. It skips a component whose
+// version cannot be chosen in base's settings. ok is false if the model does not allow the remaining versions.
 func (r Row) In(base engine.Setup) (setup engine.Setup, ok bool) {
 	setup, err := base.With(slices.DeleteFunc(slices.Clone(r.versions), func(a engine.Assignment) bool {
 		sw := switchOf(base.Scenario(), a)
@@ -137,8 +138,8 @@ func (p Plan) Patched() Row { return p.Sets[len(p.Sets)-1] }
 // Rows returns all rows.
 func (p Plan) Rows() []Row { return slices.Concat(p.Sets, p.Versions, p.Aside) }
 
-// RowOf returns the last row that has the versions of a setup, whatever its settings are. If those add a node, a
-// row of all nodes does not stand for a setup that leaves it out.
+// RowOf returns the last row that has the versions of a setup, whatever the setup's settings are. Those settings may
+// add a node. If that node lacks a version, the setup does not match the row that gives the version to all nodes.
 func (p Plan) RowOf(setup engine.Setup) (r Row, ok bool) {
 	hasItsVersions := func(other engine.Setup) bool {
 		return !slices.ContainsFunc(setup.Scenario().Switches, func(sw engine.Switch) bool { return setup.Get(sw.Key) != other.Get(sw.Key) })
@@ -156,7 +157,7 @@ func (p Plan) RowOf(setup engine.Setup) (r Row, ok bool) {
 	return r, false
 }
 
-// Setups returns each setup that the page searches: those of the rows, and those of the candidates.
+// Setups returns each setup that the Check page searches, for the rows and for the candidates.
 func (p Plan) Setups() []engine.Setup {
 	all := p.RowSetups()
 	for _, candidate := range p.Candidates {

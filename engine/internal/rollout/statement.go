@@ -31,7 +31,8 @@ func (p *Plan) declareCase(s answertext.Statement) error {
 	return err
 }
 
-// declareWords applies any other statement.
+// declareWords applies a statement that is not about settings. It can set versions aside, omit them, add a note to
+// them, or give the table's remark.
 func (p *Plan) declareWords(s answertext.Statement) error {
 	switch {
 	case s.Value("settings") != "" || s.Value("replaces") != "":

@@ -9,10 +9,10 @@ import (
 	"interleave/engine/internal/answertext"
 )
 
-// maxNodes is the most nodes of which a table has every subset.
+// maxNodes is the largest number of nodes for which a table has a row for every subset.
 const maxNodes = 4
 
-// An Upgrade has the rows on the way to one fix: the patch, or another candidate.
+// An Upgrade has the rows for rolling out one fix, node by node. The fix is the patch or another candidate.
 type Upgrade struct {
 	Nodes []string // the titles of the components that can have the fix in some case
 	Sets  []Row    // from no node with the fix to all
@@ -77,8 +77,8 @@ func (p *Plan) newUpgrade(fixed engine.Setup) (u Upgrade) {
 	return u
 }
 
-// CandidateOf returns the setup of a statement that asks for a verdict on another fix than the patch: it begins
-// with "fixes", and searches a setup with a version that is neither unpatched nor patched.
+// CandidateOf returns the setup of a statement that asks for a verdict on a fix other than the patch. Such a
+// statement has the topic "fixes", and searches a setup with a version that is neither unpatched nor patched.
 func CandidateOf(s *engine.Scenario, statement answertext.Statement) (setup engine.Setup, ok bool) {
 	if statement.Topic != "fixes" || statement.Value("search") == "" {
 		return setup, false
@@ -87,7 +87,7 @@ func CandidateOf(s *engine.Scenario, statement answertext.Statement) (setup engi
 	return setup, err == nil && hasOtherVersion(setup)
 }
 
-// IsCandidate reports whether a setup is the evidence for another fix than the patch.
+// IsCandidate reports whether answer.txt names a setup as the evidence for a fix other than the patch.
 func (p Plan) IsCandidate(setup engine.Setup) bool {
 	return slices.Contains(p.evidence, setup) && hasOtherVersion(setup)
 }
@@ -98,7 +98,8 @@ func hasOtherVersion(setup engine.Setup) bool {
 	return hasPatch && slices.ContainsFunc(setup.Against(unpatched), func(a engine.Assignment) bool { return !patched.Is(a.Key, a.Choice) })
 }
 
-// addCandidates adds an upgrade for each other fix, once however many statements are about it.
+// addCandidates adds an upgrade for each fix other than the patch. Several statements about the same fix add only one
+// upgrade.
 func (p *Plan) addCandidates(s *engine.Scenario) {
 	for _, statement := range answertext.Parse(s.Answer) {
 		setup, ok := CandidateOf(s, statement)

@@ -10,6 +10,9 @@
 // The form with m and d is for links that are shared. A mail or chat program may cut such a link anywhere, and
 // what remains is a valid address of another state. So the link begins with the length of the rest, which reveals
 // a cut. Pages, the command line and stories all use [Parse] and [Address.String].
+//
+// A link to a chapter of a walkthrough, such as /s/ID/walk/NAME, is a [Chapter] rather than an [Address].
+// [ParseChapter] reads it, and [Chapter.String] prints it.
 package address
 
 import (

@@ -18,18 +18,25 @@ const Revealed = "shown"
 // chapter has it as its name.
 const ShortVersion = "short"
 
-// Chapter is the address of a chapter of a walkthrough:
+// Chapter is the address of one chapter of a walkthrough, with the reader's progress in that chapter. Its link has
+// one of these forms:
 //
 //	/s/ID/walk/NAME [?] answer= k= | guess= [marks=] [d=]
 //	/s/ID/walk/short/NAME …
 //	/s/ID/walk/N …
 //
-// The second form is a chapter of the short version. The third form is for older links, in which chapters had
-// numbers.
+// The first form names the chapter, as in /walk/is-back. The second form is a chapter of the walkthrough's short
+// version. The third form is for older links, in which chapters had numbers. A walkthrough whose notes are in the
+// link has another form: see [SharedNotes].
 //
-// answer is the key of one of the question's choices, or "shown". Without it, the question is still open and the
-// chapter's move is not made. guess is the key of a choice that the reader picked before the move. k is a step,
-// from 0, on the way to the state that the chapter shows.
+// A chapter may ask a question before it makes its move. The query says how far the reader has got:
+//
+//   - answer is the key of the choice that the reader picked, or "shown" if they asked for the right answer. Without
+//     it, the question is still open and the chapter's move is not made.
+//   - guess is the key of a choice that the reader picked before the move.
+//   - marks lists the cells of an experiment that the reader expects to fail.
+//   - k is a step, counted from 0, on the way to the state that the chapter shows.
+//   - d is the digest of the state that a shared link was made for.
 type Chapter struct {
 	Scenario *engine.Scenario
 	N        int    // number in an older link, from 1; 0: it has none

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
-	"runtime"
 	"strings"
 	"syscall"
 
@@ -21,9 +20,8 @@ func (p *program) rootCommand() *cobra.Command {
 	root.SetOut(&p.out) // cobra's built-in commands capture the writer when they are created
 	root.Use = "viz"
 	root.Long = "viz replays bug reports step by step. Without a command it starts the web server."
-	root.Version = readBuildInfo().String() + ", " + runtime.Version()
-	root.SetVersionTemplate("viz {{.Version}}\n")
 	root.Args = rejectUnknownCommand
+	addVersionFlag(root)
 	root.SilenceErrors, root.SilenceUsage = true, true
 	root.SetFlagErrorFunc(flagError)
 	root.CompletionOptions.SetDefaultShellCompDirective(cobra.ShellCompDirectiveNoFileComp)

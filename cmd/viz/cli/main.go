@@ -100,7 +100,7 @@ func Main(ctx context.Context, scenarios func() []*engine.Scenario, args []strin
 		if cmd, _, _ := root.Find(args); !slices.Contains(keepsStoredResults, cmd.Name()) {
 			p.lostProofs = stored.DropUntrusted(p.scenarios)
 		}
-		root.SetArgs(append([]string{}, args...)) // cobra takes nil for os.Args
+		root.SetArgs(withoutWordAfterVersion(root, append([]string{}, args...))) // cobra takes nil for os.Args
 		root.SetIn(stdin)
 		root.SetErr(stderr)
 		err = root.ExecuteContext(ctx)

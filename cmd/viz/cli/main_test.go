@@ -226,6 +226,11 @@ func TestVersion(t *testing.T) {
 	} else if flag := mustRun(t, exitOK, "--version"); flag != out {
 		t.Errorf("--version prints %q, and version %q", flag, out)
 	}
+	for _, args := range [][]string{{"-v"}, {"--version", "list"}, {"nothing", "--version"}} {
+		if out := mustRun(t, exitOK, args...); out != mustRun(t, exitOK, "version") {
+			t.Errorf("viz %s prints %q", args, out)
+		}
+	}
 	var v struct {
 		Version, Revision, Go string
 		Dirty                 bool

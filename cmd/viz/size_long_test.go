@@ -1,0 +1,32 @@
+//go:build long
+
+package main
+
+import (
+	"bytes"
+	"os/exec"
+	"path/filepath"
+	"testing"
+)
+
+// TestLinkerRemovesUnusedMethods notices code that looks methods up by name, such as a template of cobra. The linker
+// then keeps every exported method, and the program grows by an eighth.
+func TestLinkerRemovesUnusedMethods(t *testing.T) {
+	program := filepath.Join(t.TempDir(), "viz")
+	if output, err := exec.CommandContext(t.Context(), "go", "build", "-o", program, ".").CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, output)
+	}
+	symbols, err := exec.CommandContext(t.Context(), "go", "tool", "nm", program).Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	has := func(name string) bool { return bytes.Contains(symbols, []byte(" "+name+"\n")) }
+	if !has("interleave/engine/analysis.(*Account).Judge") {
+		t.Fatal("the symbols lack a method that every page calls")
+	}
+	for _, name := range []string{"reflect.Value.MethodByName", "interleave/engine/analysis.(*Account).GuideToEndings"} {
+		if has(name) {
+			t.Errorf("the program has %s: find what keeps it with go build -ldflags=-dumpdep ./cmd/viz", name)
+		}
+	}
+}

@@ -15,7 +15,7 @@ func TestFirstStartPageIsCheap(t *testing.T) {
 	if !alone(t) {
 		return
 	}
-	const maxMegabytes = 220
+	const maxMegabytes = 60
 	h := start(t, web.Config{Scenarios: scenarios.Verified()})
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)

@@ -7,17 +7,13 @@ import (
 	"net/url"
 	"slices"
 	"strings"
-	"sync"
 
 	"interleave/engine"
 	"interleave/engine/address"
-	"interleave/engine/analysis"
 	"interleave/engine/compare"
-	"interleave/engine/fix"
 	"interleave/engine/walk"
 	"interleave/static"
 	"interleave/web/internal/page"
-	"interleave/web/internal/setupwords"
 )
 
 // Places builds the URLs of a server. Its exported methods are also methods of web.Site, so their
@@ -30,99 +26,25 @@ type Places struct {
 	// Hosting says whether a server delivers the pages.
 	Hosting page.Hosting
 
-	prefix  string                        // path under which visitors reach it, without its last slash
-	presets map[string]func() presetIndex // by scenario id; each is built at its first use
-	walks   map[string]walk.Contents      // by scenario id; without chapters: its file cannot be read
+	prefix  string                   // path under which visitors reach it, without its last slash
+	presets map[string]presetIndex   // by scenario id
+	walks   map[string]walk.Contents // by scenario id; without chapters: its file cannot be read
 	course  []walk.Lesson
 	reports []*engine.Scenario
 }
 
-// New returns the Places of the scenarios, with all URLs below prefix. A scenario's presets are replayed when
-// a page first needs them, and note is called if the model fails then.
+// New returns the Places of the scenarios, with all URLs below prefix. A preset is replayed when
+// a page first needs it, and note is called if the model fails then.
 func New(prefix string, scenarios []*engine.Scenario, note func(*engine.Failure)) *Places {
-	p := &Places{prefix: prefix, Executable: "viz", Files: static.Load(), presets: map[string]func() presetIndex{}, walks: map[string]walk.Contents{}}
+	p := &Places{prefix: prefix, Executable: "viz", Files: static.Load(), presets: map[string]presetIndex{}, walks: map[string]walk.Contents{}}
 	p.course, p.reports = walk.Course(scenarios), scenarios
 	for _, s := range scenarios {
 		if walk.Has(s) {
 			p.walks[s.ID], _ = walk.Open(s) // the page of a chapter has the error
 		}
-		p.presets[s.ID] = sync.OnceValue(func() presetIndex { return p.indexPresets(s, note) })
+		p.presets[s.ID] = p.newPresetIndex(s, note)
 	}
 	return p
-}
-
-// presetIndex has the addresses of a scenario's presets, by name, and their menu.
-type presetIndex struct {
-	starts map[string]address.Address
-	harms  map[string]address.Address // of known limits that do harm, with as much of the tail as that takes
-	menu   []page.MenuGroup
-}
-
-// presetIndexOf returns the index of a scenario, which is empty for an opened file.
-func (p *Places) presetIndexOf(s *engine.Scenario) presetIndex {
-	if build, ok := p.presets[s.ID]; ok {
-		return build()
-	}
-	return presetIndex{}
-}
-
-// indexPresets replays the presets of s to build their menu and to find the step at which each preset opens.
-// A preset opens at the step that brokenStep returns, with the remaining events still ahead. If there is no
-// such step, it opens at its end. If the model fails, it opens at its start.
-func (p *Places) indexPresets(s *engine.Scenario, note func(*engine.Failure)) presetIndex {
-	index := presetIndex{starts: map[string]address.Address{}, harms: map[string]address.Address{}}
-	all := []page.MenuGroup{{Title: "The bug"}, {Title: "Orders that do not fail"}, {Title: "The patch at work"}, {Title: "Limits of the patch"}, {Title: "Partial upgrades and other versions"}}
-	for _, preset := range s.Presets {
-		setup, events, err := s.Preset(preset.Name)
-		if err != nil {
-			panic(err) // a scenario that is ready has read it
-		}
-		a, fails := address.Of(s, setup, events), false
-		a.Preset = preset.Name
-		if f := engine.Contain(func() {
-			run := analysis.NewAccount(analysis.Replaying(), a)
-			if preset.IsLimit() {
-				index.recordHarmAddress(a, run)
-			}
-			if step, ok := brokenStep(run, preset); ok {
-				a, fails = a.At(step), true
-			} else if fix.Breaks(engine.Replay(setup.Machine(), events), preset.Headline) == fix.Yes {
-				fails = true // it breaks when the run goes on, or nobody promises the rule
-			}
-		}); f != nil {
-			note(f.In(s.ID))
-			a = a.At(0)
-		}
-		group := groupOfRun(preset, setup, fails)
-		index.starts[preset.Name] = a
-		item := page.MenuItem{Label: preset.Name, Note: setupwords.Ticket(preset.Title), Tag: preset.Tag(), Href: p.Href(a)}
-		all[group].Items = append(all[group].Items, item)
-	}
-	index.menu = slices.DeleteFunc(all, func(g page.MenuGroup) bool { return g.Items == nil })
-	return index
-}
-
-// groupOfRun returns the index of a preset's group in the menu.
-func groupOfRun(preset engine.Preset, setup engine.Setup, fails bool) int {
-	const bug, harmless, patchAtWork, limit, other = 0, 1, 2, 3, 4
-	patched, _ := compare.WithRole(setup, engine.SetupPatched)
-	_, hasPatch := setup.Scenario().Patched()
-	switch isPatched := hasPatch && setup == patched; {
-	case preset.IsLimit(), isPatched && fails:
-		return limit
-	case isPatched:
-		return patchAtWork
-	case !isShipped(setup):
-		return other
-	case fails:
-		return bug
-	}
-	return harmless
-}
-
-// isShipped reports whether every component runs the version that shipped.
-func isShipped(u engine.Setup) bool {
-	return !slices.ContainsFunc(u.Scenario().Switches, func(sw engine.Switch) bool { return sw.Version && !u.Is(sw.Key, sw.Choices[0].Key) })
 }
 
 // Path returns a path below the base path.
@@ -133,12 +55,6 @@ func (p *Places) Assets() static.Assets { return p.Files }
 
 // Href returns the URL of a step.
 func (p *Places) Href(a address.Address) string { return p.Path(a.String()) }
-
-// Preset returns the address at which a preset opens, if the scenario has it.
-func (p *Places) Preset(s *engine.Scenario, name string) (a address.Address, ok bool) {
-	a, ok = p.presetIndexOf(s).starts[name]
-	return a, ok
-}
 
 // ReportRun returns the address at which the report's own run opens, if the scenario has one.
 func (p *Places) ReportRun(s *engine.Scenario) (a address.Address, ok bool) {
@@ -169,9 +85,6 @@ func (p *Places) Compared(s *engine.Scenario, name string) (a address.Address, o
 	other := compare.Counterpart(a.Setup)
 	return a.Beside(other.Setup), other.Exists()
 }
-
-// Runs returns the presets of a scenario, grouped by version and by whether they break a rule.
-func (p *Places) Runs(s *engine.Scenario) []page.MenuGroup { return p.presetIndexOf(s).menu }
 
 // HasWalk reports whether a scenario has a walkthrough.
 func (p *Places) HasWalk(s *engine.Scenario) bool {

@@ -1,0 +1,166 @@
+package places
+
+import (
+	"slices"
+	"sync"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/compare"
+	"interleave/engine/fix"
+	"interleave/web/internal/page"
+	"interleave/web/internal/setupwords"
+)
+
+// A presetIndex replays each preset of a scenario at its first use. The start page needs one preset of each report,
+// and only a report's own pages need the menu, which replays them all.
+type presetIndex struct {
+	open map[string]func() openedPreset // by name
+	menu func() []page.MenuGroup
+}
+
+// An openedPreset has what a replay tells about a preset.
+type openedPreset struct {
+	at      address.Address // where it opens
+	failure address.Address // of a known limitation, with as much of the tail as leads there; else the zero value
+	fails   bool
+	logs    bool // some step, in the tail too, writes a log line
+}
+
+func (p *Places) newPresetIndex(s *engine.Scenario, note func(*engine.Failure)) presetIndex {
+	index := presetIndex{open: map[string]func() openedPreset{}}
+	for _, preset := range s.Presets {
+		index.open[preset.Name] = sync.OnceValue(func() openedPreset { return replayPreset(s, preset, note) })
+	}
+	index.menu = sync.OnceValue(func() []page.MenuGroup { return p.newMenu(s) })
+	return index
+}
+
+// openPreset returns false if the scenario has no such preset, or is an opened file.
+func (p *Places) openPreset(s *engine.Scenario, name string) (openedPreset, bool) {
+	open, ok := p.presets[s.ID].open[name]
+	if !ok {
+		return openedPreset{}, false
+	}
+	return open(), true
+}
+
+// Preset returns the address at which a preset opens, if the scenario has it.
+func (p *Places) Preset(s *engine.Scenario, name string) (a address.Address, ok bool) {
+	opened, ok := p.openPreset(s, name)
+	return opened.at, ok
+}
+
+// LimitRun returns the address that shows a known limitation. That is the step of its failure, even if the
+// failure comes only in the tail, after the preset's own events. For a limitation without a failure, it is
+// the address at which the preset opens.
+func LimitRun(p *Places, s *engine.Scenario, preset string) (a address.Address, ok bool) {
+	opened, ok := p.openPreset(s, preset)
+	if opened.failure.Scenario != nil {
+		return opened.failure, true
+	}
+	return opened.at, ok
+}
+
+// Logs reports whether some preset of a scenario writes a log line.
+func Logs(p *Places, s *engine.Scenario) bool {
+	return slices.ContainsFunc(s.Presets, func(preset engine.Preset) bool {
+		opened, _ := p.openPreset(s, preset.Name)
+		return opened.logs
+	})
+}
+
+// Runs returns the presets of a scenario, grouped by version and by whether they break a rule.
+func (p *Places) Runs(s *engine.Scenario) []page.MenuGroup {
+	if index, ok := p.presets[s.ID]; ok {
+		return index.menu()
+	}
+	return nil
+}
+
+// replayPreset finds the step at which a preset opens. That is the step that brokenStep returns, with the remaining
+// events still ahead, or else the preset's end. If the model fails, the preset opens at its start.
+func replayPreset(s *engine.Scenario, preset engine.Preset, note func(*engine.Failure)) (opened openedPreset) {
+	setup, events, err := s.Preset(preset.Name)
+	if err != nil {
+		panic(err) // a scenario that is ready has read it
+	}
+	opened.at = address.Of(s, setup, events)
+	opened.at.Preset = preset.Name
+	failure := engine.Contain(func() {
+		run := analysis.NewAccount(analysis.Replaying(), opened.at)
+		if f := run.Forecast; f != nil {
+			opened.logs = slices.ContainsFunc(f.Trace.Steps, func(step engine.Step) bool { return step.Effects.Log != nil })
+			if at, fails := f.Failure(); fails && preset.IsLimit() {
+				at.Preset = preset.Name
+				opened.failure = at
+			}
+		}
+		if step, ok := brokenStep(run, preset); ok {
+			opened.at, opened.fails = opened.at.At(step), true
+		} else if fix.Breaks(engine.Replay(setup.Machine(), events), preset.Headline) == fix.Yes {
+			opened.fails = true // it breaks when the run goes on, or nobody promises the rule
+		}
+	})
+	if failure != nil {
+		note(failure.In(s.ID))
+		opened.at = opened.at.At(0)
+	}
+	return opened
+}
+
+// brokenStep returns the step at which a preset violates the property that it is about. If the run's main
+// violation is of another property, it returns the step of the failure instead, because that other property
+// may only describe a cause. ok is then false unless the failure occurs within the preset's own events.
+func brokenStep(run *analysis.Account, preset engine.Preset) (step int, ok bool) {
+	v, ok := run.Run().MainViolation()
+	if !ok || v.Property == preset.Headline {
+		return v.Step, ok
+	}
+	f := run.Forecast
+	if f == nil {
+		return v.Step, true
+	}
+	return f.Marks.Harm, f.Marks.Harm >= 0 && f.Marks.Harm <= f.Own
+}
+
+func (p *Places) newMenu(s *engine.Scenario) []page.MenuGroup {
+	all := []page.MenuGroup{
+		{Title: "The bug"},
+		{Title: "Orders that do not fail"},
+		{Title: "The patch at work"},
+		{Title: "Limits of the patch"},
+		{Title: "Partial upgrades and other versions"},
+	}
+	for _, preset := range s.Presets {
+		opened, _ := p.openPreset(s, preset.Name)
+		group := &all[groupOfRun(preset, opened.at.Setup, opened.fails)]
+		item := page.MenuItem{Label: preset.Name, Note: setupwords.Ticket(preset.Title), Tag: preset.Tag(), Href: p.Href(opened.at)}
+		group.Items = append(group.Items, item)
+	}
+	return slices.DeleteFunc(all, func(g page.MenuGroup) bool { return g.Items == nil })
+}
+
+// groupOfRun returns the index of a preset's group in the menu.
+func groupOfRun(preset engine.Preset, setup engine.Setup, fails bool) int {
+	const bug, harmless, patchAtWork, limit, other = 0, 1, 2, 3, 4
+	patched, _ := compare.WithRole(setup, engine.SetupPatched)
+	_, hasPatch := setup.Scenario().Patched()
+	switch isPatched := hasPatch && setup == patched; {
+	case preset.IsLimit(), isPatched && fails:
+		return limit
+	case isPatched:
+		return patchAtWork
+	case !isShipped(setup):
+		return other
+	case fails:
+		return bug
+	}
+	return harmless
+}
+
+// isShipped reports whether every component runs the version that shipped.
+func isShipped(u engine.Setup) bool {
+	return !slices.ContainsFunc(u.Scenario().Switches, func(sw engine.Switch) bool { return sw.Version && !u.Is(sw.Key, sw.Choices[0].Key) })
+}

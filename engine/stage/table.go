@@ -168,10 +168,26 @@ func (r *renderer) chooseDefaultRow(t *table, columns []*column) {
 	if r.isNarrated() {
 		room = narratedBandRoom
 	}
+	if !r.Compact && !r.isNarrated() {
+		wrapHeadsOfLog(columns, room)
+	}
 	t.first, t.later = chooseFirstBand(groupPipelines(columns), t.failing, room)
 	planWidths(t.later, laterBandLines)
 	if r.Compact {
 		planWidths(t.first, laterBandLines)
+	}
+}
+
+// wrapHeadsOfLog narrows the columns if the names of a log's entries alone would push a compared column out of the row.
+func wrapHeadsOfLog(columns []*column, room Em) {
+	compared := slices.DeleteFunc(slices.Clone(columns), func(c *column) bool { return !c.isCompared })
+	hasLog := slices.ContainsFunc(compared, func(c *column) bool { return c.isLog })
+	if !hasLog || widthOf(compared) <= room {
+		return
+	}
+	planDensely(columns, firstBandLines, wrapped)
+	if widthOf(compared) > room {
+		planWidths(columns, firstBandLines)
 	}
 }
 

@@ -1,6 +1,9 @@
 package replicas
 
-import "strings"
+import (
+	"strconv"
+	"strings"
+)
 
 // ShortSign is like [Column.Sign], but has at most about ten letters. It is meant for a column whose Sign is not
 // empty.
@@ -29,5 +32,5 @@ func (c Column) shortLagSign() string {
 	case len(names) <= roomForNames:
 		return names + " lag"
 	}
-	return "several lag"
+	return strconv.Itoa(len(c.names)) + " nodes lag"
 }

@@ -79,6 +79,49 @@ func (c *Card) Slots(key, title string, items Collection, look scene.Look) *Plac
 	return c.addPlace(place, items)
 }
 
+// Log shows a replicated log as the built-in reports do: as one bar, whose stretches say how far the entries have
+// come. The entries are numbered from 1, and their texts stand once, above all replicas. Slots that no preset fills
+// are narrow.
+//
+// committed, applied and flushed count entries from the front. Pass -1 for applied or flushed if the model has no
+// such index. The cells are those of [Card.Slots], and "applied" and "flushed". Log has called [Place.Holds] already:
+// replicas have diverged if a committed entry differs, and otherwise lag by these indexes.
+func (c *Card) Log(key, title string, entries Collection, committed, applied, flushed int8) *Place {
+	p := c.Slots(key, title, entries, scene.Plain)
+	data := scene.Data{Kind: scene.Entries, Position: int(committed), Unit: [2]string{"entry", "entries"}}
+	data.Content = scene.Contents(p.place.Items)
+	for i := range p.place.Items {
+		item, index := &p.place.Items[i], int8(i+1)
+		switch {
+		case item.Look == scene.Absent:
+			item.Text = ""
+			continue
+		case index <= flushed:
+			item.Look = scene.Flushed
+		case index <= applied:
+			item.Look = scene.Applied
+		}
+		item.Text, item.Sub = fmt.Sprint(index), joinDetail(*item)
+	}
+	if applied >= 0 {
+		p.Mark("applied", "applied", applied)
+		data.Progress = append(data.Progress, scene.Progress{Index: int(applied), Behind: "applied fewer"})
+	}
+	if flushed >= 0 {
+		p.Mark("flushed", "flushed", flushed)
+		data.Progress = append(data.Progress, scene.Progress{Index: int(flushed), Behind: "flushed fewer"})
+	}
+	return p.Holds(data)
+}
+
+// joinDetail returns both lines of an item as one text: "m1 (epoch 0)".
+func joinDetail(item scene.Item) string {
+	if item.Sub == "" {
+		return item.Text
+	}
+	return item.Text + " (" + item.Sub + ")"
+}
+
 // Blame marks a cell of this component as the cause, for as long as a rule is broken. Call it only
 // in the states in which the cell is to blame.
 func (c *Card) Blame(rule, key string) { c.blamed = append(c.blamed, blame{rule, key}) }
@@ -251,14 +294,7 @@ func slotsAsValue(slots scene.Place) scene.Place {
 		}
 	}
 	for _, item := range slots.Items {
-		switch {
-		case item.Look == scene.Absent:
-			add("", item.Flag)
-		case item.Sub != "":
-			add(item.Text+" ("+item.Sub+")", item.Flag)
-		default:
-			add(item.Text, item.Flag)
-		}
+		add(kit.Only(item.Look != scene.Absent, joinDetail(item)), item.Flag)
 	}
 	texts = []string{cmp.Or(strings.Join(texts, ", "), engine.Empty)}
 	for _, mark := range slots.Marks {

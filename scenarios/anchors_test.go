@@ -44,6 +44,12 @@ const glossary = "../engine/ozone/terms"
 
 const anchorFile = "anchors.txt"
 
+// The commands that mend the data files, without and with the source.
+const (
+	updateCommand = "go test ./scenarios -run TestAnchors -update"
+	readCommand   = updateCommand + " -ozone DIR -ratis DIR -read REVISION,REVISION"
+)
+
 // anchorsOf reads the data file of a folder.
 func anchorsOf(t *testing.T, dir string) []anchor.Anchor {
 	t.Helper()
@@ -91,10 +97,10 @@ func events(t *testing.T, dir string) []mention {
 
 // TestAnchors holds the data files to the code: a place that code or an event
 // names is in the file of its folder, with what names it, and the other way
-// round. Where a checkout of both repositories is given, -update fills in what
-// the code says, and what the source says of new anchors.
+// round. -update fills in what the code says. Only a place that no folder has yet
+// needs checkouts of both repositories, from which its hash is read.
 func TestAnchors(t *testing.T) {
-	if enginetest.Update() && *ozoneDir != "" && *ratisDir != "" {
+	if enginetest.Update() {
 		updateAnchors(t)
 	}
 	for _, dir := range anchored {
@@ -116,9 +122,9 @@ func TestAnchors(t *testing.T) {
 			i := slices.IndexFunc(all, func(a anchor.Anchor) bool { return a.Names(m.name) })
 			switch {
 			case i < 0:
-				t.Errorf("%s names %s, which is not in %s", m.use, m.name, file)
+				t.Errorf("%s names %s, which is not in %s: run %s", m.use, m.name, file, updateCommand)
 			case !slices.Contains(all[i].Uses, m.use):
-				t.Errorf("%s does not say of %s that it is named by %q", file, all[i].Name, m.use)
+				t.Errorf("%s does not say of %s that it is named by %q: run %s", file, all[i].Name, m.use, updateCommand)
 			}
 			if i >= 0 {
 				known[all[i].Name+" "+m.use.String()] = false
@@ -126,7 +132,7 @@ func TestAnchors(t *testing.T) {
 		}
 		for key, stale := range known {
 			if stale {
-				t.Errorf("%s has %q, which the code does not name any more", file, key)
+				t.Errorf("%s has %q, which the code does not name any more: run %s", file, key, updateCommand)
 			}
 		}
 		for _, l := range lines {
@@ -240,45 +246,61 @@ const anchorGolden = "testdata/anchors.txt"
 
 // TestAnchorsAsRead holds the data to what the real sources at its revisions
 // said when somebody looked. With checkouts of these revisions, -update looks.
+// Only a place and its log lines depend on the source. What names a place does not.
 func TestAnchorsAsRead(t *testing.T) {
 	trees := checkouts(t)
-	var now strings.Builder
+	var now []string
 	for _, dir := range anchored {
 		for _, a := range anchorsOf(t, dir) {
-			states := make([]anchor.Finding, len(a.Uses))
 			if trees != nil {
-				var err error
-				if states, err = trees[a.Repository].Check(a); err != nil {
-					t.Fatal(err)
-				}
+				checkInSource(t, trees[a.Repository], dir, a)
 			}
-			for i, u := range a.Uses {
-				if states[i].State != anchor.There && trees != nil {
-					t.Errorf("%s: %s: %s: %s", dir, a.Name, u, states[i])
+			place := fmt.Sprintf("%s %s %s %s %s", a.Repository, a.Revision, a.Hash, a.Name, a.File)
+			now = append(now, place)
+			for _, u := range a.Uses {
+				if u.Kind == anchor.Log {
+					now = append(now, place+" | "+u.String())
 				}
-				fmt.Fprintf(&now, "%s %s %s %s %s | %s\n", a.Repository, a.Revision, a.Hash, a.Name, a.File, u)
 			}
 		}
 	}
-	if trees != nil && enginetest.Update() && !t.Failed() {
-		if err := os.WriteFile(anchorGolden, []byte(now.String()), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-	was, err := os.ReadFile(anchorGolden)
+	slices.Sort(now)
+	now = slices.Compact(now)
+
+	text, err := os.ReadFile(anchorGolden)
 	if err != nil {
 		t.Fatal(err)
 	}
-	is := strings.Split(now.String(), "\n")
-	before := strings.Split(string(was), "\n")
-	for _, line := range is {
-		if !slices.Contains(before, line) {
-			t.Errorf("nobody has looked this up in the source: %s\nrun go test ./scenarios -run TestAnchors -update -ozone DIR -ratis DIR", line)
+	before := strings.Split(strings.TrimSuffix(string(text), "\n"), "\n")
+	isLookingNow := trees != nil && enginetest.Update()
+	for _, line := range now {
+		if !isLookingNow && !slices.Contains(before, line) {
+			t.Errorf("nobody has looked this up in the source: %s\nrun %s", line, readCommand)
 		}
 	}
+	if enginetest.Update() && !t.Failed() {
+		if err := os.WriteFile(anchorGolden, []byte(strings.Join(now, "\n")+"\n"), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		return
+	}
 	for _, line := range before {
-		if !slices.Contains(is, line) {
-			t.Errorf("%s has a line that no data file has any more: %s", anchorGolden, line)
+		if !slices.Contains(now, line) {
+			t.Errorf("%s has a line that no data file has any more: %s\nrun %s", anchorGolden, line, updateCommand)
+		}
+	}
+}
+
+// checkInSource fails unless a checkout has an anchor and its log lines as they were read.
+func checkInSource(t *testing.T, tree *anchor.Tree, dir string, a anchor.Anchor) {
+	t.Helper()
+	findings, err := tree.Check(a)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, found := range findings {
+		if found.State != anchor.There {
+			t.Errorf("%s: %s: %s: %s", dir, a.Name, a.Uses[i], found)
 		}
 	}
 }

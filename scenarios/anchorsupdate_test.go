@@ -15,13 +15,14 @@ import (
 // and those that it does not name go, with what names them; log lines stay. A
 // new place is read at the revision of the checkout, and with -again all are:
 // so a place that has changed stays as it was until somebody says otherwise.
+// Without checkouts, a new place is copied from another folder that has it.
 func updateAnchors(t *testing.T) {
 	trees := checkouts(t)
 	at := map[string]string{}
 	for i, revision := range strings.Split(*revisions, ",") {
 		at[anchor.Repositories()[i].Key] = revision
 	}
-	if len(at) != len(trees) {
+	if trees != nil && len(at) != len(trees) {
 		t.Fatal("-update with checkouts takes -read OZONE,RATIS: their revisions")
 	}
 	for _, dir := range anchored {
@@ -32,7 +33,7 @@ func updateAnchors(t *testing.T) {
 			i := slices.IndexFunc(all, func(a anchor.Anchor) bool { return a.Names(m.name) })
 			if i < 0 {
 				i = len(all)
-				all = append(all, anchor.Anchor{Repository: in(trees, m.name), Name: m.name})
+				all = append(all, newAnchor(t, trees, m))
 			}
 			if !slices.Contains(all[i].Uses, m.use) {
 				all[i].Uses = append(all[i].Uses, m.use)
@@ -44,7 +45,7 @@ func updateAnchors(t *testing.T) {
 		})
 		out := head
 		for _, a := range all {
-			if a.Revision == "" || *again {
+			if trees != nil && (a.Revision == "" || *again) {
 				read, err := trees[a.Repository].Read(a, at[a.Repository])
 				if err != nil {
 					t.Errorf("%s: %v", dir, err)
@@ -57,6 +58,24 @@ func updateAnchors(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+}
+
+// newAnchor returns the anchor of a place that a folder names for the first time, without its uses.
+func newAnchor(t *testing.T, trees map[string]*anchor.Tree, m mention) anchor.Anchor {
+	t.Helper()
+	if trees != nil {
+		return anchor.Anchor{Repository: in(trees, m.name), Name: m.name}
+	}
+	for _, dir := range anchored {
+		for _, a := range anchorsOf(t, dir) {
+			if a.Names(m.name) {
+				a.Uses = nil
+				return a
+			}
+		}
+	}
+	t.Fatalf("%s names %s, which no %s has yet, so it must be read from the source: run %s", m.use, m.name, anchorFile, readCommand)
+	return anchor.Anchor{}
 }
 
 // kept is what stays of a data file: what stands above its first anchor, and its

@@ -19,5 +19,9 @@
 // These tests generate the rest, including "reach" lines, which list the shared code that the model uses:
 //
 //	go test ./scenarios -run TestReached -update
+//	go test ./scenarios -run TestAnchors -update
+//
+// A method that no anchors.txt has yet, or a new log line, must be read from checkouts of both repositories:
+//
 //	go test ./scenarios -run TestAnchors -update -ozone DIR -ratis DIR -read REVISION,REVISION
 package anchor

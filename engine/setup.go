@@ -272,7 +272,7 @@ type Switch struct {
 type Option struct {
 	Key   string `json:"key" says:"of the choice; the first is the default"`
 	Title string `json:"title" says:"in words"`             // short, as shown: "wait for the flush"
-	Note  string `json:"note" says:"what the choice means"` // one sentence: which mechanism it changes
+	Note  string `json:"note" says:"what the choice means"` // a clause with a subject, on the mechanism: "a leader waits for its flush"
 	// Closes says which part of the bug this choice fixes, and Leaves which problems remain. Both
 	// may be empty.
 	Closes, Leaves string `json:"-"`

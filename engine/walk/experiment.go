@@ -218,7 +218,7 @@ func (t *Trial) play(start Part, row, column axis, rest int) error {
 	}
 	all, from := slices.Concat(prefix, first, second), len(prefix)+len(first)
 	if rest <= from || rest > len(all) {
-		return fmt.Errorf("the run can rest at the steps %d to %d", from+1, len(all))
+		return fmt.Errorf("the run can rest at the steps %d to %d, counted from the start of the whole run", from+1, len(all))
 	}
 	trace := engine.Replay(setup.Machine(), all)
 	happened := func(last int) (events engine.Schedule) {

@@ -97,3 +97,10 @@ func TestArrangementLasts(t *testing.T) {
 		t.Error("an arrow leads from the double buffer to the cache")
 	}
 }
+
+func TestFaultyExperimentIsTheOnlyMistake(t *testing.T) {
+	_, err := read(strings.Replace(experiments, "old late | 22", "old late | 4", 1))
+	if err == nil || strings.Contains(err.Error(), "both declared above") {
+		t.Errorf("the experiment that continues it must not be blamed, but the error is: %v", err)
+	}
+}

@@ -190,13 +190,17 @@ func readAndPlay(s *engine.Scenario, file string) (*Walk, error) {
 	r.scenes, err = s.Play(r.story) // the chapters before a command that fails are still read
 	w := &Walk{Title: title, IsPrimer: file == primerFile, IsExplicit: slices.ContainsFunc(r.lines, isOutlineLine)}
 	var mistakes []error
+	hasFaultyExperiment := false
 	for from, to := 0, r.nextChapterStart(0); from < to && to <= len(r.scenes); from, to = to, r.nextChapterStart(to) {
 		c, err := r.readChapter(from, to)
 		if err == nil {
 			c.Versus, err = r.readVersus(c.Shown, from, to)
 		}
 		if err == nil {
-			err = r.readExperiment(&c, w.Chapters, from, to)
+			// A later experiment may continue a faulty one, and would then be blamed for its missing rows and columns.
+			if fault := r.readExperiment(&c, w.Chapters, from, to); fault != nil && !hasFaultyExperiment {
+				err, hasFaultyExperiment = fault, true
+			}
 		}
 		c.N = len(w.Chapters) + 1
 		w.Chapters = append(w.Chapters, c)

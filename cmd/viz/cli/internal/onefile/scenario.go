@@ -44,8 +44,8 @@ func Scenario() *engine.Scenario {
 		Impact:   "A replica's balance stays too low, although its log has every deposit.",
 		Mechanic: "A flush stores the balance under the log's last index, even if that entry is not applied yet. A restart resumes after the stored index, and so skips the entry.",
 		Switches: kit.Versions(nodes,
-			engine.Option{Key: "shipped", Title: "unpatched", Note: "stores the index of the last entry in the log"},
-			engine.Option{Key: "patched", Title: "patched", Note: "stores the index of the last applied entry"}),
+			engine.Option{Key: "shipped", Title: "unpatched", Note: "a flush stores the index of the last entry in the log"},
+			engine.Option{Key: "patched", Title: "patched", Note: "a flush stores the index of the last applied entry"}),
 		Settings:  []engine.Switch{cluster.Crashes(1, 0, 2)},
 		Setups:    []engine.NamedSetup{{Name: "shipped"}, {Name: "patched", Set: "n*=patched"}},
 		Presets:   []engine.Preset{{Name: "report"}}, // without Events, this is the shortest counterexample

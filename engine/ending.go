@@ -55,7 +55,7 @@ type Ending struct {
 	// such step is a landmark.
 	Acts func(at Moment, shipped Trace) string
 	// Instead returns the headline for a step whose event cannot happen: what this version does
-	// instead.
+	// instead. At the step at which a version first takes effect, the text of Acts comes first, if Acts is set.
 	Instead func(Moment) string
 	// Attempt returns the headline of a step that causes a failure: "the client reads from om2". It leaves out
 	// the result, which the violated property tells.

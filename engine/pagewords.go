@@ -5,8 +5,7 @@ import (
 	"strings"
 )
 
-// Pages fill in words that a model has left out. JSON, stories and the terminal do not, since
-// programs and tests compare them.
+// Pages fill in words that a model has left out. JSON and stories do not, since programs and tests compare them.
 
 // PageWords is like [Trace.Words], for a page: it prefers [Action.PageSays], and makes up a missing
 // label from the event's name, as in "s2: elect s1".

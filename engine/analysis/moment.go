@@ -3,6 +3,7 @@ package analysis
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"interleave/engine"
 )
@@ -53,10 +54,28 @@ func (f *Forecast) DiffersRightly(step int) bool {
 // from the shipped one (Marks.Acts), or "" if there is no such step.
 func (f *Forecast) ActsLine() string {
 	isDefaultText := f.actsLine != "" && f.declared.Acts == nil
-	if isDefaultText && f.Marks.Acts > 0 && f.Trace.Steps[f.Marks.Acts].Happened() {
+	switch step := f.Marks.Acts; {
+	case !isDefaultText || step <= 0:
+	case f.Trace.Steps[step].Happened():
 		return f.actsLine + " " + f.wording.unpatched(f.Setup.Scenario())
+	case f.wording.namesRefusedEvents:
+		return f.describeRefusal(step)
 	}
 	return f.actsLine
+}
+
+// describeRefusal returns a clause on a step whose event this version prevents, as a patch in a guard does. It is
+// what the model says happens instead, or else names the node and the event.
+func (f *Forecast) describeRefusal(step int) string {
+	if instead := callDeclared(f.declared.Instead, f.momentAt(step, -1)); instead != "" {
+		return instead
+	}
+	event := f.Trace.Event(step)
+	refusal := "“" + f.wording.eventLabel(event) + "” cannot happen"
+	if node := f.Setup.Scenario().TitleOf(event.Component); !strings.Contains(refusal, node) {
+		refusal += " on " + node
+	}
+	return refusal
 }
 
 // HarmLabel names the first harm in a few words, or returns "" if there is none.

@@ -66,6 +66,8 @@ type wording struct {
 	// namesOtherProblems describes a failure that is not the report's bug by the model's synopsis, and
 	// not by the invariant's own words, which would suggest that it is.
 	namesOtherProblems bool
+	// namesRefusedEvents says which event a version prevents, in place of "this step cannot happen".
+	namesRefusedEvents bool
 
 	unpatched  func(*engine.Scenario) string // follows "which cannot happen"
 	eventWords func(t engine.Trace, step int) engine.Words
@@ -102,6 +104,7 @@ var pageWording = wording{
 	eventLabel:    engine.EventInfo.PageLabel,
 
 	namesOtherProblems: true,
+	namesRefusedEvents: true,
 }
 
 // String words c as pages do, without a full stop. The wording may change between releases.

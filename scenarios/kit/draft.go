@@ -28,6 +28,7 @@ func withReportRun(s *engine.Scenario) (*engine.Scenario, error) {
 	if a, problem := findCounterexample(setup, report.Headline); problem == "" {
 		report.Events, report.Headline = s.Codes(a.Schedule), a.Name
 		report.Title = cmp.Or(report.Title, a.Reason)
+		report.Label = cmp.Or(report.Label, "The counterexample") // no ticket has this run
 	} else {
 		draft.FixRule = cmp.Or(s.FixRule, report.Headline)
 		draft.Warnings = append(slices.Clip(s.Warnings), "The preset report is left out: "+problem+".")

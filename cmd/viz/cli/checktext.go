@@ -169,7 +169,11 @@ func (c checkResult) writeSteps(out *textBuilder, a explore.Answer, decided ...e
 		if a.Loop >= 0 && n >= first+a.Loop {
 			mark = "↻ "
 		}
-		out.writeEscaped(fmt.Sprintf("%s%*d  %s", mark, width, n, prefixWithEventCode(at.Scenario, trace.Event(n), trace.Words(n).Sentence)))
+		words := trace.Words(n)
+		if trace.Event(n).Label == "" {
+			words = trace.PageWords(n) // it makes up a label
+		}
+		out.writeEscaped(fmt.Sprintf("%s%*d  %s", mark, width, n, prefixWithEventCode(at.Scenario, trace.Event(n), words.Sentence)))
 	}
 	indent := strings.Repeat(" ", width+4)
 	switch a.Finish {

@@ -65,7 +65,10 @@ func (n Narrative) rows() (all []row) {
 		if r.count = 1; r.text == "" {
 			r.text = n.describeRow(r)
 		}
-		if last := len(all) - 1; last >= 0 && r.look == "" && all[last].text == r.text {
+		// A step with a second row, such as its failure, keeps its own number.
+		hasSecondRow := i+1 < len(events) && events[i+1].step == r.step
+		isPlain := r.look == "" && !hasSecondRow
+		if last := len(all) - 1; last >= 0 && isPlain && all[last].text == r.text {
 			all[last].count++
 		} else {
 			all = append(all, r)

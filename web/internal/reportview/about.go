@@ -11,6 +11,7 @@ import (
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
+	"interleave/web/internal/setupwords"
 )
 
 // aboutView holds the data of a report's page.
@@ -60,7 +61,7 @@ func (v aboutView) otherSizeRunLink() (link page.NavLink, ok bool) {
 		return link, false
 	}
 	if watched, _ := places.PictureRun(v.Places, v.Scenario); watched.Preset != report.Preset {
-		return page.NavLink{Label: "Watch the ticket’s run of " + sentences.Count(report.Step, "step", "steps"), Href: v.Places.Href(report) + places.WatchFragment}, true
+		return page.NavLink{Label: "Watch the " + setupwords.ReportRun(v.Scenario) + " of " + sentences.Count(report.Step, "step", "steps"), Href: v.Places.Href(report) + places.WatchFragment}, true
 	}
 	own, _ := v.Scenario.ReportPreset()
 	short, _ := v.Places.Preset(v.Scenario, "minimal")

@@ -17,6 +17,7 @@ import (
 	"interleave/web/internal/failures"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
+	"interleave/web/internal/setupwords"
 )
 
 // failurePicture is the drawing of the step at which a report's run goes wrong. Its stage is nil if
@@ -38,7 +39,7 @@ func drawFailure(p *places.Places, log *failures.Log, sc *engine.Scenario) (f fa
 	}
 	log.Contain(sc, func() {
 		run := analysis.Replay(at)
-		caption := fmt.Sprintf("Step %d of the ticket's run.", at.Step)
+		caption := fmt.Sprintf("Step %d of the %s.", at.Step, setupwords.ReportRun(sc))
 		if at.Preset != engine.ReportPresetName {
 			caption = fmt.Sprintf("Step %d of a short run.", at.Step)
 		}

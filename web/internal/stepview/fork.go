@@ -10,6 +10,7 @@ import (
 	"interleave/engine/address"
 	"interleave/engine/fix"
 	"interleave/web/internal/page"
+	"interleave/web/internal/setupwords"
 )
 
 // forkButton returns the link back to the preset that r branches off, or the zero button. If there are several such
@@ -29,7 +30,7 @@ func forkButton(r *Run) (fork button) {
 			}
 		}
 		if back.Preset == engine.ReportPresetName {
-			label, rank = "↩ ticket’s run", rank+address.MaxEvents
+			label, rank = "↩ "+setupwords.ReportRun(s), rank+address.MaxEvents
 		}
 		if rank > best {
 			best, fork = rank, newForkButton(label, r.link(back, fmt.Sprint("b.", i)), other.Step)
@@ -59,7 +60,7 @@ func reportForkButton(r *Run) button {
 	if n == len(report.Schedule) || n == len(r.addr.Schedule) {
 		return button{}
 	}
-	return newForkButton("↩ ticket’s run", page.Link{Href: r.places.Href(report.Under(r.setup).At(n))}, n)
+	return newForkButton("↩ "+setupwords.ReportRun(r.addr.Scenario), page.Link{Href: r.places.Href(report.Under(r.setup).At(n))}, n)
 }
 
 func newForkButton(label string, back page.Link, n int) button {

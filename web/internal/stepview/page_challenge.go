@@ -176,11 +176,13 @@ func (p *Page) buildChallenge() {
 		addEventButtons(r, p.Next, &drawn, &o)
 	}
 	if places.IsTask(posed) {
-		p.Tabs.add(p.attemptTab(), p.rulesTab(), p.valuesTab(), p.logTab())
+		p.Tabs.add(p.attemptTab(), p.rulesTab(), p.valuesTab())
+		p.addLogTab()
 		menu := o.Head
 		o.Head = func(n scene.Node) templ.Component { return templ.Join(patchedTag(isPatched(r, n.Key)), menu(n)) }
 	} else {
-		p.Tabs.add(p.rulesTab(), p.valuesTab(), p.stepsTab("Steps"), p.logTab())
+		p.Tabs.add(p.rulesTab(), p.valuesTab(), p.stepsTab("Steps"))
+		p.addLogTab()
 		p.Tabs.open = "log"
 	}
 	p.Stage = singleStage(drawn.Render(o), p.legend(drawn.UsedSigns(o)))

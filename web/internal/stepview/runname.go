@@ -9,6 +9,7 @@ import (
 	"interleave/engine/fix"
 	"interleave/engine/sentences"
 	"interleave/web/internal/page"
+	"interleave/web/internal/setupwords"
 )
 
 // runName returns the short name of r for the top bar: "Your run" if it is no preset, and otherwise
@@ -24,7 +25,7 @@ func runName(r *Run) string {
 	case at.Setup == r.setup, isFirstLook(preset) && fix.Settings(at.Setup, r.setup) == "":
 		return label
 	case slices.Equal(at.Schedule, report.Schedule) && fix.Settings(at.Setup, report.Setup) == "":
-		return commonLabels[engine.ReportPresetName]
+		return "The " + setupwords.ReportRun(r.addr.Scenario)
 	default:
 		return "Like “" + label + "”"
 	}

@@ -1,6 +1,11 @@
 package stepview
 
-import "interleave/engine/sentences"
+import (
+	"slices"
+
+	"interleave/engine"
+	"interleave/engine/sentences"
+)
 
 // maxLogLines is the number of lines after which the server log includes no earlier step.
 const maxLogLines = 12
@@ -36,4 +41,9 @@ func recentLogLines(r *Run) []loggedLine {
 		}
 	}
 	return all
+}
+
+// hasLogLines reports whether any step of a run writes a log line.
+func hasLogLines(r *Run) bool {
+	return slices.ContainsFunc(r.trace.Steps, func(step engine.Step) bool { return step.Effects.Log != nil })
 }

@@ -8,6 +8,7 @@ import (
 	"interleave/engine/analysis"
 	"interleave/engine/export"
 	"interleave/web/internal/page"
+	"interleave/web/internal/setupwords"
 )
 
 // narrative returns the story of r, which must have an account.
@@ -64,7 +65,7 @@ func ticketRunButton(r *Run) button {
 	if !ok {
 		return button{}
 	}
-	return playButton(r, "ticket-run", "The ticket’s run", at, 0)
+	return playButton(r, "ticket-run", "The "+setupwords.ReportRun(r.addr.Scenario), at, 0)
 }
 
 // stepsToggle returns the link from the key events to all steps, or back. A compared run lists them alone.

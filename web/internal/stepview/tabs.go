@@ -2,8 +2,11 @@ package stepview
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/a-h/templ"
+
+	"interleave/web/internal/places"
 )
 
 // Links and classes name tabs by their IDs, so those outlive their labels.
@@ -38,11 +41,15 @@ func (p *Page) addModelTabs() {
 		p.code = newCodeTab(p.Run, p.position)
 		p.Tabs.add(p.storyTab(), tab{codeTabID, "Code", func() templ.Component { return p.code.render(p.Runs, p.position) }})
 	}
-	p.Tabs.add(p.valuesTab(), p.logTab())
+	p.Tabs.add(p.valuesTab())
+	p.addLogTab()
 }
 
-func (p *Page) logTab() tab {
-	return tab{"log", "Server log", func() templ.Component { return logTab(newServerLogs(p.Runs)) }}
+// addLogTab adds the tab "Server log", unless neither a preset nor a run of this page logs anything.
+func (p *Page) addLogTab() {
+	if places.Logs(p.Run.places, p.Run.addr.Scenario) || slices.ContainsFunc(p.Runs, hasLogLines) {
+		p.Tabs.add(tab{"log", "Server log", func() templ.Component { return logTab(newServerLogs(p.Runs)) }})
+	}
 }
 
 func (p *Page) valuesTab() tab {

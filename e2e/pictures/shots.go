@@ -52,7 +52,7 @@ func filmBugAndPatch(t tab) []frame {
 		for step := number("step"); step < last && t.err == nil; step = number("step") {
 			t.click("#go-forward")
 			t.waitForElement(fmt.Sprintf(`#view:not([data-step="%d"])`, step))
-			for _, ms := range []int{25, 70} {
+			for _, ms := range momentsOfStep(t) {
 				t.evalString(fmt.Sprintf("seek(%d)", ms))
 				movie = append(movie, frame{t.screenshot(), slideTime})
 			}
@@ -81,6 +81,15 @@ func filmBugAndPatch(t tab) []frame {
 	t.waitForElement(".stage .again")
 	show(2 * readTime)
 	return movie
+}
+
+// momentsOfStep returns the milliseconds at which to film the step that has just begun. A key event's trip takes
+// much longer than the slides of a routine step.
+func momentsOfStep(t tab) []int {
+	if t.evalString("!!"+querySelectorJS("#view .trip-from")) != "true" {
+		return []int{25, 70}
+	}
+	return []int{70, 170, 260, 340, 420, 500, 580, 670, 780}
 }
 
 // takeScreenshots returns the pictures of the manual by their names.
@@ -115,17 +124,17 @@ func takeScreenshots(b *browser) map[string]image.Image {
 	t.click(`.teach button[value^="` + reportPath + `/"]`)
 	t.waitForElement("html[data-live] #room")
 	t.click(`#chapters a[href$="` + question + `"]`)
-	t.click("#try-oldflushed")
-	t.waitForElement("#ask")
-	votes := []string{"#choice-b", "#choice-b", "#choice-a"}
-	for _, choice := range votes {
+	t.waitForElement("#marking")
+	marks := []string{"#mark-oldearly", "#mark-oldearly", "#mark-oldflushed"}
+	for _, mark := range marks {
 		follower := b.newTab()
-		follower.openPage(t.evalString("location.pathname"), liveViewSelector+" #ask")
-		follower.click(choice)
+		follower.openPage(t.evalString("location.pathname"), liveViewSelector+" #marking")
+		follower.click(mark)
 	}
-	t.waitUntilTrue(fmt.Sprintf("%s.textContent.startsWith('%d of')", querySelectorJS("#present-now"), len(votes)))
-	t.click("#turn-next")
-	t.waitForElement("#tally .votes")
+	t.waitUntilTrue(fmt.Sprintf("%s.textContent.startsWith('%d of')", querySelectorJS("#present-now"), len(marks)))
+	t.click("#try-oldflushed")
+	t.waitForElement("#try-oldflushed.bad")
+	t.waitForElement(".predict .votes")
 	take("class")
 	return stills
 }

@@ -115,8 +115,8 @@ func (c *processLayout) addedAndRemovedMessages(ch *channel, change change) (cam
 	return removeNonMessages(came), removeNonMessages(went)
 }
 
-// addedAndRemovedEntries is like addedAndRemovedMessages, but includes the entries of a bag that
-// stand for no message in it.
+// addedAndRemovedEntries is like addedAndRemovedMessages, but keeps the entries of a bag (a map from
+// message to count) whose count is zero or negative. Such entries mark used-up or lost messages.
 func (c *processLayout) addedAndRemovedEntries(ch *channel, change change) (came, went []channelMessage) {
 	before, wasChannel := c.entriesInChannel(ch, change.before)
 	after, isChannel := c.entriesInChannel(ch, change.after)

@@ -54,7 +54,8 @@ func separateMarks(marks []shownMark) (pointers []pointer) {
 	return pointers
 }
 
-// isShort reports whether the labels of a gauge follow its line, which is too short to hold them.
+// isShort reports whether a gauge's line is too short to hold its labels. If so, the labels are
+// drawn to the right of the line.
 func (p pointer) isShort() bool {
 	if p.marks[0].Sentence != "" {
 		return p.at < 60

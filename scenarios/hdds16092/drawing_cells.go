@@ -54,8 +54,9 @@ func (m *model) omPanel(o *replica, x int8) engine.Panel {
 	}
 }
 
-// logStrip shows how far each entry has come. Its bracket is the transaction index, and rows beyond
-// that are the defect.
+// logStrip draws one cell for each log entry, which shows whether it is applied and flushed. A
+// bracket spans the entries up to the transaction index. An entry that is flushed to RocksDB but
+// lies beyond that index shows the bug, and is drawn as corrupt.
 func (m *model) logStrip(o *replica) engine.Table {
 	t := engine.Table{Key: "log", Title: "entries", Shape: engine.Strip,
 		Brackets: []engine.Bracket{{Label: "transaction index", Through: int(o.Index), Broken: o.isIndexTooLow()}}}

@@ -42,13 +42,15 @@ func (m *model) blocksApplyConf(s *state, at engine.At) engine.Reason {
 	return engine.Reason{}
 }
 
-// applyConf is OzoneManagerStateMachine.notifyConfigurationChanged. It changes the peers, and not the
-// database. An entry that was applied before a crash changes nothing after it.
+// applyConf models OzoneManagerStateMachine.notifyConfigurationChanged. It applies a configuration
+// entry, which changes the OM's peers but not its database. If the OM applies the same entry again
+// after a crash, its peers stay as they are.
 //
-// [ha.Members.Update] calls addOMNodeToPeers for each new member:
+// [ha.Members.Update] calls addOMNodeToPeers for each new member. If the OM has no snapshot provider
+// yet, that call creates one:
 //
-//   - As shipped, an OM without a snapshot provider creates one, which lacks that member.
-//   - The patch is the branch AddsAlways there: the new provider gets the member, too.
+//   - As shipped, the new provider lacks the new member.
+//   - With the patch ([ha.Version.AddsAlways]), the member is added to the new provider.
 func (m *model) applyConf(s *state, at engine.At, rec *engine.Recorder) {
 	x := at[0]
 	o := &s.oms[x]

@@ -38,8 +38,9 @@ func addToCounter(r *Rules, counter string, n int, rec *engine.Recorder) {
 	rec.Count(r.Name()+"/counter/"+counter, n)
 }
 
-// recordDispatch logs what the command thread logs. Ozone counts a command that is dropped nowhere;
-// the model does, beside Ozone's counters.
+// recordDispatch records the log line or the count for a command that the command thread dispatches.
+// Ozone has no counter for commands that are dropped because an equal task exists, so the model
+// counts them in its own counter, "silent/merged".
 func (d *Datanode) recordDispatch(r *Rules, c *Command, fate Fate, rec *engine.Recorder) {
 	switch fate {
 	case Outdated:

@@ -52,8 +52,9 @@ func triedMoments(f *analysis.Forecast, step int) (first, last int) {
 	return first, min(first+count, lastStep(f))
 }
 
-// BehindRival returns the moment at which the race's event follows its rival, if the run then ends well.
-// Otherwise it returns 0.
+// BehindRival tries moving the race's event to just after its rival, the event that it races with.
+// If the run then ends well, it returns the step to which the event was moved. It returns 0 if the
+// run does not end well, or if the rival is not in the run or lies beyond the steps that are tried.
 func (other Alternative) BehindRival(f *analysis.Forecast) int {
 	if _, last := triedMoments(f, other.Step); other.RivalStep == 0 || other.RivalStep > last {
 		return 0
@@ -97,7 +98,9 @@ func stripsBetween(f *analysis.Forecast, step, first, last int, setups []engine.
 	return all
 }
 
-// withFailingTail makes a tail that fails part of the run, so that its outcome needs no search.
+// withFailingTail appends the tail's events to the schedule if only the tail fails (the outcome is
+// Open). The run itself then fails, so no search is needed to decide its outcome. Any other account
+// is returned unchanged.
 func withFailingTail(source analysis.Source, account *analysis.Account) *analysis.Account {
 	f := account.Forecast
 	if f.End != analysis.Open {

@@ -8,9 +8,9 @@ import (
 	"interleave/web/internal/places"
 )
 
-// A ticketFailure is the goal of a task that declares no property. The player must cause the same failure as the run
-// that the start page plays. A draft may have no such run, so the zero value accepts any failure of the report's
-// bug.
+// A ticketFailure is the failure that the player must cause in a task that names no property to
+// break. It is taken from the report's run on the start page. If there is no such run, as may happen
+// in a draft, the zero value is used. It accepts any failure caused by the report's bug.
 type ticketFailure struct {
 	rule           string
 	isFixedByPatch bool // so a failure that the patch does not prevent is another one

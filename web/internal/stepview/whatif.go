@@ -41,7 +41,8 @@ func (w whatIf) condition() string {
 	return "In the other order"
 }
 
-// whatIfs has the other orders of one run, each of which is replayed when a page first needs it.
+// whatIfs caches a whatIf for each failure of one run. Each is computed by a replay when a page
+// first needs it.
 type whatIfs struct {
 	byFailure sync.Map // of its step
 	failures  func() []int

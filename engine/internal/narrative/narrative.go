@@ -1,6 +1,7 @@
 // Package narrative tells the story of a model's run at one step: the headline, the outcome in each version,
 // the key events, and at a failure its cause and the patch. The step page, the saved page and the terminal
-// print it. Package analysis has judged the run; this one only chooses the words.
+// print it. Package analysis has judged the run, and this package chooses the words. It adds one judgement of its own:
+// if mixed versions pass a run only by luck, their box warns that another order fails. See failingorder.go.
 package narrative
 
 import (
@@ -36,7 +37,8 @@ func (n Narrative) Judged(asksEnding bool) Narrative {
 	n.Step, n.IsOwn = min(at.Step+at.Tail, f.Trace.Len()), !n.isPrepared()
 	_, preset, err := at.Scenario.Preset(at.Preset)
 	isOnlySetup := err == nil && len(preset) == 0 || f.Own == 0
-	n.Guide = n.Account.Judge(asksEnding || !n.IsOwn && !isOnlySetup)
+	isPreparedRun := !n.IsOwn && !isOnlySetup
+	n.Guide = n.Account.Judge(asksEnding || isPreparedRun)
 	if n.looksLikeCure() {
 		n.failingOrder = findFailingOrder(n.Account)
 	}

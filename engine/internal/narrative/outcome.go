@@ -62,11 +62,11 @@ func (n Narrative) outcomeOf(box analysis.Box, from string) Outcome {
 	switch other := n.failingOrder; {
 	case c.Kind == analysis.SearchIncomplete && box.Outlook.Failure == nil:
 		o.Sentence = f.Ending(nil).Conclusion.String() + ". Not all interleavings were checked"
-	case other == nil || n.Account.At.Setup != box.Setup:
+	case other == nil || n.Account.At.Setup != box.Setup: // no warning, or not about this box
 	case c.Caveat == analysis.VersionRejected: // its label is a warning already
 	case other.isPending:
 		o.Sign, o.Tone, o.Label = analysis.NoSign, "", pendingLabel
-	default:
+	default: // a ✓ for this one order would pass for a cure
 		o.Sign, o.Tone, o.Label = analysis.Warning, fix.Warning, "another order fails"
 		o.Sentence += ", but another order fails"
 	}

@@ -152,7 +152,8 @@ func (r *renderer) omitsColumn(t *table, c *column) bool {
 // measure gives a column the room that it needs in any step of the presets.
 func (r *renderer) measure(c *column) {
 	c.extent = r.survey.extentOf(c).holding(c, c.initial)
-	c.hasSentences = r.drawsSentences() && c.countSentences() > 0
+	hasSentence := func(p scene.Place) bool { return c.sentencesOf(p) > 0 }
+	c.hasSentences = r.drawsSentences() && slices.ContainsFunc(c.initial, hasSentence)
 	if !c.isLog {
 		return
 	}

@@ -307,14 +307,6 @@ func (c *column) isSentence(mark int) bool {
 	return c.hasSentences && slices.ContainsFunc(c.initial, func(p scene.Place) bool { return mark < len(p.Marks) && p.Marks[mark].Sentence != "" })
 }
 
-// countSentences returns the most marks with a sentence that one replica has in a log.
-func (c *column) countSentences() (most int) {
-	for _, p := range c.initial {
-		most = max(most, c.sentencesOf(p))
-	}
-	return most
-}
-
 func (c *column) sentencesOf(p scene.Place) (count int) {
 	for _, m := range p.Marks {
 		if c.isLog && m.Sentence != "" {

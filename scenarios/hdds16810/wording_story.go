@@ -132,10 +132,9 @@ func (n narrator) goodSynopsis(at engine.Moment) engine.Synopsis {
 	var remains string
 	switch lost := n.lostChunk(s); {
 	case lost >= 0:
-		words.Outcome = "no false BCSID"
 		remains = fmt.Sprintf(" Chunk %d stays missing: no replica has it intact, so nothing can repair it.", datanode.ChunkNumber(lost))
 	case slices.ContainsFunc(s.nodes[:n.nodeCount], func(d node) bool { return d.hasReplica() && !n.isIntact(&d.replica) }):
-		words.Outcome, remains = "no false BCSID", " Not every replica is repaired yet."
+		remains = " Not every replica is repaired yet."
 	case n.bcsidConverges(s).Well():
 		words.Outcome = "all replicas complete"
 	}

@@ -27,14 +27,13 @@ func (n Narrative) Remarks() (all []Remark) {
 		}
 	}
 	add("▲ The cause", e.why, fix.Warning)
-	scope := e.scopeText
 	switch {
 	case e.isPatchOfHelp():
-		add("+ "+e.patchTitle, e.patch+" "+scope, fix.Good)
+		add("+ "+e.patchTitle, e.patch+" "+e.scopeText, fix.Good)
 	case e.patch != "":
-		add("+ "+e.patchTitle, e.patch+" "+scope, "")
+		add("+ "+e.patchTitle, e.patch+" "+e.scopeText, "")
 	default:
-		add("This failure and the patch", scope, "")
+		add("This failure and the patch", e.scopeText, "")
 	}
 	patched, hasPatch := compare.WithRole(n.forecast().Setup, engine.SetupPatched)
 	for _, box := range n.Guide.Boxes {

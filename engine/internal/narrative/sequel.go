@@ -37,6 +37,7 @@ func (n Narrative) PatchOpening(first int) string {
 }
 
 // consequencePreset names the preset that continues past the ticket's failure, until a user sees its effect.
+// Package stepview has the button that leads to it, under the same name.
 const consequencePreset = "visible-again"
 
 func (n Narrative) consequence() engine.Preset {

@@ -20,7 +20,6 @@ type aboutView struct {
 	Places   *places.Places
 	Scenario *engine.Scenario
 	Answer   reportAnswer
-	Table    *fix.Table
 	Rows     []ledger.Row // of the report's claims, in order, as far as they are tested
 	More     bool         // others are being tested
 	Share    page.ReportShare

@@ -80,7 +80,7 @@ func (j judge) regressionPoints() []answerPoint {
 			told[a.Name] = true
 			says := fmt.Sprintf("“%s” fails (%s)", a.Title, setupwords.Case(setup))
 			if violatesLiveness(a) {
-				if awaited := j.snapshot.Table().Excuse(setup, a).Awaited; awaited != "" {
+				if awaited := j.table.Excuse(setup, a).Awaited; awaited != "" {
 					says = fmt.Sprintf("“%s” is violated while the run waits for %s (%s)", a.Title, awaited, setupwords.Case(setup))
 				}
 			}

@@ -22,10 +22,9 @@ type AboutHandler struct {
 func (h *AboutHandler) AboutPage() http.HandlerFunc {
 	about := func(r *http.Request, sc *engine.Scenario) aboutView {
 		rows, more := h.Pool.Claims(sc)
-		snap := h.Snapshot(sc)
 		v := aboutView{
 			Frame:  h.Frame(sc.Issue+": "+sc.Title+" · Interleave", "pages.css"),
-			Places: h.Places, Scenario: sc, Answer: h.Answers.Of(sc, snap), Table: snap.Table(), Rows: rows, More: more,
+			Places: h.Places, Scenario: sc, Answer: h.Answers.Of(sc, h.Snapshot(sc)), Rows: rows, More: more,
 			failure: drawFailure(h.Places, h.Failures, sc),
 		}
 		v.Share = v.Answer.Share(h.Env, r, h.About(sc))

@@ -80,8 +80,12 @@ func countOwnSettings(r *Run) int {
 
 // hasPath reports whether the run of an address, or one of its branches, begins with some events.
 func hasPath(at address.Address, events engine.Schedule) bool {
-	begins := func(path engine.Schedule) bool { return slices.Equal(events, path[:min(len(path), len(events))]) }
-	return len(events) > 0 && (begins(at.Schedule) || slices.ContainsFunc(at.Branches, func(b address.Branch) bool { return begins(at.Path(b)) }))
+	isOnBranch := func(b address.Branch) bool { return startsWith(at.Path(b), events) }
+	return len(events) > 0 && (startsWith(at.Schedule, events) || slices.ContainsFunc(at.Branches, isOnBranch))
+}
+
+func startsWith(whole, part engine.Schedule) bool {
+	return slices.Equal(whole[:min(len(whole), len(part))], part)
 }
 
 // cellDropDownOptions returns a drop-down option, with key and label, for each cell of the state

@@ -135,7 +135,6 @@ func askedWhatIf(r *Run) (whatIf, *analysis.Account) {
 
 // isFollowedBy reports whether r has the events of the other order, and after them only those of its tail.
 func (w whatIf) isFollowedBy(r *Run) bool {
-	startsWith := func(whole, part engine.Schedule) bool { return slices.Equal(whole[:min(len(whole), len(part))], part) }
 	if w.Schedule == nil || !startsWith(r.addr.Schedule, w.Schedule) {
 		return false
 	}
@@ -190,16 +189,16 @@ func otherMomentsButton(r *Run, w whatIf, asking *analysis.Account) button {
 	}
 	failing := asking.At
 	failing.Branches = slices.DeleteFunc(slices.Clone(failing.Branches), func(b address.Branch) bool { return slices.Equal(failing.Path(b), w.Schedule) })
-	failing.Preset = presetOf(r, failing)
+	failing.Preset = presetOf(failing)
 	strips := asking.Forecast.StepInto(failing, w.Step).Moved(address.Move{To: w.behindRival, IsPatched: roleWord(r.setup) == patchedWord})
 	return button{id: "other-moments", label: "Try other moments", link: page.Link{Href: r.places.Href(strips)}}
 }
 
 // presetOf returns the name of the preset that has the setup and the events of an address, or "". A branch
 // does not keep that name.
-func presetOf(r *Run, a address.Address) string {
+func presetOf(a address.Address) string {
 	for _, preset := range a.Scenario.Presets {
-		if at, _ := r.places.Preset(a.Scenario, preset.Name); at.Setup == a.Setup && slices.Equal(at.Schedule, a.Schedule) {
+		if setup, events, _ := a.Scenario.Preset(preset.Name); setup == a.Setup && slices.Equal(events, a.Schedule) {
 			return preset.Name
 		}
 	}

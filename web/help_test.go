@@ -79,7 +79,7 @@ func cardDrawing(t *testing.T, h http.Handler, id string) string {
 func TestCardDrawings(t *testing.T) {
 	for id, shows := range map[string]string{
 		"hdds-17458": `om2 delete marker snapshot of b, deleted, cause .* returns ✕ diverged om1 OK om2 CONTAINS_ SNAPSHOT failure`,
-		"hdds-17579": `KEY_ NOT_ FOUND .*failure .* om1 on disk .* om2 absent .* om2 LEADER_ AND_ READY cause`,
+		"hdds-17579": `KEY_ NOT_ FOUND .*failure .* om1 on disk .* om2 no w1, not there .* om2 LEADER_ AND_ READY cause`,
 		"hdds-16832": `om1 no om2 not there, cause .* Exception failure`,
 		"hdds-16804": `^d1 .* reconcile c1 term 2 deleted, cause Containers c1 .* failure c2`,
 		"hdds-16810": ` d3 intact .* missing chunk 2, not there, failure .* BCSID ✕ d3 claims too much d2 0 d3 4 failure`,

@@ -65,6 +65,8 @@ type reportAnswer struct {
 
 	ran    string // the parts of the real system that were run, or ""
 	bounds string // the size of the setup "patched", or ""
+
+	upgradeAdvice string // for the text that the Check page copies; "" on the Report
 }
 
 // answerLine has the points of one topic.

@@ -64,6 +64,9 @@ func (a reportAnswer) Text(m ticketMarkup, url string) string {
 	if a.Verdict.Tone == fix.Good && a.bounds != "" {
 		parts = append(parts, m.formatLabel("Bounds of the main search")+" "+m.escape(a.bounds)+".\n")
 	}
+	if a.upgradeAdvice != "" {
+		parts = append(parts, m.formatLabel("Rolling upgrade")+" "+m.escape(a.upgradeAdvice)+"\n")
+	}
 	if news.Len() > 0 {
 		parts = append(parts, m.formatLabel("Not in the ticket")+"\n"+news.String())
 	}

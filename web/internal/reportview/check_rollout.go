@@ -2,6 +2,7 @@ package reportview
 
 import (
 	"slices"
+	"strings"
 
 	"interleave/engine"
 	"interleave/engine/fix"
@@ -15,6 +16,14 @@ type upgradeAdvice struct {
 	href      string // of the run that shows a failure with mixed versions
 	isWarning bool
 	remark    string // the author's sentences
+}
+
+// String returns the advice with the author's remark, or "" while the searches do not tell.
+func (a upgradeAdvice) String() string {
+	if a.says == "" {
+		return ""
+	}
+	return strings.TrimSpace(a.says + " " + a.remark)
 }
 
 const noRollingUpgrade = "Do not upgrade one node at a time: "

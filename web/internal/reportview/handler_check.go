@@ -70,8 +70,9 @@ func (h *CheckHandler) newView(r *http.Request, setup engine.Setup) checkView {
 		Columns:   h.columns.Get(sc, func(sc *engine.Scenario) []string { return tableColumns(sc, h.Failures.Record) }),
 		OnFailure: h.Failures.Record,
 		MayStall:  sync.OnceValue(func() bool { return h.mayStall(r.Context(), setup) }),
-		Share:     report.Share(h.Env, r, h.Check(setup)),
 	}
+	v.containFailure(func() { report.upgradeAdvice = v.patchAdvice().String() })
+	v.Share = report.Share(h.Env, r, h.Check(setup))
 	v.containFailure(func() { v.TicketRuns = h.ticketRuns(r.Context(), sc, table) })
 	v.Back = page.ReturnFrom(r.Context())
 	v.Here = h.PrintedURL(r, h.Check(setup))

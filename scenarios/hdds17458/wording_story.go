@@ -45,7 +45,7 @@ func (n narrator) summarizeDivergence(at engine.Moment) engine.Synopsis {
 	keeper, deleter := n.findDivergedOMs(s)
 	if keeper != "" {
 		words.Failure = deleter + " has deleted the bucket, but " + keeper + " keeps it"
-		words.Impact = "Until this is repaired, clients see the deleted bucket whenever " + keeper + " leads."
+		words.Impact = "Clients will see the deleted bucket whenever " + keeper + " leads."
 		if keeper == omArgs[s.leader].Name {
 			words.Impact = "Clients still see the bucket, but it vanishes if " + deleter + " takes the lead."
 		}

@@ -31,7 +31,7 @@ func (n Narrative) patchWarning() string {
 	if len(flaws) == 0 {
 		return ""
 	}
-	return "The patch has " + sentences.JoinWithAnd(flaws) + "."
+	return "The patch has " + sentences.JoinWithAnd(flaws) + ": see Check."
 }
 
 func countIf(condition bool) int {

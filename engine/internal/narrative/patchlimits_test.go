@@ -14,9 +14,9 @@ func TestPatchWarning(t *testing.T) {
 		"leaves: a case\n  kind limit\n":                      "",
 		"worsens: a wait\n  kind cost\n":                      "",
 		"finds: another bug\n  kind other\n":                  "",
-		"leaves: a case\n":                                    "The patch has a gap.",
-		"finds: one\n  kind gap\nfinds: two\n  kind gap\n":    "The patch has gaps.",
-		"finds: one\n  kind gap\nworsens: it\n  kind limit\n": "The patch has a gap and a regression.",
+		"leaves: a case\n":                                    "The patch has a gap: see Check.",
+		"finds: one\n  kind gap\nfinds: two\n  kind gap\n":    "The patch has gaps: see Check.",
+		"finds: one\n  kind gap\nworsens: it\n  kind limit\n": "The patch has a gap and a regression: see Check.",
 	} {
 		n := Narrative{Account: &analysis.Account{At: address.Address{Scenario: &engine.Scenario{Answer: answer}}}}
 		if got := n.patchWarning(); got != want {

@@ -157,7 +157,8 @@ func (r *room) presentUntil(ctx context.Context, p Plan, until time.Time) error 
 	if err != nil {
 		return err
 	}
-	for revision := 1; time.Now().Before(until); revision++ {
+	// On a busy machine, opening the socket can take all the time. There must still be a step to measure.
+	for revision := 1; revision == 1 || time.Now().Before(until); revision++ {
 		next := time.After(max(p.Every, minStepInterval))
 		if err := r.showStepAndWait(ctx, c, revision, p.Steps[revision%len(p.Steps)]); err != nil {
 			return err

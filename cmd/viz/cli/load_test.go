@@ -9,6 +9,14 @@ import (
 	"interleave/store/storetest"
 )
 
+func TestShortestLoadTakesAStep(t *testing.T) {
+	var j loadJSON
+	err := json.Unmarshal([]byte(mustRun(t, exitOK, "load", "--rooms", "1", "--followers", "1", "--for", "1ns", "--json")), &j)
+	if err != nil || j.Steps != 1 {
+		t.Errorf("load --json prints %+v: %v", j, err)
+	}
+}
+
 func TestLoad(t *testing.T) {
 	var j loadJSON
 	if err := json.Unmarshal([]byte(mustRun(t, exitOK, "load", "--rooms", "2", "--followers", "3", "--for", "100ms", "--json")), &j); err != nil {

@@ -88,7 +88,10 @@ func (w linkWriter) isSharedOrAnswer(link string, hasOrigin bool) bool {
 		return hasOrigin
 	}
 	chapter, err := address.ParseChapter(w.Scenarios, path, query)
-	return err == nil && !chapter.Way && (chapter.Answer != "" || chapter.Guess != "")
+	if err != nil || chapter.Way || chapter.Marks != "" { // each set of marks would repeat all pages of an experiment
+		return false
+	}
+	return chapter.Answer != "" || chapter.Guess != ""
 }
 
 func (w linkWriter) addAll(ctx context.Context, links []string) {

@@ -140,7 +140,10 @@ func (s sourceModule) buildAndRun(ctx context.Context, args []string, stdout io.
 // and draw. That makes the engine smaller, and only searches need the speed.
 func noInlineFlags() (flags []string) {
 	patterns := []string{"github.com/yuin/...", "github.com/tidwall/...", ownModulePath + "/web/...", ownModulePath + "/store"}
-	for _, name := range strings.Fields("address analysis anchor export fix logs notes recorded spacetime stage timeline walk") {
+	const inEngine = `address analysis anchor challenge compare compared export fix internal/checktable internal/narrative
+		internal/pseudocode internal/replicas internal/rollout ledger logs notes recorded runjson sentences spacetime stage
+		timeline value walk whatif`
+	for name := range strings.FieldsSeq(inEngine) {
 		patterns = append(patterns, ownModulePath+"/engine/"+name)
 	}
 	for _, pattern := range patterns {

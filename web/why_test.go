@@ -84,18 +84,23 @@ func testNoCauseWithoutFailure(t *testing.T, reports []*engine.Scenario, least i
 	const runsPerReport = 6
 	h := serve(t, "") // On the shared one, a page would find the queue busy with another test.
 	random, pages := rand.New(rand.NewPCG(3, 4)), map[bool]int{}
+	// Any new event changes the random runs, and then none of them may fail. The ticket's run always does.
+	setup, events, _ := reports[0].Preset(engine.ReportPresetName)
+	runs := []address.Address{address.Of(reports[0], setup, events)}
 	for _, s := range reports {
 		for range runsPerReport {
-			at := randomAddress(s, random)
-			f := analysis.NewAccount(nil, at).Forecast
-			hasFailed := 0 <= f.Marks.Harm && f.Marks.Harm <= at.Step
-			topics := topicsOf(body(t, get(h, at.String())))
-			hasCause := slices.Contains(topics, "cause")
-			if hasCause && !hasFailed && f.At(at.Step) != analysis.Decided || hasFailed && !hasCause {
-				t.Errorf("%s is %s, and has the lines %q", at, f.At(at.Step), topics)
-			}
-			pages[hasCause]++
+			runs = append(runs, randomAddress(s, random))
 		}
+	}
+	for _, at := range runs {
+		f := analysis.NewAccount(nil, at).Forecast
+		hasFailed := 0 <= f.Marks.Harm && f.Marks.Harm <= at.Step
+		topics := topicsOf(body(t, get(h, at.String())))
+		hasCause := slices.Contains(topics, "cause")
+		if hasCause && !hasFailed && f.At(at.Step) != analysis.Decided || hasFailed && !hasCause {
+			t.Errorf("%s is %s, and has the lines %q", at, f.At(at.Step), topics)
+		}
+		pages[hasCause]++
 	}
 	if pages[true] < least || pages[false] < least {
 		t.Errorf("%d pages have a cause and %d none, which tests too little", pages[true], pages[false])

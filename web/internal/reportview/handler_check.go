@@ -71,7 +71,9 @@ func (h *CheckHandler) newView(r *http.Request, setup engine.Setup) checkView {
 		OnFailure: h.Failures.Record,
 		MayStall:  sync.OnceValue(func() bool { return h.mayStall(r.Context(), setup) }),
 	}
-	v.containFailure(func() { report.upgradeAdvice = v.patchAdvice().String() })
+	if hasPatch := len(table.Sets) > 0; hasPatch {
+		v.containFailure(func() { report.upgradeAdvice = v.patchAdvice().String() })
+	}
 	v.Share = report.Share(h.Env, r, h.Check(setup))
 	v.containFailure(func() { v.TicketRuns = h.ticketRuns(r.Context(), sc, table) })
 	v.Back = page.ReturnFrom(r.Context())

@@ -115,6 +115,7 @@ function answered(done, { url, html, build }) {
   if (want.url === done.url) setWanted(null);
   settle();
   if (want && !asking) request();
+  if (!want) for (const id of done.laterPresses ?? []) document.getElementById(id)?.click();
   again();
   fill();
   followDrag();
@@ -227,12 +228,17 @@ function move(name, of) {
 // follow a link: to a step of this run, to an event, or to anything else. It reports whether it does.
 function pressed(el, url) {
   if (vote(el)) return true;
+  if (want?.laterPresses && el.id) { // its address lacks the mark that is under way, so it waits for the answer
+    want.laterPresses.push(el.id);
+    return true;
+  }
   const of = press(false);
   if ("leaves" in el.dataset) leave({ ...shown, url: shown.run, length: shown.own });
   if (play(el, url, (url, how) => visit(to(url), how, of))) return true;
   if (showWay(el, url, shown.run, (url) => visit(to(url), "push", alone()))) return true;
   if (el.dataset.move) return move(el.dataset.move, of);
   if (el.dataset.moment) visit(to(url), "replace");
+  else if (el.matches(".predict")) visit({ ...to(url), laterPresses: [] }, "push", alone());
   else if (el.dataset.step) visit(at(shown, +el.dataset.step), "push", of);
   else if (el.classList.contains("ev") || el.dataset.event) {
     if (want?.adds) return true; // counted once

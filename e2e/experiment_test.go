@@ -58,6 +58,7 @@ func TestClassMarksTheCells(t *testing.T) {
 	student.click("#mark-oldevicted")
 	teacher.wait(split)
 	want(t, "whether the class sees a count", teacher.exists(".votes"), false)
+	want(t, "the word \"fails\" without a count", eval[string](teacher, `getComputedStyle(document.querySelector(".predict")).visibility`), "hidden")
 
 	// Notes that open late ask for the split.
 	eval[bool](teacher, `delete document.body.dataset.split, !new BroadcastChannel("viz-notes").postMessage({isNew: true})`)
@@ -100,4 +101,14 @@ func TestGridStaysUnderTheFinger(t *testing.T) {
 	tb.click("#try-oldpeer")
 	tb.wait("#try-oldpeer.ok")
 	want(t, "the top of the grid", eval[int](tb, top), before)
+}
+
+// TestQuickMarksAllCount marks two cells and tries a third before the server has answered the first click.
+func TestQuickMarksAllCount(t *testing.T) {
+	t.Parallel()
+	tb := newTab(t, scriptOn)
+	openLive(tb, common(t)+"/s/hdds-17458/walk/timing")
+	eval[bool](tb, `["mark-oldearly", "mark-oldflushed", "try-oldevicted"].map((id) => document.getElementById(id).click()).length > 0`)
+	tb.wait("#try-oldevicted.ok")
+	want(t, "the number of marks", len(tb.texts(".predict[data-marked]")), 2)
 }

@@ -746,7 +746,7 @@ func (l lessonChapter) experimentTurn() templ.Component {
 				return templ_7745c5c3_Err
 			}
 		} else if l.shownTrial() == nil {
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 56, "<p id=\"marking\" class=\"panel sunk instruction\"><b>Which of these fail?</b> <span class=\"alone\">Mark the runs that you expect to fail, then click Try.</span> <span class=\"in-class\">Mark the runs that you expect to fail. The teacher then chooses a cell.</span></p>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 56, "<p id=\"marking\" class=\"panel sunk instruction\"><b>Which of these fail?</b> <span class=\"alone\">Mark the runs that you expect to fail, then click Try.</span> <span class=\"in-class\">Mark the runs that you expect to fail. The teacher sees the votes after trying a cell.</span></p>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

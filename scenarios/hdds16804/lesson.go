@@ -9,7 +9,7 @@ import (
 func firstTask() engine.Challenge {
 	return engine.Challenge{
 		Goal:     "Make d1 lose the new leader’s command.",
-		Allows:   "d1 has one thread. SCM may send three commands, and get a new leader once. A dropped task counts until d1 removes it.",
+		Allows:   "d1 has one thread. SCM may send three commands, and get a new leader once. Until d1 removes a dropped task, an equal command is a duplicate.",
 		Setup:    "containers=2 sends=3",
 		Buttons:  "s1-1-r s1-2-r fo2 dp1 p1 cl1-[12]-r-* f1-[12]-r-*",
 		Property: "no-lost-command",

@@ -84,8 +84,10 @@ func (w *browserWork) add(events []traceEvent) {
 	var main traceEvent
 	for _, e := range events {
 		if e.Name == "UpdateLayoutTree" {
-			main = e
 			w.restyled += e.Args.ElementCount
+			if e.Start > 0 { // some events have no CPU time
+				main = e
+			}
 		}
 	}
 	first, last := main.Start, main.Start

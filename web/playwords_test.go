@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"html"
 	"math"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"slices"
 	"strconv"
@@ -62,10 +64,10 @@ func isKeyEvent(page, step string) bool {
 }
 
 // transcribePlay follows a run up to a step, writes what Play says and marks on the way, and returns the last page.
-func transcribePlay(t *testing.T, out *strings.Builder, page string, goal string) string {
+func transcribePlay(t *testing.T, open func(link string) string, out *strings.Builder, page string, goal string) string {
 	t.Helper()
 	for attributeOf(page, "view", "data-step") != goal {
-		page = read(t, nextKeyEvent(page))
+		page = open(nextKeyEvent(page))
 		step := attributeOf(page, "view", "data-step")
 		if isKeyEvent(page, step) && !slices.Contains(strings.Fields(attributeOf(page, "play", "data-known")), step) {
 			fmt.Fprintf(out, "%3s %s %v%s\n", step, headlineOf(page), placesWith(page, "subject"), describeTrip(page))
@@ -80,14 +82,16 @@ func transcribePlay(t *testing.T, out *strings.Builder, page string, goal string
 func TestWhatPlaySays(t *testing.T) {
 	t.Parallel()
 	const first = "/s/hdds-17458?k=15&p=report"
+	site := newReadingSite() // on a shared site, a page does not wait behind the searches of other tests
+	open := func(link string) string { return body(t, get(site, link)) }
 	var out strings.Builder
 	for link := first; out.Len() == 0 || link != first; {
 		fmt.Fprintf(&out, "\n# %s\n", link)
 		path, _, _ := strings.Cut(link, "?")
-		start := read(t, path+"?k=0&p="+captures(link, `\bp=([\w-]+)`)[0])
-		failure := attributeOf(read(t, link), "view", "data-step")
-		failed := transcribePlay(t, &out, start, failure)
-		ended := transcribePlay(t, &out, read(t, hrefOf(failed, "with-patch")), attributeOf(failed, "with-patch", "data-plays-to"))
+		start := open(path + "?k=0&p=" + captures(link, `\bp=([\w-]+)`)[0])
+		failure := attributeOf(open(link), "view", "data-step")
+		failed := transcribePlay(t, open, &out, start, failure)
+		ended := transcribePlay(t, open, &out, open(hrefOf(failed, "with-patch")), attributeOf(failed, "with-patch", "data-plays-to"))
 		fmt.Fprintf(&out, "try it: %s\ncheck it: %s\n", hrefOf(ended, "try-it"), hrefOf(ended, "every-order"))
 		link = strings.TrimSuffix(hrefOf(ended, "next-bug"), "#watch")
 		if link == "" {
@@ -136,5 +140,22 @@ func TestOneClickShowsTheBucketComingBack(t *testing.T) {
 		if href := hrefOf(read(t, link), "consequence"); href != "" {
 			t.Errorf("%s leads to %s", link, href)
 		}
+	}
+}
+
+// TestPlayForgetsWhatItGuessedBeforeASearch draws a patched run while only the unpatched run awaits its search. Step
+// 10 then seems harmless, and so not worth a pause.
+func TestPlayForgetsWhatItGuessedBeforeASearch(t *testing.T) {
+	t.Parallel()
+	const patched = "/s/hdds-16804?v=d1.requeue&k=10&p=lesson"
+	site := newReadingSite()
+	body(t, get(site, "/s/hdds-16804/export?v=d1.requeue&p=lesson&format=svg")) // searches only the patched run
+
+	fragment := httptest.NewRequest(http.MethodGet, patched, nil) // searches nothing
+	fragment.Header.Set("X-Fragment", "1")
+	site.ServeHTTP(httptest.NewRecorder(), fragment)
+
+	if skipped := attributeOf(body(t, get(site, patched)), "play", "data-known"); skipped != "" {
+		t.Errorf("after all searches, Play skips the steps %q", skipped)
 	}
 }

@@ -63,9 +63,11 @@ func read(t *testing.T, target string) string {
 	return body(t, get(reading(), target))
 }
 
-var reading = sync.OnceValue(func() *web.Site {
+var reading = sync.OnceValue(newReadingSite)
+
+func newReadingSite() *web.Site {
 	return web.New(web.Config{Scenarios: listed(), Log: slog.New(slog.DiscardHandler), Patience: 20}).WithoutClaims()
-})
+}
 
 // listed returns the scenarios that all servers of the tests share.
 var listed = sync.OnceValue(func() []*engine.Scenario { return enginetest.ReuseMachines(scenarios.All()) })

@@ -22,9 +22,7 @@ func newPlayer(runs []*Run) *player {
 	r := runs[0]
 	p := &player{nextBreak: nextBreakingStep(r)}
 	if r.offers(withGuide) {
-		r.tryModelCall(func() {
-			p.known = summarize(r, "known", func() []int { return knownKeyEvents(r) })
-		})
+		r.tryModelCall(func() { p.known = cachedKnownKeyEvents(r) })
 	}
 	return p
 }
@@ -37,13 +35,24 @@ func (p *player) attributes() templ.Attributes {
 	return a
 }
 
+// cachedKnownKeyEvents caches the result of [knownKeyEvents]. The result can change once the unpatched run has been
+// searched, so the results before and after that search are cached apart.
+func cachedKnownKeyEvents(r *Run) []int {
+	unpatched := r.account.UnderRole(engine.SetupShipped)
+	if unpatched == nil {
+		return nil
+	}
+	topic := fmt.Sprint("known, pending: ", unpatched.Forecast.IsPending)
+	return summarize(r, topic, func() []int { return knownKeyEvents(r, unpatched.Forecast) })
+}
+
 // knownKeyEvents returns the steps of the key events at which Play need not pause, because they tell nothing new.
 // All of them come after the patch has taken effect. A key event is known if it repeats an earlier key event, or if
 // it only marks convergence, which the last headline reports. It is also known if the unpatched run has it at the
 // same step and can still pass there. Once the unpatched run has failed, even an equal event is part of the fix.
-func knownKeyEvents(r *Run) (known []int) {
-	f, unpatched := r.ahead(), r.account.UnderRole(engine.SetupShipped)
-	if f != r.forecast || f.Marks.Acts < 0 || unpatched == nil {
+func knownKeyEvents(r *Run, unpatched *analysis.Forecast) (known []int) {
+	f := r.ahead()
+	if f != r.forecast || f.Marks.Acts < 0 {
 		return nil
 	}
 	told := map[string]bool{}
@@ -58,7 +67,7 @@ func knownKeyEvents(r *Run) (known []int) {
 		case isBareConvergence:
 			known = append(known, n)
 		case isFlagged: // a turning point of this run, whatever the reader has seen before
-		case told[e.Name] || isSameUnpatched(f, unpatched.Forecast, n):
+		case told[e.Name] || isSameUnpatched(f, unpatched, n):
 			known = append(known, n)
 		default:
 			told[e.Name] = true

@@ -11,7 +11,7 @@ import (
 
 // TestEachWhatIfIsAnsweredTruly compares the answer of each preset with a replay of its other order.
 func TestEachWhatIfIsAnsweredTruly(t *testing.T) {
-	t.Parallel()
+	// Not parallel: a page skips its searches while another test's search runs.
 	answered := 0
 	for _, s := range listed() {
 		for _, preset := range s.Presets {

@@ -18,7 +18,7 @@ const genericAnswer = "this failure does not happen"
 func lineOf(page string) string { return between(page, `<strong id="verdict"`, "</strong>") }
 
 func TestWhatIfAnswersItsQuestion(t *testing.T) {
-	t.Parallel()
+	// Not parallel: a page skips its searches while another test's search runs.
 	for _, c := range []struct {
 		run          string
 		departs      int

@@ -6,6 +6,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/analysis"
+	"interleave/engine/internal/findings"
 	"interleave/engine/internal/narrative"
 	"interleave/engine/internal/printed"
 	"interleave/engine/internal/pseudocode"
@@ -30,6 +31,9 @@ type (
 func NewPrintedAccount(source analysis.Source, at address.Address) *PrintedAccount {
 	return printed.NewAccount(source, at)
 }
+
+// PatchFindings returns what a report's answer.txt holds against its patch, in Check's words. New gaps come first.
+func PatchFindings(s *engine.Scenario) []findings.Finding { return findings.Of(s) }
 
 // Pseudocode returns the diff of a run's version with the lines that ran up to a step, or nil if there is none.
 func Pseudocode(setup engine.Setup, t engine.Trace, step int) templ.Component {

@@ -99,6 +99,14 @@ func (n Narrative) FailingOrder() (failure address.Address, ok bool) {
 	return n.failingOrder.at, n.failingOrder.at.Scenario != nil
 }
 
+// OrderWarning returns the sentences with which a page warns that the run's versions fail in another order, or "".
+func (n Narrative) OrderWarning() string {
+	if failure := n.describeFailingOrder(); failure != "" {
+		return otherOrderText + ". " + failure
+	}
+	return ""
+}
+
 // describeFailingOrder returns a sentence on the failure that the run's versions have in another order, or "".
 func (n Narrative) describeFailingOrder() string {
 	switch other := n.failingOrder; {

@@ -64,3 +64,18 @@ func TestIncompleteSearchBorrowsACounterexample(t *testing.T) {
 		t.Errorf("a failure is %s, as in %d other versions, and was released as %s", own.Harm, len(others), released)
 	}
 }
+
+func TestFailingOrder(t *testing.T) {
+	for link, warns := range map[string]bool{
+		"hdds-17458?v=om2.wait&p=report":     true,
+		"hdds-17458?v=om2.wait&p=report&k=3": true,
+		"hdds-17458?v=om1.wait&p=report":     false, // this order fails
+		"hdds-17458?p=report":                false,
+		"hdds-17458?p=patched":               false,
+	} {
+		warning, failure := account(t, link).FailingOrder()
+		if (warning != "") != warns || (failure.Scenario != nil) != warns {
+			t.Errorf("%s: the warning is %q, want one: %v", link, warning, warns)
+		}
+	}
+}

@@ -39,6 +39,10 @@ type Ending struct {
 	// MayUpgrade is true if an event can change the version of a component. The setup then names only
 	// the versions of the start.
 	MayUpgrade bool
+	// UpgradedTo returns the key of the version that an upgrade has given to a component, or "" if the component
+	// still runs the version with which it started. The diagram then labels the node "upgraded at step 18". Leave
+	// it nil in a setup without upgrades, because every node keeps room for that label.
+	UpgradedTo func(s State, component string) string
 	// RightlyDiffers returns a sentence on why it is harmless that the replicas differ.
 	RightlyDiffers func(Moment) string
 	// IsRestingPlace reports whether a state is a good place to stop showing a harmless loop, such

@@ -74,6 +74,12 @@ func (l *panicLog) watchEnding(setup engine.Setup) engine.Ending {
 			return acts(at, shipped)
 		}
 	}
+	if upgradedTo := e.UpgradedTo; upgradedTo != nil {
+		e.UpgradedTo = func(s engine.State, component string) string {
+			defer l.recordAndRepanic("Ending.UpgradedTo")
+			return upgradedTo(s, component)
+		}
+	}
 	e.Rules = slices.Clone(e.Rules)
 	for i := range e.Rules {
 		r := &e.Rules[i]
@@ -92,6 +98,11 @@ func (l *panicLog) watchEnding(setup engine.Setup) engine.Ending {
 func (f *Forecast) tryDeclarations() {
 	for _, callback := range []func(engine.State) string{f.declared.Spent, f.declared.Halted, f.declared.Stalled} {
 		callDeclared(callback, f.Trace.Steps[f.Trace.Len()].State)
+	}
+	if upgradedTo := f.declared.UpgradedTo; upgradedTo != nil {
+		for _, sw := range f.Setup.Scenario().Switches {
+			_ = engine.Contain(func() { upgradedTo(f.Trace.Steps[f.Trace.Len()].State, sw.Component) })
+		}
 	}
 	if f.Setup.Scenario().Draft {
 		for _, r := range f.declared.Rules {

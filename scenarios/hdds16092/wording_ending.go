@@ -41,6 +41,22 @@ func newEnding(setup engine.Setup) engine.Ending {
 		IsRestored: n.isRestored, Spent: n.spentBudgets, Well: n.goodEndingText, Acts: n.describeChangeFromShipped,
 		Healed: kit.TextIf(func(at engine.Moment) bool { return at.Rule == "agreement" && n.isRestored(at) },
 			"An OM responded differently when it applied an entry again. All OMs have the same data."),
+		UpgradedTo: n.upgrades(),
+	}
+}
+
+// upgrades returns [engine.Ending.UpgradedTo], or nil if no OM of the setup restarts with the fix.
+func (n narrator) upgrades() func(engine.State, string) string {
+	if !slices.ContainsFunc(n.versions[:], func(v version) bool { return v.upgrades }) {
+		return nil
+	}
+	return func(s engine.State, component string) string {
+		for x, o := range s.(state).oms {
+			if omArgs[x].Name == component && n.isUpgraded(&o, int8(x)) {
+				return "ordered"
+			}
+		}
+		return ""
 	}
 }
 

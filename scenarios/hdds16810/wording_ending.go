@@ -36,6 +36,22 @@ func ending(u engine.Setup) engine.Ending {
 		IsRestored: n.isRestored, UsedUp: n.missingCommands, Spent: n.spentBudgets, Halted: n.describeDestroyedChunks, RightlyDiffers: n.harmlessDifference,
 		Well: n.goodEnding, Healed: n.healedSentence, Acts: n.patchEffect, Instead: n.skippedRaiseHeadline, Limit: n.knownLimit, IsOtherProblem: n.isOtherProblem,
 		MayUpgrade: !slices.Equal(n.versions[:n.nodeCount], n.upgradedVersions[:n.nodeCount]),
+		UpgradedTo: n.upgrades(),
+	}
+}
+
+// upgrades returns [engine.Ending.UpgradedTo], or nil if the setup has no upgrades.
+func (n narrator) upgrades() func(engine.State, string) string {
+	if n.setup.Is("upgrade", "off") {
+		return nil
+	}
+	return func(s engine.State, component string) string {
+		for i, node := range ownState(s).nodes {
+			if node.upgraded && nodeArgs[i].Name == component {
+				return n.setup.Get("upgrade")
+			}
+		}
+		return ""
 	}
 }
 

@@ -1,0 +1,32 @@
+package stage_test
+
+import (
+	"testing"
+
+	"interleave/engine/stage"
+)
+
+func TestNodeVersion(t *testing.T) {
+	for _, c := range []struct {
+		name, link, node string
+		step             int
+		label            string
+		isPatched        bool
+	}{
+		{name: "unpatched", link: "hdds-17458?p=report", node: "om1"},
+		{name: "patched from the start", link: "hdds-17458?v=om1.wait&p=report", node: "om1", isPatched: true},
+		{name: "a node without versions", link: "hdds-17579?p=patched", node: "client"},
+		{name: "another fix", link: "hdds-17579?v=om2.term-check-laf-reject&p=lesson", node: "om2", label: "patch, refuse allow-follower reads"},
+		{name: "before the upgrade", link: "hdds-16810?p=over-claim", node: "d3", step: 17},
+		{name: "at the upgrade", link: "hdds-16810?p=over-claim", node: "d3", step: 18, label: "upgraded at step 18", isPatched: true},
+		{name: "after the upgrade", link: "hdds-16810?p=over-claim", node: "d3", step: 25, label: "upgraded at step 18", isPatched: true},
+		{name: "upgraded to another fix", link: "hdds-16810?p=over-claim-adopt", node: "d1", step: 20, label: "upgraded at step 16: cap, adopt if equal"},
+		{name: "before a restart with the fix", link: "hdds-16092?p=limit", node: "om1", label: "upgrade to the fix"},
+		{name: "after a restart with the fix", link: "hdds-16092?p=limit", node: "om1", step: 15, label: "upgraded at step 15", isPatched: true},
+	} {
+		_, f := annotated(t, c.link, "", 0)
+		if label, isPatched := stage.NodeVersion(f.Setup, f.Trace, c.step, c.node); label != c.label || isPatched != c.isPatched {
+			t.Errorf("%s: %s has the label %q and patched=%v, want %q and %v", c.name, c.node, label, isPatched, c.label, c.isPatched)
+		}
+	}
+}

@@ -6,10 +6,12 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"hash/crc32"
 	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -26,7 +28,7 @@ const (
 // An answer is what a program has replied to a call.
 type answer struct {
 	Exit   int    `json:"exit"`
-	Output string `json:"output"` // JSON, one value on each line
+	Output string `json:"output"` // JSON with one value on each line, or text
 }
 
 // TestAnswers checks that each call of calls.txt has the exit code and the values that it had in
@@ -43,14 +45,14 @@ func TestAnswers(t *testing.T) {
 	}
 	var found []difference
 	for _, c := range readCalls(t) {
-		today := askToday(t, site, c.text).values(t)
+		today := askToday(t, site, c.text).values(t, c)
 		next := today
 		for i := len(all) - 1; i >= c.since; i-- {
 			a, ok := recorded[i][c.text]
 			if !ok {
 				t.Fatalf("release %s has no answer to %q: record it as the package comment says", all[i].name, c.text)
 			}
-			was := a.values(t)
+			was := a.values(t, c)
 			isRestored := func(d difference) bool { return valueAt(today, d.path) == d.was }
 			found, next = append(found, slices.DeleteFunc(compareValues(all[i].name, c.text, was, next), isRestored)...), was
 		}
@@ -62,6 +64,12 @@ func TestAnswers(t *testing.T) {
 type call struct {
 	text  string
 	since int // index of the first release that has it
+}
+
+// printsText reports whether a call prints text, and not JSON.
+func (c call) printsText() bool {
+	isJSON := strings.Contains(c.text, " --json") || strings.Contains(c.text, " --format itf")
+	return strings.HasPrefix(c.text, "viz ") && !isJSON
 }
 
 func readCalls(t *testing.T) (calls []call) {
@@ -109,7 +117,15 @@ func lastLine(text string) string {
 }
 
 // values returns the exit code and each value of the output, by path.
-func (a answer) values(t *testing.T) map[string]string {
+func (a answer) values(t *testing.T, c call) map[string]string {
+	values := map[string]string{exitKey: fmt.Sprint(a.Exit)}
+	if c.printsText() {
+		addLines(values, a.Output)
+		if !strings.HasPrefix(c.text, "viz export ") { // an export is a document, and ends in no verdict
+			values["last"] = lastLine(a.Output)
+		}
+		return values
+	}
 	var lines []any
 	for d := json.NewDecoder(strings.NewReader(a.Output)); d.More(); {
 		var line any
@@ -117,7 +133,6 @@ func (a answer) values(t *testing.T) map[string]string {
 		must(t, d.Decode(&line))
 		lines = append(lines, line)
 	}
-	values := map[string]string{exitKey: fmt.Sprint(a.Exit)}
 	if len(lines) == 1 {
 		addValues(values, "", lines[0])
 	} else if lines != nil {
@@ -126,6 +141,38 @@ func (a answer) values(t *testing.T) map[string]string {
 	delete(values, "made") // the time of an export
 	delete(values, "#meta.made")
 	return values
+}
+
+// addLines adds the lines of a text, because scripts match them. A line's path depends only on its
+// words, so a text may get more lines, and other column widths. Each item of a line "a · b" counts
+// as a line.
+func addLines(values map[string]string, text string) {
+	for line := range strings.Lines(strings.ReplaceAll(text, " · ", "\n")) {
+		words := strings.Join(strings.Fields(line), " ")
+		if words != "" && !exportTime.MatchString(words) {
+			values[fmt.Sprintf("line[%08x]", crc32.ChecksumIEEE([]byte(words)))] = words
+		}
+	}
+}
+
+var exportTime = regexp.MustCompile(`^made:? \d{4}-`)
+
+func TestTextMayGrowButKeepsItsLines(t *testing.T) {
+	const was = "a  1 · made 2027-01-01T06:45:22Z\nb\nlast\n"
+	step := call{text: "viz step hdds-1"}
+	for name, c := range map[string]struct {
+		now     string
+		changed int
+	}{
+		"more lines, other width and time": {"new\na 1 · new · made 2028-01-01T00:00:00Z\nb\nlast\n", 0},
+		"reworded line":                    {"a 1\nb and more\nlast\n", 1},
+		"line after the last":              {was + "new\n", 1},
+	} {
+		found := compareValues("0.13", step.text, answer{Output: was}.values(t, step), answer{Output: c.now}.values(t, step))
+		if len(found) != c.changed {
+			t.Errorf("%s: found %v, want %d differences", name, found, c.changed)
+		}
+	}
 }
 
 // addValues adds the values in a JSON value. An object may get more keys, and a list of named

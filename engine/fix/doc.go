@@ -40,6 +40,9 @@
 //     point's run. See e2e/ozone/README.md.
 //   - control RUN CELL=VALUE…: a recording in which the property holds. An unpatched one can show that a
 //     failure is a regression.
+//   - outside CASE, with evidence WORDS: for "finds", a failure in a case that the model's bounds exclude,
+//     so that it has no run. The bounds name that case. WORDS say how the failure is known, and nothing
+//     checks them.
 //   - short WORDS: shorter wording for the ticket summary. "short -" omits the point there, and from the
 //     verdict's words and counts. A note is in the summary only if it has this line.
 //   - new: the point is not in the ticket, which "finds" already implies.

@@ -93,6 +93,9 @@ type answerPoint struct {
 	setup      engine.Setup // whose search it is about
 	rule       string
 	isUnlisted bool // a search has found it, and the author does not mention it
+
+	outside        string // the case beyond the model's bounds in which it happens, or ""
+	statedEvidence string // for such a point, in its author's words
 }
 
 // answerMethod is a way in which a model shows something.
@@ -141,6 +144,9 @@ func (p answerPoint) Evidence() string {
 	if p.Doubt != "" {
 		return "Not confirmed: " + p.Doubt
 	}
+	if p.outside != "" {
+		return sentences.Capitalize(p.statedEvidence)
+	}
 	var all []string
 	if p.IsReal() {
 		all = append(all, "real "+p.Real.Build)
@@ -164,6 +170,18 @@ func (a reportAnswer) Points() []answerPoint {
 		all = append(all, line.Points...)
 	}
 	return all
+}
+
+// describeExclusions returns a sentence for each case that the searches leave out although a finding lies there.
+// Each begins with a space, to follow the bounds.
+func (a reportAnswer) describeExclusions() string {
+	var says string
+	for _, p := range a.Points() {
+		if p.outside != "" {
+			says += " The searches leave out " + p.outside + "."
+		}
+	}
+	return says
 }
 
 // Against returns the points that restrict a claim of the report.

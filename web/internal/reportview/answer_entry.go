@@ -1,6 +1,7 @@
 package reportview
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -28,6 +29,8 @@ type entry struct {
 	unlike     string // a setup in which the rule holds
 	cell       string // for a cost: the cell that the patch changes
 	step       int    // and the step of the preset at which it differs
+	outside    string // the case beyond the model's bounds in which it happens, so that it has no run
+	evidence   string // and how it is known instead
 	claims     []string
 	parseError string // what is wrong with the entry's text
 }
@@ -59,7 +62,24 @@ func newEntry(s fix.Statement) entry {
 	for _, line := range s.Lines {
 		e.parseAttribute(line)
 	}
+	e.parseError = cmp.Or(e.parseError, e.outsideMistake())
 	return e
+}
+
+// outsideMistake says what is wrong with an entry about a case beyond the model's bounds, or returns "". Nothing
+// checks its evidence, so it must not pass for a fix, or for something that a run has shown.
+func (e entry) outsideMistake() string {
+	switch {
+	case e.outside+e.evidence == "":
+		return ""
+	case e.outside == "" || e.evidence == "":
+		return "a point beyond the model's bounds needs both outside and evidence"
+	case e.topic != topicFinds:
+		return "only a point of finds: can lie outside the model's bounds"
+	case e.preset+e.search+e.recorded != "":
+		return "a point outside the model's bounds has no preset, search or recording"
+	}
+	return ""
 }
 
 // parseAttribute reads an indented line of answer.txt into the entry.
@@ -68,6 +88,7 @@ func (e *entry) parseAttribute(line string) {
 	fields := map[string]*string{
 		"preset": &e.preset, "search": &e.search, "rule": &e.rule, "unlike": &e.unlike, "cell": &e.cell,
 		"short": &e.short, "headline": &e.headline, "recorded": &e.recorded, "control": &e.control, "then": &e.then, "set": &e.set,
+		"outside": &e.outside, "evidence": &e.evidence,
 	}
 	step, err := strconv.Atoi(value)
 	switch {
@@ -86,7 +107,7 @@ func (e *entry) parseAttribute(line string) {
 	case key == "step" && err == nil:
 		e.step = step
 	default:
-		e.parseError = fmt.Sprintf("%q is none of kind, preset, set, then, search, rule, unlike, cell, step, claim, headline, short, recorded and control with its value, nor new", line)
+		e.parseError = fmt.Sprintf("%q is none of kind, preset, set, then, search, rule, unlike, cell, step, claim, headline, short, recorded, control, outside and evidence with its value, nor new", line)
 	}
 }
 

@@ -81,6 +81,8 @@ func (j judge) pointWithEvidence(e replayedEntry) answerPoint {
 	}
 	switch {
 	case p.Doubt != "":
+	case e.outside != "":
+		p.outside, p.statedEvidence = e.outside, e.evidence
 	case e.isOtherFix:
 		p.Doubt = cmp.Or(j.addFixEvidence(&p, e), j.findSideEffect(e.setup))
 	case e.topic == topicFixes:

@@ -53,6 +53,10 @@ func newPlan(p *places.Places, s *engine.Scenario, j fix.Judgement, table *fix.T
 	}
 	for _, e := range entries {
 		r := replayedEntry{entry: e}
+		if e.outside != "" { // there is nothing to replay or to search
+			pl.entries = append(pl.entries, r)
+			continue
+		}
 		if setup, err := s.Setup(e.search); err == nil && e.topic == topicFixes && table.IsCandidate(setup) {
 			r.setup, r.isOtherFix = setup, true
 		}
@@ -263,10 +267,11 @@ func (pl *plan) patchedSetups() []engine.Setup {
 func (pl *plan) searchedSetups() []engine.Setup {
 	all := pl.patchedSetups()
 	for _, e := range pl.entries {
-		if e.parseError == "" {
-			all = append(all, e.setup)
+		if e.parseError != "" || e.outside != "" {
+			continue
 		}
-		if e.parseError == "" && e.unlike != "" {
+		all = append(all, e.setup)
+		if e.unlike != "" {
 			all = append(all, e.safe)
 		}
 	}

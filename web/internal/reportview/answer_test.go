@@ -125,6 +125,10 @@ func TestUnsupportedPointsAreDoubted(t *testing.T) {
 		"fixes: x; preset patched; then zz9":                     "no event",
 		"fixes: x; preset patched; set colour=red":               "colour",
 		"leaves: x; preset mixed; then wt3":                      "only for a point about a fix",
+		"finds: x; outside y":                                    "needs both",
+		"finds: x; evidence z":                                   "needs both",
+		"finds: x; preset missing; outside y; evidence z":        "no preset, search or recording",
+		"fixes: x; outside y; evidence z":                        "only a point of finds:",
 		"proves: x; preset report":                               "begins with",
 	} {
 		if p := pointOf(t, s, text); !strings.Contains(p.Doubt, want) || (want == "") != (p.Doubt == "") || (want == "") != (p.Method != "") {

@@ -49,7 +49,7 @@ func (a reportAnswer) Text(m ticketMarkup, url string) string {
 		case p.Short == "-" || p.Kind == fix.Note && p.Short == "":
 		case p.IsNew && p.Kind != fix.OtherBug:
 			news.WriteString(m.bullet + m.escape(sentences.Sentence(p.ticketClause(build))) + "\n" + command)
-		case p.HasRun() || p.Doubt != "":
+		case p.HasRun() || p.Doubt != "" || p.outside != "":
 			clauses[line] = append(clauses[line], p.ticketClause(build))
 			commands[line] += command
 		}
@@ -62,7 +62,7 @@ func (a reportAnswer) Text(m ticketMarkup, url string) string {
 	}
 	parts := []string{m.heading + m.escape(a.Scenario.Issue+": "+a.Verdict.Says) + "\n"}
 	if a.Verdict.Tone == fix.Good && a.bounds != "" {
-		parts = append(parts, m.formatLabel("Bounds of the main search")+" "+m.escape(a.bounds)+".\n")
+		parts = append(parts, m.formatLabel("Bounds of the main search")+" "+m.escape(a.bounds+"."+a.describeExclusions())+"\n")
 	}
 	if a.upgradeAdvice != "" {
 		parts = append(parts, m.formatLabel("Rolling upgrade")+" "+m.escape(a.upgradeAdvice)+"\n")

@@ -92,7 +92,7 @@ func (v checkView) describeBounds() string {
 	if a := v.Answer; a.OwnSetup != "" && a.Searched != v.Table.Patched().Setups[0] {
 		says += " In " + a.SetupName + ", " + a.OwnSetup + "."
 	}
-	return says
+	return says + v.Answer.describeExclusions()
 }
 
 // A reservation has the points of one kind that remain with the patch, or come with it.

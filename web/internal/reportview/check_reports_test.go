@@ -132,3 +132,34 @@ func TestGapsAreNewOrKnown(t *testing.T) {
 		t.Errorf("beside a known gap, the text for Jira says %q", verdict)
 	}
 }
+
+// The recording of the wait hands over no later entry, so it cannot show that later writes wait.
+func TestLaterWritesOf17458WaitInTheModelOnly(t *testing.T) {
+	points := checkOf(t, "hdds-17458").Answer.Points()
+	cost := points[slices.IndexFunc(points, func(p answerPoint) bool { return p.Kind == fix.StatedCost })]
+	for _, words := range []string{cost.Says, cost.Short, cost.Brief} {
+		if _, later, _ := strings.Cut(words, "later write"); !strings.Contains(later, "(model only)") {
+			t.Errorf("%q has the evidence %q", words, cost.Evidence())
+		}
+	}
+}
+
+func TestOverlapOf16832IsAFindingAndABound(t *testing.T) {
+	const exception, overlap = "NullPointerException", "during a bootstrap"
+	v := checkOf(t, "hdds-16832")
+	points := v.Answer.Points()
+	i := slices.IndexFunc(points, func(p answerPoint) bool { return strings.Contains(p.Brief, exception) })
+	if i < 0 || strings.Contains(v.Answer.Caveat, exception) {
+		t.Fatalf("the finding is missing, or is in the caveat %q", v.Answer.Caveat)
+	}
+	if p := points[i]; p.Doubt != "" || p.IsReal() || p.HasRun() || p.Evidence() == "" {
+		t.Errorf("the finding has the evidence %q and the run %v", p.Evidence(), p.HasRun())
+	}
+	if bounds := wordsOf(t, v.Fragment(), "bounds"); !strings.Contains(bounds, overlap) {
+		t.Errorf("Check has the bounds %q", bounds)
+	}
+	bounds, findings, _ := strings.Cut(v.Answer.Text(jiraMarkup(), ""), "Checked")
+	if !strings.Contains(bounds, overlap) || !strings.Contains(findings, exception) {
+		t.Errorf("the text for Jira is:\n%sChecked%s", bounds, findings)
+	}
+}

@@ -61,7 +61,7 @@ type Config struct {
 	// TrustVerdicts says that tests have confirmed the search results that are stored with the
 	// reports. The server then does not repeat those searches.
 	TrustVerdicts bool
-	// PublicSite is the address of a static site with the same reports. Share then offers its links.
+	// PublicSite is the address of a static site with the same reports. Share and saved files then link to it.
 	PublicSite *url.URL
 	// InBrowser makes the site the engine of a static site: see RenderStatic. It searches only what
 	// a reader asks for, and offers neither classes nor short links.

@@ -75,7 +75,7 @@ func (p *program) serveCommand() *cobra.Command {
 	flags.BoolVar(&o.open, "open", false, "open the start page in the browser")
 	flags.IntVar(&o.sockets, "sockets", web.UsualSockets, "maximum number of connected pages; one IP address may use a quarter of them.\nEach takes about 50 KB. A class of 1,000 behind one router needs 4000")
 	flags.Func("trusted-proxy", "IP address or `NETWORK` of a reverse proxy whose X-Forwarded-For\nheader is trusted. Can be repeated", o.addProxies)
-	flags.Var(&o.site, "site", "URL at which the output of viz site is published. Share then offers links to that site")
+	flags.Var(&o.site, "site", "URL at which the output of viz site is published. Links, saved pages and texts then lead to that site")
 	flags.StringVar(&o.metrics, "metrics", "", "separate host and port for Prometheus metrics, such as 127.0.0.1:9464")
 	flags.BoolVar(&o.verbose, "verbose", false, "log every request")
 	flags.BoolVar(&o.dev, "dev", false, "for authors: read stories, claims, styles and scripts from this clone or module,\nand update open pages when they change")

@@ -8,8 +8,10 @@ import (
 	"net/netip"
 	"strings"
 
+	"interleave/engine"
 	"interleave/web/internal/catalog"
 	"interleave/web/internal/page"
+	"interleave/web/internal/places"
 )
 
 // FullURL returns the absolute URL of a path, with the host that the visitor uses.
@@ -44,6 +46,20 @@ func (e *Env) LinkForOthers(r *http.Request, link string) string {
 		return link
 	}
 	return cmp.Or(e.publicLink(r, link), link)
+}
+
+// BaseForOthers returns what a saved file puts in front of its links to a scenario. Like [Env.LinkForOthers], it
+// prefers the public site.
+func (e *Env) BaseForOthers(r *http.Request, sc *engine.Scenario) string {
+	path := "/s/" + sc.ID
+	return strings.TrimSuffix(e.LinkForOthers(r, e.FullURL(r, e.Path(path))), path)
+}
+
+// LinkReach returns what decides who can open this server's links to a scenario.
+func (e *Env) LinkReach(r *http.Request, sc *engine.Scenario) page.Reach {
+	reach := places.Reach(e.Places, sc)
+	reach.Alone = e.ShareCommand(r)
+	return reach
 }
 
 // PrintedURL returns the text that a printed page shows as its address.

@@ -89,7 +89,7 @@ func (h *Handler) HandleExport(w http.ResponseWriter, r *http.Request) error {
 		return Refusal(err)
 	}
 	searching := h.Replays.Searching(r.Context(), searches.Wait)
-	source := export.Source{At: run, Searches: searching, Base: h.FullURL(r, h.Path("")), Made: time.Now().Format(time.RFC3339)}
+	source := export.Source{At: run, Searches: searching, Base: h.BaseForOthers(r, run.Scenario), Made: time.Now().Format(time.RFC3339)}
 	format, file, err := export.WriteNotes(r.Form.Get("format"), draft, source)
 	if err != nil {
 		return Refusal(err)

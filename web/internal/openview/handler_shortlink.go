@@ -1,6 +1,7 @@
 package openview
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net/http"
@@ -138,15 +139,23 @@ type shortLinkView struct {
 	Long    string // full address of the state
 	Open    string // address of the state
 	Home    page.NavLink
+
+	Reach      page.Reach
+	IsLongHere bool // the long link leads to a scenario of this server, and not to the public site
 }
 
 // newView returns the page of a short link, with the heading for its author.
 func (h *LinkHandler) newView(r *http.Request, code string, l store.Link) shortLinkView {
+	to, err := h.ParseLink(r, l.Address)
+	long := h.FullURL(r, h.Path(l.Address))
 	p := shortLinkView{
 		Frame: h.Frame("Short link · Interleave", "pages.css"), Heading: "Short link", Title: l.Title, Note: l.Note,
-		State: h.describeLink(r, l.Address), Open: h.Path(l.Address),
-		Short: h.FullURL(r, h.Path("/l/"+code)), Long: h.FullURL(r, h.Path(l.Address)),
-		Home: page.NavLink{Label: "All reports", Href: h.Path("/")},
+		State: h.describeLink(to, err), Open: h.Path(l.Address),
+		Short: h.FullURL(r, h.Path("/l/"+code)), Long: h.LinkForOthers(r, long),
+		Home: page.NavLink{Label: "All reports", Href: h.Path("/")}, Reach: page.Reach{Alone: h.ShareCommand(r)},
+	}
+	if sc := cmp.Or(to.State.Scenario, to.Chapter.Scenario); err == nil && sc != nil {
+		p.Reach, p.IsLongHere = h.LinkReach(r, sc), p.Long == long
 	}
 	p.Script = h.Path(h.Assets().Path("copy.js"))
 	if l.Title != "" || l.Note != "" {
@@ -161,9 +170,8 @@ func (h *LinkHandler) newView(r *http.Request, code string, l store.Link) shortL
 	return p
 }
 
-// describeLink returns a sentence about where a link leads.
-func (h *LinkHandler) describeLink(r *http.Request, link string) string {
-	to, err := h.ParseLink(r, link)
+// describeLink returns a sentence about where a link leads, given the results of [LinkHandler.ParseLink].
+func (h *LinkHandler) describeLink(to LinkTarget, err error) string {
 	if refusal, ok := errors.AsType[*httpx.Error](err); ok {
 		return refusal.Error()
 	}

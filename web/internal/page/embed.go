@@ -18,11 +18,11 @@ const maxEmbeddedLink = 1000
 // embedCode returns the HTML that shows the shared state on another site. It is empty for a
 // challenge, a very long run, and a file that only this browser may have.
 func (s Share) embedCode(ctx context.Context) string {
-	if s.OfFile && s.Short.IsStatic {
+	if s.OfFile && s.IsStatic {
 		return ""
 	}
 	link := cmp.Or(s.State, s.Link)
-	m := stepLinkPattern.FindStringSubmatch(cmp.Or(publicLink(ctx, link), link))
+	m := stepLinkPattern.FindStringSubmatch(linkForOthers(ctx, link))
 	if m == nil || len(link) > maxEmbeddedLink {
 		return ""
 	}

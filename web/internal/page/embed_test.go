@@ -15,7 +15,7 @@ func TestEmbedCode(t *testing.T) {
 		{Share{Link: report + "/?k=1&p=report"}, report + "/embed?k=1&amp;p=report"},
 		{Share{Link: report + "/walk/patch", State: report + "?e=a1"}, report + "/embed?e=a1"},
 		{Share{Link: report + "/challenge/lesson"}, ""},
-		{Share{Link: report, OfFile: true, Short: ShortForm{IsStatic: true}}, ""},
+		{Share{Link: report, Reach: Reach{OfFile: true, IsStatic: true}}, ""},
 	} {
 		_, rest, _ := strings.Cut(c.share.embedCode(t.Context()), `src="`)
 		if got, _, _ := strings.Cut(rest, `"`); got != c.want {

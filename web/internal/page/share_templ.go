@@ -65,12 +65,12 @@ func SharePage(s ReportShare) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = shareLinkField(s.Link, s.Alone, "", nil).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = shareLinkField(s.Link, s.Reach, "", nil).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 		} else {
-			templ_7745c5c3_Err = shareLinkField(s.Link, s.Alone, "", nil).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = shareLinkField(s.Link, s.Reach, "", nil).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

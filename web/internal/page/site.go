@@ -2,6 +2,7 @@ package page
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 
 	"github.com/a-h/templ"
@@ -75,7 +76,12 @@ func publicLink(ctx context.Context, link string) string {
 	return ""
 }
 
-// isLinkLocal reports whether Share has no link that others can open. alone is the field Alone of [Share].
+// linkForOthers returns a link of this server as a link of the public site, if that site has the page.
+func linkForOthers(ctx context.Context, link string) string {
+	return cmp.Or(publicLink(ctx, link), link)
+}
+
+// isLinkLocal reports whether Share has no link that a click opens on another machine. alone is the field of [Reach].
 func isLinkLocal(ctx context.Context, link, alone string) bool {
 	return alone != "" && publicLink(ctx, link) == ""
 }

@@ -67,17 +67,16 @@ type MenuItem struct {
 
 // Share holds the links, the command and the file formats that lead back to a state.
 type Share struct {
+	Reach
 	What    string // what is shared; empty: this very state
 	State   string // full address of the state alone, where Link is another one
 	Link    string // full address
-	Alone   string // the command that opens this server to others; empty if they can reach it
 	Command string // the command that prints the same; empty: there is none
 	Digest  string
 	Short   ShortForm
 	Save    string   // where the form of the address goes for a file
 	Formats []Option // of that file
 	Fields  []Field  // of the run to save, if the page's own address does not name it
-	OfFile  bool     // the run is in a file that this server has
 	OfNotes bool     // the link and the files have a reader's notes
 
 	Picture      string // where the form of the address goes for a PNG; empty: there is none

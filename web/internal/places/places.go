@@ -33,10 +33,13 @@ type Places struct {
 	reports []*engine.Scenario
 }
 
+// ownExecutable is the Executable of Interleave itself, as opposed to the program of another module.
+const ownExecutable = "viz"
+
 // New returns the Places of the scenarios, with all URLs below prefix. A preset is replayed when
 // a page first needs it, and note is called if the model fails then.
 func New(prefix string, scenarios []*engine.Scenario, note func(*engine.Failure)) *Places {
-	p := &Places{prefix: prefix, Executable: "viz", Files: static.Load(), presets: map[string]presetIndex{}, walks: map[string]walk.Contents{}}
+	p := &Places{prefix: prefix, Executable: ownExecutable, Files: static.Load(), presets: map[string]presetIndex{}, walks: map[string]walk.Contents{}}
 	p.course, p.reports = walk.Course(scenarios), scenarios
 	for _, s := range scenarios {
 		if walk.Has(s) {

@@ -26,6 +26,13 @@ func FirstRun(p *Places, s *engine.Scenario) address.Address {
 	return address.Of(s, s.Default(), nil)
 }
 
+// Reach returns what decides who can open a link to a scenario. The caller adds Alone, which depends on the request.
+func Reach(p *Places, s *engine.Scenario) page.Reach {
+	// Another module has its own program, and the results of a report are current only while its model is unchanged.
+	isBuiltIn := p.Executable == ownExecutable && s.VerdictsAreCurrent && !s.Draft
+	return page.Reach{IsStatic: p.Hosting != page.Server, OfFile: s.FromFile(), IsBuiltIn: isBuiltIn}
+}
+
 // Report returns what the navigation bar shows on a page of a setup. Each link leads to the beginning of its
 // section, unless the map here has another URL for that section. Report is not a method, because web.Site
 // would inherit it.

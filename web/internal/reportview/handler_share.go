@@ -10,7 +10,7 @@ import (
 // Share returns the Share menu of the page at href, with the answer as text. The text has links only
 // if others can open them.
 func (a reportAnswer) Share(e *httpx.Env, r *http.Request, href string) page.ReportShare {
-	share := page.ReportShare{Link: e.FullURL(r, href), Alone: e.ShareCommand(r)}
+	share := page.ReportShare{Reach: e.LinkReach(r, a.Scenario), Link: e.FullURL(r, href)}
 	if a.Lines == nil {
 		return share
 	}

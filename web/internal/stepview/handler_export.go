@@ -61,8 +61,12 @@ func (h *Handler) buildExportFile(r *http.Request, format string, chooseRun func
 	if f, err = export.Find(format); err != nil {
 		return f, file, &address.Fault{Kind: address.Malformed, Scenario: a.Scenario, Sentence: sentences.Sentence(err.Error())}
 	}
+	base := h.BaseForOthers(r, a.Scenario)
+	if f.Type == "application/json" {
+		base = h.FullURL(r, h.Path("")) // a program may ask the link for JSON, which a static host cannot answer
+	}
 	searching := h.Replays.Searching(r.Context(), searches.Wait)
-	file = f.Write(export.Source{At: chooseRun(a), Base: h.FullURL(r, h.Path("")), Made: time.Now().Format(time.RFC3339), Searches: searching, Notices: h.LinkNotices(a)})
+	file = f.Write(export.Source{At: chooseRun(a), Base: base, Made: time.Now().Format(time.RFC3339), Searches: searching, Notices: h.LinkNotices(a)})
 	return f, file, searching.Err()
 }
 

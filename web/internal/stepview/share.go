@@ -18,7 +18,10 @@ import (
 // Share returns the content of the share menu: the link, a terminal command and the export formats.
 // link is the full URL of the state shown, and short is the form that makes a short link.
 func (r *Run) Share(link string, short page.ShortForm) page.Share {
-	s := page.Share{Link: link, Digest: r.after.Digest(), Short: short, OfFile: r.addr.Scenario.FromFile(), Save: r.places.Path("/s/" + r.addr.Scenario.ID + "/export")}
+	s := page.Share{
+		Reach: places.Reach(r.places, r.addr.Scenario), Link: link, Digest: r.after.Digest(), Short: short,
+		Save: r.places.Path("/s/" + r.addr.Scenario.ID + "/export"),
+	}
 	// A picture would give away the answer of a challenge or a vote.
 	if r.kind == challengeRun {
 		s.Fields = page.AddressForm{Query: bareAddress(r).Query()}.Fields()

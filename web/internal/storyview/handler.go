@@ -74,7 +74,7 @@ func (h *Handler) ChapterPage() http.HandlerFunc {
 		}
 		link := func(path string) string { return h.FullURL(r, path) }
 		p := h.view.Chapter(c.whole, c.at, link, h.ShortLinkForm())
-		p.Here = h.PrintedURL(r, h.Path(c.at.String()))
+		p.Here, p.Share.Alone = h.PrintedURL(r, h.Path(c.at.String())), h.ShareCommand(r)
 		p.Notices = append(p.Notices, httpx.RequestNotices(r)...)
 		if c.warning != "" {
 			p.Notices = append(p.Notices, page.Notice{Text: c.warning})

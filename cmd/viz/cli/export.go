@@ -14,7 +14,8 @@ import (
 )
 
 const exportExample = `  viz export hdds-17458 -p report --format markdown
-  viz export "/s/hdds-17458?w=patched&p=report" --format html > run.html`
+  viz export "/s/hdds-17458?w=patched&p=report" --format html > run.html
+  viz export "/s/hdds-17458?k=15&p=report" --format png > step.png`
 
 func (p *program) exportCommand() *cobra.Command {
 	var o stepOptions
@@ -23,22 +24,26 @@ func (p *program) exportCommand() *cobra.Command {
 	for _, f := range export.Formats() {
 		names = append(names, f.Name)
 	}
+	names = append(names, pictureFormat)
 	cmd := &cobra.Command{
 		Use:     "export [REPORT|LINK|FILE…] [EVENT…]",
-		Short:   "Save a run as text, a table, a diagram, a trace or a page",
+		Short:   "Save a run as text, a table, a diagram, a trace, a page or a picture",
 		Example: exportExample,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if p.json && !cmd.Flags().Changed("format") {
 				format = "json"
 			}
-			f, err := export.Find(format)
-			if err != nil {
-				return err
+			if !slices.Contains(names, format) {
+				return fmt.Errorf("there is no format %s: it is one of %s", engine.Quote(format), strings.Join(names, ", "))
 			}
-			if p.json && f.Name != "json" {
-				return fmt.Errorf("--json does not go with --format %s: leave one of them out", f.Name)
+			if p.json && format != "json" {
+				return fmt.Errorf("--json does not go with --format %s: leave one of them out", format)
 			}
 			p.warnOfLostProofs(cmd.ErrOrStderr())
+			if format == pictureFormat {
+				return p.exportPicture(cmd, o, args)
+			}
+			f, _ := export.Find(format) // it is one of the names
 			at, err := p.parseRunArgs(cmd, o, args)
 			if err != nil {
 				return err

@@ -38,6 +38,7 @@ func TestModelPanic(t *testing.T) {
 		{enginetest.WordsFail, "step /s/hdds-1?e=a1.a2", exitPanic, "viz: this model failed: the words of a1" + where},
 		{enginetest.EffectFails, "step /s/hdds-1?e=a1.a2", exitOK, "applied"},
 		{enginetest.EffectFails, "step /s/hdds-1?e=a1.a2.a1", exitPanic, "viz: this model failed: the effect of a1" + where},
+		{enginetest.ViewFails, "export /s/hdds-1?e=a1.a2 --format png", exitPanic, "viz: this model failed: the view" + where},
 		{enginetest.BuildFails, "list hdds-1", exitPanic, "viz: this model failed: the model of the setup shipped" + boom},
 		{enginetest.GuardFails, "list", exitOK, "hdds-1"},
 		{enginetest.GuardFails, "claims hdds-1", exitOK, "Two OMs count"},

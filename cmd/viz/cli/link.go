@@ -80,7 +80,11 @@ func (p *program) parseLink(text string) (startState, error) {
 	if at.Move.To > 0 {
 		warnings = append(warnings, moveIgnored)
 	}
-	return startState{at: at, warnings: slices.DeleteFunc(warnings, func(w string) bool { return w == "" }), notes: shared}, nil
+	start := startState{at: at, warnings: slices.DeleteFunc(warnings, func(w string) bool { return w == "" }), notes: shared}
+	if page == "" {
+		start.query = l.Query
+	}
+	return start, nil
 }
 
 const moveIgnored = "The link moves an event, but this is the original run. For the new one, click “Keep this run” on its page."

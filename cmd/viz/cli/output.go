@@ -3,6 +3,7 @@ package cli
 import (
 	"context"
 	"io"
+	"os"
 	"strings"
 	"text/tabwriter"
 
@@ -24,6 +25,22 @@ func (o *outputWriter) Write(b []byte) (int, error) {
 		o.stop()
 	}
 	return n, err
+}
+
+// isTerminal reports whether w is a terminal that interprets escape sequences.
+func isTerminal(w io.Writer) bool {
+	file, ok := w.(*os.File)
+	if !ok {
+		return false
+	}
+	info, err := file.Stat()
+	if err != nil || info.Mode()&os.ModeCharDevice == 0 {
+		return false
+	}
+	if null, err := os.Stat(os.DevNull); err == nil && os.SameFile(info, null) {
+		return false // it is a character device too
+	}
+	return enableEscapes(file)
 }
 
 // print prints text, or with --json prints value as one line of JSON.

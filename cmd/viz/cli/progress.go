@@ -32,9 +32,8 @@ type progressPrinter struct {
 
 func newProgressPrinter(out io.Writer, setup string) *progressPrinter {
 	p := &progressPrinter{out: io.Discard, setup: setup, announced: map[string]bool{}}
-	if file, ok := out.(*os.File); ok {
-		info, err := file.Stat()
-		p.out, p.terminal = out, err == nil && info.Mode()&os.ModeCharDevice != 0 && enableEscapes(file)
+	if _, ok := out.(*os.File); ok {
+		p.out, p.terminal = out, isTerminal(out)
 	}
 	return p
 }

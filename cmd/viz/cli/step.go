@@ -104,6 +104,7 @@ type stepResult struct {
 	told    *export.PrintedAccount // for the text
 	run     *analysis.Run
 	view    engine.View
+	base    string // prefix of links
 	link    string
 
 	liveness livenessResult // only the text shows it
@@ -115,7 +116,7 @@ func newStepResult(at address.Address, base string) stepResult {
 
 // newStepResultFrom is like newStepResult, but gets search results from source, as [analysis.NewAccount] does.
 func newStepResultFrom(source analysis.Source, at address.Address, base string) stepResult {
-	r := stepResult{at: at, told: export.NewPrintedAccount(source, at.InTail(0).At(at.Step)), run: analysis.Replay(at)}
+	r := stepResult{at: at, base: base, told: export.NewPrintedAccount(source, at.InTail(0).At(at.Step)), run: analysis.Replay(at)}
 	r.account, r.view = r.told.Released, r.run.Trace.View(at.Step)
 	r.link = base + at.Stamped(at.DigestOf(r.view)).String()
 	return r
@@ -134,6 +135,7 @@ type startState struct {
 	at       address.Address
 	warnings []string
 	notes    *sharedNotes // nil unless the link has some
+	query    string       // as the link has it, if the link is that of a step page
 }
 
 // printWarnings prints the warnings to standard error.
@@ -145,14 +147,22 @@ func (start startState) printWarnings(cmd *cobra.Command) {
 
 // parseRunArgs returns the address of the run that the flags and arguments of step or export
 // describe. It prints any warnings to standard error.
-func (p *program) parseRunArgs(cmd *cobra.Command, o stepOptions, args []string) (at address.Address, err error) {
-	if len(args) == 0 && o.file == "" {
-		return at, fmt.Errorf("%s needs a report or a link: viz list prints the reports", cmd.Name())
+func (p *program) parseRunArgs(cmd *cobra.Command, o stepOptions, args []string) (address.Address, error) {
+	start, at, err := p.parseRun(cmd, o, args)
+	if err == nil {
+		start.printWarnings(cmd)
 	}
-	var start startState
+	return at, err
+}
+
+// parseRun is like parseRunArgs, but prints nothing. start is the state before the flags and the further events apply.
+func (p *program) parseRun(cmd *cobra.Command, o stepOptions, args []string) (start startState, at address.Address, err error) {
+	if len(args) == 0 && o.file == "" {
+		return start, at, fmt.Errorf("%s needs a report or a link: viz list prints the reports", cmd.Name())
+	}
 	if len(args) > 0 {
 		if start, args, err = p.parseStartArgs(cmd.Context(), args, o.preset, o.fileOptions); err != nil {
-			return at, err
+			return start, at, err
 		}
 	}
 	words := strings.Join(args, " ")
@@ -160,11 +170,11 @@ func (p *program) parseRunArgs(cmd *cobra.Command, o stepOptions, args []string)
 		found, err := o.readRun(cmd.InOrStdin(), p.scenarios, start.at.Scenario)
 		switch {
 		case err != nil:
-			return at, err
+			return start, at, err
 		case !found.Whole:
 			words = found.At.Scenario.Codes(found.At.Schedule) + " " + words
 		case start.at.Scenario != nil && (start.at.Scenario != found.At.Scenario || len(start.at.Schedule) > 0):
-			return at, fmt.Errorf("the file of -f has a whole run of %s: leave out what the command begins with", found.At.Scenario.ID)
+			return start, at, fmt.Errorf("the file of -f has a whole run of %s: leave out what the command begins with", found.At.Scenario.ID)
 		default:
 			start = startState{at: found.At}
 			if differs := found.Otherwise.String(); differs != "" {
@@ -174,12 +184,10 @@ func (p *program) parseRunArgs(cmd *cobra.Command, o stepOptions, args []string)
 	}
 	setup, err := o.applyTo(cmd, start.at)
 	if err != nil {
-		return at, err
+		return start, at, err
 	}
-	if at, err = appendEvents(start.at.Under(setup), words); err == nil {
-		start.printWarnings(cmd)
-	}
-	return at, err
+	at, err = appendEvents(start.at.Under(setup), words)
+	return start, at, err
 }
 
 // readRun reads a run from the file of -f, or from stdin if that is "-". It looks up the run's scenario in

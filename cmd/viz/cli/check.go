@@ -46,7 +46,8 @@ const checkExample = `  viz check hdds-17458
   viz check hdds-17458 --ask "om1/bucket/b=present om2/bucket/b=absent"`
 
 const checkLong = `Search every interleaving, and print a shortest counterexample for each violated property.
-Press Ctrl-C to stop the search and see the results so far.
+Press Ctrl-C to stop the search and see the results so far. If a node is patched, the patch's
+known findings are listed too. They do not change the exit status.
 
 Exit status 1 means that a required property is violated, and 3 that the search stopped
 before it had an answer. 4 means an error in the model itself; the message says where.

@@ -58,6 +58,9 @@ func (p *program) checkAll(cmd *cobra.Command, o checkOptions, s *engine.Scenari
 	if failure == nil { // the warnings replay presets, which could fail in the same way
 		p.printText(warnings.text(s))
 	}
+	if findings := describeFindings(s); findings != "" {
+		p.printText(findings + "\n")
+	}
 	p.printText(fmt.Sprintf("%d setups searched: %d failed, %d unknown%s\n", searched, failed, unknown, cancelled))
 	if failure != nil {
 		return failure

@@ -13,7 +13,6 @@ import (
 	"interleave/engine/explore"
 	"interleave/engine/fix"
 	"interleave/engine/sentences"
-	"interleave/engine/verdicts"
 )
 
 // text formats the result for a terminal: the verdict of each rule, the counterexamples and a
@@ -60,6 +59,9 @@ func (c checkResult) text() string {
 	c.writeModelWarnings(&out)
 	c.writeSimulationNote(&out)
 	c.writeAbstractProof(&out)
+	if hasPatchedNode(c.at.Setup) {
+		out.WriteString(describeFindings(s))
+	}
 	out.writeLine("\n", formatSearchConclusion(r))
 	return out.String()
 }
@@ -87,18 +89,14 @@ func groupByRun(answers []explore.Answer) (groups [][]explore.Answer) {
 // which stored results show that the same version violates a property. It writes nothing after a simulation,
 // if a required property fails, or if an answer is unknown.
 func (c checkResult) writeSearchScope(out *textBuilder) {
-	scope := fix.Scope(c.at.Setup)
-	if scope == "" || c.result.Simulation != nil || c.result.Unknown() || slices.ContainsFunc(c.result.Answers, failsPromisedRule) {
+	if c.result.Simulation != nil || c.result.Unknown() || slices.ContainsFunc(c.result.Answers, failsPromisedRule) {
 		return
 	}
-	out.writeLine("\nscope: ", scope)
-	stored := verdicts.Read(c.at.Scenario)
-	var rows [][]string
-	for _, f := range fix.FailuresElsewhere(c.at.Setup, func(setup engine.Setup) (explore.Result, bool) {
-		r, ok := stored[setup]
-		return r, ok
-	}) {
-		rows = append(rows, []string{"  --setup " + f.Setup.Name(), f.Answer.Name, f.Settings})
+	scope, rows := fix.Scope(c.at.Setup), earlierFailures(c.at.Setup)
+	if scope != "" {
+		out.writeLine("\nscope: ", scope)
+	} else if rows != nil {
+		out.writeLine()
 	}
 	if rows != nil {
 		out.writeLine("earlier searches found that this version breaks a rule with other settings:")

@@ -89,6 +89,8 @@ type walkJSON struct {
 	Title     string   `json:"title" says:"title of the walkthrough"`
 	Chapters  []string `json:"chapters" says:"chapter titles"`
 	Questions int      `json:"questions" says:"number of chapters that ask a question"`
+
+	ForMaintainers int `json:"-"` // the number of chapters for maintainers, which only the text has
 }
 
 // walkthroughJSON returns the link, title and chapters of a scenario's walkthrough, or nil if it
@@ -101,7 +103,13 @@ func walkthroughJSON(s *engine.Scenario) (*walkJSON, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &walkJSON{address.Chapter{Scenario: s, Name: w.Abouts[0].Name}.String(), w.Title, w.Chapters, w.Questions}, nil
+	j := &walkJSON{Link: address.Chapter{Scenario: s, Name: w.Abouts[0].Name}.String(), Title: w.Title, Chapters: w.Chapters, Questions: w.Questions}
+	for _, about := range w.Abouts {
+		if about.Maintainers {
+			j.ForMaintainers++
+		}
+	}
+	return j, nil
 }
 
 func (l scenarioListing) json() any {
@@ -131,6 +139,9 @@ func (l scenarioListing) text() string {
 	}
 	out.writeLine("  ", systems.Standing(l.Scenario))
 	if l.walk != nil {
+		if extra := l.walk.ForMaintainers; extra > 0 { // pages do not count them
+			out.writeLine(fmt.Sprintf("  chapters: %d main, and %d for maintainers", len(l.walk.Chapters)-extra, extra))
+		}
 		out.writeLine("  walkthrough: ", sentences.Count(len(l.walk.Chapters), "chapter", "chapters"), ", ",
 			sentences.Count(l.walk.Questions, "question", "questions"), "  ", l.base, l.walk.Link)
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"interleave/engine/analysis"
+	"interleave/engine/export"
 )
 
 // writeOutcome writes the outcome of the step, the tail of the run, and how it ends with and
@@ -23,8 +24,20 @@ func (r stepResult) writeOutcome(out *textBuilder) {
 	if tail := f.Schedule[f.Own:]; len(tail) > 0 {
 		out.writeEscaped(fmt.Sprintf("left alone after step %d: %s. %s.", f.Own, r.at.Scenario.Codes(tail), r.account.Forecast.StopLine()))
 	}
-	for _, e := range r.told.Endings() {
+	for i, e := range r.told.Endings() {
 		writeEnding(out, "", e)
+		if i == 0 { // the ending of the run's own versions
+			r.writeFailingOrder(out, "  ", r.told)
+		}
+	}
+}
+
+// writeFailingOrder writes the page's warning if the versions of a run pass it only by luck, and the link to an
+// order that fails.
+func (r stepResult) writeFailingOrder(out *textBuilder, indent string, told *export.PrintedAccount) {
+	if warning, failure := told.FailingOrder(); warning != "" {
+		out.writeEscaped(indent, "warning: ", warning)
+		out.writeLine(indent, "an order that fails: ", r.base, failure.String())
 	}
 }
 

@@ -94,6 +94,7 @@ func (r stepResult) writeSetupComparison(out *textBuilder) {
 	out.writeLine("  status: ", r.run.Second.Summary())
 	if endings := r.told.Second.Endings(); endings != nil {
 		writeEnding(out, "  ", endings[0])
+		r.writeFailingOrder(out, "    ", r.told.Second)
 	}
 	var rows [][]string
 	for _, c := range j.Cells {

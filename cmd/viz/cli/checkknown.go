@@ -1,0 +1,76 @@
+package cli
+
+import (
+	"slices"
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/compare"
+	"interleave/engine/explore"
+	"interleave/engine/export"
+	"interleave/engine/fix"
+	"interleave/engine/verdicts"
+)
+
+// One search covers one setup. This file adds what the Check page knows beyond it.
+
+// earlierFailures returns a row for each setup with other settings in which a stored search shows that the same
+// versions violate a property. A row has the flag that selects the setup, the property, and the settings that differ.
+func earlierFailures(setup engine.Setup) (rows [][]string) {
+	stored := verdicts.Read(setup.Scenario())
+	listed := []engine.Setup{setup}
+	for _, f := range fix.FailuresElsewhere(setup, func(other engine.Setup) (explore.Result, bool) {
+		r, ok := stored[other]
+		return r, ok
+	}) {
+		rows, listed = append(rows, []string{"  " + setupFlag(f.Setup), f.Answer.Name, f.Settings}), append(listed, f.Setup)
+	}
+	for _, f := range failuresInTable(setup) {
+		if other := f.Run.Setup; f.Run.Scenario != nil && !slices.Contains(listed, other) {
+			rows = append(rows, []string{"  " + setupFlag(other), f.Rule, fix.Settings(other, setup)})
+		}
+	}
+	return rows
+}
+
+// failuresInTable returns the failures that Check's table has for the versions of a setup. The table also searches
+// setups that the report does not declare.
+func failuresInTable(setup engine.Setup) (failures []fix.TableFinding) {
+	// A panic in another setup must not change the exit status of this one. Checking that setup reports it.
+	_ = engine.Contain(func() {
+		table := fix.NewTable(setup.Scenario())
+		if row, ok := table.RowOf(setup); ok {
+			failures = table.Judge(row, verdicts.FindInTable).Failures
+		}
+	})
+	return failures
+}
+
+// setupFlag returns the flag that selects a setup, such as "--setup patched" or "--set om2=wait,oms=3".
+func setupFlag(setup engine.Setup) string {
+	if name := setup.Name(); name != "" {
+		return "--setup " + name
+	}
+	return "--set " + strings.ReplaceAll(setup.Words(), " ", ",")
+}
+
+// hasPatchedNode reports whether some component of a setup runs the patch.
+func hasPatchedNode(setup engine.Setup) bool {
+	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
+	patched, hasPatch := compare.WithRole(setup, engine.SetupPatched)
+	return hasPatch && slices.ContainsFunc(patched.Against(unpatched), func(a engine.Assignment) bool { return setup.Is(a.Key, a.Choice) })
+}
+
+// describeFindings returns a paragraph with the known findings on a report's patch, or "" if there are none.
+func describeFindings(s *engine.Scenario) string {
+	findings := export.PatchFindings(s)
+	if len(findings) == 0 {
+		return ""
+	}
+	var out textBuilder
+	out.writeLine("\nknown findings on the patch, from other runs and searches:")
+	for _, f := range findings {
+		out.writeEscaped("  ", f.Label, " (", f.Evidence(), "): ", f.Sentence)
+	}
+	return out.String()
+}

@@ -27,7 +27,8 @@
 //
 // The tests of cmd/viz/cli read the last two. Early releases lack some of the files.
 // The code of the release produced all results. A link that an earlier record has is not repeated.
-// A link into a file whose processes the release guessed wrongly has only its step on record.
+// A link into a file whose processes the release guessed wrongly has only its step on record, unless
+// the link chooses the processes itself.
 // A class expires, so its end was moved far ahead with the store package of the release.
 //
 // A release is never recorded anew: a corrected result goes into accepted.txt. (Some records of
@@ -35,5 +36,5 @@
 // They take the absolute paths of a clean checkout of the release, and of its program:
 //
 //	go test -tags long ./e2e/compat -run '^TestAPI$' -record CHECKOUT
-//	go test ./e2e/compat -run '^TestAnswers$' -program 0.12=PROGRAM
+//	go test ./e2e/compat -run '^TestAnswers$' -program 0.13=PROGRAM
 package compat

@@ -35,6 +35,10 @@ func NewPrintedAccount(source analysis.Source, at address.Address) *PrintedAccou
 // PatchFindings returns what a report's answer.txt holds against its patch, in Check's words. New gaps come first.
 func PatchFindings(s *engine.Scenario) []findings.Finding { return findings.Of(s) }
 
+// RunCredit returns the sentences with which a picture says what it shows: a model or a recording, of what, and with
+// whose patch.
+func RunCredit(at address.Address) string { return findings.CreditOfRun(at).String() }
+
 // Pseudocode returns the diff of a run's version with the lines that ran up to a step, or nil if there is none.
 func Pseudocode(setup engine.Setup, t engine.Trace, step int) templ.Component {
 	if code := pseudocode.At(setup, t, step); code != nil {

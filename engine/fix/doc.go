@@ -15,7 +15,8 @@
 //	  preset limit-no-hint
 //
 // "caveat" says where the patch comes from, and "setup" names the setup of the preset "report". Both
-// are optional. A point begins with "reproduced", "fixes", "leaves", "worsens" or "finds". Indented
+// are optional. Pictures, saved pages and texts print the caveat and the findings too, so these must be
+// clear without the Report. A point begins with "reproduced", "fixes", "leaves", "worsens" or "finds". Indented
 // lines give its kind and its evidence:
 //
 //   - kind KIND: what a failure means for the patch; see [Kind]. The verdict is amber for a gap, and for

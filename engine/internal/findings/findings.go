@@ -1,6 +1,6 @@
-// Package findings lists what a report's answer.txt holds against its patch, in words that need no other page. Run,
-// the terminal, the picture and the exports print them. It starts no search, so it takes the author's word: only the
-// Check page can doubt a statement, or add a failure that the file omits.
+// Package findings lists what a report's answer.txt holds against its patch, and says what the evidence is, in words
+// that need no other page. Run, the terminal, the picture and the exports print them. It starts no search, so it takes
+// the author's word: only Report and Check can doubt a statement, or add a failure that the file omits.
 package findings
 
 import (
@@ -14,6 +14,17 @@ import (
 	"interleave/engine/sentences"
 )
 
+// Heading stands above findings in an output that shows one run, which need not have any of them.
+const Heading = "Findings on the patch as we modelled it, from all our runs"
+
+// moreFindings follows a finding that is not the only one.
+const moreFindings = " There are more findings."
+
+const (
+	newGapLabel = "New gap"
+	notInTicket = ", not in the ticket"
+)
+
 // A Finding is a failure or a cost that remains with the patch, or comes with it.
 type Finding struct {
 	Kind  fix.Kind // "" if the author has not decided
@@ -22,11 +33,15 @@ type Finding struct {
 	Headline string
 	// Sentence is the whole statement, with its condition.
 	Sentence string
-	// Build names the real build that has shown it too, such as "Ozone 2.2.0". It is "" if only the model has.
+	// Build names the real build that has shown it too, such as "Ozone 2.2.0". It is "" if none has.
 	Build string
 	IsNew bool // the ticket lacks it
 	// IsUrgent marks a gap or a regression. The other findings are limits and costs that the ticket states, or other bugs.
 	IsUrgent bool
+
+	isRegression   bool
+	brief          string // the shortest clause that has the condition
+	statedEvidence string // the author's words on a failure that lies outside the model's bounds
 }
 
 // Of returns the findings on a report's patch: first the new gaps, then the other urgent findings, then the rest.
@@ -49,14 +64,19 @@ func newFinding(statement fix.Statement, comparison compared.Comparison) (f Find
 	if f.Label == "" || short == "-" {
 		return f, false
 	}
-	f.IsUrgent = f.Kind == fix.Gap || f.Kind == "" || statement.Topic == "worsens" && f.Kind == fix.StatedLimit
+	f.isRegression = statement.Topic == "worsens" && f.Kind != fix.StatedCost && f.Kind != fix.OtherBug
+	f.IsUrgent = f.isRegression || f.Kind == fix.Gap || f.Kind == ""
 	f.Headline = cmp.Or(value("headline"), short, statement.Says)
-	f.Sentence = sentences.Sentence(statement.Says)
-	// In Check's summary, the short form of a new finding stands alone. Any other short form is a part of a list.
-	if f.IsNew && short != "" {
+	f.Sentence, f.brief = sentences.Sentence(statement.Says), statement.Says
+	// The short form is the author's wording for a ticket. That of a new finding stands alone there. Any other is
+	// part of a list, and may be a fragment, unless it says more than the statement.
+	if short != "" && (f.IsNew || len(short) > len(statement.Says)) {
 		f.Sentence = sentences.Sentence(short)
 	}
-	f.Build = realBuild(answertext.Statement(statement), comparison)
+	if f.IsNew {
+		f.brief = f.Headline
+	}
+	f.Build, f.statedEvidence = realBuild(answertext.Statement(statement), comparison), value("evidence")
 	return f, true
 }
 
@@ -74,14 +94,14 @@ func labelOf(s fix.Statement) (label string) {
 	case s.Topic == "finds" && kind != fix.Gap: // it may be about the unpatched version
 		return ""
 	case s.IsNew():
-		return "New gap"
+		return newGapLabel
 	case kind == "": // nobody has said whether the ticket has it
 		return "Not fixed"
 	default:
 		return "Known gap"
 	}
 	if s.IsNew() {
-		label += ", not in the ticket"
+		label += notInTicket
 	}
 	return label
 }
@@ -113,10 +133,61 @@ func (f Finding) rank() int {
 	return 3
 }
 
-// Evidence says where the finding has shown: "model only", or "model and real Ozone 2.2.0".
+// Evidence says where the finding has shown: "model only", "model and real Ozone 2.2.0", or the author's words if
+// the model's bounds exclude it.
 func (f Finding) Evidence() string {
-	if f.Build == "" {
+	switch {
+	case f.statedEvidence != "":
+		return f.statedEvidence
+	case f.Build == "":
 		return "model only"
 	}
 	return "model and real " + f.Build
+}
+
+// Title returns the label, for a reader who does not know what Check means by "new" and "known".
+func (f Finding) Title() string {
+	switch {
+	case f.Kind == fix.StatedLimit || f.Kind == fix.StatedCost:
+		return f.Label + ", stated in the ticket"
+	case f.Label == newGapLabel:
+		return f.Label + notInTicket
+	}
+	return f.Label
+}
+
+// Text returns the whole statement and its evidence.
+func (f Finding) Text() string { return f.Sentence + " Evidence: " + f.Evidence() + "." }
+
+// String returns the title and the text.
+func (f Finding) String() string { return f.Title() + ": " + f.Text() }
+
+// DescribeFirst returns a report's first finding in full, and says if there are more. It returns "" if there is none.
+func DescribeFirst(s *engine.Scenario) string {
+	switch all := Of(s); len(all) {
+	case 0:
+		return ""
+	case 1:
+		return all[0].String()
+	default:
+		return all[0].String() + moreFindings
+	}
+}
+
+// Warning names a report's first gap or regression in one line, and says if there are more findings. It returns ""
+// if the patch has neither.
+func Warning(s *engine.Scenario) string {
+	all := Of(s)
+	if len(all) == 0 || !all[0].IsUrgent {
+		return ""
+	}
+	flaw := "gap"
+	if all[0].isRegression {
+		flaw = "regression"
+	}
+	warning := sentences.Sentence("the patch has a " + flaw + ": " + all[0].brief)
+	if len(all) > 1 {
+		warning += moreFindings
+	}
+	return warning
 }

@@ -7,6 +7,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/fix"
+	"interleave/engine/internal/findings"
 	"interleave/engine/scene"
 	"interleave/engine/sentences"
 )
@@ -32,6 +33,8 @@ type Headline struct {
 	IsDense   bool // the run's failure needs smaller type, which all of its steps then have
 	IsWin     bool // a reader has caused the ticket's failure. The step page ignores it: only a task has a goal
 	IsFinale  bool // the run ends here, and a patch has prevented its failure
+
+	NamesFinding bool // Line warns of a gap or a regression that other runs show
 }
 
 // Headline returns the headline of the step. drawn is its scene, which may say what lies ahead.
@@ -50,11 +53,10 @@ func (n Narrative) Headline(drawn scene.Scene) Headline {
 		leadWith(otherOrderText, n.describeFailingOrder())
 	case step == f.Trace.Len() && n.showsFix() && n.failingOrder == nil:
 		h.Tone, h.Mark, h.IsFinale = tones[box.Sign], string(box.Sign), true
-		if f.HasConverged(step) {
+		if warning := findings.Warning(n.scenario()); warning != "" && !n.hasOtherVersion() {
+			h.Line, h.NamesFinding = string(analysis.Warning)+" "+warning, true // it leaves no room for the state
+		} else if f.HasConverged(step) {
 			h.Line = convergedText + "."
-		}
-		if warning := n.patchWarning(); warning != "" && !n.hasOtherVersion() {
-			h.Line = strings.TrimSpace(h.Line + " " + string(analysis.Warning) + " " + warning)
 		}
 		leadWith(n.describeAchievement(), h.Line)
 	case n.failsAt(step):

@@ -198,3 +198,12 @@ func TestLastingDefectIsNotCalledSafe(t *testing.T) {
 		}
 	}
 }
+
+func TestPictureWarnsOfAnotherOrder(t *testing.T) {
+	for link, want := range map[string]bool{"hdds-17458?v=om2.wait&p=report": true, "hdds-17458?p=patched": false} {
+		warnings := tell(nil, parse(t, link)).Warnings()
+		if got := strings.Contains(warnings[0].Title, "another one fails"); got != want {
+			t.Errorf("%s has the warnings %q", link, warnings)
+		}
+	}
+}

@@ -6,6 +6,7 @@ import (
 	"interleave/engine"
 	"interleave/engine/compare"
 	"interleave/engine/fix"
+	"interleave/engine/internal/findings"
 )
 
 // A Remark is a paragraph of a story that stands alone, with a title that begins with its sign.
@@ -14,36 +15,55 @@ type Remark struct {
 	Tone        fix.Tone
 }
 
-// Remarks returns the cause, the patch, how the run ends with all nodes patched, and the patch's gaps. It returns
-// nil until the run has failed, or a patch has brought it to a good end.
-func (n Narrative) Remarks() (all []Remark) {
+// Remarks returns the cause, the patch, and how the run ends with all nodes patched. It returns nil until the run has
+// failed, or a patch has brought it to a good end.
+func (n Narrative) Remarks() []Remark {
 	e := n.explain()
 	if e == nil {
 		return nil
 	}
-	add := func(title, text string, tone fix.Tone) {
-		if text = strings.TrimSpace(text); text != "" {
-			all = append(all, Remark{strings.TrimSpace(title), n.capitalize(text), tone})
-		}
-	}
-	add("▲ The cause", e.why, fix.Warning)
-	switch {
-	case e.isPatchOfHelp():
-		add("+ "+e.patchTitle, e.patch+" "+e.scopeText, fix.Good)
-	case e.patch != "":
-		add("+ "+e.patchTitle, e.patch+" "+e.scopeText, "")
-	default:
-		add("This failure and the patch", e.scopeText, "")
-	}
+	all := n.explanationRemarks(e)
 	patched, hasPatch := compare.WithRole(n.forecast().Setup, engine.SetupPatched)
+	title := " This run, with all nodes patched"
+	if n.forecast().MayUpgrade() { // they may all be patched by now, and still fail
+		title += " from the start"
+	}
 	for _, box := range n.Guide.Boxes {
 		if hasPatch && box.Setup == patched && len(n.Guide.Boxes) > 1 {
 			o := n.outcomeOf(box, "here")
-			add(string(o.Sign)+" This run, with all nodes patched", strings.TrimSuffix(o.Sentence, "…")+".", o.Tone)
+			all = n.appendRemark(all, string(o.Sign)+title, strings.TrimSuffix(o.Sentence, "…")+".", o.Tone)
 		}
 	}
-	if hasPatch {
-		add("▲ In other runs", n.patchWarning(), fix.Warning)
-	}
 	return all
+}
+
+func (n Narrative) explanationRemarks(e *explanation) []Remark {
+	all := n.appendRemark(nil, "▲ The cause", e.why, fix.Warning)
+	switch {
+	case e.isPatchOfHelp():
+		return n.appendRemark(all, "+ "+e.patchTitle, e.patch+" "+e.scopeText, fix.Good)
+	case e.patch != "":
+		return n.appendRemark(all, "+ "+e.patchTitle, e.patch+" "+e.scopeText, "")
+	}
+	return n.appendRemark(all, "This failure and the patch", e.scopeText, "")
+}
+
+// appendRemark appends a remark, unless it has no text.
+func (n Narrative) appendRemark(all []Remark, title, text string, tone fix.Tone) []Remark {
+	if text = strings.TrimSpace(text); text == "" {
+		return all
+	}
+	return append(all, Remark{strings.TrimSpace(title), n.capitalize(text), tone})
+}
+
+// Warnings returns what a picture of this one run would hide: that its versions fail in another order, and the
+// first finding on the patch. It omits the finding while neither the run nor its [Narrative.Remarks] have a patch.
+func (n Narrative) Warnings() []Remark {
+	all := n.appendRemark(nil, "▲ "+otherOrderText, n.describeFailingOrder(), fix.Warning)
+	setup := n.forecast().Setup
+	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
+	if setup == unpatched && n.explain() == nil {
+		return all
+	}
+	return n.appendRemark(all, "▲ "+findings.Heading, findings.DescribeFirst(n.scenario()), fix.Warning)
 }

@@ -32,9 +32,7 @@ func (n Narrative) Text() string {
 		}
 		writeParagraph(&b, "", e.scopeText)
 	}
-	if failure := n.describeFailingOrder(); failure != "" {
-		writeParagraph(&b, otherOrderText+". ", failure)
-	}
+	writeParagraph(&b, otherOrderText+". ", n.describeFailingOrder())
 	writeParagraph(&b, "", n.origin())
 	for _, o := range n.Outcomes() {
 		writeParagraph(&b, o.Title+": ", string(o.Sign)+" "+o.Sentence+".")

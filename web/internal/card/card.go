@@ -1,6 +1,6 @@
 // Package card draws the picture of a step, to be shown on its own in a tracker or a chat. The picture has the
 // headline, the places that matter and the timeline. Once the run has failed, it also explains the cause and the
-// patch.
+// patch. Its reader may have nothing else, so it says what it shows, and refers to no page.
 package card
 
 import (
@@ -14,7 +14,6 @@ import (
 	"interleave/engine"
 	"interleave/engine/export"
 	"interleave/engine/fix"
-	"interleave/engine/sentences"
 	"interleave/engine/stage"
 	"interleave/web/internal/stepview"
 )
@@ -62,39 +61,41 @@ func toneColour(tone fix.Tone) color.RGBA {
 
 // A subject holds everything that a picture shows.
 type subject struct {
-	scenario *engine.Scenario
-	title    string
-	versions string
-	step     int
-	actor    string   // the key of the node that takes the step
-	notices  []string // that the link is cut or outdated
-	headline export.NarrativeBanner
-	stage    *stage.Stage
-	timeline []timelineLane
-	window   string // what holds in the race window
-	remarks  []export.NarrativeRemark
-	outcome  export.NarrativeRemark // of a run that has no remarks yet
-	premise  string                 // what the system is, and what must hold
-	credit   string
+	scenario     *engine.Scenario
+	title        string
+	versions     string
+	step         int
+	actor        string   // the key of the node that takes the step
+	notices      []string // that the link is cut or outdated
+	headline     export.NarrativeBanner
+	stage        *stage.Stage
+	timeline     []timelineLane
+	window       string // what holds in the race window
+	remarks      []export.NarrativeRemark
+	outcome      export.NarrativeRemark   // of a run that has no remarks yet
+	warnings     []export.NarrativeRemark // on other runs
+	nodeVersions map[string]nodeVersion   // by key
+	premise      string                   // what the system is, and what must hold
+	credit       string
 }
 
 func newSubject(page *stepview.Page) subject {
 	setup, told := page.Run.Setup(), page.Telling()
-	s := subject{scenario: setup.Scenario(), title: page.Heading, headline: told.Banner, stage: page.Run.Stage(), step: told.Step, actor: told.Actor}
+	s := subject{scenario: setup.Scenario(), title: page.Heading, headline: told.Banner, stage: page.Run.Stage(), step: told.Step, actor: told.Actor, credit: told.Credit}
 	if s.scenario.Issue != s.title {
 		s.title = s.scenario.Issue + " · " + s.title
 	}
 	if told.Story == nil {
 		s.headline.Line = strings.TrimSpace(s.headline.Line + " " + s.headline.Remark) // such as the step at which it will fail
-		s.credit = "A recorded run, drawn by Interleave."
 		return s
 	}
-	s.versions, s.credit = sentences.Capitalize(sentences.PageVersions(setup)), "A run of a model, drawn by Interleave."
+	s.title, s.versions, s.nodeVersions = "Model of "+s.title, describeVersions(told.Story), findNodeVersions(told.Story)
 	if told.Settings != "" {
-		s.credit += " Its settings differ from the default (" + told.Settings + ")."
+		s.credit += " This run's settings differ from the default (" + told.Settings + ")."
 	}
+	s.credit += " Drawn by Interleave."
 	if told.MayExplain {
-		s.remarks = told.Story.Remarks()
+		s.remarks, s.warnings = told.Story.Remarks(), told.Story.Warnings()
 	}
 	if told.MayExplain && s.remarks == nil && told.Story.Guide != nil {
 		s.outcome = describeOutcome(told.Story)
@@ -144,10 +145,13 @@ func (p *pen) drawSubject(s subject, spare int) int {
 	if s.outcome.Text != "" {
 		y = p.drawRemarks(y, []export.NarrativeRemark{s.outcome})
 	}
+	for _, warning := range s.warnings {
+		y = p.drawRemark(margin, y, room, warning)
+	}
 	if len(p.standIns) > 0 {
 		s.credit += " " + standInNote
 	}
-	return p.drawParagraph(margin, y+gap, room, 3, style{regular, smallest, dim}, s.credit) + 2*gap
+	return p.drawParagraph(margin, y+gap, room, 6, style{regular, smallest, dim}, s.credit) + 2*gap
 }
 
 // drawTitleLine draws the title, the versions and the step, and returns the y below them. Long versions get lines
@@ -182,9 +186,13 @@ func (p *pen) drawRemarks(y int, remarks []export.NarrativeRemark) int {
 	bottoms := [2]int{y, y}
 	for i, r := range remarks {
 		column := min(i, 1)
-		x, top := margin+column*(room+margin), bottoms[column]
-		top = p.drawParagraph(x, top, room, 2, style{bold, 19, toneColour(r.Tone)}, r.Title)
-		bottoms[column] = p.drawParagraph(x, top+2, room, 12, style{regular, 19, ink}, r.Text) + gap
+		bottoms[column] = p.drawRemark(margin+column*(room+margin), bottoms[column], room, r)
 	}
 	return max(bottoms[0], bottoms[1])
+}
+
+// drawRemark draws a remark below its title, and returns the y below it.
+func (p *pen) drawRemark(x, y, room int, r export.NarrativeRemark) int {
+	y = p.drawParagraph(x, y, room, 2, style{bold, 19, toneColour(r.Tone)}, r.Title)
+	return p.drawParagraph(x, y+2, room, 12, style{regular, 19, ink}, r.Text) + gap
 }

@@ -2,6 +2,7 @@ package card
 
 import (
 	"bytes"
+	"fmt"
 	"image"
 	"slices"
 	"strings"
@@ -9,8 +10,10 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/address"
+	"interleave/engine/export"
 	"interleave/engine/fix"
 	"interleave/engine/scene"
+	"interleave/scenarios/hdds16810"
 	"interleave/scenarios/hdds17458"
 	"interleave/scenarios/hdds17579"
 	"interleave/web/internal/page"
@@ -24,7 +27,7 @@ func TestOnlyAFailureIsExplained(t *testing.T) {
 	all, fail := []*engine.Scenario{hdds17458.Scenario()}, func(f *engine.Failure) { t.Error(f) }
 	where, cache := places.New("", all, fail), replays.New()
 	for query, want := range map[string][]fix.Tone{
-		"k=15&p=report":           {fix.Warning, fix.Good, fix.Good, fix.Warning},
+		"k=15&p=report":           {fix.Warning, fix.Good, fix.Good},
 		"k=14&p=report":           nil,
 		"k=15&p=report&t=summary": nil,
 	} {
@@ -56,10 +59,8 @@ func TestFailureOutsideTheTableIsDrawn(t *testing.T) {
 	all, fail := []*engine.Scenario{hdds17579.Scenario()}, func(f *engine.Failure) { t.Error(f) }
 	where := places.New("", all, fail)
 	at, _ := places.PictureRun(where, all[0])
-	s, p := newSubject(stepview.NewRun(where, replays.New(), at, fail).Page("", page.ShortForm{})), newPen()
-	p.img = image.NewRGBA(box{0, 0, width, p.drawPlaces(0, s)}.pixels())
-	p.drawPlaces(0, s)
-	if count := bytes.Count(p.img.Pix, []byte{red.R, red.G, red.B, red.A}); count < 100*itemHeight*density*density {
+	s := newSubject(stepview.NewRun(where, replays.New(), at, fail).Page("", page.ShortForm{}))
+	if count := bytes.Count(drawnPlaces(s), []byte{red.R, red.G, red.B, red.A}); count < 100*itemHeight*density*density {
 		t.Errorf("the places have only %d red pixels", count)
 	}
 }
@@ -67,8 +68,13 @@ func TestFailureOutsideTheTableIsDrawn(t *testing.T) {
 // subjectOf returns the subject of a step of HDDS-17458.
 func subjectOf(t *testing.T, query string) subject {
 	t.Helper()
-	all, fail := []*engine.Scenario{hdds17458.Scenario()}, func(f *engine.Failure) { t.Error(f) }
-	at, err := address.Parse(all, "/s/hdds-17458", query)
+	return subjectIn(t, hdds17458.Scenario(), query)
+}
+
+func subjectIn(t *testing.T, s *engine.Scenario, query string) subject {
+	t.Helper()
+	all, fail := []*engine.Scenario{s}, func(f *engine.Failure) { t.Error(f) }
+	at, err := address.Parse(all, "/s/"+s.ID, query)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -94,4 +100,62 @@ func TestPictureSaysWhatItLeavesOut(t *testing.T) {
 			t.Errorf("a timeline of %d units says %q", room, got)
 		}
 	}
+}
+
+func TestPictureStandsAlone(t *testing.T) {
+	s := subjectOf(t, "k=15&p=report")
+	if !strings.Contains(s.credit, "a model of HDDS-17458") || !strings.Contains(s.credit, "did not run the attached patch") {
+		t.Errorf("the credit is %q", s.credit)
+	}
+	first := export.PatchFindings(s.scenario)[0]
+	if len(s.warnings) != 1 || !strings.Contains(s.warnings[0].Text, first.Sentence) || !strings.Contains(s.warnings[0].Text, "more findings") {
+		t.Errorf("the warnings are %q, want %q and that there are more", s.warnings, first.Sentence)
+	}
+	if words := fmt.Sprint(s.remarks, s.warnings, s.credit); strings.Contains(words, "Check") || strings.Contains(words, "Report") {
+		t.Errorf("the picture refers to a page: %s", words)
+	}
+}
+
+func TestPictureWarnsWhereverItShowsThePatch(t *testing.T) {
+	for query, want := range map[string]int{
+		"k=14&p=report":           0,
+		"k=15&p=report&t=summary": 0,
+		"k=3&p=patched":           1,
+	} {
+		if got := subjectOf(t, query).warnings; len(got) != want {
+			t.Errorf("%s has the warnings %q, want %d", query, got, want)
+		}
+	}
+}
+
+func TestPictureMarksWhatEachNodeRuns(t *testing.T) {
+	for _, c := range []struct {
+		name        string
+		scenario    *engine.Scenario
+		query, node string
+		want        nodeVersion
+	}{
+		{"unpatched", hdds17458.Scenario(), "v=om2.wait&p=report", "om1", nodeVersion{}},
+		{"patched", hdds17458.Scenario(), "v=om2.wait&p=report", "om2", nodeVersion{isPatched: true}},
+		{"not yet upgraded", hdds16810.Scenario(), "k=17&p=over-claim", "d3", nodeVersion{}},
+		{"upgraded", hdds16810.Scenario(), "p=over-claim", "d3", nodeVersion{isPatched: true, label: "upgraded at step 18"}},
+	} {
+		s := subjectIn(t, c.scenario, c.query)
+		if got := s.nodeVersions[c.node]; got != c.want {
+			t.Errorf("%s: %s has %+v, want %+v", c.name, c.node, got, c.want)
+		}
+		marked := drawnPlaces(s)
+		delete(s.nodeVersions, c.node)
+		if isMarked := !bytes.Equal(marked, drawnPlaces(s)); isMarked != c.want.isPatched {
+			t.Errorf("%s: the picture marks %s: %v", c.name, c.node, isMarked)
+		}
+	}
+}
+
+// drawnPlaces returns the pixels of a subject's nodes.
+func drawnPlaces(s subject) []byte {
+	p := newPen()
+	p.img = image.NewRGBA(box{0, 0, width, p.drawPlaces(0, s)}.pixels())
+	p.drawPlaces(0, s)
+	return p.img.Pix
 }

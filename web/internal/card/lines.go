@@ -14,7 +14,7 @@ import (
 const maxLineLetters = 400
 
 // standInNote explains what [pen.drawable] writes.
-const standInNote = "A number in ‹ › stands for letters that this picture cannot draw. The page has them."
+const standInNote = "A number in ‹ › stands for letters that this picture cannot draw."
 
 // signFallbacks replaces our own signs that no font has.
 var signFallbacks = strings.NewReplacer("‖", "||", "⋯", "…", "⟨", "<", "⟩", ">", "\n", " ", "\t", " ", "\r", " ")

@@ -114,7 +114,7 @@ func (p *pen) drawPlaces(y int, s subject) int {
 		places := slices.DeleteFunc(slices.Clone(n.Places), func(place scene.Place) bool {
 			return !isFlagged(place) && (!place.Essential || len(place.Items) == 0)
 		})
-		y = p.drawCard(y, s.nameOf(n), n, keepFlagged(places, most, isFlagged))
+		y = p.drawCard(y, s, n, keepFlagged(places, most, isFlagged))
 	}
 	return p.drawNote(y, s.describeOmitted(omitted))
 }
@@ -125,9 +125,9 @@ func (p *pen) drawNote(y int, text string) int {
 }
 
 // drawCard draws the name of a node beside rows of its places, and returns the y below them.
-func (p *pen) drawCard(y int, name string, n scene.Node, places []scene.Place) int {
+func (p *pen) drawCard(y int, s subject, n scene.Node, places []scene.Place) int {
 	const inRow, mostSlots = 3, 3
-	p.drawName(y+titleHeight, name, n)
+	p.drawName(y+titleHeight, s, n)
 	isLong := func(place scene.Place) bool { return len(place.Items) > mostSlots }
 	bottom := y + titleHeight + itemHeight + gap
 	for len(places) > 0 {
@@ -146,19 +146,31 @@ func (p *pen) drawCard(y int, name string, n scene.Node, places []scene.Place) i
 		}
 		y, places = bottom, places[len(row):]
 	}
-	return bottom
+	return p.drawVersionLabel(bottom, s, n)
 }
 
-// drawName draws the name and the role of a node, beside the items that begin at y.
-func (p *pen) drawName(y int, name string, n scene.Node) {
+// drawName draws the name and the role of a node, and marks it if it is patched. The lines stand in the middle of
+// the height of the items that begin at y.
+func (p *pen) drawName(y int, s subject, n scene.Node) {
+	const room, nameHeight, lineHeight = nameWidth - gap, 24, 19
+	type line struct {
+		text  string
+		style style
+	}
+	var below []line
 	role, _, _ := strings.Cut(n.Role, " · ")
 	role = strings.ToLower(cmp.Or(string(n.Condition), role))
-	small := style{regular, smallest, dim}
-	if role == "" || p.measure(small, role) > nameWidth-gap {
-		role, y = "", y+11
+	if small := (style{regular, smallest, dim}); role != "" && p.measure(small, role) <= room {
+		below = append(below, line{role, small})
 	}
-	p.drawLine(margin, y+4, nameWidth-gap, style{bold, 22, ink}, name)
-	p.drawLine(margin, y+31, nameWidth-gap, small, role)
+	if s.nodeVersions[n.Key].isPatched {
+		below = append(below, line{patchedMark, style{bold, smallest, green}})
+	}
+	y += (itemHeight - nameHeight - len(below)*lineHeight) / 2
+	p.drawLine(margin, y-3, room, style{bold, 22, ink}, s.nameOf(n))
+	for i, l := range below {
+		p.drawLine(margin, y+nameHeight+i*lineHeight-1, room, l.style, l.text)
+	}
 }
 
 // drawTitle draws the title of a place, and a remark if that fits beside it.

@@ -162,10 +162,11 @@ func (p *pen) drawTable(y int, s subject, replicas []scene.Node, columns []stage
 				continue
 			}
 			top := y
-			p.drawName(top, s.nameOf(n), n)
+			p.drawName(top, s, n)
 			for i, c := range band {
 				y = max(y, p.drawRow(edges[i], top, edges[i+1]-edges[i]-2*gap, c.IsLog, c.Places[row])+gap)
 			}
+			y = p.drawVersionLabel(y, s, n)
 		}
 		y += gap
 	}

@@ -44,7 +44,7 @@ func (p *Page) setModelHeadline() {
 	}
 	p.setHeadline(told.Text, v)
 	p.Headline.isOutcome, p.Headline.isDense, p.Headline.sequel, p.Headline.sideStep = told.IsOutcome, told.IsDense, sequel, sideStep
-	p.Headline.question = questionButton(r, told.IsFinale)
+	p.Headline.question = questionButton(r, told.IsFinale, told.NamesFinding)
 	if r.addr.Step == 0 {
 		p.Headline.premise = r.addr.Scenario.Premise
 	}
@@ -52,11 +52,15 @@ func (p *Page) setModelHeadline() {
 
 // questionButton returns the link that follows up on the headline, or the zero button. At the end of a patched run,
 // it leads to Check. At the ticket's failure, it plays on to the symptom that a user sees.
-func questionButton(r *Run, isFinale bool) button {
-	if isFinale {
-		return button{id: "every-order", label: "Does it hold in every order?", link: page.Link{Href: r.places.Check(r.addr.Scenario.Default())}}
+func questionButton(r *Run, isFinale, namesFinding bool) button {
+	if !isFinale {
+		return consequenceButton(r)
 	}
-	return consequenceButton(r)
+	label := "Does it hold in every order?"
+	if namesFinding { // the headline has answered that
+		label = "See the evidence"
+	}
+	return button{id: "every-order", label: label, link: page.Link{Href: r.places.Check(r.addr.Scenario.Default())}}
 }
 
 // describeStop says why nothing follows the step shown, or returns "".

@@ -11,6 +11,7 @@ type Telling struct {
 	Step     int
 	Story    *export.Narrative // nil for an opened file
 	Actor    string            // the key of the node that takes the step, or ""
+	Credit   string            // what the run is: a model or a recording, of what, and with whose patch
 	Settings string            // those that differ from the default
 
 	MayExplain bool // no chapter asks the reader for the cause
@@ -20,6 +21,7 @@ type Telling struct {
 func (p *Page) Telling() Telling {
 	r := p.Run
 	t := Telling{Banner: p.Headline.banner(), Step: r.addr.Step, MayExplain: !r.addr.Left.Is()}
+	t.Credit = export.RunCredit(r.addr.Alone(r.isSecond))
 	if r.addr.Step > 0 {
 		t.Actor = r.trace.Event(r.addr.Step).Component
 	}

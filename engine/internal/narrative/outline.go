@@ -1,0 +1,43 @@
+package narrative
+
+import (
+	"fmt"
+
+	"interleave/engine/analysis"
+)
+
+// An Outline is the whole story of a run as plain paragraphs, for a text that a wiki formats.
+type Outline struct {
+	Premise  string
+	Versions string   // of the run, such as "Unpatched"
+	Origin   string   // what the run's preset shows, or ""
+	Events   []string // the key events among the run's own steps
+	Tail     []string // the key events after those, when the system is left alone
+	Remarks  []Remark // on the cause and the patch
+	Outcomes []Outcome
+}
+
+// NewOutline tells the run of a page's account, which must have a forecast. It explains the failure at the step shown,
+// or else the run's first failure, or else what the patch has done.
+func NewOutline(account *analysis.Account) Outline {
+	n, f := NewSaved(account), account.Forecast
+	if n.Step = n.lastStep(); f.Marks.Harm >= 0 {
+		n.Step = max(f.Marks.Harm, account.At.Step)
+	}
+	o := Outline{Premise: n.scenario().Premise, Versions: n.Outcome().Title, Origin: n.origin(), Outcomes: n.Outcomes()}
+	for _, r := range n.rows() {
+		text := fmt.Sprintf("Step %d: %s", r.step, r)
+		if tag := n.tag(r); tag != "" {
+			text += " (" + tag + ")"
+		}
+		if r.step <= f.Own {
+			o.Events = append(o.Events, text)
+		} else {
+			o.Tail = append(o.Tail, text)
+		}
+	}
+	if e := n.explain(); e != nil {
+		o.Remarks = n.explanationRemarks(e)
+	}
+	return o
+}

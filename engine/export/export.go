@@ -168,6 +168,20 @@ func (r *replayedRun) describeLateFailure() string {
 	return fmt.Sprintf("left alone after the last step here, the run fails at step %d", f.Marks.Harm)
 }
 
+// orderWarning returns the page's warning that the run's versions fail in another order, or "".
+func (r *replayedRun) orderWarning() (warning string) {
+	_ = engine.Contain(func() { warning, _ = r.told.FailingOrder() }) // the run itself can still be written
+	return warning
+}
+
+// orderWarningLines returns [replayedRun.orderWarning] as a line with its key, or nil.
+func (r *replayedRun) orderWarningLines() []string {
+	if warning := r.orderWarning(); warning != "" {
+		return []string{keyWarning + ": " + sentences.Escape(warning)}
+	}
+	return nil
+}
+
 // statusLines returns the verdict on a run, followed by its ending or the warnings about its file.
 func (r *replayedRun) statusLines() []string {
 	lines := []string{statusLine(r.Run)}

@@ -15,6 +15,8 @@ type markup struct {
 	escape           func(text string) string
 	code             func(text string) string // of letters, digits and hyphens
 	link             func(url string) string
+	namedLink        func(escaped, url string) string
+	bullet           string // begins an item of a list
 	strong           func(escaped string) string
 	head             func(cells []string) string // first row of a table
 	row              func(cells []string) string
@@ -22,11 +24,12 @@ type markup struct {
 	maxCommentLength int    // characters that fit there
 }
 
-// formatSheet writes the facts as a paragraph and the steps as a table. Each remark has a row of
+// formatRun writes the story, then the facts as a paragraph, and the steps as a table. Each remark has a row of
 // its own, since no line break inside a cell works everywhere.
-func (m markup) formatSheet(s sheet) string {
+func (m markup) formatRun(r *replayedRun) string {
+	s := r.buildSheet()
 	var b strings.Builder
-	b.WriteString(m.heading(m.escape(s.title)) + "\n\n")
+	b.WriteString(m.heading(m.escape(s.title)) + "\n\n" + m.formatStory(r))
 	var facts []string
 	for _, f := range s.facts {
 		value := m.escape(f.value)
@@ -94,9 +97,9 @@ func formatTableRow(bar string, all []string) string {
 	return bar + " " + strings.Join(all, " "+bar+" ") + " " + bar + "\n"
 }
 
-func formatMarkdown(r *replayedRun) string { return markdownMarkup().formatSheet(r.buildSheet()) }
+func formatMarkdown(r *replayedRun) string { return markdownMarkup().formatRun(r) }
 
-func formatJira(r *replayedRun) string { return jiraMarkup().formatSheet(r.buildSheet()) }
+func formatJira(r *replayedRun) string { return jiraMarkup().formatRun(r) }
 
 func markdownMarkup() markup {
 	return markup{
@@ -108,20 +111,24 @@ func markdownMarkup() markup {
 		head: func(all []string) string {
 			return formatTableRow("|", all) + "|" + strings.Repeat(" --- |", len(all)) + "\n"
 		},
-		row:     func(all []string) string { return formatTableRow("|", all) },
-		comment: "a comment on GitHub", maxCommentLength: 65_536,
+		row:       func(all []string) string { return formatTableRow("|", all) },
+		namedLink: func(text, url string) string { return "[" + text + "](" + url + ")" },
+		bullet:    "- ",
+		comment:   "a comment on GitHub", maxCommentLength: 65_536,
 	}
 }
 
 func jiraMarkup() markup {
 	return markup{
-		heading: func(text string) string { return "h3. " + text },
-		escape:  wiki.EscapeJira,
-		code:    func(text string) string { return "{{" + text + "}}" },
-		link:    func(url string) string { return "[" + url + "]" },
-		strong:  func(text string) string { return "*" + text + "*" },
-		head:    func(all []string) string { return formatTableRow("||", all) },
-		comment: "a comment in Jira", maxCommentLength: 32_767, // where nobody has set another limit
+		heading:   func(text string) string { return "h3. " + text },
+		escape:    wiki.EscapeJira,
+		code:      func(text string) string { return "{{" + text + "}}" },
+		link:      func(url string) string { return "[" + url + "]" },
+		strong:    func(text string) string { return "*" + text + "*" },
+		head:      func(all []string) string { return formatTableRow("||", all) },
+		namedLink: func(text, url string) string { return "[" + text + "|" + url + "]" },
+		bullet:    "* ",
+		comment:   "a comment in Jira", maxCommentLength: 32_767, // where nobody has set another limit
 		row: func(all []string) string { return formatTableRow("|", all) },
 	}
 }

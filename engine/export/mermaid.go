@@ -53,7 +53,7 @@ func formatMermaid(r *replayedRun) string {
 		}
 	}
 	if len(lanes) > 0 {
-		for _, text := range r.statusLines() {
+		for _, text := range append(r.orderWarningLines(), r.statusLines()...) { // scripts expect the status last
 			line("  Note over %s,%s: wrap: %s", mermaidParticipant(lanes[0]), mermaidParticipant(lanes[len(lanes)-1]), escapeMermaid(text))
 		}
 	}

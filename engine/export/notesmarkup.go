@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"interleave/engine/address"
+	"interleave/engine/internal/findings"
 	"interleave/engine/notes"
 	"interleave/engine/sentences"
 	"interleave/engine/wiki"
@@ -86,7 +87,8 @@ func jiraNoteMarkup() noteMarkup {
 // formatWiki writes each note after the steps that lead to it from the note before.
 func (w walkthrough) formatWiki(m markup, words noteMarkup) string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s\n\n%s\n", m.heading(m.escape(w.title())), m.escape(notes.Credit))
+	s := w.source.At.Scenario
+	fmt.Fprintf(&b, "%s\n\n%s%s\n", m.heading(m.escape(w.title())), m.formatCredit(findings.CreditOf(s)), m.escape(notes.Credit))
 	for i, n := range w.judgedNotes {
 		stop := n.Stop
 		fmt.Fprintf(&b, "\n%s%d. %s\n\n", words.heading, i+1, words.title(stop.Title))
@@ -104,6 +106,9 @@ func (w walkthrough) formatWiki(m markup, words noteMarkup) string {
 		if blocks := notes.Blocks(stop.Text); len(blocks) > 0 {
 			b.WriteString("\n" + words.quote(blocks) + "\n")
 		}
+	}
+	if list := m.formatFindings(s); list != "" {
+		b.WriteString("\n" + strings.TrimSuffix(list, "\n"))
 	}
 	if w.link == "" { // a link has the same data, and a comment has no room to repeat it
 		fmt.Fprintf(&b, "\n"+words.hidden+"\n", w.identity)

@@ -177,11 +177,12 @@
   };
   const keys = { ArrowLeft: "back", ArrowRight: "forward", Home: "start", End: "end", v: "next" };
   addEventListener("click", (e) => {
-    const control = e.target.closest('button, a[href^="#s"]');
+    const control = e.target.closest('button, a[href^="#s"], a[href="#findings"]');
     if (control?.hash) e.preventDefault();
     if (control?.id === "play" && !timer) playToViolation();
     else if (control?.id === "with-patch") playPatched(control.dataset);
     else if (control?.hash === "#story") ($("story").querySelector("[data-topic]") ?? $("story")).scrollIntoView();
+    else if (control?.hash === "#findings") $("findings").focus();
     else if (control?.hash) go(+control.hash.slice(2));
     else if (control?.dataset.move) go(moves[control.dataset.move]());
     else if (control?.matches(".ending > *")) go(at, control.value);

@@ -59,6 +59,9 @@ func newStoryLane(t textTable, account *analysis.Account, o laneOptions) lane {
 		if 0 <= f.Marks.Harm && f.Marks.Harm <= n && !o.isCompared {
 			drawn.banner.Links = whyLink()
 		}
+		if drawn.banner.NamesFinding {
+			drawn.banner.Links = findingsLink()
+		}
 		if first, last, ok := told.PatchedSteps(); ok && o.offersPatch {
 			drawn.banner.Sequel = withPatchButton(first, last, told.PatchOpening(first))
 		}

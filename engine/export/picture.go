@@ -10,7 +10,7 @@ import (
 // formatSVG writes the space-time diagram of the whole run. Of two runs it draws the first.
 func formatSVG(r *replayedRun) string {
 	d := spacetime.Of(r.at.Scenario.Components, r.Trace, r.at.Step, 1, r.Trace.Len(), nil)
-	lines := r.statusLines()
+	lines := append(r.statusLines(), r.orderWarningLines()...)
 	if late := r.describeLateFailure(); late != "" {
 		lines = append(lines, late)
 	}

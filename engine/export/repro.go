@@ -31,7 +31,8 @@ func formatTestPlan(r *replayedRun) string {
 	if end < r.Trace.Len() {
 		fmt.Fprintf(&b, "The %d events behind them are left out: the assertion is due here.\n", r.Trace.Len()-end)
 	}
-	fmt.Fprintf(&b, "%s\nlink: %s\nmade: %s\n\nhold, on each component, until a step releases it:\n", statusLine(r.Run), r.link, r.made)
+	b.WriteString(statusLine(r.Run) + "\n" + joinLines(r.orderWarningLines()))
+	fmt.Fprintf(&b, "link: %s\nmade: %s\n\nhold, on each component, until a step releases it:\n", r.link, r.made)
 	writeColumns(&b, h.holdPointRows(r.at.Scenario, r.Trace, end))
 	b.WriteString("\n")
 	width := len(fmt.Sprint(end))

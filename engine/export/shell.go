@@ -12,6 +12,7 @@ import (
 	"github.com/a-h/templ"
 
 	"interleave/engine"
+	"interleave/engine/internal/findings"
 	"interleave/engine/sentences"
 	"interleave/static"
 )
@@ -26,6 +27,8 @@ var (
 // A shell is what a saved run and saved notes have around their content.
 type shell struct {
 	title         string
+	credit        findings.Credit
+	findings      []findings.Finding
 	style, script string
 	notices       []string // stand above the content
 	data          scriptData
@@ -39,7 +42,7 @@ func newShell(s *engine.Scenario, title, script string) shell {
 		style += static.Content("tree.css")
 	}
 	script = static.Content("stage.js") + scriptFiller.ReplaceAllString(shellScript+script, "")
-	return shell{title: title, style: asciiCSS(compactStyle(style)), script: asciiScript(script)}
+	return shell{title: title, credit: findings.CreditOf(s), findings: findings.Of(s), style: asciiCSS(compactStyle(style)), script: asciiScript(script)}
 }
 
 // policy returns the page's Content-Security-Policy. It allows the page's own style and script, and loads nothing

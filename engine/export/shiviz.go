@@ -30,7 +30,7 @@ func formatShiViz(r *replayedRun) string {
 	} else {
 		b.WriteString(shivizBreak + "\n=== " + r.at.Setup.Words() + " ===\n")
 	}
-	writeExecution(&b, r.Run, r.statusLines())
+	writeExecution(&b, r.Run, append(r.statusLines(), r.orderWarningLines()...))
 	if r.Second != nil {
 		b.WriteString("=== " + r.at.Second.Words() + " ===\n")
 		writeExecution(&b, r.Second, []string{statusLine(r.Second)})

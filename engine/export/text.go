@@ -21,6 +21,9 @@ func formatText(r *replayedRun) string {
 	var b strings.Builder
 	b.WriteString(s.title + "\n\n")
 	for _, f := range s.facts {
+		if f.key == keyLink { // the endings have been written
+			b.WriteString(joinLines(r.orderWarningLines()))
+		}
 		b.WriteString(f.key + ": " + f.value + "\n")
 	}
 	b.WriteString("\n")
@@ -39,6 +42,14 @@ func formatText(r *replayedRun) string {
 		writeColumns(&b, s.differ)
 	}
 	return b.String()
+}
+
+// joinLines ends each line with a line break.
+func joinLines(lines []string) (text string) {
+	for _, line := range lines {
+		text += line + "\n"
+	}
+	return text
 }
 
 // writeColumns writes rows with their cells aligned in columns.

@@ -1,0 +1,83 @@
+package export
+
+import (
+	"strings"
+
+	"interleave/engine"
+	"interleave/engine/internal/findings"
+	"interleave/engine/internal/narrative"
+	"interleave/engine/sentences"
+)
+
+// formatStory writes what a reader needs before the run's metadata and its steps: what this is, what happens, and
+// what is known against the patch. Each paragraph ends with an empty line.
+func (m markup) formatStory(r *replayedRun) string {
+	story := m.formatCredit(findings.CreditOfRun(r.at))
+	if r.forecast != nil {
+		var outline narrative.Outline
+		if failure := engine.Contain(func() { outline = r.told.Outline() }); failure != nil {
+			story += m.formatParagraph("", "The model fails, so this text lacks the run's story.")
+		} else {
+			story += m.formatOutline(outline, r.orderWarning())
+		}
+	}
+	return story + m.formatFindings(r.at.Scenario)
+}
+
+func (m markup) formatOutline(o narrative.Outline, orderWarning string) string {
+	text := m.formatParagraph("", o.Premise) + m.formatParagraph("This run", o.Origin)
+	text += m.formatList("What happens ("+sentences.Uncapitalize(o.Versions)+")", o.Events)
+	text += m.formatList("If the system is then left alone", o.Tail)
+	for _, remark := range o.Remarks {
+		text += m.formatParagraph(strings.TrimLeft(remark.Title, "▲+ "), remark.Text)
+	}
+	var endings []string
+	for _, outcome := range o.Outcomes {
+		endings = append(endings, outcome.Title+": "+strings.TrimSpace(string(outcome.Sign)+" "+strings.TrimSuffix(outcome.Sentence, "…"))+".")
+	}
+	return text + m.formatList("How this run ends", endings) + m.formatParagraph("Warning", orderWarning)
+}
+
+func (m markup) formatCredit(c findings.Credit) string {
+	if c.URL == "" {
+		return m.formatParagraph("", c.String())
+	}
+	return m.escapeLine(c.Before) + m.namedLink(m.escapeLine(c.Subject), c.URL) + m.escapeLine(c.After) + "\n\n"
+}
+
+func (m markup) formatFindings(s *engine.Scenario) string {
+	var items []string
+	for _, f := range findings.Of(s) {
+		items = append(items, f.String())
+	}
+	return m.formatList(findings.Heading, items)
+}
+
+// formatParagraph returns a text after its label, which may be empty. It returns "" for an empty text.
+func (m markup) formatParagraph(label, text string) string {
+	switch {
+	case text == "":
+		return ""
+	case label == "":
+		return m.escapeLine(text) + "\n\n"
+	}
+	return m.formatLabel(label) + " " + m.escapeLine(text) + "\n\n"
+}
+
+// formatList returns items below their label, or "" if there are none. It never numbers them, because [Read] would
+// take a numbered line for a step.
+func (m markup) formatList(label string, items []string) string {
+	if len(items) == 0 {
+		return ""
+	}
+	text := m.formatLabel(label) + "\n"
+	for _, item := range items {
+		text += m.bullet + m.escapeLine(item) + "\n"
+	}
+	return text + "\n"
+}
+
+func (m markup) formatLabel(label string) string { return m.strong(m.escapeLine(label) + ":") }
+
+// escapeLine makes one line of a text, which is shown as it is.
+func (m markup) escapeLine(text string) string { return m.escape(sentences.Escape(text)) }

@@ -98,6 +98,22 @@ func TestStageFits(t *testing.T) {
 	}
 }
 
+// TestFindingFitsTheHeadline measures the patched endings, whose headline names a finding beside its links.
+func TestFindingFitsTheHeadline(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOff)
+	for _, ending := range []string{
+		"16810?v=d1.cap.d2.cap.d3.cap&a=4&p=report", "17458?v=om1.wait.om2.wait&a=5&p=report", "17579?a=2&p=patched",
+	} {
+		tb.open(base + "/s/hdds-" + ending)
+		says(t, tb, ".verdict", "The patch has a")
+		for _, size := range [][2]int{{1366, 650}, {1280, 720}, {390, 844}} {
+			tb.size(size[0], size[1])
+			want(t, fmt.Sprint("the faults of ", ending, size), eval[string](tb, stageFaults), "")
+		}
+	}
+}
+
 // TestEqualPlacesLineUp checks that each slot stands under the same slot of the other replicas, in every window.
 func TestEqualPlacesLineUp(t *testing.T) {
 	t.Parallel()

@@ -74,7 +74,8 @@ type Ending struct {
 }
 
 // Synopsis has the words for the story of a run. No JSON has them. An empty field gets the longer text
-// of the [RuleEnding] or the [Scenario], if there is one.
+// of the [RuleEnding] or the [Scenario], if there is one. The scenario's cause and impact serve only
+// for a failure of the unpatched code.
 type Synopsis struct {
 	Outcome string // up to 24 characters, for the box of the version: "stale read", "om1 catches up"
 	Failure string // a clause for the failing row, on what went wrong: "om2 answers that w2 does not exist"

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/compare"
 )
 
 // A summary describes a failure or a good end in the model's short texts. Where a short text is missing, the model's
@@ -43,12 +44,6 @@ func (a *Account) Summarize(step int) summary {
 	s.Why = cmp.Or(s.Why, callDeclared(rule.Cause, at))
 	s.Impact = cmp.Or(s.Impact, callDeclared(rule.Effect, at))
 	s.Patch = cmp.Or(s.Patch, callDeclared(rule.Patch, at))
-	if !s.IsOtherProblem {
-		report := a.reportPresetForecast()
-		if s.IsReported = report != nil && report.breaks(s.Rule); report == nil || report.hasHarmLike(s.Rule) { // the same words fit the same risk
-			a.fillFromReport(&s, rule)
-		}
-	}
 	if unpatched := a.UnderRole(engine.SetupShipped); unpatched != nil {
 		s.FailsUnpatched = f.sharesFailure(s.Rule, unpatched.Forecast)
 	}
@@ -59,21 +54,47 @@ func (a *Account) Summarize(step int) summary {
 		s.Limit = e.Limit
 		s.FailsPatched = e.Sign == Bad && f.sharesFailure(s.Rule, patched.Forecast)
 	}
+	if !s.IsOtherProblem {
+		report := a.reportPresetForecast()
+		if s.IsReported = report != nil && report.breaks(s.Rule); report == nil || report.hasHarmLike(s.Rule) { // the same words fit the same risk
+			a.fillFromReport(&s, rule)
+		}
+	}
 	return s
 }
 
 // fillFromReport fills the empty texts of s from the scenario's general description of its bug. It skips a text for
 // which the property declares a function: if that function returned "", the text does not apply to this run.
 func (a *Account) fillFromReport(s *summary, rule engine.RuleEnding) {
+	if rule.Patch == nil {
+		s.Patch = cmp.Or(s.Patch, patchNote(a.At.Scenario))
+	}
+	if !a.blamesUnpatchedCode(*s) {
+		return
+	}
 	if rule.Cause == nil {
 		s.Why = cmp.Or(s.Why, a.At.Scenario.Mechanic)
 	}
 	if rule.Effect == nil {
 		s.Impact = cmp.Or(s.Impact, a.At.Scenario.Impact)
 	}
-	if rule.Patch == nil {
-		s.Patch = cmp.Or(s.Patch, patchNote(a.At.Scenario))
+}
+
+// blamesUnpatchedCode reports whether only the unpatched code can have caused the failure. A faulty fix may violate
+// the same property for another reason: it applies an entry twice, where the bug skips the entry.
+func (a *Account) blamesUnpatchedCode(s summary) bool {
+	own := a.At.Setup
+	unpatched, hasVersions := compare.WithRole(own, engine.SetupShipped)
+	if !hasVersions || own == unpatched {
+		return true
 	}
+	patched, _ := compare.WithRole(own, engine.SetupPatched)
+	for _, version := range own.Against(unpatched) {
+		if !patched.Is(version.Key, version.Choice) {
+			return false // a node runs another fix
+		}
+	}
+	return s.FailsUnpatched && !s.FailsPatched
 }
 
 func (a *Account) summarizeGoodEnd() summary {

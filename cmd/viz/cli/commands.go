@@ -34,6 +34,7 @@ func (p *program) rootCommand() *cobra.Command {
 	addGroup(root, "For operators of a server:", p.storeCommand(), p.loadTestCommand())
 	root.AddCommand(p.manCommand(), p.versionCommand())
 	makeBuiltinCommandsStrict(root)
+	hideBoolValues(root)
 	p.adaptHelpToProgram(root)
 	return root
 }

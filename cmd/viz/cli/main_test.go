@@ -192,6 +192,27 @@ func TestHelp(t *testing.T) {
 	}
 }
 
+func TestHelpShowsNoValueForASwitch(t *testing.T) {
+	var visit func(*cobra.Command)
+	visit = func(cmd *cobra.Command) {
+		out := mustRun(t, exitOK, append(strings.Fields(cmd.CommandPath())[1:], "--help")...)
+		for _, flag := range []string{"--help ", "--json "} {
+			if !strings.Contains(out, flag) {
+				t.Errorf("the help of %s lacks %q", cmd.CommandPath(), flag)
+			}
+		}
+		for _, noise := range []string{"[=true|false]", "(default false)"} {
+			if strings.Contains(out, noise) {
+				t.Errorf("the help of %s has %q", cmd.CommandPath(), noise)
+			}
+		}
+		for _, sub := range cmd.Commands() {
+			visit(sub)
+		}
+	}
+	visit(new(program).rootCommand())
+}
+
 func TestFlagsAnywhere(t *testing.T) {
 	want := mustRun(t, exitBroken, "step", "hdds-17458", "--preset", "report", "--json", "--base", "http://x/")
 	for _, args := range []string{

@@ -18,7 +18,7 @@ const fewContainers = 3
 // drawScene draws the leaders of SCM beside the datanodes. There commands move down on the left,
 // and end on the right: dropped as a duplicate, dropped for their term, or done.
 func (m *model) drawScene(s *state, c scene.Context) scene.Scene {
-	sent := m.sentCommands(s, c)
+	sent := m.historyOf(s, c)
 	nodes := []scene.Node{m.scmNode(s, sent)}
 	if m.timePasses {
 		now := scene.Item{Text: strconv.Itoa(int(s.now)), Cells: []string{"clock/now"}}
@@ -38,13 +38,14 @@ type nodeDrawing struct {
 	name     string
 	context  scene.Context
 	commands *datanode.CommandDrawing
-	sent     []sentCommand
+	sent     history
 }
 
-func (m *model) datanodeNode(s *state, n int, c scene.Context, sent []sentCommand) scene.Node {
+func (m *model) datanodeNode(s *state, n int, c scene.Context, sent history) scene.Node {
 	d, rules := &s.nodes[n], &m.rules[n]
 	w := &nodeDrawing{model: m, s: s, node: n, name: rules.Name(), context: c, sent: sent}
 	w.commands = d.DrawByTerm(rules, m.commandLabel, w.taskFlag)
+	w.identifyItems()
 	var places []scene.Place
 	if m.delaysDelivery {
 		places = append(places, scene.Place{Title: "On the way", Hint: "in heartbeat responses", Term: "Heartbeat", Shape: scene.Queue,

@@ -20,7 +20,7 @@ func (m *model) scmNode(s *state, c scene.Context) scene.Node {
 	}
 	closes, _ := known.replicasToForceClose()
 	bcsids := scene.ValuePlace("BCSIDs", scene.Item{Text: strings.Join(reported, ", "), Cells: cells})
-	closing := scene.ValuePlace("Considers complete", replicaNamesItem(closes, "scm/force-close"))
+	closing := scene.ValuePlace("Would close", replicaNamesItem(closes, "scm/force-close"))
 	sources := scene.ValuePlace("Would copy from", replicaNamesItem(known.copySources(), "scm/sources"))
 	bcsids.Term, closing.Term = "BCSID", "Force close"
 	closing.Key, closing.Was, sources.Key = "would-close", []string{"close-blocked-by"}, "copy-source"

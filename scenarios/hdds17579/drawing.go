@@ -47,7 +47,11 @@ func (m *model) drawWrites(s *state, c scene.Context) scene.Place {
 	}
 	for w := int8(1); w <= m.maxWrites(); w++ {
 		item.Cells = append(item.Cells, "client/write/"+strconv.Itoa(int(w)))
-		switch result := m.writeResult(s, w); result {
+		result := m.writeResult(s, w)
+		if result == notSent && m.wasInSomeLog(c, w) {
+			result = noAnswer
+		}
+		switch result {
 		case notSent:
 		case "OK":
 			last = ""
@@ -55,7 +59,7 @@ func (m *model) drawWrites(s *state, c scene.Context) scene.Place {
 			last = writeName(w) + " " + result
 		}
 	}
-	place := scene.Place{Title: "Writes", Shape: scene.Value, Essential: true}
+	place := scene.Place{Title: "Writes", Shape: scene.Value, Essential: true, Recalls: true}
 	if last != "" {
 		item.Text, place.Hint = last, acknowledged
 	}
@@ -67,6 +71,17 @@ func (m *model) drawWrites(s *state, c scene.Context) scene.Place {
 	}
 	place.Items = []scene.Item{item}
 	return place
+}
+
+// wasInSomeLog reports whether a log had a write at an earlier step. A state forgets a write that a new leader has
+// overwritten in every log.
+func (m *model) wasInSomeLog(c scene.Context, w int8) bool {
+	for step := 0; step < c.Step && c.StateAt != nil; step++ {
+		if earlier := c.StateAt(step).(state); m.indexInAnyLog(&earlier, w) > 0 {
+			return true
+		}
+	}
+	return false
 }
 
 func (m *model) drawRead(s *state, c scene.Context) scene.Place {

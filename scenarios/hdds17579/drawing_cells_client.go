@@ -51,12 +51,15 @@ func (m *model) writeResult(s *state, w int8) string {
 	case i > 0 && m.isPending(s, w):
 		return "pending"
 	case i > 0:
-		return "no answer"
+		return noAnswer
 	case w > m.firstTermWrites && w <= m.firstTermWrites+s.client.bucketNotFound:
 		return "BUCKET_NOT_FOUND"
 	}
 	return notSent
 }
+
+// noAnswer is the result of a write that no leader will acknowledge.
+const noAnswer = "no answer"
 
 // writeResultWords has the results of a write that need an explanation.
 var writeResultWords = map[string]string{notSent: "not sent", "pending": "waits for an answer"}

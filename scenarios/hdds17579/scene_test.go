@@ -180,3 +180,15 @@ func TestExemptReadIsExplained(t *testing.T) {
 		}
 	}
 }
+
+func TestOverwrittenWriteHasNoAnswer(t *testing.T) {
+	s := hdds17579.Scenario()
+	events, _ := s.Schedule("w1.el2-3.r2-1")
+	run := engine.Replay(s.Default().Machine(), events)
+	for step, want := range map[int]string{0: "none", 1: "w1 pending", 3: "w1 no answer"} {
+		drawing, _ := run.Scene(step)
+		if got := drawing.Node("client").Place("Writes").Items[0].Text; got != want {
+			t.Errorf("at step %d the client's writes are %q, want %q", step, got, want)
+		}
+	}
+}

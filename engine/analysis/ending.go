@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"interleave/engine"
+	"interleave/engine/internal/answertext"
 )
 
 // Ending says how a run ends, as a sign and a text. Not to be confused with [engine.Ending], in
@@ -99,7 +100,7 @@ func (f *Forecast) concludeWithoutFailure(other *Forecast) (Conclusion, Sign) {
 		return Conclusion{Kind: RunPasses, Caveat: VersionRejected, Detail: rejectedTitle(f.Setup)}, NoSign
 	}
 	at.Rule = other.mainBrokenRule()
-	instead := cmp.Or(callDeclared(f.declared.Well, at), f.ruleHoldsText(at.Rule))
+	instead := f.describeGoodEnd(at)
 	if isInconclusive := callDeclared(f.declared.IsInconclusive, at); isInconclusive || f.hasPanicked() || other.hasPanicked() {
 		return Conclusion{Kind: RunPasses, Detail: instead}, NoSign
 	}
@@ -123,7 +124,16 @@ func (f *Forecast) describeAchievement(other *Forecast) string {
 	if f.haltedAt(at.Step).holds || callDeclared(f.declared.IsInconclusive, at) {
 		return ""
 	}
-	return cmp.Or(callDeclared(f.declared.Well, at), f.ruleHoldsText(at.Rule))
+	return f.describeGoodEnd(at)
+}
+
+// describeGoodEnd returns a clause on what happens instead of a violation of at.Rule.
+func (f *Forecast) describeGoodEnd(at engine.Moment) string {
+	clause := cmp.Or(callDeclared(f.declared.Well, at), f.ruleHoldsText(at.Rule))
+	if f.wording.rewordsGoodEnds {
+		return answertext.RewordWhole(f.Setup.Scenario().Answer, clause)
+	}
+	return clause
 }
 
 // endingStep returns the step of the failure that the ending names, or -1. The candidates are the first failure and

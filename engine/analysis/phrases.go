@@ -68,6 +68,8 @@ type wording struct {
 	namesOtherProblems bool
 	// namesRefusedEvents says which event a version prevents, in place of "this step cannot happen".
 	namesRefusedEvents bool
+	// rewordsGoodEnds lets answer.txt correct the model's clause on a good ending, which JSON must keep.
+	rewordsGoodEnds bool
 
 	unpatched  func(*engine.Scenario) string // follows "which cannot happen"
 	eventWords func(t engine.Trace, step int) engine.Words
@@ -105,6 +107,7 @@ var pageWording = wording{
 
 	namesOtherProblems: true,
 	namesRefusedEvents: true,
+	rewordsGoodEnds:    true,
 }
 
 // String words c as pages do, without a full stop. The wording may change between releases.

@@ -101,7 +101,7 @@ func findRace(at engine.Moment) engine.Race {
 		return task.Container == c.Container && task.Kind.Work() == c.Kind.Work() && task.Term < c.Term
 	}
 	return engine.Race{
-		Step: step, Label: "Drop the old task first", Question: "What if " + node + " drops the old task first?",
+		Step: step, Label: "Remove the old task first", Question: "What if " + node + " removes the old task first?",
 		Text:  fmt.Sprintf("%s handles the new leader’s command for c%d before the old task is gone.", node, c.Container),
 		First: kit.EventsOf(node, "cleanup", "pick", "pick-volume", "finish"), Rival: "cleanup:" + node,
 		Until: func(s engine.State) bool {

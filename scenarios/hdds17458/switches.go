@@ -25,7 +25,6 @@ func versions() []engine.Option {
 			Closes: "the replicas agree, and no OM terminates",
 			Leaves: "while an OM waits, it applies no other entry: normally for milliseconds, but as long as its flush is held up"},
 		{Key: "wait-one", Title: "wait for only one flush", Note: "the patch, but it waits for one flush instead of two",
-			Closes: "no OM terminates",
 			Leaves: "the flush that ends the wait may have begun before the purge, so RocksDB still has the snapshot"},
 	}
 }

@@ -37,6 +37,19 @@ func Reword(text, words string) string {
 	return words
 }
 
+// RewordWhole is like [Reword], but replaces a clause only if a statement names all of it.
+func RewordWhole(text, clause string) string {
+	if !strings.Contains(text, clause) { // which saves the parsing for nearly every clause
+		return clause
+	}
+	for _, s := range Parse(text) {
+		if clause != "" && s.Value("replaces") == clause {
+			return s.Says
+		}
+	}
+	return clause
+}
+
 // Value returns what follows a key in the first line that has it, or "".
 func (s Statement) Value(key string) string {
 	for _, line := range s.Lines {

@@ -163,3 +163,20 @@ func TestOverlapOf16832IsAFindingAndABound(t *testing.T) {
 		t.Errorf("the text for Jira is:\n%sChecked%s", bounds, findings)
 	}
 }
+
+func TestVersionsOf17458PromiseNoTerminationRightly(t *testing.T) {
+	v, promises := checkOf(t, "hdds-17458"), 0
+	for _, version := range v.Setup.Scenario().Switches[0].Choices {
+		if !strings.Contains(version.Closes, "no OM terminates") {
+			continue
+		}
+		promises++
+		setup, err := v.Setup.Scenario().Setup("log=new-bucket om1=" + version.Key + " om2=" + version.Key)
+		if a, _ := v.Search(setup).Result.Answer("no-termination"); err != nil || a.Verdict != engine.Holds {
+			t.Errorf("%s is said to fix %q, but with a new bucket the search says %v %v", version.Key, version.Closes, a.Verdict, err)
+		}
+	}
+	if promises == 0 {
+		t.Error("no version makes that promise")
+	}
+}

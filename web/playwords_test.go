@@ -143,6 +143,19 @@ func TestOneClickShowsTheBucketComingBack(t *testing.T) {
 	}
 }
 
+func TestLimitOffersItsFollowUp(t *testing.T) {
+	failed := read(t, "/s/hdds-17579?p=limit")
+	href, from, to := hrefOf(failed, "follow-up"), attributeOf(failed, "follow-up", "data-plays-from"), attributeOf(failed, "follow-up", "data-plays-to")
+	if !strings.Contains(href, "om2.term-check-laf-reject") || from != "10" || to != "19" {
+		t.Errorf("the button plays %q from step %s to %s", href, from, to)
+	}
+	for _, link := range []string{"/s/hdds-17579?k=12&p=limit", "/s/hdds-17579?p=limit-lease", "/s/hdds-17579?p=linearizable-laf"} {
+		if href := hrefOf(read(t, link), "follow-up"); href != "" {
+			t.Errorf("%s leads to %s", link, href)
+		}
+	}
+}
+
 // TestPlayForgetsWhatItGuessedBeforeASearch draws a patched run while only the unpatched run awaits its search. Step
 // 10 then seems harmless, and so not worth a pause.
 func TestPlayForgetsWhatItGuessedBeforeASearch(t *testing.T) {

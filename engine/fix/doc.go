@@ -48,6 +48,20 @@
 //     verdict's words and counts. A note is in the summary only if it has this line.
 //   - new: the point is not in the ticket, which "finds" already implies.
 //
+// A statement that begins with "impact" quotes words of the scenario's Severity. Under "How bad is it?", they link to
+// a step of a run:
+//
+//	impact: see a bucket that they were told is deleted
+//	  preset visible-again
+//	  shows client/read/om2=found
+//
+// The link opens the first step at which the conditions of "shows" hold; package [interleave/engine/ask] has their
+// syntax. Without that line, it opens the step at which the preset violates its Headline.
+//
+// A statement that begins with "follow-up" replays a preset that fails with the patch, with a further change that
+// prevents that failure. "preset" names the run, "set" the versions, and the optional "then" appends events. The Report
+// lists it under "Other fixes", and the preset's failure offers it. Check does not search it.
+//
 // A statement that begins with "table" is about the table of the Check page. Its indented line says how:
 //
 //   - settings SETTINGS: each row is also searched in these settings. Choose those in which a row fails
@@ -58,7 +72,8 @@
 //   - aside KEYS: these versions are folded away, under the statement as their title.
 //   - omit KEYS: these versions have no row. The statement says why, and is not shown.
 //   - replaces WORDS: pages say the statement instead of these words, in the names of versions, the
-//     outcomes of runs and the impact. JSON keeps them.
+//     outcomes of runs and the impact. In the headline of a good ending, WORDS must be the whole clause.
+//     JSON keeps them.
 //
 // Without an indented line, the statement has sentences on which nodes need the patch. They follow the page's own.
 //

@@ -39,11 +39,6 @@ func Scenario() *engine.Scenario {
 			"One OM has flushed the purge and evicted its delete marker. Another OM has not.",
 			"Both apply a client's DeleteBucket.",
 		},
-		Effects: []string{
-			"The databases stay apart for good: one OM has no bucket, the other has it and a usedNamespace that is one higher. Only a checkpoint install ends that, unless the leader was the one that refused and the client tries again.",
-			"When the OM that kept the bucket becomes the leader, clients see the bucket that they were told is deleted.",
-			"Later requests about the bucket's name or its volume succeed on one OM and fail on the other.",
-		},
 		Components: []engine.Component{
 			{Key: "log", Title: "log"},
 			{Key: "om1", Title: "om1"},
@@ -96,9 +91,10 @@ func boundsText(setup engine.Setup) string {
 
 // The answers to "How bad is it?" and "Which releases?".
 const (
-	severity = "The OMs' databases diverge, and no fault is needed. After a leader change, clients can see a bucket that they were told is " +
-		"deleted. Only a checkpoint install repairs that. If the leader is the one that refuses, the client's retry makes the OMs agree " +
-		"again once it succeeds."
+	severity = "The OMs' databases diverge, and no fault is needed: one OM keeps the bucket, and a usedNamespace that is one higher. " +
+		"After a leader change, clients can see a bucket that they were told is deleted. " +
+		"Later requests succeed on one OM and fail on the other, such as creating the bucket again or deleting its volume. " +
+		"Only a checkpoint install repairs that. If the leader is the one that refuses, the client's retry makes the OMs agree again once it succeeds."
 	releases = "At least 2.2.0, on which we reproduced it. The report names no release: it found the bug on master, at commit a5814528."
 )
 

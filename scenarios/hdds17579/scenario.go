@@ -40,12 +40,6 @@ func Scenario() *engine.Scenario {
 			"Ratis reaches the startup entry, and the OM reports that it is ready.",
 			"A client reads or writes before the backlog is applied.",
 		},
-		Effects: []string{
-			"A client gets KEY_NOT_FOUND or an empty listing for an acknowledged write. Nothing retries or corrects that answer.",
-			"Linearizable reads through Ratis can miss the write too.",
-			"A write is prepared from stale state. It can fail with BUCKET_NOT_FOUND, or be built for the wrong bucket layout (argued from code).",
-			"Background services can run against state that lacks committed entries.",
-		},
 		Components: []engine.Component{
 			{Key: "om1", Title: "om1"},
 			{Key: "om2", Title: "om2"},
@@ -95,9 +89,11 @@ var leftOut = []string{
 
 // The answers to "How bad is it?" and "Which releases?".
 const (
-	severity = "A client can get KEY_NOT_FOUND or an empty listing for an acknowledged write, and nothing corrects that answer. The write itself " +
-		"is not lost: it appears once the new leader has applied its backlog of at most 10,000 entries. Background services can act on the " +
-		"same stale state."
+	severity = "A client can get KEY_NOT_FOUND or an empty listing for an acknowledged write, and nothing corrects that answer. " +
+		"Linearizable reads can miss the write too, whether leader-only or allow-follower. " +
+		"The write itself is not lost: it appears once the new leader has applied its backlog of at most 10,000 entries. " +
+		"A new write is prepared from the same stale state, so it can fail with BUCKET_NOT_FOUND or be built for the wrong bucket layout " +
+		"(the report argues both from the code). Background services can act on that state too."
 	releases = "1.4.0 to 2.2.1, as the report lists them. We reproduced it on 2.2.0. The race was introduced by the move to Ratis 3 (HDDS-9192)."
 )
 

@@ -70,6 +70,14 @@ func (v aboutView) otherSizeRunLink() (link page.NavLink, ok bool) {
 	return page.NavLink{Label: "Watch it in " + sentences.Count(short.Step, "step", "steps"), Href: v.Places.Href(short) + places.WatchFragment}, true
 }
 
+// severity returns the answer to "How bad is it?". It has no links if the model fails.
+func (v aboutView) severity() severity {
+	if v.Answer.severity.parts == nil {
+		return plainSeverity(v.Scenario)
+	}
+	return v.Answer.severity
+}
+
 // evidenceClass returns the CSS class that sets real evidence and doubt apart from the model's.
 func evidenceClass(p answerPoint) string {
 	switch {

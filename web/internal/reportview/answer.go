@@ -63,6 +63,8 @@ type reportAnswer struct {
 	Caveat     string // sentences on what the evidence is not
 	Provenance string // a sentence on whose patch the model has
 
+	severity severity // with the links to its runs
+
 	ran    string // the parts of the real system that were run, or ""
 	bounds string // the size of the setup "patched", or ""
 

@@ -56,10 +56,11 @@ func (j judge) buildAnswer(isPending bool) reportAnswer {
 		points = slices.DeleteFunc(points, func(p answerPoint) bool { return p.Doubt == patchViolates })
 	}
 	regressions := j.regressionPoints()
-	points = slices.Concat(j.refutedProofs(), points, j.unlistedLimits(), regressions)
+	points = slices.Concat(j.refutedProofs(), points, j.followUpPoints(), j.unlistedLimits(), regressions)
 	unlisted := j.unlistedFailures(points)
 	points = append(points, unlisted...)
 	a := reportAnswer{Scenario: j.scenario, IsPending: isPending, Caveat: j.evidenceCaveat(), SetupName: cmp.Or(j.setupName, "the setup of the reported run")}
+	a.severity = j.severity
 	a.Provenance = firstSentence(fix.Sign{Says: cmp.Or(j.caveat, "These results are those of a model.")}).Says
 	a.ran, _, _ = strings.Cut(j.compared.NoteText("Real")+" ", ". ")
 	a.ran = strings.TrimSpace(a.ran)
@@ -95,6 +96,19 @@ func (j judge) buildAnswer(isPending bool) reportAnswer {
 		}
 	}
 	return a
+}
+
+// followUpPoints returns a point for each follow-up of the patch. The text for a ticket omits them, since the ticket
+// has proposed them.
+func (j judge) followUpPoints() (all []answerPoint) {
+	for _, f := range j.followUps {
+		p := answerPoint{Topic: topicOtherFixes, Says: f.Says, Short: "-", Run: f.Run, Method: byReplay}
+		if f.Mistake != nil {
+			p.Doubt, p.Method = f.Mistake.Error(), ""
+		}
+		all = append(all, p)
+	}
+	return all
 }
 
 // needsPlaceholder reports whether an empty line should show a placeholder, such as "nothing that we know of". A

@@ -9,6 +9,7 @@ import (
 
 	"interleave/engine"
 	"interleave/engine/fix"
+	"interleave/web/internal/places"
 )
 
 // entry is a point as its author has written it.
@@ -45,7 +46,7 @@ func parseEntries(text string) (all []entry, caveat, setupName string) {
 			caveat = s.Says
 		case "setup":
 			setupName = s.Says
-		case "table": // fix.NewTable reads it
+		case "table", impactTopic, places.FollowUpTopic: // fix.NewTable, newSeverity and places.FollowUps read these
 		default:
 			all = append(all, newEntry(s))
 		}

@@ -27,6 +27,8 @@ type plan struct {
 	patched           []engine.Setup // the declared setups in which all components have the patch
 	table             *fix.Table
 	reportSetups      []engine.Setup // the setup of the report's run, without and with the patch
+	severity          severity
+	followUps         []places.FollowUp
 }
 
 // replayedEntry is an entry with the results of replaying its preset.
@@ -47,6 +49,7 @@ type replayedEntry struct {
 // newPlan replays the presets of the entries. It panics if the model does.
 func newPlan(p *places.Places, s *engine.Scenario, j fix.Judgement, table *fix.Table) *plan {
 	pl := &plan{scenario: s, table: table, compared: compared.Parse(s.Compared), reportSetups: verdicts.ReportSetups(s), limits: map[string]address.Address{}}
+	pl.severity, pl.followUps = newSeverity(p, s), places.FollowUps(s)
 	var entries []entry
 	if entries, pl.caveat, pl.setupName = parseEntries(s.Answer); entries == nil {
 		entries = defaultEntries(s, j)

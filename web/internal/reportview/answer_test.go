@@ -84,7 +84,7 @@ func TestAnswersAreSupported(t *testing.T) {
 			t.Errorf("%s: the text for the ticket has %d words", s.ID, words)
 		}
 		for _, p := range a.Points() {
-			if p.Topic != topicReproduced && p.Topic != topicFixes && p.HasRun() && p.Kind == "" {
+			if p.Topic != topicReproduced && !p.isAboutFix() && p.HasRun() && p.Kind == "" {
 				t.Errorf("%s: %q has no kind", s.ID, p.Says)
 			}
 		}

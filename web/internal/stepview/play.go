@@ -10,6 +10,8 @@ import (
 	"interleave/engine"
 	"interleave/engine/analysis"
 	"interleave/engine/compare"
+	"interleave/engine/sentences"
+	"interleave/web/internal/places"
 )
 
 // player is what the script needs to play a run.
@@ -91,6 +93,8 @@ func sequelButton(r *Run) button {
 	switch {
 	case r.hasLongAddress():
 		return button{}
+	case hasFailed(r) && isPatchedPreset(r):
+		return followUpButton(r)
 	case hasFailed(r):
 		return withPatchButton(r)
 	}
@@ -109,6 +113,29 @@ func withPatchButton(r *Run) button {
 	b := playButton(r, "with-patch", "Now with the patch", start, start.Step)
 	b.attributes["data-plays-to"] = fmt.Sprint(last)
 	b.attributes["data-opening"] = r.narrative().PatchOpening(start.Step)
+	return b
+}
+
+// isPatchedPreset reports whether r is a preset in its own setup, in which all nodes have the patch.
+func isPatchedPreset(r *Run) bool {
+	preset, ok := r.places.Preset(r.addr.Scenario, r.addr.Preset)
+	if !ok || preset.Setup != r.setup {
+		return false
+	}
+	patched, _ := compare.WithRole(r.setup, engine.SetupPatched)
+	return patched == r.setup
+}
+
+// followUpButton returns the button that replays the preset of r with a follow-up of the patch, or the zero button
+// if the report declares none for it.
+func followUpButton(r *Run) (b button) {
+	r.tryModelCall(func() {
+		if f, ok := places.FollowUpOf(r.addr.Scenario, r.addr.Preset); ok {
+			b = playButton(r, "follow-up", "See the follow-up", f.Run.At(f.From), f.From)
+			b.attributes["data-plays-to"] = fmt.Sprint(f.Run.Step)
+			b.attributes["data-opening"] = fmt.Sprintf("Back to step %d, now with the follow-up\n%s", f.From, sentences.Sentence(f.Says))
+		}
+	})
 	return b
 }
 

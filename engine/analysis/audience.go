@@ -18,10 +18,12 @@ type criteria struct {
 	// comparesData announces convergence when the data in the diagram agrees, and not already when the
 	// model's own comparison does. See convergence.go.
 	comparesData bool
+	// sharesLargerSearch searches every box as far as the unpatched box needed. See largersearch.go.
+	sharesLargerSearch bool
 }
 
 // pages is the audience of [NewPageAccount]. The other audience is in released.go.
 var pages = audience{
-	criteria: criteria{allowsWaits: true, reportsStalls: true, comparesData: true},
+	criteria: criteria{allowsWaits: true, reportsStalls: true, comparesData: true, sharesLargerSearch: true},
 	wording:  &pageWording,
 }

@@ -43,6 +43,9 @@ type Box struct {
 func (a *Account) Judge(asksEnding bool) *Guide {
 	g, isOpen := a.newGuide(boxSetups(a.At.Setup), asksEnding)
 	g.fill(isOpen, g.ownEnding)
+	if a.audience.criteria.sharesLargerSearch {
+		g.shareLargerSearch()
+	}
 	for i := range g.Boxes {
 		if b := &g.Boxes[i]; b.Of != nil && b.Outlook != nil {
 			_ = engine.Contain(func() { b.Ending = b.ownOutlook() })
@@ -129,11 +132,16 @@ func (g *Guide) fill(isOpen bool, ending func(*Account) Ending) *Guide {
 			b.Of = nil
 		}
 	}
+	g.announceWays()
+	return g
+}
+
+// announceWays settles which counterexample each box announces, and which one Next follows.
+func (g *Guide) announceWays() {
 	g.exchangeWays()
 	if g.of.shownStep() == g.of.Forecast.Own {
 		g.Way = g.ownBox().announcedWay()
 	}
-	return g
 }
 
 // ownBox returns the box of the run's own versions.

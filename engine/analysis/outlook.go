@@ -77,19 +77,28 @@ func (a *Account) Outlook() *Outlook {
 		return nil
 	}
 	if a.outlook == nil {
-		a.outlook = a.findOutlook()
+		a.outlook = a.findOutlook(false)
 		a.isPending = a.isPending || a.outlook.IsPending
 	}
-	if failure := a.Failure(); failure != nil && a.outlook.Failure == nil {
-		if a.outlook.Harm == HarmImpossible {
-			a.outlook = Outlook{Harm: HarmUnknown}.worded(Conclusion{Kind: SearchIncomplete, Detail: sayModelHasError})
-		}
-		a.outlook.Failure, a.outlook.Labels = failure, nil
-	}
+	a.outlook = a.withModelFailure(a.outlook)
 	return a.outlook
 }
 
-func (a *Account) findOutlook() *Outlook {
+// withModelFailure adds [Account.Failure] to an outlook. A model that has panicked is not called safe.
+func (a *Account) withModelFailure(o *Outlook) *Outlook {
+	failure := a.Failure()
+	if failure == nil || o.Failure != nil {
+		return o
+	}
+	if o.Harm == HarmImpossible {
+		o = Outlook{Harm: HarmUnknown}.worded(Conclusion{Kind: SearchIncomplete, Detail: sayModelHasError})
+	}
+	o.Failure, o.Labels = failure, nil
+	return o
+}
+
+// findOutlook asks for the search of the step shown. isLarger gives any version the last search.
+func (a *Account) findOutlook(isLarger bool) *Outlook {
 	step := a.shownStep()
 	if a.Forecast.steps[step].harm >= 0 {
 		if a.ensureDecidedSteps().Forecast.At(step) != Decided {
@@ -99,7 +108,9 @@ func (a *Account) findOutlook() *Outlook {
 	}
 	f := a.Forecast
 	own := f.ownPathToHarm(step)
-	seen := a.source.LookAhead(f.outlookQueryAt(step, own.events != nil && f.Marks.Harm <= f.Own))
+	query := f.outlookQueryAt(step, own.events != nil && f.Marks.Harm <= f.Own)
+	query.isLarger = isLarger
+	seen := a.source.LookAhead(query)
 	if seen != nil && seen.panicked != nil {
 		f.panics.first.CompareAndSwap(nil, seen.panicked)
 	}

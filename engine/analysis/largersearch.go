@@ -1,0 +1,29 @@
+package analysis
+
+import "interleave/engine"
+
+// Only the unpatched version gets the last and largest search of an outlook, because a fix usually leaves no failure
+// to find. But if that search shows the unpatched version to be safe, a fix that is "not fully searched" would look
+// less safe than the bug. The other boxes then get the same search.
+
+// shareLargerSearch repeats the incomplete searches of the other boxes with the limit that the unpatched box needed.
+func (g *Guide) shareLargerSearch() {
+	unpatched := g.Boxes[0].Outlook
+	if unpatched == nil || unpatched.proof == nil || !unpatched.proof.neededLastSearch {
+		return
+	}
+	for i := 1; i < len(g.Boxes); i++ {
+		if b := &g.Boxes[i]; b.Conclusion.Kind == SearchIncomplete && b.Outlook.Failure == nil {
+			_ = engine.Contain(func() { b.Ending = b.Of.outlookAsEnding(b.Of.largerOutlook()) })
+		}
+	}
+	g.announceWays()
+}
+
+// largerOutlook is like [Account.Outlook], but includes the last search in any version. The account does not keep
+// the result, so its own outlook does not depend on whether a page has asked first.
+func (a *Account) largerOutlook() *Outlook {
+	o := a.findOutlook(true)
+	a.isPending = a.isPending || o.IsPending
+	return a.withModelFailure(o)
+}

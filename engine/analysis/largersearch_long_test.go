@@ -1,0 +1,53 @@
+//go:build long
+
+package analysis_test
+
+import (
+	"context"
+	"testing"
+
+	"interleave/engine/analysis"
+)
+
+// rememberingSource runs each search once.
+type rememberingSource struct {
+	analysis.Source
+	seen map[analysis.Lookout]*analysis.Sighting
+}
+
+func (s rememberingSource) LookAhead(l analysis.Lookout) *analysis.Sighting {
+	if s.seen[l] == nil {
+		s.seen[l] = s.Source.LookAhead(l)
+	}
+	return s.seen[l]
+}
+
+func TestLargeSearchOfTheUnpatchedBoxIsShared(t *testing.T) {
+	for _, c := range []struct {
+		name, link         string
+		unpatched, patched analysis.ConclusionKind // on a page
+	}{
+		{
+			name:      "the unpatched version needs the larger search, and finishes",
+			link:      "hdds-16810?v=d1-start.4.commands.3.upgrade.cap&e=st3-1-2.f3-1.rp3-1-0.rp3-1-1.ra3.up2.st2-3-1",
+			unpatched: analysis.CannotFail, patched: analysis.CannotFail,
+		},
+		{
+			name: "the unpatched version does not need it", link: "hdds-17579?v=cut.on&e=ct1",
+			unpatched: analysis.CanFail, patched: analysis.SearchIncomplete,
+		},
+	} {
+		at := account(t, c.link).At
+		source := rememberingSource{analysis.Searching(context.Background()), map[analysis.Lookout]*analysis.Sighting{}}
+		if got := analysis.NewAccount(source, at).Judge(false).Boxes[1].Conclusion.Kind; got != analysis.SearchIncomplete {
+			t.Errorf("%s: programs get the conclusion %v for the patch", c.name, got)
+		}
+		boxes := analysis.NewPageAccount(source, at).Judge(false).Boxes
+		if boxes[0].Conclusion.Kind != c.unpatched || boxes[1].Conclusion.Kind != c.patched {
+			t.Errorf("%s: the boxes say %q and %q", c.name, boxes[0].Conclusion, boxes[1].Conclusion)
+		}
+		if got := boxes[1].Of.Outlook().Harm; got != analysis.HarmUnknown {
+			t.Errorf("%s: the outlook that the terminal prints has become %q", c.name, got)
+		}
+	}
+}

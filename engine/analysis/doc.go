@@ -22,6 +22,7 @@
 //  6. [Account.Judge] is what a page shows. It chooses one question for all versions, the ending or the outlook, and
 //     answers it in one [Box] for each version. The internal package narrative then shortens each answer to a label.
 //     It also replaces the ✓ of mixed versions by a warning if [Account.FailingOrder] finds another order that fails.
+//     A partial upgrade loses its ✓ if the unpatched version cannot fail either, or if Check does not pass it.
 //
 // Stages 3 and 5 need searches. An account asks its [Source] for them, so a server can cache them or put them off.
 //

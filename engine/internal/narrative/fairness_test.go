@@ -62,7 +62,9 @@ func compareBoxes(t *testing.T, n narrative.Narrative) (pairs int) {
 			if !haveEqualResults(a, b) {
 				continue
 			}
-			if pairs++; words[i].Sign != words[j].Sign || words[i].Label != words[j].Label {
+			isTickWithheld := narrative.IsPartialUpgrade(a.Setup) && i == 2 && words[j].Sign == analysis.Good && words[i].Sign == analysis.NoSign
+			hasSameSign := words[i].Sign == words[j].Sign || isTickWithheld // see testPartialUpgrades
+			if pairs++; !hasSameSign || words[i].Label != words[j].Label {
 				t.Errorf("%s (endings: %v) has %q beside %q", n.Account.At, n.Guide.GivesEndings, words[j], words[i])
 			}
 		}

@@ -56,6 +56,29 @@ func TestStillArrowWithReducedMotion(t *testing.T) {
 	}
 }
 
+// TestEvictionPointsAtNoNode takes the step at which om1 evicts an entry from its own cache, above that of om2.
+func TestEvictionPointsAtNoNode(t *testing.T) {
+	t.Parallel()
+	const eviction = `new Promise((done) => {
+		new MutationObserver((_, observer) => {
+			const token = document.querySelector(".trip-token");
+			if (!token) return;
+			observer.disconnect();
+			const [fading] = token.getAnimations();
+			fading.pause();
+			fading.currentTime = fading.effect.getTiming().duration - 1;
+			const box = token.getBoundingClientRect(), place = document.querySelector(".vanishes").getBoundingClientRect();
+			done([token.textContent, box.top >= place.top && box.bottom <= place.bottom, document.querySelectorAll(".trip-arrow").length].join());
+		}).observe(document.getElementById("view"), {childList: true, subtree: true});
+		document.getElementById("go-forward").click();
+	})`
+	tb := newTab(t, scriptOn)
+	tb.size(1440, 780)
+	tb.motion(true)
+	openLive(tb, at(common(t), "k=9&p=report"))
+	want(t, "the token, whether it stays in its place, and the arrows", eval[string](tb, eviction), "✕,true,0")
+}
+
 // TestHeadlineNeverLagsBehind plays the patch of HDDS-16832, which passes forty steps that the reader knows.
 func TestHeadlineNeverLagsBehind(t *testing.T) {
 	t.Parallel()

@@ -50,16 +50,6 @@ function wayBetween(from, to) {
 }
 
 /**
- * Returns the ends of the arrow by which something leaves a box.
- * @param {DOMRect} box
- * @returns {[Point, Point]}
- */
-function wayOut(box) {
-  const x = box.left + box.width / 2;
-  return [{ x, y: box.bottom - box.height / 5 }, { x, y: box.bottom + 18 }];
-}
-
-/**
  * Adds an element of a trip to a stage, at a point of the window.
  * @param {Element} stage
  * @param {string} className
@@ -76,11 +66,10 @@ function addTripPart(stage, className, at) {
 /**
  * Returns the words on the token: those of what travels. A log's entry has none of its own.
  * @param {Element} from
- * @param {Element | undefined} to
+ * @param {Element} to
  */
 function cargoOf(from, to) {
-  if (to?.matches(".decides")) return "?";
-  if (!to) return "✕";
+  if (to.matches(".decides")) return "?";
   if (to.matches(".node")) return to.querySelector(".leads") ? "leader" : "";
   const carrier = [from, to].find((end) => end.matches(".thing") && !end.closest(".entries"));
   return carrier?.querySelector("b")?.textContent ?? "";
@@ -97,12 +86,12 @@ function isSliding(thing) {
 /**
  * Draws the arrow of a trip, and sends its token.
  * @param {Element} stage
- * @param {{from: Element, to: Element | undefined, moves: boolean}} trip
+ * @param {{from: Element, to: Element, moves: boolean}} trip
  */
 function drawTrip(stage, { from, to, moves }) {
-  const [start, end] = to ? wayBetween(from.getBoundingClientRect(), to.getBoundingClientRect()) : wayOut(from.getBoundingClientRect());
+  const [start, end] = wayBetween(from.getBoundingClientRect(), to.getBoundingClientRect());
   const dx = end.x - start.x, dy = end.y - start.y, width = `${Math.hypot(dx, dy)}px`;
-  const arrow = addTripPart(stage, to?.matches(".decides") ? "trip-arrow asks" : "trip-arrow", start);
+  const arrow = addTripPart(stage, to.matches(".decides") ? "trip-arrow asks" : "trip-arrow", start);
   Object.assign(arrow.style, { width, rotate: `${Math.atan2(dy, dx)}rad` });
   if (!moves) return;
   arrow.animate({ width: ["0px", width] }, travel);
@@ -112,6 +101,19 @@ function drawTrip(stage, { from, to, moves }) {
   const arrival = `${dx}px ${dy}px`;
   const frames = { translate: ["0 0", arrival, arrival], opacity: [1, 1, 0], offset: [0, 0.75, 1], easing: travel.easing };
   token.animate(frames, travel.duration / 0.75).onfinish = () => token.remove();
+}
+
+/**
+ * Crosses out what has left its place and goes nowhere. It gets no arrow, which would point at a neighbour, such as
+ * the same place of the next replica.
+ * @param {Element} stage
+ * @param {Element} from
+ */
+function drawVanishing(stage, from) {
+  const box = from.getBoundingClientRect();
+  const token = addTripPart(stage, "trip-token", { x: box.left + box.width / 2, y: box.top + box.height / 2 });
+  token.textContent = "✕";
+  token.animate({ opacity: [0, 1, 1, 0], offset: [0, 0.15, 0.75, 1] }, travel.duration / 0.75).onfinish = () => token.remove();
 }
 
 /**
@@ -125,7 +127,8 @@ export function showTrips(isNewStep) {
   for (const stage of document.querySelectorAll(tripStages)) {
     const from = displayed(stage, ".trip-from"), to = displayed(stage, ".trip-to");
     if (to && isSliding(to)) continue;
-    if (from && (to || from.matches(".vanishes"))) drawTrip(stage, { from, to, moves });
+    if (from && to) drawTrip(stage, { from, to, moves });
+    else if (moves && from?.matches(".vanishes")) drawVanishing(stage, from);
     else if (moves) (to ?? from)?.animate({ translate: ["0 0", "0 -6px", "0 0", "0 -3px", "0 0"] }, travel); // it changes where it is
   }
 }

@@ -59,9 +59,8 @@ func (a *Annotator) Annotate(s *Stage, step int) {
 		s.Judge(analysis.Healed) // What a bound of the model leaves undone gets no flag.
 	}
 	s.preset, s.pairedPlaces = a.preset, a.findPairedPlaces
-	setup := a.forecast.Setup
-	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
-	s.initialFocus, s.hasOtherVersions = a.focus, setup != unpatched && a.shipped == nil
+	s.initialFocus = a.focus
+	a.labelVersions(s, step)
 	if run := a.forecast.Replicas(); run.HasData() {
 		s.comparison = func() *replicas.Step { return run.At(step) }
 	}

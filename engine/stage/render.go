@@ -82,10 +82,10 @@ func conditionClass(n scene.Node) string {
 	return textIf(n.Condition != scene.Running, "down")
 }
 
-// standingOf returns a note that a node leads or is not running normally, for a phone that hides the node's box. It
-// returns "" for other nodes.
-func standingOf(n scene.Node) string {
-	return joinNotes(textIf(n.Leads, "leads"), textIf(n.Condition != scene.Running, string(n.Condition)))
+// standingOf returns a note that a node leads, is not running normally or has been upgraded, for a phone that hides
+// the node's box. It returns "" for other nodes.
+func (r *renderer) standingOf(n scene.Node) string {
+	return joinNotes(textIf(n.Leads, "leads"), textIf(n.Condition != scene.Running, string(n.Condition)), textIf(r.versions[n.Key].isUpgraded, "upgraded"))
 }
 
 // cards returns the nodes that have no row in the table of the replicas.

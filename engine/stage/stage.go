@@ -44,7 +44,9 @@ type Stage struct {
 	preset           *presetRun      // the one that the run follows or has left, or nil
 	pairedPlaces     func() []string // lazy, since only a comparison needs them
 	hasConverged     bool
-	hasOtherVersions bool // than the patch, so that a node needs a line to name its own
+	hasOtherVersions bool                   // than the patch, so that a node needs a line to name its own
+	mayUpgrade       bool                   // an event can change the version of a node
+	versions         map[string]nodeVersion // of the nodes that have versions; nil unless hasOtherVersions
 	initialFocus
 }
 

@@ -496,7 +496,7 @@ func (r *renderer) nodeBoxes(t *shownTable) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		for _, n := range t.replicas {
-			if text := standingOf(n); text != "" {
+			if text := r.standingOf(n); text != "" {
 				{
 					templ_7745c5c3_ElementWriter := templ_7745c5c3_Buffer
 					templ_7745c5c3_Buffer := templ.GetBuffer()

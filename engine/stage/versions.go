@@ -1,10 +1,13 @@
 package stage
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/compare"
+	"interleave/engine/scene"
 	"interleave/engine/sentences"
 	"interleave/engine/whatif"
 )
@@ -14,27 +17,62 @@ import (
 // 18", the title of another fix, or both. It is "" for a component that has run the unpatched or the patched version
 // from the start, and for one that has no versions.
 func NodeVersion(setup engine.Setup, t engine.Trace, step int, component string) (label string, isPatched bool) {
+	v := findNodeVersion(setup, t, step, component)
+	return v.label, v.isPatched
+}
+
+// A nodeVersion is what a node runs at one step. See [NodeVersion].
+type nodeVersion struct {
+	label                 string
+	isPatched, isUpgraded bool
+}
+
+func findNodeVersion(setup engine.Setup, t engine.Trace, step int, component string) (v nodeVersion) {
 	sw, ok := versionSwitch(setup, component)
 	if !ok {
-		return "", false
+		return v
 	}
 	upgraded, since := findUpgrade(setup, t, step, component)
-	key := upgraded
-	if key == "" {
-		key = setup.Get(sw.Key)
+	key := cmp.Or(upgraded, setup.Get(sw.Key))
+	v.isUpgraded = upgraded != ""
+	v.isPatched = slices.ContainsFunc(whatif.Patches(setup), func(p whatif.Patch) bool { return p.Switch.Key == sw.Key && p.Choice == key })
+	if i := slices.IndexFunc(sw.Choices, func(o engine.Option) bool { return o.Key == key }); i > 0 && !v.isPatched {
+		v.label = sentences.Reword(setup.Scenario(), sw.Choices[i].Title)
 	}
-	isPatched = slices.ContainsFunc(whatif.Patches(setup), func(p whatif.Patch) bool { return p.Switch.Key == sw.Key && p.Choice == key })
-	title := ""
-	if i := slices.IndexFunc(sw.Choices, func(o engine.Option) bool { return o.Key == key }); i > 0 && !isPatched {
-		title = sentences.Reword(setup.Scenario(), sw.Choices[i].Title)
+	if v.isUpgraded {
+		v.label = fmt.Sprint("upgraded at step ", since) + textIf(v.label != "", ": "+v.label)
 	}
-	switch {
-	case upgraded == "":
-		return title, isPatched
-	case title == "":
-		return fmt.Sprintf("upgraded at step %d", since), isPatched
+	return v
+}
+
+// labelVersions gives the nodes of a stage a line for their versions, if a patch switch cannot show those at every step.
+func (a *Annotator) labelVersions(s *Stage, step int) {
+	setup, trace := a.forecast.Setup, a.forecast.Trace
+	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
+	s.mayUpgrade = declaredUpgrades(setup) != nil
+	if s.hasOtherVersions = s.mayUpgrade || setup != unpatched && a.shipped == nil; !s.hasOtherVersions {
+		return
 	}
-	return fmt.Sprintf("upgraded at step %d: %s", since, title), isPatched
+	s.versions = map[string]nodeVersion{}
+	for _, n := range s.Scene.Nodes {
+		if _, ok := versionSwitch(setup, n.Key); ok {
+			s.versions[n.Key] = findNodeVersion(setup, trace, step, n.Key)
+		}
+	}
+}
+
+// ownVersionLabel returns the label with which the stage itself names the version of a node, as on a saved page. ok
+// is false if the node needs no room for one, or if the page has controls for versions, which have their own label.
+func (r *renderer) ownVersionLabel(n scene.Node) (label string, ok bool) {
+	v, hasVersions := r.versions[n.Key]
+	if !hasVersions || r.Head != nil {
+		return "", false
+	}
+	if r.Compact || r.isNarrated() { // a chapter names the versions itself, unless the reader is to guess them
+		return "", false
+	}
+	label = cmp.Or(v.label, textIf(v.isPatched, "patched"))
+	return label, label != "" || r.mayUpgrade
 }
 
 // versionSwitch returns the switch that selects the version with which a component starts.

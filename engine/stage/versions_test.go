@@ -1,6 +1,8 @@
 package stage_test
 
 import (
+	"regexp"
+	"slices"
 	"testing"
 
 	"interleave/engine/stage"
@@ -27,6 +29,31 @@ func TestNodeVersion(t *testing.T) {
 		_, f := annotated(t, c.link, "", 0)
 		if label, isPatched := stage.NodeVersion(f.Setup, f.Trace, c.step, c.node); label != c.label || isPatched != c.isPatched {
 			t.Errorf("%s: %s has the label %q and patched=%v, want %q and %v", c.name, c.node, label, isPatched, c.label, c.isPatched)
+		}
+	}
+}
+
+var versionLabels = regexp.MustCompile(`class="ver[ "][^>]*>([^<]*)`)
+
+// TestStageWithoutControlsNamesVersions renders stages as a saved page does.
+func TestStageWithoutControlsNamesVersions(t *testing.T) {
+	for _, c := range []struct {
+		name, link string
+		step       int
+		labels     []string
+	}{
+		{name: "only the patch", link: "hdds-17458?v=om1.wait&p=report"},
+		{name: "another fix beside the patch", link: "hdds-17579?v=om1.term-check.om2.in-order&p=report", labels: []string{"patched", "reads wait in order"}},
+		{name: "room for an upgrade", link: "hdds-16810?p=over-claim", labels: []string{"", "", "", ""}},
+		{name: "an upgrade", link: "hdds-16810?p=over-claim", step: 16, labels: []string{"upgraded at step 16", "", "", ""}},
+	} {
+		drawn, _ := annotated(t, c.link, "", c.step)
+		var labels []string
+		for _, match := range versionLabels.FindAllStringSubmatch(render(t, drawn.Render(stage.Options{})), -1) {
+			labels = append(labels, match[1])
+		}
+		if !slices.Equal(labels, c.labels) {
+			t.Errorf("%s: the labels are %q, want %q", c.name, labels, c.labels)
 		}
 	}
 }

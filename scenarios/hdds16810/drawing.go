@@ -59,9 +59,6 @@ func (m *model) datanodeNode(s *state, i int8, flags replicaFlags) scene.Node {
 	} else if n.replica.State != datanode.NoReplica {
 		role = n.replica.State.String()
 	}
-	if n.upgraded {
-		role += " · upgraded"
-	}
 	places := []scene.Place{m.chunkPlace(s, i, flags), m.blockPlace(s, i, flags), m.bcsidPlace(s, i, flags), m.treePlace(s, i, flags), scanPlace(s, i)}
 	places[0].Placement, places[1].Placement, places[2].Placement = scene.Featured, scene.InRow, scene.InRow
 	if m.grain != grainRound {

@@ -80,6 +80,16 @@ func Chosen(setup engine.Setup, sw engine.Switch) engine.Option {
 	return sw.Choices[slices.IndexFunc(sw.Choices, func(o engine.Option) bool { return o.Key == key })]
 }
 
+// MayUpgrade reports whether an event can change the version of a component. Its node then keeps room for a label.
+func MayUpgrade(setup engine.Setup, component string) (may bool) {
+	sc := setup.Scenario()
+	isItsVersion := func(sw engine.Switch) bool { return sw.Version && sw.Component == component }
+	if sc.Ending != nil && slices.ContainsFunc(sc.Switches, isItsVersion) {
+		_ = engine.Contain(func() { may = sc.Ending(setup).UpgradedTo != nil }) // the account of the run reports a panic
+	}
+	return may
+}
+
 func isAbsent(setup engine.Setup, sw engine.Switch) bool {
 	return sw.Absent != nil && sw.Absent(setup) != ""
 }

@@ -1,13 +1,13 @@
 package stepview
 
 import (
-	"cmp"
 	"strings"
 
 	"github.com/a-h/templ"
 
 	"interleave/engine"
 	"interleave/engine/compare"
+	"interleave/engine/stage"
 	"interleave/web/internal/page"
 	"interleave/web/internal/setupwords"
 )
@@ -23,11 +23,11 @@ type menuItem struct {
 
 // versionControls are the patch switch of a node, and the menu of its other versions.
 type versionControls struct {
-	id, name string       // of the node
-	patch    *patchSwitch // nil: it has none
-	menu     *menu        // nil: there is nothing to choose
-	label    string       // of the menu's button
-	isOther  bool         // the label names a non-default choice
+	id, name   string       // of the node
+	patch      *patchSwitch // nil: it has none
+	menu       *menu        // nil: there is nothing to choose
+	label      string       // what the node runs, as far as the switch does not show it; may be empty
+	mayUpgrade bool         // so the label keeps its room at every step
 }
 
 // choiceGroup holds the menu items of one switch.
@@ -44,7 +44,7 @@ func newVersionControls(r *Run, component string) versionControls {
 		c.patch = &s
 	}
 	if switches := nodeMenuSwitches(r, component); len(switches) > 0 {
-		c.label, c.isOther = versionMenuLabel(r, component, c.patch != nil && c.patch.isOn)
+		c.label, c.mayUpgrade = versionLabel(r, component, c.patch != nil && c.patch.isOn), setupwords.MayUpgrade(r.setup, component)
 		if r.offers(withAccount|withFuture) && !r.offers(withSecondRun) { // the tab "Code" has the versions
 			return c
 		}
@@ -71,17 +71,21 @@ func nodeMenuSwitches(r *Run, component string) []engine.Switch {
 	return all
 }
 
-// versionMenuLabel returns the text on the button of a component's version menu. The text lists the titles of the
-// choices that differ from the default, and isOther is true. Without such choices, the text is "version". If
-// isSwitchedOn is set, the version is left out, since the patch switch shows it already.
-func versionMenuLabel(r *Run, component string, isSwitchedOn bool) (label string, isOther bool) {
+// versionLabel says what a component runs at the step shown, and lists its other choices that differ from the
+// default. If isSwitchedOn is set, it does not name the patch, since the patch switch shows that already.
+func versionLabel(r *Run, component string, isSwitchedOn bool) string {
 	var titles []string
+	running, _ := stage.NodeVersion(r.setup, r.trace, r.addr.Step, component)
 	for _, sw := range nodeMenuSwitches(r, component) {
-		if !r.setup.Is(sw.Key, sw.Choices[0].Key) && (!sw.Version || !isSwitchedOn) {
+		switch {
+		case sw.Version && running != "":
+			titles = append(titles, running)
+		case sw.Version && isSwitchedOn:
+		case !r.setup.Is(sw.Key, sw.Choices[0].Key):
 			titles = append(titles, setupwords.Chosen(r.setup, sw).Title)
 		}
 	}
-	return cmp.Or(strings.Join(titles, ", "), "version"), len(titles) > 0
+	return strings.Join(titles, ", ")
 }
 
 // switchMenuItems returns a menu item for each valid choice of sw.

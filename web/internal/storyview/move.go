@@ -11,6 +11,8 @@ import (
 	"interleave/engine"
 	"interleave/engine/address"
 	"interleave/engine/scene"
+	"interleave/engine/stage"
+	"interleave/web/internal/setupwords"
 	"interleave/web/internal/stepview"
 )
 
@@ -56,7 +58,12 @@ func (l lessonChapter) nodeHeaderControls(n scene.Node) templ.Component {
 		return l.patchSwitch(n.Key)
 	}
 	var all []templ.Component
-	if label := versionLabel(l.shownPart().At.Setup, n.Key); label != "" {
+	setup := l.shownPart().At.Setup
+	if label := versionLabel(setup, n.Key); setupwords.MayUpgrade(setup, n.Key) {
+		at := l.shownState()
+		running, _ := stage.NodeVersion(setup, l.Replays.Replay(setup, at.Schedule), at.Step, n.Key)
+		all = append(all, changingVersionTag(cmp.Or(running, label)))
+	} else if label != "" {
 		all = append(all, versionTag(cmp.Or(l.trialFixName(), label)))
 	}
 	if n.Size != scene.Outside && l.hasMoveButtonOn(n) {

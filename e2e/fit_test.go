@@ -79,7 +79,7 @@ func TestStageFits(t *testing.T) {
 		"17458?v=oms.3.entry5.delete-volume&e=a1.a1.a1.s1.f1.f1.f1.e1.e1",
 		"17458?v=om1.cache-over-db.om2.cache-over-db.install.on&e=a1.a1.a1.s1.f1.f1.f1.e1.e1.e1.a1.a2.a2.a2.s2",
 		"16092?k=23&p=lost-blocks", "17458?k=13&p=report", "16810?v=layout.suite.spare.on.scm.on&k=12&p=report", "17579?k=8&p=minimal-no-backlog",
-		"etcd-13766?p=limit", "kafka-kip-101?p=kip-279",
+		"etcd-13766?p=limit", "kafka-kip-101?p=kip-279", "16810?p=over-claim-adopt",
 	} {
 		if state[0] == '1' {
 			state = "hdds-" + state

@@ -14,8 +14,8 @@ import (
 
 // NodeVersion says what a component runs at a step of t, a run of setup. isPatched is true if that is the report's
 // patch, whether from the start or since an upgrade. The label says what a patch switch cannot: "upgraded at step
-// 18", the title of another fix, or both. It is "" for a component that has run the unpatched or the patched version
-// from the start, and for one that has no versions.
+// 18", or the title of another fix, with "since step 18" after an upgrade. It is "" for a component that has run the
+// unpatched or the patched version from the start, and for one that has no versions.
 func NodeVersion(setup engine.Setup, t engine.Trace, step int, component string) (label string, isPatched bool) {
 	v := findNodeVersion(setup, t, step, component)
 	return v.label, v.isPatched
@@ -39,8 +39,11 @@ func findNodeVersion(setup engine.Setup, t engine.Trace, step int, component str
 	if i := slices.IndexFunc(sw.Choices, func(o engine.Option) bool { return o.Key == key }); i > 0 && !v.isPatched {
 		v.label = sentences.Reword(setup.Scenario(), sw.Choices[i].Title)
 	}
-	if v.isUpgraded {
-		v.label = fmt.Sprint("upgraded at step ", since) + textIf(v.label != "", ": "+v.label)
+	switch {
+	case v.isUpgraded && v.label == "":
+		v.label = fmt.Sprint("upgraded at step ", since)
+	case v.isUpgraded:
+		v.label += fmt.Sprint(" since step ", since) // the title comes first, because a node cuts a long label
 	}
 	return v
 }

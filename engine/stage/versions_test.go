@@ -24,6 +24,7 @@ func TestNodeVersion(t *testing.T) {
 		{name: "after the upgrade", link: "hdds-16810?p=over-claim", node: "d3", step: 25, label: "upgraded at step 18", isPatched: true},
 		{name: "upgraded to another fix", link: "hdds-16810?p=over-claim-adopt", node: "d1", step: 20, label: "cap, adopt if equal since step 16"},
 		{name: "before a restart with the fix", link: "hdds-16092?p=limit", node: "om1", label: "upgrade to the fix"},
+		{name: "terminated with the fix", link: "hdds-16092?p=limit", node: "om1", step: 16, label: "upgraded at step 15", isPatched: true},
 		{name: "after a restart with the fix", link: "hdds-16092?p=limit", node: "om1", step: 15, label: "upgraded at step 15", isPatched: true},
 	} {
 		_, f := annotated(t, c.link, "", 0)

@@ -52,7 +52,9 @@ func (n narrator) upgrades() func(engine.State, string) string {
 	}
 	return func(s engine.State, component string) string {
 		for x, o := range s.(state).oms {
-			if omArgs[x].Name == component && n.isUpgraded(&o, int8(x)) {
+			// Only an OM that has restarted can terminate, and it keeps the fix then.
+			hasRestarted := o.hasStopped && (o.phase == up || o.phase == terminated)
+			if omArgs[x].Name == component && hasRestarted && n.versions[x].upgrades {
 				return "ordered"
 			}
 		}

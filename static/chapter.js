@@ -1,6 +1,8 @@
 // Plays the steps of a chapter on the stage while its text stays. Each step is an address of its
 // own, so a class sees it too, and a pause is just the page of that step.
+import { showTried } from "./experiment.js";
 import { carryOver, takeFragment } from "./history.js";
+import { navigate } from "./navigation.js";
 import { remember } from "./page.js";
 import { awaitsEngine, isPlaceholder } from "./prerendered.js";
 
@@ -10,9 +12,7 @@ const fastest = 300;
 
 const root = document.documentElement;
 
-/** @typedef {(url: string, how: string) => void} Show goes to an address */
-
-/** @type {{ step: number, last: number, end: string, pace: number, show: Show } | null} */
+/** @type {{ step: number, last: number, end: string, pace: number } | null} */
 let way = null;
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let timer;
@@ -23,9 +23,8 @@ let takesBack = false; // the press may remove the control that has the keyboard
  * Steps play by themselves only if the system allows motion, and on a static site only with the engine.
  * @param {HTMLElement} control
  * @param {string} url where the control leads without a script
- * @param {Show} show
  */
-export function play(control, url, show) {
+export function play(control, url) {
   const wasPlaying = way !== null;
   const isPlayer = control.id === "replay";
   stop();
@@ -35,47 +34,43 @@ export function play(control, url, show) {
   const untried = [...document.querySelectorAll(".trial.untried:not([aria-current])")];
   const vote = untried.find((cell) => cell.getAttribute("href") === control.getAttribute("href"))?.getAttribute("data-vote");
   if ("presents" in root.dataset && vote) {
-    show(vote, "push");
+    navigate({ url: vote, kind: "page", history: "push" });
     return true;
   }
   // A teacher's guess would end the vote of the class, so it shows the answer at once.
   if ("presents" in root.dataset && url.includes("?guess=")) {
-    show(url.replace("?guess=", "?answer="), "push");
+    navigate({ url: url.replace("?guess=", "?answer="), kind: "page", history: "push" });
     return true;
   }
   const { first, last, end } = control.dataset;
   if (!first || !last || !end) {
-    if (isPlayer) show(url, "replace");
+    if (isPlayer) navigate({ url, kind: "page", history: "replace" });
     return isPlayer;
   }
   const jumps = awaitsEngine() || matchMedia("(prefers-reduced-motion: reduce)").matches;
   if (jumps && !isPlayer) return false;
   const pace = Math.max(fastest, Math.min(slowest, longest / (+last - +first)));
-  way = { step: +first, last: +last, end, pace, show };
+  const begun = { step: +first, last: +last, end, pace };
+  navigate({ url: addressOf(begun), kind: "page", history: isPlayer ? "replace" : "push" }); // that ends any playback
+  if (begun.step === begun.last) return true;
+  way = begun;
   root.toggleAttribute("data-playing", true);
-  advance(isPlayer ? "replace" : "push");
   return true;
 }
 
-/**
- * Asks for the step that is due.
- * @param {string} how what the history does with it
- */
-function advance(how) {
+/** @param {{step: number, last: number, end: string}} way */
+const addressOf = ({ step, last, end }) => (step < last ? `${end}${end.includes("?") ? "&" : "?"}k=${step}` : end);
+
+/** Asks for the step that is due. */
+function advance() {
   if (!way) return;
-  const { step, last, end, show } = way;
-  show(step < last ? `${end}${end.includes("?") ? "&" : "?"}k=${step}` : end, how);
-  if (step === last) stop();
+  navigate({ url: addressOf(way), kind: "playback", history: "replace" });
+  if (way.step === way.last) stop();
 }
 
 /** Loads the script that only a chapter's text needs. Without it the text is still whole. */
 function loadMentions() {
   if (document.querySelector(".mention")) import("./mentions.js").catch(() => {});
-}
-
-/** The same for the grid of an experiment. */
-function showTried() {
-  if (document.getElementById("experiment")) import("./experiment.js").then((grid) => grid.showTried(), () => {});
 }
 loadMentions();
 showTried();
@@ -97,7 +92,7 @@ export function played() {
   takesBack = false;
   if (!way || document.getElementById("view")?.dataset.step !== `${way.step}`) return;
   way.step++;
-  timer = setTimeout(advance, way.pace, "replace");
+  timer = setTimeout(advance, way.pace);
 }
 
 /** Leaves the way where it is. */
@@ -113,8 +108,5 @@ export function resumeChapter() {
   if (!isPlaceholder() && takeFragment("resume")) document.getElementById("replay")?.click();
 }
 
-// The second click of a double click must not undo the first.
-addEventListener("click", (e) => e.detail > 1 && e.target instanceof Element && e.target.closest("#replay") && e.preventDefault(), true);
-
-// The next step would close a menu that opens.
+// The chapter does not play on behind a menu.
 addEventListener("click", (e) => e.target instanceof Element && e.target.closest("[popovertarget]") && stop());

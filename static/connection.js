@@ -2,10 +2,9 @@
 // site the service worker answers. The attribute data-live says that the socket or the engine is there.
 import { setBusy } from "./busy.js";
 import { found, lost, outlast, seek, wait } from "./lost.js";
-import { root, say, unsay } from "./page.js";
+import { inRoom, root, say, unsay } from "./page.js";
 import { askBeforeEngine, engineReady } from "./prerendered.js";
 import { afterPress } from "./press.js";
-import { alive, heard, inRoom, joined, unpack } from "./room.js";
 
 /**
  * @typedef {object} Question
@@ -17,10 +16,11 @@ import { alive, heard, inRoom, joined, unpack } from "./room.js";
  * @typedef {object} Listener
  * @property {() => void} connected is called for each new socket, and when the server or the engine has appeared
  * @property {(build: string) => void} greeted is called with the build of the server behind a new socket
+ * @property {(head: {room: object, url: string}, html: string) => void} heard is called with each message of the class
  */
 
 // Milliseconds, since a stalled connection reports no error.
-const maxWait = { socket: 2000, firstFetch: 10000, engine: 15000, handshake: 10000 };
+const maxWait = { socket: 2000, firstFetch: 10000, engine: 15000, handshake: 10000, silence: 45000 };
 const pauses = { firstReconnect: 250, longestReconnect: 15000, retry: 1000 };
 const maxFailures = 3; // of one question, although the server is there
 const slowSentence = "The server is slow to answer. This page waits.";
@@ -32,6 +32,7 @@ let socket = null;
 /** @type {{id: number, resolve: (answer: Answer | null) => void} | null} The question that is on the socket. */
 let pending = null;
 let lastID = 0;
+let silenceTimer = 0;
 let reconnectPause = pauses.firstReconnect;
 
 /**
@@ -132,13 +133,31 @@ export function send(message) {
   return true;
 }
 
+/** Replaces the socket of a class if nothing more comes on it. The server is heard every 20 seconds. */
+function alive() {
+  clearTimeout(silenceTimer);
+  if (inRoom) silenceTimer = setTimeout(connect, maxWait.silence);
+}
+
+/**
+ * Returns a binary message as text. What follows its head is deflated.
+ * @param {ArrayBuffer} data
+ */
+async function unpack(data) {
+  const cut = new Uint8Array(data).indexOf(10) + 1, head = new TextDecoder().decode(data.slice(0, cut));
+  if (cut === data.byteLength) return head;
+  if (!("DecompressionStream" in window)) location.reload(); // Safari 16.0 reads the step as a page
+  const deflated = new Response(data.slice(cut)).body; // Safari aborts the reading of a Blob when a link is followed
+  return head + (await new Response(deflated?.pipeThrough(new DecompressionStream("deflate-raw"))).text());
+}
+
 /** @param {string} message a line of JSON, and then HTML */
 function receive(message) {
   alive();
   const cut = message.indexOf("\n");
   const head = JSON.parse(message.slice(0, cut));
   const html = message.slice(cut + 1);
-  if (head.room) afterPress(() => heard(head, html));
+  if (head.room) afterPress(() => listener.heard(head, html));
   else if (!head.id) afterPress(() => listener.greeted(head.build));
   else if (head.id === pending?.id) {
     reconnectPause = pauses.firstReconnect; // a socket that only opens has not shown that it works
@@ -170,7 +189,6 @@ function goLive() {
   setBusy("socket", false);
   found();
   root.dataset.live = "1";
-  joined();
   listener.connected();
 }
 

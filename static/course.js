@@ -1,8 +1,12 @@
 // Going on from one report to another without loading a page, which keeps a class together.
+import { navigate } from "./navigation.js";
 import { recall, remember } from "./page.js";
 
 /** @param {string} url */
 const reportOf = (url) => url.match(/\/s\/([^/?]+)/)?.[1];
+
+/** @param {string} url */
+const go = (url) => navigate({ url, kind: "page", history: "replace" });
 
 const loaded = reportOf(document.documentElement.dataset.at ?? location.pathname);
 
@@ -17,9 +21,8 @@ export const needsLoading = (url) => reportOf(url) !== loaded && !/\/s\/(?!file-
 /**
  * Keeps links from taking a page out of its class. Those to lessons and challenges take the class
  * along, and the others open beside it. It must listen after the page's own listeners.
- * @param {(url: string) => void} go
  */
-export function stayInClass(go) {
+export function stayInClass() {
   addEventListener("click", (e) => {
     const link = e.target instanceof Element ? e.target.closest("a[href]:not([href^='#'],[target],[download])") : null;
     if (!link || e.defaultPrevented || e.button || e.metaKey || e.ctrlKey || e.shiftKey || e.altKey) return;
@@ -40,9 +43,8 @@ let lastChapter = recall(chapterKey, "sessionStorage");
  * Gives the teacher a way from a challenge back to the chapter before it. The challenge's own page has
  * none, since the lesson gives its solution away.
  * @param {string} url the address that is shown
- * @param {(url: string) => void} go
  */
-export function offerLesson(url, go) {
+export function offerLesson(url) {
   if (url.includes("/walk/")) lastChapter = url;
   remember(chapterKey, lastChapter, "sessionStorage");
   const button = document.getElementById("to-lesson");

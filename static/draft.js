@@ -4,7 +4,7 @@ import { setBusy } from "./busy.js";
 import { change, countOf, discard, element, home, isSaved, load, part, replace, review, runForm, takeBack } from "./drafts.js";
 import { recall, remember, root } from "./page.js";
 import { afterPress } from "./press.js";
-import { offerWayBack, watchWalks } from "./walks.js";
+import { offerWayBack, visit, watchWalks } from "./walks.js";
 import { positionOf } from "./timeline.js";
 
 /** @import { Note, Place, Review, Stop } from "./drafts.js" */
@@ -25,8 +25,6 @@ let chosen = -1; // the position of the note that the reader has chosen, or the 
 /** The path of the report on which the editor is open. Who joins a class begins without it. @type {string} */
 let openAt = "at" in root.dataset && !("presents" in root.dataset) ? "" : recall(openKey, "sessionStorage");
 const isOpen = () => openAt === home();
-/** @type {(url: string) => void} */
-let visit;
 let isTyping = false, isPointing = false, shownAt = "";
 
 /** Returns the query of the page's run, without the step. */
@@ -250,13 +248,12 @@ function closeEditor() {
   /** @type {HTMLElement | null} */ (document.querySelector("[popovertarget=share]"))?.focus();
 }
 
-/**
- * Lets the editor lead to other pages.
- * @param {(url: string) => void} go shows an address, and takes a class along
- */
-export function drafting(go) {
-  visit = go;
-  watchWalks({ visit, edit(note) { chosen = note; setOpen(true); } });
+/** Lets the editor open for a copy of shared notes. */
+export function drafting() {
+  watchWalks((note) => {
+    chosen = note;
+    setOpen(true);
+  });
 }
 
 /** @type {(i: number, by: number) => void} */

@@ -1,7 +1,9 @@
 // Dragging a key event by its dot or its name. That opens its strips, and then chooses the moment under the pointer.
 // Where the event cannot happen, it stays in its place, and dropping it follows the strip's link there.
+import { click, locate } from "./locate.js";
+import { enqueue, isBehind } from "./navigation.js";
 import { release } from "./press.js";
-import { blockAt, choose, follow, momentAt } from "./strips.js";
+import { blockAt, choose, isMovingEvent, momentAt } from "./strips.js";
 
 const slack = 6; // pixels that the pointer may move within a click
 
@@ -22,9 +24,10 @@ const movedLabel = () => document.getElementById("moved-event");
 
 /**
  * Asks for the strips of a label. Beside other strips, its link leads there already.
- * @param {HTMLElement} label
+ * @param {Element | null} label
  */
 function openStrips(label) {
+  if (!(label instanceof HTMLElement)) return;
   const bar = label.closest("#schedule"), link = document.createElement("a");
   const strip = bar?.getAttribute("data-drags") === "patched" ? ".patched" : "";
   link.setAttribute("href", label.getAttribute("href") + (movedLabel() ? "" : `&i=${label.dataset.step}${strip}`));
@@ -61,17 +64,34 @@ function end() {
 /** Lets the event follow the pointer. Call it when the pointer has moved, and when a page has been morphed in. */
 export function followDrag() {
   if (!drag || drag.phase === "pressed") return;
-  if (drag.phase === "opening" && document.documentElement.dataset.busy?.includes("step")) return drawAt(drag.label, drag.x);
+  if (drag.phase === "opening" && isBehind()) return drawAt(drag.label, drag.x);
   const label = movedLabel();
   if (!label) return end(); // the page says why it cannot move
   drag.phase = "moving";
   drawAt(label, drag.x);
-  const strip = document.querySelector("[data-moment][aria-current]")?.closest(".moments"), block = blockAt(strip, drag.x);
+  if (!drag.isReleased) moveTo(drag.x, false);
+}
+
+/**
+ * Chooses the moment at a position in the window.
+ * @param {number} x
+ * @param {boolean} isDropped
+ */
+function moveTo(x, isDropped) {
+  const strip = document.querySelector("[data-moment][aria-current]")?.closest(".moments"), block = blockAt(strip, x);
   aimAt(block);
-  if (!block) choose(momentAt(strip, drag.x));
-  else if (drag.isReleased) follow(block);
+  if (!block) choose(momentAt(strip, x));
+  else if (isDropped) click(block);
   else choose(strip?.querySelector("[data-own]") ?? undefined);
-  if (drag.isReleased) end();
+}
+
+/** The drop is an input of its own, so it also counts if the strips have not arrived yet. @param {Drag} dropped */
+function drop(dropped) {
+  function act() {
+    moveTo(dropped.x, true);
+    if (drag === dropped || !drag) end();
+  }
+  enqueue({ act, joins: isMovingEvent });
 }
 
 addEventListener("pointerdown", ({ target, button, clientX }) => {
@@ -88,7 +108,8 @@ addEventListener("pointermove", ({ clientX, pointerId, buttons }) => {
   if (drag.phase === "pressed" && Math.abs(clientX - drag.from) > slack) {
     document.getElementById("schedule")?.setPointerCapture(pointerId); // the label itself is about to be replaced
     drag.phase = drag.label === movedLabel() ? "moving" : "opening";
-    if (drag.phase === "opening") openStrips(drag.label);
+    const find = locate(drag.label);
+    if (drag.phase === "opening") enqueue({ act: () => openStrips(find()) });
     release();
   }
   followDrag();
@@ -98,7 +119,7 @@ addEventListener("pointerup", ({ timeStamp }) => {
   if (!drag || drag.phase === "pressed") return end();
   drag.isReleased = true;
   endedAt = timeStamp;
-  followDrag();
+  drop(drag);
 });
 
 addEventListener("pointercancel", end);

@@ -3,6 +3,7 @@
 import { setBusy, whileBusy } from "./busy.js";
 import { isTransient } from "./connection.js";
 import { lost } from "./lost.js";
+import { giveUpSearch, redraw, shownPage } from "./navigation.js";
 import { say, unsay, view } from "./page.js";
 
 const firstPause = 1000; // milliseconds until a busy server is asked again
@@ -47,6 +48,7 @@ async function searchUntilAnswered(address, signal) {
   const isWanted = () => !signal.aborted && isPending() && !lost();
   for (let pause = firstPause; isWanted(); pause = Math.min(2 * pause, longestPause)) {
     if (await search(address, signal)) return true;
+    if (!signal.aborted) giveUpSearch();
     if (isWanted() && pause > firstPause) say(busySentence);
     if (isWanted()) await new Promise((resume) => setTimeout(resume, pause * (0.5 + Math.random() / 2)));
   }
@@ -61,25 +63,27 @@ function prepareNext() {
   whileBusy(search(next, abortSearch())); // if it fails, that step asks for itself
 }
 
-/**
- * Waits for the searches that the page owes, if any.
- * @param {string} address that of the step that is shown
- * @param {() => boolean} reload asks for the step that is shown by then, unless an answer is on its way
- */
-export async function awaitEnding(address, reload) {
+/** Returns the address whose searches the page needs. Strips stay open when their results come. */
+const searchedAddress = () => (view()?.querySelector(".moments") ? shownPage().url : shownPage().run);
+
+/** Waits for the searches that the page owes, if any, and then asks for the step that is shown by then. */
+export async function awaitEnding() {
+  const address = searchedAddress();
   const run = address.replace(/([?&])[ka]=\d+&?/, "$1");
   if (!isPending()) {
     repeated = "";
     unsay(busySentence);
     prepareNext();
-  } else if (run !== awaited && address !== repeated) {
+  } else if (address === repeated) {
+    giveUpSearch();
+  } else if (run !== awaited) {
     const signal = abortSearch();
     awaited = run;
     setBusy("search", true);
     const isAnswered = await searchUntilAnswered(address, signal);
     if (signal.aborted) return;
     awaited = "";
-    if (isAnswered && isPending() && reload()) repeated = address;
+    if (isAnswered && isPending() && redraw(searchedAddress())) repeated = address;
     setBusy("search", false);
   }
 }

@@ -1,11 +1,13 @@
 // The keyboard: moves along the run, events by their numbers, and controls with a key of their
 // own. A reader may switch it off.
 import { pressInSight } from "./details.js";
-import { recall, remember, view } from "./page.js";
-import { moveByKey } from "./strips.js";
-
-// popped is a menu that is open. :is() lets browsers without popovers read it.
-export const popped = ":is(:popover-open,.popped)";
+import { ignoreStraySpace, isForControl } from "./focus.js";
+import { enqueue, isBehind } from "./navigation.js";
+import { popped, recall, remember, root, view } from "./page.js";
+import { skipsEngine } from "./prerendered.js";
+import { remoteInput } from "./remote.js";
+import { hasSteps, stepInput } from "./steps.js";
+import { hasStrips, isMovingEvent, moveByKey } from "./strips.js";
 
 const keysOn = document.getElementById("keys-on") ?? document.createElement("input");
 keysOn.checked = recall("viz.keys") !== "off";
@@ -19,30 +21,68 @@ export function shortcutOf({ key, code }) {
   return (isOtherScript ? code.slice(-1) : key).toLowerCase();
 }
 
-// keyboard listens. move goes to a step of the run by a word, and reports whether it does. held
-// says that the key repeats.
-export function keyboard(move) {
-  const keys = {
-    ArrowLeft: (held, shift) => move(shift ? "key-back" : "back", held),
-    ArrowRight: (held, shift) => move(shift ? "key-forward" : "forward", held),
-    Home: (held) => move("start", held),
-    End: (held) => move("end", held),
-    v: () => view().querySelector(".jump")?.click(),
-    "?": () => document.getElementById("keys").togglePopover(),
+// These keys lead to no other page, so they need not wait.
+const localKeys = ["?", "f", "j", "r"];
+// These keys may have a control on the page that is on its way, even if they have none on this one.
+const pageKeys = /^([1-9a-dgkmnpvw]|Space|ArrowLeft|ArrowRight|Home|End)$/;
+
+function moveOf(name, shift) {
+  return { ArrowLeft: shift ? "key-back" : "back", ArrowRight: shift ? "key-forward" : "forward", Home: "start", End: "end" }[name];
+}
+
+function controlOf(name) {
+  const key = CSS.escape(name);
+  return document.querySelector(`#view .ev[data-number="${key}"]:not([data-stale] *),:is(#view,#room) :not([hidden])[aria-keyshortcuts~="${key}"]`);
+}
+
+// actionOf returns what a key does on the page that is shown, if anything.
+function actionOf(name, move) {
+  const control = controlOf(name), jump = name === "v" && view().querySelector(".jump");
+  if (name.startsWith("Arrow") && hasStrips()) return () => moveByKey(name);
+  if (control) return () => pressInSight(control);
+  if (move && hasSteps()) return stepInput(move).act;
+  if (jump) return () => jump.click();
+  if (name === "?") return () => document.getElementById("keys").togglePopover();
+}
+
+// pressedBy returns the control in sight that a key stands for.
+function pressedBy(name) {
+  const control = controlOf(name);
+  if (!control?.dataset.event) return control?.closest("[data-stale]") ? null : control;
+  return view().querySelector(`.event-slot > [data-event="${CSS.escape(control.dataset.event)}"]`)?.parentElement;
+}
+
+function keyInput(name, move, isRepeat) {
+  const step = move ? stepInput(move) : {};
+  const input = {
+    act: () => actionOf(name, move)?.(),
+    find: () => pressedBy(name) ?? step.find?.(),
+    joins: () => (name.startsWith("Arrow") && isMovingEvent()) || step.joins?.(),
+    overtakes: () => name === "Escape" || skipsEngine(controlOf(name)) || (hasSteps() && step.overtakes?.()),
+    isNext: step.isNext,
+    isGrouped: hasSteps() && (!!move || /^[1-9v]$/.test(name)),
+    isRepeat,
   };
-  const press = (e) => {
-    if (!keysOn.checked || e.defaultPrevented || e.ctrlKey || e.metaKey || e.altKey) return;
-    if (e.target.closest?.("input,select,textarea,[contenteditable]")) return;
-    if (e.key !== "?" && document.querySelector(popped)) return;
-    if (moveByKey(e.key)) return e.preventDefault();
-    if (e.key === " " && (e.repeat || e.shiftKey || e.target.closest?.("button,summary,#side"))) return; // it presses or scrolls that
-    const name = e.key === " " ? "Space" : shortcutOf(e), key = CSS.escape(name);
-    const control = document.querySelector(`#view .ev[data-number="${key}"]:not([data-stale] *),:is(#view,#room) :not([hidden])[aria-keyshortcuts~="${key}"]`);
-    if (control) pressInSight(control);
-    else if (!(name in keys) || keys[name](e.repeat, e.shiftKey) === false) return;
-    e.preventDefault();
-  };
+  return "present" in root.dataset && name.startsWith("Arrow") ? remoteInput(input) : input; // some remotes send arrows
+}
+
+function press(e) {
+  if (!keysOn.checked || e.defaultPrevented || e.ctrlKey || e.metaKey || e.altKey || isForControl(e)) return;
+  if (e.key !== "?" && document.querySelector(popped)) return;
+  ignoreStraySpace(e);
+  const name = e.key === " " ? "Space" : shortcutOf(e), move = moveOf(name, e.shiftKey), action = actionOf(name, move);
+  if (name === "Space" && e.shiftKey) return; // it scrolls back
+  if (!action && !(isBehind() && pageKeys.test(name))) return;
+  e.preventDefault();
+  if (e.repeat && (name === "Space" || name === "k")) return;
+  if (localKeys.includes(name)) action();
+  else enqueue(keyInput(name, move, e.repeat));
+}
+
+// keyboard listens.
+export function keyboard() {
   addEventListener("keydown", press);
+  addEventListener("keyup", (e) => keysOn.checked && !document.querySelector(popped) && ignoreStraySpace(e)); // Firefox presses a button then
   window.early?.forEach(press);
   window.early = null;
 }

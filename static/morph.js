@@ -4,8 +4,7 @@ import { holdWords } from "./caption.js";
 import { showNextActor } from "./dock.js";
 import { keepsOpen } from "./file.js";
 import { Idiomorph } from "./idiomorph.js";
-import { popped } from "./keys.js";
-import { view } from "./page.js";
+import { popped, root, view } from "./page.js";
 import { keepsStale } from "./parts.js";
 import { pointToChanges } from "./offscreen.js";
 import { slide } from "./stage.js";
@@ -67,12 +66,11 @@ const find = (selector) => /** @type {HTMLElement | null} */ (shown().querySelec
 const focused = () => /** @type {HTMLElement} */ (document.activeElement ?? document.body);
 
 /**
- * Shows another step. If it only fills the parts of the same one, menus stay and nothing slides.
+ * Shows another step. If it only fills the parts of the same one, nothing slides.
  * @param {string} html a fragment or a whole page
  * @param {boolean} [fills]
- * @param {boolean} [passes] Play passes this step without a word
  */
-export function morph(html, fills, passes) {
+export function morph(html, fills) {
   const template = document.createElement("template");
   template.innerHTML = policy.createHTML(html);
   const incoming = /** @type {Element} */ (template.content.getElementById("view"));
@@ -85,6 +83,7 @@ export function morph(html, fills, passes) {
   const wasAnswered = find("#outcome");
   const order = wasAnswered?.dataset.order;
   const trial = find(".trial[aria-current]")?.id;
+  const passes = root.hasAttribute("data-passing"); // Play passes this step without a word
   const options = { morphStyle: "outerHTML", restoreFocus: true, callbacks: passes ? passingCallbacks : callbacks };
   const change = () => {
     Idiomorph.morph(shown(), incoming, options);
@@ -92,10 +91,7 @@ export function morph(html, fills, passes) {
     pointToChanges();
   };
   if (fills) change();
-  else {
-    for (const menu of document.querySelectorAll(`${popped}:not([data-stays])`)) /** @type {HTMLElement} */ (menu).hidePopover();
-    slide(change);
-  }
+  else slide(change);
   showTrips(!fills && Number(shown().dataset.step) > Number(step));
   const answer = find("#outcome");
   if (shown().dataset.chapter && shown().dataset.chapter !== chapter) {

@@ -1,6 +1,10 @@
 // What all modules use: the page, and what this browser keeps.
 export const root = document.documentElement;
 export const view = () => document.getElementById("view");
+export const inRoom = "at" in root.dataset;
+
+// popped is a menu that is open. :is() lets browsers without popovers read it.
+export const popped = ":is(:popover-open,.popped)";
 
 // say shows a sentence about the connection, and has it read aloud.
 export function say(text) {

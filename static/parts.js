@@ -20,26 +20,3 @@ export function keepsStale(old, now) {
   old.toggleAttribute("data-stale", true);
   return true;
 }
-
-/**
- * Listens for parts that open, and for printing, which shows them all.
- * @param {() => void} opened is called when a tab or a menu may have opened
- * @param {() => string} address returns that of the step that is shown
- * @param {(html: string) => void} show takes the whole step
- */
-export function watchParts(opened, address, show) {
-  addEventListener("toggle", opened, true);
-  if (!("popover" in HTMLElement.prototype)) addEventListener("click", () => setTimeout(opened)); // older.js sends no toggle
-  addEventListener("beforeprint", () => {
-    if (!document.querySelector(".tab>[data-stale]")) return;
-    const request = new XMLHttpRequest();
-    request.open("GET", address(), false); // printing does not wait for a promise
-    request.setRequestHeader("X-Fragment", "1");
-    try {
-      request.send();
-      if (request.getResponseHeader("X-Fragment")) show(request.responseText);
-    } catch {
-      // The stale tabs stay blank on paper.
-    }
-  });
-}

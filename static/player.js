@@ -5,24 +5,18 @@
 // All state of Play is in this file. It asks for one step at a time and waits for it however long that
 // takes, so it knows nothing of connections. It keeps its goal until the reader goes somewhere else.
 import { hasNewPremise, headlineTime, showOpening, showPassing, showPremise } from "./caption.js";
+import { isForControl } from "./focus.js";
 import { carryOver, takeFragment } from "./history.js";
+import { shortcutOf } from "./keys.js";
+import { enqueue, navigate, newestPosition, pendingRequest, redraw, withdraw } from "./navigation.js";
 import { root, say, unsay } from "./page.js";
-import { awaitsEngine } from "./prerendered.js";
+import { awaitsEngine, waitsForEngine } from "./prerendered.js";
+import { at } from "./stepaddress.js";
 import { hasRoutine, isKeyEvent, passingTime, restAt, skips, stepPast, stopPast } from "./timeline.js";
-
-/**
- * @typedef {object} Moves What Play can do with the page.
- * @property {() => {step: number, length: number, waits: boolean}} at gives the step that was asked for last and
- *   the length of its run, which are null until an answer has them, and whether one is still to come
- * @property {(step: number, isFirst: boolean) => void} to goes to a step. Only the first adds to the history.
- * @property {() => void} redraw asks for the step that is shown once more
- */
 
 const shortestFrame = 150; // milliseconds
 const hiddenSentence = "Playing has paused while the page was not in view.";
 
-/** @type {Moves} */
-let moves;
 let isPlaying = false;
 let passes = false; // the step that is shown, or about to be, is a routine one
 let goal = 0; // the step to which a link plays, such as "Watch it fail"; 0 if Play stops at a failure
@@ -51,14 +45,9 @@ const isWithin = ({ target }, selector) => target instanceof Element && target.c
 /** Reports whether the step that is shown, or about to be, passes without a word. */
 export const isPassing = () => passes;
 
-/**
- * Listens for what starts and pauses Play, and starts it if the fragment of the address says so.
- * @param {Moves} all
- */
-export function player(all) {
-  moves = all;
-  addEventListener("click", dropSecondClick, true);
-  addEventListener("click", (e) => isWithin(e, "#play") && toggle());
+/** Listens for what starts and pauses Play, and starts it if the fragment of the address says so. */
+export function player() {
+  addEventListener("click", (e) => isWithin(e, "#play") && pressButton());
   addEventListener("keydown", pauseByKey, true);
   addEventListener("mousedown", (e) => e.detail < 2 && !isWithin(e, "#play,#pace") && pause(), true);
   document.addEventListener("visibilitychange", () => {
@@ -79,7 +68,7 @@ function encodeState() {
 
 function startFromFragment() {
   if (takeFragment("watch")) {
-    goal = moves.at().step;
+    goal = newestPosition().step;
     resume();
   }
   const state = takeFragment("play");
@@ -93,48 +82,45 @@ function startFromFragment() {
 }
 
 /**
- * The second click of a double click neither undoes the first, nor hits what has come under the pointer.
- * @param {MouseEvent} e
- */
-function dropSecondClick(e) {
-  if (e.detail < 2 || reduced()) return;
-  if (!isPlaying && !isWithin(e, "#play")) return;
-  e.preventDefault();
-  e.stopPropagation();
-}
-
-/**
- * Any key pauses, except those that move to a control and use it. The browser still gets the key, but
- * the page's shortcuts do not.
+ * Any key pauses, except those that move to a control and use it. It then has its usual effect, unless that is to play.
  * @param {KeyboardEvent} e
  */
 function pauseByKey(e) {
-  if (!isPlaying || isWithin(e, "#pace") || /^(Tab|Shift|Control|Alt|Meta)$/.test(e.key)) return;
-  if (e.key === "Enter" && isWithin(e, "a, button, summary") || e.key === " " && isWithin(e, "button, summary")) return;
-  if (e.key === " ") e.preventDefault(); // it would scroll the step away
-  e.stopPropagation();
+  if (e.key === "Escape") withdraw(button());
+  if (!isPlaying || e.repeat || /^(Tab|Shift|Control|Alt|Meta)$/.test(e.key)) return;
+  if (isForControl(e) && isWithin(e, "#pace, button, summary")) return;
+  if (e.key === "Enter" && isWithin(e, "a, button, summary")) return;
+  const isPlayKey = e.key === " " || shortcutOf(e) === "k";
+  if (isPlayKey && !e.ctrlKey && !e.metaKey) e.preventDefault();
   pause();
 }
 
-function toggle() {
+/** Pause never waits for other inputs. */
+function pressButton() {
   if (isPlaying) pause();
-  else start();
+  else enqueue({ act: toggle, find: button, overtakes: waitsForEngine });
 }
 
-function start() {
-  if (moves.at().length === null) { // the page that was asked for will say it
-    setPlaying(true);
-    onArrival = () => {
-      timer = setTimeout(start);
-    };
-  } else if (goal) resume();
+function toggle() {
+  if (isPlaying || !button()) pause();
+  else if (goal) resume();
   else begin();
+}
+
+/**
+ * @param {number} step
+ * @param {"playback" | "page"} kind
+ * @param {boolean} isFirst only the first step adds to the history
+ */
+function goTo(step, kind, isFirst) {
+  const position = at(newestPosition(), step, true);
+  navigate({ url: position.url, kind, history: isFirst ? "push" : "replace", position });
 }
 
 /** Plays on to the goal, or from the start. */
 function resume() {
   setPlaying(true);
-  if (moves.at().step < goal) return next();
+  if (newestPosition().step < goal) return next();
   skipsKnown = false;
   show(0, false);
 }
@@ -155,16 +141,16 @@ export function playTo(step, opening) {
 }
 
 function begin() {
-  const { step, length } = moves.at();
+  const { step, length } = newestPosition();
   setPlaying(!reduced());
   if (!reduced()) show(step >= length || (step === 0 && hasNewPremise()) ? 0 : stepPast(step, 1, skips()), true);
-  else moves.to(Math.min(stopPast(step >= length ? 0 : step, 1, length), lastStep()), true);
+  else goTo(Math.min(stopPast(step >= length ? 0 : step, 1, length), lastStep()), "page", true);
 }
 
 /** Returns the step at which Play is going to stop, as far as the page tells. */
 function lastStep() {
   const failure = Number(button()?.dataset.breaks);
-  return Math.min(goal || failure || Infinity, moves.at().length);
+  return Math.min(goal || failure || Infinity, newestPosition().length);
 }
 
 /** @param {number} step */
@@ -172,7 +158,7 @@ const isRest = (step) => step === 0 || step >= lastStep() || (isKeyEvent(step) &
 
 /** Reports whether a key event that the reader knows is among the steps that pass now. */
 function skipsKeyEvent() {
-  const { step, length } = moves.at();
+  const { step, length } = newestPosition();
   return [stopPast(step + 1, -1, length), stopPast(step - 1, 1, length)].some((stop) => lists("known", stop));
 }
 
@@ -208,12 +194,12 @@ function show(first, isFirst) {
   if (isRest(step)) onArrival = rest; // so a slow network takes nothing of it
   else wait(time);
   askedAt = performance.now();
-  moves.to(step, isFirst);
+  goTo(step, "playback", isFirst);
   mark();
 }
 
 function rest() {
-  const { step } = moves.at();
+  const { step } = newestPosition();
   if (isFinished()) finish();
   else if (isKeyEvent(step) && hasRoutine()) wait(headlineTime());
   else {
@@ -243,17 +229,17 @@ function wait(time) {
 }
 
 function next() {
-  const { step, waits } = moves.at();
+  const { step } = newestPosition();
   endPremise();
   if (!button()) endPlay(); // it is another page
-  else if (waits) onArrival = () => wait(0);
+  else if (pendingRequest()) onArrival = () => wait(0);
   else if (isFinished()) finish();
   else show(Math.min(stepPast(step, 1, skips()), lastStep()), false);
 }
 
 /** Reports whether the step that is shown is the one at which Play was to stop. */
 function isFinished() {
-  const { step, length } = moves.at();
+  const { step, length } = newestPosition();
   if (step >= Math.min(goal || length, length)) return true;
   if (goal || step === 0) return false;
   return !!document.querySelector("#view .lines .at-violation");
@@ -270,7 +256,7 @@ function finish() {
 export function arrived() {
   mark();
   if (passes) showPassing(skipsKnown && skipsKeyEvent());
-  if (moves.at().waits) return;
+  if (pendingRequest()) return;
   delete root.dataset.watch; // theme.js has hidden the end of the run
   if (askedAt) lag = performance.now() - askedAt;
   askedAt = 0;
@@ -280,9 +266,9 @@ export function arrived() {
 }
 
 /** Stops where it is, and keeps the goal. */
-export function pause() {
+function pause() {
   if (!isPlaying) return;
-  if (passes && !moves.at().waits) moves.redraw();
+  if (passes && !pendingRequest()) redraw();
   setPlaying(false);
 }
 
@@ -309,7 +295,7 @@ function setPlaying(plays) {
 
 /** Shows the state of Play, of which the page that comes in says nothing. */
 function mark() {
-  const play = button(), { step, length } = moves.at();
+  const play = button(), { step, length } = newestPosition();
   root.toggleAttribute("data-plays", isPlaying);
   root.toggleAttribute("data-narrates", isPlaying && hasRoutine());
   root.toggleAttribute("data-passing", passes);

@@ -1,5 +1,6 @@
 // Ties the rest of the page to the timeline: a click on a value shows its history there, and pointing
 // at a row of the story marks its event.
+import { enqueue } from "./navigation.js";
 
 /**
  * Returns the key, without its component, of the value that a click has hit.
@@ -14,15 +15,20 @@ function clickedValue(target) {
   return (cell ?? value ?? key)?.replace(/^[^/]*\//, "");
 }
 
-addEventListener("click", ({ target }) => {
-  const key = target instanceof Element && clickedValue(target);
-  const isOffered = document.getElementById("open-histories")?.offsetWidth; // not to a student who follows a class
-  if (!key || !isOffered || getSelection()?.toString()) return;
+/** @param {string} key */
+function toggleHistory(key) {
   const isShown = document.getElementById("close-history")?.dataset.replaces === key;
   const button = Object.assign(document.createElement("button"), { name: "to", value: `history.${isShown ? "" : key}` });
   document.getElementById("run")?.append(button);
   button.click();
   button.remove();
+}
+
+addEventListener("click", ({ target }) => {
+  const key = target instanceof Element && clickedValue(target);
+  const isOffered = document.getElementById("open-histories")?.offsetWidth; // not to a student who follows a class
+  if (!key || !isOffered || getSelection()?.toString()) return;
+  enqueue({ act: () => toggleHistory(key) });
 });
 
 /** @param {Event} event */

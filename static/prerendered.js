@@ -13,6 +13,15 @@ const maxSilence = 30000; // milliseconds; a worker that stops may leave a reque
 /** Reports whether this is a written page whose engine is still loading. */
 export const awaitsEngine = () => Boolean(dataset.site) && dataset.site !== "engine" && !dataset.engine;
 
+/** Reports whether the step that was asked for last is not prerendered, and the engine is still missing. */
+export const waitsForEngine = () => dataset.waiting === "press";
+
+/**
+ * Reports whether a control would end that wait, because it leads to a prerendered page.
+ * @param {Element | null | undefined} control
+ */
+export const skipsEngine = (control) => waitsForEngine() && !!control?.matches("#play, a[href*='/walk/']");
+
 /** Reports whether this page only stands in for that of its address, which site.js is going to load. */
 export const isPlaceholder = () => dataset.waiting === "page";
 

@@ -2,17 +2,24 @@
 // A second window of this browser has the whole page, and follows.
 import { showPanel } from "./details.js";
 import { fit } from "./fit.js";
-import { popped, shortcutOf } from "./keys.js";
-import { recall, remember, root, view } from "./page.js";
+import { isForControl } from "./focus.js";
+import { shortcutOf } from "./keys.js";
+import { enqueue, navigate, shownPage } from "./navigation.js";
+import { popped, recall, remember, root, view } from "./page.js";
+import { skipsEngine } from "./prerendered.js";
+import { remoteInput } from "./remote.js";
 import { showSlide } from "./slides.js";
+import { stepInput } from "./steps.js";
 
 const key = "viz.present", notes = "viz-notes";
 const channel = new BroadcastChannel(key), speaker = new BroadcastChannel(notes);
 
 const presents = () => "present" in root.dataset;
 
-// presenting listens. follow has the page go to an address.
-export function presenting(follow) {
+const follow = (url) => url !== shownPage().url && navigate({ url, kind: "page", history: "replace" });
+
+// presenting listens.
+export function presenting() {
   root.toggleAttribute("data-present", recall(key, "sessionStorage") === 1 && name !== notes);
   addEventListener("click", (e) => {
     if (e.target.closest?.("#present,#unpresent")) toggle();
@@ -20,10 +27,8 @@ export function presenting(follow) {
   });
   addEventListener("click", uncover, true);
   addEventListener("keydown", (e) => {
-    if (!presents() || e.ctrlKey || e.metaKey || e.altKey || uncover(e) || e.target.closest?.("input,select,textarea")) return;
-    const press = { PageDown: ["[aria-keyshortcuts~=n]", "#go-forward"], PageUp: ["#slide-before", "#turn-previous", "#go-back"] }[e.key];
-    if (e.key === "PageUp" && view().querySelector(".posed") && view().querySelector("#go-back.nowhere")) returnToLesson(follow);
-    else if (press) press.some((at) => view().querySelector(at)?.click() ?? !!view().querySelector(at));
+    if (!presents() || e.ctrlKey || e.metaKey || e.altKey || uncover(e) || isForControl(e)) return;
+    if (e.key === "PageDown" || e.key === "PageUp") enqueue(pageInput(e));
     else if (shortcutOf(e) === "b" || e.key === ".") root.toggleAttribute("data-blank");
     else return;
     e.preventDefault();
@@ -38,6 +43,22 @@ export function presenting(follow) {
     root.dataset.notes = "1";
     channel.addEventListener("message", (e) => follow(e.data));
   }
+}
+
+// pageInput is Page Down or Page Up.
+function pageInput({ key, repeat }) {
+  const goesOn = key === "PageDown", step = stepInput(goesOn ? "forward" : "back");
+  const controls = goesOn ? ["[aria-keyshortcuts~=n]", "#go-forward"] : ["#slide-before", "#turn-previous", "#go-back"];
+  const find = () => controls.map((control) => view().querySelector(control)).find(Boolean);
+  const leavesChallenge = () => !goesOn && view().querySelector(".posed") && view().querySelector("#go-back.nowhere");
+  return remoteInput({
+    ...step,
+    act: () => (leavesChallenge() ? returnToLesson() : find()?.click()),
+    find,
+    overtakes: () => skipsEngine(find()) || step.overtakes(),
+    isGrouped: !view().dataset.chapter,
+    isRepeat: repeat,
+  });
 }
 
 // uncover spends a key or a click on ending the blank or the join screen, and reports whether it has.
@@ -56,7 +77,7 @@ function uncover(e) {
 let lastChapter = ""; // its address; a class keeps its own
 
 // returnToLesson goes from a challenge to the chapter before it, if there was one.
-function returnToLesson(follow) {
+function returnToLesson() {
   if ("at" in root.dataset) document.querySelector("#to-lesson:not([hidden])")?.click();
   else if (lastChapter) follow(lastChapter);
 }

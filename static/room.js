@@ -4,17 +4,17 @@
 // somebody is done. The address of such a page is that of the class, so a reload leads back to it.
 import { changed, describeSplit, draw, judge, mark, offered, orders, sum, votedWords } from "./votes.js";
 import { stop } from "./chapter.js";
+import { connect, send } from "./connection.js";
 import { markLesson, needsLoading, offerLesson, stayInClass } from "./course.js";
 import { openTab, openTabID } from "./details.js";
 import { fit } from "./fit.js";
 import { lost, watch } from "./lost.js";
 import { describeMarks, drawMarks, isMarking, markable, markedWords, showMarks, toggled } from "./marks.js";
-import { recall, remember, root, view } from "./page.js";
+import { enqueue, navigate, pendingRequest, shownPage, take } from "./navigation.js";
+import { inRoom, recall, remember, root, view } from "./page.js";
 
 const speaker = new BroadcastChannel("viz-notes"); // the notes show the votes that the class must not see yet
 const presents = "presents" in root.dataset;
-
-export const inRoom = "at" in root.dataset;
 
 let shows = root.dataset.at, revision = +root.dataset.revision; // of the room
 let free = false; // the reader looks around
@@ -25,11 +25,12 @@ let tally = {}; // who is there, and what they have chosen
 let chosen = null; // the reader's vote
 let was = 0; // the reader's vote on the question whose answer is shown
 let ownVotes; // the reader's votes as the room has them; they may arrive before their step
-let silence; // ends when the server is heard, which is every 20 seconds
 let tab; // the ID of the presenter's open tab, as far as the room knows
 let followed; // the element of that tab, once this page has opened it
-let page; // what the page can do: at, waits, go, take, tell and connect
 
+const here = () => shownPage().url;
+const go = (url) => navigate({ url, kind: "page", history: "replace" });
+const tellRoom = (said) => send({ room: said });
 const path = (url) => url.split("?")[0];
 
 // attemptKey names how far the reader had come when the class left the challenge that it shows.
@@ -41,29 +42,28 @@ const voteOn = (url) => url.replace(/\/s\/[^/?]+/, "$&/vote");
 const revealed = (url) => url.replace(/(\/s\/[^/?]+)\/vote/, "$1");
 
 // isStep reports whether the page shows a step of its own: no chapter, and no challenge.
-const isStep = () => /\/s\/[^/]+(\/vote)?$/.test(path(page.at()));
+const isStep = () => /\/s\/[^/]+(\/vote)?$/.test(path(here()));
 
 // playing reports whether the page is at the challenge that the room shows.
-const playing = () => shows.includes("/challenge/") && path(page.at()) === path(shows);
+const playing = () => shows.includes("/challenge/") && path(here()) === path(shows);
 
 // along reports whether a page shows whatever the room shows.
 export const along = () => inRoom && !presents && !free;
 
-export function room(can) {
-  page = can;
+export function room() {
   if (!inRoom) return;
-  watch(gone, page.connect);
-  stayInClass(page.go);
+  watch(gone, connect);
+  stayInClass();
   keepPlace();
   if (presents) remember("viz.class", location.pathname, "sessionStorage"); // for teach.js
   if (presents) speaker.addEventListener("message", ({ data }) => data.isNew && count());
   addEventListener("toggle", tellTab, true);
   // A phone that was locked may hold a socket on which nothing comes any more.
-  document.addEventListener("visibilitychange", () => document.visibilityState === "visible" && page.connect());
+  document.addEventListener("visibilitychange", () => document.visibilityState === "visible" && connect());
   addEventListener("click", (e) => {
     const id = e.target.closest?.("#room button")?.id;
-    if (id === "vote") return page.waits() || page.go(isVote(page.at()) ? revealed(page.at()) : voteOn(page.at()));
-    if (id === "clear-votes" && !sent && page.tell({ seen: revision, step: shows })) sent = shows;
+    if (id === "vote") return enqueue(voteInput(isVote(here())));
+    if (id === "clear-votes" && !sent && tellRoom({ seen: revision, step: shows })) sent = shows;
     if (id === "return") rejoin();
     if (id !== "leave") return;
     free = true;
@@ -71,42 +71,48 @@ export function room(can) {
   });
 }
 
+// voteInput reveals the vote, or opens one. A second press that has waited finds that done, and does not undo it.
+function voteInput(reveals) {
+  const act = () => isStep() && isVote(here()) === reveals && go(reveals ? revealed(here()) : voteOn(here()));
+  return { act, find: () => document.getElementById("vote") };
+}
+
 // rejoin has a reader who has looked around follow the class again.
 function rejoin() {
   stop();
   free = false;
-  if (page.at() === shows) gone();
-  else page.go(shows);
+  if (here() === shows) gone();
+  else go(shows);
 }
 
 // keepPlace has a reload keep what the room does not know: a step that waits for the server,
 // and how far somebody is in a challenge.
 function keepPlace() {
   const key = `viz.place.${location.pathname}`, kept = recall(key, "sessionStorage");
-  if (kept?.revision === revision) page.go(kept.url);
+  if (kept?.revision === revision) go(kept.url);
   addEventListener("pagehide", () => {
-    const url = page.waits() ?? page.at(), own = url !== shows && (presents || playing());
+    const url = pendingRequest()?.url ?? here(), own = url !== shows && (presents || playing());
     remember(key, own ? { revision, url } : null, "sessionStorage");
   });
 }
 
 // gone is called when the page shows another address, or when the connection has changed.
 export function gone() {
-  if (needsLoading(page.at()) && (!inRoom || page.at() === shows)) return location.reload();
+  if (needsLoading(here()) && (!inRoom || here() === shows)) return location.reload();
   if (!inRoom) return;
   if (presents) {
-    offerLesson(page.at(), page.go);
-    markLesson(page.at());
+    offerLesson(here());
+    markLesson(here());
     tell();
     return count();
   }
-  const hasArrived = lastPath !== path(page.at());
-  lastPath = path(page.at());
+  const hasArrived = lastPath !== path(here());
+  lastPath = path(here());
   if (free && hasArrived && view().dataset.chapter && lastPath === path(shows)) return rejoin();
-  free ||= page.at() !== shows && !playing();
+  free ||= here() !== shows && !playing();
   if (!free && playing() && !mine() && view().querySelector("#outcome[data-result]")) choose(1);
   if (along() && !markable().length) judge(was);
-  if (isVote(page.at())) for (const fold of view().querySelectorAll(".stage .unfold")) fold.checked = true; // any place may decide
+  if (isVote(here())) for (const fold of view().querySelectorAll(".stage .unfold")) fold.checked = true; // any place may decide
   followTab();
   say();
 }
@@ -114,7 +120,7 @@ export function gone() {
 // tellTab has the class open the presenter's tab.
 function tellTab() {
   const id = openTabID();
-  if (presents && id && id !== tab && page.tell({ tab: id })) tab = id;
+  if (presents && id && id !== tab && tellRoom({ tab: id })) tab = id;
 }
 
 // followTab opens the presenter's tab, once. A follower may then choose another one.
@@ -132,7 +138,7 @@ const mine = () => (chosen?.seen === revision ? chosen.vote : 0);
 
 function choose(vote) {
   chosen = { seen: revision, vote };
-  page.tell(chosen); // or with the next socket
+  tellRoom(chosen); // or with the next socket
 }
 
 // restoreVotes takes over the votes that the room has sent, and reports whether they are for its step.
@@ -152,30 +158,14 @@ export function joined() {
     tell();
     tellTab();
   }
-  if (mine()) page.tell(chosen);
-  else if (was) page.tell({ seen: revision, was });
-}
-
-// unpack returns a message of the class as text. What follows its head was deflated once for all.
-export async function unpack(data) {
-  const cut = new Uint8Array(data).indexOf(10) + 1, head = new TextDecoder().decode(data.slice(0, cut));
-  if (cut === data.byteLength) return head;
-  if (!("DecompressionStream" in window)) location.reload(); // Safari 16.0 reads the step as a page
-  const deflated = new Response(data.slice(cut)).body; // Safari aborts the reading of a Blob when a link is followed
-  return head + (await new Response(deflated.pipeThrough(new DecompressionStream("deflate-raw"))).text());
+  if (mine()) tellRoom(chosen);
+  else if (was) tellRoom({ seen: revision, was });
 }
 
 // tell has the room show where the presenter is: one step at a time, and the newest next.
 function tell() {
-  if (sent || page.at() === shows || playing()) return;
-  if (page.tell({ seen: revision, step: page.at() })) sent = page.at();
-}
-
-// alive is called for each message, and for each socket that is to open. If nothing comes for
-// long, the connection is lost.
-export function alive() {
-  clearTimeout(silence);
-  if (inRoom) silence = setTimeout(page.connect, 45000);
+  if (sent || here() === shows || playing()) return;
+  if (tellRoom({ seen: revision, step: here() })) sent = here();
 }
 
 // heard takes a message of the room.
@@ -203,10 +193,10 @@ export function heard({ room, url }, html) {
   }
   if (!html && !room.own) return location.reload(); // this server cannot show it, and says why
   if (!presents && room.revision === revision && url === shows) { // the same step, with its outlook
-    if (along() && page.at() === shows && !page.waits()) page.take(url, html, true);
+    if (along() && here() === shows && !pendingRequest()) take(url, html, true);
     return;
   }
-  if (playing()) remember(attemptKey(), page.at(), "sessionStorage");
+  if (playing()) remember(attemptKey(), here(), "sessionStorage");
   const to = room.own ? (sent ?? shows) : url, last = mine() || was;
   const showsResult = isVote(shows) ? to === revealed(shows) : path(to) === path(shows) && to.includes("?answer=");
   was = showsResult && cellOf(to) === cellOf(shows) ? last : 0;
@@ -216,19 +206,19 @@ export function heard({ room, url }, html) {
   sent = null;
   root.dataset.socket = root.dataset.socket.replace(/\d*$/, revision);
   if (room.own) gone(); // who presses quickly is further on already
-  else if (presents || along()) page.take(url, html);
+  else if (presents || along()) take(url, html);
   else say("The class has moved on. You are exploring on your own.");
   const attempt = recall(attemptKey(), "sessionStorage");
-  if (along() && attempt) page.go(attempt);
+  if (along() && attempt) go(attempt);
 }
 
 // keepsVote takes a press while a vote is open, and reports whether it has. The teacher's Back, Next
 // and events lead to the vote on their step. A follower stays where the vote is.
 export function keepsVote(control) {
-  if (!inRoom || !isVote(page.at()) || free) return false;
+  if (!inRoom || !isVote(here()) || free) return false;
   const next = control?.getAttribute("href") ?? "";
   if (!presents) say("The vote is open. Choose an event.");
-  else if (isVote(next) && !page.waits()) page.go(next);
+  else if (isVote(next)) go(next);
   return true;
 }
 
@@ -264,8 +254,8 @@ function markCell(mark) {
 // is shown only with the answer, or when the vote is revealed.
 function count() {
   const { followers = 0, votes = [], before = [] } = tally;
-  const now = tally.revision === revision && (page.at() === shows || playing()), all = now ? sum(votes) : 0;
-  const isOpen = isVote(page.at()), button = document.getElementById("vote");
+  const now = tally.revision === revision && (here() === shows || playing()), all = now ? sum(votes) : 0;
+  const isOpen = isVote(here()), button = document.getElementById("vote");
   const isAsking = followers > 0 && (view().querySelector("#ask, #orders") || isMarking());
   const of = Math.max(followers, all); // who has voted may be gone
   write("present-now",

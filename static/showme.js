@@ -1,6 +1,7 @@
 // Links that play a way, such as "Show me" and "Now with the patch". For as long as the page stays on
 // that way, one press takes it back.
 import { showOpening } from "./caption.js";
+import { navigate, shownPage } from "./navigation.js";
 import { playTo } from "./player.js";
 import { withStep } from "./stepaddress.js";
 
@@ -16,17 +17,16 @@ const withoutStep = (address) => address.replace(droppedNote, "").replace(/([?&]
  * Plays the way of a pressed link, if it has one.
  * @param {HTMLElement} link
  * @param {string} harm the address to which it leads
- * @param {string} here the address that is shown
- * @param {(address: string) => void} go asks for an address
  * @returns {boolean} whether it has dealt with the press
  */
-export function showWay(link, harm, here, go) {
+export function showWay(link, harm) {
   const { playsFrom, playsTo, opening } = link.dataset;
   if (!playsFrom || !playsTo) return false;
   const way = withoutStep(harm);
   const plays = +playsTo > +playsFrom && !matchMedia("(prefers-reduced-motion: reduce)").matches;
-  go(plays ? withStep(harm, +playsFrom) + (harm.match(droppedNote) ?? "") : harm);
-  detour = { back: here, way, start: harm, opening };
+  const url = plays ? withStep(harm, +playsFrom) + (harm.match(droppedNote) ?? "") : harm;
+  navigate({ url, kind: "page", history: "push" });
+  detour = { back: shownPage().run, way, start: harm, opening };
   if (plays) playTo(+playsTo, opening);
   return true;
 }

@@ -211,7 +211,7 @@
     handOver();
   }
 
-  /** On a step page app.js takes this over, because it knows what is wanted and what is playing. */
+  /** On a step page navigation.js takes this over, because it knows what is wanted and what is playing. */
   function loadNewVersion() {
     const isUnhandled = dispatchEvent(new Event("outdated", { cancelable: true }));
     if (isUnhandled) location.reload();
@@ -229,7 +229,7 @@
     kept = undefined;
   }
 
-  /** What the reader has asked for too early. app.js keeps steps itself. @type {(() => void) | undefined} */
+  /** What the reader has asked for too early. navigation.js keeps steps itself. @type {(() => void) | undefined} */
   let kept;
 
   /**
@@ -255,6 +255,12 @@
     }, true);
   }
 
+  /** Says why the engine is missing, and has navigation.js drop the inputs that wait for it. @param {string} sentence */
+  function fail(sentence) {
+    show({ hasFailed: true, sentence });
+    dispatchEvent(new Event("engine-failed"));
+  }
+
   /**
    * Runs a task until it succeeds, or until the reader has to be asked.
    * @param {() => Promise<void>} task
@@ -264,8 +270,8 @@
       try {
         return await task();
       } catch (error) {
-        if (error instanceof Problem) return show({ hasFailed: true, sentence: error.message });
-        if (++failures >= maxAttempts) return show({ hasFailed: true, sentence: error instanceof Silence ? sentences.silent : sentences.interrupted });
+        if (error instanceof Problem) return fail(error.message);
+        if (++failures >= maxAttempts) return fail(error instanceof Silence ? sentences.silent : sentences.interrupted);
         await new Promise((resolve) => setTimeout(function attemptIsDue() { resolve(undefined); }, firstPause * 2 ** (failures - 1)));
       }
     }

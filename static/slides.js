@@ -1,6 +1,7 @@
 // Present shows a long chapter as two slides, so that its type stays large: first its text, and then its
 // code or its question about another system. Back and Next turn them before they leave the chapter.
 import { fit } from "./fit.js";
+import { isBehind } from "./navigation.js";
 import { root } from "./page.js";
 
 /** @type {string | undefined} the text that has given way to its second slide */
@@ -39,6 +40,7 @@ function labelNext() {
 /** @param {MouseEvent} e */
 function turnSlide(e) {
   if (!root.dataset.slide || !(e.target instanceof Element)) return;
+  if (isBehind()) return; // the click comes again at its turn
   const isNext = e.target.closest(".turns > .forth");
   retraced = !turned && e.target.id === "slide-before" ? text() : undefined;
   if (isNext && isSlideAhead()) turned = text();

@@ -1,9 +1,9 @@
 // Dragging along the strips of a moved event, and the arrow keys. Both only choose among the links of the moments.
+import { click } from "./locate.js";
+import { pendingRequest } from "./navigation.js";
 
 /** @type {Element | null} The strip on which the pointer went down. */
 let dragged = null;
-/** The link that was chosen last, while its page has not arrived. */
-let chosen = "";
 
 /** @param {Element | null | undefined} strip */
 const momentsOf = (strip) => [...(strip?.querySelectorAll("[data-moment]") ?? [])];
@@ -11,21 +11,20 @@ const momentsOf = (strip) => [...(strip?.querySelectorAll("[data-moment]") ?? []
 /** @param {Element | undefined} link */
 const hrefOf = (link) => link?.getAttribute("href") ?? "";
 
+/** Reports whether the page of another moment is on its way. */
+export const isMovingEvent = () => pendingRequest()?.kind === "moment";
+
+export const hasStrips = () => currentMoment() !== undefined;
+
 function currentMoment() {
   const all = momentsOf(document.getElementById("schedule"));
-  const isUnderWay = document.documentElement.dataset.busy?.includes("step");
-  return all.find((link) => isUnderWay && hrefOf(link) === chosen) ?? all.find((link) => link.hasAttribute("aria-current"));
+  return all.find((link) => isMovingEvent() && hrefOf(link) === pendingRequest()?.url) ?? all.find((link) => link.hasAttribute("aria-current"));
 }
 
 /** @param {Element | undefined} link */
 export function choose(link) {
-  if (!link || hrefOf(link) === hrefOf(currentMoment())) return;
-  chosen = hrefOf(link);
-  follow(link);
+  if (link && hrefOf(link) !== hrefOf(currentMoment())) click(link);
 }
-
-/** @param {Element} link one in an SVG, which has no click() */
-export const follow = (link) => link.dispatchEvent(new MouseEvent("click", { bubbles: true, cancelable: true }));
 
 /**
  * Returns the moment of a strip that is nearest to a position in the window.
@@ -56,24 +55,23 @@ export function blockAt(strip, x) {
 }
 
 /**
- * Moves the event by an arrow key, and reports whether the page has strips for that.
+ * Moves the event by an arrow key.
  * @param {string} key
  */
 export function moveByKey(key) {
   const current = currentMoment();
-  if (!current || !key.startsWith("Arrow")) return false;
+  if (!current) return;
   const strip = current.closest(".moments");
   if (key === "ArrowUp" || key === "ArrowDown") {
     const { left, width } = current.getBoundingClientRect();
     choose(momentAt(key === "ArrowUp" ? strip?.previousElementSibling : strip?.nextElementSibling, left + width / 2));
-    return true;
+    return;
   }
   const ahead = key === "ArrowLeft" ? momentsOf(strip).reverse() : momentsOf(strip);
   const next = ahead.slice(ahead.indexOf(current)).find((link) => hrefOf(link) !== hrefOf(current));
   const block = strip?.querySelector("[data-blocked]:focus");
   if (next && !block) choose(next);
   else focusNeighbour(block ?? current, key === "ArrowLeft" ? -1 : 1);
-  return true;
 }
 
 /**

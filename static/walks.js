@@ -1,15 +1,17 @@
 // Ways between a walkthrough in a link and the other pages: back to the note that the reader has
 // left, into a copy of the notes, and with a class to any walkthrough.
 import { change, countOf, draftHomes, element, home, load, part, replace, review } from "./drafts.js";
+import { navigate } from "./navigation.js";
 import { recall, remember, say } from "./page.js";
-
-/** @typedef {{visit: (url: string) => void, edit: (note: number) => void}} Page */
 
 const notesFragment = "#notes=";
 const leftKey = "viz.note.left";
 
-/** @type {Page} */
-let page;
+/** @type {(note: number) => void} */
+let editNote;
+
+/** Shows an address, and takes a class along. @param {string} url */
+export const visit = (url) => navigate({ url, kind: "page", history: "push" });
 
 const packedNotes = () => /** @type {HTMLInputElement | null} */ (document.querySelector("#turn [name=text]"))?.value;
 
@@ -40,8 +42,8 @@ async function copyNotes(adds, text = packedNotes() ?? "", shown = shownNote() -
     if (adds) change((notes) => notes.push(...answer.notes));
     else replace(answer.notes);
     remember(leftKey, null, "sessionStorage");
-    page.edit(before + shown);
-    page.visit(answer.stops[shown].href);
+    editNote(before + shown);
+    visit(answer.stops[shown].href);
   } catch (error) {
     say(`No copy was made. ${/** @type {Error} */ (error).message}`);
   }
@@ -91,15 +93,15 @@ async function pastedPath(form) {
 async function takeClass(path) {
   part("course-says").textContent = "";
   try {
-    page.visit(await path);
+    visit(await path);
   } catch (error) {
     part("course-says").textContent = /** @type {Error} */ (error).message;
   }
 }
 
-/** @param {Page} can */
-export function watchWalks(can) {
-  page = can;
+/** @param {(note: number) => void} edit opens the editor at a note */
+export function watchWalks(edit) {
+  editNote = edit;
   // Saved notes that are too long for a link come behind a #. An earlier draft goes on the shelf.
   if (location.hash.startsWith(notesFragment) && part("my-notes")) {
     const text = location.hash.slice(notesFragment.length);

@@ -133,8 +133,9 @@ func (r *Run) addressForm() page.AddressForm {
 }
 
 // scriptAttributes returns the data attributes for the page's script. They always have the last step drawn. Where
-// they apply, they also have the URL to poll for the answer to a question, a flag for a pending search, the length
-// of the tail, the address of the steps that Play adds, and p.StepURL.
+// they apply, they also have the URL to poll for the answer to a question, a flag for a pending search and another
+// one if Next depends on it, the first step of a task, the length of the tail, the address of the steps that Play
+// adds, and p.StepURL.
 func (p *Page) scriptAttributes() templ.Attributes {
 	a := templ.Attributes{"data-drawn": fmt.Sprint(p.position.lastDrawn())}
 	if p.Query != nil && p.Query.Again != "" {
@@ -142,6 +143,12 @@ func (p *Page) scriptAttributes() templ.Attributes {
 	}
 	if p.hasPendingSearch() {
 		a["data-pending"] = true
+	}
+	if p.hasPendingSearch() && p.position.mayFollowCounterexample() {
+		a["data-next-pending"] = true
+	}
+	if first := p.position.firstReachable(); first > 0 {
+		a["data-first-step"] = fmt.Sprint(first)
 	}
 	if tail := p.Timeline.last - p.Timeline.runLength; tail > 0 {
 		a["data-tail"] = fmt.Sprint(tail)

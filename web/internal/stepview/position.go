@@ -5,6 +5,7 @@ import (
 
 	"github.com/a-h/templ"
 
+	"interleave/engine/analysis"
 	"interleave/web/internal/page"
 	"interleave/web/internal/places"
 )
@@ -69,14 +70,31 @@ func (p position) stepControl(step int, class string, attributes templ.Attribute
 	return page.Control(p.link(step), class, attributes)
 }
 
+// firstReachable returns the first step to which the reader can go back. The events that set a task up cannot be
+// taken back.
+func (p position) firstReachable() int {
+	if task := p.run.challenge; places.IsTask(task) {
+		return min(p.step, len(task.Events))
+	}
+	return 0
+}
+
+// mayFollowCounterexample reports whether a search decides which event Next takes. That is so after the last event
+// of a reader's own run, until the run has failed. A prepared run goes on with its tail.
+func (p position) mayFollowCounterexample() bool {
+	r := p.run
+	if !r.offers(withOutlooks) || p.step != p.runLength {
+		return false
+	}
+	isPrepared := !r.isOwn && p.runLength > 0
+	hasFailed := r.forecast.At(p.step) == analysis.Harm
+	return !isPrepared && !hasFailed
+}
+
 // linkIfReachable returns the link to step n. It is unset if n is the step shown or does not exist.
 func (p position) linkIfReachable(n int) page.Link {
-	task := p.run.challenge
-	if n < 0 || n > p.last || n == p.step {
+	if n < p.firstReachable() || n > p.last || n == p.step {
 		return page.Link{}
-	}
-	if places.IsTask(task) && n < min(p.step, len(task.Events)) {
-		return page.Link{} // the events that set a task up cannot be taken back
 	}
 	return p.link(n)
 }

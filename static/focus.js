@@ -1,0 +1,25 @@
+// Whether a key belongs to the control that has the focus, or to the page's shortcuts. A click leaves the focus
+// on a control, although the reader never meant to give it the keyboard. Only Tab does that.
+
+const textFields = "textarea, [contenteditable], input:not([type=checkbox], [type=radio], [type=range])";
+const choices = "select, input:not([type=checkbox])";
+const pressables = "button, summary, input, select";
+
+let isFromPointer = false;
+addEventListener("pointerdown", () => { isFromPointer = true; }, true);
+addEventListener("keydown", ({ key }) => { isFromPointer &&= key !== "Tab"; }, true);
+
+/** @param {Event} event @param {string} selector */
+const isWithin = ({ target }, selector) => target instanceof Element && target.closest(selector) !== null;
+
+/** Reports whether a key is for the control that has the focus. @param {KeyboardEvent} event */
+export function isForControl(event) {
+  if (isWithin(event, textFields)) return true;
+  if (isFromPointer) return false;
+  return isWithin(event, event.key === " " ? `${pressables}, #side` : choices); // Space scrolls the panel
+}
+
+/** Keeps Space from pressing a control again that the reader has only clicked. @param {KeyboardEvent} event */
+export function ignoreStraySpace(event) {
+  if (event.key === " " && !isForControl(event) && isWithin(event, pressables)) event.preventDefault();
+}

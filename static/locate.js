@@ -1,0 +1,35 @@
+// Finding a control again on a later page. Morphing may have replaced its element, or reused it for another control.
+
+/** Places that hold another control at each step, or a disabled one. The reader aims at the place. */
+export const places = ".event-slot, #go-back, #go-forward, .turns > .previous, .turns > .forth";
+
+/** Returns what tells a control without an ID from its neighbours. @param {Element} control */
+function nameOf(control) {
+  const names = ["aria-label", "data-moment", "data-blocked", "data-step", "value"].map((name) => control.getAttribute(name));
+  return names.find((name) => name !== null) ?? control.textContent;
+}
+
+/**
+ * Returns a function that finds a control, or its place, on the page that is shown by then.
+ * @param {Element} control
+ * @returns {() => Element | null}
+ */
+export function locate(control) {
+  const turn = [".turns > .previous", ".turns > .forth"].find((selector) => control.matches(selector));
+  if (turn) return () => document.querySelector(turn);
+  const { id } = control.closest(places) ?? control;
+  if (id) return () => document.getElementById(id);
+  const scope = control.closest("[id]")?.id ?? "", name = nameOf(control), tag = control.localName;
+  const namesakes = () => [...(document.getElementById(scope)?.querySelectorAll(tag) ?? [])].filter((other) => nameOf(other) === name);
+  const index = namesakes().indexOf(control);
+  return () => namesakes()[index] ?? null;
+}
+
+/**
+ * Clicks a control, or what a slot holds. An idle slot does nothing.
+ * @param {Element | null} control
+ */
+export function click(control) {
+  const target = control?.matches(".event-slot") ? control.firstElementChild : control;
+  target?.dispatchEvent(new MouseEvent("click", { bubbles: true, cancelable: true })); // a link in an SVG has no click()
+}

@@ -187,7 +187,7 @@ func (f *Forecast) describeActs() string {
 // without a full stop.
 func (f *Forecast) StopLine() string {
 	switch {
-	case f.Stop == AtRest && f.wording.noElection != "" && f.awaitsElection():
+	case f.wording.noElection != "" && f.stopsForElection():
 		return f.wording.noElection
 	case f.Stop == AtRest:
 		return engine.Standstill.Says(0, 0)
@@ -203,6 +203,18 @@ func (f *Forecast) StopLine() string {
 		return fmt.Sprintf(sayRestless, maxFairEvents)
 	}
 	return sayModelFails
+}
+
+// stopsForElection reports whether the tail ends only because nobody starts an election. That is also so if a bound
+// forbids the election, or if a client keeps retrying meanwhile.
+func (f *Forecast) stopsForElection() bool {
+	switch f.Stop {
+	case AtRest:
+		return f.finalWait().words == anElection || f.awaitsElection()
+	case InLoop:
+		return f.finalWait().words == anElection
+	}
+	return false
 }
 
 // awaitsElection reports whether the tail ends in a halt that an election would end.

@@ -68,6 +68,16 @@ func TestSlotKeepsItsKind(t *testing.T) {
 	})
 }
 
+// TestElectionTakesAnIdleSlot crashes the leader of the last term that the bound allows, and elects another.
+func TestElectionTakesAnIdleSlot(t *testing.T) {
+	t.Parallel()
+	base, tb := common(t), newTab(t, scriptOn)
+	openLive(tb, base+"/s/hdds-17579?v=crash.on&e=el2.cx2")
+	tb.click(".event-slot>#on-el1-3")
+	tb.wait(`#view[data-step="3"]`)
+	says(t, tb, ".passing", "is now 3")
+}
+
 // TestLabelMovesNothing checks that a label, which comes after its step, leaves all commands where they are.
 func TestLabelMovesNothing(t *testing.T) {
 	t.Parallel()

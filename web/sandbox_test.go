@@ -13,7 +13,7 @@ func TestSandboxLinks(t *testing.T) {
 	for _, c := range []struct{ what, page, id, want string }{
 		{"a crash turns its setting on", "17458?e=a1.a2", "in-cx2", "17458?v=crash.on&e=a1.a2.cx2"},
 		{"a node without buttons has faults", "17579", "in-ct3", "17579?v=cut.on&e=ct3"},
-		{"an election raises the bound on terms", "17579?v=crash.on&e=el2.cx2", "in-el1-3", "17579?v=terms.3.crash.on&e=el2.cx2.el1-3"},
+		{"an election raises the bound on terms", "17579?v=crash.on&e=el2.cx2", "in-el1-3", "17579?v=terms.3.crash.on&e=el2.cx2.el1-3&allowed=terms.3"},
 		{"a challenge has no more faults", "17458/challenge/lesson", "in-cx2", ""},
 		{"a comparison has none", "17458?e=a1.a2&w=patched", "in-cx2", ""},
 		{"Restart is a button", "17458?v=crash.on&e=a1.a2.cx2", "on-rs2", "17458?v=crash.on&e=a1.a2.cx2.rs2"},
@@ -66,6 +66,16 @@ func TestPageSaysWhatAClickHasChanged(t *testing.T) {
 		if !strings.Contains(notice, want) || (notice == "") != (want == "") {
 			t.Errorf("%s has the notice %q, want %q", query, notice, want)
 		}
+	}
+}
+
+func TestPageSaysThatAnElectionRaisedABound(t *testing.T) {
+	const crashed = "v=crash.on&e=el2.cx2"
+	byButton := hrefOf(read(t, "/s/hdds-17579?"+crashed), "on-el1-3")
+	byForm := get(reading(), "/s/hdds-17579/go?"+crashed+"&to=inject.terms.3.el1-3").Header.Get("Location")
+	notice := captures(read(t, byButton), `<div class="passing">(.*?)</div>`)
+	if byButton != byForm || len(notice) != 1 || !strings.Contains(notice[0], "is now 3") {
+		t.Errorf("the button leads to %s, and the form to %s, with the notice %q", byButton, byForm, notice)
 	}
 }
 

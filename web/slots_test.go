@@ -9,12 +9,20 @@ import (
 	"interleave/engine/address"
 )
 
-// slotButton matches the link in a slot: its classes, its target and its content.
-var slotButton = regexp.MustCompile(`(?s)class="event-slot[^>]*><a class="([^"]*)" href="([^"]*)"(.*?)</a>`)
+var (
+	// slotButton matches the link in a slot: its classes, its target and its content.
+	slotButton = regexp.MustCompile(`(?s)class="event-slot[^>]*><a class="([^"]*)" href="([^"]*)"(.*?)</a>`)
+	// markedMenu matches the menu of a node whose button has a sign, and menuEvent matches an event in it like slotButton.
+	markedMenu = regexp.MustCompile(`(?s)class="node-menu"[^>]*><b class="event-label.*?</section>`)
+	menuEvent  = regexp.MustCompile(`(?s)<a class="(event[^"]*)" href="([^"]*)"(.*?)</a>`)
+)
 
-// advisedPress returns where the slot leads that a reader would press to cause the harm.
+// advisedPress returns where the event leads that a reader would press to cause the harm.
 func advisedPress(page string) string {
 	buttons := slotButton.FindAllStringSubmatch(page, -1)
+	for _, menu := range markedMenu.FindAllString(page, -1) {
+		buttons = append(buttons, menuEvent.FindAllStringSubmatch(menu, -1)...)
+	}
 	for _, sign := range []string{"event-label harms", "event-label towards", "event-label example", "planned"} {
 		for _, b := range buttons {
 			if strings.Contains(b[1]+b[3], sign) {
@@ -25,7 +33,7 @@ func advisedPress(page string) string {
 	return ""
 }
 
-// TestLabelsLeadToHarm begins with the empty run in the settings of each report, and opens no menu.
+// TestLabelsLeadToHarm begins with the empty run in the settings of each report, and opens only menus with a sign.
 func TestLabelsLeadToHarm(t *testing.T) { testLabelsLeadToHarm(t, listed()[:1]) }
 
 func testLabelsLeadToHarm(t *testing.T, cases []*engine.Scenario) {
@@ -36,7 +44,7 @@ func testLabelsLeadToHarm(t *testing.T, cases []*engine.Scenario) {
 		for page := read(t, at); !strings.Contains(page, `class="verdict bad`); page = read(t, at) {
 			next := advisedPress(page)
 			if presses++; next == "" || presses > maxPresses {
-				t.Errorf("%s: no slot leads to the harm after %d presses", at, presses)
+				t.Errorf("%s: no sign leads to the harm after %d presses", at, presses)
 				break
 			}
 			at = next

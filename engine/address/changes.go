@@ -2,11 +2,15 @@ package address
 
 import (
 	"fmt"
+	"regexp"
 	"strconv"
+
+	"interleave/engine"
 )
 
 // The keys of the notes on what a click has done besides leading to an address.
 const (
+	allowedKey  = "allowed"
 	droppedKey  = "dropped"
 	replayedKey = "replayed"
 )
@@ -35,6 +39,20 @@ func ReplayedNote(step int) string { return replayedKey + "=" + strconv.Itoa(ste
 func describeReplay(value string) string {
 	if step, _ := strconv.Atoi(value); step > 0 {
 		return fmt.Sprintf("Replayed from the start with this version. The run has changed from step %d on.", step)
+	}
+	return ""
+}
+
+// AllowedNote returns the part of a query that makes the page say that a setting was changed to allow an election.
+func AllowedNote(change engine.Assignment) string {
+	return allowedKey + "=" + change.Key + "." + change.Choice
+}
+
+var settingAndChoice = regexp.MustCompile(`^([\w-]{1,24})\.([\w-]{1,24})$`)
+
+func describeAllowedElection(value string) string {
+	if m := settingAndChoice.FindStringSubmatch(value); m != nil {
+		return fmt.Sprintf("To allow this election, the setting “%s” is now %s.", m[1], m[2])
 	}
 	return ""
 }

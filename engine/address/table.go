@@ -84,6 +84,7 @@ var partTable = []queryPart{
 		readWalk: (*Chapter).readGuess, writeWalk: func(c Chapter) string { return c.Guess }},
 	{Key: Key{Key: takenKey}, note: func(value string) string { return TakenOff(parseTaken(value)) }},
 	{Key: Key{Key: drawnKey}, note: describeRandomEvents},
+	{Key: Key{Key: allowedKey}, note: describeAllowedElection},
 	{Key: Key{Key: droppedKey}, note: describeDroppedBranch},
 	{Key: Key{Key: replayedKey}, note: describeReplay},
 	{Key: Key{Key: fileMismatchKey}, note: func(value string) string { return parseOtherwise(value).String() }},

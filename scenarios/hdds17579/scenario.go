@@ -122,7 +122,8 @@ func questions() []engine.Question {
 var eventKinds = []engine.EventKind{
 	{Actions: []string{"write"}, Idle: "write", Widest: "write w3 to om2"},
 	{Actions: []string{"read"}, Idle: "read", Widest: "read om2: follower"},
-	{Actions: []string{"replicate", "learn"}, Idle: "replicate", Widest: "send 4 to om3"},
+	{Actions: []string{"replicate", "learn"}, Idle: "replicate", Widest: "send 4 to om3",
+		IdleByAction: map[string]string{"replicate": "send"}},
 	{Actions: []string{"conf-end", "hand", "conf", "apply"}, Idle: "apply", Widest: "apply startup",
 		IdleByAction: map[string]string{"hand": "queue"}},
 	{Actions: []string{"commit", "elect", "step-down", "swap", "flush"}, Idle: "commit", Widest: "elect with om3",

@@ -23,14 +23,15 @@ func TestButtonsOfReports(t *testing.T) {
 			m := setup.Machine()
 			plans := plansByComponent(s, m)
 			for range runs {
-				state := m.Start()
+				state, placed := m.Start(), map[string]placement{}
 				for range steps {
 					enabled, next := enabledEvents(m, state)
 					if len(next) == 0 {
 						break
 					}
 					for component, events := range enabled {
-						noteButtonFaults(faults, plans[component], events)
+						placed[component] = placeEnabled(plans[component], placed[component], events)
+						noteButtonFaults(faults, plans[component], placed[component], events)
 					}
 					state = next[random.IntN(len(next))]
 				}
@@ -46,7 +47,7 @@ func plansByComponent(s *engine.Scenario, m engine.Machine) map[string]slotPlan 
 	plans := map[string]slotPlan{}
 	for _, events := range groupBy(m.Events(), func(e engine.EventInfo) string { return e.Component }) {
 		component := events[0].Component
-		plans[component] = planSlots(s.EventKinds, extractEvents(&events, func(e engine.EventInfo) bool { return e.Absent == "" })).limited(true)
+		plans[component] = planSlots(s.EventKinds, extractEvents(&events, func(e engine.EventInfo) bool { return e.Absent == "" })).indexed().limited(true)
 	}
 	return plans
 }
@@ -67,11 +68,20 @@ func enabledEvents(m engine.Machine, state engine.State) (enabled map[string][]E
 	return enabled, next
 }
 
-func noteButtonFaults(faults map[string]bool, plan slotPlan, enabled []Event) {
-	n := nodeEvents{enabled: slices.Clone(enabled)}
+func placeEnabled(plan slotPlan, before placement, enabled []Event) placement {
+	never := func(engine.EventInfo) bool { return false }
+	now := situation{revives: never, isDue: never}
+	for _, e := range enabled {
+		now.possible = append(now.possible, e.Event)
+	}
+	return plan.nextPlacement(before, now)
+}
+
+func noteButtonFaults(faults map[string]bool, plan slotPlan, placed placement, enabled []Event) {
+	n := nodeEvents{enabled: slices.Clone(enabled), plan: plan}
 	next := &n.enabled[len(enabled)-1] // the last one is the least likely to have a slot of its own
 	next.Ahead = true
-	n.fillSlots(plan)
+	n.fillSlots(placed, nil)
 	if len(n.slots) != plan.size() || len(n.slots) > fewSlots {
 		faults["a row of buttons grows"] = true
 	}

@@ -26,7 +26,6 @@ type Event struct {
 	label      analysis.Label
 	Ahead      bool   // it is the next event of the schedule
 	startsTail bool   // Next takes it after the run's last step
-	revives    bool   // it restarts or reconnects its node
 	Leaves     string // what happens to the steps ahead when it is chosen; empty: there are none
 	Lost       bool   // the URL is too long to keep those steps, or another branch
 	Length     int    // the length of the branch that continues with it; 0 if none does
@@ -76,7 +75,7 @@ func (e Event) slotAttributes(prefix string) templ.Attributes {
 	if e.Breaking != "" {
 		breaks += ": " + e.Breaking
 	}
-	if e.Number <= 9 {
+	if 1 <= e.Number && e.Number <= 9 {
 		key = fmt.Sprint("Shortcut: ", e.Number)
 	}
 	a["data-tip"] = joinNonEmpty("\n", e.Words.Sentence, e.Hint, breaks, e.Leaves, key)

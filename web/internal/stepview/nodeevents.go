@@ -13,12 +13,39 @@ import (
 	"interleave/engine/stage"
 )
 
-// otherNode is the key of the node that lists the events of components without a node.
-const otherNode = "other-events"
+// otherNode lists the events of components without a node.
+var otherNode = scene.Node{Key: "other-events", Title: "Other events", Size: scene.Outside}
 
 // addEventButtons sets o.Head and o.Foot, so that each node of the given stage gets buttons for its next
 // events. If some events belong to no node, it adds a node "Other events" to the stage.
 func addEventButtons(r *Run, next []Event, drawn *stage.Stage, o *stage.Options) {
+	nodes, hasFirst := map[string]*nodeEvents{}, r.isSecond
+	for _, n := range newEventNodes(r, next) {
+		nodes[n.key], n.id = n, o.ID
+		if n.hasButtons && !hasFirst {
+			n.isFirst, hasFirst = true, true
+		}
+	}
+	if nodes[otherNode.Key] != nil {
+		drawn.Scene.Nodes = append(slices.Clip(drawn.Scene.Nodes), otherNode)
+	}
+	offersVersions := o.Head != nil
+	o.Head = func(n scene.Node) templ.Component {
+		if !offersVersions {
+			return nodeControls(versionControls{}, nodes[n.Key])
+		}
+		return nodeControls(newVersionControls(r, n.Key), nodes[n.Key])
+	}
+	o.Foot = func(n scene.Node) templ.Component {
+		if own := nodes[n.Key]; own != nil && own.hasButtons {
+			return nodeEventsView(*own)
+		}
+		return nil
+	}
+}
+
+// newEventNodes returns the buttons and the menu of each node that has events, or could have a fault.
+func newEventNodes(r *Run, next []Event) (nodes []*nodeEvents) {
 	byNode := map[string][]engine.EventInfo{}
 	for _, e := range r.machine.Events() {
 		if e.Absent == "" && r.offersEvent(e) {
@@ -29,69 +56,47 @@ func addEventButtons(r *Run, next []Event, drawn *stage.Stage, o *stage.Options)
 			byNode[node] = append(byNode[node], e)
 		}
 	}
-	if len(byNode[otherNode]) > 0 {
-		drawn.Scene.Nodes = append(slices.Clip(drawn.Scene.Nodes), scene.Node{Key: otherNode, Title: "Other events", Size: scene.Outside})
-	}
-	first := slices.IndexFunc(drawn.Scene.Nodes, func(n scene.Node) bool { return len(byNode[n.Key]) > 0 })
-	nodes := map[string]*nodeEvents{}
-	for i, n := range drawn.Scene.Nodes {
+	for _, n := range append(slices.Clip(r.Stage().Scene.Nodes), otherNode) {
 		isOwnFault := func(e engine.EventInfo) bool { return e.Sign == engine.Fault && e.Component == n.Key }
 		if len(byNode[n.Key]) > 0 || r.offers(withFaults) && slices.ContainsFunc(r.machine.Events(), isOwnFault) {
-			nodes[n.Key] = newNodeEvents(r, n, byNode[n.Key], next)
-			nodes[n.Key].id, nodes[n.Key].isFirst = o.ID, i == first && !r.isSecond
+			nodes = append(nodes, newNodeEvents(r, n, byNode[n.Key], next))
 		}
 	}
-	offersVersions := o.Head != nil
-	o.Head = func(n scene.Node) templ.Component {
-		if !offersVersions {
-			return nodeControls(versionControls{}, nodes[n.Key])
+	for i, placed := range placements(r, nodes) {
+		var election *Event
+		if slices.Contains(placed, forElection) {
+			election = injectedElection(r, nodes[i].key)
 		}
-		return nodeControls(newVersionControls(r, n.Key), nodes[n.Key])
+		nodes[i].fillSlots(placed, election)
+		nodes[i].describeSlots(r)
 	}
-	o.Foot = func(n scene.Node) templ.Component {
-		if len(byNode[n.Key]) == 0 {
-			return nil
-		}
-		return nodeEventsView(*nodes[n.Key])
-	}
+	return nodes
 }
 
-// newNodeEvents returns the buttons of a node. all has the events that it has in this setup.
+// newNodeEvents returns the menu of a node, and the plan of its buttons. all has the events that it has in this setup.
 func newNodeEvents(r *Run, n scene.Node, all []engine.EventInfo, next []Event) *nodeEvents {
-	s := r.addr.Scenario
-	posed, plays := r.challenge, r.challenge.Name != ""
-	own := &nodeEvents{key: n.Key, title: s.TitleOf(n.Key), enabled: eventsAtNode(r, next, n.Key), isFromFile: r.offers(withVariables), showsAll: plays}
-	if n.Key == otherNode {
+	own := &nodeEvents{key: n.Key, title: r.addr.Scenario.TitleOf(n.Key), hasButtons: len(all) > 0, isFromFile: r.offers(withVariables),
+		enabled: eventsAtNode(r, next, n.Key), plan: planNodeSlots(r, n, all)}
+	if n.Key == otherNode.Key {
 		own.title = n.Title
 	}
 	own.sections = func() []menuSection { return newMenuSections(r, n.Key, own.enabled) }
-	for i, e := range own.enabled {
-		own.enabled[i].revives = n.Condition != scene.Running && isRunningAfter(r, n.Key, e)
-	}
-	plan := planSlots(s.EventKinds, all)
-	switch {
-	case posed.IsTask():
-		plan = planTaskSlots(posed, s.EventKinds, all)
-	case !plays && !own.isFromFile:
-		plan = plan.limited(n.Size != scene.Outside && r.trace.ComparesReplicas())
-	}
-	own.fillSlots(plan)
-	for i, planned := range plan.slots {
-		if slot := &own.slots[i]; slot.isBlank() && !own.isFromFile {
-			slot.command, slot.idleReason = planned.idle, whyImpossible(r, planned.mainEvent())
-		}
-	}
 	return own
 }
 
-// isRunningAfter reports whether a node is up and connected after an event.
-func isRunningAfter(r *Run, node string, e Event) (isRunning bool) {
-	_ = engine.Contain(func() { // the event's own button reports a panic
-		next := engine.Trace{Machine: r.machine, Steps: []engine.Step{r.analysis.Peek(r.addr.Step, e.Event.Event)}}
-		drawing, _ := next.Scene(0)
-		isRunning = drawing.Node(node).Condition == scene.Running
-	})
-	return isRunning
+func planNodeSlots(r *Run, n scene.Node, all []engine.EventInfo) slotPlan {
+	kinds, plays := r.addr.Scenario.EventKinds, r.challenge.Name != ""
+	plan := planSlots(kinds, all)
+	if r.challenge.IsTask() {
+		plan = planTaskSlots(r.challenge, kinds, all)
+	}
+	plan = plan.indexed()
+	plan.showsAll = plays
+	if !plays && !r.offers(withVariables) {
+		plan = plan.limited(n.Size != scene.Outside && r.trace.ComparesReplicas())
+		plan.reservesElection = hasElections(r, n.Key)
+	}
+	return plan.withDistinctIdleTexts(r.addr.Scenario.TitleOf)
 }
 
 // whyImpossible returns the tip of an idle button: its event, and why that cannot happen now.
@@ -111,7 +116,7 @@ func nodeForEvent(r *Run, e engine.EventInfo) string {
 	if slices.ContainsFunc(r.Stage().Scene.Nodes, func(n scene.Node) bool { return n.Key == e.Component }) {
 		return e.Component
 	}
-	return otherNode
+	return otherNode.Key
 }
 
 // eventsAtNode returns those of the given events that can happen at a node in run r.
@@ -133,16 +138,19 @@ type nodeEvents struct {
 	key        string
 	title      string
 	isFirst    bool // the link "To the next events" leads here
+	hasButtons bool // otherwise it has only a menu
 	isFromFile bool
-	showsAll   bool // each enabled event gets a button, since no label tells which one matters
-	isFixed    bool // its slots keep their number and their widths
+	plan       slotPlan
 	enabled    []Event
 	sections   func() []menuSection // lazy, since a step leaves closed menus out
 
-	slots     []eventSlot
-	overflow  []Event        // enabled events that are only in the menu
-	menuLabel analysis.Label // that of an event which has found no room for a button
+	slots       []eventSlot
+	menuLabel   analysis.Label // the most urgent one of the events that are only in the menu
+	menuHasNext bool           // the event that Next takes is only in the menu
 }
+
+// isFixed reports whether the slots keep their number and their widths.
+func (n nodeEvents) isFixed() bool { return n.plan.limit > 0 }
 
 // eventSlot is a fixed position for an event's button, so that buttons do not move between steps.
 type eventSlot struct {
@@ -150,122 +158,65 @@ type eventSlot struct {
 	command    string
 	idleReason string // why a blank slot cannot be used
 	widest     string // the slot keeps room for this text
+	isGuest    bool   // the event is here only because the run takes it next
 }
 
 func (s eventSlot) isBlank() bool { return s.event == nil }
 
-func (s eventSlot) hasOptionalFault() bool {
-	return s.event != nil && s.event.isFault() && !s.event.comesNextInRun()
-}
-
-// fillSlots assigns the enabled events of n to the buttons that plan has for the node. Events without a button stay
-// in n.overflow, the menu. Each event takes its own slot first, so that buttons stay where they are. The other
-// events may then borrow a slot, beginning with the run's next event.
-func (n *nodeEvents) fillSlots(plan slotPlan) {
-	n.overflow, n.slots, n.isFixed = slices.Clone(n.enabled), make([]eventSlot, plan.size()), plan.limit > 0
-	if plan.hasSpare() {
-		n.slots[len(plan.slots)].widest = plan.widestSpareCommand()
-	}
-	alternative := n.fillOwnSlots(plan)
-	for _, e := range moveToEnd(n.overflow, func(e Event) bool { return !e.comesNextInRun() }) {
-		if n.needsButton(e) {
-			n.findButton(e)
+// fillSlots gives each slot its event. The other events are only in the menu. election may be nil: see forElection.
+func (n *nodeEvents) fillSlots(placed placement, election *Event) {
+	n.slots = make([]eventSlot, len(placed))
+	for i, code := range placed {
+		if code == forElection {
+			n.slots[i].event = election
+		} else if at := slices.IndexFunc(n.enabled, func(e Event) bool { return e.Event.Code == code }); at >= 0 {
+			n.slots[i].event = &n.enabled[at]
 		}
 	}
-	n.showRevival()
-	if alternative != nil && slices.ContainsFunc(n.overflow, func(e Event) bool { return e.Event.Code == alternative.Event.Code }) {
-		_ = n.lendSlot(*alternative, eventSlot.isBlank) || n.lendSlot(*alternative, eventSlot.hasOptionalFault)
-	}
-	// A label displaces no button, because it may arrive after the page is shown. The menu then carries it.
-	if e := mostUrgentEvent(n.overflow); e != nil && !n.lendSlot(*e, eventSlot.isBlank) {
-		n.menuLabel = e.label
-	}
+	n.showNextOfRun(placed)
 	n.setButtonTexts()
+
+	inMenu := slices.DeleteFunc(slices.Clone(n.enabled), n.hasButton)
+	n.menuLabel, n.menuHasNext = mostUrgentLabel(inMenu), slices.ContainsFunc(inMenu, Event.comesNextInRun)
 }
 
-// fillOwnSlots fills each planned slot with an enabled event that belongs there, and prefers the run's next event.
-// If a slot has two choices of one action, it places the first and returns the second, which deserves a button too.
-// It does so only for the first such slot.
-func (n *nodeEvents) fillOwnSlots(plan slotPlan) (alternative *Event) {
-	for i, planned := range plan.slots {
-		n.slots[i].widest = planned.widest
-		switch own := planned.matchingEvents(n.enabled); {
-		case alternative == nil && n.areTwoChoices(own):
-			n.place(i, own[0])
-			alternative = &own[1]
-		case len(own) > 0:
-			n.place(i, own[max(0, slices.IndexFunc(own, Event.comesNextInRun))])
+// describeSlots sets the width of each slot, and the texts of the idle buttons.
+func (n *nodeEvents) describeSlots(r *Run) {
+	if n.plan.hasSpare() {
+		n.slots[len(n.plan.slots)].widest = n.plan.widestSpareCommand()
+	}
+	for i, planned := range n.plan.slots {
+		slot := &n.slots[i]
+		slot.widest = planned.widest
+		if slot.isBlank() && !n.isFromFile {
+			slot.command, slot.idleReason = planned.idle, whyImpossible(r, planned.mainEvent())
 		}
 	}
-	return alternative
 }
 
-// areTwoChoices reports whether the events are two ways of taking one action, with different words on their buttons.
-func (n *nodeEvents) areTwoChoices(events []Event) bool {
-	if len(events) != 2 || events[1].isFault() {
-		return false
-	}
-	return events[0].Event.Action == events[1].Event.Action && n.command(events[0]) != n.command(events[1])
-}
-
-// needsButton reports whether an event needs a button, and not only a menu item. That is so if n.showsAll is set,
-// for the run's next event, and for an event whose action has no button yet, unless it is a fault.
-func (n *nodeEvents) needsButton(e Event) bool {
-	if n.showsAll || e.comesNextInRun() {
-		return true
-	}
-	return !e.isFault() && !n.showsAction(e.Event.Action)
-}
-
-// findButton tries to give an event a button. It takes a blank slot, or else the slot of a fault. Failing that, it
-// adds a slot, unless the number of slots is fixed. In that case only the run's next event gets a button, by
-// displacing the event in the last slot.
-func (n *nodeEvents) findButton(e Event) {
-	if n.lendSlot(e, eventSlot.isBlank) {
+// showNextOfRun gives a button to the next event of a prepared run, if it has none. It covers another event only if
+// no slot is idle. That event has its slot again on the next page, wherever the reader goes from here.
+func (n *nodeEvents) showNextOfRun(placed placement) {
+	next := slices.IndexFunc(n.enabled, func(e Event) bool { return e.Ahead })
+	if next < 0 || n.hasButton(n.enabled[next]) {
 		return
 	}
-	if !n.showsAll && n.lendSlot(e, eventSlot.hasOptionalFault) {
-		return
-	}
-	switch {
-	case !n.isFixed:
-		n.slots = append(n.slots, eventSlot{})
-		n.place(len(n.slots)-1, e)
-	case e.comesNextInRun():
-		n.place(len(n.slots)-1, e)
-	}
-}
-
-// showRevival moves a restart or a reconnect out of the menu. It may displace any event but the run's next one.
-func (n *nodeEvents) showRevival() {
-	mayYield := func(s eventSlot) bool { return s.isBlank() || !s.event.comesNextInRun() && !s.event.revives }
-	if i := slices.IndexFunc(n.overflow, func(e Event) bool { return e.revives }); i >= 0 {
-		n.lendSlot(n.overflow[i], mayYield)
-	}
-}
-
-// place moves e from the menu into a slot, and the event that was there into the menu.
-func (n *nodeEvents) place(slot int, e Event) {
-	if old := n.slots[slot].event; old != nil {
-		n.overflow = append(n.overflow, *old)
-	}
-	n.slots[slot].event = &e
-	n.overflow = slices.DeleteFunc(n.overflow, func(other Event) bool { return other.Event.Code == e.Event.Code })
-}
-
-func (n *nodeEvents) showsAction(action string) bool {
-	return slices.ContainsFunc(n.slots, func(s eventSlot) bool { return s.event != nil && s.event.Event.Action == action })
-}
-
-// lendSlot puts e into the last free slot, and reports whether there is one.
-func (n *nodeEvents) lendSlot(e Event, isFree func(eventSlot) bool) bool {
+	guest := eventSlot{event: &n.enabled[next], isGuest: true}
 	for i, slot := range slices.Backward(n.slots) {
-		if isFree(slot) {
-			n.place(i, e)
-			return true
+		if slot.isBlank() {
+			n.slots[i] = guest
+			return
 		}
 	}
-	return false
+	if !n.isFixed() {
+		n.slots = append(n.slots, guest)
+		return
+	}
+	n.slots[n.plan.slotToDisplace(placed, guest.event.Event)] = guest
+}
+
+func (n *nodeEvents) hasButton(e Event) bool {
+	return slices.ContainsFunc(n.slots, func(s eventSlot) bool { return !s.isBlank() && s.event.Event.Code == e.Event.Code })
 }
 
 func (n *nodeEvents) command(e Event) string {
@@ -294,25 +245,25 @@ func (n *nodeEvents) setButtonTexts() {
 	}
 }
 
-// matchingEvents returns those of the given events that share the button position s, in the order
-// of s.events.
-func (s plannedSlot) matchingEvents(enabled []Event) (own []Event) {
-	for _, info := range s.events {
-		if i := slices.IndexFunc(enabled, func(e Event) bool { return e.Event.Code == info.Code }); i >= 0 {
-			own = append(own, enabled[i])
+// mostUrgentLabel returns the first of labelsByUrgency that one of the events has, or the zero label.
+func mostUrgentLabel(events []Event) (none analysis.Label) {
+	for _, label := range labelsByUrgency {
+		if slices.ContainsFunc(events, func(e Event) bool { return e.label == label }) {
+			return label
 		}
 	}
-	return own
+	return none
 }
 
-// mostUrgentEvent returns the event whose label comes first in labelsByUrgency, or nil.
-func mostUrgentEvent(overflow []Event) *Event {
-	for _, label := range labelsByUrgency {
-		if i := slices.IndexFunc(overflow, func(e Event) bool { return e.label == label }); i >= 0 {
-			return &overflow[i]
-		}
+// menuMark returns the sign on the button of the node's menu, and what it says of an event that is only in the menu.
+func (n nodeEvents) menuMark() (sign string, style labelStyle) {
+	if style, ok := labelStyles[n.menuLabel]; ok {
+		return "!", style
 	}
-	return nil
+	if n.menuHasNext {
+		return "▶", labelStyle{text: "comes next"}
+	}
+	return "", labelStyle{}
 }
 
 func (n nodeEvents) menuID() string { return n.id + "events-" + n.key }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"interleave/engine"
+	"interleave/engine/address"
 	"interleave/engine/sentences"
 	"interleave/web/internal/faults"
 	"interleave/web/internal/setupwords"
@@ -101,10 +102,13 @@ func (r *Run) injections() []faults.Injection {
 	return r.cachedInjections
 }
 
-// injectedEvent returns the menu item that changes a setting, and takes the fault.
+// injectedEvent returns the control that changes a setting, and takes the fault or the election.
 func injectedEvent(r *Run, f faults.Injection) Event {
 	to := r.addr.Under(f.Setup).Then(f.Event.Event)
 	e := Event{Choice: f.Choice, Preview: "[]", Link: r.linkAway(to, "inject."+f.Change.Key+"."+f.Change.Choice+"."+f.Event.Code)}
+	if e.Link.Href != "" && isElection(f.Event) {
+		e.Link.Href = address.With(e.Link.Href, address.AllowedNote(f.Change))
+	}
 	e.Words.Sentence = f.Event.Label
 	for _, sw := range r.addr.Scenario.Settings {
 		if sw.Key == f.Change.Key {

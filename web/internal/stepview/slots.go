@@ -24,7 +24,16 @@ type slotPlan struct {
 	slots  []plannedSlot
 	faults []engine.EventInfo // those that get no slot
 	limit  int                // the most slots that there are; 0: more are added as needed
+
+	showsAll         bool // each possible event gets a button, since no label tells which one matters
+	reservesElection bool // an election that needs another setting may borrow a slot
+
+	events []engine.EventInfo // all of the node, in order of preference
+	kinds  map[string]int     // by the code of an event: see kindOf
 }
+
+// noKind is the kind of an event for which no slot was planned.
+const noKind = -1
 
 // plannedSlot lists the events that share one slot.
 type plannedSlot struct {
@@ -64,6 +73,60 @@ func planSlots(kinds []engine.EventKind, events []engine.EventInfo) slotPlan {
 		return apart
 	}
 	return plan
+}
+
+// indexed returns a copy of p that knows all its events, and their kinds. Call it before limited.
+func (p slotPlan) indexed() slotPlan {
+	p.events, p.kinds = nil, map[string]int{}
+	for i, slot := range p.slots {
+		for _, e := range slot.events {
+			p.events, p.kinds[e.Code] = append(p.events, e), i
+		}
+	}
+	p.events = append(p.events, p.faults...)
+	return p
+}
+
+// kindOf returns the number of the slot that was planned for an event, even if p has lost that slot to its limit.
+func (p slotPlan) kindOf(code string) int {
+	if kind, ok := p.kinds[code]; ok {
+		return kind
+	}
+	return noKind
+}
+
+// isPlanned reports whether p has a slot with this number, and it belongs to a kind of event.
+func (p slotPlan) isPlanned(slot int) bool { return 0 <= slot && slot < len(p.slots) }
+
+// withDistinctIdleTexts returns a copy of p in which no two idle buttons have the same text. Those that would have
+// get the command of their event, or else its arguments, as in "Send (om2)".
+func (p slotPlan) withDistinctIdleTexts(titleOf func(component string) string) slotPlan {
+	p.slots = slices.Clone(p.slots)
+	for _, longerText := range []func(plannedSlot) string{
+		func(s plannedSlot) string { return capitalizeAndTruncate(cmp.Or(s.mainEvent().Brief, s.idle)) },
+		func(s plannedSlot) string {
+			arguments := strings.Fields(eventArguments(s.mainEvent()))
+			for i, name := range arguments {
+				arguments[i] = cmp.Or(titleOf(name), name)
+			}
+			return s.idle + " (" + cmp.Or(strings.Join(arguments, " "), s.mainEvent().Code) + ")"
+		},
+		func(s plannedSlot) string {
+			return stateIndependentCommand(s.mainEvent()) + " (" + s.mainEvent().Code + ")"
+		},
+	} {
+		uses := map[string]int{}
+		for _, slot := range p.slots {
+			uses[slot.idle]++
+		}
+		for i, slot := range p.slots {
+			if uses[slot.idle] > 1 {
+				p.slots[i].idle = longerText(slot)
+				p.slots[i].widest = widerText(slot.widest, p.slots[i].idle)
+			}
+		}
+	}
+	return p
 }
 
 // limited returns a copy of p with at most fewSlots slots. In the box of a replica, the limit is one less if a
@@ -116,6 +179,11 @@ func (p slotPlan) withSlotPerChoice() slotPlan {
 // mainEvent returns the event after which the idle button is named, or else the first.
 func (s plannedSlot) mainEvent() engine.EventInfo {
 	return s.events[max(0, slices.IndexFunc(s.events, func(e engine.EventInfo) bool { return strings.EqualFold(e.Action, s.idle) }))]
+}
+
+// isForFaults reports whether a fault can stay in the slot without keeping another kind of event out of it.
+func (s plannedSlot) isForFaults() bool {
+	return s.oneAtATime || !slices.ContainsFunc(s.events, func(e engine.EventInfo) bool { return e.Sign != engine.Fault })
 }
 
 func (s plannedSlot) mayOverflow() bool { return len(s.events) > 1 && !s.oneAtATime }

@@ -1,13 +1,13 @@
 package stepview
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"testing"
 
 	"interleave/engine"
 	"interleave/engine/analysis"
-	"interleave/scenarios"
 )
 
 // eventInfos returns an event for each code. Its action is the code without digits, and "x" is a fault.
@@ -65,47 +65,52 @@ func TestLimitedSlots(t *testing.T) {
 	}
 }
 
-func TestFillSlots(t *testing.T) {
-	type labels = map[string]analysis.Label
-	plan := planSlots([]engine.EventKind{{Actions: []string{"a"}}, {Actions: []string{"b", "c", "d"}}}, eventInfos("a1 a2 a3 b1 b2 c d x")).limited(false)
-	for _, c := range []struct {
-		name, can, planned string
-		labels             labels
-		want               string
-	}{
-		{"a kind keeps its place", "b2", "", nil, "- b2 -"},
-		{"the others fold", "a3 a2 a1 x", "", nil, "a1 - -"},
-		{"two choices are both buttons", "a3 a2 x", "", nil, "a2 - a3"},
-		{"whichever is next", "a3 a2", "a3", nil, "a2 - a3"},
-		{"the run's next event is in sight", "a1 a2 a3", "a3", nil, "a3 - -"},
-		{"also a fault", "a1 x", "x", nil, "a1 - x"},
-		{"a label in sight needs no spare slot", "a1 a2 a3", "", labels{"a1": analysis.DoesHarm}, "a1 - -"},
-		{"a folded label takes the spare slot", "a1 a2 a3 x", "", labels{"a2": analysis.PreventsHarm, "x": analysis.DecidesHarm}, "a1 - x"},
-		{"another action takes the spare slot", "b1 b2 c", "", nil, "- b1 c"},
-		{"or a blank one", "b1 c d", "", nil, "d b1 c"},
-		{"a fourth action is folded", "a1 b1 c d", "", nil, "a1 b1 c"},
-		{"but the next one is never", "a1 b1 c x", "x", nil, "a1 b1 x"},
-		{"a label without room is on the menu", "a1 a2 b1 c", "", labels{"a2": analysis.DoesHarm}, "a1 b1 c menu"},
-		{"a label replaces nothing", "a1 a2 x", "x", labels{"a2": analysis.DoesHarm}, "a1 a2 x"},
+func TestPlacements(t *testing.T) {
+	events := eventInfos("a1 a2 a3 b1 b2 c d o p r x")
+	for i, e := range events {
+		events[i].Fair = !strings.Contains("o p r x", e.Action)
+	}
+	plan := planSlots([]engine.EventKind{{Actions: []string{"a"}}, {Actions: []string{"b", "c"}}}, events).indexed().limited(false)
+	// The slots are for a, for b and c, and for d. o and p are optional, r is a restart, and x is a fault.
+	for _, c := range []struct{ name, before, possible, want string }{
+		{"a kind has its place", "", "b2", "- b2 -"},
+		{"further choices and faults stay in the menu", "", "a1 a2 a3 x", "a1 - -"},
+		{"two choices are both buttons", "", "a2 a3", "a2 - a3"},
+		{"another action borrows a slot", "", "b1 b2 c", "b2 b1 c"},
+		{"an event keeps a borrowed slot", "- b1 c", "c", "- - c"},
+		{"even from its owner", "- b1 c", "b1 c d", "d b1 c"},
+		{"a successor gets the same slot", "- - c", "b1", "- - b1"},
+		{"a slot that was just in use is lent last", "- b1 d", "b1 c", "c b1 -"},
+		{"a fourth action waits", "a1 b1 d", "a1 b1 c d", "a1 b1 d"},
+		{"only one optional event borrows", "", "o p", "- - o"},
+		{"a restart prefers an idle slot", "- b1 o", "b1 o r", "r b1 o"},
+		{"or displaces an optional event", "o b1 d", "b1 d o r", "r b1 d"},
 	} {
-		var n nodeEvents
-		for _, info := range eventInfos(c.can) {
-			n.enabled = append(n.enabled, Event{Choice: engine.Choice{Event: info}, Ahead: info.Code == c.planned, label: c.labels[info.Code]})
+		var before placement
+		for code := range strings.FieldsSeq(c.before) {
+			before = append(before, strings.Trim(code, "-"))
 		}
-		n.fillSlots(plan)
-		var shown []string
-		for _, slot := range n.slots {
-			code := "-"
-			if slot.event != nil {
-				code = slot.event.Event.Code
-			}
-			shown = append(shown, code)
+		isImpossible := func(e engine.EventInfo) bool { return !slices.Contains(strings.Fields(c.possible), e.Code) }
+		var got []string
+		for _, code := range plan.nextPlacement(before, situation{possible: slices.DeleteFunc(slices.Clone(plan.events), isImpossible), revives: hasCode("r")}) {
+			got = append(got, cmp.Or(code, "-"))
 		}
-		if n.menuLabel == analysis.DoesHarm {
-			shown = append(shown, "menu")
-		}
-		if got := strings.Join(shown, " "); got != c.want {
+		if strings.Join(got, " ") != c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+		}
+	}
+}
+
+func TestMenuMarksWhatHasNoButton(t *testing.T) {
+	for want, mark := range map[string]func(*Event){
+		"":  func(*Event) {},
+		"!": func(e *Event) { e.label = analysis.DoesHarm },
+		"▶": func(e *Event) { e.startsTail = true },
+	} {
+		a := parseLink(t, "hdds-17458?v=crash.on")
+		om1 := newSlotReader(t, a.Scenario).nodesAt(a, mark)[0]
+		if got, _ := om1.menuMark(); got != want {
+			t.Errorf("the menu has the sign %q, want %q", got, want)
 		}
 	}
 }
@@ -122,25 +127,6 @@ func TestCommands(t *testing.T) {
 	} {
 		if got != want {
 			t.Errorf("got %q, want %q", got, want)
-		}
-	}
-}
-
-func TestTaskButtonsOfOtherActionsHaveOtherNames(t *testing.T) {
-	for _, s := range scenarios.All() {
-		task, ok := s.Challenge("lesson")
-		if !ok {
-			t.Fatalf("%s has no task", s.ID)
-		}
-		offered := slices.DeleteFunc(slices.Clone(task.Setup.Machine().Events()), func(e engine.EventInfo) bool { return task.Button(e.Code) < 0 })
-		actions := map[string]string{}
-		for _, slot := range planTaskSlots(task, s.EventKinds, offered).slots {
-			e := slot.events[0]
-			name := e.Component + ": " + slot.idle
-			if other, isTaken := actions[name]; isTaken && other != e.Action {
-				t.Errorf("%s: %q stands for both %s and %s", s.ID, name, other, e.Action)
-			}
-			actions[name] = e.Action
 		}
 	}
 }

@@ -1,0 +1,7 @@
+//go:build long
+
+package stepview
+
+import "testing"
+
+func TestSlotRulesInAllPresets(t *testing.T) { testSlotRules(t, func(string) bool { return true }) }

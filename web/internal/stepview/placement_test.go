@@ -1,0 +1,251 @@
+package stepview
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"interleave/engine"
+	"interleave/engine/address"
+	"interleave/engine/analysis"
+	"interleave/engine/stage"
+	"interleave/scenarios"
+	"interleave/web/internal/places"
+	"interleave/web/internal/replays"
+	"interleave/web/internal/searches"
+)
+
+// slotReader reads the buttons of step pages, without rendering them.
+type slotReader struct {
+	t       *testing.T
+	places  *places.Places
+	replays *replays.Cache
+}
+
+func newSlotReader(t *testing.T, s *engine.Scenario) slotReader {
+	return slotReader{t, places.New("", []*engine.Scenario{s}, func(f *engine.Failure) { t.Error(f) }), replays.New()}
+}
+
+// nodesAt returns the buttons at an address. search stands for the results of searches: it may label each event.
+func (sr slotReader) nodesAt(a address.Address, search func(*Event)) []*nodeEvents {
+	c := pageContext{places: sr.places, replays: sr.replays, onFailure: func(f *engine.Failure) { sr.t.Error(f) }, kind: kindOf(a)}
+	r := c.replay(a, false)
+	r.cachedStage = stage.New(a.Scenario, r.trace, a.Step, a.Step) // no verdicts, which take most of the time
+	return newEventNodes(r, newEvents(r, offeredChoices(r, r.challenge), func(_ *Run, e *Event, _ address.Address) { search(e) }))
+}
+
+func noSearch(*Event) {}
+
+// slotCodes returns the code of the event in each slot, or "-".
+func slotCodes(n *nodeEvents) (codes []string) {
+	for _, slot := range n.slots {
+		code := "-"
+		if slot.event != nil {
+			code = slot.event.Event.Code
+		}
+		codes = append(codes, code)
+	}
+	return codes
+}
+
+func allSlotCodes(nodes []*nodeEvents) (text string) {
+	for _, n := range nodes {
+		text += fmt.Sprint(n.key, slotCodes(n), " ")
+	}
+	return text
+}
+
+func TestSlotRules(t *testing.T) {
+	testSlotRules(t, func(preset string) bool { return preset == "report" || preset == "lesson" })
+}
+
+// testSlotRules checks the chosen presets of all reports, and random runs of them and of all challenges.
+func testSlotRules(t *testing.T, isChosen func(preset string) bool) {
+	for _, s := range scenarios.All() {
+		t.Run(s.ID, func(t *testing.T) {
+			t.Parallel()
+			sr := newSlotReader(t, s)
+			var starts []address.Address
+			for _, p := range s.Presets {
+				if setup, schedule, _ := s.Preset(p.Name); isChosen(p.Name) {
+					sr.checkRun(address.Of(s, setup, schedule), 0, true)
+					starts = append(starts, address.Of(s, setup, nil))
+				}
+			}
+			for _, c := range s.Challenges {
+				if posed, _ := s.Challenge(c.Name); !posed.Mends() {
+					starts = append(starts, address.Playing(s, posed))
+				}
+			}
+			for seed, start := range starts {
+				sr.checkRun(withRandomEvents(start, uint64(seed)), start.Step, false)
+			}
+		})
+	}
+}
+
+func withRandomEvents(a address.Address, seed uint64) address.Address {
+	const length = 20
+	posed, _ := a.Plays()
+	random, run := rand.New(rand.NewPCG(seed, 0)), engine.Replay(a.Setup.Machine(), a.Schedule)
+	for range length {
+		can, _ := run.Next(run.Len())
+		can = slices.DeleteFunc(can, func(c engine.Choice) bool { return posed.IsTask() && posed.Button(c.Event.Code) < 0 })
+		if len(can) == 0 {
+			break
+		}
+		e := can[random.IntN(len(can))].Event.Event
+		a, run = a.Then(e), run.Further(engine.Schedule{e})
+	}
+	return a
+}
+
+// checkRun steps through a run. Unless the run is prepared, each page ends at its step, as if a reader had clicked.
+func (sr slotReader) checkRun(run address.Address, from int, isPrepared bool) {
+	var before []*nodeEvents
+	random := rand.New(rand.NewPCG(1, 0))
+	search := func(e *Event) {
+		e.label, e.startsTail = labelsByUrgency[random.IntN(len(labelsByUrgency))], random.IntN(2) == 0
+	}
+	for step := from; step <= len(run.Schedule); step++ {
+		a := run.At(step)
+		if !isPrepared {
+			a = a.Dropped()
+		}
+		nodes := sr.nodesAt(a, noSearch)
+		if pending, searched := allSlotCodes(nodes), allSlotCodes(sr.nodesAt(a, search)); pending != searched {
+			sr.t.Errorf("%s: a search changes %s into %s", a, pending, searched)
+			return
+		}
+		for i, n := range nodes {
+			fault := findSlotFault(n)
+			if before != nil && fault == "" {
+				fault = findMovedEvent(before[i], n)
+			}
+			if fault != "" {
+				sr.t.Errorf("%s, %s: %s", a, n.key, fault)
+				return
+			}
+		}
+		before = nodes
+	}
+	if last := sr.nodesAt(run, noSearch); allSlotCodes(last) != allSlotCodes(newSlotReader(sr.t, run.Scenario).nodesAt(run, noSearch)) {
+		sr.t.Errorf("%s: the slots depend on the pages that were seen before", run)
+	}
+}
+
+func isRevival(e Event) bool { return e.Event.Action == "restart" || e.Event.Action == "heal" }
+
+// findSlotFault returns what is wrong with the buttons of one page, or "".
+func findSlotFault(n *nodeEvents) string {
+	idle := map[string]bool{}
+	for _, slot := range n.slots {
+		if !slot.isBlank() || slot.idleReason == "" {
+			continue
+		}
+		if idle[slot.command] {
+			return "two idle buttons say " + slot.command
+		}
+		idle[slot.command] = true
+	}
+	for _, e := range n.enabled {
+		isDown := slices.ContainsFunc(n.enabled, func(other Event) bool { return other.Event.Action == "restart" })
+		needsButton := e.Ahead || n.plan.showsAll || e.Event.Action == "restart" || e.Event.Action == "heal" && !isDown
+		if needsButton && !slices.Contains(slotCodes(n), e.Event.Code) {
+			return e.Event.Code + " has no button"
+		}
+	}
+	return ""
+}
+
+// findMovedEvent names an event that has lost its slot between two consecutive pages against the rule, or returns "".
+func findMovedEvent(before, after *nodeEvents) string {
+	was, is := slotCodes(before), slotCodes(after)
+	for i, slot := range before.slots {
+		isPossible := slices.ContainsFunc(after.enabled, func(e Event) bool { return e.Event.Code == was[i] })
+		if !isPossible || i < len(is) && is[i] == was[i] {
+			continue
+		}
+		if slot.isGuest {
+			continue
+		}
+		if i < len(is) && !slices.Contains(is, "-") && !slices.Contains(is, was[i]) {
+			if other := after.slots[i].event; other.Ahead || isRevival(*other) {
+				continue
+			}
+		}
+		return fmt.Sprintf("%s has lost its slot: %v, then %v", was[i], was, is)
+	}
+	return ""
+}
+
+func parseLink(t *testing.T, link string) address.Address {
+	t.Helper()
+	path, query, _ := strings.Cut("/s/"+link, "?")
+	a, err := address.Parse(scenarios.All(), path, query)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return a
+}
+
+func TestRacingEventsKeepApart(t *testing.T) {
+	lesson := parseLink(t, "hdds-17579?p=lesson")
+	sr, holder := newSlotReader(t, lesson.Scenario), map[string]string{}
+	for step := 10; step <= lesson.Step; step++ {
+		for _, n := range sr.nodesAt(lesson.At(step), noSearch) {
+			for i, code := range slotCodes(n) {
+				if code != "a2" && code != "cf2" {
+					continue
+				}
+				if other := holder[n.slotID(i)]; other != "" && other != code {
+					t.Errorf("at step %d, %s has the slot of %s", step, code, other)
+				}
+				holder[n.slotID(i)] = code
+			}
+		}
+	}
+	if len(holder) != 2 {
+		t.Errorf("the racing events have the slots %v", holder)
+	}
+}
+
+func TestSearchMovesNoEvent(t *testing.T) {
+	a := parseLink(t, "kafka-kip-101?e=p1.f2.d1-2.d2-1.f2.d1-2")
+	sr := newSlotReader(t, a.Scenario)
+	slotsWith := func(source analysis.Source) (slots string, isPending bool) {
+		r := pageContext{places: sr.places, replays: sr.replays, source: source, kind: modelRun}.shownRun(a)
+		return allSlotCodes(newEventNodes(r, newNextEvents(r, fillEventEffects))), r.account.IsPending()
+	}
+	early, wasPending := slotsWith(sr.replays.Known())
+	late, isPending := slotsWith(sr.replays.Searching(t.Context(), searches.Wait))
+	if early != late || !wasPending || isPending {
+		t.Errorf("the slots are %s (pending: %v), and then %s (pending: %v)", early, wasPending, late, isPending)
+	}
+}
+
+func TestElectionIsAButtonWithoutALeader(t *testing.T) {
+	const threeOMs = "st1.bs2.r1-2.r1-2.c1.l2.cf1.cf2.cf2.bs3.r1-2.r1-3.r1-3.r1-3.c1.l2.l3.cf1.cf2.cf3.cf3.cf3"
+	for _, c := range []struct{ name, link, node, want string }{
+		{"within the bound", "hdds-17579?v=crash.on&e=cx1", "om2", "v=crash.on&e=cx1.el2-3"},
+		{"beyond the bound", "hdds-17579?v=crash.on&e=el2.cx2", "om1", "v=terms.3.crash.on&e=el2.cx2.el1-3&allowed=terms.3"},
+		{"in another model", "hdds-16832?v=crash.on&e=" + threeOMs + ".cx1", "b", "el2"},
+		{"in a third", "hdds-17458?v=guard.on.crash.on.leader-change.on&e=cx1", "om2", "cx1.el2"},
+		{"not while there is a leader", "hdds-17579?v=crash.on&e=el2.cx3", "om1", ""},
+		{"not in a comparison", "hdds-17579?v=crash.on&e=el2.cx2&w=patched", "om1", ""},
+	} {
+		a, got := parseLink(t, c.link), ""
+		for _, n := range newSlotReader(t, a.Scenario).nodesAt(a, noSearch) {
+			for _, slot := range n.slots {
+				if n.key == c.node && !slot.isBlank() && slot.event.Event.Sign == engine.Election {
+					got = slot.event.Link.Href
+				}
+			}
+		}
+		if !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
+			t.Errorf("%s: the election leads to %q, want %q", c.name, got, c.want)
+		}
+	}
+}

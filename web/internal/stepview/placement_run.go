@@ -40,12 +40,19 @@ type placementWalk struct {
 	quiet   engine.Quiet
 	halt    haltTest
 
-	possible map[engine.State][][]engine.EventInfo // see possibleEvents
+	// A long run mostly repeats states, so the walk remembers what it has found out about each.
+	possible map[engine.State][][]engine.EventInfo
+	revivals map[eventInState]bool
+}
+
+type eventInState struct {
+	state engine.State
+	code  string
 }
 
 func newPlacementWalk(r *Run, nodes []*nodeEvents) placementWalk {
 	w := placementWalk{r: r, nodes: nodes, numbers: make([][]int, len(nodes)), quiet: engine.NewQuiet(r.machine), halt: newHaltTest(r.setup),
-		possible: map[engine.State][][]engine.EventInfo{}}
+		possible: map[engine.State][][]engine.EventInfo{}, revivals: map[eventInState]bool{}}
 	for i, n := range nodes {
 		for _, e := range n.plan.events {
 			number, _ := r.machine.Find(e.Code)
@@ -69,7 +76,7 @@ func (w placementWalk) placeAt(step int, before [][]string) [][]string {
 	return after
 }
 
-// possibleEvents tries each state only once, since a long run mostly repeats states.
+// possibleEvents returns the events that can happen in a state, for each node.
 func (w placementWalk) possibleEvents(state engine.State) [][]engine.EventInfo {
 	if known, ok := w.possible[state]; ok {
 		return known
@@ -121,6 +128,10 @@ func (w placementWalk) mayBeginToRevive(step int, e engine.EventInfo) bool {
 
 // revives reports whether e restarts or reconnects a node. A node that restarts may still be partitioned.
 func (w placementWalk) revives(step int, node string, e engine.EventInfo) (revives bool) {
+	key := eventInState{w.r.trace.Steps[step].State, e.Code}
+	if known, ok := w.revivals[key]; ok {
+		return known
+	}
 	conditionAt := func(s engine.Step) scene.Condition {
 		drawing, _ := engine.Trace{Machine: w.r.machine, Steps: []engine.Step{s}}.Scene(0)
 		return drawing.Node(node).Condition
@@ -131,5 +142,6 @@ func (w placementWalk) revives(step int, node string, e engine.EventInfo) (reviv
 			revives = after == scene.Running || before != after && after == scene.Partitioned
 		}
 	})
+	w.revivals[key] = revives
 	return revives
 }

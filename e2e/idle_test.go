@@ -31,13 +31,13 @@ func (tb *tab) awaitIdle(ctx context.Context) error {
 }
 
 // heldTimers runs before the scripts of each page. A timer whose function has a name in timers.held
-// waits for timers.fire, so that no test depends on the speed of the machine. At first that is only
-// the timer after which a page gives an answer up.
+// waits for timers.fire, so that no test depends on the speed of the machine. At first those are only
+// the timers after which a page stops waiting for an answer or a search.
 const heldTimers = `(() => {
 	const set = setTimeout, clear = clearTimeout, due = new Map();
 	let last = 0;
 	window.timers = {
-		held: new Set(["answerIsLate"]),
+		held: new Set(["answerIsLate", "searchIsLate"]),
 		fire(...names) {
 			const found = [...due].filter(([, timer]) => names.includes(timer.f.name));
 			for (const [id, {f, args}] of found) { due.delete(id); f(...args); }

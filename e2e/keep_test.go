@@ -24,8 +24,8 @@ func TestSectionsKeepTheRun(t *testing.T) {
 	})
 }
 
-// TestReconnecting presses Next and a link while the server is away. The page stays, and takes the
-// step when the server is back.
+// TestReconnecting clicks a link, Next and two switches while the server is away. The page stays, and all
+// but the link act when the server is back.
 func TestReconnecting(t *testing.T) {
 	t.Parallel()
 	base, stop, again := mortal(t)
@@ -39,9 +39,10 @@ func TestReconnecting(t *testing.T) {
 	says(t, tb, "#status", "Reconnecting")
 	want(t, "whether Play is there", visible(tb, "#play"), true)
 	tb.click(".sections a[href*='/about']")
-	tb.click("#go-forward")
+	performAll(tb, clickOn("#go-forward"), clickOn("#patch-om1"), clickOn("#patch-om2"))
 	again()
 	tb.wait(`html:not([data-lost]) #view[data-step="15"]`)
+	tb.awaitsAddress(at(base, "v=om1.wait.om2.wait&k=15&p=report&replayed=15"))
 	want(t, "whether the page is the same", eval[int](tb, `window.mine`), 1)
 }
 

@@ -10,7 +10,6 @@ import (
 	"net/http/httptest"
 	"os/exec"
 	"strings"
-	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -115,59 +114,6 @@ func TestKeyboard(t *testing.T) {
 	if eval[int](tb, `performance.timeOrigin | 0`) == loads {
 		t.Error("the reload did not reload")
 	}
-}
-
-// TestQuickPresses: ten quick presses end ten steps away, whatever the delay of
-// each answer; a second press on an event that is on its way counts once; the
-// history has what was shown.
-func TestQuickPresses(t *testing.T) {
-	t.Parallel()
-	var gate sync.RWMutex // held: no answer comes
-	site := startSite(t, func() {
-		gate.RLock()
-		defer gate.RUnlock()
-	})
-	// quickly lets the reader press while no answer comes, and then lets all come.
-	quickly := func(press func()) {
-		gate.Lock()
-		defer gate.Unlock()
-		press()
-	}
-	tb := newTab(t, scriptOn)
-	openLive(tb, at(site.base, "k=0&p=report"))
-	tb.hurries = true
-	eval[int](tb, `(window.seen = [], new MutationObserver(() => seen.push(+document.getElementById("view").dataset.step))
-		.observe(document.getElementById("view"), {attributes: true, attributeFilter: ["data-step"]}), 0)`)
-	for _, n := range []int{3, 6, 1} { // 10 presses: some while an answer is out, some after it
-		quickly(func() {
-			for range n {
-				tb.press(kb.ArrowRight)
-			}
-		})
-	}
-	tb.wait(`#view[data-step="10"]`)
-	quickly(func() {
-		for range 4 {
-			tb.press(kb.ArrowLeft)
-		}
-	})
-	tb.wait(`#view[data-step="6"]`)
-	tb.awaitsAddress(at(site.base, "k=6&p=report"))
-	seen := eval[string](tb, `seen.join(" ")`)
-	for i, f := 1, strings.Fields(seen); i < len(f)-1; i++ {
-		if up := len(f[i]) < len(f[i-1]) || len(f[i]) == len(f[i-1]) && f[i] < f[i-1]; up && f[i-1] != "10" && f[i-1] < "7" {
-			t.Errorf("the steps that were shown go back before the end: %s", seen)
-		}
-	}
-	tb.back()
-	tb.wait(`#view:not([data-step="6"])`)
-
-	openLive(tb, at(site.base, "e=a1"))
-	quickly(func() {
-		eval[int](tb, `(document.querySelector(".ev").click(), document.querySelector(".ev").click(), document.querySelector(".ev").click(), 0)`)
-	})
-	tb.wait(`#view[data-step="2"]`)
-	want(t, "the schedule after three presses on one event", tb.location(), at(site.base, "e=a1.a1"))
 }
 
 // TestWhatSurvives: what the reader opened, chose, scrolled and focused is

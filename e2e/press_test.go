@@ -42,13 +42,13 @@ func newCountingTab(t *testing.T, address string) *tab {
 	return tb
 }
 
-// TestClickOutlastsAStep presses a control that the next step removes.
+// TestClickOutlastsAStep presses "Start flush" while the next step replaces it. The click takes what its slot holds then.
 func TestClickOutlastsAStep(t *testing.T) {
 	t.Parallel()
 	base := common(t)
-	tb := newCountingTab(t, at(base, "k=14&p=report"))
-	clickAcrossAnswer(tb, "#on-a2", func() { tb.presses(13) })
-	tb.shows("15")
+	tb := newCountingTab(t, at(base, "k=3&p=report"))
+	clickAcrossAnswer(tb, "#on-s1", func() { tb.presses(1) })
+	tb.awaitsAddress(at(base, "k=5&p=report"))
 }
 
 // TestClickOutlastsTheEditor presses the controls that the editor draws anew for each answer.

@@ -79,12 +79,13 @@ func (s *staticSite) testLinksWithoutEngine(t *testing.T) {
 	tb.open(failure)
 	tb.wait(`html[data-site="linked"] #view`)
 	eval[bool](tb, "self.isSamePage = true")
-	tb.presses(2)
+	performAll(tb, keyRight, keyRight, clickOn("#patch-om1"), clickOn("#patch-om2"), keyRight)
 	tb.wait(`html[data-waiting="press"] #view[data-step="15"]`)
 	says(t, tb, "#loading p", "Waiting for the engine")
 	release()
 	tb.hurries = false
-	tb.wait(`html[data-live]:not([data-waiting]) #view[data-step="17"]`)
+	tb.wait(`html[data-live]:not([data-waiting]) #view[data-step="18"]`)
+	tb.awaitsAddress(at(s.base, "v=om1.wait.om2.wait&k=18&p=report"))
 	want(t, "whether the engine has taken over in the same page", eval[bool](tb, "self.isSamePage === true"), true)
 	s.wantServerState(t, tb)
 }

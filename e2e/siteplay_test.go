@@ -51,13 +51,6 @@ func (s *staticSite) testFirstClicks(t *testing.T) {
 		tb.back()
 		tb.wait("#move")
 		want(t, "the state after going back", eval[string](tb, shownState), before)
-
-		tb.open(s.base + "/s/hdds-17458/walk/healthy")
-		tb.hurries = true
-		tb.click("#replay") // its steps need the engine
-		tb.wait(`html[data-waiting="press"]`)
-		tb.click("#turn-next") // the notice does not cover it
-		tb.wait("html:not([data-waiting]) #view:not(:has(#move))")
 	})
 }
 
@@ -81,16 +74,70 @@ func (s *staticSite) testEngineJoinsPlay(t *testing.T) {
 	}
 }
 
-// testPlayWithBrokenEngine checks that a step which needs the engine says why it does not come, and
-// does not hold up the steps that are prerendered.
-func (s *staticSite) testPlayWithBrokenEngine(t *testing.T) {
-	s.interceptWith(t, func(_ http.ResponseWriter, r *http.Request) bool { return strings.Contains(r.URL.Path, "/engine.") })
-	tb := newViewer(t, timersAtOnce("attemptIsDue")+timersAtOnce("next"))
+// queueForEngine opens the failure of HDDS-17458, and makes inputs whose pages are not prerendered.
+func (s *staticSite) queueForEngine(tb *tab) {
+	tb.t.Helper()
 	tb.open(at(s.base, "k=15&p=report"))
-	tb.wait(`html[data-site="linked"] #loading.failed`)
+	tb.wait(`html[data-site="linked"] #view`)
 	tb.hurries = true
-	tb.presses(2)
-	tb.awaits("the offer to try again", func() bool { return visible(tb, "#loading button") })
+	performAll(tb, slot("om2-2"), clickOn("#patch-om1"), keyRight)
+	tb.wait(`html[data-waiting="press"][data-busy~=step] #view[data-step="15"]`)
+}
+
+// hasEmptyQueue selects a page on which no input waits.
+const hasEmptyQueue = `html:not([data-busy~=step], :has([data-pressed]))`
+
+// testDroppedInputs checks that what needs no engine does not wait behind inputs that do.
+func (s *staticSite) testDroppedInputs(t *testing.T) {
+	s.withholdEngine(t)
+	viewer := newViewer(t, timersAtOnce("next"))
+	for name, c := range map[string]struct{ control, step, query string }{
+		"Play": {control: "#play", step: "27", query: "p=report"},
+		"Back": {control: "#go-back", step: "14", query: "k=14&p=report"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			tb := viewer.of(t)
+			s.queueForEngine(tb)
+			tb.click(c.control)
+			awaitStop(tb, c.step)
+			tb.wait(hasEmptyQueue + ":not([data-waiting])")
+			tb.awaitsAddress(at(s.base, c.query))
+		})
+	}
+	t.Run("link to a chapter", func(t *testing.T) {
+		tb := viewer.of(t)
+		tb.open(s.base + "/s/hdds-17458/walk/healthy")
+		tb.hurries = true
+		tb.click("#replay") // its steps need the engine
+		tb.wait(`html[data-waiting="press"]`)
+		tb.click("#turn-next") // the notice does not cover it
+		tb.wait(hasEmptyQueue + ":not([data-waiting]) #view:not(:has(#move))")
+	})
+}
+
+// testPlayWithBrokenEngine checks that a failed download empties the queue and says so, and that
+// the steps which are prerendered still play.
+func (s *staticSite) testPlayWithBrokenEngine(t *testing.T) {
+	var download barrier
+	download.hold()
+	t.Cleanup(download.release)
+	s.interceptWith(t, func(_ http.ResponseWriter, r *http.Request) bool {
+		if !strings.Contains(r.URL.Path, "/engine.") {
+			return false
+		}
+		download.pass()
+		return true // with an empty file
+	})
+	tb := newViewer(t, timersAtOnce("attemptIsDue")+timersAtOnce("next"))
+	s.queueForEngine(tb)
+	download.release()
+	tb.wait(hasEmptyQueue + ` #view[data-step="15"]`)
+	want(t, "whether the page says that inputs were dropped", tb.text("#status") != "", true)
+	want(t, "whether it offers to try again", visible(tb, "#loading.failed button"), true)
+
+	tb.click("#slot-om2-2") // nothing waits for an engine that is not on its way
+	tb.wait(hasEmptyQueue + ` #view[data-step="15"]`)
+	want(t, "whether it still offers to try again", visible(tb, "#loading.failed button"), true)
 	tb.click("#play")
 	awaitStop(tb, "27")
 }

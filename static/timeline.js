@@ -100,7 +100,9 @@ function scrub(event) {
   if (!(slider instanceof HTMLInputElement) || !box || !slider.offsetWidth) return;
   const was = slider.value, round = slider.closest(".has-history") ? Math.floor : Math.round;
   slider.value = `${round(alongAxis((event.clientX - box.left) / box.width, 1))}`;
-  if (slider.value !== was) slider.dispatchEvent(new Event("input", { bubbles: true }));
+  // While inputs wait, the slider lags behind them, so a press on its own step is a move too.
+  const mayReturn = event.type !== "pointermove" && document.documentElement.matches("[data-busy~=step]");
+  if (slider.value !== was || mayReturn) slider.dispatchEvent(new Event("input", { bubbles: true }));
 }
 
 addEventListener("pointerdown", (event) => {

@@ -83,6 +83,12 @@ func useFinger(ctx context.Context, phase int, x, y float64) error {
 	return err
 }
 
+// middleOf returns the x and y of an element's middle in the window.
+func (tb *tab) middleOf(selector string) [2]float64 {
+	tb.t.Helper()
+	return eval[[2]float64](tb, fmt.Sprintf(`(r => [r.x + r.width/2, r.y + r.height/2])(document.querySelector(%q).getBoundingClientRect())`, selector))
+}
+
 func TestDragTheLabel(t *testing.T) {
 	t.Parallel()
 	for name, use := range map[string]pointer{"mouse": useMouse, "touch": useFinger} {
@@ -91,11 +97,8 @@ func TestDragTheLabel(t *testing.T) {
 			if name == "touch" {
 				tb.touch()
 			}
-			middleOf := func(selector string) [2]float64 {
-				return eval[[2]float64](tb, fmt.Sprintf(`(r => [r.x + r.width/2, r.y + r.height/2])(document.querySelector(%q).getBoundingClientRect())`, selector))
-			}
 			tb.open(run)
-			start := middleOf("#mark-failure")
+			start := tb.middleOf("#mark-failure")
 			act := func(phase int, x float64) {
 				tb.step("drag the read", func(ctx context.Context) error { return use(ctx, phase, x, start[1]) })
 			}
@@ -107,11 +110,11 @@ func TestDragTheLabel(t *testing.T) {
 			})
 			var x float64
 			for _, c := range []struct{ moment, result, outcome string }{{"19", "refused", "well"}, {"24", "missing", "healed"}, {"26", "found", "well"}} {
-				x = middleOf(`[data-moment="` + c.moment + `"]`)[0]
+				x = tb.middleOf(`[data-moment="` + c.moment + `"]`)[0]
 				act(pointerMoves, x)
 				tb.awaitsAddress(run + "&i=" + c.moment)
 				want(t, "the outcome", tb.attr(".ending.selected>*", "data-outcome"), c.outcome)
-				if label, at := tb.text("#moved-event"), middleOf("#moved-event")[0]; !strings.HasSuffix(label, c.result) || math.Abs(at-x) > 2 {
+				if label, at := tb.text("#moved-event"), tb.middleOf("#moved-event")[0]; !strings.HasSuffix(label, c.result) || math.Abs(at-x) > 2 {
 					t.Errorf("the label is %q at %.0f, want %q at %.0f", label, at, c.result, x)
 				}
 			}
@@ -128,11 +131,8 @@ const divergence = "/s/hdds-17458?k=15&p=report"
 
 // dropEviction drags om2's eviction in HDDS-17458 to just before the dot of a key event.
 func dropEviction(tb *tab, use pointer, before int) {
-	middleOf := func(selector string) [2]float64 {
-		return eval[[2]float64](tb, fmt.Sprintf(`(r => [r.x + r.width/2, r.y + r.height/2])(document.querySelector(%q).getBoundingClientRect())`, selector))
-	}
-	start := middleOf(`.key-event[data-step="26"]`)
-	target := middleOf(fmt.Sprintf(`.key-event[data-step="%d"] .num`, before))[0] - 30
+	start := tb.middleOf(`.key-event[data-step="26"]`)
+	target := tb.middleOf(fmt.Sprintf(`.key-event[data-step="%d"] .num`, before))[0] - 30
 	for phase, x := range []float64{pointerDown: start[0], pointerMoves: target, pointerUp: target} {
 		tb.step("drag the eviction", func(ctx context.Context) error { return use(ctx, phase, x, start[1]) })
 	}

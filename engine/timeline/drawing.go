@@ -137,9 +137,6 @@ func (d Drawing) layOut() *layout {
 		for _, s := range r.segments[:min(len(r.segments), maxSlots+1)] {
 			slots = append(slots, s.slot(lane))
 		}
-		if r.strip != nil {
-			slots = append(slots, d.stripSlots(r.strip, lane)...)
-		}
 		if r.band != nil && len(slots) > 0 {
 			slots = append(slots, outcomeSlots(r.band, lane)...)
 		}
@@ -151,6 +148,8 @@ func (d Drawing) layOut() *layout {
 	switch {
 	case d.sharedAxis != nil:
 		l.axis = *d.sharedAxis
+	case d.Strips != nil:
+		l.axis = d.axisWithoutStrips()
 	case d.Grows:
 		l.axis = newGrowingAxis(slices.Clone(slots), d.Last)
 	default:

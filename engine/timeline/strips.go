@@ -101,22 +101,17 @@ func (l *layout) lastPassed() int {
 	return l.Step
 }
 
-// stripSlots returns the room for the words of a strip's stretches.
-func (d Drawing) stripSlots(s *Strip, lane int) (slots []slot) {
-	const padding, widest = 0.8, 14
-	said := "" // equal results with only impossible moments between them share their words
-	for i, part := range s.Stretches {
-		if i > 0 && part.Links == nil && s.Stretches[i-1].Links == nil { // impossible moments get no room
-			continue
-		}
-		room := slot{step: d.gapBefore(part.First), lane: lane, isOnBand: true}
-		if part.Links != nil && part.words() != said {
-			said = part.words()
-			room.right = min(float64(stage.TextWidth(part.words()))+padding, widest)
-		}
-		slots = append(slots, room)
+// axisWithoutStrips returns the axis that the drawing has before its strips open. They open when a drag begins, so
+// another axis would take the dots away from under the pointer. A growing run is drawn without its tail until then,
+// so the tail gets the room that was kept for new events.
+func (d Drawing) axisWithoutStrips() axis {
+	before := d
+	before.Strips = nil
+	if !d.Grows || d.Tail == 0 {
+		return before.layOut().axis
 	}
-	return slots
+	before.Last -= d.Tail
+	return append(before.layOut().axis, knot{d.Last + 1, 1})
 }
 
 func (s Stretch) words() string { return strings.TrimSpace(s.Sign + " " + s.Text) }

@@ -115,7 +115,16 @@ func helpfulMove(r *Run, failure int) address.Address {
 // for that event.
 func (m *movedEvent) drawing() timeline.Drawing {
 	r := m.original
-	d := timeline.Drawing{Tracks: []timeline.Track{{Run: r.timeline()}}, Step: r.addr.Step, Last: lastTailStep(r.forecast), IsOwn: r.isOwn, Tools: stripTools(m)}
+	last := lastTailStep(r.forecast)
+	d := timeline.Drawing{
+		Tracks: []timeline.Track{{Run: r.timeline()}},
+		Step:   r.addr.Step,
+		Last:   last,
+		Tail:   last - r.trace.Len(),
+		Grows:  r.isMadeByReader,
+		IsOwn:  r.isMadeByReader,
+		Tools:  stripTools(m),
+	}
 	for i := range m.Strips {
 		d.Strips = append(d.Strips, m.drawStrip(i))
 	}

@@ -61,6 +61,8 @@ type Run struct {
 	challenge engine.Posed       // the zero value outside a challenge
 	caption   string             // its name beside a second run, such as "unpatched"; otherwise ""
 	isOwn     bool               // it has outlooks and is no preset, so nothing is drawn after its last event
+	// isMadeByReader is like isOwn, but is also set beside the strips of a moved event.
+	isMadeByReader bool
 
 	beforeCells, afterCells cellIndex
 	cachedStage             *stage.Stage       // see Stage
@@ -93,7 +95,8 @@ func (c pageContext) newRun(a address.Address, isSecond bool) *Run {
 	}
 	if r.offers(withGuide) {
 		r.cachedNarrative = export.Narrative{Account: r.account}.Judged(!r.offers(withOutlooks))
-		r.guide, r.isOwn = r.cachedNarrative.Guide, r.cachedNarrative.IsOwn && r.offers(withOutlooks)
+		r.guide, r.isMadeByReader = r.cachedNarrative.Guide, r.cachedNarrative.IsOwn
+		r.isOwn = r.isMadeByReader && r.offers(withOutlooks)
 		r.guide.Way = cmp.Or(r.shortcutToDecidedHarm(), r.guide.Way)
 	}
 	return r

@@ -128,7 +128,7 @@ func (s *staticSite) testPlayWithBrokenEngine(t *testing.T) {
 		download.pass()
 		return true // with an empty file
 	})
-	tb := newViewer(t, timersAtOnce("attemptIsDue")+timersAtOnce("next"))
+	tb := newViewer(t, timersAtOnce("attemptIsDue")+timersAtOnce("next")+"setInterval = () => 0;") // no later attempt drops the inputs
 	s.queueForEngine(tb)
 	download.release()
 	tb.wait(hasEmptyQueue + ` #view[data-step="15"]`)

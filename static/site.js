@@ -242,6 +242,7 @@
     if (waits) root.dataset.waiting = "press";
     else delete root.dataset.waiting;
     show({});
+    if (waits && shown.hasFailed) fail(shown.sentence);
   }
 
   function keepEarlyPresses() {

@@ -43,7 +43,9 @@ function changedValues(board) {
 function describe(value) {
   const node = value.closest("[data-node]")?.getAttribute("aria-label");
   const place = value.closest(".place")?.querySelector("ul")?.getAttribute("aria-label");
-  return `${node} · ${place}: ${value.querySelector("b, dfn, span:not(.sr)")?.textContent ?? "changed"}`;
+  const text = value.querySelector("b, dfn, span:not(.sr)")?.textContent ?? "";
+  const isWorthQuoting = /\p{L}/u.test(text); // a dash or a bare number says nothing here
+  return `“${place}” on ${node}${isWorthQuoting ? `: ${text}` : ""}`;
 }
 
 /** @param {Element} value */

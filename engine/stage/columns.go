@@ -16,7 +16,7 @@ type Column struct {
 	IsLog      bool     // neighbours with the same look and text form one stretch of a bar
 	IsFirst    bool     // it stands in the first band, which is the row of each node
 
-	// Changes says what the step has changed here, such as "om1 · Flushing: 1, 2". It is empty if another
+	// Changes says what the step has changed here, in a sentence for each replica. It is empty if another
 	// column shows the same cells.
 	Changes []string
 

@@ -1,7 +1,6 @@
 package stage
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -98,7 +97,7 @@ func (c *column) allCells() (keys []string) {
 	return keys
 }
 
-// foldedChanges says what the step has changed in the fold, such as "om1 · Flushing: 1, 2". It returns nothing
+// foldedChanges says what the step has changed in the fold, in a sentence for each place. It returns nothing
 // if the step has also changed something in sight.
 func (r *renderer) foldedChanges(t *table) (changes []string) {
 	for _, n := range r.Scene.Nodes {
@@ -119,10 +118,6 @@ func (r *renderer) foldedChanges(t *table) (changes []string) {
 	return changes
 }
 
-func (r *renderer) describeChange(n scene.Node, p scene.Place) string {
-	return r.nodeTitle(n.Key) + " · " + p.Title + ": " + describeContent(p)
-}
-
 // joinFitting joins as many texts as fit a room, and at least one.
 func joinFitting(texts []string, room Em) string {
 	for len(texts) > 1 && TextWidth(strings.Join(texts, "; ")) > room {
@@ -135,19 +130,6 @@ func joinFitting(texts []string, room Em) string {
 func (r *renderer) hasChanged(n scene.Node, p scene.Place) bool {
 	old, ok := placeAt(r.before, placeKeyOf(n, p))
 	return ok && (old.Hint != p.Hint || !slices.EqualFunc(old.Items, p.Items, looksSame) || !slices.EqualFunc(old.Marks, p.Marks, readsSame))
-}
-
-// describeContent returns the items of a place as one line.
-func describeContent(p scene.Place) string {
-	var texts []string
-	for _, item := range p.Items {
-		texts = append(texts, strings.TrimSpace(item.Text+" "+item.Sub))
-	}
-	content := cmp.Or(joinNotes(texts...), "empty")
-	if p.Hint != "" && (p.Shape == scene.Queue || isValuePlace(p)) {
-		return content + " (" + p.Hint + ")"
-	}
-	return content
 }
 
 // checkboxID returns the ID of the fold's checkbox. A page remembers the reader's choice by ID, so a fold that

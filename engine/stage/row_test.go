@@ -144,7 +144,11 @@ func TestFoldOpensForWhatMatters(t *testing.T) {
 
 func TestFoldSaysWhatOnlyItShows(t *testing.T) {
 	for link, want := range map[string]string{
-		"hdds-17458?k=4&p=report": "om1 · Double buffer: empty; om1 · Flushing: 1, 2, 3",
+		"hdds-17458?k=4&p=report": "“Double buffer” on om1 is now empty",
+		"hdds-17458?k=9&p=report": "“To evict” on om1 no longer has entry 2",
+		"hdds-16810?k=1&p=report": "“Peers to ask” on d2 now has d1, d3",
+		"hdds-16810?k=5&p=report": "“Merkle tree” on d2 changed to “lists chunks 1, 3, 4”",
+		"hdds-16810?k=7&p=report": "“Scan” on d2 is no longer “due”",
 		"hdds-17458?k=3&p=report": "", // the log and the cache change too
 	} {
 		if got := drawTable(t, parseRunLink(t, link), stage.Options{}).foldedChange; got != want {

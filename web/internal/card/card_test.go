@@ -91,7 +91,7 @@ func TestPictureBeforeTheFailureHasItsOutcome(t *testing.T) {
 
 func TestPictureSaysWhatItLeavesOut(t *testing.T) {
 	_, columns := subjectOf(t, "k=4&p=report").stage.Table() // om1 starts a flush
-	if got := describeUndrawnChanges(columns, slices.Concat(chooseBands(columns, bandRoom)...)); !strings.Contains(got, "om1 · Flushing: 1, 2, 3") {
+	if got := describeUndrawnChanges(columns, slices.Concat(chooseBands(columns, bandRoom)...)); !strings.Contains(got, "“Flushing” on om1 now has entries 1, 2, 3") {
 		t.Errorf("the picture says %q of the folded columns", got)
 	}
 	lanes := subjectOf(t, "k=15&p=report").timeline

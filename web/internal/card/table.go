@@ -185,7 +185,7 @@ func describeUndrawnChanges(all, drawn []stage.Column) string {
 	if changes == nil {
 		return ""
 	}
-	return "Changed in other columns: " + strings.Join(changes, "; ") + "."
+	return "Not drawn: " + strings.Join(changes, "; ") + "."
 }
 
 // drawCaption draws the title of a column and the names of its slots, and returns the y below them.

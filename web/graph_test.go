@@ -19,7 +19,7 @@ func TestOpenGraphs(t *testing.T) {
 	}
 	for _, c := range []struct{ query, says string }{
 		{"", "TLC wrote states and transitions, but no properties."},
-		{"", " cannot happen now"},
+		{"", "What cannot happen now"},
 		{"?e=s2.s3.s5.s7.s9.s1.s6", "In patched, n2 · state: aborted → committed."},
 		{"?e=s2.s3.s5.s7.s9.s1.s6&w=version.v2", "With “patched”, n2 · state: aborted → committed."},
 	} {

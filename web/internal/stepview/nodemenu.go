@@ -21,7 +21,6 @@ type menuSection struct {
 	title        string
 	kinds        []eventKind
 	blocked      []blockedEvents
-	blockedCount int
 	showsReasons bool // they are not folded, since the node has nothing else to offer
 }
 
@@ -76,7 +75,7 @@ func newMenuSection(r *Run, ofFaults bool, enabled []Event, cannot []engine.Choi
 		s.kinds = append(s.kinds, kind)
 	}
 	cannot = slices.DeleteFunc(slices.Clone(cannot), func(c engine.Choice) bool { return (c.Event.Sign == engine.Fault) != ofFaults })
-	s.blocked, s.blockedCount = groupByReason(r, cannot), len(cannot)
+	s.blocked = groupByReason(r, cannot)
 	return s
 }
 

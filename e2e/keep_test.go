@@ -42,7 +42,7 @@ func TestReconnecting(t *testing.T) {
 	performAll(tb, clickOn("#go-forward"), clickOn("#patch-om1"), clickOn("#patch-om2"))
 	again()
 	tb.wait(`html:not([data-lost]) #view[data-step="15"]`)
-	tb.awaitsAddress(at(base, "v=om1.wait.om2.wait&k=15&p=report&replayed=15"))
+	tb.awaitsAddress(at(base, "v=om1.wait.om2.wait&k=15&p=report"))
 	want(t, "whether the page is the same", eval[int](tb, `window.mine`), 1)
 }
 

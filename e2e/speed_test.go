@@ -127,7 +127,7 @@ func TestKnownInputsAtAnySpeed(t *testing.T) {
 			gestures: slices.Concat(times(3, apply1), times(4, flush1), times(3, evict1), times(1, apply1), times(4, apply2)),
 		},
 		{
-			name: "two switches", start: "?k=15&p=report", end: "?v=om1.wait.om2.wait&k=15&p=report&replayed=15",
+			name: "two switches", start: "?k=15&p=report", end: "?v=om1.wait.om2.wait&k=15&p=report",
 			gestures: []gesture{clickOn("#patch-om1"), clickOn("#patch-om2")},
 		},
 		{

@@ -90,7 +90,7 @@ func TestPatchSwitch(t *testing.T) {
 		says(t, tb, "[data-node=om2] .cause", "delete marker")
 		says(t, tb, "[data-node=om2] .harm", "CONTAINS_SNAPSHOT")
 		tb.click("#patch-om2[role=switch][aria-checked=false]")
-		tb.awaitsAddress(at(base, "v=om2.wait&k=15&p=report&replayed=15"))
+		tb.awaitsAddress(at(base, "v=om2.wait&k=15&p=report"))
 		tb.wait("#patch-om2[aria-checked=true]")
 		tb.wait("#mark-effect[data-step='15']")
 		want(t, "whether anything is marked", tb.exists(".stage :is(.harm,.cause), .band .broken"), false)

@@ -104,6 +104,7 @@ func TestFindingFitsTheHeadline(t *testing.T) {
 	base, tb := common(t), newTab(t, scriptOff)
 	for _, ending := range []string{
 		"16810?v=d1.cap.d2.cap.d3.cap&a=4&p=report", "17458?v=om1.wait.om2.wait&a=5&p=report", "17579?a=2&p=patched",
+		"16810?a=7&p=converges",
 	} {
 		tb.open(base + "/s/hdds-" + ending)
 		says(t, tb, ".verdict", "The patch has a")
@@ -111,6 +112,8 @@ func TestFindingFitsTheHeadline(t *testing.T) {
 			tb.size(size[0], size[1])
 			want(t, fmt.Sprint("the faults of ", ending, size), eval[string](tb, stageFaults), "")
 		}
+		tb.size(1100, 650) // the narrowest window that has the panel beside the headline
+		want(t, "the pixels that are cut off "+ending, eval[int](tb, `(e => e.scrollHeight - e.clientHeight)(document.querySelector(".verdict > div"))`), 0)
 	}
 }
 

@@ -92,6 +92,15 @@ func TestWhatPlaySays(t *testing.T) {
 		failure := attributeOf(open(link), "view", "data-step")
 		failed := transcribePlay(t, open, &out, start, failure)
 		ended := transcribePlay(t, open, &out, open(hrefOf(failed, "with-patch")), attributeOf(failed, "with-patch", "data-plays-to"))
+		if converging := hrefOf(ended, "converging-run"); converging != "" { // it is the only way on from there
+			if hrefOf(ended, "try-it") != "" || hrefOf(ended, "next-bug") != "" {
+				t.Errorf("at the patched end of %s, other ways on compete with the run that converges", link)
+			}
+			ended = open(converging)
+			for hrefOf(ended, "go-forward") != "" {
+				ended = open(hrefOf(ended, "go-forward"))
+			}
+		}
 		fmt.Fprintf(&out, "try it: %s\ncheck it: %s\n", hrefOf(ended, "try-it"), hrefOf(ended, "every-order"))
 		link = strings.TrimSuffix(hrefOf(ended, "next-bug"), "#watch")
 		if link == "" {

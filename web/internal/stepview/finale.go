@@ -27,9 +27,10 @@ func (p *Page) setModelHeadline() {
 		v = bannerVerdict(r.narrative().Banner(r.Stage()))
 	case told.IsOutcome && r.addr.Step == r.forecast.Trace.Len() && failingOrderButton(r, "").link.IsSet():
 		sequel = failingOrderButton(r, "failing-sequel")
-	case told.IsFinale && !sequel.link.IsSet():
+	case told.IsFinale && sequel.link.IsSet(): // the sequel's own ending has the other ways on
+	case told.IsFinale:
 		sequel, v.Next = tryItButton(r), nextBugButton(r)
-	case told.IsFinale || preset.IsReport() && endsPatchedRun(r):
+	case preset.IsReport() && endsPatchedRun(r):
 		sideStep, v.Next = tryItButton(r), nextBugButton(r)
 	case endsPatchedRun(r) && nextTaskButton(r).link.IsSet(): // the patch has a failure of its own
 		v.Next = nextTaskButton(r)

@@ -51,6 +51,9 @@ func taskOfRun(r *Run) (engine.Posed, bool) {
 			return task, true
 		}
 	}
+	if r.addr.Preset == convergingPreset { // it is the sequel of the ticket's patched run
+		return first, hasFirst
+	}
 	story, _ := places.PictureRun(r.places, s)
 	isTicketsFailure := r.addr.Preset == engine.ReportPresetName || r.addr.Preset != "" && r.addr.Preset == story.Preset
 	return first, hasFirst && isTicketsFailure // the task may have a smaller setup than the ticket

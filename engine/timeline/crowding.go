@@ -18,7 +18,7 @@ var widthTiers = []stage.Em{18, 22, 24, 26, 28, 32, 36, 40, 44, 48, 52, 56, 60, 
 const (
 	calmBelow    = 32  // narrower lanes have only the texts of the essential names
 	leftOverhang = 4.5 // a text may begin above the titles of the lanes
-	maxShift     = 1   // of a text from above its dot, unless it is essential
+	shiftShare   = 0.4 // of its width, by which a text may leave the middle of its dot, unless it is essential
 )
 
 // A label is the text of a name in a range of tiers.
@@ -51,9 +51,9 @@ func fitNames(names []*name, step int) {
 			}
 		}
 		shelves := shelveEssentials(names[:essential], step, float64(width))
-		for _, n := range names[essential:] {
-			if n.tier >= 0 && n.text != "" && width >= calmBelow {
-				shelves[n.shelf] = addText(shelves[n.shelf], n, n.text, float64(width), false)
+		if width >= calmBelow {
+			for shelf, others := range shownTextsByShelf(names[essential:]) {
+				shelves[shelf] = shelveOthers(shelves[shelf], others, float64(width))
 			}
 		}
 		for _, shelf := range shelves {
@@ -87,6 +87,55 @@ func shelveEssentials(names []*name, step int, width float64) (shelves map[int][
 		}
 	}
 	return shelves
+}
+
+// shownTextsByShelf groups the names that have both a dot and a text, and keeps their order.
+func shownTextsByShelf(names []*name) map[int][]*name {
+	groups := map[int][]*name{}
+	for _, n := range names {
+		if n.tier >= 0 && n.text != "" {
+			groups[n.shelf] = append(groups[n.shelf], n)
+		}
+	}
+	return groups
+}
+
+// shelveOthers adds the texts of names that are not essential to a shelf. If only a few lack room, it shortens
+// some so that all fit. Otherwise it adds as many whole texts as fit, which read better than a row of fragments.
+func shelveOthers(shelf []placement, names []*name, width float64) []placement {
+	const mostMissing = 2
+	texts := make([]string, len(names))
+	fill := func() (filled []placement, missing int) {
+		filled = shelf
+		for i, n := range names {
+			filled = addText(filled, n, texts[i], width, false)
+		}
+		return filled, len(shelf) + len(names) - len(filled)
+	}
+	for i, n := range names {
+		texts[i] = n.text
+	}
+	whole, missing := fill()
+	if missing == 0 || missing > mostMissing {
+		return whole
+	}
+
+	for i, n := range names {
+		texts[i] = n.briefText()
+	}
+	best, missing := fill()
+	if missing > 0 {
+		return whole
+	}
+	for i, n := range names { // the most important gets its whole text back first
+		texts[i] = n.text
+		if longer, missing := fill(); missing == 0 {
+			best = longer
+		} else {
+			texts[i] = n.briefText()
+		}
+	}
+	return best
 }
 
 // rankNames returns at most maxSlots names, with the most important first, and how many of them are
@@ -152,7 +201,7 @@ type placement struct {
 func addText(shelf []placement, n *name, text string, width float64, isEssential bool) []placement {
 	i, _ := slices.BinarySearchFunc(shelf, n.x, func(p placement, x float64) int { return cmp.Compare(p.name.x, x) })
 	added := placement{name: n, text: text, width: n.widthOf(text)}
-	added.limit = max(maxShift, added.width/2-(1-n.x)*width+textGap)
+	added.limit = max(shiftShare*added.width, added.width/2-(1-n.x)*width+textGap)
 	next := slices.Insert(slices.Clone(shelf), i, added)
 	if !spread(next, width) {
 		return shelf

@@ -66,6 +66,20 @@ func TestTriggersFitALaptop(t *testing.T) {
 	}
 }
 
+func TestMainRunsNameEveryKeyEventBesideThePanel(t *testing.T) {
+	const lanesWidth = 64 // in a window of 1280 pixels
+	for _, s := range reports() {
+		for _, preset := range []string{"report", "patched"} {
+			r := runAt(t, s.ID+"?p="+preset)
+			for _, n := range namesOf(drawingOf(max(r.forecast.Marks.Harm, r.forecast.Marks.Acts), r).layOut()) {
+				if n.text != "" && !hasLabel(n, lanesWidth) {
+					t.Errorf("%s, %s: %q has no text", s.ID, preset, n.text)
+				}
+			}
+		}
+	}
+}
+
 func TestOutcomeHasRoomForItsWord(t *testing.T) {
 	for _, s := range reports() {
 		for _, preset := range []string{"report", "patched"} {

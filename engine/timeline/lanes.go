@@ -41,9 +41,6 @@ func (l *layout) addLanes(r *Run, isSecond bool) {
 		}
 	}
 	turn := slices.IndexFunc(events, func(e Event) bool { return e.look == failure })
-	if turn < 0 {
-		turn = slices.IndexFunc(events, func(e Event) bool { return e.look == effect })
-	}
 	shelf, all := 0, append(events, l.unnamedEvents(r, events, from)...)
 	for i, node := range lanes {
 		lane := &row{title: r.scenario.TitleOf(node), run: r, node: node, from: from, hasShelf: i == 0 || !l.isStacked}

@@ -20,7 +20,7 @@ type name struct {
 	width, x float64
 	tier     int     // the first of widthTiers in which its dot is shown, or -1
 	labels   []label // its text, for the tiers in which that has room
-	// isAftermath is true of a plain name well after the failure or the effect of the patch. It gives way first.
+	// isAftermath is true of a plain name well after the failure. It gives way first.
 	isAftermath bool
 	// Beside strips, one name stands at its new moment, and those that the new run lacks are traces.
 	isMoved, isTrace bool
@@ -42,6 +42,22 @@ func (n *name) widthOf(text string) float64 {
 		return regularType*float64(stage.TextWidth(text)) + padding
 	}
 	return float64(stage.TextWidth(text)) + padding
+}
+
+// briefText returns the result that the text ends with, as in "…found" for "Read: found", or else its first word,
+// as in "Flushes…". A text stays whole if it has a sign, or if its first word is as short as "Not".
+func (n *name) briefText() string {
+	const shortestWord = 4
+	if n.look != plain {
+		return n.text
+	}
+	if _, result, hasResult := strings.Cut(n.text, ": "); hasResult {
+		return "…" + result
+	}
+	if word, _, hasMore := strings.Cut(n.text, " "); hasMore && len(word) >= shortestWord {
+		return word + "…"
+	}
+	return n.text
 }
 
 // dotWidth returns the width of the dot, which grows with a long number.

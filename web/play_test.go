@@ -2,6 +2,7 @@ package web_test
 
 import (
 	"fmt"
+	"html"
 	"regexp"
 	"strings"
 	"testing"
@@ -60,5 +61,15 @@ func TestBCSIDsConverge(t *testing.T) {
 	page = read(t, hrefOf(page, "converging-run"))
 	if ends := strings.Join(captures(page, `data-outcome="(\w+)"`), " "); ends != "healed well" || attributeOf(page, "mark-converged", "data-step") != "19" {
 		t.Errorf("the run ends %q, and converges at step %q", ends, attributeOf(page, "mark-converged", "data-step"))
+	}
+}
+
+func TestMenuOpensAPatchedRunAtItsEnding(t *testing.T) {
+	for _, id := range []string{"hdds-17458", "hdds-17579", "hdds-16832", "hdds-16804", "hdds-16810"} {
+		menu := htmlBetween(read(t, "/s/"+id), `id="presets"`, "</header>")
+		link := html.UnescapeString(captures(menu, `href="([^"]*\bp=patched)"`)[0])
+		if page := read(t, link); hrefOf(page, "every-order") == "" || hrefOf(page, "go-forward") != "" {
+			t.Errorf("the menu leads to %s, which is not the ending", link)
+		}
 	}
 }

@@ -50,6 +50,9 @@ func (s *site) addLinkedPages(ctx context.Context, files *StaticFiles) error {
 		}
 	}
 	for _, sc := range s.Scenarios {
+		if i := slices.IndexFunc(sc.Presets, func(p engine.Preset) bool { return p.Name == "patched" }); i >= 0 {
+			w.add(ctx, places.OfferedRun(w.Places, sc, sc.Presets[i]).String())
+		}
 		for _, run := range w.mainRuns(sc) {
 			w.addAll(ctx, keyEventLinks(run))
 			w.addRests(ctx, run.At(0).String(), unknownLength)

@@ -24,6 +24,7 @@ type presetIndex struct {
 type openedPreset struct {
 	at      address.Address // where it opens
 	failure address.Address // of a known limitation, with as much of the tail as leads there; else the zero value
+	ending  address.Address // of a run that passes thanks to its version, at the end of its tail; else the zero value
 	fails   bool
 	logs    bool // some step, in the tail too, writes a log line
 }
@@ -63,6 +64,16 @@ func LimitRun(p *Places, s *engine.Scenario, preset string) (a address.Address, 
 	return opened.at, ok
 }
 
+// OfferedRun returns the address to which the menu of runs leads for a preset. A run that shows the patch at work opens
+// at the end of its tail, where the headline has the verdict and any warning. Other runs open where the preset does.
+func OfferedRun(p *Places, s *engine.Scenario, preset engine.Preset) address.Address {
+	opened, _ := p.openPreset(s, preset.Name)
+	if opened.ending.Scenario != nil && groupOfRun(preset, opened.at.Setup, opened.fails) == patchAtWorkGroup {
+		return opened.ending
+	}
+	return opened.at
+}
+
 // Logs reports whether some preset of a scenario writes a log line.
 func Logs(p *Places, s *engine.Scenario) bool {
 	return slices.ContainsFunc(s.Presets, func(preset engine.Preset) bool {
@@ -95,6 +106,9 @@ func replayPreset(s *engine.Scenario, preset engine.Preset, note func(*engine.Fa
 			if at, fails := f.Failure(); fails && preset.IsLimit() {
 				at.Preset = preset.Name
 				opened.failure = at
+			}
+			if f.Marks.Acts >= 0 && f.Marks.Harm < 0 {
+				opened.ending = f.StepInto(opened.at, min(f.Trace.Len(), address.MaxEvents))
 			}
 		}
 		if step, ok := brokenStep(run, preset); ok {
@@ -136,28 +150,36 @@ func (p *Places) newMenu(s *engine.Scenario) []page.MenuGroup {
 	for _, preset := range s.Presets {
 		opened, _ := p.openPreset(s, preset.Name)
 		group := &all[groupOfRun(preset, opened.at.Setup, opened.fails)]
-		item := page.MenuItem{Label: preset.Name, Note: setupwords.Ticket(preset.Title), Tag: preset.Tag(), Href: p.Href(opened.at)}
+		item := page.MenuItem{Label: preset.Name, Note: setupwords.Ticket(preset.Title), Tag: preset.Tag(), Href: p.Href(OfferedRun(p, s, preset))}
 		group.Items = append(group.Items, item)
 	}
 	return slices.DeleteFunc(all, func(g page.MenuGroup) bool { return g.Items == nil })
 }
 
+// The groups of the menu, in its order.
+const (
+	bugGroup = iota
+	harmlessGroup
+	patchAtWorkGroup
+	limitGroup
+	otherGroup
+)
+
 // groupOfRun returns the index of a preset's group in the menu.
 func groupOfRun(preset engine.Preset, setup engine.Setup, fails bool) int {
-	const bug, harmless, patchAtWork, limit, other = 0, 1, 2, 3, 4
 	patched, _ := compare.WithRole(setup, engine.SetupPatched)
 	_, hasPatch := setup.Scenario().Patched()
 	switch isPatched := hasPatch && setup == patched; {
 	case preset.IsLimit(), isPatched && fails:
-		return limit
+		return limitGroup
 	case isPatched:
-		return patchAtWork
+		return patchAtWorkGroup
 	case !isShipped(setup):
-		return other
+		return otherGroup
 	case fails:
-		return bug
+		return bugGroup
 	}
-	return harmless
+	return harmlessGroup
 }
 
 // isShipped reports whether every component runs the version that shipped.

@@ -18,6 +18,7 @@ import (
 type picture struct {
 	places map[string]bool // by their keys, which replicas share
 	actors map[string]bool // the nodes of the reader's moves, which stay even without places
+	slots  map[string]int  // how many to draw of a log that is mostly empty, by its key
 
 	isCauseKnown bool // an earlier chapter has marked the cause, so a question need not hide it
 }
@@ -94,6 +95,12 @@ func arrangementOf(c walk.Chapter) picture {
 			}
 		}
 	}
+	if c.Move != nil {
+		for _, d := range c.Move.Detours {
+			parts = append(parts, d.Part)
+		}
+	}
+	pic.slots = shortenedLogs(parts)
 	return pic
 }
 
@@ -221,6 +228,9 @@ func (pic picture) cut(drawing scene.Scene) scene.Scene {
 				continue
 			}
 			p.Essential, p.Flows = true, p.Flows && i+1 < len(all) && pic.places[all[i+1].ID()]
+			if slots, ok := pic.slots[p.ID()]; ok {
+				p.Items = p.Items[:min(slots, len(p.Items))]
+			}
 			node.Places = append(node.Places, p)
 		}
 		if len(node.Places) < len(all) {

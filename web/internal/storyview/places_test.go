@@ -1,6 +1,7 @@
 package storyview
 
 import (
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -153,5 +154,21 @@ func TestOpeningShowsItsFailure(t *testing.T) {
 		if !strings.Contains(html.String(), "harm badged") {
 			t.Errorf("%s hides the failure", l.at)
 		}
+	}
+}
+
+func TestChapterDrawsOnlyUsedLogSlots(t *testing.T) {
+	want := map[string]int{"hdds-16832/stranded": 5, "hdds-17579/queued": 3} // a log that is mostly used stays whole
+	got := map[string]int{}
+	eachChapter(t, func(l lessonChapter) {
+		name := l.at.Scenario.ID + "/" + l.Name
+		for _, n := range l.newStage().Scene.Nodes {
+			if want[name] > 0 {
+				got[name] = max(got[name], len(n.Place("Raft log").Items))
+			}
+		}
+	})
+	if !maps.Equal(got, want) {
+		t.Errorf("the logs have %v slots, want %v", got, want)
 	}
 }

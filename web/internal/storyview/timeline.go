@@ -24,8 +24,16 @@ func (l lessonChapter) timelines() []timeline.Drawing {
 	if !ok || d.Last == 0 {
 		return nil
 	}
+	if l.Move.Rival() == nil && !hasEventBy(d, l.First().At.Step) {
+		return nil // it stays away after the reader's move too, so that the page does not shift
+	}
 	d.Step, d.Conceals = l.shownState().Step, l.hasOpenQuestion()
 	return []timeline.Drawing{d}
+}
+
+// hasEventBy reports whether a drawing has a key event at or before a step.
+func hasEventBy(d timeline.Drawing, step int) bool {
+	return slices.ContainsFunc(d.Tracks[0].Run.Events, func(e timeline.Event) bool { return e.Step <= step })
 }
 
 // timelineOf draws the run of a part up to its step. ok is false if the run has no forecast, or the

@@ -55,3 +55,13 @@ func TestTimelines(t *testing.T) {
 		}
 	})
 }
+
+func TestNoTimelineIsEmpty(t *testing.T) {
+	eachChapter(t, func(l lessonChapter) {
+		for _, d := range l.timelines() {
+			if !slices.ContainsFunc(d.Tracks[0].Run.Events, func(e timeline.Event) bool { return e.Step <= d.Last }) {
+				t.Errorf("%s has a timeline without events", l.at)
+			}
+		}
+	})
+}

@@ -12,8 +12,7 @@ const all = (box, selector) => [...box.querySelectorAll(selector)];
 
 /** @param {Element} part a table or a column, whose width in em engine/stage has planned */
 function plannedWidth(part) {
-  const terms = getComputedStyle(part).getPropertyValue("--n").match(/\d+/g) ?? []; // as in calc(1 + 0 + 4)
-  return terms.map(Number).reduce((sum, term) => sum + term, 0);
+  return Number(part.getAttribute("data-width"));
 }
 
 /**

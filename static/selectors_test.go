@@ -11,6 +11,40 @@ import (
 // TestHasSelectorsNameTheirTarget checks that a selector that goes on after :has() ends in a tag, class,
 // ID or attribute. Otherwise Chromium restyles all descendants of every element that any :has() watches.
 func TestHasSelectorsNameTheirTarget(t *testing.T) {
+	eachSelector(t, func(sheet, selector string) {
+		if restylesEverything(selector) {
+			t.Errorf("%s: end %s in a rare tag, a class, an ID or an attribute", sheet, selector)
+		}
+	})
+}
+
+// TestNoSelectorRepeatsAClass forbids a selector such as .rows.rows, which only outweighs another rule. Let the two
+// rules exclude each other, or let one set a variable that the other reads.
+func TestNoSelectorRepeatsAClass(t *testing.T) {
+	eachSelector(t, func(sheet, selector string) {
+		if repeatsAClass(selector) {
+			t.Errorf("%s: %s repeats a class", sheet, selector)
+		}
+	})
+	for selector, want := range map[string]bool{".a.a": true, ".x > .a.b.a::after": true, ".x:is(.a.a)": true, ".a .a": false, ".a.a-b": false} {
+		if got := repeatsAClass(selector); got != want {
+			t.Errorf("repeatsAClass(%q) = %v, want %v", selector, got, want)
+		}
+	}
+}
+
+var classChain = regexp.MustCompile(`(\.[\w-]+){2,}`)
+
+func repeatsAClass(selector string) bool {
+	return slices.ContainsFunc(classChain.FindAllString(selector, -1), func(chain string) bool {
+		classes := strings.Split(chain, ".")
+		slices.Sort(classes)
+		return len(slices.Compact(classes)) < len(classes)
+	})
+}
+
+// eachSelector calls check for every selector of every style sheet that pages load.
+func eachSelector(t *testing.T, check func(sheet, selector string)) {
 	names, err := fs.Glob(files, "*.css")
 	if err != nil || len(names) == 0 {
 		t.Fatalf("%d sheets, %v", len(names), err)
@@ -19,8 +53,8 @@ func TestHasSelectorsNameTheirTarget(t *testing.T) {
 	for _, name := range names {
 		for _, m := range head.FindAllStringSubmatch(comment.ReplaceAllString(Content(name), ""), -1) {
 			for _, selector := range selectors(strings.TrimSpace(m[1])) {
-				if !strings.HasPrefix(selector, "@") && restylesEverything(selector) {
-					t.Errorf("%s: end %s in a rare tag, a class, an ID or an attribute", name, selector)
+				if !strings.HasPrefix(selector, "@") {
+					check(name, selector)
 				}
 			}
 		}

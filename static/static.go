@@ -89,6 +89,9 @@ func (a Assets) addFile(place fs.FS, name string) error {
 		}
 		content = addCSSFallbacks(content)
 	}
+	if name == "stage.css" {
+		content = appendNumberRules(content)
+	}
 	if ext == ".js" {
 		content = stripScript(content)
 	}

@@ -8,7 +8,7 @@ import (
 	"interleave/engine/scene"
 )
 
-// Widths in the rows of an opened trace. They must match aligned.css.
+// Estimated widths in the rows of an opened trace.
 const (
 	alignedLetter   Em = 0.52
 	alignedPadding  Em = 1.6
@@ -35,7 +35,7 @@ func (r *renderer) newAlignedTable() *shownTable {
 			i++
 		}
 		if i == len(t.bands) {
-			class := joinClasses("rows", textIf(len(rows) > 1, "headed"), numberClass(len(rows)))
+			class := joinClasses("rows", textIf(len(rows) > 1, "headed"))
 			t.bands, widths = append(t.bands, shownBand{class: class, rows: rows}), append(widths, 0)
 		}
 		t.bands[i].columns, widths[i] = append(t.bands[i].columns, c), widths[i]+c.width
@@ -52,7 +52,9 @@ func (r *renderer) newAlignedTable() *shownTable {
 		hasRow := slices.ContainsFunc(r.Scene.Aligned, func(a scene.AlignedColumn) bool { return a.Rows[n.Key] != nil })
 		return hasRow && len(n.Title) >= len("shared")
 	})
-	t.class = joinClasses("replicas aligned", textIf(hasLongName, "long-names"), numberClass(namesWidth+need+tablePadding))
+	t.class = joinClasses("replicas aligned", textIf(hasLongName, "long-names"))
+	t.width = namesWidth + need + tablePadding
+	t.queriedWidth = t.width
 	return t
 }
 
@@ -82,7 +84,7 @@ func (r *renderer) newAlignedColumn(a scene.AlignedColumn) shownColumn {
 		}
 		c.places, c.cells = append(c.places, place), append(c.cells, cell)
 	}
-	c.class = joinClasses("column", numberClass(c.width), c.sign.class, textIf(!a.IsSequence, "headless"), textIf(a.Lines > 2, "tall"), textIf(a.IsSequence && slots > phoneRoom, "packed"))
+	c.class = joinClasses("column", c.sign.class, textIf(!a.IsSequence, "headless"), textIf(a.Lines > 2, "tall"), textIf(a.IsSequence && slots > phoneRoom, "packed"))
 	return c
 }
 

@@ -54,7 +54,7 @@ func (r *renderer) startsOpen(t *table, closedHeight Em) bool {
 	if t.isDeclared {
 		return t.overflows || r.preset == nil && hasRoom
 	}
-	decides := func(c *column) bool { return c.isCompared || slices.Contains(r.survey.flagged[r.layout], c.ID()) }
+	decides := func(c *column) bool { return c.isCompared || slices.Contains(r.survey.flagged[r.shape], c.ID()) }
 	return hasRoom || slices.ContainsFunc(t.later, decides)
 }
 

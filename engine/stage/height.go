@@ -7,22 +7,22 @@ import (
 	"interleave/engine/scene"
 )
 
-// The heights of the parts of a stage at its tightest. They must match stage.css, which spreads the room
-// that a window has beyond their sum.
+// The heights of the parts of a stage at its tightest. That of a row is in its layout. The style sheet spreads the
+// room that a window has beyond their sum.
 const (
-	stripHeight     Em = 3.8
-	captionHeight   Em = 1.9
-	headsHeight     Em = 1.5
-	boxedRowHeight  Em = 6.7
-	narrowRowHeight Em = 8.7 // its box has three lines
-	lowRowHeight    Em = 4.2 // of a node of which little is shown
-	foldLineHeight  Em = 1.8
-	sentenceHeight  Em = 1.2
-	laterRowHeight  Em = 2.55
-	lineHeight      Em = 1.1
-	cardHeight      Em = 8.2 // without its places
-	slotsHeight     Em = 2.5
-	largeHeight     Em = 3.6
+	stripHeight    Em = 3.8
+	captionHeight  Em = 1.9
+	headsHeight    Em = 1.5
+	lowRowHeight   Em = 4.2 // of a node of which little is shown
+	foldLineHeight Em = 1.8
+	sentenceHeight Em = 1.2
+	laterRowHeight Em = 2.55
+	lineHeight     Em = 1.1
+	cardHeight     Em = 8.2 // without its places
+	slotsHeight    Em = 2.5
+	largeHeight    Em = 3.6
+
+	narratedCardHeight Em = 5 // it has no buttons
 
 	usualHeight Em = 41 // what a window of 720 to 780 pixels leaves for a stage
 	shortHeight Em = 36 // the same for 650 pixels, or for 720 with a timeline of the full width
@@ -33,10 +33,10 @@ const slotsInLine = 8
 
 // height returns the least height of the stage without its fold. t may be nil.
 func (r *renderer) height(t *shownTable) Em {
-	l := newLayout(r.cards())
+	l := newCardGrid(r.cards())
 	sum := stripHeight * Em(len(l.strip))
 	card := cardHeight
-	if r.isNarrated() {
+	if r.layout.is(narratedLayout) {
 		card = narratedCardHeight
 	}
 	for _, tier := range l.tiers {
@@ -60,7 +60,7 @@ func (r *renderer) height(t *shownTable) Em {
 func (r *renderer) headHeight(t *shownTable) Em {
 	has := func(test func(*column) bool) bool { return slices.ContainsFunc(t.first, test) }
 	sum := captionHeight + lineHeight
-	if !r.isNarrated() && !r.hasOtherVersions && has(func(c *column) bool { return c.slotGroups() != nil }) {
+	if r.drawsSlotGroups() && r.layout.isDetailed && has(func(c *column) bool { return c.slotGroups() != nil }) {
 		sum += lineHeight
 	}
 	if has(func(c *column) bool { return c.hasSignLine || c.hasTallHeads() }) {
@@ -72,20 +72,24 @@ func (r *renderer) headHeight(t *shownTable) Em {
 	return sum
 }
 
+// drawsSlotGroups reports whether the heads have a line for the groups of slots. Lines for versions take its room.
+func (r *renderer) drawsSlotGroups() bool {
+	return r.layout.is(narratedLayout) || r.layout.isDetailed && !r.hasOtherVersions
+}
+
+// rowHeight returns the least height of a replica's row: that of the layout, and the lines that this run adds.
 func (r *renderer) rowHeight(t *shownTable, row int) Em {
-	height := boxedRowHeight
+	height := r.layout.rowHeight
 	switch {
-	case r.isNarrated():
-		return narratedRowHeight
-	case t.isLow(row):
+	case r.layout.is(narratedLayout):
+		return height
+	case r.isLowRow(t.table, row):
 		return lowRowHeight
-	case t.hasNarrowBoxes:
-		height = narrowRowHeight
 	}
 	if r.hasOtherVersions {
 		height += lineHeight
 	}
-	if r.hasOtherVersions && t.hasNarrowBoxes { // the name of the version wraps
+	if r.hasOtherVersions && r.layout.is(slimLayout) { // the name of the version wraps
 		height += lineHeight
 	}
 	for _, c := range t.first {

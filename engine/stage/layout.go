@@ -3,91 +3,93 @@ package stage
 import (
 	"slices"
 
-	"interleave/engine/scene"
+	"github.com/a-h/templ"
 )
 
-// maxTierNodes is the most nodes in one row.
-const maxTierNodes = 4
-
-// A layout holds the positions of a scene's nodes. It depends only on their keys and sizes.
+// A layout is one way to draw a stage. Go uses its sizes to plan which columns fit a row, and how large the type may
+// be. The browser draws the rows with the variables of the layout's class, in static/css/stage/layouts.css.
+// TestSheetsHaveThePlannedSizes compares the two.
 type layout struct {
-	strip []scene.Node // the outside nodes, above all tiers
-	tiers []tier
-	spans map[string]span // by the key of a node
+	class     string
+	boxWidth  Em  // of the box with a replica's name and buttons
+	room      Em  // for the columns beside that box
+	rowHeight Em  // of one replica, with the gap above it
+	lines     int // of text in a cell of the row
+
+	isDetailed bool // a row has room for sentences under its log, and for heads and values that are wider than needed
+	isRowOnly  bool // the columns that do not fit the row are left out, since there is no fold
+	isLow      bool // two stages share a window, so the names above a log cannot wrap
 }
 
-// tier is one row of nodes.
-type tier struct {
-	nodes  []scene.Node
-	blanks int // empty columns that make it as wide as the tier above
-}
+// The layouts. They are planned for a stage of 930 pixels with type of 12 pixels, and slim for one of 860.
+var (
+	// Run and tasks, if the model has declared its row. A box has three lines, which leaves more room for columns.
+	slimLayout = layout{class: "slim", boxWidth: 15.5, room: 55, rowHeight: 8.7, lines: 3, isDetailed: true}
+	// Run and tasks of other models, and of more replicas than a laptop has height for. A box has two lines.
+	broadLayout = layout{class: "broad", boxWidth: 23, room: 48, rowHeight: 6.7, lines: 3, isDetailed: true}
+	// A stage without buttons, as on a saved page. It has the same columns as Run.
+	bareLayout = layout{class: "bare", boxWidth: 13, room: 55, rowHeight: 6.7, lines: 3, isDetailed: true}
+	// A chapter of a walkthrough.
+	narratedLayout = layout{class: "narrated", boxWidth: 13, room: 58, rowHeight: 5.4, lines: 3}
+	// Compare, where two runs together have the whole window.
+	pairedLayout = layout{class: "paired", boxWidth: 23, room: 76, rowHeight: 6.7, lines: 2, isRowOnly: true, isLow: true}
+	// Compare with three replicas or more. A box has one line.
+	flatLayout = layout{class: "flat", boxWidth: 33, room: 66, rowHeight: 6.7, lines: 2, isRowOnly: true, isLow: true}
+	// A picture on the start page or in a report. Rows have names in place of boxes.
+	compactLayout = layout{class: "compact", boxWidth: namesWidth, room: 48, rowHeight: 6.7, lines: 2, isRowOnly: true}
+	// Run, tasks and saved pages, if all nodes are cards.
+	tieredLayout = layout{class: "tiered"}
+)
 
-// span is the position of a node, in percent of the stage's width.
-type span struct {
-	tier        int // stripTier for an outside node
-	left, right float64
-}
+const (
+	maxSlimReplicas   = 3
+	maxPairedReplicas = 2
 
-const stripTier = -1
+	largeRoom Em = 47 // for type of 16 pixels on a projector of 1280
+)
 
-func (s span) center() float64 { return (s.left + s.right) / 2 }
-
-func newLayout(nodes []scene.Node) layout {
-	l := layout{spans: map[string]span{}}
-	var inside, wide []scene.Node
-	for _, node := range nodes {
-		switch node.Size {
-		case scene.Outside:
-			l.strip = append(l.strip, node)
-		case scene.Wide:
-			wide = append(wide, node)
-		default:
-			inside = append(inside, node)
-		}
+// chooseLayout returns the layout for a table, which may have no replicas. It does not depend on the step.
+func (r *renderer) chooseLayout(t *table) layout {
+	switch {
+	case r.Compact && t.isDeclared:
+		return compactLayout.withRoom(r.Room)
+	case r.Compact:
+		return compactLayout
+	case r.isCompared() && len(r.replicas) > maxPairedReplicas:
+		return flatLayout
+	case r.isCompared():
+		return pairedLayout
 	}
-	l.recordSpans(stripTier, tier{nodes: l.strip})
-	if len(inside) > 0 {
-		l.addTiers(inside, ceilDiv(len(inside), ceilDiv(len(inside), maxTierNodes)))
+	l := r.chooseSingleLayout(t)
+	if r.Large {
+		return l.withRoom(largeRoom)
 	}
-	l.addTiers(wide, 1)
 	return l
 }
 
-func (l *layout) addTiers(nodes []scene.Node, perTier int) {
-	for row := range slices.Chunk(nodes, perTier) {
-		t := tier{nodes: row, blanks: perTier - len(row)}
-		l.recordSpans(len(l.tiers), t)
-		l.tiers = append(l.tiers, t)
-	}
-}
-
-// isCrowded reports whether a tier has several narrow nodes, which then get still less room.
-func (t tier) isCrowded() bool {
-	return len(slices.DeleteFunc(slices.Clone(t.nodes), func(n scene.Node) bool { return n.Size != scene.Narrow })) > 1
-}
-
-// widthShare returns the width of a node relative to a regular one. It must match nodes.css.
-func (t tier) widthShare(n scene.Node) float64 {
+// chooseSingleLayout returns the layout of a stage that has its page to itself.
+func (r *renderer) chooseSingleLayout(t *table) layout {
+	hasButtons := slices.ContainsFunc(t.feet, func(foot templ.Component) bool { return foot != nil })
+	suitsSlim := t.isDeclared && len(r.replicas) <= maxSlimReplicas
 	switch {
-	case n.Size != scene.Narrow:
-		return 1
-	case t.isCrowded():
-		return 0.3
+	case r.isNarrated():
+		return narratedLayout
+	case len(t.replicas) == 0:
+		return tieredLayout
+	case hasButtons && suitsSlim:
+		return slimLayout
+	case hasButtons:
+		return broadLayout
+	case suitsSlim:
+		return bareLayout
 	}
-	return 0.5
+	return bareLayout.withRoom(broadLayout.room)
 }
 
-// recordSpans stores in l.spans the left and right edge of each node of the row t, together with the
-// given index, which is the number of that row or stripTier.
-func (l layout) recordSpans(index int, t tier) {
-	total, left := float64(t.blanks), 0.0
-	for _, node := range t.nodes {
-		total += t.widthShare(node)
-	}
-	for _, node := range t.nodes {
-		right := left + 100*t.widthShare(node)/total
-		l.spans[node.Key], left = span{index, left, right}, right
-	}
+func (l layout) withRoom(room Em) layout {
+	l.room = room
+	return l
 }
 
-func ceilDiv(a, b int) int { return (a + b - 1) / b }
+// is reports whether l is the other layout, with any room.
+func (l layout) is(other layout) bool { return l.class == other.class }

@@ -9,7 +9,7 @@ import (
 // A log has a slot for each entry that its setup allows. The last slots, which no preset fills, are narrow.
 // They stay, since a reader's own run may fill them.
 
-// spareShare is the width of such a slot, relative to the others. It must match log.css.
+// spareShare is the width of such a slot, relative to the others.
 const spareShare = 0.45
 
 // countUsedSlots returns the number of slots up to the last one that holds or expects an entry in some log.

@@ -2,14 +2,6 @@ package stage
 
 import "interleave/engine/scene"
 
-// The sizes of a narrated stage, whose boxes have at most one button. They must match picture.css.
-const (
-	narratedBandRoom   Em = firstBandRoom + boxWidth - bareBoxWidth
-	largeBandRoom      Em = 47 // type of 16 pixels on a projector of 1280
-	narratedRowHeight  Em = 5.4
-	narratedCardHeight Em = 5 // without its places
-)
-
 // The CSS classes of what a chapter does not discuss, and of what its lesson has not come to yet.
 const (
 	recededClass      = "is-receded"

@@ -21,7 +21,10 @@ const gaugedMarks = 3
 
 // hasGauges reports whether the pointers of a column are lines from the first slot.
 func (r *renderer) hasGauges(c *column) bool {
-	return c.isLog && len(c.labelledMarks()) == gaugedMarks && !r.isCompared() && !r.Compact && !c.hasSentences
+	if r.layout.lines < firstBandLines || c.hasSentences {
+		return false
+	}
+	return c.isLog && len(c.labelledMarks()) == gaugedMarks
 }
 
 // groupMarks returns a pointer for each position at which marks end, from left to right. Marks with
@@ -62,9 +65,6 @@ func (p pointer) isShort() bool {
 	}
 	return p.at < 50
 }
-
-// reachClass returns the CSS classes of the box that ends at the pointer, and holds the labels up to it.
-func (p pointer) reachClass() string { return "label " + numberClass(int(p.at)) }
 
 // hintComesFirst reports whether the hint of a cell has more room before its labels than after them.
 func (cell shownCell) hintComesFirst() bool {

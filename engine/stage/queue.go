@@ -8,7 +8,7 @@ import (
 	"interleave/engine/scene"
 )
 
-// These widths of queue items must match stage.css.
+// The widths of the items of a queue.
 const (
 	leastQueued    Em = 1.4
 	queuedChrome   Em = 0.35 // the border of an item, and the gap beside it

@@ -39,6 +39,7 @@ type renderer struct {
 	*Stage
 	Options
 	survey    *survey
+	layout    layout          // set by newTable
 	explained map[string]bool // the terms that already have a tab stop
 	badges    []spot          // where the badges go: one harm, one cause and one patch effect
 	link      itemArrow       // only a table draws it
@@ -125,6 +126,7 @@ func isEssential(n scene.Node, p scene.Place) bool {
 type shownPlace struct {
 	scene.Place
 	class string
+	width Em // in a strip, that of its longest line; otherwise 0
 	rows  [][]shownItem
 	marks []shownMark
 	signs Signs // of the place as a whole
@@ -186,7 +188,7 @@ func (r *renderer) newShownPlace(n scene.Node, p scene.Place, mayTick bool) show
 	)
 	if n.Size == scene.Outside {
 		initial, _ := placeAt(r.initial, placeKeyOf(n, p))
-		shown.class += " " + numberClass(max(r.survey.strips[stripKey(n, p)], stripWidth(initial)))
+		shown.width = max(r.survey.strips[stripKey(n, p)], stripWidth(initial))
 	}
 	return shown
 }

@@ -24,11 +24,8 @@ func isInRow(p scene.Place) bool { return p.Placement == scene.InRow || p.Placem
 // gives up any of them, and gives up the least important first.
 func (r *renderer) chooseRow(t *table, columns []*column) {
 	wanted, needed := r.rankForRow(columns, t.failing)
-	lines, room := firstBandLines, r.rowRoom()
-	if r.isCompared() || r.Compact {
-		lines = laterBandLines
-	}
-	r.planToFit(wanted, lines)
+	room := r.layout.room
+	r.planToFit(wanted)
 	var chosen []*column
 	for i, c := range wanted {
 		if i < needed || widthOf(chosen)+c.width <= room {
@@ -40,14 +37,14 @@ func (r *renderer) chooseRow(t *table, columns []*column) {
 		switch {
 		case slices.Contains(chosen, c):
 			t.first = append(t.first, c)
-		case !r.isCompared() && !r.Compact:
+		case !r.layout.isRowOnly:
 			t.later = append(t.later, c)
 		}
 	}
 	if t.overflows { // fewer columns may have room again
-		r.planToFit(t.first, lines)
+		r.planToFit(t.first)
 	}
-	if !r.Compact && !r.isCompared() && !r.isNarrated() {
+	if r.layout.isDetailed {
 		widenValues(t.first, room-widthOf(t.first))
 	}
 	planWidths(t.later, laterBandLines)
@@ -65,13 +62,13 @@ func widenValues(row []*column, spare Em) {
 
 // planToFit narrows the columns until they fit the row, or as far as it can. When two runs are compared, it skips
 // the density wrapped: there is not enough height for wrapped names above a long log.
-func (r *renderer) planToFit(columns []*column, lines int) {
+func (r *renderer) planToFit(columns []*column) {
 	densities := []density{roomy, wrapped, numbered}
-	if r.isCompared() {
+	if r.layout.isLow {
 		densities = []density{roomy, numbered}
 	}
 	for _, d := range densities {
-		if planDensely(columns, lines, d); widthOf(columns) <= r.rowRoom() {
+		if planDensely(columns, r.layout.lines, d); widthOf(columns) <= r.layout.room {
 			return
 		}
 	}
@@ -101,7 +98,7 @@ func (r *renderer) rankForRow(columns []*column, usual string) (ranked []*column
 	add(func(c *column) bool { return isWanted(c) && c.isAnswer() })
 	add(func(c *column) bool { return isWanted(c) && (c.isLog || c.Placement == scene.Featured) })
 	if r.isCompared() { // what is only involved in a failure has no fold to stand in
-		add(func(c *column) bool { return r.isOffered(c) && slices.Contains(r.survey.flagged[r.layout], c.ID()) })
+		add(func(c *column) bool { return r.isOffered(c) && slices.Contains(r.survey.flagged[r.shape], c.ID()) })
 	}
 	add(func(c *column) bool { return isWanted(c) && c.isCompared && c.isEssential })
 	add(func(c *column) bool { return isWanted(c) && c.isCompared })
@@ -132,31 +129,4 @@ func (r *renderer) failurePlaces() []string {
 		return slices.Concat(r.pairedPlaces(), places)
 	}
 	return places
-}
-
-// rowRoom returns the width that the columns of the row may take.
-func (r *renderer) rowRoom() Em {
-	switch {
-	case r.Compact:
-		return r.Room
-	case r.hasFlatBoxes():
-		return flatBandRoom
-	case r.isCompared():
-		return pairedBandRoom
-	case r.Large:
-		return largeBandRoom
-	case r.isNarrated():
-		return narratedBandRoom
-	case !r.hasHeightForNarrowBoxes():
-		return firstBandRoom
-	}
-	return declaredRowRoom
-}
-
-// hasHeightForNarrowBoxes reports whether a laptop can give each box a third line.
-func (r *renderer) hasHeightForNarrowBoxes() bool { return len(r.replicas) <= 3 }
-
-// drawsSentences reports whether marks that have a [scene.Mark.Sentence] get a line each.
-func (r *renderer) drawsSentences() bool {
-	return !r.isNarrated() && !r.isCompared() && !r.Compact && !r.isListing
 }

@@ -14,14 +14,13 @@ import (
 // A shownTable is a table that is ready to be rendered.
 type shownTable struct {
 	*table
-	class      string
-	bandsClass string
-	feet       []templ.Component // the buttons of each replica
-	bands      []shownBand
-	fold       fold
-	height     Em // of the whole stage
+	class  string
+	bands  []shownBand
+	fold   fold
+	height Em // of the whole stage
 
-	hasNarrowBoxes bool
+	width        Em // of the widest band, which decides the size of the type
+	queriedWidth Em // decides in which windows the columns are squeezed or stacked
 }
 
 type shownBand struct {
@@ -53,20 +52,18 @@ type shownCell struct {
 	isGauged  bool        // each pointer has a line of its own
 	unsaid    []shownMark // marks that only repeat an edge of the bar
 	hint      string      // if it differs between the replicas
-	isLow     bool        // see [shownTable.isLow]
+	isLow     bool        // see [renderer.isLowRow]
 	link      string      // the CSS classes of its part of the arrow between two items
 }
 
 // newShownTable returns the table of the replicas, or nil if the stage has only cards.
 func (r *renderer) newShownTable() *shownTable {
-	layout := r.newTable()
-	if layout == nil {
+	t := &shownTable{table: r.newTable(), class: "replicas"}
+	if t.table == nil {
 		return nil
 	}
-	t := &shownTable{table: layout}
-	box, kind := r.addButtons(t)
 	t.height = r.height(t)
-	t.fold = r.newFold(layout, t.height)
+	t.fold = r.newFold(t.table, t.height)
 	if t.fold.titles != "" && !t.fold.isPhoneOnly {
 		t.height += foldLineHeight
 	}
@@ -79,63 +76,43 @@ func (r *renderer) newShownTable() *shownTable {
 	if t.later != nil {
 		t.bands = append(t.bands, r.newShownBand(t, t.later, false))
 	}
-	need := box + widthOf(t.first)
+	need := r.layout.boxWidth + widthOf(t.first)
 	if !r.Compact {
 		need = max(need, leastBoxedWidth)
 	}
-	t.class = joinClasses("replicas", kind, textIf(t.hasNarrowBoxes && t.height > shortHeight, "tall"), textIf(r.isCompared(), "paired"), numberClass(t.queriedWidth(need)))
-	t.bandsClass = joinClasses("bands", textIf(t.fold.isForced, "is-forced"), numberClass(max(need, namesWidth+line)+tablePadding))
+	t.width, t.queriedWidth = max(need, namesWidth+line)+tablePadding, r.stackingFactor(t.table)*(need+tablePadding)
 	return t
 }
 
-// queriedWidth returns the width that the style sheet uses to decide whether to stack the columns. Columns that are
-// already narrowed cannot be squeezed further, so they stack sooner. That does not apply to a table with narrow
-// boxes, which can move out of the way.
-func (t *shownTable) queriedWidth(need Em) Em {
-	const unsqueezable = 1.1
-	if !t.hasNarrowBoxes && slices.ContainsFunc(t.first, func(c *column) bool { return c.density > roomy }) {
-		return unsqueezable * (need + tablePadding)
+// stackingFactor returns how much wider than planned a table counts when the style sheet decides whether to stack its
+// columns. Columns that are already narrowed cannot be squeezed further, so they stack sooner. That does not apply
+// to slim boxes, which can move out of the way.
+func (r *renderer) stackingFactor(t *table) Em {
+	if !r.layout.is(slimLayout) && slices.ContainsFunc(t.first, func(c *column) bool { return c.density > roomy }) {
+		return 1.1
 	}
-	return need + tablePadding
+	return 1
 }
 
-// isLow reports whether a row is drawn with less height. That is so in a table with narrow boxes, for a narrow node
-// without buttons.
-func (t *shownTable) isLow(row int) bool {
-	return t.hasNarrowBoxes && t.replicas[row].Size == scene.Narrow && t.feet[row] == nil
+// isLowRow reports whether a row is drawn with less height. That is so for a slim box of a narrow node without buttons.
+func (r *renderer) isLowRow(t *table, row int) bool {
+	return r.layout.is(slimLayout) && t.replicas[row].Size == scene.Narrow && t.feet[row] == nil
 }
 
-// stageClass returns the CSS classes of the stage, whose number is its height. t may be nil.
+// stageHeight returns the least height of the stage. t may be nil.
+func (r *renderer) stageHeight(t *shownTable) Em {
+	if t == nil {
+		return r.height(nil)
+	}
+	return t.height
+}
+
+// stageClass returns the CSS classes of the stage. t may be nil.
 func (r *renderer) stageClass(t *shownTable) string {
-	height := r.height(nil)
-	if t != nil {
-		height = t.height
+	if r.stageHeight(t) <= shortHeight {
+		return joinClasses("stage", r.layout.class, "is-short")
 	}
-	return joinClasses("stage", textIf(r.Compact, "compact"), textIf(r.isNarrated(), "narrated"),
-		textIf(height <= shortHeight, "is-short"), numberClass(height))
-}
-
-// addButtons sets t.feet, and returns the width and the CSS class of the boxes of the nodes.
-func (r *renderer) addButtons(t *shownTable) (width Em, class string) {
-	if r.Compact {
-		return namesWidth, "unboxed"
-	}
-	width, class = bareBoxWidth, "bare"
-	t.feet = make([]templ.Component, len(t.replicas))
-	for i := 0; r.Foot != nil && i < len(t.feet); i++ {
-		if t.feet[i] = r.Foot(t.replicas[i]); t.feet[i] != nil {
-			width, class = boxWidth, ""
-		}
-	}
-	switch {
-	case class != "":
-	case r.hasFlatBoxes():
-		return flatBoxWidth, "flat"
-	case t.isDeclared && r.hasHeightForNarrowBoxes() && !r.isCompared() && !r.isNarrated():
-		t.hasNarrowBoxes = true
-		return narrowBoxWidth, "slim"
-	}
-	return width, class
+	return joinClasses("stage", r.layout.class, "is-tall")
 }
 
 func (r *renderer) newShownBand(t *shownTable, columns []*column, isFirst bool) shownBand {
@@ -148,11 +125,11 @@ func (r *renderer) newShownBand(t *shownTable, columns []*column, isFirst bool) 
 	var left *column
 	labelLines := 0
 	for _, c := range columns {
-		shown := r.newShownColumn(t, left, c)
+		shown := r.newShownColumn(t.table, left, c)
 		shown.class = joinClasses(shown.class, textIf(r.isFolded(t.table, c), "folded"), r.phoneOrderClass(t.table, c))
 		band.columns, left, labelLines = append(band.columns, shown), c, max(labelLines, c.labelLines())
 	}
-	band.class = joinClasses("rows", textIf(band.hasBoxes, "boxed"), textIf(band.wraps, "later"), numberClass(len(band.rows)),
+	band.class = joinClasses("rows", textIf(band.hasBoxes, "boxed"), textIf(band.wraps, "later"),
 		textIf(slices.ContainsFunc(columns, (*column).hasSecondHeadLine), "headed"), []string{"", "marked", "marked twice"}[labelLines])
 	return band
 }
@@ -168,7 +145,7 @@ func (r *renderer) phoneOrderClass(t *table, c *column) string {
 		return "featured"
 	case slices.Contains(t.later, c) && t.isDeclared:
 		return ""
-	case c.ID() == t.failing, c.isCompared && c.isSingleValue() && slices.Contains(r.survey.flagged[r.layout], c.ID()):
+	case c.ID() == t.failing, c.isCompared && c.isSingleValue() && slices.Contains(r.survey.flagged[r.shape], c.ID()):
 		return "foremost"
 	case !r.isNarrated() && r.failsInSomePreset(t, c):
 		return "fails-later"
@@ -182,7 +159,7 @@ func (r *renderer) failsInSomePreset(t *table, c *column) bool {
 	if c.isLog && !t.isDeclared {
 		return false
 	}
-	return c.isCompared && slices.Contains(r.survey.harmed[r.layout], c.ID())
+	return c.isCompared && slices.Contains(r.survey.harmed[r.shape], c.ID())
 }
 
 // stripTrails reports whether a phone shows the strip below the table, to make room for a featured place. A strip
@@ -208,8 +185,7 @@ func (b shownBand) rowsOf(c shownColumn) []int {
 }
 
 // newShownColumn prepares a column. left is its neighbour in the band, or nil.
-func (r *renderer) newShownColumn(shownIn *shownTable, left, c *column) shownColumn {
-	t := shownIn.table
+func (r *renderer) newShownColumn(t *table, left, c *column) shownColumn {
 	shown := shownColumn{column: c, heads: c.heads(r.hidesItem)}
 	var places []scene.Place
 	for _, p := range c.places {
@@ -224,14 +200,14 @@ func (r *renderer) newShownColumn(shownIn *shownTable, left, c *column) shownCol
 	}
 	isBlank := true
 	for row, n := range t.replicas {
-		cell := shownCell{node: n, isLow: shownIn.isLow(row), link: r.link.pieceBetween(t, left, c, row)}
+		cell := shownCell{node: n, isLow: r.isLowRow(t, row), link: r.link.pieceBetween(t, left, c, row)}
 		if p := c.places[row]; p != nil {
 			r.fillCell(&cell, shown, *p)
 			isBlank = isBlank && r.isBlankedByOptions(n, *p)
 		}
 		shown.cells = append(shown.cells, cell)
 	}
-	shown.class = joinClasses("column", numberClass(c.width), shown.sign.class, textIf(c.isLog, "entries"), textIf(!c.hasHeads(), "headless"),
+	shown.class = joinClasses("column", shown.sign.class, textIf(c.isLog, "entries"), textIf(!c.hasHeads(), "headless"),
 		textIf(left != nil && left.Flows, "fed"), textIf(isBlank, "unseen"), r.columnNarrationClass(t, c),
 		textIf(c.isCompared, "compared"), textIf(c.isLengthy(), "lengthy"),
 		textIf(isInRow(c.Place) && c.lines == firstBandLines, "in-row"), textIf(c.hasSignLine, "sign-line"),

@@ -8,7 +8,7 @@ import (
 
 const uncommittedWords = "not committed"
 
-// addShapeClasses returns the highlight of item i of p with the classes that shapes.css draws, such
+// addShapeClasses returns the highlight of item i of p with the classes that things.css draws, such
 // as those of a gap or of an uncommitted entry.
 func (r *renderer) addShapeClasses(m highlight, p scene.Place, i int) highlight {
 	item := p.Items[i]

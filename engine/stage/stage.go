@@ -28,7 +28,7 @@ type Stage struct {
 	scenario *engine.Scenario
 	before   scene.Scene // the earlier scene, against which changes are highlighted
 	initial  scene.Scene // the scene of step 0, which names the slots
-	layout   string      // see layoutKey
+	shape    string      // see shapeKey
 	actor    string      // the component of the step's event
 	routes   []route
 	subject  spot // see findSubject
@@ -128,7 +128,7 @@ func New(s *engine.Scenario, t engine.Trace, step, since int) *Stage {
 		st.replicas = declaredRowKeys(st.initial)
 	}
 	if st.replicas != nil {
-		st.layout = layoutKey(st.initial)
+		st.shape = shapeKey(st.initial)
 		// A panic here costs only the precision of the signs. The page reports it where it needs the values.
 		_ = engine.Contain(func() { st.replicasAgree = !t.ReplicasDiffer(step) })
 		st.comparison = sync.OnceValue(func() *replicas.Step { return compareReplicas(s, t, step) })

@@ -19,9 +19,9 @@ import (
 type survey struct {
 	extents map[string]extent   // by column.surveyKey
 	strips  map[placeKey]Em     // the longest line of each place of an outside node, by stripKey
-	failing map[string]string   // the place that fails, by layoutKey; under "" that of the first preset
-	flagged map[string][]string // the places of the failures and their causes, by layoutKey
-	harmed  map[string][]string // the places that show the failure at any step, by layoutKey
+	failing map[string]string   // the place that fails, by shapeKey; under "" that of the first preset
+	flagged map[string][]string // the places of the failures and their causes, by shapeKey
+	harmed  map[string][]string // the places that show the failure at any step, by shapeKey
 
 	usedSlots     map[string]int // the most slots of a log that hold an entry, by column.logKey
 	failurePlaces []string       // see failurePlacesOf; only for the survey of one preset
@@ -83,7 +83,7 @@ func newSurvey(s *engine.Scenario, onlyPreset string) *survey {
 func (v *survey) addRun(f *analysis.Forecast) {
 	start := Sample(sceneAt(f.Trace, 0), scene.Scene{}, "")
 	columns := start.newColumns(start.replicasOf(start.initial))
-	layout := layoutKey(start.initial)
+	shape := shapeKey(start.initial)
 	for step := range f.Trace.Steps {
 		drawing := flaggedSceneAt(f.Trace, step)
 		for _, c := range columns {
@@ -94,8 +94,8 @@ func (v *survey) addRun(f *analysis.Forecast) {
 			}
 		}
 		v.addStrips(drawing)
-		if harms := flaggedSpots(drawing, scene.Harm); len(harms) > 0 && !slices.Contains(v.harmed[layout], harms[0].place) {
-			v.harmed[layout] = append(v.harmed[layout], harms[0].place)
+		if harms := flaggedSpots(drawing, scene.Harm); len(harms) > 0 && !slices.Contains(v.harmed[shape], harms[0].place) {
+			v.harmed[shape] = append(v.harmed[shape], harms[0].place)
 		}
 	}
 	if f.Marks.Harm >= 0 {
@@ -117,13 +117,13 @@ func (v *survey) addStrips(drawing scene.Scene) {
 func (v *survey) addFailure(f *analysis.Forecast, start *Stage) {
 	drawing := sceneFlaggedByOutcome(f, f.Marks.Harm)
 	spots := slices.Concat(flaggedSpots(drawing, scene.Harm), flaggedSpots(drawing, scene.Cause))
-	layout := layoutKey(start.initial)
+	shape := shapeKey(start.initial)
 	for _, at := range spots {
-		v.flagged[layout] = append(v.flagged[layout], at.place)
+		v.flagged[shape] = append(v.flagged[shape], at.place)
 		if !slices.Contains(start.replicas, at.node) {
 			continue
 		}
-		for _, key := range []string{layout, ""} {
+		for _, key := range []string{shape, ""} {
 			if v.failing[key] == "" {
 				v.failing[key] = at.place
 			}
@@ -137,8 +137,8 @@ func stripKey(n scene.Node, p scene.Place) placeKey {
 	return placeKey{n.Key, strings.Join(strings.FieldsFunc(p.ID(), unicode.IsDigit), "")}
 }
 
-// layoutKey returns a text that is equal for scenes with the same places and slots.
-func layoutKey(initial scene.Scene) string {
+// shapeKey returns a text that is equal for scenes with the same places and slots.
+func shapeKey(initial scene.Scene) string {
 	var b strings.Builder
 	for _, n := range initial.Nodes {
 		for _, p := range n.Places {

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/a-h/templ"
+
 	"interleave/engine/internal/replicas"
 	"interleave/engine/scene"
 )
@@ -12,9 +14,10 @@ import (
 // what all states of a setup share, so nothing moves while one steps.
 type table struct {
 	replicas []scene.Node
-	failing  string    // the key of the place that fails in the presets
-	first    []*column // the row: the band beside the boxes of the nodes
-	later    []*column // the fold: the band below, which the browser wraps
+	feet     []templ.Component // the buttons of each replica, or nil
+	failing  string            // the key of the place that fails in the presets
+	first    []*column         // the row: the band beside the boxes of the nodes
+	later    []*column         // the fold: the band below, which the browser wraps
 
 	isDeclared bool // the model has chosen the places of the row
 	overflows  bool // some places of the row have found no room there
@@ -113,14 +116,16 @@ func (s *Stage) placesIn(drawing scene.Scene, p scene.Place) (places []scene.Pla
 	return places
 }
 
-// newTable returns the table of the stage's replicas, or nil if it has only cards.
+// newTable chooses the stage's layout, and returns the table of its replicas, or nil if it has only cards.
 func (r *renderer) newTable() *table {
-	t := &table{replicas: r.replicasOf(r.Scene), failing: cmp.Or(r.survey.failing[r.layout], r.survey.failing[""])}
+	t := &table{replicas: r.replicasOf(r.Scene), failing: cmp.Or(r.survey.failing[r.shape], r.survey.failing[""])}
+	columns := r.newColumns(t.replicas)
+	t.isDeclared = slices.ContainsFunc(columns, func(c *column) bool { return isInRow(c.Place) }) && (!r.Compact || r.Room > 0)
+	t.feet = r.feetOf(t.replicas)
+	r.layout = r.chooseLayout(t)
 	if len(t.replicas) == 0 {
 		return nil
 	}
-	columns := r.newColumns(t.replicas)
-	t.isDeclared = slices.ContainsFunc(columns, func(c *column) bool { return isInRow(c.Place) }) && (!r.Compact || r.Room > 0)
 	columns = slices.DeleteFunc(columns, func(c *column) bool { return r.omitsColumn(t, c) })
 	for _, c := range columns {
 		r.measure(c)
@@ -128,14 +133,26 @@ func (r *renderer) newTable() *table {
 	switch {
 	case t.isDeclared || r.Large:
 		r.chooseRow(t, columns)
-	case r.isCompared():
-		planWidths(columns, laterBandLines)
-		t.first = r.choosePairedBand(columns, t.failing, r.rowRoom())
+	case r.layout.isLow:
+		planWidths(columns, r.layout.lines)
+		t.first = r.choosePairedBand(columns, t.failing, r.layout.room)
 	default:
 		r.chooseDefaultRow(t, columns)
 	}
 	endBrokenFlows(columns, t)
 	return t
+}
+
+// feetOf returns the buttons of each node, or nil for a node that has none.
+func (r *renderer) feetOf(nodes []scene.Node) []templ.Component {
+	feet := make([]templ.Component, len(nodes))
+	if r.Foot == nil || r.Compact {
+		return feet
+	}
+	for i, n := range nodes {
+		feet[i] = r.Foot(n)
+	}
+	return feet
 }
 
 // omitsColumn reports whether a column is neither in the row nor in the fold.
@@ -153,7 +170,7 @@ func (r *renderer) omitsColumn(t *table, c *column) bool {
 func (r *renderer) measure(c *column) {
 	c.extent = r.survey.extentOf(c).holding(c, c.initial)
 	hasSentence := func(p scene.Place) bool { return c.sentencesOf(p) > 0 }
-	c.hasSentences = r.drawsSentences() && slices.ContainsFunc(c.initial, hasSentence)
+	c.hasSentences = r.layout.isDetailed && !r.isListing && slices.ContainsFunc(c.initial, hasSentence)
 	if !c.isLog {
 		return
 	}
@@ -165,17 +182,13 @@ func (r *renderer) measure(c *column) {
 // chooseDefaultRow divides the columns of a model that declares no row.
 func (r *renderer) chooseDefaultRow(t *table, columns []*column) {
 	planWidths(columns, firstBandLines)
-	room := firstBandRoom
-	if r.isNarrated() {
-		room = narratedBandRoom
+	if r.layout.isDetailed {
+		wrapHeadsOfLog(columns, r.layout.room)
 	}
-	if !r.Compact && !r.isNarrated() {
-		wrapHeadsOfLog(columns, room)
-	}
-	t.first, t.later = chooseFirstBand(groupPipelines(columns), t.failing, room)
+	t.first, t.later = chooseFirstBand(groupPipelines(columns), t.failing, r.layout.room)
 	planWidths(t.later, laterBandLines)
-	if r.Compact {
-		planWidths(t.first, laterBandLines)
+	if r.layout.lines < firstBandLines {
+		planWidths(t.first, r.layout.lines)
 	}
 }
 
@@ -199,9 +212,6 @@ func endBrokenFlows(columns []*column, t *table) {
 		c.Flows = c.Flows && i+1 < len(columns) && (isBeside(t.first) || isBeside(t.later))
 	}
 }
-
-// hasFlatBoxes reports whether each box is one line, so that two runs with three replicas fit a laptop.
-func (r *renderer) hasFlatBoxes() bool { return r.isCompared() && len(r.replicas) > 2 }
 
 // groupPipelines returns the columns in groups that must stay together, because arrows lead through them.
 func groupPipelines(columns []*column) (groups [][]*column) {
@@ -261,7 +271,7 @@ func (r *renderer) choosePairedBand(columns []*column, failing string, room Em) 
 			chosen = append(chosen, group...)
 		}
 	}
-	for _, place := range r.survey.flagged[r.layout] {
+	for _, place := range r.survey.flagged[r.shape] {
 		if i := slices.IndexFunc(columns, func(c *column) bool { return c.ID() == place }); i >= 0 {
 			take(columns[i])
 		}

@@ -8,21 +8,14 @@ import (
 	"interleave/engine/scene"
 )
 
-// A table is planned for a stage of 930 pixels with type of 12 pixels. These widths must match table.css.
+// The widths with which every layout plans a table.
 const (
-	firstBandRoom   Em = 48
-	declaredRowRoom Em = 55 // beside narrow boxes, in a stage of 860 pixels
-	pairedBandRoom  Em = 76 // two runs together have the whole window
-	flatBandRoom    Em = 66 // the same beside boxes of one line
-	laterBandRoom   Em = 71
-	foldLineRoom    Em = 50 // for the titles of the fold and its changes
+	maxColumnWidth Em = 48
+	laterBandRoom  Em = 71
+	foldLineRoom   Em = 50 // for the titles of the fold and its changes
 
 	tablePadding    Em = 3
 	namesWidth      Em = 3.5
-	boxWidth        Em = 23
-	narrowBoxWidth  Em = 15.5 // with the switch on a line of its own
-	flatBoxWidth    Em = 33
-	bareBoxWidth    Em = 13 // without buttons
 	leastBoxedWidth Em = 38 // so that a phone stacks even one column, which the boxes would squeeze
 	columnGap       Em = 1
 	cellPadding     Em = 0.6
@@ -265,7 +258,7 @@ func (c *column) plannedWidth() Em {
 		caption += cellPadding
 	}
 	content := max(c.itemsWidth(), c.tightened(max(caption, c.labelsWidth())), tightSetting*c.titleWidth())
-	return Em(math.Ceil(float64(min(content+columnGap, firstBandRoom))))
+	return Em(math.Ceil(float64(min(content+columnGap, maxColumnWidth))))
 }
 
 // titleWidth returns the width of a caption without its sign.
@@ -331,16 +324,4 @@ func (c *column) labelsWidth() (sum Em) {
 		sum = max(sum, tag) + TextWidth(m.Label)
 	}
 	return min(max(sum, sum-tag+c.extent.ownHint), most)
-}
-
-// numberClass returns the CSS classes that set the variable --n to a number below 128, as the sum of
-// its powers of two. Pages allow no inline style.
-func numberClass[N int | Em](number N) string {
-	class := "n"
-	for bit := 1; bit < 128; bit *= 2 {
-		if min(int(math.Ceil(float64(number))), 127)&bit != 0 {
-			class += " n" + strconv.Itoa(bit)
-		}
-	}
-	return class
 }

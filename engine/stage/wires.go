@@ -32,7 +32,7 @@ type wire struct {
 // wiresAboveTier returns the message arrows in the gap above the row of nodes l.tiers[tier]. A
 // message between two rows is drawn as two short arrows, each labelled with the node at the other
 // end.
-func (r *renderer) wiresAboveTier(l layout, tier int) []wire {
+func (r *renderer) wiresAboveTier(l cardGrid, tier int) []wire {
 	var all []wire
 	lanes := 0
 	for _, route := range r.routes {

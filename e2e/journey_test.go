@@ -156,7 +156,7 @@ func behindPrefix(t *testing.T, strips bool) {
 	tb.click("#setup [name=to]")
 	want(t, "the form of the setup", tb.location(), base+"/s/hdds-17458?e=e1.e2.e2.e2.e2&p=patched")
 	tb.click("[popovertarget=share]")
-	if link := tb.attr("#share .copy[value]", "value"); !strings.HasPrefix(link, "http://viz.example.org/class/viz/s/hdds-17458?m=3.9&d=") {
+	if link := tb.attr("#share .copy[value]", "value"); !strings.HasPrefix(link, "http://viz.example.org/class/viz/s/hdds-17458?m=3.26&d=") {
 		t.Errorf("the link to share is %s", link)
 	}
 	tb.click(".brand")

@@ -89,13 +89,16 @@ func takeJourney(t *testing.T, r remote, base string) {
 	r.drag("#schedule .lines", "{x: box.left + box.width / 4, y: box.bottom - 3}", "{x: box.right - 3, y: box.top + 3}")
 	want(t, "the text that a drag along the timeline selects", r.evaluate("`${getSelection()}`"), "")
 
-	r.open(base + "/s/hdds-17458?k=15&p=report")
-	r.click("#side-by-side")
-	for _, marked := range []string{".stage .apart", "dfn[aria-description]:not([tabindex='-1'])"} {
+	wantUnderlined := func(marked string) {
 		r.wait(marked)
 		want(t, "the number of "+marked+" without an underline", r.evaluate(fmt.Sprintf(`String([...document.querySelectorAll(%s)].filter(e =>
 			![e, ...e.querySelectorAll("*")].some(part => getComputedStyle(part).textDecorationLine === "underline")).length)`, quote(marked))), "0")
 	}
+	r.open(base + "/s/hdds-16810?k=12&p=report")
+	wantUnderlined(".verdict dfn[aria-description]") // the diagram's terms have a line only under the pointer
+	r.open(base + "/s/hdds-17458?k=15&p=report")
+	r.click("#side-by-side")
+	wantUnderlined(".stage .apart")
 
 	r.open(base + journeyStart)
 	r.click("#play")

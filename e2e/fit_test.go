@@ -17,7 +17,7 @@ const stageFaults = `(() => {
 	const exceeds = (r, box, slack) => r.left < box.left - 1 || r.right > box.right + 1 || r.top < box.top - slack || r.bottom > box.bottom + slack;
 	const meets = (a, b) => a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom - 4 && b.top < a.bottom - 4;
 	const layer = (e) => (dock => dock && getComputedStyle(dock).position === "sticky" ? dock : null)(e.closest(".dock")); // it floats over the rest
-	const outlines = all(".stage :is(.thing, .node, .event, .idle[data-tip], .message)").flatMap((e) => {
+	const outlines = all(".stage :is(.thing, .node, .event, .idle[data-tip], .message, .frame)").flatMap((e) => {
 		const continues = (next) => next?.matches(".joins") && next.matches(".changed") === next.previousElementSibling.matches(".changed");
 		if (continues(e)) return [];
 		let last = e;

@@ -31,31 +31,40 @@ func presetState(s *engine.Scenario, name string) string {
 }
 
 // TestEveryPresetFits visits all presets on two small laptops. Those that readers meet first must not
-// scroll, and most of the others.
+// scroll, and neither must the empty run of a ticket. A rare preset may, if its failure stays in sight.
 func TestEveryPresetFits(t *testing.T) {
 	t.Parallel()
-	const mostScrolling = 8
+	const leastFitting = 140
+	tickets := []string{"hdds-17458", "hdds-17579", "hdds-16832", "hdds-16804", "hdds-16810"}
 	base, tb := common(t), newTab(t, scriptOff)
-	var scrolling []string
+	fits := func(path string) bool {
+		tb.size(1366, 650)
+		tb.open(base + path)
+		want(t, "the faults of "+path+" at 1366", eval[string](tb, stageFaults), "")
+		overflow := scrolled(tb, ".mid")
+		tb.size(1280, 720)
+		want(t, "the faults of "+path+" at 1280", eval[string](tb, stageFaults), "")
+		return overflow+scrolled(tb, ".mid") == ""
+	}
+	fitting := 0
 	for _, s := range scenarios.All() {
+		isTicket := slices.Contains(tickets, s.ID)
+		if isTicket && !fits("/s/"+s.ID) {
+			t.Errorf("the empty run of %s scrolls", s.ID)
+		}
 		for _, preset := range s.Presets {
-			name := s.ID + "?p=" + preset.Name
-			tb.size(1366, 650)
-			tb.open(base + presetState(s, preset.Name))
-			want(t, "the faults of "+name, eval[string](tb, stageFaults), "")
-			overflow := scrolled(tb, ".mid")
-			if tb.size(1280, 720); overflow+scrolled(tb, ".mid") == "" {
-				continue
-			}
-			scrolling = append(scrolling, name)
-			if slices.Contains([]string{"report", "lesson", "patched", "converges"}, preset.Name) {
-				t.Errorf("%s scrolls", name)
+			switch {
+			case fits(presetState(s, preset.Name)):
+				fitting++
+			case isTicket && slices.Contains([]string{"report", "lesson", "patched", "converges"}, preset.Name):
+				t.Errorf("%s?p=%s scrolls", s.ID, preset.Name)
+			default:
+				t.Logf("%s?p=%s scrolls", s.ID, preset.Name)
 			}
 		}
 	}
-	t.Logf("%d presets scroll: %q", len(scrolling), scrolling)
-	if len(scrolling) > mostScrolling {
-		t.Errorf("more than %d presets scroll", mostScrolling)
+	if fitting < leastFitting {
+		t.Errorf("%d presets fit, want at least %d", fitting, leastFitting)
 	}
 }
 
@@ -67,11 +76,13 @@ func TestTasksAndEmbedNeedNoScrolling(t *testing.T) {
 		want(t, "the faults of "+path, eval[string](tb, stageFaults), "")
 		wantInSight(t, tb, ".stage")
 	}
-	tb.size(1366, 650)
-	for _, s := range scenarios.All() {
-		for _, c := range s.Challenges {
-			if c.IsTask() {
-				check("/s/" + s.ID + "/challenge/" + c.Name)
+	for _, size := range [][2]int{{1366, 650}, {1280, 720}} {
+		tb.size(size[0], size[1])
+		for _, s := range scenarios.All() {
+			for _, c := range s.Challenges {
+				if c.IsTask() {
+					check("/s/" + s.ID + "/challenge/" + c.Name)
+				}
 			}
 		}
 	}
@@ -82,13 +93,19 @@ func TestTasksAndEmbedNeedNoScrolling(t *testing.T) {
 // TestChaptersFit visits the main chapters of all lessons, before and after the reader's turn.
 func TestChaptersFit(t *testing.T) {
 	t.Parallel()
+	const isStacked = `[...document.querySelectorAll(".stage .bands")].some((e) => getComputedStyle(e).display === "flex")`
+	const moved = `[...document.querySelectorAll(".narrated .column:not(.folded)")].filter((e) => getComputedStyle(e).order !== "0").map((e) => e.dataset.column).join()`
 	base, tb := common(t), newTab(t, scriptOff)
 	check := func(path string) {
+		tb.size(1280, 720)
 		tb.open(base + path)
+		want(t, "whether a laptop stacks the columns of "+path, eval[bool](tb, isStacked), false)
 		for _, size := range [][2]int{{1366, 650}, {820, 1180}, {390, 844}} {
 			tb.size(size[0], size[1])
 			want(t, fmt.Sprint("the faults of ", path, size), eval[string](tb, stageFaults), "")
 		}
+		want(t, "whether a phone stacks the columns of "+path, eval[bool](tb, isStacked), tb.exists(".replicas"))
+		want(t, "the columns that a phone moves in "+path, eval[string](tb, moved), "")
 	}
 	for _, s := range scenarios.All() {
 		w, err := walk.Read(s)

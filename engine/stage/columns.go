@@ -3,7 +3,6 @@ package stage
 import (
 	"slices"
 
-	"interleave/engine/internal/replicas"
 	"interleave/engine/scene"
 )
 
@@ -64,10 +63,7 @@ func (c shownColumn) wordedPlace(row int) (p scene.Place) {
 		switch {
 		case i >= len(c.heads):
 		case c.isLog:
-			p.Items[i].Text, p.Items[i].Sub = c.entryWord(i, item, c.heads[i]), ""
-			if p.Items[i].Text == entryWords[scene.Plain] && i < cell.place.countCommitted() {
-				p.Items[i].Text = replicas.CommittedWord
-			}
+			p.Items[i].Text, p.Items[i].Sub = withCommitted(c.entryWord(i, item, c.heads[i]), i < cell.place.countCommitted()), ""
 		default:
 			p.Items[i] = withoutHead(item, c.heads[i].name)
 		}

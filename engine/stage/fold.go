@@ -137,3 +137,6 @@ func (r *renderer) hasChanged(n scene.Node, p scene.Place) bool {
 func (f fold) checkboxID(stageID string) string {
 	return stageID + "unfold" + textIf(f.startsOpen, "-open")
 }
+
+// showsColumns reports whether a laptop shows the columns that are not in the row, before the reader does anything.
+func (f fold) showsColumns() bool { return f.startsOpen || f.titles == "" || f.isPhoneOnly }

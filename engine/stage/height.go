@@ -24,8 +24,9 @@ const (
 
 	narratedCardHeight Em = 5 // it has no buttons
 
-	usualHeight Em = 41 // what a window of 720 to 780 pixels leaves for a stage
-	shortHeight Em = 36 // the same for 650 pixels, or for 720 with a timeline of the full width
+	usualHeight     Em = 41.9 // what a window of 720 to 780 pixels leaves for a stage
+	shortHeight     Em = 38.2 // the same for 720 pixels, with a timeline of the full width
+	lowWindowHeight Em = 36   // the same for 650 pixels
 )
 
 // slotsInLine is the number of slots beyond which a laptop wraps those of a card.
@@ -56,25 +57,50 @@ func (r *renderer) height(t *shownTable) Em {
 	return sum
 }
 
-// headHeight returns the height of the captions and heads above the first row.
-func (r *renderer) headHeight(t *shownTable) Em {
-	has := func(test func(*column) bool) bool { return slices.ContainsFunc(t.first, test) }
-	sum := captionHeight + lineHeight
-	if r.drawsSlotGroups() && r.layout.isDetailed && has(func(c *column) bool { return c.slotGroups() != nil }) {
-		sum += lineHeight
+// heightWithFold returns the least height of the stage as a page first shows it. t may be nil.
+func (r *renderer) heightWithFold(t *shownTable) Em {
+	sum := r.height(t)
+	if t == nil {
+		return sum
 	}
-	if has(func(c *column) bool { return c.hasSignLine || c.hasTallHeads() }) {
-		sum += lineHeight
+	if t.fold.titles != "" && !t.fold.isPhoneOnly {
+		sum += foldLineHeight
 	}
-	if has((*column).hasWrappedHeads) {
-		sum += lineHeight
+	if t.fold.showsColumns() {
+		sum += t.wrappedHeight(t.later)
 	}
 	return sum
 }
 
-// drawsSlotGroups reports whether the heads have a line for the groups of slots. Lines for versions take its room.
-func (r *renderer) drawsSlotGroups() bool {
-	return r.layout.is(narratedLayout) || r.layout.isDetailed && !r.hasOtherVersions
+// isShort reports whether the stage leaves room for a timeline of the full width. If the run's preset names versions
+// on its nodes, those lines count in every version, so that the timeline keeps its form when the reader switches.
+func (r *renderer) isShort(t *shownTable) bool {
+	tallest, stage := *r, *r.Stage
+	stage.hasOtherVersions = r.hasOtherVersions || r.presetHasOtherVersions
+	tallest.Stage = &stage
+	return tallest.heightWithFold(t) <= shortHeight
+}
+
+// headHeight returns the height of the captions and heads above the first row.
+func (r *renderer) headHeight(t *shownTable) Em {
+	most := 0
+	for _, c := range t.first {
+		most = max(most, c.extraHeadLines(r.layout.isDetailed))
+	}
+	return captionHeight + lineHeight*Em(1+most)
+}
+
+// extraHeadLines returns the lines that a column has besides its title and one line of heads.
+func (c *column) extraHeadLines(countsGroups bool) (lines int) {
+	if c.hasTiles {
+		return 0
+	}
+	for _, hasLine := range []bool{c.hasSignLine, c.hasWrappedHeads(), c.hasTallHeads(), countsGroups && c.slotGroups() != nil} {
+		if hasLine {
+			lines++
+		}
+	}
+	return lines
 }
 
 // rowHeight returns the least height of a replica's row: that of the layout, and the lines that this run adds.

@@ -25,6 +25,7 @@ type shownItem struct {
 	hasRoomAbove bool    // its cell has a line to spare
 	noteClass    string  // of its shippedNote
 	slotName     string  // the head above it, for a screen reader
+	tile         tile    // in a short log
 	word         barWord // in a log, if it is the middle of a stretch
 }
 

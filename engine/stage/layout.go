@@ -16,6 +16,7 @@ type layout struct {
 	rowHeight Em  // of one replica, with the gap above it
 	lines     int // of text in a cell of the row
 
+	isFramed   bool // a node is one frame, from its name to its last cell
 	isDetailed bool // a row has room for sentences under its log, and for heads and values that are wider than needed
 	isRowOnly  bool // the columns that do not fit the row are left out, since there is no fold
 	isLow      bool // two stages share a window, so the names above a log cannot wrap
@@ -24,9 +25,9 @@ type layout struct {
 // The layouts. They are planned for a stage of 930 pixels with type of 12 pixels, and slim for one of 860.
 var (
 	// Run and tasks, if the model has declared its row. A box has three lines, which leaves more room for columns.
-	slimLayout = layout{class: "slim", boxWidth: 15.5, room: 55, rowHeight: 8.7, lines: 3, isDetailed: true}
+	slimLayout = layout{class: "slim", boxWidth: 15.5, room: 55, rowHeight: 9, lines: 3, isFramed: true, isDetailed: true}
 	// Run and tasks of other models, and of more replicas than a laptop has height for. A box has two lines.
-	broadLayout = layout{class: "broad", boxWidth: 23, room: 48, rowHeight: 6.7, lines: 3, isDetailed: true}
+	broadLayout = layout{class: "broad", boxWidth: 23, room: 48, rowHeight: 6.7, lines: 3, isFramed: true, isDetailed: true}
 	// A stage without buttons, as on a saved page. It has the same columns as Run.
 	bareLayout = layout{class: "bare", boxWidth: 13, room: 55, rowHeight: 6.7, lines: 3, isDetailed: true}
 	// A chapter of a walkthrough.

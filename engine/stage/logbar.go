@@ -50,6 +50,14 @@ func (c *column) entryWord(i int, entry scene.Item, h head) string {
 	return entryWords[entry.Look]
 }
 
+// withCommitted returns "committed" in place of the word "stored", for an entry that is known to be committed.
+func withCommitted(word string, isCommitted bool) string {
+	if isCommitted && word == entryWords[scene.Plain] {
+		return replicas.CommittedWord
+	}
+	return word
+}
+
 // conflictsBefore reports whether two logs hold different entries in a slot before end.
 func (c *column) conflictsBefore(end int) bool {
 	for slot := range end {
@@ -82,9 +90,7 @@ func (c *column) joinEntries(entries []shownItem, heads []head, covered, committ
 			states[i] = state{c.entryWord(i, e.Item, heads[i]), e.Look, e.Flag, e.isBadge && !isAbsent(e.Item) || e.shippedNote != ""}
 			entries[i].slotName = heads[i].String()
 		}
-		if i < committed && states[i].word == entryWords[scene.Plain] {
-			states[i].word = replicas.CommittedWord
-		}
+		states[i].word = withCommitted(states[i].word, i < committed)
 		entries[i].Text, entries[i].Sub, entries[i].Term = "", "", ""
 		entries[i].note = joinNotes(textIf(states[i].word != looks[e.Look].words && !e.isHidden, states[i].word), e.note)
 	}
@@ -150,7 +156,7 @@ type barWord struct{ text, class string }
 func (c *column) newBarWord(text string, first, entries int) barWord {
 	const smallType = 0.86
 	need := TextWidth(text)
-	if entries == 1 {
+	if entries == 1 && !c.hasTiles { // below tiles, an entry has no width to spare
 		need *= smallType
 	}
 	need *= c.spanOf(len(c.Items)) / (c.spanOf(first+entries) - c.spanOf(first))

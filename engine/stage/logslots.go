@@ -51,3 +51,12 @@ func (c *column) hasRoomForName(slot int, h head) bool {
 	}
 	return !c.isSpare(slot) || TextWidth(h.String()) <= spareShare*c.slotPitch()+cellPadding
 }
+
+// nameClass returns the CSS class that hides the name of an entry of a long log where it would touch its neighbours.
+func (c *column) nameClass(h head) string {
+	const gap = 0.2
+	if !c.isLog || !c.isLengthy() || !c.hasWrappedHeads() {
+		return ""
+	}
+	return ((tightSetting*wrappedWidth(2, h.name) + gap) * c.spanOf(len(c.Items))).From()
+}

@@ -14,10 +14,9 @@ import (
 // A shownTable is a table that is ready to be rendered.
 type shownTable struct {
 	*table
-	class  string
-	bands  []shownBand
-	fold   fold
-	height Em // of the whole stage
+	class string
+	bands []shownBand
+	fold  fold
 
 	width        Em // of the widest band, which decides the size of the type
 	queriedWidth Em // decides in which windows the columns are squeezed or stacked
@@ -62,21 +61,19 @@ func (r *renderer) newShownTable() *shownTable {
 	if t.table == nil {
 		return nil
 	}
-	t.height = r.height(t)
-	t.fold = r.newFold(t.table, t.height)
-	if t.fold.titles != "" && !t.fold.isPhoneOnly {
-		t.height += foldLineHeight
-	}
+	t.fold = r.newFold(t.table, r.height(t))
+	rowWidth := widthOf(t.first)
+	r.finishRow(t)
+	rowWidth = max(rowWidth, min(widthOf(t.first), r.layout.room))
 	line := Em(0) // the width of one line of the fold
-	if t.fold.startsOpen || t.fold.titles == "" || t.fold.isPhoneOnly {
-		t.height += t.wrappedHeight(t.later)
+	if t.fold.showsColumns() {
 		line = min(widthOf(t.later), laterBandRoom)
 	}
 	t.bands = []shownBand{r.newShownBand(t, t.first, true)}
 	if t.later != nil {
 		t.bands = append(t.bands, r.newShownBand(t, t.later, false))
 	}
-	need := r.layout.boxWidth + widthOf(t.first)
+	need := r.layout.boxWidth + rowWidth
 	if !r.Compact {
 		need = max(need, leastBoxedWidth)
 	}
@@ -99,20 +96,10 @@ func (r *renderer) isLowRow(t *table, row int) bool {
 	return r.layout.is(slimLayout) && t.replicas[row].Size == scene.Narrow && t.feet[row] == nil
 }
 
-// stageHeight returns the least height of the stage. t may be nil.
-func (r *renderer) stageHeight(t *shownTable) Em {
-	if t == nil {
-		return r.height(nil)
-	}
-	return t.height
-}
-
 // stageClass returns the CSS classes of the stage. t may be nil.
 func (r *renderer) stageClass(t *shownTable) string {
-	if r.stageHeight(t) <= shortHeight {
-		return joinClasses("stage", r.layout.class, "is-short")
-	}
-	return joinClasses("stage", r.layout.class, "is-tall")
+	return joinClasses("stage", r.layout.class, textIf(r.layout.isFramed, "framed"), textIf(r.isShort(t), "is-short"),
+		textIf(r.heightWithFold(t) > lowWindowHeight, "is-tall"), textIf(t != nil && r.mayListButtons(t), "may-list"))
 }
 
 func (r *renderer) newShownBand(t *shownTable, columns []*column, isFirst bool) shownBand {
@@ -136,18 +123,21 @@ func (r *renderer) newShownBand(t *shownTable, columns []*column, isFirst bool) 
 
 // phoneOrderClass returns the CSS class that moves a column up on a phone. The column with this run's failure comes
 // first, and then the column with its cause. The columns in which the presets fail may be different, and follow.
+// A chapter keeps the order in which its text leads through the columns.
 func (r *renderer) phoneOrderClass(t *table, c *column) string {
 	own := slices.IndexFunc(r.harmPlaces, func(at placeKey) bool { return at.place == c.ID() && t.rowOf(at.node) >= 0 })
 	switch {
-	case own >= 0 && !r.isNarrated():
+	case r.isNarrated():
+		return ""
+	case own >= 0:
 		return []string{"has-failure", "has-cause"}[own] + textIf(c.Placement == scene.Featured, " featured")
-	case c.Placement == scene.Featured && !r.isNarrated():
+	case c.Placement == scene.Featured:
 		return "featured"
 	case slices.Contains(t.later, c) && t.isDeclared:
 		return ""
 	case c.ID() == t.failing, c.isCompared && c.isSingleValue() && slices.Contains(r.survey.flagged[r.shape], c.ID()):
 		return "foremost"
-	case !r.isNarrated() && r.failsInSomePreset(t, c):
+	case r.failsInSomePreset(t, c):
 		return "fails-later"
 	}
 	return ""
@@ -211,7 +201,7 @@ func (r *renderer) newShownColumn(t *table, left, c *column) shownColumn {
 		textIf(left != nil && left.Flows, "fed"), textIf(isBlank, "unseen"), r.columnNarrationClass(t, c),
 		textIf(c.isCompared, "compared"), textIf(c.isLengthy(), "lengthy"),
 		textIf(isInRow(c.Place) && c.lines == firstBandLines, "in-row"), textIf(c.hasSignLine, "sign-line"),
-		textIf(c.hasWrappedHeads(), "wrapped"), textIf(c.hasTallHeads(), "tall-heads"), textIf(c.hasOnlyNumbers(), "numbered"),
+		textIf(c.hasWrappedHeads(), "wrapped"), textIf(c.hasTallHeads(), "tall-heads"), textIf(c.hasOnlyNumbers(), "numbered"), textIf(c.hasTiles, "tiled"),
 		[]string{"", "labelled", "labelled twice"}[c.labelLines()], textIf(r.hasGauges(c), "gauged"))
 	return shown
 }
@@ -232,6 +222,11 @@ func (r *renderer) fillCell(cell *shownCell, c shownColumn, p scene.Place) {
 	cell.place, cell.hint = &shown, textIf(shown.Hint != c.hint, shown.Hint)
 	switch items := shown.rows[0]; {
 	case c.isLog:
+		if c.hasTiles && !cell.isLow {
+			for i, t := range c.newTiles(shown) {
+				items[i].tile = t
+			}
+		}
 		c.joinEntries(items, c.heads, shown.Cover.Through, shown.countCommitted())
 		if c.showsSharedState() {
 			c.nameSharedState(items, c.heads)

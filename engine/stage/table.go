@@ -38,12 +38,14 @@ type column struct {
 	extent       extent
 
 	// The plan, which depends on the band:
-	hasSignBelow bool // the title, in the line that other columns have for heads
-	hasHintBelow bool // likewise, if it does not fit beside the title
-	hasSignLine  bool // the sign has a line of its own, between the title and the heads
-	density      density
-	lines        int // of text in a cell
-	width        Em
+	hasSignBelow  bool // the title, in the line that other columns have for heads
+	hasHintBelow  bool // likewise, if it does not fit beside the title
+	hasSignLine   bool // the sign has a line of its own, between the title and the heads
+	hasTiles      bool // see tiles.go
+	hasShortNames bool // the heads have only the first word of each name
+	density       density
+	lines         int // of text in a cell
+	width         Em
 }
 
 // replicaKeys returns the keys of the nodes that are rows. A scene with trees has none.

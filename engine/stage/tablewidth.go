@@ -4,6 +4,7 @@ import (
 	"math"
 	"slices"
 	"strconv"
+	"strings"
 
 	"interleave/engine/scene"
 )
@@ -206,7 +207,7 @@ func (c *column) slotPitch() Em {
 // hasWrappedHeads reports whether the heads of a column have more than one line.
 func (c *column) hasWrappedHeads() bool {
 	switch {
-	case c.density == roomy || c.hasOnlyNumbers():
+	case c.density == roomy || c.hasOnlyNumbers() || c.hasShortNames:
 		return false
 	case c.isLog:
 		return c.extent.head[roomy] > c.slotPitch()
@@ -225,6 +226,9 @@ func (c *column) hasTallHeads() bool {
 
 // linesOf returns the name of a head as one line or two. Below the number of an entry, it begins a new line.
 func (c *column) linesOf(h head) []string {
+	if c.hasShortNames {
+		return strings.Fields(h.name)[:1]
+	}
 	if !c.hasWrappedHeads() || !c.isWiderThanSlot(h.name) {
 		return []string{h.name}
 	}

@@ -51,6 +51,10 @@ func findNodeVersion(setup engine.Setup, t engine.Trace, step int, component str
 // labelVersions gives the nodes of a stage a line for their versions, if a patch switch cannot show those at every step.
 func (a *Annotator) labelVersions(s *Stage, step int) {
 	setup, trace := a.forecast.Setup, a.forecast.Trace
+	if name := a.account.At.Preset; name != "" {
+		ofPreset, _, err := setup.Scenario().Preset(name)
+		s.presetHasOtherVersions = err == nil && runsOtherFix(ofPreset)
+	}
 	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
 	s.mayUpgrade = declaredUpgrades(setup) != nil
 	if s.hasOtherVersions = s.mayUpgrade || setup != unpatched && a.shipped == nil; !s.hasOtherVersions {
@@ -62,6 +66,12 @@ func (a *Annotator) labelVersions(s *Stage, step int) {
 			s.versions[n.Key] = findNodeVersion(setup, trace, step, n.Key)
 		}
 	}
+}
+
+// runsOtherFix reports whether some component runs a version that is neither the unpatched nor the patched one.
+func runsOtherFix(setup engine.Setup) bool {
+	unpatched, _ := compare.WithRole(setup, engine.SetupShipped)
+	return setup != unpatched && !differsOnlyByPatch(setup)
 }
 
 // ownVersionLabel returns the label with which the stage itself names the version of a node, as on a saved page. ok

@@ -220,8 +220,11 @@ func (d omDrawing) drawQueues() []scene.Place {
 	for k := range apply.Items {
 		apply.Items[k].Look = scene.Plain
 		if isBlocked {
-			apply.Hint, apply.Items[k].Look = apply.Items[0].Text+" stuck", scene.Held
+			apply.Items[k].Look = scene.Held
 		}
+	}
+	if isBlocked { // the column of the lock is folded away, so the write that it holds up shows it
+		apply.Items[0].Sub, apply.Hint = "lock", lockedBucketList(o.lockedBuckets)+" locked"
 	}
 	if o.flushPaused {
 		buffer.Hint = "paused"

@@ -1,0 +1,50 @@
+package stage
+
+import (
+	"slices"
+	"strings"
+)
+
+// finishRow spends the room that a framed row has left on making it easier to read. It runs after the columns and the
+// fold are chosen, so it never costs a column or closes the fold.
+func (r *renderer) finishRow(t *shownTable) {
+	if !r.layout.isFramed {
+		return
+	}
+	isSlim := r.layout.is(slimLayout)
+	if isSlim {
+		r.chooseTiles(t.first)
+	}
+	hasSpareLine := isSlim || r.heightWithFold(t)+lineHeight <= lowWindowHeight // a slim box can give up a line
+	for _, c := range t.first {
+		c.hasShortNames = sharesSubject(c.slotNames)
+		if hasSpareLine && c.isCompared && c.hasHeads() {
+			c.hasSignLine = true
+		}
+	}
+}
+
+// sharesSubject reports whether all names end in the same short identifier, as "snapshot of b" and "bucket b" do, and
+// their first words alone tell them apart.
+func sharesSubject(names []string) bool {
+	const longestIdentifier = 2
+	var firsts, lasts []string
+	for _, name := range names {
+		words := strings.Fields(name)
+		if len(words) < 2 || slices.Contains(firsts, words[0]) {
+			return false
+		}
+		firsts, lasts = append(firsts, words[0]), append(lasts, words[len(words)-1])
+	}
+	return len(names) > 1 && len(slices.Compact(lasts)) == 1 && len(lasts[0]) <= longestIdentifier
+}
+
+// mayListButtons reports whether a window of the usual height has room for the buttons of each node in a list.
+// layouts.css decides whether this window has.
+func (r *renderer) mayListButtons(t *shownTable) bool {
+	if !r.layout.is(slimLayout) || len(t.replicas) != 2 || len(r.cards()) > 0 {
+		return false
+	}
+	hasSentences := slices.ContainsFunc(t.first, func(c *column) bool { return c.hasSentences })
+	return !t.fold.startsOpen && !r.hasOtherVersions && !hasSentences
+}

@@ -1,0 +1,96 @@
+package stage
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+
+	"interleave/engine/scene"
+)
+
+// A short log has a tile for each entry, so that nobody has to look up at its heads. The markup has the bar too, which
+// tiles.css shows where a window is too narrow. The choice depends on the survey, and never on the step.
+
+const (
+	tileForState     Em = 4.5 // the width of a tile that says "applied"
+	tileForCommitted Em = 5.5
+	tileSqueeze      Em = 2 // what a row gains without a strip above it, since its gutter is narrower
+	maxTileLines        = 4 // including the lines of labels under the row
+)
+
+// A tile is the text of one entry.
+type tile struct {
+	number, state string
+	name          []string // its lines
+	class         string
+	stateClass    string
+}
+
+// chooseTiles gives tiles to each log of the row whose words fit them, and widens it as needed.
+func (r *renderer) chooseTiles(row []*column) {
+	room := r.layout.room
+	if len(r.cards()) == 0 {
+		room += tileSqueeze
+	}
+	labelLines := 0
+	for _, c := range row {
+		labelLines = max(labelLines, c.labelLines())
+	}
+	for _, c := range row {
+		if !c.isLog || c.isLengthy() || r.hasGauges(c) {
+			continue
+		}
+		lines := 3
+		if c.extent.longestName+cellPadding > c.tilePitch() {
+			lines++
+		}
+		width := max(c.width, Em(math.Ceil(float64(c.tilePitch()*c.spanOf(len(c.Items))+columnGap))))
+		if lines+labelLines <= maxTileLines && widthOf(row)-c.width+width <= room {
+			c.hasTiles, c.width = true, width
+		}
+	}
+}
+
+// tilePitch returns the width that a tile needs. It may leave out "committed" if a pointer under the log says that.
+func (c *column) tilePitch() Em {
+	state := tileForCommitted
+	if slices.ContainsFunc(c.labelledMarks(), func(m scene.Mark) bool { return strings.Contains(m.Label, "commit") }) {
+		state = tileForState
+	}
+	return max(state, c.extent.head[wrapped]+cellPadding)
+}
+
+// newTiles returns the tile of each entry of a log. An entry under a cover has none.
+func (c shownColumn) newTiles(log shownPlace) []tile {
+	tiles := make([]tile, len(log.rows[0]))
+	for i, entry := range log.rows[0] {
+		switch {
+		case entry.isHidden:
+			tiles[i] = tile{number: entry.Text}
+		case i >= log.Cover.Through && i < len(c.heads):
+			tiles[i] = c.newTile(i, entry.Item, i < log.countCommitted())
+		}
+	}
+	return tiles
+}
+
+func (c shownColumn) newTile(i int, entry scene.Item, isCommitted bool) tile {
+	own := head{cmp.Or(entry.Text, c.heads[i].number), entry.Sub}
+	if isAbsent(entry) {
+		own = c.heads[i]
+	}
+	t := tile{number: own.number, class: joinClasses("tile", c.headClass(i))}
+	if c.isSpare(i) {
+		return t
+	}
+	t.name = []string{own.name}
+	if tightSetting*TextWidth(own.name)+cellPadding > c.tilePitch() {
+		t.name = own.nameInTwoLines()
+	}
+	t.state = withCommitted(c.entryWord(i, entry, own), isCommitted)
+	if TextWidth(t.state) >= tileForState {
+		t.stateClass = (tileForCommitted - cellPadding).From()
+	}
+	return t
+}

@@ -11,7 +11,7 @@ type part struct{ name, says string }
 var sampleParts = []part{
 	{"A replica", "is a row. Its box has the patch switch and its next events. An outline marks a change."},
 	{"A column", "is a log, queue, cache or disk."},
-	{"A sign", "says whether the replicas are the same in a column, or one lags, or they have diverged. A line marks the slots that differ."},
+	{"A sign", "says whether the replicas are the same in a column, or one lags, or they have diverged. The names of the slots that differ have its colour."},
 	{"A pointer", "shows a log index, such as the commit index."},
 	{"The failure", "is solid red. In a patched run, green marks what the patch kept correct."},
 	{"Its cause", "is amber."},

@@ -1,5 +1,5 @@
 // While Play shows the premise, each word that names a part of the diagram lights up with that part, at about
-// the time that it is read. The saved page has this file too, so it imports nothing.
+// the time that it is read.
 
 /** @type {ReturnType<typeof setTimeout>[]} */
 const cues = [];

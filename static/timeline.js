@@ -1,5 +1,4 @@
-// What the timeline of a page says about its run, and dragging along it. The saved page has this
-// file too, so it imports nothing.
+// What the timeline of a page says about its run, and dragging along it.
 
 /** Milliseconds for which Play rests at a step, at the normal speed. */
 const rests = { plain: 1000, key: 1700, routine: 220, shortest: 40 };
@@ -13,7 +12,7 @@ function timelineData() {
 }
 
 /** @param {string | undefined} list */
-const stepsIn = (list) => (list ? list.split(" ").map(Number) : []);
+export const stepsIn = (list) => (list ? list.split(" ").map(Number) : []);
 
 /** Returns the steps that Next, Back and Play pass over. */
 export const skips = () => stepsIn(timelineData().skips);

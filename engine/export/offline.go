@@ -14,7 +14,6 @@ import (
 	"interleave/engine/compare"
 	"interleave/engine/internal/narrative"
 	"interleave/engine/timeline"
-	"interleave/static"
 )
 
 // offlinePageData holds a run for one page that steps without a server. The saved step of the saved
@@ -46,17 +45,9 @@ var offlineScript string
 
 func formatHTML(r *replayedRun) string { return renderPage(offlinePage(newOfflinePageData(r))) }
 
-// playScripts returns the scripts that a saved run shares with the step page.
-func playScripts() (all string) {
-	for _, name := range []string{"timeline.js", "caption.js", "opening.js", "trips.js"} {
-		all += static.Content(name)
-	}
-	return all
-}
-
 func newOfflinePageData(r *replayedRun) offlinePageData {
-	s, script := r.buildSheet(), playScripts()+offlineScript
-	p := offlinePageData{shell: newShell(r.at.Scenario, s.title, script), At: r.at.Step + r.tail}
+	s := r.buildSheet()
+	p := offlinePageData{shell: newShell(r.at.Scenario, s.title, offlineScript), At: r.at.Step + r.tail}
 	if p.notices = r.notices; r.at.Scenario.FromFile() {
 		p.Property = r.at.Scenario.Definition
 	}

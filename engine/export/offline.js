@@ -1,212 +1,217 @@
-// Steps through a saved run. It calls shell.js, stage.js and the scripts of playScripts, which stand in front of this file.
-(() => {
-  const none = new Set(bare), root = document.documentElement;
-  const saved = document.querySelector(".page");
-  const versions = [saved, ...each("body > template").map((template) => template.content.firstElementChild)];
-  const words = { "+": "add", "→": "chg", "−": "del" };
+// Steps through a saved run.
+import { headlineTime, showOpening, showPassing, showPremise } from "../../static/caption.js";
+import { endPremise, pointAtPremise } from "../../static/opening.js";
+import { slide } from "../../static/stage.js";
+import { showTrips } from "../../static/trips.js";
+import { hasRoutine, isKeyEvent, positionOf, restAt, skips, stepPast, stepsIn, stopPast } from "../../static/timeline.js";
+import { $, bare, each, markup, runs, texts } from "./shell.js";
 
-  // cells[run][step] are the numbers of all texts of that state.
-  const cells = runs.map((run) => {
-    const all = [run.start];
-    for (const { c = [] } of run.steps.slice(1)) {
-      const now = c.length ? all.at(-1).slice() : all.at(-1);
-      for (let i = 0; i < c.length; i += 2) now[c[i]] = c[i + 1];
-      all.push(now);
-    }
-    return all;
-  });
-  const element = (name, text, kind = "") => Object.assign(document.createElement(name), { textContent: text, className: kind });
-  const list = (el, all = []) => el.replaceChildren(...all.map((t) => element("li", texts[t])));
+const none = new Set(bare), root = document.documentElement;
+const saved = document.querySelector(".page");
+const versions = [saved, ...each("body > template").map((template) => template.content.firstElementChild)];
+const words = { "+": "add", "→": "chg", "−": "del" };
 
-  function value(td, now, was) {
-    const mark = now === was ? "" : none.has(was) ? "+" : none.has(now) ? "−" : "→";
-    const shown = element("span", texts[now], none.has(now) ? "none" : `cell ${words[mark] ?? ""}`);
-    if (mark) shown.prepend(element("b", `${mark} `));
-    td.replaceChildren(shown);
-    td.title = mark ? `before: ${texts[was]}` : "";
+// cells[run][step] are the numbers of all texts of that state.
+const cells = runs.map((run) => {
+  const all = [run.start];
+  for (const { c = [] } of run.steps.slice(1)) {
+    const now = c.length ? all.at(-1).slice() : all.at(-1);
+    for (let i = 0; i < c.length; i += 2) now[c[i]] = c[i + 1];
+    all.push(now);
   }
+  return all;
+});
+const element = (name, text, kind = "") => Object.assign(document.createElement(name), { textContent: text, className: kind });
+const list = (el, all = []) => el.replaceChildren(...all.map((t) => element("li", texts[t])));
 
-  const savedStep = document.body.dataset.at;
-  let version = saved, at = -1, timer = 0;
-  const last = () => +$("slider").max;
-  const violations = () => stepsIn(version.dataset.violations);
-  const nextViolation = () => violations().find((n) => n > at);
-  /** Returns the runs on the screen. One of two may have ended before the step. */
-  const lanes = () => each(".lane").map((lane) => ({ lane, run: +lane.dataset.run, step: Math.min(at, runs[lane.dataset.run].steps.length - 1) }));
+function value(td, now, was) {
+  const mark = now === was ? "" : none.has(was) ? "+" : none.has(now) ? "−" : "→";
+  const shown = element("span", texts[now], none.has(now) ? "none" : `cell ${words[mark] ?? ""}`);
+  if (mark) shown.prepend(element("b", `${mark} `));
+  td.replaceChildren(shown);
+  td.title = mark ? `before: ${texts[was]}` : "";
+}
 
-  function drawWords({ run, step }, i) {
-    each(".banner")[i].innerHTML = markup(run, step, "h");
-    const story = each(".told")[i];
-    if (!story) return;
-    const hadFocus = story.contains(document.activeElement);
-    story.innerHTML = markup(run, step, "n");
-    const row = story.querySelector(".beat[aria-current]"), rows = row?.closest(".beats");
-    rows?.scrollTo(0, row.offsetTop + row.offsetHeight - rows.clientHeight);
-    if (hadFocus) row?.focus({ preventScroll: true });
+const savedStep = document.body.dataset.at;
+let version = saved, at = -1, timer = 0;
+const last = () => +$("slider").max;
+const violations = () => stepsIn(version.dataset.violations);
+const nextViolation = () => violations().find((n) => n > at);
+/** Returns the runs on the screen. One of two may have ended before the step. */
+const lanes = () => each(".lane").map((lane) => ({ lane, run: +lane.dataset.run, step: Math.min(at, runs[lane.dataset.run].steps.length - 1) }));
+
+function drawWords({ run, step }, i) {
+  each(".banner")[i].innerHTML = markup(run, step, "h");
+  const story = each(".told")[i];
+  if (!story) return;
+  const hadFocus = story.contains(document.activeElement);
+  story.innerHTML = markup(run, step, "n");
+  const row = story.querySelector(".beat[aria-current]"), rows = row?.closest(".beats");
+  rows?.scrollTo(0, row.offsetTop + row.offsetHeight - rows.clientHeight);
+  if (hadFocus) row?.focus({ preventScroll: true });
+}
+
+function drawValues({ lane, run, step }, i, all) {
+  const now = cells[run][step], was = cells[run][Math.max(0, step - 1)], twin = all[1 - i], other = twin && cells[twin.run][twin.step];
+  list(lane.querySelector(".wrong"), runs[run].steps[step].w);
+  list(lane.querySelector(".heard"), runs[run].steps[step].l);
+  for (const td of lane.querySelectorAll("[data-n]")) {
+    const c = +td.dataset.n, left = td.previousElementSibling.dataset.n;
+    value(td, now[c], was[c]);
+    td.classList.toggle("unlike", left !== undefined && now[left] !== now[c]); // from the replica before
+    td.classList.toggle("apart", !!other && other[c] !== now[c]); // from the other run
   }
+}
 
-  function drawValues({ lane, run, step }, i, all) {
-    const now = cells[run][step], was = cells[run][Math.max(0, step - 1)], twin = all[1 - i], other = twin && cells[twin.run][twin.step];
-    list(lane.querySelector(".wrong"), runs[run].steps[step].w);
-    list(lane.querySelector(".heard"), runs[run].steps[step].l);
-    for (const td of lane.querySelectorAll("[data-n]")) {
-      const c = +td.dataset.n, left = td.previousElementSibling.dataset.n;
-      value(td, now[c], was[c]);
-      td.classList.toggle("unlike", left !== undefined && now[left] !== now[c]); // from the replica before
-      td.classList.toggle("apart", !!other && other[c] !== now[c]); // from the other run
-    }
+function drawControls() {
+  $("n").textContent = `Step ${at} of ${last()}`;
+  $("slider").value = at;
+  const cursor = document.querySelector(".timeline .cursor");
+  cursor.setAttribute("width", `${100 * (1 - positionOf(at))}%`);
+  cursor.classList.toggle("at-dot", each(`.key-event[data-step="${at}"]`).some((dot) => dot.offsetWidth));
+  for (const solid of each(".rail + .rail")) {
+    const now = Math.max(solid.getAttribute("x1"), 1000 * positionOf(at));
+    for (const rail of [solid, solid.previousElementSibling]) rail.setAttribute("x2", now);
   }
-
-  function drawControls() {
-    $("n").textContent = `Step ${at} of ${last()}`;
-    $("slider").value = at;
-    const cursor = document.querySelector(".timeline .cursor");
-    cursor.setAttribute("width", `${100 * (1 - positionOf(at))}%`);
-    cursor.classList.toggle("at-dot", each(`.key-event[data-step="${at}"]`).some((dot) => dot.offsetWidth));
-    for (const solid of each(".rail + .rail")) {
-      const now = Math.max(solid.getAttribute("x1"), 1000 * positionOf(at));
-      for (const rail of [solid, solid.previousElementSibling]) rail.setAttribute("x2", now);
-    }
-    for (const arrows of each(".deliveries")) arrows.toggleAttribute("data-hidden", +arrows.dataset.step !== at);
-    for (const name of each(".key-event")) name.firstElementChild.classList.toggle("is-ahead", name.classList.toggle("is-ahead", +name.dataset.step > at));
-    for (const link of each(".key-event[aria-current], .steps [aria-current]")) link.removeAttribute("aria-current");
-    for (const link of each(`.key-event[data-step="${at}"], .steps [href="#s${at}"]`)) link.setAttribute("aria-current", "step");
-    for (const n of violations()) document.querySelector(`.steps [href="#s${n}"]`)?.parentElement.classList.add("bad");
-    for (const [id, end] of [["go-back", 0], ["go-forward", last()]]) {
-      $(id).classList.toggle("nowhere", at === end);
-      $(id).setAttribute("aria-disabled", at === end);
-    }
-    $("go-forward").classList.toggle("primary", !$("with-patch"));
-    $("play").disabled = last() === 0;
-    for (const choice of each(".ending > button")) {
-      choice.disabled = false;
-      choice.setAttribute("aria-current", choice.parentElement.classList.toggle("selected", choice.value === version.dataset.version));
-    }
+  for (const arrows of each(".deliveries")) arrows.toggleAttribute("data-hidden", +arrows.dataset.step !== at);
+  for (const name of each(".key-event")) name.firstElementChild.classList.toggle("is-ahead", name.classList.toggle("is-ahead", +name.dataset.step > at));
+  for (const link of each(".key-event[aria-current], .steps [aria-current]")) link.removeAttribute("aria-current");
+  for (const link of each(`.key-event[data-step="${at}"], .steps [href="#s${at}"]`)) link.setAttribute("aria-current", "step");
+  for (const n of violations()) document.querySelector(`.steps [href="#s${n}"]`)?.parentElement.classList.add("bad");
+  for (const [id, end] of [["go-back", 0], ["go-forward", last()]]) {
+    $(id).classList.toggle("nowhere", at === end);
+    $(id).setAttribute("aria-disabled", at === end);
   }
-
-  /** Shows another version. The old one takes its template, so that a copy which the browser saves has both. */
-  function swap(next) {
-    const template = next.parentNode;
-    version.replaceWith(next);
-    template.append(version);
+  $("go-forward").classList.toggle("primary", !$("with-patch"));
+  $("play").disabled = last() === 0;
+  for (const choice of each(".ending > button")) {
+    choice.disabled = false;
+    choice.setAttribute("aria-current", choice.parentElement.classList.toggle("selected", choice.value === version.dataset.version));
   }
+}
 
-  /** Shows a step of the version with a key. While routine steps play, it keeps the story. */
-  function show(n, { key = version.dataset.version, keepsWords = false } = {}) {
-    const next = versions.find((v) => v.dataset.version === key) ?? saved, unfolded = each(".unfold:checked").map((box) => box.id);
-    n = Math.max(0, Math.min(+next.querySelector("#slider").max, n));
-    if (n !== at || next !== version) {
-      const isLater = n > at && at >= 0;
-      root.toggleAttribute("data-passing", keepsWords);
-      slide(() => {
-        if (next !== version) swap(next);
-        [version, at, document.body.dataset.at] = [next, n, n];
-        for (const { lane, run, step } of lanes()) lane.querySelector(".drawing").innerHTML = markup(run, step, "p");
-        for (const box of each(".unfold")) box.checked ||= unfolded.includes(box.id);
-      });
-      showTrips(isLater);
-    }
-    if (keepsWords) showPassing(false);
-    else lanes().forEach(drawWords);
-    lanes().forEach(drawValues);
-    drawControls();
+/** Shows another version. The old one takes its template, so that a copy which the browser saves has both. */
+function swap(next) {
+  const template = next.parentNode;
+  version.replaceWith(next);
+  template.append(version);
+}
+
+/** Shows a step of the version with a key. While routine steps play, it keeps the story. */
+function show(n, { key = version.dataset.version, keepsWords = false } = {}) {
+  const next = versions.find((v) => v.dataset.version === key) ?? saved, unfolded = each(".unfold:checked").map((box) => box.id);
+  n = Math.max(0, Math.min(+next.querySelector("#slider").max, n));
+  if (n !== at || next !== version) {
+    const isLater = n > at && at >= 0;
+    root.toggleAttribute("data-passing", keepsWords);
+    slide(() => {
+      if (next !== version) swap(next);
+      [version, at, document.body.dataset.at] = [next, n, n];
+      for (const { lane, run, step } of lanes()) lane.querySelector(".drawing").innerHTML = markup(run, step, "p");
+      for (const box of each(".unfold")) box.checked ||= unfolded.includes(box.id);
+    });
+    showTrips(isLater);
   }
+  if (keepsWords) showPassing(false);
+  else lanes().forEach(drawWords);
+  lanes().forEach(drawValues);
+  drawControls();
+}
 
-  // No element has such a name, so nothing scrolls.
-  const remember = () => history.replaceState(null, "", version === saved ? `#${at}` : `#${at}-${version.dataset.version}`);
+// No element has such a name, so nothing scrolls.
+const remember = () => history.replaceState(null, "", version === saved ? `#${at}` : `#${at}-${version.dataset.version}`);
 
-  function go(n, key) {
-    pause();
-    show(n, { key });
-    remember();
-  }
+function go(n, key) {
+  pause();
+  show(n, { key });
+  remember();
+}
 
-  function markPlaying(plays) {
-    root.toggleAttribute("data-plays", plays);
-    root.toggleAttribute("data-narrates", plays && hasRoutine());
-    $("play").textContent = plays ? "Pause" : "Play";
-  }
+function markPlaying(plays) {
+  root.toggleAttribute("data-plays", plays);
+  root.toggleAttribute("data-narrates", plays && hasRoutine());
+  $("play").textContent = plays ? "Pause" : "Play";
+}
 
-  function pause() {
-    if (!timer) return;
-    clearTimeout(timer);
-    timer = 0;
+function pause() {
+  if (!timer) return;
+  clearTimeout(timer);
+  timer = 0;
+  endPremise();
+  markPlaying(false);
+  go(at);
+}
+
+/** Plays up to a step, after a rest in milliseconds. */
+function play(goal, rest) {
+  markPlaying(true);
+  pointAtPremise(rest);
+  timer = setTimeout(() => {
     endPremise();
-    markPlaying(false);
-    go(at);
-  }
+    const n = Math.min(goal, moves.forward()), isRoutine = hasRoutine() && !isKeyEvent(n);
+    show(n, { keepsWords: isRoutine });
+    if (at >= goal) pause();
+    else play(goal, hasRoutine() && !isRoutine ? headlineTime() : restAt(at, 0));
+  }, rest);
+}
 
-  /** Plays up to a step, after a rest in milliseconds. */
-  function play(goal, rest) {
-    markPlaying(true);
-    pointAtPremise(rest);
-    timer = setTimeout(() => {
-      endPremise();
-      const n = Math.min(goal, moves.forward()), isRoutine = hasRoutine() && !isKeyEvent(n);
-      show(n, { keepsWords: isRoutine });
-      if (at >= goal) pause();
-      else play(goal, hasRoutine() && !isRoutine ? headlineTime() : restAt(at, 0));
-    }, rest);
-  }
+function playToViolation() {
+  const restarts = at === last();
+  if (restarts) go(0);
+  play(Math.min(last(), nextViolation() ?? last()), showPremise() || (restarts ? headlineTime() : 0));
+}
 
-  function playToViolation() {
-    const restarts = at === last();
-    if (restarts) go(0);
-    play(Math.min(last(), nextViolation() ?? last()), showPremise() || (restarts ? headlineTime() : 0));
-  }
+function playPatched({ playsFrom, playsTo, opening }) {
+  go(+playsFrom, "patched");
+  showOpening(opening);
+  $("play").focus();
+  play(+playsTo, headlineTime());
+}
 
-  function playPatched({ playsFrom, playsTo, opening }) {
-    go(+playsFrom, "patched");
-    showOpening(opening);
-    $("play").focus();
-    play(+playsTo, headlineTime());
-  }
+function showFragment() {
+  const [, step = savedStep, key = saved.dataset.version] = /^#s?(\d+)(?:-(\w+))?$/.exec(location.hash) ?? [];
+  if (timer) go(+step, key);
+  else show(+step, { key });
+}
 
-  function showFragment() {
-    const [, step = savedStep, key = saved.dataset.version] = /^#s?(\d+)(?:-(\w+))?$/.exec(location.hash) ?? [];
-    if (timer) go(+step, key);
-    else show(+step, { key });
-  }
-
-  const moves = {
-    start: () => 0,
-    back: () => stepPast(at, -1, skips()),
-    forward: () => stepPast(at, 1, skips()),
-    end: last,
-    next: () => nextViolation() ?? at,
-  };
-  const keys = { ArrowLeft: "back", ArrowRight: "forward", Home: "start", End: "end", v: "next" };
-  addEventListener("click", (e) => {
-    const control = e.target.closest('button, a[href^="#s"], a[href="#findings"]');
-    if (control?.hash) e.preventDefault();
-    if (control?.id === "play" && !timer) playToViolation();
-    else if (control?.id === "with-patch") playPatched(control.dataset);
-    else if (control?.hash === "#story") ($("story").querySelector("[data-topic]") ?? $("story")).scrollIntoView();
-    else if (control?.hash === "#findings") $("findings").focus();
-    else if (control?.hash) go(+control.hash.slice(2));
-    else if (control?.dataset.move) go(moves[control.dataset.move]());
-    else if (control?.matches(".ending > *")) go(at, control.value);
-    else pause();
-  });
-  addEventListener("keydown", (e) => {
-    if (e.ctrlKey || e.metaKey || e.altKey || e.target.id === "slider") return;
-    const isPlayKey = e.key === "k" || (e.key === " " && !e.target.closest("button, summary"));
-    const control = isPlayKey ? $("play") : e.key === "p" && each(".ending:not(.selected) > button").at(-1);
-    if (control) {
-      e.preventDefault();
-      control.click();
-    }
-    if (!keys[e.key]) return;
+const moves = {
+  start: () => 0,
+  back: () => stepPast(at, -1, skips()),
+  forward: () => stepPast(at, 1, skips()),
+  end: last,
+  next: () => nextViolation() ?? at,
+};
+const keys = { ArrowLeft: "back", ArrowRight: "forward", Home: "start", End: "end", v: "next" };
+addEventListener("click", (e) => {
+  const control = e.target.closest('button, a[href^="#s"], a[href="#findings"]');
+  if (control?.hash) e.preventDefault();
+  if (control?.id === "play" && !timer) playToViolation();
+  else if (control?.id === "with-patch") playPatched(control.dataset);
+  else if (control?.hash === "#story") ($("story").querySelector("[data-topic]") ?? $("story")).scrollIntoView();
+  else if (control?.hash === "#findings") $("findings").focus();
+  else if (control?.hash) go(+control.hash.slice(2));
+  else if (control?.dataset.move) go(moves[control.dataset.move]());
+  else if (control?.matches(".ending > *")) go(at, control.value);
+  else pause();
+});
+addEventListener("keydown", (e) => {
+  if (e.ctrlKey || e.metaKey || e.altKey || e.target.id === "slider") return;
+  const isPlayKey = e.key === "k" || (e.key === " " && !e.target.closest("button, summary"));
+  const control = isPlayKey ? $("play") : e.key === "p" && each(".ending:not(.selected) > button").at(-1);
+  if (control) {
     e.preventDefault();
-    go(e.shiftKey && e.key.startsWith("Arrow") ? stopPast(at, e.key === "ArrowLeft" ? -1 : 1, last()) : moves[keys[e.key]]());
-  });
-  addEventListener("hashchange", showFragment);
-  addEventListener("input", (e) => e.target.id === "slider" && go(+e.target.value));
-  // Without a script, #s23 leads to a row of the list. With one, it shows that step's diagram.
-  for (const page of versions) for (const row of page.querySelectorAll(".steps > [id]")) row.removeAttribute("id");
-  if (location.hash.startsWith("#s")) {
-    $("schedule").open = false;
-    for (const pane of each(".panes, .mid")) pane.scrollTo(0, 0);
+    control.click();
   }
-  showFragment();
-})();
+  if (!keys[e.key]) return;
+  e.preventDefault();
+  go(e.shiftKey && e.key.startsWith("Arrow") ? stopPast(at, e.key === "ArrowLeft" ? -1 : 1, last()) : moves[keys[e.key]]());
+});
+addEventListener("hashchange", showFragment);
+addEventListener("input", (e) => e.target.id === "slider" && go(+e.target.value));
+// Without a script, #s23 leads to a row of the list. With one, it shows that step's diagram.
+for (const page of versions) for (const row of page.querySelectorAll(".steps > [id]")) row.removeAttribute("id");
+if (location.hash.startsWith("#s")) {
+  $("schedule").open = false;
+  for (const pane of each(".panes, .mid")) pane.scrollTo(0, 0);
+}
+showFragment();

@@ -17,12 +17,8 @@ import (
 	"interleave/static"
 )
 
-var (
-	//go:embed offline.css
-	offlineStyle string
-	//go:embed shell.js
-	shellScript string
-)
+//go:embed offline.css
+var offlineStyle string
 
 // A shell is what a saved run and saved notes have around their content.
 type shell struct {
@@ -34,14 +30,13 @@ type shell struct {
 	data          scriptData
 }
 
-// newShell returns the shell of a page about a scenario. script is the page's own script, which follows the shared
-// script.
+// newShell returns the shell of a page about a scenario. script is the page's own script, which may import others.
 func newShell(s *engine.Scenario, title, script string) shell {
 	style := static.Tokens() + static.Content("stage.css") + static.Content("saved.css") + offlineStyle
 	if s.FromFile() {
 		style += static.Content("tree.css")
 	}
-	script = static.Content("stage.js") + scriptFiller.ReplaceAllString(shellScript+script, "")
+	script = bundle(script, readModule)
 	return shell{title: title, credit: findings.CreditOf(s), findings: findings.Of(s), style: asciiCSS(compactStyle(style)), script: asciiScript(script)}
 }
 
@@ -65,9 +60,8 @@ func renderPage(page templ.Component) string {
 }
 
 var (
-	styleFiller  = regexp.MustCompile(`(?ms)^ */\*.*?\*/\n|^ +`)
-	declaration  = regexp.MustCompile(`(?m)^([\w-]+): `)
-	scriptFiller = regexp.MustCompile(`(?m)^ *(//.*|/\*\*.*\*/)?\n|^ +`)
+	styleFiller = regexp.MustCompile(`(?ms)^ */\*.*?\*/\n|^ +`)
+	declaration = regexp.MustCompile(`(?m)^([\w-]+): `)
 )
 
 // compactStyle returns style sheets without comments and indentation, and with one rule a line.

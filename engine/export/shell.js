@@ -1,14 +1,17 @@
 // What the scripts of a saved run and of saved notes share. Neither asks anybody for anything.
-const { texts, bare, runs } = JSON.parse(document.getElementById("data").textContent);
+const data = JSON.parse(document.getElementById("data").textContent);
+export const texts = data.texts;
+export const bare = data.bare;
+export const runs = data.runs;
 
 /** @param {string} id */
-const $ = (id) => document.getElementById(id);
+export const $ = (id) => document.getElementById(id);
 
 /** @param {string} selector */
-const each = (selector) => [...document.querySelectorAll(selector)];
+export const each = (selector) => [...document.querySelectorAll(selector)];
 
 /** Returns a part of a step as HTML: its headline (h), its drawing (p) or its story (n). @type {(run: number, step: number, part: string) => string} */
-function markup(run, step, part) {
+export function markup(run, step, part) {
   const pieces = [];
   for (const edits of runs[run].steps.slice(0, step + 1)) for (const edit of edits[part] ?? []) pieces.splice(...edit);
   return pieces.map((piece) => texts[piece]).join("");

@@ -40,7 +40,7 @@ func sharesSubject(names []string) bool {
 }
 
 // mayListButtons reports whether a window of the usual height has room for the buttons of each node in a list.
-// layouts.css decides whether this window has.
+// list.css decides whether this window has.
 func (r *renderer) mayListButtons(t *shownTable) bool {
 	if !r.layout.is(slimLayout) || len(t.replicas) != 2 || len(r.cards()) > 0 {
 		return false

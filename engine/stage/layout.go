@@ -13,7 +13,7 @@ type layout struct {
 	class     string
 	boxWidth  Em  // of the box with a replica's name and buttons
 	room      Em  // for the columns beside that box
-	rowHeight Em  // of one replica, with the gap above it
+	rowHeight Em  // an estimate for one replica, with the gap above it; --row-height in layouts.css sets the real one
 	lines     int // of text in a cell of the row
 
 	isFramed   bool // a node is one frame, from its name to its last cell

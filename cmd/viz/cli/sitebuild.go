@@ -139,10 +139,14 @@ func (s sourceModule) buildAndRun(ctx context.Context, args []string, stdout io.
 // noInlineFlags returns the compiler flags that turn off inlining in libraries and in the packages that read
 // and draw. That makes the engine smaller, and only searches need the speed.
 func noInlineFlags() (flags []string) {
-	patterns := []string{"github.com/yuin/...", "github.com/tidwall/...", ownModulePath + "/web/...", ownModulePath + "/store"}
-	const inEngine = `address analysis anchor challenge compare compared export fix internal/checktable internal/narrative
-		internal/pseudocode internal/replicas internal/rollout ledger logs notes recorded runjson sentences spacetime stage
-		timeline value walk whatif`
+	const libraries = `github.com/yuin/... github.com/tidwall/... github.com/piglig/... github.com/go-chi/... github.com/a-h/...
+		golang.org/x/... nhooyr.io/... net/... archive/... image/... mime/... log/... text/... html/... crypto/tls crypto/x509
+		encoding/json encoding/csv errors fmt os regexp/syntax strings time`
+	const inEngine = `address analysis anchor challenge compare compared export fix internal/answertext internal/checktable
+		internal/findings internal/narrative internal/printed internal/pseudocode internal/replicas internal/rollout ledger logs
+		match notes recorded runjson scene sentences shorthand spacetime stage stategraph symptom systems timeline value verdicts
+		walk whatif wiki`
+	patterns := append(strings.Fields(libraries), ownModulePath+"/web/...", ownModulePath+"/store", ownModulePath+"/static")
 	for name := range strings.FieldsSeq(inEngine) {
 		patterns = append(patterns, ownModulePath+"/engine/"+name)
 	}
